@@ -147,6 +147,53 @@
 #define WF_AUDIT_REFUSALS_KEPT   256
 #define WF_AUDIT_REFUSALS_OF_ONE 16 // of these, of one caller: no flood hides another's refusal
 
+// --- alerts and pages (pager/, state/) ----------------------------------------------------------
+#define WF_SUMMARY_MAX     1024 // an alert's summary, as PagerDuty has it
+#define WF_ALERT_KEY_MAX   512  // Opsgenie's alias, the longest of the protocols that we speak
+#define WF_LABELS_MAX      32   // with the next one: two alerts of any size fit in a command
+#define WF_LABEL_VALUE_MAX 255
+#define WF_INTAKE_MAX      100 // alerts in one command: a few milliseconds of the consensus thread
+// Open alerts of one service, and open calls of one person. Each has a limit of its own, so that no
+// storm keeps the alerts of others out.
+#define WF_ALERTS_OPEN_MAX 10000
+// Bytes that one routing key may send in a day: millions of alerts. See WF_DAY_BYTES.
+#define WF_KEY_DAY_BYTES (1024LL * 1024 * 1024)
+#define WF_KEYS_MAX      20 // routing keys of a service: one for each system that watches it
+// Steps of a policy, targets of a step, and repeats. More cannot be understood at night.
+#define WF_STEPS_MAX   16
+#define WF_TARGETS_MAX 10
+#define WF_REPEATS_MAX 9
+#define WF_PAGED_MAX   100 // people of one alert, which stays below 64 KiB
+// Contacts of a person, and rules of a contact: one for each channel, and to spare.
+#define WF_CONTACTS_MAX        10
+#define WF_RULES_MAX           10
+#define WF_CONTACT_ADDRESS_MAX 254        // a mail address (RFC 5321)
+#define WF_ACCOUNT_MAX         200        // names and ids that a provider gives
+#define WF_SECRET_MAX          WF_URL_MAX // a provider's secret may be an address
+// A code of six digits is good for this long, and for so many guesses.
+#define WF_CODE_MS    (3600 * 1000)
+#define WF_CODE_TRIES 5
+// Codes and tests for one person in an hour. They cost money, and may go to a stranger's phone.
+#define WF_TESTS_HOURLY 20
+// Answers to SMS that changed nothing, until the next alert: two machines must not talk for ever.
+#define WF_IDLE_REPLIES_MAX 5
+#define WF_REPLY_CODE_MAX   999 // can be typed half asleep
+// An attempt without an outcome is followed by another one after this time. Providers answer within
+// a second or two.
+#define WF_ATTEMPT_MS 10000
+// Attempts of one page. With their pauses they last half an hour; the policy has gone on by then.
+#define WF_ATTEMPTS_MAX 24
+// A provider or node that has failed comes last for this long.
+#define WF_FAILED_MS (5 * 60 * 1000)
+// Alerts in one page: some ten milliseconds of the consensus thread. The rest is in the next page.
+#define WF_BUNDLE_MAX 20000
+// A page's link works this long: for a shift.
+#define WF_ANSWER_MS (24LL * 3600 * 1000)
+// Who was paged hears of the alert's end for this long.
+#define WF_UPDATES_MS (7LL * 24 * 3600 * 1000)
+// A step counts as late after this time, in which a new leader is elected also on slow lines.
+#define WF_LATE_MS 10000
+
 // --- commands and replication ------------------------------------------------------------------
 // Depth of nested messages. Our deepest, an event with a role with an offer with a time, has 5.
 #define WF_PROTO_DEPTH_MAX 16

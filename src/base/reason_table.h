@@ -9,6 +9,7 @@
 // GROUP(rows, heading, text below it)
 #define WF_REASON_GROUPS(GROUP) \
     GROUP(WF_REASONS_THE_STATE_MACHINE, "The state machine", "") \
+    GROUP(WF_REASONS_THE_PAGER, "The pager", "") \
     GROUP(WF_REASONS_THE_FRONT, "The front: who calls, and what a node can take on", "") \
     GROUP(WF_REASONS_THE_CLUSTER, "The cluster", "") \
     GROUP(WF_REASONS_CONNECTIONS, "Connections", "What a client, or a node that dials another, learns before any call; in the log of the one who was dialled\nstand the same words.") \
@@ -250,6 +251,50 @@
     X(UNKNOWN_USER, "NOT_FOUND", \
       "no such user", \
       "an admin adds one with `watchfire user set`")
+
+#define WF_REASONS_THE_PAGER(X) \
+    X(ADDRESS_TAKEN, "ALREADY_EXISTS", \
+      "the person has this contact already, or the phone number is somebody else's", \
+      "`watchfire contact list` shows whose it is") \
+    X(ALERT_RESOLVED, "FAILED_PRECONDITION", \
+      "the alert is over", \
+      "nothing; if it is back, trigger a new one") \
+    X(AMBIGUOUS_NAME, "INVALID_ARGUMENT", \
+      "a user, team, schedule or service have the same name", \
+      "say which: `team:runtime`") \
+    X(BAD_CONTACT, "INVALID_ARGUMENT", \
+      "the address does not fit the channel", \
+      "write phone numbers as `+15551230100`") \
+    X(NOBODY_TO_PAGE, "FAILED_PRECONDITION", \
+      "none of those who were called has a contact that can be paged", \
+      "call somebody else, or ring them") \
+    X(NOT_OWNER, "PERMISSION_DENIED", \
+      "the contact is somebody else's, or the token has fewer rights than its owner", \
+      "ask whose it is") \
+    X(NOT_VERIFIED, "FAILED_PRECONDITION", \
+      "the contact is disabled, or its code was not entered", \
+      "`watchfire contact verify`") \
+    X(NO_PROVIDER, "FAILED_PRECONDITION", \
+      "no provider carries that channel", \
+      "an admin adds one with `watchfire provider create`") \
+    X(PAGE_EXPIRED, "FAILED_PRECONDITION", \
+      "the page is older than a day, or its contact is gone", \
+      "answer with `watchfire alert`") \
+    X(STILL_USED, "FAILED_PRECONDITION", \
+      "something else names what was to be deleted, or the service has open alerts", \
+      "change or resolve those first") \
+    X(UNKNOWN_ALERT, "NOT_FOUND", \
+      "there is no such alert or page", \
+      "`watchfire alert list`") \
+    X(UNKNOWN_CONTACT, "NOT_FOUND", \
+      "there is no such contact, or it was not verified in time", \
+      "`watchfire contact list`") \
+    X(UNKNOWN_KEY, "NOT_FOUND", \
+      "there is no such routing key", \
+      "`watchfire key list`") \
+    X(WRONG_CODE, "INVALID_ARGUMENT", \
+      "not the code that was sent", \
+      "try again; after five tries delete the contact and add it again")
 
 #define WF_REASONS_THE_FRONT(X) \
     X(BAD_AUTHORIZATION, "UNAUTHENTICATED", \

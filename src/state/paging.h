@@ -1,0 +1,29 @@
+// SPDX-License-Identifier: Apache-2.0
+// What senders of pages, and the routes for outsiders, read of the state. For a reader's thread.
+// Messages belong to the reader, and stay until its next call.
+#ifndef WF_STATE_PAGING_H
+#define WF_STATE_PAGING_H
+
+#include "state/state.h"
+
+// Calls each for every attempt that is in that node's hands, oldest page first. awaited is false
+// while the attempt has no outcome, and true while it waits for its receipt. An attempt that is no
+// longer listed is over, or not wanted any more. each must not use the reader.
+typedef void wf_attempt_fn(void *ctx, uint64_t page, uint32_t attempt, bool awaited);
+int wf_state_outbox(struct wf_state_reader *r, const char *node, wf_attempt_fn *each, void *ctx,
+                    struct wf_err *err);
+
+// Reads a page, also one that is over. NOT_FOUND if there is none.
+int wf_state_delivery(struct wf_state_reader *r, uint64_t page, const Wf__Delivery **out,
+                      struct wf_err *err);
+
+// Reads a provider and its sealed secret, which may be empty. NOT_FOUND if there is none.
+int wf_state_provider(struct wf_state_reader *r, const char *name, const Wf__Provider **out,
+                      struct wf_bytes *sealed, struct wf_err *err);
+
+// Checks a routing key, so that what would be refused does not enter the log. NOT_FOUND with reason
+// UNKNOWN_KEY; RESOURCE_EXHAUSTED with reason DAY_WRITTEN.
+int wf_state_routing_key(struct wf_state_reader *r, const uint8_t hash[WF_HASH_SIZE],
+                         wf_unix_ms now, struct wf_err *err);
+
+#endif
