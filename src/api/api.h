@@ -11,6 +11,7 @@
 #include "base/clock.h"
 #include "base/metrics.h"
 #include "http/exchange.h"
+#include "notify/key.h"
 #include "replication/log_store.h"
 #include "rpc/server.h"
 #include "state/state.h"
@@ -30,6 +31,8 @@ struct wf_api_options {
     const char *scratch_dir;                 // for files of running backups
     wf_unix_ms (*expires)(void);             // end of the node's certificate
     const struct wf_backup_ages *backups;    // NULL: the node makes no backups
+    const struct wf_pager_key *pager_key;    // NULL: the node has none
+    const char *public_url;                  // without a slash at its end; NULL: none
 };
 
 int wf_api_open(struct wf_api **out, const struct wf_api_options *opts, struct wf_err *err);

@@ -194,6 +194,25 @@
 // A step counts as late after this time, in which a new leader is elected also on slow lines.
 #define WF_LATE_MS 10000
 
+// --- sending pages (notify/) --------------------------------------------------------------------
+#define WF_SMS_SEPTETS 160 // one SMS: the parts of a longer one arrive late, or not all
+// A request ends so long before its attempt, so that its outcome is committed in time.
+#define WF_OUTCOME_MS 2000
+// To resolve a name, connect and shake hands, with one lost packet. Then another node tries.
+#define WF_PROVIDER_CONNECT_MS 4000
+// Requests or programs under way for one provider, and attempts that wait for them: what a provider
+// that answers in 250 ms gets done within WF_ATTEMPT_MS.
+#define WF_PROVIDER_FLIGHTS 16
+#define WF_PROVIDER_QUEUE   512
+// An answer of a provider. Those that we read repeat the message, which has 4 KiB.
+#define WF_PROVIDER_ANSWER_MAX (64 * 1024)
+#define WF_RECEIPT_POLL_MS     5000 // Pushover allows no more
+// Seconds until a message without a receipt has failed. An SMS takes seconds, a call rings for one
+// minute, and Pushover rings each minute.
+#define WF_SMS_RECEIPT_S      90
+#define WF_VOICE_RECEIPT_S    120
+#define WF_PUSHOVER_RECEIPT_S 600
+
 // --- commands and replication ------------------------------------------------------------------
 // Depth of nested messages. Our deepest, an event with a role with an offer with a time, has 5.
 #define WF_PROTO_DEPTH_MAX 16

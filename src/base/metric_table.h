@@ -27,6 +27,8 @@
     GROUP(checkpoint, WF_CHECKPOINT_METRICS, "The state's write-ahead log") \
     GROUP(disk, WF_DISK_METRICS, "Disk") \
     GROUP(backup, WF_BACKUP_METRICS, "Backups") \
+    GROUP(outbox, WF_OUTBOX_METRICS, "Pages that this node sends") \
+    GROUP(outcome, WF_OUTCOME_METRICS, "") \
     GROUP(certificate, WF_CERTIFICATE_METRICS, "The node's certificate") \
     GROUP(loop, WF_LOOP_METRICS, "Threads")
 
@@ -122,6 +124,12 @@
     X(gauge, state_age, "watchfire_backup_state_age_seconds", "", "Age of the newest good backup of the state; -1: there is none") \
     X(gauge, log_age, "watchfire_backup_log_age_seconds", "", "What was applied before that is in good backups; -1: there are none") \
     X(counter, failures, "watchfire_backup_failures", "", "Backups that failed")
+
+#define WF_OUTBOX_METRICS(X) \
+    X(gauge, held, "watchfire_outbox_attempts", "", "Attempts in this node's hands, also those that wait for a receipt") \
+    X(gauge, key, "watchfire_pager_key", "", "The fingerprint of the pager's key as a number; 0: the node has none")
+#define WF_OUTCOME_METRICS(X) \
+    X(counter, attempts, "watchfire_page_attempts", "outcome", "Outcomes of attempts: sent, delivered, unreachable, unknown, busy, refused")
 
 #define WF_CERTIFICATE_METRICS(X) \
     X(gauge, expires_in, "watchfire_certificate_expires_in_seconds", "", "Seconds until the node's certificate ends") \

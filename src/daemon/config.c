@@ -14,6 +14,7 @@
 #include "base/hash.h"
 #include "base/name.h"
 #include "base/seal.h"
+#include "pager/signal.h"
 
 enum { FILE_MAX = 1024 * 1024, TEXT_MAX = 4096 };
 
@@ -108,6 +109,13 @@ static const char *bad_public_key(const char *value)
     return wf_seal_check_key(value) == WF_OK
                ? NULL
                : "is no public key: it begins with age1, and has 62 letters and digits";
+}
+
+static const char *bad_public_url(const char *value)
+{
+    return wf_is_web_url(value) && !strpbrk(value, "?#\"<>") && value[strlen(value) - 1] != '/'
+               ? NULL
+               : "is no address like https://page.example.org, without a slash at its end";
 }
 
 // clang-format off

@@ -20,6 +20,7 @@
     ALWAYS(raft, WF_CONFIG_RAFT, OPTIONAL) \
     ALWAYS(front, WF_CONFIG_FRONT, OPTIONAL) \
     APART(backup, WF_CONFIG_BACKUP, OPTIONAL) \
+    ALWAYS(pager, WF_CONFIG_PAGER, OPTIONAL) \
     ALWAYS(log, WF_CONFIG_LOG, OPTIONAL)
 
 #define WF_CONFIG_TOP(X) \
@@ -123,6 +124,22 @@
     X(backup, number, keep, OPTIONAL, \
       "So many states stay in the folder. The default is two days: Friday night's mistake is seen on Sunday.", \
       .low = 1, .high = 1000000, .standard = 48)
+
+#define WF_CONFIG_PAGER(X) \
+    X(pager, text, key_file, OPTIONAL, \
+      "The pager's key, which `watchfire init` has made; the same on all nodes. Without it the node sends nothing " \
+      "through a provider that has a secret, and its pages have no links (docs/providers.md).", \
+      .path = true, .value = "pager.key") \
+    X(pager, text, public_url, OPTIONAL, \
+      "Where phones and providers reach the cluster. Links in pages begin with it, so keep it short. Without it pages " \
+      "have no links, and calls take no keys.", \
+      .rule = bad_public_url, .value = "\"https://page.example.org\"") \
+    X(pager, text, programs, OPTIONAL, \
+      "The folder of the programs that `exec` providers may run. Without it the node runs none.", \
+      .path = true, .value = "/etc/watchfire/programs") \
+    X(pager, text, provider_ca, OPTIONAL, \
+      "PEM. Whose certificates are believed of providers, beside those in `/etc/ssl/certs`.", \
+      .path = true, .value = "company-ca.pem")
 
 #define WF_CONFIG_LOG(X) \
     X(log, level, level, OPTIONAL, \

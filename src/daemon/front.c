@@ -265,6 +265,8 @@ static int open_api(struct wf_front *f, struct wf_err *err)
                                .identity = f->o.identity,
                                .scratch_dir = f->o.scratch_dir,
                                .expires = f->o.expires,
+                               .pager_key = f->o.pager_key,
+                               .public_url = f->o.config->pager.public_url,
                                .backups = f->o.backups};
     return wf_api_open(&f->api, &o, err);
 }

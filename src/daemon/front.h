@@ -7,6 +7,7 @@
 #include "base/metrics.h"
 #include "daemon/config.h"
 #include "daemon/consensus.h"
+#include "notify/key.h"
 #include "rpc/method.h"
 #include "tls/tls.h"
 
@@ -28,6 +29,7 @@ struct wf_front_options {
     const char *scratch_dir;
     wf_unix_ms (*expires)(void);
     const struct wf_backup_ages *backups; // NULL: the node makes none
+    const struct wf_pager_key *pager_key; // NULL: the node has none
 };
 
 // Bind the port and set up everything. Everything in opts must outlive the front. Returns

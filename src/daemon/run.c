@@ -35,6 +35,8 @@ struct run {
     struct wf_metrics *metrics;
     struct wf_tls *tls;
     struct wf_revoked *revoked;
+    struct wf_pager_key loaded_key;
+    const struct wf_pager_key *pager_key; // NULL: the node has none
     struct wf_state *state;
     struct wf_schema *schema;
     struct wf_method_table *methods;
@@ -227,6 +229,21 @@ static int open_state(struct run *r, struct wf_err *err)
     return rc == WF_OK ? wf_state_open(&r->state, r->dir.state, err) : rc;
 }
 
+// A node without the key runs: its vote counts, and other nodes send what it cannot.
+static void load_pager_key(struct run *r)
+{
+    struct wf_err err = {.msg = "pager.key_file is not set"};
+    const char *path = r->config->pager.key_file;
+    if (path && wf_pager_key_load(&r->loaded_key, path, &err) == WF_OK) {
+        r->pager_key = &r->loaded_key;
+        wf_log(WF_LOG_INFO, "pager's key loaded", "fingerprint", r->pager_key->fingerprint, NULL);
+        return;
+    }
+    wf_log(path ? WF_LOG_ERROR : WF_LOG_INFO,
+           "no pager's key: the node makes no links, and uses no provider that has a secret", "why",
+           err.msg, NULL);
+}
+
 static int open_consensus(struct run *r, struct wf_err *err)
 {
     struct wf_consensus_options o = {.config = r->config,
@@ -279,6 +296,7 @@ static int open_fronts(struct run *r, struct wf_err *err)
                                  .identity = wf_consensus_identity(r->consensus),
                                  .scratch_dir = r->dir.images,
                                  .expires = expires,
+                                 .pager_key = r->pager_key,
                                  .backups = r->backup ? wf_backup_ages_of(r->backup) : NULL};
     int rc = WF_OK;
     for (unsigned i = 0; rc == WF_OK && i < n; i++) {
@@ -332,6 +350,7 @@ static int prepare(struct run *r, bool bootstrap, struct wf_err *err)
     if (rc != WF_OK)
         return rc;
     certificate_expires = wf_tls_expires(r->tls);
+    load_pager_key(r);
     r->methods = wf_method_table_new(r->schema);
     if (!r->methods)
         return wf_fail(err, WF_RESOURCE_EXHAUSTED, "out of memory");

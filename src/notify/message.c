@@ -1,0 +1,175 @@
+// SPDX-License-Identifier: Apache-2.0
+#include "notify/message.h"
+
+#include <string.h>
+
+#include "base/limits.h"
+#include "base/utf8.h"
+#include "notify/gsm.h"
+
+enum { SPOKEN_MAX = 300 }; // of a title: twenty seconds until the call names its keys
+
+static bool is_alert(const Wf__Delivery *d)
+{
+    return d->page->kind == WF__PAGE_KIND__ALERT && d->alert && d->alert->signal;
+}
+
+static bool by_hand(const Wf__Delivery *d)
+{
+    return !*d->alert->service;
+}
+
+static bool is_repeat(const Wf__Page *p)
+{
+    return p->n_attempts > 0 && p->attempts[p->n_attempts - 1]->repeat;
+}
+
+// Returns s with a space for whatever could begin a line or turn the text around, and for the two
+// characters that XML forbids.
+static char *line(struct wf_arena *a, const char *s)
+{
+    char *out = wf_arena_text(a, s), *to = out;
+    uint32_t c;
+    for (size_t n, left = strlen(s); left > 0; s += n, left -= n) {
+        n = wf_utf8_next(s, left, &c);
+        if (wf_utf8_is_control(c) || (c >= 0xfffd && c <= 0xffff))
+            *to++ = ' ';
+        else
+            to = mempcpy(to, s, n);
+    }
+    *to = 0;
+    return out;
+}
+
+static const char *severity(Wf__AlertSeverity s)
+{
+    return s == WF__ALERT_SEVERITY__CRITICAL  ? "critical"
+           : s == WF__ALERT_SEVERITY__WARNING ? "warning"
+           : s == WF__ALERT_SEVERITY__INFO    ? "info"
+                                              : "error";
+}
+
+// The summary comes last, because channels cut the end.
+static const char *headline(struct wf_arena *a, const Wf__Delivery *d)
+{
+    const Wf__Alert *al = d->alert;
+    const char *summary = *al->signal->summary ? al->signal->summary : "(no summary was given)";
+    const char *name =
+        d->service && *d->service->display_name ? d->service->display_name : al->service;
+    const char *how = severity(al->signal->severity);
+    unsigned n = d->page->alerts;
+    name = wf_arena_cut(a, name, 40);
+    const char *one =
+        by_hand(d) ? wf_arena_printf(a, "%s You are called%s%s: %s", al->id,
+                                     *al->incident_id ? " to " : "", al->incident_id, summary)
+                   : wf_arena_printf(a, "%s %s, %s: %s", al->id, name, how, summary);
+    if (n <= 1)
+        return one;
+    if (d->page->services > 1)
+        return wf_arena_printf(a, "%u services: %u unacknowledged. %s", d->page->services, n, one);
+    if (by_hand(d))
+        return wf_arena_printf(a, "%u calls. %s", n, one);
+    return wf_arena_printf(a, "%s: %u unacknowledged. %s, %s: %s", name, n, al->id, how, summary);
+}
+
+static const char *title(struct wf_arena *a, const Wf__Delivery *d)
+{
+    return line(a, wf_arena_printf(a, "%s%s", is_repeat(d->page) ? "(may be a repeat) " : "",
+                                   is_alert(d) ? headline(a, d) : d->page->text));
+}
+
+static const char *runbook(const Wf__Delivery *d)
+{
+    const char *own = d->alert->signal->runbook_url;
+    return *own ? own : d->service && *d->service->runbook_url ? d->service->runbook_url : "none";
+}
+
+static void add(struct wf_arena *a, const char **text, const char *name, const char *value)
+{
+    if (*value)
+        *text = wf_arena_printf(a, "%s%s%s: %s", *text, **text ? "\n" : "", name, line(a, value));
+}
+
+struct wf_wording wf_message_words(struct wf_arena *a, const Wf__Delivery *d, const char *link)
+{
+    struct wf_wording w = {.title = title(a, d),
+                           .text = "",
+                           .link = "",
+                           .urgent = d->page->kind == WF__PAGE_KIND__TEST,
+                           .repeat = is_repeat(d->page)};
+    if (!is_alert(d))
+        return w;
+    w.link = link;
+    w.urgent = d->alert->urgency != WF__URGENCY__LOW;
+    w.button = by_hand(d) ? "Coming" : "Acknowledge";
+    add(a, &w.text, "Why you", d->page->text);
+    add(a, &w.text, by_hand(d) ? "Say that you are coming" : "Acknowledge",
+        *link ? link : wf_arena_printf(a, "watchfire ack %s", d->alert->id));
+    if (!by_hand(d))
+        add(a, &w.text, "Runbook", runbook(d));
+    add(a, &w.text, by_hand(d) ? "From" : "Source", d->alert->signal->source);
+    add(a, &w.text, by_hand(d) ? "Join" : "Look at", d->alert->signal->url);
+    return w;
+}
+
+// Adds more to the text if it is still one SMS then. An address that the alphabet changes is none.
+static bool fit(struct wf_arena *a, const char **text, const char *name, const char *more)
+{
+    const char *both = wf_arena_printf(a, "%s\n%s%s", *text, name, more);
+    bool fits = strcmp(wf_gsm_text(a, both, WF_SMS_SEPTETS), both) == 0;
+    if (fits)
+        *text = both;
+    return fits;
+}
+
+const char *wf_message_sms(struct wf_arena *a, const Wf__Delivery *d, const char *link)
+{
+    // China drops texts with links. There and in India, replies to a foreign sender are lost.
+    bool links = strncmp(d->address, "+86", 3) != 0;
+    bool replies =
+        links && strncmp(d->address, "+91", 3) != 0 && !(d->provider && d->provider->one_way);
+    const char *text = wf_gsm_text(a, title(a, d), WF_SMS_SEPTETS);
+    unsigned n = d->page->reply_code;
+    if (!is_alert(d))
+        return text;
+    if (links && *link)
+        fit(a, &text, "", link);
+    if (replies && n)
+        fit(a, &text, "Reply ",
+            by_hand(d) ? wf_arena_printf(a, "%ua coming, %ue no", n, n)
+                       : wf_arena_printf(a, "%ua ack, %uc close, %ue escalate", n, n, n));
+    if (*d->page->text)
+        fit(a, &text, "", wf_gsm_text(a, line(a, d->page->text), WF_SMS_SEPTETS));
+    if (links && !by_hand(d))
+        fit(a, &text, "Runbook: ", runbook(d));
+    else if (links && *d->alert->signal->url)
+        fit(a, &text, "Join: ", d->alert->signal->url);
+    return text;
+}
+
+// A voice would read a code as one large number.
+static const char *digit_by_digit(struct wf_arena *a, const char *s)
+{
+    enum { CODE = 6 };
+    for (const char *p = s; *p; p++)
+        if (strspn(p, "0123456789") == CODE)
+            return wf_arena_printf(a, "%.*s%c, %c, %c, %c, %c, %s", (int)(p - s), s, p[0], p[1],
+                                   p[2], p[3], p[4], p + 5);
+    return s;
+}
+
+const char *wf_message_speech(struct wf_arena *a, const Wf__Delivery *d, bool keys)
+{
+    const char *what = wf_arena_cut(a, title(a, d), SPOKEN_MAX), *how = "";
+    if (d->page->kind == WF__PAGE_KIND__CODE)
+        what = digit_by_digit(a, what);
+    if (is_alert(d)) {
+        what = wf_arena_printf(a, "%s. Why you: %s", what,
+                               line(a, wf_arena_cut(a, d->page->text, SPOKEN_MAX)));
+        how = !keys        ? " Answer in Watchfire: this call takes no keys."
+              : by_hand(d) ? " Press 4 if you are coming, 5 if not."
+                           : " Press 4 to acknowledge, 5 to escalate, 6 to close.";
+    }
+    return wf_arena_printf(a, "This is Watchfire. %s.%s%s", what, how,
+                           keys ? " For other choices, press 1." : "");
+}

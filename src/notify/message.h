@@ -1,0 +1,28 @@
+// SPDX-License-Identifier: Apache-2.0
+// The words of a page. They contain what outsiders wrote, and are escaped for no format. Pure
+// functions, any thread; the arena must be one that does not fail.
+#ifndef WF_NOTIFY_MESSAGE_H
+#define WF_NOTIFY_MESSAGE_H
+
+#include <stdbool.h>
+
+#include "base/arena.h"
+#include "watchfire/internal/v1/pager.pb-c.h"
+
+struct wf_wording {
+    const char *title;  // one line: "ALT-4 Runtime, critical: disk full"
+    const char *text;   // lines below it: why you, how to answer, the runbook. May be empty
+    const char *link;   // where to answer, or ""
+    const char *button; // "Acknowledge" or "Coming"; NULL: there is nothing to answer
+    bool urgent;        // worth waking somebody
+    bool repeat;        // an earlier attempt may have arrived, and the title says so
+};
+
+// link is the page's, or "". Requires d->page.
+struct wf_wording wf_message_words(struct wf_arena *a, const Wf__Delivery *d, const char *link);
+// Returns one SMS in the GSM alphabet, with link and reply codes where the country allows them.
+const char *wf_message_sms(struct wf_arena *a, const Wf__Delivery *d, const char *link);
+// Returns what a call says. keys is true if the keys that the person presses reach us.
+const char *wf_message_speech(struct wf_arena *a, const Wf__Delivery *d, bool keys);
+
+#endif
