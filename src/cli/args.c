@@ -79,15 +79,17 @@ static const struct wf_cli_param *short_flag(const struct wf_cli_param *p, char 
     return NULL;
 }
 
-// Add a value. An incident gets its full form, so that all output shows it in the same way: "42"
+// Add a value. An incident or alert gets its full form, so that all output shows it in the same way: "42"
 // and "inc-42" become "INC-42".
 static int add_value(struct parser *ps, const struct wf_cli_param *p, const char *text)
 {
     char id[32];
-    const char *number = text + (strncasecmp(text, "INC-", 4) == 0 ? 4 : 0);
+    const char *prefix = p->kind == WF_PARAM_ALERT ? "ALT-" : "INC-";
+    const char *number = text + (strncasecmp(text, prefix, 4) == 0 ? 4 : 0);
     size_t digits = strspn(number, "0123456789");
-    if (p->kind == WF_PARAM_INCIDENT && digits > 0 && digits < 20 && !number[digits]) {
-        snprintf(id, sizeof id, "INC-%s", number);
+    if ((p->kind == WF_PARAM_INCIDENT || p->kind == WF_PARAM_ALERT) && digits > 0 && digits < 20 &&
+        !number[digits]) {
+        snprintf(id, sizeof id, "%s%s", prefix, number);
         text = id;
     }
     return wf_cli_args_add(ps->out, p, text, ps->err);
@@ -178,6 +180,16 @@ static const char *canonical_noun(const char *word)
     return NULL;
 }
 
+// "watchfire oncall" is "watchfire oncall now", "watchfire page ada" "watchfire page call ada".
+static const struct wf_cli_command *with_trait(const char *noun, unsigned trait)
+{
+    const struct wf_cli_command *c;
+    for (size_t i = 0; (c = wf_cli_command_at(i)); i++)
+        if ((c->traits & trait) && strcmp(c->noun, noun) == 0)
+            return c;
+    return NULL;
+}
+
 static int take_command_word(struct parser *ps, const char *word)
 {
     const struct wf_cli_command *c;
@@ -193,6 +205,8 @@ static int take_command_word(struct parser *ps, const char *word)
         return WF_OK;
     }
     c = wf_cli_command_find(ps->out->noun, word, NULL);
+    if (!c && (c = with_trait(ps->out->noun, WF_CLI_IMPLIED)))
+        ps->at--; // the word is read again, as the first parameter
     if (!c)
         return unknown_verb(ps, ps->out->noun, word);
     ps->out->unknown = 0;
@@ -310,16 +324,6 @@ static int parse_words(struct parser *ps)
     return rc;
 }
 
-// "watchfire oncall" is "watchfire oncall now".
-static const struct wf_cli_command *alone(const char *noun)
-{
-    const struct wf_cli_command *c;
-    for (size_t i = 0; (c = wf_cli_command_at(i)); i++)
-        if ((c->traits & WF_CLI_ALONE) && strcmp(c->noun, noun) == 0)
-            return c;
-    return NULL;
-}
-
 int wf_cli_args_parse(struct wf_cli_args *out, int argc, char *const argv[], struct wf_err *err)
 {
     *out = (struct wf_cli_args){0};
@@ -327,7 +331,7 @@ int wf_cli_args_parse(struct wf_cli_args *out, int argc, char *const argv[], str
     wf_buf_init(&ps.text, TEXT_MAX);
     int rc = parse_words(&ps);
     if (rc == WF_OK && out->noun && !out->command && !wf_cli_args_get(out, "help"))
-        out->command = alone(out->noun);
+        out->command = with_trait(out->noun, WF_CLI_ALONE);
     if (rc == WF_OK && ps.text_param) {
         const char *text = wf_buf_cstr(&ps.text);
         rc = text ? wf_cli_args_add(out, ps.text_param, text, err)

@@ -17,6 +17,7 @@ struct wf_cli;
 enum wf_cli_kind {
     WF_PARAM_STRING,
     WF_PARAM_INCIDENT, // "INC-42", "inc-42" or "42"
+    WF_PARAM_ALERT,    // "ALT-42", "alt-42" or "42"
     WF_PARAM_TEXT,     // the rest of the line, or --file FILE, or "-" for standard input
     WF_PARAM_ENUM,     // a value of the field's enum, as people write it
     WF_PARAM_NUMBER,
@@ -26,6 +27,7 @@ enum wf_cli_kind {
     WF_PARAM_BOOL,    // a flag without value
     WF_PARAM_LIST,    // may be given several times, or with commas
     WF_PARAM_ROLE,    // "ic", "ops", "ops/GROUP", "comms", "scribe", "liaison"
+    WF_PARAM_FORM,    // a message in its short form (cli/form.h); may be given several times
     WF_PARAM_REST,    // all further words, for commands that parse them themselves
 };
 
@@ -38,6 +40,8 @@ struct wf_cli_param {
     bool flag;
     bool required;
     bool key;           // identifies the object and is not changed: not in update_mask
+    bool off;           // a flag without value that sets its field to false
+    const char *none;   // "never": the word that clears the field; NULL: there is none
     const char *values; // "a, b": accepted values of the field's enum; NULL: all
 };
 
@@ -52,6 +56,7 @@ enum wf_cli_trait {
     WF_CLI_AT_NODE = 4,       // --node gives the endpoint to ask
     WF_CLI_OPEN_INCIDENT = 8, // default of the first parameter: the only open incident
     WF_CLI_ALONE = 16,        // the noun without a verb does this
+    WF_CLI_IMPLIED = 32,      // the verb may be left out before the parameters
 };
 
 struct wf_cli_command {
@@ -105,7 +110,10 @@ struct wf_cli_part {
 };
 
 // All parts, wf_cli_NAME in cli/commands_NAME.c, in the order of the help.
-#define WF_CLI_PARTS(X)    X(incident) X(role) X(writing) X(record) X(team) X(schedule) X(admin)
+#define WF_CLI_PARTS(X)                                                                            \
+    X(incident)                                                                                    \
+    X(role) X(writing) X(record) X(team) X(schedule) X(alert) X(contact) X(service) X(policy)      \
+        X(heartbeat) X(provider) X(admin)
 #define WF_CLI_PART_(name) extern const struct wf_cli_part wf_cli_##name;
 WF_CLI_PARTS(WF_CLI_PART_)
 

@@ -40,6 +40,16 @@
         .required = true                                                                           \
     }
 
+#define OFF_FLAG(n, f, h)                                                                          \
+    {                                                                                              \
+        .name = n, .field = f, .kind = WF_PARAM_BOOL, .help = h, .flag = true, .off = true         \
+    }
+// A flag whose field the word w clears.
+#define CLEARABLE_FLAG(n, f, k, w, h)                                                              \
+    {                                                                                              \
+        .name = n, .field = f, .kind = WF_PARAM_##k, .none = w, .help = h, .flag = true            \
+    }
+
 // An enum parameter that accepts only some of the values.
 #define CHOSEN_ARG(n, f, v, h)                                                                     \
     {                                                                                              \

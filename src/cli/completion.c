@@ -63,6 +63,8 @@ static void put_choices(FILE *out, const struct wf_cli_command *c, const struct 
     } else if (p->kind == WF_PARAM_INCIDENT) {
         fprintf(out, "%s(watchfire incident list --open --stale -q --timeout 2s 2>/dev/null)",
                 dollar);
+    } else if (p->kind == WF_PARAM_ALERT) {
+        fprintf(out, "%s(watchfire alert list --open --stale -q --timeout 2s 2>/dev/null)", dollar);
     } else if (p->kind == WF_PARAM_ROLE) {
         fputs("ic ops comms scribe liaison", out);
     } else {
@@ -72,8 +74,8 @@ static void put_choices(FILE *out, const struct wf_cli_command *c, const struct 
 
 static bool has_choices(const struct wf_cli_param *p)
 {
-    return p->kind == WF_PARAM_ENUM || p->kind == WF_PARAM_INCIDENT || p->kind == WF_PARAM_ROLE ||
-           strcmp(p->name, "SHELL") == 0;
+    return p->kind == WF_PARAM_ENUM || p->kind == WF_PARAM_INCIDENT || p->kind == WF_PARAM_ALERT ||
+           p->kind == WF_PARAM_ROLE || strcmp(p->name, "SHELL") == 0;
 }
 
 // Print the cases that set opts: after a flag that takes one of a few values, or at the n-th word

@@ -12,7 +12,7 @@ enum wf_cli_exit {
     WF_CLI_EXIT_PERMISSION = 5,    // not allowed, or the cluster does not know who you are
     WF_CLI_EXIT_CONFLICT = 6,      // something has changed: a stale epoch, a name that is taken
     WF_CLI_EXIT_FINDINGS = 7,      // the draft promises a time, presumes a cause or shifts blame
-    WF_CLI_EXIT_INVALID = 8,       // the record or the backup does not verify
+    WF_CLI_EXIT_INVALID = 8,       // the record, a backup or a ledger does not verify
     WF_CLI_EXIT_LOCAL = 9,         // a problem on this machine: a file, memory
     WF_CLI_EXIT_INTERRUPTED = 130, // Ctrl-C
 };

@@ -101,9 +101,9 @@ static bool is_typo(const char *word, const char *of)
     return distance(word, of) <= TYPOS_MAX && strlen(of) > TYPOS_MAX + 1;
 }
 
-static bool is_incident(const char *word)
+static bool is_id(const char *word, const char *prefix)
 {
-    if (strncasecmp(word, "INC-", 4) == 0)
+    if (strncasecmp(word, prefix, 4) == 0)
         word += 4;
     return *word && !word[strspn(word, "0123456789")];
 }
@@ -125,6 +125,7 @@ static void guess_order(struct guess *g, const char *verb)
     argv[g->at + 1] = (char *)verb;
     struct guess turned = *g;
     turned.argv = argv;
+    turned.whole = false; // the noun is named: no other one is meant
     consider(&turned, noun, true);
     g->shown = turned.shown;
     free(argv);
@@ -138,7 +139,7 @@ static void guess_noun(struct guess *g, const char *word)
     guess_order(g, word);
     if (g->shown > 0)
         return;
-    if (is_incident(word))
+    if (is_id(word, "INC-"))
         consider(g, "brief", false);
     for (size_t i = 0; (c = wf_cli_command_at(i)); i++)
         if (c->verb && wf_cli_command_find(c->noun, word, NULL) == c)
@@ -163,7 +164,8 @@ static void guess_verb(struct guess *g, const char *noun, const char *word)
             bool decides = !reads(c) && c->presets && g->shown > 0;
             if (strcmp(c->noun, noun) != 0 || reads(c) != (looks == 1) || decides)
                 continue;
-            if (is_incident(word) && c->params->kind == WF_PARAM_INCIDENT)
+            if ((is_id(word, "INC-") && c->params->kind == WF_PARAM_INCIDENT) ||
+                (is_id(word, "ALT-") && c->params->kind == WF_PARAM_ALERT && reads(c)))
                 consider(g, c->verb, false);
             else if (is_typo(word, c->verb))
                 consider(g, c->verb, true);

@@ -13,6 +13,7 @@
 #include "base/limits.h"
 #include "base/utf8.h"
 #include "cli/files.h"
+#include "cli/form.h"
 #include "google/protobuf/duration.pb-c.h"
 #include "google/protobuf/field_mask.pb-c.h"
 #include "google/protobuf/timestamp.pb-c.h"
@@ -192,14 +193,16 @@ static int append_list(ProtobufCMessage *msg, const ProtobufCFieldDescriptor *f,
     return rc;
 }
 
-static int set_incident(char **at, const char *text, struct wf_err *err)
+static int set_id(char **at, const char *what, const char *prefix, const char *text,
+                  struct wf_err *err)
 {
-    const char *digits = strncasecmp(text, "INC", 3) == 0 ? text + 3 + (text[3] == '-') : text;
+    const char *digits = strncasecmp(text, prefix, 3) == 0 ? text + 3 + (text[3] == '-') : text;
     size_t len = strspn(digits, "0123456789");
     if (len == 0 || len > 19 || digits[len])
-        return wf_fail(err, WF_INVALID_ARGUMENT, "\"%s\" is no incident such as INC-42", text);
+        return wf_fail(err, WF_INVALID_ARGUMENT, "\"%s\" is no %s such as %s-42", text, what,
+                       prefix);
     char id[32];
-    snprintf(id, sizeof id, "INC-%s", digits);
+    snprintf(id, sizeof id, "%s-%s", prefix, digits);
     return set_string(at, id, err);
 }
 
@@ -278,7 +281,9 @@ static int set_scalar(ProtobufCMessage *msg, const ProtobufCFieldDescriptor *f,
     int rc, value;
     switch (f->type) {
     case PROTOBUF_C_TYPE_STRING:
-        return kind == WF_PARAM_INCIDENT ? set_incident(member(msg, f), text, err)
+        if (kind == WF_PARAM_ALERT)
+            return set_id(member(msg, f), "alert", "ALT", text, err);
+        return kind == WF_PARAM_INCIDENT ? set_id(member(msg, f), "incident", "INC", text, err)
                                          : set_string(member(msg, f), text, err);
     case PROTOBUF_C_TYPE_BOOL:
         *(protobuf_c_boolean *)member(msg, f) = strcmp(text, "true") == 0;
@@ -340,6 +345,20 @@ static ProtobufCMessage **first(ProtobufCMessage *msg, const ProtobufCFieldDescr
     return *list;
 }
 
+static int append_form(ProtobufCMessage *msg, const ProtobufCFieldDescriptor *f, const char *text,
+                       struct wf_err *err)
+{
+    size_t *n = (size_t *)((char *)msg + f->quantifier_offset);
+    ProtobufCMessage ***list = member(msg, f);
+    ProtobufCMessage **grown = realloc(*list, (*n + 1) * sizeof *grown);
+    if (!grown)
+        return no_memory(err);
+    *list = grown;
+    if (!(grown[*n] = new_message(f->descriptor)))
+        return no_memory(err);
+    return wf_cli_form_read(grown[(*n)++], text, err);
+}
+
 int wf_cli_request_set(ProtobufCMessage *msg, const char *path, enum wf_cli_kind kind,
                        const char *text, struct wf_err *err)
 {
@@ -361,7 +380,7 @@ int wf_cli_request_set(ProtobufCMessage *msg, const char *path, enum wf_cli_kind
     if (!wf_utf8_valid(text, strlen(text)))
         return wf_fail(err, WF_INVALID_ARGUMENT, "the text is not UTF-8");
     if (f->label == PROTOBUF_C_LABEL_REPEATED)
-        return append_list(msg, f, text, err);
+        return (kind == WF_PARAM_FORM ? append_form : append_list)(msg, f, text, err);
     return kind == WF_PARAM_ROLE ? set_role(msg, f, text, err)
                                  : set_scalar(msg, f, kind, text, err);
 }
@@ -389,7 +408,9 @@ static int put_mask(ProtobufCMessage *msg, const char *path, struct wf_err *err)
 static int set_param(ProtobufCMessage *msg, const struct wf_cli_param *p, const char *text,
                      struct wf_err *err)
 {
-    int rc = wf_cli_request_set(msg, p->field, p->kind, text, err);
+    bool clears = p->none && strcmp(text, p->none) == 0;
+    int rc =
+        clears ? WF_OK : wf_cli_request_set(msg, p->field, p->kind, p->off ? "false" : text, err);
     return rc == WF_OK && !p->key ? put_mask(msg, p->field, err) : rc;
 }
 

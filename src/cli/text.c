@@ -10,11 +10,13 @@
 #include "base/hash.h"
 #include "base/utf8.h"
 #include "cli/args.h"
+#include "cli/form.h"
 #include "google/protobuf/timestamp.pb-c.h"
 #include "proto/names.h"
 #include "proto/time.h"
 #include "watchfire/v1/common.pb-c.h"
 #include "watchfire/v1/incident.pb-c.h"
+#include "watchfire/v1/policy.pb-c.h"
 
 enum { VALUE_MAX = 64 * 1024 };
 enum { SECOND = 1000, MINUTE = 60 * SECOND, HOUR = 60 * MINUTE, DAY = 24 * HOUR };
@@ -143,6 +145,8 @@ static void put_message(struct wf_buf *out, const ProtobufCMessage *m, wf_unix_m
     } else if (m->descriptor == &wf__actor__descriptor) {
         const char *name = ((const Wf__Actor *)m)->name;
         wf_text_clean(out, name, strlen(name), true);
+    } else {
+        wf_cli_form_write(out, m);
     }
 }
 
@@ -201,10 +205,21 @@ static size_t value_size(ProtobufCType type)
     }
 }
 
+// True for a duration in something that people configure. It is not rounded.
+static bool is_set_duration(const ProtobufCMessage *msg, const ProtobufCFieldDescriptor *f)
+{
+    return f->descriptor == &google__protobuf__duration__descriptor && wf_text_sub(msg, f) &&
+           protobuf_c_message_descriptor_get_field_by_name(msg->descriptor, "manager");
+}
+
 void wf_text_field(struct wf_buf *out, const ProtobufCMessage *msg,
                    const ProtobufCFieldDescriptor *f, wf_unix_ms now, enum wf_text_time form)
 {
     const void *at = member(msg, f);
+    if (is_set_duration(msg, f)) {
+        wf_cli_form_duration(out, wf_duration_ms((const void *)wf_text_sub(msg, f)));
+        return;
+    }
     if (f->label != PROTOBUF_C_LABEL_REPEATED) {
         put_value(out, f, at, now, form);
         return;
@@ -212,7 +227,7 @@ void wf_text_field(struct wf_buf *out, const ProtobufCMessage *msg,
     const char *items = *(const char *const *)at;
     for (size_t i = 0; i < count(msg, f); i++) {
         if (i > 0)
-            wf_buf_puts(out, ", ");
+            wf_buf_puts(out, f->descriptor == &wf__policy_step__descriptor ? " > " : ", ");
         put_value(out, f, items + i * value_size(f->type), now, form);
     }
 }

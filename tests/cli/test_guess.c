@@ -39,7 +39,12 @@ static void first_guesses_get_the_line_to_paste(void **state)
     (void)state;
     assert_meant("declare Routing down -s sev1",
                  "  watchfire incident declare Routing down -s sev1\n");
-    assert_meant("resolve 2", "  watchfire incident resolve 2\n");
+    assert_meant("resolve 2", "  watchfire incident resolve 2\n"
+                              "  watchfire alert resolve 2\n");
+    assert_meant("resolve ALT-2", "  watchfire alert resolve ALT-2\n");
+    assert_meant("ack 4", "  watchfire alert ack 4\n");
+    assert_meant("alert 4", "  watchfire alert show 4\n");
+    assert_meant("prove 4", "  watchfire page prove 4\n");
     assert_meant("accept 2", "  watchfire ic accept 2\n");
     assert_meant("2", "  watchfire brief 2\n");
     assert_meant("add user dana", "  watchfire user add dana\n");
@@ -55,7 +60,8 @@ static void first_guesses_get_the_line_to_paste(void **state)
     assert_meant("task 2 restart it", "  watchfire task add 2 restart it\n");
     assert_meant("incidnet list", "  watchfire incident list\n");
     assert_meant("incident lst", "  watchfire incident list\n");
-    assert_meant("--timeout 5s resolve", "  watchfire --timeout 5s incident resolve\n");
+    assert_meant("--timeout 5s resolve", "  watchfire --timeout 5s incident resolve\n"
+                                         "  watchfire --timeout 5s alert resolve\n");
 }
 
 static void who_cannot_be_understood_is_shown_the_help(void **state)

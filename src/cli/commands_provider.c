@@ -1,0 +1,106 @@
+// SPDX-License-Identifier: Apache-2.0
+// The table: providers.
+#include "cli/command_params.h"
+#include "cli/runs.h"
+#include "watchfire/v1/provider.pb-c.h"
+
+#define PROVIDER_CALL(m) .service = &wf__provider_service__descriptor, .method = m
+#define PROVIDER_FLAGS                                                                             \
+    FLAG("url", 0, "provider.url", STRING,                                                         \
+         "its server (the channel's usual one); everybody can read it"),                           \
+        FLAG("account", 0, "provider.account", STRING, "the account or user name there"),          \
+        FLAG("sender", 0, "provider.sender", STRING,                                               \
+             "the number or address that messages come from"),                                     \
+        FLAG("program", 0, "provider.program", STRING,                                             \
+             "for exec: its name in the nodes' pager.programs"),                                   \
+        FLAG("region", 0, "provider.regions", LIST, "nodes of these regions send first"),          \
+        FLAG("rank", 0, "provider.rank", NUMBER, "the least of a channel is tried first (0)"),     \
+        FLAG("one-way", 0, "provider.one_way", BOOL, "replies do not come back"),                  \
+        FLAG("display", 'd', "provider.display_name", STRING, "its name for people")
+
+static const struct wf_cli_command commands[] = {
+    {.noun = "provider",
+     .verb = "list",
+     .alias = "ls",
+     .summary = "Providers by name",
+     PROVIDER_CALL("ListProviders"),
+     .params = PARAMS(PAGE_FLAGS),
+     .view = "providers",
+     .id = "providers.name"},
+    {.noun = "provider",
+     .verb = "show",
+     .alias = "get",
+     .summary = "One provider",
+     PROVIDER_CALL("GetProvider"),
+     .params = PARAMS(ARG("PROVIDER", "name", STRING, "its name"), STALE_FLAG),
+     .view = "provider",
+     .id = "provider.name"},
+    {.noun = "provider",
+     .verb = "create",
+     .alias = "new add",
+     .summary = "Make a provider",
+     PROVIDER_CALL("CreateProvider"),
+     .params =
+         PARAMS(ARG("PROVIDER", "provider.name", STRING, "its name, which stays: \"twilio-us\""),
+                ARG("CHANNEL", "provider.channel", ENUM, "what it carries"), PROVIDER_FLAGS),
+     .view = "provider",
+     .id = "provider.name",
+     .done = "{provider.name} is there, and carries {provider.channel}",
+     .next = "if it needs a token or password: watchfire provider secret "
+             "{provider.name}\nwatchfire contact add {provider.channel} ADDRESS"},
+    {.noun = "provider",
+     .verb = "update",
+     .alias = "set edit",
+     .summary = "Change a provider",
+     PROVIDER_CALL("UpdateProvider"),
+     .params = PARAMS(KEY_ARG("PROVIDER", "provider.name", STRING, "its name"),
+                      OFF_FLAG("two-way", "provider.one_way", "replies come back"), PROVIDER_FLAGS),
+     .view = "provider",
+     .id = "provider.name"},
+    {.noun = "provider",
+     .verb = "secret",
+     .summary = "Set its token or password: asks for it, or reads standard input",
+     PROVIDER_CALL("SetProviderSecret"),
+     .params = PARAMS(ARG("PROVIDER", "name", STRING, "its name"),
+                      FLAG("clear", 0, NULL, BOOL, "it needs no secret any more")),
+     .done = "The secret of {PROVIDER} is changed",
+     .run = wf_cli_run_secret},
+    {.noun = "provider",
+     .verb = "disable",
+     .summary = "Send nothing through it",
+     PROVIDER_CALL("UpdateProvider"),
+     .params = PARAMS(KEY_ARG("PROVIDER", "provider.name", STRING, "its name")),
+     .presets = PRESETS({"provider.disabled", "true"}),
+     .view = "provider",
+     .id = "provider.name",
+     .done = "{provider.name} is disabled",
+     .next = "watchfire provider enable {provider.name}"},
+    {.noun = "provider",
+     .verb = "enable",
+     .summary = "Send through it again",
+     PROVIDER_CALL("UpdateProvider"),
+     .params = PARAMS(KEY_ARG("PROVIDER", "provider.name", STRING, "its name")),
+     .presets = PRESETS({"provider.disabled", "false"}),
+     .view = "provider",
+     .id = "provider.name",
+     .done = "{provider.name} is enabled"},
+    {.noun = "provider",
+     .verb = "delete",
+     .alias = "rm remove",
+     .summary = "Delete a provider",
+     PROVIDER_CALL("DeleteProvider"),
+     .params = PARAMS(ARG("PROVIDER", "name", STRING, "its name")),
+     .traits = WF_CLI_CONFIRM,
+     .warning = "{PROVIDER} will be gone with its secret, and carries no more pages",
+     .done = "{PROVIDER} is deleted"},
+    {0},
+};
+
+const struct wf_cli_part wf_cli_provider = {
+    .nouns = NOUNS({"provider", NULL, "Providers: the accounts that carry pages"}),
+    .commands = commands,
+    .tables = TABLES(
+        {&wf__provider__descriptor,
+         COLUMNS(TEXT("NAME", "name"), TEXT("CHANNEL", "channel"), NUMBER("RANK", "rank"),
+                 TEXT("REGIONS", "regions"), TEXT("DISABLED", "disabled"),
+                 {.header = "THROUGH", .path = "url", .otherwise = {"program", "sender"}})})};

@@ -1,0 +1,137 @@
+// SPDX-License-Identifier: Apache-2.0
+// The table: services and their routing keys.
+#include "cli/command_params.h"
+#include "cli/runs.h"
+#include "watchfire/v1/service.pb-c.h"
+
+#define SERVICE_CALL(m) .service = &wf__service_service__descriptor, .method = m
+#define SERVICE_FLAGS                                                                              \
+    FLAG("policy", 'p', "service.policy", STRING,                                                  \
+         "its escalation policy; without one nobody is paged"),                                    \
+        FLAG("runbook", 'r', "service.runbook_url", STRING, "a link to what to do"),               \
+        FLAG("team", 't', "service.team", STRING, "the team that owns it"),                        \
+        FLAG("urgent-from", 0, "service.urgent_from", ENUM,                                        \
+             "less severe alerts have low urgency"),                                               \
+        FLAG("ack-timeout", 0, "service.ack_timeout", MINUTES,                                     \
+             "an acknowledged alert pages again after this (30m)"),                                \
+        CLEARABLE_FLAG("idle-timeout", "service.idle_timeout", MINUTES, "never",                   \
+                       "resolve an alert that is not repeated for so long (never)"),               \
+        FLAG("manager", 'm', "service.manager", STRING, "who answers for it (who makes it)"),      \
+        FLAG("display", 'd', "service.display_name", STRING, "its name for people")
+
+static const struct wf_cli_command commands[] = {
+    {.noun = "service",
+     .verb = "list",
+     .alias = "ls",
+     .summary = "Services by name",
+     SERVICE_CALL("ListServices"),
+     .params = PARAMS(PAGE_FLAGS),
+     .view = "services",
+     .id = "services.name"},
+    {.noun = "service",
+     .verb = "show",
+     .alias = "get",
+     .summary = "One service",
+     SERVICE_CALL("GetService"),
+     .params = PARAMS(ARG("SERVICE", "name", STRING, "its name"), STALE_FLAG),
+     .view = "service",
+     .id = "service.name"},
+    {.noun = "service",
+     .verb = "create",
+     .alias = "new add",
+     .summary = "Make a service",
+     SERVICE_CALL("CreateService"),
+     .params = PARAMS(ARG("SERVICE", "service.name", STRING, "its name, which stays: \"router\""),
+                      SERVICE_FLAGS),
+     .view = "service",
+     .id = "service.name",
+     .done = "{service.name} is there; {service.manager} manages it",
+     .next = "watchfire key create {service.name}\nwatchfire simulate --service {service.name}"},
+    {.noun = "service",
+     .verb = "update",
+     .alias = "set edit",
+     .summary = "Change a service",
+     SERVICE_CALL("UpdateService"),
+     .params = PARAMS(KEY_ARG("SERVICE", "service.name", STRING, "its name"), SERVICE_FLAGS),
+     .view = "service",
+     .id = "service.name"},
+    {.noun = "service",
+     .verb = "maintenance",
+     .alias = "silence",
+     .summary = "New alerts of a service page nobody for a while",
+     SERVICE_CALL("UpdateService"),
+     .params = PARAMS(KEY_ARG("SERVICE", "service.name", STRING, "its name"),
+                      NEED_FLAG("until", 0, "service.maintenance_ends_at", WHEN,
+                                "until then: 18:00, 2h, 2026-12-24T18:00"),
+                      FLAG("from", 0, "service.maintenance_starts_at", WHEN, "from then on (now)")),
+     .presets = PRESETS({"update_mask.paths", "maintenance_starts_at"}),
+     .view = "service",
+     .id = "service.name",
+     .done = "The maintenance of {service.name} ends {service.maintenance_ends_at}",
+     .next = "to end it early: watchfire service resume {service.name}"},
+    {.noun = "service",
+     .verb = "resume",
+     .summary = "End the maintenance; alerts that are still open page now",
+     SERVICE_CALL("UpdateService"),
+     .params = PARAMS(KEY_ARG("SERVICE", "service.name", STRING, "its name")),
+     .presets = PRESETS({"update_mask.paths", "maintenance_starts_at,maintenance_ends_at"}),
+     .view = "service",
+     .id = "service.name",
+     .done = "{service.name} pages again"},
+    {.noun = "service",
+     .verb = "delete",
+     .alias = "rm remove",
+     .summary = "Delete a service",
+     SERVICE_CALL("DeleteService"),
+     .params = PARAMS(ARG("SERVICE", "name", STRING, "its name")),
+     .traits = WF_CLI_CONFIRM,
+     .warning = "{SERVICE} will be gone, and its routing keys stop working",
+     .done = "{SERVICE} is deleted"},
+    {.noun = "key",
+     .verb = "create",
+     .alias = "new add",
+     .summary = "Make a routing key; its secret is shown once",
+     SERVICE_CALL("CreateRoutingKey"),
+     .params = PARAMS(ARG("SERVICE", "service", STRING, "whose alerts it sends"),
+                      OPT_ARG("NAME", "name", STRING, "who uses it: \"prometheus-fra\""),
+                      FLAG("import", 0, NULL, BOOL,
+                           "keep the key of another pager: asks for it, or reads standard input")),
+     .view = "key",
+     .id = "secret",
+     .done = "{key.id} for {key.service}:\n{secret}",
+     .run = wf_cli_run_key},
+    {.noun = "key",
+     .verb = "list",
+     .alias = "ls",
+     .summary = "Routing keys, without their secrets",
+     SERVICE_CALL("ListRoutingKeys"),
+     .params = PARAMS(OPT_ARG("SERVICE", "service", STRING, "only its keys"), PAGE_FLAGS),
+     .view = "keys",
+     .id = "keys.id"},
+    {.noun = "key",
+     .verb = "delete",
+     .alias = "rm remove revoke",
+     .summary = "Delete a routing key",
+     SERVICE_CALL("DeleteRoutingKey"),
+     .params = PARAMS(ARG("KEY", "id", STRING, "\"key-3\"")),
+     .traits = WF_CLI_CONFIRM,
+     .warning = "{KEY} will stop working at once: alerts that come with it page nobody",
+     .done = "{KEY} is deleted"},
+    {0},
+};
+
+const struct wf_cli_part wf_cli_service = {
+    .nouns = NOUNS({"service", "svc", "Services: what alerts are about; maintenance"},
+                   {"key", NULL, "Routing keys, with which monitoring sends alerts"}),
+    .commands = commands,
+    .tables = TABLES(
+        {&wf__service__descriptor,
+         COLUMNS(TEXT("NAME", "name"), {.header = "POLICY", .path = "policy", .empty = "(none)"},
+                 TEXT("TEAM", "team"), TEXT("MANAGER", "manager"),
+                 AGO("MAINTENANCE ENDS", "maintenance_ends_at"))},
+        {&wf__routing_key__descriptor,
+         COLUMNS(
+             TEXT("ID", "id"), TEXT("SERVICE", "service"), TEXT("BY", "created_by"),
+             AGO("MADE", "created_at"),
+             {.header = "USED", .path = "last_used_at", .time = WF_TIME_RELATIVE, .empty = "never"},
+             TEXT("NAME", "name"))})};

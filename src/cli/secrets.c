@@ -1,0 +1,80 @@
+// SPDX-License-Identifier: Apache-2.0
+// Secrets of providers, and routing keys. They are read from the terminal or standard input, since
+// everybody on a machine can read a command line.
+#include <openssl/evp.h>
+#include <string.h>
+
+#include "base/limits.h"
+#include "cli/cli.h"
+#include "cli/request.h"
+#include "cli/runs.h"
+#include "cli/text.h"
+
+static int read_secret(struct wf_cli *cli, ProtobufCMessage *request, struct wf_err *err)
+{
+    char text[WF_SECRET_MAX + 4] = ""; // with CR, LF, a byte too many, and NUL
+    size_t n = 0;
+    int rc;
+    if (!cli->terminal_in)
+        n = fread(text, 1, sizeof text - 1, cli->in);
+    else if (EVP_read_pw_string(text, sizeof text - 1, "Secret (not shown): ", 0) == 0)
+        n = strlen(text);
+    while (n > 0 && (text[n - 1] == '\n' || text[n - 1] == '\r'))
+        text[--n] = '\0';
+    if (n == 0 || ferror(cli->in))
+        rc = wf_fail(err, WF_INVALID_ARGUMENT,
+                     "no secret was read: type it, or give it on standard input");
+    else if (n > WF_SECRET_MAX || strcspn(text, "\r\n") != n)
+        rc = wf_fail(err, WF_INVALID_ARGUMENT, "the secret must be one line of at most %d bytes",
+                     WF_SECRET_MAX);
+    else
+        rc = wf_cli_request_set(request, "secret", WF_PARAM_STRING, text, err);
+    OPENSSL_cleanse(text, sizeof text);
+    return rc;
+}
+
+static int run(struct wf_cli *cli, bool with_secret, wf_cli_show_fn show)
+{
+    ProtobufCMessage *request;
+    struct wf_err err;
+    int code = wf_cli_request(cli, &request);
+    if (code != WF_CLI_EXIT_OK)
+        return code;
+    if (!with_secret || read_secret(cli, request, &err) == WF_OK)
+        return wf_cli_run_request(cli, request, show);
+    protobuf_c_message_free_unpacked(request, NULL);
+    return wf_cli_report_local(cli, &err);
+}
+
+int wf_cli_run_secret(struct wf_cli *cli)
+{
+    return run(cli, !wf_cli_args_get(&cli->args, "clear"), wf_cli_show);
+}
+
+// Show a new key with the command that sends a first alert.
+static int show_key(struct wf_cli *cli, const ProtobufCMessage *response)
+{
+    int code = wf_cli_show(cli, response);
+    if (cli->quiet || cli->printer.format != WF_PRINT_HUMAN)
+        return code;
+    struct wf_buf line;
+    wf_buf_init(&line, WF_COMMAND_MAX);
+    wf_buf_printf(&line, "curl 'https://%s/v2/enqueue' \\\n  --cacert ", cli->config.endpoints[0]);
+    wf_text_quote(&line, cli->config.ca);
+    wf_buf_puts(&line,
+                " \\\n  -H content-type:application/json -d '{\"event_action\":\"trigger\",\n");
+    wf_text_fill(&line, "  \"routing_key\":\"{secret}\",\n", response, &cli->args, 0);
+    wf_buf_puts(
+        &line,
+        "  \"payload\":{\"summary\":\"A test\",\"source\":\"curl\",\"severity\":\"critical\"}}'");
+    wf_cli_hint(cli, "keep it now, it is not shown again; this pages for {key.service}:", response);
+    const char *s = wf_buf_cstr(&line);
+    fprintf(cli->err, "%s\n", s ? s : "");
+    wf_buf_free(&line);
+    return code;
+}
+
+int wf_cli_run_key(struct wf_cli *cli)
+{
+    return run(cli, wf_cli_args_get(&cli->args, "import") != NULL, show_key);
+}
