@@ -213,6 +213,15 @@
 #define WF_VOICE_RECEIPT_S    120
 #define WF_PUSHOVER_RECEIPT_S 600
 
+// --- watchfire event (cli/) ---------------------------------------------------------------------
+// Events that wait in a spool: one every ten seconds, through a day without a cluster.
+#define WF_SPOOL_MAX 10000
+// One of them. Its texts are cut so that they fit also if JSON escapes every byte.
+#define WF_SPOOL_EVENT_MAX (64 * 1024)
+// One node gets this long, and all together that long: Nagios kills a command after 30 seconds.
+#define WF_EVENT_TRY_MS 5000
+#define WF_EVENT_MS     20000
+
 // --- commands and replication ------------------------------------------------------------------
 // Depth of nested messages. Our deepest, an event with a role with an offer with a time, has 5.
 #define WF_PROTO_DEPTH_MAX 16

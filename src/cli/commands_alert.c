@@ -6,6 +6,11 @@
 
 #define ALERT_CALL(m) .service = &wf__alert_service__descriptor, .method = m
 #define ALERT_ARG     ARG("ALERT", "alert_id", ALERT, "the alert, \"ALT-42\" or 42")
+#define ACKNOWLEDGE                                                                                \
+    ALERT_CALL("AcknowledgeAlert"), .params = PARAMS(ALERT_ARG), .view = "alert",                  \
+                                    .id = "alert.id",                                              \
+                                    .done = "You are on {alert.id}: {alert.signal.summary}",       \
+                                    .next = "when it is over: watchfire alert resolve {alert.id}"
 
 static const struct wf_cli_command commands[] = {
     {.noun = "alert",
@@ -50,12 +55,7 @@ static const struct wf_cli_command commands[] = {
      .verb = "ack",
      .alias = "acknowledge coming",
      .summary = "Say that you are on it, or that you come",
-     ALERT_CALL("AcknowledgeAlert"),
-     .params = PARAMS(ALERT_ARG),
-     .view = "alert",
-     .id = "alert.id",
-     .done = "You are on {alert.id}: {alert.signal.summary}",
-     .next = "when it is over: watchfire alert resolve {alert.id}"},
+     ACKNOWLEDGE},
     {.noun = "alert",
      .verb = "snooze",
      .alias = "later",
@@ -83,6 +83,7 @@ static const struct wf_cli_command commands[] = {
      .view = "alert",
      .id = "alert.id",
      .done = "{alert.id} is resolved"},
+    {.noun = "ack", .summary = "Short for: alert ack", ACKNOWLEDGE},
     {.noun = "page",
      .verb = "call",
      .summary = "Call people by hand (also: watchfire page WHO WHY)",
@@ -115,6 +116,24 @@ static const struct wf_cli_command commands[] = {
                       STALE_FLAG),
      .view = "people",
      .id = "people.user"},
+    {.noun = "event",
+     .summary = "Send an event from Nagios, Icinga or cron, through a spool",
+     .params = PARAMS(
+         FLAG("routing-key", 'k', NULL, STRING,
+              "the service's key; @FILE reads it from a file (WATCHFIRE_ROUTING_KEY)"),
+         FLAG("action", 'a', NULL, STRING,
+              "trigger, acknowledge, resolve, or Nagios' notification type (trigger)"),
+         FLAG("dedup", 0, NULL, STRING, "events with the same text are one alert: \"db1/disk\""),
+         FLAG("summary", 0, NULL, STRING, "what is wrong, in one line"),
+         FLAG("severity", 's', NULL, STRING,
+              "critical, error, warning, info, or Nagios' state (error)"),
+         FLAG("source", 0, NULL, STRING, "the machine at fault (this one)"),
+         FLAG("details", 0, NULL, STRING, "more about it"),
+         FLAG("url", 0, NULL, STRING, "where to look"),
+         FLAG("spool", 0, NULL, STRING,
+              "where events wait (WATCHFIRE_SPOOL, ~/.local/state/watchfire/spool)"),
+         FLAG("flush", 0, NULL, BOOL, "only send the events that wait")),
+     .run = wf_cli_run_event},
     {0},
 };
 

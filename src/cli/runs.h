@@ -20,6 +20,7 @@ int wf_cli_run_prove(struct wf_cli *cli);
 int wf_cli_run_policy(struct wf_cli *cli);
 int wf_cli_run_key(struct wf_cli *cli);
 int wf_cli_run_secret(struct wf_cli *cli);
+int wf_cli_run_event(struct wf_cli *cli);
 int wf_cli_run_user_set(struct wf_cli *cli);
 int wf_cli_run_user_remove(struct wf_cli *cli);
 int wf_cli_run_log(struct wf_cli *cli);

@@ -1,8 +1,10 @@
 // SPDX-License-Identifier: Apache-2.0
 // Secrets of providers, and routing keys. They are read from the terminal or standard input, since
 // everybody on a machine can read a command line.
-#include <openssl/evp.h>
+#include <openssl/crypto.h>
 #include <string.h>
+#include <termios.h>
+#include <unistd.h>
 
 #include "base/limits.h"
 #include "cli/cli.h"
@@ -10,15 +12,33 @@
 #include "cli/runs.h"
 #include "cli/text.h"
 
+// Read a line without echo, and return its length. Ctrl-C ends the line and gives 0: as a signal it
+// would leave the terminal without echo.
+static size_t ask(struct wf_cli *cli, char *text, size_t size)
+{
+    struct termios before, hidden;
+    int fd = fileno(cli->in);
+    if (tcgetattr(fd, &before) != 0)
+        return 0;
+    hidden = before;
+    hidden.c_lflag &= ~(tcflag_t)(ECHO | ISIG);
+    hidden.c_cc[VEOL] = before.c_cc[VINTR];
+    if (tcsetattr(fd, TCSAFLUSH, &hidden) != 0)
+        return 0;
+    fputs("Secret (not shown): ", cli->err);
+    fflush(cli->err);
+    ssize_t n = read(fd, text, size);
+    tcsetattr(fd, TCSAFLUSH, &before);
+    fputc('\n', cli->err);
+    return n > 0 && (cc_t)text[n - 1] != before.c_cc[VINTR] ? (size_t)n : 0;
+}
+
 static int read_secret(struct wf_cli *cli, ProtobufCMessage *request, struct wf_err *err)
 {
     char text[WF_SECRET_MAX + 4] = ""; // with CR, LF, a byte too many, and NUL
-    size_t n = 0;
+    size_t n = cli->terminal_in ? ask(cli, text, sizeof text - 1)
+                                : fread(text, 1, sizeof text - 1, cli->in);
     int rc;
-    if (!cli->terminal_in)
-        n = fread(text, 1, sizeof text - 1, cli->in);
-    else if (EVP_read_pw_string(text, sizeof text - 1, "Secret (not shown): ", 0) == 0)
-        n = strlen(text);
     while (n > 0 && (text[n - 1] == '\n' || text[n - 1] == '\r'))
         text[--n] = '\0';
     if (n == 0 || ferror(cli->in))

@@ -30,6 +30,9 @@ struct fake_node {
     struct wf_http_server *http;
     struct wf_listener *listener;
     struct wf_http_times times;
+    struct wf_http_route route;
+    void (*answer)(void *ctx, struct wf_request *r, const char *const *parts);
+    struct wf_routes routes;
 };
 
 static uv_mutex_t answering; // held while a test's function answers
@@ -58,7 +61,11 @@ static void on_call(void *ctx, struct wf_call *call)
 static void on_begin(void *ctx, struct wf_exchange *ex)
 {
     struct fake_node *n = ctx;
-    if (!wf_rpc_server_begin(n->rpc, ex))
+    if (wf_rpc_server_begin(n->rpc, ex))
+        return;
+    if (n->routes.rows)
+        wf_routes_begin(&n->routes, ex);
+    else
         wf_exchange_reply(ex, 404, "text/plain", "no", 2, NULL, 0);
 }
 
@@ -94,9 +101,12 @@ static void on_async(uv_async_t *async)
 static void serve(struct fake_node *n)
 {
     static const char *const services[] = {
-        "watchfire.v1.IncidentService", "watchfire.v1.LogService",  "watchfire.v1.ClusterService",
-        "watchfire.v1.AccessService",   "watchfire.v1.UserService", "watchfire.v1.StatusService",
-        "watchfire.v1.ScheduleService"};
+        "watchfire.v1.IncidentService", "watchfire.v1.LogService",
+        "watchfire.v1.ClusterService",  "watchfire.v1.AccessService",
+        "watchfire.v1.UserService",     "watchfire.v1.StatusService",
+        "watchfire.v1.ScheduleService", "watchfire.v1.AlertService",
+        "watchfire.v1.ContactService",  "watchfire.v1.ServiceService",
+        "watchfire.v1.ProviderService"};
     struct wf_err err;
     struct wf_schema_source source = wf_schema_embedded();
     WF_ASSERT(wf_schema_new(&source, &n->schema, &err) == WF_OK);
@@ -179,6 +189,29 @@ void fake_node_age(struct fake_node *n, unsigned ms)
                                       .keepalive_wait = WF_KEEPALIVE_WAIT_MS,
                                       .max_age = ms};
     fake_node_do(n, set_age, n);
+}
+
+static void on_route(void *ctx, struct wf_request *r, const char *const *parts)
+{
+    struct fake_node *n = ctx;
+    uv_mutex_lock(&answering);
+    n->answer(n->ctx, r, parts);
+    uv_mutex_unlock(&answering);
+}
+
+static void set_route(void *ctx)
+{
+    struct fake_node *n = ctx;
+    n->routes = (struct wf_routes){
+        .rows = &n->route, .n = 1, .requests = wf_rpc_server_requests(n->rpc), .ctx = n};
+}
+
+void fake_node_route(struct fake_node *n, const struct wf_http_route *route)
+{
+    n->route = *route;
+    n->route.fn = on_route;
+    n->answer = route->fn;
+    fake_node_do(n, set_route, n);
 }
 
 void fake_node_stop(struct fake_node *n)

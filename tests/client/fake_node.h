@@ -4,6 +4,7 @@
 #ifndef WF_TESTS_FAKE_NODE_H
 #define WF_TESTS_FAKE_NODE_H
 
+#include "http/routes.h"
 #include "rpc/call.h"
 #include "testcert.h"
 
@@ -27,6 +28,9 @@ void fake_node_stop(struct fake_node *n);
 
 // Have run(ctx) called on the node's thread, soon, and wait for it.
 void fake_node_do(struct fake_node *n, void (*run)(void *ctx), void *ctx);
+
+// Serve this route, too, whose function gets the node's ctx. Before the first connection.
+void fake_node_route(struct fake_node *n, const struct wf_http_route *route);
 
 // Connections grow so old from now on. Before the first one.
 void fake_node_age(struct fake_node *n, unsigned ms);
