@@ -457,6 +457,28 @@
 #define WF_SECOND_LOOKS 200
 #define WF_DRAIN_MS     10000 // time for running calls to finish when a node stops
 
+// --- what outsiders send (intake/, api/visit.h) ------------------------------------------------
+#define WF_EVENT_BYTES_MAX (512 * 1024) // a body with one alert, as PagerDuty has it
+#define WF_DEDUP_KEY_MAX   255          // characters, as PagerDuty has it
+// A webhook's body has a whole group of alerts, some thousands at most, and a ping's a job's output.
+// Only those of a known routing key are parsed, one at a time.
+#define WF_HOOK_BYTES_MAX  (2 * 1024 * 1024)
+#define WF_HOOK_MEMORY_MAX (16 * WF_HOOK_BYTES_MAX)
+// A form: Twilio's have about thirty fields, and an SMS of 1600 characters with escapes.
+#define WF_FORM_BYTES_MAX  (32 * 1024)
+#define WF_FORM_FIELDS_MAX 128
+#define WF_LINK_PAGE_MAX   20000 // the page behind a link: five seconds at WF_SLOWEST
+// Alerts and answers that one front has under way in the cluster, beside WF_CALLS_AT_WORK. A
+// responder's call waits for no more of them.
+#define WF_VISITS_AT_WORK 512
+// Memory of those that wait. One sender may hold at most as much as is left for the others: several
+// of the largest bodies.
+#define WF_VISIT_BYTES_MAX (32 * 1024 * 1024)
+// Bytes of them that a front gets into the log while disks are short, at once and each second.
+// People are still paged, and no flood takes the room that the cluster itself needs.
+#define WF_VISIT_RESERVE      (128 * 1024)
+#define WF_VISIT_RESERVE_RATE 256
+
 // --- the node's own record ---------------------------------------------------------------------
 #define WF_LOG_FIELDS_MAX 24
 #define WF_LOG_LINE_MAX   4096 // a single write(2) of at most PIPE_BUF is not split

@@ -40,6 +40,7 @@
     X(counter, failed, "watchfire_tls_handshakes_failed", "", "TLS handshakes failed") \
     X(counter, refused, "watchfire_tls_certificates_refused", "", "Peers turned away for their certificate") \
     X(counter, queued, "watchfire_tls_handshakes_queued", "", "TLS handshakes that had to wait for others") \
+    X(gauge, open_public, "watchfire_public_connections", "", "Connections open at the public listener") \
     X(gauge, open, "watchfire_connections", "", "Connections open")
 
 #define WF_HTTP_METRICS(X) \
@@ -61,6 +62,10 @@
     X(counter, refused, "watchfire_calls_refused", "", "Calls refused because of who asked") \
     X(counter, reads_shared, "watchfire_reads_shared", "", "Reads that shared the proof of another one") \
     X(counter, slow, "watchfire_watches_slow", "", "Watch streams ended because their reader was too slow") \
+    X(counter, intake_accepted, "watchfire_intake_accepted", "", "Requests of monitoring systems that were carried out") \
+    X(counter, intake_refused, "watchfire_intake_refused", "", "Requests of monitoring systems with a wrong key or body, which are not sent again") \
+    X(counter, intake_put_off, "watchfire_intake_put_off", "", "Requests of monitoring systems that were told to try again") \
+    X(counter, callbacks_refused, "watchfire_callbacks_refused", "", "Callbacks of providers with a wrong address or signature") \
     X(gauge, subscribers, "watchfire_watches", "", "Watch streams now") \
     X(counter, queue_full, "watchfire_limit_hits", "limit=\"asks\"", "Times a limit was hit")
 
@@ -133,6 +138,7 @@
 
 #define WF_CERTIFICATE_METRICS(X) \
     X(gauge, expires_in, "watchfire_certificate_expires_in_seconds", "", "Seconds until the node's certificate ends") \
+    X(gauge, public_expires_at, "watchfire_public_certificate_expires_at_seconds", "", "When the public certificate ends, in seconds since 1970; absent without one") \
     X(counter, reload_failures, "watchfire_certificate_reload_failures", "", "Times SIGHUP could not load the certificates")
 
 #define WF_LOOP_METRICS(X) \
