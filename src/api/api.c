@@ -311,10 +311,14 @@ void wf_api_serve(struct wf_api *api, struct wf_rpc_server *rpc)
 {
     api->rpc = rpc;
     api->pages = wf_api_pages(api);
-    const struct wf_rule *r, *before = NULL;
-    for (size_t i = 0; (r = wf_rule_at(i)); before = r, i++)
-        if (!before || strcmp(before->service, r->service) != 0)
+    const struct wf_rule *r;
+    for (size_t i = 0; (r = wf_rule_at(i)); i++) {
+        size_t first = 0;
+        while (strcmp(wf_rule_at(first)->service, r->service) != 0)
+            first++;
+        if (first == i)
             wf_rpc_server_handle(rpc, r->service, on_call, api);
+    }
 }
 
 // --- the loop ------------------------------------------------------------------------------------

@@ -18,7 +18,7 @@ enum wf_rule_kind {
 
 struct wf_rule {
     const char *path;
-    const char *service; // such as "watchfire.v1.IncidentService"; its rules are adjacent
+    const char *service; // such as "watchfire.v1.IncidentService"
     int role;            // watchfire.v1.Role; UNSPECIFIED: any known caller
     enum wf_rule_kind kind;
     int command_case; // of Command.request, if the request becomes a command
@@ -67,10 +67,15 @@ void wf_take_snapshot(struct wf_api *api, struct wf_call *call, const struct wf_
 // schedule.c
 void wf_create_schedule(struct wf_api *api, struct wf_call *call, const struct wf_principal *who);
 void wf_update_schedule(struct wf_api *api, struct wf_call *call, const struct wf_principal *who);
-void wf_get_on_call(struct wf_api *api, struct wf_call *call, const struct wf_principal *who,
-                    const Wf__ReadInfo *info);
+// Answers a read whose field "at" is now unless it is given.
+void wf_read_as_of_now(struct wf_api *api, struct wf_call *call, const struct wf_principal *who,
+                       const Wf__ReadInfo *info);
 void wf_get_shifts(struct wf_api *api, struct wf_call *call, const struct wf_principal *who,
                    const Wf__ReadInfo *info);
+// pager.c
+void wf_create_routing_key(struct wf_api *api, struct wf_call *call,
+                           const struct wf_principal *who);
+void wf_create_contact(struct wf_api *api, struct wf_call *call, const struct wf_principal *who);
 // backup.c
 void wf_backup(struct wf_api *api, struct wf_call *call, const struct wf_principal *who);
 // access.c

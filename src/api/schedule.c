@@ -10,6 +10,7 @@
 #include "api/rules.h"
 #include "api/write.h"
 #include "api/zones.h"
+#include "base/assert.h"
 #include "base/log.h"
 #include "pager/plan.h"
 #include "pager/rota.h"
@@ -307,14 +308,23 @@ static wf_unix_ms now_of(struct wf_api *api)
                                                                                       : now;
 }
 
-void wf_get_on_call(struct wf_api *api, struct wf_call *call, const struct wf_principal *who,
-                    const Wf__ReadInfo *info)
+void wf_read_as_of_now(struct wf_api *api, struct wf_call *call, const struct wf_principal *who,
+                       const Wf__ReadInfo *info)
 {
-    Wf__GetOnCallRequest q = *(const Wf__GetOnCallRequest *)wf_call_request(call);
+    union {
+        ProtobufCMessage base;
+        Wf__GetOnCallRequest on_call;
+        Wf__ProveAlertRequest proof;
+        Wf__SimulateAlertRequest simulation;
+    } q;
+    const ProtobufCMessage *asked = wf_call_request(call);
     Google__Protobuf__Timestamp now;
     (void)who;
+    WF_ASSERT(asked->descriptor->sizeof_message <= sizeof q);
+    memcpy(&q, asked, asked->descriptor->sizeof_message);
     wf_timestamp_init(&now, now_of(api));
-    q.at = q.at ? q.at : &now;
+    if (!wf_field_message(asked, "at"))
+        *(Google__Protobuf__Timestamp **)wf_field_at(&q.base, "at") = &now;
     answer(api, call, &q.base, info);
 }
 

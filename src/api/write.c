@@ -206,6 +206,11 @@ static struct wf_ask *build(struct wf_api *api, struct wf_call *call, const stru
         c.m.fingerprint = (ProtobufCBinaryData){sizeof hash, hash};
     }
     c.m.plan = (Wf__SchedulePlan *)(uintptr_t)x->plan;
+    struct wf_view view;
+    if (wf_rule_is_of(rule, "AlertService") || wf_rule_is_of(rule, "ContactService")) {
+        wf_board_view(api->o.port->board, &view);
+        c.m.sender = *view.leader ? view.leader : api->o.node;
+    }
     struct wf_ask *ask = wf_ask_command(&c, on_done, w);
     if (ask)
         ask->own = wf_rule_is_of(rule, "ClusterService");

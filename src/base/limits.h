@@ -181,8 +181,11 @@
 // An attempt without an outcome is followed by another one after this time. Providers answer within
 // a second or two.
 #define WF_ATTEMPT_MS 10000
-// Attempts of one page. With their pauses they last half an hour; the policy has gone on by then.
+// Attempts of one page. With their pauses they last minutes, and the policy goes on meanwhile.
 #define WF_ATTEMPTS_MAX 24
+// A code, test, update or reply gets no new round of providers after more attempts than this.
+#define WF_ATTEMPTS_MINOR 3
+#define WF_PROVIDERS_MAX  8 // of one channel: each gets its turn within those attempts
 // A provider or node that has failed comes last for this long.
 #define WF_FAILED_MS (5 * 60 * 1000)
 // Alerts in one page: some ten milliseconds of the consensus thread. The rest is in the next page.

@@ -269,8 +269,8 @@
       "none of those who were called has a contact that can be paged", \
       "call somebody else, or ring them") \
     X(NOT_OWNER, "PERMISSION_DENIED", \
-      "the contact is somebody else's, or the token has fewer rights than its owner", \
-      "ask whose it is") \
+      "the contact is somebody else's", \
+      "ask its owner") \
     X(NOT_VERIFIED, "FAILED_PRECONDITION", \
       "the contact is disabled, or its code was not entered", \
       "`watchfire contact verify`") \

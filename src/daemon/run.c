@@ -346,6 +346,8 @@ static int prepare(struct run *r, bool bootstrap, struct wf_err *err)
     if (rc == WF_OK)
         rc = open_state(r, err);
     if (rc == WF_OK)
+        wf_state_set_node(r->state, r->config->node.name);
+    if (rc == WF_OK)
         rc = wf_schema_new(&source, &r->schema, err);
     if (rc != WF_OK)
         return rc;

@@ -19,7 +19,9 @@ char *wf_signal_line(struct wf_arena *a, const char *s, size_t max)
 
 bool wf_is_web_url(const char *s)
 {
-    size_t scheme = strncmp(s, "https://", 8) == 0 ? 8 : strncmp(s, "http://", 7) == 0 ? 7 : 0;
+    size_t scheme = strncasecmp(s, "https://", 8) == 0  ? 8
+                    : strncasecmp(s, "http://", 7) == 0 ? 7
+                                                        : 0;
     size_t n = 0;
 
     while ((unsigned char)s[n] > ' ' && s[n] != 0x7f)

@@ -8,20 +8,27 @@
 #include "proto/fields.h"
 #include "proto/validate.h"
 #include "state/access.h"
+#include "state/alert_requests.h"
 #include "state/allowance.h"
+#include "state/answers.h"
 #include "state/audit.h"
 #include "state/cluster.h"
+#include "state/contacts.h"
+#include "state/due.h"
 #include "state/handoff.h"
 #include "state/incident.h"
 #include "state/members.h"
 #include "state/methods.h"
 #include "state/notes.h"
+#include "state/outbox.h"
 #include "state/overrides.h"
 #include "state/principal.h"
+#include "state/provider.h"
 #include "state/refuse.h"
 #include "state/requests.h"
 #include "state/revoked.h"
 #include "state/roles.h"
+#include "state/routing_keys.h"
 #include "state/schedule.h"
 #include "state/sitrep.h"
 #include "state/status.h"
@@ -102,6 +109,8 @@ static void run(struct wf_op *op, const struct rule *rule)
 
     if (wf_need_allowance(op))
         rule->run(op);
+    if (op->pages)
+        wf_due_settle_pages(op);
     if (op->s->meta.last_seq != seq && (op->s->contested || op->s->due_changed))
         wf_roles_heard(op, wf_incident_number(wf_target_of(request_of(op))));
     WF_ASSERT(op->result.code == WF_OK || op->s->meta.last_seq == seq || op->s->db.broken);

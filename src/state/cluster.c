@@ -9,6 +9,7 @@
 #include "base/limits.h"
 #include "proto/time.h"
 #include "state/access.h"
+#include "state/alerts.h"
 #include "state/audit.h"
 #include "state/due.h"
 #include "state/events.h"
@@ -169,6 +170,7 @@ void wf_cluster_set_back(struct wf_op *op, wf_unix_ms before)
     if (sqlite3_changes(db->conn) > 0)
         wf_revoked_changed(op);
     wf_shifts_set_back(op);
+    wf_alerts_set_back(op, by);
     op->s->access++;
     wf_cluster_event(op, WF__CLUSTER_ACTION__CLOCK_SET_BACK, "",
                      wf_arena_printf(op->arena, "%" PRId64, by),

@@ -137,7 +137,7 @@ void wf_db_exec(struct wf_db *db, const char *sql)
 
 static sqlite3_stmt *prepared(struct wf_db *db, const char *sql)
 {
-    unsigned i = (unsigned)(((uintptr_t)sql * 0x9e3779b97f4a7c15u) >> 56);
+    unsigned i = (unsigned)(((uintptr_t)sql * 0x9e3779b97f4a7c15u) >> 48) % WF_DB_STATEMENTS;
 
     for (unsigned seen = 0;; i = (i + 1) % WF_DB_STATEMENTS, seen++) {
         WF_ASSERT(seen < WF_DB_STATEMENTS);

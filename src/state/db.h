@@ -13,7 +13,7 @@
 
 #include "base/result.h"
 
-enum { WF_DB_STATEMENTS = 256 };
+enum { WF_DB_STATEMENTS = 512 };
 
 struct wf_db {
     sqlite3 *conn;

@@ -2,15 +2,24 @@
 #include "state/due.h"
 
 #include "base/limits.h"
+#include "proto/names.h"
+#include "state/answers.h"
+#include "state/contacts.h"
+#include "state/escalation.h"
+#include "state/heartbeat.h"
+#include "state/outbox.h"
 #include "state/roles.h"
 #include "state/schedule.h"
 #include "state/shifts.h"
+#include "state/waiting.h"
 
 static void (*const settle[])(struct wf_op *op, const char *id) = {
-    [WF_DUE_ROLES] = wf_roles_fall_due,
-    [WF_DUE_ACCESS] = wf_roles_without_access,
-    [WF_DUE_SHIFTS] = wf_schedule_fall_due,
-    [WF_DUE_ROSTER] = wf_shifts_refresh,
+    [WF_DUE_ROLES] = wf_roles_fall_due,         [WF_DUE_ACCESS] = wf_roles_without_access,
+    [WF_DUE_SHIFTS] = wf_schedule_fall_due,     [WF_DUE_ROSTER] = wf_shifts_refresh,
+    [WF_DUE_HEARTBEAT] = wf_heartbeat_fall_due, [WF_DUE_CODE] = wf_contact_fall_due,
+    [WF_DUE_ANSWER] = wf_answer_fall_due,       [WF_DUE_ALERTS] = wf_alerts_fall_due,
+    [WF_DUE_ALERT] = wf_alert_fall_due,         [WF_DUE_PAGE] = wf_outbox_fall_due,
+    [WF_DUE_CONTACT] = wf_waiting_fall_due,
 };
 
 void wf_due_set(struct wf_op *op, enum wf_due kind, const char *id, wf_unix_ms at)
@@ -27,38 +36,73 @@ void wf_due_set(struct wf_op *op, enum wf_due kind, const char *id, wf_unix_ms a
                   "isi", (int64_t)kind, id, at);
 }
 
-// The first row that is due, taken off the table. False: there is none.
-static bool take(struct wf_op *op, int64_t *kind, const char **id)
+void wf_due_by(struct wf_op *op, enum wf_due kind, const char *id, wf_unix_ms at)
 {
+    op->s->due_changed = true;
+    wf_db_run(&op->s->db, "INSERT INTO due VALUES(?, ?, ?)" WF_DUE_SOONER, "isi", (int64_t)kind, id,
+              at);
+}
+
+const char *wf_due_id(struct wf_op *op, int64_t number)
+{
+    return wf_arena_printf(op->arena, "%lld", (long long)number);
+}
+
+int64_t wf_due_number(const char *id)
+{
+    return (int64_t)wf_id_number("", id);
+}
+
+int64_t wf_due_count_rows(struct wf_op *op)
+{
+    enum { ROWS = 50 }; // take about as long as one thing that is due
+    int64_t n = sqlite3_changes(op->s->db.conn);
+
+    op->work += (unsigned)(n / ROWS);
+    return n;
+}
+
+// Takes the query's first row off the table, and settles it. False: there is none.
+static bool settle_first(struct wf_op *op, sqlite3_stmt *q)
+{
+    struct wf_arena_mark mark = wf_arena_here(op->arena);
     struct wf_db *db = &op->s->db;
-    sqlite3_stmt *q = wf_db_query(
-        db, "SELECT kind, id FROM due WHERE at <= ? ORDER BY at, kind, id LIMIT 1", "i", op->time);
 
     if (!wf_db_next(db, q))
         return false;
-    *kind = sqlite3_column_int64(q, 0);
-    *id = wf_arena_text(op->arena, wf_db_text(q, 1));
+    int64_t kind = sqlite3_column_int64(q, 0);
+    const char *id = wf_arena_text(op->arena, wf_db_text(q, 1));
+    op->due_at = sqlite3_column_int64(q, 2);
     wf_db_done(q);
-    wf_due_set(op, (enum wf_due) * kind, *id, 0);
+    if (kind < WF_DUE_ROLES || kind >= (int64_t)(sizeof settle / sizeof *settle)) {
+        db->broken = true;
+        wf_fail(&db->fault, WF_DATA_LOSS, "%s is due, and is of no kind there is", id);
+        return false;
+    }
+    wf_due_set(op, (enum wf_due)kind, id, 0);
+    settle[kind](op, id);
+    wf_arena_back(op->arena, mark);
     return true;
 }
 
 void wf_due_settle(struct wf_op *op)
 {
-    struct wf_arena_mark mark = wf_arena_here(op->arena);
-    struct wf_db *db = &op->s->db;
-    const char *id;
-    int64_t kind;
+    static const char first[] = "SELECT kind, id, at FROM due WHERE at <= ? ORDER BY at, kind, id";
 
-    for (int left = WF_DUE_STEP; left > 0 && take(op, &kind, &id); left--) {
-        if (kind < WF_DUE_ROLES || kind > WF_DUE_ROSTER) {
-            db->broken = true;
-            wf_fail(&db->fault, WF_DATA_LOSS, "%s is due, and is of no kind there is", id);
-            return;
-        }
-        settle[kind](op, id);
-        wf_arena_back(op->arena, mark);
-    }
+    while (op->work++ < WF_DUE_STEP &&
+           settle_first(op, wf_db_query(&op->s->db, first, "i", op->time)))
+        continue;
+    op->pages = false; // they have their place among the other rows
+}
+
+void wf_due_settle_pages(struct wf_op *op)
+{
+    static const char first[] =
+        "SELECT kind, id, at FROM due WHERE at = ? AND kind = ? ORDER BY id";
+
+    for (op->work = 0; op->pages && op->work < WF_DUE_STEP; op->work++)
+        op->pages = settle_first(
+            op, wf_db_query(&op->s->db, first, "ii", op->time, (int64_t)WF_DUE_CONTACT));
 }
 
 void wf_due_set_back(struct wf_op *op, wf_unix_ms before)

@@ -4,7 +4,8 @@
 //
 // Decided here:
 // - A tick settles what is due at its time, in the order of times, kinds and ids, WF_DUE_STEP rows
-//   at most. What is left is due still, and the next tick goes on.
+//   at most. A row that takes long counts as several (op->work).
+//   What is left is due still, and the next tick goes on.
 // - A row is gone when its function is called. Where more is to come, the function sets a new one.
 // - Time that is set back leaves each row as much time as it had.
 #ifndef WF_STATE_DUE_H
@@ -14,17 +15,36 @@
 
 // The numbers stand in the table: a new kind gets a new one, and its function in due.c.
 enum wf_due {
-    WF_DUE_ROLES = 1,  // an incident's offer lapses, or a claim holds
-    WF_DUE_ACCESS = 2, // an incident's claims are looked at, since somebody has lost access
-    WF_DUE_SHIFTS = 3, // a schedule's shifts are to reach a day further
-    WF_DUE_ROSTER = 4, // somebody in a schedule has got or lost access
+    WF_DUE_ROLES = 1,     // an incident's offer lapses, or a claim holds
+    WF_DUE_ACCESS = 2,    // an incident's claims are looked at, since somebody has lost access
+    WF_DUE_SHIFTS = 3,    // a schedule's shifts are to reach a day further
+    WF_DUE_ROSTER = 4,    // somebody in a schedule has got or lost access
+    WF_DUE_HEARTBEAT = 5, // a heartbeat is missing
+    WF_DUE_CODE = 6,      // a contact was not verified in time
+    WF_DUE_ANSWER = 7,    // more alerts of a page get its answer
+    WF_DUE_ALERTS = 8,    // the alerts of a service or a person are to be looked at
+    WF_DUE_ALERT = 9,     // an alert's next step, rule or end
+    WF_DUE_PAGE = 10,     // an attempt or a pause is over
+    WF_DUE_CONTACT = 11,  // a contact may get a page; last, so that it has all that is due with it
 };
 
 // A thing of that kind falls due then, and at no other time; 0: never.
 void wf_due_set(struct wf_op *op, enum wf_due kind, const char *id, wf_unix_ms at);
+// It falls due then at the latest. WF_DUE_SOONER ends a statement that says so of many.
+void wf_due_by(struct wf_op *op, enum wf_due kind, const char *id, wf_unix_ms at);
+#define WF_DUE_SOONER " ON CONFLICT DO UPDATE SET at = excluded.at WHERE at > excluded.at"
+
+// The id of a thing that has a number, in the arena; and back.
+const char *wf_due_id(struct wf_op *op, int64_t number);
+int64_t wf_due_number(const char *id);
+
+// Counts the rows that the last statement changed as work of this tick, and returns their number.
+int64_t wf_due_count_rows(struct wf_op *op);
 
 // Settle what is due at op->time, as above.
 void wf_due_settle(struct wf_op *op);
+// Makes the pages that this command has made due, so that they need no second entry.
+void wf_due_settle_pages(struct wf_op *op);
 
 // op->time is right, and the time until now, before, was ahead.
 void wf_due_set_back(struct wf_op *op, wf_unix_ms before);

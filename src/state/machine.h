@@ -46,7 +46,7 @@ struct wf_caller {
     struct wf_principal who;
 };
 
-enum { WF_CALLERS = 64 };
+enum { WF_CALLERS = 64, WF_OWN_COMMAND_MAX = 64 + WF_NODE_NAME_MAX };
 
 // Limits for remembered requests. The values are WF_DEDUP_..., or less in a test.
 struct wf_dedup {
@@ -71,14 +71,15 @@ struct wf_state {
     bool due_changed;          // due and contested must be looked up again
     uint64_t access;           // see wf_state_access(): when it grows, callers are looked up again
     uint64_t revocations;      // see wf_state_revocations()
+    uint64_t pages;            // see wf_state_pages()
     uint64_t moves;            // see wf_state_moves()
     uint64_t life, life_of;    // see wf_state_life(); life_of: its incarnation, 0: look it up
-    uint8_t tick[64];
+    uint8_t tick[WF_OWN_COMMAND_MAX];
     size_t tick_len;
     int schema;        // of the file
     int knows;         // newest schema of this program: WF_SCHEMA_VERSION, or less in a test
     uint32_t all_know; // newest schema known to all members, while this node leads; 0: unknown
-    uint8_t raise[64]; // the command that raises the schema, made when needed
+    uint8_t raise[WF_OWN_COMMAND_MAX]; // the command that raises the schema, made when needed
     struct wf_caller callers[WF_CALLERS];
     char *dir;            // NULL: in memory
     _Atomic bool damaged; // see wf_state_damaged()
@@ -98,6 +99,9 @@ struct wf_op {
     const char *within;             // path of the message being checked, such as "team."; or ""
     bool dry;                       // a dry run: see wf_apply_command()
     bool by_admin;                  // an admin acts for somebody else: see wf_as_admin()
+    bool pages;                     // a contact has become due: see wf_due_settle_pages()
+    unsigned work;                  // done so far, counted in things that were due
+    wf_unix_ms due_at;              // when the thing that is being settled was due
     Wf__Incident *incident;         // loaded by the rule, or NULL
     int64_t request_caller;         // id in table request_callers; 0: not there yet
     Wf__Result result;
@@ -124,5 +128,9 @@ int wf_state_image_copy(struct wf_db *to, struct wf_db *from, int fd, struct wf_
         init(new_);                                                                                \
         new_;                                                                                      \
     })
+
+// Creates the response of a command, and returns it.
+#define WF_ANSWER(op_, type, init)                                                                 \
+    ((type *)((op_)->response = &WF_NEW((op_)->arena, type, init)->base))
 
 #endif

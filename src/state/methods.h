@@ -25,14 +25,18 @@
 
 // clang-format off
 #define WF_PLAIN_KINDS(KIND, ...) \
-    KIND(Team, Teams, team, TEAM, __VA_ARGS__)
+    KIND(Team, Teams, team, TEAM, RESPONDER, __VA_ARGS__) \
+    KIND(Policy, Policies, policy, POLICY, RESPONDER, __VA_ARGS__) \
+    KIND(Service, Services, service, SERVICE, RESPONDER, __VA_ARGS__) \
+    KIND(Heartbeat, Heartbeats, heartbeat, HEARTBEAT, RESPONDER, __VA_ARGS__) \
+    KIND(Provider, Providers, provider, PROVIDER, ADMIN, __VA_ARGS__)
 #define WF_KINDS(KIND, ...) \
     WF_PLAIN_KINDS(KIND, __VA_ARGS__) \
-    KIND(Schedule, Schedules, schedule, SCHEDULE, __VA_ARGS__)
-#define WF_KIND_METHODS(Kind, Kinds, kind, KIND, WRITE, READ) \
-    WRITE(Kind, Create##Kind, RESPONDER, CREATE_##KIND, create_##kind, wf_thing_create) \
-    WRITE(Kind, Update##Kind, RESPONDER, UPDATE_##KIND, update_##kind, wf_thing_update) \
-    WRITE(Kind, Delete##Kind, RESPONDER, DELETE_##KIND, delete_##kind, wf_thing_delete) \
+    KIND(Schedule, Schedules, schedule, SCHEDULE, RESPONDER, __VA_ARGS__)
+#define WF_KIND_METHODS(Kind, Kinds, kind, KIND, least, WRITE, READ) \
+    WRITE(Kind, Create##Kind, least, CREATE_##KIND, create_##kind, wf_thing_create) \
+    WRITE(Kind, Update##Kind, least, UPDATE_##KIND, update_##kind, wf_thing_update) \
+    WRITE(Kind, Delete##Kind, least, DELETE_##KIND, delete_##kind, wf_thing_delete) \
     READ(Kind, Get##Kind, VIEWER, NULL) \
     READ(Kind, List##Kinds, VIEWER, NULL)
 
@@ -101,13 +105,36 @@
     WRITE(Schedule, DeleteSchedule, RESPONDER, DELETE_SCHEDULE, delete_schedule, wf_schedule_delete) \
     READ(Schedule, GetSchedule, VIEWER, NULL) \
     READ(Schedule, ListSchedules, VIEWER, NULL) \
-    LOOK(Schedule, GetOnCall, VIEWER, wf_get_on_call) \
+    LOOK(Schedule, GetOnCall, VIEWER, wf_read_as_of_now) \
     LOOK(Schedule, GetShifts, VIEWER, wf_get_shifts) \
     WRITE(Schedule, CreateOverride, RESPONDER, CREATE_OVERRIDE, create_override, wf_override_create) \
     WRITE(Schedule, DeleteOverride, RESPONDER, DELETE_OVERRIDE, delete_override, wf_override_delete) \
     WRITE(Schedule, OfferShift, RESPONDER, OFFER_SHIFT, offer_shift, wf_shift_offer) \
     WRITE(Schedule, AcceptShift, RESPONDER, ACCEPT_SHIFT, accept_shift, wf_shift_accept) \
     WRITE(Schedule, TakePager, RESPONDER, TAKE_PAGER, take_pager, wf_pager_take) \
+    MAKE(Service, CreateRoutingKey, RESPONDER, CREATE_ROUTING_KEY, create_routing_key, wf_routing_key_create, wf_create_routing_key) \
+    WRITE(Service, DeleteRoutingKey, RESPONDER, DELETE_ROUTING_KEY, delete_routing_key, wf_routing_key_delete) \
+    READ(Service, ListRoutingKeys, VIEWER, NULL) \
+    MAKE(Contact, CreateContact, RESPONDER, CREATE_CONTACT, create_contact, wf_contact_create, wf_create_contact) \
+    WRITE(Contact, VerifyContact, RESPONDER, VERIFY_CONTACT, verify_contact, wf_contact_verify) \
+    WRITE(Contact, UpdateContact, RESPONDER, UPDATE_CONTACT, update_contact, wf_contact_update) \
+    WRITE(Contact, DeleteContact, RESPONDER, DELETE_CONTACT, delete_contact, wf_contact_delete) \
+    WRITE(Contact, TestContact, RESPONDER, TEST_CONTACT, test_contact, wf_contact_test) \
+    READ(Contact, ListContacts, RESPONDER, NULL) \
+    WRITE(Alert, CallPeople, RESPONDER, CALL_PEOPLE, call_people, wf_people_call) \
+    WRITE(Alert, TriggerAlert, RESPONDER, TRIGGER_ALERT, trigger_alert, wf_alert_trigger) \
+    WRITE(Alert, AcknowledgeAlert, RESPONDER, ACKNOWLEDGE_ALERT, acknowledge_alert, wf_alert_acknowledge) \
+    WRITE(Alert, SnoozeAlert, RESPONDER, SNOOZE_ALERT, snooze_alert, wf_alert_snooze) \
+    WRITE(Alert, EscalateAlert, RESPONDER, ESCALATE_ALERT, escalate_alert, wf_alert_escalate) \
+    WRITE(Alert, ResolveAlert, RESPONDER, RESOLVE_ALERT, resolve_alert, wf_alert_resolve) \
+    READ(Alert, GetAlert, VIEWER, NULL) \
+    READ(Alert, ListAlerts, VIEWER, NULL) \
+    LOOK(Alert, ProveAlert, VIEWER, wf_read_as_of_now) \
+    LOOK(Alert, SimulateAlert, VIEWER, wf_read_as_of_now) \
+    NODE(INTAKE, intake, wf_routing_key_intake) \
+    NODE(OUTCOME, outcome, wf_outbox_outcome) \
+    NODE(ANSWER, answer, wf_answer_page) \
+    NODE(REPLY, reply, wf_answer_sms) \
     NODE(TICK, tick, wf_cluster_tick) \
     NODE(GENESIS, genesis, wf_cluster_genesis) \
     NODE(REFUSALS, refusals, wf_audit_refusals) \

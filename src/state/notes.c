@@ -35,15 +35,6 @@ void wf_note_add(struct wf_op *op, const Wf__AddNoteRequest *r)
     op->response = &answer->base;
 }
 
-// Checks that the URL is one that a browser can open safely.
-static void check_url(struct wf_op *op, const char *url, size_t min)
-{
-    if (wf_need_line(op, "url", url, min, WF_URL_MAX) && url[0] != '\0' &&
-        !(strncasecmp(url, "https://", 8) == 0 && url[8] != '\0') &&
-        !(strncasecmp(url, "http://", 7) == 0 && url[7] != '\0'))
-        wf_refuse_field(op, WF_WHY_BAD_URL, "url", 0, "url must begin with https:// or http://");
-}
-
 static bool link_has_room(struct wf_op *op, uint64_t incident, const char *url)
 {
     struct wf_db *db = &op->s->db;
@@ -65,7 +56,7 @@ void wf_link_add(struct wf_op *op, const Wf__AddLinkRequest *r)
 
     if (incident == 0)
         return;
-    check_url(op, r->url, 1);
+    wf_need_url(op, "url", r->url, 1);
     wf_need_line(op, "title", r->title, 0, WF_TITLE_MAX);
     if (!wf_fits(op) || !link_has_room(op, incident, r->url))
         return;
@@ -92,7 +83,7 @@ static void check_ticket(struct wf_op *op, const Wf__VendorTicket *t)
     wf_need_line(op, "vendor", t->vendor, 1, WF_NAME_MAX);
     wf_need_line(op, "ticket", t->ticket, 1, WF_TICKET_MAX);
     wf_need_line(op, "state", t->state, 1, WF_NAME_MAX);
-    check_url(op, t->url, 0);
+    wf_need_url(op, "url", t->url, 0);
 }
 
 static Wf__VendorTicket *find_ticket(struct wf_op *op, uint64_t incident,

@@ -8,17 +8,22 @@
 #include "base/assert.h"
 #include "base/limits.h"
 #include "state/access.h"
+#include "state/alerts.h"
 #include "state/audit.h"
 #include "state/brief.h"
+#include "state/contacts.h"
 #include "state/events.h"
 #include "state/incident.h"
+#include "state/ledger.h"
 #include "state/overview.h"
 #include "state/page.h"
+#include "state/policy.h"
 #include "state/reader.h"
 #include "state/revoked.h"
+#include "state/routing_keys.h"
+#include "state/shifts.h"
 #include "state/sitrep.h"
 #include "state/status.h"
-#include "state/shifts.h"
 #include "state/things.h"
 #include "state/tokens.h"
 
@@ -393,6 +398,12 @@ static int query_revoked(struct wf_state_reader *r, const Wf__ListRevokedCertifi
     X(list_users_request, query_users, Wf__ListUsersRequest)                                       \
     X(list_revoked_certificates_request, query_revoked, Wf__ListRevokedCertificatesRequest)        \
     X(list_audit_entries_request, query_audit, Wf__ListAuditEntriesRequest)                        \
+    X(get_alert_request, wf_query_alert, Wf__GetAlertRequest)                                      \
+    X(list_alerts_request, wf_query_alerts, Wf__ListAlertsRequest)                                 \
+    X(prove_alert_request, wf_query_proof, Wf__ProveAlertRequest)                                  \
+    X(simulate_alert_request, wf_query_simulation, Wf__SimulateAlertRequest)                       \
+    X(list_contacts_request, wf_query_contacts, Wf__ListContactsRequest)                           \
+    X(list_routing_keys_request, wf_query_routing_keys, Wf__ListRoutingKeysRequest)                \
     X(get_on_call_request, wf_query_on_call, Wf__GetOnCallRequest)                                 \
     X(get_shifts_request, wf_query_shifts, Wf__GetShiftsRequest)
 

@@ -9,6 +9,7 @@
 
 #include "base/assert.h"
 #include "base/limits.h"
+#include "pager/signal.h"
 #include "proto/time.h"
 #include "state/methods.h"
 
@@ -160,6 +161,14 @@ bool wf_need_line(struct wf_op *op, const char *field, const char *s, size_t min
                                    "%s has a control character at byte %zu: write it on one line",
                                    field, (size_t)(p - s));
     return true;
+}
+
+bool wf_need_url(struct wf_op *op, const char *field, const char *url, size_t min)
+{
+    return wf_need_line(op, field, url, min, WF_URL_MAX) &&
+           (url[0] == '\0' || wf_is_web_url(url) ||
+            wf_refuse_field(op, WF_WHY_BAD_URL, field, 0,
+                            "%s must begin with https:// or http://, and have no spaces", field));
 }
 
 bool wf_need_names(struct wf_op *op, const char *field, const char **names, size_t n)

@@ -54,6 +54,9 @@ bool wf_need_text(struct wf_op *op, const char *field, const char *s, size_t min
 // Like wf_need_text(), and the text must be one line without control characters (NOT_ONE_LINE).
 bool wf_need_line(struct wf_op *op, const char *field, const char *s, size_t min, size_t max);
 
+// Like wf_need_line(), for an address that a browser can open safely (BAD_URL).
+bool wf_need_url(struct wf_op *op, const char *field, const char *url, size_t min);
+
 // Checks a list of at most WF_LIST_MAX distinct lines, each of 1 to WF_NAME_MAX bytes.
 bool wf_need_names(struct wf_op *op, const char *field, const char **names, size_t n);
 

@@ -118,16 +118,14 @@ static bool need_plan(struct wf_op *op, const Wf__SchedulePlan *plan, uint64_t r
                      "rules: ask another node, and look at this one's clock and version");
 }
 
-static void check(struct wf_op *op, ProtobufCMessage *thing, bool created)
+static void check(struct wf_op *op, ProtobufCMessage *thing)
 {
     Wf__Schedule *s = (Wf__Schedule *)thing;
     const Wf__SchedulePlan *plan = op->cmd->plan;
     const ProtobufCMessage *old =
-        created ? NULL : wf_thing_find(&op->s->db, op->arena, &wf_kind_schedule, s->name);
+        s->revision == 0 ? NULL : wf_thing_find(&op->s->db, op->arena, &wf_kind_schedule, s->name);
     Wf__Layer **layers;
 
-    if (created && s->manager[0] == '\0' && op->actor->kind == WF__ACTOR_KIND__USER)
-        s->manager = op->actor->name;
     if (old && same_rules(old, thing))
         return;
     wf_need_line(op, "time_zone", s->time_zone, 1, WF_USER_NAME_MAX);
@@ -145,7 +143,9 @@ static void check(struct wf_op *op, ProtobufCMessage *thing, bool created)
 const struct wf_kind wf_kind_schedule = {
     .service = &wf__schedule_service__descriptor,
     .type = &wf__schedule__descriptor,
-    .people = {{"manager", false}, {"layers.users", true}, {"temporary.layers.users", true}},
+    .names = {{.field = "manager"},
+              {.field = "layers.users", .on_call = true},
+              {.field = "temporary.layers.users", .on_call = true}},
     .check = check,
 };
 

@@ -5,7 +5,7 @@
 
 #include "base/assert.h"
 
-enum { STATEMENTS_MAX = 56 }; // of a step
+enum { STATEMENTS_MAX = 96 }; // of a step
 
 // Step i brings a file of version i to version i + 1. A step that was released is never edited.
 static const char *const steps[WF_SCHEMA_VERSION][STATEMENTS_MAX] = {
@@ -61,7 +61,7 @@ static const char *const steps[WF_SCHEMA_VERSION][STATEMENTS_MAX] = {
         " updated_at INTEGER NOT NULL, made_by TEXT NOT NULL, doc BLOB NOT NULL,"
         " PRIMARY KEY(kind, name)) STRICT, WITHOUT ROWID",
         "CREATE INDEX things_of ON things(kind, made_by)",
-        // Users that things name.
+        // Users and things that things name.
         "CREATE TABLE named(user TEXT NOT NULL, kind INTEGER NOT NULL, thing TEXT NOT NULL,"
         " PRIMARY KEY(user, kind, thing)) STRICT, WITHOUT ROWID",
         // What the rules of on-call schedules come to, as a packed SchedulePlan. wanted: its time has
@@ -77,6 +77,67 @@ static const char *const steps[WF_SCHEMA_VERSION][STATEMENTS_MAX] = {
         " user TEXT NOT NULL, ends_at INTEGER NOT NULL, doc BLOB NOT NULL) STRICT",
         "CREATE INDEX overrides_of ON overrides(schedule, id)",
         "CREATE INDEX overrides_by ON overrides(user)",
+        // channel 0: disabled.
+        "CREATE TABLE providers(name TEXT NOT NULL PRIMARY KEY, channel INTEGER NOT NULL,"
+        " sealed BLOB NOT NULL) STRICT, WITHOUT ROWID",
+        // written: bytes on the day of used_at.
+        "CREATE TABLE routing_keys(id INTEGER PRIMARY KEY, secret_hash BLOB NOT NULL UNIQUE,"
+        " service TEXT NOT NULL, used_at INTEGER NOT NULL, written INTEGER NOT NULL,"
+        " doc BLOB NOT NULL) STRICT",
+        "CREATE INDEX routing_keys_of ON routing_keys(service)",
+        // code 0: verified. misses: wrong codes, and later SMS that changed nothing.
+        "CREATE TABLE contacts(id INTEGER PRIMARY KEY, user TEXT NOT NULL,"
+        " channel INTEGER NOT NULL, address TEXT NOT NULL, code INTEGER NOT NULL,"
+        " misses INTEGER NOT NULL, doc BLOB NOT NULL) STRICT",
+        "CREATE INDEX contacts_of ON contacts(user)",
+        "CREATE INDEX contacts_at ON contacts(address)",
+        // See struct wf_alert.
+        "CREATE TABLE alerts(id INTEGER PRIMARY KEY, owner TEXT NOT NULL,"
+        " print INTEGER NOT NULL, doc BLOB NOT NULL) STRICT",
+        "CREATE INDEX alerts_of ON alerts(owner)",
+        // ahead: by so much the times in the alert's document are, since time was set back.
+        "CREATE TABLE open_alerts(id INTEGER PRIMARY KEY, owner TEXT NOT NULL,"
+        " key TEXT NOT NULL, ahead INTEGER NOT NULL) STRICT",
+        "CREATE INDEX open_alerts_of ON open_alerts(owner, key)",
+        // Whom open alerts have come to.
+        "CREATE TABLE paged(alert INTEGER NOT NULL, user TEXT NOT NULL,"
+        " PRIMARY KEY(alert, user)) STRICT, WITHOUT ROWID",
+        "CREATE INDEX paged_user ON paged(user)",
+        // state/waiting.h. since: when a rule wanted it. may_pass: the next contact has not had it.
+        "CREATE TABLE waiting(contact INTEGER NOT NULL, kind INTEGER NOT NULL,"
+        " owner TEXT NOT NULL, alert INTEGER NOT NULL, rank INTEGER NOT NULL,"
+        " since INTEGER NOT NULL, meant_at INTEGER NOT NULL, text TEXT NOT NULL,"
+        " may_pass INTEGER NOT NULL, PRIMARY KEY(contact, kind, owner, alert)) STRICT,"
+        " WITHOUT ROWID",
+        "CREATE INDEX waiting_alert ON waiting(alert)",
+        "CREATE INDEX waiting_to_pass ON waiting(contact) WHERE may_pass",
+        // The alerts of each page. live: the person is still to be paged for it.
+        "CREATE TABLE told(alert INTEGER NOT NULL, page INTEGER NOT NULL,"
+        " contact INTEGER NOT NULL, at INTEGER NOT NULL, live INTEGER NOT NULL,"
+        " owner TEXT NOT NULL, rank INTEGER NOT NULL, since INTEGER NOT NULL,"
+        " PRIMARY KEY(alert, page)) STRICT, WITHOUT ROWID",
+        "CREATE INDEX told_page ON told(page)", "CREATE INDEX told_live ON told(page) WHERE live",
+        "CREATE TABLE pages(id INTEGER PRIMARY KEY, contact INTEGER NOT NULL,"
+        " kind INTEGER NOT NULL, subject TEXT NOT NULL, made_at INTEGER NOT NULL,"
+        " doc BLOB NOT NULL) STRICT",
+        "CREATE INDEX pages_to ON pages(contact, kind)",
+        "CREATE INDEX pages_about ON pages(subject, contact)",
+        // Pages that are not over. awaits: enum wf_awaits.
+        "CREATE TABLE outbox(page INTEGER PRIMARY KEY, contact INTEGER NOT NULL,"
+        " node TEXT NOT NULL, attempt INTEGER NOT NULL, awaits INTEGER NOT NULL) STRICT",
+        // alert 0: the page has several.
+        "CREATE TABLE reply_codes(contact INTEGER NOT NULL, code INTEGER NOT NULL,"
+        " alert INTEGER NOT NULL, page INTEGER NOT NULL, PRIMARY KEY(contact, code)) STRICT,"
+        " WITHOUT ROWID",
+        // SMS that came in, by their providers' ids.
+        "CREATE TABLE replies(contact INTEGER NOT NULL, id TEXT NOT NULL, at INTEGER NOT NULL,"
+        " PRIMARY KEY(contact, id)) STRICT, WITHOUT ROWID",
+        // state/ledger.h
+        "CREATE TABLE ledger(subject INTEGER NOT NULL, seq INTEGER NOT NULL,"
+        " PRIMARY KEY(subject, seq)) STRICT, WITHOUT ROWID",
+        // state/rows.h
+        "CREATE TABLE marks(kind INTEGER NOT NULL, name TEXT NOT NULL, part TEXT NOT NULL,"
+        " n INTEGER NOT NULL, PRIMARY KEY(kind, name, part)) STRICT, WITHOUT ROWID",
         "CREATE TABLE tokens(id INTEGER PRIMARY KEY, secret_hash BLOB NOT NULL UNIQUE,"
         " name TEXT NOT NULL, owner TEXT NOT NULL, role INTEGER NOT NULL, scopes TEXT NOT NULL,"
         " created_at INTEGER NOT NULL, created_by TEXT NOT NULL, expires_at INTEGER NOT NULL,"

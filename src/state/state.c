@@ -19,21 +19,22 @@
 
 // --- open and close -----------------------------------------------------------------------------
 
-// Packs a command of this node. out has 64 bytes.
-static size_t pack_own(int request_case, const void *request, uint8_t *out)
+// Packs a command of this node. out has WF_OWN_COMMAND_MAX bytes.
+static size_t pack_own(int request_case, const void *request, const char *sender, uint8_t *out)
 {
     struct wf_command c;
 
     wf_command_by_node(&c, "watchfire", "", request_case, request);
-    WF_ASSERT(wf__command__get_packed_size(&c.m) <= 64);
+    c.m.sender = sender;
+    WF_ASSERT(wf__command__get_packed_size(&c.m) <= WF_OWN_COMMAND_MAX);
     return wf__command__pack(&c.m, out);
 }
 
-static void make_tick(struct wf_state *s)
+void wf_state_set_node(struct wf_state *s, const char *name)
 {
     Wf__TickCommand t = WF__TICK_COMMAND__INIT;
 
-    s->tick_len = pack_own(WF__COMMAND__REQUEST_TICK, &t, s->tick);
+    s->tick_len = pack_own(WF__COMMAND__REQUEST_TICK, &t, name, s->tick);
 }
 
 // Configures the connection. WAL with NORMAL never leaves a half-written file, and the raft log has
@@ -82,6 +83,7 @@ void wf_state_load(struct wf_state *s)
     s->access++; // drop everything cached from the old state
     s->revocations++;
     s->moves++;
+    s->pages++;
     s->life_of = 0;
     wf_due_look(s);
 }
@@ -101,7 +103,7 @@ int wf_state_open(struct wf_state **out, const char *dir, struct wf_err *err)
     s->knows = WF_SCHEMA_VERSION;
     s->dedup =
         (struct wf_dedup){WF_DEDUP_DAY_BYTES, WF_DEDUP_BYTES, WF_DEDUP_KEPT_MS, WF_DEDUP_KEPT};
-    make_tick(s);
+    wf_state_set_node(s, "");
     // Allocate now, so that an empty result has an address, too.
     bool room = wf_buf_reserve(&s->results, WF_ENTRY_MAX) != NULL;
     int rc = !room || (dir && (!s->dir || strlen(dir) > sizeof path - 16))
@@ -175,6 +177,11 @@ uint64_t wf_state_access(const struct wf_state *s)
 uint64_t wf_state_revocations(const struct wf_state *s)
 {
     return s->revocations;
+}
+
+uint64_t wf_state_pages(const struct wf_state *s)
+{
+    return s->pages;
 }
 
 uint64_t wf_state_revoked_at(const struct wf_state *s)
@@ -359,7 +366,7 @@ struct wf_bytes wf_state_tick(struct wf_state *s)
     m.schema = (uint32_t)may_have(s);
     if (may_have(s) <= s->schema || !s->meta.genesis)
         return (struct wf_bytes){s->tick, s->tick_len};
-    return (struct wf_bytes){s->raise, pack_own(WF__COMMAND__REQUEST_MIGRATE, &m, s->raise)};
+    return (struct wf_bytes){s->raise, pack_own(WF__COMMAND__REQUEST_MIGRATE, &m, "", s->raise)};
 }
 
 int wf_state_checkpoint(const char *dir, struct wf_err *err)

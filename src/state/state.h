@@ -101,6 +101,8 @@ bool wf_state_damaged(const struct wf_state *s);
 // with earlier values from the same process.
 uint64_t wf_state_access(const struct wf_state *s);
 uint64_t wf_state_revocations(const struct wf_state *s);
+// The same for the attempts that wf_state_outbox() lists.
+uint64_t wf_state_pages(const struct wf_state *s);
 // Returns the index of the last change to the list of revoked certificates; 0: the list is empty.
 uint64_t wf_state_revoked_at(const struct wf_state *s);
 
@@ -128,6 +130,8 @@ wf_unix_ms wf_state_next_due(const struct wf_state *s);
 // Returns the command for what is due. If all members know a newer schema, the command raises the
 // state to it.
 struct wf_bytes wf_state_tick(struct wf_state *s);
+// Names this node in its ticks, so that it is the first to send the pages that they make.
+void wf_state_set_node(struct wf_state *s, const char *name);
 
 // The newest schema known to the programs of all members, including this node, as far as the leader
 // knows; 0: not all have reported.

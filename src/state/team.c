@@ -4,13 +4,10 @@
 #include "state/things.h"
 #include "watchfire/v1/team.pb-c.h"
 
-// Whoever makes a team answers for it unless somebody else is named.
-static void check(struct wf_op *op, ProtobufCMessage *thing, bool created)
+static void check(struct wf_op *op, ProtobufCMessage *thing)
 {
     Wf__Team *t = (Wf__Team *)thing;
 
-    if (created && t->manager[0] == '\0' && op->actor->kind == WF__ACTOR_KIND__USER)
-        t->manager = op->actor->name;
     wf_need_names(op, "members", t->members, t->n_members);
     wf_need_line(op, "chat_channel", t->chat_channel, 0, WF_CHANNEL_MAX);
 }
@@ -18,6 +15,6 @@ static void check(struct wf_op *op, ProtobufCMessage *thing, bool created)
 const struct wf_kind wf_kind_team = {
     .service = &wf__team_service__descriptor,
     .type = &wf__team__descriptor,
-    .people = {{"manager", false}, {"members", false}},
+    .names = {{.field = "manager"}, {.field = "members"}},
     .check = check,
 };

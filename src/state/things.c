@@ -14,6 +14,7 @@
 #include "state/page.h"
 #include "state/reader.h"
 #include "state/refuse.h"
+#include "state/rows.h"
 #include "state/update.h"
 
 enum { CREATE, UPDATE, DELETE, GET, LIST, METHODS }; // in each service's order
@@ -79,38 +80,38 @@ static ProtobufCMessage *answer_of(struct wf_arena *a, const struct wf_kind *k, 
 
 // --- the table ----------------------------------------------------------------------------------
 
-static ProtobufCMessage *from_doc(struct wf_db *db, struct wf_arena *a, const struct wf_kind *k,
-                                  sqlite3_stmt *q)
-{
-    ProtobufCMessage *thing =
-        wf_arena_unpack(a, k->type, (size_t)sqlite3_column_bytes(q, 0), sqlite3_column_blob(q, 0));
-
-    if (!thing && !db->broken) {
-        db->broken = true;
-        wf_fail(&db->fault, WF_DATA_LOSS, "a %s in the state file is damaged", word_of(k));
-    }
-    return thing;
-}
-
 ProtobufCMessage *wf_thing_find(struct wf_db *db, struct wf_arena *a, const struct wf_kind *k,
                                 const char *name)
 {
-    ProtobufCMessage *thing = NULL;
-    sqlite3_stmt *q = wf_db_query(db, "SELECT doc FROM things WHERE kind = ? AND name = ?", "is",
-                                  number_of(k), name);
+    return wf_rows_doc(db, a, k->type,
+                       wf_db_query(db, "SELECT doc FROM things WHERE kind = ? AND name = ?", "is",
+                                   number_of(k), name));
+}
 
-    if (wf_db_next(db, q))
-        thing = from_doc(db, a, k, q);
-    wf_db_done(q);
-    return thing;
+// A thing stands in the table named as "team/runtime", which no user is called. k NULL: a user.
+static const char *as_named(struct wf_op *op, const struct wf_kind *k, const char *name)
+{
+    return k ? wf_arena_printf(op->arena, "%s/%s", word_of(k), name) : name;
+}
+
+const char *wf_thing_named_by(struct wf_op *op, const struct wf_kind *k, const char *name,
+                              const struct wf_kind *by, const char *after)
+{
+    struct wf_db *db = &op->s->db;
+
+    return wf_rows_text(
+        db, op->arena,
+        wf_db_query(db,
+                    "SELECT thing FROM named WHERE user = ? AND kind = ? AND thing > ?"
+                    " ORDER BY thing",
+                    "sis", as_named(op, k, name), number_of(by), after));
 }
 
 // What is done with each name that a thing has in a field.
 struct naming {
     struct wf_op *op;
     const struct wf_kind *k;
-    const char *field; // path of the field
-    bool on_call;
+    const struct wf_naming *in;
     const char *thing, *sql;
 };
 typedef void name_fn(const struct naming *n, const char *name);
@@ -137,38 +138,43 @@ static void each_name(const ProtobufCMessage *m, const char *path, const struct 
 
 static void note_one(const struct naming *n, const char *name)
 {
-    wf_db_run(&n->op->s->db, n->sql, "sis", name, number_of(n->k), n->thing);
+    wf_db_run(&n->op->s->db, n->sql, "sis", as_named(n->op, n->in->kind, name), number_of(n->k),
+              n->thing);
 }
 
 // Whom the thing names is on the table, or is not any more.
-static void note_people(struct wf_op *op, const struct wf_kind *k, const ProtobufCMessage *thing,
-                        const char *sql)
+static void note_names(struct wf_op *op, const struct wf_kind *k, const ProtobufCMessage *thing,
+                       const char *sql)
 {
-    for (int i = 0; thing && k->people[i].field; i++)
-        each_name(
-            thing, k->people[i].field,
-            &(struct naming){.op = op, .k = k, .thing = wf_field_text(thing, "name"), .sql = sql},
-            note_one);
+    for (int i = 0; thing && k->names[i].field; i++)
+        each_name(thing, k->names[i].field,
+                  &(struct naming){.op = op,
+                                   .k = k,
+                                   .in = &k->names[i],
+                                   .thing = wf_field_text(thing, "name"),
+                                   .sql = sql},
+                  note_one);
 }
 
-static void forget_people(struct wf_op *op, const struct wf_kind *k, ProtobufCMessage *thing)
+static void forget_names(struct wf_op *op, const struct wf_kind *k, ProtobufCMessage *thing)
 {
-    note_people(op, k, thing, "DELETE FROM named WHERE user = ? AND kind = ? AND thing = ?");
+    note_names(op, k, thing, "DELETE FROM named WHERE user = ? AND kind = ? AND thing = ?");
 }
 
-static void store(struct wf_op *op, const struct wf_kind *k, ProtobufCMessage *thing)
+static void store(struct wf_op *op, const struct wf_kind *k, const ProtobufCMessage *old,
+                  ProtobufCMessage *thing)
 {
-    size_t len = protobuf_c_message_get_packed_size(thing);
-    uint8_t *doc = wf_arena_alloc(op->arena, len);
+    struct wf_bytes doc = wf_row_pack(op->arena, thing);
 
-    protobuf_c_message_pack(thing, doc);
     wf_db_run(&op->s->db,
               "INSERT INTO things VALUES(?, ?, ?, ?, ?, ?) ON CONFLICT DO UPDATE SET"
               " revision = excluded.revision, updated_at = excluded.updated_at, doc = excluded.doc",
               "isiisb", number_of(k), wf_field_text(thing, "name"),
               (int64_t) * (uint64_t *)wf_field_at(thing, "revision"), op->time, op->actor->name,
-              doc, len);
-    note_people(op, k, thing, "INSERT OR IGNORE INTO named VALUES(?, ?, ?)");
+              doc.data, doc.len);
+    note_names(op, k, thing, "INSERT OR IGNORE INTO named VALUES(?, ?, ?)");
+    if (k->changed)
+        k->changed(op, old, thing);
 }
 
 void wf_thing_event(struct wf_op *op, int action, ProtobufCMessage *thing, const char *sentence)
@@ -238,23 +244,22 @@ static bool is_changed(const char *const *fields, uint32_t changed, const char *
 
 static void check_one(const struct naming *n, const char *name)
 {
-    if (n->on_call)
-        wf_need_recipient(n->op, n->field, name, WF__INCIDENT_ROLE__UNSPECIFIED);
+    if (n->in->kind)
+        wf_need_thing(n->op, n->in->kind, n->in->field, name);
+    else if (n->in->on_call)
+        wf_need_recipient(n->op, n->in->field, name, WF__INCIDENT_ROLE__UNSPECIFIED);
     else
-        wf_need_person(n->op, n->field, name);
+        wf_need_person(n->op, n->in->field, name);
 }
 
-// Those whom it names from now on are people of the cluster.
-static void check_people(struct wf_op *op, const struct wf_kind *k, ProtobufCMessage *thing,
-                         const char *const *fields, uint32_t changed)
+// Checks that the people and things that it names from now on are there.
+static void check_names(struct wf_op *op, const struct wf_kind *k, ProtobufCMessage *thing,
+                        const char *const *fields, uint32_t changed)
 {
-    for (int i = 0; k->people[i].field; i++)
-        if (is_changed(fields, changed, k->people[i].field))
-            each_name(
-                thing, k->people[i].field,
-                &(struct naming){
-                    .op = op, .k = k, .field = k->people[i].field, .on_call = k->people[i].on_call},
-                check_one);
+    for (int i = 0; k->names[i].field; i++)
+        if (is_changed(fields, changed, k->names[i].field))
+            each_name(thing, k->names[i].field,
+                      &(struct naming){.op = op, .k = k, .in = &k->names[i]}, check_one);
 }
 
 static void check(struct wf_op *op, const struct wf_kind *k, ProtobufCMessage *thing, bool created,
@@ -264,9 +269,13 @@ static void check(struct wf_op *op, const struct wf_kind *k, ProtobufCMessage *t
     if (created)
         wf_need_user_name(op, "name", wf_field_text(thing, "name"));
     wf_need_line(op, "display_name", wf_field_text(thing, "display_name"), 0, WF_NAME_MAX);
-    k->check(op, thing, created);
+    if (created && op->actor->kind == WF__ACTOR_KIND__USER &&
+        wf_field_text(thing, "manager")[0] == '\0' &&
+        protobuf_c_message_descriptor_get_field_by_name(k->type, "manager"))
+        *(const char **)wf_field_at(thing, "manager") = op->actor->name;
+    k->check(op, thing);
     if (wf_fits(op)) // and the lists are short
-        check_people(op, k, thing, fields, changed);
+        check_names(op, k, thing, fields, changed);
 }
 
 ProtobufCMessage *wf_need_thing(struct wf_op *op, const struct wf_kind *k, const char *field,
@@ -280,9 +289,8 @@ ProtobufCMessage *wf_need_thing(struct wf_op *op, const struct wf_kind *k, const
     return thing;
 }
 
-// A thing that the caller may change, or NULL after refusing. field: where the request names it.
-static ProtobufCMessage *load(struct wf_op *op, const struct wf_kind *k, const char *field,
-                              const char *name)
+ProtobufCMessage *wf_need_own_thing(struct wf_op *op, const struct wf_kind *k, const char *field,
+                                    const char *name)
 {
     ProtobufCMessage *thing = wf_need_thing(op, k, field, name);
 
@@ -348,7 +356,7 @@ void wf_thing_create(struct wf_op *op, const void *request)
     if (!need_room(op, k))
         return;
     wf_thing_event(op, WF__CONFIG_ACTION__CREATED, thing, say(op, k, "made", name));
-    store(op, k, thing);
+    store(op, k, NULL, thing);
     op->response = answer_of(op->arena, k, CREATE, thing);
 }
 
@@ -364,7 +372,7 @@ void wf_thing_update(struct wf_op *op, const void *request)
         return;
     const char *name = wf_field_text(given, "name");
     const char *path = wf_arena_printf(op->arena, "%s.name", word_of(k));
-    ProtobufCMessage *thing = load(op, k, path, name);
+    ProtobufCMessage *thing = wf_need_own_thing(op, k, path, name);
     if (!thing)
         return;
     ProtobufCMessage *old = wf_thing_find(&op->s->db, op->arena, k, name);
@@ -376,10 +384,20 @@ void wf_thing_update(struct wf_op *op, const void *request)
                           *(uint64_t *)wf_field_at(thing, "revision")) ||
         !wf_need_change(op, changed != 0, name))
         return;
-    forget_people(op, k, old);
+    forget_names(op, k, old);
     wf_thing_event(op, WF__CONFIG_ACTION__UPDATED, thing, say(op, k, "changed", name));
-    store(op, k, thing);
+    store(op, k, old, thing);
     op->response = answer_of(op->arena, k, UPDATE, thing);
+}
+
+static bool need_unused(struct wf_op *op, const struct wf_kind *k, const char *name)
+{
+    const char *naming = wf_things_naming(op, as_named(op, k, name));
+
+    if (naming[0] != '\0')
+        return wf_refuse(op, WF_FAILED_PRECONDITION, WF_WHY_STILL_USED,
+                         "%s %s is used by %s: change that first", word_of(k), name, naming);
+    return !k->may_go || k->may_go(op, name);
 }
 
 void wf_thing_delete(struct wf_op *op, const void *request)
@@ -387,28 +405,29 @@ void wf_thing_delete(struct wf_op *op, const void *request)
     int method;
     const struct wf_kind *k = kind_of(request, &method);
     const char *name = wf_field_text(request, "name");
-    ProtobufCMessage *thing = load(op, k, "name", name);
+    ProtobufCMessage *thing = wf_need_own_thing(op, k, "name", name);
 
     if (!thing ||
         !wf_need_revision(op, *(uint64_t *)wf_field_at((ProtobufCMessage *)request, "revision"),
-                          *(uint64_t *)wf_field_at(thing, "revision")))
+                          *(uint64_t *)wf_field_at(thing, "revision")) ||
+        !need_unused(op, k, name))
         return;
-    forget_people(op, k, thing);
+    forget_names(op, k, thing);
     wf_db_run(&op->s->db, "DELETE FROM things WHERE kind = ? AND name = ?", "is", number_of(k),
               name);
     wf_thing_event(op, WF__CONFIG_ACTION__DELETED, thing, say(op, k, "deleted", name));
+    if (k->changed)
+        k->changed(op, thing, NULL);
     op->response = answer_of(op->arena, k, DELETE, NULL);
 }
 
 // --- reading ------------------------------------------------------------------------------------
 
-static int get(struct wf_state_reader *r, const struct wf_kind *k, const char *name,
-               ProtobufCMessage **out, struct wf_err *err)
+int wf_thing_get(struct wf_state_reader *r, const struct wf_kind *k, const char *name,
+                 ProtobufCMessage **out, struct wf_err *err)
 {
-    ProtobufCMessage *thing = wf_thing_find(r->db, &r->arena, k, name);
-
-    *out = answer_of(&r->arena, k, GET, thing);
-    if (thing || r->db->broken)
+    *out = wf_thing_find(r->db, &r->arena, k, name);
+    if (*out)
         return WF_OK;
     return wf_fail_reason(err, WF_NOT_FOUND, WF_WHY_UNKNOWN_NAME, "there is no %s \"%s\"",
                           word_of(k), wf_arena_cut(&r->arena, name, WF_USER_NAME_MAX));
@@ -432,7 +451,7 @@ static int list(struct wf_state_reader *r, const struct wf_kind *k, ProtobufCMes
         r->db, "SELECT doc FROM things WHERE kind = ? AND name > ? ORDER BY name LIMIT ?", "isi",
         number_of(k), wf_field_text(request, "page_token"), (int64_t)page.size + 1);
     while (wf_db_next(r->db, q)) {
-        ProtobufCMessage *thing = from_doc(r->db, &r->arena, k, q);
+        ProtobufCMessage *thing = wf_row_doc(r->db, &r->arena, k->type, q);
         if (!thing || !wf_page_take(&page, thing, 0)) {
             wf_db_done(q);
             break;
@@ -453,8 +472,11 @@ int wf_things_query(struct wf_state_reader *r, const ProtobufCMessage *request,
     int method;
     const struct wf_kind *k = kind_of(request, &method);
 
-    if (k && method == GET)
-        return get(r, k, wf_field_text(request, "name"), out, err);
+    if (k && method == GET) {
+        *out = answer_of(&r->arena, k, GET, NULL);
+        return wf_thing_get(r, k, wf_field_text(request, "name"), wf_field_at(*out, word_of(k)),
+                            err);
+    }
     if (k && method == LIST)
         return list(r, k, (ProtobufCMessage *)request, out, err);
     return wf_fail(err, WF_UNIMPLEMENTED, "%s is no read of the state",

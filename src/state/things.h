@@ -7,11 +7,13 @@
 // - A kind's message has name, display_name, revision and updated_at. The name never changes; the
 //   others but the last two do by a request.
 // - Everybody reads, responders create. Whom the field manager names changes and deletes, and so
-//   does an admin, which the record then says.
+//   does an admin, which the record then says. Whoever makes a thing is its manager, unless another
+//   one is named.
 // - Each change is an event with the thing as it is afterwards, or was when it was deleted, and a
 //   line in the audit.
 // - Users that a thing names must be there when it is changed to name them. Whose role is taken away
 //   later stays in it, and the record says where (wf_things_naming()).
+// - Things that a thing names must be there, and cannot be deleted while it does.
 // - At most WF_THINGS_MAX of a kind, of which one caller makes WF_THINGS_OF_ONE_MAX. How large one
 //   can be follows from the limits of its fields.
 #ifndef WF_STATE_THINGS_H
@@ -23,14 +25,19 @@
 struct wf_kind {
     const ProtobufCServiceDescriptor *service; // its methods: create, update, delete, get, list
     const ProtobufCMessageDescriptor *type;
-    // Fields that name users, one or a list: "manager", "layers.users".
-    struct {
+    // Fields that name users or other things, one or a list: "manager", "layers.users".
+    struct wf_naming {
         const char *field;
-        bool on_call; // they need a role with which they can act
-    } people[4];
-    // Refuse what does not fit in the fields that only this kind has. created: the thing is new,
-    // and gets what nobody has said.
-    void (*check)(struct wf_op *op, ProtobufCMessage *thing, bool created);
+        bool on_call;               // the users need a role with which they can act
+        const struct wf_kind *kind; // of the things; NULL: users
+    } names[6];
+    // Refuses what does not fit in the fields that only this kind has. A new thing has revision 0.
+    void (*check)(struct wf_op *op, ProtobufCMessage *thing);
+    // Refuses to delete a thing. May be NULL.
+    bool (*may_go)(struct wf_op *op, const char *name);
+    // Does what follows from a change. before is NULL for a new thing, after for a deleted one. May be
+    // NULL.
+    void (*changed)(struct wf_op *op, const void *before, const void *after);
 };
 
 // wf_kind_team and so on, each in a file of its own.
@@ -43,6 +50,16 @@ ProtobufCMessage *wf_thing_find(struct wf_db *db, struct wf_arena *a, const stru
 // The same for a request's field that names it; refuses with UNKNOWN_NAME if there is none.
 ProtobufCMessage *wf_need_thing(struct wf_op *op, const struct wf_kind *k, const char *field,
                                 const char *name);
+// The same for a thing that the caller may change; refuses with NOT_MANAGER, too.
+ProtobufCMessage *wf_need_own_thing(struct wf_op *op, const struct wf_kind *k, const char *field,
+                                    const char *name);
+// The same for a read: NOT_FOUND if there is none.
+int wf_thing_get(struct wf_state_reader *r, const struct wf_kind *k, const char *name,
+                 ProtobufCMessage **out, struct wf_err *err);
+
+// Returns the first name behind after among the things of kind by that name this one, or NULL.
+const char *wf_thing_named_by(struct wf_op *op, const struct wf_kind *k, const char *name,
+                              const struct wf_kind *by, const char *after);
 
 // The rules of each kind's requests.
 void wf_thing_create(struct wf_op *op, const void *request);

@@ -1,0 +1,20 @@
+// SPDX-License-Identifier: Apache-2.0
+// Reads what somebody half asleep has typed in answer to an SMS. A pure function, any thread.
+#ifndef WF_PAGER_REPLY_H
+#define WF_PAGER_REPLY_H
+
+#include <stdbool.h>
+
+#include "watchfire/v1/alert.pb-c.h"
+
+struct wf_sms_reply {
+    enum { WF_REPLY_NONSENSE, WF_REPLY_ANSWER, WF_REPLY_STOP, WF_REPLY_START } kind;
+    Wf__Answer answer;
+    int64_t number; // 0: none
+    bool code;      // the number came first, as in "3a": it is a reply code, and no alert's number
+};
+
+// Understands "1a", "1 a", "'1c'", "ack198", "close ALT-4", "Ack", "STOP" and the like.
+struct wf_sms_reply wf_reply_parse(const char *text);
+
+#endif

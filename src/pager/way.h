@@ -1,0 +1,41 @@
+// SPDX-License-Identifier: Apache-2.0
+// Chooses the provider and the node for a page's next attempt, by what became of those before. Pure
+// functions, any thread.
+//
+// A provider that was not reached, or did not answer, gets a second attempt from another region.
+// Then the next provider has its turn. When all have had theirs, a new round begins after a pause.
+// A provider that has refused the page, or taken it and not delivered it, is not asked again.
+#ifndef WF_PAGER_WAY_H
+#define WF_PAGER_WAY_H
+
+#include <stdbool.h>
+
+#include "watchfire/internal/v1/pager.pb-c.h"
+
+struct wf_way_provider {
+    const Wf__Provider *m;
+    bool failed; // lately, with any page
+};
+
+struct wf_way_node {
+    const char *name, *region;
+    bool silent; // lately it has not said what became of an attempt
+    bool failed; // lately it has not reached this provider
+};
+
+// Returns the provider, or NULL if none is left. *pause_ms is 0 within the first round.
+const Wf__Provider *wf_way_provider(const Wf__Page *page, const struct wf_way_provider *all,
+                                    size_t n, int64_t *pause_ms);
+
+// Returns the node's name. Among equals it is the leader, which learns first that the attempt is
+// committed; also if n is 0.
+const char *wf_way_node(const Wf__Page *page, const Wf__Provider *provider,
+                        const struct wf_way_node *all, size_t n, const char *leader);
+
+// True if the provider has had a whole turn with this page.
+bool wf_way_spent(const Wf__Page *page, const char *provider);
+
+// True if one of the page's attempts may have arrived.
+bool wf_way_may_repeat(const Wf__Page *page);
+
+#endif

@@ -1,0 +1,253 @@
+// SPDX-License-Identifier: Apache-2.0
+#include "state/alerts.h"
+
+#include <inttypes.h>
+
+#include "proto/names.h"
+#include "proto/time.h"
+#include "state/due.h"
+#include "state/page.h"
+#include "state/reader.h"
+#include "state/refuse.h"
+#include "state/rows.h"
+#include "state/things.h"
+
+#define NO_SUCH_ALERT "there is no alert \"%s\": see watchfire alert list"
+
+int64_t wf_alert_number(const char *id)
+{
+    return (int64_t)wf_id_number("ALT-", id);
+}
+
+const char *wf_alert_id(struct wf_arena *a, int64_t number)
+{
+    return wf_arena_printf(a, "ALT-%" PRId64, number);
+}
+
+int64_t wf_alert_open(struct wf_db *db, const char *service, const char *key)
+{
+    if (key[0] == '\0')
+        return 0;
+    return wf_db_int(db, 0, "SELECT id FROM open_alerts WHERE owner = ? AND key = ?", "ss", service,
+                     key);
+}
+
+bool wf_need_alert_room(struct wf_op *op, const char *owner, int64_t more)
+{
+    return more <= 0 || wf_mark(&op->s->db, WF_MARK_OPEN, owner, "") + more <= WF_ALERTS_OPEN_MAX ||
+           wf_refuse_at(op, WF_RESOURCE_EXHAUSTED, WF_WHY_TOO_MANY, "service", WF_ALERTS_OPEN_MAX,
+                        "%s would have more than %d open alerts: resolve some first", owner,
+                        WF_ALERTS_OPEN_MAX);
+}
+
+static void count_open(struct wf_db *db, const char *owner, int more)
+{
+    wf_mark_set(db, WF_MARK_OPEN, owner, "", wf_mark(db, WF_MARK_OPEN, owner, "") + more);
+}
+
+void wf_alert_new(struct wf_op *op, const char *owner, const Wf__Service *service, Wf__Signal *s,
+                  struct wf_alert *out)
+{
+    struct wf_db *db = &op->s->db;
+    Wf__Alert *m = WF_NEW(op->arena, Wf__Alert, wf__alert__init);
+
+    *out = (struct wf_alert){.number = wf_db_int(db, 0, "SELECT max(id) FROM alerts", "") + 1,
+                             .m = m,
+                             .owner = owner,
+                             .service = service};
+    m->id = wf_alert_id(op->arena, out->number);
+    m->service = service ? service->name : "";
+    m->signal = s;
+    m->state = WF__ALERT_STATE__TRIGGERED;
+    m->urgency = WF__URGENCY__HIGH;
+    m->count = 1;
+    m->triggered_at = m->repeated_at = wf_arena_time(op->arena, op->time);
+    wf_db_run(db, "INSERT INTO open_alerts VALUES(?, ?, ?, 0)", "iss", out->number, owner, s->key);
+    count_open(db, owner, 1);
+}
+
+static void move_back(Google__Protobuf__Timestamp *t, int64_t by)
+{
+    if (t)
+        wf_timestamp_init(t, wf_timestamp_ms(t) - by);
+}
+
+// The document's times are ahead by what the cluster's time was set back since it was stored.
+static void set_back(Wf__Alert *m, int64_t by)
+{
+    move_back(m->repeated_at, by);
+    move_back(m->escalates_at, by);
+    move_back(m->ack_ends_at, by);
+    for (size_t i = 0; i < m->n_people; i++) {
+        move_back(m->people[i]->paged_at, by);
+        move_back(m->people[i]->rules_done_at, by);
+    }
+}
+
+static bool read_row(struct wf_db *db, struct wf_arena *a, int64_t number, struct wf_alert *out)
+{
+    sqlite3_stmt *q = wf_db_query(db,
+                                  "SELECT doc, a.owner, print, ahead FROM alerts a"
+                                  " LEFT JOIN open_alerts USING(id) WHERE id = ?",
+                                  "i", number);
+
+    *out = (struct wf_alert){.number = number};
+    if (wf_db_next(db, q) && (out->m = wf_row_doc(db, a, &wf__alert__descriptor, q))) {
+        out->owner = wf_arena_text(a, wf_db_text(q, 1));
+        out->print = sqlite3_column_int64(q, 2);
+        set_back(out->m, sqlite3_column_int64(q, 3));
+    }
+    wf_db_done(q);
+    return out->m != NULL;
+}
+
+bool wf_alert_load(struct wf_op *op, int64_t number, struct wf_alert *out)
+{
+    struct wf_db *db = &op->s->db;
+
+    if (number == 0 || !read_row(db, op->arena, number, out))
+        return false;
+    out->service = (Wf__Service *)wf_thing_find(db, op->arena, &wf_kind_service, out->m->service);
+    return true;
+}
+
+bool wf_need_alert(struct wf_op *op, const char *id, struct wf_alert *out)
+{
+    if (wf_alert_load(op, wf_alert_number(id), out))
+        return true;
+    wf_refuse_at(op, WF_NOT_FOUND, WF_WHY_UNKNOWN_ALERT, "alert_id", 0, NO_SUCH_ALERT,
+                 wf_arena_cut(op->arena, id, WF_USER_NAME_MAX));
+    return false;
+}
+
+void wf_alert_store(struct wf_op *op, const struct wf_alert *a, wf_unix_ms due)
+{
+    struct wf_db *db = &op->s->db;
+    struct wf_bytes doc = wf_row_pack(op->arena, &a->m->base);
+
+    wf_db_run(db,
+              "INSERT INTO alerts VALUES(?1, ?2, ?3, ?4) ON CONFLICT DO UPDATE SET print = ?3,"
+              " doc = ?4",
+              "isib", a->number, a->owner, a->print, doc.data, doc.len);
+    wf_due_set(op, WF_DUE_ALERT, wf_due_id(op, a->number), due == INT64_MAX ? 0 : due);
+    if (a->m->state != WF__ALERT_STATE__RESOLVED) {
+        wf_db_run(db, "UPDATE open_alerts SET ahead = 0 WHERE id = ? AND ahead <> 0", "i",
+                  a->number);
+        return;
+    }
+    wf_db_run(db, "DELETE FROM open_alerts WHERE id = ?", "i", a->number);
+    wf_db_run(db, "DELETE FROM paged WHERE alert = ?", "i", a->number);
+    count_open(db, a->owner, -1);
+}
+
+void wf_alert_follows(struct wf_op *op, const struct wf_alert *a, const char *user)
+{
+    wf_db_run(&op->s->db, "INSERT OR IGNORE INTO paged VALUES(?, ?)", "is", a->number, user);
+}
+
+// --- looking again ------------------------------------------------------------------------------
+
+// Thousands of alerts may be concerned, so the command itself sets only one row.
+void wf_alerts_look(struct wf_op *op, const char *service)
+{
+    wf_due_by(op, WF_DUE_ALERTS, service, op->time);
+}
+
+void wf_alerts_look_for(struct wf_op *op, const char *user)
+{
+    wf_due_by(op, WF_DUE_ALERTS, wf_arena_printf(op->arena, "@%s", user), op->time);
+}
+
+void wf_alerts_fall_due(struct wf_op *op, const char *whose)
+{
+    struct wf_db *db = &op->s->db;
+
+    if (whose[0] == '@')
+        wf_db_run(db, "INSERT INTO due SELECT ?, alert, ? FROM paged WHERE user = ?" WF_DUE_SOONER,
+                  "iis", (int64_t)WF_DUE_ALERT, op->time, whose + 1);
+    else
+        wf_db_run(db,
+                  "INSERT INTO due SELECT ?, id, ? FROM open_alerts WHERE owner = ?" WF_DUE_SOONER,
+                  "iis", (int64_t)WF_DUE_ALERT, op->time, whose);
+    wf_due_count_rows(op);
+}
+
+void wf_alerts_set_back(struct wf_op *op, int64_t by)
+{
+    struct wf_db *db = &op->s->db;
+
+    wf_db_run(db, "UPDATE open_alerts SET ahead = ahead + ?", "i", by);
+    wf_db_run(db, "UPDATE waiting SET since = since - ?1, meant_at = meant_at - ?1", "i", by);
+    wf_db_run(db, "UPDATE told SET since = since - ?1, at = at - ?1 WHERE live", "i", by);
+    wf_db_run(db, "UPDATE pages SET made_at = made_at - ? WHERE made_at > ?", "ii", by, op->time);
+}
+
+// --- reading ------------------------------------------------------------------------------------
+
+Wf__Alert *wf_alert_read(struct wf_db *db, struct wf_arena *a, int64_t number)
+{
+    struct wf_alert found;
+
+    return read_row(db, a, number, &found) ? found.m : NULL;
+}
+
+int wf_alert_get(struct wf_state_reader *r, const char *id, Wf__Alert **out, struct wf_err *err)
+{
+    *out = wf_alert_read(r->db, &r->arena, wf_alert_number(id));
+    return *out ? WF_OK
+                : wf_fail_reason(err, WF_NOT_FOUND, WF_WHY_UNKNOWN_ALERT, NO_SUCH_ALERT,
+                                 wf_arena_cut(&r->arena, id, WF_USER_NAME_MAX));
+}
+
+int wf_query_alert(struct wf_state_reader *r, const Wf__GetAlertRequest *q, ProtobufCMessage **out,
+                   struct wf_err *err)
+{
+    Wf__GetAlertResponse *answer =
+        WF_NEW(&r->arena, Wf__GetAlertResponse, wf__get_alert_response__init);
+
+    *out = &answer->base;
+    return wf_alert_get(r, q->alert_id, &answer->alert, err);
+}
+
+static sqlite3_stmt *select_alerts(struct wf_db *db, const Wf__ListAlertsRequest *req,
+                                   int64_t below)
+{
+    if (req->service[0] == '\0')
+        return wf_db_query(db,
+                           req->open ? "SELECT id FROM open_alerts WHERE id < ? ORDER BY id DESC"
+                                     : "SELECT id FROM alerts WHERE id < ? ORDER BY id DESC",
+                           "i", below);
+    return wf_db_query(
+        db,
+        req->open ? "SELECT id FROM open_alerts WHERE owner = ? AND id < ? ORDER BY id DESC"
+                  : "SELECT id FROM alerts WHERE owner = ? AND id < ? ORDER BY id DESC",
+        "si", req->service, below);
+}
+
+int wf_query_alerts(struct wf_state_reader *r, const Wf__ListAlertsRequest *req,
+                    ProtobufCMessage **out, struct wf_err *err)
+{
+    Wf__ListAlertsResponse *answer =
+        WF_NEW(&r->arena, Wf__ListAlertsResponse, wf__list_alerts_response__init);
+    ProtobufCMessage *service;
+    struct wf_page page;
+    int rc = wf_page_begin(&page, req->page_size, req->page_token, err);
+
+    if (rc != WF_OK)
+        return rc;
+    answer->alerts = wf_reader_rows(r, page.size);
+    sqlite3_stmt *q = select_alerts(r->db, req, page.below);
+    while (wf_db_next(r->db, q)) {
+        Wf__Alert *m = wf_alert_read(r->db, &r->arena, sqlite3_column_int64(q, 0));
+        if (!m || !wf_page_take(&page, &m->base, sqlite3_column_int64(q, 0)))
+            break;
+        answer->alerts[answer->n_alerts++] = m;
+    }
+    wf_db_done(q);
+    answer->next_page_token = wf_page_next(&page, &r->arena);
+    *out = &answer->base;
+    // A misspelt name must not look like a service that is well.
+    return page.n > 0 || req->service[0] == '\0'
+               ? WF_OK
+               : wf_thing_get(r, &wf_kind_service, req->service, &service, err);
+}

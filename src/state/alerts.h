@@ -1,0 +1,60 @@
+// SPDX-License-Identifier: Apache-2.0
+// The table of alerts. What happens to them is in state/escalation.h.
+//
+// An alert is one document with one row of what falls due: the earliest of its next step, its
+// people's next rule, and the ends of its acknowledgement, its maintenance and its life. Whatever
+// may change one of these only makes the row due, and the next ticks look.
+#ifndef WF_STATE_ALERTS_H
+#define WF_STATE_ALERTS_H
+
+#include "state/machine.h"
+
+// An alert that a command works on. Everything is in the command's arena.
+struct wf_alert {
+    int64_t number;
+    Wf__Alert *m;
+    const char *owner;          // the service's name; "@ada" for a call that ada made
+    int64_t print;              // of the steps that it follows: wf_policy_print()
+    const Wf__Service *service; // NULL for a call
+};
+
+// Returns the number in "ALT-42"; 0 for other texts.
+int64_t wf_alert_number(const char *id);
+const char *wf_alert_id(struct wf_arena *a, int64_t number);
+
+// Returns the number of the service's open alert with that key, or 0.
+int64_t wf_alert_open(struct wf_db *db, const char *service, const char *key);
+
+// Checks that an owner may have so many more open alerts (TOO_MANY).
+bool wf_need_alert_room(struct wf_op *op, const char *owner, int64_t more);
+
+// Makes an alert of a signal that fits. It is in the table once it is stored.
+void wf_alert_new(struct wf_op *op, const char *owner, const Wf__Service *service, Wf__Signal *s,
+                  struct wf_alert *out);
+// False if there is no such alert. wf_need_alert() refuses then (UNKNOWN_ALERT).
+bool wf_alert_load(struct wf_op *op, int64_t number, struct wf_alert *out);
+bool wf_need_alert(struct wf_op *op, const char *id, struct wf_alert *out);
+// due: when to look at it again; INT64_MAX: never. Store a resolved alert only once.
+void wf_alert_store(struct wf_op *op, const struct wf_alert *a, wf_unix_ms due);
+
+// Notes that the user's rules count for the alert.
+void wf_alert_follows(struct wf_op *op, const struct wf_alert *a, const char *user);
+
+// Have the next ticks look at the open alerts of a service, or at those that have come to a user.
+void wf_alerts_look(struct wf_op *op, const char *service);
+void wf_alerts_look_for(struct wf_op *op, const char *user);
+void wf_alerts_fall_due(struct wf_op *op, const char *whose);
+
+// The cluster's time was set back by so much. Alerts and pages keep the time that they had left.
+void wf_alerts_set_back(struct wf_op *op, int64_t by);
+
+// Returns an alert for reading, or NULL. wf_alert_get() returns NOT_FOUND then.
+Wf__Alert *wf_alert_read(struct wf_db *db, struct wf_arena *a, int64_t number);
+int wf_alert_get(struct wf_state_reader *r, const char *id, Wf__Alert **out, struct wf_err *err);
+
+int wf_query_alert(struct wf_state_reader *r, const Wf__GetAlertRequest *q, ProtobufCMessage **out,
+                   struct wf_err *err);
+int wf_query_alerts(struct wf_state_reader *r, const Wf__ListAlertsRequest *q,
+                    ProtobufCMessage **out, struct wf_err *err);
+
+#endif

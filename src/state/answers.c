@@ -1,0 +1,230 @@
+// SPDX-License-Identifier: Apache-2.0
+#include "state/answers.h"
+
+#include <string.h>
+
+#include "pager/reply.h"
+#include "state/access.h"
+#include "state/contacts.h"
+#include "state/due.h"
+#include "state/escalation.h"
+#include "state/outbox.h"
+#include "state/refuse.h"
+#include "state/rows.h"
+#include "state/things.h"
+
+static const char *const done_words[] = {[WF__ANSWER__ACKNOWLEDGE] = "acknowledged",
+                                         [WF__ANSWER__RESOLVE] = "resolved",
+                                         [WF__ANSWER__ESCALATE] = "passed on",
+                                         [WF__ANSWER__SNOOZE] = "snoozed"};
+
+// Returns the user as an actor; NULL: they may not act on alerts.
+static const Wf__Actor *actor_of(struct wf_op *op, const char *user)
+{
+    Wf__Actor *by = WF_NEW(op->arena, Wf__Actor, wf__actor__init);
+    struct wf_user_row u;
+
+    if (!wf_user_find(&op->s->db, user, &u) || !wf_role_suffices(u.role, WF__ROLE__RESPONDER))
+        return NULL;
+    by->name = user;
+    by->kind = (Wf__ActorKind)u.kind;
+    by->role = (Wf__Role)u.role;
+    return by;
+}
+
+// True if the alert is still the user's to pass on.
+static bool may_pass_on(const struct wf_alert *a, const char *user)
+{
+    const Wf__PagedPerson *p = wf_alert_person(a->m, user);
+
+    return !a->service || strcmp(a->m->acknowledged_by, user) == 0 || (p && p->rules_done_at);
+}
+
+static bool answer_one(struct wf_op *op, int64_t alert, const Wf__Actor *by, Wf__Answer answer)
+{
+    struct wf_arena_mark mark = wf_arena_here(op->arena);
+    struct wf_alert a;
+    bool changed = wf_alert_load(op, alert, &a) &&
+                   (answer != WF__ANSWER__ESCALATE || may_pass_on(&a, by->name)) &&
+                   wf_alert_answer(op, &a, by, answer, 0);
+
+    wf_arena_back(op->arena, mark);
+    return changed;
+}
+
+// Gives the page's answer to its next alerts. True if that changed one, or more are to come.
+static bool answer_some(struct wf_op *op, Wf__Page *p, const Wf__Actor *by)
+{
+    struct wf_db *db = &op->s->db;
+    Wf__Answer answer = p->answering;
+    int64_t alerts[WF_DUE_STEP], page = (int64_t)p->number;
+    size_t n = wf_rows_numbers(
+        db,
+        wf_db_query(db, "SELECT alert FROM told WHERE page = ? AND alert > ? ORDER BY alert", "ii",
+                    page, (int64_t)p->answered_up_to),
+        alerts, WF_DUE_STEP);
+    bool more = n == WF_DUE_STEP, changed = more;
+
+    p->answering = more ? answer : WF__ANSWER__UNSPECIFIED;
+    p->answered_up_to = more ? (uint64_t)alerts[n - 1] : 0;
+    wf_outbox_store(op, p); // first, since the answers may cancel the page
+    wf_due_set(op, WF_DUE_ANSWER, wf_due_id(op, page), more ? op->time : 0);
+    for (size_t i = 0; i < n; i++)
+        changed = answer_one(op, alerts[i], by, answer) || changed;
+    op->work += (unsigned)n;
+    return changed;
+}
+
+void wf_answer_fall_due(struct wf_op *op, const char *page)
+{
+    Wf__Page *p = wf_outbox_read(&op->s->db, op->arena, wf_due_number(page));
+    const Wf__Actor *by = p ? actor_of(op, p->user) : NULL;
+
+    if (by && p->answering)
+        answer_some(op, p, by);
+}
+
+static bool answer_all(struct wf_op *op, Wf__Page *p, const Wf__Actor *by, Wf__Answer answer)
+{
+    if (p->answers & (1u << answer | 1u << WF__ANSWER__RESOLVE))
+        return false;
+    p->answers |= 1u << answer;
+    p->answering = answer;
+    p->answered_up_to = 0;
+    return answer_some(op, p, by);
+}
+
+// Tells the person what came of their answer to so many alerts, of which that is the worst.
+static const char *tell(struct wf_op *op, int64_t alert, uint32_t n, Wf__Answer answer,
+                        bool changed)
+{
+    const Wf__Alert *m = wf_alert_read(&op->s->db, op->arena, alert);
+
+    if (!m)
+        return "There is nothing to answer";
+    if (changed && n > 1)
+        return wf_arena_printf(op->arena, "%u alerts are %s", n, done_words[answer]);
+    if (changed)
+        return wf_arena_printf(op->arena, "%s is %s", m->id, done_words[answer]);
+    if (m->state == WF__ALERT_STATE__RESOLVED)
+        return wf_arena_printf(op->arena, "%s is already resolved by %s", m->id,
+                               wf_display_name(op, m->resolved_by));
+    if (m->state == WF__ALERT_STATE__ACKNOWLEDGED)
+        return wf_arena_printf(op->arena, "%s is already acknowledged by %s", m->id,
+                               wf_display_name(op, m->acknowledged_by));
+    return wf_arena_printf(
+        op->arena, "%s is NOT acknowledged. This page has had its answer: use a newer one", m->id);
+}
+
+void wf_answer_page(struct wf_op *op, const Wf__AnswerCommand *c)
+{
+    struct wf_db *db = &op->s->db;
+    Wf__Page *p = wf_outbox_read(db, op->arena, (int64_t)c->page);
+    Wf__Contact *contact = p ? wf_contact_read(db, op->arena, (int64_t)p->contact) : NULL;
+    const Wf__Actor *by = contact ? actor_of(op, p->user) : NULL;
+    const char *text = "There is nothing to answer";
+
+    if (!p) {
+        wf_refuse(op, WF_NOT_FOUND, WF_WHY_UNKNOWN_ALERT, "there is no such page");
+        return;
+    }
+    if (!by || wf_outbox_answerable(db, p) <= op->time) {
+        wf_refuse(op, WF_FAILED_PRECONDITION, WF_WHY_PAGE_EXPIRED,
+                  "this page cannot be answered any more: use a newer one, or watchfire alert");
+        return;
+    }
+    if (!wf_need_range(op, "answer", c->answer, !c->stop, WF__ANSWER__SNOOZE))
+        return;
+    if (c->stop) {
+        wf_contact_switch(op, contact, true);
+        text = "This contact is not paged any more";
+    } else if (p->kind == WF__PAGE_KIND__ALERT) {
+        bool changed = answer_all(op, p, by, c->answer);
+        text = tell(op, (int64_t)p->alert, p->alerts, c->answer, changed);
+    }
+    WF_ANSWER(op, Wf__AnswerResult, wf__answer_result__init)->text = text;
+}
+
+// --- SMS ----------------------------------------------------------------------------------------
+
+// Returns the page that a reply means: by its code, or the newest one. NULL: there is none.
+static Wf__Page *page_meant(struct wf_op *op, int64_t contact, int64_t code)
+{
+    struct wf_db *db = &op->s->db;
+    int64_t page =
+        code != 0 ? wf_db_int(db, 0, "SELECT page FROM reply_codes WHERE contact = ? AND code = ?",
+                              "ii", contact, code)
+                  : wf_db_int(db, 0, "SELECT max(id) FROM pages WHERE contact = ? AND kind = ?",
+                              "ii", contact, (int64_t)WF__PAGE_KIND__ALERT);
+    Wf__Page *p = wf_outbox_read(db, op->arena, page);
+
+    return p && wf_outbox_answerable(db, p) > op->time ? p : NULL;
+}
+
+// Carries out a reply, and returns what to say. "close 4" means ALT-4 if that was sent to
+// this phone, else the code 4.
+static const char *obey(struct wf_op *op, int64_t contact, const Wf__Actor *by,
+                        struct wf_sms_reply r, bool *changed)
+{
+    Wf__Page *p = page_meant(op, contact, r.number);
+
+    if (!r.code &&
+        wf_db_int(&op->s->db, 0, "SELECT 1 FROM told WHERE alert = ?1 AND contact = ?2 AND at > ?3",
+                  "iii", r.number, contact, (int64_t)(op->time - WF_ANSWER_MS))) {
+        *changed = answer_one(op, r.number, by, r.answer);
+        return tell(op, r.number, 1, r.answer, *changed);
+    }
+    if (!p)
+        return "Nothing was done: no such alert was sent to this phone in the last day";
+    *changed = answer_all(op, p, by, r.answer);
+    return tell(op, (int64_t)p->alert, p->alerts, r.answer, *changed);
+}
+
+// True if the provider has brought this message before.
+static bool came_before(struct wf_op *op, int64_t contact, const char *id)
+{
+    struct wf_db *db = &op->s->db;
+
+    if (id[0] == '\0')
+        return false;
+    wf_db_run(db, "DELETE FROM replies WHERE contact = ? AND at < ?", "ii", contact,
+              (int64_t)(op->time - WF_UPDATES_MS));
+    wf_db_run(db, "INSERT OR IGNORE INTO replies VALUES(?, ?, ?)", "isi", contact, id, op->time);
+    return sqlite3_changes(db->conn) == 0;
+}
+
+// Counts an SMS that has changed no alert. False if it is one too many to reply to.
+static bool may_idle(struct wf_op *op, int64_t contact)
+{
+    wf_db_run(&op->s->db, "UPDATE contacts SET misses = misses + 1 WHERE id = ? AND misses < ?",
+              "ii", contact, (int64_t)WF_IDLE_REPLIES_MAX);
+    return sqlite3_changes(op->s->db.conn) > 0;
+}
+
+void wf_answer_sms(struct wf_op *op, const Wf__ReplyCommand *cmd)
+{
+    const Wf__Provider *provider =
+        (Wf__Provider *)wf_need_thing(op, &wf_kind_provider, "provider", cmd->provider);
+    Wf__Contact *c = wf_contact_at(op, WF__CHANNEL__SMS, cmd->from);
+    struct wf_sms_reply r = wf_reply_parse(cmd->text);
+    const char *text = "Not understood. Reply ack, close or escalate, or the code in the page";
+    bool changed = false;
+
+    if (!provider || !wf_need_line(op, "id", cmd->id, 0, WF_ACCOUNT_MAX) || !c ||
+        provider->channel != WF__CHANNEL__SMS || provider->disabled)
+        return;
+    int64_t contact = wf_contact_number(c->id);
+    const Wf__Actor *by = actor_of(op, c->user);
+    if (came_before(op, contact, cmd->id))
+        return;
+    if (r.kind == WF_REPLY_STOP || r.kind == WF_REPLY_START) { // the carrier confirms these
+        wf_contact_switch(op, c, r.kind == WF_REPLY_STOP);
+        return;
+    }
+    if (!by || c->disabled || provider->one_way)
+        return;
+    if (r.kind == WF_REPLY_ANSWER)
+        text = obey(op, contact, by, r, &changed);
+    if (changed || may_idle(op, contact))
+        wf_outbox_say(op, c, WF__PAGE_KIND__REPLY, text);
+}

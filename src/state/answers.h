@@ -1,0 +1,19 @@
+// SPDX-License-Identifier: Apache-2.0
+// What people say to a page from a phone: by its link, a key in its call, or an SMS. The rules:
+//
+// - An answer counts for the person whom the page went to, if at this index they still have the
+//   contact and may act on alerts. A page takes each answer once, for WF_ANSWER_MS.
+// - It counts for all alerts of the page: WF_DUE_STEP at once, the others with the next ticks.
+// - "I can't" does not undo what somebody else has acknowledged meanwhile.
+// - An SMS from an unknown number gets no reply. Nor do SMS that change nothing, after
+//   WF_IDLE_REPLIES_MAX of them.
+#ifndef WF_STATE_ANSWERS_H
+#define WF_STATE_ANSWERS_H
+
+#include "state/machine.h"
+
+void wf_answer_page(struct wf_op *op, const Wf__AnswerCommand *c);
+void wf_answer_sms(struct wf_op *op, const Wf__ReplyCommand *c);
+void wf_answer_fall_due(struct wf_op *op, const char *page);
+
+#endif

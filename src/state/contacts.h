@@ -1,0 +1,50 @@
+// SPDX-License-Identifier: Apache-2.0
+// How people are reached. The rules:
+//
+// - People change their own contacts, and admins everybody's. Only its owner has a test sent to one.
+// - A contact is paged once the code that was sent to it is entered. Without that it is deleted after
+//   WF_CODE_MS. A verified phone number is one person's, since replies are told by it.
+// - Addresses stand in the table alone. Events have the contact without its address, so that it can be
+//   erased. The contacts of a user who is removed are deleted.
+// - A contact's number is the event that made it.
+#ifndef WF_STATE_CONTACTS_H
+#define WF_STATE_CONTACTS_H
+
+#include "state/machine.h"
+
+// Returns the number in "con-7"; 0 for other texts.
+int64_t wf_contact_number(const char *id);
+
+// Returns a contact in the arena; NULL: there is none.
+Wf__Contact *wf_contact_read(struct wf_db *db, struct wf_arena *a, int64_t number);
+// Returns the verified contact with that phone number, or NULL.
+Wf__Contact *wf_contact_at(struct wf_op *op, Wf__Channel channel, const char *address);
+
+// True if the contact is there, verified and enabled, and its owner may act on alerts.
+bool wf_contact_usable(struct wf_db *db, const Wf__Contact *c);
+
+// Lists the usable contacts of a user, oldest first. Returns how many there are.
+size_t wf_contacts_of(struct wf_db *db, struct wf_arena *a, const char *user,
+                      Wf__Contact *out[WF_CONTACTS_MAX]);
+
+// True if one of them has a rule for that urgency.
+bool wf_contacts_reach(struct wf_db *db, struct wf_arena *a, const char *user, Wf__Urgency urgency);
+
+// Disables or enables a contact, because its owner has said so on the phone.
+void wf_contact_switch(struct wf_op *op, Wf__Contact *c, bool disabled);
+
+// Deletes the contacts of a user who was removed.
+void wf_contacts_drop(struct wf_op *op, const char *user);
+
+void wf_contact_create(struct wf_op *op, const Wf__CreateContactCommand *c);
+void wf_contact_verify(struct wf_op *op, const Wf__VerifyContactRequest *r);
+void wf_contact_update(struct wf_op *op, const Wf__UpdateContactRequest *r);
+void wf_contact_delete(struct wf_op *op, const Wf__DeleteContactRequest *r);
+void wf_contact_test(struct wf_op *op, const Wf__TestContactRequest *r);
+// The code was not entered in time.
+void wf_contact_fall_due(struct wf_op *op, const char *number);
+
+int wf_query_contacts(struct wf_state_reader *r, const Wf__ListContactsRequest *q,
+                      ProtobufCMessage **out, struct wf_err *err);
+
+#endif

@@ -1,0 +1,453 @@
+// SPDX-License-Identifier: Apache-2.0
+#include "state/escalation.h"
+
+#include <string.h>
+
+#include "pager/contact.h"
+#include "pager/signal.h"
+#include "proto/names.h"
+#include "proto/time.h"
+#include "state/access.h"
+#include "state/contacts.h"
+#include "state/due.h"
+#include "state/ledger.h"
+#include "state/service.h"
+#include "state/waiting.h"
+
+enum { CALL_MS = 24 * 3600 * 1000, NAMES_SHOWN = 5 };
+
+static wf_unix_ms sooner(wf_unix_ms a, wf_unix_ms b)
+{
+    return a < b ? a : b;
+}
+
+static wf_unix_ms time_or_never(const Google__Protobuf__Timestamp *t)
+{
+    return t ? wf_timestamp_ms(t) : INT64_MAX;
+}
+
+// --- the record ---------------------------------------------------------------------------------
+
+static Wf__PagerRecord *record(struct wf_op *op, const struct wf_alert *a, int action,
+                               wf_unix_ms meant)
+{
+    Wf__PagerRecord *r = wf_ledger_record(op, action, meant);
+
+    r->alert_id = a->m->id;
+    r->service = a->m->service;
+    r->step = a->m->step;
+    return r;
+}
+
+// Records what the pager does by itself: "ALT-4 " and the words.
+static void note(struct wf_op *op, const struct wf_alert *a, int action, wf_unix_ms meant,
+                 const char *words)
+{
+    wf_ledger_put(op, &wf_the_pager, a->number, record(op, a, action, meant),
+                  wf_arena_printf(op->arena, "%s %s", a->m->id, words));
+}
+
+// Records what somebody did, and returns the sentence: "Ada acknowledged ALT-4".
+static const char *note_by(struct wf_op *op, const struct wf_alert *a, const Wf__Actor *by,
+                           int action, const char *did)
+{
+    const char *who = by->role == WF__ROLE__INGEST       ? "Its source"
+                      : by->kind == WF__ACTOR_KIND__NODE ? "The time-out"
+                                                         : wf_display_name(op, by->name);
+    const char *sentence = wf_arena_printf(op->arena, "%s %s %s", who, did, a->m->id);
+
+    wf_ledger_put(op, by, a->number, record(op, a, action, 0), sentence);
+    return sentence;
+}
+
+static void note_trigger(struct wf_op *op, const struct wf_alert *a, const Wf__Actor *by)
+{
+    const Wf__Alert *m = a->m;
+    const char *what =
+        a->service
+            ? wf_arena_printf(op->arena, "of %s is %s%s", m->service, m->count > 1 ? "now " : "",
+                              wf_enum_name(&wf__alert_severity__descriptor, m->signal->severity))
+            : wf_arena_printf(op->arena, "is a call by %s", op->display);
+
+    wf_ledger_put(op, by, a->number, record(op, a, WF__PAGER_ACTION__TRIGGERED, 0),
+                  wf_arena_printf(op->arena, "%s %s%s: %s", m->id, what,
+                                  m->state == WF__ALERT_STATE__SILENCED ? ", in maintenance" : "",
+                                  m->signal->summary));
+}
+
+// --- people -------------------------------------------------------------------------------------
+
+Wf__PagedPerson *wf_alert_person(const Wf__Alert *m, const char *user)
+{
+    for (size_t i = 0; i < m->n_people; i++)
+        if (strcmp(m->people[i]->user, user) == 0)
+            return m->people[i];
+    return NULL;
+}
+
+// Gives the user a new place at the end. If the list is full, its first person leaves it.
+static Wf__PagedPerson *add_person(struct wf_op *op, Wf__Alert *m, const char *user)
+{
+    Wf__PagedPerson *p = WF_NEW(op->arena, Wf__PagedPerson, wf__paged_person__init);
+    const Wf__PagedPerson *old = wf_alert_person(m, user);
+    size_t n = 0;
+
+    for (size_t i = !old && m->n_people == WF_PAGED_MAX; i < m->n_people; i++)
+        if (m->people[i] != old)
+            m->people[n++] = m->people[i];
+    p->user = user;
+    m->people = wf_arena_grow(op->arena, m->people, n, p);
+    m->n_people = n + 1;
+    return p;
+}
+
+// Records those of the last n people who can be paged, or those who cannot. Returns their number.
+static size_t note_people(struct wf_op *op, const struct wf_alert *a, size_t n, bool reached,
+                          wf_unix_ms meant)
+{
+    Wf__PagerRecord *r =
+        record(op, a, reached ? WF__PAGER_ACTION__ESCALATED : WF__PAGER_ACTION__NOBODY, meant);
+    const char *names = "";
+
+    r->users = wf_arena_calloc(op->arena, n, sizeof *r->users);
+    for (size_t i = a->m->n_people - n; i < a->m->n_people; i++) {
+        const Wf__PagedPerson *p = a->m->people[i];
+        if (p->unreachable == reached)
+            continue;
+        r->users[r->n_users++] = p->user;
+        if (r->n_users <= NAMES_SHOWN)
+            names = wf_arena_printf(op->arena, "%s%s%s (%s)", names, r->n_users > 1 ? ", " : "",
+                                    p->user, p->why);
+    }
+    if (r->n_users > NAMES_SHOWN)
+        names = wf_arena_printf(op->arena, "%s and %zu more", names, r->n_users - NAMES_SHOWN);
+    if (r->n_users > 0)
+        wf_ledger_put(
+            op, &wf_the_pager, a->number, r,
+            reached ? wf_arena_printf(op->arena, "%s comes to %s", a->m->id, names)
+                    : wf_arena_printf(op->arena, "%s cannot reach %s: no contact for %s urgency",
+                                      a->m->id, names,
+                                      a->m->urgency == WF__URGENCY__LOW ? "low" : "high"));
+    return r->n_users;
+}
+
+// The alert comes to these people. Returns how many of them can be paged.
+static size_t come_to(struct wf_op *op, struct wf_alert *a, const struct wf_chosen *c, bool needed,
+                      wf_unix_ms meant)
+{
+    for (size_t i = 0; i < c->n; i++) {
+        Wf__PagedPerson *p = add_person(op, a->m, c->user[i]);
+        p->why = c->why[i];
+        p->paged_at = wf_arena_time(op->arena, meant);
+        p->rules_done_at = wf_arena_time(op->arena, meant - 1);
+        p->unreachable = !wf_contacts_reach(&op->s->db, op->arena, p->user, a->m->urgency);
+        p->needed = needed && !p->unreachable;
+        wf_alert_follows(op, a, p->user);
+    }
+    if (c->lacks)
+        note(op, a, WF__PAGER_ACTION__NOBODY, meant,
+             a->service ? wf_arena_printf(op->arena, "at step %u: %s", a->m->step, c->lacks)
+                        : wf_arena_printf(op->arena, "lacks somebody: %s", c->lacks));
+    note_people(op, a, c->n, false, meant);
+    return note_people(op, a, c->n, true, meant);
+}
+
+// Fires the person's rules that are due. Returns when the next one is.
+static wf_unix_ms follow_rules(struct wf_op *op, const struct wf_alert *a, Wf__PagedPerson *p)
+{
+    wf_unix_ms paged = wf_timestamp_ms(p->paged_at), done = wf_timestamp_ms(p->rules_done_at);
+    struct wf_arena_mark mark = wf_arena_here(op->arena);
+    Wf__Contact *all[WF_CONTACTS_MAX];
+    size_t n = wf_contacts_of(&op->s->db, op->arena, p->user, all);
+    wf_unix_ms next = INT64_MAX;
+
+    for (size_t i = 0; i < n; i++) {
+        wf_unix_ms at = wf_contact_next(all[i], a->m->urgency, paged, done, op->time);
+        if (at <= op->time) {
+            wf_waiting_add(op, all[i], a, p->why, at);
+            p->unreachable = false;
+        }
+        next = sooner(next, wf_contact_next(all[i], a->m->urgency, paged, op->time, op->time));
+    }
+    wf_arena_back(op->arena, mark);
+    p->rules_done_at = wf_arena_time(op->arena, op->time);
+    return next;
+}
+
+// Stops paging everybody who is not needed. True if that is everybody.
+static bool quieten(struct wf_op *op, const struct wf_alert *a)
+{
+    bool all = true;
+
+    for (size_t i = 0; i < a->m->n_people; i++)
+        all = all && !a->m->people[i]->needed;
+    for (size_t i = 0; i < a->m->n_people; i++) {
+        Wf__PagedPerson *p = a->m->people[i];
+        if (p->needed || !p->rules_done_at)
+            continue;
+        p->rules_done_at = NULL;
+        if (!all)
+            wf_waiting_drop(op, a, p->user);
+    }
+    if (all)
+        wf_waiting_drop(op, a, NULL);
+    return all;
+}
+
+static void need_nobody(Wf__Alert *m)
+{
+    for (size_t i = 0; i < m->n_people; i++)
+        m->people[i]->needed = false;
+}
+
+// --- steps --------------------------------------------------------------------------------------
+
+static void tell_manager(struct wf_op *op, struct wf_alert *a, wf_unix_ms meant)
+{
+    struct wf_chosen c = {
+        .n = a->service->manager[0] != '\0',
+        .user = {a->service->manager},
+        .why = {wf_arena_printf(op->arena, "nobody came, manager of %s", a->service->name)}};
+
+    if (c.n == 0)
+        c.lacks = "nobody came, and the service has no manager";
+    come_to(op, a, &c, false, meant);
+}
+
+// Takes the step that is due, and those behind it until one reaches somebody.
+static void take_step(struct wf_op *op, struct wf_alert *a, const Wf__Policy *policy)
+{
+    Wf__Alert *m = a->m;
+    wf_unix_ms meant = wf_timestamp_ms(m->escalates_at);
+    size_t reached = 0;
+
+    if (m->acknowledged_by[0] != '\0')
+        wf_waiting_drop_updates(op, a);
+    m->state = WF__ALERT_STATE__TRIGGERED;
+    m->acknowledged_by = "";
+    m->escalates_at = m->ack_ends_at = NULL;
+    need_nobody(m);
+    if (policy->n_steps == 0) {
+        note(op, a, WF__PAGER_ACTION__NOBODY, meant,
+             policy->name[0] != '\0' ? "pages nobody: its policy has no steps"
+                                     : "pages nobody: its service has no policy");
+        return;
+    }
+    if (m->step >= policy->n_steps && m->round >= policy->repeats) {
+        tell_manager(op, a, meant);
+        return;
+    }
+    if (m->step >= policy->n_steps) {
+        m->step = 0;
+        m->round++;
+    }
+    while (reached == 0 && m->step < policy->n_steps) {
+        struct wf_chosen c = {0};
+        size_t i = m->step++;
+        wf_policy_turned(op, policy, i,
+                         wf_policy_people(&op->s->db, op->arena, policy, i, op->time, &c));
+        reached = come_to(op, a, &c, policy->steps[i]->everybody, meant);
+    }
+    if (m->urgency == WF__URGENCY__HIGH)
+        m->escalates_at =
+            wf_arena_time(op->arena, meant + wf_step_wait_ms(policy->steps[m->step - 1]));
+}
+
+// Makes the first step due at that time. An alert that has paged nobody yet waits for the end of
+// maintenance.
+static void begin(struct wf_op *op, struct wf_alert *a, wf_unix_ms at)
+{
+    Wf__Alert *m = a->m;
+    bool silent = m->step == 0 && wf_service_pages_from(a->service, op->time) > op->time;
+
+    m->state = silent ? WF__ALERT_STATE__SILENCED : WF__ALERT_STATE__TRIGGERED;
+    m->escalates_at = silent ? NULL : wf_arena_time(op->arena, at);
+    m->acknowledged_by = silent ? "" : m->acknowledged_by;
+    m->ack_ends_at = NULL;
+    m->step = m->round = 0;
+}
+
+static void begin_again(struct wf_op *op, struct wf_alert *a, wf_unix_ms at, const char *why)
+{
+    begin(op, a, at);
+    note(op, a, WF__PAGER_ACTION__REOPENED, at,
+         wf_arena_printf(op->arena, "is at its first step: %s", why));
+}
+
+static void follow_policy(struct wf_op *op, struct wf_alert *a)
+{
+    const Wf__Policy *policy = wf_policy_of(&op->s->db, op->arena, a->service);
+    int64_t print = wf_policy_print(op->arena, policy);
+    Wf__Alert *m = a->m;
+
+    if (m->state == WF__ALERT_STATE__SILENCED &&
+        wf_service_pages_from(a->service, op->time) == op->time)
+        begin_again(op, a, op->time, "maintenance has ended");
+    else if (time_or_never(m->ack_ends_at) <= op->time)
+        begin_again(op, a, wf_timestamp_ms(m->ack_ends_at), "its acknowledgement has ended");
+    else if (a->print != 0 && a->print != print &&
+             (m->state == WF__ALERT_STATE__TRIGGERED || m->escalates_at))
+        begin_again(op, a, op->time, "its policy has changed");
+    if (time_or_never(m->escalates_at) <= op->time) {
+        a->print = print;
+        take_step(op, a, policy);
+    }
+}
+
+// Returns when the alert is resolved because nothing has been heard of it.
+static wf_unix_ms end_of(const struct wf_alert *a)
+{
+    if (a->service && !a->service->idle_timeout)
+        return INT64_MAX;
+    return wf_timestamp_ms(a->m->repeated_at) +
+           (a->service ? wf_duration_ms(a->service->idle_timeout) : CALL_MS);
+}
+
+// Does what is due for an open alert, and stores it.
+static void go_on(struct wf_op *op, struct wf_alert *a)
+{
+    Wf__Alert *m = a->m;
+
+    if (a->service)
+        follow_policy(op, a);
+    wf_unix_ms due = sooner(time_or_never(m->escalates_at), time_or_never(m->ack_ends_at));
+    if (a->service && m->state == WF__ALERT_STATE__SILENCED)
+        due = wf_service_pages_from(a->service, op->time);
+    for (size_t i = 0; i < m->n_people; i++)
+        if (m->people[i]->rules_done_at)
+            due = sooner(due, follow_rules(op, a, m->people[i]));
+    op->work += (unsigned)m->n_people / 4;
+    wf_alert_store(op, a, sooner(due, end_of(a)));
+}
+
+Wf__Alert *wf_alert_signal(struct wf_op *op, const Wf__Actor *by, const Wf__Service *service,
+                           const Wf__Signal *given)
+{
+    Wf__Signal *s = wf_signal_fit(op->arena, given);
+    Wf__Urgency urgency = wf_service_urgency(service, s->severity);
+    struct wf_alert a;
+    bool known = wf_alert_load(op, wf_alert_open(&op->s->db, service->name, s->key), &a);
+
+    if (!known)
+        wf_alert_new(op, service->name, service, s, &a);
+    a.service = service;
+    a.m->count += known;
+    a.m->repeated_at = wf_arena_time(op->arena, op->time);
+    bool begins = !known || urgency < a.m->urgency;
+    if (begins) {
+        a.m->urgency = urgency;
+        begin(op, &a, op->time);
+    }
+    if (begins || s->severity < a.m->signal->severity) {
+        a.m->signal = s;
+        note_trigger(op, &a, by);
+    }
+    go_on(op, &a);
+    return a.m;
+}
+
+void wf_alert_call(struct wf_op *op, struct wf_alert *a, const struct wf_chosen *c)
+{
+    note_trigger(op, a, op->actor);
+    come_to(op, a, c, true, op->time);
+    go_on(op, a);
+}
+
+// --- answers ------------------------------------------------------------------------------------
+
+static void resolve(struct wf_op *op, struct wf_alert *a, const Wf__Actor *by)
+{
+    Wf__Alert *m = a->m;
+    const char *sentence = note_by(op, a, by, WF__PAGER_ACTION__RESOLVED, "resolved");
+
+    m->state = WF__ALERT_STATE__RESOLVED;
+    m->resolved_by = by->name;
+    m->resolved_at = wf_arena_time(op->arena, op->time);
+    m->escalates_at = m->ack_ends_at = NULL;
+    need_nobody(m);
+    quieten(op, a);
+    if (a->service || by != &wf_the_pager)
+        wf_waiting_update(op, a, by, sentence);
+    wf_alert_store(op, a, INT64_MAX);
+}
+
+static void acknowledge(struct wf_op *op, struct wf_alert *a, const Wf__Actor *by,
+                        int64_t snooze_ms)
+{
+    static const char *const words[2][2] = {{"is coming for", "comes later for"},
+                                            {"acknowledged", "snoozed"}};
+    Wf__Alert *m = a->m;
+    const char *sentence = note_by(op, a, by, WF__PAGER_ACTION__ACKNOWLEDGED,
+                                   words[a->service != NULL][snooze_ms > 0]);
+
+    m->state = WF__ALERT_STATE__ACKNOWLEDGED;
+    m->acknowledged_by = by->name;
+    if (!m->acknowledged_at)
+        m->acknowledged_at = wf_arena_time(op->arena, op->time);
+    if (quieten(op, a))
+        m->escalates_at = NULL;
+    if (!a->service)
+        return;
+    m->ack_ends_at = wf_arena_time(
+        op->arena, op->time + (snooze_ms > 0 ? snooze_ms : wf_service_ack_ms(a->service)));
+    if (m->urgency == WF__URGENCY__LOW &&
+        snooze_ms == 0) // it is not worth a reminder each half hour
+        m->ack_ends_at = NULL;
+    wf_waiting_update(op, a, by, sentence);
+}
+
+static void pass_on(struct wf_op *op, struct wf_alert *a, const Wf__Actor *by, Wf__PagedPerson *p)
+{
+    note_by(op, a, by, WF__PAGER_ACTION__DECLINED, a->service ? "escalated" : "cannot come for");
+    if (p) {
+        p->rules_done_at = NULL;
+        wf_waiting_drop(op, a, p->user);
+    }
+    if (a->service)
+        a->m->escalates_at = wf_arena_time(op->arena, op->time);
+}
+
+bool wf_alert_answer(struct wf_op *op, struct wf_alert *a, const Wf__Actor *by, Wf__Answer answer,
+                     int64_t snooze_ms)
+{
+    Wf__Alert *m = a->m;
+    bool person = by->kind == WF__ACTOR_KIND__USER;
+    Wf__PagedPerson *p = person ? wf_alert_person(m, by->name) : NULL;
+    bool said = a->service ? answer == WF__ANSWER__ACKNOWLEDGE &&
+                                 m->state == WF__ALERT_STATE__ACKNOWLEDGED && !(p && p->needed)
+                           : p && p->answer == answer;
+
+    if (m->state == WF__ALERT_STATE__RESOLVED || said)
+        return false;
+    if (person && !p && m->n_people < WF_PAGED_MAX)
+        p = add_person(op, m, by->name);
+    if (p) {
+        p->answer = answer;
+        p->answered_at = wf_arena_time(op->arena, op->time);
+        p->needed = false;
+    }
+    if (answer == WF__ANSWER__RESOLVE) {
+        resolve(op, a, by);
+        return true;
+    }
+    if (answer == WF__ANSWER__ESCALATE)
+        pass_on(op, a, by, p);
+    else if (answer == WF__ANSWER__SNOOZE)
+        acknowledge(op, a, by, snooze_ms > 0 ? snooze_ms : WF_SNOOZE_S * 1000);
+    else
+        acknowledge(op, a, by, 0);
+    go_on(op, a);
+    return true;
+}
+
+void wf_alert_fall_due(struct wf_op *op, const char *number)
+{
+    struct wf_alert a;
+
+    if (!wf_alert_load(op, wf_due_number(number), &a) || a.m->state == WF__ALERT_STATE__RESOLVED)
+        return;
+    if (end_of(&a) <= op->time)
+        resolve(op, &a, &wf_the_pager);
+    else
+        go_on(op, &a);
+}

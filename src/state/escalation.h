@@ -1,0 +1,37 @@
+// SPDX-License-Identifier: Apache-2.0
+// What happens to an alert. The rules:
+//
+// - An alert comes to the people of its policy's steps, one step after the other. Times count from
+//   when a step was meant, so a late step makes no later one late. A step that reaches nobody does not
+//   wait, unless it is the last. After the last repeat the service's manager is paged.
+// - From then on each person's own rules say which contact is paged when (state/waiting.h).
+// - An acknowledgement stops the steps and everybody's rules. On a step that wants everybody it stops
+//   only the rules of who gave it, until all have answered. When it ends, the steps begin again.
+// - An alert of low urgency stops at the first step that reaches somebody. It begins again, as an
+//   urgent one, when its source repeats it with a severity that is urgent.
+// - A call by hand is an alert without service and steps, which wants everybody.
+#ifndef WF_STATE_ESCALATION_H
+#define WF_STATE_ESCALATION_H
+
+#include "state/alerts.h"
+#include "state/policy.h"
+
+// Opens an alert, or repeats the open one with the signal's key, and returns it.
+Wf__Alert *wf_alert_signal(struct wf_op *op, const Wf__Actor *by, const Wf__Service *service,
+                           const Wf__Signal *s);
+
+// Pages these people for a new call, and stores it.
+void wf_alert_call(struct wf_op *op, struct wf_alert *a, const struct wf_chosen *c);
+
+// Carries out an answer, and stores the alert. snooze_ms is for SNOOZE; 0: WF_SNOOZE_S. False if it
+// changes nothing.
+enum { WF_SNOOZE_S = 3600 };
+bool wf_alert_answer(struct wf_op *op, struct wf_alert *a, const Wf__Actor *by, Wf__Answer answer,
+                     int64_t snooze_ms);
+
+// Returns the user's place in the alert, or NULL.
+Wf__PagedPerson *wf_alert_person(const Wf__Alert *m, const char *user);
+
+void wf_alert_fall_due(struct wf_op *op, const char *number);
+
+#endif

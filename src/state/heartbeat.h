@@ -1,0 +1,17 @@
+// SPDX-License-Identifier: Apache-2.0
+// Heartbeats: a kind of thing (state/things.h). A heartbeat's deadline is a row of what falls due, so
+// a new leader neither repeats nor resets it. Its alert has the key "heartbeat/NAME". A job that
+// stays away repeats the alert at its interval, each minute at most: resolving does not hide it.
+#ifndef WF_STATE_HEARTBEAT_H
+#define WF_STATE_HEARTBEAT_H
+
+#include "state/machine.h"
+
+// The job has called. If it has failed, its alert is opened, with the details of s. Else its alert is
+// resolved.
+void wf_heartbeat_ping(struct wf_op *op, const Wf__Actor *by, const Wf__Heartbeat *h, bool failed,
+                       const Wf__Signal *s);
+
+void wf_heartbeat_fall_due(struct wf_op *op, const char *name);
+
+#endif

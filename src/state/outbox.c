@@ -1,0 +1,385 @@
+// SPDX-License-Identifier: Apache-2.0
+#include "state/outbox.h"
+
+#include <inttypes.h>
+#include <string.h>
+
+#include "pager/signal.h"
+#include "pager/way.h"
+#include "proto/names.h"
+#include "state/alerts.h"
+#include "state/contacts.h"
+#include "state/due.h"
+#include "state/ledger.h"
+#include "state/provider.h"
+#include "state/refuse.h"
+#include "state/rows.h"
+#include "state/waiting.h"
+
+enum { RECEIPT_MAX_S = 3600, KEY_BYTES = 12 };
+
+// --- the tables ---------------------------------------------------------------------------------
+
+Wf__Page *wf_outbox_read(struct wf_db *db, struct wf_arena *a, int64_t page)
+{
+    return wf_rows_doc(db, a, &wf__page__descriptor,
+                       wf_db_query(db, "SELECT doc FROM pages WHERE id = ?", "i", page));
+}
+
+void wf_outbox_store(struct wf_op *op, const Wf__Page *p)
+{
+    struct wf_bytes doc = wf_row_pack(op->arena, &p->base);
+
+    wf_db_run(&op->s->db, "UPDATE pages SET doc = ? WHERE id = ?", "bi", doc.data, doc.len,
+              (int64_t)p->number);
+}
+
+wf_unix_ms wf_outbox_answerable(struct wf_db *db, const Wf__Page *p)
+{
+    return wf_db_int(db, 0, "SELECT made_at FROM pages WHERE id = ?", "i", (int64_t)p->number) +
+           WF_ANSWER_MS;
+}
+
+static Wf__Attempt *last_attempt(const Wf__Page *p)
+{
+    return p->attempts[p->n_attempts - 1];
+}
+
+static enum wf_awaits awaits(struct wf_op *op, int64_t page)
+{
+    return (enum wf_awaits)wf_db_int(&op->s->db, WF_AWAITS_NOTHING,
+                                     "SELECT awaits FROM outbox WHERE page = ?", "i", page);
+}
+
+// Stores the page, which waits for that until then.
+static void wait_for(struct wf_op *op, const Wf__Page *p, enum wf_awaits what, wf_unix_ms until)
+{
+    int64_t page = (int64_t)p->number;
+
+    if (what == WF_AWAITS_NOTHING)
+        wf_db_run(&op->s->db, "DELETE FROM outbox WHERE page = ?", "i", page);
+    else
+        wf_db_run(&op->s->db, "REPLACE INTO outbox VALUES(?, ?, ?, ?, ?)", "iisii", page,
+                  (int64_t)p->contact, last_attempt(p)->node, (int64_t)p->n_attempts,
+                  (int64_t)what);
+    wf_due_set(op, WF_DUE_PAGE, wf_due_id(op, page), until);
+    wf_outbox_store(op, p);
+    op->s->pages++;
+}
+
+// --- the record ---------------------------------------------------------------------------------
+
+static const char *about(struct wf_arena *a, const Wf__Page *p)
+{
+    const char *id = wf_alert_id(a, (int64_t)p->alert);
+
+    switch (p->kind) {
+    case WF__PAGE_KIND__ALERT:
+        return p->alerts > 1 ? wf_arena_printf(a, "%s and %u more", id, p->alerts - 1) : id;
+    case WF__PAGE_KIND__UPDATE:
+        return wf_arena_printf(a, "News of %s", id);
+    case WF__PAGE_KIND__CODE:
+        return "A code";
+    case WF__PAGE_KIND__TEST:
+        return "A test";
+    default:
+        return "A reply";
+    }
+}
+
+// Records "ALT-4 to ada by SMS: " and the words. attempt is from 1 on; 0: the page as a whole.
+static void note(struct wf_op *op, const Wf__Page *p, size_t attempt, int action, wf_unix_ms meant,
+                 const char *words)
+{
+    Wf__PagerRecord *r = wf_ledger_record(op, action, meant);
+    const char *user = p->user;
+
+    r->alert_id = p->alert != 0 ? wf_alert_id(op->arena, (int64_t)p->alert) : "";
+    r->users = &user;
+    r->n_users = 1;
+    r->page_key = p->key;
+    r->contact_id = wf_arena_printf(op->arena, "con-%" PRIu64, p->contact);
+    r->attempt = (uint32_t)attempt;
+    if (attempt > 0) {
+        r->provider = p->attempts[attempt - 1]->provider;
+        r->node = p->attempts[attempt - 1]->node;
+        r->repeat = p->attempts[attempt - 1]->repeat;
+    }
+    wf_ledger_put(op, &wf_the_pager, -(int64_t)p->number, r,
+                  wf_arena_printf(op->arena, "%s to %s by %s: %s", about(op->arena, p), user,
+                                  wf_enum_name(&wf__channel__descriptor, p->channel), words));
+}
+
+static const char *result_of(struct wf_arena *a, const Wf__Attempt *t)
+{
+    static const char *const words[] = {
+        [WF__OUTCOME__UNSPECIFIED] = "is asked",   [WF__OUTCOME__SENT] = "has taken it",
+        [WF__OUTCOME__DELIVERED] = "delivered it", [WF__OUTCOME__UNREACHABLE] = "was not reached",
+        [WF__OUTCOME__UNKNOWN] = "may have it",    [WF__OUTCOME__BUSY] = "cannot take it now",
+        [WF__OUTCOME__REFUSED] = "has failed"};
+
+    return wf_arena_printf(a, t->detail[0] != '\0' ? "%s %s (%s)" : "%s %s%s", t->provider,
+                           words[t->outcome], t->detail);
+}
+
+const char *wf_outbox_last_result(struct wf_db *db, struct wf_arena *a, int64_t contact)
+{
+    const Wf__Page *p = wf_outbox_read(
+        db, a, wf_db_int(db, 0, "SELECT max(id) FROM pages WHERE contact = ?", "i", contact));
+
+    return !p ? "" : p->n_attempts > 0 ? result_of(a, last_attempt(p)) : "there was no provider";
+}
+
+// --- attempts -----------------------------------------------------------------------------------
+
+// Cancels the page unless it is still needed. True if it is.
+static bool keep(struct wf_op *op, const Wf__Page *p)
+{
+    struct wf_db *db = &op->s->db;
+    const Wf__Contact *c = wf_contact_read(db, op->arena, (int64_t)p->contact);
+    bool there = p->kind == WF__PAGE_KIND__CODE ? c != NULL : wf_contact_usable(db, c);
+    bool needed = there && !(p->kind == WF__PAGE_KIND__CODE && c->verified);
+
+    if (needed && p->kind == WF__PAGE_KIND__ALERT)
+        needed = wf_db_int(db, 0, "SELECT 1 FROM told INDEXED BY told_live WHERE page = ? AND live",
+                           "i", (int64_t)p->number);
+    if (needed)
+        return true;
+    note(op, p, 0, WF__PAGER_ACTION__CANCELLED, 0,
+         there ? "not needed any more" : "dropped, the contact is disabled or gone");
+    wait_for(op, p, WF_AWAITS_NOTHING, 0);
+    return false;
+}
+
+static const char *choose_node(struct wf_op *op, const Wf__Page *p, const Wf__Provider *provider)
+{
+    struct wf_way_node nodes[WF_MEMBERS_MAX];
+    struct wf_db *db = &op->s->db;
+    size_t n = 0;
+    sqlite3_stmt *q =
+        wf_db_query(db, "SELECT name, region FROM members WHERE role > ? ORDER BY name", "i",
+                    (int64_t)WF__MEMBER_ROLE__SPARE);
+
+    for (; n < WF_MEMBERS_MAX && wf_db_next(db, q); n++) {
+        const char *name = nodes[n].name = wf_arena_text(op->arena, wf_db_text(q, 0));
+        nodes[n].region = wf_arena_text(op->arena, wf_db_text(q, 1));
+        nodes[n].silent = wf_failed_lately(op, wf_mark(db, WF_MARK_SILENT, name, ""));
+        nodes[n].failed = wf_failed_lately(op, wf_mark(db, WF_MARK_FAILED, provider->name, name));
+    }
+    wf_db_done(q);
+    return wf_way_node(p, provider, nodes, n,
+                       wf_signal_line(op->arena, op->cmd->sender, WF_NODE_NAME_MAX));
+}
+
+static void attempt(struct wf_op *op, Wf__Page *p, const Wf__Provider *provider, wf_unix_ms meant)
+{
+    Wf__Attempt *t = WF_NEW(op->arena, Wf__Attempt, wf__attempt__init);
+
+    t->provider = provider->name;
+    t->node = choose_node(op, p, provider);
+    t->index = op->s->meta.applied;
+    t->ends_ms = op->time + WF_ATTEMPT_MS;
+    t->repeat = wf_way_may_repeat(p);
+    p->attempts = wf_arena_grow(op->arena, p->attempts, p->n_attempts++, t);
+    note(op, p, p->n_attempts, WF__PAGER_ACTION__ATTEMPT, meant,
+         wf_arena_printf(op->arena, "%s sends through %s%s", t->node, t->provider,
+                         t->repeat ? ", may be a repeat" : ""));
+    wait_for(op, p, WF_AWAITS_OUTCOME, t->ends_ms);
+}
+
+// Makes the next attempt, or pauses, or gives up. rested: a pause has just ended.
+static void go_on(struct wf_op *op, Wf__Page *p, wf_unix_ms meant, bool rested)
+{
+    struct wf_way_provider all[WF_PROVIDERS_MAX];
+    int64_t pause;
+
+    if (!keep(op, p))
+        return;
+    const Wf__Provider *provider =
+        wf_way_provider(p, all, wf_providers_of(op, p->channel, all), &pause);
+    bool alert = p->kind == WF__PAGE_KIND__ALERT, spent = !provider || pause > 0;
+    if (spent && alert && !p->passed_on) {
+        p->passed_on = true;
+        wf_waiting_pass_on(op, p);
+    }
+    // Only an alert is worth coming late, or again and again.
+    if (!provider || (spent && !alert && p->n_attempts > WF_ATTEMPTS_MINOR)) {
+        note(op, p, 0, WF__PAGER_ACTION__GIVEN_UP, 0, "no provider is left to try");
+        wait_for(op, p, WF_AWAITS_NOTHING, 0);
+    } else if (pause > 0 && !rested) {
+        wait_for(op, p, WF_AWAITS_PAUSE, op->time + pause);
+    } else {
+        attempt(op, p, provider, meant);
+    }
+}
+
+// The last attempt has failed. Other pages learn from it.
+static void failed(struct wf_op *op, Wf__Page *p, wf_unix_ms meant)
+{
+    const Wf__Attempt *t = last_attempt(p);
+
+    if (wf_way_spent(p, t->provider))
+        wf_mark_set(&op->s->db, WF_MARK_FAILED, t->provider, "", op->time);
+    if (t->outcome == WF__OUTCOME__UNREACHABLE || t->outcome == WF__OUTCOME__UNKNOWN)
+        wf_mark_set(&op->s->db, WF_MARK_FAILED, t->provider, t->node, op->time);
+    go_on(op, p, meant, false);
+}
+
+void wf_outbox_fall_due(struct wf_op *op, const char *page)
+{
+    Wf__Page *p = wf_outbox_read(&op->s->db, op->arena, wf_due_number(page));
+    enum wf_awaits what = awaits(op, wf_due_number(page));
+
+    if (!p || what == WF_AWAITS_NOTHING)
+        return;
+    if (what == WF_AWAITS_PAUSE) {
+        go_on(op, p, op->due_at, true);
+        return;
+    }
+    Wf__Attempt *t = last_attempt(p);
+    t->detail = "no receipt came";
+    if (what == WF_AWAITS_OUTCOME) {
+        t->outcome = WF__OUTCOME__UNKNOWN;
+        t->detail = wf_arena_printf(op->arena, "no word from %s", t->node);
+        wf_mark_set(&op->s->db, WF_MARK_SILENT, t->node, "", op->time);
+    }
+    note(op, p, p->n_attempts, WF__PAGER_ACTION__FAILED, 0, result_of(op->arena, t));
+    failed(op, p, op->due_at);
+}
+
+// --- outcomes -----------------------------------------------------------------------------------
+
+// True if an outcome adds to what is known. Reports come twice, and a receipt may overtake "sent".
+static bool is_news(Wf__Outcome known, Wf__Outcome told)
+{
+    bool receipt = told == WF__OUTCOME__DELIVERED || told == WF__OUTCOME__REFUSED;
+
+    switch (known) {
+    case WF__OUTCOME__UNSPECIFIED:
+        return true;
+    case WF__OUTCOME__UNKNOWN:
+        return receipt || told == WF__OUTCOME__SENT;
+    case WF__OUTCOME__SENT:
+        return receipt || told == WF__OUTCOME__BUSY;
+    default:
+        return false;
+    }
+}
+
+static Wf__Page *need_attempt(struct wf_op *op, const Wf__OutcomeCommand *c)
+{
+    Wf__Page *p = wf_outbox_read(&op->s->db, op->arena, (int64_t)c->page);
+
+    if (!p) {
+        wf_refuse(op, WF_NOT_FOUND, WF_WHY_UNKNOWN_ALERT, "there is no such page");
+        return NULL;
+    }
+    wf_need_range(op, "attempt", c->attempt, 1, p->n_attempts);
+    wf_need_range(op, "outcome", c->outcome, WF__OUTCOME__SENT, WF__OUTCOME__REFUSED);
+    wf_need_line(op, "receipt", c->receipt, 0, WF_ACCOUNT_MAX);
+    wf_need_range(op, "receipt_seconds", c->receipt_seconds, 0, RECEIPT_MAX_S);
+    return wf_fits(op) ? p : NULL;
+}
+
+void wf_outbox_outcome(struct wf_op *op, const Wf__OutcomeCommand *c)
+{
+    Wf__Page *p = need_attempt(op, c);
+    Wf__Attempt *t = p ? p->attempts[c->attempt - 1] : NULL;
+    bool sent = c->outcome == WF__OUTCOME__SENT, delivered = c->outcome == WF__OUTCOME__DELIVERED;
+    bool done = delivered || (sent && (c->receipt[0] == '\0' || c->receipt_seconds == 0));
+
+    if (!t || !is_news(t->outcome, c->outcome))
+        return;
+    bool present = t == last_attempt(p) && awaits(op, (int64_t)p->number) != WF_AWAITS_NOTHING;
+    t->outcome = c->outcome;
+    t->detail = wf_signal_line(op->arena, c->detail, WF_ACCOUNT_MAX);
+    note(op, p, c->attempt,
+         sent        ? WF__PAGER_ACTION__SENT
+         : delivered ? WF__PAGER_ACTION__DELIVERED
+                     : WF__PAGER_ACTION__FAILED,
+         0, result_of(op->arena, t));
+    wf_mark_set(&op->s->db, WF_MARK_SILENT, op->actor->name, "", 0);
+    if (done) {
+        wf_mark_set(&op->s->db, WF_MARK_FAILED, t->provider, "", 0);
+        wf_mark_set(&op->s->db, WF_MARK_FAILED, t->provider, t->node, 0);
+        wait_for(op, p, WF_AWAITS_NOTHING, 0);
+    } else if (!present) {
+        wf_outbox_store(op, p);
+    } else if (sent) {
+        t->receipt = c->receipt;
+        t->ends_ms = op->time + c->receipt_seconds * 1000;
+        wait_for(op, p, WF_AWAITS_RECEIPT, t->ends_ms);
+    } else {
+        failed(op, p, op->time);
+    }
+}
+
+// --- pages --------------------------------------------------------------------------------------
+
+Wf__Page *wf_outbox_new(struct wf_op *op, const Wf__Contact *c, Wf__PageKind kind)
+{
+    Wf__Page *p = WF_NEW(op->arena, Wf__Page, wf__page__init);
+    char *key = wf_arena_alloc(op->arena, 2 * KEY_BYTES + 1);
+    uint8_t hash[WF_HASH_SIZE];
+    struct wf_hash h;
+
+    p->number = (uint64_t)wf_db_int(&op->s->db, 0, "SELECT max(id) FROM pages", "") + 1;
+    // A restored cluster uses numbers again, behind another record.
+    wf_hash_init(&h);
+    wf_hash_update(&h, op->s->meta.head, WF_HASH_SIZE);
+    wf_hash_u64(&h, p->number);
+    wf_hash_final(&h, hash);
+    p->key = wf_hex(hash, KEY_BYTES, key);
+    p->kind = kind;
+    p->contact = (uint64_t)wf_contact_number(c->id);
+    p->user = c->user;
+    p->channel = c->channel;
+    return p;
+}
+
+void wf_outbox_send(struct wf_op *op, Wf__Page *p, const char *subject, wf_unix_ms meant)
+{
+    wf_db_run(&op->s->db, "INSERT INTO pages VALUES(?, ?, ?, ?, ?, x'')", "iiisi",
+              (int64_t)p->number, (int64_t)p->contact, (int64_t)p->kind, subject, op->time);
+    go_on(op, p, meant, false);
+}
+
+// The subject of a user's codes and tests. No service is called so.
+static const char *tests_of(struct wf_op *op, const char *user)
+{
+    return wf_arena_printf(op->arena, "tests of %s", user);
+}
+
+void wf_outbox_say(struct wf_op *op, const Wf__Contact *c, Wf__PageKind kind, const char *text)
+{
+    Wf__Page *p = wf_outbox_new(op, c, kind);
+
+    p->text = text;
+    wf_outbox_send(op, p, kind == WF__PAGE_KIND__REPLY ? "" : tests_of(op, c->user), op->time);
+}
+
+int64_t wf_outbox_tests(struct wf_op *op, const char *user, wf_unix_ms since)
+{
+    return wf_db_int(&op->s->db, 0, "SELECT count(*) FROM pages WHERE subject = ? AND made_at > ?",
+                     "si", tests_of(op, user), since);
+}
+
+void wf_outbox_look(struct wf_op *op, int64_t page)
+{
+    struct wf_arena_mark mark = wf_arena_here(op->arena);
+    const Wf__Page *p;
+
+    if (awaits(op, page) != WF_AWAITS_NOTHING && (p = wf_outbox_read(&op->s->db, op->arena, page)))
+        keep(op, p);
+    wf_arena_back(op->arena, mark);
+}
+
+void wf_outbox_look_at_contact(struct wf_op *op, int64_t contact)
+{
+    int64_t page = 0;
+
+    while ((page = wf_db_int(&op->s->db, 0,
+                             "SELECT page FROM outbox WHERE page > ? AND contact = ? ORDER BY page",
+                             "ii", page, contact)) != 0)
+        wf_outbox_look(op, page);
+}

@@ -1,0 +1,83 @@
+// SPDX-License-Identifier: Apache-2.0
+#include "state/paging.h"
+
+#include "state/alerts.h"
+#include "state/contacts.h"
+#include "state/outbox.h"
+#include "state/provider.h"
+#include "state/reader.h"
+#include "state/routing_keys.h"
+#include "state/things.h"
+
+int wf_state_outbox(struct wf_state_reader *r, const char *node, wf_attempt_fn *each, void *ctx,
+                    struct wf_err *err)
+{
+    sqlite3_stmt *q = wf_db_query(
+        r->db,
+        "SELECT page, attempt, awaits FROM outbox WHERE node = ? AND awaits <> ? ORDER BY page",
+        "si", node, (int64_t)WF_AWAITS_PAUSE);
+
+    while (wf_db_next(r->db, q))
+        each(ctx, (uint64_t)sqlite3_column_int64(q, 0), (uint32_t)sqlite3_column_int64(q, 1),
+             sqlite3_column_int64(q, 2) == WF_AWAITS_RECEIPT);
+    return wf_reader_finish(r, WF_OK, err);
+}
+
+static Wf__Delivery *delivery_of(struct wf_db *db, struct wf_arena *a, Wf__Page *p)
+{
+    Wf__Delivery *d = WF_NEW(a, Wf__Delivery, wf__delivery__init);
+    const Wf__Contact *c = wf_contact_read(db, a, (int64_t)p->contact);
+    const char *provider = p->n_attempts > 0 ? p->attempts[p->n_attempts - 1]->provider : "";
+    struct wf_bytes sealed = wf_provider_secret(db, a, provider);
+
+    d->page = p;
+    d->address = c ? c->address : "";
+    d->provider = (Wf__Provider *)wf_thing_find(db, a, &wf_kind_provider, provider);
+    d->sealed_secret = (ProtobufCBinaryData){sealed.len, (uint8_t *)(uintptr_t)sealed.data};
+    d->alert = wf_alert_read(db, a, (int64_t)p->alert);
+    if (d->alert)
+        d->service = (Wf__Service *)wf_thing_find(db, a, &wf_kind_service, d->alert->service);
+    d->answerable_ms = c ? wf_outbox_answerable(db, p) : 0;
+    if (d->provider && d->provider->one_way)
+        p->reply_code = 0;
+    return d;
+}
+
+int wf_state_delivery(struct wf_state_reader *r, uint64_t page, const Wf__Delivery **out,
+                      struct wf_err *err)
+{
+    bool begun = wf_reader_begin(r);
+    Wf__Page *p = wf_outbox_read(r->db, &r->arena, (int64_t)page);
+
+    *out = p ? delivery_of(r->db, &r->arena, p) : NULL;
+    return wf_reader_end(
+        r, begun,
+        p ? WF_OK
+          : wf_fail_reason(err, WF_NOT_FOUND, WF_WHY_UNKNOWN_ALERT, "there is no such page"),
+        err);
+}
+
+int wf_state_provider(struct wf_state_reader *r, const char *name, const Wf__Provider **out,
+                      struct wf_bytes *sealed, struct wf_err *err)
+{
+    bool begun = wf_reader_begin(r);
+    ProtobufCMessage *found;
+    int rc = wf_thing_get(r, &wf_kind_provider, name, &found, err);
+
+    *out = (Wf__Provider *)found;
+    *sealed = wf_provider_secret(r->db, &r->arena, name);
+    return wf_reader_end(r, begun, rc, err);
+}
+
+int wf_state_routing_key(struct wf_state_reader *r, const uint8_t hash[WF_HASH_SIZE],
+                         wf_unix_ms now, struct wf_err *err)
+{
+    struct wf_routing_key key;
+
+    wf_arena_reset(&r->arena);
+    return wf_reader_finish(r,
+                            wf_routing_key_find(r->db, &r->arena,
+                                                (struct wf_bytes){hash, WF_HASH_SIZE}, now, &key,
+                                                err),
+                            err);
+}

@@ -1,0 +1,40 @@
+// SPDX-License-Identifier: Apache-2.0
+// Escalation policies: a kind of thing (state/things.h), and whom a step means at a moment.
+#ifndef WF_STATE_POLICY_H
+#define WF_STATE_POLICY_H
+
+#include "state/machine.h"
+
+// People, each once, with the reason why they are meant. Begins as {0}.
+struct wf_chosen {
+    size_t n;
+    const char *user[WF_PAGED_MAX], *why[WF_PAGED_MAX];
+    const char *lacks; // the first reason why somebody is missing, or NULL
+};
+
+// Adds people who are meant for one reason, such as "in team runtime".
+void wf_choose(struct wf_arena *a, struct wf_chosen *c, const char *const *users, size_t n,
+               const char *why);
+
+// Adds the people of a step's targets at that time. Round-robin does not count here.
+void wf_step_people(struct wf_db *db, struct wf_arena *a, const Wf__PolicyStep *step, wf_unix_ms at,
+                    struct wf_chosen *c);
+
+// The same for step i (from 0 on) of a policy, into an empty c. Of a round-robin step it is the next
+// person who can be reached. Returns what the step's turn is afterwards, for wf_policy_turned().
+int64_t wf_policy_people(struct wf_db *db, struct wf_arena *a, const Wf__Policy *p, size_t i,
+                         wf_unix_ms at, struct wf_chosen *c);
+void wf_policy_turned(struct wf_op *op, const Wf__Policy *p, size_t i, int64_t turn);
+
+int64_t wf_step_wait_ms(const Wf__PolicyStep *step);
+
+// Returns the service's policy; an empty one if it has none, or service is NULL.
+const Wf__Policy *wf_policy_of(struct wf_db *db, struct wf_arena *a, const Wf__Service *service);
+
+// Returns a number that changes when the steps do.
+int64_t wf_policy_print(struct wf_arena *a, const Wf__Policy *p);
+
+int wf_query_simulation(struct wf_state_reader *r, const Wf__SimulateAlertRequest *q,
+                        ProtobufCMessage **out, struct wf_err *err);
+
+#endif

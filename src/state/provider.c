@@ -1,0 +1,120 @@
+// SPDX-License-Identifier: Apache-2.0
+#include "state/provider.h"
+
+#include <string.h>
+
+#include "proto/names.h"
+#include "state/access.h"
+#include "state/refuse.h"
+#include "state/rows.h"
+#include "state/things.h"
+
+enum { SEAL_BYTES = 64 }; // nonce, tag and the key's fingerprint
+
+static void check_url(struct wf_op *op, const Wf__Provider *p)
+{
+    if (p->channel != WF__CHANNEL__EMAIL)
+        wf_need_url(op, "url", p->url, 0);
+    else if (wf_need_line(op, "url", p->url, 1, WF_URL_MAX) && strncmp(p->url, "smtp://", 7) != 0 &&
+             strncmp(p->url, "smtps://", 8) != 0)
+        wf_refuse_field(op, WF_WHY_BAD_URL, "url", 0, "url must begin with smtp:// or smtps://");
+    const char *host = strstr(p->url, "://");
+    if (host && host[3 + strcspn(host + 3, "/@")] == '@')
+        wf_refuse_field(op, WF_WHY_BAD_URL, "url", 0,
+                        "url is on the record for ever, and must have no user or password: give "
+                        "them as account, and with watchfire provider secret");
+}
+
+static void check(struct wf_op *op, ProtobufCMessage *thing)
+{
+    const Wf__Provider *p = (Wf__Provider *)thing;
+    bool phone = p->channel == WF__CHANNEL__SMS || p->channel == WF__CHANNEL__VOICE;
+
+    if (p->channel == WF__CHANNEL__UNSPECIFIED)
+        wf_refuse_field(op, WF_WHY_REQUIRED, "channel", 0, "channel is missing");
+    check_url(op, p);
+    wf_need_line(op, "account", p->account, phone, WF_ACCOUNT_MAX);
+    wf_need_line(op, "sender", p->sender, phone || p->channel == WF__CHANNEL__EMAIL,
+                 WF_ACCOUNT_MAX);
+    if (p->channel == WF__CHANNEL__EXEC || p->program[0] != '\0')
+        wf_need_user_name(op, "program", p->program);
+    wf_need_names(op, "regions", p->regions, p->n_regions);
+    if (!p->disabled &&
+        wf_db_int(&op->s->db, 0, "SELECT count(*) FROM providers WHERE channel = ? AND name <> ?",
+                  "is", (int64_t)p->channel, p->name) >= WF_PROVIDERS_MAX)
+        wf_refuse_field(op, WF_WHY_TOO_MANY, "channel", WF_PROVIDERS_MAX,
+                        "%d providers send on the channel %s, as many as can: disable one first",
+                        WF_PROVIDERS_MAX, wf_enum_name(&wf__channel__descriptor, p->channel));
+}
+
+static void changed(struct wf_op *op, const void *before, const void *after)
+{
+    const Wf__Provider *p = after ? after : before;
+    struct wf_db *db = &op->s->db;
+
+    wf_marks_drop(db, WF_MARK_FAILED, p->name);
+    if (after)
+        wf_db_run(
+            db, "INSERT INTO providers VALUES(?1, ?2, x'') ON CONFLICT DO UPDATE SET channel = ?2",
+            "si", p->name, (int64_t)(p->disabled ? 0 : p->channel));
+    else
+        wf_db_run(db, "DELETE FROM providers WHERE name = ?", "s", p->name);
+}
+
+const struct wf_kind wf_kind_provider = {
+    .service = &wf__provider_service__descriptor,
+    .type = &wf__provider__descriptor,
+    .check = check,
+    .changed = changed,
+};
+
+void wf_provider_secret_set(struct wf_op *op, const Wf__SetProviderSecretCommand *c)
+{
+    bool set = c->sealed.len > 0;
+
+    if (!wf_need_thing(op, &wf_kind_provider, "name", c->name) ||
+        !wf_need_range(op, "sealed", c->sealed.len, 0, WF_SECRET_MAX + SEAL_BYTES))
+        return;
+    wf_db_run(&op->s->db, "UPDATE providers SET sealed = coalesce(?, x'') WHERE name = ?", "bs",
+              c->sealed.data, c->sealed.len, c->name);
+    wf_marks_drop(&op->s->db, WF_MARK_FAILED, c->name);
+    wf_access_event(op, WF__ACCESS_OBJECT__PROVIDER_SECRET, c->name,
+                    set ? WF__ACCESS_ACTION__CREATED : WF__ACCESS_ACTION__REVOKED,
+                    WF__ROLE__UNSPECIFIED,
+                    wf_arena_printf(op->arena, "%s %s the secret of the provider %s", op->display,
+                                    set ? "set" : "removed", c->name));
+}
+
+struct wf_bytes wf_provider_secret(struct wf_db *db, struct wf_arena *a, const char *name)
+{
+    struct wf_bytes sealed = {NULL, 0};
+    sqlite3_stmt *q = wf_db_query(db, "SELECT sealed FROM providers WHERE name = ?", "s", name);
+
+    if (wf_db_next(db, q) && (sealed.len = (size_t)sqlite3_column_bytes(q, 0)) > 0)
+        sealed.data = wf_arena_copy(a, sqlite3_column_blob(q, 0), sealed.len);
+    wf_db_done(q);
+    return sealed;
+}
+
+bool wf_failed_lately(const struct wf_op *op, wf_unix_ms mark)
+{
+    return mark <= op->time && mark > op->time - WF_FAILED_MS;
+}
+
+size_t wf_providers_of(struct wf_op *op, Wf__Channel channel,
+                       struct wf_way_provider out[WF_PROVIDERS_MAX])
+{
+    struct wf_db *db = &op->s->db;
+    size_t n = 0;
+    sqlite3_stmt *q = wf_db_query(db, "SELECT name FROM providers WHERE channel = ? ORDER BY name",
+                                  "i", (int64_t)channel);
+
+    while (n < WF_PROVIDERS_MAX && wf_db_next(db, q)) {
+        const char *name = wf_db_text(q, 0);
+        out[n].m = (Wf__Provider *)wf_thing_find(db, op->arena, &wf_kind_provider, name);
+        out[n].failed = wf_failed_lately(op, wf_mark(db, WF_MARK_FAILED, name, ""));
+        n += out[n].m != NULL;
+    }
+    wf_db_done(q);
+    return n;
+}

@@ -1,0 +1,252 @@
+// SPDX-License-Identifier: Apache-2.0
+#include "state/routing_keys.h"
+
+#include <inttypes.h>
+#include <string.h>
+
+#include "pager/signal.h"
+#include "proto/names.h"
+#include "state/access.h"
+#include "state/escalation.h"
+#include "state/heartbeat.h"
+#include "state/ledger.h"
+#include "state/page.h"
+#include "state/reader.h"
+#include "state/refuse.h"
+#include "state/rows.h"
+#include "state/things.h"
+
+enum { DAY_MS = 86400000, ITEM_BYTES = 256 }; // an item counts for its events, however short it is
+
+static const char *id_of(struct wf_arena *a, int64_t number)
+{
+    return wf_arena_printf(a, "key-%" PRId64, number);
+}
+
+// --- keys ---------------------------------------------------------------------------------------
+
+static bool need_new_key(struct wf_op *op, const Wf__CreateRoutingKeyCommand *c)
+{
+    struct wf_db *db = &op->s->db;
+
+    wf_need_line(op, "name", c->name, 0, WF_NAME_MAX);
+    wf_need_range(op, "secret_hash", c->secret_hash.len, WF_HASH_SIZE, WF_HASH_SIZE);
+    if (!wf_fits(op))
+        return false;
+    if (wf_db_int(db, 0, "SELECT id FROM routing_keys WHERE secret_hash = ?", "b",
+                  c->secret_hash.data, c->secret_hash.len))
+        return wf_refuse_at(op, WF_ALREADY_EXISTS, WF_WHY_SECRET_REUSED, "secret", 0,
+                            "a routing key has this secret already: delete that one first");
+    return wf_db_int(db, 0, "SELECT count(*) FROM routing_keys WHERE service = ?", "s",
+                     c->service) < WF_KEYS_MAX ||
+           wf_refuse_at(op, WF_RESOURCE_EXHAUSTED, WF_WHY_TOO_MANY, "service", WF_KEYS_MAX,
+                        "%s has %d routing keys, as many as a service can: delete one first",
+                        c->service, WF_KEYS_MAX);
+}
+
+void wf_routing_key_create(struct wf_op *op, const Wf__CreateRoutingKeyCommand *c)
+{
+    int64_t number = (int64_t)op->s->meta.last_seq + 1;
+
+    if (!wf_need_own_thing(op, &wf_kind_service, "service", c->service) || !need_new_key(op, c))
+        return;
+    Wf__RoutingKey *k = WF_NEW(op->arena, Wf__RoutingKey, wf__routing_key__init);
+    k->id = id_of(op->arena, number);
+    k->service = c->service;
+    k->name = c->name;
+    k->created_by = op->actor->name;
+    k->created_at = wf_arena_time(op->arena, op->time);
+    struct wf_bytes doc = wf_row_pack(op->arena, &k->base);
+    wf_db_run(&op->s->db, "INSERT INTO routing_keys VALUES(?, ?, ?, 0, 0, ?)", "ibsb", number,
+              c->secret_hash.data, c->secret_hash.len, c->service, doc.data, doc.len);
+    wf_access_event(op, WF__ACCESS_OBJECT__ROUTING_KEY, k->id, WF__ACCESS_ACTION__CREATED,
+                    WF__ROLE__INGEST,
+                    wf_arena_printf(op->arena, "%s made the routing key %s for %s", op->display,
+                                    k->id, k->service));
+    WF_ANSWER(op, Wf__CreateRoutingKeyResponse, wf__create_routing_key_response__init)->key = k;
+}
+
+void wf_routing_key_delete(struct wf_op *op, const Wf__DeleteRoutingKeyRequest *r)
+{
+    struct wf_db *db = &op->s->db;
+    int64_t number = (int64_t)wf_id_number("key-", r->id);
+    const char *service =
+        wf_rows_text(db, op->arena,
+                     wf_db_query(db, "SELECT service FROM routing_keys WHERE id = ?", "i", number));
+
+    if (!service) { // r->id is not repeated: it may be the secret, given by mistake
+        wf_refuse_at(op, WF_NOT_FOUND, WF_WHY_UNKNOWN_KEY, "id", 0,
+                     "there is no routing key with that id: see watchfire key list");
+        return;
+    }
+    if (!wf_need_own_thing(op, &wf_kind_service, "id", service))
+        return;
+    wf_db_run(db, "DELETE FROM routing_keys WHERE id = ?", "i", number);
+    wf_access_event(op, WF__ACCESS_OBJECT__ROUTING_KEY, r->id, WF__ACCESS_ACTION__REVOKED,
+                    WF__ROLE__UNSPECIFIED,
+                    wf_arena_printf(op->arena, "%s deleted the routing key %s of %s", op->display,
+                                    r->id, service));
+}
+
+int wf_routing_key_find(struct wf_db *db, struct wf_arena *a, struct wf_bytes hash, wf_unix_ms now,
+                        struct wf_routing_key *out, struct wf_err *err)
+{
+    sqlite3_stmt *q = wf_db_query(
+        db, "SELECT id, service, used_at, written FROM routing_keys WHERE secret_hash = ?", "b",
+        hash.data, hash.len);
+
+    *out = (struct wf_routing_key){.service = ""};
+    if (!wf_db_next(db, q))
+        return wf_fail_reason(err, WF_NOT_FOUND, WF_WHY_UNKNOWN_KEY,
+                              "the routing key is not known: make one with watchfire key create");
+    out->number = sqlite3_column_int64(q, 0);
+    out->service = wf_arena_text(a, wf_db_text(q, 1));
+    if (sqlite3_column_int64(q, 2) / DAY_MS == now / DAY_MS)
+        out->written = sqlite3_column_int64(q, 3);
+    wf_db_done(q);
+    if (out->written < WF_KEY_DAY_BYTES)
+        return WF_OK;
+    return wf_fail_reason(err, WF_RESOURCE_EXHAUSTED, WF_WHY_DAY_WRITTEN,
+                          "%s has sent as much as a routing key may in a day: stop what sends so "
+                          "much, and make a new key or wait for midnight UTC",
+                          id_of(a, out->number));
+}
+
+int wf_query_routing_keys(struct wf_state_reader *r, const Wf__ListRoutingKeysRequest *req,
+                          ProtobufCMessage **out, struct wf_err *err)
+{
+    Wf__ListRoutingKeysResponse *answer =
+        WF_NEW(&r->arena, Wf__ListRoutingKeysResponse, wf__list_routing_keys_response__init);
+    struct wf_page page;
+    int rc = wf_page_begin(&page, req->page_size, req->page_token, err);
+
+    if (rc != WF_OK)
+        return rc;
+    answer->keys = wf_reader_rows(r, page.size);
+    sqlite3_stmt *q = wf_db_query(r->db,
+                                  "SELECT doc, id, used_at FROM routing_keys WHERE id < ?1"
+                                  " AND ?2 IN ('', service) ORDER BY id DESC",
+                                  "is", page.below, req->service);
+    while (wf_db_next(r->db, q)) {
+        Wf__RoutingKey *k = wf_row_doc(r->db, &r->arena, &wf__routing_key__descriptor, q);
+        if (!k || !wf_page_take(&page, &k->base, sqlite3_column_int64(q, 1)))
+            break;
+        if (sqlite3_column_int64(q, 2) != 0)
+            k->last_used_at = wf_arena_time(&r->arena, sqlite3_column_int64(q, 2));
+        answer->keys[answer->n_keys++] = k;
+    }
+    wf_db_done(q);
+    answer->next_page_token = wf_page_next(&page, &r->arena);
+    *out = &answer->base;
+    return WF_OK;
+}
+
+// --- intake -------------------------------------------------------------------------------------
+
+static bool is_ping(const Wf__IntakeItem *item)
+{
+    return item->action == WF__INTAKE_ACTION__PING ||
+           item->action == WF__INTAKE_ACTION__PING_FAILED;
+}
+
+static const Wf__Heartbeat *heartbeat_of(struct wf_op *op, const char *service, const char *name)
+{
+    const Wf__Heartbeat *h =
+        (Wf__Heartbeat *)wf_thing_find(&op->s->db, op->arena, &wf_kind_heartbeat, name);
+
+    return h && strcmp(h->service, service) == 0 ? h : NULL;
+}
+
+// True if an item before item i resolves the same alert.
+static bool resolved_before(const Wf__IntakeCommand *c, size_t i)
+{
+    for (size_t k = 0; k < i; k++)
+        if (c->items[k]->action == WF__INTAKE_ACTION__RESOLVE &&
+            strcmp(c->items[k]->signal->key, c->items[i]->signal->key) == 0)
+            return true;
+    return false;
+}
+
+static bool need_items(struct wf_op *op, const char *service, const Wf__IntakeCommand *c)
+{
+    int64_t more = 0; // open alerts afterwards, at most
+
+    if (!wf_need_range(op, "items", c->n_items, 0, WF_INTAKE_MAX))
+        return false;
+    for (size_t i = 0; i < c->n_items; i++) {
+        const Wf__IntakeItem *item = c->items[i];
+        if (!wf_need_message(op, "signal", item->signal) ||
+            !wf_need_text(op, "key", item->signal->key, 0, WF_ALERT_KEY_MAX))
+            return false;
+        const char *key = item->signal->key;
+        if (is_ping(item) && !heartbeat_of(op, service, key))
+            return wf_refuse(op, WF_NOT_FOUND, WF_WHY_UNKNOWN_NAME,
+                             "service %s has no heartbeat \"%s\": make it with watchfire heartbeat "
+                             "create",
+                             service, wf_signal_line(op->arena, key, WF_USER_NAME_MAX));
+        bool open = wf_alert_open(&op->s->db, service, key) != 0 && !resolved_before(c, i);
+        more += (item->action == WF__INTAKE_ACTION__TRIGGER && !open) -
+                (item->action == WF__INTAKE_ACTION__RESOLVE && open);
+    }
+    return wf_need_alert_room(op, service, more);
+}
+
+static void note_change(struct wf_op *op, const Wf__Actor *by, const char *service,
+                        const Wf__Signal *given)
+{
+    Wf__PagerRecord *r = wf_ledger_record(op, WF__PAGER_ACTION__CHANGE, 0);
+    const Wf__Signal *s = wf_signal_fit(op->arena, given);
+
+    r->service = service;
+    wf_ledger_put(op, by, 0, r,
+                  wf_arena_printf(op->arena, "Change of %s: %s%s%s", service, s->summary,
+                                  s->url[0] != '\0' ? " " : "", s->url));
+}
+
+static void take_in(struct wf_op *op, const Wf__Actor *by, const Wf__Service *service,
+                    const Wf__IntakeItem *item)
+{
+    bool resolves = item->action == WF__INTAKE_ACTION__RESOLVE;
+    const Wf__Signal *s = item->signal;
+    const Wf__Heartbeat *h;
+    struct wf_alert a;
+
+    if (item->action == WF__INTAKE_ACTION__TRIGGER)
+        wf_alert_signal(op, by, service, s);
+    else if (item->action == WF__INTAKE_ACTION__CHANGE)
+        note_change(op, by, service->name, s);
+    else if (is_ping(item) && (h = heartbeat_of(op, service->name, s->key)))
+        wf_heartbeat_ping(op, by, h, item->action == WF__INTAKE_ACTION__PING_FAILED, s);
+    else if ((resolves || item->action == WF__INTAKE_ACTION__ACKNOWLEDGE) &&
+             wf_alert_load(op, wf_alert_open(&op->s->db, service->name, s->key), &a))
+        wf_alert_answer(op, &a, by, resolves ? WF__ANSWER__RESOLVE : WF__ANSWER__ACKNOWLEDGE, 0);
+}
+
+void wf_routing_key_intake(struct wf_op *op, const Wf__IntakeCommand *c)
+{
+    struct wf_bytes hash = {c->key_hash.data, c->key_hash.len};
+    struct wf_db *db = &op->s->db;
+    Wf__Actor by = WF__ACTOR__INIT;
+    struct wf_routing_key key;
+    struct wf_err why;
+
+    if (wf_routing_key_find(db, op->arena, hash, op->time, &key, &why) != WF_OK) {
+        wf_refuse_err(op, &why);
+        return;
+    }
+    // What is refused counts, too: it is in the log and in its backups.
+    key.written += (int64_t)(wf__intake_command__get_packed_size(c) + c->n_items * ITEM_BYTES);
+    wf_db_run(db, "UPDATE routing_keys SET used_at = ?, written = ? WHERE id = ?", "iii", op->time,
+              key.written, key.number);
+    const void *service = wf_need_thing(op, &wf_kind_service, "service", key.service);
+    if (!service || !need_items(op, key.service, c))
+        return;
+    by.name = id_of(op->arena, key.number);
+    by.kind = WF__ACTOR_KIND__SERVICE;
+    by.role = WF__ROLE__INGEST;
+    struct wf_arena_mark mark = wf_arena_here(op->arena);
+    for (size_t i = 0; i < c->n_items; i++) {
+        take_in(op, &by, service, c->items[i]);
+        wf_arena_back(op->arena, mark);
+    }
+}

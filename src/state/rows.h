@@ -1,0 +1,38 @@
+// SPDX-License-Identifier: Apache-2.0
+// Takes what a query finds into an arena. The query has ended afterwards, so the caller may change
+// the table while it goes through the result.
+#ifndef WF_STATE_ROWS_H
+#define WF_STATE_ROWS_H
+
+#include "state/machine.h"
+
+// Unpacks column 0 of the present row. A damaged message is a failure of db, and NULL.
+void *wf_row_doc(struct wf_db *db, struct wf_arena *a, const ProtobufCMessageDescriptor *d,
+                 sqlite3_stmt *q);
+
+// The same for the first row of a query that has just begun; NULL: there is none.
+void *wf_rows_doc(struct wf_db *db, struct wf_arena *a, const ProtobufCMessageDescriptor *d,
+                  sqlite3_stmt *q);
+
+// Returns column 0 of the first row as text; NULL: there is none.
+const char *wf_rows_text(struct wf_db *db, struct wf_arena *a, sqlite3_stmt *q);
+
+// Writes column 0 of the first max rows as numbers, and returns how many there are.
+size_t wf_rows_numbers(struct wf_db *db, sqlite3_stmt *q, int64_t *out, size_t max);
+
+// Packs a message for a row.
+struct wf_bytes wf_row_pack(struct wf_arena *a, const ProtobufCMessage *m);
+
+// Marks are numbers that the pager keeps by name. A mark that is 0 takes no row. The values stand in
+// the table.
+enum wf_mark {
+    WF_MARK_OPEN = 1,   // a service's open alerts
+    WF_MARK_TURN = 2,   // how often a policy's step has gone round; of: the step
+    WF_MARK_FAILED = 3, // when a provider failed last; of: from which node, or ""
+    WF_MARK_SILENT = 4, // when a node last left an attempt without an outcome
+};
+int64_t wf_mark(struct wf_db *db, enum wf_mark kind, const char *name, const char *of);
+void wf_mark_set(struct wf_db *db, enum wf_mark kind, const char *name, const char *of, int64_t n);
+void wf_marks_drop(struct wf_db *db, enum wf_mark kind, const char *name);
+
+#endif

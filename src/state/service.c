@@ -1,0 +1,71 @@
+// SPDX-License-Identifier: Apache-2.0
+#include "state/service.h"
+
+#include "proto/time.h"
+#include "state/alerts.h"
+#include "state/refuse.h"
+#include "state/rows.h"
+#include "state/things.h"
+
+enum { ACK_S = 1800, IDLE_MIN_S = 60, IDLE_MAX_S = 365 * 86400 };
+
+static void check(struct wf_op *op, ProtobufCMessage *thing)
+{
+    const Wf__Service *s = (Wf__Service *)thing;
+    int64_t ms;
+
+    wf_need_url(op, "runbook_url", s->runbook_url, 0);
+    wf_need_duration(op, "ack_timeout", s->ack_timeout, ACK_S, 1, WF_ACK_MAX_S, &ms);
+    wf_need_duration(op, "idle_timeout", s->idle_timeout, IDLE_MIN_S, IDLE_MIN_S, IDLE_MAX_S, &ms);
+    if (s->maintenance_starts_at &&
+        wf_timestamp_ms(s->maintenance_ends_at) <= wf_timestamp_ms(s->maintenance_starts_at))
+        wf_refuse_field(op, WF_WHY_OUT_OF_RANGE, "maintenance_ends_at", 0,
+                        "maintenance needs an end that is after its beginning");
+}
+
+static bool may_go(struct wf_op *op, const char *name)
+{
+    return wf_mark(&op->s->db, WF_MARK_OPEN, name, "") == 0 ||
+           wf_refuse(op, WF_FAILED_PRECONDITION, WF_WHY_STILL_USED,
+                     "service %s has open alerts: resolve them first (watchfire alert list "
+                     "--service %s)",
+                     name, name);
+}
+
+static void changed(struct wf_op *op, const void *before, const void *after)
+{
+    const Wf__Service *old = before;
+
+    if (!after)
+        wf_db_run(&op->s->db, "DELETE FROM routing_keys WHERE service = ?", "s", old->name);
+    else if (old)
+        wf_alerts_look(op, old->name);
+}
+
+const struct wf_kind wf_kind_service = {
+    .service = &wf__service_service__descriptor,
+    .type = &wf__service__descriptor,
+    .names = {{.field = "manager"},
+              {.field = "team", .kind = &wf_kind_team},
+              {.field = "policy", .kind = &wf_kind_policy}},
+    .check = check,
+    .may_go = may_go,
+    .changed = changed,
+};
+
+wf_unix_ms wf_service_pages_from(const Wf__Service *s, wf_unix_ms at)
+{
+    wf_unix_ms ends = wf_timestamp_ms(s->maintenance_ends_at);
+
+    return wf_timestamp_ms(s->maintenance_starts_at) <= at && at < ends ? ends : at;
+}
+
+Wf__Urgency wf_service_urgency(const Wf__Service *s, Wf__AlertSeverity severity)
+{
+    return s->urgent_from && severity > s->urgent_from ? WF__URGENCY__LOW : WF__URGENCY__HIGH;
+}
+
+int64_t wf_service_ack_ms(const Wf__Service *s)
+{
+    return s->ack_timeout ? wf_duration_ms(s->ack_timeout) : ACK_S * 1000;
+}

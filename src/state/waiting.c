@@ -1,0 +1,310 @@
+// SPDX-License-Identifier: Apache-2.0
+#include "state/waiting.h"
+
+#include <string.h>
+
+#include "pager/throttle.h"
+#include "state/contacts.h"
+#include "state/due.h"
+#include "state/outbox.h"
+#include "state/rows.h"
+
+// A row's rank is its alert's severity, and LOW more for low urgency: the least is the worst. In the
+// statements, kind 1 is an alert and 2 an update.
+enum { LOW = 10, SUMMARY_SHOWN = 80, TOLD_MAX = WF_PAGED_MAX * WF_CONTACTS_MAX };
+_Static_assert(WF__PAGE_KIND__ALERT == 1 && WF__PAGE_KIND__UPDATE == 2, "the statements say so");
+
+static void look(struct wf_op *op, int64_t contact)
+{
+    wf_due_by(op, WF_DUE_CONTACT, wf_due_id(op, contact), op->time);
+    op->pages = true;
+}
+
+static void add(struct wf_op *op, int64_t contact, Wf__PageKind kind, const struct wf_alert *a,
+                const char *text, wf_unix_ms meant)
+{
+    bool low = a->m->urgency == WF__URGENCY__LOW;
+
+    wf_db_run(&op->s->db,
+              "INSERT INTO waiting VALUES(?1, ?2, ?3, ?4, ?5, ?6, ?6, ?7, ?8)"
+              " ON CONFLICT DO UPDATE SET rank = ?5, since = ?6, text = ?7, may_pass = ?8",
+              "iisiiisi", contact, (int64_t)kind, a->owner, a->number,
+              (int64_t)a->m->signal->severity + (low ? LOW : 0), meant, text,
+              (int64_t)(kind == WF__PAGE_KIND__ALERT && !low));
+    look(op, contact);
+}
+
+void wf_waiting_add(struct wf_op *op, const Wf__Contact *c, const struct wf_alert *a,
+                    const char *why, wf_unix_ms meant)
+{
+    add(op, wf_contact_number(c->id), WF__PAGE_KIND__ALERT, a, why, meant);
+}
+
+#define OF_USER " AND (?2 IS NULL OR contact IN (SELECT id FROM contacts WHERE user = ?2))"
+
+void wf_waiting_drop(struct wf_op *op, const struct wf_alert *a, const char *user)
+{
+    struct wf_db *db = &op->s->db;
+    int64_t page = 0;
+
+    wf_db_run(db, "DELETE FROM waiting WHERE alert = ?1 AND kind = 1" OF_USER, "is", a->number,
+              user);
+    while ((page = wf_db_int(db, 0,
+                             "SELECT page FROM told WHERE alert = ?1 AND page > ?3 AND live" OF_USER
+                             " ORDER BY page",
+                             "isi", a->number, user, page)) != 0) {
+        wf_db_run(db, "UPDATE told SET live = 0 WHERE alert = ? AND page = ?", "ii", a->number,
+                  page);
+        wf_outbox_look(op, page);
+    }
+}
+
+void wf_waiting_update(struct wf_op *op, const struct wf_alert *a, const Wf__Actor *by,
+                       const char *sentence)
+{
+    struct wf_db *db = &op->s->db;
+    int64_t told[TOLD_MAX];
+    const char *text =
+        wf_arena_printf(op->arena, "%s: %s", sentence,
+                        wf_arena_cut(op->arena, a->m->signal->summary, SUMMARY_SHOWN));
+    size_t n = wf_rows_numbers(
+        db,
+        wf_db_query(db,
+                    "SELECT DISTINCT contact FROM told JOIN contacts c ON c.id = contact"
+                    " WHERE alert = ? AND at > ? AND user <> ? AND channel <> ? ORDER BY contact",
+                    "iisi", a->number, (int64_t)(op->time - WF_UPDATES_MS),
+                    by->kind == WF__ACTOR_KIND__USER ? by->name : "", (int64_t)WF__CHANNEL__VOICE),
+        told, TOLD_MAX);
+
+    wf_waiting_drop_updates(op, a);
+    for (size_t i = 0; i < n; i++)
+        add(op, told[i], WF__PAGE_KIND__UPDATE, a, text, op->time);
+}
+
+void wf_waiting_drop_updates(struct wf_op *op, const struct wf_alert *a)
+{
+    wf_db_run(&op->s->db, "DELETE FROM waiting WHERE alert = ? AND kind = 2", "i", a->number);
+}
+
+// --- the next contact ---------------------------------------------------------------------------
+
+// Returns the user's usable contact behind that one, after the last the first; 0: there is no other.
+static int64_t next_contact(struct wf_op *op, const char *user, int64_t contact)
+{
+    Wf__Contact *all[WF_CONTACTS_MAX];
+    size_t n = wf_contacts_of(&op->s->db, op->arena, user, all), i = 0;
+
+    while (i < n && wf_contact_number(all[i]->id) <= contact)
+        i++;
+    int64_t next = n > 0 ? wf_contact_number(all[i % n]->id) : 0;
+    return next != contact ? next : 0;
+}
+
+// The row x is news to the contact ?1. This ends the way round a person's contacts.
+#define NEWS                                                                                       \
+    " AND NOT EXISTS(SELECT 1 FROM told t WHERE t.alert = x.alert AND t.contact = ?1"              \
+    " AND t.at >= x.since AND t.live)"
+
+void wf_waiting_pass_on(struct wf_op *op, const Wf__Page *page)
+{
+    int64_t next = next_contact(op, page->user, (int64_t)page->contact);
+
+    if (next == 0)
+        return;
+    wf_db_run(&op->s->db,
+              "INSERT OR IGNORE INTO waiting SELECT ?1, 1, owner, alert, rank, since, ?2, ?3, 1"
+              " FROM told x WHERE page = ?4 AND live AND rank < ?5" NEWS,
+              "iisii", next, op->time, page->text, (int64_t)page->number, (int64_t)LOW);
+    if (wf_due_count_rows(op) > 0)
+        look(op, next);
+}
+
+static void pass_on_held(struct wf_op *op, const Wf__Contact *c, int64_t contact)
+{
+    struct wf_db *db = &op->s->db;
+    int64_t next = next_contact(op, c->user, contact);
+
+    if (next == 0)
+        return;
+    wf_db_run(db,
+              "INSERT OR IGNORE INTO waiting SELECT ?1, 1, owner, alert, rank, since, ?2, text, 1"
+              " FROM waiting x INDEXED BY waiting_to_pass WHERE contact = ?3 AND may_pass" NEWS,
+              "iii", next, op->time, contact);
+    if (wf_due_count_rows(op) > 0)
+        look(op, next);
+    wf_db_run(db,
+              "UPDATE waiting INDEXED BY waiting_to_pass SET may_pass = 0 WHERE contact = ?"
+              " AND may_pass",
+              "i", contact);
+}
+
+// --- pages --------------------------------------------------------------------------------------
+
+// Returns when the contact may get its next page of that kind.
+static wf_unix_ms allowed(struct wf_op *op, const Wf__Contact *c, Wf__PageKind kind, bool storm)
+{
+    struct wf_db *db = &op->s->db;
+    wf_unix_ms at[WF_THROTTLE_KEPT];
+    size_t n = wf_rows_numbers(
+        db,
+        wf_db_query(db, "SELECT made_at FROM pages WHERE contact = ? AND kind = ? ORDER BY id DESC",
+                    "ii", wf_contact_number(c->id), (int64_t)kind),
+        at, WF_THROTTLE_KEPT);
+
+    return wf_throttle(kind, c->channel, storm, (struct wf_sent){at, n});
+}
+
+// Counts the services whose alerts wait, up to a storm, without reading each row.
+static int count_services(struct wf_op *op, int64_t contact)
+{
+    struct wf_db *db = &op->s->db;
+    const char *owner = "";
+    int n = 0;
+
+    while (n <= WF_STORM_SERVICES &&
+           (owner = wf_rows_text(db, op->arena,
+                                 wf_db_query(db,
+                                             "SELECT owner FROM waiting WHERE contact = ?"
+                                             " AND kind = 1 AND owner > ? ORDER BY owner",
+                                             "is", contact, owner))))
+        n++;
+    return n;
+}
+
+static const char *first_service(struct wf_op *op, int64_t contact)
+{
+    struct wf_db *db = &op->s->db;
+
+    return wf_rows_text(
+        db, op->arena,
+        wf_db_query(db,
+                    "SELECT owner FROM waiting w WHERE contact = ?1 AND kind = 1 GROUP BY owner"
+                    " ORDER BY min(rank) > ?2, (SELECT max(id) FROM pages WHERE subject = w.owner"
+                    " AND contact = ?1), min(meant_at), owner",
+                    "ii", contact, (int64_t)LOW));
+}
+
+// Returns the least reply code that the contact's open alerts do not have. An alert keeps its code.
+static uint32_t reply_code(struct wf_op *op, const Wf__Page *p)
+{
+    struct wf_db *db = &op->s->db;
+    int64_t contact = (int64_t)p->contact, alone = p->alerts == 1 ? (int64_t)p->alert : 0;
+
+    wf_db_run(db,
+              "DELETE FROM reply_codes AS r WHERE contact = ? AND ((SELECT made_at FROM pages"
+              " WHERE id = r.page) < ? OR NOT EXISTS(SELECT 1 FROM told t CROSS JOIN open_alerts o"
+              " WHERE t.page = r.page AND o.id = t.alert))",
+              "ii", contact, (int64_t)(op->time - WF_ANSWER_MS));
+    int64_t code = wf_db_int(
+        db, 0,
+        "SELECT coalesce((SELECT code FROM reply_codes WHERE contact = ?1 AND alert = ?2 AND ?2),"
+        " (SELECT min(n) FROM (SELECT 1 AS n UNION SELECT code + 1 FROM reply_codes"
+        " WHERE contact = ?1 EXCEPT SELECT code FROM reply_codes WHERE contact = ?1)))",
+        "ii", contact, alone);
+    if (code > WF_REPLY_CODE_MAX)
+        return 0;
+    wf_db_run(db, "REPLACE INTO reply_codes VALUES(?, ?, ?, ?)", "iiii", contact, code, alone,
+              (int64_t)p->number);
+    wf_db_run(db, "UPDATE contacts SET misses = 0 WHERE id = ?", "i", contact);
+    return (uint32_t)code;
+}
+
+// The rows of contact ?1 and kind ?2 that a page is about, the worst first. ?3: one service's, or "".
+#define BUNDLE                                                                                     \
+    " FROM waiting WHERE contact = ?1 AND kind = ?2 AND ?3 IN ('', owner) ORDER BY rank, alert"
+
+// Makes a page about the worst of these rows. *meant is when it could have left.
+static Wf__Page *page_of(struct wf_op *op, const Wf__Contact *c, Wf__PageKind kind,
+                         const char *service, wf_unix_ms *meant)
+{
+    struct wf_db *db = &op->s->db;
+    Wf__Page *p = wf_outbox_new(op, c, kind);
+    sqlite3_stmt *q = wf_db_query(db, "SELECT alert, text, meant_at" BUNDLE " LIMIT 1", "iis",
+                                  (int64_t)p->contact, (int64_t)kind, service);
+
+    if (wf_db_next(db, q)) {
+        p->alert = (uint64_t)sqlite3_column_int64(q, 0);
+        p->text = wf_arena_text(op->arena, wf_db_text(q, 1));
+        if (sqlite3_column_int64(q, 2) > *meant)
+            *meant = sqlite3_column_int64(q, 2);
+    }
+    wf_db_done(q);
+    return p;
+}
+
+static void send_alerts(struct wf_op *op, const Wf__Contact *c, const char *service,
+                        wf_unix_ms meant)
+{
+    struct wf_db *db = &op->s->db;
+    Wf__Page *p = page_of(op, c, WF__PAGE_KIND__ALERT, service, &meant);
+    int64_t contact = (int64_t)p->contact, page = (int64_t)p->number;
+
+    wf_db_run(db,
+              "INSERT INTO told SELECT alert, ?4, ?1, ?5, 1, owner, rank, since" BUNDLE " LIMIT ?6",
+              "iisiii", contact, (int64_t)p->kind, service, page, op->time, (int64_t)WF_BUNDLE_MAX);
+    p->alerts = (uint32_t)wf_due_count_rows(op);
+    p->services = (uint32_t)wf_db_int(
+        db, 0, "SELECT count(DISTINCT owner) FROM told WHERE page = ?", "i", page);
+    wf_db_run(db,
+              "DELETE FROM waiting AS w WHERE contact = ? AND kind = 1"
+              " AND EXISTS(SELECT 1 FROM told WHERE alert = w.alert AND page = ?)",
+              "ii", contact, page);
+    if (c->channel == WF__CHANNEL__SMS)
+        p->reply_code = reply_code(op, p);
+    wf_outbox_send(op, p, service, meant);
+}
+
+// Returns when to look again; INT64_MAX: no alert waits.
+static wf_unix_ms look_at_alerts(struct wf_op *op, const Wf__Contact *c, int64_t contact)
+{
+    int services = count_services(op, contact);
+    bool storm = services > WF_STORM_SERVICES;
+
+    if (services == 0)
+        return INT64_MAX;
+    wf_unix_ms at = allowed(op, c, WF__PAGE_KIND__ALERT, storm);
+    if (at > op->time + WF_THROTTLE_MS)
+        pass_on_held(op, c, contact);
+    if (at > op->time) // a storm may be over before its limit is
+        return storm && at > op->time + WF_THROTTLE_MS ? op->time + WF_THROTTLE_MS : at;
+    const char *service = storm ? "" : first_service(op, contact);
+    if (service)
+        send_alerts(op, c, service, at > op->due_at ? at : op->due_at);
+    return op->time;
+}
+
+static wf_unix_ms look_at_updates(struct wf_op *op, const Wf__Contact *c, int64_t contact)
+{
+    struct wf_db *db = &op->s->db;
+
+    if (!wf_db_int(db, 0, "SELECT 1 FROM waiting WHERE contact = ? AND kind = 2", "i", contact))
+        return INT64_MAX;
+    wf_unix_ms at = allowed(op, c, WF__PAGE_KIND__UPDATE, false);
+    if (at > op->time)
+        return at;
+    Wf__Page *p = page_of(op, c, WF__PAGE_KIND__UPDATE, "", &at);
+    wf_db_run(db, "DELETE FROM waiting WHERE contact = ? AND kind = 2", "i", contact);
+    p->alerts = (uint32_t)wf_due_count_rows(op);
+    if (p->alerts > 1)
+        p->text = wf_arena_printf(op->arena, "%u alerts were acknowledged or resolved. %s",
+                                  p->alerts, p->text);
+    if (!c->no_updates)
+        wf_outbox_send(op, p, "", at);
+    return INT64_MAX;
+}
+
+void wf_waiting_fall_due(struct wf_op *op, const char *id)
+{
+    struct wf_db *db = &op->s->db;
+    int64_t contact = wf_due_number(id);
+    const Wf__Contact *c = wf_contact_read(db, op->arena, contact);
+
+    if (!wf_contact_usable(db, c)) {
+        wf_db_run(db, "DELETE FROM waiting WHERE contact = ?", "i", contact);
+        wf_due_count_rows(op);
+        return;
+    }
+    wf_unix_ms alerts = look_at_alerts(op, c, contact), updates = look_at_updates(op, c, contact);
+    if (alerts != INT64_MAX || updates != INT64_MAX)
+        wf_due_by(op, WF_DUE_CONTACT, id, alerts < updates ? alerts : updates);
+}

@@ -1,0 +1,36 @@
+// SPDX-License-Identifier: Apache-2.0
+// What a contact is still to be told, and how that becomes pages. The rules:
+//
+// - An alert waits once for a contact, however many rules and steps want it there. It stops waiting
+//   when it is acknowledged, so after a stall nothing old is sent.
+// - What the limits allow (pager/throttle.h) leaves in the entry that made it due.
+// - All alerts of a service that wait become one page. The service with an urgent alert goes first,
+//   then the one that this contact has heard of least lately. In a storm one page has all.
+// - An urgent alert that is held back for more than a minute, or whose page has failed, goes to the
+//   person's next contact, too, unless that has had it since.
+// - Who was paged hears who acknowledged and who resolved, but not by a phone call.
+#ifndef WF_STATE_WAITING_H
+#define WF_STATE_WAITING_H
+
+#include "state/alerts.h"
+
+// The contact is to be paged for the alert, which was meant for that time.
+void wf_waiting_add(struct wf_op *op, const Wf__Contact *c, const struct wf_alert *a,
+                    const char *why, wf_unix_ms meant);
+
+// The user is not to be paged for the alert any more; NULL: nobody is. Pages that have no other
+// alert are cancelled.
+void wf_waiting_drop(struct wf_op *op, const struct wf_alert *a, const char *user);
+
+// Those who were paged are to hear the sentence, but not who did it. It replaces one that waits.
+void wf_waiting_update(struct wf_op *op, const struct wf_alert *a, const Wf__Actor *by,
+                       const char *sentence);
+void wf_waiting_drop_updates(struct wf_op *op, const struct wf_alert *a);
+
+// Gives the urgent alerts of a page that has failed to the person's next contact.
+void wf_waiting_pass_on(struct wf_op *op, const Wf__Page *page);
+
+// Makes the pages of a contact that may leave now.
+void wf_waiting_fall_due(struct wf_op *op, const char *contact);
+
+#endif
