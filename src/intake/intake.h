@@ -1,0 +1,53 @@
+// SPDX-License-Identifier: Apache-2.0
+// The protocols in which monitoring systems speak: a request becomes IntakeItems, and an outcome the
+// answer that the sender expects (docs/intake.md). Pure functions, any thread.
+#ifndef WF_INTAKE_INTAKE_H
+#define WF_INTAKE_INTAKE_H
+
+#include "base/arena.h"
+#include "base/buf.h"
+#include "base/result.h"
+#include "watchfire/internal/v1/pager.pb-c.h"
+
+struct wf_intake {
+    // The request.
+    struct wf_arena *arena;    // for all that is read; one that does not fail
+    const char *const *parts;  // of the path, decoded; three, NULL for those that it does not have
+    const char *query;         // or ""
+    const char *authorization; // or NULL
+    struct wf_bytes body;
+    const char *fresh; // a random key, for an alert that comes without one
+    // Checks the routing key, as early as the protocol allows. An error ends the reading.
+    int (*admit)(void *ctx, const char *routing_key, struct wf_err *err);
+    void *ctx;
+
+    // What it says. Signals fit the limits (pager/signal.h).
+    Wf__IntakeItem **items;
+    size_t n_items;
+    const char *key; // of the alert that the answer names, or NULL
+};
+
+struct wf_protocol {
+    // Reads the request. Success means that admit() has agreed. Errors are admit()'s, and
+    // INVALID_ARGUMENT with the field's name, or with reason TOO_LONG for a body that is too large.
+    int (*read)(struct wf_intake *in, struct wf_err *err);
+    // Writes the answer's body and returns its status. key is as read() has left it, or "". err is
+    // NULL on success.
+    int (*answer)(const char *key, const struct wf_err *err, struct wf_buf *out);
+    const char *type; // of the answer
+};
+
+// PagerDuty's Events API v2.
+extern const struct wf_protocol wf_events_alert, wf_events_change;
+// Opsgenie. parts[0] is the alias, the request's id, or the heartbeat's name.
+extern const struct wf_protocol wf_opsgenie_create, wf_opsgenie_close, wf_opsgenie_acknowledge,
+    wf_opsgenie_update, wf_opsgenie_request, wf_opsgenie_ping;
+// Webhooks. parts[0] is the routing key; without it the authorization has it.
+extern const struct wf_protocol wf_hook_alertmanager, wf_hook_grafana, wf_hook_json;
+// healthchecks. parts are the routing key, the heartbeat's name and, if any, what the job says.
+extern const struct wf_protocol wf_healthchecks_ping;
+
+// Returns how many of the first items fit in one command: at least one, if n is not 0.
+size_t wf_intake_batch(Wf__IntakeItem *const *items, size_t n);
+
+#endif

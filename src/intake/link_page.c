@@ -1,0 +1,293 @@
+// SPDX-License-Identifier: Apache-2.0
+#include "intake/link_page.h"
+
+#include <string.h>
+
+#include "base/hash.h"
+#include "intake/markup.h"
+#include "intake/reading.h"
+#include "pager/signal.h"
+#include "proto/time.h"
+#include "rpc/base64.h"
+
+// Bytes of HTML that each part may take. Together they stay below WF_LINK_PAGE_MAX.
+enum { NAME = 130, LINE = 300, SUMMARY = 1200, ADDRESS = 2600, DETAILS = 3000, LIST = 1200 };
+enum { HEADLINE = 70 }; // a longer summary gets smaller letters
+
+static const char style[] =
+    ":root{color-scheme:light dark;--paper:#fff;--line:#dfe2e5;--ink:#14171a;--dim:#535c65;"
+    "--fire:#bd320a;--calm:#17693a;--you:#0a57c9}"
+    "@media(prefers-color-scheme:dark){:root{--paper:#0f1214;--line:#2a3035;--ink:#e3e6e8;"
+    "--dim:#9ca6ae;--fire:#ff8a63;--calm:#62cf8f;--you:#2465d6}}"
+    "*{box-sizing:border-box;margin:0}"
+    "body{background:var(--paper);color:var(--ink);overflow-wrap:anywhere;"
+    "font:1.0625rem/1.5 system-ui,-apple-system,'Segoe UI',Roboto,sans-serif}"
+    "main{display:flex;flex-direction:column;max-width:28rem;min-height:100vh;min-height:100dvh;"
+    "margin:auto;padding:1.5rem 1rem 0}"
+    "header{padding-bottom:1.5rem}"
+    "h1{margin:.5rem 0 1rem;font-size:2.25rem;line-height:1.15;letter-spacing:-.02em}"
+    "h1.long{font-size:1.375rem;line-height:1.3;letter-spacing:0}"
+    "svg{width:1em;height:1em;margin-right:.5em;vertical-align:-.125em;fill:currentColor}"
+    ".fire{color:var(--fire);font-weight:600}.calm{color:var(--calm);font-weight:600}"
+    ".dim{color:var(--dim)}"
+    ".notice{margin-bottom:1.5rem;padding:.75rem 1rem;border:2px solid;border-radius:.5rem}"
+    "header,a,main>details,section{border-bottom:1px solid var(--line)}"
+    "a,summary,section{padding:1rem 0}summary,button{cursor:pointer}"
+    "a,section p{display:flex;justify-content:space-between;gap:1rem;color:inherit;"
+    "text-decoration:none}"
+    "pre{padding-bottom:1rem;font-size:.875rem;white-space:pre-wrap}"
+    "form{margin-top:auto;padding:1rem 0 max(1rem,env(safe-area-inset-bottom));"
+    "background:var(--paper);text-align:center}"
+    "button{width:100%;min-height:3rem;margin-top:.75rem;border:1px solid var(--dim);"
+    "border-radius:.5rem;background:none;color:inherit;font:inherit}"
+    "button[value=ack]{min-height:4.5rem;border:0;background:var(--you);color:#fff;"
+    "font-size:1.375rem;font-weight:600}"
+    "@media(min-height:32rem){form{position:sticky;bottom:0}}"
+    "@media(min-width:48rem){form{margin:0}}"
+    ":focus-visible{outline:3px solid var(--ink);outline-offset:3px}";
+
+void wf_link_page_policy(struct wf_buf *out)
+{
+    uint8_t hash[WF_HASH_SIZE];
+    wf_hash_pair(style, sizeof style - 1, "", 0, hash);
+    wf_buf_puts(out, "default-src 'none'; style-src 'sha256-");
+    wf_base64_put(out, hash, sizeof hash, true);
+    wf_buf_puts(out, "'; form-action 'self'; base-uri 'none'; frame-ancestors 'none'");
+}
+
+Wf__Answer wf_link_page_answer(const char *word)
+{
+    return (Wf__Answer)wf_intake_among(word, "ack resolve escalate snooze");
+}
+
+// --- pieces ---
+
+static void put(struct wf_buf *out, const char *before, const char *text, size_t max,
+                const char *after)
+{
+    wf_buf_puts(out, before);
+    wf_markup_text(out, text, max);
+    wf_buf_puts(out, after);
+}
+
+// The page knows no time zone of its reader, so it says how long.
+static void put_span(struct wf_buf *out, const char *before, int64_t ms, const char *after)
+{
+    long long minutes = ms < 60000 ? 0 : (ms + 30000) / 60000;
+    if (minutes == 0)
+        wf_buf_printf(out, "%sless than a minute%s", before, after);
+    else if (minutes < 120)
+        wf_buf_printf(out, "%s%lld min%s", before, minutes, after);
+    else if (minutes < 48 * 60)
+        wf_buf_printf(out, "%s%lld hours%s", before, minutes / 60, after);
+    else
+        wf_buf_printf(out, "%s%lld days%s", before, minutes / (24 * 60), after);
+}
+
+static void put_head(struct wf_buf *out, const char *title)
+{
+    put(out,
+        "<!doctype html>\n<html lang=\"en\"><head><meta charset=\"utf-8\"><meta name=\"viewport\" "
+        "content=\"width=device-width, initial-scale=1, viewport-fit=cover\">"
+        "<meta name=\"robots\" content=\"noindex\">\n<title>",
+        title, NAME, "</title>\n");
+    wf_buf_printf(out, "<style>%s</style></head>\n<body><main>\n", style);
+}
+
+static const char foot[] = "</main></body></html>\n";
+
+void wf_link_page_plain(struct wf_buf *out, const char *title, const char *text)
+{
+    put_head(out, title);
+    put(out, "<h1>", title, LINE, "</h1>\n");
+    put(out, "<p>", text, SUMMARY, "</p>\n");
+    wf_buf_puts(out, foot);
+}
+
+// --- an alert ---
+
+static bool is_call(const Wf__Alert *a)
+{
+    return !*a->service;
+}
+
+static void put_state(struct wf_buf *out, const Wf__Alert *a, const Wf__Signal *s, wf_unix_ms now)
+{
+    static const char *const severities[] = {"Open for ", "Critical for ", "Error for ",
+                                             "Warning for "};
+    bool over = a->state == WF__ALERT_STATE__RESOLVED;
+    bool calm = over || (a->state == WF__ALERT_STATE__ACKNOWLEDGED && !is_call(a));
+    int64_t age = now - wf_timestamp_ms(a->triggered_at);
+    wf_buf_printf(out,
+                  "<p class=\"%s\"><svg viewBox=\"0 0 16 16\" aria-hidden=\"true\">"
+                  "<path d=\"%s\"/></svg>",
+                  calm ? "calm" : "fire",
+                  calm ? "M0 9l2-2 4 4 8-9 2 2L6 15z" : "M8 0l8 8-8 8-8-8z");
+    if (over) {
+        put(out, "Resolved by ", a->resolved_by, NAME, ", ");
+        put_span(out, "", now - wf_timestamp_ms(a->resolved_at), " ago");
+    } else if (calm) {
+        put(out, "Acknowledged by ", a->acknowledged_by, NAME, "");
+    } else if (is_call(a)) {
+        put_span(out, "You were called ", age, " ago");
+    } else {
+        put_span(out, severities[(unsigned)s->severity < 4 ? s->severity : 0], age, "");
+    }
+    wf_buf_puts(out, "</p>\n");
+}
+
+static void put_what(struct wf_buf *out, const Wf__Delivery *d, const Wf__Signal *s)
+{
+    const Wf__Alert *a = d->alert;
+    const char *service = wf_intake_either(d->service ? d->service->display_name : "", a->service);
+    const char *facts[] = {service, a->incident_id, s->source};
+    put(out, strlen(s->summary) > HEADLINE ? "<h1 class=\"long\">" : "<h1>", s->summary, SUMMARY,
+        "</h1>\n");
+    put(out, "<p>", a->id, NAME, "");
+    for (size_t i = 0; i < sizeof facts / sizeof *facts; i++)
+        if (*facts[i])
+            put(out, " · ", facts[i], NAME, "");
+    wf_buf_puts(out, "</p>\n");
+    if (d->page->alerts > 1) {
+        wf_buf_printf(out, "<p><b>This is the worst of %u alerts", d->page->alerts);
+        if (d->page->services > 1)
+            wf_buf_printf(out, " of %u services", d->page->services);
+        wf_buf_puts(out, ".</b> Your answer counts for all.</p>\n");
+    }
+    if (d->page->kind == WF__PAGE_KIND__ALERT && *d->page->text)
+        put(out, "<p class=\"dim\">Why you: ", d->page->text, LINE, "</p>\n");
+}
+
+// Leaves out an address that is none, or too long: a part of it would lead elsewhere.
+static bool put_link(struct wf_buf *out, const char *url, const char *what, const char *where)
+{
+    size_t before = out->len;
+    wf_buf_puts(out, "<a rel=\"noreferrer\" href=\"");
+    if (!wf_is_web_url(url) || !wf_markup_text(out, url, ADDRESS)) {
+        out->len = before;
+        return false;
+    }
+    wf_buf_printf(out, "\"><span>%s</span> <span class=\"dim\">%s →</span></a>\n", what, where);
+    return true;
+}
+
+static void put_links(struct wf_buf *out, const Wf__Delivery *d, const Wf__Signal *s)
+{
+    const char *runbook =
+        wf_intake_either(s->runbook_url, d->service ? d->service->runbook_url : "");
+    if (is_call(d->alert)) {
+        put_link(out, s->url, "Where to come", "Join");
+        return;
+    }
+    if (!put_link(out, runbook, "What to do", "Runbook"))
+        wf_buf_puts(out, "<section class=\"dim\">There is no runbook.</section>\n");
+    put_link(out, s->url, "Where to look", "Source");
+}
+
+static void put_details(struct wf_buf *out, const Wf__Signal *s)
+{
+    if (!*s->details && s->n_labels == 0)
+        return;
+    put(out, "<details><summary>Details</summary><pre>", s->details, DETAILS,
+        *s->details && s->n_labels > 0 ? "\n\n" : "");
+    size_t end = out->len + LIST, i;
+    for (i = 0; i < s->n_labels && out->len < end; i++) {
+        put(out, "", s->labels[i]->name, NAME, ": ");
+        put(out, "", s->labels[i]->value, LINE, "\n");
+    }
+    wf_buf_printf(out, "%s</pre></details>\n", i < s->n_labels ? "…" : "");
+}
+
+static const char *answer_of(const Wf__Alert *a, const Wf__PagedPerson *p)
+{
+    static const char *const words[2][5] = {
+        {"paged, no answer", "acknowledged", "resolved", "passed it on", "snoozed"},
+        {"called, no answer", "coming", "ended the call", "not coming", "later"}};
+    if (p->unreachable && !p->answer)
+        return "cannot be reached";
+    return words[is_call(a)][(unsigned)p->answer < 5 ? p->answer : 0];
+}
+
+// Returns the reader, if the alert lists them.
+static const Wf__PagedPerson *put_people(struct wf_buf *out, const Wf__Delivery *d)
+{
+    const Wf__PagedPerson *you = NULL;
+    size_t end = out->len + LIST, more = 0;
+    wf_buf_puts(out, "<section aria-label=\"Who was paged\">");
+    for (size_t i = 0; i < d->alert->n_people; i++) {
+        const Wf__PagedPerson *p = d->alert->people[i];
+        if (strcmp(p->user, d->page->user) == 0)
+            you = p;
+        if (p == you && !p->answer)
+            continue;
+        if (out->len >= end) {
+            more++;
+            continue;
+        }
+        put(out, "<p>", p == you ? "You" : p->user, NAME, " <span class=\"dim\">");
+        wf_buf_printf(out, "%s</span></p>\n", answer_of(d->alert, p));
+    }
+    if (more > 0)
+        wf_buf_printf(out, "<div class=\"dim\">and %zu more</div>", more);
+    if (d->alert->n_people == (you ? 1 : 0))
+        wf_buf_puts(out, "<div class=\"dim\">Nobody else was paged.</div>");
+    wf_buf_puts(out, "</section>\n");
+    return you;
+}
+
+// A link gives each answer once.
+static void put_button(struct wf_buf *out, const Wf__Page *page, const char *word, const char *text)
+{
+    if (!(page->answers & 1u << wf_link_page_answer(word)))
+        wf_buf_printf(out, "<button name=\"do\" value=\"%s\">%s</button>\n", word, text);
+}
+
+static void put_form(struct wf_buf *out, const Wf__Delivery *d, const Wf__PagedPerson *you,
+                     wf_unix_ms now)
+{
+    const Wf__Alert *a = d->alert;
+    bool many = d->page->alerts > 1; // the others may be open, whatever became of this one
+    bool taken = a->state == WF__ALERT_STATE__ACKNOWLEDGED;
+    if (d->page->kind != WF__PAGE_KIND__ALERT || (a->state == WF__ALERT_STATE__RESOLVED && !many))
+        return;
+    wf_buf_puts(out, "<form method=\"post\">");
+    if (is_call(a) && !many) {
+        put_button(out, d->page, "ack", "I am coming");
+        put_button(out, d->page, "snooze", "Later");
+        put_button(out, d->page, "escalate", "I can't");
+        wf_buf_puts(out, "</form>\n");
+        return;
+    }
+    if (a->escalates_at)
+        put_span(out, "<p class=\"dim\">It escalates in ", wf_timestamp_ms(a->escalates_at) - now,
+                 ".</p>\n");
+    else if (a->ack_ends_at)
+        put_span(out, "<p class=\"dim\">It pages again in ", wf_timestamp_ms(a->ack_ends_at) - now,
+                 ".</p>\n");
+    if (!taken || many || (you && you->needed))
+        put_button(out, d->page, "ack", many ? "Acknowledge all" : "Acknowledge");
+    if (taken) { // folded: it stands where Acknowledge stood, and people tap twice
+        wf_buf_puts(out, "<details><summary>Is it over?</summary>");
+        put_button(out, d->page, "resolve", many ? "Resolve all" : "Resolve");
+        wf_buf_puts(out, "</details>\n");
+    }
+    put_button(out, d->page, "escalate", "I can't, page the next one");
+    wf_buf_puts(out, "</form>\n");
+}
+
+void wf_link_page(struct wf_buf *out, const Wf__Delivery *d, wf_unix_ms now, const char *notice)
+{
+    static const Wf__Signal none = WF__SIGNAL__INIT;
+    const Wf__Signal *s = d->alert->signal ? d->alert->signal : &none;
+    put_head(out, s->summary);
+    if (*notice)
+        put(out, "<p class=\"notice\" role=\"status\">", notice, LINE, "</p>\n");
+    wf_buf_puts(out, "<header>");
+    put_state(out, d->alert, s, now);
+    put_what(out, d, s);
+    wf_buf_puts(out, "</header>\n");
+    put_links(out, d, s);
+    put_details(out, s);
+    put_form(out, d, put_people(out, d), now);
+    wf_buf_puts(out, foot);
+}

@@ -1,0 +1,59 @@
+// SPDX-License-Identifier: Apache-2.0
+// What the protocols of intake.h have in common. Not for other folders. Texts are valid UTF-8.
+#ifndef WF_INTAKE_READING_H
+#define WF_INTAKE_READING_H
+
+#include <jansson.h>
+
+#include "base/limits.h"
+#include "intake/intake.h"
+
+// Admits the routing key. If that is NULL, takes it from the authorization: after "Bearer" or
+// "GenieKey", or the password of "Basic".
+int wf_intake_admit(struct wf_intake *in, const char *routing_key, struct wf_err *err);
+
+// Parses the body in at most so much memory, and calls read. The tree is gone afterwards.
+int wf_intake_json(struct wf_intake *in, size_t memory,
+                   int (*read)(struct wf_intake *in, json_t *root, struct wf_err *err),
+                   struct wf_err *err);
+
+// Returns a string as it is, "" for null and NULL, and the beginning of anything else as JSON.
+const char *wf_intake_text(struct wf_intake *in, const json_t *value);
+// The same for a member of an object.
+const char *wf_intake_member(struct wf_intake *in, const json_t *object, const char *name);
+// The same with a line "name: value" for each member, if value is an object.
+const char *wf_intake_lines(struct wf_intake *in, json_t *value);
+// Copies bytes, with "?" for those that are no text.
+char *wf_intake_mend(struct wf_arena *a, const void *data, size_t len);
+
+static inline const char *wf_intake_either(const char *text, const char *otherwise)
+{
+    return *text ? text : otherwise;
+}
+
+// Returns the place of a word among "one two three", from 1 on, whatever its case; 0: none.
+int wf_intake_among(const char *word, const char *words);
+// Returns the severity that a common word stands for, or UNSPECIFIED.
+Wf__AlertSeverity wf_intake_severity(const char *word);
+
+// Add a label unless its value is empty, or a label for each member of an object.
+void wf_intake_label(struct wf_intake *in, Wf__Signal *s, const char *name, const char *value);
+void wf_intake_labels(struct wf_intake *in, Wf__Signal *s, json_t *object);
+
+// Adds an item with a copy of the signal. Requires a key of at most WF_ALERT_KEY_MAX bytes.
+void wf_intake_add(struct wf_intake *in, Wf__IntakeAction action, const Wf__Signal *s);
+// Adds an item for a heartbeat. NOT_FOUND if no heartbeat can have that name.
+int wf_intake_beat(struct wf_intake *in, Wf__IntakeAction action, const Wf__Signal *s,
+                   struct wf_err *err);
+
+// The statuses in which protocols differ.
+struct wf_intake_statuses {
+    int unknown_key, wrong_field, busy;
+};
+// Returns the status of an error. What is not known to be the sender's fault is 503: senders drop
+// an alert after most others.
+int wf_intake_status(const struct wf_err *err, struct wf_intake_statuses of);
+// Appends before, text as a JSON string, and after.
+void wf_intake_quote(struct wf_buf *out, const char *before, const char *text, const char *after);
+
+#endif

@@ -1,0 +1,252 @@
+// SPDX-License-Identifier: Apache-2.0
+// What each protocol makes of a request, and how it answers.
+#include <string.h>
+
+#include "base/limits.h"
+#include "check.h"
+#include "intake/intake.h"
+
+static struct wf_arena arena;
+static struct wf_intake in;
+static const char *said;
+static const Wf__Signal *got; // of the first item
+
+#define TEXT(...) wf_arena_printf(&arena, __VA_ARGS__)
+
+struct request {
+    const struct wf_protocol *protocol;
+    const char *body; // with ' for "
+    const char *parts[3], *query, *authorization;
+};
+
+static int admit(void *ctx, const char *key, struct wf_err *err)
+{
+    (void)ctx;
+    return strcmp(key, "K") == 0 ? WF_OK
+                                 : wf_fail_reason(err, WF_NOT_FOUND, WF_WHY_UNKNOWN_KEY, "unknown");
+}
+
+static int answer(const struct wf_protocol *p, const struct wf_err *err)
+{
+    struct wf_buf out;
+    wf_buf_init(&out, 65536);
+    int status = p->answer(in.key && !err ? in.key : "", err, &out);
+    said = wf_arena_copy(&arena, out.data, out.len);
+    wf_buf_free(&out);
+    return status;
+}
+
+#define SEND(p, text, ...) post((struct request){.protocol = &p, .body = text, __VA_ARGS__})
+static int post(struct request r)
+{
+    char *body = wf_arena_text(&arena, r.body);
+    struct wf_err err;
+    for (char *p = body; *p; p++)
+        *p = *p == '\'' ? '"' : *p;
+    in = (struct wf_intake){.arena = &arena,
+                            .parts = r.parts,
+                            .query = r.query ? r.query : "",
+                            .authorization = r.authorization,
+                            .body = {(uint8_t *)body, strlen(body)},
+                            .fresh = "fresh",
+                            .admit = admit};
+    int rc = r.protocol->read(&in, &err);
+    got = in.n_items ? in.items[0]->signal : NULL;
+    return answer(r.protocol, rc == WF_OK ? NULL : &err);
+}
+
+static const char *times(size_t n, const char *s)
+{
+    char *all = wf_arena_calloc(&arena, n * strlen(s) + 1, 1), *end = all;
+    while (n--)
+        end = stpcpy(end, s);
+    return all;
+}
+
+#define assert_item(i, what, its_key)                                                              \
+    do {                                                                                           \
+        assert_true(in.n_items > i);                                                               \
+        assert_int_equal(in.items[i]->action, WF__INTAKE_ACTION__##what);                          \
+        assert_string_equal(in.items[i]->signal->key, its_key);                                    \
+    } while (0)
+
+#define assert_answer(call, status, words)                                                         \
+    do {                                                                                           \
+        assert_int_equal(call, status);                                                            \
+        assert_non_null(strstr(said, words));                                                      \
+    } while (0)
+
+static int event(const char *action, const char *key, const char *payload)
+{
+    return SEND(wf_events_alert,
+                TEXT("{'routing_key':'K','event_action':'%s','dedup_key':'%s','payload':%s}",
+                     action, key, payload));
+}
+
+static void an_event_becomes_a_signal(void **state)
+{
+    (void)state;
+    assert_answer(event("trigger", "srv01/HTTP",
+                        "{'summary':'down','source':'srv01','severity':'Critical','group':'web',"
+                        "'custom_details':{'load':0.1,'on':['a']}},'client_url':'https://c',"
+                        "'links':[{'href':'https://r','text':'The Runbook'}]"),
+                  202, "\"message\":\"Event processed\",\"dedup_key\":\"srv01/HTTP\"}");
+    assert_item(0, TRIGGER, "srv01/HTTP");
+    assert_int_equal(got->severity, WF__ALERT_SEVERITY__CRITICAL);
+    assert_string_equal(got->details, "load: 0.1\non: [\"a\"]");
+    assert_string_equal(got->url, "https://c");
+    assert_string_equal(got->runbook_url, "https://r");
+    assert_string_equal(got->labels[0]->value, "web");
+    assert_answer(event("trigger", "", "{}"), 202, "fresh");
+    event("acknowledge", "a", "null");
+    assert_item(0, ACKNOWLEDGE, "a");
+    event("resolve", "a", "{'severity':'none of them'}");
+    assert_item(0, RESOLVE, "a");
+    assert_answer(SEND(wf_events_change, "{'routing_key':'K','payload':{'summary':'v2'}}"), 202,
+                  "Change event");
+    assert_item(0, CHANGE, "");
+}
+
+static void a_refusal_names_the_field(void **state)
+{
+    (void)state;
+    assert_answer(event("ring", "a", "{}"), 400, "'event_action'");
+    assert_answer(event("resolve", "", "{}"), 400, "'dedup_key'");
+    assert_answer(event("trigger", times(255, "é"), "{}"), 202, "éé");
+    assert_answer(event("trigger", times(256, "k"), "{}"), 400, "'dedup_key'");
+    assert_answer(event("trigger", times(200, "€"), "{}"), 400, "512 bytes");
+    assert_answer(event("trigger", "a", "7"), 400, "'payload'");
+    assert_answer(event("trigger", "a", "{'severity':'bad'}"), 400, "'payload.severity'");
+    assert_answer(SEND(wf_events_alert, "{'routing_key':'L'}"), 400, "[\"unknown\"]");
+    assert_answer(SEND(wf_events_alert, "[]"), 400, "no routing key");
+    assert_answer(SEND(wf_events_alert, ""), 400, "JSON parse error");
+    assert_answer(SEND(wf_events_alert, TEXT("[%s0]", times(100000, "{},"))), 413, "to parse");
+}
+
+static void no_alert_is_refused_for_its_words(void **state)
+{
+    (void)state;
+    assert_int_equal(event("trigger", "a",
+                           "{'summary':'\xe9 \\u0000 \\ud83d \\ud83d\\udd25 \\\\u0000',"
+                           "'custom_details':18446744073709551615}"),
+                     202);
+    assert_string_equal(got->summary, "? ? ? 🔥 \\u0000");
+    const char *much = times(9000, "€");
+    event("trigger", "a", TEXT("{'summary':'%s','custom_details':{'a':'%s'}}", much, much));
+    assert_string_equal(got->summary, times(WF_SUMMARY_MAX / 3, "€"));
+    assert_string_equal(got->details + 3, times(WF_BODY_MAX / 3 - 1, "€"));
+}
+
+static void opsgenie_names_alerts_by_alias(void **state)
+{
+#define GENIE .authorization = "GenieKey K"
+    (void)state;
+    assert_answer(SEND(wf_opsgenie_create, "{'message':'down','alias':'a/b'}", GENIE), 202,
+                  "\"requestId\":\"612f62\"");
+    assert_item(0, TRIGGER, "a/b");
+    assert_int_equal(got->severity, WF__ALERT_SEVERITY__WARNING);
+    assert_answer(SEND(wf_opsgenie_request, "", GENIE, .parts = {"612f62"}), 200,
+                  "\"alertId\":\"a/b\"");
+    assert_answer(SEND(wf_opsgenie_request, "", GENIE, .parts = {"612"}), 404, "no such request");
+    SEND(wf_opsgenie_close, "{}", GENIE, .parts = {"a/b"}, .query = "identifierType=alias");
+    assert_item(0, RESOLVE, "a/b");
+    SEND(wf_opsgenie_acknowledge, "", GENIE, .parts = {"a/b"});
+    assert_item(0, ACKNOWLEDGE, "a/b");
+    SEND(wf_opsgenie_ping, "", .query = "apiKey=K", .parts = {"nightly"});
+    assert_item(0, PING, "nightly");
+    assert_answer(
+        SEND(wf_opsgenie_close, "", GENIE, .parts = {"1"}, .query = "identifierType=tiny"), 422,
+        "'identifierType'");
+    assert_answer(SEND(wf_opsgenie_close, "", GENIE, .parts = {"\xff"}), 422, "'alias'");
+    assert_int_equal(SEND(wf_opsgenie_create, TEXT("{'alias':'%s'}", times(512, "a")), GENIE), 202);
+    assert_int_equal(SEND(wf_opsgenie_create, TEXT("{'alias':'%s'}", times(513, "a")), GENIE), 422);
+    assert_answer(SEND(wf_opsgenie_create, "{'priority':'P6'}", GENIE), 422, "'priority'");
+    assert_int_equal(SEND(wf_opsgenie_create, "not read", .authorization = "GenieKey L"), 401);
+}
+
+static void a_group_has_an_item_for_each_alert(void **state)
+{
+    static const char group[] =
+        "{'title':'2','alerts':[{'status':'firing','fingerprint':'f1','generatorURL':'http://g',"
+        "'labels':{'alertname':'Down','severity':'odd','instance':'a:1'},"
+        "'annotations':{'runbook_url':'javascript:x'}},{'status':'resolved','fingerprint':'f2'}]}";
+    (void)state;
+    assert_int_equal(SEND(wf_hook_alertmanager, group, .authorization = "Bearer K"), 200);
+    assert_item(0, TRIGGER, "f1");
+    assert_item(1, RESOLVE, "f2");
+    assert_string_equal(got->summary, "Down");
+    assert_string_equal(got->runbook_url, "");
+    assert_int_equal(got->severity, WF__ALERT_SEVERITY__ERROR);
+    assert_int_equal(SEND(wf_hook_grafana, group, .authorization = "Basic dTpL"), 200); // u:K
+    assert_item(1, RESOLVE, "f2");
+    SEND(wf_hook_grafana, "{'ruleId':7,'title':'Down','state':'alerting'}", .parts = {"K"});
+    assert_item(0, TRIGGER, "7");
+    SEND(wf_hook_grafana, "{'alert_uid':'u','state':'ok'}", .parts = {"K"});
+    assert_item(0, RESOLVE, "u");
+    assert_answer(SEND(wf_hook_alertmanager, "{'alerts':[{}]}", .parts = {"K"}), 400, "alerts[0]");
+    const char *many = times(WF_ALERTS_OPEN_MAX, "0,");
+    assert_int_equal(SEND(wf_hook_alertmanager, TEXT("{'alerts':[%s0]}", many), .parts = {"K"}),
+                     413);
+}
+
+static void a_mapping_finds_the_fields(void **state)
+{
+#define MAPPED .parts = {"K"}, .query = "key=m.id&summary=m.says.1&status=up&resolved=1"
+    (void)state;
+    SEND(wf_hook_json, "{'m':{'id':4,'says':['a','b']},'up':0}", MAPPED);
+    assert_item(0, TRIGGER, "4");
+    assert_string_equal(got->summary, "b");
+    SEND(wf_hook_json, "{'m':{'id':4},'up':1}", MAPPED);
+    assert_item(0, RESOLVE, "4");
+    SEND(wf_hook_json, "{'other':true}", MAPPED);
+    assert_item(0, TRIGGER, "fresh");
+    assert_string_equal(got->details, "other: true");
+    SEND(wf_hook_json, "{'summary':'down','status':'OK'}", .parts = {"K"});
+    assert_item(0, RESOLVE, "down");
+    SEND(wf_hook_json, TEXT("{'key':'%s'}", times(513, "k")), .parts = {"K"});
+    assert_int_equal(strlen(got->key), 64);
+}
+
+static void a_ping_says_how_a_job_has_ended(void **state)
+{
+    (void)state;
+    assert_answer(SEND(wf_healthchecks_ping, "", .parts = {"K", "job", "0"}), 200, "OK");
+    assert_item(0, PING, "job");
+    SEND(wf_healthchecks_ping, TEXT("%sfull", times(9000, ".")), .parts = {"K", "job", "255"});
+    assert_item(0, PING_FAILED, "job");
+    assert_string_equal(got->details + WF_BODY_MAX - 4, "full");
+    assert_int_equal(SEND(wf_healthchecks_ping, "", .parts = {"K", "job", "start"}), 200);
+    assert_int_equal(in.n_items, 0);
+    assert_int_equal(SEND(wf_healthchecks_ping, "", .parts = {"K", "job", "256"}), 400);
+    assert_int_equal(SEND(wf_healthchecks_ping, "", .parts = {"K", "\xff"}), 404);
+    assert_int_equal(SEND(wf_healthchecks_ping, "", .parts = {"L", "job"}), 404);
+}
+
+static void senders_get_a_status_after_which_they_try_again(void **state)
+{
+    const struct wf_err full = {WF_INVALID_ARGUMENT, "TOO_MANY", "full"};
+    const struct wf_err odd = {WF_FAILED_PRECONDITION, "", "odd"};
+    (void)state;
+    assert_int_equal(answer(&wf_events_alert, &full), 429);
+    assert_int_equal(answer(&wf_opsgenie_create, &full), 429);
+    assert_int_equal(answer(&wf_hook_alertmanager, &full), 503);
+    assert_int_equal(answer(&wf_events_alert, &odd), 503);
+}
+
+int main(void)
+{
+    const struct CMUnitTest tests[] = {
+        cmocka_unit_test(an_event_becomes_a_signal),
+        cmocka_unit_test(a_refusal_names_the_field),
+        cmocka_unit_test(no_alert_is_refused_for_its_words),
+        cmocka_unit_test(opsgenie_names_alerts_by_alias),
+        cmocka_unit_test(a_group_has_an_item_for_each_alert),
+        cmocka_unit_test(a_mapping_finds_the_fields),
+        cmocka_unit_test(a_ping_says_how_a_job_has_ended),
+        cmocka_unit_test(senders_get_a_status_after_which_they_try_again),
+    };
+    wf_arena_init_sure(&arena);
+    int failed = cmocka_run_group_tests(tests, NULL, NULL);
+    wf_arena_free(&arena);
+    return failed;
+}
