@@ -14,6 +14,7 @@
 #include "api/schedule.h"
 #include "api/search.h"
 #include "api/turns.h"
+#include "api/visit.h"
 #include "api/watch.h"
 #include "api/write.h"
 #include "base/assert.h"
@@ -327,6 +328,7 @@ static void on_second(uv_timer_t *t)
 {
     struct wf_api *api = t->data;
     api->looks = 0;
+    wf_visits_tick(api);
     wf_refusals_flush(api);
     wf_watches_tick(api);
     wf_plans_extend(api);
@@ -346,6 +348,7 @@ static void go_on(struct wf_api *api)
         wf_call_unref(call);
     }
     wf_reads_flush(api);
+    wf_visits_go_on(api);
 }
 
 static void on_before(uv_prepare_t *h)
@@ -380,6 +383,7 @@ static void discard(struct wf_api *api)
     wf_watches_free(api->watches);
     wf_searches_free(api->searches);
     wf_turns_free(api->turns);
+    wf_visits_free(api->visits);
     free(api->planning);
     wf_buf_free(&api->scratch);
     free(api);
@@ -401,10 +405,11 @@ int wf_api_open(struct wf_api **out, const struct wf_api_options *opts, struct w
     api->watches = wf_watches_new();
     api->searches = wf_searches_new(api);
     api->turns = wf_turns_new();
+    api->visits = wf_visits_new();
     api->planning = calloc(1, sizeof *api->planning);
     int rc = WF_OK;
     if (!api->identities || !api->refusals || !api->reads || !api->watches || !api->searches ||
-        !api->turns || !api->planning)
+        !api->turns || !api->visits || !api->planning)
         rc = wf_fail(err, WF_RESOURCE_EXHAUSTED, "out of memory");
     if (rc == WF_OK && RAND_bytes(random, sizeof random) != 1)
         rc = wf_fail(err, WF_INTERNAL, "no random numbers from OpenSSL");
@@ -441,7 +446,7 @@ void wf_api_drain(struct wf_api *api)
 
 bool wf_api_idle(const struct wf_api *api)
 {
-    return api->jobs == 0;
+    return api->jobs == 0 && wf_visits_idle(api->visits);
 }
 
 static void on_closed(uv_handle_t *h)

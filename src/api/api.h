@@ -10,7 +10,7 @@
 #include "api/node_ask.h"
 #include "base/clock.h"
 #include "base/metrics.h"
-#include "http/exchange.h"
+#include "http/routes.h"
 #include "notify/key.h"
 #include "replication/log_store.h"
 #include "rpc/server.h"
@@ -40,8 +40,11 @@ int wf_api_open(struct wf_api **out, const struct wf_api_options *opts, struct w
 // Registers the services of watchfire.v1 with rpc. Call before wf_api_page().
 void wf_api_serve(struct wf_api *api, struct wf_rpc_server *rpc);
 
-// Answers requests that are no calls: "/", /healthz, /readyz, /metrics, and errors for the rest.
+// Answers requests that are no calls: the rows of api/pages.c, and errors for the rest.
 void wf_api_page(struct wf_api *api, struct wf_exchange *ex);
+
+// Returns the part of these that outsiders may use, for a listener of its own.
+struct wf_routes wf_api_public(struct wf_api *api, struct wf_requests *requests);
 
 // Informs the api that the certificates of all open connections were checked against the revocation
 // list as of that index.
@@ -59,7 +62,7 @@ void wf_api_refused_peer(struct wf_api *api, const char *address, const struct w
 // Ends all streams with UNAVAILABLE and accepts no new ones.
 void wf_api_drain(struct wf_api *api);
 
-// True if no work of a call is left on the thread pool.
+// True if no work of a call is left on the thread pool, and no outsider's request waits.
 bool wf_api_idle(const struct wf_api *api);
 
 // Closes the api and calls done, after which the api is freed. Requires that the api is idle and

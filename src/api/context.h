@@ -18,6 +18,7 @@ struct wf_api {
     struct wf_watches *watches;       // watch.c
     struct wf_searches *searches;     // search.c
     struct wf_turns *turns;           // turns.c
+    struct wf_visits *visits;         // visit.c
     struct wf_buf scratch;            // for one packed message at a time
     uint64_t certified;               // see wf_api_certified()
     struct wf_rpc_server *rpc;        // the server of the calls

@@ -1,10 +1,14 @@
 // SPDX-License-Identifier: Apache-2.0
-// Plain pages for browsers, load balancers and Prometheus.
+// All that is no call: pages for browsers, load balancers and Prometheus, and what outsiders use.
 #include <stdio.h>
 
 #include "api/authorize.h"
+#include "api/callbacks.h"
 #include "api/context.h"
+#include "api/intake.h"
+#include "api/link.h"
 #include "api/refusals.h"
+#include "intake/intake.h"
 
 static const char welcome[] =
     "This is watchfired " WF_VERSION ", the incident log and pager that stays up when a cloud "
@@ -60,10 +64,40 @@ static void metrics(void *ctx, struct wf_request *r, const char *const *parts)
 }
 
 static const struct wf_http_route rows[] = {
-    {"GET", "/", 0, 0, home},
-    {"GET", "/healthz", 0, 0, healthz},
-    {"GET", "/readyz", 0, 0, readyz},
-    {"GET", "/metrics", WF__ROLE__VIEWER, 0, metrics},
+    {"GET", "/", 0, 0, home, NULL},
+    {"GET", "/healthz", 0, 0, healthz, NULL},
+    {"GET", "/metrics", WF__ROLE__VIEWER, 0, metrics, NULL},
+    // The public listener serves the rows from here on.
+    {"GET", "/readyz", 0, 0, readyz, NULL},
+    {"POST", "/v2/enqueue", 0, WF_EVENT_BYTES_MAX, wf_take_in, &wf_events_alert},
+    {"POST", "/v2/change/enqueue", 0, WF_EVENT_BYTES_MAX, wf_take_in, &wf_events_change},
+    {"POST", "/v2/alerts", 0, WF_EVENT_BYTES_MAX, wf_take_in, &wf_opsgenie_create},
+    {"POST", "/v2/alerts/*/close", 0, WF_EVENT_BYTES_MAX, wf_take_in, &wf_opsgenie_close},
+    {"POST", "/v2/alerts/*/acknowledge", 0, WF_EVENT_BYTES_MAX, wf_take_in,
+     &wf_opsgenie_acknowledge},
+    {"PUT", "/v2/alerts/*/message", 0, WF_EVENT_BYTES_MAX, wf_take_in, &wf_opsgenie_update},
+    {"PUT", "/v2/alerts/*/description", 0, WF_EVENT_BYTES_MAX, wf_take_in, &wf_opsgenie_update},
+    {"GET", "/v2/alerts/requests/*", 0, 0, wf_take_in, &wf_opsgenie_request},
+    {"GET", "/v2/heartbeats/*/ping", 0, 0, wf_take_in, &wf_opsgenie_ping},
+    {"POST", "/v2/heartbeats/*/ping", 0, WF_HOOK_BYTES_MAX, wf_take_in, &wf_opsgenie_ping},
+    {"POST", "/hooks/alertmanager", 0, WF_HOOK_BYTES_MAX, wf_take_in, &wf_hook_alertmanager},
+    {"POST", "/hooks/alertmanager/*", 0, WF_HOOK_BYTES_MAX, wf_take_in, &wf_hook_alertmanager},
+    {"POST", "/hooks/grafana", 0, WF_HOOK_BYTES_MAX, wf_take_in, &wf_hook_grafana},
+    {"POST", "/hooks/grafana/*", 0, WF_HOOK_BYTES_MAX, wf_take_in, &wf_hook_grafana},
+    {"PUT", "/hooks/grafana", 0, WF_HOOK_BYTES_MAX, wf_take_in, &wf_hook_grafana},
+    {"PUT", "/hooks/grafana/*", 0, WF_HOOK_BYTES_MAX, wf_take_in, &wf_hook_grafana},
+    {"POST", "/hooks/json", 0, WF_HOOK_BYTES_MAX, wf_take_in, &wf_hook_json},
+    {"POST", "/hooks/json/*", 0, WF_HOOK_BYTES_MAX, wf_take_in, &wf_hook_json},
+    {"GET", "/ping/*/*", 0, 0, wf_take_in, &wf_healthchecks_ping},
+    {"POST", "/ping/*/*", 0, WF_HOOK_BYTES_MAX, wf_take_in, &wf_healthchecks_ping},
+    {"GET", "/ping/*/*/*", 0, 0, wf_take_in, &wf_healthchecks_ping},
+    {"POST", "/ping/*/*/*", 0, WF_HOOK_BYTES_MAX, wf_take_in, &wf_healthchecks_ping},
+    {"GET", "/a/*", 0, 0, wf_link_visit, NULL},
+    {"POST", "/a/*", 0, WF_FORM_BYTES_MAX, wf_link_visit, NULL},
+    {"POST", "/a/*/ack", 0, WF_FORM_BYTES_MAX, wf_link_visit, "ack"},
+    {"POST", "/twilio/status/*/*", 0, WF_FORM_BYTES_MAX, wf_on_twilio_status, NULL},
+    {"POST", "/twilio/key/*", 0, WF_FORM_BYTES_MAX, wf_on_twilio_key, NULL},
+    {"POST", "/twilio/sms/*", 0, WF_FORM_BYTES_MAX, wf_on_twilio_sms, NULL},
 };
 
 // Checks the caller of a page by the same rules as that of a call, and records a refusal.
@@ -88,6 +122,14 @@ static int permit(void *ctx, const struct wf_request *r, const struct wf_http_ro
     return rc;
 }
 
+static bool refuse(void *ctx, struct wf_request *r, const struct wf_err *err)
+{
+    if (wf_request_route(r)->fn != wf_take_in)
+        return false;
+    wf_intake_refuse(ctx, r, err);
+    return true;
+}
+
 void wf_api_page(struct wf_api *api, struct wf_exchange *ex)
 {
     wf_routes_begin(&api->pages, ex);
@@ -99,5 +141,15 @@ struct wf_routes wf_api_pages(struct wf_api *api)
                               .n = sizeof rows / sizeof rows[0],
                               .requests = wf_rpc_server_requests(api->rpc),
                               .permit = permit,
+                              .refuse = refuse,
                               .ctx = api};
+}
+
+struct wf_routes wf_api_public(struct wf_api *api, struct wf_requests *requests)
+{
+    struct wf_routes t = wf_api_pages(api);
+    t.requests = requests;
+    for (; t.rows->fn != readyz; t.n--)
+        t.rows++;
+    return t;
 }

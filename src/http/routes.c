@@ -87,6 +87,11 @@ void wf_request_reply_text(struct wf_request *r, int status, const char *text)
     wf_request_reply(r, status, plain, text, strlen(text));
 }
 
+const struct wf_http_route *wf_request_route(const struct wf_request *r)
+{
+    return ((const struct visit *)r)->row;
+}
+
 static void on_whole(struct wf_request *r)
 {
     struct visit *v = (struct visit *)r;
@@ -95,6 +100,9 @@ static void on_whole(struct wf_request *r)
 
 static void on_fail(struct wf_request *r, const struct wf_err *err)
 {
+    const struct wf_routes *t = ((struct visit *)r)->routes;
+    if (t->refuse && t->refuse(t->ctx, r, err))
+        return;
     const char *text = wf_arena_printf(&r->arena, "%s\n", err->msg);
     int status = wf_http_status((int)err->code);
     if (wf_reason_is(err->reason, WF_WHY_TOO_LONG))

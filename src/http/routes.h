@@ -20,6 +20,7 @@ struct wf_http_route {
     // The whole request has arrived; r->body has the body. Answer with wf_request_reply(), now or
     // later: then keep a reference. parts are what the stars stand for, decoded.
     void (*fn)(void *ctx, struct wf_request *r, const char *const *parts);
+    const void *with; // for a function that serves several rows
 };
 
 struct wf_routes {
@@ -29,10 +30,15 @@ struct wf_routes {
     // Checks that the caller may. An error is the answer. NULL if no row has a role.
     int (*permit)(void *ctx, const struct wf_request *r, const struct wf_http_route *row,
                   struct wf_err *err);
+    // May answer an error of a row's request in its own form, and then returns true. May be NULL.
+    bool (*refuse)(void *ctx, struct wf_request *r, const struct wf_err *err);
     void *ctx;
 };
 
 void wf_routes_begin(void *routes, struct wf_exchange *ex);
+
+// Returns the row of a request that a table has made.
+const struct wf_http_route *wf_request_route(const struct wf_request *r);
 
 // Replies with a line of text.
 void wf_request_reply_text(struct wf_request *r, int status, const char *text);

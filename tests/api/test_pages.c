@@ -53,6 +53,48 @@ static void metrics_are_for_viewers(void **state)
     assert_int_equal(ask(w, "GET", "/metrics", "nonsense", text), 401);
 }
 
+static void outsiders_get_these_routes_and_no_others(void **state)
+{
+    static const char *const wanted[] = {
+        "GET /readyz",
+        "POST /v2/enqueue",
+        "POST /v2/change/enqueue",
+        "POST /v2/alerts",
+        "POST /v2/alerts/*/close",
+        "POST /v2/alerts/*/acknowledge",
+        "PUT /v2/alerts/*/message",
+        "PUT /v2/alerts/*/description",
+        "GET /v2/alerts/requests/*",
+        "GET /v2/heartbeats/*/ping",
+        "POST /v2/heartbeats/*/ping",
+        "POST /hooks/alertmanager",
+        "POST /hooks/alertmanager/*",
+        "POST /hooks/grafana",
+        "POST /hooks/grafana/*",
+        "PUT /hooks/grafana",
+        "PUT /hooks/grafana/*",
+        "POST /hooks/json",
+        "POST /hooks/json/*",
+        "GET /ping/*/*",
+        "POST /ping/*/*",
+        "GET /ping/*/*/*",
+        "POST /ping/*/*/*",
+        "GET /a/*",
+        "POST /a/*",
+        "POST /a/*/ack",
+        "POST /twilio/status/*/*",
+        "POST /twilio/key/*",
+        "POST /twilio/sms/*",
+    };
+    struct wf_routes t = wf_api_public(((struct world *)*state)->api, NULL);
+    char row[100];
+    assert_int_equal(t.n, sizeof wanted / sizeof *wanted);
+    for (size_t i = 0; i < t.n; i++) {
+        snprintf(row, sizeof row, "%s %s", t.rows[i].method, t.rows[i].path);
+        assert_string_equal(row, wanted[i]);
+    }
+}
+
 static int make(void **state)
 {
     *state = world_new();
@@ -70,6 +112,7 @@ int main(void)
     const struct CMUnitTest tests[] = {
         cmocka_unit_test_setup_teardown(everybody_sees_how_the_node_is, make, end),
         cmocka_unit_test_setup_teardown(metrics_are_for_viewers, make, end),
+        cmocka_unit_test_setup_teardown(outsiders_get_these_routes_and_no_others, make, end),
     };
     return cmocka_run_group_tests(tests, NULL, NULL);
 }

@@ -25,8 +25,8 @@ static void form(void *ctx, struct wf_request *r, const char *const *parts)
 }
 
 static const struct wf_http_route rows[] = {
-    {"GET", "/a/*", 0, 0, form},
-    {"POST", "/*/b", 0, 100, form},
+    {"GET", "/a/*", 0, 0, form, NULL},
+    {"POST", "/*/b", 0, 100, form, NULL},
 };
 
 int LLVMFuzzerTestOneInput(const uint8_t *data, size_t size)

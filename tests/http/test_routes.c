@@ -63,11 +63,11 @@ static int permit(void *ctx, const struct wf_request *r, const struct wf_http_ro
 }
 
 static const struct wf_http_route rows[] = {
-    {"GET", "/", 0, 0, home},
-    {"POST", "/hooks/*/*/close", 0, 100, hook},
-    {"GET", "/admin", VIEWER, 0, admin},
-    {"POST", "/admin", ADMIN, 10, admin},
-    {"POST", "/later", 0, 1000, later},
+    {"GET", "/", 0, 0, home, NULL},
+    {"POST", "/hooks/*/*/close", 0, 100, hook, NULL},
+    {"GET", "/admin", VIEWER, 0, admin, NULL},
+    {"POST", "/admin", ADMIN, 10, admin, NULL},
+    {"POST", "/later", 0, 1000, later, NULL},
 };
 
 static int set_up(void **state)

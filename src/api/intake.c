@@ -1,0 +1,83 @@
+// SPDX-License-Identifier: Apache-2.0
+#include "api/intake.h"
+
+#include <openssl/rand.h>
+#include <string.h>
+
+#include "api/visit.h"
+#include "intake/intake.h"
+#include "state/paging.h"
+
+struct admission {
+    struct wf_visit *visit;
+    uint8_t hash[WF_HASH_SIZE];
+};
+
+static int admit(void *ctx, const char *routing_key, struct wf_err *err)
+{
+    struct admission *a = ctx;
+    struct wf_visit *v = a->visit;
+    wf_hash_pair(routing_key, strlen(routing_key), "", 0, a->hash);
+    int rc = wf_state_routing_key(v->api->reader, a->hash, wf_api_time(v->api), err);
+    if (rc == WF_OK)
+        memcpy(&v->sender, a->hash, sizeof v->sender);
+    return rc;
+}
+
+static int begin(struct wf_visit *v, struct wf_err *err)
+{
+    const struct wf_protocol *protocol = wf_request_route(v->http)->with;
+    Wf__IntakeCommand c = WF__INTAKE_COMMAND__INIT;
+    struct admission a = {.visit = v};
+    uint8_t random[16];
+    char fresh[2 * sizeof random + 1];
+    if (RAND_bytes(random, sizeof random) != 1)
+        return wf_fail(err, WF_INTERNAL, "no random numbers from OpenSSL");
+    struct wf_intake in = {.arena = v->arena,
+                           .parts = v->parts,
+                           .query = wf_exchange_query(v->http->ex),
+                           .authorization = wf_request_header(v->http, "authorization"),
+                           .body = {v->http->body.data, v->http->body.len},
+                           .fresh = wf_hex(random, sizeof random, fresh),
+                           .admit = admit,
+                           .ctx = &a};
+    int rc = protocol->read(&in, err);
+    if (rc == WF_OK && !(v->note = wf_arena_text(&v->http->arena, in.key ? in.key : "")))
+        rc = wf_fail(err, WF_INTERNAL, "out of memory");
+    c.key_hash = (ProtobufCBinaryData){sizeof a.hash, a.hash};
+    for (size_t i = 0; rc == WF_OK && i < in.n_items; i += c.n_items) {
+        c.items = in.items + i;
+        c.n_items = wf_intake_batch(c.items, in.n_items - i);
+        rc = wf_visit_add(v, WF__COMMAND__REQUEST_INTAKE, &c, (unsigned)c.n_items, err);
+    }
+    return rc;
+}
+
+static void answer(struct wf_api *api, struct wf_request *r, const char *key,
+                   const struct wf_err *err)
+{
+    const struct wf_protocol *protocol = wf_request_route(r)->with;
+    wf_buf_reset(&api->scratch);
+    int status = protocol->answer(key, err, &api->scratch);
+    if (status == 429 || status >= 500)
+        wf_metric_add(api->m.intake_put_off, 1);
+    else
+        wf_metric_add(err ? api->m.intake_refused : api->m.intake_accepted, 1);
+    wf_visit_reply(api, r, status, protocol->type);
+}
+
+static void end(struct wf_visit *v, const struct wf_err *err)
+{
+    answer(v->api, v->http, err ? "" : v->note, err);
+}
+
+void wf_take_in(void *api, struct wf_request *r, const char *const *parts)
+{
+    static const struct wf_visit_kind kind = {.begin = begin, .end = end};
+    wf_visit_run(api, r, parts, &kind);
+}
+
+void wf_intake_refuse(struct wf_api *api, struct wf_request *r, const struct wf_err *err)
+{
+    answer(api, r, "", err);
+}

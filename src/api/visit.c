@@ -1,0 +1,338 @@
+// SPDX-License-Identifier: Apache-2.0
+#include "api/visit.h"
+
+#include <stdio.h>
+#include <stdlib.h>
+
+#include "base/assert.h"
+#include "base/utf8.h"
+#include "proto/arena.h"
+
+// A sender with visits.
+struct wf_visit_lane {
+    struct wf_line_lane line;
+    uint64_t sender;
+    size_t bytes;
+    LIST_ENTRY(wf_visit_lane) others;
+};
+
+// One command of a visit.
+struct wf_visit_step {
+    struct wf_visit *visit;
+    struct wf_ask *ask;
+    unsigned cost;
+    STAILQ_ENTRY(wf_visit_step) others;
+};
+
+struct wf_visits {
+    struct wf_budget bytes;
+    LIST_HEAD(, wf_visit_lane) lanes;
+    struct wf_line line; // visits with commands that were not sent yet
+    unsigned at_work;    // cost of the commands under way
+    // One read index is under way at a time. Whoever comes meanwhile shares the next one.
+    STAILQ_HEAD(, wf_visit) asked, next;
+    unsigned fences;   // in this second
+    size_t reserve[2]; // used of WF_VISIT_RESERVE: by alerts, and by answers
+    struct wf_arena arena;
+};
+
+struct wf_visits *wf_visits_new(void)
+{
+    struct wf_visits *all = calloc(1, sizeof *all);
+    if (!all)
+        return NULL;
+    all->bytes.max = WF_VISIT_BYTES_MAX;
+    wf_line_init(&all->line);
+    STAILQ_INIT(&all->asked);
+    STAILQ_INIT(&all->next);
+    wf_arena_init_sure(&all->arena);
+    return all;
+}
+
+bool wf_visits_idle(const struct wf_visits *all)
+{
+    return LIST_EMPTY(&all->lanes);
+}
+
+void wf_visits_free(struct wf_visits *all)
+{
+    if (!all)
+        return;
+    WF_ASSERT(wf_visits_idle(all) && all->at_work == 0);
+    wf_arena_free(&all->arena);
+    free(all);
+}
+
+// --- memory ---
+
+// Counts a visit's memory for its sender. The request's own count ends when the client leaves.
+static bool hold(struct wf_visit *v)
+{
+    struct wf_visits *all = v->api->visits;
+    struct wf_visit_lane *lane = LIST_FIRST(&all->lanes);
+    size_t bytes = WF_CALL_COST + v->http->body.cap + v->http->arena.total;
+    for (struct wf_visit_step *s = STAILQ_FIRST(&v->steps); s; s = STAILQ_NEXT(s, others))
+        bytes += s->ask->command.len;
+    while (lane && lane->sender != v->sender)
+        lane = LIST_NEXT(lane, others);
+    if (!wf_budget_room(&all->bytes, lane ? lane->bytes : 0, bytes))
+        return false;
+    if (!lane) {
+        if (!(lane = calloc(1, sizeof *lane)))
+            return false;
+        wf_line_lane_init(&lane->line, v->kind->person);
+        lane->sender = v->sender;
+        LIST_INSERT_HEAD(&all->lanes, lane, others);
+    }
+    v->lane = lane;
+    v->bytes = bytes;
+    wf_budget_move(&all->bytes, &lane->bytes, 0, bytes);
+    return true;
+}
+
+static void release(struct wf_visit *v)
+{
+    if (!v->lane)
+        return;
+    wf_budget_move(&v->api->visits->bytes, &v->lane->bytes, v->bytes, 0);
+    if (v->lane->bytes == 0) {
+        LIST_REMOVE(v->lane, others);
+        free(v->lane);
+    }
+    v->lane = NULL;
+}
+
+static void drop_steps(struct wf_visit *v)
+{
+    for (struct wf_visit_step *s; (s = STAILQ_FIRST(&v->steps));) {
+        STAILQ_REMOVE_HEAD(&v->steps, others);
+        wf_ask_free(s->ask);
+        free(s);
+    }
+    wf_line_leave(&v->api->visits->line, &v->place);
+}
+
+// --- the end ---
+
+// The cluster's own words have names of nodes and files, which are not for outsiders.
+static int unavailable(struct wf_err *err)
+{
+    return wf_fail(err, WF_UNAVAILABLE,
+                   "this node cannot get an answer from its cluster: try again, or at another one");
+}
+
+static void finish(struct wf_visit *v)
+{
+    drop_steps(v);
+    release(v);
+    if (v->err.code == WF_INTERNAL || v->err.code == WF_DATA_LOSS || v->err.code == WF_UNAVAILABLE)
+        unavailable(&v->err);
+    wf_buf_reset(&v->api->scratch);
+    if (!v->http->over)
+        v->kind->end(v, v->err.code == WF_OK ? NULL : &v->err);
+    wf_arena_reset(v->arena);
+    wf_request_unref(v->http);
+    free(v);
+}
+
+static void finish_if_done(struct wf_visit *v)
+{
+    struct wf_view view = {.ready = false};
+    if (v->under_way > 0 || !STAILQ_EMPTY(&v->steps))
+        return;
+    if (v->kind->shows && !v->current && v->err.code != WF_UNAVAILABLE)
+        wf_board_view(v->api->o.port->board, &view);
+    if (view.ready)
+        STAILQ_INSERT_TAIL(&v->api->visits->next, v, others);
+    else
+        finish(v);
+}
+
+void wf_visit_reply(struct wf_api *api, struct wf_request *r, int status, const char *type)
+{
+    const struct wf_buf *b = &api->scratch;
+    wf_request_set_header(r, "cache-control", "no-store");
+    wf_request_set_header(r, "x-content-type-options", "nosniff");
+    if (b->failed || (r->ex && b->len > WF_RESPONSE_SMALL && !wf_exchange_room(r->ex, b->len)))
+        wf_request_reply_text(r, 503, "the node has no room for the answer: try again\n");
+    else
+        wf_request_reply(r, status, type, b->data, b->len);
+}
+
+// --- commands ---
+
+static void read_result(struct wf_visit *v, struct wf_bytes packed)
+{
+    const Wf__Result *r =
+        wf_arena_unpack(&v->http->arena, &wf__result__descriptor, packed.len, packed.data);
+    if (!r || r->code >= WF_CODE_MAX_) {
+        unavailable(&v->err);
+        return;
+    }
+    v->response = (struct wf_bytes){r->response.data, r->response.len};
+    v->err.code = (enum wf_code)r->code;
+    wf_utf8_copy(v->err.reason, sizeof v->err.reason, r->detail ? r->detail->reason : "");
+    wf_utf8_copy(v->err.msg, sizeof v->err.msg, r->n_messages ? r->messages[0] : "");
+}
+
+// A refusal does not stop the commands behind it: they may resolve what there is too much of.
+static void on_result(struct wf_ask *ask)
+{
+    struct wf_visit_step *s = ask->user;
+    struct wf_visit *v = s->visit;
+    v->api->visits->at_work -= s->cost;
+    v->under_way--;
+    v->current = false;
+    if (ask->err) {
+        unavailable(&v->err);
+        drop_steps(v);
+    } else if (v->err.code == WF_OK) {
+        read_result(v, ask->result);
+    }
+    wf_ask_free(ask);
+    free(s);
+    finish_if_done(v);
+}
+
+int wf_visit_add(struct wf_visit *v, int request_case, const void *request, unsigned changes,
+                 struct wf_err *err)
+{
+    struct wf_visit_step *s = malloc(sizeof *s);
+    struct wf_command c;
+    struct wf_view view;
+    wf_board_view(v->api->o.port->board, &view);
+    wf_command_by_node(&c, v->api->o.node, "", request_case, request);
+    c.m.sender = *view.leader ? view.leader : v->api->o.node;
+    if (!s || !(s->ask = wf_ask_command(&c, on_result, s))) {
+        free(s);
+        return unavailable(err);
+    }
+    size_t *used = &v->api->visits->reserve[v->kind->person];
+    s->ask->own = *used + s->ask->command.len <= WF_VISIT_RESERVE;
+    *used += s->ask->own ? s->ask->command.len : 0;
+    s->visit = v;
+    s->cost = changes + (unsigned)(s->ask->command.len / WF_CALL_COST);
+    STAILQ_INSERT_TAIL(&v->steps, s, others);
+    return WF_OK;
+}
+
+static void send_step(struct wf_visit *v)
+{
+    struct wf_visits *all = v->api->visits;
+    struct wf_visit_step *s = STAILQ_FIRST(&v->steps);
+    STAILQ_REMOVE_HEAD(&v->steps, others);
+    if (wf_port_ask(v->api->o.port, s->ask) != WF_OK) {
+        free(s);
+        unavailable(&v->err);
+        drop_steps(v);
+        return;
+    }
+    all->at_work += s->cost;
+    v->under_way++;
+    if (!STAILQ_EMPTY(&v->steps))
+        wf_line_enter(&all->line, &v->lane->line, &v->place);
+}
+
+static void take_turns(struct wf_visits *all)
+{
+    while (all->at_work < WF_VISITS_AT_WORK && all->line.n > 0) {
+        struct wf_visit *v = (struct wf_visit *)wf_line_next(&all->line);
+        if (v->http->over) // its sender has given up, and may have said something newer since
+            drop_steps(v);
+        else
+            send_step(v);
+        finish_if_done(v);
+    }
+}
+
+// --- the beginning ---
+
+static void begin(struct wf_visit *v)
+{
+    struct wf_visits *all = v->api->visits;
+    release(v);
+    int rc = wf_api_fenced(v->api, &v->err) ? WF_UNAVAILABLE : v->kind->begin(v, &v->err);
+    bool unsure = (rc == WF_NOT_FOUND || rc == WF_UNAUTHENTICATED) && !v->current;
+    wf_arena_reset(v->arena);
+    v->err.code = (enum wf_code)rc;
+    v->begun = rc == WF_OK;
+    if (!v->begun && !unsure) {
+        finish(v);
+    } else if (!hold(v)) {
+        wf_metric_add(v->api->m.queue_full, 1);
+        wf_fail_reason(&v->err, unsure ? WF_UNAVAILABLE : WF_RESOURCE_EXHAUSTED, WF_WHY_QUEUE_FULL,
+                       "too many of your requests wait at this node: try again later");
+        finish(v);
+    } else if (unsure) {
+        STAILQ_INSERT_TAIL(&all->next, v, others);
+    } else if (STAILQ_EMPTY(&v->steps)) {
+        finish_if_done(v);
+    } else {
+        wf_line_enter(&all->line, &v->lane->line, &v->place);
+        take_turns(all);
+    }
+}
+
+void wf_visit_run(struct wf_api *api, struct wf_request *r, const char *const *parts,
+                  const struct wf_visit_kind *kind)
+{
+    struct wf_visit *v = calloc(1, sizeof *v);
+    if (!v) {
+        wf_request_reply_text(r, 503, "the node is out of memory: try again\n");
+        return;
+    }
+    v->api = api;
+    v->http = wf_request_ref(r);
+    v->parts = parts;
+    v->arena = &api->visits->arena;
+    v->kind = kind;
+    STAILQ_INIT(&v->steps);
+    begin(v);
+}
+
+// --- catching up ---
+
+static void pass_fence(struct wf_visits *all, bool current)
+{
+    for (struct wf_visit *v; (v = STAILQ_FIRST(&all->asked));) {
+        STAILQ_REMOVE_HEAD(&all->asked, others);
+        v->current = current;
+        if (!v->begun && !current)
+            unavailable(&v->err);
+        if (v->begun || !current || v->http->over)
+            finish(v);
+        else
+            begin(v);
+    }
+}
+
+static void on_fence(struct wf_ask *ask)
+{
+    struct wf_api *api = ask->user;
+    struct wf_err err;
+    uint64_t applied; // less than was asked for while the state is made anew
+    bool current = !ask->err && wf_state_reader_applied(api->reader, &applied, &err) == WF_OK &&
+                   applied >= ask->index;
+    wf_ask_free(ask);
+    pass_fence(api->visits, current);
+}
+
+void wf_visits_go_on(struct wf_api *api)
+{
+    struct wf_visits *all = api->visits;
+    take_turns(all);
+    if (STAILQ_EMPTY(&all->next) || !STAILQ_EMPTY(&all->asked) || all->fences >= WF_SECOND_LOOKS)
+        return;
+    all->fences++;
+    STAILQ_CONCAT(&all->asked, &all->next);
+    if (wf_port_ask(api->o.port, wf_ask_read(on_fence, api)) != WF_OK)
+        pass_fence(all, false);
+}
+
+void wf_visits_tick(struct wf_api *api)
+{
+    struct wf_visits *all = api->visits;
+    all->fences = 0;
+    for (size_t *used = all->reserve; used < all->reserve + 2; used++)
+        *used -= *used < WF_VISIT_RESERVE_RATE ? *used : WF_VISIT_RESERVE_RATE;
+}

@@ -1,0 +1,65 @@
+// SPDX-License-Identifier: Apache-2.0
+// An outsider's request on its way through the cluster: an alert, a tap on a page's link, a
+// provider's callback. Nobody is turned away by a state that may be old, and visits have a share of
+// the cluster beside that of calls, in which senders take turns (decision 0058). Front thread.
+#ifndef WF_API_VISIT_H
+#define WF_API_VISIT_H
+
+#include "api/context.h"
+#include "base/line.h"
+
+struct wf_visit;
+
+struct wf_visit_kind {
+    // Checks the request by the local state, sets sender, and adds commands. After NOT_FOUND or
+    // UNAUTHENTICATED it is called once more, when the node has caught up. The client is there.
+    int (*begin)(struct wf_visit *v, struct wf_err *err);
+    // Answers. err is NULL if all commands were carried out, else the first error. It is UNAVAILABLE
+    // for whatever is the cluster's fault.
+    void (*end)(struct wf_visit *v, const struct wf_err *err);
+    bool person; // somebody waits for it, so it has every other turn
+    bool shows;  // end() reads the state, so the node catches up before if it can
+};
+
+struct wf_visit {
+    struct wf_line_place place; // must be first
+    struct wf_api *api;
+    struct wf_request *http;
+    const char *const *parts;
+    struct wf_arena *arena;   // does not fail; emptied after begin() and end()
+    uint64_t sender;          // tells senders apart; 0: a stranger
+    const char *note;         // from begin() for end(), in memory of http
+    struct wf_bytes response; // of the last command
+    bool current;             // the node has caught up since the request came and was carried out
+
+    // For visit.c only.
+    const struct wf_visit_kind *kind;
+    struct wf_visit_lane *lane;
+    size_t bytes; // counted for the lane
+    STAILQ_HEAD(, wf_visit_step) steps;
+    unsigned under_way;
+    bool begun;
+    struct wf_err err;
+    STAILQ_ENTRY(wf_visit) others; // behind the same fence
+};
+
+struct wf_visits *wf_visits_new(void); // NULL: out of memory
+bool wf_visits_idle(const struct wf_visits *all);
+// Requires that they are idle.
+void wf_visits_free(struct wf_visits *all);
+// Call at both ends of a turn of the loop, and once a second.
+void wf_visits_go_on(struct wf_api *api);
+void wf_visits_tick(struct wf_api *api);
+
+// Takes a whole request of a route over.
+void wf_visit_run(struct wf_api *api, struct wf_request *r, const char *const *parts,
+                  const struct wf_visit_kind *kind);
+
+// For begin(): adds a command in this node's name, which makes so many changes.
+int wf_visit_add(struct wf_visit *v, int request_case, const void *request, unsigned changes,
+                 struct wf_err *err);
+
+// Answers with the api's scratch buffer.
+void wf_visit_reply(struct wf_api *api, struct wf_request *r, int status, const char *type);
+
+#endif

@@ -1,0 +1,156 @@
+// SPDX-License-Identifier: Apache-2.0
+// Alerts on their way from a route into the state.
+#include <stdio.h>
+#include <string.h>
+
+#include "check.h"
+#include "outside.h"
+
+static struct wf_exchange *post(struct world *w, const char *path, const char *body)
+{
+    return outside_send(w, fake_new("POST", path, 20), body);
+}
+
+static struct wf_exchange *event(struct world *w, const char *key, const char *action)
+{
+    char body[200];
+    snprintf(body, sizeof body,
+             "{\"routing_key\":\"%s\",\"event_action\":\"%s\",\"dedup_key\":\"a\",\"payload\":{}}",
+             key, action);
+    return post(w, "/v2/enqueue", body);
+}
+
+// A group of n alerts, each with a description of so many bytes.
+static struct wf_exchange *group(struct world *w, int n, int bytes)
+{
+    struct wf_buf b;
+    wf_buf_init(&b, 2 * WF_HOOK_BYTES_MAX);
+    wf_buf_puts(&b, "{\"alerts\":[");
+    for (int i = 0; i < n; i++)
+        wf_buf_printf(&b, "{\"fingerprint\":%d,\"annotations\":{\"description\":\"%0*d\"}}%s", i,
+                      bytes, 0, i + 1 < n ? "," : "]}");
+    struct wf_exchange *ex = post(w, "/hooks/alertmanager/" OUTSIDE_KEY, wf_buf_cstr(&b));
+    wf_buf_free(&b);
+    return ex;
+}
+
+static const char *newest(struct world *w)
+{
+    return outside_call(w, "AlertService/ListAlerts", "{'pageSize':1}");
+}
+
+static void one_key_is_one_alert_through_any_protocol(void **state)
+{
+    struct world *w = *state;
+    outside_expect(w, event(w, OUTSIDE_KEY, "resolve"), 202, "success");
+    assert_null(strstr(newest(w), "ALT-"));
+    struct wf_exchange *ex = event(w, OUTSIDE_KEY, "trigger");
+    assert_int_equal(ex->status, 0); // not before the commit
+    outside_expect(w, post(w, "/hooks/json/" OUTSIDE_OTHER_KEY, "{\"key\":\"a\"}"), 200, "success");
+    outside_expect(w, ex, 202, "\"dedup_key\":\"a\"");
+    assert_has(newest(w), "\"count\":\"2\"");
+    ex = fake_new("POST", "/v2/alerts/a/close?identifierType=alias", 20);
+    fake_header(ex, "authorization", "GenieKey " OUTSIDE_KEY);
+    outside_expect(w, outside_send(w, ex, "{}"), 202, "requestId");
+    outside_expect(w, event(w, OUTSIDE_KEY, "trigger"), 202, "success");
+    assert_has(newest(w), "ALT-2");
+}
+
+static void a_large_body_becomes_several_commands(void **state)
+{
+    struct world *w = *state;
+    outside_expect(w, group(w, 20, 9000), 200, "success");
+    assert_int_equal(w->proposed, 3);
+    outside_expect(w, group(w, WF_INTAKE_MAX + 1, 1), 200, "success");
+    assert_int_equal(w->proposed, 5);
+    assert_has(newest(w), "ALT-101");
+    outside_expect(w, group(w, 1, WF_HOOK_BYTES_MAX), 413, "\"the body is larger than 2097152");
+}
+
+static void wrong_keys_share_one_look_and_write_nothing(void **state)
+{
+    struct world *w = *state;
+    struct wf_exchange *ex[300];
+    for (int i = 0; i < 300; i++)
+        ex[i] = event(w, "wrong", "trigger");
+    fake_close(ex[0], WF_CANCELLED);
+    for (int i = 1; i < 300; i++)
+        outside_expect(w, ex[i], 400, "routing key");
+    assert_int_equal(w->reads, 1);
+    assert_int_equal(w->proposed, 0);
+}
+
+static void a_node_that_is_behind_catches_up_before_it_refuses(void **state)
+{
+    static const char body[] = "{\"service\":\"runtime\",\"secret\":\"new" OUTSIDE_KEY "\"}";
+    struct world *w = *state;
+    struct wf_exchange *ex = event(w, "new" OUTSIDE_KEY, "trigger");
+    world_text(w, "ServiceService/CreateRoutingKey", NULL, body, NULL);
+    outside_expect(w, ex, 202, "success");
+}
+
+static void without_its_cluster_a_node_blames_no_sender(void **state)
+{
+    struct world *w = *state;
+    for (int trouble = 0; trouble < 3; trouble++) {
+        world_fill(w, trouble == 0);
+        w->view->fenced = trouble == 1;
+        w->failing = trouble == 2 ? "NO_LEADER" : NULL;
+        w->failing_code = WF_FAILED_PRECONDITION;
+        outside_expect(w, event(w, "wrong", "trigger"), 503, "try again");
+        outside_expect(w, event(w, OUTSIDE_KEY, "trigger"), 503, "try again");
+        outside_expect(w, group(w, 1000, 1), 503, "try again");
+    }
+}
+
+static void a_flood_holds_up_only_its_own_key(void **state)
+{
+    enum { MORE = WF_VISIT_BYTES_MAX / WF_CALL_COST };
+    static struct wf_exchange *ex[MORE];
+    struct world *w = *state;
+    int n = 0;
+    while (n < MORE - 1 && (ex[n] = event(w, OUTSIDE_KEY, "trigger"))->status == 0)
+        n++;
+    outside_expect(w, ex[n], 429, "too many of your requests");
+    assert_int_equal(w->port.under_way, WF_VISITS_AT_WORK);
+    outside_expect(w, event(w, OUTSIDE_OTHER_KEY, "trigger"), 202, "success");
+    assert_int_equal(ex[n - 1]->status, 0);
+    unsigned before = w->proposed;
+    while (n-- > 0)
+        fake_close(ex[n], WF_CANCELLED);
+    world_turn(w);
+    assert_int_equal(w->proposed, before); // what was given up is not sent
+}
+
+static void a_job_that_fails_opens_an_alert_until_its_next_ping(void **state)
+{
+    struct world *w = *state;
+    outside_expect(w, post(w, "/ping/" OUTSIDE_KEY "/job", ""), 404, "job");
+    outside_call(w, "HeartbeatService/CreateHeartbeat",
+                 "{'heartbeat':{'name':'job','service':'runtime','every':'3600s'}}");
+    outside_expect(w, post(w, "/ping/" OUTSIDE_KEY "/job/fail", "no room"), 200, "OK");
+    assert_has(newest(w), "no room");
+    outside_expect(w, post(w, "/ping/" OUTSIDE_KEY "/job", ""), 200, "OK");
+    assert_has(newest(w), "ALERT_STATE_RESOLVED");
+}
+
+int main(void)
+{
+    const struct CMUnitTest tests[] = {
+        cmocka_unit_test_setup_teardown(one_key_is_one_alert_through_any_protocol, outside_make,
+                                        outside_end),
+        cmocka_unit_test_setup_teardown(a_large_body_becomes_several_commands, outside_make,
+                                        outside_end),
+        cmocka_unit_test_setup_teardown(wrong_keys_share_one_look_and_write_nothing, outside_make,
+                                        outside_end),
+        cmocka_unit_test_setup_teardown(a_node_that_is_behind_catches_up_before_it_refuses,
+                                        outside_make, outside_end),
+        cmocka_unit_test_setup_teardown(without_its_cluster_a_node_blames_no_sender, outside_make,
+                                        outside_end),
+        cmocka_unit_test_setup_teardown(a_flood_holds_up_only_its_own_key, outside_make,
+                                        outside_end),
+        cmocka_unit_test_setup_teardown(a_job_that_fails_opens_an_alert_until_its_next_ping,
+                                        outside_make, outside_end),
+    };
+    return cmocka_run_group_tests(tests, NULL, NULL);
+}
