@@ -295,6 +295,12 @@ static int check_all(const struct check *k)
     if (c->raft.heartbeat_ms > c->raft.election_timeout_ms / 2)
         return complain(k, "raft", "heartbeat_ms", 0, value,
                         "is too long: at most half of election_timeout_ms");
+    const char *own = c->advertise ? c->advertise : c->listen;
+    size_t n = c->public ? strlen(c->public->name) : 0;
+    if (n > 0 && strncasecmp(own, c->public->name, n) == 0 && own[n] == ':')
+        return complain(k, "public", "name", 0, c->public->name,
+                        "is this node's own name, at which clients expect the cluster's "
+                        "certificate: take a second name");
     if (c->backup && c->backup->folder && c->backup->program)
         return complain(k, "backup", "program", 0, c->backup->program,
                         "and a folder: give one of the two");

@@ -21,6 +21,7 @@
     ALWAYS(front, WF_CONFIG_FRONT, OPTIONAL) \
     APART(backup, WF_CONFIG_BACKUP, OPTIONAL) \
     ALWAYS(pager, WF_CONFIG_PAGER, OPTIONAL) \
+    APART(public, WF_CONFIG_PUBLIC, OPTIONAL) \
     ALWAYS(log, WF_CONFIG_LOG, OPTIONAL)
 
 #define WF_CONFIG_TOP(X) \
@@ -140,6 +141,21 @@
     X(pager, text, provider_ca, OPTIONAL, \
       "PEM. Whose certificates are believed of providers, beside those in `/etc/ssl/certs`.", \
       .path = true, .value = "company-ca.pem")
+
+#define WF_CONFIG_PUBLIC(X) \
+    X(public, text, name, NEEDED, \
+      "The host name that [phones and monitoring systems use](operations.md#a-public-name). Who asks for it at " \
+      "`listen` gets the public certificate, so it must be no name by which the command line or nodes come.", \
+      .value = "page.example.org") \
+    X(public, text, cert, NEEDED, \
+      "PEM. A public CA's certificate for that name, leaf first. Read again on SIGHUP.", \
+      .path = true, .value = "public.pem") \
+    X(public, text, key, NEEDED, \
+      "PEM. The key of that certificate.", \
+      .path = true, .value = "public-key.pem") \
+    X(public, text, listen, OPTIONAL, \
+      "A second port, which serves only [what outsiders use](intake.md) and `/readyz`.", \
+      .rule = bad_address, .value = "\"[::]:8443\"")
 
 #define WF_CONFIG_LOG(X) \
     X(log, level, level, OPTIONAL, \

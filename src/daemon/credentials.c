@@ -28,3 +28,19 @@ int wf_credentials_load(const struct wf_config *config, struct wf_revoked *revok
     *out = t;
     return WF_OK;
 }
+
+int wf_credentials_load_all(const struct wf_config *config, struct wf_revoked *revoked,
+                            struct wf_tls **out, struct wf_err *err)
+{
+    const struct wf_config_public *p = config->public;
+    int rc = wf_credentials_load(config, revoked, out, err);
+    if (rc != WF_OK || !p)
+        return rc;
+    rc = wf_tls_add_public(*out, p->name, p->cert, p->key, err);
+    if (rc != WF_OK) {
+        snprintf(err->reason, sizeof err->reason, "%s", wf_reason_name(WF_WHY_TLS));
+        wf_tls_unref(*out);
+        *out = NULL;
+    }
+    return rc;
+}

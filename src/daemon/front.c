@@ -30,6 +30,12 @@ struct wf_front {
     struct wf_http_handler handler;
     struct wf_conn_proto protos[3];
     struct wf_listener *listener;
+    // For outsiders, with limits of its own: they take no connections and no memory from the API.
+    struct {
+        struct wf_routes routes;
+        struct wf_http_server *http;
+        struct wf_listener *listener; // NULL: there is none
+    } public;
     struct wf_heap_trim trim;
     uint64_t revoked; // version of the revocation list at the last check of the connections
 };
@@ -132,12 +138,31 @@ static void check_serving(struct wf_front *f)
     set_serving(f, view.ready);
 }
 
+static void check_drained(struct wf_front *f)
+{
+    f->drained = !f->listener && !f->public.listener;
+    if (f->drained && f->draining)
+        wf_thread_done(&f->thread);
+}
+
 static void on_drained(void *ctx)
 {
     struct wf_front *f = ctx;
     f->listener = NULL;
-    f->drained = true;
-    wf_thread_done(&f->thread);
+    check_drained(f);
+}
+
+static void on_public_closed(void *ctx)
+{
+    struct wf_front *f = ctx;
+    f->public.listener = NULL;
+    check_drained(f);
+}
+
+static void on_public_drained(void *ctx)
+{
+    struct wf_front *f = ctx;
+    wf_listener_close(f->public.listener, on_public_closed, f);
 }
 
 // The last connection has ended. Close the listener itself.
@@ -153,6 +178,8 @@ static void drain(struct wf_front *f)
     wf_rpc_server_drain(f->rpc);
     wf_api_drain(f->api);
     wf_listener_drain(f->listener, WF_DRAIN_MS, on_listener_drained, f);
+    if (f->public.listener)
+        wf_listener_drain(f->public.listener, WF_DRAIN_MS, on_public_drained, f);
 }
 
 static void on_api_closed(void *ctx)
@@ -168,6 +195,9 @@ static void close_all(struct wf_front *f)
     wf_thread_end(&f->thread);
     wf_rpc_server_free(f->rpc);
     wf_http_server_free(f->http);
+    wf_requests_free(f->public.routes.requests);
+    if (f->public.http)
+        wf_http_server_free(f->public.http);
     wf_api_close(f->api, on_api_closed, f);
 }
 
@@ -198,6 +228,8 @@ static void set_tls(void *ctx, struct wf_tls *tls)
     struct wf_front *f = ctx;
     if (!f->draining)
         wf_listener_set_tls(f->listener, tls);
+    if (!f->draining && f->public.listener)
+        wf_listener_set_tls(f->public.listener, wf_tls_public(tls));
 }
 
 static void woken(void *ctx)
@@ -219,10 +251,16 @@ static void turn(void *ctx)
 static void look_at_memory(struct wf_front *f)
 {
     enum { CONNECTION = 15 * 1024 }; // an idle connection
-    struct wf_budget *all[] = {wf_http_server_responses(f->http),
-                               wf_requests_bytes(wf_rpc_server_requests(f->rpc))};
-    size_t held = (size_t)wf_listener_connections(f->listener) * CONNECTION, peak = held;
-    for (int i = 0; i < 2; i++) {
+    struct wf_budget *all[4] = {wf_http_server_responses(f->http),
+                                wf_requests_bytes(wf_rpc_server_requests(f->rpc))};
+    size_t connections = wf_listener_connections(f->listener);
+    if (f->public.listener) {
+        all[2] = wf_http_server_responses(f->public.http);
+        all[3] = wf_requests_bytes(f->public.routes.requests);
+        connections += wf_listener_connections(f->public.listener);
+    }
+    size_t held = connections * CONNECTION, peak = held;
+    for (int i = 0; i < 4 && all[i]; i++) {
         held += all[i]->used;
         peak += all[i]->peak;
         all[i]->peak = all[i]->used;
@@ -296,6 +334,27 @@ static int open_listener(struct wf_front *f, struct wf_err *err)
     return wf_listener_open(&f->listener, &f->thread.loop, f->o.tls, &o, err);
 }
 
+static int open_public(struct wf_front *f, struct wf_err *err)
+{
+    const struct wf_http_handler handler = {.ctx = &f->public.routes, .begin = wf_routes_begin};
+    uv_loop_t *loop = &f->thread.loop;
+    f->public.routes = wf_api_public(f->api, wf_requests_new(loop, f->o.metrics));
+    f->public.http = wf_http_server_new(loop, &handler, f->o.metrics);
+    if (!f->public.routes.requests || !f->public.http)
+        return wf_fail(err, WF_RESOURCE_EXHAUSTED, "out of memory");
+    const struct wf_conn_proto protos[] = {wf_http_server_h2(f->public.http),
+                                           wf_http_server_h1(f->public.http)};
+    struct wf_listener_options o = {.address = f->o.config->public->listen,
+                                    .protos = protos,
+                                    .n_protos = 2,
+                                    .metrics = f->o.metrics,
+                                    .public = true,
+                                    .reuse_port = f->o.share_port,
+                                    .bound = f->o.bound_public,
+                                    .per_address_max = f->o.config->front.connections_per_address};
+    return wf_listener_open(&f->public.listener, loop, wf_tls_public(f->o.tls), &o, err);
+}
+
 int wf_front_open(struct wf_front **out, const struct wf_front_options *opts, struct wf_err *err)
 {
     struct wf_front *f = calloc(1, sizeof *f);
@@ -322,9 +381,13 @@ int wf_front_open(struct wf_front **out, const struct wf_front_options *opts, st
         set_serving(f, false);
         rc = open_listener(f, err);
     }
+    if (rc == WF_OK && opts->config->public && opts->config->public->listen)
+        rc = open_public(f, err);
     if (rc != WF_OK) {
         if (!f->api)
             return rc; // out of memory: the process ends, and the kernel closes everything
+        if (f->listener)
+            wf_listener_close(f->listener, on_drained, f);
         f->drained = true;
         close_all(f);
         uv_run(&f->thread.loop, UV_RUN_DEFAULT);

@@ -21,7 +21,8 @@ struct wf_front_options {
     const struct wf_state *state;
     const struct wf_schema *schema;
     const struct wf_method_table *methods;
-    int bound; // socket that is already bound (tls/listener.h); 0: none
+    int bound;        // socket that is already bound (tls/listener.h); 0: none
+    int bound_public; // the same for the public listener
     struct wf_tls *tls;
     const struct wf_revoked *revoked; // the list that tls uses
     struct wf_metrics *metrics;

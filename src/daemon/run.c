@@ -44,6 +44,7 @@ struct run {
     struct wf_consensus *consensus;
     struct wf_front *fronts[FRONTS_MAX];
     int bound[FRONTS_MAX]; // sockets that root has bound; 0: none
+    int bound_public[FRONTS_MAX];
     unsigned n_fronts;
     struct wf_crew crew;
 
@@ -94,17 +95,31 @@ static void reread_config(struct run *r)
     wf_config_free(now);
 }
 
+static void note_ends(struct run *r, const struct wf_tls *t)
+{
+    const struct wf_tls *public = wf_tls_public(t);
+    certificate_expires = wf_tls_expires(t);
+    if (!public) {
+        wf_metric_hide(r->metric.public_expires_at);
+        return;
+    }
+    wf_metric_set(r->metric.public_expires_at, (double)wf_tls_expires(public) / 1000);
+    if (wf_tls_expires(public) < wf_clock_unix_ms())
+        wf_log(WF_LOG_ERROR, "the public certificate has expired: renew it, and send SIGHUP",
+               "file", r->config->public->cert, NULL);
+}
+
 static void reload(struct run *r)
 {
     struct wf_tls *t = NULL;
     struct wf_err err;
-    if (wf_credentials_load(r->config, r->revoked, &t, &err) != WF_OK) {
+    if (wf_credentials_load_all(r->config, r->revoked, &t, &err) != WF_OK) {
         wf_metric_add(r->metric.reload_failures, 1);
         wf_log(WF_LOG_ERROR, "certificates not reloaded, the old ones stay", "why", err.msg, NULL);
         return;
     }
     char when[WF_RFC3339_SIZE];
-    certificate_expires = wf_tls_expires(t);
+    note_ends(r, t);
     wf_crew_set_tls(&r->crew, t);
     if (r->backup)
         wf_backup_set_tls(r->backup, t);
@@ -265,16 +280,16 @@ static int open_consensus(struct run *r, struct wf_err *err)
 
 // Only root can bind a port below 1024, so the port is bound before the process switches to another
 // user.
-static int take_port(struct run *r, struct wf_err *err)
+static int take_port(struct run *r, const char *listen, int *bound, struct wf_err *err)
 {
     unsigned n = r->config->front.threads;
-    unsigned long port = strtoul(strrchr(r->config->listen, ':') + 1, NULL, 10);
+    unsigned long port = strtoul(strrchr(listen, ':') + 1, NULL, 10);
     int rc = WF_OK;
     WF_ASSERT(n <= FRONTS_MAX);
     if (!r->config->user || geteuid() != 0 || port == 0 || port >= IPPORT_RESERVED)
         return WF_OK;
     for (unsigned i = 0; rc == WF_OK && i < n; i++)
-        rc = wf_listener_bind(&r->bound[i], r->config->listen, n > 1, err);
+        rc = wf_listener_bind(&bound[i], listen, n > 1, err);
     return rc;
 }
 
@@ -301,6 +316,7 @@ static int open_fronts(struct run *r, struct wf_err *err)
     int rc = WF_OK;
     for (unsigned i = 0; rc == WF_OK && i < n; i++) {
         o.bound = r->bound[i];
+        o.bound_public = r->bound_public[i];
         rc = wf_front_open(&r->fronts[i], &o, err);
         if (rc != WF_OK)
             break;
@@ -336,7 +352,7 @@ static int check_identity(const struct run *r, struct wf_err *err)
 static int prepare(struct run *r, bool bootstrap, struct wf_err *err)
 {
     struct wf_schema_source source = wf_schema_embedded();
-    int rc = wf_credentials_load(r->config, r->revoked, &r->tls, err);
+    int rc = wf_credentials_load_all(r->config, r->revoked, &r->tls, err);
     if (rc == WF_OK)
         rc = wf_node_dir_open(&r->dir, r->config->data_dir, err);
     if (rc == WF_OK)
@@ -351,7 +367,7 @@ static int prepare(struct run *r, bool bootstrap, struct wf_err *err)
         rc = wf_schema_new(&source, &r->schema, err);
     if (rc != WF_OK)
         return rc;
-    certificate_expires = wf_tls_expires(r->tls);
+    note_ends(r, r->tls);
     load_pager_key(r);
     r->methods = wf_method_table_new(r->schema);
     if (!r->methods)
@@ -396,7 +412,9 @@ int wf_run(const struct wf_config *config, const char *path, bool bootstrap, str
     r->dir.dir.lock = -1;
     wf_certificate_metrics_init(&r->metric, r->metrics, NULL);
     wf_metric_ask(r->metric.expires_in, expires_in_s, NULL);
-    int rc = take_port(r, err);
+    int rc = take_port(r, config->listen, r->bound, err);
+    if (rc == WF_OK && config->public && config->public->listen)
+        rc = take_port(r, config->public->listen, r->bound_public, err);
     if (rc == WF_OK)
         rc = wf_privileges_drop(config->user, err);
     if (rc == WF_OK)

@@ -403,6 +403,8 @@ int wf_listener_open(struct wf_listener **out, uv_loop_t *loop, struct wf_tls *t
     l->on_refused = o->on_refused;
     l->ctx = o->ctx;
     wf_listener_metrics_init(&l->metric, o->metrics, NULL);
+    if (o->public)
+        l->metric.open = l->metric.open_public;
     uv_timer_init(loop, &l->grace);
     uv_timer_init(loop, &l->pause);
     l->grace.data = l->pause.data = l;

@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: Apache-2.0
-// The single TLS port of a node. The listener accepts connections, does the handshake, and passes
+// A TLS port of a node. The listener accepts connections, does the handshake, and passes
 // each connection to the protocol named by its ALPN (no ALPN: http/1.1; unknown ALPN: a fatal
 // alert). One loop thread owns it.
 #ifndef WF_TLS_LISTENER_H
@@ -20,6 +20,7 @@ struct wf_listener_options {
     // Most connections of one address. 0: WF_CONNECTIONS_PER_ADDRESS, and never more than are left
     // for other addresses.
     unsigned per_address_max;
+    bool public;     // its open connections are counted apart
     bool reuse_port; // several front threads share the port
     int bound;       // socket from wf_listener_bind(), owned by the listener from now on; 0: none
     // Called when a peer is refused because of its certificate (expired, unknown CA, another

@@ -403,17 +403,21 @@ int wf_session_hello(SSL *ssl, int *alert, void *unused)
     const unsigned char *in;
     size_t len;
     (void)alert, (void)unused;
-    if (!s->held)
-        return SSL_CLIENT_HELLO_SUCCESS;
-    s->greeting = WF_GREETING_CLIENT;
+    bool node = false;
     if (SSL_client_hello_get0_ext(ssl, TLSEXT_TYPE_application_layer_protocol_negotiation, &in,
                                   &len) == 1 &&
         len > LIST_LENGTH)
         for (unsigned i = 0; i < s->n_alpns; i++)
             if (s->alpns[i].needs_node &&
                 lists(in + LIST_LENGTH, len - LIST_LENGTH, s->alpns[i].name))
-                s->greeting = WF_GREETING_NODE;
-    return SSL_CLIENT_HELLO_RETRY;
+                node = true;
+    if (s->held) {
+        s->greeting = node ? WF_GREETING_NODE : WF_GREETING_CLIENT;
+        return SSL_CLIENT_HELLO_RETRY;
+    }
+    if (!node)
+        wf_tls_choose(s->tls, ssl);
+    return SSL_CLIENT_HELLO_SUCCESS;
 }
 
 int wf_session_select(SSL *ssl, const unsigned char **out, unsigned char *out_len,

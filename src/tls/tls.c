@@ -27,6 +27,8 @@ struct wf_tls {
     char cluster[WF_NODE_NAME_MAX + 1];
     wf_unix_ms expires;
     struct wf_revoked *revoked;
+    struct wf_tls *public; // or NULL
+    char public_name[WF_ADDRESS_MAX + 1];
 };
 
 // Writes OpenSSL's last error, for the end of a message, and empties its queue.
@@ -97,6 +99,10 @@ static int set_up_server(struct wf_tls *t, const char *ca_file, struct wf_err *e
     SSL_CTX_set_num_tickets(ctx, 1);
     SSL_CTX_set_max_early_data(ctx, 0);
     wf_ticket_keys_use(t->tickets, ctx);
+    if (!ca_file) {
+        SSL_CTX_set_verify(ctx, SSL_VERIFY_NONE, NULL);
+        return WF_OK;
+    }
     STACK_OF(X509_NAME) *names = SSL_load_client_CA_file(ca_file);
     if (!names)
         return wf_fail(err, WF_FAILED_PRECONDITION, "%s has no certificate in it", ca_file);
@@ -118,7 +124,7 @@ static int check_readable(const char *file, const char *what, struct wf_err *err
 static int load_files(SSL_CTX *ctx, const struct wf_tls_options *o, struct wf_err *err)
 {
     char why[160];
-    if (SSL_CTX_load_verify_file(ctx, o->ca_file) != 1)
+    if (o->ca_file && SSL_CTX_load_verify_file(ctx, o->ca_file) != 1)
         return wf_fail(err, WF_FAILED_PRECONDITION, "%s is not a file of PEM certificates: %s",
                        o->ca_file, openssl_says(why, sizeof why));
     if (!o->cert_file)
@@ -198,6 +204,21 @@ static int load(struct wf_tls *t, const struct wf_tls_options *o, struct wf_err 
     return rc == WF_OK ? set_up_server(t, o->ca_file, err) : rc;
 }
 
+static struct wf_tls *new_tls(void)
+{
+    ERR_clear_error();
+    struct wf_tls *t = calloc(1, sizeof *t);
+    if (t)
+        t->tickets = wf_ticket_keys_new(wf_clock_mono_ns());
+    if (!t || !t->tickets) {
+        free(t);
+        return NULL;
+    }
+    atomic_init(&t->refs, 1);
+    t->expires = INT64_MAX;
+    return t;
+}
+
 int wf_tls_load(struct wf_tls **out, const struct wf_tls_options *opts, struct wf_err *err)
 {
     WF_ASSERT(opts->ca_file);
@@ -205,16 +226,9 @@ int wf_tls_load(struct wf_tls **out, const struct wf_tls_options *opts, struct w
     if (opts->cluster && strlen(opts->cluster) > WF_NODE_NAME_MAX)
         return wf_fail(err, WF_INVALID_ARGUMENT, "the cluster's name is longer than %d bytes",
                        WF_NODE_NAME_MAX);
-    ERR_clear_error();
-    struct wf_tls *t = calloc(1, sizeof *t);
-    if (t)
-        t->tickets = wf_ticket_keys_new(wf_clock_mono_ns());
-    if (!t || !t->tickets) {
-        free(t);
+    struct wf_tls *t = new_tls();
+    if (!t)
         return wf_fail(err, WF_RESOURCE_EXHAUSTED, "out of memory for TLS");
-    }
-    atomic_init(&t->refs, 1);
-    t->expires = INT64_MAX;
     t->revoked = opts->revoked;
     if (opts->cluster)
         snprintf(t->cluster, sizeof t->cluster, "%s", opts->cluster);
@@ -225,6 +239,59 @@ int wf_tls_load(struct wf_tls **out, const struct wf_tls_options *opts, struct w
     }
     *out = t;
     return WF_OK;
+}
+
+static int load_public(struct wf_tls *t, const char *name, const struct wf_tls_options *o,
+                       struct wf_err *err)
+{
+    int rc = check_readable(o->cert_file, "public certificate", err);
+    if (rc == WF_OK)
+        rc = check_readable(o->key_file, "private key", err);
+    if (rc == WF_OK)
+        rc = load_files(t->side[1], o, err);
+    if (rc != WF_OK)
+        return rc;
+    X509 *leaf = SSL_CTX_get0_certificate(t->side[1]);
+    if (X509_check_host(leaf, name, 0, 0, NULL) != 1)
+        return wf_fail(err, WF_FAILED_PRECONDITION, "the certificate %s is not for the name %s",
+                       o->cert_file, name);
+    t->expires = wf_certificate_time(X509_get0_notAfter(leaf));
+    return set_up_server(t, NULL, err);
+}
+
+int wf_tls_add_public(struct wf_tls *t, const char *name, const char *cert_file,
+                      const char *key_file, struct wf_err *err)
+{
+    const struct wf_tls_options o = {.cert_file = cert_file, .key_file = key_file};
+    struct wf_tls *p = new_tls();
+    WF_ASSERT(!t->public);
+    int rc = p && (p->side[1] = new_context(true))
+                 ? load_public(p, name, &o, err)
+                 : wf_fail(err, WF_RESOURCE_EXHAUSTED, "out of memory for TLS");
+    if (rc != WF_OK) {
+        wf_tls_unref(p);
+        return rc;
+    }
+    t->public = p;
+    snprintf(t->public_name, sizeof t->public_name, "%s", name);
+    return WF_OK;
+}
+
+struct wf_tls *wf_tls_public(const struct wf_tls *t)
+{
+    return t->public;
+}
+
+// This comes before OpenSSL reads a ticket, so no session of one certificate resumes with the other.
+void wf_tls_choose(const struct wf_tls *t, SSL *ssl)
+{
+    enum { HEAD = 5 }; // two lengths and a type before the one name (RFC 6066, 3)
+    const unsigned char *in;
+    size_t len, n = strlen(t->public_name);
+    if (t->public && SSL_client_hello_get0_ext(ssl, TLSEXT_TYPE_server_name, &in, &len) == 1 &&
+        len == HEAD + n && strncasecmp((const char *)in + HEAD, t->public_name, n) == 0 &&
+        SSL_set_SSL_CTX(ssl, t->public->side[1]))
+        SSL_set_verify(ssl, SSL_VERIFY_NONE, NULL);
 }
 
 struct wf_tls *wf_tls_ref(struct wf_tls *t)
@@ -242,6 +309,7 @@ void wf_tls_unref(struct wf_tls *t)
     WF_ASSERT(before > 0);
     if (before > 1)
         return;
+    wf_tls_unref(t->public);
     SSL_CTX_free(t->side[0]);
     SSL_CTX_free(t->side[1]);
     wf_ticket_keys_free(t->tickets);

@@ -32,6 +32,16 @@ int wf_tls_load(struct wf_tls **out, const struct wf_tls_options *opts, struct w
 struct wf_tls *wf_tls_ref(struct wf_tls *t);
 void wf_tls_unref(struct wf_tls *t);
 
+// Adds a certificate of a public CA, for clients that ask for that host name. They are not asked for
+// a certificate. One that has expired is loaded: it must not keep a node from starting. Call at most
+// once, before t is used.
+int wf_tls_add_public(struct wf_tls *t, const char *name, const char *cert_file,
+                      const char *key_file, struct wf_err *err);
+// Returns credentials for a server that shows only that certificate, or NULL. t has a reference.
+struct wf_tls *wf_tls_public(const struct wf_tls *t);
+// Changes to the public certificate if the client's greeting names its host. Only for tls/session.h.
+void wf_tls_choose(const struct wf_tls *t, SSL *ssl);
+
 // Returns the identity in the leaf certificate; kind WF_ID_NONE if there is none.
 const struct wf_identity *wf_tls_identity(const struct wf_tls *t);
 // Returns the cluster given at load, or "".

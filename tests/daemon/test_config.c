@@ -122,6 +122,20 @@ static void backups_have_defaults(void **state)
     assert_says(&err, "backup.key");
 }
 
+static void the_public_name_is_not_the_nodes_own(void **state)
+{
+    (void)state;
+    struct wf_config *c = NULL;
+    struct wf_err err;
+    char text[4096];
+    assert_int_equal(load(good, &c, &err), WF_OK);
+    snprintf(text, sizeof text, "%spublic: {name: \"%.*s\", cert: a, key: b}\n", good,
+             (int)(strrchr(c->advertise, ':') - c->advertise), c->advertise);
+    wf_config_free(c);
+    assert_int_equal(load(text, &c, &err), WF_INVALID_ARGUMENT);
+    assert_says(&err, "take a second name");
+}
+
 static void everything_is_read(void **state)
 {
     (void)state;
@@ -247,6 +261,7 @@ int main(void)
         cmocka_unit_test(backups_have_defaults),
         cmocka_unit_test(everything_is_read),
         cmocka_unit_test(a_section_may_name_one_thing_only),
+        cmocka_unit_test(the_public_name_is_not_the_nodes_own),
         cmocka_unit_test(the_sample_is_right),
         cmocka_unit_test(advertise_defaults_to_listen),
         cmocka_unit_test(a_missing_file_is_named),

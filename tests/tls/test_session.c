@@ -139,6 +139,29 @@ static void say(struct wf_session *from, struct wf_session *to, const char *text
     assert_memory_equal(got, text, n);
 }
 
+static int add_public(struct wf_tls *t, const char *name, const char *file)
+{
+    return wf_tls_add_public(t, name, testcert_file(&dir, file, ".pem"),
+                             testcert_file(&dir, file, ".key"), NULL);
+}
+
+static void the_public_certificate_is_for_its_name_and_not_for_nodes(void **state)
+{
+    (void)state;
+    struct wf_tls *t = testcert_load(&dir, "ca", "node", "prod");
+    assert_int_equal(add_public(t, "page.example.org", "stranger"), WF_FAILED_PRECONDITION);
+    assert_int_equal(add_public(t, "LocalHost", "stranger"), WF_OK);
+    struct pair phone = new_pair_of(wf_tls_ref(t), "other-ca", "stranger", NULL, "h2", NULL);
+    struct pair node = new_pair_of(t, "ca", "node2", "prod", "raft/1", NULL);
+    shake(&phone, 100);
+    shake(&node, 100);
+    assert_true(phone.server_done && phone.client_done && node.server_done && node.client_done);
+    assert_null(SSL_get0_peer_certificate(wf_session_ssl(phone.server)));     // none was asked for
+    assert_int_equal(add_public(node.client_tls, "localhost", "old"), WF_OK); // it has expired
+    free_pair(&phone);
+    free_pair(&node);
+}
+
 static void speaks_both_ways_and_knows_the_peer(void **state)
 {
     (void)state;
@@ -499,6 +522,7 @@ static void a_greeting_waits_for_its_turn(void **state)
 int main(void)
 {
     const struct CMUnitTest tests[] = {
+        cmocka_unit_test(the_public_certificate_is_for_its_name_and_not_for_nodes),
         cmocka_unit_test(speaks_both_ways_and_knows_the_peer),
         cmocka_unit_test(a_client_without_certificate_is_nobody),
         cmocka_unit_test(certificates_are_refused_in_words),
