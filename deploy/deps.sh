@@ -75,6 +75,23 @@ unpack_debian12() {
   rm -rf "$new"
 }
 
+# Installing these would start their services, so the tests get only the programs.
+unpack_peers() {
+  local peers=$root/.build/peers deb
+  [ ! -d "$peers" ] || return 0
+  echo "unpacking Prometheus and Alertmanager into .build/peers" >&2
+  rm -rf "$peers.new"
+  mkdir -p "$peers.new"/{lists/partial,cache/archives/partial}
+  cd "$peers.new"
+  local apt=(apt-get -q -o "Dir::State::Lists=$PWD/lists" -o "Dir::Cache=$PWD/cache")
+  quietly "${apt[@]}" update && quietly "${apt[@]}" download prometheus prometheus-alertmanager ||
+    die "prometheus and prometheus-alertmanager could not be downloaded"
+  for deb in *.deb; do dpkg-deb -x "$deb" root; done
+  mv root "$peers"
+  cd "$root"
+  rm -rf "$peers.new"
+}
+
 case $what in
   build) packages=("${build[@]}" "${run[@]}") ;;
   test)
@@ -92,3 +109,4 @@ else
   install_missing "${packages[@]}" "${later[@]}"
   unpack_debian12
 fi
+[ "$what" != test ] || unpack_peers
