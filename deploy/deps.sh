@@ -15,11 +15,11 @@ what=${1:-build}
 
 build=(gcc libc6-dev cmake ninja-build pkg-config protobuf-compiler protobuf-c-compiler libprotobuf-dev
   libprotobuf-c-dev libuv1-dev libssl-dev libsqlite3-dev libnghttp2-dev libjansson-dev libcyaml-dev
-  libyaml-dev libedit-dev libsystemd-dev libglib2.0-dev libcmocka-dev dpkg-dev file)
+  libyaml-dev libedit-dev libsystemd-dev libglib2.0-dev libcurl4-openssl-dev libcmocka-dev dpkg-dev file)
 debian12=(libraft-dev grpc-proto node-llhttp)
 later=(libllhttp-dev debian-archive-keyring)
 run=(curl jq openssl procps ca-certificates tzdata)
-test=(clang libclang-rt-dev universal-ctags python3 python3-grpcio python3-protobuf
+test=(clang libclang-rt-dev universal-ctags python3 python3-grpcio python3-protobuf python3-aiosmtpd
   clang-format nghttp2-client etcd-server etcd-client sqlite3 util-linux strace e2fsprogs iproute2
   nftables libfaketime systemd zsh fish patch)
 

@@ -81,6 +81,8 @@ void wf_backup(struct wf_api *api, struct wf_call *call, const struct wf_princip
 // access.c
 void wf_who_am_i(struct wf_api *api, struct wf_call *call, const struct wf_principal *who);
 void wf_create_token(struct wf_api *api, struct wf_call *call, const struct wf_principal *who);
+void wf_set_provider_secret(struct wf_api *api, struct wf_call *call,
+                            const struct wf_principal *who);
 int wf_allow_list_tokens(const struct wf_principal *who, const ProtobufCMessage *request,
                          struct wf_err *err);
 

@@ -201,7 +201,8 @@ static struct wf_ask *build(struct wf_api *api, struct wf_call *call, const stru
         c.m.request_id = wf_assign_id(api, id);
         c.m.request_id_assigned = true;
     } else {
-        if (fingerprint(api, rule->path, wf_call_request(call), hash) != WF_OK)
+        if (fingerprint(api, rule->path, x->secret ? x->body : wf_call_request(call), hash) !=
+            WF_OK)
             return NULL;
         c.m.fingerprint = (ProtobufCBinaryData){sizeof hash, hash};
     }

@@ -17,6 +17,9 @@ void wf_write(struct wf_api *api, struct wf_call *call, const struct wf_rule *ru
 struct wf_write_extra {
     const ProtobufCMessage *body;
     const Wf__SchedulePlan *plan; // see Command.plan; NULL: none
+    // The request has a secret that its hash would let others guess. The fingerprint is that of
+    // body, which must be the same on a retry.
+    bool secret;
     // repeated is true if the response is that of an earlier request with the same id.
     void (*finish)(struct wf_api *api, struct wf_call *call, struct wf_bytes response,
                    bool repeated, void *extra);

@@ -91,6 +91,42 @@ static int put_identity(struct wf_cluster_dir *d, const char *sub, enum wf_ident
     return rc;
 }
 
+static int make_pager_key(struct wf_cluster_dir *d)
+{
+    uint8_t key[WF_HASH_SIZE];
+    char text[WF_HASH_HEX_SIZE];
+    if (RAND_bytes(key, sizeof key) != 1)
+        return wf_fail(d->err, WF_INTERNAL, "the system gives no random numbers");
+    wf_hex(key, sizeof key, text);
+    text[sizeof text - 1] = '\n';
+    int rc = put_file(d, "", "pager.key",
+                      &(struct wf_buf){.data = (uint8_t *)text, .len = sizeof text}, 0600);
+    OPENSSL_cleanse(key, sizeof key);
+    OPENSSL_cleanse(text, sizeof text);
+    return rc;
+}
+
+// A missing key is not made anew: the nodes would have two.
+static int copy_pager_key(struct wf_cluster_dir *d, const char *sub)
+{
+    char path[PATH_SIZE];
+    struct wf_buf key;
+    snprintf(path, sizeof path, "%s/pager.key", d->path);
+    if (access(path, F_OK) != 0)
+        return wf_fail(d->err, WF_NOT_FOUND,
+                       "%s is missing: copy it from a node. If no node has one:\n(umask 077; "
+                       "openssl rand -hex 32 >%s)",
+                       path, path);
+    wf_buf_init(&key, FILE_MAX);
+    int rc = wf_file_read(path, NULL, &key, d->err);
+    if (rc == WF_OK)
+        rc = put_file(d, sub, "pager.key", &key, 0600);
+    if (key.data)
+        OPENSSL_cleanse(key.data, key.len);
+    wf_buf_free(&key);
+    return rc;
+}
+
 // --- nodes ---------------------------------------------------------------------------------------
 
 static void put_members(struct wf_buf *b, const struct wf_cluster_dir *d)
@@ -200,6 +236,8 @@ int wf_cluster_dir_node(struct wf_cluster_dir *d, const struct wf_cluster_member
     snprintf(sub, sizeof sub, "nodes/%s", m->name);
     int rc = wf_cluster_host(m->address, host, d->err);
     if (rc == WF_OK)
+        rc = copy_pager_key(d, sub);
+    if (rc == WF_OK)
         rc = put_identity(d, sub, WF_ID_NODE, m->name, host);
     if (rc != WF_OK)
         return rc;
@@ -224,6 +262,8 @@ int wf_cluster_dir_node(struct wf_cluster_dir *d, const struct wf_cluster_member
                       "data_dir: /var/lib/watchfire\nuser: watchfire\n"
                       "# Of this node's own backups; docs/backups.md says where they go.\n"
                       "backup: {key: \"%s\"}\n"
+                      "# With public_url, pages have links; see docs/providers.md.\n"
+                      "pager: {key_file: pager.key}\n"
                       "log: {level: info, format: logfmt}\n",
                       d->cluster.backup_key);
     rc = put_file(d, sub, "watchfired.yaml", &b, 0644);
@@ -286,6 +326,8 @@ int wf_cluster_dir_begin(struct wf_cluster_dir *d)
         return wf_fail(d->err, WF_INTERNAL, "the system gives no random numbers");
     wf_hex(id, sizeof id, d->cluster.id);
     int rc = make_ca(d, "ca");
+    if (rc == WF_OK)
+        rc = make_pager_key(d);
     return rc == WF_OK ? put_file(d, "ca", "ca.pem", &d->believed, 0644) : rc;
 }
 

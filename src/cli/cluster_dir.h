@@ -4,7 +4,9 @@
 //   DIR/cluster.yaml               name, id and nodes, for later changes
 //   DIR/ca/ca.pem, ca.key          the key stays on the machine where init runs. The first
 //                                  certificate is the CA's; the one of an earlier CA may follow
-//   DIR/nodes/NAME/                watchfired.yaml, ca.pem, node.pem, node.key: copy it to the node
+//   DIR/pager.key                  the pager's key (notify/key.h); it outlasts a change of the CA
+//   DIR/nodes/NAME/                watchfired.yaml, ca.pem, node.pem, node.key, pager.key: copy it
+//                                  to the node
 //   DIR/users/NAME/                config.yaml, ca.pem, user.pem, user.key: give it to the person
 //   DIR/services/NAME/             the same, for a program
 //
@@ -33,7 +35,7 @@ struct wf_cluster_dir {
 void wf_cluster_dir_init(struct wf_cluster_dir *d, const char *path, int days, struct wf_err *err);
 void wf_cluster_dir_free(struct wf_cluster_dir *d);
 
-// Start a new cluster with the name in d->cluster: make its id and its CA.
+// Start a new cluster with the name in d->cluster: make its id, its CA and the pager's key.
 int wf_cluster_dir_begin(struct wf_cluster_dir *d);
 // Load a cluster that was made before.
 int wf_cluster_dir_load(struct wf_cluster_dir *d);

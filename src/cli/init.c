@@ -119,6 +119,7 @@ static void put_beginning(const struct init *in)
     const char *quoted = wf_buf_cstr(&dir);
     fprintf(in->cli->err,
             "Keep %s/ca/ca.key safe: whoever has it is any user and any node.\n"
+            "Keep that folder's pager.key, too: no backup has it, and a restore needs it.\n"
             "Next: copy each nodes/NAME to its machine as /etc/watchfire, and there, as root,\n"
             "      the first time:\n"
             "      " WF_INIT_OWNER "\n"

@@ -61,6 +61,7 @@ static void on_applied(void *ctx, uint64_t index)
 {
     struct wf_consensus *c = ctx;
     wf_access_watch_look(&c->access); // before any other thread learns that the entry is applied
+    wf_hub_pages(&c->hub, wf_state_pages(c->o.state));
     wf_hub_applied(&c->hub, index);
 }
 
@@ -143,6 +144,7 @@ static void beat(void *ctx, uint64_t n)
     look_at_disk(c);
     look_at_state(c);
     wf_access_watch_look(&c->access); // the state may have been replaced
+    wf_hub_pages(&c->hub, wf_state_pages(c->o.state));
     wf_standing_look(&c->standing);
     wf_reporter_look(&c->reporter, c->standing.node, &c->standing.status);
     look_at_backups(c);
@@ -320,7 +322,8 @@ int wf_consensus_open(struct wf_consensus **out, const struct wf_consensus_optio
     if (!c)
         return wf_fail(err, WF_RESOURCE_EXHAUSTED, "out of memory");
     c->o = *opts;
-    int rc = wf_hub_init(&c->hub, opts->config->front.threads, wf_thread_wake, &c->thread) == WF_OK
+    unsigned ports = opts->config->front.threads + 1; // and the notifier
+    int rc = wf_hub_init(&c->hub, ports, wf_thread_wake, &c->thread) == WF_OK
                  ? wf_thread_open(&c->thread, &work, c, err)
                  : wf_fail(err, WF_RESOURCE_EXHAUSTED, "out of memory");
     if (rc != WF_OK) {

@@ -24,7 +24,13 @@ int wf_crew_start(struct wf_crew *c, uv_async_t *word, struct wf_metrics *metric
 void wf_crew_set_tls(struct wf_crew *c, struct wf_tls *tls)
 {
     for (unsigned i = 0; i < c->n; i++)
-        wf_thread_set_tls(c->threads[i], tls);
+        if (c->threads[i]->work->set_tls)
+            wf_thread_set_tls(c->threads[i], tls);
+}
+
+static bool is_given_up(const struct wf_thread *t)
+{
+    return t->work->dispensable && t->stuck;
 }
 
 // Asks the threads from..to for a step, and returns true if all are done with it.
@@ -32,7 +38,7 @@ static bool reach(struct wf_crew *c, unsigned from, unsigned to, enum wf_ending 
 {
     bool all = true;
     for (unsigned i = from; i < to; i++)
-        all &= wf_thread_reach(c->threads[i], step);
+        all &= wf_thread_reach(c->threads[i], step) || is_given_up(c->threads[i]);
     return all;
 }
 
@@ -44,12 +50,26 @@ bool wf_crew_leave(struct wf_crew *c)
            reach(c, 0, 1, WF_STEP_DRAIN);
 }
 
-void wf_crew_join(struct wf_crew *c)
+static bool join(const struct wf_thread *t)
 {
+    if (!t->work->dispensable)
+        return pthread_join(t->id, NULL) == 0;
+    while (pthread_tryjoin_np(t->id, NULL) != 0) {
+        if (is_given_up(t))
+            return false;
+        uv_sleep(1);
+    }
+    return true;
+}
+
+bool wf_crew_join(struct wf_crew *c)
+{
+    bool all = true;
     reach(c, 1, c->n, WF_STEP_CLOSE);
     for (unsigned i = 1; i < c->n; i++)
-        pthread_join(c->threads[i]->id, NULL);
+        all &= join(c->threads[i]);
     wf_watchdog_stop(c->watchdog);
     reach(c, 0, 1, WF_STEP_CLOSE);
     pthread_join(c->threads[0]->id, NULL);
+    return all;
 }

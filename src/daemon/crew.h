@@ -27,6 +27,7 @@ void wf_crew_set_tls(struct wf_crew *c, struct wf_tls *tls);
 // whenever word was woken.
 bool wf_crew_leave(struct wf_crew *c);
 // Waits until all threads have ended. Requires that wf_crew_leave() has returned true.
-void wf_crew_join(struct wf_crew *c);
+// Returns false if a dispensable one is stuck: nothing that it uses may be freed.
+bool wf_crew_join(struct wf_crew *c);
 
 #endif

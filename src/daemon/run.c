@@ -21,6 +21,7 @@
 #include "daemon/disk_space.h"
 #include "daemon/front.h"
 #include "daemon/node_dir.h"
+#include "daemon/notifier.h"
 #include "daemon/privileges.h"
 #include "rpc/schema.h"
 #include "tls/listener.h"
@@ -46,6 +47,7 @@ struct run {
     int bound[FRONTS_MAX]; // sockets that root has bound; 0: none
     int bound_public[FRONTS_MAX];
     unsigned n_fronts;
+    struct wf_notifier notifier;
     struct wf_crew crew;
 
     uv_loop_t loop;
@@ -331,6 +333,13 @@ static int open_fronts(struct run *r, struct wf_err *err)
     return rc;
 }
 
+static int open_notifier(struct run *r, struct wf_err *err)
+{
+    r->crew.threads[r->crew.n++] = &r->notifier.thread;
+    return wf_notifier_open(&r->notifier, r->config, wf_consensus_hub(r->consensus), r->state,
+                            r->pager_key, r->metrics, err);
+}
+
 static int check_identity(const struct run *r, struct wf_err *err)
 {
     static const uint8_t none[WF_UUID_SIZE];
@@ -380,6 +389,8 @@ static int prepare(struct run *r, bool bootstrap, struct wf_err *err)
         rc = check_identity(r, err);
     if (rc == WF_OK)
         rc = open_fronts(r, err);
+    if (rc == WF_OK)
+        rc = open_notifier(r, err);
     return rc == WF_OK ? wf_consensus_start(r->consensus, err) : rc;
 }
 
@@ -387,6 +398,7 @@ static void discard(struct run *r)
 {
     for (unsigned i = 0; i < r->n_fronts; i++)
         wf_front_free(r->fronts[i]);
+    wf_notifier_close(&r->notifier);
     wf_consensus_free(r->consensus);
     wf_backup_free(r->backup);
     if (r->state)
@@ -430,10 +442,14 @@ int wf_run(const struct wf_config *config, const char *path, bool bootstrap, str
         on_fatal(r, err); // some threads may run, so an orderly end is not possible
     sd_notify(0, "READY=1");
     uv_run(&r->loop, UV_RUN_DEFAULT);
-    wf_crew_join(&r->crew);
+    bool joined = wf_crew_join(&r->crew);
     if (r->backup && !wf_backup_stop(r->backup)) {
         wf_log(WF_LOG_WARN, "stopped before the last backup was made", NULL);
         _exit(WF_EXIT_OK); // the backup thread still uses what would be freed
+    }
+    if (!joined) {
+        wf_log(WF_LOG_WARN, "stopped without the thread that is stuck", NULL);
+        _exit(WF_EXIT_OK);
     }
     uv_close((uv_handle_t *)&r->word, NULL);
     uv_run(&r->loop, UV_RUN_DEFAULT);

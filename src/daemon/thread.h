@@ -26,10 +26,11 @@ enum wf_ending {
 // What an owner does. Everything is called on the thread, ctx is the owner.
 struct wf_thread_work {
     const char *name;
+    bool dispensable;                               // if it is stuck, the node goes on without it
     void (*woken)(void *ctx);                       // somebody called wf_thread_wake()
     void (*turn)(void *ctx);                        // both ends of a turn: send what was collected
     void (*beat)(void *ctx, uint64_t n);            // each WF_BEAT_MS
-    void (*set_tls)(void *ctx, struct wf_tls *tls); // new certificates; take a reference
+    void (*set_tls)(void *ctx, struct wf_tls *tls); // new certificates; take a reference; or NULL
     void (*step)(void *ctx, enum wf_ending step);   // begin it, and call wf_thread_done() when done
     // Takes something from wf_thread_send(). drop frees it if the loop has ended. NULL if nobody
     // sends anything.
@@ -49,6 +50,7 @@ struct wf_thread {
     struct wf_mailbox *mail;
     struct wf_tls *_Atomic new_tls;
     _Atomic uint64_t beats; // grows while the loop turns
+    atomic_bool stuck;      // says the watchdog
     _Atomic enum wf_ending asked, reached;
     enum wf_ending begun;
     uv_async_t *word; // wakes the main thread when a step is done

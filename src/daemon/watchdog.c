@@ -14,10 +14,9 @@
 enum { PERIOD_MS = 250 };
 
 struct loop {
-    const struct wf_thread *thread;
+    struct wf_thread *thread;
     uint64_t last;
     wf_mono_ns since; // time of that beat
-    bool stuck;
     struct wf_loop_metrics metric;
 };
 
@@ -36,19 +35,21 @@ static bool look_at(struct loop *l, wf_mono_ns now, wf_mono_ns stuck_ns)
 {
     uint64_t beat = l->thread->beats;
     if (beat != l->last) {
-        if (l->stuck)
+        if (l->thread->stuck)
             wf_log(WF_LOG_WARN, "the loop turns again", "loop", l->thread->work->name, "after_ms",
                    wf_log_u((now - l->since) / 1000000), NULL);
-        l->stuck = false;
+        l->thread->stuck = false;
         l->last = beat;
         l->since = now;
-    } else if (!l->stuck && now - l->since > stuck_ns) {
-        l->stuck = true;
+    } else if (!l->thread->stuck && now - l->since > stuck_ns) {
+        l->thread->stuck = true;
+        if (l->thread->work->dispensable)
+            uv_async_send(l->thread->word); // the crew may wait for it
         wf_metric_add(l->metric.stuck, 1);
         wf_log(WF_LOG_ERROR, "a loop is stuck", "loop", l->thread->work->name, "for_ms",
                wf_log_u((now - l->since) / 1000000), NULL);
     }
-    return l->stuck;
+    return l->thread->stuck && !l->thread->work->dispensable;
 }
 
 static void look(struct wf_watchdog *w)

@@ -41,7 +41,7 @@ static char *line(struct wf_arena *a, const char *s)
     return out;
 }
 
-static const char *severity(Wf__AlertSeverity s)
+const char *wf_message_severity(Wf__AlertSeverity s)
 {
     return s == WF__ALERT_SEVERITY__CRITICAL  ? "critical"
            : s == WF__ALERT_SEVERITY__WARNING ? "warning"
@@ -56,7 +56,7 @@ static const char *headline(struct wf_arena *a, const Wf__Delivery *d)
     const char *summary = *al->signal->summary ? al->signal->summary : "(no summary was given)";
     const char *name =
         d->service && *d->service->display_name ? d->service->display_name : al->service;
-    const char *how = severity(al->signal->severity);
+    const char *how = wf_message_severity(al->signal->severity);
     unsigned n = d->page->alerts;
     name = wf_arena_cut(a, name, 40);
     const char *one =
@@ -104,7 +104,7 @@ struct wf_wording wf_message_words(struct wf_arena *a, const Wf__Delivery *d, co
     w.button = by_hand(d) ? "Coming" : "Acknowledge";
     add(a, &w.text, "Why you", d->page->text);
     add(a, &w.text, by_hand(d) ? "Say that you are coming" : "Acknowledge",
-        *link ? link : wf_arena_printf(a, "watchfire ack %s", d->alert->id));
+        *link ? link : wf_arena_printf(a, "watchfire alert ack %s", d->alert->id));
     if (!by_hand(d))
         add(a, &w.text, "Runbook", runbook(d));
     add(a, &w.text, by_hand(d) ? "From" : "Source", d->alert->signal->source);
@@ -147,14 +147,14 @@ const char *wf_message_sms(struct wf_arena *a, const Wf__Delivery *d, const char
     return text;
 }
 
-// A voice would read a code as one large number.
+// A voice would read a code as one large number. What follows it is for typing.
 static const char *digit_by_digit(struct wf_arena *a, const char *s)
 {
     enum { CODE = 6 };
     for (const char *p = s; *p; p++)
         if (strspn(p, "0123456789") == CODE)
-            return wf_arena_printf(a, "%.*s%c, %c, %c, %c, %c, %s", (int)(p - s), s, p[0], p[1],
-                                   p[2], p[3], p[4], p + 5);
+            return wf_arena_printf(a, "%.*s%c, %c, %c, %c, %c, %c", (int)(p - s), s, p[0], p[1],
+                                   p[2], p[3], p[4], p[5]);
     return s;
 }
 

@@ -25,4 +25,6 @@ const char *wf_message_sms(struct wf_arena *a, const Wf__Delivery *d, const char
 // Returns what a call says. keys is true if the keys that the person presses reach us.
 const char *wf_message_speech(struct wf_arena *a, const Wf__Delivery *d, bool keys);
 
+const char *wf_message_severity(Wf__AlertSeverity s); // "critical"
+
 #endif

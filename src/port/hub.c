@@ -61,3 +61,13 @@ void wf_hub_applied(struct wf_hub *h, uint64_t index)
             p->wake(p->ctx);
     }
 }
+
+void wf_hub_pages(struct wf_hub *h, uint64_t count)
+{
+    if (h->board.pages == count)
+        return;
+    h->board.pages = count;
+    for (struct wf_port *p = LIST_FIRST(&h->ports); p; p = LIST_NEXT(p, others))
+        if (p->sends_pages)
+            p->wake(p->ctx);
+}

@@ -28,5 +28,7 @@ void wf_hub_answer(struct wf_ask *ask);
 void wf_hub_send(struct wf_hub *h);
 // This node has applied everything up to that index. Wakes the ports with subscribers.
 void wf_hub_applied(struct wf_hub *h, uint64_t index);
+// Shows the count of changes to pages. If it is another one, wakes the ports that send pages.
+void wf_hub_pages(struct wf_hub *h, uint64_t count);
 
 #endif

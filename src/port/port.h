@@ -29,6 +29,7 @@ struct wf_port {
     void (*wake)(void *ctx);
     void *ctx;
     atomic_bool watched; // there are subscribers
+    bool sends_pages;    // is woken when board->pages changes; set before the threads run
     // Used by the owner's thread.
     struct wf_asks asks;
     unsigned under_way;

@@ -115,6 +115,7 @@
     MAKE(Service, CreateRoutingKey, RESPONDER, CREATE_ROUTING_KEY, create_routing_key, wf_routing_key_create, wf_create_routing_key) \
     WRITE(Service, DeleteRoutingKey, RESPONDER, DELETE_ROUTING_KEY, delete_routing_key, wf_routing_key_delete) \
     READ(Service, ListRoutingKeys, VIEWER, NULL) \
+    MAKE(Provider, SetProviderSecret, ADMIN, SET_PROVIDER_SECRET, set_provider_secret, wf_provider_secret_set, wf_set_provider_secret) \
     MAKE(Contact, CreateContact, RESPONDER, CREATE_CONTACT, create_contact, wf_contact_create, wf_create_contact) \
     WRITE(Contact, VerifyContact, RESPONDER, VERIFY_CONTACT, verify_contact, wf_contact_verify) \
     WRITE(Contact, UpdateContact, RESPONDER, UPDATE_CONTACT, update_contact, wf_contact_update) \

@@ -102,6 +102,7 @@ static void a_fresh_cluster_is_complete(void **state)
     openssl_verifies("users/chris/user.pem", "sslclient", "");
     assert_int_equal(mode_of("ca/ca.key"), 0600);
     assert_int_equal(mode_of("nodes/fra-1/node.key"), 0600);
+    assert_int_equal(mode_of("nodes/fra-1/pager.key"), 0600);
     assert_int_equal(mode_of("users/chris/user.key"), 0600);
 
     struct wf_cluster_file c;
@@ -275,6 +276,9 @@ static void nobody_new_is_sent_to_a_removed_node(void **state)
     assert_true(holds("users/kim/config.yaml", "node.example.org:7411"));
     assert_false(holds("users/lee/config.yaml", "node.example.org:7411"));
     assert_true(holds("users/lee/config.yaml", "127.0.0.1:7411"));
+    snprintf(line, sizeof line, "cd %s/nodes && cmp --silent fra-1/pager.key gru-1/pager.key", dir);
+    assert_int_equal(system(line), 0);
+    assert_true(holds("nodes/syd-2/watchfired.yaml", "key_file: pager.key"));
     assert_false(holds("nodes/gru-1/watchfired.yaml", "node.example.org:7411"));
     assert_int_equal(run_in("init --ca %s --remove-node iad-1"), WF_CLI_EXIT_LOCAL);
     assert_int_equal(run_in("init --ca %s --remove-node fra-1 --remove-node syd-2 "

@@ -119,6 +119,42 @@ static void the_first_goes_last(void **state)
     wf_metrics_free(metrics);
 }
 
+static atomic_bool released;
+
+static void hang(void *ctx)
+{
+    (void)ctx;
+    while (!released)
+        uv_sleep(10);
+}
+
+static void a_dispensable_thread_that_is_stuck_is_left_behind(void **state)
+{
+    static struct sailor first = {.name = 'x'}, stuck = {.name = 'y'};
+    struct wf_thread_work hanging = work;
+    struct wf_crew crew = {.threads = {&first.thread, &stuck.thread}, .n = 2};
+    uv_loop_t *loop = uv_default_loop();
+    uv_async_t word = {.data = &crew};
+    struct wf_err err;
+    (void)state;
+    hanging.dispensable = true;
+    hanging.turn = hang;
+    uv_async_init(loop, &word, on_word);
+    assert_int_equal(wf_thread_open(&first.thread, &work, &first, &err), WF_OK);
+    assert_int_equal(wf_thread_open(&stuck.thread, &hanging, &stuck, &err), WF_OK);
+    assert_int_equal(wf_crew_start(&crew, &word, NULL, &err), WF_OK);
+    uv_async_send(&word);
+    uv_run(loop, UV_RUN_DEFAULT);
+    assert_false(wf_crew_join(&crew));
+    find("x1 x2 x3");
+    released = true;
+    pthread_join(stuck.thread.id, NULL);
+    wf_thread_close(&first.thread);
+    wf_thread_close(&stuck.thread);
+    uv_close((uv_handle_t *)&word, NULL);
+    uv_run(loop, UV_RUN_DEFAULT);
+}
+
 static void a_full_mailbox_refuses(void **state)
 {
     static struct sailor s;
@@ -141,6 +177,7 @@ int main(void)
 {
     const struct CMUnitTest tests[] = {
         cmocka_unit_test(the_first_goes_last),
+        cmocka_unit_test(a_dispensable_thread_that_is_stuck_is_left_behind),
         cmocka_unit_test(a_full_mailbox_refuses),
     };
     return cmocka_run_group_tests(tests, NULL, NULL);

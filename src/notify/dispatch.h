@@ -1,0 +1,28 @@
+// SPDX-License-Identifier: Apache-2.0
+// One exchange with the outside, as plain data. A provider describes it, the courier carries it out.
+#ifndef WF_NOTIFY_DISPATCH_H
+#define WF_NOTIFY_DISPATCH_H
+
+#include "base/buf.h"
+
+enum wf_dispatch_kind { WF_DISPATCH_HTTP, WF_DISPATCH_MAIL, WF_DISPATCH_PROGRAM };
+enum { WF_DISPATCH_LIST = 8 };
+
+// What is not needed is NULL, and NULL ends each list.
+struct wf_dispatch {
+    enum wf_dispatch_kind kind;
+    const char *url, *user, *password;
+    const char *body; // HTTP without one is a GET
+    const char *headers[WF_DISPATCH_LIST];
+    const char *from, *to;                                      // of a mail
+    const char *argv[WF_DISPATCH_LIST], *env[WF_DISPATCH_LIST]; // of a program
+};
+
+struct wf_dispatch_end {
+    bool left;            // the message may have got there
+    const char *failure;  // a constant text; NULL: there is a status
+    int status;           // of HTTP or SMTP, or an exit code
+    struct wf_bytes body; // the beginning of an HTTP answer
+};
+
+#endif

@@ -1,0 +1,38 @@
+// SPDX-License-Identifier: Apache-2.0
+// A dispatch that is under way, with copies of all that it needs. For the courier. One thread at a
+// time, but for the two flags.
+#ifndef WF_NOTIFY_FLIGHT_H
+#define WF_NOTIFY_FLIGHT_H
+
+#include <curl/curl.h>
+#include <stdatomic.h>
+
+#include "base/arena.h"
+#include "base/clock.h"
+#include "notify/dispatch.h"
+
+struct wf_flight {
+    enum wf_dispatch_kind kind;
+    CURL *curl;             // NULL for a program
+    atomic_bool called_off; // the message stays here unless it has left
+    atomic_bool aborted;    // end at once
+    struct wf_dispatch_end end;
+
+    wf_mono_ns deadline;
+    struct curl_slist *list; // headers, or the recipient
+    struct wf_buf bytes;     // the answer, or the mail
+    struct wf_arena arena;
+    char *argv[WF_DISPATCH_LIST], *env[WF_DISPATCH_LIST];
+};
+
+// Prepares a flight, which must be zero, to end within ms. ca may be NULL. False: out of memory.
+// Either way the caller calls wf_flight_free().
+bool wf_flight_init(struct wf_flight *f, const struct wf_dispatch *e, unsigned ms, const char *ca);
+void wf_flight_free(struct wf_flight *f);
+
+// Sends a mail or runs a program, and fills f->end. Blocks.
+void wf_flight_run(struct wf_flight *f);
+// Fills f->end when libcurl is done.
+void wf_flight_land(struct wf_flight *f, CURLcode code);
+
+#endif

@@ -1,0 +1,64 @@
+// SPDX-License-Identifier: Apache-2.0
+#include "notify/program.h"
+
+#include <errno.h>
+#include <fcntl.h>
+#include <signal.h>
+#include <spawn.h>
+#include <sys/wait.h>
+#include <time.h>
+
+enum { LOOK_MS = 10 };
+
+// Its output goes nowhere: it would bring addresses into the node's log.
+static int spawn(char *const *argv, char *const *env, pid_t *pid)
+{
+    posix_spawn_file_actions_t files;
+    posix_spawnattr_t attr;
+    sigset_t none, all;
+    int rc = 0;
+    sigemptyset(&none);
+    sigfillset(&all);
+    posix_spawn_file_actions_init(&files);
+    posix_spawnattr_init(&attr);
+    posix_spawnattr_setflags(&attr, POSIX_SPAWN_SETPGROUP | POSIX_SPAWN_SETSIGDEF |
+                                        POSIX_SPAWN_SETSIGMASK);
+    posix_spawnattr_setsigdefault(&attr, &all);
+    posix_spawnattr_setsigmask(&attr, &none);
+    for (int fd = 0; rc == 0 && fd < 3; fd++)
+        rc = posix_spawn_file_actions_addopen(&files, fd, "/dev/null", O_RDWR, 0);
+    if (rc == 0)
+        rc = posix_spawn_file_actions_addclosefrom_np(&files, 3);
+    if (rc == 0)
+        rc = posix_spawn(pid, argv[0], &files, &attr, argv, env);
+    posix_spawnattr_destroy(&attr);
+    posix_spawn_file_actions_destroy(&files);
+    return rc;
+}
+
+struct wf_dispatch_end wf_exec_run(char *const *argv, char *const *env, bool (*over)(void *ctx),
+                                   void *ctx)
+{
+    struct wf_dispatch_end end = {0};
+    pid_t pid = 0, ended;
+    int status = 0, rc = spawn(argv, env, &pid);
+    if (rc != 0) {
+        end.failure = rc == ENOENT   ? "the program is not in the node's pager.programs"
+                      : rc == EACCES ? "the node's user may not run the program"
+                                     : "the program cannot be started";
+        return end;
+    }
+    end.left = true;
+    while ((ended = waitpid(pid, &status, WNOHANG)) == 0) {
+        if (!end.failure && over(ctx)) {
+            end.failure = "the program has not ended in time";
+            kill(-pid, SIGKILL);
+            kill(pid, SIGKILL); // it may have left its group
+        }
+        nanosleep(&(struct timespec){.tv_nsec = LOOK_MS * 1000000L}, NULL);
+    }
+    if (!end.failure && (ended < 0 || !WIFEXITED(status)))
+        end.failure = "a signal has ended the program";
+    end.status = WEXITSTATUS(status);
+    return end;
+}

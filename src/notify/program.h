@@ -1,0 +1,13 @@
+// SPDX-License-Identifier: Apache-2.0
+// Runs the program of an exec provider, and waits for it. Any thread that may block.
+#ifndef WF_NOTIFY_PROGRAM_H
+#define WF_NOTIFY_PROGRAM_H
+
+#include "notify/dispatch.h"
+
+// Runs argv[0] without a shell, with no other environment than env and none of the node's files.
+// Kills it and its process group as soon as over(ctx) is true.
+struct wf_dispatch_end wf_exec_run(char *const *argv, char *const *env, bool (*over)(void *ctx),
+                                   void *ctx);
+
+#endif

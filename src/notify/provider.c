@@ -1,0 +1,180 @@
+// SPDX-License-Identifier: Apache-2.0
+#include <stdarg.h>
+#include <string.h>
+
+#include "base/assert.h"
+#include "base/utf8.h"
+#include "notify/provider_internal.h"
+
+static const char plain[] = "0123456789ABCDEFGHIJKLMNOPQRSTUVWXYZabcdefghijklmnopqrstuvwxyz-_";
+
+const struct wf_carrier *wf_carrier_of(Wf__Channel channel)
+{
+    static const struct wf_carrier *const all[] = {[WF__CHANNEL__EMAIL] = &wf_carrier_mail,
+                                                   [WF__CHANNEL__SMS] = &wf_carrier_sms,
+                                                   [WF__CHANNEL__VOICE] = &wf_carrier_voice,
+                                                   [WF__CHANNEL__NTFY] = &wf_carrier_ntfy,
+                                                   [WF__CHANNEL__PUSHOVER] = &wf_carrier_pushover,
+                                                   [WF__CHANNEL__SLACK] = &wf_carrier_slack,
+                                                   [WF__CHANNEL__MATTERMOST] =
+                                                       &wf_carrier_mattermost,
+                                                   [WF__CHANNEL__WEBHOOK] = &wf_carrier_webhook,
+                                                   [WF__CHANNEL__EXEC] = &wf_carrier_exec};
+    return (size_t)channel < sizeof all / sizeof *all ? all[channel] : NULL;
+}
+
+// --- what is sent --------------------------------------------------------------------------------
+
+bool wf_provider_has(const char *value, const char *name, struct wf_fate *f)
+{
+    if (!*value)
+        wf_fate_set(f, WF__OUTCOME__REFUSED, "the provider has no %s: see docs/providers.md", name);
+    return *value != 0;
+}
+
+const char *wf_letter_url(const struct wf_letter *l, const char *usual, const char *path)
+{
+    const char *base = *l->provider->url ? l->provider->url : usual;
+    int n = (int)strlen(base);
+    return wf_arena_printf(l->arena, "%.*s%s", n - (base[n - 1] == '/'), base, path);
+}
+
+const char *wf_letter_text(const struct wf_letter *l)
+{
+    return wf_arena_printf(l->arena, "%s%s%s", l->words.title, *l->words.text ? "\n" : "",
+                           l->words.text);
+}
+
+const char *wf_letter_escape(const struct wf_letter *l, const char *s, const char *signs,
+                             const char *const *by)
+{
+    size_t longest = 1;
+    for (size_t i = 0; signs[i]; i++)
+        longest = strlen(by[i]) > longest ? strlen(by[i]) : longest;
+    char *out = wf_arena_alloc(l->arena, longest * strlen(s) + 1), *to = out;
+    for (; *s; s++) {
+        const char *sign = strchr(signs, *s);
+        if (sign)
+            to = stpcpy(to, by[sign - signs]);
+        else
+            *to++ = *s;
+    }
+    *to = 0;
+    return out;
+}
+
+const char *wf_letter_percent(const struct wf_letter *l, const char *s)
+{
+    char *out = wf_arena_calloc(l->arena, strlen(s) + 1, 3), *to = out;
+    for (; *s; s++)
+        to += snprintf(to, 4, strchr(plain, *s) ? "%c" : "%%%02X", (unsigned char)*s);
+    return out;
+}
+
+const char *wf_letter_xml(const struct wf_letter *l, const char *s)
+{
+    return wf_letter_escape(l, s, "&<>", (const char *const[]){"&amp;", "&lt;", "&gt;"});
+}
+
+const char *wf_letter_kind(const struct wf_letter *l)
+{
+    static const char *const names[] = {"", "alert", "update", "code", "test", "reply"};
+    size_t kind = l->delivery->page->kind;
+    return names[kind < sizeof names / sizeof *names ? kind : 0];
+}
+
+void wf_dispatch_header(const struct wf_letter *l, struct wf_dispatch *e, const char *start,
+                        const char *value)
+{
+    size_t n = 0;
+    while (e->headers[n])
+        n++;
+    WF_ASSERT(n + 1 < WF_DISPATCH_LIST);
+    value = wf_letter_escape(l, value, "\r\n", (const char *const[]){"", ""});
+    e->headers[n] = wf_arena_printf(l->arena, "%s %s", start, value);
+}
+
+void wf_dispatch_field(const struct wf_letter *l, struct wf_dispatch *e, const char *name,
+                       const char *value)
+{
+    e->body = wf_arena_printf(l->arena, "%s%s%s=%s", e->body ? e->body : "", e->body ? "&" : "",
+                              name, wf_letter_percent(l, value));
+}
+
+void wf_dispatch_json(const struct wf_letter *l, struct wf_dispatch *e, json_t *body,
+                      struct wf_fate *f)
+{
+    size_t n = body ? json_dumpb(body, NULL, 0, JSON_COMPACT) : 0;
+    char *text = wf_arena_calloc(l->arena, n + 1, 1);
+    if (n == 0 || json_dumpb(body, text, n, JSON_COMPACT) != n)
+        wf_fate_set(f, WF__OUTCOME__UNREACHABLE, "the node is out of memory");
+    json_decref(body);
+    e->body = text;
+    wf_dispatch_header(l, e, "Content-Type:", "application/json; charset=utf-8");
+}
+
+// --- what comes back -----------------------------------------------------------------------------
+
+void wf_fate_set(struct wf_fate *f, Wf__Outcome outcome, const char *fmt, ...)
+{
+    va_list args;
+    va_start(args, fmt);
+    vsnprintf(f->detail, sizeof f->detail, fmt, args);
+    va_end(args);
+    wf_utf8_mend(f->detail);
+    f->outcome = outcome;
+}
+
+void wf_carrier_judge(const struct wf_carrier *c, const struct wf_dispatch_end *end,
+                      struct wf_fate *f)
+{
+    if (end->failure)
+        wf_fate_set(f, end->left ? WF__OUTCOME__UNKNOWN : WF__OUTCOME__UNREACHABLE, "%s",
+                    end->failure);
+    else
+        c->sent(end, f);
+}
+
+json_t *wf_dispatch_end_json(const struct wf_dispatch_end *end)
+{
+    return end->body.len ? json_loadb((const char *)end->body.data, end->body.len, 0, NULL) : NULL;
+}
+
+const char *wf_provider_word(const char *s, const char *const *list)
+{
+    while (s && *list && strcmp(*list, s) != 0)
+        list++;
+    return s ? *list : NULL;
+}
+
+// A server that breaks, or a gateway that gives up, may have passed the message on.
+void wf_fate_by_status(const struct wf_dispatch_end *end, struct wf_fate *f)
+{
+    int s = end->status;
+    Wf__Outcome outcome = s / 100 == 2                       ? WF__OUTCOME__SENT
+                          : s == 408 || s == 429 || s == 503 ? WF__OUTCOME__BUSY
+                          : s >= 500                         ? WF__OUTCOME__UNKNOWN
+                                                             : WF__OUTCOME__REFUSED;
+    wf_fate_set(f, outcome, "HTTP %d%s", s,
+                s / 100 == 3 ? ": redirects are not followed; correct the provider's url"
+                : s == 401   ? ": check the provider's secret"
+                             : "");
+}
+
+void wf_fate_doubt(struct wf_fate *f)
+{
+    if (f->outcome == WF__OUTCOME__SENT)
+        wf_fate_set(f, WF__OUTCOME__UNKNOWN,
+                    "the answer is not in the provider's format: check its url");
+}
+
+void wf_fate_receipt(struct wf_fate *f, const json_t *id, unsigned seconds)
+{
+    size_t n = json_string_length(id);
+    if (n == 0 || n >= sizeof f->receipt || strspn(json_string_value(id), plain) != n)
+        wf_fate_doubt(f);
+    if (f->outcome != WF__OUTCOME__SENT)
+        return;
+    memcpy(f->receipt, json_string_value(id), n + 1);
+    f->receipt_seconds = seconds;
+}

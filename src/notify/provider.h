@@ -1,0 +1,57 @@
+// SPDX-License-Identifier: Apache-2.0
+// What is said to the providers of each channel, and what their answers mean (docs/providers.md).
+// Pure functions, any thread.
+#ifndef WF_NOTIFY_PROVIDER_H
+#define WF_NOTIFY_PROVIDER_H
+
+#include "base/clock.h"
+#include "base/limits.h"
+#include "notify/dispatch.h"
+#include "notify/message.h"
+
+// What a dispatch is made of.
+struct wf_letter {
+    struct wf_arena *arena; // one that does not fail; it gets the dispatch's texts
+    const Wf__Provider *provider;
+    const char *secret;  // may be empty
+    const char *receipt; // to poll and to stop
+    // To send:
+    const Wf__Delivery *delivery;
+    struct wf_wording words;
+    const char *public_url, *token; // token NULL: the page has no link
+    const char *programs;           // the folder, or NULL
+    wf_unix_ms now;
+};
+
+// What became of an attempt. The detail goes on the record, so it quotes no provider's words.
+struct wf_fate {
+    Wf__Outcome outcome; // UNSPECIFIED: no news
+    char detail[201];
+    char receipt[WF_ACCOUNT_MAX + 1];
+    unsigned receipt_seconds;
+    bool acknowledged; // in the provider's app
+};
+
+// All results must be zero before a call.
+struct wf_carrier {
+    // Fills e, or gives f an outcome if nothing can be sent.
+    void (*send)(const struct wf_letter *l, struct wf_dispatch *e, struct wf_fate *f);
+    // Reads the answer. Requires that there is a status.
+    void (*sent)(const struct wf_dispatch_end *end, struct wf_fate *f);
+    // Ask for a receipt, and read the answer. NULL: the channel has none.
+    void (*poll)(const struct wf_letter *l, struct wf_dispatch *e);
+    void (*polled)(const struct wf_dispatch_end *end, struct wf_fate *f);
+    // Ends the ringing. NULL: nothing rings on.
+    void (*stop)(const struct wf_letter *l, struct wf_dispatch *e);
+};
+
+// Returns NULL for a channel that this program does not know.
+const struct wf_carrier *wf_carrier_of(Wf__Channel channel);
+// Says what any end of a send means.
+void wf_carrier_judge(const struct wf_carrier *c, const struct wf_dispatch_end *end,
+                      struct wf_fate *f);
+
+void wf_fate_set(struct wf_fate *f, Wf__Outcome outcome, const char *fmt, ...)
+    __attribute__((format(printf, 3, 4)));
+
+#endif

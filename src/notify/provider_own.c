@@ -1,0 +1,88 @@
+// SPDX-License-Identifier: Apache-2.0
+// Receivers that people write themselves: a webhook, and a program.
+#include <openssl/hmac.h>
+#include <string.h>
+#include <sysexits.h>
+
+#include "base/hash.h"
+#include "notify/provider_internal.h"
+
+static json_t *alert_json(const Wf__Delivery *d)
+{
+    const Wf__Alert *a = d->alert;
+    if (!a || !a->signal)
+        return json_null();
+    return json_pack("{ss ss ss ss ss ss}", "id", a->id, "service", a->service, "severity",
+                     wf_message_severity(a->signal->severity), "summary", a->signal->summary,
+                     "details", a->signal->details, "incident_id", a->incident_id);
+}
+
+static void sign(const struct wf_letter *l, struct wf_dispatch *e, struct wf_fate *f)
+{
+    uint8_t mac[WF_HASH_SIZE];
+    char hex[WF_HASH_HEX_SIZE];
+    long long t = l->now / 1000;
+    const char *text = wf_arena_printf(l->arena, "%lld.%s", t, e->body);
+    if (HMAC(EVP_sha256(), l->secret, (int)strlen(l->secret), (const uint8_t *)text, strlen(text),
+             mac, NULL))
+        wf_dispatch_header(
+            l, e, "Watchfire-Signature:",
+            wf_arena_printf(l->arena, "t=%lld,v1=%s", t, wf_hex(mac, sizeof mac, hex)));
+    else
+        wf_fate_set(f, WF__OUTCOME__UNREACHABLE, "the node is out of memory");
+}
+
+static void webhook_send(const struct wf_letter *l, struct wf_dispatch *e, struct wf_fate *f)
+{
+    const Wf__Page *p = l->delivery->page;
+    const struct wf_wording *w = &l->words;
+    if (!wf_provider_has(l->provider->url, "url", f))
+        return;
+    json_t *body = json_pack("{ss si sb ss ss ss ss ss ss sb si so}", "key", p->key, "attempt",
+                             (int)p->n_attempts, "repeat", w->repeat, "kind", wf_letter_kind(l),
+                             "to", l->delivery->address, "user", p->user, "title", w->title, "text",
+                             wf_letter_text(l), "link", w->link, "urgent", w->urgent, "alerts",
+                             (int)p->alerts, "alert", alert_json(l->delivery));
+    e->url = l->provider->url;
+    wf_dispatch_json(l, e, body, f);
+    wf_dispatch_header(l, e, "Idempotency-Key:", p->key);
+    if (*l->secret)
+        sign(l, e, f);
+}
+
+const struct wf_carrier wf_carrier_webhook = {.send = webhook_send, .sent = wf_fate_by_status};
+
+// Every user of the machine sees arguments, so the link and the secret are in the environment.
+static void exec_send(const struct wf_letter *l, struct wf_dispatch *e, struct wf_fate *f)
+{
+    struct wf_arena *a = l->arena;
+    const char *name = l->provider->program, *title = l->words.title;
+    if (!*name || *name == '.' || strchr(name, '/'))
+        wf_fate_set(f, WF__OUTCOME__REFUSED, "the provider's program is no name of a file");
+    else if (*l->delivery->address == '-')
+        wf_fate_set(f, WF__OUTCOME__REFUSED, "the contact's address looks like an option");
+    else if (!l->programs)
+        wf_fate_set(f, WF__OUTCOME__UNREACHABLE, "the node runs no programs: see pager.programs");
+    else
+        *e = (struct wf_dispatch){
+            .kind = WF_DISPATCH_PROGRAM,
+            .argv = {wf_arena_printf(a, "%s/%s", l->programs, name), l->delivery->address,
+                     title + strspn(title, "-")},
+            .env = {"PATH=/usr/local/bin:/usr/bin:/bin",
+                    wf_arena_printf(a, "WATCHFIRE_PAGE_KEY=%s", l->delivery->page->key),
+                    wf_arena_printf(a, "WATCHFIRE_PAGE_KIND=%s", wf_letter_kind(l)),
+                    wf_arena_printf(a, "WATCHFIRE_PAGE_TEXT=%s", wf_letter_text(l)),
+                    wf_arena_printf(a, "WATCHFIRE_PAGE_LINK=%s", l->words.link),
+                    wf_arena_printf(a, "WATCHFIRE_PAGE_URGENT=%d", l->words.urgent),
+                    wf_arena_printf(a, "WATCHFIRE_SECRET=%s", l->secret)}};
+}
+
+static void exec_sent(const struct wf_dispatch_end *end, struct wf_fate *f)
+{
+    Wf__Outcome outcome = end->status == 0             ? WF__OUTCOME__SENT
+                          : end->status == EX_TEMPFAIL ? WF__OUTCOME__BUSY
+                                                       : WF__OUTCOME__REFUSED;
+    wf_fate_set(f, outcome, "exit code %d", end->status);
+}
+
+const struct wf_carrier wf_carrier_exec = {.send = exec_send, .sent = exec_sent};

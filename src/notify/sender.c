@@ -1,0 +1,418 @@
+// SPDX-License-Identifier: Apache-2.0
+#include "notify/sender.h"
+
+#include <openssl/crypto.h>
+#include <stdlib.h>
+#include <string.h>
+
+#include "notify/courier.h"
+#include "notify/reports.h"
+#include "state/paging.h"
+
+enum {
+    LEAST_MS = 1000,      // a request with less time would only end as "may have been sent"
+    FIRST_POLL_MS = 1000, // most SMS have arrived by then
+    STOP_TRIES = 3,
+};
+
+// What one provider has under way. A provider that hangs fills only its own lane.
+struct lane {
+    char provider[WF_NAME_MAX + 1];
+    unsigned jobs, flying;
+    unsigned waiting; // counted anew in each round
+    LIST_ENTRY(lane) others;
+};
+
+enum phase {
+    FRESH,    // listed, and not read yet
+    UNSENT,   // waits for room in its lane, or is on its way
+    AWAITED,  // has a receipt to ask for
+    STOPPING, // is not wanted any more, and may ring
+    OVER,     // stays until it has left the list, so that it is not taken again
+};
+
+// One attempt.
+struct job {
+    struct wf_sender *sender;
+    uint64_t page;
+    uint32_t attempt;
+    enum phase phase;
+    uint64_t listed; // the last list that had it
+    const struct wf_carrier *carrier;
+    struct lane *lane;
+    struct wf_trip *trip; // NULL: none is under way
+    bool is_alert, queued;
+    wf_unix_ms ends;
+    uint64_t next; // the loop's time for the next poll or stop
+    unsigned stops;
+    char receipt[WF_ACCOUNT_MAX + 1];
+    TAILQ_ENTRY(job) others;
+};
+
+struct wf_sender {
+    struct wf_sender_options o;
+    struct wf_courier *courier;
+    struct wf_reports reports;
+    struct wf_arena arena;  // of one dispatch
+    TAILQ_HEAD(, job) jobs; // by page
+    LIST_HEAD(, lane) lanes;
+    struct job *cursor; // while the list is read
+    uint64_t lists;     // how often it was
+    uint64_t pages;     // the board's count at that time
+    // An attempt that turns up with an index up to here may have been sent: by an earlier life of
+    // this process, or before the state was made anew. 0: not known yet.
+    uint64_t floor;
+    bool asking, unread, stirred, draining;
+    struct wf_outbox_metrics metric;
+};
+
+static struct lane *join_lane(struct wf_sender *o, const char *provider)
+{
+    struct lane *l = LIST_FIRST(&o->lanes);
+    while (l && strcmp(l->provider, provider) != 0)
+        l = LIST_NEXT(l, others);
+    if (!l && (l = calloc(1, sizeof *l))) {
+        snprintf(l->provider, sizeof l->provider, "%s", provider);
+        LIST_INSERT_HEAD(&o->lanes, l, others);
+    }
+    if (l)
+        l->jobs++;
+    return l;
+}
+
+static void free_job(struct job *j)
+{
+    if (j->lane && --j->lane->jobs == 0) {
+        LIST_REMOVE(j->lane, others);
+        free(j->lane);
+    }
+    TAILQ_REMOVE(&j->sender->jobs, j, others);
+    free(j);
+}
+
+// Returns the job's attempt as the state has it now, or NULL.
+static const Wf__Attempt *read_attempt(const struct job *j, const Wf__Delivery **d)
+{
+    struct wf_err err;
+    bool found = wf_state_delivery(j->sender->o.reader, j->page, d, &err) == WF_OK &&
+                 j->attempt <= (*d)->page->n_attempts;
+    return found ? (*d)->page->attempts[j->attempt - 1] : NULL;
+}
+
+static void await(struct job *j, const char *receipt)
+{
+    j->phase = *receipt && j->carrier->poll ? AWAITED : OVER;
+    j->next = uv_now(j->sender->o.loop) + FIRST_POLL_MS;
+    snprintf(j->receipt, sizeof j->receipt, "%s", receipt);
+}
+
+static void settle(struct job *j, const struct wf_fate *f)
+{
+    await(j, f->receipt);
+    wf_reports_add(&j->sender->reports, j->page, j->attempt, f);
+}
+
+static void give_back(struct job *j, Wf__Outcome outcome, const char *why)
+{
+    struct wf_fate f = {0};
+    wf_fate_set(&f, outcome, "%s", why);
+    settle(j, &f);
+}
+
+// --- dispatches ----------------------------------------------------------------------------------
+
+static void on_back(void *job, const struct wf_dispatch_end *end)
+{
+    struct job *j = job;
+    struct wf_fate f = {0};
+    j->trip = NULL;
+    j->lane->flying--;
+    j->sender->stirred = true;
+    if (j->phase == AWAITED)
+        j->carrier->polled(end, &f);
+    else if (j->phase == STOPPING)
+        j->phase = end->failure || end->status == 429 || end->status >= 500 ? STOPPING : OVER;
+    else if (end->left || j->listed == j->sender->lists)
+        wf_carrier_judge(j->carrier, end, &f);
+    else
+        j->phase = OVER; // called off in time
+    f.acknowledged &= j->is_alert;
+    if (f.outcome)
+        settle(j, &f);
+}
+
+static bool fly(struct job *j, const struct wf_dispatch *e, int64_t ms)
+{
+    enum { MOST_MS = WF_ATTEMPT_MS - WF_OUTCOME_MS };
+    j->trip =
+        wf_courier_send(j->sender->courier, e, ms < MOST_MS ? (unsigned)ms : MOST_MS, on_back, j);
+    j->lane->flying += j->trip != NULL;
+    return j->trip != NULL;
+}
+
+static void compose(struct job *j, const Wf__Delivery *d, const char *secret, int64_t ms)
+{
+    struct wf_sender *o = j->sender;
+    char token[WF_PAGE_TOKEN_SIZE];
+    struct wf_dispatch e = {0};
+    struct wf_fate f = {0};
+    struct wf_letter l = {.arena = &o->arena,
+                          .provider = d->provider,
+                          .secret = secret,
+                          .receipt = "",
+                          .delivery = d,
+                          .public_url = o->o.public_url,
+                          .programs = o->o.programs,
+                          .now = wf_board_time(o->o.port->board)};
+    if (o->o.key && l.public_url)
+        l.token = wf_page_token(o->o.key, j->page, d->page->key, token);
+    l.words = wf_message_words(
+        l.arena, d, l.token ? wf_arena_printf(l.arena, "%s/a/%s", l.public_url, l.token) : "");
+    j->carrier->send(&l, &e, &f);
+    if (f.outcome)
+        settle(j, &f);
+    else if (!fly(j, &e, ms))
+        give_back(j, WF__OUTCOME__UNREACHABLE, "the node is out of memory, or of threads");
+    wf_arena_reset(&o->arena);
+}
+
+// Reads the page again, so that one that has waited says how things stand now.
+static void send_page(struct job *j, int64_t ms)
+{
+    const Wf__Delivery *d;
+    const Wf__Attempt *a = read_attempt(j, &d);
+    char secret[WF_SECRET_MAX + 1];
+    struct wf_err err;
+    if (!a)
+        return;
+    struct wf_bytes sealed = {d->sealed_secret.data, d->sealed_secret.len};
+    if (a->outcome || j->attempt != d->page->n_attempts)
+        j->phase = OVER;
+    else if (!*d->address)
+        give_back(j, WF__OUTCOME__REFUSED, "the contact was deleted");
+    else if (!d->provider || d->provider->disabled || d->provider->channel != d->page->channel)
+        give_back(j, WF__OUTCOME__REFUSED, "the provider was deleted or disabled");
+    else if (wf_pager_key_unseal(j->sender->o.key, a->provider, sealed, secret, &err) != WF_OK)
+        give_back(j, WF__OUTCOME__UNREACHABLE, err.msg);
+    else
+        compose(j, d, secret, ms);
+    OPENSSL_cleanse(secret, sizeof secret);
+}
+
+static void send_or_wait(struct job *j)
+{
+    int64_t ms = j->ends - WF_OUTCOME_MS - wf_board_time(j->sender->o.port->board);
+    if (j->sender->draining)
+        give_back(j, WF__OUTCOME__UNREACHABLE, "the node is stopping");
+    else if (ms < LEAST_MS && !j->queued)
+        give_back(j, WF__OUTCOME__UNREACHABLE, "the node has learned of it too late");
+    else if (ms >= LEAST_MS && j->lane->flying < WF_PROVIDER_FLIGHTS)
+        send_page(j, ms);
+    else if (ms < LEAST_MS || ++j->lane->waiting > WF_PROVIDER_QUEUE)
+        give_back(j, WF__OUTCOME__BUSY, "too many pages wait for the provider");
+    else
+        j->queued = true;
+}
+
+// Polls or stops, when it is time. Half of the lane stays free for pages.
+static void follow_up(struct job *j)
+{
+    struct wf_sender *o = j->sender;
+    char secret[WF_SECRET_MAX + 1];
+    struct wf_letter l = {.arena = &o->arena, .secret = secret, .receipt = j->receipt};
+    struct wf_dispatch e = {0};
+    struct wf_bytes sealed;
+    struct wf_err err;
+    if (uv_now(o->o.loop) < j->next || j->lane->flying >= WF_PROVIDER_FLIGHTS / 2)
+        return;
+    j->next = uv_now(o->o.loop) + WF_RECEIPT_POLL_MS;
+    j->stops += j->phase == STOPPING;
+    if (wf_state_provider(o->o.reader, j->lane->provider, &l.provider, &sealed, &err) != WF_OK ||
+        wf_carrier_of(l.provider->channel) != j->carrier ||
+        wf_pager_key_unseal(o->o.key, j->lane->provider, sealed, secret, &err) != WF_OK)
+        return;
+    (j->phase == STOPPING ? j->carrier->stop : j->carrier->poll)(&l, &e);
+    fly(j, &e, WF_RECEIPT_POLL_MS);
+    OPENSSL_cleanse(secret, sizeof secret);
+    wf_arena_reset(&o->arena);
+}
+
+// --- the list ------------------------------------------------------------------------------------
+
+static void on_listed(void *sender, uint64_t page, uint32_t attempt, bool awaited)
+{
+    struct wf_sender *o = sender;
+    struct job *j = o->cursor;
+    (void)awaited; // take() reads the attempt itself
+    while (j && (j->page < page || (j->page == page && j->attempt < attempt)))
+        j = TAILQ_NEXT(j, others);
+    o->cursor = j;
+    if (!j || j->page != page || j->attempt != attempt) {
+        if (!(j = malloc(sizeof *j)))
+            return; // it runs out, and another attempt follows
+        *j = (struct job){.sender = o, .page = page, .attempt = attempt};
+        if (o->cursor)
+            TAILQ_INSERT_BEFORE(o->cursor, j, others);
+        else
+            TAILQ_INSERT_TAIL(&o->jobs, j, others);
+    }
+    j->listed = o->lists;
+}
+
+static void take(struct job *j, uint64_t floor)
+{
+    struct wf_sender *o = j->sender;
+    const Wf__Delivery *d;
+    const Wf__Attempt *a = read_attempt(j, &d);
+    if (!a || !(j->lane = join_lane(o, a->provider)))
+        return;
+    o->floor = a->index > o->floor ? a->index : o->floor;
+    j->carrier = wf_carrier_of(d->page->channel);
+    j->is_alert = d->page->kind == WF__PAGE_KIND__ALERT;
+    j->ends = a->ends_ms;
+    if (!j->carrier)
+        give_back(j, WF__OUTCOME__UNREACHABLE, "the node does not know the channel: upgrade it");
+    else if (a->outcome)
+        await(j, a->receipt);
+    else if (a->index <= floor)
+        give_back(j, WF__OUTCOME__UNKNOWN,
+                  "the node has started again, and may have sent it before");
+    else
+        j->phase = UNSENT;
+}
+
+static bool may_ring(const struct job *j)
+{
+    const Wf__Delivery *d;
+    if (j->phase != AWAITED || !j->carrier->stop)
+        return false;
+    const Wf__Attempt *a = read_attempt(j, &d);
+    return !a || a->outcome != WF__OUTCOME__DELIVERED;
+}
+
+// A request that has left goes on: only its answer names the call that has to be stopped.
+static void drop(struct job *j)
+{
+    if (j->trip) {
+        if (j->phase == UNSENT)
+            wf_trip_call_off(j->trip);
+        return;
+    }
+    if (may_ring(j)) {
+        j->phase = STOPPING;
+        j->next = 0;
+    }
+    if (j->phase == STOPPING && j->stops < STOP_TRIES)
+        follow_up(j);
+    else
+        free_job(j);
+}
+
+static void go_round(struct wf_sender *o)
+{
+    uint64_t floor = o->floor; // attempts of one entry turn up together
+    unsigned held = 0;
+    for (struct lane *l = LIST_FIRST(&o->lanes); l; l = LIST_NEXT(l, others))
+        l->waiting = 0;
+    for (struct job *j = TAILQ_FIRST(&o->jobs), *next; j; j = next) {
+        next = TAILQ_NEXT(j, others);
+        if (j->listed != o->lists) {
+            drop(j);
+            continue;
+        }
+        held++;
+        if (j->phase == FRESH)
+            take(j, floor);
+        if (!j->trip && j->phase == UNSENT)
+            send_or_wait(j);
+        else if (!j->trip && j->phase == AWAITED && !o->draining)
+            follow_up(j);
+    }
+    wf_metric_set(o->metric.held, held);
+}
+
+void wf_sender_turn(struct wf_sender *o)
+{
+    struct wf_view view;
+    struct wf_err err;
+    uint64_t pages = o->o.port->board->pages;
+    if (pages != o->pages)
+        o->unread = o->stirred = true;
+    o->pages = pages;
+    if (!o->stirred || !o->floor)
+        return;
+    o->stirred = false;
+    wf_board_view(o->o.port->board, &view);
+    if (view.fenced) {
+        o->unread = true;
+        for (struct job *j = TAILQ_FIRST(&o->jobs); j; j = TAILQ_NEXT(j, others))
+            if (j->trip)
+                wf_trip_call_off(j->trip);
+    } else if (o->unread) {
+        o->lists++;
+        o->cursor = TAILQ_FIRST(&o->jobs);
+        o->unread = wf_state_outbox(o->o.reader, o->o.node, on_listed, o, &err) != WF_OK;
+    }
+    if (!o->unread)
+        go_round(o);
+}
+
+// --- life ----------------------------------------------------------------------------------------
+
+static void on_floor(struct wf_ask *ask)
+{
+    struct wf_sender *o = ask->user;
+    o->asking = false;
+    o->floor = ask->err ? 0 : ask->index;
+    wf_ask_free(ask);
+}
+
+void wf_sender_beat(struct wf_sender *o)
+{
+    if (!o->floor && !o->asking)
+        o->asking = wf_port_ask(o->o.port, wf_ask_read(on_floor, o)) == WF_OK;
+    wf_reports_retry(&o->reports);
+    o->stirred = true;
+}
+
+void wf_sender_drain(struct wf_sender *o)
+{
+    o->draining = o->stirred = true;
+}
+
+bool wf_sender_idle(const struct wf_sender *o)
+{
+    for (const struct lane *l = LIST_FIRST(&o->lanes); l; l = LIST_NEXT(l, others))
+        if (l->flying > 0)
+            return false;
+    return TAILQ_EMPTY(&o->reports.open);
+}
+
+struct wf_sender *wf_sender_new(const struct wf_sender_options *opts)
+{
+    struct wf_sender *o = calloc(1, sizeof *o);
+    if (!o || !(o->courier = wf_courier_new(opts->loop, opts->ca))) {
+        free(o);
+        return NULL;
+    }
+    o->o = *opts;
+    o->unread = true;
+    TAILQ_INIT(&o->jobs);
+    wf_arena_init_sure(&o->arena);
+    wf_reports_init(&o->reports, opts->port, opts->node, opts->metrics);
+    wf_outbox_metrics_init(&o->metric, opts->metrics, NULL);
+    wf_metric_set(o->metric.key, opts->key ? (double)strtoul(opts->key->fingerprint, NULL, 16) : 0);
+    return o;
+}
+
+void wf_sender_close(struct wf_sender *o)
+{
+    wf_courier_close(o->courier);
+    for (struct job *j = TAILQ_FIRST(&o->jobs), *next; j; j = next) {
+        next = TAILQ_NEXT(j, others);
+        free_job(j);
+    }
+    wf_reports_free(&o->reports);
+    wf_arena_free(&o->arena);
+    free(o);
+}

@@ -1,0 +1,179 @@
+# SPDX-License-Identifier: Apache-2.0
+"""The world outside: stand-ins that speak the providers' documented formats over HTTPS, a real mail server, and a
+program. Nodes reach the stand-ins through a proxy, which knows who asks and can cut a node off."""
+import base64
+import email
+import email.policy
+import hmac
+import http.server
+import json
+import logging
+import os
+import ssl
+import threading
+import types
+import urllib.parse
+import xml.etree.ElementTree
+
+from aiosmtpd.controller import Controller
+from aiosmtpd.smtp import AuthResult
+
+from . import certs, procs
+
+SECRET, ACCOUNT = "open-sesame-4711", "AC0123"
+PROGRAM = """#!/bin/sh
+[ "$WATCHFIRE_SECRET" = %s ] || exit 1
+printf '%%s\\n%%s' "$1" "$WATCHFIRE_PAGE_TEXT" >"$0.$$" && mv "$0.$$" "$0.$$.ran"
+""" % SECRET
+
+
+def _basic(header):
+    return base64.b64decode(header.split()[1]).decode().split(":")
+
+
+class _Handler(http.server.BaseHTTPRequestHandler):
+    def log_message(self, *args):
+        pass
+
+    def do_CONNECT(self):
+        self.world, self.node = self.server.world, _basic(self.headers["Proxy-Authorization"])[0]
+        try:
+            if self.node in self.world.cut_off:
+                return self.rfile.read()
+            self.wfile.write(b"HTTP/1.1 200 OK\r\n\r\n")
+            self.request = self.world.tls.wrap_socket(self.request, server_side=True)
+            self.setup()
+            self.handle_one_request()
+        except OSError:
+            pass  # the node has given up, or was killed
+
+    def do_POST(self):
+        self.body = self.rfile.read(int(self.headers["Content-Length"] or 0)).decode()
+        url = urllib.parse.urlsplit(self.path)
+        _, channel, self.provider, self.rest = url.path.split("/", 3)
+        is_json = "json" in self.headers.get("Content-Type", "")
+        self.fields = json.loads(self.body) if is_json else dict(urllib.parse.parse_qsl(self.body or url.query))
+        self.fault = None
+        answer = (200, getattr(self, channel)(self.fields))
+        if self.fault == "hang":
+            return self.rfile.read()
+        status, body = self.fault if isinstance(self.fault, tuple) else answer
+        body = (body if isinstance(body, str) else json.dumps(body)).encode()
+        self.wfile.write(b"HTTP/1.1 %d X\r\nContent-Length: %d\r\n\r\n%s" % (status, len(body), body))
+        if callable(self.fault):
+            self.fault()
+
+    do_GET = do_POST
+
+    def keep(self, to, text):
+        faults = self.world.faults.get(to)
+        self.fault = faults.pop(0) if faults else None
+        return self.world.keep(self.provider, to, text, self.fields, self.node, self.fault)
+
+    def webhook(self, f):
+        signed = dict(part.split("=") for part in self.headers["Watchfire-Signature"].split(","))
+        assert signed["v1"] == hmac.new(SECRET.encode(), (signed["t"] + "." + self.body).encode(), "sha256").hexdigest()
+        assert self.headers["Idempotency-Key"] == f["key"]
+        self.keep(f["to"], f["text"])
+        return ""
+
+    def slack(self, f):
+        assert (self.rest, self.headers["Authorization"]) == ("api/chat.postMessage", "Bearer " + SECRET)
+        self.keep(f["channel"], f["text"])
+        return {"ok": True}
+
+    def mattermost(self, f):
+        assert self.rest == "hooks/" + SECRET
+        self.keep(f["channel"], f["text"])
+        return "ok"
+
+    def ntfy(self, f):
+        assert (self.rest, self.headers["Authorization"]) == ("", "Bearer " + SECRET)
+        return {"id": self.keep(f["topic"], f["title"] + "\n" + f["message"])}
+
+    def pushover(self, f):
+        assert f["token"] == SECRET
+        if self.rest != "1/messages.json":
+            m = self.world.by_id[self.rest.removeprefix("1/receipts/").removesuffix(".json").removesuffix("/cancel")]
+            m.stopped |= self.command == "POST" and self.rest.endswith("/cancel.json")
+            return {"status": 1, "acknowledged": int(m.status == "acknowledged"), "expired": int(m.status == "expired")}
+        receipt = self.keep(f["user"], f["title"] + "\n" + f["message"])
+        if f.get("priority") != "2":
+            return {"status": 1}
+        assert int(f["retry"]) >= 30 and int(f["expire"]) <= 10800
+        return {"status": 1, "receipt": receipt}
+
+    def twilio(self, f, what, done, read):
+        assert _basic(self.headers["Authorization"]) == [ACCOUNT, SECRET]
+        sid = self.rest.removeprefix("2010-04-01/Accounts/%s/%s" % (ACCOUNT, what)).removesuffix(".json")
+        if not sid:
+            assert f["From"]
+            return {"sid": self.keep(f["To"], read()), "status": "queued"}
+        m = self.world.by_id[sid[1:]]
+        m.stopped |= f.get("Status") == "canceled"
+        return {"sid": sid[1:], "status": m.status or done, "error_code": 30003 if m.status == "undelivered" else None}
+
+    def sms(self, f):
+        return self.twilio(f, "Messages", "delivered", lambda: f["Body"])
+
+    def voice(self, f):
+        return self.twilio(f, "Calls", "completed",
+                           lambda: xml.etree.ElementTree.fromstring(f["Twiml"]).findtext(".//Say"))
+
+
+class World:
+    """faults[address] lists what happens to its next messages: "hang", an answer as (status, body), a function to call
+    after the answer, or the status that polls get. cut_off has the names of nodes without a way out."""
+
+    def __init__(self, folder):
+        authority = certs.Authority(os.path.join(folder, "outside"))
+        self.ca, self.programs = authority.ca, os.path.join(folder, "programs")
+        self.tls = ssl.SSLContext(ssl.PROTOCOL_TLS_SERVER)
+        self.tls.load_cert_chain(*authority.issue("provider"))
+        self.faults, self.cut_off, self.by_id = {}, set(), {}
+        self.proxy = http.server.ThreadingHTTPServer(("127.0.0.1", 0), _Handler)
+        self.proxy.world = self
+        self.proxy.socket.listen(128)
+        threading.Thread(target=self.proxy.serve_forever, daemon=True).start()
+        logging.getLogger("mail.log").setLevel(logging.ERROR)
+        self.mail = Controller(
+            self, "127.0.0.1", procs.free_ports(1)[0], ready_timeout=60, server_hostname="mail", tls_context=self.tls,
+            require_starttls=True, auth_required=True,
+            authenticator=lambda *args: AuthResult(success=args[-1] == (ACCOUNT.encode(), SECRET.encode())))
+        self.mail.start()
+        os.mkdir(self.programs)
+        with open(os.open(os.path.join(self.programs, "ring"), os.O_WRONLY | os.O_CREAT, 0o700), "w") as out:
+            out.write(PROGRAM)
+
+    def environment(self, node):
+        return ["env", "no_proxy=", "NO_PROXY=", "https_proxy=http://%s:x@127.0.0.1:%d" % (node, self.proxy.server_port)]
+
+    def provider(self, channel, name):
+        """(a Provider as JSON, its secret). The mail server's is called "email", the program's "exec"."""
+        url = "https://localhost/%s/%s/" % (channel, name)
+        phone = dict(url=url, account=ACCOUNT, sender="+15550000000")
+        fields = dict(email=dict(url="smtp://127.0.0.1:%d" % self.mail.port, account=ACCOUNT, sender="pager@example.org"),
+                      sms=phone, voice=phone, exec=dict(program="ring"), mattermost={}).get(channel, dict(url=url))
+        return (dict(fields, name=name, channel="CHANNEL_" + channel.upper()),
+                url + "hooks/" + SECRET if channel == "mattermost" else SECRET)
+
+    async def handle_DATA(self, server, session, envelope):
+        mail = email.message_from_bytes(envelope.content, policy=email.policy.strict)
+        for to in envelope.rcpt_tos:
+            self.keep("email", to, mail.get_content(), mail)
+        return "250 OK"
+
+    def keep(self, provider, to, text, fields=None, node=None, status=None):
+        name = os.urandom(8).hex()
+        self.by_id[name] = types.SimpleNamespace(provider=provider, to=to, text=text, fields=fields, node=node,
+                                                 status=status, stopped=False, taken=False)
+        return name
+
+    def messages(self):
+        """All that has arrived, oldest first."""
+        for entry in os.scandir(self.programs):
+            if entry.name.endswith(".ran"):
+                with open(entry.path, encoding="utf-8") as f:
+                    self.keep("exec", *f.read().split("\n", 1))
+                os.unlink(entry.path)
+        return list(self.by_id.values())

@@ -1,0 +1,203 @@
+// SPDX-License-Identifier: Apache-2.0
+#include "notify/courier.h"
+
+#include <poll.h>
+#include <string.h>
+#include <unistd.h>
+
+#include "base/limits.h"
+#include "check.h"
+
+enum { LONG_MS = 600000 };
+
+static uv_loop_t loop;
+static struct wf_courier *courier;
+static int server;
+static char http[64], smtp[64];
+static struct wf_dispatch_end last;
+static bool ended;
+
+static int begin(void **state)
+{
+    struct sockaddr_in at = {.sin_family = AF_INET, .sin_addr = {htonl(INADDR_LOOPBACK)}};
+    (void)state;
+    signal(SIGPIPE, SIG_IGN);
+    server = socket(AF_INET, SOCK_STREAM, 0);
+    assert_int_equal(bind(server, (struct sockaddr *)&at, sizeof at), 0);
+    assert_int_equal(listen(server, 8), 0);
+    getsockname(server, (struct sockaddr *)&at, &(socklen_t){sizeof at});
+    snprintf(http, sizeof http, "http://127.0.0.1:%d/", ntohs(at.sin_port));
+    snprintf(smtp, sizeof smtp, "smtp://127.0.0.1:%d/", ntohs(at.sin_port));
+    uv_loop_init(&loop);
+    courier = wf_courier_new(&loop, NULL);
+    return 0;
+}
+
+static int end(void **state)
+{
+    (void)state;
+    wf_courier_close(courier);
+    close(server);
+    uv_run(&loop, UV_RUN_DEFAULT);
+    return uv_loop_close(&loop);
+}
+
+static void on_done(void *ctx, const struct wf_dispatch_end *e)
+{
+    (void)ctx;
+    last = *e;
+    ended = true;
+}
+
+static struct wf_trip *start(struct wf_dispatch e, unsigned ms)
+{
+    ended = false;
+    return wf_courier_send(courier, &e, ms, on_done, NULL);
+}
+
+static void finish(void)
+{
+    while (!ended) {
+        uv_run(&loop, UV_RUN_NOWAIT);
+        uv_sleep(1);
+    }
+}
+
+static int readable(int fd)
+{
+    while (poll(&(struct pollfd){.fd = fd, .events = POLLIN}, 1, 1) < 1)
+        uv_run(&loop, UV_RUN_NOWAIT);
+    return fd;
+}
+
+static void answer(int fd, const char *text)
+{
+    char heard[4096];
+    assert_true(read(readable(fd), heard, sizeof heard) > 0);
+    assert_int_equal(write(fd, text, strlen(text)), strlen(text));
+}
+
+static int serve(const char *text)
+{
+    start((struct wf_dispatch){.url = http, .body = "page"}, LONG_MS);
+    int fd = accept(readable(server), NULL, NULL);
+    answer(fd, text);
+    return fd;
+}
+
+static void a_redirect_is_not_followed(void **state)
+{
+    (void)state;
+    int fd = serve("HTTP/1.1 307 Go\r\nLocation: http://127.0.0.1:1/\r\nContent-Length: 0\r\n\r\n");
+    finish();
+    assert_int_equal(last.status, 307);
+    close(fd);
+}
+
+static void an_endless_answer_is_cut(void **state)
+{
+    (void)state;
+    static const char more[8192];
+    int fd = serve("HTTP/1.1 200 OK\r\n\r\n");
+    for (; !ended; uv_run(&loop, UV_RUN_NOWAIT))
+        send(fd, more, sizeof more, MSG_DONTWAIT);
+    assert_true(last.status == 200 && last.body.len <= WF_PROVIDER_ANSWER_MAX);
+    close(fd);
+}
+
+static void it_knows_whether_the_message_has_left(void **state)
+{
+    (void)state;
+    const char *const nowhere[] = {"http://127.0.0.1:1/", "file:///etc/passwd", smtp, http + 7};
+    close(serve(""));
+    finish();
+    assert_true(last.left && last.failure);
+    for (size_t i = 0; i < sizeof nowhere / sizeof *nowhere; i++) {
+        start((struct wf_dispatch){.url = nowhere[i]}, LONG_MS);
+        finish();
+        assert_true(!last.left && last.failure);
+    }
+    wf_trip_call_off(start((struct wf_dispatch){.url = http}, LONG_MS));
+    finish();
+    assert_true(!last.left && last.failure);
+    start((struct wf_dispatch){.url = http}, 50);
+    finish();
+    assert_non_null(strstr(last.failure, "in time"));
+}
+
+static int greet(const char *user)
+{
+    start((struct wf_dispatch){WF_DISPATCH_MAIL, smtp, user, user, "page\r\n", .from = "a@b",
+                               .to = "c@d"},
+          LONG_MS);
+    int fd = accept(readable(server), NULL, NULL);
+    assert_int_equal(write(fd, "220 x\r\n", 7), 7);
+    answer(fd, "250-x\r\n250 AUTH PLAIN\r\n");
+    return fd;
+}
+
+static void no_password_goes_without_tls(void **state)
+{
+    (void)state;
+    int fd = greet("ada");
+    shutdown(fd, SHUT_WR);
+    finish();
+    assert_true(!last.left && strstr(last.failure, "STARTTLS"));
+    close(fd);
+}
+
+static void a_mail_server_that_hangs_holds_up_nothing(void **state)
+{
+    (void)state;
+    int fd = greet(NULL);
+    answer(fd, "250 from\r\n");
+    answer(fd, "250 to\r\n");
+    answer(fd, "354 go on\r\n");
+    answer(fd, "");
+    close(serve("HTTP/1.1 204 OK\r\n\r\n"));
+    finish();
+    assert_int_equal(last.status, 204);
+    ended = false;
+    assert_int_equal(write(fd, "250 x\r\n", 7), 7); // and QUIT gets no answer
+    finish();
+    assert_int_equal(last.status, 250);
+    close(fd);
+}
+
+static void run(const char *shell, const char *script, unsigned ms)
+{
+    start((struct wf_dispatch){WF_DISPATCH_PROGRAM, .argv = {shell, "-c", script}, .env = {"N=7"}},
+          ms);
+}
+
+static void a_program_gets_nothing_of_ours_and_is_ended(void **state)
+{
+    (void)state;
+    char script[80];
+    snprintf(script, sizeof script, "[ -z \"$HOME\" ] && [ ! -e /dev/fd/%d ] && exit $N", server);
+    run("/bin/sh", script, LONG_MS);
+    finish();
+    assert_int_equal(last.status, 7);
+    run("/bin/no-such-program", "", LONG_MS);
+    finish();
+    assert_true(!last.left && last.failure);
+    run("/bin/sh", "/bin/sleep 1000", 50);
+    finish();
+    assert_true(last.left && last.failure);
+    run("/bin/sh", "/bin/sleep 1000", LONG_MS); // closing ends these two
+    start((struct wf_dispatch){.url = http}, LONG_MS);
+    readable(server);
+}
+
+int main(void)
+{
+    const struct CMUnitTest tests[] = {
+        cmocka_unit_test_setup_teardown(a_redirect_is_not_followed, begin, end),
+        cmocka_unit_test_setup_teardown(an_endless_answer_is_cut, begin, end),
+        cmocka_unit_test_setup_teardown(it_knows_whether_the_message_has_left, begin, end),
+        cmocka_unit_test_setup_teardown(no_password_goes_without_tls, begin, end),
+        cmocka_unit_test_setup_teardown(a_mail_server_that_hangs_holds_up_nothing, begin, end),
+        cmocka_unit_test_setup_teardown(a_program_gets_nothing_of_ours_and_is_ended, begin, end),
+    };
+    return cmocka_run_group_tests(tests, NULL, NULL);
+}

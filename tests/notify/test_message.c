@@ -1,0 +1,136 @@
+// SPDX-License-Identifier: Apache-2.0
+#include "notify/message.h"
+
+#include <string.h>
+
+#include "check.h"
+#include "notify/gsm.h"
+#include "sample.h"
+
+static struct wf_arena a;
+static struct sample s;
+
+static int begin(void **state)
+{
+    (void)state;
+    wf_arena_init_sure(&a);
+    sample_init(&s, WF__CHANNEL__SMS);
+    return 0;
+}
+
+static int end(void **state)
+{
+    (void)state;
+    wf_arena_free(&a);
+    return 0;
+}
+
+#define TITLE "ALT-4 runtime, error: disk full"
+#define LINK  "https://page.example.org/a/7-0123456789abcdef"
+
+static struct wf_wording words(void)
+{
+    return wf_message_words(&a, &s.d, LINK);
+}
+
+static const char *sms(void)
+{
+    return wf_message_sms(&a, &s.d, LINK);
+}
+
+static void a_page_says_what_why_and_how(void **state)
+{
+    (void)state;
+    assert_string_equal(words().title, TITLE);
+    assert_string_equal(words().text, "Why you: step 1\nAcknowledge: " LINK "\nRunbook: none");
+    assert_non_null(strstr(wf_message_words(&a, &s.d, "").text, "watchfire alert ack ALT-4"));
+    s.signal.summary = "a\nb\u2028c";
+    s.attempt.repeat = true;
+    assert_string_equal(words().title, "(may be a repeat) ALT-4 runtime, error: a b c");
+}
+
+static void behaviour_3_no_summary_rings_and_says_so(void **state)
+{
+    (void)state;
+    s.signal.summary = "";
+    assert_true(words().urgent);
+    assert_non_null(strstr(wf_message_speech(&a, &s.d, true), "no summary"));
+}
+
+static void behaviour_4_links_and_codes_follow_the_country(void **state)
+{
+    (void)state;
+    s.signal.runbook_url = "https://r";
+    assert_string_equal(
+        sms(), TITLE "\n" LINK "\nReply 3a ack, 3c close, 3e escalate\nstep 1\nRunbook: https://r");
+    s.d.address = "+915551230100";
+    assert_string_equal(sms(), TITLE "\n" LINK "\nstep 1\nRunbook: https://r");
+    s.d.address = "+865551230100";
+    assert_string_equal(sms(), TITLE "\nstep 1");
+    s.d.address = "+15551230100";
+    s.provider.one_way = true;
+    assert_null(strstr(sms(), "Reply"));
+}
+
+static void a_long_sms_loses_code_then_link_then_its_end(void **state)
+{
+    (void)state;
+    s.signal.summary = wf_arena_printf(&a, "%080d", 1);
+    assert_true(strstr(sms(), LINK) && !strstr(sms(), "Reply"));
+    s.signal.summary = wf_arena_printf(&a, "%0120d", 1);
+    assert_true(!strstr(sms(), "http") && strstr(sms(), s.signal.summary));
+    s.signal.summary = wf_arena_printf(&a, "%0500d", 1);
+    assert_int_equal(strlen(sms()), WF_SMS_SEPTETS);
+}
+
+static void other_characters_are_mapped(void **state)
+{
+    (void)state;
+    assert_string_equal(wf_gsm_text(&a, "Łódź — “über” `x` 🔥", 160), "Lodz - \"über\" 'x' ?");
+    assert_string_equal(wf_gsm_text(&a, "€{}", 5), "€{");
+}
+
+static void bundles_count(void **state)
+{
+    (void)state;
+    s.page.alerts = 6;
+    assert_string_equal(words().title, "runtime: 6 unacknowledged. ALT-4, error: disk full");
+    s.page.services = 4;
+    assert_string_equal(words().title, "4 services: 6 unacknowledged. " TITLE);
+}
+
+static void a_call_by_hand_asks_who_comes(void **state)
+{
+    (void)state;
+    s.alert.service = "";
+    s.alert.incident_id = "INC-2";
+    assert_string_equal(words().title, "ALT-4 You are called to INC-2: disk full");
+    assert_string_equal(words().button, "Coming");
+    assert_non_null(strstr(sms(), "3a coming, 3e no"));
+}
+
+static void a_voice_names_keys_that_work_and_spells_codes(void **state)
+{
+    (void)state;
+    assert_non_null(strstr(wf_message_speech(&a, &s.d, true), "4 to acknowledge"));
+    assert_null(strstr(wf_message_speech(&a, &s.d, false), "ress"));
+    s.page.kind = WF__PAGE_KIND__CODE;
+    s.page.text = "Code 123456 for con-7";
+    assert_non_null(strstr(wf_message_speech(&a, &s.d, false), "Code 1, 2, 3, 4, 5, 6."));
+    assert_string_equal(words().link, "");
+}
+
+int main(void)
+{
+    const struct CMUnitTest tests[] = {
+        cmocka_unit_test_setup_teardown(a_page_says_what_why_and_how, begin, end),
+        cmocka_unit_test_setup_teardown(behaviour_3_no_summary_rings_and_says_so, begin, end),
+        cmocka_unit_test_setup_teardown(behaviour_4_links_and_codes_follow_the_country, begin, end),
+        cmocka_unit_test_setup_teardown(a_long_sms_loses_code_then_link_then_its_end, begin, end),
+        cmocka_unit_test_setup_teardown(other_characters_are_mapped, begin, end),
+        cmocka_unit_test_setup_teardown(bundles_count, begin, end),
+        cmocka_unit_test_setup_teardown(a_call_by_hand_asks_who_comes, begin, end),
+        cmocka_unit_test_setup_teardown(a_voice_names_keys_that_work_and_spells_codes, begin, end),
+    };
+    return cmocka_run_group_tests(tests, NULL, NULL);
+}
