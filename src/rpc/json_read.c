@@ -1,13 +1,11 @@
 // SPDX-License-Identifier: Apache-2.0
 // Reads JSON. jansson parses the text (strict UTF-8, no NUL, no duplicate keys); this file converts
-// the tree to a message. The tree is in memory with a limit, because "[{},{},...]" takes 71 times
-// its size.
+// the tree to a message.
 #include <errno.h>
 #include <float.h>
 #include <jansson.h>
 #include <limits.h>
 #include <math.h>
-#include <pthread.h>
 #include <stdio.h>
 #include <stdlib.h>
 #include <string.h>
@@ -18,6 +16,7 @@
 #include "rpc/base64.h"
 #include "rpc/json.h"
 #include "rpc/json_time.h"
+#include "rpc/json_tree.h"
 
 // One step of the path to the current value. Lives on the stack of the recursive conversion.
 struct step {
@@ -34,33 +33,6 @@ struct reader {
 
 static int read_message(struct reader *r, const struct wf_type *t, const json_t *j,
                         const struct step *at, ProtobufCMessage **out);
-
-// --- jansson's memory ---------------------------------------------------------------------------
-
-// The memory of the parse that runs on this thread; NULL if none runs.
-static _Thread_local struct wf_arena *parsing;
-static _Thread_local bool parsing_failed;
-static pthread_once_t once = PTHREAD_ONCE_INIT;
-
-static void *tree_alloc(size_t n)
-{
-    if (!parsing)
-        return malloc(n);
-    void *p = wf_arena_alloc(parsing, n);
-    parsing_failed = parsing_failed || !p;
-    return p;
-}
-
-static void tree_free(void *p)
-{
-    if (!parsing)
-        free(p);
-}
-
-static void set_allocator(void)
-{
-    json_set_alloc_funcs(tree_alloc, tree_free);
-}
 
 // --- errors -------------------------------------------------------------------------------------
 
@@ -393,10 +365,10 @@ static int read_key(struct reader *r, const struct wf_field *f, const char *key,
         *(char **)out = wf_arena_copy(r->a, key, strlen(key));
         return *(char **)out != NULL ? WF_OK : no_memory(r);
     }
-    parsing = r->a;
     json_t *j = json_string(key);
-    parsing = NULL;
-    return j ? read_number(r, f->c->type, j, at, out) : no_memory(r);
+    int rc = j ? read_number(r, f->c->type, j, at, out) : no_memory(r);
+    json_decref(j);
+    return rc;
 }
 
 static int read_map(struct reader *r, const struct wf_field *f, const json_t *j,
@@ -573,17 +545,15 @@ int wf_json_read(const struct wf_schema *s, const ProtobufCMessageDescriptor *d,
     struct wf_arena tree;
     json_error_t e;
 
-    WF_ASSERT(t && !parsing);
-    pthread_once(&once, set_allocator);
+    WF_ASSERT(t);
     if (len > WF_JSON_MAX)
         return wf_fail_reason(err, WF_RESOURCE_EXHAUSTED, WF_WHY_TOO_LONG,
                               "JSON of %zu bytes, at most %d are taken", len, WF_JSON_MAX);
     wf_arena_init(&tree, WF_JSON_MEMORY_MAX);
-    parsing = &tree;
-    parsing_failed = false;
-    json_t *j = json_loadb(text, len, JSON_REJECT_DUPLICATES | JSON_DECODE_ANY, &e);
-    parsing = NULL;
-    int rc = j ? read_message(&r, t, j, &root, out) : parse_failed(&e, parsing_failed, err);
+    json_t *j;
+    int rc = wf_json_tree(text, len, JSON_REJECT_DUPLICATES | JSON_DECODE_ANY, &tree, &j, &e);
+    rc =
+        j ? read_message(&r, t, j, &root, out) : parse_failed(&e, rc == WF_RESOURCE_EXHAUSTED, err);
     wf_arena_reset(&tree); // also frees the tree
     return rc;
 }
