@@ -205,6 +205,48 @@ void peers_follow_configuration(struct wf_node *n)
 
 // --- age ---------------------------------------------------------------------------------------
 
+static int descending(const void *a, const void *b)
+{
+    uint64_t x = *(const uint64_t *)a, y = *(const uint64_t *)b;
+
+    return x < y ? 1 : x > y ? -1 : 0;
+}
+
+// Returns when a majority last answered this leader. Its state was current then.
+// Returns 0 if this node does not lead, or is not established yet.
+static uint64_t leader_fresh(const struct wf_node *n)
+{
+    const struct raft_configuration *c = wf_raft_configuration(node_raft(n));
+    uint64_t at[WF_MEMBERS_MAX];
+    unsigned k = 0;
+
+    if (!node_leads(n) || !wf_guard_established(n->guard))
+        return 0;
+    for (unsigned i = 0; i < c->n && k < WF_MEMBERS_MAX; i++) {
+        const struct peer *p;
+
+        if (c->servers[i].role != RAFT_VOTER)
+            continue;
+        p = peer_get(n, c->servers[i].id);
+        if (c->servers[i].id == n->opts.id)
+            at[k++] = node_now_ms(n);
+        else
+            at[k++] = p && p->answer_term == wf_raft_term(node_raft(n)) ? p->answer_ms : 0;
+    }
+    if (k == 0)
+        return 0;
+    qsort(at, k, sizeof at[0], descending);
+    return at[k / 2];
+}
+
+// Returns the same, also of an earlier term: a leader that has lost its majority steps down.
+static uint64_t last_led(const struct wf_node *n)
+{
+    uint64_t at = leader_fresh(n);
+
+    return at > n->peers->answered_ms ? at : n->peers->answered_ms;
+}
+
 void peers_note_append(struct wf_node *n, const struct wf_msg_append *m)
 {
     if (m->term < wf_raft_term(node_raft(n)))
@@ -236,6 +278,7 @@ void peers_note_answer(struct wf_node *n, struct peer *p, const struct wf_msg_ap
 
     p->answer_ms = now;
     p->answer_term = m->term;
+    n->peers->answered_ms = last_led(n);
     if (!denies(n, p, m)) {
         p->denies_ms = 0;
     } else if (p->denies_ms == 0) {
@@ -261,43 +304,12 @@ void peers_note_applied(struct wf_node *n)
     }
 }
 
-static int descending(const void *a, const void *b)
-{
-    uint64_t x = *(const uint64_t *)a, y = *(const uint64_t *)b;
-
-    return x < y ? 1 : x > y ? -1 : 0;
-}
-
-// Returns when a majority last answered this leader. Its state was current then.
-static uint64_t leader_fresh(const struct wf_node *n)
-{
-    const struct raft_configuration *c = wf_raft_configuration(node_raft(n));
-    uint64_t at[WF_MEMBERS_MAX];
-    unsigned k = 0;
-
-    for (unsigned i = 0; i < c->n && k < WF_MEMBERS_MAX; i++) {
-        const struct peer *p;
-
-        if (c->servers[i].role != RAFT_VOTER)
-            continue;
-        p = peer_get(n, c->servers[i].id);
-        if (c->servers[i].id == n->opts.id)
-            at[k++] = node_now_ms(n);
-        else
-            at[k++] = p && p->answer_term == wf_raft_term(node_raft(n)) ? p->answer_ms : 0;
-    }
-    if (k == 0)
-        return 0;
-    qsort(at, k, sizeof at[0], descending);
-    return at[k / 2];
-}
-
 int64_t wf_node_age_ms(const struct wf_node *n)
 {
-    uint64_t fresh = n->peers->fresh_ms;
+    uint64_t fresh = last_led(n);
 
-    if (node_leads(n) && wf_guard_established(n->guard) && leader_fresh(n) > fresh)
-        fresh = leader_fresh(n);
+    if (fresh < n->peers->fresh_ms)
+        fresh = n->peers->fresh_ms;
     return fresh != 0 ? (int64_t)(node_now_ms(n) - fresh) : -1;
 }
 

@@ -57,8 +57,9 @@ struct peers {
     unsigned n_places;
     uint64_t configuration_seen, roll_seen; // the membership last given to the net
     const void *configuration_servers;
-    uint64_t status_ms; // when we last told our status to all members
-    uint64_t fresh_ms;  // when this state was last known to be current; 0: never
+    uint64_t status_ms;   // when we last told our status to all members
+    uint64_t fresh_ms;    // when this state was last known to be current; 0: never
+    uint64_t answered_ms; // when a majority last answered this node as its leader; 0: never
     uint64_t heard_commit, heard_commit_ms;
 
     // roll.c

@@ -63,9 +63,23 @@ with Cluster() as c:
     step("kill -9 the leader, %s" % leader.name)
     leader.process.kill()
     rest = c.others(leader)
-    for i in range(20):
+    for i in range(10):
         write(c, rest, "after-%d" % i)
-    step("restart it: it catches up")
+
+    step("a leader that is left alone counts the age of its state from its last majority, not from its election")
+    alone = c.leader()
+    other = rest[0] if rest[0] is not alone else rest[1]
+    before = time.monotonic()
+    for i in range(10, 20):
+        write(c, [alone], "after-%d" % i)
+    other.process.kill()
+    wait_for("the leader to step down", lambda: not c.ready(alone))
+    age = get_incident(c, alone, True).message(15).message(4)
+    age, since = age.int(1) + age.int(2) / 1e9, time.monotonic() - before
+    check(age <= since, "it says %.3f s, and has written within %.3f s" % (age, since))
+    c.start_node(other)
+
+    step("restart the first: it catches up")
     c.start_node(leader)
     c.wait()
     c.settle()
