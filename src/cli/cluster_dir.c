@@ -147,14 +147,18 @@ static bool is_own(const char *line)
 // Copy lines unchanged, except for the backup key, which is replaced by the current one.
 static void put_lines(struct wf_buf *b, const char *text, size_t len, const char *backup_key)
 {
-    const char *key = memmem(text, len, "age1", 4);
-    size_t before = key ? (size_t)(key - text) : len;
-    wf_buf_append(b, text, before);
-    if (!key)
-        return;
-    wf_buf_puts(b, backup_key);
-    before += strspn(key, "abcdefghijklmnopqrstuvwxyz0123456789");
-    wf_buf_append(b, text + before, len - before);
+    enum { KEY_LENGTH = 62 }; // tells a key from a word such as "storage1"
+    const char *end = text + len;
+    for (const char *at = text; (at = memmem(at, (size_t)(end - at), "age1", 4));) {
+        size_t n = strspn(at, "abcdefghijklmnopqrstuvwxyz0123456789");
+        if (n == KEY_LENGTH) {
+            wf_buf_append(b, text, (size_t)(at - text));
+            wf_buf_puts(b, backup_key);
+            text = at + n;
+        }
+        at += n;
+    }
+    wf_buf_append(b, text, (size_t)(end - text));
 }
 
 // Copy the sections that are the same for all nodes, each with the comments before it.

@@ -84,18 +84,19 @@ static void settings_go_to_the_successor(void **state)
     strcpy(d.cluster.backup_key, "age1new");
     assert_int_equal(wf_cluster_dir_begin(&d), WF_OK);
     assert_int_equal(wf_cluster_dir_node(&d, &m, NULL), WF_OK);
-    write_file("nodes/fra-1/watchfired.yaml", "# who\n"
-                                              "node: {name: \"fra-1\"}\n"
-                                              "bootstrap:\n"
-                                              "  members: []\n"
-                                              "data_dir: /srv/watchfire\n"
-                                              "# off site\n"
-                                              "backup:\n"
-                                              "  key: \"age1old\" # ours\n"
-                                              "# not here\n"
-                                              "  folder: /mnt/backups\n"
-                                              "join: {}\n"
-                                              "raft: {heartbeat_ms: 50}");
+    write_file("nodes/fra-1/watchfired.yaml",
+               "# who\n"
+               "node: {name: \"fra-1\"}\n"
+               "bootstrap:\n"
+               "  members: []\n"
+               "data_dir: /srv/watchfire\n"
+               "# off site\n"
+               "backup:\n"
+               "  key: \"age17kr7u3vept8ngw5lw3c46tv6wprptr6p6ge4rp9243jyyzmlwuss9hftd4\" # ours\n"
+               "# not here\n"
+               "  folder: /mnt/storage1/age1\n"
+               "join: {}\n"
+               "raft: {heartbeat_ms: 50}");
     assert_int_equal(wf_cluster_dir_node(&d, &next, "fra-1"), WF_OK);
     snprintf(full, sizeof full, "%s/nodes/fra-2/watchfired.yaml", path);
     wf_buf_init(&text, 64 * 1024);
@@ -106,7 +107,7 @@ static void settings_go_to_the_successor(void **state)
                               "backup:\n"
                               "  key: \"age1new\" # ours\n"
                               "# not here\n"
-                              "  folder: /mnt/backups\n"
+                              "  folder: /mnt/storage1/age1\n"
                               "raft: {heartbeat_ms: 50}"));
     assert_null(strstr(s, "fra-1"));
     assert_null(strstr(s, "bootstrap"));
