@@ -227,7 +227,7 @@ int wf_cluster_dir_node(struct wf_cluster_dir *d, const struct wf_cluster_member
         wf_buf_printf(&b,
                       "data_dir: /var/lib/watchfire\nuser: watchfire\n"
                       "# Of this node's own backups; docs/backups.md says where they go.\n"
-                      "backup: {key: \"%s\"}\n"
+                      "backup:\n  key: \"%s\"\n"
                       "log: {level: info, format: logfmt}\n",
                       d->cluster.backup_key);
     rc = put_file(d, sub, "watchfired.yaml", &b, 0644);

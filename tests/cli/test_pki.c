@@ -110,6 +110,7 @@ static void a_fresh_cluster_is_complete(void **state)
     assert_string_equal(c.name, "acme");
     assert_int_equal(strlen(c.id), 32);
     assert_true(holds("nodes/syd-1/watchfired.yaml", c.backup_key));
+    assert_true(holds("nodes/syd-1/watchfired.yaml", "  key: \"age1")); // as in backups.md
     assert_int_equal(c.n_members, 3);
     assert_string_equal(c.members[2].address, "[::1]:7413");
 }
