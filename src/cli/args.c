@@ -93,9 +93,43 @@ static int add_value(struct parser *ps, const struct wf_cli_param *p, const char
     return wf_cli_args_add(ps->out, p, text, ps->err);
 }
 
+static const struct wf_cli_param *skip_flags(const struct wf_cli_param *p)
+{
+    while (p && p->name && p->flag)
+        p++;
+    return p && p->name ? p : NULL;
+}
+
+static void choose(struct parser *ps, const struct wf_cli_command *c)
+{
+    ps->out->command = c;
+    ps->positional = skip_flags(c->params);
+}
+
+// "watchfire oncall" is "watchfire oncall now".
+static const struct wf_cli_command *alone(const char *noun)
+{
+    const struct wf_cli_command *c;
+    for (size_t i = 0; (c = wf_cli_command_at(i)); i++)
+        if ((c->traits & WF_CLI_ALONE) && strcmp(c->noun, noun) == 0)
+            return c;
+    return NULL;
+}
+
 static const struct wf_cli_param *own_params(const struct parser *ps)
 {
     return ps->out->command ? ps->out->command->params : NULL;
+}
+
+// Choose what the noun does alone, for a flag that stands in the place of a verb. Returns false if
+// there is no such command.
+static bool choose_alone(struct parser *ps)
+{
+    const struct wf_cli_command *c =
+        ps->out->noun && !ps->out->command ? alone(ps->out->noun) : NULL;
+    if (c)
+        choose(ps, c);
+    return c != NULL;
 }
 
 // Take the value of a flag: the rest of the same word, or the next word.
@@ -117,6 +151,8 @@ static int take_long(struct parser *ps, const char *word)
     const struct wf_cli_param *p = long_flag(own_params(ps), word, len);
     if (!p)
         p = long_flag(wf_cli_global_flags, word, len);
+    if (!p && choose_alone(ps))
+        p = long_flag(own_params(ps), word, len);
     if (!p)
         return wf_fail(ps->err, WF_INVALID_ARGUMENT, "unknown flag --%.*s", (int)len, word);
     return take_value(ps, p, word[len] ? word + len + 1 : NULL);
@@ -129,6 +165,8 @@ static int take_short(struct parser *ps, const char *letters)
         const struct wf_cli_param *p = short_flag(own_params(ps), *letters);
         if (!p)
             p = short_flag(wf_cli_global_flags, *letters);
+        if (!p && choose_alone(ps))
+            p = short_flag(own_params(ps), *letters);
         if (!p)
             return wf_fail(ps->err, WF_INVALID_ARGUMENT, "unknown flag -%c", *letters);
         bool last = p->kind != WF_PARAM_BOOL;
@@ -140,19 +178,6 @@ static int take_short(struct parser *ps, const char *letters)
 }
 
 // --- words ---------------------------------------------------------------------------------------
-
-static const struct wf_cli_param *skip_flags(const struct wf_cli_param *p)
-{
-    while (p && p->name && p->flag)
-        p++;
-    return p && p->name ? p : NULL;
-}
-
-static void choose(struct parser *ps, const struct wf_cli_command *c)
-{
-    ps->out->command = c;
-    ps->positional = skip_flags(c->params);
-}
 
 static int unknown_verb(struct parser *ps, const char *noun, const char *verb)
 {
@@ -308,16 +333,6 @@ static int parse_words(struct parser *ps)
             rc = take_word(ps, word);
     }
     return rc;
-}
-
-// "watchfire oncall" is "watchfire oncall now".
-static const struct wf_cli_command *alone(const char *noun)
-{
-    const struct wf_cli_command *c;
-    for (size_t i = 0; (c = wf_cli_command_at(i)); i++)
-        if ((c->traits & WF_CLI_ALONE) && strcmp(c->noun, noun) == 0)
-            return c;
-    return NULL;
 }
 
 int wf_cli_args_parse(struct wf_cli_args *out, int argc, char *const argv[], struct wf_err *err)

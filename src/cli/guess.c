@@ -168,6 +168,10 @@ static void guess_verb(struct guess *g, const char *noun, const char *word)
             else if (is_typo(word, c->verb))
                 consider(g, c->verb, true);
         }
+    // A word that is like no verb may be meant for what the noun does alone: "oncall ops".
+    for (size_t i = 0; !g->whole && g->shown == 0 && (c = wf_cli_command_at(i)); i++)
+        if (strcmp(c->noun, noun) == 0 && (c->traits & WF_CLI_ALONE))
+            consider(g, c->verb, false);
 }
 
 bool wf_cli_guess(FILE *out, int argc, char *const argv[], int at)

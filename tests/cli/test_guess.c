@@ -53,6 +53,8 @@ static void first_guesses_get_the_line_to_paste(void **state)
                              "  watchfire sitrep show 2\n"
                              "  watchfire sitrep post 2\n");
     assert_meant("task 2 restart it", "  watchfire task add 2 restart it\n");
+    assert_meant("oncall ops", "  watchfire oncall now ops\n");
+    assert_meant("oncall giv", "  watchfire oncall give\n");
     assert_meant("incidnet list", "  watchfire incident list\n");
     assert_meant("incident lst", "  watchfire incident list\n");
     assert_meant("--timeout 5s resolve", "  watchfire --timeout 5s incident resolve\n");

@@ -103,6 +103,9 @@ static void the_noun_alone_tells_who_is_on_call(void **state)
     (void)state;
     assert_int_equal(RUN(NULL, "oncall"), WF_CLI_EXIT_OK);
     assert_non_null(strstr(out, "nobody"));
+    assert_int_equal(RUN(NULL, "oncall", "--stale"), WF_CLI_EXIT_OK);
+    assert_int_equal(RUN(NULL, "oncall", "-n", "1", "--at", "8h"), WF_CLI_EXIT_OK);
+    assert_int_equal(RUN(NULL, "oncall", "--json", "now", "ops"), WF_CLI_EXIT_OK);
     assert_int_equal(RUN(NULL, "oncall", "--help"), WF_CLI_EXIT_OK);
     assert_non_null(strstr(out, "take"));
     assert_int_equal(RUN(NULL, "schedule"), WF_CLI_EXIT_USAGE); // as other nouns
