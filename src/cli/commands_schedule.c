@@ -9,11 +9,11 @@
 #define FROM_FLAG                                                                                  \
     FLAG("from", 0, "starts_at", WHEN, "from then on: 18:00, 8h, 2026-12-24T18:00 (now)")
 // One layer, of the schedule or of its temporary rules. Schedules with several are written through
-// the API.
-#define LAYER_FLAGS(of)                                                                            \
-    FLAG("every", 0, of ".unit", ENUM, "how long a turn is"),                                      \
+// the API. TURN is NEED_FLAG for a new schedule, else FLAG.
+#define LAYER_FLAGS(of, TURN)                                                                      \
+    TURN("every", 0, of ".unit", ENUM, "how long a turn is"),                                      \
         FLAG("turn", 0, of ".length", NUMBER, "so many of them (1)"),                              \
-        FLAG("since", 0, of ".first_handover", STRING,                                             \
+        TURN("since", 0, of ".first_handover", STRING,                                             \
              "first hand-over, local time there: 2026-12-07T09:00"),                               \
         FLAG("starts", 0, of ".hours.starts", STRING, "only from that time of day on: 22:00"),     \
         FLAG("ends", 0, of ".hours.ends", STRING, "until that one: 06:00"),                        \
@@ -56,7 +56,7 @@ static const struct wf_cli_command commands[] = {
                 NEED_FLAG("zone", 'z', "schedule.time_zone", STRING, "\"Europe/Prague\""),
                 NEED_FLAG("user", 'u', "schedule.layers.users", LIST, "who takes turns, in order"),
                 FLAG("manager", 'm', "schedule.manager", STRING, "who answers for it (you)"),
-                LAYER_FLAGS("schedule.layers"), DISPLAY_FLAG),
+                LAYER_FLAGS("schedule.layers", NEED_FLAG), DISPLAY_FLAG),
      .view = "schedule",
      .id = "schedule.name",
      .done = "{schedule.name} is there; {schedule.manager} manages it",
@@ -71,7 +71,7 @@ static const struct wf_cli_command commands[] = {
                       FLAG("zone", 'z', "schedule.time_zone", STRING, "\"Europe/Prague\""),
                       FLAG("user", 'u', "schedule.layers.users", LIST, "all who take turns"),
                       FLAG("manager", 'm', "schedule.manager", STRING, "who answers for it"),
-                      LAYER_FLAGS("schedule.layers"), DISPLAY_FLAG),
+                      LAYER_FLAGS("schedule.layers", FLAG), DISPLAY_FLAG),
      .view = "schedule",
      .id = "schedule.name",
      .done = "Updated {schedule.name}",
@@ -86,7 +86,7 @@ static const struct wf_cli_command commands[] = {
          NEED_FLAG("from", 0, "schedule.temporary.starts_at", WHEN, "from then on: 18:00, 8h"),
          NEED_FLAG("until", 0, "schedule.temporary.ends_at", WHEN, "until then"),
          FLAG("user", 'u', "schedule.temporary.layers.users", LIST, "who takes turns"),
-         LAYER_FLAGS("schedule.temporary.layers")),
+         LAYER_FLAGS("schedule.temporary.layers", FLAG)),
      .view = "schedule",
      .id = "schedule.name",
      .done = "{schedule.name} has other rules from {schedule.temporary.starts_at} until "

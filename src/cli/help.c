@@ -101,18 +101,23 @@ static void put_param(FILE *out, const struct wf_cli_command *c, const struct wf
 
 void wf_help_usage(FILE *out, const struct wf_cli_command *c)
 {
-    fprintf(out, "watchfire %s%s%s", c->noun, c->verb ? " " : "", c->verb ? c->verb : "");
+    struct wf_buf line;
+    wf_buf_init(&line, NAMES_MAX);
+    wf_buf_printf(&line, "watchfire %s%s%s", c->noun, c->verb ? " " : "", c->verb ? c->verb : "");
     bool flags = false;
     for (const struct wf_cli_param *p = c->params; p->name; p++) {
         if (p->flag && p->required)
-            fprintf(out, " --%s %s", p->name, value_name(p));
+            wf_buf_printf(&line, " --%s %s", p->name, value_name(p));
         else if (!p->flag)
-            fprintf(out, p->required ? " %s%s" : " [%s%s]", p->name,
-                    p->kind == WF_PARAM_TEXT || p->kind == WF_PARAM_REST ? "..." : "");
+            wf_buf_printf(&line, p->required ? " %s%s" : " [%s%s]", p->name,
+                          p->kind == WF_PARAM_TEXT || p->kind == WF_PARAM_REST ? "..." : "");
         else
             flags = true;
     }
-    fputs(flags ? " [flags]\n" : "\n", out);
+    wf_buf_puts(&line, flags ? " [flags]" : "");
+    const char *s = wf_buf_cstr(&line);
+    wf_wrap_print(out, s ? s : "", sizeof "Usage: " - 1, LINE_WIDTH);
+    wf_buf_free(&line);
 }
 
 static void help_command(FILE *out, const struct wf_cli_command *c)

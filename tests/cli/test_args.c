@@ -224,9 +224,25 @@ static void flags_do_not_clash(void **state)
                 }
 }
 
+static void a_new_schedule_needs_its_turns(void **state)
+{
+    const char *argv[] = {"watchfire", "schedule", "create",      "ops",
+                          "-zUTC",     "-uada",    "--every=week"};
+    struct wf_cli_args parsed;
+    struct wf_err why;
+    (void)state;
+    for (int argc = 6; argc <= 7; argc++) {
+        assert_int_equal(wf_cli_args_parse(&parsed, argc, (char *const *)argv, &why),
+                         WF_INVALID_ARGUMENT);
+        assert_non_null(strstr(why.msg, argc == 6 ? "--every is missing" : "--since is missing"));
+        wf_cli_args_free(&parsed);
+    }
+}
+
 int main(void)
 {
     const struct CMUnitTest tests[] = {
+        cmocka_unit_test(a_new_schedule_needs_its_turns),
         cmocka_unit_test(noun_and_verb_are_found),
         cmocka_unit_test(flags_stand_anywhere),
         cmocka_unit_test(a_flag_of_a_verb_is_not_known_before_it),

@@ -139,9 +139,9 @@ static void a_schedule_is_said_in_flags(void **state)
     assert_int_equal(mask->n_paths, 1);
     assert_string_equal(mask->paths[0], "temporary");
     protobuf_c_message_free_unpacked(m, NULL);
-    assert_int_equal(
-        BUILD(&m, "", "schedule", "create", "ops", "-z", "UTC", "-u", "ada", "--day", "someday"),
-        WF_INVALID_ARGUMENT);
+    assert_int_equal(BUILD(&m, "", "schedule", "create", "ops", "-z", "UTC", "-u", "ada", "--every",
+                           "day", "--since", "2026-12-07T09:00", "--day", "someday"),
+                     WF_INVALID_ARGUMENT);
     assert_non_null(strstr(err.msg, "none of: monday"));
 }
 
