@@ -451,12 +451,11 @@ static int take_place(struct init *in, const char *leaving, const struct wf_clus
     if (rc == WF_OK)
         rc = wf_cluster_dir_save(&in->d, true);
     if (rc == WF_OK)
-        fprintf(
-            in->cli->err,
-            "Its settings are those of %s/nodes/%s/watchfired.yaml.\n"
-            "Next: what was changed on the machine of %s only, such as `folder` in the section\n"
-            "      `backup`, is not there: write it into nodes/%s/watchfired.yaml\n",
-            in->d.path, leaving, leaving, m->name);
+        fprintf(in->cli->err,
+                "Its settings are those of %s/nodes/%s/watchfired.yaml.\n"
+                "Next: what was changed on the machine of %s only, such as `folder` in the\n"
+                "      section `backup`, is not there: add it to nodes/%s/watchfired.yaml\n",
+                in->d.path, leaving, leaving, m->name);
     if (rc == WF_OK && before[0])
         put_outdated(in, before);
     return rc;
