@@ -146,13 +146,17 @@ static int vouch(struct wf_api *api, const struct wf_rule *rule, const ProtobufC
                           "do what by now: ask another one, or try again in a moment");
 }
 
-// True if a call waits in the queue of callers because it needs the cluster. Calls that this node
-// answers by itself are answered at once.
-static bool takes_turns(struct wf_api *api, const struct wf_rule *rule,
-                        const ProtobufCMessage *request)
+static bool is_long(wf_mono_ns work)
 {
-    return (rule->kind != WF_RULE_HANDLER || rule->command_case != 0) &&
-           !wf_read_at_once(api, request);
+    return work >= WF_READING_MS * UINT64_C(1000000);
+}
+
+// Returns the queue in which a new call must wait, or NULL. works: the front has work with it at
+// once. Calls that this node answers by itself wait only for the front, never for the cluster.
+static struct wf_turns *queue_for(struct wf_api *api, const struct wf_rule *rule, bool works)
+{
+    struct wf_turns *t = works && rule->command_case == 0 ? api->local : api->turns;
+    return wf_turns_taken(t) || (works && is_long(api->worked)) ? t : NULL;
 }
 
 enum round { FIRST, BEHIND_THE_FENCE, ITS_TURN };
@@ -170,9 +174,12 @@ static void judge(struct wf_api *api, struct wf_call *call, const struct wf_cred
         rc = wf_identify(api, shown, &who, &err);
     if (rc == WF_OK)
         rc = wf_permit(rule, who, wf_call_request(call), &err);
-    if (rc == WF_OK && round != ITS_TURN && wf_turns_taken(api->turns) &&
-        takes_turns(api, rule, wf_call_request(call))) {
-        if (wf_turns_wait(api->turns, call, who->name, shown, &err) == WF_OK)
+    bool is_new = rc == WF_OK && round != ITS_TURN;
+    bool works = is_new && rule->kind != WF_RULE_WRITE &&
+                 (rule->kind == WF_RULE_HANDLER || wf_read_at_once(api, wf_call_request(call)));
+    struct wf_turns *queue = is_new ? queue_for(api, rule, works) : NULL;
+    if (queue) {
+        if (wf_turns_wait(queue, call, who->name, shown, &err) == WF_OK)
             return;
         wf_metric_add(api->m.queue_full, 1);
         rc = (int)err.code;
@@ -182,7 +189,9 @@ static void judge(struct wf_api *api, struct wf_call *call, const struct wf_cred
             wf_call_list(call);
             note_end(api, who);
         }
+        wf_mono_ns began = works ? uv_hrtime() : 0;
         dispatch(api, call, rule, who);
+        api->worked += works ? uv_hrtime() - began : 0;
         return;
     }
     if (round != BEHIND_THE_FENCE && look_again(api, call, shown, &err))
@@ -259,6 +268,20 @@ static void on_call(void *ctx, struct wf_call *call)
     }
 }
 
+void wf_api_put_back(struct wf_api *api, struct wf_call *call)
+{
+    const struct wf_principal *who;
+    struct wf_credential shown;
+    struct wf_err err;
+    if (wf_call_over(call))
+        return;
+    if (wf_credential_read(&shown, wf_call_peer(call), wf_call_metadata(call, "authorization"),
+                           &err) != WF_OK ||
+        wf_identify(api, &shown, &who, &err) != WF_OK ||
+        wf_turns_wait(api->turns, call, who->name, &shown, &err) != WF_OK)
+        wf_api_fail(api, call, &err);
+}
+
 // --- streams of those who lost their access ------------------------------------------------------
 
 int wf_api_judge_again(struct wf_api *api, struct wf_call *call, const struct wf_principal **who,
@@ -330,17 +353,38 @@ static void on_second(uv_timer_t *t)
         wf_buf_free(&api->scratch);
 }
 
+// Starts the calls whose turn has come. Returns false if the time for that ran out.
+static bool serve(struct wf_api *api, struct wf_turns *queue)
+{
+    struct wf_credential shown;
+    struct wf_call *call;
+    wf_mono_ns work = 0;
+    while (!is_long(work) && (call = wf_turns_next(queue, &shown))) {
+        if (!wf_call_over(call)) {
+            wf_mono_ns began = uv_hrtime();
+            judge(api, call, &shown, ITS_TURN);
+            work += uv_hrtime() - began;
+        }
+        wf_call_unref(call);
+    }
+    return !is_long(work);
+}
+
+static void on_more(uv_idle_t *h)
+{
+    (void)h; // on_before() follows
+}
+
 // Runs at both ends of a loop turn: starts the calls whose turn has come, and sends their reads
 // together.
 static void go_on(struct wf_api *api)
 {
-    struct wf_credential shown;
-    struct wf_call *call;
-    while ((call = wf_turns_next(api->turns, &shown))) {
-        if (!wf_call_over(call))
-            judge(api, call, &shown, ITS_TURN);
-        wf_call_unref(call);
-    }
+    bool done = serve(api, api->local);
+    if (serve(api, api->turns) && done)
+        uv_idle_stop(&api->more);
+    else
+        uv_idle_start(&api->more, on_more);
+    api->worked = 0;
     wf_reads_flush(api);
 }
 
@@ -360,8 +404,9 @@ static void start_handles(struct wf_api *api)
     uv_timer_init(loop, &api->second);
     uv_prepare_init(loop, &api->before);
     uv_check_init(loop, &api->after);
-    api->second.data = api->before.data = api->after.data = api;
-    api->handles = 3;
+    uv_idle_init(loop, &api->more);
+    api->more.data = api->second.data = api->before.data = api->after.data = api;
+    api->handles = 4;
     uv_timer_start(&api->second, on_second, 1000, 1000);
     uv_prepare_start(&api->before, on_before);
     uv_check_start(&api->after, on_after);
@@ -376,6 +421,7 @@ static void discard(struct wf_api *api)
     wf_watches_free(api->watches);
     wf_searches_free(api->searches);
     wf_turns_free(api->turns);
+    wf_turns_free(api->local);
     free(api->planning);
     wf_buf_free(&api->scratch);
     free(api);
@@ -397,10 +443,11 @@ int wf_api_open(struct wf_api **out, const struct wf_api_options *opts, struct w
     api->watches = wf_watches_new();
     api->searches = wf_searches_new(api);
     api->turns = wf_turns_new();
+    api->local = wf_turns_new();
     api->planning = calloc(1, sizeof *api->planning);
     int rc = WF_OK;
     if (!api->identities || !api->refusals || !api->reads || !api->watches || !api->searches ||
-        !api->turns || !api->planning)
+        !api->turns || !api->local || !api->planning)
         rc = wf_fail(err, WF_RESOURCE_EXHAUSTED, "out of memory");
     if (rc == WF_OK && RAND_bytes(random, sizeof random) != 1)
         rc = wf_fail(err, WF_INTERNAL, "no random numbers from OpenSSL");
@@ -437,7 +484,7 @@ void wf_api_drain(struct wf_api *api)
 
 bool wf_api_idle(const struct wf_api *api)
 {
-    return api->jobs == 0;
+    return api->jobs == 0 && !wf_turns_taken(api->local) && !wf_turns_taken(api->turns);
 }
 
 static void on_closed(uv_handle_t *h)
@@ -459,4 +506,5 @@ void wf_api_close(struct wf_api *api, void (*done)(void *ctx), void *ctx)
     uv_close((uv_handle_t *)&api->second, on_closed);
     uv_close((uv_handle_t *)&api->before, on_closed);
     uv_close((uv_handle_t *)&api->after, on_closed);
+    uv_close((uv_handle_t *)&api->more, on_closed);
 }

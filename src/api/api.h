@@ -56,7 +56,7 @@ void wf_api_refused_peer(struct wf_api *api, const char *address, const struct w
 // Ends all streams with UNAVAILABLE and accepts no new ones.
 void wf_api_drain(struct wf_api *api);
 
-// True if no work of a call is left on the thread pool.
+// True if no work of a call is left on the thread pool, and no call waits for its turn.
 bool wf_api_idle(const struct wf_api *api);
 
 // Closes the api and calls done, after which the api is freed. Requires that the api is idle and

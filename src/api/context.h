@@ -18,6 +18,8 @@ struct wf_api {
     struct wf_watches *watches;       // watch.c
     struct wf_searches *searches;     // search.c
     struct wf_turns *turns;           // turns.c
+    struct wf_turns *local;           // the same for calls that this node answers by itself
+    wf_mono_ns worked;                // on calls that came in during this turn of the loop
     struct wf_buf scratch;            // for one packed message at a time
     uint64_t certified;               // see wf_api_certified()
     struct wf_rpc_server *rpc;        // the server of the calls
@@ -40,6 +42,7 @@ struct wf_api {
     uv_timer_t second;   // fires every second
     uv_prepare_t before; // at both ends of a loop turn,
     uv_check_t after;    // collected reads are sent together
+    uv_idle_t more;      // keeps the loop turning while calls wait only for the front's time
     int handles;         // open handles
     void (*closed)(void *ctx);
     void *closed_ctx;
@@ -57,6 +60,9 @@ void wf_api_fail(struct wf_api *api, struct wf_call *call, const struct wf_err *
 // Sends an ask through the port. If the port is full or ask is NULL (out of memory), the call fails,
 // the ask is freed, and the result is not WF_OK.
 int wf_api_ask(struct wf_api *api, struct wf_call *call, struct wf_ask *ask);
+
+// Puts an accepted call back into its caller's lane. It begins anew when its turn comes.
+void wf_api_put_back(struct wf_api *api, struct wf_call *call);
 
 // True if the local state is known to be wrong. Then it must not be used even for stale answers;
 // err has the reason.

@@ -269,18 +269,31 @@ static void answer_stale(struct wf_api *api, const struct waiting *w)
         look(api, w, &info.m);
 }
 
+// Nobody knows what an answer costs before it is made. Reads of a batch that are left when its time
+// is over take turns again, so that the loop goes on and other callers come in between.
+static bool is_late(wf_mono_ns *first)
+{
+    wf_mono_ns now = uv_hrtime();
+    if (*first == 0)
+        *first = now;
+    return now - *first > WF_ANSWERING_MS * UINT64_C(1000000);
+}
+
 static void answer_queries(struct batch *b, const Wf__ReadInfo *info, const uint8_t *digest)
 {
     struct wf_err err;
     // The callers may have been accepted by an outdated state. Check them again if access has
     // changed.
     bool changed = b->access != b->api->o.port->board->access;
+    wf_mono_ns first = 0;
     for (unsigned i = 0; i < b->n; i++) {
         struct wf_call *call = b->waiting[i].call;
         if (b->waiting[i].rule->kind != WF_RULE_READ)
             continue;
         if (changed && !wf_call_over(call) && !wf_api_may_still(b->api, call, &err))
             wf_api_fail(b->api, call, &err);
+        else if (is_late(&first))
+            wf_api_put_back(b->api, call);
         else
             answer(b->api, call, info, digest);
     }
@@ -293,6 +306,7 @@ static void on_index(struct wf_ask *ask)
     struct wf_err err;
     struct wf_state_view seen;
     bool pinned = false;
+    wf_mono_ns first = 0;
     if (!ask->err && pin(b->api, &seen, &info, &err) != WF_OK)
         wf_ask_set_err(ask, &err);
     else
@@ -310,6 +324,8 @@ static void on_index(struct wf_ask *ask)
     for (unsigned i = 0; i < b->n; i++) {
         if (ask->err)
             wf_api_fail(b->api, b->waiting[i].call, ask->err);
+        else if (b->waiting[i].rule->kind == WF_RULE_LOOK && is_late(&first))
+            wf_api_put_back(b->api, b->waiting[i].call);
         else if (b->waiting[i].rule->kind == WF_RULE_LOOK)
             look(b->api, &b->waiting[i], &info);
         wf_call_unref(b->waiting[i].call);

@@ -266,6 +266,9 @@
 // that are not read by then wait in a queue in which addresses take turns. So a client with one
 // request waits this long, not for thousands of requests of others.
 #define WF_READING_MS 10
+// Time for answering the reads that shared a read index. Those that are left need another round
+// trip, so this is more than WF_CALLS_AT_WORK common reads take.
+#define WF_ANSWERING_MS 50
 // A connection that has sent less than this is read before the others of its address: one or two
 // calls with a token.
 #define WF_READING_FEW 2048

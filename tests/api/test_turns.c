@@ -200,6 +200,56 @@ static void nobody_fills_the_memory(void **state)
     end_all(w);
 }
 
+// The crowd's calls take the front seconds, and cost as little as a call can. ana's is answered
+// before most of them.
+static void ana_overtakes(struct world *w, const char *method, const char *body, const char *read)
+{
+    char ana[64], text[WF_BODY_MAX + 100];
+    int status;
+    world_declare(w);
+    make_ana(w, ana);
+    snprintf(text, sizeof text, "{\"incidentId\":\"INC-1\",\"text\":\"%0*d\"}", WF_BODY_MAX, 0);
+    for (char *p = strchr(text, '0'); *p == '0'; p += 2)
+        memcpy(p, "\\\"", 2);
+    for (int i = 0; i < 15; i++) {
+        world_text(w, "IncidentService/AddNote", NULL, text, &status);
+        assert_int_equal(status, 200);
+    }
+    ask_all(w, method, body);
+    snprintf(text, sizeof text, "{\"incidentId\":\"INC-1\",\"read\":{%s}}", read);
+    struct wf_exchange *hers = ask(w, ana, "IncidentService/GetIncident", text);
+    while (!hers->finished)
+        world_step(w);
+    assert_int_equal(hers->status, 200);
+    unsigned before = answered();
+    while (answered() == before && before < CROWD) // the others are not forgotten
+        world_step(w);
+    fake_close(hers, WF_OK);
+    for (int i = 0; i < CROWD; i++)
+        fake_close(crowd[i], WF_CANCELLED);
+    world_turn(w);
+    assert_in_range(before, 1, WF_CALLS_AT_WORK - 1);
+}
+
+static void stale_reads_take_turns(void **state)
+{
+    ana_overtakes(*state, "LogService/ListEvents", "{\"pageSize\":15,\"read\":{\"stale\":true}}",
+                  "\"stale\":true");
+}
+
+static void reads_with_long_answers_take_turns(void **state)
+{
+    ana_overtakes(*state, "LogService/ListEvents", "{\"pageSize\":15}", "");
+}
+
+// These rules have too many hand-overs, which the front finds by working them out.
+static void what_the_front_refuses_takes_turns(void **state)
+{
+#define HOURLY "{\"users\":[\"a\",\"b\"],\"unit\":1,\"firstHandover\":\"2020-01-01T00:00\"}"
+    ana_overtakes(*state, "ScheduleService/CreateSchedule",
+                  "{\"schedule\":{\"timeZone\":\"UTC\",\"layers\":[" HOURLY "," HOURLY "]}}", "");
+}
+
 static int make(void **state)
 {
     *state = world_new();
@@ -221,6 +271,9 @@ int main(void)
         cmocka_unit_test_setup_teardown(who_has_left_is_not_served, make, end),
         cmocka_unit_test_setup_teardown(nobody_fills_the_line, make, end),
         cmocka_unit_test_setup_teardown(nobody_fills_the_memory, make, end),
+        cmocka_unit_test_setup_teardown(stale_reads_take_turns, make, end),
+        cmocka_unit_test_setup_teardown(reads_with_long_answers_take_turns, make, end),
+        cmocka_unit_test_setup_teardown(what_the_front_refuses_takes_turns, make, end),
     };
     return cmocka_run_group_tests(tests, NULL, NULL);
 }
