@@ -388,6 +388,8 @@ static const char *which(struct wf_op *op, const char *name)
 static size_t others(struct wf_op *op, const Wf__Shift *const *list, size_t n, bool *gap,
                      const char ***out)
 {
+    enum { SEEN = 1021 };
+    const char *seen[SEEN] = {0}; // shifts share their names: most need no comparison
     size_t found = 0;
 
     *out = NULL;
@@ -396,6 +398,9 @@ static size_t others(struct wf_op *op, const Wf__Shift *const *list, size_t n, b
         for (size_t u = 0; u < list[i]->n_users; u++) {
             const char *user = list[i]->users[u];
             size_t k = 0;
+            if (seen[(uintptr_t)user % SEEN] == user)
+                continue;
+            seen[(uintptr_t)user % SEEN] = user;
             while (k < found && strcmp((*out)[k], user) != 0)
                 k++;
             if (k == found && !wf_is(op, user))

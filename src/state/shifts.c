@@ -97,8 +97,26 @@ static wf_people with_access(struct wf_op *op, const struct roster *r)
 // A shift that lasts until the next one begins.
 struct stint {
     wf_unix_ms at;
-    Wf__Crew *crew;
+    Wf__Crew *crew; // of the past; NULL: who says it
+    wf_people who;
 };
+
+// Gives the crews their names. False: the row lacks one.
+static bool name_crews(struct wf_arena *a, Wf__ShiftRow *row)
+{
+    for (size_t k = 0; k < row->n_crews; k++) {
+        Wf__Crew *c = row->crews[k];
+        if (c->n_people == 0)
+            continue;
+        c->users = wf_arena_alloc(a, c->n_people * sizeof *c->users);
+        for (c->n_users = 0; c->n_users < c->n_people; c->n_users++) {
+            if (c->people[c->n_users] >= row->n_names)
+                return false;
+            c->users[c->n_users] = row->names[c->people[c->n_users]];
+        }
+    }
+    return true;
+}
 
 static Wf__ShiftRow *unpack_row(struct wf_db *db, struct wf_arena *a, sqlite3_stmt *q)
 {
@@ -106,6 +124,8 @@ static Wf__ShiftRow *unpack_row(struct wf_db *db, struct wf_arena *a, sqlite3_st
         wf_arena_unpack(a, &wf__shift_row__descriptor, (size_t)sqlite3_column_bytes(q, 0),
                         sqlite3_column_blob(q, 0));
 
+    if (row && !name_crews(a, row))
+        row = NULL;
     if (!row && !db->broken) {
         db->broken = true;
         wf_fail(&db->fault, WF_DATA_LOSS, "shifts in the state file are damaged");
@@ -113,70 +133,86 @@ static Wf__ShiftRow *unpack_row(struct wf_db *db, struct wf_arena *a, sqlite3_st
     return row;
 }
 
-static void put_row(struct wf_op *op, const char *schedule, const struct stint *s, size_t n,
-                    wf_unix_ms end)
+// A row that is being made.
+struct making {
+    Wf__ShiftRow row;
+    const struct roster *roster;
+    uint32_t place[WF_PEOPLE_MAX]; // of the roster's people in the row's names, from 1 on
+};
+
+static uint32_t place_of(Wf__ShiftRow *row, const char *name)
 {
-    Wf__ShiftRow row = WF__SHIFT_ROW__INIT;
+    uint32_t k = 0;
+
+    while (k < row->n_names && strcmp(row->names[k], name) != 0)
+        k++;
+    if (k == row->n_names)
+        row->names[row->n_names++] = name;
+    return k;
+}
+
+// A shift's crew as it is stored.
+static Wf__Crew *crew_of(struct wf_arena *a, struct making *m, const struct stint *s)
+{
+    Wf__Crew *c = WF_NEW(a, Wf__Crew, wf__crew__init);
+
+    c->people = wf_arena_alloc(a, (s->crew ? s->crew->n_users : m->roster->n) * sizeof *c->people);
+    for (size_t i = 0; s->crew && i < s->crew->n_users; i++)
+        c->people[c->n_people++] = place_of(&m->row, s->crew->users[i]);
+    for (unsigned i = 0; i < m->roster->n; i++) {
+        if (!(s->who & WF_PERSON(i)))
+            continue;
+        if (m->place[i] == 0)
+            m->place[i] = place_of(&m->row, m->roster->names[i]) + 1;
+        c->people[c->n_people++] = m->place[i] - 1;
+    }
+    return c;
+}
+
+static void put_row(struct wf_op *op, const char *schedule, const struct roster *r,
+                    const struct stint *s, size_t n, wf_unix_ms end)
+{
+    struct wf_arena_mark mark = wf_arena_here(op->arena);
+    struct making m = {.row = WF__SHIFT_ROW__INIT, .roster = r};
     Wf__Crew *crews[ROW];
     uint32_t on_call[ROW];
     uint64_t lasts[ROW];
+    size_t names = r->n;
 
-    row.crews = crews;
-    row.on_call = on_call;
-    row.lasts = lasts;
-    row.n_on_call = row.n_lasts = n;
+    for (size_t i = 0; i < n && s[i].crew; i++)
+        names += s[i].crew->n_users;
+    m.row.names = wf_arena_alloc(op->arena, names * sizeof *m.row.names);
+    m.row.crews = crews;
+    m.row.on_call = on_call;
+    m.row.lasts = lasts;
+    m.row.n_on_call = m.row.n_lasts = n;
     for (size_t i = 0; i < n; i++) {
-        uint32_t k = 0;
-        while (k < row.n_crews && crews[k] != s[i].crew)
+        size_t k = 0;
+        while (s[k].crew != s[i].crew || s[k].who != s[i].who)
             k++;
-        if (k == row.n_crews)
-            crews[row.n_crews++] = s[i].crew;
-        on_call[i] = k;
+        on_call[i] = k < i ? on_call[k] : (uint32_t)m.row.n_crews;
+        if (k == i)
+            crews[m.row.n_crews++] = crew_of(op->arena, &m, &s[i]);
         lasts[i] = (uint64_t)((i + 1 < n ? s[i + 1].at : end) - s[i].at);
     }
-    size_t len = wf__shift_row__get_packed_size(&row);
+    size_t len = wf__shift_row__get_packed_size(&m.row);
     uint8_t *doc = wf_arena_alloc(op->arena, len);
-    wf__shift_row__pack(&row, doc);
+    wf__shift_row__pack(&m.row, doc);
     wf_db_run(&op->s->db, "INSERT INTO shifts VALUES(?, ?, ?)", "sib", schedule, s[0].at, doc, len);
+    wf_arena_back(op->arena, mark);
 }
 
-static bool same_crew(const Wf__Crew *a, const Wf__Crew *b)
+static bool has_crew(const struct stint *s, struct roster *r, wf_people who)
 {
-    bool same = a->n_users == b->n_users;
+    wf_people has = s->who;
 
-    for (size_t i = 0; same && i < a->n_users; i++) {
-        size_t k = 0;
-        while (k < b->n_users && strcmp(a->users[i], b->users[k]) != 0)
-            k++;
-        same = k < b->n_users;
+    for (size_t i = 0; s->crew && i < s->crew->n_users; i++) {
+        wf_people one = set_of(r, s->crew->users[i], false);
+        if (!one)
+            return false;
+        has |= one;
     }
-    return same;
-}
-
-// The crews made last, since few take turns.
-struct crews {
-    struct {
-        wf_people who;
-        Wf__Crew *crew;
-    } made[16];
-    unsigned n;
-};
-
-static Wf__Crew *crew_of(struct wf_arena *a, struct crews *c, wf_people who, const struct roster *r)
-{
-    enum { KEPT = sizeof c->made / sizeof *c->made };
-
-    for (unsigned i = 0; i < c->n && i < KEPT; i++)
-        if (c->made[i].who == who)
-            return c->made[i].crew;
-    Wf__Crew *crew = WF_NEW(a, Wf__Crew, wf__crew__init);
-    for (unsigned i = 0; i < r->n; i++)
-        if (who & WF_PERSON(i))
-            crew->users =
-                wf_arena_grow(a, crew->users, crew->n_users++, (void *)(uintptr_t)r->names[i]);
-    c->made[c->n % KEPT].who = who;
-    c->made[c->n++ % KEPT].crew = crew;
-    return crew;
+    return has == who;
 }
 
 // The beginning of the row that has the time now, with what has begun before.
@@ -196,31 +232,30 @@ static size_t keep_past(struct wf_op *op, const char *schedule, struct stint *li
     Wf__ShiftRow *past = unpack_row(db, op->arena, q);
     wf_db_done(q);
     for (; past && n < past->n_on_call && at < op->time; n++) {
-        list[n] = (struct stint){at, past->crews[past->on_call[n]]};
+        list[n] = (struct stint){at, past->crews[past->on_call[n]], 0};
         at += (wf_unix_ms)past->lasts[n];
     }
     return n;
 }
 
 static void store(struct wf_op *op, const char *schedule, const struct wf_timeline *t,
-                  const struct roster *r, wf_unix_ms end)
+                  struct roster *r, wf_unix_ms end)
 {
     const struct wf_step *s = wf_timeline_at(t, op->time), *last = t->steps + t->n;
     struct stint *list = wf_arena_alloc(op->arena, (ROW + t->n + 1) * sizeof *list);
-    struct crews crews = {.n = 0};
     wf_unix_ms row;
     size_t n = keep_past(op, schedule, list, &row);
 
     for (wf_unix_ms at = op->time; at < end; at = s < last ? s->at : end) {
-        Wf__Crew *crew = crew_of(op->arena, &crews, s ? s->who : 0, r);
-        if (n == 0 || (list[n - 1].crew != crew && !same_crew(list[n - 1].crew, crew)))
-            list[n++] = (struct stint){at, crew};
+        wf_people who = s ? s->who : 0;
+        if (n == 0 || !has_crew(&list[n - 1], r, who))
+            list[n++] = (struct stint){at, NULL, who};
         s = s ? s + 1 : t->steps;
     }
     wf_db_run(&op->s->db, "DELETE FROM shifts WHERE schedule = ? AND starts_at >= ?", "si",
               schedule, row);
     for (size_t i = 0; i < n; i += ROW)
-        put_row(op, schedule, list + i, n - i < ROW ? n - i : ROW,
+        put_row(op, schedule, r, list + i, n - i < ROW ? n - i : ROW,
                 i + ROW < n ? list[i + ROW].at : end);
 }
 

@@ -5,6 +5,7 @@
 #include <stdio.h>
 #include <stdlib.h>
 #include <string.h>
+#include <sys/stat.h>
 
 #include "pager/plan.h"
 #include "pager/rota.h"
@@ -599,6 +600,42 @@ static void there_are_only_so_many_overrides(void **state)
     world_close(&w);
 }
 
+// A thousand shifts with 33 people each: their names alone would be 2 MB, written at each change.
+static void large_crews_take_little_room(void **state)
+{
+    enum { MORE = 32 };
+    char names[2 * MORE][WF_USER_NAME_MAX + 1], path[128];
+    const char *users[MORE];
+    struct world w;
+    struct ops o;
+    struct stat file;
+    (void)state;
+    world_open_dir(&w);
+    assert_int_equal(wf_rfc3339_parse(BEGIN, &w.now), 0);
+    for (int i = 0; i < 2 * MORE; i++) {
+        snprintf(names[i], sizeof names[i], "u%060d", i);
+        assert_int_equal(set_user(&w, "ada", names[i], WF__ACTOR_KIND__USER, WF__ROLE__RESPONDER),
+                         WF_OK);
+        users[i % MORE] = names[i];
+    }
+    fill(&o)->layer.users = users;
+    o.layer.n_users = MORE;
+    o.layer.unit = WF__TURN_UNIT__HOUR;
+    o.layer.length = 10;
+    assert_int_equal(create(&w, "sam", &o.m), WF_OK);
+    for (int i = 0; i < MORE; i++) {
+        world_pass(&w, 3600);
+        assert_int_equal(override(&w, "sam", 0, 390 * 24, names[i], ""), WF_OK);
+    }
+    world_reopen(&w);
+    assert_string_equal(at(&w, 0), users[0]);
+    assert_string_equal(at(&w, 1) + strlen(users[0]) + 1, names[0]);
+    snprintf(path, sizeof path, "%s/state.db", w.dir);
+    assert_int_equal(stat(path, &file), 0);
+    world_close(&w);
+    assert_in_range(file.st_size, 1, 1024 * 1024);
+}
+
 int main(void)
 {
     const struct CMUnitTest tests[] = {
@@ -620,6 +657,7 @@ int main(void)
         cmocka_unit_test(a_schedule_goes_with_all_it_has),
         cmocka_unit_test(only_so_many_that_have_ended_are_kept),
         cmocka_unit_test(there_are_only_so_many_overrides),
+        cmocka_unit_test(large_crews_take_little_room),
     };
     return cmocka_run_group_tests(tests, NULL, NULL);
 }
