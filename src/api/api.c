@@ -232,7 +232,7 @@ static bool look_again(struct wf_api *api, struct wf_call *call, const struct wf
                        view.leader);
         return false;
     }
-    api->looks++;
+    api->looks += 1 + (unsigned)(wf_call_memory(call) / WF_CALL_COST); // it is kept meanwhile
     struct second_look *l = malloc(sizeof *l);
     if (wf_port_ask(api->o.port, l ? wf_ask_read(on_fence, l) : NULL) != WF_OK) {
         free(l);

@@ -339,6 +339,21 @@ static void a_flood_of_unknown_tokens_is_not_looked_up(void **state)
     assert_int_equal(status, 200);
 }
 
+// A request waits for its second look in memory, whole.
+static void few_large_requests_of_strangers_are_kept(void **state)
+{
+    enum { SIZE = 200 * 1000 };
+    static char body[SIZE + 100];
+    struct world *w = *state;
+    int status = 401, kept = -1;
+    w->view->leading = false;
+    snprintf(body, sizeof body, "{\"incidentId\":\"%0*d\"}", SIZE, 0);
+    for (; status == 401 && kept < 50; kept++)
+        world_text(w, INCIDENT "GetIncident", "wf_unknown", body, &status);
+    assert_int_equal(status, 503);
+    assert_true(kept > 0);
+}
+
 static int set_up(void **state)
 {
     *state = world_new();
@@ -371,6 +386,7 @@ int main(void)
         TEST(a_call_cancelled_at_the_second_look_is_nobodys),
         TEST(who_is_unknown_before_the_beginning_is_told_to_wait),
         TEST(a_flood_of_unknown_tokens_is_not_looked_up),
+        TEST(few_large_requests_of_strangers_are_kept),
     };
     return cmocka_run_group_tests(tests, NULL, NULL);
 }
