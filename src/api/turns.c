@@ -50,12 +50,20 @@ static unsigned cost_of_memory(const struct wf_call *call)
     return 1 + (unsigned)(wf_call_memory(call) / WF_CALL_COST);
 }
 
+static bool changes_shifts(const struct wf_method *m)
+{
+    static const char service[] = "/watchfire.v1.ScheduleService/";
+    return !m->no_side_effects && strncmp(m->path, service, sizeof service - 1) == 0;
+}
+
 unsigned wf_turns_cost(const struct wf_call *call)
 {
     const ProtobufCMessage *request = wf_call_request(call);
     const ProtobufCFieldDescriptor *f =
         protobuf_c_message_descriptor_get_field_by_name(request->descriptor, "page_size");
     unsigned cost = cost_of_memory(call);
+    if (changes_shifts(wf_call_method(call)))
+        return cost + WF_CALLS_AT_WORK / WF_SHIFT_CHANGES_AT_WORK;
     if (!f)
         return cost;
     uint32_t rows = *(const uint32_t *)(const void *)((const char *)request + f->offset);

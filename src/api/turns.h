@@ -14,7 +14,7 @@ struct wf_turns *wf_turns_new(void); // NULL: out of memory
 void wf_turns_free(struct wf_turns *t);
 
 // Returns the cost of a call, in units of one change. It depends on the rows of a list, and on the
-// memory that the request takes.
+// memory that the request takes. A change of a schedule costs as much as hundreds of others.
 unsigned wf_turns_cost(const struct wf_call *call);
 // Count a call as started, and as answered by the node.
 void wf_turns_begin(struct wf_turns *t, unsigned cost);

@@ -363,6 +363,9 @@
 // full load. This is twice what keeps a cluster in one region busy, and enough for 6,000 changes
 // per second at each node if a majority is 150 ms away.
 #define WF_CALLS_AT_WORK 1024
+// Of these, changes of schedules. Each works out up to WF_HANDOVERS_MAX shifts on the consensus
+// thread of every node, and people make a few in a day.
+#define WF_SHIFT_CHANGES_AT_WORK 2
 // Calls that wait for their turn. One caller may have at most as many as are left for the others. A
 // request that takes much memory counts as several, one for each WF_CALL_COST.
 #define WF_CALLS_WAITING 65536

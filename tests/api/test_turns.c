@@ -250,6 +250,18 @@ static void what_the_front_refuses_takes_turns(void **state)
                   "{\"schedule\":{\"timeZone\":\"UTC\",\"layers\":[" HOURLY "," HOURLY "]}}", "");
 }
 
+// All that is under way may become one entry, which every node applies without a pause.
+static void few_changes_of_shifts_are_under_way(void **state)
+{
+    struct world *w = *state;
+    unsigned before = w->proposed;
+    ask_all(w, "ScheduleService/TakePager", "{}");
+    for (int i = 0; i < CROWD; i++)
+        fake_close(crowd[i], WF_CANCELLED);
+    world_turn(w);
+    assert_int_equal(w->proposed - before, WF_SHIFT_CHANGES_AT_WORK);
+}
+
 static int make(void **state)
 {
     *state = world_new();
@@ -274,6 +286,7 @@ int main(void)
         cmocka_unit_test_setup_teardown(stale_reads_take_turns, make, end),
         cmocka_unit_test_setup_teardown(reads_with_long_answers_take_turns, make, end),
         cmocka_unit_test_setup_teardown(what_the_front_refuses_takes_turns, make, end),
+        cmocka_unit_test_setup_teardown(few_changes_of_shifts_are_under_way, make, end),
     };
     return cmocka_run_group_tests(tests, NULL, NULL);
 }
