@@ -51,6 +51,20 @@ static int submit_trailers(struct h2_stream *st)
     return nghttp2_submit_trailer(st->h2->ng, st->id, nv, st->n_trailers);
 }
 
+// Frees the memory of what was sent once that is most of the buffer: no limit counts it any more.
+static void drop_sent(struct h2_stream *st)
+{
+    struct wf_buf rest;
+    if (st->out.cap <= KEEP_OUT || out_left(st) > st->out.cap / 4)
+        return;
+    wf_buf_init(&rest, WF_RESPONSE_QUEUE_MAX);
+    if (wf_buf_append(&rest, st->out.data + st->out_at, out_left(st)) != WF_OK)
+        return;
+    wf_buf_free(&st->out);
+    st->out = rest;
+    st->out_at = 0;
+}
+
 static ssize_t on_body(nghttp2_session *ng, int32_t id, uint8_t *buf, size_t length,
                        uint32_t *flags, nghttp2_data_source *source, void *user)
 {
@@ -68,6 +82,7 @@ static ssize_t on_body(nghttp2_session *ng, int32_t id, uint8_t *buf, size_t len
     st->taken += n;
     WF_ASSERT(n <= st->h2->buffered);
     st->h2->buffered -= n;
+    drop_sent(st);
     if (out_left(st) == 0) {
         st->out_at = 0;
         wf_buf_reset(&st->out);

@@ -9,6 +9,7 @@
 
 #include "base/clock.h"
 #include "base/limits.h"
+#include "http/h2_internal.h"
 #include "pipe.h"
 
 // --- a client ---
@@ -634,6 +635,32 @@ static void unread_answers_are_given_up(void **state)
     client_free(&c);
 }
 
+// What was sent counts against no limit, so an open stream must not keep its memory.
+static void a_stream_keeps_only_what_is_unread(void **state)
+{
+    enum { WINDOW = 65535 };
+    static uint8_t bytes[WINDOW + 1];
+    (void)state;
+    bytes[WINDOW] = 'z';
+    for (size_t unread = 0; unread < 2; unread++) {
+        struct client c;
+        client_init(&c);
+        c.no_consume = true;
+        c.p->silent = true;
+        int32_t id = ask(&c, "GET", "/silent");
+        talk(&c);
+        assert_int_equal(wf_exchange_respond(c.p->last, 200, NULL, 0, false), WF_OK);
+        assert_int_equal(wf_exchange_write(c.p->last, bytes, WINDOW + unread), WF_OK);
+        talk(&c);
+        assert_in_range(((struct h2_stream *)c.p->last)->out.cap, 0, WF_ANSWER_COST);
+        nghttp2_session_consume(c.ng, id, WINDOW);
+        talk(&c);
+        assert_int_equal(c.body.len, WINDOW + unread);
+        assert_memory_equal(c.body.data, bytes, c.body.len);
+        client_free(&c);
+    }
+}
+
 int main(void)
 {
     const struct CMUnitTest tests[] = {
@@ -657,6 +684,7 @@ int main(void)
         cmocka_unit_test(nonsense_ends_the_connection),
         cmocka_unit_test(too_much_buffered_is_refused_retryably),
         cmocka_unit_test(unread_answers_are_given_up),
+        cmocka_unit_test(a_stream_keeps_only_what_is_unread),
     };
     return cmocka_run_group_tests(tests, NULL, NULL);
 }
