@@ -348,6 +348,8 @@
 #define WF_JSON_DEPTH_MAX      32
 #define WF_JSON_MEMORY_MAX     (8 * 1024 * 1024)  // jansson's tree of one body while it is parsed
 #define WF_CALL_MEMORY_MAX     (16 * 1024 * 1024) // a decoded request; may be 50 times its size
+// The same for the request of a stream, which is kept as long as that lasts. It has a name or two.
+#define WF_STREAM_REQUEST_MAX (16 * 1024)
 // Bytes of incomplete requests, over all calls of one front. One address may hold at most as much
 // as is left for the others (base/budget.h).
 #define WF_REQUEST_BYTES_MAX   (64 * 1024 * 1024)

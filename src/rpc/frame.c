@@ -79,7 +79,7 @@ int wf_frame_next(struct wf_frame_reader *r, struct wf_frame *f, struct wf_err *
 {
     if (r->taken > 0) {
         WF_ASSERT(r->taken == r->partial.len);
-        wf_buf_reset(&r->partial);
+        wf_buf_free(&r->partial); // a stream may stay open for hours
         r->taken = 0;
     }
     if (r->partial.len > 0 || (r->left > 0 && r->left < WF_FRAME_HEAD))

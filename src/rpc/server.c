@@ -127,7 +127,7 @@ static int take_frames(struct wf_request *r, const uint8_t *data, size_t len, st
     if (got < 0)
         return (int)err->code;
     size_t pending = wf_frame_pending(&call->frames);
-    wf_request_hold(&call->http, WF_CALL_COST + pending);
+    wf_request_hold(&call->http, WF_CALL_COST + pending + wf_call_memory(call));
     return call->method->client_streaming ? wf_request_expect(&call->http, pending > 0, err)
                                           : WF_OK;
 }
@@ -170,6 +170,12 @@ static void on_whole(struct wf_request *r)
     int rc = call->codec->framed ? complete_framed(call, &err) : complete_bare(call, &err);
 
     wf_request_hold(r, 0);
+    if (rc == WF_OK && call->method->server_streaming &&
+        wf_call_memory(call) > WF_STREAM_REQUEST_MAX)
+        rc = wf_fail_reason(&err, WF_RESOURCE_EXHAUSTED, WF_WHY_TOO_LONG,
+                            "the request of a stream takes more than %d bytes when decoded: send "
+                            "a shorter one",
+                            WF_STREAM_REQUEST_MAX);
     if (rc != WF_OK)
         wf_call_fail(call, &err, NULL);
     else if (!call->method->client_streaming)

@@ -184,6 +184,44 @@ static void one_address_leaves_room_for_the_next(void **state)
     assert_int_equal(one.request_bytes + two.request_bytes, 0);
 }
 
+// Begins a call with one message, a text of a megabyte in that field, and does not end the request.
+static struct wf_exchange *send_large(struct rig *r, const char *method, uint8_t field)
+{
+    static uint8_t frame[WF_FRAME_HEAD + 4 + PIECE];
+    const uint8_t head[] = {(uint8_t)(field << 3 | 2), PIECE % 128 | 128, PIECE / 128 % 128 | 128,
+                            PIECE / 128 / 128};
+    struct wf_exchange *ex = rig_grpc(method);
+
+    memset(frame, 'x', sizeof frame);
+    wf_frame_head(frame, 0, sizeof head + PIECE);
+    memcpy(frame + WF_FRAME_HEAD, head, sizeof head);
+    assert_true(wf_rpc_server_begin(r->server, ex));
+    fake_data(ex, frame, 100);
+    fake_data(ex, frame + 100, sizeof frame - 100);
+    assert_false(ex->finished);
+    return ex;
+}
+
+static void a_whole_message_counts_until_its_request_ends(void **state)
+{
+    struct wf_exchange *ex = send_large(*state, "Echo", 1);
+    struct wf_call *call = ex->user;
+    size_t held = wf_call_memory(call) + call->frames.partial.cap, counted = ex->own.request_bytes;
+
+    fake_close(ex, WF_CANCELLED);
+    assert_in_range(held, PIECE, counted);
+}
+
+static void a_stream_keeps_no_large_request(void **state)
+{
+    struct wf_exchange *ex = send_large(*state, "FailStream", 2);
+
+    fake_end(ex);
+    bool refused = strcmp(fake_answer(ex, "grpc-status"), "8") == 0;
+    fake_close(ex, WF_OK);
+    assert_true(refused);
+}
+
 static void a_request_must_come_in_time(void **state)
 {
     struct rig *r = *state;
@@ -276,6 +314,8 @@ int main(void)
         cmocka_unit_test(a_request_cut_off_is_forgotten),
         cmocka_unit_test(requests_coming_in_have_a_limit_together),
         cmocka_unit_test(one_address_leaves_room_for_the_next),
+        cmocka_unit_test(a_whole_message_counts_until_its_request_ends),
+        cmocka_unit_test(a_stream_keeps_no_large_request),
         cmocka_unit_test(a_request_must_come_in_time),
         cmocka_unit_test(a_slow_reader_holds_its_stream_back),
         cmocka_unit_test(a_stream_has_no_deadline_unless_asked),
