@@ -21,27 +21,40 @@ enum { ROW = 128, SAID = 3 }; // shifts in a row; schedules that a sentence name
 // The people of a timeline by number.
 struct roster {
     const char *names[WF_PEOPLE_MAX];
+    // Somebody without access has one more number for each override that puts them in another's
+    // place. Later overrides take hours from that number, and the rest goes back.
+    struct {
+        const Wf__Override *by; // NULL: an ordinary number
+        wf_people back;
+    } lent[WF_PEOPLE_MAX];
     unsigned n;
 };
 
-// The person's number; -1: they are not there, and were not to be added.
-static int person(struct roster *r, const char *name, bool add)
+static unsigned add_person(struct roster *r, const char *name)
 {
-    for (unsigned i = 0; i < r->n; i++)
-        if (strcmp(r->names[i], name) == 0)
-            return (int)i;
-    if (!add)
-        return -1;
     WF_ASSERT(r->n < WF_PEOPLE_MAX); // the limits of a schedule and its overrides
     r->names[r->n] = name;
-    return (int)r->n++;
+    return r->n++;
 }
 
-static wf_people set_of(struct roster *r, const char *name, bool add)
+// The person's ordinary number, which is added if they have none.
+static unsigned person(struct roster *r, const char *name)
 {
-    int i = name[0] != '\0' ? person(r, name, add) : -1;
+    for (unsigned i = 0; i < r->n; i++)
+        if (!r->lent[i].by && strcmp(r->names[i], name) == 0)
+            return i;
+    return add_person(r, name);
+}
 
-    return i < 0 ? 0 : WF_PERSON(i);
+// The person's numbers, and those whose hours go back to them.
+static wf_people set_of(const struct roster *r, const char *name)
+{
+    wf_people set = 0;
+
+    for (unsigned i = 0; i < r->n; i++)
+        if (strcmp(r->names[i], name) == 0 || r->lent[i].back & set)
+            set |= WF_PERSON(i);
+    return set;
 }
 
 // --- what rules and overrides come to -----------------------------------------------------------
@@ -56,13 +69,33 @@ static void stack_layers(struct wf_op *op, const Wf__Schedule *s, const Wf__Sche
         struct wf_timeline layer = {0}, both = {0};
         uint8_t number[WF_LIST_MAX];
         for (size_t u = 0; u < layers[i]->n_users; u++)
-            number[u] = (uint8_t)person(r, layers[i]->users[u], true);
+            number[u] = (uint8_t)person(r, layers[i]->users[u]);
         wf_plan_read(plan->layers[i], (wf_unix_ms)plan->starts * WF_MINUTE_MS, number, &layer);
         wf_timeline_stack(&both, t, &layer, layers[i]->joins ? WF_JOINS : WF_REPLACES);
         wf_timeline_free(&layer);
         wf_timeline_free(t);
         *t = both;
     }
+}
+
+static wf_people who_comes(struct wf_op *op, struct roster *r, const Wf__Override *o,
+                           wf_people goes)
+{
+    if (o->user[0] == '\0')
+        return 0;
+    if (!goes || wf_may_hold(op, o->user, WF__INCIDENT_ROLE__UNSPECIFIED))
+        return WF_PERSON(person(r, o->user));
+    unsigned i = add_person(r, o->user);
+    r->lent[i].by = o;
+    r->lent[i].back = goes;
+    return WF_PERSON(i);
+}
+
+static void in_hours_of(const Wf__Override *o, struct wf_timeline *t, wf_people goes,
+                        wf_people comes)
+{
+    wf_timeline_override(t, wf_timestamp_ms(o->starts_at), wf_timestamp_ms(o->ends_at), goes,
+                         comes);
 }
 
 static void put_overrides(struct wf_op *op, const char *schedule, struct roster *r,
@@ -73,13 +106,14 @@ static void put_overrides(struct wf_op *op, const char *schedule, struct roster 
 
     for (size_t i = 0; i < n; i++) {
         const Wf__Override *o = list[i];
-        wf_people goes = set_of(r, o->instead_of, false);
-        if (o->offered || (o->instead_of[0] != '\0' && !goes) ||
-            (o->user[0] != '\0' && !wf_may_hold(op, o->user, WF__INCIDENT_ROLE__UNSPECIFIED)))
-            continue; // who goes was not there anyway, or who comes cannot: who goes stays
-        wf_timeline_override(t, wf_timestamp_ms(o->starts_at), wf_timestamp_ms(o->ends_at), goes,
-                             set_of(r, o->user, true));
+        wf_people goes = set_of(r, o->instead_of);
+        if (o->offered || (o->instead_of[0] != '\0' && !goes))
+            continue; // who goes was not there anyway
+        in_hours_of(o, t, goes, who_comes(op, r, o, goes));
     }
+    for (unsigned i = r->n; i-- > 0;)
+        if (r->lent[i].by)
+            in_hours_of(r->lent[i].by, t, WF_PERSON(i), r->lent[i].back);
 }
 
 static wf_people with_access(struct wf_op *op, const struct roster *r)

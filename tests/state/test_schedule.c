@@ -427,6 +427,24 @@ static void who_loses_access_leaves_the_shifts_in_the_same_command(void **state)
     world_close(&w);
 }
 
+static void who_took_the_pager_keeps_it_when_the_one_before_is_gone(void **state)
+{
+    struct world w;
+    (void)state;
+    begin(&w);
+    assert_int_equal(override(&w, "tia", 0, 10, "tia", "ricardo"), WF_OK);
+    assert_int_equal(override(&w, "chris", 0, 5, "chris", "tia"), WF_OK);
+    assert_int_equal(set_user(&w, "ada", "tia", 0, WF__ROLE__VIEWER), WF_OK);
+    assert_string_equal(at(&w, 1), "chris");
+    assert_string_equal(at(&w, 6), "ricardo"); // what tia did not give on
+    assert_int_equal(override(&w, "sam", 6, 7, "sam", "ricardo"), WF_OK);
+    assert_string_equal(at(&w, 6), "sam");
+    assert_int_equal(set_user(&w, "ada", "chris", 0, WF__ROLE__VIEWER), WF_OK);
+    assert_string_equal(at(&w, 1), "ricardo");
+    assert_string_equal(at(&w, 14 * 24), ""); // tia's own turn
+    world_close(&w);
+}
+
 static void who_covered_and_is_gone_leaves_who_was_covered(void **state)
 {
     struct world w;
@@ -649,6 +667,7 @@ int main(void)
         cmocka_unit_test(somebody_is_on_call_when_time_was_set_back),
         cmocka_unit_test(hours_are_offered_and_swapped),
         cmocka_unit_test(who_loses_access_leaves_the_shifts_in_the_same_command),
+        cmocka_unit_test(who_took_the_pager_keeps_it_when_the_one_before_is_gone),
         cmocka_unit_test(who_covered_and_is_gone_leaves_who_was_covered),
         cmocka_unit_test(who_is_in_very_many_schedules_leaves_them_in_steps),
         cmocka_unit_test(the_horizon_moves_on_each_day),
