@@ -104,7 +104,8 @@ static void put_overrides(struct wf_op *op, const char *schedule, struct roster 
     Wf__Override **list;
     size_t n = wf_overrides_between(&op->s->db, op->arena, schedule, op->time, INT64_MAX, &list);
 
-    for (size_t i = 0; i < n; i++) {
+    // The roster has room for WF_OVERRIDES_MAX. There are more only after time was set back.
+    for (size_t i = 0; i < n && r->n < WF_PEOPLE_MAX; i++) {
         const Wf__Override *o = list[i];
         wf_people goes = set_of(r, o->instead_of);
         if (o->offered || (o->instead_of[0] != '\0' && !goes))

@@ -371,6 +371,26 @@ static void somebody_is_on_call_when_time_was_set_back(void **state)
     world_close(&w);
 }
 
+static void more_overrides_than_can_be_come_back_with_the_time(void **state)
+{
+    struct world w;
+    char name[16];
+    (void)state;
+    begin(&w);
+    for (int i = 0; i < WF_PEOPLE_MAX; i++) {
+        snprintf(name, sizeof name, "u%d", i);
+        assert_int_equal(set_user(&w, "ada", name, WF__ACTOR_KIND__USER, WF__ROLE__RESPONDER),
+                         WF_OK);
+        assert_int_equal(override(&w, "sam", 0, 1, name, "ricardo"), WF_OK);
+        world_pass(&w, 3600);
+    }
+    w.now -= HOURS(WF_PEOPLE_MAX);
+    world_tick(&w);
+    assert_string_equal(at(&w, 1), "u1");
+    assert_string_equal(at(&w, WF_PEOPLE_MAX - 1), "ricardo");
+    world_close(&w);
+}
+
 static void hours_are_offered_and_swapped(void **state)
 {
     struct world w;
@@ -665,6 +685,7 @@ int main(void)
         cmocka_unit_test(the_second_of_two_overrides_of_the_same_hours_is_refused),
         cmocka_unit_test(the_pager_is_taken),
         cmocka_unit_test(somebody_is_on_call_when_time_was_set_back),
+        cmocka_unit_test(more_overrides_than_can_be_come_back_with_the_time),
         cmocka_unit_test(hours_are_offered_and_swapped),
         cmocka_unit_test(who_loses_access_leaves_the_shifts_in_the_same_command),
         cmocka_unit_test(who_took_the_pager_keeps_it_when_the_one_before_is_gone),
