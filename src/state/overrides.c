@@ -2,6 +2,7 @@
 #include "state/overrides.h"
 
 #include <inttypes.h>
+#include <stdlib.h>
 #include <string.h>
 
 #include "base/limits.h"
@@ -29,6 +30,14 @@ static Wf__Override *from_row(struct wf_db *db, struct wf_arena *a, sqlite3_stmt
     return o;
 }
 
+// An offer counts from when it was accepted, which is its revision. No two have the same.
+static int by_revision(const void *a, const void *b)
+{
+    uint64_t x = (*(Wf__Override *const *)a)->revision, y = (*(Wf__Override *const *)b)->revision;
+
+    return (x > y) - (x < y);
+}
+
 size_t wf_overrides_between(struct wf_db *db, struct wf_arena *a, const char *schedule,
                             wf_unix_ms from, wf_unix_ms until, Wf__Override ***out)
 {
@@ -43,6 +52,8 @@ size_t wf_overrides_between(struct wf_db *db, struct wf_arena *a, const char *sc
         if (o && wf_timestamp_ms(o->starts_at) < until)
             *out = wf_arena_grow(a, *out, n++, o);
     }
+    if (n > 1)
+        qsort(*out, n, sizeof **out, by_revision);
     return n;
 }
 

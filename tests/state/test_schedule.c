@@ -426,6 +426,25 @@ static void hours_are_offered_and_swapped(void **state)
     world_close(&w);
 }
 
+static void an_offer_counts_from_when_it_is_accepted(void **state)
+{
+    struct world w;
+    Wf__OfferShiftRequest r = WF__OFFER_SHIFT_REQUEST__INIT;
+    Wf__AcceptShiftRequest yes = WF__ACCEPT_SHIFT_REQUEST__INIT;
+    Google__Protobuf__Timestamp until;
+    (void)state;
+    begin(&w);
+    wf_timestamp_init(&until, w.now + DAYS(8));
+    r.schedule = "ops";
+    r.ends_at = &until;
+    assert_int_equal(world_do(&w, "chris", &r.base), WF_OK);
+    yes.id = newest_override(&w);
+    assert_int_equal(take(&w, "chris"), WF_OK);
+    assert_int_equal(world_do(&w, "tia", &yes.base), WF_OK);
+    assert_string_equal(at(&w, 1), "tia");
+    world_close(&w);
+}
+
 static void who_loses_access_leaves_the_shifts_in_the_same_command(void **state)
 {
     struct world w;
@@ -687,6 +706,7 @@ int main(void)
         cmocka_unit_test(somebody_is_on_call_when_time_was_set_back),
         cmocka_unit_test(more_overrides_than_can_be_come_back_with_the_time),
         cmocka_unit_test(hours_are_offered_and_swapped),
+        cmocka_unit_test(an_offer_counts_from_when_it_is_accepted),
         cmocka_unit_test(who_loses_access_leaves_the_shifts_in_the_same_command),
         cmocka_unit_test(who_took_the_pager_keeps_it_when_the_one_before_is_gone),
         cmocka_unit_test(who_covered_and_is_gone_leaves_who_was_covered),
