@@ -100,13 +100,43 @@ static int plan_layer(struct planned *p, const struct horizon *h, const Wf__Laye
                                 WF_HANDOVERS_MAX, WF_SHIFTS_DAYS);
 }
 
+enum { SAME_PLACE = 1, SAME_USERS = 2, SAME_NAME = 4 };
+
+// How much speaks for two layers being one, before and after a change. 0: nothing.
+static int likeness(const Wf__Layer *a, const Wf__Layer *b, bool same_place)
+{
+    const ProtobufCFieldDescriptor *users =
+        protobuf_c_message_descriptor_get_field_by_name(&wf__layer__descriptor, "users");
+    if (strcmp(a->first_handover, b->first_handover) != 0)
+        return 0; // the turns begin anew
+    return (*a->name && strcmp(a->name, b->name) == 0 ? SAME_NAME : 0) |
+           (wf_field_equal(users, &a->base, &b->base) ? SAME_USERS : 0) |
+           (same_place ? SAME_PLACE : 0);
+}
+
+// Find what each layer was before, the most alike first. Places change when a layer comes or goes.
+static void pair_layers(Wf__Layer *const *layers, size_t n, Wf__Layer *const *before,
+                        size_t n_before, const Wf__Layer *was[WF_LAYERS_MAX])
+{
+    bool taken[WF_LAYERS_MAX] = {false};
+    for (int like = SAME_NAME | SAME_USERS | SAME_PLACE; like > 0; like--)
+        for (size_t i = 0; i < n; i++)
+            for (size_t k = 0; k < n_before && !was[i]; k++)
+                if (!taken[k] && likeness(layers[i], before[k], i == k) == like) {
+                    was[i] = before[k];
+                    taken[k] = true;
+                }
+}
+
 static int plan_layers(struct planned *p, const struct horizon *h, Wf__Layer *const *layers,
                        size_t n, Wf__Layer *const *before, size_t n_before, bool temporary,
                        struct wf_err *err)
 {
+    const Wf__Layer *was[WF_LAYERS_MAX] = {NULL};
     int rc = WF_OK;
+    pair_layers(layers, n, before, n_before, was);
     for (size_t i = 0; i < n && rc == WF_OK; i++)
-        rc = plan_layer(p, h, layers[i], i < n_before ? before[i] : NULL, temporary, err);
+        rc = plan_layer(p, h, layers[i], was[i], temporary, err);
     return rc;
 }
 

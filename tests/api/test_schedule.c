@@ -89,6 +89,23 @@ static void who_is_on_call_stays_on_call(void **state)
     world_free(w);
 }
 
+static void a_layer_keeps_its_turns_when_others_come_and_go(void **state)
+{
+#define YEARLY(a, b)                                                                               \
+    "{\"users\":[\"" a "\",\"" b "\"],\"unit\":\"TURN_UNIT_MONTH\",\"length\":12,"                 \
+    "\"firstHandover\":\"2010-01-01T00:00\"}"
+#define OPS(layers) "{\"schedule\":{\"name\":\"ops\",\"timeZone\":\"UTC\",\"layers\":[" layers "]}}"
+    const char *both = OPS(YEARLY("ricardo", "chris") "," YEARLY("chris", "ricardo"));
+    (void)state;
+    struct world *w = world_new();
+    world_text(w, "AccessService/GrantRole", NULL,
+               "{\"name\":\"chris\",\"role\":\"ROLE_RESPONDER\"}", NULL);
+    call(w, "CreateSchedule", both, 200);
+    assert_null(strstr(call(w, "UpdateSchedule", OPS(YEARLY("chris", "ricardo")), 200), "moved"));
+    assert_null(strstr(call(w, "UpdateSchedule", both, 200), "moved"));
+    world_free(w);
+}
+
 static void temporary_rules_replace_all(void **state)
 {
     char body[1024], from[WF_RFC3339_SIZE], until[WF_RFC3339_SIZE];
@@ -205,6 +222,7 @@ int main(void)
     const struct CMUnitTest tests[] = {
         cmocka_unit_test(a_schedule_from_beginning_to_end),
         cmocka_unit_test(who_is_on_call_stays_on_call),
+        cmocka_unit_test(a_layer_keeps_its_turns_when_others_come_and_go),
         cmocka_unit_test(temporary_rules_replace_all),
         cmocka_unit_test(what_cannot_be_planned),
         cmocka_unit_test(there_are_only_so_many_hand_overs),
