@@ -57,6 +57,8 @@ void wf_due_settle(struct wf_op *op)
             return;
         }
         settle[kind](op, id);
+        if (kind == WF_DUE_ROSTER) // much work: a tick does WF_SHIFTS_STEP of these
+            left -= WF_DUE_STEP / WF_SHIFTS_STEP - 1;
         wf_arena_back(op->arena, mark);
     }
 }

@@ -508,15 +508,16 @@ static void who_is_in_very_many_schedules_leaves_them_in_steps(void **state)
     (void)state;
     world_open(&w);
     assert_int_equal(wf_rfc3339_parse(BEGIN, &w.now), 0);
-    for (int i = 0; i <= WF_SHIFTS_STEP; i++) {
+    for (int i = 0; i <= 2 * WF_SHIFTS_STEP; i++) {
         fill(&o);
-        snprintf(name, sizeof name, i < WF_SHIFTS_STEP ? "a%d" : "ops", i);
+        snprintf(name, sizeof name, i < 2 * WF_SHIFTS_STEP ? "a%d" : "ops", i);
         o.m.name = name;
         assert_int_equal(create(&w, "sam", &o.m), WF_OK);
     }
     r.name = "ricardo";
     assert_int_equal(world_do(&w, "ada", &r.base), WF_OK);
     assert_non_null(strstr(newest_event(&w)->text, "and in 17 more schedules"));
+    world_tick(&w); // a tick does no more of them than the command
     assert_string_equal(at(&w, 1), "ricardo");
     assert_true(wf_state_next_due(w.s) <= w.now);
     world_tick(&w);
