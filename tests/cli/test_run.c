@@ -524,6 +524,7 @@ static void a_backup_is_checked_before_it_is_kept(void **state)
     assert_int_equal(RUN(NULL, "cluster", "backup", path, "--token", "wf_cut"),
                      WF_CLI_EXIT_INVALID);
     assert_non_null(strstr(errors, "cut off"));
+    assert_non_null(strstr(errors, "@FILE")); // others can read a token on the command line
     assert_int_not_equal(access(path, F_OK), 0);
     assert_int_equal(RUN(NULL, "cluster", "backup", path, "--stale"), 0);
     assert_non_null(strstr(out, "(stale: as fra-1 had it "));
