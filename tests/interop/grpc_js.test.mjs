@@ -188,14 +188,13 @@ test("health: check, watch, and a drain that lets streams finish", async (t) => 
   assert.equal((await call(health, "Check", { service: "watchfire.test.v1.TestService" })).status, "SERVING");
   assert.equal((await call(health, "Check", { service: "x" }).catch((e) => e)).code, grpc.status.NOT_FOUND);
   const seen = [];
-  const watching = new Promise((resolve) => {
-    const watch = health.Watch({});
-    watch.on("data", (m) => seen.push(m.status));
-    watch.on("error", resolve);
-  });
+  const watch = health.Watch({});
+  const watching = new Promise((resolve) => watch.on("error", resolve));
+  watch.on("data", (m) => seen.push(m.status));
+  await new Promise((resolve) => watch.once("data", resolve));
   const slow = call(c, "Sleep", { ms: 700 });
   const stream = c.Count({ count: 30000, size: 1000 });
-  await sleep(300);
+  await new Promise((resolve) => stream.once("metadata", resolve)); // both have reached the server
   s.signal();
   assert.equal(await readAll(stream), 30000);
   await slow;

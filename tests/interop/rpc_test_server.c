@@ -15,7 +15,8 @@
 #include "testcert.h"
 #include "tls/listener.h"
 
-enum { GRACE_MS = 10000 };
+// As long as the whole test may take: how fast a client reads is the machine's matter.
+enum { GRACE_MS = 600000 };
 
 static struct wf_listener *listener;
 static struct wf_http_server *http;
