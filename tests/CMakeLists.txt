@@ -111,7 +111,7 @@ set_tests_properties(http.clients PROPERTIES LABELS unit TIMEOUT 120)
 add_test(NAME chaos.check_program
   COMMAND ${CMAKE_CURRENT_SOURCE_DIR}/chaos/check_program.sh $<TARGET_FILE:history-check>)
 set_tests_properties(chaos.check_program PROPERTIES LABELS unit TIMEOUT 120)
-foreach(name report compare mixture)
+foreach(name report compare mixture unmounted)
   add_test(NAME chaos.${name} COMMAND /usr/bin/python3 ${CMAKE_CURRENT_SOURCE_DIR}/chaos/${name}.py)
   set_tests_properties(chaos.${name} PROPERTIES LABELS unit TIMEOUT 60
     ENVIRONMENT "PYTHONDONTWRITEBYTECODE=1")

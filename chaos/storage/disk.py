@@ -51,9 +51,16 @@ def can_be_slow():
     return os.path.exists(THROTTLE)
 
 
+def _need_own_disk(fd, path):
+    """The folder of a disk that is not mounted lies on the machine's own disk, which no fault may hit."""
+    if os.fstat(fd).st_dev == os.stat(os.path.join(path, "..")).st_dev:
+        raise OSError("%s is not mounted" % path)
+
+
 def _ioctl(path, request, argument=0):
     fd = os.open(path, os.O_RDONLY)
     try:
+        _need_own_disk(fd, path)
         fcntl.ioctl(fd, request, struct.pack("I", argument))
     finally:
         os.close(fd)
@@ -147,6 +154,7 @@ class Disk:
         """Take all the space but so many bytes."""
         fd = os.open(os.path.join(self.path, "balloon"), os.O_CREAT | os.O_WRONLY, 0o600)
         try:
+            _need_own_disk(fd, self.path)
             at = os.fstat(fd).st_size
             while True:
                 free = self.free() - leave
