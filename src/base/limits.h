@@ -344,6 +344,9 @@
 // that are not read by then wait in a queue in which addresses take turns. So a client with one
 // request waits this long, not for thousands of requests of others.
 #define WF_READING_MS 10
+// Time for answering the reads that shared a read index. Those that are left need another round
+// trip, so this is more than WF_CALLS_AT_WORK common reads take.
+#define WF_ANSWERING_MS 50
 // A connection that has sent less than this is read before the others of its address: one or two
 // calls with a token.
 #define WF_READING_FEW 2048
@@ -423,6 +426,8 @@
 #define WF_JSON_DEPTH_MAX      32
 #define WF_JSON_MEMORY_MAX     (8 * 1024 * 1024)  // jansson's tree of one body while it is parsed
 #define WF_CALL_MEMORY_MAX     (16 * 1024 * 1024) // a decoded request; may be 50 times its size
+// The same for the request of a stream, which is kept as long as that lasts. It has a name or two.
+#define WF_STREAM_REQUEST_MAX (16 * 1024)
 // Bytes of incomplete requests, over all calls of one front. One address may hold at most as much
 // as is left for the others (base/budget.h).
 #define WF_REQUEST_BYTES_MAX   (64 * 1024 * 1024)
@@ -438,6 +443,9 @@
 // full load. This is twice what keeps a cluster in one region busy, and enough for 6,000 changes
 // per second at each node if a majority is 150 ms away.
 #define WF_CALLS_AT_WORK 1024
+// Of these, changes of schedules. Each works out up to WF_HANDOVERS_MAX shifts on the consensus
+// thread of every node, and people make a few in a day.
+#define WF_SHIFT_CHANGES_AT_WORK 2
 // Calls that wait for their turn. One caller may have at most as many as are left for the others. A
 // request that takes much memory counts as several, one for each WF_CALL_COST.
 #define WF_CALLS_WAITING 65536

@@ -183,14 +183,18 @@ static bool is_own(const char *line)
 // Copy lines unchanged, except for the backup key, which is replaced by the current one.
 static void put_lines(struct wf_buf *b, const char *text, size_t len, const char *backup_key)
 {
-    const char *key = memmem(text, len, "age1", 4);
-    size_t before = key ? (size_t)(key - text) : len;
-    wf_buf_append(b, text, before);
-    if (!key)
-        return;
-    wf_buf_puts(b, backup_key);
-    before += strspn(key, "abcdefghijklmnopqrstuvwxyz0123456789");
-    wf_buf_append(b, text + before, len - before);
+    enum { KEY_LENGTH = 62 }; // tells a key from a word such as "storage1"
+    const char *end = text + len;
+    for (const char *at = text; (at = memmem(at, (size_t)(end - at), "age1", 4));) {
+        size_t n = strspn(at, "abcdefghijklmnopqrstuvwxyz0123456789");
+        if (n == KEY_LENGTH) {
+            wf_buf_append(b, text, (size_t)(at - text));
+            wf_buf_puts(b, backup_key);
+            text = at + n;
+        }
+        at += n;
+    }
+    wf_buf_append(b, text, (size_t)(end - text));
 }
 
 // Copy the sections that are the same for all nodes, each with the comments before it.
@@ -261,9 +265,9 @@ int wf_cluster_dir_node(struct wf_cluster_dir *d, const struct wf_cluster_member
         wf_buf_printf(&b,
                       "data_dir: /var/lib/watchfire\nuser: watchfire\n"
                       "# Of this node's own backups; docs/backups.md says where they go.\n"
-                      "backup: {key: \"%s\"}\n"
+                      "backup:\n  key: \"%s\"\n"
                       "# With public_url, pages have links; see docs/providers.md.\n"
-                      "pager: {key_file: pager.key}\n"
+                      "pager:\n  key_file: pager.key\n"
                       "log: {level: info, format: logfmt}\n",
                       d->cluster.backup_key);
     rc = put_file(d, sub, "watchfired.yaml", &b, 0644);

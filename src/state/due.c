@@ -81,6 +81,8 @@ static bool settle_first(struct wf_op *op, sqlite3_stmt *q)
     }
     wf_due_set(op, (enum wf_due)kind, id, 0);
     settle[kind](op, id);
+    if (kind == WF_DUE_ROSTER) // much work: a tick does WF_SHIFTS_STEP of these
+        op->work += WF_DUE_STEP / WF_SHIFTS_STEP - 1;
     wf_arena_back(op->arena, mark);
     return true;
 }

@@ -2,6 +2,7 @@
 #include "state/overrides.h"
 
 #include <inttypes.h>
+#include <stdlib.h>
 #include <string.h>
 
 #include "base/limits.h"
@@ -29,6 +30,14 @@ static Wf__Override *from_row(struct wf_db *db, struct wf_arena *a, sqlite3_stmt
     return o;
 }
 
+// An offer counts from when it was accepted, which is its revision. No two have the same.
+static int by_revision(const void *a, const void *b)
+{
+    uint64_t x = (*(Wf__Override *const *)a)->revision, y = (*(Wf__Override *const *)b)->revision;
+
+    return (x > y) - (x < y);
+}
+
 size_t wf_overrides_between(struct wf_db *db, struct wf_arena *a, const char *schedule,
                             wf_unix_ms from, wf_unix_ms until, Wf__Override ***out)
 {
@@ -43,6 +52,8 @@ size_t wf_overrides_between(struct wf_db *db, struct wf_arena *a, const char *sc
         if (o && wf_timestamp_ms(o->starts_at) < until)
             *out = wf_arena_grow(a, *out, n++, o);
     }
+    if (n > 1)
+        qsort(*out, n, sizeof **out, by_revision);
     return n;
 }
 
@@ -388,6 +399,8 @@ static const char *which(struct wf_op *op, const char *name)
 static size_t others(struct wf_op *op, const Wf__Shift *const *list, size_t n, bool *gap,
                      const char ***out)
 {
+    enum { SEEN = 1021 };
+    const char *seen[SEEN] = {0}; // shifts share their names: most need no comparison
     size_t found = 0;
 
     *out = NULL;
@@ -396,6 +409,9 @@ static size_t others(struct wf_op *op, const Wf__Shift *const *list, size_t n, b
         for (size_t u = 0; u < list[i]->n_users; u++) {
             const char *user = list[i]->users[u];
             size_t k = 0;
+            if (seen[(uintptr_t)user % SEEN] == user)
+                continue;
+            seen[(uintptr_t)user % SEEN] = user;
             while (k < found && strcmp((*out)[k], user) != 0)
                 k++;
             if (k == found && !wf_is(op, user))

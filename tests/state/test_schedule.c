@@ -5,6 +5,7 @@
 #include <stdio.h>
 #include <stdlib.h>
 #include <string.h>
+#include <sys/stat.h>
 
 #include "pager/plan.h"
 #include "pager/rota.h"
@@ -370,6 +371,26 @@ static void somebody_is_on_call_when_time_was_set_back(void **state)
     world_close(&w);
 }
 
+static void more_overrides_than_can_be_come_back_with_the_time(void **state)
+{
+    struct world w;
+    char name[16];
+    (void)state;
+    begin(&w);
+    for (int i = 0; i < WF_PEOPLE_MAX; i++) {
+        snprintf(name, sizeof name, "u%d", i);
+        assert_int_equal(set_user(&w, "ada", name, WF__ACTOR_KIND__USER, WF__ROLE__RESPONDER),
+                         WF_OK);
+        assert_int_equal(override(&w, "sam", 0, 1, name, "ricardo"), WF_OK);
+        world_pass(&w, 3600);
+    }
+    w.now -= HOURS(WF_PEOPLE_MAX);
+    world_tick(&w);
+    assert_string_equal(at(&w, 1), "u1");
+    assert_string_equal(at(&w, WF_PEOPLE_MAX - 1), "ricardo");
+    world_close(&w);
+}
+
 static void hours_are_offered_and_swapped(void **state)
 {
     struct world w;
@@ -405,6 +426,25 @@ static void hours_are_offered_and_swapped(void **state)
     world_close(&w);
 }
 
+static void an_offer_counts_from_when_it_is_accepted(void **state)
+{
+    struct world w;
+    Wf__OfferShiftRequest r = WF__OFFER_SHIFT_REQUEST__INIT;
+    Wf__AcceptShiftRequest yes = WF__ACCEPT_SHIFT_REQUEST__INIT;
+    Google__Protobuf__Timestamp until;
+    (void)state;
+    begin(&w);
+    wf_timestamp_init(&until, w.now + DAYS(8));
+    r.schedule = "ops";
+    r.ends_at = &until;
+    assert_int_equal(world_do(&w, "chris", &r.base), WF_OK);
+    yes.id = newest_override(&w);
+    assert_int_equal(take(&w, "chris"), WF_OK);
+    assert_int_equal(world_do(&w, "tia", &yes.base), WF_OK);
+    assert_string_equal(at(&w, 1), "tia");
+    world_close(&w);
+}
+
 static void who_loses_access_leaves_the_shifts_in_the_same_command(void **state)
 {
     struct world w;
@@ -423,6 +463,24 @@ static void who_loses_access_leaves_the_shifts_in_the_same_command(void **state)
     assert_string_equal(at(&w, 14 * 24), "");
     assert_int_equal(set_user(&w, "ada", "tia", 0, WF__ROLE__RESPONDER), WF_OK);
     assert_string_equal(at(&w, 14 * 24), "tia");
+    world_close(&w);
+}
+
+static void who_took_the_pager_keeps_it_when_the_one_before_is_gone(void **state)
+{
+    struct world w;
+    (void)state;
+    begin(&w);
+    assert_int_equal(override(&w, "tia", 0, 10, "tia", "ricardo"), WF_OK);
+    assert_int_equal(override(&w, "chris", 0, 5, "chris", "tia"), WF_OK);
+    assert_int_equal(set_user(&w, "ada", "tia", 0, WF__ROLE__VIEWER), WF_OK);
+    assert_string_equal(at(&w, 1), "chris");
+    assert_string_equal(at(&w, 6), "ricardo"); // what tia did not give on
+    assert_int_equal(override(&w, "sam", 6, 7, "sam", "ricardo"), WF_OK);
+    assert_string_equal(at(&w, 6), "sam");
+    assert_int_equal(set_user(&w, "ada", "chris", 0, WF__ROLE__VIEWER), WF_OK);
+    assert_string_equal(at(&w, 1), "ricardo");
+    assert_string_equal(at(&w, 14 * 24), ""); // tia's own turn
     world_close(&w);
 }
 
@@ -450,15 +508,16 @@ static void who_is_in_very_many_schedules_leaves_them_in_steps(void **state)
     (void)state;
     world_open(&w);
     assert_int_equal(wf_rfc3339_parse(BEGIN, &w.now), 0);
-    for (int i = 0; i <= WF_SHIFTS_STEP; i++) {
+    for (int i = 0; i <= 2 * WF_SHIFTS_STEP; i++) {
         fill(&o);
-        snprintf(name, sizeof name, i < WF_SHIFTS_STEP ? "a%d" : "ops", i);
+        snprintf(name, sizeof name, i < 2 * WF_SHIFTS_STEP ? "a%d" : "ops", i);
         o.m.name = name;
         assert_int_equal(create(&w, "sam", &o.m), WF_OK);
     }
     r.name = "ricardo";
     assert_int_equal(world_do(&w, "ada", &r.base), WF_OK);
     assert_non_null(strstr(newest_event(&w)->text, "and in 17 more schedules"));
+    world_tick(&w); // a tick does no more of them than the command
     assert_string_equal(at(&w, 1), "ricardo");
     assert_true(wf_state_next_due(w.s) <= w.now);
     world_tick(&w);
@@ -599,6 +658,42 @@ static void there_are_only_so_many_overrides(void **state)
     world_close(&w);
 }
 
+// A thousand shifts with 33 people each: their names alone would be 2 MB, written at each change.
+static void large_crews_take_little_room(void **state)
+{
+    enum { MORE = 32 };
+    char names[2 * MORE][WF_USER_NAME_MAX + 1], path[128];
+    const char *users[MORE];
+    struct world w;
+    struct ops o;
+    struct stat file;
+    (void)state;
+    world_open_dir(&w);
+    assert_int_equal(wf_rfc3339_parse(BEGIN, &w.now), 0);
+    for (int i = 0; i < 2 * MORE; i++) {
+        snprintf(names[i], sizeof names[i], "u%060d", i);
+        assert_int_equal(set_user(&w, "ada", names[i], WF__ACTOR_KIND__USER, WF__ROLE__RESPONDER),
+                         WF_OK);
+        users[i % MORE] = names[i];
+    }
+    fill(&o)->layer.users = users;
+    o.layer.n_users = MORE;
+    o.layer.unit = WF__TURN_UNIT__HOUR;
+    o.layer.length = 10;
+    assert_int_equal(create(&w, "sam", &o.m), WF_OK);
+    for (int i = 0; i < MORE; i++) {
+        world_pass(&w, 3600);
+        assert_int_equal(override(&w, "sam", 0, 390 * 24, names[i], ""), WF_OK);
+    }
+    world_reopen(&w);
+    assert_string_equal(at(&w, 0), users[0]);
+    assert_string_equal(at(&w, 1) + strlen(users[0]) + 1, names[0]);
+    snprintf(path, sizeof path, "%s/state.db", w.dir);
+    assert_int_equal(stat(path, &file), 0);
+    world_close(&w);
+    assert_in_range(file.st_size, 1, 1024 * 1024);
+}
+
 int main(void)
 {
     const struct CMUnitTest tests[] = {
@@ -610,8 +705,11 @@ int main(void)
         cmocka_unit_test(the_second_of_two_overrides_of_the_same_hours_is_refused),
         cmocka_unit_test(the_pager_is_taken),
         cmocka_unit_test(somebody_is_on_call_when_time_was_set_back),
+        cmocka_unit_test(more_overrides_than_can_be_come_back_with_the_time),
         cmocka_unit_test(hours_are_offered_and_swapped),
+        cmocka_unit_test(an_offer_counts_from_when_it_is_accepted),
         cmocka_unit_test(who_loses_access_leaves_the_shifts_in_the_same_command),
+        cmocka_unit_test(who_took_the_pager_keeps_it_when_the_one_before_is_gone),
         cmocka_unit_test(who_covered_and_is_gone_leaves_who_was_covered),
         cmocka_unit_test(who_is_in_very_many_schedules_leaves_them_in_steps),
         cmocka_unit_test(the_horizon_moves_on_each_day),
@@ -620,6 +718,7 @@ int main(void)
         cmocka_unit_test(a_schedule_goes_with_all_it_has),
         cmocka_unit_test(only_so_many_that_have_ended_are_kept),
         cmocka_unit_test(there_are_only_so_many_overrides),
+        cmocka_unit_test(large_crews_take_little_room),
     };
     return cmocka_run_group_tests(tests, NULL, NULL);
 }
