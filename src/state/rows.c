@@ -47,13 +47,14 @@ struct wf_bytes wf_row_pack(struct wf_arena *a, const ProtobufCMessage *m)
     return (struct wf_bytes){doc, protobuf_c_message_pack(m, doc)};
 }
 
-int64_t wf_mark(struct wf_db *db, enum wf_mark kind, const char *name, const char *of)
+int64_t wf_mark(struct wf_db *db, enum wf_pager_mark kind, const char *name, const char *of)
 {
     return wf_db_int(db, 0, "SELECT n FROM marks WHERE kind = ? AND name = ? AND part = ?", "iss",
                      (int64_t)kind, name, of);
 }
 
-void wf_mark_set(struct wf_db *db, enum wf_mark kind, const char *name, const char *of, int64_t n)
+void wf_mark_set(struct wf_db *db, enum wf_pager_mark kind, const char *name, const char *of,
+                 int64_t n)
 {
     if (n == 0)
         wf_db_run(db, "DELETE FROM marks WHERE kind = ? AND name = ? AND part = ?", "iss",
@@ -62,7 +63,7 @@ void wf_mark_set(struct wf_db *db, enum wf_mark kind, const char *name, const ch
         wf_db_run(db, "REPLACE INTO marks VALUES(?, ?, ?, ?)", "issi", (int64_t)kind, name, of, n);
 }
 
-void wf_marks_drop(struct wf_db *db, enum wf_mark kind, const char *name)
+void wf_marks_drop(struct wf_db *db, enum wf_pager_mark kind, const char *name)
 {
     wf_db_run(db, "DELETE FROM marks WHERE kind = ? AND name = ?", "is", (int64_t)kind, name);
 }

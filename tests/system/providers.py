@@ -28,8 +28,8 @@ class Pager(InitCluster):
         self.tls.load_cert_chain(*self.admin)
         for node in self.nodes:
             config = pathlib.Path(node.config)
-            config.write_text(config.read_text().replace("pager: {", 'pager: {public_url: "%s", programs: %s, '
-                              "provider_ca: %s, " % (PUBLIC, self.world.programs, self.world.ca)))
+            config.write_text(config.read_text().replace("pager:\n", 'pager:\n  public_url: "%s"\n  programs: %s\n'
+                              "  provider_ca: %s\n" % (PUBLIC, self.world.programs, self.world.ca)))
 
     def start_node(self, node, prefix=()):
         super().start_node(node, self.world.environment(node.name))
