@@ -242,7 +242,7 @@ static bool has_crew(const struct stint *s, struct roster *r, wf_people who)
     wf_people has = s->who;
 
     for (size_t i = 0; s->crew && i < s->crew->n_users; i++) {
-        wf_people one = set_of(r, s->crew->users[i]);
+        wf_people one = set_of(r, s->crew->users[i]) & who;
         if (!one)
             return false;
         has |= one;
