@@ -54,6 +54,8 @@ foreach(folder base proto pager state replication tls http port notify rpc intak
   if(folder STREQUAL "rpc") # a service of every kind of call
     add_subdirectory(rpc/proto)
     wf_tests(rpc wf_test_service)
+  elseif(folder STREQUAL "state") # the pager's tests write their requests as JSON
+    wf_tests(state wf_rpc)
   elseif(folder STREQUAL "api")
     wf_tests(api wf_fake_exchange)
   elseif(folder STREQUAL "client" OR folder STREQUAL "cli")

@@ -1,0 +1,290 @@
+// SPDX-License-Identifier: Apache-2.0
+#include "paging_rig.h"
+
+#include <stdio.h>
+#include <stdlib.h>
+#include <string.h>
+
+#include "proto/arena.h"
+#include "proto/names.h"
+#include "rpc/json.h"
+#include "state/paging.h"
+
+enum { MESSAGES = 8192, NAMED = 16 };
+
+struct rig rig;
+static struct wf_schema *schema;
+static struct message messages[MESSAGES];
+static unsigned sent, taken, n_named;
+static const char *named[NAMED];
+static char sentence[300];
+
+// --- commands -----------------------------------------------------------------------------------
+
+static int apply(const char *who, const char *command, const char *body)
+{
+    static uint8_t packed[WF_COMMAND_MAX];
+    ProtobufCMessage *m;
+    struct wf_arena a;
+    struct wf_err err;
+
+    wf_arena_init(&a, WF_CALL_MEMORY_MAX);
+    char *json = wf_arena_printf(
+        &a, "{'request_id_assigned':true,'sender':'%s','caller':{'name':'%s','kind':%d},'%s':{%s}}",
+        rig.leader, who ? who : rig.leader, who ? WF__ACTOR_KIND__USER : WF__ACTOR_KIND__NODE,
+        command, body);
+    for (char *p = json; (p = strchr(p, '\''));)
+        *p = '"';
+    if (wf_json_read(schema, &wf__command__descriptor, json, strlen(json), &a, &m, &err) != WF_OK)
+        fail_msg("%s in %s", err.msg, json);
+    int code = world_apply(&rig.w, packed, protobuf_c_message_pack(m, packed));
+    wf_arena_free(&a);
+    return code;
+}
+
+// --- the nodes ----------------------------------------------------------------------------------
+
+static void find_new(void *found, uint64_t page, uint32_t attempt, bool awaited)
+{
+    for (unsigned i = sent; i-- > 0;)
+        if (messages[i].page == page && messages[i].attempt == attempt)
+            return;
+    assert_false(awaited);
+    if (*(uint64_t *)found == 0)
+        *(uint64_t *)found = page;
+}
+
+static void describe(struct message *m, const Wf__Page *p)
+{
+    const Wf__Attempt *t = p->attempts[p->n_attempts - 1];
+    char what[40];
+
+    *m = (struct message){.page = p->number, .attempt = p->n_attempts, .code = p->reply_code};
+    snprintf(what, sizeof what, p->alerts > 1 ? "ALT-%u+%u" : "ALT-%u%.0u", (unsigned)p->alert,
+             p->alerts - 1);
+    snprintf(m->line, sizeof m->line, "%.10g %s %s %s", (double)(rig.w.now - rig.began) / 1000,
+             p->user, wf_enum_name(&wf__channel__descriptor, p->channel),
+             p->kind == WF__PAGE_KIND__ALERT ? what : p->text);
+    snprintf(m->way, sizeof m->way, "%s %s%s", t->node, t->provider, t->repeat ? " repeat" : "");
+    snprintf(m->key, sizeof m->key, "%s", p->key);
+}
+
+static bool send_one(const char *node)
+{
+    const Wf__Delivery *d;
+    uint64_t page = 0;
+    char body[200];
+
+    assert_int_equal(wf_state_outbox(rig.w.r, node, find_new, &page, NULL), WF_OK);
+    if (page == 0)
+        return false;
+    assert_int_equal(wf_state_delivery(rig.w.r, page, &d, NULL), WF_OK);
+    assert_true(sent < MESSAGES && d->address[0] != '\0');
+    struct message *m = &messages[sent++];
+    describe(m, d->page);
+    const char *outcome = rig.outcome ? rig.outcome(node, d->provider->name) : "SENT";
+    if (!outcome)
+        return true;
+    snprintf(body, sizeof body, "'page':%u,'attempt':%u,'outcome':'OUTCOME_%s'", m->page,
+             m->attempt,
+             strcmp(outcome, "RECEIPT") == 0 ? "SENT','receipt_seconds':90,'receipt':'r" : outcome);
+    assert_int_equal(apply(NULL, "outcome", body), WF_OK);
+    return true;
+}
+
+static void send_all(void)
+{
+    while (send_one("fra") || send_one("iad") || send_one("syd"))
+        continue;
+}
+
+int ask(const char *who, const char *command, const char *json, ...)
+{
+    static char body[32 * 1024];
+    va_list ap;
+
+    va_start(ap, json);
+    vsnprintf(body, sizeof body, json, ap);
+    va_end(ap);
+    int code = apply(who, command, body);
+    if (code == WF_OK && strcmp(command, "answer") == 0) {
+        Wf__AnswerResult *r = wf__answer_result__unpack(NULL, rig.w.result->response.len,
+                                                        rig.w.result->response.data);
+        snprintf(sentence, sizeof sentence, "%s", r->text);
+        wf__answer_result__free_unpacked(r, NULL);
+    }
+    send_all();
+    return code;
+}
+
+const char *answered(void)
+{
+    return sentence;
+}
+
+void until(int64_t s)
+{
+    wf_unix_ms end = rig.began + s * 1000, due;
+
+    wf_state_set_node(rig.w.s, rig.leader);
+    while ((due = wf_state_next_due(rig.w.s)) <= end) {
+        rig.w.now = due > rig.w.now ? due : rig.w.now;
+        assert_int_equal(world_tick(&rig.w), WF_OK);
+        send_all();
+    }
+    rig.w.now = end;
+}
+
+void stall_until(int64_t s)
+{
+    rig.w.now = rig.began + s * 1000;
+    until(s);
+}
+
+// --- shorthands ---------------------------------------------------------------------------------
+
+int intake(const char *action, const char *key)
+{
+    return ask(NULL, "intake",
+               "'key_hash':" KEY ",'items':[{'action':'INTAKE_ACTION_%s',"
+               "'signal':{'key':'%s','summary':'down'}}]",
+               action, key);
+}
+
+void steps(const char *json)
+{
+    ok("ada", "update_policy", "'policy':{'name':'p','steps':[%s]}", json);
+}
+
+const char *phone_of(const char *user)
+{
+    static char phone[20];
+
+    snprintf(phone, sizeof phone, "+1555%03d%03d", user[0], user[1]);
+    return phone;
+}
+
+int contact(const char *user, const char *channel, const char *rules)
+{
+    int number = (int)wf_state_last_seq(rig.w.s) + 1;
+
+    ok(user, "create_contact",
+       "'code':123456,'request':{'contact':{'channel':'CHANNEL_%s','address':'%s','rules':[%s],"
+       "'no_updates':true}}",
+       channel, strcmp(channel, "NTFY") == 0 ? user : phone_of(user), rules);
+    assert_non_null(strstr(next_message()->line, "Your code is 123456"));
+    ok(user, "verify_contact", "'contact_id':'con-%d','code':'123456'", number);
+    return number;
+}
+
+void sms_from(const char *user, const char *text)
+{
+    ok(NULL, "reply", "'provider':'sms','from':'%s','text':'%s'", phone_of(user), text);
+}
+
+Wf__Alert *alert(int number)
+{
+    Wf__GetAlertRequest q = WF__GET_ALERT_REQUEST__INIT;
+    char id[24];
+
+    snprintf(id, sizeof id, "ALT-%d", number);
+    q.alert_id = id;
+    Wf__GetAlertResponse *r = query(&rig.w, &q.base);
+    return r ? r->alert : NULL;
+}
+
+// --- what was sent and recorded -----------------------------------------------------------------
+
+const struct message *next_message(void)
+{
+    return taken < sent ? &messages[taken++] : NULL;
+}
+
+const struct message *got(const char *line)
+{
+    const struct message *m = next_message();
+
+    assert_string_equal(m ? m->line : "nothing", line);
+    return m;
+}
+
+struct search {
+    const char *passage;
+    unsigned found;
+};
+
+static bool count(void *ctx, uint64_t seq, const uint8_t *event, size_t len,
+                  const uint8_t hash[WF_HASH_SIZE])
+{
+    struct search *s = ctx;
+
+    (void)seq, (void)hash;
+    s->found += memmem(event, len, s->passage, strlen(s->passage)) != NULL;
+    return true;
+}
+
+unsigned recorded(const char *passage)
+{
+    struct search s = {passage, 0};
+
+    assert_true(n_named < NAMED);
+    named[n_named++] = passage;
+    assert_int_equal(wf_state_events(rig.w.r, "", 0, INT32_MAX, count, &s, NULL), WF_OK);
+    return s.found;
+}
+
+static bool judge(void *intents, uint64_t seq, const uint8_t *event, size_t len,
+                  const uint8_t hash[WF_HASH_SIZE])
+{
+    Wf__Event *e = wf__event__unpack(NULL, len, event);
+    int action = e->what_case == WF__EVENT__WHAT_PAGER ? (int)e->pager->action : 0;
+    bool bad = action == WF__PAGER_ACTION__NOBODY || action == WF__PAGER_ACTION__FAILED ||
+               action == WF__PAGER_ACTION__GIVEN_UP;
+
+    (void)seq, (void)hash;
+    for (unsigned i = 0; i < n_named; i++)
+        bad = bad && !strstr(e->text, named[i]);
+    if (bad || memmem(event, len, "+1555", 5) || memmem(event, len, "is 123456", 9))
+        fail_msg("on the record: %s", e->text);
+    for (unsigned i = 0; action == WF__PAGER_ACTION__ATTEMPT && i < sent; i++)
+        *(unsigned *)intents += messages[i].attempt == e->pager->attempt &&
+                                strcmp(messages[i].key, e->pager->page_key) == 0;
+    wf__event__free_unpacked(e, NULL);
+    return true;
+}
+
+int rig_open(void **state)
+{
+    struct wf_schema_source source = wf_schema_embedded();
+
+    (void)state;
+    rig = (struct rig){.leader = "fra"};
+    sent = taken = n_named = 0;
+    assert_int_equal(wf_schema_new(&source, &schema, NULL), WF_OK);
+    world_open_dir(&rig.w);
+    rig.began = rig.w.now;
+#define MEMBER(name) "{'name':'" name "','region':'" name "','address':'" name ":1','role':3}"
+    ok(NULL, "members", "'incarnation':1,'configuration':1,'members':[%s,%s,%s]", MEMBER("fra"),
+       MEMBER("iad"), MEMBER("syd"));
+#define PROVIDER "'provider':{'name':'%s','channel':'CHANNEL_%s','account':'a','sender':'s'}"
+    ok("ada", "create_provider", PROVIDER, "sms", "SMS");
+    ok("ada", "create_provider", PROVIDER, "voice", "VOICE");
+    ok("ada", "create_provider", PROVIDER, "push", "NTFY");
+    ok("ada", "create_policy", "'policy':{'name':'p'}");
+    ok("ada", "create_service", "'service':{'name':'web','policy':'p'}");
+    ok("ada", "create_routing_key", "'service':'web','secret_hash':" KEY);
+    return 0;
+}
+
+int rig_close(void **state)
+{
+    unsigned intents = 0;
+
+    (void)state;
+    got("nothing");
+    assert_int_equal(wf_state_events(rig.w.r, "", 0, INT32_MAX, judge, &intents, NULL), WF_OK);
+    assert_int_equal(intents, sent);
+    world_close(&rig.w);
+    wf_schema_free(schema);
+    return 0;
+}
