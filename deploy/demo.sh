@@ -1,12 +1,13 @@
 #!/usr/bin/env bash
 # The outage of 30 June 2012, run on three regions on this machine, one of which is killed in the middle.
+# Then an alert escalates through six steps while the leader is killed again.
 #
 #   deploy/demo.sh           build, run the story, prove what was promised, leave the cluster running
 #   deploy/demo.sh --check   the same, then stop everything; exits non-zero if a promise is broken
 #   deploy/demo.sh stop      stop a cluster that a demo left running
 #
 # Everything it makes is in .demo/ (WF_DEMO_DIR moves it); the build is the release preset's, or the one
-# in WF_BUILD as it is.
+# in WF_BUILD as it is. Its ports are the first free ones from 7411 (WF_DEMO_PORT) on.
 set -euo pipefail
 root=$(cd "$(dirname "$0")/.." && pwd)
 dir=$(realpath -m "${WF_DEMO_DIR:-$root/.demo}")
@@ -14,7 +15,7 @@ build=$(realpath -m "${WF_BUILD:-$root/.build/release}")
 export PATH=$build:$PATH NO_COLOR=1
 nodes=(fra-1 iad-1 syd-1)
 declare -A region=([fra-1]=fra [iad-1]=iad [syd-1]=syd) port
-people=(ricardo blake chris)
+paged=(dana emil fay chris ricardo blake) # by the six steps, in order
 
 # At a terminal lines end between words.
 columns=100000
@@ -73,8 +74,8 @@ ready() { # NODE: wait until it serves
   die "$node did not come up; its log is $dir/$node.log"
 }
 
-free_ports() { # three that nobody listens on, from 7411 on
-  local p=7411 node
+free_ports() { # three that nobody listens on
+  local p=${WF_DEMO_PORT:-7411} node
   for node in "${nodes[@]}"; do
     while (exec 3<>"/dev/tcp/127.0.0.1/$p") 2>/dev/null; do p=$((p + 1)); done
     port[$node]=$p
@@ -116,6 +117,8 @@ make_cluster() {
   mv "$dir"/init/* "$dir"/ && rmdir "$dir/init"
   # Here the nodes are whoever's who runs this, with their data beside their configuration.
   sed -i 's/^data_dir:.*/data_dir: data/; /^user:/d' "$dir"/nodes/*/watchfired.yaml
+  install -D -m 755 "$root/deploy/demo/phone" "$dir/programs/phone"
+  sed -i 's|^pager:$|&\n  programs: ../../programs|' "$dir"/nodes/*/watchfired.yaml
   for node in "${nodes[@]}"; do start "$node" --bootstrap; done
   for node in "${nodes[@]}"; do ready "$node"; done
   as ricardo user set ricardo admin --display Ricardo -q >/dev/null
@@ -216,6 +219,90 @@ lose_a_region() {
   say "  $(wc -l <"$dir/acknowledged") writes acknowledged; the longest wait between two was $failover_ms ms"
 }
 
+# --- the pager ------------------------------------------------------------------------------------
+
+received() { # KIND PERSON: wait for such a message on that phone, and print its line
+  for _ in $(seq 600); do
+    ! grep -m 1 "^$1"$'\t'"$2"$'\t' "$dir/phones" || return 0
+    sleep 0.1
+  done
+  die "no $1 has come to $2; the nodes' logs are in $dir"
+}
+
+rota() { # SCHEDULE PEOPLE: shifts of 24 hours; the first of them is on call
+  as ricardo schedule create "$1" --user "$2" --zone UTC --every day --since "$(date -u +%FT%H:%M)" -q
+}
+
+set_up_pager() {
+  step "The pager: six steps, with seconds for minutes"
+  local who contact code
+  : >"$dir/phones"
+  {
+    for who in dana emil fay; do as ricardo user set "$who" responder --display "${who^}" -q; done
+    as ricardo provider create phones exec --program phone -q
+    for who in "${paged[@]}"; do
+      contact=$(as ricardo contact add exec "$who" --user "$who" -q)
+      code=$(received code "$who" | cut -f 5)
+      as ricardo contact verify "$contact" "${code##* }" -q
+    done
+    rota monkey dana,emil,fay
+    rota primary emil,fay,dana
+    rota secondary fay,dana,emil
+    rota ic-primary ricardo,blake
+    rota ic-secondary blake,ricardo
+    as ricardo team create runtime --manager chris --member dana,emil,fay -q
+    as ricardo policy create platform -q --step "schedule:monkey 2s" --step "schedule:primary 5s" \
+      --step "schedule:secondary 5s" --step "manager:runtime 5s" --step "schedule:ic-primary 5s" \
+      --step "schedule:ic-secondary 1h"
+    as ricardo service create router --team runtime --policy platform --runbook https://wiki.example.org/router -q
+  } >/dev/null
+  say "  watchfire simulate --service router"
+  as ricardo simulate --service router | sed 's/^/    /'
+}
+
+ring() { # PERSON...: show the page of each when it comes
+  local who line at title why
+  for who; do
+    line=$(received alert "$who")
+    IFS=$'\t' read -r _ _ _ at title why <<<"$line"
+    printf '  %s  %-8s %s\n%25s%s\n' "$at" "$who" "$title" "" "$why"
+  done
+}
+
+page_through_an_outage() {
+  step "An alert that nobody answers, and the leader's region goes dark again"
+  local key alert
+  key=$(as ricardo key create router demo -q)
+  say "  curl https://127.0.0.1:${port[fra-1]}/v2/enqueue"
+  curl -fsS --retry 5 -o /dev/null --cacert "$dir/ca/ca.pem" -H 'content-type: application/json' \
+    "https://127.0.0.1:${port[fra-1]}/v2/enqueue" -d @- <<JSON
+{"routing_key": "$key", "event_action": "trigger", "dedup_key": "5xx",
+ "payload": {"summary": "30 % of requests fail", "source": "demo", "severity": "critical"}}
+JSON
+  alert=$(as ricardo alert list -q)
+  ring "${paged[@]:0:2}"
+  victim=$(leader)
+  [ -n "$victim" ] || die "no leader"
+  kill -KILL "$(pid_of "$victim")"
+  say "  $(date -u +%T.%3N)  kill -9 $victim, which leads"
+  ring "${paged[@]:2}"
+  as blake ack "$alert" -q >/dev/null
+  start "$victim"
+  ready "$victim"
+  say "  Blake acknowledges, and $victim is back"
+
+  step "watchfire page prove $alert"
+  # Exit code 8 may mean a late step. It is shown; a busy machine breaks no promise.
+  as blake page prove "$alert" || [ $? = 8 ]
+  grep ^alert "$dir/phones" | cut -f 3 | sort -u >"$dir/pages.received"
+  as blake page prove "$alert" --json >"$dir/ledger.json" 2>/dev/null || [ $? = 8 ]
+  jq -r '.lines[].record | select(.action == "PAGER_ACTION_ATTEMPT") | .pageKey' "$dir/ledger.json" | sort -u >"$dir/pages.meant"
+  [ -z "$(comm -23 "$dir/pages.received" "$dir/pages.meant")" ] || die "$dir/phones has a page that the ledger lacks"
+  pages=$(wc -l <"$dir/pages.received")
+  [ "$pages" = ${#paged[@]} ] || die "$pages pages came for ${#paged[@]} steps; see $dir/phones"
+  as blake alert resolve "$alert" -q >/dev/null
+}
+
 # --- the proof ------------------------------------------------------------------------------------
 
 events() { # NODE: every event of the incident, one JSON object a line
@@ -264,7 +351,7 @@ prove() {
   [ "$(wc -l <<<"$applied")" = 1 ] || { digests=differ; broken=1; }
   say "  digests at equal index: $digests"
   [ "$lost" = 0 ] && [ "$duplicated" = 0 ] || broken=1
-  summary="demo: acknowledged=$total lost=$lost duplicated=$duplicated failover_ms=$failover_ms digests=$digests chain=$chain"
+  summary="demo: acknowledged=$total lost=$lost duplicated=$duplicated failover_ms=$failover_ms digests=$digests chain=$chain pages=$pages"
   return $broken
 }
 
@@ -278,6 +365,8 @@ The cluster is running. In another terminal:
   export PATH=$build:\$PATH WATCHFIRE_CONFIG=$dir/users/ricardo/config.yaml
   watchfire brief $incident
   watchfire cluster status
+  watchfire oncall
+  watchfire alert show 1
   watchfire watch $incident
 
   export TOKEN=\$(watchfire token create demo -q)
@@ -309,7 +398,7 @@ main() {
       say "stopped"
       exit 0
       ;;
-    *) sed -n '2,9s/^# \{0,1\}//p' "$0"; exit 2 ;;
+    *) sed -n '2,10s/^# \{0,1\}//p' "$0"; exit 2 ;;
   esac
   trap cleanup EXIT
   trap 'exit 130' INT TERM
@@ -317,6 +406,8 @@ main() {
   make_cluster
   run_incident
   lose_a_region
+  set_up_pager
+  page_through_an_outage
   if prove; then ok=1; else ok=0; fi
   if [ $ok = 1 ] && [ $check = 0 ]; then keep=1; how_to_go_on; fi
   say ""

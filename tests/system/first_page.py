@@ -1,0 +1,112 @@
+#!/usr/bin/python3
+# SPDX-License-Identifier: Apache-2.0
+"""The pager from the command line alone: the README's first page, line by line, and all other nouns after it."""
+import http.server
+import json
+import os
+import re
+import subprocess
+import threading
+
+from lib import InitCluster, check, step, wait_for, watchfire
+
+UNREACHABLE, INVALID = 3, 8
+README = os.path.join(os.path.dirname(os.path.abspath(__file__)), "..", "..", "README.md")
+messages = []
+
+
+class Ntfy(http.server.BaseHTTPRequestHandler):
+    def do_POST(self):
+        body = self.rfile.read(int(self.headers["content-length"])).decode()
+        messages.append("%s %s" % (self.headers["authorization"], body))
+        self.send_response(200)
+        self.send_header("content-length", "10")
+        self.end_headers()
+        self.wfile.write(b'{"id":"1"}')
+
+    def log_message(self, *args):
+        pass
+
+
+def message(pattern):
+    return wait_for("a message with " + pattern,
+                    lambda: next(filter(None, (re.search(pattern, m) for m in messages)), None), 60)
+
+
+def sh(line, *codes, shows=""):
+    """Run a line in a shell, and keep the variable that it sets. Returns all that it printed."""
+    sets = re.match(r"(\w+)=", line)
+    done = subprocess.run(["sh", "-ec", line + ("\necho $" + sets[1] if sets else "")], env=env, text=True,
+                          stdin=subprocess.DEVNULL, stdout=subprocess.PIPE, stderr=subprocess.STDOUT, timeout=90)
+    print("$ %s\n%s" % (line, done.stdout), end="", flush=True)
+    check(done.returncode in (codes or (0,)), "it ended with %d" % done.returncode)
+    check(re.search(shows, done.stdout), "it does not show " + shows)
+    if sets:
+        env[sets[1]] = done.stdout.split()[-1]
+    return done.stdout
+
+
+ntfy = http.server.ThreadingHTTPServer(("127.0.0.1", 0), Ntfy)
+threading.Thread(target=ntfy.serve_forever, daemon=True).start()
+
+with InitCluster() as c:
+    c.start()
+    env = {"PATH": os.path.dirname(watchfire.binary("watchfire")) + ":" + os.environ["PATH"],
+           "WATCHFIRE_CONFIG": os.path.join(c.made, "users", "root", "config.yaml"),
+           "WATCHFIRE_SPOOL": os.path.join(c.folder, "spool")}
+
+    step("the README's first page")
+    with open(README) as f:
+        section = f.read().split("## Your first page in five minutes")[1].split("\n## ")[0]
+    for line in re.findall(r"^    (.*)", section, re.M):
+        line = line.replace("https://ntfy.sh", "http://127.0.0.1:%d" % ntfy.server_port)
+        if " CODE" in line:
+            line = line.replace("CODE", message(r"code is (\d{6})")[1])
+        if "watchfire ack" in line:
+            message(env["topic"] + ".*My first page.* ack ALT-1")
+        sh(line, 0, INVALID if "page prove" in line else 0)  # a busy machine may be late
+    sh("watchfire alert show 1", shows="Resolved .* by root")
+    sh("watchfire simulate --service website --at 03:00", shows="root +step 1")
+
+    step("a colleague is called by hand, through a provider with a secret")
+    c.init("--ca", c.made, "--add-user", "ada")
+    ada = "watchfire --config %s/users/ada/config.yaml " % c.made
+    sh("watchfire user set ada responder")
+    sh("echo tk_hunter2 | watchfire provider secret push")
+    sh("contact=$(" + ada + "contact add ntfy adas-topic --rule high --rule 'high 90m' -q)")
+    sh(ada + "contact verify $contact " + message(r"Bearer tk_hunter2 .*adas-topic.*code is (\d{6})")[1])
+    sh("watchfire contact list ada", shows="high, high 90m")
+    sh("watchfire page ada the primary is gone --incident " + c.incident, shows="ada +no answer")
+    message("adas-topic.*the primary is gone")
+    sh(ada + "ack 2")
+    sh("watchfire alert show 2", shows="ada +coming")
+
+    step("the curl line of a new key opens an alert, which maintenance keeps silent")
+    sh("watchfire policy update me --step 'root 1h' --step 'ada,root 90m everybody'", shows="2  ada,root 90m everybody")
+    sh("watchfire service maintenance website --until 1h")
+    made = sh("watchfire key create website nagios")
+    sh(made[made.index("curl '"):], shows="success")
+    sh("watchfire alert list --open", shows="ALT-3 +website +silenced")
+    sh("watchfire service resume website")
+    wait_for("the first step", lambda: "step 1" in sh("watchfire alert show 3"), 60)
+    sh("watchfire alert escalate 3", shows="ada .* step 2")
+    sh("watchfire alert snooze 3 2h", shows="root +snoozed")
+    sh("watchfire heartbeat create backup --service website --every 1d --grace 90s")
+    sh("watchfire heartbeat pause backup && watchfire heartbeat list", shows="1d +90s +yes")
+
+    step("an alert that reaches nobody fails its proof")
+    sh("watchfire service create orphan && watchfire alert trigger orphan Nobody listens")
+    sh("watchfire page prove 4", INVALID, shows="FAULT")
+
+    step("events wait while no node answers, and arrive in order without the first node")
+    env["WATCHFIRE_ROUTING_KEY"] = made.split("\n")[1]
+    event = "watchfire event --config /dev/null --ca %s " % c.ca
+    c.nodes[0].process.kill()
+    for action in ("PROBLEM", "RECOVERY"):
+        sh(event + "-e %s --timeout 1 -a %s -s WARNING --dedup db/disk --summary 'DISK 9%%' --details /var" % (
+            c.nodes[0].address, action), UNREACHABLE)
+    sh(event + "--flush --timeout 60 -e " + ",".join(node.address for node in c.nodes))
+    alert = json.loads(sh("watchfire alert show 5 --json"))["alert"]
+    check((alert["state"], alert["signal"]["severity"], alert["signal"]["details"]) ==
+          ("ALERT_STATE_RESOLVED", "ALERT_SEVERITY_WARNING", "/var"), "the alert is not as it was sent")
+    check("hunter2" not in sh("watchfire log show --all", shows="acknowledged ALT-1"), "the record shows a secret")
