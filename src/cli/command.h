@@ -110,10 +110,11 @@ struct wf_cli_part {
 };
 
 // All parts, wf_cli_NAME in cli/commands_NAME.c, in the order of the help.
-#define WF_CLI_PARTS(X)                                                                            \
-    X(incident)                                                                                    \
-    X(role) X(writing) X(record) X(team) X(schedule) X(alert) X(contact) X(service) X(policy)      \
-        X(heartbeat) X(provider) X(admin)
+// clang-format off
+#define WF_CLI_PARTS(X) \
+    X(incident) X(role) X(writing) X(record) X(team) X(schedule) \
+    X(alert) X(contact) X(service) X(policy) X(heartbeat) X(provider) X(admin)
+// clang-format on
 #define WF_CLI_PART_(name) extern const struct wf_cli_part wf_cli_##name;
 WF_CLI_PARTS(WF_CLI_PART_)
 
