@@ -68,7 +68,7 @@ static const char *answer_of(const Wf__PagedPerson *p, bool call)
 
 static void put_people(struct wf_cli *cli, const Wf__Alert *a)
 {
-    static const char *const headers[] = {"WHO", "ANSWER", "PAGED", "WHY"};
+    static const char *const headers[] = {"WHO", "ANSWER", "SINCE", "WHY"};
     struct wf_table t;
     wf_table_init(&t);
     for (size_t i = 0; i < sizeof headers / sizeof headers[0]; i++)
@@ -95,15 +95,15 @@ static void put_facts(struct wf_cli *cli, const Wf__Alert *a)
     } facts[] = {
         {*a->service && !over, "State",
          *a->acknowledged_by ? "{state} by {acknowledged_by}" : "{state}"},
+        {true, "Opened", "{triggered_at}"},
         {over, "Resolved", "{resolved_at} by {resolved_by}"},
         {a->no_action, "", "nothing had to be done"},
         {a->urgency == WF__URGENCY__LOW, "Urgency", "low: it does not escalate"},
-        {true, "Opened", "{triggered_at}"},
         {a->count > 1, "Sent", "{count} times, last {repeated_at}"},
         {!over, "Escalates", "{escalates_at}"},
         {!over, "Pages again", "{ack_ends_at}"},
         {true, "Incident", "{incident_id}"},
-        {true, "Source", "{signal.source}"},
+        {true, *a->service ? "Source" : "Called by", "{signal.source}"},
         {true, "Runbook", "{signal.runbook_url}"},
         {true, "Link", "{signal.url}"},
         {true, "Labels", "{signal.labels}"},
@@ -149,6 +149,23 @@ int wf_cli_run_call(struct wf_cli *cli)
         wf_cli_hint(cli, "ring them; any node has their numbers: watchfire contact list --stale",
                     NULL);
     return code;
+}
+
+static int show_simulation(struct wf_cli *cli, const ProtobufCMessage *response)
+{
+    if (!for_a_person(cli) || ((const Wf__SimulateAlertResponse *)response)->n_people > 0)
+        return wf_cli_show(cli, response);
+    wf_cli_line(cli, "Nobody would be paged.", NULL);
+    wf_print_staleness(&cli->printer, response);
+    wf_cli_hint(
+        cli, "its policy and maintenance: watchfire service list\nwho is on call: watchfire oncall",
+        NULL);
+    return WF_CLI_EXIT_OK;
+}
+
+int wf_cli_run_simulate(struct wf_cli *cli)
+{
+    return wf_cli_run_shown(cli, show_simulation);
 }
 
 // --- the ledger ----------------------------------------------------------------------------------

@@ -115,7 +115,8 @@ static const struct wf_cli_command commands[] = {
                       FLAG("at", 0, "at", WHEN, "when it comes: 03:00, 8h, 2026-12-24T18:00 (now)"),
                       STALE_FLAG),
      .view = "people",
-     .id = "people.user"},
+     .id = "people.user",
+     .run = wf_cli_run_simulate},
     {.noun = "event",
      .summary = "Send an event from Nagios, Icinga or cron, through a spool",
      .params = PARAMS(

@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: Apache-2.0
-// Shows a policy with its steps as they are typed.
+// Shows a policy with its steps as they are typed, and says so if a new service has none.
 #include "cli/cli.h"
 #include "base/limits.h"
 #include "cli/form.h"
@@ -26,6 +26,22 @@ static int show(struct wf_cli *cli, const ProtobufCMessage *response)
     }
     wf_print_staleness(&cli->printer, response);
     return WF_CLI_EXIT_OK;
+}
+
+static int show_service(struct wf_cli *cli, const ProtobufCMessage *response)
+{
+    if (cli->quiet || cli->printer.format != WF_PRINT_HUMAN ||
+        wf_cli_args_get(&cli->args, "policy"))
+        return wf_cli_show(cli, response);
+    wf_cli_line(cli, "{service.name} is there, but has no policy: its alerts page nobody",
+                response);
+    wf_cli_hint(cli, "watchfire service update {service.name} --policy POLICY", response);
+    return WF_CLI_EXIT_OK;
+}
+
+int wf_cli_run_service(struct wf_cli *cli)
+{
+    return wf_cli_run_shown(cli, show_service);
 }
 
 int wf_cli_run_policy(struct wf_cli *cli)

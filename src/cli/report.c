@@ -47,7 +47,6 @@ static const char *advice_for(const struct wf_client_error *err)
         {WF_WHY_UNKNOWN_ALERT, "watchfire alert list shows them"},
         {WF_WHY_UNKNOWN_CONTACT, "watchfire contact list shows them"},
         {WF_WHY_UNKNOWN_KEY, "watchfire key list shows them"},
-        {WF_WHY_NO_PROVIDER, "an admin adds one: watchfire provider create NAME CHANNEL"},
         {WF_WHY_UNKNOWN_SITREP, "watchfire sitrep list INCIDENT shows them"},
         {WF_WHY_UNKNOWN_TASK, "watchfire task list INCIDENT shows them"},
         {WF_WHY_UNKNOWN_EVENT, "watchfire log show INCIDENT --all shows them"},

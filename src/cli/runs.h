@@ -17,6 +17,8 @@ int wf_cli_run_schedule_update(struct wf_cli *cli);
 int wf_cli_run_alert(struct wf_cli *cli);
 int wf_cli_run_call(struct wf_cli *cli);
 int wf_cli_run_prove(struct wf_cli *cli);
+int wf_cli_run_simulate(struct wf_cli *cli);
+int wf_cli_run_service(struct wf_cli *cli);
 int wf_cli_run_policy(struct wf_cli *cli);
 int wf_cli_run_key(struct wf_cli *cli);
 int wf_cli_run_secret(struct wf_cli *cli);

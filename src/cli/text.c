@@ -17,6 +17,8 @@
 #include "watchfire/v1/common.pb-c.h"
 #include "watchfire/v1/incident.pb-c.h"
 #include "watchfire/v1/policy.pb-c.h"
+#include "watchfire/v1/service.pb-c.h"
+#include "watchfire/v1/heartbeat.pb-c.h"
 
 enum { VALUE_MAX = 64 * 1024 };
 enum { SECOND = 1000, MINUTE = 60 * SECOND, HOUR = 60 * MINUTE, DAY = 24 * HOUR };
@@ -209,7 +211,9 @@ static size_t value_size(ProtobufCType type)
 static bool is_set_duration(const ProtobufCMessage *msg, const ProtobufCFieldDescriptor *f)
 {
     return f->descriptor == &google__protobuf__duration__descriptor && wf_text_sub(msg, f) &&
-           protobuf_c_message_descriptor_get_field_by_name(msg->descriptor, "manager");
+           (msg->descriptor == &wf__service__descriptor ||
+            msg->descriptor == &wf__heartbeat__descriptor ||
+            msg->descriptor == &wf__contact_rule__descriptor);
 }
 
 void wf_text_field(struct wf_buf *out, const ProtobufCMessage *msg,

@@ -95,7 +95,7 @@ static void a_call_needs_no_verb_and_shows_who_comes(void **state)
     assert_non_null(strstr(asked, "'targets':['prove']"));
 }
 
-static void the_line_in_a_page_acknowledges(void **state)
+static void ack_needs_no_noun(void **state)
 {
     (void)state;
     assert_int_equal(RUN(NULL, "ack", "4"), 0);
@@ -157,7 +157,7 @@ int main(void)
 {
     const struct CMUnitTest tests[] = {
         cmocka_unit_test(a_call_needs_no_verb_and_shows_who_comes),
-        cmocka_unit_test(the_line_in_a_page_acknowledges),
+        cmocka_unit_test(ack_needs_no_noun),
         cmocka_unit_test(a_fault_on_any_page_of_the_ledger_fails_the_proof),
         cmocka_unit_test(an_update_can_clear_fields),
         cmocka_unit_test(a_secret_is_never_on_the_command_line_or_the_screen),

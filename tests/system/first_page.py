@@ -95,7 +95,8 @@ with InitCluster() as c:
     sh("watchfire heartbeat pause backup && watchfire heartbeat list", shows="1d +90s +yes")
 
     step("an alert that reaches nobody fails its proof")
-    sh("watchfire service create orphan && watchfire alert trigger orphan Nobody listens")
+    sh("watchfire service create orphan && watchfire alert trigger orphan Nobody listens", shows="has no policy")
+    sh("watchfire simulate --service orphan", shows="Nobody would be paged")
     sh("watchfire page prove 4", INVALID, shows="FAULT")
 
     step("events wait while no node answers, and arrive in order without the first node")
