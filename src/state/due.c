@@ -118,7 +118,7 @@ void wf_due_look(struct wf_state *s)
 {
     if (!s->due_changed)
         return;
-    s->due = wf_db_int(&s->db, INT64_MAX, "SELECT min(at) FROM due HAVING min(at) IS NOT NULL", "");
+    s->due = wf_db_int(&s->db, INT64_MAX, "SELECT min(at) FROM due", "");
     s->contested =
         wf_db_int(&s->db, 0, "SELECT id FROM incidents WHERE contested <> 0 LIMIT 1", "") != 0;
     s->due_changed = false;

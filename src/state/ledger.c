@@ -53,9 +53,10 @@ static Wf__ProofLine *line_of(struct wf_arena *a, const Wf__Event *e)
 static wf_unix_ms next_due(struct wf_db *db, int64_t alert)
 {
     return wf_db_int(db, INT64_MAX,
-                     "SELECT min(at) FROM due WHERE (kind, id) IN (SELECT ?2, CAST(?1 AS TEXT)"
-                     " UNION ALL SELECT ?3, CAST(page AS TEXT) FROM told WHERE alert = ?1"
-                     " UNION ALL SELECT ?4, CAST(contact AS TEXT) FROM waiting WHERE alert = ?1)",
+                     "SELECT min(at) FROM (SELECT ?2 AS kind, ?1 AS n"
+                     " UNION ALL SELECT ?3, page FROM told WHERE alert = ?1"
+                     " UNION ALL SELECT ?4, contact FROM waiting WHERE alert = ?1) x"
+                     " CROSS JOIN due d ON d.kind = x.kind AND d.id = printf('%d', n)",
                      "iiii", alert, (int64_t)WF_DUE_ALERT, (int64_t)WF_DUE_PAGE,
                      (int64_t)WF_DUE_CONTACT);
 }
