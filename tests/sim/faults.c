@@ -273,6 +273,8 @@ static bool may_lose_one(struct sim *s)
 
     if (s->flips > 0 || an_image_rots(s))
         return false; // one of them may be wrong
+    if (s->led_at == 0)
+        return false; // a cluster begins only when all its first members have met (decision 0031)
     if (s->profile.membership)
         return l && sim_all_quiet(s) &&
                wf_configuration_voters(wf_raft_configuration(node_raft(l->node))) >= 3;
