@@ -281,10 +281,10 @@ int rig_close(void **state)
     unsigned intents = 0;
 
     (void)state;
-    got("nothing");
     assert_int_equal(wf_state_events(rig.w.r, "", 0, INT32_MAX, judge, &intents, NULL), WF_OK);
-    assert_int_equal(intents, sent);
     world_close(&rig.w);
     wf_schema_free(schema);
+    got("nothing");
+    assert_int_equal(intents, sent);
     return 0;
 }

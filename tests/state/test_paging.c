@@ -562,7 +562,7 @@ static void b43_a_storm(void **state)
     assert_int_equal(recorded("sam resolved"), 3333);
 }
 
-int main(void)
+int main(int argc, char **argv)
 {
     const struct CMUnitTest tests[] = {
         PAGING_TEST(b01_rules_fire_once_each),
@@ -595,5 +595,7 @@ int main(void)
         PAGING_TEST(b39_b42_another_region_sends_a_labelled_repeat),
         PAGING_TEST(b43_a_storm),
     };
+    if (argc > 1) // paging_mutants.py
+        cmocka_set_test_filter(argv[1]);
     return cmocka_run_group_tests(tests, NULL, NULL);
 }
