@@ -11,8 +11,8 @@ import ssl
 import threading
 
 from lib import Cluster, certs, check, procs, step, wait_for, watchfire
+from harness.peers import start as start_peer
 
-PEERS = os.path.join(watchfire.ROOT, ".build", "peers", "usr")
 SERVICES = ("events", "genie", "hook")
 pages = []
 
@@ -77,7 +77,6 @@ def write(name, content):
 
 
 def start_peers():
-    check(os.path.isdir(PEERS), "Prometheus and Alertmanager are missing: run deploy/deps.sh test")
     manager, prometheus = ("127.0.0.1:%d" % port for port in ports[3:])
     tls = {"tls_config": {"ca_file": public_ca.ca}}
     urls = ["https://%s/" % node.public for node in c.nodes]
@@ -97,9 +96,7 @@ def start_peers():
         "global": {"scrape_interval": "1s", "evaluation_interval": "1s"}, "rule_files": [rules],
         "alerting": {"alertmanagers": [{"static_configs": [{"targets": [manager]}]}]},
         "scrape_configs": [{"job_name": "job", "static_configs": [{"targets": [job_address]}]}]})
-    # The packages are unpacked, not installed, and Alertmanager wants its templates in /usr/share.
-    inside = ["unshare", "--map-root-user", "--mount", "sh", "-c", 'mount --bind "$0/share" /usr/share && exec "$@"', PEERS]
-    return [procs.Process([*inside, os.path.join(PEERS, "bin", name), *args], os.path.join(c.home, name + ".log"))
+    return [start_peer(c.home, name, *args)
             for name, *args in (
                 ("prometheus-alertmanager", "--config.file", config, "--web.listen-address", manager,
                  "--cluster.listen-address=", "--storage.path", os.path.join(c.home, "manager")),

@@ -1,0 +1,130 @@
+#!/usr/bin/python3
+# SPDX-License-Identifier: Apache-2.0
+"""From an alert to its provider, and alerts a second, side by side with Alertmanager: see README.md."""
+import http.client
+import http.server
+import json
+import os
+import queue
+import re
+import shutil
+import socket
+import ssl
+import subprocess
+import sys
+import threading
+import time
+
+sys.path.insert(0, os.path.join(os.path.dirname(os.path.abspath(__file__)), ".."))
+from harness import peers, procs, watchfire  # noqa: E402
+
+SERVICES, SECONDS, CONNECTIONS = 200, 5, 256
+OURS = '{"routing_key":"%032d","event_action":"trigger","dedup_key":"%d","payload":{"summary":"down"}}'
+THEIRS = '[{"labels":{"alertname":"down","service":"%032d","key":"%d"}}]'
+LOAD = """n = 0
+function request()
+  n = n + 1
+  return wrk.format("POST", nil, {["Content-Type"] = "application/json"}, string.format('%s', n %% %d, n))
+end"""
+arrivals = queue.Queue()
+
+
+class Receiver(http.server.BaseHTTPRequestHandler):
+    def do_POST(self):
+        arrivals.put((time.monotonic(), self.rfile.read(int(self.headers["Content-Length"])).decode()))
+        self.send_response(204)
+        self.end_headers()
+
+    def log_message(self, *args):
+        pass
+
+
+def post(connection, path, body):
+    connection.request("POST", path, body.encode(), {"Content-Type": "application/json"})
+    answer = connection.getresponse()
+    text = answer.read()
+    if answer.status >= 300:
+        sys.exit("%s: %s" % (path, text))
+    return json.loads(text or "{}")
+
+
+def set_up(call, receiver):
+    """A person for each service, since one contact gets one message in a minute."""
+    call("ProviderService/CreateProvider", provider=dict(name="hook", channel="CHANNEL_WEBHOOK", url=receiver))
+    for i in range(SERVICES):
+        name = "s%d" % i
+        call("AccessService/GrantRole", name=name, kind="ACTOR_KIND_USER", role="ROLE_RESPONDER")
+        made = call("ContactService/CreateContact", contact=dict(user=name, channel="CHANNEL_WEBHOOK", address=name))
+        code = re.search(r"code is (\d{6})", arrivals.get(timeout=30)[1])[1]
+        call("ContactService/VerifyContact", contactId=made["contact"]["id"], code=code)
+        call("PolicyService/CreatePolicy", policy=dict(name=name, steps=[dict(users=[name])]))
+        call("ServiceService/CreateService", service=dict(name=name, policy=name))
+        call("ServiceService/CreateRoutingKey", service=name, secret="%032d" % i)
+
+
+def one_alert(connection, path, body):
+    """Milliseconds until the receiver has it: from the request, and from its answer."""
+    time.sleep(0.02)
+    began = time.monotonic()
+    post(connection, path, body)
+    answered = time.monotonic()
+    arrived = arrivals.get(timeout=30)[0]
+    return (arrived - began) * 1000, (arrived - answered) * 1000
+
+
+def accepted(folder, url, body):
+    script = os.path.join(folder, "load.lua")
+    with open(script, "w") as out:
+        out.write(LOAD % (body, SERVICES))
+    text = subprocess.check_output(["wrk", "-t1", "-c%d" % CONNECTIONS, "-d%d" % SECONDS, "-s", script, url], text=True)
+    refused = re.search(r"Non-2xx or 3xx responses: (\d+)", text)
+    return int(re.search(r"(\d+) requests in", text)[1]) - (int(refused[1]) if refused else 0)
+
+
+def start_alertmanager(folder, receiver):
+    address = "127.0.0.1:%d" % procs.free_ports(1)[0]
+    config = os.path.join(folder, "alertmanager.yml")
+    with open(config, "w") as out:
+        json.dump({"route": {"receiver": "hook", "group_by": ["service"], "group_wait": "0s"},
+                   "receivers": [{"name": "hook", "webhook_configs": [{"url": receiver}]}]}, out)
+    peers.start(folder, "prometheus-alertmanager", "--config.file", config, "--web.listen-address", address,
+                "--cluster.listen-address=", "--storage.path", os.path.join(folder, "manager"))
+    return address
+
+
+def main():
+    if not shutil.which("wrk"):
+        sys.exit("wrk is missing: apt-get install wrk")
+    socket.setdefaulttimeout(60)
+    folder = procs.directory("watchfire-paging.")
+    server = http.server.HTTPServer(("127.0.0.1", 0), Receiver)
+    threading.Thread(target=server.serve_forever, daemon=True).start()
+    receiver = "http://127.0.0.1:%d/" % server.server_port
+    manager = start_alertmanager(folder, receiver)
+    cluster = watchfire.Cluster(folder)
+    cluster.start()
+    tls = ssl.create_default_context(cafile=cluster.ca)
+    tls.load_cert_chain(*cluster.admin)
+    leader = cluster.leader().address
+    ours, theirs = http.client.HTTPSConnection(leader, context=tls), http.client.HTTPConnection(manager)
+
+    def call(method, **request):
+        return post(ours, "/watchfire.v1." + method, json.dumps(request))
+
+    set_up(call, receiver)
+    rounds = [one_alert(ours, "/v2/enqueue", OURS % (i, 0)) + one_alert(theirs, "/api/v2/alerts", THEIRS % (i, 0))
+              for i in range(SERVICES)]
+    whole, over_commit, managers, _ = (sorted(column) for column in zip(*rounds))
+    we = accepted(folder, "https://%s/v2/enqueue" % leader, OURS)
+    cluster.settle()
+    they = accepted(folder, "http://%s/api/v2/alerts" % manager, THEIRS)
+    stored = int(call("AlertService/ListAlerts", pageSize=1)["alerts"][0]["id"].removeprefix("ALT-")) - SERVICES
+    print("alerts a second: watchfire %.0f, alertmanager %.0f" % (we / SECONDS, they / SECONDS))
+    p50, p99 = SERVICES // 2, SERVICES * 99 // 100 - 1
+    print("p50_ms=%.1f p99_ms=%.1f p99_over_commit_ms=%.1f alertmanager_p50_ms=%.1f ratio_accepted=%.2f" % (
+        whole[p50], whole[p99], over_commit[p99], managers[p50], we / they))
+    if stored < we:
+        sys.exit("%d alerts were accepted, and %d are there" % (we, stored))
+
+
+main()

@@ -1,0 +1,3 @@
+#!/usr/bin/env bash
+# From an alert to its provider, and alerts a second, beside Alertmanager: README.md.
+exec /usr/bin/python3 "$(dirname "${BASH_SOURCE[0]}")/paging.py" "$@"
