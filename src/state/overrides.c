@@ -170,12 +170,32 @@ static bool need_free_hours(struct wf_op *op, const Wf__Override *o)
     return true;
 }
 
+// Half of a schedule's overrides are enough for one who does not decide over it.
+static bool need_own_room(struct wf_op *op, const char *schedule)
+{
+    struct wf_db *db = &op->s->db;
+    const Wf__Schedule *s =
+        (Wf__Schedule *)wf_thing_find(db, op->arena, &wf_kind_schedule, schedule);
+    Wf__Override **list;
+    size_t n = wf_overrides_between(db, op->arena, schedule, op->time, INT64_MAX, &list), own = 0;
+
+    for (size_t i = 0; i < n; i++)
+        own += wf_is(op, list[i]->made_by);
+    return own < WF_OVERRIDES_MAX / 2 || (s && wf_is(op, s->manager)) || wf_as_admin(op) ||
+           wf_refuse_at(op, WF_RESOURCE_EXHAUSTED, WF_WHY_TOO_MANY, "", WF_OVERRIDES_MAX / 2,
+                        "%s has made %zu overrides to come in %s: take some back, or ask its "
+                        "manager",
+                        op->display, own, schedule);
+}
+
 static bool need_override_room(struct wf_op *op, const char *schedule, size_t more)
 {
     int64_t n = wf_db_int(&op->s->db, 0,
                           "SELECT count(*) FROM overrides WHERE schedule = ? AND ends_at > ?", "si",
                           schedule, op->time);
 
+    if (!need_own_room(op, schedule))
+        return false;
     return n + (int64_t)more <= WF_OVERRIDES_MAX ||
            wf_refuse_at(op, WF_RESOURCE_EXHAUSTED, WF_WHY_TOO_MANY, "", WF_OVERRIDES_MAX,
                         "%s can have %d overrides to come: take some back, or change its rules",

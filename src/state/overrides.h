@@ -9,7 +9,7 @@
 // - The schedule's manager and admins decide over everybody. Others take hours, and offer their own.
 // - What has been is not changed: an override begins now at the earliest.
 // - At most WF_OVERRIDES_MAX of a schedule that have not ended. Of those that have, the newest
-//   WF_OVERRIDES_KEPT are kept.
+//   WF_OVERRIDES_KEPT are kept. Who has made half as many makes no more, but for manager and admins.
 #ifndef WF_STATE_OVERRIDES_H
 #define WF_STATE_OVERRIDES_H
 

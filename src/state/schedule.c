@@ -235,10 +235,11 @@ static Wf__SchedulePlan *append(struct wf_op *op, const Wf__SchedulePlan *old,
                                 const Wf__SchedulePlan *more)
 {
     Wf__SchedulePlan *plan = WF_NEW(op->arena, Wf__SchedulePlan, wf__schedule_plan__init);
-    uint32_t now = (uint32_t)(op->time / WF_MINUTE_MS);
+    // The last week stays in the plan, since the cluster's time may be ahead and be set back.
+    uint32_t from = (uint32_t)((op->time - 7 * DAY) / WF_MINUTE_MS);
 
     *plan = *more;
-    plan->starts = now > old->starts && now < old->ends ? now : old->starts;
+    plan->starts = from > old->starts && from < old->ends ? from : old->starts;
     plan->layers = wf_arena_alloc(op->arena, (more->n_layers + 1) * sizeof *plan->layers);
     for (size_t i = 0; i < more->n_layers; i++)
         plan->layers[i] = join(op, old, plan->starts, more, i);

@@ -570,6 +570,23 @@ static void the_horizon_moves_on_each_day(void **state)
     world_close(&w);
 }
 
+static void turns_go_on_after_an_extension_from_the_future(void **state)
+{
+    struct world w;
+    struct ops o;
+    (void)state;
+    begin(&w);
+    uint64_t revision = w.result->seq;
+    wf_unix_ms end = w.now + DAYS(400);
+    w.now += DAYS(7) + HOURS(1);
+    assert_int_equal(extend(&w, &fill(&o)->m, revision, "2026a", end, end + DAYS(7)), WF_OK);
+    w.now -= HOURS(25);
+    world_tick(&w);
+    assert_string_equal(at(&w, 7 * 24 - 1), "ricardo");
+    assert_string_equal(at(&w, 7 * 24), "chris");
+    world_close(&w);
+}
+
 static void newer_time_zones_say_what_they_move(void **state)
 {
     struct world w;
@@ -640,6 +657,20 @@ static void only_so_many_that_have_ended_are_kept(void **state)
     Wf__GetShiftsResponse *a = query(&w, &q.base);
     assert_in_range(a->n_overrides, WF_OVERRIDES_KEPT, WF_OVERRIDES_KEPT + 1);
     assert_string_equal(at(&w, 1), "ricardo chris"); // what has been does not change
+    world_close(&w);
+}
+
+static void one_responder_leaves_overrides_for_the_others(void **state)
+{
+    struct world w;
+    int n = 0;
+    (void)state;
+    begin(&w);
+    while (override(&w, "chris", 2 * n + 1, 2 * n + 2, "chris", "ricardo") == WF_OK)
+        n++;
+    assert_int_equal(n, WF_OVERRIDES_MAX / 2);
+    refused(&w, "TOO_MANY", "take some back");
+    assert_int_equal(take(&w, "tia"), WF_OK);
     world_close(&w);
 }
 
@@ -717,6 +748,8 @@ int main(void)
         cmocka_unit_test(shifts_that_end_soon_are_an_alarm),
         cmocka_unit_test(a_schedule_goes_with_all_it_has),
         cmocka_unit_test(only_so_many_that_have_ended_are_kept),
+        cmocka_unit_test(turns_go_on_after_an_extension_from_the_future),
+        cmocka_unit_test(one_responder_leaves_overrides_for_the_others),
         cmocka_unit_test(there_are_only_so_many_overrides),
         cmocka_unit_test(large_crews_take_little_room),
     };
