@@ -15,6 +15,14 @@ static bool is_letter(char c)
     return (c | 0x20) >= 'a' && (c | 0x20) <= 'z';
 }
 
+// True if the byte begins a letter beyond ASCII in UTF-8. Quotation marks and emoji begin otherwise.
+static bool begins_other_letter(char c)
+{
+    unsigned char u = (unsigned char)c;
+
+    return u >= 0xc3 && u <= 0xed && u != 0xe2 && u != 0xe3;
+}
+
 // Reads the word at *p into out, in lower case between two spaces. A long word is cut.
 static void read_word(const char **p, char out[WORD_MAX + 3])
 {
@@ -59,8 +67,12 @@ struct wf_sms_reply wf_reply_parse(const char *p)
     while (*p) {
         if (is_letter(*p)) {
             read_word(&p, word);
-            if (strcmp(word, " alt ") != 0 && !take_word(&r, word))
+            if (strcmp(word, " alt ") == 0)
+                r.named = true;
+            else if (!take_word(&r, word))
                 return nonsense;
+        } else if (begins_other_letter(*p)) {
+            return nonsense;
         } else if (is_digit(*p)) {
             if (r.number != 0)
                 return nonsense;

@@ -12,6 +12,7 @@ struct wf_sms_reply {
     Wf__Answer answer;
     int64_t number; // 0: none
     bool code;      // the number came first, as in "3a": it is a reply code, and no alert's number
+    bool named;     // as in "ALT-3": it is an alert's number, and no reply code
 };
 
 // Understands "1a", "1 a", "'1c'", "ack198", "close ALT-4", "Ack", "STOP" and the like.

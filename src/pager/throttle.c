@@ -12,7 +12,7 @@ static void allow(wf_unix_ms *t, struct wf_sent sent, size_t n, int64_t ms)
 
 wf_unix_ms wf_throttle(Wf__PageKind kind, Wf__Channel channel, bool storm, struct wf_sent sent)
 {
-    static const int64_t ms[WINDOWS] = {15 * MINUTE, 60 * MINUTE, 180 * MINUTE};
+    static const int64_t ms[WINDOWS] = {15 * MINUTE, 60 * MINUTE, WF_THROTTLE_LONGEST_MS};
     static const int voice[WINDOWS] = {3, 7, 15}, sms[WINDOWS] = {5, 11, WF_THROTTLE_KEPT};
     const int *most = channel == WF__CHANNEL__VOICE ? voice
                       : channel == WF__CHANNEL__SMS ? sms

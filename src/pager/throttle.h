@@ -21,6 +21,7 @@ enum {
     WF_THROTTLE_MS = 60000, // the shortest window
     WF_STORM_SERVICES = 3,  // more services that wait for one contact are a storm
 };
+enum { WF_THROTTLE_LONGEST_MS = 3 * 3600 * 1000 }; // older messages count for no limit
 
 // When a contact got its last messages of one kind, newest first.
 struct wf_sent {

@@ -98,3 +98,14 @@ bool wf_way_may_repeat(const Wf__Page *page)
             return true;
     return false;
 }
+
+bool wf_way_lost(const Wf__Page *page)
+{
+    for (size_t i = 0; i < page->n_attempts; i++) {
+        const Wf__Attempt *a = page->attempts[i];
+        if (a->outcome == WF__OUTCOME__UNSPECIFIED || a->outcome == WF__OUTCOME__DELIVERED ||
+            (page->channel != WF__CHANNEL__SMS && a->receipt[0] != '\0')) // it may have rung
+            return false;
+    }
+    return !wf_way_may_repeat(page);
+}

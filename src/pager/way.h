@@ -38,4 +38,7 @@ bool wf_way_spent(const Wf__Page *page, const char *provider);
 // True if one of the page's attempts may have arrived.
 bool wf_way_may_repeat(const Wf__Page *page);
 
+// True if the person cannot have the page: it has no attempt, or each is known to have failed.
+bool wf_way_lost(const Wf__Page *page);
+
 #endif

@@ -76,7 +76,7 @@ static void choose_for_service(struct wf_op *op, const char *name, struct wf_cho
 
     for (size_t i = 0; i < p->n_steps; i++) {
         struct wf_chosen step = {0};
-        wf_policy_people(db, op->arena, p, i, op->time, &step);
+        wf_policy_people(db, op->arena, p, i, op->time, WF__URGENCY__HIGH, &step);
         if (reaches_somebody(op, &step)) {
             wf_choose(op->arena, c, step.user, step.n, wf_arena_printf(op->arena, "for %s", name));
             return;

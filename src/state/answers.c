@@ -4,6 +4,8 @@
 #include <string.h>
 
 #include "pager/reply.h"
+#include "pager/way.h"
+#include "proto/time.h"
 #include "state/access.h"
 #include "state/contacts.h"
 #include "state/due.h"
@@ -94,6 +96,16 @@ static bool answer_all(struct wf_op *op, Wf__Page *p, const Wf__Actor *by, Wf__A
     return answer_some(op, p, by);
 }
 
+// True if the alert has just come to somebody who can be paged, or needs no next step.
+static bool goes_on(const struct wf_op *op, const Wf__Alert *m)
+{
+    for (size_t i = 0; i < m->n_people; i++)
+        if (m->people[i]->rules_done_at && !m->people[i]->unreachable &&
+            wf_timestamp_ms(m->people[i]->paged_at) == op->time)
+            return true;
+    return m->state != WF__ALERT_STATE__TRIGGERED || m->service[0] == '\0';
+}
+
 // Tells the person what came of their answer to so many alerts, of which that is the worst.
 static const char *tell(struct wf_op *op, int64_t alert, uint32_t n, Wf__Answer answer,
                         bool changed)
@@ -102,6 +114,9 @@ static const char *tell(struct wf_op *op, int64_t alert, uint32_t n, Wf__Answer 
 
     if (!m)
         return "There is nothing to answer";
+    if (changed && answer == WF__ANSWER__ESCALATE && n < WF_DUE_STEP && !goes_on(op, m))
+        return wf_arena_printf(op->arena, "NOBODY else was paged for %s: find somebody yourself",
+                               m->id);
     if (changed && n > 1)
         return wf_arena_printf(op->arena, "%u alerts are %s", n, done_words[answer]);
     if (changed)
@@ -147,15 +162,31 @@ void wf_answer_page(struct wf_op *op, const Wf__AnswerCommand *c)
 
 // --- SMS ----------------------------------------------------------------------------------------
 
-// Returns the page that a reply means: by its code, or the newest one. NULL: there is none.
+// Returns the newest page of the last day that the phone may have; 0: there is none.
+static int64_t last_page(struct wf_op *op, int64_t contact)
+{
+    struct wf_db *db = &op->s->db;
+    const Wf__Page *p;
+    int64_t page = 0;
+    sqlite3_stmt *q = wf_db_query(
+        db, "SELECT doc, made_at FROM pages WHERE contact = ? AND kind = ? ORDER BY id DESC", "ii",
+        contact, (int64_t)WF__PAGE_KIND__ALERT);
+
+    while (page == 0 && wf_db_next(db, q) && sqlite3_column_int64(q, 1) > op->time - WF_ANSWER_MS)
+        if ((p = wf_row_doc(db, op->arena, &wf__page__descriptor, q)) && !wf_way_lost(p))
+            page = (int64_t)p->number;
+    wf_db_done(q);
+    return page;
+}
+
+// Returns the page that a reply means: by its code, or the last one. NULL: there is none.
 static Wf__Page *page_meant(struct wf_op *op, int64_t contact, int64_t code)
 {
     struct wf_db *db = &op->s->db;
     int64_t page =
         code != 0 ? wf_db_int(db, 0, "SELECT page FROM reply_codes WHERE contact = ? AND code = ?",
                               "ii", contact, code)
-                  : wf_db_int(db, 0, "SELECT max(id) FROM pages WHERE contact = ? AND kind = ?",
-                              "ii", contact, (int64_t)WF__PAGE_KIND__ALERT);
+                  : last_page(op, contact);
     Wf__Page *p = wf_outbox_read(db, op->arena, page);
 
     return p && wf_outbox_answerable(db, p) > op->time ? p : NULL;
@@ -166,7 +197,7 @@ static Wf__Page *page_meant(struct wf_op *op, int64_t contact, int64_t code)
 static const char *obey(struct wf_op *op, int64_t contact, const Wf__Actor *by,
                         struct wf_sms_reply r, bool *changed)
 {
-    Wf__Page *p = page_meant(op, contact, r.number);
+    Wf__Page *p = r.named ? NULL : page_meant(op, contact, r.number);
 
     if (!r.code &&
         wf_db_int(&op->s->db, 0, "SELECT 1 FROM told WHERE alert = ?1 AND contact = ?2 AND at > ?3",

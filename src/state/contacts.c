@@ -19,6 +19,7 @@
 #include "state/rows.h"
 #include "state/things.h"
 #include "state/update.h"
+#include "state/waiting.h"
 
 enum { AFTER_MAX_S = 86400, HOUR_MS = 3600000 };
 
@@ -148,6 +149,8 @@ static void changed(struct wf_op *op, Wf__Contact *c, const char *what)
 {
     put(op, WF__CONFIG_ACTION__UPDATED, c, what);
     wf_alerts_look_for(op, c->user);
+    if (c->disabled)
+        wf_waiting_pass_on_held(op, c);
     wf_outbox_look_at_contact(op, wf_contact_number(c->id));
 }
 
@@ -373,6 +376,7 @@ void wf_contact_delete(struct wf_op *op, const Wf__DeleteContactRequest *r)
     if (!c)
         return;
     put(op, WF__CONFIG_ACTION__DELETED, c, caller_has(op, "deleted"));
+    wf_waiting_pass_on_held(op, c);
     erase(op, c);
 }
 

@@ -244,8 +244,9 @@ static void take_step(struct wf_op *op, struct wf_alert *a, const Wf__Policy *po
     while (reached == 0 && m->step < policy->n_steps) {
         struct wf_chosen c = {0};
         size_t i = m->step++;
-        wf_policy_turned(op, policy, i,
-                         wf_policy_people(&op->s->db, op->arena, policy, i, op->time, &c));
+        wf_policy_turned(
+            op, policy, i,
+            wf_policy_people(&op->s->db, op->arena, policy, i, op->time, m->urgency, &c));
         reached = come_to(op, a, &c, policy->steps[i]->everybody, meant);
     }
     if (m->urgency == WF__URGENCY__HIGH)

@@ -145,6 +145,8 @@ static bool keep(struct wf_op *op, const Wf__Page *p)
                            "i", (int64_t)p->number);
     if (needed)
         return true;
+    if (!there && p->kind == WF__PAGE_KIND__ALERT)
+        wf_waiting_pass_on(op, p);
     note(op, p, 0, WF__PAGER_ACTION__CANCELLED, 0,
          there ? "not needed any more" : "dropped, the contact is disabled or gone");
     wait_for(op, p, WF_AWAITS_NOTHING, 0);

@@ -154,15 +154,15 @@ void wf_step_people(struct wf_db *db, struct wf_arena *a, const Wf__PolicyStep *
 }
 
 int64_t wf_policy_people(struct wf_db *db, struct wf_arena *a, const Wf__Policy *p, size_t i,
-                         wf_unix_ms at, struct wf_chosen *c)
+                         wf_unix_ms at, Wf__Urgency urgency, struct wf_chosen *c)
 {
     size_t turn = 0;
 
     wf_step_people(db, a, p->steps[i], at, c);
     if (p->steps[i]->round_robin && c->n > 0) {
         turn = (size_t)wf_mark(db, WF_MARK_TURN, p->name, wf_arena_printf(a, "%zu", i)) % c->n;
-        for (size_t left = c->n;
-             left > 0 && !wf_contacts_reach(db, a, c->user[turn], WF__URGENCY__HIGH); left--)
+        for (size_t left = c->n; left > 0 && !wf_contacts_reach(db, a, c->user[turn], urgency);
+             left--)
             turn = (turn + 1) % c->n;
         c->user[0] = c->user[turn];
         c->why[0] = wf_arena_printf(a, "%s, by turns", c->why[turn++]);
@@ -196,7 +196,7 @@ int wf_query_simulation(struct wf_state_reader *r, const Wf__SimulateAlertReques
     for (size_t i = 0; i < p->n_steps; i++) {
         struct wf_chosen c = {0};
         bool reached = false;
-        wf_policy_people(r->db, a, p, i, at, &c);
+        wf_policy_people(r->db, a, p, i, at, WF__URGENCY__HIGH, &c);
         for (size_t k = 0; k < c.n; k++) {
             Wf__PagedPerson *one = WF_NEW(a, Wf__PagedPerson, wf__paged_person__init);
             one->user = c.user[k];

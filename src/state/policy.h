@@ -23,7 +23,7 @@ void wf_step_people(struct wf_db *db, struct wf_arena *a, const Wf__PolicyStep *
 // The same for step i (from 0 on) of a policy, into an empty c. Of a round-robin step it is the next
 // person who can be reached. Returns what the step's turn is afterwards, for wf_policy_turned().
 int64_t wf_policy_people(struct wf_db *db, struct wf_arena *a, const Wf__Policy *p, size_t i,
-                         wf_unix_ms at, struct wf_chosen *c);
+                         wf_unix_ms at, Wf__Urgency urgency, struct wf_chosen *c);
 void wf_policy_turned(struct wf_op *op, const Wf__Policy *p, size_t i, int64_t turn);
 
 int64_t wf_step_wait_ms(const Wf__PolicyStep *step);

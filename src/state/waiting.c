@@ -4,6 +4,7 @@
 #include <string.h>
 
 #include "pager/throttle.h"
+#include "pager/way.h"
 #include "state/contacts.h"
 #include "state/due.h"
 #include "state/outbox.h"
@@ -88,16 +89,22 @@ void wf_waiting_drop_updates(struct wf_op *op, const struct wf_alert *a)
 
 // --- the next contact ---------------------------------------------------------------------------
 
-// Returns the user's usable contact behind that one, after the last the first; 0: there is no other.
-static int64_t next_contact(struct wf_op *op, const char *user, int64_t contact)
+// Lists the user's usable contacts behind that one, after the last the first, up to one that is no
+// mail address: a mail wakes nobody.
+static size_t next_contacts(struct wf_op *op, const char *user, int64_t contact,
+                            int64_t out[WF_CONTACTS_MAX])
 {
     Wf__Contact *all[WF_CONTACTS_MAX];
-    size_t n = wf_contacts_of(&op->s->db, op->arena, user, all), i = 0;
+    size_t n = wf_contacts_of(&op->s->db, op->arena, user, all), i = 0, found = 0;
 
     while (i < n && wf_contact_number(all[i]->id) <= contact)
         i++;
-    int64_t next = n > 0 ? wf_contact_number(all[i % n]->id) : 0;
-    return next != contact ? next : 0;
+    for (; found < n && wf_contact_number(all[i % n]->id) != contact; i++) {
+        out[found++] = wf_contact_number(all[i % n]->id);
+        if (all[i % n]->channel != WF__CHANNEL__EMAIL)
+            break;
+    }
+    return found;
 }
 
 // The row x is news to the contact ?1. This ends the way round a person's contacts.
@@ -107,31 +114,36 @@ static int64_t next_contact(struct wf_op *op, const char *user, int64_t contact)
 
 void wf_waiting_pass_on(struct wf_op *op, const Wf__Page *page)
 {
-    int64_t next = next_contact(op, page->user, (int64_t)page->contact);
+    int64_t next[WF_CONTACTS_MAX];
+    size_t n = next_contacts(op, page->user, (int64_t)page->contact, next);
 
-    if (next == 0)
-        return;
-    wf_db_run(&op->s->db,
-              "INSERT OR IGNORE INTO waiting SELECT ?1, 1, owner, alert, rank, since, ?2, ?3, 1"
-              " FROM told x WHERE page = ?4 AND live AND rank < ?5" NEWS,
-              "iisii", next, op->time, page->text, (int64_t)page->number, (int64_t)LOW);
-    if (wf_due_count_rows(op) > 0)
-        look(op, next);
+    for (size_t i = 0; i < n; i++) {
+        wf_db_run(&op->s->db,
+                  "INSERT OR IGNORE INTO waiting SELECT ?1, 1, owner, alert, rank, since, ?2, ?3, 1"
+                  " FROM told x WHERE page = ?4 AND live AND rank < ?5" NEWS,
+                  "iisii", next[i], op->time, page->text, (int64_t)page->number, (int64_t)LOW);
+        if (wf_due_count_rows(op) > 0)
+            look(op, next[i]);
+    }
 }
 
-static void pass_on_held(struct wf_op *op, const Wf__Contact *c, int64_t contact)
+void wf_waiting_pass_on_held(struct wf_op *op, const Wf__Contact *c)
 {
     struct wf_db *db = &op->s->db;
-    int64_t next = next_contact(op, c->user, contact);
+    int64_t contact = wf_contact_number(c->id), next[WF_CONTACTS_MAX];
+    size_t n = next_contacts(op, c->user, contact, next);
 
-    if (next == 0)
+    if (n == 0)
         return;
-    wf_db_run(db,
-              "INSERT OR IGNORE INTO waiting SELECT ?1, 1, owner, alert, rank, since, ?2, text, 1"
-              " FROM waiting x INDEXED BY waiting_to_pass WHERE contact = ?3 AND may_pass" NEWS,
-              "iii", next, op->time, contact);
-    if (wf_due_count_rows(op) > 0)
-        look(op, next);
+    for (size_t i = 0; i < n; i++) {
+        wf_db_run(
+            db,
+            "INSERT OR IGNORE INTO waiting SELECT ?1, 1, owner, alert, rank, since, ?2, text, 1"
+            " FROM waiting x INDEXED BY waiting_to_pass WHERE contact = ?3 AND may_pass" NEWS,
+            "iii", next[i], op->time, contact);
+        if (wf_due_count_rows(op) > 0)
+            look(op, next[i]);
+    }
     wf_db_run(db,
               "UPDATE waiting INDEXED BY waiting_to_pass SET may_pass = 0 WHERE contact = ?"
               " AND may_pass",
@@ -140,17 +152,24 @@ static void pass_on_held(struct wf_op *op, const Wf__Contact *c, int64_t contact
 
 // --- pages --------------------------------------------------------------------------------------
 
-// Returns when the contact may get its next page of that kind.
+// Returns when the contact may get its next page of that kind. A page that is over and was lost
+// counts only if it is the last one, which keeps pages a minute apart.
 static wf_unix_ms allowed(struct wf_op *op, const Wf__Contact *c, Wf__PageKind kind, bool storm)
 {
     struct wf_db *db = &op->s->db;
     wf_unix_ms at[WF_THROTTLE_KEPT];
-    size_t n = wf_rows_numbers(
-        db,
-        wf_db_query(db, "SELECT made_at FROM pages WHERE contact = ? AND kind = ? ORDER BY id DESC",
-                    "ii", wf_contact_number(c->id), (int64_t)kind),
-        at, WF_THROTTLE_KEPT);
+    size_t n = 0;
+    sqlite3_stmt *q = wf_db_query(db,
+                                  "SELECT doc, made_at, id IN (SELECT page FROM outbox) FROM pages"
+                                  " WHERE contact = ? AND kind = ? ORDER BY id DESC",
+                                  "ii", wf_contact_number(c->id), (int64_t)kind);
 
+    while (n < WF_THROTTLE_KEPT && wf_db_next(db, q) &&
+           (at[n] = sqlite3_column_int64(q, 1)) >= op->time - WF_THROTTLE_LONGEST_MS) {
+        const Wf__Page *p = wf_row_doc(db, op->arena, &wf__page__descriptor, q);
+        n += n == 0 || sqlite3_column_int(q, 2) || !p || !wf_way_lost(p);
+    }
+    wf_db_done(q);
     return wf_throttle(kind, c->channel, storm, (struct wf_sent){at, n});
 }
 
@@ -184,17 +203,39 @@ static const char *first_service(struct wf_op *op, int64_t contact)
                     "ii", contact, (int64_t)LOW));
 }
 
-// Returns the least reply code that the contact's open alerts do not have. An alert keeps its code.
+// Frees the codes whose alerts are resolved. An answer may be on its way, and must not hit another
+// alert. So a code rests until its page is an hour old, unless an answer to that page has resolved it.
+static void free_codes(struct wf_op *op, int64_t contact)
+{
+    enum { REST_MS = 3600 * 1000 };
+    struct wf_db *db = &op->s->db;
+    int64_t pages[WF_REPLY_CODE_MAX];
+    size_t n = wf_rows_numbers(
+        db,
+        wf_db_query(
+            db,
+            "SELECT page FROM reply_codes r WHERE contact = ? AND ((SELECT made_at FROM pages"
+            " WHERE id = r.page) < ? OR NOT EXISTS(SELECT 1 FROM told t CROSS JOIN open_alerts o"
+            " WHERE t.page = r.page AND o.id = t.alert)) ORDER BY code",
+            "ii", contact, (int64_t)(op->time - WF_ANSWER_MS)),
+        pages, WF_REPLY_CODE_MAX);
+
+    for (size_t i = 0; i < n; i++) {
+        const Wf__Page *p = wf_outbox_read(db, op->arena, pages[i]);
+        if (p && (p->answers & 1u << WF__ANSWER__RESOLVE ||
+                  wf_outbox_answerable(db, p) - WF_ANSWER_MS + REST_MS < op->time))
+            wf_db_run(db, "DELETE FROM reply_codes WHERE contact = ? AND page = ?", "ii", contact,
+                      pages[i]);
+    }
+}
+
+// Returns the contact's least reply code that is free. An alert keeps its code.
 static uint32_t reply_code(struct wf_op *op, const Wf__Page *p)
 {
     struct wf_db *db = &op->s->db;
     int64_t contact = (int64_t)p->contact, alone = p->alerts == 1 ? (int64_t)p->alert : 0;
 
-    wf_db_run(db,
-              "DELETE FROM reply_codes AS r WHERE contact = ? AND ((SELECT made_at FROM pages"
-              " WHERE id = r.page) < ? OR NOT EXISTS(SELECT 1 FROM told t CROSS JOIN open_alerts o"
-              " WHERE t.page = r.page AND o.id = t.alert))",
-              "ii", contact, (int64_t)(op->time - WF_ANSWER_MS));
+    free_codes(op, contact);
     int64_t code = wf_db_int(
         db, 0,
         "SELECT coalesce((SELECT code FROM reply_codes WHERE contact = ?1 AND alert = ?2 AND ?2),"
@@ -264,7 +305,7 @@ static wf_unix_ms look_at_alerts(struct wf_op *op, const Wf__Contact *c, int64_t
         return INT64_MAX;
     wf_unix_ms at = allowed(op, c, WF__PAGE_KIND__ALERT, storm);
     if (at > op->time + WF_THROTTLE_MS)
-        pass_on_held(op, c, contact);
+        wf_waiting_pass_on_held(op, c);
     if (at > op->time) // a storm may be over before its limit is
         return storm && at > op->time + WF_THROTTLE_MS ? op->time + WF_THROTTLE_MS : at;
     const char *service = storm ? "" : first_service(op, contact);

@@ -29,6 +29,8 @@ void wf_waiting_drop_updates(struct wf_op *op, const struct wf_alert *a);
 
 // Gives the urgent alerts of a page that has failed to the person's next contact.
 void wf_waiting_pass_on(struct wf_op *op, const Wf__Page *page);
+// The same for those that wait for a contact, which is held back, disabled or deleted.
+void wf_waiting_pass_on_held(struct wf_op *op, const Wf__Contact *c);
 
 // Makes the pages of a contact that may leave now.
 void wf_waiting_fall_due(struct wf_op *op, const char *contact);
