@@ -7,7 +7,8 @@
 #include "base/utf8.h"
 #include "notify/gsm.h"
 
-enum { SPOKEN_MAX = 300 }; // of a title: twenty seconds until the call names its keys
+enum { SPOKEN_MAX = 300 };   // of a title: twenty seconds until the call names its keys
+enum { SMS_TITLE_MIN = 70 }; // id, service, severity, and some words of the summary
 
 static bool is_alert(const Wf__Delivery *d)
 {
@@ -122,22 +123,44 @@ static bool fit(struct wf_arena *a, const char **text, const char *name, const c
     return fits;
 }
 
+// Returns s in so many septets. Dots show a cut.
+static const char *shorten(struct wf_arena *a, const char *s, size_t septets)
+{
+    const char *cut = wf_gsm_text(a, s, septets);
+    bool whole = strcmp(cut, wf_gsm_text(a, s, septets + 2)) == 0; // a character has at most two
+    return whole ? cut : wf_arena_printf(a, "%s...", wf_gsm_text(a, s, septets - 3));
+}
+
+// Like fit(), but cuts the text for it, as long as that still says what is wrong.
+static bool squeeze(struct wf_arena *a, const char **text, const char *more)
+{
+    if (strlen(more) >= WF_SMS_SEPTETS - SMS_TITLE_MIN)
+        return fit(a, text, "", more);
+    const char *cut = shorten(a, *text, WF_SMS_SEPTETS - 1 - strlen(more));
+    bool fits = fit(a, &cut, "", more);
+    if (fits)
+        *text = cut;
+    return fits;
+}
+
 const char *wf_message_sms(struct wf_arena *a, const Wf__Delivery *d, const char *link)
 {
     // China drops texts with links. There and in India, replies to a foreign sender are lost.
     bool links = strncmp(d->address, "+86", 3) != 0;
     bool replies =
         links && strncmp(d->address, "+91", 3) != 0 && !(d->provider && d->provider->one_way);
-    const char *text = wf_gsm_text(a, title(a, d), WF_SMS_SEPTETS);
+    const char *text = shorten(a, title(a, d), WF_SMS_SEPTETS);
     unsigned n = d->page->reply_code;
     if (!is_alert(d))
         return text;
-    if (links && *link)
-        fit(a, &text, "", link);
-    if (replies && n)
-        fit(a, &text, "Reply ",
-            by_hand(d) ? wf_arena_printf(a, "%ua coming, %ue no", n, n)
-                       : wf_arena_printf(a, "%ua ack, %uc close, %ue escalate", n, n, n));
+    const char *codes = by_hand(d)
+                            ? wf_arena_printf(a, "Reply %ua coming, %ue no", n, n)
+                            : wf_arena_printf(a, "Reply %ua ack, %uc close, %ue escalate", n, n, n);
+    bool linked = links && *link && squeeze(a, &text, link);
+    if (replies && n && linked)
+        fit(a, &text, "", codes);
+    else if (replies && n)
+        squeeze(a, &text, codes);
     if (*d->page->text)
         fit(a, &text, "", wf_gsm_text(a, line(a, d->page->text), WF_SMS_SEPTETS));
     if (links && !by_hand(d))

@@ -72,13 +72,18 @@ static void behaviour_4_links_and_codes_follow_the_country(void **state)
     assert_null(strstr(sms(), "Reply"));
 }
 
-static void a_long_sms_loses_code_then_link_then_its_end(void **state)
+static void a_long_sms_keeps_a_way_to_answer(void **state)
 {
     (void)state;
     s.signal.summary = wf_arena_printf(&a, "%080d", 1);
     assert_true(strstr(sms(), LINK) && !strstr(sms(), "Reply"));
     s.signal.summary = wf_arena_printf(&a, "%0120d", 1);
-    assert_true(!strstr(sms(), "http") && strstr(sms(), s.signal.summary));
+    assert_non_null(strstr(sms(), "0...\n" LINK));
+    assert_non_null(strstr(wf_message_sms(&a, &s.d, ""), "0...\nReply 3a"));
+    const char *long_link = wf_arena_printf(&a, LINK "%060d", 1);
+    assert_non_null(strstr(wf_message_sms(&a, &s.d, long_link), "0...\nReply 3a"));
+    s.signal.summary = wf_arena_printf(&a, "{€}%0500d", 1);
+    assert_non_null(strstr(wf_gsm_text(&a, sms(), WF_SMS_SEPTETS), LINK));
     s.signal.summary = wf_arena_printf(&a, "%0500d", 1);
     assert_int_equal(strlen(sms()), WF_SMS_SEPTETS);
 }
@@ -126,7 +131,7 @@ int main(void)
         cmocka_unit_test_setup_teardown(a_page_says_what_why_and_how, begin, end),
         cmocka_unit_test_setup_teardown(behaviour_3_no_summary_rings_and_says_so, begin, end),
         cmocka_unit_test_setup_teardown(behaviour_4_links_and_codes_follow_the_country, begin, end),
-        cmocka_unit_test_setup_teardown(a_long_sms_loses_code_then_link_then_its_end, begin, end),
+        cmocka_unit_test_setup_teardown(a_long_sms_keeps_a_way_to_answer, begin, end),
         cmocka_unit_test_setup_teardown(other_characters_are_mapped, begin, end),
         cmocka_unit_test_setup_teardown(bundles_count, begin, end),
         cmocka_unit_test_setup_teardown(a_call_by_hand_asks_who_comes, begin, end),
