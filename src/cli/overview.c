@@ -1,9 +1,12 @@
 // SPDX-License-Identifier: Apache-2.0
-// Shows the open incidents with their newest updates, in one call.
+// Shows the open incidents with their newest updates, and the open alerts.
 #include "cli/cli.h"
 #include "cli/runs.h"
 #include "proto/time.h"
+#include "watchfire/v1/alert.pb-c.h"
 #include "watchfire/v1/incident.pb-c.h"
+
+enum { ALERTS_SHOWN = 10 }; // a storm must not push the incidents off the screen
 
 static void put_summary(struct wf_cli *cli, const Wf__IncidentSummary *s)
 {
@@ -27,6 +30,34 @@ static void put_summary(struct wf_cli *cli, const Wf__IncidentSummary *s)
     fputc('\n', cli->out);
 }
 
+// stale: the incidents were read so, and the alerts do not wait for a leader either.
+static void put_alerts(struct wf_cli *cli, bool stale)
+{
+    Wf__ListAlertsRequest request = WF__LIST_ALERTS_REQUEST__INIT;
+    Wf__ReadOptions read = WF__READ_OPTIONS__INIT;
+    struct wf_client_error err = WF_CLIENT_ERROR_INIT;
+    ProtobufCMessage *response = NULL;
+    read.stale = stale;
+    request.read = &read;
+    request.open = true;
+    request.page_size = ALERTS_SHOWN;
+    int rc =
+        wf_cli_look(cli, "/watchfire.v1.AlertService/ListAlerts", &request.base, &response, &err);
+    const Wf__ListAlertsResponse *r = (const void *)response;
+    if (rc != WF_CLIENT_OK) {
+        fputs("The alerts could not be read: watchfire alert list --open\n\n", cli->out);
+    } else if (r->n_alerts > 0) {
+        fputs("Open alerts\n", cli->out);
+        wf_print_list(
+            &cli->printer, response,
+            protobuf_c_message_descriptor_get_field_by_name(response->descriptor, "alerts"), 2);
+        fputs(*r->next_page_token ? "More are open: watchfire alert list --open\n\n" : "\n",
+              cli->out);
+    }
+    wf_client_error_clear(&err);
+    protobuf_c_message_free_unpacked(response, NULL);
+}
+
 static int show(struct wf_cli *cli, const ProtobufCMessage *response)
 {
     const Wf__GetOverviewResponse *r = (const void *)response;
@@ -41,6 +72,7 @@ static int show(struct wf_cli *cli, const ProtobufCMessage *response)
             put_summary(cli, r->open[i]);
     if (r->more_open)
         fputs("More are open: watchfire incident list --open\n\n", cli->out);
+    put_alerts(cli, r->read && r->read->stale);
     if (r->n_resolved > 0) {
         fputs("Resolved lately\n", cli->out);
         wf_print_list(&cli->printer, response, resolved, 2);

@@ -89,6 +89,7 @@ with InitCluster() as c:
     sh("watchfire alert list --open", shows="ALT-3 +website +silenced")
     sh("watchfire service resume website")
     wait_for("the first step", lambda: "step 1" in sh("watchfire alert show 3"), 60)
+    sh("watchfire overview", shows="Open alerts\n.*\n +ALT-3 +website +triggered")
     sh("watchfire alert escalate 3", shows="ada .* step 2")
     sh("watchfire alert snooze 3 2h", shows="root +snoozed")
     sh("watchfire heartbeat create backup --service website --every 1d --grace 90s")
