@@ -151,6 +151,32 @@ int wf_cli_run_call(struct wf_cli *cli)
     return code;
 }
 
+// A second acknowledgement changes nothing, so the line names who has the alert.
+static int show_ack(struct wf_cli *cli, const ProtobufCMessage *response)
+{
+    const Wf__Alert *a = (const void *)wf_field_message(response, "alert");
+    if (!for_a_person(cli) || !a)
+        return wf_cli_show(cli, response);
+    wf_cli_line(cli,
+                !*a->service          ? "You are coming for {id}: {signal.summary}"
+                : *a->acknowledged_by ? "{acknowledged_by} is on {id}: {signal.summary}"
+                                      : "You are on {id}: {signal.summary}",
+                &a->base);
+    if (a->ack_ends_at)
+        wf_cli_line(cli, "It pages again {ack_ends_at}", &a->base);
+    wf_cli_hint(cli,
+                *a->service       ? "when it is over: watchfire alert resolve {id}"
+                : *a->incident_id ? "watchfire brief {incident_id}"
+                                  : "who else comes: watchfire alert show {id}",
+                &a->base);
+    return WF_CLI_EXIT_OK;
+}
+
+int wf_cli_run_ack(struct wf_cli *cli)
+{
+    return wf_cli_run_shown(cli, show_ack);
+}
+
 static int show_simulation(struct wf_cli *cli, const ProtobufCMessage *response)
 {
     if (!for_a_person(cli) || ((const Wf__SimulateAlertResponse *)response)->n_people > 0)

@@ -8,9 +8,7 @@
 #define ALERT_ARG     ARG("ALERT", "alert_id", ALERT, "the alert, \"ALT-42\" or 42")
 #define ACKNOWLEDGE                                                                                \
     ALERT_CALL("AcknowledgeAlert"), .params = PARAMS(ALERT_ARG), .view = "alert",                  \
-                                    .id = "alert.id",                                              \
-                                    .done = "You are on {alert.id}: {alert.signal.summary}",       \
-                                    .next = "when it is over: watchfire alert resolve {alert.id}"
+                                    .id = "alert.id", .run = wf_cli_run_ack
 
 static const struct wf_cli_command commands[] = {
     {.noun = "alert",

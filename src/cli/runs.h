@@ -14,6 +14,7 @@ int wf_cli_run_sitrep_show(struct wf_cli *cli);
 int wf_cli_run_vendor(struct wf_cli *cli);
 int wf_cli_run_schedule(struct wf_cli *cli);
 int wf_cli_run_schedule_update(struct wf_cli *cli);
+int wf_cli_run_ack(struct wf_cli *cli);
 int wf_cli_run_alert(struct wf_cli *cli);
 int wf_cli_run_call(struct wf_cli *cli);
 int wf_cli_run_prove(struct wf_cli *cli);

@@ -78,7 +78,7 @@ with InitCluster() as c:
     sh("watchfire contact list ada", shows="high, high 90m")
     sh("watchfire page ada the primary is gone --incident " + c.incident, shows="ada +no answer")
     message("adas-topic.*the primary is gone")
-    sh(ada + "ack 2")
+    check("resolve" not in sh(ada + "ack 2", shows="You are coming"), "who comes is told to end the call for all")
     sh("watchfire alert show 2", shows="ada +coming")
 
     step("the curl line of a new key opens an alert, which maintenance keeps silent")
@@ -99,6 +99,10 @@ with InitCluster() as c:
     sh("watchfire service create orphan && watchfire alert trigger orphan Nobody listens", shows="has no policy")
     sh("watchfire simulate --service orphan", shows="Nobody would be paged")
     sh("watchfire page prove 4", INVALID, shows="FAULT")
+
+    step("who acknowledges second learns who was first")
+    sh(ada + "ack 4")
+    sh("watchfire ack 4", shows="ada is on ALT-4")
 
     step("events wait while no node answers, and arrive in order without the first node")
     env["WATCHFIRE_ROUTING_KEY"] = made.split("\n")[1]
