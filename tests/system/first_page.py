@@ -19,7 +19,7 @@ class Ntfy(http.server.BaseHTTPRequestHandler):
     def do_POST(self):
         body = self.rfile.read(int(self.headers["content-length"])).decode()
         messages.append("%s %s" % (self.headers["authorization"], body))
-        self.send_response(200)
+        self.send_response(403 if "Refuse this" in body else 200)
         self.send_header("content-length", "10")
         self.end_headers()
         self.wfile.write(b'{"id":"1"}')
@@ -78,6 +78,7 @@ with InitCluster() as c:
     sh("watchfire contact list ada", shows="high, high 90m")
     sh("watchfire page ada the primary is gone --incident " + c.incident, shows="ada +no answer")
     message("adas-topic.*the primary is gone")
+    sh("watchfire alert show 2", shows="ada +no answer")
     check("resolve" not in sh(ada + "ack 2", shows="You are coming"), "who comes is told to end the call for all")
     sh("watchfire alert show 2", shows="ada +coming")
 
@@ -116,3 +117,13 @@ with InitCluster() as c:
     check((alert["state"], alert["signal"]["severity"], alert["signal"]["details"]) ==
           ("ALERT_STATE_RESOLVED", "ALERT_SEVERITY_WARNING", "/var"), "the alert is not as it was sent")
     check("hunter2" not in sh("watchfire log show --all", shows="acknowledged ALT-1"), "the record shows a secret")
+
+    step("an alert shows its service's runbook, and whose pages were all refused")
+    sh("watchfire user set bob responder")
+    sh("contact=$(watchfire contact add ntfy bobs-topic --user bob -q)")
+    sh("watchfire contact verify $contact " + message(r"bobs-topic.*code is (\d{6})")[1])
+    sh("watchfire policy create bob --step bob && watchfire service create db --policy bob --runbook https://wiki/db")
+    sh("alert=$(watchfire alert trigger db Refuse this -q)")
+    sh("watchfire alert show $alert", shows="Runbook +https://wiki/db")
+    wait_for("the refusal", lambda: "no provider is left" in sh("watchfire page prove $alert", 0, INVALID), 60)
+    sh("watchfire alert show $alert", shows="bob +CANNOT BE PAGED")
