@@ -206,6 +206,18 @@ static void put_clock(struct wf_table *t, const Google__Protobuf__Timestamp *at)
     wf_table_cell(t, at ? cell : "");
 }
 
+// True if the person is being paged, and the ledger has no page for them since then.
+static bool waits(const Wf__ProveAlertResponse *r, const Wf__PagedPerson *p)
+{
+    for (size_t i = 0; i < r->n_lines; i++) {
+        const Wf__PagerRecord *did = r->lines[i]->record;
+        if (did && *did->page_key && did->n_users > 0 && strcmp(did->users[0], p->user) == 0 &&
+            wf_timestamp_ms(r->lines[i]->at) >= wf_timestamp_ms(p->paged_at))
+            return false;
+    }
+    return p->rules_done_at && !p->unreachable && r->alert->state != WF__ALERT_STATE__RESOLVED;
+}
+
 // A line has a day only if that is not the day of the line before.
 static void put_ledger(struct wf_cli *cli, const Wf__ProveAlertResponse *r)
 {
@@ -230,6 +242,12 @@ static void put_ledger(struct wf_cli *cli, const Wf__ProveAlertResponse *r)
         put_cell(&t, line->text, NULL, 0);
     }
     put_table(cli, &t);
+    for (size_t i = 0; i < r->alert->n_people; i++)
+        if (waits(r, r->alert->people[i]))
+            wf_cli_line(cli,
+                        "No page has left for {user} yet: it waits for a contact's rule, or for "
+                        "the limit on how often a phone rings.",
+                        &r->alert->people[i]->base);
     wf_print_staleness(&cli->printer, &r->base);
 }
 

@@ -127,3 +127,8 @@ with InitCluster() as c:
     sh("watchfire alert show $alert", shows="Runbook +https://wiki/db")
     wait_for("the refusal", lambda: "no provider is left" in sh("watchfire page prove $alert", 0, INVALID), 60)
     sh("watchfire alert show $alert", shows="bob +CANNOT BE PAGED")
+
+    step("the proof says whose page has not left yet")
+    check("No page" not in sh("watchfire page prove $alert", INVALID), "a page that has left is said to wait")
+    sh("watchfire contact update $contact --rule 'high 1h'")
+    sh("watchfire page prove $(watchfire alert trigger db Later -q)", 0, INVALID, shows="No page has left for bob yet")
