@@ -27,7 +27,8 @@ static const struct wf_cli_command commands[] = {
      .view = "contact",
      .id = "contact.id",
      .done = "{contact.id} is there; a code is on its way to {contact.address}",
-     .next = "within an hour: watchfire contact verify {contact.id} CODE"},
+     .next = "within an hour: watchfire contact verify {contact.id} CODE\n"
+             "if none comes, this says why: watchfire contact list"},
     {.noun = "contact",
      .verb = "verify",
      .summary = "Enter the code; from then on the contact is paged",

@@ -44,9 +44,6 @@ static const char *advice_for(const struct wf_client_error *err)
          "https://HOST:PORT/readyz, name one that is missing"},
         {WF_WHY_RESOLVE_FAILED, NOBODY_THERE},
         {WF_WHY_UNKNOWN_INCIDENT, "watchfire incident list shows them"},
-        {WF_WHY_UNKNOWN_ALERT, "watchfire alert list shows them"},
-        {WF_WHY_UNKNOWN_CONTACT, "watchfire contact list shows them"},
-        {WF_WHY_UNKNOWN_KEY, "watchfire key list shows them"},
         {WF_WHY_UNKNOWN_SITREP, "watchfire sitrep list INCIDENT shows them"},
         {WF_WHY_UNKNOWN_TASK, "watchfire task list INCIDENT shows them"},
         {WF_WHY_UNKNOWN_EVENT, "watchfire log show INCIDENT --all shows them"},
@@ -104,6 +101,8 @@ void wf_cli_advise(struct wf_cli *cli, const struct wf_client_error *err)
         advice = NOBODY_THERE; // this was the command
     if (advice == SEE_STATUS && cli->repeatable)
         advice = NULL; // a repetition helps more
+    if (wf_reason_is(err->reason, WF_WHY_UNKNOWN_USER) && c && strcmp(c->noun, "policy") == 0)
+        advice = "a step names a schedule as schedule:NAME, and a team as team:NAME";
     if (advice && !cli->quiet)
         wf_cli_say(cli, "", advice);
     if (wf_reason_is(err->reason, WF_WHY_OFFER_OPEN) && c && !cli->quiet)

@@ -132,3 +132,9 @@ with InitCluster() as c:
     check("No page" not in sh("watchfire page prove $alert", INVALID), "a page that has left is said to wait")
     sh("watchfire contact update $contact --rule 'high 1h'")
     sh("watchfire page prove $(watchfire alert trigger db Later -q)", 0, INVALID, shows="No page has left for bob yet")
+
+    step("hints say what to do, once")
+    for noun, rest in ("alert", "show 999"), ("contact", "test con-999"), ("key", "delete key-999 -y"):
+        check(sh("watchfire %s %s" % (noun, rest), 4).count(noun + " list") == 1, "the hint is not there once")
+    sh("watchfire policy create ops --step ops", 4, shows="schedule:NAME")
+    sh("watchfire contact add ntfy another-topic", shows="if none comes.*contact list")
