@@ -66,8 +66,9 @@ void wf_waiting_update(struct wf_op *op, const struct wf_alert *a, const Wf__Act
     struct wf_db *db = &op->s->db;
     int64_t told[TOLD_MAX];
     const char *text =
-        wf_arena_printf(op->arena, "%s: %s", sentence,
-                        wf_arena_cut(op->arena, a->m->signal->summary, SUMMARY_SHOWN));
+        wf_arena_printf(op->arena, "%s: %s%s", sentence,
+                        wf_arena_cut(op->arena, a->m->signal->summary, SUMMARY_SHOWN),
+                        strlen(a->m->signal->summary) > SUMMARY_SHOWN ? "..." : "");
     size_t n = wf_rows_numbers(
         db,
         wf_db_query(db,

@@ -123,7 +123,7 @@ with InitCluster() as c:
     sh("contact=$(watchfire contact add ntfy bobs-topic --user bob -q)")
     sh("watchfire contact verify $contact " + message(r"bobs-topic.*code is (\d{6})")[1])
     sh("watchfire policy create bob --step bob && watchfire service create db --policy bob --runbook https://wiki/db")
-    sh("alert=$(watchfire alert trigger db Refuse this -q)")
+    sh("alert=$(watchfire alert trigger db Refuse this %s -q)" % ("x" * 100))
     sh("watchfire alert show $alert", shows="Runbook +https://wiki/db")
     wait_for("the refusal", lambda: "no provider is left" in sh("watchfire page prove $alert", 0, INVALID), 60)
     sh("watchfire alert show $alert", shows="bob +CANNOT BE PAGED")
@@ -132,6 +132,10 @@ with InitCluster() as c:
     check("No page" not in sh("watchfire page prove $alert", INVALID), "a page that has left is said to wait")
     sh("watchfire contact update $contact --rule 'high 1h'")
     sh("watchfire page prove $(watchfire alert trigger db Later -q)", 0, INVALID, shows="No page has left for bob yet")
+
+    step("an update shows where its summary is cut")
+    sh("watchfire ack $alert")
+    check(message(r"bobs-topic.*root acknowledged .*Refuse this x+(...)")[1] == "...", "the cut does not show")
 
     step("hints say what to do, once")
     for noun, rest in ("alert", "show 999"), ("contact", "test con-999"), ("key", "delete key-999 -y"):
