@@ -386,7 +386,8 @@ static void on_more(uv_idle_t *h)
 static void go_on(struct wf_api *api)
 {
     bool done = serve(api, api->local);
-    if (serve(api, api->turns) && done)
+    done = serve(api, api->turns) && done;
+    if (wf_watches_go_on(api) && done)
         uv_idle_stop(&api->more);
     else
         uv_idle_start(&api->more, on_more);

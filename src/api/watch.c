@@ -9,12 +9,14 @@
 #include "api/context.h"
 #include "api/rules.h"
 #include "base/assert.h"
+#include "base/line.h"
 #include "proto/wire.h"
 #include "watchfire/v1/log.pb-c.h"
 
 enum {
     CHUNK_EVENTS = 256, // read from the table at a time
     CHUNK_BYTES = 256 * 1024,
+    TURN_BYTES = 64 * 1024, // that all watches together catch up on in one turn of the loop
     FIELD_HASH = 60,
     INCIDENT_ID_MAX = 32,
 };
@@ -22,6 +24,7 @@ static const wf_mono_ns ALIVE_NS = (wf_mono_ns)WF_WATCH_ALIVE_MS * 1000000;
 static const wf_mono_ns STALL_NS = 20000000000;
 
 struct subscriber {
+    struct wf_line_place place; // must be first
     LIST_ENTRY(subscriber) others;
     struct wf_api *api;
     struct wf_call *call;
@@ -44,6 +47,9 @@ struct wf_watches {
     struct wf_subscriber moved; // on the port while there are watches
     LIST_HEAD(, subscriber) all;
     unsigned n;
+    struct wf_line behind; // subscribers that wait for their turn to catch up
+    struct wf_line_lane lane;
+    size_t spent;      // of TURN_BYTES
     uint64_t last_seq; // newest known seq
     uint8_t last_hash[WF_HASH_SIZE];
     // The chunk: the newest events, from base (exclusive) to the last item. For subscribers that
@@ -57,8 +63,11 @@ struct wf_watches {
 struct wf_watches *wf_watches_new(void)
 {
     struct wf_watches *w = calloc(1, sizeof *w);
-    if (w)
-        wf_buf_init(&w->bytes, CHUNK_BYTES + WF_COMMAND_MAX * 2);
+    if (!w)
+        return NULL;
+    wf_buf_init(&w->bytes, CHUNK_BYTES + WF_COMMAND_MAX * 2);
+    wf_line_init(&w->behind);
+    wf_line_lane_init(&w->lane, false);
     return w;
 }
 
@@ -151,6 +160,7 @@ static void block(struct subscriber *s)
 // is read for it.
 static void send_event(struct subscriber *s, const uint8_t *data, size_t len, uint64_t seq)
 {
+    s->api->watches->spent += len;
     if (wf_call_send_packed(s->call, data, len))
         sent(s, seq);
     else
@@ -194,7 +204,7 @@ static bool send_from_table(void *ctx, uint64_t seq, const uint8_t *canonical, s
     if (append_response(b, canonical, len, hash, seq > last ? seq : last) != WF_OK)
         return false;
     send_event(s, b->data, b->len, seq);
-    return !s->blocked;
+    return !s->blocked && s->api->watches->spent < TURN_BYTES;
 }
 
 // Sends a subscriber older events from the table, one chunk per turn, so that others are served in
@@ -218,12 +228,33 @@ static bool catch_up(struct subscriber *s)
     return !s->blocked && s->seen < w->base;
 }
 
+// Sends a subscriber what it lacks, or lets it wait if this turn has sent enough.
 static void pump(struct subscriber *s)
 {
-    while (catch_up(s))
+    struct wf_watches *w = s->api->watches;
+    if (s->place.lane)
+        return;
+    while (w->spent < TURN_BYTES && catch_up(s))
         ;
-    if (!wf_call_over(s->call) && s->seen >= s->api->watches->base)
-        deliver_chunk(s->api->watches, s);
+    if (wf_call_over(s->call) || s->blocked || s->seen >= w->last_seq)
+        return;
+    if (w->spent < TURN_BYTES)
+        deliver_chunk(w, s);
+    else
+        wf_line_enter(&w->behind, &w->lane, &s->place);
+}
+
+bool wf_watches_go_on(struct wf_api *api)
+{
+    struct wf_watches *w = api->watches;
+    w->spent = 0;
+    while (w->spent < TURN_BYTES && w->behind.n > 0) {
+        struct subscriber *s = (struct subscriber *)wf_line_next(&w->behind);
+        struct wf_call *call = wf_call_ref(s->call);
+        pump(s);
+        wf_call_unref(call);
+    }
+    return w->behind.n == 0;
 }
 
 static void on_over(struct wf_call *call, void *user)
@@ -232,6 +263,7 @@ static void on_over(struct wf_call *call, void *user)
     struct wf_watches *w = s->api->watches;
     (void)call;
     LIST_REMOVE(s, others);
+    wf_line_leave(&w->behind, &s->place);
     if (--w->n == 0)
         wf_port_unsubscribe(s->api->o.port, &w->moved);
     wf_metric_set(s->api->m.subscribers, w->n);
@@ -253,7 +285,9 @@ static void wake(void *ctx)
     while (w->n > 0 && read_new(api))
         for (struct subscriber *s = LIST_FIRST(&w->all), *next; s; s = next) {
             next = LIST_NEXT(s, others);
-            if (!s->blocked)
+            if (s->seen >= w->base) // a watch that is up to date waits for nobody
+                deliver_chunk(w, s);
+            else
                 pump(s);
         }
 }
@@ -405,7 +439,7 @@ void wf_watches_tick(struct wf_api *api)
         next = LIST_NEXT(s, others);
         if (s->blocked && now - s->blocked_at > STALL_NS)
             end_slow(s);
-        else if (!s->blocked && now - s->sent_at >= ALIVE_NS)
+        else if (!s->blocked && !s->place.lane && now - s->sent_at >= ALIVE_NS)
             sign_of_life(s);
     }
 }

@@ -13,6 +13,8 @@ struct wf_watches;
 struct wf_watches *wf_watches_new(void); // NULL: out of memory
 void wf_watches_free(struct wf_watches *w);
 
+// Call in each turn of the loop. Serves watches that catch up. False if some still wait.
+bool wf_watches_go_on(struct wf_api *api);
 // Call every second. Sends signs of life and ends watches whose clients read nothing.
 void wf_watches_tick(struct wf_api *api);
 // Ends all watches with UNAVAILABLE, because the node stops.

@@ -267,6 +267,39 @@ static void one_caller_leaves_watches_for_others(void **state)
         fake_close(all[i], WF_CANCELLED);
 }
 
+static void watches_that_catch_up_leave_the_front_time_for_others(void **state)
+{
+    enum { WATCHES = 40, NOTES = 8 };
+    struct wf_exchange *all[WATCHES];
+    struct world *w = *state;
+    char note[WF_BODY_MAX];
+    size_t done = 0;
+    world_declare(w);
+    for (int i = 1; i <= NOTES; i++) {
+        snprintf(note, sizeof note, "{\"incidentId\":\"INC-1\",\"text\":\"%08000d%s\"}", i,
+                 i == NOTES ? " the last" : "");
+        assert_has(world_text(w, INCIDENT "AddNote", NULL, note, NULL), "\"seq\"");
+    }
+    for (size_t i = 0; i < WATCHES; i++) {
+        all[i] = begin_stream(w, LOG "WatchEvents");
+        all[i]->write_max = 1;
+        world_turn(w);
+    }
+    for (size_t i = 0; i < WATCHES; i++) { // one packet opens all windows
+        all[i]->write_max = all[i]->queued = 0;
+        all[i]->handler->writable(all[i], all[i]->user);
+        done += says(all[i], "the last");
+    }
+    assert_true(done < WATCHES / 2);
+    fake_close(all[WATCHES - 1], WF_CANCELLED); // while it waits
+    for (size_t i = 0; i < WATCHES * NOTES; i++)
+        world_step(w);
+    for (size_t i = 0; i < WATCHES - 1; i++) {
+        assert_true(says(all[i], "the last"));
+        fake_close(all[i], WF_CANCELLED);
+    }
+}
+
 // A stream that shows a token.
 static struct wf_exchange *stream_with(struct world *w, const char *method, const char *secret)
 {
@@ -595,6 +628,7 @@ int main(void)
         TEST(an_answer_is_not_remembered_beyond_its_state),
         TEST(a_watch_whose_events_cannot_be_read_ends),
         TEST(a_watch_ends_with_its_connection_and_says_where_to_go_on),
+        TEST(watches_that_catch_up_leave_the_front_time_for_others),
         TEST(one_caller_leaves_watches_for_others),
         TEST(a_watch_ends_when_its_access_is_taken_away),
         TEST(a_read_is_answered_to_who_may_still_have_it),
