@@ -21,6 +21,8 @@ static int admit(void *ctx, const char *routing_key, struct wf_err *err)
     int rc = wf_state_routing_key(v->api->reader, a->hash, wf_api_time(v->api), err);
     if (rc == WF_OK)
         memcpy(&v->sender, a->hash, sizeof v->sender);
+    else if (!v->note)
+        v->note = wf_arena_text(&v->http->arena, routing_key); // for the second look
     return rc;
 }
 
@@ -31,6 +33,9 @@ static int begin(struct wf_visit *v, struct wf_err *err)
     struct admission a = {.visit = v};
     uint8_t random[16];
     char fresh[2 * sizeof random + 1];
+    // All that have waited for the node to catch up begin again at once: parse no stranger's body.
+    if (v->note && admit(&a, v->note, err) != WF_OK)
+        return (int)err->code;
     if (RAND_bytes(random, sizeof random) != 1)
         return wf_fail(err, WF_INTERNAL, "no random numbers from OpenSSL");
     struct wf_intake in = {.arena = v->arena,

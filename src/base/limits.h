@@ -429,7 +429,7 @@
 // The same for the request of a stream, which is kept as long as that lasts. It has a name or two.
 #define WF_STREAM_REQUEST_MAX (16 * 1024)
 // Bytes of incomplete requests, over all calls of one front. One address may hold at most as much
-// as is left for the others (base/budget.h).
+// as is left for the others (base/budget.h). Those that hold little share half as much again.
 #define WF_REQUEST_BYTES_MAX   (64 * 1024 * 1024)
 #define WF_CALL_COST           (6 * 1024)         // memory of a call whose request is incomplete
 #define WF_RESPONSE_MAX        (4 * 1024 * 1024)  // gRPC clients take no larger message by default

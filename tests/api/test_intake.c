@@ -4,6 +4,7 @@
 #include <string.h>
 
 #include "check.h"
+#include "http/request.h"
 #include "outside.h"
 
 static struct wf_exchange *post(struct world *w, const char *path, const char *body)
@@ -80,6 +81,34 @@ static void wrong_keys_share_one_look_and_write_nothing(void **state)
     assert_int_equal(w->proposed, 0);
 }
 
+static void the_body_of_a_wrong_key_is_parsed_once(void **state)
+{
+    struct world *w = *state;
+    struct wf_exchange *ex = event(w, "wrong", "trigger");
+    ((struct wf_request *)ex->user)->body.data[0] = '?'; // a second parse would complain of this
+    outside_expect(w, ex, 400, "routing key");
+}
+
+static void a_hundred_addresses_keep_no_alert_out(void **state)
+{
+    enum { ADDRESSES = 100, MOST = 2 * WF_REQUEST_BYTES_MAX / WF_CALL_COST };
+    static struct wf_holdings address[ADDRESSES];
+    static struct wf_exchange *ex[MOST];
+    struct world *w = *state;
+    int n = 0;
+    for (int i = 0; i < ADDRESSES; n++) { // each begins requests until one is refused
+        assert_true(n < MOST);
+        ex[n] = fake_new("POST", "/v2/enqueue", 20);
+        ex[n]->address = &address[i];
+        wf_api_page(w->api, ex[n]);
+        i += ex[n]->status != 0;
+    }
+    struct wf_exchange *alert = group(w, 5, 8000);
+    while (n-- > 0)
+        fake_close(ex[n], WF_CANCELLED);
+    outside_expect(w, alert, 200, "success");
+}
+
 static void a_node_that_is_behind_catches_up_before_it_refuses(void **state)
 {
     static const char body[] = "{\"service\":\"runtime\",\"secret\":\"new" OUTSIDE_KEY "\"}";
@@ -142,6 +171,10 @@ int main(void)
         cmocka_unit_test_setup_teardown(a_large_body_becomes_several_commands, outside_make,
                                         outside_end),
         cmocka_unit_test_setup_teardown(wrong_keys_share_one_look_and_write_nothing, outside_make,
+                                        outside_end),
+        cmocka_unit_test_setup_teardown(the_body_of_a_wrong_key_is_parsed_once, outside_make,
+                                        outside_end),
+        cmocka_unit_test_setup_teardown(a_hundred_addresses_keep_no_alert_out, outside_make,
                                         outside_end),
         cmocka_unit_test_setup_teardown(a_node_that_is_behind_catches_up_before_it_refuses,
                                         outside_make, outside_end),
