@@ -127,11 +127,11 @@ int wf_cli_call(struct wf_cli *cli, const ProtobufCMessage *request, ProtobufCMe
 {
     char path[PATH_SIZE];
     method_path(cli->args.command, path);
-    return wf_cli_call_unless(cli, path, request, response, NULL);
+    return wf_cli_call_unless(cli, path, request, response, WF_WHY_NONE);
 }
 
 int wf_cli_call_unless(struct wf_cli *cli, const char *path, const ProtobufCMessage *request,
-                       ProtobufCMessage **response, const char *reason)
+                       ProtobufCMessage **response, enum wf_reason reason)
 {
     int code = WF_CLI_EXIT_OK;
     struct wf_client *client = wf_cli_client(cli, &code);
@@ -146,8 +146,8 @@ int wf_cli_call_unless(struct wf_cli *cli, const char *path, const ProtobufCMess
     struct wf_client_error err = WF_CLIENT_ERROR_INIT;
     int rc = wf_client_call(client, path, request, response, &o, &err);
     // An earlier try may have carried out the other request with this id.
-    bool other = reason && (strcmp(err.reason, reason) == 0 ||
-                            wf_reason_is(err.reason, WF_WHY_REQUEST_ID_REUSED));
+    bool other = reason != WF_WHY_NONE && (wf_reason_is(err.reason, reason) ||
+                                           wf_reason_is(err.reason, WF_WHY_REQUEST_ID_REUSED));
     if (rc != WF_CLIENT_OK && !other)
         code = wf_cli_report_call(cli, &err, text_of(request, "body"));
     if (code == WF_CLI_EXIT_UNREACHABLE && !cli->repeatable)

@@ -69,11 +69,11 @@ int wf_cli_confirm(struct wf_cli *cli);
 // code.
 int wf_cli_call(struct wf_cli *cli, const ProtobufCMessage *request, ProtobufCMessage **response);
 
-// The same for any method. A refusal with the given reason (may be NULL) is not reported: the
+// The same for any method. A refusal with the given reason (if any) is not reported: the
 // result is WF_CLI_EXIT_OK without a response. The caller then sends another request with the same
 // request id.
 int wf_cli_call_unless(struct wf_cli *cli, const char *method, const ProtobufCMessage *request,
-                       ProtobufCMessage **response, const char *reason);
+                       ProtobufCMessage **response, enum wf_reason reason);
 
 // The same for all pages of a list. The first response gets the items of all pages in its field
 // list.

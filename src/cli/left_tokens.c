@@ -33,7 +33,7 @@ static int revoke_all(struct wf_cli *cli, const Wf__ListTokensResponse *r)
         ProtobufCMessage *response = NULL;
         request.id = r->tokens[i]->id;
         code = wf_cli_call_unless(cli, "/watchfire.v1.AccessService/RevokeToken", &request.base,
-                                  &response, NULL);
+                                  &response, WF_WHY_NONE);
         if (code == WF_CLI_EXIT_OK)
             wf_cli_line(cli, "{token.id} ({token.name}) is revoked", response);
         protobuf_c_message_free_unpacked(response, NULL);

@@ -56,7 +56,7 @@ static int call_pages(struct wf_cli *cli, const char *method, ProtobufCMessage *
     ProtobufCMessage *page = NULL, *last = NULL;
     int code;
     do {
-        code = wf_cli_call_unless(cli, method, request, &page, NULL);
+        code = wf_cli_call_unless(cli, method, request, &page, WF_WHY_NONE);
         if (code == WF_CLI_EXIT_OK && *response && !append(*response, page, list)) {
             struct wf_err err;
             wf_fail(&err, WF_RESOURCE_EXHAUSTED, "out of memory");

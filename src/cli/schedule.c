@@ -53,7 +53,7 @@ int wf_cli_run_schedule_update(struct wf_cli *cli)
     if (own) {
         get.name = update->schedule->name;
         code = wf_cli_call_unless(cli, "/watchfire.v1.ScheduleService/GetSchedule", &get.base,
-                                  &found, NULL);
+                                  &found, WF_WHY_NONE);
     }
     const Wf__Schedule *old = found ? ((Wf__GetScheduleResponse *)found)->schedule : NULL;
     if (old && old->n_layers > 1) {

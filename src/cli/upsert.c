@@ -20,7 +20,7 @@ int wf_cli_run_vendor(struct wf_cli *cli)
     add.incident_id = update->incident_id;
     add.ticket = update->ticket;
     code = wf_cli_call_unless(cli, "/watchfire.v1.IncidentService/AddVendorTicket", &add.base,
-                              &response, "TICKET_EXISTS");
+                              &response, WF_WHY_TICKET_EXISTS);
     if (code == WF_CLI_EXIT_OK && !response)
         code = wf_cli_call(cli, request, &response);
     if (code == WF_CLI_EXIT_OK)
@@ -43,7 +43,7 @@ static int rename_user(struct wf_cli *cli, const Wf__GrantRoleRequest *grant)
     update.request_id = id;
     update.user = &user;
     int code = wf_cli_call_unless(cli, "/watchfire.v1.UserService/UpdateUser", &update.base,
-                                  &response, "NOTHING_TO_CHANGE");
+                                  &response, WF_WHY_NOTHING_TO_CHANGE);
     protobuf_c_message_free_unpacked(response, NULL);
     return code;
 }
@@ -57,7 +57,7 @@ int wf_cli_run_user_set(struct wf_cli *cli)
     Wf__GrantRoleRequest *grant = (void *)request;
     const char *shown = grant->display_name;
     code = wf_cli_call_unless(cli, "/watchfire.v1.AccessService/GrantRole", request, &response,
-                              *shown ? "NOT_CHANGEABLE" : NULL);
+                              *shown ? WF_WHY_NOT_CHANGEABLE : WF_WHY_NONE);
     if (code == WF_CLI_EXIT_OK && !response)
         code = rename_user(cli, grant);
     if (code == WF_CLI_EXIT_OK && !response) {
