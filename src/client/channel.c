@@ -41,7 +41,7 @@ static void let_go(struct wf_channel *ch)
 
 void wf_channel_free(struct wf_channel *ch)
 {
-    WF_ASSERT(!ch->waiting);
+    WF_ASSERT(SLIST_EMPTY(&ch->waiting));
     let_go(ch);
     free(ch);
 }
@@ -54,14 +54,13 @@ static void call_back(struct wf_channel *ch)
     struct wf_client *c = ch->client;
     uint64_t bit = UINT64_C(1) << wf_channel_index(c, ch->address);
     for (unsigned i = 0; i < c->n_channels; i++)
-        for (struct wf_client_op **at = &c->channels[i]->waiting, *op;
+        for (struct wf_client_op **at = &SLIST_FIRST(&c->channels[i]->waiting), *op;
              ch != c->channels[i] && (op = *at);)
             if (op->dialled & bit) {
-                *at = op->next_waiting;
-                op->next_waiting = ch->waiting;
-                ch->waiting = op;
+                *at = SLIST_NEXT(op, next_waiting);
+                SLIST_INSERT_HEAD(&ch->waiting, op, next_waiting);
             } else {
-                at = &op->next_waiting;
+                at = &SLIST_NEXT(op, next_waiting);
             }
 }
 
@@ -70,11 +69,11 @@ static void call_back(struct wf_channel *ch)
 // valid until the next turn of the loop.
 static void tell_all(struct wf_channel *ch, const struct wf_err *err)
 {
-    struct wf_client_op *op = ch->waiting, *next;
-    ch->waiting = NULL;
+    struct wf_client_op *op = SLIST_FIRST(&ch->waiting), *next;
+    SLIST_INIT(&ch->waiting);
     for (; op; op = next) {
-        next = op->next_waiting;
-        op->next_waiting = NULL;
+        next = SLIST_NEXT(op, next_waiting);
+        SLIST_NEXT(op, next_waiting) = NULL;
         if (op->over)
             continue;
         if (err)
@@ -126,12 +125,12 @@ static void arm(struct wf_channel *ch, unsigned ms)
 // Let the calls that wait for this slow node try another node, too.
 static void pass_on(struct wf_channel *ch)
 {
-    struct wf_client_op *op = ch->waiting, *next;
-    ch->waiting = NULL;
+    struct wf_client_op *op = SLIST_FIRST(&ch->waiting), *next;
+    SLIST_INIT(&ch->waiting);
     ch->slow = true;
     for (; op; op = next) {
-        next = op->next_waiting;
-        op->next_waiting = NULL;
+        next = SLIST_NEXT(op, next_waiting);
+        SLIST_NEXT(op, next_waiting) = NULL;
         if (!op->over)
             wf_channel_want(ch, op);
     }
@@ -201,7 +200,7 @@ void wf_channel_break(struct wf_channel *ch)
 
 void wf_channel_want(struct wf_channel *ch, struct wf_client_op *op)
 {
-    WF_ASSERT(!op->next_waiting);
+    WF_ASSERT(!SLIST_NEXT(op, next_waiting));
     if (ch->open && wf_http_client_draining(ch->link->http))
         let_go(ch);
     if (ch->open) {
@@ -210,8 +209,7 @@ void wf_channel_want(struct wf_channel *ch, struct wf_client_op *op)
     }
     if (ch->slow && wf_client_op_pass(op))
         return;
-    op->next_waiting = ch->waiting;
-    ch->waiting = op;
+    SLIST_INSERT_HEAD(&ch->waiting, op, next_waiting);
     if (!ch->link && !dial(ch)) {
         struct wf_err err;
         wf_channel_unwant(ch, op);
@@ -222,10 +220,11 @@ void wf_channel_want(struct wf_channel *ch, struct wf_client_op *op)
 
 void wf_channel_unwant(struct wf_channel *ch, struct wf_client_op *op)
 {
-    for (struct wf_client_op **at = &ch->waiting; *at; at = &(*at)->next_waiting)
+    for (struct wf_client_op **at = &SLIST_FIRST(&ch->waiting); *at;
+         at = &SLIST_NEXT(*at, next_waiting))
         if (*at == op) {
-            *at = op->next_waiting;
-            op->next_waiting = NULL;
+            *at = SLIST_NEXT(op, next_waiting);
+            SLIST_NEXT(op, next_waiting) = NULL;
             return;
         }
 }

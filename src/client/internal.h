@@ -35,10 +35,10 @@ struct wf_channel {
     char address[264];
     struct wf_client_link *link; // NULL: not connected
     bool open;
-    bool slow;                    // no connection after WF_DIAL_NODE_MS: calls also try other nodes
-    wf_mono_ns heard;             // when the last bytes arrived
-    struct wf_client_op *waiting; // calls that wait for the connection
-    uv_timer_t *timer;            // limits the time of dialing; the close callback frees it
+    bool slow;        // no connection after WF_DIAL_NODE_MS: calls also try other nodes
+    wf_mono_ns heard; // when the last bytes arrived
+    SLIST_HEAD(, wf_client_op) waiting; // calls that wait for the connection
+    uv_timer_t *timer;                  // limits the time of dialing; the close callback frees it
 };
 
 struct wf_client {
@@ -109,8 +109,8 @@ struct wf_client_op {
     const struct wf_client_op_events *events;
     void *ctx;
     uv_timer_t timer;
-    LIST_ENTRY(wf_client_op) others;   // in client->ops
-    struct wf_client_op *next_waiting; // in channel->waiting
+    LIST_ENTRY(wf_client_op) others;        // in client->ops
+    SLIST_ENTRY(wf_client_op) next_waiting; // in channel->waiting
 };
 
 // Start a call or stream. No event callback runs before this function returns. Returns NULL if out

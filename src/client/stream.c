@@ -78,13 +78,13 @@ enum { QUEUE_MAX = 64 }; // messages read ahead before the server is held back
 
 struct queued {
     ProtobufCMessage *message;
-    struct queued *next;
+    STAILQ_ENTRY(queued) next;
 };
 
 struct wf_client_reader {
     struct wf_client *client;
     struct wf_client_stream *stream; // NULL: closed
-    struct queued *first, **last;
+    STAILQ_HEAD(, queued) queue;
     unsigned n;
     bool failed; // out of memory
     struct wf_client_error end;
@@ -101,8 +101,7 @@ static void on_queued(void *ctx, ProtobufCMessage *message)
         return;
     }
     *q = (struct queued){.message = message};
-    *r->last = q;
-    r->last = &q->next;
+    STAILQ_INSERT_TAIL(&r->queue, q, next);
     if (++r->n == QUEUE_MAX)
         wf_client_stream_pause(r->stream);
 }
@@ -133,7 +132,7 @@ int wf_client_read_open(struct wf_client_reader **out, struct wf_client *client,
     if (!r)
         return out_of_memory(err);
     r->client = client;
-    r->last = &r->first;
+    STAILQ_INIT(&r->queue);
     r->end = (struct wf_client_error)WF_CLIENT_ERROR_INIT;
     r->stream = wf_client_stream_open(client, method, request, options, &events, r);
     if (!r->stream) {
@@ -146,13 +145,11 @@ int wf_client_read_open(struct wf_client_reader **out, struct wf_client *client,
 
 static ProtobufCMessage *take(struct wf_client_reader *r)
 {
-    struct queued *q = r->first;
+    struct queued *q = STAILQ_FIRST(&r->queue);
     if (!q)
         return NULL;
     ProtobufCMessage *message = q->message;
-    r->first = q->next;
-    if (!r->first)
-        r->last = &r->first;
+    STAILQ_REMOVE_HEAD(&r->queue, next);
     free(q);
     if (r->n-- == QUEUE_MAX && r->stream)
         wf_client_stream_resume(r->stream);
@@ -182,7 +179,7 @@ static void wait_for_more(struct wf_client_reader *r, unsigned wait_ms)
         rc = uv_timer_start(&timer, on_waited, wait_ms, 0);
         WF_ASSERT(rc == 0);
     }
-    while (!r->first && r->stream && !r->failed && !late)
+    while (STAILQ_EMPTY(&r->queue) && r->stream && !r->failed && !late)
         uv_run(r->client->loop, UV_RUN_ONCE);
     if (wait_ms > 0) {
         timer.data = &closed;
@@ -196,7 +193,7 @@ int wf_client_read(struct wf_client_reader *r, ProtobufCMessage **message, unsig
                    struct wf_client_error *err)
 {
     wf_client_error_clear(err);
-    if (!r->first && r->stream) {
+    if (STAILQ_EMPTY(&r->queue) && r->stream) {
         int rc = wf_client_wait_begin(r->client, err);
         if (rc != WF_CLIENT_OK) {
             *message = NULL;

@@ -124,8 +124,8 @@ static void on_closed(struct wf_conn *conn, void *user, const struct wf_err *err
     c->closing = c->draining = true;
     if (c->err.code == WF_OK)
         c->err = *err;
-    while (c->requests) {
-        struct wf_http_request *r = c->requests;
+    while (!LIST_EMPTY(&c->requests)) {
+        struct wf_http_request *r = LIST_FIRST(&c->requests);
         wf_http_request_end(r, &c->err, may_have_processed(r, &c->err));
     }
     c->conn = NULL;

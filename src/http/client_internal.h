@@ -4,6 +4,7 @@
 #ifndef WF_HTTP_CLIENT_INTERNAL_H
 #define WF_HTTP_CLIENT_INTERNAL_H
 
+#include <sys/queue.h>
 #include <nghttp2/nghttp2.h>
 
 #include "base/limits.h"
@@ -26,7 +27,7 @@ struct wf_http_request {
     size_t header_bytes, n_headers;
     struct wf_header headers[REQUEST_HEADERS_MAX]; // of the section being received
     struct wf_arena arena;
-    struct wf_http_request *prev, *next;
+    LIST_ENTRY(wf_http_request) others;
     size_t body_len, body_at;
     uint8_t body[];
 };
@@ -42,7 +43,7 @@ struct wf_http_client {
     bool draining; // after GOAWAY or an equally final event
     bool ending;   // close once our GOAWAY is sent
     bool closing;  // the connection was told to close
-    struct wf_http_request *requests;
+    LIST_HEAD(, wf_http_request) requests;
     unsigned n_requests;
     uint64_t last_read, ping_at; // ping_at is 0 if no ping is unanswered
     struct wf_err err;           // reason of the end, if the connection does not know it

@@ -12,12 +12,7 @@
 void wf_http_request_end(struct wf_http_request *r, const struct wf_err *err, bool processed)
 {
     struct wf_http_client *c = r->client;
-    if (r->prev)
-        r->prev->next = r->next;
-    else
-        c->requests = r->next;
-    if (r->next)
-        r->next->prev = r->prev;
+    LIST_REMOVE(r, others);
     WF_ASSERT(c->n_requests > 0);
     c->n_requests--;
     if (r->events && r->events->closed)
@@ -225,11 +220,7 @@ static struct wf_http_request *new_request(struct wf_http_client *c, const void 
     if (len > 0)
         memcpy(r->body, body, len);
     wf_arena_init(&r->arena, WF_HEADERS_MEMORY);
-    r->prev = NULL;
-    r->next = c->requests;
-    if (r->next)
-        r->next->prev = r;
-    c->requests = r;
+    LIST_INSERT_HEAD(&c->requests, r, others);
     c->n_requests++;
     return r;
 }

@@ -32,8 +32,8 @@ struct h2_stream {
     size_t taken;
     struct wf_header *trailers;
     size_t n_trailers;
-    struct h2_stream *prev, *next; // of the session; next also links unused streams
-    struct h2_stream *next_hungry;
+    LIST_ENTRY(h2_stream) others; // of the session, or the unused streams
+    SLIST_ENTRY(h2_stream) next_hungry;
     struct wf_header first_headers[H2_HEADERS_FIRST];
     struct wf_arena arena;
 };
@@ -43,9 +43,9 @@ enum h2_drain { H2_SERVING, H2_NOTICED, H2_GOING };
 struct h2 {
     struct wf_http_session base; // must be first
     nghttp2_session *ng;
-    struct h2_stream *streams;
+    LIST_HEAD(, h2_stream) streams;
     unsigned n_streams;
-    struct h2_stream *hungry;
+    SLIST_HEAD(, h2_stream) hungry;
     // Sum over all streams: request bytes held by the handler, response bytes not read by the
     // client, and the cost of answered streams.
     size_t buffered;

@@ -52,9 +52,9 @@ void wf_h2_abort(struct h2 *h2, uint32_t error, const char *debug)
 
 static void feed_hungry(struct h2 *h2)
 {
-    while (h2->hungry) {
-        struct h2_stream *st = h2->hungry;
-        h2->hungry = st->next_hungry;
+    while (!SLIST_EMPTY(&h2->hungry)) {
+        struct h2_stream *st = SLIST_FIRST(&h2->hungry);
+        SLIST_REMOVE_HEAD(&h2->hungry, next_hungry);
         st->hungry = false;
         wf_exchange_writable(&st->ex);
     }
@@ -202,8 +202,8 @@ static void h2_drain(struct wf_http_session *s)
     // RFC 9113 6.8: announce the end first, so that requests already on their way are not lost.
     (void)nghttp2_submit_shutdown_notice(h2->ng);
     (void)nghttp2_submit_ping(h2->ng, NGHTTP2_FLAG_NONE, drain_ping);
-    for (struct h2_stream *st = h2->streams, *next; st; st = next) {
-        next = st->next;
+    for (struct h2_stream *st = LIST_FIRST(&h2->streams), *next; st; st = next) {
+        next = LIST_NEXT(st, others);
         wf_exchange_drain(&st->ex);
     }
     wf_h2_wake(h2);
@@ -240,7 +240,7 @@ static void give_up(struct h2_stream *st, uint32_t error)
 // because curl loses an unread answer when a reset arrives.
 static void end_stalled(struct h2 *h2, uint64_t now)
 {
-    for (struct h2_stream *st = h2->streams; st; st = st->next) {
+    for (struct h2_stream *st = LIST_FIRST(&h2->streams); st; st = LIST_NEXT(st, others)) {
         if (st->ex.over)
             continue;
         if (wf_h2_stream_is_stalled(st, now)) {
@@ -303,8 +303,8 @@ static void h2_lost(struct wf_http_session *s)
     struct h2 *h2 = h2_of(s);
     s->closing = true;
     wf_http_forget_unread(s);
-    while (h2->streams) {
-        struct h2_stream *st = h2->streams;
+    while (!LIST_EMPTY(&h2->streams)) {
+        struct h2_stream *st = LIST_FIRST(&h2->streams);
         wf_exchange_closed(&st->ex, WF_CANCELLED);
         wf_h2_stream_free(st);
     }

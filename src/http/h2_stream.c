@@ -27,8 +27,7 @@ void wf_h2_stream_hungry(struct h2_stream *st)
     if (st->hungry)
         return;
     st->hungry = true;
-    st->next_hungry = st->h2->hungry;
-    st->h2->hungry = st;
+    SLIST_INSERT_HEAD(&st->h2->hungry, st, next_hungry);
 }
 
 // --- the body, as nghttp2 asks for it ---
@@ -232,9 +231,9 @@ static const struct wf_exchange_ops exchange_ops = {
 struct h2_stream *wf_h2_stream_new(struct h2 *h2, int32_t id)
 {
     struct wf_http_shared *shared = h2->base.shared;
-    struct h2_stream *st = shared->spare_streams;
+    struct h2_stream *st = LIST_FIRST(&shared->spare_streams);
     if (st) {
-        shared->spare_streams = st->next;
+        LIST_REMOVE(st, others);
         shared->n_spare--;
     } else {
         st = malloc(sizeof *st);
@@ -254,10 +253,7 @@ struct h2_stream *wf_h2_stream_new(struct h2 *h2, int32_t id)
     st->h2 = h2;
     st->id = id;
     WF_ASSERT(id > 0 && st->out.len == 0);
-    st->next = h2->streams;
-    if (st->next)
-        st->next->prev = st;
-    h2->streams = st;
+    LIST_INSERT_HEAD(&h2->streams, st, others);
     h2->n_streams++;
     return st;
 }
@@ -265,19 +261,9 @@ struct h2_stream *wf_h2_stream_new(struct h2 *h2, int32_t id)
 static void unlist(struct h2_stream *st)
 {
     struct h2 *h2 = st->h2;
-    WF_ASSERT(st->prev ? st->prev->next == st : h2->streams == st);
-    if (st->prev)
-        st->prev->next = st->next;
-    else
-        h2->streams = st->next;
-    if (st->next)
-        st->next->prev = st->prev;
-    if (!st->hungry)
-        return;
-    struct h2_stream **p = &h2->hungry;
-    while (*p != st)
-        p = &(*p)->next_hungry;
-    *p = st->next_hungry;
+    LIST_REMOVE(st, others);
+    if (st->hungry)
+        SLIST_REMOVE(&h2->hungry, st, h2_stream, next_hungry);
 }
 
 void wf_h2_stream_free(struct h2_stream *st)
@@ -298,16 +284,15 @@ void wf_h2_stream_free(struct h2_stream *st)
         free(st);
         return;
     }
-    st->next = shared->spare_streams;
-    shared->spare_streams = st;
+    LIST_INSERT_HEAD(&shared->spare_streams, st, others);
     shared->n_spare++;
 }
 
 void wf_h2_free_spares(struct wf_http_shared *shared)
 {
-    while (shared->spare_streams) {
-        struct h2_stream *st = shared->spare_streams;
-        shared->spare_streams = st->next;
+    while (!LIST_EMPTY(&shared->spare_streams)) {
+        struct h2_stream *st = LIST_FIRST(&shared->spare_streams);
+        LIST_REMOVE(st, others);
         wf_buf_free(&st->out);
         free(st);
     }

@@ -13,7 +13,7 @@ struct wf_http_server {
     struct wf_http_shared shared;
     struct wf_http_handler handler;
     uv_timer_t tick; // runs while there are sessions
-    struct wf_http_session *sessions;
+    LIST_HEAD(, wf_http_session) sessions;
 };
 
 // --- time, for all sessions ---
@@ -22,11 +22,11 @@ static void on_tick(uv_timer_t *timer)
 {
     struct wf_http_server *s = timer->data;
     uint64_t now = uv_now(timer->loop);
-    for (struct wf_http_session *x = s->sessions, *next; x; x = next) {
-        next = x->next;
+    for (struct wf_http_session *x = LIST_FIRST(&s->sessions), *next; x; x = next) {
+        next = LIST_NEXT(x, others);
         x->ops->tick(x, now);
     }
-    if (!s->sessions)
+    if (LIST_EMPTY(&s->sessions))
         uv_timer_stop(timer);
 }
 
@@ -44,10 +44,7 @@ static uint64_t tick_ms(const struct wf_http_times *t)
 
 static void add(struct wf_http_server *s, struct wf_http_session *x)
 {
-    x->next = s->sessions;
-    if (x->next)
-        x->next->prev = x;
-    s->sessions = x;
+    LIST_INSERT_HEAD(&s->sessions, x, others);
     if (!uv_is_active((uv_handle_t *)&s->tick)) {
         uint64_t ms = tick_ms(&s->shared.times);
         uv_timer_start(&s->tick, on_tick, ms, ms);
@@ -56,16 +53,6 @@ static void add(struct wf_http_server *s, struct wf_http_session *x)
     uint32_t dice = 0; // without random numbers, all connections get the same maximum age
     if (x->max_age > 0 && RAND_bytes((unsigned char *)&dice, sizeof dice) == 1)
         x->max_age += x->max_age * (dice % 200) / 1000 - x->max_age / 10;
-}
-
-static void drop(struct wf_http_server *s, struct wf_http_session *x)
-{
-    if (x->prev)
-        x->prev->next = x->next;
-    else
-        s->sessions = x->next;
-    if (x->next)
-        x->next->prev = x->prev;
 }
 
 // --- sessions on TLS connections ---
@@ -203,7 +190,7 @@ static void on_closed(struct wf_conn *conn, void *user, const struct wf_err *err
 {
     struct attached *a = user;
     (void)conn, (void)err;
-    drop(a->server, a->session);
+    LIST_REMOVE(a->session, others);
     a->session->ops->lost(a->session);
     free(a);
 }
@@ -248,7 +235,7 @@ struct wf_http_server *wf_http_server_new(uv_loop_t *loop, const struct wf_http_
 
 void wf_http_server_set_times(struct wf_http_server *s, const struct wf_http_times *times)
 {
-    WF_ASSERT(!s->sessions);
+    WF_ASSERT(LIST_EMPTY(&s->sessions));
     s->shared.times = *times;
 }
 
@@ -268,6 +255,6 @@ void wf_http_server_free(struct wf_http_server *s)
 {
     if (!s)
         return;
-    WF_ASSERT(!s->sessions);
+    WF_ASSERT(LIST_EMPTY(&s->sessions));
     uv_close((uv_handle_t *)&s->tick, on_timer_closed);
 }

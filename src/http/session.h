@@ -4,6 +4,7 @@
 #ifndef WF_HTTP_SESSION_H
 #define WF_HTTP_SESSION_H
 
+#include <sys/queue.h>
 #include <stdbool.h>
 #include <stddef.h>
 #include <stdint.h>
@@ -35,8 +36,8 @@ struct wf_transport {
 struct wf_http_shared {
     const struct wf_http_handler *handler;
     struct wf_http_times times;
-    struct wf_budget responses;      // bytes that clients have not read yet
-    struct h2_stream *spare_streams; // for reuse
+    struct wf_budget responses;           // bytes that clients have not read yet
+    LIST_HEAD(, h2_stream) spare_streams; // for reuse
     unsigned n_spare;
     struct wf_http_metrics metric;
     struct wf_http_version_metrics version[3]; // HTTP/1.0, 1.1, 2
@@ -53,9 +54,9 @@ struct wf_http_session {
     size_t stuck_queue;       // bytes queued in the transport at the last change, and its time
     uint64_t stuck_at;
     struct wf_holdings own;
-    uint64_t max_age;                    // of this connection; 0: no limit
-    uint64_t drained_at;                 // time of the last tick before the drain
-    struct wf_http_session *prev, *next; // the server's list
+    uint64_t max_age;                   // of this connection; 0: no limit
+    uint64_t drained_at;                // time of the last tick before the drain
+    LIST_ENTRY(wf_http_session) others; // the server's list
 };
 
 // Events that the connection reports to a session.

@@ -15,7 +15,7 @@ struct wf_env_uv_timer {
     struct wf_timer *owner; // NULL: stopped and about to be freed
     bool asked;             // in the list of timers that fire soon
     uint64_t turn;          // the turn in which soon() was called
-    struct wf_env_uv_timer *next;
+    STAILQ_ENTRY(wf_env_uv_timer) next;
 };
 
 static wf_mono_ns env_mono_ns(void *ctx)
@@ -86,22 +86,14 @@ static void env_timer_start(void *ctx, struct wf_timer *owner, uint64_t first_ms
     WF_ASSERT(rc == 0);
 }
 
-static void forget(struct wf_env_uv *e, struct wf_env_uv_timer *t)
-{
-    struct wf_env_uv_timer **at = &e->soon;
-    while (*at && *at != t)
-        at = &(*at)->next;
-    if (*at)
-        *at = t->next;
-}
-
 static void env_timer_stop(void *ctx, struct wf_timer *owner)
 {
+    struct wf_env_uv *e = ctx;
     struct wf_env_uv_timer *t = owner->impl;
     if (!t)
         return;
     if (t->asked)
-        forget(ctx, t);
+        STAILQ_REMOVE(&e->soon, t, wf_env_uv_timer, next);
     owner->impl = NULL;
     t->owner = NULL;
     uv_close((uv_handle_t *)&t->timer, free_timer);
@@ -120,13 +112,13 @@ static void on_check(uv_check_t *check)
 {
     struct wf_env_uv *e = check->data;
     e->turn++;
-    while (e->soon && e->soon->turn != e->turn) {
-        struct wf_env_uv_timer *t = e->soon;
-        e->soon = t->next;
+    while (!STAILQ_EMPTY(&e->soon) && STAILQ_FIRST(&e->soon)->turn != e->turn) {
+        struct wf_env_uv_timer *t = STAILQ_FIRST(&e->soon);
+        STAILQ_REMOVE_HEAD(&e->soon, next);
         t->asked = false;
         t->owner->fire(t->owner->arg);
     }
-    if (!e->soon) {
+    if (STAILQ_EMPTY(&e->soon)) {
         uv_check_stop(&e->check);
         uv_idle_stop(&e->idle);
     }
@@ -140,11 +132,7 @@ static void env_soon(void *ctx, struct wf_timer *owner)
         return;
     t->asked = true;
     t->turn = e->turn;
-    t->next = NULL;
-    struct wf_env_uv_timer **at = &e->soon;
-    while (*at)
-        at = &(*at)->next;
-    *at = t;
+    STAILQ_INSERT_TAIL(&e->soon, t, next);
     int rc = uv_check_start(&e->check, on_check) | uv_idle_start(&e->idle, on_idle);
     WF_ASSERT(rc == 0);
 }
@@ -183,6 +171,7 @@ int wf_env_uv_init(struct wf_env_uv *e, uv_loop_t *loop, struct wf_err *err)
 {
     memset(e, 0, sizeof *e);
     e->loop = loop;
+    STAILQ_INIT(&e->soon);
     e->env = (struct wf_env){
         .ctx = e,
         .mono_ns = env_mono_ns,
@@ -211,7 +200,7 @@ static void on_closed(uv_handle_t *handle)
 
 void wf_env_uv_close(struct wf_env_uv *e, void (*done)(void *arg), void *arg)
 {
-    WF_ASSERT(!e->soon && done);
+    WF_ASSERT(STAILQ_EMPTY(&e->soon) && done);
     e->done = done;
     e->arg = arg;
     uv_close((uv_handle_t *)&e->check, on_closed);

@@ -4,6 +4,7 @@
 #ifndef WF_REPLICATION_ENV_UV_H
 #define WF_REPLICATION_ENV_UV_H
 
+#include <sys/queue.h>
 #include <uv.h>
 
 #include "replication/env.h"
@@ -16,7 +17,7 @@ struct wf_env_uv {
     uv_loop_t *loop;
     uv_check_t check; // runs the timers given to soon(), after the poll phase
     uv_idle_t idle;   // keeps the poll from waiting while such timers exist
-    struct wf_env_uv_timer *soon;
+    STAILQ_HEAD(, wf_env_uv_timer) soon;
     uint64_t turn;
     int open; // number of open handles
     void (*done)(void *arg);

@@ -66,32 +66,20 @@ struct guard_op *guard_op_new(struct wf_guard *g, enum guard_op_kind kind, struc
 
     op->guard = g;
     op->kind = kind;
-    op->prev = list->tail;
-    if (list->tail)
-        list->tail->next = op;
-    else
-        list->head = op;
-    list->tail = op;
+    TAILQ_INSERT_TAIL(list, op, others);
     return op;
 }
 
 void guard_op_unlink(struct guard_op *op, struct guard_list *list)
 {
-    if (op->prev)
-        op->prev->next = op->next;
-    else
-        list->head = op->next;
-    if (op->next)
-        op->next->prev = op->prev;
-    else
-        list->tail = op->prev;
+    TAILQ_REMOVE(list, op, others);
 }
 
 void guard_drain(struct wf_guard *g)
 {
     struct guard_op *op;
 
-    while ((op = g->deferred.head)) {
+    while ((op = TAILQ_FIRST(&g->deferred))) {
         guard_op_unlink(op, &g->deferred);
         if (op->kind == GUARD_SEND) {
             op->send.cb(op->send.req, op->status);
@@ -158,8 +146,7 @@ static void check(const struct wf_guard *g)
     WF_ASSERT(g->manifest.index <= wf_raft_last(r));
     WF_ASSERT(g->cut_wait <= g->appends_pending);
     WF_ASSERT(!g->stored || (g->installing && wf_raft_snapshotting(r)));
-    WF_ASSERT((g->disk.head == NULL) == (g->disk.tail == NULL));
-    WF_ASSERT(g->appends_pending == 0 || g->disk.head);
+    WF_ASSERT(g->appends_pending == 0 || !TAILQ_EMPTY(&g->disk));
     WF_ASSERT(g->match_term <= g->term);
 }
 
@@ -296,8 +283,8 @@ static void finish_close(struct wf_guard *g)
         return;
     g->close_cb = NULL;
     // A failed store calls no more callbacks, but libraft still needs them.
-    while (g->disk.head)
-        guard_op_abandon(g->disk.head);
+    while (!TAILQ_EMPTY(&g->disk))
+        guard_op_abandon(TAILQ_FIRST(&g->disk));
     guard_drain(g);
     cb(&g->io);
 }
@@ -413,6 +400,8 @@ int wf_guard_start(struct wf_guard **out, const struct wf_guard_options *opts, s
     wf_raft_heap_use();
     if (!g)
         return wf_fail(err, WF_RESOURCE_EXHAUSTED, "out of memory");
+    TAILQ_INIT(&g->disk);
+    TAILQ_INIT(&g->deferred);
     g->env = env;
     g->store = store;
     g->net = net;

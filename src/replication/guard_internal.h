@@ -3,6 +3,8 @@
 #ifndef WF_REPLICATION_GUARD_INTERNAL_H
 #define WF_REPLICATION_GUARD_INTERNAL_H
 
+#include <sys/queue.h>
+
 #include "replication/guard.h"
 #include "replication/raft_access.h"
 
@@ -14,7 +16,7 @@ enum guard_op_kind { GUARD_APPEND, GUARD_TRUNCATE, GUARD_SNAPSHOT, GUARD_SEND, G
 
 struct guard_op {
     struct wf_guard *guard;
-    struct guard_op *prev, *next; // in the guard's list
+    TAILQ_ENTRY(guard_op) others; // in the guard's list
     enum guard_op_kind kind;
     int status; // GUARD_SEND: the status for libraft
     bool install;
@@ -40,9 +42,7 @@ struct guard_op {
     };
 };
 
-struct guard_list {
-    struct guard_op *head, *tail;
-};
+TAILQ_HEAD(guard_list, guard_op);
 
 struct wf_guard {
     struct raft raft;

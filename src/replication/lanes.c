@@ -8,7 +8,7 @@
 #include "replication/frame.h"
 
 struct wf_lane_frame {
-    struct wf_lane_frame *next;
+    STAILQ_ENTRY(wf_lane_frame) next;
     size_t len;
     uint8_t *bytes;
 };
@@ -17,15 +17,13 @@ void wf_lanes_init(struct wf_lanes *l)
 {
     memset(l, 0, sizeof *l);
     for (int i = 0; i < WF_LANES; i++)
-        l->lane[i].tail = &l->lane[i].head;
+        STAILQ_INIT(&l->lane[i].frames);
 }
 
 static void drop_first(struct wf_lanes *l, int i)
 {
-    struct wf_lane_frame *f = l->lane[i].head;
-    l->lane[i].head = f->next;
-    if (!f->next)
-        l->lane[i].tail = &l->lane[i].head;
+    struct wf_lane_frame *f = STAILQ_FIRST(&l->lane[i].frames);
+    STAILQ_REMOVE_HEAD(&l->lane[i].frames, next);
     WF_ASSERT(l->bytes >= f->len && l->lane[i].bytes >= f->len);
     l->lane[i].bytes -= f->len;
     l->bytes -= f->len;
@@ -36,7 +34,7 @@ static void drop_first(struct wf_lanes *l, int i)
 void wf_lanes_clear(struct wf_lanes *l)
 {
     for (int i = 0; i < WF_LANES; i++)
-        while (l->lane[i].head)
+        while (!STAILQ_EMPTY(&l->lane[i].frames))
             drop_first(l, i);
     WF_ASSERT(l->bytes == 0);
 }
@@ -71,8 +69,7 @@ int wf_lanes_put(struct wf_lanes *l, const struct wf_msg *msg)
         free(f);
         return WF_RESOURCE_EXHAUSTED;
     }
-    *l->lane[i].tail = f;
-    l->lane[i].tail = &f->next;
+    STAILQ_INSERT_TAIL(&l->lane[i].frames, f, next);
     l->lane[i].bytes += f->len;
     l->bytes += f->len;
     return WF_OK;
@@ -82,8 +79,8 @@ unsigned wf_lanes_take(struct wf_lanes *l, struct wf_buf *out, size_t max)
 {
     unsigned n = 0;
     for (int i = 0; i < WF_LANES; i++) {
-        while (l->lane[i].head) {
-            const struct wf_lane_frame *f = l->lane[i].head;
+        while (!STAILQ_EMPTY(&l->lane[i].frames)) {
+            const struct wf_lane_frame *f = STAILQ_FIRST(&l->lane[i].frames);
             if (out->len > 0 && out->len + f->len > max)
                 return n;
             if (wf_buf_append(out, f->bytes, f->len) != WF_OK) {

@@ -4,6 +4,8 @@
 #ifndef WF_REPLICATION_LANES_H
 #define WF_REPLICATION_LANES_H
 
+#include <sys/queue.h>
+
 #include "base/buf.h"
 #include "replication/wire.h"
 
@@ -11,7 +13,7 @@ struct wf_lane_frame;
 
 struct wf_lanes {
     struct {
-        struct wf_lane_frame *head, **tail;
+        STAILQ_HEAD(, wf_lane_frame) frames;
         size_t bytes;
     } lane[WF_LANES];
     size_t bytes; // of all lanes

@@ -15,27 +15,11 @@ enum {
 
 // --- lists and locks -----------------------------------------------------------------------------
 
-static void list_init(struct wf_log_ops *l)
-{
-    l->head = NULL;
-    l->tail = &l->head;
-}
-
-static void list_add(struct wf_log_ops *l, struct wf_log_op *op)
-{
-    op->next = NULL;
-    *l->tail = op;
-    l->tail = &op->next;
-}
-
 static struct wf_log_op *list_take(struct wf_log_ops *l)
 {
-    struct wf_log_op *op = l->head;
-    if (op) {
-        l->head = op->next;
-        if (!l->head)
-            l->tail = &l->head;
-    }
+    struct wf_log_op *op = STAILQ_FIRST(l);
+    if (op)
+        STAILQ_REMOVE_HEAD(l, next);
     return op;
 }
 
@@ -89,7 +73,7 @@ static int commit_group(struct wf_log_writer *w, struct wf_log_op *group, struct
 {
     wf_mono_ns begin = wf_clock_mono_ns();
     int rc = wf_log_db_begin(&w->db, err);
-    for (struct wf_log_op *op = group; op && rc == WF_OK; op = op->next)
+    for (struct wf_log_op *op = group; op && rc == WF_OK; op = STAILQ_NEXT(op, next))
         rc = carry_out(w, op, err);
     // Remove dropped records in the same transaction, faster than new ones arrive. This needs no
     // fsync of its own.
@@ -120,11 +104,11 @@ static void break_down(struct wf_log_writer *w, const struct wf_err *why)
 static void finish_group(struct wf_log_writer *w, struct wf_log_op *group)
 {
     for (struct wf_log_op *next, *op = group; op; op = next) {
-        next = op->next;
+        next = STAILQ_NEXT(op, next);
         op->rc = w->broken ? (int)w->broken_why.code : WF_OK;
         op->done = true;
         if (op->cb)
-            list_add(&w->finished, op);
+            STAILQ_INSERT_TAIL(&w->finished, op, next);
     }
     int rc = pthread_cond_broadcast(&w->reply);
     WF_ASSERT(rc == 0);
@@ -134,13 +118,12 @@ static void finish_group(struct wf_log_writer *w, struct wf_log_op *group)
 // Returns the next group, or NULL. Requires the lock.
 static struct wf_log_op *take_group(struct wf_log_writer *w)
 {
-    struct wf_log_op *group = NULL, **tail = &group;
-    for (int i = 0; i < TRANSACTION_OPS && w->asked.head; i++) {
-        *tail = list_take(&w->asked);
-        tail = &(*tail)->next;
-        *tail = NULL;
+    struct wf_log_ops group = STAILQ_HEAD_INITIALIZER(group);
+    for (int i = 0; i < TRANSACTION_OPS && !STAILQ_EMPTY(&w->asked); i++) {
+        struct wf_log_op *op = list_take(&w->asked);
+        STAILQ_INSERT_TAIL(&group, op, next);
     }
-    return group;
+    return STAILQ_FIRST(&group);
 }
 
 // Keeps the files small, a little at a time, between transactions. busy: more transactions wait.
@@ -166,9 +149,9 @@ static void *log_thread(void *arg)
     bool more = true; // there may be old garbage
     lock(w);
     for (;;) {
-        while (!w->asked.head && !w->stopping && (w->broken || !more))
+        while (STAILQ_EMPTY(&w->asked) && !w->stopping && (w->broken || !more))
             pthread_cond_wait(&w->wake, &w->lock);
-        if (w->stopping && (w->broken || !w->asked.head))
+        if (w->stopping && (w->broken || STAILQ_EMPTY(&w->asked)))
             break;
         struct wf_log_op *group = take_group(w);
         bool broken = w->broken;
@@ -184,7 +167,7 @@ static void *log_thread(void *arg)
             finish_group(w, group);
         if (w->broken)
             continue;
-        bool busy = w->asked.head != NULL;
+        bool busy = !STAILQ_EMPTY(&w->asked);
         unlock(w);
         atomic_store(&w->busy_since, wf_clock_mono_ns());
         rc = tidy(w, busy, &more, &err);
@@ -224,7 +207,7 @@ void wf_log_writer_ask(struct wf_log_writer *w, struct wf_log_op *op)
 {
     lock(w);
     WF_ASSERT(w->running && !w->stopping);
-    list_add(&w->asked, op);
+    STAILQ_INSERT_TAIL(&w->asked, op, next);
     int rc = pthread_cond_signal(&w->wake);
     WF_ASSERT(rc == 0);
     unlock(w);
@@ -358,8 +341,8 @@ int wf_log_writer_init(struct wf_log_writer *w, uv_loop_t *loop, struct wf_metri
                        struct wf_err *err)
 {
     *w = (struct wf_log_writer){.loop = loop, .oom = calloc(1, sizeof *w->oom)};
-    list_init(&w->asked);
-    list_init(&w->finished);
+    STAILQ_INIT(&w->asked);
+    STAILQ_INIT(&w->finished);
     pthread_mutex_init(&w->lock, NULL);
     pthread_cond_init(&w->wake, NULL);
     pthread_cond_init(&w->reply, NULL);

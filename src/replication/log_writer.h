@@ -9,6 +9,7 @@
 #ifndef WF_REPLICATION_LOG_WRITER_H
 #define WF_REPLICATION_LOG_WRITER_H
 
+#include <sys/queue.h>
 #include <pthread.h>
 #include <stdatomic.h>
 #include <stdbool.h>
@@ -29,7 +30,7 @@ enum wf_log_op_kind {
 
 // One operation to write.
 struct wf_log_op {
-    struct wf_log_op *next;
+    STAILQ_ENTRY(wf_log_op) next;
     enum wf_log_op_kind kind;
     wf_store_cb cb; // NULL: the caller waits in wf_log_writer_wait()
     void *arg;
@@ -45,9 +46,7 @@ struct wf_log_op {
     struct wf_record records[];
 };
 
-struct wf_log_ops {
-    struct wf_log_op *head, **tail;
-};
+STAILQ_HEAD(wf_log_ops, wf_log_op);
 
 struct wf_log_writer {
     struct wf_log_db db; // belongs to the log thread while it runs, else to the owner

@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 #include "replication/node.h"
 
+#include <sys/queue.h>
 #include <stdio.h>
 #include <stdlib.h>
 #include <string.h>
@@ -22,7 +23,7 @@
 enum { ELECTION_TIMEOUT_MS = 1000, HEARTBEAT_MS = 100 };
 
 struct answer {
-    struct answer *next;
+    STAILQ_ENTRY(answer) next;
     wf_change_cb cb; // NULL: nobody waits for the answer
     void *ctx;
     struct wf_err err;
@@ -44,9 +45,8 @@ struct whole_node {
     struct wf_peer_net_events net_events;
     struct wf_timer soon, tick, hasten;
     uint64_t suspected; // the term whose leader was believed down when the timer hasten was started
-    struct wf_err start_err; // why the node does not start
-    struct answer *answers;  // to be delivered at the end of the turn
-    struct answer **answers_tail;
+    struct wf_err start_err;         // why the node does not start
+    STAILQ_HEAD(, answer) answers;   // to be delivered at the end of the turn
     uint64_t told_applied;           // the index last given to on_applied
     uint64_t leader_seen, term_seen; // at the end of the last turn
     unsigned short state_seen;
@@ -136,23 +136,21 @@ struct answer *node_answer_new(wf_change_cb cb, void *ctx)
 
 void node_answer(struct wf_node *n, struct answer *a, const struct wf_err *err)
 {
-    WF_ASSERT(!a->next);
+    WF_ASSERT(!STAILQ_NEXT(a, next));
     if (err)
         a->err = *err;
-    *whole(n)->answers_tail = a;
-    whole(n)->answers_tail = &a->next;
+    STAILQ_INSERT_TAIL(&whole(n)->answers, a, next);
     node_wake(n);
 }
 
 static void deliver_answers(struct wf_node *n)
 {
     struct whole_node *w = whole(n);
-    struct answer *a = w->answers;
+    struct answer *a = STAILQ_FIRST(&w->answers);
 
-    w->answers = NULL;
-    w->answers_tail = &w->answers;
+    STAILQ_INIT(&w->answers);
     while (a) {
-        struct answer *next = a->next;
+        struct answer *next = STAILQ_NEXT(a, next);
 
         if (a->cb)
             a->cb(a->ctx, a->err.code != WF_OK ? &a->err : NULL);
@@ -520,7 +518,7 @@ static struct wf_node *make_node(const struct wf_node_options *opts, struct wf_e
     whole(n)->soon = (struct wf_timer){.fire = on_soon, .arg = n};
     whole(n)->tick = (struct wf_timer){.fire = on_tick, .arg = n};
     whole(n)->hasten = (struct wf_timer){.fire = on_hasten, .arg = n};
-    whole(n)->answers_tail = &whole(n)->answers;
+    STAILQ_INIT(&whole(n)->answers);
     n->backup_age_s = WF_NO_BACKUP;
     peers_begin(n);
     // Start with numbers that no earlier process of this node has used: late answers to that

@@ -31,10 +31,7 @@ static void in_release(struct in *in)
 
 static void in_forget(struct in *in)
 {
-    struct in **at = &in->net->ins;
-    while (*at != in)
-        at = &(*at)->next;
-    *at = in->next;
+    LIST_REMOVE(in, others);
     in->link = NULL;
     net_timer_stop(in->net, &in->patience);
     if (in->peer && in->peer->in == in)
@@ -242,7 +239,7 @@ static void make_room(struct net *n, const char *certificate)
 {
     unsigned all = 0, same = 0;
     struct in *oldest = NULL, *oldest_same = NULL;
-    for (struct in *in = n->ins; in; in = in->next) {
+    for (struct in *in = LIST_FIRST(&n->ins); in; in = LIST_NEXT(in, others)) {
         if (in->peer)
             continue;
         all++;
@@ -276,8 +273,7 @@ void net_in_accept(void *ctx, struct wf_link *link, const char *peer)
     strcpy(in->certificate, peer);
     wf_frames_init(&in->frames);
     in->patience = (struct wf_timer){.fire = patience_ended, .arg = in};
-    in->next = n->ins;
-    n->ins = in;
+    LIST_INSERT_HEAD(&n->ins, in, others);
     link->events = &in_events;
     link->ctx = in;
     net_timer_start(n, &in->patience, NET_HELLO_MS);
@@ -290,8 +286,8 @@ void net_in_accept(void *ctx, struct wf_link *link, const char *peer)
 void net_in_admit(struct net *n)
 {
     struct wf_err err;
-    for (struct in *in = n->ins, *next; in; in = next) {
-        next = in->next;
+    for (struct in *in = LIST_FIRST(&n->ins), *next; in; in = next) {
+        next = LIST_NEXT(in, others);
         struct net_peer *p = in->peer || in->id == 0 ? NULL : net_find(n, in->id);
         if (!p)
             continue;
@@ -307,7 +303,8 @@ void net_in_admit(struct net *n)
 // member that has just started learns at once how new the membership is.
 int net_in_answer(struct net *n, uint64_t to, const struct wf_msg *msg)
 {
-    for (struct in *in = n->ins; in && net_is_word(msg->kind); in = in->next)
+    for (struct in *in = LIST_FIRST(&n->ins); in && net_is_word(msg->kind);
+         in = LIST_NEXT(in, others))
         if (in->id == to && in->peer == net_find(n, to))
             return net_write(n, in->link, msg);
     return WF_UNAVAILABLE;
@@ -315,6 +312,6 @@ int net_in_answer(struct net *n, uint64_t to, const struct wf_msg *msg)
 
 void net_in_close_all(struct net *n)
 {
-    while (n->ins)
-        in_close(n->ins);
+    while (!LIST_EMPTY(&n->ins))
+        in_close(LIST_FIRST(&n->ins));
 }

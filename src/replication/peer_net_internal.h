@@ -4,6 +4,8 @@
 #ifndef WF_REPLICATION_PEER_NET_INTERNAL_H
 #define WF_REPLICATION_PEER_NET_INTERNAL_H
 
+#include <sys/queue.h>
+
 #include "base/metrics.h"
 #include "base/repeats.h"
 #include "replication/frame.h"
@@ -62,7 +64,7 @@ struct in {
     size_t strange;        // bytes received while the link belonged to a stranger
     struct wf_frames frames;
     struct wf_timer patience;
-    struct in *next;
+    LIST_ENTRY(in) others;
 };
 
 struct net {
@@ -75,7 +77,7 @@ struct net {
     const struct wf_peer_net_events *events;
     struct net_peer *peers[WF_MEMBERS_MAX];
     unsigned n_peers;
-    struct in *ins; // newest first
+    LIST_HEAD(, in) ins; // newest first
     bool started, stopping;
     struct wf_timer stopped;
     void (*done)(void *arg);

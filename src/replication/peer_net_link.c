@@ -252,7 +252,7 @@ void wf_peer_net_link_free(struct wf_peer_net *net)
     if (!net)
         return;
     struct net *n = net_of(net->ctx);
-    WF_ASSERT(!n->started && n->n_peers == 0 && !n->ins);
+    WF_ASSERT(!n->started && n->n_peers == 0 && LIST_EMPTY(&n->ins));
     wf_buf_free(&n->scratch);
     free(n);
 }

@@ -15,7 +15,7 @@
 struct entry {
     struct raft_apply req;
     struct wf_node *node;
-    struct entry *prev, *next;
+    LIST_ENTRY(entry) others;
     uint64_t index;
     wf_mono_ns since;
     struct proposal_queue proposals;
@@ -37,7 +37,7 @@ void propose_check(const struct wf_node *n)
     const struct proposals *p = n->proposals;
 
     WF_ASSERT(p->n_entries <= WF_ENTRIES_IN_FLIGHT);
-    WF_ASSERT((p->n_entries == 0) == (p->entries == NULL));
+    WF_ASSERT((p->n_entries == 0) == LIST_EMPTY(&p->entries));
     WF_ASSERT((p->waiting.n == 0) == (p->waiting.head == NULL));
 }
 
@@ -160,14 +160,8 @@ int wf_node_propose_own(struct wf_node *n, struct wf_bytes command, wf_propose_c
 
 static void entry_unlink(struct wf_node *n, struct entry *e)
 {
-    WF_ASSERT(n->proposals->n_entries > 0 &&
-              (e->prev ? e->prev->next : n->proposals->entries) == e);
-    if (e->prev)
-        e->prev->next = e->next;
-    else
-        n->proposals->entries = e->next;
-    if (e->next)
-        e->next->prev = e->prev;
+    WF_ASSERT(n->proposals->n_entries > 0);
+    LIST_REMOVE(e, others);
     n->proposals->n_entries--;
 }
 
@@ -258,10 +252,7 @@ static bool submit(struct wf_node *n, struct entry *e, size_t size)
     e->index = wf_raft_last(node_raft(n)) + 1;
     if (buf.base) {
         pack(n, e, &buf);
-        e->next = n->proposals->entries;
-        if (e->next)
-            e->next->prev = e;
-        n->proposals->entries = e;
+        LIST_INSERT_HEAD(&n->proposals->entries, e, others);
         n->proposals->n_entries++;
         rv = wf_guard_apply(n->guard, &e->req, &buf, on_entry);
         if (rv == 0)

@@ -4,6 +4,8 @@
 #ifndef WF_REPLICATION_PROPOSE_H
 #define WF_REPLICATION_PROPOSE_H
 
+#include <sys/queue.h>
+
 #include "replication/node.h"
 #include "replication/wire.h"
 
@@ -26,6 +28,7 @@ struct proposal {
     uint8_t data[];
 };
 
+// Not a STAILQ: a queue is empty when it is zero, and one is put in front of another.
 struct proposal_queue {
     struct proposal *head, *tail;
     unsigned n;
@@ -35,7 +38,7 @@ enum { FORWARD_BUCKETS = 1024 };
 
 struct proposals {
     struct proposal_queue waiting, finished;
-    struct entry *entries; // in flight
+    LIST_HEAD(, entry) entries; // in flight
     unsigned n_entries;
     wf_unix_ms stamped; // the time last given to an entry, in stamped_term
     uint64_t stamped_term;

@@ -8,6 +8,7 @@
 
 struct wf_node;
 
+// Not a STAILQ: a queue is moved by value and is empty when it is zero.
 struct read_queue {
     struct read *head, *tail;
     unsigned n;

@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 #include "rpc/health.h"
 
+#include <sys/queue.h>
 #include <stdio.h>
 #include <stdlib.h>
 #include <string.h>
@@ -17,7 +18,7 @@ enum {
 };
 
 struct watcher {
-    struct watcher *next, **link;
+    LIST_ENTRY(watcher) others;
     struct wf_holdings *holdings; // of the client's address
     struct wf_health *health;
     struct wf_call *call;
@@ -34,7 +35,7 @@ struct wf_health {
     struct service services[WF_HEALTH_SERVICES_MAX];
     size_t n;
     bool draining;
-    struct watcher *watchers;
+    LIST_HEAD(, watcher) watchers;
     struct wf_budget watches;
 };
 
@@ -53,7 +54,7 @@ void wf_health_free(struct wf_health *h)
 {
     if (!h)
         return;
-    WF_ASSERT(!h->watchers && h->watches.used == 0);
+    WF_ASSERT(LIST_EMPTY(&h->watchers) && h->watches.used == 0);
     free(h);
 }
 
@@ -97,8 +98,8 @@ static void tell_all(struct wf_health *h)
 {
     struct watcher *next;
 
-    for (struct watcher *w = h->watchers; w; w = next) {
-        next = w->next;
+    for (struct watcher *w = LIST_FIRST(&h->watchers); w; w = next) {
+        next = LIST_NEXT(w, others);
         tell(w);
     }
 }
@@ -147,9 +148,7 @@ static void on_over(struct wf_call *call, void *user)
     struct watcher *w = user;
 
     WF_ASSERT(w->call == call);
-    if (w->next)
-        w->next->link = w->link;
-    *w->link = w->next;
+    LIST_REMOVE(w, others);
     wf_budget_move(&w->health->watches, &w->holdings->health_watches, 1, 0);
 }
 
@@ -172,11 +171,7 @@ static void watch(struct wf_health *h, struct wf_call *call, const char *service
     w->call = call;
     w->sent = -1;
     snprintf(w->service, sizeof w->service, "%s", service);
-    w->next = h->watchers;
-    w->link = &h->watchers;
-    if (w->next)
-        w->next->link = &w->next;
-    h->watchers = w;
+    LIST_INSERT_HEAD(&h->watchers, w, others);
     wf_budget_move(&h->watches, &w->holdings->health_watches, 0, 1);
     wf_call_set_user(call, w, on_over, free);
     wf_call_on_writable(call, on_writable);

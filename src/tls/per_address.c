@@ -14,7 +14,7 @@ struct wf_per_address {
     unsigned max, all;
     unsigned n;
     uint64_t seed; // odd and random, so that nobody can fill one bucket on purpose
-    struct wf_guest *buckets[BUCKETS];
+    LIST_HEAD(guests, wf_guest) buckets[BUCKETS];
 };
 
 struct wf_per_address *wf_per_address_new(unsigned max, unsigned all)
@@ -34,7 +34,7 @@ struct wf_per_address *wf_per_address_new(unsigned max, unsigned all)
 void wf_per_address_free(struct wf_per_address *p)
 {
     for (unsigned i = 0; p && i < BUCKETS; i++)
-        WF_ASSERT(!p->buckets[i]);
+        WF_ASSERT(LIST_EMPTY(&p->buckets[i]));
     free(p);
 }
 
@@ -53,12 +53,12 @@ uint64_t wf_per_address_key(const struct sockaddr *from)
     return mapped ? v4 | key : key;
 }
 
-static struct wf_guest **find(struct wf_per_address *p, uint64_t key)
+static struct wf_guest *find(struct guests *bucket, uint64_t key)
 {
-    struct wf_guest **at = &p->buckets[(key * p->seed) >> 54];
-    while (*at && (*at)->key != key)
-        at = &(*at)->next;
-    return at;
+    struct wf_guest *g = LIST_FIRST(bucket);
+    while (g && g->key != key)
+        g = LIST_NEXT(g, others);
+    return g;
 }
 
 // Returns how many connections one address may have now, including the next one.
@@ -70,25 +70,27 @@ static unsigned share(const struct wf_per_address *p)
 
 struct wf_guest *wf_per_address_enter(struct wf_per_address *p, uint64_t key, unsigned extra)
 {
-    struct wf_guest **at = find(p, key);
+    struct guests *bucket = &p->buckets[(key * p->seed) >> 54];
+    struct wf_guest *g = find(bucket, key);
     unsigned may = share(p) + extra;
     if (may == 0)
         return NULL;
-    if (!*at) {
-        *at = calloc(1, sizeof **at);
-        if (!*at)
+    if (!g) {
+        g = calloc(1, sizeof *g);
+        if (!g)
             return NULL;
-        (*at)->key = key;
-        wf_line_lane_init(&(*at)->lane, false);
-        wf_line_lane_init(&(*at)->fast_lane, true);
-        wf_line_lane_init(&(*at)->readers[false], false);
-        wf_line_lane_init(&(*at)->readers[true], true);
+        g->key = key;
+        LIST_INSERT_HEAD(bucket, g, others);
+        wf_line_lane_init(&g->lane, false);
+        wf_line_lane_init(&g->fast_lane, true);
+        wf_line_lane_init(&g->readers[false], false);
+        wf_line_lane_init(&g->readers[true], true);
     }
-    if ((*at)->n >= may)
+    if (g->n >= may)
         return NULL;
-    (*at)->n++;
+    g->n++;
     p->n++;
-    return *at;
+    return g;
 }
 
 void wf_per_address_leave(struct wf_per_address *p, struct wf_guest *g)
@@ -99,8 +101,6 @@ void wf_per_address_leave(struct wf_per_address *p, struct wf_guest *g)
         return;
     WF_ASSERT(g->holdings.request_bytes == 0 && g->holdings.response_bytes == 0 &&
               g->holdings.health_watches == 0);
-    struct wf_guest **at = find(p, g->key);
-    WF_ASSERT(*at == g);
-    *at = g->next;
+    LIST_REMOVE(g, others);
     free(g);
 }

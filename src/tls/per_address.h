@@ -5,6 +5,7 @@
 #ifndef WF_TLS_PER_ADDRESS_H
 #define WF_TLS_PER_ADDRESS_H
 
+#include <sys/queue.h>
 #include <stdbool.h>
 #include <stdint.h>
 #include <sys/socket.h>
@@ -16,7 +17,7 @@ struct wf_per_address;
 
 // An address that has connections.
 struct wf_guest {
-    struct wf_guest *next;
+    LIST_ENTRY(wf_guest) others; // in its bucket
     uint64_t key;
     unsigned n;
     struct wf_line_lane lane, fast_lane; // its connections that wait for a handshake

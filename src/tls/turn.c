@@ -10,7 +10,7 @@
 // One wf_turn for each loop with connections. They are in a list, because a loop's data field
 // belongs to its user.
 static pthread_mutex_t lock = PTHREAD_MUTEX_INITIALIZER;
-static struct wf_turn *all;
+static SLIST_HEAD(, wf_turn) all;
 
 static void on_idle(uv_idle_t *idle)
 {
@@ -87,17 +87,16 @@ static struct wf_turn *new_turn(uv_loop_t *loop)
     uv_idle_init(loop, &t->idle);
     t->idle.data = t;
     t->handles = 2;
-    t->next_turn = all;
-    all = t;
+    SLIST_INSERT_HEAD(&all, t, next_turn);
     return t;
 }
 
 struct wf_turn *wf_turn_acquire(uv_loop_t *loop)
 {
     pthread_mutex_lock(&lock);
-    struct wf_turn *t = all;
+    struct wf_turn *t = SLIST_FIRST(&all);
     while (t && t->loop != loop)
-        t = t->next_turn;
+        t = SLIST_NEXT(t, next_turn);
     if (!t)
         t = new_turn(loop);
     if (t)
@@ -120,10 +119,7 @@ void wf_turn_release(struct wf_turn *t)
     bool last = --t->refs == 0;
     if (last) {
         WF_ASSERT(t->head.next == &t->head);
-        struct wf_turn **p = &all;
-        while (*p != t)
-            p = &(*p)->next_turn;
-        *p = t->next_turn;
+        SLIST_REMOVE(&all, t, wf_turn, next_turn);
     }
     pthread_mutex_unlock(&lock);
     if (!last)

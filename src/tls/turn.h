@@ -6,6 +6,7 @@
 #ifndef WF_TLS_TURN_H
 #define WF_TLS_TURN_H
 
+#include <sys/queue.h>
 #include <stdbool.h>
 #include <stdint.h>
 #include <uv.h>
@@ -14,7 +15,8 @@
 
 enum { WF_TURN_READ_SIZE = 64 * 1024, WF_TURN_PLAIN_SIZE = 64 * 1024 };
 
-// An entry of the list, embedded in its connection.
+// An entry of the list, embedded in its connection. Not a TAILQ: an entry leaves without knowing
+// whether the list of this turn or of the next holds it.
 struct wf_turn_entry {
     struct wf_turn_entry *prev, *next; // NULL when not listed
     void (*run)(struct wf_turn_entry *e);
@@ -25,7 +27,7 @@ struct wf_turn {
     uv_prepare_t prepare;
     uv_idle_t idle; // active while the list is not empty, so that the loop neither waits nor ends
     int handles;
-    struct wf_turn *next_turn;
+    SLIST_ENTRY(wf_turn) next_turn;
     unsigned refs;
     struct wf_turn_entry head;    // head of the circular list
     struct wf_line readers;       // clients whose sockets wait to be read (conn_turns.c)
