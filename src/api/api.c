@@ -226,14 +226,14 @@ static bool look_again(struct wf_api *api, struct wf_call *call, const struct wf
     }
     if (view.leading || !*view.leader)
         return false;
-    if (api->looks >= WF_SECOND_LOOKS) {
+    if (!wf_ratelimit_take(&api->looks, 1, WF_SECOND_LOOKS)) {
         wf_fail_reason(err, WF_UNAVAILABLE, WF_WHY_UNKNOWN_CALLERS,
                        "this node does not know who is calling and looks up too many unknown "
                        "callers already: try again in a second, or at %s",
                        view.leader);
         return false;
     }
-    api->looks += 1 + (unsigned)(wf_call_memory(call) / WF_CALL_COST); // it is kept meanwhile
+    wf_ratelimit_charge(&api->looks, wf_call_memory(call) / WF_CALL_COST); // it is kept meanwhile
     struct second_look *l = malloc(sizeof *l);
     if (wf_port_ask(api->o.port, l ? wf_ask_read(on_fence, l) : NULL) != WF_OK) {
         free(l);
@@ -350,7 +350,7 @@ void wf_api_serve(struct wf_api *api, struct wf_rpc_server *rpc)
 static void on_second(uv_timer_t *t)
 {
     struct wf_api *api = t->data;
-    api->looks = 0;
+    wf_ratelimit_reset(&api->looks);
     wf_visits_tick(api);
     wf_refusals_flush(api);
     wf_watches_tick(api);

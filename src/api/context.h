@@ -5,6 +5,7 @@
 
 #include "api/api.h"
 #include "base/buf.h"
+#include "base/ratelimit.h"
 #include "http/routes.h"
 #include "rpc/call.h"
 #include "watchfire/v1/access.pb-c.h"
@@ -34,7 +35,7 @@ struct wf_api {
     bool backing_up;              // one at a time: each needs a pool thread, as images do
     unsigned jobs;                // running checks, backups and searches on the pool
     struct wf_planning *planning; // schedule.c
-    unsigned looks;               // second lookups of unknown callers in this second
+    struct wf_ratelimit looks;    // second lookups of unknown callers in this second
 
     // Request ids for callers that send none: a random prefix of this process and a number.
     char id_prefix[40];

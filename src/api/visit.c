@@ -31,8 +31,8 @@ struct wf_visits {
     unsigned at_work;    // cost of the commands under way
     // One read index is under way at a time. Whoever comes meanwhile shares the next one.
     STAILQ_HEAD(, wf_visit) asked, next;
-    unsigned fences;   // in this second
-    size_t reserve[2]; // used of WF_VISIT_RESERVE: by alerts, and by answers
+    struct wf_ratelimit fences;     // in this second
+    struct wf_ratelimit reserve[2]; // used of WF_VISIT_RESERVE: by alerts, and by answers
     struct wf_arena arena;
 };
 
@@ -207,9 +207,8 @@ int wf_visit_add(struct wf_visit *v, int request_case, const void *request, unsi
         free(s);
         return unavailable(err);
     }
-    size_t *used = &v->api->visits->reserve[v->kind->person];
-    s->ask->own = *used + s->ask->command.len <= WF_VISIT_RESERVE;
-    *used += s->ask->own ? s->ask->command.len : 0;
+    s->ask->own = wf_ratelimit_take(&v->api->visits->reserve[v->kind->person], s->ask->command.len,
+                                    WF_VISIT_RESERVE);
     s->visit = v;
     s->cost = changes + (unsigned)(s->ask->command.len / WF_CALL_COST);
     STAILQ_INSERT_TAIL(&v->steps, s, others);
@@ -321,9 +320,9 @@ void wf_visits_go_on(struct wf_api *api)
 {
     struct wf_visits *all = api->visits;
     take_turns(all);
-    if (STAILQ_EMPTY(&all->next) || !STAILQ_EMPTY(&all->asked) || all->fences >= WF_SECOND_LOOKS)
+    if (STAILQ_EMPTY(&all->next) || !STAILQ_EMPTY(&all->asked) ||
+        !wf_ratelimit_take(&all->fences, 1, WF_SECOND_LOOKS))
         return;
-    all->fences++;
     STAILQ_CONCAT(&all->asked, &all->next);
     if (wf_port_ask(api->o.port, wf_ask_read(on_fence, api)) != WF_OK)
         pass_fence(all, false);
@@ -332,7 +331,7 @@ void wf_visits_go_on(struct wf_api *api)
 void wf_visits_tick(struct wf_api *api)
 {
     struct wf_visits *all = api->visits;
-    all->fences = 0;
-    for (size_t *used = all->reserve; used < all->reserve + 2; used++)
-        *used -= *used < WF_VISIT_RESERVE_RATE ? *used : WF_VISIT_RESERVE_RATE;
+    wf_ratelimit_reset(&all->fences);
+    for (int i = 0; i < 2; i++)
+        wf_ratelimit_give(&all->reserve[i], WF_VISIT_RESERVE_RATE);
 }

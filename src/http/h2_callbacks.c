@@ -21,18 +21,11 @@ enum {
 // sends too many.
 static bool spend_control(struct h2 *h2)
 {
-    uint64_t now = wf_http_now(&h2->base);
-    uint64_t more = (now - h2->control_at) * WF_CONTROL_RATE / 1000;
-    if (more > 0) {
-        uint64_t tokens = h2->control + more;
-        h2->control = tokens < WF_CONTROL_BURST ? (unsigned)tokens : WF_CONTROL_BURST;
-        h2->control_at = now;
-    }
-    if (h2->control == 0) {
+    wf_ratelimit_refill(&h2->control, wf_http_now(&h2->base), WF_CONTROL_RATE);
+    if (!wf_ratelimit_take(&h2->control, 1, WF_CONTROL_BURST)) {
         wf_h2_abort(h2, NGHTTP2_ENHANCE_YOUR_CALM, "too_many_control_frames");
         return false;
     }
-    h2->control--;
     return true;
 }
 

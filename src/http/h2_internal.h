@@ -6,6 +6,7 @@
 
 #include <nghttp2/nghttp2.h>
 
+#include "base/ratelimit.h"
 #include "base/buf.h"
 #include "base/arena.h"
 #include "http/exchange_internal.h"
@@ -55,14 +56,13 @@ struct h2 {
     bool ended; // close once the output is sent
     bool got_settings;
     enum h2_drain drain;
-    uint64_t noticed_at; // when the first GOAWAY was queued
-    uint64_t idle_since; // when the last stream ended
-    uint64_t ping_at;    // our keepalive ping; 0 if none is unanswered
-    uint64_t last_ping;  // the client's last ping
-    unsigned strikes;    // pings of the client at too short intervals
-    uint64_t control_at; // when the tokens were last topped up
-    unsigned control;    // tokens left for control frames
-    unsigned updates;    // window updates that our answers have earned
+    uint64_t noticed_at;         // when the first GOAWAY was queued
+    uint64_t idle_since;         // when the last stream ended
+    uint64_t ping_at;            // our keepalive ping; 0 if none is unanswered
+    uint64_t last_ping;          // the client's last ping
+    unsigned strikes;            // pings of the client at too short intervals
+    struct wf_ratelimit control; // of control frames
+    unsigned updates;            // window updates that our answers have earned
 };
 
 // h2_callbacks.c

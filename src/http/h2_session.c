@@ -361,8 +361,7 @@ struct wf_http_session *wf_h2_new(struct wf_http_shared *shared, const struct wf
         return NULL;
     wf_http_session_init(&h2->base, &ops, shared, t);
     wf_buf_init(&h2->stash, STASH_MAX);
-    h2->idle_since = h2->control_at = h2->base.born;
-    h2->control = WF_CONTROL_BURST;
+    h2->idle_since = h2->control.refilled_ms = h2->base.born;
     if (new_nghttp2(h2) != WF_OK || say_hello(h2) != WF_OK) {
         nghttp2_session_del(h2->ng);
         free(h2);

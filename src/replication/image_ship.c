@@ -214,7 +214,7 @@ static int send_chunk(struct wf_node *n, struct peer_images *p, uint8_t *buf)
     rc = node_send(n, p->out->to, &m);
     if (rc == WF_OK) {
         o->sent += len;
-        n->images->budget -= len < n->images->budget ? len : n->images->budget;
+        wf_ratelimit_charge(&n->images->shipped, len);
     }
     return rc;
 }
@@ -223,13 +223,14 @@ static void pump(struct wf_node *n, struct peer_images *p)
 {
     uint8_t *buf;
 
-    if (!p->out || !p->out->answered || p->out->complete || n->images->budget == 0)
+    if (!p->out || !p->out->answered || p->out->complete ||
+        wf_ratelimit_left(&n->images->shipped, n->images->budget) == 0)
         return;
     buf = malloc(WF_IMAGE_CHUNK);
     if (!buf)
         return;
     while (p->out && p->out->sent < p->out->info.size && p->out->sent - p->out->acked < WINDOW &&
-           n->images->budget > 0) {
+           wf_ratelimit_left(&n->images->shipped, n->images->budget) > 0) {
         if (send_chunk(n, p, buf) != WF_OK)
             break;
     }
@@ -314,6 +315,7 @@ void ship_tick(struct wf_node *n)
     uint64_t now = node_now_ms(n), passed = now - n->images->budget_ms;
     struct peer_images *p;
 
+    wf_ratelimit_reset(&n->images->shipped);
     n->images->budget_ms = now;
     n->images->budget = (passed > 1000 ? 1000 : passed) * RATE_BYTES_PER_MS;
     for (unsigned i = 0; (p = peer_images_at(n, i)); i++) {

@@ -5,6 +5,7 @@
 #ifndef WF_REPLICATION_IMAGES_H
 #define WF_REPLICATION_IMAGES_H
 
+#include "base/ratelimit.h"
 #include "replication/env.h"
 #include "replication/manifest.h"
 #include "replication/node.h"
@@ -85,6 +86,7 @@ struct images {
     struct answer *answer;
     // shipping
     uint64_t budget, budget_ms; // bytes that may be sent until the next tick, and when that was set
+    struct wf_ratelimit shipped; // of that budget
     // receiving
     struct image_in in;
     bool no_room;    // the disk had no room for an image that was offered
