@@ -143,6 +143,9 @@ void sim_net_started(struct life *l)
 
         if (!other || other == l || other->dead)
             continue;
+        if (s->opts.two_lists && !(sim_founder_admits(l->server, other->server) &&
+                                   sim_founder_admits(other->server, l->server)))
+            continue;
         if (other->up[l->server->at] != 0) { // its old link to us dies first
             struct life old = {.server = l->server, .number = other->up[l->server->at]};
 

@@ -167,29 +167,6 @@ static void draw_profile(struct sim *s)
     draw_lines(s);
 }
 
-static void bootstrap(struct sim *s)
-{
-    struct wf_member members[8] = {0};
-    struct wf_bytes configuration;
-    struct wf_err err;
-    unsigned n = s->profile.grow ? 1 : s->profile.servers;
-
-    for (unsigned i = 0; i < n; i++) {
-        members[i].id = i + 1;
-        members[i].role = WF_VOTER;
-        snprintf(members[i].name, sizeof members[i].name, "n%u", i + 1);
-        snprintf(members[i].region, sizeof members[i].region, "r%u", i % 3);
-        snprintf(members[i].address, sizeof members[i].address, "h%u:1", i + 1);
-    }
-    if (wf_configuration_encode(members, n, &configuration, &err) != WF_OK)
-        abort();
-    for (unsigned i = 0; i < n; i++)
-        sim_disk_bootstrap(sim_server_new(s, members[i].id, members[i].name), configuration);
-    for (unsigned i = 0; i < n; i++)
-        sim_server_start(&s->servers[i]);
-    raft_free((void *)configuration.data);
-}
-
 static void heal(struct sim *s, struct event *e)
 {
     (void)e;
@@ -257,7 +234,12 @@ int sim_run(uint64_t seed, const struct options *opts, struct sim *s)
 {
     reset(s, seed, opts);
     draw_profile(s);
-    bootstrap(s);
+    sim_founders_start(s);
+    if (opts->two_lists) {
+        sim_two_lists(s);
+        finish(s);
+        return s->failure[0] != '\0';
+    }
     sim_faults_start(s);
     sim_shortage_start(s);
     sim_clients_start(s);

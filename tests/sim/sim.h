@@ -171,7 +171,7 @@ struct profile {
 
 struct options {
     uint32_t guards;
-    bool stock, trace, harsh, dense;
+    bool stock, trace, harsh, dense, two_lists;
 };
 
 // The file of a state that nothing was applied to.
@@ -311,5 +311,10 @@ void sim_check_end(struct sim *s);
 void sim_setup(struct sim *s); // once per process
 int sim_run(uint64_t seed, const struct options *opts,
             struct sim *out); // 0, or 1 with out->failure
+
+// founders.c
+void sim_founders_start(struct sim *s);
+bool sim_founder_admits(const struct server *v, const struct server *peer); // by the rules of HELLO
+void sim_two_lists(struct sim *s); // the run of --two-lists: no faults, no clients
 
 #endif
