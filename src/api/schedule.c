@@ -176,6 +176,20 @@ static wf_unix_ms minute(wf_unix_ms t)
     return t / WF_MINUTE_MS * WF_MINUTE_MS;
 }
 
+// True if this node has time zones, and none of that name. p is then the plan that says so.
+static bool lacks_zone(const char *name, wf_unix_ms now, struct planned *p)
+{
+    struct wf_zone zone;
+    struct wf_err err;
+    if (wf_zones_version(p->time_zones, &err) != WF_OK ||
+        wf_zone_read(name, now, now, &zone, &err) == WF_OK ||
+        !wf_reason_is(err.reason, WF_WHY_UNKNOWN_TIME_ZONE))
+        return false;
+    wf__schedule_plan__init(&p->m);
+    p->m.time_zones = p->time_zones;
+    return true;
+}
+
 // Propose the request with the plan for the schedule as it will be; NULL: without.
 static void propose(struct wf_api *api, struct wf_call *call, const struct wf_principal *who,
                     const Wf__Schedule *s, const Wf__Schedule *before)
@@ -184,7 +198,8 @@ static void propose(struct wf_api *api, struct wf_call *call, const struct wf_pr
     wf_unix_ms now = wf_api_time(api);
     struct planned p = {.handovers = 0};
     struct wf_err err;
-    bool planned = s && *s->time_zone && can_plan(s->layers, s->n_layers) &&
+    bool no_zone = s && *s->time_zone && lacks_zone(s->time_zone, now, &p);
+    bool planned = s && *s->time_zone && !no_zone && can_plan(s->layers, s->n_layers) &&
                    (!s->temporary || can_plan(s->temporary->layers, s->temporary->n_layers));
     // An hour earlier, since the cluster's time may not be there yet.
     if (planned && plan(s, before, now, minute(now - HOUR), minute(now + WF_SHIFTS_DAYS * DAY), &p,
@@ -192,7 +207,7 @@ static void propose(struct wf_api *api, struct wf_call *call, const struct wf_pr
         wf_api_fail(api, call, &err);
         return;
     }
-    x.plan = planned ? &p.m : NULL;
+    x.plan = planned || no_zone ? &p.m : NULL;
     wf_write_with(api, call, wf_rule_find(wf_call_method(call)->path), who, &x);
     if (planned)
         planned_free(&p);

@@ -8,6 +8,7 @@
 #include "pager/rota.h"
 #include "proto/fields.h"
 #include "proto/time.h"
+#include "state/access.h"
 #include "state/cluster.h"
 #include "state/due.h"
 #include "state/refuse.h"
@@ -80,6 +81,25 @@ static void check_crowd(struct wf_op *op, Wf__Layer *const *layers, size_t n)
                         "a schedule names at most %d people", WF_LIST_MAX);
 }
 
+static void check_users(struct wf_op *op, const char *field, Wf__Layer *const *layers, size_t n)
+{
+    for (size_t i = 0; i < n && i < WF_LAYERS_MAX; i++)
+        for (size_t u = 0; u < layers[i]->n_users && u < WF_LIST_MAX; u++)
+            if (!wf_need_recipient(op, field, layers[i]->users[u], WF__INCIDENT_ROLE__UNSPECIFIED))
+                return;
+}
+
+// Adds unknown people to the violations. things.c looks them up only if there is none, since lists
+// may be too long then.
+static void check_people(struct wf_op *op, const Wf__Schedule *s)
+{
+    if (*s->manager)
+        wf_need_person(op, "manager", s->manager);
+    check_users(op, "layers.users", s->layers, s->n_layers);
+    if (s->temporary)
+        check_users(op, "temporary.layers.users", s->temporary->layers, s->temporary->n_layers);
+}
+
 static void check_temporary(struct wf_op *op, const Wf__TemporaryRules *t)
 {
     if (!t)
@@ -128,12 +148,18 @@ static void check(struct wf_op *op, ProtobufCMessage *thing)
 
     if (old && same_rules(old, thing))
         return;
-    wf_need_line(op, "time_zone", s->time_zone, 1, WF_USER_NAME_MAX);
+    if (wf_need_line(op, "time_zone", s->time_zone, 1, WF_USER_NAME_MAX) && plan &&
+        *plan->time_zones && plan->ends == 0)
+        wf_refuse_field(op, WF_WHY_UNKNOWN_TIME_ZONE, "time_zone", 0,
+                        "there is no time zone \"%s\": write it like \"Europe/Prague\"",
+                        s->time_zone);
     check_layers(op, "schedule.layers.", s->layers, s->n_layers);
     check_temporary(op, s->temporary);
     size_t n = wf_schedule_layers(op->arena, s, &layers);
     if (wf_fits(op))
         check_crowd(op, layers, n);
+    else
+        check_people(op, s);
     if (!wf_fits(op) || !need_plan(op, plan, s->revision, layers, n))
         return;
     for (size_t i = 0; i < n; i++)

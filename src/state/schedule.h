@@ -4,6 +4,8 @@
 // Decided here:
 // - A request that changes rules comes with the plan that the front has made of them (Command.plan).
 //   If somebody else has changed the schedule in between, it is refused (STALE_REVISION).
+// - A plan that names a time zone database and ends at 0 says that the zone is not in it. The state
+//   reports that with the other violations.
 // - Each day a tick marks the plan as wanted, and the leader's front proposes what is to be added.
 //   That is refused if it was made with an older time zone database than the plan
 //   (OLD_TIME_ZONES).

@@ -128,6 +128,20 @@ static void temporary_rules_replace_all(void **state)
     world_free(w);
 }
 
+static void zone_user_and_time_are_refused_at_once(void **state)
+{
+    (void)state;
+    struct world *w = world_new();
+    const char *said = call(w, "CreateSchedule",
+                            "{\"schedule\":{\"name\":\"ops\",\"timeZone\":\"Europe/Atlantis\","
+                            "\"layers\":[{\"users\":[\"nobody\"],\"firstHandover\":\"soon\"}]}}",
+                            400);
+    assert_has(said, "UNKNOWN_TIME_ZONE");
+    assert_has(said, "BAD_RULE");
+    assert_has(said, "schedule.layers.users");
+    world_free(w);
+}
+
 static void what_cannot_be_planned(void **state)
 {
     (void)state;
@@ -225,6 +239,7 @@ int main(void)
         cmocka_unit_test(a_layer_keeps_its_turns_when_others_come_and_go),
         cmocka_unit_test(temporary_rules_replace_all),
         cmocka_unit_test(what_cannot_be_planned),
+        cmocka_unit_test(zone_user_and_time_are_refused_at_once),
         cmocka_unit_test(there_are_only_so_many_hand_overs),
         cmocka_unit_test(the_pager_is_had_at_once),
         cmocka_unit_test(the_leader_adds_a_day_each_day),
