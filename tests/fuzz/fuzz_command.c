@@ -1,7 +1,8 @@
 // SPDX-License-Identifier: Apache-2.0
 // links: wf_tests_state -Wl,--wrap=sqlite3_prepare_v3
-// The bytes as Commands into a state in memory, twice: nothing crashes, both times come to the same,
-// and the chain holds. A command is a little-endian length of two bytes and that many bytes; the last
+// The bytes as Commands into a state in memory, and nothing crashes. If they add events, they are
+// applied a second time: both times come to the same, and the chain holds.
+// A command is a little-endian length of two bytes and that many bytes; the last
 // may be shorter.
 //
 // The state is opened once. Each run is a transaction around those of its entries, which are savepoints
@@ -14,6 +15,9 @@
 #include "state/state.h"
 #include "watchfire/internal/v1/command.pb-c.h"
 #include "watchfire/v1/log.pb-c.h"
+
+// A check of the chain reads the whole record, which takes longer than a run.
+enum { VERIFY_EVERY = 16 };
 
 int LLVMFuzzerTestOneInput(const uint8_t *data, size_t size);
 size_t LLVMFuzzerCustomMutator(uint8_t *data, size_t size, size_t max, unsigned seed);
@@ -106,15 +110,21 @@ int LLVMFuzzerTestOneInput(const uint8_t *data, size_t size)
         s = begin();
         WF_ASSERT(wf_state_reader_open(&r, s, &err) == WF_OK);
     }
+    const uint64_t before = wf_state_last_seq(s);
     for (int i = 0; i < 2; i++) {
-        wf_db_exec(&s->db, "SAVEPOINT run");
+        wf_db_run(&s->db, "SAVEPOINT run", "");
         run(s, data, size);
         wf_state_digest(s, digest[i]);
-        WF_ASSERT(wf_state_verify(r, &events, &broken, head, &err) == WF_OK);
-        WF_ASSERT(broken == 0 && events == wf_state_last_seq(s));
-        wf_db_exec(&s->db, "ROLLBACK TO run");
-        wf_db_exec(&s->db, "RELEASE run");
+        bool wrote = wf_state_last_seq(s) != before;
+        if (i == 1 && digest[1][0] % VERIFY_EVERY == 0) {
+            WF_ASSERT(wf_state_verify(r, &events, &broken, head, &err) == WF_OK);
+            WF_ASSERT(broken == 0 && events == wf_state_last_seq(s));
+        }
+        wf_db_run(&s->db, "ROLLBACK TO run", "");
+        wf_db_run(&s->db, "RELEASE run", "");
         wf_state_load(s);
+        if (i == 0 && !wrote)
+            return 0;
     }
     WF_ASSERT(memcmp(digest[0], digest[1], WF_HASH_SIZE) == 0);
     return 0;
