@@ -164,6 +164,9 @@
 #define WF_TARGETS_MAX 10
 #define WF_REPEATS_MAX 9
 #define WF_PAGED_MAX   100 // people of one alert, which stays below 64 KiB
+// People of all alerts that one entry works on. Further alerts wait for the next ticks, since no entry
+// may block the consensus thread for long.
+#define WF_ENTRY_PEOPLE 512
 // Contacts of a person, and rules of a contact: one for each channel, and to spare.
 #define WF_CONTACTS_MAX        10
 #define WF_RULES_MAX           10
@@ -384,7 +387,8 @@
 // may retry them), and so are large answers.
 #define WF_CONN_BUFFERED_MAX (4 * 1024 * 1024)
 // Response bytes that clients have not read yet, over all connections of one front. One address may
-// hold at most as much as is left for the others (base/budget.h).
+// hold at most as much as is left for the others (base/budget.h). Those that hold little share half as
+// much again.
 #define WF_RESPONSE_BYTES_MAX (128 * 1024 * 1024)
 // Memory of a stream, counted in addition to its bytes while an HTTP/2 client has not read the
 // answer.

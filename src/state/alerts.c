@@ -131,6 +131,8 @@ void wf_alert_store(struct wf_op *op, const struct wf_alert *a, wf_unix_ms due)
               "INSERT INTO alerts VALUES(?1, ?2, ?3, ?4) ON CONFLICT DO UPDATE SET print = ?3,"
               " doc = ?4",
               "isib", a->number, a->owner, a->print, doc.data, doc.len);
+    op->s->people += a->m->n_people;
+    op->work += (unsigned)(a->m->n_people * WF_DUE_STEP / WF_ENTRY_PEOPLE);
     wf_due_set(op, WF_DUE_ALERT, wf_due_id(op, a->number), due == INT64_MAX ? 0 : due);
     if (a->m->state != WF__ALERT_STATE__RESOLVED) {
         wf_db_run(db, "UPDATE open_alerts SET ahead = 0 WHERE id = ? AND ahead <> 0", "i",

@@ -65,16 +65,18 @@ static bool answer_some(struct wf_op *op, Wf__Page *p, const Wf__Actor *by)
         wf_db_query(db, "SELECT alert FROM told WHERE page = ? AND alert > ? ORDER BY alert", "ii",
                     page, (int64_t)p->answered_up_to),
         alerts, WF_DUE_STEP);
-    bool more = n == WF_DUE_STEP, changed = more;
+    bool changed = false;
+    size_t done = 0;
 
+    while (done < n && (done == 0 || op->s->people < WF_ENTRY_PEOPLE))
+        changed = answer_one(op, alerts[done++], by, answer) || changed;
+    bool more = done < n || n == WF_DUE_STEP;
     p->answering = more ? answer : WF__ANSWER__UNSPECIFIED;
-    p->answered_up_to = more ? (uint64_t)alerts[n - 1] : 0;
-    wf_outbox_store(op, p); // first, since the answers may cancel the page
+    p->answered_up_to = more ? (uint64_t)alerts[done - 1] : 0;
+    wf_outbox_store(op, p); // a page that the answers have cancelled has the same document
     wf_due_set(op, WF_DUE_ANSWER, wf_due_id(op, page), more ? op->time : 0);
-    for (size_t i = 0; i < n; i++)
-        changed = answer_one(op, alerts[i], by, answer) || changed;
-    op->work += (unsigned)n;
-    return changed;
+    op->work += (unsigned)done;
+    return changed || more;
 }
 
 void wf_answer_fall_due(struct wf_op *op, const char *page)

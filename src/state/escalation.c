@@ -317,7 +317,6 @@ static void go_on(struct wf_op *op, struct wf_alert *a)
     for (size_t i = 0; i < m->n_people; i++)
         if (m->people[i]->rules_done_at)
             due = sooner(due, follow_rules(op, a, m->people[i]));
-    op->work += (unsigned)m->n_people / 4;
     wf_alert_store(op, a, sooner(due, end_of(a)));
 }
 
@@ -343,7 +342,10 @@ Wf__Alert *wf_alert_signal(struct wf_op *op, const Wf__Actor *by, const Wf__Serv
         a.m->signal = s;
         note_trigger(op, &a, by);
     }
-    go_on(op, &a);
+    if (op->s->people < WF_ENTRY_PEOPLE)
+        go_on(op, &a);
+    else
+        wf_alert_store(op, &a, op->time);
     return a.m;
 }
 

@@ -71,6 +71,7 @@ struct wf_state {
     bool due_changed;          // due and contested must be looked up again
     uint64_t access;           // see wf_state_access(): when it grows, callers are looked up again
     uint64_t revocations;      // see wf_state_revocations()
+    size_t people;             // of the alerts that this batch has worked on: see WF_ENTRY_PEOPLE
     uint64_t pages;            // see wf_state_pages()
     uint64_t moves;            // see wf_state_moves()
     uint64_t life, life_of;    // see wf_state_life(); life_of: its incarnation, 0: look it up

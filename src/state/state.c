@@ -304,6 +304,7 @@ int wf_state_apply(struct wf_state *s, const struct wf_state_batch *b, struct wf
     wf_db_run(&s->db, "BEGIN IMMEDIATE", "");
     s->meta.applied = b->index;
     s->meta.term = b->term;
+    s->people = 0;
     take_time(s, b->time);
     rc = apply_all(s, b, results, err);
     if (rc == WF_OK) {

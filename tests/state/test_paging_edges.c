@@ -94,6 +94,28 @@ static void limits_and_one_more(void **state)
     fire("b");
 }
 
+static void one_entry_pages_a_bounded_number_of_people(void **state)
+{
+    char names[1024] = "'sam'";
+    (void)state;
+    contact("sam", "SMS", AFTER(5));
+    for (int i = 1; i < WF_LIST_MAX; i++) {
+        char name[16];
+        snprintf(name, sizeof name, "u%d", i);
+        set_user(&rig.w, "ada", name, WF__ACTOR_KIND__USER, WF__ROLE__RESPONDER);
+        snprintf(names + strlen(names), sizeof names - strlen(names), ",'%s'", name);
+    }
+    ok("ada", "create_team", "'team':{'name':'all','members':[%s]}", names);
+    steps("{'teams':['all']}");
+    ok(NULL, "intake", "'key_hash':" KEY ",'items':[%s]", times(50, "{'action':1,'signal':{}}"));
+    assert_int_equal(recorded("cannot reach"), WF_ENTRY_PEOPLE / WF_LIST_MAX);
+    until(5); // the others with the next ticks
+    ok(NULL, "answer", "'page':%u,'answer':'ANSWER_RESOLVE'", got("5 sam SMS ALT-1+49")->page);
+    assert_int_equal(recorded("sam resolved"), WF_ENTRY_PEOPLE / WF_LIST_MAX);
+    until(5);
+    assert_int_equal(recorded("sam resolved"), 50);
+}
+
 static void turns_pass_over_who_cannot_be_reached(void **state)
 {
     (void)state;
@@ -289,6 +311,7 @@ int main(void)
         PAGING_TEST(what_is_used_stays),
         PAGING_TEST(rights),
         PAGING_TEST(limits_and_one_more),
+        PAGING_TEST(one_entry_pages_a_bounded_number_of_people),
         PAGING_TEST(turns_pass_over_who_cannot_be_reached),
         PAGING_TEST(low_urgency_wakes_nobody_until_it_gets_worse),
         PAGING_TEST(what_a_limit_holds_goes_to_the_next_contact),
