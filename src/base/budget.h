@@ -25,6 +25,14 @@ static inline bool wf_budget_room(const struct wf_budget *b, size_t held, size_t
     return more <= left && held + more <= left - more;
 }
 
+// The same for addresses, of which a stranger may have many. Thirteen use up a budget, each with half
+// of what is left. So half as much again is given out in small shares, which last for hundreds.
+static inline bool wf_budget_room_for_address(const struct wf_budget *b, size_t held, size_t more)
+{
+    enum { SHARES = 64 };
+    return wf_budget_room(b, held, more) || b->used + (held + more) * SHARES <= b->max + b->max / 2;
+}
+
 // Records that one part of a holder's share changed from one size to another.
 static inline void wf_budget_move(struct wf_budget *b, size_t *held, size_t from, size_t to)
 {

@@ -219,7 +219,8 @@ bool wf_exchange_room(const struct wf_exchange *ex, size_t len)
 {
     const struct wf_http_session *s = ex->session;
     return s->unread <= WF_CONN_BUFFERED_MAX &&
-           wf_budget_room(&s->shared->responses, s->transport.holdings->response_bytes, len);
+           wf_budget_room_for_address(&s->shared->responses, s->transport.holdings->response_bytes,
+                                      len);
 }
 
 size_t wf_exchange_queued(const struct wf_exchange *ex)

@@ -133,19 +133,10 @@ void wf_request_settle(struct wf_request *r, int code)
 
 // --- requests coming in ---
 
-// Thirteen addresses use up the budget, each with half of what is left. So half as much again is
-// given out in small shares, which last for hundreds of addresses.
-static bool holds_little(const struct wf_request *r)
-{
-    enum { SHARES = 64 };
-    const struct wf_budget *b = &r->all->bytes;
-    return b->used + r->holdings->request_bytes * SHARES <= b->max + b->max / 2;
-}
-
 // Checks that incomplete requests have room, in total and for this address.
 static int check_room(struct wf_request *r, struct wf_err *err)
 {
-    if (r->over || holds_little(r) || wf_budget_room(&r->all->bytes, r->holdings->request_bytes, 0))
+    if (r->over || wf_budget_room_for_address(&r->all->bytes, r->holdings->request_bytes, 0))
         return WF_OK;
     wf_metric_add(r->all->metric.limit_hit, 1);
     return wf_fail_reason(

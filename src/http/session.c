@@ -87,7 +87,8 @@ void wf_http_count_unread(struct wf_http_session *s, size_t bytes)
 bool wf_http_has_room(const struct wf_http_session *s)
 {
     return s->unread <= WF_RESPONSE_QUEUE_LOW ||
-           wf_budget_room(&s->shared->responses, s->transport.holdings->response_bytes, 0);
+           wf_budget_room_for_address(&s->shared->responses, s->transport.holdings->response_bytes,
+                                      0);
 }
 
 bool wf_http_may_ask(struct wf_http_session *s)

@@ -64,7 +64,10 @@ static struct wf_guest *find(struct guests *bucket, uint64_t key)
 // Returns how many connections one address may have now, including the next one.
 static unsigned share(const struct wf_per_address *p)
 {
+    enum { SHARES = 256 };
     unsigned left = p->n < p->all ? p->all - p->n - 1 : 0;
+    if (left < p->all / 4) // by halves, sixteen addresses would take all
+        left = (left + SHARES - 1) / SHARES;
     return p->all > 0 && left < p->max ? left : p->max;
 }
 

@@ -27,7 +27,8 @@ struct wf_guest {
 };
 
 // max: limit for each address. all: limit for all together; an address never gets more than are
-// left for others. all 0: only max counts. Returns NULL if memory runs out.
+// left for others, and only a few of the last quarter.
+// all 0: only max counts. Returns NULL if memory runs out.
 struct wf_per_address *wf_per_address_new(unsigned max, unsigned all);
 // All connections must have left. Does nothing for NULL.
 void wf_per_address_free(struct wf_per_address *p);

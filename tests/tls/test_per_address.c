@@ -66,7 +66,7 @@ static void who_comes_next_still_finds_room(void **state)
             break;
         assert_true(n - before <= MAX && n - before <= ALL - n);
     }
-    assert_true(addresses > 8); // and not three
+    assert_true(addresses > 200); // and not three, nor ten
     assert_non_null(guests[n] = wf_per_address_enter(p, addresses, 1));
     for (unsigned i = 0; i <= n; i++)
         wf_per_address_leave(p, guests[i]);
