@@ -72,8 +72,10 @@ static void export_more(struct wf_call *call, void *user)
             wf_api_fail(x->api, call, &err);
             return;
         }
-        if (!wf_call_send_packed(call, x->message.data, x->message.len))
+        if (!wf_call_send_packed(call, x->message.data, x->message.len)) {
+            wf_buf_free(&x->message);
             return;
+        }
         x->seen = x->upto;
     }
     wf_call_finish(call);

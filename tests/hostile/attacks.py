@@ -10,7 +10,7 @@ from concurrent.futures import ThreadPoolExecutor
 
 from harness import certs, pb, rpc, watchfire
 from wire import (ACK, CONTINUATION, DATA, END_HEADERS, END_STREAM, GOAWAY, HEADERS, INITIAL_WINDOW, PING, PREFACE,
-                  PREFACE, RST_STREAM, SETTINGS, H2, client_hello, closed_within, context, frame, literal,
+                  RST_STREAM, SETTINGS, WINDOW_UPDATE, H2, client_hello, closed_within, context, frame, literal,
                   request_headers, tcp, tls)
 
 
@@ -487,6 +487,32 @@ def unread_answers(cluster, node):
         demand(time.monotonic() < end, "of %d KiB %d are still held when all have left" % (
             full, node.process.memory_kib()))
         time.sleep(0.2)
+    return 0, full
+
+
+@attack(kib=RESPONSES_KIB)
+def nearly_read_exports(cluster, node):
+    """Exports whose reader stops shortly before the end of the first message, so that little counts as unread."""
+    asked = pb.encode({1: cluster.status(node, 10).last_seq})
+    for _ in range(200):
+        node.client.call(watchfire.ADD_NOTE, cluster.note("x" * 2000), 10)
+    path, held = watchfire.LOG + "ExportLog", []
+    window = len(next(node.client.stream(path, asked, 10))) - limit("WF_RESPONSE_QUEUE_LOW") - 1000
+    for _ in range(8):
+        h2 = H2(cluster, node, INITIAL_WINDOW.to_bytes(2, "big") + window.to_bytes(4, "big"), cluster.admin)
+        h2.send(frame(WINDOW_UPDATE, 0, 0, (1 << 30).to_bytes(4, "big")))
+        held.append(h2)
+        for stream in range(1, 200, 2):
+            h2.send(frame(HEADERS, END_HEADERS, stream, request_headers(path)),
+                    frame(DATA, END_STREAM, stream, pb.grpc_frame(asked)))
+            left = window
+            while left > 0:
+                got = h2.await_frame((DATA,))
+                demand(got, "an export was not answered")
+                left -= len(got[3])
+    full = node.process.memory_kib()
+    for h2 in held:
+        h2.close()
     return 0, full
 
 
