@@ -191,6 +191,8 @@ static int on_header(nghttp2_session *ng, const nghttp2_frame *frame, const uint
 static void request_ready(struct h2_stream *st)
 {
     struct wf_exchange *ex = &st->ex;
+    if (st->arena.total > 0) // usual headers fit into the stream itself
+        wf_h2_stream_count(st, st->arena.total);
     if (!ex->authority)
         ex->authority = wf_exchange_header(ex, "host");
     if (!ex->authority)

@@ -25,7 +25,7 @@ struct h2_stream {
     bool hungry;       // in the list of streams that can take more data
     uint64_t sent_at;
     size_t header_bytes, header_room;
-    size_t cost;       // WF_ANSWER_COST once answered
+    size_t cost;       // long headers, and WF_ANSWER_COST once answered
     size_t unconsumed; // request bytes that the handler still holds
     struct wf_buf out; // response body
     size_t out_at;
@@ -72,6 +72,8 @@ nghttp2_session_callbacks *wf_h2_callbacks(void); // made once, never freed; NUL
 struct h2_stream *wf_h2_stream_new(struct h2 *h2, int32_t id);
 void wf_h2_stream_free(struct h2_stream *st);
 void wf_h2_stream_reject(struct h2_stream *st, int status);
+// Counts memory that the stream has until it ends, like an answer that is not read.
+void wf_h2_stream_count(struct h2_stream *st, size_t bytes);
 void wf_h2_stream_hungry(struct h2_stream *st);
 bool wf_h2_stream_is_stalled(const struct h2_stream *st, uint64_t now);
 void wf_h2_free_spares(struct wf_http_shared *shared);

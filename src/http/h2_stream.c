@@ -109,15 +109,20 @@ static void resume(struct h2_stream *st)
     wf_h2_wake(st->h2);
 }
 
+void wf_h2_stream_count(struct h2_stream *st, size_t bytes)
+{
+    st->cost += bytes;
+    st->h2->buffered += bytes;
+    wf_http_count_unread(&st->h2->base, st->h2->buffered);
+}
+
 // --- the exchange's functions ---
 
 // Counts the cost of an answered stream. From now on the stream exists only because the client has
 // not read the whole answer or has not ended its request.
 static void count_answered(struct h2_stream *st)
 {
-    st->cost = WF_ANSWER_COST;
-    st->h2->buffered += st->cost;
-    wf_http_count_unread(&st->h2->base, st->h2->buffered);
+    wf_h2_stream_count(st, WF_ANSWER_COST);
 }
 
 static int h2_respond(struct wf_exchange *ex, int status, const struct wf_header *headers, size_t n,

@@ -661,6 +661,23 @@ static void a_stream_keeps_only_what_is_unread(void **state)
     }
 }
 
+static void long_headers_count_while_their_stream_is_open(void **state)
+{
+    static char path[15000] = "/silent?";
+    struct client c;
+    (void)state;
+    memset(path + 8, 'a', sizeof path - 9);
+    client_init(&c);
+    c.p->silent = true;
+    ask(&c, "GET", path);
+    talk(&c);
+    assert_true(c.p->shared.responses.used >= sizeof path);
+    assert_int_equal(wf_exchange_respond(c.p->last, 200, NULL, 0, true), WF_OK);
+    talk(&c);
+    assert_true(c.p->shared.responses.used < WF_ANSWER_COST);
+    client_free(&c);
+}
+
 int main(void)
 {
     const struct CMUnitTest tests[] = {
@@ -668,6 +685,7 @@ int main(void)
         cmocka_unit_test(trailers_follow),
         cmocka_unit_test(a_slow_reader_holds_the_handler_back),
         cmocka_unit_test(uploads_wait_for_the_handler),
+        cmocka_unit_test(long_headers_count_while_their_stream_is_open),
         cmocka_unit_test(huge_headers_get_431),
         cmocka_unit_test(a_header_bomb_ends_the_connection),
         cmocka_unit_test(rapid_reset_is_stopped),
