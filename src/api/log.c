@@ -78,6 +78,7 @@ static void export_more(struct wf_call *call, void *user)
         }
         x->seen = x->upto;
     }
+    wf_buf_free(&x->message); // the call lasts until the client has read all
     wf_call_finish(call);
 }
 

@@ -27,6 +27,7 @@ struct wf_session {
     enum wf_greeting greeting; // the kind of client while it waits
     bool handshaken;
     bool goodbye;
+    bool renegotiates;   // the peer has tried to; nothing more is sent
     const uint8_t *lent; // the caller's bytes until wf_session_keep()
     size_t lent_len;
     struct wf_buf stash; // bytes kept from earlier, read before the lent ones
@@ -48,7 +49,7 @@ static int bio_write(BIO *bio, const char *data, int len)
 {
     struct wf_session *s = BIO_get_data(bio);
     BIO_clear_retry_flags(bio);
-    if (len <= 0 || wf_buf_append(&s->output, data, (size_t)len) != WF_OK)
+    if (len <= 0 || s->renegotiates || wf_buf_append(&s->output, data, (size_t)len) != WF_OK)
         return -1;
     return len;
 }
@@ -110,6 +111,15 @@ static BIO *new_bio(struct wf_session *s)
 
 // --- making one ---
 
+// OpenSSL answers each attempt to renegotiate with a warning and reads on. A peer that does not read
+// would fill the output with them, so the first attempt ends the session.
+static void on_info(const SSL *ssl, int where, int alert)
+{
+    struct wf_session *s = SSL_get_app_data(ssl);
+    if (where == SSL_CB_WRITE_ALERT && (alert & 0xff) == SSL_AD_NO_RENEGOTIATION)
+        s->renegotiates = true;
+}
+
 static struct wf_session *new_session(struct wf_tls *t, bool server)
 {
     ERR_clear_error();
@@ -129,6 +139,7 @@ static struct wf_session *new_session(struct wf_tls *t, bool server)
     }
     SSL_set_bio(s->ssl, bio, bio);
     SSL_set_app_data(s->ssl, s);
+    SSL_set_info_callback(s->ssl, on_info);
     if (server)
         SSL_set_accept_state(s->ssl);
     else
@@ -314,6 +325,10 @@ int wf_session_verify(X509_STORE_CTX *x, void *unused)
         X509_STORE_CTX_set_error(x, revoked ? X509_V_ERR_CERT_REVOKED : X509_V_ERR_CERT_REJECTED);
         return 0;
     }
+    // A client may send anything behind its certificate, and OpenSSL would keep a megabyte of it.
+    STACK_OF(X509) *sent = X509_STORE_CTX_get0_untrusted(x);
+    while (s->server && sk_X509_num(sent) > 1)
+        X509_free(sk_X509_pop(sent));
     return 1;
 }
 
@@ -394,6 +409,23 @@ void wf_session_go_on(struct wf_session *s)
     s->greeting = WF_GREETING_NONE;
 }
 
+// OpenSSL decodes the lists of a greeting and keeps them with the connection, names of CAs and of
+// OCSP responders in up to 50 times their size. Usual clients send no such names.
+static bool has_long_list(SSL *ssl)
+{
+    enum { LIST_MAX = 1024 }; // bytes; as decoded names, about as much as an idle connection
+    static const unsigned kept[] = {
+        TLSEXT_TYPE_certificate_authorities, TLSEXT_TYPE_status_request,
+        TLSEXT_TYPE_signature_algorithms,    TLSEXT_TYPE_signature_algorithms_cert,
+        TLSEXT_TYPE_supported_groups,        TLSEXT_TYPE_application_layer_protocol_negotiation};
+    const unsigned char *in;
+    size_t len;
+    for (size_t i = 0; i < sizeof kept / sizeof kept[0]; i++)
+        if (SSL_client_hello_get0_ext(ssl, kept[i], &in, &len) == 1 && len > LIST_MAX)
+            return true;
+    return SSL_client_hello_get0_ciphers(ssl, &in) > LIST_MAX;
+}
+
 // OpenSSL calls this when the client's greeting is complete and well-formed. No keys or signatures
 // have been computed yet.
 int wf_session_hello(SSL *ssl, int *alert, void *unused)
@@ -402,7 +434,14 @@ int wf_session_hello(SSL *ssl, int *alert, void *unused)
     struct wf_session *s = SSL_get_app_data(ssl);
     const unsigned char *in;
     size_t len;
-    (void)alert, (void)unused;
+    (void)unused;
+    if (has_long_list(ssl)) {
+        wf_fail(&s->refusal, WF_RESOURCE_EXHAUSTED,
+                "the client's greeting lists too many CAs, OCSP responders, algorithms or "
+                "protocols: let it list fewer");
+        *alert = SSL_AD_ILLEGAL_PARAMETER;
+        return SSL_CLIENT_HELLO_ERROR;
+    }
     bool node = false;
     if (SSL_client_hello_get0_ext(ssl, TLSEXT_TYPE_application_layer_protocol_negotiation, &in,
                                   &len) == 1 &&
@@ -508,9 +547,12 @@ int wf_session_read(struct wf_session *s, uint8_t *buf, size_t cap, size_t *n, b
     *n = 0;
     *eof = false;
     ERR_clear_error();
-    if (SSL_read_ex(s->ssl, buf, cap, n) == 1)
+    if (SSL_read_ex(s->ssl, buf, cap, n) == 1 && !s->renegotiates)
         return WF_OK;
     *n = 0;
+    if (s->renegotiates)
+        return wf_fail(err, WF_FAILED_PRECONDITION,
+                       "the peer renegotiates TLS: let it open a new connection instead");
     switch (SSL_get_error(s->ssl, 0)) {
     case SSL_ERROR_WANT_READ:
         return WF_OK;

@@ -151,6 +151,40 @@ def greetings_alone(cluster, node):
     return held_handshakes(cluster, node, client_hello(cluster), "unfinished handshakes")
 
 
+def sized(data, width=2):
+    return len(data).to_bytes(width, "big") + data
+
+
+@attack("tls_handshakes_failed", kib_per_connection=64)
+def greetings_full_of_names(cluster, node):
+    """Thousands of empty names of CAs (extension 47) or OCSP responders (5), which OpenSSL would decode and keep."""
+    hello, held = client_hello(cluster)[9:], []
+    at = 34
+    for width in (1, 2, 1):  # session id, ciphers, compression
+        at += width + int.from_bytes(hello[at:at + width], "big")
+    for kind, names in ((47, sized(sized(b"\x30\0") * 3000)),
+                        (5, b"\1" + sized(sized(b"\xa1\2\x30\0") * 2000) + sized(b""))):
+        extensions = sized(hello[at + 2:] + bytes([0, kind]) + sized(names))
+        for _ in range(200):
+            held.append(tcp(node))
+            held[-1].sendall(b"\x16\3\1" + sized(b"\1" + sized(hello[:at] + extensions, 3)))
+            demand(held[-1].recv(1) == b"\x15", "a long extension %d got no alert" % kind)
+    full = node.process.memory_kib()
+    for s in held:
+        s.close()
+    return len(held), full
+
+
+@attack("tls_handshakes_failed")
+def greeting_full_of_ciphers(cluster, node):
+    hello = client_hello(cluster)[9:]
+    at = 35 + hello[34]
+    rest = hello[at + 2 + int.from_bytes(hello[at:at + 2], "big"):]
+    with tcp(node) as s:
+        s.sendall(b"\x16\3\1" + sized(b"\1" + sized(hello[:at] + sized(b"\x13\1" * 6000) + rest, 3)))
+        demand(s.recv(1) == b"\x15", "6,000 ciphers got no alert")
+
+
 def idle(cluster, node, shared, source):
     """An HTTP/2 connection that has said hello. One that has not ends after ten seconds, maybe before all
     the others are there."""
@@ -490,30 +524,41 @@ def unread_answers(cluster, node):
     return 0, full
 
 
-@attack(kib=RESPONSES_KIB)
-def nearly_read_exports(cluster, node):
+def hold_exports(cluster, node, notes):
     """Exports whose reader stops shortly before the end of the first message, so that little counts as unread."""
     asked = pb.encode({1: cluster.status(node, 10).last_seq})
-    for _ in range(200):
+    for _ in range(notes):
         node.client.call(watchfire.ADD_NOTE, cluster.note("x" * 2000), 10)
     path, held = watchfire.LOG + "ExportLog", []
-    window = len(next(node.client.stream(path, asked, 10))) - limit("WF_RESPONSE_QUEUE_LOW") - 1000
-    for _ in range(8):
+    for _ in range(32):
+        window = len(next(node.client.stream(path, asked, 10))) - limit("WF_RESPONSE_QUEUE_LOW") - 1000
         h2 = H2(cluster, node, INITIAL_WINDOW.to_bytes(2, "big") + window.to_bytes(4, "big"), cluster.admin)
         h2.send(frame(WINDOW_UPDATE, 0, 0, (1 << 30).to_bytes(4, "big")))
         held.append(h2)
-        for stream in range(1, 200, 2):
+        for stream in range(1, 50, 2):
             h2.send(frame(HEADERS, END_HEADERS, stream, request_headers(path)),
                     frame(DATA, END_STREAM, stream, pb.grpc_frame(asked)))
             left = window
             while left > 0:
-                got = h2.await_frame((DATA,))
+                got = h2.await_frame((DATA, HEADERS))
                 demand(got, "an export was not answered")
-                left -= len(got[3])
+                if got[1] & END_STREAM:  # refused: the log grows meanwhile, and so does what is unread
+                    break
+                left -= len(got[3]) if got[0] == DATA else 0
     full = node.process.memory_kib()
     for h2 in held:
         h2.close()
     return 0, full
+
+
+@attack(kib=RESPONSES_KIB)
+def nearly_read_exports(cluster, node):
+    return hold_exports(cluster, node, 200)
+
+
+@attack(kib=RESPONSES_KIB)
+def nearly_read_last_messages(cluster, node):
+    return hold_exports(cluster, node, 90)
 
 
 def abusive(cluster, node):

@@ -457,6 +457,37 @@ static void tls12_works_and_older_does_not(void **state)
     free_pair(&p);
 }
 
+static void a_renegotiation_ends_it(void **state)
+{
+    (void)state;
+    struct pair p = new_pair("node", "ca", NULL, "prod", "h2", NULL);
+    SSL *ssl = wf_session_ssl(p.client);
+    uint8_t byte;
+    size_t n;
+    bool eof;
+    SSL_set_max_proto_version(ssl, TLS1_2_VERSION);
+    SSL_clear_options(ssl, SSL_OP_NO_RENEGOTIATION);
+    shake(&p, 4096);
+    assert_int_equal(SSL_renegotiate(ssl), 1);
+    assert_int_equal(SSL_do_handshake(ssl), -1);
+    carry(p.client, p.server, &p.server_done, &p.server_err, 4096);
+    assert_int_equal(wf_session_read(p.server, &byte, 1, &n, &eof, &p.server_err),
+                     WF_FAILED_PRECONDITION);
+    free_pair(&p);
+}
+
+static void a_clients_further_certificates_are_not_kept(void **state)
+{
+    (void)state;
+    struct pair p = new_pair("node", "ca", "user", "prod", "h2", NULL);
+    SSL *client = wf_session_ssl(p.client), *server = wf_session_ssl(p.server);
+    assert_int_equal(SSL_add1_chain_cert(client, SSL_get_certificate(server)), 1);
+    shake(&p, 4096);
+    assert_string_equal(wf_session_peer(p.server)->name, "jo");
+    assert_int_equal(sk_X509_num(SSL_get_peer_cert_chain(server)), 0);
+    free_pair(&p);
+}
+
 static void goodbye_is_told_from_a_cut(void **state)
 {
     (void)state;
@@ -535,6 +566,8 @@ int main(void)
         cmocka_unit_test(resumption_keeps_the_identity),
         cmocka_unit_test(a_certificate_ends_by_the_clusters_time),
         cmocka_unit_test(tls12_works_and_older_does_not),
+        cmocka_unit_test(a_renegotiation_ends_it),
+        cmocka_unit_test(a_clients_further_certificates_are_not_kept),
         cmocka_unit_test(goodbye_is_told_from_a_cut),
         cmocka_unit_test(spoiled_bytes_end_it),
         cmocka_unit_test(a_greeting_waits_for_its_turn),
