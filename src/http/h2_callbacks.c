@@ -35,6 +35,8 @@ static int on_begin_frame(nghttp2_session *ng, const nghttp2_frame_hd *hd, void 
 {
     struct h2 *h2 = user;
     (void)ng;
+    // nghttp2 collects a header field before we see it. Huffman's code nearly doubles it.
+    h2->continued = hd->type == NGHTTP2_CONTINUATION ? h2->continued + 2 * hd->length : 0;
     switch (hd->type) {
     case NGHTTP2_HEADERS:
     case NGHTTP2_CONTINUATION:

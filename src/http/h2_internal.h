@@ -50,6 +50,7 @@ struct h2 {
     // Sum over all streams: request bytes held by the handler, response bytes not read by the
     // client, and the cost of answered streams.
     size_t buffered;
+    size_t continued;    // memory of a header block that goes on over several frames
     struct wf_buf stash; // input not parsed yet, because the output is stuck
     bool stuck;          // reading is paused because of this
     uint64_t ended_at;

@@ -111,7 +111,7 @@ static bool is_stuck(struct h2 *h2)
 
 static void count_unread(struct h2 *h2)
 {
-    wf_http_count_unread(&h2->base, h2->buffered + h2->stash.len);
+    wf_http_count_unread(&h2->base, h2->buffered + h2->stash.len + h2->continued);
 }
 
 static void receive_failed(struct h2 *h2, int rc)

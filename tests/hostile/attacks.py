@@ -561,6 +561,25 @@ def nearly_read_last_messages(cluster, node):
     return hold_exports(cluster, node, 90)
 
 
+@attack("connections_abusive", kib=RESPONSES_KIB, kib_per_connection=IDLE_KIB)
+def unfinished_header_fields(cluster, node):
+    """One field of 130 KB without its last byte, which nghttp2 collects before we see any of it."""
+    shared, held = context(cluster, "h2"), []
+    block = request_headers("/x") + literal("a" * 65000, "b" * 65000)[:-1]
+    asked = b"".join(frame(CONTINUATION if at else HEADERS, 0, 1, block[at:at + 16384])
+                     for at in range(0, len(block), 16384))
+    for _ in range(PER_ADDRESS - 50):
+        held.append(idle(cluster, node, shared, "127.0.9.1"))
+        try:
+            held[-1].sendall(asked)
+        except OSError:
+            pass
+    full = node.process.memory_kib()
+    for s in held:
+        s.close()
+    return len(held), full
+
+
 def abusive(cluster, node):
     """How many connections the node has ended for what they did."""
     return float(re.search(r"^watchfire_http_connections_abusive\S* (\S+)", cluster.get(node, "/metrics", 10)[1], re.M)[1])
