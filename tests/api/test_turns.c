@@ -23,6 +23,7 @@ static struct wf_exchange *ask(struct world *w, const char *token, const char *m
     snprintf(path, sizeof path, "/watchfire.v1.%s", method);
     struct wf_exchange *ex = fake_new("POST", path, 20);
     fake_header(ex, "content-type", "application/json");
+    fake_header(ex, "connect-timeout-ms", "600000"); // under TSan a crowd waits for a minute
     if (token) {
         snprintf(bearer, sizeof bearer, "Bearer %s", token);
         fake_header(ex, "authorization", bearer);
