@@ -343,6 +343,9 @@
 #define WF_HANDSHAKES_TURN 16
 // Timeout for the client's greeting, and again for the handshake once its turn has come.
 #define WF_HANDSHAKE_MS 10000
+// Bytes of each list in a client's TLS greeting. As decoded names, that is as much memory as an idle
+// connection takes.
+#define WF_HELLO_LIST_MAX 1024
 // Time for reading from clients in one turn of the loop: about five hundred requests. Connections
 // that are not read by then wait in a queue in which addresses take turns. So a client with one
 // request waits this long, not for thousands of requests of others.

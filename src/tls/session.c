@@ -413,7 +413,6 @@ void wf_session_go_on(struct wf_session *s)
 // OCSP responders in up to 50 times their size. Usual clients send no such names.
 static bool has_long_list(SSL *ssl)
 {
-    enum { LIST_MAX = 1024 }; // bytes; as decoded names, about as much as an idle connection
     static const unsigned kept[] = {
         TLSEXT_TYPE_certificate_authorities, TLSEXT_TYPE_status_request,
         TLSEXT_TYPE_signature_algorithms,    TLSEXT_TYPE_signature_algorithms_cert,
@@ -421,9 +420,9 @@ static bool has_long_list(SSL *ssl)
     const unsigned char *in;
     size_t len;
     for (size_t i = 0; i < sizeof kept / sizeof kept[0]; i++)
-        if (SSL_client_hello_get0_ext(ssl, kept[i], &in, &len) == 1 && len > LIST_MAX)
+        if (SSL_client_hello_get0_ext(ssl, kept[i], &in, &len) == 1 && len > WF_HELLO_LIST_MAX)
             return true;
-    return SSL_client_hello_get0_ciphers(ssl, &in) > LIST_MAX;
+    return SSL_client_hello_get0_ciphers(ssl, &in) > WF_HELLO_LIST_MAX;
 }
 
 // OpenSSL calls this when the client's greeting is complete and well-formed. No keys or signatures
