@@ -1,5 +1,5 @@
 #!/usr/bin/env bash
-# Every bug that tests/sim/mutants.sh plants still finds its place in src/.
+# Every bug that tests/sim/mutants.sh and tests/state/paging_mutants.py plant still finds its place in src/.
 set -euo pipefail
 cd "$1"
 bad=0
@@ -9,4 +9,5 @@ for patch in tests/sim/mutants/*.patch; do
     bad=1
   fi
 done
+tests/state/paging_mutants.py --list >/dev/null || bad=1
 exit $bad

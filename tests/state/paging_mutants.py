@@ -1,8 +1,12 @@
 #!/usr/bin/python3
 # SPDX-License-Identifier: Apache-2.0
-"""Plants a bug for each behaviour of test_paging.c, one at a time, and shows that its test finds it.
+"""Plants a bug for each of the pager's behaviours, one at a time, and shows that its test finds it.
 
-    tests/state/paging_mutants.py [BUILD]       the default is .build/release"""
+    tests/state/paging_mutants.py [BUILD] [NUMBER...]   the default is .build/release, and all numbers
+    tests/state/paging_mutants.py --list                names each test; fails if a test or a bug is missing or stale
+
+The tests of behaviour 7 have "b07_" in their names, and stand in tests/state/test_paging*.c."""
+import glob
 import os
 import re
 import subprocess
@@ -10,7 +14,8 @@ import sys
 import tempfile
 
 ROOT = os.path.abspath(os.path.join(os.path.dirname(__file__), "..", ".."))
-TEST = "tests/test_state_paging"
+NUMBERS = range(1, 44)
+TO_COME = {4, 22, 27, 28, 29, 30, 31, 34, 38, 40}
 # The behaviour, a file of src/, what stands there, and what is put in its place.
 BUGS = (
     (1, "state/apply.c", "if (op->pages)", "if (0)"),
@@ -28,9 +33,9 @@ BUGS = (
     (14, "state/due.c", "op->pages = false;", ""),
     (15, "state/state.c", "c.m.sender = sender;", ""),
     (16, "state/waiting.c", "(SELECT max(id) FROM pages WHERE subject", "(SELECT 0 * count(id) FROM pages WHERE subject"),
-    (17, "state/answers.c", "answer_one(op, alerts[i],", "answer_one(op, alerts[0],"),
+    (17, "state/answers.c", "alerts[done++]", "alerts[0 * done++]"),
     (18, "state/contacts.c", "c->verified && !c->disabled", "c->verified"),
-    (19, "state/answers.c", "SELECT max(id) FROM pages", "SELECT min(id) FROM pages"),
+    (19, "state/answers.c", "ORDER BY id DESC", "ORDER BY id"),
     (20, "state/waiting.c", "CROSS JOIN open_alerts", "CROSS JOIN alerts"),
     (21, "state/answers.c", "may_idle(op, contact))", "1)"),
     (23, "state/answers.c", "wf_outbox_answerable(db, p) <= op->time", "0"),
@@ -49,39 +54,73 @@ BUGS = (
 )
 
 
+def read(*path):
+    with open(os.path.join(ROOT, *path)) as f:
+        return f.read()
+
+
+def tests_of(number):
+    """Returns the file and the name of each test."""
+    return [(os.path.basename(path), name) for path in sorted(glob.glob(ROOT + "/tests/state/test_paging*.c"))
+            for name in re.findall(r"^static void ((?:b\d\d_)*b%02d_\w+)\(" % number, read(path), re.M)]
+
+
+def faults(numbers):
+    for number in sorted(set(numbers) - TO_COME):
+        if not tests_of(number):
+            yield "behaviour %d has no test" % number
+        if not any(bug[0] == number for bug in BUGS):
+            yield "behaviour %d has no bug" % number
+    for number, path, old, _ in BUGS:
+        if number in numbers and old not in read("src", path):
+            yield "%s has no %r any more: plant the bug of behaviour %d anew" % (path, old, number)
+
+
 def passes(program, number):
-    done = subprocess.run([program, "*b%02d_*" % number], capture_output=True)
-    return done.returncode == 0 and b" OK ]" in done.stdout
+    try:
+        done = subprocess.run([program, "*b%02d_*" % number], capture_output=True, timeout=600)
+    except subprocess.TimeoutExpired:
+        return False
+    ran = re.findall(rb"\[ RUN +\] (\w+)", done.stdout)
+    if not ran or any(b"b%02d_" % number not in name for name in ran):
+        sys.exit("%s does not run behaviour %d alone: give argv[1] to cmocka_set_test_filter()" % (program, number))
+    return done.returncode == 0
 
 
-def plant(commands, folder, path, old, new):
-    """Returns the test, linked with the changed file ahead of the libraries."""
-    source = os.path.join(ROOT, "src", path)
-    with open(source) as f, open(os.path.join(folder, "bug.c"), "w") as out:
-        text = f.read()
-        if old not in text:
-            sys.exit("%s has no %r any more: plant this bug anew" % (path, old))
-        out.write(text.replace(old, new))
-    compiler = next(c for c in commands if c.endswith(" -c " + source))
-    subprocess.run(re.sub(" -MD .*", " -w -o {0}/bug.o -c {0}/bug.c".format(folder), compiler), shell=True, check=True)
-    subprocess.run(commands[-1].replace(" -o " + TEST, " {0}/bug.o -o {0}/test".format(folder)), shell=True, check=True)
-    return os.path.join(folder, "test")
+def finds(test, number, path, old, new):
+    """True if the test fails when it is linked with the changed file ahead of the libraries."""
+    subprocess.run(["ninja", test], check=True, stdout=subprocess.DEVNULL)
+    if not passes(test, number):
+        sys.exit("behaviour %d does not pass without a bug" % number)
+    commands = subprocess.check_output(["ninja", "-t", "commands", test], text=True).splitlines()
+    compiler = next((c for c in commands if c.endswith(" -c %s/src/%s" % (ROOT, path))), None)
+    if not compiler:
+        return False
+    with tempfile.TemporaryDirectory() as folder:
+        with open(folder + "/bug.c", "w") as out:
+            out.write(read("src", path).replace(old, new))
+        for command in (re.sub(" -MD .*", " -w -o {0}/bug.o -c {0}/bug.c".format(folder), compiler),
+                        commands[-1].replace(" -o " + test, " {0}/bug.o -o {0}/test".format(folder))):
+            subprocess.run(command, shell=True, check=True)
+        return not passes(folder + "/test", number)
 
 
 def main():
-    os.chdir(sys.argv[1] if sys.argv[1:] else os.path.join(ROOT, ".build", "release"))
-    subprocess.run(["ninja", TEST], check=True, stdout=subprocess.DEVNULL)
-    commands = subprocess.check_output(["ninja", "-t", "commands", TEST], text=True).splitlines()
-    found = 0
-    for number, *bug in BUGS:
-        with tempfile.TemporaryDirectory() as folder:
-            if not passes(TEST, number):
-                sys.exit("behaviour %d does not pass without a bug" % number)
-            missed = passes(plant(commands, folder, *bug), number)
-        found += not missed
-        print("%s behaviour %d" % ("MISSED" if missed else "found", number), flush=True)
-    print("paging mutants: planted=%d found=%d" % (len(BUGS), found))
-    sys.exit(found != len(BUGS))
+    numbers = [int(a) for a in sys.argv[1:] if a.isdigit()] or NUMBERS
+    if wrong := "\n".join(faults(numbers)):
+        sys.exit(wrong)
+    if "--list" in sys.argv:
+        print("\n".join("%2d %s: %s" % (n, *test) for n in numbers for test in tests_of(n)))
+        return
+    os.chdir(next((a for a in sys.argv[1:] if not a.isdigit()), ROOT + "/.build/release"))
+    bugs, found = [bug for bug in BUGS if bug[0] in numbers], 0
+    for bug in bugs:
+        tests = sorted({"tests/test_state_" + file[len("test_"):-2] for file, _ in tests_of(bug[0])})
+        hit = any(finds(test, *bug) for test in tests)
+        found += hit
+        print("%s behaviour %d: %s" % ("found" if hit else "MISSED", *bug[:2]), flush=True)
+    print("paging mutants: planted=%d found=%d" % (len(bugs), found))
+    sys.exit(found != len(bugs))
 
 
 main()
