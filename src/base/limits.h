@@ -346,6 +346,13 @@
 // Bytes of each list in a client's TLS greeting. As decoded names, that is as much memory as an idle
 // connection takes.
 #define WF_HELLO_LIST_MAX 1024
+// Bytes that a client may send before its handshake is done: two greetings, and a chain of certificates.
+#define WF_HANDSHAKE_BYTES (16 * 1024)
+// Greetings of several TLS records that a node waits for at once. OpenSSL sets aside what each one
+// announces, up to 128 KB. Usual clients greet in one record.
+#define WF_SPLIT_HELLOS_MAX 32
+// File descriptors that clients never get: for the log, images, other nodes and providers.
+#define WF_DESCRIPTORS_KEPT 512
 // Time for reading from clients in one turn of the loop: about five hundred requests. Connections
 // that are not read by then wait in a queue in which addresses take turns. So a client with one
 // request waits this long, not for thousands of requests of others.

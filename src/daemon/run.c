@@ -8,6 +8,7 @@
 #include <stdio.h>
 #include <stdlib.h>
 #include <string.h>
+#include <sys/resource.h>
 #include <systemd/sd-daemon.h>
 #include <unistd.h>
 #include <uv.h>
@@ -412,6 +413,14 @@ static void discard(struct run *r)
     wf_metrics_free(r->metrics);
 }
 
+// Shells and containers allow 1,024 files until a program asks for more.
+static void allow_more_files(void)
+{
+    struct rlimit files;
+    if (getrlimit(RLIMIT_NOFILE, &files) == 0 && files.rlim_cur < files.rlim_max)
+        (void)setrlimit(RLIMIT_NOFILE, &(struct rlimit){files.rlim_max, files.rlim_max});
+}
+
 int wf_run(const struct wf_config *config, const char *path, bool bootstrap, struct wf_err *err)
 {
     struct run *r = calloc(1, sizeof *r);
@@ -420,6 +429,7 @@ int wf_run(const struct wf_config *config, const char *path, bool bootstrap, str
         return wf_fail(err, WF_RESOURCE_EXHAUSTED, "out of memory");
     r->config = config;
     r->path = path;
+    allow_more_files();
     refuse_nodes(r, config);
     r->dir.dir.lock = -1;
     wf_certificate_metrics_init(&r->metric, r->metrics, NULL);

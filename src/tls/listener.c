@@ -8,6 +8,7 @@
 #include <stdio.h>
 #include <stdlib.h>
 #include <string.h>
+#include <sys/resource.h>
 #include <sys/socket.h>
 #include <unistd.h>
 
@@ -366,6 +367,16 @@ static void on_handle_closed(uv_handle_t *h)
     listener_settle(l);
 }
 
+// Returns how many connections the addresses share. A node has two listeners.
+static unsigned connections_max(void)
+{
+    struct rlimit files = {RLIM_INFINITY, RLIM_INFINITY};
+    (void)getrlimit(RLIMIT_NOFILE, &files);
+    rlim_t n = files.rlim_cur > 2 * WF_DESCRIPTORS_KEPT ? (files.rlim_cur - WF_DESCRIPTORS_KEPT) / 2
+                                                        : files.rlim_cur / 4;
+    return n < WF_CONNECTIONS_MAX ? (unsigned)n : WF_CONNECTIONS_MAX;
+}
+
 int wf_listener_open(struct wf_listener **out, uv_loop_t *loop, struct wf_tls *t,
                      const struct wf_listener_options *o, struct wf_err *err)
 {
@@ -375,7 +386,7 @@ int wf_listener_open(struct wf_listener **out, uv_loop_t *loop, struct wf_tls *t
         return rc;
     unsigned per_address = o->per_address_max ? o->per_address_max : WF_CONNECTIONS_PER_ADDRESS;
     struct wf_per_address *guests =
-        wf_per_address_new(per_address, o->per_address_max ? 0 : WF_CONNECTIONS_MAX);
+        wf_per_address_new(per_address, o->per_address_max ? 0 : connections_max());
     struct wf_turn *turn = wf_turn_acquire(loop);
     struct wf_listener *l = guests && turn ? calloc(1, sizeof *l) : NULL;
     if (!l) {

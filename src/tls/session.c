@@ -25,6 +25,8 @@ struct wf_session {
     bool server;
     bool held;                 // wait for wf_session_go_on() after the greeting
     enum wf_greeting greeting; // the kind of client while it waits
+    bool split;                // it counts in split_hellos
+    size_t received;           // bytes
     bool handshaken;
     bool goodbye;
     bool renegotiates;   // the peer has tried to; nothing more is sent
@@ -42,6 +44,8 @@ struct wf_session {
     struct wf_err refusal;      // why the peer's certificate was refused
     struct wf_identity refused; // the identity in that certificate, if our CA signed it
 };
+
+static _Atomic unsigned split_hellos;
 
 // --- the BIO: our buffers as OpenSSL's source and sink ---
 
@@ -153,6 +157,7 @@ struct wf_session *wf_session_server(struct wf_tls *t, const struct wf_alpn *alp
     if (s) {
         s->alpns = alpns;
         s->n_alpns = n;
+        SSL_set_max_cert_list(s->ssl, WF_HANDSHAKE_BYTES);
     }
     return s;
 }
@@ -200,6 +205,7 @@ void wf_session_free(struct wf_session *s)
 {
     if (!s)
         return;
+    split_hellos -= s->split;
     SSL_free(s->ssl);
     wf_buf_free(&s->stash);
     wf_buf_free(&s->output);
@@ -486,6 +492,7 @@ void wf_session_lend(struct wf_session *s, const uint8_t *data, size_t len)
     WF_ASSERT(s->lent_len == 0);
     s->lent = data;
     s->lent_len = len;
+    s->received += len;
 }
 
 int wf_session_keep(struct wf_session *s)
@@ -518,6 +525,36 @@ static int explain(struct wf_session *s, struct wf_err *err)
     return wf_session_explain(s->server, err);
 }
 
+// True if an unfinished handshake holds little enough. why is what OpenSSL waits for.
+static bool may_wait(struct wf_session *s, int why)
+{
+    bool split = why == SSL_ERROR_WANT_READ && SSL_get_state(s->ssl) == TLS_ST_SR_CLNT_HELLO;
+    unsigned all = split_hellos += (unsigned)(split - s->split);
+    if (split && !s->split && all > WF_SPLIT_HELLOS_MAX)
+        wf_fail(&s->refusal, WF_RESOURCE_EXHAUSTED,
+                "too many clients greet in several TLS records: let this one greet in one");
+    else if (s->server && s->received > WF_HANDSHAKE_BYTES)
+        wf_fail(&s->refusal, WF_RESOURCE_EXHAUSTED,
+                "the client's TLS handshake is longer than %d bytes: let it send less",
+                WF_HANDSHAKE_BYTES);
+    s->split = split;
+    return s->refusal.code == WF_OK;
+}
+
+// The connection lingers after a failed handshake. What the peer has sent is freed now.
+static int give_up(struct wf_session *s, struct wf_err *err)
+{
+    int rc = explain(s, err);
+    s->lent_len = s->stash_at = 0;
+    wf_buf_free(&s->stash);
+    SSL *empty = SSL_new(SSL_get_SSL_CTX(s->ssl)); // SSL_clear() would keep the greeting
+    if (empty) {
+        SSL_free(s->ssl);
+        s->ssl = empty;
+    }
+    return rc;
+}
+
 int wf_session_handshake(struct wf_session *s, bool *done, struct wf_err *err)
 {
     *done = s->handshaken;
@@ -525,10 +562,10 @@ int wf_session_handshake(struct wf_session *s, bool *done, struct wf_err *err)
         return WF_OK;
     ERR_clear_error();
     int rc = SSL_do_handshake(s->ssl), why = SSL_get_error(s->ssl, rc);
-    if (why == SSL_ERROR_WANT_READ || why == SSL_ERROR_WANT_CLIENT_HELLO_CB)
+    if ((why == SSL_ERROR_WANT_READ || why == SSL_ERROR_WANT_CLIENT_HELLO_CB) && may_wait(s, why))
         return WF_OK;
     if (rc != 1)
-        return explain(s, err);
+        return give_up(s, err);
     s->handshaken = true;
     const unsigned char *name;
     unsigned len;

@@ -175,6 +175,26 @@ def greetings_full_of_names(cluster, node):
     return len(held), full
 
 
+@attack("tls_handshakes_failed", kib_per_connection=64)
+def long_greetings(cluster, node):
+    """Greetings of 128 KB that are only announced or never end, and whole ones of 60 KB."""
+    hello, held = client_hello(cluster)[9:], []
+    at = 34
+    for width in (1, 2, 1):
+        at += width + int.from_bytes(hello[at:at + width], "big")
+    endless = b"\1" + sized(bytes(131000), 3)
+    whole = b"\1" + sized(hello[:at] + sized(hello[at + 2:] + b"\x7a\x7a" + sized(bytes(60000))), 3)
+    for text in (endless[:4], endless[:-1], whole):
+        for _ in range(200):
+            held.append(tcp(node))
+            held[-1].sendall(b"".join(b"\x16\3\1" + sized(text[i:i + 16000]) for i in range(0, len(text), 16000)))
+    demand(held[-1].recv(1) != b"\x16", "a greeting of 60 KB was answered")
+    full = node.process.memory_kib()
+    for s in held:
+        s.close()
+    return len(held), full
+
+
 @attack("tls_handshakes_failed")
 def greeting_full_of_ciphers(cluster, node):
     hello = client_hello(cluster)[9:]

@@ -6,6 +6,7 @@
 #include <stdlib.h>
 #include <string.h>
 
+#include "base/limits.h"
 #include "testcert.h"
 #include "tls/revoked.h"
 
@@ -457,6 +458,28 @@ static void tls12_works_and_older_does_not(void **state)
     free_pair(&p);
 }
 
+static void few_split_greetings_are_waited_for(void **state)
+{
+    static const uint8_t announced[] = {22, 3, 1, 0, 4, 1, 1, 255, 255};
+    struct wf_session *all[WF_SPLIT_HELLOS_MAX + 1];
+    struct pair p = new_pair("node", "ca", NULL, "prod", "h2", NULL);
+    bool done;
+    (void)state;
+    for (int round = 0; round < 2; round++) {
+        for (int i = 0; i <= WF_SPLIT_HELLOS_MAX; i++) {
+            all[i] = wf_session_server(p.server_tls, alpns, 3);
+            wf_session_lend(all[i], announced, sizeof announced);
+            assert_int_equal(wf_session_handshake(all[i], &done, NULL),
+                             i < WF_SPLIT_HELLOS_MAX ? WF_OK : WF_RESOURCE_EXHAUSTED);
+        }
+        shake(&p, 1); // one record, in many packets
+        assert_true(p.server_done);
+        for (int i = 0; i <= WF_SPLIT_HELLOS_MAX; i++)
+            wf_session_free(all[i]);
+    }
+    free_pair(&p);
+}
+
 static void a_renegotiation_ends_it(void **state)
 {
     (void)state;
@@ -566,6 +589,7 @@ int main(void)
         cmocka_unit_test(resumption_keeps_the_identity),
         cmocka_unit_test(a_certificate_ends_by_the_clusters_time),
         cmocka_unit_test(tls12_works_and_older_does_not),
+        cmocka_unit_test(few_split_greetings_are_waited_for),
         cmocka_unit_test(a_renegotiation_ends_it),
         cmocka_unit_test(a_clients_further_certificates_are_not_kept),
         cmocka_unit_test(goodbye_is_told_from_a_cut),
