@@ -381,16 +381,23 @@ static void on_more(uv_idle_t *h)
     (void)h; // on_before() follows
 }
 
+void wf_api_turn_again(struct wf_api *api)
+{
+    if (!uv_is_closing((uv_handle_t *)&api->more))
+        uv_idle_start(&api->more, on_more);
+}
+
 // Runs at both ends of a loop turn: starts the calls whose turn has come, and sends their reads
 // together.
 static void go_on(struct wf_api *api)
 {
     bool done = serve(api, api->local);
     done = serve(api, api->turns) && done;
+    done = wf_exports_go_on(api) && done;
     if (wf_watches_go_on(api) && done)
         uv_idle_stop(&api->more);
     else
-        uv_idle_start(&api->more, on_more);
+        wf_api_turn_again(api);
     api->worked = 0;
     wf_reads_flush(api);
     wf_visits_go_on(api);
@@ -446,6 +453,8 @@ int wf_api_open(struct wf_api **out, const struct wf_api_options *opts, struct w
     api->o = *opts;
     api->review_at = INT64_MAX;
     wf_buf_init(&api->scratch, SCRATCH_MAX);
+    wf_line_init(&api->exports);
+    wf_line_lane_init(&api->export_lane, false);
     api->identities = wf_identities_new();
     api->refusals = wf_refusals_new();
     api->reads = wf_reads_new();

@@ -5,6 +5,7 @@
 
 #include "api/api.h"
 #include "base/buf.h"
+#include "base/line.h"
 #include "base/ratelimit.h"
 #include "http/routes.h"
 #include "rpc/call.h"
@@ -37,6 +38,9 @@ struct wf_api {
     struct wf_planning *planning; // schedule.c
     struct wf_ratelimit looks;    // second lookups of unknown callers in this second
 
+    struct wf_line exports; // those that may send; log.c
+    struct wf_line_lane export_lane;
+
     // Request ids for callers that send none: a random prefix of this process and a number.
     char id_prefix[40];
     uint64_t id_next;
@@ -62,6 +66,11 @@ void wf_api_fail(struct wf_api *api, struct wf_call *call, const struct wf_err *
 // Sends an ask through the port. If the port is full or ask is NULL (out of memory), the call fails,
 // the ask is freed, and the result is not WF_OK.
 int wf_api_ask(struct wf_api *api, struct wf_call *call, struct wf_ask *ask);
+
+// Keeps the loop from sleeping: something waits for the front's time only.
+void wf_api_turn_again(struct wf_api *api);
+// Goes on with the export whose turn it is. True if none waits any more.
+bool wf_exports_go_on(struct wf_api *api);
 
 // Puts an accepted call back into its caller's lane. It begins anew when its turn comes.
 void wf_api_put_back(struct wf_api *api, struct wf_call *call);

@@ -16,6 +16,8 @@ enum { EXPORT_RECORDS = 500, EXPORT_BYTES = 256 * 1024 };
 
 struct export
 {
+    struct wf_line_place place; // first, so that a place is its export
+    struct wf_call *call;
     struct wf_api *api;
     uint64_t seen;     // last seq sent
     uint64_t last_seq; // newest seq at the start, where the export ends
@@ -47,7 +49,6 @@ static bool put_record(void *ctx, uint64_t seq, const uint8_t *canonical, size_t
 
 static int fill_message(struct export *x, struct wf_err *err)
 {
-    wf_buf_reset(&x->message);
     x->n = 0;
     int rc = wf_state_events(x->api->reader, "", x->seen, EXPORT_RECORDS, put_record, x, err);
     if (rc == WF_OK && x->message.failed)
@@ -57,36 +58,50 @@ static int fill_message(struct export *x, struct wf_err *err)
     return rc == WF_OK ? wf_read_append_info(&x->message, &x->info.m, err) : rc;
 }
 
-// Sends messages until the client's window is full or the export is complete. A message that does
-// not fit is dropped and created again later, so that no memory is held meanwhile.
-static void export_more(struct wf_call *call, void *user)
+static void export_wait(struct wf_call *call, void *user)
 {
     struct export *x = user;
+    if (!x->place.lane && !wf_call_over(call))
+        wf_line_enter(&x->api->exports, &x->api->export_lane, &x->place);
+    wf_api_turn_again(x->api);
+}
+
+static void export_over(struct wf_call *call, void *user)
+{
+    struct export *x = user;
+    (void)call;
+    wf_line_leave(&x->api->exports, &x->place);
+}
+
+// Sends messages until the stream's queue is full or the export is complete. A message that does
+// not fit is dropped and made again later, so that no memory is held meanwhile.
+static void export_more(struct export *x)
+{
     struct wf_err err;
-    while (x->seen < x->last_seq) {
+    for (; x->seen < x->last_seq; x->seen = x->upto) {
         int rc = fill_message(x, &err);
         if (rc == WF_OK && x->n == 0)
             rc = wf_fail(&err, WF_DATA_LOSS, "the log ends at seq %llu, but began with %llu",
                          (unsigned long long)x->seen, (unsigned long long)x->last_seq);
-        if (rc != WF_OK) {
-            wf_api_fail(x->api, call, &err);
+        bool sent = rc == WF_OK && wf_call_send_packed(x->call, x->message.data, x->message.len);
+        wf_buf_free(&x->message);
+        if (rc != WF_OK)
+            wf_api_fail(x->api, x->call, &err);
+        if (!sent)
             return;
-        }
-        if (!wf_call_send_packed(call, x->message.data, x->message.len)) {
-            wf_buf_free(&x->message);
-            return;
-        }
-        x->seen = x->upto;
     }
-    wf_buf_free(&x->message); // the call lasts until the client has read all
-    wf_call_finish(call);
+    wf_call_finish(x->call);
 }
 
-static void export_free(void *user)
+bool wf_exports_go_on(struct wf_api *api)
 {
-    struct export *x = user;
-    wf_buf_free(&x->message);
-    free(x);
+    struct export *x = (struct export *)wf_line_next(&api->exports);
+    if (x) {
+        struct wf_call *call = wf_call_ref(x->call);
+        export_more(x);
+        wf_call_unref(call);
+    }
+    return api->exports.n == 0;
 }
 
 void wf_export_log(struct wf_api *api, struct wf_call *call, const struct wf_principal *who,
@@ -108,13 +123,14 @@ void wf_export_log(struct wf_api *api, struct wf_call *call, const struct wf_pri
         return;
     }
     x->api = api;
+    x->call = call;
     x->last_seq = end.seq;
     wf_read_info_keep(&x->info, info);
     x->seen = q->after_seq;
     wf_buf_init(&x->message, EXPORT_BYTES + 4 * WF_COMMAND_MAX);
-    wf_call_set_user(call, x, NULL, export_free);
-    wf_call_on_writable(call, export_more);
-    export_more(call, x);
+    wf_call_set_user(call, x, export_over, free);
+    wf_call_on_writable(call, export_wait);
+    export_wait(call, x);
 }
 
 // --- VerifyLog -----------------------------------------------------------------------------------

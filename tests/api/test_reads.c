@@ -31,8 +31,8 @@ static void note(struct world *w, const char *text)
     assert_int_equal(status, 200);
 }
 
-// A stream of Connect's with that request, after some turns.
-static struct wf_exchange *stream(struct world *w, const char *method, const char *json)
+// A stream of Connect's with that request.
+static struct wf_exchange *open_stream(struct world *w, const char *method, const char *json)
 {
     char path[128];
     uint8_t body[256] = {0};
@@ -43,6 +43,13 @@ static struct wf_exchange *stream(struct world *w, const char *method, const cha
     body[4] = (uint8_t)n;
     memcpy(body + 5, json, n);
     assert_true(fake_run(w->rpc, ex, body, n + 5));
+    return ex;
+}
+
+// The same after some turns.
+static struct wf_exchange *stream(struct world *w, const char *method, const char *json)
+{
+    struct wf_exchange *ex = open_stream(w, method, json);
     world_turn(w);
     return ex;
 }
@@ -199,6 +206,23 @@ static void a_watch_ends_when_its_node_is_out_of_touch(void **state)
     fake_close(ex, WF_OK);
 }
 
+static void exports_take_turns(void **state)
+{
+    enum { N = 20 };
+    struct world *w = *state;
+    struct wf_exchange *all[N];
+    for (int i = 0; i < N; i++)
+        all[i] = open_stream(w, LOG "ExportLog", "{\"read\":{\"stale\":true}}");
+    world_step(w);
+    assert_false(all[N - 1]->finished);
+    fake_close(all[N - 1], WF_CANCELLED);
+    for (int i = 0; i < N - 1; i++) {
+        wait_end(w, all[i]);
+        assert_says(all[i], "records");
+        fake_close(all[i], WF_OK);
+    }
+}
+
 static void nobody_waits_for_an_incident_that_is_not(void **state)
 {
     struct world *w = *state;
@@ -279,6 +303,7 @@ int main(void)
         cmocka_unit_test_setup_teardown(a_watch_from_now_on_says_since_when, make, end),
         cmocka_unit_test_setup_teardown(a_read_says_after_which_event_to_watch, make, end),
         cmocka_unit_test_setup_teardown(a_watch_ends_when_its_node_is_out_of_touch, make, end),
+        cmocka_unit_test_setup_teardown(exports_take_turns, make, end),
         cmocka_unit_test_setup_teardown(nobody_waits_for_an_incident_that_is_not, make, end),
         cmocka_unit_test_setup_teardown(who_has_seen_another_record_is_told, make, end),
     };
