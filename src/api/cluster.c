@@ -15,7 +15,7 @@
 
 typedef Wf__Member member;
 
-enum { WARNINGS_MAX = 12, WARNING_SIZE = WF_NODE_NAME_MAX + 100 };
+enum { WARNINGS_MAX = 13, WARNING_SIZE = WF_NODE_NAME_MAX + 100 };
 
 // The data that an ask to the node needs for its answer.
 struct question {
@@ -194,10 +194,35 @@ static unsigned warn_of_backups(const struct wf_node_status *s, const struct wf_
     return n;
 }
 
-// Lists warnings for people, the most important first. All texts are static except one, which is
-// written to text.
+// Names the member whose pager's key the fewest others have. False if all have the same.
+static bool warn_of_key(const struct wf_node_status *s, char text[WARNING_SIZE])
+{
+    const struct wf_member_status *told[WF_MEMBERS_MAX], *odd = NULL;
+    unsigned n = 0;
+    for (unsigned i = 0; i < s->n; i++)
+        if (*s->members[i].version)
+            told[n++] = &s->members[i];
+    for (unsigned i = 0, fewest = n; i < n; i++) {
+        unsigned same = 0;
+        for (unsigned j = 0; j < n; j++)
+            same += told[j]->pager_key == told[i]->pager_key;
+        same = same < n && !told[i]->pager_key ? 0 : same;
+        if (same < fewest) {
+            fewest = same;
+            odd = told[i];
+        }
+    }
+    if (odd)
+        snprintf(text, WARNING_SIZE,
+                 "%s has %s pager's key, and cannot page: give it the others' pager.key, and "
+                 "restart it",
+                 odd->member.name, odd->pager_key ? "another" : "no");
+    return odd != NULL;
+}
+
+// Lists warnings for people, the most important first. Those that name a member are written to text.
 static unsigned warn(const struct wf_api *api, const struct wf_node_status *s,
-                     char text[WARNING_SIZE], const char *out[WARNINGS_MAX])
+                     char text[2][WARNING_SIZE], const char *out[WARNINGS_MAX])
 {
     unsigned regions, in_touch, n = 0;
     unsigned total = voters(s, &in_touch), most = largest_region(s, &regions);
@@ -216,6 +241,8 @@ static unsigned warn(const struct wf_api *api, const struct wf_node_status *s,
         out[n++] = "a member is short of disk: make room on it before it is full";
     if (clock_off(s))
         out[n++] = "a member's clock is wrong: see to the time service of its machine";
+    if (warn_of_key(s, text[0]))
+        out[n++] = text[0];
     if (total > 1 && in_touch < total && in_touch > total / 2 && in_touch - 1 <= total / 2)
         out[n++] = "one more voter lost and there is no quorum";
     if (regions == 1)
@@ -236,7 +263,7 @@ static unsigned warn(const struct wf_api *api, const struct wf_node_status *s,
         out[n++] =
             "this node's \"advertise\" is not its address in the membership: correct it in the "
             "configuration, or with watchfire cluster set-address";
-    n += warn_of_backups(s, api->o.backups, text, out + n);
+    n += warn_of_backups(s, api->o.backups, text[1], out + n);
     if (s->change_pending)
         out[n++] = "a change of members is under way";
     WF_ASSERT(n <= WARNINGS_MAX);
@@ -321,7 +348,7 @@ static void on_status(struct wf_ask *ask)
         struct shown members[WF_MEMBERS_MAX];
         member *pointers[WF_MEMBERS_MAX];
         const char *warnings[WARNINGS_MAX];
-        char text[WARNING_SIZE];
+        char text[2][WARNING_SIZE];
         char id[33], origin[33], digest[WF_HASH_HEX_SIZE];
         struct parts parts;
         for (unsigned i = 0; i < s->n; i++) {

@@ -6,8 +6,9 @@
 #include "watchfire/v1/cluster.pb-c.h"
 #include "watchfire/v1/log.pb-c.h"
 
-#define MEMBER_ARG ARG("NAME", "name", STRING, "the member")
-#define MEMBER_IS  "{member.name} ({member.region}) is now a {member.role}"
+#define KNEW_SECRETS "watchfire provider list   # then change their secrets, and pager.key"
+#define MEMBER_ARG   ARG("NAME", "name", STRING, "the member")
+#define MEMBER_IS    "{member.name} ({member.region}) is now a {member.role}"
 
 static const struct wf_cli_command commands[] = {
     {.noun = "log",
@@ -98,7 +99,8 @@ static const struct wf_cli_command commands[] = {
      .done = "{NAME} is no member any more",
      .next = "watchfire cluster status\n"
              "watchfire init --ca DIR --remove-node {NAME}   # where the CA is\n"
-             "watchfire cluster revoke --node {NAME}   # if the machine left your hands"},
+             "watchfire cluster revoke --node {NAME}   # if the machine left your "
+             "hands\n" KNEW_SECRETS},
     {.noun = "cluster",
      .verb = "set-address",
      .summary = "Say where a member is that has moved and is not found",
@@ -132,7 +134,8 @@ static const struct wf_cli_command commands[] = {
      .traits = WF_CLI_CONFIRM,
      .warning = "{NEW} will take the place of {OLD}, which will leave the cluster",
      .done = "{NEW} has taken the place of {OLD}",
-     .next = "watchfire cluster revoke --node {OLD}   # if the machine left your hands",
+     .next =
+         "watchfire cluster revoke --node {OLD}   # if the machine left your hands\n" KNEW_SECRETS,
      .run = wf_cli_run_replace},
     {.noun = "cluster",
      .verb = "demote",

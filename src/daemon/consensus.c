@@ -131,6 +131,7 @@ static void look_at_backups(struct wf_consensus *c)
     if (c->o.backups && wf_backup_feed_is_slow(c->o.backups, wf_clock_mono_ns()))
         wf_log(WF_LOG_WARN,
                "a backup is under way for a minute: does its folder or program answer?", NULL);
+    wf_node_set_pager_key(c->standing.node, c->o.pager_key);
     wf_node_set_backup_age(c->standing.node,
                            c->o.backups ? wf_backup_feed_age(c->o.backups) : WF_NO_BACKUP);
 }

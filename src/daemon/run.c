@@ -270,6 +270,7 @@ static int open_consensus(struct run *r, struct wf_err *err)
                                      .revoked = r->revoked,
                                      .metrics = r->metrics,
                                      .backups = r->backup ? wf_backup_feed_of(r->backup) : NULL,
+                                     .pager_key = wf_pager_key_number(r->pager_key),
                                      .log_dir = r->dir.path,
                                      .image_dir = r->dir.images,
                                      .state_dir = r->dir.state,

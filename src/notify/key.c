@@ -62,6 +62,11 @@ int wf_pager_key_load(struct wf_pager_key *k, const char *path, struct wf_err *e
     return rc;
 }
 
+uint32_t wf_pager_key_number(const struct wf_pager_key *k)
+{
+    return k ? (uint32_t)strtoul(k->fingerprint, NULL, 16) : 0;
+}
+
 // Encrypts or decrypts text in its place. The tag covers the provider's name.
 static bool cipher(const struct wf_pager_key *k, bool seal, const char *provider,
                    uint8_t head[HEAD], uint8_t *text, size_t len)

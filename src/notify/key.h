@@ -22,6 +22,8 @@ struct wf_pager_key {
 void wf_pager_key_init(struct wf_pager_key *k, const uint8_t random[WF_HASH_SIZE]);
 // Reads a file of 64 hexadecimal digits. One that everybody can read is refused.
 int wf_pager_key_load(struct wf_pager_key *k, const char *path, struct wf_err *err);
+// Returns the fingerprint as a number; 0 for NULL.
+uint32_t wf_pager_key_number(const struct wf_pager_key *k);
 
 // Seals a secret of 1 to WF_SECRET_MAX bytes for the provider of that name. The same input gives
 // the same bytes, so a retry is the same command. Returns their number; 0: out of memory.

@@ -401,7 +401,7 @@ struct wf_sender *wf_sender_new(const struct wf_sender_options *opts)
     wf_arena_init_sure(&o->arena);
     wf_reports_init(&o->reports, opts->port, opts->node, opts->metrics);
     wf_outbox_metrics_init(&o->metric, opts->metrics, NULL);
-    wf_metric_set(o->metric.key, opts->key ? (double)strtoul(opts->key->fingerprint, NULL, 16) : 0);
+    wf_metric_set(o->metric.key, wf_pager_key_number(opts->key));
     return o;
 }
 

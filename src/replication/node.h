@@ -49,6 +49,7 @@ struct wf_member_status {
     int image_percent;
     bool disk_low;                    // the member last said that it is short of disk
     uint32_t backup_age_s;            // age of the member's backup, see wf_node_set_backup_age()
+    uint32_t pager_key;               // see wf_node_set_pager_key()
     char version[WF_VERSION_MAX + 1]; // version of the member's program; "": not known
     int64_t clock_ahead_ms; // how far its clock is ahead of the cluster's time; 0 also if not known
     bool clock_known;
@@ -152,6 +153,8 @@ void wf_node_set_disk_low(struct wf_node *node, bool low);
 // members.
 #define WF_NO_BACKUP UINT32_MAX
 void wf_node_set_backup_age(struct wf_node *node, uint32_t seconds);
+// The same for the fingerprint of the pager's key; 0: the node has none.
+void wf_node_set_pager_key(struct wf_node *node, uint32_t fingerprint);
 
 // The outcome of a linearizable read. This node has applied the index that cb gets, and every write
 // that any node acknowledged before the read was requested is at or below that index. All reads of

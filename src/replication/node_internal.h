@@ -53,6 +53,7 @@ struct wf_node {
     bool disk_low;         // it is short of disk
     bool refusing;         // it leads and refuses new writes
     uint32_t backup_age_s; // age of its backup
+    uint32_t pager_key;    // its fingerprint
     bool changed;          // on_change must be called
     unsigned jobs_pending; // work on the pool that must end before the node may
 

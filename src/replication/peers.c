@@ -333,6 +333,7 @@ static void tell_status(struct wf_node *n, const struct peer *only)
     m.status.vouches = roll_vouches(n);
     m.status.disk_low = n->disk_low;
     m.status.backup_age_s = n->backup_age_s;
+    m.status.pager_key = n->pager_key;
     strcpy(m.status.version, WF_VERSION);
     n->fsm.digest(n->fsm.ctx, m.status.digest);
     if (mark) {

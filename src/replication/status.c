@@ -63,6 +63,7 @@ static void member_status(const struct wf_node *n, const struct raft_server *s,
         out->applied = apply_index(n);
         out->match_index = wf_raft_stored(node_raft(n));
         out->backup_age_s = n->backup_age_s;
+        out->pager_key = n->pager_key;
         strcpy(out->version, WF_VERSION);
         return;
     }
@@ -73,6 +74,7 @@ static void member_status(const struct wf_node *n, const struct raft_server *s,
         if (p->has_status) {
             out->applied = p->status.applied;
             out->backup_age_s = p->status.backup_age_s;
+            out->pager_key = p->status.pager_key;
             strcpy(out->version, p->status.version);
         }
     }
@@ -140,4 +142,9 @@ void wf_node_status(const struct wf_node *n, struct wf_node_status *out)
 void wf_node_set_backup_age(struct wf_node *n, uint32_t seconds)
 {
     n->backup_age_s = seconds;
+}
+
+void wf_node_set_pager_key(struct wf_node *n, uint32_t fingerprint)
+{
+    n->pager_key = fingerprint;
 }

@@ -113,6 +113,7 @@ static void put_status(struct wf_buf *b, const struct wf_msg_status *m)
     wf_buf_put_u8(b, m->vouches);
     wf_buf_put_u8(b, m->disk_low);
     wf_buf_put_u32(b, m->backup_age_s);
+    wf_buf_put_u32(b, m->pager_key);
     put_string(b, m->version, sizeof m->version);
     put_three(b, (uint64_t)m->clock.time, m->clock.stamp, m->clock.echo);
     wf_buf_put_u64(b, m->clock.held_ms);
@@ -366,6 +367,7 @@ static void get_cluster_status(struct wf_reader *r, struct wf_msg_status *m)
     m->vouches = get_bool(r);
     m->disk_low = get_bool(r);
     m->backup_age_s = wf_get_u32(r);
+    m->pager_key = wf_get_u32(r);
     get_string(r, m->version, sizeof m->version);
     for (const char *p = m->version; *p; p++)
         if (*p <= ' ' || *p > '~') // people and programs read the version

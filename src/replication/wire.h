@@ -154,6 +154,7 @@ struct wf_msg_status {
     bool vouches;                     // the sender has its roll from its own log, not from others
     bool disk_low;                    // the sender is short of disk (WF_DISK_LOW)
     uint32_t backup_age_s;            // see wf_node_set_backup_age()
+    uint32_t pager_key;               // see wf_node_set_pager_key()
     char version[WF_VERSION_MAX + 1]; // version of the sender's program
     struct wf_msg_clock clock;
 };

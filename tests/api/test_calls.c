@@ -469,6 +469,22 @@ static void the_status_says_whose_backups_fail(void **state)
     w->status = NULL;
 }
 
+static void the_status_says_whose_pagers_key_differs(void **state)
+{
+    static const char method[] = "ClusterService/GetClusterStatus";
+    struct world *w = *state;
+    struct wf_node_status s = three_voters();
+    w->status = &s;
+    s.members[0].pager_key = s.members[1].pager_key = 7;
+    *s.members[0].version = *s.members[1].version = '1'; // the third has not told yet
+    assert_null(strstr(world_text(w, method, NULL, "{}", NULL), "pager"));
+    *s.members[2].version = '1';
+    assert_has(world_text(w, method, NULL, "{}", NULL), "syd-1 has no pager's key");
+    s.members[1].pager_key = s.members[2].pager_key = 8;
+    assert_has(world_text(w, method, NULL, "{}", NULL), "fra-1 has another pager's key");
+    w->status = NULL;
+}
+
 static void the_status_says_whose_disk_is_short_of_room(void **state)
 {
     struct world *w = *state;
@@ -637,6 +653,7 @@ int main(void)
         TEST(a_member_needs_an_address_to_dial),
         TEST(a_name_that_is_none_is_refused_and_not_cut),
         TEST(the_status_says_whose_backups_fail),
+        TEST(the_status_says_whose_pagers_key_differs),
         TEST(the_status_says_whose_disk_is_short_of_room),
         TEST(a_full_node_says_so_at_once),
         TEST(who_am_i),

@@ -60,7 +60,7 @@ def members(index, servers, revoked_at=0, revoked=b""):
 def status(members=0, revoked=0):
     """The indexes of the membership and of the revoked certificates that the node vouches for."""
     return (struct.pack("<B", STATUS) + bytes(4 * 8 + 32 + 8 + 32 + 1 + 4) +
-            struct.pack("<QQB", members, revoked, members > 0) + bytes(1 + 4) + data(b"") + bytes(4 * 8))
+            struct.pack("<QQB", members, revoked, members > 0) + bytes(1 + 4 + 4) + data(b"") + bytes(4 * 8))
 
 
 def forward(seq, command):

@@ -67,6 +67,7 @@ static void fill_status(struct wf_msg_status *m)
                                 .vouches = true,
                                 .disk_low = true,
                                 .backup_age_s = 8,
+                                .pager_key = 9,
                                 .version = "0.1.0",
                                 .clock = {1700000000000, 5000, 4000, 30}};
     memset(m->digest, 7, sizeof m->digest);
