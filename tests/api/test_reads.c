@@ -206,6 +206,20 @@ static void a_watch_ends_when_its_node_is_out_of_touch(void **state)
     fake_close(ex, WF_OK);
 }
 
+static void a_token_ends_by_the_clusters_time_where_the_clock_is_behind(void **state)
+{
+    struct world *w = *state;
+    char secret[64], id[32];
+    int status;
+    for (int64_t days = 89; days <= 91; days += 2) {
+        world_token(w, "ROLE_VIEWER", secret, id); // for 90 days
+        w->hub.board.time_base =
+            wf_clock_unix_ms() - (int64_t)(wf_clock_mono_ns() / 1000000) + days * 86400000;
+        world_text(w, LOG "ListEvents", secret, "{}", &status);
+        assert_int_equal(status, days < 90 ? 200 : 401);
+    }
+}
+
 static void exports_take_turns(void **state)
 {
     enum { N = 20 };
@@ -304,6 +318,8 @@ int main(void)
         cmocka_unit_test_setup_teardown(a_read_says_after_which_event_to_watch, make, end),
         cmocka_unit_test_setup_teardown(a_watch_ends_when_its_node_is_out_of_touch, make, end),
         cmocka_unit_test_setup_teardown(exports_take_turns, make, end),
+        cmocka_unit_test_setup_teardown(a_token_ends_by_the_clusters_time_where_the_clock_is_behind,
+                                        make, end),
         cmocka_unit_test_setup_teardown(nobody_waits_for_an_incident_that_is_not, make, end),
         cmocka_unit_test_setup_teardown(who_has_seen_another_record_is_told, make, end),
     };

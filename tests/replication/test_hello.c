@@ -119,6 +119,9 @@ static void each_rule_names_itself(void **state)
     REFUSED(h.cluster_id[3] = 0, "OTHER_CLUSTER");
     REFUSED(h.incarnation = 1, "OLD_INCARNATION");
     REFUSED(h.origin[0] = 1, "OTHER_ORIGIN");
+    // An old founder meets a restored node: the advice is not to replace that one.
+    REFUSED((h.origin[0] = 1, h.disk_id[0] ^= 1, h.incarnation = 3), "OTHER_ORIGIN");
+    assert_null(strstr(err.msg, "cluster re"));
     REFUSED(h.incarnation = 3, "NEWER_INCARNATION");
     REFUSED(h.to_id = 9, "NOT_FOR_US");
     REFUSED(h.node_id = 0, "WRONG_ID");
