@@ -24,6 +24,7 @@ struct wf_api {
     struct wf_turns *local;           // the same for calls that this node answers by itself
     wf_mono_ns worked;                // on calls that came in during this turn of the loop
     struct wf_buf scratch;            // for one packed message at a time
+    struct wf_ratelimit calendars;    // bytes of feeds
     uint64_t certified;               // see wf_api_certified()
     struct wf_rpc_server *rpc;        // the server of the calls
     struct wf_routes pages;           // pages.c

@@ -3,7 +3,9 @@
 #include <stdio.h>
 
 #include "api/authorize.h"
+#include "api/calendar.h"
 #include "api/callbacks.h"
+#include "api/chat.h"
 #include "api/context.h"
 #include "api/intake.h"
 #include "api/link.h"
@@ -95,6 +97,8 @@ static const struct wf_http_route rows[] = {
     {"GET", "/a/*", 0, 0, wf_link_visit, NULL},
     {"POST", "/a/*", 0, WF_FORM_BYTES_MAX, wf_link_visit, NULL},
     {"POST", "/a/*/ack", 0, WF_FORM_BYTES_MAX, wf_link_visit, "ack"},
+    {"POST", "/chat/button", 0, WF_BUTTON_BYTES_MAX, wf_on_chat_button, NULL},
+    {"GET", "/calendar/*", 0, 0, wf_on_calendar, NULL},
     {"POST", "/twilio/status/*/*", 0, WF_FORM_BYTES_MAX, wf_on_twilio_status, NULL},
     {"POST", "/twilio/key/*", 0, WF_FORM_BYTES_MAX, wf_on_twilio_key, NULL},
     {"POST", "/twilio/sms/*", 0, WF_FORM_BYTES_MAX, wf_on_twilio_sms, NULL},

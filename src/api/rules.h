@@ -75,6 +75,7 @@ void wf_get_shifts(struct wf_api *api, struct wf_call *call, const struct wf_pri
 // pager.c
 void wf_create_routing_key(struct wf_api *api, struct wf_call *call,
                            const struct wf_principal *who);
+void wf_create_calendar(struct wf_api *api, struct wf_call *call, const struct wf_principal *who);
 void wf_create_contact(struct wf_api *api, struct wf_call *call, const struct wf_principal *who);
 // backup.c
 void wf_backup(struct wf_api *api, struct wf_call *call, const struct wf_principal *who);

@@ -200,6 +200,24 @@
 // A step counts as late after this time, in which a new leader is elected also on slow lines.
 #define WF_LATE_MS 10000
 
+// --- chat, notices and calendars (state/, api/) -------------------------------------------------
+#define WF_CHAT_PAUSE_MS 1000 // between two messages to a channel: Slack allows no more
+// Pages that wait for a channel, and other lines. More are only counted: nobody reads a storm.
+#define WF_CHAT_PAGES_MAX        10
+#define WF_CHAT_LINES_MAX        200
+#define WF_INCIDENT_CHANNELS_MAX 16          // more incidents at once are one incident
+#define WF_BUTTON_BYTES_MAX      (64 * 1024) // Slack sends the whole message back, escaped twice
+// Notices, and synthetic pages, to one contact in an hour. They cost money, and others cause them.
+#define WF_NOTICES_HOURLY 20
+#define WF_TEST_AHEAD_MS  (7LL * 24 * 3600 * 1000) // a later test is forgotten when it rings
+#define WF_CALENDARS_MAX  20                       // feeds of one user: one for each schedule
+// Schedules in a person's feed, and days that a feed looks back: the front thread writes it.
+#define WF_CALENDAR_SCHEDULES 20
+#define WF_CALENDAR_PAST_DAYS 14
+// Bytes of feeds that a node writes at once, and in a second. Calendars ask some times a day.
+#define WF_CALENDAR_BURST (4 * 1024 * 1024)
+#define WF_CALENDAR_RATE  (512 * 1024)
+
 // --- sending pages (notify/) --------------------------------------------------------------------
 #define WF_SMS_SEPTETS 160 // one SMS: the parts of a longer one arrive late, or not all
 // A request ends so long before its attempt, so that its outcome is committed in time.
@@ -213,6 +231,8 @@
 // An answer of a provider. Those that we read repeat the message, which has 4 KiB.
 #define WF_PROVIDER_ANSWER_MAX (64 * 1024)
 #define WF_RECEIPT_POLL_MS     5000 // Pushover allows no more
+// The other nodes ask, too, since the sender may be dead: before a policy takes its next step.
+#define WF_RECEIPT_DEPUTY_MS 20000
 // Seconds until a message without a receipt has failed. An SMS takes seconds, a call rings for one
 // minute, and Pushover rings each minute.
 #define WF_SMS_RECEIPT_S      90

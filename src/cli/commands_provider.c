@@ -16,6 +16,14 @@
         FLAG("region", 0, "provider.regions", LIST, "nodes of these regions send first"),          \
         FLAG("rank", 0, "provider.rank", NUMBER, "the least of a channel is tried first (0)"),     \
         FLAG("one-way", 0, "provider.one_way", BOOL, "replies do not come back"),                  \
+        CLEARABLE_FLAG("chat", "provider.chat_channel", STRING, "none",                            \
+                       "the chat channel for every page and announcement"),                        \
+        CLEARABLE_FLAG("incident-chat", "provider.incident_channels", LIST, "none",                \
+                       "chat channels, of which each open incident gets one"),                     \
+        CLEARABLE_FLAG("test-schedule", "provider.test_schedule", STRING, "none",                  \
+                       "who comes on call in it gets a synthetic page"),                           \
+        CLEARABLE_FLAG("test-service", "provider.test_service", STRING, "none",                    \
+                       "gets an alert when that page fails"),                                      \
         FLAG("display", 'd', "provider.display_name", STRING, "its name for people")
 
 static const struct wf_cli_command commands[] = {
@@ -26,7 +34,8 @@ static const struct wf_cli_command commands[] = {
      PROVIDER_CALL("ListProviders"),
      .params = PARAMS(PAGE_FLAGS),
      .view = "providers",
-     .id = "providers.name"},
+     .id = "providers.name",
+     .run = wf_cli_run_providers},
     {.noun = "provider",
      .verb = "show",
      .alias = "get",
@@ -34,7 +43,8 @@ static const struct wf_cli_command commands[] = {
      PROVIDER_CALL("GetProvider"),
      .params = PARAMS(ARG("PROVIDER", "name", STRING, "its name"), STALE_FLAG),
      .view = "provider",
-     .id = "provider.name"},
+     .id = "provider.name",
+     .run = wf_cli_run_providers},
     {.noun = "provider",
      .verb = "create",
      .alias = "new add",
@@ -100,6 +110,13 @@ const struct wf_cli_part wf_cli_provider = {
     .nouns = NOUNS({"provider", NULL, "Providers: the accounts that carry pages"}),
     .commands = commands,
     .tables = TABLES(
+        {&wf__provider_condition__descriptor,
+         COLUMNS(TEXT("NAME", "provider"), TEXT("FAILING", "failing"),
+                 {.header = "LAST SUCCESS",
+                  .path = "succeeded_at",
+                  .time = WF_TIME_RELATIVE,
+                  .empty = "never"},
+                 AGO("LAST FAILURE", "failed_at"), TEXT("WHY", "failure"))},
         {&wf__provider__descriptor,
          COLUMNS(TEXT("NAME", "name"), TEXT("CHANNEL", "channel"), NUMBER("RANK", "rank"),
                  TEXT("REGIONS", "regions"), TEXT("DISABLED", "disabled"),

@@ -18,6 +18,12 @@
         FLAG("starts", 0, of ".hours.starts", STRING, "only from that time of day on: 22:00"),     \
         FLAG("ends", 0, of ".hours.ends", STRING, "until that one: 06:00"),                        \
         FLAG("day", 0, of ".hours.weekdays", LIST, "on these days: monday,tuesday")
+#define NOTICE_FLAGS                                                                               \
+    FLAG("notices", 0, "schedule.notices", BOOL, "tell people when they come on call, and go"),    \
+        CLEARABLE_FLAG("chat", "schedule.chat_channel", STRING, "none",                            \
+                       "the chat channel that is told who is on call"),                            \
+        CLEARABLE_FLAG("chat-group", "schedule.chat_group", STRING, "none",                        \
+                       "id of the group in Slack that has those on call")
 #define DISPLAY_FLAG FLAG("display", 'd', "schedule.display_name", STRING, "its name for people")
 
 static const struct wf_cli_command commands[] = {
@@ -56,7 +62,7 @@ static const struct wf_cli_command commands[] = {
                 NEED_FLAG("zone", 'z', "schedule.time_zone", STRING, "\"Europe/Prague\""),
                 NEED_FLAG("user", 'u', "schedule.layers.users", LIST, "who takes turns, in order"),
                 FLAG("manager", 'm', "schedule.manager", STRING, "who answers for it (you)"),
-                LAYER_FLAGS("schedule.layers", NEED_FLAG), DISPLAY_FLAG),
+                LAYER_FLAGS("schedule.layers", NEED_FLAG), DISPLAY_FLAG, NOTICE_FLAGS),
      .view = "schedule",
      .id = "schedule.name",
      .done = "{schedule.name} is there; {schedule.manager} manages it",
@@ -71,7 +77,8 @@ static const struct wf_cli_command commands[] = {
                       FLAG("zone", 'z', "schedule.time_zone", STRING, "\"Europe/Prague\""),
                       FLAG("user", 'u', "schedule.layers.users", LIST, "all who take turns"),
                       FLAG("manager", 'm', "schedule.manager", STRING, "who answers for it"),
-                      LAYER_FLAGS("schedule.layers", FLAG), DISPLAY_FLAG),
+                      LAYER_FLAGS("schedule.layers", FLAG), DISPLAY_FLAG, NOTICE_FLAGS,
+                      OFF_FLAG("no-notices", "schedule.notices", "do not tell them")),
      .view = "schedule",
      .id = "schedule.name",
      .done = "Updated {schedule.name}",

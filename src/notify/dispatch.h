@@ -12,7 +12,8 @@ enum { WF_DISPATCH_LIST = 8 };
 struct wf_dispatch {
     enum wf_dispatch_kind kind;
     const char *url, *user, *password;
-    const char *body; // HTTP without one is a GET
+    const char *body;   // HTTP without one is a GET
+    const char *method; // in place of POST
     const char *headers[WF_DISPATCH_LIST];
     const char *from, *to;                                      // of a mail
     const char *argv[WF_DISPATCH_LIST], *env[WF_DISPATCH_LIST]; // of a program

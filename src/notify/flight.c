@@ -54,7 +54,7 @@ static bool init_http(struct wf_flight *f, const struct wf_dispatch *e)
            SET(USERAGENT, "Watchfire/" WF_VERSION) && SET(HTTPHEADER, f->list) &&
            SET(WRITEFUNCTION, on_answer) && SET(WRITEDATA, f) &&
            SET(PREREQFUNCTION, on_connected) && SET(PREREQDATA, f) &&
-           (!e->body || SET(COPYPOSTFIELDS, e->body));
+           SET(CUSTOMREQUEST, e->method) && (!e->body || SET(COPYPOSTFIELDS, e->body));
 }
 
 static size_t on_mail(char *out, size_t size, size_t n, void *flight)

@@ -91,6 +91,43 @@ static void add(struct wf_arena *a, const char **text, const char *name, const c
         *text = wf_arena_printf(a, "%s%s%s: %s", *text, **text ? "\n" : "", name, line(a, value));
 }
 
+// An alert for all who read a chat channel. It has no link, since that would act in a person's name.
+static struct wf_wording card(struct wf_arena *a, const Wf__Delivery *d)
+{
+    enum { NAMES_SHOWN = 20 };
+    const Wf__Alert *al = d->alert;
+    const char *people = "",
+               *what = by_hand(d)
+                           ? wf_arena_printf(a, "%s %s calls%s%s: %s", al->id, al->signal->source,
+                                             *al->incident_id ? " to " : "", al->incident_id,
+                                             al->signal->summary)
+                           : headline(a, d);
+    struct wf_wording w = {
+        .text = "", .link = "", .repeat = is_repeat(d->page) && !*d->page->post->message};
+    w.title = line(a, wf_arena_printf(a, "%s%s", w.repeat ? "(may be a repeat) " : "", what));
+    if (al->state == WF__ALERT_STATE__RESOLVED)
+        add(a, &w.text, "Resolved by", al->resolved_by);
+    else if (al->state == WF__ALERT_STATE__ACKNOWLEDGED)
+        add(a, &w.text, by_hand(d) ? "Coming" : "Acknowledged by", al->acknowledged_by);
+    else
+        add(a, &w.text, "Not acknowledged", wf_arena_printf(a, "watchfire ack %s", al->id));
+    for (size_t i = 0; i < al->n_people && i <= NAMES_SHOWN; i++)
+        if (al->people[i]->paged_at)
+            people = wf_arena_printf(a, "%s%s%s%s", people, *people ? ", " : "",
+                                     i < NAMES_SHOWN ? al->people[i]->user : "...",
+                                     al->people[i]->unreachable ? " (cannot be reached)" : "");
+    add(a, &w.text, "Paged", *people ? people : "nobody");
+    if (!by_hand(d))
+        add(a, &w.text, "Runbook", runbook(d));
+    add(a, &w.text, by_hand(d) ? "Join" : "Look at", al->signal->url);
+    return w;
+}
+
+bool wf_message_is_card(const Wf__Delivery *d)
+{
+    return d->page->post && d->page->post->card && d->alert && d->alert->signal;
+}
+
 struct wf_wording wf_message_words(struct wf_arena *a, const Wf__Delivery *d, const char *link)
 {
     struct wf_wording w = {.title = title(a, d),
@@ -99,7 +136,7 @@ struct wf_wording wf_message_words(struct wf_arena *a, const Wf__Delivery *d, co
                            .urgent = d->page->kind == WF__PAGE_KIND__TEST,
                            .repeat = is_repeat(d->page)};
     if (!is_alert(d))
-        return w;
+        return wf_message_is_card(d) ? card(a, d) : w;
     w.link = link;
     w.urgent = d->alert->urgency != WF__URGENCY__LOW;
     w.button = by_hand(d) ? "Coming" : "Acknowledge";

@@ -20,6 +20,8 @@ struct wf_wording {
 
 // link is the page's, or "". Requires d->page.
 struct wf_wording wf_message_words(struct wf_arena *a, const Wf__Delivery *d, const char *link);
+// True if the page shows an alert in a chat channel.
+bool wf_message_is_card(const Wf__Delivery *d);
 // Returns one SMS in the GSM alphabet, with link and reply codes where the country allows them.
 const char *wf_message_sms(struct wf_arena *a, const Wf__Delivery *d, const char *link);
 // Returns what a call says. keys is true if the keys that the person presses reach us.

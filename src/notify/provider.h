@@ -29,7 +29,8 @@ struct wf_fate {
     char detail[201];
     char receipt[WF_ACCOUNT_MAX + 1];
     unsigned receipt_seconds;
-    bool acknowledged; // in the provider's app
+    char message[WF_ACCOUNT_MAX + 1]; // its id in a chat
+    bool acknowledged;                // in the provider's app
 };
 
 // All results must be zero before a call.

@@ -6,38 +6,153 @@
 #include "pager/signal.h"
 
 #define GAP "\u200b" // a space without width
+#define ALL "@all:"
 
+static bool is_slack(const struct wf_letter *l)
+{
+    return l->delivery->page->channel == WF__CHANNEL__SLACK;
+}
+
+static const char *escape(const struct wf_letter *l, const char *s)
+{
+    static const char *const by[] = {"\\\\", "\\`", "\\*", "\\[", "\\]", "\\|", ("@" GAP), "‹"};
+    return is_slack(l) ? wf_letter_xml(l, s) : wf_letter_escape(l, s, "\\`*[]|@<", by);
+}
+
+// Only an incident's announcement line begins with a mention. A card has the rest in its attachment.
+static const char *text_of(const struct wf_letter *l)
+{
+    const char *s = l->delivery->page->post ? l->words.title : wf_letter_text(l);
+    if (!l->delivery->page->post || strncmp(s, ALL, strlen(ALL)) != 0)
+        return escape(l, s);
+    return wf_arena_printf(l->arena, "%s%s", is_slack(l) ? "<!channel>:" : ALL,
+                           escape(l, s + strlen(ALL)));
+}
+
+// intake/button.h reads what comes back.
+static json_t *button(const struct wf_letter *l, const char *word, const char *label)
+{
+    if (is_slack(l))
+        return json_pack("{ss ss ss ss}", "type", "button", "name", word, "text", label, "value",
+                         l->token);
+    return json_pack("{ss ss ss s{ss+ s{ss ss}}}", "type", "button", "id", word, "name", label,
+                     "integration", "url", l->public_url, "/chat/button", "context", "name", word,
+                     "value", l->token);
+}
+
+// Returns the coloured part of a card, or NULL. heard: we could believe its buttons.
+static json_t *attachments(const struct wf_letter *l, bool heard)
+{
+    if (!wf_message_is_card(l->delivery))
+        return NULL;
+    const Wf__Alert *a = l->delivery->alert;
+    bool over = a->state == WF__ALERT_STATE__RESOLVED, call = !*a->service;
+    bool taken = a->state == WF__ALERT_STATE__ACKNOWLEDGED;
+    json_t *actions = json_array();
+    heard = heard && l->token && !l->provider->one_way && !over;
+    if (heard && (call || !taken))
+        json_array_append_new(actions, button(l, "ack", call ? "Coming" : "Acknowledge"));
+    if (heard && !call)
+        json_array_append_new(actions, button(l, "resolve", "Resolve"));
+    return json_pack("[{ss ss ss ss so}]", "color",
+                     over    ? "#2e8540"
+                     : taken ? "#e6a100"
+                             : "#d0312d",
+                     "fallback", a->id, "callback_id", "alert", "text", escape(l, l->words.text),
+                     "actions", actions);
+}
+
+// Returns the id of the message that the page edits or answers, or NULL.
+static char *earlier(const struct wf_letter *l)
+{
+    const Wf__ChatPost *post = l->delivery->page->post;
+    return post && *post->message ? wf_arena_text(l->arena, post->message) : NULL;
+}
+
+// A secret's second word is the signing secret. A message's id is "CHANNEL TS".
 static void slack_send(const struct wf_letter *l, struct wf_dispatch *e, struct wf_fate *f)
 {
-    if (!wf_provider_has(l->secret, "secret", f))
+    const Wf__Delivery *d = l->delivery;
+    const char *secret = wf_arena_copy(l->arena, l->secret, strcspn(l->secret, " "));
+    bool hook = wf_is_web_url(secret), group = d->page->post && d->page->post->group;
+    char *ts = hook ? NULL : earlier(l);
+    const char *channel = ts ? strsep(&ts, " ") : d->address;
+    bool edits = ts && d->page->post->card;
+    if (!wf_provider_has(secret, "secret", f))
         return;
-    e->url = l->secret;
-    if (!wf_is_web_url(l->secret)) {
-        e->url = wf_letter_url(l, "https://slack.com", "/api/chat.postMessage");
-        wf_dispatch_header(l, e, "Authorization: Bearer", l->secret);
+    e->url = secret;
+    if (!hook) {
+        e->url = wf_letter_url(l, "https://slack.com",
+                               group   ? "/api/usergroups.users.update"
+                               : edits ? "/api/chat.update"
+                                       : "/api/chat.postMessage");
+        wf_dispatch_header(l, e, "Authorization: Bearer", secret);
     }
-    json_t *body = json_pack("{ss ss sb sb sb}", "channel", l->delivery->address, "text",
-                             wf_letter_xml(l, wf_letter_text(l)), "mrkdwn", false, "unfurl_links",
-                             false, "unfurl_media", false);
-    wf_dispatch_json(l, e, body, f);
+    if (group && (hook || !*d->members))
+        wf_fate_set(f, WF__OUTCOME__REFUSED, "%s",
+                    hook ? "a group needs a bot token" : "nobody on call has a contact in Slack");
+    else if (group)
+        wf_dispatch_json(l, e, json_pack("{ss ss}", "usergroup", channel, "users", d->members), f);
+    else
+        wf_dispatch_json(l, e,
+                         json_pack("{ss ss ss sb sb sb ss* so*}", "channel", channel, "text",
+                                   text_of(l), "parse", "none", "mrkdwn", *text_of(l) == '<',
+                                   "unfurl_links", false, "unfurl_media", false,
+                                   edits ? "ts" : "thread_ts", ts, "attachments",
+                                   attachments(l, strchr(l->secret, ' ') != NULL)),
+                         f);
 }
 
 static void mattermost_send(const struct wf_letter *l, struct wf_dispatch *e, struct wf_fate *f)
 {
-    static const char *const by[] = {"\\\\", "\\`", "\\*", "\\[", "\\]", "\\|", ("@" GAP), "‹"};
-    if (!wf_provider_has(l->secret, "secret", f))
+    const char *id = earlier(l), *path = "/api/v4/posts", *to = l->delivery->address;
+    bool hook = wf_is_web_url(l->secret), edits = id && l->delivery->page->post->card;
+    if (!wf_provider_has(l->secret, "secret", f) ||
+        (!hook && !wf_provider_has(l->provider->url, "url", f)))
         return;
-    const char *text = wf_letter_escape(l, wf_letter_text(l), "\\`*[]|@<", by);
-    e->url = l->secret;
-    wf_dispatch_json(l, e, json_pack("{ss ss}", "channel", l->delivery->address, "text", text), f);
+    if (hook) {
+        e->url = l->secret;
+        wf_dispatch_json(l, e,
+                         json_pack("{ss ss so*}", "channel", to, "text", text_of(l), "attachments",
+                                   attachments(l, true)),
+                         f);
+        return;
+    }
+    if (edits) {
+        e->method = "PUT";
+        path = wf_arena_printf(l->arena, "%s/%s/patch", path, wf_letter_percent(l, id));
+    }
+    e->url = wf_letter_url(l, "", path);
+    wf_dispatch_header(l, e, "Authorization: Bearer", l->secret);
+    wf_dispatch_json(l, e,
+                     json_pack("{ss* ss* ss s{so*}}", "channel_id", edits ? NULL : to, "root_id",
+                               edits ? NULL : id, "message", text_of(l), "props", "attachments",
+                               attachments(l, true)),
+                     f);
+}
+
+// Returns a member of the answer if it looks like an id, or NULL.
+static const char *id_in(const json_t *j, const char *name)
+{
+    const char *s = json_string_value(json_object_get(j, name));
+    size_t n = s ? strspn(s, "0123456789.ABCDEFGHIJKLMNOPQRSTUVWXYZabcdefghijklmnopqrstuvwxyz") : 0;
+    return n > 0 && n < WF_ACCOUNT_MAX / 2 && !s[n] ? s : NULL;
 }
 
 // A hook says "ok". Slack's API says HTTP 200 to nearly everything, and the truth in JSON.
 static void sent(const struct wf_dispatch_end *end, struct wf_fate *f)
 {
-    static const char *const known[] = {
-        "channel_not_found", "not_in_channel",   "is_archived",   "invalid_auth",
-        "token_revoked",     "account_inactive", "missing_scope", NULL};
+    static const char *const known[] = {"channel_not_found",
+                                        "not_in_channel",
+                                        "is_archived",
+                                        "invalid_auth",
+                                        "token_revoked",
+                                        "account_inactive",
+                                        "missing_scope",
+                                        "message_not_found",
+                                        "no_such_subteam",
+                                        "permission_denied",
+                                        NULL};
     static const char *const passing[] = {"ratelimited", "internal_error", "fatal_error",
                                           "service_unavailable", NULL};
     wf_fate_by_status(end, f);
@@ -46,13 +161,18 @@ static void sent(const struct wf_dispatch_end *end, struct wf_fate *f)
         return;
     json_t *j = wf_dispatch_end_json(end), *ok = json_object_get(j, "ok");
     const char *error = json_string_value(json_object_get(j, "error"));
+    const char *post = id_in(j, "id"), *channel = id_in(j, "channel"), *ts = id_in(j, "ts");
     if (wf_provider_word(error, passing))
         wf_fate_set(f, WF__OUTCOME__UNKNOWN, "the provider says %s", error);
     else if (json_is_false(ok))
         wf_fate_set(f, WF__OUTCOME__REFUSED, "the provider says %s",
                     wf_provider_word(error, known) ? error : "no");
+    else if (post && id_in(j, "channel_id")) // Mattermost's API
+        snprintf(f->message, sizeof f->message, "%s", post);
     else if (!json_is_true(ok))
         wf_fate_doubt(f);
+    else if (channel && ts)
+        snprintf(f->message, sizeof f->message, "%s %s", channel, ts);
     json_decref(j);
 }
 

@@ -51,7 +51,7 @@ static const char *body(const struct wf_letter *l)
 }
 
 // All mails of an alert answer the same mail, which was never sent. The time tells the alert from
-// one with its number before a restore.
+// one with its number before a restore. An incident's alerts and calls have one above it in common.
 static const char *thread(const struct wf_letter *l, const char *domain)
 {
     const Wf__Alert *a = l->delivery->alert;
@@ -59,6 +59,9 @@ static const char *thread(const struct wf_letter *l, const char *domain)
         return "";
     const char *id = wf_arena_printf(l->arena, "<%s.%lld%s>", a->id,
                                      (long long)a->triggered_at->seconds, domain);
+    if (*a->incident_id)
+        return wf_arena_printf(l->arena, "In-Reply-To: %s\r\nReferences: <%s%s> %s\r\n", id,
+                               a->incident_id, domain, id);
     return wf_arena_printf(l->arena, "In-Reply-To: %s\r\nReferences: %s\r\n", id, id);
 }
 

@@ -41,6 +41,7 @@ static void propose(struct wf_fate_report *r)
     outcome.outcome = r->fate.outcome;
     outcome.detail = r->fate.detail;
     outcome.receipt = r->fate.receipt;
+    outcome.message = r->fate.message;
     outcome.receipt_seconds = r->fate.receipt_seconds;
     if (r->is_answer)
         wf_command_by_node(&c, r->all->node, "", WF__COMMAND__REQUEST_ANSWER, &answer);

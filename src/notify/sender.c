@@ -15,9 +15,11 @@ enum {
     STOP_TRIES = 3,
 };
 
-// What one provider has under way. A provider that hangs fills only its own lane.
+// What one provider has under way. A provider that hangs fills only its own lane. Chat channels
+// have one apart, so that no page to a person waits for them.
 struct lane {
     char provider[WF_NAME_MAX + 1];
+    bool channels;
     unsigned jobs, flying;
     unsigned waiting; // counted anew in each round
     LIST_ENTRY(lane) others;
@@ -42,6 +44,7 @@ struct job {
     struct lane *lane;
     struct wf_trip *trip; // NULL: none is under way
     bool is_alert, queued;
+    bool deputy; // another node has sent it, and may die before the receipt comes
     wf_unix_ms ends;
     uint64_t next; // the loop's time for the next poll or stop
     unsigned stops;
@@ -66,13 +69,14 @@ struct wf_sender {
     struct wf_outbox_metrics metric;
 };
 
-static struct lane *join_lane(struct wf_sender *o, const char *provider)
+static struct lane *join_lane(struct wf_sender *o, const char *provider, bool channels)
 {
     struct lane *l = LIST_FIRST(&o->lanes);
-    while (l && strcmp(l->provider, provider) != 0)
+    while (l && (l->channels != channels || strcmp(l->provider, provider) != 0))
         l = LIST_NEXT(l, others);
     if (!l && (l = calloc(1, sizeof *l))) {
         snprintf(l->provider, sizeof l->provider, "%s", provider);
+        l->channels = channels;
         LIST_INSERT_HEAD(&o->lanes, l, others);
     }
     if (l)
@@ -102,7 +106,7 @@ static const Wf__Attempt *read_attempt(const struct job *j, const Wf__Delivery *
 static void await(struct job *j, const char *receipt)
 {
     j->phase = *receipt && j->carrier->poll ? AWAITED : OVER;
-    j->next = uv_now(j->sender->o.loop) + FIRST_POLL_MS;
+    j->next = uv_now(j->sender->o.loop) + (j->deputy ? WF_RECEIPT_DEPUTY_MS : FIRST_POLL_MS);
     snprintf(j->receipt, sizeof j->receipt, "%s", receipt);
 }
 
@@ -225,7 +229,7 @@ static void follow_up(struct job *j)
     struct wf_err err;
     if (uv_now(o->o.loop) < j->next || j->lane->flying >= WF_PROVIDER_FLIGHTS / 2)
         return;
-    j->next = uv_now(o->o.loop) + WF_RECEIPT_POLL_MS;
+    j->next = uv_now(o->o.loop) + (j->deputy ? WF_RECEIPT_DEPUTY_MS : WF_RECEIPT_POLL_MS);
     j->stops += j->phase == STOPPING;
     if (wf_state_provider(o->o.reader, j->lane->provider, &l.provider, &sealed, &err) != WF_OK ||
         wf_carrier_of(l.provider->channel) != j->carrier ||
@@ -264,12 +268,13 @@ static void take(struct job *j, uint64_t floor)
     struct wf_sender *o = j->sender;
     const Wf__Delivery *d;
     const Wf__Attempt *a = read_attempt(j, &d);
-    if (!a || !(j->lane = join_lane(o, a->provider)))
+    if (!a || !(j->lane = join_lane(o, a->provider, d->page->post != NULL)))
         return;
     o->floor = a->index > o->floor ? a->index : o->floor;
     j->carrier = wf_carrier_of(d->page->channel);
     j->is_alert = d->page->kind == WF__PAGE_KIND__ALERT;
     j->ends = a->ends_ms;
+    j->deputy = a->outcome && strcmp(a->node, o->o.node) != 0;
     if (!j->carrier)
         give_back(j, WF__OUTCOME__UNREACHABLE, "the node does not know the channel: upgrade it");
     else if (a->outcome)

@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 // Sends the attempts that the state has put in this node's hands, each at most once, asks for their
-// receipts, and reports what became of them. It decides nothing: retries are the state's. One
-// thread with a loop.
+// receipts, and reports what became of them. It decides nothing: retries are the state's. It asks
+// for other nodes' receipts, too, but seldom. One thread with a loop.
 #ifndef WF_NOTIFY_SENDER_H
 #define WF_NOTIFY_SENDER_H
 

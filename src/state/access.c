@@ -8,6 +8,7 @@
 #include "base/utf8.h"
 #include "proto/names.h"
 #include "state/audit.h"
+#include "state/calendars.h"
 #include "state/contacts.h"
 #include "state/events.h"
 #include "state/methods.h"
@@ -323,6 +324,7 @@ void wf_role_revoke(struct wf_op *op, const Wf__RevokeRoleRequest *r)
     wf_db_run(&op->s->db, "DELETE FROM users WHERE name = ?", "s", r->name);
     wf_tokens_revoke_of(op, r->name);
     wf_contacts_drop(op, r->name);
+    wf_calendars_drop_owner(op, r->name);
     const char *naming = wf_things_naming(op, r->name);
     wf_access_event(
         op, WF__ACCESS_OBJECT__USER, r->name, WF__ACCESS_ACTION__REVOKED, WF__ROLE__UNSPECIFIED,

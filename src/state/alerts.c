@@ -5,6 +5,7 @@
 
 #include "proto/names.h"
 #include "proto/time.h"
+#include "state/chat.h"
 #include "state/due.h"
 #include "state/service.h"
 #include "state/outbox.h"
@@ -131,6 +132,7 @@ void wf_alert_store(struct wf_op *op, const struct wf_alert *a, wf_unix_ms due)
               "INSERT INTO alerts VALUES(?1, ?2, ?3, ?4) ON CONFLICT DO UPDATE SET print = ?3,"
               " doc = ?4",
               "isib", a->number, a->owner, a->print, doc.data, doc.len);
+    wf_chat_follow(op, a);
     op->s->people += a->m->n_people;
     op->work += (unsigned)(a->m->n_people * WF_DUE_STEP / WF_ENTRY_PEOPLE);
     wf_due_set(op, WF_DUE_ALERT, wf_due_id(op, a->number), due == INT64_MAX ? 0 : due);

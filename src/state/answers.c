@@ -162,6 +162,27 @@ void wf_answer_page(struct wf_op *op, const Wf__AnswerCommand *c)
     WF_ANSWER(op, Wf__AnswerResult, wf__answer_result__init)->text = text;
 }
 
+void wf_answer_button(struct wf_op *op, const Wf__ButtonCommand *c)
+{
+    const Wf__Page *p = wf_outbox_read(&op->s->db, op->arena, (int64_t)c->page);
+    const char *text = "Nothing was done: no responder has your account in this chat as a contact. "
+                       "See watchfire contact add";
+
+    if (!p || !p->post) {
+        wf_refuse(op, WF_NOT_FOUND, WF_WHY_UNKNOWN_ALERT, "there is no such message");
+        return;
+    }
+    if (!wf_need_range(op, "answer", c->answer, WF__ANSWER__ACKNOWLEDGE, WF__ANSWER__RESOLVE))
+        return;
+    const Wf__Contact *contact = wf_contact_at(op, p->channel, c->member);
+    const Wf__Actor *by = contact ? actor_of(op, contact->user) : NULL;
+    if (by) {
+        bool changed = answer_one(op, (int64_t)p->alert, by, c->answer);
+        text = tell(op, (int64_t)p->alert, 1, c->answer, changed);
+    }
+    WF_ANSWER(op, Wf__AnswerResult, wf__answer_result__init)->text = text;
+}
+
 // --- SMS ----------------------------------------------------------------------------------------
 
 // Returns the newest page of the last day that the phone may have; 0: there is none.

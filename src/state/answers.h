@@ -16,4 +16,7 @@ void wf_answer_page(struct wf_op *op, const Wf__AnswerCommand *c);
 void wf_answer_sms(struct wf_op *op, const Wf__ReplyCommand *c);
 void wf_answer_fall_due(struct wf_op *op, const char *page);
 
+// A button in a chat channel acts for whoever has the member as a verified contact.
+void wf_answer_button(struct wf_op *op, const Wf__ButtonCommand *c);
+
 #endif

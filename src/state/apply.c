@@ -12,6 +12,7 @@
 #include "state/allowance.h"
 #include "state/answers.h"
 #include "state/audit.h"
+#include "state/calendars.h"
 #include "state/cluster.h"
 #include "state/contacts.h"
 #include "state/due.h"

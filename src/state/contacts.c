@@ -133,6 +133,7 @@ static void erase(struct wf_op *op, const Wf__Contact *c)
     wf_db_run(&op->s->db, "DELETE FROM reply_codes WHERE contact = ?", "i", number);
     wf_db_run(&op->s->db, "DELETE FROM replies WHERE contact = ?", "i", number);
     wf_due_set(op, WF_DUE_CODE, wf_due_id(op, number), 0);
+    wf_due_set(op, WF_DUE_TEST, wf_due_id(op, number), 0);
     wf_outbox_look_at_contact(op, number);
 }
 
@@ -380,22 +381,61 @@ void wf_contact_delete(struct wf_op *op, const Wf__DeleteContactRequest *r)
     erase(op, c);
 }
 
-void wf_contact_test(struct wf_op *op, const Wf__TestContactRequest *r)
+// Lists the contacts that a test is for. Refuses if there is none.
+static size_t need_tested(struct wf_op *op, const char *id, Wf__Contact *out[WF_CONTACTS_MAX])
 {
-    const Wf__Contact *c = load(op, "contact_id", r->contact_id);
-
-    if (!c)
-        return;
-    if (op->by_admin)
+    if (id[0] == '\0') {
+        size_t n = wf_contacts_of(&op->s->db, op->arena, op->actor->name, out);
+        if (n == 0)
+            wf_refuse(op, WF_FAILED_PRECONDITION, WF_WHY_NOT_VERIFIED,
+                      "%s has no contact that is verified and enabled: see watchfire contact add",
+                      op->actor->name);
+        return n;
+    }
+    const Wf__Contact *c = out[0] = load(op, "contact_id", id);
+    if (c && op->by_admin)
         wf_refuse(op, WF_PERMISSION_DENIED, WF_WHY_NOT_OWNER,
                   "a test rings: only %s can have one sent to %s", c->user, c->id);
-    else if (!wf_contact_usable(&op->s->db, c))
+    else if (c && !wf_contact_usable(&op->s->db, c))
         wf_refuse(op, WF_FAILED_PRECONDITION, WF_WHY_NOT_VERIFIED,
                   c->verified ? "%s is disabled: see watchfire contact update %s --help"
                               : "%s waits for its code: watchfire contact verify %s CODE",
                   c->id, c->id);
-    else if (need_way(op, c))
+    return wf_fits(op);
+}
+
+void wf_contact_test_due(struct wf_op *op, const char *number)
+{
+    const Wf__Contact *c = wf_contact_read(&op->s->db, op->arena, wf_due_number(number));
+
+    if (c)
         wf_outbox_say(op, c, WF__PAGE_KIND__TEST, "This is the test that you asked for.");
+}
+
+void wf_contact_test(struct wf_op *op, const Wf__TestContactRequest *r)
+{
+    enum { SKEW_MS = 60000 }; // "now" by the caller's clock
+    wf_unix_ms at = r->at ? wf_timestamp_ms(r->at) : op->time;
+    Wf__Contact *all[WF_CONTACTS_MAX];
+    size_t n = need_tested(op, r->contact_id, all);
+
+    for (size_t i = 0; i < n && wf_fits(op); i++)
+        need_way(op, all[i]);
+    if (wf_fits(op) && (at < op->time - SKEW_MS || at > op->time + WF_TEST_AHEAD_MS))
+        wf_refuse_field(op, WF_WHY_OUT_OF_RANGE, "at", 0, "at must be within the next seven days");
+    if (!wf_fits(op))
+        return;
+    Wf__TestContactResponse *answer =
+        WF_ANSWER(op, Wf__TestContactResponse, wf__test_contact_response__init);
+    answer->at = wf_arena_time(op->arena, at);
+    answer->contact_ids = wf_arena_calloc(op->arena, n, sizeof *answer->contact_ids);
+    for (size_t i = 0; i < n; i++) {
+        const char *number = wf_due_id(op, wf_contact_number(all[i]->id));
+        answer->contact_ids[answer->n_contact_ids++] = all[i]->id;
+        wf_due_set(op, WF_DUE_TEST, number, at > op->time ? at : 0);
+        if (at <= op->time)
+            wf_contact_test_due(op, number);
+    }
 }
 
 int wf_query_contacts(struct wf_state_reader *r, const Wf__ListContactsRequest *req,
@@ -417,6 +457,10 @@ int wf_query_contacts(struct wf_state_reader *r, const Wf__ListContactsRequest *
         if (!c || !wf_page_take(&page, &c->base, wf_contact_number(c->id)))
             break;
         c->last_result = wf_outbox_last_result(r->db, &r->arena, page.last);
+        wf_unix_ms test =
+            wf_db_int(r->db, 0, "SELECT at FROM due WHERE kind = ? AND id = printf('%d', ?)", "ii",
+                      (int64_t)WF_DUE_TEST, page.last);
+        c->test_at = test != 0 ? wf_arena_time(&r->arena, test) : NULL;
         answer->contacts[answer->n_contacts++] = c;
     }
     wf_db_done(q);

@@ -41,6 +41,8 @@ void wf_contact_verify(struct wf_op *op, const Wf__VerifyContactRequest *r);
 void wf_contact_update(struct wf_op *op, const Wf__UpdateContactRequest *r);
 void wf_contact_delete(struct wf_op *op, const Wf__DeleteContactRequest *r);
 void wf_contact_test(struct wf_op *op, const Wf__TestContactRequest *r);
+// The hour of a test has come.
+void wf_contact_test_due(struct wf_op *op, const char *number);
 // The code was not entered in time.
 void wf_contact_fall_due(struct wf_op *op, const char *number);
 

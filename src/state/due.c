@@ -4,9 +4,12 @@
 #include "base/limits.h"
 #include "proto/names.h"
 #include "state/answers.h"
+#include "state/chat.h"
+#include "state/condition.h"
 #include "state/contacts.h"
 #include "state/escalation.h"
 #include "state/heartbeat.h"
+#include "state/notices.h"
 #include "state/outbox.h"
 #include "state/roles.h"
 #include "state/schedule.h"
@@ -19,6 +22,8 @@ static void (*const settle[])(struct wf_op *op, const char *id) = {
     [WF_DUE_HEARTBEAT] = wf_heartbeat_fall_due, [WF_DUE_CODE] = wf_contact_fall_due,
     [WF_DUE_ANSWER] = wf_answer_fall_due,       [WF_DUE_ALERTS] = wf_alerts_fall_due,
     [WF_DUE_ALERT] = wf_alert_fall_due,         [WF_DUE_PAGE] = wf_outbox_fall_due,
+    [WF_DUE_ON_CALL] = wf_notices_fall_due,     [WF_DUE_SYNTHETIC] = wf_synthetic_fall_due,
+    [WF_DUE_TEST] = wf_contact_test_due,        [WF_DUE_CHAT] = wf_chat_fall_due,
     [WF_DUE_CONTACT] = wf_waiting_fall_due,
 };
 
@@ -74,7 +79,7 @@ static bool settle_first(struct wf_op *op, sqlite3_stmt *q)
     const char *id = wf_arena_text(op->arena, wf_db_text(q, 1));
     op->due_at = sqlite3_column_int64(q, 2);
     wf_db_done(q);
-    if (kind < WF_DUE_ROLES || kind >= (int64_t)(sizeof settle / sizeof *settle)) {
+    if (kind < WF_DUE_ROLES || kind >= (int64_t)(sizeof settle / sizeof *settle) || !settle[kind]) {
         db->broken = true;
         wf_fail(&db->fault, WF_DATA_LOSS, "%s is due, and is of no kind there is", id);
         return false;

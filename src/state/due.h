@@ -15,17 +15,21 @@
 
 // The numbers stand in the table: a new kind gets a new one, and its function in due.c.
 enum wf_due {
-    WF_DUE_ROLES = 1,     // an incident's offer lapses, or a claim holds
-    WF_DUE_ACCESS = 2,    // an incident's claims are looked at, since somebody has lost access
-    WF_DUE_SHIFTS = 3,    // a schedule's shifts are to reach a day further
-    WF_DUE_ROSTER = 4,    // somebody in a schedule has got or lost access
-    WF_DUE_HEARTBEAT = 5, // a heartbeat is missing
-    WF_DUE_CODE = 6,      // a contact was not verified in time
-    WF_DUE_ANSWER = 7,    // more alerts of a page get its answer
-    WF_DUE_ALERTS = 8,    // the alerts of a service or a person are to be looked at
-    WF_DUE_ALERT = 9,     // an alert's next step, rule or end
-    WF_DUE_PAGE = 10,     // an attempt or a pause is over
-    WF_DUE_CONTACT = 11,  // a contact may get a page; last, so that it has all that is due with it
+    WF_DUE_ROLES = 1,      // an incident's offer lapses, or a claim holds
+    WF_DUE_ACCESS = 2,     // an incident's claims are looked at, since somebody has lost access
+    WF_DUE_SHIFTS = 3,     // a schedule's shifts are to reach a day further
+    WF_DUE_ROSTER = 4,     // somebody in a schedule has got or lost access
+    WF_DUE_HEARTBEAT = 5,  // a heartbeat is missing
+    WF_DUE_CODE = 6,       // a contact was not verified in time
+    WF_DUE_ANSWER = 7,     // more alerts of a page get its answer
+    WF_DUE_ALERTS = 8,     // the alerts of a service or a person are to be looked at
+    WF_DUE_ALERT = 9,      // an alert's next step, rule or end
+    WF_DUE_PAGE = 10,      // an attempt or a pause is over
+    WF_DUE_ON_CALL = 40,   // who is on call in a schedule may have changed
+    WF_DUE_SYNTHETIC = 41, // a provider is tested
+    WF_DUE_TEST = 42,      // a contact gets the test that its owner asked for
+    WF_DUE_CHAT = 43,      // a chat channel may get its next message
+    WF_DUE_CONTACT = 99,   // a contact may get a page; last, so that it has all that is due with it
 };
 
 // A thing of that kind falls due then, and at no other time; 0: never.

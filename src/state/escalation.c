@@ -8,6 +8,7 @@
 #include "proto/names.h"
 #include "proto/time.h"
 #include "state/access.h"
+#include "state/chat.h"
 #include "state/contacts.h"
 #include "state/due.h"
 #include "state/ledger.h"
@@ -148,6 +149,7 @@ static size_t come_to(struct wf_op *op, struct wf_alert *a, const struct wf_chos
         note(op, a, WF__PAGER_ACTION__NOBODY, meant,
              a->service ? wf_arena_printf(op->arena, "at step %u: %s", a->m->step, c->lacks)
                         : wf_arena_printf(op->arena, "lacks somebody: %s", c->lacks));
+    wf_chat_paged(op, a, c);
     note_people(op, a, c->n, false, meant);
     return note_people(op, a, c->n, true, meant);
 }

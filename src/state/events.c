@@ -12,6 +12,7 @@
 #include "proto/time.h"
 #include "proto/validate.h"
 #include "state/allowance.h"
+#include "state/chat.h"
 
 Wf__Event *wf_event_new(struct wf_op *op, int what, const char *fmt, ...)
 {
@@ -61,6 +62,8 @@ uint64_t wf_event_append(struct wf_op *op, uint64_t incident, Wf__Event *e)
     e->request_id = op->cmd->request_id;
     e->via = op->via;
     chain(op, incident, e);
+    if (incident != 0)
+        wf_chat_announce(op, incident, e);
     op->result.seq = e->seq;
     return e->seq;
 }

@@ -122,6 +122,10 @@
     WRITE(Contact, DeleteContact, RESPONDER, DELETE_CONTACT, delete_contact, wf_contact_delete) \
     WRITE(Contact, TestContact, RESPONDER, TEST_CONTACT, test_contact, wf_contact_test) \
     READ(Contact, ListContacts, RESPONDER, NULL) \
+    READ(Contact, GetContactCard, RESPONDER, NULL) \
+    MAKE(Calendar, CreateCalendar, VIEWER, CREATE_CALENDAR, create_calendar, wf_calendar_create, wf_create_calendar) \
+    WRITE(Calendar, RevokeCalendar, VIEWER, REVOKE_CALENDAR, revoke_calendar, wf_calendar_revoke) \
+    READ(Calendar, ListCalendars, VIEWER, NULL) \
     WRITE(Alert, CallPeople, RESPONDER, CALL_PEOPLE, call_people, wf_people_call) \
     WRITE(Alert, TriggerAlert, RESPONDER, TRIGGER_ALERT, trigger_alert, wf_alert_trigger) \
     WRITE(Alert, AcknowledgeAlert, RESPONDER, ACKNOWLEDGE_ALERT, acknowledge_alert, wf_alert_acknowledge) \
@@ -135,6 +139,7 @@
     NODE(INTAKE, intake, wf_routing_key_intake) \
     NODE(OUTCOME, outcome, wf_outbox_outcome) \
     NODE(ANSWER, answer, wf_answer_page) \
+    NODE(BUTTON, button, wf_answer_button) \
     NODE(REPLY, reply, wf_answer_sms) \
     NODE(TICK, tick, wf_cluster_tick) \
     NODE(GENESIS, genesis, wf_cluster_genesis) \

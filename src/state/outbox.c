@@ -8,6 +8,8 @@
 #include "pager/way.h"
 #include "proto/names.h"
 #include "state/alerts.h"
+#include "state/chat.h"
+#include "state/condition.h"
 #include "state/contacts.h"
 #include "state/due.h"
 #include "state/ledger.h"
@@ -82,6 +84,12 @@ static const char *about(struct wf_arena *a, const Wf__Page *p)
         return "A code";
     case WF__PAGE_KIND__TEST:
         return "A test";
+    case WF__PAGE_KIND__CHAT:
+        return p->alert != 0 ? wf_arena_printf(a, "News of %s", id) : "News";
+    case WF__PAGE_KIND__ON_CALL:
+        return "Who is on call";
+    case WF__PAGE_KIND__SYNTHETIC:
+        return "A synthetic page";
     default:
         return "A reply";
     }
@@ -92,13 +100,13 @@ static void note(struct wf_op *op, const Wf__Page *p, size_t attempt, int action
                  const char *words)
 {
     Wf__PagerRecord *r = wf_ledger_record(op, action, meant);
-    const char *user = p->user;
+    const char *user = p->post ? p->post->address : p->user;
 
     r->alert_id = p->alert != 0 ? wf_alert_id(op->arena, (int64_t)p->alert) : "";
     r->users = &user;
-    r->n_users = 1;
+    r->n_users = !p->post;
     r->page_key = p->key;
-    r->contact_id = wf_arena_printf(op->arena, "con-%" PRIu64, p->contact);
+    r->contact_id = p->post ? "" : wf_arena_printf(op->arena, "con-%" PRIu64, p->contact);
     r->attempt = (uint32_t)attempt;
     if (attempt > 0) {
         r->provider = p->attempts[attempt - 1]->provider;
@@ -189,25 +197,50 @@ static void attempt(struct wf_op *op, Wf__Page *p, const Wf__Provider *provider,
     wait_for(op, p, WF_AWAITS_OUTCOME, t->ends_ms);
 }
 
+// Lists the providers that may send the page. Mattermost's bots, which have a url, reach no person,
+// and its hooks edit nothing: where there are both, each does its part.
+static size_t providers_for(struct wf_op *op, const Wf__Page *p,
+                            struct wf_way_provider out[WF_PROVIDERS_MAX])
+{
+    size_t all = wf_providers_of(op, p->channel, out), n = 0;
+
+    for (size_t i = 0; i < all; i++)
+        if (*p->provider ? strcmp(p->provider, out[i].m->name) == 0
+                         : p->channel == WF__CHANNEL__MATTERMOST && !p->post == !*out[i].m->url)
+            out[n++] = out[i];
+    return n > 0 || *p->provider ? n : all;
+}
+
+// The page has arrived by that attempt; NULL: it is given up. message is its id in a chat.
+static void finish(struct wf_op *op, const Wf__Page *p, const Wf__Attempt *t, const char *message)
+{
+    wait_for(op, p, WF_AWAITS_NOTHING, 0);
+    if (t)
+        wf_condition_note(op, t->provider, NULL);
+    if (p->post)
+        wf_chat_over(op, p, t ? t->provider : "", message);
+    else if (p->kind == WF__PAGE_KIND__SYNTHETIC && p->n_attempts > 0)
+        wf_synthetic_over(op, p->provider, t ? NULL : result_of(op->arena, last_attempt(p)));
+}
+
 // Makes the next attempt, or pauses, or gives up. rested: a pause has just ended.
 static void go_on(struct wf_op *op, Wf__Page *p, wf_unix_ms meant, bool rested)
 {
     struct wf_way_provider all[WF_PROVIDERS_MAX];
     int64_t pause;
 
-    if (!keep(op, p))
+    if (!p->post && !keep(op, p))
         return;
-    const Wf__Provider *provider =
-        wf_way_provider(p, all, wf_providers_of(op, p->channel, all), &pause);
+    const Wf__Provider *provider = wf_way_provider(p, all, providers_for(op, p, all), &pause);
     bool alert = p->kind == WF__PAGE_KIND__ALERT, spent = !provider || pause > 0;
     if (spent && alert && !p->passed_on) {
         p->passed_on = true;
         wf_waiting_pass_on(op, p);
     }
-    // Only an alert is worth coming late, or again and again.
-    if (!provider || (spent && !alert && p->n_attempts > WF_ATTEMPTS_MINOR)) {
+    // Only alerts and a chat's messages are worth coming late, or again and again.
+    if (!provider || (spent && !alert && !p->post && p->n_attempts > WF_ATTEMPTS_MINOR)) {
         note(op, p, 0, WF__PAGER_ACTION__GIVEN_UP, 0, "no provider is left to try");
-        wait_for(op, p, WF_AWAITS_NOTHING, 0);
+        finish(op, p, NULL, "");
     } else if (pause > 0 && !rested) {
         wait_for(op, p, WF_AWAITS_PAUSE, op->time + pause);
     } else {
@@ -220,6 +253,7 @@ static void failed(struct wf_op *op, Wf__Page *p, wf_unix_ms meant)
 {
     const Wf__Attempt *t = last_attempt(p);
 
+    wf_condition_note(op, t->provider, t->detail);
     if (wf_way_spent(p, t->provider))
         wf_mark_set(&op->s->db, WF_MARK_FAILED, t->provider, "", op->time);
     if (t->outcome == WF__OUTCOME__UNREACHABLE || t->outcome == WF__OUTCOME__UNKNOWN)
@@ -279,6 +313,7 @@ static Wf__Page *need_attempt(struct wf_op *op, const Wf__OutcomeCommand *c)
     wf_need_range(op, "attempt", c->attempt, 1, p->n_attempts);
     wf_need_range(op, "outcome", c->outcome, WF__OUTCOME__SENT, WF__OUTCOME__REFUSED);
     wf_need_line(op, "receipt", c->receipt, 0, WF_ACCOUNT_MAX);
+    wf_need_line(op, "message", c->message, 0, WF_ACCOUNT_MAX);
     wf_need_range(op, "receipt_seconds", c->receipt_seconds, 0, RECEIPT_MAX_S);
     return wf_fits(op) ? p : NULL;
 }
@@ -304,7 +339,7 @@ void wf_outbox_outcome(struct wf_op *op, const Wf__OutcomeCommand *c)
     if (done) {
         wf_mark_set(&op->s->db, WF_MARK_FAILED, t->provider, "", 0);
         wf_mark_set(&op->s->db, WF_MARK_FAILED, t->provider, t->node, 0);
-        wait_for(op, p, WF_AWAITS_NOTHING, 0);
+        finish(op, p, t, c->message);
     } else if (!present) {
         wf_outbox_store(op, p);
     } else if (sent) {
@@ -358,6 +393,23 @@ void wf_outbox_say(struct wf_op *op, const Wf__Contact *c, Wf__PageKind kind, co
 
     p->text = text;
     wf_outbox_send(op, p, kind == WF__PAGE_KIND__REPLY ? "" : tests_of(op, c->user), op->time);
+}
+
+void wf_outbox_notice(struct wf_op *op, const Wf__Contact *c, Wf__PageKind kind,
+                      const char *provider, const char *text)
+{
+    enum { HOUR_MS = 3600000 };
+    Wf__Page *p = wf_outbox_new(op, c, kind);
+
+    p->provider = provider;
+    p->text = text;
+    op->work++;
+    if (wf_db_int(&op->s->db, 0,
+                  "SELECT made_at FROM pages WHERE contact = ? AND kind = ? ORDER BY id DESC"
+                  " LIMIT 1 OFFSET ?",
+                  "iii", (int64_t)p->contact, (int64_t)kind,
+                  (int64_t)WF_NOTICES_HOURLY - 1) <= op->time - HOUR_MS)
+        wf_outbox_send(op, p, "", op->time);
 }
 
 int64_t wf_outbox_tests(struct wf_op *op, const char *user, wf_unix_ms since)

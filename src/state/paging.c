@@ -2,6 +2,7 @@
 #include "state/paging.h"
 
 #include "state/alerts.h"
+#include "state/chat.h"
 #include "state/contacts.h"
 #include "state/outbox.h"
 #include "state/provider.h"
@@ -14,8 +15,9 @@ int wf_state_outbox(struct wf_state_reader *r, const char *node, wf_attempt_fn *
 {
     sqlite3_stmt *q = wf_db_query(
         r->db,
-        "SELECT page, attempt, awaits FROM outbox WHERE node = ? AND awaits <> ? ORDER BY page",
-        "si", node, (int64_t)WF_AWAITS_PAUSE);
+        "SELECT page, attempt, awaits FROM outbox WHERE node = ? AND awaits = ? OR awaits = ?"
+        " ORDER BY page",
+        "sii", node, (int64_t)WF_AWAITS_OUTCOME, (int64_t)WF_AWAITS_RECEIPT);
 
     while (wf_db_next(r->db, q))
         each(ctx, (uint64_t)sqlite3_column_int64(q, 0), (uint32_t)sqlite3_column_int64(q, 1),
@@ -31,7 +33,9 @@ static Wf__Delivery *delivery_of(struct wf_db *db, struct wf_arena *a, Wf__Page 
     struct wf_bytes sealed = wf_provider_secret(db, a, provider);
 
     d->page = p;
-    d->address = c ? c->address : "";
+    d->address = c ? c->address : p->post ? p->post->address : "";
+    if (p->post && p->post->group)
+        d->members = wf_chat_members(db, a, p->text);
     d->provider = (Wf__Provider *)wf_thing_find(db, a, &wf_kind_provider, provider);
     d->sealed_secret = (ProtobufCBinaryData){sealed.len, (uint8_t *)(uintptr_t)sealed.data};
     d->alert = wf_alert_read(db, a, (int64_t)p->alert);

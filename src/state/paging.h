@@ -4,11 +4,13 @@
 #ifndef WF_STATE_PAGING_H
 #define WF_STATE_PAGING_H
 
+#include "pager/ical.h"
 #include "state/state.h"
 
 // Calls each for every attempt that is in that node's hands, oldest page first. awaited is false
-// while the attempt has no outcome, and true while it waits for its receipt. An attempt that is no
-// longer listed is over, or not wanted any more. each must not use the reader.
+// while the attempt has no outcome, and true while it waits for its receipt. Those are listed for
+// every node, since their sender may die. An attempt that is no longer listed is over, or not wanted
+// any more. each must not use the reader.
 typedef void wf_attempt_fn(void *ctx, uint64_t page, uint32_t attempt, bool awaited);
 int wf_state_outbox(struct wf_state_reader *r, const char *node, wf_attempt_fn *each, void *ctx,
                     struct wf_err *err);
@@ -20,6 +22,11 @@ int wf_state_delivery(struct wf_state_reader *r, uint64_t page, const Wf__Delive
 // Reads a provider and its sealed secret, which may be empty. NOT_FOUND if there is none.
 int wf_state_provider(struct wf_state_reader *r, const char *name, const Wf__Provider **out,
                       struct wf_bytes *sealed, struct wf_err *err);
+
+// Finds the calendar feed whose address has that hash. NOT_FOUND if there is none. Reads its shifts
+// unless out is NULL.
+int wf_state_calendar(struct wf_state_reader *r, const uint8_t hash[WF_HASH_SIZE], wf_unix_ms now,
+                      struct wf_ical *out, struct wf_err *err);
 
 // Checks a routing key, so that what would be refused does not enter the log. NOT_FOUND with reason
 // UNKNOWN_KEY; RESOURCE_EXHAUSTED with reason DAY_WRITTEN.

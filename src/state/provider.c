@@ -5,6 +5,8 @@
 
 #include "proto/names.h"
 #include "state/access.h"
+#include "state/chat.h"
+#include "state/condition.h"
 #include "state/refuse.h"
 #include "state/rows.h"
 #include "state/things.h"
@@ -25,6 +27,16 @@ static void check_url(struct wf_op *op, const Wf__Provider *p)
                         "them as account, and with watchfire provider secret");
 }
 
+static void check_chat(struct wf_op *op, const Wf__Provider *p)
+{
+    wf_need_line(op, "chat_channel", p->chat_channel, 0, WF_CHANNEL_MAX);
+    if (wf_need_range(op, "incident_channels", p->n_incident_channels, 0, WF_INCIDENT_CHANNELS_MAX))
+        wf_need_names(op, "incident_channels", p->incident_channels, p->n_incident_channels);
+    if (!wf_is_chat(p->channel) && (p->chat_channel[0] != '\0' || p->n_incident_channels > 0))
+        wf_refuse_field(op, WF_WHY_OUT_OF_RANGE, "channel", 0,
+                        "only providers for Slack and Mattermost have chat channels");
+}
+
 static void check(struct wf_op *op, ProtobufCMessage *thing)
 {
     const Wf__Provider *p = (Wf__Provider *)thing;
@@ -39,6 +51,10 @@ static void check(struct wf_op *op, ProtobufCMessage *thing)
     if (p->channel == WF__CHANNEL__EXEC || p->program[0] != '\0')
         wf_need_user_name(op, "program", p->program);
     wf_need_names(op, "regions", p->regions, p->n_regions);
+    check_chat(op, p);
+    if (p->test_schedule[0] != '\0' && p->test_service[0] == '\0')
+        wf_refuse_field(op, WF_WHY_REQUIRED, "test_service", 0,
+                        "test_service is missing: a test that fails has to tell somebody");
     if (!p->disabled &&
         wf_db_int(&op->s->db, 0, "SELECT count(*) FROM providers WHERE channel = ? AND name <> ?",
                   "is", (int64_t)p->channel, p->name) >= WF_PROVIDERS_MAX)
@@ -59,11 +75,15 @@ static void changed(struct wf_op *op, const void *before, const void *after)
             "si", p->name, (int64_t)(p->disabled ? 0 : p->channel));
     else
         wf_db_run(db, "DELETE FROM providers WHERE name = ?", "s", p->name);
+    op->s->chat = op->s->chat || wf_is_chat(p->channel);
+    wf_condition_changed(op, before, after);
 }
 
 const struct wf_kind wf_kind_provider = {
     .service = &wf__provider_service__descriptor,
     .type = &wf__provider__descriptor,
+    .names = {{.field = "test_schedule", .kind = &wf_kind_schedule},
+              {.field = "test_service", .kind = &wf_kind_service}},
     .check = check,
     .changed = changed,
 };

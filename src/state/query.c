@@ -11,6 +11,9 @@
 #include "state/alerts.h"
 #include "state/audit.h"
 #include "state/brief.h"
+#include "state/calendars.h"
+#include "state/condition.h"
+#include "state/contact_card.h"
 #include "state/contacts.h"
 #include "state/events.h"
 #include "state/incident.h"
@@ -403,6 +406,10 @@ static int query_revoked(struct wf_state_reader *r, const Wf__ListRevokedCertifi
     X(prove_alert_request, wf_query_proof, Wf__ProveAlertRequest)                                  \
     X(simulate_alert_request, wf_query_simulation, Wf__SimulateAlertRequest)                       \
     X(list_contacts_request, wf_query_contacts, Wf__ListContactsRequest)                           \
+    X(get_contact_card_request, wf_query_contact_card, Wf__GetContactCardRequest)                  \
+    X(list_calendars_request, wf_query_calendars, Wf__ListCalendarsRequest)                        \
+    X(get_provider_request, wf_query_provider, Wf__GetProviderRequest)                             \
+    X(list_providers_request, wf_query_providers, Wf__ListProvidersRequest)                        \
     X(list_routing_keys_request, wf_query_routing_keys, Wf__ListRoutingKeysRequest)                \
     X(get_on_call_request, wf_query_on_call, Wf__GetOnCallRequest)                                 \
     X(get_shifts_request, wf_query_shifts, Wf__GetShiftsRequest)

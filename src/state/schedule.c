@@ -9,8 +9,10 @@
 #include "proto/fields.h"
 #include "proto/time.h"
 #include "state/access.h"
+#include "state/calendars.h"
 #include "state/cluster.h"
 #include "state/due.h"
+#include "state/notices.h"
 #include "state/refuse.h"
 #include "state/shifts.h"
 #include "state/things.h"
@@ -146,6 +148,7 @@ static void check(struct wf_op *op, ProtobufCMessage *thing)
         s->revision == 0 ? NULL : wf_thing_find(&op->s->db, op->arena, &wf_kind_schedule, s->name);
     Wf__Layer **layers;
 
+    wf_notices_check(op, (const Wf__Schedule *)old, s);
     if (old && same_rules(old, thing))
         return;
     if (wf_need_line(op, "time_zone", s->time_zone, 1, WF_USER_NAME_MAX) && plan &&
@@ -166,6 +169,13 @@ static void check(struct wf_op *op, ProtobufCMessage *thing)
         layers[i]->moved = plan->layers[i]->moved;
 }
 
+static void changed(struct wf_op *op, const void *before, const void *after)
+{
+    wf_notices_changed(op, before, after);
+    if (!after)
+        wf_calendars_drop_schedule(op, ((const Wf__Schedule *)before)->name);
+}
+
 const struct wf_kind wf_kind_schedule = {
     .service = &wf__schedule_service__descriptor,
     .type = &wf__schedule__descriptor,
@@ -173,6 +183,7 @@ const struct wf_kind wf_kind_schedule = {
               {.field = "layers.users", .on_call = true},
               {.field = "temporary.layers.users", .on_call = true}},
     .check = check,
+    .changed = changed,
 };
 
 // --- changes ------------------------------------------------------------------------------------

@@ -5,7 +5,7 @@
 
 #include "base/assert.h"
 
-enum { STATEMENTS_MAX = 96 }; // of a step
+enum { STATEMENTS_MAX = 160 }; // of a step
 
 // Step i brings a file of version i to version i + 1. A step that was released is never edited.
 static const char *const steps[WF_SCHEMA_VERSION][STATEMENTS_MAX] = {
@@ -129,6 +129,25 @@ static const char *const steps[WF_SCHEMA_VERSION][STATEMENTS_MAX] = {
         "CREATE TABLE reply_codes(contact INTEGER NOT NULL, code INTEGER NOT NULL,"
         " alert INTEGER NOT NULL, page INTEGER NOT NULL, PRIMARY KEY(contact, code)) STRICT,"
         " WITHOUT ROWID",
+        // state/chat.c. n: how many messages a row stands for.
+        "CREATE TABLE chat_queue(id INTEGER PRIMARY KEY, room TEXT NOT NULL, kind INTEGER NOT NULL,"
+        " alert INTEGER NOT NULL, n INTEGER NOT NULL, text TEXT NOT NULL) STRICT",
+        "CREATE INDEX chat_queue_of ON chat_queue(room, kind, alert)",
+        "CREATE INDEX chat_queue_order ON chat_queue(room)",
+        // An alert's message in a chat channel. shows: changes whenever the message has to.
+        "CREATE TABLE chat_cards(alert INTEGER NOT NULL, room TEXT NOT NULL, shows TEXT NOT NULL,"
+        " provider TEXT NOT NULL, message TEXT NOT NULL,"
+        " PRIMARY KEY(alert, room)) STRICT, WITHOUT ROWID",
+        // Who was on call when a schedule was last looked at (state/notices.h).
+        "CREATE TABLE noticed(schedule TEXT NOT NULL PRIMARY KEY, doc BLOB NOT NULL) STRICT,"
+        " WITHOUT ROWID",
+        // state/condition.h
+        "CREATE TABLE conditions(provider TEXT NOT NULL PRIMARY KEY, failing INTEGER NOT NULL,"
+        " succeeded_at INTEGER NOT NULL, failed_at INTEGER NOT NULL, failure TEXT NOT NULL)"
+        " STRICT, WITHOUT ROWID",
+        "CREATE TABLE calendars(id INTEGER PRIMARY KEY, secret_hash BLOB NOT NULL UNIQUE,"
+        " owner TEXT NOT NULL, schedule TEXT NOT NULL, doc BLOB NOT NULL) STRICT",
+        "CREATE INDEX calendars_of ON calendars(owner)",
         // SMS that came in, by their providers' ids.
         "CREATE TABLE replies(contact INTEGER NOT NULL, id TEXT NOT NULL, at INTEGER NOT NULL,"
         " PRIMARY KEY(contact, id)) STRICT, WITHOUT ROWID",

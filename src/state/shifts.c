@@ -9,7 +9,9 @@
 #include "proto/arena.h"
 #include "proto/time.h"
 #include "state/access.h"
+#include "state/calendars.h"
 #include "state/due.h"
+#include "state/notices.h"
 #include "state/overrides.h"
 #include "state/schedule.h"
 #include "state/things.h"
@@ -326,6 +328,8 @@ static void refresh(struct wf_op *op, const Wf__Schedule *s, const Wf__ScheduleP
     wf_timeline_keep(&t, with_access(op, &r));
     store(op, s->name, &t, &r, (wf_unix_ms)plan->ends * WF_MINUTE_MS);
     wf_timeline_free(&t);
+    wf_notices_look(op, s);
+    wf_calendars_revise(op, s->name);
 }
 
 void wf_shifts_plan(struct wf_op *op, const Wf__Schedule *s, const Wf__SchedulePlan *plan)

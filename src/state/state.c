@@ -11,6 +11,7 @@
 #include "proto/command.h"
 #include "proto/wire.h"
 #include "state/apply.h"
+#include "state/chat.h"
 #include "state/due.h"
 #include "state/machine.h"
 #include "state/requests.h"
@@ -80,6 +81,7 @@ void wf_state_load(struct wf_state *s)
     check_head(s);
     wf_requests_load(s);
     s->due_changed = true;
+    wf_chat_load(s);
     s->access++; // drop everything cached from the old state
     s->revocations++;
     s->moves++;

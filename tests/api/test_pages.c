@@ -82,6 +82,8 @@ static void outsiders_get_these_routes_and_no_others(void **state)
         "GET /a/*",
         "POST /a/*",
         "POST /a/*/ack",
+        "POST /chat/button",
+        "GET /calendar/*",
         "POST /twilio/status/*/*",
         "POST /twilio/key/*",
         "POST /twilio/sms/*",

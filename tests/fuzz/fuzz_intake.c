@@ -7,6 +7,7 @@
 
 #include "base/assert.h"
 #include "base/utf8.h"
+#include "intake/button.h"
 #include "intake/callback.h"
 #include "intake/intake.h"
 #include "intake/link_page.h"
@@ -83,6 +84,15 @@ static void call_back(const struct wf_intake *in)
     WF_ASSERT(is_text(outcome.detail) && is_text(wf_callback_field(&c, "Body", 160)));
 }
 
+static void press(const struct wf_intake *in)
+{
+    const char *body = wf_arena_copy(in->arena, in->body.data, in->body.len);
+    struct wf_button b;
+    if (wf_button_read(&b, in->arena, body, NULL) == WF_OK)
+        WF_ASSERT(is_text(b.member) &&
+                  !wf_button_signed(in->arena, body, "secret", in->query, in->authorization, 0));
+}
+
 int LLVMFuzzerTestOneInput(const uint8_t *data, size_t size)
 {
     struct wf_arena arena;
@@ -101,6 +111,8 @@ int LLVMFuzzerTestOneInput(const uint8_t *data, size_t size)
         parts[i] = line(&in);
     in.query = line(&in);
     in.authorization = line(&in);
+    if (data[0] == '?')
+        press(&in);
     if (data[0] % 16u < sizeof protocols / sizeof *protocols)
         take(protocols[data[0] % 16], &in);
     else

@@ -19,6 +19,13 @@ static void compose(struct wf_arena *a, Wf__Channel channel, const char *text)
     s.signal.summary = s.signal.details = s.page.text = text;
     if (strlen(text) % 4 == 0)
         s.page.kind = WF__PAGE_KIND__CODE;
+    Wf__ChatPost post = WF__CHAT_POST__INIT;
+    post.card = strlen(text) % 2;
+    post.message = text;
+    if (strlen(text) % 3 == 0) {
+        s.page.kind = WF__PAGE_KIND__CHAT;
+        s.page.post = &post;
+    }
     struct wf_letter l = sample_letter(&s, a);
     wf_carrier_of(channel)->send(&l, &e, &f);
     WF_ASSERT(!f.outcome); // no text keeps a page from leaving

@@ -63,7 +63,7 @@ class _Handler(http.server.BaseHTTPRequestHandler):
         if callable(self.fault):
             self.fault()
 
-    do_GET = do_POST
+    do_GET = do_PUT = do_POST
 
     def keep(self, to, text):
         faults = self.world.faults.get(to)
@@ -78,14 +78,29 @@ class _Handler(http.server.BaseHTTPRequestHandler):
         return ""
 
     def slack(self, f):
-        assert (self.rest, self.headers["Authorization"]) == ("api/chat.postMessage", "Bearer " + SECRET)
-        self.keep(f["channel"], f["text"])
-        return {"ok": True}
+        """A channel's id is "C" and its name in hexadecimal. An edit needs the id."""
+        assert self.headers["Authorization"] == "Bearer " + SECRET
+        if self.rest == "api/usergroups.users.update":
+            self.keep(f["usergroup"], f["users"])
+            return {"ok": True}
+        assert self.rest == ("api/chat.update" if "ts" in f else "api/chat.postMessage")
+        to = bytes.fromhex(f["channel"][1:]).decode() if "ts" in f or f["channel"][0] == "C" else f["channel"]
+        return {"ok": True, "channel": "C" + to.encode().hex(), "ts": self.post(to, f["text"], f.get("ts"), f.get("thread_ts"))}
 
     def mattermost(self, f):
-        assert self.rest == "hooks/" + SECRET
-        self.keep(f["channel"], f["text"])
-        return "ok"
+        if self.rest == "hooks/" + SECRET:
+            self.keep(f["channel"], f["text"])
+            return "ok"
+        edits = self.rest.split("/")[3] if self.command == "PUT" else None
+        assert self.rest == "api/v4/posts" + ("/%s/patch" % edits if edits else "")
+        assert self.headers["Authorization"] == "Bearer " + SECRET
+        to = self.world.by_id[edits].to if edits else f["channel_id"]
+        return {"id": self.post(to, f["message"], edits, f.get("root_id")), "channel_id": to}
+
+    def post(self, to, text, edits, thread):
+        self.fields.update(edits=self.world.by_id.get(edits), thread=self.world.by_id.get(thread))
+        name = self.keep(to, text)
+        return edits or name
 
     def ntfy(self, f):
         assert (self.rest, self.headers["Authorization"]) == ("", "Bearer " + SECRET)

@@ -30,6 +30,7 @@ static inline void sample_init(struct sample *s, Wf__Channel channel)
     s->page.reply_code = 3;
     s->page.n_attempts = 1;
     s->page.attempts = &s->attempts;
+    s->attempt.node = "fra-1";
     s->attempt.provider = s->provider.name = "one";
     s->provider.url = "https://provider";
     s->provider.account = "AC1";

@@ -114,9 +114,21 @@ static void answers_are_judged_and_not_quoted(void **state)
     }
 }
 
+static void an_incidents_mails_are_one_thread(void **state)
+{
+    Google__Protobuf__Timestamp at = GOOGLE__PROTOBUF__TIMESTAMP__INIT;
+    (void)state;
+    sample_init(&s, WF__CHANNEL__EMAIL);
+    s.alert.triggered_at = &at;
+    s.alert.incident_id = "INC-7";
+    assert_int_equal(compose(), 0);
+    assert_non_null(strstr(e.body, "References: <INC-7@example.org> <ALT-4.0@example.org>"));
+}
+
 int main(void)
 {
     const struct CMUnitTest tests[] = {
+        cmocka_unit_test_setup_teardown(an_incidents_mails_are_one_thread, begin, end),
         cmocka_unit_test_setup_teardown(texts_stay_texts, begin, end),
         cmocka_unit_test_setup_teardown(names_stay_names, begin, end),
         cmocka_unit_test_setup_teardown(answers_are_judged_and_not_quoted, begin, end),

@@ -277,9 +277,38 @@ static void polls_go_on_after_a_restart_and_bring_the_answer(void **state)
     assert_true(w.n_trips == 2 && w.answers == 1 && w.outcomes[0] == WF__OUTCOME__DELIVERED);
 }
 
+static void a_tap_is_heard_while_the_sender_stays_dead(void **state)
+{
+    (void)state;
+    Wf__Attempt *a = &add(WF__CHANNEL__PUSHOVER)->attempt;
+    a->node = "dead-1";
+    a->outcome = WF__OUTCOME__SENT;
+    a->receipt = "r1";
+    run();
+    for (int i = 0; i < WF_RECEIPT_DEPUTY_MS / WF_RECEIPT_POLL_MS; i++) {
+        assert_int_equal(w.n_trips, 0);
+        later();
+    }
+    answer(0, 200, "{\"acknowledged\":1}");
+    assert_int_equal(w.answers, 1);
+}
+
+static void chat_channels_keep_no_page_waiting(void **state)
+{
+    static Wf__ChatPost post = WF__CHAT_POST__INIT;
+    (void)state;
+    for (int i = 0; i < FULL; i++)
+        add(WF__CHANNEL__SLACK)->page.post = &post;
+    add(WF__CHANNEL__SLACK);
+    run();
+    assert_int_equal(w.n_trips, WF_PROVIDER_FLIGHTS + 1);
+}
+
 int main(void)
 {
     const struct CMUnitTest tests[] = {
+        cmocka_unit_test_setup_teardown(a_tap_is_heard_while_the_sender_stays_dead, begin, end),
+        cmocka_unit_test_setup_teardown(chat_channels_keep_no_page_waiting, begin, end),
         cmocka_unit_test_setup_teardown(it_sends_once_and_reports_until_committed, begin, end),
         cmocka_unit_test_setup_teardown(what_is_old_late_or_locked_is_given_back, begin, end),
         cmocka_unit_test_setup_teardown(a_fenced_node_sends_nothing, begin, end),

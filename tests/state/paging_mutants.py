@@ -15,7 +15,7 @@ import tempfile
 
 ROOT = os.path.abspath(os.path.join(os.path.dirname(__file__), "..", ".."))
 NUMBERS = range(1, 44)
-TO_COME = {4, 22, 27, 28, 29, 30, 31, 34, 38, 40}
+TO_COME = {4, 22, 28, 29, 30, 34, 38, 40}
 # The behaviour, a file of src/, what stands there, and what is put in its place.
 BUGS = (
     (1, "state/apply.c", "if (op->pages)", "if (0)"),
@@ -42,6 +42,8 @@ BUGS = (
     (24, "state/contacts.c", "misses = misses + 1", "misses = misses"),
     (25, "state/outbox.c", "wf_waiting_pass_on(op, p);", ";"),
     (26, "state/waiting.c", 'WF__ACTOR_KIND__USER ? by->name : ""', '0 ? "" : ""'),
+    (27, "state/chat.c", "aim(op, room, p);", ";"),
+    (31, "state/notices.c", "come.n_users + go.n_users > 0", "1"),
     (32, "state/alerts.c", "WHERE owner = ? AND key", "WHERE ? <> '' AND key"),
     (33, "state/routing_keys.c", "if (item->action == WF__INTAKE_ACTION__TRIGGER)", "if (1)"),
     (35, "state/heartbeat.c", "if (h->paused)", "if (0)"),

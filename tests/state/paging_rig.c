@@ -54,6 +54,22 @@ static void find_new(void *found, uint64_t page, uint32_t attempt, bool awaited)
         *(uint64_t *)found = page;
 }
 
+// "#ops card ALT-1", "#ops edit ALT-1", "#ops thread: TEXT", "S1 group: U1,U2", or "#ops TEXT".
+static void describe_post(struct message *m, const Wf__Delivery *d)
+{
+    const Wf__ChatPost *post = d->page->post;
+    const char *how = post->card       ? (*post->message ? "edit " : "card ")
+                      : *post->message ? "thread: "
+                      : post->group    ? "group: "
+                                       : "";
+
+    snprintf(m->line, sizeof m->line, "%d %s %s%s", (int)((rig.w.now - rig.began) / 1000),
+             post->address, how,
+             post->card    ? d->alert->id
+             : post->group ? d->members
+                           : d->page->text);
+}
+
 static void describe(struct message *m, const Wf__Page *p)
 {
     const Wf__Attempt *t = p->attempts[p->n_attempts - 1];
@@ -82,6 +98,8 @@ static bool send_one(const char *node)
     assert_true(sent < MESSAGES && d->address[0] != '\0');
     struct message *m = &messages[sent++];
     describe(m, d->page);
+    if (d->page->post)
+        describe_post(m, d);
     const char *outcome = rig.outcome ? rig.outcome(node, d->provider->name) : "SENT";
     if (!outcome)
         return true;
@@ -107,7 +125,7 @@ int ask(const char *who, const char *command, const char *json, ...)
     vsnprintf(body, sizeof body, json, ap);
     va_end(ap);
     int code = apply(who, command, body);
-    if (code == WF_OK && strcmp(command, "answer") == 0) {
+    if (code == WF_OK && (strcmp(command, "answer") == 0 || strcmp(command, "button") == 0)) {
         Wf__AnswerResult *r = wf__answer_result__unpack(NULL, rig.w.result->response.len,
                                                         rig.w.result->response.data);
         snprintf(sentence, sizeof sentence, "%s", r->text);
@@ -173,6 +191,7 @@ int contact(const char *user, const char *channel, const char *rules)
        "'no_updates':true}}",
        channel,
        strcmp(channel, "NTFY") == 0    ? user
+       : strcmp(channel, "SLACK") == 0 ? (char[]){'U', user[0], 0}
        : strcmp(channel, "EMAIL") == 0 ? "a@example.org"
                                        : phone_of(user),
        rules);

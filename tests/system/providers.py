@@ -245,14 +245,15 @@ def secrets(c):
     check(not [x for x in (SECRET.encode(), key.encode(), bytes.fromhex(key), guess.digest()) if x in disk], "on disk")
 
 
-with Pager() as cluster:
-    cluster.start()
-    every_provider(cluster)
-    secrets(cluster)
-    behaviour_25(cluster)
-    a_lie(cluster)
-    behaviour_42(cluster)
-    without_the_key(cluster)
-    behaviour_39(cluster, "returns", True)
-    behaviour_39(cluster, "stays-away", False)
-    behaviour_40(cluster)
+if __name__ == "__main__":
+    with Pager() as cluster:
+        cluster.start()
+        every_provider(cluster)
+        secrets(cluster)
+        behaviour_25(cluster)
+        a_lie(cluster)
+        behaviour_42(cluster)
+        without_the_key(cluster)
+        behaviour_39(cluster, "returns", True)
+        behaviour_39(cluster, "stays-away", False)
+        behaviour_40(cluster)

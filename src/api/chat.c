@@ -1,0 +1,76 @@
+// SPDX-License-Identifier: Apache-2.0
+#include "api/chat.h"
+
+#include <openssl/crypto.h>
+#include <string.h>
+
+#include "api/link.h"
+#include "intake/button.h"
+#include "state/paging.h"
+
+static int check_slack(struct wf_visit *v, const Wf__Delivery *d, const char *body,
+                       struct wf_err *err)
+{
+    struct wf_bytes sealed = {d->sealed_secret.data, d->sealed_secret.len};
+    char secret[WF_SECRET_MAX + 1];
+    if (wf_pager_key_unseal(v->api->o.pager_key, d->provider->name, sealed, secret, err) != WF_OK)
+        return WF_UNAVAILABLE;
+    const char *space = strrchr(secret, ' ');
+    bool good =
+        wf_button_signed(v->arena, body, space ? space + 1 : "",
+                         wf_request_header(v->http, "x-slack-request-timestamp"),
+                         wf_request_header(v->http, "x-slack-signature"), wf_api_time(v->api));
+    OPENSSL_cleanse(secret, sizeof secret);
+    return good ? WF_OK : wf_fail(err, WF_UNAUTHENTICATED, "Slack has not signed this");
+}
+
+// Mattermost keeps a button's token from its users, so that is the proof. Slack shows it, and signs.
+static int begin(struct wf_visit *v, struct wf_err *err)
+{
+    Wf__ButtonCommand c = WF__BUTTON_COMMAND__INIT;
+    const char *body = wf_buf_cstr(&v->http->body);
+    const Wf__Delivery *d = NULL;
+    struct wf_button b;
+    if (!body || !v->api->o.pager_key)
+        return wf_fail(err, WF_UNAVAILABLE, "this node lacks memory, or the pager's key");
+    int rc = wf_button_read(&b, v->arena, body, err);
+    if (rc == WF_OK)
+        rc = wf_state_delivery(v->api->reader, wf_page_token_number(b.token), &d, err);
+    if (rc != WF_OK)
+        return rc;
+    if (!wf_page_token_ok(v->api->o.pager_key, b.token, d->page->key) || !d->page->post ||
+        d->page->channel != b.channel || !d->provider || d->provider->disabled ||
+        d->provider->one_way)
+        return wf_fail(err, WF_NOT_FOUND, "no message has this button");
+    if (b.channel == WF__CHANNEL__SLACK && (rc = check_slack(v, d, body, err)) != WF_OK)
+        return rc;
+    v->sender = UINT64_MAX - b.channel;
+    if (!d->alert || d->alert->state == WF__ALERT_STATE__RESOLVED) {
+        v->note = "This alert is already resolved";
+        return WF_OK;
+    }
+    c.page = d->page->number;
+    c.answer = b.answer;
+    c.member = b.member;
+    return wf_visit_add(v, WF__COMMAND__REQUEST_BUTTON, &c, 1, err);
+}
+
+static void end(struct wf_visit *v, const struct wf_err *err)
+{
+    bool forged = err && (err->code == WF_NOT_FOUND || err->code == WF_UNAUTHENTICATED);
+    wf_button_answer(&v->api->scratch, forged    ? "the button is not known, or not signed"
+                                       : err     ? err->msg
+                                       : v->note ? v->note
+                                                 : wf_link_said(v));
+    wf_visit_reply(v->api, v->http,
+                   forged ? 403
+                   : err  ? wf_http_status((int)err->code)
+                          : 200,
+                   "application/json");
+}
+
+void wf_on_chat_button(void *api, struct wf_request *r, const char *const *parts)
+{
+    static const struct wf_visit_kind kind = {begin, end, .person = true};
+    wf_visit_run(api, r, parts, &kind);
+}
