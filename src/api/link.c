@@ -62,16 +62,16 @@ static int look_up(struct wf_visit *v, const Wf__Delivery **out, struct wf_err *
     return rc == WF_OK ? wf_link_delivery(v, out, err) : rc; // the reader was used meanwhile
 }
 
-static Wf__Answer answer_of(struct wf_visit *v)
+static const char *word_of(struct wf_visit *v)
 {
     const char *fixed = wf_request_route(v->http)->with, *form = wf_buf_cstr(&v->http->body);
     char *word;
     size_t len;
     if (fixed)
-        return wf_link_page_answer(fixed);
+        return fixed;
     if (!form || wf_url_param(form, "do", v->arena, &word, &len, NULL) != WF_OK || !word)
-        return WF__ANSWER__UNSPECIFIED;
-    return wf_link_page_answer(word);
+        return "";
+    return word;
 }
 
 static bool acts(const struct wf_visit *v)
@@ -87,7 +87,15 @@ static int begin(struct wf_visit *v, struct wf_err *err)
     if (rc != WF_OK || !acts(v))
         return rc;
     c.page = d->page->number;
-    c.answer = answer_of(v);
+    const char *word = word_of(v);
+    c.call_commander = strcmp(word, WF_LINK_COMMANDER) == 0;
+    if (c.call_commander && d->commander_callable)
+        return wf_visit_add(v, WF__COMMAND__REQUEST_ANSWER, &c, 1, err);
+    if (c.call_commander) {
+        v->note = "No new call was made.";
+        return WF_OK;
+    }
+    c.answer = wf_link_page_answer(word);
     if (!c.answer)
         return wf_fail(err, WF_INVALID_ARGUMENT, "'do' must be ack, resolve, escalate or snooze");
     // What would change nothing stays out of the log, so that a link cannot fill it.

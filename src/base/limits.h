@@ -167,6 +167,12 @@
 // People of all alerts that one entry works on. Further alerts wait for the next ticks, since no entry
 // may block the consensus thread for long.
 #define WF_ENTRY_PEOPLE 512
+// Alerts merged into one, and alerts and calls that an incident shows. One entry or query has them all.
+#define WF_LINKED_MAX 100
+// Schedules of the commander rotation: one for each continent that has an office.
+#define WF_COMMANDER_SCHEDULES_MAX 4
+// Schedules and policies in one page of risks. Each may read the contacts of WF_PAGED_MAX people.
+#define WF_RISKS_STEP 10
 // Contacts of a person, and rules of a contact: one for each channel, and to spare.
 #define WF_CONTACTS_MAX        10
 #define WF_RULES_MAX           10

@@ -265,6 +265,15 @@
     X(BAD_CONTACT, "INVALID_ARGUMENT", \
       "the address does not fit the channel", \
       "write phone numbers as `+15551230100`") \
+    X(CANNOT_MERGE, "FAILED_PRECONDITION", \
+      "the other alert cannot page in place of this one", \
+      "merge into an alert that is urgent, not silenced and not merged itself") \
+    X(HAS_INCIDENT, "ALREADY_EXISTS", \
+      "the alert belongs to an open incident", \
+      "join that one, or declare another without the alert") \
+    X(IS_A_CALL, "FAILED_PRECONDITION", \
+      "this works for alerts of services, and not for calls", \
+      "make another call: watchfire page") \
     X(NOBODY_TO_PAGE, "FAILED_PRECONDITION", \
       "none of those who were called has a contact that can be paged", \
       "call somebody else, or ring them") \

@@ -3,6 +3,7 @@
 #include <string.h>
 
 #include "base/limits.h"
+#include "cli/alert.h"
 #include "cli/cli.h"
 #include "cli/runs.h"
 #include "cli/table.h"
@@ -32,10 +33,11 @@ static void put_cell(struct wf_table *t, const char *text, const Google__Protobu
     wf_buf_free(&cell);
 }
 
-static void put_table(struct wf_cli *cli, struct wf_table *t)
+// An indented table stands right below its heading.
+static void put_table(struct wf_cli *cli, struct wf_table *t, unsigned indent)
 {
-    fputc('\n', cli->out);
-    if (!wf_table_print(t, cli->out, 0, cli->printer.width, cli->printer.color))
+    fputs(indent ? "" : "\n", cli->out);
+    if (!wf_table_print(t, cli->out, indent, cli->printer.width, cli->printer.color))
         fputs("out of memory\n", cli->out);
     wf_table_free(t);
 }
@@ -66,7 +68,7 @@ static const char *answer_of(const Wf__PagedPerson *p, bool call)
     }
 }
 
-static void put_people(struct wf_cli *cli, const Wf__Alert *a)
+static void put_people(struct wf_cli *cli, const Wf__Alert *a, unsigned indent)
 {
     static const char *const headers[] = {"WHO", "ANSWER", "SINCE", "WHY"};
     struct wf_table t;
@@ -81,9 +83,17 @@ static void put_people(struct wf_cli *cli, const Wf__Alert *a)
         put_cell(&t, "", p->unreachable ? NULL : p->paged_at, cli->printer.now);
         put_cell(&t, p->why, NULL, 0);
     }
-    put_table(cli, &t);
+    put_table(cli, &t, indent);
     if (a->n_people == 0)
         fputs("Nobody was paged.\n", cli->out);
+}
+
+void wf_cli_put_called(struct wf_cli *cli, Wf__PagedPerson **people, size_t n)
+{
+    Wf__Alert call = WF__ALERT__INIT;
+    call.people = people;
+    call.n_people = n;
+    put_people(cli, &call, 2);
 }
 
 static void put_facts(struct wf_cli *cli, const Wf__Alert *a)
@@ -103,6 +113,9 @@ static void put_facts(struct wf_cli *cli, const Wf__Alert *a)
         {!over, "Escalates", "{escalates_at}"},
         {!over, "Pages again", "{ack_ends_at}"},
         {true, "Incident", "{incident_id}"},
+        {true, "Part of", "{merged_into}"},
+        {true, "Merged", "{merged}"},
+        {true, "IC called in", "{commander_call_id}"},
         {true, *a->service ? "Source" : "Called by", "{signal.source}"},
         {true, "Runbook", "{signal.runbook_url}"},
         {true, "Link", "{signal.url}"},
@@ -127,7 +140,7 @@ static int show(struct wf_cli *cli, const ProtobufCMessage *response)
         return wf_cli_show(cli, response);
     put_title(cli, a);
     put_facts(cli, a);
-    put_people(cli, a);
+    put_people(cli, a, 0);
     wf_print_staleness(&cli->printer, response);
     if (cli->args.command->next)
         wf_cli_hint(cli, cli->args.command->next, response);
@@ -165,7 +178,8 @@ static int show_ack(struct wf_cli *cli, const ProtobufCMessage *response)
     if (a->ack_ends_at)
         wf_cli_line(cli, "It pages again {ack_ends_at}", &a->base);
     wf_cli_hint(cli,
-                *a->service       ? "when it is over: watchfire alert resolve {id}"
+                *a->service       ? "when it is over: watchfire alert resolve {id}\n"
+                                    "if it takes more than five minutes: watchfire alert ic {id}"
                 : *a->incident_id ? "watchfire brief {incident_id}"
                                   : "who else comes: watchfire alert show {id}",
                 &a->base);
@@ -175,6 +189,18 @@ static int show_ack(struct wf_cli *cli, const ProtobufCMessage *response)
 int wf_cli_run_ack(struct wf_cli *cli)
 {
     return wf_cli_run_shown(cli, show_ack);
+}
+
+int wf_cli_run_resolve(struct wf_cli *cli)
+{
+    ProtobufCMessage *request;
+    int code = wf_cli_request(cli, &request);
+    if (code != WF_CLI_EXIT_OK)
+        return code;
+    Wf__ResolveAlertRequest *r = (void *)request;
+    if (!r->no_action && !cli->yes && for_a_person(cli) && cli->terminal_in && cli->terminal_err)
+        r->no_action = wf_cli_agree(cli, "Was it noise that needed no action? [y/N] ");
+    return wf_cli_run_request(cli, request, wf_cli_show);
 }
 
 static int show_simulation(struct wf_cli *cli, const ProtobufCMessage *response)
@@ -241,7 +267,7 @@ static void put_ledger(struct wf_cli *cli, const Wf__ProveAlertResponse *r)
         wf_table_cell(&t, line->fault ? "FAULT" : "");
         put_cell(&t, line->text, NULL, 0);
     }
-    put_table(cli, &t);
+    put_table(cli, &t, 0);
     for (size_t i = 0; i < r->alert->n_people; i++)
         if (waits(r, r->alert->people[i]))
             wf_cli_line(cli,

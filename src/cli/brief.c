@@ -3,6 +3,7 @@
 #include <string.h>
 
 #include "base/assert.h"
+#include "cli/alert.h"
 #include "cli/cli.h"
 #include "cli/runs.h"
 #include "cli/text.h"
@@ -52,6 +53,12 @@ static void put_incident(const struct wf_cli *cli, const Wf__Incident *i)
         put_filled(cli,
                    *i->duplicate_of ? "Goes on as {duplicate_of} since {resolved_at}\n"
                                     : "Resolved {resolved_at}\n",
+                   msg);
+    if (*i->call_url)
+        put_filled(cli, "Call: {call_url}\n", msg);
+    if (i->rotation)
+        put_filled(cli,
+                   "Commanders take turns: {rotation.users}\nNext hand-off: {rotation.next_at}\n",
                    msg);
     if (i->n_services > 0)
         put_filled(cli, "Services: {services}\n", msg);
@@ -105,12 +112,17 @@ static void put_status(const struct wf_cli *cli, const Wf__GetBriefResponse *b)
                    &b->base);
 }
 
-static void put_brief(const struct wf_cli *cli, const Wf__GetBriefResponse *b)
+static void put_brief(struct wf_cli *cli, const Wf__GetBriefResponse *b)
 {
     if (b->incident) {
         put_incident(cli, b->incident);
         put_list(cli, "Roles", &b->incident->base, "roles");
     }
+    if (b->n_called > 0) {
+        heading(cli, "Called");
+        wf_cli_put_called(cli, b->called, b->n_called);
+    }
+    put_list(cli, "Alerts", &b->base, "alerts");
     put_sitrep(cli, b);
     put_status(cli, b);
     put_list(cli, "Open tasks", &b->base, "tasks");

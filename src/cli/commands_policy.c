@@ -7,8 +7,8 @@
 #define POLICY_CALL(m) .service = &wf__policy_service__descriptor, .method = m
 #define STEP_HELP                                                                                  \
     "whom to page, and how long to wait (5m): \"schedule:ops,ada 5m\". Targets are USER, "         \
-    "schedule:NAME, team:NAME and manager:TEAM; round-robin or everybody may follow. Give all "    \
-    "steps, in order"
+    "schedule:NAME, team:NAME, manager:TEAM and oncall:ic; round-robin or everybody may follow. "  \
+    "Give all steps, in order"
 #define POLICY_FLAGS                                                                               \
     FLAG("repeats", 'r', "policy.repeats", NUMBER, "begin again so often, 0 to 9 (0)"),            \
         FLAG("manager", 'm', "policy.manager", STRING, "who answers for it (who makes it)"),       \

@@ -24,6 +24,8 @@
                        "the chat channel that is told who is on call"),                            \
         CLEARABLE_FLAG("chat-group", "schedule.chat_group", STRING, "none",                        \
                        "id of the group in Slack that has those on call")
+#define COMMANDERS_FLAG                                                                            \
+    FLAG("commanders", 0, "schedule.commanders", BOOL, "it is the commander rotation (admins)")
 #define DISPLAY_FLAG FLAG("display", 'd', "schedule.display_name", STRING, "its name for people")
 
 static const struct wf_cli_command commands[] = {
@@ -51,18 +53,19 @@ static const struct wf_cli_command commands[] = {
      .params = PARAMS(SCHEDULE_ARG, FROM_FLAG,
                       FLAG("until", 0, "ends_at", WHEN, "until then (four weeks)"), STALE_FLAG),
      .view = "shifts",
-     .id = "shifts.users"},
+     .id = "shifts.users",
+     .run = wf_cli_run_shifts},
     {.noun = "schedule",
      .verb = "create",
      .alias = "new",
      .summary = "Make a schedule of people who take turns",
      SCHEDULE_CALL("CreateSchedule"),
-     .params =
-         PARAMS(ARG("SCHEDULE", "schedule.name", STRING, "its name, which stays: \"ops\""),
-                NEED_FLAG("zone", 'z', "schedule.time_zone", STRING, "\"Europe/Prague\""),
-                NEED_FLAG("user", 'u', "schedule.layers.users", LIST, "who takes turns, in order"),
-                FLAG("manager", 'm', "schedule.manager", STRING, "who answers for it (you)"),
-                LAYER_FLAGS("schedule.layers", NEED_FLAG), DISPLAY_FLAG, NOTICE_FLAGS),
+     .params = PARAMS(
+         ARG("SCHEDULE", "schedule.name", STRING, "its name, which stays: \"ops\""),
+         NEED_FLAG("zone", 'z', "schedule.time_zone", STRING, "\"Europe/Prague\""),
+         NEED_FLAG("user", 'u', "schedule.layers.users", LIST, "who takes turns, in order"),
+         FLAG("manager", 'm', "schedule.manager", STRING, "who answers for it (you)"),
+         LAYER_FLAGS("schedule.layers", NEED_FLAG), COMMANDERS_FLAG, DISPLAY_FLAG, NOTICE_FLAGS),
      .view = "schedule",
      .id = "schedule.name",
      .done = "{schedule.name} is there; {schedule.manager} manages it",
@@ -77,7 +80,9 @@ static const struct wf_cli_command commands[] = {
                       FLAG("zone", 'z', "schedule.time_zone", STRING, "\"Europe/Prague\""),
                       FLAG("user", 'u', "schedule.layers.users", LIST, "all who take turns"),
                       FLAG("manager", 'm', "schedule.manager", STRING, "who answers for it"),
-                      LAYER_FLAGS("schedule.layers", FLAG), DISPLAY_FLAG, NOTICE_FLAGS,
+                      LAYER_FLAGS("schedule.layers", FLAG), COMMANDERS_FLAG,
+                      OFF_FLAG("no-commanders", "schedule.commanders", "it is not any more"),
+                      DISPLAY_FLAG, NOTICE_FLAGS,
                       OFF_FLAG("no-notices", "schedule.notices", "do not tell them")),
      .view = "schedule",
      .id = "schedule.name",
@@ -129,6 +134,14 @@ static const struct wf_cli_command commands[] = {
      .traits = WF_CLI_ALONE,
      .view = "on_call",
      .id = "on_call.users"},
+    {.noun = "oncall",
+     .verb = "check",
+     .summary = "Four weeks ahead: gaps, and who is hard to reach",
+     SCHEDULE_CALL("ListRisks"),
+     .params = PARAMS(FLAG("from", 0, "at", WHEN, "from then on (now)"), STALE_FLAG),
+     .view = "risks",
+     .id = "risks.where",
+     .run = wf_cli_run_risks},
     {.noun = "oncall",
      .verb = "take",
      .summary = "Take the pager: you are on call from now on",
@@ -208,6 +221,8 @@ const struct wf_cli_part wf_cli_schedule = {
                  {.header = "ON CALL", .path = "users", .empty = "nobody"})},
         {&wf__layer_shifts__descriptor,
          COLUMNS(TEXT("LAYER", "name"), TEXT("FIRST", "shifts.users"))},
+        {&wf__risk__descriptor,
+         COLUMNS(TEXT("WHERE", "where"), UTC("FROM", "starts_at"), TEXT("RISK", "text"))},
         {&wf__on_call__descriptor,
          COLUMNS(TEXT("SCHEDULE", "schedule"),
                  {.header = "ON CALL", .path = "users", .empty = "nobody"}, AGO("ENDS", "until"),

@@ -22,13 +22,18 @@ static int read_target(Wf__PolicyStep *step, const char *word, struct wf_err *er
                                            {"schedule:", "schedules"},
                                            {"team:", "teams"},
                                            {"manager:", "managers_of"}};
+    if (strcmp(word, "oncall:ic") == 0) {
+        step->commanders = true;
+        return WF_OK;
+    }
     for (size_t i = 0; i < sizeof kinds / sizeof kinds[0]; i++) {
         size_t n = strlen(kinds[i][0]);
         if (strncmp(word, kinds[i][0], n) == 0 && word[n] && !strchr(word + n, ':'))
             return wf_cli_request_set(&step->base, kinds[i][1], WF_PARAM_LIST, word + n, err);
     }
     return wf_fail(err, WF_INVALID_ARGUMENT,
-                   "\"%s\" is none of: USER, schedule:NAME, team:NAME, manager:TEAM", word);
+                   "\"%s\" is none of: USER, schedule:NAME, team:NAME, manager:TEAM, oncall:ic",
+                   word);
 }
 
 static int read_option(Wf__PolicyStep *step, const char *word, struct wf_err *err)
@@ -129,6 +134,7 @@ static void put_step(struct wf_buf *out, const Wf__PolicyStep *s)
     put_targets(out, begin, "schedule:", s->schedules, s->n_schedules);
     put_targets(out, begin, "team:", s->teams, s->n_teams);
     put_targets(out, begin, "manager:", s->managers_of, s->n_managers_of);
+    put_targets(out, begin, "oncall:", (const char *[]){"ic"}, s->commanders != 0);
     put_targets(out, begin, "", s->users, s->n_users);
     put_wait(out, s->wait);
     wf_buf_puts(out, s->round_robin ? " round-robin" : "");

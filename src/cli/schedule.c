@@ -4,6 +4,7 @@
 #include <string.h>
 
 #include "cli/cli.h"
+#include "cli/risks.h"
 #include "cli/runs.h"
 #include "cli/text.h"
 #include "proto/fields.h"
@@ -27,6 +28,37 @@ static int show(struct wf_cli *cli, const ProtobufCMessage *response)
 int wf_cli_run_schedule(struct wf_cli *cli)
 {
     return wf_cli_run_shown(cli, show);
+}
+
+static void put_list(struct wf_cli *cli, const ProtobufCMessage *m, const char *field)
+{
+    wf_print_list(&cli->printer, m,
+                  protobuf_c_message_descriptor_get_field_by_name(m->descriptor, field), 2);
+}
+
+// The result, and below it what it is made of, unless that is one layer alone.
+static int show_shifts(struct wf_cli *cli, const ProtobufCMessage *response)
+{
+    const Wf__GetShiftsResponse *r = (const void *)response;
+    int code = wf_cli_show(cli, response);
+    if (cli->quiet || cli->printer.format != WF_PRINT_HUMAN ||
+        (r->n_layers < 2 && r->n_overrides == 0))
+        return code;
+    for (size_t i = 0; i < r->n_layers; i++) {
+        fprintf(cli->out, "\nLayer %zu", i + 1);
+        wf_cli_line(cli, *r->layers[i]->name ? ", {name}:" : ":", &r->layers[i]->base);
+        put_list(cli, &r->layers[i]->base, "shifts");
+    }
+    if (r->n_overrides > 0) {
+        fputs("\nOverrides:\n", cli->out);
+        put_list(cli, response, "overrides");
+    }
+    return code;
+}
+
+int wf_cli_run_shifts(struct wf_cli *cli)
+{
+    return wf_cli_run_shown(cli, show_shifts);
 }
 
 // Take what the command line does not say from what there is. The message shares it.
@@ -79,6 +111,8 @@ int wf_cli_run_schedule_update(struct wf_cli *cli)
         update->schedule->layers[0] = own;
     if (code == WF_CLI_EXIT_OK)
         code = show(cli, response);
+    if (code == WF_CLI_EXIT_OK)
+        wf_cli_warn_of_risks(cli, response);
     protobuf_c_message_free_unpacked(request, NULL);
     protobuf_c_message_free_unpacked(found, NULL);
     protobuf_c_message_free_unpacked(response, NULL);

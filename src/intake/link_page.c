@@ -242,15 +242,32 @@ static void put_button(struct wf_buf *out, const Wf__Page *page, const char *wor
         wf_buf_printf(out, "<button name=\"do\" value=\"%s\">%s</button>\n", word, text);
 }
 
+// The five-minute rule. The button stands above the others, away from a second tap on Acknowledge.
+static void put_commander(struct wf_buf *out, const Wf__Delivery *d)
+{
+    if (d->commander_callable)
+        wf_buf_puts(out,
+                    "<p class=\"dim\">Does it take more than five minutes?</p><button name=\"do\" "
+                    "value=\"" WF_LINK_COMMANDER "\">Call the incident commander</button>\n");
+    else if (*d->alert->commander_call_id)
+        wf_buf_puts(out, "<p>The incident commander was called.</p>\n");
+}
+
 static void put_form(struct wf_buf *out, const Wf__Delivery *d, const Wf__PagedPerson *you,
                      wf_unix_ms now)
 {
     const Wf__Alert *a = d->alert;
     bool many = d->page->alerts > 1; // the others may be open, whatever became of this one
     bool taken = a->state == WF__ALERT_STATE__ACKNOWLEDGED;
-    if (d->page->kind != WF__PAGE_KIND__ALERT || (a->state == WF__ALERT_STATE__RESOLVED && !many))
+    if ((d->page->kind != WF__PAGE_KIND__ALERT && !d->page->reminder) ||
+        (a->state == WF__ALERT_STATE__RESOLVED && !many))
         return;
     wf_buf_puts(out, "<form method=\"post\">");
+    put_commander(out, d);
+    if (d->page->reminder) {
+        wf_buf_puts(out, "</form>\n");
+        return;
+    }
     if (is_call(a) && !many) {
         put_button(out, d->page, "ack", "I am coming");
         put_button(out, d->page, "snooze", "Later");

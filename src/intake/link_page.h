@@ -16,6 +16,8 @@ void wf_link_page_plain(struct wf_buf *out, const char *title, const char *text)
 // Appends the Content-Security-Policy of both.
 void wf_link_page_policy(struct wf_buf *out);
 
+// The word of the button that calls the incident commander.
+#define WF_LINK_COMMANDER "commander"
 // Returns the answer that a button's word stands for, or UNSPECIFIED.
 Wf__Answer wf_link_page_answer(const char *word);
 

@@ -128,6 +128,14 @@ bool wf_message_is_card(const Wf__Delivery *d)
     return d->page->post && d->page->post->card && d->alert && d->alert->signal;
 }
 
+// Says how a reminder is followed.
+static const char *way_to_commander(struct wf_arena *a, const Wf__Delivery *d, const char *link)
+{
+    return *link ? link
+                 : wf_arena_printf(a, "watchfire alert ic ALT-%llu",
+                                   (unsigned long long)d->page->alert);
+}
+
 struct wf_wording wf_message_words(struct wf_arena *a, const Wf__Delivery *d, const char *link)
 {
     struct wf_wording w = {.title = title(a, d),
@@ -135,6 +143,10 @@ struct wf_wording wf_message_words(struct wf_arena *a, const Wf__Delivery *d, co
                            .link = "",
                            .urgent = d->page->kind == WF__PAGE_KIND__TEST,
                            .repeat = is_repeat(d->page)};
+    if (d->page->reminder) {
+        w.link = link;
+        add(a, &w.text, "To call them", way_to_commander(a, d, link));
+    }
     if (!is_alert(d))
         return wf_message_is_card(d) ? card(a, d) : w;
     w.link = link;
@@ -188,6 +200,8 @@ const char *wf_message_sms(struct wf_arena *a, const Wf__Delivery *d, const char
         links && strncmp(d->address, "+91", 3) != 0 && !(d->provider && d->provider->one_way);
     const char *text = shorten(a, title(a, d), WF_SMS_SEPTETS);
     unsigned n = d->page->reply_code;
+    if (d->page->reminder && !fit(a, &text, "", way_to_commander(a, d, links ? link : "")))
+        fit(a, &text, "", way_to_commander(a, d, ""));
     if (!is_alert(d))
         return text;
     const char *codes = by_hand(d)
@@ -198,12 +212,12 @@ const char *wf_message_sms(struct wf_arena *a, const Wf__Delivery *d, const char
         fit(a, &text, "", codes);
     else if (replies && n)
         squeeze(a, &text, codes);
+    if (links && by_hand(d) && *d->alert->signal->url)
+        fit(a, &text, "Join: ", d->alert->signal->url);
     if (*d->page->text)
         fit(a, &text, "", wf_gsm_text(a, line(a, d->page->text), WF_SMS_SEPTETS));
     if (links && !by_hand(d))
         fit(a, &text, "Runbook: ", runbook(d));
-    else if (links && *d->alert->signal->url)
-        fit(a, &text, "Join: ", d->alert->signal->url);
     return text;
 }
 

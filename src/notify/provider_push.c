@@ -19,7 +19,7 @@ static void ntfy_send(const struct wf_letter *l, struct wf_dispatch *e, struct w
 {
     const struct wf_wording *w = &l->words;
     json_t *actions = NULL;
-    if (*w->link)
+    if (*w->link && w->button)
         actions = json_pack("[{ss ss ss+ ss sb}]", "action", "http", "label", w->button, "url",
                             w->link, "/ack", "method", "POST", "clear", true);
     json_t *body =

@@ -32,4 +32,10 @@ struct wf_sent {
 // Returns the time from which the next message may leave.
 wf_unix_ms wf_throttle(Wf__PageKind kind, Wf__Channel channel, bool storm, struct wf_sent sent);
 
+// The same for an alert of a service that has had no message for 15 minutes. For it, the messages of the
+// noisiest other service count as one, so that no service uses up the limits of all. about has each
+// message's service, or "" if it had all.
+wf_unix_ms wf_throttle_quiet(Wf__Channel channel, bool storm, struct wf_sent sent,
+                             const char *const *about, const char *service);
+
 #endif

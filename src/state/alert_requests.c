@@ -3,11 +3,12 @@
 
 #include <string.h>
 
-#include "pager/signal.h"
 #include "state/access.h"
+#include "state/commanders.h"
 #include "state/contacts.h"
 #include "state/escalation.h"
 #include "state/incident.h"
+#include "state/muster.h"
 #include "state/refuse.h"
 #include "state/service.h"
 #include "state/things.h"
@@ -15,14 +16,26 @@
 void wf_alert_trigger(struct wf_op *op, const Wf__TriggerAlertRequest *r)
 {
     static const Wf__Signal nothing = WF__SIGNAL__INIT;
-    const Wf__Signal *s = r->signal ? r->signal : &nothing;
+    Wf__Signal given = r->signal ? *r->signal : nothing, *s = &given;
+    const Wf__Incident *inc = NULL;
+    struct wf_alert a;
     const void *service = wf_need_thing(op, &wf_kind_service, "service", r->service);
 
     wf_need_text(op, "signal.key", s->key, 0, WF_ALERT_KEY_MAX);
     if (!wf_fits(op) ||
         !wf_need_alert_room(op, r->service, wf_alert_open(&op->s->db, r->service, s->key) == 0))
         return;
+    if (r->incident_id[0] != '\0' && !(inc = wf_need_open_incident(op, r->incident_id)))
+        return;
+    if (inc && s->summary[0] == '\0')
+        s->summary = wf_arena_printf(op->arena, "%s: %s", inc->id, inc->title);
+    if (inc && s->url[0] == '\0')
+        s->url = inc->call_url;
     Wf__Alert *m = wf_alert_signal(op, op->actor, service, s);
+    if (inc && wf_alert_load(op, wf_alert_number(m->id), &a)) {
+        wf_muster_tie(op, &a, inc);
+        m = a.m;
+    }
     WF_ANSWER(op, Wf__TriggerAlertResponse, wf__trigger_alert_response__init)->alert = m;
 }
 
@@ -59,10 +72,10 @@ static int kind_of(struct wf_op *op, const char **target)
     return found;
 }
 
-static bool reaches_somebody(struct wf_op *op, const struct wf_chosen *c)
+static bool reaches_somebody(struct wf_op *op, const struct wf_chosen *c, Wf__Urgency urgency)
 {
     for (size_t i = 0; i < c->n; i++)
-        if (wf_contacts_reach(&op->s->db, op->arena, c->user[i], WF__URGENCY__HIGH))
+        if (wf_contacts_reach(&op->s->db, op->arena, c->user[i], urgency))
             return true;
     return false;
 }
@@ -77,7 +90,7 @@ static void choose_for_service(struct wf_op *op, const char *name, struct wf_cho
     for (size_t i = 0; i < p->n_steps; i++) {
         struct wf_chosen step = {0};
         wf_policy_people(db, op->arena, p, i, op->time, WF__URGENCY__HIGH, &step);
-        if (reaches_somebody(op, &step)) {
+        if (reaches_somebody(op, &step, WF__URGENCY__HIGH)) {
             wf_choose(op->arena, c, step.user, step.n, wf_arena_printf(op->arena, "for %s", name));
             return;
         }
@@ -100,54 +113,88 @@ static void choose(struct wf_op *op, const char *target, struct wf_chosen *c)
         wf_step_people(&op->s->db, op->arena, &step, op->time, c);
 }
 
+// Adds the people of a request's targets. did: what the caller does to them.
+static void choose_all(struct wf_op *op, const char **targets, size_t n, const char *did,
+                       struct wf_chosen *c)
+{
+    if (!wf_need_range(op, "targets", n, 1, WF_TARGETS_MAX) ||
+        !wf_need_names(op, "targets", targets, n))
+        return;
+    for (size_t i = 0; i < n; i++)
+        if (strcmp(targets[i], "oncall:ic") == 0)
+            wf_commanders_at(&op->s->db, op->arena, op->time, c);
+        else
+            choose(op, targets[i], c);
+    for (size_t i = 0; i < c->n; i++)
+        c->why[i] = wf_arena_printf(op->arena, "%s %s, %s", op->actor->name, did, c->why[i]);
+}
+
+bool wf_need_somebody(struct wf_op *op, const struct wf_chosen *c, Wf__Urgency urgency)
+{
+    if (c->n == 0)
+        return wf_refuse(op, WF_FAILED_PRECONDITION, WF_WHY_NOBODY_TO_PAGE, "nobody was paged: %s",
+                         c->lacks);
+    return reaches_somebody(op, c, urgency) ||
+           wf_refuse(op, WF_FAILED_PRECONDITION, WF_WHY_NOBODY_TO_PAGE,
+                     "nobody was paged: they have no contact for %s (watchfire contact list)",
+                     urgency == WF__URGENCY__LOW ? "low urgency" : "urgent pages");
+}
+
 void wf_people_call(struct wf_op *op, const Wf__CallPeopleRequest *r)
 {
-    const char *owner = wf_arena_printf(op->arena, "@%s", op->actor->name);
-    Wf__Signal s = WF__SIGNAL__INIT;
+    struct wf_muster_call call = {
+        .by = op->actor, .whose = op->actor->name, .summary = r->why, .url = r->url};
     struct wf_chosen c = {0};
-    struct wf_alert a;
 
     wf_need_line(op, "why", r->why, 1, WF_SUMMARY_MAX);
     wf_need_url(op, "url", r->url, 0);
-    if (wf_need_range(op, "targets", r->n_targets, 1, WF_TARGETS_MAX) &&
-        wf_need_names(op, "targets", r->targets, r->n_targets))
-        for (size_t i = 0; i < r->n_targets; i++)
-            choose(op, r->targets[i], &c);
-    if (!wf_fits(op) || (r->incident_id[0] != '\0' && !wf_need_incident(op, r->incident_id)) ||
-        !wf_need_alert_room(op, owner, 1))
+    choose_all(op, r->targets, r->n_targets, "calls", &c);
+    if (!wf_fits(op) ||
+        (r->incident_id[0] != '\0' && !(call.incident = wf_incident_load(op, r->incident_id))) ||
+        !wf_need_alert_room(op, wf_arena_printf(op->arena, "@%s", call.whose), 1) ||
+        !wf_need_somebody(op, &c, WF__URGENCY__HIGH))
         return;
-    if (!reaches_somebody(op, &c)) {
-        wf_refuse(op, WF_FAILED_PRECONDITION, WF_WHY_NOBODY_TO_PAGE, "nobody was paged: %s",
-                  c.n > 0 ? "they have no contact for urgent pages (watchfire contact list)"
-                          : c.lacks);
+    Wf__Alert *m = wf_muster_call(op, &call, &c);
+    WF_ANSWER(op, Wf__CallPeopleResponse, wf__call_people_response__init)->alert = m;
+}
+
+void wf_alert_reassign(struct wf_op *op, const Wf__ReassignAlertRequest *r)
+{
+    struct wf_chosen c = {0};
+    struct wf_alert a;
+
+    choose_all(op, r->targets, r->n_targets, "reassigned it", &c);
+    if (!wf_fits(op) || !wf_need_live_alert(op, r->alert_id, &a) ||
+        !wf_need_somebody(op, &c, a.m->urgency))
         return;
-    }
-    for (size_t i = 0; i < c.n; i++)
-        c.why[i] = wf_arena_printf(op->arena, "%s calls, %s", op->actor->name, c.why[i]);
-    s.summary = r->why;
-    s.severity = WF__ALERT_SEVERITY__CRITICAL;
-    s.source = op->display;
-    s.url = r->url;
-    wf_alert_new(op, owner, NULL, wf_signal_fit(op->arena, &s), &a);
-    a.m->incident_id = r->incident_id;
-    wf_alert_call(op, &a, &c);
-    WF_ANSWER(op, Wf__CallPeopleResponse, wf__call_people_response__init)->alert = a.m;
+    wf_alert_give(op, &a, &c);
+    WF_ANSWER(op, Wf__ReassignAlertResponse, wf__reassign_alert_response__init)->alert = a.m;
 }
 
 // --- answers ------------------------------------------------------------------------------------
+
+static bool need_open(struct wf_op *op, const char *id, struct wf_alert *a)
+{
+    return wf_need_alert(op, id, a) &&
+           (a->m->state != WF__ALERT_STATE__RESOLVED ||
+            wf_refuse(op, WF_FAILED_PRECONDITION, WF_WHY_ALERT_RESOLVED,
+                      "%s is already resolved by %s", id, wf_display_name(op, a->m->resolved_by)));
+}
+
+bool wf_need_live_alert(struct wf_op *op, const char *id, struct wf_alert *a)
+{
+    return need_open(op, id, a) &&
+           (a->service || wf_refuse(op, WF_FAILED_PRECONDITION, WF_WHY_IS_A_CALL,
+                                    "%s is a call, and this needs an alert of a service", id));
+}
 
 // Returns the alert after the caller's answer, or NULL after refusing.
 static Wf__Alert *answer(struct wf_op *op, const char *id, Wf__Answer what, int64_t snooze_ms)
 {
     struct wf_alert a;
 
-    if (!wf_need_alert(op, id, &a))
+    if (!need_open(op, id, &a))
         return NULL;
-    if (a.m->state == WF__ALERT_STATE__RESOLVED) {
-        wf_refuse(op, WF_FAILED_PRECONDITION, WF_WHY_ALERT_RESOLVED, "%s is already resolved by %s",
-                  id, wf_display_name(op, a.m->resolved_by));
-        return NULL;
-    }
     wf_alert_answer(op, &a, op->actor, what, snooze_ms);
     return a.m;
 }

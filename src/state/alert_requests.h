@@ -5,13 +5,19 @@
 #ifndef WF_STATE_ALERT_REQUESTS_H
 #define WF_STATE_ALERT_REQUESTS_H
 
-#include "state/machine.h"
+#include "state/escalation.h"
+
+// Loads an open alert of a service. Refuses: UNKNOWN_ALERT, ALERT_RESOLVED, IS_A_CALL.
+bool wf_need_live_alert(struct wf_op *op, const char *id, struct wf_alert *out);
+// Checks that one of these people can be paged (NOBODY_TO_PAGE).
+bool wf_need_somebody(struct wf_op *op, const struct wf_chosen *c, Wf__Urgency urgency);
 
 void wf_alert_trigger(struct wf_op *op, const Wf__TriggerAlertRequest *r);
 void wf_people_call(struct wf_op *op, const Wf__CallPeopleRequest *r);
 void wf_alert_acknowledge(struct wf_op *op, const Wf__AcknowledgeAlertRequest *r);
 void wf_alert_snooze(struct wf_op *op, const Wf__SnoozeAlertRequest *r);
 void wf_alert_escalate(struct wf_op *op, const Wf__EscalateAlertRequest *r);
+void wf_alert_reassign(struct wf_op *op, const Wf__ReassignAlertRequest *r);
 void wf_alert_resolve(struct wf_op *op, const Wf__ResolveAlertRequest *r);
 
 #endif

@@ -205,27 +205,27 @@ int wf_alert_get(struct wf_state_reader *r, const char *id, Wf__Alert **out, str
                                  wf_arena_cut(&r->arena, id, WF_USER_NAME_MAX));
 }
 
-// True if the person's pages for the alert are over, no provider took one, and no other waits.
-static bool pages_failed(struct wf_state_reader *r, int64_t alert, const Wf__PagedPerson *who)
+bool wf_alert_pages_failed(struct wf_db *db, struct wf_arena *a, int64_t alert,
+                           const Wf__PagedPerson *who)
 {
     int64_t page = 0, next;
 
-    while ((next = wf_db_int(r->db, 0,
+    while ((next = wf_db_int(db, 0,
                              "SELECT page FROM told CROSS JOIN contacts c ON c.id = contact"
                              " WHERE alert = ? AND page > ? AND live AND user = ? AND at >= ?"
                              " ORDER BY page",
                              "iisi", alert, page, who->user, wf_timestamp_ms(who->paged_at))) !=
            0) {
         page = next;
-        const Wf__Page *p = wf_outbox_read(r->db, &r->arena, page);
-        if (!p || wf_db_int(r->db, 0, "SELECT 1 FROM outbox WHERE page = ?", "i", page))
+        const Wf__Page *p = wf_outbox_read(db, a, page);
+        if (!p || wf_db_int(db, 0, "SELECT 1 FROM outbox WHERE page = ?", "i", page))
             return false;
         for (size_t i = 0; i < p->n_attempts; i++)
             if (p->attempts[i]->outcome == WF__OUTCOME__SENT ||
                 p->attempts[i]->outcome == WF__OUTCOME__DELIVERED)
                 return false;
     }
-    return page != 0 && !wf_db_int(r->db, 0,
+    return page != 0 && !wf_db_int(db, 0,
                                    "SELECT 1 FROM waiting CROSS JOIN contacts c ON c.id = contact"
                                    " WHERE alert = ? AND user = ?",
                                    "is", alert, who->user);
@@ -239,7 +239,7 @@ static void complete(struct wf_state_reader *r, Wf__Alert *a)
     if (s && a->signal && !*a->signal->runbook_url)
         a->signal->runbook_url = s->runbook_url;
     for (size_t i = 0; i < a->n_people; i++)
-        if (pages_failed(r, wf_alert_number(a->id), a->people[i]))
+        if (wf_alert_pages_failed(r->db, &r->arena, wf_alert_number(a->id), a->people[i]))
             a->people[i]->unreachable = true;
 }
 

@@ -52,6 +52,10 @@ void wf_alerts_set_back(struct wf_op *op, int64_t by);
 Wf__Alert *wf_alert_read(struct wf_db *db, struct wf_arena *a, int64_t number);
 int wf_alert_get(struct wf_state_reader *r, const char *id, Wf__Alert **out, struct wf_err *err);
 
+// True if the person's pages for the alert are over, no provider took one, and no other waits.
+bool wf_alert_pages_failed(struct wf_db *db, struct wf_arena *a, int64_t alert,
+                           const Wf__PagedPerson *who);
+
 int wf_query_alert(struct wf_state_reader *r, const Wf__GetAlertRequest *q, ProtobufCMessage **out,
                    struct wf_err *err);
 int wf_query_alerts(struct wf_state_reader *r, const Wf__ListAlertsRequest *q,

@@ -7,6 +7,7 @@
 #include "pager/way.h"
 #include "proto/time.h"
 #include "state/access.h"
+#include "state/commanders.h"
 #include "state/contacts.h"
 #include "state/due.h"
 #include "state/escalation.h"
@@ -150,11 +151,18 @@ void wf_answer_page(struct wf_op *op, const Wf__AnswerCommand *c)
                   "this page cannot be answered any more: use a newer one, or watchfire alert");
         return;
     }
-    if (!wf_need_range(op, "answer", c->answer, !c->stop, WF__ANSWER__SNOOZE))
+    if (!wf_need_range(op, "answer", c->answer, !c->stop && !c->call_commander, WF__ANSWER__SNOOZE))
         return;
     if (c->stop) {
         wf_contact_switch(op, contact, true);
         text = "This contact is not paged any more";
+    } else if (c->call_commander) {
+        const Wf__Alert *call =
+            wf_commander_call(op, wf_alert_id(op->arena, (int64_t)p->alert), by);
+        if (!call)
+            return;
+        text = wf_arena_printf(op->arena, "%s is called as incident commander",
+                               wf_display_name(op, call->people[0]->user));
     } else if (p->kind == WF__PAGE_KIND__ALERT) {
         bool changed = answer_all(op, p, by, c->answer);
         text = tell(op, (int64_t)p->alert, p->alerts, c->answer, changed);

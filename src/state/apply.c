@@ -14,12 +14,15 @@
 #include "state/audit.h"
 #include "state/calendars.h"
 #include "state/cluster.h"
+#include "state/commanders.h"
 #include "state/contacts.h"
 #include "state/due.h"
 #include "state/handoff.h"
 #include "state/incident.h"
 #include "state/members.h"
+#include "state/merging.h"
 #include "state/methods.h"
+#include "state/muster.h"
 #include "state/notes.h"
 #include "state/outbox.h"
 #include "state/overrides.h"
@@ -28,7 +31,9 @@
 #include "state/refuse.h"
 #include "state/requests.h"
 #include "state/revoked.h"
+#include "state/risks.h"
 #include "state/roles.h"
+#include "state/rotation.h"
 #include "state/routing_keys.h"
 #include "state/schedule.h"
 #include "state/sitrep.h"
@@ -110,6 +115,8 @@ static void run(struct wf_op *op, const struct rule *rule)
 
     if (wf_need_allowance(op))
         rule->run(op);
+    if (op->response && wf_fits(op))
+        wf_risks_answer(op);
     if (op->pages)
         wf_due_settle_pages(op);
     if (op->s->meta.last_seq != seq && (op->s->contested || op->s->due_changed))

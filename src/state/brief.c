@@ -3,6 +3,7 @@
 
 #include "base/limits.h"
 #include "state/events.h"
+#include "state/muster.h"
 #include "state/notes.h"
 
 enum { TIMELINE_LINES = 20 };
@@ -97,5 +98,6 @@ void wf_brief_fill(struct wf_db *db, struct wf_arena *a, uint64_t incident, Wf__
     tasks(db, a, (int64_t)incident, b);
     tickets(db, a, (int64_t)incident, b);
     links(db, a, (int64_t)incident, b);
+    wf_muster_brief(db, a, incident, b);
     timeline(db, a, (int64_t)incident, b);
 }

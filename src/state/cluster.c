@@ -147,6 +147,8 @@ void wf_cluster_set_back(struct wf_op *op, wf_unix_ms before)
                                "i", number)) != 0 &&
            (inc = wf_incident_read(db, op->arena, (uint64_t)number, false))) {
         set_back(op, &inc->next_sitrep_due_at, before);
+        if (inc->rotation)
+            set_back(op, &inc->rotation->next_at, before);
         for (size_t i = 0; i < inc->n_roles; i++) {
             if (inc->roles[i]->offer)
                 set_back(op, &inc->roles[i]->offer->expires_at, before);

@@ -16,6 +16,7 @@
 #include "state/provider.h"
 #include "state/reader.h"
 #include "state/refuse.h"
+#include "state/risks.h"
 #include "state/rows.h"
 #include "state/things.h"
 #include "state/update.h"
@@ -379,6 +380,9 @@ void wf_contact_delete(struct wf_op *op, const Wf__DeleteContactRequest *r)
     put(op, WF__CONFIG_ACTION__DELETED, c, caller_has(op, "deleted"));
     wf_waiting_pass_on_held(op, c);
     erase(op, c);
+    Wf__DeleteContactResponse *answer =
+        WF_ANSWER(op, Wf__DeleteContactResponse, wf__delete_contact_response__init);
+    answer->n_risks = wf_risks_of_user(&op->s->db, op->arena, c->user, &answer->risks);
 }
 
 // Lists the contacts that a test is for. Refuses if there is none.

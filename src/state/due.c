@@ -5,15 +5,18 @@
 #include "proto/names.h"
 #include "state/answers.h"
 #include "state/chat.h"
+#include "state/commanders.h"
 #include "state/condition.h"
 #include "state/contacts.h"
 #include "state/escalation.h"
 #include "state/heartbeat.h"
+#include "state/merging.h"
 #include "state/notices.h"
 #include "state/outbox.h"
 #include "state/roles.h"
 #include "state/schedule.h"
 #include "state/shifts.h"
+#include "state/summons.h"
 #include "state/waiting.h"
 
 static void (*const settle[])(struct wf_op *op, const char *id) = {
@@ -24,6 +27,8 @@ static void (*const settle[])(struct wf_op *op, const char *id) = {
     [WF_DUE_ALERT] = wf_alert_fall_due,         [WF_DUE_PAGE] = wf_outbox_fall_due,
     [WF_DUE_ON_CALL] = wf_notices_fall_due,     [WF_DUE_SYNTHETIC] = wf_synthetic_fall_due,
     [WF_DUE_TEST] = wf_contact_test_due,        [WF_DUE_CHAT] = wf_chat_fall_due,
+    [WF_DUE_SUMMONS] = wf_summons_fall_due,     [WF_DUE_REMINDER] = wf_five_minutes_fall_due,
+    [WF_DUE_MERGED] = wf_merging_fall_due,      [WF_DUE_UNREACHED] = wf_alert_unreached,
     [WF_DUE_CONTACT] = wf_waiting_fall_due,
 };
 

@@ -25,6 +25,10 @@ enum wf_due {
     WF_DUE_ALERTS = 8,     // the alerts of a service or a person are to be looked at
     WF_DUE_ALERT = 9,      // an alert's next step, rule or end
     WF_DUE_PAGE = 10,      // an attempt or a pause is over
+    WF_DUE_SUMMONS = 30,   // an incident has changed, or its sitrep or next commander is due
+    WF_DUE_REMINDER = 31,  // an alert was acknowledged five minutes ago
+    WF_DUE_MERGED = 32,    // what an alert was merged into is resolved
+    WF_DUE_UNREACHED = 33, // a page of an alert was given up
     WF_DUE_ON_CALL = 40,   // who is on call in a schedule may have changed
     WF_DUE_SYNTHETIC = 41, // a provider is tested
     WF_DUE_TEST = 42,      // a contact gets the test that its owner asked for

@@ -9,13 +9,16 @@
 #include "proto/time.h"
 #include "state/access.h"
 #include "state/chat.h"
+#include "state/commanders.h"
 #include "state/contacts.h"
 #include "state/due.h"
 #include "state/ledger.h"
+#include "state/merging.h"
+#include "state/muster.h"
 #include "state/service.h"
 #include "state/waiting.h"
 
-enum { CALL_MS = 24 * 3600 * 1000, NAMES_SHOWN = 5 };
+enum { CALL_MS = 24 * 3600 * 1000, REASSIGNED_MS = 5 * 60 * 1000, NAMES_SHOWN = 5 };
 
 static wf_unix_ms sooner(wf_unix_ms a, wf_unix_ms b)
 {
@@ -68,7 +71,7 @@ static void note_trigger(struct wf_op *op, const struct wf_alert *a, const Wf__A
         a->service
             ? wf_arena_printf(op->arena, "of %s is %s%s", m->service, m->count > 1 ? "now " : "",
                               wf_enum_name(&wf__alert_severity__descriptor, m->signal->severity))
-            : wf_arena_printf(op->arena, "is a call by %s", op->display);
+            : wf_arena_printf(op->arena, "is a call by %s", m->signal->source);
 
     wf_ledger_put(op, by, a->number, record(op, a, WF__PAGER_ACTION__TRIGGERED, 0),
                   wf_arena_printf(op->arena, "%s %s%s: %s", m->id, what,
@@ -226,7 +229,7 @@ static void take_step(struct wf_op *op, struct wf_alert *a, const Wf__Policy *po
     if (m->acknowledged_by[0] != '\0')
         wf_waiting_drop_updates(op, a);
     m->state = WF__ALERT_STATE__TRIGGERED;
-    m->acknowledged_by = "";
+    m->acknowledged_by = m->merged_into = "";
     m->escalates_at = m->ack_ends_at = NULL;
     need_nobody(m);
     if (policy->n_steps == 0) {
@@ -267,6 +270,7 @@ static void begin(struct wf_op *op, struct wf_alert *a, wf_unix_ms at)
     m->escalates_at = silent ? NULL : wf_arena_time(op->arena, at);
     m->acknowledged_by = silent ? "" : m->acknowledged_by;
     m->ack_ends_at = NULL;
+    m->merged_into = "";
     m->step = m->round = 0;
 }
 
@@ -351,19 +355,20 @@ Wf__Alert *wf_alert_signal(struct wf_op *op, const Wf__Actor *by, const Wf__Serv
     return a.m;
 }
 
-void wf_alert_call(struct wf_op *op, struct wf_alert *a, const struct wf_chosen *c)
+void wf_alert_call(struct wf_op *op, struct wf_alert *a, const Wf__Actor *by,
+                   const struct wf_chosen *c)
 {
-    note_trigger(op, a, op->actor);
+    note_trigger(op, a, by);
     come_to(op, a, c, true, op->time);
     go_on(op, a);
 }
 
 // --- answers ------------------------------------------------------------------------------------
 
-static void resolve(struct wf_op *op, struct wf_alert *a, const Wf__Actor *by)
+// Resolves the alert. The sentence that says so is on the record.
+static void finish(struct wf_op *op, struct wf_alert *a, const Wf__Actor *by, const char *sentence)
 {
     Wf__Alert *m = a->m;
-    const char *sentence = note_by(op, a, by, WF__PAGER_ACTION__RESOLVED, "resolved");
 
     m->state = WF__ALERT_STATE__RESOLVED;
     m->resolved_by = by->name;
@@ -374,6 +379,14 @@ static void resolve(struct wf_op *op, struct wf_alert *a, const Wf__Actor *by)
     if (a->service || by != &wf_the_pager)
         wf_waiting_update(op, a, by, sentence);
     wf_alert_store(op, a, INT64_MAX);
+    wf_merging_end(op, m);
+    if (m->commander_call_id[0] != '\0')
+        wf_muster_dismiss(op, wf_alert_number(m->commander_call_id), by, sentence);
+}
+
+static void resolve(struct wf_op *op, struct wf_alert *a, const Wf__Actor *by)
+{
+    finish(op, a, by, note_by(op, a, by, WF__PAGER_ACTION__RESOLVED, "resolved"));
 }
 
 static void acknowledge(struct wf_op *op, struct wf_alert *a, const Wf__Actor *by,
@@ -393,6 +406,7 @@ static void acknowledge(struct wf_op *op, struct wf_alert *a, const Wf__Actor *b
         m->escalates_at = NULL;
     if (!a->service)
         return;
+    wf_five_minutes_begin(op, a);
     m->ack_ends_at = wf_arena_time(
         op->arena, op->time + (snooze_ms > 0 ? snooze_ms : wf_service_ack_ms(a->service)));
     if (m->urgency == WF__URGENCY__LOW &&
@@ -443,6 +457,93 @@ bool wf_alert_answer(struct wf_op *op, struct wf_alert *a, const Wf__Actor *by, 
         acknowledge(op, a, by, 0);
     go_on(op, a);
     return true;
+}
+
+// --- for other rules ----------------------------------------------------------------------------
+
+void wf_alert_say(struct wf_op *op, const struct wf_alert *a, const Wf__Actor *by, int action,
+                  const char *sentence)
+{
+    wf_ledger_put(op, by, a->number, record(op, a, action, 0), sentence);
+}
+
+void wf_alert_hush(struct wf_op *op, struct wf_alert *a)
+{
+    a->m->escalates_at = a->m->ack_ends_at = NULL;
+    need_nobody(a->m);
+    quieten(op, a);
+}
+
+void wf_alert_go_on(struct wf_op *op, struct wf_alert *a)
+{
+    go_on(op, a);
+}
+
+void wf_alert_begin_again(struct wf_op *op, struct wf_alert *a, const char *why)
+{
+    begin_again(op, a, op->time, why);
+    go_on(op, a);
+}
+
+void wf_alert_end(struct wf_op *op, struct wf_alert *a, const Wf__Actor *by, const char *why)
+{
+    const char *sentence = wf_arena_printf(op->arena, "%s is over (%s)", a->m->id, why);
+
+    wf_alert_say(op, a, by, WF__PAGER_ACTION__RESOLVED, sentence);
+    finish(op, a, by, sentence);
+}
+
+void wf_alert_give(struct wf_op *op, struct wf_alert *a, const struct wf_chosen *c)
+{
+    Wf__Alert *m = a->m;
+
+    note_by(op, a, op->actor, WF__PAGER_ACTION__REASSIGNED, "reassigned");
+    wf_alert_hush(op, a);
+    wf_waiting_drop_updates(op, a);
+    m->state = WF__ALERT_STATE__TRIGGERED;
+    m->acknowledged_by = m->merged_into = "";
+    if (m->urgency == WF__URGENCY__HIGH)
+        m->escalates_at = wf_arena_time(op->arena, op->time + REASSIGNED_MS);
+    int64_t print = wf_policy_print(op->arena, wf_policy_of(&op->s->db, op->arena, a->service));
+    if (a->print != print) // the policy has changed meanwhile: its first step is the next
+        m->step = m->round = 0;
+    a->print = print;
+    come_to(op, a, c, false, op->time);
+    go_on(op, a);
+}
+
+// --- what falls due -----------------------------------------------------------------------------
+
+// True if no page can arrive any more for those to whom the alert came last.
+static bool step_failed(struct wf_op *op, const struct wf_alert *a)
+{
+    wf_unix_ms last = 0;
+
+    for (size_t i = a->m->n_people; i-- > 0;) {
+        const Wf__PagedPerson *p = a->m->people[i];
+        if (!p->rules_done_at || wf_timestamp_ms(p->paged_at) < last)
+            continue;
+        last = wf_timestamp_ms(p->paged_at);
+        op->work++;
+        if (!p->unreachable && !wf_alert_pages_failed(&op->s->db, op->arena, a->number, p))
+            return false;
+    }
+    return last != 0;
+}
+
+void wf_alert_unreached(struct wf_op *op, const char *number)
+{
+    struct wf_alert a;
+
+    if (!wf_alert_load(op, wf_due_number(number), &a) || a.m->state != WF__ALERT_STATE__TRIGGERED ||
+        wf_timestamp_ms(a.m->escalates_at) <= op->time ||
+        a.m->step >= wf_policy_of(&op->s->db, op->arena, a.service)->n_steps ||
+        !step_failed(op, &a))
+        return;
+    note(op, &a, WF__PAGER_ACTION__NOBODY, 0,
+         "does not wait: no provider is left for the people of its step");
+    a.m->escalates_at = wf_arena_time(op->arena, op->time);
+    go_on(op, &a);
 }
 
 void wf_alert_fall_due(struct wf_op *op, const char *number)

@@ -21,13 +21,30 @@ Wf__Alert *wf_alert_signal(struct wf_op *op, const Wf__Actor *by, const Wf__Serv
                            const Wf__Signal *s);
 
 // Pages these people for a new call, and stores it.
-void wf_alert_call(struct wf_op *op, struct wf_alert *a, const struct wf_chosen *c);
+void wf_alert_call(struct wf_op *op, struct wf_alert *a, const Wf__Actor *by,
+                   const struct wf_chosen *c);
 
 // Carries out an answer, and stores the alert. snooze_ms is for SNOOZE; 0: WF_SNOOZE_S. False if it
 // changes nothing.
 enum { WF_SNOOZE_S = 3600 };
 bool wf_alert_answer(struct wf_op *op, struct wf_alert *a, const Wf__Actor *by, Wf__Answer answer,
                      int64_t snooze_ms);
+
+// Puts a sentence on the alert's record. action is WF__PAGER_ACTION__....
+void wf_alert_say(struct wf_op *op, const struct wf_alert *a, const Wf__Actor *by, int action,
+                  const char *sentence);
+// Stops the steps and everybody's pages.
+void wf_alert_hush(struct wf_op *op, struct wf_alert *a);
+
+// Each of these stores an alert that was open: after doing what is due; at its first step; resolved; or
+// given to these people by the caller. why is for the record.
+void wf_alert_go_on(struct wf_op *op, struct wf_alert *a);
+void wf_alert_begin_again(struct wf_op *op, struct wf_alert *a, const char *why);
+void wf_alert_end(struct wf_op *op, struct wf_alert *a, const Wf__Actor *by, const char *why);
+void wf_alert_give(struct wf_op *op, struct wf_alert *a, const struct wf_chosen *c);
+
+// A page of the alert was given up. If all of its step were, that has reached nobody.
+void wf_alert_unreached(struct wf_op *op, const char *number);
 
 // Returns the user's place in the alert, or NULL.
 Wf__PagedPerson *wf_alert_person(const Wf__Alert *m, const char *user);

@@ -12,9 +12,11 @@
 #include "state/access.h"
 #include "state/due.h"
 #include "state/events.h"
+#include "state/muster.h"
 #include "state/notes.h"
 #include "state/refuse.h"
 #include "state/roles.h"
+#include "state/summons.h"
 #include "state/update.h"
 
 uint64_t wf_incident_number(const char *id)
@@ -119,6 +121,7 @@ void wf_incident_store(struct wf_op *op, const Wf__Incident *inc)
               (int64_t)wf_timestamp_ms(inc->declared_at),
               (int64_t)wf_timestamp_ms(inc->resolved_at), (int64_t)contested(inc), bytes, len);
     wf_due_set(op, WF_DUE_ROLES, inc->id, wf_roles_due(inc));
+    wf_summons_look(op, inc);
 }
 
 bool wf_is(const struct wf_op *op, const char *user)
@@ -180,6 +183,7 @@ static void check_facts(struct wf_op *op, const Wf__Incident *inc)
         wf_refuse_field(op, WF_WHY_REQUIRED, "severity", 0, "severity is missing");
     wf_need_names(op, "services", inc->services, inc->n_services);
     wf_need_names(op, "component_groups", inc->component_groups, inc->n_component_groups);
+    wf_need_url(op, "call_url", inc->call_url, 0);
 }
 
 static Wf__Incident *facts_of(struct wf_op *op, const Wf__DeclareIncidentRequest *r)
@@ -187,6 +191,7 @@ static Wf__Incident *facts_of(struct wf_op *op, const Wf__DeclareIncidentRequest
     Wf__Incident *inc = WF_NEW(op->arena, Wf__Incident, wf__incident__init);
 
     inc->title = r->title;
+    inc->call_url = r->call_url;
     inc->severity = r->severity != 0 ? r->severity : WF__SEVERITY__SEV3;
     inc->services = r->services;
     inc->n_services = r->n_services;
@@ -214,6 +219,9 @@ void wf_incident_declare(struct wf_op *op, const Wf__DeclareIncidentRequest *r)
     if (!wf_need_role(op, wf_role_to_hold(op, WF__INCIDENT_ROLE__COMMANDER)))
         return;
     Wf__Incident *inc = facts_of(op, r);
+    struct wf_alert from = {0};
+    if (r->alert_id[0] != '\0' && !wf_muster_declaring(op, r->alert_id, inc, &from))
+        return;
     check_facts(op, inc);
     if (r->first_responder[0] == '\0' && op->actor->kind != WF__ACTOR_KIND__USER)
         wf_refuse_field(op, WF_WHY_NOT_A_PERSON, "first_responder", 0,
@@ -231,6 +239,8 @@ void wf_incident_declare(struct wf_op *op, const Wf__DeclareIncidentRequest *r)
     wf_event_append(op, number, e);
     wf_role_event(op, inc, inc->roles[0], WF__ROLE_ACTION__TAKEN, "", commander, "declared");
     wf_incident_store(op, inc);
+    if (from.m)
+        wf_muster_declared(op, inc, &from);
     WF_ANSWER_INCIDENT(op, inc, Wf__DeclareIncidentResponse, wf__declare_incident_response__init);
 }
 
@@ -299,6 +309,7 @@ static void enter(struct wf_op *op, Wf__Incident *inc, int to)
     if (to == WF__INCIDENT_STATE__RESOLVED) {
         inc->resolved_at = wf_arena_time(op->arena, op->time);
         inc->next_sitrep_due_at = NULL;
+        inc->rotation = NULL;
         wf_roles_settle(op, inc, "the incident was resolved");
     } else if (was_over) {
         inc->resolved_at = NULL;
@@ -409,7 +420,8 @@ void wf_incident_merge(struct wf_op *op, const Wf__MergeIncidentRequest *r)
 
 // --- facts --------------------------------------------------------------------------------------
 
-static const char *const facts[] = {"title", "severity", "services", "component_groups", NULL};
+static const char *const facts[] = {"title",    "severity", "services", "component_groups",
+                                    "call_url", NULL};
 
 // Lists the changed facts for the event's sentence, such as "title: Checkout fails, services".
 static const char *changes(struct wf_op *op, const Wf__Incident *inc, uint32_t changed)
@@ -425,8 +437,10 @@ static const char *changes(struct wf_op *op, const Wf__Incident *inc, uint32_t c
         if (i == 1)
             value = wf_enum_name(&wf__severity__descriptor, (int)inc->severity);
         what = wf_arena_printf(op->arena, "%s%s%s%s%s", what, between,
-                               i == 3 ? "component groups" : facts[i], value[0] != '\0' ? ": " : "",
-                               value);
+                               i == 3   ? "component groups"
+                               : i == 4 ? "call link"
+                                        : facts[i],
+                               value[0] != '\0' ? ": " : "", value);
     }
     return what;
 }

@@ -6,6 +6,7 @@
 #include "state/alerts.h"
 #include "state/due.h"
 #include "state/events.h"
+#include "state/held.h"
 #include "state/page.h"
 #include "state/reader.h"
 
@@ -78,7 +79,7 @@ int wf_query_proof(struct wf_state_reader *r, const Wf__ProveAlertRequest *req,
     sqlite3_stmt *q = wf_db_query(
         r->db,
         "SELECT seq FROM ledger WHERE subject IN (SELECT ?1 UNION ALL SELECT -page FROM told"
-        " WHERE alert = ?1) AND seq > ?2 ORDER BY seq LIMIT ?3",
+        " WHERE alert = ?1) AND seq > ?2 UNION " WF_HELD_EVENTS " AND n > ?2 ORDER BY 1 LIMIT ?3",
         "iii", number, page.below == INT64_MAX ? 0 : page.below, (int64_t)page.size + 1);
     while (wf_db_next(r->db, q)) {
         int64_t seq = sqlite3_column_int64(q, 0);

@@ -54,6 +54,7 @@
     WRITE(Incident, ClaimRole, RESPONDER, CLAIM_ROLE, claim_role, wf_role_claim) \
     WRITE(Incident, RefuseClaim, RESPONDER, REFUSE_CLAIM, refuse_claim, wf_role_refuse) \
     WRITE(Incident, ReleaseRole, RESPONDER, RELEASE_ROLE, release_role, wf_role_release) \
+    WRITE(Incident, RotateCommand, RESPONDER, ROTATE_COMMAND, rotate_command, wf_rotation_set) \
     WRITE(Incident, PostSitrep, RESPONDER, POST_SITREP, post_sitrep, wf_sitrep_post) \
     WRITE(Incident, AmendSitrep, RESPONDER, AMEND_SITREP, amend_sitrep, wf_sitrep_amend) \
     WRITE(Incident, AddNote, RESPONDER, ADD_NOTE, add_note, wf_note_add) \
@@ -107,6 +108,7 @@
     READ(Schedule, ListSchedules, VIEWER, NULL) \
     LOOK(Schedule, GetOnCall, VIEWER, wf_read_as_of_now) \
     LOOK(Schedule, GetShifts, VIEWER, wf_get_shifts) \
+    LOOK(Schedule, ListRisks, VIEWER, wf_read_as_of_now) \
     WRITE(Schedule, CreateOverride, RESPONDER, CREATE_OVERRIDE, create_override, wf_override_create) \
     WRITE(Schedule, DeleteOverride, RESPONDER, DELETE_OVERRIDE, delete_override, wf_override_delete) \
     WRITE(Schedule, OfferShift, RESPONDER, OFFER_SHIFT, offer_shift, wf_shift_offer) \
@@ -131,6 +133,10 @@
     WRITE(Alert, AcknowledgeAlert, RESPONDER, ACKNOWLEDGE_ALERT, acknowledge_alert, wf_alert_acknowledge) \
     WRITE(Alert, SnoozeAlert, RESPONDER, SNOOZE_ALERT, snooze_alert, wf_alert_snooze) \
     WRITE(Alert, EscalateAlert, RESPONDER, ESCALATE_ALERT, escalate_alert, wf_alert_escalate) \
+    WRITE(Alert, ReassignAlert, RESPONDER, REASSIGN_ALERT, reassign_alert, wf_alert_reassign) \
+    WRITE(Alert, MergeAlert, RESPONDER, MERGE_ALERT, merge_alert, wf_alert_merge) \
+    WRITE(Alert, AttachAlert, RESPONDER, ATTACH_ALERT, attach_alert, wf_muster_attach) \
+    WRITE(Alert, CallCommander, RESPONDER, CALL_COMMANDER, call_commander, wf_commanders_call) \
     WRITE(Alert, ResolveAlert, RESPONDER, RESOLVE_ALERT, resolve_alert, wf_alert_resolve) \
     READ(Alert, GetAlert, VIEWER, NULL) \
     READ(Alert, ListAlerts, VIEWER, NULL) \

@@ -8,6 +8,7 @@
 #include "state/overrides.h"
 #include "state/page.h"
 #include "state/reader.h"
+#include "state/risks.h"
 #include "state/schedule.h"
 #include "state/shifts.h"
 #include "state/things.h"
@@ -134,6 +135,8 @@ int wf_query_shifts(struct wf_state_reader *r, const Wf__GetShiftsRequest *q,
         until = last < until ? last : until;
     }
     answer->ends_at = wf_arena_time(&r->arena, until);
+    answer->n_risks =
+        wf_risks_of_shifts(r->db, &r->arena, answer->shifts, answer->n_shifts, &answer->risks);
     answer->n_overrides =
         wf_overrides_between(r->db, &r->arena, s->name, from, until, &answer->overrides);
     const Wf__SchedulePlan *plan = wf_shifts_plan_of(r->db, &r->arena, s->name);

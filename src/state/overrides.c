@@ -12,6 +12,7 @@
 #include "state/access.h"
 #include "state/incident.h"
 #include "state/refuse.h"
+#include "state/risks.h"
 #include "state/shifts.h"
 #include "state/things.h"
 
@@ -224,7 +225,7 @@ static const char *say(struct wf_op *op, const Wf__Override *o)
     const char *what =
         o->user[0] == '\0' ? wf_arena_printf(op->arena, "took %s off call", o->instead_of)
         : o->instead_of[0] == '\0'
-            ? wf_arena_printf(op->arena, "put %s on call", o->user)
+            ? wf_arena_printf(op->arena, "put %s on call%s", o->user, o->taken ? " alone" : "")
             : wf_arena_printf(op->arena, "put %s on call instead of %s", o->user, o->instead_of);
 
     return wf_arena_printf(op->arena, "%s %s in %s from %s until %s", op->display, what,
@@ -276,6 +277,7 @@ void wf_override_create(struct wf_op *op, const Wf__CreateOverrideRequest *r)
     wf_shifts_refresh(op, o->schedule);
     Wf__CreateOverrideResponse *answer =
         WF_NEW(op->arena, Wf__CreateOverrideResponse, wf__create_override_response__init);
+    answer->n_risks = wf_risks_of_override(op, o, &answer->risks);
     answer->override = o;
     answer->n_gaps = gaps_of(op, o, &answer->gaps);
     op->response = &answer->base;
@@ -296,6 +298,7 @@ void wf_override_delete(struct wf_op *op, const Wf__DeleteOverrideRequest *r)
     wf_shifts_refresh(op, o->schedule);
     Wf__DeleteOverrideResponse *answer =
         WF_NEW(op->arena, Wf__DeleteOverrideResponse, wf__delete_override_response__init);
+    answer->n_risks = wf_risks_of_override(op, o, &answer->risks);
     answer->n_gaps = gaps_of(op, o, &answer->gaps);
     op->response = &answer->base;
 }
@@ -392,6 +395,7 @@ void wf_shift_accept(struct wf_op *op, const Wf__AcceptShiftRequest *r)
     wf_shifts_refresh(op, o->schedule);
     Wf__AcceptShiftResponse *answer =
         WF_NEW(op->arena, Wf__AcceptShiftResponse, wf__accept_shift_response__init);
+    answer->n_risks = wf_risks_of_override(op, o, &answer->risks);
     answer->override = o;
     op->response = &answer->base;
 }
@@ -451,6 +455,7 @@ static Wf__Override *take_from(struct wf_op *op, const char *schedule, const cha
     o->ends_at = (Google__Protobuf__Timestamp *)(uintptr_t)until;
     o->user = op->actor->name;
     o->instead_of = user;
+    o->taken = true;
     put(op, o, say(op, o));
     return o;
 }
@@ -479,13 +484,13 @@ void wf_pager_take(struct wf_op *op, const Wf__TakePagerRequest *r)
                   op->display, schedule);
         return;
     }
-    if (!need_override_room(op, schedule, k + gap))
+    if (!need_override_room(op, schedule, 1))
         return;
     Wf__TakePagerResponse *answer =
         WF_NEW(op->arena, Wf__TakePagerResponse, wf__take_pager_response__init);
-    for (size_t i = 0; i < k + gap; i++)
-        answer->overrides = wf_arena_grow(op->arena, answer->overrides, answer->n_overrides++,
-                                          take_from(op, schedule, i < k ? from[i] : "", until));
+    Wf__Override *o = take_from(op, schedule, k == 1 ? from[0] : "", until);
+    answer->overrides = wf_arena_grow(op->arena, NULL, answer->n_overrides++, o);
     wf_shifts_refresh(op, schedule);
+    answer->n_risks = wf_risks_of_override(op, o, &answer->risks);
     op->response = &answer->base;
 }

@@ -5,6 +5,7 @@
 // Decided here:
 // - Overrides count in the order in which they were made, each on what those before it came to. So
 //   hours that somebody took can be taken from them.
+// - Who takes the pager replaces everybody for these hours, also whom later rules put there.
 // - One that would change nothing because another one has already done so is refused (OVERLAPS).
 // - The schedule's manager and admins decide over everybody. Others take hours, and offer their own.
 // - What has been is not changed: an override begins now at the earliest.

@@ -3,6 +3,7 @@
 
 #include "state/alerts.h"
 #include "state/chat.h"
+#include "state/commanders.h"
 #include "state/contacts.h"
 #include "state/outbox.h"
 #include "state/provider.h"
@@ -41,6 +42,7 @@ static Wf__Delivery *delivery_of(struct wf_db *db, struct wf_arena *a, Wf__Page 
     d->alert = wf_alert_read(db, a, (int64_t)p->alert);
     if (d->alert)
         d->service = (Wf__Service *)wf_thing_find(db, a, &wf_kind_service, d->alert->service);
+    d->commander_callable = d->alert && wf_commander_callable(db, a, d->alert, p->user, 0);
     d->answerable_ms = c ? wf_outbox_answerable(db, p) : 0;
     if (d->provider && d->provider->one_way)
         p->reply_code = 0;

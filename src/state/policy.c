@@ -5,6 +5,7 @@
 
 #include "proto/time.h"
 #include "state/alerts.h"
+#include "state/commanders.h"
 #include "state/contacts.h"
 #include "state/reader.h"
 #include "state/refuse.h"
@@ -19,7 +20,7 @@ enum { WAIT_S = 300, WAIT_MAX_S = 86400 };
 
 static void check_step(struct wf_op *op, const Wf__PolicyStep *s)
 {
-    size_t targets = s->n_users + s->n_schedules + s->n_teams + s->n_managers_of;
+    size_t targets = s->n_users + s->n_schedules + s->n_teams + s->n_managers_of + !!s->commanders;
     int64_t ms;
 
     if (targets > WF_TARGETS_MAX) {
@@ -149,6 +150,8 @@ void wf_step_people(struct wf_db *db, struct wf_arena *a, const Wf__PolicyStep *
         if ((t = (Wf__Team *)wf_thing_find(db, a, &wf_kind_team, s->managers_of[i])))
             wf_choose(a, c, &t->manager, t->manager[0] != '\0',
                       wf_arena_printf(a, "manager of team %s", t->name));
+    if (s->commanders)
+        wf_commanders_at(db, a, at, c);
     if (c->n == 0 && !c->lacks)
         c->lacks = "it names nobody";
 }

@@ -23,6 +23,7 @@
 #include "state/policy.h"
 #include "state/reader.h"
 #include "state/revoked.h"
+#include "state/risks.h"
 #include "state/routing_keys.h"
 #include "state/shifts.h"
 #include "state/sitrep.h"
@@ -411,6 +412,7 @@ static int query_revoked(struct wf_state_reader *r, const Wf__ListRevokedCertifi
     X(get_provider_request, wf_query_provider, Wf__GetProviderRequest)                             \
     X(list_providers_request, wf_query_providers, Wf__ListProvidersRequest)                        \
     X(list_routing_keys_request, wf_query_routing_keys, Wf__ListRoutingKeysRequest)                \
+    X(list_risks_request, wf_query_risks, Wf__ListRisksRequest)                                    \
     X(get_on_call_request, wf_query_on_call, Wf__GetOnCallRequest)                                 \
     X(get_shifts_request, wf_query_shifts, Wf__GetShiftsRequest)
 

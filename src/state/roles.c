@@ -11,6 +11,7 @@
 #include "state/events.h"
 #include "state/incident.h"
 #include "state/methods.h"
+#include "state/rotation.h"
 
 const char *wf_role_label(struct wf_arena *a, int role, const char *group)
 {
@@ -74,6 +75,8 @@ void wf_role_give(struct wf_op *op, Wf__Incident *inc, Wf__RoleAssignment *role,
     if (role->role == WF__INCIDENT_ROLE__COMMANDER) {
         inc->commander = role->holder;
         inc->command_epoch = role->epoch;
+        if (inc->rotation)
+            wf_rotation_turned(op, inc);
     }
     wf_db_run(&op->s->db, "DELETE FROM lapsed WHERE incident = ? AND role = ? AND ops_group = ?",
               "iis", (int64_t)wf_incident_number(inc->id), (int64_t)role->role, role->group);

@@ -26,13 +26,19 @@ struct wf_bytes wf_row_pack(struct wf_arena *a, const ProtobufCMessage *m);
 // Marks are numbers that the pager keeps by name. A mark that is 0 takes no row. The values stand in
 // the table.
 enum wf_pager_mark {
-    WF_MARK_OPEN = 1,      // a service's open alerts
-    WF_MARK_TURN = 2,      // how often a policy's step has gone round; of: the step
-    WF_MARK_FAILED = 3,    // when a provider failed last; of: from which node, or ""
-    WF_MARK_SILENT = 4,    // when a node last left an attempt without an outcome
-    WF_MARK_POSTING = 40,  // the page that is on its way to a chat channel
-    WF_MARK_INCIDENT = 41, // the incident that has a chat channel, or had it last
-    WF_MARK_SHIFTS = 42,   // how often a schedule's shifts were worked out
+    WF_MARK_OPEN = 1,        // a service's open alerts
+    WF_MARK_TURN = 2,        // how often a policy's step has gone round; of: the step
+    WF_MARK_FAILED = 3,      // when a provider failed last; of: from which node, or ""
+    WF_MARK_SILENT = 4,      // when a node last left an attempt without an outcome
+    WF_MARK_COMMANDERS = 30, // 1 for a schedule of the commander rotation
+    WF_MARK_ALERTS = 31,     // an alert of an incident; of: its id
+    WF_MARK_CALLS = 32,      // a call to an incident; of: its id
+    WF_MARK_SUMMONS = 33,    // a call that an incident has made itself; of: what for
+    WF_MARK_REMINDED = 34,   // when a user was last reminded of the five-minute rule
+    WF_MARK_HELD = 35,       // the event that says that a contact's pages are held back
+    WF_MARK_POSTING = 40,    // the page that is on its way to a chat channel
+    WF_MARK_INCIDENT = 41,   // the incident that has a chat channel, or had it last
+    WF_MARK_SHIFTS = 42,     // how often a schedule's shifts were worked out
 };
 int64_t wf_mark(struct wf_db *db, enum wf_pager_mark kind, const char *name, const char *of);
 void wf_mark_set(struct wf_db *db, enum wf_pager_mark kind, const char *name, const char *of,

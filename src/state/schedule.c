@@ -11,9 +11,11 @@
 #include "state/access.h"
 #include "state/calendars.h"
 #include "state/cluster.h"
+#include "state/commanders.h"
 #include "state/due.h"
 #include "state/notices.h"
 #include "state/refuse.h"
+#include "state/risks.h"
 #include "state/shifts.h"
 #include "state/things.h"
 #include "state/update.h"
@@ -149,6 +151,7 @@ static void check(struct wf_op *op, ProtobufCMessage *thing)
     Wf__Layer **layers;
 
     wf_notices_check(op, (const Wf__Schedule *)old, s);
+    wf_commanders_check(op, (const Wf__Schedule *)old, s);
     if (old && same_rules(old, thing))
         return;
     if (wf_need_line(op, "time_zone", s->time_zone, 1, WF_USER_NAME_MAX) && plan &&
@@ -174,6 +177,7 @@ static void changed(struct wf_op *op, const void *before, const void *after)
     wf_notices_changed(op, before, after);
     if (!after)
         wf_calendars_drop_schedule(op, ((const Wf__Schedule *)before)->name);
+    wf_commanders_changed(op, before, after);
 }
 
 const struct wf_kind wf_kind_schedule = {
@@ -241,12 +245,13 @@ void wf_schedule_fall_due(struct wf_op *op, const char *name)
 
     wf_db_run(db, "UPDATE plans SET wanted = 1 WHERE schedule = ?", "s", name);
     wf_due_set(op, WF_DUE_SHIFTS, name, op->time + DAY);
-    if (ends < op->time + WF_SHIFTS_DAYS_LOW * DAY)
-        wf_cluster_event(op, WF__CLUSTER_ACTION__SHIFTS_END, "", name,
-                         wf_arena_printf(op->arena,
-                                         "The shifts of %s are known until %s only: is tzdata "
-                                         "installed on the nodes?",
-                                         name, wf_rfc3339(ends, text)));
+    if (ends >= op->time + WF_SHIFTS_DAYS_LOW * DAY)
+        return;
+    const char *sentence = wf_arena_printf(
+        op->arena, "The shifts of %s are known until %s only: is tzdata installed on the nodes?",
+        name, wf_rfc3339(ends, text));
+    wf_cluster_event(op, WF__CLUSTER_ACTION__SHIFTS_END, "", name, sentence);
+    wf_risks_alarm(op, name, sentence);
 }
 
 // One layer of the plan as it stands, from that minute on, and what is new behind it.

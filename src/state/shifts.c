@@ -110,6 +110,12 @@ static void put_overrides(struct wf_op *op, const char *schedule, struct roster 
     for (size_t i = 0; i < n && r->n < WF_PEOPLE_MAX; i++) {
         const Wf__Override *o = list[i];
         wf_people goes = set_of(r, o->instead_of);
+        if (o->taken && wf_may_hold(op, o->user, WF__INCIDENT_ROLE__UNSPECIFIED)) {
+            wf_people taker = WF_PERSON(person(r, o->user));
+            in_hours_of(o, t, 0, taker);
+            in_hours_of(o, t, ~taker, 0);
+            continue;
+        }
         if (o->offered || (o->instead_of[0] != '\0' && !goes))
             continue; // who goes was not there anyway
         in_hours_of(o, t, goes, who_comes(op, r, o, goes));

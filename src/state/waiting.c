@@ -7,6 +7,7 @@
 #include "pager/way.h"
 #include "state/contacts.h"
 #include "state/due.h"
+#include "state/held.h"
 #include "state/outbox.h"
 #include "state/rows.h"
 
@@ -48,6 +49,7 @@ void wf_waiting_drop(struct wf_op *op, const struct wf_alert *a, const char *use
     struct wf_db *db = &op->s->db;
     int64_t page = 0;
 
+    wf_held_keep(op, a->number);
     wf_db_run(db, "DELETE FROM waiting WHERE alert = ?1 AND kind = 1" OF_USER, "is", a->number,
               user);
     while ((page = wf_db_int(db, 0,
@@ -153,29 +155,33 @@ void wf_waiting_pass_on_held(struct wf_op *op, const Wf__Contact *c)
 
 // --- pages --------------------------------------------------------------------------------------
 
-// Returns when the contact may get its next page of that kind. A page that is over and was lost
-// counts only if it is the last one, which keeps pages a minute apart.
-static wf_unix_ms allowed(struct wf_op *op, const Wf__Contact *c, Wf__PageKind kind, bool storm)
+// Lists the contact's last pages of that kind. A page that is over and was lost counts only if it is
+// the last one, which keeps pages a minute apart.
+static struct wf_sent sent_to(struct wf_op *op, const Wf__Contact *c, Wf__PageKind kind,
+                              const char *about[WF_THROTTLE_KEPT])
 {
     struct wf_db *db = &op->s->db;
-    wf_unix_ms at[WF_THROTTLE_KEPT];
+    wf_unix_ms *at = wf_arena_alloc(op->arena, WF_THROTTLE_KEPT * sizeof *at);
     size_t n = 0;
     sqlite3_stmt *q = wf_db_query(db,
-                                  "SELECT doc, made_at, id IN (SELECT page FROM outbox) FROM pages"
-                                  " WHERE contact = ? AND kind = ? ORDER BY id DESC",
+                                  "SELECT doc, made_at, id IN (SELECT page FROM outbox), subject"
+                                  " FROM pages WHERE contact = ? AND kind = ? ORDER BY id DESC",
                                   "ii", wf_contact_number(c->id), (int64_t)kind);
 
     while (n < WF_THROTTLE_KEPT && wf_db_next(db, q) &&
            (at[n] = sqlite3_column_int64(q, 1)) >= op->time - WF_THROTTLE_LONGEST_MS) {
         const Wf__Page *p = wf_row_doc(db, op->arena, &wf__page__descriptor, q);
+        if (about)
+            about[n] = wf_arena_text(op->arena, wf_db_text(q, 3));
         n += n == 0 || sqlite3_column_int(q, 2) || !p || !wf_way_lost(p);
     }
     wf_db_done(q);
-    return wf_throttle(kind, c->channel, storm, (struct wf_sent){at, n});
+    return (struct wf_sent){at, n};
 }
 
 // Counts the services whose alerts wait, up to a storm, without reading each row.
-static int count_services(struct wf_op *op, int64_t contact)
+static int count_services(struct wf_op *op, int64_t contact,
+                          const char *names[WF_STORM_SERVICES + 1])
 {
     struct wf_db *db = &op->s->db;
     const char *owner = "";
@@ -187,7 +193,7 @@ static int count_services(struct wf_op *op, int64_t contact)
                                              "SELECT owner FROM waiting WHERE contact = ?"
                                              " AND kind = 1 AND owner > ? ORDER BY owner",
                                              "is", contact, owner))))
-        n++;
+        names[n++] = owner;
     return n;
 }
 
@@ -293,23 +299,37 @@ static void send_alerts(struct wf_op *op, const Wf__Contact *c, const char *serv
               "ii", contact, page);
     if (c->channel == WF__CHANNEL__SMS)
         p->reply_code = reply_code(op, p);
+    wf_held_end(op, contact, page);
     wf_outbox_send(op, p, service, meant);
 }
 
 // Returns when to look again; INT64_MAX: no alert waits.
 static wf_unix_ms look_at_alerts(struct wf_op *op, const Wf__Contact *c, int64_t contact)
 {
-    int services = count_services(op, contact);
+    const char *names[WF_STORM_SERVICES + 1], *about[WF_THROTTLE_KEPT], *quiet = NULL;
+    int services = count_services(op, contact, names);
     bool storm = services > WF_STORM_SERVICES;
 
-    if (services == 0)
+    if (services == 0) {
+        wf_held_end(op, contact, 0);
         return INT64_MAX;
-    wf_unix_ms at = allowed(op, c, WF__PAGE_KIND__ALERT, storm);
+    }
+    struct wf_sent sent = sent_to(op, c, WF__PAGE_KIND__ALERT, about);
+    wf_unix_ms at = wf_throttle(WF__PAGE_KIND__ALERT, c->channel, storm, sent);
+    for (int i = 0; i < services && at > op->time; i++) {
+        wf_unix_ms own = wf_throttle_quiet(c->channel, storm, sent, about, names[i]);
+        if (own < at) {
+            at = own;
+            quiet = names[i];
+        }
+    }
+    if (at > op->time)
+        wf_held_until(op, c, at);
     if (at > op->time + WF_THROTTLE_MS)
         wf_waiting_pass_on_held(op, c);
     if (at > op->time) // a storm may be over before its limit is
         return storm && at > op->time + WF_THROTTLE_MS ? op->time + WF_THROTTLE_MS : at;
-    const char *service = storm ? "" : first_service(op, contact);
+    const char *service = storm ? "" : quiet ? quiet : first_service(op, contact);
     if (service)
         send_alerts(op, c, service, at > op->due_at ? at : op->due_at);
     return op->time;
@@ -321,7 +341,8 @@ static wf_unix_ms look_at_updates(struct wf_op *op, const Wf__Contact *c, int64_
 
     if (!wf_db_int(db, 0, "SELECT 1 FROM waiting WHERE contact = ? AND kind = 2", "i", contact))
         return INT64_MAX;
-    wf_unix_ms at = allowed(op, c, WF__PAGE_KIND__UPDATE, false);
+    wf_unix_ms at = wf_throttle(WF__PAGE_KIND__UPDATE, c->channel, false,
+                                sent_to(op, c, WF__PAGE_KIND__UPDATE, NULL));
     if (at > op->time)
         return at;
     Wf__Page *p = page_of(op, c, WF__PAGE_KIND__UPDATE, "", &at);
@@ -342,6 +363,7 @@ void wf_waiting_fall_due(struct wf_op *op, const char *id)
     const Wf__Contact *c = wf_contact_read(db, op->arena, contact);
 
     if (!wf_contact_usable(db, c)) {
+        wf_held_end(op, contact, 0);
         wf_db_run(db, "DELETE FROM waiting WHERE contact = ?", "i", contact);
         wf_due_count_rows(op);
         return;

@@ -153,11 +153,23 @@ static void a_secret_is_never_on_the_command_line_or_the_screen(void **state)
     assert_null(strstr(asked, "secret"));
 }
 
+static void resolving_asks_a_person_whether_it_was_noise(void **state)
+{
+    static const char *const words[] = {"alert", "resolve", "4", NULL};
+    static const char *const yes[][2] = {{"no action?", "y\n"}, {NULL, NULL}};
+    (void)state;
+    assert_int_equal(run_at_terminal(words, yes), WF_CLI_EXIT_OK);
+    assert_non_null(strstr(asked, "'noAction':true"));
+    assert_int_equal(run_cli("y\n", words), WF_CLI_EXIT_OK);
+    assert_null(strstr(asked, "'noAction':true"));
+}
+
 int main(void)
 {
     const struct CMUnitTest tests[] = {
         cmocka_unit_test(a_call_needs_no_verb_and_shows_who_comes),
         cmocka_unit_test(ack_needs_no_noun),
+        cmocka_unit_test(resolving_asks_a_person_whether_it_was_noise),
         cmocka_unit_test(a_fault_on_any_page_of_the_ledger_fails_the_proof),
         cmocka_unit_test(an_update_can_clear_fields),
         cmocka_unit_test(a_secret_is_never_on_the_command_line_or_the_screen),

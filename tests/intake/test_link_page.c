@@ -35,6 +35,8 @@ static bool shows(const char *words)
     Wf__Delivery d = WF__DELIVERY__INIT;
     d.page = &page;
     d.alert = &alert;
+    d.commander_callable =
+        alert.state == WF__ALERT_STATE__ACKNOWLEDGED && !*alert.commander_call_id;
     wf_buf_reset(&out);
     wf_link_page(&out, &d, 420000, page.text);
     const char *html = wf_buf_cstr(&out);
@@ -54,6 +56,17 @@ static void buttons_follow_the_alert(void **state)
     assert_true(shows("Resolved by") && !shows("<form"));
     page.alerts = 4;
     assert_true(shows("the worst of 4 alerts") && shows(">Acknowledge all<"));
+}
+
+static void a_reminder_has_one_button(void **state)
+{
+    (void)state;
+    alert.state = WF__ALERT_STATE__ACKNOWLEDGED;
+    page.kind = WF__PAGE_KIND__UPDATE;
+    page.reminder = true;
+    assert_true(shows(">Call the incident commander<") && !shows(">Resolve<"));
+    alert.commander_call_id = "ALT-2";
+    assert_true(shows("commander was called") && !shows("<button"));
 }
 
 static void a_call_by_hand_has_its_own_answers(void **state)
@@ -97,6 +110,7 @@ int main(void)
 {
     const struct CMUnitTest tests[] = {
         cmocka_unit_test_setup_teardown(buttons_follow_the_alert, make, end),
+        cmocka_unit_test_setup_teardown(a_reminder_has_one_button, make, end),
         cmocka_unit_test_setup_teardown(a_call_by_hand_has_its_own_answers, make, end),
         cmocka_unit_test_setup_teardown(the_worst_alert_is_escaped_and_fits, make, end),
     };

@@ -72,6 +72,16 @@ static void behaviour_4_links_and_codes_follow_the_country(void **state)
     assert_null(strstr(sms(), "Reply"));
 }
 
+static void a_reminder_says_how_to_call_the_commander(void **state)
+{
+    (void)state;
+    s.d.page->kind = WF__PAGE_KIND__UPDATE;
+    s.d.page->reminder = true;
+    assert_true(strstr(words().text, LINK) && strstr(sms(), LINK) && !words().button);
+    s.d.address = "+865551230100";
+    assert_non_null(strstr(sms(), "watchfire alert ic ALT-"));
+}
+
 static void a_long_sms_keeps_a_way_to_answer(void **state)
 {
     (void)state;
@@ -129,6 +139,7 @@ int main(void)
 {
     const struct CMUnitTest tests[] = {
         cmocka_unit_test_setup_teardown(a_page_says_what_why_and_how, begin, end),
+        cmocka_unit_test_setup_teardown(a_reminder_says_how_to_call_the_commander, begin, end),
         cmocka_unit_test_setup_teardown(behaviour_3_no_summary_rings_and_says_so, begin, end),
         cmocka_unit_test_setup_teardown(behaviour_4_links_and_codes_follow_the_country, begin, end),
         cmocka_unit_test_setup_teardown(a_long_sms_keeps_a_way_to_answer, begin, end),

@@ -142,3 +142,31 @@ with InitCluster() as c:
         check(sh("watchfire %s %s" % (noun, rest), 4).count(noun + " list") == 1, "the hint is not there once")
     sh("watchfire policy create ops --step ops", 4, shows="schedule:NAME")
     sh("watchfire contact add ntfy another-topic", shows="if none comes.*contact list")
+
+    step("changes warn of who is hard to reach")
+    for name in "cyd", "dan":
+        sh("watchfire user set %s responder" % name)
+    sh("watchfire schedule create ic --commanders -z UTC -u dan --every week --since 2020-01-06T09:00",
+       shows="dan has no contact")
+    for name in "cyd", "dan":
+        sh("contact=$(watchfire contact add ntfy %s-topic --user %s -q)" % (name, name))
+        sh("watchfire contact verify $contact " + message(name + r"-topic.*code is (\d{6})")[1])
+    sh("watchfire policy create cyd --step cyd --step oncall:ic", shows="oncall:ic")
+    sh("watchfire oncall check", INVALID, shows="schedule ic .* dan depends on one provider, push")
+    sh("watchfire oncall override ic ada -i dan --from 1d --until 2d")
+    sh("watchfire schedule shifts ic", shows="(?s)Layer 1.*Overrides")
+
+    step("an alert changes hands, calls the commander, and becomes an incident")
+    sh("watchfire alert reassign $alert cyd", shows="cyd +no answer")
+    sh("watchfire alert merge 4 $alert", shows="ALT-4 is a part of")
+    sh("watchfire alert ic $alert", shows="dan +no answer")
+    message("dan-topic.*root needs a commander")
+    sh("inc=$(watchfire alert declare $alert Nothing works --call https://meet/1 -q)")
+    sh("watchfire incident alert $inc website", shows="Nothing works")
+    sh("watchfire alert attach 3 $inc")
+    sh("watchfire page oncall:ic come --incident $inc", shows="https://meet/1")
+    sh("watchfire ic rotate $inc", shows="root, dan\ndan is asked")
+    sh("watchfire role offer $inc ops/db ada")
+    wait_for("the call", lambda: "offers you" in sh("watchfire brief $inc", shows="dan +no answer"), 60)
+    sh(ada + re.search("To take it: watchfire (.*)", sh("watchfire alert list"))[1], shows="Ops|ops")
+    sh("watchfire ic unrotate $inc", shows="root stays")

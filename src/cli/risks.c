@@ -1,0 +1,52 @@
+// SPDX-License-Identifier: Apache-2.0
+#include "cli/risks.h"
+
+#include <string.h>
+
+#include "base/limits.h"
+#include "cli/runs.h"
+#include "cli/text.h"
+#include "watchfire/v1/schedule.pb-c.h"
+
+enum { SHOWN = 10 };
+
+void wf_cli_warn_of_risks(struct wf_cli *cli, const ProtobufCMessage *response)
+{
+    const ProtobufCFieldDescriptor *f =
+        protobuf_c_message_descriptor_get_field_by_name(response->descriptor, "risks");
+    if (!f || cli->quiet || cli->printer.format != WF_PRINT_HUMAN)
+        return;
+    Wf__Risk *const *risks = *(Wf__Risk *const *const *)((const char *)response + f->offset);
+    size_t n = *(const size_t *)((const char *)response + f->quantifier_offset);
+    fflush(cli->out);
+    for (size_t i = 0; i < n && i < SHOWN; i++) {
+        struct wf_buf line;
+        wf_buf_init(&line, WF_COMMAND_MAX);
+        wf_text_clean(&line, risks[i]->text, strlen(risks[i]->text), true);
+        const char *s = wf_buf_cstr(&line);
+        wf_cli_say(cli, "Warning: ", s ? s : "");
+        wf_buf_free(&line);
+    }
+    if (n > SHOWN)
+        fprintf(cli->err, "and %zu more: watchfire oncall check\n", n - SHOWN);
+}
+
+int wf_cli_run_risks(struct wf_cli *cli)
+{
+    ProtobufCMessage *request, *response = NULL;
+    int code = wf_cli_request(cli, &request);
+    if (code != WF_CLI_EXIT_OK)
+        return code;
+    code = wf_cli_call_pages(cli, "/watchfire.v1.ScheduleService/ListRisks", request, "risks",
+                             &response);
+    if (code == WF_CLI_EXIT_OK) {
+        Wf__ListRisksResponse all = *(Wf__ListRisksResponse *)response;
+        all.next_page_token = "";
+        code = wf_cli_show(cli, &all.base);
+        if (code == WF_CLI_EXIT_OK && all.n_risks > 0)
+            code = WF_CLI_EXIT_INVALID;
+    }
+    protobuf_c_message_free_unpacked(request, NULL);
+    protobuf_c_message_free_unpacked(response, NULL);
+    return code;
+}

@@ -1,0 +1,11 @@
+// SPDX-License-Identifier: Apache-2.0
+// Says what may keep a page from its person. One thread.
+#ifndef WF_CLI_RISKS_H
+#define WF_CLI_RISKS_H
+
+#include "cli/cli.h"
+
+// Warns a person, on err, of the risks in a response. It need not have any.
+void wf_cli_warn_of_risks(struct wf_cli *cli, const ProtobufCMessage *response);
+
+#endif
