@@ -7,6 +7,7 @@
 #include <string.h>
 
 #include "api/authorize.h"
+#include "api/clocks.h"
 #include "api/context.h"
 #include "api/read.h"
 #include "api/refusals.h"
@@ -355,6 +356,7 @@ static void on_second(uv_timer_t *t)
     wf_refusals_flush(api);
     wf_watches_tick(api);
     wf_plans_extend(api);
+    wf_clocks_renew(api);
     if (api->scratch.cap > SCRATCH_KEEP)
         wf_buf_free(&api->scratch);
 }
@@ -461,6 +463,7 @@ int wf_api_open(struct wf_api **out, const struct wf_api_options *opts, struct w
     api->watches = wf_watches_new();
     api->searches = wf_searches_new(api);
     api->turns = wf_turns_new();
+    api->began = uv_hrtime();
     api->visits = wf_visits_new();
     api->local = wf_turns_new();
     api->planning = calloc(1, sizeof *api->planning);

@@ -4,6 +4,7 @@
 #define WF_API_CONTEXT_H
 
 #include "api/api.h"
+#include "api/schedule.h"
 #include "base/buf.h"
 #include "base/line.h"
 #include "base/ratelimit.h"
@@ -37,6 +38,9 @@ struct wf_api {
     bool backing_up;              // one at a time: each needs a pool thread, as images do
     unsigned jobs;                // running checks, backups and searches on the pool
     struct wf_planning *planning; // schedule.c
+    struct wf_planning clocks;    // clocks.c
+    wf_mono_ns began;             // when this front was made
+    wf_mono_ns listing;           // alertmanager.c: its lists have used up the time until then
     struct wf_ratelimit looks;    // second lookups of unknown callers in this second
 
     struct wf_line exports; // those that may send; log.c

@@ -26,6 +26,20 @@ static int admit(void *ctx, const char *routing_key, struct wf_err *err)
     return rc;
 }
 
+// Leaves out what the cluster knows already. Only a node that has caught up can tell.
+static int keep_news(struct admission *a, struct wf_intake *in, struct wf_err *err)
+{
+    struct wf_api *api = a->visit->api;
+    size_t all = in->n_items;
+    int rc = wf_state_news(api->reader, a->hash, wf_api_time(api), in->items, &in->n_items, err);
+    bool left_out = in->n_items < all;
+    for (size_t i = 0; i < in->n_items; i++)
+        left_out = left_out || in->items[i]->action == WF__INTAKE_ACTION__RENEW;
+    return rc == WF_OK && left_out && !a->visit->current
+               ? wf_fail(err, WF_NOT_FOUND, "the node must catch up")
+               : rc;
+}
+
 static int begin(struct wf_visit *v, struct wf_err *err)
 {
     const struct wf_protocol *protocol = wf_request_route(v->http)->with;
@@ -44,9 +58,12 @@ static int begin(struct wf_visit *v, struct wf_err *err)
                            .authorization = wf_request_header(v->http, "authorization"),
                            .body = {v->http->body.data, v->http->body.len},
                            .fresh = wf_hex(random, sizeof random, fresh),
+                           .now = wf_api_time(v->api),
                            .admit = admit,
                            .ctx = &a};
     int rc = protocol->read(&in, err);
+    if (rc == WF_OK && in.repeats)
+        rc = keep_news(&a, &in, err);
     if (rc == WF_OK && !(v->note = wf_arena_text(&v->http->arena, in.key ? in.key : "")))
         rc = wf_fail(err, WF_INTERNAL, "out of memory");
     c.key_hash = (ProtobufCBinaryData){sizeof a.hash, a.hash};

@@ -2,6 +2,7 @@
 // All that is no call: pages for browsers, load balancers and Prometheus, and what outsiders use.
 #include <stdio.h>
 
+#include "api/alertmanager.h"
 #include "api/authorize.h"
 #include "api/calendar.h"
 #include "api/callbacks.h"
@@ -69,6 +70,12 @@ static const struct wf_http_route rows[] = {
     {"GET", "/", 0, 0, home, NULL},
     {"GET", "/healthz", 0, 0, healthz, NULL},
     {"GET", "/metrics", WF__ROLE__VIEWER, 0, metrics, NULL},
+    {"GET", "/api/v2/status", WF__ROLE__VIEWER, 0, wf_am_status, NULL},
+    {"GET", "/api/v2/alerts", WF__ROLE__VIEWER, 0, wf_am_visit, &wf_am_alerts},
+    {"GET", "/api/v2/silences", WF__ROLE__VIEWER, 0, wf_am_visit, &wf_am_silences},
+    {"GET", "/api/v2/silence/*", WF__ROLE__VIEWER, 0, wf_am_visit, &wf_am_silence},
+    {"POST", "/api/v2/silences", WF__ROLE__RESPONDER, WF_BODY_MAX, wf_am_visit, &wf_am_post},
+    {"DELETE", "/api/v2/silence/*", WF__ROLE__RESPONDER, 0, wf_am_visit, &wf_am_expire},
     // The public listener serves the rows from here on.
     {"GET", "/readyz", 0, 0, readyz, NULL},
     {"POST", "/v2/enqueue", 0, WF_EVENT_BYTES_MAX, wf_take_in, &wf_events_alert},
@@ -82,6 +89,7 @@ static const struct wf_http_route rows[] = {
     {"GET", "/v2/alerts/requests/*", 0, 0, wf_take_in, &wf_opsgenie_request},
     {"GET", "/v2/heartbeats/*/ping", 0, 0, wf_take_in, &wf_opsgenie_ping},
     {"POST", "/v2/heartbeats/*/ping", 0, WF_HOOK_BYTES_MAX, wf_take_in, &wf_opsgenie_ping},
+    {"POST", "/api/v2/alerts", 0, WF_HOOK_BYTES_MAX, wf_take_in, &wf_prometheus_alerts},
     {"POST", "/hooks/alertmanager", 0, WF_HOOK_BYTES_MAX, wf_take_in, &wf_hook_alertmanager},
     {"POST", "/hooks/alertmanager/*", 0, WF_HOOK_BYTES_MAX, wf_take_in, &wf_hook_alertmanager},
     {"POST", "/hooks/grafana", 0, WF_HOOK_BYTES_MAX, wf_take_in, &wf_hook_grafana},

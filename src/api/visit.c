@@ -202,6 +202,8 @@ int wf_visit_add(struct wf_visit *v, int request_case, const void *request, unsi
     struct wf_view view;
     wf_board_view(v->api->o.port->board, &view);
     wf_command_by_node(&c, v->api->o.node, "", request_case, request);
+    if (v->caller)
+        c.caller = *v->caller;
     c.m.sender = *view.leader ? view.leader : v->api->o.node;
     if (!s || !(s->ask = wf_ask_command(&c, on_result, s))) {
         free(s);

@@ -28,6 +28,7 @@ struct wf_visit {
     const char *const *parts;
     struct wf_arena *arena;   // does not fail; emptied after begin() and end()
     uint64_t sender;          // tells senders apart; 0: a stranger
+    const Wf__Caller *caller; // during begin(): in whose name commands are; NULL: the node's
     const char *note;         // from begin() for end(), in memory of http
     struct wf_bytes response; // of the last command
     bool current;             // the node has caught up since the request came and was carried out

@@ -5,6 +5,7 @@
 #include <stdlib.h>
 #include <string.h>
 
+#include "api/clocks.h"
 #include "api/context.h"
 #include "api/turns.h"
 #include "base/assert.h"
@@ -181,6 +182,18 @@ static void on_done(struct wf_ask *ask)
 
 // --- the question --------------------------------------------------------------------------------
 
+void wf_write_caller(const struct wf_api *api, const struct wf_principal *who, Wf__Caller *out)
+{
+    wf__caller__init(out);
+    if (*who->token_id) {
+        out->token = wf_id_number("tok-", who->token_id);
+    } else {
+        out->name = who->name;
+        out->kind = (Wf__ActorKind)who->kind;
+        out->good_at = api->certified;
+    }
+}
+
 static struct wf_ask *build(struct wf_api *api, struct wf_call *call, const struct wf_rule *rule,
                             const struct wf_principal *who, const struct wf_write_extra *x,
                             struct write *w)
@@ -189,13 +202,9 @@ static struct wf_ask *build(struct wf_api *api, struct wf_call *call, const stru
     char id[WF_ASSIGNED_ID_SIZE];
     uint8_t hash[WF_HASH_SIZE];
     wf_command_init(&c, rule->command_case, x->body);
-    if (*who->token_id) {
-        c.caller.token = wf_id_number("tok-", who->token_id);
-    } else {
-        c.caller.name = who->name;
-        c.caller.kind = (Wf__ActorKind)who->kind;
-        c.caller.good_at = api->certified;
-    }
+    wf_write_caller(api, who, &c.caller);
+    struct wf_zone_clock clock;
+    c.m.clock = wf_clock_for(api, x->body, &clock);
     c.m.request_id = wf_field_text(wf_call_request(call), "request_id");
     if (!*c.m.request_id) {
         c.m.request_id = wf_assign_id(api, id);

@@ -28,6 +28,9 @@ struct wf_write_extra {
 void wf_write_with(struct wf_api *api, struct wf_call *call, const struct wf_rule *rule,
                    const struct wf_principal *who, const struct wf_write_extra *x);
 
+// Writes what the caller has shown, for the state to judge.
+void wf_write_caller(const struct wf_api *api, const struct wf_principal *who, Wf__Caller *out);
+
 // Writes a unique request id, for commands whose caller sent none, and returns it.
 enum { WF_ASSIGNED_ID_SIZE = 64 };
 const char *wf_assign_id(struct wf_api *api, char out[WF_ASSIGNED_ID_SIZE]);

@@ -159,6 +159,28 @@
 // Bytes that one routing key may send in a day: millions of alerts. See WF_DAY_BYTES.
 #define WF_KEY_DAY_BYTES (1024LL * 1024 * 1024)
 #define WF_KEYS_MAX      20 // routing keys of a service: one for each system that watches it
+// Matchers of a silence or a route, and their bytes together: all labels of a usual alert.
+#define WF_MATCHERS_MAX   16
+#define WF_MATCHERS_BYTES 2048
+// Instructions of a regular expression, about one for each character, and its nested groups. Both
+// are on the stack.
+#define WF_PATTERN_MAX   1024
+#define WF_PATTERN_DEPTH 16
+// Steps of matching for one alert, about one for each byte that is looked at. Routes have fewer,
+// since they cannot wait for the next tick.
+#define WF_SILENCE_STEPS (512 * 1024)
+#define WF_ROUTE_STEPS   (32 * 1024)
+#define WF_ROUTES_MAX    64 // of one service; one route by a label's value serves many services
+// Services that one depends on directly, and in all. Each new alert looks at them.
+#define WF_DEPENDS_MAX     16
+#define WF_DEPENDS_ALL_MAX 100
+#define WF_SILENCE_DAYS    366         // a silence that is forgotten still ends
+#define WF_LEASE_MAX_S     (7 * 86400) // as the longest acknowledgement
+// A heartbeat that was due while the cluster stood still gets at most so much more time, so often.
+#define WF_SPARED_MS  (3600 * 1000)
+#define WF_SPARED_MAX 3
+// Pages of a list that one answer of Alertmanager's API reads. That API has no pages.
+#define WF_WHOLE_LIST_PAGES 5
 // Steps of a policy, targets of a step, and repeats. More cannot be understood at night.
 #define WF_STEPS_MAX   16
 #define WF_TARGETS_MAX 10

@@ -274,6 +274,12 @@
     X(IS_A_CALL, "FAILED_PRECONDITION", \
       "this works for alerts of services, and not for calls", \
       "make another call: watchfire page") \
+    X(BAD_MATCHER, "INVALID_ARGUMENT", \
+      "a matcher or its regular expression cannot be read, or a silence would match every alert", \
+      "write it like env=prod or host=~db[0-9]+") \
+    X(DEPENDENCY_CYCLE, "INVALID_ARGUMENT", \
+      "a service would depend on itself", \
+      "take one of the dependencies that the message names away") \
     X(NOBODY_TO_PAGE, "FAILED_PRECONDITION", \
       "none of those who were called has a contact that can be paged", \
       "call somebody else, or ring them") \

@@ -105,6 +105,8 @@ static void put_facts(struct wf_cli *cli, const Wf__Alert *a)
     } facts[] = {
         {*a->service && !over, "State",
          *a->acknowledged_by ? "{state} by {acknowledged_by}" : "{state}"},
+        {true, "Held back by", a->hold ? "{hold.cause}" : ""},
+        {true, "Hold ends", a->hold ? "{hold.ends_at}" : ""},
         {true, "Opened", "{triggered_at}"},
         {over, "Resolved", "{resolved_at} by {resolved_by}"},
         {a->no_action, "", "nothing had to be done"},
@@ -205,7 +207,10 @@ int wf_cli_run_resolve(struct wf_cli *cli)
 
 static int show_simulation(struct wf_cli *cli, const ProtobufCMessage *response)
 {
-    if (!for_a_person(cli) || ((const Wf__SimulateAlertResponse *)response)->n_people > 0)
+    const Wf__SimulateAlertResponse *r = (const void *)response;
+    for (size_t i = 0; for_a_person(cli) && i < r->n_notes; i++)
+        wf_print_section(&cli->printer, NULL, r->notes[i]);
+    if (!for_a_person(cli) || r->n_people > 0)
         return wf_cli_show(cli, response);
     wf_cli_line(cli, "Nobody would be paged.", NULL);
     wf_print_staleness(&cli->printer, response);

@@ -86,7 +86,12 @@ static const struct wf_cli_command commands[] = {
 const struct wf_cli_part wf_cli_heartbeat = {
     .nouns = NOUNS({"heartbeat", NULL, "Heartbeats: page when a job has not called"}),
     .commands = commands,
-    .tables = TABLES(
-        {&wf__heartbeat__descriptor,
-         COLUMNS(TEXT("NAME", "name"), TEXT("SERVICE", "service"), TEXT("EVERY", "every"),
-                 TEXT("GRACE", "grace"), TEXT("PAUSED", "paused"), TEXT("MANAGER", "manager"))})};
+    .tables =
+        TABLES({&wf__heartbeat__descriptor,
+                COLUMNS(TEXT("NAME", "name"), TEXT("SERVICE", "service"), TEXT("EVERY", "every"),
+                        TEXT("GRACE", "grace"), TEXT("STATE", "condition.state"),
+                        {.header = "LAST PING",
+                         .path = "condition.pinged_at",
+                         .time = WF_TIME_RELATIVE,
+                         .empty = "never"},
+                        TEXT("MANAGER", "manager"))})};

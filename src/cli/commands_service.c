@@ -12,6 +12,18 @@
         FLAG("team", 't', "service.team", STRING, "the team that owns it"),                        \
         FLAG("urgent-from", 0, "service.urgent_from", ENUM,                                        \
              "less severe alerts have low urgency"),                                               \
+        CLEARABLE_FLAG("support-hours", "service.support_hours", FORM, "always",                   \
+                       "urgent only then: \"mon-fri 09:00-17:00\" (always)"),                      \
+        FLAG("zone", 'z', "service.time_zone", STRING, "where these are: \"Europe/Prague\""),      \
+        CLEARABLE_FLAG("always-urgent", "service.always_urgent_from", ENUM, "none",                \
+                       "from this severity on, also outside them (none)"),                         \
+        CLEARABLE_FLAG("depends-on", "service.depends_on", LIST, "none",                           \
+                       "new alerts wait while these services page (none)"),                        \
+        FLAG("inhibit-for", 0, "service.inhibit_for", MINUTES, "at most so long (30m)"),           \
+        CLEARABLE_FLAG("group-by", "service.group_by", LIST, "none",                               \
+                       "one of the alerts with these labels alike pages (none)"),                  \
+        FLAG("group-window", 0, "service.group_window", MINUTES,                                   \
+             "a group takes alerts for so long (10m)"),                                            \
         FLAG("ack-timeout", 0, "service.ack_timeout", MINUTES,                                     \
              "an acknowledged alert pages again after this (30m)"),                                \
         CLEARABLE_FLAG("idle-timeout", "service.idle_timeout", MINUTES, "never",                   \

@@ -12,6 +12,11 @@
 #include "proto/time.h"
 #include "watchfire/v1/alert.pb-c.h"
 #include "watchfire/v1/policy.pb-c.h"
+#include "watchfire/v1/schedule.pb-c.h"
+
+static const char *const days[] = {"monday", "tuesday",  "wednesday", "thursday",
+                                   "friday", "saturday", "sunday"};
+enum { WEEK = 7 };
 
 // --- reading -------------------------------------------------------------------------------------
 
@@ -81,6 +86,36 @@ static int read_label(ProtobufCMessage *label, char *text, struct wf_err *err)
     return rc == WF_OK ? wf_cli_request_set(label, "value", WF_PARAM_STRING, text, err) : rc;
 }
 
+// Returns WEEK for what is no day.
+static int day_of(const char *word)
+{
+    int d = strlen(word) < 3 ? WEEK : 0;
+    while (d < WEEK && strncasecmp(word, days[d], strlen(word)) != 0)
+        d++;
+    return d;
+}
+
+static int read_hours(Wf__Hours *h, char *text, struct wf_err *err)
+{
+    int rc = WF_OK;
+    for (char *to; rc == WF_OK && (to = strsep(&text, ", "));) {
+        const char *from = strsep(&to, "-");
+        int first = day_of(from), last = to ? day_of(to) : first;
+        text = text ? text + strspn(text, " ") : NULL;
+        if (isdigit((unsigned char)*from) && to && !*h->starts) {
+            rc = wf_cli_request_set(&h->base, "starts", WF_PARAM_STRING, from, err);
+            rc = rc == WF_OK ? wf_cli_request_set(&h->base, "ends", WF_PARAM_STRING, to, err) : rc;
+        } else if (first == WEEK || last == WEEK) {
+            rc = wf_fail(err, WF_INVALID_ARGUMENT, "write hours like \"mon-fri 09:00-17:00\"");
+        } else {
+            for (int i = 0; rc == WF_OK && i <= (last - first + WEEK) % WEEK; i++)
+                rc = wf_cli_request_set(&h->base, "weekdays", WF_PARAM_LIST,
+                                        days[(first + i) % WEEK], err);
+        }
+    }
+    return rc;
+}
+
 int wf_cli_form_read(ProtobufCMessage *msg, const char *text, struct wf_err *err)
 {
     char *copy = strdup(text);
@@ -91,6 +126,8 @@ int wf_cli_form_read(ProtobufCMessage *msg, const char *text, struct wf_err *err
         rc = read_step((Wf__PolicyStep *)msg, copy, err);
     } else if (msg->descriptor == &wf__contact_rule__descriptor) {
         rc = read_rule(msg, copy, err);
+    } else if (msg->descriptor == &wf__hours__descriptor) {
+        rc = read_hours((Wf__Hours *)msg, copy, err);
     } else {
         WF_ASSERT(msg->descriptor == &wf__label__descriptor);
         rc = read_label(msg, copy, err);
@@ -141,10 +178,29 @@ static void put_step(struct wf_buf *out, const Wf__PolicyStep *s)
     wf_buf_puts(out, s->everybody ? " everybody" : "");
 }
 
+static void put_hours(struct wf_buf *out, const Wf__Hours *h)
+{
+    const char *starts = *h->starts ? h->starts : "00:00", *ends = *h->ends ? h->ends : "00:00";
+    for (size_t i = 0; i < h->n_weekdays; i++) {
+        unsigned day = h->weekdays[i];
+        bool follows = i > 0 && day == h->weekdays[i - 1] + 1u;
+        if (!follows || i + 1 == h->n_weekdays || (unsigned)h->weekdays[i + 1] != day + 1)
+            wf_buf_printf(out, "%s%.3s", follows ? "-" : i > 0 ? "," : "", days[(day - 1) % WEEK]);
+    }
+    if (h->n_weekdays > 0 && !*h->starts && !*h->ends)
+        return;
+    wf_buf_puts(out, h->n_weekdays > 0 ? " " : "");
+    wf_text_clean(out, starts, strlen(starts), true);
+    wf_buf_putc(out, '-');
+    wf_text_clean(out, ends, strlen(ends), true);
+}
+
 void wf_cli_form_write(struct wf_buf *out, const ProtobufCMessage *msg)
 {
     if (msg->descriptor == &wf__policy_step__descriptor) {
         put_step(out, (const void *)msg);
+    } else if (msg->descriptor == &wf__hours__descriptor) {
+        put_hours(out, (const void *)msg);
     } else if (msg->descriptor == &wf__contact_rule__descriptor) {
         const Wf__ContactRule *rule = (const void *)msg;
         wf_buf_puts(out, rule->urgency == WF__URGENCY__LOW ? "low" : "high");

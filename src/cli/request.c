@@ -354,6 +354,12 @@ static int append_form(ProtobufCMessage *msg, const ProtobufCFieldDescriptor *f,
     if (!grown)
         return no_memory(err);
     *list = grown;
+    if (f->type == PROTOBUF_C_TYPE_STRING) { // as it is, with its commas
+        if (!(((char **)grown)[*n] = strdup(text)))
+            return no_memory(err);
+        ++*n;
+        return WF_OK;
+    }
     if (!(grown[*n] = new_message(f->descriptor)))
         return no_memory(err);
     return wf_cli_form_read(grown[(*n)++], text, err);

@@ -36,19 +36,16 @@ static void add_resolve(struct wf_intake *in, const char *key)
 
 // --- Alertmanager and Grafana ---
 
-static int add_alert(struct wf_intake *in, const json_t *alert, struct wf_err *err)
+void wf_intake_alert(struct wf_intake *in, const json_t *alert, const char *key, bool resolved)
 {
     json_t *labels = json_object_get(alert, "labels");
     json_t *notes = json_object_get(alert, "annotations");
     Wf__Signal s = WF__SIGNAL__INIT;
-    s.key = fit_key(in, FIRST(in, alert, "fingerprint", "labels"));
-    if (!*s.key)
-        return wf_fail(err, WF_INVALID_ARGUMENT, "'alerts[%zu]' needs 'fingerprint' or 'labels'",
-                       in->n_items);
-    if (wf_intake_among(wf_intake_member(in, alert, "status"), "resolved")) {
-        add_resolve(in, s.key);
-        return WF_OK;
+    if (resolved) {
+        add_resolve(in, key);
+        return;
     }
+    s.key = key;
     s.summary = wf_intake_either(FIRST(in, notes, "summary", "title"),
                                  wf_intake_member(in, labels, "alertname"));
     s.severity = wf_intake_severity(FIRST(in, labels, "severity", "priority"));
@@ -58,6 +55,16 @@ static int add_alert(struct wf_intake *in, const json_t *alert, struct wf_err *e
     s.runbook_url = FIRST(in, notes, "runbook_url", "runbook");
     wf_intake_labels(in, &s, labels);
     wf_intake_add(in, WF__INTAKE_ACTION__TRIGGER, &s);
+}
+
+static int add_alert(struct wf_intake *in, const json_t *alert, struct wf_err *err)
+{
+    const char *key = fit_key(in, FIRST(in, alert, "fingerprint", "labels"));
+    if (!*key)
+        return wf_fail(err, WF_INVALID_ARGUMENT, "'alerts[%zu]' needs 'fingerprint' or 'labels'",
+                       in->n_items);
+    wf_intake_alert(in, alert, key,
+                    wf_intake_among(wf_intake_member(in, alert, "status"), "resolved"));
     return WF_OK;
 }
 

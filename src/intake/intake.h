@@ -6,6 +6,7 @@
 
 #include "base/arena.h"
 #include "base/buf.h"
+#include "base/clock.h"
 #include "base/result.h"
 #include "watchfire/internal/v1/pager.pb-c.h"
 
@@ -16,6 +17,7 @@ struct wf_intake {
     const char *query;         // or ""
     const char *authorization; // or NULL
     struct wf_bytes body;
+    wf_unix_ms now;
     const char *fresh; // a random key, for an alert that comes without one
     // Checks the routing key, as early as the protocol allows. An error ends the reading.
     int (*admit)(void *ctx, const char *routing_key, struct wf_err *err);
@@ -24,6 +26,7 @@ struct wf_intake {
     // What it says. Signals fit the limits (pager/signal.h).
     Wf__IntakeItem **items;
     size_t n_items;
+    bool repeats;    // the sender says all of it again and again
     const char *key; // of the alert that the answer names, or NULL
 };
 
@@ -44,6 +47,8 @@ extern const struct wf_protocol wf_opsgenie_create, wf_opsgenie_close, wf_opsgen
     wf_opsgenie_update, wf_opsgenie_request, wf_opsgenie_ping;
 // Webhooks. parts[0] is the routing key; without it the authorization has it.
 extern const struct wf_protocol wf_hook_alertmanager, wf_hook_grafana, wf_hook_json;
+// Prometheus, which takes us for an Alertmanager. The authorization has the routing key.
+extern const struct wf_protocol wf_prometheus_alerts;
 // healthchecks. parts are the routing key, the heartbeat's name and, if any, what the job says.
 extern const struct wf_protocol wf_healthchecks_ping;
 

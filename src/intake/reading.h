@@ -42,6 +42,8 @@ void wf_intake_labels(struct wf_intake *in, Wf__Signal *s, json_t *object);
 
 // Adds an item with a copy of the signal. Requires a key of at most WF_ALERT_KEY_MAX bytes.
 void wf_intake_add(struct wf_intake *in, Wf__IntakeAction action, const Wf__Signal *s);
+// Adds an item for an alert with labels and annotations, as Prometheus has them.
+void wf_intake_alert(struct wf_intake *in, const json_t *alert, const char *key, bool resolved);
 // Adds an item for a heartbeat. NOT_FOUND if no heartbeat can have that name.
 int wf_intake_beat(struct wf_intake *in, Wf__IntakeAction action, const Wf__Signal *s,
                    struct wf_err *err);

@@ -6,6 +6,7 @@
 
 #include "base/assert.h"
 #include "base/result.h"
+#include "pager/hours.h"
 
 static const int64_t HOUR = 3600000, DAY = 24 * 3600000;
 
@@ -20,16 +21,7 @@ const char *wf_rota_fault(const Wf__Layer *layer, const char **field)
     if (layer->unit < WF__TURN_UNIT__HOUR || layer->unit > WF__TURN_UNIT__MONTH)
         return "must be HOUR, DAY, WEEK or MONTH";
     *field = "hours";
-    for (size_t i = 0; i < layer->n_hours; i++) {
-        const Wf__Hours *h = layer->hours[i];
-        if (wf_hour_parse(h->starts, &ms) != WF_OK || wf_hour_parse(h->ends, &ms) != WF_OK)
-            return "has no time of day: write it like \"09:00\"";
-        for (size_t d = 0; d < h->n_weekdays; d++)
-            if (h->weekdays[d] < WF__WEEKDAY__MONDAY || h->weekdays[d] > WF__WEEKDAY__SUNDAY ||
-                h->n_weekdays > WF__WEEKDAY__SUNDAY)
-                return "has no list of weekdays: MONDAY to SUNDAY, each once";
-    }
-    return NULL;
+    return wf_hours_fault(layer->hours, layer->n_hours);
 }
 
 // --- hand-overs ---------------------------------------------------------------------------------
@@ -106,16 +98,6 @@ static size_t user_of(const Wf__Layer *layer, int64_t turn)
 
 // --- hours --------------------------------------------------------------------------------------
 
-static bool on_day(const Wf__Hours *h, int64_t day)
-{
-    int weekday = (int)((day + 3) % 7) + 1; // day 0, 1970-01-01, was a Thursday
-
-    for (size_t i = 0; i < h->n_weekdays; i++)
-        if ((int)h->weekdays[i] == weekday)
-            return true;
-    return h->n_weekdays == 0;
-}
-
 static void write_hours(const Wf__Hours *h, const struct wf_zone *zone, wf_unix_ms from,
                         wf_unix_ms until, struct wf_timeline *out)
 {
@@ -130,7 +112,7 @@ static void write_hours(const Wf__Hours *h, const struct wf_zone *zone, wf_unix_
     for (; day <= last; day++) {
         wf_unix_ms a = wf_zone_when(zone, day * DAY + starts),
                    b = wf_zone_when(zone, day * DAY + ends);
-        if (!on_day(h, day) || b <= from || a >= until || a == b)
+        if (!wf_hours_on_day(h, day) || b <= from || a >= until || a == b)
             continue;
         wf_timeline_set(out, a > from ? a : from, WF_PERSON(0));
         if (b < until)

@@ -10,6 +10,7 @@
 #include "state/incident.h"
 #include "state/muster.h"
 #include "state/refuse.h"
+#include "state/route.h"
 #include "state/service.h"
 #include "state/things.h"
 
@@ -31,7 +32,7 @@ void wf_alert_trigger(struct wf_op *op, const Wf__TriggerAlertRequest *r)
         s->summary = wf_arena_printf(op->arena, "%s: %s", inc->id, inc->title);
     if (inc && s->url[0] == '\0')
         s->url = inc->call_url;
-    Wf__Alert *m = wf_alert_signal(op, op->actor, service, s);
+    Wf__Alert *m = wf_route_signal(op, op->actor, service, s);
     if (inc && wf_alert_load(op, wf_alert_number(m->id), &a)) {
         wf_muster_tie(op, &a, inc);
         m = a.m;

@@ -7,6 +7,7 @@
 #include "proto/time.h"
 #include "state/chat.h"
 #include "state/due.h"
+#include "state/holds.h"
 #include "state/service.h"
 #include "state/outbox.h"
 #include "state/page.h"
@@ -126,8 +127,9 @@ bool wf_need_alert(struct wf_op *op, const char *id, struct wf_alert *out)
 void wf_alert_store(struct wf_op *op, const struct wf_alert *a, wf_unix_ms due)
 {
     struct wf_db *db = &op->s->db;
-    struct wf_bytes doc = wf_row_pack(op->arena, &a->m->base);
 
+    wf_holds_store(op, a);
+    struct wf_bytes doc = wf_row_pack(op->arena, &a->m->base);
     wf_db_run(db,
               "INSERT INTO alerts VALUES(?1, ?2, ?3, ?4) ON CONFLICT DO UPDATE SET print = ?3,"
               " doc = ?4",
@@ -168,7 +170,10 @@ void wf_alerts_fall_due(struct wf_op *op, const char *whose)
 {
     struct wf_db *db = &op->s->db;
 
-    if (whose[0] == '@')
+    if (whose[0] == '*')
+        wf_db_run(db, "INSERT INTO due SELECT ?, name, ? FROM marks WHERE kind = ?" WF_DUE_SOONER,
+                  "iii", (int64_t)WF_DUE_ALERTS, op->time, (int64_t)WF_MARK_OPEN);
+    else if (whose[0] == '@')
         wf_db_run(db, "INSERT INTO due SELECT ?, alert, ? FROM paged WHERE user = ?" WF_DUE_SOONER,
                   "iis", (int64_t)WF_DUE_ALERT, op->time, whose + 1);
     else

@@ -2,7 +2,7 @@
 // The table of alerts. What happens to them is in state/escalation.h.
 //
 // An alert is one document with one row of what falls due: the earliest of its next step, its
-// people's next rule, and the ends of its acknowledgement, its maintenance and its life. Whatever
+// people's next rule, and the ends of its acknowledgement, its hold and its life. Whatever
 // may change one of these only makes the row due, and the next ticks look.
 #ifndef WF_STATE_ALERTS_H
 #define WF_STATE_ALERTS_H
@@ -40,7 +40,8 @@ void wf_alert_store(struct wf_op *op, const struct wf_alert *a, wf_unix_ms due);
 // Notes that the user's rules count for the alert.
 void wf_alert_follows(struct wf_op *op, const struct wf_alert *a, const char *user);
 
-// Have the next ticks look at the open alerts of a service, or at those that have come to a user.
+// Have the next ticks look at the open alerts of a service ("*": of all), or at those that have
+// come to a user.
 void wf_alerts_look(struct wf_op *op, const char *service);
 void wf_alerts_look_for(struct wf_op *op, const char *user);
 void wf_alerts_fall_due(struct wf_op *op, const char *whose);

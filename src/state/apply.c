@@ -13,6 +13,7 @@
 #include "state/answers.h"
 #include "state/audit.h"
 #include "state/calendars.h"
+#include "state/clocks.h"
 #include "state/cluster.h"
 #include "state/commanders.h"
 #include "state/contacts.h"
@@ -241,6 +242,7 @@ bool wf_state_takes(struct wf_state *s, struct wf_bytes command)
     switch (op.cmd->request_case) {
     case WF__COMMAND__REQUEST_GENESIS:
     case WF__COMMAND__REQUEST_MEMBERS:
+    case WF__COMMAND__REQUEST_RENEW_CLOCK:
     case WF__COMMAND__REQUEST_MIGRATE:
     case WF__COMMAND__REQUEST_EXTEND_SCHEDULE:
         return false;

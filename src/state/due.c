@@ -10,12 +10,15 @@
 #include "state/contacts.h"
 #include "state/escalation.h"
 #include "state/heartbeat.h"
+#include "state/leaders.h"
+#include "state/lease.h"
 #include "state/merging.h"
 #include "state/notices.h"
 #include "state/outbox.h"
 #include "state/roles.h"
 #include "state/schedule.h"
 #include "state/shifts.h"
+#include "state/silence.h"
 #include "state/summons.h"
 #include "state/waiting.h"
 
@@ -29,6 +32,8 @@ static void (*const settle[])(struct wf_op *op, const char *id) = {
     [WF_DUE_TEST] = wf_contact_test_due,        [WF_DUE_CHAT] = wf_chat_fall_due,
     [WF_DUE_SUMMONS] = wf_summons_fall_due,     [WF_DUE_REMINDER] = wf_five_minutes_fall_due,
     [WF_DUE_MERGED] = wf_merging_fall_due,      [WF_DUE_UNREACHED] = wf_alert_unreached,
+    [WF_DUE_PING] = wf_heartbeat_expect,        [WF_DUE_LEASE] = wf_lease_fall_due,
+    [WF_DUE_SILENCE] = wf_silence_fall_due,     [WF_DUE_FOLLOWERS] = wf_leaders_fall_due,
     [WF_DUE_CONTACT] = wf_waiting_fall_due,
 };
 
@@ -51,6 +56,17 @@ void wf_due_by(struct wf_op *op, enum wf_due kind, const char *id, wf_unix_ms at
     op->s->due_changed = true;
     wf_db_run(&op->s->db, "INSERT INTO due VALUES(?, ?, ?)" WF_DUE_SOONER, "isi", (int64_t)kind, id,
               at);
+}
+
+wf_unix_ms wf_due_at(struct wf_db *db, enum wf_due kind, const char *id)
+{
+    return wf_db_int(db, 0, "SELECT at FROM due WHERE kind = ? AND id = ?", "is", (int64_t)kind,
+                     id);
+}
+
+bool wf_due_is_late(const struct wf_op *op, int64_t waited_ms)
+{
+    return op->time - op->due_at > (waited_ms / 2 < WF_LATE_MS ? waited_ms / 2 : WF_LATE_MS);
 }
 
 const char *wf_due_id(struct wf_op *op, int64_t number)

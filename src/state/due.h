@@ -25,6 +25,10 @@ enum wf_due {
     WF_DUE_ALERTS = 8,     // the alerts of a service or a person are to be looked at
     WF_DUE_ALERT = 9,      // an alert's next step, rule or end
     WF_DUE_PAGE = 10,      // an attempt or a pause is over
+    WF_DUE_PING = 20,      // a heartbeat's ping is expected
+    WF_DUE_LEASE = 21,     // an alert's lease runs out
+    WF_DUE_SILENCE = 22,   // a silence begins, ends or is deleted
+    WF_DUE_FOLLOWERS = 23, // an alert leads others no longer
     WF_DUE_SUMMONS = 30,   // an incident has changed, or its sitrep or next commander is due
     WF_DUE_REMINDER = 31,  // an alert was acknowledged five minutes ago
     WF_DUE_MERGED = 32,    // what an alert was merged into is resolved
@@ -41,6 +45,13 @@ void wf_due_set(struct wf_op *op, enum wf_due kind, const char *id, wf_unix_ms a
 // It falls due then at the latest. WF_DUE_SOONER ends a statement that says so of many.
 void wf_due_by(struct wf_op *op, enum wf_due kind, const char *id, wf_unix_ms at);
 #define WF_DUE_SOONER " ON CONFLICT DO UPDATE SET at = excluded.at WHERE at > excluded.at"
+
+// Returns when it falls due, or 0.
+wf_unix_ms wf_due_at(struct wf_db *db, enum wf_due kind, const char *id);
+
+// True if the row that is being settled, which has waited so long for somebody's word, is so late
+// that the cluster must have stood still.
+bool wf_due_is_late(const struct wf_op *op, int64_t waited_ms);
 
 // The id of a thing that has a number, in the arena; and back.
 const char *wf_due_id(struct wf_op *op, int64_t number);

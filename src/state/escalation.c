@@ -12,6 +12,7 @@
 #include "state/commanders.h"
 #include "state/contacts.h"
 #include "state/due.h"
+#include "state/leaders.h"
 #include "state/ledger.h"
 #include "state/merging.h"
 #include "state/muster.h"
@@ -51,6 +52,11 @@ static void note(struct wf_op *op, const struct wf_alert *a, int action, wf_unix
                   wf_arena_printf(op->arena, "%s %s", a->m->id, words));
 }
 
+void wf_alert_note(struct wf_op *op, const struct wf_alert *a, int action, const char *words)
+{
+    note(op, a, action, 0, words);
+}
+
 // Records what somebody did, and returns the sentence: "Ada acknowledged ALT-4".
 static const char *note_by(struct wf_op *op, const struct wf_alert *a, const Wf__Actor *by,
                            int action, const char *did)
@@ -74,9 +80,7 @@ static void note_trigger(struct wf_op *op, const struct wf_alert *a, const Wf__A
             : wf_arena_printf(op->arena, "is a call by %s", m->signal->source);
 
     wf_ledger_put(op, by, a->number, record(op, a, WF__PAGER_ACTION__TRIGGERED, 0),
-                  wf_arena_printf(op->arena, "%s %s%s: %s", m->id, what,
-                                  m->state == WF__ALERT_STATE__SILENCED ? ", in maintenance" : "",
-                                  m->signal->summary));
+                  wf_arena_printf(op->arena, "%s %s: %s", m->id, what, m->signal->summary));
 }
 
 // --- people -------------------------------------------------------------------------------------
@@ -259,16 +263,13 @@ static void take_step(struct wf_op *op, struct wf_alert *a, const Wf__Policy *po
             wf_arena_time(op->arena, meant + wf_step_wait_ms(policy->steps[m->step - 1]));
 }
 
-// Makes the first step due at that time. An alert that has paged nobody yet waits for the end of
-// maintenance.
+// Makes the first step due at that time.
 static void begin(struct wf_op *op, struct wf_alert *a, wf_unix_ms at)
 {
     Wf__Alert *m = a->m;
-    bool silent = m->step == 0 && wf_service_pages_from(a->service, op->time) > op->time;
 
-    m->state = silent ? WF__ALERT_STATE__SILENCED : WF__ALERT_STATE__TRIGGERED;
-    m->escalates_at = silent ? NULL : wf_arena_time(op->arena, at);
-    m->acknowledged_by = silent ? "" : m->acknowledged_by;
+    m->state = WF__ALERT_STATE__TRIGGERED;
+    m->escalates_at = wf_arena_time(op->arena, at);
     m->ack_ends_at = NULL;
     m->merged_into = "";
     m->step = m->round = 0;
@@ -281,30 +282,83 @@ static void begin_again(struct wf_op *op, struct wf_alert *a, wf_unix_ms at, con
          wf_arena_printf(op->arena, "is at its first step: %s", why));
 }
 
-static void follow_policy(struct wf_op *op, struct wf_alert *a)
+// Gives an alert the urgency of this hour, and returns when that rises. Only one that is held back
+// becomes less urgent.
+static wf_unix_ms follow_hours(struct wf_op *op, struct wf_alert *a)
+{
+    Wf__Alert *m = a->m;
+    wf_unix_ms rises;
+
+    if (m->state == WF__ALERT_STATE__ACKNOWLEDGED || (m->urgency == WF__URGENCY__HIGH && !m->hold))
+        return INT64_MAX;
+    Wf__Urgency was = m->urgency;
+    m->urgency = wf_service_urgency(&op->s->db, op->arena, a->service, m->signal->severity,
+                                    op->time, &rises);
+    if (m->urgency > was)
+        note(op, a, WF__PAGER_ACTION__SUPPRESSED, 0, wf_service_why_low(op->arena, rises));
+    else if (m->urgency < was && !m->hold)
+        begin_again(op, a, op->time,
+                    a->service->n_support_hours > 0 ? "it is urgent in the support hours"
+                                                    : "it is urgent now");
+    return rises;
+}
+
+// Holds an alert back or lets it go, and returns when the hold ends.
+static wf_unix_ms follow_holds(struct wf_op *op, struct wf_alert *a)
+{
+    Wf__Alert *m = a->m;
+    const Wf__Hold *was = m->hold;
+
+    if (m->state == WF__ALERT_STATE__ACKNOWLEDGED && time_or_never(m->escalates_at) > op->time)
+        return INT64_MAX;
+    if (!(m->hold = wf_holds_find(op, a))) {
+        if (was)
+            begin_again(op, a, op->time,
+                        wf_arena_printf(op->arena, "%s holds it back no longer", was->cause));
+        return INT64_MAX;
+    }
+    m->state = WF__ALERT_STATE__SILENCED;
+    m->acknowledged_by = "";
+    m->escalates_at = m->ack_ends_at = NULL;
+    m->step = m->round = 0;
+    need_nobody(m);
+    if (!was && m->n_people > 0)
+        quieten(op, a);
+    return time_or_never(m->hold->ends_at);
+}
+
+// Somebody wants the alert to page, whatever holds it back.
+static void overrule_holds(struct wf_op *op, Wf__Alert *m)
+{
+    m->escalated_seq = op->s->meta.last_seq;
+    m->hold = NULL;
+}
+
+// Returns when its urgency or its hold changes.
+static wf_unix_ms follow_policy(struct wf_op *op, struct wf_alert *a)
 {
     const Wf__Policy *policy = wf_policy_of(&op->s->db, op->arena, a->service);
     int64_t print = wf_policy_print(op->arena, policy);
     Wf__Alert *m = a->m;
 
-    if (m->state == WF__ALERT_STATE__SILENCED &&
-        wf_service_pages_from(a->service, op->time) == op->time)
-        begin_again(op, a, op->time, "maintenance has ended");
-    else if (time_or_never(m->ack_ends_at) <= op->time)
+    if (time_or_never(m->ack_ends_at) <= op->time)
         begin_again(op, a, wf_timestamp_ms(m->ack_ends_at), "its acknowledgement has ended");
     else if (a->print != 0 && a->print != print &&
              (m->state == WF__ALERT_STATE__TRIGGERED || m->escalates_at))
         begin_again(op, a, op->time, "its policy has changed");
+    wf_unix_ms rises = follow_hours(op, a);
+    wf_unix_ms held = follow_holds(op, a);
     if (time_or_never(m->escalates_at) <= op->time) {
         a->print = print;
         take_step(op, a, policy);
     }
+    return sooner(rises, held);
 }
 
 // Returns when the alert is resolved because nothing has been heard of it.
 static wf_unix_ms end_of(const struct wf_alert *a)
 {
-    if (a->service && !a->service->idle_timeout)
+    if (a->m->leased || (a->service && !a->service->idle_timeout))
         return INT64_MAX;
     return wf_timestamp_ms(a->m->repeated_at) +
            (a->service ? wf_duration_ms(a->service->idle_timeout) : CALL_MS);
@@ -314,12 +368,9 @@ static wf_unix_ms end_of(const struct wf_alert *a)
 static void go_on(struct wf_op *op, struct wf_alert *a)
 {
     Wf__Alert *m = a->m;
+    wf_unix_ms due = a->service ? follow_policy(op, a) : INT64_MAX;
 
-    if (a->service)
-        follow_policy(op, a);
-    wf_unix_ms due = sooner(time_or_never(m->escalates_at), time_or_never(m->ack_ends_at));
-    if (a->service && m->state == WF__ALERT_STATE__SILENCED)
-        due = wf_service_pages_from(a->service, op->time);
+    due = sooner(due, sooner(time_or_never(m->escalates_at), time_or_never(m->ack_ends_at)));
     for (size_t i = 0; i < m->n_people; i++)
         if (m->people[i]->rules_done_at)
             due = sooner(due, follow_rules(op, a, m->people[i]));
@@ -330,7 +381,9 @@ Wf__Alert *wf_alert_signal(struct wf_op *op, const Wf__Actor *by, const Wf__Serv
                            const Wf__Signal *given)
 {
     Wf__Signal *s = wf_signal_fit(op->arena, given);
-    Wf__Urgency urgency = wf_service_urgency(service, s->severity);
+    wf_unix_ms rises;
+    Wf__Urgency urgency =
+        wf_service_urgency(&op->s->db, op->arena, service, s->severity, op->time, &rises);
     struct wf_alert a;
     bool known = wf_alert_load(op, wf_alert_open(&op->s->db, service->name, s->key), &a);
 
@@ -339,7 +392,7 @@ Wf__Alert *wf_alert_signal(struct wf_op *op, const Wf__Actor *by, const Wf__Serv
     a.service = service;
     a.m->count += known;
     a.m->repeated_at = wf_arena_time(op->arena, op->time);
-    bool begins = !known || urgency < a.m->urgency;
+    bool begins = !known || (urgency < a.m->urgency && s->severity < a.m->signal->severity);
     if (begins) {
         a.m->urgency = urgency;
         begin(op, &a, op->time);
@@ -348,6 +401,8 @@ Wf__Alert *wf_alert_signal(struct wf_op *op, const Wf__Actor *by, const Wf__Serv
         a.m->signal = s;
         note_trigger(op, &a, by);
     }
+    if (!known && rises != INT64_MAX)
+        note(op, &a, WF__PAGER_ACTION__SUPPRESSED, 0, wf_service_why_low(op->arena, rises));
     if (op->s->people < WF_ENTRY_PEOPLE)
         go_on(op, &a);
     else
@@ -418,6 +473,7 @@ static void acknowledge(struct wf_op *op, struct wf_alert *a, const Wf__Actor *b
 static void pass_on(struct wf_op *op, struct wf_alert *a, const Wf__Actor *by, Wf__PagedPerson *p)
 {
     note_by(op, a, by, WF__PAGER_ACTION__DECLINED, a->service ? "escalated" : "cannot come for");
+    overrule_holds(op, a->m);
     if (p) {
         p->rules_done_at = NULL;
         wf_waiting_drop(op, a, p->user);
@@ -498,6 +554,7 @@ void wf_alert_give(struct wf_op *op, struct wf_alert *a, const struct wf_chosen 
     Wf__Alert *m = a->m;
 
     note_by(op, a, op->actor, WF__PAGER_ACTION__REASSIGNED, "reassigned");
+    overrule_holds(op, m);
     wf_alert_hush(op, a);
     wf_waiting_drop_updates(op, a);
     m->state = WF__ALERT_STATE__TRIGGERED;
@@ -546,13 +603,27 @@ void wf_alert_unreached(struct wf_op *op, const char *number)
     go_on(op, &a);
 }
 
+// Who has resolved the leader of a group has resolved all of it.
+static void resolve_with(struct wf_op *op, struct wf_alert *a, const Wf__Alert *leader)
+{
+    Wf__Actor by = WF__ACTOR__INIT;
+
+    by.name = leader->resolved_by;
+    by.kind = WF__ACTOR_KIND__USER;
+    a->m->no_action = leader->no_action;
+    wf_alert_end(op, a, &by, wf_arena_printf(op->arena, "%s of its group is resolved", leader->id));
+}
+
 void wf_alert_fall_due(struct wf_op *op, const char *number)
 {
     struct wf_alert a;
 
     if (!wf_alert_load(op, wf_due_number(number), &a) || a.m->state == WF__ALERT_STATE__RESOLVED)
         return;
-    if (end_of(&a) <= op->time)
+    const Wf__Alert *leader = wf_leaders_resolved(op, a.m);
+    if (leader)
+        resolve_with(op, &a, leader);
+    else if (end_of(&a) <= op->time)
         resolve(op, &a, &wf_the_pager);
     else
         go_on(op, &a);

@@ -9,6 +9,7 @@
 //   only the rules of who gave it, until all have answered. When it ends, the steps begin again.
 // - An alert of low urgency stops at the first step that reaches somebody. It begins again, as an
 //   urgent one, when its source repeats it with a severity that is urgent.
+// - An alert that is held back (state/holds.h) pages nobody, and begins again afterwards.
 // - A call by hand is an alert without service and steps, which wants everybody.
 #ifndef WF_STATE_ESCALATION_H
 #define WF_STATE_ESCALATION_H
@@ -30,6 +31,8 @@ enum { WF_SNOOZE_S = 3600 };
 bool wf_alert_answer(struct wf_op *op, struct wf_alert *a, const Wf__Actor *by, Wf__Answer answer,
                      int64_t snooze_ms);
 
+// Records what the pager does by itself: "ALT-4 " and the words.
+void wf_alert_note(struct wf_op *op, const struct wf_alert *a, int action, const char *words);
 // Puts a sentence on the alert's record. action is WF__PAGER_ACTION__....
 void wf_alert_say(struct wf_op *op, const struct wf_alert *a, const Wf__Actor *by, int action,
                   const char *sentence);

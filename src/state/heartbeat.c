@@ -7,7 +7,9 @@
 #include "state/due.h"
 #include "state/escalation.h"
 #include "state/ledger.h"
+#include "state/reader.h"
 #include "state/refuse.h"
+#include "state/rows.h"
 #include "state/things.h"
 
 enum { GRACE_S = 60, LONGEST_S = 366 * 86400, AGAIN_MS = 60000 };
@@ -45,12 +47,55 @@ static void trigger(struct wf_op *op, const Wf__Actor *by, const Wf__Heartbeat *
         wf_alert_signal(op, by, service, &s);
 }
 
+static int64_t mark(struct wf_db *db, const Wf__Heartbeat *h, const char *of)
+{
+    return wf_mark(db, WF_MARK_BEAT, h->name, of);
+}
+
+static void set_mark(struct wf_op *op, const Wf__Heartbeat *h, const char *of, int64_t n)
+{
+    wf_mark_set(&op->s->db, WF_MARK_BEAT, h->name, of, n);
+}
+
+static void wait_anew(struct wf_op *op, const Wf__Heartbeat *h)
+{
+    int64_t every = wf_duration_ms(h->every);
+
+    wf_due_set(op, WF_DUE_PING, h->name, every < patience_ms(h) ? op->time + every : 0);
+    wf_due_set(op, WF_DUE_HEARTBEAT, h->name, op->time + patience_ms(h));
+    set_mark(op, h, "spared", 0);
+}
+
+// Gives the job more time if the cluster could not hear it. True if so.
+static bool spare(struct wf_op *op, const Wf__Heartbeat *h)
+{
+    int64_t spared = mark(&op->s->db, h, "spared"), ms = patience_ms(h);
+    wf_unix_ms until = op->time + (ms < WF_SPARED_MS ? ms : WF_SPARED_MS);
+
+    if (!wf_due_is_late(op, ms) || spared >= WF_SPARED_MAX)
+        return false;
+    set_mark(op, h, "spared", spared + 1);
+    if (until > wf_due_at(&op->s->db, WF_DUE_HEARTBEAT, h->name))
+        wf_due_set(op, WF_DUE_HEARTBEAT, h->name, until);
+    return true;
+}
+
+void wf_heartbeat_expect(struct wf_op *op, const char *name)
+{
+    const void *h = wf_thing_find(&op->s->db, op->arena, &wf_kind_heartbeat, name);
+
+    if (h)
+        spare(op, h);
+}
+
 void wf_heartbeat_ping(struct wf_op *op, const Wf__Actor *by, const Wf__Heartbeat *h, bool failed,
                        const Wf__Signal *s)
 {
+    set_mark(op, h, "pinged", op->time);
     if (h->paused)
         return;
-    wf_due_set(op, WF_DUE_HEARTBEAT, h->name, op->time + patience_ms(h));
+    set_mark(op, h, "state", failed ? WF__HEARTBEAT_STATE__FAILED : WF__HEARTBEAT_STATE__WELL);
+    wait_anew(op, h);
     if (failed)
         trigger(op, by, h, "reports a failure", s->details);
     else
@@ -62,9 +107,13 @@ void wf_heartbeat_fall_due(struct wf_op *op, const char *name)
     const Wf__Heartbeat *h =
         (Wf__Heartbeat *)wf_thing_find(&op->s->db, op->arena, &wf_kind_heartbeat, name);
 
-    if (!h)
+    if (!h || spare(op, h))
         return;
-    trigger(op, &wf_the_pager, h, "is missing", "");
+    set_mark(op, h, "state", WF__HEARTBEAT_STATE__MISSING);
+    trigger(op, &wf_the_pager, h, "is missing",
+            mark(&op->s->db, h, "spared")
+                ? "The cluster stood still when the ping was due, and may have missed it."
+                : "");
     int64_t every = wf_duration_ms(h->every);
     wf_due_set(op, WF_DUE_HEARTBEAT, name, op->time + (every > AGAIN_MS ? every : AGAIN_MS));
 }
@@ -87,10 +136,30 @@ static void changed(struct wf_op *op, const void *before, const void *after)
 
     if (old && (!runs || strcmp(old->service, h->service) != 0))
         resolve(op, op->actor, old);
-    if (!runs)
+    if (!runs) {
+        wf_due_set(op, WF_DUE_PING, (h ? h : old)->name, 0);
         wf_due_set(op, WF_DUE_HEARTBEAT, (h ? h : old)->name, 0);
-    else if (!old || old->paused || patience_ms(old) != patience_ms(h))
-        wf_due_set(op, WF_DUE_HEARTBEAT, h->name, op->time + patience_ms(h));
+    } else if (!old || old->paused || patience_ms(old) != patience_ms(h)) {
+        wait_anew(op, h);
+    }
+    if (!h)
+        wf_marks_drop(&op->s->db, WF_MARK_BEAT, old->name);
+    else if (!old || old->paused != h->paused)
+        set_mark(op, h, "state", runs ? WF__HEARTBEAT_STATE__WAITING : WF__HEARTBEAT_STATE__PAUSED);
+}
+
+static void complete(struct wf_state_reader *r, ProtobufCMessage *thing)
+{
+    Wf__Heartbeat *h = (Wf__Heartbeat *)thing;
+    Wf__HeartbeatCondition *c = h->condition =
+        WF_NEW(&r->arena, Wf__HeartbeatCondition, wf__heartbeat_condition__init);
+    wf_unix_ms pinged = mark(r->db, h, "pinged"), due = wf_due_at(r->db, WF_DUE_HEARTBEAT, h->name);
+
+    c->state = (Wf__HeartbeatState)mark(r->db, h, "state");
+    if (pinged != 0)
+        c->pinged_at = wf_arena_time(&r->arena, pinged);
+    if (due != 0 && c->state != WF__HEARTBEAT_STATE__MISSING)
+        c->due_at = wf_arena_time(&r->arena, due);
 }
 
 const struct wf_kind wf_kind_heartbeat = {
@@ -99,4 +168,5 @@ const struct wf_kind wf_kind_heartbeat = {
     .names = {{.field = "manager"}, {.field = "service", .kind = &wf_kind_service}},
     .check = check,
     .changed = changed,
+    .complete = complete,
 };

@@ -12,6 +12,9 @@
 void wf_heartbeat_ping(struct wf_op *op, const Wf__Actor *by, const Wf__Heartbeat *h, bool failed,
                        const Wf__Signal *s);
 
+// The ping is expected, and its grace is over. If one of these ticks is late, the cluster could not
+// hear the job, which gets more time (decision 0064).
+void wf_heartbeat_expect(struct wf_op *op, const char *name);
 void wf_heartbeat_fall_due(struct wf_op *op, const char *name);
 
 #endif

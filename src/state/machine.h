@@ -82,6 +82,11 @@ struct wf_state {
     int knows;         // newest schema of this program: WF_SCHEMA_VERSION, or less in a test
     uint32_t all_know; // newest schema known to all members, while this node leads; 0: unknown
     uint8_t raise[WF_OWN_COMMAND_MAX]; // the command that raises the schema, made when needed
+    // False saves the queries of rules that nobody uses. Nodes may differ in these, so nothing else
+    // may follow from them.
+    struct {
+        bool silences, routes, leaders;
+    } may_have;
     struct wf_caller callers[WF_CALLERS];
     char *dir;            // NULL: in memory
     _Atomic bool damaged; // see wf_state_damaged()

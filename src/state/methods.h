@@ -29,6 +29,8 @@
     KIND(Policy, Policies, policy, POLICY, RESPONDER, __VA_ARGS__) \
     KIND(Service, Services, service, SERVICE, RESPONDER, __VA_ARGS__) \
     KIND(Heartbeat, Heartbeats, heartbeat, HEARTBEAT, RESPONDER, __VA_ARGS__) \
+    KIND(Silence, Silences, silence, SILENCE, RESPONDER, __VA_ARGS__) \
+    KIND(Route, Routes, route, ROUTE, RESPONDER, __VA_ARGS__) \
     KIND(Provider, Providers, provider, PROVIDER, ADMIN, __VA_ARGS__)
 #define WF_KINDS(KIND, ...) \
     WF_PLAIN_KINDS(KIND, __VA_ARGS__) \
@@ -152,6 +154,7 @@
     NODE(REFUSALS, refusals, wf_audit_refusals) \
     NODE(TOKEN_USE, token_use, wf_token_used) \
     NODE(MEMBERS, members, wf_members_note) \
+    NODE(RENEW_CLOCK, renew_clock, wf_clock_renew) \
     NODE(MIGRATE, migrate, wf_cluster_migrate) \
     NODE(EXTEND_SCHEDULE, extend_schedule, wf_schedule_extend)
 #define WF_METHOD_PATH(service, method) "/watchfire.v1." #service "Service/" #method

@@ -28,6 +28,19 @@ int wf_state_provider(struct wf_state_reader *r, const char *name, const Wf__Pro
 int wf_state_calendar(struct wf_state_reader *r, const uint8_t hash[WF_HASH_SIZE], wf_unix_ms now,
                       struct wf_ical *out, struct wf_err *err);
 
+// Leaves of a key's triggers with leases, and its resolves, those that change something. Triggers of
+// open alerts become renewals.
+int wf_state_news(struct wf_state_reader *r, const uint8_t hash[WF_HASH_SIZE], wf_unix_ms now,
+                  Wf__IntakeItem **items, size_t *n, struct wf_err *err);
+
+// True if the silence counts at that time. The reader's messages stay.
+bool wf_state_silence_counts(struct wf_state_reader *r, const Wf__Silence *s, wf_unix_ms at);
+
+// Returns the first time zone behind after whose clock is a year old, or of a database before that
+// version. NULL: there is none.
+const char *wf_state_clock_wanted(struct wf_state_reader *r, const char *after, const char *version,
+                                  wf_unix_ms now);
+
 // Checks a routing key, so that what would be refused does not enter the log. NOT_FOUND with reason
 // UNKNOWN_KEY; RESOURCE_EXHAUSTED with reason DAY_WRITTEN.
 int wf_state_routing_key(struct wf_state_reader *r, const uint8_t hash[WF_HASH_SIZE],

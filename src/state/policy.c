@@ -7,6 +7,7 @@
 #include "state/alerts.h"
 #include "state/commanders.h"
 #include "state/contacts.h"
+#include "state/holds.h"
 #include "state/reader.h"
 #include "state/refuse.h"
 #include "state/rows.h"
@@ -193,23 +194,27 @@ int wf_query_simulation(struct wf_state_reader *r, const Wf__SimulateAlertReques
 
     if (rc != WF_OK)
         return rc;
-    const Wf__Policy *p = wf_policy_of(r->db, a, (Wf__Service *)service);
-    wf_unix_ms at = wf_service_pages_from((Wf__Service *)service, wf_timestamp_ms(q->at));
+    struct wf_case alert = {r->db, a, (Wf__Service *)service, q->signal, wf_timestamp_ms(q->at), 0};
+    Wf__Urgency urgency = wf_holds_foresee(&alert, answer);
+    const Wf__Policy *p = wf_policy_of(r->db, a, urgency ? alert.service : NULL);
+    wf_unix_ms at = alert.at;
     answer->people = wf_reader_rows(r, p->n_steps * WF_PAGED_MAX);
     for (size_t i = 0; i < p->n_steps; i++) {
         struct wf_chosen c = {0};
         bool reached = false;
-        wf_policy_people(r->db, a, p, i, at, WF__URGENCY__HIGH, &c);
+        wf_policy_people(r->db, a, p, i, at, urgency, &c);
         for (size_t k = 0; k < c.n; k++) {
             Wf__PagedPerson *one = WF_NEW(a, Wf__PagedPerson, wf__paged_person__init);
             one->user = c.user[k];
             one->why = c.why[k];
             one->paged_at = wf_arena_time(a, at);
             one->needed = p->steps[i]->everybody;
-            one->unreachable = !wf_contacts_reach(r->db, a, one->user, WF__URGENCY__HIGH);
+            one->unreachable = !wf_contacts_reach(r->db, a, one->user, urgency);
             reached = reached || !one->unreachable;
             answer->people[answer->n_people++] = one;
         }
+        if (reached && urgency == WF__URGENCY__LOW)
+            break;
         at += reached ? wf_step_wait_ms(p->steps[i]) : 0;
     }
     *out = &answer->base;

@@ -9,10 +9,12 @@
 #include "state/access.h"
 #include "state/escalation.h"
 #include "state/heartbeat.h"
+#include "state/lease.h"
 #include "state/ledger.h"
 #include "state/page.h"
 #include "state/reader.h"
 #include "state/refuse.h"
+#include "state/route.h"
 #include "state/rows.h"
 #include "state/things.h"
 
@@ -212,13 +214,16 @@ static void take_in(struct wf_op *op, const Wf__Actor *by, const Wf__Service *se
     struct wf_alert a;
 
     if (item->action == WF__INTAKE_ACTION__TRIGGER)
-        wf_alert_signal(op, by, service, s);
+        wf_lease_renew(op, wf_alert_number(wf_route_signal(op, by, service, s)->id),
+                       item->lease_seconds);
+    else if (item->action == WF__INTAKE_ACTION__RENEW)
+        wf_lease_renew(op, wf_route_alert(op, service->name, s->key), item->lease_seconds);
     else if (item->action == WF__INTAKE_ACTION__CHANGE)
         note_change(op, by, service->name, s);
     else if (is_ping(item) && (h = heartbeat_of(op, service->name, s->key)))
         wf_heartbeat_ping(op, by, h, item->action == WF__INTAKE_ACTION__PING_FAILED, s);
     else if ((resolves || item->action == WF__INTAKE_ACTION__ACKNOWLEDGE) &&
-             wf_alert_load(op, wf_alert_open(&op->s->db, service->name, s->key), &a))
+             wf_alert_load(op, wf_route_alert(op, service->name, s->key), &a))
         wf_alert_answer(op, &a, by, resolves ? WF__ANSWER__RESOLVE : WF__ANSWER__ACKNOWLEDGE, 0);
 }
 
@@ -235,7 +240,9 @@ void wf_routing_key_intake(struct wf_op *op, const Wf__IntakeCommand *c)
         return;
     }
     // What is refused counts, too: it is in the log and in its backups.
-    key.written += (int64_t)(wf__intake_command__get_packed_size(c) + c->n_items * ITEM_BYTES);
+    key.written += (int64_t)wf__intake_command__get_packed_size(c);
+    for (size_t i = 0; i < c->n_items; i++)
+        key.written += c->items[i]->action == WF__INTAKE_ACTION__RENEW ? 0 : ITEM_BYTES;
     wf_db_run(db, "UPDATE routing_keys SET used_at = ?, written = ? WHERE id = ?", "iii", op->time,
               key.written, key.number);
     const void *service = wf_need_thing(op, &wf_kind_service, "service", key.service);

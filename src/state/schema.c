@@ -99,6 +99,24 @@ static const char *const steps[WF_SCHEMA_VERSION][STATEMENTS_MAX] = {
         "CREATE TABLE open_alerts(id INTEGER PRIMARY KEY, owner TEXT NOT NULL,"
         " key TEXT NOT NULL, ahead INTEGER NOT NULL) STRICT",
         "CREATE INDEX open_alerts_of ON open_alerts(owner, key)",
+        // state/clocks.h
+        "CREATE TABLE clocks(name TEXT NOT NULL PRIMARY KEY, version TEXT NOT NULL,"
+        " starts_at INTEGER NOT NULL, doc BLOB NOT NULL) STRICT, WITHOUT ROWID",
+        // Silences and routes in the order in which they are tried. service '': all.
+        "CREATE TABLE silences(service TEXT NOT NULL, name TEXT NOT NULL,"
+        " ends_at INTEGER NOT NULL, PRIMARY KEY(service, name)) STRICT, WITHOUT ROWID",
+        "CREATE TABLE routes(service TEXT NOT NULL, position INTEGER NOT NULL,"
+        " name TEXT NOT NULL, PRIMARY KEY(service, position, name)) STRICT, WITHOUT ROWID",
+        // Open alerts that a route took away from that service.
+        "CREATE TABLE routed(service TEXT NOT NULL, key TEXT NOT NULL, alert INTEGER NOT NULL,"
+        " PRIMARY KEY(service, key)) STRICT, WITHOUT ROWID",
+        "CREATE INDEX routed_alert ON routed(alert)",
+        // state/leaders.h
+        "CREATE TABLE leaders(alert INTEGER PRIMARY KEY, service TEXT NOT NULL,"
+        " urgency INTEGER NOT NULL, likeness BLOB NOT NULL, at INTEGER NOT NULL) STRICT",
+        "CREATE INDEX leaders_of ON leaders(service, urgency, likeness, at)",
+        "CREATE TABLE followers(alert INTEGER PRIMARY KEY, leader INTEGER NOT NULL) STRICT",
+        "CREATE INDEX followers_of ON followers(leader)",
         // Whom open alerts have come to.
         "CREATE TABLE paged(alert INTEGER NOT NULL, user TEXT NOT NULL,"
         " PRIMARY KEY(alert, user)) STRICT, WITHOUT ROWID",

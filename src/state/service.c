@@ -1,8 +1,11 @@
 // SPDX-License-Identifier: Apache-2.0
 #include "state/service.h"
 
+#include "pager/hours.h"
 #include "proto/time.h"
 #include "state/alerts.h"
+#include "state/clocks.h"
+#include "state/leaders.h"
 #include "state/refuse.h"
 #include "state/rows.h"
 #include "state/things.h"
@@ -17,6 +20,8 @@ static void check(struct wf_op *op, ProtobufCMessage *thing)
     wf_need_url(op, "runbook_url", s->runbook_url, 0);
     wf_need_duration(op, "ack_timeout", s->ack_timeout, ACK_S, 1, WF_ACK_MAX_S, &ms);
     wf_need_duration(op, "idle_timeout", s->idle_timeout, IDLE_MIN_S, IDLE_MIN_S, IDLE_MAX_S, &ms);
+    wf_need_hours(op, "support_hours", s->support_hours, s->n_support_hours, s->time_zone);
+    wf_leaders_check(op, s);
     if (s->maintenance_starts_at &&
         wf_timestamp_ms(s->maintenance_ends_at) <= wf_timestamp_ms(s->maintenance_starts_at))
         wf_refuse_field(op, WF_WHY_OUT_OF_RANGE, "maintenance_ends_at", 0,
@@ -32,10 +37,24 @@ static bool may_go(struct wf_op *op, const char *name)
                      name, name);
 }
 
+static void change_rules(struct wf_op *op, const Wf__Service *old, const Wf__Service *s)
+{
+    if (!s) {
+        wf_db_run(&op->s->db, "DELETE FROM routed WHERE service = ?", "s", old->name);
+        return;
+    }
+    wf_clock_keep(op, s->time_zone);
+    for (size_t i = 0; i < s->n_depends_on; i++) { // their open alerts may lead now
+        op->s->may_have.leaders = true;
+        wf_alerts_look(op, s->depends_on[i]);
+    }
+}
+
 static void changed(struct wf_op *op, const void *before, const void *after)
 {
     const Wf__Service *old = before;
 
+    change_rules(op, old, after);
     if (!after)
         wf_db_run(&op->s->db, "DELETE FROM routing_keys WHERE service = ?", "s", old->name);
     else if (old)
@@ -46,6 +65,7 @@ const struct wf_kind wf_kind_service = {
     .service = &wf__service_service__descriptor,
     .type = &wf__service__descriptor,
     .names = {{.field = "manager"},
+              {.field = "depends_on", .kind = &wf_kind_service},
               {.field = "team", .kind = &wf_kind_team},
               {.field = "policy", .kind = &wf_kind_policy}},
     .check = check,
@@ -60,9 +80,31 @@ wf_unix_ms wf_service_pages_from(const Wf__Service *s, wf_unix_ms at)
     return wf_timestamp_ms(s->maintenance_starts_at) <= at && at < ends ? ends : at;
 }
 
-Wf__Urgency wf_service_urgency(const Wf__Service *s, Wf__AlertSeverity severity)
+Wf__Urgency wf_service_urgency(struct wf_db *db, struct wf_arena *a, const Wf__Service *s,
+                               Wf__AlertSeverity severity, wf_unix_ms at, wf_unix_ms *rises)
 {
-    return s->urgent_from && severity > s->urgent_from ? WF__URGENCY__LOW : WF__URGENCY__HIGH;
+    struct wf_zone zone;
+    wf_unix_ms until;
+
+    *rises = INT64_MAX;
+    if (s->urgent_from && severity > s->urgent_from)
+        return WF__URGENCY__LOW;
+    if (s->n_support_hours == 0 || severity <= s->always_urgent_from ||
+        !wf_clock_find(db, a, s->time_zone, &zone) ||
+        wf_hours_within(s->support_hours, s->n_support_hours, &zone, at, &until))
+        return WF__URGENCY__HIGH;
+    *rises = until;
+    return WF__URGENCY__LOW;
+}
+
+const char *wf_service_why_low(struct wf_arena *a, wf_unix_ms rises)
+{
+    char text[WF_RFC3339_SIZE];
+
+    if (rises == INT64_MAX)
+        return "has low urgency by its severity";
+    return wf_arena_printf(a, "has low urgency until the support hours begin at %s",
+                           wf_rfc3339(rises, text));
 }
 
 int64_t wf_service_ack_ms(const Wf__Service *s)

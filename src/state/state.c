@@ -13,6 +13,7 @@
 #include "state/apply.h"
 #include "state/chat.h"
 #include "state/due.h"
+#include "state/holds.h"
 #include "state/machine.h"
 #include "state/requests.h"
 #include "state/schema.h"
@@ -88,6 +89,7 @@ void wf_state_load(struct wf_state *s)
     s->pages++;
     s->life_of = 0;
     wf_due_look(s);
+    wf_holds_load(s);
 }
 
 int wf_state_open(struct wf_state **out, const char *dir, struct wf_err *err)

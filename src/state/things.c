@@ -223,7 +223,7 @@ static void changeable(const struct wf_kind *k, const char *fields[FIELDS_MAX + 
     for (unsigned i = 0; i < k->type->n_fields; i++) {
         const char *name = k->type->fields[i].name;
         if (strcmp(name, "name") == 0 || strcmp(name, "revision") == 0 ||
-            strcmp(name, "updated_at") == 0)
+            strcmp(name, "updated_at") == 0 || strcmp(name, "condition") == 0)
             continue;
         WF_ASSERT(n < FIELDS_MAX);
         fields[n++] = name;
@@ -400,6 +400,17 @@ static bool need_unused(struct wf_op *op, const struct wf_kind *k, const char *n
     return !k->may_go || k->may_go(op, name);
 }
 
+void wf_thing_drop(struct wf_op *op, const struct wf_kind *k, ProtobufCMessage *thing,
+                   const char *sentence)
+{
+    forget_names(op, k, thing);
+    wf_db_run(&op->s->db, "DELETE FROM things WHERE kind = ? AND name = ?", "is", number_of(k),
+              wf_field_text(thing, "name"));
+    wf_thing_event(op, WF__CONFIG_ACTION__DELETED, thing, sentence);
+    if (k->changed)
+        k->changed(op, thing, NULL);
+}
+
 void wf_thing_delete(struct wf_op *op, const void *request)
 {
     int method;
@@ -412,12 +423,7 @@ void wf_thing_delete(struct wf_op *op, const void *request)
                           *(uint64_t *)wf_field_at(thing, "revision")) ||
         !need_unused(op, k, name))
         return;
-    forget_names(op, k, thing);
-    wf_db_run(&op->s->db, "DELETE FROM things WHERE kind = ? AND name = ?", "is", number_of(k),
-              name);
-    wf_thing_event(op, WF__CONFIG_ACTION__DELETED, thing, say(op, k, "deleted", name));
-    if (k->changed)
-        k->changed(op, thing, NULL);
+    wf_thing_drop(op, k, thing, say(op, k, "deleted", name));
     op->response = answer_of(op->arena, k, DELETE, NULL);
 }
 
@@ -427,6 +433,8 @@ int wf_thing_get(struct wf_state_reader *r, const struct wf_kind *k, const char 
                  ProtobufCMessage **out, struct wf_err *err)
 {
     *out = wf_thing_find(r->db, &r->arena, k, name);
+    if (*out && k->complete)
+        k->complete(r, *out);
     if (*out)
         return WF_OK;
     return wf_fail_reason(err, WF_NOT_FOUND, WF_WHY_UNKNOWN_NAME, "there is no %s \"%s\"",
@@ -456,6 +464,8 @@ static int list(struct wf_state_reader *r, const struct wf_kind *k, ProtobufCMes
             wf_db_done(q);
             break;
         }
+        if (k->complete)
+            k->complete(r, thing);
         things[page.n - 1] = thing;
         last = wf_field_text(thing, "name");
     }

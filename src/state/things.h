@@ -38,6 +38,8 @@ struct wf_kind {
     // Does what follows from a change. before is NULL for a new thing, after for a deleted one. May be
     // NULL.
     void (*changed)(struct wf_op *op, const void *before, const void *after);
+    // Fills in the field "condition" for Get and List. It is never stored. May be NULL.
+    void (*complete)(struct wf_state_reader *r, ProtobufCMessage *thing);
 };
 
 // wf_kind_team and so on, each in a file of its own.
@@ -65,6 +67,10 @@ const char *wf_thing_named_by(struct wf_op *op, const struct wf_kind *k, const c
 void wf_thing_create(struct wf_op *op, const void *request);
 void wf_thing_update(struct wf_op *op, const void *request);
 void wf_thing_delete(struct wf_op *op, const void *request);
+
+// Deletes a thing that nothing names, without any check.
+void wf_thing_drop(struct wf_op *op, const struct wf_kind *k, ProtobufCMessage *thing,
+                   const char *sentence);
 
 // The answer to a Get or List request of a kind; UNIMPLEMENTED for any other.
 int wf_things_query(struct wf_state_reader *r, const ProtobufCMessage *request,

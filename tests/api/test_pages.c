@@ -67,6 +67,7 @@ static void outsiders_get_these_routes_and_no_others(void **state)
         "GET /v2/alerts/requests/*",
         "GET /v2/heartbeats/*/ping",
         "POST /v2/heartbeats/*/ping",
+        "POST /api/v2/alerts",
         "POST /hooks/alertmanager",
         "POST /hooks/alertmanager/*",
         "POST /hooks/grafana",

@@ -1,0 +1,79 @@
+// SPDX-License-Identifier: Apache-2.0
+// POST /api/v2/alerts, as Prometheus sends it to an Alertmanager.
+#include <inttypes.h>
+#include <stdlib.h>
+#include <string.h>
+
+#include "intake/reading.h"
+
+// Alertmanager's resolve_timeout; and how far the clock of a sender that says "now" may be ahead.
+enum { LEASE_MS = 300000, AHEAD_MS = 1000 };
+
+static int by_name(const void *a, const void *b)
+{
+    return strcmp(*(const char *const *)a, *(const char *const *)b);
+}
+
+static uint64_t fnv(uint64_t sum, const char *s)
+{
+    do
+        sum = (sum ^ (*s ? (uint8_t)*s : 0xff)) * UINT64_C(1099511628211);
+    while (*s++);
+    return sum;
+}
+
+// Alertmanager's own, so that its webhook means the same alert.
+static const char *fingerprint(struct wf_intake *in, json_t *labels)
+{
+    const char **names = wf_arena_calloc(in->arena, json_object_size(labels), sizeof *names);
+    uint64_t sum = UINT64_C(14695981039346656037);
+    size_t n = 0;
+    for (void *i = json_object_iter(labels); i; i = json_object_iter_next(labels, i))
+        names[n++] = json_object_iter_key(i);
+    qsort(names, n, sizeof *names, by_name);
+    for (size_t i = 0; i < n; i++) {
+        const char *value = wf_intake_member(in, labels, names[i]);
+        sum = *value ? fnv(fnv(sum, names[i]), value) : sum;
+    }
+    return wf_arena_printf(in->arena, "%016" PRIx64, sum);
+}
+
+static int alerts_of(struct wf_intake *in, json_t *root, struct wf_err *err)
+{
+    if (!json_is_array(root))
+        return wf_fail(err, WF_INVALID_ARGUMENT, "the body must be a list of alerts");
+    if (json_array_size(root) > WF_ALERTS_OPEN_MAX)
+        return wf_fail_reason(err, WF_INVALID_ARGUMENT, WF_WHY_TOO_LONG,
+                              "the list has more than %d alerts", WF_ALERTS_OPEN_MAX);
+    for (size_t i = 0; i < json_array_size(root); i++) {
+        json_t *alert = json_array_get(root, i), *labels = json_object_get(alert, "labels");
+        wf_unix_ms ends;
+        if (json_object_size(labels) == 0)
+            return wf_fail(err, WF_INVALID_ARGUMENT, "alert %zu needs 'labels'", i);
+        if (wf_rfc3339_parse(wf_intake_member(in, alert, "endsAt"), &ends) != WF_OK || ends <= 0)
+            ends = in->now + LEASE_MS;
+        int64_t seconds = ends <= in->now + AHEAD_MS ? 0 : (ends - in->now + 999) / 1000;
+        wf_intake_alert(in, alert, fingerprint(in, labels), seconds == 0);
+        in->items[i]->lease_seconds =
+            (uint32_t)(seconds < WF_LEASE_MAX_S ? seconds : WF_LEASE_MAX_S);
+    }
+    in->repeats = true;
+    return WF_OK;
+}
+
+static int read_alerts(struct wf_intake *in, struct wf_err *err)
+{
+    int rc = wf_intake_admit(in, NULL, err);
+    return rc == WF_OK ? wf_intake_json(in, WF_HOOK_MEMORY_MAX, alerts_of, err) : rc;
+}
+
+static int answer(const char *key, const struct wf_err *err, struct wf_buf *out)
+{
+    (void)key;
+    if (!err)
+        return 200;
+    wf_intake_quote(out, "", err->msg, "\n");
+    return wf_intake_status(err, (struct wf_intake_statuses){400, 400, 503});
+}
+
+const struct wf_protocol wf_prometheus_alerts = {read_alerts, answer, "application/json"};

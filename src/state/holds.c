@@ -1,0 +1,172 @@
+// SPDX-License-Identifier: Apache-2.0
+#include "state/holds.h"
+
+#include <string.h>
+
+#include "pager/signal.h"
+#include "proto/time.h"
+#include "state/due.h"
+#include "state/escalation.h"
+#include "state/leaders.h"
+#include "state/lease.h"
+#include "state/route.h"
+#include "state/rows.h"
+#include "state/service.h"
+#include "state/silence.h"
+
+const void *wf_case_next(struct wf_case *c, const ProtobufCMessageDescriptor *d, sqlite3_stmt *q)
+{
+    const void *rule =
+        c->steps >= 0 && wf_db_next(c->db, q) ? wf_row_doc(c->db, c->arena, d, q) : NULL;
+
+    if (rule)
+        c->steps -= WF_ROW_STEPS + sqlite3_column_bytes(q, 0) / 8;
+    else
+        wf_db_done(q);
+    return rule;
+}
+
+Wf__Hold *wf_hold_new(struct wf_case *c, Wf__HoldKind kind, const char *name, int64_t leader,
+                      wf_unix_ms ends)
+{
+    static const char *const words[] = {[WF__HOLD_KIND__MAINTENANCE] = "the maintenance of",
+                                        [WF__HOLD_KIND__SILENCE] = "the silence",
+                                        [WF__HOLD_KIND__DEPENDENCY] = " of its dependency",
+                                        [WF__HOLD_KIND__GROUP] = " of its group in"};
+    Wf__Hold *h = WF_NEW(c->arena, Wf__Hold, wf__hold__init);
+
+    h->kind = kind;
+    h->name = name;
+    h->alert_id = leader != 0 ? wf_alert_id(c->arena, leader) : "";
+    h->ends_at = ends != 0 ? wf_arena_time(c->arena, ends) : NULL;
+    h->cause = wf_arena_printf(c->arena, "%s%s %s", h->alert_id, words[kind], name);
+    return h;
+}
+
+static const char *words_of(struct wf_arena *a, const Wf__Hold *h)
+{
+    char end[WF_RFC3339_SIZE];
+
+    if (!h->ends_at)
+        return wf_arena_printf(a, "is held back by %s", h->cause);
+    return wf_arena_printf(a, "is held back by %s until %s%s", h->cause,
+                           wf_rfc3339(wf_timestamp_ms(h->ends_at) / 1000 * 1000, end),
+                           h->alert_id[0] != '\0' ? " at the latest" : "");
+}
+
+// Returns a hold that counts only before an alert pages.
+static Wf__Hold *early_hold(struct wf_case *c, int64_t alert, wf_unix_ms since, Wf__Urgency urgency)
+{
+    wf_unix_ms ends = wf_service_pages_from(c->service, c->at);
+
+    return ends > c->at ? wf_hold_new(c, WF__HOLD_KIND__MAINTENANCE, c->service->name, 0, ends)
+                        : wf_leaders_hold(c, alert, since, urgency);
+}
+
+static bool has_begun(const Wf__Alert *m)
+{
+    for (size_t i = 0; i < m->n_people; i++)
+        if (m->people[i]->paged_at)
+            return true;
+    return m->step > 0 || m->escalated_seq != 0;
+}
+
+Wf__Hold *wf_holds_find(struct wf_op *op, const struct wf_alert *a)
+{
+    const Wf__Alert *m = a->m;
+    struct wf_case c = {&op->s->db, op->arena, a->service, m->signal, op->time, WF_SILENCE_STEPS};
+    Wf__Hold *h = op->s->may_have.silences ? wf_silence_hold(&c, m->escalated_seq) : NULL;
+
+    if (!h && c.steps < 0 && m->step == 0)
+        wf_alert_note(op, a, WF__PAGER_ACTION__UNMATCHED,
+                      "is not silenced: the silences take too long to match");
+    if (!h && (m->hold || !has_begun(m)))
+        h = early_hold(&c, a->number, wf_timestamp_ms(m->triggered_at), m->urgency);
+    wf_holds_count(op, WF_SILENCE_STEPS - c.steps);
+    // Another leader is no new cause: thousands may follow one after the other.
+    if (h && (!m->hold || m->hold->kind != h->kind || strcmp(m->hold->name, h->name) != 0))
+        wf_alert_note(op, a, WF__PAGER_ACTION__SUPPRESSED, words_of(op->arena, h));
+    return h;
+}
+
+// An entry has the steps of four alerts that need them all.
+void wf_holds_count(struct wf_op *op, int64_t steps)
+{
+    op->s->people += (size_t)(steps * WF_ENTRY_PEOPLE / (4 * WF_SILENCE_STEPS));
+    op->work += (unsigned)(steps * WF_DUE_STEP / (4 * WF_SILENCE_STEPS));
+}
+
+void wf_holds_look(struct wf_op *op, const char *service)
+{
+    wf_alerts_look(op, service[0] != '\0' ? service : "*");
+}
+
+void wf_holds_store(struct wf_op *op, const struct wf_alert *a)
+{
+    if (a->m->state != WF__ALERT_STATE__SILENCED)
+        a->m->hold = NULL;
+    wf_leaders_store(op, a);
+    if (a->m->state != WF__ALERT_STATE__RESOLVED)
+        return;
+    if (op->s->may_have.routes)
+        wf_db_run(&op->s->db, "DELETE FROM routed WHERE alert = ?", "i", a->number);
+    if (a->m->leased)
+        wf_lease_drop(op, a->number);
+}
+
+void wf_holds_load(struct wf_state *s)
+{
+    s->may_have.silences = wf_db_int(&s->db, 0, "SELECT 1 FROM silences", "");
+    s->may_have.routes =
+        wf_db_int(&s->db, 0, "SELECT 1 FROM routes UNION ALL SELECT 1 FROM routed", "");
+    s->may_have.leaders =
+        wf_db_int(&s->db, 0,
+                  "SELECT 1 FROM leaders UNION ALL SELECT 1 FROM followers UNION ALL"
+                  " SELECT 1 FROM named WHERE user > 'service/' AND user < 'service0' AND kind = ?",
+                  "i", (int64_t)WF__CONFIG_CHANGED__THING_SERVICE);
+}
+
+// --- simulating ---------------------------------------------------------------------------------
+
+static void say(struct wf_case *c, Wf__SimulateAlertResponse *answer, const char *words)
+{
+    answer->notes = wf_arena_grow(c->arena, answer->notes, answer->n_notes,
+                                  wf_arena_printf(c->arena, "The alert %s.", words));
+    answer->n_notes++;
+}
+
+Wf__Urgency wf_holds_foresee(struct wf_case *c, Wf__SimulateAlertResponse *answer)
+{
+    enum { HOLDS_SHOWN = 8 };
+    Wf__Signal s = WF__SIGNAL__INIT;
+    wf_unix_ms since = c->at, rises;
+
+    s = c->signal ? *c->signal : s;
+    s.severity = s.severity ? s.severity : WF__ALERT_SEVERITY__CRITICAL;
+    c->signal = wf_signal_fit(c->arena, &s);
+    c->steps = WF_ROUTE_STEPS;
+    const Wf__Route *r = wf_route_find(c);
+    if (r)
+        say(c, answer,
+            wf_arena_printf(c->arena, "goes to %s by the route %s", c->service->name, r->name));
+    else if (c->steps < 0)
+        say(c, answer, "is not routed: the routes take too long to match");
+    for (int i = 0; i < HOLDS_SHOWN; i++) {
+        Wf__Urgency urgency =
+            wf_service_urgency(c->db, c->arena, c->service, s.severity, c->at, &rises);
+        c->steps = WF_SILENCE_STEPS;
+        const Wf__Hold *h = wf_silence_hold(c, 0);
+        if (!h && c->steps < 0)
+            say(c, answer, "is not silenced: the silences take too long to match");
+        if (!h && !(h = early_hold(c, 0, since, urgency))) {
+            if (urgency == WF__URGENCY__LOW)
+                say(c, answer, wf_service_why_low(c->arena, rises));
+            return urgency;
+        }
+        say(c, answer, words_of(c->arena, h));
+        if (!h->ends_at)
+            break;
+        c->at = wf_timestamp_ms(h->ends_at);
+    }
+    return WF__URGENCY__UNSPECIFIED;
+}

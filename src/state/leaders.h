@@ -1,0 +1,23 @@
+// SPDX-License-Identifier: Apache-2.0
+// Alerts that page in place of others: of their group, or of services that depend on theirs. An
+// alert leads while it is acknowledged, or has reached somebody and still escalates. One that is held
+// back or merged leads nobody, so alerts never wait for each other.
+#ifndef WF_STATE_LEADERS_H
+#define WF_STATE_LEADERS_H
+
+#include "state/holds.h"
+
+// Checks a service's dependencies and groups.
+void wf_leaders_check(struct wf_op *op, const Wf__Service *s);
+
+// Returns the hold of a dependency or a group for an alert that was opened at since, or NULL.
+Wf__Hold *wf_leaders_hold(struct wf_case *c, int64_t alert, wf_unix_ms since, Wf__Urgency urgency);
+
+// Notes whether an alert leads, and whom it follows. If it leads no longer, its followers fall due.
+void wf_leaders_store(struct wf_op *op, const struct wf_alert *a);
+void wf_leaders_fall_due(struct wf_op *op, const char *number);
+
+// Returns the leader of the alert's group if a person has resolved it, or NULL.
+const Wf__Alert *wf_leaders_resolved(struct wf_op *op, const Wf__Alert *m);
+
+#endif

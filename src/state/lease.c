@@ -1,0 +1,101 @@
+// SPDX-License-Identifier: Apache-2.0
+#include "state/lease.h"
+
+#include "state/due.h"
+#include "state/escalation.h"
+#include "state/ledger.h"
+#include "state/paging.h"
+#include "state/reader.h"
+#include "state/route.h"
+#include "state/routing_keys.h"
+#include "state/rows.h"
+
+enum { RESERVE_MS = 300000 };
+
+static int64_t half_reserve(int64_t ms)
+{
+    return (ms < RESERVE_MS ? ms : RESERVE_MS) / 2;
+}
+
+static void set(struct wf_op *op, const char *id, int64_t mark, wf_unix_ms due)
+{
+    wf_mark_set(&op->s->db, WF_MARK_LEASE, id, "", mark);
+    wf_due_set(op, WF_DUE_LEASE, id, due);
+}
+
+void wf_lease_renew(struct wf_op *op, int64_t alert, uint32_t seconds)
+{
+    int64_t ms = (int64_t)(seconds < WF_LEASE_MAX_S ? seconds : WF_LEASE_MAX_S) * 1000;
+    struct wf_alert a;
+
+    if (alert == 0 || ms == 0)
+        return;
+    const char *id = wf_due_id(op, alert);
+    wf_unix_ms was = wf_due_at(&op->s->db, WF_DUE_LEASE, id),
+               due = op->time + ms + half_reserve(ms);
+    if (was == 0 && wf_alert_load(op, alert, &a)) {
+        wf_unix_ms next = wf_due_at(&op->s->db, WF_DUE_ALERT, id);
+        a.m->leased = true;
+        wf_alert_store(op, &a, next != 0 ? next : INT64_MAX);
+    }
+    if (due > was)
+        set(op, id, ms, due);
+}
+
+void wf_lease_drop(struct wf_op *op, int64_t alert)
+{
+    set(op, wf_due_id(op, alert), 0, 0);
+}
+
+void wf_lease_fall_due(struct wf_op *op, const char *number)
+{
+    int64_t mark = wf_mark(&op->s->db, WF_MARK_LEASE, number, ""), ms = mark < 0 ? -mark : mark;
+    struct wf_alert a;
+
+    if (ms > 0 && wf_due_is_late(op, ms))
+        set(op, number, ms, op->time + ms + half_reserve(ms));
+    else if (mark > 0)
+        set(op, number, -ms, op->time + half_reserve(ms));
+    else if (wf_alert_load(op, wf_due_number(number), &a))
+        wf_alert_answer(op, &a, &wf_the_pager, WF__ANSWER__RESOLVE, 0);
+}
+
+// True if the item must go into the log. A repeat becomes a renewal, which has only the key.
+static bool is_news(struct wf_state_reader *r, const char *service, wf_unix_ms now,
+                    Wf__IntakeItem *item)
+{
+    const char *key = item->signal->key;
+    int64_t alert = wf_route_open(r->db, service, key);
+    bool fires = item->action == WF__INTAKE_ACTION__TRIGGER;
+
+    if (alert == 0 || !fires)
+        return fires == (alert == 0);
+    item->action = WF__INTAKE_ACTION__RENEW;
+    wf__signal__init(item->signal);
+    item->signal->key = key;
+    return wf_due_at(r->db, WF_DUE_LEASE, wf_arena_printf(&r->arena, "%lld", (long long)alert)) <
+           now + (int64_t)item->lease_seconds * 1000;
+}
+
+int wf_state_news(struct wf_state_reader *r, const uint8_t hash[WF_HASH_SIZE], wf_unix_ms now,
+                  Wf__IntakeItem **items, size_t *n, struct wf_err *err)
+{
+    bool begun = wf_reader_begin(r);
+    struct wf_routing_key key;
+    bool opens = false, closes = false; // an item that is kept, which a later one may undo
+    size_t kept = 0;
+    int rc = wf_routing_key_find(r->db, &r->arena, (struct wf_bytes){hash, WF_HASH_SIZE}, now, &key,
+                                 err);
+
+    for (size_t i = 0; rc == WF_OK && i < *n; i++) {
+        Wf__IntakeItem *item = items[i];
+        if (!(item->action == WF__INTAKE_ACTION__TRIGGER ? closes : opens) &&
+            !is_news(r, key.service, now, item))
+            continue;
+        opens = opens || item->action == WF__INTAKE_ACTION__TRIGGER;
+        closes = closes || item->action == WF__INTAKE_ACTION__RESOLVE;
+        items[kept++] = item;
+    }
+    *n = kept;
+    return wf_reader_end(r, begun, rc, err);
+}
