@@ -17,11 +17,11 @@
         FLAG("rank", 0, "provider.rank", NUMBER, "the least of a channel is tried first (0)"),     \
         FLAG("one-way", 0, "provider.one_way", BOOL, "replies do not come back"),                  \
         CLEARABLE_FLAG("chat", "provider.chat_channel", STRING, "none",                            \
-                       "the chat channel for every page and announcement"),                        \
+                       "the chat channel for every page and announcement, or none"),               \
         CLEARABLE_FLAG("incident-chat", "provider.incident_channels", LIST, "none",                \
-                       "chat channels, of which each open incident gets one"),                     \
+                       "chat channels, of which each open incident gets one; or none"),            \
         CLEARABLE_FLAG("test-schedule", "provider.test_schedule", STRING, "none",                  \
-                       "who comes on call in it gets a synthetic page"),                           \
+                       "who comes on call in it gets a synthetic page; or none"),                  \
         CLEARABLE_FLAG("test-service", "provider.test_service", STRING, "none",                    \
                        "gets an alert when that page fails"),                                      \
         FLAG("display", 'd', "provider.display_name", STRING, "its name for people")

@@ -21,9 +21,9 @@
 #define NOTICE_FLAGS                                                                               \
     FLAG("notices", 0, "schedule.notices", BOOL, "tell people when they come on call, and go"),    \
         CLEARABLE_FLAG("chat", "schedule.chat_channel", STRING, "none",                            \
-                       "the chat channel that is told who is on call"),                            \
+                       "the chat channel that is told who is on call, or none"),                   \
         CLEARABLE_FLAG("chat-group", "schedule.chat_group", STRING, "none",                        \
-                       "id of the group in Slack that has those on call")
+                       "id of the group in Slack that has those on call, or none")
 #define COMMANDERS_FLAG                                                                            \
     FLAG("commanders", 0, "schedule.commanders", BOOL, "it is the commander rotation (admins)")
 #define DISPLAY_FLAG FLAG("display", 'd', "schedule.display_name", STRING, "its name for people")

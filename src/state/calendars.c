@@ -62,7 +62,7 @@ void wf_calendar_revoke(struct wf_op *op, const Wf__RevokeCalendarRequest *r)
 
     if (!owner) { // r->id is not repeated: it may be the address, given by mistake
         wf_refuse_at(op, WF_NOT_FOUND, WF_WHY_UNKNOWN_NAME, "id", 0,
-                     "there is no calendar with that id");
+                     "there is no calendar with that id: see watchfire calendar list");
     } else if (!wf_is(op, owner) && !wf_as_admin(op)) {
         wf_refuse(op, WF_PERMISSION_DENIED, WF_WHY_NOT_OWNER,
                   "calendars of %s are revoked by them, or by an admin", owner);
