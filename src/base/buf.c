@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 #include "base/buf.h"
 
+#include <endian.h>
 #include <inttypes.h>
 #include <stdarg.h>
 #include <stdio.h>
@@ -118,29 +119,33 @@ int wf_buf_put_size(struct wf_buf *b, uint64_t n)
     return wf_buf_printf(b, "%.1f %s", d, units[u]);
 }
 
+uint8_t *wf_put_le(uint8_t *out, uint64_t v, size_t n)
+{
+    WF_ASSERT(n <= sizeof v);
+    v = htole64(v);
+    return mempcpy(out, &v, n);
+}
+
+int wf_buf_put_le(struct wf_buf *b, uint64_t v, size_t n)
+{
+    uint8_t le[sizeof v];
+    wf_put_le(le, v, n);
+    return wf_buf_append(b, le, n);
+}
+
 int wf_buf_put_u8(struct wf_buf *b, uint8_t v)
 {
     return wf_buf_append(b, &v, 1);
 }
 
-int wf_buf_put_u16(struct wf_buf *b, uint16_t v)
-{
-    uint8_t le[2] = {(uint8_t)v, (uint8_t)(v >> 8)};
-    return wf_buf_append(b, le, sizeof le);
-}
-
 int wf_buf_put_u32(struct wf_buf *b, uint32_t v)
 {
-    uint8_t le[4] = {(uint8_t)v, (uint8_t)(v >> 8), (uint8_t)(v >> 16), (uint8_t)(v >> 24)};
-    return wf_buf_append(b, le, sizeof le);
+    return wf_buf_put_le(b, v, sizeof v);
 }
 
 int wf_buf_put_u64(struct wf_buf *b, uint64_t v)
 {
-    uint8_t le[8];
-    for (int i = 0; i < 8; i++)
-        le[i] = (uint8_t)(v >> (8 * i));
-    return wf_buf_append(b, le, sizeof le);
+    return wf_buf_put_le(b, v, sizeof v);
 }
 
 uint8_t *wf_buf_reserve(struct wf_buf *b, size_t n)
@@ -196,7 +201,14 @@ const uint8_t *wf_get_bytes(struct wf_reader *r, size_t n)
     return p;
 }
 
-static uint64_t get_le(struct wf_reader *r, size_t n)
+void wf_get_copy(struct wf_reader *r, void *out, size_t n)
+{
+    const uint8_t *p = wf_get_bytes(r, n);
+    if (p)
+        memcpy(out, p, n);
+}
+
+uint64_t wf_get_le(struct wf_reader *r, size_t n)
 {
     const uint8_t *p = wf_get_bytes(r, n);
     uint64_t v = 0;
@@ -207,20 +219,20 @@ static uint64_t get_le(struct wf_reader *r, size_t n)
 
 uint8_t wf_get_u8(struct wf_reader *r)
 {
-    return (uint8_t)get_le(r, 1);
+    return (uint8_t)wf_get_le(r, 1);
 }
 
 uint16_t wf_get_u16(struct wf_reader *r)
 {
-    return (uint16_t)get_le(r, 2);
+    return (uint16_t)wf_get_le(r, 2);
 }
 
 uint32_t wf_get_u32(struct wf_reader *r)
 {
-    return (uint32_t)get_le(r, 4);
+    return (uint32_t)wf_get_le(r, 4);
 }
 
 uint64_t wf_get_u64(struct wf_reader *r)
 {
-    return get_le(r, 8);
+    return wf_get_le(r, 8);
 }

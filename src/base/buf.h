@@ -46,9 +46,12 @@ int wf_buf_put_size(struct wf_buf *b, uint64_t n);
 
 // Append little-endian integers, the byte order of our wire and disk formats.
 int wf_buf_put_u8(struct wf_buf *b, uint8_t v);
-int wf_buf_put_u16(struct wf_buf *b, uint16_t v);
 int wf_buf_put_u32(struct wf_buf *b, uint32_t v);
 int wf_buf_put_u64(struct wf_buf *b, uint64_t v);
+int wf_buf_put_le(struct wf_buf *b, uint64_t v, size_t n); // the lowest n bytes of v
+
+// Writes the lowest n bytes of v to out, little-endian. Returns the place behind them.
+uint8_t *wf_put_le(uint8_t *out, uint64_t v, size_t n);
 
 // Reserves room for n more bytes and returns its address, or NULL on failure. The caller writes
 // there, then calls wf_buf_commit().
@@ -77,7 +80,11 @@ uint8_t wf_get_u8(struct wf_reader *r);
 uint16_t wf_get_u16(struct wf_reader *r);
 uint32_t wf_get_u32(struct wf_reader *r);
 uint64_t wf_get_u64(struct wf_reader *r);
+uint64_t wf_get_le(struct wf_reader *r, size_t n); // a number of n bytes, at most 8
 // Returns a pointer to the next n bytes, without a copy. NULL (and failed) if fewer are left.
 const uint8_t *wf_get_bytes(struct wf_reader *r, size_t n);
+
+// Copies the next n bytes. If there are fewer, the reader fails and out stays as it is.
+void wf_get_copy(struct wf_reader *r, void *out, size_t n);
 
 #endif

@@ -108,22 +108,20 @@ static int put(struct writer *w, const uint8_t *data, size_t n, struct wf_err *e
 static int put_label(struct writer *w, struct wf_tls *tls, const struct wf_backup_label *label,
                      struct wf_err *err)
 {
-    struct wf_buf words, letter, length;
+    struct wf_buf words, letter;
+    uint8_t length[4];
     wf_buf_init(&words, WF_SIGNED_MAX);
     wf_buf_init(&letter, WF_SIGNED_MAX);
-    wf_buf_init(&length, 4);
     wf_backup_label_write(label, &words);
     int rc =
         words.failed ? no_memory(err) : wf_signed_make(tls, words.data, words.len, &letter, err);
-    if (rc == WF_OK && wf_buf_put_u32(&length, (uint32_t)letter.len) != WF_OK)
-        rc = no_memory(err);
+    wf_put_le(length, letter.len, sizeof length);
     if (rc == WF_OK)
-        rc = put(w, length.data, length.len, err);
+        rc = put(w, length, sizeof length, err);
     if (rc == WF_OK)
         rc = put(w, letter.data, letter.len, err);
     wf_buf_free(&words);
     wf_buf_free(&letter);
-    wf_buf_free(&length);
     return rc;
 }
 

@@ -74,13 +74,6 @@ void wf_backup_label_write(const struct wf_backup_label *l, struct wf_buf *out)
     wf_buf_append(out, l->hash, sizeof l->hash);
 }
 
-static void get_hash(struct wf_reader *r, uint8_t out[WF_HASH_SIZE])
-{
-    const uint8_t *at = wf_get_bytes(r, WF_HASH_SIZE);
-    if (at)
-        memcpy(out, at, WF_HASH_SIZE);
-}
-
 int wf_backup_label_read(const uint8_t *data, size_t len, struct wf_backup_label *l)
 {
     struct wf_reader r = wf_reader_of(data, len);
@@ -90,11 +83,11 @@ int wf_backup_label_read(const uint8_t *data, size_t len, struct wf_backup_label
     l->time = (wf_unix_ms)wf_get_u64(&r);
     l->incarnation = wf_get_u64(&r);
     l->from.index = wf_get_u64(&r);
-    get_hash(&r, l->from.digest);
+    wf_get_copy(&r, l->from.digest, WF_HASH_SIZE);
     l->to.index = wf_get_u64(&r);
-    get_hash(&r, l->to.digest);
+    wf_get_copy(&r, l->to.digest, WF_HASH_SIZE);
     l->size = wf_get_u64(&r);
-    get_hash(&r, l->hash);
+    wf_get_copy(&r, l->hash, WF_HASH_SIZE);
     bool good = !r.failed && r.left == 0 && memcmp(begin, magic, sizeof magic) == 0 &&
                 (l->kind == WF_BACKUP_STATE || l->kind == WF_BACKUP_LOG) &&
                 l->from.index <= l->to.index && l->incarnation < INT64_MAX; // a restore adds 1
@@ -140,7 +133,7 @@ int wf_backup_record_read(struct wf_reader *r, struct wf_bytes *commands, uint64
 {
     WF_ASSERT(r->left > 0);
     *out = (struct wf_backup_record){.batch = {.term = wf_get_u64(r)}};
-    get_hash(r, out->digest);
+    wf_get_copy(r, out->digest, WF_HASH_SIZE);
     struct wf_bytes entry = {.len = wf_get_u32(r)};
     entry.data = wf_get_bytes(r, entry.len);
     if (r->failed)

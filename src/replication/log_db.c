@@ -374,10 +374,8 @@ static int manifest_in_memory(struct wf_log_db *db, const struct wf_manifest *m,
 {
     struct wf_buf *b = &db->manifest_bytes;
     wf_buf_reset(b);
-    if (m->configuration.len > 0)
-        wf_buf_append(b, m->configuration.data, m->configuration.len);
-    if (m->data.len > 0)
-        wf_buf_append(b, m->data.data, m->data.len);
+    wf_buf_append(b, m->configuration.data, m->configuration.len);
+    wf_buf_append(b, m->data.data, m->data.len);
     wf_buf_putc(b, 0); // so that there is memory even for an empty manifest
     if (b->failed)
         return wf_fail(err, WF_RESOURCE_EXHAUSTED, "the manifest is too large");

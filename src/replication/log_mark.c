@@ -52,20 +52,13 @@ int wf_mark_read(const struct wf_mark_file *f, struct wf_mark *out, bool *found,
     return WF_OK;
 }
 
-static uint8_t *put_u64(uint8_t *p, uint64_t v)
-{
-    for (int i = 0; i < 8; i++)
-        p[i] = (uint8_t)(v >> (8 * i));
-    return p + 8;
-}
-
 int wf_mark_write(const struct wf_mark_file *f, const struct wf_mark *mark, struct wf_err *err)
 {
     uint8_t raw[WHOLE];
     memcpy(raw, MAGIC, 8);
-    uint8_t *p = put_u64(put_u64(raw + 8, mark->generation), mark->index);
+    uint8_t *p = wf_put_le(wf_put_le(raw + 8, mark->generation, 8), mark->index, 8);
     memcpy(p, mark->hash, WF_HASH_SIZE);
-    p = put_u64(put_u64(p + WF_HASH_SIZE, mark->term), mark->vote);
+    p = wf_put_le(wf_put_le(p + WF_HASH_SIZE, mark->term, 8), mark->vote, 8);
     WF_ASSERT(p == raw + BODY);
     wf_hash_pair(raw, BODY, NULL, 0, p);
     for (size_t put = 0; put < sizeof raw;) {

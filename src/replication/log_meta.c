@@ -101,10 +101,8 @@ int wf_log_db_set_manifest(struct wf_log_db *db, const struct wf_manifest *m, st
     wf_buf_put_u64(&b, m->term);
     wf_buf_put_u64(&b, m->configuration_index);
     wf_buf_put_u32(&b, (uint32_t)m->configuration.len);
-    if (m->configuration.len > 0)
-        wf_buf_append(&b, m->configuration.data, m->configuration.len);
-    if (m->data.len > 0)
-        wf_buf_append(&b, m->data.data, m->data.len);
+    wf_buf_append(&b, m->configuration.data, m->configuration.len);
+    wf_buf_append(&b, m->data.data, m->data.len);
     return set_buf(db, "manifest", &b, err);
 }
 
@@ -114,19 +112,15 @@ typedef bool (*parse_fn)(struct wf_log_db *db, struct wf_reader *r);
 static bool parse_identity(struct wf_log_db *db, struct wf_reader *r)
 {
     struct wf_node_identity *id = &db->identity;
-    const uint8_t *cluster = wf_get_bytes(r, WF_UUID_SIZE);
+    wf_get_copy(r, id->cluster_id, WF_UUID_SIZE);
     id->incarnation = wf_get_u64(r);
     id->node_id = wf_get_u64(r);
-    const uint8_t *disk = wf_get_bytes(r, WF_UUID_SIZE);
-    const uint8_t *origin = wf_get_bytes(r, WF_UUID_SIZE);
+    wf_get_copy(r, id->disk_id, WF_UUID_SIZE);
+    wf_get_copy(r, id->origin, WF_UUID_SIZE);
     if (r->failed || r->left >= sizeof id->name)
         return false;
-    memcpy(id->cluster_id, cluster, WF_UUID_SIZE);
-    memcpy(id->disk_id, disk, WF_UUID_SIZE);
-    memcpy(id->origin, origin, WF_UUID_SIZE);
-    size_t n = r->left;
-    memcpy(id->name, wf_get_bytes(r, n), n);
-    id->name[n] = 0;
+    id->name[r->left] = 0;
+    wf_get_copy(r, id->name, r->left);
     return true;
 }
 
@@ -142,9 +136,7 @@ static bool parse_base(struct wf_log_db *db, struct wf_reader *r)
     db->base.generation = wf_get_u64(r);
     db->base.index = wf_get_u64(r);
     db->base.term = wf_get_u64(r);
-    const uint8_t *hash = wf_get_bytes(r, WF_HASH_SIZE);
-    if (hash)
-        memcpy(db->base.hash, hash, WF_HASH_SIZE);
+    wf_get_copy(r, db->base.hash, WF_HASH_SIZE);
     return !r->failed && r->left == 0;
 }
 

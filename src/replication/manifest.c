@@ -13,14 +13,12 @@ enum { MANIFEST_VERSION = 1 };
 void wf_manifest_encode(uint8_t out[WF_MANIFEST_SIZE], wf_unix_ms time,
                         const struct wf_image_info *info)
 {
-    uint64_t numbers[3] = {(uint64_t)time, info->index, info->size};
     uint8_t *p = out;
 
     *p++ = MANIFEST_VERSION;
-    for (unsigned i = 0; i < 3; i++) {
-        for (unsigned b = 0; b < 8; b++)
-            *p++ = (uint8_t)(numbers[i] >> (8 * b));
-    }
+    p = wf_put_le(p, (uint64_t)time, 8);
+    p = wf_put_le(p, info->index, 8);
+    p = wf_put_le(p, info->size, 8);
     memcpy(p, info->hash, WF_HASH_SIZE);
     memcpy(p + WF_HASH_SIZE, info->digest, WF_HASH_SIZE);
     WF_ASSERT(p + 2 * WF_HASH_SIZE == out + WF_MANIFEST_SIZE);
@@ -30,17 +28,13 @@ int wf_manifest_decode(struct wf_bytes in, wf_unix_ms *time, struct wf_image_inf
 {
     struct wf_reader r = wf_reader_of(in.data, in.len);
     uint8_t version = wf_get_u8(&r);
-    const uint8_t *hashes;
 
     *time = (wf_unix_ms)wf_get_u64(&r);
     info->index = wf_get_u64(&r);
     info->size = wf_get_u64(&r);
-    hashes = wf_get_bytes(&r, 2 * WF_HASH_SIZE);
-    if (!hashes || r.left != 0 || version != MANIFEST_VERSION)
-        return WF_DATA_LOSS;
-    memcpy(info->hash, hashes, WF_HASH_SIZE);
-    memcpy(info->digest, hashes + WF_HASH_SIZE, WF_HASH_SIZE);
-    return WF_OK;
+    wf_get_copy(&r, info->hash, WF_HASH_SIZE);
+    wf_get_copy(&r, info->digest, WF_HASH_SIZE);
+    return r.failed || r.left != 0 || version != MANIFEST_VERSION ? WF_DATA_LOSS : WF_OK;
 }
 
 static int bytes_copy(struct wf_bytes from, struct wf_bytes *to)

@@ -12,200 +12,192 @@ enum { ENTRY_HEAD = 8 + 1 + 4 };
 _Static_assert(WF_REVOKED_BYTES_MAX + WF_MEMBERS_MAX * 1024 < WF_PEER_FRAME_MAX,
                "who may speak fits one message");
 
+// --- layouts -------------------------------------------------------------------------------------
+
+// A message is its kind in one byte, then its fields in the order of its table. The tables serve
+// both directions. A number is little-endian and as wide as its member, so the types in wire.h are
+// part of the format. Texts and bytes follow their length in four bytes.
+struct field {
+    enum { AS_NUMBER, AS_FIXED, AS_TEXT, AS_BYTES } form;
+    size_t at, size; // of the member in struct wf_msg
+    uint64_t max;    // the largest number or length that is read
+};
+
+// clang-format off
+#define FIELD(form, m, max) {form, offsetof(struct wf_msg, m), sizeof((struct wf_msg *)0)->m, max}
+// clang-format on
+#define UP_TO(m, max) FIELD(AS_NUMBER, m, max)
+#define NUMBER(m)     UP_TO(m, UINT64_MAX)
+#define FLAG(m)       UP_TO(m, 1)
+#define FIXED(m)      FIELD(AS_FIXED, m, 0)
+#define TEXT(m)       FIELD(AS_TEXT, m, 0)
+#define BYTES(m, max) FIELD(AS_BYTES, m, max)
+// A term, an index or a time. log.db stores signed integers, and no log grows that long, so a
+// larger value is invalid.
+#define PLACE(m) UP_TO(m, INT64_MAX)
+
+static const struct field hello[] = {
+    NUMBER(hello.version), FIXED(hello.cluster_id), NUMBER(hello.incarnation),
+    NUMBER(hello.node_id), NUMBER(hello.to_id),     FIXED(hello.disk_id),
+    FIXED(hello.origin),   TEXT(hello.name),        TEXT(hello.address),
+};
+static const struct field signed_hello[] = {BYTES(signed_hello.letter, WF_SIGNED_MAX)};
+static const struct field vote[] = {
+    PLACE(vote.term),      NUMBER(vote.candidate),    PLACE(vote.last_index),
+    PLACE(vote.last_term), FLAG(vote.disrupt_leader), FLAG(vote.pre_vote),
+};
+static const struct field vote_result[] = {PLACE(vote_result.term), FLAG(vote_result.granted),
+                                           UP_TO(vote_result.pre_vote, 2)};
+// The n entries follow these fields.
+static const struct field append[] = {
+    PLACE(append.term),   PLACE(append.prev_index), PLACE(append.prev_term),
+    PLACE(append.commit), NUMBER(append.n),
+};
+static const struct field append_result[] = {
+    PLACE(append_result.term), PLACE(append_result.rejected), PLACE(append_result.last_index)};
+static const struct field install[] = {
+    PLACE(install.term),
+    PLACE(install.manifest.index),
+    PLACE(install.manifest.term),
+    PLACE(install.manifest.configuration_index),
+    BYTES(install.manifest.configuration, WF_PEER_FRAME_MAX),
+    BYTES(install.manifest.data, WF_PEER_FRAME_MAX),
+};
+static const struct field timeout_now[] = {PLACE(timeout_now.term), PLACE(timeout_now.last_index),
+                                           PLACE(timeout_now.last_term)};
+static const struct field confirm[] = {PLACE(confirm.term), NUMBER(confirm.seq)};
+static const struct field read_index[] = {NUMBER(read_index.seq)};
+static const struct field result[] = {
+    NUMBER(result.seq),
+    PLACE(result.index),
+    UP_TO(result.code, WF_CODE_MAX_ - 1),
+    TEXT(result.reason),
+    BYTES(result.detail, WF_PEER_FRAME_MAX),
+};
+static const struct field forward[] = {
+    NUMBER(forward.origin),
+    NUMBER(forward.seq),
+    FLAG(forward.own),
+    BYTES(forward.command, WF_COMMAND_MAX),
+};
+static const struct field status[] = {
+    PLACE(status.term),         PLACE(status.commit),        NUMBER(status.leader),
+    PLACE(status.applied),      FIXED(status.digest),        PLACE(status.mark),
+    FIXED(status.mark_digest),  FLAG(status.fenced),         NUMBER(status.knows),
+    PLACE(status.roll.members), PLACE(status.roll.revoked),  FLAG(status.vouches),
+    FLAG(status.disk_low),      NUMBER(status.backup_age_s), NUMBER(status.pager_key),
+    TEXT(status.version),       PLACE(status.clock.time),    PLACE(status.clock.stamp),
+    PLACE(status.clock.echo),   PLACE(status.clock.held_ms),
+};
+static const struct field members[] = {
+    PLACE(members.newest.index),
+    BYTES(members.newest.configuration, WF_PEER_FRAME_MAX),
+    PLACE(members.revoked_at),
+    BYTES(members.revoked, WF_REVOKED_BYTES_MAX),
+};
+static const struct field removed[] = {PLACE(removed.configuration_index)};
+static const struct field image[] = {
+    PLACE(image.info.index), UP_TO(image.info.size, WF_IMAGE_MAX),
+    FIXED(image.info.hash),  FIXED(image.info.digest),
+    NUMBER(image.offset),    BYTES(image.data, WF_IMAGE_CHUNK),
+    FIXED(image.sum),        FLAG(image.complete),
+};
+
+#define ALL(fields) fields, sizeof fields / sizeof *fields
+
+static const struct kind {
+    const char *name;
+    enum wf_lane lane;
+    const struct field *fields;
+    size_t n;
+} kinds[] = {
+    [WF_MSG_HELLO] = {"hello", WF_LANE_URGENT, ALL(hello)},
+    [WF_MSG_SIGNED_HELLO] = {"signed_hello", WF_LANE_URGENT, ALL(signed_hello)},
+    [WF_MSG_VOTE] = {"vote", WF_LANE_URGENT, ALL(vote)},
+    [WF_MSG_VOTE_RESULT] = {"vote_result", WF_LANE_URGENT, ALL(vote_result)},
+    [WF_MSG_APPEND] = {"append", WF_LANE_NORMAL, ALL(append)},
+    [WF_MSG_APPEND_RESULT] = {"append_result", WF_LANE_NORMAL, ALL(append_result)},
+    [WF_MSG_INSTALL] = {"install", WF_LANE_NORMAL, ALL(install)},
+    [WF_MSG_TIMEOUT_NOW] = {"timeout_now", WF_LANE_URGENT, ALL(timeout_now)},
+    [WF_MSG_CONFIRM] = {"confirm", WF_LANE_URGENT, ALL(confirm)},
+    [WF_MSG_CONFIRM_OK] = {"confirm_ok", WF_LANE_URGENT, ALL(confirm)},
+    [WF_MSG_READ_INDEX] = {"read_index", WF_LANE_URGENT, ALL(read_index)},
+    [WF_MSG_READ_INDEX_RESULT] = {"read_index_result", WF_LANE_URGENT, ALL(result)},
+    [WF_MSG_FORWARD] = {"forward", WF_LANE_NORMAL, ALL(forward)},
+    [WF_MSG_FORWARD_RESULT] = {"forward_result", WF_LANE_NORMAL, ALL(result)},
+    [WF_MSG_STATUS] = {"status", WF_LANE_URGENT, ALL(status)},
+    [WF_MSG_MEMBERS] = {"members", WF_LANE_URGENT, ALL(members)},
+    [WF_MSG_REMOVED] = {"removed", WF_LANE_URGENT, ALL(removed)},
+    [WF_MSG_IMAGE_OFFER] = {"image_offer", WF_LANE_NORMAL, ALL(image)},
+    [WF_MSG_IMAGE_ACK] = {"image_ack", WF_LANE_NORMAL, ALL(image)},
+    [WF_MSG_IMAGE_CHUNK] = {"image_chunk", WF_LANE_BULK, ALL(image)},
+    [WF_MSG_IMAGE_REQUEST] = {"image_request", WF_LANE_NORMAL, ALL(image)},
+};
+
+static bool is_known(enum wf_msg_kind kind)
+{
+    return (size_t)kind < sizeof kinds / sizeof *kinds && kinds[kind].name;
+}
+
+enum wf_lane wf_msg_lane(enum wf_msg_kind kind)
+{
+    WF_ASSERT(is_known(kind));
+    return kinds[kind].lane;
+}
+
+const char *wf_msg_name(enum wf_msg_kind kind)
+{
+    return is_known(kind) ? kinds[kind].name : "unknown";
+}
+
 // --- writing -------------------------------------------------------------------------------------
 
 static void put_bytes(struct wf_buf *b, struct wf_bytes v)
 {
     WF_ASSERT(v.len <= UINT32_MAX);
     wf_buf_put_u32(b, (uint32_t)v.len);
-    if (v.len > 0)
-        wf_buf_append(b, v.data, v.len);
+    wf_buf_append(b, v.data, v.len);
 }
 
-static void put_string(struct wf_buf *b, const char *s, size_t size)
+static uint64_t load(const void *at, size_t size)
 {
-    size_t n = strnlen(s, size);
-    WF_ASSERT(n < size);
-    put_bytes(b, (struct wf_bytes){(const uint8_t *)s, n});
+    WF_ASSERT(size == 8 || size == 4 || size == 1);
+    if (size == 8)
+        return *(const uint64_t *)at;
+    return size == 4 ? *(const uint32_t *)at : *(const uint8_t *)at;
 }
 
-static void put_hello(struct wf_buf *b, const struct wf_msg_hello *m)
+static void put_field(struct wf_buf *b, const struct field *f, const struct wf_msg *m)
 {
-    wf_buf_put_u32(b, m->version);
-    wf_buf_append(b, m->cluster_id, sizeof m->cluster_id);
-    wf_buf_put_u64(b, m->incarnation);
-    wf_buf_put_u64(b, m->node_id);
-    wf_buf_put_u64(b, m->to_id);
-    wf_buf_append(b, m->disk_id, sizeof m->disk_id);
-    wf_buf_append(b, m->origin, sizeof m->origin);
-    put_string(b, m->name, sizeof m->name);
-    put_string(b, m->address, sizeof m->address);
-}
-
-static void put_vote(struct wf_buf *b, const struct wf_msg_vote *m)
-{
-    wf_buf_put_u64(b, m->term);
-    wf_buf_put_u64(b, m->candidate);
-    wf_buf_put_u64(b, m->last_index);
-    wf_buf_put_u64(b, m->last_term);
-    wf_buf_put_u8(b, m->disrupt_leader);
-    wf_buf_put_u8(b, m->pre_vote);
-}
-
-static void put_vote_result(struct wf_buf *b, const struct wf_msg_vote_result *m)
-{
-    wf_buf_put_u64(b, m->term);
-    wf_buf_put_u8(b, m->granted);
-    wf_buf_put_u8(b, m->pre_vote);
-}
-
-static void put_append(struct wf_buf *b, const struct wf_msg_append *m)
-{
-    wf_buf_put_u64(b, m->term);
-    wf_buf_put_u64(b, m->prev_index);
-    wf_buf_put_u64(b, m->prev_term);
-    wf_buf_put_u64(b, m->commit);
-    wf_buf_put_u32(b, m->n);
-    for (uint32_t i = 0; i < m->n; i++) {
-        wf_buf_put_u64(b, m->entries[i].term);
-        wf_buf_put_u8(b, (uint8_t)m->entries[i].type);
-        put_bytes(b, m->entries[i].data);
-    }
-}
-
-static void put_install(struct wf_buf *b, const struct wf_msg_install *m)
-{
-    wf_buf_put_u64(b, m->term);
-    wf_buf_put_u64(b, m->manifest.index);
-    wf_buf_put_u64(b, m->manifest.term);
-    wf_buf_put_u64(b, m->manifest.configuration_index);
-    put_bytes(b, m->manifest.configuration);
-    put_bytes(b, m->manifest.data);
-}
-
-static void put_three(struct wf_buf *b, uint64_t x, uint64_t y, uint64_t z)
-{
-    wf_buf_put_u64(b, x);
-    wf_buf_put_u64(b, y);
-    wf_buf_put_u64(b, z);
-}
-
-static void put_result(struct wf_buf *b, const struct wf_msg_result *m)
-{
-    wf_buf_put_u64(b, m->seq);
-    wf_buf_put_u64(b, m->index);
-    wf_buf_put_u8(b, m->code);
-    put_string(b, m->reason, sizeof m->reason);
-    put_bytes(b, m->detail);
-}
-
-static void put_status(struct wf_buf *b, const struct wf_msg_status *m)
-{
-    put_three(b, m->term, m->commit, m->leader);
-    wf_buf_put_u64(b, m->applied);
-    wf_buf_append(b, m->digest, sizeof m->digest);
-    wf_buf_put_u64(b, m->mark);
-    wf_buf_append(b, m->mark_digest, sizeof m->mark_digest);
-    wf_buf_put_u8(b, m->fenced);
-    wf_buf_put_u32(b, m->knows);
-    wf_buf_put_u64(b, m->roll.members);
-    wf_buf_put_u64(b, m->roll.revoked);
-    wf_buf_put_u8(b, m->vouches);
-    wf_buf_put_u8(b, m->disk_low);
-    wf_buf_put_u32(b, m->backup_age_s);
-    wf_buf_put_u32(b, m->pager_key);
-    put_string(b, m->version, sizeof m->version);
-    put_three(b, (uint64_t)m->clock.time, m->clock.stamp, m->clock.echo);
-    wf_buf_put_u64(b, m->clock.held_ms);
-}
-
-static void put_image(struct wf_buf *b, const struct wf_msg_image *m)
-{
-    WF_ASSERT(m->data.len <= WF_IMAGE_CHUNK);
-    wf_buf_put_u64(b, m->info.index);
-    wf_buf_put_u64(b, m->info.size);
-    wf_buf_append(b, m->info.hash, sizeof m->info.hash);
-    wf_buf_append(b, m->info.digest, sizeof m->info.digest);
-    wf_buf_put_u64(b, m->offset);
-    put_bytes(b, m->data);
-    wf_buf_append(b, m->sum, sizeof m->sum);
-    wf_buf_put_u8(b, m->complete);
-}
-
-static void put_raft(struct wf_buf *b, const struct wf_msg *m)
-{
-    switch (m->kind) {
-    case WF_MSG_VOTE:
-        put_vote(b, &m->vote);
-        return;
-    case WF_MSG_VOTE_RESULT:
-        put_vote_result(b, &m->vote_result);
-        return;
-    case WF_MSG_APPEND:
-        put_append(b, &m->append);
-        return;
-    case WF_MSG_APPEND_RESULT:
-        put_three(b, m->append_result.term, m->append_result.rejected, m->append_result.last_index);
-        return;
-    case WF_MSG_INSTALL:
-        put_install(b, &m->install);
-        return;
-    case WF_MSG_TIMEOUT_NOW:
-        put_three(b, m->timeout_now.term, m->timeout_now.last_index, m->timeout_now.last_term);
-        return;
-    default:
-        WF_UNREACHABLE();
+    const void *at = (const char *)m + f->at;
+    switch (f->form) {
+    case AS_NUMBER:
+        wf_buf_put_le(b, load(at, f->size), f->size);
+        break;
+    case AS_FIXED:
+        wf_buf_append(b, at, f->size);
+        break;
+    case AS_TEXT:
+        WF_ASSERT(memchr(at, 0, f->size));
+        put_bytes(b, (struct wf_bytes){at, strlen(at)});
+        break;
+    case AS_BYTES:
+        put_bytes(b, *(const struct wf_bytes *)at);
     }
 }
 
 int wf_msg_encode(const struct wf_msg *msg, struct wf_buf *out)
 {
+    WF_ASSERT(is_known(msg->kind));
+    const struct kind *k = &kinds[msg->kind];
+    WF_ASSERT(k->fields != image || msg->image.data.len <= WF_IMAGE_CHUNK);
     wf_buf_put_u8(out, (uint8_t)msg->kind);
-    switch (msg->kind) {
-    case WF_MSG_HELLO:
-        put_hello(out, &msg->hello);
-        break;
-    case WF_MSG_SIGNED_HELLO:
-        put_bytes(out, msg->signed_hello.letter);
-        break;
-    case WF_MSG_CONFIRM:
-    case WF_MSG_CONFIRM_OK:
-        wf_buf_put_u64(out, msg->confirm.term);
-        wf_buf_put_u64(out, msg->confirm.seq);
-        break;
-    case WF_MSG_READ_INDEX:
-        wf_buf_put_u64(out, msg->read_index.seq);
-        break;
-    case WF_MSG_READ_INDEX_RESULT:
-    case WF_MSG_FORWARD_RESULT:
-        put_result(out, &msg->result);
-        break;
-    case WF_MSG_FORWARD:
-        wf_buf_put_u64(out, msg->forward.origin);
-        wf_buf_put_u64(out, msg->forward.seq);
-        wf_buf_put_u8(out, msg->forward.own);
-        put_bytes(out, msg->forward.command);
-        break;
-    case WF_MSG_STATUS:
-        put_status(out, &msg->status);
-        break;
-    case WF_MSG_MEMBERS:
-        wf_buf_put_u64(out, msg->members.newest.index);
-        put_bytes(out, msg->members.newest.configuration);
-        wf_buf_put_u64(out, msg->members.revoked_at);
-        put_bytes(out, msg->members.revoked);
-        break;
-    case WF_MSG_REMOVED:
-        wf_buf_put_u64(out, msg->removed.configuration_index);
-        break;
-    case WF_MSG_IMAGE_OFFER:
-    case WF_MSG_IMAGE_ACK:
-    case WF_MSG_IMAGE_CHUNK:
-    case WF_MSG_IMAGE_REQUEST:
-        put_image(out, &msg->image);
-        break;
-    default:
-        put_raft(out, msg);
+    for (size_t i = 0; i < k->n; i++)
+        put_field(out, &k->fields[i], msg);
+    for (uint32_t i = 0; msg->kind == WF_MSG_APPEND && i < msg->append.n; i++) {
+        wf_buf_put_u64(out, msg->append.entries[i].term);
+        wf_buf_put_u8(out, (uint8_t)msg->append.entries[i].type);
+        put_bytes(out, msg->append.entries[i].data);
     }
     return out->failed ? WF_RESOURCE_EXHAUSTED : WF_OK;
 }
@@ -214,19 +206,17 @@ int wf_msg_encode(const struct wf_msg *msg, struct wf_buf *out)
 
 // Each get_ function marks the reader as failed if the input is not valid.
 
-static bool get_bool(struct wf_reader *r)
+static void get_number(struct wf_reader *r, void *out, size_t size, uint64_t max)
 {
-    uint8_t v = wf_get_u8(r);
-    if (v > 1)
+    uint64_t v = wf_get_le(r, size);
+    if (v > max)
         r->failed = true;
-    return v == 1;
-}
-
-static void get_fixed(struct wf_reader *r, uint8_t *out, size_t n)
-{
-    const uint8_t *p = wf_get_bytes(r, n);
-    if (p)
-        memcpy(out, p, n);
+    else if (size == 8)
+        *(uint64_t *)out = v;
+    else if (size == 4)
+        *(uint32_t *)out = (uint32_t)v;
+    else
+        *(uint8_t *)out = (uint8_t)v;
 }
 
 static struct wf_bytes get_bytes(struct wf_reader *r, size_t max)
@@ -250,51 +240,27 @@ static void get_string(struct wf_reader *r, char *out, size_t size)
     out[v.len] = 0;
 }
 
-// Reads a term or an index. log.db stores them as signed integers, and no log grows that long, so a
-// larger value is invalid.
-static uint64_t get_place(struct wf_reader *r)
+static void get_field(struct wf_reader *r, const struct field *f, struct wf_msg *m)
 {
-    uint64_t v = wf_get_u64(r);
-    if (v > INT64_MAX)
-        r->failed = true;
-    return v;
-}
-
-static void get_hello(struct wf_reader *r, struct wf_msg_hello *m)
-{
-    m->version = wf_get_u32(r);
-    get_fixed(r, m->cluster_id, sizeof m->cluster_id);
-    m->incarnation = wf_get_u64(r);
-    m->node_id = wf_get_u64(r);
-    m->to_id = wf_get_u64(r);
-    get_fixed(r, m->disk_id, sizeof m->disk_id);
-    get_fixed(r, m->origin, sizeof m->origin);
-    get_string(r, m->name, sizeof m->name);
-    get_string(r, m->address, sizeof m->address);
-}
-
-static void get_vote(struct wf_reader *r, struct wf_msg_vote *m)
-{
-    m->term = get_place(r);
-    m->candidate = wf_get_u64(r);
-    m->last_index = get_place(r);
-    m->last_term = get_place(r);
-    m->disrupt_leader = get_bool(r);
-    m->pre_vote = get_bool(r);
-}
-
-static void get_vote_result(struct wf_reader *r, struct wf_msg_vote_result *m)
-{
-    m->term = get_place(r);
-    m->granted = get_bool(r);
-    m->pre_vote = wf_get_u8(r);
-    if (m->pre_vote > 2)
-        r->failed = true;
+    void *at = (char *)m + f->at;
+    switch (f->form) {
+    case AS_NUMBER:
+        get_number(r, at, f->size, f->max);
+        break;
+    case AS_FIXED:
+        wf_get_copy(r, at, f->size);
+        break;
+    case AS_TEXT:
+        get_string(r, at, f->size);
+        break;
+    case AS_BYTES:
+        *(struct wf_bytes *)at = get_bytes(r, f->max);
+    }
 }
 
 static void get_entry(struct wf_reader *r, struct wf_record *e)
 {
-    e->term = get_place(r);
+    get_number(r, &e->term, sizeof e->term, INT64_MAX);
     uint8_t type = wf_get_u8(r);
     if (type < WF_RECORD_COMMAND || type > WF_RECORD_CHANGE)
         r->failed = true;
@@ -302,15 +268,9 @@ static void get_entry(struct wf_reader *r, struct wf_record *e)
     e->data = get_bytes(r, WF_PEER_FRAME_MAX);
 }
 
-// On any failure there is nothing to free. Returns WF_RESOURCE_EXHAUSTED if memory runs out.
-static int get_append(struct wf_reader *r, struct wf_msg_append *m)
+// Returns WF_RESOURCE_EXHAUSTED if memory runs out.
+static int get_entries(struct wf_reader *r, struct wf_msg_append *m)
 {
-    m->term = get_place(r);
-    m->prev_index = get_place(r);
-    m->prev_term = get_place(r);
-    m->commit = get_place(r);
-    m->n = wf_get_u32(r);
-    m->entries = NULL;
     if (m->n > r->left / ENTRY_HEAD)
         r->failed = true;
     if (r->failed || m->n == 0)
@@ -323,152 +283,21 @@ static int get_append(struct wf_reader *r, struct wf_msg_append *m)
     return WF_OK;
 }
 
-static void get_install(struct wf_reader *r, struct wf_msg_install *m)
-{
-    m->term = get_place(r);
-    m->manifest.index = get_place(r);
-    m->manifest.term = get_place(r);
-    m->manifest.configuration_index = get_place(r);
-    m->manifest.configuration = get_bytes(r, WF_PEER_FRAME_MAX);
-    m->manifest.data = get_bytes(r, WF_PEER_FRAME_MAX);
-}
-
-static void get_three(struct wf_reader *r, uint64_t *x, uint64_t *y, uint64_t *z)
-{
-    *x = get_place(r);
-    *y = get_place(r);
-    *z = get_place(r);
-}
-
-static void get_result(struct wf_reader *r, struct wf_msg_result *m)
-{
-    m->seq = wf_get_u64(r);
-    m->index = get_place(r);
-    m->code = wf_get_u8(r);
-    if (m->code >= WF_CODE_MAX_)
-        r->failed = true;
-    get_string(r, m->reason, sizeof m->reason);
-    m->detail = get_bytes(r, WF_PEER_FRAME_MAX);
-}
-
-static void get_cluster_status(struct wf_reader *r, struct wf_msg_status *m)
-{
-    m->term = get_place(r);
-    m->commit = get_place(r);
-    m->leader = wf_get_u64(r);
-    m->applied = get_place(r);
-    get_fixed(r, m->digest, sizeof m->digest);
-    m->mark = get_place(r);
-    get_fixed(r, m->mark_digest, sizeof m->mark_digest);
-    m->fenced = get_bool(r);
-    m->knows = wf_get_u32(r);
-    m->roll.members = get_place(r);
-    m->roll.revoked = get_place(r);
-    m->vouches = get_bool(r);
-    m->disk_low = get_bool(r);
-    m->backup_age_s = wf_get_u32(r);
-    m->pager_key = wf_get_u32(r);
-    get_string(r, m->version, sizeof m->version);
-    for (const char *p = m->version; *p; p++)
-        if (*p <= ' ' || *p > '~') // people and programs read the version
-            r->failed = true;
-    m->clock.time = (int64_t)get_place(r);
-    m->clock.stamp = get_place(r);
-    m->clock.echo = get_place(r);
-    m->clock.held_ms = get_place(r);
-}
-
-static void get_image(struct wf_reader *r, struct wf_msg_image *m)
-{
-    m->info.index = get_place(r);
-    m->info.size = wf_get_u64(r);
-    if (m->info.size > (uint64_t)WF_IMAGE_MAX)
-        r->failed = true;
-    get_fixed(r, m->info.hash, sizeof m->info.hash);
-    get_fixed(r, m->info.digest, sizeof m->info.digest);
-    m->offset = wf_get_u64(r);
-    m->data = get_bytes(r, WF_IMAGE_CHUNK);
-    if (m->offset > m->info.size || m->data.len > m->info.size - m->offset)
-        r->failed = true;
-    get_fixed(r, m->sum, sizeof m->sum);
-    m->complete = get_bool(r);
-}
-
-static int get_raft(struct wf_reader *r, struct wf_msg *m)
-{
-    switch (m->kind) {
-    case WF_MSG_VOTE:
-        get_vote(r, &m->vote);
-        return WF_OK;
-    case WF_MSG_VOTE_RESULT:
-        get_vote_result(r, &m->vote_result);
-        return WF_OK;
-    case WF_MSG_APPEND:
-        return get_append(r, &m->append);
-    case WF_MSG_APPEND_RESULT:
-        get_three(r, &m->append_result.term, &m->append_result.rejected,
-                  &m->append_result.last_index);
-        return WF_OK;
-    case WF_MSG_INSTALL:
-        get_install(r, &m->install);
-        return WF_OK;
-    case WF_MSG_TIMEOUT_NOW:
-        get_three(r, &m->timeout_now.term, &m->timeout_now.last_index, &m->timeout_now.last_term);
-        return WF_OK;
-    default:
-        r->failed = true;
-        return WF_OK;
-    }
-}
-
 static int get_body(struct wf_reader *r, struct wf_msg *m)
 {
-    switch (m->kind) {
-    case WF_MSG_HELLO:
-        get_hello(r, &m->hello);
+    r->failed |= !is_known(m->kind);
+    if (r->failed)
         return WF_OK;
-    case WF_MSG_SIGNED_HELLO:
-        m->signed_hello.letter = get_bytes(r, WF_SIGNED_MAX);
-        return WF_OK;
-    case WF_MSG_CONFIRM:
-    case WF_MSG_CONFIRM_OK:
-        m->confirm.term = get_place(r);
-        m->confirm.seq = wf_get_u64(r);
-        return WF_OK;
-    case WF_MSG_READ_INDEX:
-        m->read_index.seq = wf_get_u64(r);
-        return WF_OK;
-    case WF_MSG_READ_INDEX_RESULT:
-    case WF_MSG_FORWARD_RESULT:
-        get_result(r, &m->result);
-        return WF_OK;
-    case WF_MSG_FORWARD:
-        m->forward.origin = wf_get_u64(r);
-        m->forward.seq = wf_get_u64(r);
-        m->forward.own = get_bool(r);
-        m->forward.command = get_bytes(r, WF_COMMAND_MAX);
-        return WF_OK;
-    case WF_MSG_STATUS:
-        get_cluster_status(r, &m->status);
-        return WF_OK;
-    case WF_MSG_MEMBERS:
-        m->members.newest.index = get_place(r);
-        m->members.newest.configuration = get_bytes(r, WF_PEER_FRAME_MAX);
-        m->members.revoked_at = get_place(r);
-        m->members.revoked = get_bytes(r, WF_REVOKED_BYTES_MAX);
-        return WF_OK;
-    case WF_MSG_REMOVED:
-        m->removed.configuration_index = get_place(r);
-        return WF_OK;
-    case WF_MSG_IMAGE_OFFER:
-    case WF_MSG_IMAGE_ACK:
-    case WF_MSG_IMAGE_CHUNK:
-    case WF_MSG_IMAGE_REQUEST:
-        get_image(r, &m->image);
-        return WF_OK;
-    default:
-        return get_raft(r, m);
-    }
+    const struct kind *k = &kinds[m->kind];
+    for (size_t i = 0; i < k->n; i++)
+        get_field(r, &k->fields[i], m);
+    if (k->fields == status)
+        for (const char *p = m->status.version; *p; p++)
+            r->failed |= *p <= ' ' || *p > '~'; // people and programs read the version
+    if (k->fields == image)
+        r->failed |= m->image.offset > m->image.info.size ||
+                     m->image.data.len > m->image.info.size - m->image.offset;
+    return m->kind == WF_MSG_APPEND ? get_entries(r, &m->append) : WF_OK;
 }
 
 int wf_msg_decode(struct wf_msg *out, struct wf_bytes in, struct wf_err *err)
@@ -496,50 +325,4 @@ void wf_msg_free(struct wf_msg *msg)
     free(msg->append.entries);
     msg->append.entries = NULL;
     msg->append.n = 0;
-}
-
-// --- kinds ---------------------------------------------------------------------------------------
-
-static const struct {
-    enum wf_msg_kind kind;
-    enum wf_lane lane;
-    const char *name;
-} kinds[] = {
-    {WF_MSG_HELLO, WF_LANE_URGENT, "hello"},
-    {WF_MSG_SIGNED_HELLO, WF_LANE_URGENT, "signed_hello"},
-    {WF_MSG_VOTE, WF_LANE_URGENT, "vote"},
-    {WF_MSG_VOTE_RESULT, WF_LANE_URGENT, "vote_result"},
-    {WF_MSG_APPEND, WF_LANE_NORMAL, "append"},
-    {WF_MSG_APPEND_RESULT, WF_LANE_NORMAL, "append_result"},
-    {WF_MSG_INSTALL, WF_LANE_NORMAL, "install"},
-    {WF_MSG_TIMEOUT_NOW, WF_LANE_URGENT, "timeout_now"},
-    {WF_MSG_CONFIRM, WF_LANE_URGENT, "confirm"},
-    {WF_MSG_CONFIRM_OK, WF_LANE_URGENT, "confirm_ok"},
-    {WF_MSG_READ_INDEX, WF_LANE_URGENT, "read_index"},
-    {WF_MSG_READ_INDEX_RESULT, WF_LANE_URGENT, "read_index_result"},
-    {WF_MSG_FORWARD, WF_LANE_NORMAL, "forward"},
-    {WF_MSG_FORWARD_RESULT, WF_LANE_NORMAL, "forward_result"},
-    {WF_MSG_STATUS, WF_LANE_URGENT, "status"},
-    {WF_MSG_MEMBERS, WF_LANE_URGENT, "members"},
-    {WF_MSG_REMOVED, WF_LANE_URGENT, "removed"},
-    {WF_MSG_IMAGE_OFFER, WF_LANE_NORMAL, "image_offer"},
-    {WF_MSG_IMAGE_ACK, WF_LANE_NORMAL, "image_ack"},
-    {WF_MSG_IMAGE_CHUNK, WF_LANE_BULK, "image_chunk"},
-    {WF_MSG_IMAGE_REQUEST, WF_LANE_NORMAL, "image_request"},
-};
-
-enum wf_lane wf_msg_lane(enum wf_msg_kind kind)
-{
-    for (size_t i = 0; i < sizeof kinds / sizeof kinds[0]; i++)
-        if (kinds[i].kind == kind)
-            return kinds[i].lane;
-    WF_UNREACHABLE();
-}
-
-const char *wf_msg_name(enum wf_msg_kind kind)
-{
-    for (size_t i = 0; i < sizeof kinds / sizeof kinds[0]; i++)
-        if (kinds[i].kind == kind)
-            return kinds[i].name;
-    return "unknown";
 }

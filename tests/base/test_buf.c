@@ -31,7 +31,7 @@ static void integers_are_little_endian_and_come_back(void **state)
     struct wf_buf b;
     wf_buf_init(&b, 64);
     wf_buf_put_u8(&b, 0xAB);
-    wf_buf_put_u16(&b, 0x1234);
+    wf_buf_put_le(&b, 0x1234, 2);
     wf_buf_put_u32(&b, 0xDEADBEEF);
     wf_buf_put_u64(&b, 0x0123456789ABCDEFull);
     assert_int_equal(b.data[1], 0x34);
