@@ -501,7 +501,7 @@ void wf_api_drain(struct wf_api *api)
 {
     api->draining = true;
     wf_watches_end(api);
-    wf_searches_end(api->searches);
+    wf_searches_interrupt_index(api->searches);
 }
 
 bool wf_api_idle(const struct wf_api *api)

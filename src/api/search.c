@@ -150,15 +150,10 @@ static void go_on(struct wf_searches *s)
 }
 
 // Interrupts work on the index, so that a search can start.
-static void interrupt_index(struct wf_searches *s)
+void wf_searches_interrupt_index(struct wf_searches *s)
 {
     if (s->busy && !s->now)
         atomic_store(&s->stop, true);
-}
-
-void wf_searches_end(struct wf_searches *s)
-{
-    interrupt_index(s);
 }
 
 static void on_over(struct wf_call *call, void *user)
@@ -228,6 +223,6 @@ void wf_search_log(struct wf_api *api, struct wf_call *call, const struct wf_pri
     q->ahead = ahead;
     enter_queue(q);
     wf_call_set_user(call, q, on_over, free);
-    interrupt_index(s);
+    wf_searches_interrupt_index(s);
     go_on(s);
 }

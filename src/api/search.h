@@ -13,6 +13,6 @@ struct wf_searches *wf_searches_new(struct wf_api *api); // NULL: out of memory
 void wf_searches_free(struct wf_searches *s);
 
 // The node stops. Waiting searches are still answered; filling the index is interrupted.
-void wf_searches_end(struct wf_searches *s);
+void wf_searches_interrupt_index(struct wf_searches *s);
 
 #endif

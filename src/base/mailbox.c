@@ -14,7 +14,6 @@ struct wf_mailbox {
     size_t capacity;
     size_t head; // next to receive
     size_t count;
-    bool closed;
     void *items[];
 };
 
@@ -59,9 +58,7 @@ int wf_mailbox_send(struct wf_mailbox *m, void *item)
     int rc = WF_OK;
     bool first = false;
     lock(m);
-    if (m->closed) {
-        rc = WF_UNAVAILABLE;
-    } else if (m->count == m->capacity) {
+    if (m->count == m->capacity) {
         rc = WF_RESOURCE_EXHAUSTED;
     } else {
         m->items[(m->head + m->count) % m->capacity] = item;
@@ -88,13 +85,6 @@ size_t wf_mailbox_receive(struct wf_mailbox *m, void **out, size_t max)
         m->wake(m->ctx);
     unlock(m);
     return n;
-}
-
-void wf_mailbox_close(struct wf_mailbox *m)
-{
-    lock(m);
-    m->closed = true;
-    unlock(m);
 }
 
 size_t wf_mailbox_depth(struct wf_mailbox *m)

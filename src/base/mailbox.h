@@ -19,16 +19,13 @@ struct wf_mailbox *wf_mailbox_new(size_t capacity, void (*wake)(void *ctx), void
 // Frees the queue. The owner empties it first, so that no item leaks.
 void wf_mailbox_free(struct wf_mailbox *m);
 
-// Sends an item. Returns WF_OK, WF_RESOURCE_EXHAUSTED if the queue is full, or WF_UNAVAILABLE after
-// wf_mailbox_close(). On failure the item still belongs to the caller.
+// Sends an item. Returns WF_OK, or WF_RESOURCE_EXHAUSTED if the queue is full: then the item
+// still belongs to the caller.
 int wf_mailbox_send(struct wf_mailbox *m, void *item);
 
 // Moves up to max items into out, in the order sent, and returns their number. Receiver's thread
 // only.
 size_t wf_mailbox_receive(struct wf_mailbox *m, void **out, size_t max);
-
-// Refuses further sends. Items already queued can still be received.
-void wf_mailbox_close(struct wf_mailbox *m);
 
 // Returns the number of queued items, for metrics.
 size_t wf_mailbox_depth(struct wf_mailbox *m);

@@ -29,18 +29,9 @@ static const cyaml_schema_field_t fields[] = {
 static const cyaml_schema_value_t schema = {
     CYAML_VALUE_MAPPING(CYAML_FLAG_POINTER, struct wf_cluster_file, fields)};
 
-static void quiet(cyaml_log_t level, void *ctx, const char *fmt, va_list args)
-{
-    (void)level;
-    (void)ctx;
-    (void)fmt;
-    (void)args;
-}
-
 int wf_cluster_file_load(struct wf_cluster_file *out, const char *path, struct wf_err *err)
 {
-    static const cyaml_config_t settings = {
-        .log_fn = quiet, .log_level = CYAML_LOG_ERROR, .mem_fn = cyaml_mem};
+    static const cyaml_config_t settings = {.mem_fn = cyaml_mem};
     struct wf_buf text;
     wf_buf_init(&text, 64 * 1024);
     struct wf_cluster_file *loaded = NULL;

@@ -46,13 +46,6 @@ static void on_data(void *ctx, const uint8_t *data, size_t len)
     wf_buf_append(&q->body, data, len);
 }
 
-static void on_trailers(void *ctx, const struct wf_header *h, size_t n)
-{
-    (void)ctx;
-    (void)h;
-    (void)n;
-}
-
 static void on_response(void *ctx, const struct wf_err *err, bool processed)
 {
     struct question *q = ctx;
@@ -64,7 +57,7 @@ static void on_response(void *ctx, const struct wf_err *err, bool processed)
     finish(q);
 }
 
-static const struct wf_http_response_events response_events = {on_headers, on_data, on_trailers,
+static const struct wf_http_response_events response_events = {on_headers, on_data, NULL,
                                                                on_response};
 
 // Send the request in the unary form of the Connect protocol: the message alone.

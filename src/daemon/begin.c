@@ -328,8 +328,8 @@ static int check_restored(const struct wf_config *config, const uint8_t *digest,
 
 // Ask all founders that can be reached. digest belongs to the restored state; NULL for a new
 // cluster.
-static int check_founders(const struct wf_config *config, struct wf_tls *tls, const uint8_t *digest,
-                          uint64_t incarnation, struct wf_err *err)
+int wf_begin_check_founders(const struct wf_config *config, struct wf_tls *tls,
+                            const uint8_t *digest, uint64_t incarnation, struct wf_err *err)
 {
     const struct wf_config_bootstrap *b = config->bootstrap;
     int rc = WF_OK;
@@ -351,13 +351,6 @@ static int check_founders(const struct wf_config *config, struct wf_tls *tls, co
     return rc;
 }
 
-int wf_begin_check_restore(const struct wf_config *config, struct wf_tls *tls,
-                           const uint8_t digest[WF_HASH_SIZE], uint64_t incarnation,
-                           struct wf_err *err)
-{
-    return check_founders(config, tls, digest, incarnation, err);
-}
-
 static int found(const struct wf_config *config, const struct wf_node_dir *dir, struct wf_tls *tls,
                  struct wf_err *err)
 {
@@ -366,7 +359,7 @@ static int found(const struct wf_config *config, const struct wf_node_dir *dir, 
             err, WF_INVALID_ARGUMENT, WF_WHY_CONFIG,
             "--bootstrap needs a section \"bootstrap\" with the first members and "
             "admins in the configuration");
-    int rc = check_founders(config, tls, NULL, 1, err);
+    int rc = wf_begin_check_founders(config, tls, NULL, 1, err);
     if (rc != WF_OK)
         return rc;
     // An old state belongs to an earlier life of this node.
@@ -390,7 +383,7 @@ static int create(const struct wf_config *config, const char *dir, const status 
     struct wf_membership told = {.index = s->membership_index};
     unsigned n = wf_ask_members(s, members);
     if (wf_unhex(s->cluster_id, identity.cluster_id, WF_UUID_SIZE) != WF_OK ||
-        strlen(s->origin) != 2 * WF_UUID_SIZE ||
+
         wf_unhex(s->origin, identity.origin, WF_UUID_SIZE) != WF_OK)
         return wf_fail(err, WF_INTERNAL, "%s does not say how its cluster began", s->node);
     snprintf(identity.name, sizeof identity.name, "%s", config->node.name);
@@ -407,8 +400,7 @@ static int take_place(const struct wf_config *config, const struct wf_node_dir *
 {
     uint8_t cluster_id[WF_UUID_SIZE], none[WF_UUID_SIZE] = {0};
     const Wf__Member *self = NULL;
-    if (strlen(s->cluster_id) != 2 * WF_UUID_SIZE ||
-        wf_unhex(s->cluster_id, cluster_id, WF_UUID_SIZE) != WF_OK)
+    if (wf_unhex(s->cluster_id, cluster_id, WF_UUID_SIZE) != WF_OK)
         return wf_fail(err, WF_INTERNAL, "%s gave no cluster id", address);
     if (memcmp(config->cluster_id, none, WF_UUID_SIZE) != 0 &&
         memcmp(config->cluster_id, cluster_id, WF_UUID_SIZE) != 0)

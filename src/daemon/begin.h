@@ -20,9 +20,9 @@ int wf_begin(const struct wf_config *config, const struct wf_node_dir *dir, stru
 // restored from this state and this node was already part of it: an empty disk has lost its votes and
 // must not vote again. Returns CLUSTER_RUNNING also if one of them follows a leader of the cluster that
 // was backed up: that cluster is still alive.
-int wf_begin_check_restore(const struct wf_config *config, struct wf_tls *tls,
-                           const uint8_t digest[WF_HASH_SIZE], uint64_t incarnation,
-                           struct wf_err *err);
+// With digest NULL, the check is that of --bootstrap.
+int wf_begin_check_founders(const struct wf_config *config, struct wf_tls *tls,
+                            const uint8_t *digest, uint64_t incarnation, struct wf_err *err);
 
 // Returns CLUSTER_RUNNING if the node at address still follows a leader of the old cluster. For
 // members that are not founders of the restored cluster.

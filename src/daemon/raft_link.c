@@ -72,18 +72,10 @@ static void on_writable(struct wf_conn *conn, void *user)
         l->link.events->on_writable(l->link.ctx, &l->link);
 }
 
-// Add a link to the dialer's list, and remove it from there.
-static void enlist(struct raft_link *l)
-{
-    struct wf_raft_dialer *d = l->dialer;
-    LIST_INSERT_HEAD(&d->all, l, others);
-    d->links++;
-}
-
-static void unlist(struct raft_link *l)
+static void link_drop(struct raft_link *l)
 {
     LIST_REMOVE(l, others);
-    l->dialer->links--;
+    free(l);
 }
 
 static void on_closed(struct wf_conn *conn, void *user, const struct wf_err *err)
@@ -95,9 +87,8 @@ static void on_closed(struct wf_conn *conn, void *user, const struct wf_err *err
         l->closed = true;
         l->link.events->on_close(l->link.ctx, &l->link, err);
     }
-    unlist(l);
-    free(l);
-    if (d->links == 0 && d->idle)
+    link_drop(l);
+    if (LIST_EMPTY(&d->all) && d->idle)
         d->idle(d->ctx);
 }
 
@@ -120,15 +111,8 @@ static struct raft_link *link_new(struct wf_raft_dialer *d)
         return NULL;
     l->link.ops = &ops;
     l->dialer = d;
-    enlist(l);
+    LIST_INSERT_HEAD(&d->all, l, others);
     return l;
-}
-
-// Free a link that has no connection.
-static void link_drop(struct raft_link *l)
-{
-    unlist(l);
-    free(l);
 }
 
 static struct wf_link *dial(void *ctx, const char *address, const char *expect_peer,
@@ -230,7 +214,7 @@ void wf_raft_dialer_close(struct wf_raft_dialer *d, void (*idle)(void *ctx), voi
     d->tls = NULL;
     d->idle = idle;
     d->ctx = ctx;
-    if (d->links == 0)
+    if (LIST_EMPTY(&d->all))
         idle(ctx);
 }
 

@@ -22,7 +22,6 @@ struct wf_raft_dialer {
     struct wf_tls *tls; // a reference, used by the next dial
     struct wf_state *state;
     unsigned shown; // which recovery to show next to nodes that were left behind
-    unsigned links; // number of links that are open or closing
     LIST_HEAD(, raft_link) all;
     void (*idle)(void *ctx);
     void *ctx;

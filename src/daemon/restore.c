@@ -482,7 +482,7 @@ static int found(struct restore *r, const char *without, bool configured, struct
     if (!configured)
         r->config = &r->founders.config;
     if (rc == WF_OK)
-        rc = wf_begin_check_restore(r->config, r->tls, info.digest, r->begins, err);
+        rc = wf_begin_check_founders(r->config, r->tls, info.digest, r->begins, err);
     if (rc == WF_OK)
         rc = ask_others(r, err);
     if (rc == WF_OK)

@@ -59,10 +59,8 @@ const char *wf_exchange_path(const struct wf_exchange *ex);  // without the quer
 const char *wf_exchange_query(const struct wf_exchange *ex); // after '?', or ""
 const char *wf_exchange_authority(const struct wf_exchange *ex);
 int wf_exchange_version(const struct wf_exchange *ex); // 10, 11 or 20
-// Return the first value of a request header by its lower-case name, or the i-th header of all.
-// NULL if there is none.
+// Returns the first value of a request header by its lower-case name. NULL if there is none.
 const char *wf_exchange_header(const struct wf_exchange *ex, const char *name);
-const struct wf_header *wf_exchange_header_at(const struct wf_exchange *ex, size_t i);
 const struct wf_identity *wf_exchange_peer(const struct wf_exchange *ex);
 // Returns what the client's address holds of the shared budgets. Valid until closed.
 struct wf_holdings *wf_exchange_holdings(const struct wf_exchange *ex);

@@ -204,11 +204,6 @@ static bool read_head(struct h1 *h1)
 
 // --- the rest ---
 
-static void spoiled(struct h1 *h1, const char *why)
-{
-    wf_h1_reject(h1, 400, why);
-}
-
 static bool read_body(struct h1 *h1)
 {
     size_t taken;
@@ -216,7 +211,7 @@ static bool read_body(struct h1 *h1)
         return false;
     size_t n = in_left(h1) < WF_STREAM_WINDOW ? in_left(h1) : WF_STREAM_WINDOW;
     if (!run(h1, in_data(h1), n, &taken)) {
-        spoiled(h1, "a chunk that cannot be read");
+        wf_h1_reject(h1, 400, "a chunk that cannot be read");
         return true;
     }
     take(h1, taken);
@@ -240,12 +235,12 @@ static bool read_trailers(struct h1 *h1)
     if (state == WF_PRESCAN_MORE && in_left(h1) <= TRAILERS_MAX)
         return false;
     if (state != WF_PRESCAN_DONE || len > TRAILERS_MAX) {
-        spoiled(h1, state == WF_PRESCAN_BAD ? h1->scan.why : "trailers too large");
+        wf_h1_reject(h1, 400, state == WF_PRESCAN_BAD ? h1->scan.why : "trailers too large");
         return true;
     }
     if (wf_prescan_trailers((const char *)in_data(h1), len, &err) != WF_OK ||
         !run(h1, in_data(h1), len, &taken) || taken != len || h1->phase != H1_ANSWER) {
-        spoiled(h1, err.code != WF_OK ? err.msg : "trailers that cannot be read");
+        wf_h1_reject(h1, 400, err.code != WF_OK ? err.msg : "trailers that cannot be read");
         return true;
     }
     take(h1, len);

@@ -114,12 +114,6 @@ static void end_with_certificate(struct wf_http_session *x, const struct wf_conn
         x->max_age = left;
 }
 
-// The user data of a connection: its session and server.
-struct attached {
-    struct wf_http_server *server;
-    struct wf_http_session *session;
-};
-
 static int attach(struct wf_http_server *s, struct wf_conn *conn,
                   struct wf_http_session *(*make)(struct wf_http_shared *,
                                                   const struct wf_transport *))
@@ -130,14 +124,10 @@ static int attach(struct wf_http_server *s, struct wf_conn *conn,
                                    .address = wf_conn_address(conn),
                                    .loop = wf_conn_loop(conn),
                                    .holdings = wf_conn_holdings(conn)};
-    struct attached *a = malloc(sizeof *a);
-    struct wf_http_session *x = a ? make(&s->shared, &t) : NULL;
-    if (!x) {
-        free(a);
+    struct wf_http_session *x = make(&s->shared, &t);
+    if (!x)
         return WF_RESOURCE_EXHAUSTED;
-    }
-    *a = (struct attached){s, x};
-    wf_conn_set_user(conn, a);
+    wf_conn_set_user(conn, x);
     add(s, x);
     end_with_certificate(x, conn);
     return WF_OK;
@@ -153,46 +143,40 @@ static int open_h1(void *ctx, struct wf_conn *conn)
     return attach(ctx, conn, wf_h1_new);
 }
 
-static struct wf_http_session *session_of(void *user)
-{
-    return ((struct attached *)user)->session;
-}
-
 static void on_read(struct wf_conn *conn, void *user, const uint8_t *data, size_t len)
 {
-    struct wf_http_session *x = session_of(user);
+    struct wf_http_session *x = user;
     (void)conn;
     x->ops->read(x, data, len);
 }
 
 static void on_writable(struct wf_conn *conn, void *user)
 {
-    struct wf_http_session *x = session_of(user);
+    struct wf_http_session *x = user;
     (void)conn;
     x->ops->writable(x);
 }
 
 static void on_eof(struct wf_conn *conn, void *user)
 {
-    struct wf_http_session *x = session_of(user);
+    struct wf_http_session *x = user;
     (void)conn;
     x->ops->eof(x);
 }
 
 static void on_drain(struct wf_conn *conn, void *user)
 {
-    struct wf_http_session *x = session_of(user);
+    struct wf_http_session *x = user;
     (void)conn;
     x->ops->drain(x);
 }
 
 static void on_closed(struct wf_conn *conn, void *user, const struct wf_err *err)
 {
-    struct attached *a = user;
+    struct wf_http_session *x = user;
     (void)conn, (void)err;
-    LIST_REMOVE(a->session, others);
-    a->session->ops->lost(a->session);
-    free(a);
+    LIST_REMOVE(x, others);
+    x->ops->lost(x);
 }
 
 static struct wf_conn_proto proto(struct wf_http_server *s, const char *alpn,

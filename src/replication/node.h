@@ -71,7 +71,7 @@ struct wf_node_status {
     // A first member that is missing, so that the cluster has not begun; "": none.
     char missing[WF_NODE_NAME_MAX + 1];
     uint8_t digest[WF_HASH_SIZE];
-    unsigned proposals_waiting, entries_in_flight, reads_waiting;
+    unsigned proposals_waiting, entries_in_flight;
     int64_t catch_up_percent; // -1: no member is catching up
     unsigned n;
     struct wf_member_status members[WF_MEMBERS_MAX];

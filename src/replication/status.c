@@ -129,7 +129,6 @@ void wf_node_status(const struct wf_node *n, struct wf_node_status *out)
     n->fsm.digest(n->fsm.ctx, out->digest);
     out->proposals_waiting = propose_waiting(n);
     out->entries_in_flight = n->proposals->n_entries;
-    out->reads_waiting = read_waiting(n);
     out->catch_up_percent = receive_percent(n);
     for (unsigned i = 0; i < c->n && out->n < WF_MEMBERS_MAX; i++) {
         member_status(n, &c->servers[i], &out->members[out->n]);

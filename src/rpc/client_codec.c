@@ -148,7 +148,6 @@ static bool is_grpc(const char *type)
 void wf_client_reply_headers(struct wf_client_reply *r, int status, const struct wf_header *h,
                              size_t n, bool end)
 {
-    r->has_headers = true;
     if (status != 200 || !is_grpc(find(h, n, "content-type"))) {
         r->has_status = true;
         wf_fail(&r->err, status == 200 ? WF_UNKNOWN : code_of_http(status),

@@ -41,7 +41,6 @@ struct wf_client_reply {
     void *ctx;
     struct wf_frame_reader frames;
     size_t n_messages;
-    bool has_headers;
     bool has_status;
     // The result, available after wf_client_reply_closed(). detail is NULL if there is none.
     struct wf_err err; // code is WF_OK on success

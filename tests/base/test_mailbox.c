@@ -30,8 +30,6 @@ static void keeps_order_and_wakes_once_per_burst(void **state)
     assert_int_equal(wakes, 2);
     assert_int_equal(wf_mailbox_receive(m, out, 8), 1);
     assert_ptr_equal(out[0], &items[3]);
-    wf_mailbox_close(m);
-    assert_int_equal(wf_mailbox_send(m, &items[0]), WF_UNAVAILABLE);
     wf_mailbox_free(m);
 }
 
