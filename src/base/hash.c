@@ -104,12 +104,11 @@ char *wf_hex(const uint8_t *data, size_t n, char *out)
     return out;
 }
 
-static int nibble(char c)
+int wf_hex_byte(const char *s)
 {
-    if (c >= '0' && c <= '9')
-        return c - '0';
-    c = (char)(c | 0x20);
-    return c >= 'a' && c <= 'f' ? c - 'a' + 10 : -1;
+    int high = OPENSSL_hexchar2int((unsigned char)s[0]);
+    int low = high < 0 ? -1 : OPENSSL_hexchar2int((unsigned char)s[1]);
+    return low < 0 ? -1 : high << 4 | low;
 }
 
 int wf_unhex(const char *s, uint8_t *out, size_t n)
@@ -117,10 +116,10 @@ int wf_unhex(const char *s, uint8_t *out, size_t n)
     if (strlen(s) != 2 * n)
         return WF_INVALID_ARGUMENT;
     for (size_t i = 0; i < n; i++) {
-        int hi = nibble(s[2 * i]), lo = nibble(s[2 * i + 1]);
-        if (hi < 0 || lo < 0)
+        int byte = wf_hex_byte(s + 2 * i);
+        if (byte < 0)
             return WF_INVALID_ARGUMENT;
-        out[i] = (uint8_t)(hi << 4 | lo);
+        out[i] = (uint8_t)byte;
     }
     return WF_OK;
 }

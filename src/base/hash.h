@@ -29,4 +29,7 @@ char *wf_hex(const uint8_t *data, size_t n, char *out);
 // Parses exactly 2n hexadecimal digits in either case. Returns WF_OK or WF_INVALID_ARGUMENT.
 int wf_unhex(const char *s, uint8_t *out, size_t n);
 
+// Returns the value of the two hexadecimal digits that the text s begins with, or -1.
+int wf_hex_byte(const char *s);
+
 #endif

@@ -21,7 +21,7 @@ struct wf_metric {
     char labels[WF_LABEL_MAX];
     char help[200];
     _Atomic uint64_t count; // counter's value; histogram's number of observations
-    _Atomic uint64_t bits;  // gauge's value or histogram's sum, a double's bits
+    _Atomic double value;   // of a gauge; the sum of a histogram
     double (*fn)(void *ctx);
     void *ctx;
     int buckets; // without +Inf
@@ -173,24 +173,10 @@ uint64_t wf_metric_count(const struct wf_metric *c)
     return c ? atomic_load_explicit(&c->count, memory_order_relaxed) : 0;
 }
 
-static uint64_t to_bits(double v)
-{
-    uint64_t bits;
-    memcpy(&bits, &v, sizeof bits);
-    return bits;
-}
-
-static double from_bits(uint64_t bits)
-{
-    double v;
-    memcpy(&v, &bits, sizeof v);
-    return v;
-}
-
 void wf_metric_set(struct wf_metric *g, double v)
 {
     if (g)
-        atomic_store_explicit(&g->bits, to_bits(v), memory_order_relaxed);
+        atomic_store_explicit(&g->value, v, memory_order_relaxed);
 }
 
 void wf_metric_hide(struct wf_metric *g)
@@ -208,8 +194,8 @@ void wf_metric_observe(struct wf_metric *h, double v)
     if (i < h->buckets)
         atomic_fetch_add_explicit(&h->hits[i], 1, memory_order_relaxed);
     atomic_fetch_add_explicit(&h->count, 1, memory_order_relaxed);
-    uint64_t old = atomic_load_explicit(&h->bits, memory_order_relaxed);
-    while (!atomic_compare_exchange_weak(&h->bits, &old, to_bits(from_bits(old) + v)))
+    double old = atomic_load_explicit(&h->value, memory_order_relaxed);
+    while (!atomic_compare_exchange_weak(&h->value, &old, old + v))
         ;
 }
 
@@ -229,7 +215,7 @@ static void write_histogram(const struct wf_metric *x, struct wf_buf *out)
                   (unsigned long long)count);
     const char *open = *x->labels ? "{" : "", *close = *x->labels ? "}" : "";
     wf_buf_printf(out, "%s_sum%s%s%s %.9g\n", x->name, open, x->labels, close,
-                  from_bits(atomic_load(&x->bits)));
+                  atomic_load(&x->value));
     wf_buf_printf(out, "%s_count%s%s%s %llu\n", x->name, open, x->labels, close,
                   (unsigned long long)count);
 }
@@ -237,7 +223,7 @@ static void write_histogram(const struct wf_metric *x, struct wf_buf *out)
 static void write_one(const struct wf_metric *x, struct wf_buf *out)
 {
     const char *open = *x->labels ? "{" : "", *close = *x->labels ? "}" : "";
-    if (x->kind == GAUGE && !x->fn && isnan(from_bits(atomic_load(&x->bits))))
+    if (x->kind == GAUGE && !x->fn && isnan(atomic_load(&x->value)))
         return; // hidden
     if (x->kind == HISTOGRAM)
         write_histogram(x, out);
@@ -246,7 +232,7 @@ static void write_one(const struct wf_metric *x, struct wf_buf *out)
                       (unsigned long long)atomic_load(&x->count));
     else
         wf_buf_printf(out, "%s%s%s%s %.12g\n", x->name, open, x->labels, close,
-                      x->fn ? x->fn(x->ctx) : from_bits(atomic_load(&x->bits)));
+                      x->fn ? x->fn(x->ctx) : atomic_load(&x->value));
 }
 
 int wf_metrics_write(struct wf_metrics *m, struct wf_buf *out)

@@ -3,41 +3,22 @@
 
 #include <string.h>
 
-static int hex(char c)
-{
-    if (c >= '0' && c <= '9')
-        return c - '0';
-    if (c >= 'a' && c <= 'f')
-        return c - 'a' + 10;
-    return c >= 'A' && c <= 'F' ? c - 'A' + 10 : -1;
-}
-
-// Decodes in place. Returns the new length, or -1 if an escape is broken.
-static long unescape(char *s, size_t n)
-{
-    char *out = s;
-    for (size_t i = 0; i < n; i++) {
-        if (s[i] != '%') {
-            *out++ = s[i];
-            continue;
-        }
-        if (i + 2 >= n || hex(s[i + 1]) < 0 || hex(s[i + 2]) < 0)
-            return -1;
-        *out++ = (char)(hex(s[i + 1]) << 4 | hex(s[i + 2]));
-        i += 2;
-    }
-    return out - s;
-}
+#include "base/hash.h"
 
 static int decode(char *copy, size_t n, size_t *len, struct wf_err *err)
 {
     if (!copy)
         return wf_fail(err, WF_RESOURCE_EXHAUSTED, "the URL is too long");
-    long got = unescape(copy, n);
-    if (got < 0)
-        return wf_fail(err, WF_INVALID_ARGUMENT, "the URL has a broken %% escape");
-    copy[got] = '\0';
-    *len = (size_t)got;
+    char *out = copy;
+    for (const char *p = copy; p < copy + n;) {
+        int byte = *p == '%' ? wf_hex_byte(p + 1) : (unsigned char)*p;
+        if (byte < 0)
+            return wf_fail(err, WF_INVALID_ARGUMENT, "the URL has a broken %% escape");
+        p += *p == '%' ? 3 : 1;
+        *out++ = (char)byte;
+    }
+    *out = '\0';
+    *len = (size_t)(out - copy);
     return WF_OK;
 }
 

@@ -10,50 +10,33 @@
 #include "base/utf8.h"
 #include "proto/wire.h"
 
-// One step of the path to the current field. Lives on the stack of the recursive check.
-struct step {
-    const struct step *up;
-    const char *name;
-    long index; // -1: not in a list
-    int depth;
-    bool strict; // unknown fields are refused
-};
-
 enum { FIELDS_MAX = 128 }; // of a message; Command has the most
 
 struct seen {
     uint64_t fields[FIELDS_MAX / 64];
 };
 
-static void put_path(const struct step *at, char *out, size_t size)
+// Writes the path from the outermost field on, and returns its length.
+static size_t put_path(const struct wf_field_path *at, char *out, size_t size)
 {
-    const struct step *chain[WF_PROTO_DEPTH_MAX + 2];
-    int n = 0;
-    size_t len = 0;
-
-    out[0] = '\0';
-    for (; at && at->name && n < WF_PROTO_DEPTH_MAX + 2; at = at->up)
-        chain[n++] = at;
-    while (n-- > 0 && len < size) {
-        int w = chain[n]->index < 0
-                    ? snprintf(out + len, size - len, "%s%s", len ? "." : "", chain[n]->name)
-                    : snprintf(out + len, size - len, "%s%s[%ld]", len ? "." : "", chain[n]->name,
-                               chain[n]->index);
-        len += (size_t)w;
-    }
+    if (!at->name)
+        return 0;
+    size_t len = put_path(at->up, out, size);
+    snprintf(out + len, size - len, at->index < 0 ? "%s%.60s" : "%s%.60s[%ld]", len ? "." : "",
+             at->name, at->index);
+    return strlen(out);
 }
 
-static int refuse(const struct step *at, struct wf_err *err, enum wf_reason reason,
-                  const char *what)
+int wf_proto_refuse(struct wf_err *err, const struct wf_field_path *at, enum wf_reason reason,
+                    const char *what)
 {
-    char path[160];
+    char path[200];
 
-    put_path(at, path, sizeof path);
-    return wf_fail_reason(err, WF_INVALID_ARGUMENT, reason, "%s: %s", path[0] ? path : "message",
-                          what);
+    return wf_fail_reason(err, WF_INVALID_ARGUMENT, reason, "%s: %s",
+                          put_path(at, path, sizeof path) ? path : "message", what);
 }
 
-static int check_text(const struct step *at, const char *s, size_t n, struct wf_err *err)
+static int check_text(const struct wf_field_path *at, const char *s, size_t n, struct wf_err *err)
 {
     char what[80];
     size_t ok = wf_utf8_valid_prefix(s, n);
@@ -61,10 +44,10 @@ static int check_text(const struct step *at, const char *s, size_t n, struct wf_
     if (ok == n)
         return WF_OK;
     snprintf(what, sizeof what, s[ok] == '\0' ? "NUL at byte %zu" : "not UTF-8 at byte %zu", ok);
-    return refuse(at, err, WF_WHY_INVALID_UTF8, what);
+    return wf_proto_refuse(err, at, WF_WHY_INVALID_UTF8, what);
 }
 
-static int check_enum(const struct step *at, const ProtobufCFieldDescriptor *f, int value,
+static int check_enum(const struct wf_field_path *at, const ProtobufCFieldDescriptor *f, int value,
                       struct wf_err *err)
 {
     char what[160];
@@ -73,7 +56,7 @@ static int check_enum(const struct step *at, const ProtobufCFieldDescriptor *f, 
     if (protobuf_c_enum_descriptor_get_value(e, value))
         return WF_OK;
     snprintf(what, sizeof what, "%d is no %s known here", value, e->short_name);
-    return refuse(at, err, WF_WHY_UNKNOWN_ENUM, what);
+    return wf_proto_refuse(err, at, WF_WHY_UNKNOWN_ENUM, what);
 }
 
 // --- the wire -----------------------------------------------------------------------------------
@@ -106,12 +89,12 @@ static unsigned wire_type(ProtobufCType t)
     }
 }
 
-static int walk(const ProtobufCMessageDescriptor *d, struct wf_wire w, const struct step *at,
-                struct wf_err *err);
+static int walk(const ProtobufCMessageDescriptor *d, struct wf_wire w,
+                const struct wf_field_path *at, struct wf_err *err);
 
 // Checks one scalar of a field or of a packed list.
-static int check_scalar(const ProtobufCFieldDescriptor *f, struct wf_wire *w, const struct step *at,
-                        struct wf_err *err)
+static int check_scalar(const ProtobufCFieldDescriptor *f, struct wf_wire *w,
+                        const struct wf_field_path *at, struct wf_err *err)
 {
     uint64_t v = 0;
     bool ok;
@@ -127,14 +110,14 @@ static int check_scalar(const ProtobufCFieldDescriptor *f, struct wf_wire *w, co
         ok = wf_wire_varint(w, &v);
     }
     if (!ok)
-        return refuse(at, err, WF_WHY_MALFORMED, "cut short");
+        return wf_proto_refuse(err, at, WF_WHY_MALFORMED, "cut short");
     if (f->type == PROTOBUF_C_TYPE_ENUM)
         return check_enum(at, f, (int)(uint32_t)v, err);
     return WF_OK;
 }
 
-static int check_run(const ProtobufCFieldDescriptor *f, struct wf_wire run, const struct step *at,
-                     struct wf_err *err)
+static int check_run(const ProtobufCFieldDescriptor *f, struct wf_wire run,
+                     const struct wf_field_path *at, struct wf_err *err)
 {
     int rc = WF_OK;
 
@@ -148,7 +131,7 @@ static int check_run(const ProtobufCFieldDescriptor *f, struct wf_wire run, cons
 }
 
 static int check_known(const ProtobufCFieldDescriptor *f, unsigned type, struct wf_wire *w,
-                       const struct step *at, struct wf_err *err)
+                       const struct wf_field_path *at, struct wf_err *err)
 {
     struct wf_wire run;
     uint64_t n;
@@ -157,20 +140,20 @@ static int check_known(const ProtobufCFieldDescriptor *f, unsigned type, struct 
         type == WF_WIRE_BYTES && want != WF_WIRE_BYTES && f->label == PROTOBUF_C_LABEL_REPEATED;
 
     if (type != want && !packed)
-        return refuse(at, err, WF_WHY_MALFORMED, "of another type on the wire");
+        return wf_proto_refuse(err, at, WF_WHY_MALFORMED, "of another type on the wire");
     if (type != WF_WIRE_BYTES)
         return check_scalar(f, w, at, err);
     if (!wf_wire_varint(w, &n))
-        return refuse(at, err, WF_WHY_MALFORMED, "cut short");
+        return wf_proto_refuse(err, at, WF_WHY_MALFORMED, "cut short");
     run.p = w->p;
     if (!skip(w, n))
-        return refuse(at, err, WF_WHY_MALFORMED, "longer than the message around it");
+        return wf_proto_refuse(err, at, WF_WHY_MALFORMED, "longer than the message around it");
     run.end = w->p;
     return check_run(f, run, at, err);
 }
 
-static int skip_unknown(unsigned number, unsigned type, struct wf_wire *w, const struct step *at,
-                        struct wf_err *err)
+static int skip_unknown(unsigned number, unsigned type, struct wf_wire *w,
+                        const struct wf_field_path *at, struct wf_err *err)
 {
     uint64_t n = 0;
     bool ok = false;
@@ -178,8 +161,9 @@ static int skip_unknown(unsigned number, unsigned type, struct wf_wire *w, const
 
     snprintf(name, sizeof name, "%u", number);
     if (at->strict)
-        return refuse(&(struct step){at, name, -1, at->depth, true}, err, WF_WHY_UNKNOWN_FIELD,
-                      "there is no field of that number: is this node older than the client?");
+        return wf_proto_refuse(
+            err, &(struct wf_field_path){at, name, -1, at->depth, true}, WF_WHY_UNKNOWN_FIELD,
+            "there is no field of that number: is this node older than the client?");
 
     if (type == WF_WIRE_VARINT)
         ok = wf_wire_varint(w, &n);
@@ -189,7 +173,7 @@ static int skip_unknown(unsigned number, unsigned type, struct wf_wire *w, const
         ok = skip(w, 4);
     else if (type == WF_WIRE_BYTES)
         ok = wf_wire_varint(w, &n) && skip(w, n);
-    return ok ? WF_OK : refuse(at, err, WF_WHY_MALFORMED, "an unknown field is malformed");
+    return ok ? WF_OK : wf_proto_refuse(err, at, WF_WHY_MALFORMED, "an unknown field is malformed");
 }
 
 // Notes a message that is no list. Returns true if the field was there already. Protobuf would merge the
@@ -207,27 +191,27 @@ static bool is_second(const ProtobufCMessageDescriptor *d, const ProtobufCFieldD
     return before;
 }
 
-static int walk(const ProtobufCMessageDescriptor *d, struct wf_wire w, const struct step *at,
-                struct wf_err *err)
+static int walk(const ProtobufCMessageDescriptor *d, struct wf_wire w,
+                const struct wf_field_path *at, struct wf_err *err)
 {
     struct seen seen = {{0}};
     unsigned last = 0; // number of the previous field; index counts the values of one list
     long index = -1;
 
     if (at->depth > WF_PROTO_DEPTH_MAX)
-        return refuse(at, err, WF_WHY_MALFORMED, "nested too deep");
+        return wf_proto_refuse(err, at, WF_WHY_MALFORMED, "nested too deep");
     while (w.p < w.end) {
         uint64_t tag;
         if (!wf_wire_varint(&w, &tag) || tag > UINT32_MAX || tag >> 3 == 0)
-            return refuse(at, err, WF_WHY_MALFORMED, "not a protobuf message");
+            return wf_proto_refuse(err, at, WF_WHY_MALFORMED, "not a protobuf message");
         unsigned number = (unsigned)(tag >> 3), type = (unsigned)(tag & 7);
         const ProtobufCFieldDescriptor *f = protobuf_c_message_descriptor_get_field(d, number);
-        struct step here = {at, f ? f->name : NULL, -1, at->depth + 1, at->strict};
+        struct wf_field_path here = {at, f ? f->name : NULL, -1, at->depth + 1, at->strict};
         if (f && f->label == PROTOBUF_C_LABEL_REPEATED)
             here.index = index = number == last ? index + 1 : 0;
         last = number;
         if (f && is_second(d, f, &seen))
-            return refuse(&here, err, WF_WHY_MALFORMED, "given twice");
+            return wf_proto_refuse(err, &here, WF_WHY_MALFORMED, "given twice");
         int rc = f ? check_known(f, type, &w, &here, err) : skip_unknown(number, type, &w, at, err);
         if (rc != WF_OK)
             return rc;
@@ -238,7 +222,7 @@ static int walk(const ProtobufCMessageDescriptor *d, struct wf_wire w, const str
 static int check(const ProtobufCMessageDescriptor *d, const uint8_t *bytes, size_t len, size_t max,
                  bool strict, struct wf_err *err)
 {
-    struct step root = {NULL, NULL, -1, 0, strict};
+    struct wf_field_path root = {NULL, NULL, -1, 0, strict};
     struct wf_wire w = {bytes, bytes + len};
 
     WF_ASSERT(d && (bytes || len == 0));

@@ -36,4 +36,17 @@ int wf_proto_unpack(const ProtobufCMessageDescriptor *d, const uint8_t *bytes, s
 // size bytes and returns out.
 char *wf_proto_err_field(const struct wf_err *err, char *out, size_t size);
 
+// One step of the path to the current field. Lives on the stack of the recursive check.
+struct wf_field_path {
+    const struct wf_field_path *up;
+    const char *name;
+    long index; // -1: not in a list
+    int depth;
+    bool strict; // unknown fields are refused
+};
+
+// Fails with WF_INVALID_ARGUMENT and the message "PATH: what".
+int wf_proto_refuse(struct wf_err *err, const struct wf_field_path *at, enum wf_reason reason,
+                    const char *what);
+
 #endif

@@ -1,41 +1,22 @@
 // SPDX-License-Identifier: Apache-2.0
 #include "rpc/base64.h"
 
+#include <limits.h>
+#include <openssl/evp.h>
+
 #include "base/assert.h"
 #include "base/result.h"
 
-static const char alphabet[] = "ABCDEFGHIJKLMNOPQRSTUVWXYZabcdefghijklmnopqrstuvwxyz0123456789+/";
-
 int wf_base64_put(struct wf_buf *out, const uint8_t *data, size_t n, bool padded)
 {
-    size_t i = 0;
+    uint8_t *p = wf_buf_reserve(out, (n + 2) / 3 * 4 + 1); // libcrypto adds a NUL
 
-    if (n == 0)
-        return out->failed ? WF_RESOURCE_EXHAUSTED : WF_OK;
-    uint8_t *p = wf_buf_reserve(out, (n + 2) / 3 * 4);
-    uint8_t *start = p;
     if (!p)
         return WF_RESOURCE_EXHAUSTED;
-    for (; i + 3 <= n; i += 3) {
-        uint32_t v = (uint32_t)data[i] << 16 | (uint32_t)data[i + 1] << 8 | data[i + 2];
-        *p++ = (uint8_t)alphabet[v >> 18];
-        *p++ = (uint8_t)alphabet[v >> 12 & 63];
-        *p++ = (uint8_t)alphabet[v >> 6 & 63];
-        *p++ = (uint8_t)alphabet[v & 63];
-    }
-    if (i < n) {
-        uint32_t v = (uint32_t)data[i] << 16 | (i + 1 < n ? (uint32_t)data[i + 1] << 8 : 0);
-        *p++ = (uint8_t)alphabet[v >> 18];
-        *p++ = (uint8_t)alphabet[v >> 12 & 63];
-        if (i + 1 < n)
-            *p++ = (uint8_t)alphabet[v >> 6 & 63];
-        else if (padded)
-            *p++ = '=';
-        if (padded)
-            *p++ = '=';
-    }
-    wf_buf_commit(out, (size_t)(p - start));
-    return 0;
+    WF_ASSERT(n <= INT_MAX / 2);
+    size_t len = (size_t)EVP_EncodeBlock(p, data, (int)n);
+    wf_buf_commit(out, padded ? len : (4 * n + 2) / 3);
+    return WF_OK;
 }
 
 static int digit(char c)

@@ -5,6 +5,7 @@
 #include <string.h>
 
 #include "base/assert.h"
+#include "base/hash.h"
 #include "base/result.h"
 #include "base/utf8.h"
 #include "proto/wire.h"
@@ -59,26 +60,14 @@ int wf_grpc_message_put(struct wf_buf *out, const char *text)
     return out->failed ? WF_RESOURCE_EXHAUSTED : WF_OK;
 }
 
-static int hex(char c)
-{
-    if (c >= '0' && c <= '9')
-        return c - '0';
-    if (c >= 'a' && c <= 'f')
-        return c - 'a' + 10;
-    return c >= 'A' && c <= 'F' ? c - 'A' + 10 : -1;
-}
-
 void wf_grpc_message_decode(char *text)
 {
     char *out = text;
 
     for (const char *p = text; *p != '\0'; out++) {
-        if (*p == '%' && hex(p[1]) >= 0 && hex(p[2]) >= 0) {
-            *out = (char)(hex(p[1]) << 4 | hex(p[2]));
-            p += 3;
-        } else {
-            *out = *p++;
-        }
+        int byte = *p == '%' ? wf_hex_byte(p + 1) : -1;
+        *out = byte < 0 ? *p : (char)byte;
+        p += byte < 0 ? 1 : 3;
     }
     size_t n = (size_t)(out - text);
     *out = '\0';

@@ -13,18 +13,11 @@
 #include "base/assert.h"
 #include "base/limits.h"
 #include "proto/fields.h"
+#include "proto/validate.h"
 #include "rpc/base64.h"
 #include "rpc/json.h"
 #include "rpc/json_time.h"
 #include "rpc/json_tree.h"
-
-// One step of the path to the current value. Lives on the stack of the recursive conversion.
-struct step {
-    const struct step *up;
-    const char *name;
-    long index; // -1: not in a list
-    int depth;
-};
 
 struct reader {
     struct wf_arena *a;
@@ -32,38 +25,9 @@ struct reader {
 };
 
 static int read_message(struct reader *r, const struct wf_type *t, const json_t *j,
-                        const struct step *at, ProtobufCMessage **out);
+                        const struct wf_field_path *at, ProtobufCMessage **out);
 
 // --- errors -------------------------------------------------------------------------------------
-
-static void put_path(const struct step *at, char *out, size_t size)
-{
-    const struct step *chain[WF_JSON_DEPTH_MAX + 4];
-    int n = 0;
-    size_t len = 0;
-
-    out[0] = '\0';
-    for (; at && n < WF_JSON_DEPTH_MAX + 4; at = at->up)
-        if (at->name)
-            chain[n++] = at;
-    while (n-- > 0 && len < size) {
-        const char *dot = len > 0 ? "." : "";
-        int w = chain[n]->index < 0
-                    ? snprintf(out + len, size - len, "%s%.60s", dot, chain[n]->name)
-                    : snprintf(out + len, size - len, "%s%.60s[%ld]", dot, chain[n]->name,
-                               chain[n]->index);
-        len += (size_t)w;
-    }
-}
-
-static int refuse(struct reader *r, const struct step *at, enum wf_reason reason, const char *what)
-{
-    char path[200];
-
-    put_path(at, path, sizeof path);
-    return wf_fail_reason(r->err, WF_INVALID_ARGUMENT, reason, "%s: %s",
-                          path[0] != '\0' ? path : "message", what);
-}
 
 static int no_memory(struct reader *r)
 {
@@ -71,11 +35,11 @@ static int no_memory(struct reader *r)
                           "the message takes more than %zu bytes when decoded", r->a->max);
 }
 
-static int expected(struct reader *r, const struct step *at, const char *what)
+static int expected(struct reader *r, const struct wf_field_path *at, const char *what)
 {
     char text[120];
     snprintf(text, sizeof text, "expected %s", what);
-    return refuse(r, at, WF_WHY_MALFORMED, text);
+    return wf_proto_refuse(r->err, at, WF_WHY_MALFORMED, text);
 }
 
 // --- numbers ------------------------------------------------------------------------------------
@@ -98,81 +62,72 @@ static bool text_number(const char *s, double *out)
     return *end == '\0';
 }
 
+// An integer of either sign, with 64 bits besides.
+struct integer {
+    bool negative;
+    uint64_t size;
+};
+
 // Converts a number without a fraction, such as 1.0 or 1e3, to an integer. Larger integers than
 // 2^53 may already have lost digits as a double.
-static bool whole(double v, long long *i, unsigned long long *u, bool *negative)
+static bool whole(double v, struct integer *out)
 {
     if (v != floor(v) || v < -9223372036854775808.0 || v >= 18446744073709551616.0)
         return false;
-    *negative = v < 0;
-    *i = v < 0 ? (long long)v : 0;
-    *u = v < 0 ? 0 : (unsigned long long)v;
+    *out = (struct integer){v < 0, (uint64_t)fabs(v)};
     return true;
 }
 
-static bool text_integer(const char *s, long long *i, unsigned long long *u, bool *negative)
+static bool text_integer(const char *s, struct integer *out)
 {
-    char *end;
+    const char *digits = s + (*s == '-');
     double v;
 
-    *negative = s[0] == '-';
-    *i = 0, *u = 0;
-    if (strspn(s + *negative, "0123456789") != strlen(s + *negative))
-        return text_number(s, &v) && whole(v, i, u, negative);
-    if (s[*negative] == '\0')
-        return false;
+    if (digits[strspn(digits, "0123456789")] != '\0')
+        return text_number(s, &v) && whole(v, out);
     errno = 0;
-    if (*negative)
-        *i = strtoll(s, &end, 10);
-    else
-        *u = strtoull(s, &end, 10);
-    return errno == 0 && *end == '\0';
+    *out = (struct integer){*s == '-', strtoull(digits, NULL, 10)};
+    return *digits != '\0' && errno == 0 && (!out->negative || out->size <= (uint64_t)INT64_MIN);
 }
 
 // Reads a 64-bit integer from a number or a string. The value is in *i if *negative, else in *u.
-static bool integer(const json_t *j, long long *i, unsigned long long *u, bool *negative)
+static bool integer(const json_t *j, struct integer *out)
 {
     if (json_is_integer(j)) {
         json_int_t v = json_integer_value(j);
-        *negative = v < 0;
-        *i = v < 0 ? v : 0;
-        *u = v < 0 ? 0 : (unsigned long long)v;
+        *out = (struct integer){v < 0, v < 0 ? -(uint64_t)v : (uint64_t)v};
         return true;
     }
     if (json_is_real(j))
-        return whole(json_real_value(j), i, u, negative);
-    return json_is_string(j) && text_integer(json_string_value(j), i, u, negative);
+        return whole(json_real_value(j), out);
+    return json_is_string(j) && text_integer(json_string_value(j), out);
 }
 
-static int read_signed(struct reader *r, const json_t *j, const struct step *at, long long least,
-                       long long most, long long *out)
+// Reads an integer of the width and sign of field f.
+static int read_number(struct reader *r, const ProtobufCFieldDescriptor *f, const json_t *j,
+                       const struct wf_field_path *at, void *out)
 {
-    long long i;
-    unsigned long long u;
-    bool negative;
+    bool is_unsigned = f->type == PROTOBUF_C_TYPE_UINT32 || f->type == PROTOBUF_C_TYPE_FIXED32 ||
+                       f->type == PROTOBUF_C_TYPE_UINT64 || f->type == PROTOBUF_C_TYPE_FIXED64;
+    bool wide = wf_field_width(f) == 8;
+    uint64_t all = wide ? UINT64_MAX : UINT32_MAX;
+    uint64_t above = is_unsigned ? all : all / 2, below = all - above; // how far from zero
+    struct integer n;
 
-    if (!integer(j, &i, &u, &negative))
+    if (!integer(j, &n))
         return expected(r, at, "an integer of at most 64 bits");
-    if (negative ? i < least : u > (unsigned long long)most)
-        return refuse(r, at, WF_WHY_OUT_OF_RANGE, "the number does not fit");
-    *out = negative ? i : (long long)u;
+    if (n.size > (n.negative ? below : above))
+        return wf_proto_refuse(r->err, at, WF_WHY_OUT_OF_RANGE, "the number does not fit");
+    uint64_t bits = n.negative ? -n.size : n.size;
+    if (wide)
+        *(uint64_t *)out = bits;
+    else
+        *(uint32_t *)out = (uint32_t)bits;
     return WF_OK;
 }
 
-static int read_unsigned(struct reader *r, const json_t *j, const struct step *at,
-                         unsigned long long most, unsigned long long *out)
-{
-    long long i;
-    bool negative;
-
-    if (!integer(j, &i, out, &negative))
-        return expected(r, at, "an integer of at most 64 bits");
-    if ((negative && i < 0) || *out > most)
-        return refuse(r, at, WF_WHY_OUT_OF_RANGE, "the number does not fit");
-    return WF_OK;
-}
-
-static int read_double(struct reader *r, const json_t *j, const struct step *at, double *out)
+static int read_double(struct reader *r, const json_t *j, const struct wf_field_path *at,
+                       double *out)
 {
     if (json_is_number(j)) {
         *out = json_number_value(j);
@@ -190,48 +145,49 @@ static int read_double(struct reader *r, const json_t *j, const struct step *at,
     else if (!text_number(s, out))
         return expected(r, at, "a number");
     else if (isinf(*out))
-        return refuse(r, at, WF_WHY_OUT_OF_RANGE, "the number does not fit");
+        return wf_proto_refuse(r->err, at, WF_WHY_OUT_OF_RANGE, "the number does not fit");
     return WF_OK;
 }
 
-static int read_float(struct reader *r, const json_t *j, const struct step *at, float *out)
+static int read_float(struct reader *r, const json_t *j, const struct wf_field_path *at, float *out)
 {
     double v = 0;
     int rc = read_double(r, j, at, &v);
 
     if (rc == WF_OK && isfinite(v) && fabs(v) > (double)FLT_MAX)
-        return refuse(r, at, WF_WHY_OUT_OF_RANGE, "the number does not fit");
+        return wf_proto_refuse(r->err, at, WF_WHY_OUT_OF_RANGE, "the number does not fit");
     *out = (float)v;
     return rc;
 }
 
 // --- other scalars ------------------------------------------------------------------------------
 
-static int read_enum(struct reader *r, const ProtobufCEnumDescriptor *e, const json_t *j,
-                     const struct step *at, int *out)
+static int read_enum(struct reader *r, const ProtobufCFieldDescriptor *f, const json_t *j,
+                     const struct wf_field_path *at, int *out)
 {
+    const ProtobufCEnumDescriptor *e = f->descriptor;
     const ProtobufCEnumValue *v = NULL;
     char what[200];
-    long long number;
 
     if (json_is_string(j)) {
         v = protobuf_c_enum_descriptor_get_value_by_name(e, json_string_value(j));
         snprintf(what, sizeof what, "\"%.60s\" is no %.60s known here", json_string_value(j),
                  e->short_name);
     } else {
-        int rc = read_signed(r, j, at, INT_MIN, INT_MAX, &number);
+        int rc = read_number(r, f, j, at, out);
         if (rc != WF_OK)
             return rc;
-        v = protobuf_c_enum_descriptor_get_value(e, (int)number);
-        snprintf(what, sizeof what, "%lld is no %.60s known here", number, e->short_name);
+        v = protobuf_c_enum_descriptor_get_value(e, *out);
+        snprintf(what, sizeof what, "%d is no %.60s known here", *out, e->short_name);
     }
     if (!v)
-        return refuse(r, at, WF_WHY_UNKNOWN_ENUM, what);
+        return wf_proto_refuse(r->err, at, WF_WHY_UNKNOWN_ENUM, what);
     *out = v->value;
     return WF_OK;
 }
 
-static int read_string(struct reader *r, const json_t *j, const struct step *at, char **out)
+static int read_string(struct reader *r, const json_t *j, const struct wf_field_path *at,
+                       char **out)
 {
     if (!json_is_string(j))
         return expected(r, at, "a string");
@@ -239,7 +195,7 @@ static int read_string(struct reader *r, const json_t *j, const struct step *at,
     return *out ? WF_OK : no_memory(r);
 }
 
-static int read_bytes(struct reader *r, const json_t *j, const struct step *at,
+static int read_bytes(struct reader *r, const json_t *j, const struct wf_field_path *at,
                       ProtobufCBinaryData *out)
 {
     if (!json_is_string(j))
@@ -255,7 +211,7 @@ static int read_bytes(struct reader *r, const json_t *j, const struct step *at,
     return WF_OK;
 }
 
-static int read_bool(struct reader *r, const json_t *j, const struct step *at,
+static int read_bool(struct reader *r, const json_t *j, const struct wf_field_path *at,
                      protobuf_c_boolean *out)
 {
     if (!json_is_boolean(j))
@@ -264,39 +220,8 @@ static int read_bool(struct reader *r, const json_t *j, const struct step *at,
     return WF_OK;
 }
 
-static int read_number(struct reader *r, ProtobufCType type, const json_t *j, const struct step *at,
-                       void *out)
-{
-    long long i = 0;
-    unsigned long long u = 0;
-    int rc;
-
-    switch (type) {
-    case PROTOBUF_C_TYPE_INT32:
-    case PROTOBUF_C_TYPE_SINT32:
-    case PROTOBUF_C_TYPE_SFIXED32:
-        rc = read_signed(r, j, at, INT32_MIN, INT32_MAX, &i);
-        *(int32_t *)out = (int32_t)i;
-        return rc;
-    case PROTOBUF_C_TYPE_UINT32:
-    case PROTOBUF_C_TYPE_FIXED32:
-        rc = read_unsigned(r, j, at, UINT32_MAX, &u);
-        *(uint32_t *)out = (uint32_t)u;
-        return rc;
-    case PROTOBUF_C_TYPE_UINT64:
-    case PROTOBUF_C_TYPE_FIXED64:
-        rc = read_unsigned(r, j, at, UINT64_MAX, &u);
-        *(uint64_t *)out = u;
-        return rc;
-    default:
-        rc = read_signed(r, j, at, INT64_MIN, INT64_MAX, &i);
-        *(int64_t *)out = i;
-        return rc;
-    }
-}
-
 static int read_value(struct reader *r, const struct wf_field *f, const json_t *j,
-                      const struct step *at, void *out)
+                      const struct wf_field_path *at, void *out)
 {
     switch (f->c->type) {
     case PROTOBUF_C_TYPE_FLOAT:
@@ -306,7 +231,7 @@ static int read_value(struct reader *r, const struct wf_field *f, const json_t *
     case PROTOBUF_C_TYPE_BOOL:
         return read_bool(r, j, at, out);
     case PROTOBUF_C_TYPE_ENUM:
-        return read_enum(r, f->c->descriptor, j, at, out);
+        return read_enum(r, f->c, j, at, out);
     case PROTOBUF_C_TYPE_STRING:
         return read_string(r, j, at, out);
     case PROTOBUF_C_TYPE_BYTES:
@@ -314,7 +239,7 @@ static int read_value(struct reader *r, const struct wf_field *f, const json_t *
     case PROTOBUF_C_TYPE_MESSAGE:
         return read_message(r, f->type, j, at, out);
     default:
-        return read_number(r, f->c->type, j, at, out);
+        return read_number(r, f->c, j, at, out);
     }
 }
 
@@ -327,9 +252,9 @@ static void set_list(const struct wf_field *f, char *msg, void *items, size_t n)
 }
 
 static int read_list(struct reader *r, const struct wf_field *f, const json_t *j,
-                     const struct step *at, char *msg)
+                     const struct wf_field_path *at, char *msg)
 {
-    struct step here = *at;
+    struct wf_field_path here = *at;
     size_t n = json_array_size(j), size = wf_field_width(f->c);
     char *items = wf_arena_calloc(r->a, n, size);
 
@@ -340,7 +265,7 @@ static int read_list(struct reader *r, const struct wf_field *f, const json_t *j
     for (size_t i = 0; i < n; i++) {
         here.index = (long)i;
         if (json_is_null(json_array_get(j, i)))
-            return refuse(r, &here, WF_WHY_MALFORMED, "null cannot be in a list");
+            return wf_proto_refuse(r->err, &here, WF_WHY_MALFORMED, "null cannot be in a list");
         int rc = read_value(r, f, json_array_get(j, i), &here, items + i * size);
         if (rc != WF_OK)
             return rc;
@@ -351,7 +276,7 @@ static int read_list(struct reader *r, const struct wf_field *f, const json_t *j
 
 // Reads a map's key. JSON keys are always strings; this converts to the map's key type.
 static int read_key(struct reader *r, const struct wf_field *f, const char *key,
-                    const struct step *at, char *entry)
+                    const struct wf_field_path *at, char *entry)
 {
     void *out = entry + f->c->offset;
 
@@ -366,13 +291,13 @@ static int read_key(struct reader *r, const struct wf_field *f, const char *key,
         return *(char **)out != NULL ? WF_OK : no_memory(r);
     }
     json_t *j = json_string(key);
-    int rc = j ? read_number(r, f->c->type, j, at, out) : no_memory(r);
+    int rc = j ? read_number(r, f->c, j, at, out) : no_memory(r);
     json_decref(j);
     return rc;
 }
 
 static int read_map(struct reader *r, const struct wf_field *f, const json_t *j,
-                    const struct step *at, char *msg)
+                    const struct wf_field_path *at, char *msg)
 {
     size_t n = json_object_size(j), i = 0;
     char **entries = wf_arena_calloc(r->a, n, sizeof *entries);
@@ -386,13 +311,13 @@ static int read_map(struct reader *r, const struct wf_field *f, const json_t *j,
         return no_memory(r);
     json_object_foreach((json_t *)j, key, value)
     {
-        struct step here = {at, key, -1, at->depth + 1};
+        struct wf_field_path here = {at, key, -1, at->depth + 1, true};
         char *entry = wf_arena_alloc(r->a, t->c->sizeof_message);
         if (!entry)
             return no_memory(r);
         t->c->message_init((ProtobufCMessage *)entry);
         if (json_is_null(value))
-            return refuse(r, &here, WF_WHY_MALFORMED, "null cannot be in a map");
+            return wf_proto_refuse(r->err, &here, WF_WHY_MALFORMED, "null cannot be in a map");
         int rc = read_key(r, &t->fields[0], key, &here, entry);
         if (rc == WF_OK)
             rc = read_value(r, &t->fields[1], value, &here, entry + t->fields[1].c->offset);
@@ -408,17 +333,18 @@ static int read_map(struct reader *r, const struct wf_field *f, const json_t *j,
 
 // Marks a field as present, if the struct has a place for that. Refuses a field given under both of
 // its names, and two fields of one oneof.
-static int mark(struct reader *r, const struct wf_field *f, const struct step *at, char *msg,
-                uint64_t *seen)
+static int mark(struct reader *r, const struct wf_field *f, const struct wf_field_path *at,
+                char *msg, uint64_t *seen)
 {
     uint32_t *which = (uint32_t *)(msg + f->c->quantifier_offset);
 
     if ((*seen & 1) != 0)
-        return refuse(r, at, WF_WHY_MALFORMED, "given twice");
+        return wf_proto_refuse(r->err, at, WF_WHY_MALFORMED, "given twice");
     *seen |= 1;
     if ((f->c->flags & PROTOBUF_C_FIELD_FLAG_ONEOF) != 0) {
         if (*which != 0)
-            return refuse(r, at, WF_WHY_MALFORMED, "only one of its group may be given");
+            return wf_proto_refuse(r->err, at, WF_WHY_MALFORMED,
+                                   "only one of its group may be given");
         *which = f->c->id;
     } else if (f->c->label == PROTOBUF_C_LABEL_OPTIONAL && f->c->type != PROTOBUF_C_TYPE_MESSAGE &&
                f->c->type != PROTOBUF_C_TYPE_STRING) {
@@ -428,7 +354,7 @@ static int mark(struct reader *r, const struct wf_field *f, const struct step *a
 }
 
 static int read_field(struct reader *r, const struct wf_field *f, const json_t *j,
-                      const struct step *at, char *msg)
+                      const struct wf_field_path *at, char *msg)
 {
     if (f->c->label != PROTOBUF_C_LABEL_REPEATED)
         return read_value(r, f, j, at, msg + f->c->offset);
@@ -436,7 +362,7 @@ static int read_field(struct reader *r, const struct wf_field *f, const json_t *
 }
 
 static int read_time(struct reader *r, const struct wf_type *t, const json_t *j,
-                     const struct step *at, char *msg)
+                     const struct wf_field_path *at, char *msg)
 {
     const char *s = json_string_value(j);
     struct wf_json_time v;
@@ -453,7 +379,7 @@ static int read_time(struct reader *r, const struct wf_type *t, const json_t *j,
 
 // Reads a field mask such as "displayName,members" and converts the names to snake_case.
 static int read_mask(struct reader *r, const struct wf_type *t, const json_t *j,
-                     const struct step *at, char *msg)
+                     const struct wf_field_path *at, char *msg)
 {
     const char *s = json_string_value(j);
     size_t n = s && *s != '\0', room = 1;
@@ -480,7 +406,7 @@ static int read_mask(struct reader *r, const struct wf_type *t, const json_t *j,
 }
 
 static int read_object(struct reader *r, const struct wf_type *t, const json_t *j,
-                       const struct step *at, char *msg)
+                       const struct wf_field_path *at, char *msg)
 {
     uint64_t *seen = wf_arena_calloc(r->a, t->c->n_fields, sizeof *seen);
     const char *key;
@@ -491,9 +417,9 @@ static int read_object(struct reader *r, const struct wf_type *t, const json_t *
     json_object_foreach((json_t *)j, key, value)
     {
         const struct wf_field *f = wf_type_field(t, key);
-        struct step here = {at, f ? f->c->name : key, -1, at->depth + 1};
+        struct wf_field_path here = {at, f ? f->c->name : key, -1, at->depth + 1, true};
         if (!f)
-            return refuse(r, &here, WF_WHY_UNKNOWN_FIELD, "there is no such field");
+            return wf_proto_refuse(r->err, &here, WF_WHY_UNKNOWN_FIELD, "there is no such field");
         if (json_is_null(value))
             continue;
         int rc = mark(r, f, &here, msg, &seen[f - t->fields]);
@@ -506,10 +432,10 @@ static int read_object(struct reader *r, const struct wf_type *t, const json_t *
 }
 
 static int read_message(struct reader *r, const struct wf_type *t, const json_t *j,
-                        const struct step *at, ProtobufCMessage **out)
+                        const struct wf_field_path *at, ProtobufCMessage **out)
 {
     if (at->depth > WF_JSON_DEPTH_MAX)
-        return refuse(r, at, WF_WHY_MALFORMED, "nested too deep");
+        return wf_proto_refuse(r->err, at, WF_WHY_MALFORMED, "nested too deep");
     char *msg = wf_arena_alloc(r->a, t->c->sizeof_message);
     if (!msg)
         return no_memory(r);
@@ -540,7 +466,7 @@ int wf_json_read(const struct wf_schema *s, const ProtobufCMessageDescriptor *d,
                  size_t len, struct wf_arena *a, ProtobufCMessage **out, struct wf_err *err)
 {
     struct reader r = {a, err};
-    struct step root = {NULL, NULL, -1, 0};
+    struct wf_field_path root = {NULL, NULL, -1, 0, true};
     const struct wf_type *t = wf_schema_type(s, d);
     struct wf_arena tree;
     json_error_t e;

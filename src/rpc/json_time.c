@@ -7,6 +7,7 @@
 #include <time.h>
 
 #include "base/assert.h"
+#include "base/clock.h"
 #include "base/result.h"
 
 // 0001-01-01T00:00:00Z, 9999-12-31T23:59:59Z, and the limit in duration.proto.
@@ -30,18 +31,12 @@ static int put_fraction(char *out, size_t size, int32_t nanos)
 
 const char *wf_json_timestamp(struct wf_json_time t, char out[WF_JSON_TIME_SIZE])
 {
-    time_t seconds = (time_t)t.seconds;
-    struct tm tm;
-    char fraction[12];
+    char whole[WF_RFC3339_SIZE], fraction[12];
 
     if (t.seconds < FIRST || t.seconds > LAST || t.nanos < 0 || t.nanos >= SECOND)
         return NULL;
-    if (!gmtime_r(&seconds, &tm))
-        return NULL;
     put_fraction(fraction, sizeof fraction, t.nanos);
-    snprintf(out, WF_JSON_TIME_SIZE, "%04d-%02d-%02dT%02d:%02d:%02d%sZ",
-             (tm.tm_year + 1900) % 10000, tm.tm_mon + 1, tm.tm_mday, tm.tm_hour, tm.tm_min,
-             tm.tm_sec, fraction);
+    snprintf(out, WF_JSON_TIME_SIZE, "%.19s%sZ", wf_rfc3339(t.seconds * 1000, whole), fraction);
     return out;
 }
 
@@ -61,18 +56,6 @@ const char *wf_json_duration(struct wf_json_time t, char out[WF_JSON_TIME_SIZE])
 }
 
 // --- reading ------------------------------------------------------------------------------------
-
-// Reads exactly n digits.
-static bool digits(const char **s, int n, int *out)
-{
-    *out = 0;
-    for (int i = 0; i < n; i++, (*s)++) {
-        if (**s < '0' || **s > '9')
-            return false;
-        *out = *out * 10 + (**s - '0');
-    }
-    return true;
-}
 
 static bool literal(const char **s, char c)
 {
@@ -100,54 +83,17 @@ static bool fraction(const char **s, int32_t *nanos)
     return true;
 }
 
-// Reads 'Z' or an offset such as "+01:00".
-static bool offset(const char **s, int64_t *seconds)
-{
-    int hours, minutes;
-    int sign = **s == '-' ? -1 : 1;
-
-    *seconds = 0;
-    if (literal(s, 'Z'))
-        return true;
-    if (!literal(s, '+') && !literal(s, '-'))
-        return false;
-    if (!digits(s, 2, &hours) || !literal(s, ':') || !digits(s, 2, &minutes))
-        return false;
-    *seconds = sign * (hours * 3600LL + minutes * 60LL);
-    return hours < 24 && minutes < 60;
-}
-
-// True if the date exists. timegm() turns February 30th into a day of March.
-static bool exists(const struct tm *tm, int64_t seconds)
-{
-    time_t t = (time_t)seconds;
-    struct tm back;
-
-    return gmtime_r(&t, &back) && back.tm_mday == tm->tm_mday && back.tm_mon == tm->tm_mon &&
-           back.tm_hour == tm->tm_hour && back.tm_sec == tm->tm_sec;
-}
-
 int wf_json_timestamp_parse(const char *s, struct wf_json_time *out)
 {
-    struct tm tm = {0};
-    int64_t shift;
+    wf_unix_ms ms;
 
-    WF_ASSERT(s);
-    if (!digits(&s, 4, &tm.tm_year) || !literal(&s, '-') || !digits(&s, 2, &tm.tm_mon) ||
-        !literal(&s, '-') || !digits(&s, 2, &tm.tm_mday) || !literal(&s, 'T') ||
-        !digits(&s, 2, &tm.tm_hour) || !literal(&s, ':') || !digits(&s, 2, &tm.tm_min) ||
-        !literal(&s, ':') || !digits(&s, 2, &tm.tm_sec) || !fraction(&s, &out->nanos) ||
-        !offset(&s, &shift) || *s != '\0')
+    // Protobuf is stricter than RFC 3339: capital letters, no leap second, a colon in the offset.
+    if (wf_rfc3339_parse(s, &ms) != WF_OK || s[10] != 'T' || s[17] == '6')
         return WF_INVALID_ARGUMENT;
-    if (tm.tm_year < 1 || tm.tm_hour > 23 || tm.tm_min > 59 || tm.tm_sec > 59)
+    s += strlen("2012-06-30T03:18:00");
+    if (!fraction(&s, &out->nanos) || (*s != 'Z' && !strchr(s, ':')))
         return WF_INVALID_ARGUMENT;
-    tm.tm_year -= 1900;
-    tm.tm_mon -= 1;
-    struct tm asked = tm;
-    int64_t seconds = timegm(&tm);
-    if (!exists(&asked, seconds))
-        return WF_INVALID_ARGUMENT;
-    out->seconds = seconds - shift;
+    out->seconds = (ms - out->nanos / 1000000) / 1000;
     return out->seconds >= FIRST && out->seconds <= LAST ? WF_OK : WF_INVALID_ARGUMENT;
 }
 
