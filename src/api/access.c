@@ -93,10 +93,8 @@ void wf_create_token(struct wf_api *api, struct wf_call *call, const struct wf_p
     Wf__CreateTokenCommand c = WF__CREATE_TOKEN_COMMAND__INIT;
     uint8_t hash[WF_HASH_SIZE];
     char *secret = malloc(SECRET_TEXT + 1);
-    struct wf_err err;
     if (!secret || draw_secret(secret) != WF_OK) {
-        wf_fail(&err, WF_INTERNAL, "no secret could be drawn");
-        wf_api_fail(api, call, &err);
+        wf_call_refuse(call, WF_INTERNAL, WF_WHY_NONE, "no secret could be drawn");
         free(secret);
         return;
     }

@@ -55,14 +55,12 @@ void wf_api_fail(struct wf_api *api, struct wf_call *call, const struct wf_err *
 
 int wf_api_ask(struct wf_api *api, struct wf_call *call, struct wf_ask *ask)
 {
-    struct wf_err err;
     if (wf_port_ask(api->o.port, ask) == WF_OK)
         return WF_OK;
     wf_metric_add(api->m.queue_full, 1);
-    wf_fail_reason(&err, WF_RESOURCE_EXHAUSTED, WF_WHY_QUEUE_FULL,
+    wf_call_refuse(call, WF_RESOURCE_EXHAUSTED, WF_WHY_QUEUE_FULL,
                    "too many requests are under way on this node: nothing happened, try again "
                    "later");
-    wf_api_fail(api, call, &err);
     return WF_RESOURCE_EXHAUSTED;
 }
 

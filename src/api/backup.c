@@ -59,11 +59,6 @@ static void release(void *user)
     free(b);
 }
 
-static void fail(struct backup *b, const struct wf_err *err)
-{
-    wf_api_fail(b->api, b->call, err);
-}
-
 // --- streaming -----------------------------------------------------------------------------------
 
 static void read_chunk(struct backup *b);
@@ -112,10 +107,8 @@ static void on_chunk(uv_fs_t *req)
     uv_fs_req_cleanup(req);
     b->reading = false;
     if (n <= 0) {
-        struct wf_err err;
-        wf_fail(&err, WF_DATA_LOSS, "cannot read the backup back: %s",
-                n < 0 ? uv_strerror((int)n) : "the file is too short");
-        fail(b, &err);
+        wf_call_refuse(b->call, WF_DATA_LOSS, WF_WHY_NONE, "cannot read the backup back: %s",
+                       n < 0 ? uv_strerror((int)n) : "the file is too short");
     } else {
         b->chunk_len = (size_t)n;
         pump(b);
@@ -175,7 +168,7 @@ static void on_written(uv_work_t *work, int status)
     unpin(b);
     if (b->rc != WF_OK) {
         wf_wrap(&b->err, b->rc, "cannot write the backup on this node");
-        fail(b, &b->err);
+        wf_api_fail(b->api, b->call, &b->err);
     } else {
         wf_call_on_writable(b->call, on_writable);
         pump(b);
@@ -187,7 +180,7 @@ static void on_pinned(struct wf_ask *ask)
 {
     struct backup *b = ask->user;
     if (ask->err) {
-        fail(b, ask->err);
+        wf_api_fail(b->api, b->call, ask->err);
         wf_ask_free(ask);
         wf_call_unref(b->call);
         return;
@@ -208,7 +201,7 @@ static void pin(struct backup *b)
 {
     struct wf_err err;
     if (wf_api_fenced(b->api, &err))
-        fail(b, &err);
+        wf_api_fail(b->api, b->call, &err);
     else if (wf_api_ask(b->api, b->call, wf_node_ask_new(WF_ASK_PIN, NULL, on_pinned, b)) == WF_OK)
         return;
     wf_call_unref(b->call);
@@ -230,7 +223,6 @@ static void record(struct backup *b)
 {
     Wf__TakeBackupCommand c = WF__TAKE_BACKUP_COMMAND__INIT;
     struct backup **extra = malloc(sizeof(struct backup *));
-    struct wf_err err;
     c.node = b->api->o.node;
     if (extra) {
         *extra = b;
@@ -238,8 +230,7 @@ static void record(struct backup *b)
             b->api, b->call, wf_rule_find(wf_call_method(b->call)->path), &b->who,
             &(struct wf_write_extra){.body = &c.base, .finish = on_recorded, .extra = extra});
     } else {
-        wf_fail(&err, WF_RESOURCE_EXHAUSTED, "out of memory");
-        fail(b, &err);
+        wf_call_refuse(b->call, WF_RESOURCE_EXHAUSTED, WF_WHY_NONE, "out of memory");
     }
     wf_call_unref(b->call);
 }
@@ -257,7 +248,7 @@ static void on_looked(uv_work_t *work, int status)
     struct backup *b = work->data;
     (void)status; // the work is never cancelled
     if (b->rc != WF_OK)
-        fail(b, &b->err);
+        wf_api_fail(b->api, b->call, &b->err);
     if (b->rc != WF_OK || wf_call_over(b->call))
         wf_call_unref(b->call);
     else if (b->stale)
@@ -273,7 +264,7 @@ static void need_room(struct backup *b)
     struct wf_err err;
     if (wf_api_fenced(b->api, &err) ||
         wf_state_reader_size(b->api->reader, &b->size, &err) != WF_OK) {
-        fail(b, &err);
+        wf_api_fail(b->api, b->call, &err);
         wf_call_unref(b->call);
         return;
     }
@@ -288,7 +279,7 @@ static void on_fence(struct wf_ask *ask)
     struct backup *b = ask->user;
     struct wf_err err;
     if (ask->err || wf_read_check(b->api, wf_call_request(b->call), &err) != WF_OK) {
-        fail(b, ask->err ? ask->err : &err);
+        wf_api_fail(b->api, b->call, ask->err ? ask->err : &err);
         wf_call_unref(b->call);
     } else {
         need_room(b);
@@ -309,18 +300,15 @@ static void begin_stale(struct backup *b)
 
 void wf_backup(struct wf_api *api, struct wf_call *call, const struct wf_principal *who)
 {
-    struct wf_err err;
     if (api->backing_up) {
-        wf_fail_reason(&err, WF_RESOURCE_EXHAUSTED, WF_WHY_BACKUP_RUNNING,
+        wf_call_refuse(call, WF_RESOURCE_EXHAUSTED, WF_WHY_BACKUP_RUNNING,
                        "this node is making a backup already: try again when it is done, or ask "
                        "another node");
-        wf_api_fail(api, call, &err);
         return;
     }
     struct backup *b = calloc(1, sizeof *b);
     if (!b) {
-        wf_fail(&err, WF_RESOURCE_EXHAUSTED, "out of memory");
-        wf_api_fail(api, call, &err);
+        wf_call_refuse(call, WF_RESOURCE_EXHAUSTED, WF_WHY_NONE, "out of memory");
         return;
     }
     b->api = api;

@@ -558,11 +558,9 @@ static void on_transferred(struct wf_ask *ask)
 void wf_transfer(struct wf_api *api, struct wf_call *call, const struct wf_principal *who)
 {
     const Wf__TransferLeadershipRequest *r = (const void *)wf_call_request(call);
-    struct wf_err err;
     (void)who;
     if (*r->to && !wf_name_ok(r->to)) {
-        wf_fail_reason(&err, WF_INVALID_ARGUMENT, WF_WHY_BAD_NAME, "to: must have " WF_NAME_RULE);
-        wf_api_fail(api, call, &err);
+        wf_call_refuse(call, WF_INVALID_ARGUMENT, WF_WHY_BAD_NAME, "to: must have " WF_NAME_RULE);
         return;
     }
     struct wf_member to = {.role = WF_VOTER};

@@ -11,20 +11,16 @@
 void wf_get_overview(struct wf_api *api, struct wf_call *call, const struct wf_principal *who,
                      const Wf__ReadInfo *info)
 {
-    enum { CALLER = 4, ACTOR_MAX = 127 };
+    enum { CALLER = 4 };
     Wf__Actor actor = WF__ACTOR__INIT;
     Wf__ReadInfo now = *info;
-    uint8_t packed[ACTOR_MAX];
     struct wf_err err;
     actor.name = who->name;
     actor.kind = (Wf__ActorKind)who->kind;
     actor.role = (Wf__Role)who->role;
-    size_t n = wf__actor__get_packed_size(&actor);
-    WF_ASSERT(n <= sizeof packed); // a name has at most 63 bytes
-    wf__actor__pack(&actor, packed);
     int rc = wf_read_query(api, wf_call_request(call), &now, &err);
     if (rc == WF_OK) {
-        wf_wire_put_bytes(&api->scratch, CALLER, packed, n);
+        wf_wire_put_message(&api->scratch, CALLER, &actor.base);
         rc = wf_read_append_info(&api->scratch, &now, &err);
     }
     if (rc == WF_OK)

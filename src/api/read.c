@@ -13,7 +13,6 @@
 
 enum {
     READ_FIELD = 15,
-    READ_INFO_MAX = 256,
     ANSWERS = 64,           // cached answers for the newest index
     ANSWER_MAX = 32 * 1024, // longer answers are not cached
     QUESTION_MAX = 256,
@@ -109,11 +108,7 @@ void wf_read_info_age(struct wf_read_info *i, int64_t ms)
 
 int wf_read_append_info(struct wf_buf *b, const Wf__ReadInfo *info, struct wf_err *err)
 {
-    uint8_t packed[READ_INFO_MAX];
-    size_t n = wf__read_info__get_packed_size(info);
-    WF_ASSERT(n <= sizeof packed); // a node's name has at most 63 bytes
-    wf__read_info__pack(info, packed);
-    return wf_wire_put_bytes(b, READ_FIELD, packed, n) == WF_OK
+    return wf_wire_put_message(b, READ_FIELD, &info->base) == WF_OK
                ? WF_OK
                : wf_fail(err, WF_RESOURCE_EXHAUSTED, "the answer is too large: ask for fewer rows");
 }
@@ -149,18 +144,6 @@ static void remember(struct answered *a, const uint8_t *digest, const ProtobufCM
     memcpy(a->question, question, len);
 }
 
-static int pack_response(struct wf_api *api, const ProtobufCMessage *response)
-{
-    size_t n = protobuf_c_message_get_packed_size(response);
-    wf_buf_reset(&api->scratch);
-    uint8_t *room = wf_buf_reserve(&api->scratch, n + 1);
-    if (!room)
-        return WF_RESOURCE_EXHAUSTED;
-    protobuf_c_message_pack(response, room);
-    wf_buf_commit(&api->scratch, n);
-    return WF_OK;
-}
-
 // Queries the state. The packed answer, without ReadInfo, is in the scratch buffer.
 static int query(struct wf_api *api, const ProtobufCMessage *request, struct wf_err *err)
 {
@@ -168,7 +151,8 @@ static int query(struct wf_api *api, const ProtobufCMessage *request, struct wf_
     int rc = wf_state_query(api->reader, request, &response, err);
     if (rc != WF_OK)
         return rc;
-    rc = pack_response(api, response);
+    wf_buf_reset(&api->scratch);
+    rc = wf_wire_pack(&api->scratch, response);
     return rc == WF_OK ? WF_OK : wf_fail(err, rc, "the answer is too large: ask for fewer rows");
 }
 
@@ -361,14 +345,12 @@ static int join(struct wf_api *api, struct wf_call *call, const struct wf_rule *
 
 void wf_read(struct wf_api *api, struct wf_call *call, const struct wf_rule *rule)
 {
-    struct wf_err err;
     if (wf_read_at_once(api, wf_call_request(call))) {
         answer_stale(api, &(struct waiting){call, rule});
     } else if (join(api, call, rule) != WF_OK) {
         wf_metric_add(api->m.queue_full, 1);
-        wf_fail_reason(&err, WF_RESOURCE_EXHAUSTED, WF_WHY_QUEUE_FULL,
+        wf_call_refuse(call, WF_RESOURCE_EXHAUSTED, WF_WHY_QUEUE_FULL,
                        "too many reads are waiting on this node: try again later");
-        wf_api_fail(api, call, &err);
     }
 }
 

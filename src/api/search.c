@@ -202,17 +202,15 @@ void wf_search_log(struct wf_api *api, struct wf_call *call, const struct wf_pri
                    const Wf__ReadInfo *info)
 {
     struct wf_searches *s = api->searches;
-    struct wf_err err;
     size_t ahead;
     bool room = has_room(s, who->name, &ahead);
     struct search *q = room ? calloc(1, sizeof *q) : NULL;
     if (!q) {
         wf_metric_add(api->m.queue_full, 1);
-        wf_fail_reason(&err, WF_RESOURCE_EXHAUSTED, WF_WHY_QUEUE_FULL,
+        wf_call_refuse(call, WF_RESOURCE_EXHAUSTED, WF_WHY_QUEUE_FULL,
                        "%s has as many searches waiting at this node as are left for others: try "
                        "again when they are done",
                        who->name);
-        wf_api_fail(api, call, &err);
         return;
     }
     q->all = s;

@@ -328,10 +328,8 @@ static void subscribe(struct wf_api *api, struct wf_call *call, struct subscribe
 static void on_drain(struct wf_call *call, void *user)
 {
     struct subscriber *s = user;
-    struct wf_err err;
-    wf_fail_reason(&err, WF_UNAVAILABLE, WF_WHY_DRAINING,
+    wf_call_refuse(call, WF_UNAVAILABLE, WF_WHY_DRAINING,
                    "this connection ends: watch again after seq %llu", (unsigned long long)s->seen);
-    wf_api_fail(s->api, call, &err);
 }
 
 static size_t watches_of(const struct wf_watches *w, const char *who)
@@ -399,12 +397,10 @@ void wf_watch_events(struct wf_api *api, struct wf_call *call, const struct wf_p
 
 static void end_slow(struct subscriber *s)
 {
-    struct wf_err err;
     wf_metric_add(s->api->m.slow, 1);
-    wf_fail_reason(&err, WF_ABORTED, WF_WHY_SLOW_SUBSCRIBER,
+    wf_call_refuse(s->call, WF_ABORTED, WF_WHY_SLOW_SUBSCRIBER,
                    "nothing was read for 20 seconds while events waited: resume after seq %llu",
                    (unsigned long long)s->seen);
-    wf_api_fail(s->api, s->call, &err);
 }
 
 static void end_all(struct wf_api *api, const struct wf_err *err)

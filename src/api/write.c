@@ -40,14 +40,11 @@ const char *wf_assign_id(struct wf_api *api, char out[WF_ASSIGNED_ID_SIZE])
 static int fingerprint(struct wf_api *api, const char *path, const ProtobufCMessage *request,
                        uint8_t out[WF_HASH_SIZE])
 {
-    size_t n = protobuf_c_message_get_packed_size(request);
     wf_buf_reset(&api->scratch);
-    uint8_t *room = wf_buf_reserve(&api->scratch, n + 1);
-    if (!room)
-        return WF_RESOURCE_EXHAUSTED;
-    protobuf_c_message_pack(request, room);
-    wf_hash_pair(path, strlen(path), room, n, out);
-    return WF_OK;
+    int rc = wf_wire_pack(&api->scratch, request);
+    if (rc == WF_OK)
+        wf_hash_pair(path, strlen(path), api->scratch.data, api->scratch.len, out);
+    return rc;
 }
 
 // --- the answer ----------------------------------------------------------------------------------
@@ -131,10 +128,8 @@ static void answer(struct wf_api *api, const struct write *w, const struct wf_as
     result *r = (result *)protobuf_c_message_unpack(&wf__result__descriptor, NULL, ask->result.len,
                                                     ask->result.data);
     if (!r) {
-        struct wf_err err;
-        wf_fail_reason(&err, WF_INTERNAL, WF_WHY_UNKNOWN_OUTCOME,
+        wf_call_refuse(w->call, WF_INTERNAL, WF_WHY_UNKNOWN_OUTCOME,
                        "the answer of the state machine cannot be read");
-        wf_api_fail(api, w->call, &err);
         return;
     }
     if (r->code != WF_OK)
@@ -240,10 +235,8 @@ void wf_write_with(struct wf_api *api, struct wf_call *call, const struct wf_rul
     struct write *w = malloc(sizeof *w);
     struct wf_ask *ask = w ? build(api, call, rule, who, x, w) : NULL;
     if (ask && ask->command.len > WF_COMMAND_MAX) {
-        struct wf_err err;
-        wf_fail_reason(&err, WF_INVALID_ARGUMENT, WF_WHY_TOO_LONG,
+        wf_call_refuse(call, WF_INVALID_ARGUMENT, WF_WHY_TOO_LONG,
                        "the request is longer than a command may be: %d bytes", WF_COMMAND_MAX);
-        wf_api_fail(api, call, &err);
         wf_ask_free(ask);
         free(x->extra);
         free(w);

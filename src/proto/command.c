@@ -3,6 +3,7 @@
 
 #include "base/assert.h"
 #include "base/result.h"
+#include "proto/wire.h"
 
 void wf_command_init(struct wf_command *c, int request_case, const void *request)
 {
@@ -26,10 +27,5 @@ void wf_command_by_node(struct wf_command *c, const char *node, const char *id, 
 
 int wf_command_append(const struct wf_command *c, struct wf_buf *out)
 {
-    size_t n = wf__command__get_packed_size(&c->m);
-    uint8_t *room = wf_buf_reserve(out, n);
-    if (!room)
-        return WF_RESOURCE_EXHAUSTED;
-    wf_buf_commit(out, wf__command__pack(&c->m, room));
-    return WF_OK;
+    return wf_wire_pack(out, &c->m.base);
 }

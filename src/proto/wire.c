@@ -1,6 +1,8 @@
 // SPDX-License-Identifier: Apache-2.0
 #include "proto/wire.h"
 
+#include "base/result.h"
+
 bool wf_wire_varint(struct wf_wire *w, uint64_t *out)
 {
     uint64_t v = 0;
@@ -79,4 +81,21 @@ size_t wf_wire_varint_size(uint64_t v)
     for (; v >= 0x80; v >>= 7)
         n++;
     return n;
+}
+
+int wf_wire_pack(struct wf_buf *out, const ProtobufCMessage *m)
+{
+    size_t n = protobuf_c_message_get_packed_size(m);
+    uint8_t *room = wf_buf_reserve(out, n ? n : 1); // so out->data is never NULL
+    if (!room)
+        return WF_RESOURCE_EXHAUSTED;
+    wf_buf_commit(out, protobuf_c_message_pack(m, room));
+    return WF_OK;
+}
+
+int wf_wire_put_message(struct wf_buf *out, unsigned field, const ProtobufCMessage *m)
+{
+    wf_wire_put_varint(out, field << 3 | WF_WIRE_BYTES);
+    wf_wire_put_varint(out, protobuf_c_message_get_packed_size(m));
+    return wf_wire_pack(out, m);
 }

@@ -4,6 +4,7 @@
 #ifndef WF_PROTO_WIRE_H
 #define WF_PROTO_WIRE_H
 
+#include <protobuf-c/protobuf-c.h>
 #include <stdbool.h>
 #include <stddef.h>
 #include <stdint.h>
@@ -36,5 +37,10 @@ void wf_wire_put_varint(struct wf_buf *out, uint64_t v);
 // Appends a field. Returns what wf_buf_append() does.
 int wf_wire_put_bytes(struct wf_buf *out, unsigned field, const void *data, size_t len);
 size_t wf_wire_varint_size(uint64_t v);
+
+// Append a packed message: as it is, or as a field of another. Return WF_OK or
+// WF_RESOURCE_EXHAUSTED.
+int wf_wire_pack(struct wf_buf *out, const ProtobufCMessage *m);
+int wf_wire_put_message(struct wf_buf *out, unsigned field, const ProtobufCMessage *m);
 
 #endif

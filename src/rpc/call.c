@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 #include "rpc/call.h"
 
+#include <stdarg.h>
 #include <stdio.h>
 #include <stdlib.h>
 #include <string.h>
@@ -9,6 +10,7 @@
 #include "base/limits.h"
 #include "proto/arena.h"
 #include "proto/validate.h"
+#include "proto/wire.h"
 #include "rpc/call_internal.h"
 #include "rpc/json.h"
 #include "watchfire/v1/common.pb-c.h"
@@ -139,23 +141,10 @@ int wf_call_decode(struct wf_call *call, const uint8_t *data, size_t len, struct
     return WF_OK;
 }
 
-static int put_json(struct wf_call *call, const ProtobufCMessage *message, struct wf_buf *out)
-{
-    return wf_json_write(wf_rpc_server_schema(call->server), message, 0, out);
-}
-
 static int put_message(struct wf_call *call, const ProtobufCMessage *message, struct wf_buf *out)
 {
-    if (call->json)
-        return put_json(call, message, out);
-    size_t n = protobuf_c_message_get_packed_size(message);
-    if (n == 0) // an empty message needs no buffer
-        return WF_OK;
-    uint8_t *p = wf_buf_reserve(out, n);
-    if (!p)
-        return WF_RESOURCE_EXHAUSTED;
-    wf_buf_commit(out, protobuf_c_message_pack(message, p));
-    return WF_OK;
+    return call->json ? wf_json_write(wf_rpc_server_schema(call->server), message, 0, out)
+                      : wf_wire_pack(out, message);
 }
 
 static int put_packed(struct wf_call *call, const uint8_t *data, size_t len, struct wf_buf *out)
@@ -165,7 +154,7 @@ static int put_packed(struct wf_call *call, const uint8_t *data, size_t len, str
     struct wf_arena a;
     wf_arena_init(&a, WF_CALL_MEMORY_MAX);
     ProtobufCMessage *message = wf_arena_unpack(&a, call->method->response, len, data);
-    int rc = message ? put_json(call, message, out) : WF_RESOURCE_EXHAUSTED;
+    int rc = message ? put_message(call, message, out) : WF_RESOURCE_EXHAUSTED;
     wf_arena_reset(&a);
     return rc;
 }
@@ -189,18 +178,14 @@ static bool may_wait(const struct wf_call *call, size_t len)
 
 static int write_message(struct wf_call *call, struct wf_buf *out, int rc)
 {
-    struct wf_err err;
-
     if (rc != WF_OK || out->failed) {
-        wf_fail_reason(&err, WF_RESOURCE_EXHAUSTED, WF_WHY_TOO_LONG,
+        wf_call_refuse(call, WF_RESOURCE_EXHAUSTED, WF_WHY_TOO_LONG,
                        "the answer is larger than %d bytes: ask for less", WF_RESPONSE_MAX);
-        wf_call_fail(call, &err, NULL);
         return WF_RESOURCE_EXHAUSTED;
     }
     if (call->http.ex && !may_wait(call, out->len)) {
-        wf_fail_reason(&err, WF_RESOURCE_EXHAUSTED, WF_WHY_ANSWERS_UNREAD,
+        wf_call_refuse(call, WF_RESOURCE_EXHAUSTED, WF_WHY_ANSWERS_UNREAD,
                        "too many answers wait for you already: read them before you ask for more");
-        wf_call_fail(call, &err, NULL);
         return WF_RESOURCE_EXHAUSTED;
     }
     if (call->codec->framed)
@@ -292,6 +277,20 @@ void wf_call_fail(struct wf_call *call, const struct wf_err *err, const Protobuf
 }
 
 // --- streams ------------------------------------------------------------------------------------
+
+void wf_call_refuse(struct wf_call *call, enum wf_code code, enum wf_reason reason, const char *fmt,
+                    ...)
+{
+    struct wf_err err;
+    char text[sizeof err.msg];
+    va_list ap;
+
+    va_start(ap, fmt);
+    vsnprintf(text, sizeof text, fmt, ap);
+    va_end(ap);
+    wf_fail_reason(&err, code, reason, "%s", text);
+    wf_call_fail(call, &err, NULL);
+}
 
 static bool may_send(const struct wf_call *call)
 {

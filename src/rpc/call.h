@@ -60,6 +60,9 @@ void wf_call_reply_packed(struct wf_call *call, const uint8_t *data, size_t len)
 // watchfire.v1.ErrorDetail. If detail is NULL and err has a reason, a detail is made of the reason
 // and the field with which the message begins ("title: ..."), if any.
 void wf_call_fail(struct wf_call *call, const struct wf_err *err, const ProtobufCMessage *detail);
+// The same with an error that is made here. reason may be WF_WHY_NONE.
+void wf_call_refuse(struct wf_call *call, enum wf_code code, enum wf_reason reason, const char *fmt,
+                    ...) __attribute__((format(printf, 4, 5)));
 
 // Send a message on a server stream. False if nothing was sent, because the call has ended or the
 // client reads too slowly. on_writable is called when there is room again.

@@ -136,11 +136,8 @@ static void on_writable(struct wf_call *call, void *user)
 
 static void on_drain(struct wf_call *call, void *user)
 {
-    struct wf_err err;
-
     (void)user;
-    wf_fail(&err, WF_UNAVAILABLE, "this connection ends: watch again");
-    wf_call_fail(call, &err, NULL);
+    wf_call_refuse(call, WF_UNAVAILABLE, WF_WHY_NONE, "this connection ends: watch again");
 }
 
 static void on_over(struct wf_call *call, void *user)
@@ -157,13 +154,11 @@ static void watch(struct wf_health *h, struct wf_call *call, const char *service
     struct wf_holdings *holdings = wf_call_holdings(call);
     bool room = wf_budget_room(&h->watches, holdings->health_watches, 1);
     struct watcher *w = room ? calloc(1, sizeof *w) : NULL;
-    struct wf_err err;
 
     if (!w) {
-        wf_fail_reason(
-            &err, WF_RESOURCE_EXHAUSTED, WF_WHY_TOO_MANY_WATCHES,
+        wf_call_refuse(
+            call, WF_RESOURCE_EXHAUSTED, WF_WHY_TOO_MANY_WATCHES,
             "your address watches as much as is left for others: ask with Check instead");
-        wf_call_fail(call, &err, NULL);
         return;
     }
     w->health = h;
@@ -184,11 +179,9 @@ static void check(struct wf_health *h, struct wf_call *call, const char *service
 {
     Grpc__Health__V1__HealthCheckResponse r;
     int status = status_of(h, service);
-    struct wf_err err;
 
     if (status == UNKNOWN) {
-        wf_fail(&err, WF_NOT_FOUND, "no service \"%.100s\" here", service);
-        wf_call_fail(call, &err, NULL);
+        wf_call_refuse(call, WF_NOT_FOUND, WF_WHY_NONE, "no service \"%.100s\" here", service);
         return;
     }
     init_response(&r, status);

@@ -9,22 +9,13 @@
 #include "base/arena.h"
 #include "rpc/schema.h"
 
-enum { MEMORY_MAX = 4 * 1024 * 1024, NAME = 512 };
+enum { MEMORY_MAX = 4 * 1024 * 1024 };
 
 struct wf_method_table {
     struct wf_arena arena;
     struct wf_method *methods; // sorted by path
     size_t n;
 };
-
-static char *text(struct wf_method_table *t, const char *fmt, const char *a, const char *b)
-{
-    char full[NAME];
-    int n = snprintf(full, sizeof full, fmt, a, b);
-
-    WF_ASSERT(n > 0 && (size_t)n < sizeof full);
-    return wf_arena_copy(&t->arena, full, (size_t)n);
-}
 
 // Finds a type by its name in descriptors, such as ".watchfire.v1.AddNoteRequest".
 static const ProtobufCMessageDescriptor *type_of(const struct wf_schema *schema, const char *name)
@@ -39,7 +30,7 @@ static int add_method(struct wf_method_table *t, const struct wf_schema *schema,
     struct wf_method *m = &t->methods[t->n];
 
     *m = (struct wf_method){
-        .path = text(t, "/%s/%s", service, p->name),
+        .path = wf_arena_printf(&t->arena, "/%s/%s", service, p->name),
         .service = service,
         .name = p->name,
         .request = type_of(schema, p->input_type),
@@ -63,7 +54,8 @@ static int add_file(struct wf_method_table *t, const struct wf_schema *schema,
 
     for (size_t i = 0; i < f->n_service && rc == 0; i++) {
         const Google__Protobuf__ServiceDescriptorProto *v = f->service[i];
-        const char *service = f->package ? text(t, "%s.%s", f->package, v->name) : v->name;
+        const char *service =
+            f->package ? wf_arena_printf(&t->arena, "%s.%s", f->package, v->name) : v->name;
         rc = service ? 0 : -1;
         for (size_t j = 0; j < v->n_method && rc == 0; j++)
             rc = add_method(t, schema, service, v->method[j]);

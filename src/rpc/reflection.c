@@ -21,47 +21,35 @@ struct reflection_answer {
     const struct wf_reflection *r;
     const struct wf_schema *schema;
     struct wf_arena arena;
-    Response response;
+    Response response; // points to one of the following
+    Grpc__Reflection__V1__ErrorResponse error;
+    Grpc__Reflection__V1__FileDescriptorResponse files;
+    Grpc__Reflection__V1__ListServiceResponse services;
 };
 
 static void set_error(struct reflection_answer *a, int code, const char *message)
 {
-    Grpc__Reflection__V1__ErrorResponse *e = wf_arena_alloc(&a->arena, sizeof *e);
-
-    if (!e)
-        return;
-    grpc__reflection__v1__error_response__init(e);
-    e->error_code = code;
-    e->error_message = message;
-    a->response.error_response = e;
+    grpc__reflection__v1__error_response__init(&a->error);
+    a->error.error_code = code;
+    a->error.error_message = message;
+    a->response.error_response = &a->error;
     a->response.message_response_case =
         GRPC__REFLECTION__V1__SERVER_REFLECTION_RESPONSE__MESSAGE_RESPONSE_ERROR_RESPONSE;
 }
 
-// Marks file i and all files that it imports.
-static void mark(const struct wf_schema *schema, size_t i, bool *wanted)
+// Adds file i and all that it imports, each once.
+static void add_file(struct reflection_answer *a, size_t i, bool *added)
 {
-    const Google__Protobuf__FileDescriptorProto *f = wf_schema_file(schema, i);
+    const Google__Protobuf__FileDescriptorProto *f = wf_schema_file(a->schema, i);
+    ProtobufCBinaryData *to = &a->files.file_descriptor_proto[a->files.n_file_descriptor_proto++];
 
-    if (wanted[i])
-        return;
-    wanted[i] = true;
+    added[i] = true;
+    to->data = (uint8_t *)wf_schema_file_bytes(a->schema, i, &to->len);
     for (size_t d = 0; d < f->n_dependency; d++) {
-        long found = wf_schema_file_named(schema, f->dependency[d]);
-        if (found >= 0)
-            mark(schema, (size_t)found, wanted);
+        long found = wf_schema_file_named(a->schema, f->dependency[d]);
+        if (found >= 0 && !added[found])
+            add_file(a, (size_t)found, added);
     }
-}
-
-// Adds the bytes of file i to the response. The requested file comes first, then its imports.
-static void put_file(struct reflection_answer *a, Grpc__Reflection__V1__FileDescriptorResponse *r,
-                     size_t i)
-{
-    size_t len;
-    const uint8_t *bytes = wf_schema_file_bytes(a->schema, i, &len);
-
-    r->file_descriptor_proto[r->n_file_descriptor_proto++] =
-        (ProtobufCBinaryData){len, (uint8_t *)bytes};
 }
 
 static void set_files(struct reflection_answer *a, long file)
@@ -74,19 +62,13 @@ static void set_files(struct reflection_answer *a, long file)
     }
     while (wf_schema_file(a->schema, n))
         n++;
-    bool *wanted = wf_arena_calloc(&a->arena, n, sizeof *wanted);
-    Grpc__Reflection__V1__FileDescriptorResponse *r = wf_arena_alloc(&a->arena, sizeof *r);
-    ProtobufCBinaryData *files = wf_arena_calloc(&a->arena, n, sizeof *files);
-    if (!wanted || !r || !files)
+    bool *added = wf_arena_calloc(&a->arena, n, sizeof *added);
+    grpc__reflection__v1__file_descriptor_response__init(&a->files);
+    a->files.file_descriptor_proto = wf_arena_calloc(&a->arena, n, sizeof(ProtobufCBinaryData));
+    if (!added || !a->files.file_descriptor_proto)
         return;
-    grpc__reflection__v1__file_descriptor_response__init(r);
-    r->file_descriptor_proto = files;
-    mark(a->schema, (size_t)file, wanted);
-    put_file(a, r, (size_t)file);
-    for (size_t i = 0; i < n; i++)
-        if (wanted[i] && i != (size_t)file)
-            put_file(a, r, i);
-    a->response.file_descriptor_response = r;
+    add_file(a, (size_t)file, added);
+    a->response.file_descriptor_response = &a->files;
     a->response.message_response_case =
         GRPC__REFLECTION__V1__SERVER_REFLECTION_RESPONSE__MESSAGE_RESPONSE_FILE_DESCRIPTOR_RESPONSE;
 }
@@ -117,9 +99,7 @@ static void set_services(struct reflection_answer *a)
 
     for (size_t i = 0; (f = wf_schema_file(a->schema, i)); i++)
         n += f->n_service;
-    Grpc__Reflection__V1__ListServiceResponse *list = wf_arena_alloc(&a->arena, sizeof *list);
-    if (!list)
-        return;
+    Grpc__Reflection__V1__ListServiceResponse *list = &a->services;
     grpc__reflection__v1__list_service_response__init(list);
     list->service = wf_arena_calloc(&a->arena, n, sizeof(void *));
     if (!list->service)
@@ -155,19 +135,17 @@ static void fill(struct reflection_answer *a, Request *q)
 
 static void send_answer(struct wf_call *call, struct reflection_answer *a)
 {
-    struct wf_err err;
     size_t n = protobuf_c_message_get_packed_size(&a->response.base);
     uint8_t *packed = wf_arena_alloc(&a->arena, n + 1);
 
     if (a->response.message_response_case == 0 || !packed) {
-        wf_fail(&err, WF_RESOURCE_EXHAUSTED, "out of memory for descriptors");
-        wf_call_fail(call, &err, NULL);
+        wf_call_refuse(call, WF_RESOURCE_EXHAUSTED, WF_WHY_NONE, "out of memory for descriptors");
         return;
     }
     protobuf_c_message_pack(&a->response.base, packed);
     if (!wf_call_send_packed(call, packed, n)) {
-        wf_fail(&err, WF_RESOURCE_EXHAUSTED, "read the answers before asking more");
-        wf_call_fail(call, &err, NULL);
+        wf_call_refuse(call, WF_RESOURCE_EXHAUSTED, WF_WHY_NONE,
+                       "read the answers before asking more");
     }
 }
 

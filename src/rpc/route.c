@@ -58,8 +58,8 @@ static void refuse_grpc(struct wf_exchange *ex, const struct wf_err *err)
     wf_grpc_message_put(&text, err->msg);
     const char *msg = wf_buf_cstr(&text);
     h[2].value = msg;
-    code[0] = (char)(err->code < 10 ? '0' + (int)err->code : '1');
-    code[1] = (char)(err->code < 10 ? '\0' : '0' + (int)err->code - 10);
+    snprintf(code, sizeof code, "%d", (int)err->code);
+    wf_exchange_ignore(ex);
     wf_exchange_respond(ex, 200, h, msg ? 3 : 2, true);
     wf_buf_free(&text);
 }
@@ -78,33 +78,21 @@ static void refuse_http(struct wf_exchange *ex, int status, const struct wf_err 
     wf_buf_init(&body, 4096);
     wf_connect_error_put(&body, NULL, err, NULL, NULL);
     snprintf(length, sizeof length, "%zu", body.len);
+    wf_exchange_ignore(ex);
     if (wf_exchange_respond(ex, status, h, n, false) == WF_OK &&
         wf_exchange_write(ex, body.data, body.len) == WF_OK)
         wf_exchange_finish(ex, NULL, 0);
     wf_buf_free(&body);
 }
 
-void wf_route_refuse(struct wf_exchange *ex, const struct wf_err *err)
+void wf_route_refuse(struct wf_exchange *ex, int status, const struct wf_err *err)
 {
     bool json;
 
-    wf_exchange_ignore(ex);
     if (wf_content_of(wf_exchange_header(ex, "content-type"), &json) == WF_CONTENT_GRPC)
         refuse_grpc(ex, err);
     else
-        refuse_http(ex, wf_http_status((int)err->code), err, NULL);
-}
-
-static void not_found(struct wf_exchange *ex, enum wf_content content)
-{
-    struct wf_err err;
-
-    wf_fail(&err, WF_UNIMPLEMENTED, "there is no method %.300s", wf_exchange_path(ex));
-    wf_exchange_ignore(ex);
-    if (content == WF_CONTENT_GRPC)
-        refuse_grpc(ex, &err);
-    else
-        refuse_http(ex, 404, &err, NULL);
+        refuse_http(ex, status, err, NULL);
 }
 
 static void wrong_verb(struct wf_exchange *ex, const struct wf_method *m)
@@ -115,7 +103,6 @@ static void wrong_verb(struct wf_exchange *ex, const struct wf_method *m)
 
     wf_fail(&err, WF_UNIMPLEMENTED, "%s is called with %s, not %.20s", m->path, allow.value,
             wf_exchange_method(ex));
-    wf_exchange_ignore(ex);
     refuse_http(ex, 405, &err, &allow);
 }
 
@@ -130,17 +117,7 @@ static void wrong_type(struct wf_exchange *ex, const struct wf_method *m)
                                 "application/grpc+json, application/grpc+proto"};
 
     wf_fail(&err, WF_INVALID_ARGUMENT, "%s takes a content-type of: %s", m->path, accept.value);
-    wf_exchange_ignore(ex);
     refuse_http(ex, 415, &err, &accept);
-}
-
-static void wrong_version(struct wf_exchange *ex, const struct wf_method *m)
-{
-    struct wf_err err;
-
-    wf_fail(&err, WF_UNIMPLEMENTED, "%s needs HTTP/2 in this protocol", m->path);
-    wf_exchange_ignore(ex);
-    refuse_http(ex, 505, &err, NULL);
 }
 
 // --- the choice ---------------------------------------------------------------------------------
@@ -175,9 +152,11 @@ const struct wf_codec *wf_route_codec(struct wf_exchange *ex, const struct wf_me
 {
     enum wf_content content = wf_content_of(wf_exchange_header(ex, "content-type"), json);
     const char *verb = wf_exchange_method(ex);
+    struct wf_err err;
 
     if (!m) {
-        not_found(ex, content);
+        wf_fail(&err, WF_UNIMPLEMENTED, "there is no method %.300s", wf_exchange_path(ex));
+        wf_route_refuse(ex, 404, &err);
         return NULL;
     }
     if (strcmp(verb, "GET") == 0 && content != WF_CONTENT_GRPC && m->no_side_effects &&
@@ -193,7 +172,8 @@ const struct wf_codec *wf_route_codec(struct wf_exchange *ex, const struct wf_me
         return NULL;
     }
     if (wf_exchange_version(ex) < 20 && (content == WF_CONTENT_GRPC || m->client_streaming)) {
-        wrong_version(ex, m);
+        wf_fail(&err, WF_UNIMPLEMENTED, "%s needs HTTP/2 in this protocol", m->path);
+        refuse_http(ex, 505, &err, NULL);
         return NULL;
     }
     return codec;

@@ -22,7 +22,7 @@ enum wf_content wf_content_of(const char *content_type, bool *json);
 const struct wf_codec *wf_route_codec(struct wf_exchange *ex, const struct wf_method *m,
                                       bool *json);
 
-// Answers with an error at once and ignores the rest of the request.
-void wf_route_refuse(struct wf_exchange *ex, const struct wf_err *err);
+// Answers with an error at once and ignores the rest of the request. gRPC does not use status.
+void wf_route_refuse(struct wf_exchange *ex, int status, const struct wf_err *err);
 
 #endif

@@ -319,7 +319,7 @@ bool wf_rpc_server_begin(struct wf_rpc_server *s, struct wf_exchange *ex)
         wf_request_new(s->requests, ex, codec->framed ? &framed : &bare, sizeof *call);
     if (!call) {
         wf_fail(&err, WF_RESOURCE_EXHAUSTED, "the node is out of memory");
-        wf_route_refuse(ex, &err);
+        wf_route_refuse(ex, wf_http_status(err.code), &err);
         return true;
     }
     call->server = s;
