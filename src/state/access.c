@@ -303,9 +303,8 @@ void wf_role_grant(struct wf_op *op, const Wf__GrantRoleRequest *r)
     wf_user_put(op, granted(op, r, old));
     wf_roles_access_changed(op);
     Wf__GrantRoleResponse *answer =
-        WF_NEW(op->arena, Wf__GrantRoleResponse, wf__grant_role_response__init);
+        WF_ANSWER(op, Wf__GrantRoleResponse, wf__grant_role_response__init);
     answer->user = wf_user_read(db, op->arena, r->name);
-    op->response = &answer->base;
 }
 
 void wf_role_revoke(struct wf_op *op, const Wf__RevokeRoleRequest *r)
@@ -332,9 +331,7 @@ void wf_role_revoke(struct wf_op *op, const Wf__RevokeRoleRequest *r)
                         r->name, naming[0] != '\0' ? "; still named by " : "", naming,
                         wf_shifts_without(op, r->name)));
     wf_roles_access_changed(op);
-    Wf__RevokeRoleResponse *answer =
-        WF_NEW(op->arena, Wf__RevokeRoleResponse, wf__revoke_role_response__init);
-    op->response = &answer->base;
+    (void)WF_ANSWER(op, Wf__RevokeRoleResponse, wf__revoke_role_response__init);
 }
 
 Wf__Role wf_command_role(struct wf_db *db)
@@ -354,8 +351,5 @@ void wf_command_role_set(struct wf_op *op, const Wf__SetCommandRoleRequest *r)
                     wf_arena_printf(op->arena, "%s let %s and above command incidents", op->display,
                                     wf_enum_name(&wf__role__descriptor, (int)r->role)));
     wf_roles_access_changed(op);
-    Wf__SetCommandRoleResponse *answer =
-        WF_NEW(op->arena, Wf__SetCommandRoleResponse, wf__set_command_role_response__init);
-    answer->role = r->role;
-    op->response = &answer->base;
+    WF_ANSWER(op, Wf__SetCommandRoleResponse, wf__set_command_role_response__init)->role = r->role;
 }

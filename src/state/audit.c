@@ -16,19 +16,17 @@ static const wf_unix_ms hour = 3600 * 1000;
 static bool counted(struct wf_op *op, const char *actor, const Wf__AuditEntry *e)
 {
     struct wf_db *db = &op->s->db;
-    int64_t id = 0;
-    wf_unix_ms at = 0;
     sqlite3_stmt *q = wf_db_query(db,
                                   "SELECT id, at FROM audit WHERE actor = ? AND code <> 0"
                                   " ORDER BY id DESC LIMIT 1 OFFSET ?",
                                   "si", actor, (int64_t)WF_AUDIT_REFUSALS_HOURLY - 1);
 
-    if (wf_db_next(db, q)) {
-        id = sqlite3_column_int64(q, 0);
-        at = sqlite3_column_int64(q, 1);
-        wf_db_done(q);
-    }
-    if (id == 0 || at <= wf_timestamp_ms(e->at) - hour)
+    if (!wf_db_next(db, q))
+        return false;
+    int64_t id = sqlite3_column_int64(q, 0);
+    wf_unix_ms at = sqlite3_column_int64(q, 1);
+    wf_db_done(q);
+    if (at <= wf_timestamp_ms(e->at) - hour)
         return false;
     wf_db_run(db,
               "UPDATE audit SET count = count + ? WHERE id = (SELECT max(id) FROM audit"

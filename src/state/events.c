@@ -68,34 +68,24 @@ uint64_t wf_event_append(struct wf_op *op, uint64_t incident, Wf__Event *e)
     return e->seq;
 }
 
-static Wf__Event *unpack(struct wf_arena *a, const void *canonical, int len, const void *hash,
-                         int hash_len)
-{
-    Wf__Event *e = wf_arena_unpack(a, &wf__event__descriptor, (size_t)len, canonical);
-
-    if (e) {
-        e->hash.data = wf_arena_copy(a, hash, (size_t)hash_len);
-        e->hash.len = (size_t)hash_len;
-    }
-    return e;
-}
-
 Wf__Event *wf_event_read(struct wf_db *db, struct wf_arena *a, uint64_t seq)
 {
-    Wf__Event *e = NULL;
     sqlite3_stmt *q =
         wf_db_query(db,
                     "SELECT canonical, hash, corrected_by FROM events LEFT JOIN corrections"
                     " USING(seq) WHERE seq = ?",
                     "i", (int64_t)seq);
 
-    if (wf_db_next(db, q)) {
-        e = unpack(a, sqlite3_column_blob(q, 0), sqlite3_column_bytes(q, 0),
-                   sqlite3_column_blob(q, 1), sqlite3_column_bytes(q, 1));
-        if (e)
-            e->corrected_by = (uint64_t)sqlite3_column_int64(q, 2);
-        wf_db_done(q);
+    if (!wf_db_next(db, q))
+        return NULL;
+    Wf__Event *e = wf_arena_unpack(a, &wf__event__descriptor, (size_t)sqlite3_column_bytes(q, 0),
+                                   sqlite3_column_blob(q, 0));
+    if (e) {
+        e->hash.len = (size_t)sqlite3_column_bytes(q, 1);
+        e->hash.data = wf_arena_copy(a, sqlite3_column_blob(q, 1), e->hash.len);
+        e->corrected_by = (uint64_t)sqlite3_column_int64(q, 2);
     }
+    wf_db_done(q);
     return e;
 }
 

@@ -66,13 +66,6 @@ static bool refuse_open_offer(struct wf_op *op, const char *label, const Wf__Rol
                      label, wf_display_name(op, offer->to), when(op, offer->expires_at));
 }
 
-#define ANSWER_ROLE(op_, role_, type_, init_)                                                      \
-    do {                                                                                           \
-        type_ *answer_ = WF_NEW((op_)->arena, type_, init_);                                       \
-        answer_->role = role_;                                                                     \
-        (op_)->response = &answer_->base;                                                          \
-    } while (0)
-
 // --- offer --------------------------------------------------------------------------------------
 
 static bool may_offer(struct wf_op *op, const Wf__Incident *inc, const Wf__RoleAssignment *role,
@@ -178,7 +171,7 @@ void wf_role_offer(struct wf_op *op, const Wf__OfferRoleRequest *r)
     role->offer = offer;
     wf_role_event(op, inc, role, WF__ROLE_ACTION__OFFERED, role->holder, r->to, "");
     wf_incident_store(op, inc);
-    ANSWER_ROLE(op, role, Wf__OfferRoleResponse, wf__offer_role_response__init);
+    WF_ANSWER(op, Wf__OfferRoleResponse, wf__offer_role_response__init)->role = role;
 }
 
 // --- answers to an offer ------------------------------------------------------------------------
@@ -259,7 +252,7 @@ void wf_role_accept(struct wf_op *op, const Wf__AcceptRoleRequest *r)
     wf_role_give(op, inc, role, op->actor->name);
     wf_role_event(op, inc, role, WF__ROLE_ACTION__ACCEPTED, from, op->actor->name, "");
     wf_incident_store(op, inc);
-    ANSWER_ROLE(op, role, Wf__AcceptRoleResponse, wf__accept_role_response__init);
+    WF_ANSWER(op, Wf__AcceptRoleResponse, wf__accept_role_response__init)->role = role;
 }
 
 void wf_role_decline(struct wf_op *op, const Wf__DeclineRoleRequest *r)
@@ -275,7 +268,7 @@ void wf_role_decline(struct wf_op *op, const Wf__DeclineRoleRequest *r)
     wf_role_event(op, inc, role, WF__ROLE_ACTION__DECLINED, "", op->actor->name, r->reason);
     wf_role_tidy(inc);
     wf_incident_store(op, inc);
-    ANSWER_ROLE(op, role, Wf__DeclineRoleResponse, wf__decline_role_response__init);
+    WF_ANSWER(op, Wf__DeclineRoleResponse, wf__decline_role_response__init)->role = role;
 }
 
 void wf_role_withdraw(struct wf_op *op, const Wf__WithdrawOfferRequest *r)
@@ -305,7 +298,7 @@ void wf_role_withdraw(struct wf_op *op, const Wf__WithdrawOfferRequest *r)
     wf_role_event(op, inc, role, WF__ROLE_ACTION__WITHDRAWN, "", offer->to, "");
     wf_role_tidy(inc);
     wf_incident_store(op, inc);
-    ANSWER_ROLE(op, role, Wf__WithdrawOfferResponse, wf__withdraw_offer_response__init);
+    WF_ANSWER(op, Wf__WithdrawOfferResponse, wf__withdraw_offer_response__init)->role = role;
 }
 
 // --- claims -------------------------------------------------------------------------------------
@@ -378,7 +371,7 @@ void wf_role_claim(struct wf_op *op, const Wf__ClaimRoleRequest *r)
         wait_for(op, inc, role, r, wait);
     }
     wf_incident_store(op, inc);
-    ANSWER_ROLE(op, role, Wf__ClaimRoleResponse, wf__claim_role_response__init);
+    WF_ANSWER(op, Wf__ClaimRoleResponse, wf__claim_role_response__init)->role = role;
 }
 
 void wf_role_refuse(struct wf_op *op, const Wf__RefuseClaimRequest *r)
@@ -405,7 +398,7 @@ void wf_role_refuse(struct wf_op *op, const Wf__RefuseClaimRequest *r)
     role->claim = NULL;
     wf_role_event(op, inc, role, WF__ROLE_ACTION__REFUSED, role->holder, claim->by, "");
     wf_incident_store(op, inc);
-    ANSWER_ROLE(op, role, Wf__RefuseClaimResponse, wf__refuse_claim_response__init);
+    WF_ANSWER(op, Wf__RefuseClaimResponse, wf__refuse_claim_response__init)->role = role;
 }
 
 // --- release ------------------------------------------------------------------------------------
@@ -450,5 +443,5 @@ void wf_role_release(struct wf_op *op, const Wf__ReleaseRoleRequest *r)
         wf_role_event(op, inc, role, WF__ROLE_ACTION__TAKEN, "", claim->by, claim->reason);
     }
     wf_incident_store(op, inc);
-    ANSWER_ROLE(op, role, Wf__ReleaseRoleResponse, wf__release_role_response__init);
+    WF_ANSWER(op, Wf__ReleaseRoleResponse, wf__release_role_response__init)->role = role;
 }

@@ -138,9 +138,7 @@ void wf_member_move(struct wf_op *op, const Wf__MoveMemberRequest *r)
     wf_db_run(db, "UPDATE members SET address = ? WHERE name = ?", "ss", r->address, r->name);
     op->s->moves++;
     move_event(op, r->name, r->address);
-    Wf__MoveMemberResponse *answer =
-        WF_NEW(op->arena, Wf__MoveMemberResponse, wf__move_member_response__init);
-    op->response = &answer->base;
+    (void)WF_ANSWER(op, Wf__MoveMemberResponse, wf__move_member_response__init);
 }
 
 int wf_state_each_member(struct wf_state *s, void (*each)(void *ctx, const Wf__Member *m),

@@ -28,11 +28,9 @@ void wf_note_add(struct wf_op *op, const Wf__AddNoteRequest *r)
 
     if (incident == 0 || !wf_need_text(op, "text", r->text, 1, WF_BODY_MAX))
         return;
-    Wf__AddNoteResponse *answer =
-        WF_NEW(op->arena, Wf__AddNoteResponse, wf__add_note_response__init);
+    Wf__AddNoteResponse *answer = WF_ANSWER(op, Wf__AddNoteResponse, wf__add_note_response__init);
     answer->seq = wf_note_append(op, incident, r->text);
     answer->recorded_at = wf_arena_time(op->arena, op->time);
-    op->response = &answer->base;
 }
 
 static bool link_has_room(struct wf_op *op, uint64_t incident, const char *url)
@@ -64,8 +62,7 @@ void wf_link_add(struct wf_op *op, const Wf__AddLinkRequest *r)
     Wf__Event *e =
         wf_event_new(op, WF__EVENT__WHAT_LINK, "%s added a link: %s", op->display,
                      r->title[0] != '\0' ? r->title : wf_arena_cut(op->arena, r->url, 300));
-    Wf__AddLinkResponse *answer =
-        WF_NEW(op->arena, Wf__AddLinkResponse, wf__add_link_response__init);
+    Wf__AddLinkResponse *answer = WF_ANSWER(op, Wf__AddLinkResponse, wf__add_link_response__init);
     link->url = r->url;
     link->title = r->title;
     link->added_by = op->actor->name;
@@ -73,7 +70,6 @@ void wf_link_add(struct wf_op *op, const Wf__AddLinkRequest *r)
     answer->seq = wf_event_append(op, incident, e);
     wf_db_run(&op->s->db, "INSERT OR REPLACE INTO links VALUES(?, ?, ?, ?, ?)", "isssi",
               (int64_t)incident, r->url, r->title, op->actor->name, (int64_t)answer->seq);
-    op->response = &answer->base;
 }
 
 // --- vendors' tickets ---------------------------------------------------------------------------
@@ -160,7 +156,7 @@ void wf_ticket_add(struct wf_op *op, const Wf__AddVendorTicketRequest *r)
         return;
     Wf__VendorTicket *t = WF_NEW(op->arena, Wf__VendorTicket, wf__vendor_ticket__init);
     Wf__AddVendorTicketResponse *answer =
-        WF_NEW(op->arena, Wf__AddVendorTicketResponse, wf__add_vendor_ticket_response__init);
+        WF_ANSWER(op, Wf__AddVendorTicketResponse, wf__add_vendor_ticket_response__init);
     t->vendor = r->ticket->vendor;
     t->ticket = r->ticket->ticket;
     t->state = r->ticket->state;
@@ -168,7 +164,6 @@ void wf_ticket_add(struct wf_op *op, const Wf__AddVendorTicketRequest *r)
     t->opened_by = op->actor->name;
     put_ticket(op, incident, t);
     answer->ticket = t;
-    op->response = &answer->base;
 }
 
 void wf_ticket_update(struct wf_op *op, const Wf__UpdateVendorTicketRequest *r)
@@ -192,10 +187,9 @@ void wf_ticket_update(struct wf_op *op, const Wf__UpdateVendorTicketRequest *r)
     if (!wf_fits(op) || !wf_need_change(op, changed != 0, t->ticket))
         return;
     Wf__UpdateVendorTicketResponse *answer =
-        WF_NEW(op->arena, Wf__UpdateVendorTicketResponse, wf__update_vendor_ticket_response__init);
+        WF_ANSWER(op, Wf__UpdateVendorTicketResponse, wf__update_vendor_ticket_response__init);
     put_ticket(op, incident, t);
     answer->ticket = t;
-    op->response = &answer->base;
 }
 
 // --- impact, corrections ------------------------------------------------------------------------
@@ -240,12 +234,11 @@ void wf_event_correct(struct wf_op *op, const Wf__CorrectEventRequest *r)
         wf_event_new(op, WF__EVENT__WHAT_CORRECTION, "%s corrected event %" PRIu64 ": %s",
                      op->display, r->seq, wf_arena_cut(op->arena, r->text, 300));
     Wf__CorrectEventResponse *answer =
-        WF_NEW(op->arena, Wf__CorrectEventResponse, wf__correct_event_response__init);
+        WF_ANSWER(op, Wf__CorrectEventResponse, wf__correct_event_response__init);
     c->seq = r->seq;
     c->text = r->text;
     e->correction = c;
     answer->seq = wf_event_append(op, incident, e);
     wf_db_run(&op->s->db, "INSERT OR REPLACE INTO corrections VALUES(?, ?)", "ii", (int64_t)r->seq,
               (int64_t)answer->seq);
-    op->response = &answer->base;
 }

@@ -77,12 +77,11 @@ static int query_incidents(struct wf_state_reader *r, const Wf__ListIncidentsReq
     while (wf_db_next(r->db, q)) {
         int64_t id = sqlite3_column_int64(q, 0);
         Wf__Incident *inc = wf_incident_read(r->db, &r->arena, (uint64_t)id, true);
-        if (!inc || !wf_page_take(&page, &inc->base, id)) {
-            wf_db_done(q);
+        if (!inc || !wf_page_take(&page, &inc->base, id))
             break;
-        }
         answer->incidents[answer->n_incidents++] = inc;
     }
+    wf_db_done(q);
     answer->next_page_token = wf_page_next(&page, &r->arena);
     *out = &answer->base;
     return WF_OK;
@@ -270,12 +269,11 @@ static int query_tokens(struct wf_state_reader *r, const Wf__ListTokensRequest *
                           "ii", page.below, (int64_t)page.size + 1);
     while (wf_db_next(r->db, q)) {
         Wf__Token *t = wf_token_row(&r->arena, q);
-        if (!wf_page_take(&page, &t->base, sqlite3_column_int64(q, 0))) {
-            wf_db_done(q);
+        if (!wf_page_take(&page, &t->base, sqlite3_column_int64(q, 0)))
             break;
-        }
         answer->tokens[answer->n_tokens++] = t;
     }
+    wf_db_done(q);
     answer->next_page_token = wf_page_next(&page, &r->arena);
     *out = &answer->base;
     return WF_OK;
@@ -348,12 +346,11 @@ static int query_audit(struct wf_state_reader *r, const Wf__ListAuditEntriesRequ
     sqlite3_stmt *q = wf_audit_select(r->db, req, page.below, (int64_t)page.size + 1);
     while (wf_db_next(r->db, q)) {
         Wf__AuditEntry *e = wf_audit_row(&r->arena, q);
-        if (!wf_page_take(&page, &e->base, sqlite3_column_int64(q, 0))) {
-            wf_db_done(q);
+        if (!wf_page_take(&page, &e->base, sqlite3_column_int64(q, 0)))
             break;
-        }
         answer->entries[answer->n_entries++] = e;
     }
+    wf_db_done(q);
     answer->next_page_token = wf_page_next(&page, &r->arena);
     *out = &answer->base;
     return WF_OK;
@@ -374,12 +371,11 @@ static int query_revoked(struct wf_state_reader *r, const Wf__ListRevokedCertifi
                     "ii", page.below, (int64_t)page.size + 1);
     while (wf_db_next(r->db, q)) {
         Wf__RevokedCertificate *c = wf_revoked_row(&r->arena, q);
-        if (!wf_page_take(&page, &c->base, sqlite3_column_int64(q, 0))) {
-            wf_db_done(q);
+        if (!wf_page_take(&page, &c->base, sqlite3_column_int64(q, 0)))
             break;
-        }
         answer->certificates[answer->n_certificates++] = c;
     }
+    wf_db_done(q);
     answer->next_page_token = wf_page_next(&page, &r->arena);
     *out = &answer->base;
     return WF_OK;

@@ -84,10 +84,7 @@ void wf_sitrep_post(struct wf_op *op, const Wf__PostSitrepRequest *r)
     inc->next_sitrep_due_at = s->next_due_at;
     put(op, inc, s);
     wf_incident_store(op, inc);
-    Wf__PostSitrepResponse *answer =
-        WF_NEW(op->arena, Wf__PostSitrepResponse, wf__post_sitrep_response__init);
-    answer->sitrep = s;
-    op->response = &answer->base;
+    WF_ANSWER(op, Wf__PostSitrepResponse, wf__post_sitrep_response__init)->sitrep = s;
 }
 
 static Wf__Sitrep *load(struct wf_op *op, const Wf__Incident *inc, uint32_t number)
@@ -120,8 +117,5 @@ void wf_sitrep_amend(struct wf_op *op, const Wf__AmendSitrepRequest *r)
         return;
     s->version++;
     put(op, inc, s);
-    Wf__AmendSitrepResponse *answer =
-        WF_NEW(op->arena, Wf__AmendSitrepResponse, wf__amend_sitrep_response__init);
-    answer->sitrep = s;
-    op->response = &answer->base;
+    WF_ANSWER(op, Wf__AmendSitrepResponse, wf__amend_sitrep_response__init)->sitrep = s;
 }

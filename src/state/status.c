@@ -117,8 +117,5 @@ void wf_status_post(struct wf_op *op, const Wf__PostStatusCommand *c)
     e->status = post;
     wf_db_run(&op->s->db, "INSERT INTO status_posts VALUES(?, ?, ?)", "iii", (int64_t)incident,
               (int64_t)post->number, (int64_t)wf_event_append(op, incident, e));
-    Wf__PostStatusResponse *answer =
-        WF_NEW(op->arena, Wf__PostStatusResponse, wf__post_status_response__init);
-    answer->post = post;
-    op->response = &answer->base;
+    WF_ANSWER(op, Wf__PostStatusResponse, wf__post_status_response__init)->post = post;
 }

@@ -45,8 +45,7 @@ void wf_task_add(struct wf_op *op, const Wf__AddTaskRequest *r)
     int64_t n = wf_db_int(&op->s->db, 0, "SELECT max(number) FROM tasks WHERE incident = ?", "i",
                           (int64_t)incident);
     Wf__Task *t = WF_NEW(op->arena, Wf__Task, wf__task__init);
-    Wf__AddTaskResponse *answer =
-        WF_NEW(op->arena, Wf__AddTaskResponse, wf__add_task_response__init);
+    Wf__AddTaskResponse *answer = WF_ANSWER(op, Wf__AddTaskResponse, wf__add_task_response__init);
     t->number = (uint32_t)n + 1;
     t->title = r->title;
     t->owner = r->owner;
@@ -57,7 +56,6 @@ void wf_task_add(struct wf_op *op, const Wf__AddTaskRequest *r)
     wf_db_run(&op->s->db, "INSERT INTO tasks VALUES(?, ?, ?, ?, 0, ?, ?)", "iissis",
               (int64_t)incident, (int64_t)t->number, t->title, t->owner, op->time, op->actor->name);
     answer->task = t;
-    op->response = &answer->base;
 }
 
 static Wf__Task *load(struct wf_op *op, uint64_t incident, uint32_t number)
@@ -122,12 +120,11 @@ void wf_task_update(struct wf_op *op, const Wf__UpdateTaskRequest *r)
                         wf_arena_printf(op->arena, "task %u of %s", t->number, r->incident_id)))
         return;
     Wf__UpdateTaskResponse *answer =
-        WF_NEW(op->arena, Wf__UpdateTaskResponse, wf__update_task_response__init);
+        WF_ANSWER(op, Wf__UpdateTaskResponse, wf__update_task_response__init);
     tell(op, incident, t, change_event(op, t));
     wf_db_run(&op->s->db,
               "UPDATE tasks SET owner = ?, closed = ?, at = ? WHERE incident = ? AND number = ?",
               "siiii", t->owner, (int64_t)t->closed, op->time, (int64_t)incident,
               (int64_t)t->number);
     answer->task = t;
-    op->response = &answer->base;
 }

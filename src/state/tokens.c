@@ -231,10 +231,9 @@ static void answer_created(struct wf_op *op)
 {
     const char *made_with = op->who->token_id;
     Wf__CreateTokenResponse *answer =
-        WF_NEW(op->arena, Wf__CreateTokenResponse, wf__create_token_response__init);
+        WF_ANSWER(op, Wf__CreateTokenResponse, wf__create_token_response__init);
     const Wf__Token *t = answer->token = token_read(op, op->s->meta.tokens);
 
-    op->response = &answer->base;
     wf_access_event(op, WF__ACCESS_OBJECT__TOKEN, t->id, WF__ACCESS_ACTION__CREATED, (int)t->role,
                     wf_arena_printf(op->arena, "%s made token %s (%s) for %s%s%s", op->display,
                                     t->id, t->name, t->owner, made_with[0] != '\0' ? " with " : "",
@@ -333,10 +332,7 @@ void wf_token_revoke(struct wf_op *op, const Wf__RevokeTokenRequest *r)
         t->revoked = true;
         revoke_from(op, number, t);
     }
-    Wf__RevokeTokenResponse *answer =
-        WF_NEW(op->arena, Wf__RevokeTokenResponse, wf__revoke_token_response__init);
-    answer->token = t;
-    op->response = &answer->base;
+    WF_ANSWER(op, Wf__RevokeTokenResponse, wf__revoke_token_response__init)->token = t;
 }
 
 void wf_token_used(struct wf_op *op, const Wf__TokenUseCommand *c)

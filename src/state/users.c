@@ -51,8 +51,5 @@ void wf_user_update(struct wf_op *op, const Wf__UpdateUserRequest *r)
         !wf_need_change(op, changed != 0, u->name))
         return;
     put(op, u);
-    Wf__UpdateUserResponse *answer =
-        WF_NEW(op->arena, Wf__UpdateUserResponse, wf__update_user_response__init);
-    answer->user = u;
-    op->response = &answer->base;
+    WF_ANSWER(op, Wf__UpdateUserResponse, wf__update_user_response__init)->user = u;
 }
