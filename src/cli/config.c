@@ -6,25 +6,17 @@
 #include "base/limits.h"
 #include "cli/request.h"
 
-static bool set(char **to, const char *value)
-{
-    if (!value || !value[0])
-        return true;
-    *to = strdup(value);
-    return *to != NULL;
-}
-
 static bool load_flags(struct wf_client_config *c, const struct wf_cli_args *args)
 {
     bool ok = true;
     const char *endpoint;
     for (size_t i = 0; (endpoint = wf_cli_args_at(args, "endpoint", i)); i++)
         ok = wf_client_config_endpoints(c, endpoint) && ok;
-    return ok && set(&c->ca, wf_cli_args_get(args, "ca")) &&
-           set(&c->cert, wf_cli_args_get(args, "cert")) &&
-           set(&c->key, wf_cli_args_get(args, "key")) &&
-           set(&c->token, wf_cli_args_get(args, "token")) &&
-           set(&c->timeout, wf_cli_args_get(args, "timeout"));
+    const struct wf_client_source from = {
+        wf_cli_args_get(args, "ca"),      wf_cli_args_get(args, "cert"),
+        wf_cli_args_get(args, "key"),     wf_cli_args_get(args, "token"),
+        wf_cli_args_get(args, "timeout"), NULL};
+    return ok && wf_client_config_fill(c, &from);
 }
 
 static int read_timeout(struct wf_client_config *c, struct wf_err *err)

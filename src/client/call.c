@@ -11,7 +11,6 @@ struct wf_client_request {
     ProtobufCMessage *response;
     wf_client_done done;
     void *ctx;
-    bool over; // the done callback is running
 };
 
 static void on_message(void *ctx, ProtobufCMessage *message)
@@ -30,7 +29,6 @@ static void on_done(void *ctx, const struct wf_client_error *err)
         protobuf_c_message_free_unpacked(r->response, NULL);
         r->response = NULL;
     }
-    r->over = true;
     r->done(r->ctx, r->response, err);
     free(r);
 }
@@ -56,11 +54,10 @@ struct wf_client_request *wf_client_start(struct wf_client *client, const char *
 
 void wf_client_request_cancel(struct wf_client_request *r)
 {
-    if (r->over)
+    if (r->op->over)
         return;
     wf_client_op_cancel(r->op);
-    if (r->response)
-        protobuf_c_message_free_unpacked(r->response, NULL);
+    protobuf_c_message_free_unpacked(r->response, NULL);
     free(r);
 }
 
@@ -92,10 +89,8 @@ int wf_client_call(struct wf_client *client, const char *method, const ProtobufC
     if (rc != WF_CLIENT_OK)
         return rc;
     if (!wf_client_start(client, method, request, options, on_waited, &w)) {
-        struct wf_err why;
         wf_client_wait_end(client);
-        wf_client_error_set(err, (wf_fail(&why, WF_RESOURCE_EXHAUSTED, "out of memory"), &why));
-        return WF_CLIENT_RESOURCE_EXHAUSTED;
+        return wf_client_fail(err, WF_RESOURCE_EXHAUSTED, "out of memory");
     }
     while (!w.over)
         uv_run(client->loop, UV_RUN_ONCE);

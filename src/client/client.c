@@ -34,6 +34,14 @@ void wf_client_error_set(struct wf_client_error *out, const struct wf_err *err)
     memcpy(out->message, err->msg, sizeof out->message);
 }
 
+int wf_client_fail(struct wf_client_error *out, int code, const char *msg)
+{
+    struct wf_err err;
+    wf_fail(&err, (enum wf_code)code, "%s", msg);
+    wf_client_error_set(out, &err);
+    return code;
+}
+
 const char *wf_client_code_name(int code)
 {
     return code == 0 ? "OK" : wf_code_name(code);

@@ -15,22 +15,17 @@ enum { TEXT_MAX = 4096, ENDPOINTS_MAX = 64 };
 
 // --- the file ------------------------------------------------------------------------------------
 
-struct file {
-    char **endpoints;
-    unsigned endpoints_count;
-    char *ca, *cert, *key, *token, *timeout;
-};
-
 static const cyaml_schema_value_t text_value = {
     CYAML_VALUE_STRING(CYAML_FLAG_POINTER, char *, 1, TEXT_MAX)};
 
 #define TEXT(key, member)                                                                          \
-    CYAML_FIELD_STRING_PTR(key, CYAML_FLAG_POINTER | CYAML_FLAG_OPTIONAL, struct file, member, 1,  \
-                           TEXT_MAX)
+    CYAML_FIELD_STRING_PTR(key, CYAML_FLAG_POINTER | CYAML_FLAG_OPTIONAL, struct wf_client_config, \
+                           member, 1, TEXT_MAX)
 
 static const cyaml_schema_field_t file_fields[] = {
-    CYAML_FIELD_SEQUENCE("endpoints", CYAML_FLAG_POINTER | CYAML_FLAG_OPTIONAL, struct file,
-                         endpoints, &text_value, 1, ENDPOINTS_MAX),
+    CYAML_FIELD_SEQUENCE_COUNT("endpoints", CYAML_FLAG_POINTER | CYAML_FLAG_OPTIONAL,
+                               struct wf_client_config, endpoints, n_endpoints, &text_value, 1,
+                               ENDPOINTS_MAX),
     TEXT("ca", ca),
     TEXT("cert", cert),
     TEXT("key", key),
@@ -39,7 +34,7 @@ static const cyaml_schema_field_t file_fields[] = {
     CYAML_FIELD_END};
 
 static const cyaml_schema_value_t file_schema = {
-    CYAML_VALUE_MAPPING(CYAML_FLAG_POINTER, struct file, file_fields)};
+    CYAML_VALUE_MAPPING(CYAML_FLAG_POINTER, struct wf_client_config, file_fields)};
 
 static void first_complaint(cyaml_log_t level, void *ctx, const char *fmt, va_list args)
 {
@@ -50,71 +45,44 @@ static void first_complaint(cyaml_log_t level, void *ctx, const char *fmt, va_li
         *p = *p == '\n' ? ' ' : *p;
 }
 
-static const cyaml_config_t *cyaml_settings(char complaint[300])
+// Sets *to, unless a source of higher rank has. A relative path starts at the folder of file, if
+// file is not NULL; an "@" stays in front of it. False if memory runs out.
+static bool set(char **to, const char *value, const char *file)
 {
-    static _Thread_local cyaml_config_t settings;
-    complaint[0] = '\0';
-    settings = (cyaml_config_t){.log_fn = first_complaint,
-                                .log_ctx = complaint,
-                                .log_level = CYAML_LOG_ERROR,
-                                .mem_fn = cyaml_mem};
-    return &settings;
+    if (*to || !value || !value[0])
+        return true;
+    int at = value[0] == '@';
+    const char *slash = file ? strrchr(file, '/') : NULL;
+    if (!file || value[at] == '/')
+        *to = strdup(value);
+    else if (asprintf(to, "%.*s%.*s/%s", at, "@", slash ? (int)(slash - file) : 1,
+                      slash ? file : ".", value + at) < 0)
+        *to = NULL;
+    return *to != NULL;
 }
 
-// Move *from to *to if *to is not set yet; otherwise free *from.
-static void take(char **to, char **from)
+bool wf_client_config_fill(struct wf_client_config *c, const struct wf_client_source *from)
 {
-    if (!*to) {
-        *to = *from;
-        *from = NULL;
-    }
-    free(*from);
-    *from = NULL;
+    bool has_pair = c->cert || c->key; // a certificate and its key come from one source
+    return set(&c->ca, from->ca, from->file) &&
+           (has_pair ||
+            (set(&c->cert, from->cert, from->file) && set(&c->key, from->key, from->file))) &&
+           set(&c->token, from->token, from->token && from->token[0] == '@' ? from->file : NULL) &&
+           set(&c->timeout, from->timeout, NULL);
 }
 
-// Move a path in the same way. A relative path, also one after "@", is relative to the directory of
-// the file.
-static bool take_path(char **to, char **from, const char *file)
+// Fills c from the content f of the file at path, and frees f.
+static bool take_file(struct wf_client_config *c, struct wf_client_config *f, const char *path)
 {
-    size_t at = *from && (*from)[0] == '@';
-    bool relative = *from && (*from)[at] != '/' && !*to;
-    if (relative) {
-        char *copy = strdup(file), *joined = NULL;
-        if (!copy || asprintf(&joined, "%.*s%s/%s", (int)at, "@", dirname(copy), *from + at) < 0)
-            joined = NULL;
-        free(copy);
-        free(*from);
-        *from = joined;
-    }
-    bool ok = !relative || *from;
-    take(to, from);
-    return ok;
-}
-
-static bool take_file(struct wf_client_config *c, struct file *f, const char *path)
-{
+    const struct wf_client_source from = {f->ca, f->cert, f->key, f->token, f->timeout, path};
+    bool ok = wf_client_config_fill(c, &from);
     if (c->n_endpoints == 0) {
         c->endpoints = f->endpoints;
-        c->n_endpoints = f->endpoints_count;
-    } else {
-        for (unsigned i = 0; i < f->endpoints_count; i++)
-            free(f->endpoints[i]);
-        free(f->endpoints);
+        c->n_endpoints = f->n_endpoints;
+        f->endpoints = NULL;
+        f->n_endpoints = 0;
     }
-    bool ok = take_path(&c->ca, &f->ca, path);
-    // A certificate and its key come from the same source.
-    bool own_cert = c->cert || c->key;
-    if (own_cert) {
-        free(f->cert);
-        free(f->key);
-        f->cert = f->key = NULL;
-    }
-    ok = take_path(&c->cert, &f->cert, path) && ok;
-    ok = take_path(&c->key, &f->key, path) && ok;
-    if (f->token && f->token[0] == '@')
-        ok = take_path(&c->token, &f->token, path) && ok;
-    take(&c->token, &f->token);
-    take(&c->timeout, &f->timeout);
+    wf_client_config_free(f);
     free(f);
     return ok;
 }
@@ -124,11 +92,15 @@ static int read_file(struct wf_client_config *c, const char *path, struct wf_err
     struct wf_buf text;
     wf_buf_init(&text, 64 * 1024);
     int rc = wf_file_load(path, &text, err);
-    struct file *f = NULL;
-    char complaint[300];
+    struct wf_client_config *f = NULL;
+    char complaint[300] = "";
+    const cyaml_config_t settings = {.log_fn = first_complaint,
+                                     .log_ctx = complaint,
+                                     .log_level = CYAML_LOG_ERROR,
+                                     .mem_fn = cyaml_mem};
     if (rc == WF_OK && text.len > 0) {
-        cyaml_err_t bad = cyaml_load_data(text.data, text.len, cyaml_settings(complaint),
-                                          &file_schema, (cyaml_data_t **)&f, NULL);
+        cyaml_err_t bad = cyaml_load_data(text.data, text.len, &settings, &file_schema,
+                                          (cyaml_data_t **)&f, NULL);
         if (bad != CYAML_OK)
             rc = wf_fail(err, WF_INVALID_ARGUMENT, "%s: %s", path,
                          complaint[0] ? complaint : cyaml_strerror(bad));
@@ -167,14 +139,6 @@ static int load_file(struct wf_client_config *c, const char *named,
 
 // --- the environment -----------------------------------------------------------------------------
 
-static bool set(char **to, const char *value)
-{
-    if (*to || !value || !value[0])
-        return true;
-    *to = strdup(value);
-    return *to != NULL;
-}
-
 bool wf_client_config_endpoints(struct wf_client_config *c, const char *text)
 {
     while (text && *text) {
@@ -197,12 +161,10 @@ static bool load_environment(struct wf_client_config *c, char *(*getenv_fn)(cons
 {
     if (c->n_endpoints == 0 && !wf_client_config_endpoints(c, getenv_fn("WATCHFIRE_ENDPOINTS")))
         return false;
-    bool pair = !c->cert && !c->key;
-    return set(&c->ca, getenv_fn("WATCHFIRE_CA")) &&
-           (!pair || (set(&c->cert, getenv_fn("WATCHFIRE_CERT")) &&
-                      set(&c->key, getenv_fn("WATCHFIRE_KEY")))) &&
-           set(&c->token, getenv_fn("WATCHFIRE_TOKEN")) &&
-           set(&c->timeout, getenv_fn("WATCHFIRE_TIMEOUT"));
+    const struct wf_client_source from = {
+        getenv_fn("WATCHFIRE_CA"),    getenv_fn("WATCHFIRE_CERT"),    getenv_fn("WATCHFIRE_KEY"),
+        getenv_fn("WATCHFIRE_TOKEN"), getenv_fn("WATCHFIRE_TIMEOUT"), NULL};
+    return wf_client_config_fill(c, &from);
 }
 
 // Replace a token "@FILE" by the first line of the file. This keeps the secret off the command
@@ -221,14 +183,6 @@ static int resolve_token(struct wf_client_config *c, struct wf_err *err)
     wf_buf_free(&text);
     free(c->token);
     c->token = token;
-    return rc;
-}
-
-static int check_endpoints(const struct wf_client_config *c, struct wf_err *err)
-{
-    int rc = WF_OK;
-    for (unsigned i = 0; rc == WF_OK && i < c->n_endpoints; i++)
-        rc = wf_client_endpoint_check(c->endpoints[i], err);
     return rc;
 }
 
@@ -253,7 +207,8 @@ int wf_client_config_find(struct wf_client_config *c, const char *file,
         return wf_fail(err, WF_INVALID_ARGUMENT,
                        "a certificate needs its key, and a key its "
                        "certificate: give both or none");
-    rc = check_endpoints(c, err);
+    for (unsigned i = 0; rc == WF_OK && i < c->n_endpoints; i++)
+        rc = wf_client_endpoint_check(c->endpoints[i], err);
     return rc == WF_OK ? resolve_token(c, err) : rc;
 }
 

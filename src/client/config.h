@@ -41,4 +41,13 @@ bool wf_client_config_endpoints(struct wf_client_config *c, const char *text);
 // Returns INVALID_ARGUMENT if the endpoint is not HOST:PORT.
 int wf_client_endpoint_check(const char *endpoint, struct wf_err *err);
 
+// What flags, the environment or a file say. NULL and "" say nothing.
+struct wf_client_source {
+    const char *ca, *cert, *key, *token, *timeout;
+    const char *file; // that says it, or NULL; relative paths start at its folder
+};
+
+// Copies what c does not have yet. Returns false if memory runs out.
+bool wf_client_config_fill(struct wf_client_config *c, const struct wf_client_source *from);
+
 #endif

@@ -106,7 +106,7 @@ struct wf_client_op {
     bool replying; // reply is initialised
     struct wf_client_error err;
     struct wf_err told; // last answer of a node; msg is "" if a later try got no answer
-    const struct wf_client_op_events *events;
+    struct wf_client_op_events events;
     void *ctx;
     uv_timer_t timer;
     LIST_ENTRY(wf_client_op) others;        // in client->ops
@@ -125,8 +125,6 @@ void wf_client_op_refuse(struct wf_client_op *op, const struct wf_err *err);
 void wf_client_op_cancel(struct wf_client_op *op);
 // End the op now with this code and call its done callback.
 void wf_client_op_abort(struct wf_client_op *op, int code, const char *msg);
-void wf_client_op_pause(struct wf_client_op *op);
-void wf_client_op_resume(struct wf_client_op *op);
 
 // Called by the channel. wf_client_op_pass() is called when the node is slow to connect; it returns
 // true if the op now waits for another node.
@@ -137,6 +135,8 @@ void wf_client_op_failed(struct wf_client_op *op, const struct wf_err *err);
 // --- client.c ------------------------------------------------------------------------------------
 
 void wf_client_error_set(struct wf_client_error *out, const struct wf_err *err);
+// The same from a code and a message. Returns code.
+int wf_client_fail(struct wf_client_error *out, int code, const char *msg);
 
 // Call these two functions before and after running the client's own loop to wait for something.
 // The first returns an error code and fills *err if waiting is impossible: in a callback, if the

@@ -92,14 +92,12 @@ static void finish(struct wf_client_op *op)
 {
     op->err.tries = op->policy.tries;
     retire(op);
-    op->events->done(op->ctx, &op->err);
+    op->events.done(op->ctx, &op->err);
 }
 
 void wf_client_op_abort(struct wf_client_op *op, int code, const char *msg)
 {
-    struct wf_err err;
-    wf_fail(&err, (enum wf_code)code, "%s", msg);
-    wf_client_error_set(&op->err, &err);
+    wf_client_fail(&op->err, code, msg);
     finish(op);
 }
 
@@ -285,7 +283,7 @@ static void on_message(void *ctx, const uint8_t *data, size_t len)
         wf_client_op_abort(op, err.code, err.msg);
         return;
     }
-    op->events->message(op->ctx, message);
+    op->events.message(op->ctx, message);
 }
 
 // Note that an answer has begun. From now on, a stream has no deadline.
@@ -503,7 +501,7 @@ struct wf_client_op *wf_client_op_start(struct wf_client *client, const char *me
     if (!op)
         return NULL;
     *op = (struct wf_client_op){
-        .client = client, .err = WF_CLIENT_ERROR_INIT, .events = events, .ctx = ctx};
+        .client = client, .err = WF_CLIENT_ERROR_INIT, .events = *events, .ctx = ctx};
     wf_buf_init(&op->body, WF_MESSAGE_MAX);
     wf_policy_init(&op->policy, client->preferred, client->options.backoff_ms,
                    client->options.backoff_max_ms);
@@ -521,17 +519,4 @@ struct wf_client_op *wf_client_op_start(struct wf_client *client, const char *me
     op->phase = WF_CLIENT_OP_PAUSE; // the first try starts in the loop, after this function returns
     arm(op, 0);
     return op;
-}
-
-void wf_client_op_pause(struct wf_client_op *op)
-{
-    op->paused = true;
-}
-
-void wf_client_op_resume(struct wf_client_op *op)
-{
-    op->paused = false;
-    if (op->request && op->owed > 0)
-        wf_http_request_consume(op->request, op->owed);
-    op->owed = 0;
 }

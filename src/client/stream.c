@@ -6,26 +6,10 @@
 #include "client/internal.h"
 #include "client/program.h"
 
+// A stream is an operation that calls the program's own functions.
 struct wf_client_stream {
-    struct wf_client_op *op;
-    struct wf_client_stream_events events;
-    void *ctx;
-    bool over; // the closed callback is running
+    struct wf_client_op op;
 };
-
-static void on_message(void *ctx, ProtobufCMessage *message)
-{
-    struct wf_client_stream *s = ctx;
-    s->events.message(s->ctx, message);
-}
-
-static void on_done(void *ctx, const struct wf_client_error *err)
-{
-    struct wf_client_stream *s = ctx;
-    s->over = true;
-    s->events.closed(s->ctx, err);
-    free(s);
-}
 
 struct wf_client_stream *wf_client_stream_open(struct wf_client *client, const char *method,
                                                const ProtobufCMessage *request,
@@ -33,43 +17,34 @@ struct wf_client_stream *wf_client_stream_open(struct wf_client *client, const c
                                                const struct wf_client_stream_events *events,
                                                void *ctx)
 {
-    static const struct wf_client_op_events op_events = {on_message, on_done};
-    struct wf_client_stream *s = calloc(1, sizeof *s);
-    if (!s)
-        return NULL;
+    struct wf_client_stream_events known;
     struct wf_err refusal;
-    int rc = wf_program_struct(&s->events, sizeof s->events, events, &refusal);
-    s->ctx = ctx;
-    s->op = wf_client_op_start(client, method, request, options, true, &op_events, s);
-    if (!s->op) {
-        free(s);
-        return NULL;
-    }
-    if (rc != WF_OK) {
-        s->events.closed = events->closed;
-        wf_client_op_refuse(s->op, &refusal);
-    }
-    return s;
+    int rc = wf_program_struct(&known, sizeof known, events, &refusal);
+    // closed() also gets the refusal of the struct that it stands in.
+    const struct wf_client_op_events theirs = {known.message, events->closed};
+    struct wf_client_op *op =
+        wf_client_op_start(client, method, request, options, true, &theirs, ctx);
+    if (op && rc != WF_OK)
+        wf_client_op_refuse(op, &refusal);
+    return (struct wf_client_stream *)op;
 }
 
 void wf_client_stream_pause(struct wf_client_stream *s)
 {
-    if (!s->over)
-        wf_client_op_pause(s->op);
+    s->op.paused = true;
 }
 
 void wf_client_stream_resume(struct wf_client_stream *s)
 {
-    if (!s->over)
-        wf_client_op_resume(s->op);
+    s->op.paused = false;
+    if (s->op.request && s->op.owed > 0)
+        wf_http_request_consume(s->op.request, s->op.owed);
+    s->op.owed = 0;
 }
 
 void wf_client_stream_cancel(struct wf_client_stream *s)
 {
-    if (s->over)
-        return;
-    wf_client_op_cancel(s->op);
-    free(s);
+    wf_client_op_cancel(&s->op);
 }
 
 // --- reading -------------------------------------------------------------------------------------
@@ -113,14 +88,6 @@ static void on_ended(void *ctx, const struct wf_client_error *err)
     wf_program_error(&r->end, (struct wf_client_error *)err);
 }
 
-static int out_of_memory(struct wf_client_error *err)
-{
-    struct wf_err why;
-    wf_fail(&why, WF_RESOURCE_EXHAUSTED, "out of memory");
-    wf_client_error_set(err, &why);
-    return WF_CLIENT_RESOURCE_EXHAUSTED;
-}
-
 int wf_client_read_open(struct wf_client_reader **out, struct wf_client *client, const char *method,
                         const ProtobufCMessage *request,
                         const struct wf_client_call_options *options, struct wf_client_error *err)
@@ -130,14 +97,14 @@ int wf_client_read_open(struct wf_client_reader **out, struct wf_client *client,
     wf_client_error_clear(err);
     struct wf_client_reader *r = calloc(1, sizeof *r);
     if (!r)
-        return out_of_memory(err);
+        return wf_client_fail(err, WF_RESOURCE_EXHAUSTED, "out of memory");
     r->client = client;
     STAILQ_INIT(&r->queue);
     r->end = (struct wf_client_error)WF_CLIENT_ERROR_INIT;
     r->stream = wf_client_stream_open(client, method, request, options, &events, r);
     if (!r->stream) {
         free(r);
-        return out_of_memory(err);
+        return wf_client_fail(err, WF_RESOURCE_EXHAUSTED, "out of memory");
     }
     *out = r;
     return WF_CLIENT_OK;
@@ -206,7 +173,7 @@ int wf_client_read(struct wf_client_reader *r, ProtobufCMessage **message, unsig
     if (*message)
         return WF_CLIENT_OK;
     if (r->failed)
-        return out_of_memory(err);
+        return wf_client_fail(err, WF_RESOURCE_EXHAUSTED, "out of memory");
     if (r->stream) {
         struct wf_err why;
         wf_fail(&why, WF_DEADLINE_EXCEEDED, "no message within %u ms", wait_ms);
