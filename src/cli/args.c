@@ -62,19 +62,14 @@ const char *wf_cli_args_get(const struct wf_cli_args *args, const char *name)
 
 // --- flags ---------------------------------------------------------------------------------------
 
-static const struct wf_cli_param *long_flag(const struct wf_cli_param *p, const char *name,
-                                            size_t len)
+// Finds a flag by its letter, or, if that is 0, by the name that word begins with.
+static const struct wf_cli_param *flag_in(const struct wf_cli_param *p, char letter,
+                                          const char *word)
 {
+    size_t len = strcspn(word, "=");
     for (; p && p->name; p++)
-        if (p->flag && strlen(p->name) == len && memcmp(p->name, name, len) == 0)
-            return p;
-    return NULL;
-}
-
-static const struct wf_cli_param *short_flag(const struct wf_cli_param *p, char letter)
-{
-    for (; p && p->name; p++)
-        if (p->flag && p->letter == letter)
+        if (p->flag && (letter ? p->letter == letter
+                               : strlen(p->name) == len && memcmp(p->name, word, len) == 0))
             return p;
     return NULL;
 }
@@ -108,30 +103,28 @@ static void choose(struct parser *ps, const struct wf_cli_command *c)
     ps->positional = skip_flags(c->params);
 }
 
-// "watchfire oncall" is "watchfire oncall now".
-static const struct wf_cli_command *alone(const char *noun)
+// "watchfire oncall" is "watchfire oncall now", "watchfire page ada" "watchfire page call ada".
+static const struct wf_cli_command *with_trait(const char *noun, unsigned trait)
 {
     const struct wf_cli_command *c;
     for (size_t i = 0; (c = wf_cli_command_at(i)); i++)
-        if ((c->traits & WF_CLI_ALONE) && strcmp(c->noun, noun) == 0)
+        if ((c->traits & trait) && strcmp(c->noun, noun) == 0)
             return c;
     return NULL;
 }
 
-static const struct wf_cli_param *own_params(const struct parser *ps)
+// Finds a flag of the command, or a global one. Any other flag behind a noun without a verb chooses
+// the command that the noun means alone.
+static const struct wf_cli_param *find_flag(struct parser *ps, char letter, const char *word)
 {
-    return ps->out->command ? ps->out->command->params : NULL;
-}
-
-// Choose what the noun does alone, for a flag that stands in the place of a verb. Returns false if
-// there is no such command.
-static bool choose_alone(struct parser *ps)
-{
-    const struct wf_cli_command *c =
-        ps->out->noun && !ps->out->command ? alone(ps->out->noun) : NULL;
-    if (c)
-        choose(ps, c);
-    return c != NULL;
+    const struct wf_cli_command *c = ps->out->command;
+    const struct wf_cli_param *p = c ? flag_in(c->params, letter, word) : NULL;
+    if (!p)
+        p = flag_in(wf_cli_global_flags, letter, word);
+    if (p || c || !ps->out->noun || !(c = with_trait(ps->out->noun, WF_CLI_ALONE)))
+        return p;
+    choose(ps, c);
+    return flag_in(c->params, letter, word);
 }
 
 // Take the value of a flag: the rest of the same word, or the next word.
@@ -150,11 +143,7 @@ static int take_value(struct parser *ps, const struct wf_cli_param *p, const cha
 static int take_long(struct parser *ps, const char *word)
 {
     size_t len = strcspn(word, "=");
-    const struct wf_cli_param *p = long_flag(own_params(ps), word, len);
-    if (!p)
-        p = long_flag(wf_cli_global_flags, word, len);
-    if (!p && choose_alone(ps))
-        p = long_flag(own_params(ps), word, len);
+    const struct wf_cli_param *p = find_flag(ps, 0, word);
     if (!p)
         return wf_fail(ps->err, WF_INVALID_ARGUMENT, "unknown flag --%.*s", (int)len, word);
     return take_value(ps, p, word[len] ? word + len + 1 : NULL);
@@ -164,11 +153,7 @@ static int take_long(struct parser *ps, const char *word)
 static int take_short(struct parser *ps, const char *letters)
 {
     for (; *letters; letters++) {
-        const struct wf_cli_param *p = short_flag(own_params(ps), *letters);
-        if (!p)
-            p = short_flag(wf_cli_global_flags, *letters);
-        if (!p && choose_alone(ps))
-            p = short_flag(own_params(ps), *letters);
+        const struct wf_cli_param *p = find_flag(ps, *letters, "");
         if (!p)
             return wf_fail(ps->err, WF_INVALID_ARGUMENT, "unknown flag -%c", *letters);
         bool last = p->kind != WF_PARAM_BOOL;
@@ -181,38 +166,21 @@ static int take_short(struct parser *ps, const char *letters)
 
 // --- words ---------------------------------------------------------------------------------------
 
+static void add_name(char *list, size_t size, const char *dashes, const char *name)
+{
+    size_t used = strlen(list);
+    snprintf(list + used, size - used, "%s%s%s", used ? ", " : "", dashes, name);
+}
+
 static int unknown_verb(struct parser *ps, const char *noun, const char *verb)
 {
     char verbs[300] = "";
     const struct wf_cli_command *c;
     for (size_t i = 0; (c = wf_cli_command_at(i)); i++)
-        if (strcmp(c->noun, noun) == 0) {
-            size_t used = strlen(verbs);
-            snprintf(verbs + used, sizeof verbs - used, "%s%s", used ? ", " : "", c->verb);
-        }
+        if (strcmp(c->noun, noun) == 0)
+            add_name(verbs, sizeof verbs, "", c->verb);
     return wf_fail(ps->err, WF_INVALID_ARGUMENT, "%s does not know \"%s\"; it has: %s", noun, verb,
                    verbs);
-}
-
-static const char *canonical_noun(const char *word)
-{
-    const struct wf_cli_command *c;
-    for (size_t i = 0; (c = wf_cli_command_at(i)); i++) {
-        const char *alias = wf_cli_noun_alias(c->noun);
-        if (strcmp(c->noun, word) == 0 || (alias && strcmp(alias, word) == 0))
-            return c->noun;
-    }
-    return NULL;
-}
-
-// "watchfire oncall" is "watchfire oncall now", "watchfire page ada" "watchfire page call ada".
-static const struct wf_cli_command *with_trait(const char *noun, unsigned trait)
-{
-    const struct wf_cli_command *c;
-    for (size_t i = 0; (c = wf_cli_command_at(i)); i++)
-        if ((c->traits & trait) && strcmp(c->noun, noun) == 0)
-            return c;
-    return NULL;
 }
 
 static int take_command_word(struct parser *ps, const char *word)
@@ -220,7 +188,7 @@ static int take_command_word(struct parser *ps, const char *word)
     const struct wf_cli_command *c;
     ps->out->unknown = ps->at; // reset when the command is found
     if (!ps->out->noun) {
-        ps->out->noun = canonical_noun(word);
+        ps->out->noun = wf_cli_noun_of(word);
         if (!ps->out->noun)
             return wf_fail(ps->err, WF_INVALID_ARGUMENT, "there is no command \"%s\"", word);
         ps->out->unknown = 0;
@@ -237,12 +205,6 @@ static int take_command_word(struct parser *ps, const char *word)
     ps->out->unknown = 0;
     choose(ps, c);
     return WF_OK;
-}
-
-static void add_name(char *list, size_t size, const char *dashes, const char *name)
-{
-    size_t used = strlen(list);
-    snprintf(list + used, size - used, "%s%s%s", used ? ", " : "", dashes, name);
 }
 
 // Take all words up to the next flag as WORDS.

@@ -22,6 +22,7 @@
 #include "cli/runs.h"
 #include "cli/text.h"
 #include "cli/wrap.h"
+#include "proto/fields.h"
 
 enum { LINE_MAX_BYTES = 64 * 1024, PATH_SIZE = 128 };
 enum { SOON_MS = 1500 }; // until a waiting person is shown older data
@@ -161,9 +162,7 @@ int wf_cli_look(struct wf_cli *cli, const char *method, ProtobufCMessage *reques
                 ProtobufCMessage **response, struct wf_client_error *err)
 {
     const struct wf_client_call_options soon = {.size = sizeof soon, .timeout_ms = SOON_MS};
-    const ProtobufCFieldDescriptor *f =
-        protobuf_c_message_descriptor_get_field_by_name(request->descriptor, "read");
-    Wf__ReadOptions **read = (void *)((char *)request + f->offset), *asked = *read;
+    Wf__ReadOptions **read = wf_field_at(request, "read"), *asked = *read;
     Wf__ReadOptions stale = WF__READ_OPTIONS__INIT;
     int rc = wf_client_call(cli->client, method, request, response, &soon, err);
     if ((asked && asked->stale) ||
@@ -176,20 +175,36 @@ int wf_cli_look(struct wf_cli *cli, const char *method, ProtobufCMessage *reques
     return rc;
 }
 
-int wf_cli_stream(struct wf_cli *cli, const ProtobufCMessage *request,
-                  struct wf_client_reader **reader)
+int wf_cli_download(struct wf_cli *cli, const char *what, bool bytes, wf_cli_take_fn take,
+                    void *ctx)
 {
     char path[PATH_SIZE];
-    int code = WF_CLI_EXIT_OK;
-    struct wf_client *client = wf_cli_client(cli, &code);
-    if (!client)
+    ProtobufCMessage *request, *message = NULL;
+    struct wf_client_error err = WF_CLIENT_ERROR_INIT;
+    struct wf_client_reader *reader;
+    struct wf_progress bar;
+    struct wf_err why;
+    int rc = WF_OK, code = wf_cli_request(cli, &request);
+    if (code != WF_CLI_EXIT_OK)
         return code;
     method_path(cli->args.command, path);
-    struct wf_client_error err = WF_CLIENT_ERROR_INIT;
-    if (wf_client_read_open(reader, client, path, request, NULL, &err) != WF_CLIENT_OK)
+    if (wf_cli_client(cli, &code) &&
+        wf_client_read_open(&reader, cli->client, path, request, NULL, &err) == WF_CLIENT_OK) {
+        wf_progress_begin(&bar, cli->terminal_err && !cli->quiet ? cli->err : NULL, what, bytes,
+                          wf_clock_mono_ns());
+        for (bool more = true; more && wf_client_read(reader, &message, 0, &err) == WF_CLIENT_OK;) {
+            rc = take(cli, ctx, message, &bar, &why);
+            more = message && rc == WF_OK;
+            protobuf_c_message_free_unpacked(message, NULL);
+        }
+        wf_progress_end(&bar);
+        wf_client_read_close(reader);
+    }
+    if (err.code != WF_CLIENT_OK)
         code = wf_cli_report_call(cli, &err, NULL);
     wf_client_error_clear(&err);
-    return code;
+    protobuf_c_message_free_unpacked(request, NULL);
+    return rc == WF_OK ? code : wf_cli_report_local(cli, &why);
 }
 
 // --- showing -------------------------------------------------------------------------------------
@@ -291,9 +306,7 @@ int wf_cli_confirm(struct wf_cli *cli)
 
 static const Wf__ReadInfo *read_info(const ProtobufCMessage *response)
 {
-    const ProtobufCFieldDescriptor *f =
-        protobuf_c_message_descriptor_get_field_by_name(response->descriptor, "read");
-    return f ? (const void *)wf_text_sub(response, f) : NULL;
+    return (const void *)wf_field_message(response, "read");
 }
 
 // Ask for the newest data. While it is not available, show a person the data that a node has. If

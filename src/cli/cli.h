@@ -6,6 +6,7 @@
 
 #include <stdio.h>
 
+#include "base/progress.h"
 #include "cli/args.h"
 #include "cli/config.h"
 #include "cli/exit.h"
@@ -86,9 +87,13 @@ int wf_cli_call_pages(struct wf_cli *cli, const char *method, ProtobufCMessage *
 int wf_cli_look(struct wf_cli *cli, const char *method, ProtobufCMessage *request,
                 ProtobufCMessage **response, struct wf_client_error *err);
 
-// Open the command's stream. Reports a failure and returns its exit code.
-int wf_cli_stream(struct wf_cli *cli, const ProtobufCMessage *request,
-                  struct wf_client_reader **reader);
+// Build the request, and read the command's stream under a progress bar with the title what. take
+// gets each message, and NULL at the end; it moves the bar, and returns a wf_code. Reports a
+// failure and returns its exit code.
+typedef int (*wf_cli_take_fn)(struct wf_cli *cli, void *ctx, const ProtobufCMessage *message,
+                              struct wf_progress *bar, struct wf_err *err);
+int wf_cli_download(struct wf_cli *cli, const char *what, bool bytes, wf_cli_take_fn take,
+                    void *ctx);
 
 // Show a response: as JSON or YAML, as the id alone, as the success line, or as the view.
 int wf_cli_show(struct wf_cli *cli, const ProtobufCMessage *response);

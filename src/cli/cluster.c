@@ -37,9 +37,7 @@ static int take_chunk(struct backup *b, const Wf__TakeBackupResponse *m, struct 
     b->total = m->total;
     if (m->sha256.len == 0)
         return WF_OK;
-    struct wf_hash copy = b->hash;
-    wf_hash_final(&copy, b->is);
-    b->hash.ctx = NULL;
+    wf_hash_final(&b->hash, b->is);
     b->complete = m->sha256.len == WF_HASH_SIZE && !memcmp(b->is, m->sha256.data, WF_HASH_SIZE) &&
                   b->done == b->total;
     b->index = m->index;
@@ -49,32 +47,19 @@ static int take_chunk(struct backup *b, const Wf__TakeBackupResponse *m, struct 
                                  "fit; try again");
 }
 
-static int take_backup(struct wf_cli *cli, struct wf_client_reader *reader, struct backup *b)
+static int take_backup(struct wf_cli *cli, void *ctx, const ProtobufCMessage *message,
+                       struct wf_progress *bar, struct wf_err *err)
 {
-    struct wf_progress bar;
-    wf_progress_begin(&bar, cli->terminal_err && !cli->quiet ? cli->err : NULL, "Backing up", true,
-                      wf_clock_mono_ns());
-    struct wf_client_error err = WF_CLIENT_ERROR_INIT;
-    ProtobufCMessage *message = NULL;
-    struct wf_err why;
-    int rc = WF_OK, called;
-    while (rc == WF_OK && (called = wf_client_read(reader, &message, 0, &err)) == WF_CLIENT_OK &&
-           message) {
-        const Wf__TakeBackupResponse *m = (const void *)message;
-        wf_print_stale(&cli->printer, m->read, b->stale);
-        rc = b->complete ? wf_fail(&why, WF_DATA_LOSS, "the backup goes on behind its end")
-                         : take_chunk(b, m, &why);
-        wf_progress_step(&bar, b->done, b->total, wf_clock_mono_ns());
-        protobuf_c_message_free_unpacked(message, NULL);
-    }
-    wf_progress_end(&bar);
-    if (rc == WF_OK && called == WF_CLIENT_OK && !b->complete)
-        rc = wf_fail(&why, WF_DATA_LOSS, "the backup was cut off; try again");
-    int code = rc != WF_OK              ? wf_cli_report_local(cli, &why)
-               : called != WF_CLIENT_OK ? wf_cli_report_call(cli, &err, NULL)
-                                        : WF_CLI_EXIT_OK;
-    wf_client_error_clear(&err);
-    return code;
+    const Wf__TakeBackupResponse *m = (const void *)message;
+    struct backup *b = ctx;
+    if (!m)
+        return b->complete ? WF_OK
+                           : wf_fail(err, WF_DATA_LOSS, "the backup was cut off; try again");
+    if (b->complete)
+        return wf_fail(err, WF_DATA_LOSS, "the backup goes on behind its end");
+    wf_print_stale(&cli->printer, m->read, b->stale);
+    wf_progress_step(bar, b->done + m->chunk.len, m->total, wf_clock_mono_ns());
+    return take_chunk(b, m, err);
 }
 
 static void report_backup(struct wf_cli *cli, const struct backup *b)
@@ -104,27 +89,6 @@ static void report_backup(struct wf_cli *cli, const struct backup *b)
                 NULL);
 }
 
-static int fetch_backup(struct wf_cli *cli, struct backup *b)
-{
-    ProtobufCMessage *request;
-    struct wf_client_reader *reader;
-    int code = wf_cli_request(cli, &request);
-    if (code != WF_CLI_EXIT_OK)
-        return code;
-    code = wf_cli_stream(cli, request, &reader);
-    protobuf_c_message_free_unpacked(request, NULL);
-    if (code != WF_CLI_EXIT_OK)
-        return code;
-    wf_hash_init(&b->hash);
-    code = take_backup(cli, reader, b);
-    wf_client_read_close(reader);
-    if (b->hash.ctx) {
-        uint8_t unused[WF_HASH_SIZE];
-        wf_hash_final(&b->hash, unused);
-    }
-    return code;
-}
-
 int wf_cli_run_backup(struct wf_cli *cli)
 {
     const char *path = wf_cli_args_get(&cli->args, "FILE");
@@ -137,7 +101,10 @@ int wf_cli_run_backup(struct wf_cli *cli)
     }
     if (wf_file_begin(&b.draft, path, 0600, &err) != WF_OK)
         return wf_cli_report_local(cli, &err);
-    int code = fetch_backup(cli, &b);
+    wf_hash_init(&b.hash);
+    int code = wf_cli_download(cli, "Backing up", true, take_backup, &b);
+    if (b.hash.ctx)
+        wf_hash_final(&b.hash, b.is); // frees it
     if (code != WF_CLI_EXIT_OK) {
         wf_file_abort(&b.draft);
         return code;

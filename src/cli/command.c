@@ -85,23 +85,27 @@ static bool verb_is(const struct wf_cli_command *c, const char *verb)
     return strcmp(c->verb, verb) == 0 || has_word(c->alias, verb);
 }
 
+const char *wf_cli_noun_of(const char *word)
+{
+    const struct wf_cli_noun *n = find_noun(word);
+    const struct wf_cli_command *c;
+    for (size_t i = 0; (c = wf_cli_command_at(i)); i++)
+        if (strcmp(c->noun, n ? n->name : word) == 0)
+            return c->noun;
+    return NULL;
+}
+
 const struct wf_cli_command *wf_cli_command_find(const char *noun, const char *verb,
                                                  bool *noun_known)
 {
-    const struct wf_cli_noun *n = find_noun(noun);
-    const char *name = n ? n->name : noun;
-    bool known = false;
-    const struct wf_cli_command *c, *found = NULL;
-    for (size_t i = 0; !found && (c = wf_cli_command_at(i)); i++) {
-        if (strcmp(c->noun, name) != 0)
-            continue;
-        known = true;
-        if (verb_is(c, verb))
-            found = c;
-    }
+    const char *name = wf_cli_noun_of(noun);
+    const struct wf_cli_command *c;
     if (noun_known)
-        *noun_known = known;
-    return found;
+        *noun_known = name != NULL;
+    for (size_t i = 0; name && (c = wf_cli_command_at(i)); i++)
+        if (strcmp(c->noun, name) == 0 && verb_is(c, verb))
+            return c;
+    return NULL;
 }
 
 static const ProtobufCMethodDescriptor *method_of(const struct wf_cli_command *command)

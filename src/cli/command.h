@@ -89,6 +89,9 @@ const struct wf_cli_command *wf_cli_command_find(const char *noun, const char *v
 const char *wf_cli_noun_summary(const char *noun);
 const char *wf_cli_noun_alias(const char *noun);
 
+// Returns the noun that word is, or is the alias of; NULL if no command has it.
+const char *wf_cli_noun_of(const char *word);
+
 // Flags that every command takes.
 extern const struct wf_cli_param wf_cli_global_flags[];
 

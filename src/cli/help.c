@@ -206,15 +206,7 @@ int wf_cli_run_help(struct wf_cli *cli)
         return WF_CLI_EXIT_USAGE;
     }
     // For an alias ("inc"), show the noun.
-    for (size_t i = 0; noun && !c; i++) {
-        const struct wf_cli_command *any = wf_cli_command_at(i);
-        const char *alias = wf_cli_noun_alias(any->noun);
-        if (strcmp(any->noun, noun) == 0 || (alias && strcmp(alias, noun) == 0)) {
-            noun = any->noun;
-            break;
-        }
-    }
-    wf_help_print(cli->out, noun, c);
+    wf_help_print(cli->out, noun ? wf_cli_noun_of(noun) : NULL, c);
     return WF_CLI_EXIT_OK;
 }
 

@@ -14,14 +14,11 @@
 #include "cli/runs.h"
 #include "watchfire/v1/log.pb-c.h"
 
-static FILE *bar_stream(const struct wf_cli *cli)
-{
-    return cli->terminal_err && !cli->quiet ? cli->err : NULL;
-}
-
 // A chain that was read, and how old it is.
 struct record {
     struct wf_record_chain chain;
+    FILE *f;                        // of an export, or NULL
+    uint64_t promised;              // the last event that the node will send
     char stale[WF_PRINT_STALE_MAX]; // how old the data is; "": the newest, or from a file
 };
 
@@ -48,69 +45,37 @@ static int report_chain(struct wf_cli *cli, const struct record *r)
 // --- from the cluster ----------------------------------------------------------------------------
 
 // Check the records of one message, and write them to f unless f is NULL.
-static int take_records(const Wf__ExportLogResponse *m, struct wf_record_chain *chain, FILE *f,
-                        struct wf_err *err)
+static int take_records(struct wf_cli *cli, void *ctx, const ProtobufCMessage *message,
+                        struct wf_progress *bar, struct wf_err *err)
 {
+    const Wf__ExportLogResponse *m = (const void *)message;
+    struct record *record = ctx;
+    struct wf_record_chain *chain = &record->chain;
+    if (!m && chain->seq < record->promised)
+        return wf_fail_reason(err, WF_DATA_LOSS, WF_WHY_BROKEN_CHAIN,
+                              "the node sent events up to %" PRIu64 " of %" PRIu64, chain->seq,
+                              record->promised);
+    if (!m)
+        return WF_OK;
+    record->promised = m->last_seq;
+    wf_print_stale(&cli->printer, m->read, record->stale);
     int rc = WF_OK;
     for (size_t i = 0; rc == WF_OK && i < m->n_records; i++) {
         const Wf__LogRecord *r = m->records[i];
         rc = wf_record_next(chain, r->canonical.data, r->canonical.len, r->hash.data, r->hash.len,
                             err);
-        if (rc == WF_OK && f)
-            rc = wf_record_write(f, r->canonical.data, r->canonical.len, r->hash.data, err);
+        if (rc == WF_OK && record->f)
+            rc = wf_record_write(record->f, r->canonical.data, r->canonical.len, r->hash.data, err);
     }
+    wf_progress_step(bar, chain->seq, m->last_seq, wf_clock_mono_ns());
     return rc;
-}
-
-static int take_stream(struct wf_cli *cli, struct wf_client_reader *reader, struct record *record,
-                       FILE *f)
-{
-    struct wf_record_chain *chain = &record->chain;
-    struct wf_progress bar;
-    wf_progress_begin(&bar, bar_stream(cli), f ? "Exporting" : "Verifying", false,
-                      wf_clock_mono_ns());
-    struct wf_client_error err = WF_CLIENT_ERROR_INIT;
-    ProtobufCMessage *message = NULL;
-    struct wf_err why;
-    uint64_t promised = 0;
-    int rc = WF_OK, called;
-    while (rc == WF_OK && (called = wf_client_read(reader, &message, 0, &err)) == WF_CLIENT_OK &&
-           message) {
-        const Wf__ExportLogResponse *m = (const void *)message;
-        promised = m->last_seq;
-        wf_print_stale(&cli->printer, m->read, record->stale);
-        rc = take_records(m, chain, f, &why);
-        wf_progress_step(&bar, chain->seq, promised, wf_clock_mono_ns());
-        protobuf_c_message_free_unpacked(message, NULL);
-    }
-    wf_progress_end(&bar);
-    if (rc == WF_OK && called == WF_CLIENT_OK && chain->seq < promised)
-        rc = wf_fail_reason(&why, WF_DATA_LOSS, WF_WHY_BROKEN_CHAIN,
-                            "the node sent events up to %" PRIu64 " of %" PRIu64, chain->seq,
-                            promised);
-    int code = rc != WF_OK              ? wf_cli_report_local(cli, &why)
-               : called != WF_CLIENT_OK ? wf_cli_report_call(cli, &err, NULL)
-                                        : WF_CLI_EXIT_OK;
-    wf_client_error_clear(&err);
-    return code;
 }
 
 static int from_cluster(struct wf_cli *cli, struct record *record, FILE *f)
 {
-    ProtobufCMessage *request;
-    struct wf_client_reader *reader;
-    *record = (struct record){0};
+    *record = (struct record){.f = f};
     wf_record_begin(&record->chain);
-    int code = wf_cli_request(cli, &request);
-    if (code != WF_CLI_EXIT_OK)
-        return code;
-    code = wf_cli_stream(cli, request, &reader);
-    protobuf_c_message_free_unpacked(request, NULL);
-    if (code != WF_CLI_EXIT_OK)
-        return code;
-    code = take_stream(cli, reader, record, f);
-    wf_client_read_close(reader);
-    return code;
+    return wf_cli_download(cli, f ? "Exporting" : "Verifying", false, take_records, record);
 }
 
 // --- from a file ---------------------------------------------------------------------------------
@@ -140,7 +105,8 @@ static int verify_file(struct wf_cli *cli, const char *path)
     struct reading r = {.size = fileno(f) >= 0 && fstat(fileno(f), &st) == 0 && S_ISREG(st.st_mode)
                                     ? (uint64_t)st.st_size
                                     : 0};
-    wf_progress_begin(&r.bar, bar_stream(cli), "Verifying", true, wf_clock_mono_ns());
+    wf_progress_begin(&r.bar, cli->terminal_err && !cli->quiet ? cli->err : NULL, "Verifying", true,
+                      wf_clock_mono_ns());
     int rc = wf_record_verify_file(f, &record.chain, on_progress, &r, &err);
     wf_progress_end(&r.bar);
     if (f != cli->in)

@@ -7,16 +7,9 @@
 #include "cli/cli.h"
 #include "cli/request.h"
 #include "cli/runs.h"
+#include "proto/fields.h"
 #include "proto/time.h"
 #include "watchfire/v1/log.pb-c.h"
-
-static void *field_of(ProtobufCMessage *msg, const char *name)
-{
-    const ProtobufCFieldDescriptor *f =
-        protobuf_c_message_descriptor_get_field_by_name(msg->descriptor, name);
-    WF_ASSERT(f);
-    return (char *)msg + f->offset;
-}
 
 static size_t *count_of(ProtobufCMessage *msg, const char *list)
 {
@@ -30,7 +23,7 @@ static size_t *count_of(ProtobufCMessage *msg, const char *list)
 static bool append(ProtobufCMessage *all, ProtobufCMessage *page, const char *list)
 {
     size_t *n = count_of(all, list), *more = count_of(page, list);
-    ProtobufCMessage ***to = field_of(all, list), ***from = field_of(page, list);
+    ProtobufCMessage ***to = wf_field_at(all, list), ***from = wf_field_at(page, list);
     ProtobufCMessage **grown = realloc(*to, (*n + *more + 1) * sizeof *grown);
     if (!grown)
         return false;
@@ -52,7 +45,7 @@ static bool ends_before(const Wf__ListEventsResponse *r, wf_unix_ms since)
 static int call_pages(struct wf_cli *cli, const char *method, ProtobufCMessage *request,
                       const char *list, wf_unix_ms since, ProtobufCMessage **response)
 {
-    const char **token = field_of(request, "page_token"), *begin = *token;
+    const char **token = wf_field_at(request, "page_token"), *begin = *token;
     ProtobufCMessage *page = NULL, *last = NULL;
     int code;
     do {
@@ -67,7 +60,7 @@ static int call_pages(struct wf_cli *cli, const char *method, ProtobufCMessage *
         last = page;
         if (!*response)
             *response = page;
-        *token = page ? *(const char **)field_of(page, "next_page_token") : "";
+        *token = page ? *(const char **)wf_field_at(page, "next_page_token") : "";
         page = NULL;
     } while (code == WF_CLI_EXIT_OK && **token &&
              !(since && ends_before((const void *)*response, since)));

@@ -51,40 +51,21 @@ static bool add_extension(X509 *cert, X509V3_CTX *ctx, int nid, const char *valu
     return ok;
 }
 
-static GENERAL_NAME *general_name(int type, ASN1_STRING *value)
+static bool push_name(GENERAL_NAMES *names, int type, const char *text)
 {
-    GENERAL_NAME *name = value ? GENERAL_NAME_new() : NULL;
-    if (!name) {
-        ASN1_STRING_free(value);
-        return NULL;
-    }
-    GENERAL_NAME_set0_value(name, type, value);
-    return name;
-}
-
-static GENERAL_NAME *text_name(int type, const char *text)
-{
-    ASN1_IA5STRING *s = ASN1_IA5STRING_new();
-    if (s && !ASN1_STRING_set(s, text, -1)) {
-        ASN1_IA5STRING_free(s);
-        s = NULL;
-    }
-    return general_name(type, s);
-}
-
-static GENERAL_NAME *host_name(const char *host)
-{
-    ASN1_OCTET_STRING *ip = a2i_IPADDRESS(host);
-    ERR_clear_error(); // a DNS name is not an error here
-    return ip ? general_name(GEN_IPADD, ip) : text_name(GEN_DNS, host);
-}
-
-static bool push_name(GENERAL_NAMES *names, GENERAL_NAME *name)
-{
+    GENERAL_NAME *name = a2i_GENERAL_NAME(NULL, NULL, NULL, type, text, 0);
     if (name && sk_GENERAL_NAME_push(names, name) > 0)
         return true;
     GENERAL_NAME_free(name);
     return false;
+}
+
+// A host is an IP address if it reads as one, else a DNS name.
+static bool push_host(GENERAL_NAMES *names, const char *host)
+{
+    bool ip = push_name(names, GEN_IPADD, host);
+    ERR_clear_error();
+    return ip || push_name(names, GEN_DNS, host);
 }
 
 static bool add_names(X509 *cert, const char *uri, const char *host)
@@ -94,10 +75,9 @@ static bool add_names(X509 *cert, const char *uri, const char *host)
     bool loopback = host && (strncmp(host, "127.", 4) == 0 || strcmp(host, "::1") == 0 ||
                              strcmp(host, "localhost") == 0);
     GENERAL_NAMES *names = sk_GENERAL_NAME_new_null();
-    bool ok = names && push_name(names, text_name(GEN_URI, uri)) &&
-              (!host || push_name(names, host_name(host)));
+    bool ok = names && push_name(names, GEN_URI, uri) && (!host || push_host(names, host));
     for (size_t i = 0; ok && loopback && i < sizeof here / sizeof here[0]; i++)
-        ok = strcmp(here[i], host) == 0 || push_name(names, host_name(here[i]));
+        ok = strcmp(here[i], host) == 0 || push_host(names, here[i]);
     ok = ok && X509_add1_ext_i2d(cert, NID_subject_alt_name, names, 0, 0) == 1;
     sk_GENERAL_NAME_pop_free(names, GENERAL_NAME_free);
     return ok;

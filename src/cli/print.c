@@ -12,6 +12,7 @@
 #include "cli/wrap.h"
 #include "cli/yaml.h"
 #include "google/protobuf/timestamp.pb-c.h"
+#include "proto/fields.h"
 #include "proto/time.h"
 #include "rpc/json.h"
 #include "watchfire/v1/common.pb-c.h"
@@ -169,11 +170,8 @@ void wf_print_stale(const struct wf_printer *p, const Wf__ReadInfo *read,
 
 void wf_print_staleness(const struct wf_printer *p, const ProtobufCMessage *msg)
 {
-    const ProtobufCFieldDescriptor *f =
-        protobuf_c_message_descriptor_get_field_by_name(msg->descriptor, "read");
-    const ProtobufCMessage *read = f ? wf_text_sub(msg, f) : NULL;
     char line[WF_PRINT_STALE_MAX];
-    wf_print_stale(p, (const Wf__ReadInfo *)read, line);
+    wf_print_stale(p, (const Wf__ReadInfo *)wf_field_message(msg, "read"), line);
     fputs(line, p->out);
 }
 
@@ -192,46 +190,35 @@ static void put_human(const struct wf_printer *p, const ProtobufCMessage *msg, c
     wf_print_staleness(p, msg);
 }
 
-static int json_text(const struct wf_printer *p, const ProtobufCMessage *msg, unsigned flags,
-                     struct wf_buf *out, struct wf_err *err)
+// Prints the message as JSON with these flags, or as the YAML that is made of it.
+static int put_data(const struct wf_printer *p, const ProtobufCMessage *msg, unsigned flags,
+                    bool yaml, struct wf_err *err)
 {
-    wf_buf_init(out, OUTPUT_MAX);
-    int rc = wf_json_write(p->schema, msg, flags, out);
-    if (rc != WF_OK) {
-        wf_buf_free(out);
-        return wf_fail(err, rc, "the answer does not fit into memory");
-    }
-    return WF_OK;
+    struct wf_buf json;
+    wf_buf_init(&json, OUTPUT_MAX);
+    int rc = wf_json_write(p->schema, msg, flags, &json);
+    if (rc != WF_OK)
+        wf_fail(err, rc, "the answer does not fit into memory");
+    else if (yaml)
+        rc = wf_yaml_from_json((const char *)json.data, json.len, p->out, err);
+    else
+        fprintf(p->out, "%s\n", text_of(&json));
+    wf_buf_free(&json);
+    return rc;
 }
 
 int wf_print_json_line(const struct wf_printer *p, const ProtobufCMessage *msg, struct wf_err *err)
 {
-    struct wf_buf json;
-    int rc = json_text(p, msg, 0, &json, err);
-    if (rc != WF_OK)
-        return rc;
-    fprintf(p->out, "%s\n", text_of(&json));
-    wf_buf_free(&json);
-    return WF_OK;
+    return put_data(p, msg, 0, false, err);
 }
 
 int wf_print(const struct wf_printer *p, const ProtobufCMessage *msg, const char *view,
              struct wf_err *err)
 {
-    if (p->format == WF_PRINT_HUMAN) {
-        put_human(p, msg, view);
-        return WF_OK;
-    }
-    struct wf_buf json;
-    int rc = json_text(p, msg, WF_JSON_PRETTY, &json, err);
-    if (rc != WF_OK)
-        return rc;
-    if (p->format == WF_PRINT_JSON)
-        fprintf(p->out, "%s\n", text_of(&json));
-    else
-        rc = wf_yaml_from_json((const char *)json.data, json.len, p->out, err);
-    wf_buf_free(&json);
-    return rc;
+    if (p->format != WF_PRINT_HUMAN)
+        return put_data(p, msg, WF_JSON_PRETTY, p->format == WF_PRINT_YAML, err);
+    put_human(p, msg, view);
+    return WF_OK;
 }
 
 void wf_print_id(const struct wf_printer *p, const ProtobufCMessage *msg, const char *path)

@@ -101,17 +101,13 @@ static int prepare(void *ctx)
 static int look(struct replacement *r)
 {
     Wf__GetClusterStatusRequest request = WF__GET_CLUSTER_STATUS_REQUEST__INIT;
-    struct wf_client_error failure = WF_CLIENT_ERROR_INIT;
     ProtobufCMessage *response = NULL;
     struct wf_err err;
-    int code = WF_CLI_EXIT_OK;
-    if (wf_client_call(r->cli->client, "/watchfire.v1.ClusterService/GetClusterStatus",
-                       &request.base, &response, NULL, &failure) != WF_CLIENT_OK)
-        code = wf_cli_report_call(r->cli, &failure, NULL);
-    else if (find_place(r, (const status *)response, &err) != WF_OK)
+    int code = wf_cli_call_unless(r->cli, "/watchfire.v1.ClusterService/GetClusterStatus",
+                                  &request.base, &response, WF_WHY_NONE);
+    if (code == WF_CLI_EXIT_OK && find_place(r, (const status *)response, &err) != WF_OK)
         code = wf_cli_report_local(r->cli, &err);
     protobuf_c_message_free_unpacked(response, NULL);
-    wf_client_error_clear(&failure);
     return code;
 }
 
@@ -138,10 +134,7 @@ int wf_cli_run_replace(struct wf_cli *cli)
         return wf_cli_report_local(cli, &err);
     }
     snprintf(r.is.name, sizeof r.is.name, "%s", name);
-    int code = WF_CLI_EXIT_OK;
-    if (!wf_cli_client(cli, &code))
-        return code;
-    code = look(&r);
+    int code = look(&r);
     if (code == WF_CLI_EXIT_OK)
         code = wf_cli_confirm(cli);
     if (code != WF_CLI_EXIT_OK)

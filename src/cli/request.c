@@ -33,14 +33,22 @@ static int no_memory(struct wf_err *err)
 
 // --- texts into values ---------------------------------------------------------------------------
 
-static int parse_number(const char *text, uint64_t max, uint64_t *out, struct wf_err *err)
+static int set_number(void *at, const ProtobufCFieldDescriptor *f, const char *text,
+                      struct wf_err *err)
 {
+    bool wide = wf_field_width(f) == 8;
+    bool has_sign = f->type == PROTOBUF_C_TYPE_INT32 || f->type == PROTOBUF_C_TYPE_INT64;
     char *end;
+    WF_ASSERT(has_sign || f->type == PROTOBUF_C_TYPE_UINT32 || f->type == PROTOBUF_C_TYPE_UINT64);
     errno = 0;
-    *out = strtoull(text, &end, 10);
-    if (!isdigit((unsigned char)text[0]) || *end || errno || *out > max)
+    uint64_t n = strtoull(text, &end, 10), max = (wide ? UINT64_MAX : UINT32_MAX) >> has_sign;
+    if (!isdigit((unsigned char)text[0]) || *end || errno || n > max)
         return wf_fail(err, WF_INVALID_ARGUMENT, "\"%s\" is no number from 0 to %" PRIu64, text,
                        max);
+    if (wide)
+        *(uint64_t *)at = n;
+    else
+        *(uint32_t *)at = (uint32_t)n;
     return WF_OK;
 }
 
@@ -70,36 +78,6 @@ int wf_cli_duration(const char *text, uint64_t bare, uint64_t max, uint64_t *out
     }
     return wf_fail(err, WF_INVALID_ARGUMENT, "\"%s\" is no time such as %s", text,
                    bare == 60 ? "45m, 2h or 1d" : "90s, 10m, 8h or 30d");
-}
-
-static int store_number(void *at, ProtobufCType type, uint64_t n)
-{
-    switch (type) {
-    case PROTOBUF_C_TYPE_UINT32:
-    case PROTOBUF_C_TYPE_INT32:
-        *(uint32_t *)at = (uint32_t)n;
-        return WF_OK;
-    case PROTOBUF_C_TYPE_UINT64:
-    case PROTOBUF_C_TYPE_INT64:
-        *(uint64_t *)at = n;
-        return WF_OK;
-    default:
-        WF_UNREACHABLE();
-    }
-}
-
-static uint64_t number_max(ProtobufCType type)
-{
-    switch (type) {
-    case PROTOBUF_C_TYPE_INT32:
-        return INT32_MAX;
-    case PROTOBUF_C_TYPE_UINT32:
-        return UINT32_MAX;
-    case PROTOBUF_C_TYPE_INT64:
-        return INT64_MAX;
-    default:
-        return UINT64_MAX;
-    }
 }
 
 static bool ends_with(const char *name, const char *end)
@@ -142,55 +120,6 @@ static int set_string(char **at, const char *text, struct wf_err *err)
         free(*at);
     *at = copy;
     return WF_OK;
-}
-
-static int append_string(ProtobufCMessage *msg, const ProtobufCFieldDescriptor *f, const char *text,
-                         size_t len, struct wf_err *err)
-{
-    size_t *n = (size_t *)((char *)msg + f->quantifier_offset);
-    char ***list = member(msg, f);
-    char **grown = realloc(*list, (*n + 1) * sizeof(char *));
-    if (!grown)
-        return no_memory(err);
-    *list = grown;
-    grown[*n] = strndup(text, len);
-    if (!grown[*n])
-        return no_memory(err);
-    ++*n;
-    return WF_OK;
-}
-
-static int append_enum(ProtobufCMessage *msg, const ProtobufCFieldDescriptor *f, const char *text,
-                       size_t len, struct wf_err *err)
-{
-    size_t *n = (size_t *)((char *)msg + f->quantifier_offset);
-    int **list = member(msg, f), value;
-    char name[64];
-    snprintf(name, sizeof name, "%.*s", (int)(len < sizeof name ? len : sizeof name - 1), text);
-    int rc = enum_value(f->descriptor, name, &value, err);
-    if (rc != WF_OK)
-        return rc;
-    int *grown = realloc(*list, (*n + 1) * sizeof *grown);
-    if (!grown)
-        return no_memory(err);
-    *list = grown;
-    grown[(*n)++] = value;
-    return WF_OK;
-}
-
-// Append one value, or several with commas between them.
-static int append_list(ProtobufCMessage *msg, const ProtobufCFieldDescriptor *f, const char *text,
-                       struct wf_err *err)
-{
-    int rc = WF_OK;
-    while (rc == WF_OK && *text) {
-        size_t len = strcspn(text, ",");
-        if (len > 0)
-            rc = (f->type == PROTOBUF_C_TYPE_ENUM ? append_enum : append_string)(msg, f, text, len,
-                                                                                 err);
-        text += len + (text[len] == ',');
-    }
-    return rc;
 }
 
 static int set_id(char **at, const char *what, const char *prefix, const char *text,
@@ -274,33 +203,27 @@ static int set_time(ProtobufCMessage **at, const char *text, struct wf_err *err)
     return WF_OK;
 }
 
-static int set_scalar(ProtobufCMessage *msg, const ProtobufCFieldDescriptor *f,
-                      enum wf_cli_kind kind, const char *text, struct wf_err *err)
+static int set_scalar(void *at, const ProtobufCFieldDescriptor *f, enum wf_cli_kind kind,
+                      const char *text, struct wf_err *err)
 {
-    uint64_t n = 0;
-    int rc, value;
     switch (f->type) {
     case PROTOBUF_C_TYPE_STRING:
         if (kind == WF_PARAM_ALERT)
-            return set_id(member(msg, f), "alert", "ALT", text, err);
-        return kind == WF_PARAM_INCIDENT ? set_id(member(msg, f), "incident", "INC", text, err)
-                                         : set_string(member(msg, f), text, err);
+            return set_id(at, "alert", "ALT", text, err);
+        return kind == WF_PARAM_INCIDENT ? set_id(at, "incident", "INC", text, err)
+                                         : set_string(at, text, err);
     case PROTOBUF_C_TYPE_BOOL:
-        *(protobuf_c_boolean *)member(msg, f) = strcmp(text, "true") == 0;
+        *(protobuf_c_boolean *)at = strcmp(text, "true") == 0;
         return WF_OK;
     case PROTOBUF_C_TYPE_ENUM:
-        rc = enum_value(f->descriptor, text, &value, err);
-        if (rc == WF_OK)
-            *(int *)member(msg, f) = value;
-        return rc;
+        return enum_value(f->descriptor, text, at, err);
     case PROTOBUF_C_TYPE_MESSAGE:
         if (kind == WF_PARAM_WHEN)
-            return set_time(member(msg, f), text, err);
+            return set_time(at, text, err);
         WF_ASSERT(f->descriptor == &google__protobuf__duration__descriptor);
-        return set_duration(member(msg, f), kind, text, err);
+        return set_duration(at, kind, text, err);
     default:
-        rc = parse_number(text, number_max(f->type), &n, err);
-        return rc == WF_OK ? store_number(member(msg, f), f->type, n) : rc;
+        return set_number(at, f, text, err);
     }
 }
 
@@ -328,41 +251,48 @@ static int set_role(ProtobufCMessage *msg, const ProtobufCFieldDescriptor *f, co
     return wf_cli_request_set(msg, "group", WF_PARAM_STRING, text + len + 1, err);
 }
 
-// The place of the first message of a list, which has one from then on; NULL: out of memory.
+// Adds a zeroed item to the list f and returns its place, or NULL if memory runs out.
+static void *append(ProtobufCMessage *msg, const ProtobufCFieldDescriptor *f)
+{
+    size_t *n = (size_t *)((char *)msg + f->quantifier_offset), width = wf_field_width(f);
+    char **list = member(msg, f), *grown = realloc(*list, (*n + 1) * width);
+    if (!grown)
+        return NULL;
+    *list = grown;
+    return memset(grown + (*n)++ * width, 0, width);
+}
+
+// Returns the place of the first message of the list f. An empty list gets one.
 static ProtobufCMessage **first(ProtobufCMessage *msg, const ProtobufCFieldDescriptor *f)
 {
-    size_t *n = (size_t *)((char *)msg + f->quantifier_offset);
-    ProtobufCMessage ***list = member(msg, f);
-    if (*n == 0) {
-        ProtobufCMessage **one = calloc(1, sizeof *one);
-        if (!one || !(*one = new_message(f->descriptor))) {
-            free(one);
-            return NULL;
-        }
-        *list = one;
-        *n = 1;
+    return wf_field_is_set(f, msg) ? *(void **)member(msg, f) : append(msg, f);
+}
+
+// Append one value, or several with commas between them.
+static int append_list(ProtobufCMessage *msg, const ProtobufCFieldDescriptor *f, const char *text,
+                       struct wf_err *err)
+{
+    char *copy = strdup(text), *rest = copy;
+    int rc = copy ? WF_OK : no_memory(err);
+    for (const char *item; rc == WF_OK && (item = strsep(&rest, ","));) {
+        if (!*item)
+            continue;
+        void *at = append(msg, f);
+        rc = at ? set_scalar(at, f, WF_PARAM_STRING, item, err) : no_memory(err);
     }
-    return *list;
+    free(copy);
+    return rc;
 }
 
 static int append_form(ProtobufCMessage *msg, const ProtobufCFieldDescriptor *f, const char *text,
                        struct wf_err *err)
 {
-    size_t *n = (size_t *)((char *)msg + f->quantifier_offset);
-    ProtobufCMessage ***list = member(msg, f);
-    ProtobufCMessage **grown = realloc(*list, (*n + 1) * sizeof *grown);
-    if (!grown)
+    ProtobufCMessage **at = append(msg, f);
+    if (at && f->type == PROTOBUF_C_TYPE_STRING) // as it is, with its commas
+        return set_string((char **)at, text, err);
+    if (!at || !(*at = new_message(f->descriptor)))
         return no_memory(err);
-    *list = grown;
-    if (f->type == PROTOBUF_C_TYPE_STRING) { // as it is, with its commas
-        if (!(((char **)grown)[*n] = strdup(text)))
-            return no_memory(err);
-        ++*n;
-        return WF_OK;
-    }
-    if (!(grown[*n] = new_message(f->descriptor)))
-        return no_memory(err);
-    return wf_cli_form_read(grown[(*n)++], text, err);
+    return wf_cli_form_read(*at, text, err);
 }
 
 int wf_cli_request_set(ProtobufCMessage *msg, const char *path, enum wf_cli_kind kind,
@@ -388,7 +318,7 @@ int wf_cli_request_set(ProtobufCMessage *msg, const char *path, enum wf_cli_kind
     if (f->label == PROTOBUF_C_LABEL_REPEATED)
         return (kind == WF_PARAM_FORM ? append_form : append_list)(msg, f, text, err);
     return kind == WF_PARAM_ROLE ? set_role(msg, f, text, err)
-                                 : set_scalar(msg, f, kind, text, err);
+                                 : set_scalar(member(msg, f), f, kind, text, err);
 }
 
 // --- the whole request ---------------------------------------------------------------------------

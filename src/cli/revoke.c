@@ -22,19 +22,11 @@ enum { PEM_MAX = 64 * 1024, LOOK_MS = 5000 };
 
 typedef Wf__RevokeCertificateRequest request;
 
-static Wf__ActorKind actor_kind(enum wf_identity_kind kind)
-{
-    switch (kind) {
-    case WF_ID_USER:
-        return WF__ACTOR_KIND__USER;
-    case WF_ID_SERVICE:
-        return WF__ACTOR_KIND__SERVICE;
-    case WF_ID_NODE:
-        return WF__ACTOR_KIND__NODE;
-    default:
-        return WF__ACTOR_KIND__UNSPECIFIED;
-    }
-}
+static const Wf__ActorKind actor_kinds[WF_ID_REVOKED + 1] = {
+    [WF_ID_USER] = WF__ACTOR_KIND__USER,
+    [WF_ID_SERVICE] = WF__ACTOR_KIND__SERVICE,
+    [WF_ID_NODE] = WF__ACTOR_KIND__NODE,
+};
 
 static int no_memory(struct wf_err *err)
 {
@@ -56,7 +48,7 @@ static int take_certificate(X509 *cert, request *r, struct wf_err *err)
         return no_memory(err);
     if (wf_certificate_identity(cert, &id, NULL) != WF_OK)
         return WF_OK; // another kind of certificate: the serial number is enough
-    r->kind = actor_kind(id.kind);
+    r->kind = actor_kinds[id.kind];
     r->name = strdup(id.name);
     return r->name ? WF_OK : no_memory(err);
 }
@@ -100,7 +92,7 @@ static int fill(struct wf_cli *cli, request *r, struct wf_err *err)
             continue;
         given++;
         name = value;
-        r->kind = actor_kind(flags[i].kind);
+        r->kind = actor_kinds[flags[i].kind];
     }
     if (given != 1)
         return wf_fail(
@@ -199,22 +191,15 @@ static int show(struct wf_cli *cli, const ProtobufCMessage *response)
 
 int wf_cli_run_revoke(struct wf_cli *cli)
 {
-    ProtobufCMessage *asked, *response = NULL;
+    ProtobufCMessage *asked;
     struct wf_err err;
     int code = wf_cli_request(cli, &asked);
     if (code != WF_CLI_EXIT_OK)
         return code;
-    if (fill(cli, (request *)asked, &err) != WF_OK)
-        code = wf_cli_report_local(cli, &err);
-    if (code == WF_CLI_EXIT_OK)
-        doubt_name(cli, (const request *)asked);
-    if (code == WF_CLI_EXIT_OK)
-        code = wf_cli_confirm(cli);
-    if (code == WF_CLI_EXIT_OK)
-        code = wf_cli_call(cli, asked, &response);
-    if (code == WF_CLI_EXIT_OK)
-        code = show(cli, response);
-    protobuf_c_message_free_unpacked(asked, NULL);
-    protobuf_c_message_free_unpacked(response, NULL);
-    return code;
+    if (fill(cli, (request *)asked, &err) != WF_OK) {
+        protobuf_c_message_free_unpacked(asked, NULL);
+        return wf_cli_report_local(cli, &err);
+    }
+    doubt_name(cli, (const request *)asked);
+    return wf_cli_run_request(cli, asked, show);
 }

@@ -331,18 +331,14 @@ static int no_sitrep(struct wf_cli *cli)
 static int take_old(struct wf_cli *cli, struct wf_sitrep_text *t)
 {
     Wf__ListSitrepsRequest request = WF__LIST_SITREPS_REQUEST__INIT;
-    struct wf_client_error err = WF_CLIENT_ERROR_INIT;
     ProtobufCMessage *response = NULL;
     struct wf_err wrong;
-    int code = WF_CLI_EXIT_OK;
     request.incident_id = wf_cli_args_get(&cli->args, "INCIDENT");
     if (wf_cli_request_set(&request.base, "number", WF_PARAM_NUMBER,
                            wf_cli_args_get(&cli->args, "NUMBER"), &wrong) != WF_OK)
         return wf_cli_report_local(cli, &wrong);
-    if (wf_cli_client(cli, &code) &&
-        wf_client_call(cli->client, "/watchfire.v1.IncidentService/ListSitreps", &request.base,
-                       &response, NULL, &err) != WF_CLIENT_OK)
-        code = wf_cli_report_call(cli, &err, NULL);
+    int code = wf_cli_call_unless(cli, "/watchfire.v1.IncidentService/ListSitreps", &request.base,
+                                  &response, WF_WHY_NONE);
     const Wf__ListSitrepsResponse *r = (const void *)response;
     if (r && r->n_sitreps == 0) {
         code = no_sitrep(cli);
@@ -352,7 +348,6 @@ static int take_old(struct wf_cli *cli, struct wf_sitrep_text *t)
         for (int i = 0; i < WF_SITREP_PARTS; i++)
             wf_buf_puts(&t->part[i], parts[i]);
     }
-    wf_client_error_clear(&err);
     protobuf_c_message_free_unpacked(response, NULL);
     return code;
 }

@@ -12,6 +12,7 @@
 #include "cli/args.h"
 #include "cli/form.h"
 #include "google/protobuf/timestamp.pb-c.h"
+#include "proto/fields.h"
 #include "proto/names.h"
 #include "proto/time.h"
 #include "watchfire/v1/common.pb-c.h"
@@ -91,27 +92,7 @@ void wf_text_time(struct wf_buf *out, wf_unix_ms t, wf_unix_ms now, enum wf_text
 
 bool wf_text_is_default(const ProtobufCMessage *msg, const ProtobufCFieldDescriptor *f)
 {
-    if (f->label == PROTOBUF_C_LABEL_REPEATED)
-        return count(msg, f) == 0;
-    const void *at = member(msg, f);
-    switch (f->type) {
-    case PROTOBUF_C_TYPE_STRING:
-        return !*(char *const *)at || **(char *const *)at == '\0';
-    case PROTOBUF_C_TYPE_BYTES:
-        return ((const ProtobufCBinaryData *)at)->len == 0;
-    case PROTOBUF_C_TYPE_MESSAGE: {
-        bool other = (f->flags & PROTOBUF_C_FIELD_FLAG_ONEOF) &&
-                     *(const uint32_t *)((const char *)msg + f->quantifier_offset) != f->id;
-        return other || !*(ProtobufCMessage *const *)at;
-    }
-    case PROTOBUF_C_TYPE_BOOL:
-        return !*(const protobuf_c_boolean *)at;
-    case PROTOBUF_C_TYPE_UINT64:
-    case PROTOBUF_C_TYPE_INT64:
-        return *(const uint64_t *)at == 0;
-    default:
-        return *(const uint32_t *)at == 0;
-    }
+    return !wf_field_is_set(f, msg);
 }
 
 // --- single values -------------------------------------------------------------------------------
@@ -191,22 +172,6 @@ static void put_value(struct wf_buf *out, const ProtobufCFieldDescriptor *f, con
     }
 }
 
-static size_t value_size(ProtobufCType type)
-{
-    switch (type) {
-    case PROTOBUF_C_TYPE_STRING:
-    case PROTOBUF_C_TYPE_MESSAGE:
-        return sizeof(void *);
-    case PROTOBUF_C_TYPE_BYTES:
-        return sizeof(ProtobufCBinaryData);
-    case PROTOBUF_C_TYPE_UINT64:
-    case PROTOBUF_C_TYPE_INT64:
-        return 8;
-    default:
-        return 4;
-    }
-}
-
 // True for a duration in something that people configure. It is not rounded.
 static bool is_set_duration(const ProtobufCMessage *msg, const ProtobufCFieldDescriptor *f)
 {
@@ -232,7 +197,7 @@ void wf_text_field(struct wf_buf *out, const ProtobufCMessage *msg,
     for (size_t i = 0; i < count(msg, f); i++) {
         if (i > 0)
             wf_buf_puts(out, f->descriptor == &wf__policy_step__descriptor ? " > " : ", ");
-        put_value(out, f, items + i * value_size(f->type), now, form);
+        put_value(out, f, items + i * wf_field_width(f), now, form);
     }
 }
 

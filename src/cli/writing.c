@@ -6,48 +6,37 @@
 #include "watchfire/v1/incident.pb-c.h"
 #include "watchfire/v1/status.pb-c.h"
 
-// Build the request from the arguments, and call. The caller frees both messages.
-static int call(struct wf_cli *cli, ProtobufCMessage **request, ProtobufCMessage **response)
+static int show_claim(struct wf_cli *cli, const ProtobufCMessage *response)
 {
-    *request = *response = NULL;
-    int code = wf_cli_request(cli, request);
-    return code == WF_CLI_EXIT_OK ? wf_cli_call(cli, *request, response) : code;
-}
-
-static void free_both(ProtobufCMessage *request, ProtobufCMessage *response)
-{
-    protobuf_c_message_free_unpacked(request, NULL);
-    protobuf_c_message_free_unpacked(response, NULL);
+    if (cli->quiet || cli->printer.format != WF_PRINT_HUMAN)
+        return wf_cli_show(cli, response);
+    const Wf__RoleAssignment *role = ((const Wf__ClaimRoleResponse *)response)->role;
+    bool waiting = role && role->claim;
+    wf_cli_line(cli,
+                waiting ? "Claimed {role.role} {role.group}; it is yours "
+                          "{role.claim.valid_at} unless {role.holder} refuses"
+                        : "{role.role} {role.group} of {INCIDENT} is {role.holder}'s, "
+                          "epoch {role.epoch}",
+                response);
+    wf_cli_hint(cli, waiting ? "watchfire watch {INCIDENT}" : "watchfire brief {INCIDENT}",
+                response);
+    return WF_CLI_EXIT_OK;
 }
 
 int wf_cli_run_claim(struct wf_cli *cli)
 {
-    ProtobufCMessage *request, *response;
-    int code = call(cli, &request, &response);
-    if (code == WF_CLI_EXIT_OK && (cli->quiet || cli->printer.format != WF_PRINT_HUMAN)) {
-        code = wf_cli_show(cli, response);
-    } else if (code == WF_CLI_EXIT_OK) {
-        const Wf__RoleAssignment *role = ((const Wf__ClaimRoleResponse *)response)->role;
-        bool waiting = role && role->claim;
-        wf_cli_line(cli,
-                    waiting ? "Claimed {role.role} {role.group}; it is yours "
-                              "{role.claim.valid_at} unless {role.holder} refuses"
-                            : "{role.role} {role.group} of {INCIDENT} is {role.holder}'s, "
-                              "epoch {role.epoch}",
-                    response);
-        wf_cli_hint(cli, waiting ? "watchfire watch {INCIDENT}" : "watchfire brief {INCIDENT}",
-                    response);
-    }
-    free_both(request, response);
-    return code;
+    return wf_cli_run_shown(cli, show_claim);
 }
 
 int wf_cli_run_check(struct wf_cli *cli)
 {
-    ProtobufCMessage *request, *response;
-    int code = call(cli, &request, &response);
+    ProtobufCMessage *request, *response = NULL;
+    int code = wf_cli_request(cli, &request);
+    if (code != WF_CLI_EXIT_OK)
+        return code;
+    code = wf_cli_call(cli, request, &response);
     if (code != WF_CLI_EXIT_OK) {
-        free_both(request, response);
+        protobuf_c_message_free_unpacked(request, NULL);
         return code;
     }
     const char *draft = ((const Wf__CheckStatusDraftRequest *)request)->body;
@@ -61,6 +50,7 @@ int wf_cli_run_check(struct wf_cli *cli)
                           cli->printer.color);
     if (code == WF_CLI_EXIT_OK && found->n_findings > 0)
         code = WF_CLI_EXIT_FINDINGS;
-    free_both(request, response);
+    protobuf_c_message_free_unpacked(request, NULL);
+    protobuf_c_message_free_unpacked(response, NULL);
     return code;
 }
