@@ -264,8 +264,7 @@ static void finish_found(struct promotion *p, const member *m)
 // Give up, because there was no progress within the time limit.
 static void give_up(struct promotion *p, const member *m)
 {
-    struct wf_client_error err = {
-        .size = sizeof err, .code = WF_CLIENT_DEADLINE_EXCEEDED, .reason = "NOT_CAUGHT_UP"};
+    struct wf_client_error err = {.size = sizeof err, .code = WF_CLIENT_DEADLINE_EXCEEDED};
     unsigned seconds = p->cli->config.timeout_ms / 1000;
     wf_progress_end(&p->bar);
     if (p->why[0]) {
@@ -278,6 +277,7 @@ static void give_up(struct promotion *p, const member *m)
                  "When it is up, the same command goes on from here",
                  p->name, seconds);
     } else {
+        snprintf(err.reason, sizeof err.reason, "%s", wf_reason_name(WF_WHY_NOT_CAUGHT_UP));
         snprintf(err.message, sizeof err.message,
                  "%s has taken nothing for %u s (it has %" PRIu64 " of %" PRIu64
                  "): look at its log; the same command goes on from here",

@@ -146,7 +146,7 @@ static void out_of_time(struct wf_client_op *op)
             "no answer in time, tried %u time%s%s", op->policy.tries,
             op->policy.tries == 1 ? "" : "s", last);
     snprintf(err.reason, sizeof err.reason, "%s",
-             op->open ? "UNKNOWN_OUTCOME"
+             op->open ? wf_reason_name(WF_WHY_UNKNOWN_OUTCOME)
              : told   ? op->told.reason
                       : op->err.reason);
     wf_client_error_set(&op->err, &err);

@@ -1,16 +1,22 @@
 // SPDX-License-Identifier: Apache-2.0
 #include "port/ask.h"
 
+#include <pthread.h>
 #include <stdlib.h>
 #include <string.h>
 
 #include "base/assert.h"
 
 // Replaces an error for which there is no memory.
-static const struct wf_err no_memory = {
-    WF_UNAVAILABLE, "UNKNOWN_OUTCOME",
-    "the node is out of memory and cannot say how it went: the command may or may not have been "
-    "written; repeat it with the same request id"};
+static struct wf_err no_memory;
+
+static void make_no_memory(void)
+{
+    wf_fail_reason(&no_memory, WF_UNAVAILABLE, WF_WHY_UNKNOWN_OUTCOME,
+                   "the node is out of memory and cannot say how it went: the command may or may "
+                   "not have been "
+                   "written; repeat it with the same request id");
+}
 
 static struct wf_ask *new_ask(enum wf_ask_kind kind, size_t n, void (*done)(struct wf_ask *),
                               void *user)
@@ -55,11 +61,14 @@ void wf_ask_free(struct wf_ask *ask)
 
 void wf_ask_set_err(struct wf_ask *ask, const struct wf_err *err)
 {
+    static pthread_once_t once = PTHREAD_ONCE_INIT;
     WF_ASSERT(err->code != WF_OK);
     WF_ASSERT(!ask->err); // an ask has only one answer
     struct wf_err *copy = malloc(sizeof *copy);
     if (copy)
         *copy = *err;
+    else
+        pthread_once(&once, make_no_memory);
     ask->err = copy ? copy : &no_memory;
 }
 
