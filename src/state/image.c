@@ -15,8 +15,8 @@
 #include "base/disk.h"
 #include "base/limits.h"
 #include "state/machine.h"
-#include "state/rewrite_vfs.h"
 #include "state/schema.h"
+#include "state/sums_vfs.h"
 
 struct wf_state_image {
     struct wf_db db;        // in a read transaction, or a copy in memory

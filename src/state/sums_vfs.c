@@ -7,7 +7,6 @@
 #include <string.h>
 
 #include "base/assert.h"
-#include "state/pass_vfs.h"
 
 enum {
     PAGE_MIN = 512,
@@ -18,7 +17,17 @@ enum {
     RESERVED_AT = 20
 };
 
-static struct wf_pass_vfs pass;
+// The file of the underlying VFS follows this in memory.
+struct file {
+    sqlite3_file base;
+    sqlite3_file *real;
+    int flags;     // with which it was opened
+    bool summed;   // the pages have checksums
+    bool rewrites; // opened by wf_rewrite_vfs()
+};
+
+static sqlite3_vfs *under, sums, rewrite;
+static sqlite3_io_methods methods_alone; // for files without shared memory
 static bool registered;
 
 // Computes a page's checksum: two running sums, the second over the first, as in SQLite's
@@ -44,14 +53,14 @@ static void sum_of(const uint8_t *page, int n, sqlite3_int64 at, uint8_t out[SUM
 }
 
 // True if the data is a whole page of a database file, not only its header and not a journal.
-static bool is_page(const struct wf_pass_file *f, int n, sqlite3_int64 at)
+static bool is_page(const struct file *f, int n, sqlite3_int64 at)
 {
     return (f->flags & SQLITE_OPEN_MAIN_DB) && n >= PAGE_MIN && n <= PAGE_MAX &&
            (n & (n - 1)) == 0 && at % n == 0;
 }
 
 // Reads from the header whether the pages have checksums.
-static void note_header(struct wf_pass_file *f, const uint8_t *data, int n, sqlite3_int64 at)
+static void note_header(struct file *f, const uint8_t *data, int n, sqlite3_int64 at)
 {
     if (at == 0 && n >= HEADER && memcmp(data, "SQLite format 3", 16) == 0)
         f->summed = data[RESERVED_AT] == SUM;
@@ -59,7 +68,7 @@ static void note_header(struct wf_pass_file *f, const uint8_t *data, int n, sqli
 
 // Returns the error for a short read. SQLite replaces missing bytes by zeros, which is right only
 // if the whole page is missing. If the page begins within the file, it was truncated.
-static int short_page(struct wf_pass_file *file, sqlite3_int64 at)
+static int short_page(struct file *file, sqlite3_int64 at)
 {
     sqlite3_int64 size;
     int rc = file->real->pMethods->xFileSize(file->real, &size);
@@ -71,7 +80,7 @@ static int short_page(struct wf_pass_file *file, sqlite3_int64 at)
 
 static int sums_read(sqlite3_file *f, void *to, int n, sqlite3_int64 at)
 {
-    struct wf_pass_file *file = (struct wf_pass_file *)f;
+    struct file *file = (struct file *)f;
     uint8_t sum[SUM];
     int rc = file->real->pMethods->xRead(file->real, to, n, at);
 
@@ -89,8 +98,12 @@ static int sums_read(sqlite3_file *f, void *to, int n, sqlite3_int64 at)
 static int sums_write(sqlite3_file *f, const void *from, int n, sqlite3_int64 at)
 {
     static _Thread_local uint8_t page[PAGE_MAX];
-    struct wf_pass_file *file = (struct wf_pass_file *)f;
+    struct file *file = (struct file *)f;
 
+    // If this read fails or is short (past the end), write the page.
+    if (file->rewrites && n <= PAGE_MAX && sums_read(f, page, n, at) == SQLITE_OK &&
+        memcmp(page, from, (size_t)(file->summed && is_page(file, n, at) ? n - SUM : n)) == 0)
+        return SQLITE_OK;
     note_header(file, from, n, at);
     if (!file->summed || !is_page(file, n, at))
         return file->real->pMethods->xWrite(file->real, from, n, at);
@@ -99,18 +112,131 @@ static int sums_write(sqlite3_file *f, const void *from, int n, sqlite3_int64 at
     return file->real->pMethods->xWrite(file->real, page, n, at);
 }
 
-int wf_sums_content(sqlite3_file *f, int n, sqlite3_int64 at)
-{
-    const struct wf_pass_file *file = (const struct wf_pass_file *)f;
+// All other methods are passed on. Files are not memory-mapped.
+#define REAL(f)          ((struct file *)(f))->real
+#define PASS(f, m)       REAL(f)->pMethods->m(REAL(f))
+#define PASS_(f, m, ...) REAL(f)->pMethods->m(REAL(f), __VA_ARGS__)
 
-    return file->summed && is_page(file, n, at) ? n - SUM : n;
+static int file_close(sqlite3_file *f)
+{
+    return PASS(f, xClose);
+}
+
+static int file_truncate(sqlite3_file *f, sqlite3_int64 size)
+{
+    return PASS_(f, xTruncate, size);
+}
+
+static int file_sync(sqlite3_file *f, int flags)
+{
+    return PASS_(f, xSync, flags);
+}
+
+static int file_size(sqlite3_file *f, sqlite3_int64 *size)
+{
+    return PASS_(f, xFileSize, size);
+}
+
+static int file_lock(sqlite3_file *f, int level)
+{
+    return PASS_(f, xLock, level);
+}
+
+static int file_unlock(sqlite3_file *f, int level)
+{
+    return PASS_(f, xUnlock, level);
+}
+
+static int file_check_lock(sqlite3_file *f, int *out)
+{
+    return PASS_(f, xCheckReservedLock, out);
+}
+
+static int file_control(sqlite3_file *f, int op, void *arg)
+{
+    return PASS_(f, xFileControl, op, arg);
+}
+
+static int file_sector_size(sqlite3_file *f)
+{
+    return PASS(f, xSectorSize);
+}
+
+static int file_characteristics(sqlite3_file *f)
+{
+    return PASS(f, xDeviceCharacteristics);
+}
+
+static int file_shm_map(sqlite3_file *f, int region, int size, int extend, void volatile **out)
+{
+    return PASS_(f, xShmMap, region, size, extend, out);
+}
+
+static int file_shm_lock(sqlite3_file *f, int offset, int n, int flags)
+{
+    return PASS_(f, xShmLock, offset, n, flags);
+}
+
+static void file_shm_barrier(sqlite3_file *f)
+{
+    PASS(f, xShmBarrier);
+}
+
+static int file_shm_unmap(sqlite3_file *f, int remove)
+{
+    return PASS_(f, xShmUnmap, remove);
+}
+
+static const sqlite3_io_methods methods = {
+    .iVersion = 2,
+    .xClose = file_close,
+    .xRead = sums_read,
+    .xWrite = sums_write,
+    .xTruncate = file_truncate,
+    .xSync = file_sync,
+    .xFileSize = file_size,
+    .xLock = file_lock,
+    .xUnlock = file_unlock,
+    .xCheckReservedLock = file_check_lock,
+    .xFileControl = file_control,
+    .xSectorSize = file_sector_size,
+    .xDeviceCharacteristics = file_characteristics,
+    .xShmMap = file_shm_map,
+    .xShmLock = file_shm_lock,
+    .xShmBarrier = file_shm_barrier,
+    .xShmUnmap = file_shm_unmap,
+};
+
+static int vfs_open(sqlite3_vfs *v, const char *name, sqlite3_file *f, int flags, int *out_flags)
+{
+    struct file *file = (struct file *)f;
+
+    *file = (struct file){
+        .real = (sqlite3_file *)(file + 1), .flags = flags, .rewrites = v == &rewrite};
+    memset(file->real, 0, (size_t)under->szOsFile);
+    int rc = under->xOpen(under, name, file->real, flags, out_flags);
+    // SQLite closes every file that has methods, even after a failed open.
+    if (file->real->pMethods)
+        file->base.pMethods = file->real->pMethods->iVersion >= 2 ? &methods : &methods_alone;
+    return rc;
+}
+
+static bool add_vfs(sqlite3_vfs *v, const char *name)
+{
+    *v = *under; // its other methods do not use their VFS argument
+    v->zName = name;
+    v->szOsFile += (int)sizeof(struct file);
+    v->xOpen = vfs_open;
+    return sqlite3_vfs_register(v, 0) == SQLITE_OK;
 }
 
 static void set_up(void)
 {
-    static const sqlite3_io_methods own = {.xRead = sums_read, .xWrite = sums_write};
-
-    registered = wf_pass_vfs_register(&pass, "watchfire-sums", NULL, &own);
+    under = sqlite3_vfs_find(NULL);
+    WF_ASSERT(under);
+    methods_alone = methods;
+    methods_alone.iVersion = 1;
+    registered = add_vfs(&sums, "watchfire-sums") && add_vfs(&rewrite, "watchfire-rewrite");
 }
 
 const char *wf_sums_vfs(void)
@@ -118,7 +244,12 @@ const char *wf_sums_vfs(void)
     static pthread_once_t once = PTHREAD_ONCE_INIT;
 
     pthread_once(&once, set_up);
-    return registered ? pass.vfs.zName : NULL;
+    return registered ? sums.zName : NULL;
+}
+
+const char *wf_rewrite_vfs(void)
+{
+    return wf_sums_vfs() ? rewrite.zName : NULL;
 }
 
 bool wf_sums_has(sqlite3 *conn)

@@ -16,9 +16,10 @@
 // is out of memory.
 const char *wf_sums_vfs(void);
 
-// Returns how many of n bytes written to f, a file of such a VFS, are content. The rest is the
-// place of the checksum.
-int wf_sums_content(sqlite3_file *f, int n, sqlite3_int64 at);
+// The same for a VFS that writes a database over an older copy of itself, and skips pages that have
+// not changed. A state image differs little from the one before the last. A page that is not
+// written is not copied by the kernel, not synced, and does not delay the raft log.
+const char *wf_rewrite_vfs(void);
 
 // Reserves room for checksums in a new database. Call before anything is written. Has no effect on
 // an existing database.
