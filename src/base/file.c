@@ -2,7 +2,11 @@
 #include "base/file.h"
 
 #include <errno.h>
+#include <fcntl.h>
+#include <libgen.h>
+#include <limits.h>
 #include <string.h>
+#include <unistd.h>
 
 static int cannot_read(const char *name, struct wf_err *err)
 {
@@ -28,4 +32,21 @@ int wf_file_load(const char *path, struct wf_buf *out, struct wf_err *err)
     int rc = wf_file_load_open(f, path, out, err);
     fclose(f);
     return rc;
+}
+
+int wf_file_sync(const char *path, struct wf_err *err)
+{
+    int fd = open(path, O_RDONLY | O_CLOEXEC);
+    int rc = fd >= 0 && fsync(fd) == 0 ? WF_OK : wf_fail_errno(err, errno, "cannot sync %s", path);
+    if (fd >= 0)
+        close(fd);
+    return rc;
+}
+
+int wf_file_sync_parent(const char *path, struct wf_err *err)
+{
+    char copy[PATH_MAX];
+    if (snprintf(copy, sizeof copy, "%s", path) >= PATH_MAX)
+        return wf_fail(err, WF_INVALID_ARGUMENT, "the path %s is too long", path);
+    return wf_file_sync(dirname(copy), err);
 }

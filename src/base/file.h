@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: Apache-2.0
-// Reads small files as a whole. Any thread.
+// Reads small files as a whole, and syncs files. Any thread.
 #ifndef WF_BASE_FILE_H
 #define WF_BASE_FILE_H
 
@@ -13,5 +13,9 @@ int wf_file_load(const char *path, struct wf_buf *out, struct wf_err *err);
 
 // Like wf_file_load(), for an open file, which stays open. name is used in error messages.
 int wf_file_load_open(FILE *f, const char *name, struct wf_buf *out, struct wf_err *err);
+
+// Make a file or folder durable, or the folder that path is in.
+int wf_file_sync(const char *path, struct wf_err *err);
+int wf_file_sync_parent(const char *path, struct wf_err *err);
 
 #endif

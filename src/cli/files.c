@@ -64,19 +64,6 @@ void wf_file_abort(struct wf_file_draft *d)
     draft_free(d);
 }
 
-static int sync_directory(const char *path, struct wf_err *err)
-{
-    char *copy = strdup(path);
-    if (!copy)
-        return wf_fail(err, WF_RESOURCE_EXHAUSTED, "out of memory");
-    int fd = open(dirname(copy), O_RDONLY | O_DIRECTORY | O_CLOEXEC);
-    int rc = fd >= 0 && fsync(fd) == 0 ? WF_OK : errno_fail(err, "sync the directory of", path);
-    if (fd >= 0)
-        close(fd);
-    free(copy);
-    return rc;
-}
-
 static int link_as(const struct wf_file_draft *d, const char *name)
 {
     char self[32];
@@ -90,7 +77,7 @@ static int put_in_place(struct wf_file_draft *d, bool force, struct wf_err *err)
     if (force && !d->named)
         d->named = link_as(d, d->temp) == 0;
     if (force ? d->named && rename(d->temp, d->path) == 0 : link_as(d, d->path) == 0)
-        return sync_directory(d->path, err);
+        return wf_file_sync_parent(d->path, err);
     if (errno == EEXIST)
         return wf_fail(err, WF_ALREADY_EXISTS,
                        "%s is there already: nothing was changed; "

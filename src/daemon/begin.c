@@ -11,6 +11,7 @@
 #include <uv.h>
 
 #include "base/assert.h"
+#include "base/file.h"
 #include "base/hash.h"
 #include "base/log.h"
 #include "daemon/ask_peer.h"
@@ -175,10 +176,7 @@ static int end_founding(const struct wf_node_dir *dir, const char *founding, str
         if (rename(from, to) != 0 && errno != ENOENT)
             return complain(to, err);
     }
-    int fd = open(dir->path, O_RDONLY | O_DIRECTORY | O_CLOEXEC);
-    int rc = fd >= 0 && fsync(fd) == 0 && access(to, F_OK) == 0 ? WF_OK : complain(to, err);
-    if (fd >= 0)
-        close(fd);
+    int rc = access(to, F_OK) == 0 ? wf_file_sync(dir->path, err) : complain(to, err);
     rmdir(founding); // an empty folder does no harm
     return rc;
 }

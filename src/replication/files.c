@@ -12,6 +12,7 @@
 
 #include "base/assert.h"
 #include "base/disk.h"
+#include "base/file.h"
 #include "base/limits.h"
 
 static int fail(struct wf_err *err, const char *what, const char *path)
@@ -77,29 +78,13 @@ static int files_write(void *ctx, const char *path, uint64_t offset, const void 
     return rc;
 }
 
-static int sync_path(const char *path, int flags, struct wf_err *err)
-{
-    int fd = open(path, flags | O_CLOEXEC);
-    if (fd < 0)
-        return fail(err, "open", path);
-    int rc = fsync(fd) == 0 ? WF_OK : fail(err, "sync", path);
-    close(fd);
-    return rc;
-}
-
 static int files_publish(void *ctx, const char *from, const char *to, struct wf_err *err)
 {
-    char dir[4096];
     (void)ctx;
-    const char *slash = strrchr(to, '/');
-    int n = slash ? (int)(slash - to) : 1;
-    if ((size_t)n >= sizeof dir)
-        return wf_fail(err, WF_INVALID_ARGUMENT, "the path %s is too long", to);
-    snprintf(dir, sizeof dir, "%.*s", n ? n : 1, slash ? to : ".");
-    int rc = sync_path(from, O_RDONLY, err);
+    int rc = wf_file_sync(from, err);
     if (rc == WF_OK && rename(from, to) != 0)
         rc = fail(err, "rename a file to", to);
-    return rc == WF_OK ? sync_path(dir, O_RDONLY | O_DIRECTORY, err) : rc;
+    return rc == WF_OK ? wf_file_sync_parent(to, err) : rc;
 }
 
 static int files_remove(void *ctx, const char *path, struct wf_err *err)

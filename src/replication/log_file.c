@@ -9,6 +9,7 @@
 #include <unistd.h>
 
 #include "base/assert.h"
+#include "base/file.h"
 #include "replication/wal_check.h"
 
 #define APPLICATION_ID 0x57464c47 // "WFLG"
@@ -167,16 +168,6 @@ void wf_log_db_close(struct wf_log_db *db)
 
 // --- creating ------------------------------------------------------------------------------------
 
-static int sync_path(const char *path, int flags, struct wf_err *err)
-{
-    int fd = open(path, flags | O_CLOEXEC);
-    int rc = fd >= 0 ? fsync(fd) : -1;
-    int errnum = errno;
-    if (fd >= 0)
-        close(fd);
-    return rc == 0 ? WF_OK : wf_fail_errno(err, errnum, "cannot sync %s", path);
-}
-
 // Stores the membership that a joining node received: u64 index, then its configuration.
 static int set_told(struct wf_log_db *db, const struct wf_membership *told, struct wf_err *err)
 {
@@ -242,7 +233,7 @@ static int write_new(const char *dir, const struct wf_log_db *from,
         close_sql(&db);
     if (rc == WF_OK && chmod(path, 0600) != 0)
         rc = wf_fail_errno(err, errno, "cannot protect %s", path);
-    return rc == WF_OK ? sync_path(path, O_RDONLY, err) : rc;
+    return rc == WF_OK ? wf_file_sync(path, err) : rc;
 }
 
 static int move(const char *dir, const char *from, const char *to, bool must, struct wf_err *err)
@@ -266,7 +257,7 @@ int wf_log_db_create(const char *dir, const struct wf_node_identity *id,
     int rc = write_new(dir, &from, told, NULL, err);
     if (rc == WF_OK)
         rc = move(dir, "log.db.new", "log.db", true, err);
-    return rc == WF_OK ? sync_path(dir, O_RDONLY | O_DIRECTORY, err) : rc;
+    return rc == WF_OK ? wf_file_sync(dir, err) : rc;
 }
 
 // Moves the old files aside and the new one in place. The order matters: SQLite would use the old
@@ -281,10 +272,10 @@ static int swap(const char *dir, struct wf_err *err)
         return wf_fail_errno(err, errno, "cannot link %s to %s", old, aside);
     int rc = move(dir, "log.db-wal", "log.db.unreadable-wal", false, err);
     if (rc == WF_OK)
-        rc = sync_path(dir, O_RDONLY | O_DIRECTORY, err);
+        rc = wf_file_sync(dir, err);
     if (rc == WF_OK)
         rc = move(dir, "log.db.new", "log.db", true, err);
-    return rc == WF_OK ? sync_path(dir, O_RDONLY | O_DIRECTORY, err) : rc;
+    return rc == WF_OK ? wf_file_sync(dir, err) : rc;
 }
 
 int wf_log_db_set_aside(struct wf_log_db *db, struct wf_err *err)
