@@ -175,6 +175,12 @@ const char *wf_buf_cstr(struct wf_buf *b)
     return (const char *)b->data;
 }
 
+const char *wf_buf_text(struct wf_buf *b)
+{
+    const char *s = wf_buf_cstr(b);
+    return s ? s : "";
+}
+
 uint8_t *wf_buf_take(struct wf_buf *b, size_t *len)
 {
     uint8_t *data = b->data;

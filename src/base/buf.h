@@ -30,6 +30,11 @@ void wf_buf_init(struct wf_buf *b, size_t max);
 // Frees the memory. The buffer is then empty and usable again.
 void wf_buf_free(struct wf_buf *b);
 
+// Declares an empty buffer that is freed when its block is left, on every path. Nothing that points
+// into it may leave the block, and the struct is not copied.
+#define WF_SCOPED_BUF(name, most)                                                                  \
+    __attribute__((cleanup(wf_buf_free))) struct wf_buf name = {.max = (most)}
+
 // Empties the buffer but keeps its memory.
 void wf_buf_reset(struct wf_buf *b);
 
@@ -63,6 +68,8 @@ void wf_buf_consume(struct wf_buf *b, size_t n);
 
 // Returns the bytes as a NUL-terminated string, or NULL on failure. len does not count the NUL.
 const char *wf_buf_cstr(struct wf_buf *b);
+// The same for text that is only shown: "" in the place of NULL.
+const char *wf_buf_text(struct wf_buf *b);
 
 // Gives the memory to the caller, who frees it with free(). The buffer is empty afterwards.
 uint8_t *wf_buf_take(struct wf_buf *b, size_t *len);

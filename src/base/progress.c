@@ -28,8 +28,7 @@ void wf_progress_step(struct wf_progress *p, uint64_t done, uint64_t total, wf_m
         return;
     p->drawn = now;
     p->shown = true;
-    struct wf_buf line;
-    wf_buf_init(&line, 512);
+    WF_SCOPED_BUF(line, 512);
     wf_buf_printf(&line, "\r%s ", p->what);
     if (total > 0) {
         double part = done >= total ? 1 : (double)done / (double)total;
@@ -42,10 +41,8 @@ void wf_progress_step(struct wf_progress *p, uint64_t done, uint64_t total, wf_m
         wf_buf_puts(&line, " of ");
         put_amount(&line, p->bytes, total);
     }
-    const char *s = wf_buf_cstr(&line);
-    fprintf(p->err, "%s\033[K", s ? s : "");
+    fprintf(p->err, "%s\033[K", wf_buf_text(&line));
     fflush(p->err);
-    wf_buf_free(&line);
 }
 
 void wf_progress_end(struct wf_progress *p)

@@ -258,16 +258,13 @@ static int take_word(struct parser *ps, const char *word)
 
 static int is_missing(struct parser *ps, const struct wf_cli_param *p)
 {
-    struct wf_buf values;
-    wf_buf_init(&values, VALUES_MAX);
+    WF_SCOPED_BUF(values, VALUES_MAX);
     if (p->kind == WF_PARAM_ENUM) {
         wf_buf_puts(&values, ": ");
         wf_cli_put_values(&values, ps->out->command, p, ", ");
     }
-    const char *known = wf_buf_cstr(&values);
     wf_fail(ps->err, WF_INVALID_ARGUMENT, "%s%s is missing: %s%s", p->flag ? "--" : "", p->name,
-            p->help, known ? known : "");
-    wf_buf_free(&values);
+            p->help, wf_buf_text(&values));
     ps->out->lacking = true;
     return WF_INVALID_ARGUMENT;
 }

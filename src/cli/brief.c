@@ -21,12 +21,9 @@ static void heading(const struct wf_cli *cli, const char *title)
 
 static void put_filled(const struct wf_cli *cli, const char *text, const ProtobufCMessage *msg)
 {
-    struct wf_buf line;
-    wf_buf_init(&line, TEXT_MAX);
+    WF_SCOPED_BUF(line, TEXT_MAX);
     wf_text_fill(&line, text, msg, &cli->args, cli->printer.now);
-    const char *s = wf_buf_cstr(&line);
-    fputs(s ? s : "", cli->out);
-    wf_buf_free(&line);
+    fputs(wf_buf_text(&line), cli->out);
 }
 
 static void put_list(const struct wf_cli *cli, const char *title, const ProtobufCMessage *msg,

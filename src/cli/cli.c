@@ -213,8 +213,7 @@ int wf_cli_download(struct wf_cli *cli, const char *what, bool bytes, wf_cli_tak
 static void put_again(struct wf_cli *cli, const char *token)
 {
     const struct wf_cli_command *c = cli->args.command;
-    struct wf_buf line;
-    wf_buf_init(&line, LINE_MAX_BYTES);
+    WF_SCOPED_BUF(line, LINE_MAX_BYTES);
     wf_buf_printf(&line, "watchfire %s%s%s", c->noun, c->verb ? " " : "", c->verb ? c->verb : "");
     for (size_t i = 0; i < cli->args.n; i++) {
         const struct wf_cli_param *p = cli->args.values[i].param;
@@ -228,10 +227,9 @@ static void put_again(struct wf_cli *cli, const char *token)
     }
     wf_buf_puts(&line, " --page ");
     wf_text_quote(&line, token);
-    const char *s = wf_buf_cstr(&line);
     fflush(cli->out);
-    fprintf(cli->err, "%sthere is more:\n%*s%s\n", NEXT, (int)sizeof NEXT - 1, "", s ? s : "");
-    wf_buf_free(&line);
+    fprintf(cli->err, "%sthere is more:\n%*s%s\n", NEXT, (int)sizeof NEXT - 1, "",
+            wf_buf_text(&line));
 }
 
 // Warn if a search did not look at all events. Its result is then no proof that there is nothing.
@@ -287,12 +285,9 @@ int wf_cli_confirm(struct wf_cli *cli)
     const struct wf_cli_command *c = cli->args.command;
     if (!(c->traits & WF_CLI_CONFIRM) || cli->yes)
         return WF_CLI_EXIT_OK;
-    struct wf_buf line;
-    wf_buf_init(&line, LINE_MAX_BYTES);
+    WF_SCOPED_BUF(line, LINE_MAX_BYTES);
     wf_text_fill(&line, c->warning, NULL, &cli->args, cli->printer.now);
-    const char *warning = wf_buf_cstr(&line);
-    wf_cli_say(cli, "", warning ? warning : "");
-    wf_buf_free(&line);
+    wf_cli_say(cli, "", wf_buf_text(&line));
     if (!cli->terminal_in) {
         wf_cli_say(cli, "watchfire: ",
                    "nothing was changed: there is no terminal to ask; repeat it with -y");

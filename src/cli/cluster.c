@@ -66,15 +66,14 @@ static void report_backup(struct wf_cli *cli, const struct backup *b)
 {
     char hex[WF_HASH_HEX_SIZE];
     wf_hex(b->is, sizeof b->is, hex);
-    struct wf_buf size;
-    wf_buf_init(&size, 64);
+    WF_SCOPED_BUF(size, 64);
     wf_buf_put_size(&size, b->total);
-    const char *text = wf_buf_cstr(&size), *file = wf_cli_args_get(&cli->args, "FILE");
+    const char *file = wf_cli_args_get(&cli->args, "FILE");
     if (cli->quiet)
         fprintf(cli->out, "%s\n", hex);
     else if (cli->printer.format == WF_PRINT_HUMAN)
         fprintf(cli->out, "Wrote %s: %s, index %" PRIu64 "\nSHA-256: %s\n%s", file,
-                text ? text : "", b->index, hex, b->stale);
+                wf_buf_text(&size), b->index, hex, b->stale);
     else
         fprintf(cli->out,
                 cli->printer.format == WF_PRINT_JSON
@@ -82,7 +81,6 @@ static void report_backup(struct wf_cli *cli, const struct backup *b)
                       "\", \"sha256\": \"%s\", \"stale\": %s}\n"
                     : "bytes: \"%" PRIu64 "\"\nindex: \"%" PRIu64 "\"\nsha256: %s\nstale: %s\n",
                 b->total, b->index, hex, *b->stale ? "true" : "false");
-    wf_buf_free(&size);
     wf_cli_hint(cli,
                 "keep it on another machine; each founder begins anew from it with:\n"
                 "watchfire cluster restore {FILE}",

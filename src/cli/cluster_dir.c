@@ -43,25 +43,21 @@ static int put_file(struct wf_cluster_dir *d, const char *sub, const char *name,
 
 static int put_cert(struct wf_cluster_dir *d, const char *sub, const char *name, const X509 *cert)
 {
-    struct wf_buf pem;
-    wf_buf_init(&pem, FILE_MAX);
+    WF_SCOPED_BUF(pem, FILE_MAX);
     int rc = wf_pki_cert_pem(cert, &pem, d->err);
     if (rc == WF_OK)
         rc = put_file(d, sub, name, &pem, 0644);
-    wf_buf_free(&pem);
     return rc;
 }
 
 static int put_key(struct wf_cluster_dir *d, const char *sub, const char *name, EVP_PKEY *key)
 {
-    struct wf_buf pem;
-    wf_buf_init(&pem, FILE_MAX);
+    WF_SCOPED_BUF(pem, FILE_MAX);
     int rc = wf_pki_key_pem(key, &pem, d->err);
     if (rc == WF_OK)
         rc = put_file(d, sub, name, &pem, 0600);
     if (pem.data)
         OPENSSL_cleanse(pem.data, pem.len);
-    wf_buf_free(&pem);
     return rc;
 }
 
@@ -219,17 +215,15 @@ static void put_settings(struct wf_buf *b, const char *text, const char *backup_
 static bool take_over(struct wf_cluster_dir *d, const char *from, struct wf_buf *b)
 {
     char path[PATH_SIZE];
-    struct wf_buf text;
     struct wf_err none;
     size_t before = b->len;
     if (!from)
         return false;
-    wf_buf_init(&text, FILE_MAX);
+    WF_SCOPED_BUF(text, FILE_MAX);
     snprintf(path, sizeof path, "%s/nodes/%s/watchfired.yaml", d->path, from);
     const char *s = wf_file_read(path, NULL, &text, &none) == WF_OK ? wf_buf_cstr(&text) : NULL;
     if (s)
         put_settings(b, s, d->cluster.backup_key);
-    wf_buf_free(&text);
     return b->len > before;
 }
 
@@ -245,8 +239,7 @@ int wf_cluster_dir_node(struct wf_cluster_dir *d, const struct wf_cluster_member
         rc = put_identity(d, sub, WF_ID_NODE, m->name, host);
     if (rc != WF_OK)
         return rc;
-    struct wf_buf b;
-    wf_buf_init(&b, FILE_MAX);
+    WF_SCOPED_BUF(b, FILE_MAX);
     wf_buf_printf(&b,
                   "# Made by `watchfire init`; docs/configuration.md explains every key.\n"
                   "cluster: {name: \"%s\", id: \"%s\"}\n"
@@ -271,7 +264,6 @@ int wf_cluster_dir_node(struct wf_cluster_dir *d, const struct wf_cluster_member
                       "log: {level: info, format: logfmt}\n",
                       d->cluster.backup_key);
     rc = put_file(d, sub, "watchfired.yaml", &b, 0644);
-    wf_buf_free(&b);
     return rc;
 }
 
@@ -301,15 +293,13 @@ int wf_cluster_dir_caller(struct wf_cluster_dir *d, enum wf_identity_kind kind, 
     rc = put_identity(d, sub, kind, name, NULL);
     if (rc != WF_OK)
         return rc;
-    struct wf_buf b;
-    wf_buf_init(&b, FILE_MAX);
+    WF_SCOPED_BUF(b, FILE_MAX);
     wf_buf_puts(&b,
                 "# For watchfire(1): copy this directory to ~/.config/watchfire.\nendpoints: [");
     for (unsigned i = 0; i < d->cluster.n_members; i++)
         wf_buf_printf(&b, "%s\"%s\"", i ? ", " : "", d->cluster.members[i].address);
     wf_buf_printf(&b, "]\nca: ca.pem\ncert: %s.pem\nkey: %s.key\n", word, word);
     rc = put_file(d, sub, "config.yaml", &b, 0644);
-    wf_buf_free(&b);
     return rc;
 }
 
@@ -344,8 +334,7 @@ static int load_pem(struct wf_cluster_dir *d, const char *name, struct wf_buf *o
 
 static int load_ca(struct wf_cluster_dir *d)
 {
-    struct wf_buf key;
-    wf_buf_init(&key, FILE_MAX);
+    WF_SCOPED_BUF(key, FILE_MAX);
     int rc = load_pem(d, "ca.pem", &d->believed);
     if (rc == WF_OK)
         rc = load_pem(d, "ca.key", &key);
@@ -359,7 +348,6 @@ static int load_ca(struct wf_cluster_dir *d)
                      d->path, name, d->cluster.name);
     if (key.data)
         OPENSSL_cleanse(key.data, key.len);
-    wf_buf_free(&key);
     return rc;
 }
 
@@ -407,14 +395,12 @@ int wf_cluster_dir_change_ca(struct wf_cluster_dir *d)
 
 int wf_cluster_dir_save(struct wf_cluster_dir *d, bool force)
 {
-    struct wf_buf b;
-    wf_buf_init(&b, FILE_MAX);
+    WF_SCOPED_BUF(b, FILE_MAX);
     wf_cluster_file_write(&d->cluster, &b);
     bool before = d->force;
     d->force = force;
     int rc = put_file(d, "", "cluster.yaml", &b, 0644);
     d->force = before;
-    wf_buf_free(&b);
     return rc;
 }
 

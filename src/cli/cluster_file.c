@@ -32,8 +32,7 @@ static const cyaml_schema_value_t schema = {
 int wf_cluster_file_load(struct wf_cluster_file *out, const char *path, struct wf_err *err)
 {
     static const cyaml_config_t settings = {.mem_fn = cyaml_mem};
-    struct wf_buf text;
-    wf_buf_init(&text, 64 * 1024);
+    WF_SCOPED_BUF(text, 64 * 1024);
     struct wf_cluster_file *loaded = NULL;
     int rc = wf_file_read(path, NULL, &text, err);
     if (rc == WF_OK && text.len == 0)
@@ -49,7 +48,6 @@ int wf_cluster_file_load(struct wf_cluster_file *out, const char *path, struct w
         *out = *loaded;
         cyaml_free(&settings, &schema, loaded, 0);
     }
-    wf_buf_free(&text);
     return rc;
 }
 

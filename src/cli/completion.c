@@ -54,12 +54,9 @@ static void put_choices(FILE *out, const struct wf_cli_command *c, const struct 
                         const char *dollar)
 {
     if (p->kind == WF_PARAM_ENUM) {
-        struct wf_buf text;
-        wf_buf_init(&text, 4096);
+        WF_SCOPED_BUF(text, 4096);
         wf_cli_put_values(&text, c, p, " ");
-        const char *s = wf_buf_cstr(&text);
-        fputs(s ? s : "", out);
-        wf_buf_free(&text);
+        fputs(wf_buf_text(&text), out);
     } else if (p->kind == WF_PARAM_INCIDENT) {
         fprintf(out, "%s(watchfire incident list --open --stale -q --timeout 2s 2>/dev/null)",
                 dollar);

@@ -12,23 +12,17 @@ enum { LINE_MAX_BYTES = 64 * 1024, INDENT = 2 };
 
 static void put_clean(FILE *out, const char *text, size_t len)
 {
-    struct wf_buf line;
-    wf_buf_init(&line, LINE_MAX_BYTES);
+    WF_SCOPED_BUF(line, LINE_MAX_BYTES);
     wf_text_clean(&line, text, len, true);
-    const char *s = wf_buf_cstr(&line);
-    fputs(s ? s : "", out);
-    wf_buf_free(&line);
+    fputs(wf_buf_text(&line), out);
 }
 
 static void put_advice(FILE *out, const Wf__DraftFinding *f, unsigned width)
 {
-    struct wf_buf line;
-    wf_buf_init(&line, LINE_MAX_BYTES);
+    WF_SCOPED_BUF(line, LINE_MAX_BYTES);
     wf_text_clean(&line, f->advice, strlen(f->advice), true);
-    const char *s = wf_buf_cstr(&line);
     fprintf(out, "%*s", INDENT, "");
-    wf_wrap_print(out, s ? s : "", INDENT, width);
-    wf_buf_free(&line);
+    wf_wrap_print(out, wf_buf_text(&line), INDENT, width);
 }
 
 // Print the line of the draft in which the passage starts, with marks under the passage.

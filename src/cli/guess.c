@@ -25,15 +25,12 @@ struct guess {
 
 static void put_line(FILE *out, int argc, char *const argv[])
 {
-    struct wf_buf line;
-    wf_buf_init(&line, 64 * 1024);
+    WF_SCOPED_BUF(line, 64 * 1024);
     for (int i = 1; i < argc; i++) {
         wf_buf_putc(&line, ' ');
         wf_text_quote(&line, argv[i]);
     }
-    const char *s = wf_buf_cstr(&line);
-    fprintf(out, "  watchfire%s\n", s ? s : "");
-    wf_buf_free(&line);
+    fprintf(out, "  watchfire%s\n", wf_buf_text(&line));
 }
 
 // Returns true if the command line can run. If whole is false, parameters may be missing.

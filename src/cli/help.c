@@ -87,22 +87,18 @@ static void put_param(FILE *out, const struct wf_cli_command *c, const struct wf
         flag_name(p, name);
     else
         snprintf(name, sizeof name, "%s", p->name);
-    struct wf_buf text;
-    wf_buf_init(&text, NAMES_MAX);
+    WF_SCOPED_BUF(text, NAMES_MAX);
     wf_buf_puts(&text, p->help);
     if (c && p->kind == WF_PARAM_ENUM) {
         wf_buf_puts(&text, ": ");
         wf_cli_put_values(&text, c, p, ", ");
     }
-    const char *s = wf_buf_cstr(&text);
-    put_entry(out, name, s ? s : "");
-    wf_buf_free(&text);
+    put_entry(out, name, wf_buf_text(&text));
 }
 
 void wf_help_usage(FILE *out, const struct wf_cli_command *c)
 {
-    struct wf_buf line;
-    wf_buf_init(&line, NAMES_MAX);
+    WF_SCOPED_BUF(line, NAMES_MAX);
     wf_buf_printf(&line, "watchfire %s%s%s", c->noun, c->verb ? " " : "", c->verb ? c->verb : "");
     bool flags = false;
     for (const struct wf_cli_param *p = c->params; p->name; p++) {
@@ -115,9 +111,7 @@ void wf_help_usage(FILE *out, const struct wf_cli_command *c)
             flags = true;
     }
     wf_buf_puts(&line, flags ? " [flags]" : "");
-    const char *s = wf_buf_cstr(&line);
-    wf_wrap_print(out, s ? s : "", sizeof "Usage: " - 1, LINE_WIDTH);
-    wf_buf_free(&line);
+    wf_wrap_print(out, wf_buf_text(&line), sizeof "Usage: " - 1, LINE_WIDTH);
 }
 
 static void help_command(FILE *out, const struct wf_cli_command *c)

@@ -113,8 +113,7 @@ static unsigned count_regions(const struct wf_cluster_file *c)
 static void put_beginning(const struct init *in)
 {
     const char *admin = wf_cli_args_at(&in->cli->args, "admin", 0);
-    struct wf_buf dir;
-    wf_buf_init(&dir, TEXT_MAX);
+    WF_SCOPED_BUF(dir, TEXT_MAX);
     wf_text_quote(&dir, in->d.path);
     const char *quoted = wf_buf_cstr(&dir);
     fprintf(in->cli->err,
@@ -127,7 +126,6 @@ static void put_beginning(const struct init *in)
             "      then, as %s:\n"
             "      watchfire --config %s/users/%s/config.yaml cluster status\n",
             in->d.path, admin, quoted ? quoted : in->d.path, admin);
-    wf_buf_free(&dir);
 }
 
 static int ask_for_name(struct init *in, const char *name)

@@ -19,12 +19,6 @@
 
 enum { OUTPUT_MAX = 64 * 1024 * 1024, LABEL_WIDTH = 20 };
 
-static const char *text_of(struct wf_buf *b)
-{
-    const char *s = wf_buf_cstr(b);
-    return s ? s : "";
-}
-
 // --- tables --------------------------------------------------------------------------------------
 
 // Returns true if the value is not worth showing: a small number, or a short time.
@@ -42,15 +36,14 @@ static bool is_everyday(const struct wf_column *col, const ProtobufCMessage *own
 static void put_cell(struct wf_table *t, const struct wf_column *col, const ProtobufCMessage *item,
                      wf_unix_ms now)
 {
-    struct wf_buf text;
-    wf_buf_init(&text, OUTPUT_MAX);
+    WF_SCOPED_BUF(text, OUTPUT_MAX);
     const ProtobufCMessage *owner;
     const ProtobufCFieldDescriptor *f;
     const char *const paths[] = {col->path, col->otherwise[0], col->otherwise[1]};
     for (size_t i = 0; i < 3 && paths[i] && text.len == 0; i++)
         if (wf_text_find(item, paths[i], 0, &owner, &f) && !wf_text_is_default(owner, f))
             wf_text_field(&text, owner, f, now, col->time);
-    const char *cell = text_of(&text);
+    const char *cell = wf_buf_text(&text);
     if (col->code && *cell)
         cell = wf_code_name(atoi(cell));
     if (!*cell && col->empty)
@@ -58,7 +51,6 @@ static void put_cell(struct wf_table *t, const struct wf_column *col, const Prot
     if (col->method && strrchr(cell, '/'))
         cell = strrchr(cell, '/') + 1;
     wf_table_cell(t, is_everyday(col, owner, f, cell) ? "" : cell);
-    wf_buf_free(&text);
 }
 
 void wf_print_list(const struct wf_printer *p, const ProtobufCMessage *msg,
@@ -111,13 +103,11 @@ static void put_field(const struct wf_printer *p, const ProtobufCMessage *msg,
                       const ProtobufCFieldDescriptor *f, unsigned indent)
 {
     if (is_plain(f)) {
-        struct wf_buf text;
-        wf_buf_init(&text, OUTPUT_MAX);
+        WF_SCOPED_BUF(text, OUTPUT_MAX);
         wf_text_field(&text, msg, f, p->now, WF_TIME_BOTH);
         unsigned label = put_label(p, f->name, indent);
         fprintf(p->out, "%*s", label < LABEL_WIDTH ? (int)(LABEL_WIDTH - label) : 1, "");
-        wf_wrap_print(p->out, text_of(&text), indent + LABEL_WIDTH, p->width);
-        wf_buf_free(&text);
+        wf_wrap_print(p->out, wf_buf_text(&text), indent + LABEL_WIDTH, p->width);
         return;
     }
     put_label(p, f->name, indent);
@@ -139,15 +129,13 @@ void wf_print_card(const struct wf_printer *p, const ProtobufCMessage *msg, unsi
 
 void wf_print_section(const struct wf_printer *p, const char *label, const char *text)
 {
-    struct wf_buf clean;
-    wf_buf_init(&clean, OUTPUT_MAX);
+    WF_SCOPED_BUF(clean, OUTPUT_MAX);
     wf_text_clean(&clean, text, strlen(text), false);
     if (label)
         fprintf(p->out, "  %-15s ", label);
     else
         fputs("  ", p->out);
-    wf_wrap_print(p->out, text_of(&clean), label ? 18 : 2, p->width);
-    wf_buf_free(&clean);
+    wf_wrap_print(p->out, wf_buf_text(&clean), label ? 18 : 2, p->width);
 }
 
 // --- all formats ---------------------------------------------------------------------------------
@@ -155,17 +143,15 @@ void wf_print_section(const struct wf_printer *p, const char *label, const char 
 void wf_print_stale(const struct wf_printer *p, const Wf__ReadInfo *read,
                     char line[WF_PRINT_STALE_MAX])
 {
-    struct wf_buf ago;
     line[0] = '\0';
     if (!read || !read->stale)
         return;
-    wf_buf_init(&ago, 64);
+    WF_SCOPED_BUF(ago, 64);
     if (read->age)
         wf_text_relative(&ago, p->now - wf_duration_ms(read->age), p->now);
     else
         wf_buf_puts(&ago, "at a time not known");
-    snprintf(line, WF_PRINT_STALE_MAX, "(stale: as %s had it %s)\n", read->node, text_of(&ago));
-    wf_buf_free(&ago);
+    snprintf(line, WF_PRINT_STALE_MAX, "(stale: as %s had it %s)\n", read->node, wf_buf_text(&ago));
 }
 
 void wf_print_staleness(const struct wf_printer *p, const ProtobufCMessage *msg)
@@ -194,16 +180,14 @@ static void put_human(const struct wf_printer *p, const ProtobufCMessage *msg, c
 static int put_data(const struct wf_printer *p, const ProtobufCMessage *msg, unsigned flags,
                     bool yaml, struct wf_err *err)
 {
-    struct wf_buf json;
-    wf_buf_init(&json, OUTPUT_MAX);
+    WF_SCOPED_BUF(json, OUTPUT_MAX);
     int rc = wf_json_write(p->schema, msg, flags, &json);
     if (rc != WF_OK)
         wf_fail(err, rc, "the answer does not fit into memory");
     else if (yaml)
         rc = wf_yaml_from_json((const char *)json.data, json.len, p->out, err);
     else
-        fprintf(p->out, "%s\n", text_of(&json));
-    wf_buf_free(&json);
+        fprintf(p->out, "%s\n", wf_buf_text(&json));
     return rc;
 }
 
@@ -231,10 +215,8 @@ void wf_print_id(const struct wf_printer *p, const ProtobufCMessage *msg, const 
     WF_ASSERT(head);
     bool many = head->label == PROTOBUF_C_LABEL_REPEATED;
     for (size_t i = 0; (many || i == 0) && wf_text_find(msg, path, i, &owner, &f); i++) {
-        struct wf_buf text;
-        wf_buf_init(&text, OUTPUT_MAX);
+        WF_SCOPED_BUF(text, OUTPUT_MAX);
         wf_text_field(&text, owner, f, p->now, WF_TIME_UTC);
-        fprintf(p->out, "%s\n", text_of(&text));
-        wf_buf_free(&text);
+        fprintf(p->out, "%s\n", wf_buf_text(&text));
     }
 }

@@ -197,13 +197,11 @@ static void trim(struct wf_buf *text)
 // Put the initial text into the line, as if it were pasted.
 static void offer(struct wf_prompt *p, struct wf_buf *answer)
 {
-    struct wf_buf keys;
-    wf_buf_init(&keys, answer->max + 2 * sizeof PASTE_BEGINS);
+    WF_SCOPED_BUF(keys, answer->max + 2 * sizeof PASTE_BEGINS);
     wf_buf_printf(&keys, PASTE_BEGINS "%s\033[201~", wf_buf_cstr(answer));
     const char *s = wf_buf_cstr(&keys);
     if (s)
         el_push(p->line, s);
-    wf_buf_free(&keys);
 }
 
 // Take the text in the line, also if the terminal is gone.

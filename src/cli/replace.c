@@ -139,8 +139,7 @@ int wf_cli_run_replace(struct wf_cli *cli)
         code = wf_cli_confirm(cli);
     if (code != WF_CLI_EXIT_OK)
         return code;
-    struct wf_buf again;
-    wf_buf_init(&again, PATH_SIZE);
+    WF_SCOPED_BUF(again, PATH_SIZE);
     put_again(&r, &again);
     struct wf_cli_arrival is = {.name = r.is.name,
                                 .again = wf_buf_cstr(&again),
@@ -150,6 +149,5 @@ int wf_cli_run_replace(struct wf_cli *cli)
                                 .prepare = prepare,
                                 .ctx = &r};
     code = wf_cli_promote(cli, &is);
-    wf_buf_free(&again);
     return code;
 }

@@ -78,8 +78,7 @@ static void put_withdrawal(struct wf_cli *cli)
 {
     const char *group = wf_cli_args_get(&cli->args, "group");
     bool command = strcmp(cli->args.command->noun, "ic") == 0;
-    struct wf_buf line;
-    wf_buf_init(&line, LINE_MAX_BYTES);
+    WF_SCOPED_BUF(line, LINE_MAX_BYTES);
     wf_text_fill_command(&line,
                          command ? "watchfire ic withdraw {INCIDENT}"
                                  : "watchfire role withdraw {INCIDENT} {ROLE}",
@@ -88,9 +87,7 @@ static void put_withdrawal(struct wf_cli *cli)
         wf_buf_puts(&line, " --group ");
         wf_text_quote(&line, group);
     }
-    const char *s = wf_buf_cstr(&line);
-    fprintf(cli->err, "%s\n", s ? s : "");
-    wf_buf_free(&line);
+    fprintf(cli->err, "%s\n", wf_buf_text(&line));
 }
 
 void wf_cli_advise(struct wf_cli *cli, const struct wf_client_error *err)
@@ -168,8 +165,7 @@ int wf_cli_report_call(struct wf_cli *cli, const struct wf_client_error *err, co
 {
     const Wf__ErrorDetail *d = err->detail;
     const char *reason = err->reason[0] ? err->reason : wf_client_code_name(err->code);
-    struct wf_buf text;
-    wf_buf_init(&text, LINE_MAX_BYTES);
+    WF_SCOPED_BUF(text, LINE_MAX_BYTES);
     size_t told = 0;
     for (size_t i = 0; d && i < d->n_violations; i++) {
         const Wf__Violation *v = d->violations[i];
@@ -184,7 +180,6 @@ int wf_cli_report_call(struct wf_cli *cli, const struct wf_client_error *err, co
         put_violation(cli, field_said(cli, err->message), err->message, &text);
         put_line(cli, &text, reason);
     }
-    wf_buf_free(&text);
     if (draft && d && d->n_findings > 0)
         wf_findings_print(cli->err, draft, d->findings, d->n_findings, cli->width_err,
                           cli->terminal_err && cli->printer.color);
@@ -212,54 +207,43 @@ void wf_cli_say(struct wf_cli *cli, const char *begin, const char *text)
 
 void wf_cli_line(struct wf_cli *cli, const char *text, const ProtobufCMessage *response)
 {
-    struct wf_buf line;
-    wf_buf_init(&line, LINE_MAX_BYTES);
+    WF_SCOPED_BUF(line, LINE_MAX_BYTES);
     wf_text_fill(&line, text, response, &cli->args, cli->printer.now);
-    const char *s = wf_buf_cstr(&line);
-    wf_wrap_print(cli->out, s ? s : "", 0, cli->printer.width);
-    wf_buf_free(&line);
+    wf_wrap_print(cli->out, wf_buf_text(&line), 0, cli->printer.width);
 }
 
 void wf_cli_instruct(struct wf_cli *cli, const char *text)
 {
-    struct wf_buf line;
-    wf_buf_init(&line, LINE_MAX_BYTES);
+    WF_SCOPED_BUF(line, LINE_MAX_BYTES);
     wf_text_fill_command(&line, text, NULL, &cli->args, cli->printer.now);
-    const char *s = wf_buf_cstr(&line);
-    fprintf(cli->err, "%s\n", s ? s : "");
-    wf_buf_free(&line);
+    fprintf(cli->err, "%s\n", wf_buf_text(&line));
 }
 
 void wf_cli_hint(struct wf_cli *cli, const char *text, const ProtobufCMessage *response)
 {
-    struct wf_buf line;
     fflush(cli->out);
     if (cli->quiet)
         return;
-    wf_buf_init(&line, LINE_MAX_BYTES);
+    WF_SCOPED_BUF(line, LINE_MAX_BYTES);
     wf_text_fill_command(&line, text, response, &cli->args, cli->printer.now);
-    const char *s = wf_buf_cstr(&line);
     fputs(NEXT, cli->err);
-    wf_wrap_print(cli->err, s ? s : "", sizeof NEXT - 1, 0);
-    wf_buf_free(&line);
+    wf_wrap_print(cli->err, wf_buf_text(&line), sizeof NEXT - 1, 0);
 }
 
 void wf_cli_aside(struct wf_cli *cli, const char *fmt, ...)
 {
     char text[LINE_MAX_BYTES / 16];
-    struct wf_buf clean;
     va_list args;
     if (cli->quiet)
         return;
     va_start(args, fmt);
     vsnprintf(text, sizeof text, fmt, args);
     va_end(args);
-    wf_buf_init(&clean, LINE_MAX_BYTES);
+    WF_SCOPED_BUF(clean, LINE_MAX_BYTES);
     wf_text_clean(&clean, text, strlen(text), true);
     wf_buf_putc(&clean, ')');
     const char *s = wf_buf_cstr(&clean);
     wf_cli_say(cli, "(", s ? s : ")");
-    wf_buf_free(&clean);
 }
 
 void wf_cli_grumble(struct wf_cli *cli, const char *why)

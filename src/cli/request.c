@@ -354,8 +354,7 @@ static int set_param(ProtobufCMessage *msg, const struct wf_cli_param *p, const 
 static int set_text(ProtobufCMessage *msg, const struct wf_cli_param *p, const char *path, FILE *in,
                     struct wf_err *err)
 {
-    struct wf_buf text;
-    wf_buf_init(&text, WF_COMMAND_MAX);
+    WF_SCOPED_BUF(text, WF_COMMAND_MAX);
     int rc = wf_file_read(path, in, &text, err);
     while (text.len > 0 && text.data[text.len - 1] == '\n')
         text.len--;
@@ -364,7 +363,6 @@ static int set_text(ProtobufCMessage *msg, const struct wf_cli_param *p, const c
         rc = wf_fail(err, WF_INVALID_ARGUMENT, "the text holds a NUL byte");
     if (rc == WF_OK)
         rc = set_param(msg, p, s, err);
-    wf_buf_free(&text);
     return rc;
 }
 

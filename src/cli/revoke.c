@@ -55,8 +55,7 @@ static int take_certificate(X509 *cert, request *r, struct wf_err *err)
 
 static int take_file(struct wf_cli *cli, const char *path, request *r, struct wf_err *err)
 {
-    struct wf_buf pem;
-    wf_buf_init(&pem, PEM_MAX);
+    WF_SCOPED_BUF(pem, PEM_MAX);
     int rc = wf_file_read(path, cli->in, &pem, err);
     BIO *bio = rc == WF_OK ? BIO_new_mem_buf(pem.data, (int)pem.len) : NULL;
     X509 *cert = bio ? PEM_read_bio_X509(bio, NULL, NULL, NULL) : NULL;
@@ -67,7 +66,6 @@ static int take_file(struct wf_cli *cli, const char *path, request *r, struct wf
     ERR_clear_error();
     X509_free(cert);
     BIO_free(bio);
-    wf_buf_free(&pem);
     return rc;
 }
 

@@ -75,14 +75,12 @@ static void take_given(const struct wf_cli *cli, struct wf_sitrep_text *t)
 static int read_parts(struct wf_cli *cli, const char *path, struct wf_sitrep_text *t,
                       struct wf_err *err)
 {
-    struct wf_buf text;
-    wf_buf_init(&text, WF_COMMAND_MAX);
+    WF_SCOPED_BUF(text, WF_COMMAND_MAX);
     int rc = wf_file_read(path, cli->in, &text, err);
     const char *s = rc == WF_OK ? wf_buf_cstr(&text) : NULL;
     if (rc == WF_OK)
         rc = s ? wf_sitrep_text_read(t, s, err)
                : wf_fail(err, WF_RESOURCE_EXHAUSTED, "out of memory");
-    wf_buf_free(&text);
     return rc;
 }
 
@@ -95,14 +93,12 @@ static char *draft_path(struct wf_cli *cli)
 {
     const char *xdg = getenv("XDG_STATE_HOME"), *home = getenv("HOME");
     const char *number = wf_cli_args_get(&cli->args, "NUMBER");
-    struct wf_buf ca;
     struct wf_err err;
     uint8_t hash[WF_HASH_SIZE] = {0};
     char hex[9], *folder = NULL, *path = NULL;
-    wf_buf_init(&ca, WF_COMMAND_MAX);
+    WF_SCOPED_BUF(ca, WF_COMMAND_MAX);
     if (cli->config.ca && wf_file_read(cli->config.ca, NULL, &ca, &err) == WF_OK)
         wf_hash_pair(ca.data, ca.len, NULL, 0, hash);
-    wf_buf_free(&ca);
     wf_hex(hash, 4, hex);
     int n = xdg && xdg[0] ? asprintf(&folder, "%s/watchfire", xdg)
             : home        ? asprintf(&folder, "%s/.local/state/watchfire", home)
@@ -119,13 +115,11 @@ static char *draft_path(struct wf_cli *cli)
 
 static void save(struct wf_cli *cli, const char *path, struct wf_sitrep_text *t)
 {
-    struct wf_buf text;
     struct wf_err err;
-    wf_buf_init(&text, 2 * WF_COMMAND_MAX);
+    WF_SCOPED_BUF(text, 2 * WF_COMMAND_MAX);
     if (wf_sitrep_text_write(t, &text) == WF_OK &&
         wf_file_write(path, text.data, text.len, 0600, true, &err) != WF_OK)
         wf_cli_aside(cli, "no draft is kept: %s", err.msg);
-    wf_buf_free(&text);
 }
 
 // Make the request id from the draft's own number and the text. If the answer was lost and the
@@ -135,8 +129,7 @@ static int put_request_id(struct wf_cli *cli, const char *number_path, struct wf
     static const struct wf_cli_param id = {.name = "request-id", .kind = WF_PARAM_STRING};
     uint8_t hash[WF_HASH_SIZE];
     char hex[2 * 16 + 1];
-    struct wf_buf number;
-    wf_buf_init(&number, WF_COMMAND_MAX);
+    WF_SCOPED_BUF(number, WF_COMMAND_MAX);
     int rc = WF_OK;
     if (access(number_path, F_OK) != 0) {
         if (RAND_bytes(hash, sizeof hash) != 1)
@@ -153,7 +146,6 @@ static int put_request_id(struct wf_cli *cli, const char *number_path, struct wf
         }
         rc = wf_cli_args_add(&cli->args, &id, wf_hex(hash, 16, hex), err);
     }
-    wf_buf_free(&number);
     return rc;
 }
 
@@ -205,13 +197,11 @@ static bool ask(struct wf_cli *cli, struct wf_prompt *prompt, const char *path,
 
 static bool run_editor(struct wf_cli *cli, const char *editor, const char *path)
 {
-    struct wf_buf command;
-    wf_buf_init(&command, 64 * 1024);
+    WF_SCOPED_BUF(command, 64 * 1024);
     wf_buf_printf(&command, "%s ", editor); // may have arguments
     wf_text_quote(&command, path);
     const char *line = wf_buf_cstr(&command);
     bool done = line && system(line) == 0;
-    wf_buf_free(&command);
     if (!done)
         wf_cli_aside(cli, "the editor \"%s\" failed: here are the questions", editor);
     return done;
@@ -260,21 +250,19 @@ static void show_parts(struct wf_cli *cli, struct wf_sitrep_text *t)
     to_person.width = cli->width_err;
     fputc('\n', cli->err);
     for (int i = 0; i < WF_SITREP_PARTS; i++) {
-        const char *text = wf_buf_cstr(&t->part[i]);
-        wf_print_section(&to_person, labels[i], text ? text : "");
+        wf_print_section(&to_person, labels[i], wf_buf_text(&t->part[i]));
     }
 }
 
 // Show what everybody will read. Returns 'y', 'n' or 'e' for edit; 0 if the person left.
 static char ask_consent(struct wf_cli *cli, struct wf_prompt *prompt, struct wf_sitrep_text *t)
 {
-    struct wf_buf answer;
     char is = 0;
     bool answered = true;
     if (cli->yes)
         return 'y';
     show_parts(cli, t);
-    wf_buf_init(&answer, WF_COMMAND_MAX);
+    WF_SCOPED_BUF(answer, WF_COMMAND_MAX);
     while (!is && answered) {
         wf_buf_reset(&answer);
         wf_prompt_forget(prompt);
@@ -282,7 +270,6 @@ static char ask_consent(struct wf_cli *cli, struct wf_prompt *prompt, struct wf_
         char first = answer.len > 0 ? (char)tolower(answer.data[0]) : 'y';
         is = answered && strchr("yne", first) ? first : 0;
     }
-    wf_buf_free(&answer);
     return is;
 }
 

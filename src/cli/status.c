@@ -26,13 +26,10 @@ static const char WARNING[] = "Warning: ";
 
 static void put_warning(struct wf_cli *cli, const char *text)
 {
-    struct wf_buf line;
-    wf_buf_init(&line, 4096);
+    WF_SCOPED_BUF(line, 4096);
     wf_text_clean(&line, text, strlen(text), true);
-    const char *clean = wf_buf_cstr(&line);
     fputs(WARNING, cli->out);
-    wf_wrap_print(cli->out, clean ? clean : "", sizeof WARNING - 1, cli->printer.width);
-    wf_buf_free(&line);
+    wf_wrap_print(cli->out, wf_buf_text(&line), sizeof WARNING - 1, cli->printer.width);
 }
 
 static bool is_silent(const Wf__Member *m)
@@ -43,8 +40,7 @@ static bool is_silent(const Wf__Member *m)
 // An empty cell in the table is easily overlooked.
 static void warn_of_silent(struct wf_cli *cli, const status *s)
 {
-    struct wf_buf text;
-    wf_buf_init(&text, HINT_MAX);
+    WF_SCOPED_BUF(text, HINT_MAX);
     for (size_t i = 0; i < s->n_members; i++)
         if (is_silent(s->members[i]))
             wf_buf_printf(&text, "%s%s", text.len > 0 ? ", " : "no link to ", s->members[i]->name);
@@ -52,7 +48,6 @@ static void warn_of_silent(struct wf_cli *cli, const status *s)
     const char *warning = wf_buf_cstr(&text);
     if (warning && *warning != ' ')
         put_warning(cli, warning);
-    wf_buf_free(&text);
 }
 
 static void put_status(struct wf_cli *cli, const status *s)
@@ -145,8 +140,7 @@ static bool answered(const struct answers *a, const char *node)
 
 static void put_lost(const struct answers *a, const status *s)
 {
-    struct wf_buf hint;
-    wf_buf_init(&hint, HINT_MAX);
+    WF_SCOPED_BUF(hint, HINT_MAX);
     const char *gap = "start ";
     for (size_t i = 0; i < s->n_members; i++) {
         const Wf__Member *m = s->members[i];
@@ -163,7 +157,6 @@ static void put_lost(const struct answers *a, const status *s)
     const char *text = wf_buf_cstr(&hint);
     if (text)
         wf_cli_hint(a->cli, text, NULL);
-    wf_buf_free(&hint);
 }
 
 static void put_replacement(struct wf_cli *cli, const status *s)

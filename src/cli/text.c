@@ -275,13 +275,11 @@ void wf_text_quote(struct wf_buf *out, const char *text)
 static void fill_word(struct wf_buf *out, const char *name, const ProtobufCMessage *msg,
                       const struct wf_cli_args *args, wf_unix_ms now)
 {
-    struct wf_buf value;
-    wf_buf_init(&value, VALUE_MAX);
+    WF_SCOPED_BUF(value, VALUE_MAX);
     fill_one(&value, name, msg, args, now);
     const char *s = wf_buf_cstr(&value);
     if (s && *s)
         wf_text_quote(out, s);
-    wf_buf_free(&value);
 }
 
 static void fill(struct wf_buf *out, const char *text, const ProtobufCMessage *msg,

@@ -26,8 +26,7 @@ struct watching {
 
 static void put_event(struct wf_cli *cli, const Wf__Event *e)
 {
-    struct wf_buf line;
-    wf_buf_init(&line, 64 * 1024);
+    WF_SCOPED_BUF(line, 64 * 1024);
     wf_text_time(&line, wf_timestamp_ms(e->at), 0, WF_TIME_UTC);
     wf_buf_printf(&line, "  %" PRIu64 "  %s  ", e->seq, e->incident_id[0] ? e->incident_id : "-");
     const char *said = e->announcement[0] ? e->announcement : e->text;
@@ -36,12 +35,10 @@ static void put_event(struct wf_cli *cli, const Wf__Event *e)
     if (said != e->text && e->actor) // a sentence already names the person
         wf_buf_printf(&line, "%s: ", e->actor->name);
     wf_text_clean(&line, said, strlen(said), true);
-    const char *s = wf_buf_cstr(&line);
     bool bold = cli->printer.color && e->announcement[0];
     fputs(bold ? "\033[1m" : "", cli->out);
-    wf_wrap_print(cli->out, s ? s : "", GAP, cli->printer.width);
+    wf_wrap_print(cli->out, wf_buf_text(&line), GAP, cli->printer.width);
     fputs(bold ? "\033[0m" : "", cli->out);
-    wf_buf_free(&line);
 }
 
 // Print one line of JSON, or one document of YAML. The next flush notices a failed write.

@@ -89,8 +89,7 @@ static bool take_file(struct wf_client_config *c, struct wf_client_config *f, co
 
 static int read_file(struct wf_client_config *c, const char *path, struct wf_err *err)
 {
-    struct wf_buf text;
-    wf_buf_init(&text, 64 * 1024);
+    WF_SCOPED_BUF(text, 64 * 1024);
     int rc = wf_file_load(path, &text, err);
     struct wf_client_config *f = NULL;
     char complaint[300] = "";
@@ -105,7 +104,6 @@ static int read_file(struct wf_client_config *c, const char *path, struct wf_err
             rc = wf_fail(err, WF_INVALID_ARGUMENT, "%s: %s", path,
                          complaint[0] ? complaint : cyaml_strerror(bad));
     }
-    wf_buf_free(&text);
     if (rc == WF_OK && f && !take_file(c, f, path))
         rc = wf_fail(err, WF_RESOURCE_EXHAUSTED, "out of memory");
     if (rc == WF_OK && !(c->path = strdup(path)))
@@ -173,14 +171,12 @@ static int resolve_token(struct wf_client_config *c, struct wf_err *err)
 {
     if (!c->token || c->token[0] != '@')
         return WF_OK;
-    struct wf_buf text;
-    wf_buf_init(&text, 4096);
+    WF_SCOPED_BUF(text, 4096);
     int rc = wf_file_load(c->token + 1, &text, err);
     const char *s = rc == WF_OK ? wf_buf_cstr(&text) : NULL;
     char *token = s ? strndup(s, strcspn(s, " \r\n")) : NULL;
     if (rc == WF_OK && !token)
         rc = wf_fail(err, WF_RESOURCE_EXHAUSTED, "out of memory");
-    wf_buf_free(&text);
     free(c->token);
     c->token = token;
     return rc;

@@ -108,10 +108,9 @@ static int put(struct writer *w, const uint8_t *data, size_t n, struct wf_err *e
 static int put_label(struct writer *w, struct wf_tls *tls, const struct wf_backup_label *label,
                      struct wf_err *err)
 {
-    struct wf_buf words, letter;
     uint8_t length[4];
-    wf_buf_init(&words, WF_SIGNED_MAX);
-    wf_buf_init(&letter, WF_SIGNED_MAX);
+    WF_SCOPED_BUF(words, WF_SIGNED_MAX);
+    WF_SCOPED_BUF(letter, WF_SIGNED_MAX);
     wf_backup_label_write(label, &words);
     int rc =
         words.failed ? no_memory(err) : wf_signed_make(tls, words.data, words.len, &letter, err);
@@ -120,8 +119,6 @@ static int put_label(struct writer *w, struct wf_tls *tls, const struct wf_backu
         rc = put(w, length, sizeof length, err);
     if (rc == WF_OK)
         rc = put(w, letter.data, letter.len, err);
-    wf_buf_free(&words);
-    wf_buf_free(&letter);
     return rc;
 }
 

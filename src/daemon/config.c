@@ -370,8 +370,7 @@ static int parse(struct wf_config **out, const char *path, const struct wf_buf *
 int wf_config_load(struct wf_config **out, const char *path, struct wf_err *err)
 {
     WF_ASSERT(out && path);
-    struct wf_buf text;
-    wf_buf_init(&text, FILE_MAX);
+    WF_SCOPED_BUF(text, FILE_MAX);
     struct wf_config *c = NULL;
     int rc = wf_file_load(path, &text, err);
     if (rc == WF_OK && !wf_buf_cstr(&text))
@@ -386,7 +385,6 @@ int wf_config_load(struct wf_config **out, const char *path, struct wf_err *err)
     }
     if (rc == WF_OK && c->cluster.id)
         rc = wf_unhex(c->cluster.id, c->cluster_id, sizeof c->cluster_id);
-    wf_buf_free(&text);
     if (rc != WF_OK) {
         wf_config_free(c);
         return rc;

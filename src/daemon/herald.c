@@ -93,12 +93,10 @@ int wf_herald_sign(struct wf_raft_dialer *dialer, const struct wf_node_identity 
                    const char *address, struct wf_buf *out, struct wf_err *err)
 {
     struct wf_msg hello;
-    struct wf_buf words;
     wf_hello_make(&hello, self, address, 0);
-    wf_buf_init(&words, WF_SIGNED_MAX);
+    WF_SCOPED_BUF(words, WF_SIGNED_MAX);
     int rc = wf_msg_encode(&hello, &words);
     rc = rc == WF_OK ? wf_signed_make(dialer->tls, words.data, words.len, out, err)
                      : wf_fail(err, (enum wf_code)rc, "out of memory");
-    wf_buf_free(&words);
     return rc;
 }

@@ -181,12 +181,10 @@ int wf_offline_verify(const struct wf_config *config, struct wf_err *err)
 
 static int print_report(const struct wf_recover_report *report, struct wf_err *err)
 {
-    struct wf_buf text;
-    wf_buf_init(&text, 64 * 1024);
+    WF_SCOPED_BUF(text, 64 * 1024);
     int rc = wf_recover_print(report, &text);
     if (rc == WF_OK)
         fputs(wf_buf_cstr(&text), stdout);
-    wf_buf_free(&text);
     return rc == WF_OK ? WF_OK : wf_fail(err, WF_RESOURCE_EXHAUSTED, "out of memory");
 }
 

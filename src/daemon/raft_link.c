@@ -160,12 +160,10 @@ static bool was_left_behind(void *ctx, const char *name)
 static int show_recovery(void *ctx, struct wf_link *link)
 {
     struct wf_raft_dialer *d = ctx;
-    struct wf_buf letter;
-    wf_buf_init(&letter, WF_SIGNED_MAX);
+    WF_SCOPED_BUF(letter, WF_SIGNED_MAX);
     bool found = wf_state_recovery(d->state, d->shown++, &letter);
     if (found)
         wf_hello_show(link, (struct wf_bytes){letter.data, letter.len});
-    wf_buf_free(&letter);
     return found ? WF_OK : WF_UNAVAILABLE;
 }
 

@@ -34,7 +34,6 @@ static void on_begun(void *ctx, const struct wf_err *err, uint64_t index, struct
 // is committed, the next leader proposes it. The state machine refuses a second one.
 static void begin(struct wf_reporter *r, struct wf_node *node, const struct wf_node_status *s)
 {
-    struct wf_buf b;
     if (r->begun || s->applied < s->commit)
         return;
     if (!r->config->bootstrap) {
@@ -46,13 +45,12 @@ static void begin(struct wf_reporter *r, struct wf_node *node, const struct wf_n
         r->begun = true; // log this only once
         return;
     }
-    wf_buf_init(&b, WF_COMMAND_MAX);
+    WF_SCOPED_BUF(b, WF_COMMAND_MAX);
     if (wf_command_genesis(r->config, wf_state_knows(r->state), &b) == WF_OK) {
         wf_log(WF_LOG_INFO, "beginning the cluster", "cluster", r->config->cluster.name, NULL);
         r->begun =
             wf_node_propose_own(node, (struct wf_bytes){b.data, b.len}, on_begun, r) == WF_OK;
     }
-    wf_buf_free(&b);
 }
 
 static void on_recorded(void *ctx, const struct wf_err *err, uint64_t index, struct wf_bytes result)
@@ -111,17 +109,15 @@ static bool is_told(struct wf_reporter *r, const struct wf_node_status *s)
 static int pack_members(struct wf_reporter *r, const struct wf_node_status *s,
                         const struct wf_node_identity *self, struct wf_buf *out, struct wf_err *err)
 {
-    struct wf_buf proof;
     uint64_t incarnation, configuration;
     int rc = WF_OK;
     wf_state_membership(r->state, &incarnation, &configuration);
-    wf_buf_init(&proof, WF_SIGNED_MAX);
+    WF_SCOPED_BUF(proof, WF_SIGNED_MAX);
     if (s->configuration > 1 && self->incarnation > 1 && self->incarnation > incarnation)
         rc = wf_herald_sign(r->dialer, self, r->config->advertise, &proof, err);
     if (rc == WF_OK && wf_command_members(s, self->incarnation, r->asked_by,
                                           (struct wf_bytes){proof.data, proof.len}, out) != WF_OK)
         rc = wf_fail(err, WF_RESOURCE_EXHAUSTED, "out of memory");
-    wf_buf_free(&proof);
     return rc;
 }
 
@@ -130,21 +126,19 @@ static int pack_members(struct wf_reporter *r, const struct wf_node_status *s,
 static void record(struct wf_reporter *r, struct wf_node *node, const struct wf_node_status *s)
 {
     struct wf_node_identity self; // a node that joined learns the incarnation late
-    struct wf_buf b;
     struct wf_err err;
     if (s->configuration == 0 || is_told(r, s))
         return;
     r->store->identity(r->store->ctx, &self);
     if (is_on_record(r, s, self.incarnation))
         return;
-    wf_buf_init(&b, WF_COMMAND_MAX);
+    WF_SCOPED_BUF(b, WF_COMMAND_MAX);
     int rc = pack_members(r, s, &self, &b, &err);
     if (rc != WF_OK)
         complain(r, "the membership", &err);
     if (rc != WF_OK ||
         wf_node_propose_own(node, (struct wf_bytes){b.data, b.len}, on_recorded, r) != WF_OK)
         r->recorded = 0;
-    wf_buf_free(&b);
 }
 
 struct places {

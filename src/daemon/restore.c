@@ -236,13 +236,12 @@ static int apply_records(struct restore *r, struct wf_backup_file *f, const stru
 static int apply_file(struct restore *r, const struct wf_backup_name *file, struct wf_err *err)
 {
     struct wf_backup_file *f;
-    struct wf_buf body;
     uint64_t before = wf_state_applied(r->state);
     int rc = open_named(r, file, &f, err);
     if (rc != WF_OK)
         return rc;
     const struct wf_backup_label *label = wf_backup_file_label(f);
-    wf_buf_init(&body, WF_BACKUP_LOG_MAX);
+    WF_SCOPED_BUF(body, WF_BACKUP_LOG_MAX);
     rc = wf_backup_file_body(f, -1, &body, err);
     if (rc == WF_OK)
         rc = apply_records(r, f, &body, err);
@@ -250,7 +249,6 @@ static int apply_file(struct restore *r, const struct wf_backup_name *file, stru
         r->until = rc == WF_OK ? label->time : r->until;
         r->incarnation = label->incarnation;
     }
-    wf_buf_free(&body);
     wf_backup_file_close(f);
     return rc;
 }

@@ -94,9 +94,8 @@ static int h1_respond(struct wf_exchange *ex, int status, const struct wf_header
                       bool end)
 {
     struct h1 *h1 = h1_of(ex);
-    struct wf_buf b;
     bool has_length = false;
-    wf_buf_init(&b, HEAD_MAX);
+    WF_SCOPED_BUF(b, HEAD_MAX);
     wf_buf_printf(&b, "HTTP/1.1 %d %s\r\n", status, phrase(status));
     for (size_t i = 0; i < n; i++) {
         if (is_ours(headers[i].name))
@@ -109,7 +108,6 @@ static int h1_respond(struct wf_exchange *ex, int status, const struct wf_header
     }
     put_framing(h1, &b, status, has_length, end);
     int rc = b.failed ? WF_RESOURCE_EXHAUSTED : put(h1, b.data, b.len);
-    wf_buf_free(&b);
     if (rc != WF_OK)
         wf_exchange_reset(ex);
     wf_h1_wake(h1);
@@ -180,20 +178,18 @@ void wf_h1_continue(struct h1 *h1)
 
 void wf_h1_reject(struct h1 *h1, int status, const char *why)
 {
-    struct wf_buf b;
     wf_metric_add(h1->base.shared->metric.rejected, 1);
     wf_log(WF_LOG_DEBUG, "HTTP/1.1 request rejected", "peer", h1->base.transport.address, "status",
            wf_log_i(status), "why", why, NULL);
     wf_h1_set_phase(h1, H1_OVER);
     if (!h1->ex.responded) {
-        wf_buf_init(&b, 4096);
+        WF_SCOPED_BUF(b, 4096);
         wf_buf_printf(&b,
                       "HTTP/1.1 %d %s\r\ncontent-type: text/plain; charset=utf-8\r\n"
                       "content-length: %zu\r\nconnection: close\r\n\r\n%s\n",
                       status, phrase(status), strlen(why) + 1, why);
         if (!b.failed)
             (void)put(h1, b.data, b.len);
-        wf_buf_free(&b);
     }
     h1->ex.over = true;
     wf_exchange_closed(&h1->ex, WF_INVALID_ARGUMENT);

@@ -171,14 +171,11 @@ void wf_log_db_close(struct wf_log_db *db)
 // Stores the membership that a joining node received: u64 index, then its configuration.
 static int set_told(struct wf_log_db *db, const struct wf_membership *told, struct wf_err *err)
 {
-    struct wf_buf b;
-    wf_buf_init(&b, WF_MANIFEST_MAX);
+    WF_SCOPED_BUF(b, WF_MANIFEST_MAX);
     wf_buf_put_u64(&b, told->index);
     wf_buf_append(&b, told->configuration.data, told->configuration.len);
-    int rc = b.failed ? wf_fail(err, WF_RESOURCE_EXHAUSTED, "out of memory")
-                      : wf_log_db_set(db, "told", (struct wf_bytes){b.data, b.len}, err);
-    wf_buf_free(&b);
-    return rc;
+    return b.failed ? wf_fail(err, WF_RESOURCE_EXHAUSTED, "out of memory")
+                    : wf_log_db_set(db, "told", (struct wf_bytes){b.data, b.len}, err);
 }
 
 // Writes the first content. told and lost may be NULL.

@@ -182,9 +182,8 @@ static void check_vote(struct wf_log_db *db)
 
 int wf_log_db_read_meta(struct wf_log_db *db, bool have_mark, struct wf_err *err)
 {
-    struct wf_buf b;
     struct wf_err why;
-    wf_buf_init(&b, WF_MANIFEST_MAX);
+    WF_SCOPED_BUF(b, WF_MANIFEST_MAX);
     int rc = read_value(db, "identity", &b, parse_identity, err);
     if (rc == WF_OK && read_value(db, "vote", &b, parse_vote, &why) != WF_OK) {
         db->term = db->vote = 0;
@@ -203,6 +202,5 @@ int wf_log_db_read_meta(struct wf_log_db *db, bool have_mark, struct wf_err *err
     }
     if (rc == WF_OK && have_mark)
         check_vote(db);
-    wf_buf_free(&b);
     return rc;
 }

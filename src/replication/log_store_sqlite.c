@@ -262,14 +262,12 @@ static void store_fence(void *ctx, struct wf_fence *out)
 static int store_set_fence(void *ctx, const struct wf_fence *fence, struct wf_err *err)
 {
     struct store *s = store_of(ctx);
-    struct wf_buf b;
-    wf_buf_init(&b, 8 + sizeof fence->ended + sizeof fence->why);
+    WF_SCOPED_BUF(b, 8 + sizeof fence->ended + sizeof fence->why);
     wf_buf_put_u64(&b, fence->index);
     wf_buf_append(&b, fence->ended, sizeof fence->ended);
     wf_buf_append(&b, fence->why, sizeof fence->why);
     int rc = b.failed ? wf_fail(err, WF_RESOURCE_EXHAUSTED, "out of memory for the fence")
                       : save(s, "fence", &b, err);
-    wf_buf_free(&b);
     if (rc == WF_OK)
         s->fence = *fence;
     return rc;
@@ -278,9 +276,8 @@ static int store_set_fence(void *ctx, const struct wf_fence *fence, struct wf_er
 static int read_fence(struct store *s, struct wf_err *err)
 {
     struct wf_fence *f = &s->fence;
-    struct wf_buf b;
     bool found;
-    wf_buf_init(&b, 8 + sizeof f->ended + sizeof f->why);
+    WF_SCOPED_BUF(b, 8 + sizeof f->ended + sizeof f->why);
     int rc = wf_log_db_get(&s->writer.db, "fence", &b, &found, err);
     if (rc == WF_OK && found && b.len == 8 + sizeof f->ended + sizeof f->why) {
         struct wf_reader r = wf_reader_of(b.data, b.len);
@@ -288,7 +285,6 @@ static int read_fence(struct store *s, struct wf_err *err)
         memcpy(f->ended, wf_get_bytes(&r, sizeof f->ended), sizeof f->ended);
         memcpy(f->why, wf_get_bytes(&r, sizeof f->why), sizeof f->why);
     }
-    wf_buf_free(&b);
     return rc;
 }
 

@@ -101,18 +101,16 @@ static enum wf_code code_of_http(int status)
 
 static void read_detail(struct wf_client_reply *r, const char *value)
 {
-    struct wf_buf scratch;
     struct wf_detail d;
     const ProtobufCMessageDescriptor *type = &wf__error_detail__descriptor;
     ProtobufCMessage *message;
 
-    wf_buf_init(&scratch, DETAIL_MAX);
+    WF_SCOPED_BUF(scratch, DETAIL_MAX);
     if (!r->detail && wf_grpc_details_find(value, type->name, &scratch, &d) &&
         wf_client_unpack(type, d.data, d.len, &message, NULL) == WF_OK) {
         r->detail = (Wf__ErrorDetail *)message;
         snprintf(r->err.reason, sizeof r->err.reason, "%s", r->detail->reason);
     }
-    wf_buf_free(&scratch);
 }
 
 static void read_status(struct wf_client_reply *r, const struct wf_header *h, size_t n)

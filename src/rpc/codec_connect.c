@@ -42,13 +42,12 @@ static void end_error(struct wf_call *call, const struct wf_err *err,
                       const struct wf_detail *detail, const ProtobufCMessage *message)
 {
     struct wf_header h[WF_CALL_HEADERS_MAX];
-    struct wf_buf body;
     char length[24];
     size_t n = wf_request_headers(&call->http, "application/json", h);
 
     if (err->code == WF_UNIMPLEMENTED)
         h[n++] = (struct wf_header){"accept-encoding", "identity"};
-    wf_buf_init(&body, ERROR_MAX);
+    WF_SCOPED_BUF(body, ERROR_MAX);
     wf_connect_error_put(&body, wf_rpc_server_schema(call->server), err, detail, message);
     if (body.failed) {
         wf_buf_reset(&body);
@@ -60,7 +59,6 @@ static void end_error(struct wf_call *call, const struct wf_err *err,
     wf_exchange_respond(call->http.ex, wf_http_status((int)err->code), h, n, false);
     wf_exchange_write(call->http.ex, body.data, body.len);
     wf_exchange_finish(call->http.ex, NULL, 0);
-    wf_buf_free(&body);
 }
 
 static void end_unary(struct wf_call *call, const struct wf_err *err,
@@ -79,9 +77,7 @@ static void end_unary(struct wf_call *call, const struct wf_err *err,
 static void end_stream(struct wf_call *call, const struct wf_err *err,
                        const struct wf_detail *detail, const ProtobufCMessage *message)
 {
-    struct wf_buf b;
-
-    wf_buf_init(&b, ERROR_MAX);
+    WF_SCOPED_BUF(b, ERROR_MAX);
     wf_buf_append(&b, (uint8_t[WF_FRAME_HEAD]){0}, WF_FRAME_HEAD);
     if (!err) {
         wf_buf_puts(&b, "{}");
@@ -98,7 +94,6 @@ static void end_stream(struct wf_call *call, const struct wf_err *err,
         wf_exchange_write(call->http.ex, b.data, b.len);
         wf_exchange_finish(call->http.ex, NULL, 0);
     }
-    wf_buf_free(&b);
 }
 
 const struct wf_codec wf_codec_connect = {

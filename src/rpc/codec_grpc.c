@@ -56,11 +56,10 @@ static void end(struct wf_call *call, const struct wf_err *err, const struct wf_
                 const ProtobufCMessage *message)
 {
     struct wf_header h[WF_CALL_HEADERS_MAX];
-    struct wf_buf text;
     size_t n = 0;
 
     (void)message;
-    wf_buf_init(&text, TRAILER_MAX);
+    WF_SCOPED_BUF(text, TRAILER_MAX);
     if (err && !call->started) { // Trailers-Only
         call->started = true;
         n = wf_request_headers(&call->http, call->codec->content_type[call->json], h);
@@ -72,7 +71,6 @@ static void end(struct wf_call *call, const struct wf_err *err, const struct wf_
         n = trailers(err, detail, &text, h);
         wf_exchange_finish(call->http.ex, h, n);
     }
-    wf_buf_free(&text);
 }
 
 const struct wf_codec wf_codec_grpc = {

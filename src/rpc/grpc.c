@@ -94,20 +94,15 @@ static void put_any(struct wf_buf *b, const struct wf_detail *d)
 int wf_grpc_details_put(struct wf_buf *out, int code, const char *msg,
                         const struct wf_detail *detail)
 {
-    struct wf_buf status, any;
-
-    wf_buf_init(&status, STATUS_MAX);
-    wf_buf_init(&any, STATUS_MAX);
+    WF_SCOPED_BUF(status, STATUS_MAX);
+    WF_SCOPED_BUF(any, STATUS_MAX);
     put_any(&any, detail);
     wf_wire_put_varint(&status, STATUS_CODE << 3 | WF_WIRE_VARINT);
     wf_wire_put_varint(&status, (uint64_t)code);
     wf_wire_put_bytes(&status, STATUS_MESSAGE, msg, strlen(msg));
     wf_wire_put_bytes(&status, STATUS_DETAILS, any.data, any.len);
-    int rc = status.failed || any.failed ? WF_RESOURCE_EXHAUSTED
-                                         : wf_base64_put(out, status.data, status.len, false);
-    wf_buf_free(&any);
-    wf_buf_free(&status);
-    return rc;
+    return status.failed || any.failed ? WF_RESOURCE_EXHAUSTED
+                                       : wf_base64_put(out, status.data, status.len, false);
 }
 
 static bool read_any(const uint8_t *data, size_t len, const char *type, struct wf_detail *out)

@@ -306,9 +306,8 @@ static void write_time(struct writer *w, const struct wf_type *t, const char *ms
 static void write_mask(struct writer *w, const struct wf_type *t, const char *msg)
 {
     char *const *paths = *(char *const *const *)(msg + t->fields[0].c->offset);
-    struct wf_buf text;
 
-    wf_buf_init(&text, WF_MESSAGE_MAX);
+    WF_SCOPED_BUF(text, WF_MESSAGE_MAX);
     for (size_t i = 0; i < list_len(&t->fields[0], msg); i++) {
         if (i > 0)
             wf_buf_putc(&text, ',');
@@ -319,7 +318,6 @@ static void write_mask(struct writer *w, const struct wf_type *t, const char *ms
     }
     w->out->failed |= text.failed;
     wf_json_put_string(w->out, (const char *)text.data, text.len);
-    wf_buf_free(&text);
 }
 
 static void write_message(struct writer *w, const struct wf_type *t, const ProtobufCMessage *msg)

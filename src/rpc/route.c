@@ -49,19 +49,17 @@ enum wf_content wf_content_of(const char *content_type, bool *json)
 // Refuses in gRPC's form, which has HTTP status 200.
 static void refuse_grpc(struct wf_exchange *ex, const struct wf_err *err)
 {
-    struct wf_buf text;
     char code[4] = {0};
     struct wf_header h[] = {
         {"content-type", "application/grpc"}, {"grpc-status", code}, {"grpc-message", NULL}};
 
-    wf_buf_init(&text, 4096);
+    WF_SCOPED_BUF(text, 4096);
     wf_grpc_message_put(&text, err->msg);
     const char *msg = wf_buf_cstr(&text);
     h[2].value = msg;
     snprintf(code, sizeof code, "%d", (int)err->code);
     wf_exchange_ignore(ex);
     wf_exchange_respond(ex, 200, h, msg ? 3 : 2, true);
-    wf_buf_free(&text);
 }
 
 // Refuses with an HTTP status and a body in Connect's form. extra may be NULL.
@@ -70,19 +68,17 @@ static void refuse_http(struct wf_exchange *ex, int status, const struct wf_err 
 {
     char length[24];
     struct wf_header h[3] = {{"content-type", "application/json"}, {"content-length", length}};
-    struct wf_buf body;
     size_t n = 2;
 
     if (extra)
         h[n++] = *extra;
-    wf_buf_init(&body, 4096);
+    WF_SCOPED_BUF(body, 4096);
     wf_connect_error_put(&body, NULL, err, NULL, NULL);
     snprintf(length, sizeof length, "%zu", body.len);
     wf_exchange_ignore(ex);
     if (wf_exchange_respond(ex, status, h, n, false) == WF_OK &&
         wf_exchange_write(ex, body.data, body.len) == WF_OK)
         wf_exchange_finish(ex, NULL, 0);
-    wf_buf_free(&body);
 }
 
 void wf_route_refuse(struct wf_exchange *ex, int status, const struct wf_err *err)

@@ -55,9 +55,8 @@ static void put_certificate(struct wf_buf *b, X509 *cert)
 
 static void put_certificates(struct wf_buf *out, SSL *ssl)
 {
-    struct wf_buf b;
     STACK_OF(X509) *chain = NULL;
-    wf_buf_init(&b, WF_SIGNED_MAX);
+    WF_SCOPED_BUF(b, WF_SIGNED_MAX);
     put_certificate(&b, SSL_get_certificate(ssl));
     SSL_get0_chain_certs(ssl, &chain);
     for (int i = 0; i < sk_X509_num(chain); i++)
@@ -65,7 +64,6 @@ static void put_certificates(struct wf_buf *out, SSL *ssl)
     wf_buf_put_u32(out, (uint32_t)b.len);
     wf_buf_append(out, b.data, b.len);
     out->failed |= b.failed;
-    wf_buf_free(&b);
 }
 
 static int sign(struct signing *s, struct wf_buf *b, struct wf_err *err)
@@ -89,8 +87,7 @@ int wf_signed_make(struct wf_tls *t, const uint8_t *words, size_t len, struct wf
                    struct wf_err *err)
 {
     struct signing s;
-    struct wf_buf b;
-    wf_buf_init(&b, WF_SIGNED_MAX);
+    WF_SCOPED_BUF(b, WF_SIGNED_MAX);
     int rc = begin(&s, t, err);
     if (rc == WF_OK) {
         wf_buf_put_u32(&b, (uint32_t)len);
@@ -100,7 +97,6 @@ int wf_signed_make(struct wf_tls *t, const uint8_t *words, size_t len, struct wf
     }
     if (rc == WF_OK && wf_buf_append(out, b.data, b.len) != WF_OK)
         rc = wf_fail(err, WF_RESOURCE_EXHAUSTED, "out of memory");
-    wf_buf_free(&b);
     end(&s);
     return rc;
 }
