@@ -209,8 +209,7 @@ int wf_visit_add(struct wf_visit *v, int request_case, const void *request, unsi
         free(s);
         return unavailable(err);
     }
-    s->ask->own = wf_ratelimit_take(&v->api->visits->reserve[v->kind->person], s->ask->command.len,
-                                    WF_VISIT_RESERVE);
+    s->ask->own = wf_visits_reserve(v->api->visits, v->kind->person, s->ask->command.len);
     s->visit = v;
     s->cost = changes + (unsigned)(s->ask->command.len / WF_CALL_COST);
     STAILQ_INSERT_TAIL(&v->steps, s, others);
@@ -328,6 +327,11 @@ void wf_visits_go_on(struct wf_api *api)
     STAILQ_CONCAT(&all->asked, &all->next);
     if (wf_port_ask(api->o.port, wf_ask_read(on_fence, api)) != WF_OK)
         pass_fence(all, false);
+}
+
+bool wf_visits_reserve(struct wf_visits *all, bool person, size_t bytes)
+{
+    return wf_ratelimit_take(&all->reserve[person], bytes, WF_VISIT_RESERVE);
 }
 
 void wf_visits_tick(struct wf_api *api)

@@ -8,6 +8,7 @@
 #include "api/clocks.h"
 #include "api/context.h"
 #include "api/turns.h"
+#include "api/visit.h"
 #include "base/assert.h"
 #include "base/hash.h"
 #include "base/log.h"
@@ -189,6 +190,14 @@ void wf_write_caller(const struct wf_api *api, const struct wf_principal *who, W
     }
 }
 
+// True if the command is written even while disks are short.
+static bool may_use_reserve(struct wf_api *api, const struct wf_rule *rule, size_t bytes)
+{
+    bool person = rule->command_case != WF__COMMAND__REQUEST_TRIGGER_ALERT;
+    return wf_rule_is_of(rule, "ClusterService") ||
+           (wf_rule_is_of(rule, "AlertService") && wf_visits_reserve(api->visits, person, bytes));
+}
+
 static struct wf_ask *build(struct wf_api *api, struct wf_call *call, const struct wf_rule *rule,
                             const struct wf_principal *who, const struct wf_write_extra *x,
                             struct write *w)
@@ -218,7 +227,7 @@ static struct wf_ask *build(struct wf_api *api, struct wf_call *call, const stru
     }
     struct wf_ask *ask = wf_ask_command(&c, on_done, w);
     if (ask)
-        ask->own = wf_rule_is_of(rule, "ClusterService");
+        ask->own = may_use_reserve(api, rule, ask->command.len);
     return ask;
 }
 

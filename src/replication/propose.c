@@ -331,9 +331,7 @@ void propose_due(struct wf_node *n)
 {
     struct wf_bytes command;
 
-    // Due commands also wait until the disks have room: an offer that expires late does less harm
-    // than a full disk.
-    if (n->proposals->due_pending || !wf_guard_established(n->guard) || n->fenced || n->refusing)
+    if (n->proposals->due_pending || !wf_guard_established(n->guard) || n->fenced)
         return;
     if (n->fsm.all_know)
         n->fsm.all_know(n->fsm.ctx, peers_all_know(n));
@@ -342,7 +340,8 @@ void propose_due(struct wf_node *n)
     command = n->fsm.tick_command(n->fsm.ctx);
     if (command.len == 0)
         return;
-    n->proposals->due_pending = wf_node_propose(n, command, on_due_done, n) == WF_OK;
+    // Also while disks are short: a tick may page somebody (decision 0077).
+    n->proposals->due_pending = wf_node_propose_own(n, command, on_due_done, n) == WF_OK;
 }
 
 // --- answering ---------------------------------------------------------------------------------

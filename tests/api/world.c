@@ -85,6 +85,9 @@ static void take(void *ctx, struct wf_ask *a)
         wf_ask_set_err(a, &err);
     } else if (a->kind == WF_ASK_NODE) {
         answer_node(w, wf_node_ask_of(a));
+    } else if (a->kind == WF_ASK_COMMAND && w->disk_low && !a->own) {
+        wf_fail_reason(&err, WF_RESOURCE_EXHAUSTED, WF_WHY_DISK_LOW, "no room");
+        wf_ask_set_err(a, &err);
     } else if (a->kind == WF_ASK_COMMAND) {
         w->proposed++;
         apply(w, a->command, a);

@@ -26,6 +26,7 @@ struct world {
     unsigned proposed, reads;
     const char *failing; // answer with this reason
     int failing_code;
+    bool disk_low;                       // only commands that may use the reserve are taken
     int64_t ahead_ms;                    // the cluster's time is the clock's, and this
     int member_code;                     // what changes of members come to
     void (*at_work)(bool on);            // told when the api is, and the node is not; or NULL

@@ -230,7 +230,7 @@ static void the_last_word_of_one_that_is_gone_counts(void **state)
     trio_await_even(c);
 }
 
-static void what_is_due_waits_for_room(void **state)
+static void what_is_due_does_not_wait_for_room(void **state)
 {
     struct trio *c = *state;
     unsigned l = trio_await_leader(c);
@@ -242,11 +242,6 @@ static void what_is_due_waits_for_room(void **state)
     for (unsigned i = 0; i < TRIO; i++)
         c->s[i].fsm.due = 1;
     uint64_t before = c->s[l].fsm.now.commands;
-    for (int reads = 0; reads < 20; reads++) // rounds of messages, so turns of the clock
-        assert_reads(c, l);
-    assert_int_equal(c->s[l].fsm.now.commands, before);
-    for (unsigned i = 0; i < TRIO; i++)
-        set_low(c, i, false);
     trio_deadline(c);
     while (c->s[l].fsm.now.commands == before)
         trio_turn(c);
@@ -264,7 +259,7 @@ int main(void)
         TEST(where_nobody_better_can_lead_the_leader_stays_and_refuses),
         TEST(a_leader_alone_refuses_until_another_one_can_lead),
         TEST(the_last_word_of_one_that_is_gone_counts),
-        TEST(what_is_due_waits_for_room),
+        TEST(what_is_due_does_not_wait_for_room),
     };
     return cmocka_run_group_tests(tests, NULL, NULL);
 }
