@@ -22,6 +22,7 @@
 #include "daemon/secret.h"
 #include "replication/env.h"
 #include "replication/manifest.h"
+#include "state/lost_time.h"
 #include "state/state.h"
 
 enum { PATH_SIZE = 4096 + WF_BACKUP_NAME_MAX };
@@ -483,6 +484,8 @@ static int found(struct restore *r, const char *without, bool configured, struct
         rc = wf_begin_check_founders(r->config, r->tls, info.digest, r->begins, err);
     if (rc == WF_OK)
         rc = ask_others(r, err);
+    if (rc == WF_OK)
+        rc = wf_state_lose_time(r->state, r->begins, err);
     if (rc == WF_OK)
         rc = make_image(r, &info, err);
     return rc == WF_OK ? wf_begin_found(r->config, &r->dir, &info, r->begins, err) : rc;

@@ -8,6 +8,7 @@
 #include "state/access.h"
 #include "state/cluster.h"
 #include "state/reader.h"
+#include "state/lost_time.h"
 #include "state/refuse.h"
 
 enum { REMOVED = 0 }; // stands for the role of a removed member
@@ -349,6 +350,7 @@ void wf_members_note(struct wf_op *op, const Wf__MembersCommand *c)
     m->configuration = c->configuration;
     if (c->incarnation > before) {
         wf_db_run(&op->s->db, "DELETE FROM member_plans", ""); // nobody asked for what follows
+        wf_lost_time_end(op);
         wf_cluster_event(
             op, c->restored ? WF__CLUSTER_ACTION__RESTORED : WF__CLUSTER_ACTION__RECOVERED, "", "",
             c->restored ? "The cluster was restored from a backup"

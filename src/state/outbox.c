@@ -13,6 +13,7 @@
 #include "state/contacts.h"
 #include "state/due.h"
 #include "state/ledger.h"
+#include "state/lost_time.h"
 #include "state/provider.h"
 #include "state/refuse.h"
 #include "state/rows.h"
@@ -189,7 +190,7 @@ static void attempt(struct wf_op *op, Wf__Page *p, const Wf__Provider *provider,
     t->node = choose_node(op, p, provider);
     t->index = op->s->meta.applied;
     t->ends_ms = op->time + WF_ATTEMPT_MS;
-    t->repeat = wf_way_may_repeat(p);
+    t->repeat = wf_way_may_repeat(p) || wf_lost_time_had(op, p, meant);
     p->attempts = wf_arena_grow(op->arena, p->attempts, p->n_attempts++, t);
     note(op, p, p->n_attempts, WF__PAGER_ACTION__ATTEMPT, meant,
          wf_arena_printf(op->arena, "%s sends through %s%s", t->node, t->provider,

@@ -8,6 +8,7 @@
 #include "state/contacts.h"
 #include "state/due.h"
 #include "state/held.h"
+#include "state/lost_time.h"
 #include "state/outbox.h"
 #include "state/rows.h"
 
@@ -246,9 +247,10 @@ static uint32_t reply_code(struct wf_op *op, const Wf__Page *p)
     int64_t code = wf_db_int(
         db, 0,
         "SELECT coalesce((SELECT code FROM reply_codes WHERE contact = ?1 AND alert = ?2 AND ?2),"
-        " (SELECT min(n) FROM (SELECT 1 AS n UNION SELECT code + 1 FROM reply_codes"
-        " WHERE contact = ?1 EXCEPT SELECT code FROM reply_codes WHERE contact = ?1)))",
-        "ii", contact, alone);
+        " (SELECT min(n) FROM (SELECT ?3 AS n UNION SELECT code + 1 FROM reply_codes"
+        " WHERE contact = ?1 EXCEPT SELECT code FROM reply_codes WHERE contact = ?1)"
+        " WHERE n >= ?3))",
+        "iii", contact, alone, wf_lost_time_first_code(op));
     if (code > WF_REPLY_CODE_MAX)
         return 0;
     wf_db_run(db, "REPLACE INTO reply_codes VALUES(?, ?, ?, ?)", "iiii", contact, code, alone,
@@ -303,6 +305,15 @@ static void send_alerts(struct wf_op *op, const Wf__Contact *c, const char *serv
     wf_outbox_send(op, p, service, meant);
 }
 
+// True if the contact's next page is at least its third in ten minutes.
+static bool is_third(struct wf_op *op, int64_t contact)
+{
+    return wf_db_int(&op->s->db, 0,
+                     "SELECT made_at > ? FROM pages WHERE contact = ? AND kind = 1"
+                     " ORDER BY id DESC LIMIT 1 OFFSET 1",
+                     "ii", (int64_t)(op->time - 10 * WF_THROTTLE_MS), contact);
+}
+
 // Returns when to look again; INT64_MAX: no alert waits.
 static wf_unix_ms look_at_alerts(struct wf_op *op, const Wf__Contact *c, int64_t contact)
 {
@@ -329,7 +340,8 @@ static wf_unix_ms look_at_alerts(struct wf_op *op, const Wf__Contact *c, int64_t
         wf_waiting_pass_on_held(op, c);
     if (at > op->time) // a storm may be over before its limit is
         return storm && at > op->time + WF_THROTTLE_MS ? op->time + WF_THROTTLE_MS : at;
-    const char *service = storm ? "" : quiet ? quiet : first_service(op, contact);
+    bool all = storm || (services > 1 && is_third(op, contact));
+    const char *service = quiet && !storm ? quiet : all ? "" : first_service(op, contact);
     if (service)
         send_alerts(op, c, service, at > op->due_at ? at : op->due_at);
     return op->time;

@@ -1,0 +1,22 @@
+// SPDX-License-Identifier: Apache-2.0
+// The time between a backup and its restore, or what a recovery by force has cut off. The cluster
+// does not know what it sent then (decision 0078).
+#ifndef WF_STATE_LOST_TIME_H
+#define WF_STATE_LOST_TIME_H
+
+#include "state/state.h"
+
+struct wf_op;
+
+// Marks a state from which that incarnation is restored, before its first entry. Every founder must
+// do it. Index and digest stay.
+int wf_state_lose_time(struct wf_state *s, uint64_t incarnation, struct wf_err *err);
+// The record says now that the cluster was restored or recovered.
+void wf_lost_time_end(struct wf_op *op);
+
+// True if a page was due in the lost time. meant: when its next attempt could have left.
+bool wf_lost_time_had(struct wf_op *op, const Wf__Page *p, wf_unix_ms meant);
+// Returns the least reply code that no page of the lost time can have.
+int64_t wf_lost_time_first_code(struct wf_op *op);
+
+#endif
