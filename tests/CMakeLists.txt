@@ -65,6 +65,10 @@ foreach(folder base proto pager state replication tls http port notify rpc intak
   endif()
 endforeach()
 
+# The pager's behaviours stand side by side, also those that need the senders or the front.
+target_link_libraries(test_state_paging_faults PRIVATE wf_notify)
+set_property(TARGET test_state_paging_front PROPERTY LINK_LIBRARIES wf_tests_api)
+
 # All of the front on real HTTP sessions, with random clients.
 add_executable(front_storm front/storm.c api/world.c rpc/generate.c)
 target_include_directories(front_storm PRIVATE api rpc)

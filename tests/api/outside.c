@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 #include "outside.h"
 
+#include <openssl/hmac.h>
 #include <stdio.h>
 #include <string.h>
 
@@ -54,6 +55,21 @@ struct wf_exchange *outside_send(struct world *w, struct wf_exchange *ex, const 
         fake_data(ex, body, strlen(body));
     fake_end(ex);
     return ex;
+}
+
+struct wf_exchange *outside_twilio(struct world *w, const char *path, const char *secret,
+                                   const char *form)
+{
+    struct wf_exchange *ex = fake_new("POST", path, 11);
+    char text[400], *end = stpcpy(stpcpy(text, OUTSIDE_URL), path);
+    uint8_t mac[20], signature[29];
+    for (const char *p = form; *p; p += *p == '%' ? 3 : 1)
+        if (!strchr("&=", *p))
+            *end++ = *p == '%' ? '+' : *p;
+    HMAC(EVP_sha1(), secret, (int)strlen(secret), (uint8_t *)text, (size_t)(end - text), mac, NULL);
+    EVP_EncodeBlock(signature, mac, sizeof mac);
+    fake_header(ex, "x-twilio-signature", (char *)signature);
+    return outside_send(w, ex, form);
 }
 
 void outside_expect(struct world *w, struct wf_exchange *ex, int status, const char *words)

@@ -19,6 +19,9 @@ const char *outside_call(struct world *w, const char *method, const char *body, 
 
 // Sends a whole request. The world does not turn.
 struct wf_exchange *outside_send(struct world *w, struct wf_exchange *ex, const char *body);
+// The same as Twilio does it. The form is sorted, and its only escape is %2B.
+struct wf_exchange *outside_twilio(struct world *w, const char *path, const char *secret,
+                                   const char *form);
 // Turns, checks status and words of the answer, and closes the exchange.
 void outside_expect(struct world *w, struct wf_exchange *ex, int status, const char *words);
 

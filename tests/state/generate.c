@@ -75,7 +75,7 @@ static char *long_text(struct generator *g)
 static const char *any_string(struct generator *g, const char *field)
 {
     static const char *const names =
-        " to owner first_responder name manager members user instead_of users ";
+        " to owner first_responder name manager members user instead_of users targets ";
     char spaced[64];
 
     if (generate_below(g, 60) == 0)
@@ -83,6 +83,10 @@ static const char *any_string(struct generator *g, const char *field)
     if (strcmp(field, "incident_id") == 0 || strcmp(field, "into") == 0)
         return wf_arena_printf(&g->arena, "INC-%d",
                                (int)(1 + generate_below(g, generate_below(g, 8) == 0 ? 5 : 2)));
+    if (strcmp(field, "alert_id") == 0)
+        return wf_arena_printf(&g->arena, "ALT-%d", (int)generate_below(g, 8));
+    if (strcmp(field, "service") == 0 && generate_below(g, 4) != 0)
+        return "web";
     if (strcmp(field, "group") == 0)
         return generate_below(g, 12) == 0 ? "database" : "";
     if (strcmp(field, "id") == 0 || strcmp(field, "ids") == 0)
@@ -381,7 +385,9 @@ void generate_batch(struct generator *g, struct generated *out)
 {
     wf_arena_reset(&g->arena);
     out->later_s = generate_below(g, 40) == 0 ? 90000 : (int64_t)generate_below(g, 60);
-    out->n = g->made == 0 ? 1 : (unsigned)generate_below(g, GENERATE_BATCH_MAX + 1);
+    bool first = g->made == 0;
+    out->n = first ? 1 : (unsigned)generate_below(g, 7);
     for (unsigned i = 0; i < out->n; i++)
         out->commands[i] = g->made++ == 0 ? genesis(g) : command(g);
+    (first ? generate_pager_setup : generate_pager_night)(g, out);
 }

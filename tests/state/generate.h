@@ -10,7 +10,7 @@
 #include "proto/arena.h"
 #include "state/state.h"
 
-enum { GENERATE_BATCH_MAX = 6 };
+enum { GENERATE_BATCH_MAX = 20 };
 
 struct generator {
     uint64_t x;
@@ -29,8 +29,12 @@ struct generated {
 void generate_begin(struct generator *g, uint64_t seed);
 void generate_end(struct generator *g);
 
-// The next batch; its bytes stay until the batch after. The first is the cluster's genesis.
+// The next batch; its bytes stay until the batch after. The first begins the cluster.
 void generate_batch(struct generator *g, struct generated *out);
+
+// generate_pager.c: append to a batch what the pager needs first, and some of a night's commands.
+void generate_pager_setup(struct generator *g, struct generated *out);
+void generate_pager_night(struct generator *g, struct generated *out);
 
 // A number below n.
 uint64_t generate_below(struct generator *g, uint64_t n);

@@ -15,12 +15,13 @@ import tempfile
 
 ROOT = os.path.abspath(os.path.join(os.path.dirname(__file__), "..", ".."))
 NUMBERS = range(1, 44)
-TO_COME = {4, 22, 28, 29, 30, 34, 38, 40}
+TO_COME = {38}
 # The behaviour, a file of src/, what stands there, and what is put in its place.
 BUGS = (
     (1, "state/apply.c", "if (op->pages)", "if (0)"),
     (2, "state/escalation.c", "while (reached == 0 &&", "if (reached == 0 &&"),
     (3, "pager/signal.c", "if (out->summary[0] == '\\0')", "if (0)"),
+    (4, "notify/message.c", '"+91", 3', '"+92", 3'),
     (5, "state/escalation.c", "policy->steps[m->step - 1]", "policy->steps[0]"),
     (6, "state/escalation.c", "    m->state = WF__ALERT_STATE__TRIGGERED;", ""),
     (7, "state/escalation.c", "m->round >= policy->repeats", "m->round > policy->repeats"),
@@ -39,22 +40,30 @@ BUGS = (
     (19, "state/answers.c", "ORDER BY id DESC", "ORDER BY id"),
     (20, "state/waiting.c", "CROSS JOIN open_alerts", "CROSS JOIN alerts"),
     (21, "state/answers.c", "may_idle(op, contact))", "1)"),
+    (22, "api/callbacks.c", "key == '6'", "key == '0'"),
     (23, "state/answers.c", "wf_outbox_answerable(db, p) <= op->time", "0"),
     (24, "state/contacts.c", "misses = misses + 1", "misses = misses"),
     (25, "state/outbox.c", "wf_waiting_pass_on(op, p);", ";"),
     (26, "state/waiting.c", 'WF__ACTOR_KIND__USER ? by->name : ""', '0 ? "" : ""'),
     (27, "state/chat.c", "aim(op, room, p);", ";"),
+    (28, "pager/zone.c", "local - z->parts[i].offset", "local - z->parts[0].offset"),
+    (29, "pager/rota.c", "turn + layer->moved", "turn"),
+    (30, "state/overrides.c", "if (collides(op, o, list[i]))", "if (0)"),
     (31, "state/notices.c", "come.n_users + go.n_users > 0", "1"),
     (32, "state/alerts.c", "WHERE owner = ? AND key", "WHERE ? <> '' AND key"),
     (32, "state/route.c", "return number != 0 ?", "return 0 ?"),
     (33, "state/routing_keys.c", "if (item->action == WF__INTAKE_ACTION__TRIGGER)", "if (1)"),
+    (34, "pager/signal.c", "WF_SUMMARY_MAX", "2 * WF_SUMMARY_MAX"),
     (35, "state/heartbeat.c", "!wf_due_is_late(op, ms)", "1"),
     (35, "state/heartbeat.c", "if (h->paused)", "if (0)"),
     (36, "state/ledger.c", "> WF_LATE_MS", "> 10 * WF_LATE_MS"),
     (37, "state/escalation.c", "wf_timestamp_ms(a->m->repeated_at)", "wf_timestamp_ms(a->m->triggered_at)"),
     (39, "state/outbox.c", "= wf_way_may_repeat(p)", "= 0"),
+    (39, "notify/sender.c", "a->index <= floor", "0"),
+    (40, "state/paging.c", "WHERE node = ? AND", "WHERE ? <> '' AND"),
     (41, "state/escalation.c", "meant + wf_step_wait_ms", "op->time + wf_step_wait_ms"),
     (42, "pager/way.c", "doubt * 8 + all[i].failed * 4", "0"),
+    (43, "state/waiting.c", "services > 1 &&", "0 &&"),
     (43, "pager/throttle.c", "if (storm)", "if (0)"),
 )
 

@@ -1,6 +1,6 @@
 // SPDX-License-Identifier: Apache-2.0
-// The pager's behaviours, by their numbers. Those about wording, HTTP, schedules and real processes
-// stand with these: tests/notify, tests/intake, test_schedule.c, tests/system/providers.py.
+// The pager's behaviours, by their numbers. More of them stand in test_paging_*.c:
+// `paging_mutants.py --list` says where.
 #include "paging_rig.h"
 
 #include <stdio.h>

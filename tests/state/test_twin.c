@@ -176,7 +176,7 @@ struct commanders {
         char name[64];
         uint64_t epoch;
     } of[64]; // by incident
-    uint64_t changes;
+    uint64_t changes, pages;
 };
 
 static bool follow(void *ctx, uint64_t seq, const uint8_t *canonical, size_t len,
@@ -205,6 +205,7 @@ static bool follow(void *ctx, uint64_t seq, const uint8_t *canonical, size_t len
             assert_int_equal(r->epoch, c->of[incident].epoch);
         }
     }
+    c->pages += e->what_case == WF__EVENT__WHAT_PAGER && *e->pager->alert_id && e->pager->attempt;
     wf__event__free_unpacked(e, NULL);
     return true;
 }
@@ -220,6 +221,7 @@ static void check_commanders(struct machine *m)
     must(wf_state_events(r, "", 0, 1000000, follow, &c, &err), &err);
     wf_state_reader_close(r);
     assert_true(c.changes > 0);
+    assert_true(c.pages > 0); // the commands have reached the pager, too
 }
 
 // --- this process -------------------------------------------------------------------------------
