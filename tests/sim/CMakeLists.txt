@@ -4,6 +4,7 @@
 file(GLOB sources CONFIGURE_DEPENDS ${CMAKE_CURRENT_SOURCE_DIR}/*.c)
 add_executable(sim ${sources})
 target_link_libraries(sim PRIVATE wf_daemon wf_client)
+target_link_options(sim PRIVATE -Wl,--wrap=wf_board_time)
 
 set(seeds 400)
 set(fresh_seconds 240)
@@ -13,13 +14,14 @@ if(WF_SANITIZE OR CMAKE_BUILD_TYPE STREQUAL "Debug")
 endif()
 add_test(NAME sim.short COMMAND sim --seeds ${seeds} --quiet)
 add_test(NAME sim.two_lists COMMAND sim --two-lists --seeds 8 --quiet)
+add_test(NAME sim.pager COMMAND sim --pager --seeds 16 --quiet)
 foreach(script same regressions)
   add_test(NAME sim.${script}
     COMMAND ${CMAKE_CURRENT_SOURCE_DIR}/${script}.sh $<TARGET_FILE:sim>)
 endforeach()
 add_test(NAME sim.fresh
   COMMAND ${CMAKE_CURRENT_SOURCE_DIR}/fresh.sh $<TARGET_FILE:sim> ${fresh_seconds})
-set_tests_properties(sim.short sim.two_lists sim.same sim.regressions sim.fresh PROPERTIES LABELS sim TIMEOUT 900)
+set_tests_properties(sim.short sim.two_lists sim.pager sim.same sim.regressions sim.fresh PROPERTIES LABELS sim TIMEOUT 900)
 set_tests_properties(sim.fresh PROPERTIES COST ${fresh_seconds}) # begins first, the others run beside it
 
 # What shows that the simulator finds bugs does so in the fastest build, once: each guard is needed, and three

@@ -29,7 +29,7 @@ struct slot {
 struct board {
     _Atomic bool enough; // the time is over
     _Atomic uint64_t next, done, failures;
-    _Atomic uint64_t writes, reads, changes, crashes, images, installs, steps;
+    _Atomic uint64_t writes, reads, changes, crashes, images, installs, steps, pages, repeats;
     struct slot slots[JOBS_MAX];
 };
 
@@ -73,7 +73,7 @@ static int guard_bit(const char *name)
 static _Noreturn void usage(void)
 {
     fprintf(stderr, "usage: sim [--seeds N] [--seed S] [--seconds N] [--jobs J] [--trace] "
-                    "[--stock] [--harsh] [--dense] [--two-lists] "
+                    "[--stock] [--harsh] [--dense] [--two-lists] [--pager] "
                     "[--without GUARD] [--quiet]\nguards:");
     for (int i = 0; i < WF_GUARD_COUNT; i++)
         fprintf(stderr, " %s", guard_names[i]);
@@ -128,6 +128,8 @@ static void parse(int argc, char **argv, struct arguments *a)
             a->run.dense = true;
         } else if (strcmp(argv[i], "--two-lists") == 0) {
             a->run.two_lists = true;
+        } else if (strcmp(argv[i], "--pager") == 0) {
+            a->run.pager = true;
         } else if (strcmp(argv[i], "--quiet") == 0) {
             a->quiet = true;
         } else {
@@ -150,11 +152,11 @@ static void report(const struct arguments *a, uint64_t seed, const char *what)
 {
     if (atomic_fetch_add(&board->failures, 1) >= SHOWN_MAX)
         return;
-    printf("FAIL seed %llu: %s\n  replay: tests/sim/run.sh --seed %llu --trace%s%s%s%s%s%s\n",
+    printf("FAIL seed %llu: %s\n  replay: tests/sim/run.sh --seed %llu --trace%s%s%s%s%s%s%s\n",
            (unsigned long long)seed, what, (unsigned long long)seed, a->run.stock ? " --stock" : "",
            a->run.harsh ? " --harsh" : "", a->run.dense ? " --dense" : "",
-           a->run.two_lists ? " --two-lists" : "", a->without ? " --without " : "",
-           a->without ? a->without : "");
+           a->run.two_lists ? " --two-lists" : "", a->run.pager ? " --pager" : "",
+           a->without ? " --without " : "", a->without ? a->without : "");
     fflush(stdout);
 }
 
@@ -168,6 +170,8 @@ static void one_seed(const struct arguments *a, uint64_t seed)
     board->crashes += sim.crashes;
     board->images += sim.images_made;
     board->installs += sim.installs;
+    board->pages += sim.pages;
+    board->repeats += sim.repeats;
     board->steps += sim.steps;
     if (rc != 0)
         report(a, seed, sim.failure);
@@ -280,6 +284,9 @@ static void summary(const struct arguments *a)
                (unsigned long long)board->writes, (unsigned long long)board->reads,
                (unsigned long long)board->changes, (unsigned long long)board->crashes,
                (unsigned long long)board->images, (unsigned long long)board->installs);
+    if (a->run.pager)
+        printf("sim: pages=%llu repeats=%llu\n", (unsigned long long)board->pages,
+               (unsigned long long)board->repeats);
     printf("sim: seeds=%llu simulated_hours=%.2f events=%llu failures=%llu\n",
            (unsigned long long)board->done, (double)board->done * RUN_MS / 3600000.0,
            (unsigned long long)board->steps, (unsigned long long)board->failures);

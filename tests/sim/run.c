@@ -11,6 +11,7 @@
 #include <sqlite3.h>
 
 #include "model.h"
+#include "pager.h"
 #include "replication/configuration.h"
 #include "sim.h"
 #include "state/schema.h"
@@ -164,6 +165,12 @@ static void draw_profile(struct sim *s)
     p->full = !p->clocks && sim_aside(s, 0, 99) < 25; // where time jumps, anything is old
     p->one_clock = sim_aside(s, 0, 99) < 70;
     p->thief = sim_aside(s, 0, 99) < 40;
+    if (s->opts.pager) { // its checks need a record that is right, and a time that does not jump
+        p->corrupt = p->clocks = false;
+        p->shortage = sim_chance(s, 400);
+        p->clients = 3;
+        p->think_ms = 1000;
+    }
     draw_lines(s);
 }
 
@@ -209,6 +216,7 @@ static void finish(struct sim *s)
     free(s->digest_at);
     free(s->tainted_at);
     free(s->leader_of);
+    free(s->pager);
     model_free(s->model);
 }
 
@@ -246,18 +254,22 @@ int sim_run(uint64_t seed, const struct options *opts, struct sim *s)
     sim_witness_start(s);
     sim_intruder_start(s);
     sim_thief_start(s);
+    if (opts->pager)
+        sim_pager_start(s);
     if (s->profile.membership)
         sim_operator_start(s);
     sim_at(s, MS(FAULTS_MS), heal, NULL);
     sim_at(s, MS(SETTLED_MS), settled, NULL);
     s->end = MS(RUN_MS);
-    while (s->now < s->end && s->failure[0] == '\0' && sim_step(s)) {
+    while ((s->now < s->end || sim_pager_busy(s)) && s->failure[0] == '\0' && sim_step(s)) {
         if (s->steps > STEPS_MAX)
             sim_fail(s, "more than %d events", STEPS_MAX);
         if (s->heap_n > 200000)
             sim_fail(s, "more than 200000 events wait");
     }
     sim_check_end(s);
+    if (s->pager)
+        sim_pages_check_end(s);
     finish(s);
     return s->failure[0] != '\0';
 }

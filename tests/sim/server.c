@@ -5,6 +5,7 @@
 #include <string.h>
 
 #include "files.h"
+#include "pager.h"
 #include "replication/node_internal.h"
 #include "sim.h"
 #include "state/schema.h"
@@ -43,8 +44,8 @@ void sim_server_tell(struct server *v, const struct wf_node_status *st)
 
 static void on_applied(void *ctx, uint64_t index)
 {
-    (void)ctx;
     (void)index;
+    sim_sender_applied(ctx);
 }
 
 static void on_change(void *ctx)
@@ -149,6 +150,8 @@ void sim_server_start(struct server *v)
         no_start(l, &err);
         return;
     }
+    if (s->opts.pager)
+        wf_state_set_node(l->state, v->name);
     sim_state_fsm(l, &fsm);
     fill_options(v, &opts, image_dir);
     sim_trace(s, "%s START life %u, log %llu..%llu, state at %llu", v->name, l->number,
@@ -166,6 +169,8 @@ void sim_server_start(struct server *v)
     sim_shortage_told(v);
     sim_check_start(l);
     sim_check_life(l);
+    if (s->opts.pager)
+        sim_sender_start(l);
 }
 
 static void on_stopped(void *ctx)
@@ -174,6 +179,7 @@ static void on_stopped(void *ctx)
 
     l->node = NULL;
     l->sim->lives_open--;
+    sim_sender_close(l);
     sim_state_close(l);
 }
 

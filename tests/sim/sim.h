@@ -129,6 +129,7 @@ struct life {
     struct wf_state *state;
     struct wf_state_reader *reader;
     struct wf_state_fsm glue;
+    struct sim_sender *sender; // with --pager
     const struct wf_peer_net_events *net_events;
     unsigned up[SERVERS_MAX];  // to which life of it our link leads; 0: none
     struct op *ops, *ops_tail; // disk operations asked for
@@ -171,7 +172,7 @@ struct profile {
 
 struct options {
     uint32_t guards;
-    bool stock, trace, harsh, dense, two_lists;
+    bool stock, trace, harsh, dense, two_lists, pager;
 };
 
 // The file of a state that nothing was applied to.
@@ -215,14 +216,15 @@ struct sim {
 
     // what is known to be true
     struct model *model;
-    uint64_t *digest_at;    // by index; 0: not applied anywhere yet
-    uint64_t *tainted_at;   // likewise, of a state that was damaged on purpose
-    uint64_t *leader_of;    // by term
-    uint64_t led_at;        // when the newest leader began, ns
-    unsigned leaders_after; // that began after the heal
-    uint64_t acked_index;   // highest index of an acknowledged command
-    uint64_t settled_index; // what everybody has to have applied at the end
-    uint64_t end;           // of the run, ns
+    struct sim_pager *pager; // with --pager
+    uint64_t *digest_at;     // by index; 0: not applied anywhere yet
+    uint64_t *tainted_at;    // likewise, of a state that was damaged on purpose
+    uint64_t *leader_of;     // by term
+    uint64_t led_at;         // when the newest leader began, ns
+    unsigned leaders_after;  // that began after the heal
+    uint64_t acked_index;    // highest index of an acknowledged command
+    uint64_t settled_index;  // what everybody has to have applied at the end
+    uint64_t end;            // of the run, ns
     uint64_t named;
     struct client *clients;
     struct try *tries;
@@ -231,7 +233,8 @@ struct sim {
     uint64_t writes_measured, waited; // by those, ns
     // What was to succeed after the heal, of writes some under load.
     uint64_t reads_arrived, writes_arrived, writes_arrived_late;
-    uint64_t changes, changes_refused, transfers, images_made, crashes, flips, installs;
+    uint64_t changes, changes_refused, transfers, images_made, crashes, flips, installs, pages,
+        repeats;
     uint64_t trace_hash;
     char failure[400];
 };

@@ -1,0 +1,72 @@
+// SPDX-License-Identifier: Apache-2.0
+// The pager in a run with --pager. Each alert has a service of its own, and each of its steps a
+// person of their own, so that no limit holds a page back.
+#ifndef WF_TESTS_SIM_PAGER_H
+#define WF_TESTS_SIM_PAGER_H
+
+#include "notify/courier.h"
+#include "sim.h"
+#include "watchfire/v1/log.pb-c.h"
+
+enum { ALERTS = 6, STEPS = 3, PEOPLE = ALERTS * STEPS };
+
+// An attempt.
+struct wf_trip {
+    // By the record.
+    char node[16];
+    bool sent, doubted, denied; // the provider has it, may have it, does not have it
+    // By the network and the receiver.
+    struct life *from; // NULL: no request was made
+    bool labelled, arrived, called_off;
+    uint64_t ends;
+    struct wf_dispatch_end end;
+    wf_trip_fn *done;
+    void *ctx;
+};
+
+// In these two, due is the cluster's time at which something has to happen; 0: nothing has.
+struct sim_page {
+    char key[32], contact[24];
+    wf_unix_ms due;
+    bool failed; // its last attempt has
+    unsigned n;
+    struct wf_trip attempts[WF_ATTEMPTS_MAX];
+};
+
+struct sim_alert {
+    char id[16]; // "": it is not on the record
+    unsigned wait_s, step;
+    wf_unix_ms due;
+    bool acknowledged;
+    uint64_t fires, answered; // when its source sends it, and somebody acknowledges it, ns
+};
+
+struct sim_pager {
+    struct sim_alert alerts[ALERTS];
+    struct sim_page pages[2 * PEOPLE]; // for alerts, and then for the contacts' codes
+    // pager.c
+    unsigned stage, asked; // of the setup, and its commands under way
+    bool lost;             // one of them was
+    bool probing;
+    unsigned probes;
+    uint64_t probed_term, probe_at, busy_at;
+    wf_unix_ms probed_due;
+};
+
+// pager.c
+void sim_pager_start(struct sim *s);
+bool sim_pager_busy(const struct sim *s); // the run has to go on
+
+// sender.c
+void sim_sender_start(struct life *l);
+void sim_sender_applied(struct life *l);
+void sim_sender_close(struct life *l); // its node has stopped
+
+// pages.c
+void sim_pages_event(struct sim *s, const Wf__Event *e);
+// Returns the attempt that allows this request; NULL after a failure.
+struct wf_trip *sim_pages_intent(struct life *l, const char *body);
+wf_unix_ms sim_pages_due(const struct sim_pager *p); // the earliest; INT64_MAX: all is over
+void sim_pages_check_end(struct sim *s);
+
+#endif
