@@ -225,6 +225,9 @@ static void b40_the_receiver_agrees_with_the_ledger(void **state)
     begin();
     fra->status = 503;
     fire("a");
+    fra->reaches = ARRIVED; // the others see the attempt while its answer takes a moment
+    run_until(0);
+    fra->reaches = RECORDED;
     run_until(1);
     fra->status = 500; // a lie: it has the page
     run_until(20);
