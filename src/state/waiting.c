@@ -305,13 +305,18 @@ static void send_alerts(struct wf_op *op, const Wf__Contact *c, const char *serv
     wf_outbox_send(op, p, service, meant);
 }
 
-// True if the contact's next page is at least its third in ten minutes.
-static bool is_third(struct wf_op *op, int64_t contact)
+// True if the contact has a small share of a storm: this is its third page in ten minutes, and even
+// the service that goes first has many alerts. With few it must not be hidden behind a noisy one.
+static bool shares_a_storm(struct wf_op *op, int64_t contact, struct wf_sent sent,
+                           const char *first)
 {
-    return wf_db_int(&op->s->db, 0,
-                     "SELECT made_at > ? FROM pages WHERE contact = ? AND kind = 1"
-                     " ORDER BY id DESC LIMIT 1 OFFSET 1",
-                     "ii", (int64_t)(op->time - 10 * WF_THROTTLE_MS), contact);
+    enum { FEW = 10 };
+
+    return sent.n >= 2 && sent.at[1] > op->time - 10 * WF_THROTTLE_MS &&
+           wf_db_int(&op->s->db, 0,
+                     "SELECT 1 FROM waiting WHERE contact = ? AND kind = 1 AND owner = ?"
+                     " LIMIT 1 OFFSET ?",
+                     "isi", contact, first, (int64_t)FEW);
 }
 
 // Returns when to look again; INT64_MAX: no alert waits.
@@ -340,8 +345,9 @@ static wf_unix_ms look_at_alerts(struct wf_op *op, const Wf__Contact *c, int64_t
         wf_waiting_pass_on_held(op, c);
     if (at > op->time) // a storm may be over before its limit is
         return storm && at > op->time + WF_THROTTLE_MS ? op->time + WF_THROTTLE_MS : at;
-    bool all = storm || (services > 1 && is_third(op, contact));
-    const char *service = quiet && !storm ? quiet : all ? "" : first_service(op, contact);
+    const char *service = storm ? "" : quiet ? quiet : first_service(op, contact);
+    if (services > 1 && !quiet && shares_a_storm(op, contact, sent, service))
+        service = "";
     if (service)
         send_alerts(op, c, service, at > op->due_at ? at : op->due_at);
     return op->time;
