@@ -9,6 +9,8 @@
 #include "state/escalation.h"
 #include "state/refuse.h"
 
+enum { QUIET_MS = 24 * 3600 * 1000 }; // the other one may be forgotten
+
 // Returns why the other one cannot page in this one's place, or NULL.
 static const char *obstacle(struct wf_arena *a, const Wf__Alert *m, const Wf__Alert *other)
 {
@@ -50,6 +52,7 @@ void wf_alert_merge(struct wf_op *op, const Wf__MergeAlertRequest *r)
     a.m->merged_into = into.m->id;
     a.m->state = WF__ALERT_STATE__ACKNOWLEDGED;
     a.m->acknowledged_by = op->actor->name;
+    a.m->ack_ends_at = wf_arena_time(op->arena, op->time + QUIET_MS);
     if (!a.m->acknowledged_at)
         a.m->acknowledged_at = wf_arena_time(op->arena, op->time);
     wf_alert_go_on(op, &a);

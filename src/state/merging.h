@@ -2,7 +2,7 @@
 // Alerts that are parts of another one. The rules:
 //
 // - A merged alert stays open, so that its source's repeats open no new one. It counts as acknowledged
-//   for as long as the other one is open.
+//   for as long as the other one is open, a day at most.
 // - If a person resolves the other one, it is resolved, too. If that ends in another way, nobody has said
 //   that this one is over: it begins again at its first step.
 // - It is on its own again when it takes a step: escalated, reassigned, or become urgent.

@@ -106,6 +106,19 @@ static void a_merged_alert_pages_when_only_the_other_has_recovered(void **state)
     assert_string_equal(alert(2)->merged_into, "");
 }
 
+static void a_merge_ends_after_a_day(void **state)
+{
+    (void)state;
+    sam_then_tia();
+    fire("a");
+    fire("b");
+    ok("sam", "merge_alert", MERGE, 2, 1);
+    ok("sam", "snooze_alert", "'alert_id':'ALT-1','duration':'200000s'");
+    until(DAY);
+    got("0 sam SMS ALT-1");
+    got("86400 sam SMS ALT-2");
+}
+
 static void only_so_many_are_merged_and_shown(void **state)
 {
     (void)state;
@@ -341,7 +354,7 @@ static void shifts_that_end_soon_call_the_manager_and_are_listed(void **state)
 
 // --- pages that did not come ---------------------------------------------------------------------
 
-static void new_rules_leave_the_pager_with_who_took_it(void **state)
+static void b29_new_rules_leave_the_pager_with_who_took_it(void **state)
 {
     (void)state;
     sam_then_tia();
@@ -360,7 +373,7 @@ static const char *only_push_works(const char *node, const char *provider)
     return strcmp(provider, "push") == 0 ? "SENT" : "REFUSED";
 }
 
-static void a_step_whose_pages_were_all_refused_does_not_wait(void **state)
+static void b25_a_step_whose_pages_were_all_refused_does_not_wait(void **state)
 {
     (void)state;
     sam_then_tia();
@@ -379,7 +392,7 @@ static void a_step_whose_pages_were_all_refused_does_not_wait(void **state)
     assert_int_equal(recorded("no provider is left"), 4);
 }
 
-static void a_noisy_service_does_not_use_up_a_phones_limits(void **state)
+static void b16_a_noisy_service_does_not_use_up_a_phones_limits(void **state)
 {
     (void)state;
     contact("sam", "VOICE", "");
@@ -411,7 +424,7 @@ static int held(const char *id)
     return n;
 }
 
-static void a_page_that_is_held_back_is_on_the_record(void **state)
+static void b36_a_page_that_is_held_back_is_on_the_record(void **state)
 {
     (void)state;
     sam_then_tia();
@@ -429,12 +442,13 @@ static void a_page_that_is_held_back_is_on_the_record(void **state)
     got("200 sam SMS ALT-4");
 }
 
-int main(void)
+int main(int argc, char **argv)
 {
     const struct CMUnitTest tests[] = {
         PAGING_TEST(a_reassigned_alert_leaves_its_people_and_still_escalates),
         PAGING_TEST(a_merged_alert_is_quiet_and_a_person_resolves_both),
         PAGING_TEST(a_merged_alert_pages_when_only_the_other_has_recovered),
+        PAGING_TEST(a_merge_ends_after_a_day),
         PAGING_TEST(only_so_many_are_merged_and_shown),
         PAGING_TEST(an_incident_is_declared_from_an_alert_once),
         PAGING_TEST(the_commander_rotation_is_a_target),
@@ -445,10 +459,12 @@ int main(void)
         PAGING_TEST(a_turn_keeps_its_time_when_the_clock_is_set_back),
         PAGING_TEST(a_change_says_who_is_hard_to_reach),
         PAGING_TEST(shifts_that_end_soon_call_the_manager_and_are_listed),
-        PAGING_TEST(new_rules_leave_the_pager_with_who_took_it),
-        PAGING_TEST(a_step_whose_pages_were_all_refused_does_not_wait),
-        PAGING_TEST(a_noisy_service_does_not_use_up_a_phones_limits),
-        PAGING_TEST(a_page_that_is_held_back_is_on_the_record),
+        PAGING_TEST(b29_new_rules_leave_the_pager_with_who_took_it),
+        PAGING_TEST(b25_a_step_whose_pages_were_all_refused_does_not_wait),
+        PAGING_TEST(b16_a_noisy_service_does_not_use_up_a_phones_limits),
+        PAGING_TEST(b36_a_page_that_is_held_back_is_on_the_record),
     };
+    if (argc > 1) // paging_mutants.py
+        cmocka_set_test_filter(argv[1]);
     return cmocka_run_group_tests(tests, NULL, NULL);
 }
