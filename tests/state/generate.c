@@ -100,7 +100,7 @@ static const char *any_string(struct generator *g, const char *field)
     snprintf(spaced, sizeof spaced, " %s ", field);
     if (strstr(names, spaced) && generate_below(g, 12) != 0)
         return people[generate_below(g, generate_below(g, 5) == 0 ? PEOPLE : 5)].name;
-    if (strcmp(field, "url") == 0)
+    if (strcmp(field, "url") == 0 || strcmp(field, "call_url") == 0)
         return texts[8];
     return texts[generate_below(g, 8) != 0 ? 0 : generate_below(g, TEXTS)];
 }
@@ -263,6 +263,12 @@ static void set_request(struct generator *g, Wf__Command *c)
                           generate_below(g, 8) != 0));
     c->request_case = (Wf__Command__RequestCase)f->id;
     c->add_note = (void *)any_message(g, f->descriptor);
+    if (c->request_case == WF__COMMAND__REQUEST_DECLARE_INCIDENT && generate_below(g, 4) != 0)
+        c->declare_incident->alert_id = "";
+    if (c->request_case == WF__COMMAND__REQUEST_TRIGGER_ALERT && generate_below(g, 4) != 0)
+        c->trigger_alert->incident_id = "";
+    if (c->request_case == WF__COMMAND__REQUEST_MERGE_ALERT)
+        c->merge_alert->into = any_string(g, "alert_id");
     if (c->request_case == WF__COMMAND__REQUEST_MIGRATE) // an unknown one stops the node
         c->migrate->schema %= WF_SCHEMA_VERSION + 1;
 }
