@@ -107,6 +107,10 @@ static struct wf_wording card(struct wf_arena *a, const Wf__Delivery *d)
     w.title = line(a, wf_arena_printf(a, "%s%s", w.repeat ? "(may be a repeat) " : "", what));
     if (al->state == WF__ALERT_STATE__RESOLVED)
         add(a, &w.text, "Resolved by", al->resolved_by);
+    else if (*al->merged_into)
+        add(a, &w.text, "Merged into", al->merged_into);
+    else if (al->hold)
+        add(a, &w.text, "Held back by", al->hold->cause);
     else if (al->state == WF__ALERT_STATE__ACKNOWLEDGED)
         add(a, &w.text, by_hand(d) ? "Coming" : "Acknowledged by", al->acknowledged_by);
     else

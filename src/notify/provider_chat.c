@@ -55,9 +55,9 @@ static json_t *attachments(const struct wf_letter *l, bool heard)
     if (heard && !call)
         json_array_append_new(actions, button(l, "resolve", "Resolve"));
     return json_pack("[{ss ss ss ss so}]", "color",
-                     over    ? "#2e8540"
-                     : taken ? "#e6a100"
-                             : "#d0312d",
+                     over                                     ? "#2e8540"
+                     : a->state != WF__ALERT_STATE__TRIGGERED ? "#e6a100"
+                                                              : "#d0312d",
                      "fallback", a->id, "callback_id", "alert", "text", escape(l, l->words.text),
                      "actions", actions);
 }

@@ -221,8 +221,9 @@ void wf_chat_follow(struct wf_op *op, const struct wf_alert *a)
 
     if (!op->s->chat)
         return;
-    const char *shows = wf_arena_printf(op->arena, "%d %d %s", (int)a->m->state,
-                                        (int)a->m->signal->severity, a->m->acknowledged_by);
+    const char *shows = wf_arena_printf(op->arena, "%d %d %s %s %s", (int)a->m->state,
+                                        (int)a->m->signal->severity, a->m->acknowledged_by,
+                                        a->m->merged_into, a->m->hold ? a->m->hold->cause : "");
     while ((room = wf_rows_text(db, op->arena,
                                 wf_db_query(db,
                                             "SELECT room FROM chat_cards WHERE alert = ?"

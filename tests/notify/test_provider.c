@@ -125,9 +125,26 @@ static void an_incidents_mails_are_one_thread(void **state)
     assert_non_null(strstr(e.body, "References: <INC-7@example.org> <ALT-4.0@example.org>"));
 }
 
+static void a_card_says_why_its_alert_pages_no_more(void **state)
+{
+    static Wf__ChatPost post = WF__CHAT_POST__INIT;
+    static Wf__Hold hold = WF__HOLD__INIT;
+    (void)state;
+    sample_init(&s, WF__CHANNEL__SLACK);
+    post.card = true;
+    hold.cause = "sil-3";
+    s.page.kind = WF__PAGE_KIND__CHAT;
+    s.page.post = &post;
+    s.alert.hold = &hold;
+    assert_true(!compose() && strstr(e.body, "Held back by: sil-3"));
+    s.alert.merged_into = "ALT-2";
+    assert_true(!compose() && strstr(e.body, "Merged into: ALT-2"));
+}
+
 int main(void)
 {
     const struct CMUnitTest tests[] = {
+        cmocka_unit_test_setup_teardown(a_card_says_why_its_alert_pages_no_more, begin, end),
         cmocka_unit_test_setup_teardown(an_incidents_mails_are_one_thread, begin, end),
         cmocka_unit_test_setup_teardown(texts_stay_texts, begin, end),
         cmocka_unit_test_setup_teardown(names_stay_names, begin, end),
