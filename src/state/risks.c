@@ -112,6 +112,13 @@ static void of_hours(struct survey *s, const char *schedule, wf_unix_ms from, wf
     of_shifts(s, shifts, n);
 }
 
+// True if only providers name the schedule. It times their tests, and has gaps on purpose.
+static bool only_tests(struct survey *s, const char *schedule)
+{
+    return wf_db_int(s->db, 0, "SELECT min(kind = ?) FROM named WHERE user = 'schedule/' || ?",
+                     "is", (int64_t)WF__CONFIG_CHANGED__THING_PROVIDER, schedule);
+}
+
 static void of_schedule(struct survey *s, const char *name, wf_unix_ms at)
 {
     const struct wf_shifts_asked q = {
@@ -120,6 +127,8 @@ static void of_schedule(struct survey *s, const char *name, wf_unix_ms at)
         wf_db_int(s->db, 0, "SELECT ends_at FROM plans WHERE schedule = ?", "s", name);
     Wf__Shift **gaps;
 
+    if (only_tests(s, name))
+        return;
     if (wf_shifts_find(s->db, s->a, name, &q, &gaps) > 0)
         add(s, WF__RISK_KIND__GAP, "", gaps[0]->starts_at, "nobody is on call");
     if (ends < at + WF_SHIFTS_DAYS_LOW * DAY)

@@ -269,6 +269,26 @@ static void a_synthetic_page_that_fails_opens_an_alert(void **state)
                 recorded("nobody on call in ops"));
 }
 
+static size_t risks(void)
+{
+    Wf__ListRisksRequest q = WF__LIST_RISKS_REQUEST__INIT;
+    Google__Protobuf__Timestamp now;
+
+    wf_timestamp_init(q.at = &now, rig.w.now);
+    return ((Wf__ListRisksResponse *)query(&rig.w, &q.base))->n_risks;
+}
+
+static void gaps_between_synthetic_pages_are_no_risk(void **state)
+{
+    (void)state;
+    schedule("", "0,1,0,1");
+    size_t untested = risks();
+    slack(",'test_schedule':'ops','test_service':'web'");
+    assert_int_equal(risks(), 0);
+    steps("{'schedules':['ops']}");
+    assert_true(risks() > untested);
+}
+
 static void a_test_comes_at_the_hour_that_was_chosen_last(void **state)
 {
     (void)state;
@@ -313,6 +333,7 @@ int main(int argc, char **argv)
         PAGING_TEST(b31_a_change_of_who_is_on_call_is_announced_once),
         PAGING_TEST(b31_a_feed_has_final_spans_with_stable_ids_until_it_is_revoked),
         PAGING_TEST(a_synthetic_page_that_fails_opens_an_alert),
+        PAGING_TEST(gaps_between_synthetic_pages_are_no_risk),
         PAGING_TEST(a_test_comes_at_the_hour_that_was_chosen_last),
         PAGING_TEST(every_node_knows_of_a_receipt_that_is_awaited),
     };
