@@ -9,6 +9,8 @@
 #include "api/authorize.h"
 #include "api/clocks.h"
 #include "api/context.h"
+#include "api/fetches.h"
+#include "api/mailing.h"
 #include "api/read.h"
 #include "api/refusals.h"
 #include "api/rules.h"
@@ -351,6 +353,7 @@ static void on_second(uv_timer_t *t)
     struct wf_api *api = t->data;
     wf_ratelimit_reset(&api->looks);
     wf_visits_tick(api);
+    wf_mailing_tick(api);
     wf_refusals_flush(api);
     wf_watches_tick(api);
     wf_plans_extend(api);
@@ -435,6 +438,7 @@ static void discard(struct wf_api *api)
     wf_reads_free(api->reads);
     wf_watches_free(api->watches);
     wf_searches_free(api->searches);
+    wf_searches_free(api->reports);
     wf_turns_free(api->turns);
     wf_visits_free(api->visits);
     wf_turns_free(api->local);
@@ -460,6 +464,7 @@ int wf_api_open(struct wf_api **out, const struct wf_api_options *opts, struct w
     api->reads = wf_reads_new();
     api->watches = wf_watches_new();
     api->searches = wf_searches_new(api);
+    api->reports = wf_searches_new(api);
     api->turns = wf_turns_new();
     api->began = uv_hrtime();
     api->visits = wf_visits_new();
@@ -467,7 +472,7 @@ int wf_api_open(struct wf_api **out, const struct wf_api_options *opts, struct w
     api->planning = calloc(1, sizeof *api->planning);
     int rc = WF_OK;
     if (!api->identities || !api->refusals || !api->reads || !api->watches || !api->searches ||
-        !api->turns || !api->local || !api->visits || !api->planning)
+        !api->reports || !api->turns || !api->local || !api->visits || !api->planning)
         rc = wf_fail(err, WF_RESOURCE_EXHAUSTED, "out of memory");
     if (rc == WF_OK && RAND_bytes(random, sizeof random) != 1)
         rc = wf_fail(err, WF_INTERNAL, "no random numbers from OpenSSL");
@@ -500,6 +505,7 @@ void wf_api_drain(struct wf_api *api)
     api->draining = true;
     wf_watches_end(api);
     wf_searches_interrupt_index(api->searches);
+    wf_mailing_end(api);
 }
 
 bool wf_api_idle(const struct wf_api *api)
@@ -524,6 +530,7 @@ void wf_api_close(struct wf_api *api, void (*done)(void *ctx), void *ctx)
     WF_ASSERT(!api->closed && api->jobs == 0);
     api->closed = done;
     api->closed_ctx = ctx;
+    wf_fetches_close(api);
     uv_close((uv_handle_t *)&api->second, on_closed);
     uv_close((uv_handle_t *)&api->before, on_closed);
     uv_close((uv_handle_t *)&api->after, on_closed);

@@ -20,6 +20,10 @@ struct wf_api {
     struct wf_reads *reads;           // read.c
     struct wf_watches *watches;       // watch.c
     struct wf_searches *searches;     // search.c
+    struct wf_searches *reports;      // search.c
+    struct wf_mailing *mailing;       // mailing.c; NULL: no report is being written
+    int64_t mailed;                   // the round in which it has looked last
+    struct wf_fetches *fetches;       // fetches.c; NULL until the first one
     struct wf_turns *turns;           // turns.c
     struct wf_visits *visits;         // visit.c
     struct wf_turns *local;           // the same for calls that this node answers by itself

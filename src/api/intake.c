@@ -4,6 +4,7 @@
 #include <openssl/rand.h>
 #include <string.h>
 
+#include "api/fetches.h"
 #include "api/visit.h"
 #include "intake/intake.h"
 #include "state/paging.h"
@@ -11,6 +12,7 @@
 struct admission {
     struct wf_visit *visit;
     uint8_t hash[WF_HASH_SIZE];
+    bool spent;
 };
 
 static int admit(void *ctx, const char *routing_key, struct wf_err *err)
@@ -18,7 +20,7 @@ static int admit(void *ctx, const char *routing_key, struct wf_err *err)
     struct admission *a = ctx;
     struct wf_visit *v = a->visit;
     wf_hash_pair(routing_key, strlen(routing_key), "", 0, a->hash);
-    int rc = wf_state_routing_key(v->api->reader, a->hash, wf_api_time(v->api), err);
+    int rc = wf_state_routing_key(v->api->reader, a->hash, wf_api_time(v->api), &a->spent, err);
     if (rc == WF_OK)
         memcpy(&v->sender, a->hash, sizeof v->sender);
     else if (!v->note)
@@ -38,6 +40,11 @@ static int keep_news(struct admission *a, struct wf_intake *in, struct wf_err *e
     return rc == WF_OK && left_out && !a->visit->current
                ? wf_fail(err, WF_NOT_FOUND, "the node must catch up")
                : rc;
+}
+
+static int fetch(void *ctx, const char *url, struct wf_bytes *body)
+{
+    return wf_fetch(((struct admission *)ctx)->visit, url, body);
 }
 
 static int begin(struct wf_visit *v, struct wf_err *err)
@@ -60,10 +67,13 @@ static int begin(struct wf_visit *v, struct wf_err *err)
                            .fresh = wf_hex(random, sizeof random, fresh),
                            .now = wf_api_time(v->api),
                            .admit = admit,
+                           .fetch = fetch,
                            .ctx = &a};
     int rc = protocol->read(&in, err);
     if (rc == WF_OK && in.repeats)
         rc = keep_news(&a, &in, err);
+    if (rc == WF_OK && a.spent)
+        rc = wf_spent_key_takes(in.items, in.n_items, err);
     if (rc == WF_OK && !(v->note = wf_arena_text(&v->http->arena, in.key ? in.key : "")))
         rc = wf_fail(err, WF_INTERNAL, "out of memory");
     c.key_hash = (ProtobufCBinaryData){sizeof a.hash, a.hash};

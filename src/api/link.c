@@ -96,6 +96,7 @@ static int begin(struct wf_visit *v, struct wf_err *err)
         return WF_OK;
     }
     c.answer = wf_link_page_answer(word);
+    c.no_action = strcmp(word, WF_LINK_NO_ACTION) == 0;
     if (!c.answer)
         return wf_fail(err, WF_INVALID_ARGUMENT, "'do' must be ack, resolve, escalate or snooze");
     // What would change nothing stays out of the log, so that a link cannot fill it.

@@ -98,6 +98,7 @@ static const struct wf_http_route rows[] = {
     {"PUT", "/hooks/grafana/*", 0, WF_HOOK_BYTES_MAX, wf_take_in, &wf_hook_grafana},
     {"POST", "/hooks/json", 0, WF_HOOK_BYTES_MAX, wf_take_in, &wf_hook_json},
     {"POST", "/hooks/json/*", 0, WF_HOOK_BYTES_MAX, wf_take_in, &wf_hook_json},
+    {"POST", "/hooks/sns/*", 0, WF_HOOK_BYTES_MAX, wf_take_in, &wf_hook_sns},
     {"GET", "/ping/*/*", 0, 0, wf_take_in, &wf_healthchecks_ping},
     {"POST", "/ping/*/*", 0, WF_HOOK_BYTES_MAX, wf_take_in, &wf_healthchecks_ping},
     {"GET", "/ping/*/*/*", 0, 0, wf_take_in, &wf_healthchecks_ping},

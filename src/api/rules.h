@@ -56,6 +56,11 @@ void wf_verify_log(struct wf_api *api, struct wf_call *call, const struct wf_pri
                    const Wf__ReadInfo *info);
 void wf_export_log(struct wf_api *api, struct wf_call *call, const struct wf_principal *who,
                    const Wf__ReadInfo *info);
+// search.c
+void wf_get_report(struct wf_api *api, struct wf_call *call, const struct wf_principal *who,
+                   const Wf__ReadInfo *info);
+// user.c
+void wf_update_user(struct wf_api *api, struct wf_call *call, const struct wf_principal *who);
 // cluster.c
 void wf_get_cluster_status(struct wf_api *api, struct wf_call *call,
                            const struct wf_principal *who);

@@ -10,8 +10,11 @@
 #include "api/context.h"
 #include "api/read.h"
 #include "api/rules.h"
+#include "api/zones.h"
 #include "base/assert.h"
 #include "base/budget.h"
+#include "proto/fields.h"
+#include "state/report.h"
 #include "watchfire/v1/log.pb-c.h"
 
 // One search. It belongs to its call, which is held until the search has ended.
@@ -22,6 +25,7 @@ struct search {
     char who[WF_USER_NAME_MAX + 1];
     uint64_t access; // the board's access value before the caller was checked
     struct wf_read_info info;
+    wf_unix_ms asked_at;
     size_t ahead; // searches of the same caller that were waiting before it
     bool waiting; // in the queue
 };
@@ -77,6 +81,13 @@ static void run(uv_work_t *work)
     struct wf_searches *s = work->data;
     const struct wf_state_limit limit = {over, s};
     s->rc = s->reader ? WF_OK : wf_state_reader_open(&s->reader, s->api->o.state, &s->err);
+    if (s->rc == WF_OK && s == s->api->reports) {
+        const struct wf_report_ask ask = {s->now->who, s->now->asked_at, limit, wf_zone_read};
+        s->until = wf_clock_mono_ns() + WF_REPORT_MS * 1000000ull;
+        s->rc =
+            wf_state_report(s->reader, &ask, wf_call_request(s->now->call), &s->response, &s->err);
+        return;
+    }
     s->until = wf_clock_mono_ns() + WF_SEARCH_MS * 1000000ull;
     if (s->rc == WF_OK)
         s->rc = wf_state_index(s->reader, &limit, &s->complete, &s->err);
@@ -88,10 +99,10 @@ static void run(uv_work_t *work)
 
 // --- on the front --------------------------------------------------------------------------------
 
-static void reply(struct search *q, Wf__SearchEventsResponse *r)
+static void reply(struct search *q, ProtobufCMessage *r)
 {
-    r->read = &q->info.m;
-    wf_call_reply(q->call, &r->base);
+    *(Wf__ReadInfo **)wf_field_at(r, "read") = &q->info.m;
+    wf_call_reply(q->call, r);
 }
 
 static void answer(struct wf_searches *s, struct search *q)
@@ -106,7 +117,7 @@ static void answer(struct wf_searches *s, struct search *q)
     else if (s->rc != WF_OK)
         wf_api_fail(api, q->call, &s->err);
     else
-        reply(q, (Wf__SearchEventsResponse *)s->response);
+        reply(q, s->response);
 }
 
 static void go_on(struct wf_searches *s);
@@ -198,22 +209,23 @@ static void enter_queue(struct search *q)
     q->waiting = true;
 }
 
-void wf_search_log(struct wf_api *api, struct wf_call *call, const struct wf_principal *who,
-                   const Wf__ReadInfo *info)
+static void take(struct wf_searches *s, struct wf_call *call, const struct wf_principal *who,
+                 const Wf__ReadInfo *info)
 {
-    struct wf_searches *s = api->searches;
+    struct wf_api *api = s->api;
     size_t ahead;
     bool room = has_room(s, who->name, &ahead);
     struct search *q = room ? calloc(1, sizeof *q) : NULL;
     if (!q) {
         wf_metric_add(api->m.queue_full, 1);
         wf_call_refuse(call, WF_RESOURCE_EXHAUSTED, WF_WHY_QUEUE_FULL,
-                       "%s has as many searches waiting at this node as are left for others: try "
+                       "%s has as many %s waiting at this node as are left for others: try "
                        "again when they are done",
-                       who->name);
+                       who->name, s == api->reports ? "reports" : "searches");
         return;
     }
     q->all = s;
+    q->asked_at = wf_api_time(api);
     q->call = wf_call_ref(call);
     q->access = api->judged;
     wf_read_info_keep(&q->info, info);
@@ -223,4 +235,16 @@ void wf_search_log(struct wf_api *api, struct wf_call *call, const struct wf_pri
     wf_call_set_user(call, q, on_over, free);
     wf_searches_interrupt_index(s);
     go_on(s);
+}
+
+void wf_search_log(struct wf_api *api, struct wf_call *call, const struct wf_principal *who,
+                   const Wf__ReadInfo *info)
+{
+    take(api->searches, call, who, info);
+}
+
+void wf_get_report(struct wf_api *api, struct wf_call *call, const struct wf_principal *who,
+                   const Wf__ReadInfo *info)
+{
+    take(api->reports, call, who, info);
 }

@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 // LogService.Search on the thread pool. Each front runs one search at a time, with its own reader.
 // The first search of every caller runs before the second of any caller. The search index is filled
-// when no search waits. Front thread.
+// when no search waits. Reports have a second queue of this kind. Front thread.
 #ifndef WF_API_SEARCH_H
 #define WF_API_SEARCH_H
 

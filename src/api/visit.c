@@ -256,13 +256,15 @@ static void begin(struct wf_visit *v)
     wf_arena_reset(v->arena);
     v->err.code = (enum wf_code)rc;
     v->begun = rc == WF_OK;
-    if (!v->begun && !unsure) {
+    if (!v->begun && !unsure && !v->waits) {
         finish(v);
     } else if (!hold(v)) {
         wf_metric_add(v->api->m.queue_full, 1);
         wf_fail_reason(&v->err, unsure ? WF_UNAVAILABLE : WF_RESOURCE_EXHAUSTED, WF_WHY_QUEUE_FULL,
                        "too many of your requests wait at this node: try again later");
         finish(v);
+    } else if (v->waits) {
+        STAILQ_INSERT_TAIL(v->waits, v, others);
     } else if (unsure) {
         STAILQ_INSERT_TAIL(&all->next, v, others);
     } else if (STAILQ_EMPTY(&v->steps)) {
@@ -270,6 +272,18 @@ static void begin(struct wf_visit *v)
     } else {
         wf_line_enter(&all->line, &v->lane->line, &v->place);
         take_turns(all);
+    }
+}
+
+void wf_visits_wake(struct wf_visit_queue *queue)
+{
+    for (struct wf_visit *v; (v = STAILQ_FIRST(queue));) {
+        STAILQ_REMOVE_HEAD(queue, others);
+        v->waits = NULL;
+        if (v->http->over)
+            finish(v);
+        else
+            begin(v);
     }
 }
 

@@ -9,6 +9,7 @@
 #include "base/line.h"
 
 struct wf_visit;
+STAILQ_HEAD(wf_visit_queue, wf_visit);
 
 struct wf_visit_kind {
     // Checks the request by the local state, sets sender, and adds commands. After NOT_FOUND or
@@ -32,6 +33,8 @@ struct wf_visit {
     const char *note;         // from begin() for end(), in memory of http
     struct wf_bytes response; // of the last command
     bool current;             // the node has caught up since the request came and was carried out
+    // Set by a begin() that fails for now: the visit waits there for wf_visits_wake().
+    struct wf_visit_queue *waits;
 
     // For visit.c only.
     const struct wf_visit_kind *kind;
@@ -62,6 +65,9 @@ void wf_visit_run(struct wf_api *api, struct wf_request *r, const char *const *p
 // For begin(): adds a command in this node's name, which makes so many changes.
 int wf_visit_add(struct wf_visit *v, int request_case, const void *request, unsigned changes,
                  struct wf_err *err);
+
+// Begins the visits of a queue again, in their order.
+void wf_visits_wake(struct wf_visit_queue *queue);
 
 // Answers with the api's scratch buffer.
 void wf_visit_reply(struct wf_api *api, struct wf_request *r, int status, const char *type);

@@ -267,9 +267,28 @@
 #define WF_VOICE_RECEIPT_S    120
 #define WF_PUSHOVER_RECEIPT_S 600
 
+// --- reports and old alerts (state/) ------------------------------------------------------------
+#define WF_REPORT_WEEKS_MAX 53 // a year
+#define WF_SHADOW_DAYS_MAX  90 // longer than a move takes
+// Teams, services or people in a report: all that there can be, and some that were deleted.
+#define WF_REPORT_ROWS_MAX 1200
+// A report gives up after this time, since those of others wait for it.
+#define WF_REPORT_MS 60000
+// Events that a report reads in one transaction. A long one would keep the state's WAL from being reused.
+#define WF_REPORT_STEP     2000
+#define WF_REPORT_MAIL_MAX (32 * 1024) // fits in a command
+// Days for which resolved alerts are kept, if not for ever. Pages are needed for a week: WF_UPDATES_MS,
+// and to know that a weekly report was sent.
+#define WF_RETENTION_DAYS_MIN 8
+#define WF_RETENTION_DAYS_MAX 3650
+// Percent of a limit from which there is a warning: early enough to act, and seldom in daily use.
+#define WF_NEAR_PERCENT 80
+
 // --- watchfire event (cli/) ---------------------------------------------------------------------
 // Events that wait in a spool: one every ten seconds, through a day without a cluster.
 #define WF_SPOOL_MAX 10000
+// The part of a mail that is parsed. Its text comes before its attachments.
+#define WF_MAIL_BYTES_MAX (256 * 1024)
 // One of them. Its texts are cut so that they fit also if JSON escapes every byte.
 #define WF_SPOOL_EVENT_MAX (64 * 1024)
 // One node gets this long, and all together that long: Nagios kills a command after 30 seconds.
@@ -537,6 +556,12 @@
 // Only those of a known routing key are parsed, one at a time.
 #define WF_HOOK_BYTES_MAX  (2 * 1024 * 1024)
 #define WF_HOOK_MEMORY_MAX (16 * WF_HOOK_BYTES_MAX)
+// A longer event is parsed only when its routing key is known. Parsing costs far more than receiving.
+#define WF_STRANGER_JSON_MAX 2048
+// Addresses of SNS that a front asks or remembers: a certificate for each of Amazon's regions.
+#define WF_FETCHES_MAX 64
+// The time for one of them. SNS waits 15 seconds for us, and a subscription takes two.
+#define WF_FETCH_MS 5000
 // A form: Twilio's have about thirty fields, and an SMS of 1600 characters with escapes.
 #define WF_FORM_BYTES_MAX  (32 * 1024)
 #define WF_FORM_FIELDS_MAX 128

@@ -45,8 +45,9 @@ static void put_table(struct wf_cli *cli, struct wf_table *t, unsigned indent)
 static void put_title(struct wf_cli *cli, const Wf__Alert *a)
 {
     wf_cli_line(cli,
-                *a->service ? "{id} {service}, {signal.severity}: {signal.summary}"
-                            : "{id}, a call: {signal.summary}",
+                a->shadow     ? "{id} {service} (SHADOW), {signal.severity}: {signal.summary}"
+                : *a->service ? "{id} {service}, {signal.severity}: {signal.summary}"
+                              : "{id}, a call: {signal.summary}",
                 &a->base);
 }
 
@@ -78,8 +79,10 @@ static void put_people(struct wf_cli *cli, const Wf__Alert *a, unsigned indent)
     for (size_t i = 0; i < a->n_people; i++) {
         const Wf__PagedPerson *p = a->people[i];
         put_cell(&t, p->user, NULL, 0);
-        put_cell(&t, answer_of(p, !*a->service), p->answer ? p->answered_at : NULL,
-                 cli->printer.now);
+        put_cell(&t,
+                 a->shadow && !p->answer && !p->unreachable ? "would be paged"
+                                                            : answer_of(p, !*a->service),
+                 p->answer ? p->answered_at : NULL, cli->printer.now);
         put_cell(&t, "", p->unreachable ? NULL : p->paged_at, cli->printer.now);
         put_cell(&t, p->why, NULL, 0);
     }
@@ -107,6 +110,7 @@ static void put_facts(struct wf_cli *cli, const Wf__Alert *a)
          *a->acknowledged_by ? "{state} by {acknowledged_by}" : "{state}"},
         {true, "Held back by", a->hold ? "{hold.cause}" : ""},
         {true, "Hold ends", a->hold ? "{hold.ends_at}" : ""},
+        {a->shadow, "Shadow mode", "it pages nobody"},
         {true, "Opened", "{triggered_at}"},
         {over, "Resolved", "{resolved_at} by {resolved_by}"},
         {a->no_action, "", "nothing had to be done"},
@@ -207,6 +211,8 @@ int wf_cli_run_resolve(struct wf_cli *cli)
 
 static int show_simulation(struct wf_cli *cli, const ProtobufCMessage *response)
 {
+    if (for_a_person(cli) && wf_field_flag(response, "shadow"))
+        wf_cli_line(cli, "SHADOW MODE: the service pages nobody. Once it is live:", NULL);
     const Wf__SimulateAlertResponse *r = (const void *)response;
     for (size_t i = 0; for_a_person(cli) && i < r->n_notes; i++)
         wf_print_section(&cli->printer, NULL, r->notes[i]);

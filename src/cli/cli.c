@@ -125,6 +125,23 @@ static void put_repetition(struct wf_cli *cli, const ProtobufCMessage *request)
     wf_cli_say(cli, "", text);
 }
 
+// Warn of a limit that is near, and of what looks as if it paged and does not.
+static void warn(struct wf_cli *cli, const ProtobufCMessage *response)
+{
+    const char *near = wf_field_text(response, "near_limit");
+    bool shadow = false;
+    for (unsigned i = 0; i < response->descriptor->n_fields && cli->args.command->done; i++) {
+        const ProtobufCFieldDescriptor *f = &response->descriptor->fields[i];
+        if (f->type == PROTOBUF_C_TYPE_MESSAGE && f->label != PROTOBUF_C_LABEL_REPEATED &&
+            !(f->flags & PROTOBUF_C_FIELD_FLAG_ONEOF) && wf_text_sub(response, f))
+            shadow = shadow || wf_field_flag(wf_text_sub(response, f), "shadow");
+    }
+    if (*near)
+        wf_cli_aside(cli, "a limit is near: %s", near);
+    if (shadow)
+        wf_cli_aside(cli, "SHADOW MODE: the service pages nobody");
+}
+
 int wf_cli_call(struct wf_cli *cli, const ProtobufCMessage *request, ProtobufCMessage **response)
 {
     char path[PATH_SIZE];
@@ -152,6 +169,8 @@ int wf_cli_call_unless(struct wf_cli *cli, const char *path, const ProtobufCMess
                                            wf_reason_is(err.reason, WF_WHY_REQUEST_ID_REUSED));
     if (rc != WF_CLIENT_OK && !other)
         code = wf_cli_report_call(cli, &err, text_of(request, "body"));
+    if (rc == WF_CLIENT_OK)
+        warn(cli, *response);
     if (code == WF_CLI_EXIT_UNREACHABLE && !cli->repeatable)
         put_repetition(cli, request);
     wf_client_error_clear(&err);

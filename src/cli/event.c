@@ -9,6 +9,7 @@
 #include "base/limits.h"
 #include "cli/cli.h"
 #include "cli/event_body.h"
+#include "cli/event_mail.h"
 #include "cli/post.h"
 #include "cli/runs.h"
 #include "cli/spool.h"
@@ -192,7 +193,7 @@ static int prepare(struct sending *s, struct wf_err *err)
     return wf_tls_load(&s->tls, &(struct wf_tls_options){.ca_file = c->ca}, err);
 }
 
-int wf_cli_run_event(struct wf_cli *cli)
+static int run(struct wf_cli *cli)
 {
     const struct wf_cli_args *a = &cli->args;
     struct wf_err err;
@@ -212,4 +213,13 @@ int wf_cli_run_event(struct wf_cli *cli)
     json_decref(s.held);
     free(event);
     return code;
+}
+
+int wf_cli_run_event(struct wf_cli *cli)
+{
+    struct wf_err err;
+    if (!wf_cli_args_get(&cli->args, "mail"))
+        return run(cli);
+    bool read = wf_cli_event_mail(&cli->args, cli->in, &err) == WF_OK;
+    return wf_cli_event_mail_exit(read ? run(cli) : wf_cli_report_local(cli, &err));
 }

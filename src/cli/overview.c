@@ -73,6 +73,8 @@ static int show(struct wf_cli *cli, const ProtobufCMessage *response)
     if (r->more_open)
         fputs("More are open: watchfire incident list --open\n\n", cli->out);
     put_alerts(cli, r->read && r->read->stale);
+    if (r->n_near_limits > 0)
+        wf_cli_line(cli, "A limit is near: {near_limits}", response);
     if (r->n_resolved > 0) {
         fputs("Resolved lately\n", cli->out);
         wf_print_list(&cli->printer, response, resolved, 2);

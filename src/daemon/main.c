@@ -181,6 +181,8 @@ int main(int argc, char **argv)
     struct wf_err err;
     struct wf_config *c = NULL;
     wf_streams_open();
+    // libuv has four threads. Reports take two more, so that no image waits for them.
+    setenv("UV_THREADPOOL_SIZE", "6", 0);
     if (parse(argc, argv, &a) != WF_EXIT_OK || !fits(&a)) {
         fputs(
             "watchfired: this is not how it is called; it is one of these, and --help says more:\n"

@@ -74,14 +74,51 @@ static int change_of(struct wf_intake *in, json_t *root, struct wf_err *err)
     return rc;
 }
 
+// Returns the end of the JSON string whose text begins at p.
+static const uint8_t *string_end(const uint8_t *p, const uint8_t *end)
+{
+    while (p < end && *p != '"')
+        p += *p == '\\' && p + 1 < end ? 2 : 1;
+    return p;
+}
+
+// Finds the outermost object's routing key in one pass, without a tree. "": there is none.
+static const char *find_key(struct wf_intake *in)
+{
+    static const char name[] = "routing_key";
+    const uint8_t *end = in->body.data + in->body.len;
+    bool named = false;
+    int depth = 0;
+    for (const uint8_t *p = in->body.data; p < end; p += p < end) {
+        depth += (*p == '{') - (*p == '}');
+        named = named && *p != ',';
+        if (*p != '"')
+            continue;
+        const uint8_t *text = p + 1;
+        p = string_end(text, end);
+        size_t len = (size_t)(p - text);
+        if (named)
+            return wf_arena_copy(in->arena, text, len < WF_NAME_MAX ? len : WF_NAME_MAX);
+        named = depth == 1 && len == strlen(name) && memcmp(text, name, len) == 0;
+    }
+    return "";
+}
+
+static int admit_if_long(struct wf_intake *in, struct wf_err *err)
+{
+    return in->body.len > WF_STRANGER_JSON_MAX ? wf_intake_admit(in, find_key(in), err) : WF_OK;
+}
+
 static int read_alert(struct wf_intake *in, struct wf_err *err)
 {
-    return wf_intake_json(in, WF_JSON_MEMORY_MAX, alert_of, err);
+    int rc = admit_if_long(in, err);
+    return rc == WF_OK ? wf_intake_json(in, WF_JSON_MEMORY_MAX, alert_of, err) : rc;
 }
 
 static int read_change(struct wf_intake *in, struct wf_err *err)
 {
-    return wf_intake_json(in, WF_JSON_MEMORY_MAX, change_of, err);
+    int rc = admit_if_long(in, err);
+    return rc == WF_OK ? wf_intake_json(in, WF_JSON_MEMORY_MAX, change_of, err) : rc;
 }
 
 static int refuse(const struct wf_err *err, struct wf_buf *out)

@@ -8,7 +8,7 @@
 #include "intake/reading.h"
 
 // These senders know no limit for a key, so a long one is replaced by its hash.
-static const char *fit_key(struct wf_intake *in, const char *key)
+const char *wf_intake_key(struct wf_intake *in, const char *key)
 {
     uint8_t hash[WF_HASH_SIZE];
     if (strlen(key) <= WF_ALERT_KEY_MAX)
@@ -59,7 +59,7 @@ void wf_intake_alert(struct wf_intake *in, const json_t *alert, const char *key,
 
 static int add_alert(struct wf_intake *in, const json_t *alert, struct wf_err *err)
 {
-    const char *key = fit_key(in, FIRST(in, alert, "fingerprint", "labels"));
+    const char *key = wf_intake_key(in, FIRST(in, alert, "fingerprint", "labels"));
     if (!*key)
         return wf_fail(err, WF_INVALID_ARGUMENT, "'alerts[%zu]' needs 'fingerprint' or 'labels'",
                        in->n_items);
@@ -88,7 +88,7 @@ static int grafana_of(struct wf_intake *in, json_t *root, struct wf_err *err)
 {
     Wf__Signal s = WF__SIGNAL__INIT;
     const char *state = wf_intake_member(in, root, "state");
-    s.key = fit_key(in, FIRST(in, root, "alert_uid", "ruleId", "title"));
+    s.key = wf_intake_key(in, FIRST(in, root, "alert_uid", "ruleId", "title"));
     if (json_object_get(root, "alerts") || !*s.key)
         return group_of(in, root, err);
     s.summary = wf_intake_member(in, root, "title");
@@ -135,7 +135,7 @@ static int mapped_of(struct wf_intake *in, json_t *root, struct wf_err *err)
     const char *status = wf_intake_text(in, v[STATUS]);
     s.summary = wf_intake_text(in, v[SUMMARY]);
     s.key = wf_intake_either(wf_intake_text(in, v[KEY]), wf_intake_either(s.summary, in->fresh));
-    s.key = fit_key(in, s.key);
+    s.key = wf_intake_key(in, s.key);
     if (resolved ? *status && strcasecmp(status, resolved) == 0
                  : wf_intake_among(status, "resolved resolve closed close ok up recovery") > 0) {
         add_resolve(in, s.key);

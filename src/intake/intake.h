@@ -10,6 +10,8 @@
 #include "base/result.h"
 #include "watchfire/internal/v1/pager.pb-c.h"
 
+enum { WF_FETCH_LATER = -1 };
+
 struct wf_intake {
     // The request.
     struct wf_arena *arena;    // for all that is read; one that does not fail
@@ -21,6 +23,9 @@ struct wf_intake {
     const char *fresh; // a random key, for an alert that comes without one
     // Checks the routing key, as early as the protocol allows. An error ends the reading.
     int (*admit)(void *ctx, const char *routing_key, struct wf_err *err);
+    // Returns the status of a GET, or 0 if there is no answer. After WF_FETCH_LATER the reading ends with
+    // UNAVAILABLE, and is repeated. Only SNS needs it.
+    int (*fetch)(void *ctx, const char *url, struct wf_bytes *body);
     void *ctx;
 
     // What it says. Signals fit the limits (pager/signal.h).
@@ -49,6 +54,8 @@ extern const struct wf_protocol wf_opsgenie_create, wf_opsgenie_close, wf_opsgen
 extern const struct wf_protocol wf_hook_alertmanager, wf_hook_grafana, wf_hook_json;
 // Prometheus, which takes us for an Alertmanager. The authorization has the routing key.
 extern const struct wf_protocol wf_prometheus_alerts;
+// Amazon SNS. parts[0] is the routing key. A wrong signature is PERMISSION_DENIED.
+extern const struct wf_protocol wf_hook_sns;
 // healthchecks. parts are the routing key, the heartbeat's name and, if any, what the job says.
 extern const struct wf_protocol wf_healthchecks_ping;
 

@@ -57,6 +57,8 @@ void wf_link_page_policy(struct wf_buf *out)
 
 Wf__Answer wf_link_page_answer(const char *word)
 {
+    if (strcmp(word, WF_LINK_NO_ACTION) == 0)
+        return WF__ANSWER__RESOLVE;
     return (Wf__Answer)wf_intake_among(word, "ack resolve escalate snooze");
 }
 
@@ -286,6 +288,7 @@ static void put_form(struct wf_buf *out, const Wf__Delivery *d, const Wf__PagedP
     if (taken) { // folded: it stands where Acknowledge stood, and people tap twice
         wf_buf_puts(out, "<details><summary>Is it over?</summary>");
         put_button(out, d->page, "resolve", many ? "Resolve all" : "Resolve");
+        put_button(out, d->page, WF_LINK_NO_ACTION, "Resolve: nothing had to be done");
         wf_buf_puts(out, "</details>\n");
     }
     put_button(out, d->page, "escalate", "I can't, page the next one");

@@ -20,5 +20,6 @@ void wf_link_page_policy(struct wf_buf *out);
 #define WF_LINK_COMMANDER "commander"
 // Returns the answer that a button's word stands for, or UNSPECIFIED.
 Wf__Answer wf_link_page_answer(const char *word);
+#define WF_LINK_NO_ACTION "needless" // resolves, and says that nothing had to be done
 
 #endif

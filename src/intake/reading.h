@@ -40,6 +40,8 @@ Wf__AlertSeverity wf_intake_severity(const char *word);
 void wf_intake_label(struct wf_intake *in, Wf__Signal *s, const char *name, const char *value);
 void wf_intake_labels(struct wf_intake *in, Wf__Signal *s, json_t *object);
 
+// Returns the key, or its hash if it is too long.
+const char *wf_intake_key(struct wf_intake *in, const char *key);
 // Adds an item with a copy of the signal. Requires a key of at most WF_ALERT_KEY_MAX bytes.
 void wf_intake_add(struct wf_intake *in, Wf__IntakeAction action, const Wf__Signal *s);
 // Adds an item for an alert with labels and annotations, as Prometheus has them.

@@ -151,6 +151,11 @@ struct wf_wording wf_message_words(struct wf_arena *a, const Wf__Delivery *d, co
         w.link = link;
         add(a, &w.text, "To call them", way_to_commander(a, d, link));
     }
+    const char *body = d->page->kind == WF__PAGE_KIND__REPORT ? strchr(d->page->text, '\n') : NULL;
+    if (body) {
+        w.title = line(a, wf_arena_cut(a, d->page->text, (size_t)(body - d->page->text)));
+        w.text = body + 1;
+    }
     if (!is_alert(d))
         return wf_message_is_card(d) ? card(a, d) : w;
     w.link = link;

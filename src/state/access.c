@@ -12,6 +12,7 @@
 #include "state/contacts.h"
 #include "state/events.h"
 #include "state/methods.h"
+#include "state/near.h"
 #include "state/refuse.h"
 #include "state/roles.h"
 #include "state/shifts.h"
@@ -191,6 +192,8 @@ Wf__User *wf_user_row(struct wf_arena *a, sqlite3_stmt *q)
     u->display_name = wf_arena_text(a, wf_db_text(q, 3));
     u->revision = (uint64_t)sqlite3_column_int64(q, 4);
     u->updated_at = wf_arena_time(a, sqlite3_column_int64(q, 5));
+    u->time_zone = wf_arena_text(a, wf_db_text(q, 6));
+    u->no_reports = sqlite3_column_int(q, 7);
     return u;
 }
 
@@ -211,8 +214,11 @@ void wf_user_put(struct wf_op *op, const Wf__User *u)
     bool known = wf_user_find(&op->s->db, u->name, &old);
     const char *role = wf_enum_name(&wf__role__descriptor, (int)u->role);
 
-    wf_db_run(&op->s->db, "INSERT OR REPLACE INTO users VALUES(?, ?, ?, ?, ?, ?, 0, 0)", "siisii",
-              u->name, (int64_t)u->kind, (int64_t)u->role, u->display_name,
+    wf_db_run(&op->s->db,
+              "INSERT INTO users VALUES(?1, ?2, ?3, ?4, ?5, ?6, 0, 0, '', 0) ON CONFLICT DO UPDATE"
+              " SET kind = ?2, role = ?3, display_name = ?4, revision = ?5, updated_at = ?6,"
+              " written = 0, written_at = 0",
+              "siisii", u->name, (int64_t)u->kind, (int64_t)u->role, u->display_name,
               (int64_t)op->s->meta.last_seq + 1, op->time);
     wf_access_event(op, WF__ACCESS_OBJECT__USER, u->name,
                     known ? WF__ACCESS_ACTION__ROLE_CHANGED : WF__ACCESS_ACTION__CREATED,
@@ -295,7 +301,9 @@ void wf_role_grant(struct wf_op *op, const Wf__GrantRoleRequest *r)
     check_grant(op, r, old);
     if (!wf_fits(op) || !keeps_an_admin(op, r->name, (int)r->role))
         return;
-    if (!old && wf_db_int(db, 0, "SELECT count(*) FROM users", "") >= WF_USERS_MAX) {
+    int64_t others = old ? 0 : wf_db_int(db, 0, "SELECT count(*) FROM users", "");
+    wf_near(op, "the cluster", others, others + 1, WF_USERS_MAX, "users");
+    if (others >= WF_USERS_MAX) {
         wf_refuse(op, WF_RESOURCE_EXHAUSTED, WF_WHY_TOO_MANY,
                   "there are %d users, as many as can be: remove one first", WF_USERS_MAX);
         return;

@@ -8,6 +8,7 @@
 #include "state/chat.h"
 #include "state/due.h"
 #include "state/holds.h"
+#include "state/near.h"
 #include "state/service.h"
 #include "state/outbox.h"
 #include "state/page.h"
@@ -38,7 +39,11 @@ int64_t wf_alert_open(struct wf_db *db, const char *service, const char *key)
 
 bool wf_need_alert_room(struct wf_op *op, const char *owner, int64_t more)
 {
-    return more <= 0 || wf_mark(&op->s->db, WF_MARK_OPEN, owner, "") + more <= WF_ALERTS_OPEN_MAX ||
+    if (more <= 0)
+        return true;
+    int64_t open = wf_mark(&op->s->db, WF_MARK_OPEN, owner, "");
+    wf_near(op, owner, open, open + more, WF_ALERTS_OPEN_MAX, "open alerts");
+    return open + more <= WF_ALERTS_OPEN_MAX ||
            wf_refuse_at(op, WF_RESOURCE_EXHAUSTED, WF_WHY_TOO_MANY, "service", WF_ALERTS_OPEN_MAX,
                         "%s would have more than %d open alerts: resolve some first", owner,
                         WF_ALERTS_OPEN_MAX);
@@ -62,6 +67,7 @@ void wf_alert_new(struct wf_op *op, const char *owner, const Wf__Service *servic
     m->id = wf_alert_id(op->arena, out->number);
     m->service = service ? service->name : "";
     m->signal = s;
+    m->shadow = service && service->shadow;
     m->state = WF__ALERT_STATE__TRIGGERED;
     m->urgency = WF__URGENCY__HIGH;
     m->count = 1;

@@ -24,13 +24,22 @@ wf_unix_ms wf_allowance_back(const struct wf_user_row *u)
     return over < 0 ? 0 : u->written_at + (over + 1) * day / most + 1;
 }
 
+static bool makes_smaller(int command_case)
+{
+    const ProtobufCFieldDescriptor *f =
+        protobuf_c_message_descriptor_get_field(&wf__command__descriptor, (unsigned)command_case);
+
+    return command_case == WF__COMMAND__REQUEST_REVOKE_TOKEN ||
+           command_case == WF__COMMAND__REQUEST_RESOLVE_ALERT ||
+           (f && strncmp(f->name, "delete_", 7) == 0);
+}
+
 int wf_check_allowance(const struct wf_principal *who, int command_case, wf_unix_ms now,
                        struct wf_err *err)
 {
     wf_unix_ms wait = who->held_until - now;
 
-    if (wait <= 0 || who->role == WF__ROLE__ADMIN ||
-        (wait < day && command_case == WF__COMMAND__REQUEST_REVOKE_TOKEN))
+    if (wait <= 0 || who->role == WF__ROLE__ADMIN || (wait < day && makes_smaller(command_case)))
         return WF_OK;
     return wf_fail_reason(err, WF_RESOURCE_EXHAUSTED, WF_WHY_DAY_WRITTEN,
                           "%s has written as much as one user may in a day: nothing was done; stop "

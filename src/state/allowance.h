@@ -8,8 +8,8 @@
 //   (DAY_WRITTEN).
 // - A command that is refused, or a dry run, adds nothing to the record, but as much to the log and to
 //   its backups. It is counted by its length.
-// - Admins have no limit. Tokens can still be revoked, until twice the allowance is used up. An admin
-//   who sets a user's role again restores the user's whole allowance.
+// - Admins have no limit. Tokens can still be revoked, things deleted and alerts resolved, until twice
+//   the allowance is used up. An admin who sets a user's role again restores the user's whole allowance.
 // - Not every event is counted, because that would cost each write another row: see allowance.c.
 #ifndef WF_STATE_ALLOWANCE_H
 #define WF_STATE_ALLOWANCE_H

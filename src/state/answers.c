@@ -43,12 +43,16 @@ static bool may_pass_on(const struct wf_alert *a, const char *user)
     return !a->service || strcmp(a->m->acknowledged_by, user) == 0 || (p && p->rules_done_at);
 }
 
-static bool answer_one(struct wf_op *op, int64_t alert, const Wf__Actor *by, Wf__Answer answer)
+static bool answer_one(struct wf_op *op, int64_t alert, const Wf__Actor *by, Wf__Answer answer,
+                       bool no_action)
 {
     struct wf_arena_mark mark = wf_arena_here(op->arena);
     struct wf_alert a;
-    bool changed = wf_alert_load(op, alert, &a) &&
-                   (answer != WF__ANSWER__ESCALATE || may_pass_on(&a, by->name)) &&
+    bool there = wf_alert_load(op, alert, &a);
+
+    if (there)
+        a.m->no_action = no_action;
+    bool changed = there && (answer != WF__ANSWER__ESCALATE || may_pass_on(&a, by->name)) &&
                    wf_alert_answer(op, &a, by, answer, 0);
 
     wf_arena_back(op->arena, mark);
@@ -70,7 +74,7 @@ static bool answer_some(struct wf_op *op, Wf__Page *p, const Wf__Actor *by)
     size_t done = 0;
 
     while (done < n && (done == 0 || op->s->people < WF_ENTRY_PEOPLE))
-        changed = answer_one(op, alerts[done++], by, answer) || changed;
+        changed = answer_one(op, alerts[done++], by, answer, p->no_action) || changed;
     bool more = done < n || n == WF_DUE_STEP;
     p->answering = more ? answer : WF__ANSWER__UNSPECIFIED;
     p->answered_up_to = more ? (uint64_t)alerts[done - 1] : 0;
@@ -164,6 +168,7 @@ void wf_answer_page(struct wf_op *op, const Wf__AnswerCommand *c)
         text = wf_arena_printf(op->arena, "%s is called as incident commander",
                                wf_display_name(op, call->people[0]->user));
     } else if (p->kind == WF__PAGE_KIND__ALERT) {
+        p->no_action = c->no_action && c->answer == WF__ANSWER__RESOLVE;
         bool changed = answer_all(op, p, by, c->answer);
         text = tell(op, (int64_t)p->alert, p->alerts, c->answer, changed);
     }
@@ -185,7 +190,7 @@ void wf_answer_button(struct wf_op *op, const Wf__ButtonCommand *c)
     const Wf__Contact *contact = wf_contact_at(op, p->channel, c->member);
     const Wf__Actor *by = contact ? actor_of(op, contact->user) : NULL;
     if (by) {
-        bool changed = answer_one(op, (int64_t)p->alert, by, c->answer);
+        bool changed = answer_one(op, (int64_t)p->alert, by, c->answer, false);
         text = tell(op, (int64_t)p->alert, 1, c->answer, changed);
     }
     WF_ANSWER(op, Wf__AnswerResult, wf__answer_result__init)->text = text;
@@ -233,7 +238,7 @@ static const char *obey(struct wf_op *op, int64_t contact, const Wf__Actor *by,
     if (!r.code &&
         wf_db_int(&op->s->db, 0, "SELECT 1 FROM told WHERE alert = ?1 AND contact = ?2 AND at > ?3",
                   "iii", r.number, contact, (int64_t)(op->time - WF_ANSWER_MS))) {
-        *changed = answer_one(op, r.number, by, r.answer);
+        *changed = answer_one(op, r.number, by, r.answer, false);
         return tell(op, r.number, 1, r.answer, *changed);
     }
     if (!p)

@@ -24,13 +24,16 @@
 #include "state/merging.h"
 #include "state/methods.h"
 #include "state/muster.h"
+#include "state/near.h"
 #include "state/notes.h"
 #include "state/outbox.h"
 #include "state/overrides.h"
 #include "state/principal.h"
 #include "state/provider.h"
 #include "state/refuse.h"
+#include "state/report_mail.h"
 #include "state/requests.h"
+#include "state/retention.h"
 #include "state/revoked.h"
 #include "state/risks.h"
 #include "state/roles.h"
@@ -118,6 +121,7 @@ static void run(struct wf_op *op, const struct rule *rule)
         rule->run(op);
     if (op->response && wf_fits(op))
         wf_risks_answer(op);
+    wf_near_tell(op);
     if (op->pages)
         wf_due_settle_pages(op);
     if (op->s->meta.last_seq != seq && (op->s->contested || op->s->due_changed))

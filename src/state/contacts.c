@@ -11,6 +11,7 @@
 #include "state/alerts.h"
 #include "state/due.h"
 #include "state/incident.h"
+#include "state/near.h"
 #include "state/outbox.h"
 #include "state/page.h"
 #include "state/provider.h"
@@ -249,6 +250,7 @@ static bool need_room(struct wf_op *op, const Wf__Contact *c)
                              "%s has this contact already; for a new code, first: watchfire "
                              "contact delete %s",
                              c->user, all[i]->id);
+    wf_near(op, c->user, (int64_t)n, (int64_t)n + 1, WF_CONTACTS_MAX, "contacts");
     return n < WF_CONTACTS_MAX ||
            wf_refuse_at(op, WF_RESOURCE_EXHAUSTED, WF_WHY_TOO_MANY, "user", WF_CONTACTS_MAX,
                         "%s has %d contacts, as many as one can: delete one first", c->user,

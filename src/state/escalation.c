@@ -12,6 +12,7 @@
 #include "state/commanders.h"
 #include "state/contacts.h"
 #include "state/due.h"
+#include "state/figures.h"
 #include "state/leaders.h"
 #include "state/ledger.h"
 #include "state/merging.h"
@@ -41,6 +42,7 @@ static Wf__PagerRecord *record(struct wf_op *op, const struct wf_alert *a, int a
     r->alert_id = a->m->id;
     r->service = a->m->service;
     r->step = a->m->step;
+    wf_figures_of_alert(op, a->m, r);
     return r;
 }
 
@@ -75,7 +77,8 @@ static void note_trigger(struct wf_op *op, const struct wf_alert *a, const Wf__A
     const Wf__Alert *m = a->m;
     const char *what =
         a->service
-            ? wf_arena_printf(op->arena, "of %s is %s%s", m->service, m->count > 1 ? "now " : "",
+            ? wf_arena_printf(op->arena, "of %s%s is %s%s", m->service,
+                              m->shadow ? " (shadow)" : "", m->count > 1 ? "now " : "",
                               wf_enum_name(&wf__alert_severity__descriptor, m->signal->severity))
             : wf_arena_printf(op->arena, "is a call by %s", m->signal->source);
 
@@ -132,7 +135,8 @@ static size_t note_people(struct wf_op *op, const struct wf_alert *a, size_t n, 
     if (r->n_users > 0)
         wf_ledger_put(
             op, &wf_the_pager, a->number, r,
-            reached ? wf_arena_printf(op->arena, "%s comes to %s", a->m->id, names)
+            reached ? wf_arena_printf(op->arena, "%s %s to %s", a->m->id,
+                                      a->m->shadow ? "would come" : "comes", names)
                     : wf_arena_printf(op->arena, "%s cannot reach %s: no contact for %s urgency",
                                       a->m->id, names,
                                       a->m->urgency == WF__URGENCY__LOW ? "low" : "high"));
@@ -147,7 +151,7 @@ static size_t come_to(struct wf_op *op, struct wf_alert *a, const struct wf_chos
         Wf__PagedPerson *p = add_person(op, a->m, c->user[i]);
         p->why = c->why[i];
         p->paged_at = wf_arena_time(op->arena, meant);
-        p->rules_done_at = wf_arena_time(op->arena, meant - 1);
+        p->rules_done_at = a->m->shadow ? NULL : wf_arena_time(op->arena, meant - 1);
         p->unreachable = !wf_contacts_reach(&op->s->db, op->arena, p->user, a->m->urgency);
         p->needed = needed && !p->unreachable;
         wf_alert_follows(op, a, p->user);
@@ -156,7 +160,8 @@ static size_t come_to(struct wf_op *op, struct wf_alert *a, const struct wf_chos
         note(op, a, WF__PAGER_ACTION__NOBODY, meant,
              a->service ? wf_arena_printf(op->arena, "at step %u: %s", a->m->step, c->lacks)
                         : wf_arena_printf(op->arena, "lacks somebody: %s", c->lacks));
-    wf_chat_paged(op, a, c);
+    if (!a->m->shadow)
+        wf_chat_paged(op, a, c);
     note_people(op, a, c->n, false, meant);
     return note_people(op, a, c->n, true, meant);
 }
@@ -282,6 +287,16 @@ static void begin_again(struct wf_op *op, struct wf_alert *a, wf_unix_ms at, con
          wf_arena_printf(op->arena, "is at its first step: %s", why));
 }
 
+// Nobody has heard of the alert yet, unless they have acknowledged it.
+static void leave_shadow(struct wf_op *op, struct wf_alert *a)
+{
+    a->m->shadow = false;
+    a->m->n_people = 0;
+    a->m->step = 0;
+    if (a->m->state == WF__ALERT_STATE__TRIGGERED || a->m->escalates_at)
+        begin_again(op, a, op->time, "its service has gone live");
+}
+
 // Gives an alert the urgency of this hour, and returns when that rises. Only one that is held back
 // becomes less urgent.
 static wf_unix_ms follow_hours(struct wf_op *op, struct wf_alert *a)
@@ -341,6 +356,8 @@ static wf_unix_ms follow_policy(struct wf_op *op, struct wf_alert *a)
     int64_t print = wf_policy_print(op->arena, policy);
     Wf__Alert *m = a->m;
 
+    if (m->shadow && !a->service->shadow)
+        leave_shadow(op, a);
     if (time_or_never(m->ack_ends_at) <= op->time)
         begin_again(op, a, wf_timestamp_ms(m->ack_ends_at), "its acknowledgement has ended");
     else if (a->print != 0 && a->print != print &&
@@ -350,7 +367,7 @@ static wf_unix_ms follow_policy(struct wf_op *op, struct wf_alert *a)
     wf_unix_ms held = follow_holds(op, a);
     if (time_or_never(m->escalates_at) <= op->time) {
         a->print = print;
-        take_step(op, a, policy);
+        take_step(op, a, m->shadow ? wf_policy_in_shadow(op->arena, policy) : policy);
     }
     return sooner(rises, held);
 }
@@ -461,7 +478,8 @@ static void acknowledge(struct wf_op *op, struct wf_alert *a, const Wf__Actor *b
         m->escalates_at = NULL;
     if (!a->service)
         return;
-    wf_five_minutes_begin(op, a);
+    if (!m->shadow)
+        wf_five_minutes_begin(op, a);
     m->ack_ends_at = wf_arena_time(
         op->arena, op->time + (snooze_ms > 0 ? snooze_ms : wf_service_ack_ms(a->service)));
     if (m->urgency == WF__URGENCY__LOW &&

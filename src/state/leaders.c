@@ -12,6 +12,20 @@
 
 enum { INHIBIT_S = 1800, WINDOW_S = 600, LONGEST_S = 86400 };
 
+// A leader in shadow mode has another urgency in the table: it must hold back no alert that pages.
+static int64_t urgency_key(Wf__Urgency urgency, bool shadow)
+{
+    return shadow ? -(int64_t)urgency : (int64_t)urgency;
+}
+
+static int64_t urgent_leader(struct wf_db *db, const char *service, bool shadow)
+{
+    return wf_db_int(db, 0,
+                     "SELECT alert FROM leaders WHERE service = ? AND urgency = ?"
+                     " ORDER BY likeness, at, alert",
+                     "si", service, urgency_key(WF__URGENCY__HIGH, shadow));
+}
+
 // --- dependencies -------------------------------------------------------------------------------
 
 // A service, and behind it what it depends on, the nearest first.
@@ -100,10 +114,9 @@ static Wf__Hold *inhibition(struct wf_case *c, wf_unix_ms since)
     walk(c->db, c->arena, s, &w);
     c->steps -= (int64_t)(w.n * (4 * WF_ROW_STEPS + w.n * WF_DEPENDS_MAX / 2));
     for (size_t i = 1; i < w.n; i++) {
-        int64_t leader = wf_db_int(c->db, 0,
-                                   "SELECT alert FROM leaders WHERE service = ? AND urgency = ?"
-                                   " ORDER BY likeness, at, alert",
-                                   "si", w.name[i], (int64_t)WF__URGENCY__HIGH);
+        int64_t leader = urgent_leader(c->db, w.name[i], false);
+        if (leader == 0 && s->shadow)
+            leader = urgent_leader(c->db, w.name[i], true);
         if (leader != 0)
             return wf_hold_new(c, WF__HOLD_KIND__DEPENDENCY, w.name[i], leader, ends);
     }
@@ -149,8 +162,8 @@ Wf__Hold *wf_leaders_hold(struct wf_case *c, int64_t alert, wf_unix_ms since, Wf
             wf_db_int(c->db, 0,
                       "SELECT alert FROM leaders WHERE service = ? AND urgency = ? AND likeness = ?"
                       " AND at BETWEEN ? AND ? AND alert <> ? ORDER BY at, alert",
-                      "sibiii", s->name, (int64_t)urgency, like, sizeof like, since - window,
-                      since + window, alert);
+                      "sibiii", s->name, urgency_key(urgency, s->shadow), like, sizeof like,
+                      since - window, since + window, alert);
     }
     return leader != 0 ? wf_hold_new(c, WF__HOLD_KIND__GROUP, s->name, leader, 0)
                        : inhibition(c, since);
@@ -163,7 +176,8 @@ static bool is_attended(const Wf__Alert *m)
     bool reached = false;
 
     for (size_t i = 0; i < m->n_people; i++)
-        reached = reached || (m->people[i]->rules_done_at && !m->people[i]->unreachable);
+        reached =
+            reached || ((m->people[i]->rules_done_at || m->shadow) && !m->people[i]->unreachable);
     return (m->state == WF__ALERT_STATE__ACKNOWLEDGED && m->merged_into[0] == '\0') ||
            (m->state == WF__ALERT_STATE__TRIGGERED && reached &&
             (m->escalates_at || m->urgency == WF__URGENCY__LOW));
@@ -193,7 +207,8 @@ void wf_leaders_store(struct wf_op *op, const struct wf_alert *a)
     if (leads(op, a)) {
         likeness(a->service, m->signal, like);
         wf_db_run(db, "REPLACE INTO leaders VALUES(?, ?, ?, ?, ?)", "isibi", a->number, m->service,
-                  (int64_t)m->urgency, like, sizeof like, wf_timestamp_ms(m->triggered_at));
+                  urgency_key(m->urgency, m->shadow), like, sizeof like,
+                  wf_timestamp_ms(m->triggered_at));
         return;
     }
     wf_db_run(db, "DELETE FROM leaders WHERE alert = ?", "i", a->number);

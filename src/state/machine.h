@@ -114,6 +114,8 @@ struct wf_op {
     Wf__Result result;
     Wf__ErrorDetail detail;
     const ProtobufCMessage *response; // response of a successful command
+    char near_limit[200];             // state/near.h; "": none
+    bool newly_near;                  // this command has come near it
 };
 
 // Reads all cached data from the file again, after opening, installing or a failure.

@@ -20,6 +20,8 @@ static const char *obstacle(struct wf_arena *a, const Wf__Alert *m, const Wf__Al
         return wf_arena_printf(a, "is a part of %s", other->merged_into);
     if (other->state == WF__ALERT_STATE__SILENCED)
         return "is silenced";
+    if (other->shadow && !m->shadow)
+        return "is in shadow mode";
     return other->urgency > m->urgency ? "has low urgency" : NULL;
 }
 

@@ -99,9 +99,14 @@
     WRITE(Access, RevokeCertificate, ADMIN, REVOKE_CERTIFICATE, revoke_certificate, wf_certificate_revoke) \
     READ(Access, ListRevokedCertificates, ADMIN, NULL) \
     READ(Access, ListAuditEntries, ADMIN, NULL) \
-    WRITE(User, UpdateUser, VIEWER, UPDATE_USER, update_user, wf_user_update) \
+    MAKE(User, UpdateUser, VIEWER, UPDATE_USER, update_user, wf_user_update, wf_update_user) \
     READ(User, GetUser, VIEWER, NULL) \
     READ(User, ListUsers, VIEWER, NULL) \
+    LOOK(Report, GetPagerReport, VIEWER, wf_get_report) \
+    LOOK(Report, GetShadowReport, VIEWER, wf_get_report) \
+    READ(Report, GetRetention, VIEWER, NULL) \
+    WRITE(Report, SetRetention, ADMIN, SET_RETENTION, set_retention, wf_retention_set) \
+    NODE(MAIL_REPORT, mail_report, wf_report_mail) \
     WF_PLAIN_KINDS(WF_KIND_METHODS, WRITE, READ) \
     MAKE(Schedule, CreateSchedule, RESPONDER, CREATE_SCHEDULE, create_schedule, wf_schedule_create, wf_create_schedule) \
     MAKE(Schedule, UpdateSchedule, RESPONDER, UPDATE_SCHEDULE, update_schedule, wf_schedule_update, wf_update_schedule) \

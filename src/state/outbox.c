@@ -12,6 +12,7 @@
 #include "state/condition.h"
 #include "state/contacts.h"
 #include "state/due.h"
+#include "state/figures.h"
 #include "state/ledger.h"
 #include "state/lost_time.h"
 #include "state/provider.h"
@@ -81,6 +82,8 @@ static const char *about(struct wf_arena *a, const Wf__Page *p)
         return p->alerts > 1 ? wf_arena_printf(a, "%s and %u more", id, p->alerts - 1) : id;
     case WF__PAGE_KIND__UPDATE:
         return wf_arena_printf(a, "News of %s", id);
+    case WF__PAGE_KIND__REPORT:
+        return "A report";
     case WF__PAGE_KIND__CODE:
         return "A code";
     case WF__PAGE_KIND__TEST:
@@ -114,6 +117,7 @@ static void note(struct wf_op *op, const Wf__Page *p, size_t attempt, int action
         r->node = p->attempts[attempt - 1]->node;
         r->repeat = p->attempts[attempt - 1]->repeat;
     }
+    wf_figures_of_page(op, p, r);
     wf_ledger_put(op, &wf_the_pager, -(int64_t)p->number, r,
                   wf_arena_printf(op->arena, "%s to %s by %s: %s", about(op->arena, p), user,
                                   wf_enum_name(&wf__channel__descriptor, p->channel), words));

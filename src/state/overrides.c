@@ -11,6 +11,7 @@
 #include "proto/time.h"
 #include "state/access.h"
 #include "state/incident.h"
+#include "state/near.h"
 #include "state/refuse.h"
 #include "state/risks.h"
 #include "state/shifts.h"
@@ -197,6 +198,7 @@ static bool need_override_room(struct wf_op *op, const char *schedule, size_t mo
 
     if (!need_own_room(op, schedule))
         return false;
+    wf_near(op, schedule, n, n + (int64_t)more, WF_OVERRIDES_MAX, "overrides to come");
     return n + (int64_t)more <= WF_OVERRIDES_MAX ||
            wf_refuse_at(op, WF_RESOURCE_EXHAUSTED, WF_WHY_TOO_MANY, "", WF_OVERRIDES_MAX,
                         "%s can have %d overrides to come: take some back, or change its rules",

@@ -76,14 +76,13 @@ int wf_state_provider(struct wf_state_reader *r, const char *name, const Wf__Pro
 }
 
 int wf_state_routing_key(struct wf_state_reader *r, const uint8_t hash[WF_HASH_SIZE],
-                         wf_unix_ms now, struct wf_err *err)
+                         wf_unix_ms now, bool *spent, struct wf_err *err)
 {
     struct wf_routing_key key;
 
     wf_arena_reset(&r->arena);
-    return wf_reader_finish(r,
-                            wf_routing_key_find(r->db, &r->arena,
-                                                (struct wf_bytes){hash, WF_HASH_SIZE}, now, &key,
-                                                err),
-                            err);
+    int rc = wf_routing_key_find(r->db, &r->arena, (struct wf_bytes){hash, WF_HASH_SIZE}, now, &key,
+                                 err);
+    *spent = key.spent;
+    return wf_reader_finish(r, rc, err);
 }

@@ -44,6 +44,8 @@ const char *wf_state_clock_wanted(struct wf_state_reader *r, const char *after, 
 // Checks a routing key, so that what would be refused does not enter the log. NOT_FOUND with reason
 // UNKNOWN_KEY; RESOURCE_EXHAUSTED with reason DAY_WRITTEN.
 int wf_state_routing_key(struct wf_state_reader *r, const uint8_t hash[WF_HASH_SIZE],
-                         wf_unix_ms now, struct wf_err *err);
+                         wf_unix_ms now, bool *spent, struct wf_err *err);
+// Checks that a key that is spent for today only resolves; else DAY_WRITTEN.
+int wf_spent_key_takes(Wf__IntakeItem *const *items, size_t n, struct wf_err *err);
 
 #endif

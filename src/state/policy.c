@@ -8,6 +8,7 @@
 #include "state/commanders.h"
 #include "state/contacts.h"
 #include "state/holds.h"
+#include "state/near.h"
 #include "state/reader.h"
 #include "state/refuse.h"
 #include "state/rows.h"
@@ -62,6 +63,11 @@ static void changed(struct wf_op *op, const void *before, const void *after)
 
     if (!p)
         wf_marks_drop(&op->s->db, WF_MARK_TURN, old->name);
+    if (old && !p)
+        wf_marks_drop(&op->s->db, WF_MARK_TURN, wf_policy_in_shadow(op->arena, old)->name);
+    if (p)
+        wf_near(op, p->name, old ? (int64_t)old->n_steps : 0, (int64_t)p->n_steps, WF_STEPS_MAX,
+                "steps");
     if (!old || !p || wf_policy_print(op->arena, old) == wf_policy_print(op->arena, p))
         return;
     while ((service = wf_thing_named_by(op, &wf_kind_policy, p->name, &wf_kind_service, service)))
@@ -86,6 +92,16 @@ const Wf__Policy *wf_policy_of(struct wf_db *db, struct wf_arena *a, const Wf__S
     const void *p = service ? wf_thing_find(db, a, &wf_kind_policy, service->policy) : NULL;
 
     return p ? p : &none;
+}
+
+const Wf__Policy *wf_policy_in_shadow(struct wf_arena *a, const Wf__Policy *p)
+{
+    Wf__Policy *copy = wf_arena_alloc(a, sizeof *copy);
+
+    *copy = *p;
+    if (p->name[0] != '\0')
+        copy->name = wf_arena_printf(a, "%s (shadow)", p->name);
+    return copy;
 }
 
 int64_t wf_policy_print(struct wf_arena *a, const Wf__Policy *p)
@@ -198,6 +214,9 @@ int wf_query_simulation(struct wf_state_reader *r, const Wf__SimulateAlertReques
     Wf__Urgency urgency = wf_holds_foresee(&alert, answer);
     const Wf__Policy *p = wf_policy_of(r->db, a, urgency ? alert.service : NULL);
     wf_unix_ms at = alert.at;
+    answer->shadow = alert.service->shadow;
+    if (answer->shadow)
+        p = wf_policy_in_shadow(a, p);
     answer->people = wf_reader_rows(r, p->n_steps * WF_PAGED_MAX);
     for (size_t i = 0; i < p->n_steps; i++) {
         struct wf_chosen c = {0};

@@ -7,6 +7,7 @@
 #include "state/access.h"
 #include "state/chat.h"
 #include "state/condition.h"
+#include "state/near.h"
 #include "state/refuse.h"
 #include "state/rows.h"
 #include "state/things.h"
@@ -55,9 +56,13 @@ static void check(struct wf_op *op, ProtobufCMessage *thing)
     if (p->test_schedule[0] != '\0' && p->test_service[0] == '\0')
         wf_refuse_field(op, WF_WHY_REQUIRED, "test_service", 0,
                         "test_service is missing: a test that fails has to tell somebody");
-    if (!p->disabled &&
+    int64_t others =
         wf_db_int(&op->s->db, 0, "SELECT count(*) FROM providers WHERE channel = ? AND name <> ?",
-                  "is", (int64_t)p->channel, p->name) >= WF_PROVIDERS_MAX)
+                  "is", (int64_t)p->channel, p->name);
+    if (!p->disabled && p->revision == 0)
+        wf_near(op, wf_arena_printf(op->arena, "the channel of %s", p->name), others, others + 1,
+                WF_PROVIDERS_MAX, "providers");
+    if (!p->disabled && others >= WF_PROVIDERS_MAX)
         wf_refuse_field(op, WF_WHY_TOO_MANY, "channel", WF_PROVIDERS_MAX,
                         "%d providers send on the channel %s, as many as can: disable one first",
                         WF_PROVIDERS_MAX, wf_enum_name(&wf__channel__descriptor, p->channel));

@@ -22,6 +22,7 @@
 #include "state/page.h"
 #include "state/policy.h"
 #include "state/reader.h"
+#include "state/retention.h"
 #include "state/revoked.h"
 #include "state/risks.h"
 #include "state/routing_keys.h"
@@ -401,6 +402,7 @@ static int query_revoked(struct wf_state_reader *r, const Wf__ListRevokedCertifi
     X(get_alert_request, wf_query_alert, Wf__GetAlertRequest)                                      \
     X(list_alerts_request, wf_query_alerts, Wf__ListAlertsRequest)                                 \
     X(prove_alert_request, wf_query_proof, Wf__ProveAlertRequest)                                  \
+    X(get_retention_request, wf_query_retention, Wf__GetRetentionRequest)                          \
     X(simulate_alert_request, wf_query_simulation, Wf__SimulateAlertRequest)                       \
     X(list_contacts_request, wf_query_contacts, Wf__ListContactsRequest)                           \
     X(get_contact_card_request, wf_query_contact_card, Wf__GetContactCardRequest)                  \

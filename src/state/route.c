@@ -6,6 +6,7 @@
 #include "pager/matcher.h"
 #include "pager/signal.h"
 #include "state/escalation.h"
+#include "state/near.h"
 #include "state/refuse.h"
 #include "state/rows.h"
 #include "state/silence.h"
@@ -21,9 +22,14 @@ static void check(struct wf_op *op, ProtobufCMessage *thing)
     if ((r->to_service[0] == '\0') == (r->to_label[0] == '\0'))
         wf_refuse_field(op, WF_WHY_REQUIRED, "to_service", 0,
                         "a route needs either a service to go to, or a label that names one");
-    if (wf_fits(op) && wf_need_own_thing(op, &wf_kind_service, "service", r->service) &&
+    if (!wf_fits(op) || !wf_need_own_thing(op, &wf_kind_service, "service", r->service))
+        return;
+    int64_t others =
         wf_db_int(&op->s->db, 0, "SELECT count(*) FROM routes WHERE service = ? AND name <> ?",
-                  "ss", r->service, r->name) >= WF_ROUTES_MAX)
+                  "ss", r->service, r->name);
+    if (r->revision == 0)
+        wf_near(op, r->service, others, others + 1, WF_ROUTES_MAX, "routes");
+    if (others >= WF_ROUTES_MAX)
         wf_refuse_at(op, WF_RESOURCE_EXHAUSTED, WF_WHY_TOO_MANY, "service", WF_ROUTES_MAX,
                      "%s has %d routes, as many as a service can: let a label name the service",
                      r->service, WF_ROUTES_MAX);

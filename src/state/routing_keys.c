@@ -11,7 +11,9 @@
 #include "state/heartbeat.h"
 #include "state/lease.h"
 #include "state/ledger.h"
+#include "state/near.h"
 #include "state/page.h"
+#include "state/paging.h"
 #include "state/reader.h"
 #include "state/refuse.h"
 #include "state/route.h"
@@ -39,8 +41,10 @@ static bool need_new_key(struct wf_op *op, const Wf__CreateRoutingKeyCommand *c)
                   c->secret_hash.data, c->secret_hash.len))
         return wf_refuse_at(op, WF_ALREADY_EXISTS, WF_WHY_SECRET_REUSED, "secret", 0,
                             "a routing key has this secret already: delete that one first");
-    return wf_db_int(db, 0, "SELECT count(*) FROM routing_keys WHERE service = ?", "s",
-                     c->service) < WF_KEYS_MAX ||
+    int64_t n =
+        wf_db_int(db, 0, "SELECT count(*) FROM routing_keys WHERE service = ?", "s", c->service);
+    wf_near(op, c->service, n, n + 1, WF_KEYS_MAX, "routing keys");
+    return n < WF_KEYS_MAX ||
            wf_refuse_at(op, WF_RESOURCE_EXHAUSTED, WF_WHY_TOO_MANY, "service", WF_KEYS_MAX,
                         "%s has %d routing keys, as many as a service can: delete one first",
                         c->service, WF_KEYS_MAX);
@@ -90,6 +94,22 @@ void wf_routing_key_delete(struct wf_op *op, const Wf__DeleteRoutingKeyRequest *
                                     r->id, service));
 }
 
+static int day_written(struct wf_err *err, const char *key)
+{
+    return wf_fail_reason(err, WF_RESOURCE_EXHAUSTED, WF_WHY_DAY_WRITTEN,
+                          "%s has sent as much as a routing key may in a day: stop what sends so "
+                          "much, and make a new key or wait for midnight UTC",
+                          key);
+}
+
+int wf_spent_key_takes(Wf__IntakeItem *const *items, size_t n, struct wf_err *err)
+{
+    for (size_t i = 0; i < n; i++)
+        if (items[i]->action != WF__INTAKE_ACTION__RESOLVE)
+            return day_written(err, "this key");
+    return WF_OK;
+}
+
 int wf_routing_key_find(struct wf_db *db, struct wf_arena *a, struct wf_bytes hash, wf_unix_ms now,
                         struct wf_routing_key *out, struct wf_err *err)
 {
@@ -106,12 +126,10 @@ int wf_routing_key_find(struct wf_db *db, struct wf_arena *a, struct wf_bytes ha
     if (sqlite3_column_int64(q, 2) / DAY_MS == now / DAY_MS)
         out->written = sqlite3_column_int64(q, 3);
     wf_db_done(q);
-    if (out->written < WF_KEY_DAY_BYTES)
+    out->spent = out->written >= WF_KEY_DAY_BYTES;
+    if (out->written < 2 * WF_KEY_DAY_BYTES)
         return WF_OK;
-    return wf_fail_reason(err, WF_RESOURCE_EXHAUSTED, WF_WHY_DAY_WRITTEN,
-                          "%s has sent as much as a routing key may in a day: stop what sends so "
-                          "much, and make a new key or wait for midnight UTC",
-                          id_of(a, out->number));
+    return day_written(err, id_of(a, out->number));
 }
 
 int wf_query_routing_keys(struct wf_state_reader *r, const Wf__ListRoutingKeysRequest *req,
@@ -235,7 +253,8 @@ void wf_routing_key_intake(struct wf_op *op, const Wf__IntakeCommand *c)
     struct wf_routing_key key;
     struct wf_err why;
 
-    if (wf_routing_key_find(db, op->arena, hash, op->time, &key, &why) != WF_OK) {
+    if (wf_routing_key_find(db, op->arena, hash, op->time, &key, &why) != WF_OK ||
+        (key.spent && wf_spent_key_takes(c->items, c->n_items, &why) != WF_OK)) {
         wf_refuse_err(op, &why);
         return;
     }

@@ -5,7 +5,7 @@
 //   The service's manager and admins make and delete keys. A key's number is the event that made it.
 // - A key triggers, acknowledges and resolves the alerts of its service, and pings its heartbeats.
 // - An intake is carried out whole, or refused whole.
-// - A key may send WF_KEY_DAY_BYTES in a day of UTC.
+// - A key may send WF_KEY_DAY_BYTES in a day of UTC. Then it only resolves, up to twice as much.
 #ifndef WF_STATE_ROUTING_KEYS_H
 #define WF_STATE_ROUTING_KEYS_H
 
@@ -20,6 +20,7 @@ struct wf_routing_key {
     int64_t number;
     const char *service;
     int64_t written; // today
+    bool spent;      // it only resolves
 };
 
 // Finds a key. Fails as wf_state_routing_key() does.

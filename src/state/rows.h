@@ -41,6 +41,7 @@ enum wf_pager_mark {
     WF_MARK_POSTING = 40,    // the page that is on its way to a chat channel
     WF_MARK_INCIDENT = 41,   // the incident that has a chat channel, or had it last
     WF_MARK_SHIFTS = 42,     // how often a schedule's shifts were worked out
+    WF_MARK_OLD = 60,        // how long alerts are kept, and how far the sweep is
     WF_MARK_LOST = 70,       // see state/lost_time.c
 };
 int64_t wf_mark(struct wf_db *db, enum wf_pager_mark kind, const char *name, const char *of);

@@ -54,8 +54,8 @@ static const char *const steps[WF_SCHEMA_VERSION][STATEMENTS_MAX] = {
         "CREATE INDEX tasks_open ON tasks(incident, number) WHERE closed = 0",
         "CREATE TABLE users(name TEXT NOT NULL PRIMARY KEY, kind INTEGER NOT NULL,"
         " role INTEGER NOT NULL, display_name TEXT NOT NULL, revision INTEGER NOT NULL,"
-        " updated_at INTEGER NOT NULL, written INTEGER NOT NULL, written_at INTEGER NOT NULL)"
-        " STRICT, WITHOUT ROWID",
+        " updated_at INTEGER NOT NULL, written INTEGER NOT NULL, written_at INTEGER NOT NULL,"
+        " time_zone TEXT NOT NULL, no_reports INTEGER NOT NULL) STRICT, WITHOUT ROWID",
         // What people configure. kind: the number of its field in ConfigChanged.
         "CREATE TABLE things(kind INTEGER NOT NULL, name TEXT NOT NULL, revision INTEGER NOT NULL,"
         " updated_at INTEGER NOT NULL, made_by TEXT NOT NULL, doc BLOB NOT NULL,"

@@ -11,6 +11,7 @@
 #include "state/audit.h"
 #include "state/events.h"
 #include "state/incident.h"
+#include "state/near.h"
 #include "state/page.h"
 #include "state/reader.h"
 #include "state/refuse.h"
@@ -312,7 +313,11 @@ static bool need_room(struct wf_op *op, const struct wf_kind *k)
     int64_t all = wf_db_int(db, 0, "SELECT count(*) FROM things WHERE kind = ?", "i", number_of(k));
     int64_t own = wf_db_int(db, 0, "SELECT count(*) FROM things WHERE kind = ? AND made_by = ?",
                             "is", number_of(k), op->actor->name);
+    const char *what = wf_arena_printf(op->arena, "of the kind %s", word_of(k));
 
+    wf_near(op, "the cluster", all, all + 1, WF_THINGS_MAX, what);
+    if (op->actor->role != WF__ROLE__ADMIN)
+        wf_near(op, op->actor->name, own, own + 1, WF_THINGS_OF_ONE_MAX, what);
     if (all >= WF_THINGS_MAX)
         return wf_refuse_at(op, WF_RESOURCE_EXHAUSTED, WF_WHY_TOO_MANY, "name", WF_THINGS_MAX,
                             "there are %d of the kind %s, as many as can be: delete one first",

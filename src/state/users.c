@@ -32,14 +32,16 @@ static void put(struct wf_op *op, Wf__User *u)
         op, WF__CONFIG_ACTION__UPDATED, &u->base,
         wf_arena_printf(op->arena, "%s changed the profile of %s", op->display, u->name));
     wf_db_run(&op->s->db,
-              "UPDATE users SET display_name = ?, revision = ?, updated_at = ? WHERE name = ?",
-              "siis", u->display_name, (int64_t)u->revision, op->time, u->name);
+              "UPDATE users SET display_name = ?, time_zone = ?, no_reports = ?, revision = ?,"
+              " updated_at = ? WHERE name = ?",
+              "ssiiis", u->display_name, u->time_zone, (int64_t)u->no_reports, (int64_t)u->revision,
+              op->time, u->name);
     op->s->access++; // forces a new lookup of callers, for their new names
 }
 
 void wf_user_update(struct wf_op *op, const Wf__UpdateUserRequest *r)
 {
-    static const char *const fields[] = {"display_name", NULL};
+    static const char *const fields[] = {"display_name", "time_zone", "no_reports", NULL};
     Wf__User *u;
 
     if (!wf_need_message(op, "user", r->user) || !(u = load(op, r->user->name)))
@@ -47,6 +49,7 @@ void wf_user_update(struct wf_op *op, const Wf__UpdateUserRequest *r)
     uint32_t changed = wf_update(op, &u->base, &r->user->base, r->update_mask, fields);
     op->within = "user.";
     wf_need_display_name(op, "display_name", u->name, u->display_name);
+    wf_need_line(op, "time_zone", u->time_zone, 0, WF_NAME_MAX);
     if (!wf_fits(op) || !wf_need_revision(op, r->user->revision, u->revision) ||
         !wf_need_change(op, changed != 0, u->name))
         return;

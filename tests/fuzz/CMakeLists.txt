@@ -28,9 +28,13 @@ foreach(source ${targets})
     target_link_options(${target} PRIVATE -fsanitize=fuzzer)
     set(found ${CMAKE_CURRENT_BINARY_DIR}/found/${short}/)
     file(MAKE_DIRECTORY ${found})
+    set(seconds ${WF_FUZZ_SECONDS})
+    if(short MATCHES "^(mail|sns)$") # little code of ours
+      math(EXPR seconds "(${seconds} + 3) / 4")
+    endif()
     # What is found goes into the build tree; the corpus of the source tree is only read.
     add_test(NAME fuzz.${short}
-      COMMAND ${target} -max_total_time=${WF_FUZZ_SECONDS} -timeout=10 -rss_limit_mb=2048
+      COMMAND ${target} -max_total_time=${seconds} -timeout=10 -rss_limit_mb=2048
               -print_final_stats=1 -artifact_prefix=${found} ${found} ${corpus})
   else()
     target_sources(${target} PRIVATE replay.c)

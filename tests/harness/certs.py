@@ -26,7 +26,7 @@ class Authority:
     def _openssl(self, *args):
         subprocess.run(["openssl", *args], check=True, capture_output=True)
 
-    def issue(self, name, uri=None, days=None, addresses=()):
+    def issue(self, name, uri=None, days=None, addresses=(), hosts=()):
         """Valid for loopback and these IPv4 addresses, for servers and clients. Returns (certificate,
         key)."""
         base = os.path.join(self.folder, name)
@@ -37,7 +37,7 @@ class Authority:
             ext.write("basicConstraints=critical,CA:FALSE\nkeyUsage=critical,digitalSignature\n"
                       "extendedKeyUsage=serverAuth,clientAuth\n"
                       "subjectAltName=IP:127.0.0.1,DNS:localhost%s%s\n" % (
-                          "".join(",IP:" + address for address in addresses),
+                          "".join(",IP:" + address for address in addresses) + "".join(",DNS:" + h for h in hosts),
                           ",URI:" + uri if uri else ""))
         self._openssl("x509", "-req", "-in", base + ".csr", "-CA", self.ca, "-CAkey", self.ca_key,
                       "-CAcreateserial", "-days", str(days or self.days), "-extfile", base + ".ext",

@@ -21,6 +21,7 @@ from aiosmtpd.smtp import AuthResult
 from . import certs, procs
 
 SECRET, ACCOUNT = "open-sesame-4711", "AC0123"
+SNS = "sns.eu-west-1.amazonaws.com"
 PROGRAM = """#!/bin/sh
 [ "$WATCHFIRE_SECRET" = %s ] || exit 1
 printf '%%s\\n%%s' "$1" "$WATCHFIRE_PAGE_TEXT" >"$0.$$" && mv "$0.$$" "$0.$$.ran"
@@ -63,7 +64,14 @@ class _Handler(http.server.BaseHTTPRequestHandler):
         if callable(self.fault):
             self.fault()
 
-    do_GET = do_PUT = do_POST
+    do_PUT = do_POST
+
+    def do_GET(self):
+        if self.headers["Host"] != SNS:
+            return self.do_POST()
+        self.world.sns_asked.append(self.path)
+        status, body = self.world.sns.get(self.path, (404, b""))
+        self.wfile.write(b"HTTP/1.1 %d X\r\nContent-Length: %d\r\n\r\n%s" % (status, len(body), body))
 
     def keep(self, to, text):
         faults = self.world.faults.get(to)
@@ -141,10 +149,11 @@ class World:
     after the answer, or the status that polls get. cut_off has the names of nodes without a way out."""
 
     def __init__(self, folder):
-        authority = certs.Authority(os.path.join(folder, "outside"))
+        authority = certs.Authority(os.path.join(folder, "outside"), days=30)  # for nodes whose clocks are ahead
         self.ca, self.programs = authority.ca, os.path.join(folder, "programs")
         self.tls = ssl.SSLContext(ssl.PROTOCOL_TLS_SERVER)
-        self.tls.load_cert_chain(*authority.issue("provider"))
+        self.tls.load_cert_chain(*authority.issue("provider", hosts=[SNS]))
+        self.sns, self.sns_asked = {}, []  # what Amazon has by path, and the paths that nodes have asked for
         self.faults, self.cut_off, self.by_id = {}, set(), {}
         self.proxy = http.server.ThreadingHTTPServer(("127.0.0.1", 0), _Handler)
         self.proxy.world = self

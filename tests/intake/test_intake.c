@@ -120,7 +120,9 @@ static void a_refusal_names_the_field(void **state)
     assert_answer(SEND(wf_events_alert, "{'routing_key':'L'}"), 400, "[\"unknown\"]");
     assert_answer(SEND(wf_events_alert, "[]"), 400, "no routing key");
     assert_answer(SEND(wf_events_alert, ""), 400, "JSON parse error");
-    assert_answer(SEND(wf_events_alert, TEXT("[%s0]", times(100000, "{},"))), 413, "to parse");
+    assert_answer(
+        SEND(wf_events_alert, TEXT("{'routing_key':'K','a':[%s0]}", times(100000, "{},"))), 413,
+        "to parse");
 }
 
 static void no_alert_is_refused_for_its_words(void **state)
@@ -233,9 +235,24 @@ static void senders_get_a_status_after_which_they_try_again(void **state)
     assert_int_equal(answer(&wf_events_alert, &odd), 503);
 }
 
+static void a_long_event_of_a_stranger_is_not_parsed(void **state)
+{
+    const char *many = times(WF_STRANGER_JSON_MAX, "{},");
+    (void)state;
+    assert_answer(SEND(wf_events_alert, TEXT("{'a':[%s no JSON],'routing_key':'X'}", many)), 400,
+                  "unknown");
+    assert_answer(SEND(wf_events_change, TEXT("[%s'\\", many)), 400, "no routing key");
+    assert_answer(SEND(wf_events_alert,
+                       TEXT("{'payload':{'routing_key':'X','a':[%s'\\'}']},'client':'routing_key',"
+                            "'event_action':'trigger','routing_key' : 'K'}",
+                            many)),
+                  202, "success");
+}
+
 int main(void)
 {
     const struct CMUnitTest tests[] = {
+        cmocka_unit_test(a_long_event_of_a_stranger_is_not_parsed),
         cmocka_unit_test(an_event_becomes_a_signal),
         cmocka_unit_test(a_refusal_names_the_field),
         cmocka_unit_test(no_alert_is_refused_for_its_words),

@@ -15,7 +15,7 @@ import tempfile
 
 ROOT = os.path.abspath(os.path.join(os.path.dirname(__file__), "..", ".."))
 NUMBERS = range(1, 44)
-TO_COME = {38}
+TO_COME = set()
 # The behaviour, a file of src/, what stands there, and what is put in its place.
 BUGS = (
     (1, "state/apply.c", "if (op->pages)", "if (0)"),
@@ -61,6 +61,8 @@ BUGS = (
     (35, "state/heartbeat.c", "if (h->paused)", "if (0)"),
     (36, "state/ledger.c", "> WF_LATE_MS", "> 10 * WF_LATE_MS"),
     (36, "state/waiting.c", "wf_held_until(op, c, at);", ";"),
+    (37, "state/retention.c", "m->state != WF__ALERT_STATE__RESOLVED ||", ""),
+    (38, "state/near.c", "after < near_from(max)", "after < max"),
     (37, "state/escalation.c", "wf_timestamp_ms(a->m->repeated_at)", "wf_timestamp_ms(a->m->triggered_at)"),
     (39, "state/outbox.c", "= wf_way_may_repeat(p)", "= 0"),
     (39, "notify/sender.c", "a->index <= floor", "0"),

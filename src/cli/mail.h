@@ -1,0 +1,18 @@
+// SPDX-License-Identifier: Apache-2.0
+// What a mail says, for an alert. GMime reads it (decision 0076). One thread.
+#ifndef WF_CLI_MAIL_H
+#define WF_CLI_MAIL_H
+
+#include "base/buf.h"
+#include "base/limits.h"
+
+// Valid UTF-8, cut to fit.
+struct wf_mail {
+    char subject[WF_SUMMARY_MAX + 1], from[WF_LABEL_VALUE_MAX + 1], text[WF_BODY_MAX + 1];
+};
+
+// Takes the first plain text that is no attachment, or else HTML without its tags. Bytes that are no
+// mail become the text: they still page.
+void wf_mail_read(struct wf_bytes bytes, struct wf_mail *out);
+
+#endif

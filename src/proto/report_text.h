@@ -1,0 +1,15 @@
+// SPDX-License-Identifier: Apache-2.0
+// Reports as text for 80 columns, the same in a terminal and in a mail, and as CSV. Pure functions, any
+// thread. report is a GetPagerReportResponse or GetShadowReportResponse.
+#ifndef WF_PROTO_REPORT_TEXT_H
+#define WF_PROTO_REPORT_TEXT_H
+
+#include "base/buf.h"
+#include "watchfire/v1/report.pb-c.h"
+
+// The first line sums the report up. Lists of teams, services and people end after so many rows.
+void wf_report_text(struct wf_buf *out, const ProtobufCMessage *report, size_t rows);
+
+void wf_report_csv(struct wf_buf *out, const Wf__GetPagerReportResponse *report);
+
+#endif

@@ -1,0 +1,63 @@
+// SPDX-License-Identifier: Apache-2.0
+#include "state/near.h"
+
+#include <inttypes.h>
+#include <stdio.h>
+
+#include "proto/fields.h"
+#include "state/ledger.h"
+#include "state/rows.h"
+
+#define WARNING "%s has %" PRId64 " of at most %" PRId64 " %s"
+enum { SHOWN = 10 };
+
+static int64_t near_from(int64_t max)
+{
+    return (max * WF_NEAR_PERCENT + 99) / 100;
+}
+
+void wf_near(struct wf_op *op, const char *whose, int64_t before, int64_t after, int64_t max,
+             const char *what)
+{
+    if (after < near_from(max) || op->newly_near)
+        return;
+    snprintf(op->near_limit, sizeof op->near_limit, WARNING, whose, after, max, what);
+    op->newly_near = before < near_from(max);
+}
+
+void wf_near_tell(struct wf_op *op)
+{
+    ProtobufCMessage *response = (ProtobufCMessage *)(uintptr_t)op->response;
+
+    if (op->near_limit[0] == '\0' || op->result.code != WF_OK)
+        return;
+    if (response &&
+        protobuf_c_message_descriptor_get_field_by_name(response->descriptor, "near_limit"))
+        *(const char **)wf_field_at(response, "near_limit") = op->near_limit;
+    if (op->newly_near)
+        wf_ledger_put(op, &wf_the_pager, 0, wf_ledger_record(op, WF__PAGER_ACTION__NEAR_LIMIT, 0),
+                      wf_arena_printf(op->arena, "A limit is near: %s", op->near_limit));
+}
+
+static void list(struct wf_db *db, struct wf_arena *a, Wf__GetOverviewResponse *o, int64_t max,
+                 const char *what, sqlite3_stmt *q)
+{
+    for (int i = 0; i < SHOWN && wf_db_next(db, q); i++)
+        o->near_limits =
+            wf_arena_grow(a, o->near_limits, o->n_near_limits++,
+                          wf_arena_printf(a, WARNING, wf_db_text(q, 0),
+                                          (int64_t)sqlite3_column_int64(q, 1), max, what));
+    wf_db_done(q);
+}
+
+void wf_near_overview(struct wf_db *db, struct wf_arena *a, Wf__GetOverviewResponse *o)
+{
+    list(db, a, o, WF_ALERTS_OPEN_MAX, "open alerts",
+         wf_db_query(db, "SELECT name, n FROM marks WHERE kind = ? AND n >= ? ORDER BY name", "ii",
+                     (int64_t)WF_MARK_OPEN, near_from(WF_ALERTS_OPEN_MAX)));
+    list(db, a, o, WF_KEY_DAY_BYTES, "bytes a day",
+         wf_db_query(db,
+                     "SELECT 'a key of ' || service, written FROM routing_keys WHERE written >= ?"
+                     " AND used_at / 86400000 = (SELECT time / 86400000 FROM meta) ORDER BY id",
+                     "i", near_from(WF_KEY_DAY_BYTES)));
+}

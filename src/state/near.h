@@ -1,0 +1,18 @@
+// SPDX-License-Identifier: Apache-2.0
+// Warnings from WF_NEAR_PERCENT of a limit on. The command's response has the warning, the record has
+// the command that came near, and the overview has those limits that machines run into.
+#ifndef WF_STATE_NEAR_H
+#define WF_STATE_NEAR_H
+
+#include "state/machine.h"
+
+// Notes that a count goes from before to after if the command succeeds: "web has 16 of at most 20
+// routing keys".
+void wf_near(struct wf_op *op, const char *whose, int64_t before, int64_t after, int64_t max,
+             const char *what);
+// Gives the warning, if there is one. Call it after the rule.
+void wf_near_tell(struct wf_op *op);
+
+void wf_near_overview(struct wf_db *db, struct wf_arena *a, Wf__GetOverviewResponse *o);
+
+#endif
