@@ -69,6 +69,8 @@ void wf_assign_member(struct wf_api *api, struct wf_call *call, const struct wf_
 void wf_remove_member(struct wf_api *api, struct wf_call *call, const struct wf_principal *who);
 void wf_transfer(struct wf_api *api, struct wf_call *call, const struct wf_principal *who);
 void wf_take_snapshot(struct wf_api *api, struct wf_call *call, const struct wf_principal *who);
+// changes.c
+void wf_stage_changes(struct wf_api *api, struct wf_call *call, const struct wf_principal *who);
 // schedule.c
 void wf_create_schedule(struct wf_api *api, struct wf_call *call, const struct wf_principal *who);
 void wf_update_schedule(struct wf_api *api, struct wf_call *call, const struct wf_principal *who);

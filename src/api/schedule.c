@@ -190,27 +190,40 @@ static bool lacks_zone(const char *name, wf_unix_ms now, struct planned *p)
     return true;
 }
 
+int wf_plan_change(const Wf__Schedule *s, const Wf__Schedule *before, wf_unix_ms now,
+                   struct wf_arena *a, Wf__SchedulePlan **out, struct wf_err *err)
+{
+    struct planned p = {.handovers = 0};
+    bool no_zone = *s->time_zone && lacks_zone(s->time_zone, now, &p);
+    bool planned = *s->time_zone && !no_zone && can_plan(s->layers, s->n_layers) &&
+                   (!s->temporary || can_plan(s->temporary->layers, s->temporary->n_layers));
+    int rc = WF_OK;
+    *out = NULL;
+    if (planned) // from an hour earlier, since the cluster's time may not be there yet
+        rc = plan(s, before, now, minute(now - HOUR), minute(now + WF_SHIFTS_DAYS * DAY), &p, err);
+    if (rc != WF_OK || !(planned || no_zone))
+        return rc;
+    *out = wf_arena_clone(a, &p.m.base);
+    planned_free(&p);
+    return *out ? WF_OK
+                : wf_fail_reason(err, WF_RESOURCE_EXHAUSTED, WF_WHY_NO_MEMORY,
+                                 "the node is out of memory: try again");
+}
+
 // Propose the request with the plan for the schedule as it will be; NULL: without.
 static void propose(struct wf_api *api, struct wf_call *call, const struct wf_principal *who,
                     const Wf__Schedule *s, const Wf__Schedule *before)
 {
-    struct wf_write_extra x = {.body = wf_call_request(call)};
-    wf_unix_ms now = wf_api_time(api);
-    struct planned p = {.handovers = 0};
+    Wf__SchedulePlan *made = NULL;
+    struct wf_arena arena;
     struct wf_err err;
-    bool no_zone = s && *s->time_zone && lacks_zone(s->time_zone, now, &p);
-    bool planned = s && *s->time_zone && !no_zone && can_plan(s->layers, s->n_layers) &&
-                   (!s->temporary || can_plan(s->temporary->layers, s->temporary->n_layers));
-    // An hour earlier, since the cluster's time may not be there yet.
-    if (planned && plan(s, before, now, minute(now - HOUR), minute(now + WF_SHIFTS_DAYS * DAY), &p,
-                        &err) != WF_OK) {
+    wf_arena_init(&arena, WF_CALL_MEMORY_MAX);
+    if (s && wf_plan_change(s, before, wf_api_time(api), &arena, &made, &err) != WF_OK)
         wf_api_fail(api, call, &err);
-        return;
-    }
-    x.plan = planned || no_zone ? &p.m : NULL;
-    wf_write_with(api, call, wf_rule_find(wf_call_method(call)->path), who, &x);
-    if (planned)
-        planned_free(&p);
+    else
+        wf_write_with(api, call, wf_rule_find(wf_call_method(call)->path), who,
+                      &(struct wf_write_extra){.body = wf_call_request(call), .plan = made});
+    wf_arena_free(&arena);
 }
 
 void wf_create_schedule(struct wf_api *api, struct wf_call *call, const struct wf_principal *who)

@@ -6,6 +6,9 @@
 
 #include "base/clock.h"
 #include "base/limits.h"
+#include "base/result.h"
+#include "proto/arena.h"
+#include "watchfire/internal/v1/command.pb-c.h"
 
 struct wf_api;
 
@@ -13,6 +16,11 @@ struct wf_planning {
     char last[WF_USER_NAME_MAX + 1]; // the schedule that was extended last
     wf_mono_ns not_before;
 };
+
+// Makes Command.plan for a schedule as it will be, in the arena. before: as it is, or NULL. *out is
+// NULL if the rules are wrong, which the state will say.
+int wf_plan_change(const Wf__Schedule *s, const Wf__Schedule *before, wf_unix_ms now,
+                   struct wf_arena *a, Wf__SchedulePlan **out, struct wf_err *err);
 
 // Extends one schedule that wants it, if there is one. Call each second.
 void wf_plans_extend(struct wf_api *api);

@@ -53,7 +53,9 @@ static unsigned cost_of_memory(const struct wf_call *call)
 static bool changes_shifts(const struct wf_method *m)
 {
     static const char service[] = "/watchfire.v1.ScheduleService/";
-    return !m->no_side_effects && strncmp(m->path, service, sizeof service - 1) == 0;
+    static const char sets[] = "/watchfire.v1.ConfigService/";
+    return !m->no_side_effects && (strncmp(m->path, service, sizeof service - 1) == 0 ||
+                                   strncmp(m->path, sets, sizeof sets - 1) == 0);
 }
 
 unsigned wf_turns_cost(const struct wf_call *call)

@@ -191,6 +191,9 @@
     X(STALE_EPOCH, "ABORTED", \
       "the role has changed hands since; `holder` and `epoch` are the present ones", \
       "look again, then decide again") \
+    X(NOT_STAGED, "ABORTED", \
+      "a change set has another number of changes than the request says, or was dropped", \
+      "stage it again under a new name") \
     X(STALE_REVISION, "ABORTED", \
       "somebody has changed the thing since the `revision` that was sent", \
       "look again, then change it again") \

@@ -13,6 +13,10 @@
 void *wf_arena_unpack(struct wf_arena *a, const ProtobufCMessageDescriptor *d, size_t len,
                       const uint8_t *data);
 
+// Return an empty message of type d, and a deep copy of m. NULL if the arena is full.
+void *wf_arena_message(struct wf_arena *a, const ProtobufCMessageDescriptor *d);
+void *wf_arena_clone(struct wf_arena *a, const ProtobufCMessage *m);
+
 // Returns a new Timestamp, or NULL if the arena is full.
 Google__Protobuf__Timestamp *wf_arena_time(struct wf_arena *a, wf_unix_ms t);
 

@@ -126,6 +126,8 @@ static const char *find(const ProtobufCMessage *m, const char *name, ProtobufCTy
     const ProtobufCFieldDescriptor *f =
         protobuf_c_message_descriptor_get_field_by_name(m->descriptor, name);
 
+    if (f && f->flags & PROTOBUF_C_FIELD_FLAG_ONEOF && !wf_field_is_set(f, m))
+        return NULL;
     return f && f->type == type && f->label != PROTOBUF_C_LABEL_REPEATED ? value(f, m) : NULL;
 }
 

@@ -81,7 +81,7 @@ bool wf_need_display_name(struct wf_op *op, const char *field, const char *user,
     sqlite3_stmt *q =
         wf_db_query(&op->s->db,
                     "SELECT name FROM users WHERE name <> ?1 AND ?2 <> ''"
-                    " AND (name = ?2 COLLATE NOCASE OR display_name = ?2 COLLATE NOCASE) LIMIT 1",
+                    " AND (name = lower(?2) OR display_name = ?2 COLLATE NOCASE) LIMIT 1",
                     "ss", user, s);
     if (!wf_db_next(&op->s->db, q))
         return true;

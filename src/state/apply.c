@@ -13,6 +13,7 @@
 #include "state/answers.h"
 #include "state/audit.h"
 #include "state/calendars.h"
+#include "state/changes.h"
 #include "state/clocks.h"
 #include "state/cluster.h"
 #include "state/commanders.h"
@@ -129,20 +130,46 @@ static void run(struct wf_op *op, const struct rule *rule)
     WF_ASSERT(op->result.code == WF_OK || op->s->meta.last_seq == seq || op->s->db.broken);
 }
 
-// The same, and nothing of it is kept but the answer.
-static void run_dry(struct wf_op *op, const struct rule *rule)
+struct wf_meta wf_apply_try(struct wf_op *op)
+{
+    wf_db_run(&op->s->db, "SAVEPOINT try", "");
+    return op->s->meta;
+}
+
+void wf_apply_keep(struct wf_op *op)
+{
+    wf_db_run(&op->s->db, "RELEASE try", "");
+}
+
+void wf_apply_take_back(struct wf_op *op, const struct wf_meta *before)
 {
     struct wf_state *s = op->s;
-    struct wf_meta before = s->meta;
 
-    wf_db_run(&s->db, "SAVEPOINT dry", "");
-    run(op, rule);
-    wf_db_run(&s->db, "ROLLBACK TO dry", "");
-    wf_db_run(&s->db, "RELEASE dry", "");
-    s->meta = before;
+    wf_db_run(&s->db, "ROLLBACK TO try", "");
+    wf_apply_keep(op);
+    s->meta = *before;
     s->due_changed = true; // what else is in memory is looked up again
     s->access++;
     op->result.seq = 0;
+}
+
+// Like run(), and nothing of it is kept but the answer.
+static void run_dry(struct wf_op *op, const struct rule *rule)
+{
+    struct wf_meta before = wf_apply_try(op);
+
+    run(op, rule);
+    wf_apply_take_back(op, &before);
+}
+
+void wf_apply_part(struct wf_op *op)
+{
+    const struct rule *rule = find_rule(op->cmd);
+
+    if (may_ask(op, rule))
+        rule->run(op);
+    wf_near_tell(op);
+    op->newly_near = false;
 }
 
 // --- results ------------------------------------------------------------------------------------

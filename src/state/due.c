@@ -4,6 +4,7 @@
 #include "base/limits.h"
 #include "proto/names.h"
 #include "state/answers.h"
+#include "state/changes.h"
 #include "state/chat.h"
 #include "state/commanders.h"
 #include "state/condition.h"
@@ -35,7 +36,8 @@ static void (*const settle[])(struct wf_op *op, const char *id) = {
     [WF_DUE_MERGED] = wf_merging_fall_due,      [WF_DUE_UNREACHED] = wf_alert_unreached,
     [WF_DUE_PING] = wf_heartbeat_expect,        [WF_DUE_LEASE] = wf_lease_fall_due,
     [WF_DUE_SILENCE] = wf_silence_fall_due,     [WF_DUE_FOLLOWERS] = wf_leaders_fall_due,
-    [WF_DUE_OLD] = wf_retention_fall_due,       [WF_DUE_CONTACT] = wf_waiting_fall_due,
+    [WF_DUE_OLD] = wf_retention_fall_due,       [WF_DUE_STAGED] = wf_changes_fall_due,
+    [WF_DUE_CONTACT] = wf_waiting_fall_due,
 };
 
 void wf_due_set(struct wf_op *op, enum wf_due kind, const char *id, wf_unix_ms at)

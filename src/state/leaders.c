@@ -93,6 +93,7 @@ void wf_leaders_check(struct wf_op *op, const Wf__Service *s)
         !depends_on_more(s, (Wf__Service *)wf_thing_find(db, op->arena, &wf_kind_service, s->name)))
         return;
     walk(db, op->arena, s, &w);
+    op->work += (unsigned)w.n / 2; // a change set has many of these
     if (w.cycle)
         wf_refuse_field(op, WF_WHY_DEPENDENCY_CYCLE, "depends_on", 0,
                         "%s would depend on itself (%s): take one of these dependencies away",

@@ -108,6 +108,7 @@ struct wf_op {
     bool by_admin;                  // an admin acts for somebody else: see wf_as_admin()
     bool pages;                     // a contact has become due: see wf_due_settle_pages()
     unsigned work;                  // done so far, counted in things that were due
+    size_t shifts;                  // worked out so far
     wf_unix_ms due_at;              // when the thing that is being settled was due
     Wf__Incident *incident;         // loaded by the rule, or NULL
     int64_t request_caller;         // id in table request_callers; 0: not there yet

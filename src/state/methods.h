@@ -107,6 +107,8 @@
     READ(Report, GetRetention, VIEWER, NULL) \
     WRITE(Report, SetRetention, ADMIN, SET_RETENTION, set_retention, wf_retention_set) \
     NODE(MAIL_REPORT, mail_report, wf_report_mail) \
+    MAKE(Config, StageChanges, RESPONDER, STAGE_CHANGES, stage_changes, wf_changes_stage, wf_stage_changes) \
+    WRITE(Config, ApplyChanges, RESPONDER, APPLY_CHANGES, apply_changes, wf_changes_apply) \
     WF_PLAIN_KINDS(WF_KIND_METHODS, WRITE, READ) \
     MAKE(Schedule, CreateSchedule, RESPONDER, CREATE_SCHEDULE, create_schedule, wf_schedule_create, wf_create_schedule) \
     MAKE(Schedule, UpdateSchedule, RESPONDER, UPDATE_SCHEDULE, update_schedule, wf_schedule_update, wf_update_schedule) \

@@ -56,11 +56,15 @@ static const char *const steps[WF_SCHEMA_VERSION][STATEMENTS_MAX] = {
         " role INTEGER NOT NULL, display_name TEXT NOT NULL, revision INTEGER NOT NULL,"
         " updated_at INTEGER NOT NULL, written INTEGER NOT NULL, written_at INTEGER NOT NULL,"
         " time_zone TEXT NOT NULL, no_reports INTEGER NOT NULL) STRICT, WITHOUT ROWID",
+        "CREATE INDEX users_shown ON users(display_name COLLATE NOCASE)",
         // What people configure. kind: the number of its field in ConfigChanged.
         "CREATE TABLE things(kind INTEGER NOT NULL, name TEXT NOT NULL, revision INTEGER NOT NULL,"
         " updated_at INTEGER NOT NULL, made_by TEXT NOT NULL, doc BLOB NOT NULL,"
         " PRIMARY KEY(kind, name)) STRICT, WITHOUT ROWID",
         "CREATE INDEX things_of ON things(kind, made_by)",
+        // Parts of change sets. staged: the changes up to the end of this part.
+        "CREATE TABLE staged(id INTEGER PRIMARY KEY, owner TEXT NOT NULL, name TEXT NOT NULL,"
+        " staged INTEGER NOT NULL, doc BLOB NOT NULL, UNIQUE(owner, name, staged)) STRICT",
         // Users and things that things name.
         "CREATE TABLE named(user TEXT NOT NULL, kind INTEGER NOT NULL, thing TEXT NOT NULL,"
         " PRIMARY KEY(user, kind, thing)) STRICT, WITHOUT ROWID",

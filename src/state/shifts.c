@@ -331,6 +331,7 @@ static void refresh(struct wf_op *op, const Wf__Schedule *s, const Wf__ScheduleP
         t.steps[0].at = op->time; // the cluster's time was set back: the turn had begun then, too
     put_overrides(op, s->name, &r, &t);
     WF_ASSERT(!t.failed); // out of memory: a state that cannot apply must stop
+    op->shifts += t.n;
     wf_timeline_keep(&t, with_access(op, &r));
     store(op, s->name, &t, &r, (wf_unix_ms)plan->ends * WF_MINUTE_MS);
     wf_timeline_free(&t);

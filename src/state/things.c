@@ -50,6 +50,14 @@ static const char *word_of(const struct wf_kind *k)
     return kind_field(k->type)->name;
 }
 
+const struct wf_kind *wf_kind_of_type(const ProtobufCMessageDescriptor *type)
+{
+    for (int i = 0; i < N_KINDS; i++)
+        if (kinds[i]->type == type)
+            return kinds[i];
+    return NULL;
+}
+
 // Whose method takes that request, and which; NULL: no kind's.
 static const struct wf_kind *kind_of(const ProtobufCMessage *request, int *method)
 {
@@ -60,19 +68,11 @@ static const struct wf_kind *kind_of(const ProtobufCMessage *request, int *metho
     return NULL;
 }
 
-static ProtobufCMessage *new_message(struct wf_arena *a, const ProtobufCMessageDescriptor *d)
-{
-    ProtobufCMessage *m = wf_arena_alloc(a, d->sizeof_message);
-
-    protobuf_c_message_init(d, m);
-    return m;
-}
-
 // The answer of the kind's method, with the thing in it if it has one.
 static ProtobufCMessage *answer_of(struct wf_arena *a, const struct wf_kind *k, int method,
                                    ProtobufCMessage *thing)
 {
-    ProtobufCMessage *answer = new_message(a, k->service->methods[method].output);
+    ProtobufCMessage *answer = wf_arena_message(a, k->service->methods[method].output);
 
     if (thing)
         *(ProtobufCMessage **)wf_field_at(answer, word_of(k)) = thing;
@@ -216,6 +216,12 @@ const char *wf_things_naming(struct wf_op *op, const char *user)
 
 // --- checks -------------------------------------------------------------------------------------
 
+bool wf_thing_field_changes(const char *name)
+{
+    return strcmp(name, "name") != 0 && strcmp(name, "revision") != 0 &&
+           strcmp(name, "updated_at") != 0 && strcmp(name, "condition") != 0;
+}
+
 // The fields that a request changes, with NULL behind the last.
 static void changeable(const struct wf_kind *k, const char *fields[FIELDS_MAX + 1])
 {
@@ -223,8 +229,7 @@ static void changeable(const struct wf_kind *k, const char *fields[FIELDS_MAX + 
 
     for (unsigned i = 0; i < k->type->n_fields; i++) {
         const char *name = k->type->fields[i].name;
-        if (strcmp(name, "name") == 0 || strcmp(name, "revision") == 0 ||
-            strcmp(name, "updated_at") == 0 || strcmp(name, "condition") == 0)
+        if (!wf_thing_field_changes(name))
             continue;
         WF_ASSERT(n < FIELDS_MAX);
         fields[n++] = name;
@@ -345,7 +350,7 @@ void wf_thing_create(struct wf_op *op, const void *request)
 
     if (!wf_need_message(op, word_of(k), given))
         return;
-    ProtobufCMessage *thing = new_message(op->arena, k->type);
+    ProtobufCMessage *thing = wf_arena_message(op->arena, k->type);
     const char *name = wf_field_text(given, "name");
     *(const char **)wf_field_at(thing, "name") = name;
     changeable(k, fields);

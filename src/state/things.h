@@ -46,6 +46,12 @@ struct wf_kind {
 #define WF_KIND_DECLARE(Kind, Kinds, kind, ...) extern const struct wf_kind wf_kind_##kind;
 WF_KINDS(WF_KIND_DECLARE, )
 
+// Returns the kind whose things have that type, or NULL.
+const struct wf_kind *wf_kind_of_type(const ProtobufCMessageDescriptor *type);
+
+// False for a thing's name, and for the fields that the cluster sets.
+bool wf_thing_field_changes(const char *name);
+
 // Finds a thing by its name; NULL: there is none. In the arena.
 ProtobufCMessage *wf_thing_find(struct wf_db *db, struct wf_arena *a, const struct wf_kind *k,
                                 const char *name);

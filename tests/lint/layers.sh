@@ -11,7 +11,8 @@ grep -rnE '^[[:space:]]*#[[:space:]]*include[[:space:]]+"[a-z]+/' . --include='*
     may["rpc"] = "base proto tls http"
     may["intake"] = "base proto pager http rpc"
     may["api"] = "base proto pager state replication tls http port notify probe gossip rpc intake"
-    may["client"] = "base proto tls http rpc"; may["cli"] = "base proto tls http rpc client"
+    may["client"] = "base proto tls http rpc"; may["cli"] = "base proto tls http rpc client code"
+    may["code"] = "base proto pager rpc"
     may["daemon"] = may["api"] " api"
   }
   {

@@ -1,0 +1,139 @@
+// SPDX-License-Identifier: Apache-2.0
+#include "code/diff.h"
+
+#include <string.h>
+
+#include "proto/fields.h"
+#include "proto/time.h"
+
+enum { CELLS_MAX = 1 << 22 }; // longer texts are shown as replaced
+
+// Appends the lines of both texts, with their longest common subsequence once.
+static void put_lines(GString *out, const char *before, const char *after)
+{
+    g_auto(GStrv) a = g_strsplit(before, "\n", -1);
+    g_auto(GStrv) b = g_strsplit(after, "\n", -1);
+    size_t n = *a ? g_strv_length(a) - 1 : 0, m = *b ? g_strv_length(b) - 1 : 0, row = m + 1;
+    g_autofree unsigned *common = n * m <= CELLS_MAX ? g_new0(unsigned, (n + 1) * row) : NULL;
+    for (size_t i = n; common && i-- > 0;)
+        for (size_t k = m; k-- > 0;) {
+            unsigned *c = &common[i * row + k];
+            *c = strcmp(a[i], b[k]) == 0 ? c[row + 1] + 1 : MAX(c[row], c[1]);
+        }
+    for (size_t i = 0, k = 0; i < n || k < m;) {
+        bool same = i < n && k < m && strcmp(a[i], b[k]) == 0;
+        bool goes = !same && i < n &&
+                    (k == m || !common || common[(i + 1) * row + k] >= common[i * row + k + 1]);
+        const char *line = goes ? a[i] : b[k];
+        if (!g_str_has_prefix(line, "name:")) // the heading has it
+            g_string_append_printf(out, "%c     %s\n", same ? ' ' : goes ? '-' : '+', line);
+        i += same || goes;
+        k += !goes;
+    }
+}
+
+static void complete(ProtobufCMessage *m, const ProtobufCMessage *now)
+{
+    const ProtobufCMessageDescriptor *d = m->descriptor;
+    bool user = d == &wf__user__descriptor;
+    for (const ProtobufCFieldDescriptor *f = d->fields; now && f < d->fields + d->n_fields; f++) {
+        bool stays = strcmp(f->name, "manager") == 0 || strcmp(f->name, "revision") == 0 ||
+                     (user && (strcmp(f->name, "role") == 0 || strcmp(f->name, "kind") == 0));
+        if (stays && !wf_field_is_set(f, m))
+            wf_field_share(f, m, now);
+    }
+    if (user && !((Wf__User *)m)->role)
+        ((Wf__User *)m)->role = WF__ROLE__RESPONDER;
+}
+
+static void add(struct wf_diff *d, struct wf_arena *a, struct wf_item *item,
+                Wf__ConfigAction action)
+{
+    Wf__Change *c = wf_arena_message(a, &wf__change__descriptor);
+    ProtobufCMessage *m = item->m;
+    g_ptr_array_add(d->changes, c);
+    g_ptr_array_add(d->items, item);
+    if (m->descriptor == &wf__hashed_key__descriptor) {
+        c->key = (Wf__HashedKey *)m;
+        return;
+    }
+    if (action == WF__CONFIG_ACTION__UNSPECIFIED || action == WF__CONFIG_ACTION__DELETED) {
+        m = wf_arena_message(a, m->descriptor);
+        *(const char **)wf_field_at(m, "name") = item->name;
+        *(uint64_t *)wf_field_at(m, "revision") = *(uint64_t *)wf_field_at(item->m, "revision");
+    }
+    c->config = wf_arena_message(a, &wf__config_changed__descriptor);
+    c->config->action = action;
+    c->config->thing_case = (Wf__ConfigChanged__ThingCase)item->section->number;
+    *(ProtobufCMessage **)wf_field_at(&c->config->base, item->section->word) = m;
+}
+
+// One of the two may be NULL.
+static void compare(struct wf_diff *d, struct wf_setup *s, struct wf_item *now,
+                    struct wf_item *wanted)
+{
+    struct wf_item *item = wanted ? wanted : now;
+    if (wanted)
+        complete(wanted->m, now ? now->m : NULL);
+    g_autofree char *before = wf_setup_text(s, now ? now->m : NULL);
+    g_autofree char *after = wf_setup_text(s, wanted ? wanted->m : NULL);
+    if (strcmp(before, after) == 0) {
+        add(d, &s->arena, item, WF__CONFIG_ACTION__UNSPECIFIED);
+        return;
+    }
+    add(d, &s->arena, item,
+        !now     ? WF__CONFIG_ACTION__CREATED
+        : wanted ? WF__CONFIG_ACTION__UPDATED
+                 : WF__CONFIG_ACTION__DELETED);
+    d->made += !now;
+    d->changed += now && wanted;
+    d->deleted += !wanted;
+    d->shadowed +=
+        now && wanted && wf_field_flag(wanted->m, "shadow") && !wf_field_flag(now->m, "shadow");
+    g_string_append_printf(d->text, "%c %s %s\n",
+                           !now     ? '+'
+                           : wanted ? '~'
+                                    : '-',
+                           item->section->word, item->name);
+    put_lines(d->text, before, after);
+    g_string_append_c(d->text, '\n');
+}
+
+static bool has_ended(const ProtobufCMessage *m, wf_unix_ms now)
+{
+    const void *end = wf_field_message(m, "ends_at");
+    return end && wf_timestamp_ms(end) <= now;
+}
+
+void wf_diff_make(struct wf_diff *d, struct wf_setup *files, const struct wf_setup *cluster,
+                  bool prune, wf_unix_ms now)
+{
+    *d = (struct wf_diff){
+        .changes = g_ptr_array_new(), .items = g_ptr_array_new(), .text = g_string_new("")};
+    for (size_t i = 0; i < files->n; i++)
+        for (unsigned k = 0; k < files->sections[i].items->len; k++) {
+            struct wf_item *wanted = files->sections[i].items->pdata[k];
+            struct wf_item *is = g_hash_table_lookup(cluster->sections[i].named, wanted->name);
+            if (is ? wanted->section->list_method != NULL : !has_ended(wanted->m, now))
+                compare(d, files, is, wanted);
+        }
+    for (size_t i = files->n; i-- > 0;) {
+        const struct wf_section *section = &files->sections[i];
+        if (!section->given || !section->list_method || section->type == &wf__user__descriptor)
+            continue;
+        for (unsigned k = 0; k < cluster->sections[i].items->len; k++) {
+            struct wf_item *is = cluster->sections[i].items->pdata[k];
+            bool extra = !g_hash_table_contains(section->named, is->name);
+            d->spared += extra && !prune;
+            if (extra && prune)
+                compare(d, files, is, NULL);
+        }
+    }
+}
+
+void wf_diff_free(struct wf_diff *d)
+{
+    g_ptr_array_unref(d->changes);
+    g_ptr_array_unref(d->items);
+    g_string_free(d->text, true);
+}

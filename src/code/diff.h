@@ -1,0 +1,28 @@
+// SPDX-License-Identifier: Apache-2.0
+// What must change for a cluster to be as the files say. One thread.
+//
+// Decided here:
+// - A field that a file leaves out is cleared. Only a manager, and a user's role and kind, stay. A
+//   new user without a role is a responder.
+// - Pruning deletes only in sections that the files have, and never users, overrides or keys.
+// - Overrides and keys are added if they are missing. What has an ends_at in the past is not made.
+#ifndef WF_CODE_DIFF_H
+#define WF_CODE_DIFF_H
+
+#include "code/setup.h"
+
+struct wf_diff {
+    GPtrArray *changes; // Wf__Change; things that stay are among them, for their revisions
+    GPtrArray *items;   // the struct wf_item of each
+    GString *text;      // each line begins with "+", "-", "~" or a blank, or is empty
+    unsigned made, changed, deleted;
+    unsigned spared;   // what pruning would delete
+    unsigned shadowed; // services that page now, and will not
+};
+
+// Completes the things in files from the cluster's. The diff points into both setups.
+void wf_diff_make(struct wf_diff *d, struct wf_setup *files, const struct wf_setup *cluster,
+                  bool prune, wf_unix_ms now);
+void wf_diff_free(struct wf_diff *d);
+
+#endif

@@ -1,0 +1,321 @@
+// SPDX-License-Identifier: Apache-2.0
+#include "code/import.h"
+
+#include <stdarg.h>
+#include <string.h>
+
+#include "base/hash.h"
+#include "base/utf8.h"
+#include "code/importer.h"
+#include "proto/fields.h"
+#include "proto/time.h"
+
+enum { SUFFIX = 8 }; // room for the number that makes a name free
+
+// --- the dump --------------------------------------------------------------------------------------
+
+json_t *wf_dump_at(json_t *v, const char *key)
+{
+    size_t n = strcspn(key, ".");
+    v = json_object_getn(v, key, n);
+    return key[n] ? wf_dump_at(v, key + n + 1) : v;
+}
+
+const char *wf_dump_text(json_t *v, const char *key)
+{
+    const char *text = json_string_value(wf_dump_at(v, key));
+    return text ? text : "";
+}
+
+bool wf_dump_is(json_t *v, const char *key, const char *text)
+{
+    return g_ascii_strcasecmp(wf_dump_text(v, key), text) == 0;
+}
+
+int64_t wf_dump_number(json_t *v, const char *key)
+{
+    double n = json_number_value(wf_dump_at(v, key));
+    return (int64_t)CLAMP(n, 0, INT32_MAX);
+}
+
+wf_unix_ms wf_dump_time(json_t *v, const char *key)
+{
+    wf_unix_ms t;
+    return wf_rfc3339_parse(wf_dump_text(v, key), &t) == WF_OK && t > 0 ? t : 0;
+}
+
+json_t *wf_dump_all(struct wf_importer *im, const char *key, const char *path, ...)
+{
+    json_t *all = json_array();
+    va_list ap;
+    va_start(ap, path);
+    g_autofree char *whole = g_strdup_vprintf(path, ap);
+    va_end(ap);
+    json_t *pages = json_object_get(im->answers, whole);
+    json_t *last = json_array_get(pages, json_array_size(pages) - 1);
+    if (!wf_dump_at(last, key) || json_is_true(wf_dump_at(last, "more")) ||
+        *wf_dump_text(last, "paging.next"))
+        g_ptr_array_add(im->s->remarks,
+                        g_strdup_printf("%s: the dump lacks it, or its last pages", whole));
+    WF_DUMP_EACH (page, pages) {
+        json_t *v = wf_dump_at(page, key);
+        if (v && (json_is_array(v) ? json_array_extend(all, v) : json_array_append(all, v)) != 0)
+            g_error("out of memory");
+    }
+    if (json_array_append_new(im->lists, all) != 0)
+        g_error("out of memory");
+    return all;
+}
+
+static int load(struct wf_importer *im, struct wf_bytes dump, struct wf_err *err)
+{
+    for (size_t at = 0, line = 1, n; at < dump.len; at += n + 1, line++) {
+        const char *text = (const char *)dump.data + at, *end = memchr(text, '\n', dump.len - at);
+        json_error_t why;
+        if ((n = end ? (size_t)(end - text) : dump.len - at) == 0)
+            continue;
+        json_auto_t *v = json_loadb(text, n, 0, &why);
+        const char *path = wf_dump_text(v, "path");
+        if (!json_object_get(im->answers, path))
+            json_object_set_new(im->answers, path, json_array());
+        if (!*path ||
+            json_array_append(json_object_get(im->answers, path), wf_dump_at(v, "answer")) != 0)
+            return wf_fail(err, WF_INVALID_ARGUMENT,
+                           "line %zu is no JSON with \"path\" and \"answer\": docs/moving.md says "
+                           "how to make a dump",
+                           line);
+    }
+    return WF_OK;
+}
+
+int wf_import(struct wf_setup *s, const char *pager, struct wf_bytes dump, wf_unix_ms now,
+              unsigned *agreeing, struct wf_err *err)
+{
+    struct wf_importer im = {.s = s,
+                             .a = &s->arena,
+                             .now = now,
+                             .answers = json_object(),
+                             .lists = json_array(),
+                             .things = g_hash_table_new(g_str_hash, g_str_equal),
+                             .about = "everybody"};
+    bool opsgenie = strcmp(pager, "opsgenie") == 0;
+    const char *users = opsgenie ? "/v2/users" : "/users";
+    int rc = load(&im, dump, err);
+    if (rc == WF_OK && !json_object_get(im.answers, users))
+        rc = wf_fail(err, WF_INVALID_ARGUMENT, "this is no dump of %s: it lacks %s", pager, users);
+    if (rc == WF_OK) {
+        wf_import_remark(&im, "contacts and their rules are left out, since each needs its owner's "
+                              "code: watchfire contact add");
+        im.about = "everything";
+        wf_import_remark(&im, "descriptions, tags, past alerts, and the filters and templates of "
+                              "integrations are left out");
+        (opsgenie ? wf_import_opsgenie : wf_import_pagerduty)(&im);
+    }
+    *agreeing = im.agreeing;
+    json_decref(im.answers);
+    json_decref(im.lists);
+    g_hash_table_unref(im.things);
+    return rc;
+}
+
+// --- the setup -------------------------------------------------------------------------------------
+
+void wf_import_remark(struct wf_importer *im, const char *fmt, ...)
+{
+    GPtrArray *all = im->s->remarks;
+    va_list ap;
+    va_start(ap, fmt);
+    g_autofree char *text = g_strdup_vprintf(fmt, ap);
+    va_end(ap);
+    g_ptr_array_add(all, g_strdup_printf("%s: %s", im->about, text));
+    if (all->len > 1 && strcmp(all->pdata[all->len - 1], all->pdata[all->len - 2]) == 0)
+        g_ptr_array_remove_index(all, all->len - 1);
+}
+
+void wf_import_skip(struct wf_importer *im, const char *word, json_t *list, const char *name,
+                    const char *advice)
+{
+    WF_DUMP_EACH (v, list) {
+        im->about = wf_arena_printf(im->a, "%s \"%s\"", word,
+                                    wf_dump_text(v, *wf_dump_text(v, name) ? name : "id"));
+        wf_import_remark(im, "left out: %s", advice);
+    }
+}
+
+// Returns one line with single blanks, without those characters.
+static char *line_of(struct wf_importer *im, const char *text, const char *without)
+{
+    g_autoptr(GString) out = g_string_new("");
+    for (const char *p = text; *p; p = g_utf8_next_char(p)) {
+        gunichar c = g_utf8_get_char(p);
+        if (c != ' ' && !wf_utf8_is_control(c) && !wf_utf8_is_hidden(c) && !strchr(without, *p))
+            g_string_append_unichar(out, c);
+        else if (out->len > 0 && out->str[out->len - 1] != ' ')
+            g_string_append_c(out, ' ');
+    }
+    return g_strchomp(wf_arena_cut(im->a, out->str, WF_NAME_MAX - SUFFIX));
+}
+
+// "Zoë's Team" becomes "zoe-s-team".
+static const char *free_name(struct wf_importer *im, const struct wf_section *section,
+                             const char *title)
+{
+    g_autofree char *ascii = g_str_to_ascii(title, "C");
+    char stem[WF_USER_NAME_MAX - SUFFIX];
+    size_t n = 0;
+    for (const char *p = ascii; *p && n < sizeof stem; p++)
+        if (g_ascii_isalnum(*p) || (n > 0 && strchr("_.", *p)))
+            stem[n++] = g_ascii_tolower(*p);
+        else if (n > 0 && stem[n - 1] != '-')
+            stem[n++] = '-';
+    const char *first = n ? wf_arena_copy(im->a, stem, n - (stem[n - 1] == '-')) : section->word;
+    char name[WF_USER_NAME_MAX + 1];
+    g_strlcpy(name, first, sizeof name);
+    for (unsigned i = 2; g_hash_table_contains(section->named, name); i++)
+        g_snprintf(name, sizeof name, "%s-%u", first, i);
+    return wf_arena_text(im->a, name);
+}
+
+static char *id_of(struct wf_importer *im, const ProtobufCMessageDescriptor *type, const char *id)
+{
+    return wf_arena_printf(im->a, "%s/%s", type->short_name, id);
+}
+
+void *wf_import_new(struct wf_importer *im, const ProtobufCMessageDescriptor *type, const char *id,
+                    const char *title)
+{
+    const struct wf_section *section = wf_setup_section(im->s, type);
+    ProtobufCMessage *m = wf_arena_message(im->a, type);
+    const char *name = *(const char **)wf_field_at(m, "name") = free_name(im, section, title);
+    if (strcmp(name, title) != 0)
+        *(const char **)wf_field_at(m, "display_name") = line_of(im, title, "");
+    wf_setup_add(im->s, m);
+    if (*id)
+        g_hash_table_insert(im->things, id_of(im, type, id), m);
+    im->about = wf_arena_printf(im->a, "%s %s", section->word, name);
+    return m;
+}
+
+Wf__User *wf_import_user(struct wf_importer *im, const char *id, const char *mail, const char *name)
+{
+    Wf__User *u = wf_import_new(im, &wf__user__descriptor, id,
+                                wf_arena_copy(im->a, mail, strcspn(mail, "@")));
+    u->display_name = line_of(im, name, "()");
+    g_autofree char *lower = g_ascii_strdown(u->display_name, -1);
+    if (*lower && !g_hash_table_add(im->things, wf_arena_printf(im->a, "shown/%s", lower))) {
+        wf_import_remark(im, "display_name is left out: somebody else is called %s",
+                         u->display_name);
+        u->display_name = "";
+    }
+    return u;
+}
+
+Wf__Service *wf_import_service(struct wf_importer *im, const char *id, const char *title)
+{
+    Wf__Service *s = wf_import_new(im, &wf__service__descriptor, id, title);
+    s->shadow = true;
+    return s;
+}
+
+void wf_import_key(struct wf_importer *im, const char *service, const char *title,
+                   const char *secret)
+{
+    Wf__HashedKey *k = wf_arena_message(im->a, &wf__hashed_key__descriptor);
+    const char *name = k->name = line_of(im, title, "");
+    char *count = wf_arena_printf(im->a, "keys/%s", service);
+    unsigned n = GPOINTER_TO_UINT(g_hash_table_lookup(im->things, count));
+    if (!g_regex_match_simple("\\A[0-9A-Za-z_-]{32,64}\\z", secret, 0, 0)) {
+        wf_import_remark(im,
+                         "the dump has no key of \"%s\": if it sends alerts, use watchfire key "
+                         "create %s --import",
+                         name, service);
+        return;
+    }
+    if (n == WF_KEYS_MAX) {
+        wf_import_remark(im, "the key \"%s\" is left out: a service has at most %d", name,
+                         WF_KEYS_MAX);
+        return;
+    }
+    g_hash_table_insert(im->things, count, GUINT_TO_POINTER(n + 1));
+    k->service = service;
+    k->sha256 = (ProtobufCBinaryData){WF_HASH_SIZE, wf_arena_alloc(im->a, WF_HASH_SIZE)};
+    wf_hash_pair(secret, strlen(secret), "", 0, k->sha256.data);
+    for (unsigned i = 2; wf_setup_add(im->s, &k->base)->m != &k->base; i++)
+        k->name = wf_arena_printf(im->a, "%s %u", name, i);
+}
+
+void *wf_import_find(struct wf_importer *im, const ProtobufCMessageDescriptor *type, const char *id)
+{
+    return g_hash_table_lookup(im->things, id_of(im, type, id));
+}
+
+const char *wf_import_name(struct wf_importer *im, const ProtobufCMessageDescriptor *type,
+                           const char *id)
+{
+    const ProtobufCMessage *m = wf_import_find(im, type, id);
+    if (!m)
+        wf_import_remark(im, "the %s with the id \"%s\" is left out, since it was not imported",
+                         wf_setup_section(im->s, type)->word, id);
+    return m ? wf_field_text(m, "name") : "";
+}
+
+bool wf_import_list(struct wf_importer *im, const char ***list, size_t *n, const char *name)
+{
+    for (size_t i = 0; i < *n; i++)
+        if (strcmp((*list)[i], name) == 0)
+            return false;
+    if (*name && *n == WF_LIST_MAX)
+        wf_import_remark(im, "%s is left out: a list has at most %d names", name, WF_LIST_MAX);
+    if (!*name || *n == WF_LIST_MAX)
+        return false;
+    *list = wf_arena_grow(im->a, *list, (*n)++, wf_arena_text(im->a, name));
+    return true;
+}
+
+void wf_import_member(struct wf_importer *im, Wf__Team *team, const char *id, bool manages)
+{
+    const char *name = wf_import_name(im, &wf__user__descriptor, id);
+    if (!wf_import_list(im, &team->members, &team->n_members, name) || !manages)
+        return;
+    if (*team->manager)
+        wf_import_remark(im, "%s is only a member: its one manager is %s", name, team->manager);
+    else
+        team->manager = name;
+}
+
+Wf__PolicyStep *wf_import_step(struct wf_importer *im, Wf__Policy *p)
+{
+    Wf__PolicyStep *step = wf_arena_message(im->a, &wf__policy_step__descriptor);
+    if (p->n_steps == WF_STEPS_MAX) {
+        wf_import_remark(im, "steps after the first %d are left out", WF_STEPS_MAX);
+        return NULL;
+    }
+    p->steps = wf_arena_grow(im->a, p->steps, p->n_steps++, step);
+    return step;
+}
+
+bool wf_import_has_room(struct wf_importer *im, const Wf__PolicyStep *s)
+{
+    bool room = s->n_users + s->n_schedules + s->n_teams + s->n_managers_of < WF_TARGETS_MAX;
+    if (!room)
+        wf_import_remark(im, "a step's targets after the first %d are left out", WF_TARGETS_MAX);
+    return room;
+}
+
+int64_t wf_import_within(struct wf_importer *im, const char *field, int64_t n, int64_t min,
+                         int64_t max)
+{
+    int64_t fits = CLAMP(n, min, max);
+    if (fits != n)
+        wf_import_remark(im, "%s is %lld instead of %lld", field, (long long)fits, (long long)n);
+    return fits;
+}
+
+Google__Protobuf__Duration *wf_import_seconds(struct wf_importer *im, const char *field, int64_t n,
+                                              int64_t min, int64_t max)
+{
+    Google__Protobuf__Duration *d = wf_arena_alloc(im->a, sizeof *d);
+    wf_duration_init(d, 1000 * wf_import_within(im, wf_arena_printf(im->a, "%s in seconds", field),
+                                                n, min, max));
+    return d;
+}

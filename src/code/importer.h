@@ -1,0 +1,122 @@
+// SPDX-License-Identifier: Apache-2.0
+// What the readers of both pagers share. Only src/code includes this.
+//
+// A dump is believed in nothing: what is missing or of another type reads as "", 0 or an empty list.
+#ifndef WF_CODE_IMPORTER_H
+#define WF_CODE_IMPORTER_H
+
+#include <jansson.h>
+
+#include "base/limits.h"
+#include "code/setup.h"
+
+struct wf_importer {
+    struct wf_setup *s;
+    struct wf_arena *a;
+    wf_unix_ms now;
+    json_t *answers;    // by path, a list of pages
+    json_t *lists;      // owns what wf_dump_all() returns
+    GHashTable *things; // by type and the old pager's id
+    const char *about;  // begins each remark: "schedule ops"
+    unsigned agreeing;
+};
+
+void wf_import_opsgenie(struct wf_importer *im);
+void wf_import_pagerduty(struct wf_importer *im);
+
+// --- the dump --------------------------------------------------------------------------------------
+
+// Returns the values at key in all pages of a path, as one list. A missing path is a remark.
+json_t *wf_dump_all(struct wf_importer *im, const char *key, const char *path, ...)
+    __attribute__((format(printf, 3, 4)));
+
+// A key may have dots.
+json_t *wf_dump_at(json_t *v, const char *key);
+const char *wf_dump_text(json_t *v, const char *key);
+bool wf_dump_is(json_t *v, const char *key, const char *text); // in either case
+int64_t wf_dump_number(json_t *v, const char *key);            // 0 to INT32_MAX
+wf_unix_ms wf_dump_time(json_t *v, const char *key);
+
+// A loop over a list, which is evaluated once.
+#define WF_DUMP_EACH(v, list)                                                                      \
+    for (json_t * v, *v##_all = (list); v##_all; v##_all = NULL)                                   \
+        for (size_t v##_i = 0; (v = json_array_get(v##_all, v##_i)); v##_i++)
+
+// --- the setup -------------------------------------------------------------------------------------
+
+void wf_import_remark(struct wf_importer *im, const char *fmt, ...)
+    __attribute__((format(printf, 2, 3)));
+// Remarks on each item of a list that it is left out. name is the key of its name.
+void wf_import_skip(struct wf_importer *im, const char *word, json_t *list, const char *name,
+                    const char *advice);
+
+// Adds a thing with a free name that is made of its title. Remarks are about it from now on.
+void *wf_import_new(struct wf_importer *im, const ProtobufCMessageDescriptor *type, const char *id,
+                    const char *title);
+Wf__User *wf_import_user(struct wf_importer *im, const char *id, const char *mail,
+                         const char *name);
+Wf__Service *wf_import_service(struct wf_importer *im, const char *id, const char *title);
+void wf_import_key(struct wf_importer *im, const char *service, const char *title,
+                   const char *secret);
+
+// Find a thing by its old id. wf_import_find() returns NULL if it is missing, wf_import_name() "" with a
+// remark.
+void *wf_import_find(struct wf_importer *im, const ProtobufCMessageDescriptor *type,
+                     const char *id);
+const char *wf_import_name(struct wf_importer *im, const ProtobufCMessageDescriptor *type,
+                           const char *id);
+
+// Adds a name to a list. False for "", for one that it has, and with a remark if it is full.
+bool wf_import_list(struct wf_importer *im, const char ***list, size_t *n, const char *name);
+void wf_import_member(struct wf_importer *im, Wf__Team *team, const char *id, bool manages);
+
+// These keep to our limits, and remark on what they cut. A step may be NULL.
+Wf__PolicyStep *wf_import_step(struct wf_importer *im, Wf__Policy *p);
+bool wf_import_has_room(struct wf_importer *im, const Wf__PolicyStep *step);
+int64_t wf_import_within(struct wf_importer *im, const char *field, int64_t n, int64_t min,
+                         int64_t max);
+Google__Protobuf__Duration *wf_import_seconds(struct wf_importer *im, const char *field, int64_t n,
+                                              int64_t min, int64_t max);
+
+// --- schedules: import_schedule.c --------------------------------------------------------------------
+
+enum { WF_DAY_MINUTES = 24 * 60, WF_WEEK_MINUTES = 7 * WF_DAY_MINUTES };
+
+struct wf_old_layer {
+    const char *id;
+    Wf__Layer *m;            // with name, users and joins
+    wf_unix_ms anchor;       // the first user's turn begins
+    wf_unix_ms starts, ends; // ends 0: never
+    int64_t turn_s;
+    bool *minutes; // of the week from Monday on, in which it counts; NULL: all
+};
+
+// Somebody's hours, in an override or a timeline.
+struct wf_old_shift {
+    wf_unix_ms starts, ends;
+    const char *user;  // "": nobody
+    const char *layer; // the id of the only one that is overridden, or NULL
+};
+
+struct wf_old_schedule {
+    Wf__Schedule *m;
+    struct wf_old_layer layers[2 * WF_LAYERS_MAX]; // the lowest first
+    size_t n_layers;
+    GArray *overrides, *timeline; // struct wf_old_shift
+};
+
+// Returns the name if it is a time zone, else "UTC" with a remark.
+const char *wf_import_zone(struct wf_importer *im, const char *name);
+
+void wf_old_begin(struct wf_importer *im, struct wf_old_schedule *s, json_t *v, const char *zone);
+// Returns NULL for a layer that has ended, or is one too many.
+struct wf_old_layer *wf_old_layer(struct wf_importer *im, struct wf_old_schedule *s, json_t *v,
+                                  wf_unix_ms ends);
+void wf_old_turn(struct wf_importer *im, struct wf_old_layer *l, const char *user);
+// Lets a layer count for some minutes. day: 0 is Monday, -1 is each day.
+void wf_old_hours(struct wf_importer *im, struct wf_old_layer *l, int day, int64_t from,
+                  int64_t minutes);
+// Makes layers and overrides, compares them with the timeline, and frees the arrays.
+void wf_old_finish(struct wf_importer *im, struct wf_old_schedule *s);
+
+#endif

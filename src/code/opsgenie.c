@@ -1,0 +1,332 @@
+// SPDX-License-Identifier: Apache-2.0
+// Reads the answers of Opsgenie's API. Its alerts go to teams, so each team becomes a service, too.
+#include <string.h>
+
+#include "code/importer.h"
+
+enum { DAY_S = 86400 };
+
+static const char *manager_of(struct wf_importer *im, json_t *v)
+{
+    const Wf__Team *t = wf_import_find(im, &wf__team__descriptor, wf_dump_text(v, "ownerTeam.id"));
+    return t ? t->manager : "";
+}
+
+static bool is_off(json_t *v)
+{
+    return json_is_false(wf_dump_at(v, "enabled"));
+}
+
+static int64_t seconds_of(json_t *v, const char *amount, const char *unit)
+{
+    return wf_dump_number(v, amount) * (wf_dump_is(v, unit, "days")      ? DAY_S
+                                        : wf_dump_is(v, unit, "hours")   ? 3600
+                                        : wf_dump_is(v, unit, "seconds") ? 1
+                                                                         : 60);
+}
+
+static void read_user(struct wf_importer *im, json_t *v)
+{
+    if (json_is_true(wf_dump_at(v, "blocked"))) {
+        im->about = wf_arena_printf(im->a, "user \"%s\"", wf_dump_text(v, "username"));
+        wf_import_remark(im, "left out: they are blocked");
+        return;
+    }
+    Wf__User *u = wf_import_user(im, wf_dump_text(v, "id"), wf_dump_text(v, "username"),
+                                 wf_dump_text(v, "fullName"));
+    u->time_zone = wf_import_zone(im, wf_dump_text(v, "timeZone"));
+    if (wf_dump_is(v, "role.name", "stakeholder"))
+        u->role = WF__ROLE__VIEWER;
+    else if (!wf_dump_is(v, "role.name", "user"))
+        wf_import_remark(im, "the role %s is left out: a new user is a responder",
+                         wf_dump_text(v, "role.name"));
+}
+
+static void read_team(struct wf_importer *im, json_t *v)
+{
+    const char *id = wf_dump_text(v, "id");
+    Wf__Team *t = wf_import_new(im, &wf__team__descriptor, id, wf_dump_text(v, "name"));
+    json_t *whole = json_array_get(wf_dump_all(im, "data", "/v2/teams/%s", id), 0);
+    WF_DUMP_EACH (member, wf_dump_at(whole, "members"))
+        wf_import_member(im, t, wf_dump_text(member, "user.id"),
+                         wf_dump_is(member, "role", "admin"));
+}
+
+// --- schedules -------------------------------------------------------------------------------------
+
+// Returns "" for a participant that is no person.
+static const char *person_of(struct wf_importer *im, json_t *v)
+{
+    if (wf_dump_is(v, "type", "user"))
+        return wf_import_name(im, &wf__user__descriptor, wf_dump_text(v, "id"));
+    if (*wf_dump_text(v, "id"))
+        wf_import_remark(im, "the %s \"%s\" is left out: only people are on call",
+                         wf_dump_text(v, "type"), wf_dump_text(v, "name"));
+    return "";
+}
+
+// 0 is Monday; -1: none.
+static int day_of(json_t *v, const char *key)
+{
+    static const char *const days[] = {"monday", "tuesday",  "wednesday", "thursday",
+                                       "friday", "saturday", "sunday"};
+    int day = 6;
+    while (day >= 0 && !wf_dump_is(v, key, days[day]))
+        day--;
+    return day;
+}
+
+static void read_hours(struct wf_importer *im, struct wf_old_layer *l, json_t *v)
+{
+    int day = day_of(v, "startDay"), round = day < 0 ? WF_DAY_MINUTES : WF_WEEK_MINUTES;
+    int64_t from = 60 * wf_dump_number(v, "startHour") + wf_dump_number(v, "startMin");
+    int64_t until = 60 * wf_dump_number(v, "endHour") + wf_dump_number(v, "endMin");
+    int64_t minutes = ((day_of(v, "endDay") - day) * WF_DAY_MINUTES + until - from) % round;
+    wf_old_hours(im, l, day, from, minutes > 0 ? minutes : minutes + round);
+}
+
+static void read_rotation(struct wf_importer *im, struct wf_old_schedule *s, json_t *v)
+{
+    struct wf_old_layer *l = wf_old_layer(im, s, v, wf_dump_time(v, "endDate"));
+    json_t *daily = wf_dump_at(v, "timeRestriction.restriction");
+    if (!l)
+        return;
+    l->m->joins = s->n_layers > 1; // rotations are on call side by side
+    l->starts = l->anchor = wf_dump_time(v, "startDate");
+    l->turn_s =
+        MAX(wf_dump_number(v, "length"), 1) * (wf_dump_is(v, "type", "hourly")  ? 3600
+                                               : wf_dump_is(v, "type", "daily") ? DAY_S
+                                                                                : 7 * DAY_S);
+    WF_DUMP_EACH (p, wf_dump_at(v, "participants"))
+        wf_old_turn(im, l, person_of(im, p));
+    if (json_object_size(daily) > 0)
+        read_hours(im, l, daily);
+    WF_DUMP_EACH (r, wf_dump_at(v, "timeRestriction.restrictions"))
+        read_hours(im, l, r);
+}
+
+static void read_shift(struct wf_importer *im, json_t *v, const char *who, GArray *out)
+{
+    struct wf_old_shift s = {wf_dump_time(v, "startDate"), wf_dump_time(v, "endDate"), "", NULL};
+    if (s.ends <= im->now)
+        return;
+    s.user = person_of(im, wf_dump_at(v, who));
+    if (!*s.user && *wf_dump_text(wf_dump_at(v, who), "id")) {
+        if (strcmp(who, "user") == 0)
+            return; // the override would leave a gap
+        s.user = "somebody who was left out";
+    }
+    WF_DUMP_EACH (rotation, wf_dump_at(v, "rotations")) {
+        s.layer = wf_dump_text(rotation, "id");
+        g_array_append_val(out, s);
+    }
+    if (!s.layer)
+        g_array_append_val(out, s);
+}
+
+static void read_schedule(struct wf_importer *im, json_t *v)
+{
+    const char *id = wf_dump_text(v, "id");
+    struct wf_old_schedule s;
+    wf_old_begin(im, &s, v, wf_dump_text(v, "timezone"));
+    s.m->manager = manager_of(im, v);
+    if (is_off(v))
+        wf_import_remark(im, "it was disabled, and counts here: take it out of its policies");
+    WF_DUMP_EACH (rotation, wf_dump_at(v, "rotations"))
+        read_rotation(im, &s, rotation);
+    WF_DUMP_EACH (o, wf_dump_all(im, "data", "/v2/schedules/%s/overrides", id))
+        read_shift(im, o, "user", s.overrides);
+    WF_DUMP_EACH (rotation,
+                  wf_dump_all(im, "data.finalTimeline.rotations", "/v2/schedules/%s/timeline", id))
+        WF_DUMP_EACH (period, wf_dump_at(rotation, "periods"))
+            read_shift(im, period, "recipient", s.timeline);
+    wf_old_finish(im, &s);
+}
+
+// --- policies --------------------------------------------------------------------------------------
+
+static void read_target(struct wf_importer *im, Wf__PolicyStep *s, json_t *rule)
+{
+    const char *id = wf_dump_text(rule, "recipient.id"), *how = wf_dump_text(rule, "notifyType");
+    if (wf_dump_is(rule, "condition", "if-not-closed"))
+        wf_import_remark(im, "if-not-closed is left out: an acknowledgement stops all steps");
+    if (wf_dump_is(rule, "recipient.type", "user")) {
+        wf_import_list(im, &s->users, &s->n_users, wf_import_name(im, &wf__user__descriptor, id));
+    } else if (wf_dump_is(rule, "recipient.type", "schedule")) {
+        const char *name = wf_import_name(im, &wf__schedule__descriptor, id);
+        wf_import_list(im, &s->schedules, &s->n_schedules, name);
+        if (strcmp(how, "default") != 0)
+            wf_import_remark(im, "a step pages who is on call in %s, instead of \"%s\"", name, how);
+    } else if (strcmp(how, "admins") == 0) {
+        wf_import_list(im, &s->managers_of, &s->n_managers_of,
+                       wf_import_name(im, &wf__team__descriptor, id));
+    } else {
+        const char *name = wf_import_name(im, &wf__team__descriptor, id);
+        wf_import_list(im, &s->teams, &s->n_teams, name);
+        if (strcmp(how, "all") != 0)
+            wf_import_remark(im, "a step pages all members of %s, instead of \"%s\"", name, how);
+    }
+}
+
+static int64_t delay_of(json_t *rule)
+{
+    return seconds_of(rule, "delay.timeAmount", "delay.timeUnit");
+}
+
+// Returns the least delay after that one; -1: none.
+static int64_t next_delay(json_t *rules, int64_t after)
+{
+    int64_t next = -1;
+    WF_DUMP_EACH (rule, rules)
+        if (delay_of(rule) > after && (next < 0 || delay_of(rule) < next))
+            next = delay_of(rule);
+    return next;
+}
+
+// Delays count from the alert on. Rules with the same delay are one step.
+static void read_escalation(struct wf_importer *im, json_t *v)
+{
+    Wf__Policy *p =
+        wf_import_new(im, &wf__policy__descriptor, wf_dump_text(v, "id"), wf_dump_text(v, "name"));
+    json_t *rules = wf_dump_at(v, "rules");
+    int64_t delay = next_delay(rules, -1), again = 60 * wf_dump_number(v, "repeat.waitInterval");
+    Wf__PolicyStep *step;
+    p->manager = manager_of(im, v);
+    if (again)
+        p->repeats = (uint32_t)wf_import_within(im, "repeats", wf_dump_number(v, "repeat.count"), 0,
+                                                WF_REPEATS_MAX);
+    if (delay > 0)
+        wf_import_remark(im, "the first step pages at once, not after %lld s", (long long)delay);
+    if (json_is_true(wf_dump_at(v, "repeat.closeAlertAfterAll")))
+        wf_import_remark(im, "alerts stay open after the last repeat");
+    for (int64_t at = 0; delay >= 0 && (step = wf_import_step(im, p)); at = delay) {
+        WF_DUMP_EACH (rule, rules)
+            if (delay_of(rule) == delay && wf_import_has_room(im, step))
+                read_target(im, step, rule);
+        delay = next_delay(rules, delay);
+        if (delay >= 0 || again)
+            step->wait = wf_import_seconds(im, "wait", delay >= 0 ? delay - at : again, 1, DAY_S);
+    }
+}
+
+// --- services --------------------------------------------------------------------------------------
+
+// Returns the policy that does what a team's routing rule does, or "".
+static const char *policy_of(struct wf_importer *im, const Wf__Service *s, json_t *rule)
+{
+    const char *id = wf_dump_text(rule, "notify.id"), *about = im->about;
+    if (wf_dump_is(rule, "notify.type", "escalation"))
+        return wf_import_name(im, &wf__policy__descriptor, id);
+    if (!wf_dump_is(rule, "notify.type", "schedule"))
+        return "";
+    Wf__Policy *p = wf_import_new(im, &wf__policy__descriptor, "", s->name);
+    Wf__PolicyStep *step = wf_import_step(im, p);
+    p->manager = s->manager;
+    wf_import_list(im, &step->schedules, &step->n_schedules,
+                   wf_import_name(im, &wf__schedule__descriptor, id));
+    im->about = about;
+    return p->name;
+}
+
+static void read_routing(struct wf_importer *im, json_t *team)
+{
+    const char *id = wf_dump_text(team, "id");
+    const Wf__Team *t = wf_import_find(im, &wf__team__descriptor, id);
+    if (!t)
+        return;
+    Wf__Service *s = wf_import_service(im, id, wf_dump_text(team, "name"));
+    s->team = t->name;
+    s->manager = t->manager;
+    s->ack_timeout = wf_import_seconds(im, "ack_timeout", 7 * DAY_S, 1, 7 * DAY_S);
+    WF_DUMP_EACH (rule, wf_dump_all(im, "data", "/v2/teams/%s/routing-rules", id)) {
+        if (json_is_true(wf_dump_at(rule, "isDefault")))
+            s->policy = policy_of(im, s, rule);
+        else
+            wf_import_remark(im, "the routing rule \"%s\" is left out: write a route",
+                             wf_dump_text(rule, "name"));
+    }
+    if (!*s->policy)
+        wf_import_remark(im, "it has no policy, since its default routing rule pages nobody");
+}
+
+// Returns the service of the team that owns something, or NULL with a remark.
+static const Wf__Service *owner_of(struct wf_importer *im, const char *word, json_t *v,
+                                   const char *key)
+{
+    const Wf__Service *s = wf_import_find(im, &wf__service__descriptor, wf_dump_text(v, key));
+    im->about = wf_arena_printf(im->a, "%s \"%s\"", word, wf_dump_text(v, "name"));
+    if (!s)
+        wf_import_remark(im, "left out: it belongs to no team");
+    return s;
+}
+
+static void read_service(struct wf_importer *im, json_t *v)
+{
+    const Wf__Service *owner = owner_of(im, "service", v, "teamId");
+    if (!owner)
+        return;
+    Wf__Service *s = wf_import_service(im, "", wf_dump_text(v, "name"));
+    s->team = owner->team;
+    s->manager = owner->manager;
+    s->policy = owner->policy;
+    s->ack_timeout = owner->ack_timeout;
+}
+
+static void read_integration(struct wf_importer *im, json_t *v)
+{
+    const Wf__Service *owner = owner_of(im, "integration", v, "teamId");
+    if (owner && is_off(v))
+        wf_import_remark(im, "left out: it is disabled");
+    if (!owner || is_off(v))
+        return;
+    json_t *whole = wf_dump_all(im, "data", "/v2/integrations/%s", wf_dump_text(v, "id"));
+    wf_import_key(im, owner->name, wf_dump_text(v, "name"),
+                  wf_dump_text(json_array_get(whole, 0), "apiKey"));
+    if (!wf_dump_is(v, "type", "API") && !wf_dump_is(v, "type", "Prometheus"))
+        wf_import_remark(im, "its type is %s: find its way in docs/intake.md",
+                         wf_dump_text(v, "type"));
+}
+
+static void read_heartbeat(struct wf_importer *im, json_t *v)
+{
+    const Wf__Service *owner = owner_of(im, "heartbeat", v, "ownerTeam.id");
+    if (!owner)
+        return;
+    Wf__Heartbeat *h = wf_import_new(im, &wf__heartbeat__descriptor, "", wf_dump_text(v, "name"));
+    h->service = owner->name;
+    h->manager = owner->manager;
+    h->paused = is_off(v);
+    h->every =
+        wf_import_seconds(im, "every", seconds_of(v, "interval", "intervalUnit"), 1, 366 * DAY_S);
+    if (*h->display_name)
+        wf_import_remark(im, "ping it by this name, not by \"%s\"", h->display_name);
+}
+
+void wf_import_opsgenie(struct wf_importer *im)
+{
+    json_t *teams = wf_dump_all(im, "data", "/v2/teams");
+    wf_import_remark(im, "alert and notification policies of teams are left out, and an "
+                         "acknowledgement lasts at most 7 days");
+    WF_DUMP_EACH (v, wf_dump_all(im, "data", "/v2/users"))
+        read_user(im, v);
+    WF_DUMP_EACH (v, teams)
+        read_team(im, v);
+    WF_DUMP_EACH (v, wf_dump_all(im, "data", "/v2/schedules"))
+        read_schedule(im, v);
+    WF_DUMP_EACH (v, wf_dump_all(im, "data", "/v2/escalations"))
+        read_escalation(im, v);
+    WF_DUMP_EACH (v, teams)
+        read_routing(im, v);
+    WF_DUMP_EACH (v, wf_dump_all(im, "data", "/v1/services"))
+        read_service(im, v);
+    WF_DUMP_EACH (v, wf_dump_all(im, "data", "/v2/integrations"))
+        read_integration(im, v);
+    WF_DUMP_EACH (v, wf_dump_all(im, "data.heartbeats", "/v2/heartbeats"))
+        read_heartbeat(im, v);
+    wf_import_skip(im, "forwarding of", wf_dump_all(im, "data", "/v2/forwarding-rules"),
+                   "fromUser.username", "make an override");
+    wf_import_skip(im, "maintenance", wf_dump_all(im, "data", "/v1/maintenance"), "description",
+                   "use watchfire service maintenance");
+    wf_import_skip(im, "alert policy", wf_dump_all(im, "data", "/v2/policies/alert"), "name",
+                   "write routes and silences");
+}

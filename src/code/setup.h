@@ -1,0 +1,83 @@
+// SPDX-License-Identifier: Apache-2.0
+// A setup is what people configure, as files have it or as a cluster has it. Its sections come from
+// the descriptors: each type in ConfigChanged that has a name and a service to update and list it
+// (decision 0072). One thread. If memory runs out, the process ends.
+#ifndef WF_CODE_SETUP_H
+#define WF_CODE_SETUP_H
+
+#include <glib.h>
+
+#include "proto/arena.h"
+#include "rpc/schema.h"
+#include "watchfire/v1/config.pb-c.h"
+
+struct wf_section {
+    const char *name, *word; // "teams", "team"
+    const ProtobufCMessageDescriptor *type;
+    unsigned number;         // of its field in ConfigChanged; 0 for keys
+    const char *list_method; // NULL for overrides and keys, which are only added
+    const ProtobufCMessageDescriptor *list_request;
+    bool given;        // a file has the section, if only an empty one
+    GPtrArray *items;  // struct wf_item
+    GHashTable *named; // the same by wf_item.name
+};
+
+// Where a value stands in a file.
+struct wf_spot {
+    const char *path; // "steps[1].users[0]"
+    const char *text; // "" for a list or a mapping
+    unsigned line;
+    struct wf_spot *next;
+};
+
+struct wf_item {
+    const struct wf_section *section;
+    ProtobufCMessage *m;
+    const char *name; // tells it from the others of its section
+    const char *file; // NULL: it is from no file
+    unsigned line;
+    struct wf_spot *spots;
+};
+
+struct wf_setup {
+    struct wf_arena arena;
+    struct wf_section *sections; // in the same order in each setup, users first
+    size_t n;
+    GHashTable *set_by_cluster; // full names of fields
+    GPtrArray *remarks;         // what is wrong with the files, or was not imported
+    size_t values;              // read so far
+};
+
+// The caller frees it. wf_setup_like() makes another empty one, much faster; model outlives it.
+struct wf_setup *wf_setup_new(const struct wf_schema *schema);
+struct wf_setup *wf_setup_like(const struct wf_setup *model);
+void wf_setup_free(struct wf_setup *s);
+
+// Requires a type that has a section.
+struct wf_section *wf_setup_section(const struct wf_setup *s,
+                                    const ProtobufCMessageDescriptor *type);
+
+// Adds a message that lives as long as the setup. If its name is taken, returns the item that has it.
+struct wf_item *wf_setup_add(struct wf_setup *s, ProtobufCMessage *m);
+
+// True if the field's comment says "Set by the cluster".
+bool wf_setup_is_clusters(const struct wf_setup *s, const ProtobufCMessageDescriptor *type,
+                          const ProtobufCFieldDescriptor *f);
+// True for the one of these that files have all the same: Layer.moved decides who is on call.
+bool wf_setup_is_carried(const ProtobufCMessageDescriptor *type, const ProtobufCFieldDescriptor *f);
+
+// Returns the line that a violation is about. field is like "policy.steps.users", and the message may
+// quote the value.
+unsigned wf_item_line(const struct wf_item *item, const char *field, const char *message);
+
+// --- setup_read.c and setup_write.c ----------------------------------------------------------------
+
+// Adds what a YAML text has. Each fault becomes a remark: "FILE:LINE: ...".
+void wf_setup_read(struct wf_setup *s, const char *file, const uint8_t *text, size_t len);
+
+// Appends a section as YAML. The same things always give the same bytes.
+void wf_setup_write(const struct wf_setup *s, const struct wf_section *section, GString *out);
+// Returns the fields of a thing that are compared, as YAML; "" for NULL. The caller g_free()s it.
+char *wf_setup_text(const struct wf_setup *s, const ProtobufCMessage *m);
+
+#endif

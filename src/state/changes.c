@@ -1,0 +1,365 @@
+// SPDX-License-Identifier: Apache-2.0
+#include "state/changes.h"
+
+#include <string.h>
+
+#include "base/assert.h"
+#include "base/limits.h"
+#include "proto/fields.h"
+#include "state/access.h"
+#include "state/allowance.h"
+#include "state/apply.h"
+#include "state/due.h"
+#include "state/refuse.h"
+#include "state/rows.h"
+#include "state/things.h"
+#include "state/update.h"
+
+enum { ROW_BYTES = 128, ROW_SHIFTS = 32 }; // take about as long as a changed row
+
+// --- staging ------------------------------------------------------------------------------------
+
+static bool need_staged(struct wf_op *op, const char *name, uint32_t staged)
+{
+    int64_t n =
+        wf_db_int(&op->s->db, 0, "SELECT max(staged) FROM staged WHERE owner = ? AND name = ?",
+                  "ss", op->actor->name, name);
+
+    return wf_need_line(op, "name", name, 1, WF_USER_NAME_MAX) &&
+           (n == staged || wf_refuse(op, WF_ABORTED, WF_WHY_NOT_STAGED,
+                                     "the change set %s has %lld changes, not %u: begin again",
+                                     name, (long long)n, staged));
+}
+
+static void drop(struct wf_op *op, const char *name)
+{
+    wf_db_run(&op->s->db, "DELETE FROM staged WHERE owner = ? AND name = ?", "ss", op->actor->name,
+              name);
+}
+
+static bool make_room(struct wf_op *op, const char *name)
+{
+    struct wf_db *db = &op->s->db;
+
+    if (wf_db_int(db, 0, "SELECT count(*) FROM staged WHERE owner = ?", "s", op->actor->name) <
+        WF_STAGED_PARTS_MAX)
+        return true;
+    const char *oldest = wf_rows_text(
+        db, op->arena,
+        wf_db_query(db, "SELECT name FROM staged WHERE owner = ? AND name <> ? ORDER BY id", "ss",
+                    op->actor->name, name));
+    if (!oldest)
+        return wf_refuse_field(op, WF_WHY_TOO_MANY, "changes", WF_STAGED_PARTS_MAX,
+                               "a change set has at most %d parts: apply some of the files first",
+                               WF_STAGED_PARTS_MAX);
+    drop(op, oldest);
+    return true;
+}
+
+void wf_changes_stage(struct wf_op *op, const Wf__StageChangesCommand *c)
+{
+    uint32_t staged = c->staged + (uint32_t)c->n_changes;
+
+    if (!wf_need_message(op, "changes", c->n_changes ? c : NULL) ||
+        !need_staged(op, c->name, c->staged) || !make_room(op, c->name))
+        return;
+    struct wf_bytes doc = wf_row_pack(op->arena, &c->base);
+    wf_db_run(&op->s->db, "INSERT INTO staged VALUES(NULL, ?, ?, ?, ?)", "ssib", op->actor->name,
+              c->name, (int64_t)staged, doc.data, doc.len);
+    wf_allowance_spend_idle(op, doc);
+    wf_due_set(op, WF_DUE_STAGED, op->actor->name, op->time + WF_STAGED_MS);
+    WF_ANSWER(op, Wf__StageChangesResponse, wf__stage_changes_response__init)->staged = staged;
+}
+
+void wf_changes_fall_due(struct wf_op *op, const char *owner)
+{
+    wf_db_run(&op->s->db, "DELETE FROM staged WHERE owner = ?", "s", owner);
+    op->work += (unsigned)sqlite3_changes(op->s->db.conn); // the rows are large
+}
+
+// --- one change ---------------------------------------------------------------------------------
+
+// A change while it is tried. op has its own result, and its command is cmd.
+struct part {
+    struct wf_op op;
+    Wf__Command cmd;
+    const Wf__HashedKey *key;
+    Wf__ConfigAction action;
+    ProtobufCMessage *thing;    // may be NULL
+    const char *word;           // "team"
+    const struct wf_kind *kind; // NULL for users and overrides
+};
+
+static void begin(struct part *p, const struct wf_op *op, const Wf__StagedChange *s)
+{
+    const Wf__ConfigChanged *c = s->change ? s->change->config : NULL;
+
+    *p = (struct part){.op = *op, .cmd = *op->cmd, .key = s->change ? s->change->key : NULL};
+    p->op.cmd = &p->cmd;
+    p->cmd.plan = s->plan;
+    p->cmd.clock = s->clock;
+    wf__result__init(&p->op.result);
+    wf__error_detail__init(&p->op.detail);
+    if (!c || !c->thing_case)
+        return;
+    p->action = c->action;
+    p->thing = (ProtobufCMessage *)c->team; // any member of the oneof
+    p->word = protobuf_c_message_descriptor_get_field(c->base.descriptor, c->thing_case)->name;
+    p->kind = wf_kind_of_type(p->thing->descriptor);
+}
+
+// Returns the empty request that the part's command has from now on.
+static void *request(struct part *p, const char *verb, const char *word)
+{
+    const ProtobufCFieldDescriptor *f = protobuf_c_message_descriptor_get_field_by_name(
+        &wf__command__descriptor, wf_arena_printf(p->op.arena, "%s_%s", verb, word));
+
+    WF_ASSERT(f);
+    p->op.response = NULL;
+    p->cmd.request_case = (Wf__Command__RequestCase)f->id;
+    return *(void **)wf_field_at(&p->cmd.base, f->name) =
+               wf_arena_message(p->op.arena, f->descriptor);
+}
+
+// The thing as it is, or NULL.
+static ProtobufCMessage *present(struct part *p)
+{
+    const char *name = wf_field_text(p->thing, "name");
+
+    return p->kind ? wf_thing_find(&p->op.s->db, p->op.arena, p->kind, name)
+                   : (ProtobufCMessage *)wf_user_read(&p->op.s->db, p->op.arena, name);
+}
+
+static uint64_t *revision_of(ProtobufCMessage *thing)
+{
+    return wf_field_at(thing, "revision");
+}
+
+static bool is_a(const struct part *p, const ProtobufCMessageDescriptor *type)
+{
+    return p->thing && p->thing->descriptor == type;
+}
+
+static void compare(struct part *p)
+{
+    struct wf_op *op = &p->op;
+    bool created = p->action == WF__CONFIG_ACTION__CREATED;
+    bool user = is_a(p, &wf__user__descriptor) && p->action != WF__CONFIG_ACTION__DELETED;
+
+    if (p->key ? !p->thing : created && is_a(p, &wf__override__descriptor))
+        return;
+    if (p->key || !(p->kind || user)) {
+        wf_refuse(op, WF_INVALID_ARGUMENT, WF_WHY_NOT_CHANGEABLE,
+                  "a change set cannot make this change: see Change in config.proto");
+        return;
+    }
+    ProtobufCMessage *now = present(p);
+    if (created == (now != NULL))
+        wf_refuse(op, WF_ABORTED, WF_WHY_STALE_REVISION,
+                  "somebody has %s it meanwhile: look again before you change it",
+                  now ? "made" : "deleted");
+    else if (now)
+        wf_need_revision(op, *revision_of(p->thing), *revision_of(now));
+}
+
+// Changes the fields that differ.
+static void update(struct part *p)
+{
+    const ProtobufCMessageDescriptor *d = p->thing->descriptor;
+    Google__Protobuf__FieldMask mask = GOOGLE__PROTOBUF__FIELD_MASK__INIT;
+    ProtobufCMessage *now = present(p);
+
+    *revision_of(p->thing) = 0; // it was compared
+    mask.paths = wf_arena_calloc(p->op.arena, d->n_fields, sizeof *mask.paths);
+    for (const ProtobufCFieldDescriptor *f = d->fields; now && f < d->fields + d->n_fields; f++)
+        if (wf_thing_field_changes(f->name) && !wf_field_equal(f, now, p->thing))
+            mask.paths[mask.n_paths++] = f->name;
+    if (now && mask.n_paths == 0)
+        return;
+    ProtobufCMessage *r = request(p, "update", p->word);
+    *(void **)wf_field_at(r, p->word) = p->thing;
+    *(void **)wf_field_at(r, "update_mask") = &mask;
+    wf_apply_part(&p->op);
+}
+
+static void change_user(struct part *p)
+{
+    Wf__User *u = (Wf__User *)p->thing, *now = (Wf__User *)present(p);
+
+    if (!u->kind)
+        u->kind = now ? now->kind : WF__ACTOR_KIND__USER;
+    if (!now || now->role != u->role || now->kind != u->kind) {
+        Wf__GrantRoleRequest *r = request(p, "grant", "role");
+        r->name = u->name;
+        r->kind = u->kind;
+        r->role = u->role;
+        r->display_name = now ? "" : u->display_name;
+        wf_apply_part(&p->op);
+    }
+    if (wf_fits(&p->op))
+        update(p);
+}
+
+static void change(struct part *p)
+{
+    if (p->key) {
+        Wf__CreateRoutingKeyCommand *c = request(p, "create", "routing_key");
+        c->service = p->key->service;
+        c->name = p->key->name;
+        c->secret_hash = p->key->sha256;
+        wf_apply_part(&p->op);
+    } else if (p->action == WF__CONFIG_ACTION__UNSPECIFIED) {
+        return;
+    } else if (is_a(p, &wf__user__descriptor)) {
+        change_user(p);
+    } else if (p->action == WF__CONFIG_ACTION__UPDATED) {
+        update(p);
+    } else if (p->action == WF__CONFIG_ACTION__CREATED) {
+        *(void **)wf_field_at(request(p, "create", p->word), p->word) = p->thing;
+        wf_apply_part(&p->op);
+    } else {
+        *(const char **)wf_field_at(request(p, "delete", p->word), "name") =
+            wf_field_text(p->thing, "name");
+        wf_apply_part(&p->op);
+    }
+}
+
+// --- all of them --------------------------------------------------------------------------------
+
+struct entry {
+    const Wf__StagedChange *change;
+    uint32_t place;
+    bool follows; // it was refused over another thing, whose change may have been refused, too
+};
+
+struct set {
+    struct wf_op *op;
+    struct entry *left; // not done yet
+    size_t n;
+    int64_t work, most;
+};
+
+static bool spend(struct set *s, int64_t work)
+{
+    s->work += work;
+    return s->work <= s->most ||
+           wf_refuse_field(s->op, WF_WHY_TOO_MANY, "changes", s->most,
+                           "so many changes at once would hold up pages: apply some of the files "
+                           "first%s",
+                           s->most < WF_CHANGES_WORK ? ", or ask an admin" : "");
+}
+
+static void load(struct set *s, const Wf__ApplyChangesRequest *r)
+{
+    struct wf_op *op = s->op;
+    struct wf_db *db = &op->s->db;
+
+    if (!spend(s, r->staged))
+        return;
+    s->left = wf_arena_calloc(op->arena, r->staged + 1, sizeof *s->left);
+    sqlite3_stmt *q =
+        wf_db_query(db, "SELECT doc FROM staged WHERE owner = ? AND name = ? ORDER BY staged", "ss",
+                    op->actor->name, r->name);
+    while (wf_db_next(db, q) && spend(s, sqlite3_column_bytes(q, 0) / ROW_BYTES)) {
+        const Wf__StageChangesCommand *c =
+            wf_row_doc(db, op->arena, &wf__stage_changes_command__descriptor, q);
+        for (size_t i = 0; c && i < c->n_changes && s->n < r->staged; i++, s->n++)
+            s->left[s->n] = (struct entry){.change = c->changes[i], .place = (uint32_t)s->n};
+    }
+    wf_db_done(q);
+}
+
+// Adds the refusal of a part to that of the command.
+static void blame(struct wf_op *op, const struct wf_op *part, uint32_t place)
+{
+    for (size_t i = 0; i < part->result.n_messages; i++) {
+        const Wf__Violation *v = i < part->detail.n_violations ? part->detail.violations[i] : NULL;
+        wf_refuse_at(
+            op, (enum wf_code)part->result.code, wf_reason_of(v ? v->reason : part->detail.reason),
+            wf_arena_printf(op->arena, "changes[%u]%s%s", place, v ? "." : "", v ? v->field : ""),
+            v ? v->limit : 0, "%s", part->result.messages[i]);
+    }
+}
+
+// Tries a step on one change. With tell, its refusal refuses the command.
+static bool try_one(struct set *s, struct entry *e, void (*step)(struct part *p), bool tell)
+{
+    struct wf_op *op = s->op;
+    struct wf_arena_mark mark = wf_arena_here(op->arena);
+    int64_t rows = sqlite3_total_changes64(op->s->db.conn);
+    struct part p;
+
+    // A rule may write to its request, with memory that is gone at the next try.
+    begin(&p, op, step == change ? wf_arena_clone(op->arena, &e->change->base) : e->change);
+    step(&p);
+    bool done = wf_fits(&p.op);
+    e->follows = wf_reason_is(p.op.detail.reason, WF_WHY_UNKNOWN_NAME) ||
+                 wf_reason_is(p.op.detail.reason, WF_WHY_STILL_USED);
+    op->pages = p.op.pages;
+    if (!done && tell)
+        blame(op, &p.op, e->place);
+    else
+        wf_arena_back(op->arena, mark);
+    rows = sqlite3_total_changes64(op->s->db.conn) - rows;
+    if (!done) // it has looked up names, of a few bytes each
+        rows += 1 + (int64_t)wf__staged_change__get_packed_size(e->change) / (ROW_BYTES / 4);
+    spend(s, rows + p.op.work + (int64_t)p.op.shifts / ROW_SHIFTS);
+    return done;
+}
+
+static bool may_go_on(const struct set *s)
+{
+    return s->work <= s->most && s->op->detail.n_violations < WF_VIOLATIONS_MAX;
+}
+
+// Tries the changes that are left. False if none of them succeeds.
+static bool go_round(struct set *s)
+{
+    size_t n = s->n;
+
+    s->n = 0;
+    for (size_t i = 0; i < n && may_go_on(s); i++)
+        if (!try_one(s, &s->left[i], change, false))
+            s->left[s->n++] = s->left[i];
+    return s->n < n;
+}
+
+// Says why the changes that are left were refused: the causes, or else what may follow from them.
+static void tell_left(struct set *s)
+{
+    for (int follows = 0; follows < 2 && wf_fits(s->op); follows++)
+        for (size_t i = 0; i < s->n && may_go_on(s); i++)
+            if (s->left[i].follows == follows)
+                try_one(s, &s->left[i], change, true);
+}
+
+static void change_all(struct set *s)
+{
+    while (s->n > 0 && wf_fits(s->op))
+        if (!go_round(s))
+            tell_left(s);
+}
+
+void wf_changes_apply(struct wf_op *op, const Wf__ApplyChangesRequest *r)
+{
+    bool admin = op->actor->role == WF__ROLE__ADMIN;
+    struct set s = {.op = op, .most = admin ? WF_CHANGES_WORK : WF_CHANGES_WORK_OF_ONE};
+
+    if (!need_staged(op, r->name, r->staged))
+        return;
+    load(&s, r);
+    for (size_t i = 0; i < s.n && may_go_on(&s); i++)
+        try_one(&s, &s.left[i], compare, true);
+    struct wf_meta before = wf_apply_try(op);
+    change_all(&s);
+    if (!wf_fits(op)) {
+        wf_apply_take_back(op, &before);
+        op->pages = false;
+        return;
+    }
+    wf_apply_keep(op);
+    drop(op, r->name);
+    op->result.seq = op->s->meta.last_seq;
+    WF_ANSWER(op, Wf__ApplyChangesResponse, wf__apply_changes_response__init)->size_percent =
+        (uint32_t)(100 * s.work / s.most);
+}

@@ -1,0 +1,22 @@
+// SPDX-License-Identifier: Apache-2.0
+// Change sets: many changes of what people configure, all or nothing (decision 0071).
+//
+// Decided here:
+// - Each change becomes the request that a person would send, and that request's rule carries it
+//   out, with the caller's rights at the index of ApplyChanges.
+// - Revisions are compared first. Then changes are tried in their order. Refused ones are tried
+//   again as long as others succeed, so nobody needs to know what depends on what.
+// - Work is counted in changed rows, bytes and shifts. More than WF_CHANGES_WORK is refused.
+// - A caller who has WF_STAGED_PARTS_MAX parts loses their oldest change set.
+#ifndef WF_STATE_CHANGES_H
+#define WF_STATE_CHANGES_H
+
+#include "state/machine.h"
+
+void wf_changes_stage(struct wf_op *op, const Wf__StageChangesCommand *c);
+void wf_changes_apply(struct wf_op *op, const Wf__ApplyChangesRequest *r);
+
+// Drops a caller's change sets.
+void wf_changes_fall_due(struct wf_op *op, const char *owner);
+
+#endif

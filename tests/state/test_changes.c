@@ -1,0 +1,135 @@
+// SPDX-License-Identifier: Apache-2.0
+#include "paging_rig.h"
+
+#include <stdio.h>
+
+#define CHANGE(action, word, fields)                                                               \
+    "{'change':{'config':{'action':'CONFIG_ACTION_" #action "','" #word "':{" fields "}}}}"
+#define TEAM(name) CHANGE(CREATED, team, "'name':'" name "'")
+#define stage(who, staged, changes)                                                                \
+    ok(who, "stage_changes", "'name':'x','staged':%d,'changes':[%s]", staged, changes)
+
+static int apply(const char *who, int staged)
+{
+    return ask(who, "apply_changes", "'name':'x','staged':%d", staged);
+}
+
+static bool has_team(const char *name)
+{
+    Wf__GetTeamRequest r = WF__GET_TEAM_REQUEST__INIT;
+
+    r.name = name;
+    return query(&rig.w, &r.base) != NULL;
+}
+
+static void a_change_waits_for_what_it_needs(void **state)
+{
+    (void)state;
+    stage("ada", 0, CHANGE(DELETED, policy, "'name':'p'"));
+    stage("ada", 1, CHANGE(UPDATED, service, "'name':'web','team':'a'"));
+    stage("ada", 2, CHANGE(CREATED, team, "'name':'a','members':['kim']"));
+    stage("ada", 3, CHANGE(CREATED, user, "'name':'kim','role':'ROLE_RESPONDER'"));
+    ok("ada", "apply_changes", "'name':'x','staged':4,'dry_run':true");
+    assert_false(has_team("a"));
+    assert_int_equal(apply("ada", 4), WF_OK);
+    assert_true(has_team("a"));
+    assert_int_equal(recorded("deleted the policy p"), 1);
+    assert_int_equal(apply("ada", 4), WF_ABORTED);
+}
+
+static void one_refusal_takes_all_back_and_names_the_cause(void **state)
+{
+    uint64_t events = count_events(&rig.w);
+
+    (void)state;
+    stage("sam", 0, TEAM("a") "," CHANGE(CREATED, service, "'name':'s','team':'b'"));
+    stage("sam", 2, CHANGE(CREATED, team, "'name':'b','members':['nobody']"));
+    assert_int_equal(apply("sam", 3), WF_NOT_FOUND);
+    blamed(&rig.w, 0, "changes[2].team.members", 0);
+    assert_int_equal(rig.w.result->n_messages, 1);
+    assert_false(has_team("a"));
+    assert_int_equal(count_events(&rig.w), events);
+}
+
+static void rights_are_those_at_the_index_of_applying(void **state)
+{
+    (void)state;
+    set_user(&rig.w, "ada", "sam", 0, WF__ROLE__ADMIN);
+    stage("sam", 0, CHANGE(DELETED, provider, "'name':'sms'"));
+    stage("sam", 1, CHANGE(UPDATED, user, "'name':'sam','role':'ROLE_ADMIN'"));
+    stage("sam", 2, CHANGE(UPDATED, service, "'name':'web'"));
+    set_user(&rig.w, "ada", "sam", 0, WF__ROLE__RESPONDER);
+    assert_int_equal(apply("sam", 3), WF_PERMISSION_DENIED);
+    assert_int_equal(rig.w.result->n_messages, 3);
+    assert_int_equal(apply("ada", 3), WF_ABORTED); // it is not hers
+}
+
+static void what_has_changed_since_refuses_all(void **state)
+{
+    (void)state;
+    stage("ada", 0, TEAM("a") "," TEAM("b") "," CHANGE(UNSPECIFIED, team, "'name':'gone'"));
+    stage("ada", 3, CHANGE(UNSPECIFIED, service, "'name':'web','revision':1"));
+    ok("sam", "create_team", "'team':{'name':'b'}");
+    assert_int_equal(apply("ada", 4), WF_ABORTED);
+    blamed(&rig.w, 0, "changes[1]", 0);
+    blamed(&rig.w, 1, "changes[2]", 0);
+    blamed(&rig.w, 2, "changes[3].revision", 0);
+    assert_false(has_team("a"));
+}
+
+static void other_changes_are_refused(void **state)
+{
+    (void)state;
+    stage("ada", 0, "{},{'change':{'config':{}}}," CHANGE(CREATED, contact, ""));
+    stage("ada", 3, CHANGE(DELETED, user, "'name':'sam'") "," CHANGE(UPDATED, override, ""));
+    assert_int_equal(apply("ada", 5), WF_INVALID_ARGUMENT);
+    assert_int_equal(rig.w.result->n_messages, 5);
+}
+
+static void what_is_staged_is_bounded_and_goes_away(void **state)
+{
+    (void)state;
+    ok("sam", "stage_changes", "'name':'old','changes':[" TEAM("a") "]");
+    for (int i = 0; i < WF_STAGED_PARTS_MAX; i++)
+        stage("sam", i, "{}");
+    assert_int_equal(ask("sam", "apply_changes", "'name':'old','staged':1"), WF_ABORTED);
+    ask("sam", "stage_changes", "'name':'x','staged':%d,'changes':[{}]", WF_STAGED_PARTS_MAX);
+    refused(&rig.w, "TOO_MANY", "parts");
+    until(WF_STAGED_MS / 1000);
+    apply("sam", WF_STAGED_PARTS_MAX);
+    refused(&rig.w, "NOT_STAGED", "has 0 changes");
+}
+
+static void too_much_work_changes_nothing(void **state)
+{
+    enum { PART = 200 };
+    static char part[PART * 140];
+    int staged = 1, len = 0;
+
+    (void)state;
+    for (int i = 0; i < PART; i++)
+        len +=
+            sprintf(part + len,
+                    "," CHANGE(UPDATED, team, "'name':'b','manager':'sam','chat_channel':'%d'"), i);
+    ok("sam", "create_team", "'team':{'name':'b'}");
+    stage("sam", 0, TEAM("a"));
+    for (; staged < WF_CHANGES_WORK_OF_ONE / 3; staged += PART)
+        ok("sam", "stage_changes", "'name':'x','staged':%d,'changes':[%s]", staged, part + 1);
+    apply("sam", staged);
+    refused(&rig.w, "TOO_MANY", "would hold up pages");
+    assert_false(has_team("a"));
+}
+
+int main(void)
+{
+    const struct CMUnitTest tests[] = {
+        PAGING_TEST(a_change_waits_for_what_it_needs),
+        PAGING_TEST(one_refusal_takes_all_back_and_names_the_cause),
+        PAGING_TEST(rights_are_those_at_the_index_of_applying),
+        PAGING_TEST(what_has_changed_since_refuses_all),
+        PAGING_TEST(other_changes_are_refused),
+        PAGING_TEST(what_is_staged_is_bounded_and_goes_away),
+        PAGING_TEST(too_much_work_changes_nothing),
+    };
+    return cmocka_run_group_tests(tests, NULL, NULL);
+}

@@ -1,0 +1,82 @@
+#!/usr/bin/python3
+# SPDX-License-Identifier: Apache-2.0
+"""watchfire apply and export, beginning with the example of docs/code.md."""
+import json
+import os
+import pathlib
+import pty
+import subprocess
+
+from lib import Cli, Cluster, check, step
+
+USAGE, NOT_FOUND, CONFLICT = 2, 4, 6
+EXAMPLE = (pathlib.Path(__file__).resolve().parents[2] / "docs/code.md").read_text().split("```yaml\n")[1].split("```")[0]
+
+
+def apply(text, *flags, code=0, shows=""):
+    (files / "all.yaml").write_text(text)
+    ended, out, err = cli("apply", str(files), *flags)
+    print((out + err)[-600:])
+    check(ended == code and shows in out + err, "it ended with %d, or does not show: %s" % (ended, shows))
+
+
+def asked(answer, meanwhile=lambda: None):
+    keys, terminal = pty.openpty()
+    with subprocess.Popen([*cli.argv, "apply", files], env=cli.env, stdin=terminal, stdout=subprocess.DEVNULL,
+                          stderr=subprocess.PIPE) as p:
+        check(b"has checked" in p.stderr.readline(), "it does not ask")
+        meanwhile()
+        os.write(keys, answer)
+        print(p.stderr.read().decode())
+    return p.returncode
+
+
+def on_call(cli):
+    return [o["users"] for o in json.loads(cli.ok("oncall", "--json"))["onCall"]]
+
+
+with Cluster() as c, Cluster(1) as other:
+    c.start()
+    cli, files = Cli(c), pathlib.Path(c.home, "files")
+    (files / ".github").mkdir(parents=True)
+    (files / ".github/ci.yml").write_text("on: push")
+    empty = cli.ok("export")
+
+    step("a dry run, faults and a no change nothing")
+    apply(EXAMPLE + "  - nme: x\n", code=USAGE, shows="all.yaml:%d: there is no field" % (EXAMPLE.count("\n") + 1))
+    apply(EXAMPLE.replace("of: [runtime]", "of: [runtim]"), "-y", code=NOT_FOUND, shows="all.yaml:15: policy runtime")
+    apply(EXAMPLE.replace("Europe/Prague\n", "Prag\n", 1), "--dry-run", code=1, shows="all.yaml:8: schedule primary")
+    apply(EXAMPLE, "--dry-run", shows="+ team runtime")
+    apply(EXAMPLE, code=USAGE, shows="repeat it with -y")
+    check(asked(b"n\n") == USAGE and cli.ok("export") == empty, "something has changed")
+    check(asked(b"y\n") == 0, "a yes is not taken")
+    apply(EXAMPLE, shows="Nothing to change")
+
+    step("a change since the diff refuses it")
+    (files / "all.yaml").write_text(EXAMPLE.replace("25h", "26h"))
+    check(asked(b"y\n", lambda: cli.ok("team", "update", "runtime", "--display", "R")) == CONFLICT, "it was taken")
+    before = on_call(cli)
+    apply(EXAMPLE.replace("[ada, sam]", "[sam, ada]"), "-y", shows="-     display_name: R")
+    check(on_call(cli) == before, "somebody else is on call")
+
+    step("deleting is asked for")
+    apply("heartbeats: []", "-y", shows="has 1 more")
+    apply("teams: []", "-y", "--prune", code=1, shows="STILL_USED")
+    apply("heartbeats: []\nusers: []", "-y", "--prune", shows="0 to make, 0 to change, 1 to delete")
+
+    step("what is larger than an entry of the log is done whole, or not at all")
+    large = "services:\n" + "".join("- {name: s%d, runbook_url: 'https://x/%s'}\n" % (i, "x" * 1500) for i in range(200))
+    before = cli.ok("export")
+    apply(large + "- {name: z, team: none}", "-y", "-q", code=NOT_FOUND, shows="all.yaml:202:")
+    check(cli.ok("export") == before, "a part was done")
+    apply(large, "-y", "-q")
+
+    step("an export comes back from another cluster byte for byte")
+    other.start()
+    folder = os.path.join(c.home, "export")
+    print(cli.ok("export", folder))
+    check(cli("export", folder)[0] != 0, "files were replaced without --force")
+    Cli(other).ok("apply", folder, "-y")
+    text = cli.ok("export")
+    check("moved: 1" in text and "s199" in text and Cli(other).ok("export") == text, "the exports differ")
+    check(on_call(Cli(other)) == on_call(cli), "somebody else is on call there")
