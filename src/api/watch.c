@@ -17,6 +17,8 @@ enum {
     CHUNK_EVENTS = 256, // read from the table at a time
     CHUNK_BYTES = 256 * 1024,
     TURN_BYTES = 64 * 1024, // that all watches together catch up on in one turn of the loop
+    // The same for new events: a usual one for each of WF_SUBSCRIBERS_MAX watches.
+    NEWS_BYTES = 2 * 1024 * 1024,
     FIELD_HASH = 60,
     INCIDENT_ID_MAX = 32,
 };
@@ -285,7 +287,8 @@ static void wake(void *ctx)
     while (w->n > 0 && read_new(api))
         for (struct subscriber *s = LIST_FIRST(&w->all), *next; s; s = next) {
             next = LIST_NEXT(s, others);
-            if (s->seen >= w->base) // a watch that is up to date waits for nobody
+            // A watch that is up to date does not wait for those that catch up.
+            if (s->seen >= w->base && w->spent < NEWS_BYTES)
                 deliver_chunk(w, s);
             else
                 pump(s);

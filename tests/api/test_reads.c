@@ -220,6 +220,28 @@ static void a_token_ends_by_the_clusters_time_where_the_clock_is_behind(void **s
     }
 }
 
+static void many_watches_take_turns_for_a_new_event(void **state)
+{
+    enum { N = 600, TEXT = 8000 };
+    struct world *w = *state;
+    struct wf_exchange *all[N];
+    char body[TEXT + 64];
+    declare(w, "EU is down");
+    for (int i = 0; i < N; i++)
+        all[i] = stream(w, LOG "WatchEvents", "{\"fromNow\":true}");
+    snprintf(body, sizeof body, "{\"incidentId\":\"INC-1\",\"text\":\"news%0*d\"}", TEXT, 0);
+    assert_has(world_text(w, "IncidentService/AddNote", NULL, body, NULL), "seq");
+    bool at_once = says(all[0], "news") && says(all[N - 1], "news");
+    note(w, "later");
+    for (int i = 0; i < N; i++) {
+        while (!says(all[i], "later") && !all[i]->finished)
+            world_step(w);
+        assert_says(all[i], "news");
+        fake_close(all[i], WF_CANCELLED);
+    }
+    assert_false(at_once);
+}
+
 static void exports_take_turns(void **state)
 {
     enum { N = 20 };
@@ -317,6 +339,7 @@ int main(void)
         cmocka_unit_test_setup_teardown(a_watch_from_now_on_says_since_when, make, end),
         cmocka_unit_test_setup_teardown(a_read_says_after_which_event_to_watch, make, end),
         cmocka_unit_test_setup_teardown(a_watch_ends_when_its_node_is_out_of_touch, make, end),
+        cmocka_unit_test_setup_teardown(many_watches_take_turns_for_a_new_event, make, end),
         cmocka_unit_test_setup_teardown(exports_take_turns, make, end),
         cmocka_unit_test_setup_teardown(a_token_ends_by_the_clusters_time_where_the_clock_is_behind,
                                         make, end),
