@@ -62,6 +62,14 @@ struct wf_conn *wf_conn_dial(uv_loop_t *loop, struct wf_tls *t, const char *host
 int wf_conn_write(struct wf_conn *conn, const uint8_t *data, size_t len);
 // Returns the bytes that are queued and not yet in the kernel.
 size_t wf_conn_queued(const struct wf_conn *conn);
+// The same with the bytes that were sent and are still in memory.
+size_t wf_conn_held(const struct wf_conn *conn);
+// Lets the kernel take little that it cannot send yet. It would take megabytes for a peer that does
+// not read.
+void wf_conn_limit_unsent(struct wf_conn *conn);
+// True if the protocol may work on input that it has put aside. If not, the connection waits like
+// one that is to be read, and writable is called in its turn.
+bool wf_conn_take_turn(struct wf_conn *conn);
 // Makes writable be called at the end of this turn, before the queue is sent. A protocol can then
 // write everything it has to send at once.
 void wf_conn_wake(struct wf_conn *conn);

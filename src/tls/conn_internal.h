@@ -52,7 +52,8 @@ struct wf_conn {
     bool waits_to_shake; // the greeting is complete, and the owner has not called conn_shake() yet
     bool writing;        // write_req is in progress
     bool wake;
-    bool eof; // the peer has sent the TLS goodbye
+    bool wants_turn, has_turn; // for wf_conn_take_turn()
+    bool eof;                  // the peer has sent the TLS goodbye
     bool socket_eof;
     bool finishing;      // shutdown_req was sent
     struct wf_buf plain; // plaintext that waits to be encrypted

@@ -2,6 +2,7 @@
 // Moves the data of a connection: from the socket through the session to the protocol, and back at
 // the end of the turn.
 #include <errno.h>
+#include <netinet/tcp.h>
 #include <stdlib.h>
 #include <string.h>
 #include <sys/socket.h>
@@ -160,7 +161,7 @@ static void on_read(uv_stream_t *stream, ssize_t nread, const uv_buf_t *buf)
         return;
     }
     c->last_read = uv_now(c->turn->loop);
-    if (c->state == CONN_CLOSING)
+    if (c->state == CONN_CLOSING || c->eof)
         return; // drops what the peer still sends
     wf_session_lend(c->session, (const uint8_t *)buf->base, (size_t)nread);
     take_in(c);
@@ -254,6 +255,19 @@ size_t wf_conn_queued(const struct wf_conn *c)
            uv_stream_get_write_queue_size((const uv_stream_t *)&c->tcp);
 }
 
+size_t wf_conn_held(const struct wf_conn *c)
+{
+    return c->session ? c->plain.len + wf_session_output(c->session)->len + c->sending.len : 0;
+}
+
+void wf_conn_limit_unsent(struct wf_conn *c)
+{
+    const int bytes = WF_TLS_QUEUE_HIGH / 4; // the rest waits in our queue, where it is counted
+    uv_os_fd_t fd;
+    if (uv_fileno((uv_handle_t *)&c->tcp, &fd) == 0)
+        (void)setsockopt(fd, IPPROTO_TCP, TCP_NOTSENT_LOWAT, &bytes, sizeof bytes);
+}
+
 bool wf_conn_may_write(const struct wf_conn *c)
 {
     return c->state == CONN_OPEN && wf_conn_queued(c) < WF_TLS_QUEUE_HIGH;
@@ -327,6 +341,25 @@ static void on_written(uv_write_t *req, int status)
     conn_schedule(c);
 }
 
+// Frees the room behind a buffer's bytes.
+static void fit(struct wf_buf *b)
+{
+    size_t len = b->len;
+    wf_buf_shrink(b, len);
+    wf_buf_commit(b, len);
+}
+
+// The peer lets us wait. The memory of what it has taken is freed meanwhile.
+static void drop_sent(struct wf_conn *c, struct wf_buf *out)
+{
+    fit(out);
+    if (plain_left(c) == 0 || plain_left(c) > c->plain.cap / 4)
+        return;
+    wf_buf_consume(&c->plain, c->plain_at);
+    c->plain_at = 0;
+    fit(&c->plain);
+}
+
 // Sends the bytes that the kernel did not take at once, with uv_write.
 static void send_rest(struct wf_conn *c, struct wf_buf *out)
 {
@@ -357,6 +390,7 @@ static bool send_output(struct wf_conn *c)
     WF_ASSERT(n <= 0 || (size_t)n <= out->len);
     wf_buf_consume(out, n > 0 ? (size_t)n : 0);
     if (out->len > 0) {
+        drop_sent(c, out);
         send_rest(c, out);
         return false;
     }

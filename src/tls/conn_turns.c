@@ -37,11 +37,22 @@ static struct wf_conn *conn_of(struct wf_line_place *p)
     return (struct wf_conn *)((char *)p - offsetof(struct wf_conn, reader));
 }
 
+static void give_turn(struct wf_conn *c)
+{
+    c->wants_turn = false;
+    c->has_turn = true;
+    if (c->state == CONN_OPEN)
+        c->proto.writable(c, c->user);
+    c->has_turn = false;
+}
+
 static void read_line(struct wf_turn_entry *e)
 {
     struct wf_turn *t = (struct wf_turn *)((char *)e - offsetof(struct wf_turn, reading));
     while (t->readers.n > 0 && !time_is_up(t)) {
         struct wf_conn *c = conn_of(wf_line_next(&t->readers));
+        if (c->wants_turn)
+            give_turn(c);
         if (!c->paused || c->state != CONN_OPEN)
             conn_read_now(c);
     }
@@ -55,9 +66,19 @@ void conn_wait_to_read(struct wf_conn *c)
     struct wf_turn *t = c->turn;
     c->reading = false;
     (void)uv_read_stop((uv_stream_t *)&c->tcp);
-    wf_line_enter(&t->readers, &c->guest->readers[has_little(c)], &c->reader);
+    wf_line_enter(&t->readers, &c->guest->readers[!c->wants_turn && has_little(c)], &c->reader);
     t->reading.run = read_line;
     wf_turn_add(t, &t->reading);
+}
+
+bool wf_conn_take_turn(struct wf_conn *c)
+{
+    if (c->has_turn || !conn_must_wait(c))
+        return true;
+    c->wants_turn = true;
+    if (!c->reader.lane)
+        conn_wait_to_read(c);
+    return false;
 }
 
 void conn_leave_line(struct wf_conn *c)

@@ -541,12 +541,17 @@ static bool may_wait(struct wf_session *s, int why)
     return s->refusal.code == WF_OK;
 }
 
+static void drop_input(struct wf_session *s)
+{
+    s->lent_len = s->stash_at = 0;
+    wf_buf_free(&s->stash);
+}
+
 // The connection lingers after a failed handshake. What the peer has sent is freed now.
 static int give_up(struct wf_session *s, struct wf_err *err)
 {
     int rc = explain(s, err);
-    s->lent_len = s->stash_at = 0;
-    wf_buf_free(&s->stash);
+    drop_input(s);
     SSL *empty = SSL_new(SSL_get_SSL_CTX(s->ssl)); // SSL_clear() would keep the greeting
     if (empty) {
         SSL_free(s->ssl);
@@ -594,6 +599,7 @@ int wf_session_read(struct wf_session *s, uint8_t *buf, size_t cap, size_t *n, b
         return WF_OK;
     case SSL_ERROR_ZERO_RETURN:
         *eof = true;
+        drop_input(s); // nothing counts after a goodbye
         return WF_OK;
     default:
         return explain(s, err);
