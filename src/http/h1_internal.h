@@ -12,7 +12,10 @@
 #include "http/prescan.h"
 #include "http/session.h"
 
-enum { H1_FIELDS_MAX = 128 };
+enum {
+    H1_FIELDS_MAX = 128,
+    H1_KEEP = 4096, // larger empty buffers are freed: no limit counts them
+};
 
 enum h1_phase {
     H1_IDLE, // between requests

@@ -285,6 +285,8 @@ void wf_h1_process(struct h1 *h1)
     while (!h1->base.closing && step(h1))
         continue;
     h1->parsing = false;
+    if (h1->in.len == 0 && h1->in.cap > H1_KEEP)
+        wf_buf_free(&h1->in);
     set_pause(h1);
 }
 

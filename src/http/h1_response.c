@@ -90,6 +90,13 @@ static void put_framing(struct h1 *h1, struct wf_buf *b, int status, bool has_le
     wf_buf_puts(b, "\r\n");
 }
 
+// The answer is complete. The time for reading it begins.
+static void note_answered(struct h1 *h1)
+{
+    h1->answered = wf_exchange_queued(&h1->ex);
+    h1->answered_at = wf_http_now(&h1->base);
+}
+
 static int h1_respond(struct wf_exchange *ex, int status, const struct wf_header *headers, size_t n,
                       bool end)
 {
@@ -110,6 +117,8 @@ static int h1_respond(struct wf_exchange *ex, int status, const struct wf_header
     int rc = b.failed ? WF_RESOURCE_EXHAUSTED : put(h1, b.data, b.len);
     if (rc != WF_OK)
         wf_exchange_reset(ex);
+    if (end)
+        note_answered(h1);
     wf_h1_wake(h1);
     return rc;
 }
@@ -142,8 +151,7 @@ static void h1_finish(struct wf_exchange *ex, const struct wf_header *trailers, 
     (void)trailers, (void)n; // no client has asked for trailers (TE: trailers)
     if (h1->chunked)
         (void)put(h1, "0\r\n\r\n", 5); // on failure the connection is already closed
-    h1->answered = h1_queued(ex);
-    h1->answered_at = wf_http_now(&h1->base);
+    note_answered(h1);
     wf_h1_wake(h1);
 }
 

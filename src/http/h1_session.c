@@ -7,7 +7,7 @@
 #include "base/limits.h"
 #include "http/h1_internal.h"
 
-enum { IN_MAX = 512 * 1024, KEEP_IN = 16 * 1024, PIPELINED = 4 };
+enum { IN_MAX = 512 * 1024, PIPELINED = 4 };
 
 void wf_h1_set_phase(struct h1 *h1, enum h1_phase phase)
 {
@@ -26,10 +26,8 @@ static void reset_exchange(struct h1 *h1)
     h1->ex = (struct wf_exchange){.ops = &wf_h1_exchange_ops, .session = &h1->base};
     h1->unconsumed = 0;
     h1->wrote = h1->chunked = h1->close_after = false;
-    if (h1->head.cap > KEEP_IN)
+    if (h1->head.cap > H1_KEEP)
         wf_buf_free(&h1->head);
-    if (h1->in.len == 0 && h1->in.cap > KEEP_IN)
-        wf_buf_free(&h1->in);
 }
 
 // The response was passed to the connection. Continues with the next request or closes.
@@ -77,6 +75,8 @@ static void h1_writable(struct wf_http_session *s)
     for (int i = 0; i < PIPELINED && !s->closing && h1->ex.begun && h1->ex.finished &&
                     s->transport.ops->may_write(s->transport.ctx);
          i++) {
+        if (h1->in.len > 0 && !s->transport.ops->take_turn(s->transport.ctx))
+            return;
         next(h1);
         wf_h1_process(h1);
     }

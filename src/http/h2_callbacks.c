@@ -186,15 +186,18 @@ static int on_header(nghttp2_session *ng, const nghttp2_frame *frame, const uint
         st->too_large = true;
     if (st->too_large || frame->headers.cat != NGHTTP2_HCAT_REQUEST)
         return 0; // trailers of a request are counted but not kept
-    return keep_header(st, name, namelen, value, valuelen) ? 0
-                                                           : NGHTTP2_ERR_TEMPORAL_CALLBACK_FAILURE;
+    size_t before = st->arena.total;
+    bool kept = keep_header(st, name, namelen, value, valuelen);
+    // Usual headers fit into the stream itself. Others count at once: a malformed request is never
+    // ready, and its stream lasts until the reset is sent.
+    if (st->arena.total > before)
+        wf_h2_stream_count(st, st->arena.total - before);
+    return kept ? 0 : NGHTTP2_ERR_TEMPORAL_CALLBACK_FAILURE;
 }
 
 static void request_ready(struct h2_stream *st)
 {
     struct wf_exchange *ex = &st->ex;
-    if (st->arena.total > 0) // usual headers fit into the stream itself
-        wf_h2_stream_count(st, st->arena.total);
     if (!ex->authority)
         ex->authority = wf_exchange_header(ex, "host");
     if (!ex->authority)

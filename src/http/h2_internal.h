@@ -81,6 +81,7 @@ void wf_h2_free_spares(struct wf_http_shared *shared);
 
 // h2_session.c
 void wf_h2_wake(struct h2 *h2);
+void wf_h2_count_unread(struct h2 *h2);
 void wf_h2_ping_answered(struct h2 *h2, const uint8_t opaque[8]);
 // Ends the connection with a GOAWAY. error is one of NGHTTP2_...; debug may be "".
 void wf_h2_abort(struct h2 *h2, uint32_t error, const char *debug);

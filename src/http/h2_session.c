@@ -11,6 +11,7 @@
 enum {
     FEED_SLICE = 4096,  // bytes parsed between two checks of the output
     OUTBOUND_MAX = 512, // frames queued in nghttp2 before we write or stop reading
+    FRAME_COST = 1024,  // memory of one of them: header fields, or the stream that it resets
     STASH_MAX = 256 * 1024,
     NOTICE_MS = 1000, // between the two GOAWAYs, unless the ping is answered sooner
 };
@@ -109,9 +110,10 @@ static bool is_stuck(struct h2 *h2)
                                  (h2->buffered > WF_CONN_BUFFERED_MAX && !may_write(h2)));
 }
 
-static void count_unread(struct h2 *h2)
+void wf_h2_count_unread(struct h2 *h2)
 {
-    wf_http_count_unread(&h2->base, h2->buffered + h2->stash.len + h2->continued);
+    size_t frames = nghttp2_session_get_outbound_queue_size(h2->ng) * FRAME_COST;
+    wf_http_count_unread(&h2->base, h2->buffered + h2->stash.len + h2->continued + frames);
 }
 
 static void receive_failed(struct h2 *h2, int rc)
@@ -163,7 +165,7 @@ static void h2_read(struct wf_http_session *s, const uint8_t *data, size_t len)
             wf_http_session_close(s, false);
         set_stuck(h2, true);
     }
-    count_unread(h2);
+    wf_h2_count_unread(h2);
     wf_h2_wake(h2);
 }
 
@@ -171,8 +173,9 @@ static void h2_writable(struct wf_http_session *s)
 {
     struct h2 *h2 = h2_of(s);
     pump(h2);
-    count_unread(h2);
-    if (h2->stuck && !s->closing && !is_stuck(h2)) {
+    wf_h2_count_unread(h2);
+    if (h2->stuck && !s->closing && !is_stuck(h2) &&
+        s->transport.ops->take_turn(s->transport.ctx)) {
         size_t done = feed(h2, h2->stash.data, h2->stash.len);
         wf_buf_consume(&h2->stash, done);
         if (h2->stash.len == 0) {
@@ -290,7 +293,7 @@ static void h2_tick(struct wf_http_session *s, uint64_t now)
     if (h2->n_streams == 0 && now - h2->idle_since >= times->h2_idle)
         wf_h2_abort(h2, NGHTTP2_NO_ERROR, "idle");
     end_stalled(h2, now);
-    count_unread(h2);
+    wf_h2_count_unread(h2);
     keep_alive(h2, now);
     if (!s->closing && wf_http_is_stuck(s, now))
         wf_http_session_close(s, false);

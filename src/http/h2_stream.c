@@ -113,7 +113,7 @@ void wf_h2_stream_count(struct h2_stream *st, size_t bytes)
 {
     st->cost += bytes;
     st->h2->buffered += bytes;
-    wf_http_count_unread(&st->h2->base, st->h2->buffered);
+    wf_h2_count_unread(st->h2);
 }
 
 // --- the exchange's functions ---
@@ -163,7 +163,7 @@ static int h2_write(struct wf_exchange *ex, const uint8_t *data, size_t len)
         return WF_RESOURCE_EXHAUSTED;
     }
     st->h2->buffered += len;
-    wf_http_count_unread(&st->h2->base, st->h2->buffered);
+    wf_h2_count_unread(st->h2);
     resume(st);
     return WF_OK;
 }

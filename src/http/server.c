@@ -72,6 +72,16 @@ static size_t conn_queued(void *ctx)
     return wf_conn_queued(ctx);
 }
 
+static size_t conn_held(void *ctx)
+{
+    return wf_conn_held(ctx);
+}
+
+static bool conn_take_turn(void *ctx)
+{
+    return wf_conn_take_turn(ctx);
+}
+
 static void conn_wake(void *ctx)
 {
     wf_conn_wake(ctx);
@@ -99,6 +109,8 @@ static const struct wf_transport_ops on_conn = {
     .write = conn_write,
     .may_write = conn_may_write,
     .queued = conn_queued,
+    .held = conn_held,
+    .take_turn = conn_take_turn,
     .wake = conn_wake,
     .pause = conn_pause,
     .close = conn_close,
@@ -128,6 +140,7 @@ static int attach(struct wf_http_server *s, struct wf_conn *conn,
     if (!x)
         return WF_RESOURCE_EXHAUSTED;
     wf_conn_set_user(conn, x);
+    wf_conn_limit_unsent(conn);
     add(s, x);
     end_with_certificate(x, conn);
     return WF_OK;

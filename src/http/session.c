@@ -81,7 +81,7 @@ static void set_unread(struct wf_http_session *s, size_t bytes)
 void wf_http_count_unread(struct wf_http_session *s, size_t bytes)
 {
     if (!s->closing)
-        set_unread(s, bytes + s->transport.ops->queued(s->transport.ctx));
+        set_unread(s, bytes + s->transport.ops->held(s->transport.ctx));
 }
 
 bool wf_http_has_room(const struct wf_http_session *s)

@@ -17,7 +17,9 @@ struct wf_transport_ops {
     int (*write)(void *ctx, const uint8_t *data, size_t len); // as wf_conn_write()
     bool (*may_write)(void *ctx);
     size_t (*queued)(void *ctx);
-    void (*wake)(void *ctx); // requests a later call of writable; never calls it directly
+    size_t (*held)(void *ctx);    // as wf_conn_held()
+    bool (*take_turn)(void *ctx); // as wf_conn_take_turn()
+    void (*wake)(void *ctx);      // requests a later call of writable; never calls it directly
     void (*pause)(void *ctx, bool on);
     void (*close)(void *ctx, bool graceful); // the session's lost callback follows later
     uint64_t (*now_ms)(void *ctx);

@@ -157,6 +157,12 @@ static size_t line_queued(void *ctx)
     return ((const struct line *)ctx)->choked ? CHOKED : 0;
 }
 
+static bool line_take_turn(void *ctx)
+{
+    (void)ctx;
+    return true;
+}
+
 static void line_wake(void *ctx)
 {
     ((struct line *)ctx)->wake = true;
@@ -181,8 +187,9 @@ static uint64_t line_now(void *ctx)
     return clock_ms;
 }
 
-static const struct wf_transport_ops on_line = {line_write, line_may_write, line_queued, line_wake,
-                                                line_pause, line_close,     line_now};
+static const struct wf_transport_ops on_line = {line_write,  line_may_write, line_queued,
+                                                line_queued, line_take_turn, line_wake,
+                                                line_pause,  line_close,     line_now};
 
 // --- the front, as the daemon has it ---
 

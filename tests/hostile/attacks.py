@@ -7,11 +7,12 @@ import socket
 import ssl
 import time
 from concurrent.futures import ThreadPoolExecutor
+from contextlib import suppress
 
 from harness import certs, pb, rpc, watchfire
 from wire import (ACK, CONTINUATION, DATA, END_HEADERS, END_STREAM, GOAWAY, HEADERS, INITIAL_WINDOW, PING, PREFACE,
                   RST_STREAM, SETTINGS, WINDOW_UPDATE, H2, client_hello, closed_within, context, frame, literal,
-                  request_headers, tcp, tls)
+                  request_headers, say_goodbye, tcp, tls)
 
 
 class Failed(Exception):
@@ -598,6 +599,96 @@ def unfinished_header_fields(cluster, node):
     for s in held:
         s.close()
     return len(held), full
+
+
+def post(path, content_type, body):
+    return (b"POST %s HTTP/1.1\r\nHost: localhost\r\nContent-Type: application/%s\r\nConnect-Protocol-Version: 1\r\n"
+            b"Content-Length: %d\r\n\r\n%s" % (path.encode(), content_type.encode(), len(body), body))
+
+
+def weigh(cluster, node, held):
+    """Closes the connections, and returns their number and the node's KiB before that."""
+    cluster.get(node, "/healthz", 20)  # what was sent before has had its turn
+    full = node.process.memory_kib()
+    for s in held:
+        s.close()
+    return len(held), full
+
+
+@attack(kib_per_connection=IDLE_KIB)
+def bytes_after_goodbye(cluster, node):
+    """A watch and the end of TLS in one packet, and then a megabyte that nobody will read."""
+    shared, held = context(cluster, "http/1.1", cluster.admin), []
+    for _ in range(150):
+        s = tls(cluster, node, made=shared, source="127.0.10.1")
+        held.append(s)
+        s.setsockopt(socket.IPPROTO_TCP, socket.TCP_CORK, 1)
+        s.sendall(post(watchfire.LOG + "WatchEvents", "connect+proto", pb.grpc_frame(pb.encode({3: True}))))
+        s.settimeout(0)
+        say_goodbye(s)
+        s.settimeout(10)
+        with suppress(OSError):
+            socket.socket.sendall(s, bytes(MEGABYTE))
+    return weigh(cluster, node, held)
+
+
+def clog(s, streams):
+    """Asks for some 100 KB on each stream, with wide windows."""
+    wide = (1 << 30).to_bytes(4, "big")
+    block = request_headers("/grpc.reflection.v1.ServerReflection/ServerReflectionInfo")
+    questions = pb.grpc_frame(pb.encode({4: "watchfire.v1.IncidentService"})) * 7
+    s.sendall(PREFACE + frame(SETTINGS, 0, 0, INITIAL_WINDOW.to_bytes(2, "big") + wide) + frame(WINDOW_UPDATE, 0, 0, wide) +
+              b"".join(frame(HEADERS, END_HEADERS, i, block) + frame(DATA, END_STREAM, i, questions)
+                       for i in range(1, 2 * streams, 2)))
+
+
+@attack(kib=RESPONSES_KIB, kib_per_connection=IDLE_KIB)
+def unsent_resets(cluster, node):
+    """Malformed requests with long headers, whose resets wait behind answers that nobody reads."""
+    shared, held = context(cluster, "h2"), []
+    first, again = b"\x40" + literal("a", "b" * 2100)[1:], b"\xbe"  # HPACK remembers the field
+    for _ in range(80):
+        held.append(tls(cluster, node, made=shared, source="127.0.12.1", buffer=2048, segment=536))
+        clog(held[-1], 3)
+    for s in held:
+        with suppress(OSError):
+            s.sendall(b"".join(frame(HEADERS, END_HEADERS, i, (first if i == 7 else again) + again * 6)
+                               for i in range(7, 250, 2)))
+        cluster.status(node, 20)
+    return weigh(cluster, node, held)
+
+
+@attack()
+def answers_in_the_kernel(cluster, node):
+    """No limit of the node counts what its sockets hold."""
+    s = tls(cluster, node, "h2", source="127.0.13.1", buffer=4096)
+    clog(s, 20)
+    ends, unsent = (":%04X" % s.getpeername()[1], "010D007F:%04X" % s.getsockname()[1]), 0
+    end = time.monotonic() + 20
+    while unsent < 16384:
+        demand(time.monotonic() < end, "nothing was answered")
+        cluster.get(node, "/healthz", 20)
+        with open("/proc/net/tcp") as table:
+            unsent = max((int(row[4].split(":")[0], 16) for row in map(str.split, table)
+                          if row[1].endswith(ends[0]) and row[2] == ends[1]), default=0)
+    s.close()
+    demand(unsent <= limit("WF_TLS_QUEUE_HIGH"), "the kernel holds %d bytes for one connection" % unsent)
+
+
+@attack(kib_per_connection=IDLE_KIB)
+def pipelined_pages(cluster, node):
+    """Requests that were read at once and wait for their turns. Each is answered."""
+    shared = context(cluster, "http/1.1", cluster.admin)
+    held = [tls(cluster, node, made=shared, source="127.0.14.1") for _ in range(50)]
+    for s in held:
+        s.sendall(b"HEAD /metrics HTTP/1.1\r\nHost: localhost\r\n\r\n" * 64)
+    for s in held:
+        said = b""
+        while said.count(b" 200 OK") < 64:
+            more = s.recv(65536)
+            demand(more, "a connection ended before all was answered")
+            said += more
+    return weigh(cluster, node, held)
 
 
 def abusive(cluster, node):

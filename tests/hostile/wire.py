@@ -11,14 +11,16 @@ INITIAL_WINDOW = 4  # a setting
 PREFACE = b"PRI * HTTP/2.0\r\n\r\nSM\r\n\r\n"
 
 
-def tcp(node, timeout=10, source=None, buffer=None):
+def tcp(node, timeout=10, source=None, buffer=None, segment=None):
     """source: the address to come from; all of 127.0.0.0/8 is ours. buffer: bytes that the kernel takes
-    in for us."""
+    in for us. segment: bytes of a packet; with small ones the node's kernel takes little at first."""
     host, port = node.admin.rsplit(":", 1)
     s = socket.socket()
     s.settimeout(timeout)
     if buffer:
         s.setsockopt(socket.SOL_SOCKET, socket.SO_RCVBUF, buffer)
+    if segment:
+        s.setsockopt(socket.IPPROTO_TCP, socket.TCP_MAXSEG, segment)
     if source:
         s.bind((source, 0))
     s.connect((host, int(port)))
@@ -36,8 +38,8 @@ def context(cluster, alpn=None, pair=None):
     return made
 
 
-def tls(cluster, node, alpn=None, pair=None, made=None, source=None, buffer=None):
-    raw = tcp(node, source=source, buffer=buffer)
+def tls(cluster, node, alpn=None, pair=None, made=None, source=None, buffer=None, segment=None):
+    raw = tcp(node, source=source, buffer=buffer, segment=segment)
     try:
         return (made or context(cluster, alpn, pair)).wrap_socket(raw)
     except BaseException:

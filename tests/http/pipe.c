@@ -29,6 +29,11 @@ static size_t pipe_queued(void *ctx)
                : 0;
 }
 
+static bool pipe_take_turn(void *ctx)
+{
+    return !((struct pipe *)ctx)->others_first;
+}
+
 static void pipe_wake(void *ctx)
 {
     ((struct pipe *)ctx)->wake = true;
@@ -56,6 +61,8 @@ static const struct wf_transport_ops transport_ops = {
     .write = pipe_write,
     .may_write = pipe_may_write,
     .queued = pipe_queued,
+    .held = pipe_queued,
+    .take_turn = pipe_take_turn,
     .wake = pipe_wake,
     .pause = pipe_pause,
     .close = pipe_close,

@@ -8,6 +8,7 @@
 #include "http/session.h"
 
 struct pipe {
+    bool others_first; // the session gets no turn for input that it has put aside
     struct wf_http_handler handler;
     struct wf_http_shared shared;
     struct wf_http_session *session;

@@ -5,6 +5,7 @@
 #include <string.h>
 
 #include "base/limits.h"
+#include "http/h1_internal.h"
 #include "pipe.h"
 
 static const char *out(struct pipe *p)
@@ -335,6 +336,47 @@ static void pipelined_requests_wait_in_bounds(void **state)
     pipe_free(p);
 }
 
+static void pipelined_requests_wait_for_their_turn(void **state)
+{
+    struct pipe *p = pipe_new(wf_h1_new);
+    (void)state;
+    p->others_first = true;
+    pipe_puts(p, "GET /hello HTTP/1.1\r\nHost: x\r\n\r\nGET /hello HTTP/1.1\r\nHost: x\r\n\r\n");
+    assert_int_equal(p->begun, 1);
+    p->others_first = false;
+    p->wake = true;
+    pipe_run(p);
+    assert_int_equal(p->over, 2);
+    pipe_free(p);
+}
+
+static void a_request_that_was_read_holds_no_input(void **state)
+{
+    static const uint8_t body[60000];
+    struct pipe *p = pipe_new(wf_h1_new);
+    (void)state;
+    pipe_puts(p, "POST /silent HTTP/1.1\r\nHost: x\r\nContent-Length: 60000\r\n\r\n");
+    pipe_feed(p, body, sizeof body, 0);
+    assert_int_equal(p->ended, 1);
+    assert_in_range(h1_of_session(p->session)->in.cap, 0, H1_KEEP);
+    pipe_free(p);
+}
+
+static void an_answer_without_a_body_has_its_time(void **state)
+{
+    struct pipe *p = pipe_new(wf_h1_new);
+    (void)state;
+    pipe_puts(p, "HEAD /silent HTTP/1.1\r\nHost: x\r\n\r\n");
+    pipe_pass(p, WF_RESPONSE_BODY_MS);
+    p->room = 1;
+    wf_exchange_reply(p->last, 200, "text/plain", "x", 1, NULL, 0);
+    pipe_pass(p, 1000);
+    assert_false(p->closed);
+    pipe_pass(p, WF_RESPONSE_BODY_MS);
+    assert_true(p->closed);
+    pipe_free(p);
+}
+
 static void drain_finishes_what_is_under_way(void **state)
 {
     struct pipe *p = pipe_new(wf_h1_new);
@@ -416,6 +458,9 @@ int main(void)
         cmocka_unit_test(a_reader_that_reads_nothing_is_dropped),
         cmocka_unit_test(flow_control_pauses_the_reading),
         cmocka_unit_test(pipelined_requests_wait_in_bounds),
+        cmocka_unit_test(pipelined_requests_wait_for_their_turn),
+        cmocka_unit_test(a_request_that_was_read_holds_no_input),
+        cmocka_unit_test(an_answer_without_a_body_has_its_time),
         cmocka_unit_test(drain_finishes_what_is_under_way),
         cmocka_unit_test(an_old_connection_ends_with_its_next_answer),
         cmocka_unit_test(a_lost_connection_cancels),

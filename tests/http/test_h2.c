@@ -620,7 +620,7 @@ static void unread_answers_are_given_up(void **state)
         assert_int_equal(wf_exchange_write(ex, megabyte, sizeof megabyte), WF_OK);
         written++;
     }
-    assert_int_equal(written, WF_CONN_BUFFERED_MAX / sizeof megabyte + 1);
+    assert_int_equal(written, WF_CONN_BUFFERED_MAX / sizeof megabyte); // its head counts, too
     assert_true(c.p->shared.responses.used >= written * sizeof megabyte);
     wf_exchange_finish(ex, NULL, 0);
     talk(&c);
