@@ -529,8 +529,8 @@ static int explain(struct wf_session *s, struct wf_err *err)
 static bool may_wait(struct wf_session *s, int why)
 {
     bool split = why == SSL_ERROR_WANT_READ && SSL_get_state(s->ssl) == TLS_ST_SR_CLNT_HELLO;
-    unsigned all = split_hellos += (unsigned)(split - s->split);
-    if (split && !s->split && all > WF_SPLIT_HELLOS_MAX)
+    split_hellos += (unsigned)(split - s->split);
+    if (split && !s->split && split_hellos > WF_SPLIT_HELLOS_MAX)
         wf_fail(&s->refusal, WF_RESOURCE_EXHAUSTED,
                 "too many clients greet in several TLS records: let this one greet in one");
     else if (s->server && s->received > WF_HANDSHAKE_BYTES)
