@@ -73,5 +73,8 @@ const struct wf_cli_part wf_cli_silence = {
     .tables = TABLES(
         {&wf__silence__descriptor,
          COLUMNS(TEXT("NAME", "name"), {.header = "SERVICE", .path = "service", .empty = "(all)"},
-                 AGO("STARTS", "starts_at"), AGO("ENDS", "ends_at"), TEXT("HOURS", "hours"),
-                 TEXT("MATCHERS", "matchers"))})};
+                 {.header = "WHEN",
+                  .path = "hours",
+                  .otherwise = {"starts_at"},
+                  .time = WF_TIME_RELATIVE},
+                 AGO("ENDS", "ends_at"), TEXT("MATCHERS", "matchers"))})};

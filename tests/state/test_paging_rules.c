@@ -349,7 +349,7 @@ static void a_cluster_that_is_always_late_still_misses_a_heartbeat(void **state)
     got("4000 sam NTFY ALT-1");
 }
 
-int main(void)
+int main(int argc, char **argv)
 {
     const struct CMUnitTest tests[] = {
         PAGING_TEST(b12_a_silence_stops_what_matches_and_it_begins_again),
@@ -368,5 +368,7 @@ int main(void)
         PAGING_TEST(b35_a_ping_that_nobody_could_hear_is_not_missing),
         PAGING_TEST(a_cluster_that_is_always_late_still_misses_a_heartbeat),
     };
+    if (argc > 1)
+        cmocka_set_test_filter(argv[1]);
     return cmocka_run_group_tests(tests, NULL, NULL);
 }

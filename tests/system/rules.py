@@ -105,6 +105,7 @@ with Cluster() as c:
     prometheus.kill()
     for _ in range(3):
         amtool(key, "alert add Other")
+        c.changes(c.nodes[0])  # a follower that has not applied the alert yet takes it for a new one
     check([a["count"] for a in alerts("inbox")] == ["1"], "a repeat was logged")
     amtool(key, "alert add Other --end 2020-01-01T00:00:00Z")
     becomes("inbox", "RESOLVED")
