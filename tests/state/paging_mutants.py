@@ -15,7 +15,6 @@ import tempfile
 
 ROOT = os.path.abspath(os.path.join(os.path.dirname(__file__), "..", ".."))
 NUMBERS = range(1, 44)
-TO_COME = set()
 # The behaviour, a file of src/, what stands there, and what is put in its place.
 BUGS = (
     (1, "state/apply.c", "if (op->pages)", "if (0)"),
@@ -86,7 +85,7 @@ def tests_of(number):
 
 
 def faults(numbers):
-    for number in sorted(set(numbers) - TO_COME):
+    for number in sorted(set(numbers)):
         if not tests_of(number):
             yield "behaviour %d has no test" % number
         if not any(bug[0] == number for bug in BUGS):

@@ -165,3 +165,10 @@ with Reported() as c:
     c.set_clock(SUNDAY + DAY)
     check("ALT-3 ups: DOWN: Kühlung" in mail("^Shadow mode: 3 alerts would have made 3 pages; 0 faults$"), "no steps")
     check("100%" in mail("^Week of .*: 1 page, 1 after hours"), "no figures")
+
+    step("other messages of SNS open alerts, and a node that has fetched stops cleanly")
+    sns(200, signed(Subject="Failover of db1"))
+    sns(200, signed(Type="UnsubscribeConfirmation", Token="1", SubscribeURL=AMAZON + confirm))
+    sns(200, alarm("cpu", "INSUFFICIENT_DATA"))
+    wf("alert list --open", "warning .* No data: cpu.*subscription to arn:topic has ended.*critical .* Failover of db1")
+    check(c.nodes[0].process.stop() == 0, "the node has not ended well")
