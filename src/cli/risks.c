@@ -22,6 +22,10 @@ void wf_cli_warn_of_risks(struct wf_cli *cli, const ProtobufCMessage *response)
     for (size_t i = 0; i < n && i < SHOWN; i++) {
         struct wf_buf line;
         wf_buf_init(&line, WF_COMMAND_MAX);
+        if (response->descriptor == &wf__list_risks_response__descriptor) { // of many things
+            wf_text_clean(&line, risks[i]->where, strlen(risks[i]->where), true);
+            wf_buf_puts(&line, ": ");
+        }
         wf_text_clean(&line, risks[i]->text, strlen(risks[i]->text), true);
         const char *s = wf_buf_cstr(&line);
         wf_cli_say(cli, "Warning: ", s ? s : "");

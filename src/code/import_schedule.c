@@ -203,6 +203,8 @@ static void put_layers(struct moving *m)
         s->temporary = wf_arena_message(im->a, &wf__temporary_rules__descriptor);
         s->temporary->starts_at = wf_arena_time(im->a, im->now / DAY * DAY);
         s->temporary->ends_at = wf_arena_time(im->a, m->change);
+        wf_import_remark(im, "a layer starts or ends on %s: until then the temporary layers count",
+                         wf_rfc3339(m->change, text));
     }
     for (l = m->s->layers; l < end; l++) {
         if (l->m->n_users == 0)

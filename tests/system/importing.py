@@ -71,10 +71,11 @@ with Cluster(1) as c:
             "PATH": os.environ["PATH"], "API_KEY": "sesame", "API_URL": "http://127.0.0.1:%d" % server.server_port}))
         said = cli.ok("import", pager, str(dump), folder)
         print(said)
-        for text in SAID[pager] + ["2 of 2 schedules"]:
+        for text in SAID[pager] + ["2 of 2 schedules", "the temporary layers count"]:
             check(text in said, "the import does not say: " + text)
         check(all(old_pagers.KEYS[pager] not in f.read_text() for f in pathlib.Path(folder).iterdir()), "a key is in a file")
-        cli.ok("apply", folder, "-y")
+        code, _, warned = cli("apply", folder, "-y")
+        check(code == 0 and re.search(r"Warning: schedule ..-europe: \w+ has no contact", warned), warned)
         check("Nothing to change" in cli.ok("apply", folder), "a second apply has something to do")
         made = " ".join(cli.ok("export").split())
         for text in MADE[pager]:
