@@ -77,59 +77,41 @@ char *wf_rfc3339(wf_unix_ms t, char out[WF_RFC3339_SIZE])
     return out;
 }
 
-// Reads exactly n decimal digits at *p and moves *p behind them. Returns -1 if they are missing.
-static int digits(const char **p, int n)
+// Reads exactly n digits. False if they are not there, or their value is above max.
+static bool number(const char **p, int n, int max, int *out)
 {
-    int v = 0;
-    for (int i = 0; i < n; i++) {
-        if ((*p)[i] < '0' || (*p)[i] > '9')
-            return -1;
-        v = v * 10 + ((*p)[i] - '0');
-    }
-    *p += n;
-    return v;
+    for (*out = 0; n > 0 && **p >= '0' && **p <= '9'; n--)
+        *out = *out * 10 + (*(*p)++ - '0');
+    return n == 0 && *out <= max;
 }
 
-static int skip(const char **p, const char *any)
+// Passes over one character if it is any of these.
+static bool skip(const char **p, const char *any)
 {
-    if (**p == 0 || !strchr(any, **p))
-        return -1;
-    ++*p;
-    return 0;
+    bool there = **p && strchr(any, **p);
+    *p += there;
+    return there;
 }
 
-// Reads an optional fraction such as ".123456789" and keeps the milliseconds.
-static int fraction(const char **p, int *ms)
+// Reads one to nine digits behind the point, cut to milliseconds.
+static bool fraction(const char **p, int *ms)
 {
-    *ms = 0;
-    if (**p != '.')
-        return 0;
-    ++*p;
     int n = 0;
     for (int scale = 100; **p >= '0' && **p <= '9'; ++*p, scale /= 10, n++)
         *ms += (**p - '0') * scale;
-    return n >= 1 && n <= 9 ? 0 : -1;
+    return n >= 1 && n <= 9;
 }
 
-// Reads "Z", "+02:00" or "+0200" as minutes.
-static int offset(const char **p, int *minutes)
+// Reads "+01:00" or "-0130".
+static bool offset(const char **p, int *minutes)
 {
-    *minutes = 0;
-    if (**p == 'Z' || **p == 'z') {
-        ++*p;
-        return 0;
-    }
-    int sign = **p == '-' ? -1 : 1;
-    if (skip(p, "+-"))
-        return -1;
-    int h = digits(p, 2);
-    if (**p == ':')
-        ++*p;
-    int m = digits(p, 2);
-    if (h < 0 || h > 23 || m < 0 || m > 59)
-        return -1;
+    int sign = **p == '-' ? -1 : 1, h, m;
+    if (!skip(p, "+-") || !number(p, 2, 23, &h))
+        return false;
+    (void)skip(p, ":");
+    bool good = number(p, 2, 59, &m);
     *minutes = sign * (h * 60 + m);
-    return 0;
+    return good;
 }
 
 static int days_in_month(int y, int m)
@@ -143,24 +125,14 @@ static int days_in_month(int y, int m)
 int wf_rfc3339_parse(const char *s, wf_unix_ms *out)
 {
     WF_ASSERT(s && out);
-    int ms, off;
-    int y = digits(&s, 4);
-    if (y < 1 || skip(&s, "-"))
+    int y, mon, d, h, min, sec, ms = 0, off = 0;
+    if (!number(&s, 4, 9999, &y) || y == 0 || !skip(&s, "-") || !number(&s, 2, 12, &mon) ||
+        mon == 0 || !skip(&s, "-") || !number(&s, 2, days_in_month(y, mon), &d) || d == 0)
         return WF_INVALID_ARGUMENT;
-    int mon = digits(&s, 2);
-    if (mon < 1 || mon > 12 || skip(&s, "-"))
+    if (!skip(&s, "Tt ") || !number(&s, 2, 23, &h) || !skip(&s, ":") || !number(&s, 2, 59, &min) ||
+        !skip(&s, ":") || !number(&s, 2, 60, &sec))
         return WF_INVALID_ARGUMENT;
-    int d = digits(&s, 2);
-    if (d < 1 || d > days_in_month(y, mon) || skip(&s, "Tt "))
-        return WF_INVALID_ARGUMENT;
-    int h = digits(&s, 2);
-    if (h < 0 || h > 23 || skip(&s, ":"))
-        return WF_INVALID_ARGUMENT;
-    int min = digits(&s, 2);
-    if (min < 0 || min > 59 || skip(&s, ":"))
-        return WF_INVALID_ARGUMENT;
-    int sec = digits(&s, 2);
-    if (sec < 0 || sec > 60 || fraction(&s, &ms) || offset(&s, &off) || *s != 0)
+    if ((skip(&s, ".") && !fraction(&s, &ms)) || (!skip(&s, "Zz") && !offset(&s, &off)) || *s != 0)
         return WF_INVALID_ARGUMENT;
     // Our clock has no leap seconds, so a leap second becomes the last millisecond of its minute.
     if (sec == 60) {

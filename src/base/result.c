@@ -62,21 +62,44 @@ int wf_fail_reason(struct wf_err *err, enum wf_code code, enum wf_reason reason,
     return code;
 }
 
-static enum wf_reason reason_of(int errnum)
+// What an errno means. The last row is for all others.
+static const struct meaning {
+    int errnum;
+    enum wf_code code;
+    enum wf_reason reason;
+} meanings[] = {
+    {0, WF_OK, WF_WHY_NONE},
+    {ENOENT, WF_NOT_FOUND, WF_WHY_NONE},
+    {EEXIST, WF_ALREADY_EXISTS, WF_WHY_NONE},
+    {EACCES, WF_PERMISSION_DENIED, WF_WHY_PERMISSIONS},
+    {EPERM, WF_PERMISSION_DENIED, WF_WHY_PERMISSIONS},
+    {EROFS, WF_PERMISSION_DENIED, WF_WHY_PERMISSIONS},
+    {ENOSPC, WF_RESOURCE_EXHAUSTED, WF_WHY_DISK_FULL},
+    {EDQUOT, WF_RESOURCE_EXHAUSTED, WF_WHY_DISK_FULL},
+    {ENOMEM, WF_RESOURCE_EXHAUSTED, WF_WHY_NONE},
+    {EMFILE, WF_RESOURCE_EXHAUSTED, WF_WHY_NONE},
+    {ENFILE, WF_RESOURCE_EXHAUSTED, WF_WHY_NONE},
+    {EINVAL, WF_INVALID_ARGUMENT, WF_WHY_NONE},
+    {ENAMETOOLONG, WF_INVALID_ARGUMENT, WF_WHY_NONE},
+    {EADDRINUSE, WF_FAILED_PRECONDITION, WF_WHY_NONE},
+    {ECANCELED, WF_CANCELLED, WF_WHY_NONE},
+    {ETIMEDOUT, WF_DEADLINE_EXCEEDED, WF_WHY_NONE},
+    {ECONNREFUSED, WF_UNAVAILABLE, WF_WHY_NONE},
+    {ECONNRESET, WF_UNAVAILABLE, WF_WHY_NONE},
+    {ENETUNREACH, WF_UNAVAILABLE, WF_WHY_NONE},
+    {EHOSTUNREACH, WF_UNAVAILABLE, WF_WHY_NONE},
+    {EPIPE, WF_UNAVAILABLE, WF_WHY_NONE},
+    {EAGAIN, WF_UNAVAILABLE, WF_WHY_NONE},
+    {EIO, WF_DATA_LOSS, WF_WHY_DISK_FAILED},
+    {-1, WF_INTERNAL, WF_WHY_NONE},
+};
+
+static const struct meaning *meaning_of(int errnum)
 {
-    switch (errnum) {
-    case ENOSPC:
-    case EDQUOT:
-        return WF_WHY_DISK_FULL;
-    case EIO:
-        return WF_WHY_DISK_FAILED;
-    case EACCES:
-    case EPERM:
-    case EROFS:
-        return WF_WHY_PERMISSIONS;
-    default:
-        return WF_WHY_NONE;
-    }
+    const struct meaning *m = meanings;
+    while (m->errnum != errnum && m->errnum != -1)
+        m++;
+    return m;
 }
 
 int wf_fail_errno(struct wf_err *err, int errnum, const char *fmt, ...)
@@ -85,7 +108,7 @@ int wf_fail_errno(struct wf_err *err, int errnum, const char *fmt, ...)
     va_list ap;
     WF_ASSERT(errnum != 0);
     va_start(ap, fmt);
-    fill(err, code, wf_reason_name(reason_of(errnum)), fmt, ap);
+    fill(err, code, wf_reason_name(meaning_of(errnum)->reason), fmt, ap);
     va_end(ap);
     if (err) {
         size_t n = strlen(err->msg);
@@ -119,42 +142,5 @@ const char *wf_code_name(int code)
 
 enum wf_code wf_code_from_errno(int errnum)
 {
-    switch (errnum) {
-    case 0:
-        return WF_OK;
-    case ENOENT:
-        return WF_NOT_FOUND;
-    case EEXIST:
-        return WF_ALREADY_EXISTS;
-    case EACCES:
-    case EPERM:
-    case EROFS:
-        return WF_PERMISSION_DENIED;
-    case ENOSPC:
-    case EDQUOT:
-    case ENOMEM:
-    case EMFILE:
-    case ENFILE:
-        return WF_RESOURCE_EXHAUSTED;
-    case EINVAL:
-    case ENAMETOOLONG:
-        return WF_INVALID_ARGUMENT;
-    case EADDRINUSE:
-        return WF_FAILED_PRECONDITION;
-    case ECANCELED:
-        return WF_CANCELLED;
-    case ETIMEDOUT:
-        return WF_DEADLINE_EXCEEDED;
-    case ECONNREFUSED:
-    case ECONNRESET:
-    case ENETUNREACH:
-    case EHOSTUNREACH:
-    case EPIPE:
-    case EAGAIN:
-        return WF_UNAVAILABLE;
-    case EIO:
-        return WF_DATA_LOSS;
-    default:
-        return WF_INTERNAL;
-    }
+    return meaning_of(errnum)->code;
 }

@@ -104,14 +104,6 @@ static bool set_validity(X509 *cert, const X509 *ca, int days)
     return true;
 }
 
-static bool new_pair(struct wf_pki_pair *out)
-{
-    out->key = EVP_EC_gen("P-256");
-    out->cert = X509_new();
-    return out->key && out->cert && X509_set_version(out->cert, X509_VERSION_3) &&
-           set_serial(out->cert) && X509_set_pubkey(out->cert, out->key);
-}
-
 struct profile {
     const char *basic, *usage, *extended;
 };
@@ -132,23 +124,34 @@ static bool add_profile(X509 *cert, X509 *issuer, const struct profile *p)
            add_extension(cert, &ctx, NID_authority_key_identifier, "keyid:always");
 }
 
+// Makes a key and its certificate, which ca signs. Without ca, the pair is a CA and signs itself.
+static int make_pair(const struct wf_pki_pair *ca, const char *cluster, const char *name,
+                     const char *uri, const char *host, int days, struct wf_pki_pair *out,
+                     struct wf_err *err)
+{
+    struct wf_pki_pair p = {.key = EVP_EC_gen("P-256"), .cert = X509_new()};
+    const struct wf_pki_pair *issuer = ca ? ca : &p;
+    bool ok = p.key && p.cert && X509_set_version(p.cert, X509_VERSION_3) && set_serial(p.cert) &&
+              X509_set_pubkey(p.cert, p.key) && set_subject(p.cert, cluster, name) &&
+              X509_set_issuer_name(p.cert, X509_get_subject_name(issuer->cert)) &&
+              set_validity(p.cert, ca ? ca->cert : NULL, days) &&
+              add_profile(p.cert, issuer->cert, ca ? &LEAF_PROFILE : &CA_PROFILE) &&
+              add_names(p.cert, uri, host) && X509_sign(p.cert, issuer->key, EVP_sha256()) > 0;
+    if (!ok) {
+        wf_pki_pair_free(&p);
+        return crypto_fail(err, ca ? "cannot make a certificate" : "cannot make the cluster CA");
+    }
+    *out = p;
+    return WF_OK;
+}
+
 int wf_pki_make_ca(const char *cluster, int days, struct wf_pki_pair *out, struct wf_err *err)
 {
     WF_ASSERT(days > 0);
     char uri[200], common_name[WF_NODE_NAME_MAX + 32];
     snprintf(uri, sizeof uri, "%s%s", URI_SCHEME, cluster);
     snprintf(common_name, sizeof common_name, "%s cluster CA", cluster);
-    struct wf_pki_pair ca = {0};
-    bool ok = new_pair(&ca) && set_subject(ca.cert, cluster, common_name) &&
-              X509_set_issuer_name(ca.cert, X509_get_subject_name(ca.cert)) &&
-              set_validity(ca.cert, NULL, days) && add_profile(ca.cert, ca.cert, &CA_PROFILE) &&
-              add_names(ca.cert, uri, NULL) && X509_sign(ca.cert, ca.key, EVP_sha256()) > 0;
-    if (!ok) {
-        wf_pki_pair_free(&ca);
-        return crypto_fail(err, "cannot make the cluster CA");
-    }
-    *out = ca;
-    return WF_OK;
+    return make_pair(NULL, cluster, common_name, uri, NULL, days, out, err);
 }
 
 int wf_pki_issue(const struct wf_pki_pair *ca, const struct wf_identity *id, const char *host,
@@ -157,18 +160,7 @@ int wf_pki_issue(const struct wf_pki_pair *ca, const struct wf_identity *id, con
     WF_ASSERT(ca->key && ca->cert && days > 0);
     char uri[200];
     wf_identity_format(id, uri);
-    struct wf_pki_pair leaf = {0};
-    bool ok = new_pair(&leaf) && set_subject(leaf.cert, id->cluster, id->name) &&
-              X509_set_issuer_name(leaf.cert, X509_get_subject_name(ca->cert)) &&
-              set_validity(leaf.cert, ca->cert, days) &&
-              add_profile(leaf.cert, ca->cert, &LEAF_PROFILE) && add_names(leaf.cert, uri, host) &&
-              X509_sign(leaf.cert, ca->key, EVP_sha256()) > 0;
-    if (!ok) {
-        wf_pki_pair_free(&leaf);
-        return crypto_fail(err, "cannot make a certificate");
-    }
-    *out = leaf;
-    return WF_OK;
+    return make_pair(ca, id->cluster, id->name, uri, host, days, out, err);
 }
 
 int wf_pki_cluster(const X509 *ca, char out[WF_NODE_NAME_MAX + 1], struct wf_err *err)

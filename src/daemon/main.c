@@ -54,7 +54,7 @@ static const char usage[] =
 struct args {
     const char *command; // "run" and the others
     const char *config, *check, *from, *without;
-    bool bootstrap, inspect, force, leave_behind, help, version, sample;
+    int bootstrap, inspect, force, leave_behind, help, version, sample;
 };
 
 // After a permission error, say how to fix it. Files that root has copied to a machine belong to
@@ -96,28 +96,26 @@ static void print_usage(FILE *out)
 
 static int parse(int argc, char **argv, struct args *a)
 {
-    static const struct option options[] = {
-        {"config", required_argument, NULL, 'c'},  {"check-config", required_argument, NULL, 'k'},
-        {"from", required_argument, NULL, 'f'},    {"bootstrap", no_argument, NULL, 'b'},
-        {"inspect", no_argument, NULL, 'i'},       {"force", no_argument, NULL, 'F'},
-        {"leave-behind", no_argument, NULL, 'L'},  {"help", no_argument, NULL, 'h'},
-        {"version", no_argument, NULL, 'V'},       {"sample-config", no_argument, NULL, 's'},
-        {"without", required_argument, NULL, 'w'}, {0}};
-    bool *const flags[] = {&a->bootstrap, &a->inspect, &a->force, &a->leave_behind,
-                           &a->help,      &a->version, &a->sample};
-    const char *const letters = "biFLhVs";
+    // getopt_long() sets the flags. For an option with a value it returns its place in values.
+    const char **const values[] = {NULL, &a->config, &a->check, &a->from, &a->without};
+    const struct option options[] = {{"config", required_argument, NULL, 1},
+                                     {"check-config", required_argument, NULL, 2},
+                                     {"from", required_argument, NULL, 3},
+                                     {"without", required_argument, NULL, 4},
+                                     {"bootstrap", no_argument, &a->bootstrap, 1},
+                                     {"inspect", no_argument, &a->inspect, 1},
+                                     {"force", no_argument, &a->force, 1},
+                                     {"leave-behind", no_argument, &a->leave_behind, 1},
+                                     {"help", no_argument, &a->help, 1},
+                                     {"version", no_argument, &a->version, 1},
+                                     {"sample-config", no_argument, &a->sample, 1},
+                                     {0}};
     *a = (struct args){.command = "run"};
     for (int o; (o = getopt_long(argc, argv, "", options, NULL)) != -1;) {
-        const char *at = strchr(letters, o);
         if (o == '?')
             return WF_EXIT_USAGE;
-        if (at)
-            *flags[at - letters] = true;
-        else
-            *(o == 'c'   ? &a->config
-              : o == 'k' ? &a->check
-              : o == 'w' ? &a->without
-                         : &a->from) = optarg;
+        if (o > 0)
+            *values[o] = optarg;
     }
     if (optind < argc)
         a->command = argv[optind++];

@@ -10,18 +10,11 @@
 static const char *const kinds[] = {
     [WF_ID_NODE] = "node", [WF_ID_USER] = "user", [WF_ID_SERVICE] = "service"};
 
-static bool name_char(char c)
-{
-    return (c >= 'a' && c <= 'z') || (c >= '0' && c <= '9') || c == '-' || c == '_' || c == '.';
-}
-
 // Copies the name characters at s, which must be followed by end. Returns the position after end,
 // or NULL.
 static const char *take_name(const char *s, char end, char *out, size_t size)
 {
-    size_t n = 0;
-    while (name_char(s[n]))
-        n++;
+    size_t n = strspn(s, "abcdefghijklmnopqrstuvwxyz0123456789-_.");
     if (n == 0 || n >= size || s[n] != end)
         return NULL;
     memcpy(out, s, n);
