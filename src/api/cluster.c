@@ -109,22 +109,6 @@ static void fill_member(const struct wf_node_status *s, const struct wf_member_s
     }
 }
 
-static bool short_of_disk(const struct wf_node_status *s)
-{
-    for (unsigned i = 0; i < s->n; i++)
-        if (s->members[i].disk_low)
-            return true;
-    return false;
-}
-
-static bool clock_off(const struct wf_node_status *s)
-{
-    for (unsigned i = 0; i < s->n; i++)
-        if (s->members[i].clock_off)
-            return true;
-    return false;
-}
-
 static unsigned voters(const struct wf_node_status *s, unsigned *in_touch)
 {
     unsigned n = 0;
@@ -227,6 +211,11 @@ static unsigned warn(const struct wf_api *api, const struct wf_node_status *s,
     unsigned regions, in_touch, n = 0;
     unsigned total = voters(s, &in_touch), most = largest_region(s, &regions);
     int64_t days = (api->o.expires() - wf_clock_unix_ms()) / (24 * 3600 * 1000);
+    bool disk_low = false, clock_off = false; // of any member
+    for (unsigned i = 0; i < s->n; i++) {
+        disk_low |= s->members[i].disk_low;
+        clock_off |= s->members[i].clock_off;
+    }
     if (s->leader_id == 0)
         out[n++] = "no leader is known: writes and linearizable reads wait";
     if (*s->rival)
@@ -237,9 +226,9 @@ static unsigned warn(const struct wf_api *api, const struct wf_node_status *s,
         out[n++] =
             "writes are refused: too few voters have room on their disks; make room on those "
             "that are low";
-    else if (short_of_disk(s))
+    else if (disk_low)
         out[n++] = "a member is short of disk: make room on it before it is full";
-    if (clock_off(s))
+    if (clock_off)
         out[n++] = "a member's clock is wrong: see to the time service of its machine";
     if (warn_of_key(s, text[0]))
         out[n++] = text[0];

@@ -177,8 +177,7 @@ static void told(struct wf_ask *ask)
     else if (!r || r->code != WF_OK)
         not_recorded(api->refusals,
                      r && r->n_messages ? r->messages[0] : "the answer cannot be read");
-    if (r)
-        wf__result__free_unpacked(r, NULL);
+    wf__result__free_unpacked(r, NULL);
     wf_ask_free(ask);
 }
 

@@ -29,8 +29,7 @@ int wf_record_next(struct wf_record_chain *chain, const uint8_t *canonical, size
                               expected);
     Wf__Event *e = wf__event__unpack(NULL, len, canonical);
     uint64_t seq = e ? e->seq : 0;
-    if (e)
-        wf__event__free_unpacked(e, NULL);
+    wf__event__free_unpacked(e, NULL);
     if (seq != expected)
         return wf_fail_reason(err, WF_DATA_LOSS, WF_WHY_BROKEN_CHAIN,
                               "where event %" PRIu64 " should be stands %s %" PRIu64, expected,

@@ -361,8 +361,7 @@ static void on_closed(void *ctx, const struct wf_err *err, bool processed)
         failed_try(op, &why, detail, answered, processed);
         return;
     }
-    if (detail)
-        wf__error_detail__free_unpacked(detail, NULL);
+    wf__error_detail__free_unpacked(detail, NULL);
     op->client->preferred = op->policy.current;
     wf_client_error_clear(&op->err);
     finish(op);

@@ -18,18 +18,9 @@ struct question {
     struct wf_http_client *client;
     struct wf_buf body;
     int status;
-    bool answered, closing;
+    bool answered;
     struct wf_err err;
 };
-
-static void finish(struct question *q)
-{
-    if (q->closing)
-        return;
-    q->closing = true;
-    uv_close((uv_handle_t *)&q->timer, NULL);
-    wf_http_client_close(q->client);
-}
 
 static void on_headers(void *ctx, int status, const struct wf_header *h, size_t n, bool end)
 {
@@ -54,7 +45,7 @@ static void on_response(void *ctx, const struct wf_err *err, bool processed)
         q->answered = true;
     else
         q->err = *err;
-    finish(q);
+    wf_http_client_close(q->client);
 }
 
 static const struct wf_http_response_events response_events = {on_headers, on_data, NULL,
@@ -68,7 +59,7 @@ static void on_open(void *ctx)
     if (!wf_http_client_request(q->client, "POST", WF_METHOD_PATH(Cluster, GetClusterStatus),
                                 headers, 1, "", 0, &response_events, q)) {
         wf_fail(&q->err, WF_UNAVAILABLE, "the connection took no request");
-        finish(q);
+        wf_http_client_close(q->client);
     }
 }
 
@@ -77,22 +68,20 @@ static void on_closed(void *ctx, const struct wf_err *err)
     struct question *q = ctx;
     if (!q->answered && q->err.code == WF_OK)
         q->err = *err;
-    q->client = NULL;
-    if (!q->closing) {
-        q->closing = true;
-        uv_close((uv_handle_t *)&q->timer, NULL);
-    }
+    uv_close((uv_handle_t *)&q->timer, NULL);
 }
 
 static void on_timeout(uv_timer_t *t)
 {
     struct question *q = t->data;
+    if (q->err.code != WF_OK) // it has failed already, and is closing
+        return;
     if (wf_http_client_connected(q->client))
         wf_fail(&q->err, WF_DEADLINE_EXCEEDED, "it takes connections, and did not answer in time");
     else
         wf_fail_reason(&q->err, WF_DEADLINE_EXCEEDED, WF_WHY_CONNECT_FAILED,
                        "no connection in time");
-    finish(q);
+    wf_http_client_close(q->client);
 }
 
 static const struct wf_http_client_events client_events = {on_open, on_closed};

@@ -470,26 +470,10 @@ static void *make_logs(void *arg)
 
 // --- life ----------------------------------------------------------------------------------------
 
-static double age_s(const _Atomic wf_unix_ms *at)
+static double age_s(void *ctx)
 {
+    const _Atomic wf_unix_ms *at = ctx;
     return *at ? (double)(wf_clock_unix_ms() - *at) / 1000 : -1;
-}
-
-static double state_age_s(void *ctx)
-{
-    return age_s(&((struct wf_backup *)ctx)->feed.ages.state);
-}
-
-static double log_age_s(void *ctx)
-{
-    return age_s(&((struct wf_backup *)ctx)->feed.ages.log);
-}
-
-static void make_metrics(struct wf_backup *b, struct wf_metrics *metrics)
-{
-    wf_backup_metrics_init(&b->metric, metrics, NULL);
-    wf_metric_ask(b->metric.state_age, state_age_s, b);
-    wf_metric_ask(b->metric.log_age, log_age_s, b);
 }
 
 int wf_backup_new(struct wf_backup **out, const struct wf_config *config, const char *scratch_dir,
@@ -505,7 +489,9 @@ int wf_backup_new(struct wf_backup **out, const struct wf_config *config, const 
     pthread_mutex_init(&b->lock, NULL);
     wf_backup_feed_init(&b->feed);
     b->feed.ages.since = wf_clock_unix_ms();
-    make_metrics(b, metrics);
+    wf_backup_metrics_init(&b->metric, metrics, NULL);
+    wf_metric_ask(b->metric.state_age, age_s, (void *)&b->feed.ages.state);
+    wf_metric_ask(b->metric.log_age, age_s, (void *)&b->feed.ages.log);
     snprintf(b->list, sizeof b->list, "%s/backups.list", config->data_dir);
     int rc = wf_backup_shelf_load(&b->own, b->list, err);
     if (rc != WF_OK) {

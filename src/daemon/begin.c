@@ -448,8 +448,7 @@ static int join(const struct wf_config *config, const struct wf_node_dir *dir, s
         rc = wf_ask_status(tls, address, ASK_MS, &s, err);
         if (rc == WF_OK)
             rc = take_place(config, dir, s, address, err);
-        if (s)
-            wf__get_cluster_status_response__free_unpacked(s, NULL);
+        wf__get_cluster_status_response__free_unpacked(s, NULL);
         // A follower may not know yet the member that the leader has just added.
         if (rc == WF_OK || (s && !wf_reason_is(err->reason, WF_WHY_NOT_A_MEMBER)) ||
             attempt + 1 == JOIN_TRIES)

@@ -99,9 +99,7 @@ static const char *bad_listen(const char *value)
 static const char *bad_id(const char *value)
 {
     uint8_t id[16];
-    return strlen(value) == 32 && wf_unhex(value, id, sizeof id) == WF_OK
-               ? NULL
-               : "is no id: 32 hexadecimal digits";
+    return wf_unhex(value, id, sizeof id) == WF_OK ? NULL : "is no id: 32 hexadecimal digits";
 }
 
 static const char *bad_public_key(const char *value)
@@ -347,20 +345,16 @@ static int fill_in(struct wf_config *c, const char *path)
     return WF_OK;
 }
 
-static const cyaml_config_t *cyaml_config(struct complaint *c, cyaml_config_t *out)
-{
-    *out = (cyaml_config_t){
-        .log_fn = listen_to_cyaml, .log_ctx = c, .mem_fn = cyaml_mem, .log_level = CYAML_LOG_ERROR};
-    return out;
-}
-
 static int parse(struct wf_config **out, const char *path, const struct wf_buf *text,
                  struct wf_err *err)
 {
     struct complaint c = {0};
-    cyaml_config_t config;
-    cyaml_err_t rc = cyaml_load_data(text->data, text->len, cyaml_config(&c, &config), &schema,
-                                     (cyaml_data_t **)out, NULL);
+    const cyaml_config_t config = {.log_fn = listen_to_cyaml,
+                                   .log_ctx = &c,
+                                   .mem_fn = cyaml_mem,
+                                   .log_level = CYAML_LOG_ERROR};
+    cyaml_err_t rc =
+        cyaml_load_data(text->data, text->len, &config, &schema, (cyaml_data_t **)out, NULL);
     if (rc == CYAML_OK)
         return WF_OK;
     return wf_fail_reason(err, WF_INVALID_ARGUMENT, WF_WHY_CONFIG, "%s: %s%s%s", path,
@@ -395,7 +389,5 @@ int wf_config_load(struct wf_config **out, const char *path, struct wf_err *err)
 
 void wf_config_free(struct wf_config *c)
 {
-    struct complaint quiet = {0};
-    cyaml_config_t config;
-    cyaml_free(cyaml_config(&quiet, &config), &schema, c, 0);
+    cyaml_free(&(cyaml_config_t){.mem_fn = cyaml_mem}, &schema, c, 0);
 }

@@ -196,8 +196,7 @@ static void close_all(struct wf_front *f)
     wf_rpc_server_free(f->rpc);
     wf_http_server_free(f->http);
     wf_requests_free(f->public.routes.requests);
-    if (f->public.http)
-        wf_http_server_free(f->public.http);
+    wf_http_server_free(f->public.http);
     wf_api_close(f->api, on_api_closed, f);
 }
 

@@ -41,11 +41,8 @@ int wf_node_dir_open(struct wf_node_dir *d, const char *path, struct wf_err *err
     int rc = wf_data_dir_open(&d->dir, path, true, err);
     if (rc == WF_PERMISSION_DENIED)
         snprintf(err->reason, sizeof err->reason, "%s", wf_reason_name(WF_WHY_PERMISSIONS));
-    if (rc != WF_OK) {
-        d->dir.lock = -1;
-        return rc;
-    }
-    rc = make(d->state, err);
+    if (rc == WF_OK)
+        rc = make(d->state, err);
     if (rc == WF_OK)
         rc = make(d->images, err);
     if (rc != WF_OK) {
@@ -60,9 +57,7 @@ int wf_node_dir_open(struct wf_node_dir *d, const char *path, struct wf_err *err
 
 void wf_node_dir_close(struct wf_node_dir *d)
 {
-    if (d->dir.lock >= 0)
-        wf_data_dir_close(&d->dir);
-    d->dir.lock = -1;
+    wf_data_dir_close(&d->dir);
 }
 
 // Returns true if path no longer leads to file i. Other file system errors are left to the code

@@ -546,8 +546,7 @@ int wf_restore(const struct wf_config *config, const char *from, const char *wit
         say(r);
     if (r->state)
         wf_state_close(r->state);
-    if (r->tls)
-        wf_tls_unref(r->tls);
+    wf_tls_unref(r->tls);
     wf_backup_shelf_free(&r->shelf);
     wf_node_dir_close(&r->dir);
     OPENSSL_cleanse(r->key, sizeof r->key);

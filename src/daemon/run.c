@@ -407,8 +407,7 @@ static void discard(struct run *r)
         wf_state_close(r->state);
     wf_method_table_free(r->methods);
     wf_schema_free(r->schema);
-    if (r->tls)
-        wf_tls_unref(r->tls);
+    wf_tls_unref(r->tls);
     wf_revoked_free(r->revoked);
     wf_node_dir_close(&r->dir);
     wf_metrics_free(r->metrics);

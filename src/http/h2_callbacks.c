@@ -17,16 +17,13 @@ enum {
 
 // --- floods ---
 
-// Counts frames that cost us work without carrying data, with a token bucket. False if the client
-// sends too many.
-static bool spend_control(struct h2 *h2)
+// Counts frames that cost us work without carrying data, with a token bucket. A client that sends
+// too many loses its connection.
+static void spend_control(struct h2 *h2)
 {
     wf_ratelimit_refill(&h2->control, wf_http_now(&h2->base), WF_CONTROL_RATE);
-    if (!wf_ratelimit_take(&h2->control, 1, WF_CONTROL_BURST)) {
+    if (!wf_ratelimit_take(&h2->control, 1, WF_CONTROL_BURST))
         wf_h2_abort(h2, NGHTTP2_ENHANCE_YOUR_CALM, "too_many_control_frames");
-        return false;
-    }
-    return true;
 }
 
 // Every frame begins here. Requests and their bodies are counted elsewhere, resets by nghttp2.
@@ -55,7 +52,7 @@ static int on_begin_frame(nghttp2_session *ng, const nghttp2_frame_hd *hd, void 
     default:
         break;
     }
-    (void)spend_control(h2);
+    spend_control(h2);
     return 0;
 }
 

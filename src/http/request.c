@@ -10,7 +10,7 @@
 struct wf_requests {
     uv_loop_t *loop;
     struct wf_deadlines deadlines;
-    uv_timer_t *timer;   // for the earliest deadline
+    uv_timer_t timer;    // for the earliest deadline
     wf_mono_ns timer_at; // UINT64_MAX: not running
     struct wf_budget bytes;
     size_t open; // requests that are not over
@@ -32,7 +32,7 @@ static void arm_timer(struct wf_requests *all)
     uint64_t ms = first->at > now ? (first->at - now + 999999) / 1000000 : 0;
     all->timer_at = first->at;
     uv_update_time(all->loop);
-    uv_timer_start(all->timer, on_timer, ms, 0);
+    uv_timer_start(&all->timer, on_timer, ms, 0);
 }
 
 // Returns the time by which a request must be complete: half a minute, and more for the bytes
@@ -358,27 +358,23 @@ void wf_request_reply(struct wf_request *r, int status, const char *type, const 
 struct wf_requests *wf_requests_new(uv_loop_t *loop, struct wf_metrics *metrics)
 {
     struct wf_requests *all = calloc(1, sizeof *all);
-    uv_timer_t *timer = malloc(sizeof *timer);
-    if (!all || !timer) {
-        free(all);
-        free(timer);
+
+    if (!all)
         return NULL;
-    }
     all->loop = loop;
-    all->timer = timer;
     all->timer_at = UINT64_MAX;
     all->bytes.max = WF_REQUEST_BYTES_MAX;
     wf_deadlines_init(&all->deadlines);
-    uv_timer_init(loop, timer);
-    timer->data = all;
-    uv_unref((uv_handle_t *)timer);
+    uv_timer_init(loop, &all->timer);
+    all->timer.data = all;
+    uv_unref((uv_handle_t *)&all->timer);
     wf_request_metrics_init(&all->metric, metrics, NULL);
     return all;
 }
 
-static void free_handle(uv_handle_t *h)
+static void on_timer_closed(uv_handle_t *h)
 {
-    free(h);
+    free(h->data);
 }
 
 void wf_requests_free(struct wf_requests *all)
@@ -387,8 +383,7 @@ void wf_requests_free(struct wf_requests *all)
         return;
     WF_ASSERT(all->open == 0 && all->bytes.used == 0);
     wf_deadlines_free(&all->deadlines);
-    uv_close((uv_handle_t *)all->timer, free_handle);
-    free(all);
+    uv_close((uv_handle_t *)&all->timer, on_timer_closed);
 }
 
 struct wf_budget *wf_requests_bytes(struct wf_requests *all)

@@ -8,27 +8,20 @@
 
 enum { BATCH_VERSION = 1 };
 
-static uint8_t *put_le(uint8_t *out, uint64_t v, unsigned bytes)
-{
-    for (unsigned i = 0; i < bytes; i++)
-        *out++ = (uint8_t)(v >> (8 * i));
-    return out;
-}
-
 void wf_batch_put_header(uint8_t *out, uint64_t index, wf_unix_ms time, uint32_t n)
 {
     WF_ASSERT(n <= WF_ENTRY_COMMANDS_MAX);
-    out = put_le(out, BATCH_VERSION, 1);
-    out = put_le(out, index, 8);
-    out = put_le(out, (uint64_t)time, 8);
-    put_le(out, n, 4);
+    out = wf_put_le(out, BATCH_VERSION, 1);
+    out = wf_put_le(out, index, 8);
+    out = wf_put_le(out, (uint64_t)time, 8);
+    wf_put_le(out, n, 4);
 }
 
 uint8_t *wf_batch_put_command(uint8_t *out, uint64_t via, struct wf_bytes command)
 {
     WF_ASSERT(command.len <= WF_COMMAND_MAX && via != 0);
-    out = put_le(out, via, 8);
-    out = put_le(out, command.len, 4);
+    out = wf_put_le(out, via, 8);
+    out = wf_put_le(out, command.len, 4);
     if (command.len > 0)
         memcpy(out, command.data, command.len);
     return out + command.len;

@@ -286,13 +286,6 @@ static bool in_use(struct wf_node *n, const char *name)
     return false;
 }
 
-static bool ends_in(const char *path, const char *suffix)
-{
-    size_t len = strlen(path), n = strlen(suffix);
-
-    return len >= n && strcmp(path + len - n, suffix) == 0;
-}
-
 static void collect_one(void *arg, const char *name)
 {
     struct collect_job *c = arg;
@@ -313,7 +306,7 @@ static void collect_run(void *arg)
     const struct wf_files *files = c->node->env->files;
 
     for (unsigned i = 0; i < c->n; i++)
-        if (!ends_in(c->paths[i], ".image") ||
+        if (strcmp(strrchr(c->paths[i], '.'), ".image") != 0 ||
             files->publish(files->ctx, c->paths[i], c->draft, NULL) != WF_OK)
             (void)files->remove(files->ctx, c->paths[i], NULL); // if this fails, tried again later
 }

@@ -7,6 +7,7 @@
 
 #include "base/assert.h"
 #include "replication/log_writer.h"
+#include "replication/manifest.h"
 #include "replication/met.h"
 
 enum {
@@ -140,21 +141,11 @@ static void store_snapshot_put(void *ctx, const struct wf_manifest *manifest, ui
                                wf_store_cb cb, void *arg)
 {
     struct wf_log_op *op = wf_log_op_new(WF_LOG_SNAPSHOT, 0, cb, arg);
-    size_t nc = manifest->configuration.len, nd = manifest->data.len;
-    if (op)
-        op->copy = malloc(nc + nd + 1);
-    if (!op || !op->copy) {
+    if (!op || wf_manifest_copy(manifest, &op->manifest) != WF_OK) {
         wf_log_op_free(op);
         wf_log_writer_no_memory(&store_of(ctx)->writer, cb, arg);
         return;
     }
-    if (nc > 0)
-        memcpy(op->copy, manifest->configuration.data, nc);
-    if (nd > 0)
-        memcpy(op->copy + nc, manifest->data.data, nd);
-    op->manifest = *manifest;
-    op->manifest.configuration.data = op->copy;
-    op->manifest.data.data = op->copy + nc;
     op->first = first_kept;
     wf_log_writer_ask(&store_of(ctx)->writer, op);
 }

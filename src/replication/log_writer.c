@@ -5,6 +5,7 @@
 #include <string.h>
 
 #include "base/assert.h"
+#include "replication/manifest.h"
 
 enum {
     // 1 MiB of write-ahead log: a checkpoint takes one to five milliseconds.
@@ -187,7 +188,7 @@ static void *log_thread(void *arg)
 void wf_log_op_free(struct wf_log_op *op)
 {
     if (op)
-        free(op->copy);
+        wf_manifest_free(&op->manifest);
     free(op);
 }
 

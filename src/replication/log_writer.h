@@ -36,11 +36,10 @@ struct wf_log_op {
     void *arg;
     bool done;
     int rc;
-    uint8_t *copy;  // bytes of the manifest; freed with the operation
     uint64_t first; // append: first index; truncate: index; snapshot: first kept; vote: term
     uint64_t vote;
-    struct wf_manifest manifest;
-    const char *key; // value: its key
+    struct wf_manifest manifest; // a copy, freed with the operation
+    const char *key;             // value: its key
     struct wf_bytes value;
     unsigned n;
     struct wf_record records[];

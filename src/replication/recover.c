@@ -36,7 +36,6 @@ static int on_record(void *arg, uint64_t index, const struct wf_record *record)
 int wf_recover_look(struct wf_log_store *store, struct wf_recover_report *out, struct wf_err *err)
 {
     struct wf_log_state state;
-    struct wf_recover_report image = {.n = 0};
     memset(out, 0, sizeof *out);
     store->identity(store->ctx, &out->identity);
     int rc = store->load(store->ctx, &state, on_record, out, err);
@@ -55,12 +54,9 @@ int wf_recover_look(struct wf_log_store *store, struct wf_recover_report *out, s
     if (out->n > 0 || state.manifest.index == 0)
         return WF_OK;
     // The log has no membership change, so the image's membership is in force.
-    rc = take_members(&image, state.manifest.configuration_index, state.manifest.configuration);
+    rc = take_members(out, state.manifest.configuration_index, state.manifest.configuration);
     if (rc != WF_OK)
         return wf_fail(err, (enum wf_code)rc, "the membership of the image cannot be read");
-    out->configuration_index = image.configuration_index;
-    out->n = image.n;
-    memcpy(out->members, image.members, sizeof out->members);
     return WF_OK;
 }
 

@@ -63,8 +63,7 @@ void wf_client_reply_init(struct wf_client_reply *r,
 void wf_client_reply_free(struct wf_client_reply *r)
 {
     wf_frame_reader_free(&r->frames);
-    if (r->detail)
-        wf__error_detail__free_unpacked(r->detail, NULL);
+    wf__error_detail__free_unpacked(r->detail, NULL);
     r->detail = NULL;
 }
 

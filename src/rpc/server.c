@@ -348,17 +348,6 @@ static size_t count_methods(const struct wf_method_table *t)
     return n;
 }
 
-static int make_parts(struct wf_rpc_server *s, uv_loop_t *loop, struct wf_metrics *metrics)
-{
-    s->route_of = calloc(count_methods(s->methods) + 1, sizeof *s->route_of);
-    s->health = wf_health_new();
-    s->reflection = (struct wf_reflection){s->schema, serves, s};
-    if (!s->route_of || !s->health)
-        return -1;
-    s->requests = wf_requests_new(loop, metrics);
-    return s->requests ? 0 : -1;
-}
-
 struct wf_rpc_server *wf_rpc_server_new(uv_loop_t *loop, const struct wf_schema *schema,
                                         const struct wf_method_table *methods,
                                         struct wf_metrics *metrics)
@@ -374,10 +363,12 @@ struct wf_rpc_server *wf_rpc_server_new(uv_loop_t *loop, const struct wf_schema 
     wf_rpc_metrics_init(&s->metric, metrics, NULL);
     for (int i = 0; i < WF_CODE_MAX_; i++)
         wf_rpc_code_metrics_init(&s->code[i], metrics, wf_code_name(i));
-    if (make_parts(s, loop, metrics) != 0) {
-        wf_health_free(s->health);
-        free(s->route_of);
-        free(s);
+    s->route_of = calloc(count_methods(methods) + 1, sizeof *s->route_of);
+    s->health = wf_health_new();
+    s->reflection = (struct wf_reflection){schema, serves, s};
+    s->requests = wf_requests_new(loop, metrics);
+    if (!s->route_of || !s->health || !s->requests) {
+        wf_rpc_server_free(s);
         return NULL;
     }
     wf_rpc_server_handle(s, "grpc.health.v1.Health", wf_health_call, s->health);
