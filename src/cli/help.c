@@ -96,7 +96,8 @@ static void put_param(FILE *out, const struct wf_cli_command *c, const struct wf
     put_entry(out, name, wf_buf_text(&text));
 }
 
-void wf_help_usage(FILE *out, const struct wf_cli_command *c)
+// Print the usage: "watchfire ic offer INCIDENT NAME [flags]".
+static void help_usage(FILE *out, const struct wf_cli_command *c)
 {
     WF_SCOPED_BUF(line, NAMES_MAX);
     wf_buf_printf(&line, "watchfire %s%s%s", c->noun, c->verb ? " " : "", c->verb ? c->verb : "");
@@ -117,7 +118,7 @@ void wf_help_usage(FILE *out, const struct wf_cli_command *c)
 static void help_command(FILE *out, const struct wf_cli_command *c)
 {
     fprintf(out, "%s.\n\nUsage: ", c->summary);
-    wf_help_usage(out, c);
+    help_usage(out, c);
     if (c->alias)
         fprintf(out, "Also:  %s\n", c->alias);
     bool flags = false, texts = false;

@@ -12,9 +12,6 @@
 // parameters.
 void wf_help_print(FILE *out, const char *noun, const struct wf_cli_command *command);
 
-// Print the usage: "watchfire ic offer INCIDENT NAME [flags]".
-void wf_help_usage(FILE *out, const struct wf_cli_command *command);
-
 // Append the values that an enum parameter of a command accepts: "sev1, sev2". They come from the
 // field that the parameter sets.
 void wf_cli_put_values(struct wf_buf *text, const struct wf_cli_command *c,

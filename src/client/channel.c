@@ -6,7 +6,7 @@
 #include "base/limits.h"
 #include "client/internal.h"
 
-struct wf_channel *wf_channel_new(struct wf_client *client, const char *address)
+static struct wf_channel *channel_new(struct wf_client *client, const char *address)
 {
     struct wf_channel *ch = calloc(1, sizeof *ch);
     if (!ch)
@@ -237,7 +237,7 @@ int wf_channel_index(struct wf_client *client, const char *address)
     if (client->n_channels == WF_POLICY_NODES_MAX || strlen(address) == 0 ||
         strlen(address) >= sizeof client->channels[0]->address)
         return -1;
-    struct wf_channel *ch = wf_channel_new(client, address);
+    struct wf_channel *ch = channel_new(client, address);
     if (!ch)
         return -1;
     client->channels[client->n_channels] = ch;

@@ -62,7 +62,6 @@ struct wf_client {
 
 // --- channel.c -----------------------------------------------------------------------------------
 
-struct wf_channel *wf_channel_new(struct wf_client *client, const char *address);
 // No call may wait for the channel or use it.
 void wf_channel_free(struct wf_channel *ch);
 // Get a connection for the op, dialing if necessary. The channel then calls

@@ -24,7 +24,7 @@ enum { ASK_MS = 2000, JOIN_TRIES = 15 };
 
 typedef Wf__GetClusterStatusResponse status;
 
-unsigned wf_begin_members(const struct wf_config *config, struct wf_member *out)
+static unsigned begin_members(const struct wf_config *config, struct wf_member *out)
 {
     const struct wf_config_bootstrap *b = config->bootstrap;
     WF_ASSERT(b && b->members_count <= WF_MEMBERS_MAX);
@@ -48,7 +48,7 @@ static int find_origin(const struct wf_config *config, const uint8_t *restored,
     struct wf_bytes first;
     struct wf_hash all;
     uint8_t hash[WF_HASH_SIZE];
-    int rc = wf_bootstrap_encode(members, wf_begin_members(config, members), &first, err);
+    int rc = wf_bootstrap_encode(members, begin_members(config, members), &first, err);
     if (rc != WF_OK)
         return rc;
     wf_hash_init(&all);
@@ -121,7 +121,7 @@ static int write_beginning(const struct wf_config *config, const char *dir,
                            const struct wf_image_info *backup, struct wf_err *err)
 {
     struct wf_member members[WF_MEMBERS_MAX];
-    unsigned n = wf_begin_members(config, members);
+    unsigned n = begin_members(config, members);
     struct wf_log_store *store = NULL;
     uv_loop_t loop;
     int rc = wf_loop_open(&loop, err);
@@ -187,7 +187,7 @@ int wf_begin_found(const struct wf_config *config, const struct wf_node_dir *dir
     char founding[WF_DIR_PATH_MAX];
     struct wf_member members[WF_MEMBERS_MAX];
     struct wf_node_identity identity = {.incarnation = incarnation};
-    unsigned n = wf_begin_members(config, members);
+    unsigned n = begin_members(config, members);
     for (unsigned i = 0; i < n; i++)
         if (strcmp(members[i].name, config->node.name) == 0)
             identity.node_id = members[i].id;

@@ -40,6 +40,5 @@ int wf_begin_found(const struct wf_config *config, const struct wf_node_dir *dir
 // Copy the members of config->bootstrap. They are numbered in the order of the configuration, so
 // that all founders use the same numbers. Returns how many there are.
 struct wf_member;
-unsigned wf_begin_members(const struct wf_config *config, struct wf_member *out);
 
 #endif

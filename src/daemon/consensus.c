@@ -205,15 +205,10 @@ static void stop(struct wf_consensus *c)
     wf_node_stop(c->standing.node, on_stopped, c);
 }
 
-static void on_env_closed(void *ctx)
-{
-    (void)ctx;
-}
-
 static void on_links_gone(void *ctx)
 {
     struct wf_consensus *c = ctx;
-    wf_env_uv_close(&c->env, on_env_closed, c);
+    wf_env_uv_close(&c->env);
 }
 
 static void close_all(struct wf_consensus *c)

@@ -18,7 +18,8 @@ static void close_conn(struct wf_http_client *c, bool graceful)
     wf_conn_close(c->conn, graceful);
 }
 
-void wf_http_client_settle(struct wf_http_client *c)
+// Closes a draining connection if no requests are left.
+static void settle(struct wf_http_client *c)
 {
     bool out = !nghttp2_session_want_write(c->ng);
     if (out &&
@@ -89,7 +90,7 @@ static void on_writable(struct wf_conn *conn, void *user)
             break;
     }
     if (!c->closing)
-        wf_http_client_settle(c);
+        settle(c);
 }
 
 static void on_eof(struct wf_conn *conn, void *user)

@@ -52,7 +52,5 @@ struct wf_http_client {
 nghttp2_session_callbacks *wf_http_client_callbacks(void); // made once; NULL: out of memory
 // Reports the end to the request's owner and frees the request.
 void wf_http_request_end(struct wf_http_request *r, const struct wf_err *err, bool processed);
-// Closes a draining connection if no requests are left.
-void wf_http_client_settle(struct wf_http_client *c);
 
 #endif

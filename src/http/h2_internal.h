@@ -75,7 +75,6 @@ void wf_h2_stream_free(struct h2_stream *st);
 void wf_h2_stream_reject(struct h2_stream *st, int status);
 // Counts memory that the stream has until it ends, like an answer that is not read.
 void wf_h2_stream_count(struct h2_stream *st, size_t bytes);
-void wf_h2_stream_hungry(struct h2_stream *st);
 bool wf_h2_stream_is_stalled(const struct h2_stream *st, uint64_t now);
 void wf_h2_free_spares(struct wf_http_shared *shared);
 

@@ -22,7 +22,7 @@ static size_t out_left(const struct h2_stream *st)
     return st->out.len - st->out_at;
 }
 
-void wf_h2_stream_hungry(struct h2_stream *st)
+static void stream_hungry(struct h2_stream *st)
 {
     if (st->hungry)
         return;
@@ -88,7 +88,7 @@ static ssize_t on_body(nghttp2_session *ng, int32_t id, uint8_t *buf, size_t len
     }
     if (!st->ex.finished) {
         if (out_left(st) <= WF_RESPONSE_QUEUE_LOW)
-            wf_h2_stream_hungry(st);
+            stream_hungry(st);
     } else if (out_left(st) == 0) {
         *flags |= NGHTTP2_DATA_FLAG_EOF;
         if (st->n_trailers > 0) {

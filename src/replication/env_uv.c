@@ -186,23 +186,13 @@ int wf_env_uv_init(struct wf_env_uv *e, uv_loop_t *loop, struct wf_err *err)
     int rc = uv_check_init(loop, &e->check) | uv_idle_init(loop, &e->idle);
     if (rc != 0)
         return wf_fail(err, WF_INTERNAL, "cannot set up the loop: %s", uv_strerror(rc));
-    e->check.data = e->idle.data = e;
-    e->open = 2;
+    e->check.data = e;
     return WF_OK;
 }
 
-static void on_closed(uv_handle_t *handle)
+void wf_env_uv_close(struct wf_env_uv *e)
 {
-    struct wf_env_uv *e = handle->data;
-    if (--e->open == 0)
-        e->done(e->arg);
-}
-
-void wf_env_uv_close(struct wf_env_uv *e, void (*done)(void *arg), void *arg)
-{
-    WF_ASSERT(STAILQ_EMPTY(&e->soon) && done);
-    e->done = done;
-    e->arg = arg;
-    uv_close((uv_handle_t *)&e->check, on_closed);
-    uv_close((uv_handle_t *)&e->idle, on_closed);
+    WF_ASSERT(STAILQ_EMPTY(&e->soon));
+    uv_close((uv_handle_t *)&e->check, NULL);
+    uv_close((uv_handle_t *)&e->idle, NULL);
 }

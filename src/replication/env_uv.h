@@ -19,15 +19,13 @@ struct wf_env_uv {
     uv_idle_t idle;   // keeps the poll from waiting while such timers exist
     STAILQ_HEAD(, wf_env_uv_timer) soon;
     uint64_t turn;
-    int open; // number of open handles
-    void (*done)(void *arg);
-    void *arg;
 };
 
 // Sets e up on the loop. Returns WF_OK or fills err.
 int wf_env_uv_init(struct wf_env_uv *e, uv_loop_t *loop, struct wf_err *err);
 
-// Closes what init opened, then calls done(arg). All timers must be stopped and all work done.
-void wf_env_uv_close(struct wf_env_uv *e, void (*done)(void *arg), void *arg);
+// Closes what init opened. All timers must be stopped and all work done. e is closed after the
+// loop's next turn.
+void wf_env_uv_close(struct wf_env_uv *e);
 
 #endif

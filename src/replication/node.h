@@ -42,7 +42,6 @@ struct wf_member_status {
     bool is_leader;
     bool connected;       // our link to the member is up
     int64_t heard_ms_ago; // -1: this node has never heard it
-    uint64_t match_index; // leader only: the highest index that the member is known to have stored
     uint64_t applied;     // the last applied index that the member told us
     int64_t lag_bytes;    // leader only
     // Leader only: how much of a state image the member has received; -1: no image is being sent.

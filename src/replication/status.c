@@ -61,7 +61,6 @@ static void member_status(const struct wf_node *n, const struct raft_server *s,
         out->connected = true;
         out->heard_ms_ago = 0;
         out->applied = apply_index(n);
-        out->match_index = wf_raft_stored(node_raft(n));
         out->backup_age_s = n->backup_age_s;
         out->pager_key = n->pager_key;
         strcpy(out->version, WF_VERSION);
@@ -78,10 +77,8 @@ static void member_status(const struct wf_node *n, const struct raft_server *s,
             strcpy(out->version, p->status.version);
         }
     }
-    if (wf_raft_progress_of(node_raft(n), s->id, &progress)) {
-        out->match_index = progress.match;
+    if (wf_raft_progress_of(node_raft(n), s->id, &progress))
         out->lag_bytes = lag_bytes(n, progress.match);
-    }
 }
 
 const char *wf_node_state_name(const struct wf_node_status *s)

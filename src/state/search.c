@@ -79,7 +79,8 @@ static void remove_files(const char *dir)
     }
 }
 
-int wf_search_open(struct wf_search *x, const char *dir, struct wf_err *err)
+// Opens or creates the index in dir (NULL: in memory). Does nothing if it is open.
+static int search_open(struct wf_search *x, const char *dir, struct wf_err *err)
 {
     char path[4096];
 
@@ -100,7 +101,9 @@ void wf_search_close(struct wf_search *x)
     x->open = false;
 }
 
-void wf_search_recover(struct wf_search *x, const char *dir)
+// Closes the index after a failure. Deletes a damaged file, so that the next search creates it
+// again.
+static void search_recover(struct wf_search *x, const char *dir)
 {
     bool damaged = x->open && x->db.broken && x->db.fault.code == WF_DATA_LOSS;
 
@@ -207,7 +210,10 @@ static void take_in(struct wf_db *db, sqlite3_stmt *q, struct wf_arena *a, struc
               sqlite3_column_int64(q, 0), s ? s : "", sqlite3_column_int64(q, 1));
 }
 
-uint64_t wf_search_covers(struct wf_search *x, struct wf_db *events)
+// Returns the last event of this record in the index; 0 if there is none or the index was made from
+// another record. Call before anything else is read in a transaction on events, which might
+// otherwise not see the newest event in the index.
+static uint64_t search_covers(struct wf_search *x, struct wf_db *events)
 {
     struct covered c = covered(&x->db);
 
@@ -266,13 +272,16 @@ static bool step(struct wf_search *x, struct wf_db *events, struct wf_arena *a,
     return complete && !events->broken;
 }
 
-int wf_search_fill(struct wf_search *x, struct wf_db *events, struct wf_arena *a,
-                   const struct wf_state_limit *limit, bool *complete, struct wf_err *err)
+// Adds new events to the index in transactions of at most WF_SEARCH_STEP events, until all are
+// added (*complete) or the limit is over. Each call adds some. No transaction may be open on
+// events.
+static int search_fill(struct wf_search *x, struct wf_db *events, struct wf_arena *a,
+                       const struct wf_state_limit *limit, bool *complete, struct wf_err *err)
 {
     int64_t last = wf_db_int(events, 0, "SELECT max(seq) FROM events", "");
 
     WF_ASSERT(x->open);
-    *complete = (int64_t)wf_search_covers(x, events) >= last;
+    *complete = (int64_t)search_covers(x, events) >= last;
     while (!*complete && !x->db.broken && !events->broken) {
         *complete = step(x, events, a, limit);
         if (limit->over(limit->ctx))
@@ -302,7 +311,9 @@ static char *put_term(char *out, const char *s, size_t n, bool beginning)
     return out;
 }
 
-const char *wf_search_expression(struct wf_arena *a, const char *query, uint64_t incident)
+// Converts a person's query to an FTS5 expression: words, "phrases", prefixes*. All must occur, in
+// the given incident or (0) in any. NULL if the query has no words. In the arena.
+static const char *search_expression(struct wf_arena *a, const char *query, uint64_t incident)
 {
     static const char before[] = "text : (";
     char *text = wf_arena_alloc(a, sizeof before + 4 * strlen(query) + 8), *out = text;
@@ -336,8 +347,10 @@ static int is_over(void *ctx)
     return limit->over(limit->ctx);
 }
 
-sqlite3_stmt *wf_search_find(struct wf_search *x, const char *expression, int64_t before,
-                             unsigned max, const struct wf_state_limit *limit)
+// Begins a query for (seq, snippet) of events before a seq, newest first. Read the rows with
+// wf_db_next(). If the limit is over, the query ends early, and search_ended() returns true.
+static sqlite3_stmt *search_find(struct wf_search *x, const char *expression, int64_t before,
+                                 unsigned max, const struct wf_state_limit *limit)
 {
     sqlite3_progress_handler(x->db.conn, PROGRESS_OPS, is_over, (void *)limit);
     return wf_db_query(&x->db,
@@ -347,7 +360,8 @@ sqlite3_stmt *wf_search_find(struct wf_search *x, const char *expression, int64_
                        "sii", expression, before, (int64_t)max);
 }
 
-bool wf_search_ended(struct wf_search *x)
+// Call after the last row. True if the limit has ended the query.
+static bool search_ended(struct wf_search *x)
 {
     bool ended = x->db.broken && x->db.fault.code == WF_CANCELLED;
 
@@ -373,7 +387,7 @@ static int need_expression(struct wf_state_reader *r, const Wf__SearchEventsRequ
         rc = wf_reader_need_incident(r, q->incident_id, &incident, err);
     if (rc != WF_OK)
         return rc;
-    *expression = wf_search_expression(&r->arena, q->query, incident);
+    *expression = search_expression(&r->arena, q->query, incident);
     return *expression ? WF_OK
                        : wf_fail_reason(err, WF_INVALID_ARGUMENT, WF_WHY_REQUIRED,
                                         "query: no word to look for");
@@ -383,7 +397,7 @@ static void find(struct wf_state_reader *r, const char *expression, struct wf_pa
                  const struct wf_state_limit *limit, Wf__SearchEventsResponse *answer)
 {
     answer->hits = wf_reader_rows(r, page->size);
-    sqlite3_stmt *q = wf_search_find(&r->search, expression, page->below, page->size + 1, limit);
+    sqlite3_stmt *q = search_find(&r->search, expression, page->below, page->size + 1, limit);
     while (wf_db_next(&r->search.db, q)) {
         Wf__SearchHit *hit = WF_NEW(&r->arena, Wf__SearchHit, wf__search_hit__init);
         int64_t seq = sqlite3_column_int64(q, 0);
@@ -395,7 +409,7 @@ static void find(struct wf_state_reader *r, const char *expression, struct wf_pa
         }
         answer->hits[answer->n_hits++] = hit;
     }
-    if (wf_search_ended(&r->search)) {
+    if (search_ended(&r->search)) {
         answer->incomplete = true;
         page->more = page->n > 0; // whoever wants the rest goes on after the last one found
     }
@@ -411,7 +425,7 @@ static int answer_search(struct wf_state_reader *r, const Wf__SearchEventsReques
     struct wf_page page;
     const char *expression = NULL;
 
-    answer->indexed_seq = wf_search_covers(&r->search, r->db);
+    answer->indexed_seq = search_covers(&r->search, r->db);
     answer->incomplete =
         (int64_t)answer->indexed_seq < wf_db_int(r->db, 0, "SELECT max(seq) FROM events", "");
     int rc = wf_page_begin(&page, q->page_size, q->page_token, err);
@@ -427,12 +441,12 @@ int wf_state_index(struct wf_state_reader *r, const struct wf_state_limit *limit
                    struct wf_err *err)
 {
     *complete = false;
-    int rc = wf_search_open(&r->search, r->dir, err);
+    int rc = search_open(&r->search, r->dir, err);
     if (rc == WF_OK)
-        rc = wf_search_fill(&r->search, r->db, &r->arena, limit, complete, err);
+        rc = search_fill(&r->search, r->db, &r->arena, limit, complete, err);
     rc = wf_reader_finish(r, rc, err);
     if (r->search.open && r->search.db.broken)
-        wf_search_recover(&r->search, r->dir);
+        search_recover(&r->search, r->dir);
     return rc;
 }
 
@@ -441,7 +455,7 @@ int wf_state_search(struct wf_state_reader *r, const ProtobufCMessage *request,
                     struct wf_err *err)
 {
     WF_ASSERT(request->descriptor == &wf__search_events_request__descriptor);
-    int rc = wf_search_open(&r->search, r->dir, err);
+    int rc = search_open(&r->search, r->dir, err);
     if (rc != WF_OK)
         return rc;
     wf_db_exec(&r->search.db, "BEGIN");
@@ -452,6 +466,6 @@ int wf_state_search(struct wf_state_reader *r, const ProtobufCMessage *request,
         rc = wf_db_fault(&r->search.db, err);
     rc = wf_reader_end(r, begun, rc, err);
     if (r->search.db.broken)
-        wf_search_recover(&r->search, r->dir);
+        search_recover(&r->search, r->dir);
     return rc;
 }

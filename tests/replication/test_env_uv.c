@@ -12,13 +12,7 @@ struct world {
     uv_loop_t loop;
     struct wf_env_uv uv;
     struct wf_env *env;
-    bool closed;
 };
-
-static void on_closed(void *arg)
-{
-    *(bool *)arg = true;
-}
 
 static int setup(void **state)
 {
@@ -33,9 +27,8 @@ static int setup(void **state)
 static int teardown(void **state)
 {
     struct world *w = *state;
-    wf_env_uv_close(&w->uv, on_closed, &w->closed);
+    wf_env_uv_close(&w->uv);
     uv_run(&w->loop, UV_RUN_DEFAULT);
-    assert_true(w->closed);
     assert_int_equal(uv_loop_close(&w->loop), 0);
     free(w);
     return 0;

@@ -97,7 +97,7 @@ int trio_try(struct trio *c, unsigned i, struct wf_err *err)
     opts.image_dir = s->images;
     strcpy(opts.name, trio_names[i]);
     memset(opts.cluster_id, 0xc1, sizeof opts.cluster_id);
-    s->node_stopped = s->env_closed = false;
+    s->node_stopped = false;
     return wf_node_start(&s->node, &opts, &s->env.env, s->store, s->net, &s->fsm.fsm, &events, err);
 }
 
@@ -126,9 +126,8 @@ void trio_stop(struct trio *c, unsigned i)
         trio_turn(c);
     wf_peer_net_link_free(s->net);
     wf_log_store_sqlite_free(s->store); // the node has closed it
-    wf_env_uv_close(&s->env, trio_set_true, &s->env_closed);
-    while (!s->env_closed)
-        trio_turn(c);
+    wf_env_uv_close(&s->env);
+    trio_turn(c);
 }
 
 void trio_open_loop(struct trio *c)

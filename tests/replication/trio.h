@@ -29,7 +29,7 @@ struct trio_node {
     struct list_fsm fsm;
     bool keeps_state;     // over a restart, as one on a disk; else the log makes it anew
     struct wf_node *node; // NULL: stopped
-    bool node_stopped, env_closed;
+    bool node_stopped;
     struct wf_err fatal;
 };
 
