@@ -55,26 +55,17 @@ static int set_number(void *at, const ProtobufCFieldDescriptor *f, const char *t
 int wf_cli_duration(const char *text, uint64_t bare, uint64_t max, uint64_t *out,
                     struct wf_err *err)
 {
-    static const struct {
-        char letter;
-        uint64_t seconds;
-    } units[] = {{'s', 1}, {'m', 60}, {'h', 3600}, {'d', 86400}};
-    size_t digits = strspn(text, "0123456789");
-    char number[21];
-    if (digits > 0 && digits < sizeof number && strlen(text) <= digits + 1) {
-        memcpy(number, text, digits);
-        number[digits] = '\0';
-        uint64_t factor = text[digits] ? 0 : bare, n = strtoull(number, NULL, 10);
-        for (size_t i = 0; i < sizeof units / sizeof units[0]; i++)
-            if (text[digits] == units[i].letter)
-                factor = units[i].seconds;
-        if (factor && n <= max / factor) {
-            *out = n * factor;
-            if (*out == 0)
-                return wf_fail(err, WF_INVALID_ARGUMENT,
+    static const char letters[] = "smhd";
+    const uint64_t seconds[] = {1, 60, 3600, 86400, bare}; // the last is for no letter
+    char *end;
+    uint64_t n = strtoull(text, &end, 10);
+    const char *unit = strlen(end) <= 1 ? strchr(letters, *end) : NULL;
+    uint64_t factor = unit ? seconds[unit - letters] : 0;
+    if (isdigit((unsigned char)*text) && factor && n <= max / factor) {
+        *out = n * factor;
+        return n > 0 ? WF_OK
+                     : wf_fail(err, WF_INVALID_ARGUMENT,
                                "\"%s\" is no time at all: give more, or leave it out", text);
-            return WF_OK;
-        }
     }
     return wf_fail(err, WF_INVALID_ARGUMENT, "\"%s\" is no time such as %s", text,
                    bare == 60 ? "45m, 2h or 1d" : "90s, 10m, 8h or 30d");

@@ -114,9 +114,7 @@ void wf_thread_end(struct wf_thread *t)
 void wf_thread_close(struct wf_thread *t)
 {
     void *items[TAKE];
-    struct wf_tls *tls = atomic_exchange(&t->new_tls, NULL);
-    if (tls)
-        wf_tls_unref(tls);
+    wf_tls_unref(atomic_exchange(&t->new_tls, NULL));
     for (size_t n; (n = wf_mailbox_receive(t->mail, items, TAKE)) > 0;)
         for (size_t i = 0; i < n; i++)
             t->work->drop(items[i]);
@@ -143,9 +141,7 @@ int wf_thread_send(struct wf_thread *t, void *item)
 
 void wf_thread_set_tls(struct wf_thread *t, struct wf_tls *tls)
 {
-    struct wf_tls *old = atomic_exchange(&t->new_tls, wf_tls_ref(tls));
-    if (old)
-        wf_tls_unref(old);
+    wf_tls_unref(atomic_exchange(&t->new_tls, wf_tls_ref(tls)));
     wf_thread_wake(t);
 }
 

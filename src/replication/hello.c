@@ -180,11 +180,9 @@ bool wf_hello_is_recovery(const struct wf_err *err)
 void wf_hello_show(struct wf_link *link, struct wf_bytes letter)
 {
     struct wf_msg m = {.kind = WF_MSG_SIGNED_HELLO, .signed_hello = {letter}};
-    struct wf_buf frame;
-    wf_buf_init(&frame, WF_PEER_FRAME_MAX);
+    WF_SCOPED_BUF(frame, WF_PEER_FRAME_MAX);
     if (wf_lanes_frame(&m, &frame) == WF_OK)
         (void)link->ops->write(link, frame.data, frame.len); // if this fails, it is shown again
-    wf_buf_free(&frame);
 }
 
 const struct wf_err *wf_hello_stranger(struct wf_err *err, const char *name, const char *address)

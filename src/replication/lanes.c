@@ -40,18 +40,13 @@ void wf_lanes_clear(struct wf_lanes *l)
 }
 
 // Encodes the message with its header into new memory.
-static int encode(const struct wf_msg *msg, uint8_t **bytes, size_t *len)
+int wf_lanes_frame(const struct wf_msg *msg, struct wf_buf *out)
 {
-    struct wf_buf b;
-    uint8_t header[WF_FRAME_HEADER] = {0};
-    wf_buf_init(&b, WF_FRAME_HEADER + WF_PEER_FRAME_MAX);
-    wf_buf_append(&b, header, sizeof header);
-    if (wf_msg_encode(msg, &b) != WF_OK) {
-        wf_buf_free(&b);
+    size_t at = out->len, body = at + WF_FRAME_HEADER;
+    wf_buf_append(out, (uint8_t[WF_FRAME_HEADER]){0}, WF_FRAME_HEADER);
+    if (wf_msg_encode(msg, out) != WF_OK || out->len - body > WF_PEER_FRAME_MAX)
         return WF_RESOURCE_EXHAUSTED;
-    }
-    wf_frame_header(b.data, b.len - WF_FRAME_HEADER);
-    *bytes = wf_buf_take(&b, len);
+    wf_frame_header(out->data + at, out->len - body);
     return WF_OK;
 }
 
@@ -59,16 +54,14 @@ int wf_lanes_put(struct wf_lanes *l, const struct wf_msg *msg)
 {
     enum wf_lane i = wf_msg_lane(msg->kind);
     size_t max = i == WF_LANE_BULK ? WF_PEER_QUEUE_MAX / 2 : WF_PEER_QUEUE_MAX;
+    size_t queued = i == WF_LANE_BULK ? l->lane[i].bytes : l->bytes;
+    WF_SCOPED_BUF(b, WF_FRAME_HEADER + WF_PEER_FRAME_MAX);
+    if (wf_lanes_frame(msg, &b) != WF_OK || queued + b.len > max)
+        return WF_RESOURCE_EXHAUSTED;
     struct wf_lane_frame *f = calloc(1, sizeof *f);
-    if (!f || encode(msg, &f->bytes, &f->len) != WF_OK) {
-        free(f);
+    if (!f)
         return WF_RESOURCE_EXHAUSTED;
-    }
-    if ((i == WF_LANE_BULK ? l->lane[i].bytes : l->bytes) + f->len > max) {
-        free(f->bytes);
-        free(f);
-        return WF_RESOURCE_EXHAUSTED;
-    }
+    f->bytes = wf_buf_take(&b, &f->len);
     STAILQ_INSERT_TAIL(&l->lane[i].frames, f, next);
     l->lane[i].bytes += f->len;
     l->bytes += f->len;
@@ -92,15 +85,4 @@ unsigned wf_lanes_take(struct wf_lanes *l, struct wf_buf *out, size_t max)
         }
     }
     return n;
-}
-
-int wf_lanes_frame(const struct wf_msg *msg, struct wf_buf *out)
-{
-    struct wf_lanes one;
-    wf_lanes_init(&one);
-    int rc = wf_lanes_put(&one, msg);
-    if (rc == WF_OK && wf_lanes_take(&one, out, SIZE_MAX) != 1)
-        rc = WF_RESOURCE_EXHAUSTED;
-    wf_lanes_clear(&one);
-    return rc;
 }

@@ -40,6 +40,8 @@ static const char *escape(uint32_t c, char buf[8])
         return "\\t";
     case '<': // makes the text safe inside an HTML page
         return "\\u003c";
+    case 0xFFFD: // also what wf_utf8_next() makes of a byte that is not UTF-8
+        return "\xef\xbf\xbd";
     default:
         if (!wf_utf8_is_control(c))
             return NULL;
@@ -48,38 +50,24 @@ static const char *escape(uint32_t c, char buf[8])
     }
 }
 
-static void put_valid(struct wf_buf *out, const char *s, size_t n)
+int wf_json_put_string(struct wf_buf *out, const char *text, size_t len)
 {
     char buf[8];
     size_t start = 0;
     uint32_t code;
 
-    for (size_t i = 0, len; i < n; i += len) {
-        len = wf_utf8_next(s + i, n - i, &code);
+    wf_buf_putc(out, '"');
+    for (size_t i = 0, n; i < len; i += n) {
+        n = wf_utf8_next(text + i, len - i, &code);
         const char *e = escape(code, buf);
         if (!e)
             continue;
-        wf_buf_append(out, s + start, i - start);
+        wf_buf_append(out, text + start, i - start);
         wf_buf_puts(out, e);
-        start = i + len;
+        start = i + n;
     }
-    wf_buf_append(out, s + start, n - start);
-}
-
-int wf_json_put_string(struct wf_buf *out, const char *text, size_t len)
-{
-    wf_buf_putc(out, '"');
-    while (len > 0) {
-        size_t ok = wf_utf8_valid_prefix(text, len);
-        put_valid(out, text, ok);
-        text += ok;
-        len -= ok;
-        if (len > 0) {
-            wf_buf_puts(out, *text == '\0' ? "\\u0000" : "\xef\xbf\xbd");
-            text++;
-            len--;
-        }
-    }
+    if (start < len)
+        wf_buf_append(out, text + start, len - start);
     return wf_buf_putc(out, '"');
 }
 
@@ -153,11 +141,6 @@ static void write_enum(struct wf_buf *out, const ProtobufCEnumDescriptor *e, int
         wf_buf_printf(out, "%d", value);
 }
 
-static void write_i64(struct wf_buf *out, int64_t v)
-{
-    wf_buf_printf(out, "\"%" PRId64 "\"", v);
-}
-
 static void write_bytes(struct wf_buf *out, const ProtobufCBinaryData *b)
 {
     wf_buf_putc(out, '"');
@@ -180,7 +163,7 @@ static void write_value(struct writer *w, const struct wf_field *f, const void *
     case PROTOBUF_C_TYPE_INT64:
     case PROTOBUF_C_TYPE_SINT64:
     case PROTOBUF_C_TYPE_SFIXED64:
-        write_i64(w->out, *(const int64_t *)at);
+        wf_buf_printf(w->out, "\"%" PRId64 "\"", *(const int64_t *)at);
         break;
     case PROTOBUF_C_TYPE_UINT64:
     case PROTOBUF_C_TYPE_FIXED64:

@@ -53,31 +53,18 @@ static void links(struct wf_db *db, struct wf_arena *a, int64_t incident, Wf__Ge
     wf_db_done(q);
 }
 
-// Reads the events whose seq the query returns, at most max.
-static size_t events_of(struct wf_db *db, struct wf_arena *a, sqlite3_stmt *q, Wf__Event **out,
-                        size_t max)
-{
-    size_t n = 0;
-
-    while (n < max && wf_db_next(db, q)) {
-        Wf__Event *e = wf_event_read(db, a, (uint64_t)sqlite3_column_int64(q, 0));
-        if (e)
-            out[n++] = e;
-    }
-    wf_db_done(q);
-    return n;
-}
-
 static void timeline(struct wf_db *db, struct wf_arena *a, int64_t incident,
                      Wf__GetBriefResponse *b)
 {
     Wf__Event *events[TIMELINE_LINES + 1]; // one more, to find out whether there are more
-    size_t n = events_of(db, a,
-                         wf_db_query(db,
-                                     "SELECT seq FROM events WHERE incident = ?"
-                                     " ORDER BY seq DESC LIMIT 21",
-                                     "i", incident),
-                         events, TIMELINE_LINES + 1);
+    size_t n = 0;
+    sqlite3_stmt *q =
+        wf_db_query(db, "SELECT seq FROM events WHERE incident = ? ORDER BY seq DESC LIMIT ?", "ii",
+                    incident, (int64_t)TIMELINE_LINES + 1);
+
+    while (wf_db_next(db, q))
+        if ((events[n] = wf_event_read(db, a, (uint64_t)sqlite3_column_int64(q, 0))))
+            n++;
 
     b->timeline_cut = n > TIMELINE_LINES;
     n = b->timeline_cut ? TIMELINE_LINES : n;

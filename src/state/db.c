@@ -255,3 +255,9 @@ const char *wf_db_text(sqlite3_stmt *q, int column)
 
     return s ? s : "";
 }
+
+void wf_db_blob(sqlite3_stmt *q, int column, void *out, size_t n)
+{
+    if ((size_t)sqlite3_column_bytes(q, column) == n)
+        memcpy(out, sqlite3_column_blob(q, column), n);
+}

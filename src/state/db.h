@@ -67,4 +67,7 @@ int64_t wf_db_int(struct wf_db *db, int64_t otherwise, const char *sql, const ch
 // Returns a column as text, never NULL.
 const char *wf_db_text(sqlite3_stmt *q, int column);
 
+// Copies a blob of exactly n bytes. With any other value in the column, out stays as it is.
+void wf_db_blob(sqlite3_stmt *q, int column, void *out, size_t n);
+
 #endif

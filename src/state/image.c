@@ -274,8 +274,7 @@ static int check(struct wf_db *db, struct wf_err *err)
     sqlite3_stmt *q = wf_db_query(db, "SELECT seq, hash FROM events ORDER BY seq DESC LIMIT 1", "");
     if (wf_db_next(db, q)) {
         last = (uint64_t)sqlite3_column_int64(q, 0);
-        if (sqlite3_column_bytes(q, 1) == WF_HASH_SIZE)
-            memcpy(head, sqlite3_column_blob(q, 1), WF_HASH_SIZE);
+        wf_db_blob(q, 1, head, WF_HASH_SIZE);
         wf_db_done(q);
     }
     if (db->broken)

@@ -3,12 +3,6 @@
 
 #include <string.h>
 
-static void blob(sqlite3_stmt *q, int column, void *out, size_t n)
-{
-    if ((size_t)sqlite3_column_bytes(q, column) == n)
-        memcpy(out, sqlite3_column_blob(q, column), n);
-}
-
 void wf_meta_load(struct wf_db *db, struct wf_meta *m)
 {
     memset(m, 0, sizeof *m);
@@ -28,9 +22,9 @@ void wf_meta_load(struct wf_db *db, struct wf_meta *m)
     m->applied = (uint64_t)sqlite3_column_int64(q, 0);
     m->term = (uint64_t)sqlite3_column_int64(q, 1);
     m->time = sqlite3_column_int64(q, 2);
-    blob(q, 3, m->digest, sizeof m->digest);
+    wf_db_blob(q, 3, m->digest, sizeof m->digest);
     m->last_seq = (uint64_t)sqlite3_column_int64(q, 4);
-    blob(q, 5, m->head, sizeof m->head);
+    wf_db_blob(q, 5, m->head, sizeof m->head);
     m->incidents = (uint64_t)sqlite3_column_int64(q, 6);
     m->tokens = (uint64_t)sqlite3_column_int64(q, 7);
     m->requests = (uint64_t)sqlite3_column_int64(q, 8);
@@ -38,7 +32,7 @@ void wf_meta_load(struct wf_db *db, struct wf_meta *m)
     m->refusals = (uint64_t)sqlite3_column_int64(q, 10);
     m->revoked_at = (uint64_t)sqlite3_column_int64(q, 11);
     m->genesis = sqlite3_column_bytes(q, 12) == sizeof m->cluster_id;
-    blob(q, 12, m->cluster_id, sizeof m->cluster_id);
+    wf_db_blob(q, 12, m->cluster_id, sizeof m->cluster_id);
     strncpy(m->cluster_name, wf_db_text(q, 13), sizeof m->cluster_name - 1);
     m->incarnation = (uint64_t)sqlite3_column_int64(q, 14);
     m->configuration = (uint64_t)sqlite3_column_int64(q, 15);

@@ -132,12 +132,6 @@ int wf_state_reader_size(struct wf_state_reader *r, uint64_t *bytes, struct wf_e
     return wf_reader_finish(r, WF_OK, err);
 }
 
-static void copy_hash(uint8_t out[WF_HASH_SIZE], sqlite3_stmt *q, int column)
-{
-    if (sqlite3_column_bytes(q, column) == WF_HASH_SIZE)
-        memcpy(out, sqlite3_column_blob(q, column), WF_HASH_SIZE);
-}
-
 int wf_state_reader_view(struct wf_state_reader *r, struct wf_state_view *out, struct wf_err *err)
 {
     *out = (struct wf_state_view){0};
@@ -145,9 +139,9 @@ int wf_state_reader_view(struct wf_state_reader *r, struct wf_state_view *out, s
         wf_db_query(r->db, "SELECT applied, digest, last_seq, head, time FROM meta", "");
     if (wf_db_next(r->db, q)) {
         out->index = (uint64_t)sqlite3_column_int64(q, 0);
-        copy_hash(out->digest, q, 1);
+        wf_db_blob(q, 1, out->digest, WF_HASH_SIZE);
         out->seq = (uint64_t)sqlite3_column_int64(q, 2);
-        copy_hash(out->head, q, 3);
+        wf_db_blob(q, 3, out->head, WF_HASH_SIZE);
         out->time = sqlite3_column_int64(q, 4);
     }
     wf_db_done(q);
@@ -237,15 +231,10 @@ int wf_state_events(struct wf_state_reader *r, const char *incident_id, uint64_t
 int wf_state_verify(struct wf_state_reader *r, uint64_t *events, uint64_t *broken_seq,
                     uint8_t head[WF_HASH_SIZE], struct wf_err *err)
 {
-    // Read the events and meta from the same snapshot.
-    bool begun = sqlite3_get_autocommit(r->db->conn) != 0;
+    bool begun = wf_reader_begin(r);
 
-    if (begun)
-        wf_db_run(r->db, "BEGIN", "");
     wf_events_verify(r->db, &r->arena, events, broken_seq, head);
-    if (begun)
-        wf_db_run(r->db, "COMMIT", "");
-    return wf_reader_finish(r, WF_OK, err);
+    return wf_reader_end(r, begun, WF_OK, err);
 }
 
 // --- who a caller is ----------------------------------------------------------------------------

@@ -175,8 +175,7 @@ static struct covered covered(struct wf_db *db)
 
     if (wf_db_next(db, q)) {
         c.seq = sqlite3_column_int64(q, 0);
-        if (sqlite3_column_bytes(q, 1) == WF_HASH_SIZE)
-            memcpy(c.hash, sqlite3_column_blob(q, 1), WF_HASH_SIZE);
+        wf_db_blob(q, 1, c.hash, WF_HASH_SIZE);
     }
     wf_db_done(q);
     return c;
@@ -205,9 +204,8 @@ static void take_in(struct wf_db *db, sqlite3_stmt *q, struct wf_arena *a, struc
     if (!e)
         return; // damaged; a check of the log reports this
     put_event(text, e);
-    const char *s = wf_buf_cstr(text);
     wf_db_run(db, "INSERT INTO words(rowid, text, incident) VALUES(?, ?, ?)", "isi",
-              sqlite3_column_int64(q, 0), s ? s : "", sqlite3_column_int64(q, 1));
+              sqlite3_column_int64(q, 0), wf_buf_text(text), sqlite3_column_int64(q, 1));
 }
 
 // Returns the last event of this record in the index; 0 if there is none or the index was made from
@@ -224,11 +222,10 @@ static uint64_t search_covers(struct wf_search *x, struct wf_db *events)
 static bool take_in_new(struct wf_db *db, struct wf_db *events, struct wf_arena *a,
                         const struct wf_state_limit *limit, struct covered *c)
 {
-    struct wf_buf text;
     int n = 0;
     bool more = false;
 
-    wf_buf_init(&text, WF_MESSAGE_MAX);
+    WF_SCOPED_BUF(text, WF_MESSAGE_MAX);
     sqlite3_stmt *q = wf_db_query(events,
                                   "SELECT seq, incident, canonical, hash FROM events"
                                   " WHERE seq > ? ORDER BY seq",
@@ -239,12 +236,10 @@ static bool take_in_new(struct wf_db *db, struct wf_db *events, struct wf_arena 
             break;
         take_in(db, q, a, &text);
         c->seq = sqlite3_column_int64(q, 0);
-        if (sqlite3_column_bytes(q, 3) == WF_HASH_SIZE)
-            memcpy(c->hash, sqlite3_column_blob(q, 3), WF_HASH_SIZE);
+        wf_db_blob(q, 3, c->hash, WF_HASH_SIZE);
         n++;
     }
     wf_db_done(q);
-    wf_buf_free(&text);
     return !more;
 }
 
