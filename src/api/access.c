@@ -12,7 +12,6 @@
 #include "api/context.h"
 #include "api/rules.h"
 #include "api/write.h"
-#include "base/assert.h"
 #include "proto/wire.h"
 #include "watchfire/internal/v1/command.pb-c.h"
 

@@ -8,7 +8,6 @@
 
 #include "api/context.h"
 #include "api/refusals.h"
-#include "base/assert.h"
 #include "state/methods.h"
 
 enum { SLOTS = 256 };

@@ -3,7 +3,6 @@
 #include "api/context.h"
 #include "api/read.h"
 #include "api/rules.h"
-#include "base/assert.h"
 #include "proto/wire.h"
 
 // Answers with the overview, which is the same for everybody and often cached, and adds the caller

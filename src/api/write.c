@@ -11,7 +11,6 @@
 #include "api/visit.h"
 #include "base/assert.h"
 #include "base/hash.h"
-#include "base/log.h"
 #include "base/utf8.h"
 #include "proto/fields.h"
 #include "proto/names.h"

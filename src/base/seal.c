@@ -7,7 +7,6 @@
 #include <openssl/kdf.h>
 #include <openssl/params.h>
 #include <openssl/rand.h>
-#include <stdio.h>
 #include <string.h>
 
 #include "base/assert.h"

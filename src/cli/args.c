@@ -6,7 +6,6 @@
 #include <string.h>
 #include <strings.h>
 
-#include "base/assert.h"
 #include "base/buf.h"
 #include "cli/help.h"
 

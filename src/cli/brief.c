@@ -7,7 +7,6 @@
 #include "cli/cli.h"
 #include "cli/runs.h"
 #include "cli/text.h"
-#include "cli/wrap.h"
 #include "proto/time.h"
 #include "watchfire/v1/incident.pb-c.h"
 

@@ -1,8 +1,6 @@
 // SPDX-License-Identifier: Apache-2.0
 #include "cli/config.h"
 
-#include <string.h>
-
 #include "base/limits.h"
 #include "cli/request.h"
 

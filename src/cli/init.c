@@ -6,8 +6,6 @@
 #include <time.h>
 #include <unistd.h>
 
-#include "base/assert.h"
-#include "base/clock.h"
 #include "base/limits.h"
 #include "cli/cli.h"
 #include "cli/cluster_dir.h"

@@ -2,7 +2,6 @@
 // Unary calls, asynchronous and synchronous.
 #include <stdlib.h>
 
-#include "base/assert.h"
 #include "client/internal.h"
 #include "client/program.h"
 

@@ -1,8 +1,6 @@
 // SPDX-License-Identifier: Apache-2.0
 #include "client/policy.h"
 
-#include <string.h>
-
 #include "base/assert.h"
 #include "base/result.h"
 

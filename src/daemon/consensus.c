@@ -6,7 +6,6 @@
 #include <string.h>
 
 #include "base/assert.h"
-#include "base/buf.h"
 #include "base/log.h"
 #include "base/seldom.h"
 #include "daemon/access_watch.h"

@@ -1,8 +1,6 @@
 // SPDX-License-Identifier: Apache-2.0
 #include "daemon/exit.h"
 
-#include <string.h>
-
 #include "base/memory.h"
 
 _Static_assert(WF_EXIT_INTERNAL == (int)WF_OUT_OF_MEMORY_EXIT, "one code for both");

@@ -11,7 +11,6 @@
 #include <sys/stat.h>
 #include <unistd.h>
 
-#include "base/assert.h"
 #include "base/progress.h"
 #include "daemon/backup_file.h"
 #include "daemon/backup_shelf.h"

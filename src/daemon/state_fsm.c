@@ -5,7 +5,6 @@
 
 #include "base/assert.h"
 #include "base/clock.h"
-#include "base/limits.h"
 
 struct pinned {
     struct wf_state_fsm *f;

@@ -3,9 +3,7 @@
 
 #include <stdio.h>
 #include <stdlib.h>
-#include <string.h>
 
-#include "base/assert.h"
 #include "http/client_internal.h"
 
 enum { TIMER_MS = 5000 };

@@ -10,7 +10,6 @@
 #include <sys/stat.h>
 #include <unistd.h>
 
-#include "base/assert.h"
 #include "base/disk.h"
 #include "base/file.h"
 #include "base/limits.h"

@@ -1,7 +1,6 @@
 // SPDX-License-Identifier: Apache-2.0
 // Forwards proposals from a follower to the leader, and the results back.
 #include <stdio.h>
-#include <stdlib.h>
 #include <string.h>
 
 #include "base/assert.h"

@@ -2,8 +2,6 @@
 // Decides when a leader may count an entry as committed (B2, B5).
 #include <stdlib.h>
 
-#include "base/assert.h"
-#include "replication/configuration.h"
 #include "replication/guard_internal.h"
 
 static int descending(const void *a, const void *b)

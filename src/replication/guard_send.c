@@ -3,7 +3,6 @@
 #include <stdlib.h>
 
 #include "base/assert.h"
-#include "replication/configuration.h"
 #include "replication/guard_internal.h"
 
 // Returns the status of a send for libraft. B16: after a failed append libraft forgets all progress

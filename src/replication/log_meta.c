@@ -3,8 +3,6 @@
 
 #include <string.h>
 
-#include "base/assert.h"
-
 int wf_log_db_get(struct wf_log_db *db, const char *key, struct wf_buf *out, bool *found,
                   struct wf_err *err)
 {

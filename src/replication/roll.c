@@ -18,7 +18,6 @@
 #include <stdio.h>
 #include <string.h>
 
-#include "base/assert.h"
 #include "base/log.h"
 #include "replication/node_internal.h"
 #include "replication/peers.h"

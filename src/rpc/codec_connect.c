@@ -4,11 +4,8 @@
 #include <stdio.h>
 #include <string.h>
 
-#include "base/assert.h"
-#include "base/limits.h"
 #include "rpc/call_internal.h"
 #include "rpc/connect.h"
-#include "rpc/json.h"
 
 enum { ERROR_MAX = 64 * 1024 };
 

@@ -4,7 +4,6 @@
 #include <string.h>
 
 #include "base/assert.h"
-#include "base/limits.h"
 #include "rpc/call_internal.h"
 
 // Bytes of grpc-message and grpc-status-details-bin together. Longer ones are not sent, because

@@ -5,7 +5,6 @@
 #include <string.h>
 #include <strings.h>
 
-#include "base/assert.h"
 #include "rpc/connect.h"
 
 // --- content types ------------------------------------------------------------------------------

@@ -1,7 +1,6 @@
 // SPDX-License-Identifier: Apache-2.0
 #include "rpc/server.h"
 
-#include <stdio.h>
 #include <stdlib.h>
 #include <string.h>
 

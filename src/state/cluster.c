@@ -5,7 +5,6 @@
 #include <stdio.h>
 #include <string.h>
 
-#include "base/assert.h"
 #include "base/limits.h"
 #include "proto/time.h"
 #include "state/access.h"

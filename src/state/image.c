@@ -11,7 +11,6 @@
 #include <sys/stat.h>
 #include <unistd.h>
 
-#include "base/assert.h"
 #include "base/disk.h"
 #include "base/limits.h"
 #include "state/machine.h"

@@ -8,7 +8,6 @@
 #include <string.h>
 
 #include "base/assert.h"
-#include "base/limits.h"
 #include "state/events.h"
 #include "state/incident.h"
 #include "state/principal.h"
@@ -231,7 +230,7 @@ int wf_state_events(struct wf_state_reader *r, const char *incident_id, uint64_t
 int wf_state_verify(struct wf_state_reader *r, uint64_t *events, uint64_t *broken_seq,
                     uint8_t head[WF_HASH_SIZE], struct wf_err *err)
 {
-    bool begun = wf_reader_begin(r);
+    bool begun = wf_reader_begin(r); // events and meta come from one snapshot
 
     wf_events_verify(r->db, &r->arena, events, broken_seq, head);
     return wf_reader_end(r, begun, WF_OK, err);

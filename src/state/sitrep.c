@@ -1,9 +1,6 @@
 // SPDX-License-Identifier: Apache-2.0
 #include "state/sitrep.h"
 
-#include <string.h>
-
-#include "base/assert.h"
 #include "base/limits.h"
 #include "state/access.h"
 #include "state/events.h"

@@ -1,9 +1,6 @@
 // SPDX-License-Identifier: Apache-2.0
 #include "state/status.h"
 
-#include <string.h>
-
-#include "base/assert.h"
 #include "base/limits.h"
 #include "proto/names.h"
 #include "state/access.h"
