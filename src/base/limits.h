@@ -429,6 +429,10 @@
 // Greetings of several TLS records that a node waits for at once. OpenSSL sets aside what each one
 // announces, up to 128 KB. Usual clients greet in one record.
 #define WF_SPLIT_HELLOS_MAX 32
+// Resident MiB above which a node sheds connections: WF_CONNECTIONS_MAX idle ones, and a large state.
+#define WF_MEMORY_MIB 1024
+#define WF_SHED_KEPT  4 // connections that each address keeps even then: a person's, or a proxy's
+#define WF_SHED_MS    10000 // so long after that, crowds may come back
 // File descriptors that clients never get: for the log, images, other nodes and providers.
 #define WF_DESCRIPTORS_KEPT 512
 // Time for reading from clients in one turn of the loop: about five hundred requests. Connections

@@ -104,6 +104,10 @@
     X(front, number, threads, OPTIONAL, \
       "Threads that speak TLS and HTTP with clients. One is enough for tens of thousands of calls a second.", \
       .low = 1, .high = 64, .standard = 1) \
+    X(front, number, memory_mib, OPTIONAL, \
+      "Above this resident memory, or three quarters of what the machine or container has, the addresses with most " \
+      "connections lose half of them, again and again.", \
+      .low = 32, .high = 1000000, .standard = WF_MEMORY_MIB) \
     X(front, number, connections_per_address, OPTIONAL, \
       "Connections that one address (IPv6: one /64) may have at each front thread. The default is a quarter of all, and " \
       "there are never more than are left for other addresses. Raise it where a proxy stands before the node.", \

@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 #include "daemon/front.h"
 
+#include <limits.h>
 #include <stdlib.h>
 #include <string.h>
 
@@ -37,7 +38,9 @@ struct wf_front {
         struct wf_listener *listener; // NULL: there is none
     } public;
     struct wf_heap_trim trim;
-    uint64_t revoked; // version of the revocation list at the last check of the connections
+    uint64_t memory_max;  // resident bytes
+    uint64_t sheds_until; // the loop's time; 0: memory is not short
+    uint64_t revoked;     // version of the revocation list at the last check of the connections
 };
 
 // --- exchanges -----------------------------------------------------------------------------------
@@ -267,6 +270,46 @@ static void look_at_memory(struct wf_front *f)
     wf_heap_trim_look(&f->trim, held, peak);
 }
 
+static uint64_t memory_max(const struct wf_config *config)
+{
+    uint64_t max = (uint64_t)config->front.memory_mib << 20;
+    const uint64_t has[] = {uv_get_total_memory(), uv_get_constrained_memory()}; // 0: not known
+    for (int i = 0; i < 2; i++)
+        if (has[i] > 0 && has[i] / 4 * 3 < max)
+            max = has[i] / 4 * 3;
+    return max;
+}
+
+static void shed(struct wf_front *f, unsigned per_address)
+{
+    wf_listener_shed(f->listener, per_address);
+    if (f->public.listener)
+        wf_listener_shed(f->public.listener, per_address);
+}
+
+// Budgets count what we know a client can hold. This measures the rest (decision 0081).
+static void guard_memory(struct wf_front *f)
+{
+    uint64_t now = uv_now(&f->thread.loop);
+    size_t resident = 0;
+    (void)uv_resident_set_memory(&resident);
+    if (resident > f->memory_max) {
+        unsigned crowd = wf_listener_crowd(f->listener);
+        unsigned outside = f->public.listener ? wf_listener_crowd(f->public.listener) : 0;
+        unsigned half = (crowd > outside ? crowd : outside) / 2;
+        if (f->sheds_until == 0)
+            wf_log(WF_LOG_WARN, "memory is short: the addresses with most connections lose some",
+                   "resident_mib", wf_log_u(resident >> 20), "setting", "front.memory_mib", NULL);
+        f->sheds_until = now + WF_SHED_MS;
+        shed(f, half > WF_SHED_KEPT ? half : WF_SHED_KEPT);
+        wf_heap_trim_now(&f->trim);
+    } else if (f->sheds_until != 0 && now >= f->sheds_until) {
+        wf_log(WF_LOG_INFO, "memory is short no more", NULL);
+        f->sheds_until = 0;
+        shed(f, UINT_MAX);
+    }
+}
+
 static void beat(void *ctx, uint64_t n)
 {
     struct wf_front *f = ctx;
@@ -274,7 +317,10 @@ static void beat(void *ctx, uint64_t n)
     check_certificates(f);
     if (n % (REVIEW_MS / WF_BEAT_MS) == 0)
         wf_api_review(f->api, false);
-    if (n % (1000 / WF_BEAT_MS) == 0 && !f->draining && f->listener)
+    if (f->draining || !f->listener)
+        return;
+    guard_memory(f);
+    if (n % (1000 / WF_BEAT_MS) == 0)
         look_at_memory(f);
 }
 
@@ -361,6 +407,7 @@ int wf_front_open(struct wf_front **out, const struct wf_front_options *opts, st
     if (!f)
         return wf_fail(err, WF_RESOURCE_EXHAUSTED, "out of memory");
     f->o = *opts;
+    f->memory_max = memory_max(opts->config);
     int rc = wf_port_open(&f->port, wf_consensus_hub(opts->consensus), wf_thread_wake, &f->thread);
     rc = rc == WF_OK ? wf_thread_open(&f->thread, &work, f, err)
                      : wf_fail(err, (enum wf_code)rc, "out of memory");

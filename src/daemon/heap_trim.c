@@ -39,8 +39,14 @@ static void done(uv_work_t *work, int status)
 
 void wf_heap_trim_look(struct wf_heap_trim *t, size_t held, size_t peak)
 {
+    if (!t->running && wf_heap_trim_due(t, held, peak))
+        wf_heap_trim_now(t);
+}
+
+void wf_heap_trim_now(struct wf_heap_trim *t)
+{
     WF_ASSERT(t->loop);
-    if (t->running || !wf_heap_trim_due(t, held, peak))
+    if (t->running)
         return;
     t->running = true;
     t->work.data = t;

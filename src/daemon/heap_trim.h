@@ -22,6 +22,9 @@ void wf_heap_trim_init(struct wf_heap_trim *t, uv_loop_t *loop);
 // highest number since the last call.
 void wf_heap_trim_look(struct wf_heap_trim *t, size_t held, size_t peak);
 
+// Begins a trim, unless one is running.
+void wf_heap_trim_now(struct wf_heap_trim *t);
+
 // Returns true if most of the memory is free again and usage is no longer falling. Pure, except for
 // the values that it stores in *t.
 bool wf_heap_trim_due(struct wf_heap_trim *t, size_t held, size_t peak);

@@ -44,7 +44,7 @@ struct wf_listener {
     LIST_HEAD(, wf_conn) conns; // all connections
     unsigned n_conns;
     struct wf_per_address *guests;
-    unsigned per_address_max;
+    unsigned per_address_max, per_address_usual; // they differ while memory is short
     struct wf_repeats crowds; // limits how often an address with too many connections is logged
     struct wf_seldom failures;
     struct wf_turn *turn;
@@ -168,7 +168,9 @@ static void complain(struct wf_listener *l, const struct wf_conn *c, uint64_t ke
     wf_metric_add(l->metric.over_address, 1);
     if (wf_repeats_say(&l->crowds, who, "", uv_now(l->loop), &left_out))
         wf_log(WF_LOG_WARN, "connections closed: their address has too many", "peer", c->address,
-               "limit", wf_log_u(l->per_address_max), "setting", "front.connections_per_address",
+               "limit", wf_log_u(l->per_address_max), "setting",
+               l->per_address_max < l->per_address_usual ? "front.memory_mib"
+                                                         : "front.connections_per_address",
                "times_not_logged", wf_log_u(left_out), NULL);
 }
 
@@ -397,7 +399,7 @@ int wf_listener_open(struct wf_listener **out, uv_loop_t *loop, struct wf_tls *t
         return wf_fail(err, WF_RESOURCE_EXHAUSTED, "out of memory for a listener");
     }
     l->guests = guests;
-    l->per_address_max = per_address;
+    l->per_address_max = l->per_address_usual = per_address;
     l->owner = (struct conn_owner){greeted, shaken, failed, gone};
     l->turn = turn;
     l->entry.run = take_turns;
@@ -437,6 +439,33 @@ unsigned wf_listener_port(const struct wf_listener *l)
 unsigned wf_listener_connections(const struct wf_listener *l)
 {
     return l->n_conns;
+}
+
+unsigned wf_listener_crowd(const struct wf_listener *l)
+{
+    unsigned most = 0;
+    for (struct wf_conn *c = LIST_FIRST(&l->conns); c; c = LIST_NEXT(c, others))
+        if (c->guest && c->guest->n > most)
+            most = c->guest->n;
+    return most;
+}
+
+void wf_listener_shed(struct wf_listener *l, unsigned max)
+{
+    struct wf_err err = {0};
+    l->per_address_max = max < l->per_address_usual ? max : l->per_address_usual;
+    wf_per_address_set_max(l->guests, l->per_address_max);
+    wf_fail(&err, WF_RESOURCE_EXHAUSTED, "the node is short of memory");
+    for (struct wf_conn *c = LIST_FIRST(&l->conns); c; c = LIST_NEXT(c, others))
+        if (c->guest)
+            c->guest->spare = c->guest->n > max ? c->guest->n - max : 0;
+    for (struct wf_conn *c = LIST_FIRST(&l->conns); c; c = LIST_NEXT(c, others)) {
+        if (!c->guest || c->guest->spare == 0)
+            continue;
+        c->guest->spare--;
+        if (!c->reserved) // it stays in the list until its handles are closed
+            conn_destroy(c, &err);
+    }
 }
 
 void wf_listener_review(struct wf_listener *l)

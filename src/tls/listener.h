@@ -52,6 +52,11 @@ int wf_listener_open(struct wf_listener **out, uv_loop_t *loop, struct wf_tls *t
 unsigned wf_listener_port(const struct wf_listener *l);
 unsigned wf_listener_connections(const struct wf_listener *l); // number of open connections
 
+// Returns how many connections the address with most of them has.
+unsigned wf_listener_crowd(const struct wf_listener *l);
+// Leaves each address its oldest max connections, and admits no more. UINT_MAX ends that.
+void wf_listener_shed(struct wf_listener *l, unsigned max);
+
 // Checks every connection again after certificates were revoked (wf_conn_review).
 void wf_listener_review(struct wf_listener *l);
 

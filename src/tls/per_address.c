@@ -31,6 +31,11 @@ struct wf_per_address *wf_per_address_new(unsigned max, unsigned all)
     return p;
 }
 
+void wf_per_address_set_max(struct wf_per_address *p, unsigned max)
+{
+    p->max = max;
+}
+
 void wf_per_address_free(struct wf_per_address *p)
 {
     for (unsigned i = 0; p && i < BUCKETS; i++)

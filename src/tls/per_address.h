@@ -20,6 +20,7 @@ struct wf_guest {
     LIST_ENTRY(wf_guest) others; // in its bucket
     uint64_t key;
     unsigned n;
+    unsigned spare;                      // scratch of wf_listener_shed()
     struct wf_line_lane lane, fast_lane; // its connections that wait for a handshake
     // Its connections that wait to be read. The second lane is for those that have sent little.
     struct wf_line_lane readers[2];
@@ -30,6 +31,7 @@ struct wf_guest {
 // left for others, and only a few of the last quarter.
 // all 0: only max counts. Returns NULL if memory runs out.
 struct wf_per_address *wf_per_address_new(unsigned max, unsigned all);
+void wf_per_address_set_max(struct wf_per_address *p, unsigned max);
 // All connections must have left. Does nothing for NULL.
 void wf_per_address_free(struct wf_per_address *p);
 

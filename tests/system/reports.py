@@ -34,7 +34,7 @@ class Reported(InitCluster):
         self.set_clock(SUNDAY + DAY / 2)
         for node in self.nodes:
             config = pathlib.Path(node.config)
-            text = re.sub("backup:\n.*\n", "", config.read_text())  # by this clock each backup is days old
+            text = re.sub("backup:\n.*\n", "", config.read_text())  # under libfaketime their timed waits end at once
             config.write_text(text.replace("pager:\n", "pager:\n  provider_ca: %s\n" % self.world.ca))
 
     def set_clock(self, to):
