@@ -7,6 +7,4 @@ sim=$1 seconds=$2
 commit=$(git -C "$(dirname "$0")" rev-parse HEAD 2>/dev/null || printf '%012x' "$(date +%s)")
 seed=${WF_SIM_SEED:-$((16#${commit:0:12} * 10000))}
 echo "sim.fresh: WF_SIM_SEED=$seed, $seconds s"
-pager=$((seconds / 12 + 1)) # its share of the time
-"$sim" --seed "$seed" --seconds "$pager" --quiet --pager
-exec "$sim" --seed "$seed" --seconds "$((seconds - pager))" --quiet
+exec "$sim" --seed "$seed" --seconds "$seconds" --quiet
