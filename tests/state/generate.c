@@ -255,9 +255,12 @@ static void set_request(struct generator *g, Wf__Command *c)
     const ProtobufCMessageDescriptor *d = c->base.descriptor;
     const ProtobufCFieldDescriptor *f;
 
+    // Every other one is of the first fields, about incidents, however many commands there are.
+    unsigned among = generate_below(g, 2) == 0 ? 30 : d->n_fields;
+
     do // the oneof begins at field 10; incidents must come about often enough
         f = generate_below(g, 8) == 0 ? protobuf_c_message_descriptor_get_field(d, 10)
-                                      : &d->fields[generate_below(g, d->n_fields)];
+                                      : &d->fields[generate_below(g, among)];
     while (f->id < 10 || ((f->id == WF__COMMAND__REQUEST_REVOKE_ROLE ||
                            f->id == WF__COMMAND__REQUEST_GRANT_ROLE) &&
                           generate_below(g, 8) != 0));
