@@ -72,13 +72,22 @@ def one_alert(connection, path, body):
     return (arrived - began) * 1000, (arrived - answered) * 1000
 
 
-def accepted(folder, url, body):
+def cpu_us(process):
+    with open("/proc/%d/stat" % process.pid) as stat:
+        return sum(map(int, stat.read().rpartition(")")[2].split()[11:13])) * 1e6 / os.sysconf("SC_CLK_TCK")
+
+
+def accepted(folder, url, body, processes):
+    before = {name: cpu_us(p) for name, p in processes.items()}
     script = os.path.join(folder, "load.lua")
     with open(script, "w") as out:
         out.write(LOAD % (body, SERVICES))
     text = subprocess.check_output(["wrk", "-t1", "-c%d" % CONNECTIONS, "-d%d" % SECONDS, "-s", script, url], text=True)
     refused = re.search(r"Non-2xx or 3xx responses: (\d+)", text)
-    return int(re.search(r"(\d+) requests in", text)[1]) - (int(refused[1]) if refused else 0)
+    n = int(re.search(r"(\d+) requests in", text)[1]) - (int(refused[1]) if refused else 0)
+    print("us of CPU for an alert:", ", ".join("%s %.0f" % (name, (cpu_us(p) - before[name]) / n)
+                                               for name, p in processes.items()))
+    return n
 
 
 def start_alertmanager(folder, receiver):
@@ -87,9 +96,9 @@ def start_alertmanager(folder, receiver):
     with open(config, "w") as out:
         json.dump({"route": {"receiver": "hook", "group_by": ["service"], "group_wait": "0s"},
                    "receivers": [{"name": "hook", "webhook_configs": [{"url": receiver}]}]}, out)
-    peers.start(folder, "prometheus-alertmanager", "--config.file", config, "--web.listen-address", address,
-                "--cluster.listen-address=", "--storage.path", os.path.join(folder, "manager"))
-    return address
+    return address, peers.start(
+        folder, "prometheus-alertmanager", "--config.file", config, "--web.listen-address", address,
+        "--cluster.listen-address=", "--storage.path", os.path.join(folder, "manager"))
 
 
 def main():
@@ -100,7 +109,7 @@ def main():
     server = http.server.HTTPServer(("127.0.0.1", 0), Receiver)
     threading.Thread(target=server.serve_forever, daemon=True).start()
     receiver = "http://127.0.0.1:%d/" % server.server_port
-    manager = start_alertmanager(folder, receiver)
+    manager, its_process = start_alertmanager(folder, receiver)
     cluster = watchfire.Cluster(folder)
     cluster.start()
     tls = ssl.create_default_context(cafile=cluster.ca)
@@ -115,9 +124,9 @@ def main():
     rounds = [one_alert(ours, "/v2/enqueue", OURS % (i, 0)) + one_alert(theirs, "/api/v2/alerts", THEIRS % (i, 0))
               for i in range(SERVICES)]
     whole, over_commit, managers, _ = (sorted(column) for column in zip(*rounds))
-    we = accepted(folder, "https://%s/v2/enqueue" % leader, OURS)
+    we = accepted(folder, "https://%s/v2/enqueue" % leader, OURS, {n.name: n.process for n in cluster.nodes})
     cluster.settle()
-    they = accepted(folder, "http://%s/api/v2/alerts" % manager, THEIRS)
+    they = accepted(folder, "http://%s/api/v2/alerts" % manager, THEIRS, {"alertmanager": its_process})
     stored = int(call("AlertService/ListAlerts", pageSize=1)["alerts"][0]["id"].removeprefix("ALT-")) - SERVICES
     print("alerts a second: watchfire %.0f, alertmanager %.0f" % (we / SECONDS, they / SECONDS))
     p50, p99 = SERVICES // 2, SERVICES * 99 // 100 - 1
