@@ -6,6 +6,7 @@
 #include <malloc.h>
 #include <pwd.h>
 #include <signal.h>
+#include <sqlite3.h>
 #include <stdio.h>
 #include <stdlib.h>
 #include <string.h>
@@ -181,6 +182,8 @@ int main(int argc, char **argv)
     wf_streams_open();
     // libuv has four threads. Reports take two more, so that no image waits for them.
     setenv("UV_THREADPOOL_SIZE", "6", 0);
+    // SQLite would count its memory under one lock for all threads, and nobody reads the count.
+    (void)sqlite3_config(SQLITE_CONFIG_MEMSTATUS, 0);
     if (parse(argc, argv, &a) != WF_EXIT_OK || !fits(&a)) {
         fputs(
             "watchfired: this is not how it is called; it is one of these, and --help says more:\n"
