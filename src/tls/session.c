@@ -508,11 +508,6 @@ int wf_session_keep(struct wf_session *s)
     return rc;
 }
 
-bool wf_session_has_input(const struct wf_session *s)
-{
-    return s->stash.len > s->stash_at || s->lent_len > 0 || SSL_has_pending(s->ssl);
-}
-
 // Fills err with the reason of the last failure: our refusal, the peer's alert, or OpenSSL's error.
 static int explain(struct wf_session *s, struct wf_err *err)
 {

@@ -49,8 +49,6 @@ void wf_session_go_on(struct wf_session *s);
 // copies the bytes that were not read.
 void wf_session_lend(struct wf_session *s, const uint8_t *data, size_t len);
 int wf_session_keep(struct wf_session *s);
-// Returns true if something may be read without new ciphertext.
-bool wf_session_has_input(const struct wf_session *s);
 
 // Continues the handshake. *done is true when it is complete. A problem with a certificate of
 // either side is WF_UNAUTHENTICATED with a reason CERTIFICATE_...; all other failures are
