@@ -30,7 +30,6 @@ struct wf_fate {
     char receipt[WF_ACCOUNT_MAX + 1];
     unsigned receipt_seconds;
     char message[WF_ACCOUNT_MAX + 1]; // its id in a chat
-    bool acknowledged;                // in the provider's app
 };
 
 // All results must be zero before a call.

@@ -92,12 +92,11 @@ static void pushover_poll(const struct wf_letter *l, struct wf_dispatch *e)
 }
 
 // Only the person's tap counts as delivery: until then the attempt must stay in a node's hands, which
-// hears of the tap, or stops the ringing.
+// hears of the tap, or stops the ringing. The state takes that delivery as an acknowledgement.
 static void pushover_polled(const struct wf_dispatch_end *end, struct wf_fate *f)
 {
     json_t *j = end->status == 200 ? wf_dispatch_end_json(end) : NULL;
-    f->acknowledged = is_one(j, "acknowledged");
-    if (f->acknowledged)
+    if (is_one(j, "acknowledged"))
         wf_fate_set(f, WF__OUTCOME__DELIVERED, "acknowledged in the app");
     else if (is_one(j, "expired"))
         wf_fate_set(f, WF__OUTCOME__REFUSED, "it rang, and was not acknowledged");

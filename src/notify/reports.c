@@ -10,7 +10,7 @@ struct wf_fate_report {
     uint64_t page;
     uint32_t attempt;
     struct wf_fate fate;
-    bool is_answer, asked;
+    bool asked;
     TAILQ_ENTRY(wf_fate_report) others;
 };
 
@@ -32,21 +32,16 @@ static void on_done(struct wf_ask *ask)
 static void propose(struct wf_fate_report *r)
 {
     Wf__OutcomeCommand outcome = WF__OUTCOME_COMMAND__INIT;
-    Wf__AnswerCommand answer = WF__ANSWER_COMMAND__INIT;
     struct wf_command c;
     struct wf_view view;
-    answer.page = outcome.page = r->page;
-    answer.answer = WF__ANSWER__ACKNOWLEDGE;
+    outcome.page = r->page;
     outcome.attempt = r->attempt;
     outcome.outcome = r->fate.outcome;
     outcome.detail = r->fate.detail;
     outcome.receipt = r->fate.receipt;
     outcome.message = r->fate.message;
     outcome.receipt_seconds = r->fate.receipt_seconds;
-    if (r->is_answer)
-        wf_command_by_node(&c, r->all->node, "", WF__COMMAND__REQUEST_ANSWER, &answer);
-    else
-        wf_command_by_node(&c, r->all->node, "", WF__COMMAND__REQUEST_OUTCOME, &outcome);
+    wf_command_by_node(&c, r->all->node, "", WF__COMMAND__REQUEST_OUTCOME, &outcome);
     wf_board_view(r->all->port->board, &view);
     c.m.sender = *view.leader ? view.leader : r->all->node;
     struct wf_ask *ask = wf_ask_command(&c, on_done, r);
@@ -62,15 +57,12 @@ void wf_reports_add(struct wf_reports *all, uint64_t page, uint32_t attempt,
     wf_log(f->outcome > WF__OUTCOME__DELIVERED ? WF_LOG_WARN : WF_LOG_DEBUG, "attempt to page",
            "page", wf_log_u(page), "attempt", wf_log_u(attempt), "outcome", names[f->outcome],
            "why", f->detail, NULL);
-    for (int i = 0; i < 1 + f->acknowledged; i++) {
-        struct wf_fate_report *r = malloc(sizeof *r);
-        if (!r)
-            return;
-        *r = (struct wf_fate_report){
-            .all = all, .page = page, .attempt = attempt, .fate = *f, .is_answer = i == 1};
-        TAILQ_INSERT_TAIL(&all->open, r, others);
-        propose(r);
-    }
+    struct wf_fate_report *r = malloc(sizeof *r);
+    if (!r)
+        return;
+    *r = (struct wf_fate_report){.all = all, .page = page, .attempt = attempt, .fate = *f};
+    TAILQ_INSERT_TAIL(&all->open, r, others);
+    propose(r);
 }
 
 void wf_reports_retry(struct wf_reports *all)

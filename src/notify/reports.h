@@ -21,8 +21,7 @@ void wf_reports_init(struct wf_reports *r, struct wf_port *port, const char *nod
 // Requires that the port has no ask under way.
 void wf_reports_free(struct wf_reports *r);
 
-// Reports the outcome, and then the acknowledgement if there is one. If memory runs out nothing is
-// reported, and the attempt runs out.
+// Reports the outcome. If memory runs out nothing is reported, and the attempt runs out.
 void wf_reports_add(struct wf_reports *r, uint64_t page, uint32_t attempt, const struct wf_fate *f);
 // Proposes again what has failed.
 void wf_reports_retry(struct wf_reports *r);

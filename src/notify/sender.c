@@ -43,7 +43,7 @@ struct job {
     const struct wf_carrier *carrier;
     struct lane *lane;
     struct wf_trip *trip; // NULL: none is under way
-    bool is_alert, queued;
+    bool queued;
     bool deputy; // another node has sent it, and may die before the receipt comes
     wf_unix_ms ends;
     uint64_t next; // the loop's time for the next poll or stop
@@ -140,7 +140,6 @@ static void on_back(void *job, const struct wf_dispatch_end *end)
         wf_carrier_judge(j->carrier, end, &f);
     else
         j->phase = OVER; // called off in time
-    f.acknowledged &= j->is_alert;
     if (f.outcome)
         settle(j, &f);
 }
@@ -272,7 +271,6 @@ static void take(struct job *j, uint64_t floor)
         return;
     o->floor = a->index > o->floor ? a->index : o->floor;
     j->carrier = wf_carrier_of(d->page->channel);
-    j->is_alert = d->page->kind == WF__PAGE_KIND__ALERT;
     j->ends = a->ends_ms;
     j->deputy = a->outcome && strcmp(a->node, o->o.node) != 0;
     if (!j->carrier)

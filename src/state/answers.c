@@ -175,6 +175,16 @@ void wf_answer_page(struct wf_op *op, const Wf__AnswerCommand *c)
     WF_ANSWER(op, Wf__AnswerResult, wf__answer_result__init)->text = text;
 }
 
+void wf_answer_tap(struct wf_op *op, Wf__Page *p)
+{
+    struct wf_db *db = &op->s->db;
+    const Wf__Actor *by = actor_of(op, p->user);
+
+    if (by && p->kind == WF__PAGE_KIND__ALERT && wf_outbox_answerable(db, p) > op->time &&
+        wf_contact_read(db, op->arena, (int64_t)p->contact))
+        answer_all(op, p, by, WF__ANSWER__ACKNOWLEDGE);
+}
+
 void wf_answer_button(struct wf_op *op, const Wf__ButtonCommand *c)
 {
     const Wf__Page *p = wf_outbox_read(&op->s->db, op->arena, (int64_t)c->page);

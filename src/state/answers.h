@@ -16,6 +16,9 @@ void wf_answer_page(struct wf_op *op, const Wf__AnswerCommand *c);
 void wf_answer_sms(struct wf_op *op, const Wf__ReplyCommand *c);
 void wf_answer_fall_due(struct wf_op *op, const char *page);
 
+// The person has acknowledged the page in its provider's app. Refuses nothing.
+void wf_answer_tap(struct wf_op *op, Wf__Page *p);
+
 // A button in a chat channel acts for whoever has the member as a verified contact.
 void wf_answer_button(struct wf_op *op, const Wf__ButtonCommand *c);
 

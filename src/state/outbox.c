@@ -8,6 +8,7 @@
 #include "pager/way.h"
 #include "proto/names.h"
 #include "state/alerts.h"
+#include "state/answers.h"
 #include "state/chat.h"
 #include "state/condition.h"
 #include "state/contacts.h"
@@ -350,6 +351,8 @@ void wf_outbox_outcome(struct wf_op *op, const Wf__OutcomeCommand *c)
         wf_mark_set(&op->s->db, WF_MARK_FAILED, t->provider, "", 0);
         wf_mark_set(&op->s->db, WF_MARK_FAILED, t->provider, t->node, 0);
         finish(op, p, t, c->message);
+        if (delivered && p->channel == WF__CHANNEL__PUSHOVER) // only a tap is a delivery there
+            wf_answer_tap(op, p);
     } else if (!present) {
         wf_outbox_store(op, p);
     } else if (sent) {

@@ -30,7 +30,7 @@ static struct {
     bool listed[PAGES], no_quorum;
     Wf__Outcome outcomes[PAGES];
     struct wf_trip trips[PAGES];
-    unsigned n_pages, n_trips, lists, answers;
+    unsigned n_pages, n_trips, lists;
 } w;
 
 int wf_state_outbox(struct wf_state_reader *r, const char *node, wf_attempt_fn *each, void *ctx,
@@ -97,10 +97,8 @@ static void take(void *ctx, struct wf_ask *ask)
     } else if (ask->kind == WF_ASK_COMMAND) {
         Wf__Command *c = wf__command__unpack(NULL, ask->command.len, ask->command.data);
         assert_true(ask->own);
-        if (c->request_case == WF__COMMAND__REQUEST_ANSWER)
-            w.answers++;
-        else
-            w.outcomes[c->outcome->page] = c->outcome->outcome;
+        assert_int_equal(c->request_case, WF__COMMAND__REQUEST_OUTCOME);
+        w.outcomes[c->outcome->page] = c->outcome->outcome;
         wf__command__free_unpacked(c, NULL);
     }
     wf_hub_answer(ask);
@@ -274,7 +272,7 @@ static void polls_go_on_after_a_restart_and_bring_the_answer(void **state)
     answer(1, 200, "{\"acknowledged\":1}");
     list(0, false);
     later();
-    assert_true(w.n_trips == 2 && w.answers == 1 && w.outcomes[0] == WF__OUTCOME__DELIVERED);
+    assert_true(w.n_trips == 2 && w.outcomes[0] == WF__OUTCOME__DELIVERED);
 }
 
 static void a_tap_is_heard_while_the_sender_stays_dead(void **state)
@@ -290,7 +288,7 @@ static void a_tap_is_heard_while_the_sender_stays_dead(void **state)
         later();
     }
     answer(0, 200, "{\"acknowledged\":1}");
-    assert_int_equal(w.answers, 1);
+    assert_int_equal(w.outcomes[0], WF__OUTCOME__DELIVERED);
 }
 
 static void chat_channels_keep_no_page_waiting(void **state)
