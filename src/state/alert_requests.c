@@ -35,6 +35,9 @@ void wf_alert_trigger(struct wf_op *op, const Wf__TriggerAlertRequest *r)
     Wf__Alert *m = wf_route_signal(op, op->actor, service, s);
     if (inc && wf_alert_load(op, wf_alert_number(m->id), &a)) {
         wf_muster_tie(op, &a, inc);
+        if (op->actor->kind == WF__ACTOR_KIND__USER &&
+            wf_role_suffices(op->actor->role, WF__ROLE__RESPONDER))
+            wf_alert_insist(op, &a);
         m = a.m;
     }
     WF_ANSWER(op, Wf__TriggerAlertResponse, wf__trigger_alert_response__init)->alert = m;

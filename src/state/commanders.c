@@ -3,11 +3,13 @@
 
 #include <string.h>
 
+#include "proto/time.h"
 #include "state/access.h"
 #include "state/alert_requests.h"
 #include "state/contacts.h"
 #include "state/due.h"
 #include "state/incident.h"
+#include "state/ledger.h"
 #include "state/muster.h"
 #include "state/outbox.h"
 #include "state/refuse.h"
@@ -97,7 +99,7 @@ static Wf__Alert *standing_call(struct wf_db *db, struct wf_arena *a, const Wf__
     Wf__Alert *call = wf_alert_read(db, a, wf_alert_number(m->commander_call_id));
 
     for (size_t i = 0; call && !call->resolved_at && i < call->n_people; i++)
-        if (!call->people[i]->unreachable && call->people[i]->answer != WF__ANSWER__ESCALATE)
+        if (call->escalates_at || call->people[i]->answer == WF__ANSWER__ACKNOWLEDGE)
             return call;
     return NULL;
 }
@@ -131,7 +133,8 @@ bool wf_commander_callable(struct wf_db *db, struct wf_arena *a, const Wf__Alert
 
 Wf__Alert *wf_commander_call(struct wf_op *op, const char *alert, const Wf__Actor *by)
 {
-    struct wf_muster_call call = {.by = by, .whose = by->name};
+    struct wf_muster_call call = {
+        .by = by, .whose = by->name, .escalates_at = op->time + FIVE_MINUTES_MS};
     const char *caller = wf_display_name(op, by->name);
     struct wf_db *db = &op->s->db;
     struct wf_chosen c = {0};
@@ -163,6 +166,34 @@ void wf_commanders_call(struct wf_op *op, const Wf__CallCommanderRequest *r)
 
     if (m)
         WF_ANSWER(op, Wf__CallCommanderResponse, wf__call_commander_response__init)->alert = m;
+}
+
+bool wf_commander_next(struct wf_op *op, struct wf_alert *call, struct wf_chosen *next)
+{
+    const char *caller = call->owner + 1;
+    struct wf_db *db = &op->s->db;
+    struct wf_chosen all = {0};
+    Wf__Alert *m = call->m;
+
+    wf_commanders_at(db, op->arena, op->time, &all);
+    wf_commanders_all(db, op->arena, &all);
+    for (size_t i = 0; i < all.n && m->n_people < WF_PAGED_MAX; i++, op->work++) {
+        if (strcmp(all.user[i], caller) == 0 || wf_alert_person(m, all.user[i]) ||
+            !wf_contacts_reach(db, op->arena, all.user[i], WF__URGENCY__HIGH))
+            continue;
+        wf_choose(op->arena, next, &all.user[i], 1, "a commander, and no other comes");
+        m->escalates_at = wf_arena_time(op->arena, op->time + FIVE_MINUTES_MS);
+        return true;
+    }
+    const struct wf_muster_call back = {
+        .by = &wf_the_pager,
+        .whose = caller,
+        .summary = wf_arena_printf(op->arena,
+                                   "No incident commander comes for %s: find one yourself", m->id)};
+    wf_choose(op->arena, next, &caller, 1, "called the commander");
+    m->commander_call_id = wf_muster_call(op, &back, next)->id; // so they end together
+    m->escalates_at = NULL;
+    return false;
 }
 
 // --- five minutes -------------------------------------------------------------------------------

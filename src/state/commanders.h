@@ -5,6 +5,8 @@
 // - An alert's commander is that of its open incident, or else who is on call in the rotation; also
 //   if it is that commander who calls.
 // - There is one call for an alert while somebody may still come, and it ends with the alert.
+// - That call goes to one more of the rotation every five minutes until one is coming. If none is
+//   left, the caller is called.
 // - Who has acknowledged an urgent alert that has no incident is offered that call after five minutes:
 //   by an update with a link, once in five minutes at most.
 #ifndef WF_STATE_COMMANDERS_H
@@ -28,6 +30,8 @@ bool wf_commander_callable(struct wf_db *db, struct wf_arena *a, const Wf__Alert
 // Returns the call of the alert's commander, or NULL after refusing.
 Wf__Alert *wf_commander_call(struct wf_op *op, const char *alert, const Wf__Actor *by);
 void wf_commanders_call(struct wf_op *op, const Wf__CallCommanderRequest *r);
+// Chooses whom such a call goes to next, and sets its escalates_at. False: nobody is left.
+bool wf_commander_next(struct wf_op *op, struct wf_alert *call, struct wf_chosen *next);
 
 // The alert was acknowledged; and five minutes have passed since.
 void wf_five_minutes_begin(struct wf_op *op, const struct wf_alert *a);

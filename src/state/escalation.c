@@ -293,6 +293,8 @@ static void leave_shadow(struct wf_op *op, struct wf_alert *a)
     a->m->shadow = false;
     a->m->n_people = 0;
     a->m->step = 0;
+    if (a->m->merged_into[0] != '\0')
+        wf_due_set(op, WF_DUE_MERGED, a->m->id, op->time);
     if (a->m->state == WF__ALERT_STATE__TRIGGERED || a->m->escalates_at)
         begin_again(op, a, op->time, "its service has gone live");
 }
@@ -339,6 +341,8 @@ static wf_unix_ms follow_holds(struct wf_op *op, struct wf_alert *a)
     need_nobody(m);
     if (!was && m->n_people > 0)
         quieten(op, a);
+    if (!was)
+        wf_merging_end(op, m);
     return time_or_never(m->hold->ends_at);
 }
 
@@ -372,6 +376,18 @@ static wf_unix_ms follow_policy(struct wf_op *op, struct wf_alert *a)
     return sooner(rises, held);
 }
 
+// Gives a call of the commander to the next one, if it is time.
+static void follow_commanders(struct wf_op *op, struct wf_alert *a)
+{
+    wf_unix_ms meant = time_or_never(a->m->escalates_at);
+
+    if (meant > op->time)
+        return;
+    struct wf_chosen c = {0};
+    if (wf_commander_next(op, a, &c))
+        come_to(op, a, &c, false, meant);
+}
+
 // Returns when the alert is resolved because nothing has been heard of it.
 static wf_unix_ms end_of(const struct wf_alert *a)
 {
@@ -387,6 +403,8 @@ static void go_on(struct wf_op *op, struct wf_alert *a)
     Wf__Alert *m = a->m;
     wf_unix_ms due = a->service ? follow_policy(op, a) : INT64_MAX;
 
+    if (!a->service)
+        follow_commanders(op, a);
     due = sooner(due, sooner(time_or_never(m->escalates_at), time_or_never(m->ack_ends_at)));
     for (size_t i = 0; i < m->n_people; i++)
         if (m->people[i]->rules_done_at)
@@ -431,7 +449,7 @@ void wf_alert_call(struct wf_op *op, struct wf_alert *a, const Wf__Actor *by,
                    const struct wf_chosen *c)
 {
     note_trigger(op, a, by);
-    come_to(op, a, c, true, op->time);
+    come_to(op, a, c, !a->m->escalates_at, op->time);
     go_on(op, a);
 }
 
@@ -461,6 +479,15 @@ static void resolve(struct wf_op *op, struct wf_alert *a, const Wf__Actor *by)
     finish(op, a, by, note_by(op, a, by, WF__PAGER_ACTION__RESOLVED, "resolved"));
 }
 
+// Stops paging one person. p may be NULL.
+static void let_go(struct wf_op *op, const struct wf_alert *a, Wf__PagedPerson *p)
+{
+    if (p) {
+        p->rules_done_at = NULL;
+        wf_waiting_drop(op, a, p->user);
+    }
+}
+
 static void acknowledge(struct wf_op *op, struct wf_alert *a, const Wf__Actor *by,
                         int64_t snooze_ms)
 {
@@ -470,6 +497,10 @@ static void acknowledge(struct wf_op *op, struct wf_alert *a, const Wf__Actor *b
     const char *sentence = note_by(op, a, by, WF__PAGER_ACTION__ACKNOWLEDGED,
                                    words[a->service != NULL][snooze_ms > 0]);
 
+    if (!a->service && m->escalates_at && snooze_ms > 0) { // a commander is needed now
+        let_go(op, a, wf_alert_person(m, by->name));
+        return;
+    }
     m->state = WF__ALERT_STATE__ACKNOWLEDGED;
     m->acknowledged_by = by->name;
     if (!m->acknowledged_at)
@@ -492,11 +523,8 @@ static void pass_on(struct wf_op *op, struct wf_alert *a, const Wf__Actor *by, W
 {
     note_by(op, a, by, WF__PAGER_ACTION__DECLINED, a->service ? "escalated" : "cannot come for");
     overrule_holds(op, a->m);
-    if (p) {
-        p->rules_done_at = NULL;
-        wf_waiting_drop(op, a, p->user);
-    }
-    if (a->service)
+    let_go(op, a, p);
+    if (a->service || a->m->escalates_at)
         a->m->escalates_at = wf_arena_time(op->arena, op->time);
 }
 
@@ -559,6 +587,14 @@ void wf_alert_begin_again(struct wf_op *op, struct wf_alert *a, const char *why)
     go_on(op, a);
 }
 
+void wf_alert_insist(struct wf_op *op, struct wf_alert *a)
+{
+    overrule_holds(op, a->m);
+    if (a->m->state == WF__ALERT_STATE__SILENCED)
+        begin_again(op, a, op->time, "an incident needs its people");
+    go_on(op, a);
+}
+
 void wf_alert_end(struct wf_op *op, struct wf_alert *a, const Wf__Actor *by, const char *why)
 {
     const char *sentence = wf_arena_printf(op->arena, "%s is over (%s)", a->m->id, why);
@@ -606,15 +642,26 @@ static bool step_failed(struct wf_op *op, const struct wf_alert *a)
     return last != 0;
 }
 
+// The last step waits, but no other alert must wait for people whom no page has reached.
+static void give_up_on_people(struct wf_op *op, struct wf_alert *a)
+{
+    for (size_t i = 0; i < a->m->n_people; i++, op->work++)
+        if (wf_alert_pages_failed(&op->s->db, op->arena, a->number, a->m->people[i]))
+            a->m->people[i]->unreachable = true;
+    go_on(op, a);
+}
+
 void wf_alert_unreached(struct wf_op *op, const char *number)
 {
     struct wf_alert a;
 
     if (!wf_alert_load(op, wf_due_number(number), &a) || a.m->state != WF__ALERT_STATE__TRIGGERED ||
-        wf_timestamp_ms(a.m->escalates_at) <= op->time ||
-        a.m->step >= wf_policy_of(&op->s->db, op->arena, a.service)->n_steps ||
-        !step_failed(op, &a))
+        wf_timestamp_ms(a.m->escalates_at) <= op->time || !step_failed(op, &a))
         return;
+    if (a.service && a.m->step >= wf_policy_of(&op->s->db, op->arena, a.service)->n_steps) {
+        give_up_on_people(op, &a);
+        return;
+    }
     note(op, &a, WF__PAGER_ACTION__NOBODY, 0,
          "does not wait: no provider is left for the people of its step");
     a.m->escalates_at = wf_arena_time(op->arena, op->time);

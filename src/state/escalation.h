@@ -10,7 +10,8 @@
 // - An alert of low urgency stops at the first step that reaches somebody. It begins again, as an
 //   urgent one, when its source repeats it with a severity that is urgent.
 // - An alert that is held back (state/holds.h) pages nobody, and begins again afterwards.
-// - A call by hand is an alert without service and steps, which wants everybody.
+// - A call by hand is an alert without service and steps, which wants everybody. A call with
+//   escalates_at wants one commander (state/commanders.h).
 #ifndef WF_STATE_ESCALATION_H
 #define WF_STATE_ESCALATION_H
 
@@ -45,6 +46,8 @@ void wf_alert_go_on(struct wf_op *op, struct wf_alert *a);
 void wf_alert_begin_again(struct wf_op *op, struct wf_alert *a, const char *why);
 void wf_alert_end(struct wf_op *op, struct wf_alert *a, const Wf__Actor *by, const char *why);
 void wf_alert_give(struct wf_op *op, struct wf_alert *a, const struct wf_chosen *c);
+// Lets the alert page for its incident whatever holds it back, and stores it.
+void wf_alert_insist(struct wf_op *op, struct wf_alert *a);
 
 // A page of the alert was given up. If all of its step were, that has reached nobody.
 void wf_alert_unreached(struct wf_op *op, const char *number);

@@ -133,9 +133,14 @@ static void changed(struct wf_op *op, const void *before, const void *after)
 {
     const Wf__Heartbeat *old = before, *h = after;
     bool runs = h && !h->paused;
+    struct wf_alert a;
 
-    if (old && (!runs || strcmp(old->service, h->service) != 0))
-        resolve(op, op->actor, old);
+    // A person's answer would resolve the alert's group and its merged alerts, too.
+    if (old && (!runs || strcmp(old->service, h->service) != 0) &&
+        wf_alert_load(op, wf_alert_open(&op->s->db, old->service, key_of(op, old)), &a))
+        wf_alert_end(op, &a, &wf_the_pager,
+                     wf_arena_printf(op->arena, "%s has paused, moved or deleted its heartbeat",
+                                     op->display));
     if (!runs) {
         wf_due_set(op, WF_DUE_PING, (h ? h : old)->name, 0);
         wf_due_set(op, WF_DUE_HEARTBEAT, (h ? h : old)->name, 0);

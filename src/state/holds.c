@@ -74,7 +74,9 @@ static bool has_begun(const Wf__Alert *m)
 Wf__Hold *wf_holds_find(struct wf_op *op, const struct wf_alert *a)
 {
     const Wf__Alert *m = a->m;
-    struct wf_case c = {&op->s->db, op->arena, a->service, m->signal, op->time, WF_SILENCE_STEPS};
+    Wf__Service service = *a->service;
+    service.shadow = m->shadow; // an alert that came before the shadow mode still pages
+    struct wf_case c = {&op->s->db, op->arena, &service, m->signal, op->time, WF_SILENCE_STEPS};
     Wf__Hold *h = op->s->may_have.silences ? wf_silence_hold(&c, m->escalated_seq) : NULL;
 
     if (!h && c.steps < 0 && m->step == 0)

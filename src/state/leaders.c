@@ -70,7 +70,7 @@ static bool need_list(struct wf_op *op, const char *field, const char **names, s
                                               "%s has %zu names, at most %d", field, n, max);
 }
 
-static bool depends_on_more(const Wf__Service *s, const Wf__Service *old)
+bool wf_depends_on_more(const Wf__Service *s, const Wf__Service *old)
 {
     size_t kept = 0;
 
@@ -90,7 +90,8 @@ void wf_leaders_check(struct wf_op *op, const Wf__Service *s)
     wf_need_duration(op, "group_window", s->group_window, WINDOW_S, 1, LONGEST_S, &ms);
     need_list(op, "group_by", s->group_by, s->n_group_by, WF_MATCHERS_MAX);
     if (!need_list(op, "depends_on", s->depends_on, s->n_depends_on, WF_DEPENDS_MAX) ||
-        !depends_on_more(s, (Wf__Service *)wf_thing_find(db, op->arena, &wf_kind_service, s->name)))
+        !wf_depends_on_more(s,
+                            (Wf__Service *)wf_thing_find(db, op->arena, &wf_kind_service, s->name)))
         return;
     walk(db, op->arena, s, &w);
     op->work += (unsigned)w.n / 2; // a change set has many of these
@@ -198,7 +199,7 @@ void wf_leaders_store(struct wf_op *op, const struct wf_alert *a)
     int64_t leader = m->hold ? wf_alert_number(m->hold->alert_id) : 0;
     uint8_t like[WF_HASH_SIZE];
 
-    if (!a->service || (!op->s->may_have.leaders && a->service->n_group_by == 0))
+    if (!a->service || (!op->s->may_have.leaders && a->service->n_group_by == 0 && leader == 0))
         return;
     op->s->may_have.leaders = true;
     if (leader != 0)

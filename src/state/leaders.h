@@ -9,6 +9,8 @@
 
 // Checks a service's dependencies and groups.
 void wf_leaders_check(struct wf_op *op, const Wf__Service *s);
+// True if s has a dependency that old lacks. old may be NULL.
+bool wf_depends_on_more(const Wf__Service *s, const Wf__Service *old);
 
 // Returns the hold of a dependency or a group for an alert that was opened at since, or NULL.
 Wf__Hold *wf_leaders_hold(struct wf_case *c, int64_t alert, wf_unix_ms since, Wf__Urgency urgency);

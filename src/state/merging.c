@@ -8,8 +8,17 @@
 #include "state/due.h"
 #include "state/escalation.h"
 #include "state/refuse.h"
+#include "state/service.h"
 
 enum { QUIET_MS = 24 * 3600 * 1000 }; // the other one may be forgotten
+
+// Returns an obstacle that also ends a merge when it comes later, or NULL.
+static const char *muted(const Wf__Alert *m, const Wf__Alert *other)
+{
+    if (other->state == WF__ALERT_STATE__SILENCED)
+        return "is silenced";
+    return other->shadow && !m->shadow ? "is in shadow mode" : NULL;
+}
 
 // Returns why the other one cannot page in this one's place, or NULL.
 static const char *obstacle(struct wf_arena *a, const Wf__Alert *m, const Wf__Alert *other)
@@ -18,11 +27,7 @@ static const char *obstacle(struct wf_arena *a, const Wf__Alert *m, const Wf__Al
         return "is the same alert";
     if (other->merged_into[0] != '\0')
         return wf_arena_printf(a, "is a part of %s", other->merged_into);
-    if (other->state == WF__ALERT_STATE__SILENCED)
-        return "is silenced";
-    if (other->shadow && !m->shadow)
-        return "is in shadow mode";
-    return other->urgency > m->urgency ? "has low urgency" : NULL;
+    return other->urgency > m->urgency ? "has low urgency" : muted(m, other);
 }
 
 void wf_alert_merge(struct wf_op *op, const Wf__MergeAlertRequest *r)
@@ -54,7 +59,10 @@ void wf_alert_merge(struct wf_op *op, const Wf__MergeAlertRequest *r)
     a.m->merged_into = into.m->id;
     a.m->state = WF__ALERT_STATE__ACKNOWLEDGED;
     a.m->acknowledged_by = op->actor->name;
-    a.m->ack_ends_at = wf_arena_time(op->arena, op->time + QUIET_MS);
+    bool spent =
+        into.m->urgency == WF__URGENCY__HIGH && !into.m->escalates_at && !into.m->ack_ends_at;
+    a.m->ack_ends_at =
+        wf_arena_time(op->arena, op->time + (spent ? wf_service_ack_ms(a.service) : QUIET_MS));
     if (!a.m->acknowledged_at)
         a.m->acknowledged_at = wf_arena_time(op->arena, op->time);
     wf_alert_go_on(op, &a);
@@ -83,8 +91,11 @@ void wf_merging_fall_due(struct wf_op *op, const char *alert)
     const Wf__Alert *other =
         wf_alert_read(&op->s->db, op->arena, wf_alert_number(a.m->merged_into));
     const char *why = wf_arena_printf(op->arena, "%s is resolved", a.m->merged_into);
-    if (other && !other->resolved_at)
+    if (other && !other->resolved_at) {
+        if ((why = muted(a.m, other)))
+            wf_alert_begin_again(op, &a, wf_arena_printf(op->arena, "%s %s", other->id, why));
         return;
+    }
     if (!other || !wf_user_find(&op->s->db, other->resolved_by, &u) ||
         u.kind != WF__ACTOR_KIND__USER) {
         wf_alert_begin_again(op, &a, why);

@@ -4,6 +4,7 @@
 #include <string.h>
 
 #include "pager/signal.h"
+#include "proto/time.h"
 #include "state/access.h"
 #include "state/alert_requests.h"
 #include "state/incident.h"
@@ -55,6 +56,8 @@ Wf__Alert *wf_muster_call(struct wf_op *op, const struct wf_muster_call *call,
                                               : "";
     wf_alert_new(op, wf_arena_printf(op->arena, "@%s", call->whose), NULL,
                  wf_signal_fit(op->arena, &s), &a);
+    if (call->escalates_at != 0)
+        a.m->escalates_at = wf_arena_time(op->arena, call->escalates_at);
     if (call->low)
         a.m->urgency = WF__URGENCY__LOW;
     if (call->incident) {

@@ -18,6 +18,7 @@ struct wf_muster_call {
     const char *url;              // NULL or "": the incident's
     const Wf__Incident *incident; // may be NULL
     bool low;                     // of low urgency
+    wf_unix_ms escalates_at;      // to the next commander; 0: never
 };
 // Pages these people, and returns the call.
 Wf__Alert *wf_muster_call(struct wf_op *op, const struct wf_muster_call *call,

@@ -6,6 +6,7 @@
 #include "pager/matcher.h"
 #include "pager/signal.h"
 #include "state/escalation.h"
+#include "state/ledger.h"
 #include "state/near.h"
 #include "state/refuse.h"
 #include "state/rows.h"
@@ -96,6 +97,14 @@ int64_t wf_route_alert(struct wf_op *op, const char *service, const char *key)
     return (op->s->may_have.routes ? wf_route_open : wf_alert_open)(&op->s->db, service, key);
 }
 
+// True if the routes have chosen another service for an open alert, and that one can page.
+static bool takes_over(const struct wf_case *c, const Wf__Alert *m)
+{
+    return c->steps >= 0 && strcmp(c->service->name, m->service) != 0 &&
+           (m->shadow || !c->service->shadow) &&
+           wf_policy_of(c->db, c->arena, c->service)->n_steps > 0;
+}
+
 Wf__Alert *wf_route_signal(struct wf_op *op, const Wf__Actor *by, const Wf__Service *service,
                            const Wf__Signal *s)
 {
@@ -104,14 +113,21 @@ Wf__Alert *wf_route_signal(struct wf_op *op, const Wf__Actor *by, const Wf__Serv
 
     if (!op->s->may_have.routes)
         return wf_alert_signal(op, by, service, s);
-    if (wf_alert_load(op, wf_route_open(db, service->name, s->key), &a) && a.service)
-        return wf_alert_signal(op, by, a.service, s);
     struct wf_case c = {db,       op->arena,     service, wf_signal_fit(op->arena, s),
                         op->time, WF_ROUTE_STEPS};
+    bool open = wf_alert_load(op, wf_route_open(db, service->name, s->key), &a) && a.service;
+    if (open && c.signal->severity >= a.m->signal->severity)
+        return wf_alert_signal(op, by, a.service, s);
     const Wf__Route *r = wf_route_find(&c);
     bool leaves = r && strcmp(c.service->name, service->name) != 0;
     bool full = leaves && wf_mark(db, WF_MARK_OPEN, c.service->name, "") >= WF_ALERTS_OPEN_MAX;
     wf_holds_count(op, WF_ROUTE_STEPS - c.steps);
+    if (open && (full || !takes_over(&c, a.m)))
+        return wf_alert_signal(op, by, a.service, s);
+    if (open)
+        wf_alert_end(
+            op, &a, &wf_the_pager,
+            wf_arena_printf(op->arena, "it is worse now, and goes to %s", c.service->name));
     a.m = wf_alert_signal(op, by, full ? service : c.service, s);
     a.number = wf_alert_number(a.m->id);
     if (full || c.steps < 0) {

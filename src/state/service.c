@@ -44,6 +44,8 @@ static void change_rules(struct wf_op *op, const Wf__Service *old, const Wf__Ser
         return;
     }
     wf_clock_keep(op, s->time_zone);
+    if (old && wf_depends_on_more(old, s)) // alerts further up may wait for what it needed
+        wf_holds_look(op, "");
     for (size_t i = 0; i < s->n_depends_on; i++) { // their open alerts may lead now
         op->s->may_have.leaders = true;
         wf_alerts_look(op, s->depends_on[i]);

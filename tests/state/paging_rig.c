@@ -190,10 +190,11 @@ int contact(const char *user, const char *channel, const char *rules)
        "'code':123456,'request':{'contact':{'channel':'CHANNEL_%s','address':'%s','rules':[%s],"
        "'no_updates':true}}",
        channel,
-       strcmp(channel, "NTFY") == 0    ? user
-       : strcmp(channel, "SLACK") == 0 ? (char[]){'U', user[0], 0}
-       : strcmp(channel, "EMAIL") == 0 ? "a@example.org"
-                                       : phone_of(user),
+       strcmp(channel, "NTFY") == 0       ? user
+       : strcmp(channel, "SLACK") == 0    ? (char[]){'U', user[0], 0}
+       : strcmp(channel, "PUSHOVER") == 0 ? "uQiRzpo4DXghDmr9QzzfQu27cmVRsG"
+       : strcmp(channel, "EMAIL") == 0    ? "a@example.org"
+                                          : phone_of(user),
        rules);
     assert_non_null(strstr(next_message()->line, "Your code is 123456"));
     ok(user, "verify_contact", "'contact_id':'con-%d','code':'123456'", number);
