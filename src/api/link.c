@@ -132,8 +132,10 @@ static int put_page(struct wf_visit *v, const struct wf_err *err, struct wf_buf 
 {
     const char *notice = v->note ? v->note : wf_link_said(v);
     const Wf__Delivery *d = NULL;
+    struct wf_beside beside;
     struct wf_err why;
-    if (wf_api_fenced(v->api, &why) || look_up(v, &d, &why) != WF_OK)
+    if (wf_api_fenced(v->api, &why) || look_up(v, &d, &why) != WF_OK ||
+        (d->alert && wf_state_beside(v->api->reader, d, &beside, &why) != WF_OK))
         return put_failure(out, err ? err : &why);
     if (err && err->code == WF_UNAVAILABLE && acts(v))
         notice = "Your answer is not confirmed. Try again.";
@@ -142,7 +144,7 @@ static int put_page(struct wf_visit *v, const struct wf_err *err, struct wf_buf 
     else if (!v->current && !*notice)
         notice = "This node is out of touch with its cluster. What it shows may be old.";
     if (d->alert)
-        wf_link_page(out, d, wf_api_time(v->api), notice);
+        wf_link_page(out, d, &beside, wf_api_time(v->api), notice);
     else
         wf_link_page_plain(out, "The link works", "This message has no alert to answer.");
     return err ? wf_http_status((int)err->code) : 200;

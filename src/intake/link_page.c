@@ -11,7 +11,7 @@
 #include "rpc/base64.h"
 
 // Bytes of HTML that each part may take. Together they stay below WF_LINK_PAGE_MAX.
-enum { NAME = 130, LINE = 300, SUMMARY = 1200, ADDRESS = 2600, DETAILS = 3000, LIST = 1200 };
+enum { NAME = 130, LINE = 300, SUMMARY = 1200, ADDRESS = 2600, DETAILS = 2500, LIST = 1200 };
 enum { HEADLINE = 70 }; // a longer summary gets smaller letters
 
 static const char style[] =
@@ -40,9 +40,10 @@ static const char style[] =
     "background:var(--paper);text-align:center}"
     "button{width:100%;min-height:3rem;margin-top:.75rem;border:1px solid var(--dim);"
     "border-radius:.5rem;background:none;color:inherit;font:inherit}"
+    "button+p{margin-top:1rem}"
     "button[value=ack]{min-height:4.5rem;border:0;background:var(--you);color:#fff;"
     "font-size:1.375rem;font-weight:600}"
-    "@media(min-height:32rem){form{position:sticky;bottom:0}}"
+    "@media(min-height:32rem){form{position:sticky;bottom:0;box-shadow:0 -1px var(--line)}}"
     "@media(min-width:48rem){form{margin:0}}"
     ":focus-visible{outline:3px solid var(--ink);outline-offset:3px}";
 
@@ -186,6 +187,23 @@ static void put_links(struct wf_buf *out, const Wf__Delivery *d, const Wf__Signa
     put_link(out, s->url, "Where to look", "Source");
 }
 
+// Nobody should answer for alerts that they have not seen.
+static void put_others(struct wf_buf *out, const struct wf_beside *b)
+{
+    size_t end = out->len + LIST, i;
+    if (b->n_others == 0)
+        return;
+    wf_buf_puts(out, "<section><b>Also open</b>");
+    for (i = 0; i < b->n_others && out->len < end; i++) {
+        put(out, "<div><span class=\"dim\">", b->others[i]->id, NAME, " ");
+        put(out, "", b->others[i]->service, NAME, "</span> ");
+        put(out, "", b->others[i]->signal->summary, NAME, "</div>\n");
+    }
+    if (b->more || i < b->n_others)
+        wf_buf_puts(out, "<div class=\"dim\">and more: watchfire alert list --open</div>");
+    wf_buf_puts(out, "</section>\n");
+}
+
 static void put_details(struct wf_buf *out, const Wf__Signal *s)
 {
     if (!*s->details && s->n_labels == 0)
@@ -256,7 +274,7 @@ static void put_commander(struct wf_buf *out, const Wf__Delivery *d)
 }
 
 static void put_form(struct wf_buf *out, const Wf__Delivery *d, const Wf__PagedPerson *you,
-                     wf_unix_ms now)
+                     const char *next, wf_unix_ms now)
 {
     const Wf__Alert *a = d->alert;
     bool many = d->page->alerts > 1; // the others may be open, whatever became of this one
@@ -277,12 +295,15 @@ static void put_form(struct wf_buf *out, const Wf__Delivery *d, const Wf__PagedP
         wf_buf_puts(out, "</form>\n");
         return;
     }
-    if (a->escalates_at)
-        put_span(out, "<p class=\"dim\">It escalates in ", wf_timestamp_ms(a->escalates_at) - now,
-                 ".</p>\n");
-    else if (a->ack_ends_at)
+    if (a->escalates_at) {
+        wf_buf_puts(out, "<p class=\"dim\">It escalates");
+        if (next)
+            put(out, " to ", next, NAME, "");
+        put_span(out, " in ", wf_timestamp_ms(a->escalates_at) - now, ".</p>\n");
+    } else if (a->ack_ends_at) {
         put_span(out, "<p class=\"dim\">It pages again in ", wf_timestamp_ms(a->ack_ends_at) - now,
                  ".</p>\n");
+    }
     if (!taken || many || (you && you->needed))
         put_button(out, d->page, "ack", many ? "Acknowledge all" : "Acknowledge");
     if (taken) { // folded: it stands where Acknowledge stood, and people tap twice
@@ -295,7 +316,8 @@ static void put_form(struct wf_buf *out, const Wf__Delivery *d, const Wf__PagedP
     wf_buf_puts(out, "</form>\n");
 }
 
-void wf_link_page(struct wf_buf *out, const Wf__Delivery *d, wf_unix_ms now, const char *notice)
+void wf_link_page(struct wf_buf *out, const Wf__Delivery *d, const struct wf_beside *beside,
+                  wf_unix_ms now, const char *notice)
 {
     static const Wf__Signal none = WF__SIGNAL__INIT;
     const Wf__Signal *s = d->alert->signal ? d->alert->signal : &none;
@@ -307,7 +329,8 @@ void wf_link_page(struct wf_buf *out, const Wf__Delivery *d, wf_unix_ms now, con
     put_what(out, d, s);
     wf_buf_puts(out, "</header>\n");
     put_links(out, d, s);
+    put_others(out, beside);
     put_details(out, s);
-    put_form(out, d, put_people(out, d), now);
+    put_form(out, d, put_people(out, d), beside->next, now);
     wf_buf_puts(out, foot);
 }

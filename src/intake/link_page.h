@@ -6,11 +6,13 @@
 
 #include "base/buf.h"
 #include "base/clock.h"
+#include "pager/beside.h"
 #include "watchfire/internal/v1/pager.pb-c.h"
 
 // Appends the page of a delivery, which must have an alert. notice stands above it, unless it is "".
 // Buttons post "do=WORD" to the page's own address.
-void wf_link_page(struct wf_buf *out, const Wf__Delivery *d, wf_unix_ms now, const char *notice);
+void wf_link_page(struct wf_buf *out, const Wf__Delivery *d, const struct wf_beside *beside,
+                  wf_unix_ms now, const char *notice);
 // Appends a page that only says something.
 void wf_link_page_plain(struct wf_buf *out, const char *title, const char *text);
 // Appends the Content-Security-Policy of both.

@@ -1,11 +1,15 @@
 // SPDX-License-Identifier: Apache-2.0
 #include "state/paging.h"
 
+#include <string.h>
+
+#include "proto/time.h"
 #include "state/alerts.h"
 #include "state/chat.h"
 #include "state/commanders.h"
 #include "state/contacts.h"
 #include "state/outbox.h"
+#include "state/policy.h"
 #include "state/provider.h"
 #include "state/reader.h"
 #include "state/routing_keys.h"
@@ -61,6 +65,43 @@ int wf_state_delivery(struct wf_state_reader *r, uint64_t page, const Wf__Delive
         p ? WF_OK
           : wf_fail_reason(err, WF_NOT_FOUND, WF_WHY_UNKNOWN_ALERT, "there is no such page"),
         err);
+}
+
+// Returns who the alert's next step would reach besides the page's person, or NULL.
+static const char *next_of(struct wf_db *db, struct wf_arena *a, const Wf__Delivery *d)
+{
+    const Wf__Policy *p = wf_policy_of(db, a, d->service);
+    const Wf__Alert *m = d->alert;
+    struct wf_chosen c = {0};
+    const char *first = NULL;
+    size_t n = 0;
+
+    if (m->escalates_at && m->step < p->n_steps)
+        wf_policy_people(db, a, p, m->step, wf_timestamp_ms(m->escalates_at), m->urgency, &c);
+    for (size_t i = 0; i < c.n; i++)
+        if (strcmp(c.user[i], d->page->user) != 0 &&
+            wf_contacts_reach(db, a, c.user[i], m->urgency) && n++ == 0)
+            first = c.user[i];
+    return n > 1 ? wf_arena_printf(a, "%s and %zu more", first, n - 1) : first;
+}
+
+int wf_state_beside(struct wf_state_reader *r, const Wf__Delivery *d, struct wf_beside *out,
+                    struct wf_err *err)
+{
+    *out = (struct wf_beside){.next = next_of(r->db, &r->arena, d)};
+    sqlite3_stmt *q = wf_db_query(r->db,
+                                  "SELECT alert FROM told CROSS JOIN open_alerts ON id = alert"
+                                  " WHERE page = ? AND alert != ? ORDER BY alert LIMIT ?",
+                                  "iii", (int64_t)d->page->number, (int64_t)d->page->alert,
+                                  (int64_t)WF_BESIDE_ALERTS + 1);
+
+    while (wf_db_next(r->db, q)) {
+        const Wf__Alert *m = wf_alert_read(r->db, &r->arena, sqlite3_column_int64(q, 0));
+        out->more = out->n_others == WF_BESIDE_ALERTS;
+        if (m && !out->more)
+            out->others[out->n_others++] = m;
+    }
+    return wf_reader_finish(r, WF_OK, err);
 }
 
 int wf_state_provider(struct wf_state_reader *r, const char *name, const Wf__Provider **out,

@@ -4,6 +4,7 @@
 #ifndef WF_STATE_PAGING_H
 #define WF_STATE_PAGING_H
 
+#include "pager/beside.h"
 #include "pager/ical.h"
 #include "state/state.h"
 
@@ -18,6 +19,10 @@ int wf_state_outbox(struct wf_state_reader *r, const char *node, wf_attempt_fn *
 // Reads a page, also one that is over. NOT_FOUND if there is none.
 int wf_state_delivery(struct wf_state_reader *r, uint64_t page, const Wf__Delivery **out,
                       struct wf_err *err);
+
+// Reads what a link shows beside a delivery, which must have an alert. The reader's messages stay.
+int wf_state_beside(struct wf_state_reader *r, const Wf__Delivery *d, struct wf_beside *out,
+                    struct wf_err *err);
 
 // Reads a provider and its sealed secret, which may be empty. NOT_FOUND if there is none.
 int wf_state_provider(struct wf_state_reader *r, const char *name, const Wf__Provider **out,

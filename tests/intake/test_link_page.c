@@ -8,6 +8,7 @@
 static Wf__Signal says;
 static Wf__Alert alert;
 static Wf__Page page;
+static struct wf_beside beside;
 static struct wf_buf out;
 
 static int make(void **state)
@@ -16,6 +17,7 @@ static int make(void **state)
     wf__signal__init(&says);
     wf__alert__init(&alert);
     wf__page__init(&page);
+    beside = (struct wf_beside){0};
     alert.signal = &says;
     alert.service = "runtime";
     page.kind = WF__PAGE_KIND__ALERT;
@@ -38,7 +40,7 @@ static bool shows(const char *words)
     d.commander_callable =
         alert.state == WF__ALERT_STATE__ACKNOWLEDGED && !*alert.commander_call_id;
     wf_buf_reset(&out);
-    wf_link_page(&out, &d, 420000, page.text);
+    wf_link_page(&out, &d, &beside, 420000, page.text);
     const char *html = wf_buf_cstr(&out);
     assert_non_null(html);
     return html && strstr(html, words);
@@ -102,6 +104,8 @@ static void the_worst_alert_is_escaped_and_fits(void **state)
     alert.people = people;
     alert.n_people = WF_PAGED_MAX;
     alert.state = WF__ALERT_STATE__ACKNOWLEDGED;
+    while (beside.n_others < WF_BESIDE_ALERTS)
+        beside.others[beside.n_others++] = &alert;
     page.alerts = page.services = WF_BUNDLE_MAX;
     assert_true(shows("&lt;x&quot; ") && !shows("<x") && !shows("\x1b") && shows("Runbook →"));
 }

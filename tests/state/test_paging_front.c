@@ -144,6 +144,37 @@ static void b23_opening_a_link_does_nothing(void **state)
     alert_is("ACKNOWLEDGED");
 }
 
+static void a_link_shows_all_that_it_answers_and_who_is_next(void **state)
+{
+    char token[WF_PAGE_TOKEN_SIZE];
+    Wf__Page sams = WF__PAGE__INIT;
+    struct wf_beside beside;
+
+    (void)state;
+    ok("PolicyService/CreatePolicy",
+       "{'policy':{'name':'two','steps':[{'users':['ricardo']},{'users':['tia','ricardo']}]}}");
+    ok("ServiceService/CreateService", "{'service':{'name':'web','policy':'two'}}");
+    page("CHANNEL_SMS");
+    ok("AlertService/ResolveAlert", "{'alertId':'ALT-1'}");
+    for (int i = 2; i < 12; i++)
+        ok("AlertService/TriggerAlert", "{'service':'web','signal':{'summary':'host %d'}}", i);
+    world_pass(w, 61000);
+    pages++;
+    const char *link =
+        TEXT("/a/%s", wf_page_token(w->api->o.pager_key, pages, delivery(pages)->page->key, token));
+    http("GET", link, "", 200, "host 10</div>\n<div class=\"dim\">and more");
+    ok("AlertService/ResolveAlert", "{'alertId':'ALT-3'}");
+    http("GET", link, "", 200, "host 11</div>\n</section>");
+
+    // tia has no contact, and ricardo is next only for somebody else.
+    http("GET", link, "", 200, "It escalates in 4 min");
+    Wf__Delivery d = *delivery(pages);
+    sams.user = "sam";
+    d.page = &sams;
+    assert_int_equal(wf_state_beside(w->api->reader, &d, &beside, NULL), WF_OK);
+    assert_string_equal(beside.next, "ricardo");
+}
+
 // --- schedules ----------------------------------------------------------------------------------
 
 #define LAYER(users, unit, length)                                                                 \
@@ -332,6 +363,7 @@ int main(int argc, char **argv)
         FRONT_TEST(b22_four_acknowledges_and_six_closes),
         FRONT_TEST(b22_leaving_is_behind_a_menu),
         FRONT_TEST(b23_opening_a_link_does_nothing),
+        FRONT_TEST(a_link_shows_all_that_it_answers_and_who_is_next),
         FRONT_TEST(b28_rotations_hand_over_and_wrap),
         FRONT_TEST(b28_a_hand_over_stays_at_nine_on_the_wall),
         FRONT_TEST(b29_who_is_on_call_stays_when_another_is_taken_out),
