@@ -16,7 +16,7 @@ get() {
   ids=
   while [ "$more" = true ]; do
     page=$(curl -fsSg --retry 6 -H @- "$url$1?limit=100&offset=$offset&${2:-}" <<<"$headers") ||
-      { echo "left out: $1" >&2; return; }
+      { echo "left out: $1${2:+?$2}" >&2; return; }
     out=$(jq -cr --arg path "$1" '"\(.more or .paging.next) \([.[] | arrays[] | .id?] | join(" "))",
       {$path, answer: .}' <<<"$page")
     { read -r more found; cat; } <<<"$out"
@@ -56,6 +56,8 @@ pagerduty() {
     done
   done
   get /escalation_policies 'include[]=escalation_rule_assignment_strategies'
+  [ -n "$ids" ] || get /escalation_policies # a plan without round-robin refuses the line above
+  get /v3/schedules
   get /services 'include[]=integrations'
   get /maintenance_windows filter=open
   get /event_orchestrations

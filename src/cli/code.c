@@ -52,7 +52,8 @@ static int write_files(struct wf_cli *cli, const struct wf_setup *s, const char 
     int rc = wf_file_mkdirs(dir, 0755, err);
     for (int writes = force; writes < 2; writes++)
         for (const struct wf_section *c = s->sections; rc == WF_OK && c < s->sections + s->n; c++) {
-            g_autofree char *path = g_strdup_printf("%s/%s.yaml", dir, c->name);
+            g_autofree char *file = g_strconcat(c->name, ".yaml", NULL);
+            g_autofree char *path = g_build_filename(dir, file, NULL);
             g_autoptr(GString) text = g_string_new("");
             if (c->given && !writes && access(path, F_OK) == 0)
                 rc = wf_fail(err, WF_ALREADY_EXISTS, "%s is there: --force replaces it", path);
@@ -95,14 +96,14 @@ static void put_remarks(FILE *out, const struct wf_setup *s, unsigned agreeing, 
     for (unsigned i = 0; i < s->remarks->len; i++)
         wf_cli_put_clean(out, "- ", s->remarks->pdata[i], width);
     fprintf(out, "\n%u of %u schedules have the same people on call as the dump's timelines.\n",
-            agreeing, wf_setup_section(s, &wf__schedule__descriptor)->items->len);
+            agreeing, wf_setup_section(s, &wf__schedule__descriptor)->items->len - s->derived);
 }
 
 static int write_import(struct wf_cli *cli, struct wf_setup *s, unsigned agreeing,
                         struct wf_err *err)
 {
     const char *dir = wf_cli_args_get(&cli->args, "DIR");
-    g_autofree char *list = g_strdup_printf("%s/not-carried-over.txt", dir);
+    g_autofree char *list = g_build_filename(dir, "not-carried-over.txt", NULL);
     struct wf_file_draft draft;
     for (size_t i = 0; i < s->n; i++)
         s->sections[i].given = s->sections[i].items->len > 0 || !s->sections[i].list_method;

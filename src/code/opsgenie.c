@@ -85,6 +85,19 @@ static void read_hours(struct wf_importer *im, struct wf_old_layer *l, json_t *v
     wf_old_hours(im, l, day, from, minutes > 0 ? minutes : minutes + round);
 }
 
+// A layer has only people. Without the team's members nobody might be on call.
+static void read_participant(struct wf_importer *im, struct wf_old_layer *l, json_t *v)
+{
+    const Wf__Team *t = wf_import_find(im, &wf__team__descriptor, wf_dump_text(v, "id"));
+    if (!t || !wf_dump_is(v, "type", "team")) {
+        wf_old_turn(im, l, person_of(im, v));
+        return;
+    }
+    wf_import_remark(im, "the members of %s take turns in place of their team", t->name);
+    for (size_t i = 0; i < t->n_members; i++)
+        wf_old_turn(im, l, t->members[i]);
+}
+
 static void read_rotation(struct wf_importer *im, struct wf_old_schedule *s, json_t *v)
 {
     struct wf_old_layer *l = wf_old_layer(im, s, v, wf_dump_time(v, "endDate"));
@@ -98,7 +111,7 @@ static void read_rotation(struct wf_importer *im, struct wf_old_schedule *s, jso
                                                : wf_dump_is(v, "type", "daily") ? DAY_S
                                                                                 : 7 * DAY_S);
     WF_DUMP_EACH (p, wf_dump_at(v, "participants"))
-        wf_old_turn(im, l, person_of(im, p));
+        read_participant(im, l, p);
     if (json_object_size(daily) > 0)
         read_hours(im, l, daily);
     WF_DUMP_EACH (r, wf_dump_at(v, "timeRestriction.restrictions"))
@@ -145,6 +158,40 @@ static void read_schedule(struct wf_importer *im, json_t *v)
 
 // --- policies --------------------------------------------------------------------------------------
 
+static void move_turns(struct wf_arena *a, Wf__Layer **layers, size_t n, bool ahead)
+{
+    for (size_t i = 0; i < n; i++) {
+        Wf__Layer *l = layers[i];
+        const char **users = wf_arena_calloc(a, l->n_users, sizeof *users);
+        for (size_t k = 0; k < l->n_users; k++)
+            users[k] = l->users[(k + (ahead ? 1 : l->n_users - 1)) % l->n_users];
+        l->users = users;
+    }
+}
+
+// Returns a schedule in which the "next" or "previous" person of each rotation is on call.
+static const char *neighbour_of(struct wf_importer *im, const Wf__Schedule *of, const char *how)
+{
+    const char *id = wf_arena_printf(im->a, "%s-%s", of->name, how), *about = im->about;
+    Wf__Schedule *s = wf_import_find(im, &wf__schedule__descriptor, id);
+    bool ahead = strcmp(how, "next") == 0;
+    if (s)
+        return s->name;
+    Wf__Schedule *copy = (Wf__Schedule *)wf_arena_clone(im->a, &of->base);
+    s = wf_import_new(im, &wf__schedule__descriptor, id, id);
+    copy->name = s->name;
+    copy->display_name = s->display_name;
+    *s = *copy;
+    move_turns(im->a, s->layers, s->n_layers, ahead);
+    if (s->temporary)
+        move_turns(im->a, s->temporary->layers, s->temporary->n_layers, ahead);
+    wf_import_remark(im, "it has the %s person of %s, without overrides: change both together", how,
+                     of->name);
+    im->s->derived++;
+    im->about = about;
+    return s->name;
+}
+
 static void read_target(struct wf_importer *im, Wf__PolicyStep *s, json_t *rule)
 {
     const char *id = wf_dump_text(rule, "recipient.id"), *how = wf_dump_text(rule, "notifyType");
@@ -154,9 +201,11 @@ static void read_target(struct wf_importer *im, Wf__PolicyStep *s, json_t *rule)
         wf_import_list(im, &s->users, &s->n_users, wf_import_name(im, &wf__user__descriptor, id));
     } else if (wf_dump_is(rule, "recipient.type", "schedule")) {
         const char *name = wf_import_name(im, &wf__schedule__descriptor, id);
-        wf_import_list(im, &s->schedules, &s->n_schedules, name);
-        if (strcmp(how, "default") != 0)
+        if (*name && (strcmp(how, "next") == 0 || strcmp(how, "previous") == 0))
+            name = neighbour_of(im, wf_import_find(im, &wf__schedule__descriptor, id), how);
+        else if (strcmp(how, "default") != 0)
             wf_import_remark(im, "a step pages who is on call in %s, instead of \"%s\"", name, how);
+        wf_import_list(im, &s->schedules, &s->n_schedules, name);
     } else if (strcmp(how, "admins") == 0) {
         wf_import_list(im, &s->managers_of, &s->n_managers_of,
                        wf_import_name(im, &wf__team__descriptor, id));
@@ -280,6 +329,7 @@ static void read_integration(struct wf_importer *im, json_t *v)
     if (!owner || is_off(v))
         return;
     json_t *whole = wf_dump_all(im, "data", "/v2/integrations/%s", wf_dump_text(v, "id"));
+    // As a rule the key is missing: the API shows it when the integration is made.
     wf_import_key(im, owner->name, wf_dump_text(v, "name"),
                   wf_dump_text(json_array_get(whole, 0), "apiKey"));
     if (!wf_dump_is(v, "type", "API") && !wf_dump_is(v, "type", "Prometheus"))

@@ -206,6 +206,8 @@ void wf_import_pagerduty(struct wf_importer *im)
         read_policy(im, v);
     WF_DUMP_EACH (v, wf_dump_all(im, "services", "/services"))
         read_service(im, v);
+    wf_import_skip(im, "shift-based schedule", wf_dump_all(im, "schedules", "/v3/schedules"),
+                   "summary", "write it by hand, and add it to its policies");
     wf_import_skip(im, "maintenance",
                    wf_dump_all(im, "maintenance_windows", "/maintenance_windows"), "description",
                    "use watchfire service maintenance");

@@ -45,6 +45,7 @@ struct wf_setup {
     size_t n;
     GHashTable *set_by_cluster; // full names of fields
     GPtrArray *remarks;         // what is wrong with the files, or was not imported
+    unsigned derived;           // schedules of an import that the old pager does not have
     size_t values;              // read so far
 };
 

@@ -20,6 +20,7 @@ static int alert_of(struct wf_intake *in, json_t *root, struct wf_err *err)
 {
     Wf__Signal s = WF__SIGNAL__INIT;
     json_t *details = json_object_get(root, "details");
+    json_t *responder = json_array_get(json_object_get(root, "responders"), 0);
     if (!json_is_object(root))
         return wf_fail(err, WF_INVALID_ARGUMENT, "the body must be an object");
     s.key = wf_intake_either(wf_intake_member(in, root, "alias"), in->fresh);
@@ -35,6 +36,10 @@ static int alert_of(struct wf_intake *in, json_t *root, struct wf_err *err)
     s.runbook_url = wf_intake_member(in, details, "runbook_url");
     wf_intake_label(in, &s, "tags", wf_intake_member(in, root, "tags"));
     wf_intake_label(in, &s, "note", wf_intake_member(in, root, "note"));
+    const char *who = wf_intake_either(wf_intake_member(in, responder, "name"),
+                                       wf_intake_member(in, responder, "username"));
+    wf_intake_label(in, &s, "responder",
+                    wf_intake_either(who, wf_intake_member(in, responder, "id")));
     wf_intake_labels(in, &s, details);
     wf_intake_add(in, WF__INTAKE_ACTION__TRIGGER, &s);
     return WF_OK;

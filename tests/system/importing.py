@@ -17,18 +17,21 @@ from lib import Cli, Cluster, check, step
 from old_pagers import DAY, END, NOW, iso
 
 SCRIPT = pathlib.Path(__file__).resolve().parents[2] / "docs/examples/dump-pager.sh"
-SAID = {"pagerduty": ["ann: the role admin", "Pdeleted", 'orchestration "Global"', "/extensions: the dump lacks"],
-        "opsgenie": ["dee is only a member", "repeats is 9 instead of 20", 'instead of "next"', 'rule "Databases"',
+SAID = {"pagerduty": ["ann: the role admin", "Pdeleted", 'orchestration "Global"', "/extensions: the dump lacks",
+                      'shift-based schedule "Shifts"'],
+        "opsgenie": ["dee is only a member", "repeats is 9 instead of 20", "the next person of og-sydney", 'rule "Databases"',
                      'no key of "hidden"', 'forwarding of "bob', 'not by "Nightly Backup"']}
 MADE = {"pagerduty": ["- schedules: [pd-europe] wait: 10m - users: [ann, bob] wait: 30m round_robin: true repeats: 2",
                       "manager: bob team: shop-team policy: shop ack_timeout: 10m", "[monday, tuesday, sunday] time_zone: America/Lima"],
-        "opsgenie": ["[og-europe] wait: 5m - users: [fay] schedules: [og-sydney] wait: 10m - teams: [ops] wait: 20m",
+        "opsgenie": ["[og-europe] wait: 5m - users: [fay] schedules: [og-sydney-next] wait: 10m - teams: [ops] wait: 20m",
                      "team: ops policy: ops_escalation", "service: ops every: 25h"]}
 
 
 class Api(http.server.BaseHTTPRequestHandler):
     def do_GET(self):
         answer = api.get(self.path.split("?")[0]) if self.headers["authorization"].endswith("sesame") else None
+        if "assignment_strategies" in self.path:  # as in a plan without round-robin
+            answer = None
         if isinstance(answer, list):
             answer = answer[int(re.search(r"offset=(\d+)", self.path)[1]) // 100]
         self.send_response(200 if answer else 403)
@@ -39,8 +42,8 @@ class Api(http.server.BaseHTTPRequestHandler):
         pass
 
 
-def post(path, body):
-    node.request("POST", path, json.dumps(body), {"content-type": "application/json"})
+def post(path, body, **headers):
+    node.request("POST", path, json.dumps(body), {"content-type": "application/json", **headers})
     return json.load(node.getresponse())
 
 
@@ -89,12 +92,22 @@ with Cluster(1) as c:
             for name, line in timelines.items():
                 theirs = {user for a, b, user in line if a <= t < b}
                 check(ours[name] == theirs, "%s at %s: %s, not %s" % (name, iso(t), ours[name], theirs))
+            if pager == "opsgenie" and "fay" not in ours["og-sydney"]:
+                after = dict(ann="bob", bob="cyd", cyd="dee", dee="eli", eli="ann")
+                check(ours["og-sydney-next"] == {after[u] for u in ours["og-sydney"]}, "who is next: %s" % ours)
 
         step("the old key opens an alert, in shadow mode")
         answer = post("/v2/enqueue", {"routing_key": old_pagers.KEYS[pager], "event_action": "trigger",
                                       "payload": {"summary": "down", "source": "test", "severity": "critical"}})
         check(answer["status"] == "success", str(answer))
         check(all(s["shadow"] for s in post("/watchfire.v1.ServiceService/ListServices", {})["services"]), "one is live")
+
+        if pager == "opsgenie":
+            step("a key that serves several teams is routed by its responders")
+            cli.ok("route", "create", "r", "--service", "ops", "--match", "responder=Night Owls", "--to", "owls")
+            post("/v2/alerts", {"message": "hoot", "responders": [{"name": "Night Owls", "type": "team"}]},
+                 authorization="GenieKey " + old_pagers.KEYS[pager])
+            check("hoot" in cli.ok("alert", "list", "--service", "owls"), "the alert is not with its team")
 
         step("rules that do not come to the dump's timeline are named")
         dump.write_text(dump.read_text().replace("Australia/Sydney", "Australia/Brisbane"))

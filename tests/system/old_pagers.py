@@ -97,6 +97,7 @@ def pagerduty():
                               "days_of_week": [1, 2, 7]},
             "integrations": [{"type": "events_api_v2_inbound_integration", "summary": "Prometheus",
                               "integration_key": KEYS["pagerduty"]}]}]},
+        "/v3/schedules": {"schedules": [{"id": "V", "type": "schedule_v3_reference", "summary": "Shifts"}]},
         "/maintenance_windows": {"maintenance_windows": []},
         "/event_orchestrations": {"orchestrations": [{"id": "O", "name": "Global"}]}}
 
@@ -121,7 +122,8 @@ def opsgenie():
         timelines["og-" + name.lower()] = sum(rows, [])
         api["/v2/schedules"].append({"id": name, "name": "OG " + name, "timezone": zone.key, "enabled": True, "rotations": [{
             "id": l.name, "name": l.name, "startDate": iso(l.anchor.replace(tzinfo=zone).timestamp()),
-            "endDate": iso(l.ends), "participants": [user(u) for u in l.users], "timeRestriction": restriction(l.hours),
+            "endDate": iso(l.ends), "participants": [user(u) for u in l.users] if l.name != "nights" else
+            [{"type": "team", "id": "n", "name": "Owls"}], "timeRestriction": restriction(l.hours),
             **next({"type": word, "length": l.turn // unit} for word, unit in
                    (("weekly", WEEK), ("daily", DAY), ("hourly", HOUR)) if l.turn % unit == 0)} for l in layers]})
         api["/v2/schedules/%s/overrides" % name] = [
@@ -132,7 +134,8 @@ def opsgenie():
     return timelines, {path: {"data": data} for path, data in (api | {
         "/v2/users": [user(n) | {"fullName": full, "role": {"name": "User"}, "timeZone": "Europe/Prague"}
                       for n, full in PEOPLE.items()],
-        "/v2/teams": [{"id": "t", "name": "Ops"}],
+        "/v2/teams": [{"id": "t", "name": "Ops"}, {"id": "n", "name": "Owls"}],
+        "/v2/teams/n": {"members": [{"user": user("dee")}, {"user": user("eli")}]}, "/v2/teams/n/routing-rules": [],
         "/v2/teams/t": {"members": [{"user": user("ann"), "role": "admin"}, {"user": user("dee"), "role": "admin"}]},
         "/v2/teams/t/routing-rules": [{"name": "Databases", "notify": {"type": "none"}},
                                       {"isDefault": True, "notify": {"type": "escalation", "id": "e"}}],
