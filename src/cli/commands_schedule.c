@@ -207,8 +207,8 @@ const struct wf_cli_part wf_cli_schedule = {
     .commands = commands,
     .tables = TABLES(
         {&wf__schedule__descriptor,
-         COLUMNS(TEXT("NAME", "name"), TEXT("DISPLAY", "display_name"), TEXT("MANAGER", "manager"),
-                 TEXT("TIME ZONE", "time_zone"), TEXT("FIRST LAYER", "layers.users"))},
+         COLUMNS(TEXT("NAME", "name"), TEXT("MANAGER", "manager"), TEXT("TIME ZONE", "time_zone"),
+                 TEXT("FIRST LAYER", "layers.users"))},
         {&wf__layer__descriptor,
          COLUMNS(TEXT("NAME", "name"), TEXT("USERS", "users"), NUMBER("EVERY", "length"),
                  TEXT("UNIT", "unit"), TEXT("SINCE", "first_handover"),

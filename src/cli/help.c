@@ -153,7 +153,7 @@ static void help_noun(FILE *out, const char *noun)
 
 static void help_all(FILE *out)
 {
-    fputs("watchfire: run an incident, from its declaration to its end.\n\n"
+    fputs("watchfire: page the right person, and run an incident to its end.\n\n"
           "Usage: watchfire COMMAND [VERB] [arguments] [flags]\n",
           out);
     const struct wf_cli_command *c;

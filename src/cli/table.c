@@ -7,7 +7,7 @@
 #include "base/assert.h"
 #include "cli/wrap.h"
 
-enum { GAP = 2, LAST_MIN = 20, BENEATH = 4 };
+enum { GAP = 2, LAST_MIN = 20, WORD_MAX = 40, BENEATH = 4 };
 #define BREAK " / " // where lines are joined
 
 void wf_table_init(struct wf_table *t)
@@ -82,6 +82,16 @@ static unsigned last_column(const struct wf_table *t, const unsigned widths[])
     return last;
 }
 
+// Returns the least width to which a column can be wrapped. Words as long as addresses do not count.
+static unsigned room_for(const struct wf_table *t, unsigned column)
+{
+    size_t room = LAST_MIN, n;
+    for (size_t i = column; i < t->n; i += t->columns)
+        for (const char *s = t->cells[i]; (n = strcspn(s += strspn(s, " "), " ")) > 0; s += n)
+            room = n > room && n <= WORD_MAX ? n : room;
+    return (unsigned)room;
+}
+
 // Returns where the last column begins. If there is too little room, its text goes on lines of its
 // own below the others, and the result is the indentation of these lines.
 static unsigned place_last(const struct wf_table *t, const unsigned widths[], unsigned indent,
@@ -90,7 +100,7 @@ static unsigned place_last(const struct wf_table *t, const unsigned widths[], un
     unsigned last = last_column(t, widths), used = indent;
     for (unsigned c = 0; c < last; c++)
         used += widths[c] ? widths[c] + GAP : 0;
-    bool fits = width == 0 || used + widths[last] <= width || used + LAST_MIN <= width;
+    bool fits = width == 0 || used + widths[last] <= width || used + room_for(t, last) <= width;
     return fits ? used : indent + BENEATH;
 }
 

@@ -71,7 +71,8 @@ void wf_text_relative(struct wf_buf *out, wf_unix_ms t, wf_unix_ms now)
         return;
     }
     wf_buf_puts(out, t > now ? "in " : "");
-    wf_text_duration(out, d);
+    // A deadline of eight hours that was set just now is not "in 7 h".
+    wf_text_duration(out, t > now && d > MINUTE ? d + 5 * SECOND : d);
     wf_buf_puts(out, t > now ? "" : " ago");
 }
 

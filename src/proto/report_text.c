@@ -29,6 +29,15 @@ struct group {
 // Writes a row. most is the longest bar of its group.
 typedef void row_fn(struct wf_buf *out, const Wf__PagerFigures *f, uint64_t most);
 
+static row_fn put_answers;
+
+// True for a person to whom nothing came, and who did nothing.
+static bool is_idle(const Wf__PagerFigures *f)
+{
+    return *f->time_zone &&
+           !(f->pages || f->low_urgency || f->acknowledged || f->resolved || f->repeats || f->late);
+}
+
 // A long name has a line of its own.
 static void put_name(struct wf_buf *out, const Wf__PagerFigures *f)
 {
@@ -51,6 +60,8 @@ static void put_group(struct wf_buf *out, const struct group *g, const char *hea
     if (g->n > 0)
         wf_buf_printf(out, "\n%-*s%s\n", NAME, g->header, header);
     for (size_t i = 0; i < g->n && i < max; i++) {
+        if (row == put_answers && is_idle(g->rows[i]))
+            continue;
         put_name(out, g->rows[i]);
         row(out, g->rows[i], most);
         wf_buf_putc(out, '\n');

@@ -297,6 +297,15 @@ static void a_table_fits_the_terminal(void **state)
     assert_true(wf_table_print(&t, s.f, 1, 25, false));
     expect(&s, "   N\n     TEXT\n   1\n     short\n"
                " 100\n     \346\227\245\346\234\254 writes far too\n     long a line\n");
+    // So it is with a name that fits only there.
+    wf_table_cell(&t, "10000");
+    wf_table_cell(&t, "");
+    wf_table_cell(&t, "schedule:payments_schedule 5m");
+    open_screen(&s);
+    assert_true(wf_table_print(&t, s.f, 0, 30, false));
+    expect(&s, "    N\n    TEXT\n    1\n    short\n  100\n    \346\227\245\346\234\254 writes far "
+               "too long a\n"
+               "    line\n10000\n    schedule:payments_schedule\n    5m\n");
     wf_table_free(&t);
 }
 
@@ -374,10 +383,16 @@ static void times_are_told_as_people_do(void **state)
     static const struct {
         int64_t ms;
         const char *text;
-    } times[] = {
-        {0, "just now"},          {4999, "just now"},          {-30000, "30 s ago"},
-        {-180000, "3 min ago"},   {-7199000, "119 min ago"},   {7200000, "in 2 h"},
-        {-172799000, "47 h ago"}, {-864000000, "10 days ago"}, {-94608000000, "3 years ago"}};
+    } times[] = {{0, "just now"},
+                 {4999, "just now"},
+                 {-30000, "30 s ago"},
+                 {-180000, "3 min ago"},
+                 {-7199000, "119 min ago"},
+                 {7200000, "in 2 h"},
+                 {28799000, "in 8 h"},
+                 {-172799000, "47 h ago"},
+                 {-864000000, "10 days ago"},
+                 {-94608000000, "3 years ago"}};
     for (size_t i = 0; i < sizeof times / sizeof times[0]; i++) {
         struct wf_buf b;
         wf_buf_init(&b, 100);
