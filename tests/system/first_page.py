@@ -94,7 +94,7 @@ with InitCluster() as c:
     sh("watchfire alert escalate 3", shows="ada .* step 2")
     sh("watchfire alert snooze 3 2h", shows="root +snoozed")
     sh("watchfire heartbeat create backup --service website --every 1d --grace 90s")
-    sh("watchfire heartbeat pause backup && watchfire heartbeat list", shows="1d +90s +yes")
+    sh("watchfire heartbeat pause backup && watchfire heartbeat list", shows="1d +90s +paused")
 
     step("an alert that reaches nobody fails its proof")
     sh("watchfire service create orphan && watchfire alert trigger orphan Nobody listens", shows="has no policy")
