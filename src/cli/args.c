@@ -18,6 +18,7 @@ struct parser {
     const struct wf_cli_param *positional; // the next one
     struct wf_buf text;                    // words of a TEXT parameter so far
     const struct wf_cli_param *text_param;
+    const char *behind_text; // the first flag behind words of the text
     struct wf_err *err;
 };
 
@@ -126,14 +127,36 @@ static const struct wf_cli_param *find_flag(struct parser *ps, char letter, cons
     return flag_in(c->params, letter, word);
 }
 
+// A second value would take the place of the first one, unnoticed. Flags of every command may do
+// that: an alias gives one, and its user another.
+static bool is_taken(const struct parser *ps, const struct wf_cli_param *p)
+{
+    return p->kind != WF_PARAM_LIST && p->kind != WF_PARAM_FORM &&
+           !flag_in(wf_cli_global_flags, 0, p->name) && wf_cli_args_get(ps->out, p->name);
+}
+
+static int unknown_flag(struct parser *ps, const char *dashes, const char *name, int len)
+{
+    if (!ps->text_param)
+        return wf_fail(ps->err, WF_INVALID_ARGUMENT, "unknown flag %s%.*s", dashes, len, name);
+    return wf_fail(ps->err, WF_INVALID_ARGUMENT,
+                   "unknown flag %s%.*s; if it is part of %s, put that in quotes", dashes, len,
+                   name, ps->text_param->name);
+}
+
 // Take the value of a flag: the rest of the same word, or the next word.
 static int take_value(struct parser *ps, const struct wf_cli_param *p, const char *attached)
 {
+    if (ps->text_param && !ps->behind_text)
+        ps->behind_text = ps->argv[ps->at];
     if (p->kind == WF_PARAM_BOOL) {
         if (attached)
             return wf_fail(ps->err, WF_INVALID_ARGUMENT, "--%s takes no value", p->name);
         return wf_cli_args_add(ps->out, p, "true", ps->err);
     }
+    if (is_taken(ps, p))
+        return wf_fail(ps->err, WF_INVALID_ARGUMENT, "--%s is given twice, and takes one value",
+                       p->name);
     if (!attached && ps->at + 1 >= ps->argc)
         return wf_fail(ps->err, WF_INVALID_ARGUMENT, "--%s needs a value: %s", p->name, p->help);
     return add_value(ps, p, attached ? attached : ps->argv[++ps->at]);
@@ -144,7 +167,7 @@ static int take_long(struct parser *ps, const char *word)
     size_t len = strcspn(word, "=");
     const struct wf_cli_param *p = find_flag(ps, 0, word);
     if (!p)
-        return wf_fail(ps->err, WF_INVALID_ARGUMENT, "unknown flag --%.*s", (int)len, word);
+        return unknown_flag(ps, "--", word, (int)len);
     return take_value(ps, p, word[len] ? word + len + 1 : NULL);
 }
 
@@ -154,7 +177,7 @@ static int take_short(struct parser *ps, const char *letters)
     for (; *letters; letters++) {
         const struct wf_cli_param *p = find_flag(ps, *letters, "");
         if (!p)
-            return wf_fail(ps->err, WF_INVALID_ARGUMENT, "unknown flag -%c", *letters);
+            return unknown_flag(ps, "-", letters, 1);
         bool last = p->kind != WF_PARAM_BOOL;
         int rc = take_value(ps, p, last && letters[1] ? letters + 1 : NULL);
         if (rc != WF_OK || last)
@@ -244,6 +267,11 @@ static int take_word(struct parser *ps, const char *word)
     const struct wf_cli_param *p = ps->positional;
     if (!p)
         return one_too_many(ps, word);
+    if (ps->behind_text) // "ran apt install -y nginx" would go on the record without its "-y"
+        return wf_fail(
+            ps->err, WF_INVALID_ARGUMENT,
+            "%.*s stands in the middle of %s: put the text in quotes, or the flag behind it",
+            (int)strcspn(ps->behind_text, "="), ps->behind_text, p->name);
     if (p->kind == WF_PARAM_TEXT) {
         ps->text_param = p;
         bool fits = (ps->text.len == 0 || wf_buf_putc(&ps->text, ' ') == WF_OK) &&

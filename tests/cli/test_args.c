@@ -37,12 +37,12 @@ static void noun_and_verb_are_found(void **state)
     }
 }
 
-static void flags_stand_anywhere(void **state)
+static void flags_stand_before_and_behind_a_text(void **state)
 {
     (void)state;
     struct wf_cli_args a;
     assert_int_equal(
-        parse(&a, "incident declare -s sev1 the -q site --service=web is --service db down"),
+        parse(&a, "incident declare -s sev1 --service=web the site is down -q --service db"),
         WF_OK);
     assert_string_equal(wf_cli_args_get(&a, "TITLE"), "the site is down");
     assert_string_equal(wf_cli_args_get(&a, "severity"), "sev1");
@@ -111,6 +111,10 @@ static void mistakes_are_named(void **state)
         {"user set dana", "ROLE is missing: what it may do: viewer, responder, "},
         {"incident list --limit", "--limit needs a value"},
         {"incident list --open=yes", "--open takes no value"},
+        {"cluster revoke --user blake -u dana", "--user is given twice"},
+        {"note add 1 ran apt install -y nginx", "-y stands in the middle of TEXT"},
+        {"note add 1 df -h says full", "-h stands in the middle of TEXT"},
+        {"note add 1 ran rm -rf", "unknown flag -r; if it is part of TEXT"},
     };
     for (size_t i = 0; i < sizeof lines / sizeof lines[0]; i++) {
         struct wf_cli_args a;
@@ -186,8 +190,10 @@ static void the_table_fits_the_messages(void **state)
         assert_true(c->method || c->run);
         assert_true(!(c->traits & WF_CLI_CONFIRM) || c->warning);
         for (const struct wf_cli_param *p = c->params; p->name; p++)
-            if (p->field)
-                field_at(wf_cli_request_type(c), p->field);
+            if (p->field &&
+                field_at(wf_cli_request_type(c), p->field)->label == PROTOBUF_C_LABEL_REPEATED &&
+                p->flag && p->kind != WF_PARAM_LIST && p->kind != WF_PARAM_FORM)
+                fail_msg("%s --%s fills a list, and cannot be repeated", c->noun, p->name);
         for (const struct wf_cli_preset *p = c->presets; p && p->field; p++)
             field_at(wf_cli_request_type(c), p->field);
         if (!c->method)
@@ -244,7 +250,7 @@ int main(void)
     const struct CMUnitTest tests[] = {
         cmocka_unit_test(a_new_schedule_needs_its_turns),
         cmocka_unit_test(noun_and_verb_are_found),
-        cmocka_unit_test(flags_stand_anywhere),
+        cmocka_unit_test(flags_stand_before_and_behind_a_text),
         cmocka_unit_test(a_flag_of_a_verb_is_not_known_before_it),
         cmocka_unit_test(short_flags_combine),
         cmocka_unit_test(two_dashes_end_the_flags),

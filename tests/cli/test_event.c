@@ -104,7 +104,8 @@ static void what_waits_comes_first_and_a_refused_one_holds_up_nothing(void **sta
     (void)state;
     run_cli_ask(&certs, "127.0.0.1:1");
     assert_int_equal(EVENT("--dedup", "a", "--timeout", "1"), WF_CLI_EXIT_UNREACHABLE);
-    assert_int_equal(EVENT("--dedup", "b", "--timeout", "1", "-k", "bad"), WF_CLI_EXIT_UNREACHABLE);
+    assert_int_equal(RUN(NULL, "event", "-k", "bad", "--dedup", "b", "--timeout", "1"),
+                     WF_CLI_EXIT_UNREACHABLE);
     assert_non_null(strstr(errors, "2 events wait in"));
     run_cli_ask(&certs, endpoints);
     assert_int_equal(EVENT("--dedup", "c"), WF_CLI_EXIT_REFUSED);
@@ -117,8 +118,8 @@ static void a_key_over_its_limit_holds_up_only_its_own(void **state)
 {
     (void)state;
     limited = true;
-    assert_int_equal(EVENT("--dedup", "a", "-k", "loud"), WF_CLI_EXIT_UNREACHABLE);
-    assert_int_equal(EVENT("--dedup", "b", "-k", "loud"), WF_CLI_EXIT_UNREACHABLE);
+    assert_int_equal(RUN(NULL, "event", "-k", "loud", "--dedup", "a"), WF_CLI_EXIT_UNREACHABLE);
+    assert_int_equal(RUN(NULL, "event", "-k", "loud", "--dedup", "b"), WF_CLI_EXIT_UNREACHABLE);
     assert_int_equal(EVENT("--dedup", "c"), WF_CLI_EXIT_UNREACHABLE);
     limited = false;
     assert_int_equal(RUN(NULL, "event", "--flush"), 0);
