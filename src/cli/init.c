@@ -43,9 +43,11 @@ static int make_nodes(struct init *in, unsigned first, const char *in_place_of)
 {
     int rc = WF_OK;
     for (unsigned i = first; rc == WF_OK && i < in->d.cluster.n_members; i++) {
-        rc = wf_cluster_dir_node(&in->d, &in->d.cluster.members[i], in_place_of);
+        const struct wf_cluster_member *m = &in->d.cluster.members[i];
+        // A node that has a folder keeps its settings, unless the whole cluster is new.
+        rc = wf_cluster_dir_node(&in->d, m, in_place_of || in->d.admins ? in_place_of : m->name);
         if (rc == WF_OK)
-            fprintf(in->cli->out, "%s/nodes/%s\n", in->d.path, in->d.cluster.members[i].name);
+            fprintf(in->cli->out, "%s/nodes/%s\n", in->d.path, m->name);
     }
     return rc;
 }
@@ -116,14 +118,14 @@ static void put_beginning(const struct init *in)
     const char *quoted = wf_buf_cstr(&dir);
     fprintf(in->cli->err,
             "Keep %s/ca/ca.key safe: whoever has it is any user and any node.\n"
-            "Keep that folder's pager.key, too: no backup has it, and a restore needs it.\n"
+            "Keep %s/pager.key, too: no backup has it, and a restore needs it.\n"
             "Next: copy each nodes/NAME to its machine as /etc/watchfire, and there, as root,\n"
             "      the first time:\n"
             "      " WF_INIT_OWNER "\n"
             "      watchfired --config /etc/watchfire/watchfired.yaml --bootstrap\n"
             "      then, as %s:\n"
             "      watchfire --config %s/users/%s/config.yaml cluster status\n",
-            in->d.path, admin, quoted ? quoted : in->d.path, admin);
+            in->d.path, in->d.path, admin, quoted ? quoted : in->d.path, admin);
 }
 
 static int ask_for_name(struct init *in, const char *name)
@@ -257,12 +259,13 @@ static void put_outdated(const struct init *in, const char *address)
             address);
 }
 
-static void put_copying(const struct init *in, const char *node)
+static void put_copying(const struct init *in, const char *node, bool moved)
 {
     fprintf(in->cli->err,
             "Next: copy node.pem and node.key over those of %s, then, there:\n"
-            "      systemctl reload watchfired\n",
-            node);
+            "%s      systemctl %s watchfired\n",
+            node, moved ? "      change `advertise` and `listen` in watchfired.yaml\n" : "",
+            moved ? "restart" : "reload");
 }
 
 // Print what to do next with the nodes in cluster.yaml from index first on. before is the old
@@ -283,7 +286,7 @@ static void put_nodes(const struct init *in, const struct wf_cluster_file *befor
                 "      " WF_INIT_OWNER "\n      " WF_INIT_START "\n",
                 m->name, m->region, m->address, m->name);
         else
-            put_copying(in, m->name);
+            put_copying(in, m->name, strcmp(old->address, m->address) != 0);
         if (old && strcmp(old->address, m->address) != 0)
             put_outdated(in, old->address);
     }
@@ -338,7 +341,7 @@ static int renew_nodes(struct init *in)
             return wf_fail(in->d.err, WF_NOT_FOUND, "cluster.yaml has no node %s", name);
         rc = wf_cluster_dir_renew(&in->d, m);
         if (rc == WF_OK)
-            put_copying(in, name);
+            put_copying(in, name, false);
     }
     return rc;
 }

@@ -292,11 +292,17 @@ static void a_node_that_moves_gets_a_certificate_for_its_new_address(void **stat
 {
     (void)state;
     char line[512], *errors;
+    snprintf(line, sizeof line, "echo 'refuse_nodes: [sold-1]' >>%s/nodes/fra-1/watchfired.yaml",
+             dir);
+    assert_int_equal(system(line), 0);
     snprintf(line, sizeof line, "init --ca %s --add-node fra-1@fra=fra.example.org:7411 --force",
              dir);
     assert_int_equal(run(line, NULL, &errors), 0);
     assert_null(strstr(errors, "cluster add"));
     assert_non_null(strstr(errors, "copy node.pem and node.key over those of fra-1"));
+    assert_true(holds("nodes/fra-1/watchfired.yaml", "sold-1"));
+    assert_non_null(strstr(errors, "`advertise`"));
+    assert_non_null(strstr(errors, "systemctl restart"));
     assert_non_null(strstr(errors, "no node is at 127.0.0.1:7411 any more"));
     free(errors);
     openssl_verifies("nodes/fra-1/node.pem", "sslserver", "-verify_hostname fra.example.org");
