@@ -163,7 +163,7 @@ static void doubt_name(struct wf_cli *cli, const request *r)
     wf_client_error_clear(&failure);
 }
 
-static int show(struct wf_cli *cli, const ProtobufCMessage *response)
+static int show_revoked(struct wf_cli *cli, const ProtobufCMessage *response)
 {
     const Wf__RevokeCertificateResponse *r = (const void *)response;
     if (cli->quiet || cli->printer.format != WF_PRINT_HUMAN || !r->certificate)
@@ -184,7 +184,18 @@ static int show(struct wf_cli *cli, const ProtobufCMessage *response)
                       "watchfire init --ca DIR --add-{certificate.kind} {certificate.name} --force"
                     : "watchfire cluster revoked",
                 response);
-    return all && !node ? wf_cli_offer_revocation(cli, r->certificate->name) : WF_CLI_EXIT_OK;
+    return WF_CLI_EXIT_OK;
+}
+
+// A thief can make tokens with one certificate as well as with all of a name.
+static int show(struct wf_cli *cli, const ProtobufCMessage *response)
+{
+    const Wf__RevokeCertificateResponse *r = (const void *)response;
+    int code = show_revoked(cli, response);
+    if (code != WF_CLI_EXIT_OK || !r->certificate || !r->certificate->name[0] ||
+        r->certificate->kind == WF__ACTOR_KIND__NODE)
+        return code;
+    return wf_cli_offer_revocation(cli, r->certificate->name);
 }
 
 int wf_cli_run_revoke(struct wf_cli *cli)
