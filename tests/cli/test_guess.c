@@ -42,6 +42,7 @@ static void first_guesses_get_the_line_to_paste(void **state)
     assert_meant("resolve 2", "  watchfire incident resolve 2\n"
                               "  watchfire alert resolve 2\n");
     assert_meant("resolve ALT-2", "  watchfire alert resolve ALT-2\n");
+    assert_non_null(strstr(told("revoke tok-1"), "  watchfire token revoke tok-1\n"));
     assert_meant("snooze 4", "  watchfire alert snooze 4\n");
     assert_meant("alert 4", "  watchfire alert show 4\n");
     assert_meant("prove 4", "  watchfire page prove 4\n");
