@@ -183,6 +183,8 @@ def own_clock(w, node, monotonic=False):
     set_clock(w, node, RIGHT)
     node.prefix = ["env", "LD_PRELOAD=" + faketime(), "FAKETIME_TIMESTAMP_FILE=" + node.clock,
                    "FAKETIME_NO_CACHE=1", "FAKETIME_DONT_FAKE_MONOTONIC=%d" % (not monotonic)]
+    if not monotonic:
+        node.prefix.append("FAKETIME_FORCE_MONOTONIC_FIX=0")  # or timed waits end at once
     node.drifts = monotonic
 
 

@@ -16,7 +16,8 @@ class Clocked(Cluster):
     def start_node(self, node, prefix=(), ahead=0):
         self.set_clock(node, ahead)
         super().start_node(node, ["env", "LD_PRELOAD=" + FAKETIME, "FAKETIME_TIMESTAMP_FILE=" + node.data + ".clock",
-                                  "FAKETIME_NO_CACHE=1", "FAKETIME_DONT_FAKE_MONOTONIC=1"])
+                                  "FAKETIME_NO_CACHE=1", "FAKETIME_DONT_FAKE_MONOTONIC=1",
+                                  "FAKETIME_FORCE_MONOTONIC_FIX=0"])  # or timed waits end at once
 
     def set_clock(self, node, ahead):
         with open(node.data + ".new", "w") as file:

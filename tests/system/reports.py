@@ -44,7 +44,7 @@ class Reported(InitCluster):
     def start_node(self, node, prefix=()):
         super().start_node(node, self.world.environment(node.name) + [
             "LD_PRELOAD=" + FAKETIME, "FAKETIME_TIMESTAMP_FILE=%s" % self.clock, "FAKETIME_NO_CACHE=1",
-            "FAKETIME_DONT_FAKE_MONOTONIC=1"])
+            "FAKETIME_DONT_FAKE_MONOTONIC=1", "FAKETIME_FORCE_MONOTONIC_FIX=0"])
 
 
 def wf(line, shows="", code=0, stdin=""):
