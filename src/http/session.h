@@ -92,8 +92,8 @@ void wf_http_count_unread(struct wf_http_session *s, size_t bytes);
 // False if the client's address holds more than its share of unread bytes, and this connection
 // holds much of it.
 bool wf_http_has_room(const struct wf_http_session *s);
-// Call when a client has sent something. Closes the connection and returns false if there is no
-// room, because a client that asks without reading only adds to the unread bytes.
+// Call when a client has sent something or leaves answers waiting. Closes the connection and
+// returns false if there is no room: who asks without reading only adds to the unread bytes.
 bool wf_http_may_ask(struct wf_http_session *s);
 // The session ends. Removes its unread bytes from the budget.
 void wf_http_forget_unread(struct wf_http_session *s);

@@ -720,13 +720,10 @@ def unread_pages(cluster, node):
     return len(held), full
 
 
-@attack("http_requests", kib=RESPONSES_KIB, kib_per_connection=IDLE_KIB)
-def unread_refusals(cluster, node):
+def hold_refusals(cluster, node, asked, connections):
     """Small refusals that nobody reads, as many as a connection may have streams, on all connections."""
     shared, held = context(cluster, "h2"), []
-    asked = b"".join(frame(HEADERS, END_HEADERS | END_STREAM, 1 + 2 * i, request_headers(
-        "/nothing", content_type="application/json")) for i in range(100))
-    for _ in range(PER_ADDRESS - 50):
+    for _ in range(connections):
         s = tls(cluster, node, made=shared, source="127.0.6.1")
         s.settimeout(5)
         try:
@@ -739,6 +736,20 @@ def unread_refusals(cluster, node):
     for s in held:
         s.close()
     return len(held), full
+
+
+@attack("http_requests", kib=RESPONSES_KIB, kib_per_connection=IDLE_KIB)
+def unread_refusals(cluster, node):
+    return hold_refusals(cluster, node, b"".join(frame(HEADERS, END_HEADERS | END_STREAM, 1 + 2 * i, request_headers(
+        "/nothing", content_type="application/json")) for i in range(100)), PER_ADDRESS - 50)
+
+
+@attack("connections_abusive", kib=2 * RESPONSES_KIB, kib_per_connection=IDLE_KIB)
+def refusals_all_at_once(cluster, node):
+    """All streams are open before the first one is answered, so none is refused for what is unread."""
+    head, streams = request_headers(watchfire.ADD_NOTE, content_type="application/json"), range(1, 200, 2)
+    return hold_refusals(cluster, node, b"".join(
+        [frame(HEADERS, END_HEADERS, i, head) for i in streams] + [frame(DATA, END_STREAM, i) for i in streams]), 300)
 
 
 @attack("rpc_calls.*deadline", "limit_hits", kib=REQUESTS_KIB, waits=True)
