@@ -458,7 +458,6 @@ int wf_api_open(struct wf_api **out, const struct wf_api_options *opts, struct w
     api->review_at = INT64_MAX;
     wf_buf_init(&api->scratch, SCRATCH_MAX);
     wf_line_init(&api->exports);
-    wf_line_lane_init(&api->export_lane, false);
     api->identities = wf_identities_new();
     api->refusals = wf_refusals_new();
     api->reads = wf_reads_new();

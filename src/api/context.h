@@ -48,7 +48,7 @@ struct wf_api {
     struct wf_ratelimit looks;    // second lookups of unknown callers in this second
 
     struct wf_line exports; // those that may send; log.c
-    struct wf_line_lane export_lane;
+    LIST_HEAD(, wf_exporter) exporters;
 
     // Request ids for callers that send none: a random prefix of this process and a number.
     char id_prefix[40];

@@ -1,5 +1,6 @@
 // SPDX-License-Identifier: Apache-2.0
 // LogService beyond queries: the export of the log, and the check of this node's copy.
+#include <stdio.h>
 #include <stdlib.h>
 #include <string.h>
 
@@ -7,6 +8,7 @@
 #include "api/read.h"
 #include "api/rules.h"
 #include "base/assert.h"
+#include "base/budget.h"
 #include "proto/wire.h"
 #include "watchfire/v1/log.pb-c.h"
 
@@ -14,9 +16,18 @@
 
 enum { EXPORT_RECORDS = 500, EXPORT_BYTES = 256 * 1024 };
 
+// A caller with open exports. Callers take turns.
+struct wf_exporter {
+    LIST_ENTRY(wf_exporter) others;
+    struct wf_line_lane lane;
+    size_t n;
+    char name[WF_USER_NAME_MAX + 1];
+};
+
 struct export
 {
     struct wf_line_place place; // first, so that a place is its export
+    struct wf_exporter *by;
     struct wf_call *call;
     struct wf_api *api;
     uint64_t seen;     // last seq sent
@@ -62,7 +73,7 @@ static void export_wait(struct wf_call *call, void *user)
 {
     struct export *x = user;
     if (!x->place.lane && !wf_call_over(call))
-        wf_line_enter(&x->api->exports, &x->api->export_lane, &x->place);
+        wf_line_enter(&x->api->exports, &x->by->lane, &x->place);
     wf_api_turn_again(x->api);
 }
 
@@ -71,6 +82,36 @@ static void export_over(struct wf_call *call, void *user)
     struct export *x = user;
     (void)call;
     wf_line_leave(&x->api->exports, &x->place);
+    if (--x->by->n > 0)
+        return;
+    LIST_REMOVE(x->by, others);
+    free(x->by);
+}
+
+// Counts an export for its caller. There may be as many as watches: one that waits for its turn
+// has sent nothing, so no budget of bytes counts it.
+static int export_admit(struct wf_api *api, struct export *x, const char *who, struct wf_err *err)
+{
+    struct wf_budget all = {.max = WF_SUBSCRIBERS_MAX};
+    for (struct wf_exporter *e = LIST_FIRST(&api->exporters); e; e = LIST_NEXT(e, others)) {
+        all.used += e->n;
+        if (strcmp(e->name, who) == 0)
+            x->by = e;
+    }
+    if (!wf_budget_room(&all, x->by ? x->by->n : 0, 1))
+        return wf_fail_reason(err, WF_RESOURCE_EXHAUSTED, WF_WHY_QUEUE_FULL,
+                              "%s has as many exports at this node as are left for others: try "
+                              "again when they are done",
+                              who);
+    if (!x->by) {
+        if (!(x->by = calloc(1, sizeof *x->by)))
+            return wf_fail(err, WF_RESOURCE_EXHAUSTED, "out of memory");
+        snprintf(x->by->name, sizeof x->by->name, "%s", who);
+        wf_line_lane_init(&x->by->lane, false);
+        LIST_INSERT_HEAD(&api->exporters, x->by, others);
+    }
+    x->by->n++;
+    return WF_OK;
 }
 
 // Sends messages until the stream's queue is full or the export is complete. A message that does
@@ -110,13 +151,14 @@ void wf_export_log(struct wf_api *api, struct wf_call *call, const struct wf_pri
     const Wf__ExportLogRequest *q = (const void *)wf_call_request(call);
     struct wf_err err;
     struct wf_state_view end;
-    (void)who;
     struct export *x = calloc(1, sizeof *x);
     int rc = x ? WF_OK : wf_fail(&err, WF_RESOURCE_EXHAUSTED, "out of memory");
     if (rc == WF_OK && !info->stale)
         rc = wf_state_check_place(api->reader, q->after_seq, NULL, &err);
     if (rc == WF_OK)
         rc = wf_state_reader_view(api->reader, &end, &err);
+    if (rc == WF_OK)
+        rc = export_admit(api, x, who->name, &err);
     if (rc != WF_OK) {
         wf_api_fail(api, call, &err);
         free(x);

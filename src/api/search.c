@@ -26,7 +26,7 @@ struct search {
     uint64_t access; // the board's access value before the caller was checked
     struct wf_read_info info;
     wf_unix_ms asked_at;
-    size_t ahead; // searches of the same caller that were waiting before it
+    size_t ahead; // places that its caller's earlier searches took
     bool waiting; // in the queue
 };
 
@@ -178,19 +178,26 @@ static void on_over(struct wf_call *call, void *user)
     wf_call_unref(call);
 }
 
+// Returns how many places of the queue a call takes. Its request stays in memory while it waits.
+static size_t places_of(const struct wf_call *call)
+{
+    return 1 + wf_call_memory(call) / (2 * WF_MESSAGE_MAX);
+}
+
 // True if the caller may add a search: nobody may have more waiting than are left for others.
-// *ahead is the number that the caller already has.
-static bool has_room(const struct wf_searches *s, const char *who, size_t *ahead)
+// *ahead is the number of places that the caller already has.
+static bool has_room(const struct wf_searches *s, const struct wf_call *call, const char *who,
+                     size_t *ahead)
 {
     struct wf_budget all = {.max = WF_SEARCHES_MAX};
     const struct search *q;
     *ahead = 0;
     TAILQ_FOREACH(q, &s->queue, others)
     {
-        all.used++;
-        *ahead += strcmp(q->who, who) == 0;
+        all.used += places_of(q->call);
+        *ahead += strcmp(q->who, who) == 0 ? places_of(q->call) : 0;
     }
-    return wf_budget_room(&all, *ahead, 1);
+    return wf_budget_room(&all, *ahead, places_of(call));
 }
 
 // Inserts a search by the number of searches that its caller has before it.
@@ -214,7 +221,7 @@ static void take(struct wf_searches *s, struct wf_call *call, const struct wf_pr
 {
     struct wf_api *api = s->api;
     size_t ahead;
-    bool room = has_room(s, who->name, &ahead);
+    bool room = has_room(s, call, who->name, &ahead);
     struct search *q = room ? calloc(1, sizeof *q) : NULL;
     if (!q) {
         wf_metric_add(api->m.queue_full, 1);

@@ -259,6 +259,39 @@ static void exports_take_turns(void **state)
     }
 }
 
+static void one_caller_has_a_share_of_the_exports_and_of_their_turns(void **state)
+{
+    enum { N = WF_SUBSCRIBERS_MAX };
+    static const char empty[] = "\0\0\0\0\2{}";
+    struct world *w = *state;
+    struct wf_exchange *all[N], *hers = fake_new("POST", "/watchfire.v1." LOG "ExportLog", 20);
+    char bearer[80] = "Bearer ";
+    unsigned n = 0, refused = 0, waiting = 0;
+    world_text(w, "AccessService/GrantRole", NULL,
+               "{\"name\":\"vera\",\"kind\":\"ACTOR_KIND_USER\",\"role\":\"ROLE_VIEWER\"}", NULL);
+    world_value(world_text(w, "AccessService/CreateToken", NULL,
+                           "{\"name\":\"t\",\"owner\":\"vera\",\"role\":\"ROLE_VIEWER\"}", NULL),
+                "secret", bearer + 7, sizeof bearer - 7);
+    while (n < N)
+        all[n++] = open_stream(w, LOG "ExportLog", "{\"read\":{\"stale\":true}}");
+    while (refused == 0 && !all[N - 1]->finished) {
+        world_step(w);
+        for (unsigned i = N / 2; i < N; i++)
+            refused += says(all[i], "as many exports");
+    }
+    fake_header(hers, "content-type", "application/connect+json");
+    fake_header(hers, "authorization", bearer);
+    assert_true(fake_run(w->rpc, hers, empty, sizeof empty - 1));
+    wait_end(w, hers);
+    assert_says(hers, "records");
+    fake_close(hers, WF_OK);
+    while (n-- > 0) {
+        waiting += !all[n]->finished;
+        fake_close(all[n], WF_CANCELLED);
+    }
+    assert_true(refused > 0 && waiting > 0);
+}
+
 static void nobody_waits_for_an_incident_that_is_not(void **state)
 {
     struct world *w = *state;
@@ -341,6 +374,8 @@ int main(void)
         cmocka_unit_test_setup_teardown(a_watch_ends_when_its_node_is_out_of_touch, make, end),
         cmocka_unit_test_setup_teardown(many_watches_take_turns_for_a_new_event, make, end),
         cmocka_unit_test_setup_teardown(exports_take_turns, make, end),
+        cmocka_unit_test_setup_teardown(one_caller_has_a_share_of_the_exports_and_of_their_turns,
+                                        make, end),
         cmocka_unit_test_setup_teardown(a_token_ends_by_the_clusters_time_where_the_clock_is_behind,
                                         make, end),
         cmocka_unit_test_setup_teardown(nobody_waits_for_an_incident_that_is_not, make, end),

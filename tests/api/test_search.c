@@ -74,6 +74,31 @@ static void searches_wait_in_a_queue_that_nobody_fills(void **state)
         finish(waiting[n], w, 200, "«mail»");
 }
 
+// Each copy of a field takes memory, though only the last one counts.
+static void a_large_search_takes_several_places(void **state)
+{
+    enum { N = WF_SEARCHES_MAX / 4 };
+    static char body[3 * 130000];
+    struct world *w = *state;
+    struct wf_exchange *all[N];
+    for (size_t i = 0; i < sizeof body; i++)
+        body[i] = "\n\1x"[i % 3];
+    sqlite3 *db = hold_index(w);
+    for (int i = 0; i < N; i++) {
+        all[i] = fake_new("POST", "/watchfire.v1." SEARCH, 20);
+        fake_header(all[i], "content-type", "application/proto");
+        assert_true(fake_run(w->rpc, all[i], body, sizeof body));
+        world_turn(w);
+    }
+    assert_false(all[1]->finished);
+    int status = all[N - 1]->status;
+    for (int i = 0; i < N; i++)
+        fake_close(all[i], WF_CANCELLED);
+    sqlite3_close(db);
+    finish(world_call(w, SEARCH, NULL, MAIL), w, 200, "«mail»");
+    assert_int_equal(status, 429);
+}
+
 static void nobody_waits_for_all_of_somebody_elses_searches(void **state)
 {
     struct world *w = *state;
@@ -142,6 +167,7 @@ int main(void)
     const struct CMUnitTest tests[] = {
         TEST(the_front_turns_while_a_search_is_under_way),
         TEST(searches_wait_in_a_queue_that_nobody_fills),
+        TEST(a_large_search_takes_several_places),
         TEST(nobody_waits_for_all_of_somebody_elses_searches),
         TEST(who_lost_their_access_meanwhile_gets_no_hits),
     };
