@@ -355,6 +355,11 @@ static int open_api(struct wf_front *f, struct wf_err *err)
     return wf_api_open(&f->api, &o, err);
 }
 
+static unsigned listeners(const struct wf_config *config)
+{
+    return config->front.threads * (config->public && config->public->listen ? 2 : 1);
+}
+
 static int open_listener(struct wf_front *f, struct wf_err *err)
 {
     f->protos[0] = (struct wf_conn_proto){.alpn = WF_RAFT_ALPN,
@@ -372,6 +377,7 @@ static int open_listener(struct wf_front *f, struct wf_err *err)
                                     .protos = f->protos,
                                     .n_protos = 3,
                                     .metrics = f->o.metrics,
+                                    .siblings = listeners(f->o.config) - 1,
                                     .reuse_port = f->o.share_port,
                                     .bound = f->o.bound,
                                     .per_address_max = f->o.config->front.connections_per_address,
@@ -395,6 +401,7 @@ static int open_public(struct wf_front *f, struct wf_err *err)
                                     .n_protos = 2,
                                     .metrics = f->o.metrics,
                                     .public = true,
+                                    .siblings = listeners(f->o.config) - 1,
                                     .reuse_port = f->o.share_port,
                                     .bound = f->o.bound_public,
                                     .per_address_max = f->o.config->front.connections_per_address};

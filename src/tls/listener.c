@@ -42,7 +42,7 @@ struct wf_listener {
                        const struct wf_err *why);
     void *ctx;
     LIST_HEAD(, wf_conn) conns; // all connections
-    unsigned n_conns;
+    unsigned n_conns, conns_max;
     struct wf_per_address *guests;
     unsigned per_address_max, per_address_usual; // they differ while memory is short
     struct wf_repeats crowds; // limits how often an address with too many connections is logged
@@ -183,7 +183,7 @@ static bool admit(struct wf_listener *l, struct wf_conn *c, uint64_t key, bool n
         complain(l, c, key);
         return false;
     }
-    c->reserved = l->n_conns > WF_CONNECTIONS_MAX || c->guest->n > l->per_address_max;
+    c->reserved = l->n_conns > l->conns_max || c->guest->n > l->per_address_max;
     return true;
 }
 
@@ -192,7 +192,7 @@ static void greet(struct wf_listener *l, int fd, const struct sockaddr *from)
     struct wf_conn *c = NULL;
     uint64_t key = wf_per_address_key(from);
     bool neighbour = wf_neighbours_has(key);
-    if (l->n_conns < WF_CONNECTIONS_MAX + (neighbour ? WF_CONNECTIONS_RESERVED : 0))
+    if (l->n_conns < l->conns_max + (neighbour ? WF_CONNECTIONS_RESERVED : 0))
         c = new_server_conn(l);
     if (!c) {
         wf_metric_add(l->metric.over_limit, 1);
@@ -369,13 +369,14 @@ static void on_handle_closed(uv_handle_t *h)
     listener_settle(l);
 }
 
-// Returns how many connections the addresses share. A node has two listeners.
-static unsigned connections_max(void)
+// Returns how many connections each of so many listeners may have.
+static unsigned connections_max(unsigned listeners)
 {
     struct rlimit files = {RLIM_INFINITY, RLIM_INFINITY};
     (void)getrlimit(RLIMIT_NOFILE, &files);
-    rlim_t n = files.rlim_cur > 2 * WF_DESCRIPTORS_KEPT ? (files.rlim_cur - WF_DESCRIPTORS_KEPT) / 2
-                                                        : files.rlim_cur / 4;
+    rlim_t n = files.rlim_cur > 2 * WF_DESCRIPTORS_KEPT ? files.rlim_cur - WF_DESCRIPTORS_KEPT
+                                                        : files.rlim_cur / 2;
+    n /= listeners;
     return n < WF_CONNECTIONS_MAX ? (unsigned)n : WF_CONNECTIONS_MAX;
 }
 
@@ -387,8 +388,8 @@ int wf_listener_open(struct wf_listener **out, uv_loop_t *loop, struct wf_tls *t
     if (rc != WF_OK)
         return rc;
     unsigned per_address = o->per_address_max ? o->per_address_max : WF_CONNECTIONS_PER_ADDRESS;
-    struct wf_per_address *guests =
-        wf_per_address_new(per_address, o->per_address_max ? 0 : connections_max());
+    unsigned all = connections_max(1 + o->siblings);
+    struct wf_per_address *guests = wf_per_address_new(per_address, o->per_address_max ? 0 : all);
     struct wf_turn *turn = wf_turn_acquire(loop);
     struct wf_listener *l = guests && turn ? calloc(1, sizeof *l) : NULL;
     if (!l) {
@@ -399,6 +400,7 @@ int wf_listener_open(struct wf_listener **out, uv_loop_t *loop, struct wf_tls *t
         return wf_fail(err, WF_RESOURCE_EXHAUSTED, "out of memory for a listener");
     }
     l->guests = guests;
+    l->conns_max = all;
     l->per_address_max = l->per_address_usual = per_address;
     l->owner = (struct conn_owner){greeted, shaken, failed, gone};
     l->turn = turn;

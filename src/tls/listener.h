@@ -20,9 +20,10 @@ struct wf_listener_options {
     // Most connections of one address. 0: WF_CONNECTIONS_PER_ADDRESS, and never more than are left
     // for other addresses.
     unsigned per_address_max;
-    bool public;     // its open connections are counted apart
-    bool reuse_port; // several front threads share the port
-    int bound;       // socket from wf_listener_bind(), owned by the listener from now on; 0: none
+    unsigned siblings; // other listeners of the process; all get equal parts of its descriptors
+    bool public;       // its open connections are counted apart
+    bool reuse_port;   // several front threads share the port
+    int bound;         // socket from wf_listener_bind(), owned by the listener from now on; 0: none
     // Called when a peer is refused because of its certificate (expired, unknown CA, another
     // cluster, or missing where one is needed), so that the caller can log and audit it. named: see
     // wf_session_refused(). May be NULL.
@@ -37,10 +38,10 @@ struct wf_listener_options {
 int wf_listener_bind(int *fd, const char *address, bool reuse_port, struct wf_err *err);
 
 // Binds and listens. If the port is in use, returns FAILED_PRECONDITION with reason ADDRESS_IN_USE.
-// At most WF_CONNECTIONS_MAX connections are open at once. Above that, or above the limit of one
-// address, new connections are closed at once. Addresses of known nodes may have
-// WF_CONNECTIONS_RESERVED more, for links between nodes. While there are no free file descriptors,
-// new connections wait.
+// At most WF_CONNECTIONS_MAX connections are open at once, fewer if descriptors are few. Above
+// that, or above the limit of one address, new connections are closed at once. Addresses of known
+// nodes may have WF_CONNECTIONS_RESERVED more, for links between nodes. While there are no free
+// file descriptors, new connections wait.
 //
 // Reading a client's greeting is cheap and is done immediately; the client has WF_HANDSHAKE_MS to
 // send it. The expensive rest of the handshake is done for WF_HANDSHAKES_TURN clients in each turn

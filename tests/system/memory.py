@@ -1,13 +1,14 @@
 #!/usr/bin/python3
 # SPDX-License-Identifier: Apache-2.0
-"""A node that is short of memory sheds the largest crowd, whatever holds the memory."""
+"""A node that is short of memory sheds the largest crowd, whatever holds the memory.
+No crowd takes the descriptors that the node needs for its files."""
 import contextlib
 import http.client
 import resource
 import socket
 import ssl
 
-from lib import Cluster, check, step, wait_for
+from lib import Cluster, check, step, wait_for, watchfire
 
 CROWD = 1500  # handshakes that never end, which no budget counts
 resource.setrlimit(resource.RLIMIT_NOFILE, (resource.getrlimit(resource.RLIMIT_NOFILE)[1],) * 2)
@@ -40,3 +41,19 @@ with Cluster(n=1) as c:
         s.close()
     wait_for("the shortage to end", lambda: "short no more" in node.process.tail(100), 120)
     check(all(greeted() for _ in range(100)), "the address is still turned away")
+
+for front in ("threads: 4", "connections_per_address: 100"):
+    with Cluster(n=1) as c, contextlib.ExitStack() as crowd:
+        step("a crowd leaves the node descriptors with " + front)
+        node = c.nodes[0]
+        with open(node.config, "a") as config:
+            config.write("front: {%s}\n" % front)
+        c.start_node(node, ["prlimit", "--nofile=1024"])
+        c.wait()
+        c.status(node, 30)  # connects before the crowd
+        for i in range(1100):
+            last = crowd.enter_context(socket.create_connection(node.address.split(":"), 60, ("127.0.1.%d" % (1 + i % 250), 0)))
+        last.shutdown(socket.SHUT_WR)
+        check(last.recv(1) == b"", "a silent client got an answer")
+        check("cannot accept" not in node.process.tail(1000), "the crowd took all descriptors")
+        node.client.call(watchfire.LOG + "VerifyLog", b"", 30)
