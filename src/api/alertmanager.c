@@ -5,6 +5,7 @@
 #include <string.h>
 
 #include "api/authorize.h"
+#include "api/turns.h"
 #include "api/write.h"
 #include "base/name.h"
 #include "intake/alertmanager.h"
@@ -170,7 +171,7 @@ static int propose(struct wf_visit *v, int request_case, const void *request, st
         return rc;
     wf_write_caller(v->api, who, caller);
     v->caller = caller;
-    return wf_visit_add(v, request_case, request, 1, err);
+    return wf_visit_add(v, request_case, request, WF_VISITS_AT_WORK / WF_RULE_CHANGES_AT_WORK, err);
 }
 
 static int update(struct wf_visit *v, Wf__Silence *s, bool only_times, struct wf_err *err)

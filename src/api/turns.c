@@ -50,12 +50,29 @@ static unsigned cost_of_memory(const struct wf_call *call)
     return 1 + (unsigned)(wf_call_memory(call) / WF_CALL_COST);
 }
 
-static bool changes_shifts(const struct wf_method *m)
+// Returns how many such changes may be under way, if each can take milliseconds to apply. Else 0.
+static unsigned few_at_work(const struct wf_method *m)
 {
-    static const char service[] = "/watchfire.v1.ScheduleService/";
-    static const char sets[] = "/watchfire.v1.ConfigService/";
-    return !m->no_side_effects && (strncmp(m->path, service, sizeof service - 1) == 0 ||
-                                   strncmp(m->path, sets, sizeof sets - 1) == 0);
+    static const struct {
+        const char *begins;
+        unsigned n;
+    } costly[] = {
+        {"ScheduleService/", WF_SHIFT_CHANGES_AT_WORK},
+        {"ConfigService/", WF_SHIFT_CHANGES_AT_WORK},
+        {"AlertService/CallPeople", WF_SHIFT_CHANGES_AT_WORK}, // reads the shifts of many policies
+        {"AlertService/ReassignAlert", WF_SHIFT_CHANGES_AT_WORK},
+        {"AlertService/EscalateAlert", WF_RULE_CHANGES_AT_WORK},
+        {"PolicyService/", WF_RULE_CHANGES_AT_WORK},
+        {"ServiceService/", WF_RULE_CHANGES_AT_WORK},
+        {"SilenceService/", WF_RULE_CHANGES_AT_WORK},
+        {"RouteService/", WF_RULE_CHANGES_AT_WORK},
+    };
+    const char *name = strrchr(m->path, '.') + 1;
+    for (size_t i = 0; !m->no_side_effects && i < sizeof costly / sizeof *costly; i++)
+        if (*name == *costly[i].begins &&
+            strncmp(name, costly[i].begins, strlen(costly[i].begins)) == 0)
+            return costly[i].n;
+    return 0;
 }
 
 unsigned wf_turns_cost(const struct wf_call *call)
@@ -63,9 +80,9 @@ unsigned wf_turns_cost(const struct wf_call *call)
     const ProtobufCMessage *request = wf_call_request(call);
     const ProtobufCFieldDescriptor *f =
         protobuf_c_message_descriptor_get_field_by_name(request->descriptor, "page_size");
-    unsigned cost = cost_of_memory(call);
-    if (changes_shifts(wf_call_method(call)))
-        return cost + WF_CALLS_AT_WORK / WF_SHIFT_CHANGES_AT_WORK;
+    unsigned cost = cost_of_memory(call), few = few_at_work(wf_call_method(call));
+    if (few > 0)
+        return cost + WF_CALLS_AT_WORK / few;
     if (!f)
         return cost;
     uint32_t rows = *(const uint32_t *)(const void *)((const char *)request + f->offset);

@@ -7,6 +7,10 @@
 
 #include "api/authorize.h"
 
+// Changes of policies, services, silences and routes that are under way. Each may read many
+// schedules or services, or compile patterns, and all of them may become one entry.
+enum { WF_RULE_CHANGES_AT_WORK = 8 };
+
 struct wf_turns;
 
 struct wf_turns *wf_turns_new(void); // NULL: out of memory

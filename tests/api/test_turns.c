@@ -252,6 +252,17 @@ static void what_the_front_refuses_takes_turns(void **state)
 }
 
 // All that is under way may become one entry, which every node applies without a pause.
+static void few_changes_of_rules_are_under_way(void **state)
+{
+    struct world *w = *state;
+    unsigned before = w->proposed;
+    ask_all(w, "PolicyService/UpdatePolicy", "{}");
+    for (int i = 0; i < CROWD; i++)
+        fake_close(crowd[i], WF_CANCELLED);
+    world_turn(w);
+    assert_int_equal(w->proposed - before, 8);
+}
+
 static void few_changes_of_shifts_are_under_way(void **state)
 {
     struct world *w = *state;
@@ -287,6 +298,7 @@ int main(void)
         cmocka_unit_test_setup_teardown(stale_reads_take_turns, make, end),
         cmocka_unit_test_setup_teardown(reads_with_long_answers_take_turns, make, end),
         cmocka_unit_test_setup_teardown(what_the_front_refuses_takes_turns, make, end),
+        cmocka_unit_test_setup_teardown(few_changes_of_rules_are_under_way, make, end),
         cmocka_unit_test_setup_teardown(few_changes_of_shifts_are_under_way, make, end),
     };
     return cmocka_run_group_tests(tests, NULL, NULL);
