@@ -17,7 +17,7 @@ struct program {
     const char *pattern, *at, *fault;
     bool any_case;
     int64_t work;
-    int n;
+    int n, written; // the second one with those that {0} has dropped
     struct instruction code[WF_PATTERN_MAX];
 };
 
@@ -112,7 +112,7 @@ static bool take_set(struct program *p, int c)
 
 static void insert(struct program *p, int at, enum operation op, int x)
 {
-    if (p->n == WF_PATTERN_MAX) {
+    if (p->written++ >= WF_PATTERN_MAX) {
         fail(p, "it is too long, with its repetitions written out");
         return;
     }
@@ -225,7 +225,7 @@ static void compile(struct program *p, const char *pattern)
 {
     p->pattern = p->at = pattern;
     p->fault = NULL;
-    p->work = p->n = 0;
+    p->work = p->n = p->written = 0;
     p->any_case = take(p, "(?i)");
     take_choice(p, 0);
     if (*p->at)

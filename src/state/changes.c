@@ -19,11 +19,18 @@ enum { ROW_BYTES = 128, ROW_SHIFTS = 32 }; // take about as long as a changed ro
 
 // --- staging ------------------------------------------------------------------------------------
 
+// Returns the set's name in the table. A token with few rights must add nothing to what its owner
+// applies with all of theirs.
+static const char *stored(struct wf_op *op, const char *name)
+{
+    return wf_arena_printf(op->arena, "%s/%s", op->who->token_id, name);
+}
+
 static bool need_staged(struct wf_op *op, const char *name, uint32_t staged)
 {
     int64_t n =
         wf_db_int(&op->s->db, 0, "SELECT max(staged) FROM staged WHERE owner = ? AND name = ?",
-                  "ss", op->actor->name, name);
+                  "ss", op->actor->name, stored(op, name));
 
     return wf_need_line(op, "name", name, 1, WF_USER_NAME_MAX) &&
            (n == staged || wf_refuse(op, WF_ABORTED, WF_WHY_NOT_STAGED,
@@ -61,11 +68,11 @@ void wf_changes_stage(struct wf_op *op, const Wf__StageChangesCommand *c)
     uint32_t staged = c->staged + (uint32_t)c->n_changes;
 
     if (!wf_need_message(op, "changes", c->n_changes ? c : NULL) ||
-        !need_staged(op, c->name, c->staged) || !make_room(op, c->name))
+        !need_staged(op, c->name, c->staged) || !make_room(op, stored(op, c->name)))
         return;
     struct wf_bytes doc = wf_row_pack(op->arena, &c->base);
     wf_db_run(&op->s->db, "INSERT INTO staged VALUES(NULL, ?, ?, ?, ?)", "ssib", op->actor->name,
-              c->name, (int64_t)staged, doc.data, doc.len);
+              stored(op, c->name), (int64_t)staged, doc.data, doc.len);
     wf_allowance_spend_idle(op, doc);
     wf_due_set(op, WF_DUE_STAGED, op->actor->name, op->time + WF_STAGED_MS);
     WF_ANSWER(op, Wf__StageChangesResponse, wf__stage_changes_response__init)->staged = staged;
@@ -259,7 +266,7 @@ static void load(struct set *s, const Wf__ApplyChangesRequest *r)
     s->left = wf_arena_calloc(op->arena, r->staged + 1, sizeof *s->left);
     sqlite3_stmt *q =
         wf_db_query(db, "SELECT doc FROM staged WHERE owner = ? AND name = ? ORDER BY staged", "ss",
-                    op->actor->name, r->name);
+                    op->actor->name, stored(op, r->name));
     while (wf_db_next(db, q) && spend(s, sqlite3_column_bytes(q, 0) / ROW_BYTES)) {
         const Wf__StageChangesCommand *c =
             wf_row_doc(db, op->arena, &wf__stage_changes_command__descriptor, q);
@@ -358,7 +365,7 @@ void wf_changes_apply(struct wf_op *op, const Wf__ApplyChangesRequest *r)
         return;
     }
     wf_apply_keep(op);
-    drop(op, r->name);
+    drop(op, stored(op, r->name));
     op->result.seq = op->s->meta.last_seq;
     WF_ANSWER(op, Wf__ApplyChangesResponse, wf__apply_changes_response__init)->size_percent =
         (uint32_t)(100 * s.work / s.most);

@@ -61,11 +61,12 @@ static wf_people set_of(const struct roster *r, const char *name)
 
 // --- what rules and overrides come to -----------------------------------------------------------
 
-static void stack_layers(struct wf_op *op, const Wf__Schedule *s, const Wf__SchedulePlan *plan,
-                         struct roster *r, struct wf_timeline *t)
+// Returns the most shifts that there were on the way: a later layer may hide them.
+static size_t stack_layers(struct wf_op *op, const Wf__Schedule *s, const Wf__SchedulePlan *plan,
+                           struct roster *r, struct wf_timeline *t)
 {
     Wf__Layer **layers;
-    size_t n = wf_schedule_layers(op->arena, s, &layers);
+    size_t n = wf_schedule_layers(op->arena, s, &layers), most = 0;
 
     for (size_t i = 0; i < n && i < plan->n_layers; i++) {
         struct wf_timeline layer = {0}, both = {0};
@@ -74,10 +75,12 @@ static void stack_layers(struct wf_op *op, const Wf__Schedule *s, const Wf__Sche
             number[u] = (uint8_t)person(r, layers[i]->users[u]);
         wf_plan_read(plan->layers[i], (wf_unix_ms)plan->starts * WF_MINUTE_MS, number, &layer);
         wf_timeline_stack(&both, t, &layer, layers[i]->joins ? WF_JOINS : WF_REPLACES);
+        most = most > t->n + layer.n ? most : t->n + layer.n;
         wf_timeline_free(&layer);
         wf_timeline_free(t);
         *t = both;
     }
+    return most;
 }
 
 static wf_people who_comes(struct wf_op *op, struct roster *r, const Wf__Override *o,
@@ -326,12 +329,12 @@ static void refresh(struct wf_op *op, const Wf__Schedule *s, const Wf__ScheduleP
     struct wf_timeline t = {0};
     struct roster r = {.n = 0};
 
-    stack_layers(op, s, plan, &r, &t);
+    size_t most = stack_layers(op, s, plan, &r, &t);
     if (t.n > 0 && t.steps[0].at > op->time)
         t.steps[0].at = op->time; // the cluster's time was set back: the turn had begun then, too
     put_overrides(op, s->name, &r, &t);
     WF_ASSERT(!t.failed); // out of memory: a state that cannot apply must stop
-    op->shifts += t.n;
+    op->shifts += most > t.n ? most : t.n;
     wf_timeline_keep(&t, with_access(op, &r));
     store(op, s->name, &t, &r, (wf_unix_ms)plan->ends * WF_MINUTE_MS);
     wf_timeline_free(&t);

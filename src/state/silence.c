@@ -21,6 +21,7 @@ static const int64_t DAY = 24 * 3600000;
 
 bool wf_need_matchers(struct wf_op *op, const char **matchers, size_t n)
 {
+    enum { COMPILED = 64 }; // instructions that take about as long as a changed row
     const char *fault;
     size_t bytes = 0;
 
@@ -34,6 +35,10 @@ bool wf_need_matchers(struct wf_op *op, const char **matchers, size_t n)
                                    WF_MATCHERS_BYTES);
         if (!wf_need_line(op, "matchers", matchers[i], 1, WF_MATCHERS_BYTES))
             return false;
+        if (strchr(matchers[i], '~')) // a change set compiles many; a repetition may fill a program
+            op->work +=
+                (strchr(matchers[i], '{') ? WF_PATTERN_MAX : (unsigned)strlen(matchers[i])) /
+                COMPILED;
         if ((fault = wf_matcher_fault(matchers[i])))
             return wf_refuse_field(op, WF_WHY_BAD_MATCHER, "matchers", 0,
                                    "the matcher %s cannot be read: %s",

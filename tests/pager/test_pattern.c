@@ -63,6 +63,7 @@ static void work_is_bounded(void **state)
     assert_true(steps > 0);
     assert_false(wf_pattern_matches("(.*){300}", text, &steps));
     assert_in_range(-steps, 1, 1025);
+    assert_non_null(wf_pattern_fault("(a{999}){0}(a{999}){0}"));
 }
 
 static void draw(char *out, unsigned *seed, int depth)

@@ -2,6 +2,7 @@
 #include "paging_rig.h"
 
 #include <stdio.h>
+#include <string.h>
 
 #define CHANGE(action, word, fields)                                                               \
     "{'change':{'config':{'action':'CONFIG_ACTION_" #action "','" #word "':{" fields "}}}}"
@@ -100,6 +101,62 @@ static void what_is_staged_is_bounded_and_goes_away(void **state)
     refused(&rig.w, "NOT_STAGED", "has 0 changes");
 }
 
+static void a_token_does_not_share_its_owners_sets(void **state)
+{
+    Wf__ApplyChangesRequest r = WF__APPLY_CHANGES_REQUEST__INIT;
+
+    (void)state;
+    ok("ada", "create_token", "'request':{'name':'ci','role':'ROLE_RESPONDER'},'secret_hash':" KEY);
+    stage("ada", 0, CHANGE(CREATED, user, "'name':'kim','role':'ROLE_ADMIN'"));
+    r.name = "x";
+    r.staged = 1;
+    rig.w.token = 1;
+    world_do(&rig.w, "ada", &r.base);
+    refused(&rig.w, "NOT_STAGED", "has 0 changes");
+}
+
+static void patterns_count_as_work(void **state)
+{
+#define FOUR "'a=~b{999}','a=~b{999}','a=~b{999}','a=~b{999}'"
+    (void)state;
+    ok("sam", "create_service", "'service':{'name':'s'}");
+    for (int i = 0; i < 60; i++)
+        ok("sam", "stage_changes",
+           "'name':'x','staged':%d,'changes':[" CHANGE(
+               CREATED, route, "'name':'r%d','service':'s','to_label':'a','matchers':[%s]") "]",
+           i, i, FOUR "," FOUR);
+    assert_int_equal(apply("sam", 60), WF_INVALID_ARGUMENT);
+    refused(&rig.w, "TOO_MANY", "would hold up pages");
+}
+
+static void shifts_that_a_layer_hides_count_as_work(void **state)
+{
+#define LAYER "{'users':['sam','tia'],'unit':1,'first_handover':'2012-01-01T00:18'}"
+    enum { PAIRS = 2000 };
+    static char minutes[6 * PAIRS + 1], users[4 * PAIRS + 1];
+    int now = (int)(rig.began / 60000);
+
+    (void)state;
+    for (int i = 0; i < PAIRS; i++) {
+        memcpy(minutes + 6 * i, ",60,60", 6);
+        memcpy(users + 4 * i, ",1,2", 4);
+    }
+    ok("sam", "create_schedule",
+       "'schedule':{'name':'s','time_zone':'UTC','layers':[" LAYER "," LAYER "]}},"
+       "'plan':{'time_zones':'2026a','starts':%d,'ends':%d,'layers':["
+       "{'minutes':[%s],'users':[%s]},{'minutes':[%d],'users':[1]}]",
+       now, now + 120 * PAIRS, minutes + 1, users + 1, 120 * PAIRS);
+    for (int i = 0; i < 40; i++)
+        ok("sam", "stage_changes",
+           "'name':'x','staged':%d,'changes':[" CHANGE(
+               CREATED, override,
+               "'schedule':'s','user':'tia','starts_at':'2012-07-01T00:%02d:00Z',"
+               "'ends_at':'2012-07-01T00:%02d:30Z'") "]",
+           i, i, i);
+    assert_int_equal(apply("sam", 40), WF_INVALID_ARGUMENT);
+    refused(&rig.w, "TOO_MANY", "would hold up pages");
+}
+
 static void too_much_work_changes_nothing(void **state)
 {
     enum { PART = 200 };
@@ -129,6 +186,9 @@ int main(void)
         PAGING_TEST(what_has_changed_since_refuses_all),
         PAGING_TEST(other_changes_are_refused),
         PAGING_TEST(what_is_staged_is_bounded_and_goes_away),
+        PAGING_TEST(a_token_does_not_share_its_owners_sets),
+        PAGING_TEST(patterns_count_as_work),
+        PAGING_TEST(shifts_that_a_layer_hides_count_as_work),
         PAGING_TEST(too_much_work_changes_nothing),
     };
     return cmocka_run_group_tests(tests, NULL, NULL);
