@@ -189,6 +189,19 @@ void wf_alerts_fall_due(struct wf_op *op, const char *whose)
     wf_due_count_rows(op);
 }
 
+void wf_alerts_give_way(struct wf_op *op, const char *owner)
+{
+    enum { TURN_MS = 1000 };
+
+    if (op->time - op->due_at < TURN_MS)
+        return;
+    wf_db_run(&op->s->db,
+              "UPDATE due SET at = ?1 WHERE kind = ?2 AND +at < ?1"
+              " AND id IN (SELECT CAST(id AS TEXT) FROM open_alerts WHERE owner = ?3)",
+              "iis", op->time, (int64_t)WF_DUE_ALERT, owner);
+    wf_due_count_rows(op);
+}
+
 void wf_alerts_set_back(struct wf_op *op, int64_t by)
 {
     struct wf_db *db = &op->s->db;

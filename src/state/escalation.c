@@ -413,14 +413,20 @@ static void go_on(struct wf_op *op, struct wf_alert *a)
 }
 
 Wf__Alert *wf_alert_signal(struct wf_op *op, const Wf__Actor *by, const Wf__Service *service,
-                           const Wf__Signal *given)
+                           const Wf__Signal *s)
+{
+    return wf_alert_signal_to(op, by, service, s, wf_alert_open(&op->s->db, service->name, s->key));
+}
+
+Wf__Alert *wf_alert_signal_to(struct wf_op *op, const Wf__Actor *by, const Wf__Service *service,
+                              const Wf__Signal *given, int64_t number)
 {
     Wf__Signal *s = wf_signal_fit(op->arena, given);
     wf_unix_ms rises;
     Wf__Urgency urgency =
         wf_service_urgency(&op->s->db, op->arena, service, s->severity, op->time, &rises);
     struct wf_alert a;
-    bool known = wf_alert_load(op, wf_alert_open(&op->s->db, service->name, s->key), &a);
+    bool known = wf_alert_load(op, number, &a);
 
     if (!known)
         wf_alert_new(op, service->name, service, s, &a);
@@ -438,10 +444,7 @@ Wf__Alert *wf_alert_signal(struct wf_op *op, const Wf__Actor *by, const Wf__Serv
     }
     if (!known && rises != INT64_MAX)
         note(op, &a, WF__PAGER_ACTION__SUPPRESSED, 0, wf_service_why_low(op->arena, rises));
-    if (op->s->people < WF_ENTRY_PEOPLE)
-        go_on(op, &a);
-    else
-        wf_alert_store(op, &a, op->time);
+    wf_alert_go_on(op, &a);
     return a.m;
 }
 
@@ -578,7 +581,10 @@ void wf_alert_hush(struct wf_op *op, struct wf_alert *a)
 
 void wf_alert_go_on(struct wf_op *op, struct wf_alert *a)
 {
-    go_on(op, a);
+    if (op->s->people < WF_ENTRY_PEOPLE)
+        go_on(op, a);
+    else
+        wf_alert_store(op, a, op->time);
 }
 
 void wf_alert_begin_again(struct wf_op *op, struct wf_alert *a, const char *why)
@@ -592,7 +598,7 @@ void wf_alert_insist(struct wf_op *op, struct wf_alert *a)
     overrule_holds(op, a->m);
     if (a->m->state == WF__ALERT_STATE__SILENCED)
         begin_again(op, a, op->time, "an incident needs its people");
-    go_on(op, a);
+    wf_alert_go_on(op, a);
 }
 
 void wf_alert_end(struct wf_op *op, struct wf_alert *a, const Wf__Actor *by, const char *why)
@@ -685,6 +691,7 @@ void wf_alert_fall_due(struct wf_op *op, const char *number)
 
     if (!wf_alert_load(op, wf_due_number(number), &a) || a.m->state == WF__ALERT_STATE__RESOLVED)
         return;
+    unsigned work = op->work;
     const Wf__Alert *leader = wf_leaders_resolved(op, a.m);
     if (leader)
         resolve_with(op, &a, leader);
@@ -692,4 +699,6 @@ void wf_alert_fall_due(struct wf_op *op, const char *number)
         resolve(op, &a, &wf_the_pager);
     else
         go_on(op, &a);
+    if (op->work > work)
+        wf_alerts_give_way(op, a.owner);
 }

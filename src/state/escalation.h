@@ -21,6 +21,9 @@
 // Opens an alert, or repeats the open one with the signal's key, and returns it.
 Wf__Alert *wf_alert_signal(struct wf_op *op, const Wf__Actor *by, const Wf__Service *service,
                            const Wf__Signal *s);
+// The same for the open alert with that number; 0: a new one.
+Wf__Alert *wf_alert_signal_to(struct wf_op *op, const Wf__Actor *by, const Wf__Service *service,
+                              const Wf__Signal *s, int64_t number);
 
 // Pages these people for a new call, and stores it.
 void wf_alert_call(struct wf_op *op, struct wf_alert *a, const Wf__Actor *by,
@@ -41,7 +44,8 @@ void wf_alert_say(struct wf_op *op, const struct wf_alert *a, const Wf__Actor *b
 void wf_alert_hush(struct wf_op *op, struct wf_alert *a);
 
 // Each of these stores an alert that was open: after doing what is due; at its first step; resolved; or
-// given to these people by the caller. why is for the record.
+// given to these people by the caller. why is for the record. In an entry that has done its
+// share of work, the first one leaves what is due to the next tick.
 void wf_alert_go_on(struct wf_op *op, struct wf_alert *a);
 void wf_alert_begin_again(struct wf_op *op, struct wf_alert *a, const char *why);
 void wf_alert_end(struct wf_op *op, struct wf_alert *a, const Wf__Actor *by, const char *why);

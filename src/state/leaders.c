@@ -173,6 +173,7 @@ Wf__Hold *wf_leaders_hold(struct wf_case *c, int64_t alert, wf_unix_ms since, Wf
 
 // --- leaders and followers ----------------------------------------------------------------------
 
+// A routing key can acknowledge an alert before anybody has heard of it, so only a person counts.
 static bool is_attended(const Wf__Alert *m)
 {
     bool reached = false;
@@ -180,7 +181,8 @@ static bool is_attended(const Wf__Alert *m)
     for (size_t i = 0; i < m->n_people; i++)
         reached =
             reached || ((m->people[i]->rules_done_at || m->shadow) && !m->people[i]->unreachable);
-    return (m->state == WF__ALERT_STATE__ACKNOWLEDGED && m->merged_into[0] == '\0') ||
+    return (m->state == WF__ALERT_STATE__ACKNOWLEDGED && m->merged_into[0] == '\0' &&
+            wf_alert_person(m, m->acknowledged_by)) ||
            (m->state == WF__ALERT_STATE__TRIGGERED && reached &&
             (m->escalates_at || m->urgency == WF__URGENCY__LOW));
 }

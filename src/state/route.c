@@ -117,18 +117,18 @@ Wf__Alert *wf_route_signal(struct wf_op *op, const Wf__Actor *by, const Wf__Serv
                         op->time, WF_ROUTE_STEPS};
     bool open = wf_alert_load(op, wf_route_open(db, service->name, s->key), &a) && a.service;
     if (open && c.signal->severity >= a.m->signal->severity)
-        return wf_alert_signal(op, by, a.service, s);
+        return wf_alert_signal_to(op, by, a.service, s, a.number);
     const Wf__Route *r = wf_route_find(&c);
     bool leaves = r && strcmp(c.service->name, service->name) != 0;
     bool full = leaves && wf_mark(db, WF_MARK_OPEN, c.service->name, "") >= WF_ALERTS_OPEN_MAX;
     wf_holds_count(op, WF_ROUTE_STEPS - c.steps);
     if (open && (full || !takes_over(&c, a.m)))
-        return wf_alert_signal(op, by, a.service, s);
+        return wf_alert_signal_to(op, by, a.service, s, a.number);
     if (open)
         wf_alert_end(
             op, &a, &wf_the_pager,
             wf_arena_printf(op->arena, "it is worse now, and goes to %s", c.service->name));
-    a.m = wf_alert_signal(op, by, full ? service : c.service, s);
+    a.m = wf_alert_signal_to(op, by, full ? service : c.service, s, 0);
     a.number = wf_alert_number(a.m->id);
     if (full || c.steps < 0) {
         wf_alert_note(op, &a, WF__PAGER_ACTION__UNMATCHED,
@@ -140,6 +140,7 @@ Wf__Alert *wf_route_signal(struct wf_op *op, const Wf__Actor *by, const Wf__Serv
         wf_alert_note(
             op, &a, WF__PAGER_ACTION__ROUTED,
             wf_arena_printf(op->arena, "came from %s by the route %s", service->name, r->name));
+        wf_db_run(db, "UPDATE open_alerts SET key = '' WHERE id = ?", "i", a.number);
         if (s->key[0] != '\0')
             wf_db_run(db, "REPLACE INTO routed VALUES(?, ?, ?)", "ssi", service->name, s->key,
                       a.number);

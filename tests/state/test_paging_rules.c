@@ -3,6 +3,7 @@
 // 2012-06-30, at 03:18 UTC.
 #include "paging_rig.h"
 
+#include <stdlib.h>
 #include <string.h>
 
 #include "state/paging.h"
@@ -119,6 +120,54 @@ static void a_silence_must_end_and_be_readable(void **state)
     refused(&rig.w, "UNKNOWN_TIME_ZONE", "Prague");
 }
 
+static void costly_alerts(int n)
+{
+    ok("sam", "create_service", "'service':{'name':'slow'}");
+    for (int i = 0; i < n; i++)
+        ok("sam", "trigger_alert", "'service':'slow','signal':{'summary':'%01000d'}", 0);
+    recorded("pages nobody");
+    silence("'service':'slow','matchers':['summary=~(.*){300}']," IN_AN_HOUR);
+}
+
+static void costly_alerts_let_other_services_go_first(void **state)
+{
+    (void)state;
+    two_services();
+    steps(STEP("sam", 1) "," STEP("tia", 86400));
+    fire("a");
+    costly_alerts(12);
+    world_tick(&rig.w);
+    rig.w.now += 2000;
+    world_tick(&rig.w);
+    assert_int_equal(alert(1)->step, 2);
+    until(2);
+    got("0 sam NTFY ALT-1");
+    got("2 tia NTFY ALT-1");
+    assert_int_equal(recorded("take too long to match"), 12);
+}
+
+static void one_entry_matches_few_of_the_alerts_that_it_attaches(void **state)
+{
+    enum { N = 6 };
+    Wf__AttachAlertRequest r = WF__ATTACH_ALERT_REQUEST__INIT;
+    struct wf_bytes commands[N], results[N];
+
+    (void)state;
+    declare(&rig.w, "ada", "one");
+    declare(&rig.w, "ada", "two");
+    costly_alerts(1);
+    r.alert_id = "ALT-1";
+    for (int i = 0; i < N; i++) {
+        r.incident_id = i % 2 ? "INC-1" : "INC-2";
+        commands[i].data = world_pack(&rig.w, "sam", &r.base, &commands[i].len);
+    }
+    assert_int_equal(world_batch(&rig.w, commands, N, results), WF_OK);
+    for (int i = 0; i < N; i++)
+        free((void *)(uintptr_t)commands[i].data);
+    assert_int_equal(recorded("attached ALT-1"), N);
+    assert_int_equal(recorded("take too long to match"), 4);
+}
+
 static void rules_that_take_too_long_let_the_alert_page(void **state)
 {
     (void)state;
@@ -157,6 +206,24 @@ static void b32_a_routed_alert_keeps_its_key(void **state)
     fire("a");
     assert_string_equal(alert(4)->service, "web");
     assert_int_equal(recorded("came from web by the route r1"), 1);
+}
+
+static void a_route_gives_no_power_over_the_targets_own_alerts(void **state)
+{
+    (void)state;
+    two_services();
+    ok("ada", "create_route", "'route':{'name':'r','service':'web','to_service':'db'}");
+    trigger("db", "before", HOST("x"));
+    got("0 tia NTFY ALT-1");
+    fire("before");
+    intake("RESOLVE", "before");
+    is(1, TRIGGERED);
+    is(2, RESOLVED);
+    fire("after");
+    intake("ACKNOWLEDGE", "after");
+    trigger("db", "after", HOST("x"));
+    is(3, ACKNOWLEDGED);
+    is(4, TRIGGERED);
 }
 
 static void routes_are_their_services_managers_and_limited(void **state)
@@ -225,6 +292,19 @@ static void a_dependency_inhibits_for_a_while(void **state)
     refused(&rig.w, "DEPENDENCY_CYCLE", "db > web > api > db");
     ask("ada", "delete_service", "'name':'db'");
     refused(&rig.w, "STILL_USED", "service api");
+}
+
+static void what_only_a_key_has_acknowledged_inhibits_nothing(void **state)
+{
+    (void)state;
+    two_services();
+    ok("ada", "update_service", "'service':{'name':'db','depends_on':['web']}");
+    ok(NULL, "intake",
+       "'key_hash':" KEY ",'items':["
+       "{'action':'INTAKE_ACTION_TRIGGER','signal':{'key':'a'}},"
+       "{'action':'INTAKE_ACTION_ACKNOWLEDGE','signal':{'key':'a'}}]");
+    trigger("db", "a", HOST("x"));
+    got("0 tia NTFY ALT-2");
 }
 
 static void a_silenced_alert_inhibits_nothing(void **state)
@@ -356,11 +436,15 @@ int main(int argc, char **argv)
         PAGING_TEST(escalating_overrules_a_silence_and_deleting_ends_it),
         PAGING_TEST(a_silence_recurs_by_the_newest_clock),
         PAGING_TEST(a_silence_must_end_and_be_readable),
+        PAGING_TEST(costly_alerts_let_other_services_go_first),
+        PAGING_TEST(one_entry_matches_few_of_the_alerts_that_it_attaches),
         PAGING_TEST(rules_that_take_too_long_let_the_alert_page),
         PAGING_TEST(b32_a_routed_alert_keeps_its_key),
+        PAGING_TEST(a_route_gives_no_power_over_the_targets_own_alerts),
         PAGING_TEST(routes_are_their_services_managers_and_limited),
         PAGING_TEST(one_alert_pages_for_its_group),
         PAGING_TEST(a_dependency_inhibits_for_a_while),
+        PAGING_TEST(what_only_a_key_has_acknowledged_inhibits_nothing),
         PAGING_TEST(a_silenced_alert_inhibits_nothing),
         PAGING_TEST(an_alert_waits_for_the_support_hours),
         PAGING_TEST(a_lease_is_renewed_before_half_of_it_is_gone),
