@@ -24,6 +24,9 @@ struct wf_visit_step {
     STAILQ_ENTRY(wf_visit_step) others;
 };
 
+// Senders fall into classes. One class may use only a part of the reserve.
+enum { CLASSES = 61, CLASS_PERCENT = 75 };
+
 struct wf_visits {
     struct wf_budget bytes;
     LIST_HEAD(, wf_visit_lane) lanes;
@@ -33,6 +36,7 @@ struct wf_visits {
     STAILQ_HEAD(, wf_visit) asked, next;
     struct wf_ratelimit fences;     // in this second
     struct wf_ratelimit reserve[2]; // used of WF_VISIT_RESERVE: by alerts, and by answers
+    struct wf_ratelimit of_class[2][CLASSES];
     struct wf_arena arena;
 };
 
@@ -209,7 +213,8 @@ int wf_visit_add(struct wf_visit *v, int request_case, const void *request, unsi
         free(s);
         return unavailable(err);
     }
-    s->ask->own = wf_visits_reserve(v->api->visits, v->kind->person, s->ask->command.len);
+    s->ask->own =
+        wf_visits_reserve(v->api->visits, v->kind->person, v->sender, s->ask->command.len);
     s->visit = v;
     s->cost = changes + (unsigned)(s->ask->command.len / WF_CALL_COST);
     STAILQ_INSERT_TAIL(&v->steps, s, others);
@@ -343,15 +348,23 @@ void wf_visits_go_on(struct wf_api *api)
         pass_fence(all, false);
 }
 
-bool wf_visits_reserve(struct wf_visits *all, bool person, size_t bytes)
+bool wf_visits_reserve(struct wf_visits *all, bool person, uint64_t sender, size_t bytes)
 {
-    return wf_ratelimit_take(&all->reserve[person], bytes, WF_VISIT_RESERVE);
+    struct wf_ratelimit *own = &all->of_class[person][sender % CLASSES];
+    if (wf_ratelimit_left(own, WF_VISIT_RESERVE * CLASS_PERCENT / 100) < bytes ||
+        !wf_ratelimit_take(&all->reserve[person], bytes, WF_VISIT_RESERVE))
+        return false;
+    wf_ratelimit_charge(own, bytes);
+    return true;
 }
 
 void wf_visits_tick(struct wf_api *api)
 {
     struct wf_visits *all = api->visits;
     wf_ratelimit_reset(&all->fences);
-    for (int i = 0; i < 2; i++)
+    for (int i = 0; i < 2; i++) {
         wf_ratelimit_give(&all->reserve[i], WF_VISIT_RESERVE_RATE);
+        for (int k = 0; k < CLASSES; k++)
+            wf_ratelimit_give(&all->of_class[i][k], WF_VISIT_RESERVE_RATE * CLASS_PERCENT / 100);
+    }
 }

@@ -55,8 +55,8 @@ void wf_visits_free(struct wf_visits *all);
 void wf_visits_go_on(struct wf_api *api);
 void wf_visits_tick(struct wf_api *api);
 // Takes bytes of what alerts, or people's answers, may write while disks are short. False if too
-// few are left.
-bool wf_visits_reserve(struct wf_visits *all, bool person, size_t bytes);
+// few are left, of all or for this sender.
+bool wf_visits_reserve(struct wf_visits *all, bool person, uint64_t sender, size_t bytes);
 
 // Takes a whole request of a route over.
 void wf_visit_run(struct wf_api *api, struct wf_request *r, const char *const *parts,

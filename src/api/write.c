@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 #include "api/write.h"
 
+#include <glib.h>
 #include <stdio.h>
 #include <stdlib.h>
 #include <string.h>
@@ -190,11 +191,13 @@ void wf_write_caller(const struct wf_api *api, const struct wf_principal *who, W
 }
 
 // True if the command is written even while disks are short.
-static bool may_use_reserve(struct wf_api *api, const struct wf_rule *rule, size_t bytes)
+static bool may_use_reserve(struct wf_api *api, const struct wf_rule *rule, const char *who,
+                            size_t bytes)
 {
     bool person = rule->command_case != WF__COMMAND__REQUEST_TRIGGER_ALERT;
     return wf_rule_is_of(rule, "ClusterService") ||
-           (wf_rule_is_of(rule, "AlertService") && wf_visits_reserve(api->visits, person, bytes));
+           (wf_rule_is_of(rule, "AlertService") &&
+            wf_visits_reserve(api->visits, person, g_str_hash(who), bytes));
 }
 
 static struct wf_ask *build(struct wf_api *api, struct wf_call *call, const struct wf_rule *rule,
@@ -226,7 +229,7 @@ static struct wf_ask *build(struct wf_api *api, struct wf_call *call, const stru
     }
     struct wf_ask *ask = wf_ask_command(&c, on_done, w);
     if (ask)
-        ask->own = may_use_reserve(api, rule, ask->command.len);
+        ask->own = may_use_reserve(api, rule, who->name, ask->command.len);
     return ask;
 }
 

@@ -352,6 +352,8 @@ static void short_disks_take_answers_and_a_trickle_of_alerts(void **state)
     while (taken < 100 && !strstr(ask("AlertService/TriggerAlert", alert), "DISK_LOW"))
         taken++;
     assert_in_range(taken, 1, 2 * WF_VISIT_RESERVE / 8000);
+    for (int i = 0; i < 12; i++) // one sender leaves room for others
+        event(OUTSIDE_KEY, "trigger", WF_SUMMARY_MAX, 202, "success");
     ok("AlertService/AcknowledgeAlert", "{'alertId':'ALT-1'}");
     w->disk_low = false;
 }
