@@ -228,6 +228,15 @@ static void tell_manager(struct wf_op *op, struct wf_alert *a, wf_unix_ms meant)
     come_to(op, a, &c, false, meant);
 }
 
+// Reading a schedule takes about as long as paging a person.
+static void count_idle_step(struct wf_op *op, const Wf__PolicyStep *s)
+{
+    size_t read = s->n_schedules + (s->commanders ? WF_COMMANDER_SCHEDULES_MAX : 0);
+
+    op->s->people += read;
+    op->work += (unsigned)read * WF_DUE_STEP / WF_ENTRY_PEOPLE;
+}
+
 // Takes the step that is due, and those behind it until one reaches somebody.
 static void take_step(struct wf_op *op, struct wf_alert *a, const Wf__Policy *policy)
 {
@@ -262,6 +271,8 @@ static void take_step(struct wf_op *op, struct wf_alert *a, const Wf__Policy *po
             op, policy, i,
             wf_policy_people(&op->s->db, op->arena, policy, i, op->time, m->urgency, &c));
         reached = come_to(op, a, &c, policy->steps[i]->everybody, meant);
+        if (reached == 0)
+            count_idle_step(op, policy->steps[i]);
     }
     if (m->urgency == WF__URGENCY__HIGH)
         m->escalates_at =

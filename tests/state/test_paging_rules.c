@@ -168,6 +168,18 @@ static void one_entry_matches_few_of_the_alerts_that_it_attaches(void **state)
     assert_int_equal(recorded("take too long to match"), 4);
 }
 
+static void steps_that_reach_nobody_count_as_work(void **state)
+{
+#define FOUR(x) x "," x "," x "," x
+#define ITEMS   FOUR(FOUR("{'action':'INTAKE_ACTION_TRIGGER','signal':{}}"))
+    (void)state;
+    steps(FOUR(FOUR("{'commanders':true}")));
+    ok(NULL, "intake", "'key_hash':" KEY ",'items':[" ITEMS "]");
+    assert_int_equal(alert(16)->step, 0);
+    until(0);
+    assert_int_equal(recorded("there is no commander rotation"), 16 * 16);
+}
+
 static void rules_that_take_too_long_let_the_alert_page(void **state)
 {
     (void)state;
@@ -438,6 +450,7 @@ int main(int argc, char **argv)
         PAGING_TEST(a_silence_must_end_and_be_readable),
         PAGING_TEST(costly_alerts_let_other_services_go_first),
         PAGING_TEST(one_entry_matches_few_of_the_alerts_that_it_attaches),
+        PAGING_TEST(steps_that_reach_nobody_count_as_work),
         PAGING_TEST(rules_that_take_too_long_let_the_alert_page),
         PAGING_TEST(b32_a_routed_alert_keeps_its_key),
         PAGING_TEST(a_route_gives_no_power_over_the_targets_own_alerts),
