@@ -84,7 +84,11 @@ static int send_append_result(struct wf_guard *g, uint64_t to,
                        .append_result = {r->term, r->rejected, r->last_log_index}};
 
     if (r->rejected != 0) {
-        m.append_result.last_index = rejection_hint(g, r->rejected, r->last_log_index);
+        // During an install libraft names index 0, and the leader would take this disk for one that
+        // was set back (peers.c). A refusal acknowledges nothing.
+        uint64_t last = g->installing ? wf_raft_last(&g->raft) : r->last_log_index;
+
+        m.append_result.last_index = rejection_hint(g, r->rejected, last);
     } else if (ON(g, B1)) {
         // B1: libraft answers with its last stored index, which may lie in a stale suffix that this
         // leader never sent. Acknowledge only entries that were matched against this leader in this

@@ -410,6 +410,10 @@ static void an_install_waits_for_its_image(void **state)
         for (unsigned i = 0; i < r.n_sent; i++)
             if (r.sent[i].msg.kind == WF_MSG_APPEND_RESULT)
                 assert_true(r.sent[i].msg.append_result.last_index < 9);
+        // A refusal names the image's index. With less, the leader takes the disk for set back.
+        rig_append(&r, 1, 2, 12, 2, 12, 0, NULL);
+        assert_int_equal(rig_last(&r, WF_MSG_APPEND_RESULT)->append_result.rejected, 12);
+        assert_int_equal(rig_last(&r, WF_MSG_APPEND_RESULT)->append_result.last_index, 9);
         if (!stop) {
             wf_guard_installed(r.guard);
             assert_int_equal(wf_raft_applied(raft_of(&r)), 9);
