@@ -184,7 +184,8 @@ struct wf_backup_file {
     int fd;
     char path[4096];
     struct wf_seal seal;
-    uint64_t left; // sealed bytes not read yet
+    uint64_t left;  // sealed bytes not read yet
+    bool unwritten; // the body's target has failed
     struct wf_backup_label label;
     struct wf_identity by;
     size_t at, n; // the part of plain that was not taken yet
@@ -330,6 +331,7 @@ static int take_body(struct wf_backup_file *f, int fd, struct wf_buf *out, struc
             rc = no_memory(err);
         if (rc == WF_OK && fd >= 0)
             rc = keep_pace(&pace, fd, n, err);
+        f->unwritten = rc != WF_OK;
         if (rc == WF_OK && f->left == 0)
             return WF_OK;
         if (rc == WF_OK)
@@ -350,4 +352,9 @@ int wf_backup_file_body(struct wf_backup_file *f, int fd, struct wf_buf *out, st
     if (rc == WF_OK && (size != f->label.size || memcmp(hash, f->label.hash, sizeof hash) != 0))
         rc = wf_fail(err, WF_DATA_LOSS, "it does not hold what its label says");
     return rc == WF_OK ? WF_OK : wf_wrap(err, rc, "%s", f->path);
+}
+
+bool wf_backup_file_unwritten(const struct wf_backup_file *f)
+{
+    return f->unwritten;
 }

@@ -40,5 +40,7 @@ const char *wf_backup_file_by(const struct wf_backup_file *f); // the node that 
 // Read the body, once. The body is written to the file fd, or appended to out if fd is negative and
 // out is not NULL. WF_OK means that the body is the one that was written.
 int wf_backup_file_body(struct wf_backup_file *f, int fd, struct wf_buf *out, struct wf_err *err);
+// After wf_backup_file_body() has failed: true if fd or out was at fault, and not the backup.
+bool wf_backup_file_unwritten(const struct wf_backup_file *f);
 
 #endif

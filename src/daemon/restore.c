@@ -35,6 +35,7 @@ struct restore {
     struct wf_tls *tls;
     struct wf_state *state;
     struct wf_backup_shelf shelf;
+    bool own_fault; // this machine has failed, and not a backup
     char key[256];
     char scratch[PATH_SIZE];
     uint64_t incarnation;       // of the state's file, or of the last log; 0: not known
@@ -48,6 +49,13 @@ struct restore {
 
 // --- a state -------------------------------------------------------------------------------------
 
+static int fail_here(struct restore *r, int rc, struct wf_err *err)
+{
+    r->own_fault = true;
+    return wf_wrap(err, rc,
+                   "this machine cannot store the state; see to its disk, and restore again");
+}
+
 static int install(struct restore *r, const char *path, struct wf_err *err)
 {
     if (r->state)
@@ -56,8 +64,11 @@ static int install(struct restore *r, const char *path, struct wf_err *err)
     int rc = wf_node_dir_drop_state(&r->dir, err);
     if (rc == WF_OK)
         rc = wf_state_open(&r->state, r->dir.state, err);
-    if (rc == WF_OK)
-        rc = wf_state_install(r->state, path, err);
+    if (rc != WF_OK)
+        return fail_here(r, rc, err);
+    rc = wf_state_install(r->state, path, err);
+    if (rc != WF_OK && wf_state_image_check(path, &(struct wf_err){0}) == WF_OK)
+        return fail_here(r, rc, err);
     return rc == WF_OK ? WF_OK : wf_wrap(err, rc, "this is no backup that can be restored");
 }
 
@@ -75,6 +86,8 @@ static int take_state(struct restore *r, struct wf_backup_file *f, struct wf_err
         close(fd);
     if (rc == WF_OK)
         rc = install(r, r->scratch, err);
+    else if (fd < 0 || wf_backup_file_unwritten(f))
+        rc = fail_here(r, rc, err);
     unlink(r->scratch);
     return rc;
 }
@@ -109,11 +122,12 @@ static int open_named(struct restore *r, const struct wf_backup_name *file,
 }
 
 // Returns true if another file may be good: this one is damaged, cannot be read, or was put there
-// by somebody else. Returns false if this machine is short of something, the key cannot be used, or
-// the version is different.
-static bool pass_over(int rc, const struct wf_err *err)
+// by somebody else. Returns false if this machine has failed or is short of something, the key
+// cannot be used, or the version is different.
+static bool pass_over(const struct restore *r, int rc, const struct wf_err *err)
 {
-    if (rc == WF_RESOURCE_EXHAUSTED || rc == WF_INVALID_ARGUMENT || rc == WF_FAILED_PRECONDITION)
+    if (r->own_fault || rc == WF_RESOURCE_EXHAUSTED || rc == WF_INVALID_ARGUMENT ||
+        rc == WF_FAILED_PRECONDITION)
         return false;
     if (!wf_reason_is(err->reason, WF_WHY_WRONG_KEY)) // every file may report this
         printf("Passed over: %s\n", err->msg);
@@ -152,7 +166,7 @@ static int open_newest_state(struct restore *r, struct wf_err *err)
         } else if (!closed && wf_reason_is(err->reason, WF_WHY_WRONG_KEY)) {
             closed = file;
         }
-    } while (rc != WF_OK && pass_over(rc, err));
+    } while (rc != WF_OK && pass_over(r, rc, err));
     return rc;
 }
 
@@ -205,6 +219,8 @@ static int apply(struct restore *r, const char *node, const struct wf_backup_rec
                                          .digest = record->digest};
     memcpy(after.digest, record->digest, sizeof after.digest);
     int rc = wf_state_apply(r->state, &batch, r->results, err);
+    if (rc != WF_OK && wf_reason_is(err->reason, WF_WHY_DISK_FAILED))
+        return fail_here(r, rc, err);
     return rc != WF_OK && wf_reason_is(err->reason, WF_WHY_OTHER_STATE)
                ? judge(r, node, &after, err)
                : rc;
@@ -267,7 +283,8 @@ static int go_on(struct restore *r, bool *more, struct wf_err *err)
             continue;
         int rc = apply_file(r, file, err);
         *more = wf_state_applied(r->state) > applied;
-        if (rc != WF_OK && !*more && !pass_over(rc, err)) // after some of it, it comes again
+        // A file of which some was applied comes again.
+        if (r->own_fault || (rc != WF_OK && !*more && !pass_over(r, rc, err)))
             return rc;
     }
     return WF_OK;

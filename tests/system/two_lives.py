@@ -62,6 +62,13 @@ with Cluster(1) as c:
     start_again(c)
     live_again(c, "third", 3)
     lose(c.nodes)
+    # One write that fails on this machine's disk is no reason to take an older backup.
+    for call, path in (("pwrite64", "state/state.db-wal"), ("write", "images/restore.new")):
+        done = subprocess.run(["strace", "-f", "-o", "/dev/null", "-P", os.path.join(node.data, path), "-e",
+                               "inject=%s:error=EIO:when=1" % call, c.program, "restore", "--config", node.config],
+                              input=secret + "\n", capture_output=True, text=True, timeout=60)
+        check(done.returncode != 0 and "Passed over" not in done.stdout and "this machine" in done.stderr,
+              "%d %s%s" % (done.returncode, done.stdout, done.stderr))
     code, text = restore(node, secret, folder)
     check(code == 0, text)
     c.start_node(node)
