@@ -76,6 +76,7 @@ static void outsiders_get_these_routes_and_no_others(void **state)
         "PUT /hooks/grafana/*",
         "POST /hooks/json",
         "POST /hooks/json/*",
+        "POST /hooks/sns/*",
         "GET /ping/*/*",
         "POST /ping/*/*",
         "GET /ping/*/*/*",
