@@ -527,12 +527,13 @@ def unread_answers(cluster, node):
     nobody reads them."""
     question = pb.grpc_frame(pb.encode({4: "watchfire.v1.IncidentService"}))
     path, held = "/grpc.reflection.v1.ServerReflection/ServerReflectionInfo", []
+    before, unanswered = abusive(cluster, node), 0
     for _ in range(30):
         h2 = H2(cluster, node, NO_WINDOW)
         for stream in range(1, 200, 2):
             h2.send(frame(HEADERS, END_HEADERS, stream, request_headers(path)),
                     frame(DATA, 0, stream, question * 4))
-        demand(h2.await_frame((HEADERS, RST_STREAM, GOAWAY)), "nothing was answered")
+        unanswered += not h2.await_frame((HEADERS, RST_STREAM, GOAWAY))
         held.append(h2)
     full = node.process.memory_kib()
     for h2 in held:
@@ -542,6 +543,8 @@ def unread_answers(cluster, node):
         demand(time.monotonic() < end, "of %d KiB %d are still held when all have left" % (
             full, node.process.memory_kib()))
         time.sleep(0.2)
+    # A connection beyond its address's share is ended, maybe before its first answer has left.
+    demand(unanswered <= abusive(cluster, node) - before, "%d were neither answered nor ended" % unanswered)
     return 0, full
 
 
