@@ -408,6 +408,30 @@
 #define WF_DIGEST_EVERY 256 // indexes between the digests that nodes keep and compare
 #define WF_IMAGE_MAX    (16LL * 1024 * 1024 * 1024)
 
+// --- datagrams and notes between nodes (tls/mesh.h, port/grapevine.h) ---------------------------
+// The payload of UDP. With its headers it fits the least MTU of IPv6.
+#define WF_DATAGRAM_MAX 1200
+// What is left of it inside a record of DTLS with AES-GCM.
+#define WF_DATAGRAM_PLAIN_MAX (WF_DATAGRAM_MAX - 37)
+// Handshakes under way with addresses at which no member is known, and how many begin in a second.
+// Only a member that has moved, or is behind NAT, needs one.
+#define WF_MESH_STRANGERS_MAX 8
+// Handshakes that one address may begin in a second. Each costs a millisecond.
+#define WF_MESH_HANDSHAKES_PER_S 2
+// Cookies given in a second to the address of one member, and to all others together.
+#define WF_MESH_COOKIES_PER_S 200
+// A handshake is repeated each 200 ms, so this is enough where half of the packets are lost.
+#define WF_MESH_HANDSHAKE_MS 5000
+// Packets taken from one member in a second, by datagram and by link each. An idle one sends two.
+#define WF_MESH_PACKETS_PER_S 500
+// A note fits one datagram with its header.
+#define WF_RUMOR_MAX 1100
+// Notes of one topic that wait to be sent, and that wait from one origin to be heard.
+#define WF_RUMORS_OUT_MAX 256
+#define WF_RUMORS_IN_MAX  64
+// Members tell each other their status twice a second: one that is silent for so long is out of reach.
+#define WF_REACHABLE_MS 5000
+
 // --- the front ---------------------------------------------------------------------------------
 #define WF_CONNECTIONS_MAX 20000 // sockets of one node: 39 KB each when idle
 // Connections from one address, if the configuration sets no other limit. This is a quarter of all,
@@ -595,6 +619,6 @@
 // --- the node's own record ---------------------------------------------------------------------
 #define WF_LOG_FIELDS_MAX 24
 #define WF_LOG_LINE_MAX   4096 // a single write(2) of at most PIPE_BUF is not split
-#define WF_METRICS_MAX    512
+#define WF_METRICS_MAX    4096 // members as regions see them are up to a thousand
 
 #endif

@@ -4,6 +4,7 @@
 //   X(type, member, name, label, help)
 //   X(histogram, member, name, label, help, first bucket, last bucket)
 // label is "", a whole label (queue="reads"), or a key, whose value each struct has for itself.
+// With several keys ("peer,region") that value is all of the labels.
 #ifndef WF_BASE_METRIC_TABLE_H
 #define WF_BASE_METRIC_TABLE_H
 
@@ -22,6 +23,10 @@
     GROUP(node, WF_NODE_METRICS, "Raft") \
     GROUP(peer, WF_PEER_METRICS, "Links to the other members") \
     GROUP(lag, WF_LAG_METRICS, "") \
+    GROUP(mesh, WF_MESH_METRICS, "Gossip") \
+    GROUP(gossip, WF_GOSSIP_METRICS, "") \
+    GROUP(gossip_peer, WF_GOSSIP_PEER_METRICS, "") \
+    GROUP(gossip_sight, WF_GOSSIP_SIGHT_METRICS, "") \
     GROUP(log, WF_LOG_METRICS, "The log on disk") \
     GROUP(state, WF_STATE_METRICS, "The state") \
     GROUP(checkpoint, WF_CHECKPOINT_METRICS, "The state's write-ahead log") \
@@ -104,6 +109,29 @@
     X(gauge, up, "watchfire_peer_up", "peer", "Whether the link to the peer is up")
 #define WF_LAG_METRICS(X) \
     X(gauge, bytes, "watchfire_peer_lag_bytes", "peer", "Bytes of log a member is behind, as the leader knows; -1: not known")
+
+#define WF_MESH_METRICS(X) \
+    X(counter, sent, "watchfire_gossip_sent_bytes", "", "Bytes of datagrams sent, without the headers of UDP and IP") \
+    X(counter, received, "watchfire_gossip_received_bytes", "", "Bytes of datagrams received, likewise") \
+    X(counter, taken, "watchfire_gossip_datagrams_taken", "", "Datagrams with a new packet of a member") \
+    X(counter, dropped, "watchfire_gossip_datagrams_dropped", "", "Datagrams without effect: repeated, damaged, forged, or above a limit") \
+    X(counter, handshakes, "watchfire_gossip_handshakes", "", "DTLS handshakes done") \
+    X(counter, refused, "watchfire_gossip_handshakes_refused", "", "DTLS handshakes that one side has refused") \
+    X(gauge, associated, "watchfire_gossip_associations", "", "Members with which this node has a DTLS association")
+#define WF_GOSSIP_METRICS(X) \
+    X(gauge, boot, "watchfire_gossip_boot", "", "The boot counter: how often this node has started") \
+    X(gauge, doubts, "watchfire_gossip_self_doubt", "", "1 while this node does not trust what it sees of others") \
+    X(counter, by_link, "watchfire_gossip_link_bytes", "", "Bytes of gossip sent over the TLS links") \
+    X(counter, notes_dropped, "watchfire_gossip_notes_dropped", "", "Notes of other members that no thread has taken") \
+    X(counter, hastened, "watchfire_gossip_leader_down", "", "Times the verdict down on the leader has started the pre-vote early")
+#define WF_GOSSIP_PEER_METRICS(X) \
+    X(gauge, verdict, "watchfire_member_verdict", "peer", "This node's verdict on a member, by the numbers in docs/gossip.md") \
+    X(gauge, ahead, "watchfire_member_clock_ahead_seconds", "peer", "How far its clock is ahead of the cluster's time") \
+    X(gauge, agrees, "watchfire_member_digest_agrees", "peer", "1: its state is as this node's, 0: it differs; absent: not compared")
+#define WF_GOSSIP_SIGHT_METRICS(X) \
+    X(gauge, seen, "watchfire_member_seen", "peer,region", "1: observers in that region reach the member by some way, 0: they do not") \
+    X(gauge, round_trip, "watchfire_member_round_trip_seconds", "peer,region", "Round trip of datagrams from that region to the member") \
+    X(gauge, loss, "watchfire_member_loss_ratio", "peer,region", "Share of those round trips that fail")
 
 #define WF_LOG_METRICS(X) \
     X(histogram, commit_seconds, "watchfire_log_commit_seconds", "", "Time of one log transaction, its fsync included", 0.00005, 2) \

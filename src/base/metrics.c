@@ -143,6 +143,8 @@ static const char *label_of(char out[WF_LABEL_MAX], const char *label, const cha
 {
     if (!*label || strchr(label, '='))
         return label;
+    if (strchr(label, ','))
+        return value;
     wf_metric_label(out, label, value);
     return out;
 }

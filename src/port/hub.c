@@ -12,13 +12,15 @@ int wf_hub_init(struct wf_hub *h, unsigned ports, void (*wake)(void *ctx), void 
     wf_board_init(&h->board);
     // Each port has at most this many asks under way, and some that release something.
     h->inbox = wf_mailbox_new((size_t)(ports + 1) * WF_PROPOSALS_MAX, wake, wake_ctx);
-    return h->inbox ? WF_OK : WF_RESOURCE_EXHAUSTED;
+    h->grapevine = wf_grapevine_new();
+    return h->inbox && h->grapevine ? WF_OK : WF_RESOURCE_EXHAUSTED;
 }
 
 void wf_hub_destroy(struct wf_hub *h)
 {
     WF_ASSERT(LIST_EMPTY(&h->ports));
     wf_mailbox_free(h->inbox);
+    wf_grapevine_free(h->grapevine);
     wf_board_destroy(&h->board);
 }
 

@@ -4,11 +4,13 @@
 #ifndef WF_PORT_HUB_H
 #define WF_PORT_HUB_H
 
+#include "port/grapevine.h"
 #include "port/port.h"
 
 struct wf_hub {
     struct wf_board board;
-    struct wf_mailbox *inbox; // each the first of a list of asks
+    struct wf_grapevine *grapevine; // any thread may use it
+    struct wf_mailbox *inbox;       // each the first of a list of asks
     LIST_HEAD(, wf_port) ports;
     unsigned room; // for ports that are not open yet
     // Takes an ask, and calls wf_hub_answer() now or later.
