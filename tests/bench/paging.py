@@ -18,8 +18,9 @@ import time
 sys.path.insert(0, os.path.join(os.path.dirname(os.path.abspath(__file__)), ".."))
 from harness import peers, procs, watchfire  # noqa: E402
 
-SERVICES, SECONDS, CONNECTIONS = 200, 5, 256
+SERVICES, SECONDS, CONNECTIONS = 200, 15, 256
 OURS = '{"routing_key":"%032d","event_action":"trigger","dedup_key":"%d","payload":{"summary":"down"}}'
+IDLE = OURS.replace("trigger", "resolve").replace('"%d"', '"unknown %d"')  # is committed, and changes no alert
 THEIRS = '[{"labels":{"alertname":"down","service":"%032d","key":"%d"}}]'
 LOAD = """n = 0
 function request()
@@ -77,7 +78,7 @@ def cpu_us(process):
         return sum(map(int, stat.read().rpartition(")")[2].split()[11:13])) * 1e6 / os.sysconf("SC_CLK_TCK")
 
 
-def accepted(folder, url, body, processes):
+def accepted(what, folder, url, body, processes):
     before = {name: cpu_us(p) for name, p in processes.items()}
     script = os.path.join(folder, "load.lua")
     with open(script, "w") as out:
@@ -85,8 +86,8 @@ def accepted(folder, url, body, processes):
     text = subprocess.check_output(["wrk", "-t1", "-c%d" % CONNECTIONS, "-d%d" % SECONDS, "-s", script, url], text=True)
     refused = re.search(r"Non-2xx or 3xx responses: (\d+)", text)
     n = int(re.search(r"(\d+) requests in", text)[1]) - (int(refused[1]) if refused else 0)
-    print("us of CPU for an alert:", ", ".join("%s %.0f" % (name, (cpu_us(p) - before[name]) / n)
-                                               for name, p in processes.items()))
+    print("%s: %.0f a second; us of CPU for one: %s" % (what, n / SECONDS, ", ".join(
+        "%s %.0f" % (name, (cpu_us(p) - before[name]) / n) for name, p in processes.items())))
     return n
 
 
@@ -124,11 +125,13 @@ def main():
     rounds = [one_alert(ours, "/v2/enqueue", OURS % (i, 0)) + one_alert(theirs, "/api/v2/alerts", THEIRS % (i, 0))
               for i in range(SERVICES)]
     whole, over_commit, managers, _ = (sorted(column) for column in zip(*rounds))
-    we = accepted(folder, "https://%s/v2/enqueue" % leader, OURS, {n.name: n.process for n in cluster.nodes})
+    enqueue, nodes = "https://%s/v2/enqueue" % leader, {n.name: n.process for n in cluster.nodes}
+    accepted("events without effect", folder, enqueue, IDLE, nodes)
+    we = accepted("alerts", folder, enqueue, OURS, nodes)
     cluster.settle()
-    they = accepted(folder, "http://%s/api/v2/alerts" % manager, THEIRS, {"alertmanager": its_process})
+    they = accepted("alerts", folder, "http://%s/api/v2/alerts" % manager, THEIRS, {"alertmanager": its_process})
+    ours.close()  # the node may have closed it meanwhile
     stored = int(call("AlertService/ListAlerts", pageSize=1)["alerts"][0]["id"].removeprefix("ALT-")) - SERVICES
-    print("alerts a second: watchfire %.0f, alertmanager %.0f" % (we / SECONDS, they / SECONDS))
     p50, p99 = SERVICES // 2, SERVICES * 99 // 100 - 1
     print("p50_ms=%.1f p99_ms=%.1f p99_over_commit_ms=%.1f alertmanager_p50_ms=%.1f ratio_accepted=%.2f" % (
         whole[p50], whole[p99], over_commit[p99], managers[p50], we / they))
