@@ -180,8 +180,8 @@ void wf_roles_heard(struct wf_op *op, uint64_t incident)
     struct wf_db *db = &op->s->db;
     bool any = false;
 
-    if (wf_db_int(db, 0, "SELECT contested FROM incidents WHERE id = ?", "i", (int64_t)incident) ==
-        0)
+    if (incident == 0 || wf_db_int(db, 0, "SELECT contested FROM incidents WHERE id = ?", "i",
+                                   (int64_t)incident) == 0)
         return;
     Wf__Incident *inc =
         op->incident ? op->incident : wf_incident_read(db, op->arena, incident, false);
