@@ -8,11 +8,10 @@
 #include "base/assert.h"
 #include "base/clock.h"
 #include "base/log.h"
-#include "state/state.h"
 
-// Bytes of commands that make a checkpoint worth it: a tenth of a second of full load. They become
-// about four times as many bytes of WAL. With little load, a checkpoint can wait for half a minute.
-enum { WORTH_IT = 1024 * 1024, SOME_TIME_MS = 30000 };
+// Pages in the WAL that make a checkpoint worth it: 4 MiB. The size of commands is no measure, since
+// one short alert changes twenty pages. With little load, a checkpoint can wait for half a minute.
+enum { WORTH_IT = 1024, SOME_TIME_MS = 30000 };
 
 static void run(uv_work_t *work)
 {
@@ -44,16 +43,17 @@ void wf_checkpoint_init(struct wf_checkpoint *c, uv_loop_t *loop, const char *di
     wf_checkpoint_metrics_init(&c->metric, metrics, NULL);
 }
 
-void wf_checkpoint_look(struct wf_checkpoint *c, uint64_t bytes)
+void wf_checkpoint_look(struct wf_checkpoint *c, struct wf_state *state)
 {
     struct stat st;
-    uint64_t now = uv_now(c->loop), more = bytes - c->done_bytes;
+    uint64_t now = uv_now(c->loop);
+    c->pages += wf_state_pages_written(state);
     if (stat(c->wal, &st) == 0)
         wf_metric_set(c->metric.wal_bytes, (double)st.st_size);
-    if (c->running || more == 0 || (more < WORTH_IT && now - c->done_ms < SOME_TIME_MS))
+    if (c->running || c->pages == 0 || (c->pages < WORTH_IT && now - c->done_ms < SOME_TIME_MS))
         return;
     c->running = true;
-    c->done_bytes = bytes;
+    c->pages = 0;
     c->done_ms = now;
     c->work.data = c;
     int rc = uv_queue_work(c->loop, &c->work, run, done);

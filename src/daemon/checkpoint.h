@@ -11,6 +11,7 @@
 
 #include "base/metrics.h"
 #include "base/seldom.h"
+#include "state/state.h"
 
 // The owner embeds it and keeps it until no checkpoint is running.
 struct wf_checkpoint {
@@ -18,8 +19,8 @@ struct wf_checkpoint {
     const char *dir; // of the state
     char wal[4096];
     bool running;
-    uint64_t done_bytes; // bytes of commands when the last checkpoint started
-    uint64_t done_ms;    // when the last checkpoint started
+    uint64_t pages;   // written since the last checkpoint started
+    uint64_t done_ms; // when the last checkpoint started
     uv_work_t work;
     struct wf_seldom failures; // used by the pool thread during a checkpoint
     struct wf_checkpoint_metrics metric;
@@ -28,8 +29,7 @@ struct wf_checkpoint {
 void wf_checkpoint_init(struct wf_checkpoint *c, uv_loop_t *loop, const char *dir,
                         struct wf_metrics *metrics);
 
-// Start a checkpoint if it is worth it and none is running. bytes is the number of command bytes
-// applied since the start. Call this a few times per second.
-void wf_checkpoint_look(struct wf_checkpoint *c, uint64_t bytes);
+// Start a checkpoint if it is worth it and none is running. Call this a few times per second.
+void wf_checkpoint_look(struct wf_checkpoint *c, struct wf_state *state);
 
 #endif

@@ -154,7 +154,7 @@ static void beat(void *ctx, uint64_t n)
         wf_state_drop_results(c->o.state);
     }
     if (n % (200 / WF_BEAT_MS) == 0)
-        wf_checkpoint_look(&c->checkpoint, c->fsm.bytes);
+        wf_checkpoint_look(&c->checkpoint, c->o.state);
 }
 
 // --- stopping ------------------------------------------------------------------------------------

@@ -29,8 +29,6 @@ static int apply(void *ctx, const struct wf_batch *b, struct wf_bytes *results, 
     }
     wf_metric_observe(f->metric.apply_seconds, (double)(wf_clock_mono_ns() - start) / 1e9);
     wf_metric_observe(f->metric.batch_commands, b->n);
-    for (unsigned i = 0; i < b->n; i++)
-        f->bytes += b->commands[i].len;
     return rc;
 }
 
@@ -134,7 +132,6 @@ void wf_state_fsm_init(struct wf_state_fsm *f, struct wf_state *state, struct wf
     WF_ASSERT(state);
     f->state = state;
     f->feed = NULL;
-    f->bytes = 0;
     f->fsm = (struct wf_fsm){.ctx = f,
                              .apply = apply,
                              .applied = applied,

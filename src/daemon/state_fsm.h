@@ -14,7 +14,6 @@ struct wf_state_fsm {
     struct wf_fsm fsm; // pass &fsm to others
     struct wf_state *state;
     struct wf_backup_feed *feed; // receives each entry; NULL: the node makes no backups
-    uint64_t bytes;              // of commands applied
     struct wf_state_metrics metric;
 };
 

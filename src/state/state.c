@@ -374,6 +374,14 @@ struct wf_bytes wf_state_tick(struct wf_state *s)
     return (struct wf_bytes){s->raise, pack_own(WF__COMMAND__REQUEST_MIGRATE, &m, "", s->raise)};
 }
 
+unsigned wf_state_pages_written(struct wf_state *s)
+{
+    int pages = 0, unused;
+
+    sqlite3_db_status(s->db.conn, SQLITE_DBSTATUS_CACHE_WRITE, &pages, &unused, true);
+    return (unsigned)pages;
+}
+
 int wf_state_checkpoint(const char *dir, struct wf_err *err)
 {
     struct wf_db db;

@@ -167,6 +167,9 @@ int wf_state_take(struct wf_state *s, const char *path, struct wf_err *err);
 uint64_t wf_state_take_room(const struct wf_state *s, uint64_t size);
 int wf_state_adopt(struct wf_state *s, struct wf_err *err);
 
+// Returns how many pages went into the WAL since the last call.
+unsigned wf_state_pages_written(struct wf_state *s);
+
 // Writes the WAL back to the database as far as possible. Call on a pool thread; it opens its own
 // connection.
 int wf_state_checkpoint(const char *dir, struct wf_err *err);
