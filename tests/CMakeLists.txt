@@ -50,7 +50,7 @@ function(wf_tests folder)
   endforeach()
 endfunction()
 
-foreach(folder base proto pager state replication tls http port notify rpc intake api client code cli daemon chaos)
+foreach(folder base proto pager state replication tls http port notify gossip rpc intake api client code cli daemon chaos)
   if(folder STREQUAL "rpc") # a service of every kind of call
     add_subdirectory(rpc/proto)
     wf_tests(rpc wf_test_service)
