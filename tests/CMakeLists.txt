@@ -6,7 +6,7 @@ target_link_libraries(wf_testcert PUBLIC wf_tls)
 add_library(wf_fake_node STATIC ${CMAKE_CURRENT_SOURCE_DIR}/client/fake_node.c)
 target_include_directories(wf_fake_node PUBLIC ${CMAKE_CURRENT_SOURCE_DIR}/client)
 target_link_libraries(wf_fake_node PUBLIC wf_rpc wf_testcert)
-set(with_tls tls http rpc api client cli daemon)
+set(with_tls tls http probe rpc api client cli daemon)
 
 # wf_tests(FOLDER): every test_*.c of tests/FOLDER is a ctest "FOLDER.<name>", linked to wf_FOLDER
 # and to the other C files of its folder. The target tests_FOLDER builds them. The label "threads", and the target
@@ -50,7 +50,7 @@ function(wf_tests folder)
   endforeach()
 endfunction()
 
-foreach(folder base proto pager state replication tls http port notify gossip rpc intake api client code cli daemon chaos)
+foreach(folder base proto pager state replication tls http port notify probe gossip rpc intake api client code cli daemon chaos)
   if(folder STREQUAL "rpc") # a service of every kind of call
     add_subdirectory(rpc/proto)
     wf_tests(rpc wf_test_service)
@@ -86,6 +86,9 @@ target_compile_definitions(test_chaos_check_histories PRIVATE
   WF_HISTORIES="${CMAKE_CURRENT_SOURCE_DIR}/chaos/histories")
 target_compile_definitions(test_state_image PRIVATE
   WF_IMAGE_SEED="${CMAKE_CURRENT_SOURCE_DIR}/fuzz/corpus/image/small")
+
+target_compile_definitions(test_probe_check PRIVATE
+  WF_TARGETS="${CMAKE_CURRENT_SOURCE_DIR}/probe/targets.py")
 
 # Memory that runs out: what our objects allocate can be refused.
 target_link_options(test_replication_node_memory PRIVATE

@@ -588,6 +588,24 @@
 #define WF_SECOND_LOOKS 200
 #define WF_DRAIN_MS     10000 // time for running calls to finish when a node stops
 
+// --- checks of targets and providers, and vitals (probe/check.h, state/vital.h) ------------------
+// Checks under way on a node. Each has a few sockets, and a thread while it looks up a name.
+#define WF_CHECKS_MAX 256
+// The beginning of an answer that is kept and searched: 32 MiB for all checks together.
+#define WF_CHECK_MATCH_MAX (128 * 1024)
+#define WF_CHECK_BODY_MAX  (4 * 1024 * 1024) // more than a page for people has: it counts as endless
+#define WF_CHECK_WIRE_MAX  (2 * WF_CHECK_BODY_MAX) // with all that frames it
+#define WF_CHECK_HEAD_MAX  (64 * 1024) // headers of all redirects together; proxies allow less
+#define WF_CHECK_STEPS     (16 * WF_CHECK_MATCH_MAX) // of a pattern: other checks wait meanwhile
+// A time-out that is noticed this late says that the node stood still, and nothing of the target.
+#define WF_CHECK_LATE_MS 2000
+// A node repeats what it knows of a provider this often. The state believes it for three times as
+// long, so one report may be lost.
+#define WF_SOUNDING_MS      (10 * 60 * 1000)
+#define WF_SOUNDED_MAX      128 // providers that a node probes: more than all channels can have
+#define WF_VITALS_MAX       3   // more numbers than these say less at a glance
+#define WF_VITAL_PROBES_MAX 32  // of one vital: each overview reads their verdicts
+
 // --- what outsiders send (intake/, api/visit.h) ------------------------------------------------
 #define WF_EVENT_BYTES_MAX (512 * 1024) // a body with one alert, as PagerDuty has it
 #define WF_DEDUP_KEY_MAX   255          // characters, as PagerDuty has it

@@ -7,6 +7,7 @@
 #include "base/limits.h"
 #include "base/result.h"
 #include "notify/program.h"
+#include "notify/transfers.h"
 
 #define SET(option, value) (curl_easy_setopt(f->curl, CURLOPT_##option, value) == CURLE_OK)
 
@@ -51,8 +52,7 @@ static bool init_http(struct wf_flight *f, const struct wf_dispatch *e)
     wf_buf_init(&f->bytes, WF_PROVIDER_ANSWER_MAX);
     return ok && SET(PROTOCOLS_STR, "http,https") && SET(DEFAULT_PROTOCOL, "none") &&
            SET(HTTP_VERSION, (long)CURL_HTTP_VERSION_1_1) && SET(FORBID_REUSE, 1L) &&
-           SET(USERAGENT, "Watchfire/" WF_VERSION) && SET(HTTPHEADER, f->list) &&
-           SET(WRITEFUNCTION, on_answer) && SET(WRITEDATA, f) &&
+           SET(HTTPHEADER, f->list) && SET(WRITEFUNCTION, on_answer) && SET(WRITEDATA, f) &&
            SET(PREREQFUNCTION, on_connected) && SET(PREREQDATA, f) &&
            SET(CUSTOMREQUEST, e->method) && (!e->body || SET(COPYPOSTFIELDS, e->body));
 }
@@ -114,11 +114,8 @@ bool wf_flight_init(struct wf_flight *f, const struct wf_dispatch *e, unsigned m
     wf_arena_init(&f->arena, 4 * WF_COMMAND_MAX);
     if (e->kind == WF_DISPATCH_PROGRAM)
         return copy(f, f->argv, e->argv) && copy(f, f->env, e->env);
-    // Without QUICK_EXIT libcurl blocks until a name server answers. Without CAINFO it reads the
-    // system's whole bundle for each connection; from the folder it takes the one CA that it needs.
-    f->curl = curl_easy_init();
-    return f->curl && SET(URL, e->url) && SET(NOSIGNAL, 1L) && SET(QUICK_EXIT, 1L) &&
-           SET(CAINFO, ca) && SET(CAPATH, "/etc/ssl/certs") && SET(TIMEOUT_MS, (long)ms) &&
+    f->curl = wf_transfer_new(e->url, ca);
+    return f->curl && SET(TIMEOUT_MS, (long)ms) &&
            SET(CONNECTTIMEOUT_MS, (long)WF_PROVIDER_CONNECT_MS) && SET(USERNAME, e->user) &&
            SET(PASSWORD, e->password) &&
            (e->kind == WF_DISPATCH_MAIL ? init_mail(f, e, ms) : init_http(f, e));

@@ -7,8 +7,9 @@ grep -rnE '^[[:space:]]*#[[:space:]]*include[[:space:]]+"[a-z]+/' . --include='*
   BEGIN {
     may["base"] = ""; may["proto"] = "base"; may["pager"] = "base proto"; may["state"] = "base proto pager"
     may["replication"] = "base"; may["tls"] = "base"; may["http"] = "base tls"; may["port"] = "base proto"
-    may["notify"] = may["probe"] = may["gossip"] = "base proto pager state tls http port"
+    may["notify"] = may["gossip"] = "base proto pager state tls http port"
     may["rpc"] = "base proto tls http"
+    may["probe"] = may["notify"] " notify"
     may["intake"] = "base proto pager http rpc"
     may["api"] = "base proto pager state replication tls http port notify probe gossip rpc intake"
     may["client"] = "base proto tls http rpc"; may["cli"] = "base proto tls http rpc client code"

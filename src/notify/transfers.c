@@ -1,0 +1,133 @@
+// SPDX-License-Identifier: Apache-2.0
+#include "notify/transfers.h"
+
+#include <stdlib.h>
+
+struct wf_transfers {
+    uv_timer_t timer; // first: the handle's address is freed
+    CURLM *multi;
+    void (*done)(void *ctx, CURLcode code);
+};
+
+static void act(struct wf_transfers *c, curl_socket_t fd, int events)
+{
+    int n;
+    curl_multi_socket_action(c->multi, fd, events, &n);
+    for (CURLMsg *m; (m = curl_multi_info_read(c->multi, &n));) {
+        char *ctx = NULL;
+        curl_easy_getinfo(m->easy_handle, CURLINFO_PRIVATE, &ctx);
+        c->done(ctx, m->data.result);
+    }
+}
+
+static void on_ready(uv_poll_t *p, int status, int events)
+{
+    int fd = -1;
+    uv_fileno((uv_handle_t *)p, &fd);
+    if (status < 0)
+        events = UV_READABLE | UV_WRITABLE; // libcurl reads what has come, and meets the error
+    act(p->data, fd,
+        (events & UV_READABLE ? CURL_CSELECT_IN : 0) |
+            (events & UV_WRITABLE ? CURL_CSELECT_OUT : 0));
+}
+
+static void free_handle(uv_handle_t *h)
+{
+    free(h);
+}
+
+// A socket that cannot be watched runs into its request's time-out. An error would end all requests.
+static int watch_socket(CURL *curl, curl_socket_t fd, int what, void *transfers, void *poll)
+{
+    struct wf_transfers *c = transfers;
+    uv_poll_t *p = poll;
+    (void)curl;
+    if (what == CURL_POLL_REMOVE) {
+        if (p)
+            uv_close(poll, free_handle);
+        return 0;
+    }
+    if (!p && (!(p = malloc(sizeof *p)) || uv_poll_init_socket(c->timer.loop, p, fd) != 0)) {
+        free(p);
+        return 0;
+    }
+    p->data = c;
+    curl_multi_assign(c->multi, fd, p);
+    uv_poll_start(
+        p, (what & CURL_POLL_IN ? UV_READABLE : 0) | (what & CURL_POLL_OUT ? UV_WRITABLE : 0),
+        on_ready);
+    return 0;
+}
+
+static int set_timer(CURLM *multi, long ms, void *transfers);
+
+// The loop's clock is coarser than libcurl's, which does not ask again for a timer that came early.
+// Never 0 from here: libuv 1.44 would run nothing else for as long as a peer floods us.
+static void on_timer(uv_timer_t *t)
+{
+    struct wf_transfers *c = t->data;
+    long ms = -1;
+    act(c, CURL_SOCKET_TIMEOUT, 0);
+    curl_multi_timeout(c->multi, &ms);
+    set_timer(c->multi, ms == 0 ? 1 : ms, c);
+}
+
+static int set_timer(CURLM *multi, long ms, void *transfers)
+{
+    struct wf_transfers *c = transfers;
+    (void)multi;
+    if (ms < 0)
+        uv_timer_stop(&c->timer);
+    else
+        uv_timer_start(&c->timer, on_timer, (uint64_t)ms, 0);
+    return 0;
+}
+
+// Without QUICK_EXIT libcurl blocks until a name server answers. Without CAINFO it reads the
+// system's whole bundle for each connection; from the folder it takes the one CA that it needs.
+CURL *wf_transfer_new(const char *url, const char *ca)
+{
+#define SET(option, value) (curl_easy_setopt(curl, CURLOPT_##option, value) == CURLE_OK)
+    CURL *curl = curl_easy_init();
+    if (curl && SET(URL, url) && SET(NOSIGNAL, 1L) && SET(QUICK_EXIT, 1L) && SET(CAINFO, ca) &&
+        SET(CAPATH, "/etc/ssl/certs") && SET(USERAGENT, "Watchfire/" WF_VERSION))
+        return curl;
+    curl_easy_cleanup(curl);
+    return NULL;
+}
+
+bool wf_transfers_add(struct wf_transfers *c, CURL *curl, void *ctx)
+{
+    return SET(PRIVATE, ctx) && curl_multi_add_handle(c->multi, curl) == CURLM_OK;
+}
+
+void wf_transfers_remove(struct wf_transfers *c, CURL *curl)
+{
+    curl_multi_remove_handle(c->multi, curl);
+}
+
+struct wf_transfers *wf_transfers_new(uv_loop_t *loop, void (*done)(void *ctx, CURLcode code))
+{
+    struct wf_transfers *c = calloc(1, sizeof *c);
+    if (!c || curl_global_init(CURL_GLOBAL_DEFAULT) != CURLE_OK ||
+        !(c->multi = curl_multi_init())) {
+        free(c);
+        return NULL;
+    }
+    c->done = done;
+    uv_timer_init(loop, &c->timer);
+    c->timer.data = c;
+    curl_multi_setopt(c->multi, CURLMOPT_PIPELINING, CURLPIPE_NOTHING); // none shares a connection
+    curl_multi_setopt(c->multi, CURLMOPT_SOCKETFUNCTION, watch_socket);
+    curl_multi_setopt(c->multi, CURLMOPT_SOCKETDATA, c);
+    curl_multi_setopt(c->multi, CURLMOPT_TIMERFUNCTION, set_timer);
+    curl_multi_setopt(c->multi, CURLMOPT_TIMERDATA, c);
+    return c;
+}
+
+void wf_transfers_close(struct wf_transfers *c)
+{
+    curl_multi_cleanup(c->multi);
+    curl_global_cleanup();
+    uv_close((uv_handle_t *)&c->timer, free_handle);
+}

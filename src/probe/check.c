@@ -1,0 +1,157 @@
+// SPDX-License-Identifier: Apache-2.0
+#include <stdlib.h>
+#include <string.h>
+
+#include "probe/check_internal.h"
+
+static bool is_http(const struct wf_check *k)
+{
+    return k->spec.kind == WF_CHECK_HTTP || k->spec.kind == WF_CHECK_GRPC;
+}
+
+// --- the end -------------------------------------------------------------------------------------
+
+static void on_closed(uv_handle_t *h)
+{
+    struct wf_check *k = h->data;
+    curl_slist_free_all(k->headers);
+    curl_slist_free_all(k->connect_to);
+    wf_buf_free(&k->out);
+    wf_buf_free(&k->in);
+    wf_arena_free(&k->arena);
+    free(k);
+}
+
+void wf_check_cancel(struct wf_check *k)
+{
+    wf_check_hang_up(k);
+    LIST_REMOVE(k, others);
+    k->checker->n--;
+    uv_close((uv_handle_t *)&k->timer, on_closed);
+}
+
+static void on_over(uv_timer_t *t)
+{
+    struct wf_check *k = t->data;
+    wf_check_cancel(k);
+    k->done(k->ctx, &k->result);
+}
+
+void wf_check_end(struct wf_check *k)
+{
+    enum { DAY_MS = 86400000 };
+    struct wf_check_result *r = &k->result;
+    int64_t left = r->not_after - k->spec.now;
+    if (r->total_us)
+        return;
+    if (r->not_after && k->spec.min_days_left && left < 0)
+        wf_check_fail(r, WF_CHECK_CERT_EXPIRED, "certificate has expired");
+    else if (r->not_after && k->spec.min_days_left && left / DAY_MS < k->spec.min_days_left)
+        wf_check_fail(r, WF_CHECK_CERT_EXPIRING, "a certificate has less than %d day%s left",
+                      (int)(left / DAY_MS) + 1, left < DAY_MS ? "" : "s");
+    r->total_us = wf_check_elapsed_us(k);
+    if (k->poll)
+        uv_poll_stop(k->poll);
+    // Not 0: checks that fail at once and are started again would never let the loop turn.
+    uv_timer_start(&k->timer, on_over, 1, 0);
+}
+
+bool wf_check_stop(struct wf_check *k, enum wf_check_class error, const char *detail)
+{
+    wf_check_fail(&k->result, error, "%s", detail);
+    wf_check_end(k);
+    return false;
+}
+
+static void on_timeout(uv_timer_t *t)
+{
+    static const char *const words[] = {[WF_CHECK_NAME] = "the name was not resolved",
+                                        [WF_CHECK_CONNECT_TIMEOUT] = "no connection",
+                                        [WF_CHECK_TLS_TIMEOUT] = "the TLS handshake did not end",
+                                        [WF_CHECK_TIMEOUT] = "no whole answer",
+                                        [WF_CHECK_MISMATCH] = "the expected text did not come"};
+    struct wf_check *k = t->data;
+    if (wf_check_elapsed_us(k) / 1000 > k->spec.timeout_ms + WF_CHECK_LATE_MS)
+        wf_check_fail(&k->result, WF_CHECK_LOCAL, "the node stood still");
+    wf_check_fail(&k->result, k->waiting, "%s within %u ms", words[k->waiting], k->spec.timeout_ms);
+    wf_check_end(k);
+}
+
+static void on_transferred(void *check, CURLcode code)
+{
+    struct wf_check *k = check;
+    if (k->result.total_us)
+        return;
+    if (code != CURLE_OK)
+        wf_check_broken(k, code);
+    else if (is_http(k))
+        wf_check_answered(k);
+    else
+        wf_check_connected(k);
+}
+
+// --- the start -----------------------------------------------------------------------------------
+
+// libcurl copies the headers.
+static bool copy_spec(struct wf_check *k)
+{
+    struct wf_check_spec *s = &k->spec;
+    const char **texts[] = {&s->target,  &s->address, &s->ca,      &s->send,   &s->expect,
+                            &s->pattern, &s->method,  &s->service, &s->record, &s->server};
+    uint32_t *statuses = wf_arena_calloc(&k->arena, s->n_statuses + 1, sizeof *statuses);
+
+    for (size_t i = 0; i < sizeof texts / sizeof *texts; i++)
+        if (!(*texts[i] = wf_arena_text(&k->arena, *texts[i] ? *texts[i] : "")))
+            return false;
+    for (size_t i = 0; statuses && i < s->n_statuses; i++)
+        statuses[i] = s->statuses[i];
+    s->statuses = statuses;
+    s->now = s->now ? s->now : wf_clock_unix_ms();
+    s->tls = s->kind == WF_CHECK_TLS ||
+             (s->tls && (s->kind == WF_CHECK_TCP || s->kind == WF_CHECK_GRPC));
+    return statuses != NULL;
+}
+
+struct wf_check *wf_check_start(struct wf_checker *c, const struct wf_check_spec *spec,
+                                wf_check_fn *done, void *ctx)
+{
+    struct wf_check *k = c->n < WF_CHECKS_MAX ? malloc(sizeof *k) : NULL;
+    if (!k)
+        return NULL;
+    *k = (struct wf_check){
+        .checker = c, .spec = *spec, .done = done, .ctx = ctx, .began = wf_clock_mono_ns()};
+    wf_arena_init(&k->arena, 2 * WF_COMMAND_MAX);
+    wf_buf_init(&k->out, WF_COMMAND_MAX);
+    wf_buf_init(&k->in, WF_CHECK_MATCH_MAX);
+    LIST_INSERT_HEAD(&c->checks, k, others);
+    c->n++;
+    uv_update_time(c->loop);
+    uv_timer_init(c->loop, &k->timer);
+    k->timer.data = k;
+    uv_timer_start(&k->timer, on_timeout, spec->timeout_ms, 0);
+    if (!copy_spec(k) || !(is_http(k) ? wf_check_request(k) : wf_check_connect(k))) {
+        wf_check_hang_up(k);
+        wf_check_stop(k, WF_CHECK_LOCAL, "the node is out of memory");
+    }
+    return k;
+}
+
+struct wf_checker *wf_checker_new(uv_loop_t *loop, const struct wf_checker_options *o)
+{
+    struct wf_checker *c = calloc(1, sizeof *c);
+    if (!c || !(c->transfers = wf_transfers_new(loop, on_transferred))) {
+        free(c);
+        return NULL;
+    }
+    c->loop = loop;
+    c->o = *o;
+    return c;
+}
+
+void wf_checker_close(struct wf_checker *c)
+{
+    while (!LIST_EMPTY(&c->checks))
+        wf_check_cancel(LIST_FIRST(&c->checks));
+    wf_transfers_close(c->transfers);
+    free(c);
+}

@@ -1,0 +1,123 @@
+// SPDX-License-Identifier: Apache-2.0
+// Checks by HTTP, and gRPC's on top of it. No answer is decompressed.
+#include <stdlib.h>
+#include <string.h>
+
+#include "base/result.h"
+#include "probe/check_internal.h"
+#include "proto/wire.h"
+
+// Gets trailers, too.
+static size_t on_header(char *line, size_t size, size_t n, void *check)
+{
+    static const char name[] = "grpc-status:";
+    struct wf_check *k = check;
+    char text[sizeof name + 8] = "", *value = text + strlen(name), *end;
+    if ((k->head_bytes += size * n) > WF_CHECK_HEAD_MAX)
+        return wf_check_stop(k, WF_CHECK_TOO_LARGE, "the headers do not end");
+    memcpy(text, line, n < sizeof text ? n : sizeof text - 1);
+    if (strncasecmp(text, name, strlen(name)) == 0) {
+        long status = strtol(value, &end, 10);
+        k->grpc_status = end > value ? (int)status : -1;
+    }
+    return n;
+}
+
+static size_t on_body(char *data, size_t size, size_t n, void *check)
+{
+    struct wf_check *k = check;
+    bool needed = *k->spec.expect || *k->spec.pattern || k->spec.kind == WF_CHECK_GRPC;
+    size_t room = k->in.max - k->in.len;
+    if (needed && wf_buf_append(&k->in, data, size * n < room ? size * n : room) != WF_OK)
+        return wf_check_stop(k, WF_CHECK_LOCAL, "the node is out of memory");
+    return n;
+}
+
+// Returns what has come in on the connection. A chunk's line or frames of HTTP/2 may be endless, too.
+static uint64_t wire_bytes(const struct wf_check *k)
+{
+    // tcpi_bytes_received. glibc's struct ends before it, and <linux/tcp.h> clashes with <uv.h>.
+    enum { RECEIVED = 128 / sizeof(uint64_t) };
+    uint64_t info[RECEIVED + 1] = {0};
+    if (k->waiting == WF_CHECK_TIMEOUT)
+        getsockopt(k->open, IPPROTO_TCP, TCP_INFO, info, &(socklen_t){sizeof info});
+    return info[RECEIVED];
+}
+
+// Counts the body of a redirect, too, which on_body() does not get.
+static int on_progress(void *check, curl_off_t total, curl_off_t read, curl_off_t a, curl_off_t b)
+{
+    struct wf_check *k = check;
+    (void)total, (void)a, (void)b;
+    if (read <= WF_CHECK_BODY_MAX && wire_bytes(k) <= WF_CHECK_WIRE_MAX)
+        return 0;
+    wf_check_fail(&k->result, WF_CHECK_TOO_LARGE, "the answer has more than %d MiB",
+                  WF_CHECK_BODY_MAX >> 20);
+    wf_check_end(k);
+    return 1;
+}
+
+static bool add_header(struct wf_check *k, const char *line)
+{
+    if (strpbrk(line, "\r\n") || !strchr(line, ':'))
+        return wf_check_stop(k, WF_CHECK_INVALID, "a header is not \"Name: value\"");
+    struct curl_slist *list = curl_slist_append(k->headers, line);
+    k->headers = list ? list : k->headers;
+    return list != NULL;
+}
+
+static bool ask_http(struct wf_check *k)
+{
+    const struct wf_check_spec *s = &k->spec;
+    bool post = strcmp(s->method, "POST") == 0, head = strcmp(s->method, "HEAD") == 0;
+    if (strncasecmp(s->target, "http://", 7) != 0 && strncasecmp(s->target, "https://", 8) != 0)
+        return wf_check_stop(k, WF_CHECK_INVALID, "the target must begin with http:// or https://");
+    if (s->method[strspn(s->method, "ABCDEFGHIJKLMNOPQRSTUVWXYZ")])
+        return wf_check_stop(k, WF_CHECK_INVALID, "the method must be of capital letters");
+    return wf_check_dial(k, s->target) && SET(FOLLOWLOCATION, (long)(s->redirects > 0)) &&
+           SET(MAXREDIRS, (long)s->redirects) &&
+           (!(post || *s->send) || SET(POSTFIELDS, s->send)) &&
+           (head ? SET(NOBODY, 1L) : post || !*s->method || SET(CUSTOMREQUEST, s->method));
+}
+
+static bool ask_grpc(struct wf_check *k)
+{
+    size_t n = strlen(k->spec.service);
+    uint32_t length = htonl((uint32_t)(1 + wf_wire_varint_size(n) + n));
+    long version = k->spec.tls ? CURL_HTTP_VERSION_2TLS : CURL_HTTP_VERSION_2_PRIOR_KNOWLEDGE;
+    k->grpc_status = -1;
+    wf_buf_put_u8(&k->out, 0);
+    wf_buf_append(&k->out, &length, sizeof length);
+    return wf_wire_put_bytes(&k->out, 1, k->spec.service, n) == WF_OK &&
+           wf_check_dial(k, wf_check_url(k, k->spec.target, "/grpc.health.v1.Health/Check")) &&
+           add_header(k, "Content-Type: application/grpc") && add_header(k, "TE: trailers") &&
+           SET(HTTP_VERSION, version) && SET(POSTFIELDSIZE, (long)k->out.len) &&
+           SET(POSTFIELDS, k->out.data);
+}
+
+bool wf_check_request(struct wf_check *k)
+{
+    bool ok = add_header(k, "Expect:");
+    for (size_t i = 0; ok && i < k->spec.n_headers; i++)
+        ok = add_header(k, k->spec.headers[i]);
+    return ok && (k->spec.kind == WF_CHECK_GRPC ? ask_grpc(k) : ask_http(k)) &&
+           SET(FORBID_REUSE, 1L) && SET(HTTPHEADER, k->headers) && SET(HEADERFUNCTION, on_header) &&
+           SET(HEADERDATA, k) && SET(WRITEFUNCTION, on_body) && SET(WRITEDATA, k) &&
+           SET(NOPROGRESS, 0L) && SET(XFERINFOFUNCTION, on_progress) && SET(XFERINFODATA, k);
+}
+
+void wf_check_answered(struct wf_check *k)
+{
+    struct wf_bytes body = {k->in.data, k->in.len};
+    long status = 0, version = 0;
+    curl_easy_getinfo(k->curl, CURLINFO_RESPONSE_CODE, &status);
+    curl_easy_getinfo(k->curl, CURLINFO_HTTP_VERSION, &version);
+    k->result.status = (unsigned)status;
+    if (k->spec.kind == WF_CHECK_HTTP)
+        wf_check_judge_http(&k->spec, body, &k->result);
+    else if (version != CURL_HTTP_VERSION_2_0)
+        wf_check_fail(&k->result, WF_CHECK_PROTOCOL, "the server does not speak HTTP/2");
+    else
+        wf_check_judge_grpc(k->grpc_status, body, &k->result);
+    wf_check_end(k);
+}

@@ -1,0 +1,74 @@
+// SPDX-License-Identifier: Apache-2.0
+// What the files of a check share. libcurl makes the connection of every kind (decision 0088).
+#ifndef WF_PROBE_CHECK_INTERNAL_H
+#define WF_PROBE_CHECK_INTERNAL_H
+
+#include <sys/queue.h>
+
+#include "base/arena.h"
+#include "base/limits.h"
+#include "notify/transfers.h"
+#include "probe/answer.h"
+
+#define SET(option, value) (curl_easy_setopt(k->curl, CURLOPT_##option, value) == CURLE_OK)
+
+struct wf_checker {
+    uv_loop_t *loop;
+    struct wf_checker_options o;
+    struct wf_transfers *transfers;
+    LIST_HEAD(, wf_check) checks;
+    unsigned n;
+};
+
+struct wf_check {
+    struct wf_checker *checker;
+    struct wf_check_spec spec; // in the arena; no text is NULL
+    struct wf_check_result result;
+    wf_check_fn *done;
+    void *ctx;
+    wf_mono_ns began;
+    uv_timer_t timer; // the time-out; once there is a result, the call of done
+    LIST_ENTRY(wf_check) others;
+
+    CURL *curl;
+    struct curl_slist *headers, *connect_to;
+    bool datagrams;
+    bool own_server;              // the machine has named the address, and no user
+    enum wf_check_class waiting;  // what a time-out would be now
+    struct wf_check_result unmet; // why an address of this host was not tried
+    bool tried;                   // another one was
+    int sockets[2], open;         // the newest one of each family, and the one that has connected
+    int chain_error;              // X509_V_...
+
+    struct wf_buf out, in;
+    size_t sent, head_bytes;
+    int grpc_status;
+    uv_poll_t *poll; // of the kinds that talk by themselves
+    int fd;          // its copy of the socket
+    struct wf_arena arena;
+};
+
+// Ends the check with the result as it is. done is called later.
+void wf_check_end(struct wf_check *k);
+// The same with a failure. Returns false.
+bool wf_check_stop(struct wf_check *k, enum wf_check_class error, const char *detail);
+
+// check_dial.c. Starts a transfer, in place of an earlier one; its options can still be set. url may
+// be NULL. Like those below it returns false if the check has failed, or memory has run out.
+bool wf_check_dial(struct wf_check *k, const char *url);
+void wf_check_hang_up(struct wf_check *k);
+// Returns the URL of a host:port, or NULL.
+const char *wf_check_url(struct wf_check *k, const char *address, const char *path);
+// Ends the check with the class of libcurl's error.
+void wf_check_broken(struct wf_check *k, CURLcode code);
+uint32_t wf_check_elapsed_us(const struct wf_check *k);
+
+// check_http.c: HTTP and gRPC.
+bool wf_check_request(struct wf_check *k);
+void wf_check_answered(struct wf_check *k);
+
+// check_talk.c: TCP, TLS, DNS and ICMP.
+bool wf_check_connect(struct wf_check *k);
+void wf_check_connected(struct wf_check *k);
+
+#endif

@@ -1,0 +1,17 @@
+// SPDX-License-Identifier: Apache-2.0
+// The addresses that probes may reach (decision 0088). Link-local addresses, the clouds' metadata
+// services, multicast and this machine are closed. A node's configuration opens and closes more.
+// The longest prefix decides; among equals `deny`, then `allow`. Pure functions, any thread.
+#ifndef WF_PROBE_REACH_H
+#define WF_PROBE_REACH_H
+
+#include <sys/socket.h>
+
+#include "probe/check.h"
+
+// True for NULL and for a list such as "10.0.0.0/8, ::1".
+bool wf_reach_list_ok(const char *networks);
+
+bool wf_reach_allows(const struct wf_checker_options *o, const struct sockaddr *address);
+
+#endif
