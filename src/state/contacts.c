@@ -428,7 +428,7 @@ void wf_contact_test(struct wf_op *op, const Wf__TestContactRequest *r)
     for (size_t i = 0; i < n && wf_fits(op); i++)
         need_way(op, all[i]);
     if (wf_fits(op) && (at < op->time - SKEW_MS || at > op->time + WF_TEST_AHEAD_MS))
-        wf_refuse_field(op, WF_WHY_OUT_OF_RANGE, "at", 0, "at must be within the next seven days");
+        wf_refuse_field(op, WF_WHY_OUT_OF_RANGE, "at", 0, "at must be within the next 7 days");
     if (!wf_fits(op))
         return;
     Wf__TestContactResponse *answer =

@@ -140,6 +140,8 @@ static void of_schedule(struct survey *s, const char *name, wf_unix_ms at)
 // Of its schedules only who is on call at that time counts. They have their own weeks ahead.
 static void of_policy(struct survey *s, const Wf__Policy *p, wf_unix_ms at)
 {
+    if (p && p->n_steps == 0)
+        add(s, WF__RISK_KIND__GAP, "", NULL, "the policy has no steps, and pages nobody");
     for (size_t i = 0; p && i < p->n_steps; i++) {
         struct wf_chosen c = {0};
         wf_step_people(s->db, s->a, p->steps[i], at, &c);

@@ -199,6 +199,9 @@ static void every_figure_is_counted(void **state)
     assert_has(report(&q.base), "must be 1 to 53");
     q.team = "opps";
     assert_has(report(&q.base), "there is no team");
+    Wf__GetShadowReportRequest shadow = WF__GET_SHADOW_REPORT_REQUEST__INIT;
+    shadow.days = WF_SHADOW_DAYS_MAX + 1;
+    assert_has(report(&shadow.base), "must be 1 to 90");
 }
 
 // Proposes the subject of what is due at that time, twice, as two leaders might.
