@@ -52,6 +52,8 @@ static int begin(struct wf_visit *v, struct wf_err *err)
     c.page = d->page->number;
     c.answer = b.answer;
     c.member = b.member;
+    if (b.channel == WF__CHANNEL__SLACK)
+        c.id = wf_request_header(v->http, "x-slack-signature");
     return wf_visit_add(v, WF__COMMAND__REQUEST_BUTTON, &c, 1, err);
 }
 

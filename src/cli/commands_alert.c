@@ -104,11 +104,11 @@ static const struct wf_cli_command commands[] = {
      .verb = "declare",
      .summary = "Declare an incident from an alert; you command it",
      INCIDENT_CALL("DeclareIncident"),
-     .params =
-         PARAMS(ALERT_ARG, OPT_ARG("TITLE", "title", TEXT, "one line (the alert's summary)"),
-                FLAG("severity", 's', "severity", ENUM, "how bad for customers (sev3)"),
-                FLAG("call", 0, "call_url", STRING, "where people talk; pages carry this link"),
-                FILE_FLAG),
+     .params = PARAMS(
+         ALERT_ARG, OPT_ARG("TITLE", "title", TEXT, "one line (the alert's summary)"),
+         FLAG("severity", 's', "severity", ENUM, "how bad for customers (by the alert's severity)"),
+         FLAG("call", 0, "call_url", STRING, "where people talk; pages carry this link"),
+         FILE_FLAG),
      .view = "incident",
      .id = "incident.id",
      .done = "Declared {incident.id} ({incident.severity}): {incident.title}\n"

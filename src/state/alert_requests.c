@@ -23,8 +23,9 @@ void wf_alert_trigger(struct wf_op *op, const Wf__TriggerAlertRequest *r)
     const void *service = wf_need_thing(op, &wf_kind_service, "service", r->service);
 
     wf_need_text(op, "signal.key", s->key, 0, WF_ALERT_KEY_MAX);
-    if (!wf_fits(op) ||
-        !wf_need_alert_room(op, r->service, wf_alert_open(&op->s->db, r->service, s->key) == 0))
+    if (!wf_fits(op) || !wf_need_alert_room(op, r->service,
+                                            wf_alert_open(&op->s->db, r->service, s->key) == 0 &&
+                                                !wf_route_spares(op, service, s, false, 0)))
         return;
     if (r->incident_id[0] != '\0' && !(inc = wf_need_open_incident(op, r->incident_id)))
         return;

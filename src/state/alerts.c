@@ -86,6 +86,7 @@ static void move_back(Google__Protobuf__Timestamp *t, int64_t by)
 static void set_back(Wf__Alert *m, int64_t by)
 {
     move_back(m->repeated_at, by);
+    move_back(m->held_at, by);
     move_back(m->escalates_at, by);
     move_back(m->ack_ends_at, by);
     for (size_t i = 0; i < m->n_people; i++) {

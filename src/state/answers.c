@@ -43,13 +43,19 @@ static bool may_pass_on(const struct wf_alert *a, const char *user)
     return !a->service || strcmp(a->m->acknowledged_by, user) == 0 || (p && p->rules_done_at);
 }
 
+// With left, an alert that was reassigned to others is only counted there.
 static bool answer_one(struct wf_op *op, int64_t alert, const Wf__Actor *by, Wf__Answer answer,
-                       bool no_action)
+                       bool no_action, uint32_t *left)
 {
     struct wf_arena_mark mark = wf_arena_here(op->arena);
     struct wf_alert a;
     bool there = wf_alert_load(op, alert, &a);
+    const Wf__PagedPerson *p = there && left ? wf_alert_person(a.m, by->name) : NULL;
 
+    if (p && p->relieved) {
+        ++*left;
+        there = false;
+    }
     if (there)
         a.m->no_action = no_action;
     bool changed = there && (answer != WF__ANSWER__ESCALATE || may_pass_on(&a, by->name)) &&
@@ -60,7 +66,7 @@ static bool answer_one(struct wf_op *op, int64_t alert, const Wf__Actor *by, Wf_
 }
 
 // Gives the page's answer to its next alerts. True if that changed one, or more are to come.
-static bool answer_some(struct wf_op *op, Wf__Page *p, const Wf__Actor *by)
+static bool answer_some(struct wf_op *op, Wf__Page *p, const Wf__Actor *by, uint32_t *left)
 {
     struct wf_db *db = &op->s->db;
     Wf__Answer answer = p->answering;
@@ -74,7 +80,9 @@ static bool answer_some(struct wf_op *op, Wf__Page *p, const Wf__Actor *by)
     size_t done = 0;
 
     while (done < n && (done == 0 || op->s->people < WF_ENTRY_PEOPLE))
-        changed = answer_one(op, alerts[done++], by, answer, p->no_action) || changed;
+        changed =
+            answer_one(op, alerts[done++], by, answer, p->no_action, p->alerts > 1 ? left : NULL) ||
+            changed;
     bool more = done < n || n == WF_DUE_STEP;
     p->answering = more ? answer : WF__ANSWER__UNSPECIFIED;
     p->answered_up_to = more ? (uint64_t)alerts[done - 1] : 0;
@@ -90,17 +98,18 @@ void wf_answer_fall_due(struct wf_op *op, const char *page)
     const Wf__Actor *by = p ? actor_of(op, p->user) : NULL;
 
     if (by && p->answering)
-        answer_some(op, p, by);
+        answer_some(op, p, by, &(uint32_t){0});
 }
 
-static bool answer_all(struct wf_op *op, Wf__Page *p, const Wf__Actor *by, Wf__Answer answer)
+static bool answer_all(struct wf_op *op, Wf__Page *p, const Wf__Actor *by, Wf__Answer answer,
+                       uint32_t *left)
 {
     if (p->answers & (1u << answer | 1u << WF__ANSWER__RESOLVE))
         return false;
     p->answers |= 1u << answer;
     p->answering = answer;
     p->answered_up_to = 0;
-    return answer_some(op, p, by);
+    return answer_some(op, p, by, left);
 }
 
 // True if the alert has just come to somebody who can be paged, or needs no next step.
@@ -138,6 +147,21 @@ static const char *tell(struct wf_op *op, int64_t alert, uint32_t n, Wf__Answer 
         op->arena, "%s is NOT acknowledged. This page has had its answer: use a newer one", m->id);
 }
 
+// Answers a page, and returns what to say.
+static const char *answer_and_tell(struct wf_op *op, Wf__Page *p, const Wf__Actor *by,
+                                   Wf__Answer answer, bool *changed)
+{
+    uint32_t left = 0;
+
+    *changed = answer_all(op, p, by, answer, &left);
+    if (left > 0 && !*changed)
+        return "Nothing was done: these alerts are reassigned, or have had their answer";
+    if (left > 0)
+        return wf_arena_printf(op->arena, "The alerts are %s, except what was reassigned",
+                               done_words[answer]);
+    return tell(op, (int64_t)p->alert, p->alerts, answer, *changed);
+}
+
 void wf_answer_page(struct wf_op *op, const Wf__AnswerCommand *c)
 {
     struct wf_db *db = &op->s->db;
@@ -169,8 +193,7 @@ void wf_answer_page(struct wf_op *op, const Wf__AnswerCommand *c)
                                wf_display_name(op, call->people[0]->user));
     } else if (p->kind == WF__PAGE_KIND__ALERT) {
         p->no_action = c->no_action && c->answer == WF__ANSWER__RESOLVE;
-        bool changed = answer_all(op, p, by, c->answer);
-        text = tell(op, (int64_t)p->alert, p->alerts, c->answer, changed);
+        text = answer_and_tell(op, p, by, c->answer, &(bool){false});
     }
     WF_ANSWER(op, Wf__AnswerResult, wf__answer_result__init)->text = text;
 }
@@ -182,7 +205,20 @@ void wf_answer_tap(struct wf_op *op, Wf__Page *p)
 
     if (by && p->kind == WF__PAGE_KIND__ALERT && wf_outbox_answerable(db, p) > op->time &&
         wf_contact_read(db, op->arena, (int64_t)p->contact))
-        answer_all(op, p, by, WF__ANSWER__ACKNOWLEDGE);
+        answer_all(op, p, by, WF__ANSWER__ACKNOWLEDGE, &(uint32_t){0});
+}
+
+// True if the provider has brought this message before.
+static bool came_before(struct wf_op *op, int64_t contact, const char *id)
+{
+    struct wf_db *db = &op->s->db;
+
+    if (id[0] == '\0')
+        return false;
+    wf_db_run(db, "DELETE FROM replies WHERE contact = ? AND at < ?", "ii", contact,
+              (int64_t)(op->time - WF_UPDATES_MS));
+    wf_db_run(db, "INSERT OR IGNORE INTO replies VALUES(?, ?, ?)", "isi", contact, id, op->time);
+    return sqlite3_changes(db->conn) == 0;
 }
 
 void wf_answer_button(struct wf_op *op, const Wf__ButtonCommand *c)
@@ -195,12 +231,15 @@ void wf_answer_button(struct wf_op *op, const Wf__ButtonCommand *c)
         wf_refuse(op, WF_NOT_FOUND, WF_WHY_UNKNOWN_ALERT, "there is no such message");
         return;
     }
-    if (!wf_need_range(op, "answer", c->answer, WF__ANSWER__ACKNOWLEDGE, WF__ANSWER__RESOLVE))
+    if (!wf_need_range(op, "answer", c->answer, WF__ANSWER__ACKNOWLEDGE, WF__ANSWER__RESOLVE) ||
+        !wf_need_line(op, "id", c->id, 0, WF_ACCOUNT_MAX))
         return;
     const Wf__Contact *contact = wf_contact_at(op, p->channel, c->member);
     const Wf__Actor *by = contact ? actor_of(op, contact->user) : NULL;
-    if (by) {
-        bool changed = answer_one(op, (int64_t)p->alert, by, c->answer, false);
+    if (by && came_before(op, wf_contact_number(contact->id), c->id)) {
+        text = "Nothing was done: this press has had its answer";
+    } else if (by) {
+        bool changed = answer_one(op, (int64_t)p->alert, by, c->answer, false, NULL);
         text = tell(op, (int64_t)p->alert, 1, c->answer, changed);
     }
     WF_ANSWER(op, Wf__AnswerResult, wf__answer_result__init)->text = text;
@@ -248,26 +287,12 @@ static const char *obey(struct wf_op *op, int64_t contact, const Wf__Actor *by,
     if (!r.code &&
         wf_db_int(&op->s->db, 0, "SELECT 1 FROM told WHERE alert = ?1 AND contact = ?2 AND at > ?3",
                   "iii", r.number, contact, (int64_t)(op->time - WF_ANSWER_MS))) {
-        *changed = answer_one(op, r.number, by, r.answer, false);
+        *changed = answer_one(op, r.number, by, r.answer, false, NULL);
         return tell(op, r.number, 1, r.answer, *changed);
     }
     if (!p)
         return "Nothing was done: no such alert was sent to this phone in the last day";
-    *changed = answer_all(op, p, by, r.answer);
-    return tell(op, (int64_t)p->alert, p->alerts, r.answer, *changed);
-}
-
-// True if the provider has brought this message before.
-static bool came_before(struct wf_op *op, int64_t contact, const char *id)
-{
-    struct wf_db *db = &op->s->db;
-
-    if (id[0] == '\0')
-        return false;
-    wf_db_run(db, "DELETE FROM replies WHERE contact = ? AND at < ?", "ii", contact,
-              (int64_t)(op->time - WF_UPDATES_MS));
-    wf_db_run(db, "INSERT OR IGNORE INTO replies VALUES(?, ?, ?)", "isi", contact, id, op->time);
-    return sqlite3_changes(db->conn) == 0;
+    return answer_and_tell(op, p, by, r.answer, changed);
 }
 
 // Counts an SMS that has changed no alert. False if it is one too many to reply to.

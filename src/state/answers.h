@@ -4,6 +4,7 @@
 // - An answer counts for the person whom the page went to, if at this index they still have the
 //   contact and may act on alerts. A page takes each answer once, for WF_ANSWER_MS.
 // - It counts for all alerts of the page: some at once, the others with the next ticks.
+//   Of several alerts, those that were reassigned to others are left out.
 // - "I can't" does not undo what somebody else has acknowledged meanwhile.
 // - An SMS from an unknown number gets no reply. Nor do SMS that change nothing, after
 //   WF_IDLE_REPLIES_MAX of them.

@@ -331,18 +331,28 @@ static wf_unix_ms follow_hours(struct wf_op *op, struct wf_alert *a)
     return rises;
 }
 
+// True if nobody is paged for the alert yet. For one in a group, the first one pages.
+static bool is_unheard(const Wf__Alert *m)
+{
+    return m->hold && m->hold->kind != WF__HOLD_KIND__GROUP;
+}
+
 // Holds an alert back or lets it go, and returns when the hold ends.
 static wf_unix_ms follow_holds(struct wf_op *op, struct wf_alert *a)
 {
     Wf__Alert *m = a->m;
     const Wf__Hold *was = m->hold;
 
+    if (is_unheard(m))
+        m->held_at = wf_arena_time(op->arena, op->time);
     if (m->state == WF__ALERT_STATE__ACKNOWLEDGED && time_or_never(m->escalates_at) > op->time)
         return INT64_MAX;
     if (!(m->hold = wf_holds_find(op, a))) {
-        if (was)
+        if (was) {
+            m->held_at = wf_arena_time(op->arena, op->time);
             begin_again(op, a, op->time,
                         wf_arena_printf(op->arena, "%s holds it back no longer", was->cause));
+        }
         return INT64_MAX;
     }
     m->state = WF__ALERT_STATE__SILENCED;
@@ -361,6 +371,8 @@ static wf_unix_ms follow_holds(struct wf_op *op, struct wf_alert *a)
 static void overrule_holds(struct wf_op *op, Wf__Alert *m)
 {
     m->escalated_seq = op->s->meta.last_seq;
+    if (m->hold)
+        m->held_at = wf_arena_time(op->arena, op->time);
     m->hold = NULL;
 }
 
@@ -402,9 +414,11 @@ static void follow_commanders(struct wf_op *op, struct wf_alert *a)
 // Returns when the alert is resolved because nothing has been heard of it.
 static wf_unix_ms end_of(const struct wf_alert *a)
 {
-    if (a->m->leased || (a->service && !a->service->idle_timeout))
+    if (a->m->leased || (a->service && !a->service->idle_timeout) ||
+        (a->m->state == WF__ALERT_STATE__SILENCED && is_unheard(a->m)))
         return INT64_MAX;
-    return wf_timestamp_ms(a->m->repeated_at) +
+    wf_unix_ms heard = wf_timestamp_ms(a->m->repeated_at), held = wf_timestamp_ms(a->m->held_at);
+    return (heard > held ? heard : held) +
            (a->service ? wf_duration_ms(a->service->idle_timeout) : CALL_MS);
 }
 
@@ -559,7 +573,7 @@ bool wf_alert_answer(struct wf_op *op, struct wf_alert *a, const Wf__Actor *by, 
     if (p) {
         p->answer = answer;
         p->answered_at = wf_arena_time(op->arena, op->time);
-        p->needed = false;
+        p->needed = p->relieved = false;
     }
     if (answer == WF__ANSWER__RESOLVE) {
         resolve(op, a, by);
@@ -625,6 +639,8 @@ void wf_alert_give(struct wf_op *op, struct wf_alert *a, const struct wf_chosen 
     Wf__Alert *m = a->m;
 
     note_by(op, a, op->actor, WF__PAGER_ACTION__REASSIGNED, "reassigned");
+    for (size_t i = 0; i < m->n_people; i++)
+        m->people[i]->relieved = true;
     overrule_holds(op, m);
     wf_alert_hush(op, a);
     wf_waiting_drop_updates(op, a);

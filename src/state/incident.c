@@ -192,7 +192,7 @@ static Wf__Incident *facts_of(struct wf_op *op, const Wf__DeclareIncidentRequest
 
     inc->title = r->title;
     inc->call_url = r->call_url;
-    inc->severity = r->severity != 0 ? r->severity : WF__SEVERITY__SEV3;
+    inc->severity = r->severity;
     inc->services = r->services;
     inc->n_services = r->n_services;
     inc->component_groups = r->component_groups;
@@ -222,6 +222,8 @@ void wf_incident_declare(struct wf_op *op, const Wf__DeclareIncidentRequest *r)
     struct wf_alert from = {0};
     if (r->alert_id[0] != '\0' && !wf_muster_declaring(op, r->alert_id, inc, &from))
         return;
+    if (inc->severity == 0)
+        inc->severity = WF__SEVERITY__SEV3;
     check_facts(op, inc);
     if (r->first_responder[0] == '\0' && op->actor->kind != WF__ACTOR_KIND__USER)
         wf_refuse_field(op, WF_WHY_NOT_A_PERSON, "first_responder", 0,

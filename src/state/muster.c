@@ -147,6 +147,10 @@ bool wf_muster_declaring(struct wf_op *op, const char *alert, Wf__Incident *inc,
                                 alert, has->id, wf_display_name(op, has->commander), has->id);
     if (inc->title[0] == '\0')
         inc->title = wf_signal_line(op->arena, a->m->signal->summary, WF_TITLE_MAX);
+    if (inc->severity == 0 && a->m->signal->severity == WF__ALERT_SEVERITY__CRITICAL)
+        inc->severity = WF__SEVERITY__SEV1;
+    if (inc->severity == 0 && a->m->signal->severity == WF__ALERT_SEVERITY__ERROR)
+        inc->severity = WF__SEVERITY__SEV2;
     if (inc->n_services == 0) {
         inc->services = &a->m->service;
         inc->n_services = 1;

@@ -97,6 +97,30 @@ int64_t wf_route_alert(struct wf_op *op, const char *service, const char *key)
     return (op->s->may_have.routes ? wf_route_open : wf_alert_open)(&op->s->db, service, key);
 }
 
+static int64_t room_of(struct wf_db *db, const Wf__Service *service)
+{
+    return WF_ALERTS_OPEN_MAX - wf_mark(db, WF_MARK_OPEN, service->name, "");
+}
+
+bool wf_route_spares(struct wf_op *op, const Wf__Service *service, const Wf__Signal *s, bool anew,
+                     size_t ahead)
+{
+    struct wf_db *db = &op->s->db;
+
+    if (!op->s->may_have.routes || room_of(db, service) >= WF_INTAKE_MAX)
+        return false;
+    if (!anew && wf_route_open(db, service->name, s->key) != 0)
+        return true;
+    struct wf_arena_mark mark = wf_arena_here(op->arena);
+    struct wf_case c = {db,       op->arena,     service, wf_signal_fit(op->arena, s),
+                        op->time, WF_ROUTE_STEPS};
+    bool leaves = wf_route_find(&c) && strcmp(c.service->name, service->name) != 0 &&
+                  room_of(db, c.service) > (int64_t)ahead;
+    wf_holds_count(op, WF_ROUTE_STEPS - c.steps);
+    wf_arena_back(op->arena, mark);
+    return leaves;
+}
+
 // True if the routes have chosen another service for an open alert, and that one can page.
 static bool takes_over(const struct wf_case *c, const Wf__Alert *m)
 {
@@ -120,7 +144,7 @@ Wf__Alert *wf_route_signal(struct wf_op *op, const Wf__Actor *by, const Wf__Serv
         return wf_alert_signal_to(op, by, a.service, s, a.number);
     const Wf__Route *r = wf_route_find(&c);
     bool leaves = r && strcmp(c.service->name, service->name) != 0;
-    bool full = leaves && wf_mark(db, WF_MARK_OPEN, c.service->name, "") >= WF_ALERTS_OPEN_MAX;
+    bool full = (leaves || open) && room_of(db, c.service) <= 0;
     wf_holds_count(op, WF_ROUTE_STEPS - c.steps);
     if (open && (full || !takes_over(&c, a.m)))
         return wf_alert_signal_to(op, by, a.service, s, a.number);

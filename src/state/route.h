@@ -16,6 +16,11 @@ const Wf__Route *wf_route_find(struct wf_case *c);
 int64_t wf_route_open(struct wf_db *db, const char *service, const char *key);
 int64_t wf_route_alert(struct wf_op *op, const char *service, const char *key);
 
+// True if the service is nearly full, and a signal needs no room there since it goes to another one.
+// anew: its open alert, if any, is resolved before. ahead: signals of the command that come before it.
+bool wf_route_spares(struct wf_op *op, const Wf__Service *service, const Wf__Signal *s, bool anew,
+                     size_t ahead);
+
 // Like wf_alert_signal(), by way of the service's routes.
 Wf__Alert *wf_route_signal(struct wf_op *op, const Wf__Actor *by, const Wf__Service *service,
                            const Wf__Signal *s);

@@ -187,8 +187,9 @@ static bool resolved_before(const Wf__IntakeCommand *c, size_t i)
     return false;
 }
 
-static bool need_items(struct wf_op *op, const char *service, const Wf__IntakeCommand *c)
+static bool need_items(struct wf_op *op, const Wf__Service *to, const Wf__IntakeCommand *c)
 {
+    const char *service = to->name;
     int64_t more = 0; // open alerts afterwards, at most
 
     if (!wf_need_range(op, "items", c->n_items, 0, WF_INTAKE_MAX))
@@ -204,8 +205,10 @@ static bool need_items(struct wf_op *op, const char *service, const Wf__IntakeCo
                              "service %s has no heartbeat \"%s\": make it with watchfire heartbeat "
                              "create",
                              service, wf_signal_line(op->arena, key, WF_USER_NAME_MAX));
-        bool open = wf_alert_open(&op->s->db, service, key) != 0 && !resolved_before(c, i);
-        more += (item->action == WF__INTAKE_ACTION__TRIGGER && !open) -
+        bool anew = resolved_before(c, i);
+        bool open = !anew && wf_alert_open(&op->s->db, service, key) != 0;
+        more += (item->action == WF__INTAKE_ACTION__TRIGGER && !open &&
+                 !wf_route_spares(op, to, item->signal, anew, i)) -
                 (item->action == WF__INTAKE_ACTION__RESOLVE && open);
     }
     return wf_need_alert_room(op, service, more);
@@ -265,7 +268,7 @@ void wf_routing_key_intake(struct wf_op *op, const Wf__IntakeCommand *c)
     wf_db_run(db, "UPDATE routing_keys SET used_at = ?, written = ? WHERE id = ?", "iii", op->time,
               key.written, key.number);
     const void *service = wf_need_thing(op, &wf_kind_service, "service", key.service);
-    if (!service || !need_items(op, key.service, c))
+    if (!service || !need_items(op, service, c))
         return;
     by.name = id_of(op->arena, key.number);
     by.kind = WF__ACTOR_KIND__SERVICE;

@@ -442,6 +442,48 @@ static void b36_a_page_that_is_held_back_is_on_the_record(void **state)
     got("200 sam SMS ALT-4");
 }
 
+static void an_answer_to_all_leaves_out_what_was_reassigned(void **state)
+{
+    (void)state;
+    contact("sam", "SMS", AFTER(10));
+    contact("tia", "NTFY", "");
+    steps(STEP("sam", 86400));
+    fire("a");
+    fire("b");
+    until(10);
+    unsigned page = got("10 sam SMS ALT-1+1")->page;
+    ok("sam", "reassign_alert", "'alert_id':'ALT-2','targets':['tia']");
+    got("10 tia NTFY ALT-2");
+    sms_from("sam", "1a");
+    got("10 sam SMS The alerts are acknowledged, except what was reassigned");
+    ok(NULL, "answer", "'page':%u,'answer':'ANSWER_RESOLVE'", page);
+    assert_int_equal(alert(1)->state, WF__ALERT_STATE__RESOLVED);
+    assert_int_equal(alert(2)->state, WF__ALERT_STATE__TRIGGERED);
+    sms_from("sam", "ack 2");
+    got("10 sam SMS ALT-2 is acknowledged");
+}
+
+static void an_incident_is_as_severe_as_its_alert(void **state)
+{
+    static const struct {
+        const char *alert, *id;
+        int asked, is;
+    } all[] = {{"CRITICAL", "INC-1", 0, 1},
+               {"ERROR", "INC-2", 0, 2},
+               {"WARNING", "INC-3", 0, 3},
+               {"CRITICAL", "INC-4", 3, 3}};
+
+    (void)state;
+    contact("sam", "SMS", AFTER(10));
+    steps(STEP("sam", 86400));
+    for (int i = 0; i < 4; i++) {
+        ok("sam", "trigger_alert", "'service':'web','signal':{'severity':'ALERT_SEVERITY_%s'}",
+           all[i].alert);
+        ok("sam", "declare_incident", "'alert_id':'ALT-%d','severity':%d", i + 1, all[i].asked);
+        assert_int_equal(incident(&rig.w, all[i].id)->severity, all[i].is);
+    }
+}
+
 int main(int argc, char **argv)
 {
     const struct CMUnitTest tests[] = {
@@ -463,6 +505,8 @@ int main(int argc, char **argv)
         PAGING_TEST(b25_a_step_whose_pages_were_all_refused_does_not_wait),
         PAGING_TEST(b16_a_noisy_service_does_not_use_up_a_phones_limits),
         PAGING_TEST(b36_a_page_that_is_held_back_is_on_the_record),
+        PAGING_TEST(an_answer_to_all_leaves_out_what_was_reassigned),
+        PAGING_TEST(an_incident_is_as_severe_as_its_alert),
     };
     if (argc > 1) // paging_mutants.py
         cmocka_set_test_filter(argv[1]);

@@ -6,7 +6,9 @@
 #include <stdlib.h>
 #include <string.h>
 
+#include "state/machine.h"
 #include "state/paging.h"
+#include "state/rows.h"
 
 #define IN_AN_HOUR "'ends_at':'2012-06-30T04:18:00Z'"
 #define HOST(h)    "'labels':[{'name':'host','value':'" h "'}]"
@@ -441,6 +443,44 @@ static void a_cluster_that_is_always_late_still_misses_a_heartbeat(void **state)
     got("4000 sam NTFY ALT-1");
 }
 
+static void idle_time_begins_when_a_hold_ends(void **state)
+{
+    (void)state;
+    two_services();
+    set_web("'idle_timeout':'600s'");
+    silence("'service':'web'," IN_AN_HOUR);
+    fire("a");
+    fire("b");
+    until(1000);
+    act("tia", "escalate", 2);
+    until(9000);
+    got("1000 sam NTFY ALT-2");
+    got("3600 sam NTFY ALT-1");
+    assert_int_equal(wf_timestamp_ms(alert(2)->resolved_at), rig.began + 1600000);
+    assert_int_equal(wf_timestamp_ms(alert(1)->resolved_at), rig.began + 4200000);
+}
+
+#define FOR_DB "{'action':1,'signal':{" HOST("db") "}}"
+
+static void a_full_service_takes_what_it_routes_away(void **state)
+{
+    (void)state;
+    two_services();
+    ok("ada", "create_route", ROUTE, 1);
+    wf_mark_set(&rig.w.s->db, WF_MARK_OPEN, "web", "", WF_ALERTS_OPEN_MAX);
+    wf_mark_set(&rig.w.s->db, WF_MARK_OPEN, "db", "", WF_ALERTS_OPEN_MAX - 2);
+    trigger("web", "a", HOST("db"));
+    got("0 tia NTFY ALT-1");
+    fire("a");
+    trigger("web", "a", "'severity':1"); // no route matches now, and web has no room for it
+    assert_int_equal(alert(1)->count, 3);
+    assert_int_equal(intake("TRIGGER", "stays"), WF_RESOURCE_EXHAUSTED);
+    ask(NULL, "intake", "'key_hash':" KEY ",'items':[" FOR_DB "," FOR_DB "]");
+    refused(&rig.w, "TOO_MANY", "open alerts");
+    ok(NULL, "intake", "'key_hash':" KEY ",'items':[" FOR_DB "]");
+    assert_string_equal(alert(2)->service, "db");
+}
+
 int main(int argc, char **argv)
 {
     const struct CMUnitTest tests[] = {
@@ -464,6 +504,8 @@ int main(int argc, char **argv)
         PAGING_TEST(a_lease_outlasts_a_lost_quorum),
         PAGING_TEST(b35_a_ping_that_nobody_could_hear_is_not_missing),
         PAGING_TEST(a_cluster_that_is_always_late_still_misses_a_heartbeat),
+        PAGING_TEST(idle_time_begins_when_a_hold_ends),
+        PAGING_TEST(a_full_service_takes_what_it_routes_away),
     };
     if (argc > 1)
         cmocka_set_test_filter(argv[1]);

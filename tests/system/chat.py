@@ -56,7 +56,10 @@ def press_in_slack(action, secret="signing", age=0):
     body = urllib.parse.urlencode(dict(payload=json.dumps(dict(actions=[action], user=dict(id="U0ADA")))))
     at = str(int(time.time()) - age)
     mac = hmac.new(secret.encode(), ("v0:%s:%s" % (at, body)).encode(), "sha256").hexdigest()
-    return outsider("/chat/button", body, {"X-Slack-Request-Timestamp": at, "X-Slack-Signature": "v0=" + mac})
+    first, replay = [outsider("/chat/button", body, {"X-Slack-Request-Timestamp": at, "X-Slack-Signature": "v0=" + mac})
+                     for _ in range(2)]
+    check(first[0] != 200 or "has had its answer" in replay[1], "a press counts twice")
+    return first
 
 
 def attachment(m):
