@@ -14,6 +14,7 @@ struct fetch {
     uint8_t url[WF_HASH_SIZE];
     wf_mono_ns until; // UINT64_MAX while it is under way
     wf_mono_ns used;
+    uint64_t sender; // who asked first
     int status;
     struct wf_buf body;
     struct wf_visit_queue waiting;
@@ -34,17 +35,26 @@ static void on_end(void *fetch, const struct wf_dispatch_end *end)
     f->until = wf_api_now(f->api) + (f->status == 200 ? GOOD_S : FAILED_S) * 1000000000ull;
 }
 
-// Returns the address's place, or else the one that was used least lately. NULL: all are under way.
-static struct fetch *place_of(struct wf_fetches *fetches, const uint8_t url[WF_HASH_SIZE])
+// Returns the address's place, or else the one that was used least lately: one of the sender's
+// own, if it has its share. NULL: all of these are under way.
+static struct fetch *place_of(struct wf_fetches *fetches, const uint8_t url[WF_HASH_SIZE],
+                              uint64_t sender)
 {
-    struct fetch *oldest = NULL;
+    struct fetch *oldest = NULL, *own = NULL;
+    unsigned has = 0;
     for (struct fetch *f = fetches->all; f < fetches->all + WF_FETCHES_MAX; f++) {
         if (memcmp(f->url, url, WF_HASH_SIZE) == 0)
             return f;
         if (f->until != UINT64_MAX && (!oldest || f->used < oldest->used))
             oldest = f;
+        has += f->sender == sender;
+        if (f->until != UINT64_MAX && f->sender == sender && (!own || f->used < own->used))
+            own = f;
     }
+    if (has >= WF_FETCHES_OF_ONE)
+        oldest = own;
     if (oldest) {
+        oldest->sender = sender;
         memcpy(oldest->url, url, WF_HASH_SIZE);
         oldest->until = 0;
     }
@@ -66,7 +76,7 @@ int wf_fetch(struct wf_visit *v, const char *url, struct wf_bytes *body)
     struct wf_api *api = v->api;
     uint8_t hash[WF_HASH_SIZE];
     wf_hash_pair(url, strlen(url), "", 0, hash);
-    struct fetch *f = prepare(api) ? place_of(api->fetches, hash) : NULL;
+    struct fetch *f = prepare(api) ? place_of(api->fetches, hash, v->sender) : NULL;
     if (!f)
         return 0;
     f->used = wf_api_now(api);

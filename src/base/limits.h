@@ -256,6 +256,9 @@
 // Bytes of feeds that a node writes at once, and in a second. Calendars ask some times a day.
 #define WF_CALENDAR_BURST (4 * 1024 * 1024)
 #define WF_CALENDAR_RATE  (512 * 1024)
+// One owner's feeds get one of so many parts of both. Owners share buckets by their names' hashes.
+#define WF_CALENDAR_PARTS   8
+#define WF_CALENDAR_BUCKETS 251
 
 // --- sending pages (notify/) --------------------------------------------------------------------
 #define WF_SMS_SEPTETS 160 // one SMS: the parts of a longer one arrive late, or not all
@@ -616,7 +619,8 @@
 // A longer event is parsed only when its routing key is known. Parsing costs far more than receiving.
 #define WF_STRANGER_JSON_MAX 2048
 // Addresses of SNS that a front asks or remembers: a certificate for each of Amazon's regions.
-#define WF_FETCHES_MAX 64
+#define WF_FETCHES_MAX    64
+#define WF_FETCHES_OF_ONE 16 // of these, for one routing key: it must not push out the others
 // The time for one of them. SNS waits 15 seconds for us, and a subscription takes two.
 #define WF_FETCH_MS 5000
 // A form: Twilio's have about thirty fields, and an SMS of 1600 characters with escapes.

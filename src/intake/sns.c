@@ -92,9 +92,18 @@ static bool is_signed(struct wf_intake *in, const json_t *root, int type, struct
 
 // --- messages ---
 
+// An alarm on an expression, or on an anomaly, has a list of metrics. The first one stands for it.
+static const json_t *metric_of(const json_t *trigger)
+{
+    const json_t *all = json_object_get(trigger, "Metrics"), *m = NULL;
+    for (size_t i = 0; !m && i < json_array_size(all); i++)
+        m = json_object_get(json_object_get(json_array_get(all, i), "MetricStat"), "Metric");
+    return m ? m : trigger;
+}
+
 static Wf__IntakeAction read_alarm(struct wf_intake *in, const json_t *alarm, Wf__Signal *s)
 {
-    const json_t *trigger = json_object_get(alarm, "Trigger");
+    const json_t *trigger = metric_of(json_object_get(alarm, "Trigger"));
     const json_t *dimensions = json_object_get(trigger, "Dimensions");
     const char *name = wf_intake_member(in, alarm, "AlarmName");
     const char *about = wf_intake_member(in, alarm, "AlarmDescription");

@@ -151,6 +151,8 @@ static void sent(const struct wf_dispatch_end *end, struct wf_fate *f)
                                         "missing_scope",
                                         "message_not_found",
                                         "no_such_subteam",
+                                        "invalid_users",
+                                        "failed_for_some_users",
                                         "permission_denied",
                                         NULL};
     static const char *const passing[] = {"ratelimited", "internal_error", "fatal_error",

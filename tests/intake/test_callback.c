@@ -2,6 +2,7 @@
 #include <string.h>
 
 #include "check.h"
+#include "intake/button.h"
 #include "intake/callback.h"
 
 static struct wf_arena arena;
@@ -56,12 +57,30 @@ static void only_an_end_is_an_outcome(void **state)
     assert_string_equal(o.detail, "the provider says undelivered (Twilio's error 30003)");
 }
 
+// The example of Slack's document "Verifying requests from Slack".
+static void slacks_own_example_is_signed(void **state)
+{
+    static const char body[] =
+        "token=xyzz0WbapA4vBCDEFasx0q6G&team_id=T1DC2JH3J&team_domain=testteamnow&channel_id="
+        "G8PSS9T3V&channel_name=foobar&user_id=U2CERLKJA&user_name=roadrunner&command=%2Fwebhook-"
+        "collect&text=&response_url=https%3A%2F%2Fhooks.slack.com%2Fcommands%2FT1DC2JH3J%"
+        "2F397700885554%2F96rGlfmibIGlgcZRskXaIFfN&trigger_id=398738663015.47445629121."
+        "803a0bc887a14d10d2c447fce8b6703c";
+    static const char mac[] = "v0=a2114d57b48eac39b9ad189dd8316235a7b4a8d21a10bd27519666489c69b503";
+    (void)state;
+    for (int age = 300; age <= 301; age++)
+        assert_int_equal(wf_button_signed(&arena, body, "8f742231b10e8888abcd99yyyzzz85a5",
+                                          "1531420618", mac, (1531420618LL + age) * 1000),
+                         age == 300);
+}
+
 int main(void)
 {
     const struct CMUnitTest tests[] = {
         cmocka_unit_test(twilios_own_example_is_signed),
         cmocka_unit_test(a_form_has_limits),
         cmocka_unit_test(only_an_end_is_an_outcome),
+        cmocka_unit_test(slacks_own_example_is_signed),
     };
     wf_arena_init_sure(&arena);
     int failed = cmocka_run_group_tests(tests, NULL, NULL);

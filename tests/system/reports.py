@@ -70,10 +70,11 @@ def signed(version="2", **fields):
                 Signature=base64.b64encode(signature).decode())
 
 
-def alarm(name, state, **more):
+def alarm(name, state, expression=False, **more):
+    metric = dict(MetricName="CPU", Dimensions=[dict(name="InstanceId", value="i-1")])
     return signed(Message=json.dumps(dict(
         AlarmName=name, AlarmArn="arn:" + name, AlarmDescription=None, NewStateValue=state, NewStateReason="97 > 90",
-        Trigger=dict(MetricName="CPU", Dimensions=[dict(name="InstanceId", value="i-1")]))), **more)
+        Trigger=dict(Metrics=[dict(Expression="2*m"), dict(MetricStat=dict(Metric=metric))]) if expression else metric)), **more)
 
 
 def sns(status, message, to=None, **changed):
@@ -127,11 +128,18 @@ with Reported() as c:
     sns(200, alarm("cpu", "OK", version="1"), Subject=None)
     wf("alert show 1", "Resolved")
 
+    step("one key does not push out the certificate of another")
+    greedy, over = wf("key create aws -q"), alarm("cpu", "OK")
+    for i in range(64):  # WF_FETCHES_MAX
+        sns(403, over, to=greedy, SigningCertURL=AMAZON + "/SimpleNotificationService-%d.pem" % i)
+    sns(200, over)
+    check(c.world.sns_asked.count(CERTIFICATE) == 1, "it was fetched again")
+
     step("while Amazon does not answer, an alarm opens and nothing resolves")
     down = "https://sns.us-east-1.amazonaws.com" + CERTIFICATE
-    sns(200, alarm("disk", "ALARM"), SigningCertURL=down)
+    sns(200, alarm("disk", "ALARM", expression=True), SigningCertURL=down)
     sns(503, alarm("disk", "OK"), SigningCertURL=down)
-    wf("alert show 2", "triggered.*not checked")
+    wf("alert show 2", "triggered.*not checked.*InstanceId")
 
     step("mails open and resolve")
     event = "event --mail --dedup-from ': (.*)' --resolve-if ^OK -k " + wf("key create ups -q")
