@@ -59,16 +59,23 @@ void wf_create_calendar(struct wf_api *api, struct wf_call *call, const struct w
     wf_api_fail(api, call, &err);
 }
 
-static int look_up(struct wf_visit *v, struct wf_ical *out, struct wf_err *err)
+static int look_up(struct wf_visit *v, const char **owner, struct wf_ical *out, struct wf_err *err)
 {
     uint8_t hash[WF_HASH_SIZE];
     wf_token_hash(v->parts[0], hash);
-    return wf_state_calendar(v->api->reader, hash, wf_api_time(v->api), out, err);
+    return wf_state_calendar(v->api->reader, hash, wf_api_time(v->api), owner, out, err);
 }
 
 static int begin(struct wf_visit *v, struct wf_err *err)
 {
-    return look_up(v, NULL, err);
+    uint8_t hash[WF_HASH_SIZE];
+    const char *owner;
+    int rc = look_up(v, &owner, NULL, err);
+    if (rc == WF_OK) {
+        wf_hash_pair(owner, strlen(owner), "", 0, hash);
+        memcpy(&v->sender, hash, sizeof v->sender);
+    }
+    return rc;
 }
 
 // A node that is out of touch answers 503: the feed may be revoked, and a calendar keeps what it has.
@@ -77,14 +84,20 @@ static int put_feed(struct wf_visit *v)
     struct wf_api *api = v->api;
     struct wf_ical feed;
     struct wf_err err;
-    wf_ratelimit_refill(&api->calendars, wf_clock_mono_ns() / 1000000, WF_CALENDAR_RATE);
-    if (!v->current || wf_ratelimit_left(&api->calendars, WF_CALENDAR_BURST) == 0)
+    struct wf_ratelimit *own = &api->calendars_of[v->sender % WF_CALENDAR_BUCKETS];
+    uint64_t now = wf_clock_mono_ns() / 1000000;
+    wf_ratelimit_refill(own, now, WF_CALENDAR_RATE / WF_CALENDAR_PARTS);
+    wf_ratelimit_refill(&api->calendars, now, WF_CALENDAR_RATE);
+    if (!v->current || wf_ratelimit_left(&api->calendars, WF_CALENDAR_BURST) == 0 ||
+        wf_ratelimit_left(own, WF_CALENDAR_BURST / WF_CALENDAR_PARTS) == 0)
         return WF_UNAVAILABLE;
-    int rc = look_up(v, &feed, &err);
+    int rc = look_up(v, NULL, &feed, &err);
     if (rc != WF_OK)
         return rc;
     wf_ical_write(&api->scratch, &feed, wf_api_time(api));
-    wf_ratelimit_charge(&api->calendars, api->scratch.len + feed.n * SCHEDULE_COST);
+    size_t cost = api->scratch.len + feed.n * SCHEDULE_COST;
+    wf_ratelimit_charge(&api->calendars, cost);
+    wf_ratelimit_charge(own, cost);
     return WF_OK;
 }
 

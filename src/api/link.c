@@ -3,6 +3,7 @@
 
 #include <string.h>
 
+#include "api/zones.h"
 #include "http/url.h"
 #include "intake/link_page.h"
 #include "proto/arena.h"
@@ -128,6 +129,18 @@ static int put_failure(struct wf_buf *out, const struct wf_err *err)
     return 503;
 }
 
+static int read_beside(struct wf_api *api, const Wf__Delivery *d, struct wf_beside *b,
+                       struct wf_err *err)
+{
+    const int64_t half_year = 183 * 86400000LL;
+    wf_unix_ms now = wf_api_time(api);
+    int rc = wf_state_beside(api->reader, d, now, b, err);
+    if (rc == WF_OK && b->time_zone &&
+        wf_zone_read(b->time_zone, now - half_year, now + half_year, &b->zone, NULL) != WF_OK)
+        b->time_zone = NULL;
+    return rc;
+}
+
 static int put_page(struct wf_visit *v, const struct wf_err *err, struct wf_buf *out)
 {
     const char *notice = v->note ? v->note : wf_link_said(v);
@@ -135,7 +148,7 @@ static int put_page(struct wf_visit *v, const struct wf_err *err, struct wf_buf 
     struct wf_beside beside;
     struct wf_err why;
     if (wf_api_fenced(v->api, &why) || look_up(v, &d, &why) != WF_OK ||
-        (d->alert && wf_state_beside(v->api->reader, d, &beside, &why) != WF_OK))
+        (d->alert && read_beside(v->api, d, &beside, &why) != WF_OK))
         return put_failure(out, err ? err : &why);
     if (err && err->code == WF_UNAVAILABLE && acts(v))
         notice = "Your answer is not confirmed. Try again.";

@@ -2,6 +2,7 @@
 #include "intake/link_page.h"
 
 #include <string.h>
+#include <time.h>
 
 #include "base/hash.h"
 #include "intake/markup.h"
@@ -24,7 +25,7 @@ static const char style[] =
     "font:1.0625rem/1.5 system-ui,-apple-system,'Segoe UI',Roboto,sans-serif}"
     "main{display:flex;flex-direction:column;max-width:28rem;min-height:100vh;min-height:100dvh;"
     "margin:auto;padding:1.5rem 1rem 0}"
-    "header{padding-bottom:1.5rem}"
+    "header{padding-bottom:1.5rem}h1,p{text-wrap:balance}"
     "h1{margin:.5rem 0 1rem;font-size:2.25rem;line-height:1.15;letter-spacing:-.02em}"
     "h1.long{font-size:1.375rem;line-height:1.3;letter-spacing:0}"
     "svg{width:1em;height:1em;margin-right:.5em;vertical-align:-.125em;fill:currentColor}"
@@ -32,7 +33,7 @@ static const char style[] =
     ".dim{color:var(--dim)}"
     ".notice{margin-bottom:1.5rem;padding:.75rem 1rem;border:2px solid;border-radius:.5rem}"
     "header,a,main>details,section{border-bottom:1px solid var(--line)}"
-    "a,summary,section{padding:1rem 0}summary,button{cursor:pointer}"
+    "a,summary,section,small{padding:1rem 0}summary,button{cursor:pointer}"
     "a,section p{display:flex;justify-content:space-between;gap:1rem;color:inherit;"
     "text-decoration:none}"
     "pre{padding-bottom:1rem;font-size:.875rem;white-space:pre-wrap}"
@@ -73,18 +74,20 @@ static void put(struct wf_buf *out, const char *before, const char *text, size_t
     wf_buf_puts(out, after);
 }
 
-// The page knows no time zone of its reader, so it says how long.
-static void put_span(struct wf_buf *out, const char *before, int64_t ms, const char *after)
+// Writes a time on the reader's clock, with the day if that could be in doubt.
+static void put_time(struct wf_buf *out, const char *before, wf_unix_ms at,
+                     const struct wf_beside *b, wf_unix_ms now)
 {
-    long long minutes = ms < 60000 ? 0 : (ms + 30000) / 60000;
-    if (minutes == 0)
-        wf_buf_printf(out, "%sless than a minute%s", before, after);
-    else if (minutes < 120)
-        wf_buf_printf(out, "%s%lld min%s", before, minutes, after);
-    else if (minutes < 48 * 60)
-        wf_buf_printf(out, "%s%lld hours%s", before, minutes / 60, after);
-    else
-        wf_buf_printf(out, "%s%lld days%s", before, minutes / (24 * 60), after);
+    time_t shown = (b->time_zone ? wf_zone_shows(&b->zone, at) : at) / 1000;
+    int64_t hours = (at > now ? at - now : now - at) / 3600000;
+    char text[32];
+    struct tm tm;
+    if (gmtime_r(&shown, &tm) && strftime(text, sizeof text,
+                                          hours < 12       ? "%H:%M"
+                                          : hours < 6 * 24 ? "%H:%M on %A"
+                                                           : "%H:%M on %d %B",
+                                          &tm))
+        wf_buf_printf(out, "%s%s%s", before, text, b->time_zone ? "" : " UTC");
 }
 
 static void put_head(struct wf_buf *out, const char *title)
@@ -114,29 +117,38 @@ static bool is_call(const Wf__Alert *a)
     return !*a->service;
 }
 
-static void put_state(struct wf_buf *out, const Wf__Alert *a, const Wf__Signal *s, wf_unix_ms now)
+static void put_state(struct wf_buf *out, const Wf__Alert *a, const Wf__Signal *s,
+                      const struct wf_beside *b, wf_unix_ms now)
 {
-    static const char *const severities[] = {"Open for ", "Critical for ", "Error for ",
-                                             "Warning for "};
+    static const char *const severities[] = {"Open since ", "Critical since ", "Error since ",
+                                             "Warning since "};
     bool over = a->state == WF__ALERT_STATE__RESOLVED;
     bool calm = over || (a->state == WF__ALERT_STATE__ACKNOWLEDGED && !is_call(a));
-    int64_t age = now - wf_timestamp_ms(a->triggered_at);
+    wf_unix_ms since = wf_timestamp_ms(a->triggered_at);
     wf_buf_printf(out,
                   "<p class=\"%s\"><svg viewBox=\"0 0 16 16\" aria-hidden=\"true\">"
                   "<path d=\"%s\"/></svg>",
                   calm ? "calm" : "fire",
                   calm ? "M0 9l2-2 4 4 8-9 2 2L6 15z" : "M8 0l8 8-8 8-8-8z");
     if (over) {
-        put(out, "Resolved by ", a->resolved_by, NAME, ", ");
-        put_span(out, "", now - wf_timestamp_ms(a->resolved_at), " ago");
+        put(out, "Resolved by ", a->resolved_by, NAME, "");
+        put_time(out, " at ", wf_timestamp_ms(a->resolved_at), b, now);
     } else if (calm) {
         put(out, "Acknowledged by ", a->acknowledged_by, NAME, "");
     } else if (is_call(a)) {
-        put_span(out, "You were called ", age, " ago");
+        put_time(out, "You were called at ", since, b, now);
     } else {
-        put_span(out, severities[(unsigned)s->severity < 4 ? s->severity : 0], age, "");
+        put_time(out, severities[(unsigned)s->severity < 4 ? s->severity : 0], since, b, now);
     }
     wf_buf_puts(out, "</p>\n");
+}
+
+static bool is_reassigned(const Wf__Alert *a, const char *from)
+{
+    for (size_t i = 0; i < a->n_people; i++)
+        if (strcmp(a->people[i]->user, from) == 0)
+            return a->people[i]->relieved;
+    return false;
 }
 
 static void put_what(struct wf_buf *out, const Wf__Delivery *d, const Wf__Signal *s)
@@ -155,10 +167,26 @@ static void put_what(struct wf_buf *out, const Wf__Delivery *d, const Wf__Signal
         wf_buf_printf(out, "<p><b>This is the worst of %u alerts", d->page->alerts);
         if (d->page->services > 1)
             wf_buf_printf(out, " of %u services", d->page->services);
-        wf_buf_puts(out, ".</b> Your answer counts for all.</p>\n");
+        wf_buf_printf(out, ".</b> %s.</p>\n",
+                      is_reassigned(a, d->page->user)
+                          ? "It was reassigned, so your answer counts for the others"
+                          : "Your answer counts for all");
+    } else if (is_reassigned(a, d->page->user)) {
+        wf_buf_puts(out, "<p><b>It was reassigned.</b></p>\n");
     }
-    if (d->page->kind == WF__PAGE_KIND__ALERT && *d->page->text)
-        put(out, "<p class=\"dim\">Why you: ", d->page->text, LINE, "</p>\n");
+}
+
+static void put_why(struct wf_buf *out, const Wf__Page *page, const struct wf_beside *b,
+                    wf_unix_ms now)
+{
+    if (b->pager) {
+        put(out, "<p class=\"dim\">You have the ", b->pager, NAME, " pager");
+        if (b->pager_until != 0)
+            put_time(out, " until ", b->pager_until, b, now);
+        wf_buf_puts(out, ".</p>\n");
+    } else if (page->kind == WF__PAGE_KIND__ALERT && *page->text) {
+        put(out, "<p class=\"dim\">Why you: ", page->text, LINE, "</p>\n");
+    }
 }
 
 // Leaves out an address that is none, or too long: a part of it would lead elsewhere.
@@ -188,7 +216,7 @@ static void put_links(struct wf_buf *out, const Wf__Delivery *d, const Wf__Signa
 }
 
 // Nobody should answer for alerts that they have not seen.
-static void put_others(struct wf_buf *out, const struct wf_beside *b)
+static void put_others(struct wf_buf *out, const struct wf_beside *b, const char *reader)
 {
     size_t end = out->len + LIST, i;
     if (b->n_others == 0)
@@ -197,7 +225,9 @@ static void put_others(struct wf_buf *out, const struct wf_beside *b)
     for (i = 0; i < b->n_others && out->len < end; i++) {
         put(out, "<div><span class=\"dim\">", b->others[i]->id, NAME, " ");
         put(out, "", b->others[i]->service, NAME, "</span> ");
-        put(out, "", b->others[i]->signal->summary, NAME, "</div>\n");
+        put(out, "", b->others[i]->signal->summary, NAME,
+            is_reassigned(b->others[i], reader) ? " <b>(reassigned: left out)</b></div>\n"
+                                                : "</div>\n");
     }
     if (b->more || i < b->n_others)
         wf_buf_puts(out, "<div class=\"dim\">and more: watchfire alert list --open</div>");
@@ -273,8 +303,24 @@ static void put_commander(struct wf_buf *out, const Wf__Delivery *d)
         wf_buf_puts(out, "<p>The incident commander was called.</p>\n");
 }
 
+static void put_next(struct wf_buf *out, const Wf__Alert *a, const Wf__PagedPerson *you,
+                     const struct wf_beside *b, wf_unix_ms now)
+{
+    if (!a->escalates_at && !a->ack_ends_at)
+        return;
+    wf_buf_puts(out, "<p class=\"dim\">");
+    if (a->escalates_at && b->next)
+        put(out, "It wakes ", b->next, NAME, "");
+    else
+        wf_buf_puts(out, a->escalates_at ? "It escalates" : "It pages again");
+    put_time(out, " at ", wf_timestamp_ms(a->escalates_at ? a->escalates_at : a->ack_ends_at), b,
+             now);
+    wf_buf_puts(out, a->escalates_at && you && you->rules_done_at ? " unless you answer.</p>\n"
+                                                                  : ".</p>\n");
+}
+
 static void put_form(struct wf_buf *out, const Wf__Delivery *d, const Wf__PagedPerson *you,
-                     const char *next, wf_unix_ms now)
+                     const struct wf_beside *b, wf_unix_ms now)
 {
     const Wf__Alert *a = d->alert;
     bool many = d->page->alerts > 1; // the others may be open, whatever became of this one
@@ -295,15 +341,7 @@ static void put_form(struct wf_buf *out, const Wf__Delivery *d, const Wf__PagedP
         wf_buf_puts(out, "</form>\n");
         return;
     }
-    if (a->escalates_at) {
-        wf_buf_puts(out, "<p class=\"dim\">It escalates");
-        if (next)
-            put(out, " to ", next, NAME, "");
-        put_span(out, " in ", wf_timestamp_ms(a->escalates_at) - now, ".</p>\n");
-    } else if (a->ack_ends_at) {
-        put_span(out, "<p class=\"dim\">It pages again in ", wf_timestamp_ms(a->ack_ends_at) - now,
-                 ".</p>\n");
-    }
+    put_next(out, a, you, b, now);
     if (!taken || many || (you && you->needed))
         put_button(out, d->page, "ack", many ? "Acknowledge all" : "Acknowledge");
     if (taken) { // folded: it stands where Acknowledge stood, and people tap twice
@@ -325,12 +363,17 @@ void wf_link_page(struct wf_buf *out, const Wf__Delivery *d, const struct wf_bes
     if (*notice)
         put(out, "<p class=\"notice\" role=\"status\">", notice, LINE, "</p>\n");
     wf_buf_puts(out, "<header>");
-    put_state(out, d->alert, s, now);
+    put_state(out, d->alert, s, beside, now);
     put_what(out, d, s);
+    put_why(out, d->page, beside, now);
     wf_buf_puts(out, "</header>\n");
     put_links(out, d, s);
-    put_others(out, beside);
+    put_others(out, beside, d->page->user);
     put_details(out, s);
-    put_form(out, d, put_people(out, d), beside->next, now);
+    const Wf__PagedPerson *you = put_people(out, d);
+    if (beside->time_zone)
+        put(out, "<small class=\"dim\">Times are those of ", beside->time_zone, NAME,
+            ".</small>\n");
+    put_form(out, d, you, beside, now);
     wf_buf_puts(out, foot);
 }

@@ -5,6 +5,7 @@
 
 #include <stdbool.h>
 
+#include "pager/zone.h"
 #include "watchfire/v1/alert.pb-c.h"
 
 enum { WF_BESIDE_ALERTS = 8 };
@@ -12,7 +13,11 @@ struct wf_beside {
     const Wf__Alert *others[WF_BESIDE_ALERTS]; // open, and answered with the page
     size_t n_others;
     bool more;
-    const char *next; // who is paged if nobody answers: "sam and 2 more"; NULL: not known
+    const char *next;       // who is paged if nobody answers: "sam and 2 more"; NULL: not known
+    const char *pager;      // a schedule of the policy in which the reader is on call, or NULL
+    wf_unix_ms pager_until; // 0: for weeks
+    const char *time_zone;  // the reader's; NULL: times are in UTC
+    struct wf_zone zone;    // its clock, which the front reads
 };
 
 #endif

@@ -44,8 +44,9 @@ void wf_calendar_create(struct wf_op *op, const Wf__CreateCalendarCommand *c)
     m->schedule = c->schedule;
     m->created_at = wf_arena_time(op->arena, op->time);
     struct wf_bytes doc = wf_row_pack(op->arena, &m->base);
-    wf_db_run(&op->s->db, "INSERT INTO calendars VALUES(?, ?, ?, ?, ?)", "ibssb", number,
-              c->secret_hash.data, c->secret_hash.len, m->owner, m->schedule, doc.data, doc.len);
+    wf_db_run(&op->s->db, "INSERT INTO calendars VALUES(?, ?, ?, ?, ?, ?)", "ibssib", number,
+              c->secret_hash.data, c->secret_hash.len, m->owner, m->schedule,
+              (int64_t)op->cmd->caller->token, doc.data, doc.len);
     wf_access_event(op, WF__ACCESS_OBJECT__CALENDAR, m->id, WF__ACCESS_ACTION__CREATED,
                     WF__ROLE__UNSPECIFIED,
                     wf_arena_printf(op->arena, "%s made the calendar %s of %s", op->display, m->id,
@@ -66,6 +67,13 @@ void wf_calendar_revoke(struct wf_op *op, const Wf__RevokeCalendarRequest *r)
     } else if (!wf_is(op, owner) && !wf_as_admin(op)) {
         wf_refuse(op, WF_PERMISSION_DENIED, WF_WHY_NOT_OWNER,
                   "calendars of %s are revoked by them, or by an admin", owner);
+    } else if (op->who->lesser && op->actor->role != WF__ROLE__ADMIN &&
+               !wf_db_int(db, 0, "SELECT 1 FROM calendars WHERE id = ? AND token = ?", "ii", number,
+                          (int64_t)op->cmd->caller->token)) {
+        wf_refuse(op, WF_PERMISSION_DENIED, WF_WHY_ROLE_TOO_LOW,
+                  "%s may do less than %s, and revokes only the calendars that it made: use a "
+                  "certificate, or a token with all their rights",
+                  op->who->token_id, owner);
     } else {
         wf_db_run(db, "DELETE FROM calendars WHERE id = ?", "i", number);
         wf_access_event(op, WF__ACCESS_OBJECT__CALENDAR, r->id, WF__ACCESS_ACTION__REVOKED,
@@ -159,7 +167,7 @@ static void read_shifts(struct wf_state_reader *r, const Wf__Calendar *c, wf_uni
 }
 
 int wf_state_calendar(struct wf_state_reader *r, const uint8_t hash[WF_HASH_SIZE], wf_unix_ms now,
-                      struct wf_ical *out, struct wf_err *err)
+                      const char **owner, struct wf_ical *out, struct wf_err *err)
 {
     bool begun = wf_reader_begin(r);
     const Wf__Calendar *c =
@@ -170,6 +178,8 @@ int wf_state_calendar(struct wf_state_reader *r, const uint8_t hash[WF_HASH_SIZE
     bool good =
         c && wf_user_find(r->db, c->owner, &u) && wf_role_suffices(u.role, WF__ROLE__VIEWER);
 
+    if (good && owner)
+        *owner = c->owner;
     if (good && out)
         read_shifts(r, c, now, out);
     return wf_reader_end(

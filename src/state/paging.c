@@ -14,6 +14,9 @@
 #include "state/reader.h"
 #include "state/routing_keys.h"
 #include "state/things.h"
+#include "state/access.h"
+#include "state/shifts.h"
+#include "state/users.h"
 
 int wf_state_outbox(struct wf_state_reader *r, const char *node, wf_attempt_fn *each, void *ctx,
                     struct wf_err *err)
@@ -82,13 +85,41 @@ static const char *next_of(struct wf_db *db, struct wf_arena *a, const Wf__Deliv
         if (strcmp(c.user[i], d->page->user) != 0 &&
             wf_contacts_reach(db, a, c.user[i], m->urgency) && n++ == 0)
             first = c.user[i];
+    const Wf__User *u = first ? wf_user_read(db, a, first) : NULL;
+    if (u && u->display_name[0] != '\0')
+        first = u->display_name;
     return n > 1 ? wf_arena_printf(a, "%s and %zu more", first, n - 1) : first;
 }
 
-int wf_state_beside(struct wf_state_reader *r, const Wf__Delivery *d, struct wf_beside *out,
-                    struct wf_err *err)
+// Names the schedule and the end of the user's turn, if they are on call in it.
+static void find_turn(struct wf_state_reader *r, const char *schedule, const char *user,
+                      wf_unix_ms now, struct wf_beside *out)
 {
-    *out = (struct wf_beside){.next = next_of(r->db, &r->arena, d)};
+    enum { DAYS_AHEAD = 35 }; // more than a turn of a month
+    const struct wf_shifts_asked on = {now, now + 1, 1, WF_SHIFTS_WITH, user};
+    const struct wf_shifts_asked off = {now, now + DAYS_AHEAD * 86400000LL, 1, WF_SHIFTS_WITHOUT,
+                                        user};
+    Wf__Shift **shifts;
+
+    if (wf_shifts_find(r->db, &r->arena, schedule, &on, &shifts) == 0)
+        return;
+    const Wf__Schedule *s = (void *)wf_thing_find(r->db, &r->arena, &wf_kind_schedule, schedule);
+    out->pager = s && s->display_name[0] != '\0' ? s->display_name : schedule;
+    if (wf_shifts_find(r->db, &r->arena, schedule, &off, &shifts) > 0)
+        out->pager_until = wf_timestamp_ms(shifts[0]->starts_at);
+}
+
+int wf_state_beside(struct wf_state_reader *r, const Wf__Delivery *d, wf_unix_ms now,
+                    struct wf_beside *out, struct wf_err *err)
+{
+    const Wf__Policy *p = wf_policy_of(r->db, &r->arena, d->service);
+    unsigned left = WF_STEPS_MAX; // schedules to read: whoever has the link can ask again and again
+
+    *out = (struct wf_beside){.next = next_of(r->db, &r->arena, d),
+                              .time_zone = wf_user_zone(r->db, &r->arena, d->page->user)};
+    for (size_t i = 0; i < p->n_steps; i++)
+        for (size_t k = 0; k < p->steps[i]->n_schedules && !out->pager && left > 0; k++, left--)
+            find_turn(r, p->steps[i]->schedules[k], d->page->user, now, out);
     sqlite3_stmt *q = wf_db_query(r->db,
                                   "SELECT alert FROM told CROSS JOIN open_alerts ON id = alert"
                                   " WHERE page = ? AND alert != ? ORDER BY alert LIMIT ?",

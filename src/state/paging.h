@@ -21,17 +21,17 @@ int wf_state_delivery(struct wf_state_reader *r, uint64_t page, const Wf__Delive
                       struct wf_err *err);
 
 // Reads what a link shows beside a delivery, which must have an alert. The reader's messages stay.
-int wf_state_beside(struct wf_state_reader *r, const Wf__Delivery *d, struct wf_beside *out,
-                    struct wf_err *err);
+int wf_state_beside(struct wf_state_reader *r, const Wf__Delivery *d, wf_unix_ms now,
+                    struct wf_beside *out, struct wf_err *err);
 
 // Reads a provider and its sealed secret, which may be empty. NOT_FOUND if there is none.
 int wf_state_provider(struct wf_state_reader *r, const char *name, const Wf__Provider **out,
                       struct wf_bytes *sealed, struct wf_err *err);
 
 // Finds the calendar feed whose address has that hash. NOT_FOUND if there is none. Reads its shifts
-// unless out is NULL.
+// unless out is NULL. owner may be NULL.
 int wf_state_calendar(struct wf_state_reader *r, const uint8_t hash[WF_HASH_SIZE], wf_unix_ms now,
-                      struct wf_ical *out, struct wf_err *err);
+                      const char **owner, struct wf_ical *out, struct wf_err *err);
 
 // Leaves of a key's triggers with leases, and its resolves, those that change something. Triggers of
 // open alerts become renewals.

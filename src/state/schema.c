@@ -168,9 +168,10 @@ static const char *const steps[WF_SCHEMA_VERSION][STATEMENTS_MAX] = {
         " succeeded_at INTEGER NOT NULL, failed_at INTEGER NOT NULL, failure TEXT NOT NULL)"
         " STRICT, WITHOUT ROWID",
         "CREATE TABLE calendars(id INTEGER PRIMARY KEY, secret_hash BLOB NOT NULL UNIQUE,"
-        " owner TEXT NOT NULL, schedule TEXT NOT NULL, doc BLOB NOT NULL) STRICT",
+        " owner TEXT NOT NULL, schedule TEXT NOT NULL, token INTEGER NOT NULL,"
+        " doc BLOB NOT NULL) STRICT",
         "CREATE INDEX calendars_of ON calendars(owner)",
-        // SMS that came in, by their providers' ids.
+        // SMS and presses of buttons that came in, by their providers' ids.
         "CREATE TABLE replies(contact INTEGER NOT NULL, id TEXT NOT NULL, at INTEGER NOT NULL,"
         " PRIMARY KEY(contact, id)) STRICT, WITHOUT ROWID",
         // state/ledger.h

@@ -9,6 +9,7 @@
 #include "state/access.h"
 #include "state/figures.h"
 #include "state/rows.h"
+#include "state/users.h"
 
 enum { WORK_DAYS = 5, WORK_FROM = 9, WORK_UNTIL = 18, SLEEP_FROM = 22, SLEEP_UNTIL = 7 };
 enum { TOTAL, WEEK, TEAM, SERVICE, PERSON, PLACES }; // the rows in which an event counts
@@ -99,15 +100,7 @@ bool wf_tally_manages(const struct wf_tally_row *service, const char *user)
 const char *wf_tally_zone(struct wf_tally *t, const char *user, wf_unix_ms until,
                           struct wf_zone *out)
 {
-    struct wf_db *db = t->r->db;
-    const Wf__User *u = wf_user_read(db, &t->r->arena, user);
-    const Wf__Schedule *s = wf_rows_doc(
-        db, &t->r->arena, &wf__schedule__descriptor,
-        wf_db_query(db,
-                    "SELECT doc FROM things WHERE kind = ?1"
-                    " AND name = (SELECT min(thing) FROM named WHERE user = ?2 AND kind = ?1)",
-                    "is", (int64_t)WF__CONFIG_CHANGED__THING_SCHEDULE, user));
-    const char *name = u && u->time_zone[0] != '\0' ? u->time_zone : s ? s->time_zone : NULL;
+    const char *name = wf_user_zone(t->r->db, &t->r->arena, user);
     struct wf_err err;
 
     if (name && t->ask->zone(name, until - (WF_REPORT_WEEKS_MAX + 1) * 7 * WF_DAY_MS, until, out,

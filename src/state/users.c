@@ -6,6 +6,7 @@
 #include "base/limits.h"
 #include "state/access.h"
 #include "state/refuse.h"
+#include "state/rows.h"
 #include "state/things.h"
 #include "state/update.h"
 
@@ -55,4 +56,17 @@ void wf_user_update(struct wf_op *op, const Wf__UpdateUserRequest *r)
         return;
     put(op, u);
     WF_ANSWER(op, Wf__UpdateUserResponse, wf__update_user_response__init)->user = u;
+}
+
+const char *wf_user_zone(struct wf_db *db, struct wf_arena *a, const char *user)
+{
+    const Wf__User *u = wf_user_read(db, a, user);
+    const Wf__Schedule *s = wf_rows_doc(
+        db, a, &wf__schedule__descriptor,
+        wf_db_query(db,
+                    "SELECT doc FROM things WHERE kind = ?1"
+                    " AND name = (SELECT min(thing) FROM named WHERE user = ?2 AND kind = ?1)",
+                    "is", (int64_t)WF__CONFIG_CHANGED__THING_SCHEDULE, user));
+
+    return u && u->time_zone[0] != '\0' ? u->time_zone : s ? s->time_zone : NULL;
 }

@@ -7,4 +7,7 @@
 
 void wf_user_update(struct wf_op *op, const Wf__UpdateUserRequest *r);
 
+// Returns the user's time zone: that of their profile, or of their first schedule. NULL: neither has one.
+const char *wf_user_zone(struct wf_db *db, struct wf_arena *a, const char *user);
+
 #endif

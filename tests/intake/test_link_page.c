@@ -49,7 +49,7 @@ static bool shows(const char *words)
 static void buttons_follow_the_alert(void **state)
 {
     (void)state;
-    assert_true(shows("Open for 7 min") && shows(">Acknowledge<") && !shows(">Resolve<"));
+    assert_true(shows("Open since 00:00 UTC") && shows(">Acknowledge<") && !shows(">Resolve<"));
     assert_true(shows("There is no runbook") && shows("page the next one"));
     alert.state = WF__ALERT_STATE__ACKNOWLEDGED;
     page.answers = 1 << WF__ANSWER__ESCALATE;
@@ -106,6 +106,8 @@ static void the_worst_alert_is_escaped_and_fits(void **state)
     alert.state = WF__ALERT_STATE__ACKNOWLEDGED;
     while (beside.n_others < WF_BESIDE_ALERTS)
         beside.others[beside.n_others++] = &alert;
+    beside.pager = beside.next = beside.time_zone = evil;
+    beside.zone.n = 1;
     page.alerts = page.services = WF_BUNDLE_MAX;
     assert_true(shows("&lt;x&quot; ") && !shows("<x") && !shows("\x1b") && shows("Runbook →"));
 }

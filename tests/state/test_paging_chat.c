@@ -191,7 +191,7 @@ static const char *feed(void)
     struct wf_err err;
 
     memset(hash, 1, sizeof hash);
-    if (wf_state_calendar(rig.w.r, hash, rig.w.now, &c, &err) != WF_OK)
+    if (wf_state_calendar(rig.w.r, hash, rig.w.now, NULL, &c, &err) != WF_OK)
         return "";
     c.id = "cal";
     wf_buf_init(&out, sizeof text - 1);
@@ -323,6 +323,27 @@ static void every_node_knows_of_a_receipt_that_is_awaited(void **state)
     assert_int_equal(n, 1);
 }
 
+static void a_press_counts_once(void **state)
+{
+    static const char press[] = "'page':%u,'answer':1,'member':'Ut','id':'%s'";
+
+    (void)state;
+    team_with_channel();
+    fire("a");
+    until(10);
+    got("0 sam SMS ALT-1");
+    unsigned card = got("0 #web card ALT-1")->page;
+    ok(NULL, "button", press, card, "first");
+    until(20);
+    got("10 #web edit ALT-1");
+    act("sam", "escalate", 1);
+    ok(NULL, "button", press, card, "first");
+    assert_int_equal(alert(1)->state, WF__ALERT_STATE__TRIGGERED);
+    ok(NULL, "button", press, card, "second");
+    assert_int_equal(alert(1)->state, WF__ALERT_STATE__ACKNOWLEDGED);
+    got("20 tia SLACK ALT-1");
+}
+
 int main(int argc, char **argv)
 {
     const struct CMUnitTest tests[] = {
@@ -336,6 +357,7 @@ int main(int argc, char **argv)
         PAGING_TEST(gaps_between_synthetic_pages_are_no_risk),
         PAGING_TEST(a_test_comes_at_the_hour_that_was_chosen_last),
         PAGING_TEST(every_node_knows_of_a_receipt_that_is_awaited),
+        PAGING_TEST(a_press_counts_once),
     };
     if (argc > 1)
         cmocka_set_test_filter(argv[1]);

@@ -167,11 +167,11 @@ static void a_link_shows_all_that_it_answers_and_who_is_next(void **state)
     http("GET", link, "", 200, "host 11</div>\n</section>");
 
     // tia has no contact, and ricardo is next only for somebody else.
-    http("GET", link, "", 200, "It escalates in 4 min");
+    http("GET", link, "", 200, "It escalates at ");
     Wf__Delivery d = *delivery(pages);
     sams.user = "sam";
     d.page = &sams;
-    assert_int_equal(wf_state_beside(w->api->reader, &d, &beside, NULL), WF_OK);
+    assert_int_equal(wf_state_beside(w->api->reader, &d, 0, &beside, NULL), WF_OK);
     assert_string_equal(beside.next, "ricardo");
 }
 
@@ -358,6 +358,110 @@ static void short_disks_take_answers_and_a_trickle_of_alerts(void **state)
     w->disk_low = false;
 }
 
+static void a_link_has_the_readers_clock_and_turn(void **state)
+{
+    (void)state;
+    schedule("Asia/Tokyo", "'displayName':'Runtime'," LAYER(THREE, DAY, 1));
+    ok("PolicyService/UpdatePolicy", "{'policy':{'name':'p','steps':[{'schedules':['ops']}]}}");
+    move_to("03-01T18:14");
+    const char *link = TEXT("/a/%s", page("CHANNEL_SMS"));
+    http("GET", link, "", 200, " since 03:1");
+    http("GET", link, "", 200, "You have the Runtime pager until 09:00.");
+    ok("UserService/UpdateUser", "{'user':{'name':'ricardo','timeZone':'Europe/Prague'}}");
+    http("GET", link, "", 200, "pager until 01:00.");
+    ok("ScheduleService/CreateOverride",
+       "{'override':{'schedule':'ops','user':'ricardo','endsAt':'2011-03-03T12:00:00Z'}}");
+    http("GET", link, "", 200, "pager until 13:00 on Thursday.");
+}
+
+// --- calendars, and bodies ---
+
+struct feed {
+    char id[32], url[200];
+};
+
+static struct feed feed_of(const char *token)
+{
+    const char *made =
+        world_text(w, "CalendarService/CreateCalendar", token, quoted("{'schedule':'ops'}"), NULL);
+    struct feed f;
+
+    world_value(made, "id", f.id, sizeof f.id);
+    world_value(made, "url", f.url, sizeof f.url);
+    return f;
+}
+
+static int fetch(struct feed f)
+{
+    struct wf_exchange *ex = outside_send(w, fake_new("GET", f.url + strlen(OUTSIDE_URL), 11), "");
+
+    world_turn(w);
+    int status = ex->status;
+    fake_close(ex, WF_OK);
+    return status;
+}
+
+static int revoke_with(const char *token, struct feed f)
+{
+    int status;
+
+    world_text(w, "CalendarService/RevokeCalendar", token, TEXT("{\"id\":\"%s\"}", f.id), &status);
+    return status;
+}
+
+static void a_lesser_token_revokes_only_its_own_calendars(void **state)
+{
+    char token[64], id[32];
+
+    (void)state;
+    schedule("UTC", LAYER(THREE, WEEK, 1));
+    world_token(w, "ROLE_VIEWER", token, id);
+    struct feed owners = feed_of(NULL);
+    assert_int_equal(revoke_with(token, owners), 403);
+    assert_int_equal(fetch(owners), 200);
+    assert_int_equal(revoke_with(token, feed_of(token)), 200);
+    assert_int_equal(revoke_with(NULL, feed_of(token)), 200);
+}
+
+static void one_owners_feeds_leave_room_for_others(void **state)
+{
+    char token[64];
+
+    (void)state;
+    schedule("UTC", LAYER(THREE, HOUR, 1));
+    world_value(ok("AccessService/CreateToken", "{'name':'t','owner':'sam','role':'ROLE_VIEWER'}"),
+                "secret", token, sizeof token);
+    struct feed greedy = feed_of(NULL), other = feed_of(token);
+    for (int i = 0; fetch(greedy) == 200; i++)
+        assert_true(i < 1000);
+    assert_int_equal(fetch(other), 200);
+    assert_int_equal(fetch(other), 200);
+}
+
+static void a_body_of_one_byte_more_is_refused(void **state)
+{
+    static const struct {
+        const char *path;
+        int most;
+    } all[] = {
+        {"/v2/enqueue", WF_EVENT_BYTES_MAX},   {"/v2/change/enqueue", WF_EVENT_BYTES_MAX},
+        {"/v2/alerts", WF_EVENT_BYTES_MAX},    {"/v2/alerts/a/close", WF_EVENT_BYTES_MAX},
+        {"/api/v2/alerts", WF_HOOK_BYTES_MAX}, {"/hooks/alertmanager", WF_HOOK_BYTES_MAX},
+        {"/hooks/grafana", WF_HOOK_BYTES_MAX}, {"/hooks/json", WF_HOOK_BYTES_MAX},
+        {"/hooks/sns/k", WF_HOOK_BYTES_MAX},   {"/ping/k/job", WF_HOOK_BYTES_MAX},
+        {"/a/1", WF_FORM_BYTES_MAX},           {"/twilio/sms/twilio", WF_FORM_BYTES_MAX},
+        {"/chat/button", WF_BUTTON_BYTES_MAX},
+    };
+
+    (void)state;
+    w->proposed = 0;
+    for (size_t i = 0; i < sizeof all / sizeof *all; i++) {
+        http("POST", all[i].path, TEXT("%*s", all[i].most + 1, ""), 413, TEXT("%d", all[i].most));
+        wf_arena_reset(&arena);
+    }
+    assert_int_equal(w->proposed, 0);
+}
+
 int main(int argc, char **argv)
 {
     const struct CMUnitTest tests[] = {
@@ -374,6 +478,10 @@ int main(int argc, char **argv)
         FRONT_TEST(b30_the_second_override_of_the_same_hours_is_refused),
         FRONT_TEST(b34_a_refusal_says_why_and_long_texts_are_cut),
         FRONT_TEST(short_disks_take_answers_and_a_trickle_of_alerts),
+        FRONT_TEST(a_link_has_the_readers_clock_and_turn),
+        FRONT_TEST(a_lesser_token_revokes_only_its_own_calendars),
+        FRONT_TEST(one_owners_feeds_leave_room_for_others),
+        FRONT_TEST(a_body_of_one_byte_more_is_refused),
     };
     if (argc > 1) // paging_mutants.py
         cmocka_set_test_filter(argv[1]);
