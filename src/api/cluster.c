@@ -5,6 +5,7 @@
 #include <string.h>
 
 #include "api/context.h"
+#include "api/member_health.h"
 #include "api/rules.h"
 #include "api/write.h"
 #include "base/assert.h"
@@ -64,6 +65,7 @@ struct shown {
     Google__Protobuf__Duration heard, backup, ahead;
     Wf__MemberLag lag;
     Wf__Progress image;
+    struct wf_member_sights sights;
 };
 
 static Google__Protobuf__Duration *duration(Google__Protobuf__Duration *d, int64_t ms)
@@ -342,6 +344,7 @@ static void on_status(struct wf_ask *ask)
         struct parts parts;
         for (unsigned i = 0; i < s->n; i++) {
             fill_member(s, &s->members[i], &members[i]);
+            wf_member_health_fill(&members[i].m, &answer->gossip, &members[i].sights);
             pointers[i] = &members[i].m;
         }
         r.n_members = s->n;

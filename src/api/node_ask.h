@@ -4,6 +4,7 @@
 #ifndef WF_API_NODE_ASK_H
 #define WF_API_NODE_ASK_H
 
+#include "gossip/view.h"
 #include "port/port.h"
 #include "replication/node.h"
 
@@ -27,6 +28,7 @@ struct wf_node_ask {
     const char *by; // who requests the change of members; the caller's string, valid until done
     struct wf_state_image *pin;
     struct wf_node_status status;
+    struct wf_gossip_view gossip;
     uint64_t last_seq; // of the record, with the status
 };
 

@@ -414,8 +414,8 @@
 // --- datagrams and notes between nodes (tls/mesh.h, port/grapevine.h) ---------------------------
 // The payload of UDP. With its headers it fits the least MTU of IPv6.
 #define WF_DATAGRAM_MAX 1200
-// What is left of it inside a record of DTLS with AES-GCM.
-#define WF_DATAGRAM_PLAIN_MAX (WF_DATAGRAM_MAX - 37)
+// What is left of it behind the tag, inside a record of DTLS with AES-GCM.
+#define WF_DATAGRAM_PLAIN_MAX (WF_DATAGRAM_MAX - 41)
 // Handshakes under way with addresses at which no member is known, and how many begin in a second.
 // Only a member that has moved, or is behind NAT, needs one.
 #define WF_MESH_STRANGERS_MAX 8
@@ -423,9 +423,9 @@
 #define WF_MESH_HANDSHAKES_PER_S 2
 // Cookies given in a second to the address of one member, and to all others together.
 #define WF_MESH_COOKIES_PER_S 200
-// A handshake is repeated each 200 ms, so this is enough where half of the packets are lost.
+// Three round trips, and time to repeat each flight a few times. Then a new handshake begins.
 #define WF_MESH_HANDSHAKE_MS 5000
-// Packets taken from one member in a second, by datagram and by link each. An idle one sends two.
+// Packets taken from one member in a second, by datagram and by link each.
 #define WF_MESH_PACKETS_PER_S 500
 // A note fits one datagram with its header.
 #define WF_RUMOR_MAX 1100

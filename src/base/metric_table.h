@@ -114,7 +114,7 @@
     X(counter, sent, "watchfire_gossip_sent_bytes", "", "Bytes of datagrams sent, without the headers of UDP and IP") \
     X(counter, received, "watchfire_gossip_received_bytes", "", "Bytes of datagrams received, likewise") \
     X(counter, taken, "watchfire_gossip_datagrams_taken", "", "Datagrams with a new packet of a member") \
-    X(counter, dropped, "watchfire_gossip_datagrams_dropped", "", "Datagrams without effect: repeated, damaged, forged, or above a limit") \
+    X(counter, dropped, "watchfire_gossip_datagrams_dropped", "", "Datagrams without effect: repeated, damaged, forged, without a cookie, or above a limit") \
     X(counter, handshakes, "watchfire_gossip_handshakes", "", "DTLS handshakes done") \
     X(counter, refused, "watchfire_gossip_handshakes_refused", "", "DTLS handshakes that one side has refused") \
     X(gauge, associated, "watchfire_gossip_associations", "", "Members with which this node has a DTLS association")
@@ -125,13 +125,13 @@
     X(counter, notes_dropped, "watchfire_gossip_notes_dropped", "", "Notes of other members that no thread has taken") \
     X(counter, hastened, "watchfire_gossip_leader_down", "", "Times the verdict down on the leader has started the pre-vote early")
 #define WF_GOSSIP_PEER_METRICS(X) \
-    X(gauge, verdict, "watchfire_member_verdict", "peer", "This node's verdict on a member, by the numbers in docs/gossip.md") \
-    X(gauge, ahead, "watchfire_member_clock_ahead_seconds", "peer", "How far its clock is ahead of the cluster's time") \
-    X(gauge, agrees, "watchfire_member_digest_agrees", "peer", "1: its state is as this node's, 0: it differs; absent: not compared")
+    X(gauge, verdict, "watchfire_member_verdict", "peer", "This node's verdict on a member: 0 unknown, 1 up, 2 suspect, 3 down, 4 udp-impaired, 5 asymmetric") \
+    X(gauge, ahead, "watchfire_member_clock_ahead_seconds", "peer", "How far its clock is ahead of the median of all members' clocks") \
+    X(gauge, agrees, "watchfire_member_digest_agrees", "peer", "1: its state is as the majority's, 0: it differs; absent: not compared")
 #define WF_GOSSIP_SIGHT_METRICS(X) \
-    X(gauge, seen, "watchfire_member_seen", "peer,region", "1: observers in that region reach the member by some way, 0: they do not") \
+    X(gauge, seen, "watchfire_member_seen", "peer,region", "1: observers in that region hear the member by some way, 0: they do not") \
     X(gauge, round_trip, "watchfire_member_round_trip_seconds", "peer,region", "Round trip of datagrams from that region to the member") \
-    X(gauge, loss, "watchfire_member_loss_ratio", "peer,region", "Share of those round trips that fail")
+    X(gauge, loss, "watchfire_member_loss_ratio", "peer,region", "Share of the member's datagrams that the region misses")
 
 #define WF_LOG_METRICS(X) \
     X(histogram, commit_seconds, "watchfire_log_commit_seconds", "", "Time of one log transaction, its fsync included", 0.00005, 2) \

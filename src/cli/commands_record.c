@@ -226,6 +226,9 @@ const struct wf_cli_part wf_cli_record = {
          COLUMNS(NUMBER("SEQ", "event.seq"), UTC("TIME", "event.at"),
                  TEXT("INCIDENT", "event.incident_id"), TEXT("WHO", "event.actor"),
                  NUMBER("CORRECTED IN", "event.corrected_by"), TEXT("FOUND", "snippet"))},
+        {&wf__region_sight__descriptor,
+         COLUMNS(TEXT("REGION", "region"), TEXT("HEARING", "hearing"),
+                 NUMBER("ROUND TRIP", "round_trip"), NUMBER("LOSS %", "loss_percent"))},
         {&wf__member__descriptor,
          // Takes 80 columns when all is well. The leader is shown above the table, and small lags are
          // not shown.

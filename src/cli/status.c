@@ -7,6 +7,7 @@
 #include "base/limits.h"
 #include "base/name.h"
 #include "cli/cli.h"
+#include "cli/members_health.h"
 #include "cli/runs.h"
 #include "cli/text.h"
 #include "cli/wrap.h"
@@ -74,6 +75,7 @@ static void put_status(struct wf_cli *cli, const status *s)
         protobuf_c_message_descriptor_get_field_by_name(s->base.descriptor, "members");
     fputc('\n', cli->out);
     wf_print_list(&cli->printer, &s->base, members, 0);
+    wf_print_members_health(&cli->printer, s);
     if (s->leader[0])
         warn_of_silent(cli, s);
     for (size_t i = 0; i < s->n_warnings; i++)

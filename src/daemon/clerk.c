@@ -91,6 +91,7 @@ static int take_node_ask(struct wf_clerk *c, struct wf_node_ask *n)
         return wf_node_image(c->standing->node, on_changed, n);
     case WF_ASK_STATUS:
         wf_node_status(c->standing->node, &n->status);
+        n->gossip = *c->gossip;
         n->last_seq = wf_state_last_seq(c->state);
         break;
     case WF_ASK_PIN:

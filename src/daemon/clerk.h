@@ -7,12 +7,14 @@
 #include "base/metrics.h"
 #include "daemon/reporter.h"
 #include "daemon/standing.h"
+#include "gossip/view.h"
 #include "port/hub.h"
 
 struct wf_clerk {
     struct wf_state *state; // the pointers belong to the owner
     struct wf_standing *standing;
     struct wf_reporter *reporter; // is told who asked for a membership change
+    const struct wf_gossip_view *gossip;
     struct wf_consensus_metrics metric;
     bool stopping; // set by the owner: the node takes no more requests
 };

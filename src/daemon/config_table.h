@@ -26,7 +26,7 @@
 
 #define WF_CONFIG_TOP(X) \
     X(top, text, listen, NEEDED, \
-      "The one TCP port: API, pages and links between nodes, all TLS. `[::]:PORT` is every address of the machine, " \
+      "The one port: API, pages and links between nodes on TCP with TLS, gossip on UDP with DTLS. `[::]:PORT` is every address of the machine, " \
       "IPv4 too. Not the machine's name: Debian has `127.0.1.1` for it in `/etc/hosts`, where no other node gets " \
       "through, and with DNS down the node would not start. Port 0 lets the kernel choose; then `advertise` is needed.", \
       .rule = bad_listen, .value = "\"[::]:7411\"") \

@@ -46,6 +46,7 @@ struct wf_consensus {
     struct wf_access_watch access;
     struct wf_standing standing; // includes the node
     struct wf_clerk clerk;
+    struct wf_liaison liaison;
     struct wf_node_identity identity;
 
     struct wf_reporter reporter;
@@ -77,6 +78,17 @@ static void on_fatal(void *ctx, const struct wf_err *why)
 {
     struct wf_consensus *c = ctx;
     c->o.fatal(c->o.ctx, why);
+}
+
+static void on_gossip(void *ctx, uint64_t from, struct wf_bytes packet)
+{
+    wf_liaison_heard(&((struct wf_consensus *)ctx)->liaison, from, packet);
+}
+
+// Requires that the standing was looked at just now.
+static void look_at_gossip(struct wf_consensus *c)
+{
+    wf_liaison_look(&c->liaison, c->standing.node, &c->standing.status, c->store);
 }
 
 static void on_handed_over(void *ctx, const struct wf_err *err)
@@ -147,6 +159,7 @@ static void beat(void *ctx, uint64_t n)
     wf_hub_pages(&c->hub, wf_state_pages(c->o.state));
     wf_standing_look(&c->standing);
     wf_reporter_look(&c->reporter, c->standing.node, &c->standing.status);
+    look_at_gossip(c);
     look_at_backups(c);
     if (n % (1000 / WF_BEAT_MS) == 0) {
         wf_lag_measure(&c->standing.lag, &c->standing.status);
@@ -276,7 +289,13 @@ static void set_tls(void *ctx, struct wf_tls *tls)
 
 static void woken(void *ctx)
 {
-    wf_hub_receive(&((struct wf_consensus *)ctx)->hub);
+    struct wf_consensus *c = ctx;
+    wf_hub_receive(&c->hub);
+    wf_liaison_forward(&c->liaison, c->standing.node);
+    if (c->liaison.changed && !c->clerk.stopping) {
+        wf_standing_look(&c->standing);
+        look_at_gossip(c);
+    }
 }
 
 static void turn(void *ctx)
@@ -305,6 +324,8 @@ static void hire(struct wf_consensus *c)
                                        .lag.metrics = c->o.metrics};
     c->clerk =
         (struct wf_clerk){.state = c->o.state, .standing = &c->standing, .reporter = &c->reporter};
+    c->clerk.gossip = &c->liaison.view;
+    wf_liaison_init(&c->liaison, &c->thread, c->o.metrics);
     c->hub.take = wf_clerk_take;
     c->hub.ctx = &c->clerk;
     wf_consensus_metrics_init(&c->clerk.metric, c->o.metrics, NULL);
@@ -362,6 +383,11 @@ struct wf_hub *wf_consensus_hub(struct wf_consensus *c)
     return &c->hub;
 }
 
+struct wf_liaison *wf_consensus_liaison(struct wf_consensus *c)
+{
+    return &c->liaison;
+}
+
 static void fill_options(const struct wf_consensus *c, struct wf_node_options *o)
 {
     const struct wf_config *config = c->o.config;
@@ -398,7 +424,7 @@ int wf_consensus_start(struct wf_consensus *c, struct wf_err *err)
                                       .address = c->o.config->advertise,
                                       .endpoints = c->endpoints,
                                       .n_endpoints = find_endpoints(c)};
-    struct wf_node_events events = {c, on_applied, on_change, on_fatal};
+    struct wf_node_events events = {c, on_applied, on_change, on_fatal, on_gossip};
     struct wf_node_options options;
     int rc = wf_peer_net_link_new(&c->net, &net, err);
     if (rc != WF_OK)
@@ -410,6 +436,7 @@ int wf_consensus_start(struct wf_consensus *c, struct wf_err *err)
         return rc;
     wf_herald_start(&c->herald, &c->env.env, &c->dialer, c->o.state, c->store, c->standing.node);
     wf_standing_look(&c->standing);
+    look_at_gossip(c);
     return WF_OK;
 }
 
@@ -429,6 +456,7 @@ void wf_consensus_free(struct wf_consensus *c)
     if (c->net)
         wf_peer_net_link_free(c->net);
     wf_log_store_sqlite_free(c->store);
+    wf_liaison_destroy(&c->liaison);
     wf_thread_close(&c->thread);
     wf_hub_destroy(&c->hub);
     free(c);

@@ -8,6 +8,7 @@
 #include "base/metrics.h"
 #include "daemon/backup_feed.h"
 #include "daemon/config.h"
+#include "daemon/liaison.h"
 #include "daemon/thread.h"
 #include "port/hub.h"
 #include "replication/log_store.h"
@@ -38,6 +39,8 @@ int wf_consensus_open(struct wf_consensus **out, const struct wf_consensus_optio
 const struct wf_node_identity *wf_consensus_identity(const struct wf_consensus *c);
 // The other end of the ports of all threads.
 struct wf_hub *wf_consensus_hub(struct wf_consensus *c);
+// What it shares with the gossip thread.
+struct wf_liaison *wf_consensus_liaison(struct wf_consensus *c);
 // Start the node.
 int wf_consensus_start(struct wf_consensus *c, struct wf_err *err);
 // The thread: it yields when leadership is handed over, and is drained when all asks are answered.

@@ -16,11 +16,13 @@
 #include "base/assert.h"
 #include "daemon/backup.h"
 #include "daemon/begin.h"
+#include "daemon/boot.h"
 #include "daemon/consensus.h"
 #include "daemon/credentials.h"
 #include "daemon/crew.h"
 #include "daemon/disk_space.h"
 #include "daemon/front.h"
+#include "daemon/gossiper.h"
 #include "daemon/node_dir.h"
 #include "daemon/notifier.h"
 #include "daemon/privileges.h"
@@ -44,6 +46,8 @@ struct run {
     struct wf_method_table *methods;
     struct wf_backup *backup; // NULL: the node makes no backups
     struct wf_consensus *consensus;
+    struct wf_gossiper *gossiper;
+    int udp; // -1: not bound
     struct wf_front *fronts[FRONTS_MAX];
     int bound[FRONTS_MAX]; // sockets that root has bound; 0: none
     int bound_public[FRONTS_MAX];
@@ -297,6 +301,25 @@ static int take_port(struct run *r, const char *listen, int *bound, struct wf_er
     return rc;
 }
 
+// A node without its UDP port runs: the links carry its gossip.
+static int open_gossiper(struct run *r, struct wf_err *err)
+{
+    if (r->udp < 0 && wf_listener_bind_udp(&r->udp, r->config->listen, err) != WF_OK)
+        wf_log(WF_LOG_ERROR, "no UDP: free the port, and restart the node", "why", err->msg, NULL);
+    struct wf_gossiper_options o = {.id = wf_consensus_identity(r->consensus)->node_id,
+                                    .socket = r->udp,
+                                    .tls = r->tls,
+                                    .liaison = wf_consensus_liaison(r->consensus),
+                                    .grapevine = wf_consensus_hub(r->consensus)->grapevine,
+                                    .metrics = r->metrics};
+    int rc = wf_boot_count(r->dir.path, &o.boot, err);
+    if (rc == WF_OK)
+        rc = wf_gossiper_open(&r->gossiper, &o, err);
+    if (rc == WF_OK)
+        r->crew.threads[r->crew.n++] = wf_gossiper_thread(r->gossiper);
+    return rc;
+}
+
 static int open_fronts(struct run *r, struct wf_err *err)
 {
     unsigned n = r->config->front.threads;
@@ -392,12 +415,15 @@ static int prepare(struct run *r, bool bootstrap, struct wf_err *err)
     if (rc == WF_OK)
         rc = open_fronts(r, err);
     if (rc == WF_OK)
+        rc = open_gossiper(r, err);
+    if (rc == WF_OK)
         rc = open_notifier(r, err);
     return rc == WF_OK ? wf_consensus_start(r->consensus, err) : rc;
 }
 
 static void discard(struct run *r)
 {
+    wf_gossiper_free(r->gossiper);
     for (unsigned i = 0; i < r->n_fronts; i++)
         wf_front_free(r->fronts[i]);
     wf_notifier_close(&r->notifier);
@@ -431,10 +457,12 @@ int wf_run(const struct wf_config *config, const char *path, bool bootstrap, str
     r->path = path;
     allow_more_files();
     refuse_nodes(r, config);
-    r->dir.dir.lock = -1;
+    r->dir.dir.lock = r->udp = -1;
     wf_certificate_metrics_init(&r->metric, r->metrics, NULL);
     wf_metric_ask(r->metric.expires_in, expires_in_s, NULL);
     int rc = take_port(r, config->listen, r->bound, err);
+    if (r->bound[0]) // if this fails, open_gossiper() says so
+        (void)wf_listener_bind_udp(&r->udp, config->listen, NULL);
     if (rc == WF_OK && config->public && config->public->listen)
         rc = take_port(r, config->public->listen, r->bound_public, err);
     if (rc == WF_OK)

@@ -39,7 +39,7 @@ struct wf_roster {
         char name[WF_NODE_NAME_MAX + 1], region[WF_NODE_NAME_MAX + 1];
         char address[WF_ADDRESS_MAX + 1];
         bool self, voter;
-        bool reachable; // this node, or heard by it within WF_REACHABLE_MS and not found down since
+        bool reachable; // this node, or one that it hears: silent for about WF_REACHABLE_MS at most
     } members[WF_MEMBERS_MAX];
 };
 

@@ -234,6 +234,11 @@ static void store_peer_ip(void *ctx, uint64_t peer, char out[WF_IP_PORT_SIZE])
     wf_met_ip(&store_of(ctx)->peers, peer, out);
 }
 
+bool wf_log_store_sqlite_met(struct wf_log_store *store, uint64_t peer, struct wf_met *out)
+{
+    return wf_met_find(&store_of(store->ctx)->peers, peer, out);
+}
+
 static int store_set_peer_ip(void *ctx, uint64_t peer, const char *ip, struct wf_err *err)
 {
     struct wf_met m;

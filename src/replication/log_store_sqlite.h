@@ -39,4 +39,8 @@ wf_mono_ns wf_log_store_sqlite_busy_ns(const struct wf_log_store *store);
 // nothing for NULL.
 void wf_log_store_sqlite_free(struct wf_log_store *store);
 
+// Looks up the disk and the last IP address of a peer, in memory. False if it was never met.
+struct wf_met;
+bool wf_log_store_sqlite_met(struct wf_log_store *store, uint64_t peer, struct wf_met *out);
+
 #endif

@@ -343,6 +343,10 @@ static void dispatch_own(struct wf_node *n, uint64_t from, const struct wf_msg *
     case WF_MSG_IMAGE_REQUEST:
         ship_request(n, from, &m->image);
         break;
+    case WF_MSG_GOSSIP:
+        if (whole(n)->events.on_gossip)
+            whole(n)->events.on_gossip(whole(n)->events.ctx, from, m->gossip);
+        break;
     default:
         break; // HELLO is handled by the net
     }

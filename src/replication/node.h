@@ -103,6 +103,8 @@ struct wf_node_events {
     // RESOURCE_EXHAUSTED, FAILED_PRECONDITION with reason REMOVED, ...). The call may come from
     // inside libraft: do not call the node from here.
     void (*on_fatal)(void *ctx, const struct wf_err *why);
+    // A member has sent this with wf_node_gossip(). May be NULL.
+    void (*on_gossip)(void *ctx, uint64_t from, struct wf_bytes packet);
 };
 
 // Creates and starts a node. The store must be open and hold this node's identity. Everything that
@@ -210,6 +212,15 @@ void wf_node_set_places(struct wf_node *node, const struct wf_place *places, uns
 // fires early. The first remaining voter fires at once, the others follow in turn. The votes still
 // decide whether there is a new leader.
 void wf_node_suspect(struct wf_node *node, uint64_t id);
+
+// Lists the newest committed membership that this node knows of, and returns its size.
+unsigned wf_node_roll(const struct wf_node *node, struct wf_member out[WF_MEMBERS_MAX]);
+// Returns the time since another member was last heard on its link; -1: never.
+int64_t wf_node_heard_ms_ago(const struct wf_node *node, uint64_t id);
+// Returns the last applied multiple of WF_DIGEST_EVERY, with the digest there; 0: not kept.
+uint64_t wf_node_mark(const struct wf_node *node, uint8_t digest[WF_HASH_SIZE]);
+// Sends at most WF_DATAGRAM_PLAIN_MAX bytes over a member's link. False if they were dropped.
+bool wf_node_gossip(struct wf_node *node, uint64_t to, struct wf_bytes packet);
 
 // Reports a signed HELLO: its signer has recovered quorum and now belongs to another incarnation
 // than this node. left_behind: this node has itself recovered quorum without the signer. If the

@@ -10,7 +10,7 @@
 //   peers.h          the other nodes: peers.c, roll.c, recovered.c, meeting.c
 //
 // The other files are the node itself and know all parts: node.c, apply.c, fence.c, status.c,
-// node_metrics.c. Nobody else includes this header.
+// carrier.c, node_metrics.c. Nobody else includes this header.
 #ifndef WF_REPLICATION_NODE_INTERNAL_H
 #define WF_REPLICATION_NODE_INTERNAL_H
 

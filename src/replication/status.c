@@ -51,7 +51,7 @@ static void member_status(const struct wf_node *n, const struct raft_server *s,
     if (at)
         strcpy(out->member.address, at);
     out->is_leader = s->id == node_leader(n);
-    out->heard_ms_ago = -1;
+    out->heard_ms_ago = wf_node_heard_ms_ago(n, s->id);
     out->image_percent = p ? ship_percent(&p->images) : -1;
     out->disk_low = peer_disk_low(n, s->id);
     out->backup_age_s = WF_NO_BACKUP;
@@ -68,8 +68,6 @@ static void member_status(const struct wf_node *n, const struct raft_server *s,
     }
     if (p) {
         out->connected = p->up;
-        if (p->heard_ms != 0)
-            out->heard_ms_ago = (int64_t)(node_now_ms(n) - p->heard_ms);
         if (p->has_status) {
             out->applied = p->status.applied;
             out->backup_age_s = p->status.backup_age_s;

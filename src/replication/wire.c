@@ -102,6 +102,7 @@ static const struct field image[] = {
     NUMBER(image.offset),    BYTES(image.data, WF_IMAGE_CHUNK),
     FIXED(image.sum),        FLAG(image.complete),
 };
+static const struct field gossip[] = {BYTES(gossip, WF_DATAGRAM_PLAIN_MAX)};
 
 #define ALL(fields) fields, sizeof fields / sizeof *fields
 
@@ -132,6 +133,7 @@ static const struct kind {
     [WF_MSG_IMAGE_ACK] = {"image_ack", WF_LANE_NORMAL, ALL(image)},
     [WF_MSG_IMAGE_CHUNK] = {"image_chunk", WF_LANE_BULK, ALL(image)},
     [WF_MSG_IMAGE_REQUEST] = {"image_request", WF_LANE_NORMAL, ALL(image)},
+    [WF_MSG_GOSSIP] = {"gossip", WF_LANE_URGENT, ALL(gossip)},
 };
 
 static bool is_known(enum wf_msg_kind kind)

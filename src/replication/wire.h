@@ -55,6 +55,8 @@ enum wf_msg_kind {
     WF_MSG_IMAGE_ACK,        // follower: I have the first offset bytes
     WF_MSG_IMAGE_CHUNK,      // leader: bytes at offset
     WF_MSG_IMAGE_REQUEST,    // a fenced node asks the leader for an image to replace its state
+    // a packet of gossip, where datagrams do not get through
+    WF_MSG_GOSSIP = 60,
 };
 
 struct wf_msg_hello {
@@ -200,13 +202,14 @@ struct wf_msg {
         struct wf_msg_members members;
         struct wf_msg_removed removed;
         struct wf_msg_image image;
+        struct wf_bytes gossip;
     };
 };
 
 // The lanes of a link, in the order in which it serves them. Messages in one lane keep their order:
 // if an empty append overtakes an append with entries, the follower refuses it.
 enum wf_lane {
-    WF_LANE_URGENT, // votes, confirmations, read indexes, status, timeout now, removed
+    WF_LANE_URGENT, // votes, confirmations, read indexes, status, timeout now, removed, gossip
     WF_LANE_NORMAL, // appends with and without entries and their results, install, forwards
     WF_LANE_BULK,   // image chunks
     WF_LANES,

@@ -319,14 +319,15 @@ static int refused_port(const char *address, int errnum, struct wf_err *err)
                    strerror(errnum));
 }
 
-int wf_listener_bind(int *fd, const char *address, bool reuse_port, struct wf_err *err)
+static int bind_socket(int *fd, int type, const char *address, bool reuse_port, struct wf_err *err)
 {
     struct addrinfo *to;
     int on = 1, off = 0, rc = resolve(address, &to, err);
     if (rc != WF_OK)
         return rc;
-    int s = socket(to->ai_family, SOCK_STREAM | SOCK_CLOEXEC | SOCK_NONBLOCK, 0);
-    if (s < 0 || setsockopt(s, SOL_SOCKET, SO_REUSEADDR, &on, sizeof on) != 0 ||
+    int s = socket(to->ai_family, type | SOCK_CLOEXEC | SOCK_NONBLOCK, 0);
+    if (s < 0 ||
+        (type == SOCK_STREAM && setsockopt(s, SOL_SOCKET, SO_REUSEADDR, &on, sizeof on) != 0) ||
         (reuse_port && setsockopt(s, SOL_SOCKET, SO_REUSEPORT, &on, sizeof on) != 0) ||
         (to->ai_family == AF_INET6 && // with any net.ipv6.bindv6only
          setsockopt(s, IPPROTO_IPV6, IPV6_V6ONLY, &off, sizeof off) != 0) ||
@@ -338,6 +339,16 @@ int wf_listener_bind(int *fd, const char *address, bool reuse_port, struct wf_er
     else if (s >= 0)
         close(s);
     return rc;
+}
+
+int wf_listener_bind(int *fd, const char *address, bool reuse_port, struct wf_err *err)
+{
+    return bind_socket(fd, SOCK_STREAM, address, reuse_port, err);
+}
+
+int wf_listener_bind_udp(int *fd, const char *address, struct wf_err *err)
+{
+    return bind_socket(fd, SOCK_DGRAM, address, false, err);
 }
 
 // Listens on fd and takes ownership of it.

@@ -36,6 +36,8 @@ struct wf_listener_options {
 // that needs root and then change its user. The caller closes the socket unless a listener takes
 // it. Errors are those of wf_listener_open().
 int wf_listener_bind(int *fd, const char *address, bool reuse_port, struct wf_err *err);
+// The same for datagrams (tls/udp.h).
+int wf_listener_bind_udp(int *fd, const char *address, struct wf_err *err);
 
 // Binds and listens. If the port is in use, returns FAILED_PRECONDITION with reason ADDRESS_IN_USE.
 // At most WF_CONNECTIONS_MAX connections are open at once, fewer if descriptors are few. Above

@@ -13,6 +13,7 @@
 
 #include "base/assert.h"
 #include "base/limits.h"
+#include "tls/mesh.h"
 #include "tls/revoked.h"
 #include "tls/session_error.h"
 
@@ -43,6 +44,7 @@ struct wf_session {
     bool expect_node;           // expects any node of the cluster
     struct wf_err refusal;      // why the peer's certificate was refused
     struct wf_identity refused; // the identity in that certificate, if our CA signed it
+    struct wf_cookies cookies;
 };
 
 static _Atomic unsigned split_hellos;
@@ -124,7 +126,15 @@ static void on_info(const SSL *ssl, int where, int alert)
         s->renegotiates = true;
 }
 
-static struct wf_session *new_session(struct wf_tls *t, bool server)
+// OpenSSL would wait a second for the answer to a flight, and then twice as long each time.
+static unsigned next_wait_us(SSL *ssl, unsigned last)
+{
+    enum { FIRST = 200000, LONGEST = 1000000 };
+    (void)ssl;
+    return last == 0 ? FIRST : last * 3 / 2 < LONGEST ? last * 3 / 2 : LONGEST;
+}
+
+static struct wf_session *new_session(struct wf_tls *t, bool server, bool datagrams)
 {
     ERR_clear_error();
     struct wf_session *s = calloc(1, sizeof *s);
@@ -135,7 +145,7 @@ static struct wf_session *new_session(struct wf_tls *t, bool server)
     s->tls = wf_tls_ref(t);
     wf_buf_init(&s->stash, STASH_MAX);
     wf_buf_init(&s->output, OUTPUT_MAX);
-    s->ssl = wf_tls_new_ssl(t, server);
+    s->ssl = datagrams ? wf_tls_new_dtls(t) : wf_tls_new_ssl(t, server);
     BIO *bio = s->ssl ? new_bio(s) : NULL;
     if (!bio) {
         wf_session_free(s);
@@ -144,6 +154,10 @@ static struct wf_session *new_session(struct wf_tls *t, bool server)
     SSL_set_bio(s->ssl, bio, bio);
     SSL_set_app_data(s->ssl, s);
     SSL_set_info_callback(s->ssl, on_info);
+    if (datagrams) {
+        SSL_set_mtu(s->ssl, WF_DATAGRAM_MAX - WF_MESH_TAG);
+        DTLS_set_timer_cb(s->ssl, next_wait_us);
+    }
     if (server)
         SSL_set_accept_state(s->ssl);
     else
@@ -151,15 +165,25 @@ static struct wf_session *new_session(struct wf_tls *t, bool server)
     return s;
 }
 
-struct wf_session *wf_session_server(struct wf_tls *t, const struct wf_alpn *alpns, unsigned n)
+static struct wf_session *as_server(struct wf_session *s, const struct wf_alpn *alpns, unsigned n)
 {
-    struct wf_session *s = new_session(t, true);
     if (s) {
         s->alpns = alpns;
         s->n_alpns = n;
         SSL_set_max_cert_list(s->ssl, WF_HANDSHAKE_BYTES);
     }
     return s;
+}
+
+struct wf_session *wf_session_server(struct wf_tls *t, const struct wf_alpn *alpns, unsigned n)
+{
+    return as_server(new_session(t, true, false), alpns, n);
+}
+
+struct wf_session *wf_session_datagram_server(struct wf_tls *t, const struct wf_alpn *alpns,
+                                              unsigned n)
+{
+    return as_server(new_session(t, true, true), alpns, n);
 }
 
 static bool is_address(const char *host)
@@ -179,26 +203,37 @@ static bool set_host(struct wf_session *s, const char *host, bool must_match)
            (!must_match || SSL_set1_host(s->ssl, host) == 1);
 }
 
-struct wf_session *wf_session_client(struct wf_tls *t, const char *alpn, const char *host,
-                                     const struct wf_identity *expect)
+static struct wf_session *as_client(struct wf_session *s, const char *alpn, const char *host,
+                                    const struct wf_identity *expect)
 {
-    struct wf_session *s = new_session(t, false);
     if (!s)
         return NULL;
     if (expect)
         s->expect = *expect;
-    s->expect_node = !expect && *wf_tls_cluster(t);
+    s->expect_node = !expect && *wf_tls_cluster(s->tls);
     unsigned char wire[64];
     size_t n = strlen(alpn);
     WF_ASSERT(n > 0 && n < sizeof wire);
     wire[0] = (unsigned char)n;
     memcpy(wire + 1, alpn, n);
     if (SSL_set_alpn_protos(s->ssl, wire, (unsigned)n + 1) != 0 ||
-        !set_host(s, host, !expect && !s->expect_node)) {
+        (host && !set_host(s, host, !expect && !s->expect_node))) {
         wf_session_free(s);
         return NULL;
     }
     return s;
+}
+
+struct wf_session *wf_session_client(struct wf_tls *t, const char *alpn, const char *host,
+                                     const struct wf_identity *expect)
+{
+    return as_client(new_session(t, false, false), alpn, host, expect);
+}
+
+struct wf_session *wf_session_datagram_client(struct wf_tls *t, const char *alpn,
+                                              const struct wf_identity *expect)
+{
+    return as_client(new_session(t, false, true), alpn, NULL, expect);
 }
 
 void wf_session_free(struct wf_session *s)
@@ -536,7 +571,7 @@ static bool may_wait(struct wf_session *s, int why)
     return s->refusal.code == WF_OK;
 }
 
-static void drop_input(struct wf_session *s)
+void wf_session_drop_input(struct wf_session *s)
 {
     s->lent_len = s->stash_at = 0;
     wf_buf_free(&s->stash);
@@ -546,7 +581,7 @@ static void drop_input(struct wf_session *s)
 static int give_up(struct wf_session *s, struct wf_err *err)
 {
     int rc = explain(s, err);
-    drop_input(s);
+    wf_session_drop_input(s);
     SSL *empty = SSL_new(SSL_get_SSL_CTX(s->ssl)); // SSL_clear() would keep the greeting
     if (empty) {
         SSL_free(s->ssl);
@@ -594,7 +629,7 @@ int wf_session_read(struct wf_session *s, uint8_t *buf, size_t cap, size_t *n, b
         return WF_OK;
     case SSL_ERROR_ZERO_RETURN:
         *eof = true;
-        drop_input(s); // nothing counts after a goodbye
+        wf_session_drop_input(s); // nothing counts after a goodbye
         return WF_OK;
     default:
         return explain(s, err);
@@ -649,4 +684,40 @@ const struct wf_identity *wf_session_refused(const struct wf_session *s)
 SSL *wf_session_ssl(struct wf_session *s)
 {
     return s->ssl;
+}
+
+// --- DTLS ---
+
+int wf_session_give_cookie(SSL *ssl, unsigned char *out, unsigned *len)
+{
+    const struct wf_session *s = SSL_get_app_data(ssl);
+    *len = sizeof s->cookies.good[0];
+    memcpy(out, s->cookies.good[0], *len);
+    return 1;
+}
+
+int wf_session_check_cookie(SSL *ssl, const unsigned char *cookie, unsigned len)
+{
+    const struct wf_session *s = SSL_get_app_data(ssl);
+    return len == sizeof s->cookies.good[0] &&
+           (CRYPTO_memcmp(cookie, s->cookies.good[0], len) == 0 ||
+            CRYPTO_memcmp(cookie, s->cookies.good[1], len) == 0);
+}
+
+bool wf_session_listen(struct wf_session *s, struct wf_bytes record, const struct wf_cookies *c)
+{
+    BIO_ADDR *unused = BIO_ADDR_new();
+    s->cookies = *c;
+    s->received = 0;
+    wf_session_lend(s, record.data, record.len);
+    bool good = unused && DTLSv1_listen(s->ssl, unused) == 1;
+    wf_session_drop_input(s);
+    BIO_ADDR_free(unused);
+    ERR_clear_error();
+    return good;
+}
+
+bool wf_session_repeat(struct wf_session *s)
+{
+    return DTLSv1_handle_timeout(s->ssl) >= 0;
 }

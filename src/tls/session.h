@@ -86,9 +86,30 @@ bool wf_session_review(struct wf_session *s);
 // For tests, and for values that only OpenSSL has.
 SSL *wf_session_ssl(struct wf_session *s);
 
+// --- DTLS, for tls/mesh.h: lend one record at a time, and drop what is left of it ---
+
+// The cookies that a client may show. It is given the first.
+struct wf_cookies {
+    uint8_t good[2][32];
+};
+
+// As wf_session_server() and wf_session_client(). No record is longer than fits a datagram.
+struct wf_session *wf_session_datagram_server(struct wf_tls *t, const struct wf_alpn *alpns,
+                                              unsigned n);
+struct wf_session *wf_session_datagram_client(struct wf_tls *t, const char *alpn,
+                                              const struct wf_identity *expect);
+// Reads a greeting. True if it has a good cookie: the handshake may go on. Else the output may have a
+// cookie, and the session can listen to another client.
+bool wf_session_listen(struct wf_session *s, struct wf_bytes record, const struct wf_cookies *c);
+// Writes the last flight of the handshake again if that is due. False if the handshake has failed.
+bool wf_session_repeat(struct wf_session *s);
+void wf_session_drop_input(struct wf_session *s);
+
 // Callbacks for tls/tls.c, which builds the contexts. They find their session in the SSL object.
 int wf_session_verify(X509_STORE_CTX *x, void *unused);
 int wf_session_hello(SSL *ssl, int *alert, void *unused);
+int wf_session_give_cookie(SSL *ssl, unsigned char *out, unsigned *len);
+int wf_session_check_cookie(SSL *ssl, const unsigned char *cookie, unsigned len);
 int wf_session_select(SSL *ssl, const unsigned char **out, unsigned char *out_len,
                       const unsigned char *in, unsigned in_len, void *unused);
 // Reads the identity in a certificate's subject alternative name. Returns WF_NOT_FOUND if there is

@@ -21,7 +21,8 @@ enum { OWN_KEY_BITS = 128 };
 
 struct wf_tls {
     atomic_int refs;
-    SSL_CTX *side[2]; // client, server
+    SSL_CTX *side[2];   // client, server
+    SSL_CTX *datagrams; // both sides; only a node has it
     struct wf_ticket_keys *tickets;
     struct wf_identity identity;
     char cluster[WF_NODE_NAME_MAX + 1];
@@ -60,9 +61,9 @@ static int on_chain(int ok, X509_STORE_CTX *x)
 }
 
 // Allows TLS 1.3, and 1.2 with forward secrecy and AEAD, which HTTP/2 requires (RFC 9113, 9.2).
-static SSL_CTX *new_context(bool server)
+static SSL_CTX *new_context(const SSL_METHOD *method)
 {
-    SSL_CTX *ctx = SSL_CTX_new(server ? TLS_server_method() : TLS_client_method());
+    SSL_CTX *ctx = SSL_CTX_new(method);
     if (!ctx)
         return NULL;
     SSL_CTX_set_options(ctx, SSL_OP_NO_RENEGOTIATION | SSL_OP_NO_COMPRESSION |
@@ -73,7 +74,8 @@ static SSL_CTX *new_context(bool server)
     SSL_CTX_set_cert_verify_callback(ctx, wf_session_verify, NULL);
     SSL_CTX_set_verify(ctx, SSL_VERIFY_PEER, NULL);
     X509_STORE_set_verify_cb(SSL_CTX_get_cert_store(ctx), on_chain);
-    if (SSL_CTX_set_min_proto_version(ctx, TLS1_2_VERSION) != 1 ||
+    if (SSL_CTX_set_min_proto_version(ctx, method == DTLS_method() ? DTLS1_2_VERSION
+                                                                   : TLS1_2_VERSION) != 1 ||
         SSL_CTX_set_cipher_list(ctx, "ECDHE+AESGCM:ECDHE+CHACHA20:!aNULL") != 1 ||
         SSL_CTX_set_ciphersuites(ctx, "TLS_AES_128_GCM_SHA256:TLS_AES_256_GCM_SHA384:"
                                       "TLS_CHACHA20_POLY1305_SHA256") != 1 ||
@@ -187,6 +189,29 @@ static int check_own(struct wf_tls *t, const struct wf_tls_options *o, struct wf
     return WF_OK;
 }
 
+// DTLS 1.2 with AES-GCM alone, so that every record has the same overhead. Nothing is resumed.
+static int set_up_datagrams(struct wf_tls *t, struct wf_err *err)
+{
+    SSL_CTX *ctx = t->datagrams = new_context(DTLS_method()), *like = t->side[0];
+    STACK_OF(X509) *chain = NULL;
+    SSL_CTX_get0_chain_certs(like, &chain);
+    if (!ctx || SSL_CTX_set_max_proto_version(ctx, DTLS1_2_VERSION) != 1 ||
+        SSL_CTX_set_cipher_list(ctx, "ECDHE+AESGCM:!aNULL") != 1 ||
+        SSL_CTX_use_cert_and_key(ctx, SSL_CTX_get0_certificate(like), SSL_CTX_get0_privatekey(like),
+                                 chain, 1) != 1)
+        return wf_fail(err, WF_RESOURCE_EXHAUSTED, "out of memory for DTLS");
+    SSL_CTX_set1_cert_store(ctx, SSL_CTX_get_cert_store(like));
+    SSL_CTX_set_options(ctx, SSL_OP_NO_QUERY_MTU | SSL_OP_NO_TICKET);
+    SSL_CTX_clear_mode(ctx, SSL_MODE_RELEASE_BUFFERS);
+    SSL_CTX_set_mode(ctx, SSL_MODE_NO_AUTO_CHAIN); // the peer has the CA
+    SSL_CTX_set_session_cache_mode(ctx, SSL_SESS_CACHE_OFF);
+    SSL_CTX_set_max_cert_list(ctx, WF_HANDSHAKE_BYTES);
+    SSL_CTX_set_alpn_select_cb(ctx, wf_session_select, NULL);
+    SSL_CTX_set_cookie_generate_cb(ctx, wf_session_give_cookie);
+    SSL_CTX_set_cookie_verify_cb(ctx, wf_session_check_cookie);
+    return WF_OK;
+}
+
 static int load(struct wf_tls *t, const struct wf_tls_options *o, struct wf_err *err)
 {
     int rc = check_readable(o->ca_file, "CA file", err);
@@ -195,12 +220,14 @@ static int load(struct wf_tls *t, const struct wf_tls_options *o, struct wf_err 
     if (rc == WF_OK && o->cert_file)
         rc = check_readable(o->key_file, "private key", err);
     for (int side = 0; side < 2 && rc == WF_OK; side++) {
-        t->side[side] = new_context(side == 1);
+        t->side[side] = new_context(side == 1 ? TLS_server_method() : TLS_client_method());
         rc = t->side[side] ? load_files(t->side[side], o, err)
                            : wf_fail(err, WF_RESOURCE_EXHAUSTED, "out of memory for TLS");
     }
     if (rc == WF_OK && o->cert_file)
         rc = check_own(t, o, err);
+    if (rc == WF_OK && t->identity.kind == WF_ID_NODE)
+        rc = set_up_datagrams(t, err);
     return rc == WF_OK ? set_up_server(t, o->ca_file, err) : rc;
 }
 
@@ -265,7 +292,7 @@ int wf_tls_add_public(struct wf_tls *t, const char *name, const char *cert_file,
     const struct wf_tls_options o = {.cert_file = cert_file, .key_file = key_file};
     struct wf_tls *p = new_tls();
     WF_ASSERT(!t->public);
-    int rc = p && (p->side[1] = new_context(true))
+    int rc = p && (p->side[1] = new_context(TLS_server_method()))
                  ? load_public(p, name, &o, err)
                  : wf_fail(err, WF_RESOURCE_EXHAUSTED, "out of memory for TLS");
     if (rc != WF_OK) {
@@ -312,6 +339,7 @@ void wf_tls_unref(struct wf_tls *t)
     wf_tls_unref(t->public);
     SSL_CTX_free(t->side[0]);
     SSL_CTX_free(t->side[1]);
+    SSL_CTX_free(t->datagrams);
     wf_ticket_keys_free(t->tickets);
     free(t);
 }
@@ -340,6 +368,12 @@ bool wf_tls_is_revoked(const struct wf_tls *t)
 SSL *wf_tls_new_ssl(struct wf_tls *t, bool server)
 {
     return SSL_new(t->side[server ? 1 : 0]);
+}
+
+SSL *wf_tls_new_dtls(struct wf_tls *t)
+{
+    WF_ASSERT(t->datagrams);
+    return SSL_new(t->datagrams);
 }
 
 wf_unix_ms wf_tls_expires(const struct wf_tls *t)

@@ -55,6 +55,8 @@ bool wf_tls_is_revoked(const struct wf_tls *t);
 // Makes an SSL object for the server's or the client's side. Only for tls/session.h and
 // tls/signed.h.
 SSL *wf_tls_new_ssl(struct wf_tls *t, bool server);
+// The same for either side of DTLS. Requires a node's certificate.
+SSL *wf_tls_new_dtls(struct wf_tls *t);
 
 // Returns when the leaf certificate expires; INT64_MAX if there is none.
 wf_unix_ms wf_tls_expires(const struct wf_tls *t);

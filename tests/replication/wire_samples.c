@@ -9,7 +9,7 @@ static const enum wf_msg_kind kinds[WIRE_SAMPLES] = {
     WF_MSG_CONFIRM_OK,     WF_MSG_READ_INDEX, WF_MSG_READ_INDEX_RESULT, WF_MSG_FORWARD,
     WF_MSG_FORWARD_RESULT, WF_MSG_STATUS,     WF_MSG_MEMBERS,           WF_MSG_REMOVED,
     WF_MSG_IMAGE_OFFER,    WF_MSG_IMAGE_ACK,  WF_MSG_IMAGE_CHUNK,       WF_MSG_IMAGE_REQUEST,
-    WF_MSG_SIGNED_HELLO,
+    WF_MSG_SIGNED_HELLO,   WF_MSG_GOSSIP,
 };
 
 static struct wf_bytes text(const char *s)
@@ -97,6 +97,9 @@ static void fill_rest(struct wf_msg *m)
     case WF_MSG_MEMBERS:
         m->members = (struct wf_msg_members){
             {42, text("configuration at 42")}, 41, text("revoked until 41")};
+        break;
+    case WF_MSG_GOSSIP:
+        m->gossip = text("a packet");
         break;
     case WF_MSG_REMOVED:
         m->removed.configuration_index = 81;
