@@ -1,5 +1,6 @@
 # SPDX-License-Identifier: Apache-2.0
 """A run from its beginning to its verdict: start, record, do damage, heal, wait, collect, check."""
+import collections
 import os
 import subprocess
 import sys
@@ -8,6 +9,7 @@ import traceback
 
 import sandbox
 import history
+import verdicts
 from harness import procs, rpc, watchfire
 from world import Broken, World
 
@@ -64,8 +66,16 @@ def damage_and_check(world):
     world.sleep(AFTERWARDS_S)
     world.stop_clients()
     world.settle()
+    count_verdicts(world)
     path = history.write(world)
     return world.failures + nothing_odd_in_the_logs(world) + checked(world, path)
+
+
+def count_verdicts(world):
+    found = verdicts.recorded(world, world.nodes[0])
+    world.figure("verdicts on the record: %s" % (dict(collections.Counter(action for action, _ in found)) or "none"))
+    downs = [text for action, text in found if action in verdicts.LOSSES]
+    world.expect(world.scenario.downs is None or len(downs) <= world.scenario.downs, "too many are down: %s" % downs)
 
 
 def checked(world, path):

@@ -20,16 +20,17 @@ class Scenario:
     settle_s: int    # after it healed: until everyone is served again and all nodes are equal
     about: str
     prepare: object  # a function of the world too, or None: what is to be done before the nodes start
+    downs: object = None  # the most events that may call a member down or a region lost; None: any number
 
 
 _found = {}
 
 
 def scenario(name, rows, nodes=5, topology="flat:80:5", storage="plain", seconds=30, settle_s=60,
-             prepare=None):
+             prepare=None, downs=None):
     def register(function):
         _found[name] = Scenario(name, rows, function, nodes, topology, storage, seconds, settle_s,
-                                " ".join((function.__doc__ or "").split()), prepare)
+                                " ".join((function.__doc__ or "").split()), prepare, downs)
         return function
     return register
 

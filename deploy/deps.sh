@@ -3,6 +3,7 @@
 #
 #   deploy/deps.sh build     what building needs, packages included
 #   deploy/deps.sh test      also what the tests need
+#   deploy/deps.sh serf      unpacks Serf into .build/serf, for tests/bench/detection.sh
 #   deploy/deps.sh mirror    says which mirror of Debian apt uses here
 #
 # libraft 0.15 and grpc-proto are in Debian 12. For later systems apt takes them from its archive, checks the
@@ -77,16 +78,17 @@ unpack_debian12() {
 }
 
 # Installing these would start their services, so the tests get only the programs.
-unpack_peers() {
-  local peers=$root/.build/peers deb
+unpack_peers() { # FOLDER PACKAGE...
+  local peers=$root/.build/$1 deb
+  shift
   [ ! -d "$peers" ] || return 0
-  echo "unpacking Prometheus and Alertmanager into .build/peers" >&2
+  echo "unpacking $* into ${peers#"$root"/}" >&2
   rm -rf "$peers.new"
   mkdir -p "$peers.new"/{lists/partial,cache/archives/partial}
   cd "$peers.new"
   local apt=(apt-get -q -o "Dir::State::Lists=$PWD/lists" -o "Dir::Cache=$PWD/cache")
-  quietly "${apt[@]}" update && quietly "${apt[@]}" download prometheus prometheus-alertmanager ||
-    die "prometheus and prometheus-alertmanager could not be downloaded"
+  quietly "${apt[@]}" update && quietly "${apt[@]}" download "$@" ||
+    die "$* could not be downloaded"
   for deb in *.deb; do dpkg-deb -x "$deb" root; done
   mv root "$peers"
   cd "$root"
@@ -101,8 +103,9 @@ case $what in
     command -v node >/dev/null || packages+=(nodejs)
     command -v npm >/dev/null || packages+=(npm)
     ;;
+  serf) unpack_peers serf serf; exit ;;
   mirror) mirror; exit ;;
-  *) sed -n '4,6s/^# *//p' "$0" >&2; exit 2 ;;
+  *) sed -n '4,7s/^# *//p' "$0" >&2; exit 2 ;;
 esac
 if (. /etc/os-release && [ "${VERSION_CODENAME:-}" = bookworm ]); then
   install_missing "${packages[@]}" "${debian12[@]}"
@@ -110,4 +113,4 @@ else
   install_missing "${packages[@]}" "${later[@]}"
   unpack_debian12
 fi
-[ "$what" != test ] || unpack_peers
+[ "$what" != test ] || unpack_peers peers prometheus prometheus-alertmanager

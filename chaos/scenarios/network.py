@@ -51,7 +51,7 @@ def isolated(w):
     w.expect(w.leader() is leader and w.term() == term, "its return changed leader or term")
 
 
-@scenario("one-way-cut", rows=[22])
+@scenario("one-way-cut", rows=[22], downs=1)
 def one_way_cut(w):
     """The leader is not heard by the others; then the next one does not hear them. Both step down."""
     for mute in (True, False):
@@ -70,7 +70,7 @@ def one_way_cut(w):
         w.sleep(QUIET_S)
 
 
-@scenario("half-deaf", rows=[23])
+@scenario("half-deaf", rows=[23], downs=0)
 def half_deaf(w):
     """A follower hears one other follower and not the leader, and is heard by all: no disturbance."""
     leader, term, deaf = w.leader(), w.term(), w.follower()
@@ -89,7 +89,7 @@ def steady(w, since, allowed):
     w.expect(changes <= allowed, "leadership changed %d times, at most %d expected" % (changes, allowed))
 
 
-@scenario("bridge", rows=[24])
+@scenario("bridge", rows=[24], downs=0)
 def bridge(w):
     """Two pairs do not see each other; the fifth sees all. Progress, and no leadership to and fro."""
     leader = w.leader()
@@ -103,7 +103,7 @@ def bridge(w):
     steady(w, since, 2 + w.seconds // 60)
 
 
-@scenario("ring", rows=[24])
+@scenario("ring", rows=[24], downs=0)
 def ring(w):
     """Each sees its two neighbours only: every majority is another one."""
     nodes = list(w.nodes)
@@ -134,7 +134,7 @@ def swizzle(w):
         w.figure("unclogged: write acknowledged after %.2f s" % w.first_write_after(since))
 
 
-@scenario("region-dark", rows=[26])
+@scenario("region-dark", rows=[26], downs=1)
 def region_dark(w):
     """The leader's whole region is dark: another region's node takes over, once."""
     leader, since = w.leader(), time.monotonic_ns()
@@ -188,7 +188,7 @@ def bursts(w):
     w.expect(sum(rates.values()) > 0, "no write")
 
 
-@scenario("duplicates", rows=[30])
+@scenario("duplicates", rows=[30], downs=0)
 def duplicates(w):
     """Every packet comes twice."""
     leader, term = w.leader(), w.term()
@@ -198,7 +198,7 @@ def duplicates(w):
     w.expect(w.leader() is leader and w.term() == term, "duplicates changed leader or term")
 
 
-@scenario("corruption", rows=[31])
+@scenario("corruption", rows=[31], downs=0)
 def corruption(w):
     """Bits flip in 2 % of all packets: checksums and TLS drop them, nobody falls over."""
     nemesis.link(w, corrupt=0.02)
@@ -206,7 +206,7 @@ def corruption(w):
     w.first_write_after(time.monotonic_ns())
 
 
-@scenario("mtu-hole", rows=[33], seconds=60)
+@scenario("mtu-hole", rows=[33], downs=0, seconds=60)
 def mtu_hole(w):
     """Packets above 1280, then above 576 bytes vanish without a word, with the two sysctls that
     operations.md advises."""

@@ -2,6 +2,7 @@
 #include "api/member_health.h"
 
 #include "gossip/sights.h"
+#include "proto/time.h"
 
 _Static_assert((int)WF_SIGHT_SILENT == (int)WF__HEARING__SILENT &&
                    (int)WF_AGREEMENT_DIFFERS == (int)WF__DIGEST_AGREEMENT__DIFFERS &&
@@ -19,6 +20,8 @@ void wf_member_health_fill(Wf__Member *m, const struct wf_gossip_view *v,
     m->digest = (Wf__DigestAgreement)seen->digest;
     m->boot = seen->boot;
     m->doubts_itself = seen->doubts_itself;
+    if (seen->clock_known)
+        wf_duration_init(m->clock_offset = &room->offset, seen->clock_ahead_ms);
     m->seen_from = room->list;
     m->n_seen_from = wf_region_sights(v, (unsigned)(seen - v->members), sights);
     for (unsigned i = 0; i < m->n_seen_from; i++) {

@@ -9,7 +9,7 @@
 // The messages to which the member points.
 struct wf_member_sights {
     Wf__RegionSight sights[WF_MEMBERS_MAX], *list[WF_MEMBERS_MAX];
-    Google__Protobuf__Duration round_trips[WF_MEMBERS_MAX];
+    Google__Protobuf__Duration round_trips[WF_MEMBERS_MAX], offset;
 };
 
 // Fills in the member with m->id, which then points into v and room.

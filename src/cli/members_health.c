@@ -83,7 +83,7 @@ void wf_print_members_health(const struct wf_printer *p, const Wf__GetClusterSta
         const Wf__Member *m = s->members[i];
         put(&t, "{name}", &m->base);
         put(&t, m->health ? "{health}" : "unknown", &m->base);
-        put(&t, m->clock_ahead ? "{clock_ahead}" : "-", &m->base);
+        put(&t, m->clock_offset ? "{clock_offset}" : "-", &m->base);
         put(&t, m->digest ? "{digest}" : "-", &m->base);
         put(&t, m->boot ? "{boot}" : "-", &m->base);
         wf_table_cell(&t, m->doubts_itself ? "doubts itself" : "");

@@ -8,6 +8,7 @@
 #include "base/log.h"
 #include "daemon/gossip_gauges.h"
 #include "gossip/detector.h"
+#include "port/rumor.h"
 #include "tls/mesh.h"
 #include "tls/udp.h"
 
@@ -15,10 +16,9 @@ enum {
     MS = 1000000,
     DATAGRAMS_A_TURN = 256, // a flood keeps no timer waiting
     NOTES_A_TURN = 64,
-    NOTE_HEAD = 1 + 4, // its topic, after the detector's types, and the origin's boot
 };
 
-_Static_assert(NOTE_HEAD + WF_RUMOR_MAX <= WF_DATAGRAM_PLAIN_MAX, "a note fits a datagram");
+_Static_assert((int)WF_DETECTOR_TYPES <= (int)WF_RUMOR_TYPE, "the first byte tells packets apart");
 
 struct wf_gossiper {
     struct wf_gossiper_options o;
@@ -44,13 +44,10 @@ static void on_packet(struct wf_gossiper *g, uint64_t from, enum wf_gossip_path 
         g->fed |= wf_detector_receive(g->detector, from, path, packet, wf_clock_mono_ns());
         return;
     }
-    struct wf_reader r = wf_reader_of(packet.data, packet.len);
-    struct wf_rumor note = {.member = from, .topic = wf_get_u8(&r) - WF_DETECTOR_TYPES};
-    note.boot = wf_get_u32(&r);
-    note.len = r.left;
-    if (r.failed || note.topic >= WF_TOPICS || note.len > WF_RUMOR_MAX)
+    struct wf_rumor note;
+    if (!wf_rumor_read(packet, &note))
         return;
-    memcpy(note.data, r.p, note.len);
+    note.member = from;
     if (!wf_grapevine_deliver(g->o.grapevine, &note))
         wf_metric_add(g->o.liaison->metric.notes_dropped, 1);
 }
@@ -103,9 +100,8 @@ static void send_packet(void *ctx, uint64_t to, enum wf_gossip_path path, struct
 // A note also takes the link unless its receiver says that it hears our datagrams.
 static void send_note(struct wf_gossiper *g, const struct wf_rumor *note)
 {
-    uint8_t data[NOTE_HEAD + WF_RUMOR_MAX] = {(uint8_t)(WF_DETECTOR_TYPES + note->topic)};
-    const struct wf_bytes packet = {data, NOTE_HEAD + note->len};
-    memcpy(wf_put_le(data + 1, g->o.boot, 4), note->data, note->len);
+    uint8_t data[WF_RUMOR_HEAD + WF_RUMOR_MAX];
+    const struct wf_bytes packet = wf_rumor_write(note, data);
     for (unsigned i = 0; i < g->view.n; i++) {
         const struct wf_gossip_seen *to = &g->view.members[i];
         if (i == g->view.self || (note->member != 0 && note->member != to->member.id))
@@ -123,6 +119,7 @@ static void woken(void *ctx)
     for (unsigned i = 0; i < NOTES_A_TURN; i++) {
         if (!wf_grapevine_collect(g->o.grapevine, &note))
             return;
+        note.boot = g->o.boot;
         send_note(g, &note);
     }
     wf_thread_wake(&g->thread);
