@@ -66,6 +66,19 @@ static void metrics(void *ctx, struct wf_request *r, const char *const *parts)
                          api->scratch.data, api->scratch.len);
 }
 
+// clang-format off
+#define OPSGENIE(at) \
+    {"POST", at "/v2/alerts", 0, WF_EVENT_BYTES_MAX, wf_take_in, &wf_opsgenie_create}, \
+    {"POST", at "/v2/alerts/*/close", 0, WF_EVENT_BYTES_MAX, wf_take_in, &wf_opsgenie_close}, \
+    {"POST", at "/v2/alerts/*/acknowledge", 0, WF_EVENT_BYTES_MAX, wf_take_in, \
+     &wf_opsgenie_acknowledge}, \
+    {"PUT", at "/v2/alerts/*/message", 0, WF_EVENT_BYTES_MAX, wf_take_in, &wf_opsgenie_update}, \
+    {"PUT", at "/v2/alerts/*/description", 0, WF_EVENT_BYTES_MAX, wf_take_in, &wf_opsgenie_update}, \
+    {"GET", at "/v2/alerts/requests/*", 0, 0, wf_take_in, &wf_opsgenie_request}, \
+    {"GET", at "/v2/heartbeats/*/ping", 0, 0, wf_take_in, &wf_opsgenie_ping}, \
+    {"POST", at "/v2/heartbeats/*/ping", 0, WF_HOOK_BYTES_MAX, wf_take_in, &wf_opsgenie_ping}
+// clang-format on
+
 static const struct wf_http_route rows[] = {
     {"GET", "/", 0, 0, home, NULL},
     {"GET", "/healthz", 0, 0, healthz, NULL},
@@ -80,15 +93,8 @@ static const struct wf_http_route rows[] = {
     {"GET", "/readyz", 0, 0, readyz, NULL},
     {"POST", "/v2/enqueue", 0, WF_EVENT_BYTES_MAX, wf_take_in, &wf_events_alert},
     {"POST", "/v2/change/enqueue", 0, WF_EVENT_BYTES_MAX, wf_take_in, &wf_events_change},
-    {"POST", "/v2/alerts", 0, WF_EVENT_BYTES_MAX, wf_take_in, &wf_opsgenie_create},
-    {"POST", "/v2/alerts/*/close", 0, WF_EVENT_BYTES_MAX, wf_take_in, &wf_opsgenie_close},
-    {"POST", "/v2/alerts/*/acknowledge", 0, WF_EVENT_BYTES_MAX, wf_take_in,
-     &wf_opsgenie_acknowledge},
-    {"PUT", "/v2/alerts/*/message", 0, WF_EVENT_BYTES_MAX, wf_take_in, &wf_opsgenie_update},
-    {"PUT", "/v2/alerts/*/description", 0, WF_EVENT_BYTES_MAX, wf_take_in, &wf_opsgenie_update},
-    {"GET", "/v2/alerts/requests/*", 0, 0, wf_take_in, &wf_opsgenie_request},
-    {"GET", "/v2/heartbeats/*/ping", 0, 0, wf_take_in, &wf_opsgenie_ping},
-    {"POST", "/v2/heartbeats/*/ping", 0, WF_HOOK_BYTES_MAX, wf_take_in, &wf_opsgenie_ping},
+    OPSGENIE(""),
+    OPSGENIE("/opsgenie"),
     {"POST", "/api/v2/alerts", 0, WF_HOOK_BYTES_MAX, wf_take_in, &wf_prometheus_alerts},
     {"POST", "/hooks/alertmanager", 0, WF_HOOK_BYTES_MAX, wf_take_in, &wf_hook_alertmanager},
     {"POST", "/hooks/alertmanager/*", 0, WF_HOOK_BYTES_MAX, wf_take_in, &wf_hook_alertmanager},
