@@ -8,6 +8,7 @@
 #include "replication/cluster_clock.h"
 #include "replication/images.h"
 #include "replication/node_internal.h"
+#include "replication/propose.h"
 
 uint64_t apply_index(const struct wf_node *n)
 {
@@ -57,6 +58,23 @@ static int apply_batch(struct wf_node *n, const struct wf_batch *batch)
     WF_ASSERT(apply_index(n) == batch->index);
     note_mark(n, batch->index);
     return 0;
+}
+
+bool wf_node_keep_alive(struct wf_node *n)
+{
+    uint64_t now = node_now_ms(n);
+
+    if (now - n->applied->alive_ms < n->opts.heartbeat_timeout_ms)
+        return false;
+    // The leader answers nothing while it applies this entry, and may be slower than we are.
+    if (n->applied->alive_index == wf_raft_applied(node_raft(n)))
+        forward_wait_longer(n, 3 * (now - n->applied->alive_ms));
+    n->applied->alive_index = wf_raft_applied(node_raft(n));
+    n->applied->alive_ms = now;
+    wf_guard_keep_alive(n->guard);
+    if (n->net->push)
+        n->net->push(n->net->ctx);
+    return true;
 }
 
 // libraft does not hand out barriers and membership changes. The state machine gets them as empty

@@ -17,9 +17,10 @@ struct mark {
 enum { MARKS = 64, RECENT = 1024 };
 
 struct applied {
-    struct raft_fsm fsm;        // what libraft calls
-    struct mark marks[MARKS];   // one for every WF_DIGEST_EVERY entries
-    struct mark recent[RECENT]; // one for each of the last entries
+    uint64_t alive_ms, alive_index; // see wf_node_keep_alive()
+    struct raft_fsm fsm;            // what libraft calls
+    struct mark marks[MARKS];       // one for every WF_DIGEST_EVERY entries
+    struct mark recent[RECENT];     // one for each of the last entries
 };
 
 void apply_init(struct wf_node *n);

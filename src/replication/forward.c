@@ -96,6 +96,13 @@ void forward_lost(struct wf_node *n, uint64_t leader)
     lose(n, leader, UINT64_MAX);
 }
 
+void forward_wait_longer(struct wf_node *n, uint64_t ms)
+{
+    for (unsigned i = 0; i < FORWARD_BUCKETS; i++)
+        for (struct proposal *p = n->proposals->forwarded[i]; p; p = p->next)
+            p->deadline_ms += ms;
+}
+
 void forward_expire(struct wf_node *n)
 {
     uint64_t grace = 4ull * n->opts.election_timeout_ms, now = node_now_ms(n);

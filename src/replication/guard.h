@@ -138,6 +138,10 @@ int wf_guard_transfer(struct wf_guard *g, struct raft_transfer *req, uint64_t id
 // Sends the snapshot message. Call this when the image has arrived at the peer.
 void wf_guard_send_install(struct wf_guard *g, uint64_t to, const struct wf_manifest *manifest);
 
+// Sends a leader's heartbeats, or a follower's answer to one, and starts the election timer anew. It does
+// not call libraft, so it can be used while an entry is applied.
+void wf_guard_keep_alive(struct wf_guard *g);
+
 // Tells libraft that the state now holds the image from on_install, and that it can go on. Call
 // this once for each on_install.
 void wf_guard_installed(struct wf_guard *g);

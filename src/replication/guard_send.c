@@ -181,6 +181,47 @@ int guard_send(struct raft_io *io, struct raft_io_send *req, const struct raft_m
     return 0;
 }
 
+static void send_heartbeats(struct wf_guard *g)
+{
+    const struct raft *r = &g->raft;
+    const struct raft_configuration *c = wf_raft_configuration(r);
+    struct wf_raft_progress p;
+
+    for (unsigned i = 0; i < c->n; i++) {
+        uint64_t to = c->servers[i].id;
+
+        if (to == g->id || !wf_raft_progress_of(r, to, &p))
+            continue;
+        // Who has been sent this entry applies it now, not after us.
+        uint64_t prev = p.probing || p.snapshotting ? p.match : p.next - 1;
+        if (prev == 0 || wf_raft_term_of(r, prev) == 0)
+            continue; // it is not of the majority that has committed it
+        (void)send_append(g, to,
+                          &(struct raft_append_entries){.term = wf_raft_term(r),
+                                                        .prev_log_index = prev,
+                                                        .prev_log_term = wf_raft_term_of(r, prev),
+                                                        .leader_commit = wf_raft_commit(r)});
+    }
+}
+
+void wf_guard_keep_alive(struct wf_guard *g)
+{
+    struct raft *r = &g->raft;
+    uint64_t applied = wf_raft_applied(r), stored = wf_raft_stored(r);
+    const struct raft_append_entries_result has = {
+        .term = wf_raft_term(r), .last_log_index = applied < stored ? applied : stored};
+
+    if (g->dead || g->stopping || g->installing)
+        return;
+    if (wf_raft_state(r) == RAFT_LEADER)
+        send_heartbeats(g);
+    else if (wf_raft_state(r) == RAFT_FOLLOWER && wf_raft_leader_id(r) != 0)
+        (void)send_append_result(g, wf_raft_leader_id(r), &has);
+    else
+        return;
+    wf_raft_reset_timer(r, wf_guard_now_ms(g)); // what the others send cannot be read meanwhile
+}
+
 void wf_guard_send_install(struct wf_guard *g, uint64_t to, const struct wf_manifest *manifest)
 {
     struct wf_msg m = {.kind = WF_MSG_INSTALL};

@@ -222,6 +222,10 @@ uint64_t wf_node_mark(const struct wf_node *node, uint8_t digest[WF_HASH_SIZE]);
 // Sends at most WF_DATAGRAM_PLAIN_MAX bytes over a member's link. False if they were dropped.
 bool wf_node_gossip(struct wf_node *node, uint64_t to, struct wf_bytes packet);
 
+// Call this often from within a long fsm.apply, so that the leader stays. True once in a heartbeat
+// time-out: messages were written to links, and the caller sends their bytes now.
+bool wf_node_keep_alive(struct wf_node *node);
+
 // Reports a signed HELLO: its signer has recovered quorum and now belongs to another incarnation
 // than this node. left_behind: this node has itself recovered quorum without the signer. If the
 // HELLO is valid for this node, the node ends for good (reason LEFT_BEHIND).

@@ -59,6 +59,9 @@ struct wf_peer_net {
     // bulk lane). In both cases the message is dropped.
     int (*send)(void *ctx, uint64_t to, const struct wf_msg *msg);
 
+    // Writes what waits to the links now, not at the end of the loop's turn. May be NULL.
+    void (*push)(void *ctx);
+
     // Returns the bytes that wait for a peer in that lane and are not yet given to the kernel.
     size_t (*queued)(void *ctx, uint64_t to, enum wf_lane lane);
 

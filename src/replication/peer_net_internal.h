@@ -107,6 +107,7 @@ void net_out_update(struct net_peer *p, const struct wf_peer *is);
 void net_out_drop(struct net_peer *p, bool tell);
 // Dials the peer there, unless our link is up.
 void net_out_found(struct net_peer *p, const char *address);
+void net_out_push(struct net_peer *p);  // writes what waits, without any event
 void net_out_hurry(struct net_peer *p); // the peer is up: dial without further delay
 
 // peer_net_in.c

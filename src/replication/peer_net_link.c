@@ -175,6 +175,13 @@ static int net_send(void *ctx, uint64_t to, const struct wf_msg *msg)
     return rc;
 }
 
+static void net_push(void *ctx)
+{
+    struct net *n = net_of(ctx);
+    for (unsigned i = 0; i < n->n_peers; i++)
+        net_out_push(n->peers[i]);
+}
+
 static size_t net_queued(void *ctx, uint64_t to, enum wf_lane lane)
 {
     struct net_peer *p = net_find(net_of(ctx), to);
@@ -237,6 +244,7 @@ int wf_peer_net_link_new(struct wf_peer_net **out, const struct wf_peer_net_opti
         .start = net_start,
         .set_peers = net_set_peers,
         .send = net_send,
+        .push = net_push,
         .queued = net_queued,
         .connected = net_connected,
         .address = net_address,

@@ -239,33 +239,40 @@ static void dial(void *arg)
 }
 
 // Gives the link as many bytes as it takes, urgent messages first.
-static void flush(void *arg)
+// Returns why the link has failed, or NULL.
+static const char *write_lanes(struct net_peer *p)
 {
-    struct net_peer *p = arg;
     struct net *n = p->net;
     while (p->state == OUT_UP && p->lanes.bytes > 0) {
         size_t queued = p->link->ops->queued(p->link);
-        if (queued >= NET_WINDOW) { // out_writable() continues
-            if (net_now(n) - p->moved > STALL_MS * 1000000ull) {
-                out_failed(p, "it takes no more bytes");
-                release(p);
-            }
-            return;
-        }
+        if (queued >= NET_WINDOW) // out_writable() continues
+            return net_now(n) - p->moved > STALL_MS * 1000000ull ? "it takes no more bytes" : NULL;
         wf_buf_reset(&n->scratch);
         unsigned frames = wf_lanes_take(&p->lanes, &n->scratch, NET_WINDOW - queued);
         if (frames == 0)
-            return;
+            break;
         wf_metric_add(p->count.sent, frames);
         wf_metric_add(p->count.sent_bytes, n->scratch.len);
         if (queued == 0)
             p->moved = net_now(n);
-        if (p->link->ops->write(p->link, n->scratch.data, n->scratch.len) != WF_OK) {
-            out_failed(p, "cannot write");
-            release(p);
-            return;
-        }
+        if (p->link->ops->write(p->link, n->scratch.data, n->scratch.len) != WF_OK)
+            return "cannot write";
     }
+    return NULL;
+}
+
+static void flush(void *arg)
+{
+    const char *why = write_lanes(arg);
+    if (why) {
+        out_failed(arg, why);
+        release(arg);
+    }
+}
+
+void net_out_push(struct net_peer *p)
+{
+    (void)write_lanes(p); // the next flush() meets the same failure
 }
 
 // --- peers --------------------------------------------------------------------------------------

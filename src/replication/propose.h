@@ -77,6 +77,8 @@ void forward_receive(struct wf_node *n, uint64_t from, const struct wf_msg_forwa
 void forward_result(struct wf_node *n, uint64_t from, const struct wf_msg_result *m);
 void forward_lost(struct wf_node *n, uint64_t leader); // leader 0: any
 void forward_expire(struct wf_node *n);
+// Gives the leader so much more time for its answers.
+void forward_wait_longer(struct wf_node *n, uint64_t ms);
 
 // --- between propose.c and forward.c -----------------------------------------------------------
 

@@ -154,6 +154,11 @@ void wf_raft_expire_timer(struct raft *r)
     r->election_timer_start = 0;
 }
 
+void wf_raft_reset_timer(struct raft *r, uint64_t now_ms)
+{
+    r->election_timer_start = now_ms;
+}
+
 uint64_t wf_raft_silence(const struct raft *r, uint64_t now_ms)
 {
     return now_ms - r->election_timer_start;

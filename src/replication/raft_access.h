@@ -41,7 +41,8 @@ uint64_t wf_raft_leader_id(const struct raft *r); // 0: none known
 void wf_raft_forget_leader(struct raft *r);       // requires a follower
 // Requires a follower or candidate.
 bool wf_raft_timer_expired(const struct raft *r, uint64_t now_ms);
-void wf_raft_expire_timer(struct raft *r);                       // requires a follower or candidate
+void wf_raft_expire_timer(struct raft *r); // requires a follower or candidate
+void wf_raft_reset_timer(struct raft *r, uint64_t now_ms);
 uint64_t wf_raft_silence(const struct raft *r, uint64_t now_ms); // ms since the timer was reset
 unsigned wf_raft_election_timeout(const struct raft *r);
 // Requires a candidate: starts again with a pre-vote.
