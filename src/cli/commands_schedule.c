@@ -8,8 +8,7 @@
 #define SCHEDULE_ARG     ARG("SCHEDULE", "schedule", STRING, "its name")
 #define FROM_FLAG                                                                                  \
     FLAG("from", 0, "starts_at", WHEN, "from then on: 18:00, 8h, 2026-12-24T18:00 (now)")
-// One layer, of the schedule or of its temporary rules. Schedules with several are written through
-// the API. TURN is NEED_FLAG for a new schedule, else FLAG.
+// One layer, of the schedule or of its temporary rules. TURN is NEED_FLAG for a new one, else FLAG.
 #define LAYER_FLAGS(of, TURN)                                                                      \
     TURN("every", 0, of ".unit", ENUM, "how long a turn is"),                                      \
         FLAG("turn", 0, of ".length", NUMBER, "so many of them (1)"),                              \
@@ -17,7 +16,13 @@
              "first hand-over, local time there: 2026-12-07T09:00"),                               \
         FLAG("starts", 0, of ".hours.starts", STRING, "only from that time of day on: 22:00"),     \
         FLAG("ends", 0, of ".hours.ends", STRING, "until that one: 06:00"),                        \
-        FLAG("day", 0, of ".hours.weekdays", LIST, "on these days: monday,tuesday")
+        FLAG("day", 0, of ".hours.weekdays", LIST, "on these days: monday,tuesday"),               \
+        CLEARABLE_FLAG("hours", of ".hours", FORM, "always",                                       \
+                       "or several hours, each like \"mon-fri 09:00-17:00\"; or always")
+#define STACK_FLAGS                                                                                \
+    FLAG("name", 0, "schedule.layers.name", STRING, "the layer's name: \"nights\""),               \
+        FLAG("joins", 0, "schedule.layers.joins", BOOL,                                            \
+             "on call beside the layers below, not instead")
 #define NOTICE_FLAGS                                                                               \
     FLAG("notices", 0, "schedule.notices", BOOL, "tell people when they come on call, and go"),    \
         CLEARABLE_FLAG("chat", "schedule.chat_channel", STRING, "none",                            \
@@ -76,17 +81,46 @@ static const struct wf_cli_command commands[] = {
      .alias = "set edit",
      .summary = "Change a schedule; who is on call stays on call",
      SCHEDULE_CALL("UpdateSchedule"),
-     .params = PARAMS(KEY_ARG("SCHEDULE", "schedule.name", STRING, "its name"),
-                      FLAG("zone", 'z', "schedule.time_zone", STRING, "\"Europe/Prague\""),
-                      FLAG("user", 'u', "schedule.layers.users", LIST, "all who take turns"),
-                      FLAG("manager", 'm', "schedule.manager", STRING, "who answers for it"),
-                      LAYER_FLAGS("schedule.layers", FLAG), COMMANDERS_FLAG,
-                      OFF_FLAG("no-commanders", "schedule.commanders", "it is not any more"),
-                      DISPLAY_FLAG, NOTICE_FLAGS,
-                      OFF_FLAG("no-notices", "schedule.notices", "do not tell them")),
+     .params = PARAMS(
+         KEY_ARG("SCHEDULE", "schedule.name", STRING, "its name"),
+         FLAG("zone", 'z', "schedule.time_zone", STRING, "\"Europe/Prague\""),
+         FLAG("user", 'u', "schedule.layers.users", LIST, "all who take turns"),
+         FLAG("manager", 'm', "schedule.manager", STRING, "who answers for it"),
+         FLAG("layer", 0, NULL, STRING, "which of several layers: name or number"),
+         LAYER_FLAGS("schedule.layers", FLAG), STACK_FLAGS,
+         OFF_FLAG("no-joins", "schedule.layers.joins", "instead of them"), COMMANDERS_FLAG,
+         OFF_FLAG("no-commanders", "schedule.commanders", "it is not any more"), DISPLAY_FLAG,
+         NOTICE_FLAGS, OFF_FLAG("no-notices", "schedule.notices", "do not tell them")),
      .view = "schedule",
      .id = "schedule.name",
      .done = "Updated {schedule.name}",
+     .next = "watchfire schedule shifts {schedule.name}",
+     .run = wf_cli_run_schedule_update},
+    {.noun = "schedule",
+     .verb = "add-layer",
+     .summary = "Put another layer of turns on top of a schedule",
+     SCHEDULE_CALL("UpdateSchedule"),
+     .presets = PRESETS({"update_mask.paths", "layers"}),
+     .params =
+         PARAMS(KEY_ARG("SCHEDULE", "schedule.name", STRING, "its name"),
+                NEED_FLAG("user", 'u', "schedule.layers.users", LIST, "who takes turns, in order"),
+                LAYER_FLAGS("schedule.layers", NEED_FLAG), STACK_FLAGS,
+                FLAG("below", 0, NULL, STRING, "not on top, but below this layer")),
+     .view = "schedule",
+     .id = "schedule.name",
+     .done = "{schedule.name} has the new layer",
+     .next = "watchfire schedule shifts {schedule.name}",
+     .run = wf_cli_run_schedule_update},
+    {.noun = "schedule",
+     .verb = "remove-layer",
+     .summary = "Take a layer out of a schedule",
+     SCHEDULE_CALL("UpdateSchedule"),
+     .presets = PRESETS({"update_mask.paths", "layers"}),
+     .params = PARAMS(KEY_ARG("SCHEDULE", "schedule.name", STRING, "its name"),
+                      ARG("LAYER", NULL, STRING, "its name, or its number from 1 on")),
+     .view = "schedule",
+     .id = "schedule.name",
+     .done = "{schedule.name} has one layer less",
      .next = "watchfire schedule shifts {schedule.name}",
      .run = wf_cli_run_schedule_update},
     {.noun = "schedule",
@@ -211,8 +245,7 @@ const struct wf_cli_part wf_cli_schedule = {
                  TEXT("FIRST LAYER", "layers.users"))},
         {&wf__layer__descriptor,
          COLUMNS(TEXT("NAME", "name"), TEXT("USERS", "users"), NUMBER("EVERY", "length"),
-                 TEXT("UNIT", "unit"), TEXT("SINCE", "first_handover"),
-                 TEXT("FROM", "hours.starts"), TEXT("UNTIL", "hours.ends"),
+                 TEXT("UNIT", "unit"), TEXT("SINCE", "first_handover"), TEXT("HOURS", "hours"),
                  TEXT("JOINS", "joins"))},
         {&wf__hours__descriptor,
          COLUMNS(TEXT("FROM", "starts"), TEXT("UNTIL", "ends"), TEXT("DAYS", "weekdays"))},

@@ -3,6 +3,7 @@
 #include <stdlib.h>
 #include <string.h>
 
+#include "base/limits.h"
 #include "cli/cli.h"
 #include "cli/risks.h"
 #include "cli/runs.h"
@@ -71,44 +72,112 @@ static void complete(ProtobufCMessage *given, const ProtobufCMessage *old)
     }
 }
 
+// A schedule's layers after a command. They share what does not change.
+struct stack {
+    Wf__Layer *list[WF_LAYERS_MAX + 1], changed;
+    Wf__Hours hours, *only;
+    size_t n;
+};
+
+// which: a name, a number from 1 on, or NULL for the only layer.
+static int find_layer(const Wf__Schedule *s, const char *which, size_t *at, struct wf_err *err)
+{
+    size_t found = 0;
+    char *end;
+    *at = 0;
+    if (!which)
+        return s->n_layers <= 1
+                   ? WF_OK
+                   : wf_fail(err, WF_INVALID_ARGUMENT, "%s has %zu layers: say which with --layer",
+                             s->name, s->n_layers);
+    size_t number = strtoul(which, &end, 10);
+    bool by_number = !*end && number >= 1 && number <= s->n_layers;
+    for (size_t i = 0; i < s->n_layers; i++)
+        if (by_number ? i + 1 == number : strcmp(s->layers[i]->name, which) == 0) {
+            *at = i;
+            found++;
+        }
+    return found == 1 ? WF_OK
+                      : wf_fail(err, WF_INVALID_ARGUMENT,
+                                "%s has %s layer \"%s\": see watchfire schedule show %s", s->name,
+                                found ? "more than one" : "no", which, s->name);
+}
+
+static void change_layer(const struct wf_cli_args *args, struct stack *s, const Wf__Layer *old)
+{
+    bool all_hours = wf_cli_args_get(args, "hours");
+    Wf__Layer kept = *old;
+    kept.n_hours = all_hours ? 0 : kept.n_hours;
+    kept.joins = kept.joins && !wf_cli_args_get(args, "no-joins");
+    if (s->changed.n_hours == 1 && kept.n_hours == 1) {
+        s->hours = *s->changed.hours[0];
+        complete(&s->hours.base, &kept.hours[0]->base);
+        s->only = &s->hours;
+        s->changed.hours = &s->only;
+    }
+    complete(&s->changed.base, &kept.base);
+}
+
+static int restack(const struct wf_cli_args *args, const Wf__Schedule *old, struct stack *s,
+                   struct wf_err *err)
+{
+    bool adds = strcmp(args->command->verb, "add-layer") == 0;
+    bool removes = strcmp(args->command->verb, "remove-layer") == 0;
+    const char *which = wf_cli_args_get(args, adds ? "below" : removes ? "LAYER" : "layer");
+    size_t at = old->n_layers;
+    if (old->n_layers > WF_LAYERS_MAX)
+        return wf_fail(err, WF_INVALID_ARGUMENT, "%s has more layers than this program knows",
+                       old->name);
+    if ((which || !adds) && find_layer(old, which, &at, err) != WF_OK)
+        return WF_INVALID_ARGUMENT;
+    if (!adds && !removes && at < old->n_layers)
+        change_layer(args, s, old->layers[at]);
+    for (size_t i = 0; i <= old->n_layers; i++) {
+        if (i == at && !removes)
+            s->list[s->n++] = &s->changed;
+        if (i < old->n_layers && (i != at || adds))
+            s->list[s->n++] = old->layers[i];
+    }
+    return WF_OK;
+}
+
+static bool changes_layers(const Google__Protobuf__FieldMask *mask)
+{
+    for (size_t i = 0; i < mask->n_paths; i++)
+        if (strcmp(mask->paths[i], "layers") == 0)
+            return true;
+    return false;
+}
+
 // A list is replaced as a whole, and a person changes one thing.
 int wf_cli_run_schedule_update(struct wf_cli *cli)
 {
     Wf__GetScheduleRequest get = WF__GET_SCHEDULE_REQUEST__INIT;
     ProtobufCMessage *request, *found = NULL, *response = NULL;
+    struct stack stack = {.changed = WF__LAYER__INIT};
+    struct wf_err err;
     int code = wf_cli_request(cli, &request);
     if (code != WF_CLI_EXIT_OK)
         return code;
-    Wf__UpdateScheduleRequest *update = (void *)request;
-    Wf__Hours hours, *only = &hours;
-    Wf__Layer *own = update->schedule->n_layers > 0 ? update->schedule->layers[0] : NULL, all;
-    if (own) {
-        get.name = update->schedule->name;
+    Wf__UpdateScheduleRequest update = *(Wf__UpdateScheduleRequest *)request;
+    Wf__Schedule s = *update.schedule;
+    update.schedule = &s;
+    get.name = s.name;
+    if (changes_layers(update.update_mask))
         code = wf_cli_call_unless(cli, "/watchfire.v1.ScheduleService/GetSchedule", &get.base,
                                   &found, WF_WHY_NONE);
-    }
     const Wf__Schedule *old = found ? ((Wf__GetScheduleResponse *)found)->schedule : NULL;
-    if (old && old->n_layers > 1) {
-        struct wf_err err;
-        wf_fail(&err, WF_INVALID_ARGUMENT,
-                "%s has %zu layers, and this command would leave one: change it through the API",
-                old->name, old->n_layers);
-        code = wf_cli_report_local(cli, &err);
-    } else if (old && old->n_layers == 1) {
-        all = *own;
-        if (all.n_hours == 1 && old->layers[0]->n_hours == 1) {
-            hours = *all.hours[0];
-            complete(&hours.base, &old->layers[0]->hours[0]->base);
-            all.hours = &only;
-        }
-        complete(&all.base, &old->layers[0]->base);
-        update->schedule->layers[0] = &all;
-        update->schedule->revision = old->revision;
+    if (old) {
+        if (s.n_layers > 0)
+            stack.changed = *s.layers[0];
+        if (restack(&cli->args, old, &stack, &err) != WF_OK)
+            code = wf_cli_report_local(cli, &err);
+        s.layers = stack.list;
+        s.n_layers = stack.n;
+        s.revision = old->revision;
     }
     if (code == WF_CLI_EXIT_OK)
-        code = wf_cli_call(cli, request, &response);
-    if (own)
-        update->schedule->layers[0] = own;
+        code = wf_cli_call(cli, &update.base, &response);
     if (code == WF_CLI_EXIT_OK)
         code = show(cli, response);
     if (code == WF_CLI_EXIT_OK)
