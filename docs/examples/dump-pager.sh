@@ -58,6 +58,9 @@ pagerduty() {
   get /escalation_policies 'include[]=escalation_rule_assignment_strategies'
   [ -n "$ids" ] || get /escalation_policies # a plan without round-robin refuses the line above
   get /v3/schedules
+  for id in $ids; do
+    for quarter in $quarters; do get "/v3/schedules/$id" "$quarter&include[]=final_schedule"; done
+  done
   get /services 'include[]=integrations'
   get /maintenance_windows filter=open
   get /event_orchestrations

@@ -1,16 +1,20 @@
 // SPDX-License-Identifier: Apache-2.0
 // StageChanges. This file takes as many changes as fit in a command, and adds to each what the
 // front adds to its own request.
+#include <glib.h>
+
 #include "api/clocks.h"
 #include "api/context.h"
 #include "api/read.h"
 #include "api/schedule.h"
 #include "api/write.h"
 #include "api/zones.h"
+#include "proto/fields.h"
 
 enum { ROOM = WF_COMMAND_MAX - 1024 }; // the rest is for request id, caller and name
-enum { MOST = 200 };                   // each may read a time zone
-enum { TAG = 4 };                      // before each change
+// The front's work for one request, and what counts beyond 1 for each change.
+enum { MOST = 200, ZONE = 30, LAYER = 4, HOURLY = 100 };
+enum { TAG = 4 }; // before each change
 
 static int no_memory(struct wf_err *err)
 {
@@ -56,21 +60,48 @@ static int add_plan(struct wf_api *api, Wf__StagedChange *s, struct wf_arena *a,
     return WF_OK;
 }
 
+static size_t work_of_layers(Wf__Layer *const *layers, size_t n)
+{
+    size_t work = 0;
+    for (size_t i = 0; i < n; i++)
+        work += LAYER * (1 + layers[i]->n_hours) +
+                (layers[i]->unit == WF__TURN_UNIT__HOUR ? HOURLY / MAX(layers[i]->length, 1) : 0);
+    return work;
+}
+
+// Adds the change's time zone to those that are held.
+static size_t work_of(const Wf__ConfigChanged *c, GHashTable *zones)
+{
+    if (!c || !c->thing_case)
+        return 1;
+    GTimeZone *tz = wf_zone_hold(wf_field_text((ProtobufCMessage *)c->team, "time_zone"));
+    size_t work = !tz ? 1 : g_hash_table_add(zones, tz) ? ZONE : 2;
+    if (c->thing_case != WF__CONFIG_CHANGED__THING_SCHEDULE)
+        return work;
+    const Wf__TemporaryRules *t = c->schedule->temporary;
+    return work + work_of_layers(c->schedule->layers, c->schedule->n_layers) +
+           (t ? work_of_layers(t->layers, t->n_layers) : 0);
+}
+
 static int fill(struct wf_api *api, const Wf__StageChangesRequest *r, struct wf_arena *a,
                 Wf__StageChangesCommand *c, struct wf_err *err)
 {
-    size_t bytes = 0, plans = 0, n = r->n_changes < MOST ? r->n_changes : MOST;
+    g_autoptr(GHashTable) zones =
+        g_hash_table_new_full(NULL, NULL, (GDestroyNotify)g_time_zone_unref, NULL);
+    size_t bytes = 0, work = 0, n = r->n_changes < MOST ? r->n_changes : MOST;
     Wf__StagedChange *all = wf_arena_calloc(a, n + 1, sizeof *all);
     c->changes = wf_arena_calloc(a, n + 1, sizeof *c->changes);
     if (!all || !c->changes)
         return no_memory(err);
-    for (size_t i = 0; i < n && plans < WF_SHIFTS_STEP; i++) {
+    for (size_t i = 0; i < n; i++) {
+        work += work_of(r->changes[i]->config, zones);
+        if (i > 0 && work > MOST)
+            break;
         wf__staged_change__init(&all[i]);
         all[i].change = r->changes[i];
         int rc = add_plan(api, &all[i], a, err);
         if (rc != WF_OK)
             return rc;
-        plans += all[i].plan != NULL;
         bytes += TAG + wf__staged_change__get_packed_size(&all[i]);
         if (i > 0 && bytes > ROOM)
             break;

@@ -43,6 +43,11 @@ static bool is_place(const char *name)
     return n < (int)sizeof path && stat(path, &st) == 0 && S_ISREG(st.st_mode);
 }
 
+GTimeZone *wf_zone_hold(const char *name)
+{
+    return is_place(name) ? g_time_zone_new_identifier(name) : NULL;
+}
+
 static int interval_at(GTimeZone *tz, int64_t second)
 {
     return g_time_zone_find_interval(tz, G_TIME_TYPE_UNIVERSAL, second);
@@ -64,7 +69,7 @@ static int64_t first_of(GTimeZone *tz, int interval, int64_t low, int64_t high)
 int wf_zone_read(const char *name, wf_unix_ms from, wf_unix_ms until, struct wf_zone *out,
                  struct wf_err *err)
 {
-    GTimeZone *tz = is_place(name) ? g_time_zone_new_identifier(name) : NULL;
+    GTimeZone *tz = wf_zone_hold(name);
     int64_t at = from / 1000, end = until / 1000;
     if (!tz)
         return wf_fail_reason(err, WF_INVALID_ARGUMENT, WF_WHY_UNKNOWN_TIME_ZONE,

@@ -20,4 +20,7 @@ int wf_zones_version(char out[WF_ZONES_VERSION_SIZE], struct wf_err *err);
 int wf_zone_read(const char *name, wf_unix_ms from, wf_unix_ms until, struct wf_zone *out,
                  struct wf_err *err);
 
+// Keeps a zone in memory until g_time_zone_unref(), which makes reading it again quick. NULL if there is none.
+struct _GTimeZone *wf_zone_hold(const char *name);
+
 #endif

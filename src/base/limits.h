@@ -106,16 +106,23 @@
 // admins make a fifth each at most, so that a faulty script leaves room for the others.
 #define WF_THINGS_MAX        1000
 #define WF_THINGS_OF_ONE_MAX 200
-// Work of one change set, counted in changed rows (state/changes.h). It is one step of the consensus
-// thread, and must stay well below an election time-out. Others than admins get a part of it.
-#define WF_CHANGES_WORK        20000
-#define WF_CHANGES_WORK_OF_ONE 4000
-// Commands that one caller has staged: 8 MiB. They wait as long as a call may take.
-#define WF_STAGED_PARTS_MAX 128
-#define WF_STAGED_MS        WF_DEADLINE_MAX_MS
+// Work of one change set, counted in changed rows (state/changes.h). An admin's is more than all that
+// a cluster can hold. That of others is enough for WF_THINGS_OF_ONE_MAX usual things of each kind.
+#define WF_CHANGES_WORK        8000000
+#define WF_CHANGES_WORK_OF_ONE 12000
+// Work in a millisecond for one who is no admin, and for all of them: some percent of the consensus
+// thread. They may be so much ahead, so that small change sets never wait.
+#define WF_CHANGES_RATE_OF_ONE 1
+#define WF_CHANGES_RATE        4
+#define WF_CHANGES_AHEAD       2000
+// Commands that one caller has staged: one for each thing of a full cluster, or 16 MiB for who is no
+// admin. They wait as long as a call may take.
+#define WF_STAGED_PARTS_MAX    10000
+#define WF_STAGED_PARTS_OF_ONE 256
+#define WF_STAGED_MS           WF_DEADLINE_MAX_MS
 // A YAML file or a dump that the command line reads: years of timelines fit.
 #define WF_CODE_FILE_MAX (64 * 1024 * 1024)
-// Values in YAML files, with aliases written out: more than can be staged.
+// Values in YAML files, with aliases written out, beyond one for each byte of the files.
 #define WF_CODE_VALUES_MAX 1000000
 
 // --- on-call schedules (pager/, state/) ---------------------------------------------------------

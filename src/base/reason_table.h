@@ -191,6 +191,9 @@
     X(STALE_EPOCH, "ABORTED", \
       "the role has changed hands since; `holder` and `epoch` are the present ones", \
       "look again, then decide again") \
+    X(CHANGES_TOO_OFTEN, "RESOURCE_EXHAUSTED", \
+      "change sets of users who are no admins have had their share of the cluster's time, dry runs included; nothing was done", \
+      "try again after the seconds that the message names; watchfire apply does that") \
     X(NOT_STAGED, "ABORTED", \
       "a change set has another number of changes than the request says, or was dropped", \
       "stage it again under a new name") \

@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 #include "cli/code.h"
 
+#include <jansson.h>
 #include <string.h>
 #include <unistd.h>
 
@@ -120,6 +121,22 @@ static int write_import(struct wf_cli *cli, struct wf_setup *s, unsigned agreein
     return WF_OK;
 }
 
+// Adds the file of --keys to the dump, as its last line.
+static int add_keys(struct wf_cli *cli, const char *file, struct wf_buf *dump, struct wf_err *err)
+{
+    WF_SCOPED_BUF(text, WF_CODE_FILE_MAX);
+    int rc = wf_file_read(file, cli->in, &text, err);
+    if (rc != WF_OK)
+        return rc;
+    json_auto_t *keys = json_loadb((const char *)text.data, text.len, JSON_REJECT_DUPLICATES, NULL);
+    g_autofree char *line = json_is_object(keys) ? json_dumps(keys, JSON_COMPACT) : NULL;
+    if (!line)
+        return wf_fail(err, WF_INVALID_ARGUMENT,
+                       "%s must be JSON with each integration once: {\"NAME\": \"KEY\"}", file);
+    rc = wf_buf_printf(dump, "\n{\"path\":\"/keys\",\"answer\":%s}", line);
+    return rc == WF_OK ? rc : wf_fail(err, rc, "the dump is too large with %s", file);
+}
+
 int wf_cli_run_import(struct wf_cli *cli)
 {
     const char *file = wf_cli_args_get(&cli->args, "FILE");
@@ -129,6 +146,8 @@ int wf_cli_run_import(struct wf_cli *cli)
     struct wf_err err;
     wf_buf_init(&dump, WF_CODE_FILE_MAX);
     int rc = wf_file_read(file, cli->in, &dump, &err);
+    if (rc == WF_OK && wf_cli_args_get(&cli->args, "keys"))
+        rc = add_keys(cli, wf_cli_args_get(&cli->args, "keys"), &dump, &err);
     if (rc == WF_OK) {
         rc = wf_import(s, cli->args.command->verb, (struct wf_bytes){dump.data, dump.len},
                        cli->printer.now, &agreeing, &err);

@@ -10,6 +10,7 @@
 #include "cli/risks.h"
 #include "cli/text.h"
 #include "code/diff.h"
+#include "proto/fields.h"
 #include "proto/time.h"
 
 // --- the files -------------------------------------------------------------------------------------
@@ -107,12 +108,17 @@ static int fetch_overrides(struct wf_cli *cli, struct wf_setup *s, const Wf__Ove
 static int fetch(struct wf_cli *cli, struct wf_setup *s, const struct wf_section *section)
 {
     int code = WF_CLI_EXIT_OK;
+    wf_setup_section(s, section->type)->given = true;
     if (section->list_method)
         return wf_cli_fetch(cli, s, section);
     if (section->type == &wf__hashed_key__descriptor)
         return fetch_keys(cli, s);
     for (unsigned i = 0; i < section->items->len && code == WF_CLI_EXIT_OK; i++) {
         const struct wf_item *item = section->items->pdata[i];
+        const struct wf_section *known = wf_setup_section(s, &wf__schedule__descriptor);
+        if (known->given &&
+            !g_hash_table_contains(known->named, wf_field_text(item->m, "schedule")))
+            continue;
         if (!g_hash_table_contains(wf_setup_section(s, section->type)->named, item->name))
             code = fetch_overrides(cli, s, (Wf__Override *)item->m);
     }
@@ -126,17 +132,21 @@ static int stage(struct wf_cli *cli, const struct wf_diff *d, const char *name,
 {
     Wf__StageChangesRequest r = WF__STAGE_CHANGES_REQUEST__INIT;
     int rc = WF_CLIENT_OK;
+    size_t offer = SIZE_MAX; // not many more than the node took last time
     r.name = name;
     while (rc == WF_CLIENT_OK && r.staged < d->changes->len) {
         ProtobufCMessage *response = NULL;
         r.changes = (Wf__Change **)d->changes->pdata + r.staged;
         r.n_changes = 0;
-        for (size_t bytes = 0; bytes < WF_COMMAND_MAX && r.staged + r.n_changes < d->changes->len;)
+        for (size_t bytes = 0; bytes < WF_COMMAND_MAX && r.n_changes < offer &&
+                               r.staged + r.n_changes < d->changes->len;)
             bytes += wf__change__get_packed_size(r.changes[r.n_changes++]);
         rc = wf_client_call(cli->client, "/watchfire.v1.ConfigService/StageChanges", &r.base,
                             &response, NULL, err);
+        uint32_t before = r.staged;
         if (rc == WF_CLIENT_OK)
             r.staged = MAX(((Wf__StageChangesResponse *)response)->staged, r.staged + 1);
+        offer = 2 * (size_t)(r.staged - before);
         protobuf_c_message_free_unpacked(response, NULL);
     }
     return rc;
@@ -160,6 +170,27 @@ static bool put_violation(struct wf_cli *cli, const struct wf_diff *d, const Wf_
     return true;
 }
 
+// Waits for the caller's share of the cluster's time.
+static int apply_staged(struct wf_cli *cli, const Wf__ApplyChangesRequest *r, bool large,
+                        ProtobufCMessage **response, struct wf_client_error *err)
+{
+    enum { PAUSE_S = 2, TRIES = 30 };
+    // A large set may take longer than a try does, and each try would hold up pages.
+    const struct wf_client_call_options patient = {
+        .size = sizeof patient, .timeout_ms = WF_DEADLINE_MAX_MS, .once = true};
+    for (int i = 1;; i++) {
+        int rc = wf_client_call(cli->client, "/watchfire.v1.ConfigService/ApplyChanges", &r->base,
+                                response, large ? &patient : NULL, err);
+        if (rc == WF_CLIENT_OK || i == TRIES ||
+            !wf_reason_is(err->reason, WF_WHY_CHANGES_TOO_OFTEN))
+            return rc;
+        if (i == 1 && !cli->quiet)
+            wf_cli_say(cli, "", "Waiting: change sets have had their share of the cluster's time.");
+        wf_client_error_clear(err);
+        g_usleep(PAUSE_S * G_USEC_PER_SEC);
+    }
+}
+
 static int send_changes(struct wf_cli *cli, const struct wf_diff *d, bool dry_run,
                         ProtobufCMessage **response)
 {
@@ -170,8 +201,10 @@ static int send_changes(struct wf_cli *cli, const struct wf_diff *d, bool dry_ru
     r.name = name;
     r.staged = d->changes->len;
     r.dry_run = dry_run;
-    if (staged && wf_client_call(cli->client, "/watchfire.v1.ConfigService/ApplyChanges", &r.base,
-                                 response, NULL, &err) == WF_CLIENT_OK)
+    bool large = d->made + d->changed + d->deleted > WF_THINGS_MAX / 2;
+    if (staged && large && !cli->quiet)
+        wf_cli_say(cli, "", "Pages wait while the cluster works through so many changes.");
+    if (staged && apply_staged(cli, &r, large, response, &err) == WF_CLIENT_OK)
         return WF_CLI_EXIT_OK;
     for (size_t i = 0; err.detail && i < err.detail->n_violations; i++)
         told |= put_violation(cli, d, err.detail->violations[i]);

@@ -6,8 +6,8 @@
 
 #define FORCE_FLAG FLAG("force", 0, NULL, BOOL, "replace files that are there")
 #define IMPORT_PARAMS                                                                              \
-    PARAMS(ARG("FILE", NULL, STRING, "the dump; docs/moving.md says how to make it"),              \
-           ARG("DIR", NULL, STRING, "where the YAML files go"), FORCE_FLAG)
+    ARG("FILE", NULL, STRING, "the dump; docs/moving.md says how to make it"),                     \
+        ARG("DIR", NULL, STRING, "where the YAML files go"), FORCE_FLAG
 
 static const struct wf_cli_command commands[] = {
     {.noun = "apply",
@@ -29,12 +29,14 @@ static const struct wf_cli_command commands[] = {
     {.noun = "import",
      .verb = "opsgenie",
      .summary = "Turn a dump of Opsgenie into YAML files for apply",
-     .params = IMPORT_PARAMS,
+     .params =
+         PARAMS(IMPORT_PARAMS, FLAG("keys", 0, NULL, STRING,
+                                    "a JSON file with the keys of integrations, by name or id")),
      .run = wf_cli_run_import},
     {.noun = "import",
      .verb = "pagerduty",
      .summary = "Turn a dump of PagerDuty into YAML files for apply",
-     .params = IMPORT_PARAMS,
+     .params = PARAMS(IMPORT_PARAMS),
      .run = wf_cli_run_import},
     {0},
 };

@@ -2,6 +2,7 @@
 // The table: contacts.
 #include "cli/command_params.h"
 #include "watchfire/v1/contact.pb-c.h"
+#include "watchfire/v1/user.pb-c.h"
 
 #define CONTACT_CALL(m) .service = &wf__contact_service__descriptor, .method = m
 #define CONTACT_ARG     ARG("CONTACT", "contact_id", STRING, "\"con-7\"")
@@ -52,10 +53,12 @@ static const struct wf_cli_command commands[] = {
      .alias = "set edit",
      .summary = "Change when a contact is paged",
      CONTACT_CALL("UpdateContact"),
-     .params = PARAMS(CONTACT_KEY,
-                      CLEARABLE_FLAG("rule", "contact.rules", FORM, "none",
-                                     RULE_HELP "; with none it only stands in for others"),
-                      NO_UPDATES_FLAG, OFF_FLAG("updates", "contact.no_updates", "tell it again")),
+     .params = PARAMS(
+         CONTACT_KEY,
+         CLEARABLE_FLAG("rule", "contact.rules", FORM, "none",
+                        RULE_HELP "; with none it only stands in for others"),
+         OFF_FLAG("default-rules", "contact.own_rules", "follow its user's default rules again"),
+         NO_UPDATES_FLAG, OFF_FLAG("updates", "contact.no_updates", "tell it again")),
      .view = "contact",
      .id = "contact.id"},
     {.noun = "contact",
@@ -105,6 +108,9 @@ const struct wf_cli_part wf_cli_contact = {
                  TEXT("ADDRESS", "address"),
                  {.header = "VERIFIED", .path = "verified", .empty = "no"}, TEXT("OFF", "disabled"),
                  TEXT("RULES", "rules"), TEXT("LAST MESSAGE", "last_result"))},
+        {&wf__default_rule__descriptor,
+         COLUMNS(TEXT("CHANNEL", "channel"), TEXT("URGENCY", "urgency"),
+                 {.header = "AFTER", .path = "after", .empty = "at once"})},
         {&wf__contact_rule__descriptor,
          COLUMNS(TEXT("URGENCY", "urgency"),
                  {.header = "AFTER", .path = "after", .empty = "at once"})})};

@@ -9,10 +9,12 @@
 #include "base/assert.h"
 #include "cli/request.h"
 #include "cli/text.h"
+#include "proto/names.h"
 #include "proto/time.h"
 #include "watchfire/v1/alert.pb-c.h"
 #include "watchfire/v1/policy.pb-c.h"
 #include "watchfire/v1/schedule.pb-c.h"
+#include "watchfire/v1/user.pb-c.h"
 
 static const char *const days[] = {"monday", "tuesday",  "wednesday", "thursday",
                                    "friday", "saturday", "sunday"};
@@ -78,6 +80,15 @@ static int read_rule(ProtobufCMessage *rule, char *text, struct wf_err *err)
                                : rc;
 }
 
+static int read_default(ProtobufCMessage *rule, char *text, struct wf_err *err)
+{
+    if (!strchr(text, ' '))
+        return wf_fail(err, WF_INVALID_ARGUMENT,
+                       "write a rule like \"sms high\" or \"voice high 5m\"");
+    int rc = wf_cli_request_set(rule, "channel", WF_PARAM_ENUM, strsep(&text, " "), err);
+    return rc == WF_OK ? read_rule(rule, text, err) : rc;
+}
+
 static int read_label(ProtobufCMessage *label, char *text, struct wf_err *err)
 {
     if (*text == '=' || !strchr(text, '='))
@@ -126,6 +137,8 @@ int wf_cli_form_read(ProtobufCMessage *msg, const char *text, struct wf_err *err
         rc = read_step((Wf__PolicyStep *)msg, copy, err);
     } else if (msg->descriptor == &wf__contact_rule__descriptor) {
         rc = read_rule(msg, copy, err);
+    } else if (msg->descriptor == &wf__default_rule__descriptor) {
+        rc = read_default(msg, copy, err);
     } else if (msg->descriptor == &wf__hours__descriptor) {
         rc = read_hours((Wf__Hours *)msg, copy, err);
     } else {
@@ -204,6 +217,12 @@ void wf_cli_form_write(struct wf_buf *out, const ProtobufCMessage *msg)
     } else if (msg->descriptor == &wf__contact_rule__descriptor) {
         const Wf__ContactRule *rule = (const void *)msg;
         wf_buf_puts(out, rule->urgency == WF__URGENCY__LOW ? "low" : "high");
+        put_wait(out, rule->after);
+    } else if (msg->descriptor == &wf__default_rule__descriptor) {
+        const Wf__DefaultRule *rule = (const void *)msg;
+        for (const char *p = wf_enum_name(&wf__channel__descriptor, rule->channel); p && *p; p++)
+            wf_buf_putc(out, (char)tolower(*p));
+        wf_buf_puts(out, rule->urgency == WF__URGENCY__LOW ? " low" : " high");
         put_wait(out, rule->after);
     } else if (msg->descriptor == &wf__label__descriptor) {
         const Wf__Label *label = (const void *)msg;

@@ -3,6 +3,7 @@
 //
 //   PolicyStep   "schedule:ops,team:db,manager:db,ada 5m round-robin everybody"
 //   ContactRule  "high 5m"
+//   DefaultRule  "sms high 5m"
 //   Label        "region=fra"
 //   Hours        "mon-fri,sun 09:00-17:00"; one of the two may be left out
 #ifndef WF_CLI_FORM_H

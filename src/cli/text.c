@@ -19,6 +19,7 @@
 #include "watchfire/v1/incident.pb-c.h"
 #include "watchfire/v1/policy.pb-c.h"
 #include "watchfire/v1/service.pb-c.h"
+#include "watchfire/v1/user.pb-c.h"
 #include "watchfire/v1/heartbeat.pb-c.h"
 
 enum { VALUE_MAX = 64 * 1024 };
@@ -179,6 +180,7 @@ static bool is_set_duration(const ProtobufCMessage *msg, const ProtobufCFieldDes
     return f->descriptor == &google__protobuf__duration__descriptor && wf_text_sub(msg, f) &&
            (msg->descriptor == &wf__service__descriptor ||
             msg->descriptor == &wf__heartbeat__descriptor ||
+            msg->descriptor == &wf__default_rule__descriptor ||
             msg->descriptor == &wf__contact_rule__descriptor);
 }
 

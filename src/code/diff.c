@@ -3,6 +3,7 @@
 
 #include <string.h>
 
+#include "base/limits.h"
 #include "proto/fields.h"
 #include "proto/time.h"
 
@@ -105,18 +106,41 @@ static bool has_ended(const ProtobufCMessage *m, wf_unix_ms now)
     return end && wf_timestamp_ms(end) <= now;
 }
 
+// Appends an item behind the services that it depends on, so that the cluster needs one try for each.
+static void put_in_order(GPtrArray *out, GHashTable *seen, struct wf_item *item, unsigned depth)
+{
+    if (!item || depth > WF_THINGS_MAX || !g_hash_table_add(seen, item))
+        return;
+    const Wf__Service *s = item->m->descriptor == &wf__service__descriptor ? (void *)item->m : NULL;
+    for (size_t i = 0; s && i < s->n_depends_on; i++)
+        put_in_order(out, seen, g_hash_table_lookup(item->section->named, s->depends_on[i]),
+                     depth + 1);
+    g_ptr_array_add(out, item);
+}
+
+static GPtrArray *in_order(const struct wf_section *section)
+{
+    g_autoptr(GHashTable) seen = g_hash_table_new(NULL, NULL);
+    GPtrArray *out = g_ptr_array_new();
+    for (unsigned i = 0; i < section->items->len; i++)
+        put_in_order(out, seen, section->items->pdata[i], 0);
+    return out;
+}
+
 void wf_diff_make(struct wf_diff *d, struct wf_setup *files, const struct wf_setup *cluster,
                   bool prune, wf_unix_ms now)
 {
     *d = (struct wf_diff){
         .changes = g_ptr_array_new(), .items = g_ptr_array_new(), .text = g_string_new("")};
-    for (size_t i = 0; i < files->n; i++)
-        for (unsigned k = 0; k < files->sections[i].items->len; k++) {
-            struct wf_item *wanted = files->sections[i].items->pdata[k];
+    for (size_t i = 0; i < files->n; i++) {
+        g_autoptr(GPtrArray) items = in_order(&files->sections[i]);
+        for (unsigned k = 0; k < items->len; k++) {
+            struct wf_item *wanted = items->pdata[k];
             struct wf_item *is = g_hash_table_lookup(cluster->sections[i].named, wanted->name);
             if (is ? wanted->section->list_method != NULL : !has_ended(wanted->m, now))
                 compare(d, files, is, wanted);
         }
+    }
     for (size_t i = files->n; i-- > 0;) {
         const struct wf_section *section = &files->sections[i];
         if (!section->given || !section->list_method || section->type == &wf__user__descriptor)

@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 // Turns the dump of another pager into a setup (decision 0073). A dump has a line of JSON for each
-// answer of that pager's API: {"path": "/v2/users", "answer": ...}. One thread.
+// answer of that pager's API: {"path": "/v2/users", "answer": ...}.
+// The path "/keys" has keys that Opsgenie does not show, by the id or name of their integration. One thread.
 #ifndef WF_CODE_IMPORT_H
 #define WF_CODE_IMPORT_H
 

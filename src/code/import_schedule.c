@@ -26,6 +26,7 @@ void wf_old_begin(struct wf_importer *im, struct wf_old_schedule *s, json_t *v, 
         .m = wf_import_new(im, &wf__schedule__descriptor, wf_dump_text(v, "id"),
                            wf_dump_text(v, "name")),
         .overrides = g_array_new(false, false, sizeof(struct wf_old_shift)),
+        .exceptions = g_array_new(false, false, sizeof(struct wf_old_shift)),
         .timeline = g_array_new(false, false, sizeof(struct wf_old_shift))};
     s->m->time_zone = wf_import_zone(im, zone);
 }
@@ -50,9 +51,14 @@ struct wf_old_layer *wf_old_layer(struct wf_importer *im, struct wf_old_schedule
 
 void wf_old_turn(struct wf_importer *im, struct wf_old_layer *l, const char *user)
 {
-    if (!wf_import_list(im, &l->m->users, &l->m->n_users, user))
-        wf_import_remark(im, "layer \"%s\" loses a turn%s%s: each turn needs a person of its own",
-                         l->m->name, *user ? " of " : "", user);
+    if (l->m->n_users == WF_LIST_MAX) {
+        wf_import_remark(im, "layer \"%s\" loses its turns after the first %d", l->m->name,
+                         WF_LIST_MAX);
+        return;
+    }
+    l->m->users = wf_arena_grow(im->a, l->m->users, l->m->n_users++, wf_arena_text(im->a, user));
+    if (!*user)
+        wf_import_remark(im, "layer \"%s\" has turns of nobody", l->m->name);
 }
 
 void wf_old_hours(struct wf_importer *im, struct wf_old_layer *l, int day, int64_t from,
@@ -192,6 +198,8 @@ static void put_layers(struct moving *m)
     Wf__Schedule *s = m->s->m;
     char text[WF_RFC3339_SIZE];
     for (l = m->s->layers; l < end; l++) {
+        if (!wf_rota_has_people(l->m))
+            l->m->n_users = 0;
         if (l->m->n_users == 0)
             continue;
         put_hours(im, l);
@@ -281,6 +289,24 @@ static wf_people overridden(struct moving *m, const char *layer, wf_people who, 
     return who;
 }
 
+static wf_people in_timeline(struct moving *m, wf_unix_ms at, wf_unix_ms *until)
+{
+    const struct wf_old_shift *theirs = (void *)m->s->timeline->data;
+    wf_people who = 0;
+    for (unsigned i = 0; i < m->s->timeline->len; i++)
+        if (holds(&theirs[i], at, until))
+            who |= person(m, theirs[i].user);
+    return who;
+}
+
+static bool is_exception(struct moving *m, wf_unix_ms at, wf_unix_ms *until)
+{
+    bool any = false;
+    for (unsigned i = 0; i < m->s->exceptions->len; i++)
+        any |= holds(&g_array_index(m->s->exceptions, struct wf_old_shift, i), at, until);
+    return any;
+}
+
 static bool counts(const struct moving *m, const Wf__Layer *l, wf_unix_ms at)
 {
     const Wf__Schedule *s = m->s->m;
@@ -311,6 +337,8 @@ static void work_out(struct moving *m, struct wf_timeline *rules, struct wf_time
             ruled = (l->joins ? ruled : 0) | who;
             all = (l->joins ? all : 0) | overridden(m, layers[i].id, who, at, &until);
         }
+        if (is_exception(m, at, &until))
+            all = in_timeline(m, at, &until);
         wf_timeline_set(rules, at, ruled);
         wf_timeline_set(wanted, at, overridden(m, NULL, all, at, &until));
     }
@@ -385,10 +413,7 @@ static bool agrees(struct moving *m, const struct wf_timeline *ours)
         wf_import_remark(m->im, "the dump's timeline has nobody to compare it with");
     for (wf_unix_ms at = m->im->now, until; at < end; at = until) {
         until = end;
-        wf_people here = who_at(ours, at, &until), there = 0;
-        for (unsigned i = 0; i < m->s->timeline->len; i++)
-            if (holds(&theirs[i], at, &until))
-                there |= person(m, theirs[i].user);
+        wf_people here = who_at(ours, at, &until), there = in_timeline(m, at, &until);
         if (here == there || until - at < MINUTE) // our hand-overs have no seconds
             continue;
         wf_import_remark(m->im, "DIFFERS from the old timeline, first on %s: %s here, %s there",
@@ -412,4 +437,5 @@ void wf_old_finish(struct wf_importer *im, struct wf_old_schedule *s)
     g_time_zone_unref(m.tz);
     g_array_unref(s->overrides);
     g_array_unref(s->timeline);
+    g_array_unref(s->exceptions);
 }

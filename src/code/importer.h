@@ -23,6 +23,8 @@ struct wf_importer {
 
 void wf_import_opsgenie(struct wf_importer *im);
 void wf_import_pagerduty(struct wf_importer *im);
+// Reads a shift-based schedule of PagerDuty from the pages of its path.
+void wf_import_pagerduty_shifts(struct wf_importer *im, json_t *pages, const char *manager);
 
 // --- the dump --------------------------------------------------------------------------------------
 
@@ -103,6 +105,7 @@ struct wf_old_schedule {
     struct wf_old_layer layers[2 * WF_LAYERS_MAX]; // the lowest first
     size_t n_layers;
     GArray *overrides, *timeline; // struct wf_old_shift
+    GArray *exceptions;           // the same: in their hours, those of the timeline are on call
 };
 
 // Returns the name if it is a time zone, else "UTC" with a remark.
@@ -112,6 +115,7 @@ void wf_old_begin(struct wf_importer *im, struct wf_old_schedule *s, json_t *v, 
 // Returns NULL for a layer that has ended, or is one too many.
 struct wf_old_layer *wf_old_layer(struct wf_importer *im, struct wf_old_schedule *s, json_t *v,
                                   wf_unix_ms ends);
+// Adds a turn. user "": of nobody.
 void wf_old_turn(struct wf_importer *im, struct wf_old_layer *l, const char *user);
 // Lets a layer count for some minutes. day: 0 is Monday, -1 is each day.
 void wf_old_hours(struct wf_importer *im, struct wf_old_layer *l, int day, int64_t from,

@@ -321,6 +321,34 @@ static void read_service(struct wf_importer *im, json_t *v)
     s->ack_timeout = owner->ack_timeout;
 }
 
+static json_t *given_keys(struct wf_importer *im)
+{
+    return json_array_get(json_object_get(im->answers, "/keys"), 0);
+}
+
+// Takes an integration's key from those that were given: the API shows it only to who makes it.
+static const char *key_of(struct wf_importer *im, json_t *v)
+{
+    const char *id = wf_dump_text(v, "id");
+    const char *by = json_object_get(given_keys(im), id) ? id : wf_dump_text(v, "name");
+    const char *key = json_string_value(json_object_get(given_keys(im), by));
+    if (!key)
+        return wf_dump_text(json_array_get(wf_dump_all(im, "data", "/v2/integrations/%s", id), 0),
+                            "apiKey");
+    key = wf_arena_text(im->a, key);
+    json_object_del(given_keys(im), by);
+    return key;
+}
+
+static void remark_on_keys_left(struct wf_importer *im)
+{
+    json_t *keys = given_keys(im);
+    im->about = "--keys";
+    for (void *i = json_object_iter(keys); i; i = json_object_iter_next(keys, i))
+        wf_import_remark(im, "\"%s\" is left out: no such integration was imported",
+                         wf_arena_cut(im->a, json_object_iter_key(i), 20)); // it may be a key
+}
+
 static void read_integration(struct wf_importer *im, json_t *v)
 {
     const Wf__Service *owner = owner_of(im, "integration", v, "teamId");
@@ -328,10 +356,11 @@ static void read_integration(struct wf_importer *im, json_t *v)
         wf_import_remark(im, "left out: it is disabled");
     if (!owner || is_off(v))
         return;
-    json_t *whole = wf_dump_all(im, "data", "/v2/integrations/%s", wf_dump_text(v, "id"));
-    // As a rule the key is missing: the API shows it when the integration is made.
-    wf_import_key(im, owner->name, wf_dump_text(v, "name"),
-                  wf_dump_text(json_array_get(whole, 0), "apiKey"));
+    const char *key = key_of(im, v);
+    if (*key)
+        wf_import_key(im, owner->name, wf_dump_text(v, "name"), key);
+    else
+        wf_import_remark(im, "Opsgenie does not show its key: give it with --keys");
     if (!wf_dump_is(v, "type", "API") && !wf_dump_is(v, "type", "Prometheus"))
         wf_import_remark(im, "its type is %s: find its way in docs/intake.md",
                          wf_dump_text(v, "type"));
@@ -371,6 +400,7 @@ void wf_import_opsgenie(struct wf_importer *im)
         read_service(im, v);
     WF_DUMP_EACH (v, wf_dump_all(im, "data", "/v2/integrations"))
         read_integration(im, v);
+    remark_on_keys_left(im);
     WF_DUMP_EACH (v, wf_dump_all(im, "data.heartbeats", "/v2/heartbeats"))
         read_heartbeat(im, v);
     wf_import_skip(im, "forwarding of", wf_dump_all(im, "data", "/v2/forwarding-rules"),

@@ -202,12 +202,15 @@ void wf_import_pagerduty(struct wf_importer *im)
         read_team(im, v);
     WF_DUMP_EACH (v, wf_dump_all(im, "schedules", "/schedules"))
         read_schedule(im, v);
+    WF_DUMP_EACH (v, wf_dump_all(im, "schedules", "/v3/schedules")) {
+        json_t *pages = wf_dump_all(im, "schedule", "/v3/schedules/%s", wf_dump_text(v, "id"));
+        if (json_array_size(pages) > 0)
+            wf_import_pagerduty_shifts(im, pages, team_of(im, json_array_get(pages, 0))->manager);
+    }
     WF_DUMP_EACH (v, wf_dump_all(im, "escalation_policies", "/escalation_policies"))
         read_policy(im, v);
     WF_DUMP_EACH (v, wf_dump_all(im, "services", "/services"))
         read_service(im, v);
-    wf_import_skip(im, "shift-based schedule", wf_dump_all(im, "schedules", "/v3/schedules"),
-                   "summary", "write it by hand, and add it to its policies");
     wf_import_skip(im, "maintenance",
                    wf_dump_all(im, "maintenance_windows", "/maintenance_windows"), "description",
                    "use watchfire service maintenance");

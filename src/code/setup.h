@@ -46,7 +46,7 @@ struct wf_setup {
     GHashTable *set_by_cluster; // full names of fields
     GPtrArray *remarks;         // what is wrong with the files, or was not imported
     unsigned derived;           // schedules of an import that the old pager does not have
-    size_t values;              // read so far
+    size_t values, bytes;       // read so far
 };
 
 // The caller frees it. wf_setup_like() makes another empty one, much faster; model outlives it.

@@ -33,7 +33,7 @@ __attribute__((format(printf, 3, 4))) static bool fault(struct reading *r, unsig
     g_autofree char *text = g_strdup_vprintf(fmt, ap);
     va_end(ap);
     g_ptr_array_add(r->s->remarks, g_strdup_printf("%s:%u: %s", r->file, line, text));
-    r->s->values += WF_CODE_VALUES_MAX / 1000; // nobody reads more faults
+    r->s->values += (WF_CODE_VALUES_MAX + r->s->bytes) / 1000; // nobody reads more faults
     return false;
 }
 
@@ -46,10 +46,10 @@ static const char *text_of(const yaml_node_t *n)
 static yaml_node_t *node_at(struct reading *r, int index)
 {
     yaml_node_t *n = yaml_document_get_node(&r->doc, index);
-    if (r->s->values > WF_CODE_VALUES_MAX)
+    if (r->s->values > WF_CODE_VALUES_MAX + r->s->bytes)
         return NULL;
     r->s->values += 1 + strlen(text_of(n)) / 64;
-    if (r->s->values > WF_CODE_VALUES_MAX)
+    if (r->s->values > WF_CODE_VALUES_MAX + r->s->bytes)
         fault(r, line_of(n), "the files have more than %d values", WF_CODE_VALUES_MAX);
     return n;
 }
@@ -312,6 +312,7 @@ void wf_setup_read(struct wf_setup *s, const char *file, const uint8_t *text, si
     struct reading r = {.s = s, .a = &s->arena, .file = wf_arena_text(&s->arena, file)};
     yaml_parser_t p;
     bool more = yaml_parser_initialize(&p) && len > 0;
+    s->bytes += len;
     if (more)
         yaml_parser_set_input_string(&p, text, len);
     while (more && yaml_parser_load(&p, &r.doc)) {

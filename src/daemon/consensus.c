@@ -200,10 +200,21 @@ static void step_down(struct wf_consensus *c)
         on_transferred(c, NULL);
 }
 
+// A large change set is being applied (decision 0098).
+static void on_busy(void *ctx)
+{
+    struct wf_consensus *c = ctx;
+    if (!wf_node_keep_alive(c->standing.node))
+        return;
+    wf_raft_dialer_flush(&c->dialer);
+    c->thread.beats++; // the loop is not stuck
+}
+
 static void on_stopped(void *ctx)
 {
     struct wf_consensus *c = ctx;
     c->standing.node = NULL;
+    wf_state_on_busy(c->o.state, NULL, NULL);
     c->stopped = true;
     wf_hub_send(&c->hub);
     wf_thread_done(&c->thread);
@@ -434,6 +445,7 @@ int wf_consensus_start(struct wf_consensus *c, struct wf_err *err)
                        &events, err);
     if (rc != WF_OK)
         return rc;
+    wf_state_on_busy(c->o.state, on_busy, c);
     wf_herald_start(&c->herald, &c->env.env, &c->dialer, c->o.state, c->store, c->standing.node);
     wf_standing_look(&c->standing);
     look_at_gossip(c);

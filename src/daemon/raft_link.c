@@ -247,3 +247,11 @@ void wf_raft_link_is_member(const struct wf_link *link)
 {
     wf_conn_is_member(((const struct raft_link *)link)->conn);
 }
+
+void wf_raft_dialer_flush(struct wf_raft_dialer *d)
+{
+    struct raft_link *l;
+    LIST_FOREACH(l, &d->all, others)
+    if (!l->closed && l->conn)
+        wf_conn_flush(l->conn);
+}

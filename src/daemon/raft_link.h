@@ -45,4 +45,7 @@ struct wf_link *wf_raft_link_adopt(struct wf_raft_dialer *d, struct wf_conn_parc
 // The peer is a member: see wf_conn_is_member(). Requires a link that was just adopted.
 void wf_raft_link_is_member(const struct wf_link *link);
 
+// Sends what was written to its links, without waiting for the end of the loop's turn.
+void wf_raft_dialer_flush(struct wf_raft_dialer *d);
+
 #endif

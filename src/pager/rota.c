@@ -24,6 +24,14 @@ const char *wf_rota_fault(const Wf__Layer *layer, const char **field)
     return wf_hours_fault(layer->hours, layer->n_hours);
 }
 
+bool wf_rota_has_people(const Wf__Layer *layer)
+{
+    for (size_t i = 0; i < layer->n_users; i++)
+        if (*layer->users[i])
+            return true;
+    return false;
+}
+
 // --- hand-overs ---------------------------------------------------------------------------------
 
 // Years and months as one number.
@@ -96,6 +104,11 @@ static size_t user_of(const Wf__Layer *layer, int64_t turn)
     return (size_t)((turn + layer->moved) % (int64_t)layer->n_users);
 }
 
+static wf_people who_has(const Wf__Layer *layer, int64_t turn)
+{
+    return turn < 0 || !*layer->users[user_of(layer, turn)] ? 0 : WF_PERSON(user_of(layer, turn));
+}
+
 // --- hours --------------------------------------------------------------------------------------
 
 static void write_hours(const Wf__Hours *h, const struct wf_zone *zone, wf_unix_ms from,
@@ -150,11 +163,30 @@ void wf_rota_turns(const Wf__Layer *layer, const struct wf_zone *zone, wf_unix_m
     wf_unix_ms at;
 
     WF_ASSERT(out->n == 0 && layer->n_users > 0 && layer->n_users <= WF_PEOPLE_MAX);
-    wf_timeline_set(out, from, k < 0 ? 0 : WF_PERSON(user_of(layer, k)));
+    wf_timeline_set(out, from, who_has(layer, k));
     while ((at = handover(&t, ++k)) < until)
-        wf_timeline_set(out, at, WF_PERSON(user_of(layer, k)));
+        wf_timeline_set(out, at, who_has(layer, k));
     if (layer->n_hours > 0)
         limit(layer, zone, from, until, out);
+}
+
+// Returns the place in after's list that stands for that one in before's; -1: none.
+static int64_t same_place(const Wf__Layer *before, size_t place, const Wf__Layer *after)
+{
+    size_t n = after->n_users, most = 0;
+    int64_t best = -1;
+
+    for (size_t at = place; at < place + n; at++) {
+        size_t same = 0;
+        while (same < n && strcmp(after->users[(at + same) % n],
+                                  before->users[(place + same) % before->n_users]) == 0)
+            same++;
+        if (same > most) {
+            most = same;
+            best = (int64_t)(at % n);
+        }
+    }
+    return best;
 }
 
 uint32_t wf_rota_moved(const Wf__Layer *before, const Wf__Layer *after, const struct wf_zone *zone,
@@ -166,10 +198,9 @@ uint32_t wf_rota_moved(const Wf__Layer *before, const Wf__Layer *after, const st
     if (was.first != is.first || turn < 0)
         return 0;
     for (size_t i = 0; i < before->n_users; i++) {
-        const char *user = before->users[user_of(before, old + (int64_t)i)];
-        for (int64_t at = 0; at < n; at++)
-            if (strcmp(after->users[at], user) == 0)
-                return (uint32_t)((at - turn % n + n) % n);
+        int64_t at = same_place(before, user_of(before, old + (int64_t)i), after);
+        if (at >= 0)
+            return (uint32_t)((at - turn % n + n) % n);
     }
     return 0;
 }

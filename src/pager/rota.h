@@ -15,13 +15,17 @@
 // below need a layer without fault that has users.
 const char *wf_rota_fault(const Wf__Layer *layer, const char **field);
 
+// False if all its turns are those of nobody.
+bool wf_rota_has_people(const Wf__Layer *layer);
+
 // Write the turns from one time until another into *out, which is empty. Person i is users[i].
 void wf_rota_turns(const Wf__Layer *layer, const struct wf_zone *zone, wf_unix_ms from,
                    wf_unix_ms until, struct wf_timeline *out);
 
 // What "moved" has to be after a change, so that who has the turn now keeps it. If they are not in
 // the list any more, it is who would have come after them. 0 if there is another first hand-over: then
-// the first user begins there, as the rules say.
+// the first user begins there, as the rules say. Of several turns of one person it is the one that is
+// followed by most of the same people.
 uint32_t wf_rota_moved(const Wf__Layer *before, const Wf__Layer *after, const struct wf_zone *zone,
                        wf_unix_ms now);
 

@@ -184,8 +184,12 @@ uint64_t wf_access_event(struct wf_op *op, int object, const char *name, int act
 
 Wf__User *wf_user_row(struct wf_arena *a, sqlite3_stmt *q)
 {
-    Wf__User *u = WF_NEW(a, Wf__User, wf__user__init);
+    size_t len = (size_t)sqlite3_column_bytes(q, 8);
+    Wf__User *u =
+        len > 0 ? wf_arena_unpack(a, &wf__user__descriptor, len, sqlite3_column_blob(q, 8)) : NULL;
 
+    if (!u)
+        u = WF_NEW(a, Wf__User, wf__user__init);
     u->name = wf_arena_text(a, wf_db_text(q, 0));
     u->kind = (Wf__ActorKind)sqlite3_column_int(q, 1);
     u->role = (Wf__Role)sqlite3_column_int(q, 2);
@@ -215,7 +219,8 @@ void wf_user_put(struct wf_op *op, const Wf__User *u)
     const char *role = wf_enum_name(&wf__role__descriptor, (int)u->role);
 
     wf_db_run(&op->s->db,
-              "INSERT INTO users VALUES(?1, ?2, ?3, ?4, ?5, ?6, 0, 0, '', 0) ON CONFLICT DO UPDATE"
+              "INSERT INTO users VALUES(?1, ?2, ?3, ?4, ?5, ?6, 0, 0, '', 0, x'')"
+              " ON CONFLICT DO UPDATE"
               " SET kind = ?2, role = ?3, display_name = ?4, revision = ?5, updated_at = ?6,"
               " written = 0, written_at = 0",
               "siisii", u->name, (int64_t)u->kind, (int64_t)u->role, u->display_name,

@@ -62,7 +62,8 @@ bool wf_need_user_name(struct wf_op *op, const char *field, const char *name);
 // Return a user as a message: from a row of WF_USER_COLUMNS, whose first column is 0, or by name
 // (NULL if there is none).
 #define WF_USER_COLUMNS                                                                            \
-    "name, kind, role, display_name, revision, updated_at, time_zone, no_reports FROM users"
+    "name, kind, role, display_name, revision, updated_at, time_zone, no_reports,"                 \
+    " defaults FROM users"
 Wf__User *wf_user_row(struct wf_arena *a, sqlite3_stmt *q);
 Wf__User *wf_user_read(struct wf_db *db, struct wf_arena *a, const char *name);
 

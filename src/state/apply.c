@@ -307,6 +307,8 @@ int wf_apply_command(struct wf_state *s, struct wf_bytes command, uint64_t via, 
     if (wf_requests_recall(&op, &known))
         return known.data ? put_known(s, known, err) : put_result(&op, err);
     (op.dry ? run_dry : run)(&op, rule);
+    if (op.changes_work > 0)
+        wf_changes_charge(&op);
     if (op.result.code != WF_OK)
         wf_audit_refused(&op, wf_target_of(request_of(&op)));
     if (op.result.code != WF_OK || op.dry)

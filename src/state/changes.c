@@ -12,10 +12,50 @@
 #include "state/due.h"
 #include "state/refuse.h"
 #include "state/rows.h"
+#include "state/shifts.h"
 #include "state/things.h"
 #include "state/update.h"
 
-enum { ROW_BYTES = 128, ROW_SHIFTS = 32 }; // take about as long as a changed row
+enum { ROW_BYTES = 128, ROW_SHIFTS = 16, ROW_COMPARED = 2 }; // take about as long as a changed row
+
+static bool is_admin(const struct wf_op *op)
+{
+    return op->actor->role == WF__ROLE__ADMIN;
+}
+
+// --- shares of the time -------------------------------------------------------------------------
+
+// Returns the milliseconds by which a user, or "" for all, is ahead of their share.
+static int64_t ahead(struct wf_op *op, const char *whose)
+{
+    int64_t ms = wf_mark(&op->s->db, WF_MARK_CHANGES, whose, "") - op->time;
+
+    // More than one change set can cause: time was set back.
+    return ms < 0 || ms > 4 * WF_CHANGES_WORK_OF_ONE / WF_CHANGES_RATE_OF_ONE ? 0 : ms;
+}
+
+static bool need_share(struct wf_op *op)
+{
+    int64_t own = ahead(op, op->actor->name) - WF_CHANGES_AHEAD / WF_CHANGES_RATE_OF_ONE;
+    int64_t all = ahead(op, "") - WF_CHANGES_AHEAD / WF_CHANGES_RATE, ms = own > all ? own : all;
+
+    return is_admin(op) || ms <= 0 ||
+           wf_refuse(op, WF_RESOURCE_EXHAUSTED, WF_WHY_CHANGES_TOO_OFTEN,
+                     "so many change sets would hold up pages: try again in %lld s",
+                     (long long)(ms + 999) / 1000);
+}
+
+void wf_changes_charge(struct wf_op *op)
+{
+    const char *name = op->actor->name;
+
+    if (is_admin(op))
+        return;
+    wf_mark_set(&op->s->db, WF_MARK_CHANGES, name, "",
+                op->time + ahead(op, name) + op->changes_work / WF_CHANGES_RATE_OF_ONE);
+    wf_mark_set(&op->s->db, WF_MARK_CHANGES, "", "",
+                op->time + ahead(op, "") + op->changes_work / WF_CHANGES_RATE);
+}
 
 // --- staging ------------------------------------------------------------------------------------
 
@@ -44,21 +84,23 @@ static void drop(struct wf_op *op, const char *name)
               name);
 }
 
-static bool make_room(struct wf_op *op, const char *name)
+// One set of an admin may be very large. It gives way when the next one begins.
+static bool make_room(struct wf_op *op, const char *name, bool begins)
 {
+    int most = is_admin(op) && !begins ? WF_STAGED_PARTS_MAX : WF_STAGED_PARTS_OF_ONE;
     struct wf_db *db = &op->s->db;
 
     if (wf_db_int(db, 0, "SELECT count(*) FROM staged WHERE owner = ?", "s", op->actor->name) <
-        WF_STAGED_PARTS_MAX)
+        most)
         return true;
     const char *oldest = wf_rows_text(
         db, op->arena,
         wf_db_query(db, "SELECT name FROM staged WHERE owner = ? AND name <> ? ORDER BY id", "ss",
                     op->actor->name, name));
     if (!oldest)
-        return wf_refuse_field(op, WF_WHY_TOO_MANY, "changes", WF_STAGED_PARTS_MAX,
+        return wf_refuse_field(op, WF_WHY_TOO_MANY, "changes", most,
                                "a change set has at most %d parts: apply some of the files first",
-                               WF_STAGED_PARTS_MAX);
+                               most);
     drop(op, oldest);
     return true;
 }
@@ -68,7 +110,7 @@ void wf_changes_stage(struct wf_op *op, const Wf__StageChangesCommand *c)
     uint32_t staged = c->staged + (uint32_t)c->n_changes;
 
     if (!wf_need_message(op, "changes", c->n_changes ? c : NULL) ||
-        !need_staged(op, c->name, c->staged) || !make_room(op, stored(op, c->name)))
+        !need_staged(op, c->name, c->staged) || !make_room(op, stored(op, c->name), c->staged == 0))
         return;
     struct wf_bytes doc = wf_row_pack(op->arena, &c->base);
     wf_db_run(&op->s->db, "INSERT INTO staged VALUES(NULL, ?, ?, ?, ?)", "ssib", op->actor->name,
@@ -82,6 +124,7 @@ void wf_changes_fall_due(struct wf_op *op, const char *owner)
 {
     wf_db_run(&op->s->db, "DELETE FROM staged WHERE owner = ?", "s", owner);
     op->work += (unsigned)sqlite3_changes(op->s->db.conn); // the rows are large
+    wf_marks_drop(&op->s->db, WF_MARK_CHANGES, owner);
 }
 
 // --- one change ---------------------------------------------------------------------------------
@@ -160,13 +203,17 @@ static void compare(struct part *p)
                   "a change set cannot make this change: see Change in config.proto");
         return;
     }
-    ProtobufCMessage *now = present(p);
-    if (created == (now != NULL))
+    const char *name = wf_field_text(p->thing, "name");
+    uint64_t now =
+        p->kind ? wf_thing_revision(&op->s->db, p->kind, name)
+                : (uint64_t)wf_db_int(&op->s->db, 0, "SELECT revision FROM users WHERE name = ?",
+                                      "s", name);
+    if (created == (now != 0))
         wf_refuse(op, WF_ABORTED, WF_WHY_STALE_REVISION,
                   "somebody has %s it meanwhile: look again before you change it",
                   now ? "made" : "deleted");
     else if (now)
-        wf_need_revision(op, *revision_of(p->thing), *revision_of(now));
+        wf_need_revision(op, *revision_of(p->thing), now);
 }
 
 // Changes the fields that differ.
@@ -215,8 +262,6 @@ static void change(struct part *p)
         c->name = p->key->name;
         c->secret_hash = p->key->sha256;
         wf_apply_part(&p->op);
-    } else if (p->action == WF__CONFIG_ACTION__UNSPECIFIED) {
-        return;
     } else if (is_a(p, &wf__user__descriptor)) {
         change_user(p);
     } else if (p->action == WF__CONFIG_ACTION__UPDATED) {
@@ -233,47 +278,28 @@ static void change(struct part *p)
 
 // --- all of them --------------------------------------------------------------------------------
 
-struct entry {
-    const Wf__StagedChange *change;
-    uint32_t place;
-    bool follows; // it was refused over another thing, whose change may have been refused, too
-};
+// What has become of a change. FOLLOWS: it was refused over another thing, whose change may have been
+// refused, too.
+enum fate { OPEN = 1, FOLLOWS = 2, DONE = 4 };
 
 struct set {
     struct wf_op *op;
-    struct entry *left; // not done yet
-    size_t n;
+    const char *name;
+    uint8_t *fates; // of each change
+    uint32_t n, left;
     int64_t work, most;
 };
 
 static bool spend(struct set *s, int64_t work)
 {
+    if (s->op->s->on_busy)
+        s->op->s->on_busy(s->op->s->busy_ctx);
     s->work += work;
     return s->work <= s->most ||
            wf_refuse_field(s->op, WF_WHY_TOO_MANY, "changes", s->most,
                            "so many changes at once would hold up pages: apply some of the files "
                            "first%s",
-                           s->most < WF_CHANGES_WORK ? ", or ask an admin" : "");
-}
-
-static void load(struct set *s, const Wf__ApplyChangesRequest *r)
-{
-    struct wf_op *op = s->op;
-    struct wf_db *db = &op->s->db;
-
-    if (!spend(s, r->staged))
-        return;
-    s->left = wf_arena_calloc(op->arena, r->staged + 1, sizeof *s->left);
-    sqlite3_stmt *q =
-        wf_db_query(db, "SELECT doc FROM staged WHERE owner = ? AND name = ? ORDER BY staged", "ss",
-                    op->actor->name, stored(op, r->name));
-    while (wf_db_next(db, q) && spend(s, sqlite3_column_bytes(q, 0) / ROW_BYTES)) {
-        const Wf__StageChangesCommand *c =
-            wf_row_doc(db, op->arena, &wf__stage_changes_command__descriptor, q);
-        for (size_t i = 0; c && i < c->n_changes && s->n < r->staged; i++, s->n++)
-            s->left[s->n] = (struct entry){.change = c->changes[i], .place = (uint32_t)s->n};
-    }
-    wf_db_done(q);
+                           is_admin(s->op) ? "" : ", or ask an admin");
 }
 
 // Adds the refusal of a part to that of the command.
@@ -289,83 +315,130 @@ static void blame(struct wf_op *op, const struct wf_op *part, uint32_t place)
 }
 
 // Tries a step on one change. With tell, its refusal refuses the command.
-static bool try_one(struct set *s, struct entry *e, void (*step)(struct part *p), bool tell)
+static void try_one(struct set *s, const Wf__StagedChange *c, uint32_t place,
+                    void (*step)(struct part *p), bool tell)
 {
     struct wf_op *op = s->op;
     struct wf_arena_mark mark = wf_arena_here(op->arena);
     int64_t rows = sqlite3_total_changes64(op->s->db.conn);
+    size_t bytes = step == change ? wf__staged_change__get_packed_size(c) : 0;
     struct part p;
 
-    // A rule may write to its request, with memory that is gone at the next try.
-    begin(&p, op, step == change ? wf_arena_clone(op->arena, &e->change->base) : e->change);
+    begin(&p, op, c);
     step(&p);
-    bool done = wf_fits(&p.op);
-    e->follows = wf_reason_is(p.op.detail.reason, WF_WHY_UNKNOWN_NAME) ||
-                 wf_reason_is(p.op.detail.reason, WF_WHY_STILL_USED);
+    bool fits = wf_fits(&p.op), only_compared = !p.key && !p.action;
+    bool follows = wf_reason_is(p.op.detail.reason, WF_WHY_UNKNOWN_NAME) ||
+                   wf_reason_is(p.op.detail.reason, WF_WHY_STILL_USED);
+    s->fates[place] = fits && (step == change || only_compared) ? DONE : follows ? FOLLOWS : OPEN;
+    s->left -= s->fates[place] == DONE;
     op->pages = p.op.pages;
-    if (!done && tell)
-        blame(op, &p.op, e->place);
+    if (!fits && tell)
+        blame(op, &p.op, place);
     else
         wf_arena_back(op->arena, mark);
-    rows = sqlite3_total_changes64(op->s->db.conn) - rows;
-    if (!done) // it has looked up names, of a few bytes each
-        rows += 1 + (int64_t)wf__staged_change__get_packed_size(e->change) / (ROW_BYTES / 4);
+    rows = sqlite3_total_changes64(op->s->db.conn) - rows + (step == change);
+    if (!fits) // it has looked up names, of a few bytes each
+        rows += (int64_t)bytes / (ROW_BYTES / 4);
     spend(s, rows + p.op.work + (int64_t)p.op.shifts / ROW_SHIFTS);
-    return done;
 }
 
 static bool may_go_on(const struct set *s)
 {
-    return s->work <= s->most && s->op->detail.n_violations < WF_VIOLATIONS_MAX;
+    return s->work <= s->most && s->op->detail.n_violations < WF_VIOLATIONS_MAX &&
+           !s->op->s->db.broken;
 }
 
-// Tries the changes that are left. False if none of them succeeds.
-static bool go_round(struct set *s)
+// Returns the staged command that has the change at that place. NULL: the set cannot go on.
+static const Wf__StageChangesCommand *load(struct set *s, uint32_t place)
 {
-    size_t n = s->n;
+    struct wf_op *op = s->op;
+    struct wf_db *db = &op->s->db;
+    const Wf__StageChangesCommand *c = NULL;
+    sqlite3_stmt *q = wf_db_query(
+        db, "SELECT doc FROM staged WHERE owner = ? AND name = ? AND staged > ? ORDER BY staged",
+        "ssi", op->actor->name, s->name, (int64_t)place);
 
-    s->n = 0;
-    for (size_t i = 0; i < n && may_go_on(s); i++)
-        if (!try_one(s, &s->left[i], change, false))
-            s->left[s->n++] = s->left[i];
-    return s->n < n;
+    if (wf_db_next(db, q) && spend(s, 1 + sqlite3_column_bytes(q, 0) / (2 * ROW_BYTES)))
+        c = wf_row_doc(db, op->arena, &wf__stage_changes_command__descriptor, q);
+    wf_db_done(q);
+    return c;
 }
 
-// Says why the changes that are left were refused: the causes, or else what may follow from them.
-static void tell_left(struct set *s)
+// Tries a step on the changes that have one of these fates. One staged command at a time is in memory.
+static void go_round(struct set *s, unsigned fates, void (*step)(struct part *p), bool tell)
 {
-    for (int follows = 0; follows < 2 && wf_fits(s->op); follows++)
-        for (size_t i = 0; i < s->n && may_go_on(s); i++)
-            if (s->left[i].follows == follows)
-                try_one(s, &s->left[i], change, true);
+    for (uint32_t first = 0; first < s->n && may_go_on(s); first++) {
+        if (!(s->fates[first] & fates))
+            continue;
+        struct wf_arena_mark mark = wf_arena_here(s->op->arena);
+        size_t told = s->op->result.n_messages;
+        const Wf__StageChangesCommand *c = load(s, first);
+        for (uint32_t i = first; c && i < s->n && i - c->staged < c->n_changes && may_go_on(s);
+             first = i++)
+            if (s->fates[i] & fates)
+                try_one(s, c->changes[i - c->staged], i, step, tell);
+        if (s->op->result.n_messages == told && may_go_on(s))
+            wf_arena_back(s->op->arena, mark);
+    }
 }
 
 static void change_all(struct set *s)
 {
-    while (s->n > 0 && wf_fits(s->op))
-        if (!go_round(s))
-            tell_left(s);
+    struct wf_op *op = s->op;
+
+    while (s->left > 0 && wf_fits(op) && may_go_on(s)) {
+        uint32_t left = s->left;
+        go_round(s, OPEN | FOLLOWS, change, false);
+        // If none succeeds, say why: the causes, or else what may follow from them.
+        if (s->left == left)
+            go_round(s, OPEN, change, true);
+        if (s->left == left && wf_fits(op))
+            go_round(s, FOLLOWS, change, true);
+    }
+}
+
+// Works out the shifts of the schedules that have changed. If an admin's are very many, those of later days
+// follow one schedule at a time, with room for pages between them.
+static void work_out_shifts(struct set *s)
+{
+    enum { AT_ONCE = 5 * WF_HANDOVERS_MAX, PAUSE_MS = 100, LOOKUPS = 16 };
+    struct wf_op *op = s->op;
+    wf_unix_ms rest_at = 0;
+
+    for (size_t done = 0; wf_fits(op) && wf_shifts_catch_up_next(op, rest_at); done = op->shifts) {
+        spend(s, LOOKUPS + (int64_t)(op->shifts - done) / ROW_SHIFTS);
+        if (op->shifts > AT_ONCE && is_admin(op))
+            rest_at = (rest_at != 0 ? rest_at : op->time) + PAUSE_MS;
+    }
 }
 
 void wf_changes_apply(struct wf_op *op, const Wf__ApplyChangesRequest *r)
 {
-    bool admin = op->actor->role == WF__ROLE__ADMIN;
-    struct set s = {.op = op, .most = admin ? WF_CHANGES_WORK : WF_CHANGES_WORK_OF_ONE};
+    struct set s = {.op = op,
+                    .name = stored(op, r->name),
+                    .n = r->staged,
+                    .left = r->staged,
+                    .most = is_admin(op) ? WF_CHANGES_WORK : WF_CHANGES_WORK_OF_ONE};
+    struct wf_bulk bulk = {0};
 
-    if (!need_staged(op, r->name, r->staged))
+    if (!need_staged(op, r->name, r->staged) || !need_share(op) || !spend(&s, s.n / ROW_COMPARED))
         return;
-    load(&s, r);
-    for (size_t i = 0; i < s.n && may_go_on(&s); i++)
-        try_one(&s, &s.left[i], compare, true);
+    s.fates = memset(wf_arena_alloc(op->arena, s.n + 1), OPEN, s.n + 1);
+    go_round(&s, OPEN, compare, true);
     struct wf_meta before = wf_apply_try(op);
+    op->bulk = &bulk;
     change_all(&s);
+    work_out_shifts(&s);
+    op->bulk = NULL;
+    op->changes_work = s.work < s.most ? s.work : s.most;
     if (!wf_fits(op)) {
         wf_apply_take_back(op, &before);
         op->pages = false;
         return;
     }
     wf_apply_keep(op);
-    drop(op, stored(op, r->name));
+    if (!op->dry)
+        drop(op, s.name);
     op->result.seq = op->s->meta.last_seq;
     WF_ANSWER(op, Wf__ApplyChangesResponse, wf__apply_changes_response__init)->size_percent =
         (uint32_t)(100 * s.work / s.most);

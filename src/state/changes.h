@@ -6,8 +6,9 @@
 //   out, with the caller's rights at the index of ApplyChanges.
 // - Revisions are compared first. Then changes are tried in their order. Refused ones are tried
 //   again as long as others succeed, so nobody needs to know what depends on what.
-// - Work is counted in changed rows, bytes and shifts. More than WF_CHANGES_WORK is refused.
-// - A caller who has WF_STAGED_PARTS_MAX parts loses their oldest change set.
+// - Work is counted in changed rows, bytes and shifts. Who is no admin has little of it at once, and
+//   a share of the time. Dry runs and refused sets count, too.
+// - A caller who has too many parts loses their oldest change set.
 #ifndef WF_STATE_CHANGES_H
 #define WF_STATE_CHANGES_H
 
@@ -15,6 +16,9 @@
 
 void wf_changes_stage(struct wf_op *op, const Wf__StageChangesCommand *c);
 void wf_changes_apply(struct wf_op *op, const Wf__ApplyChangesRequest *r);
+
+// Takes op->changes_work from the caller's share. Call it after a dry run was taken back.
+void wf_changes_charge(struct wf_op *op);
 
 // Drops a caller's change sets.
 void wf_changes_fall_due(struct wf_op *op, const char *owner);

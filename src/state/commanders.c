@@ -77,7 +77,9 @@ void wf_commanders_all(struct wf_db *db, struct wf_arena *a, struct wf_chosen *c
     for (size_t i = 0, n = schedules(db, a, all); i < n; i++) {
         const Wf__Schedule *s = (void *)wf_thing_find(db, a, &wf_kind_schedule, all[i]);
         for (size_t k = 0; s && k < s->n_layers; k++)
-            wf_choose(a, c, s->layers[k]->users, s->layers[k]->n_users, "a commander");
+            for (size_t u = 0; u < s->layers[k]->n_users; u++)
+                if (*s->layers[k]->users[u])
+                    wf_choose(a, c, &s->layers[k]->users[u], 1, "a commander");
     }
 }
 

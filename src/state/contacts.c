@@ -5,6 +5,7 @@
 #include <string.h>
 
 #include "pager/contact.h"
+#include "proto/fields.h"
 #include "proto/names.h"
 #include "proto/time.h"
 #include "state/access.h"
@@ -25,7 +26,7 @@
 
 enum { AFTER_MAX_S = 86400, HOUR_MS = 3600000 };
 
-static const char *const changeable[] = {"rules", "disabled", "no_updates", NULL};
+static const char *const changeable[] = {"rules", "disabled", "no_updates", "own_rules", NULL};
 
 static const char *channel_of(const Wf__Contact *c)
 {
@@ -273,15 +274,80 @@ static bool need_way(struct wf_op *op, const Wf__Contact *c)
                         WF_TESTS_HOURLY);
 }
 
-// --- requests -----------------------------------------------------------------------------------
+// --- default rules ------------------------------------------------------------------------------
 
-static void add_rule(struct wf_op *op, Wf__Contact *c, Wf__Urgency urgency)
+void wf_contacts_check_defaults(struct wf_op *op, const Wf__User *u)
+{
+    int64_t ms;
+
+    if (u->n_default_rules > WF_RULES_MAX)
+        wf_refuse_field(op, WF_WHY_TOO_MANY, "default_rules", WF_RULES_MAX, "%zu rules, at most %d",
+                        u->n_default_rules, WF_RULES_MAX);
+    for (size_t i = 0; i < u->n_default_rules && i < WF_RULES_MAX; i++) {
+        const Wf__DefaultRule *r = u->default_rules[i];
+        const char *field = wf_arena_printf(op->arena, "default_rules[%zu]", i);
+        if (!r->channel || !r->urgency)
+            wf_refuse_field(op, WF_WHY_REQUIRED, field, 0,
+                            "rule %zu needs a channel and an urgency", i + 1);
+        wf_need_duration(op, wf_arena_printf(op->arena, "%s.after", field), r->after, 0, 0,
+                         AFTER_MAX_S, &ms);
+    }
+}
+
+static void add_rule(struct wf_op *op, Wf__Contact *c, Wf__Urgency urgency,
+                     Google__Protobuf__Duration *after)
 {
     Wf__ContactRule *r = WF_NEW(op->arena, Wf__ContactRule, wf__contact_rule__init);
 
     r->urgency = urgency;
+    r->after = after;
     c->rules = wf_arena_grow(op->arena, c->rules, c->n_rules++, r);
 }
+
+// True if that changes the contact's rules.
+static bool follow_defaults(struct wf_op *op, Wf__Contact *c)
+{
+    const Wf__User *u = wf_user_read(&op->s->db, op->arena, c->user);
+    const Wf__Contact old = *c;
+
+    if (c->own_rules)
+        return false;
+    c->rules = NULL;
+    c->n_rules = 0;
+    for (size_t i = 0; u && i < u->n_default_rules; i++)
+        if (u->default_rules[i]->channel == c->channel)
+            add_rule(op, c, u->default_rules[i]->urgency, u->default_rules[i]->after);
+    if (c->n_rules == 0) {
+        add_rule(op, c, WF__URGENCY__HIGH, NULL);
+        if (c->channel == WF__CHANNEL__EMAIL)
+            add_rule(op, c, WF__URGENCY__LOW, NULL);
+    }
+    check_rules(op, c, &old);
+    return !wf_field_equal(
+        protobuf_c_message_descriptor_get_field_by_name(c->base.descriptor, "rules"), &c->base,
+        &old.base);
+}
+
+void wf_contacts_follow_defaults(struct wf_op *op, const char *user)
+{
+    Wf__Contact *all[WF_CONTACTS_MAX];
+
+    for (size_t i = 0, n = all_of(&op->s->db, op->arena, user, all); i < n; i++, op->work++)
+        if (follow_defaults(op, all[i]))
+            changed(op, all[i], caller_has(op, "gave new default rules to"));
+}
+
+static bool gives_rules(const Wf__UpdateContactRequest *r)
+{
+    size_t n = r->update_mask ? r->update_mask->n_paths : 0;
+
+    for (size_t i = 0; i < n; i++)
+        if (strcmp(r->update_mask->paths[i], "rules") == 0)
+            return true;
+    return n == 0 && r->contact->n_rules > 0;
+}
+
+// --- requests -----------------------------------------------------------------------------------
 
 void wf_contact_create(struct wf_op *op, const Wf__CreateContactCommand *cmd)
 {
@@ -301,10 +367,8 @@ void wf_contact_create(struct wf_op *op, const Wf__CreateContactCommand *cmd)
         !need_owner(op, c->user))
         return;
     wf_update(op, &c->base, &given->base, NULL, changeable);
-    if (given->n_rules == 0)
-        add_rule(op, c, WF__URGENCY__HIGH);
-    if (given->n_rules == 0 && c->channel == WF__CHANNEL__EMAIL)
-        add_rule(op, c, WF__URGENCY__LOW);
+    c->own_rules = c->own_rules || c->n_rules > 0;
+    follow_defaults(op, c);
     check_address(op, c);
     check_rules(op, c, NULL);
     if (!wf_fits(op) || !need_room(op, c) || !need_own_number(op, c) || !need_way(op, c))
@@ -366,6 +430,9 @@ void wf_contact_update(struct wf_op *op, const Wf__UpdateContactRequest *r)
     check_rules(op, r->contact, c);
     op->within = "";
     bool changes = wf_update(op, &c->base, &r->contact->base, r->update_mask, changeable) != 0;
+    changes = changes || (gives_rules(r) && !c->own_rules);
+    c->own_rules = c->own_rules || gives_rules(r);
+    follow_defaults(op, c);
     if (!wf_fits(op) || !wf_need_revision(op, r->contact->revision, c->revision) ||
         !wf_need_change(op, changes, c->id))
         return;

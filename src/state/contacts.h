@@ -33,6 +33,11 @@ bool wf_contacts_reach(struct wf_db *db, struct wf_arena *a, const char *user, W
 // Disables or enables a contact, because its owner has said so on the phone.
 void wf_contact_switch(struct wf_op *op, Wf__Contact *c, bool disabled);
 
+// Refuses what does not fit in a user's default_rules.
+void wf_contacts_check_defaults(struct wf_op *op, const Wf__User *u);
+// Gives the user's default_rules to their contacts that have no own_rules.
+void wf_contacts_follow_defaults(struct wf_op *op, const char *user);
+
 // Deletes the contacts of a user who was removed.
 void wf_contacts_drop(struct wf_op *op, const char *user);
 

@@ -87,9 +87,16 @@ struct wf_state {
     struct {
         bool silences, routes, leaders;
     } may_have;
+    void (*on_busy)(void *ctx); // see wf_state_on_busy()
+    void *busy_ctx;
     struct wf_caller callers[WF_CALLERS];
     char *dir;            // NULL: in memory
     _Atomic bool damaged; // see wf_state_damaged()
+};
+
+// What the changes of one change set share (state/changes.h).
+struct wf_bulk {
+    int64_t kind, things; // there are so many things of that kind; kind 0: not counted
 };
 
 // One command being applied.
@@ -109,6 +116,8 @@ struct wf_op {
     bool pages;                     // a contact has become due: see wf_due_settle_pages()
     unsigned work;                  // done so far, counted in things that were due
     size_t shifts;                  // worked out so far
+    struct wf_bulk *bulk;           // not NULL in a change set, where nobody reads the response
+    int64_t changes_work;           // see wf_changes_charge()
     wf_unix_ms due_at;              // when the thing that is being settled was due
     Wf__Incident *incident;         // loaded by the rule, or NULL
     int64_t request_caller;         // id in table request_callers; 0: not there yet

@@ -137,6 +137,7 @@ static bool is_on_call(struct wf_op *op, const char *schedule, const char *user,
     const struct wf_shifts_asked q = {from, until, 1, WF_SHIFTS_WITHOUT, user};
     Wf__Shift **list;
 
+    wf_shifts_catch_up(op, schedule);
     return wf_shifts_find(&op->s->db, op->arena, schedule, &q, &list) == 0;
 }
 
@@ -178,12 +179,14 @@ static bool need_own_room(struct wf_op *op, const char *schedule)
     struct wf_db *db = &op->s->db;
     const Wf__Schedule *s =
         (Wf__Schedule *)wf_thing_find(db, op->arena, &wf_kind_schedule, schedule);
+    if ((s && wf_is(op, s->manager)) || op->by_admin)
+        return true;
     Wf__Override **list;
     size_t n = wf_overrides_between(db, op->arena, schedule, op->time, INT64_MAX, &list), own = 0;
 
     for (size_t i = 0; i < n; i++)
         own += wf_is(op, list[i]->made_by);
-    return own < WF_OVERRIDES_MAX / 2 || (s && wf_is(op, s->manager)) || wf_as_admin(op) ||
+    return own < WF_OVERRIDES_MAX / 2 || wf_as_admin(op) ||
            wf_refuse_at(op, WF_RESOURCE_EXHAUSTED, WF_WHY_TOO_MANY, "", WF_OVERRIDES_MAX / 2,
                         "%s has made %zu overrides to come in %s: take some back, or ask its "
                         "manager",
@@ -196,7 +199,8 @@ static bool need_override_room(struct wf_op *op, const char *schedule, size_t mo
                           "SELECT count(*) FROM overrides WHERE schedule = ? AND ends_at > ?", "si",
                           schedule, op->time);
 
-    if (!need_own_room(op, schedule))
+    op->work += (unsigned)n / 8; // a change set reads them for each new one
+    if (n >= WF_OVERRIDES_MAX / 2 && !need_own_room(op, schedule))
         return false;
     wf_near(op, schedule, n, n + (int64_t)more, WF_OVERRIDES_MAX, "overrides to come");
     return n + (int64_t)more <= WF_OVERRIDES_MAX ||
@@ -277,6 +281,8 @@ void wf_override_create(struct wf_op *op, const Wf__CreateOverrideRequest *r)
         return;
     put(op, o, say(op, o));
     wf_shifts_refresh(op, o->schedule);
+    if (op->bulk)
+        return;
     Wf__CreateOverrideResponse *answer =
         WF_NEW(op->arena, Wf__CreateOverrideResponse, wf__create_override_response__init);
     answer->n_risks = wf_risks_of_override(op, o, &answer->risks);

@@ -23,6 +23,7 @@ struct survey {
     struct wf_chosen seen; // there
     Wf__Risk **risks;
     size_t n;
+    size_t work; // people whose contacts were read, and what takes as long
 };
 
 static void add(struct survey *s, Wf__RiskKind kind, const char *user,
@@ -72,6 +73,7 @@ static void of_user(struct survey *s, const char *user, Google__Protobuf__Timest
         wf_choose(s->a, &s->seen, &user, 1, "");
     if (s->seen.n == known)
         return;
+    s->work++;
     if (!wf_contacts_reach(s->db, s->a, user, WF__URGENCY__HIGH)) {
         add(s, WF__RISK_KIND__UNREACHABLE, user, at,
             wf_arena_printf(s->a, "%s has no contact for urgent pages", user));
@@ -109,6 +111,7 @@ static void of_hours(struct survey *s, const char *schedule, wf_unix_ms from, wf
     Wf__Shift **shifts;
     size_t n = wf_shifts_find(s->db, s->a, schedule, &q, &shifts);
 
+    s->work += n / 8;
     of_shifts(s, shifts, n);
 }
 
@@ -145,6 +148,7 @@ static void of_policy(struct survey *s, const Wf__Policy *p, wf_unix_ms at)
     for (size_t i = 0; p && i < p->n_steps; i++) {
         struct wf_chosen c = {0};
         wf_step_people(s->db, s->a, p->steps[i], at, &c);
+        s->work += 1 + c.n / 8;
         if (c.n == 0)
             add(s, WF__RISK_KIND__GAP, "", NULL,
                 wf_arena_printf(s->a, "step %zu: %s", i + 1, c.lacks));
@@ -261,7 +265,8 @@ int wf_query_risks(struct wf_state_reader *r, const Wf__ListRisksRequest *q, Pro
     struct wf_page page;
     int rc = wf_page_begin(&page, q->page_size, slash ? "" : q->page_token, err);
 
-    for (uint32_t i = 0; rc == WF_OK && i < page.size && i < WF_RISKS_STEP; i++) {
+    for (uint32_t i = 0;
+         rc == WF_OK && i < page.size && i < WF_RISKS_STEP && s.work < WF_PAGED_MAX / 2; i++) {
         if (!(name = next_thing(&s, policy, name)) && !policy) {
             policy = true;
             name = next_thing(&s, policy, "");

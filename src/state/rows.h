@@ -41,8 +41,10 @@ enum wf_pager_mark {
     WF_MARK_POSTING = 40,    // the page that is on its way to a chat channel
     WF_MARK_INCIDENT = 41,   // the incident that has a chat channel, or had it last
     WF_MARK_SHIFTS = 42,     // how often a schedule's shifts were worked out
-    WF_MARK_OLD = 60,        // how long alerts are kept, and how far the sweep is
-    WF_MARK_LOST = 70,       // see state/lost_time.c
+    WF_MARK_STALE = 150,     // a schedule whose shifts the running change set has yet to work out
+    WF_MARK_CHANGES = 151, // until when a user's change sets have used their share; "": everybody's
+    WF_MARK_OLD = 60,      // how long alerts are kept, and how far the sweep is
+    WF_MARK_LOST = 70,     // see state/lost_time.c
 };
 int64_t wf_mark(struct wf_db *db, enum wf_pager_mark kind, const char *name, const char *of);
 void wf_mark_set(struct wf_db *db, enum wf_pager_mark kind, const char *name, const char *of,

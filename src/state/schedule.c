@@ -41,8 +41,10 @@ static void check_layer(struct wf_op *op, const Wf__Layer *l)
     const char *field, *fault = wf_rota_fault(l, &field);
 
     wf_need_line(op, "name", l->name, 0, WF_NAME_MAX);
-    wf_need_names(op, "users", l->users, l->n_users);
-    if (l->n_users == 0)
+    if (l->n_users > WF_LIST_MAX)
+        wf_refuse_field(op, WF_WHY_TOO_MANY, "users", WF_LIST_MAX,
+                        "users has %zu names, at most %d", l->n_users, WF_LIST_MAX);
+    if (!wf_rota_has_people(l))
         wf_refuse_field(op, WF_WHY_REQUIRED, "users", 0,
                         "a layer has nobody: name who takes turns");
     wf_need_range(op, "length", l->length, 0, WF_TURN_MAX);
@@ -89,7 +91,8 @@ static void check_users(struct wf_op *op, const char *field, Wf__Layer *const *l
 {
     for (size_t i = 0; i < n && i < WF_LAYERS_MAX; i++)
         for (size_t u = 0; u < layers[i]->n_users && u < WF_LIST_MAX; u++)
-            if (!wf_need_recipient(op, field, layers[i]->users[u], WF__INCIDENT_ROLE__UNSPECIFIED))
+            if (*layers[i]->users[u] &&
+                !wf_need_recipient(op, field, layers[i]->users[u], WF__INCIDENT_ROLE__UNSPECIFIED))
                 return;
 }
 
@@ -197,6 +200,8 @@ static size_t follow(struct wf_op *op, const Wf__Schedule *s, Wf__Shift ***gaps)
 {
     wf_shifts_plan(op, s, op->cmd->plan);
     wf_due_set(op, WF_DUE_SHIFTS, s->name, op->time + DAY);
+    if (op->bulk)
+        return 0;
     return wf_shifts_find(
         &op->s->db, op->arena, s->name,
         &(struct wf_shifts_asked){

@@ -52,10 +52,12 @@ static const char *const steps[WF_SCHEMA_VERSION][STATEMENTS_MAX] = {
         " title TEXT NOT NULL, owner TEXT NOT NULL, closed INTEGER NOT NULL, at INTEGER NOT NULL,"
         " added_by TEXT NOT NULL, PRIMARY KEY(incident, number)) STRICT, WITHOUT ROWID",
         "CREATE INDEX tasks_open ON tasks(incident, number) WHERE closed = 0",
+        // defaults: a User that has only default_rules.
         "CREATE TABLE users(name TEXT NOT NULL PRIMARY KEY, kind INTEGER NOT NULL,"
         " role INTEGER NOT NULL, display_name TEXT NOT NULL, revision INTEGER NOT NULL,"
         " updated_at INTEGER NOT NULL, written INTEGER NOT NULL, written_at INTEGER NOT NULL,"
-        " time_zone TEXT NOT NULL, no_reports INTEGER NOT NULL) STRICT, WITHOUT ROWID",
+        " time_zone TEXT NOT NULL, no_reports INTEGER NOT NULL, defaults BLOB NOT NULL)"
+        " STRICT, WITHOUT ROWID",
         "CREATE INDEX users_shown ON users(display_name COLLATE NOCASE)",
         // What people configure. kind: the number of its field in ConfigChanged.
         "CREATE TABLE things(kind INTEGER NOT NULL, name TEXT NOT NULL, revision INTEGER NOT NULL,"
@@ -79,7 +81,7 @@ static const char *const steps[WF_SCHEMA_VERSION][STATEMENTS_MAX] = {
         // id: the event that made it.
         "CREATE TABLE overrides(id INTEGER PRIMARY KEY, schedule TEXT NOT NULL,"
         " user TEXT NOT NULL, ends_at INTEGER NOT NULL, doc BLOB NOT NULL) STRICT",
-        "CREATE INDEX overrides_of ON overrides(schedule, id)",
+        "CREATE INDEX overrides_of ON overrides(schedule, ends_at)",
         "CREATE INDEX overrides_by ON overrides(user)",
         // channel 0: disabled.
         "CREATE TABLE providers(name TEXT NOT NULL PRIMARY KEY, channel INTEGER NOT NULL,"

@@ -13,6 +13,7 @@
 #include "state/due.h"
 #include "state/notices.h"
 #include "state/overrides.h"
+#include "state/rows.h"
 #include "state/schedule.h"
 #include "state/things.h"
 
@@ -53,7 +54,7 @@ static wf_people set_of(const struct roster *r, const char *name)
 {
     wf_people set = 0;
 
-    for (unsigned i = 0; i < r->n; i++)
+    for (unsigned i = 0; *name && i < r->n; i++) // the roster has "" if a turn is nobody's
         if (strcmp(r->names[i], name) == 0 || r->lent[i].back & set)
             set |= WF_PERSON(i);
     return set;
@@ -355,17 +356,78 @@ void wf_shifts_plan(struct wf_op *op, const Wf__Schedule *s, const Wf__ScheduleP
               "DELETE FROM shifts WHERE schedule = ?1 AND starts_at <"
               " (SELECT max(starts_at) FROM shifts WHERE schedule = ?1 AND starts_at <= ?2)",
               "si", s->name, op->time - WF_SHIFTS_DAYS * 86400000ll);
-    refresh(op, s, plan);
+    if (op->bulk)
+        wf_shifts_refresh(op, s->name);
+    else
+        refresh(op, s, plan);
+}
+
+// Cuts a plan that needs several rows off after the next days. False for any other.
+static bool shorten(Wf__SchedulePlan *plan, wf_unix_ms now)
+{
+    enum { MINUTES = 3 * 24 * 60 };
+    uint32_t ends = (uint32_t)(now / WF_MINUTE_MS) + MINUTES;
+    size_t turns = 0;
+
+    for (size_t i = 0; i < plan->n_layers; i++)
+        turns += plan->layers[i]->n_minutes;
+    if (turns <= ROW || ends <= plan->starts || ends >= plan->ends)
+        return false;
+    plan->ends = ends;
+    for (size_t i = 0; i < plan->n_layers; i++) {
+        Wf__PlannedLayer *l = plan->layers[i];
+        size_t n = 0;
+        for (uint32_t at = plan->starts; n < l->n_minutes && at < ends; n++)
+            at += l->minutes[n];
+        l->n_minutes = l->n_users = n;
+    }
+    return true;
+}
+
+static void refresh_now(struct wf_op *op, const char *schedule, wf_unix_ms rest_at)
+{
+    struct wf_db *db = &op->s->db;
+    ProtobufCMessage *s = wf_thing_find(db, op->arena, &wf_kind_schedule, schedule);
+    Wf__SchedulePlan *plan = wf_shifts_plan_of(db, op->arena, schedule);
+
+    if (!s || !plan)
+        return;
+    if (rest_at != 0 && shorten(plan, op->time))
+        wf_due_by(op, WF_DUE_ROSTER, schedule, rest_at);
+    refresh(op, (Wf__Schedule *)s, plan);
 }
 
 void wf_shifts_refresh(struct wf_op *op, const char *schedule)
 {
-    struct wf_db *db = &op->s->db;
-    ProtobufCMessage *s = wf_thing_find(db, op->arena, &wf_kind_schedule, schedule);
-    const Wf__SchedulePlan *plan = wf_shifts_plan_of(db, op->arena, schedule);
+    if (op->bulk)
+        wf_mark_set(&op->s->db, WF_MARK_STALE, schedule, "", 1);
+    else
+        refresh_now(op, schedule, 0);
+}
 
-    if (s && plan)
-        refresh(op, (Wf__Schedule *)s, plan);
+void wf_shifts_catch_up(struct wf_op *op, const char *schedule)
+{
+    if (!wf_mark(&op->s->db, WF_MARK_STALE, schedule, ""))
+        return;
+    wf_marks_drop(&op->s->db, WF_MARK_STALE, schedule);
+    refresh_now(op, schedule, 0);
+}
+
+bool wf_shifts_catch_up_next(struct wf_op *op, wf_unix_ms rest_at)
+{
+    struct wf_arena_mark mark = wf_arena_here(op->arena);
+    struct wf_db *db = &op->s->db;
+    const char *schedule =
+        wf_rows_text(db, op->arena,
+                     wf_db_query(db, "SELECT name FROM marks WHERE kind = ? ORDER BY name", "i",
+                                 (int64_t)WF_MARK_STALE));
+
+    if (!schedule)
+        return false;
+    wf_marks_drop(db, WF_MARK_STALE, schedule);
+    refresh_now(op, schedule, rest_at);
+    wf_arena_back(op->arena, mark);
+    return true;
 }
 
 void wf_shifts_set_back(struct wf_op *op)
@@ -494,6 +556,8 @@ const char *wf_shifts_without(struct wf_op *op, const char *user)
     while (wf_db_next(&op->s->db, q))
         schedules =
             wf_arena_grow(op->arena, schedules, n++, wf_arena_text(op->arena, wf_db_text(q, 0)));
+    while (op->bulk && n > 0)
+        wf_shifts_refresh(op, schedules[--n]);
     for (size_t i = WF_SHIFTS_STEP; i < n; i++)
         wf_due_set(op, WF_DUE_ROSTER, schedules[i], op->time);
     for (size_t i = 0; i < n && i < WF_SHIFTS_STEP; i++)

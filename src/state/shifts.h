@@ -18,8 +18,13 @@ void wf_shifts_plan(struct wf_op *op, const Wf__Schedule *s, const Wf__ScheduleP
 // The schedule's plan; NULL: it has none. In the arena.
 Wf__SchedulePlan *wf_shifts_plan_of(struct wf_db *db, struct wf_arena *a, const char *schedule);
 
-// Works out who is on call from now on. Call after overrides have changed.
+// Works out who is on call from now on. Call after overrides have changed. A change set puts it off.
 void wf_shifts_refresh(struct wf_op *op, const char *schedule);
+// Does what a change set has put off for that schedule.
+void wf_shifts_catch_up(struct wf_op *op, const char *schedule);
+// The same for any one schedule; false if there is none. Unless rest_at is 0, a long plan is worked out for
+// the next days only, and the rest falls due then.
+bool wf_shifts_catch_up_next(struct wf_op *op, wf_unix_ms rest_at);
 
 // Call after time was set back: from now on somebody is on call, in all schedules with the next ticks.
 void wf_shifts_set_back(struct wf_op *op);

@@ -152,6 +152,12 @@ void wf_state_close(struct wf_state *s)
     free(s);
 }
 
+void wf_state_on_busy(struct wf_state *s, void (*fn)(void *ctx), void *ctx)
+{
+    s->on_busy = fn;
+    s->busy_ctx = ctx;
+}
+
 uint64_t wf_state_applied(const struct wf_state *s)
 {
     return s->meta.applied;

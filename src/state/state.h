@@ -35,6 +35,9 @@ int wf_state_open(struct wf_state **out, const char *dir, struct wf_err *err);
 void wf_state_close(struct wf_state *s);
 
 uint64_t wf_state_applied(const struct wf_state *s);
+
+// Has fn called again and again while an entry that may take long is applied. It must not use the state.
+void wf_state_on_busy(struct wf_state *s, void (*fn)(void *ctx), void *ctx);
 void wf_state_digest(const struct wf_state *s, uint8_t out[WF_HASH_SIZE]);
 uint64_t wf_state_last_seq(const struct wf_state *s);
 // Return the recorded incarnation of the cluster and index of the membership; 0: never recorded.

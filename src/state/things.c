@@ -89,6 +89,12 @@ ProtobufCMessage *wf_thing_find(struct wf_db *db, struct wf_arena *a, const stru
                                    number_of(k), name));
 }
 
+uint64_t wf_thing_revision(struct wf_db *db, const struct wf_kind *k, const char *name)
+{
+    return (uint64_t)wf_db_int(db, 0, "SELECT revision FROM things WHERE kind = ? AND name = ?",
+                               "is", number_of(k), name);
+}
+
 // A thing stands in the table named as "team/runtime", which no user is called. k NULL: a user.
 static const char *as_named(struct wf_op *op, const struct wf_kind *k, const char *name)
 {
@@ -250,6 +256,8 @@ static bool is_changed(const char *const *fields, uint32_t changed, const char *
 
 static void check_one(const struct naming *n, const char *name)
 {
+    if (n->in->kind && wf_thing_revision(&n->op->s->db, n->in->kind, name) != 0)
+        return; // saves unpacking it
     if (n->in->kind)
         wf_need_thing(n->op, n->in->kind, n->in->field, name);
     else if (n->in->on_call)
@@ -312,12 +320,27 @@ ProtobufCMessage *wf_need_own_thing(struct wf_op *op, const struct wf_kind *k, c
     return NULL;
 }
 
+// A change set would count a thousand rows for each of a thousand things.
+static int64_t count_of(struct wf_op *op, const struct wf_kind *k)
+{
+    struct wf_bulk once = {0}, *b = op->bulk ? op->bulk : &once;
+
+    if (b->kind != number_of(k))
+        b->things = wf_db_int(&op->s->db, 0, "SELECT count(*) FROM things WHERE kind = ?", "i",
+                              number_of(k));
+    b->kind = number_of(k);
+    return b->things;
+}
+
 static bool need_room(struct wf_op *op, const struct wf_kind *k)
 {
     struct wf_db *db = &op->s->db;
-    int64_t all = wf_db_int(db, 0, "SELECT count(*) FROM things WHERE kind = ?", "i", number_of(k));
-    int64_t own = wf_db_int(db, 0, "SELECT count(*) FROM things WHERE kind = ? AND made_by = ?",
-                            "is", number_of(k), op->actor->name);
+    int64_t all = count_of(op, k);
+    int64_t own =
+        op->actor->role == WF__ROLE__ADMIN
+            ? 0
+            : wf_db_int(db, 0, "SELECT count(*) FROM things WHERE kind = ? AND made_by = ?", "is",
+                        number_of(k), op->actor->name);
     const char *what = wf_arena_printf(op->arena, "of the kind %s", word_of(k));
 
     wf_near(op, "the cluster", all, all + 1, WF_THINGS_MAX, what);
@@ -327,7 +350,7 @@ static bool need_room(struct wf_op *op, const struct wf_kind *k)
         return wf_refuse_at(op, WF_RESOURCE_EXHAUSTED, WF_WHY_TOO_MANY, "name", WF_THINGS_MAX,
                             "there are %d of the kind %s, as many as can be: delete one first",
                             WF_THINGS_MAX, word_of(k));
-    return own < WF_THINGS_OF_ONE_MAX || op->actor->role == WF__ROLE__ADMIN ||
+    return own < WF_THINGS_OF_ONE_MAX ||
            wf_refuse_at(op, WF_RESOURCE_EXHAUSTED, WF_WHY_TOO_MANY, "name", WF_THINGS_OF_ONE_MAX,
                         "%s has made %d of the kind %s, as many as one caller can: delete one, or "
                         "ask an admin",
@@ -365,6 +388,8 @@ void wf_thing_create(struct wf_op *op, const void *request)
     }
     if (!need_room(op, k))
         return;
+    if (op->bulk)
+        op->bulk->things++;
     wf_thing_event(op, WF__CONFIG_ACTION__CREATED, thing, say(op, k, "made", name));
     store(op, k, NULL, thing);
     op->response = answer_of(op->arena, k, CREATE, thing);
@@ -413,6 +438,8 @@ static bool need_unused(struct wf_op *op, const struct wf_kind *k, const char *n
 void wf_thing_drop(struct wf_op *op, const struct wf_kind *k, ProtobufCMessage *thing,
                    const char *sentence)
 {
+    if (op->bulk)
+        op->bulk->kind = 0;
     forget_names(op, k, thing);
     wf_db_run(&op->s->db, "DELETE FROM things WHERE kind = ? AND name = ?", "is", number_of(k),
               wf_field_text(thing, "name"));

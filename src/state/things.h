@@ -65,6 +65,9 @@ ProtobufCMessage *wf_need_own_thing(struct wf_op *op, const struct wf_kind *k, c
 int wf_thing_get(struct wf_state_reader *r, const struct wf_kind *k, const char *name,
                  ProtobufCMessage **out, struct wf_err *err);
 
+// Returns a thing's revision; 0: there is none.
+uint64_t wf_thing_revision(struct wf_db *db, const struct wf_kind *k, const char *name);
+
 // Returns the first name behind after among the things of kind by that name this one, or NULL.
 const char *wf_thing_named_by(struct wf_op *op, const struct wf_kind *k, const char *name,
                               const struct wf_kind *by, const char *after);

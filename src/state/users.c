@@ -5,6 +5,7 @@
 
 #include "base/limits.h"
 #include "state/access.h"
+#include "state/contacts.h"
 #include "state/refuse.h"
 #include "state/rows.h"
 #include "state/things.h"
@@ -29,20 +30,26 @@ static Wf__User *load(struct wf_op *op, const char *name)
 
 static void put(struct wf_op *op, Wf__User *u)
 {
+    Wf__User defaults = WF__USER__INIT;
+
+    defaults.default_rules = u->default_rules;
+    defaults.n_default_rules = u->n_default_rules;
+    struct wf_bytes doc = wf_row_pack(op->arena, &defaults.base);
     wf_thing_event(
         op, WF__CONFIG_ACTION__UPDATED, &u->base,
         wf_arena_printf(op->arena, "%s changed the profile of %s", op->display, u->name));
     wf_db_run(&op->s->db,
               "UPDATE users SET display_name = ?, time_zone = ?, no_reports = ?, revision = ?,"
-              " updated_at = ? WHERE name = ?",
-              "ssiiis", u->display_name, u->time_zone, (int64_t)u->no_reports, (int64_t)u->revision,
-              op->time, u->name);
+              " updated_at = ?, defaults = coalesce(?, x'') WHERE name = ?",
+              "ssiiibs", u->display_name, u->time_zone, (int64_t)u->no_reports,
+              (int64_t)u->revision, op->time, doc.data, doc.len, u->name);
     op->s->access++; // forces a new lookup of callers, for their new names
 }
 
 void wf_user_update(struct wf_op *op, const Wf__UpdateUserRequest *r)
 {
-    static const char *const fields[] = {"display_name", "time_zone", "no_reports", NULL};
+    static const char *const fields[] = {"display_name", "time_zone", "no_reports", "default_rules",
+                                         NULL};
     Wf__User *u;
 
     if (!wf_need_message(op, "user", r->user) || !(u = load(op, r->user->name)))
@@ -51,10 +58,12 @@ void wf_user_update(struct wf_op *op, const Wf__UpdateUserRequest *r)
     op->within = "user.";
     wf_need_display_name(op, "display_name", u->name, u->display_name);
     wf_need_line(op, "time_zone", u->time_zone, 0, WF_NAME_MAX);
+    wf_contacts_check_defaults(op, u);
     if (!wf_fits(op) || !wf_need_revision(op, r->user->revision, u->revision) ||
         !wf_need_change(op, changed != 0, u->name))
         return;
     put(op, u);
+    wf_contacts_follow_defaults(op, u->name);
     WF_ANSWER(op, Wf__UpdateUserResponse, wf__update_user_response__init)->user = u;
 }
 

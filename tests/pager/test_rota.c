@@ -34,7 +34,7 @@ static Wf__Layer layer(const char *first, int unit, uint32_t length)
     return l;
 }
 
-// The turns between two times are "TIME PERSON" each: 0, 1, 2; "-": nobody.
+// The turns between two times are "TIME PERSON" each: 0 to 3; "-": nobody.
 static void turns(const Wf__Layer *l, const char *from, const char *until, const char *expected)
 {
     struct wf_timeline t = {0};
@@ -43,7 +43,8 @@ static void turns(const Wf__Layer *l, const char *from, const char *until, const
     wf_rota_turns(l, &prague, at(from), at(until), &t);
     for (size_t i = 0; i < t.n; i++) {
         wf_rfc3339(t.steps[i].at, time);
-        strcpy(time + 16, (const char *[]){" -", " 0", " 1", "", " 2"}[(int)t.steps[i].who]);
+        strcpy(time + 16,
+               (const char *[]){" -", " 0", " 1", "", " 2", [8] = " 3"}[(int)t.steps[i].who]);
         strcat(strcat(text, i > 0 ? ", " : ""), time);
     }
     assert_string_equal(text, expected);
@@ -115,6 +116,23 @@ static void hours_of_the_day_and_the_week(void **state)
     turns(&l, "2026-02-07T00:00:00Z", "2026-02-07T12:00:00Z", "2026-02-07T00:00 0");
 }
 
+static void a_person_has_several_turns_and_nobody_has_one(void **state)
+{
+    static const char *users[] = {"kim", "ada", "chris", "ada", ""};
+    Wf__Layer before = layer("2026-02-02T09:00", WF__TURN_UNIT__DAY, 1), after = before;
+    wf_unix_ms now = at("2026-02-04T12:00:00Z"); // ada's second turn
+
+    (void)state;
+    before.users = users + 1;
+    before.n_users = 4;
+    assert_int_equal(wf_rota_moved(&before, &before, &prague, now), 0);
+    after.users = users;
+    after.n_users = 5;
+    after.moved = wf_rota_moved(&before, &after, &prague, now);
+    turns(&after, "2026-02-04T12:00:00Z", "2026-02-07T00:00:00Z",
+          "2026-02-04T12:00 3, 2026-02-05T08:00 -, 2026-02-06T08:00 0");
+}
+
 static void who_is_on_call_stays_when_somebody_leaves(void **state)
 {
     static const char *without_ada[] = {"chris", "sam"}, *without_chris[] = {"ada", "sam"};
@@ -172,6 +190,7 @@ int main(void)
         cmocka_unit_test(months_end_when_they_end),
         cmocka_unit_test(a_hand_over_stays_at_its_local_time),
         cmocka_unit_test(hours_of_the_day_and_the_week),
+        cmocka_unit_test(a_person_has_several_turns_and_nobody_has_one),
         cmocka_unit_test(who_is_on_call_stays_when_somebody_leaves),
         cmocka_unit_test(what_is_wrong_with_a_layer),
     };

@@ -91,13 +91,13 @@ static void what_is_staged_is_bounded_and_goes_away(void **state)
 {
     (void)state;
     ok("sam", "stage_changes", "'name':'old','changes':[" TEAM("a") "]");
-    for (int i = 0; i < WF_STAGED_PARTS_MAX; i++)
+    for (int i = 0; i < WF_STAGED_PARTS_OF_ONE; i++)
         stage("sam", i, "{}");
     assert_int_equal(ask("sam", "apply_changes", "'name':'old','staged':1"), WF_ABORTED);
-    ask("sam", "stage_changes", "'name':'x','staged':%d,'changes':[{}]", WF_STAGED_PARTS_MAX);
+    ask("sam", "stage_changes", "'name':'x','staged':%d,'changes':[{}]", WF_STAGED_PARTS_OF_ONE);
     refused(&rig.w, "TOO_MANY", "parts");
     until(WF_STAGED_MS / 1000);
-    apply("sam", WF_STAGED_PARTS_MAX);
+    apply("sam", WF_STAGED_PARTS_OF_ONE);
     refused(&rig.w, "NOT_STAGED", "has 0 changes");
 }
 
@@ -124,12 +124,12 @@ static void patterns_count_as_work(void **state)
         ok("sam", "stage_changes",
            "'name':'x','staged':%d,'changes':[" CHANGE(
                CREATED, route, "'name':'r%d','service':'s','to_label':'a','matchers':[%s]") "]",
-           i, i, FOUR "," FOUR);
+           i, i, FOUR "," FOUR "," FOUR "," FOUR);
     assert_int_equal(apply("sam", 60), WF_INVALID_ARGUMENT);
     refused(&rig.w, "TOO_MANY", "would hold up pages");
 }
 
-static void shifts_that_a_layer_hides_count_as_work(void **state)
+static void shifts_are_worked_out_once_for_many_overrides(void **state)
 {
 #define LAYER "{'users':['sam','tia'],'unit':1,'first_handover':'2012-01-01T00:18'}"
     enum { PAIRS = 2000 };
@@ -148,13 +148,83 @@ static void shifts_that_a_layer_hides_count_as_work(void **state)
        now, now + 120 * PAIRS, minutes + 1, users + 1, 120 * PAIRS);
     for (int i = 0; i < 40; i++)
         ok("sam", "stage_changes",
-           "'name':'x','staged':%d,'changes':[" CHANGE(
-               CREATED, override,
-               "'schedule':'s','user':'tia','starts_at':'2012-07-01T00:%02d:00Z',"
-               "'ends_at':'2012-07-01T00:%02d:30Z'") "]",
+           "'name':'x','staged':%d,'changes':[" CHANGE(CREATED, override,
+                                                       "'schedule':'s','user':'tia','instead_of':'"
+                                                       "sam','starts_at':'2012-07-01T00:%02d:00Z',"
+                                                       "'ends_at':'2012-07-01T00:%02d:30Z'") "]",
            i, i, i);
-    assert_int_equal(apply("sam", 40), WF_INVALID_ARGUMENT);
-    refused(&rig.w, "TOO_MANY", "would hold up pages");
+    ok("sam", "apply_changes", "'name':'x','staged':40,'dry_run':true");
+    Wf__ApplyChangesResponse *r = wf__apply_changes_response__unpack(
+        NULL, rig.w.result->response.len, rig.w.result->response.data);
+    assert_in_range(r->size_percent, 1, 10);
+    wf__apply_changes_response__free_unpacked(r, NULL);
+    stage("sam", 40,
+          CHANGE(CREATED, override,
+                 "'schedule':'s','user':'ada','instead_of':'sam',"
+                 "'starts_at':'2012-07-01T00:07:00Z','ends_at':'2012-07-01T00:07:10Z'"));
+    apply("sam", 41);
+    refused(&rig.w, "OVERLAPS", "tia is on call");
+}
+
+static void stage_teams(const char *who, int n)
+{
+    for (int i = 0; i < n; i++)
+        ok(who, "stage_changes", "'name':'x','staged':%d,'changes':[" TEAM("t%d") "]", i, i);
+}
+
+static void dry_runs_use_up_a_share_of_the_time(void **state)
+{
+    int runs = 0;
+
+    (void)state;
+    stage_teams("sam", 100);
+    stage_teams("tia", 1);
+    while (runs < 10 &&
+           ask("sam", "apply_changes", "'name':'x','staged':100,'dry_run':true") == WF_OK)
+        runs++;
+    refused(&rig.w, "CHANGES_TOO_OFTEN", "try again in");
+    assert_int_equal(apply("tia", 1), WF_RESOURCE_EXHAUSTED);
+    assert_int_equal(apply("ada", 0), WF_OK);
+    until(2);
+    assert_int_equal(apply("sam", 100), WF_OK);
+}
+
+static void a_set_keeps_to_the_number_of_things(void **state)
+{
+    (void)state;
+    stage_teams("ada", WF_THINGS_MAX + 1);
+    apply("ada", WF_THINGS_MAX + 1);
+    blamed(&rig.w, 0, "changes[1000].team.name", WF_THINGS_MAX);
+    ok("ada", "create_team", "'team':{'name':'old'}");
+    stage("ada", WF_THINGS_MAX + 1, CHANGE(DELETED, team, "'name':'old'"));
+    apply("ada", WF_THINGS_MAX + 2);
+    assert_int_equal(rig.w.result->n_messages, 1);
+}
+
+static void contacts_follow_the_default_rules_of_their_user(void **state)
+{
+#define DEFAULT(channel, s)                                                                        \
+    "{'channel':'CHANNEL_" #channel "','urgency':'URGENCY_HIGH','after':'" #s "s'}"
+    (void)state;
+    steps(STEP("sam", 3000));
+    contact("sam", "SMS", "");
+    int push = contact("sam", "NTFY", AFTER(10));
+    stage("ada", 0,
+          CHANGE(UPDATED, user,
+                 "'name':'sam','role':'ROLE_RESPONDER','default_rules':[" DEFAULT(
+                     SMS, 60) "," DEFAULT(VOICE, 120) "," DEFAULT(NTFY, 600) "]"));
+    assert_int_equal(apply("ada", 1), WF_OK);
+    contact("sam", "VOICE", "");
+    fire("a");
+    until(200);
+    got("10 sam NTFY ALT-1");
+    got("60 sam SMS ALT-1");
+    got("120 sam VOICE ALT-1");
+    ok("sam", "update_contact", "'contact':{'id':'con-%d'},'update_mask':'ownRules'", push);
+    until(700);
+    got("600 sam NTFY ALT-1");
+    ask("sam", "update_user", "'user':{'name':'sam','default_rules':[{}]}");
+    blamed(&rig.w, 0, "user.default_rules[0]", 0);
 }
 
 static void too_much_work_changes_nothing(void **state)
@@ -188,7 +258,10 @@ int main(void)
         PAGING_TEST(what_is_staged_is_bounded_and_goes_away),
         PAGING_TEST(a_token_does_not_share_its_owners_sets),
         PAGING_TEST(patterns_count_as_work),
-        PAGING_TEST(shifts_that_a_layer_hides_count_as_work),
+        PAGING_TEST(shifts_are_worked_out_once_for_many_overrides),
+        PAGING_TEST(dry_runs_use_up_a_share_of_the_time),
+        PAGING_TEST(a_set_keeps_to_the_number_of_things),
+        PAGING_TEST(contacts_follow_the_default_rules_of_their_user),
         PAGING_TEST(too_much_work_changes_nothing),
     };
     return cmocka_run_group_tests(tests, NULL, NULL);

@@ -71,6 +71,23 @@ with Cluster() as c, Cluster(1) as other:
     check(cli.ok("export") == before, "a part was done")
     apply(large, "-y", "-q")
 
+    step("layers and default rules need no file")
+    turns = "--every", "day", "--since", "2026-01-05T09:00"
+    cli.ok("schedule", "add-layer", "primary", "--name", "nights", "-u", "sam,sam,ada", *turns, "--joins",
+           "--hours", "mon-fri 22:00-06:00", "--hours", "sat")
+    cli.ok("schedule", "add-layer", "primary", "-u", "ada", *turns, "--below", "1")
+    cli.ok("schedule", "update", "primary", "--layer", "nights", "--turn", "2")
+    print(cli.ok("schedule", "show", "primary"))
+    check('no layer "4"' in cli("schedule", "remove-layer", "primary", "4")[2], "a layer too many")
+    cli.ok("schedule", "remove-layer", "primary", "1")
+    layers = lambda: [(l["users"], l.get("length"), l.get("joins"), len(l.get("hours", ())))
+                      for l in json.loads(cli.ok("schedule", "show", "primary", "--json"))["schedule"]["layers"]]
+    check(layers() == [(["sam", "ada"], None, None, 0), (["sam", "sam", "ada"], 2, True, 2)], str(layers()))
+    cli.ok("schedule", "update", "primary", "--layer", "2", "--no-joins", "--hours", "always")
+    check(layers()[1][1:] == (2, None, 0), str(layers()))
+    print(cli.ok("user", "profile", "ada", "--rule", "sms high", "--rule", "voice high 90s"))
+    check("channel: voice urgency: high after: 90s" in " ".join(cli.ok("export").split()), "the rule is in no file")
+
     step("an export comes back from another cluster byte for byte")
     other.start()
     folder = os.path.join(c.home, "export")

@@ -18,10 +18,10 @@ from old_pagers import DAY, END, NOW, iso
 
 SCRIPT = pathlib.Path(__file__).resolve().parents[2] / "docs/examples/dump-pager.sh"
 SAID = {"pagerduty": ["ann: the role admin", "Pdeleted", 'orchestration "Global"', "/extensions: the dump lacks",
-                      'shift-based schedule "Shifts"'],
+                      "has turns of nobody"],
         "opsgenie": ["dee is only a member", "repeats is 9 instead of 20", "the next person of og-sydney", 'rule "Databases"',
-                     'no key of "hidden"', 'forwarding of "bob', 'not by "Nightly Backup"']}
-MADE = {"pagerduty": ["- schedules: [pd-europe] wait: 10m - users: [ann, bob] wait: 30m round_robin: true repeats: 2",
+                     '"hidden": Opsgenie does not show', '"typo" is left out', 'forwarding of "bob', 'not by "Nightly Backup"']}
+MADE = {"pagerduty": ["- schedules: [pd-europe, shifts] wait: 10m - users: [ann, bob] wait: 30m round_robin: true repeats: 2",
                       "manager: bob team: shop-team policy: shop ack_timeout: 10m", "[monday, tuesday, sunday] time_zone: America/Lima"],
         "opsgenie": ["[og-europe] wait: 5m - users: [fay] schedules: [og-sydney-next] wait: 10m - teams: [ops] wait: 20m",
                      "team: ops policy: ops_escalation", "service: ops every: 25h"]}
@@ -55,7 +55,7 @@ def moments(timelines):
     check(len(days) >= 2, "no clock changes")
     some = {a - s for line in timelines.values() for a, _, _ in line for s in (0, 1)
             if NOW + 2 * DAY < a and any(abs(a - day) < 4 * DAY for day in days + [NOW, NOW + 24 * DAY, NOW + 102 * DAY])}
-    return [*some, *rand.sample(range(NOW + 2 * DAY, END), 1000 - len(some))]
+    return [*some, *rand.sample(range(NOW + 2 * DAY, END), max(1000 - len(some), 200))]
 
 
 server = http.server.HTTPServer(("127.0.0.1", 0), Api)
@@ -72,9 +72,12 @@ with Cluster(1) as c:
         folder, dump = os.path.join(c.home, pager), pathlib.Path(c.home, pager + ".jsonl")
         dump.write_bytes(subprocess.check_output(["bash", SCRIPT, pager], env={
             "PATH": os.environ["PATH"], "API_KEY": "sesame", "API_URL": "http://127.0.0.1:%d" % server.server_port}))
-        said = cli.ok("import", pager, str(dump), folder)
+        keys = pathlib.Path(c.home, "keys.json")
+        keys.write_text(json.dumps({"cron": old_pagers.KEYS[pager], "typo": "x"}))
+        said = cli.ok("import", pager, str(dump), folder, *["--keys", str(keys)] * (pager == "opsgenie"))
+        n = len(timelines)
         print(said)
-        for text in SAID[pager] + ["2 of 2 schedules", "the temporary layers count"]:
+        for text in SAID[pager] + ["%d of %d schedules" % (n, n), "the temporary layers count"]:
             check(text in said, "the import does not say: " + text)
         check(all(old_pagers.KEYS[pager] not in f.read_text() for f in pathlib.Path(folder).iterdir()), "a key is in a file")
         code, _, warned = cli("apply", folder, "-y")
@@ -103,13 +106,13 @@ with Cluster(1) as c:
         check(all(s["shadow"] for s in post("/watchfire.v1.ServiceService/ListServices", {})["services"]), "one is live")
 
         if pager == "opsgenie":
-            step("a key that serves several teams is routed by its responders")
+            step("a key that serves several teams is routed by its responders, below the prefix too")
             cli.ok("route", "create", "r", "--service", "ops", "--match", "responder=Night Owls", "--to", "owls")
-            post("/v2/alerts", {"message": "hoot", "responders": [{"name": "Night Owls", "type": "team"}]},
+            post("/opsgenie/v2/alerts", {"message": "hoot", "responders": [{"name": "Night Owls", "type": "team"}]},
                  authorization="GenieKey " + old_pagers.KEYS[pager])
             check("hoot" in cli.ok("alert", "list", "--service", "owls"), "the alert is not with its team")
 
         step("rules that do not come to the dump's timeline are named")
         dump.write_text(dump.read_text().replace("Australia/Sydney", "Australia/Brisbane"))
         said = cli.ok("import", pager, str(dump), folder, "--force")
-        check("sydney: DIFFERS" in said and "1 of 2 schedules" in said, said)
+        check("sydney: DIFFERS" in said and "%d of %d schedules" % (n - 1, n) in said, said)

@@ -47,7 +47,7 @@ def walk(zone, who):
 def schedules():
     """Name, zone, layers from the lowest on, overrides as (start, end, user, Opsgenie's rotation)."""
     yield "Europe", ZoneInfo("Europe/Prague"), [
-        Layer("weeks", "ann bob cyd", "2021-07-05T09:00", WEEK),
+        Layer("weeks", "ann bob ann cyd", "2021-07-05T09:00", WEEK),
         Layer("nights", "dee eli", "2022-01-03T18:30", 2 * DAY, [(None, 22, 8.5)]),
         Layer("weekends", "fay ann", "2023-03-01T12:00", 2 * WEEK, [(4, 17, 64)], ends=NOW + 150 * DAY),
         Layer("gone", "bob", "2020-01-01T00:00", DAY, ends=NOW - DAY),
@@ -55,6 +55,36 @@ def schedules():
     yield "Sydney", ZoneInfo("Australia/Sydney"), [
         Layer("thirds", "ann bob cyd dee eli", "2024-01-10T06:00", 8 * HOUR, [(d, 5, 18) for d in range(5)]),
     ], [(NOW + 100 * DAY + STEP, NOW + 104 * DAY, "fay", None)]
+
+
+def shift_based():
+    """The timeline and the answer of a schedule of PagerDuty's version 3. Shifts are counted day by day."""
+    zone, rotations, final = ZoneInfo("America/New_York"), [], []
+    member = lambda name: {"type": "user_member", "user_id": "P" + name} if name != "-" else {"type": "empty_member"}
+    for first, hours, rule, on, users, each in [  # on: by days since the first, and weekday. each 0: everybody
+            ("2025-03-03T09:00", 168, "WEEKLY", lambda n, d: n % 7 == 0, "ann - bob", 2),
+            ("2025-03-05T09:00", 8, "WEEKLY;BYDAY=MO,WE,FR", lambda n, d: d in (0, 2, 4), "cyd dee", 3),
+            ("2025-03-04T22:00", 8, "WEEKLY;BYDAY=MO,TU,TH", lambda n, d: d in (0, 1, 3), "eli fay", 1),
+            ("2025-03-08T12:00", 30, "WEEKLY;INTERVAL=2;BYDAY=SA", lambda n, d: n % 14 == 0, "cyd dee", 0),
+            ("2025-03-01T18:00", 2, "DAILY", lambda n, d: True, "eli fay", 3)]:
+        first, lasts, users = datetime.fromisoformat(first).replace(tzinfo=zone), timedelta(hours=hours), users.split()
+        days = (first + timedelta(days=n) for n in range(int(END - first.timestamp()) // DAY + 2))
+        for k, day in enumerate(day for n, day in enumerate(days) if on(n, day.weekday())):
+            a, b = int(day.timestamp()), min(int((day + lasts).timestamp()), END)
+            swapped = hours == 168 and a <= NOW + 24 * DAY < b
+            final += [(a, b, "fay" if swapped else u, "schedule_rotation" + "_override" * swapped)
+                      for u in ([users[k // each % len(users)]] if each else users) if max(a, NOW) < b]
+        rotations.append({"events": [{
+            "name": rule, "recurrence": ["RRULE:FREQ=" + rule], "effective_since": iso(first.timestamp()),
+            "start_time": {"date_time": iso(first.timestamp()), "time_zone": zone.key},
+            "end_time": {"date_time": iso((first + lasts).timestamp()), "time_zone": zone.key},
+            "assignment_strategy": {"type": ("rotating" if each else "every") + "_member_assignment_strategy",
+                                    "shifts_per_member": each, "members": [member(u) for u in users]}}]})
+    final.append((NOW + 100 * DAY, NOW + 103 * DAY, "dee", "custom_shift"))
+    return [s[:3] for s in final if s[2] != "-"], {"schedule": {
+        "id": "V", "name": "Shifts", "time_zone": zone.key, "rotations": rotations,
+        "final_schedule": {"computed_shift_assignments": [
+            {"start_time": iso(a), "end_time": iso(b), "member": member(u), "source": {"type": why}} for a, b, u, why in final]}}}
 
 
 def pagerduty():
@@ -78,6 +108,7 @@ def pagerduty():
                               "start_time_of_day": "%02d:00:00" % start, "duration_seconds": int(n * HOUR)}
                              for day, start, n in l.hours]} for l in layers[::-1]],
             final_schedule={"rendered_schedule_entries": [entry(*s) for s in final]})}
+    timelines["shifts"], api["/v3/schedules/V"] = shift_based()
     users = [{"id": "P" + n, "name": full, "email": n + "@example.com", "role": "owner" if n == "ann" else "user",
               "time_zone": "Europe/Prague"} for n, full in PEOPLE.items()]
     return timelines, api | {
@@ -85,7 +116,8 @@ def pagerduty():
         "/teams": {"teams": [{"id": "T", "name": "Shop Team"}]},
         "/teams/T/members": {"members": [{"user": user("bob"), "role": "manager"}, {"user": user("cyd")}]},
         "/escalation_policies": {"escalation_policies": [{"id": "E", "name": "Shop", "num_loops": 2, "escalation_rules": [
-            {"escalation_delay_in_minutes": 10, "targets": [{"id": "Europe", "type": "schedule_reference"}]},
+            {"escalation_delay_in_minutes": 10, "targets": [{"id": "Europe", "type": "schedule_reference"},
+                                                            {"id": "V", "type": "schedule_v3_reference"}]},
             {"escalation_delay_in_minutes": 30, "targets": [user("ann"), user("bob"), user("deleted")],
              "escalation_rule_assignment_strategy": {"type": "round_robin"}}]}]},
         "/services": {"services": [{
@@ -144,7 +176,7 @@ def opsgenie():
             rule(5, "next", {"type": "schedule", "id": "Sydney"}), rule(5, "default", user("fay"))]}],
         "/v1/services": [{"id": "s", "name": "Search", "teamId": "t"}],
         "/v2/integrations": [{"id": i, "name": i, "type": "API", "enabled": True, "teamId": "t"} for i in ("cron", "hidden")],
-        "/v2/integrations/cron": {"apiKey": KEYS["opsgenie"]}, "/v2/integrations/hidden": {},
+        "/v2/integrations/cron": {}, "/v2/integrations/hidden": {},
         "/v2/heartbeats": {"heartbeats": [{"name": "Nightly Backup", "interval": 25, "intervalUnit": "hours",
                                            "enabled": True, "ownerTeam": {"id": "t"}}]},
         "/v2/forwarding-rules": [{"fromUser": user("bob")}], "/v1/maintenance": [], "/v2/policies/alert": []}).items()}
