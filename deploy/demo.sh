@@ -51,6 +51,7 @@ start() { # NODE [FLAGS]
 
 stop_all() {
   local node pid pids=()
+  rm -f "$dir/shop.broken"
   for node in "${nodes[@]}"; do
     pid=$(pid_of "$node") && kill -TERM "$pid" && pids+=("$pid")
   done
@@ -303,6 +304,48 @@ JSON
   as blake alert resolve "$alert" -q >/dev/null
 }
 
+# --- probes ---------------------------------------------------------------------------------------
+
+verdict() { # WORDS: wait until the shop's verdict begins so, and show it
+  local is
+  for _ in $(seq 300); do
+    is=$(as ricardo probe show shop --json | jq -r .probe.condition.summary)
+    [[ $is != "$1"* ]] || { say "  $(date -u +%T.%3N)  shop is $is"; return 0; }
+    sleep 0.2
+  done
+  die "the shop is $is, and should be $1"
+}
+
+probe_a_service() {
+  step "A shop that every region probes: it fails from two of them, and then from all"
+  local shop contact code
+  : >"$dir/shop.broken"
+  read -r shop < <(exec setsid "$root/deploy/demo/shop" "$dir/shop.broken" 2>>"$dir/shop.log" </dev/null)
+  {
+    as ricardo user set gus responder --display Gus -q
+    contact=$(as ricardo contact add exec gus --user gus --rule high -q)
+    code=$(received code gus | cut -f 5)
+    as ricardo contact verify "$contact" "${code##* }" -q
+    as ricardo policy create shop --step "gus 1h" -q
+    as ricardo service create shop --policy shop -q
+    as ricardo probe add "http://127.0.0.1:$shop/" --name shop --service shop --every 1s --within 1s --down-from all -q
+  } >/dev/null
+  say "  watchfire probe add http://127.0.0.1:$shop/ --service shop --down-from all"
+  say "  (without --down-from all, two of three regions are enough to page)"
+  verdict up
+  echo iad syd >"$dir/shop.broken"
+  verdict "partial: fails from 2 of 3"
+  say "  That is a ticket, and wakes nobody"
+  echo fra iad syd >"$dir/shop.broken"
+  verdict "down from 3 of 3"
+  ring gus
+  received alert gus | grep -q "is down" || die "Gus was woken before the shop was down; see $dir/phones"
+  say "  watchfire probe show shop"
+  as ricardo probe show shop | sed 's/^./    &/'
+  : >"$dir/shop.broken"
+  verdict up
+}
+
 # --- the proof ------------------------------------------------------------------------------------
 
 events() { # NODE: every event of the incident, one JSON object a line
@@ -366,6 +409,7 @@ The cluster is running. In another terminal:
   watchfire brief $incident
   watchfire cluster status
   watchfire oncall
+  watchfire probe list
   watchfire alert show 1
   watchfire watch $incident
 
@@ -408,6 +452,7 @@ main() {
   lose_a_region
   set_up_pager
   page_through_an_outage
+  probe_a_service
   if prove; then ok=1; else ok=0; fi
   if [ $ok = 1 ] && [ $check = 0 ]; then keep=1; how_to_go_on; fi
   say ""

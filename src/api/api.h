@@ -28,6 +28,7 @@ struct wf_api_options {
     const char *advertise;                   // the node's address, as configured
     const char *cluster_name;                // as in certificates
     const struct wf_node_identity *identity; // the cluster to which the node belongs
+    const char *data_dir;                    // has probes.db; may be NULL
     const char *scratch_dir;                 // for files of running backups
     wf_unix_ms (*expires)(void);             // end of the node's certificate
     const struct wf_backup_ages *backups;    // NULL: the node makes no backups

@@ -59,6 +59,10 @@ void wf_export_log(struct wf_api *api, struct wf_call *call, const struct wf_pri
 // search.c
 void wf_get_report(struct wf_api *api, struct wf_call *call, const struct wf_principal *who,
                    const Wf__ReadInfo *info);
+
+// probe.c
+void wf_get_probe(struct wf_api *api, struct wf_call *call, const struct wf_principal *who,
+                  const Wf__ReadInfo *info);
 // user.c
 void wf_update_user(struct wf_api *api, struct wf_call *call, const struct wf_principal *who);
 // cluster.c

@@ -418,6 +418,18 @@
 #define WF_DIGEST_EVERY 256 // indexes between the digests that nodes keep and compare
 #define WF_IMAGE_MAX    (16LL * 1024 * 1024 * 1024)
 
+// --- votes on probes (docs/probes.md) -----------------------------------------------------------
+// What a probe sends or expects, and each of its headers: a request line, not a payload.
+#define WF_PROBE_TEXT_MAX    1024
+#define WF_PROBE_HEADERS_MAX 8
+// Each node repeats its votes so often. One counts until three of these in a row were lost.
+#define WF_VOTE_SUMMARY_MS 10000
+#define WF_VOTE_LIFE_MS    35000
+// Verdicts that a leader has under way, so that an outage of all targets leaves room in each entry.
+#define WF_VERDICTS_AT_WORK 16
+// Figures are kept for a quarter of a year.
+#define WF_PROBE_DAYS 90
+
 // --- datagrams and notes between nodes (tls/mesh.h, port/grapevine.h) ---------------------------
 // The payload of UDP. With its headers it fits the least MTU of IPv6.
 #define WF_DATAGRAM_MAX 1200

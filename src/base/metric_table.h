@@ -32,6 +32,9 @@
     GROUP(checkpoint, WF_CHECKPOINT_METRICS, "The state's write-ahead log") \
     GROUP(disk, WF_DISK_METRICS, "Disk") \
     GROUP(backup, WF_BACKUP_METRICS, "Backups") \
+    GROUP(lookout, WF_LOOKOUT_METRICS, "Probes") \
+    GROUP(checked, WF_CHECKED_METRICS, "") \
+    GROUP(judged, WF_JUDGED_METRICS, "") \
     GROUP(outbox, WF_OUTBOX_METRICS, "Pages that this node sends") \
     GROUP(outcome, WF_OUTCOME_METRICS, "") \
     GROUP(certificate, WF_CERTIFICATE_METRICS, "The node's certificate") \
@@ -157,6 +160,17 @@
     X(gauge, state_age, "watchfire_backup_state_age_seconds", "", "Age of the newest good backup of the state; -1: there is none") \
     X(gauge, log_age, "watchfire_backup_log_age_seconds", "", "What was applied before that is in good backups; -1: there are none") \
     X(counter, failures, "watchfire_backup_failures", "", "Backups that failed")
+
+#define WF_LOOKOUT_METRICS(X) \
+    X(histogram, seconds, "watchfire_probe_duration_seconds", "", "This node's checks that passed", 0.001, 30) \
+    X(counter, postponed, "watchfire_probe_checks_postponed", "", "Times a check had to wait, because too many were under way") \
+    X(gauge, impaired, "watchfire_probe_vantage_impaired", "", "1 while this node abstains") \
+    X(counter, bad_notes, "watchfire_probe_bad_notes", "", "Notes of other nodes that could not be read") \
+    X(counter, stranded, "watchfire_probe_verdicts_stranded", "", "Verdicts that page and did not get into the log in time")
+#define WF_CHECKED_METRICS(X) \
+    X(counter, checks, "watchfire_probe_checks", "class", "This node's checks: ok, refused, timeout and so on")
+#define WF_JUDGED_METRICS(X) \
+    X(gauge, probes, "watchfire_probes", "verdict", "Probes by this node's own count of the votes, also without a quorum")
 
 #define WF_OUTBOX_METRICS(X) \
     X(gauge, held, "watchfire_outbox_attempts", "", "Attempts in this node's hands, also those that wait for a receipt") \

@@ -15,6 +15,7 @@
 #include "base/name.h"
 #include "base/seal.h"
 #include "pager/signal.h"
+#include "probe/reach.h"
 
 enum { FILE_MAX = 1024 * 1024, TEXT_MAX = 4096 };
 
@@ -107,6 +108,11 @@ static const char *bad_public_key(const char *value)
     return wf_seal_check_key(value) == WF_OK
                ? NULL
                : "is no public key: it begins with age1, and has 62 letters and digits";
+}
+
+static const char *bad_networks(const char *value)
+{
+    return wf_reach_list_ok(value) ? NULL : "is no list of networks like \"10.0.0.0/8, ::1\"";
 }
 
 static const char *bad_public_url(const char *value)

@@ -22,6 +22,7 @@
     APART(backup, WF_CONFIG_BACKUP, OPTIONAL) \
     ALWAYS(pager, WF_CONFIG_PAGER, OPTIONAL) \
     APART(public, WF_CONFIG_PUBLIC, OPTIONAL) \
+    ALWAYS(probes, WF_CONFIG_PROBES, OPTIONAL) \
     ALWAYS(log, WF_CONFIG_LOG, OPTIONAL)
 
 #define WF_CONFIG_TOP(X) \
@@ -160,6 +161,17 @@
     X(public, text, listen, OPTIONAL, \
       "A second port, which serves only [what outsiders use](intake.md) and `/readyz`.", \
       .rule = bad_address, .value = "\"[::]:8443\"")
+
+#define WF_CONFIG_PROBES(X) \
+    X(probes, text, ca, OPTIONAL, \
+      "PEM. Whose certificates are believed of the targets of probes, beside those in `/etc/ssl/certs`.", \
+      .path = true, .value = "company-ca.pem") \
+    X(probes, text, allow, OPTIONAL, \
+      "Networks that probes may reach although they are closed (docs/checks.md), with commas.", \
+      .rule = bad_networks, .value = "\"127.0.0.1, ::1\"") \
+    X(probes, text, deny, OPTIONAL, \
+      "Networks that probes may not reach. Every responder can make probes.", \
+      .rule = bad_networks, .value = "\"10.9.0.0/16\"")
 
 #define WF_CONFIG_LOG(X) \
     X(log, level, level, OPTIONAL, \

@@ -346,6 +346,7 @@ static int open_api(struct wf_front *f, struct wf_err *err)
                                .advertise = f->o.config->advertise,
                                .cluster_name = f->o.config->cluster.name,
                                .identity = f->o.identity,
+                               .data_dir = f->o.config->data_dir,
                                .scratch_dir = f->o.scratch_dir,
                                .expires = f->o.expires,
                                .pager_key = f->o.pager_key,

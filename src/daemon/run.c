@@ -26,6 +26,7 @@
 #include "daemon/node_dir.h"
 #include "daemon/notifier.h"
 #include "daemon/privileges.h"
+#include "daemon/prober.h"
 #include "rpc/schema.h"
 #include "tls/listener.h"
 #include "tls/revoked.h"
@@ -54,6 +55,7 @@ struct run {
     unsigned n_fronts;
     struct wf_notifier notifier;
     struct wf_crew crew;
+    struct wf_prober prober;
 
     uv_loop_t loop;
     uv_async_t word;
@@ -320,6 +322,13 @@ static int open_gossiper(struct run *r, struct wf_err *err)
     return rc;
 }
 
+static int open_prober(struct run *r, struct wf_err *err)
+{
+    r->crew.threads[r->crew.n++] = &r->prober.thread;
+    return wf_prober_open(&r->prober, r->config, wf_consensus_hub(r->consensus), r->state,
+                          r->metrics, err);
+}
+
 static int open_fronts(struct run *r, struct wf_err *err)
 {
     unsigned n = r->config->front.threads;
@@ -415,6 +424,8 @@ static int prepare(struct run *r, bool bootstrap, struct wf_err *err)
     if (rc == WF_OK)
         rc = open_fronts(r, err);
     if (rc == WF_OK)
+        rc = open_prober(r, err);
+    if (rc == WF_OK)
         rc = open_gossiper(r, err);
     if (rc == WF_OK)
         rc = open_notifier(r, err);
@@ -423,6 +434,7 @@ static int prepare(struct run *r, bool bootstrap, struct wf_err *err)
 
 static void discard(struct run *r)
 {
+    wf_prober_close(&r->prober);
     wf_gossiper_free(r->gossiper);
     for (unsigned i = 0; i < r->n_fronts; i++)
         wf_front_free(r->fronts[i]);

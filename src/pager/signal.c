@@ -39,6 +39,7 @@ Wf__Signal *wf_signal_fit(struct wf_arena *a, const Wf__Signal *s)
     if (out->summary[0] == '\0')
         out->summary = "(no summary was given)";
     out->severity = s->severity ? s->severity : WF__ALERT_SEVERITY__ERROR;
+    out->ticket = s->ticket;
     out->source = wf_signal_line(a, s->source, WF_LABEL_VALUE_MAX);
     out->details = wf_arena_cut(a, s->details, WF_BODY_MAX);
     out->url = wf_is_web_url(s->url) ? wf_arena_text(a, s->url) : "";

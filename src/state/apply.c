@@ -30,6 +30,7 @@
 #include "state/outbox.h"
 #include "state/overrides.h"
 #include "state/principal.h"
+#include "state/probe.h"
 #include "state/provider.h"
 #include "state/refuse.h"
 #include "state/report_mail.h"
@@ -274,6 +275,7 @@ bool wf_state_takes(struct wf_state *s, struct wf_bytes command)
     case WF__COMMAND__REQUEST_GENESIS:
     case WF__COMMAND__REQUEST_MEMBERS:
     case WF__COMMAND__REQUEST_RENEW_CLOCK:
+    case WF__COMMAND__REQUEST_PROBE_VERDICT:
     case WF__COMMAND__REQUEST_MIGRATE:
     case WF__COMMAND__REQUEST_EXTEND_SCHEDULE:
         return false;

@@ -320,8 +320,7 @@ static wf_unix_ms follow_hours(struct wf_op *op, struct wf_alert *a)
     if (m->state == WF__ALERT_STATE__ACKNOWLEDGED || (m->urgency == WF__URGENCY__HIGH && !m->hold))
         return INT64_MAX;
     Wf__Urgency was = m->urgency;
-    m->urgency = wf_service_urgency(&op->s->db, op->arena, a->service, m->signal->severity,
-                                    op->time, &rises);
+    m->urgency = wf_service_urgency(&op->s->db, op->arena, a->service, m->signal, op->time, &rises);
     if (m->urgency > was)
         note(op, a, WF__PAGER_ACTION__SUPPRESSED, 0, wf_service_why_low(op->arena, rises));
     else if (m->urgency < was && !m->hold)
@@ -448,8 +447,7 @@ Wf__Alert *wf_alert_signal_to(struct wf_op *op, const Wf__Actor *by, const Wf__S
 {
     Wf__Signal *s = wf_signal_fit(op->arena, given);
     wf_unix_ms rises;
-    Wf__Urgency urgency =
-        wf_service_urgency(&op->s->db, op->arena, service, s->severity, op->time, &rises);
+    Wf__Urgency urgency = wf_service_urgency(&op->s->db, op->arena, service, s, op->time, &rises);
     struct wf_alert a;
     bool known = wf_alert_load(op, number, &a);
 

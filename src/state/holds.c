@@ -154,8 +154,7 @@ Wf__Urgency wf_holds_foresee(struct wf_case *c, Wf__SimulateAlertResponse *answe
     else if (c->steps < 0)
         say(c, answer, "is not routed: the routes take too long to match");
     for (int i = 0; i < HOLDS_SHOWN; i++) {
-        Wf__Urgency urgency =
-            wf_service_urgency(c->db, c->arena, c->service, s.severity, c->at, &rises);
+        Wf__Urgency urgency = wf_service_urgency(c->db, c->arena, c->service, &s, c->at, &rises);
         c->steps = WF_SILENCE_STEPS;
         const Wf__Hold *h = wf_silence_hold(c, 0);
         if (!h && c->steps < 0)

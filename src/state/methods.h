@@ -17,7 +17,7 @@
 //   NODE(COMMAND, command, rule)
 //       what nodes put in the log by themselves
 // What people configure has a row of its own, which has five methods: Create, Update, Delete, Get
-// and List (state/things.h). Schedules need more than that, and have their methods below.
+// and List (state/things.h). Schedules and probes need more, and have their methods below.
 #ifndef WF_STATE_METHODS_H
 #define WF_STATE_METHODS_H
 
@@ -34,6 +34,7 @@
     KIND(Provider, Providers, provider, PROVIDER, ADMIN, __VA_ARGS__)
 #define WF_KINDS(KIND, ...) \
     WF_PLAIN_KINDS(KIND, __VA_ARGS__) \
+    KIND(Probe, Probes, probe, PROBE, RESPONDER, __VA_ARGS__) \
     KIND(Schedule, Schedules, schedule, SCHEDULE, RESPONDER, __VA_ARGS__)
 #define WF_KIND_METHODS(Kind, Kinds, kind, KIND, least, WRITE, READ) \
     WRITE(Kind, Create##Kind, least, CREATE_##KIND, create_##kind, wf_thing_create) \
@@ -123,6 +124,12 @@
     WRITE(Schedule, OfferShift, RESPONDER, OFFER_SHIFT, offer_shift, wf_shift_offer) \
     WRITE(Schedule, AcceptShift, RESPONDER, ACCEPT_SHIFT, accept_shift, wf_shift_accept) \
     WRITE(Schedule, TakePager, RESPONDER, TAKE_PAGER, take_pager, wf_pager_take) \
+    WRITE(Probe, CreateProbe, RESPONDER, CREATE_PROBE, create_probe, wf_thing_create) \
+    WRITE(Probe, UpdateProbe, RESPONDER, UPDATE_PROBE, update_probe, wf_thing_update) \
+    WRITE(Probe, DeleteProbe, RESPONDER, DELETE_PROBE, delete_probe, wf_thing_delete) \
+    LOOK(Probe, GetProbe, VIEWER, wf_get_probe) \
+    READ(Probe, ListProbes, VIEWER, NULL) \
+    NODE(PROBE_VERDICT, probe_verdict, wf_probe_verdict) \
     MAKE(Service, CreateRoutingKey, RESPONDER, CREATE_ROUTING_KEY, create_routing_key, wf_routing_key_create, wf_create_routing_key) \
     WRITE(Service, DeleteRoutingKey, RESPONDER, DELETE_ROUTING_KEY, delete_routing_key, wf_routing_key_delete) \
     READ(Service, ListRoutingKeys, VIEWER, NULL) \

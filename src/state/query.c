@@ -21,6 +21,7 @@
 #include "state/overview.h"
 #include "state/page.h"
 #include "state/policy.h"
+#include "state/probe.h"
 #include "state/reader.h"
 #include "state/retention.h"
 #include "state/revoked.h"
@@ -406,6 +407,8 @@ static int query_revoked(struct wf_state_reader *r, const Wf__ListRevokedCertifi
     X(simulate_alert_request, wf_query_simulation, Wf__SimulateAlertRequest)                       \
     X(list_contacts_request, wf_query_contacts, Wf__ListContactsRequest)                           \
     X(get_contact_card_request, wf_query_contact_card, Wf__GetContactCardRequest)                  \
+    X(get_probe_request, wf_query_probe, Wf__GetProbeRequest)                                      \
+    X(list_probes_request, wf_query_probes, Wf__ListProbesRequest)                                 \
     X(list_calendars_request, wf_query_calendars, Wf__ListCalendarsRequest)                        \
     X(get_provider_request, wf_query_provider, Wf__GetProviderRequest)                             \
     X(list_providers_request, wf_query_providers, Wf__ListProvidersRequest)                        \

@@ -64,6 +64,9 @@ static const char *const steps[WF_SCHEMA_VERSION][STATEMENTS_MAX] = {
         " updated_at INTEGER NOT NULL, made_by TEXT NOT NULL, doc BLOB NOT NULL,"
         " PRIMARY KEY(kind, name)) STRICT, WITHOUT ROWID",
         "CREATE INDEX things_of ON things(kind, made_by)",
+        // made: the probe's first revision. doc: its ProbeCondition.
+        "CREATE TABLE probes(name TEXT NOT NULL PRIMARY KEY, made INTEGER NOT NULL,"
+        " doc BLOB NOT NULL) STRICT, WITHOUT ROWID",
         // Parts of change sets. staged: the changes up to the end of this part.
         "CREATE TABLE staged(id INTEGER PRIMARY KEY, owner TEXT NOT NULL, name TEXT NOT NULL,"
         " staged INTEGER NOT NULL, doc BLOB NOT NULL, UNIQUE(owner, name, staged)) STRICT",

@@ -83,15 +83,15 @@ wf_unix_ms wf_service_pages_from(const Wf__Service *s, wf_unix_ms at)
 }
 
 Wf__Urgency wf_service_urgency(struct wf_db *db, struct wf_arena *a, const Wf__Service *s,
-                               Wf__AlertSeverity severity, wf_unix_ms at, wf_unix_ms *rises)
+                               const Wf__Signal *signal, wf_unix_ms at, wf_unix_ms *rises)
 {
     struct wf_zone zone;
     wf_unix_ms until;
 
     *rises = INT64_MAX;
-    if (s->urgent_from && severity > s->urgent_from)
+    if (signal->ticket || (s->urgent_from && signal->severity > s->urgent_from))
         return WF__URGENCY__LOW;
-    if (s->n_support_hours == 0 || severity <= s->always_urgent_from ||
+    if (s->n_support_hours == 0 || signal->severity <= s->always_urgent_from ||
         !wf_clock_find(db, a, s->time_zone, &zone) ||
         wf_hours_within(s->support_hours, s->n_support_hours, &zone, at, &until))
         return WF__URGENCY__HIGH;

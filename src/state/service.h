@@ -13,7 +13,7 @@ wf_unix_ms wf_service_pages_from(const Wf__Service *s, wf_unix_ms at);
 // Returns an alert's urgency at that time. *rises is when the support hours make it urgent, or
 // INT64_MAX. wf_service_why_low() has the words: "has low urgency ...".
 Wf__Urgency wf_service_urgency(struct wf_db *db, struct wf_arena *a, const Wf__Service *s,
-                               Wf__AlertSeverity severity, wf_unix_ms at, wf_unix_ms *rises);
+                               const Wf__Signal *signal, wf_unix_ms at, wf_unix_ms *rises);
 const char *wf_service_why_low(struct wf_arena *a, wf_unix_ms rises);
 
 // Returns how long an acknowledgement holds.

@@ -29,7 +29,7 @@ foreach(source ${targets})
     set(found ${CMAKE_CURRENT_BINARY_DIR}/found/${short}/)
     file(MAKE_DIRECTORY ${found})
     set(seconds ${WF_FUZZ_SECONDS})
-    if(short MATCHES "^(alertmanager|check|datagram|detector|mail|sns|setup)$") # little code of ours, or only files of one's own
+    if(short MATCHES "^(alertmanager|check|datagram|detector|mail|sns|setup|votes)$") # little code of ours, or only files of one's own
       math(EXPR seconds "(${seconds} + 3) / 4")
     endif()
     # What is found goes into the build tree; the corpus of the source tree is only read.

@@ -1,0 +1,491 @@
+// SPDX-License-Identifier: Apache-2.0
+#include "probe/lookout.h"
+
+#include <stdlib.h>
+#include <string.h>
+
+#include "port/hub.h"
+#include "probe/note.h"
+#include "state/probe.h"
+
+enum {
+    READ_MS = 500,     // between two looks at the state, and two writes of the history
+    RETRY_MS = 1000,   // between two proposals for one probe
+    PATIENT_MS = 5000, // a difference to the state is no hurry, or no passing one
+    REOPEN_MS = 60000, // an alert that a person has resolved comes back
+    NOTES_A_BEAT = 128,
+};
+
+struct watch {
+    struct wf_poll_target target; // first
+    struct wf_lookout *lookout;
+    struct wf_probe_record record;
+    struct half { // of a check: one for each family
+        struct watch *watch;
+        struct wf_check *check; // NULL: none is under way
+        struct wf_ballot result;
+    } halves[2];
+    int64_t proposed_at;
+    int64_t untidy_at, unopened_at, unpaged_at; // since when the state is so; 0: it is not
+    bool stranded;
+};
+
+struct wf_lookout {
+    struct wf_lookout_options o;
+    struct wf_poll poll;
+    struct wf_poll_target *targets[WF_THINGS_MAX];
+    const char *impaired[WF_MEMBERS_MAX]; // regions, by the state
+    size_t n_impaired;
+    struct wf_arena kept;  // has what was read
+    struct wf_arena arena; // of one step
+    struct wf_history history;
+    struct wf_view view;
+    uint64_t applied, notes;
+    int64_t now, read_at, summary_at, regions_differ_at;
+    size_t cursor; // the first target that had to wait
+    unsigned proposals;
+    struct wf_lookout_metrics metric;
+    struct wf_checked_metrics checked[WF_CHECK_CLASSES];
+    struct wf_judged_metrics judged[WF__PROBE_VERDICT__FLAPPING + 1];
+};
+
+static struct watch *watch_at(const struct wf_lookout *l, size_t i)
+{
+    return (struct watch *)l->targets[i];
+}
+
+// True if something has been so for that long.
+static bool lasts(const struct wf_lookout *l, int64_t *since, bool is_so, int64_t ms)
+{
+    *since = !is_so ? 0 : *since ? *since : l->now;
+    return is_so && l->now - *since >= ms;
+}
+
+// --- checks --------------------------------------------------------------------------------------
+
+static struct wf_ballot ballot_of(const struct watch *w, const struct wf_check_result *r)
+{
+    struct wf_ballot b = {WF__VOTE__PASSES, (uint8_t)r->error, .latency_us = r->total_us};
+    int64_t left = r->not_after - wf_board_time(w->lookout->o.port->board);
+    int64_t days = left > 0 ? left / WF_DAY_MS : 0;
+    if (r->error == WF_CHECK_LOCAL || r->error == WF_CHECK_INVALID) {
+        b.vote = WF__VOTE__SILENT;
+    } else if (r->error) {
+        b.vote = WF__VOTE__FAILS;
+        b.status = r->error == WF_CHECK_STATUS ? (uint16_t)r->status : 0;
+    } else if (r->not_after != 0 && days < w->record.probe->warn_days) {
+        b.vote = WF__VOTE__EXPIRING;
+        b.status = (uint16_t)days;
+    }
+    return b;
+}
+
+// The worse of the two families' results.
+static struct wf_ballot result_of(const struct watch *w)
+{
+    struct wf_ballot v4 = w->halves[0].result, v6 = w->halves[1].result;
+    if (!v6.vote || v4.vote == v6.vote)
+        return v6.latency_us > v4.latency_us ? v6 : v4;
+    v4.family = 4;
+    v6.family = 6;
+    return v4.vote == WF__VOTE__FAILS || (v6.vote != WF__VOTE__FAILS && v4.vote > v6.vote) ? v4
+                                                                                           : v6;
+}
+
+static void on_checked(void *ctx, const struct wf_check_result *r)
+{
+    struct half *h = ctx;
+    struct watch *w = h->watch;
+    struct wf_lookout *l = w->lookout;
+    h->check = NULL;
+    h->result = ballot_of(w, r);
+    if (!l->checked[r->error].checks)
+        wf_checked_metrics_init(&l->checked[r->error], l->o.metrics, wf_check_class_name(r->error));
+    wf_metric_add(l->checked[r->error].checks, 1);
+    if (!r->error)
+        wf_metric_observe(l->metric.seconds, r->total_us / 1e6);
+    if (w->halves[0].check || w->halves[1].check)
+        return;
+    struct wf_ballot b = result_of(w);
+    // Second tries and answers to others come with failures, and would make these weigh more.
+    if (w->target.scheduled && b.vote != WF__VOTE__SILENT && l->poll.self < l->poll.roster.n)
+        wf_history_count(&l->history, l->poll.roster.members[l->poll.self].region, w->target.made,
+                         b.vote != WF__VOTE__FAILS, b.latency_us);
+    wf_poll_result(&l->poll, &w->target, b, l->now);
+}
+
+static struct wf_check_spec spec_of(struct wf_lookout *l, const Wf__Probe *p)
+{
+    static const enum wf_check_kind kinds[WF_SCHEMES + 1] = {
+        [WF_SCHEME_TCP] = WF_CHECK_TCP,   [WF_SCHEME_TLS] = WF_CHECK_TLS,
+        [WF_SCHEME_GRPC] = WF_CHECK_GRPC, [WF_SCHEME_GRPCS] = WF_CHECK_GRPC,
+        [WF_SCHEME_DNS] = WF_CHECK_DNS,   [WF_SCHEME_ICMP] = WF_CHECK_ICMP};
+    struct wf_probe_url u = wf_probe_url(&l->arena, p->url);
+    enum wf_check_kind kind = kinds[u.scheme];
+    char *from = wf_arena_printf(&l->arena, "Watchfire-Region: %s",
+                                 l->poll.roster.members[l->poll.self].region);
+    return (struct wf_check_spec){
+        .kind = kind == WF_CHECK_TLS && (*p->send || *p->expect) ? WF_CHECK_TCP : kind,
+        .target = kind == WF_CHECK_HTTP ? p->url : u.host,
+        .timeout_ms = (unsigned)wf_probe_timeout_ms(p),
+        .family = p->family == WF__PROBE_FAMILY__IPV6 ? 6
+                  : p->family                         ? 4
+                                                      : 0,
+        .address = kind == WF_CHECK_DNS ? NULL : p->address,
+        .tls = u.scheme == WF_SCHEME_TLS || u.scheme == WF_SCHEME_GRPCS,
+        .insecure = p->insecure,
+        .ca = p->ca,
+        .min_days_left = p->fail_days,
+        .now = wf_board_time(l->o.port->board),
+        .send = p->send,
+        .expect = p->expect,
+        .pattern = p->pattern,
+        .method = p->method,
+        .headers = wf_arena_grow(&l->arena, p->headers, p->n_headers, from),
+        .n_headers = p->n_headers + 1,
+        .statuses = p->statuses,
+        .n_statuses = p->n_statuses,
+        .redirects = p->redirects,
+        .service = kind == WF_CHECK_GRPC ? u.path : NULL,
+        .record = kind == WF_CHECK_DNS ? u.path : NULL,
+        .server = kind == WF_CHECK_DNS ? p->address : NULL,
+    };
+}
+
+static void cancel(struct watch *w)
+{
+    for (struct half *h = w->halves; h < w->halves + 2; h++) {
+        if (h->check)
+            wf_check_cancel(h->check);
+        *h = (struct half){.watch = w};
+    }
+}
+
+static bool start(struct wf_lookout *l, struct watch *w)
+{
+    struct wf_check_spec spec = spec_of(l, w->record.probe);
+    unsigned n = w->record.probe->family == WF__PROBE_FAMILY__BOTH ? 2 : 1;
+    for (struct half *h = w->halves; h < w->halves + n; h++, spec.family = 6) {
+        h->watch = w;
+        if (!(h->check = wf_check_start(l->o.checker, &spec, on_checked, h))) {
+            cancel(w);
+            return false;
+        }
+    }
+    wf_poll_begun(&w->target, l->now);
+    return true;
+}
+
+static void start_checks(struct wf_lookout *l)
+{
+    for (size_t i = 0; i < l->poll.n; i++, l->cursor++) {
+        struct watch *w = watch_at(l, l->cursor % l->poll.n);
+        if (wf_poll_is_due(&w->target, l->now) && !start(l, w)) {
+            wf_metric_add(l->metric.postponed, 1);
+            return;
+        }
+    }
+}
+
+// --- the state -----------------------------------------------------------------------------------
+
+static void drop(struct watch *w)
+{
+    cancel(w);
+    free(w);
+}
+
+static struct watch *new_watch(struct wf_lookout *l, const struct wf_probe_record *r)
+{
+    struct watch *w = calloc(1, sizeof *w);
+    if (!w)
+        return NULL;
+    w->lookout = l;
+    w->target.revision = r->probe->revision;
+    w->target.made = r->made;
+    w->target.every_ms = wf_probe_every_ms(r->probe);
+    w->target.ruling.all = r->probe->down_from == WF__PROBE_QUORUM__ALL;
+    w->target.ruling.timeout_ms = wf_probe_timeout_ms(r->probe);
+    w->target.ruling.flapping = r->condition->verdict == WF__PROBE_VERDICT__FLAPPING;
+    return w;
+}
+
+static void keep(struct wf_lookout *l, struct watch *w, const struct wf_probe_record *r)
+{
+    Wf__ProbeCondition down = WF__PROBE_CONDITION__INIT, partial = down;
+    partial.verdict = WF__PROBE_VERDICT__PARTIAL;
+    down.verdict = WF__PROBE_VERDICT__DOWN;
+    w->record =
+        (struct wf_probe_record){wf_arena_clone(&l->kept, &r->probe->base),
+                                 wf_arena_clone(&l->kept, &r->condition->base), r->made, r->open};
+    w->target.canary = r->probe->canary && r->condition->verdict != WF__PROBE_VERDICT__DOWN;
+    w->target.ruling.down_is_told = r->open >= wf_probe_action(r->probe, &down) &&
+                                    r->open >= wf_probe_action(r->probe, &partial);
+    l->targets[l->poll.n++] = &w->target;
+}
+
+// What was read last stays in force while the state cannot be read.
+static void read_state(struct wf_lookout *l)
+{
+    struct wf_poll_target *old[WF_THINGS_MAX];
+    struct wf_probe_records read;
+    struct wf_err err;
+    uint64_t applied = l->o.port->board->applied;
+    size_t at = 0, n = l->poll.n;
+    if (applied == l->applied || l->view.fenced ||
+        wf_state_probes(l->o.reader, &read, &err) != WF_OK)
+        return;
+    l->applied = applied;
+    memcpy(old, l->targets, n * sizeof *old);
+    l->poll.n = 0;
+    wf_arena_reset(&l->kept);
+    for (const struct wf_probe_record *r = read.records; r < read.records + read.n; r++) {
+        while (at < n && old[at]->revision < r->probe->revision)
+            drop((struct watch *)old[at++]);
+        bool known = at < n && old[at]->revision == r->probe->revision;
+        struct watch *w = known ? (struct watch *)old[at++] : new_watch(l, r);
+        if (w)
+            keep(l, w, r);
+        else
+            l->applied = UINT64_MAX;
+    }
+    while (at < n)
+        drop((struct watch *)old[at++]);
+    for (l->n_impaired = 0; l->n_impaired < read.n_impaired; l->n_impaired++)
+        l->impaired[l->n_impaired] = wf_arena_text(&l->kept, read.impaired[l->n_impaired]);
+}
+
+// The state shows whether it has to be proposed again.
+static void on_proposed(struct wf_ask *ask)
+{
+    ((struct wf_lookout *)ask->user)->proposals--;
+    wf_ask_free(ask);
+}
+
+static bool propose(struct wf_lookout *l, Wf__ProbeChanged *changed, uint64_t revision, bool pages)
+{
+    Wf__ProbeVerdictCommand verdict = WF__PROBE_VERDICT_COMMAND__INIT;
+    struct wf_command c;
+    if (!l->view.leading || l->proposals >= WF_VERDICTS_AT_WORK)
+        return false;
+    verdict.changed = changed;
+    verdict.revision = revision;
+    wf_command_by_node(&c, l->o.node, "", WF__COMMAND__REQUEST_PROBE_VERDICT, &verdict);
+    c.m.sender = l->o.node;
+    struct wf_ask *ask = wf_ask_command(&c, on_proposed, l);
+    if (ask)
+        ask->own = pages;
+    bool asked = wf_port_ask(l->o.port, ask) == WF_OK;
+    l->proposals += asked;
+    return asked;
+}
+
+// --- verdicts ------------------------------------------------------------------------------------
+
+static const char *error_of(struct wf_arena *a, const struct wf_ballot *b)
+{
+    if (b->vote == WF__VOTE__EXPIRING)
+        return wf_arena_printf(a, "%u day%s left", b->status, b->status == 1 ? "" : "s");
+    if (!b->error)
+        return "";
+    return wf_arena_printf(a, "%s%s%s", wf_check_class_name(b->error),
+                           b->status ? wf_arena_printf(a, " %u", b->status) : "",
+                           b->family == 4   ? " over IPv4"
+                           : b->family == 6 ? " over IPv6"
+                                            : "");
+}
+
+static Wf__ProbeCondition *condition_of(struct wf_lookout *l, const struct watch *w)
+{
+    struct wf_region_vote votes[WF_MEMBERS_MAX];
+    Wf__ProbeCondition *c = wf_arena_message(&l->arena, &wf__probe_condition__descriptor);
+    c->verdict = w->target.ruling.verdict;
+    c->feared_down = w->target.ruling.feared;
+    c->n_votes = wf_poll_votes(&l->poll, &w->target, votes).regions;
+    c->votes = wf_arena_calloc(&l->arena, c->n_votes, sizeof *c->votes);
+    for (size_t i = 0; i < c->n_votes; i++) {
+        const struct wf_roster_member *m = &l->poll.roster.members[votes[i].place];
+        Wf__ProbeVote *v = c->votes[i] = wf_arena_message(&l->arena, &wf__probe_vote__descriptor);
+        v->region = m->region;
+        v->node = votes[i].ballot.vote ? m->name : "";
+        v->vote = votes[i].vote;
+        v->error = error_of(&l->arena, &votes[i].ballot);
+        v->latency_micros = votes[i].ballot.latency_us;
+    }
+    return c;
+}
+
+static bool same_votes(const Wf__ProbeCondition *a, const Wf__ProbeCondition *b)
+{
+    for (size_t i = 0; i < a->n_votes && i < b->n_votes; i++)
+        if (a->votes[i]->vote != b->votes[i]->vote ||
+            strcmp(a->votes[i]->node, b->votes[i]->node) != 0 ||
+            strcmp(a->votes[i]->error, b->votes[i]->error) != 0)
+            return false;
+    return a->n_votes == b->n_votes;
+}
+
+// A node that hears too few others, and has a leader, leaves the verdict to that.
+static void strand(struct wf_lookout *l, struct watch *w, const Wf__ProbeCondition *c)
+{
+    const struct wf_probe_record *r = &w->record;
+    bool pages = wf_probe_action(r->probe, c) == WF__PROBE_ACTION__PAGE;
+    bool logged = r->open == WF__PROBE_ACTION__PAGE ||
+                  wf_probe_action(r->probe, r->condition) == WF__PROBE_ACTION__PAGE;
+    bool blind = c->verdict == WF__PROBE_VERDICT__UNKNOWN && l->view.ready;
+    bool late = lasts(l, &w->unpaged_at, pages && !logged && !blind, PATIENT_MS);
+    w->stranded &= !logged;
+    if (w->stranded ? pages : !late)
+        return;
+    if (l->o.stranded)
+        l->o.stranded(l->o.ctx, r->probe->service, wf_probe_signal(&l->arena, r->probe, c),
+                      w->stranded);
+    w->stranded = !w->stranded;
+    wf_metric_add(l->metric.stranded, w->stranded);
+}
+
+static void judge(struct wf_lookout *l, struct watch *w)
+{
+    Wf__ProbeChanged changed = WF__PROBE_CHANGED__INIT;
+    const struct wf_probe_record *r = &w->record;
+    const Wf__ProbeCondition *c = changed.condition = condition_of(l, w);
+    Wf__ProbeAction wanted = wf_probe_action(r->probe, c);
+    bool untidy = (c->verdict != WF__PROBE_VERDICT__FLAPPING && !same_votes(c, r->condition)) ||
+                  (r->open > wanted && wf_probe_is_sure(c->verdict));
+    bool due = c->verdict != r->condition->verdict || c->feared_down != r->condition->feared_down;
+    due |= lasts(l, &w->untidy_at, untidy, PATIENT_MS);
+    due |= lasts(l, &w->unopened_at, r->open < wanted, REOPEN_MS);
+    changed.probe = r->probe->name;
+    if (due && l->now - w->proposed_at >= RETRY_MS &&
+        propose(l, &changed, w->target.revision, wanted == WF__PROBE_ACTION__PAGE)) {
+        w->proposed_at = l->now;
+        w->untidy_at = w->unopened_at = 0;
+    }
+    strand(l, w, c);
+}
+
+// Only another verdict is in a hurry, unless all are to be looked at.
+static void judge_all(struct wf_lookout *l, bool all)
+{
+    unsigned n[WF__PROBE_VERDICT__FLAPPING + 1] = {0};
+    for (size_t i = 0; i < l->poll.n; i++) {
+        struct watch *w = watch_at(l, i);
+        const struct wf_ruling *r = &w->target.ruling;
+        n[r->verdict ? r->verdict : r->settled]++;
+        if (!r->verdict)
+            w->untidy_at = w->unopened_at = w->unpaged_at = 0;
+        else if (all || r->verdict != w->record.condition->verdict)
+            judge(l, w);
+        wf_arena_reset(&l->arena);
+    }
+    for (size_t i = 0; i < sizeof n / sizeof *n; i++)
+        wf_metric_set(l->judged[i].probes, n[i]);
+}
+
+// Returns a region of which the state has it wrong whether it is impaired, or NULL.
+static const char *misjudged_region(const struct wf_lookout *l)
+{
+    for (size_t k = 0; k < l->n_impaired; k++)
+        if (!wf_poll_is_impaired(&l->poll, l->impaired[k]))
+            return l->impaired[k];
+    for (unsigned i = 0; i < l->poll.roster.n; i++) {
+        const char *region = l->poll.roster.members[i].region;
+        bool known = false;
+        for (size_t k = 0; k < l->n_impaired; k++)
+            known |= strcmp(l->impaired[k], region) == 0;
+        if (!known && wf_poll_is_impaired(&l->poll, region))
+            return region;
+    }
+    return NULL;
+}
+
+static void judge_regions(struct wf_lookout *l)
+{
+    Wf__ProbeChanged changed = WF__PROBE_CHANGED__INIT;
+    wf_metric_set(l->metric.impaired, l->poll.impaired[l->poll.self]);
+    changed.region = misjudged_region(l);
+    if (!lasts(l, &l->regions_differ_at, changed.region != NULL, PATIENT_MS))
+        return;
+    changed.vantage_impaired = wf_poll_is_impaired(&l->poll, changed.region);
+    if (propose(l, &changed, 0, false))
+        l->regions_differ_at = 0;
+}
+
+// --- life ----------------------------------------------------------------------------------------
+
+static void tell(struct wf_lookout *l, struct wf_grapevine *g)
+{
+    uint8_t note[WF_RUMOR_MAX];
+    size_t len;
+    bool changes;
+    while ((len = wf_note_of_votes(&l->poll, l->notes + 1, l->now, note, &changes)) > 0) {
+        wf_grapevine_say(g, WF_TOPIC_PROBES, 0, changes, note, len);
+        l->notes++;
+    }
+    if (l->poll.n > 0 && l->summary_at != l->poll.summary_at)
+        wf_history_summarize(&l->history);
+    l->summary_at = l->poll.summary_at;
+    if ((len = wf_note_of_tallies(&l->history, &l->arena, note)) > 0)
+        wf_grapevine_say(g, WF_TOPIC_PROBES, 0, false, note, len);
+}
+
+void wf_lookout_beat(struct wf_lookout *l, int64_t now)
+{
+    struct wf_grapevine *g = l->o.port->hub->grapevine;
+    struct wf_roster roster;
+    struct wf_rumor rumor;
+    bool reads = now >= l->read_at;
+    l->now = now;
+    if (!reads && l->poll.n == 0)
+        return;
+    wf_arena_reset(&l->arena);
+    wf_board_view(l->o.port->board, &l->view);
+    l->history.time = wf_board_time(l->o.port->board);
+    if (reads) {
+        l->read_at = now + READ_MS;
+        read_state(l);
+        wf_history_commit(&l->history);
+    }
+    wf_grapevine_roster(g, &roster);
+    wf_poll_roster(&l->poll, &roster);
+    if (l->poll.self == roster.n)
+        return;
+    for (unsigned i = 0; i < NOTES_A_BEAT && wf_grapevine_hear(g, WF_TOPIC_PROBES, &rumor); i++)
+        if (!wf_note_hear(&l->poll, &l->history, &l->arena, &rumor, now))
+            wf_metric_add(l->metric.bad_notes, 1);
+    wf_poll_step(&l->poll, now, wf_board_time(l->o.port->board));
+    start_checks(l);
+    tell(l, g);
+    judge_all(l, reads);
+    if (reads)
+        judge_regions(l);
+}
+
+struct wf_lookout *wf_lookout_new(const struct wf_lookout_options *o)
+{
+    static const char *const verdicts[] = {"waiting", "up",      "partial",
+                                           "down",    "unknown", "flapping"};
+    struct wf_lookout *l = calloc(1, sizeof *l);
+    if (!l)
+        return NULL;
+    l->o = *o;
+    l->poll.targets = l->targets;
+    l->history.dir = o->dir;
+    l->applied = UINT64_MAX;
+    wf_arena_init_sure(&l->kept);
+    wf_arena_init_sure(&l->arena);
+    wf_lookout_metrics_init(&l->metric, o->metrics, NULL);
+    for (size_t i = 0; i < sizeof verdicts / sizeof *verdicts; i++)
+        wf_judged_metrics_init(&l->judged[i], o->metrics, verdicts[i]);
+    return l;
+}
+
+void wf_lookout_close(struct wf_lookout *l)
+{
+    for (size_t i = 0; i < l->poll.n; i++)
+        drop(watch_at(l, i));
+    wf_history_close(&l->history);
+    wf_arena_free(&l->kept);
+    wf_arena_free(&l->arena);
+    free(l);
+}

@@ -1,0 +1,59 @@
+// SPDX-License-Identifier: Apache-2.0
+#include "state/owners.h"
+
+#include "pager/signal.h"
+#include "state/ledger.h"
+#include "state/things.h"
+
+// Whose the calls are. No user can have this name.
+#define CALLER "@the cluster"
+
+const Wf__Service *wf_owners(struct wf_db *db, struct wf_arena *a, struct wf_chosen *admins)
+{
+    const Wf__Service *s = (void *)wf_thing_find(db, a, &wf_kind_service, WF_OWNERS_SERVICE);
+
+    if (s && !s->shadow && wf_policy_of(db, a, s)->n_steps > 0)
+        return s;
+    sqlite3_stmt *q = wf_db_query(
+        db, "SELECT name FROM users WHERE kind = ? AND role = ? ORDER BY name LIMIT ?", "iii",
+        (int64_t)WF__ACTOR_KIND__USER, (int64_t)WF__ROLE__ADMIN, (int64_t)WF_PAGED_MAX);
+    while (wf_db_next(db, q)) {
+        const char *name = wf_arena_text(a, wf_db_text(q, 0));
+        wf_choose(a, admins, &name, 1, "admin of the cluster");
+    }
+    return NULL;
+}
+
+void wf_owners_alert(struct wf_op *op, const char *key, bool urgent, const char *summary)
+{
+    struct wf_db *db = &op->s->db;
+    struct wf_chosen admins = {0};
+    Wf__Signal s = WF__SIGNAL__INIT;
+    struct wf_alert a;
+
+    if (wf_alert_open(db, CALLER, key) != 0)
+        return;
+    const Wf__Service *service = wf_owners(db, op->arena, &admins);
+    s.key = key;
+    s.summary = summary;
+    s.source = "Watchfire";
+    s.severity = urgent ? WF__ALERT_SEVERITY__CRITICAL : WF__ALERT_SEVERITY__WARNING;
+    op->work++;
+    if (service) {
+        wf_alert_signal(op, &wf_the_pager, service, &s);
+        return;
+    }
+    wf_alert_new(op, CALLER, NULL, wf_signal_fit(op->arena, &s), &a);
+    a.m->urgency = urgent ? WF__URGENCY__HIGH : WF__URGENCY__LOW;
+    wf_alert_call(op, &a, &wf_the_pager, &admins);
+}
+
+void wf_owners_resolve(struct wf_op *op, const char *key, const char *why)
+{
+    static const char *const whose[] = {CALLER, WF_OWNERS_SERVICE};
+    struct wf_alert a;
+
+    for (size_t i = 0; i < sizeof whose / sizeof whose[0]; i++)
+        if (wf_alert_load(op, wf_alert_open(&op->s->db, whose[i], key), &a))
+            wf_alert_end(op, &a, &wf_the_pager, why);
+}

@@ -1,0 +1,22 @@
+// SPDX-License-Identifier: Apache-2.0
+// Alerts about the cluster itself, for its owners. The rules:
+//
+// - The service "watchfire" gets them, if it is live and has a policy.
+// - Otherwise they are calls to the admins.
+// - A key has one open alert.
+#ifndef WF_STATE_OWNERS_H
+#define WF_STATE_OWNERS_H
+
+#include "state/escalation.h"
+
+#define WF_OWNERS_SERVICE "watchfire"
+
+// Opens the alert with that key, such as "region/fra", unless it is open.
+void wf_owners_alert(struct wf_op *op, const char *key, bool urgent, const char *summary);
+// Resolves it, if it is open. why: "region fra is back".
+void wf_owners_resolve(struct wf_op *op, const char *key, const char *why);
+
+// Returns the service that gets the alerts. If that is NULL, the admins are added to *admins.
+const Wf__Service *wf_owners(struct wf_db *db, struct wf_arena *a, struct wf_chosen *admins);
+
+#endif

@@ -1,0 +1,111 @@
+// SPDX-License-Identifier: Apache-2.0
+#include "paging_rig.h"
+
+#include <string.h>
+
+#define is(n, s)  assert_int_equal(alert(n)->state, WF__ALERT_STATE__##s)
+#define set(json) ok("sam", "update_probe", "'probe':{'name':'shop'," json "}")
+
+static const Wf__ListProbesResponse *list(void)
+{
+    Wf__ListProbesRequest q = WF__LIST_PROBES_REQUEST__INIT;
+
+    return (void *)query(&rig.w, &q.base);
+}
+
+static void shop(void)
+{
+    contact("sam", "SMS", AFTER(0));
+    steps(STEP("sam", 86400));
+    ok("sam", "create_probe", "'probe':{'name':'shop','url':'https://shop/','service':'web'}");
+}
+
+static void verdict_of(uint64_t revision, const char *word, const char *syd)
+{
+    ok(NULL, "probe_verdict",
+       "'revision':%llu,'changed':{'probe':'shop','condition':{'verdict':'PROBE_VERDICT_%s',"
+       "'feared_down':%s,'votes':[{'region':'syd','vote':'VOTE_%s'}]}}",
+       (unsigned long long)revision, word,
+       strcmp(word, "UNKNOWN") == 0 && *syd == 'F' ? "true" : "false", syd);
+}
+
+static void verdict(const char *word, const char *syd)
+{
+    verdict_of(list()->probes[0]->revision, word, syd);
+}
+
+static void a_ticket_becomes_a_page_and_only_a_sure_verdict_ends_it(void **state)
+{
+    (void)state;
+    shop();
+    verdict("PARTIAL", "FAILS");
+    until(100);
+    assert_int_equal(alert(1)->urgency, WF__URGENCY__LOW);
+    verdict("DOWN", "FAILS");
+    verdict("DOWN", "FAILS");
+    got("100 sam SMS ALT-1");
+    assert_int_equal(recorded("Probe shop is down"), 1);
+    verdict("UNKNOWN", "SILENT");
+    verdict("FLAPPING", "PASSES");
+    verdict_of(1, "UP", "PASSES");
+    is(1, TRIGGERED);
+    assert_string_equal(list()->probes[0]->condition->alert_id, "ALT-1");
+    verdict("UP", "EXPIRING");
+    is(1, RESOLVED);
+    assert_int_equal(alert(2)->urgency, WF__URGENCY__LOW);
+    verdict("UP", "PASSES");
+    is(2, RESOLVED);
+    recorded("nobody");
+    assert_int_equal(recorded("no contact for low urgency"), 2);
+}
+
+static void the_last_vantage_pages_and_a_pause_ends_that(void **state)
+{
+    (void)state;
+    shop();
+    set("'on_unknown':'PROBE_ACTION_NOTE'");
+    verdict("UNKNOWN", "PASSES");
+    assert_string_equal(list()->probes[0]->condition->alert_id, "");
+    verdict("UNKNOWN", "FAILS");
+    got("0 sam SMS ALT-1");
+    set("'paused':true");
+    verdict("DOWN", "FAILS");
+    is(1, RESOLVED);
+    assert_int_equal(list()->probes[0]->condition->verdict, WF__PROBE_VERDICT__PAUSED);
+}
+
+static void what_cannot_work_is_refused(void **state)
+{
+    static const char *const wrong[] = {"'file:///etc/passwd'",
+                                        "'https://'",
+                                        "'https://u:p@shop'",
+                                        "'tcp://shop'",
+                                        "'tls://shop:1/x'",
+                                        "'dns://shop/PTR'",
+                                        "'tcp://shop:1','statuses':[200]",
+                                        "'http://shop','statuses':[99]",
+                                        "'http://shop','headers':['a: b\\r\\nc: d']",
+                                        "'http://shop','method':'GET /'",
+                                        "'http://shop','pattern':'('",
+                                        "'http://shop','every':'0.1s'",
+                                        "'http://shop','ca':'ca.pem'"};
+    (void)state;
+    for (size_t i = 0; i < sizeof wrong / sizeof *wrong; i++)
+        assert_int_equal(ask("sam", "create_probe", "'probe':{'name':'p','url':%s}", wrong[i]),
+                         WF_INVALID_ARGUMENT);
+    assert_int_equal(
+        ask("sam", "create_probe", "'probe':{'name':'p','url':'icmp://a','canary':true}"),
+        WF_PERMISSION_DENIED);
+    assert_int_equal(ask("ada", "probe_verdict", "'changed':{'region':'syd'}"),
+                     WF_PERMISSION_DENIED);
+}
+
+int main(void)
+{
+    const struct CMUnitTest tests[] = {
+        PAGING_TEST(a_ticket_becomes_a_page_and_only_a_sure_verdict_ends_it),
+        PAGING_TEST(the_last_vantage_pages_and_a_pause_ends_that),
+        PAGING_TEST(what_cannot_work_is_refused),
+    };
+    return cmocka_run_group_tests(tests, NULL, NULL);
+}
