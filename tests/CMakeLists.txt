@@ -50,12 +50,14 @@ function(wf_tests folder)
   endforeach()
 endfunction()
 
-foreach(folder base proto pager state replication tls http port notify probe gossip rpc intake api client code cli daemon chaos)
+foreach(folder base proto pager state replication tls http port notify gasp probe gossip rpc intake api client code cli daemon chaos)
   if(folder STREQUAL "rpc") # a service of every kind of call
     add_subdirectory(rpc/proto)
     wf_tests(rpc wf_test_service)
   elseif(folder STREQUAL "state") # the pager's tests write their requests as JSON
     wf_tests(state wf_rpc)
+  elseif(folder STREQUAL "gasp")
+    wf_tests(gasp wf_tests_state)
   elseif(folder STREQUAL "api")
     wf_tests(api wf_fake_exchange)
   elseif(folder STREQUAL "client" OR folder STREQUAL "cli")

@@ -339,7 +339,7 @@ def disk_full_ended_once(w, manager, node):
     """It ended once, saying why; started again, it waits for room and does not end again."""
     codes = manager.codes(node)
     w.expect(codes == [DISK_FULL], "%s ended with %s" % (node.name, codes))
-    w.expect("the disk is full" in last_line(node), "%s did not say that its disk is full" % node.name)
+    w.expect("the disk is full" in node.process.tail(30), "%s did not say that its disk is full" % node.name)
 
 
 def leads_another(w, node):

@@ -16,6 +16,7 @@
 #include "api/rules.h"
 #include "api/schedule.h"
 #include "api/search.h"
+#include "api/spooling.h"
 #include "api/turns.h"
 #include "api/visit.h"
 #include "api/watch.h"
@@ -57,7 +58,13 @@ void wf_api_fail(struct wf_api *api, struct wf_call *call, const struct wf_err *
 
 int wf_api_ask(struct wf_api *api, struct wf_call *call, struct wf_ask *ask)
 {
-    if (wf_port_ask(api->o.port, ask) == WF_OK)
+    return wf_api_ask_at(api, api->o.port, call, ask);
+}
+
+int wf_api_ask_at(struct wf_api *api, struct wf_port *port, struct wf_call *call,
+                  struct wf_ask *ask)
+{
+    if (wf_port_ask(port, ask) == WF_OK)
         return WF_OK;
     wf_metric_add(api->m.queue_full, 1);
     wf_call_refuse(call, WF_RESOURCE_EXHAUSTED, WF_WHY_QUEUE_FULL,
@@ -141,7 +148,7 @@ static int vouch(struct wf_api *api, const struct wf_rule *rule, const ProtobufC
         wf_board_view(api->o.port->board, &view);
         api->current = view.current;
     }
-    if (api->current || wf_read_at_once(api, request))
+    if (api->current || wf_read_at_once(api, request) || wf_spools_call(api, rule->command_case))
         return WF_OK;
     return wf_fail_reason(err, WF_UNAVAILABLE, WF_WHY_BEHIND,
                           "this node has not caught up since it started, and does not know who may "
@@ -157,7 +164,8 @@ static bool is_long(wf_mono_ns work)
 // once. Calls that this node answers by itself wait only for the front, never for the cluster.
 static struct wf_turns *queue_for(struct wf_api *api, const struct wf_rule *rule, bool works)
 {
-    struct wf_turns *t = works && rule->command_case == 0 ? api->local : api->turns;
+    bool local = (works && rule->command_case == 0) || wf_spools_call(api, rule->command_case);
+    struct wf_turns *t = local ? api->local : api->turns;
     return wf_turns_taken(t) || (works && is_long(api->worked)) ? t : NULL;
 }
 

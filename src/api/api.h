@@ -22,6 +22,8 @@ struct wf_api;
 struct wf_api_options {
     uv_loop_t *loop;
     struct wf_port *port;         // to the node
+    struct wf_port *spool;        // to its spool; NULL: it has none
+    struct wf_gasp *gasp;         // behind that port
     const struct wf_state *state; // the api opens its readers on it
     struct wf_metrics *metrics;
     const char *node;                        // name

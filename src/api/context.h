@@ -76,6 +76,8 @@ void wf_api_fail(struct wf_api *api, struct wf_call *call, const struct wf_err *
 // Sends an ask through the port. If the port is full or ask is NULL (out of memory), the call fails,
 // the ask is freed, and the result is not WF_OK.
 int wf_api_ask(struct wf_api *api, struct wf_call *call, struct wf_ask *ask);
+int wf_api_ask_at(struct wf_api *api, struct wf_port *port, struct wf_call *call,
+                  struct wf_ask *ask);
 
 // Keeps the loop from sleeping: something waits for the front's time only.
 void wf_api_turn_again(struct wf_api *api);

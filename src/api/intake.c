@@ -70,7 +70,7 @@ static int begin(struct wf_visit *v, struct wf_err *err)
                            .fetch = fetch,
                            .ctx = &a};
     int rc = protocol->read(&in, err);
-    if (rc == WF_OK && in.repeats)
+    if (rc == WF_OK && in.repeats && !v->alone)
         rc = keep_news(&a, &in, err);
     if (rc == WF_OK && a.spent)
         rc = wf_spent_key_takes(in.items, in.n_items, err);
@@ -105,7 +105,7 @@ static void end(struct wf_visit *v, const struct wf_err *err)
 
 void wf_take_in(void *api, struct wf_request *r, const char *const *parts)
 {
-    static const struct wf_visit_kind kind = {.begin = begin, .end = end};
+    static const struct wf_visit_kind kind = {.begin = begin, .end = end, .alerts = true};
     wf_visit_run(api, r, parts, &kind);
 }
 

@@ -154,6 +154,9 @@ static int put_page(struct wf_visit *v, const struct wf_err *err, struct wf_buf 
         notice = "Your answer is not confirmed. Try again.";
     else if (err)
         notice = wf_arena_printf(v->arena, "Nothing was done: %s", err->msg);
+    else if (v->spooled)
+        notice = wf_arena_printf(v->arena, "%s. There is no quorum: other regions may not know it.",
+                                 notice);
     else if (!v->current && !*notice)
         notice = "This node is out of touch with its cluster. What it shows may be old.";
     if (d->alert)

@@ -11,6 +11,7 @@
 #include "api/intake.h"
 #include "api/link.h"
 #include "api/refusals.h"
+#include "api/spooling.h"
 #include "intake/intake.h"
 
 static const char welcome[] =
@@ -89,6 +90,7 @@ static const struct wf_http_route rows[] = {
     {"GET", "/api/v2/silence/*", WF__ROLE__VIEWER, 0, wf_am_visit, &wf_am_silence},
     {"POST", "/api/v2/silences", WF__ROLE__RESPONDER, WF_BODY_MAX, wf_am_visit, &wf_am_post},
     {"DELETE", "/api/v2/silence/*", WF__ROLE__RESPONDER, 0, wf_am_visit, &wf_am_expire},
+    {"POST", WF_SPOOL_PATH, 0, WF_COMMAND_MAX, wf_on_spool, NULL},
     // The public listener serves the rows from here on.
     {"GET", "/readyz", 0, 0, readyz, NULL},
     {"POST", "/v2/enqueue", 0, WF_EVENT_BYTES_MAX, wf_take_in, &wf_events_alert},

@@ -5,6 +5,7 @@
 #include <string.h>
 
 #include "api/context.h"
+#include "api/spooling.h"
 #include "api/turns.h"
 #include "base/assert.h"
 #include "proto/fields.h"
@@ -174,6 +175,16 @@ static int query_at(struct wf_api *api, const ProtobufCMessage *request, const u
     return rc;
 }
 
+// Like query(), with what the node has spooled. False if that gives no answer.
+static bool query_copy(struct wf_api *api, const ProtobufCMessage *request)
+{
+    struct wf_state_reader *real = wf_spool_view(api, wf_spool_answers(api, request));
+    struct wf_err err;
+    bool found = api->reader != real && query(api, request, &err) == WF_OK;
+    wf_spool_unview(api, real);
+    return found;
+}
+
 // Answers a query from the state to which the reader is pinned. digest is that of the state.
 static void answer(struct wf_api *api, struct wf_call *call, const Wf__ReadInfo *info,
                    const uint8_t *digest)
@@ -185,7 +196,7 @@ static void answer(struct wf_api *api, struct wf_call *call, const Wf__ReadInfo 
         return;
     own.stale = options_of(request)->stale;
     int rc = wf_read_check(api, request, &err);
-    if (rc == WF_OK)
+    if (rc == WF_OK && !(own.stale && query_copy(api, request)))
         rc = query_at(api, request, digest, &err);
     if (rc == WF_OK)
         rc = wf_read_append_info(&api->scratch, &own, &err);

@@ -4,6 +4,7 @@
 #include <stdio.h>
 #include <stdlib.h>
 
+#include "api/spooling.h"
 #include "base/assert.h"
 #include "base/utf8.h"
 #include "proto/arena.h"
@@ -125,6 +126,27 @@ static int unavailable(struct wf_err *err)
                    "this node cannot get an answer from its cluster: try again, or at another one");
 }
 
+static bool may_spool(const struct wf_visit *v)
+{
+    return v->api->o.spool && (v->kind->person || v->kind->alerts);
+}
+
+// An alert that no disk has is paged, but its source should try another node, too.
+static void end(struct wf_visit *v)
+{
+    struct wf_state_reader *real =
+        wf_spool_view(v->api, v->kind->person && (v->alone || v->spooled));
+    if (v->err.code == WF_OK && (v->spooled || v->kind->alerts))
+        wf_request_set_header(v->http, WF_DURABILITY,
+                              v->unsynced  ? "memory"
+                              : v->spooled ? "node"
+                                           : "quorum");
+    if (v->unsynced && v->kind->alerts)
+        unavailable(&v->err);
+    v->kind->end(v, v->err.code == WF_OK ? NULL : &v->err);
+    wf_spool_unview(v->api, real);
+}
+
 static void finish(struct wf_visit *v)
 {
     drop_steps(v);
@@ -133,7 +155,7 @@ static void finish(struct wf_visit *v)
         unavailable(&v->err);
     wf_buf_reset(&v->api->scratch);
     if (!v->http->over)
-        v->kind->end(v, v->err.code == WF_OK ? NULL : &v->err);
+        end(v);
     wf_arena_reset(v->arena);
     wf_request_unref(v->http);
     free(v);
@@ -144,7 +166,7 @@ static void finish_if_done(struct wf_visit *v)
     struct wf_view view = {.ready = false};
     if (v->under_way > 0 || !STAILQ_EMPTY(&v->steps))
         return;
-    if (v->kind->shows && !v->current && v->err.code != WF_UNAVAILABLE)
+    if (v->kind->shows && !v->current && !v->alone && !v->spooled && v->err.code != WF_UNAVAILABLE)
         wf_board_view(v->api->o.port->board, &view);
     if (view.ready)
         STAILQ_INSERT_TAIL(&v->api->visits->next, v, others);
@@ -185,9 +207,19 @@ static void on_result(struct wf_ask *ask)
     struct wf_visit_step *s = ask->user;
     struct wf_visit *v = s->visit;
     v->api->visits->at_work -= s->cost;
-    v->under_way--;
+    s->cost = 0;
     v->current = false;
-    if (ask->err) {
+    v->unsynced |= ask->unsynced;
+    if (ask->port == v->api->o.spool) {
+        v->spooled = true;
+    } else if (ask->err && may_spool(v) && !v->http->over && wf_spools_after(v->api, ask->err)) {
+        wf_ask_clear(ask);
+        if (wf_port_ask(v->api->o.spool, ask) == WF_OK)
+            return;
+        ask = NULL;
+    }
+    v->under_way--;
+    if (!ask || ask->err) {
         unavailable(&v->err);
         drop_steps(v);
     } else if (v->err.code == WF_OK) {
@@ -226,7 +258,7 @@ static void send_step(struct wf_visit *v)
     struct wf_visits *all = v->api->visits;
     struct wf_visit_step *s = STAILQ_FIRST(&v->steps);
     STAILQ_REMOVE_HEAD(&v->steps, others);
-    if (wf_port_ask(v->api->o.port, s->ask) != WF_OK) {
+    if (wf_port_ask(v->alone ? v->api->o.spool : v->api->o.port, s->ask) != WF_OK) {
         free(s);
         unavailable(&v->err);
         drop_steps(v);
@@ -234,7 +266,7 @@ static void send_step(struct wf_visit *v)
     }
     all->at_work += s->cost;
     v->under_way++;
-    if (!STAILQ_EMPTY(&v->steps))
+    if (!STAILQ_EMPTY(&v->steps) && !v->alone)
         wf_line_enter(&all->line, &v->lane->line, &v->place);
 }
 
@@ -256,8 +288,15 @@ static void begin(struct wf_visit *v)
 {
     struct wf_visits *all = v->api->visits;
     release(v);
+    v->alone |= may_spool(v) && wf_gasp_diverts(v->api->o.gasp);
+    struct wf_state_reader *real = wf_spool_view(v->api, v->kind->person && v->alone);
     int rc = wf_api_fenced(v->api, &v->err) ? WF_UNAVAILABLE : v->kind->begin(v, &v->err);
     bool unsure = (rc == WF_NOT_FOUND || rc == WF_UNAUTHENTICATED) && !v->current;
+    wf_spool_unview(v->api, real);
+    if (unsure && v->alone) {
+        rc = unavailable(&v->err);
+        unsure = false;
+    }
     wf_arena_reset(v->arena);
     v->err.code = (enum wf_code)rc;
     v->begun = rc == WF_OK;
@@ -272,7 +311,9 @@ static void begin(struct wf_visit *v)
         STAILQ_INSERT_TAIL(v->waits, v, others);
     } else if (unsure) {
         STAILQ_INSERT_TAIL(&all->next, v, others);
-    } else if (STAILQ_EMPTY(&v->steps)) {
+    } else if (STAILQ_EMPTY(&v->steps) || v->alone) {
+        while (!STAILQ_EMPTY(&v->steps)) // a consensus thread that is stuck holds the line
+            send_step(v);
         finish_if_done(v);
     } else {
         wf_line_enter(&all->line, &v->lane->line, &v->place);
@@ -318,7 +359,8 @@ static void pass_fence(struct wf_visits *all, bool current)
         v->current = current;
         if (!v->begun && !current)
             unavailable(&v->err);
-        if (v->begun || !current || v->http->over)
+        v->alone = !current && may_spool(v);
+        if (v->begun || (!current && !v->alone) || v->http->over)
             finish(v);
         else
             begin(v);

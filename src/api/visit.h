@@ -19,6 +19,7 @@ struct wf_visit_kind {
     // for whatever is the cluster's fault.
     void (*end)(struct wf_visit *v, const struct wf_err *err);
     bool person; // somebody waits for it, so it has every other turn
+    bool alerts; // it brings alerts. These and a person's go to the spool if the cluster fails
     bool shows;  // end() reads the state, so the node catches up before if it can
 };
 
@@ -33,6 +34,8 @@ struct wf_visit {
     const char *note;         // from begin() for end(), in memory of http
     struct wf_bytes response; // of the last command
     bool current;             // the node has caught up since the request came and was carried out
+    bool alone;               // the cluster is not asked
+    bool spooled, unsynced;   // a command is only in the spool; and not on its disk
     // Set by a begin() that fails for now: the visit waits there for wf_visits_wake().
     struct wf_visit_queue *waits;
 

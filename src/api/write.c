@@ -8,6 +8,7 @@
 
 #include "api/clocks.h"
 #include "api/context.h"
+#include "api/spooling.h"
 #include "api/turns.h"
 #include "api/visit.h"
 #include "base/assert.h"
@@ -121,7 +122,10 @@ static void answer(struct wf_api *api, const struct write *w, const struct wf_as
         wf_api_fail(api, w->call, ask->err);
         return;
     }
-    wf_call_set_metadata(w->call, "watchfire-index", decimal(ask->index, index));
+    if (ask->port == api->o.spool)
+        wf_call_set_metadata(w->call, WF_DURABILITY, ask->unsynced ? "memory" : "node");
+    else
+        wf_call_set_metadata(w->call, "watchfire-index", decimal(ask->index, index));
     if (done_well(ask->result, &response, &repeated)) {
         reply(api, w, response, repeated);
         return;
@@ -253,7 +257,8 @@ void wf_write_with(struct wf_api *api, struct wf_call *call, const struct wf_rul
         free(w);
         return;
     }
-    if (wf_api_ask(api, call, ask) != WF_OK) {
+    struct wf_port *port = wf_spools_call(api, rule->command_case) ? api->o.spool : api->o.port;
+    if (wf_api_ask_at(api, port, call, ask) != WF_OK) {
         free(x->extra);
         free(w);
         return;

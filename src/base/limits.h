@@ -657,6 +657,22 @@
 #define WF_VISIT_RESERVE      (128 * 1024)
 #define WF_VISIT_RESERVE_RATE 256
 
+// --- without a quorum --------------------------------------------------------------------------
+// What is due may be this late until a node pages by itself: many elections, and half of a minute.
+#define WF_GASP_MS           30000
+#define WF_GASP_PAGES_MINUTE 120 // of a node that pages by itself: nobody can silence it
+#define WF_DISTRESS_MS       (30 * 60 * 1000) // the owners are paged again, as after an acknowledgement
+// A node's spool. It is in memory, too, and each new item is compared with all.
+#define WF_SPOOL_BYTES      (16 * 1024 * 1024)
+#define WF_SPOOL_ITEM_BYTES 256           // an item counts for so many more than it has
+#define WF_SPOOL_RESERVED   (1024 * 1024) // on the disk from the start: thousands of usual alerts
+#define WF_SPOOL_SYNC_MS    2000          // then a caller hears that only memory has it
+#define WF_SPOOL_OFFER_MS   4000          // to dial another region, and for its commit
+#define WF_SPOOL_KEPT_MS    (30LL * 24 * 3600 * 1000) // merged items are known: longer than a repair
+// Old pages wait for spools after a stall: for the next part, and for all of them.
+#define WF_MERGE_WAIT_MS 4000
+#define WF_MERGE_MS      20000
+
 // --- the node's own record ---------------------------------------------------------------------
 #define WF_LOG_FIELDS_MAX 24
 #define WF_LOG_LINE_MAX   4096 // a single write(2) of at most PIPE_BUF is not split

@@ -37,6 +37,7 @@
     GROUP(judged, WF_JUDGED_METRICS, "") \
     GROUP(outbox, WF_OUTBOX_METRICS, "Pages that this node sends") \
     GROUP(outcome, WF_OUTCOME_METRICS, "") \
+    GROUP(gasp, WF_GASP_METRICS, "Without a quorum") \
     GROUP(certificate, WF_CERTIFICATE_METRICS, "The node's certificate") \
     GROUP(loop, WF_LOOP_METRICS, "Threads")
 
@@ -171,6 +172,12 @@
     X(counter, checks, "watchfire_probe_checks", "class", "This node's checks: ok, refused, timeout and so on")
 #define WF_JUDGED_METRICS(X) \
     X(gauge, probes, "watchfire_probes", "verdict", "Probes by this node's own count of the votes, also without a quorum")
+#define WF_GASP_METRICS(X) \
+    X(gauge, paging, "watchfire_last_gasp", "", "1 while this node pages by itself") \
+    X(gauge, parked, "watchfire_parked", "", "1 while a poison entry or a full disk keeps this node out of its cluster") \
+    X(gauge, items, "watchfire_spool_items", "", "Alerts, answers and pages in the spool that no quorum has yet") \
+    X(counter, refused, "watchfire_spool_refused", "", "Commands for which the spool had no room") \
+    X(counter, outcomes, "watchfire_last_gasp_outcomes", "", "Outcomes of attempts that this node made by itself")
 
 #define WF_OUTBOX_METRICS(X) \
     X(gauge, held, "watchfire_outbox_attempts", "", "Attempts in this node's hands, also those that wait for a receipt") \

@@ -110,6 +110,7 @@ static void put_facts(struct wf_cli *cli, const Wf__Alert *a)
          *a->acknowledged_by ? "{state} by {acknowledged_by}" : "{state}"},
         {true, "Held back by", a->hold ? "{hold.cause}" : ""},
         {true, "Hold ends", a->hold ? "{hold.ends_at}" : ""},
+        {*a->no_quorum, "No quorum", "as region {no_quorum} has it in its spool"},
         {a->shadow, "Shadow mode", "it pages nobody"},
         {true, "Opened", "{triggered_at}"},
         {over, "Resolved", "{resolved_at} by {resolved_by}"},
@@ -183,6 +184,9 @@ static int show_ack(struct wf_cli *cli, const ProtobufCMessage *response)
                 &a->base);
     if (a->ack_ends_at)
         wf_cli_line(cli, "It pages again {ack_ends_at}", &a->base);
+    if (*a->no_quorum)
+        wf_cli_line(cli, "There is no quorum: regions other than {no_quorum} may not know it",
+                    &a->base);
     wf_cli_hint(cli,
                 *a->service       ? "when it is over: watchfire alert resolve {id}\n"
                                     "if it takes more than five minutes: watchfire alert ic {id}"

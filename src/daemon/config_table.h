@@ -140,6 +140,13 @@
       "Where phones and providers reach the cluster. Links in pages begin with it, so keep it short. Without it pages " \
       "have no links, and calls take no keys.", \
       .rule = bad_public_url, .value = "\"https://page.example.org\"") \
+    X(pager, number, last_gasp_seconds, OPTIONAL, \
+      "How late what is due may be until the node [pages by itself](no-quorum.md). Alike on all nodes.", \
+      .low = 3, .high = 300, .standard = WF_GASP_MS / 1000) \
+    X(pager, texts, public_addresses, OPTIONAL, \
+      "Where `listen` of the other nodes is reached if the network between the members fails, `host:port`. A node " \
+      "without a quorum hands its spool over there.", \
+      .rule = bad_address, .value = "[\"iad-1.example.com:443\"]") \
     X(pager, text, programs, OPTIONAL, \
       "The folder of the programs that `exec` providers may run. Without it the node runs none.", \
       .path = true, .value = "/etc/watchfire/programs") \

@@ -151,7 +151,7 @@ static void beat(void *ctx, uint64_t n)
 {
     struct wf_consensus *c = ctx;
     atomic_store(&c->hub.board.turned_at, wf_clock_mono_ns());
-    if (c->clerk.stopping)
+    if (c->clerk.stopping || c->o.parked)
         return;
     look_at_disk(c);
     look_at_state(c);
@@ -245,7 +245,10 @@ static void close_all(struct wf_consensus *c)
 
 static void step(void *ctx, enum wf_ending step)
 {
-    if (step == WF_STEP_YIELD)
+    struct wf_consensus *c = ctx;
+    if (c->o.parked && step != WF_STEP_CLOSE)
+        wf_thread_done(&c->thread);
+    else if (step == WF_STEP_YIELD)
         step_down(ctx);
     else if (step == WF_STEP_DRAIN)
         stop(ctx);
@@ -267,7 +270,7 @@ static void take_link(void *ctx, void *parcel)
 {
     struct wf_consensus *c = ctx;
     char peer[WF_USER_NAME_MAX + 1];
-    if (c->clerk.stopping) {
+    if (c->clerk.stopping || c->o.parked) {
         wf_conn_parcel_free(parcel);
         return;
     }
@@ -349,7 +352,7 @@ int wf_consensus_open(struct wf_consensus **out, const struct wf_consensus_optio
     if (!c)
         return wf_fail(err, WF_RESOURCE_EXHAUSTED, "out of memory");
     c->o = *opts;
-    unsigned ports = opts->config->front.threads + 2; // and the notifier and the prober
+    unsigned ports = opts->config->front.threads + 3; // and notifier, prober and lifeboat
     int rc = wf_hub_init(&c->hub, ports, wf_thread_wake, &c->thread) == WF_OK
                  ? wf_thread_open(&c->thread, &work, c, err)
                  : wf_fail(err, WF_RESOURCE_EXHAUSTED, "out of memory");
@@ -371,12 +374,15 @@ int wf_consensus_open(struct wf_consensus **out, const struct wf_consensus_optio
     hire(c);
     rc = wf_env_uv_init(&c->env, &c->thread.loop, err);
     WF_ASSERT(rc == WF_OK);
-    rc = wf_log_store_sqlite_open(&c->store, opts->log_dir, &c->thread.loop, opts->metrics, err);
+    if (!opts->parked)
+        rc =
+            wf_log_store_sqlite_open(&c->store, opts->log_dir, &c->thread.loop, opts->metrics, err);
     if (rc != WF_OK) {
         wf_consensus_free(c);
         return rc;
     }
-    c->store->identity(c->store->ctx, &c->identity);
+    if (c->store)
+        c->store->identity(c->store->ctx, &c->identity);
     c->reporter = (struct wf_reporter){
         .config = opts->config, .state = opts->state, .store = c->store, .dialer = &c->dialer};
     atomic_store(&c->hub.board.applied, wf_state_applied(opts->state));
@@ -437,6 +443,12 @@ int wf_consensus_start(struct wf_consensus *c, struct wf_err *err)
                                       .n_endpoints = find_endpoints(c)};
     struct wf_node_events events = {c, on_applied, on_change, on_fatal, on_gossip};
     struct wf_node_options options;
+    if (c->o.parked) {
+        struct wf_view v = {.begun = wf_state_last_seq(c->o.state) > 0};
+        snprintf(v.reason, sizeof v.reason, "last-gasp mode: %s", c->o.parked);
+        wf_board_set_view(&c->hub.board, &v);
+        return WF_OK;
+    }
     int rc = wf_peer_net_link_new(&c->net, &net, err);
     if (rc != WF_OK)
         return rc;

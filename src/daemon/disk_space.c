@@ -15,6 +15,13 @@ bool wf_disk_space_is_low(bool was_low, uint64_t bytes)
     return bytes < (was_low ? WF_DISK_LOW_END : WF_DISK_LOW);
 }
 
+bool wf_disk_space_is_full(const char *dir)
+{
+    struct wf_err err; // whoever uses the disk finds that, too
+    uint64_t bytes;
+    return wf_disk_free(dir, &bytes, &err) == WF_OK && bytes < WF_DISK_START_MIN;
+}
+
 static void say(const char *dir, uint64_t bytes)
 {
     wf_log(WF_LOG_ERROR, "the disk is full: make room, and the node starts by itself", "data_dir",

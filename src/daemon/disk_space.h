@@ -13,6 +13,9 @@
 // WF_DISK_LOW_END is free again. Pure.
 bool wf_disk_space_is_low(bool was_low, uint64_t bytes);
 
+// True if dir has less than WF_DISK_START_MIN free.
+bool wf_disk_space_is_full(const char *dir);
+
 // Wait until the file system of dir has WF_DISK_START_MIN free. A node with a full disk would stop
 // at its first write, and take part in elections until then. Checks the space every second, and
 // logs the reason for waiting now and every minute. Returns an error if the space cannot be read.

@@ -9,6 +9,7 @@
 #include "base/assert.h"
 #include "base/log.h"
 #include "daemon/heap_trim.h"
+#include "daemon/lifeboat.h"
 #include "daemon/raft_link.h"
 #include "http/server.h"
 #include "tls/listener.h"
@@ -24,7 +25,7 @@ struct wf_front {
     struct wf_thread thread;
     bool draining, drained, serving, closing, closed;
 
-    struct wf_port port;
+    struct wf_port port, spool;
     struct wf_api *api;
     struct wf_rpc_server *rpc;
     struct wf_http_server *http;
@@ -206,8 +207,11 @@ static void close_all(struct wf_front *f)
 // Close the front of a stopped node when no request is pending any more.
 static void close_when_idle(struct wf_front *f)
 {
-    if (f->closing && !f->closed && f->port.under_way == 0 && wf_api_idle(f->api))
+    if (f->closing && !f->closed && f->port.under_way + f->spool.under_way == 0 &&
+        wf_api_idle(f->api)) {
         close_all(f);
+        f->o.lifeboat->fronts--;
+    }
 }
 
 static void step(void *ctx, enum wf_ending step)
@@ -239,6 +243,7 @@ static void woken(void *ctx)
     struct wf_front *f = ctx;
     check_certificates(f); // answers go only to callers that still have access
     wf_port_receive(&f->port);
+    wf_port_receive(&f->spool);
 }
 
 static void turn(void *ctx)
@@ -246,6 +251,7 @@ static void turn(void *ctx)
     struct wf_front *f = ctx;
     close_when_idle(f);
     wf_port_send(&f->port);
+    wf_port_send(&f->spool);
 }
 
 // Call once a second. Reports how much memory connections and calls hold, so that free memory is
@@ -340,6 +346,8 @@ static int open_api(struct wf_front *f, struct wf_err *err)
 {
     struct wf_api_options o = {.loop = &f->thread.loop,
                                .port = &f->port,
+                               .spool = &f->spool,
+                               .gasp = f->o.lifeboat->gasp,
                                .state = f->o.state,
                                .metrics = f->o.metrics,
                                .node = f->o.config->node.name,
@@ -417,10 +425,13 @@ int wf_front_open(struct wf_front **out, const struct wf_front_options *opts, st
     f->o = *opts;
     f->memory_max = memory_max(opts->config);
     int rc = wf_port_open(&f->port, wf_consensus_hub(opts->consensus), wf_thread_wake, &f->thread);
+    if (wf_port_open(&f->spool, &opts->lifeboat->hub, wf_thread_wake, &f->thread) != WF_OK)
+        rc = WF_RESOURCE_EXHAUSTED;
     rc = rc == WF_OK ? wf_thread_open(&f->thread, &work, f, err)
                      : wf_fail(err, (enum wf_code)rc, "out of memory");
     if (rc != WF_OK) {
         wf_port_close(&f->port);
+        wf_port_close(&f->spool);
         free(f);
         return rc;
     }
@@ -469,5 +480,6 @@ void wf_front_free(struct wf_front *f)
         return;
     wf_thread_close(&f->thread);
     wf_port_close(&f->port);
+    wf_port_close(&f->spool);
     free(f);
 }

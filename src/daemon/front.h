@@ -18,6 +18,7 @@ struct wf_front_options {
     const char *listen; // "host:port"; all fronts share the port of the first one
     bool share_port;
     struct wf_consensus *consensus;
+    struct wf_lifeboat *lifeboat;
     const struct wf_state *state;
     const struct wf_schema *schema;
     const struct wf_method_table *methods;

@@ -3,6 +3,7 @@
 
 #include <string.h>
 
+#include "daemon/lifeboat.h"
 #include "port/hub.h"
 
 static void woken(void *ctx)
@@ -52,6 +53,11 @@ static bool is_loopback(const char *address)
            strncmp(address, "localhost:", 10) == 0;
 }
 
+static void strand(void *lifeboat, const char *service, const Wf__Signal *s, bool resolve)
+{
+    wf_lifeboat_signal(lifeboat, service, s, resolve);
+}
+
 int wf_prober_open(struct wf_prober *p, const struct wf_config *config, struct wf_hub *hub,
                    const struct wf_state *state, struct wf_metrics *metrics, struct wf_err *err)
 {
@@ -70,7 +76,9 @@ int wf_prober_open(struct wf_prober *p, const struct wf_config *config, struct w
                                    .checker = p->checker,
                                    .metrics = metrics,
                                    .node = config->node.name,
-                                   .dir = config->data_dir};
+                                   .dir = config->data_dir,
+                                   .stranded = strand,
+                                   .ctx = p->lifeboat};
     if (!p->checker || wf_port_open(&p->port, hub, wf_thread_wake, &p->thread) != WF_OK ||
         !(p->lookout = wf_lookout_new(&o)))
         return wf_fail(err, WF_RESOURCE_EXHAUSTED, "out of memory");

@@ -14,7 +14,8 @@ struct wf_prober {
     struct wf_port port;
     struct wf_state_reader *reader;
     struct wf_checker *checker;
-    struct wf_lookout *lookout; // NULL: closed
+    struct wf_lookout *lookout;   // NULL: closed
+    struct wf_lifeboat *lifeboat; // takes verdicts that get into no log; set it before opening
 };
 
 // Everything must outlive the prober. After a failure the process has to end.

@@ -23,6 +23,7 @@
 #include "daemon/disk_space.h"
 #include "daemon/front.h"
 #include "daemon/gossiper.h"
+#include "daemon/lifeboat.h"
 #include "daemon/node_dir.h"
 #include "daemon/notifier.h"
 #include "daemon/privileges.h"
@@ -54,6 +55,8 @@ struct run {
     int bound_public[FRONTS_MAX];
     unsigned n_fronts;
     struct wf_notifier notifier;
+    struct wf_parking parking;
+    struct wf_lifeboat lifeboat;
     struct wf_crew crew;
     struct wf_prober prober;
 
@@ -61,7 +64,7 @@ struct run {
     uv_async_t word;
     uv_signal_t term, intr, hup;
     uv_timer_t status;
-    bool ending;
+    bool ending, again; // again: it starts anew afterwards
     char last_status[300];
     struct wf_certificate_metrics metric;
 };
@@ -202,6 +205,10 @@ static void on_status(uv_timer_t *t)
     wf_board_view(&wf_consensus_hub(r->consensus)->board, &v);
     if (r->ending)
         return;
+    if (r->parking.parked && wf_parking_is_over(&r->parking)) {
+        r->ending = r->again = true;
+        on_word(&r->word);
+    }
     if (v.ready)
         snprintf(text, sizeof text, "serving, %s%s", v.leading ? "leading" : "following ",
                  v.leading ? "" : v.leader);
@@ -280,6 +287,7 @@ static int open_consensus(struct run *r, struct wf_err *err)
                                      .log_dir = r->dir.path,
                                      .image_dir = r->dir.images,
                                      .state_dir = r->dir.state,
+                                     .parked = r->parking.parked ? r->parking.why : NULL,
                                      .fatal = on_fatal,
                                      .ctx = r};
     int rc = wf_consensus_open(&r->consensus, &o, err);
@@ -325,6 +333,7 @@ static int open_gossiper(struct run *r, struct wf_err *err)
 static int open_prober(struct run *r, struct wf_err *err)
 {
     r->crew.threads[r->crew.n++] = &r->prober.thread;
+    r->prober.lifeboat = &r->lifeboat;
     return wf_prober_open(&r->prober, r->config, wf_consensus_hub(r->consensus), r->state,
                           r->metrics, err);
 }
@@ -338,6 +347,7 @@ static int open_fronts(struct run *r, struct wf_err *err)
                                  .listen = listen,
                                  .share_port = n > 1,
                                  .consensus = r->consensus,
+                                 .lifeboat = &r->lifeboat,
                                  .state = r->state,
                                  .schema = r->schema,
                                  .methods = r->methods,
@@ -392,6 +402,31 @@ static int check_identity(const struct run *r, struct wf_err *err)
     return WF_OK;
 }
 
+static int open_lifeboat(struct run *r, struct wf_err *err)
+{
+    struct wf_lifeboat_options o = {.config = r->config,
+                                    .cluster = wf_consensus_hub(r->consensus),
+                                    .state = r->state,
+                                    .key = r->pager_key,
+                                    .parking = &r->parking,
+                                    .tls = r->tls,
+                                    .metrics = r->metrics};
+    r->crew.threads[r->crew.n++] = &r->lifeboat.thread;
+    return wf_lifeboat_open(&r->lifeboat, &o, err);
+}
+
+// On a full disk the node pages by the state that it has. Without one it waits for room.
+static int open_data(struct run *r, bool bootstrap, struct wf_err *err)
+{
+    if (r->dir.has_log && !bootstrap && wf_disk_space_is_full(r->dir.path) &&
+        wf_state_open(&r->state, r->dir.state, err) == WF_OK)
+        return WF_OK;
+    int rc = wf_disk_space_await(r->dir.path, err);
+    if (rc == WF_OK)
+        rc = wf_begin(r->config, &r->dir, r->tls, bootstrap, err);
+    return rc == WF_OK ? open_state(r, err) : rc;
+}
+
 static int prepare(struct run *r, bool bootstrap, struct wf_err *err)
 {
     struct wf_schema_source source = wf_schema_embedded();
@@ -399,11 +434,7 @@ static int prepare(struct run *r, bool bootstrap, struct wf_err *err)
     if (rc == WF_OK)
         rc = wf_node_dir_open(&r->dir, r->config->data_dir, err);
     if (rc == WF_OK)
-        rc = wf_disk_space_await(r->dir.path, err);
-    if (rc == WF_OK)
-        rc = wf_begin(r->config, &r->dir, r->tls, bootstrap, err);
-    if (rc == WF_OK)
-        rc = open_state(r, err);
+        rc = open_data(r, bootstrap, err);
     if (rc == WF_OK)
         wf_state_set_node(r->state, r->config->node.name);
     if (rc == WF_OK)
@@ -412,6 +443,7 @@ static int prepare(struct run *r, bool bootstrap, struct wf_err *err)
         return rc;
     note_ends(r, r->tls);
     load_pager_key(r);
+    wf_parking_open(&r->parking, r->dir.path, wf_state_applied(r->state));
     r->methods = wf_method_table_new(r->schema);
     if (!r->methods)
         return wf_fail(err, WF_RESOURCE_EXHAUSTED, "out of memory");
@@ -419,13 +451,15 @@ static int prepare(struct run *r, bool bootstrap, struct wf_err *err)
         rc = wf_backup_new(&r->backup, r->config, r->dir.images, r->tls, r->metrics, err);
     if (rc == WF_OK)
         rc = open_consensus(r, err);
-    if (rc == WF_OK)
+    if (rc == WF_OK && !r->parking.parked)
         rc = check_identity(r, err);
     if (rc == WF_OK)
-        rc = open_fronts(r, err);
+        rc = open_lifeboat(r, err);
     if (rc == WF_OK)
         rc = open_prober(r, err);
     if (rc == WF_OK)
+        rc = open_fronts(r, err);
+    if (rc == WF_OK && !r->parking.parked)
         rc = open_gossiper(r, err);
     if (rc == WF_OK)
         rc = open_notifier(r, err);
@@ -439,6 +473,7 @@ static void discard(struct run *r)
     for (unsigned i = 0; i < r->n_fronts; i++)
         wf_front_free(r->fronts[i]);
     wf_notifier_close(&r->notifier);
+    wf_lifeboat_close(&r->lifeboat);
     wf_consensus_free(r->consensus);
     wf_backup_free(r->backup);
     if (r->state)
@@ -493,6 +528,8 @@ int wf_run(const struct wf_config *config, const char *path, bool bootstrap, str
     sd_notify(0, "READY=1");
     uv_run(&r->loop, UV_RUN_DEFAULT);
     bool joined = wf_crew_join(&r->crew);
+    if (r->again)
+        wf_parking_leave(path, r->bound[0] || r->bound_public[0]);
     if (r->backup && !wf_backup_stop(r->backup)) {
         wf_log(WF_LOG_WARN, "stopped before the last backup was made", NULL);
         _exit(WF_EXIT_OK); // the backup thread still uses what would be freed

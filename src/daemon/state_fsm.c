@@ -5,6 +5,7 @@
 
 #include "base/assert.h"
 #include "base/clock.h"
+#include "daemon/crashes.h"
 
 struct pinned {
     struct wf_state_fsm *f;
@@ -21,7 +22,11 @@ static int apply(void *ctx, const struct wf_batch *b, struct wf_bytes *results, 
                                          .commands = b->commands,
                                          .via = b->via,
                                          .n = b->n};
+    wf_crashes_applying(b->index);
     int rc = wf_state_apply(f->state, &batch, results, err);
+    if (rc == WF_INTERNAL && !*err->reason) // a statement has failed, and not for the disk
+        wf_crashes_count();
+    wf_crashes_applying(0);
     if (rc == WF_OK && f->feed) {
         uint8_t after[WF_HASH_SIZE];
         wf_state_digest(f->state, after);

@@ -73,10 +73,20 @@ static const char *headline(struct wf_arena *a, const Wf__Delivery *d)
     return wf_arena_printf(a, "%s: %u unacknowledged. %s, %s: %s", name, n, al->id, how, summary);
 }
 
+const char *wf_message_no_quorum(const Wf__Page *p)
+{
+    return p->n_attempts > 0 ? p->attempts[p->n_attempts - 1]->no_quorum : "";
+}
+
+// An SMS has room for one label before what is wrong.
 static const char *title(struct wf_arena *a, const Wf__Delivery *d)
 {
-    return line(a, wf_arena_printf(a, "%s%s", is_repeat(d->page) ? "(may be a repeat) " : "",
-                                   is_alert(d) ? headline(a, d) : d->page->text));
+    const char *what = is_alert(d) ? headline(a, d) : d->page->text;
+    const char *region = wf_message_no_quorum(d->page);
+    bool repeat = is_repeat(d->page);
+    return line(a, *region ? wf_arena_printf(a, "[no quorum, region %s] %s%s", region, what,
+                                             repeat ? " (may be a repeat)" : "")
+                           : wf_arena_printf(a, "%s%s", repeat ? "(may be a repeat) " : "", what));
 }
 
 static const char *runbook(const Wf__Delivery *d)
@@ -145,7 +155,8 @@ struct wf_wording wf_message_words(struct wf_arena *a, const Wf__Delivery *d, co
     struct wf_wording w = {.title = title(a, d),
                            .text = "",
                            .link = "",
-                           .urgent = d->page->kind == WF__PAGE_KIND__TEST,
+                           .urgent = d->page->kind == WF__PAGE_KIND__TEST ||
+                                     d->page->kind == WF__PAGE_KIND__CLUSTER,
                            .repeat = is_repeat(d->page)};
     if (d->page->reminder) {
         w.link = link;
@@ -221,6 +232,8 @@ const char *wf_message_sms(struct wf_arena *a, const Wf__Delivery *d, const char
         fit(a, &text, "", codes);
     else if (replies && n)
         squeeze(a, &text, codes);
+    else if (replies && d->page->alias)
+        (void)(linked ? fit(a, &text, "", "Reply ack") : squeeze(a, &text, "Reply ack"));
     if (links && by_hand(d) && *d->alert->signal->url)
         fit(a, &text, "Join: ", d->alert->signal->url);
     if (*d->page->text)

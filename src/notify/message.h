@@ -29,4 +29,7 @@ const char *wf_message_speech(struct wf_arena *a, const Wf__Delivery *d, bool ke
 
 const char *wf_message_severity(Wf__AlertSeverity s); // "critical"
 
+// Returns the region that sends the page without a quorum, or "".
+const char *wf_message_no_quorum(const Wf__Page *p);
+
 #endif

@@ -43,6 +43,8 @@ static void webhook_send(const struct wf_letter *l, struct wf_dispatch *e, struc
                              "to", l->delivery->address, "user", p->user, "title", w->title, "text",
                              wf_letter_text(l), "link", w->link, "urgent", w->urgent, "alerts",
                              (int)p->alerts, "alert", alert_json(l->delivery));
+    if (*wf_message_no_quorum(p))
+        json_object_set_new(body, "no_quorum", json_string(wf_message_no_quorum(p)));
     e->url = l->provider->url;
     wf_dispatch_json(l, e, body, f);
     wf_dispatch_header(l, e, "Idempotency-Key:", p->key);

@@ -168,7 +168,7 @@ static void compose(struct job *j, const Wf__Delivery *d, const char *secret, in
                           .programs = o->o.programs,
                           .now = wf_board_time(o->o.port->board)};
     if (o->o.key && l.public_url)
-        l.token = wf_page_token(o->o.key, j->page, d->page->key, token);
+        l.token = wf_page_token(o->o.key, d->page->number, d->page->key, token);
     l.words = wf_message_words(
         l.arena, d, l.token ? wf_arena_printf(l.arena, "%s/a/%s", l.public_url, l.token) : "");
     j->carrier->send(&l, &e, &f);

@@ -54,9 +54,15 @@ void wf_ask_free(struct wf_ask *ask)
         return;
     if (ask->result.data != ask->inline_result)
         free((void *)ask->result.data);
+    wf_ask_clear(ask);
+    free(ask);
+}
+
+void wf_ask_clear(struct wf_ask *ask)
+{
     if (ask->err != &no_memory)
         free((void *)ask->err);
-    free(ask);
+    ask->err = NULL;
 }
 
 void wf_ask_set_err(struct wf_ask *ask, const struct wf_err *err)

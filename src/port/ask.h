@@ -32,6 +32,7 @@ struct wf_ask {
     const struct wf_err *err;
     uint64_t index;
     struct wf_bytes result; // a packed Result (internal/v1/command.proto)
+    bool unsynced;          // from the spool: the disk has not taken it
 
     // For the port only.
     STAILQ_ENTRY(wf_ask) others;
@@ -44,6 +45,9 @@ struct wf_ask *wf_ask_command(const struct wf_command *c, void (*done)(struct wf
                               void *user);
 struct wf_ask *wf_ask_read(void (*done)(struct wf_ask *), void *user);
 void wf_ask_free(struct wf_ask *ask);
+
+// Takes the error off an ask, so that it can be sent again.
+void wf_ask_clear(struct wf_ask *ask);
 
 // For whoever answers: copy an error or a result into the ask. If memory runs out, the ask's error
 // becomes UNKNOWN_OUTCOME.

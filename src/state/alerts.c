@@ -5,6 +5,7 @@
 
 #include "proto/names.h"
 #include "proto/time.h"
+#include "state/alone.h"
 #include "state/chat.h"
 #include "state/due.h"
 #include "state/holds.h"
@@ -15,6 +16,7 @@
 #include "state/reader.h"
 #include "state/refuse.h"
 #include "state/rows.h"
+#include "state/spooled.h"
 #include "state/things.h"
 
 #define NO_SUCH_ALERT "there is no alert \"%s\": see watchfire alert list"
@@ -64,6 +66,8 @@ void wf_alert_new(struct wf_op *op, const char *owner, const Wf__Service *servic
                              .m = m,
                              .owner = owner,
                              .service = service};
+    if (op->s->alone)
+        out->number = wf_alone_alert_number(op);
     m->id = wf_alert_id(op->arena, out->number);
     m->service = service ? service->name : "";
     m->signal = s;
@@ -71,7 +75,7 @@ void wf_alert_new(struct wf_op *op, const char *owner, const Wf__Service *servic
     m->state = WF__ALERT_STATE__TRIGGERED;
     m->urgency = WF__URGENCY__HIGH;
     m->count = 1;
-    m->triggered_at = m->repeated_at = wf_arena_time(op->arena, op->time);
+    m->triggered_at = m->repeated_at = wf_arena_time(op->arena, wf_when(op));
     wf_db_run(db, "INSERT INTO open_alerts VALUES(?, ?, ?, 0)", "iss", out->number, owner, s->key);
     count_open(db, owner, 1);
 }
@@ -97,6 +101,7 @@ static void set_back(Wf__Alert *m, int64_t by)
 
 static bool read_row(struct wf_db *db, struct wf_arena *a, int64_t number, struct wf_alert *out)
 {
+    number = wf_spooled_alert(db, number);
     sqlite3_stmt *q = wf_db_query(db,
                                   "SELECT doc, a.owner, print, ahead FROM alerts a"
                                   " LEFT JOIN open_alerts USING(id) WHERE id = ?",
@@ -135,6 +140,8 @@ void wf_alert_store(struct wf_op *op, const struct wf_alert *a, wf_unix_ms due)
 {
     struct wf_db *db = &op->s->db;
 
+    if (op->s->alone)
+        a->m->no_quorum = op->s->alone->region;
     wf_holds_store(op, a);
     struct wf_bytes doc = wf_row_pack(op->arena, &a->m->base);
     wf_db_run(db,

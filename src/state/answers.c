@@ -7,6 +7,7 @@
 #include "pager/way.h"
 #include "proto/time.h"
 #include "state/access.h"
+#include "state/alone.h"
 #include "state/commanders.h"
 #include "state/contacts.h"
 #include "state/due.h"
@@ -14,6 +15,7 @@
 #include "state/outbox.h"
 #include "state/refuse.h"
 #include "state/rows.h"
+#include "state/spooled.h"
 #include "state/things.h"
 
 static const char *const done_words[] = {[WF__ANSWER__ACKNOWLEDGE] = "acknowledged",
@@ -174,7 +176,7 @@ void wf_answer_page(struct wf_op *op, const Wf__AnswerCommand *c)
         wf_refuse(op, WF_NOT_FOUND, WF_WHY_UNKNOWN_ALERT, "there is no such page");
         return;
     }
-    if (!by || wf_outbox_answerable(db, p) <= op->time) {
+    if (!by || wf_outbox_answerable(db, p) <= wf_when(op)) {
         wf_refuse(op, WF_FAILED_PRECONDITION, WF_WHY_PAGE_EXPIRED,
                   "this page cannot be answered any more: use a newer one, or watchfire alert");
         return;
@@ -258,7 +260,8 @@ static int64_t last_page(struct wf_op *op, int64_t contact)
         contact, (int64_t)WF__PAGE_KIND__ALERT);
 
     while (page == 0 && wf_db_next(db, q) && sqlite3_column_int64(q, 1) > op->time - WF_ANSWER_MS)
-        if ((p = wf_row_doc(db, op->arena, &wf__page__descriptor, q)) && !wf_way_lost(p))
+        if ((p = wf_row_doc(db, op->arena, &wf__page__descriptor, q)) && !wf_way_lost(p) &&
+            sqlite3_column_int64(q, 1) <= wf_when(op))
             page = (int64_t)p->number;
     wf_db_done(q);
     return page;
@@ -273,8 +276,9 @@ static Wf__Page *page_meant(struct wf_op *op, int64_t contact, int64_t code)
                               "ii", contact, code)
                   : last_page(op, contact);
     Wf__Page *p = wf_outbox_read(db, op->arena, page);
+    wf_unix_ms left = p ? wf_outbox_answerable(db, p) - wf_when(op) : 0;
 
-    return p && wf_outbox_answerable(db, p) > op->time ? p : NULL;
+    return left > 0 && left <= WF_ANSWER_MS ? p : NULL;
 }
 
 // Carries out a reply, and returns what to say. "close 4" means ALT-4 if that was sent to
@@ -284,6 +288,7 @@ static const char *obey(struct wf_op *op, int64_t contact, const Wf__Actor *by,
 {
     Wf__Page *p = r.named ? NULL : page_meant(op, contact, r.number);
 
+    r.number = wf_spooled_alert(&op->s->db, r.number);
     if (!r.code &&
         wf_db_int(&op->s->db, 0, "SELECT 1 FROM told WHERE alert = ?1 AND contact = ?2 AND at > ?3",
                   "iii", r.number, contact, (int64_t)(op->time - WF_ANSWER_MS))) {
@@ -327,6 +332,8 @@ void wf_answer_sms(struct wf_op *op, const Wf__ReplyCommand *cmd)
         return;
     if (r.kind == WF_REPLY_ANSWER)
         text = obey(op, contact, by, r, &changed);
+    if (op->spooled && !(op->s->alone && op->s->alone->replies))
+        return;
     if (changed || may_idle(op, contact))
         wf_outbox_say(op, c, WF__PAGE_KIND__REPLY, text);
 }

@@ -18,6 +18,7 @@
 #include "state/cluster.h"
 #include "state/commanders.h"
 #include "state/contacts.h"
+#include "state/distress.h"
 #include "state/due.h"
 #include "state/handoff.h"
 #include "state/incident.h"
@@ -43,6 +44,7 @@
 #include "state/routing_keys.h"
 #include "state/schedule.h"
 #include "state/sitrep.h"
+#include "state/spooled.h"
 #include "state/status.h"
 #include "state/tasks.h"
 #include "state/things.h"
@@ -124,7 +126,7 @@ static void run(struct wf_op *op, const struct rule *rule)
     if (op->response && wf_fits(op))
         wf_risks_answer(op);
     wf_near_tell(op);
-    if (op->pages)
+    if (op->pages && !op->spooled)
         wf_due_settle_pages(op);
     if (op->s->meta.last_seq != seq && (op->s->contested || op->s->due_changed))
         wf_roles_heard(op, wf_incident_number(wf_target_of(request_of(op))));
@@ -217,7 +219,7 @@ static bool from_newer(const Wf__Command *cmd)
     return cmd->request_case == WF__COMMAND__REQUEST__NOT_SET && cmd->base.n_unknown_fields > 0;
 }
 
-static void begin(struct wf_op *op, struct wf_state *s, uint64_t via)
+static void init(struct wf_op *op, struct wf_state *s, uint64_t via)
 {
     static const Wf__Command nothing = WF__COMMAND__INIT;
 
@@ -233,6 +235,11 @@ static void begin(struct wf_op *op, struct wf_state *s, uint64_t via)
     op->within = "";
     wf__result__init(&op->result);
     wf__error_detail__init(&op->detail);
+}
+
+static void begin(struct wf_op *op, struct wf_state *s, uint64_t via)
+{
+    init(op, s, via);
     wf_arena_reset(op->arena);
 }
 
@@ -284,42 +291,65 @@ bool wf_state_takes(struct wf_state *s, struct wf_bytes command)
     }
 }
 
+static int carry_out(struct wf_op *op, struct wf_bytes command, struct wf_err *err)
+{
+    struct wf_state *s = op->s;
+    struct wf_bytes known = {NULL, 0};
+    const struct rule *rule = find_rule(op->cmd);
+
+    if (op->result.code != WF_OK)
+        return put_result(op, err);
+    if (!rule) {
+        wf_refuse(op, WF_INVALID_ARGUMENT, WF_WHY_REQUIRED, "the command asks for nothing");
+        return put_result(op, err);
+    }
+    // First, since the answer to an earlier request may show what its caller must not see by now.
+    if (!wf_need_caller(op) || !may_ask(op, rule)) {
+        wf_audit_refused(op, wf_target_of(request_of(op)));
+        return put_result(op, err);
+    }
+    op->dry = wf_field_flag(request_of(op), "dry_run");
+    if (wf_requests_recall(op, &known))
+        return known.data ? put_known(s, known, err) : put_result(op, err);
+    (op->dry ? run_dry : run)(op, rule);
+    if (op->changes_work > 0)
+        wf_changes_charge(op);
+    if (op->result.code != WF_OK)
+        wf_audit_refused(op, wf_target_of(request_of(op)));
+    if (op->result.code != WF_OK || op->dry)
+        wf_allowance_spend_idle(op, command);
+    size_t at = s->results.len;
+    int rc = put_result(op, err);
+    if (rc == WF_OK)
+        wf_requests_remember(op, s->results.data + at, s->results.len - at);
+    return rc;
+}
+
 int wf_apply_command(struct wf_state *s, struct wf_bytes command, uint64_t via, struct wf_err *err)
 {
     struct wf_op op;
-    struct wf_bytes known = {NULL, 0};
 
     begin(&op, s, via);
     int rc = unpack(&op, command, err);
-    if (rc != WF_OK)
-        return rc;
-    const struct rule *rule = find_rule(op.cmd);
-    if (op.result.code != WF_OK)
-        return put_result(&op, err);
-    if (!rule) {
-        wf_refuse(&op, WF_INVALID_ARGUMENT, WF_WHY_REQUIRED, "the command asks for nothing");
-        return put_result(&op, err);
-    }
-    // First, since the answer to an earlier request may show what its caller must not see by now.
-    if (!wf_need_caller(&op) || !may_ask(&op, rule)) {
-        wf_audit_refused(&op, wf_target_of(request_of(&op)));
-        return put_result(&op, err);
-    }
-    op.dry = wf_field_flag(request_of(&op), "dry_run");
-    if (wf_requests_recall(&op, &known))
-        return known.data ? put_known(s, known, err) : put_result(&op, err);
-    (op.dry ? run_dry : run)(&op, rule);
-    if (op.changes_work > 0)
-        wf_changes_charge(&op);
-    if (op.result.code != WF_OK)
-        wf_audit_refused(&op, wf_target_of(request_of(&op)));
-    if (op.result.code != WF_OK || op.dry)
-        wf_allowance_spend_idle(&op, command);
+    return rc == WF_OK ? carry_out(&op, command, err) : rc;
+}
+
+const Wf__Result *wf_apply_spooled(struct wf_op *outer, const Wf__Command *cmd)
+{
+    struct wf_bytes packed = {outer->spooled->command.data, outer->spooled->command.len};
+    struct wf_state *s = outer->s;
     size_t at = s->results.len;
-    rc = put_result(&op, err);
-    if (rc == WF_OK)
-        wf_requests_remember(&op, s->results.data + at, s->results.len - at);
-    return rc;
+    struct wf_op op;
+
+    init(&op, s, outer->via);
+    op.cmd = cmd;
+    op.spooled = outer->spooled;
+    if (carry_out(&op, packed, &s->db.fault) != WF_OK)
+        s->db.broken = true;
+    outer->pages |= op.pages;
+    size_t len = s->results.len - at;
+    s->results.len = at;
+    return wf_arena_unpack(op.arena, &wf__result__descriptor, len, s->results.data + at);
 }
 
 void wf_apply_set_back(struct wf_state *s, wf_unix_ms before)

@@ -36,4 +36,7 @@ void wf_apply_set_back(struct wf_state *s, wf_unix_ms before);
 // "/watchfire.v1.IncidentService/ChangeIncidentState".
 const char *wf_method_of(const Wf__Command *cmd);
 
+// Applies the command of op->spooled in its own caller's name, and returns its result.
+const Wf__Result *wf_apply_spooled(struct wf_op *op, const Wf__Command *cmd);
+
 #endif

@@ -3,6 +3,7 @@
 
 #include "base/limits.h"
 #include "proto/names.h"
+#include "state/alone.h"
 #include "state/answers.h"
 #include "state/changes.h"
 #include "state/chat.h"
@@ -109,7 +110,8 @@ static bool settle_first(struct wf_op *op, sqlite3_stmt *q)
         return false;
     }
     wf_due_set(op, (enum wf_due)kind, id, 0);
-    settle[kind](op, id);
+    if (!op->s->alone || wf_alone_settles((int)kind))
+        settle[kind](op, id);
     if (kind == WF_DUE_ROSTER) // much work: a tick does WF_SHIFTS_STEP of these
         op->work += WF_DUE_STEP / WF_SHIFTS_STEP - 1;
     wf_arena_back(op->arena, mark);

@@ -18,6 +18,7 @@
 #include "state/merging.h"
 #include "state/muster.h"
 #include "state/service.h"
+#include "state/spooled.h"
 #include "state/waiting.h"
 
 enum { CALL_MS = 24 * 3600 * 1000, REASSIGNED_MS = 5 * 60 * 1000, NAMES_SHOWN = 5 };
@@ -455,11 +456,13 @@ Wf__Alert *wf_alert_signal_to(struct wf_op *op, const Wf__Actor *by, const Wf__S
         wf_alert_new(op, service->name, service, s, &a);
     a.service = service;
     a.m->count += known;
-    a.m->repeated_at = wf_arena_time(op->arena, op->time);
+    if (!op->spooled || wf_when(op) > wf_timestamp_ms(a.m->repeated_at))
+        a.m->repeated_at = wf_arena_time(op->arena, wf_when(op));
+    wf_spooled_names(op, a.number);
     bool begins = !known || (urgency < a.m->urgency && s->severity < a.m->signal->severity);
     if (begins) {
         a.m->urgency = urgency;
-        begin(op, &a, op->time);
+        begin(op, &a, wf_when(op));
     }
     if (begins || s->severity < a.m->signal->severity) {
         a.m->signal = s;
@@ -475,7 +478,8 @@ void wf_alert_call(struct wf_op *op, struct wf_alert *a, const Wf__Actor *by,
                    const struct wf_chosen *c)
 {
     note_trigger(op, a, by);
-    come_to(op, a, c, !a->m->escalates_at, op->time);
+    wf_spooled_names(op, a->number);
+    come_to(op, a, c, !a->m->escalates_at, wf_when(op));
     go_on(op, a);
 }
 
@@ -488,7 +492,7 @@ static void finish(struct wf_op *op, struct wf_alert *a, const Wf__Actor *by, co
 
     m->state = WF__ALERT_STATE__RESOLVED;
     m->resolved_by = by->name;
-    m->resolved_at = wf_arena_time(op->arena, op->time);
+    m->resolved_at = wf_arena_time(op->arena, wf_when(op));
     m->escalates_at = m->ack_ends_at = NULL;
     need_nobody(m);
     quieten(op, a);
@@ -530,7 +534,7 @@ static void acknowledge(struct wf_op *op, struct wf_alert *a, const Wf__Actor *b
     m->state = WF__ALERT_STATE__ACKNOWLEDGED;
     m->acknowledged_by = by->name;
     if (!m->acknowledged_at)
-        m->acknowledged_at = wf_arena_time(op->arena, op->time);
+        m->acknowledged_at = wf_arena_time(op->arena, wf_when(op));
     if (quieten(op, a))
         m->escalates_at = NULL;
     if (!a->service)
@@ -538,7 +542,7 @@ static void acknowledge(struct wf_op *op, struct wf_alert *a, const Wf__Actor *b
     if (!m->shadow)
         wf_five_minutes_begin(op, a);
     m->ack_ends_at = wf_arena_time(
-        op->arena, op->time + (snooze_ms > 0 ? snooze_ms : wf_service_ack_ms(a->service)));
+        op->arena, wf_when(op) + (snooze_ms > 0 ? snooze_ms : wf_service_ack_ms(a->service)));
     if (m->urgency == WF__URGENCY__LOW &&
         snooze_ms == 0) // it is not worth a reminder each half hour
         m->ack_ends_at = NULL;
@@ -551,7 +555,7 @@ static void pass_on(struct wf_op *op, struct wf_alert *a, const Wf__Actor *by, W
     overrule_holds(op, a->m);
     let_go(op, a, p);
     if (a->service || a->m->escalates_at)
-        a->m->escalates_at = wf_arena_time(op->arena, op->time);
+        a->m->escalates_at = wf_arena_time(op->arena, wf_when(op));
 }
 
 bool wf_alert_answer(struct wf_op *op, struct wf_alert *a, const Wf__Actor *by, Wf__Answer answer,
@@ -564,13 +568,13 @@ bool wf_alert_answer(struct wf_op *op, struct wf_alert *a, const Wf__Actor *by, 
                                  m->state == WF__ALERT_STATE__ACKNOWLEDGED && !(p && p->needed)
                            : p && p->answer == answer;
 
-    if (m->state == WF__ALERT_STATE__RESOLVED || said)
+    if (m->state == WF__ALERT_STATE__RESOLVED || said || wf_spooled_outdated(op, m, by, answer))
         return false;
     if (person && !p && m->n_people < WF_PAGED_MAX)
         p = add_person(op, m, by->name);
     if (p) {
         p->answer = answer;
-        p->answered_at = wf_arena_time(op->arena, op->time);
+        p->answered_at = wf_arena_time(op->arena, wf_when(op));
         p->needed = p->relieved = false;
     }
     if (answer == WF__ANSWER__RESOLVE) {

@@ -2,10 +2,11 @@
 #include "state/figures.h"
 
 #include "proto/time.h"
+#include "state/spooled.h"
 
 void wf_figures_of_alert(struct wf_op *op, const Wf__Alert *m, Wf__PagerRecord *r)
 {
-    int64_t took = op->time - wf_timestamp_ms(m->triggered_at);
+    int64_t took = wf_when(op) - wf_timestamp_ms(m->triggered_at);
     bool answer = r->action == WF__PAGER_ACTION__RESOLVED ||
                   (r->action == WF__PAGER_ACTION__ACKNOWLEDGED && !m->acknowledged_at);
     bool opening = r->action == WF__PAGER_ACTION__TRIGGERED && m->count == 1;
@@ -23,6 +24,7 @@ void wf_figures_of_alert(struct wf_op *op, const Wf__Alert *m, Wf__PagerRecord *
 
 bool wf_figures_late(const Wf__PagerRecord *r, wf_unix_ms at)
 {
+    at = r->spooled_at ? wf_timestamp_ms(r->spooled_at) : at;
     return r->meant_at && at - wf_timestamp_ms(r->meant_at) > WF_LATE_MS;
 }
 

@@ -6,9 +6,11 @@
 #include "state/alerts.h"
 #include "state/due.h"
 #include "state/events.h"
+#include "state/figures.h"
 #include "state/held.h"
 #include "state/page.h"
 #include "state/reader.h"
+#include "state/spooled.h"
 
 const Wf__Actor wf_the_pager = {.base = PROTOBUF_C_MESSAGE_INIT(&wf__actor__descriptor),
                                 .name = "watchfire",
@@ -26,6 +28,8 @@ Wf__PagerRecord *wf_ledger_record(struct wf_op *op, int action, wf_unix_ms meant
 void wf_ledger_put(struct wf_op *op, const Wf__Actor *by, int64_t subject, Wf__PagerRecord *r,
                    const char *sentence)
 {
+    if (op->spooled)
+        sentence = wf_spooled_mark(op, r, sentence);
     Wf__Event *e = wf_event_new(op, WF__EVENT__WHAT_PAGER, "%s", sentence);
     const Wf__Actor *caller = op->actor;
 
@@ -46,7 +50,7 @@ static Wf__ProofLine *line_of(struct wf_arena *a, const Wf__Event *e)
     l->at = e->at;
     l->text = e->text;
     l->fault = r->action == WF__PAGER_ACTION__NOBODY || r->action == WF__PAGER_ACTION__GIVEN_UP ||
-               (r->meant_at && wf_timestamp_ms(e->at) - wf_timestamp_ms(r->meant_at) > WF_LATE_MS);
+               wf_figures_late(r, wf_timestamp_ms(e->at));
     return l;
 }
 
@@ -67,7 +71,7 @@ int wf_query_proof(struct wf_state_reader *r, const Wf__ProveAlertRequest *req,
 {
     Wf__ProveAlertResponse *answer =
         WF_NEW(&r->arena, Wf__ProveAlertResponse, wf__prove_alert_response__init);
-    int64_t number = wf_alert_number(req->alert_id);
+    int64_t number = wf_spooled_alert(r->db, wf_alert_number(req->alert_id));
     struct wf_page page;
     int rc = wf_page_begin(&page, req->page_size, req->page_token, err);
 

@@ -65,6 +65,8 @@ struct wf_state {
     size_t *ends;            // end of each result of the batch in results
     unsigned ends_cap;
     struct wf_dedup dedup;
+    int64_t gasp_ms;           // WF_GASP_MS, or more in a test
+    struct wf_alone *alone;    // of a private copy (state/alone.h); NULL: the cluster's state
     wf_unix_ms oldest_request; // time of the oldest request that may be deleted by age; 0: none
     wf_unix_ms due;            // when the next thing falls due (state/due.h); INT64_MAX: none
     bool contested;            // an incident is contested (see the schema)
@@ -106,6 +108,7 @@ struct wf_op {
     wf_unix_ms time;
     uint64_t via; // the member through which the command came
     const Wf__Command *cmd;
+    const Wf__SpoolItem *spooled;   // that is being merged, or NULL
     Wf__Actor self;                 // the caller, as in the state at this index
     const Wf__Actor *actor;         // points to self
     const struct wf_principal *who; // the caller with scopes and token

@@ -163,6 +163,9 @@
     NODE(ANSWER, answer, wf_answer_page) \
     NODE(BUTTON, button, wf_answer_button) \
     NODE(REPLY, reply, wf_answer_sms) \
+    NODE(SPOOL, spool, wf_spooled_merge) \
+    NODE(SIGNAL, signal, wf_spooled_signal) \
+    NODE(DISTRESS, distress, wf_distress) \
     NODE(TICK, tick, wf_cluster_tick) \
     NODE(GENESIS, genesis, wf_cluster_genesis) \
     NODE(REFUSALS, refusals, wf_audit_refusals) \

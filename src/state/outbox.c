@@ -8,10 +8,12 @@
 #include "pager/way.h"
 #include "proto/names.h"
 #include "state/alerts.h"
+#include "state/alone.h"
 #include "state/answers.h"
 #include "state/chat.h"
 #include "state/condition.h"
 #include "state/contacts.h"
+#include "state/covers.h"
 #include "state/due.h"
 #include "state/figures.h"
 #include "state/ledger.h"
@@ -19,6 +21,7 @@
 #include "state/provider.h"
 #include "state/refuse.h"
 #include "state/rows.h"
+#include "state/spooled.h"
 #include "state/waiting.h"
 
 enum { RECEIPT_MAX_S = 3600, KEY_BYTES = 12 };
@@ -27,6 +30,7 @@ enum { RECEIPT_MAX_S = 3600, KEY_BYTES = 12 };
 
 Wf__Page *wf_outbox_read(struct wf_db *db, struct wf_arena *a, int64_t page)
 {
+    page = wf_spooled_page(db, page);
     return wf_rows_doc(db, a, &wf__page__descriptor,
                        wf_db_query(db, "SELECT doc FROM pages WHERE id = ?", "i", page));
 }
@@ -85,6 +89,8 @@ static const char *about(struct wf_arena *a, const Wf__Page *p)
         return wf_arena_printf(a, "News of %s", id);
     case WF__PAGE_KIND__REPORT:
         return "A report";
+    case WF__PAGE_KIND__CLUSTER:
+        return "News that the cluster does not work";
     case WF__PAGE_KIND__CODE:
         return "A code";
     case WF__PAGE_KIND__TEST:
@@ -119,6 +125,8 @@ static void note(struct wf_op *op, const Wf__Page *p, size_t attempt, int action
         r->repeat = p->attempts[attempt - 1]->repeat;
     }
     wf_figures_of_page(op, p, r);
+    if (op->s->alone && attempt > 0)
+        wf_alone_page_changed(op, p);
     wf_ledger_put(op, &wf_the_pager, -(int64_t)p->number, r,
                   wf_arena_printf(op->arena, "%s to %s by %s: %s", about(op->arena, p), user,
                                   wf_enum_name(&wf__channel__descriptor, p->channel), words));
@@ -192,10 +200,11 @@ static void attempt(struct wf_op *op, Wf__Page *p, const Wf__Provider *provider,
     Wf__Attempt *t = WF_NEW(op->arena, Wf__Attempt, wf__attempt__init);
 
     t->provider = provider->name;
-    t->node = choose_node(op, p, provider);
+    t->node = op->s->alone ? op->s->alone->node : choose_node(op, p, provider);
+    t->no_quorum = op->s->alone ? op->s->alone->region : "";
     t->index = op->s->meta.applied;
     t->ends_ms = op->time + WF_ATTEMPT_MS;
-    t->repeat = wf_way_may_repeat(p) || wf_lost_time_had(op, p, meant);
+    t->repeat = wf_way_may_repeat(p) || wf_lost_time_had(op, p, meant) || wf_covers_doubt(op, p);
     p->attempts = wf_arena_grow(op->arena, p->attempts, p->n_attempts++, t);
     note(op, p, p->n_attempts, WF__PAGER_ACTION__ATTEMPT, meant,
          wf_arena_printf(op->arena, "%s sends through %s%s", t->node, t->provider,
@@ -210,6 +219,8 @@ static size_t providers_for(struct wf_op *op, const Wf__Page *p,
 {
     size_t all = wf_providers_of(op, p->channel, out), n = 0;
 
+    for (size_t i = 0; i < all && op->s->alone; i++)
+        out[i].failed |= wf_alone_is_far(op, out[i].m);
     for (size_t i = 0; i < all; i++)
         if (*p->provider ? strcmp(p->provider, out[i].m->name) == 0
                          : p->channel == WF__CHANNEL__MATTERMOST && !p->post == !*out[i].m->url)
@@ -237,14 +248,20 @@ static void go_on(struct wf_op *op, Wf__Page *p, wf_unix_ms meant, bool rested)
 
     if (!p->post && !keep(op, p))
         return;
+    wf_unix_ms merged = wf_covers_wait_again(op, p);
+    if (merged > op->time) {
+        wait_for(op, p, WF_AWAITS_PAUSE, merged);
+        return;
+    }
     const Wf__Provider *provider = wf_way_provider(p, all, providers_for(op, p, all), &pause);
     bool alert = p->kind == WF__PAGE_KIND__ALERT, spent = !provider || pause > 0;
     if (spent && alert && !p->passed_on) {
         p->passed_on = true;
         wf_waiting_pass_on(op, p);
     }
-    // Only alerts and a chat's messages are worth coming late, or again and again.
-    if (!provider || (spent && !alert && !p->post && p->n_attempts > WF_ATTEMPTS_MINOR)) {
+    // Only these are worth coming late, or again and again.
+    bool major = alert || p->post || p->kind == WF__PAGE_KIND__CLUSTER;
+    if (!provider || (spent && !major && p->n_attempts > WF_ATTEMPTS_MINOR)) {
         note(op, p, 0, WF__PAGER_ACTION__GIVEN_UP, 0, "no provider is left to try");
         finish(op, p, NULL, "");
         wf_db_run(
@@ -313,6 +330,17 @@ static bool is_news(Wf__Outcome known, Wf__Outcome told)
     }
 }
 
+static void note_outcome(struct wf_op *op, const Wf__Page *p, size_t attempt)
+{
+    const Wf__Attempt *t = p->attempts[attempt - 1];
+
+    note(op, p, attempt,
+         t->outcome == WF__OUTCOME__SENT        ? WF__PAGER_ACTION__SENT
+         : t->outcome == WF__OUTCOME__DELIVERED ? WF__PAGER_ACTION__DELIVERED
+                                                : WF__PAGER_ACTION__FAILED,
+         0, result_of(op->arena, t));
+}
+
 static Wf__Page *need_attempt(struct wf_op *op, const Wf__OutcomeCommand *c)
 {
     Wf__Page *p = wf_outbox_read(&op->s->db, op->arena, (int64_t)c->page);
@@ -341,11 +369,7 @@ void wf_outbox_outcome(struct wf_op *op, const Wf__OutcomeCommand *c)
     bool present = t == last_attempt(p) && awaits(op, (int64_t)p->number) != WF_AWAITS_NOTHING;
     t->outcome = c->outcome;
     t->detail = wf_signal_line(op->arena, c->detail, WF_ACCOUNT_MAX);
-    note(op, p, c->attempt,
-         sent        ? WF__PAGER_ACTION__SENT
-         : delivered ? WF__PAGER_ACTION__DELIVERED
-                     : WF__PAGER_ACTION__FAILED,
-         0, result_of(op->arena, t));
+    note_outcome(op, p, c->attempt);
     wf_mark_set(&op->s->db, WF_MARK_SILENT, op->actor->name, "", 0);
     if (done) {
         wf_mark_set(&op->s->db, WF_MARK_FAILED, t->provider, "", 0);
@@ -364,6 +388,53 @@ void wf_outbox_outcome(struct wf_op *op, const Wf__OutcomeCommand *c)
     }
 }
 
+// True if that is news.
+static bool learn(struct wf_op *op, Wf__Page *p, size_t i, const Wf__Attempt *told, bool repeat)
+{
+    wf_unix_ms since = op->spooled->page->since_ms;
+    bool made = i == p->n_attempts;
+
+    if (made) {
+        Wf__Attempt *t = WF_NEW(op->arena, Wf__Attempt, wf__attempt__init);
+        t->provider = wf_signal_line(op->arena, told->provider, WF_NAME_MAX);
+        t->node = wf_signal_line(op->arena, told->node, WF_NODE_NAME_MAX);
+        t->no_quorum = op->spooled->region;
+        t->repeat = repeat || wf_way_may_repeat(p);
+        p->attempts = wf_arena_grow(op->arena, p->attempts, p->n_attempts++, t);
+        note(op, p, i + 1, WF__PAGER_ACTION__ATTEMPT,
+             i == 0 && since > 0 && since < op->time ? since : 0,
+             wf_arena_printf(op->arena, "%s sent through %s%s", t->node, t->provider,
+                             t->repeat ? ", a repeat" : ""));
+    }
+    Wf__Attempt *t = p->attempts[i];
+    if (!*t->no_quorum || told->outcome < WF__OUTCOME__SENT ||
+        told->outcome > WF__OUTCOME__REFUSED || !is_news(t->outcome, told->outcome))
+        return made;
+    t->outcome = told->outcome;
+    t->detail = wf_signal_line(op->arena, told->detail, WF_ACCOUNT_MAX);
+    t->receipt = wf_signal_line(op->arena, told->receipt, WF_ACCOUNT_MAX);
+    t->ends_ms = told->ends_ms <= op->time + RECEIPT_MAX_S * 1000 ? told->ends_ms : 0;
+    note_outcome(op, p, i + 1);
+    return true;
+}
+
+void wf_outbox_learn(struct wf_op *op, Wf__Page *p, const Wf__Page *told, bool repeat)
+{
+    bool news = false;
+
+    for (size_t i = 0; i < told->n_attempts; i++)
+        news |= learn(op, p, i, told->attempts[i], repeat);
+    const Wf__Attempt *t = last_attempt(p);
+    bool awaited = t->outcome == WF__OUTCOME__SENT && *t->receipt && t->ends_ms > op->time &&
+                   (!op->s->alone || strcmp(t->node, op->s->alone->node) == 0);
+    if (news && *t->no_quorum)
+        wait_for(op, p, awaited ? WF_AWAITS_RECEIPT : WF_AWAITS_NOTHING, awaited ? t->ends_ms : 0);
+    else
+        wf_outbox_store(op, p);
+    if (news && t->outcome == WF__OUTCOME__DELIVERED && p->channel == WF__CHANNEL__PUSHOVER)
+        wf_answer_tap(op, p);
+}
+
 // --- pages --------------------------------------------------------------------------------------
 
 Wf__Page *wf_outbox_new(struct wf_op *op, const Wf__Contact *c, Wf__PageKind kind)
@@ -377,7 +448,8 @@ Wf__Page *wf_outbox_new(struct wf_op *op, const Wf__Contact *c, Wf__PageKind kin
     // A restored cluster uses numbers again, behind another record.
     wf_hash_init(&h);
     wf_hash_update(&h, op->s->meta.head, WF_HASH_SIZE);
-    wf_hash_u64(&h, p->number);
+    p->alias = op->s->alone ? wf_alone_page_alias(op, p) : 0;
+    wf_hash_u64(&h, p->number + p->alias);
     wf_hash_final(&h, hash);
     p->key = wf_hex(hash, KEY_BYTES, key);
     p->kind = kind;

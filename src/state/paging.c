@@ -13,6 +13,7 @@
 #include "state/provider.h"
 #include "state/reader.h"
 #include "state/routing_keys.h"
+#include "state/spooled.h"
 #include "state/things.h"
 #include "state/access.h"
 #include "state/shifts.h"
@@ -51,6 +52,8 @@ static Wf__Delivery *delivery_of(struct wf_db *db, struct wf_arena *a, Wf__Page 
         d->service = (Wf__Service *)wf_thing_find(db, a, &wf_kind_service, d->alert->service);
     d->commander_callable = d->alert && wf_commander_callable(db, a, d->alert, p->user, 0);
     d->answerable_ms = c ? wf_outbox_answerable(db, p) : 0;
+    if (p->alias != 0) // the number that holds on every node
+        p->number = p->alias;
     if (d->provider && d->provider->one_way)
         p->reply_code = 0;
     return d;
@@ -123,8 +126,8 @@ int wf_state_beside(struct wf_state_reader *r, const Wf__Delivery *d, wf_unix_ms
     sqlite3_stmt *q = wf_db_query(r->db,
                                   "SELECT alert FROM told CROSS JOIN open_alerts ON id = alert"
                                   " WHERE page = ? AND alert != ? ORDER BY alert LIMIT ?",
-                                  "iii", (int64_t)d->page->number, (int64_t)d->page->alert,
-                                  (int64_t)WF_BESIDE_ALERTS + 1);
+                                  "iii", wf_spooled_page(r->db, (int64_t)d->page->number),
+                                  (int64_t)d->page->alert, (int64_t)WF_BESIDE_ALERTS + 1);
 
     while (wf_db_next(r->db, q)) {
         const Wf__Alert *m = wf_alert_read(r->db, &r->arena, sqlite3_column_int64(q, 0));

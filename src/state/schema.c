@@ -179,6 +179,14 @@ static const char *const steps[WF_SCHEMA_VERSION][STATEMENTS_MAX] = {
         // SMS and presses of buttons that came in, by their providers' ids.
         "CREATE TABLE replies(contact INTEGER NOT NULL, id TEXT NOT NULL, at INTEGER NOT NULL,"
         " PRIMARY KEY(contact, id)) STRICT, WITHOUT ROWID",
+        // state/spooled.h: items that were merged, and what provisional numbers stand for.
+        "CREATE TABLE spooled(id INTEGER PRIMARY KEY, at INTEGER NOT NULL, alert INTEGER NOT NULL,"
+        " page INTEGER NOT NULL) STRICT",
+        "CREATE INDEX spooled_at ON spooled(at)",
+        // state/covers.h
+        "CREATE TABLE covers(alert INTEGER NOT NULL, contact INTEGER NOT NULL, at INTEGER NOT NULL,"
+        " PRIMARY KEY(alert, contact)) STRICT, WITHOUT ROWID",
+        "CREATE INDEX covers_at ON covers(at)",
         // state/ledger.h
         "CREATE TABLE ledger(subject INTEGER NOT NULL, seq INTEGER NOT NULL,"
         " PRIMARY KEY(subject, seq)) STRICT, WITHOUT ROWID",

@@ -12,6 +12,7 @@
 #include "proto/wire.h"
 #include "state/apply.h"
 #include "state/chat.h"
+#include "state/covers.h"
 #include "state/due.h"
 #include "state/holds.h"
 #include "state/machine.h"
@@ -105,6 +106,7 @@ int wf_state_open(struct wf_state **out, const char *dir, struct wf_err *err)
     snprintf(path, sizeof path, "%s/state.db", dir ? dir : "");
     s->dir = dir ? strdup(dir) : NULL;
     s->knows = WF_SCHEMA_VERSION;
+    s->gasp_ms = WF_GASP_MS;
     s->dedup =
         (struct wf_dedup){WF_DEDUP_DAY_BYTES, WF_DEDUP_BYTES, WF_DEDUP_KEPT_MS, WF_DEDUP_KEPT};
     wf_state_set_node(s, "");
@@ -294,6 +296,8 @@ static void take_time(struct wf_state *s, wf_unix_ms time)
     if (time == 0 || (time < before && before - time <= WF_CLOCK_SKEW_MS))
         return;
     s->meta.time = time;
+    if (time - before >= s->gasp_ms)
+        wf_covers_after_pause(s);
     if (time < before && s->meta.genesis)
         wf_apply_set_back(s, before);
 }

@@ -5,7 +5,9 @@
 
 #include "pager/throttle.h"
 #include "pager/way.h"
+#include "state/alone.h"
 #include "state/contacts.h"
+#include "state/covers.h"
 #include "state/due.h"
 #include "state/held.h"
 #include "state/lost_time.h"
@@ -16,6 +18,11 @@
 // statements, kind 1 is an alert and 2 an update.
 enum { LOW = 10, SUMMARY_SHOWN = 80, TOLD_MAX = WF_PAGED_MAX * WF_CONTACTS_MAX };
 _Static_assert(WF__PAGE_KIND__ALERT == 1 && WF__PAGE_KIND__UPDATE == 2, "the statements say so");
+
+int64_t wf_waiting_rank(const Wf__Alert *m)
+{
+    return (int64_t)m->signal->severity + (m->urgency == WF__URGENCY__LOW ? LOW : 0);
+}
 
 static void look(struct wf_op *op, int64_t contact)
 {
@@ -31,16 +38,16 @@ static void add(struct wf_op *op, int64_t contact, Wf__PageKind kind, const stru
     wf_db_run(&op->s->db,
               "INSERT INTO waiting VALUES(?1, ?2, ?3, ?4, ?5, ?6, ?6, ?7, ?8)"
               " ON CONFLICT DO UPDATE SET rank = ?5, since = ?6, text = ?7, may_pass = ?8",
-              "iisiiisi", contact, (int64_t)kind, a->owner, a->number,
-              (int64_t)a->m->signal->severity + (low ? LOW : 0), meant, text,
-              (int64_t)(kind == WF__PAGE_KIND__ALERT && !low));
+              "iisiiisi", contact, (int64_t)kind, a->owner, a->number, wf_waiting_rank(a->m), meant,
+              text, (int64_t)(kind == WF__PAGE_KIND__ALERT && !low));
     look(op, contact);
 }
 
 void wf_waiting_add(struct wf_op *op, const Wf__Contact *c, const struct wf_alert *a,
                     const char *why, wf_unix_ms meant)
 {
-    add(op, wf_contact_number(c->id), WF__PAGE_KIND__ALERT, a, why, meant);
+    if (!wf_covered(op, a->number, wf_contact_number(c->id), meant))
+        add(op, wf_contact_number(c->id), WF__PAGE_KIND__ALERT, a, why, meant);
 }
 
 #define OF_USER " AND (?2 IS NULL OR contact IN (SELECT id FROM contacts WHERE user = ?2))"
@@ -299,7 +306,7 @@ static void send_alerts(struct wf_op *op, const Wf__Contact *c, const char *serv
               "DELETE FROM waiting AS w WHERE contact = ? AND kind = 1"
               " AND EXISTS(SELECT 1 FROM told WHERE alert = w.alert AND page = ?)",
               "ii", contact, page);
-    if (c->channel == WF__CHANNEL__SMS)
+    if (c->channel == WF__CHANNEL__SMS && !op->s->alone) // other nodes would give the same codes
         p->reply_code = reply_code(op, p);
     wf_held_end(op, contact, page);
     wf_outbox_send(op, p, service, meant);
@@ -345,6 +352,9 @@ static wf_unix_ms look_at_alerts(struct wf_op *op, const Wf__Contact *c, int64_t
         wf_waiting_pass_on_held(op, c);
     if (at > op->time) // a storm may be over before its limit is
         return storm && at > op->time + WF_THROTTLE_MS ? op->time + WF_THROTTLE_MS : at;
+    wf_unix_ms turn = op->s->alone ? wf_alone_turn(op, contact, at) : wf_covers_wait(op, contact);
+    if (turn > op->time)
+        return turn;
     const char *service = storm ? "" : quiet ? quiet : first_service(op, contact);
     if (services > 1 && !quiet && shares_a_storm(op, contact, sent, service))
         service = "";
@@ -369,7 +379,7 @@ static wf_unix_ms look_at_updates(struct wf_op *op, const Wf__Contact *c, int64_
     if (p->alerts > 1)
         p->text = wf_arena_printf(op->arena, "%u alerts were acknowledged or resolved. %s",
                                   p->alerts, p->text);
-    if (!c->no_updates)
+    if (!c->no_updates && !op->s->alone)
         wf_outbox_send(op, p, "", at);
     return INT64_MAX;
 }

@@ -32,6 +32,9 @@ void wf_waiting_pass_on(struct wf_op *op, const Wf__Page *page);
 // The same for those that wait for a contact, which is held back, disabled or deleted.
 void wf_waiting_pass_on_held(struct wf_op *op, const Wf__Contact *c);
 
+// Returns an alert's place among those of a page: the least is the worst.
+int64_t wf_waiting_rank(const Wf__Alert *m);
+
 // Makes the pages of a contact that may leave now.
 void wf_waiting_fall_due(struct wf_op *op, const char *contact);
 

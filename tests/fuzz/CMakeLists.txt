@@ -29,7 +29,7 @@ foreach(source ${targets})
     set(found ${CMAKE_CURRENT_BINARY_DIR}/found/${short}/)
     file(MAKE_DIRECTORY ${found})
     set(seconds ${WF_FUZZ_SECONDS})
-    if(short MATCHES "^(alertmanager|check|datagram|detector|mail|sns|setup|votes)$") # little code of ours, or only files of one's own
+    if(short MATCHES "^(alertmanager|check|datagram|detector|mail|sns|spool|setup|votes)$") # little code of ours, or only files of one's own
       math(EXPR seconds "(${seconds} + 3) / 4")
     endif()
     # What is found goes into the build tree; the corpus of the source tree is only read.
@@ -42,3 +42,4 @@ foreach(source ${targets})
   endif()
   set_tests_properties(fuzz.${short} PROPERTIES LABELS fuzz TIMEOUT 300)
 endforeach()
+target_include_directories(fuzz_spool PRIVATE ${PROJECT_SOURCE_DIR}/tests)

@@ -65,7 +65,7 @@ class Pager(http.server.ThreadingHTTPServer):
             time.sleep(0.1)
 
     def call(self, method, **request):
-        if not re.search("/(Get|List)", method):
+        if not re.search("/(Get|List|Prove)", method):
             request["requestId"] = uuid.uuid4().hex
         return self.post("/watchfire.v1." + method, request)
 

@@ -14,6 +14,7 @@ grep -rnE '^[[:space:]]*#[[:space:]]*include[[:space:]]+"[a-z]+/' . --include='*
     may["api"] = "base proto pager state replication tls http port notify probe gossip rpc intake"
     may["client"] = "base proto tls http rpc"; may["cli"] = "base proto tls http rpc client code"
     may["code"] = "base proto pager rpc"
+    may["gasp"] = "base proto pager state port notify"; may["api"] = may["api"] " gasp"
     may["daemon"] = may["api"] " api"
   }
   {

@@ -17,7 +17,7 @@ ROOT = os.path.abspath(os.path.join(os.path.dirname(__file__), "..", ".."))
 NUMBERS = range(1, 44)
 # The behaviour, a file of src/, what stands there, and what is put in its place.
 BUGS = (
-    (1, "state/apply.c", "if (op->pages)", "if (0)"),
+    (1, "state/apply.c", "if (op->pages && !op->spooled)", "if (0)"),
     (2, "state/escalation.c", "while (reached == 0 &&", "if (reached == 0 &&"),
     (3, "pager/signal.c", "if (out->summary[0] == '\\0')", "if (0)"),
     (4, "notify/message.c", '"+91", 3', '"+92", 3'),
@@ -41,7 +41,7 @@ BUGS = (
     (20, "state/waiting.c", "CROSS JOIN open_alerts", "CROSS JOIN alerts"),
     (21, "state/answers.c", "may_idle(op, contact))", "1)"),
     (22, "api/callbacks.c", "key == '6'", "key == '0'"),
-    (23, "state/answers.c", "wf_outbox_answerable(db, p) <= op->time", "0"),
+    (23, "state/answers.c", "wf_outbox_answerable(db, p) <= wf_when(op)", "0"),
     (24, "state/contacts.c", "misses = misses + 1", "misses = misses"),
     (25, "state/outbox.c", "wf_waiting_pass_on(op, p);", ";"),
     (25, "state/escalation.c", "return last != 0;", "return 0;"),
@@ -58,7 +58,7 @@ BUGS = (
     (34, "pager/signal.c", "WF_SUMMARY_MAX", "2 * WF_SUMMARY_MAX"),
     (35, "state/heartbeat.c", "!wf_due_is_late(op, ms)", "1"),
     (35, "state/heartbeat.c", "if (h->paused)", "if (0)"),
-    (36, "state/ledger.c", "> WF_LATE_MS", "> 10 * WF_LATE_MS"),
+    (36, "state/figures.c", "> WF_LATE_MS", "> 10 * WF_LATE_MS"),
     (36, "state/waiting.c", "wf_held_until(op, c, at);", ";"),
     (37, "state/retention.c", "m->state != WF__ALERT_STATE__RESOLVED ||", ""),
     (38, "state/near.c", "after < near_from(max)", "after < max"),

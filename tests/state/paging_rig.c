@@ -8,6 +8,7 @@
 #include "proto/arena.h"
 #include "proto/names.h"
 #include "rpc/json.h"
+#include "state/machine.h"
 #include "state/paging.h"
 
 enum { MESSAGES = 8192, NAMED = 16 };
@@ -37,7 +38,10 @@ static int apply(const char *who, const char *command, const char *body)
         *p = '"';
     if (wf_json_read(schema, &wf__command__descriptor, json, strlen(json), &a, &m, &err) != WF_OK)
         fail_msg("%s in %s", err.msg, json);
-    int code = world_apply(&rig.w, packed, protobuf_c_message_pack(m, packed));
+    size_t len = protobuf_c_message_pack(m, packed);
+    int code = rig.elsewhere ? rig.elsewhere((struct wf_bytes){packed, len})
+                             : world_apply(&rig.w, packed, len);
+    rig.elsewhere = NULL;
     wf_arena_free(&a);
     return code;
 }
@@ -270,7 +274,8 @@ static bool judge(void *intents, uint64_t seq, const uint8_t *event, size_t len,
         bad = bad && !strstr(e->text, named[i]);
     if (bad || memmem(event, len, "+1555", 5) || memmem(event, len, "is 123456", 9))
         fail_msg("on the record: %s", e->text);
-    for (unsigned i = 0; action == WF__PAGER_ACTION__ATTEMPT && i < sent; i++)
+    for (unsigned i = 0; action == WF__PAGER_ACTION__ATTEMPT && !*e->pager->no_quorum && i < sent;
+         i++)
         *(unsigned *)intents += messages[i].attempt == e->pager->attempt &&
                                 strcmp(messages[i].key, e->pager->page_key) == 0;
     wf__event__free_unpacked(e, NULL);
@@ -286,6 +291,7 @@ int rig_open(void **state)
     sent = taken = n_named = 0;
     assert_int_equal(wf_schema_new(&source, &schema, NULL), WF_OK);
     world_open_dir(&rig.w);
+    rig.w.s->gasp_ms = INT64_MAX; // no node of the rig pages by itself
     rig.began = rig.w.now;
 #define MEMBER(name) "{'name':'" name "','region':'" name "','address':'" name ":1','role':3}"
     ok(NULL, "members", "'incarnation':1,'configuration':1,'members':[%s,%s,%s]", MEMBER("fra"),

@@ -1,12 +1,17 @@
 # Real nodes on loopback, each test well under a minute.
 if(TARGET watchfired)
-  foreach(name providers chat reports failover refusals access membership strangers vouching stolen_key backup every_disk two_lives odd_node cli
+  foreach(name no_quorum providers chat reports failover refusals access membership strangers vouching stolen_key backup every_disk two_lives odd_node cli
     service probes lost_directory moving importing as_code full_cluster clock lost_quorum second_recovery forged_recovery replacing another_ca bad_member
     member_key set_back term_twice rules intake first_page)
     add_test(NAME system.${name} COMMAND /usr/bin/python3 ${CMAKE_CURRENT_SOURCE_DIR}/${name}.py)
     set_tests_properties(system.${name} PROPERTIES LABELS "system;real" TIMEOUT 180
       ENVIRONMENT "WF_BUILD=${CMAKE_BINARY_DIR};PYTHONDONTWRITEBYTECODE=1")
   endforeach()
+
+  # Loaded into nodes, it plants faults. The nodes bring their own sanitizer.
+  add_library(planted MODULE planted.c)
+  set_target_properties(planted PROPERTIES LINK_OPTIONS "" COMPILE_OPTIONS "-Wall;-fvisibility=default")
+  add_dependencies(watchfired planted)
 
   # It says so when it is not root.
   set_tests_properties(system.service PROPERTIES SKIP_RETURN_CODE 77)

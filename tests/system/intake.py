@@ -190,11 +190,11 @@ with Cluster() as c:
         node.process.tail(10000) + c.get(node, "/metrics")[1] for node in c.nodes)
     check(not any(secret in told for secret in (*keys.values(), "unknown" * 5, link[3:])), "a secret was told")
 
-    step("a node without quorum asks for another try, whatever the key, and still shows the page")
+    step("a node without quorum spools, asks for another try if it does not know the key, and still shows the page")
     check(third.stop() == 0, "the exit code")
     second.process.kill()
     for body in good, event("unknown" * 5):
         answer = ask(first.public, phone, "/v2/enqueue", body)
-        check(answer[0] == 503, str(answer))
+        check(answer[0] == (202 if body is good else 503), str(answer))
     check("may be old" in ask(first.public, phone, link)[1], "no warning")
     check(first.stop() == 0, "the exit code")

@@ -1,0 +1,73 @@
+// SPDX-License-Identifier: Apache-2.0
+#include "api/spooling.h"
+
+#include "api/visit.h"
+#include "gasp/backlog.h"
+#include "state/alone.h"
+
+bool wf_spools_call(const struct wf_api *api, int command_case)
+{
+    return api->o.spool && wf_gasp_takes(command_case) && wf_gasp_stranded(api->o.gasp);
+}
+
+bool wf_spools_after(const struct wf_api *api, const struct wf_err *err)
+{
+    return api->o.spool &&
+           (err->code == WF_UNAVAILABLE || wf_reason_is(err->reason, WF_WHY_DISK_LOW));
+}
+
+struct wf_state_reader *wf_spool_view(struct wf_api *api, bool wanted)
+{
+    struct wf_state_reader *real = api->reader, *copy = wanted ? wf_gasp_borrow(api->o.gasp) : NULL;
+    api->reader = copy ? copy : real;
+    return real;
+}
+
+void wf_spool_unview(struct wf_api *api, struct wf_state_reader *real)
+{
+    if (api->reader != real)
+        wf_gasp_give_back(api->o.gasp);
+    api->reader = real;
+}
+
+bool wf_spool_answers(const struct wf_api *api, const ProtobufCMessage *request)
+{
+    const Wf__ListAlertsRequest *list = (const void *)request; // the copy lacks old resolved alerts
+    return api->o.spool && wf_gasp_stranded(api->o.gasp) &&
+           (request->descriptor == &wf__get_alert_request__descriptor ||
+            (request->descriptor == &wf__list_alerts_request__descriptor &&
+             (list->open || (!*list->page_token && !*list->service))));
+}
+
+// A node that was removed may ask whether there is a quorum, so that it does not page the owners.
+static int begin(struct wf_visit *v, struct wf_err *err)
+{
+    const struct wf_identity *peer = wf_request_peer(v->http);
+    struct wf_pulse member = {0};
+    if (peer->kind != WF_ID_NODE || !v->api->o.spool)
+        return wf_fail(err, WF_PERMISSION_DENIED, "only nodes hand a spool over");
+    const Wf__SpoolCommand *c = wf_backlog_unpack(v->arena, &wf__spool_command__descriptor,
+                                                  v->http->body.data, v->http->body.len);
+    if (!c || c->n_items > WF_INTAKE_MAX)
+        return wf_fail(err, WF_INVALID_ARGUMENT, "the body is no part of a spool");
+    v->alone = !wf_gasp_well(v->api->o.gasp) || wf_gasp_stranded(v->api->o.gasp);
+    if (c->n_items == 0 || (c->share && !v->alone))
+        return WF_OK;
+    if (wf_state_pulse(v->api->reader, peer->name, &member, err) != WF_OK || member.rank == 0)
+        return wf_fail(err, WF_PERMISSION_DENIED, "%s is no member", peer->name);
+    v->sender = UINT64_MAX / 2 + member.rank;
+    return wf_visit_add(v, WF__COMMAND__REQUEST_SPOOL, c, (unsigned)c->n_items, err);
+}
+
+static void end(struct wf_visit *v, const struct wf_err *err)
+{
+    int status = v->alone || v->spooled ? 202 : 200;
+    wf_request_reply_text(v->http, err ? wf_http_status((int)err->code) : status,
+                          err ? err->msg : "ok\n");
+}
+
+void wf_on_spool(void *api, struct wf_request *r, const char *const *parts)
+{
+    static const struct wf_visit_kind kind = {begin, end, .alerts = true};
+    wf_visit_run(api, r, parts, &kind);
+}

@@ -1,0 +1,28 @@
+// SPDX-License-Identifier: Apache-2.0
+// The front's part when the cluster does not work (docs/no-quorum.md). Front thread.
+#ifndef WF_API_SPOOLING_H
+#define WF_API_SPOOLING_H
+
+#include "api/context.h"
+#include "gasp/gasp.h"
+
+#define WF_SPOOL_PATH "/spool"
+#define WF_DURABILITY "watchfire-durability"
+
+// True if such a call goes to the spool. Clients try other nodes, so that is only when this one has
+// found none with a quorum.
+bool wf_spools_call(const struct wf_api *api, int command_case);
+// True if an outsider's command that the cluster has failed with err goes to the spool.
+bool wf_spools_after(const struct wf_api *api, const struct wf_err *err);
+
+// Makes api->reader that of the private copy, if wanted and if there is one. Pass what it returns to
+// wf_spool_unview() in the same turn.
+struct wf_state_reader *wf_spool_view(struct wf_api *api, bool wanted);
+void wf_spool_unview(struct wf_api *api, struct wf_state_reader *real);
+// True if the copy knows the better answer to a stale read.
+bool wf_spool_answers(const struct wf_api *api, const ProtobufCMessage *request);
+
+// Takes a SpoolCommand of another node. 200 means WF_GASP_WELL, and 202 WF_GASP_KEPT.
+void wf_on_spool(void *api, struct wf_request *r, const char *const *parts);
+
+#endif

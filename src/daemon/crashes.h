@@ -1,0 +1,30 @@
+// SPDX-License-Identifier: Apache-2.0
+// Counts in a file how often this program has crashed while it applied the same entry of the log, or
+// anything to the private copy of the state. A handler of the fatal signals writes it, so an entry
+// costs no system call, and kill -9 does not count. One for the process.
+#ifndef WF_DAEMON_CRASHES_H
+#define WF_DAEMON_CRASHES_H
+
+#include <stdbool.h>
+#include <stdint.h>
+
+enum { WF_CRASHES_MAX = 2 }; // one may be the machine's fault
+
+struct wf_crashes {
+    uint64_t program; // another program begins at 0
+    uint64_t index, at_index;
+    uint64_t in_copy;
+};
+
+// Returns the counts of earlier runs, and counts from now on. Call once, before threads start.
+struct wf_crashes wf_crashes_open(const char *path);
+
+// Any thread, also if nothing is open. The entry with that index is being applied; 0: none is.
+void wf_crashes_applying(uint64_t index);
+void wf_crashes_in_copy(bool inside);
+// Counts a crash, for a process that ends in another way.
+void wf_crashes_count(void);
+// The node has a cluster again and needs no copy.
+void wf_crashes_forget_copy(void);
+
+#endif

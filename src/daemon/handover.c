@@ -1,0 +1,115 @@
+// SPDX-License-Identifier: Apache-2.0
+#include "daemon/handover.h"
+
+#include <string.h>
+
+#include "api/spooling.h"
+#include "http/client.h"
+#include "proto/wire.h"
+
+static void on_headers(void *peer, int status, const struct wf_header *h, size_t n, bool end)
+{
+    (void)h, (void)n, (void)end;
+    ((struct wf_handover_peer *)peer)->status = status;
+}
+
+static void on_data(void *peer, const uint8_t *data, size_t len)
+{
+    (void)peer, (void)data, (void)len;
+}
+
+static void on_answer(void *peer, const struct wf_err *err, bool processed)
+{
+    struct wf_handover_peer *p = peer;
+    (void)err, (void)processed;
+    if (p->asking)
+        wf_gasp_answered(p->all->gasp, &p->way,
+                         p->status == 200   ? WF_GASP_WELL
+                         : p->status == 202 ? WF_GASP_KEPT
+                                            : WF_GASP_FAILED);
+    p->asking = false;
+}
+
+static void on_open(void *peer)
+{
+    ((struct wf_handover_peer *)peer)->open = true;
+}
+
+static void on_closed(void *peer, const struct wf_err *err)
+{
+    struct wf_handover_peer *p = peer;
+    (void)err;
+    p->client = NULL;
+    p->open = p->closing = false;
+    p->all->clients--;
+}
+
+static void hang_up(struct wf_handover_peer *p)
+{
+    on_answer(p, NULL, true);
+    p->closing = true;
+    wf_http_client_close(p->client);
+}
+
+static void offer(struct wf_handover_peer *p)
+{
+    static const struct wf_http_response_events events = {on_headers, on_data, NULL, on_answer};
+    const Wf__SpoolCommand *c = wf_gasp_offer(p->all->gasp, &p->way);
+    WF_SCOPED_BUF(body, WF_COMMAND_MAX);
+    if (!c)
+        return;
+    p->asking = true;
+    p->status = 0;
+    p->since = uv_now(p->all->loop);
+    if (wf_wire_pack(&body, &c->base) != WF_OK ||
+        !wf_http_client_request(p->client, "POST", WF_SPOOL_PATH, NULL, 0, body.data, body.len,
+                                &events, p))
+        hang_up(p);
+}
+
+static void go_on(struct wf_handover *h, struct wf_handover_peer *p)
+{
+    static const struct wf_http_client_events events = {on_open, on_closed};
+    uint64_t waited = uv_now(h->loop) - p->since;
+    if (p->client && (!p->listed || ((p->asking || !p->open) && waited > WF_SPOOL_OFFER_MS))) {
+        hang_up(p);
+    } else if (p->open) {
+        offer(p);
+    } else if (!p->listed) {
+        *p->address = 0;
+    } else if (!p->client && waited >= h->again_ms) {
+        p->since = uv_now(h->loop);
+        p->client = wf_http_client_dial(h->loop, h->tls, p->address, &events, p);
+        h->clients += p->client != NULL;
+    }
+}
+
+void wf_handover_turn(struct wf_handover *h)
+{
+    for (struct wf_handover_peer *p = h->peers; p < h->peers + WF_HANDOVER_PEERS; p++)
+        if (*p->address && !p->closing)
+            go_on(h, p);
+}
+
+static struct wf_handover_peer *find(struct wf_handover *h, const char *address)
+{
+    for (struct wf_handover_peer *p = h->peers; p < h->peers + WF_HANDOVER_PEERS; p++)
+        if (strcmp(p->address, address) == 0)
+            return p;
+    return NULL;
+}
+
+void wf_handover_list(struct wf_handover *h, const char *const *addresses, size_t n)
+{
+    for (size_t i = 0; i < WF_HANDOVER_PEERS; i++)
+        h->peers[i].listed = false;
+    for (size_t i = 0; i < n; i++) {
+        struct wf_handover_peer *p = find(h, addresses[i]);
+        if (!p && (p = find(h, ""))) {
+            *p = (struct wf_handover_peer){.all = h};
+            snprintf(p->address, sizeof p->address, "%s", addresses[i]);
+        }
+        if (p)
+            p->listed = true;
+    }
+}

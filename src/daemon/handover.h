@@ -1,0 +1,37 @@
+// SPDX-License-Identifier: Apache-2.0
+// Offers a node's spool to other nodes, at the port that clients use and over connections of its own.
+// So it needs neither the consensus thread nor gossip. One loop's thread.
+#ifndef WF_DAEMON_HANDOVER_H
+#define WF_DAEMON_HANDOVER_H
+
+#include "gasp/gasp.h"
+#include "tls/tls.h"
+
+enum { WF_HANDOVER_PEERS = 2 * WF_MEMBERS_MAX }; // each at its own and at a public address
+
+struct wf_handover_peer {
+    struct wf_handover *all;
+    char address[WF_ADDRESS_MAX + 1]; // "": the place is free
+    struct wf_gasp_way way;
+    struct wf_http_client *client;
+    bool open, asking, closing, listed;
+    int status;
+    uint64_t since; // the loop's time of the last dial or request
+};
+
+// The owner embeds it as zeros, and sets the first four.
+struct wf_handover {
+    uv_loop_t *loop;
+    struct wf_tls *tls;
+    struct wf_gasp *gasp;
+    uint64_t again_ms; // between two dials
+    unsigned clients;  // that are not closed yet
+    struct wf_handover_peer peers[WF_HANDOVER_PEERS];
+};
+
+// From now on it talks to these addresses. None closes all connections.
+void wf_handover_list(struct wf_handover *h, const char *const *addresses, size_t n);
+// Call in each turn of the loop.
+void wf_handover_turn(struct wf_handover *h);
+
+#endif

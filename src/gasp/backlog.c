@@ -1,0 +1,163 @@
+// SPDX-License-Identifier: Apache-2.0
+#include "gasp/backlog.h"
+
+#include <stdlib.h>
+#include <string.h>
+
+#include "pager/way.h"
+#include "proto/validate.h"
+#include "state/spooled.h"
+
+enum { PART_BYTES = WF_COMMAND_MAX - 1024 }; // the rest is for the command around the items
+
+void *wf_backlog_unpack(struct wf_arena *a, const ProtobufCMessageDescriptor *d, const void *data,
+                        size_t len)
+{
+    struct wf_err why;
+    if (len == 0)
+        return wf_arena_message(a, d);
+    return wf_proto_check(d, data, len, WF_COMMAND_MAX, &why) == WF_OK
+               ? wf_arena_unpack(a, d, len, data)
+               : NULL;
+}
+
+void wf_backlog_init(struct wf_backlog *b)
+{
+    *b = (struct wf_backlog){.items = TAILQ_HEAD_INITIALIZER(b->items)};
+}
+
+void wf_backlog_drop(struct wf_backlog *b)
+{
+    struct wf_backlog_item *i = TAILQ_FIRST(&b->items);
+    if (b->unmerged == i)
+        b->unmerged = TAILQ_NEXT(i, others);
+    TAILQ_REMOVE(&b->items, i, others);
+    b->bytes -= i->len + WF_SPOOL_ITEM_BYTES;
+    free(i);
+}
+
+static uint64_t number_of(const void *data, size_t len, const char *text)
+{
+    uint8_t hash[WF_HASH_SIZE];
+    uint64_t n;
+    wf_hash_pair(data, len, text, strlen(text), hash);
+    memcpy(&n, hash, sizeof n);
+    return n | 1;
+}
+
+// Fills in all but the bytes. True if the item's source says the same again and again.
+static bool describe(struct wf_arena *a, const Wf__SpoolItem *item, struct wf_backlog_item *out)
+{
+    const Wf__Command *c =
+        wf_backlog_unpack(a, &wf__command__descriptor, item->command.data, item->command.len);
+    int what = c && c->caller ? (int)c->request_case : 0;
+    *out = (struct wf_backlog_item){
+        .id = item->id, .at = item->at_ms, .len = wf__spool_item__get_packed_size(item)};
+    if (what == WF__COMMAND__REQUEST_TRIGGER_ALERT || what == WF__COMMAND__REQUEST_CALL_PEOPLE ||
+        what == WF__COMMAND__REQUEST_SIGNAL)
+        out->sender = number_of(&c->caller->token, sizeof c->caller->token, c->caller->name);
+    if ((out->doubtful = what == WF__COMMAND__REQUEST_SIGNAL && c->signal->signal))
+        out->subject = number_of("", 0, c->signal->signal->key);
+    if (what != WF__COMMAND__REQUEST_INTAKE || c->intake->n_items != 1 ||
+        !c->intake->items[0]->signal)
+        return false;
+    const Wf__IntakeItem *said = c->intake->items[0];
+    out->sender = number_of(c->intake->key_hash.data, c->intake->key_hash.len, "");
+    out->subject = number_of(&out->sender, sizeof out->sender, said->signal->key);
+    out->action = (int)said->action;
+    return said->lease_seconds > 0 || said->action == WF__INTAKE_ACTION__PING;
+}
+
+bool wf_backlog_fits(const Wf__SpoolItem *item)
+{
+    return wf__spool_item__get_packed_size(item) <= PART_BYTES &&
+           wf_spooled_cost(item) <= WF_INTAKE_MAX;
+}
+
+int wf_backlog_check(const struct wf_backlog *b, struct wf_arena *a, const Wf__SpoolItem *item,
+                     bool fresh)
+{
+    enum { SAID_MS = 10 * 60 * 1000 }; // then it counts again: a person may have resolved it
+    const struct wf_backlog_item *said = NULL;
+    struct wf_backlog_item new;
+    bool repeats = describe(a, item, &new) && fresh;
+    size_t own = 0;
+    if (!wf_backlog_fits(item))
+        return WF_INVALID_ARGUMENT;
+    for (const struct wf_backlog_item *i = TAILQ_FIRST(&b->items); i; i = TAILQ_NEXT(i, others)) {
+        if (i->id == new.id && i->at == new.at)
+            return WF_ALREADY_EXISTS;
+        own += i->sender == new.sender ? i->len + WF_SPOOL_ITEM_BYTES : 0;
+        said = i->subject == new.subject ? i : said;
+    }
+    if (repeats && said && said->merged_at == 0 && said->action == new.action &&
+        said->at > new.at - SAID_MS)
+        return WF_ALREADY_EXISTS;
+    size_t kept_free = new.sender ? WF_SPOOL_BYTES / 4 + own : 0;
+    return b->bytes + new.len + kept_free <= WF_SPOOL_BYTES ? WF_OK : WF_RESOURCE_EXHAUSTED;
+}
+
+static void believe(struct wf_backlog_item *from)
+{
+    for (struct wf_backlog_item *i = from; i; i = TAILQ_NEXT(i, others))
+        i->doubtful &= i->subject != from->subject;
+}
+
+static void end_doubts(struct wf_backlog *b, struct wf_backlog_item *new, const Wf__SpooledPage *p)
+{
+    bool sent = p && wf_way_may_repeat(p->page);
+    for (struct wf_backlog_item *i = b->unmerged; i && (sent || new->doubtful);
+         i = TAILQ_NEXT(i, others)) {
+        new->doubtful &= i->doubtful || i->subject != new->subject;
+        for (size_t k = 0; sent && i->doubtful && k < p->n_alerts; k++)
+            if (p->alerts[k] == i->id)
+                believe(i);
+    }
+}
+
+const struct wf_backlog_item *wf_backlog_add(struct wf_backlog *b, struct wf_arena *a,
+                                             const Wf__SpoolItem *item)
+{
+    struct wf_backlog_item *i = malloc(sizeof *i + wf__spool_item__get_packed_size(item));
+    if (!i)
+        return NULL;
+    describe(a, item, i);
+    end_doubts(b, i, item->page);
+    wf__spool_item__pack(item, i->packed);
+    i->place = ++b->last;
+    if (i->sender == 0)
+        b->last_deed = i->place;
+    if (!b->unmerged)
+        b->unmerged = i;
+    b->bytes += i->len + WF_SPOOL_ITEM_BYTES;
+    TAILQ_INSERT_TAIL(&b->items, i, others);
+    return i;
+}
+
+Wf__SpoolCommand *wf_backlog_part(const struct wf_backlog *b, struct wf_arena *a, bool share,
+                                  uint64_t *place)
+{
+    Wf__SpoolCommand *c = wf_arena_message(a, &wf__spool_command__descriptor);
+    size_t bytes = 0, cost = 0;
+    c->items = wf_arena_calloc(a, WF_INTAKE_MAX, sizeof *c->items);
+    for (const struct wf_backlog_item *i = b->unmerged; i; i = TAILQ_NEXT(i, others)) {
+        if (i->place <= *place)
+            continue;
+        Wf__SpoolItem *item = wf_arena_unpack(a, &wf__spool_item__descriptor, i->len, i->packed);
+        if ((bytes += i->len) > PART_BYTES || (cost += wf_spooled_cost(item)) > WF_INTAKE_MAX)
+            break;
+        if (share || !i->doubtful)
+            c->items[c->n_items++] = item;
+        *place = i->place;
+    }
+    c->share = share;
+    c->more = b->last_deed > *place;
+    return c;
+}
+
+void wf_backlog_merged(struct wf_backlog *b, uint64_t place, wf_unix_ms now)
+{
+    for (; b->unmerged && b->unmerged->place <= place;
+         b->unmerged = TAILQ_NEXT(b->unmerged, others))
+        b->unmerged->merged_at = now;
+}

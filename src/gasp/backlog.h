@@ -1,0 +1,58 @@
+// SPDX-License-Identifier: Apache-2.0
+// A node's spool in memory: items in the order in which they came. The first ones are merged, which
+// means that a quorum has them. One thread.
+#ifndef WF_GASP_BACKLOG_H
+#define WF_GASP_BACKLOG_H
+
+#include <sys/queue.h>
+
+#include "base/buf.h"
+#include "proto/arena.h"
+#include "watchfire/internal/v1/command.pb-c.h"
+
+struct wf_backlog_item {
+    TAILQ_ENTRY(wf_backlog_item) others;
+    uint64_t place, id; // places count from 1 on
+    wf_unix_ms at, merged_at;
+    uint64_t sender;  // of an alert; 0: the item is a page or an answer
+    uint64_t subject; // the sender's alert or heartbeat
+    int action;       // what a routing key says of it
+    // A node's own finding, which may be its network's fault. A quorum judges for itself, and gets it
+    // only if somebody was paged for it.
+    bool doubtful;
+    size_t len;
+    uint8_t packed[];
+};
+
+struct wf_backlog {
+    TAILQ_HEAD(wf_backlog_items, wf_backlog_item) items;
+    struct wf_backlog_item *unmerged; // the first, or NULL
+    uint64_t last, last_deed;         // places: of any item, and of a page or an answer
+    size_t bytes;
+};
+
+void wf_backlog_init(struct wf_backlog *b);
+// Frees the first item.
+void wf_backlog_drop(struct wf_backlog *b);
+
+// False if no state would take the item.
+bool wf_backlog_fits(const Wf__SpoolItem *item);
+// Returns ALREADY_EXISTS if the item is there, or only repeats what its source has said last.
+// RESOURCE_EXHAUSTED if there is no room for it: alerts leave a quarter for pages and answers, and a
+// sender gets no more than is left for the others. INVALID_ARGUMENT if it does not fit.
+int wf_backlog_check(const struct wf_backlog *b, struct wf_arena *a, const Wf__SpoolItem *item,
+                     bool fresh);
+// Returns NULL if out of memory.
+const struct wf_backlog_item *wf_backlog_add(struct wf_backlog *b, struct wf_arena *a,
+                                             const Wf__SpoolItem *item);
+
+// Returns a command's worth of the unmerged items behind *place, and moves that to the last of them.
+Wf__SpoolCommand *wf_backlog_part(const struct wf_backlog *b, struct wf_arena *a, bool share,
+                                  uint64_t *place);
+void wf_backlog_merged(struct wf_backlog *b, uint64_t place, wf_unix_ms now);
+
+// Unpacks outside bytes after checking them; NULL: they are no such message.
+void *wf_backlog_unpack(struct wf_arena *a, const ProtobufCMessageDescriptor *d, const void *data,
+                        size_t len);
+
+#endif

@@ -1,0 +1,490 @@
+// SPDX-License-Identifier: Apache-2.0
+#include "gasp/gasp.h"
+
+#include <stdlib.h>
+#include <string.h>
+
+#include "base/log.h"
+#include "gasp/backlog.h"
+#include "gasp/copy.h"
+#include "state/rows.h"
+#include "state/spooled.h"
+
+// In seconds if late_ms is WF_GASP_MS.
+enum {
+    ASKING = 1,   // between two offers to a node that had nothing new
+    ELECTION = 3, // what is shorter is no trouble
+    SEARCH = 10,  // for another node with a quorum; and so long its answer counts
+    FIRST = 3,    // stagger of the first member: a cluster that works goes before it
+    LAST = 15,    // and of the last
+    LATE = 30,
+    KEPT = 60, // an item that was handed over: the others may fail before they have paged
+};
+enum { TICKS = 4, BORROW_MS = 200 }; // of a beat; until a front does without the copy
+
+struct wf_gasp {
+    struct wf_gasp_options o;
+    struct wf_backlog backlog;
+    struct wf_arena arena; // of one call
+    struct wf_alone alone;
+    pthread_mutex_t lock; // guards copy, and all of it
+    struct wf_copy *copy; // NULL: none is needed
+    uint64_t copied;      // the real state's index in it
+    struct wf_pulse pulse;
+    wf_unix_ms now;
+    bool quorum, handing, poison_told;
+    // When it was last so.
+    wf_unix_ms quorum_at, moved_at, well_at, unwell_at, calm_at, helped_at, copied_at, distress_at;
+    atomic_bool well, diverts, stranded, pages;
+    struct wf_gasp_metrics metric;
+};
+
+static int64_t ms(const struct wf_gasp *g, int seconds)
+{
+    return g->o.late_ms * seconds / LATE;
+}
+
+static bool ago(const struct wf_gasp *g, wf_unix_ms at, int seconds)
+{
+    return at <= g->now - ms(g, seconds);
+}
+
+// --- items ---------------------------------------------------------------------------------------
+
+static Wf__SpoolItem new_item(struct wf_gasp *g, const Wf__Command *c)
+{
+    Wf__SpoolItem item = WF__SPOOL_ITEM__INIT;
+    struct wf_bytes packed = c ? wf_row_pack(&g->arena, &c->base) : (struct wf_bytes){NULL, 0};
+    item.id = g->alone.next++;
+    item.at_ms = g->now;
+    item.region = g->o.region;
+    item.command = (ProtobufCBinaryData){packed.len, (uint8_t *)(uintptr_t)packed.data};
+    return item;
+}
+
+static int keep(struct wf_gasp *g, const Wf__SpoolItem *item, bool fresh)
+{
+    int rc = wf_backlog_check(&g->backlog, &g->arena, item, fresh);
+    if (rc != WF_OK)
+        return rc;
+    const struct wf_backlog_item *i = wf_backlog_add(&g->backlog, &g->arena, item);
+    if (i)
+        g->o.store(g->o.ctx, (struct wf_bytes){i->packed, i->len});
+    return i ? WF_OK : WF_RESOURCE_EXHAUSTED;
+}
+
+// A page for which there is no room is sent all the same, and may be repeated later.
+static void keep_pages(struct wf_gasp *g)
+{
+    enum { PART = WF_INTAKE_MAX - WF_ATTEMPTS_MAX };
+    for (Wf__SpooledPage *p; (p = wf_state_changed_page(g->copy->state, &g->arena));) {
+        size_t left = p->n_alerts;
+        do {
+            Wf__SpoolItem item = new_item(g, NULL);
+            item.page = p;
+            p->n_alerts = left < PART ? left : PART;
+            (void)keep(g, &item, true);
+            p->alerts += p->n_alerts;
+        } while ((left -= p->n_alerts) > 0);
+    }
+}
+
+void wf_gasp_load(struct wf_gasp *g, struct wf_bytes record)
+{
+    wf_arena_reset(&g->arena);
+    const Wf__SpoolItem *item =
+        wf_backlog_unpack(&g->arena, &wf__spool_item__descriptor, record.data, record.len);
+    if (!item || !wf_backlog_fits(item) || !wf_backlog_add(&g->backlog, &g->arena, item))
+        wf_log(WF_LOG_ERROR, "a record of the spool cannot be read, and is lost", NULL);
+}
+
+// --- the copy ------------------------------------------------------------------------------------
+
+static void set_copy(struct wf_gasp *g, struct wf_copy *c)
+{
+    struct wf_copy *old = g->copy;
+    pthread_mutex_lock(&g->lock);
+    g->copy = c;
+    pthread_mutex_unlock(&g->lock);
+    wf_copy_free(old);
+}
+
+// The copy is always the real state and the spool, so a restart and a heal are the same merge.
+static void make_copy(struct wf_gasp *g)
+{
+    struct wf_arena_mark mark = wf_arena_here(&g->arena);
+    struct wf_err err;
+    struct wf_copy *c = wf_copy_new(&g->o, &g->alone, g->now, &err);
+    g->copied_at = g->now;
+    if (!c) {
+        wf_log(WF_LOG_ERROR, "the node cannot page by itself", "why", err.msg, NULL);
+        return;
+    }
+    g->copied = wf_state_applied(c->state);
+    for (struct wf_backlog_item *i = TAILQ_FIRST(&g->backlog.items); i; i = TAILQ_NEXT(i, others)) {
+        wf_copy_merge(c, &g->arena,
+                      wf_arena_unpack(&g->arena, &wf__spool_item__descriptor, i->len, i->packed));
+        wf_arena_back(&g->arena, mark);
+    }
+    set_copy(g, c);
+}
+
+static const Wf__Result *merge(struct wf_gasp *g, const Wf__SpoolItem *item, bool fresh)
+{
+    if (!g->copy)
+        return NULL;
+    pthread_mutex_lock(&g->lock);
+    g->alone.replies = fresh;
+    const Wf__Result *r = wf_copy_merge(g->copy, &g->arena, item);
+    g->alone.replies = false;
+    pthread_mutex_unlock(&g->lock);
+    return r;
+}
+
+struct wf_state_reader *wf_gasp_borrow(struct wf_gasp *g)
+{
+    for (int waited = 0; pthread_mutex_trylock(&g->lock) != 0; uv_sleep(1))
+        if (waited++ == BORROW_MS)
+            return NULL;
+    if (g->copy)
+        return g->copy->reader;
+    pthread_mutex_unlock(&g->lock);
+    return NULL;
+}
+
+void wf_gasp_give_back(struct wf_gasp *g)
+{
+    pthread_mutex_unlock(&g->lock);
+}
+
+// --- commands ------------------------------------------------------------------------------------
+
+bool wf_gasp_takes(int request_case)
+{
+    return request_case == WF__COMMAND__REQUEST_SPOOL || wf_spooled_takes(request_case);
+}
+
+// For what needs no answer of the state. It costs no copy, so an election is bridged cheaply.
+static int take_unseen(struct wf_gasp *g, Wf__SpoolItem item, bool fresh)
+{
+    int rc = keep(g, &item, fresh);
+    if (rc == WF_OK)
+        merge(g, &item, fresh);
+    return rc == WF_ALREADY_EXISTS ? WF_OK : rc;
+}
+
+static int take_intake(struct wf_gasp *g, Wf__Command *c)
+{
+    size_t n = c->intake->n_items;
+    int rc = WF_OK;
+    c->intake->n_items = 1;
+    for (; rc == WF_OK && n > 0; n--, c->intake->items++)
+        rc = take_unseen(g, new_item(g, c), true);
+    return rc;
+}
+
+// What this node does not know, another one may.
+static int take_judged(struct wf_gasp *g, Wf__SpoolItem item, struct wf_bytes *result)
+{
+    int rc = wf_backlog_check(&g->backlog, &g->arena, &item, true);
+    if (rc != WF_OK)
+        return rc;
+    if (!g->copy)
+        make_copy(g);
+    const Wf__Result *r = merge(g, &item, true);
+    if (!r || r->code == WF_NOT_FOUND)
+        return WF_NOT_FOUND;
+    *result = wf_row_pack(&g->arena, &r->base);
+    return r->code == WF_OK && !r->repeated ? keep(g, &item, true) : WF_OK;
+}
+
+static int take(struct wf_gasp *g, Wf__Command *c, struct wf_bytes *result)
+{
+    int rc = WF_OK;
+    switch (c->request_case) {
+    case WF__COMMAND__REQUEST_INTAKE:
+        return take_intake(g, c);
+    case WF__COMMAND__REQUEST_SIGNAL:
+        return take_unseen(g, new_item(g, c), true);
+    case WF__COMMAND__REQUEST_SPOOL:
+        for (size_t i = 0; rc == WF_OK && i < c->spool->n_items; i++)
+            rc = i < WF_INTAKE_MAX ? take_unseen(g, *c->spool->items[i], false)
+                                   : WF_INVALID_ARGUMENT;
+        return rc;
+    default:
+        return take_judged(g, new_item(g, c), result);
+    }
+}
+
+int wf_gasp_take(struct wf_gasp *g, struct wf_bytes command, struct wf_bytes *result,
+                 struct wf_err *err)
+{
+    wf_arena_reset(&g->arena);
+    Wf__Command *c =
+        wf_backlog_unpack(&g->arena, &wf__command__descriptor, command.data, command.len);
+    *result = (struct wf_bytes){command.data, 0};
+    int rc = g->pulse.rank == 0                         ? WF_NOT_FOUND
+             : c && wf_gasp_takes((int)c->request_case) ? take(g, c, result)
+                                                        : WF_INVALID_ARGUMENT;
+    g->diverts = g->diverts || (g->backlog.unmerged && !g->well);
+    if (rc == WF_OK)
+        return WF_OK;
+    wf_metric_add(g->metric.refused, rc == WF_RESOURCE_EXHAUSTED);
+    return wf_fail_reason(err, WF_UNAVAILABLE, WF_WHY_NO_LEADER,
+                          "this node has no working cluster, and %s: ask another one",
+                          rc == WF_NOT_FOUND ? "does not know what the request names"
+                                             : "no room for the request in its spool");
+}
+
+// --- ways into the log ---------------------------------------------------------------------------
+
+bool wf_gasp_troubled(const struct wf_gasp *g)
+{
+    return g->backlog.unmerged || ago(g, g->calm_at, ELECTION);
+}
+
+static bool is_time(const struct wf_gasp *g, const struct wf_gasp_way *way)
+{
+    bool rested = ago(g, way->asked_at, ASKING) || way->asked_at > g->now;
+    if (way->own)
+        return g->backlog.unmerged && g->quorum && (way->well || rested);
+    if (!wf_gasp_troubled(g) || (g->well && !ago(g, g->calm_at, ELECTION)))
+        return false;
+    if (way->well)
+        return !g->handing && (g->backlog.unmerged || rested);
+    return rested ||
+           (g->backlog.unmerged && way->shared == way->offered && way->shared < g->backlog.last);
+}
+
+// Items must be committed in their order. So a node that is known to be well gets the first ones,
+// and any other gets those that it has not had, only to keep them.
+const Wf__SpoolCommand *wf_gasp_offer(struct wf_gasp *g, struct wf_gasp_way *way)
+{
+    if (way->busy || !is_time(g, way))
+        return NULL;
+    wf_arena_reset(&g->arena);
+    way->busy = true;
+    way->asked_at = g->now;
+    way->shares = !way->own && !(way->well && g->backlog.unmerged);
+    way->offered = way->shares ? way->shared : 0;
+    g->handing |= !way->own && !way->shares;
+    Wf__SpoolCommand *c = wf_backlog_part(&g->backlog, &g->arena, way->shares, &way->offered);
+    c->more |= g->copy && !wf_sender_idle(g->copy->sender);
+    return c;
+}
+
+void wf_gasp_answered(struct wf_gasp *g, struct wf_gasp_way *way, enum wf_gasp_answer answer)
+{
+    way->busy = false;
+    way->well = answer == WF_GASP_WELL;
+    if (!way->own && !way->shares)
+        g->handing = false;
+    if (answer == WF_GASP_KEPT && way->shares)
+        way->shared = way->offered;
+    if (way->well && !way->shares && g->backlog.unmerged) {
+        wf_backlog_merged(&g->backlog, way->offered, g->now);
+        if (!g->backlog.unmerged)
+            g->o.clear(g->o.ctx);
+    }
+    if (way->well && (way->own ? g->well : !way->shares || !g->backlog.unmerged))
+        g->helped_at = g->now;
+    if (!way->well && !way->shares)
+        way->offered = UINT64_MAX; // it rests
+}
+
+// --- the beat ------------------------------------------------------------------------------------
+
+// A cluster that works through a backlog is late, but moves.
+static bool stands_still(const struct wf_gasp *g, int seconds)
+{
+    return ago(g, g->pulse.due, seconds) && ago(g, g->moved_at, SEARCH);
+}
+
+// Returns why this node has to page unless another one has a quorum, or NULL.
+static const char *cause(const struct wf_gasp *g, const struct wf_gasp_moment *m)
+{
+    const struct wf_backlog_item *first = g->backlog.unmerged;
+    bool stuck = first && (ago(g, first->at, LATE) || (first->at > g->now && g->stranded));
+    if (m->parked)
+        return m->parked;
+    if (!stuck && !stands_still(g, LATE) && !ago(g, g->quorum_at, LATE))
+        return NULL;
+    return !g->quorum ? "it has no quorum"
+           : stuck    ? "its cluster takes no more alerts, see its disks"
+                      : "its leader does not do what is due";
+}
+
+static void set_time(struct wf_gasp *g, wf_unix_ms now)
+{
+    wf_unix_ms *all[] = {&g->quorum_at, &g->moved_at,  &g->well_at,     &g->unwell_at, &g->calm_at,
+                         &g->helped_at, &g->copied_at, &g->distress_at, &g->alone.from};
+    for (size_t i = 0; now < g->now && i < sizeof all / sizeof *all; i++)
+        *all[i] -= g->now - now;
+    g->now = now;
+}
+
+static void look(struct wf_gasp *g, const struct wf_gasp_moment *m)
+{
+    uint64_t row = g->pulse.row;
+    struct wf_err err; // what was seen last stands
+    set_time(g, m->now);
+    (void)wf_state_pulse(g->o.sender.reader, g->o.sender.node, &g->pulse, &err);
+    if (g->pulse.row != row)
+        g->moved_at = g->now;
+    if ((g->quorum = m->quorum))
+        g->quorum_at = g->now;
+    g->well = g->quorum && !stands_still(g, SEARCH);
+    *(g->well ? &g->well_at : &g->unwell_at) = g->now;
+    if ((g->well && !g->backlog.unmerged) || g->pulse.rank == 0)
+        g->calm_at = g->now;
+    g->stranded = ago(g, g->calm_at, SEARCH) && ago(g, g->helped_at, SEARCH);
+    // Just after a heal nothing may overtake the spool.
+    g->diverts = g->stranded || m->parked || ago(g, g->well_at, ELECTION) ||
+                 (g->backlog.unmerged && !ago(g, g->unwell_at, ELECTION));
+}
+
+static void set_paging(struct wf_gasp *g, const char *why)
+{
+    if (why && !g->pages) {
+        unsigned others = g->pulse.n > 1 ? g->pulse.n - 1 : 1;
+        g->alone.from = g->now;
+        g->alone.stagger_ms = ms(g, FIRST) + ms(g, LAST - FIRST) * (g->pulse.rank - 1) / others;
+        wf_log(WF_LOG_ERROR, "last gasp: this node pages by itself", "why", why, "stagger_ms",
+               wf_log_u((uint64_t)g->alone.stagger_ms), NULL);
+    } else if (!why && g->pages) {
+        wf_log(WF_LOG_WARN, "last gasp is over: a quorum pages again", NULL);
+    }
+    g->pages = why != NULL;
+}
+
+static Wf__DistressCommand distress(struct wf_gasp *g, const char *why, bool poison)
+{
+    Wf__DistressCommand d = WF__DISTRESS_COMMAND__INIT;
+    d.text = wf_arena_printf(&g->arena, "Watchfire needs you, says %s: %s", g->o.sender.node, why);
+    d.since_ms = g->pulse.time < g->calm_at ? g->pulse.time : g->calm_at;
+    d.poison = poison;
+    return d;
+}
+
+static void page(struct wf_gasp *g, const char *why, bool poison)
+{
+    static const Wf__TickCommand tick = WF__TICK_COMMAND__INIT;
+    if (g->now >= g->alone.from + g->alone.stagger_ms && ago(g, g->distress_at, LATE)) {
+        Wf__DistressCommand d = distress(g, why, poison);
+        wf_copy_apply(g->copy, WF__COMMAND__REQUEST_DISTRESS, &d);
+        g->distress_at = g->now;
+        g->poison_told = true;
+    }
+    for (int i = 0; i < TICKS && wf_state_next_due(g->copy->state) <= g->now; i++)
+        wf_copy_apply(g->copy, WF__COMMAND__REQUEST_TICK, &tick);
+}
+
+static void hand_over_poison(struct wf_gasp *g, const char *why)
+{
+    Wf__DistressCommand d = distress(g, why, true);
+    struct wf_command c;
+    wf_command_by_node(&c, g->o.sender.node, "", WF__COMMAND__REQUEST_DISTRESS, &d);
+    Wf__SpoolItem item = new_item(g, &c.m);
+    g->poison_told = keep(g, &item, true) == WF_OK;
+}
+
+static void tidy(struct wf_gasp *g)
+{
+    const struct wf_backlog_item *i;
+    while ((i = TAILQ_FIRST(&g->backlog.items)) && i != g->backlog.unmerged &&
+           ((!g->stranded && ago(g, i->merged_at, KEPT)) ||
+            wf_state_has_item(g->o.sender.reader, i->id)))
+        wf_backlog_drop(&g->backlog);
+    if (g->copy && !wf_sender_idle(g->copy->sender))
+        return;
+    if (g->copy && !g->stranded && !i)
+        set_copy(g, NULL);
+    else if (g->stranded && (!g->copy || g->copied != g->pulse.applied) &&
+             ago(g, g->copied_at, g->copy ? SEARCH : ASKING))
+        make_copy(g);
+}
+
+void wf_gasp_beat(struct wf_gasp *g, const struct wf_gasp_moment *m)
+{
+    wf_arena_reset(&g->arena);
+    look(g, m);
+    const char *why = g->stranded ? cause(g, m) : NULL;
+    set_paging(g, why);
+    if (m->poisoned && !g->poison_told && !ago(g, g->helped_at, SEARCH))
+        hand_over_poison(g, m->parked);
+    tidy(g);
+    if (g->copy) {
+        pthread_mutex_lock(&g->lock);
+        g->copy->now = g->now;
+        wf_sender_beat(g->copy->sender);
+        if (why)
+            page(g, why, m->poisoned);
+        pthread_mutex_unlock(&g->lock);
+    }
+    const struct wf_backlog_item *first = g->backlog.unmerged;
+    wf_metric_set(g->metric.items, first ? (double)(g->backlog.last - first->place + 1) : 0);
+    wf_metric_set(g->metric.paging, g->pages);
+    wf_metric_set(g->metric.parked, m->parked != NULL);
+}
+
+void wf_gasp_turn(struct wf_gasp *g)
+{
+    if (!g->copy)
+        return;
+    wf_arena_reset(&g->arena);
+    pthread_mutex_lock(&g->lock);
+    wf_copy_turn(g->copy);
+    keep_pages(g);
+    wf_metric_add(g->metric.outcomes, g->copy->outcomes);
+    g->copy->outcomes = 0;
+    pthread_mutex_unlock(&g->lock);
+}
+
+// --- life ----------------------------------------------------------------------------------------
+
+struct wf_gasp *wf_gasp_new(const struct wf_gasp_options *o, wf_unix_ms now)
+{
+    struct wf_gasp *g = calloc(1, sizeof *g);
+    if (!g)
+        return NULL;
+    g->o = *o;
+    g->now = g->quorum_at = g->moved_at = g->well_at = g->calm_at = now;
+    g->alone = (struct wf_alone){.node = o->sender.node,
+                                 .region = o->region,
+                                 .next = WF_PROVISIONAL + o->random % (8 * WF_PROVISIONAL)};
+    pthread_mutex_init(&g->lock, NULL);
+    wf_backlog_init(&g->backlog);
+    wf_arena_init_sure(&g->arena);
+    wf_gasp_metrics_init(&g->metric, o->sender.metrics, NULL);
+    return g;
+}
+
+void wf_gasp_free(struct wf_gasp *g)
+{
+    wf_copy_free(g->copy);
+    while (!TAILQ_EMPTY(&g->backlog.items))
+        wf_backlog_drop(&g->backlog);
+    wf_arena_free(&g->arena);
+    pthread_mutex_destroy(&g->lock);
+    free(g);
+}
+
+bool wf_gasp_well(const struct wf_gasp *g)
+{
+    return g->well;
+}
+
+bool wf_gasp_diverts(const struct wf_gasp *g)
+{
+    return g->diverts;
+}
+
+bool wf_gasp_stranded(const struct wf_gasp *g)
+{
+    return g->stranded;
+}
+
+bool wf_gasp_pages(const struct wf_gasp *g)
+{
+    return g->pages;
+}

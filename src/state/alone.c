@@ -1,0 +1,268 @@
+// SPDX-License-Identifier: Apache-2.0
+#include "state/alone.h"
+
+#include <string.h>
+
+#include "pager/throttle.h"
+#include "state/due.h"
+#include "state/outbox.h"
+#include "state/reader.h"
+#include "state/rows.h"
+#include "state/schema.h"
+#include "state/spooled.h"
+
+// --- the copy -----------------------------------------------------------------------------------
+
+#define OPEN          "SELECT id FROM open_alerts"
+#define NEWEST(table) "SELECT id FROM " table " WHERE id > (SELECT max(id) FROM " table ") - 2000"
+
+// Tables that grow with the cluster's age, and which of their rows are copied. Others are whole.
+static const struct {
+    const char *table, *rows;
+} parts[] = {
+    {"alerts", "id IN (" OPEN " UNION " NEWEST("alerts") ")"},
+    {"told", "alert IN (" OPEN ")"},
+    {"pages", "id IN (SELECT page FROM told WHERE alert IN (" OPEN ") UNION " NEWEST("pages") ")"},
+    {"events", "seq = (SELECT max(seq) FROM events)"},
+    {"incidents", "state <> 4"},
+    {"audit", "0"},
+    {"chat_queue", "0"},
+    {"corrections", "0"},
+    {"ledger", "0"},
+    {"plans", "0"},
+    {"request_callers", "0"},
+    {"requests", "0"},
+    {"sitreps", "0"},
+    {"staged", "0"},
+    {"status_posts", "0"},
+};
+
+static bool copy_table(sqlite3 *to, sqlite3 *from, struct wf_arena *a, const char *table)
+{
+    const char *rows = "1", *values = "?";
+    sqlite3_stmt *get = NULL, *put = NULL;
+
+    for (size_t i = 0; i < sizeof parts / sizeof *parts; i++)
+        if (strcmp(parts[i].table, table) == 0)
+            rows = parts[i].rows;
+    int rc = sqlite3_prepare_v2(from, wf_arena_printf(a, "SELECT * FROM %s WHERE %s", table, rows),
+                                -1, &get, NULL);
+    int n = sqlite3_column_count(get);
+    for (int i = 1; i < n; i++)
+        values = wf_arena_printf(a, "%s,?", values);
+    if (rc == SQLITE_OK)
+        rc = sqlite3_prepare_v2(to, wf_arena_printf(a, "REPLACE INTO %s VALUES(%s)", table, values),
+                                -1, &put, NULL);
+    while (rc == SQLITE_OK && (rc = sqlite3_step(get)) == SQLITE_ROW) {
+        for (int i = 0; i < n; i++)
+            sqlite3_bind_value(put, i + 1, sqlite3_column_value(get, i));
+        sqlite3_step(put);
+        rc = sqlite3_reset(put);
+    }
+    sqlite3_finalize(get);
+    sqlite3_finalize(put);
+    return rc == SQLITE_DONE;
+}
+
+// Nobody knows what has become of the pages that were under way. Their alerts wait again.
+static void take_over(struct wf_db *db)
+{
+    wf_db_run(db,
+              "INSERT OR IGNORE INTO waiting SELECT t.contact, 1, owner, alert, rank, since, since,"
+              " 'its page was under way', 0 FROM outbox CROSS JOIN told t USING(page) WHERE live"
+              " AND NOT EXISTS(SELECT 1 FROM covers c WHERE c.alert = t.alert"
+              " AND c.contact = t.contact AND c.at >= since)",
+              "");
+    wf_db_run(db, "REPLACE INTO due SELECT DISTINCT ?, contact, time FROM waiting, meta", "i",
+              (int64_t)WF_DUE_CONTACT);
+    wf_db_run(db,
+              "UPDATE pages SET made_at = made_at - ? WHERE kind = 1"
+              " AND id IN (SELECT page FROM outbox)",
+              "i", (int64_t)WF_THROTTLE_MS);
+    wf_db_run(db, "DELETE FROM outbox", "");
+}
+
+int wf_state_copy(struct wf_state **out, struct wf_state_reader *r, struct wf_alone *alone,
+                  bool bare, struct wf_err *err)
+{
+    struct wf_state *s;
+    int rc = wf_state_open(&s, NULL, err);
+
+    if (rc != WF_OK)
+        return rc;
+    struct wf_db *db = &s->db;
+    bool begun = wf_reader_begin(r);
+    if (wf_schema_version(r->db) > s->schema)
+        wf_schema_raise(db, wf_schema_version(r->db));
+    wf_db_run(db, "BEGIN", "");
+    sqlite3_stmt *q = wf_db_query(r->db, "SELECT name FROM sqlite_schema WHERE type = 'table'", "");
+    while (rc == WF_OK && wf_db_next(r->db, q))
+        if (!copy_table(db->conn, r->db->conn, &r->arena, wf_db_text(q, 0)))
+            rc = wf_fail(err, WF_UNAVAILABLE, "the table %s cannot be copied", wf_db_text(q, 0));
+    wf_db_done(q);
+    rc = wf_reader_end(r, begun, rc, err);
+    take_over(db);
+    if (bare)
+        wf_db_run(db, "DELETE FROM due", "");
+    wf_db_run(db, "COMMIT", "");
+    wf_state_load(s);
+    if (rc != WF_OK || (rc = wf_db_fault(db, err)) != WF_OK) {
+        wf_state_close(s);
+        return rc;
+    }
+    alone->last_alert = wf_db_int(db, 0, "SELECT max(id) FROM alerts", "");
+    s->alone = alone;
+    s->chat = false;
+    *out = s;
+    return WF_OK;
+}
+
+Wf__SpooledPage *wf_state_changed_page(struct wf_state *copy, struct wf_arena *a)
+{
+    struct wf_db *db = &copy->db;
+    int64_t page =
+        wf_db_int(db, 0, "SELECT min(n) FROM marks WHERE kind = ?", "i", (int64_t)WF_MARK_CHANGED);
+    Wf__Page *p = wf_outbox_read(db, a, page);
+
+    if (!p)
+        return NULL;
+    wf_marks_drop(db, WF_MARK_CHANGED, p->key);
+    Wf__SpooledPage *s = WF_NEW(a, Wf__SpooledPage, wf__spooled_page__init);
+    size_t most = p->alerts < WF_BUNDLE_MAX ? p->alerts : WF_BUNDLE_MAX;
+    s->page = p;
+    s->made_ms = wf_outbox_answerable(db, p) - WF_ANSWER_MS;
+    s->since_ms = wf_db_int(db, 0, "SELECT since FROM told WHERE alert = ? AND page = ?", "ii",
+                            (int64_t)p->alert, page);
+    s->subject =
+        wf_rows_text(db, a, wf_db_query(db, "SELECT subject FROM pages WHERE id = ?", "i", page));
+    s->alerts = wf_arena_calloc(a, most + 1, sizeof *s->alerts);
+    s->n_alerts = wf_rows_numbers(
+        db,
+        wf_db_query(db, "SELECT alert FROM told WHERE page = ? AND (alert <= ? OR alert >= ?)",
+                    "iii", page, copy->alone->last_alert, WF_PROVISIONAL),
+        (int64_t *)s->alerts, most);
+    return db->broken ? NULL : s;
+}
+
+// --- the real state -----------------------------------------------------------------------------
+
+int wf_state_pulse(struct wf_state_reader *r, const char *node, struct wf_pulse *out,
+                   struct wf_err *err)
+{
+    sqlite3_stmt *q = wf_db_query(
+        r->db,
+        "SELECT applied, time, (SELECT count(*) FROM members WHERE role), (SELECT count(*)"
+        " FROM members WHERE role AND name <= (SELECT name FROM members WHERE name = ? AND role)),"
+        " coalesce(at, ?), d.name FROM meta LEFT JOIN (SELECT at, at || kind || id AS name FROM due"
+        " ORDER BY at, kind, id LIMIT 1) d",
+        "si", node, INT64_MAX);
+
+    while (wf_db_next(r->db, q)) {
+        *out = (struct wf_pulse){.applied = (uint64_t)sqlite3_column_int64(q, 0),
+                                 .time = sqlite3_column_int64(q, 1),
+                                 .n = (unsigned)sqlite3_column_int(q, 2),
+                                 .rank = (unsigned)sqlite3_column_int(q, 3),
+                                 .due = sqlite3_column_int64(q, 4)};
+        for (const char *p = wf_db_text(q, 5); *p; p++)
+            out->row = out->row * 131 + (uint8_t)*p;
+    }
+    return wf_reader_finish(r, WF_OK, err);
+}
+
+size_t wf_state_others(struct wf_state_reader *r, const char *node, const char *out[WF_MEMBERS_MAX])
+{
+    sqlite3_stmt *q = wf_db_query(
+        r->db, "SELECT address FROM members WHERE role AND name <> ? ORDER BY name", "s", node);
+    size_t n = 0;
+
+    wf_arena_reset(&r->arena);
+    while (n < WF_MEMBERS_MAX && wf_db_next(r->db, q))
+        out[n++] = wf_arena_text(&r->arena, wf_db_text(q, 0));
+    wf_db_done(q);
+    (void)wf_reader_finish(r, WF_OK, NULL);
+    return n;
+}
+
+bool wf_state_has_item(struct wf_state_reader *r, uint64_t id)
+{
+    bool has = wf_db_int(r->db, 0, "SELECT 1 FROM spooled WHERE id = ?", "i", (int64_t)id);
+
+    return wf_reader_finish(r, WF_OK, NULL) == WF_OK && has;
+}
+
+// --- for the rules ------------------------------------------------------------------------------
+
+bool wf_alone_settles(int due_kind)
+{
+    switch (due_kind) {
+    case WF_DUE_ANSWER:
+    case WF_DUE_ALERTS:
+    case WF_DUE_ALERT:
+    case WF_DUE_PAGE:
+    case WF_DUE_SILENCE:
+    case WF_DUE_FOLLOWERS:
+    case WF_DUE_MERGED:
+    case WF_DUE_UNREACHED:
+    case WF_DUE_CONTACT:
+        return true;
+    default:
+        return false;
+    }
+}
+
+// An alert that no item names is paged, and is not merged.
+int64_t wf_alone_alert_number(struct wf_op *op)
+{
+    struct wf_db *db = &op->s->db;
+    int64_t id = op->spooled ? (int64_t)op->spooled->id : 0;
+
+    if (id != 0 && !wf_db_int(db, 0, "SELECT 1 FROM alerts WHERE id = ?", "i", id))
+        return id;
+    return wf_db_int(db, 0, "SELECT max(id) FROM alerts WHERE id < ?", "i", WF_PROVISIONAL) + 1;
+}
+
+uint64_t wf_alone_page_alias(struct wf_op *op, const Wf__Page *p)
+{
+    wf_db_run(&op->s->db, "REPLACE INTO spooled VALUES(?, ?, 0, ?)", "iii",
+              (int64_t)op->s->alone->next, op->time, (int64_t)p->number);
+    return op->s->alone->next++;
+}
+
+static bool is_own(const struct wf_op *op, const Wf__Page *p)
+{
+    return p->alias != 0 && p->n_attempts > 0 &&
+           strcmp(p->attempts[0]->node, op->s->alone->node) == 0;
+}
+
+void wf_alone_page_changed(struct wf_op *op, const Wf__Page *p)
+{
+    if (is_own(op, p) && !(op->spooled && op->spooled->page))
+        wf_mark_set(&op->s->db, WF_MARK_CHANGED, p->key, "", (int64_t)p->number);
+}
+
+wf_unix_ms wf_alone_turn(struct wf_op *op, int64_t contact, wf_unix_ms allowed)
+{
+    const struct wf_alone *alone = op->s->alone;
+    struct wf_db *db = &op->s->db;
+    const Wf__Page *last = wf_outbox_read(
+        db, op->arena,
+        wf_db_int(db, 0, "SELECT max(id) FROM pages WHERE contact = ? AND kind = 1", "i", contact));
+    // The node that has paged the contact last goes first when its limits allow the next page.
+    wf_unix_ms wanted = wf_db_int(
+        db, 0, "SELECT max(min(meant_at), ?, ?) FROM waiting WHERE contact = ? AND kind = 1", "iii",
+        alone->from, last && is_own(op, last) ? 0 : allowed, contact);
+    wf_unix_ms busy = wf_db_int(
+        db, 0, "SELECT made_at FROM pages WHERE kind = 1 ORDER BY id DESC LIMIT 1 OFFSET ?", "i",
+        (int64_t)WF_GASP_PAGES_MINUTE - 1);
+
+    return busy >= alone->from && busy + 60000 > op->time ? busy + 60000
+                                                          : wanted + alone->stagger_ms;
+}
+
+bool wf_alone_is_far(const struct wf_op *op, const Wf__Provider *p)
+{
+    for (size_t i = 0; i < p->n_regions; i++)
+        if (strcmp(p->regions[i], op->s->alone->region) == 0)
+            return false;
+    return p->n_regions > 0;
+}

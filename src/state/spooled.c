@@ -1,0 +1,234 @@
+// SPDX-License-Identifier: Apache-2.0
+#include "state/spooled.h"
+
+#include <string.h>
+
+#include "pager/signal.h"
+#include "proto/time.h"
+#include "proto/validate.h"
+#include "state/apply.h"
+#include "state/covers.h"
+#include "state/escalation.h"
+#include "state/ledger.h"
+#include "state/refuse.h"
+#include "state/route.h"
+#include "state/routing_keys.h"
+#include "state/rows.h"
+#include "state/things.h"
+
+enum { LOOKED_BACK = 200 }; // alerts of a service among which a resolved one is looked for
+
+bool wf_spooled_takes(int request_case)
+{
+    switch (request_case) {
+    case WF__COMMAND__REQUEST_INTAKE:
+    case WF__COMMAND__REQUEST_SIGNAL:
+    case WF__COMMAND__REQUEST_TRIGGER_ALERT:
+    case WF__COMMAND__REQUEST_CALL_PEOPLE:
+    case WF__COMMAND__REQUEST_ACKNOWLEDGE_ALERT:
+    case WF__COMMAND__REQUEST_SNOOZE_ALERT:
+    case WF__COMMAND__REQUEST_ESCALATE_ALERT:
+    case WF__COMMAND__REQUEST_RESOLVE_ALERT:
+    case WF__COMMAND__REQUEST_ANSWER:
+    case WF__COMMAND__REQUEST_BUTTON:
+    case WF__COMMAND__REQUEST_REPLY:
+    case WF__COMMAND__REQUEST_OUTCOME:
+    case WF__COMMAND__REQUEST_DISTRESS:
+        return true;
+    default:
+        return false;
+    }
+}
+
+static bool is_provisional(uint64_t number)
+{
+    return number >= WF_PROVISIONAL && number < 10 * WF_PROVISIONAL;
+}
+
+size_t wf_spooled_cost(const Wf__SpoolItem *item)
+{
+    const Wf__Page *p = item->page ? item->page->page : NULL;
+    bool fits = is_provisional(item->id) && item->at_ms > 0 && *item->region &&
+                (!item->page || (p && is_provisional(p->alias) && item->page->made_ms > 0 &&
+                                 p->n_attempts > 0 && p->n_attempts <= WF_ATTEMPTS_MAX));
+
+    return !fits ? WF_INTAKE_MAX + 1 : p ? p->n_attempts + item->page->n_alerts : 1;
+}
+
+// --- for other rules ----------------------------------------------------------------------------
+
+int64_t wf_spooled_alert(struct wf_db *db, int64_t number)
+{
+    if (number < WF_PROVISIONAL)
+        return number;
+    return wf_db_int(db, number, "SELECT alert FROM spooled WHERE id = ? AND alert", "i", number);
+}
+
+int64_t wf_spooled_page(struct wf_db *db, int64_t number)
+{
+    if (number < WF_PROVISIONAL)
+        return number;
+    return wf_db_int(db, 0, "SELECT page FROM spooled WHERE id = ?", "i", number);
+}
+
+void wf_spooled_names(struct wf_op *op, int64_t alert)
+{
+    if (op->spooled)
+        wf_db_run(&op->s->db, "UPDATE spooled SET alert = ? WHERE id = ? AND alert = 0", "ii",
+                  alert, (int64_t)op->spooled->id);
+}
+
+bool wf_spooled_outdated(const struct wf_op *op, const Wf__Alert *m, const Wf__Actor *by,
+                         Wf__Answer answer)
+{
+    return op->spooled && (answer == WF__ANSWER__RESOLVE || by->role == WF__ROLE__INGEST) &&
+           wf_timestamp_ms(m->repeated_at) > wf_when(op);
+}
+
+const char *wf_spooled_mark(struct wf_op *op, Wf__PagerRecord *r, const char *sentence)
+{
+    char when[WF_RFC3339_SIZE];
+
+    r->no_quorum = op->spooled->region;
+    r->spooled_at = wf_arena_time(op->arena, wf_when(op));
+    return wf_arena_printf(op->arena, "%s [no quorum, region %s, %.8s UTC]", sentence, r->no_quorum,
+                           wf_rfc3339(wf_when(op), when) + strlen("2026-12-25T"));
+}
+
+void wf_spooled_signal(struct wf_op *op, const Wf__SignalCommand *c)
+{
+    const void *service = wf_need_thing(op, &wf_kind_service, "service", c->service);
+    Wf__Actor source = wf_the_pager;
+    struct wf_alert a;
+
+    if (!service || !wf_need_message(op, "signal", c->signal) ||
+        !wf_need_text(op, "key", c->signal->key, 1, WF_ALERT_KEY_MAX))
+        return;
+    source.role = WF__ROLE__INGEST;
+    bool open = wf_alert_load(op, wf_route_alert(op, c->service, c->signal->key), &a);
+    if (c->resolve && open)
+        wf_alert_answer(op, &a, &source, WF__ANSWER__RESOLVE, 0);
+    else if (!c->resolve && wf_need_alert_room(op, c->service, !open))
+        wf_route_signal(op, &source, service, c->signal);
+}
+
+// --- commands -----------------------------------------------------------------------------------
+
+// Returns the signal with which a source's command opens an alert of *service, or NULL.
+static const Wf__Signal *trigger_of(struct wf_op *op, const Wf__Command *c, const char **service)
+{
+    struct wf_routing_key key;
+
+    if (c->request_case == WF__COMMAND__REQUEST_SIGNAL && !c->signal->resolve) {
+        *service = c->signal->service;
+        return c->signal->signal;
+    }
+    if (c->request_case != WF__COMMAND__REQUEST_INTAKE ||
+        c->intake->items[0]->action != WF__INTAKE_ACTION__TRIGGER)
+        return NULL;
+    struct wf_bytes hash = {c->intake->key_hash.data, c->intake->key_hash.len};
+    (void)wf_routing_key_find(&op->s->db, op->arena, hash, op->time, &key, NULL);
+    *service = key.service;
+    return c->intake->items[0]->signal;
+}
+
+// True if the command would open an alert that somebody has resolved since.
+static bool is_over(struct wf_op *op, const Wf__Command *c)
+{
+    struct wf_db *db = &op->s->db;
+    const char *service = "";
+    const Wf__Signal *s = trigger_of(op, c, &service);
+
+    if (!s || !*s->key || wf_route_alert(op, service, s->key) != 0)
+        return false;
+    int64_t number = wf_db_int(db, 0,
+                               "SELECT max(id) FROM alerts WHERE id IN (SELECT id FROM alerts"
+                               " WHERE owner = ? ORDER BY id DESC LIMIT ?) AND instr(doc, ?)",
+                               "sib", service, (int64_t)LOOKED_BACK, s->key, strlen(s->key));
+    const Wf__Alert *m = wf_alert_read(db, op->arena, number);
+    if (!m || strcmp(m->signal->key, s->key) != 0 || wf_timestamp_ms(m->resolved_at) <= wf_when(op))
+        return false;
+    wf_spooled_names(op, number);
+    return true;
+}
+
+// Returns the item's command; NULL: it is none that may be spooled.
+static Wf__Command *command_of(struct wf_op *op)
+{
+    const ProtobufCBinaryData *b = &op->spooled->command;
+    struct wf_err why;
+
+    if (wf_proto_check(&wf__command__descriptor, b->data, b->len, WF_COMMAND_MAX, &why) != WF_OK)
+        return NULL;
+    Wf__Command *c = wf_arena_unpack(op->arena, &wf__command__descriptor, b->len, b->data);
+    if (!wf_spooled_takes((int)c->request_case) || !c->caller ||
+        (c->request_case == WF__COMMAND__REQUEST_INTAKE && c->intake->n_items != 1))
+        return NULL;
+    c->sender = op->cmd->sender;
+    // After a revocation nobody can be asked for their certificate again. What pages still counts.
+    if (c->request_case == WF__COMMAND__REQUEST_TRIGGER_ALERT ||
+        c->request_case == WF__COMMAND__REQUEST_CALL_PEOPLE)
+        c->caller->good_at = 0;
+    return c;
+}
+
+static const Wf__Result *merge_command(struct wf_op *op)
+{
+    const Wf__Command *c = command_of(op);
+
+    if (c && is_over(op, c))
+        return NULL;
+    const Wf__Result *r = c ? wf_apply_spooled(op, c) : NULL;
+    if (!r || r->code != WF_OK)
+        wf_ledger_put(op, &wf_the_pager, 0, wf_ledger_record(op, WF__PAGER_ACTION__NOBODY, 0),
+                      wf_arena_printf(op->arena, "A spooled command is refused: %s (%s)",
+                                      c ? wf_method_of(c) : "it is not known",
+                                      r && r->detail ? r->detail->reason : "malformed"));
+    return r;
+}
+
+static const Wf__Result *merge(struct wf_op *op, Wf__SpoolItem item)
+{
+    const Wf__Result *r = NULL;
+    struct wf_db *db = &op->s->db;
+
+    if (wf_db_int(db, 0, "SELECT at FROM spooled WHERE id = ?", "i", (int64_t)item.id) ==
+        item.at_ms)
+        return NULL;
+    wf_db_run(db, "REPLACE INTO spooled VALUES(?, ?, 0, 0)", "ii", (int64_t)item.id, item.at_ms);
+    item.region = wf_signal_line(op->arena, item.region, WF_NODE_NAME_MAX);
+    op->spooled = &item;
+    wf_covers_after_item(op);
+    if (item.page)
+        wf_covers_merge(op, item.page);
+    else
+        r = merge_command(op);
+    op->spooled = NULL;
+    return r;
+}
+
+void wf_spooled_merge(struct wf_op *op, const Wf__SpoolCommand *c)
+{
+    struct wf_arena_mark mark = wf_arena_here(op->arena);
+    const Wf__Result *last = NULL;
+    size_t cost = 0;
+
+    for (size_t i = 0; i < c->n_items; i++)
+        cost += wf_spooled_cost(c->items[i]);
+    if (!wf_need_range(op, "items", cost, 0, WF_INTAKE_MAX))
+        return;
+    wf_db_run(&op->s->db,
+              "DELETE FROM spooled WHERE id IN (SELECT id FROM spooled WHERE at < ?"
+              " ORDER BY at, id LIMIT ?)",
+              "ii", (int64_t)(op->time - WF_SPOOL_KEPT_MS), (int64_t)(2 * cost));
+    if (c->more)
+        wf_covers_expect(op->s);
+    for (size_t i = 0; i < c->n_items; i++) {
+        wf_arena_back(op->arena, mark);
+        last = merge(op, *c->items[i]);
+    }
+    if (op->s->alone) {
+        op->response = last ? &last->base : NULL;
+        op->pages = false; // a later item may say that they were sent
+    }
+}

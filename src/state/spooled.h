@@ -1,0 +1,44 @@
+// SPDX-License-Identifier: Apache-2.0
+// Merges what nodes took and did without a quorum, into the cluster's state or a private copy alike.
+// The rules:
+//
+// - An item counts once, however many nodes bring it.
+// - Its command is judged now, in its own caller's name. Steps and answers count from its own time.
+// - An old word does not undo a newer one: it resolves no alert that was repeated since, and opens
+//   none that was resolved since.
+// - Provisional numbers of alerts and pages go on naming them for WF_SPOOL_KEPT_MS.
+#ifndef WF_STATE_SPOOLED_H
+#define WF_STATE_SPOOLED_H
+
+#include "state/machine.h"
+
+// Provisional numbers have eleven digits.
+#define WF_PROVISIONAL INT64_C(10000000000)
+
+// True if an item may have such a command.
+bool wf_spooled_takes(int request_case);
+// Returns an item's share of the WF_INTAKE_MAX of a command; more than that if it is malformed.
+size_t wf_spooled_cost(const Wf__SpoolItem *item);
+
+// In a private copy the response is the Result of the last item's command.
+void wf_spooled_merge(struct wf_op *op, const Wf__SpoolCommand *c);
+void wf_spooled_signal(struct wf_op *op, const Wf__SignalCommand *c);
+
+// Return the number of the row that a number stands for.
+int64_t wf_spooled_alert(struct wf_db *db, int64_t number);
+int64_t wf_spooled_page(struct wf_db *db, int64_t number);
+
+// For the rules of alerts. Returns when the command was given.
+static inline wf_unix_ms wf_when(const struct wf_op *op)
+{
+    return op->spooled && op->spooled->at_ms < op->time ? op->spooled->at_ms : op->time;
+}
+// The command, if it is an item's, has opened or repeated that alert.
+void wf_spooled_names(struct wf_op *op, int64_t alert);
+// True if the answer is an item's, and the alert's source has said something newer.
+bool wf_spooled_outdated(const struct wf_op *op, const Wf__Alert *m, const Wf__Actor *by,
+                         Wf__Answer answer);
+// Adds an item's region and time to a record, and returns the sentence with them.
+const char *wf_spooled_mark(struct wf_op *op, Wf__PagerRecord *r, const char *sentence);
+
+#endif

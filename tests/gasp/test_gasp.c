@@ -1,0 +1,516 @@
+// SPDX-License-Identifier: Apache-2.0
+// Three nodes with the same last state, their real senders, and a courier that only takes notes.
+#include "gasp/gasp.h"
+
+#include <stdlib.h>
+#include <string.h>
+
+#include "notify/courier.h"
+#include "proto/wire.h"
+#include "state/machine.h"
+#include "state/paging_rig.h"
+
+enum { FRA, IAD, SYD, NODES, RECORDS = 2000, SENT = 400 };
+static const char *const names[] = {"fra", "iad", "syd"};
+
+static struct node {
+    uv_loop_t loop; // first: it is the courier
+    struct wf_gasp *g;
+    struct wf_metrics *metrics;
+    struct wf_gasp_way ways[NODES];
+    struct wf_buf disk[RECORDS];
+    size_t records;
+    bool dead, cut, quorum, mute;
+} nodes[NODES], *asked;
+static struct {
+    struct node *by;
+    int at;
+    char text[2000];
+    wf_trip_fn *done;
+    void *ctx;
+} sent[SENT];
+static size_t n_sent, n_seen;
+static bool ticks, commits;
+
+static int seconds(void)
+{
+    return (int)((rig.w.now - rig.began) / 1000);
+}
+
+struct wf_courier *wf_courier_new(uv_loop_t *loop, const char *ca)
+{
+    (void)ca;
+    return (void *)loop;
+}
+
+void wf_courier_close(struct wf_courier *c)
+{
+    (void)c;
+}
+
+void wf_trip_call_off(struct wf_trip *t)
+{
+    (void)t;
+}
+
+struct wf_trip *wf_courier_send(struct wf_courier *c, const struct wf_dispatch *e, unsigned ms,
+                                wf_trip_fn *done, void *ctx)
+{
+    (void)ms;
+    assert_true(n_sent < SENT);
+    if (((struct node *)c)->mute)
+        return NULL;
+    sent[n_sent].by = (struct node *)c;
+    sent[n_sent].at = seconds();
+    sent[n_sent].done = done;
+    sent[n_sent].ctx = ctx;
+    snprintf(sent[n_sent].text, sizeof sent->text, "%s %s", e->url, e->body);
+    return (void *)&sent[n_sent++];
+}
+
+static void store(void *node, struct wf_bytes record)
+{
+    struct node *n = node;
+    assert_true(n->records < RECORDS);
+    wf_buf_init(&n->disk[n->records], record.len);
+    wf_buf_append(&n->disk[n->records++], record.data, record.len);
+}
+
+static void clear(void *node)
+{
+    for (struct node *n = node; n->records > 0;)
+        wf_buf_free(&n->disk[--n->records]);
+}
+
+static void start(int i)
+{
+    static uint64_t random;
+    struct node *n = &nodes[i];
+    struct wf_gasp_options o = {.sender = {.loop = &n->loop,
+                                           .reader = rig.w.r,
+                                           .metrics = n->metrics = wf_metrics_new(),
+                                           .node = names[i]},
+                                .region = names[i],
+                                .late_ms = WF_GASP_MS,
+                                .random = random += 1000000,
+                                .store = store,
+                                .clear = clear,
+                                .ctx = n};
+    n->g = wf_gasp_new(&o, rig.w.now);
+    memset(n->ways, 0, sizeof n->ways);
+    n->ways[i].own = true;
+    for (size_t k = 0; k < n->records; k++)
+        wf_gasp_load(n->g, (struct wf_bytes){n->disk[k].data, n->disk[k].len});
+    wf_gasp_beat(n->g, &(struct wf_gasp_moment){.now = rig.w.now});
+}
+
+static void end(int i)
+{
+    wf_gasp_free(nodes[i].g);
+    wf_metrics_free(nodes[i].metrics);
+}
+
+static int take(struct wf_bytes command)
+{
+    struct wf_bytes result;
+    struct wf_err err;
+    return wf_gasp_take(asked->g, command, &result, &err);
+}
+#define AT(node) (asked = &nodes[node], rig.elsewhere = take)
+
+static enum wf_gasp_answer carry(struct node *from, struct node *to, const Wf__SpoolCommand *part)
+{
+    WF_SCOPED_BUF(b, WF_COMMAND_MAX);
+    struct wf_command c;
+    wf_command_by_node(&c, "fra", "", WF__COMMAND__REQUEST_SPOOL, part);
+    assert_int_equal(wf_command_append(&c, &b), WF_OK);
+    if (from == to ? !commits : from->cut || to->cut || to->dead)
+        return WF_GASP_FAILED;
+    asked = to;
+    if (from != to && (!wf_gasp_well(to->g) || (!commits && !part->share)))
+        return take((struct wf_bytes){b.data, b.len}) == WF_OK ? WF_GASP_KEPT : WF_GASP_FAILED;
+    if (!part->share)
+        assert_int_equal(world_apply(&rig.w, b.data, b.len), WF_OK);
+    return WF_GASP_WELL;
+}
+
+static void work(struct node *n)
+{
+    static const uint8_t body[] = "{\"id\":\"x\",\"event\":\"message\"}";
+    const struct wf_dispatch_end taken = {
+        .left = true, .status = 200, .body = {body, sizeof body - 1}};
+    const Wf__SpoolCommand *part;
+    size_t before = n_sent;
+    wf_gasp_beat(n->g, &(struct wf_gasp_moment){.now = rig.w.now, .quorum = n->quorum});
+    for (wf_gasp_turn(n->g); before < n_sent; wf_gasp_turn(n->g), before++)
+        sent[before].done(sent[before].ctx, &taken);
+    for (int k = 0; k < NODES; k++)
+        if ((part = wf_gasp_offer(n->g, &n->ways[k])))
+            wf_gasp_answered(n->g, &n->ways[k], carry(n, &nodes[k], part));
+}
+
+// The cluster ticks before the spools come, as it does after an election.
+static void run(int to)
+{
+    while (seconds() < to) {
+        rig.w.now += 1000;
+        if (ticks)
+            until(seconds());
+        for (struct node *n = nodes; n < nodes + NODES; n++)
+            if (!n->dead)
+                work(n);
+        if (ticks && rig.w.s->meta.time == rig.w.now)
+            ok(NULL, "tick", " "); // the rig sends after its own commands
+    }
+}
+
+static void heal(void)
+{
+    ticks = true;
+    for (int i = 0; i < NODES; i++)
+        nodes[i].quorum = true;
+}
+
+// Asserts what a node has sent next by itself, and returns the id of its alert.
+static const char *gasped(int at, int node, const char *words)
+{
+    static char id[40];
+    assert_true(n_seen < n_sent);
+    const char *text = sent[n_seen].text, *alt = strstr(text, "ALT-");
+    snprintf(id, sizeof id, "[no quorum, region %s]", names[node]);
+    if (sent[n_seen].at != at || !strstr(text, id) || !strstr(text, words))
+        fail_msg("at %d: %s", sent[n_seen].at, text);
+    n_seen++;
+    snprintf(id, sizeof id, "%.*s", alt ? (int)strcspn(alt, " ,") : 0, alt ? alt : "");
+    return id;
+}
+
+static int set_up(void **state)
+{
+    rig_open(state);
+    rig.w.s->gasp_ms = WF_GASP_MS;
+    memset(nodes, 0, sizeof nodes);
+    n_sent = n_seen = 0;
+    ticks = false;
+    commits = true;
+    contact("sam", "NTFY", AFTER(0));
+    contact("tia", "NTFY", AFTER(0));
+    steps(STEP("sam", 100) "," STEP("tia", 3600));
+    until(0);
+    for (int i = 0; i < NODES; i++)
+        start(i);
+    return 0;
+}
+
+static int tear_down(void **state)
+{
+    for (int i = 0; i < NODES; i++) {
+        end(i);
+        clear(&nodes[i]);
+    }
+    if (n_seen < n_sent)
+        fail_msg("at %d: %s", sent[n_seen].at, sent[n_seen].text);
+    return rig_close(state);
+}
+
+#define fire_at(node, key) (AT(node), fire(key))
+
+static void the_first_member_pages_for_all_and_the_merge_pages_nobody(void **state)
+{
+    (void)state;
+    fire_at(SYD, "a");
+    fire_at(IAD, "a");
+    run(120);
+    gasped(33, FRA, "sam");
+    gasped(103, FRA, "tia");
+    heal();
+    run(300);
+    assert_int_equal(alert(1)->step, 2);
+    assert_int_equal(alert(1)->count, 2);
+    assert_int_equal(recorded("fra sent through push [no quorum, region fra"), 2);
+    assert_int_equal(nodes[FRA].records + nodes[IAD].records + nodes[SYD].records, 0);
+}
+
+static void nodes_that_cannot_talk_all_page_and_the_repeat_is_counted(void **state)
+{
+    (void)state;
+    nodes[IAD].cut = nodes[SYD].cut = true;
+    fire_at(SYD, "a");
+    fire_at(IAD, "a");
+    run(60);
+    gasped(39, IAD, "sam");
+    gasped(45, SYD, "(may be a repeat)");
+    heal();
+    run(110);
+    assert_int_equal(recorded("sent through push, a repeat"), 1);
+    assert_string_equal(got("100 tia NTFY ALT-1")->way, "fra push");
+}
+
+static void the_next_member_pages_if_the_first_reaches_no_provider(void **state)
+{
+    (void)state;
+    nodes[FRA].mute = true;
+    contact("ada", "NTFY", AFTER(0));
+    fire_at(FRA, "a");
+    run(60);
+    gasped(39, IAD, "Watchfire needs you, says iad: it has no quorum");
+    gasped(39, IAD, "sam");
+}
+
+static void a_page_that_has_failed_covers_nothing(void **state)
+{
+    (void)state;
+    nodes[FRA].mute = nodes[FRA].cut = true;
+    fire_at(FRA, "a");
+    run(40);
+    heal();
+    run(60);
+    got("41 sam NTFY ALT-1");
+    assert_true(recorded("was not reached") > 0);
+}
+
+static void an_acknowledgement_at_another_node_counts_there_and_afterwards(void **state)
+{
+    (void)state;
+    fire_at(FRA, "a");
+    run(40);
+    const char *id = gasped(33, FRA, "sam");
+    AT(SYD);
+    assert_int_equal(ask("sam", "acknowledge_alert", "'alert_id':'%s'", id), WF_OK);
+    AT(SYD);
+    ask("vic", "resolve_alert", "'alert_id':'%s'", id); // a viewer
+    run(150);
+    heal();
+    run(200);
+    assert_int_equal(alert(1)->state, WF__ALERT_STATE__ACKNOWLEDGED);
+    assert_int_equal(wf_timestamp_ms(alert(1)->acknowledged_at), rig.began + 40000);
+    ok("sam", "resolve_alert", "'alert_id':'%s'", id);
+    assert_int_equal(alert(1)->state, WF__ALERT_STATE__RESOLVED);
+}
+
+static void a_node_hands_over_to_a_quorum_and_stays_silent(void **state)
+{
+    (void)state;
+    contact("ada", "NTFY", AFTER(0));
+    heal();
+    nodes[SYD].quorum = false;
+    run(50);
+    fire_at(SYD, "a");
+    run(140);
+    got("51 sam NTFY ALT-1");
+    assert_int_equal(nodes[SYD].records, 0);
+}
+
+static void a_restart_pages_nobody_again(void **state)
+{
+    (void)state;
+    nodes[IAD].dead = nodes[SYD].dead = true;
+    contact("ada", "NTFY", AFTER(0));
+    fire_at(FRA, "a");
+    run(40);
+    gasped(33, FRA, "Watchfire needs you");
+    gasped(33, FRA, "sam");
+    end(FRA);
+    start(FRA);
+    run(130);
+    gasped(103, FRA, "tia");
+}
+
+static void the_cluster_waits_for_spools_before_it_catches_up(void **state)
+{
+    (void)state;
+    fire("a");
+    got("0 sam NTFY ALT-1");
+    run(120);
+    gasped(103, FRA, "tia");
+    heal();
+    run(200);
+}
+
+static void without_the_spool_it_says_that_it_may_repeat(void **state)
+{
+    (void)state;
+    fire("a");
+    got("0 sam NTFY ALT-1");
+    stall_until(120);
+    until(130);
+    assert_string_equal(got("124 tia NTFY ALT-1")->way, "fra push repeat");
+}
+
+static const char *no_word(const char *node, const char *provider)
+{
+    (void)node, (void)provider;
+    return NULL;
+}
+
+static void a_page_that_was_under_way_is_taken_over(void **state)
+{
+    (void)state;
+    rig.outcome = no_word;
+    fire("a");
+    got("0 sam NTFY ALT-1");
+    run(50);
+    gasped(33, FRA, "sam");
+    heal();
+    run(90);
+    assert_int_equal(recorded("no word from fra"), 1);
+    assert_int_equal(recorded("not needed any more"), 1);
+}
+
+static void a_leader_that_does_not_tick_is_as_none(void **state)
+{
+    (void)state;
+    fire("a");
+    got("0 sam NTFY ALT-1");
+    heal();
+    ticks = false;
+    run(220);
+    gasped(133, FRA, "tia");
+    ticks = true;
+    run(240);
+    assert_false(wf_gasp_pages(nodes[FRA].g));
+}
+
+static void so_is_a_quorum_that_takes_nothing(void **state)
+{
+    (void)state;
+    heal();
+    commits = false;
+    fire_at(IAD, "a");
+    run(60);
+    gasped(33, FRA, "sam");
+    commits = true;
+    run(99);
+    assert_int_equal(alert(1)->step, 1);
+}
+
+static void an_old_word_undoes_no_newer_one(void **state)
+{
+    (void)state;
+    ticks = nodes[FRA].quorum = nodes[IAD].quorum = nodes[SYD].cut = true;
+    fire_at(SYD, "over");
+    AT(SYD);
+    intake("RESOLVE", "burns");
+    run(2);
+    fire("burns");
+    fire("over");
+    intake("RESOLVE", "over");
+    got("2 sam NTFY ALT-1");
+    heal();
+    run(90);
+    assert_int_equal(alert(1)->state, WF__ALERT_STATE__TRIGGERED);
+    assert_int_equal(recorded("ALT-3"), 0);
+}
+
+static void a_spool_in_many_parts_pages_nobody_again(void **state)
+{
+    (void)state;
+    char key[16];
+    nodes[IAD].dead = nodes[SYD].dead = true;
+    for (int i = 0; i < 130; i++) {
+        snprintf(key, sizeof key, "k%d", i);
+        fire_at(FRA, key);
+    }
+    run(40);
+    gasped(33, FRA, "130 unacknowledged");
+    heal();
+    run(99);
+    assert_int_equal(alert(130)->step, 1);
+}
+
+static void a_node_limits_its_rate(void **state)
+{
+    (void)state;
+    char user[16];
+    nodes[IAD].dead = nodes[SYD].dead = true;
+    for (int i = 0; i < 2 * (WF_GASP_PAGES_MINUTE + 1); i++) {
+        snprintf(user, sizeof user, "u%d", i % (WF_GASP_PAGES_MINUTE + 1));
+        if (i <= WF_GASP_PAGES_MINUTE) {
+            ok("ada", "grant_role", "'name':'%s','kind':1,'role':2", user);
+            contact(user, "NTFY", AFTER(0));
+        } else {
+            AT(FRA);
+            assert_int_equal(ask("sam", "call_people", "'targets':['%s'],'why':'x'", user), WF_OK);
+        }
+    }
+    run(100);
+    n_seen = WF_GASP_PAGES_MINUTE;
+    assert_true(sent[n_seen - 1].at < 40);
+    gasped(93, FRA, "You are called");
+}
+
+static void repeats_take_no_room_and_one_sender_not_all(void **state)
+{
+    (void)state;
+    static const char item[] = "'key_hash':" KEY ",'items':[{'action':1,'lease_seconds':60,"
+                               "'signal':{'key':'%d','details':'%30000d'}}]";
+    int taken = 0;
+    while (AT(FRA), ask(NULL, "intake", item, taken < 10 ? 0 : taken, 0) == WF_OK)
+        taken++;
+    assert_int_equal(nodes[FRA].records, taken - 9);
+    assert_in_range(taken * 30000, WF_SPOOL_BYTES / 4, WF_SPOOL_BYTES / 2);
+    AT(FRA);
+    assert_int_equal(ask(NULL, "signal", "'service':'web','signal':{'key':'probe/x'}"), WF_OK);
+}
+
+static void a_finding_is_merged_only_if_it_has_paged(void **state)
+{
+    (void)state;
+    nodes[SYD].cut = nodes[SYD].mute = true;
+    AT(SYD);
+    ask(NULL, "signal", "'service':'web','signal':{'key':'probe/false'}");
+    AT(IAD);
+    ask(NULL, "signal", "'service':'web','signal':{'key':'probe/true'}");
+    run(40);
+    gasped(33, FRA, "sam");
+    AT(IAD);
+    ask(NULL, "signal", "'service':'web','signal':{'key':'probe/true'},'resolve':true");
+    heal();
+    run(120);
+    assert_int_equal(alert(1)->state, WF__ALERT_STATE__RESOLVED);
+    assert_int_equal(recorded("ALT-2"), 0);
+}
+
+static void an_item_brings_no_other_command(void **state)
+{
+    (void)state;
+    Wf__GrantRoleRequest grant = WF__GRANT_ROLE_REQUEST__INIT;
+    Wf__SpoolCommand part = WF__SPOOL_COMMAND__INIT;
+    Wf__SpoolItem item = WF__SPOOL_ITEM__INIT;
+    item.command.data = world_pack(&rig.w, "ada", &grant.base, &item.command.len);
+    item.id = 12345678901;
+    item.at_ms = rig.w.now;
+    item.region = "fra";
+    part.items = (Wf__SpoolItem *[]){&item, &item};
+    part.n_items = 2;
+    carry(nodes, nodes, &part);
+    free(item.command.data);
+    assert_int_equal(recorded("A spooled command is refused: it is not known"), 1);
+}
+
+#define CASE(name) cmocka_unit_test_setup_teardown(name, set_up, tear_down)
+
+int main(void)
+{
+    const struct CMUnitTest tests[] = {
+        CASE(the_first_member_pages_for_all_and_the_merge_pages_nobody),
+        CASE(nodes_that_cannot_talk_all_page_and_the_repeat_is_counted),
+        CASE(the_next_member_pages_if_the_first_reaches_no_provider),
+        CASE(a_page_that_has_failed_covers_nothing),
+        CASE(an_acknowledgement_at_another_node_counts_there_and_afterwards),
+        CASE(a_node_hands_over_to_a_quorum_and_stays_silent),
+        CASE(a_restart_pages_nobody_again),
+        CASE(the_cluster_waits_for_spools_before_it_catches_up),
+        CASE(without_the_spool_it_says_that_it_may_repeat),
+        CASE(a_page_that_was_under_way_is_taken_over),
+        CASE(a_leader_that_does_not_tick_is_as_none),
+        CASE(so_is_a_quorum_that_takes_nothing),
+        CASE(an_old_word_undoes_no_newer_one),
+        CASE(a_spool_in_many_parts_pages_nobody_again),
+        CASE(a_node_limits_its_rate),
+        CASE(repeats_take_no_room_and_one_sender_not_all),
+        CASE(a_finding_is_merged_only_if_it_has_paged),
+        CASE(an_item_brings_no_other_command),
+    };
+    return cmocka_run_group_tests(tests, NULL, NULL);
+}

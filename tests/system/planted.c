@@ -1,0 +1,65 @@
+// SPDX-License-Identifier: Apache-2.0
+// For LD_PRELOAD: gives a node the bugs that the shipped program must not have.
+//
+// - It aborts when it writes a record of the pager that has the word in WF_POISON.
+// - Its consensus thread stands still in an entry for as long as the file WF_STUCK is there.
+//   Meanwhile it reaches nobody at 127.0.0.1, but everybody by the public address 127.0.0.2.
+// - Its disk has no room for as long as the file WF_FULL is there.
+#include <dlfcn.h>
+#include <errno.h>
+#include <netinet/in.h>
+#include <sqlite3.h>
+#include <stdlib.h>
+#include <string.h>
+#include <sys/prctl.h>
+#include <sys/statvfs.h>
+#include <unistd.h>
+
+#define REAL(f) ((__typeof__(&f))dlsym(RTLD_NEXT, #f))
+
+static int is_there(const char *name)
+{
+    const char *path = getenv(name);
+    return path && access(path, F_OK) == 0;
+}
+
+static void look(sqlite3_stmt *q, const void *data, size_t len)
+{
+    const char *word = getenv("WF_POISON");
+    char thread[16] = "";
+    if (!strstr(REAL(sqlite3_sql)(q), "INTO events"))
+        return;
+    if (word && memmem(data, len, word, strlen(word)))
+        abort();
+    prctl(PR_GET_NAME, thread);
+    while (strcmp(thread, "wf-consensus") == 0 && is_there("WF_STUCK"))
+        usleep(10000);
+}
+
+int sqlite3_bind_blob64(sqlite3_stmt *q, int i, const void *data, sqlite3_uint64 len,
+                        void (*drop)(void *))
+{
+    look(q, data, len);
+    return REAL(sqlite3_bind_blob64)(q, i, data, len, drop);
+}
+
+int connect(int fd, __CONST_SOCKADDR_ARG address, socklen_t len)
+{
+    if (address.__sockaddr__->sa_family != AF_INET || !is_there("WF_STUCK"))
+        return REAL(connect)(fd, address, len);
+    struct sockaddr_in to = *address.__sockaddr_in__;
+    if (to.sin_addr.s_addr == htonl(INADDR_LOOPBACK)) {
+        errno = ENETUNREACH;
+        return -1;
+    }
+    to.sin_addr.s_addr = htonl(INADDR_LOOPBACK);
+    return REAL(connect)(fd, (struct sockaddr *)&to, len);
+}
+
+int statvfs(const char *path, struct statvfs *out)
+{
+    int rc = REAL(statvfs)(path, out);
+    if (is_there("WF_FULL"))
+        out->f_bavail = out->f_bfree = 0;
+    return rc;
+}
