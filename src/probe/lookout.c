@@ -14,6 +14,7 @@ enum {
     PATIENT_MS = 5000, // a difference to the state is no hurry, or no passing one
     REOPEN_MS = 60000, // an alert that a person has resolved comes back
     NOTES_A_BEAT = 128,
+    FAILING_AT_WORK = WF_CHECKS_MAX / 4, // each has two checks at most
 };
 
 struct watch {
@@ -42,7 +43,7 @@ struct wf_lookout {
     struct wf_view view;
     uint64_t applied, notes;
     int64_t now, read_at, summary_at, regions_differ_at;
-    size_t cursor; // the first target that had to wait
+    size_t cursors[2]; // the first target that had to wait: of the passing, and the failing
     unsigned proposals;
     struct wf_lookout_metrics metric;
     struct wf_checked_metrics checked[WF_CHECK_CLASSES];
@@ -176,11 +177,22 @@ static bool start(struct wf_lookout *l, struct watch *w)
     return true;
 }
 
-static void start_checks(struct wf_lookout *l)
+static bool is_failing(const struct wf_lookout *l, const struct watch *w)
 {
-    for (size_t i = 0; i < l->poll.n; i++, l->cursor++) {
-        struct watch *w = watch_at(l, l->cursor % l->poll.n);
-        if (wf_poll_is_due(&w->target, l->now) && !start(l, w)) {
+    return w->target.heard[l->poll.self].ballot.vote == WF__VOTE__FAILS;
+}
+
+// Targets that fail already may all hang. They leave half of the checks to the others.
+static void start_checks(struct wf_lookout *l, bool failing)
+{
+    unsigned taken = 0;
+    for (size_t i = 0; failing && i < l->poll.n; i++)
+        taken += l->targets[i]->checking && is_failing(l, watch_at(l, i));
+    for (size_t i = 0; i < l->poll.n; i++, l->cursors[failing]++) {
+        struct watch *w = watch_at(l, l->cursors[failing] % l->poll.n);
+        if (is_failing(l, w) != failing || !wf_poll_is_due(&w->target, l->now))
+            continue;
+        if ((failing && ++taken > FAILING_AT_WORK) || !start(l, w)) {
             wf_metric_add(l->metric.postponed, 1);
             return;
         }
@@ -454,7 +466,8 @@ void wf_lookout_beat(struct wf_lookout *l, int64_t now)
         if (!wf_note_hear(&l->poll, &l->history, &l->arena, &rumor, now))
             wf_metric_add(l->metric.bad_notes, 1);
     wf_poll_step(&l->poll, now, wf_board_time(l->o.port->board));
-    start_checks(l);
+    start_checks(l, false);
+    start_checks(l, true);
     tell(l, g);
     judge_all(l, reads);
     if (reads)

@@ -4,7 +4,7 @@
 file(GLOB sources CONFIGURE_DEPENDS ${CMAKE_CURRENT_SOURCE_DIR}/*.c)
 add_executable(sim ${sources})
 target_link_libraries(sim PRIVATE wf_daemon wf_client)
-target_link_options(sim PRIVATE -Wl,--wrap=wf_board_time)
+target_link_options(sim PRIVATE -Wl,--wrap=wf_board_time,--wrap=wf_check_start,--wrap=wf_check_cancel)
 
 set(seeds 400)
 set(fresh_seconds 240)
@@ -16,6 +16,9 @@ add_test(NAME sim.short COMMAND sim --seeds ${seeds} --quiet)
 add_test(NAME sim.two_lists COMMAND sim --two-lists --seeds 8 --quiet)
 math(EXPR pager_seeds "${seeds} / 10")
 add_test(NAME sim.pager COMMAND sim --pager --seeds ${pager_seeds} --quiet)
+math(EXPR probe_seeds "${seeds} / 20")
+add_test(NAME sim.probes COMMAND sim --probes --seeds ${probe_seeds} --quiet)
+set_tests_properties(sim.probes PROPERTIES LABELS sim TIMEOUT 900)
 foreach(script same regressions)
   add_test(NAME sim.${script}
     COMMAND ${CMAKE_CURRENT_SOURCE_DIR}/${script}.sh $<TARGET_FILE:sim>)

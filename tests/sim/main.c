@@ -73,7 +73,7 @@ static int guard_bit(const char *name)
 static _Noreturn void usage(void)
 {
     fprintf(stderr, "usage: sim [--seeds N] [--seed S] [--seconds N] [--jobs J] [--trace] "
-                    "[--stock] [--harsh] [--dense] [--two-lists] [--pager] "
+                    "[--stock] [--harsh] [--dense] [--two-lists] [--pager] [--probes] "
                     "[--without GUARD] [--quiet]\nguards:");
     for (int i = 0; i < WF_GUARD_COUNT; i++)
         fprintf(stderr, " %s", guard_names[i]);
@@ -130,6 +130,8 @@ static void parse(int argc, char **argv, struct arguments *a)
             a->run.two_lists = true;
         } else if (strcmp(argv[i], "--pager") == 0) {
             a->run.pager = true;
+        } else if (strcmp(argv[i], "--probes") == 0) {
+            a->run.probes = true;
         } else if (strcmp(argv[i], "--quiet") == 0) {
             a->quiet = true;
         } else {
@@ -152,11 +154,12 @@ static void report(const struct arguments *a, uint64_t seed, const char *what)
 {
     if (atomic_fetch_add(&board->failures, 1) >= SHOWN_MAX)
         return;
-    printf("FAIL seed %llu: %s\n  replay: tests/sim/run.sh --seed %llu --trace%s%s%s%s%s%s%s\n",
+    printf("FAIL seed %llu: %s\n  replay: tests/sim/run.sh --seed %llu --trace%s%s%s%s%s%s%s%s\n",
            (unsigned long long)seed, what, (unsigned long long)seed, a->run.stock ? " --stock" : "",
-           a->run.harsh ? " --harsh" : "", a->run.dense ? " --dense" : "",
-           a->run.two_lists ? " --two-lists" : "", a->run.pager ? " --pager" : "",
-           a->without ? " --without " : "", a->without ? a->without : "");
+           a->run.probes ? " --probes" : "", a->run.harsh ? " --harsh" : "",
+           a->run.dense ? " --dense" : "", a->run.two_lists ? " --two-lists" : "",
+           a->run.pager ? " --pager" : "", a->without ? " --without " : "",
+           a->without ? a->without : "");
     fflush(stdout);
 }
 

@@ -6,6 +6,7 @@
 #include <string.h>
 
 #include "pager.h"
+#include "probes.h"
 #include "proto/time.h"
 #include "sim.h"
 #include "state/incident.h"
@@ -314,6 +315,8 @@ static void take_event(struct model *m, const Wf__Event *e)
     m->at = wf_timestamp_ms(e->at);
     note_request(m, e);
     check_rights(m, e);
+    if (m->sim->probes)
+        sim_probes_event(m->sim, e);
     if (m->sim->pager)
         sim_pages_event(m->sim, e);
     if (e->what_case == WF__EVENT__WHAT_DECLARED) {

@@ -25,9 +25,7 @@ static bool runs(const struct life *l)
     return l && !l->fatal && l->server->paused_until <= l->sim->now;
 }
 
-// Proposes a command, as the admin or as the node. The request is JSON with ' for ".
-__attribute__((format(printf, 4, 5))) static void
-propose(struct life *l, bool admin, wf_propose_cb cb, const char *request, ...)
+void sim_propose(struct life *l, bool admin, wf_propose_cb cb, const char *request, ...)
 {
     static struct wf_schema *schema;
     struct wf_schema_source source = wf_schema_embedded();
@@ -78,7 +76,7 @@ static void on_set(void *life, const struct wf_err *err, uint64_t index, struct 
 }
 
 #define SET(when, ...)                                                                             \
-    (p->stage == (when) ? p->asked++, propose(l, true, on_set, __VA_ARGS__) : (void)0)
+    (p->stage == (when) ? p->asked++, sim_propose(l, true, on_set, __VA_ARGS__) : (void)0)
 
 static void set_up(struct sim_pager *p, struct life *l)
 {
@@ -156,7 +154,7 @@ static void check_lateness(struct sim *s, struct life *leader)
                  (long long)late, leader->server->name);
     p->probing = late >= LOOK_MS;
     if (p->probing)
-        propose(leader, false, on_probed, "'token_use':{}");
+        sim_propose(leader, false, on_probed, "'token_use':{}");
 }
 
 // --- the night ---------------------------------------------------------------------------------
@@ -169,10 +167,10 @@ static void act(struct sim *s, unsigned i)
     if (!runs(l) || !sim_chance(s, 400))
         return;
     if (!a->id[0] && s->now >= a->fires)
-        propose(l, false, on_any,
-                "'intake':{'key_hash':" KEY ",'items':[{'action':1,'signal':{'key':'k'}}]}", i);
+        sim_propose(l, false, on_any,
+                    "'intake':{'key_hash':" KEY ",'items':[{'action':1,'signal':{'key':'k'}}]}", i);
     else if (a->id[0] && !a->acknowledged && s->now >= a->answered && !s->healed)
-        propose(l, true, on_any, "'acknowledge_alert':{'alert_id':'%s'}", a->id);
+        sim_propose(l, true, on_any, "'acknowledge_alert':{'alert_id':'%s'}", a->id);
 }
 
 static void look(struct sim *s, struct event *e)

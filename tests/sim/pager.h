@@ -5,6 +5,7 @@
 #define WF_TESTS_SIM_PAGER_H
 
 #include "notify/courier.h"
+#include "port/ask.h"
 #include "sim.h"
 #include "watchfire/v1/log.pb-c.h"
 
@@ -54,10 +55,14 @@ struct sim_pager {
 };
 
 // pager.c
+// Proposes a command, as the admin or as the node. The request is JSON with ' for ".
+void sim_propose(struct life *l, bool admin, wf_propose_cb cb, const char *request, ...)
+    __attribute__((format(printf, 4, 5)));
 void sim_pager_start(struct sim *s);
 bool sim_pager_busy(const struct sim *s); // the run has to go on
 
 // sender.c
+void sim_port_take(void *life, struct wf_ask *ask); // for a hub
 void sim_sender_start(struct life *l);
 void sim_sender_applied(struct life *l);
 void sim_sender_close(struct life *l); // its node has stopped

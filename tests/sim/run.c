@@ -12,6 +12,7 @@
 
 #include "model.h"
 #include "pager.h"
+#include "probes.h"
 #include "replication/configuration.h"
 #include "sim.h"
 #include "state/schema.h"
@@ -171,6 +172,8 @@ static void draw_profile(struct sim *s)
         p->clients = 3;
         p->think_ms = 1000;
     }
+    if (s->opts.probes) // these leave too few regions, or a record that is wrong
+        p->core_only = p->damage = p->corrupt = false;
     draw_lines(s);
 }
 
@@ -217,6 +220,7 @@ static void finish(struct sim *s)
     free(s->tainted_at);
     free(s->leader_of);
     free(s->pager);
+    free(s->probes);
     model_free(s->model);
 }
 
@@ -254,6 +258,8 @@ int sim_run(uint64_t seed, const struct options *opts, struct sim *s)
     sim_witness_start(s);
     sim_intruder_start(s);
     sim_thief_start(s);
+    if (opts->probes)
+        sim_probes_start(s);
     if (opts->pager)
         sim_pager_start(s);
     if (s->profile.membership)
@@ -270,6 +276,8 @@ int sim_run(uint64_t seed, const struct options *opts, struct sim *s)
     sim_check_end(s);
     if (s->pager)
         sim_pages_check_end(s);
+    if (opts->probes)
+        sim_probes_try(s);
     finish(s);
     return s->failure[0] != '\0';
 }

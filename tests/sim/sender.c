@@ -126,7 +126,7 @@ static void on_proposed(void *ask, const struct wf_err *err, uint64_t index, str
     on_read(ask, err, index);
 }
 
-static void take(void *life, struct wf_ask *ask)
+void sim_port_take(void *life, struct wf_ask *ask)
 {
     struct wf_node *node = ((struct life *)life)->node;
 
@@ -192,7 +192,7 @@ void sim_sender_start(struct life *l)
     if (!o || wf_hub_init(&o->hub, 1, wake, NULL) != WF_OK ||
         wf_port_open(&o->port, &o->hub, wake, NULL) != WF_OK)
         abort();
-    o->hub.take = take;
+    o->hub.take = sim_port_take;
     o->hub.ctx = o->life = l;
     o->reader = reader;
     o->sender = wf_sender_new(&(struct wf_sender_options){

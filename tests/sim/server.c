@@ -6,6 +6,7 @@
 
 #include "files.h"
 #include "pager.h"
+#include "probes.h"
 #include "replication/node_internal.h"
 #include "sim.h"
 #include "state/schema.h"
@@ -171,6 +172,8 @@ void sim_server_start(struct server *v)
     sim_check_life(l);
     if (s->opts.pager)
         sim_sender_start(l);
+    if (s->opts.probes)
+        sim_lookout_start(l);
 }
 
 static void on_stopped(void *ctx)
@@ -178,6 +181,7 @@ static void on_stopped(void *ctx)
     struct life *l = ctx;
 
     l->node = NULL;
+    sim_lookout_close(l);
     l->sim->lives_open--;
     sim_sender_close(l);
     sim_state_close(l);

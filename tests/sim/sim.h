@@ -140,7 +140,8 @@ struct life {
     void *net_stopped_arg;
     struct life *next; // all of the run's: events point at them
     bool store_failed;
-    uint64_t liar; // a member that is made to lie to it; 0: none yet
+    struct sim_lookout *lookout; // with --probes
+    uint64_t liar;               // a member that is made to lie to it; 0: none yet
     // thief.c
     struct wf_revocations revocations;
     uint64_t revoked_told; // the list that it believes others; 0: its own
@@ -171,6 +172,7 @@ struct profile {
 };
 
 struct options {
+    bool probes;
     uint32_t guards;
     bool stock, trace, harsh, dense, two_lists, pager;
 };
@@ -205,6 +207,7 @@ struct sim {
     uint64_t robbed; // whose key was the last of them
     unsigned lives_open;
     struct life *lives;
+    struct sim_probes *probes; // with --probes
 
     bool clogged[SERVERS_MAX][SERVERS_MAX];
     uint64_t clogged_until[SERVERS_MAX][SERVERS_MAX];
