@@ -14,6 +14,7 @@
 #include "daemon/disk_space_watch.h"
 #include "daemon/disk_watch.h"
 #include "daemon/herald.h"
+#include "daemon/pilot.h"
 #include "daemon/raft_link.h"
 #include "daemon/reporter.h"
 #include "daemon/standing.h"
@@ -50,6 +51,7 @@ struct wf_consensus {
     struct wf_node_identity identity;
 
     struct wf_reporter reporter;
+    struct wf_pilot pilot;
     const char *endpoints[ENDPOINTS_MAX]; // from the configuration
     bool stopped, closing;
     struct wf_seldom kept; // limits the log lines about failed hand-overs
@@ -89,6 +91,8 @@ static void on_gossip(void *ctx, uint64_t from, struct wf_bytes packet)
 static void look_at_gossip(struct wf_consensus *c)
 {
     wf_liaison_look(&c->liaison, c->standing.node, &c->standing.status, c->store);
+    wf_pilot_look(&c->pilot, c->standing.node, &c->standing.status, &c->liaison.view,
+                  uv_now(&c->thread.loop));
 }
 
 static void on_handed_over(void *ctx, const struct wf_err *err)
@@ -338,6 +342,7 @@ static void hire(struct wf_consensus *c)
                                        .lag.metrics = c->o.metrics};
     c->clerk =
         (struct wf_clerk){.state = c->o.state, .standing = &c->standing, .reporter = &c->reporter};
+    c->pilot.state = c->o.state;
     c->clerk.gossip = &c->liaison.view;
     wf_liaison_init(&c->liaison, &c->thread, c->o.metrics);
     c->hub.take = wf_clerk_take;

@@ -20,7 +20,7 @@ enum {
 struct watcher {
     LIST_ENTRY(watcher) others;
     struct wf_holdings *holdings; // of the client's address
-    struct wf_health *health;
+    struct wf_health_service *health;
     struct wf_call *call;
     int sent; // the last status sent; -1 at first
     char service[NAME];
@@ -31,7 +31,7 @@ struct service {
     bool serving;
 };
 
-struct wf_health {
+struct wf_health_service {
     struct service services[WF_HEALTH_SERVICES_MAX];
     size_t n;
     bool draining;
@@ -39,9 +39,9 @@ struct wf_health {
     struct wf_budget watches;
 };
 
-struct wf_health *wf_health_new(void)
+struct wf_health_service *wf_health_new(void)
 {
-    struct wf_health *h = calloc(1, sizeof *h);
+    struct wf_health_service *h = calloc(1, sizeof *h);
 
     if (!h)
         return NULL;
@@ -50,7 +50,7 @@ struct wf_health *wf_health_new(void)
     return h;
 }
 
-void wf_health_free(struct wf_health *h)
+void wf_health_free(struct wf_health_service *h)
 {
     if (!h)
         return;
@@ -58,7 +58,7 @@ void wf_health_free(struct wf_health *h)
     free(h);
 }
 
-static struct service *find(struct wf_health *h, const char *name)
+static struct service *find(struct wf_health_service *h, const char *name)
 {
     for (size_t i = 0; i < h->n; i++)
         if (strcmp(h->services[i].name, name) == 0)
@@ -66,7 +66,7 @@ static struct service *find(struct wf_health *h, const char *name)
     return NULL;
 }
 
-static int status_of(struct wf_health *h, const char *name)
+static int status_of(struct wf_health_service *h, const char *name)
 {
     const struct service *s = find(h, name);
 
@@ -94,7 +94,7 @@ static void tell(struct watcher *w)
         w->sent = status;
 }
 
-static void tell_all(struct wf_health *h)
+static void tell_all(struct wf_health_service *h)
 {
     struct watcher *next;
 
@@ -104,7 +104,7 @@ static void tell_all(struct wf_health *h)
     }
 }
 
-void wf_health_set(struct wf_health *h, const char *service, bool serving)
+void wf_health_set(struct wf_health_service *h, const char *service, bool serving)
 {
     struct service *s = find(h, service);
 
@@ -120,7 +120,7 @@ void wf_health_set(struct wf_health *h, const char *service, bool serving)
     tell_all(h);
 }
 
-void wf_health_drain(struct wf_health *h)
+void wf_health_drain(struct wf_health_service *h)
 {
     h->draining = true;
     tell_all(h);
@@ -149,7 +149,7 @@ static void on_over(struct wf_call *call, void *user)
     wf_budget_move(&w->health->watches, &w->holdings->health_watches, 1, 0);
 }
 
-static void watch(struct wf_health *h, struct wf_call *call, const char *service)
+static void watch(struct wf_health_service *h, struct wf_call *call, const char *service)
 {
     struct wf_holdings *holdings = wf_call_holdings(call);
     bool room = wf_budget_room(&h->watches, holdings->health_watches, 1);
@@ -175,7 +175,7 @@ static void watch(struct wf_health *h, struct wf_call *call, const char *service
         wf_call_on_drain(call, on_drain);
 }
 
-static void check(struct wf_health *h, struct wf_call *call, const char *service)
+static void check(struct wf_health_service *h, struct wf_call *call, const char *service)
 {
     Grpc__Health__V1__HealthCheckResponse r;
     int status = status_of(h, service);

@@ -24,7 +24,7 @@ struct wf_rpc_server {
     struct wf_requests *requests;
     struct wf_buf scratch;
     LIST_HEAD(, wf_call) streams;
-    struct wf_health *health;
+    struct wf_health_service *health;
     struct wf_reflection reflection;
     struct wf_rpc_metrics metric;
     struct wf_rpc_code_metrics code[WF_CODE_MAX_];

@@ -22,6 +22,7 @@
 #include "state/due.h"
 #include "state/handoff.h"
 #include "state/incident.h"
+#include "state/liveness.h"
 #include "state/members.h"
 #include "state/merging.h"
 #include "state/methods.h"
@@ -45,6 +46,7 @@
 #include "state/schedule.h"
 #include "state/sitrep.h"
 #include "state/spooled.h"
+#include "state/stand_ins.h"
 #include "state/status.h"
 #include "state/tasks.h"
 #include "state/things.h"
@@ -281,6 +283,8 @@ bool wf_state_takes(struct wf_state *s, struct wf_bytes command)
     switch (op.cmd->request_case) {
     case WF__COMMAND__REQUEST_GENESIS:
     case WF__COMMAND__REQUEST_MEMBERS:
+    case WF__COMMAND__REQUEST_LIVENESS:
+    case WF__COMMAND__REQUEST_AUTOPILOT:
     case WF__COMMAND__REQUEST_RENEW_CLOCK:
     case WF__COMMAND__REQUEST_PROBE_VERDICT:
     case WF__COMMAND__REQUEST_MIGRATE:

@@ -14,6 +14,7 @@
 #include "state/heartbeat.h"
 #include "state/leaders.h"
 #include "state/lease.h"
+#include "state/liveness.h"
 #include "state/merging.h"
 #include "state/notices.h"
 #include "state/outbox.h"
@@ -38,7 +39,7 @@ static void (*const settle[])(struct wf_op *op, const char *id) = {
     [WF_DUE_PING] = wf_heartbeat_expect,        [WF_DUE_LEASE] = wf_lease_fall_due,
     [WF_DUE_SILENCE] = wf_silence_fall_due,     [WF_DUE_FOLLOWERS] = wf_leaders_fall_due,
     [WF_DUE_OLD] = wf_retention_fall_due,       [WF_DUE_STAGED] = wf_changes_fall_due,
-    [WF_DUE_CONTACT] = wf_waiting_fall_due,
+    [WF_DUE_CONTACT] = wf_waiting_fall_due,     [WF_DUE_MEMBER] = wf_liveness_fall_due,
 };
 
 void wf_due_set(struct wf_op *op, enum wf_due kind, const char *id, wf_unix_ms at)

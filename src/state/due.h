@@ -25,6 +25,7 @@ enum wf_due {
     WF_DUE_ALERTS = 8,     // the alerts of a service or a person are to be looked at
     WF_DUE_ALERT = 9,      // an alert's next step, rule or end
     WF_DUE_PAGE = 10,      // an attempt or a pause is over
+    WF_DUE_MEMBER = 15,    // a member has been unwell for a while
     WF_DUE_PING = 20,      // a heartbeat's ping is expected
     WF_DUE_LEASE = 21,     // an alert's lease runs out
     WF_DUE_SILENCE = 22,   // a silence begins, ends or is deleted

@@ -7,9 +7,11 @@
 #include "base/limits.h"
 #include "state/access.h"
 #include "state/cluster.h"
+#include "state/liveness.h"
 #include "state/reader.h"
 #include "state/lost_time.h"
 #include "state/refuse.h"
+#include "state/stand_ins.h"
 
 enum { REMOVED = 0 }; // stands for the role of a removed member
 
@@ -25,6 +27,7 @@ static void plan(struct wf_op *op, const char *name)
     wf_db_run(db, "INSERT OR REPLACE INTO member_plans VALUES(?, ?, ?, ?, ?)", "issii", id, name,
               op->actor->name, (int64_t)op->actor->kind, (int64_t)op->actor->role);
     wf_db_run(db, "DELETE FROM member_plans WHERE id <= ?", "i", id - WF_MEMBER_PLANS_MAX);
+    wf_stand_ins_forget(op, name);
 }
 
 static void check_address(struct wf_op *op, const char *address)
@@ -266,7 +269,7 @@ static void note(struct wf_op *op, const char *by, const Wf__Member *m, bool sil
     op->s->moves += moved;
     if (!silent && moved && role != REMOVED)
         move_event(op, m->name, m->address);
-    if (silent || role == (int64_t)m->role)
+    if (silent || role == (int64_t)m->role || wf_stand_ins_tell(op, m))
         return;
     if (role == REMOVED)
         tell(op, by, m->name, WF__CLUSTER_ACTION__MEMBER_ADDED,
@@ -302,6 +305,8 @@ static void note_removed(struct wf_op *op, const Wf__MembersCommand *c, bool rec
             wf_db_run(&op->s->db, "INSERT OR IGNORE INTO left_behind VALUES(?)", "s", gone[i]);
         tell(op, c->asked_by, gone[i], WF__CLUSTER_ACTION__MEMBER_REMOVED, "");
         wf_db_run(&op->s->db, "DELETE FROM member_plans WHERE node = ?", "s", gone[i]);
+        wf_stand_ins_forget(op, gone[i]);
+        wf_liveness_forget(op, gone[i]);
     }
 }
 
@@ -350,6 +355,7 @@ void wf_members_note(struct wf_op *op, const Wf__MembersCommand *c)
     m->configuration = c->configuration;
     if (c->incarnation > before) {
         wf_db_run(&op->s->db, "DELETE FROM member_plans", ""); // nobody asked for what follows
+        wf_db_run(&op->s->db, "DELETE FROM stand_ins", "");
         wf_lost_time_end(op);
         wf_cluster_event(
             op, c->restored ? WF__CLUSTER_ACTION__RESTORED : WF__CLUSTER_ACTION__RECOVERED, "", "",

@@ -86,6 +86,8 @@
     MAKE(Cluster, AssignMember, ADMIN, ASSIGN_MEMBER, assign_member, wf_member_assign, wf_assign_member) \
     MAKE(Cluster, RemoveMember, ADMIN, REMOVE_MEMBER, remove_member, wf_member_remove, wf_remove_member) \
     WRITE(Cluster, MoveMember, ADMIN, MOVE_MEMBER, move_member, wf_member_move) \
+    READ(Cluster, GetAutopilot, VIEWER, NULL) \
+    WRITE(Cluster, SetAutopilot, ADMIN, SET_AUTOPILOT, set_autopilot, wf_stand_ins_switch) \
     HANDLE(Cluster, TransferLeadership, ADMIN, wf_transfer) \
     HANDLE(Cluster, TakeSnapshot, ADMIN, wf_take_snapshot) \
     MAKE(Cluster, TakeBackup, ADMIN, TAKE_BACKUP, take_backup, wf_cluster_backup, wf_backup) \
@@ -171,6 +173,8 @@
     NODE(REFUSALS, refusals, wf_audit_refusals) \
     NODE(TOKEN_USE, token_use, wf_token_used) \
     NODE(MEMBERS, members, wf_members_note) \
+    NODE(LIVENESS, liveness, wf_liveness_note) \
+    NODE(AUTOPILOT, autopilot, wf_stand_in_plan) \
     NODE(RENEW_CLOCK, renew_clock, wf_clock_renew) \
     NODE(MIGRATE, migrate, wf_cluster_migrate) \
     NODE(EXTEND_SCHEDULE, extend_schedule, wf_schedule_extend)

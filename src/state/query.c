@@ -24,6 +24,7 @@
 #include "state/probe.h"
 #include "state/reader.h"
 #include "state/retention.h"
+#include "state/stand_ins.h"
 #include "state/revoked.h"
 #include "state/risks.h"
 #include "state/routing_keys.h"
@@ -403,6 +404,7 @@ static int query_revoked(struct wf_state_reader *r, const Wf__ListRevokedCertifi
     X(get_alert_request, wf_query_alert, Wf__GetAlertRequest)                                      \
     X(list_alerts_request, wf_query_alerts, Wf__ListAlertsRequest)                                 \
     X(prove_alert_request, wf_query_proof, Wf__ProveAlertRequest)                                  \
+    X(get_autopilot_request, wf_query_autopilot, Wf__GetAutopilotRequest)                          \
     X(get_retention_request, wf_query_retention, Wf__GetRetentionRequest)                          \
     X(simulate_alert_request, wf_query_simulation, Wf__SimulateAlertRequest)                       \
     X(list_contacts_request, wf_query_contacts, Wf__ListContactsRequest)                           \

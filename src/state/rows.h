@@ -30,6 +30,9 @@ enum wf_pager_mark {
     WF_MARK_TURN = 2,        // how often a policy's step has gone round; of: the step
     WF_MARK_FAILED = 3,      // when a provider failed last; of: from which node, or ""
     WF_MARK_SILENT = 4,      // when a node last left an attempt without an outcome
+    WF_MARK_MEMBER = 10,     // the verdict on a member; of: "health", "skew" or "digest"
+    WF_MARK_REGION = 11,     // 1 for a region that is lost
+    WF_MARK_GROUNDED = 12,   // 1 if the autopilot is off
     WF_MARK_BEAT = 20,       // a heartbeat's condition; of: "state", "pinged" or "spared"
     WF_MARK_LEASE = 21,      // the milliseconds of an alert's lease; negative in its last part
     WF_MARK_IMPAIRED = 22,   // 1 for a region that abstains from the votes on probes

@@ -207,6 +207,8 @@ static const char *const steps[WF_SCHEMA_VERSION][STATEMENTS_MAX] = {
         // role 0: removed; the name stays used.
         "CREATE TABLE members(name TEXT NOT NULL PRIMARY KEY, role INTEGER NOT NULL,"
         " region TEXT NOT NULL, address TEXT NOT NULL) STRICT, WITHOUT ROWID",
+        "CREATE TABLE stand_ins(node TEXT NOT NULL PRIMARY KEY, voter TEXT NOT NULL UNIQUE)"
+        " STRICT, WITHOUT ROWID",
         // What proves to nodes that were left behind that quorum was recovered without them.
         "CREATE TABLE recoveries(incarnation INTEGER PRIMARY KEY, signed_hello BLOB NOT NULL) "
         "STRICT",

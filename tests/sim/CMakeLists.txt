@@ -23,10 +23,13 @@ foreach(script same regressions)
   add_test(NAME sim.${script}
     COMMAND ${CMAKE_CURRENT_SOURCE_DIR}/${script}.sh $<TARGET_FILE:sim>)
 endforeach()
+math(EXPR gossip_seeds "${seeds} / 20")
+add_test(NAME sim.gossip COMMAND sim --gossip --seeds ${gossip_seeds} --quiet)
 add_test(NAME sim.fresh
   COMMAND ${CMAKE_CURRENT_SOURCE_DIR}/fresh.sh $<TARGET_FILE:sim> ${fresh_seconds})
 set_tests_properties(sim.short sim.two_lists sim.pager sim.same sim.regressions sim.fresh PROPERTIES LABELS sim TIMEOUT 900)
 set_tests_properties(sim.fresh PROPERTIES COST ${fresh_seconds}) # begins first, the others run beside it
+set_tests_properties(sim.gossip PROPERTIES LABELS sim TIMEOUT 900)
 
 # What shows that the simulator finds bugs does so in the fastest build, once: each guard is needed, and three
 # planted bugs are found. mutants.sh by itself plants all of them, which takes some minutes.

@@ -5,6 +5,7 @@
 #include <stdlib.h>
 #include <string.h>
 
+#include "gossip.h"
 #include "replication/bootstrap.h"
 #include "replication/hello.h"
 #include "replication/node_internal.h"
@@ -12,13 +13,15 @@
 
 enum { PHASE_MS = 15000 }; // many elections long
 
-static struct wf_member member(unsigned i)
+static struct wf_member member(const struct sim *s, unsigned i)
 {
     struct wf_member m = {.id = i + 1, .role = WF_VOTER};
 
     snprintf(m.name, sizeof m.name, "n%u", i + 1);
-    snprintf(m.region, sizeof m.region, "r%u", i % 3);
+    snprintf(m.region, sizeof m.region, "r%u", s->opts.gossip ? sim_region_of(s, i) : i % 3);
     snprintf(m.address, sizeof m.address, "h%u:1", i + 1);
+    if (s->opts.gossip && i >= s->profile.servers)
+        m.role = WF_STANDBY;
     return m;
 }
 
@@ -30,7 +33,7 @@ static void found(struct server *v, unsigned n)
     uint8_t hash[WF_HASH_SIZE];
 
     for (unsigned i = 0; i < n; i++)
-        members[i] = member(i);
+        members[i] = member(v->sim, i);
     if (wf_bootstrap_encode(members, n, &first, NULL) != WF_OK)
         abort();
     sim_disk_bootstrap(v, first);
@@ -43,8 +46,10 @@ void sim_founders_start(struct sim *s)
 {
     unsigned n = s->profile.grow && !s->opts.two_lists ? 1 : s->profile.servers;
 
+    if (s->opts.gossip && !s->profile.membership)
+        n += SIM_STANDBYS;
     for (unsigned i = 0; i < n; i++) {
-        struct wf_member m = member(i);
+        struct wf_member m = member(s, i);
 
         found(sim_server_new(s, m.id, m.name), s->opts.two_lists && i == 0 ? n + 1 : n);
     }

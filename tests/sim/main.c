@@ -74,7 +74,7 @@ static _Noreturn void usage(void)
 {
     fprintf(stderr, "usage: sim [--seeds N] [--seed S] [--seconds N] [--jobs J] [--trace] "
                     "[--stock] [--harsh] [--dense] [--two-lists] [--pager] [--probes] "
-                    "[--without GUARD] [--quiet]\nguards:");
+                    "[--gossip] [--without GUARD] [--quiet]\nguards:");
     for (int i = 0; i < WF_GUARD_COUNT; i++)
         fprintf(stderr, " %s", guard_names[i]);
     fprintf(stderr, "\n");
@@ -124,6 +124,8 @@ static void parse(int argc, char **argv, struct arguments *a)
             a->run.stock = true;
         } else if (strcmp(argv[i], "--harsh") == 0) {
             a->run.harsh = true;
+        } else if (strcmp(argv[i], "--gossip") == 0) {
+            a->run.gossip = true;
         } else if (strcmp(argv[i], "--dense") == 0) {
             a->run.dense = true;
         } else if (strcmp(argv[i], "--two-lists") == 0) {
@@ -154,12 +156,12 @@ static void report(const struct arguments *a, uint64_t seed, const char *what)
 {
     if (atomic_fetch_add(&board->failures, 1) >= SHOWN_MAX)
         return;
-    printf("FAIL seed %llu: %s\n  replay: tests/sim/run.sh --seed %llu --trace%s%s%s%s%s%s%s%s\n",
+    printf("FAIL seed %llu: %s\n  replay: tests/sim/run.sh --seed %llu --trace%s%s%s%s%s%s%s%s%s\n",
            (unsigned long long)seed, what, (unsigned long long)seed, a->run.stock ? " --stock" : "",
-           a->run.probes ? " --probes" : "", a->run.harsh ? " --harsh" : "",
-           a->run.dense ? " --dense" : "", a->run.two_lists ? " --two-lists" : "",
-           a->run.pager ? " --pager" : "", a->without ? " --without " : "",
-           a->without ? a->without : "");
+           a->run.probes ? " --probes" : "", a->run.gossip ? " --gossip" : "",
+           a->run.harsh ? " --harsh" : "", a->run.dense ? " --dense" : "",
+           a->run.two_lists ? " --two-lists" : "", a->run.pager ? " --pager" : "",
+           a->without ? " --without " : "", a->without ? a->without : "");
     fflush(stdout);
 }
 

@@ -5,6 +5,7 @@
 #include <stdlib.h>
 #include <string.h>
 
+#include "gossip.h"
 #include "pager.h"
 #include "probes.h"
 #include "proto/time.h"
@@ -310,6 +311,8 @@ static void take_event(struct model *m, const Wf__Event *e)
     if (e->what_case == WF__EVENT__WHAT_CLUSTER &&
         e->cluster->action == WF__CLUSTER_ACTION__CLOCK_SET_BACK)
         set_back(m, e);
+    if (e->what_case == WF__EVENT__WHAT_CLUSTER && m->sim->opts.gossip)
+        sim_regions_event(m->sim, e);
     if (wf_timestamp_ms(e->at) < m->at)
         sim_fail(m->sim, "event %llu is older than the one before", (unsigned long long)e->seq);
     m->at = wf_timestamp_ms(e->at);

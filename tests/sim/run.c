@@ -10,6 +10,7 @@
 
 #include <sqlite3.h>
 
+#include "gossip.h"
 #include "model.h"
 #include "pager.h"
 #include "probes.h"
@@ -162,6 +163,8 @@ static void draw_profile(struct sim *s)
         p->clients = (unsigned)sim_random(s, 4, 10);
         p->think_ms = (unsigned)sim_random(s, 80, 300);
     }
+    if (s->opts.gossip) // these count on voters that stay the same, or on a record that is wrong
+        p->core_only = p->damage = p->corrupt = false;
     p->shortage = sim_aside(s, 0, 99) < 15;
     p->full = !p->clocks && sim_aside(s, 0, 99) < 25; // where time jumps, anything is old
     p->one_clock = sim_aside(s, 0, 99) < 70;
@@ -278,6 +281,8 @@ int sim_run(uint64_t seed, const struct options *opts, struct sim *s)
         sim_pages_check_end(s);
     if (opts->probes)
         sim_probes_try(s);
+    if (opts->gossip)
+        sim_regions_try(s);
     finish(s);
     return s->failure[0] != '\0';
 }

@@ -5,6 +5,7 @@
 #include <string.h>
 
 #include "files.h"
+#include "gossip.h"
 #include "pager.h"
 #include "probes.h"
 #include "replication/node_internal.h"
@@ -168,6 +169,8 @@ void sim_server_start(struct server *v)
     sim_liar_start(l);
     sim_state_run(l);
     sim_shortage_told(v);
+    if (s->opts.gossip)
+        sim_gossip_start(l);
     sim_check_start(l);
     sim_check_life(l);
     if (s->opts.pager)
@@ -183,6 +186,7 @@ static void on_stopped(void *ctx)
     l->node = NULL;
     sim_lookout_close(l);
     l->sim->lives_open--;
+    sim_gossip_close(l);
     sim_sender_close(l);
     sim_state_close(l);
 }

@@ -128,6 +128,7 @@ struct life {
     struct wf_node *node;
     struct wf_state *state;
     struct wf_state_reader *reader;
+    struct sim_gossip *gossip; // with --gossip
     struct wf_state_fsm glue;
     struct sim_sender *sender; // with --pager
     const struct wf_peer_net_events *net_events;
@@ -173,6 +174,7 @@ struct profile {
 
 struct options {
     bool probes;
+    bool gossip;
     uint32_t guards;
     bool stock, trace, harsh, dense, two_lists, pager;
 };
@@ -212,6 +214,12 @@ struct sim {
     bool clogged[SERVERS_MAX][SERVERS_MAX];
     uint64_t clogged_until[SERVERS_MAX][SERVERS_MAX];
     unsigned on_the_way[SERVERS_MAX][SERVERS_MAX]; // messages
+
+    // regions.c
+    bool piloting;
+    const char *harmless; // what goes on, if no living node may be found down
+    struct server *without_udp;
+    unsigned losses; // events
 
     // what all runs of the process share
     struct wf_metrics *metrics;

@@ -140,7 +140,7 @@ class Cluster(watchfire.Cluster):
                 {2: after, 5: 1000}), 10))
             for event in answer.messages(1):
                 after = event.int(1)
-                if 41 in event:
+                if 41 in event and event.message(41).int(1) < 100:  # verdicts come when they like
                     change = event.message(41)
                     events.append((CHANGES[change.int(1)], change.str(2), event.message(4).str(1)))
             if not answer.str(2):

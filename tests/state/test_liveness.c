@@ -1,0 +1,184 @@
+// SPDX-License-Identifier: Apache-2.0
+// Verdicts on members, the owners' alerts, and the autopilot's record.
+#include <stdio.h>
+#include <stdlib.h>
+#include <string.h>
+
+#include "paging_rig.h"
+
+#define IS(name, health) "{'name':'" name "','health':'MEMBER_HEALTH_" #health "'}"
+#define find(verdicts)   ok(NULL, "liveness", "'members':[" verdicts "]")
+
+// A digit for the role of each of these; 0: no member. A region is a name's first three letters.
+static void members(const char *roles)
+{
+    static const char *const names[] = {"fra", "iad", "syd", "syd-2", "gru"};
+    static unsigned configuration = 1;
+    char list[400] = "", *at = list;
+
+    for (size_t i = 0; roles[i] != '\0'; i++)
+        if (roles[i] != '0')
+            at += snprintf(at, 80, ",{'name':'%s','region':'%.3s','address':'%s:1','role':%c}",
+                           names[i], names[i], names[i], roles[i]);
+    ok(NULL, "members", "'incarnation':1,'configuration':%u,'members':[%s]", ++configuration,
+       list + 1);
+}
+
+static bool is_open(int number)
+{
+    return alert(number)->state != WF__ALERT_STATE__RESOLVED;
+}
+
+static void drain(void)
+{
+    while (next_message())
+        continue;
+}
+
+static void a_lost_region_is_one_event_and_one_page(void **state)
+{
+    (void)state;
+    members("3332");
+    contact("ada", "SMS", AFTER(0));
+    uint64_t before = count_events(&rig.w);
+    find(IS("syd", DOWN) "," IS("syd-2", DOWN));
+    find(IS("syd", DOWN));
+    assert_int_equal(count_events(&rig.w), before + 1);
+    assert_int_equal(recorded("Region syd is lost: syd, syd-2 are down"), 1);
+    until(100);
+    got("30 ada SMS ALT-1");
+    got("nothing");
+    find(IS("syd-2", UP));
+    assert_int_equal(recorded("Region syd is back"), 1);
+    assert_false(is_open(1));
+    until(200);
+    assert_string_equal(alert(2)->signal->summary, "Node syd is down");
+    members("3303");
+    assert_false(is_open(2));
+    until(200000);
+    assert_int_equal(recorded("ALT-3"), 0);
+    drain();
+}
+
+static void a_restart_wakes_nobody_and_a_spare_is_not_missed(void **state)
+{
+    (void)state;
+    members("33321");
+    contact("ada", "SMS", AFTER(0));
+    find(IS("syd", DOWN) "," IS("gru", DOWN) "," IS("nobody", DOWN));
+    until(29);
+    find(IS("syd", UP));
+    until(1000);
+    assert_int_equal(recorded(" is down"), 1);
+    assert_int_equal(recorded("Node syd is up"), 1);
+}
+
+static void the_service_watchfire_gets_the_alerts_each_day(void **state)
+{
+    (void)state;
+    contact("sam", "SMS", AFTER(0));
+    steps(STEP("sam", 3600));
+    ok("ada", "create_service", "'service':{'name':'watchfire','policy':'p'}");
+    find(IS("syd", DOWN));
+    until(40);
+    got("30 sam SMS ALT-1");
+    act("sam", "resolve", 1);
+    until(90100);
+    got("90030 sam SMS ALT-2");
+    members("330");
+    assert_false(is_open(2));
+    drain();
+}
+
+static void clocks_digests_and_networks_raise_alerts(void **state)
+{
+    (void)state;
+    contact("ada", "NTFY", "{'urgency':'URGENCY_LOW'}");
+    find("{'name':'iad','health':4,'skew_ms':-7300,'digest_differs':true}");
+    assert_string_equal(alert(1)->signal->key, "digest/iad");
+    until(30);
+    assert_string_equal(alert(2)->signal->key, "network/iad");
+    assert_string_equal(alert(3)->signal->summary, "The clock of node iad is 7 s behind");
+    assert_int_equal(alert(3)->urgency, WF__URGENCY__LOW);
+    find(IS("iad", UP));
+    assert_true(is_open(1) && !is_open(2) && !is_open(3));
+    drain();
+}
+
+static void only_the_leader_gives_verdicts(void **state)
+{
+    (void)state;
+    Wf__LivenessCommand verdicts = WF__LIVENESS_COMMAND__INIT;
+    Wf__AutopilotCommand plan = WF__AUTOPILOT_COMMAND__INIT;
+
+    for (int i = 0; i < 2; i++) {
+        size_t len;
+        uint8_t *packed = world_pack(&rig.w, "ada", i ? &verdicts.base : &plan.base, &len);
+        assert_false(wf_state_takes(rig.w.s, (struct wf_bytes){packed, len}));
+        assert_int_equal(world_apply(&rig.w, packed, len), WF_PERMISSION_DENIED);
+        free(packed);
+    }
+}
+
+static const Wf__GetAutopilotResponse *autopilot(void)
+{
+    Wf__GetAutopilotRequest q = WF__GET_AUTOPILOT_REQUEST__INIT;
+
+    return query(&rig.w, &q.base);
+}
+
+static void moved(const char *roles, const char *words)
+{
+    members(roles);
+    assert_int_equal(recorded(words), 1);
+}
+
+static void a_stand_in_of_a_stand_in_gives_way_to_the_first_voter(void **state)
+{
+    (void)state;
+    members("33322");
+    find(IS("syd", DOWN));
+    ok(NULL, "autopilot", "'stand_in':'syd-2','voter':'syd'");
+    moved("33332", "The autopilot made syd-2 a voter: node syd is down");
+    moved("33232", "made syd a standby: node syd is down, and syd-2 votes in its place");
+    find(IS("syd-2", DOWN));
+    ok(NULL, "autopilot", "'stand_in':'gru','voter':'syd-2'");
+    moved("33233", "made gru a voter: region syd is lost");
+    moved("33223", "made syd-2 a standby: region syd is lost, and gru votes");
+    assert_string_equal(autopilot()->stand_ins[0]->voter, "syd");
+    find(IS("syd", UP));
+    moved("33323", "made syd a voter: it is back");
+    moved("33322", "made gru a standby: syd has its vote back");
+    assert_int_equal(autopilot()->n_stand_ins, 0);
+    assert_int_equal(autopilot()->n_standbys, 1);
+}
+
+static void admins_have_the_last_word(void **state)
+{
+    (void)state;
+    members("3332");
+    ok(NULL, "autopilot", "'stand_in':'syd-2','voter':'syd'");
+    ok("ada", "assign_member", "'name':'syd-2','role':3");
+    moved("3333", "Node syd-2 was promoted: voter");
+    assert_int_equal(autopilot()->n_stand_ins, 0);
+    assert_int_equal(ask("chris", "set_autopilot", "'disabled':true"), WF_PERMISSION_DENIED);
+    assert_false(autopilot()->disabled);
+    ok("ada", "set_autopilot", "'disabled':true");
+    assert_true(autopilot()->disabled);
+    assert_int_equal(recorded("Ada switched the autopilot off"), 1);
+}
+
+int main(void)
+{
+    const struct CMUnitTest tests[] = {
+        PAGING_TEST(a_lost_region_is_one_event_and_one_page),
+        PAGING_TEST(a_restart_wakes_nobody_and_a_spare_is_not_missed),
+        PAGING_TEST(the_service_watchfire_gets_the_alerts_each_day),
+        PAGING_TEST(clocks_digests_and_networks_raise_alerts),
+        PAGING_TEST(only_the_leader_gives_verdicts),
+        PAGING_TEST(a_stand_in_of_a_stand_in_gives_way_to_the_first_voter),
+        PAGING_TEST(admins_have_the_last_word),
+    };
+
+    return cmocka_run_group_tests(tests, NULL, NULL);
+}
