@@ -76,7 +76,7 @@ def write(world):
               "start": world.began_ns, "nodes": [node.name for node in world.everyone]}]
     lines += sorted(world.recorded + world.observer.lines + world.marks,
                     key=lambda line: line.get("return") or line.get("observe") or line.get("at") or line["call"])
-    lines += [final(world, node) for node in world.nodes]
+    lines += world.cluster.at_rest(lambda node: final(world, node))
     lines += [{"final": node.name, "gone": "removed from the cluster"} for node in gone]
     with open(path, "w") as out:
         for line in lines:

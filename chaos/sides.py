@@ -138,7 +138,7 @@ class Watchfire(Side):
         return self.certificates[person]
 
     def finals(self):
-        self.own = [history.final(self, node) for node in self.nodes]
+        self.own = self.cluster.at_rest(lambda node: history.final(self, node))
         for line in self.own:  # what they name lies beside the history
             os.rename(*(os.path.join(folder, line["events_file"]) for folder in (self.folder, self.home)))
         return self.own

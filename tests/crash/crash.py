@@ -69,9 +69,7 @@ def judge(load, cluster):
     cluster.settle()  # equal digests at an equal index
     lost = duplicated = 0
     heads = set()
-    for node in cluster.nodes:
-        valid, events = cluster.verify(node)
-        ids, head = export(cluster, node)
+    for node, (valid, events), (ids, head) in cluster.at_rest(lambda n: (n, cluster.verify(n), export(cluster, n))):
         heads.add(head)
         if not valid or events != sum(ids.values()):
             raise Broken("%s: VerifyLog: valid=%s, %d events, %d exported" % (

@@ -198,6 +198,15 @@ class Cluster:
             sys.exit("watchfire nodes have different digests at index %d" % seen[0].applied)
         return seen[0].last_seq
 
+    def at_rest(self, look, tries=5):
+        """look(node) for all nodes, and again if the log grew meanwhile: verdicts on nodes come seconds after a fault."""
+        for _ in range(tries):
+            applied = {self.status(node, 15).applied for node in self.nodes}
+            seen = [look(node) for node in self.nodes]
+            if len(applied | {self.status(node, 15).applied for node in self.nodes}) == 1:
+                break
+        return seen
+
     def counts(self, before):
         """Events that each node has added since settle() returned before."""
         self.settle()
