@@ -107,7 +107,7 @@
 #define WF_THINGS_MAX        1000
 #define WF_THINGS_OF_ONE_MAX 200
 // Work of one change set, counted in changed rows (state/changes.h). An admin's is more than all that
-// a cluster can hold. That of others is enough for WF_THINGS_OF_ONE_MAX usual things of each kind.
+// a cluster can hold. Others can compare all that, and change some hundred things.
 #define WF_CHANGES_WORK        8000000
 #define WF_CHANGES_WORK_OF_ONE 12000
 // Work in a millisecond for one who is no admin, and for all of them: some percent of the consensus

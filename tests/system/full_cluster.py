@@ -55,7 +55,8 @@ with Cluster() as c, Cluster(1) as other:
     cli, file, things = Cli(c), pathlib.Path(c.home, "all.yaml"), everything()
     term = lambda: json.loads(cli.ok("cluster", "status", "--json"))["term"]
 
-    step("all of it is done at once")
+    step("all of it is done at once, through a follower")
+    cli.argv[2] = c.others(c.leader())[0].address
     file.write_text(json.dumps(things))
     before, waits, over = term(), [], threading.Event()
     writer = threading.Thread(target=write_meanwhile, daemon=True)
