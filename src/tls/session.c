@@ -19,6 +19,9 @@
 
 // Limit for ciphertext that waits while its reader pauses, and for the output.
 enum { STASH_MAX = 1024 * 1024, OUTPUT_MAX = WF_TLS_QUEUE_MAX + 1024 * 1024 };
+// Key updates and tickets that a peer may send after the handshake, and the bytes of data that earn
+// it one more. Each takes 27 bytes and much work. Usual peers update keys after gigabytes.
+enum { EXTRAS_MAX = 32, EXTRA_BYTES = 64 * 1024 };
 
 struct wf_session {
     SSL *ssl;
@@ -28,6 +31,9 @@ struct wf_session {
     enum wf_greeting greeting; // the kind of client while it waits
     bool split;                // it counts in split_hellos
     size_t received;           // bytes
+    uint8_t first[9];          // of them: the heads of a record and of its message
+    bool greeted;              // the first greeting is complete
+    uint64_t data, extras;     // plaintext bytes both ways; handshake messages after the handshake
     bool handshaken;
     bool goodbye;
     bool renegotiates;   // the peer has tried to; nothing more is sent
@@ -132,6 +138,22 @@ static unsigned next_wait_us(SSL *ssl, unsigned last)
     enum { FIRST = 200000, LONGEST = 1000000 };
     (void)ssl;
     return last == 0 ? FIRST : last * 3 / 2 < LONGEST ? last * 3 / 2 : LONGEST;
+}
+
+// OpenSSL takes any number of key updates in one read. The protocols never see them, so none of
+// their limits counts them.
+static void on_message(int sent, int version, int type, const void *bytes, size_t len, SSL *ssl,
+                       void *unused)
+{
+    (void)version, (void)bytes, (void)len, (void)unused;
+    if (sent || type != SSL3_RT_HANDSHAKE)
+        return;
+    struct wf_session *s = SSL_get_app_data(ssl);
+    if (++s->extras <= EXTRAS_MAX + s->data / EXTRA_BYTES)
+        return;
+    wf_fail(&s->refusal, WF_RESOURCE_EXHAUSTED,
+            "the peer sends too many TLS key updates or tickets: let it send fewer");
+    SSL_set_shutdown(ssl, SSL_RECEIVED_SHUTDOWN); // ends the read
 }
 
 static struct wf_session *new_session(struct wf_tls *t, bool server, bool datagrams)
@@ -475,6 +497,7 @@ int wf_session_hello(SSL *ssl, int *alert, void *unused)
     const unsigned char *in;
     size_t len;
     (void)unused;
+    s->greeted = true;
     if (has_long_list(ssl)) {
         wf_fail(&s->refusal, WF_RESOURCE_EXHAUSTED,
                 "the client's greeting lists too many CAs, OCSP responders, algorithms or "
@@ -527,6 +550,8 @@ void wf_session_lend(struct wf_session *s, const uint8_t *data, size_t len)
     WF_ASSERT(s->lent_len == 0);
     s->lent = data;
     s->lent_len = len;
+    for (size_t i = 0; i < len && s->received + i < sizeof s->first; i++)
+        s->first[s->received + i] = data[i];
     s->received += len;
 }
 
@@ -555,10 +580,20 @@ static int explain(struct wf_session *s, struct wf_err *err)
     return wf_session_explain(s->server, err);
 }
 
+// True if the greeting that is coming is known to fit the buffer that every handshake has.
+static bool announces_little(const struct wf_session *s)
+{
+    const uint8_t *p = s->first;
+    int record = p[3] << 8 | p[4], message = p[6] << 16 | p[7] << 8 | p[8];
+    return !s->greeted && p[0] == SSL3_RT_HANDSHAKE && record >= SSL3_HM_HEADER_LENGTH &&
+           p[5] == SSL3_MT_CLIENT_HELLO && message < WF_HANDSHAKE_BYTES;
+}
+
 // True if an unfinished handshake holds little enough. why is what OpenSSL waits for.
 static bool may_wait(struct wf_session *s, int why)
 {
-    bool split = why == SSL_ERROR_WANT_READ && SSL_get_state(s->ssl) == TLS_ST_SR_CLNT_HELLO;
+    bool split = why == SSL_ERROR_WANT_READ && SSL_get_state(s->ssl) == TLS_ST_SR_CLNT_HELLO &&
+                 !announces_little(s);
     split_hellos += (unsigned)(split - s->split);
     if (split && !s->split && split_hellos > WF_SPLIT_HELLOS_MAX)
         wf_fail(&s->refusal, WF_RESOURCE_EXHAUSTED,
@@ -602,6 +637,7 @@ int wf_session_handshake(struct wf_session *s, bool *done, struct wf_err *err)
     if (rc != 1)
         return give_up(s, err);
     s->handshaken = true;
+    SSL_set_msg_callback(s->ssl, on_message);
     const unsigned char *name;
     unsigned len;
     SSL_get0_alpn_selected(s->ssl, &name, &len);
@@ -618,9 +654,15 @@ int wf_session_read(struct wf_session *s, uint8_t *buf, size_t cap, size_t *n, b
     *n = 0;
     *eof = false;
     ERR_clear_error();
-    if (SSL_read_ex(s->ssl, buf, cap, n) == 1 && !s->renegotiates)
+    if (SSL_read_ex(s->ssl, buf, cap, n) == 1 && !s->renegotiates) {
+        s->data += *n;
         return WF_OK;
+    }
     *n = 0;
+    if (s->refusal.code != WF_OK) {
+        wf_session_drop_input(s);
+        return explain(s, err);
+    }
     if (s->renegotiates)
         return wf_fail(err, WF_FAILED_PRECONDITION,
                        "the peer renegotiates TLS: let it open a new connection instead");
@@ -639,6 +681,7 @@ int wf_session_read(struct wf_session *s, uint8_t *buf, size_t cap, size_t *n, b
 int wf_session_write(struct wf_session *s, const uint8_t *data, size_t len, struct wf_err *err)
 {
     WF_ASSERT(s->handshaken && !s->goodbye);
+    s->data += len;
     while (len > 0) {
         size_t n = 0;
         ERR_clear_error();

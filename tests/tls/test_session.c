@@ -464,7 +464,10 @@ static void few_split_greetings_are_waited_for(void **state)
     struct wf_session *all[WF_SPLIT_HELLOS_MAX + 1];
     struct pair p = new_pair("node", "ca", NULL, "prod", "h2", NULL);
     bool done;
+    uint8_t many[600];
     (void)state;
+    for (size_t i = 0; i < sizeof many; i++)
+        many[i] = (uint8_t) "\2h2"[i % 3];
     for (int round = 0; round < 2; round++) {
         for (int i = 0; i <= WF_SPLIT_HELLOS_MAX; i++) {
             all[i] = wf_session_server(p.server_tls, alpns, 3);
@@ -472,7 +475,9 @@ static void few_split_greetings_are_waited_for(void **state)
             assert_int_equal(wf_session_handshake(all[i], &done, NULL),
                              i < WF_SPLIT_HELLOS_MAX ? WF_OK : WF_RESOURCE_EXHAUSTED);
         }
-        shake(&p, 1); // one record, in many packets
+        SSL_set_max_send_fragment(wf_session_ssl(p.client), 512);
+        SSL_set_alpn_protos(wf_session_ssl(p.client), many, sizeof many);
+        shake(&p, 1); // two records that announce little, in many packets
         assert_true(p.server_done);
         for (int i = 0; i <= WF_SPLIT_HELLOS_MAX; i++)
             wf_session_free(all[i]);
@@ -497,6 +502,37 @@ static void a_renegotiation_ends_it(void **state)
     assert_int_equal(wf_session_read(p.server, &byte, 1, &n, &eof, &p.server_err),
                      WF_FAILED_PRECONDITION);
     free_pair(&p);
+}
+
+// Returns the result of reading a byte that comes behind so many key updates.
+static int read_behind_updates(struct wf_session *from, struct wf_session *to, int updates)
+{
+    struct wf_err err = {0};
+    uint8_t byte = 1;
+    size_t n;
+    bool eof, done = true;
+    while (updates-- > 0) {
+        assert_int_equal(SSL_key_update(wf_session_ssl(from), SSL_KEY_UPDATE_NOT_REQUESTED), 1);
+        assert_int_equal(SSL_do_handshake(wf_session_ssl(from)), 1);
+    }
+    assert_int_equal(wf_session_write(from, &byte, 1, &err), WF_OK);
+    carry(from, to, &done, &err, 4096);
+    int rc = wf_session_read(to, &byte, 1, &n, &eof, &err);
+    assert_int_equal(n, rc == WF_OK);
+    return rc;
+}
+
+static void a_flood_of_key_updates_ends_it(void **state)
+{
+    (void)state;
+    for (int side = 0; side < 2; side++) {
+        struct pair p = new_pair("node", "ca", NULL, "prod", "h2", NULL);
+        struct wf_session *from = side ? p.server : p.client, *to = side ? p.client : p.server;
+        shake(&p, 4096);
+        assert_int_equal(read_behind_updates(from, to, 8), WF_OK);
+        assert_int_equal(read_behind_updates(from, to, 100), WF_RESOURCE_EXHAUSTED);
+        free_pair(&p);
+    }
 }
 
 static void a_clients_further_certificates_are_not_kept(void **state)
@@ -591,6 +627,7 @@ int main(void)
         cmocka_unit_test(tls12_works_and_older_does_not),
         cmocka_unit_test(few_split_greetings_are_waited_for),
         cmocka_unit_test(a_renegotiation_ends_it),
+        cmocka_unit_test(a_flood_of_key_updates_ends_it),
         cmocka_unit_test(a_clients_further_certificates_are_not_kept),
         cmocka_unit_test(goodbye_is_told_from_a_cut),
         cmocka_unit_test(spoiled_bytes_end_it),
