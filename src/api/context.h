@@ -5,6 +5,7 @@
 
 #include "api/api.h"
 #include "api/schedule.h"
+#include "api/streams.h"
 #include "base/buf.h"
 #include "base/line.h"
 #include "base/ratelimit.h"
@@ -49,7 +50,7 @@ struct wf_api {
     struct wf_ratelimit looks;    // second lookups of unknown callers in this second
 
     struct wf_line exports; // those that may send; log.c
-    LIST_HEAD(, wf_exporter) exporters;
+    struct wf_streams exporters;
 
     // Request ids for callers that send none: a random prefix of this process and a number.
     char id_prefix[40];

@@ -8,7 +8,6 @@
 #include "api/read.h"
 #include "api/rules.h"
 #include "base/assert.h"
-#include "base/budget.h"
 #include "proto/wire.h"
 #include "watchfire/v1/log.pb-c.h"
 
@@ -16,18 +15,10 @@
 
 enum { EXPORT_RECORDS = 500, EXPORT_BYTES = 256 * 1024 };
 
-// A caller with open exports. Callers take turns.
-struct wf_exporter {
-    LIST_ENTRY(wf_exporter) others;
-    struct wf_line_lane lane;
-    size_t n;
-    char name[WF_USER_NAME_MAX + 1];
-};
-
 struct export
 {
     struct wf_line_place place; // first, so that a place is its export
-    struct wf_exporter *by;
+    struct wf_streamer *by;
     struct wf_call *call;
     struct wf_api *api;
     uint64_t seen;     // last seq sent
@@ -82,35 +73,19 @@ static void export_over(struct wf_call *call, void *user)
     struct export *x = user;
     (void)call;
     wf_line_leave(&x->api->exports, &x->place);
-    if (--x->by->n > 0)
-        return;
-    LIST_REMOVE(x->by, others);
-    free(x->by);
+    wf_streams_leave(x->by);
 }
 
 // Counts an export for its caller. There may be as many as watches: one that waits for its turn
 // has sent nothing, so no budget of bytes counts it.
 static int export_admit(struct wf_api *api, struct export *x, const char *who, struct wf_err *err)
 {
-    struct wf_budget all = {.max = WF_SUBSCRIBERS_MAX};
-    for (struct wf_exporter *e = LIST_FIRST(&api->exporters); e; e = LIST_NEXT(e, others)) {
-        all.used += e->n;
-        if (strcmp(e->name, who) == 0)
-            x->by = e;
-    }
-    if (!wf_budget_room(&all, x->by ? x->by->n : 0, 1))
+    x->by = wf_streams_enter(&api->exporters, who);
+    if (!x->by)
         return wf_fail_reason(err, WF_RESOURCE_EXHAUSTED, WF_WHY_QUEUE_FULL,
                               "%s has as many exports at this node as are left for others: try "
                               "again when they are done",
                               who);
-    if (!x->by) {
-        if (!(x->by = calloc(1, sizeof *x->by)))
-            return wf_fail(err, WF_RESOURCE_EXHAUSTED, "out of memory");
-        snprintf(x->by->name, sizeof x->by->name, "%s", who);
-        wf_line_lane_init(&x->by->lane, false);
-        LIST_INSERT_HEAD(&api->exporters, x->by, others);
-    }
-    x->by->n++;
     return WF_OK;
 }
 

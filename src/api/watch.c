@@ -31,9 +31,9 @@ struct subscriber {
     struct wf_api *api;
     struct wf_call *call;
     char incident_id[INCIDENT_ID_MAX];
-    char who[WF_USER_NAME_MAX + 1]; // the caller
-    uint64_t seen;                  // the last seq sent or skipped
-    bool blocked;                   // the client's window is full
+    struct wf_streamer *by;
+    uint64_t seen; // the last seq sent or skipped
+    bool blocked;  // the client's window is full
     wf_mono_ns blocked_at;
     wf_mono_ns sent_at;
 };
@@ -50,7 +50,7 @@ struct wf_watches {
     LIST_HEAD(, subscriber) all;
     unsigned n;
     struct wf_line behind; // subscribers that wait for their turn to catch up
-    struct wf_line_lane lane;
+    struct wf_streams callers;
     size_t spent;      // of TURN_BYTES
     uint64_t last_seq; // newest known seq
     uint8_t last_hash[WF_HASH_SIZE];
@@ -69,7 +69,6 @@ struct wf_watches *wf_watches_new(void)
         return NULL;
     wf_buf_init(&w->bytes, CHUNK_BYTES + WF_COMMAND_MAX * 2);
     wf_line_init(&w->behind);
-    wf_line_lane_init(&w->lane, false);
     return w;
 }
 
@@ -243,7 +242,7 @@ static void pump(struct subscriber *s)
     if (w->spent < TURN_BYTES)
         deliver_chunk(w, s);
     else
-        wf_line_enter(&w->behind, &w->lane, &s->place);
+        wf_line_enter(&w->behind, &s->by->lane, &s->place);
 }
 
 bool wf_watches_go_on(struct wf_api *api)
@@ -266,6 +265,7 @@ static void on_over(struct wf_call *call, void *user)
     (void)call;
     LIST_REMOVE(s, others);
     wf_line_leave(&w->behind, &s->place);
+    wf_streams_leave(s->by);
     if (--w->n == 0)
         wf_port_unsubscribe(s->api->o.port, &w->moved);
     wf_metric_set(s->api->m.subscribers, w->n);
@@ -335,19 +335,8 @@ static void on_drain(struct wf_call *call, void *user)
                    "this connection ends: watch again after seq %llu", (unsigned long long)s->seen);
 }
 
-static size_t watches_of(const struct wf_watches *w, const char *who)
+static int admit(struct wf_api *api, const Wf__WatchEventsRequest *q, struct wf_err *err)
 {
-    size_t n = 0;
-    const struct subscriber *s;
-    LIST_FOREACH(s, &w->all, others)
-    n += strcmp(s->who, who) == 0;
-    return n;
-}
-
-static int admit(struct wf_api *api, const Wf__WatchEventsRequest *q, const char *who,
-                 struct wf_err *err)
-{
-    const struct wf_budget all = {.max = WF_SUBSCRIBERS_MAX, .used = api->watches->n};
     if (api->draining)
         return wf_fail_reason(err, WF_UNAVAILABLE, WF_WHY_DRAINING,
                               "the node is stopping: watch another");
@@ -355,11 +344,6 @@ static int admit(struct wf_api *api, const Wf__WatchEventsRequest *q, const char
         return wf_fail_reason(err, WF_INVALID_ARGUMENT, WF_WHY_OUT_OF_RANGE,
                               "after_hash has %zu bytes, must have none or %d", q->after_hash.len,
                               WF_HASH_SIZE);
-    if (!wf_budget_room(&all, watches_of(api->watches, who), 1))
-        return wf_fail_reason(err, WF_RESOURCE_EXHAUSTED, WF_WHY_TOO_MANY_WATCHES,
-                              "%s has as many watch streams at this node as are left for others: "
-                              "end some, or watch another node",
-                              who);
     if (*q->incident_id && wf_state_check_incident(api->reader, q->incident_id, err) != WF_OK)
         return err->code;
     return q->from_now ? WF_OK
@@ -374,18 +358,22 @@ void wf_watch_events(struct wf_api *api, struct wf_call *call, const struct wf_p
     struct wf_err err;
     struct subscriber *s = NULL;
     (void)info; // the stream has newer information
-    int rc = admit(api, q, who->name, &err);
+    int rc = admit(api, q, &err);
     if (rc == WF_OK && !(s = calloc(1, sizeof *s)))
         rc = wf_fail(&err, WF_RESOURCE_EXHAUSTED, "out of memory");
     if (rc == WF_OK && api->watches->n == 0)
         rc = look_up_end(api, &err);
+    if (rc == WF_OK && !(s->by = wf_streams_enter(&api->watches->callers, who->name)))
+        rc = wf_fail_reason(&err, WF_RESOURCE_EXHAUSTED, WF_WHY_TOO_MANY_WATCHES,
+                            "%s has as many watch streams at this node as are left for others: "
+                            "end some, or watch another node",
+                            who->name);
     if (rc != WF_OK) {
         wf_api_fail(api, call, &err);
         free(s);
         return;
     }
     wake(api); // read the newest events before "from now" is decided
-    snprintf(s->who, sizeof s->who, "%s", who->name);
     subscribe(api, call, s);
     sign_of_life(s); // tells the client where its watch begins, before the connection can break
     if (!s->blocked)

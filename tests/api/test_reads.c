@@ -259,19 +259,53 @@ static void exports_take_turns(void **state)
     }
 }
 
-static void one_caller_has_a_share_of_the_exports_and_of_their_turns(void **state)
+static const char empty[] = "\0\0\0\0\2{}";
+
+// A stream of a new user, not yet run.
+static struct wf_exchange *of_another_caller(struct world *w, const char *path)
 {
-    enum { N = WF_SUBSCRIBERS_MAX };
-    static const char empty[] = "\0\0\0\0\2{}";
-    struct world *w = *state;
-    struct wf_exchange *all[N], *hers = fake_new("POST", "/watchfire.v1." LOG "ExportLog", 20);
-    char bearer[80] = "Bearer ";
-    unsigned n = 0, refused = 0, waiting = 0;
+    static char bearer[80] = "Bearer ";
+    struct wf_exchange *ex = fake_new("POST", path, 20);
     world_text(w, "AccessService/GrantRole", NULL,
                "{\"name\":\"vera\",\"kind\":\"ACTOR_KIND_USER\",\"role\":\"ROLE_VIEWER\"}", NULL);
     world_value(world_text(w, "AccessService/CreateToken", NULL,
                            "{\"name\":\"t\",\"owner\":\"vera\",\"role\":\"ROLE_VIEWER\"}", NULL),
                 "secret", bearer + 7, sizeof bearer - 7);
+    fake_header(ex, "content-type", "application/connect+json");
+    fake_header(ex, "authorization", bearer);
+    return ex;
+}
+
+static void callers_take_turns_for_their_watches(void **state)
+{
+    enum { N = 1000, TEXT = 8000 };
+    struct world *w = *state;
+    struct wf_exchange *all[N], *hers = of_another_caller(w, "/watchfire.v1." LOG "WatchEvents");
+    char body[TEXT + 64];
+    unsigned waiting = 0;
+    declare(w, "EU is down");
+    assert_true(fake_run(w->rpc, hers, empty, sizeof empty - 1));
+    for (int i = 0; i < N; i++)
+        all[i] = stream(w, LOG "WatchEvents", "{\"fromNow\":true}");
+    snprintf(body, sizeof body, "{\"incidentId\":\"INC-1\",\"text\":\"news%0*d\"}", TEXT, 0);
+    assert_has(world_text(w, "IncidentService/AddNote", NULL, body, NULL), "seq");
+    while (!says(hers, "news") && !hers->finished)
+        world_step(w);
+    assert_says(hers, "news");
+    fake_close(hers, WF_CANCELLED);
+    for (int i = 0; i < N; i++) {
+        waiting += !says(all[i], "news");
+        fake_close(all[i], WF_CANCELLED);
+    }
+    assert_true(waiting > 0);
+}
+
+static void one_caller_has_a_share_of_the_exports_and_of_their_turns(void **state)
+{
+    enum { N = WF_SUBSCRIBERS_MAX };
+    struct world *w = *state;
+    struct wf_exchange *all[N], *hers = of_another_caller(w, "/watchfire.v1." LOG "ExportLog");
+    unsigned n = 0, refused = 0, waiting = 0;
     while (n < N)
         all[n++] = open_stream(w, LOG "ExportLog", "{\"read\":{\"stale\":true}}");
     while (refused == 0 && !all[N - 1]->finished) {
@@ -279,8 +313,6 @@ static void one_caller_has_a_share_of_the_exports_and_of_their_turns(void **stat
         for (unsigned i = N / 2; i < N; i++)
             refused += says(all[i], "as many exports");
     }
-    fake_header(hers, "content-type", "application/connect+json");
-    fake_header(hers, "authorization", bearer);
     assert_true(fake_run(w->rpc, hers, empty, sizeof empty - 1));
     wait_end(w, hers);
     assert_says(hers, "records");
@@ -374,6 +406,7 @@ int main(void)
         cmocka_unit_test_setup_teardown(a_watch_ends_when_its_node_is_out_of_touch, make, end),
         cmocka_unit_test_setup_teardown(many_watches_take_turns_for_a_new_event, make, end),
         cmocka_unit_test_setup_teardown(exports_take_turns, make, end),
+        cmocka_unit_test_setup_teardown(callers_take_turns_for_their_watches, make, end),
         cmocka_unit_test_setup_teardown(one_caller_has_a_share_of_the_exports_and_of_their_turns,
                                         make, end),
         cmocka_unit_test_setup_teardown(a_token_ends_by_the_clusters_time_where_the_clock_is_behind,
