@@ -2,6 +2,7 @@
 #include "daemon/clerk.h"
 
 #include <stdio.h>
+#include <string.h>
 #include <uv.h>
 
 #include "api/node_ask.h"
@@ -78,6 +79,41 @@ static int change_members(struct wf_clerk *c, struct wf_node_ask *n)
     return rc;
 }
 
+// Returns the target of a transfer if it would hand leadership on at once: it has a wrong clock or
+// is short of disk, and another voter is better off. to: a name, or "" for any other voter.
+static const struct wf_member_status *would_bounce(const struct wf_node_status *s, const char *to)
+{
+    const struct wf_member_status *unfit = NULL;
+    bool better = false;
+    for (const struct wf_member_status *m = s->members; m < s->members + s->n; m++) {
+        bool self = m->member.id == s->self.id, fit = !m->clock_off && !m->disk_low;
+        if (m->member.role != WF_VOTER || !(self || m->connected))
+            continue;
+        if (self || (*to && strcmp(to, m->member.name) != 0))
+            better |= fit;
+        else if (fit)
+            return NULL;
+        else
+            unfit = m;
+    }
+    return better && s->state == WF_STATE_LEADER ? unfit : NULL;
+}
+
+static int transfer(struct wf_clerk *c, struct wf_node_ask *n)
+{
+    struct wf_err err;
+    wf_node_status(c->standing->node, &n->status);
+    const struct wf_member_status *m = would_bounce(&n->status, n->member.name);
+    if (!m)
+        return wf_node_transfer(c->standing->node, n->member.name, on_changed, n);
+    wf_fail(&err, WF_FAILED_PRECONDITION, "%s would hand leadership on at once: %s", m->member.name,
+            m->clock_off ? "its clock is wrong; see to its time service"
+                         : "it is short of disk; make room on it");
+    wf_ask_set_err(&n->ask, &err);
+    wf_hub_answer(&n->ask);
+    return WF_OK;
+}
+
 static int take_node_ask(struct wf_clerk *c, struct wf_node_ask *n)
 {
     switch (n->kind) {
@@ -86,7 +122,7 @@ static int take_node_ask(struct wf_clerk *c, struct wf_node_ask *n)
     case WF_ASK_REMOVE:
         return change_members(c, n);
     case WF_ASK_TRANSFER:
-        return wf_node_transfer(c->standing->node, n->member.name, on_changed, n);
+        return transfer(c, n);
     case WF_ASK_IMAGE:
         return wf_node_image(c->standing->node, on_changed, n);
     case WF_ASK_STATUS:

@@ -4,7 +4,7 @@
 cluster's time goes back by itself once the clocks are right; one that is behind keeps no node out."""
 import os
 
-from lib import COMMANDER, Cluster, check, pb, rpc, step, time, wait_for, watchfire
+from lib import COMMANDER, Cluster, check, pb, refusal, rpc, step, time, wait_for, watchfire
 
 FAKETIME = "/usr/lib/x86_64-linux-gnu/faketime/libfaketimeMT.so.1"
 AHEAD_S, COMMAND = 12 * 3600, 1
@@ -72,6 +72,11 @@ with Clocked() as c:
     c.client(first, token=secret).call(watchfire.ACCESS + "WhoAmI", b"", 5)
     wait_for("the status to tell", lambda: c.told_of(first))
     wait_for("the metrics to tell", lambda: "watchfire_clock_ahead_seconds 43" in c.get(first, "/metrics")[1])
+
+    step("leadership is not given to it, since it would hand it back")
+    leader = c.leader()
+    _, text, _ = refusal(leader.client.call, watchfire.CLUSTER + "TransferLeadership", pb.encode({1: first.name}), 10)
+    check("clock" in text, text)
 
     step("two clocks of three are ahead: so is the cluster's time, until they are right again")
     c.set_clock(second, AHEAD_S)
