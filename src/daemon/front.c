@@ -369,8 +369,23 @@ static unsigned listeners(const struct wf_config *config)
     return config->front.threads * (config->public && config->public->listen ? 2 : 1);
 }
 
+// Cuts a listener's budgets to its part of the memory limit. Else strangers could make memory short
+// within the budgets, and honest clients would lose their connections for it.
+static void fit_budgets(const struct wf_front *f, struct wf_http_server *http,
+                        struct wf_requests *requests)
+{
+    uint64_t part = f->memory_max / listeners(f->o.config) / 4;
+    if (part < 4 * WF_RESPONSE_MAX) // the largest answers and requests still fit
+        part = 4 * WF_RESPONSE_MAX;
+    if (part < WF_RESPONSE_BYTES_MAX)
+        wf_http_server_responses(http)->max = part;
+    if (part / 2 < WF_REQUEST_BYTES_MAX)
+        wf_requests_bytes(requests)->max = part / 2;
+}
+
 static int open_listener(struct wf_front *f, struct wf_err *err)
 {
+    fit_budgets(f, f->http, wf_rpc_server_requests(f->rpc));
     f->protos[0] = (struct wf_conn_proto){.alpn = WF_RAFT_ALPN,
                                           .needs_node = true,
                                           .no_tickets = true,
@@ -403,6 +418,7 @@ static int open_public(struct wf_front *f, struct wf_err *err)
     f->public.http = wf_http_server_new(loop, &handler, f->o.metrics);
     if (!f->public.routes.requests || !f->public.http)
         return wf_fail(err, WF_RESOURCE_EXHAUSTED, "out of memory");
+    fit_budgets(f, f->public.http, f->public.routes.requests);
     const struct wf_conn_proto protos[] = {wf_http_server_h2(f->public.http),
                                            wf_http_server_h1(f->public.http)};
     struct wf_listener_options o = {.address = f->o.config->public->listen,

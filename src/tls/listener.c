@@ -178,12 +178,14 @@ static void complain(struct wf_listener *l, const struct wf_conn *c, uint64_t ke
 // for their links.
 static bool admit(struct wf_listener *l, struct wf_conn *c, uint64_t key, bool neighbour)
 {
-    c->guest = wf_per_address_enter(l->guests, key, neighbour ? WF_CONNECTIONS_RESERVED : 0);
+    c->guest = wf_per_address_enter(l->guests, key, 0);
+    c->reserved = !c->guest;
+    if (!c->guest && neighbour)
+        c->guest = wf_per_address_enter(l->guests, key, WF_CONNECTIONS_RESERVED);
     if (!c->guest) {
         complain(l, c, key);
         return false;
     }
-    c->reserved = l->n_conns > l->conns_max || c->guest->n > l->per_address_max;
     return true;
 }
 
@@ -400,7 +402,7 @@ int wf_listener_open(struct wf_listener **out, uv_loop_t *loop, struct wf_tls *t
         return rc;
     unsigned per_address = o->per_address_max ? o->per_address_max : WF_CONNECTIONS_PER_ADDRESS;
     unsigned all = connections_max(1 + o->siblings);
-    struct wf_per_address *guests = wf_per_address_new(per_address, o->per_address_max ? 0 : all);
+    struct wf_per_address *guests = wf_per_address_new(per_address, all);
     struct wf_turn *turn = wf_turn_acquire(loop);
     struct wf_listener *l = guests && turn ? calloc(1, sizeof *l) : NULL;
     if (!l) {

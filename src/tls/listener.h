@@ -17,8 +17,8 @@ struct wf_listener_options {
     const struct wf_conn_proto *protos; // in the server's order of preference
     unsigned n_protos;
     struct wf_metrics *metrics; // may be NULL
-    // Most connections of one address. 0: WF_CONNECTIONS_PER_ADDRESS, and never more than are left
-    // for other addresses.
+    // Most connections of one address; 0: WF_CONNECTIONS_PER_ADDRESS. It never gets more than are
+    // left for other addresses.
     unsigned per_address_max;
     unsigned siblings; // other listeners of the process; all get equal parts of its descriptors
     bool public;       // its open connections are counted apart

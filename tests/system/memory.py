@@ -9,6 +9,7 @@ import socket
 import ssl
 
 from lib import Cluster, check, step, wait_for, watchfire
+from hostile import wire
 
 CROWD = 1500  # handshakes that never end, which no budget counts
 resource.setrlimit(resource.RLIMIT_NOFILE, (resource.getrlimit(resource.RLIMIT_NOFILE)[1],) * 2)
@@ -28,6 +29,15 @@ with Cluster(n=1) as c:
         with contextlib.suppress(ConnectionError):
             held[-1].sendall(hello)
             return held[-1].recv(1)
+
+    step("what strangers hold within the budgets does not make memory short")
+    head = "POST %s HTTP/1.1\r\nHost: x\r\nContent-Type: application/proto\r\nContent-Length: 1000001\r\n\r\n"
+    with contextlib.ExitStack() as bodies:
+        for i in range(100):
+            s = bodies.enter_context(wire.tls(c, node, source="127.0.3.%d" % (1 + i)))
+            with contextlib.suppress(OSError):
+                s.sendall((head % watchfire.ADD_NOTE).encode() + bytes(1000000))
+        check(node.process.memory_kib() < 48 * 1024, "they hold %d KiB" % node.process.memory_kib())
 
     step("a crowd is turned away, and another address is served")
     check(not all(greeted() for _ in range(CROWD)), "all were let in: %d KiB" % node.process.memory_kib())
@@ -57,3 +67,12 @@ for front in ("threads: 4", "connections_per_address: 100"):
         check(last.recv(1) == b"", "a silent client got an answer")
         check("cannot accept" not in node.process.tail(1000), "the crowd took all descriptors")
         node.client.call(watchfire.LOG + "VerifyLog", b"", 30)
+
+with Cluster(n=1) as c, contextlib.ExitStack() as crowd:
+    step("with the default configuration four addresses leave room for a fifth")
+    node = c.nodes[0]
+    c.start_node(node, ["prlimit", "--nofile=1024"])
+    c.wait()
+    for i in range(600):
+        crowd.enter_context(wire.tcp(node, 60, "127.0.1.%d" % (1 + i % 4)))
+    wire.tls(c, node, source="127.0.2.1").close()
