@@ -206,6 +206,7 @@ void conn_shake(struct wf_conn *c)
 {
     WF_ASSERT(c->waits_to_shake);
     c->waits_to_shake = false;
+    c->shakes = true;
     if (c->state != CONN_HANDSHAKE)
         return;
     wf_session_go_on(c->session);

@@ -8,6 +8,7 @@
 
 #include "base/limits.h"
 #include "tls/conn_internal.h"
+#include "tls/neighbours.h"
 
 static bool time_is_up(struct wf_turn *t)
 {
@@ -17,11 +18,12 @@ static bool time_is_up(struct wf_turn *t)
     return now >= t->read_until;
 }
 
-// Returns true if the connection must wait to be read. Connections in the handshake have their own
-// turns. Links between nodes have no guest on this loop and never wait.
+// Returns true if the connection must wait to be read. A greeting is cheap and does not, but the
+// certificates behind it do. Open links between nodes have no guest on this loop and never wait.
 bool conn_must_wait(const struct wf_conn *c)
 {
-    return c->guest && c->state == CONN_OPEN && (c->turn->readers.n > 0 || time_is_up(c->turn));
+    return c->guest && c->shakes && c->state <= CONN_OPEN &&
+           (c->turn->readers.n > 0 || time_is_up(c->turn));
 }
 
 static bool has_little(const struct wf_conn *c)
@@ -66,7 +68,10 @@ void conn_wait_to_read(struct wf_conn *c)
     struct wf_turn *t = c->turn;
     c->reading = false;
     (void)uv_read_stop((uv_stream_t *)&c->tcp);
-    wf_line_enter(&t->readers, &c->guest->readers[!c->wants_turn && has_little(c)], &c->reader);
+    // Few bytes of a handshake can be much work, and members must not wait for that of strangers.
+    bool fast =
+        c->state == CONN_OPEN ? !c->wants_turn && has_little(c) : wf_neighbours_has(c->guest->key);
+    wf_line_enter(&t->readers, &c->guest->readers[fast], &c->reader);
     t->reading.run = read_line;
     wf_turn_add(t, &t->reading);
 }

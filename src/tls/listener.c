@@ -68,7 +68,8 @@ static struct wf_listener *listener_of(struct conn_owner *o)
 static void take_turns(struct wf_turn_entry *e)
 {
     struct wf_listener *l = (struct wf_listener *)((char *)e - offsetof(struct wf_listener, entry));
-    for (int i = 0; i < WF_HANDSHAKES_TURN; i++) {
+    uint64_t until = uv_hrtime() + WF_READING_MS * 1000000ull; // certificates may have come along
+    for (int i = 0; i < WF_HANDSHAKES_TURN && uv_hrtime() < until; i++) {
         struct wf_line_place *p = wf_line_next(&l->line);
         if (!p)
             return;

@@ -13,6 +13,7 @@
 
 #include "base/assert.h"
 #include "base/limits.h"
+#include "tls/chain.h"
 #include "tls/mesh.h"
 #include "tls/revoked.h"
 #include "tls/session_error.h"
@@ -142,18 +143,42 @@ static unsigned next_wait_us(SSL *ssl, unsigned last)
 
 // OpenSSL takes any number of key updates in one read. The protocols never see them, so none of
 // their limits counts them.
-static void on_message(int sent, int version, int type, const void *bytes, size_t len, SSL *ssl,
-                       void *unused)
+static void count_extra(struct wf_session *s)
 {
-    (void)version, (void)bytes, (void)len, (void)unused;
-    if (sent || type != SSL3_RT_HANDSHAKE)
-        return;
-    struct wf_session *s = SSL_get_app_data(ssl);
     if (++s->extras <= EXTRAS_MAX + s->data / EXTRA_BYTES)
         return;
     wf_fail(&s->refusal, WF_RESOURCE_EXHAUSTED,
             "the peer sends too many TLS key updates or tickets: let it send fewer");
-    SSL_set_shutdown(ssl, SSL_RECEIVED_SHUTDOWN); // ends the read
+    SSL_set_shutdown(s->ssl, SSL_RECEIVED_SHUTDOWN); // ends the read
+}
+
+// No callback that can refuse comes before OpenSSL decodes a chain. So a chain that would take long
+// is wiped in OpenSSL's buffer, which makes the message malformed.
+static void screen_chain(struct wf_session *s, uint8_t *body, size_t len)
+{
+    if (wf_chain_length(body, len, SSL_version(s->ssl) == TLS1_3_VERSION) <= WF_CHAIN_MAX &&
+        !wf_chain_has_own_curve(body, len))
+        return;
+    wf_fail_reason(&s->refusal, WF_UNAUTHENTICATED, WF_WHY_CERTIFICATE_UNTRUSTED,
+                   "the peer shows more than %d certificates, or a key whose curve has no name: "
+                   "give it a usual chain",
+                   WF_CHAIN_MAX);
+    memset(body, 0, len);
+}
+
+static void on_message(int sent, int version, int type, const void *bytes, size_t len, SSL *ssl,
+                       void *unused)
+{
+    (void)version, (void)unused;
+    size_t head = SSL_is_dtls(ssl) ? DTLS1_HM_HEADER_LENGTH : SSL3_HM_HEADER_LENGTH;
+    if (sent || type != SSL3_RT_HANDSHAKE || len < head)
+        return;
+    struct wf_session *s = SSL_get_app_data(ssl);
+    uint8_t *message = (uint8_t *)(uintptr_t)bytes;
+    if (s->handshaken)
+        count_extra(s);
+    else if (message[0] == SSL3_MT_CERTIFICATE)
+        screen_chain(s, message + head, len - head);
 }
 
 static struct wf_session *new_session(struct wf_tls *t, bool server, bool datagrams)
@@ -180,6 +205,7 @@ static struct wf_session *new_session(struct wf_tls *t, bool server, bool datagr
         SSL_set_mtu(s->ssl, WF_DATAGRAM_MAX - WF_MESH_TAG);
         DTLS_set_timer_cb(s->ssl, next_wait_us);
     }
+    SSL_set_msg_callback(s->ssl, on_message);
     if (server)
         SSL_set_accept_state(s->ssl);
     else
@@ -637,7 +663,6 @@ int wf_session_handshake(struct wf_session *s, bool *done, struct wf_err *err)
     if (rc != 1)
         return give_up(s, err);
     s->handshaken = true;
-    SSL_set_msg_callback(s->ssl, on_message);
     const unsigned char *name;
     unsigned len;
     SSL_get0_alpn_selected(s->ssl, &name, &len);

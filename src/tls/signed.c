@@ -7,6 +7,7 @@
 #include <string.h>
 
 #include "base/limits.h"
+#include "tls/chain.h"
 #include "tls/revoked.h"
 #include "tls/session.h"
 
@@ -117,7 +118,8 @@ static bool parse(const uint8_t *data, size_t len, struct letter *l)
     l->certificates_len = wf_get_u32(&r);
     l->certificates = wf_get_bytes(&r, l->certificates_len);
     l->signed_len = len - r.left;
-    return len <= WF_SIGNED_MAX && !r.failed;
+    return len <= WF_SIGNED_MAX && !r.failed &&
+           !wf_chain_has_own_curve(l->certificates, l->certificates_len);
 }
 
 // Returns NULL if the bytes are not certificates.
@@ -126,7 +128,7 @@ static STACK_OF(X509) *parse_certificates(const struct letter *l)
     STACK_OF(X509) *all = sk_X509_new_null();
     const uint8_t *at = l->certificates, *last = at + l->certificates_len;
     while (all && at < last) {
-        X509 *cert = d2i_X509(NULL, &at, last - at);
+        X509 *cert = sk_X509_num(all) < WF_CHAIN_MAX ? d2i_X509(NULL, &at, last - at) : NULL;
         if (cert && sk_X509_push(all, cert) > 0)
             continue;
         X509_free(cert);

@@ -11,6 +11,7 @@
 #include <unistd.h>
 
 #include "base/assert.h"
+#include "tls/chain.h"
 
 int LLVMFuzzerTestOneInput(const uint8_t *data, size_t size);
 
@@ -48,6 +49,7 @@ int LLVMFuzzerTestOneInput(const uint8_t *data, size_t size)
     struct wf_err err;
     if (!t)
         t = load();
+    WF_ASSERT(wf_chain_length(data, size, size % 2) <= size);
     int rc = wf_signed_read(t, data, size, &words, &n, &by, &err);
     WF_ASSERT(rc == WF_PERMISSION_DENIED && err.msg[0] != 0);
     return 0;

@@ -8,6 +8,7 @@
 
 #include "base/limits.h"
 #include "testcert.h"
+#include "tls/chain.h"
 #include "tls/revoked.h"
 
 static const struct wf_alpn alpns[] = {{.name = "raft/1", .needs_node = true, .no_tickets = true},
@@ -547,6 +548,28 @@ static void a_clients_further_certificates_are_not_kept(void **state)
     free_pair(&p);
 }
 
+static void a_long_chain_is_refused(void **state)
+{
+    (void)state;
+    for (int round = 0; round < 4; round++) {
+        int n = WF_CHAIN_MAX + round % 2;
+        struct pair p = new_pair("node", "ca", "node2", "prod", "h2", NULL);
+        if (round >= 2) {
+            wf_session_free(p.server);
+            wf_session_free(p.client);
+            p.server = wf_session_datagram_server(p.server_tls, alpns, 3);
+            p.client =
+                wf_session_datagram_client(p.client_tls, "h2", wf_tls_identity(p.server_tls));
+        }
+        SSL *client = wf_session_ssl(p.client);
+        for (int i = 1; i < n; i++)
+            assert_int_equal(SSL_add1_chain_cert(client, SSL_get_certificate(client)), 1);
+        shake(&p, 16384);
+        assert_int_equal(p.server_done, n == WF_CHAIN_MAX);
+        free_pair(&p);
+    }
+}
+
 static void goodbye_is_told_from_a_cut(void **state)
 {
     (void)state;
@@ -627,6 +650,7 @@ int main(void)
         cmocka_unit_test(tls12_works_and_older_does_not),
         cmocka_unit_test(few_split_greetings_are_waited_for),
         cmocka_unit_test(a_renegotiation_ends_it),
+        cmocka_unit_test(a_long_chain_is_refused),
         cmocka_unit_test(a_flood_of_key_updates_ends_it),
         cmocka_unit_test(a_clients_further_certificates_are_not_kept),
         cmocka_unit_test(goodbye_is_told_from_a_cut),
