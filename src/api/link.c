@@ -9,6 +9,7 @@
 #include "proto/arena.h"
 #include "state/methods.h"
 #include "state/paging.h"
+#include "api/vitals.h"
 
 int wf_link_delivery(struct wf_visit *v, const Wf__Delivery **out, struct wf_err *err)
 {
@@ -148,7 +149,8 @@ static int put_page(struct wf_visit *v, const struct wf_err *err, struct wf_buf 
     struct wf_beside beside;
     struct wf_err why;
     if (wf_api_fenced(v->api, &why) || look_up(v, &d, &why) != WF_OK ||
-        (d->alert && read_beside(v->api, d, &beside, &why) != WF_OK))
+        (d->alert && read_beside(v->api, d, &beside, &why) != WF_OK) ||
+        wf_vitals_read(v->api, v->arena, beside.health, &beside.n_health, &why) != WF_OK)
         return put_failure(out, err ? err : &why);
     if (err && err->code == WF_UNAVAILABLE && acts(v))
         notice = "Your answer is not confirmed. Try again.";

@@ -11,6 +11,7 @@
 #include "proto/fields.h"
 #include "proto/time.h"
 #include "proto/wire.h"
+#include "api/vitals.h"
 
 enum {
     READ_FIELD = 15,
@@ -199,6 +200,8 @@ static void answer(struct wf_api *api, struct wf_call *call, const Wf__ReadInfo 
     if (rc == WF_OK && !(own.stale && query_copy(api, request)))
         rc = query_at(api, request, digest, &err);
     if (rc == WF_OK)
+        rc = wf_vitals_append(api, request, &err);
+    if (rc == WF_OK)
         rc = wf_read_append_info(&api->scratch, &own, &err);
     if (rc == WF_OK)
         wf_call_reply_packed(call, api->scratch.data, api->scratch.len);
@@ -242,6 +245,8 @@ int wf_read_query(struct wf_api *api, const ProtobufCMessage *request, Wf__ReadI
     if (rc != WF_OK)
         return rc;
     rc = query_at(api, request, seen.digest, err);
+    if (rc == WF_OK)
+        rc = wf_vitals_append(api, request, err);
     wf_state_reader_unpin(api->reader);
     return rc;
 }

@@ -624,9 +624,12 @@
 // A node repeats what it knows of a provider this often. The state believes it for three times as
 // long, so one report may be lost.
 #define WF_SOUNDING_MS      (10 * 60 * 1000)
-#define WF_SOUNDED_MAX      128 // providers that a node probes: more than all channels can have
-#define WF_VITALS_MAX       3   // more numbers than these say less at a glance
-#define WF_VITAL_PROBES_MAX 32  // of one vital: each overview reads their verdicts
+#define WF_SOUNDING_WAIT_MS 5000 // for a provider's answer, or a watcher's: half of an attempt
+// A node whose state or due rows are this late sends no heartbeat. An election takes far less.
+#define WF_PULSE_LATE_MS    30000
+#define WF_VITALS_MAX       3  // more numbers than these say less at a glance
+#define WF_VITAL_PROBES_MAX 32 // of one vital: each overview reads their figures
+#define WF_VITAL_UNIT_MAX   16 // a word
 
 // --- what outsiders send (intake/, api/visit.h) ------------------------------------------------
 #define WF_EVENT_BYTES_MAX (512 * 1024) // a body with one alert, as PagerDuty has it

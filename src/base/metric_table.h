@@ -37,6 +37,8 @@
     GROUP(judged, WF_JUDGED_METRICS, "") \
     GROUP(outbox, WF_OUTBOX_METRICS, "Pages that this node sends") \
     GROUP(outcome, WF_OUTCOME_METRICS, "") \
+    GROUP(sounder, WF_SOUNDER_METRICS, "") \
+    GROUP(pulse, WF_PULSE_METRICS, "") \
     GROUP(gasp, WF_GASP_METRICS, "Without a quorum") \
     GROUP(certificate, WF_CERTIFICATE_METRICS, "The node's certificate") \
     GROUP(loop, WF_LOOP_METRICS, "Threads")
@@ -182,6 +184,12 @@
 #define WF_OUTBOX_METRICS(X) \
     X(gauge, held, "watchfire_outbox_attempts", "", "Attempts in this node's hands, also those that wait for a receipt") \
     X(gauge, key, "watchfire_pager_key", "", "The fingerprint of the pager's key as a number; 0: the node has none")
+#define WF_SOUNDER_METRICS(X) \
+    X(counter, probes, "watchfire_provider_probes", "", "Probes of providers") \
+    X(counter, failures, "watchfire_provider_probe_failures", "", "Those that failed or were refused")
+#define WF_PULSE_METRICS(X) \
+    X(counter, sent, "watchfire_outside_heartbeats", "", "Heartbeats that pager.heartbeat_url has taken") \
+    X(counter, failures, "watchfire_outside_heartbeat_failures", "", "Those that it has not")
 #define WF_OUTCOME_METRICS(X) \
     X(counter, attempts, "watchfire_page_attempts", "outcome", "Outcomes of attempts: sent, delivered, unreachable, unknown, busy, refused")
 

@@ -9,6 +9,7 @@
 #include "cli/text.h"
 #include "proto/time.h"
 #include "watchfire/v1/incident.pb-c.h"
+#include "cli/health.h"
 
 enum { TEXT_MAX = 256 * 1024 };
 
@@ -110,6 +111,7 @@ static void put_status(const struct wf_cli *cli, const Wf__GetBriefResponse *b)
 
 static void put_brief(struct wf_cli *cli, const Wf__GetBriefResponse *b)
 {
+    wf_cli_put_health(cli, b->health, b->n_health);
     if (b->incident) {
         put_incident(cli, b->incident);
         put_list(cli, "Roles", &b->incident->base, "roles");

@@ -155,7 +155,7 @@ static const struct wf_cli_command commands[] = {
      .view = "incidents",
      .id = "incidents.id"},
     {.noun = "overview",
-     .summary = "What is going on: the open incidents and alerts",
+     .summary = "What is going on: health, open incidents and alerts",
      INCIDENT_CALL("GetOverview"),
      .params = PARAMS(STALE_FLAG),
      .id = "open.incident.id",

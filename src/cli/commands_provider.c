@@ -15,6 +15,7 @@
              "for exec: its name in the nodes' pager.programs"),                                   \
         FLAG("region", 0, "provider.regions", LIST, "nodes of these regions send first"),          \
         FLAG("rank", 0, "provider.rank", NUMBER, "the least of a channel is tried first (0)"),     \
+        FLAG("unprobed", 0, "provider.unprobed", BOOL, "nodes do not probe it"),                   \
         FLAG("one-way", 0, "provider.one_way", BOOL, "replies do not come back"),                  \
         CLEARABLE_FLAG("chat", "provider.chat_channel", STRING, "none",                            \
                        "the chat channel for every page and announcement, or none"),               \
@@ -46,6 +47,13 @@ static const struct wf_cli_command commands[] = {
      .id = "provider.name",
      .run = wf_cli_run_providers},
     {.noun = "provider",
+     .verb = "probes",
+     .summary = "Which region reaches which provider",
+     PROVIDER_CALL("ListProviders"),
+     .params = PARAMS(PAGE_FLAGS),
+     .view = "soundings",
+     .id = "providers.name"},
+    {.noun = "provider",
      .verb = "create",
      .alias = "new add",
      .summary = "Make a provider",
@@ -64,7 +72,8 @@ static const struct wf_cli_command commands[] = {
      .summary = "Change a provider",
      PROVIDER_CALL("UpdateProvider"),
      .params = PARAMS(KEY_ARG("PROVIDER", "provider.name", STRING, "its name"),
-                      OFF_FLAG("two-way", "provider.one_way", "replies come back"), PROVIDER_FLAGS),
+                      OFF_FLAG("two-way", "provider.one_way", "replies come back"),
+                      OFF_FLAG("probed", "provider.unprobed", "nodes probe it"), PROVIDER_FLAGS),
      .view = "provider",
      .id = "provider.name"},
     {.noun = "provider",
@@ -117,6 +126,10 @@ const struct wf_cli_part wf_cli_provider = {
                   .time = WF_TIME_RELATIVE,
                   .empty = "never"},
                  AGO("LAST FAILURE", "failed_at"), TEXT("WHY", "failure"))},
+        {&wf__sounding__descriptor,
+         COLUMNS(TEXT("PROVIDER", "provider"), TEXT("REGION", "region"), TEXT("NODE", "node"),
+                 TEXT("STATE", "state"), NUMBER("MS", "milliseconds"),
+                 AGO("REPORTED", "reported_at"), TEXT("WHY", "failure"))},
         {&wf__provider__descriptor,
          COLUMNS(TEXT("NAME", "name"), TEXT("CHANNEL", "channel"), NUMBER("RANK", "rank"),
                  TEXT("REGIONS", "regions"), TEXT("DISABLED", "disabled"),

@@ -107,6 +107,10 @@ static int show_providers(struct wf_cli *cli, const ProtobufCMessage *response)
         fputc('\n', cli->out);
         put_list(cli, &all.base, "conditions");
     }
+    if (is_for_people(cli) && one && ((const Wf__GetProviderResponse *)response)->n_soundings > 0) {
+        fputc('\n', cli->out);
+        put_list(cli, response, "soundings");
+    }
     return code;
 }
 

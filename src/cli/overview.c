@@ -5,6 +5,7 @@
 #include "proto/time.h"
 #include "watchfire/v1/alert.pb-c.h"
 #include "watchfire/v1/incident.pb-c.h"
+#include "cli/health.h"
 
 enum { ALERTS_SHOWN = 10 }; // a storm must not push the incidents off the screen
 
@@ -65,6 +66,7 @@ static int show(struct wf_cli *cli, const ProtobufCMessage *response)
         protobuf_c_message_descriptor_get_field_by_name(response->descriptor, "resolved");
     if (cli->quiet || cli->printer.format != WF_PRINT_HUMAN)
         return wf_cli_show(cli, response);
+    wf_cli_put_health(cli, r->health, r->n_health);
     if (r->n_open == 0)
         fputs("No incident is open.\n\n", cli->out);
     for (size_t i = 0; i < r->n_open; i++)

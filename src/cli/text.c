@@ -22,6 +22,7 @@
 #include "watchfire/v1/user.pb-c.h"
 #include "watchfire/v1/heartbeat.pb-c.h"
 #include "watchfire/v1/probe.pb-c.h"
+#include "watchfire/v1/vital.pb-c.h"
 
 enum { VALUE_MAX = 64 * 1024 };
 enum { SECOND = 1000, MINUTE = 60 * SECOND, HOUR = 60 * MINUTE, DAY = 24 * HOUR };
@@ -183,6 +184,7 @@ static bool is_set_duration(const ProtobufCMessage *msg, const ProtobufCFieldDes
             msg->descriptor == &wf__heartbeat__descriptor ||
             msg->descriptor == &wf__default_rule__descriptor ||
             msg->descriptor == &wf__probe__descriptor ||
+            msg->descriptor == &wf__vital__descriptor ||
             msg->descriptor == &wf__contact_rule__descriptor);
 }
 

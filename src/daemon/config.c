@@ -115,6 +115,11 @@ static const char *bad_networks(const char *value)
     return wf_reach_list_ok(value) ? NULL : "is no list of networks like \"10.0.0.0/8, ::1\"";
 }
 
+static const char *bad_web_url(const char *value)
+{
+    return wf_is_web_url(value) ? NULL : "is no address that begins with http:// or https://";
+}
+
 static const char *bad_public_url(const char *value)
 {
     return wf_is_web_url(value) && !strpbrk(value, "?#\"<>") && value[strlen(value) - 1] != '/'

@@ -147,6 +147,15 @@
       "Where `listen` of the other nodes is reached if the network between the members fails, `host:port`. A node " \
       "without a quorum hands its spool over there.", \
       .rule = bad_address, .value = "[\"iad-1.example.com:443\"]") \
+    X(pager, text, heartbeat_url, OPTIONAL, \
+      "The node asks for this address while the cluster works, so that [somebody outside](operations.md#somebody-outside-watches) " \
+      "notices when it does not. `{region}` and `{node}` stand for its own.", \
+      .rule = bad_web_url, .value = "\"https://hc-ping.com/PING_KEY/watchfire-{region}\"") \
+    X(pager, number, heartbeat_seconds, OPTIONAL, \
+      "Between two of these heartbeats.", .low = 1, .high = 3600, .standard = 60) \
+    X(pager, number, provider_probe_seconds, OPTIONAL, \
+      "Between two [probes of a provider](providers.md#probes-from-each-region) by this node.", \
+      .low = 1, .high = 600, .standard = 60) \
     X(pager, text, programs, OPTIONAL, \
       "The folder of the programs that `exec` providers may run. Without it the node runs none.", \
       .path = true, .value = "/etc/watchfire/programs") \

@@ -355,6 +355,7 @@ static int open_api(struct wf_front *f, struct wf_err *err)
                                .cluster_name = f->o.config->cluster.name,
                                .identity = f->o.identity,
                                .data_dir = f->o.config->data_dir,
+                               .glance = f->o.glance,
                                .scratch_dir = f->o.scratch_dir,
                                .expires = f->o.expires,
                                .pager_key = f->o.pager_key,

@@ -34,11 +34,20 @@ static void beat(void *ctx, uint64_t count)
     (void)count;
     if (!n->drained)
         wf_sender_beat(n->sender);
+    if (n->sounder)
+        wf_sounder_beat(n->sounder);
+    wf_pulse_beat(n->pulse);
 }
 
 static void step(void *ctx, enum wf_ending step)
 {
     struct wf_notifier *n = ctx;
+    if (n->sounder) {
+        wf_sounder_close(n->sounder);
+        wf_pulse_close(n->pulse);
+        n->sounder = NULL;
+        n->pulse = NULL;
+    }
     if (step == WF_STEP_YIELD) {
         wf_thread_done(&n->thread);
     } else if (step == WF_STEP_DRAIN) {
@@ -84,8 +93,12 @@ int wf_notifier_open(struct wf_notifier *n, const struct wf_config *config, stru
                                   .public_url = config->pager.public_url,
                                   .programs = config->pager.programs,
                                   .ca = readable_ca(config->pager.provider_ca)};
+    const char *url = config->pager.heartbeat_url;
     if (wf_port_open(&n->port, hub, wf_thread_wake, &n->thread) != WF_OK ||
-        !(n->sender = wf_sender_new(&o)))
+        !(n->sender = wf_sender_new(&o)) ||
+        !(n->sounder = wf_sounder_new(&o, config->pager.provider_probe_seconds)) ||
+        (url &&
+         !(n->pulse = wf_pulse_new(&o, url, config->node.region, config->pager.heartbeat_seconds))))
         return wf_fail(err, WF_RESOURCE_EXHAUSTED, "out of memory");
     n->port.sends_pages = true;
     return WF_OK;

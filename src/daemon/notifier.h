@@ -7,14 +7,18 @@
 #include "daemon/config.h"
 #include "daemon/thread.h"
 #include "notify/sender.h"
+#include "notify/pulse.h"
+#include "notify/sounder.h"
 
 // The owner embeds it.
 struct wf_notifier {
     struct wf_thread thread; // drained when all outcomes are committed, or after WF_DRAIN_MS
     struct wf_port port;
     struct wf_state_reader *reader;
-    struct wf_sender *sender; // NULL: closed
-    uint64_t drain_until;     // the loop's time; 0: it does not drain
+    struct wf_sender *sender;   // NULL: closed
+    struct wf_sounder *sounder; // NULL once the node stops
+    struct wf_pulse *pulse;     // likewise, and if none is configured
+    uint64_t drain_until;       // the loop's time; 0: it does not drain
     bool drained;
 };
 

@@ -74,6 +74,7 @@ int wf_prober_open(struct wf_prober *p, const struct wf_config *config, struct w
     struct wf_lookout_options o = {.port = &p->port,
                                    .reader = p->reader,
                                    .checker = p->checker,
+                                   .glance = &p->glance,
                                    .metrics = metrics,
                                    .node = config->node.name,
                                    .dir = config->data_dir,

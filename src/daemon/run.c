@@ -357,6 +357,7 @@ static int open_fronts(struct run *r, struct wf_err *err)
                                  .identity = wf_consensus_identity(r->consensus),
                                  .scratch_dir = r->dir.images,
                                  .expires = expires,
+                                 .glance = &r->prober.glance,
                                  .pager_key = r->pager_key,
                                  .backups = r->backup ? wf_backup_ages_of(r->backup) : NULL};
     int rc = WF_OK;

@@ -215,6 +215,29 @@ static void put_links(struct wf_buf *out, const Wf__Delivery *d, const Wf__Signa
     put_link(out, s->url, "Where to look", "Source");
 }
 
+static void put_health(struct wf_buf *out, const struct wf_beside *b)
+{
+    enum { WORD = 40 };
+    static const char *const levels[][2] = {[WF__VITAL_LEVEL__GOOD] = {"calm", "good"},
+                                            [WF__VITAL_LEVEL__WARNING] = {"fire", "warning"},
+                                            [WF__VITAL_LEVEL__BAD] = {"fire", "bad"},
+                                            [WF__VITAL_LEVEL__UNKNOWN] = {"dim", "unknown"}};
+    if (b->n_health == 0)
+        return;
+    wf_buf_puts(out, "<section>");
+    for (size_t i = 0; i < b->n_health; i++) {
+        const Wf__VitalReading *r = b->health[i];
+        put(out, "<p>", r->display_name, WORD, "");
+        wf_buf_printf(out, " <span class=\"%s\">", levels[r->level][0]);
+        if (r->level != WF__VITAL_LEVEL__UNKNOWN) {
+            put(out, "", r->value, WORD, *r->unit ? " " : "");
+            put(out, "", r->unit, WORD, ", ");
+        }
+        wf_buf_printf(out, "%s</span></p>", levels[r->level][1]);
+    }
+    wf_buf_puts(out, "</section>\n");
+}
+
 // Nobody should answer for alerts that they have not seen.
 static void put_others(struct wf_buf *out, const struct wf_beside *b, const char *reader)
 {
@@ -367,6 +390,7 @@ void wf_link_page(struct wf_buf *out, const Wf__Delivery *d, const struct wf_bes
     put_what(out, d, s);
     put_why(out, d->page, beside, now);
     wf_buf_puts(out, "</header>\n");
+    put_health(out, beside);
     put_links(out, d, s);
     put_others(out, beside, d->page->user);
     put_details(out, s);

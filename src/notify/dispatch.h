@@ -11,6 +11,7 @@ enum { WF_DISPATCH_LIST = 8 };
 // What is not needed is NULL, and NULL ends each list.
 struct wf_dispatch {
     enum wf_dispatch_kind kind;
+    bool knock; // only connect, or look whether the program is there
     const char *url, *user, *password;
     const char *body;   // HTTP without one is a GET
     const char *method; // in place of POST

@@ -91,7 +91,7 @@ static bool is_this_machine(const char *url)
 static bool init_mail(struct wf_flight *f, const struct wf_dispatch *e, unsigned ms)
 {
     long tls = !e->user && is_this_machine(e->url) ? CURLUSESSL_NONE : CURLUSESSL_ALL;
-    wf_buf_init(&f->bytes, strlen(e->body));
+    wf_buf_init(&f->bytes, strlen(e->body) + 1);
     return wf_buf_puts(&f->bytes, e->body) == WF_OK && add_to_list(f, e->to) &&
            SET(PROTOCOLS_STR, "smtp,smtps") && SET(USE_SSL, tls) && SET(MAIL_FROM, e->from) &&
            SET(MAIL_RCPT, f->list) && SET(UPLOAD, 1L) && SET(READFUNCTION, on_mail) &&
@@ -110,6 +110,7 @@ static bool copy(struct wf_flight *f, char **to, const char *const *from)
 bool wf_flight_init(struct wf_flight *f, const struct wf_dispatch *e, unsigned ms, const char *ca)
 {
     f->kind = e->kind;
+    f->knock = e->knock;
     f->deadline = wf_clock_mono_ns() + (wf_mono_ns)ms * 1000000;
     wf_arena_init(&f->arena, 4 * WF_COMMAND_MAX);
     if (e->kind == WF_DISPATCH_PROGRAM)
@@ -117,7 +118,7 @@ bool wf_flight_init(struct wf_flight *f, const struct wf_dispatch *e, unsigned m
     f->curl = wf_transfer_new(e->url, ca);
     return f->curl && SET(TIMEOUT_MS, (long)ms) &&
            SET(CONNECTTIMEOUT_MS, (long)WF_PROVIDER_CONNECT_MS) && SET(USERNAME, e->user) &&
-           SET(PASSWORD, e->password) &&
+           SET(PASSWORD, e->password) && SET(CONNECT_ONLY, (long)e->knock) &&
            (e->kind == WF_DISPATCH_MAIL ? init_mail(f, e, ms) : init_http(f, e));
 }
 
@@ -155,7 +156,7 @@ void wf_flight_run(struct wf_flight *f)
 {
     curl_socket_t fd = CURL_SOCKET_BAD;
     if (f->kind == WF_DISPATCH_PROGRAM) {
-        f->end = wf_exec_run(f->argv, f->env, is_over, f);
+        f->end = f->knock ? wf_exec_look(f->argv[0]) : wf_exec_run(f->argv, f->env, is_over, f);
         return;
     }
     wf_flight_land(f, curl_easy_perform(f->curl));

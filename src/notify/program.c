@@ -7,6 +7,7 @@
 #include <spawn.h>
 #include <sys/wait.h>
 #include <time.h>
+#include <unistd.h>
 
 enum { LOOK_MS = 10 };
 
@@ -36,18 +37,27 @@ static int spawn(char *const *argv, char *const *env, pid_t *pid)
     return rc;
 }
 
+static struct wf_dispatch_end not_started(int error)
+{
+    return (struct wf_dispatch_end){
+        .failure = error == ENOENT   ? "the program is not in the node's pager.programs"
+                   : error == EACCES ? "the node's user may not run the program"
+                                     : "the program cannot be started"};
+}
+
+struct wf_dispatch_end wf_exec_look(const char *path)
+{
+    return access(path, X_OK) == 0 ? (struct wf_dispatch_end){0} : not_started(errno);
+}
+
 struct wf_dispatch_end wf_exec_run(char *const *argv, char *const *env, bool (*over)(void *ctx),
                                    void *ctx)
 {
     struct wf_dispatch_end end = {0};
     pid_t pid = 0, ended;
     int status = 0, rc = spawn(argv, env, &pid);
-    if (rc != 0) {
-        end.failure = rc == ENOENT   ? "the program is not in the node's pager.programs"
-                      : rc == EACCES ? "the node's user may not run the program"
-                                     : "the program cannot be started";
-        return end;
-    }
+    if (rc != 0)
+        return not_started(rc);
     end.left = true;
     while ((ended = waitpid(pid, &status, WNOHANG)) == 0) {
         if (!end.failure && over(ctx)) {

@@ -9,5 +9,7 @@
 // Kills it and its process group as soon as over(ctx) is true.
 struct wf_dispatch_end wf_exec_run(char *const *argv, char *const *env, bool (*over)(void *ctx),
                                    void *ctx);
+// Says whether it could be run. May block.
+struct wf_dispatch_end wf_exec_look(const char *path);
 
 #endif

@@ -51,6 +51,11 @@ const struct wf_carrier *wf_carrier_of(Wf__Channel channel);
 void wf_carrier_judge(const struct wf_carrier *c, const struct wf_dispatch_end *end,
                       struct wf_fate *f);
 
+// Describes a probe of the letter's provider, which reaches no person; or gives f an outcome.
+void wf_provider_sound(const struct wf_letter *l, struct wf_dispatch *e, struct wf_fate *f);
+// Says what its end means. SENT: all is well.
+void wf_provider_sounded(bool knock, const struct wf_dispatch_end *end, struct wf_fate *f);
+
 void wf_fate_set(struct wf_fate *f, Wf__Outcome outcome, const char *fmt, ...)
     __attribute__((format(printf, 3, 4)));
 

@@ -82,7 +82,7 @@ static void slack_send(const struct wf_letter *l, struct wf_dispatch *e, struct 
         return;
     e->url = secret;
     if (!hook) {
-        e->url = wf_letter_url(l, "https://slack.com",
+        e->url = wf_letter_url(l, WF_SLACK_URL,
                                group   ? "/api/usergroups.users.update"
                                : edits ? "/api/chat.update"
                                        : "/api/chat.postMessage");

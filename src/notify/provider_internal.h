@@ -11,6 +11,12 @@ extern const struct wf_carrier wf_carrier_mail, wf_carrier_sms, wf_carrier_voice
     wf_carrier_pushover, wf_carrier_slack, wf_carrier_mattermost, wf_carrier_webhook,
     wf_carrier_exec;
 
+// The usual servers.
+#define WF_TWILIO_URL   "https://api.twilio.com"
+#define WF_NTFY_URL     "https://ntfy.sh"
+#define WF_PUSHOVER_URL "https://api.pushover.net"
+#define WF_SLACK_URL    "https://slack.com"
+
 // True if value is not empty. Otherwise f says that the provider lacks it.
 bool wf_provider_has(const char *value, const char *name, struct wf_fate *f);
 // Returns the address of a path on the provider's server, or on the usual one.

@@ -26,7 +26,7 @@ static void ntfy_send(const struct wf_letter *l, struct wf_dispatch *e, struct w
         json_pack("{ss ss ss si ss* so*}", "topic", l->delivery->address, "title", title(l),
                   "message", text(l, NTFY_TEXT_MAX), "priority", w->urgent ? 5 : 3, "click",
                   *w->link ? w->link : NULL, "actions", actions);
-    e->url = wf_letter_url(l, "https://ntfy.sh", "/");
+    e->url = wf_letter_url(l, WF_NTFY_URL, "/");
     wf_dispatch_json(l, e, body, f);
     if (*l->provider->account) {
         e->user = l->provider->account;
@@ -47,7 +47,7 @@ static void ntfy_sent(const struct wf_dispatch_end *end, struct wf_fate *f)
 
 const struct wf_carrier wf_carrier_ntfy = {.send = ntfy_send, .sent = ntfy_sent};
 
-static const char pushover[] = "https://api.pushover.net";
+static const char pushover[] = WF_PUSHOVER_URL;
 
 static void pushover_send(const struct wf_letter *l, struct wf_dispatch *e, struct wf_fate *f)
 {

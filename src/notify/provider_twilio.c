@@ -10,7 +10,7 @@ static void address(const struct wf_letter *l, struct wf_dispatch *e, const char
     const char *path = wf_arena_printf(l->arena, "/2010-04-01/Accounts/%s/%s%s%s.json",
                                        wf_letter_percent(l, l->provider->account), what,
                                        *l->receipt ? "/" : "", wf_letter_percent(l, l->receipt));
-    e->url = wf_letter_url(l, "https://api.twilio.com", path);
+    e->url = wf_letter_url(l, WF_TWILIO_URL, path);
     e->user = l->provider->account;
     e->password = l->secret;
 }

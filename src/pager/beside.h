@@ -7,9 +7,13 @@
 
 #include "pager/zone.h"
 #include "watchfire/v1/alert.pb-c.h"
+#include "watchfire/v1/vital.pb-c.h"
+#include "base/limits.h"
 
 enum { WF_BESIDE_ALERTS = 8 };
 struct wf_beside {
+    Wf__VitalReading *health[WF_VITALS_MAX];
+    size_t n_health;
     const Wf__Alert *others[WF_BESIDE_ALERTS]; // open, and answered with the page
     size_t n_others;
     bool more;

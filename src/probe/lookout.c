@@ -441,6 +441,19 @@ static void tell(struct wf_lookout *l, struct wf_grapevine *g)
         wf_grapevine_say(g, WF_TOPIC_PROBES, 0, false, note, len);
 }
 
+static void show_votes(struct wf_lookout *l)
+{
+    struct wf_region_vote votes[WF_MEMBERS_MAX];
+    wf_glance_begin(l->o.glance);
+    for (size_t i = 0; i < l->poll.n; i++) {
+        const struct watch *w = watch_at(l, i);
+        struct wf_vote_count c = wf_poll_votes(&l->poll, &w->target, votes);
+        wf_glance_add(l->o.glance, w->record.probe->name,
+                      wf_ruling_of(c, false) != WF__PROBE_VERDICT__UNKNOWN, votes, c.regions);
+    }
+    wf_glance_end(l->o.glance, l->now);
+}
+
 void wf_lookout_beat(struct wf_lookout *l, int64_t now)
 {
     struct wf_grapevine *g = l->o.port->hub->grapevine;
@@ -472,6 +485,8 @@ void wf_lookout_beat(struct wf_lookout *l, int64_t now)
     judge_all(l, reads);
     if (reads)
         judge_regions(l);
+    if (reads && l->o.glance)
+        show_votes(l);
 }
 
 struct wf_lookout *wf_lookout_new(const struct wf_lookout_options *o)

@@ -52,6 +52,8 @@
 #include "state/things.h"
 #include "state/tokens.h"
 #include "state/users.h"
+#include "state/soundings.h"
+#include "state/vital.h"
 
 enum { BY_NODE = -1 };
 

@@ -18,6 +18,7 @@
 #include "state/revoked.h"
 #include "state/schema.h"
 #include "state/shifts.h"
+#include "state/vital.h"
 
 void wf_cluster_event(struct wf_op *op, int action, const char *node, const char *detail,
                       const char *sentence)
@@ -171,6 +172,7 @@ void wf_cluster_set_back(struct wf_op *op, wf_unix_ms before)
     if (sqlite3_changes(db->conn) > 0)
         wf_revoked_changed(op);
     wf_shifts_set_back(op);
+    wf_vitals_set_back(op, by);
     wf_alerts_set_back(op, by);
     op->s->access++;
     wf_cluster_event(op, WF__CLUSTER_ACTION__CLOCK_SET_BACK, "",

@@ -11,6 +11,7 @@
 #include "state/reader.h"
 #include "state/shifts.h"
 #include "state/things.h"
+#include "state/soundings.h"
 
 // An attempt may end after its provider was deleted, and then finds no row.
 void wf_condition_note(struct wf_op *op, const char *provider, const char *failure)
@@ -135,9 +136,11 @@ int wf_query_provider(struct wf_state_reader *r, const Wf__GetProviderRequest *q
     int rc = wf_things_query(r, &q->base, out, err);
     Wf__GetProviderResponse *answer = (void *)*out;
 
-    if (rc == WF_OK)
-        answer->condition = condition_of(r, answer->provider->name);
-    return rc;
+    if (rc != WF_OK)
+        return rc;
+    answer->condition = condition_of(r, answer->provider->name);
+    answer->n_soundings = wf_soundings_read(r, &answer->provider, 1, &answer->soundings);
+    return WF_OK;
 }
 
 int wf_query_providers(struct wf_state_reader *r, const Wf__ListProvidersRequest *q,
@@ -151,5 +154,7 @@ int wf_query_providers(struct wf_state_reader *r, const Wf__ListProvidersRequest
     answer->conditions = wf_reader_rows(r, answer->n_providers + 1);
     for (size_t i = 0; i < answer->n_providers; i++)
         answer->conditions[answer->n_conditions++] = condition_of(r, answer->providers[i]->name);
+    answer->n_soundings =
+        wf_soundings_read(r, answer->providers, answer->n_providers, &answer->soundings);
     return WF_OK;
 }

@@ -25,6 +25,7 @@
 #include "state/silence.h"
 #include "state/summons.h"
 #include "state/waiting.h"
+#include "state/soundings.h"
 
 static void (*const settle[])(struct wf_op *op, const char *id) = {
     [WF_DUE_ROLES] = wf_roles_fall_due,         [WF_DUE_ACCESS] = wf_roles_without_access,
@@ -40,6 +41,7 @@ static void (*const settle[])(struct wf_op *op, const char *id) = {
     [WF_DUE_SILENCE] = wf_silence_fall_due,     [WF_DUE_FOLLOWERS] = wf_leaders_fall_due,
     [WF_DUE_OLD] = wf_retention_fall_due,       [WF_DUE_STAGED] = wf_changes_fall_due,
     [WF_DUE_CONTACT] = wf_waiting_fall_due,     [WF_DUE_MEMBER] = wf_liveness_fall_due,
+    [WF_DUE_SOUNDING] = wf_sounding_fall_due,
 };
 
 void wf_due_set(struct wf_op *op, enum wf_due kind, const char *id, wf_unix_ms at)

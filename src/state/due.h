@@ -38,6 +38,7 @@ enum wf_due {
     WF_DUE_SYNTHETIC = 41, // a provider is tested
     WF_DUE_TEST = 42,      // a contact gets the test that its owner asked for
     WF_DUE_CHAT = 43,      // a chat channel may get its next message
+    WF_DUE_SOUNDING = 44,  // a node's word on a provider is too old
     WF_DUE_STAGED = 50,    // a caller's change sets were not applied in time
     WF_DUE_OLD = 60,       // old alerts and pages are to be deleted
     WF_DUE_CONTACT = 99,   // a contact may get a page; last, so that it has all that is due with it

@@ -39,6 +39,11 @@ Wf__MemberVerdict wf_liveness_of(struct wf_state *s, const char *name)
     return v;
 }
 
+bool wf_liveness_is_down(struct wf_db *db, const char *name)
+{
+    return wf_mark(db, WF_MARK_MEMBER, name, "health") == DOWN;
+}
+
 static int64_t role_of(struct wf_op *op, const char *name)
 {
     return wf_db_int(&op->s->db, 0, "SELECT role FROM members WHERE name = ?", "s", name);

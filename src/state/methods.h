@@ -31,6 +31,7 @@
     KIND(Heartbeat, Heartbeats, heartbeat, HEARTBEAT, RESPONDER, __VA_ARGS__) \
     KIND(Silence, Silences, silence, SILENCE, RESPONDER, __VA_ARGS__) \
     KIND(Route, Routes, route, ROUTE, RESPONDER, __VA_ARGS__) \
+    KIND(Vital, Vitals, vital, VITAL, RESPONDER, __VA_ARGS__) \
     KIND(Provider, Providers, provider, PROVIDER, ADMIN, __VA_ARGS__)
 #define WF_KINDS(KIND, ...) \
     WF_PLAIN_KINDS(KIND, __VA_ARGS__) \
@@ -136,6 +137,8 @@
     WRITE(Service, DeleteRoutingKey, RESPONDER, DELETE_ROUTING_KEY, delete_routing_key, wf_routing_key_delete) \
     READ(Service, ListRoutingKeys, VIEWER, NULL) \
     MAKE(Provider, SetProviderSecret, ADMIN, SET_PROVIDER_SECRET, set_provider_secret, wf_provider_secret_set, wf_set_provider_secret) \
+    NODE(SOUNDING, sounding, wf_sounding_note) \
+    WRITE(Vital, PushVital, RESPONDER, PUSH_VITAL, push_vital, wf_vital_push) \
     MAKE(Contact, CreateContact, RESPONDER, CREATE_CONTACT, create_contact, wf_contact_create, wf_create_contact) \
     WRITE(Contact, VerifyContact, RESPONDER, VERIFY_CONTACT, verify_contact, wf_contact_verify) \
     WRITE(Contact, UpdateContact, RESPONDER, UPDATE_CONTACT, update_contact, wf_contact_update) \

@@ -17,12 +17,14 @@
 #include "state/due.h"
 #include "state/figures.h"
 #include "state/ledger.h"
+#include "state/liveness.h"
 #include "state/lost_time.h"
 #include "state/provider.h"
 #include "state/refuse.h"
 #include "state/rows.h"
 #include "state/spooled.h"
 #include "state/waiting.h"
+#include "state/soundings.h"
 
 enum { RECEIPT_MAX_S = 3600, KEY_BYTES = 12 };
 
@@ -187,10 +189,12 @@ static const char *choose_node(struct wf_op *op, const Wf__Page *p, const Wf__Pr
     for (; n < WF_MEMBERS_MAX && wf_db_next(db, q); n++) {
         const char *name = nodes[n].name = wf_arena_text(op->arena, wf_db_text(q, 0));
         nodes[n].region = wf_arena_text(op->arena, wf_db_text(q, 1));
-        nodes[n].silent = wf_failed_lately(op, wf_mark(db, WF_MARK_SILENT, name, ""));
+        nodes[n].silent = wf_failed_lately(op, wf_mark(db, WF_MARK_SILENT, name, "")) ||
+                          wf_liveness_is_down(db, name);
         nodes[n].failed = wf_failed_lately(op, wf_mark(db, WF_MARK_FAILED, provider->name, name));
     }
     wf_db_done(q);
+    wf_soundings_rank(op, provider->name, nodes, n);
     return wf_way_node(p, provider, nodes, n,
                        wf_signal_line(op->arena, op->cmd->sender, WF_NODE_NAME_MAX));
 }
@@ -374,6 +378,7 @@ void wf_outbox_outcome(struct wf_op *op, const Wf__OutcomeCommand *c)
     if (done) {
         wf_mark_set(&op->s->db, WF_MARK_FAILED, t->provider, "", 0);
         wf_mark_set(&op->s->db, WF_MARK_FAILED, t->provider, t->node, 0);
+        wf_sounding_disprove(op, t->provider, t->node);
         finish(op, p, t, c->message);
         if (delivered && p->channel == WF__CHANNEL__PUSHOVER) // only a tap is a delivery there
             wf_answer_tap(op, p);

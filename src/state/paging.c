@@ -150,6 +150,14 @@ int wf_state_provider(struct wf_state_reader *r, const char *name, const Wf__Pro
     return wf_reader_end(r, begun, rc, err);
 }
 
+bool wf_state_settled(struct wf_state_reader *r, wf_unix_ms before)
+{
+    struct wf_err err;
+    bool late = wf_db_int(r->db, 0, "SELECT 1 FROM due WHERE at < ? LIMIT 1", "i", before);
+
+    return wf_reader_finish(r, WF_OK, &err) == WF_OK && !late;
+}
+
 int wf_state_routing_key(struct wf_state_reader *r, const uint8_t hash[WF_HASH_SIZE],
                          wf_unix_ms now, bool *spent, struct wf_err *err)
 {

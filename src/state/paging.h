@@ -28,6 +28,14 @@ int wf_state_beside(struct wf_state_reader *r, const Wf__Delivery *d, wf_unix_ms
 int wf_state_provider(struct wf_state_reader *r, const char *name, const Wf__Provider **out,
                       struct wf_bytes *sealed, struct wf_err *err);
 
+// Returns what is known of that node and the first enabled provider behind after; NULL: there is no
+// such provider, or the node sends no pages.
+const Wf__Sounding *wf_state_next_sounding(struct wf_state_reader *r, const char *node,
+                                           const char *after);
+
+// True if nothing that was due before that time still waits. False if the state cannot be read.
+bool wf_state_settled(struct wf_state_reader *r, wf_unix_ms before);
+
 // Finds the calendar feed whose address has that hash. NOT_FOUND if there is none. Reads its shifts
 // unless out is NULL. owner may be NULL.
 int wf_state_calendar(struct wf_state_reader *r, const uint8_t hash[WF_HASH_SIZE], wf_unix_ms now,

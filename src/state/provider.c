@@ -11,6 +11,7 @@
 #include "state/refuse.h"
 #include "state/rows.h"
 #include "state/things.h"
+#include "state/soundings.h"
 
 enum { SEAL_BYTES = 64 }; // nonce, tag and the key's fingerprint
 
@@ -74,6 +75,7 @@ static void changed(struct wf_op *op, const void *before, const void *after)
     struct wf_db *db = &op->s->db;
 
     wf_marks_drop(db, WF_MARK_FAILED, p->name);
+    wf_soundings_drop(op, p->name);
     if (after)
         wf_db_run(
             db, "INSERT INTO providers VALUES(?1, ?2, x'') ON CONFLICT DO UPDATE SET channel = ?2",
@@ -103,6 +105,7 @@ void wf_provider_secret_set(struct wf_op *op, const Wf__SetProviderSecretCommand
     wf_db_run(&op->s->db, "UPDATE providers SET sealed = coalesce(?, x'') WHERE name = ?", "bs",
               c->sealed.data, c->sealed.len, c->name);
     wf_marks_drop(&op->s->db, WF_MARK_FAILED, c->name);
+    wf_soundings_drop(op, c->name);
     wf_access_event(op, WF__ACCESS_OBJECT__PROVIDER_SECRET, c->name,
                     set ? WF__ACCESS_ACTION__CREATED : WF__ACCESS_ACTION__REVOKED,
                     WF__ROLE__UNSPECIFIED,
@@ -137,7 +140,8 @@ size_t wf_providers_of(struct wf_op *op, Wf__Channel channel,
     while (n < WF_PROVIDERS_MAX && wf_db_next(db, q)) {
         const char *name = wf_db_text(q, 0);
         out[n].m = (Wf__Provider *)wf_thing_find(db, op->arena, &wf_kind_provider, name);
-        out[n].failed = wf_failed_lately(op, wf_mark(db, WF_MARK_FAILED, name, ""));
+        out[n].failed = wf_failed_lately(op, wf_mark(db, WF_MARK_FAILED, name, "")) ||
+                        wf_soundings_doubt(op, name);
         n += out[n].m != NULL;
     }
     wf_db_done(q);

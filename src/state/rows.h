@@ -36,6 +36,7 @@ enum wf_pager_mark {
     WF_MARK_BEAT = 20,       // a heartbeat's condition; of: "state", "pinged" or "spared"
     WF_MARK_LEASE = 21,      // the milliseconds of an alert's lease; negative in its last part
     WF_MARK_IMPAIRED = 22,   // 1 for a region that abstains from the votes on probes
+    WF_MARK_VITAL = 28,      // of: "is", 1 for each vital; "value" and "at" of a pushed number
     WF_MARK_COMMANDERS = 30, // 1 for a schedule of the commander rotation
     WF_MARK_ALERTS = 31,     // an alert of an incident; of: its id
     WF_MARK_CALLS = 32,      // a call to an incident; of: its id

@@ -172,6 +172,9 @@ static const char *const steps[WF_SCHEMA_VERSION][STATEMENTS_MAX] = {
         "CREATE TABLE conditions(provider TEXT NOT NULL PRIMARY KEY, failing INTEGER NOT NULL,"
         " succeeded_at INTEGER NOT NULL, failed_at INTEGER NOT NULL, failure TEXT NOT NULL)"
         " STRICT, WITHOUT ROWID",
+        "CREATE TABLE soundings(provider TEXT NOT NULL, node TEXT NOT NULL, state INTEGER NOT NULL,"
+        " failure TEXT NOT NULL, ms INTEGER NOT NULL, at INTEGER NOT NULL,"
+        " PRIMARY KEY(provider, node)) STRICT, WITHOUT ROWID",
         "CREATE TABLE calendars(id INTEGER PRIMARY KEY, secret_hash BLOB NOT NULL UNIQUE,"
         " owner TEXT NOT NULL, schedule TEXT NOT NULL, token INTEGER NOT NULL,"
         " doc BLOB NOT NULL) STRICT",

@@ -1,9 +1,11 @@
 // SPDX-License-Identifier: Apache-2.0
 // links: wf_probe
-// A target's answer, as that of each kind of probe.
+// A target's answer, as that of each kind of probe; and a pushed number.
+#include <stdlib.h>
 #include <string.h>
 
 #include "base/assert.h"
+#include "pager/gauge.h"
 #include "probe/answer.h"
 
 int LLVMFuzzerTestOneInput(const uint8_t *data, size_t size);
@@ -33,5 +35,9 @@ int LLVMFuzzerTestOneInput(const uint8_t *data, size_t size)
         wf_check_judge_dns(&s, answer, &r);
         look(&r);
     }
+    char *text = strndup(size ? (const char *)data : "", size);
+    int64_t n;
+    WF_ASSERT(!wf_gauge_parse(text, &n) || n >= 0 || *text == '-');
+    free(text);
     return 0;
 }

@@ -42,6 +42,9 @@ int LLVMFuzzerTestOneInput(const uint8_t *data, size_t size)
     char *text = wf_arena_copy(&a, data, size);
     WF_ASSERT(!wf_page_token_ok(&key, text, text));
     WF_ASSERT(size == 0 || wf_pager_key_unseal(&key, "p", end.body, secret, NULL) != WF_OK);
+    struct wf_fate sounded = {0};
+    wf_provider_sounded(false, &end, &sounded);
+    WF_ASSERT(sounded.outcome);
     wf_utf8_mend(text);
     for (Wf__Channel channel = WF__CHANNEL__EMAIL; wf_carrier_of(channel); channel++) {
         const struct wf_carrier *c = wf_carrier_of(channel);

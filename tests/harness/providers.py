@@ -55,7 +55,7 @@ class _Handler(http.server.BaseHTTPRequestHandler):
         is_json = "json" in self.headers.get("Content-Type", "")
         self.fields = json.loads(self.body) if is_json else dict(urllib.parse.parse_qsl(self.body or url.query))
         self.fault = None
-        answer = (200, getattr(self, channel)(self.fields))
+        answer = self.probed() or (200, getattr(self, channel)(self.fields))
         if self.fault == "hang":
             return self.rfile.read()
         status, body = self.fault if isinstance(self.fault, tuple) else answer
@@ -72,6 +72,18 @@ class _Handler(http.server.BaseHTTPRequestHandler):
         self.world.sns_asked.append(self.path)
         status, body = self.world.sns.get(self.path, (404, b""))
         self.wfile.write(b"HTTP/1.1 %d X\r\nContent-Length: %d\r\n\r\n%s" % (status, len(body), body))
+
+    def probed(self):
+        """The answer if this is a probe."""
+        said = self.headers.get("Authorization", "")
+        right = SECRET in (_basic(said) if said.startswith("Basic") else said.split() + [self.fields.get("token")])
+        answers = {
+            "2010-04-01/Accounts/%s.json" % ACCOUNT: (200 if right else 401, {"status": "active"}),
+            "1/apps/limits.json": (200 if right else 400, {"status": 1, "remaining": 7496}),
+            "api/auth.test": (200, {"ok": True} if right else {"ok": False, "error": "invalid_auth"}),
+            "api/v4/users/me": (200 if right else 401, {"id": "bot"}),
+            "v1/health": (200, {"healthy": True})}
+        return self.rest in answers and self.world.probe_faults.get(self.provider, answers[self.rest])
 
     def keep(self, to, text):
         faults = self.world.faults.get(to)
@@ -155,6 +167,7 @@ class World:
         self.tls.load_cert_chain(*authority.issue("provider", hosts=[SNS]))
         self.sns, self.sns_asked = {}, []  # what Amazon has by path, and the paths that nodes have asked for
         self.faults, self.cut_off, self.by_id = {}, set(), {}
+        self.probe_faults = {}  # what probes get, by provider
         self.proxy = http.server.ThreadingHTTPServer(("127.0.0.1", 0), _Handler)
         self.proxy.world = self
         self.proxy.socket.listen(128)

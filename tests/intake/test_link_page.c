@@ -108,6 +108,11 @@ static void the_worst_alert_is_escaped_and_fits(void **state)
         beside.others[beside.n_others++] = &alert;
     beside.pager = beside.next = beside.time_zone = evil;
     beside.zone.n = 1;
+    Wf__VitalReading vital = WF__VITAL_READING__INIT;
+    vital.display_name = vital.value = vital.unit = evil;
+    vital.level = WF__VITAL_LEVEL__WARNING;
+    while (beside.n_health < WF_VITALS_MAX)
+        beside.health[beside.n_health++] = &vital;
     page.alerts = page.services = WF_BUNDLE_MAX;
     assert_true(shows("&lt;x&quot; ") && !shows("<x") && !shows("\x1b") && shows("Runbook →"));
 }

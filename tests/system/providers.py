@@ -21,7 +21,8 @@ HOSTILE = "Łódź <!here> @all </Say>&To=1 $(id)"
 
 
 class Pager(InitCluster):
-    def __init__(self):
+    def __init__(self, more="  provider_probe_seconds: 600\n"):
+        """more: of the section pager. Probes would find a fault before the page that is to meet it."""
         super().__init__()
         self.world = World(self.home)
         self.tls = ssl.create_default_context(cafile=self.ca)
@@ -29,7 +30,7 @@ class Pager(InitCluster):
         for node in self.nodes:
             config = pathlib.Path(node.config)
             config.write_text(config.read_text().replace("pager:\n", 'pager:\n  public_url: "%s"\n  programs: %s\n'
-                              "  provider_ca: %s\n" % (PUBLIC, self.world.programs, self.world.ca)))
+                              "  provider_ca: %s\n" % (PUBLIC, self.world.programs, self.world.ca) + more))
 
     def start_node(self, node, prefix=()):
         super().start_node(node, self.world.environment(node.name))

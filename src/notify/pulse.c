@@ -1,0 +1,84 @@
+// SPDX-License-Identifier: Apache-2.0
+#include "notify/pulse.h"
+
+#include <glib.h>
+#include <stdlib.h>
+
+#include "base/log.h"
+#include "notify/courier.h"
+#include "state/paging.h"
+
+enum { TRIES = 4 }; // in the time of one heartbeat, while they fail
+
+struct wf_pulse {
+    struct wf_sender_options o;
+    struct wf_courier *courier;
+    char *url; // a secret: it is in no log
+    uint64_t every_ms, next;
+    bool flying, failing;
+    struct wf_pulse_metrics metric;
+};
+
+static void on_back(void *pulse, const struct wf_dispatch_end *end)
+{
+    struct wf_pulse *p = pulse;
+    bool failed = end->failure || end->status / 100 != 2;
+    if (failed && !p->failing)
+        wf_log(WF_LOG_WARN, "pager.heartbeat_url does not take the heartbeat",
+               end->failure ? "why" : "status",
+               end->failure ? end->failure : wf_log_u((unsigned)end->status), NULL);
+    else if (!failed && p->failing)
+        wf_log(WF_LOG_INFO, "pager.heartbeat_url takes the heartbeat again", NULL);
+    wf_metric_add(failed ? p->metric.failures : p->metric.sent, 1);
+    if (failed)
+        p->next = uv_now(p->o.loop) + p->every_ms / TRIES;
+    p->failing = failed;
+    p->flying = false;
+}
+
+// The view stays as it is when the consensus thread is stuck; the state's age does not.
+static bool is_well(const struct wf_pulse *p)
+{
+    struct wf_board *board = p->o.port->board;
+    int64_t age = wf_board_age_ms(board);
+    struct wf_view view;
+    wf_board_view(board, &view);
+    return view.ready && age >= 0 && age < WF_PULSE_LATE_MS &&
+           wf_state_settled(p->o.reader, wf_board_time(board) - WF_PULSE_LATE_MS);
+}
+
+void wf_pulse_beat(struct wf_pulse *p)
+{
+    if (!p || p->flying || uv_now(p->o.loop) < p->next || !is_well(p))
+        return;
+    p->next = uv_now(p->o.loop) + p->every_ms;
+    p->flying = wf_courier_send(p->courier, &(struct wf_dispatch){.url = p->url},
+                                WF_SOUNDING_WAIT_MS, on_back, p) != NULL;
+}
+
+struct wf_pulse *wf_pulse_new(const struct wf_sender_options *o, const char *url,
+                              const char *region, unsigned seconds)
+{
+    struct wf_pulse *p = calloc(1, sizeof *p);
+    if (!p || !(p->courier = wf_courier_new(o->loop, o->ca))) {
+        free(p);
+        return NULL;
+    }
+    p->o = *o;
+    p->every_ms = seconds * 1000;
+    GString *own = g_string_new(url);
+    g_string_replace(own, "{region}", region, 0);
+    g_string_replace(own, "{node}", o->node, 0);
+    p->url = g_string_free(own, false);
+    wf_pulse_metrics_init(&p->metric, o->metrics, NULL);
+    return p;
+}
+
+void wf_pulse_close(struct wf_pulse *p)
+{
+    if (!p)
+        return;
+    wf_courier_close(p->courier);
+    g_free(p->url);
+    free(p);
+}

@@ -1,0 +1,73 @@
+// SPDX-License-Identifier: Apache-2.0
+#include "probe/glance.h"
+
+#include <stdio.h>
+#include <stdlib.h>
+#include <string.h>
+
+enum { FRESH_MS = 5000 }; // ten times as long as between two writes
+
+static int by_name(const void *a, const void *b)
+{
+    return strcmp(a, b);
+}
+
+static int by_size(const void *a, const void *b)
+{
+    const uint32_t *x = a, *y = b;
+    return (*x > *y) - (*x < *y);
+}
+
+void wf_glance_begin(struct wf_glance *g)
+{
+    pthread_mutex_lock(&g->lock);
+    g->n = 0;
+}
+
+void wf_glance_add(struct wf_glance *g, const char *probe, bool sure,
+                   const struct wf_region_vote *votes, size_t n)
+{
+    struct wf_glance_row row = {.sure = sure};
+    uint32_t us[WF_MEMBERS_MAX] = {0};
+    for (size_t i = 0; i < n; i++) {
+        row.failing += votes[i].vote == WF__VOTE__FAILS;
+        if (votes[i].vote == WF__VOTE__PASSES || votes[i].vote == WF__VOTE__EXPIRING)
+            us[row.passing++] = votes[i].ballot.latency_us;
+    }
+    qsort(us, row.passing, sizeof *us, by_size);
+    row.latency_us = us[row.passing / 2];
+    snprintf(row.probe, sizeof row.probe, "%s", probe);
+    g->rows[g->n++] = row;
+}
+
+void wf_glance_end(struct wf_glance *g, int64_t now)
+{
+    qsort(g->rows, g->n, sizeof *g->rows, by_name);
+    g->at = now;
+    pthread_mutex_unlock(&g->lock);
+}
+
+// A probe that fails somewhere has no latency there, so its latency is not known to be good.
+void wf_glance_measure(struct wf_glance *g, struct wf_gauge *gauge, int64_t now)
+{
+    const Wf__Vital *v = gauge->vital;
+    bool latency = v->source == WF__VITAL_SOURCE__LATENCY;
+    int64_t passing = 0, all = 0, us = 0;
+
+    pthread_mutex_lock(&g->lock);
+    size_t n = now - g->at <= FRESH_MS ? g->n : 0;
+    for (size_t i = 0; i < v->n_probes; i++) {
+        const struct wf_glance_row *r = bsearch(v->probes[i], g->rows, n, sizeof *r, by_name);
+        if (!r || !r->sure || r->passing + r->failing == 0 || (latency && r->failing > 0))
+            gauge->lacking = v->probes[i];
+        if (!r)
+            continue;
+        passing += r->passing;
+        all += r->passing + r->failing;
+        us = r->latency_us > us ? r->latency_us : us;
+    }
+    pthread_mutex_unlock(&g->lock);
+    gauge->known = (latency ? passing : all) > 0;
+    if (gauge->known) // in tenths, rounded to the worse
+        gauge->value = (latency ? (us + 99) / 100 : 1000 * passing / all) * (WF_GAUGE_ONE / 10);
+}

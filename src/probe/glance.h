@@ -1,0 +1,36 @@
+// SPDX-License-Identifier: Apache-2.0
+// The newest votes on each probe, in short, for the product's health. The probe thread writes them;
+// any thread reads. Times are monotonic, in ms.
+#ifndef WF_PROBE_GLANCE_H
+#define WF_PROBE_GLANCE_H
+
+#include <pthread.h>
+
+#include "pager/gauge.h"
+#include "probe/poll.h"
+
+struct wf_glance_row {
+    char probe[WF_USER_NAME_MAX + 1]; // first
+    bool sure;                        // enough regions vote
+    unsigned passing, failing;        // regions
+    uint32_t latency_us;              // the median of those that pass
+};
+
+// The owner makes it with zeros.
+struct wf_glance {
+    pthread_mutex_t lock;
+    int64_t at;
+    size_t n;
+    struct wf_glance_row rows[WF_THINGS_MAX]; // by name
+};
+
+// Replace all rows. Readers wait from the first call to the last.
+void wf_glance_begin(struct wf_glance *g);
+void wf_glance_add(struct wf_glance *g, const char *probe, bool sure,
+                   const struct wf_region_vote *votes, size_t n);
+void wf_glance_end(struct wf_glance *g, int64_t now);
+
+// Gives a vital of probes its number. Rows of a thread that has stopped do not count.
+void wf_glance_measure(struct wf_glance *g, struct wf_gauge *gauge, int64_t now);
+
+#endif

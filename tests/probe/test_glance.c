@@ -1,0 +1,46 @@
+// SPDX-License-Identifier: Apache-2.0
+#include "check.h"
+#include "probe/glance.h"
+
+#define PASSES(us)                                                                                 \
+    {                                                                                              \
+        .vote = WF__VOTE__PASSES, .ballot.latency_us = us                                          \
+    }
+#define VOTES(...) (struct wf_region_vote[]){__VA_ARGS__}, 3
+
+static struct wf_glance glance;
+
+static void is(Wf__VitalSource source, const char *second, int64_t now, int tenths, bool lacking)
+{
+    Wf__Vital v = {.source = source, .probes = (const char *[]){"up", second}, .n_probes = 2};
+    struct wf_gauge g = {.vital = &v};
+    wf_glance_measure(&glance, &g, now);
+    assert_int_equal(g.known ? g.value / (WF_GAUGE_ONE / 10) : -1, tenths);
+    assert_int_equal(g.lacking != NULL, lacking);
+}
+
+static void only_fresh_votes_of_enough_regions_make_a_whole_number(void **state)
+{
+    (void)state;
+    wf_glance_begin(&glance);
+    wf_glance_add(&glance, "up", true, VOTES(PASSES(9000), PASSES(1000), PASSES(2001)));
+    wf_glance_add(&glance, "fast", true, VOTES(PASSES(1), PASSES(1), {.vote = WF__VOTE__SILENT}));
+    wf_glance_add(&glance, "partial", true, VOTES(PASSES(1), PASSES(1), {.vote = WF__VOTE__FAILS}));
+    wf_glance_add(&glance, "alone", false, VOTES(PASSES(1), {0}, {0}));
+    wf_glance_end(&glance, 1);
+    is(WF__VITAL_SOURCE__AVAILABILITY, "fast", 1, 1000, false);
+    is(WF__VITAL_SOURCE__AVAILABILITY, "partial", 1, 833, false);
+    is(WF__VITAL_SOURCE__AVAILABILITY, "alone", 1, 1000, true);
+    is(WF__VITAL_SOURCE__AVAILABILITY, "paused", 1, 1000, true);
+    is(WF__VITAL_SOURCE__AVAILABILITY, "fast", 60000, -1, true);
+    is(WF__VITAL_SOURCE__LATENCY, "fast", 1, 21, false);
+    is(WF__VITAL_SOURCE__LATENCY, "partial", 1, 21, true);
+}
+
+int main(void)
+{
+    const struct CMUnitTest tests[] = {
+        cmocka_unit_test(only_fresh_votes_of_enough_regions_make_a_whole_number),
+    };
+    return cmocka_run_group_tests(tests, NULL, NULL);
+}
