@@ -56,7 +56,7 @@ def all_kill(w):
         w.sleep(3)
 
 
-@scenario("silent-sink", rows=[35])
+@scenario("silent-sink", rows=[35], downs=1)
 def silent_sink(w):
     """In a follower's place somebody accepts connections and never says a word."""
     follower, leader, term = w.follower(), w.leader(), w.term()
