@@ -129,6 +129,7 @@ static void lose_region(struct sim *s)
 
 void sim_regions_try(struct sim *s)
 {
+    memset(s->cut, 0, sizeof s->cut); // --probes ends without a quorum
     s->piloting = true;
     await(s, record_is_true, 60, "of peace the verdicts on record are wrong");
     if (s->profile.membership)
