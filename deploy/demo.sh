@@ -341,7 +341,7 @@ probe_a_service() {
   ring gus
   received alert gus | grep -q "is down" || die "Gus was woken before the shop was down; see $dir/phones"
   say "  watchfire probe show shop"
-  as ricardo probe show shop | sed 's/^./    &/'
+  as ricardo probe show shop | sed -n '/Votes:/,$ s/^/  /p'
   : >"$dir/shop.broken"
   verdict up
 }

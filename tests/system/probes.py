@@ -62,6 +62,9 @@ threading.Thread(target=server.serve_forever, daemon=True).start()
 host = "127.0.0.1:%d" % server.server_port
 
 with Cluster() as c:
+    for node in c.nodes:
+        with open(node.config, "a") as f:
+            f.write("pager: {last_gasp_seconds: 6}\n")
     c.start()
     cli = Cli(c)
     regions = [n.region for n in c.nodes]
@@ -122,3 +125,17 @@ with Cluster() as c:
     becomes("shop", "up")
     wf("alert show " + alert, "Resolved")
     check(all(n >= before[r] for r, n in failures(c.nodes[0]).items()), "figures are lost")
+
+    step("a target that goes down without a quorum pages, and its alert ends when all are back")
+    c.settle()
+    for node in c.nodes[1:]:
+        node.process.kill()
+    broken = {"/shop": regions}
+    print(paged(r"\[no quorum, region %s\].*?shop is feared down[^\"]*" % regions[0])[0])
+    for node in c.nodes[1:]:
+        c.start_node(node)
+    c.wait()
+    wait_for("the merge", lambda: "\nwatchfire_spool_items 0" in c.get(c.nodes[0], "/metrics")[1], 60, 0.3)
+    wf("alert show " + becomes("shop", "down")["alertId"])
+    broken = {}
+    wait_for("the end of the alert", lambda: "alertId" not in becomes("shop", "up"), 60, 0.3)
