@@ -14,6 +14,7 @@ enum {
     PATIENT_MS = 5000, // a difference to the state is no hurry, or no passing one
     REOPEN_MS = 60000, // an alert that a person has resolved comes back
     NOTES_A_BEAT = 128,
+    FIRST_A_BEAT = 5, // checks: a start or a large apply must not overrun one server
     FAILING_AT_WORK = WF_CHECKS_MAX / 4, // each has two checks at most
 };
 
@@ -43,6 +44,8 @@ struct wf_lookout {
     struct wf_view view;
     uint64_t applied, notes;
     int64_t now, read_at, summary_at, regions_differ_at;
+    int64_t led_at;    // when it last knew a leader
+    int64_t merged_at; // spools come first: they may have paged for the same
     size_t cursors[2]; // the first target that had to wait: of the passing, and the failing
     unsigned proposals;
     struct wf_lookout_metrics metric;
@@ -185,12 +188,14 @@ static bool is_failing(const struct wf_lookout *l, const struct watch *w)
 // Targets that fail already may all hang. They leave half of the checks to the others.
 static void start_checks(struct wf_lookout *l, bool failing)
 {
-    unsigned taken = 0;
+    unsigned taken = 0, first = 0;
     for (size_t i = 0; failing && i < l->poll.n; i++)
         taken += l->targets[i]->checking && is_failing(l, watch_at(l, i));
     for (size_t i = 0; i < l->poll.n; i++, l->cursors[failing]++) {
         struct watch *w = watch_at(l, l->cursors[failing] % l->poll.n);
         if (is_failing(l, w) != failing || !wf_poll_is_due(&w->target, l->now))
+            continue;
+        if (w->target.checked_at == 0 && ++first > FIRST_A_BEAT)
             continue;
         if ((failing && ++taken > FAILING_AT_WORK) || !start(l, w)) {
             wf_metric_add(l->metric.postponed, 1);
@@ -278,7 +283,7 @@ static bool propose(struct wf_lookout *l, Wf__ProbeChanged *changed, uint64_t re
 {
     Wf__ProbeVerdictCommand verdict = WF__PROBE_VERDICT_COMMAND__INIT;
     struct wf_command c;
-    if (!l->view.leading || l->proposals >= WF_VERDICTS_AT_WORK)
+    if (!l->view.leading || l->now < l->merged_at || l->proposals >= WF_VERDICTS_AT_WORK)
         return false;
     verdict.changed = changed;
     verdict.revision = revision;
@@ -465,6 +470,9 @@ void wf_lookout_beat(struct wf_lookout *l, int64_t now)
         return;
     wf_arena_reset(&l->arena);
     wf_board_view(l->o.port->board, &l->view);
+    if (l->poll.n > 0 && (l->led_at == 0 || now - l->led_at > PATIENT_MS))
+        l->merged_at = now + WF_MERGE_WAIT_MS;
+    l->led_at = l->view.leader[0] ? now : l->led_at;
     l->history.time = wf_board_time(l->o.port->board);
     if (reads) {
         l->read_at = now + READ_MS;

@@ -120,7 +120,10 @@ static void show_node(struct life *l)
         strcpy(r->name, m->member.name);
         strcpy(r->region, m->member.region);
         o->far |= r->self && strcmp(r->region, "r1") == 0;
-        view.ready |= r->id == st.leader_id && r->reachable;
+        if (r->id == st.leader_id) {
+            view.ready = r->reachable;
+            strcpy(view.leader, r->name);
+        }
     }
     roster.n = st.n;
     wf_grapevine_set_roster(o->hub.grapevine, &roster);

@@ -13,6 +13,8 @@ if(TARGET watchfired)
   set_target_properties(planted PROPERTIES LINK_OPTIONS "" COMPILE_OPTIONS "-Wall;-fvisibility=default")
   add_dependencies(watchfired planted)
 
+  set_tests_properties(system.probes PROPERTIES TIMEOUT 300)
+
   # It says so when it is not root.
   set_tests_properties(system.service PROPERTIES SKIP_RETURN_CODE 77)
 

@@ -136,6 +136,6 @@ with Cluster() as c:
         c.start_node(node)
     c.wait()
     wait_for("the merge", lambda: "\nwatchfire_spool_items 0" in c.get(c.nodes[0], "/metrics")[1], 60, 0.3)
-    wf("alert show " + becomes("shop", "down")["alertId"])
+    wf("alert show " + becomes("shop", "down")["alertId"], "critical: shop is feared down")  # no second alert has paged
     broken = {}
     wait_for("the end of the alert", lambda: "alertId" not in becomes("shop", "up"), 60, 0.3)
