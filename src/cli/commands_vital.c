@@ -62,7 +62,7 @@ static const struct wf_cli_command commands[] = {
      .summary = "Say what its number is now",
      VITAL_CALL("PushVital"),
      .params = PARAMS(ARG("VITAL", "name", STRING, "its name"),
-                      ARG("NUMBER", "value", STRING, "such as 99.95")),
+                      ARG("NUMBER", "value", STRING, "such as 99.95, or -- -5")),
      .view = "reading",
      .id = "reading.level",
      .done = "{reading.name} is {reading.value}: {reading.level}"},

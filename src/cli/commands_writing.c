@@ -194,8 +194,9 @@ static const struct wf_cli_command commands[] = {
 
 const struct wf_cli_part wf_cli_writing = {
     .nouns = NOUNS({"sitrep", "sr", "Situation reports"},
-                   {"status", "st", "What the customers are told"}, {"note", NULL, "Notes"},
-                   {"link", NULL, "Links"}, {"vendor", NULL, "Tickets with vendors"},
+                   {"status", "st", "How things stand, and what customers are told"},
+                   {"note", NULL, "Notes"}, {"link", NULL, "Links"},
+                   {"vendor", NULL, "Tickets with vendors"},
                    {"impact", NULL, "The impact on customers"}, {"task", NULL, "Tasks"}),
     .commands = commands,
     .tables = TABLES(

@@ -36,7 +36,7 @@ static void beat(void *ctx, uint64_t count)
         wf_sender_beat(n->sender);
     if (n->sounder)
         wf_sounder_beat(n->sounder);
-    wf_pulse_beat(n->pulse);
+    wf_beacon_beat(n->beacon);
 }
 
 static void step(void *ctx, enum wf_ending step)
@@ -44,9 +44,9 @@ static void step(void *ctx, enum wf_ending step)
     struct wf_notifier *n = ctx;
     if (n->sounder) {
         wf_sounder_close(n->sounder);
-        wf_pulse_close(n->pulse);
+        wf_beacon_close(n->beacon);
         n->sounder = NULL;
-        n->pulse = NULL;
+        n->beacon = NULL;
     }
     if (step == WF_STEP_YIELD) {
         wf_thread_done(&n->thread);
@@ -97,8 +97,8 @@ int wf_notifier_open(struct wf_notifier *n, const struct wf_config *config, stru
     if (wf_port_open(&n->port, hub, wf_thread_wake, &n->thread) != WF_OK ||
         !(n->sender = wf_sender_new(&o)) ||
         !(n->sounder = wf_sounder_new(&o, config->pager.provider_probe_seconds)) ||
-        (url &&
-         !(n->pulse = wf_pulse_new(&o, url, config->node.region, config->pager.heartbeat_seconds))))
+        (url && !(n->beacon = wf_beacon_new(&o, url, config->node.region,
+                                            config->pager.heartbeat_seconds))))
         return wf_fail(err, WF_RESOURCE_EXHAUSTED, "out of memory");
     n->port.sends_pages = true;
     return WF_OK;

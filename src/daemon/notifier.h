@@ -7,7 +7,7 @@
 #include "daemon/config.h"
 #include "daemon/thread.h"
 #include "notify/sender.h"
-#include "notify/pulse.h"
+#include "notify/beacon.h"
 #include "notify/sounder.h"
 
 // The owner embeds it.
@@ -17,7 +17,7 @@ struct wf_notifier {
     struct wf_state_reader *reader;
     struct wf_sender *sender;   // NULL: closed
     struct wf_sounder *sounder; // NULL once the node stops
-    struct wf_pulse *pulse;     // likewise, and if none is configured
+    struct wf_beacon *beacon;   // likewise, and if none is configured
     uint64_t drain_until;       // the loop's time; 0: it does not drain
     bool drained;
 };

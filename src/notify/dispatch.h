@@ -11,13 +11,13 @@ enum { WF_DISPATCH_LIST = 8 };
 // What is not needed is NULL, and NULL ends each list.
 struct wf_dispatch {
     enum wf_dispatch_kind kind;
-    bool knock; // only connect, or look whether the program is there
     const char *url, *user, *password;
     const char *body;   // HTTP without one is a GET
     const char *method; // in place of POST
     const char *headers[WF_DISPATCH_LIST];
     const char *from, *to;                                      // of a mail
     const char *argv[WF_DISPATCH_LIST], *env[WF_DISPATCH_LIST]; // of a program
+    bool knock; // only connect, or look whether the program is there
 };
 
 struct wf_dispatch_end {

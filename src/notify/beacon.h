@@ -1,18 +1,18 @@
 // SPDX-License-Identifier: Apache-2.0
 // The heartbeat to somebody outside. It goes out only while the node has a leader and the cluster
 // does what is due. It runs on the sender's thread, so it stops when that is stuck, too.
-#ifndef WF_NOTIFY_PULSE_H
-#define WF_NOTIFY_PULSE_H
+#ifndef WF_NOTIFY_BEACON_H
+#define WF_NOTIFY_BEACON_H
 
 #include "notify/sender.h"
 
-struct wf_pulse;
+struct wf_beacon;
 
 // "{region}" and "{node}" in url are replaced. Returns NULL if out of memory.
-struct wf_pulse *wf_pulse_new(const struct wf_sender_options *o, const char *url,
-                              const char *region, unsigned seconds);
+struct wf_beacon *wf_beacon_new(const struct wf_sender_options *o, const char *url,
+                                const char *region, unsigned seconds);
 // Both do nothing for NULL. Call the second some times a second.
-void wf_pulse_close(struct wf_pulse *p);
-void wf_pulse_beat(struct wf_pulse *p);
+void wf_beacon_close(struct wf_beacon *p);
+void wf_beacon_beat(struct wf_beacon *p);
 
 #endif

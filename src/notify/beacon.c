@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: Apache-2.0
-#include "notify/pulse.h"
+#include "notify/beacon.h"
 
 #include <glib.h>
 #include <stdlib.h>
@@ -10,7 +10,7 @@
 
 enum { TRIES = 4 }; // in the time of one heartbeat, while they fail
 
-struct wf_pulse {
+struct wf_beacon {
     struct wf_sender_options o;
     struct wf_courier *courier;
     char *url; // a secret: it is in no log
@@ -19,9 +19,9 @@ struct wf_pulse {
     struct wf_pulse_metrics metric;
 };
 
-static void on_back(void *pulse, const struct wf_dispatch_end *end)
+static void on_back(void *beacon, const struct wf_dispatch_end *end)
 {
-    struct wf_pulse *p = pulse;
+    struct wf_beacon *p = beacon;
     bool failed = end->failure || end->status / 100 != 2;
     if (failed && !p->failing)
         wf_log(WF_LOG_WARN, "pager.heartbeat_url does not take the heartbeat",
@@ -37,7 +37,7 @@ static void on_back(void *pulse, const struct wf_dispatch_end *end)
 }
 
 // The view stays as it is when the consensus thread is stuck; the state's age does not.
-static bool is_well(const struct wf_pulse *p)
+static bool is_well(const struct wf_beacon *p)
 {
     struct wf_board *board = p->o.port->board;
     int64_t age = wf_board_age_ms(board);
@@ -47,7 +47,7 @@ static bool is_well(const struct wf_pulse *p)
            wf_state_settled(p->o.reader, wf_board_time(board) - WF_PULSE_LATE_MS);
 }
 
-void wf_pulse_beat(struct wf_pulse *p)
+void wf_beacon_beat(struct wf_beacon *p)
 {
     if (!p || p->flying || uv_now(p->o.loop) < p->next || !is_well(p))
         return;
@@ -56,10 +56,10 @@ void wf_pulse_beat(struct wf_pulse *p)
                                 WF_SOUNDING_WAIT_MS, on_back, p) != NULL;
 }
 
-struct wf_pulse *wf_pulse_new(const struct wf_sender_options *o, const char *url,
-                              const char *region, unsigned seconds)
+struct wf_beacon *wf_beacon_new(const struct wf_sender_options *o, const char *url,
+                                const char *region, unsigned seconds)
 {
-    struct wf_pulse *p = calloc(1, sizeof *p);
+    struct wf_beacon *p = calloc(1, sizeof *p);
     if (!p || !(p->courier = wf_courier_new(o->loop, o->ca))) {
         free(p);
         return NULL;
@@ -74,7 +74,7 @@ struct wf_pulse *wf_pulse_new(const struct wf_sender_options *o, const char *url
     return p;
 }
 
-void wf_pulse_close(struct wf_pulse *p)
+void wf_beacon_close(struct wf_beacon *p)
 {
     if (!p)
         return;
