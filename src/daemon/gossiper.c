@@ -16,6 +16,7 @@ enum {
     MS = 1000000,
     DATAGRAMS_A_TURN = 256, // a flood keeps no timer waiting
     NOTES_A_TURN = 64,
+    SURE_BYTES = 480, // fit 576 with all headers: that beats arrive says nothing of longer packets
 };
 
 _Static_assert((int)WF_DETECTOR_TYPES <= (int)WF_RUMOR_TYPE, "the first byte tells packets apart");
@@ -107,7 +108,7 @@ static void send_note(struct wf_gossiper *g, const struct wf_rumor *note)
         if (i == g->view.self || (note->member != 0 && note->member != to->member.id))
             continue;
         if (!wf_mesh_send(g->mesh, to->member.id, packet) || note->urgent ||
-            to->hears[g->view.self].sight != WF_SIGHT_HEARD)
+            packet.len > SURE_BYTES || to->hears[g->view.self].sight != WF_SIGHT_HEARD)
             wf_liaison_send(g->o.liaison, to->member.id, packet);
     }
 }
