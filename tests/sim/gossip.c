@@ -69,7 +69,8 @@ static void send_packet(void *ctx, uint64_t id, enum wf_gossip_path path, struct
     unsigned from = l->server->at;
 
     if (!to || !to->life || sim_chance(s, s->loss_pm) ||
-        (path == WF_BY_LINK ? l->up[to->at] == 0 : to == s->without_udp))
+        (path == WF_BY_LINK ? l->up[to->at] == 0
+                            : to == s->without_udp || l->server == s->without_udp))
         return;
     for (unsigned n = 1u + sim_chance(s, s->dup_pm); n > 0; n--) {
         uint64_t at =
@@ -123,21 +124,23 @@ static void record_members(struct life *l, const struct wf_node_status *st)
                                                    on_recorded, l->gossip) == WF_OK;
 }
 
-static void tell_members(struct life *l, const struct wf_node_status *st)
+// The roll, as in the daemon: the log of a spare has no later membership.
+static void tell_members(struct life *l)
 {
+    struct wf_member roll[WF_MEMBERS_MAX];
     struct wf_gossip_member members[WF_MEMBERS_MAX];
     const struct profile *p = &l->sim->profile;
-    unsigned voters = 0;
+    unsigned n = wf_node_roll(l->node, roll), voters = 0;
 
-    for (unsigned i = 0; i < st->n; i++) {
-        const struct wf_member *m = &st->members[i].member;
+    for (unsigned i = 0; i < n; i++) {
+        const struct wf_member *m = &roll[i];
         members[i].id = m->id;
         voters += members[i].voter = m->role == WF_VOTER;
         strcpy(members[i].name, m->name);
         strcpy(members[i].region, m->region);
     }
-    wf_detector_members(l->gossip->detector, members, st->n, clock_of(l));
-    if (!p->membership && st->n > 0 && voters != p->servers && voters != p->servers + 1)
+    wf_detector_members(l->gossip->detector, members, n, clock_of(l));
+    if (!p->membership && n > 0 && voters != p->servers && voters != p->servers + 1)
         sim_fail(l->sim, "the autopilot has made %u voters of %u", voters, p->servers);
 }
 
@@ -151,7 +154,7 @@ static void beat(struct sim *s, struct event *e)
         return;
     sim_at(s, s->now + MS(BEAT_MS), beat, NULL)->to = l;
     wf_node_status(l->node, &st);
-    tell_members(l, &st);
+    tell_members(l);
     wf_detector_applied(g->detector, st.applied, st.digest, !st.serving, clock_of(l));
     step(l);
     if (g->down != 0)

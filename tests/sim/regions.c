@@ -86,10 +86,9 @@ static bool can_lose_another(struct life *leader)
     return true;
 }
 
-static void do_no_harm(struct sim *s)
+static void do_no_harm(struct sim *s, unsigned kind)
 {
     struct server *v = &s->servers[sim_random(s, 0, s->n_servers - 1)];
-    uint64_t kind = sim_random(s, 0, 2);
 
     if (kind == 0) {
         s->harmless = "a short pause";
@@ -102,7 +101,7 @@ static void do_no_harm(struct sim *s)
         s->harmless = "blocked UDP";
         s->without_udp = v;
     }
-    pass(s, 5000);
+    pass(s, 2500);
     memset(s->cut, 0, sizeof s->cut);
     s->without_udp = NULL;
     pass(s, 3000);
@@ -135,6 +134,7 @@ void sim_regions_try(struct sim *s)
     if (s->profile.membership)
         return;
     await(s, is_as_founded, 60, "of peace the first voters do not all vote");
-    do_no_harm(s);
+    for (unsigned kind = 0; kind < 3; kind++)
+        do_no_harm(s, kind);
     lose_region(s);
 }
