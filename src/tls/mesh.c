@@ -93,6 +93,11 @@ static struct partner *partner_of(struct wf_mesh *m, uint64_t id)
     return NULL;
 }
 
+static bool is_long_ago(const struct wf_mesh *m, uint64_t ms)
+{
+    return m->now_ms - ms > QUIET_MS + (uint64_t)m->n * QUIET_EACH_MS;
+}
+
 static void end(struct association *a)
 {
     wf_session_free(a->session);
@@ -176,6 +181,14 @@ static void establish(struct wf_mesh *m, struct association *a)
     *a = (struct association){0};
 }
 
+// Of two machines that are one member the first stays, as on the links.
+static bool is_second(const struct wf_mesh *m, const struct partner *p, const struct association *a)
+{
+    return p->places[NEWEST].open && !is_long_ago(m, p->heard_ms) &&
+           !same_address(&a->address, &p->is.address) &&
+           !same_address(&a->address, &p->places[NEWEST].address);
+}
+
 // Goes on with a handshake, which may end it or move it to another place.
 static void shake(struct wf_mesh *m, struct association *a, struct wf_bytes record)
 {
@@ -184,7 +197,8 @@ static void shake(struct wf_mesh *m, struct association *a, struct wf_bytes reco
     wf_session_lend(a->session, record.data, record.len);
     int rc = wf_session_handshake(a->session, &done, &err), alpn = wf_session_alpn(a->session);
     wf_session_drop_input(a->session);
-    if (!a->partner && alpn >= 0 && m->partners[alpn].is.id != 0)
+    if (!a->partner && alpn >= 0 && m->partners[alpn].is.id != 0 &&
+        !is_second(m, &m->partners[alpn], a))
         a->partner = &m->partners[alpn];
     if (rc != WF_OK || a->partner) // who names no member is not shown our certificate
         flush(m, a);
@@ -357,13 +371,12 @@ bool wf_mesh_send(struct wf_mesh *m, uint64_t to, struct wf_bytes packet)
 // Silence never ends the newest association: a node that hears nothing is still heard.
 static void tend(struct wf_mesh *m, struct partner *p)
 {
-    uint64_t quiet = QUIET_MS + (uint64_t)m->n * QUIET_EACH_MS;
-    if (p->places[FORMER].session && m->now_ms - p->places[FORMER].at_ms > quiet)
+    if (p->places[FORMER].session && is_long_ago(m, p->places[FORMER].at_ms))
         end(&p->places[FORMER]);
     if (p->places[DIALLED].session)
         p->dial_ms = m->now_ms + REDIAL_MS;
     else if (p->is.address.sin6_port != 0 && m->now_ms >= p->dial_ms &&
-             (p->renew || !p->places[NEWEST].session || m->now_ms - p->heard_ms > quiet))
+             (p->renew || !p->places[NEWEST].session || is_long_ago(m, p->heard_ms)))
         dial(m, p);
 }
 

@@ -203,6 +203,19 @@ static void a_member_is_its_key_and_not_its_address(void **state)
     assert_true(is_heard(A) && is_heard(B));
 }
 
+static void of_two_machines_the_first_stays_until_the_link_moves(void **state)
+{
+    (void)state;
+    tick(0);
+    sides[B].at.sin6_port++;
+    start(B, "b");
+    tick(1000);
+    assert_false(is_heard(A) || is_heard(B));
+    introduce(A, PACT, true);
+    tick(0);
+    assert_true(is_heard(A) && is_heard(B));
+}
+
 static void the_removed_and_the_refused_are_out_at_once(void **state)
 {
     char name[] = "b", *names[] = {name};
@@ -306,6 +319,7 @@ int main(void)
         TEST(a_forged_record_ends_no_association),
         TEST(each_datagram_of_a_handshake_may_be_lost),
         TEST(a_member_is_its_key_and_not_its_address),
+        TEST(of_two_machines_the_first_stays_until_the_link_moves),
         TEST(the_removed_and_the_refused_are_out_at_once),
         TEST(a_new_certificate_outlives_the_revocation_of_the_old),
         TEST(a_deaf_node_is_still_heard),
