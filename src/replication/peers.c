@@ -269,6 +269,19 @@ static bool denies(const struct wf_node *n, const struct peer *p,
            wf_raft_progress_of(node_raft(n), p->id, &known) && m->last_index < known.match;
 }
 
+static void say_set_back(struct wf_node *n, struct peer *p, const struct wf_msg_append_result *m)
+{
+    uint64_t before;
+
+    if (wf_seldom(&p->set_back, node_now_ms(n), &before))
+        wf_log(
+            WF_LOG_ERROR,
+            "a member's disk was set back to an older state: it has forgotten entries that it had "
+            "acknowledged. It is sent them again; see \"Disks that have forgotten\" in "
+            "docs/operations.md",
+            "member", peer_name(n, p->id), "has", wf_log_u(m->last_index), NULL);
+}
+
 // libraft takes such a denial for an old message, and would never send the follower what it lacks.
 // One that goes on is true: the disk was set back to an older state. Nothing is won by leaving the
 // follower behind, because it votes.
@@ -283,13 +296,12 @@ void peers_note_answer(struct wf_node *n, struct peer *p, const struct wf_msg_ap
         p->denies_ms = 0;
     } else if (p->denies_ms == 0) {
         p->denies_ms = now;
+        // If the log has grown meanwhile, libraft mends the follower, and no other denial comes.
+        // One that takes in an image says 0.
+        if (m->last_index != 0)
+            say_set_back(n, p, m);
     } else if (now - p->denies_ms >= n->opts.election_timeout_ms) {
-        wf_log(
-            WF_LOG_ERROR,
-            "a member's disk was set back to an older state: it has forgotten entries that it had "
-            "acknowledged. It is sent them again; see \"Disks that have forgotten\" in "
-            "docs/operations.md",
-            "member", peer_name(n, p->id), "has", wf_log_u(m->last_index), NULL);
+        say_set_back(n, p, m);
         wf_raft_set_match(node_raft(n), p->id, m->last_index);
         p->denies_ms = 0;
     }

@@ -22,6 +22,7 @@ struct peer {
     uint64_t answer_ms, answer_term; // time and term of its last answer to an append
     // Since when each of its answers denies entries that it has acknowledged; 0: they do not.
     uint64_t denies_ms;
+    struct wf_seldom set_back;
     struct peer_calls calls;
     bool has_status;
     struct wf_msg_status status;

@@ -10,7 +10,7 @@ from lib import Cluster, check, procs, step, wait_for, watchfire
 
 def said(node, since=0):
     with open(node.log) as f:
-        return f.read()[since:]
+        return "".join(line for line in f if "msg=verdict" not in line)[since:]
 
 
 def copy_of(c, node, data):
