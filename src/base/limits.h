@@ -674,7 +674,7 @@
 #define WF_SPOOL_KEPT_MS    (30LL * 24 * 3600 * 1000) // merged items are known: longer than a repair
 // Old pages wait for spools after a stall: for the next part, and for all of them.
 #define WF_MERGE_WAIT_MS 4000
-#define WF_MERGE_MS      20000
+#define WF_MERGE_MS      120000
 
 // --- the node's own record ---------------------------------------------------------------------
 #define WF_LOG_FIELDS_MAX 24

@@ -7,6 +7,7 @@
 #include "base/log.h"
 #include "gasp/backlog.h"
 #include "gasp/copy.h"
+#include "pager/way.h"
 #include "state/rows.h"
 #include "state/spooled.h"
 
@@ -73,6 +74,16 @@ static int keep(struct wf_gasp *g, const Wf__SpoolItem *item, bool fresh)
     return i ? WF_OK : WF_RESOURCE_EXHAUSTED;
 }
 
+// Only a page that a provider has taken, or had, needs all its alerts on the record.
+static bool was_taken(const Wf__Page *p)
+{
+    const Wf__Attempt *last = p->attempts[p->n_attempts - 1];
+    bool taken = wf_way_may_repeat(p) || last->outcome == WF__OUTCOME__DELIVERED;
+    for (size_t i = 0; i < p->n_attempts; i++)
+        taken |= *p->attempts[i]->receipt != 0;
+    return taken;
+}
+
 // A page for which there is no room is sent all the same, and may be repeated later.
 static void keep_pages(struct wf_gasp *g)
 {
@@ -85,7 +96,7 @@ static void keep_pages(struct wf_gasp *g)
             p->n_alerts = left < PART ? left : PART;
             (void)keep(g, &item, true);
             p->alerts += p->n_alerts;
-        } while ((left -= p->n_alerts) > 0);
+        } while ((left -= p->n_alerts) > 0 && was_taken(p->page));
     }
 }
 
@@ -408,7 +419,7 @@ void wf_gasp_beat(struct wf_gasp *g, const struct wf_gasp_moment *m)
 {
     wf_arena_reset(&g->arena);
     look(g, m);
-    const char *why = g->stranded ? cause(g, m) : NULL;
+    const char *why = g->stranded && g->copy ? cause(g, m) : NULL;
     set_paging(g, why);
     if (m->poisoned && !g->poison_told && !ago(g, g->helped_at, SEARCH))
         hand_over_poison(g, m->parked);

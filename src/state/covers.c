@@ -32,7 +32,7 @@ void wf_covers_expect(struct wf_state *s)
 
     if (s->alone)
         return;
-    if (now - began >= WF_GASP_MS)
+    if (now - mark(s, "ends") >= WF_MERGE_WAIT_MS) // what has waited before has left
         wf_mark_set(&s->db, WF_MARK_STALL, "began", "", began = now);
     if (now + WF_MERGE_WAIT_MS <= began + WF_MERGE_MS)
         wf_mark_set(&s->db, WF_MARK_STALL, "ends", "", now + WF_MERGE_WAIT_MS);

@@ -45,12 +45,18 @@ static bool is_provisional(uint64_t number)
     return number >= WF_PROVISIONAL && number < 10 * WF_PROVISIONAL;
 }
 
+static bool page_fits(const Wf__Page *p)
+{
+    return p && is_provisional(p->alias) && p->n_attempts > 0 && p->n_attempts <= WF_ATTEMPTS_MAX &&
+           (p->kind == WF__PAGE_KIND__ALERT || p->kind == WF__PAGE_KIND__CLUSTER ||
+            p->kind == WF__PAGE_KIND__REPLY);
+}
+
 size_t wf_spooled_cost(const Wf__SpoolItem *item)
 {
     const Wf__Page *p = item->page ? item->page->page : NULL;
     bool fits = is_provisional(item->id) && item->at_ms > 0 && *item->region &&
-                (!item->page || (p && is_provisional(p->alias) && item->page->made_ms > 0 &&
-                                 p->n_attempts > 0 && p->n_attempts <= WF_ATTEMPTS_MAX));
+                (!item->page || (page_fits(p) && item->page->made_ms > 0));
 
     return !fits ? WF_INTAKE_MAX + 1 : p ? p->n_attempts + item->page->n_alerts : 1;
 }

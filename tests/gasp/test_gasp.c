@@ -405,11 +405,12 @@ static void an_old_word_undoes_no_newer_one(void **state)
 static void a_spool_in_many_parts_pages_nobody_again(void **state)
 {
     (void)state;
-    char key[16];
     nodes[IAD].dead = nodes[SYD].dead = true;
     for (int i = 0; i < 130; i++) {
-        snprintf(key, sizeof key, "k%d", i);
-        fire_at(FRA, key);
+        AT(FRA); // the merge takes half a minute
+        ask(NULL, "intake",
+            "'key_hash':" KEY ",'items':[{'action':1,'signal':{'key':'%d','url':'%15000d'}}]", i,
+            0);
     }
     run(40);
     gasped(33, FRA, "130 unacknowledged");

@@ -6,6 +6,8 @@
 #include <string.h>
 #include <unistd.h>
 
+#include "state/machine.h"
+
 static const struct {
     const char *name, *display;
     int kind, role;
@@ -79,9 +81,12 @@ static void close_it(struct world *w)
 
 void world_reopen(struct world *w)
 {
+    int64_t gasp_ms = w->s->gasp_ms;
+
     assert_true(w->dir[0] != '\0');
     close_it(w);
     open_it(w);
+    w->s->gasp_ms = gasp_ms;
 }
 
 static void drop_result(struct world *w)
