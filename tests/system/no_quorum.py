@@ -96,6 +96,7 @@ with Planted() as c:
     step("two of three regions die: an alert is spooled, outlives kill -9, and pages with a mark")
     iad.process.kill()
     syd.process.kill()
+    wait_for("fra-1 to notice", lambda: "no leader" in ask(fra, "/readyz")[2], 60)  # or its log has the alert, too
     check(fire(fra, 0, "db is down") == "node", "the durability without a quorum")
     fra.process.kill()
     c.start_node(fra)

@@ -54,6 +54,7 @@ with Pager() as c:
     step("two regions die, and the probe's target")
     for node in c.others(last):
         node.process.kill()
+    wait_for("fra-1 to notice", lambda: "no leader" in c.get(last, "/readyz", 60)[1], 60)
     target.close()
     for way in "sms", "voice", "sms":
         post("/api/v2/alerts", json.dumps([dict(labels=dict(alertname="DiskFull", severity="critical"))]),
