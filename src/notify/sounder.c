@@ -46,7 +46,10 @@ static void conclude(struct trial *t, const struct wf_fate *f)
 {
     struct wf_sounder *s = t->sounder;
     Wf__SoundingCommand found = WF__SOUNDING_COMMAND__INIT;
-    bool good = f->outcome == WF__OUTCOME__SENT, refused = f->outcome == WF__OUTCOME__REFUSED;
+    bool good = f->outcome == WF__OUTCOME__SENT;
+    // A first refusal may be of a secret that was changed meanwhile, so it begins no rest.
+    bool refused = f->outcome == WF__OUTCOME__REFUSED && t->known != WF__SOUNDING_STATE__GOOD &&
+                   t->known != WF__SOUNDING_STATE__UNKNOWN;
     struct wf_command c;
 
     found.provider = t->provider;

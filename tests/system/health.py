@@ -53,11 +53,12 @@ def providers():
     shows("provider probes", "".join(r"(%s.*\n){3}" % row for row in (
         "exec.*failing.*not in", "ntfy.*failing.*format", "pushover.*refused.*used up", "slack.*refused.*invalid_auth",
         "sms.*refused.*401", "voice.*refused.*suspended")))
+    for name in "exec", "ntfy", "pushover", "slack", "voice":
+        wf("provider disable " + name)
     c.provider("sms", "sms-2", rank=1)
+    shows("provider show sms-2", r"(.* good .*\n){3}")
     c.person("bob", sms="+15551230125")
     check("failedAt" not in str(c.call("ProviderService/GetProvider", name="sms")), "the first provider was tried")
-    for name in "exec", "ntfy", "pushover", "slack", "sms", "sms-2", "voice":
-        wf("provider disable " + name)
 
     step("the first attempt leaves from the one region that has a way out")
     c.person("ada", webhook="ada-hook")
