@@ -175,12 +175,24 @@ bool wf_gasp_takes(int request_case)
     return request_case == WF__COMMAND__REQUEST_SPOOL || wf_spooled_takes(request_case);
 }
 
+// A node that is back gives its old alerts to all at once, and every turn for them has passed. So
+// turns begin anew, but only when what has waited for the last one has left.
+static void take_turns(struct wf_gasp *g, const Wf__SpoolItem *item)
+{
+    struct wf_alone *a = &g->alone;
+    if (g->pages && !item->page && ago(g, item->at_ms, FIRST) &&
+        ago(g, (a->news > a->from ? a->news : a->from) + a->stagger_ms, ASKING))
+        a->news = g->now;
+}
+
 // For what needs no answer of the state. It costs no copy, so an election is bridged cheaply.
 static int take_unseen(struct wf_gasp *g, Wf__SpoolItem item, bool fresh)
 {
     int rc = keep(g, &item, fresh);
-    if (rc == WF_OK)
+    if (rc == WF_OK) {
+        take_turns(g, &item);
         merge(g, &item, fresh);
+    }
     return rc == WF_ALREADY_EXISTS ? WF_OK : rc;
 }
 
@@ -327,8 +339,9 @@ static const char *cause(const struct wf_gasp *g, const struct wf_gasp_moment *m
 
 static void set_time(struct wf_gasp *g, wf_unix_ms now)
 {
-    wf_unix_ms *all[] = {&g->quorum_at, &g->moved_at,  &g->well_at,     &g->unwell_at, &g->calm_at,
-                         &g->helped_at, &g->copied_at, &g->distress_at, &g->alone.from};
+    wf_unix_ms *all[] = {&g->quorum_at,  &g->moved_at,  &g->well_at,   &g->unwell_at,
+                         &g->calm_at,    &g->helped_at, &g->copied_at, &g->distress_at,
+                         &g->alone.from, &g->alone.news};
     for (size_t i = 0; now < g->now && i < sizeof all / sizeof *all; i++)
         *all[i] -= g->now - now;
     g->now = now;

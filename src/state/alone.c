@@ -250,7 +250,8 @@ wf_unix_ms wf_alone_turn(struct wf_op *op, int64_t contact, wf_unix_ms allowed)
     // The node that has paged the contact last goes first when its limits allow the next page.
     wf_unix_ms wanted = wf_db_int(
         db, 0, "SELECT max(min(meant_at), ?, ?) FROM waiting WHERE contact = ? AND kind = 1", "iii",
-        alone->from, last && is_own(op, last) ? 0 : allowed, contact);
+        alone->news > alone->from ? alone->news : alone->from,
+        last && is_own(op, last) ? 0 : allowed, contact);
     wf_unix_ms busy = wf_db_int(
         db, 0, "SELECT made_at FROM pages WHERE kind = 1 ORDER BY id DESC LIMIT 1 OFFSET ?", "i",
         (int64_t)WF_GASP_PAGES_MINUTE - 1);

@@ -16,6 +16,7 @@
 struct wf_alone {
     const char *node, *region;
     wf_unix_ms from;    // when the node began to page by itself
+    wf_unix_ms news;    // when turns last began anew
     int64_t stagger_ms; // what is wanted waits so long for other nodes
     uint64_t next;      // provisional number
     bool replies;       // the item is new and this node's, so an SMS gets its reply

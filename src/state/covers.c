@@ -179,16 +179,22 @@ static void add_alert(struct wf_op *op, const Wf__Page *p, int64_t alert, wf_uni
     wf_arena_back(op->arena, here);
 }
 
-// True if the contact may have had another page for what this one was wanted for.
+// True if the contact may have had another page for what this one was wanted for. Nodes that
+// got the alert at different times wanted the same step at different times.
 static bool is_repeat(struct wf_op *op, const Wf__Page *p, wf_unix_ms since)
 {
     struct wf_db *db = &op->s->db;
+    bool owed = wf_db_int(db, 0,
+                          "SELECT 1 FROM waiting INDEXED BY waiting_alert WHERE alert = ?"
+                          " AND contact = ? AND kind = 1",
+                          "ii", (int64_t)p->alert, (int64_t)p->contact);
     const Wf__Page *other = wf_outbox_read(
         db, op->arena,
         wf_db_int(db, 0,
                   "SELECT max(page) FROM told WHERE alert = ? AND contact = ? AND at >= ?"
                   " AND page <> ?",
-                  "iiii", (int64_t)p->alert, (int64_t)p->contact, since, (int64_t)p->number));
+                  "iiii", (int64_t)p->alert, (int64_t)p->contact, owed ? since : since - WF_GASP_MS,
+                  (int64_t)p->number));
 
     return other && !wf_way_lost(other);
 }

@@ -177,10 +177,15 @@ static bool keep(struct wf_op *op, const Wf__Page *p)
     return false;
 }
 
+// Ends the detail of an attempt whose node could not report, and leads now. That node is not to
+// blame, and is the only one that is known to be alive.
+static const char stalled[] = " while the cluster stood still";
+
 static const char *choose_node(struct wf_op *op, const Wf__Page *p, const Wf__Provider *provider)
 {
     struct wf_way_node nodes[WF_MEMBERS_MAX];
     struct wf_db *db = &op->s->db;
+    Wf__Page blamed = *p;
     size_t n = 0;
     sqlite3_stmt *q =
         wf_db_query(db, "SELECT name, region FROM members WHERE role > ? ORDER BY name", "i",
@@ -195,7 +200,8 @@ static const char *choose_node(struct wf_op *op, const Wf__Page *p, const Wf__Pr
     }
     wf_db_done(q);
     wf_soundings_rank(op, provider->name, nodes, n);
-    return wf_way_node(p, provider, nodes, n,
+    blamed.n_attempts -= p->n_attempts > 0 && strstr(last_attempt(p)->detail, stalled);
+    return wf_way_node(&blamed, provider, nodes, n,
                        wf_signal_line(op->arena, op->cmd->sender, WF_NODE_NAME_MAX));
 }
 
@@ -308,11 +314,17 @@ void wf_outbox_fall_due(struct wf_op *op, const char *page)
     t->detail = "no receipt came";
     if (what == WF_AWAITS_OUTCOME) {
         t->outcome = WF__OUTCOME__UNKNOWN;
-        t->detail = wf_arena_printf(op->arena, "no word from %s", t->node);
-        wf_mark_set(&op->s->db, WF_MARK_SILENT, t->node, "", op->time);
+        bool excused = op->time - op->due_at >= WF_ATTEMPT_MS && !strcmp(t->node, op->cmd->sender);
+        t->detail =
+            wf_arena_printf(op->arena, "no word from %s%s", t->node, excused ? stalled : "");
+        if (!excused)
+            wf_mark_set(&op->s->db, WF_MARK_SILENT, t->node, "", op->time);
     }
     note(op, p, p->n_attempts, WF__PAGER_ACTION__FAILED, 0, result_of(op->arena, t));
-    failed(op, p, op->due_at);
+    if (strstr(t->detail, stalled))
+        go_on(op, p, op->due_at, false);
+    else
+        failed(op, p, op->due_at);
 }
 
 // --- outcomes -----------------------------------------------------------------------------------

@@ -257,6 +257,17 @@ static void the_next_member_pages_if_the_first_reaches_no_provider(void **state)
     gasped(39, IAD, "sam");
 }
 
+static void an_old_alert_of_a_node_that_is_back_is_paged_once(void **state)
+{
+    (void)state;
+    nodes[SYD].cut = nodes[SYD].mute = true;
+    fire_at(SYD, "a");
+    run(60);
+    nodes[SYD].cut = false;
+    run(90);
+    gasped(64, FRA, "sam");
+}
+
 static void a_page_that_has_failed_covers_nothing(void **state)
 {
     (void)state;
@@ -497,6 +508,7 @@ int main(void)
         CASE(the_first_member_pages_for_all_and_the_merge_pages_nobody),
         CASE(nodes_that_cannot_talk_all_page_and_the_repeat_is_counted),
         CASE(the_next_member_pages_if_the_first_reaches_no_provider),
+        CASE(an_old_alert_of_a_node_that_is_back_is_paged_once),
         CASE(a_page_that_has_failed_covers_nothing),
         CASE(an_acknowledgement_at_another_node_counts_there_and_afterwards),
         CASE(a_node_hands_over_to_a_quorum_and_stays_silent),
