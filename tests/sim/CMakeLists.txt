@@ -4,7 +4,8 @@
 file(GLOB sources CONFIGURE_DEPENDS ${CMAKE_CURRENT_SOURCE_DIR}/*.c)
 add_executable(sim ${sources})
 target_link_libraries(sim PRIVATE wf_daemon wf_client)
-target_link_options(sim PRIVATE -Wl,--wrap=wf_board_time,--wrap=wf_check_start,--wrap=wf_check_cancel)
+target_link_options(sim PRIVATE -Wl,--wrap=wf_board_time,--wrap=wf_check_start,--wrap=wf_check_cancel
+  -Wl,--wrap=wf_clock_mono_ns)
 
 set(seeds 400)
 set(fresh_seconds 240)
@@ -25,11 +26,14 @@ foreach(script same regressions)
 endforeach()
 math(EXPR gossip_seeds "${seeds} / 20")
 add_test(NAME sim.gossip COMMAND sim --gossip --seeds ${gossip_seeds} --quiet)
+math(EXPR gasp_seeds "${seeds} / 30")
+add_test(NAME sim.gasp COMMAND sim --gasp --seeds ${gasp_seeds} --quiet)
+add_test(NAME sim.together COMMAND sim --gossip --probes --gasp --seeds 1 --quiet)
 add_test(NAME sim.fresh
   COMMAND ${CMAKE_CURRENT_SOURCE_DIR}/fresh.sh $<TARGET_FILE:sim> ${fresh_seconds})
 set_tests_properties(sim.short sim.two_lists sim.pager sim.same sim.regressions sim.fresh PROPERTIES LABELS sim TIMEOUT 900)
 set_tests_properties(sim.fresh PROPERTIES COST ${fresh_seconds}) # begins first, the others run beside it
-set_tests_properties(sim.gossip PROPERTIES LABELS sim TIMEOUT 900)
+set_tests_properties(sim.gossip sim.gasp sim.together PROPERTIES LABELS sim TIMEOUT 900)
 
 # What shows that the simulator finds bugs does so in the fastest build, once: each guard is needed, and three
 # planted bugs are found. mutants.sh by itself plants all of them, which takes some minutes.

@@ -18,7 +18,8 @@ static struct wf_member member(const struct sim *s, unsigned i)
     struct wf_member m = {.id = i + 1, .role = WF_VOTER};
 
     snprintf(m.name, sizeof m.name, "n%u", i + 1);
-    snprintf(m.region, sizeof m.region, "r%u", s->opts.gossip ? sim_region_of(s, i) : i % 3);
+    snprintf(m.region, sizeof m.region, "r%u",
+             s->opts.gossip || s->opts.gasp ? sim_region_of(s, i) : i % 3);
     snprintf(m.address, sizeof m.address, "h%u:1", i + 1);
     if (s->opts.gossip && i >= s->profile.servers)
         m.role = WF_STANDBY;

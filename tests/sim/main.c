@@ -73,7 +73,7 @@ static int guard_bit(const char *name)
 static _Noreturn void usage(void)
 {
     fprintf(stderr, "usage: sim [--seeds N] [--seed S] [--seconds N] [--jobs J] [--trace] "
-                    "[--stock] [--harsh] [--dense] [--two-lists] [--pager] [--probes] "
+                    "[--stock] [--harsh] [--dense] [--two-lists] [--pager | --gasp] [--probes] "
                     "[--gossip] [--without GUARD] [--quiet]\nguards:");
     for (int i = 0; i < WF_GUARD_COUNT; i++)
         fprintf(stderr, " %s", guard_names[i]);
@@ -132,6 +132,8 @@ static void parse(int argc, char **argv, struct arguments *a)
             a->run.two_lists = true;
         } else if (strcmp(argv[i], "--pager") == 0) {
             a->run.pager = true;
+        } else if (strcmp(argv[i], "--gasp") == 0) {
+            a->run.gasp = true;
         } else if (strcmp(argv[i], "--probes") == 0) {
             a->run.probes = true;
         } else if (strcmp(argv[i], "--quiet") == 0) {
@@ -140,6 +142,8 @@ static void parse(int argc, char **argv, struct arguments *a)
             usage();
         }
     }
+    if (a->run.pager && a->run.gasp)
+        usage();
     if (a->seeds == 0)
         a->seeds = a->seconds != 0 ? UINT64_MAX / 2 : 1;
     if (a->jobs == 0)
@@ -156,12 +160,14 @@ static void report(const struct arguments *a, uint64_t seed, const char *what)
 {
     if (atomic_fetch_add(&board->failures, 1) >= SHOWN_MAX)
         return;
-    printf("FAIL seed %llu: %s\n  replay: tests/sim/run.sh --seed %llu --trace%s%s%s%s%s%s%s%s%s\n",
-           (unsigned long long)seed, what, (unsigned long long)seed, a->run.stock ? " --stock" : "",
-           a->run.probes ? " --probes" : "", a->run.gossip ? " --gossip" : "",
-           a->run.harsh ? " --harsh" : "", a->run.dense ? " --dense" : "",
-           a->run.two_lists ? " --two-lists" : "", a->run.pager ? " --pager" : "",
-           a->without ? " --without " : "", a->without ? a->without : "");
+    printf(
+        "FAIL seed %llu: %s\n  replay: tests/sim/run.sh --seed %llu --trace%s%s%s%s%s%s%s%s%s%s\n",
+        (unsigned long long)seed, what, (unsigned long long)seed, a->run.stock ? " --stock" : "",
+        a->run.probes ? " --probes" : "", a->run.gossip ? " --gossip" : "",
+        a->run.gasp ? " --gasp" : "", a->run.harsh ? " --harsh" : "",
+        a->run.dense ? " --dense" : "", a->run.two_lists ? " --two-lists" : "",
+        a->run.pager ? " --pager" : "", a->without ? " --without " : "",
+        a->without ? a->without : "");
     fflush(stdout);
 }
 
@@ -267,7 +273,7 @@ static void run_all(const struct arguments *a)
             if (slot->pid == 0)
                 continue;
             int64_t since = slot->since; // once: the worker sets it to 0 at any moment
-            if (since != 0 && now_s() - since > SEED_WALL_S)
+            if (since != 0 && now_s() - since > SEED_WALL_S * (a->run.gasp ? 5 : 1))
                 kill(slot->pid, SIGKILL); // libraft spins
             if (waitpid(slot->pid, &status, WNOHANG) == slot->pid)
                 buried(a, slot, status);

@@ -6,7 +6,7 @@
 #include <string.h>
 
 #include "gossip.h"
-#include "pager.h"
+#include "dark.h"
 #include "probes.h"
 #include "proto/time.h"
 #include "sim.h"
@@ -318,6 +318,8 @@ static void take_event(struct model *m, const Wf__Event *e)
     m->at = wf_timestamp_ms(e->at);
     note_request(m, e);
     check_rights(m, e);
+    if (m->sim->dark)
+        sim_dark_event(m->sim, e);
     if (m->sim->probes)
         sim_probes_event(m->sim, e);
     if (m->sim->pager)

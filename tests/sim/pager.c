@@ -18,27 +18,21 @@ enum { LOOK_MS = 100, STAGES = 3, LONGEST_S = 600 };
 // ticks, has had the time for what was due before.
 enum { PROBES = 5, PROBE_PAUSE_MS = 200 };
 
-#define KEY "'%uQEBAQEBAQEBAQEBAQEBAQEBAQEBAQEBAQEBAQEBAQE='"
-
 static bool runs(const struct life *l)
 {
     return l && !l->fatal && l->server->paused_until <= l->sim->now;
 }
 
-void sim_propose(struct life *l, bool admin, wf_propose_cb cb, const char *request, ...)
+struct wf_bytes sim_command(struct life *l, bool admin, const char *body,
+                            uint8_t packed[SIM_COMMAND_MAX])
 {
     static struct wf_schema *schema;
     struct wf_schema_source source = wf_schema_embedded();
-    char body[400];
-    uint8_t packed[400];
+    size_t len = 0;
     ProtobufCMessage *m;
     struct wf_arena a;
     struct wf_err err;
-    va_list ap;
 
-    va_start(ap, request);
-    vsnprintf(body, sizeof body, request, ap);
-    va_end(ap);
     wf_arena_init_sure(&a);
     char *json = wf_arena_printf(
         &a, "{'request_id_assigned':true,'sender':'%s','caller':{'name':'%s','kind':%d},%s}",
@@ -50,9 +44,23 @@ void sim_propose(struct life *l, bool admin, wf_propose_cb cb, const char *reque
         wf_json_read(schema, &wf__command__descriptor, json, strlen(json), &a, &m, &err) != WF_OK)
         sim_fail(l->sim, "%s in %s", err.msg, json);
     else
-        wf_node_propose_own(l->node, (struct wf_bytes){packed, protobuf_c_message_pack(m, packed)},
-                            cb, l);
+        len = protobuf_c_message_pack(m, packed);
     wf_arena_free(&a);
+    return (struct wf_bytes){packed, len};
+}
+
+void sim_propose(struct life *l, bool admin, wf_propose_cb cb, const char *request, ...)
+{
+    char body[SIM_COMMAND_MAX];
+    uint8_t packed[SIM_COMMAND_MAX];
+    va_list ap;
+
+    va_start(ap, request);
+    vsnprintf(body, sizeof body, request, ap);
+    va_end(ap);
+    struct wf_bytes command = sim_command(l, admin, body, packed);
+    if (command.len > 0)
+        wf_node_propose_own(l->node, command, cb, l);
 }
 
 // The record shows whether it has to be proposed again.
@@ -82,34 +90,25 @@ static void set_up(struct sim_pager *p, struct life *l)
 {
     p->lost = false;
     for (unsigned i = 0; i < 2; i++)
-        SET(0,
-            "'create_provider':{'provider':{'name':'h%u','channel':'CHANNEL_WEBHOOK','url':'https:/"
-            "/h'}}",
-            i);
+        SET(0, SIM_PROVIDER, i);
     for (unsigned i = 0; i < PEOPLE; i++) {
-        SET(0, "'grant_role':{'name':'p%u','kind':'ACTOR_KIND_USER','role':'ROLE_RESPONDER'}", i);
-        SET(1,
-            "'create_contact':{'code':123456,'request':{'contact':{'user':'p%u',"
-            "'channel':'CHANNEL_WEBHOOK','address':'p%u','no_updates':true}}}",
-            i, i);
-        SET(2, "'verify_contact':{'contact_id':'%s','code':'123456'}",
-            p->pages[PEOPLE + i].contact);
+        SET(0, SIM_PERSON, i, "RESPONDER");
+        SET(1, SIM_CONTACT, i, i);
+        SET(2, SIM_VERIFY, p->pages[PEOPLE + i].contact);
     }
     for (unsigned i = 0; i < ALERTS; i++) {
         unsigned wait = p->alerts[i].wait_s;
 
         SET(0, "'create_policy':{'policy':{'name':'s%u'}}", i);
-        SET(1,
-            "'update_policy':{'policy':{'name':'s%u','steps':[{'users':['p%u'],'wait':'%us'},"
-            "{'users':['p%u'],'wait':'%us'},{'users':['p%u'],'wait':'86400s'}]}}",
-            i, i * STEPS, wait, i * STEPS + 1, wait, i * STEPS + 2);
-        SET(1, "'create_service':{'service':{'name':'s%u','policy':'s%u'}}", i, i);
-        SET(2, "'create_routing_key':{'service':'s%u','secret_hash':" KEY "}", i, i);
+        SET(1, "'update_policy':" SIM_POLICY, i, i * STEPS, wait, i * STEPS + 1, wait,
+            i * STEPS + 2);
+        SET(1, SIM_SERVICE, i, i);
+        SET(2, SIM_ROUTING_KEY, i, i);
     }
 }
 
 // As the daemon does. The state chooses the senders among them.
-static void record_members(struct life *l)
+void sim_record_members(struct life *l)
 {
     uint64_t incarnation, configuration;
     struct wf_node_status st;
@@ -167,8 +166,7 @@ static void act(struct sim *s, unsigned i)
     if (!runs(l) || !sim_chance(s, 400))
         return;
     if (!a->id[0] && s->now >= a->fires)
-        sim_propose(l, false, on_any,
-                    "'intake':{'key_hash':" KEY ",'items':[{'action':1,'signal':{'key':'k'}}]}", i);
+        sim_propose(l, false, on_any, SIM_INTAKE, i);
     else if (a->id[0] && !a->acknowledged && s->now >= a->answered && !s->healed)
         sim_propose(l, true, on_any, "'acknowledge_alert':{'alert_id':'%s'}", a->id);
 }
@@ -182,7 +180,7 @@ static void look(struct sim *s, struct event *e)
     (void)e;
     sim_at(s, s->now + MS(LOOK_MS), look, NULL);
     if (runs(leader) && s->model->genesis) {
-        record_members(leader);
+        sim_record_members(leader);
         if (p->stage < STAGES && p->asked == 0)
             set_up(p, leader);
         check_lateness(s, leader);

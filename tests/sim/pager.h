@@ -54,15 +54,36 @@ struct sim_pager {
     wf_unix_ms probed_due;
 };
 
+// Requests that set the pager up, and an alert.
+#define SIM_KEY "'%uQEBAQEBAQEBAQEBAQEBAQEBAQEBAQEBAQEBAQEBAQE='"
+#define SIM_PROVIDER                                                                               \
+    "'create_provider':{'provider':{'name':'h%u','channel':'CHANNEL_WEBHOOK','url':'https://h'}}"
+#define SIM_PERSON "'grant_role':{'name':'p%u','kind':'ACTOR_KIND_USER','role':'ROLE_%s'}"
+#define SIM_CONTACT                                                                                \
+    "'create_contact':{'code':123456,'request':{'contact':{'user':'p%u',"                          \
+    "'channel':'CHANNEL_WEBHOOK','address':'p%u','no_updates':true}}}"
+#define SIM_VERIFY "'verify_contact':{'contact_id':'%s','code':'123456'}"
+#define SIM_POLICY                                                                                 \
+    "{'policy':{'name':'s%u','steps':[{'users':['p%u'],'wait':'%us'},"                             \
+    "{'users':['p%u'],'wait':'%us'},{'users':['p%u'],'wait':'86400s'}]}}"
+#define SIM_SERVICE     "'create_service':{'service':{'name':'s%u','policy':'s%u'}}"
+#define SIM_ROUTING_KEY "'create_routing_key':{'service':'s%u','secret_hash':" SIM_KEY "}"
+#define SIM_INTAKE      "'intake':{'key_hash':" SIM_KEY ",'items':[{'action':1,'signal':{'key':'k'}}]}"
+
 // pager.c
 // Proposes a command, as the admin or as the node. The request is JSON with ' for ".
 void sim_propose(struct life *l, bool admin, wf_propose_cb cb, const char *request, ...)
     __attribute__((format(printf, 4, 5)));
+enum { SIM_COMMAND_MAX = 400 };
+struct wf_bytes sim_command(struct life *l, bool admin, const char *body,
+                            uint8_t packed[SIM_COMMAND_MAX]); // only packs it
+void sim_record_members(struct life *l);
 void sim_pager_start(struct sim *s);
 bool sim_pager_busy(const struct sim *s); // the run has to go on
 
 // sender.c
-void sim_port_take(void *life, struct wf_ask *ask); // for a hub
+void sim_port_take(void *life, struct wf_ask *ask);        // for a hub
+struct wf_state_reader *sim_thread_reader(struct life *l); // a new one; NULL: the life ends
 void sim_sender_start(struct life *l);
 void sim_sender_applied(struct life *l);
 void sim_sender_close(struct life *l); // its node has stopped

@@ -12,7 +12,7 @@
 
 #include "daemon/thread.h"
 #include "model.h"
-#include "pager.h"
+#include "dark.h"
 #include "port/hub.h"
 #include "probe/lookout.h"
 
@@ -162,6 +162,8 @@ static void on_stranded(void *life, const char *service, const Wf__Signal *signa
     struct life *l = life;
 
     sim_trace(l->sim, "%s STRANDS for %s: %s", l->server->name, service, signal->summary);
+    if (l->lifeboat)
+        sim_lifeboat_signal(l, service, signal, resolve);
     l->sim->probes->stranded += !resolve && atoi(signal->source + 1) == WELL;
 }
 
@@ -172,17 +174,10 @@ static void wake(void *ctx)
 
 void sim_lookout_start(struct life *l)
 {
-    struct wf_state_reader *reader;
-    struct wf_err err;
+    struct wf_state_reader *reader = l->fatal ? NULL : sim_thread_reader(l);
 
-    if (l->fatal)
+    if (!reader)
         return;
-    if (wf_state_reader_open(&reader, l->state, &err) != WF_OK) {
-        if (!l->server->hurt && !sim_state_damaged(l))
-            sim_fail(l->sim, "%s has no lookout: %s", l->server->name, err.msg);
-        l->fatal = true;
-        return;
-    }
     struct sim_lookout *o = l->lookout = calloc(1, sizeof *o);
     if (!o || wf_hub_init(&o->hub, 1, wake, NULL) != WF_OK ||
         wf_port_open(&o->port, &o->hub, wake, NULL) != WF_OK)

@@ -12,7 +12,7 @@
 
 #include "gossip.h"
 #include "model.h"
-#include "pager.h"
+#include "dark.h"
 #include "probes.h"
 #include "replication/configuration.h"
 #include "sim.h"
@@ -177,6 +177,13 @@ static void draw_profile(struct sim *s)
     }
     if (s->opts.probes) // these leave too few regions, or a record that is wrong
         p->core_only = p->damage = p->corrupt = false;
+    if (s->opts.gasp) { // the night needs five regions, and a time that does not jump
+        p->servers = 5;
+        p->membership = p->grow = p->core_only = p->damage = p->corrupt = p->clocks = false;
+        p->dense = false;
+        p->clients = 3;
+        p->think_ms = 1000;
+    }
     draw_lines(s);
 }
 
@@ -210,8 +217,10 @@ static void finish(struct sim *s)
         sim_fail(s, "%u nodes do not stop", s->lives_open);
     sim_events_free(s);
     sim_clients_free(s);
-    for (unsigned i = 0; i < s->n_servers; i++)
+    for (unsigned i = 0; i < s->n_servers; i++) {
         sim_disk_free(&s->servers[i]);
+        wf_buf_free(&s->servers[i].spool);
+    }
     while (s->lives) {
         struct life *l = s->lives;
 
@@ -223,6 +232,7 @@ static void finish(struct sim *s)
     free(s->tainted_at);
     free(s->leader_of);
     free(s->pager);
+    free(s->dark);
     free(s->probes);
     model_free(s->model);
 }
@@ -249,6 +259,8 @@ int sim_run(uint64_t seed, const struct options *opts, struct sim *s)
 {
     reset(s, seed, opts);
     draw_profile(s);
+    if (opts->gasp)
+        sim_dark_start(s);
     sim_founders_start(s);
     if (opts->two_lists) {
         sim_two_lists(s);
@@ -283,6 +295,8 @@ int sim_run(uint64_t seed, const struct options *opts, struct sim *s)
         sim_probes_try(s);
     if (opts->gossip)
         sim_regions_try(s);
+    if (opts->gasp && !s->failure[0])
+        sim_dark_try(s);
     finish(s);
     return s->failure[0] != '\0';
 }

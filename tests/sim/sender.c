@@ -8,7 +8,7 @@
 #include <string.h>
 
 #include "daemon/thread.h"
-#include "pager.h"
+#include "dark.h"
 #include "port/hub.h"
 
 struct sim_sender {
@@ -66,6 +66,8 @@ static void leave(struct sim *s, struct event *e)
 
     if (t->from->dead)
         return;
+    if (s->dark && i == 0 && !sim_dark_arrives(t))
+        i = sim_random(s, 1, 2);
     t->end = fates[i].end;
     t->arrived = fates[i].arrives;
     sim_trace(s, "%s SENDS a page%s", t->node, t->arrived ? "" : " in vain");
@@ -79,7 +81,7 @@ struct wf_trip *wf_courier_send(struct wf_courier *c, const struct wf_dispatch *
                                 wf_trip_fn *done, void *ctx)
 {
     struct life *l = ((struct sim_sender *)c)->life;
-    struct wf_trip *t = sim_pages_intent(l, e->body);
+    struct wf_trip *t = l->sim->dark ? sim_dark_trip(l, e->body) : sim_pages_intent(l, e->body);
 
     if (!t)
         return NULL;
@@ -177,17 +179,25 @@ static void wake(void *ctx)
     (void)ctx;
 }
 
-void sim_sender_start(struct life *l)
+struct wf_state_reader *sim_thread_reader(struct life *l)
 {
     struct wf_state_reader *reader;
     struct wf_err err;
 
-    if (wf_state_reader_open(&reader, l->state, &err) != WF_OK) {
-        if (!l->server->hurt && !sim_state_damaged(l))
-            sim_fail(l->sim, "%s has no sender: %s", l->server->name, err.msg);
-        l->fatal = true;
+    if (wf_state_reader_open(&reader, l->state, &err) == WF_OK)
+        return reader;
+    if (!l->server->hurt && !sim_state_damaged(l))
+        sim_fail(l->sim, "%s cannot be read: %s", l->server->name, err.msg);
+    l->fatal = true;
+    return NULL;
+}
+
+void sim_sender_start(struct life *l)
+{
+    struct wf_state_reader *reader = sim_thread_reader(l);
+
+    if (!reader)
         return;
-    }
     struct sim_sender *o = l->sender = calloc(1, sizeof *o);
     if (!o || wf_hub_init(&o->hub, 1, wake, NULL) != WF_OK ||
         wf_port_open(&o->port, &o->hub, wake, NULL) != WF_OK)

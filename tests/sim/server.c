@@ -6,7 +6,7 @@
 
 #include "files.h"
 #include "gossip.h"
-#include "pager.h"
+#include "dark.h"
 #include "probes.h"
 #include "replication/node_internal.h"
 #include "sim.h"
@@ -152,7 +152,7 @@ void sim_server_start(struct server *v)
         no_start(l, &err);
         return;
     }
-    if (s->opts.pager)
+    if (s->opts.pager || s->opts.gasp)
         wf_state_set_node(l->state, v->name);
     sim_state_fsm(l, &fsm);
     fill_options(v, &opts, image_dir);
@@ -173,8 +173,10 @@ void sim_server_start(struct server *v)
         sim_gossip_start(l);
     sim_check_start(l);
     sim_check_life(l);
-    if (s->opts.pager)
+    if (s->opts.pager || s->opts.gasp)
         sim_sender_start(l);
+    if (s->opts.gasp)
+        sim_lifeboat_start(l);
     if (s->opts.probes)
         sim_lookout_start(l);
 }
@@ -187,6 +189,7 @@ static void on_stopped(void *ctx)
     sim_lookout_close(l);
     l->sim->lives_open--;
     sim_gossip_close(l);
+    sim_lifeboat_close(l);
     sim_sender_close(l);
     sim_state_close(l);
 }

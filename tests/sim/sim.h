@@ -87,6 +87,7 @@ struct server {
     char name[16];
     struct disk disk;
     struct sim_file *files;
+    struct wf_buf spool; // with --gasp
     struct life *life;
     unsigned lives;
     bool gone;         // for good: dead, or removed
@@ -128,7 +129,8 @@ struct life {
     struct wf_node *node;
     struct wf_state *state;
     struct wf_state_reader *reader;
-    struct sim_gossip *gossip; // with --gossip
+    struct sim_gossip *gossip;     // with --gossip
+    struct sim_lifeboat *lifeboat; // with --gasp
     struct wf_state_fsm glue;
     struct sim_sender *sender; // with --pager
     const struct wf_peer_net_events *net_events;
@@ -175,6 +177,7 @@ struct profile {
 struct options {
     bool probes;
     bool gossip;
+    bool gasp;
     uint32_t guards;
     bool stock, trace, harsh, dense, two_lists, pager;
 };
@@ -210,6 +213,7 @@ struct sim {
     unsigned lives_open;
     struct life *lives;
     struct sim_probes *probes; // with --probes
+    struct sim_dark *dark;     // with --gasp
 
     bool clogged[SERVERS_MAX][SERVERS_MAX];
     uint64_t clogged_until[SERVERS_MAX][SERVERS_MAX];

@@ -1,0 +1,388 @@
+// SPDX-License-Identifier: Apache-2.0
+// A night in five regions. With an odd seed three go dark. With an even one cuts, crashes and pauses
+// come and go. Alerts come to any node, and people answer some. The checks see only what was
+// answered, what has arrived, and the record:
+//
+// - Each step of an accepted alert is paged within 60 s plus the policy's delays. If its node was
+//   dead or reached no provider, the 60 s begin when that is over.
+// - Each repeat says so. With three regions dark, pages are marked and the owners hear of it.
+// - After the heal all nodes agree. Each alert is on the record once, with its attempts and its
+//   answer, and repeats are counted. Nobody is paged again.
+#include "dark.h"
+
+#include <jansson.h>
+#include <stdio.h>
+#include <stdlib.h>
+#include <string.h>
+
+#include "gossip.h"
+
+enum { PROMISE_S = 60, LOOK_MS = 250, TRIPS = 2048, OWNER = PEOPLE, REGIONS = 5 };
+
+struct message {
+    struct wf_trip trip; // first
+    int person;          // -1: it is not of this night
+    bool marked;
+    char alert[24];
+    uint64_t at;
+};
+
+struct person {
+    char contact[24];
+    const struct message *first;
+    unsigned marked, recorded, counted; // pages without a quorum; their attempts; repeats
+};
+
+struct alert {
+    uint64_t fires[2], answers, accepted; // its source sends it twice, to any node
+    struct server *by;
+    unsigned wait_s, opened;
+    bool answered, acknowledged; // says a node; says the record
+};
+
+struct sim_dark {
+    struct alert alerts[ALERTS];
+    struct person people[PEOPLE + 1];
+    uint64_t dusk, dawn;          // 0: not yet
+    uint64_t unable[SERVERS_MAX]; // when it last could not page
+    bool three, offline[SERVERS_MAX];
+    unsigned n;
+    struct message messages[TRIPS];
+};
+
+void sim_dark_start(struct sim *s)
+{
+    if (!(s->dark = calloc(1, sizeof *s->dark)))
+        abort();
+}
+
+// --- the phones and the record -----------------------------------------------------------------
+
+static int person_of(const char *user)
+{
+    return user[0] == 'p' ? atoi(user + 1) : -1;
+}
+
+struct wf_trip *sim_dark_trip(struct life *l, const char *body)
+{
+    struct sim_dark *d = l->sim->dark;
+    const char *kind, *user, *title, *id = "";
+    char mark[40];
+
+    if (d->n == TRIPS) {
+        sim_fail(l->sim, "more than %d attempts", TRIPS);
+        return NULL;
+    }
+    struct message *m = &d->messages[d->n++];
+    json_t *j = json_loads(body, 0, NULL);
+    if (json_unpack(j, "{ss ss ss}", "kind", &kind, "user", &user, "title", &title) != 0)
+        abort();
+    (void)json_unpack(j, "{s{ss}}", "alert", "id", &id);
+    m->person = strcmp(kind, person_of(user) == OWNER ? "cluster" : "alert") ? -1 : person_of(user);
+    snprintf(mark, sizeof mark, "[no quorum, region r%u]", sim_region_of(l->sim, l->server->at));
+    m->marked = strstr(title, mark) != NULL;
+    snprintf(m->alert, sizeof m->alert, "%s", id);
+    strcpy(m->trip.node, l->server->name);
+    sim_trace(l->sim, "%s PAGES %s: %s", l->server->name, user, title);
+    json_decref(j);
+    return &m->trip;
+}
+
+// A page that was under way at the heal, or whose sender has died, may have no known outcome.
+static void check_repeat(struct sim *s, const struct message *m, const struct message *first)
+{
+    uint64_t dawn = s->dark->dawn;
+
+    s->repeats++;
+    if (!m->trip.labelled)
+        sim_fail(s, "%s repeats a page to p%d, and does not say so", m->trip.node, m->person);
+    if (dawn && !m->marked && s->now > dawn + SEC(1) && first->at + SEC(1) < dawn &&
+        !first->trip.from->dead)
+        sim_fail(s, "p%d is paged again after the heal", m->person);
+}
+
+bool sim_dark_arrives(struct wf_trip *t)
+{
+    struct message *m = (void *)t;
+    struct sim *s = t->from->sim;
+    struct sim_dark *d = s->dark;
+
+    if (d->offline[t->from->server->at])
+        return false;
+    if (m->person < 0)
+        return true;
+    struct person *p = &d->people[m->person];
+    m->at = s->now;
+    s->pages++;
+    p->marked += m->marked;
+    if (d->three && d->dusk && !d->dawn && s->now > d->dusk + MS(WF_ATTEMPT_MS) && !m->marked)
+        sim_fail(s, "%s pages p%d without a quorum, and without its mark", t->node, m->person);
+    if (p->first)
+        check_repeat(s, m, p->first);
+    else
+        p->first = m;
+    return true;
+}
+
+void sim_dark_event(struct sim *s, const Wf__Event *e)
+{
+    if (e->what_case != WF__EVENT__WHAT_PAGER)
+        return;
+    const Wf__PagerRecord *r = e->pager;
+    sim_trace(s, "PAGER %s", e->text);
+    if (r->page_key[0] && r->n_users == 1 && person_of(r->users[0]) >= 0) {
+        struct person *p = &s->dark->people[person_of(r->users[0])];
+        snprintf(p->contact, sizeof p->contact, "%s", r->contact_id);
+        p->recorded += r->action == WF__PAGER_ACTION__ATTEMPT && r->no_quorum[0];
+        p->counted += r->repeat;
+    } else if (r->service[0] == 's') {
+        struct alert *a = &s->dark->alerts[atoi(r->service + 1)];
+        a->opened += r->action == WF__PAGER_ACTION__TRIGGERED;
+        a->acknowledged |= r->action == WF__PAGER_ACTION__ACKNOWLEDGED;
+    }
+}
+
+// --- sources and people ------------------------------------------------------------------------
+
+static void on_accepted(struct life *l, void *alert)
+{
+    struct alert *a = alert;
+
+    sim_trace(l->sim, "%s ACCEPTS s%d", l->server->name, (int)(a - l->sim->dark->alerts));
+    if (a->by)
+        return;
+    a->by = l->server;
+    a->accepted = l->sim->now;
+}
+
+static void on_answered(struct life *l, void *alert)
+{
+    struct alert *a = alert;
+
+    sim_trace(l->sim, "%s ACCEPTS an ack of s%d", l->server->name, (int)(a - l->sim->dark->alerts));
+    a->answered = true;
+}
+
+static void act(struct sim *s, unsigned i)
+{
+    struct alert *a = &s->dark->alerts[i];
+    const struct message *m = s->dark->people[i * STEPS].first;
+    struct life *l = s->servers[sim_random(s, 0, s->n_servers - 1)].life;
+    uint8_t packed[SIM_COMMAND_MAX];
+    char json[SIM_COMMAND_MAX];
+
+    for (unsigned k = 0; l && k < 2; k++) {
+        if (!a->fires[k] || s->now < a->fires[k])
+            continue;
+        a->fires[k] = 0;
+        snprintf(json, sizeof json, SIM_INTAKE, i);
+        sim_lifeboat_submit(l, sim_command(l, false, json, packed), on_accepted, a);
+    }
+    if (m && a->answers && s->now > m->at + a->answers && (l = m->trip.from->server->life)) {
+        a->answers = 0;
+        snprintf(json, sizeof json, "'acknowledge_alert':{'alert_id':'%s'}", m->alert);
+        sim_lifeboat_submit(l, sim_command(l, true, json, packed), on_answered, a);
+    }
+}
+
+// Returns whether a page is still owed.
+static bool check_time(struct sim *s, unsigned i)
+{
+    const struct sim_dark *d = s->dark;
+    const struct alert *a = &d->alerts[i];
+    bool owed = false;
+
+    for (unsigned k = 0; a->by && !a->answered && !a->acknowledged && k < STEPS; k++) {
+        uint64_t from = a->accepted > d->unable[a->by->at] ? a->accepted : d->unable[a->by->at];
+        if (d->people[i * STEPS + k].first)
+            continue;
+        owed = true;
+        if (s->now > from + SEC(PROMISE_S + k * a->wait_s))
+            sim_fail(s, "step %u of s%u, which %s has accepted, is not paged in time", k + 1, i,
+                     a->by->name);
+    }
+    return owed;
+}
+
+static bool pass(struct sim *s, uint64_t ms)
+{
+    struct sim_dark *d = s->dark;
+    bool owed = false;
+
+    for (uint64_t end = s->now + MS(ms); s->now < end && !s->failure[0];) {
+        for (uint64_t look = s->now + MS(LOOK_MS); s->now < look && !s->failure[0] && sim_step(s);)
+            continue;
+        for (unsigned i = 0; i < s->n_servers; i++)
+            if (!s->servers[i].life || d->offline[i] || s->servers[i].paused_until > s->now)
+                d->unable[i] = s->now;
+        owed = false;
+        for (unsigned i = 0; i < ALERTS; i++) {
+            act(s, i);
+            owed |= check_time(s, i);
+        }
+        if (d->three && d->dusk && !d->dawn && s->now > d->dusk + SEC(PROMISE_S) &&
+            !d->people[OWNER].first)
+            sim_fail(s, "the owners do not hear that the quorum is lost");
+    }
+    return owed;
+}
+
+// --- the night ---------------------------------------------------------------------------------
+
+static void on_set(void *life, const struct wf_err *err, uint64_t index, struct wf_bytes result)
+{
+    (void)index, (void)result;
+    if (err)
+        sim_fail(((struct life *)life)->sim, "the pager is not set up in peace: %s", err->msg);
+}
+
+static void set_up(struct sim *s, struct life *l)
+{
+    struct sim_dark *d = s->dark;
+
+    sim_record_members(l);
+    sim_propose(l, true, on_set, SIM_PROVIDER, 0);
+    for (unsigned i = 0; i <= OWNER; i++) {
+        sim_propose(l, true, on_set, SIM_PERSON, i, i == OWNER ? "ADMIN" : "RESPONDER");
+        sim_propose(l, true, on_set, SIM_CONTACT, i, i);
+    }
+    pass(s, 2000);
+    for (unsigned i = 0; i <= OWNER; i++)
+        sim_propose(l, true, on_set, SIM_VERIFY, d->people[i].contact);
+    for (unsigned i = 0; i < ALERTS; i++) {
+        unsigned wait = d->alerts[i].wait_s = (unsigned)sim_random(s, 2, 30);
+        sim_propose(l, true, on_set, "'create_policy':" SIM_POLICY, i, i * STEPS, wait,
+                    i * STEPS + 1, wait, i * STEPS + 2);
+        sim_propose(l, true, on_set, SIM_SERVICE, i, i);
+        sim_propose(l, true, on_set, SIM_ROUTING_KEY, i, i);
+    }
+    pass(s, 2000);
+}
+
+static void isolate(struct sim *s, unsigned i)
+{
+    sim_trace(s, "%s is DARK%s", s->servers[i].name, s->dark->offline[i] ? " and offline" : "");
+    for (unsigned k = 0; k < s->n_servers; k++)
+        s->cut[i][k] = s->cut[k][i] = k != i;
+}
+
+// A dark region is dead, or cut off from the others, or from providers too.
+static void darken_three(struct sim *s)
+{
+    uint64_t first = sim_random(s, 0, REGIONS - 1), stride = sim_random(s, 1, 2);
+
+    for (unsigned k = 0; k < 3; k++) {
+        uint64_t how = sim_random(s, 0, 2);
+        for (unsigned i = 0; i < s->n_servers; i++) {
+            if (sim_region_of(s, i) != (first + k * stride) % REGIONS)
+                continue;
+            s->dark->offline[i] = how == 1;
+            isolate(s, i);
+            if (how == 0)
+                sim_server_crash(&s->servers[i]);
+        }
+    }
+}
+
+static void shake(struct sim *s)
+{
+    unsigned cuts = sim_chance(s, 500) ? 0 : (unsigned)sim_random(s, 0, 600);
+
+    sim_trace(s, "DARK anew, with %u cuts in 1000", cuts);
+    for (unsigned i = 0; i < s->n_servers; i++)
+        for (unsigned k = 0; k < s->n_servers; k++)
+            s->cut[i][k] = i != k && sim_chance(s, cuts);
+    for (struct server *v = s->servers; v < s->servers + s->n_servers; v++) {
+        if (sim_chance(s, 350))
+            isolate(s, v->at);
+        if (!v->life)
+            sim_server_start(v);
+        else if (sim_chance(s, 200))
+            sim_server_crash(v);
+        else if (sim_chance(s, 100))
+            v->paused_until = s->now + sim_random(s, 0, SEC(3));
+    }
+}
+
+static bool all_agree(struct sim *s)
+{
+    struct life *leader = sim_leader(s);
+
+    for (const struct server *v = s->servers; v < s->servers + s->n_servers; v++)
+        if (!leader || !sim_lifeboat_calm(v->life) ||
+            sim_state_digest(v->life) != sim_state_digest(leader))
+            return false;
+    return true;
+}
+
+static void heal(struct sim *s)
+{
+    sim_trace(s, "DAWN");
+    memset(s->cut, 0, sizeof s->cut);
+    memset(s->dark->offline, 0, sizeof s->dark->offline);
+    for (struct server *v = s->servers; v < s->servers + s->n_servers; v++)
+        if (!v->life)
+            sim_server_start(v);
+}
+
+static void settle(struct sim *s)
+{
+    for (uint64_t end = s->now + SEC(PROMISE_S); !s->failure[0] && !all_agree(s); pass(s, LOOK_MS))
+        if (s->now > end)
+            sim_fail(s, "long after the heal the nodes differ, or a spool is not merged");
+}
+
+static void check_record(struct sim *s)
+{
+    for (unsigned i = 0; i < ALERTS; i++) {
+        const struct alert *a = &s->dark->alerts[i];
+        if (a->opened > 1 || (a->by && a->opened == 0))
+            sim_fail(s, "s%u has %u alerts on the record", i, a->opened);
+        if (a->answered && !a->acknowledged)
+            sim_fail(s, "the ack of s%u is lost", i);
+    }
+    for (unsigned i = 0; i <= OWNER; i++) {
+        const struct person *p = &s->dark->people[i];
+        if (p->recorded < p->marked)
+            sim_fail(s, "p%u has had %u pages without a quorum, and the record has %u", i,
+                     p->marked, p->recorded);
+        if (i != OWNER && p->counted + 1 < p->marked)
+            sim_fail(s, "p%u has had %u pages, and the record counts %u repeats", i, p->marked,
+                     p->counted);
+    }
+}
+
+void sim_dark_try(struct sim *s)
+{
+    struct sim_dark *d = s->dark;
+    uint64_t ms = sim_random(s, 35000, 130000);
+
+    s->harmless = NULL;
+    heal(s);
+    pass(s, 3000);
+    settle(s);
+    if (s->failure[0])
+        return;
+    set_up(s, sim_leader(s));
+    for (struct alert *a = d->alerts; a < d->alerts + ALERTS; a++) {
+        a->fires[0] = s->now + sim_random(s, 0, a < d->alerts + 2 ? SEC(4) : MS(ms));
+        a->fires[1] = sim_chance(s, 400) ? a->fires[0] + sim_random(s, 0, SEC(10)) : 0;
+        a->answers = sim_chance(s, 400) ? sim_random(s, 1, SEC(10)) : 0;
+    }
+    pass(s, 3000);
+    d->dusk = s->now;
+    if ((d->three = s->seed % 2)) {
+        darken_three(s);
+        pass(s, ms);
+    }
+    while (s->now < d->dusk + MS(ms) && !s->failure[0]) {
+        shake(s);
+        pass(s, sim_random(s, 3000, 45000));
+    }
+    d->dawn = s->now;
+    heal(s);
+    while (pass(s, 20000))
+        continue;
+    settle(s);
+    check_record(s);
+}

@@ -1,0 +1,24 @@
+// SPDX-License-Identifier: Apache-2.0
+// --gasp: last-gasp paging on every node, and a night without a quorum at the end of the run.
+#ifndef WF_TESTS_SIM_DARK_H
+#define WF_TESTS_SIM_DARK_H
+
+#include "pager.h"
+
+// lifeboat.c
+void sim_lifeboat_start(struct life *l);
+void sim_lifeboat_close(struct life *l);
+// As a front does it: to the cluster, or into the spool. Calls taken(), if any, when it says yes.
+typedef void sim_taken_fn(struct life *l, void *ctx);
+void sim_lifeboat_submit(struct life *l, struct wf_bytes command, sim_taken_fn *taken, void *ctx);
+void sim_lifeboat_signal(struct life *l, const char *service, const Wf__Signal *s, bool resolve);
+bool sim_lifeboat_calm(const struct life *l);
+
+// dark.c
+void sim_dark_start(struct sim *s);
+void sim_dark_event(struct sim *s, const Wf__Event *e);
+struct wf_trip *sim_dark_trip(struct life *l, const char *body);
+bool sim_dark_arrives(struct wf_trip *t); // false: its node reaches no provider
+void sim_dark_try(struct sim *s);
+
+#endif
