@@ -1,7 +1,8 @@
 #!/usr/bin/python3
 # SPDX-License-Identifier: Apache-2.0
 """The same faults for Watchfire and for etcd, over the same WAN: how long nobody's write is
-acknowledged, which acknowledged writes are lost, which answers are wrong. See README.md."""
+acknowledged, which acknowledged writes are lost, which answers are wrong. `--scenarios no-quorum` counts
+pages beside Alertmanager instead. See README.md."""
 import argparse
 import itertools
 import json
@@ -22,6 +23,8 @@ import sandbox  # noqa: E402
 
 OK, BROKEN, USAGE, UNAVAILABLE = 0, 1, 2, 77
 SYSTEMS = ("watchfire", "etcd")
+PAGERS = ("watchfire", "alertmanager")
+NO_QUORUM = ["no-quorum"]
 # What each one's own guide says for a round trip of 80 ms: docs/configuration.md, and etcd's page on
 # tuning (a heartbeat each round trip, an election time-out of at least ten).
 TIMERS = {"watchfire": "500:80", "etcd": "800:80"}
@@ -127,18 +130,22 @@ def one_scenario(w, name, rounds):
 
 def one_system(options, folder):
     """In namespaces of its own; the results go to the file that the caller named."""
-    import sides  # gRPC must not be loaded before the fork
+    import night  # gRPC must not be loaded before the fork
+    import sides
     from harness import procs
     w, code = None, BROKEN
     try:
         sandbox.settle_in()
-        options.timers = [int(ms) for ms in timers_of(options, options.only).split(":")]
         options.topology, options.trace, options.seconds = "flat:%d:5" % options.rtt, False, 0
-        scenario = types.SimpleNamespace(name="compare", nodes=5, storage="ext4", settle_s=60)
-        kind = {"watchfire": sides.Watchfire, "etcd": sides.Etcd}[options.only]
-        w = kind(scenario, options, folder)
-        w.start()
-        results = [one_scenario(w, name, options.rounds) for name in options.scenarios]
+        if options.scenarios == NO_QUORUM:
+            results = [night.measure(options, folder)]
+        else:
+            options.timers = [int(ms) for ms in timers_of(options, options.only).split(":")]
+            scenario = types.SimpleNamespace(name="compare", nodes=5, storage="ext4", settle_s=60)
+            kind = {"watchfire": sides.Watchfire, "etcd": sides.Etcd}[options.only]
+            w = kind(scenario, options, folder)
+            w.start()
+            results = [one_scenario(w, name, options.rounds) for name in options.scenarios]
         with open(options.out, "w") as out:
             json.dump(results, out)
         code = OK
@@ -149,8 +156,8 @@ def one_system(options, folder):
         if w:
             heal(w)
             w.tear_down()
-            if options.keep:
-                keep(w.folder, os.path.join(options.keep, options.only))
+        if options.keep:
+            keep(folder, os.path.join(options.keep, options.only))
         procs.clean_up()
     return code
 
@@ -180,6 +187,17 @@ def line_of(result):
         result["lost"], result["wrong_reads"])
 
 
+def show_pages(results):
+    print(" " * 18 + "".join("%14s" % result["system"] for result in results))
+    for name in results[0]["figures"]:
+        print("%-18s" % name + "".join("%14s" % result["figures"][name] for result in results))
+    print()
+    for result in results:
+        print("no-quorum {} alerts={alerts} lost={lost} repeated={repeated} unlabelled={unlabelled}".format(
+            result["system"], **result["figures"]))
+    return BROKEN if any(result["broken"] for result in results if result["system"] == "watchfire") else OK
+
+
 def measure(system, options):
     """One system in a process of its own, which may enter namespaces. Returns (exit code, results)."""
     with tempfile.NamedTemporaryFile("r", prefix="wf-compare.") as results:
@@ -200,8 +218,8 @@ def measure(system, options):
 def arguments():
     parser = argparse.ArgumentParser(prog="chaos/compare.sh", description=__doc__)
     parser.add_argument("--rounds", type=int, default=ROUNDS, help="of each scenario (%(default)s)")
-    parser.add_argument("--scenarios", default=",".join(SCENARIOS), help="%(default)s")
-    parser.add_argument("--systems", default=",".join(SYSTEMS), help="%(default)s")
+    parser.add_argument("--scenarios", default=",".join(SCENARIOS), help="%(default)s; or no-quorum alone")
+    parser.add_argument("--systems", help="%s; for no-quorum %s" % (",".join(SYSTEMS), ",".join(PAGERS)))
     parser.add_argument("--json", help="a file for all that was measured")
     parser.add_argument("--keep", metavar="FOLDER", help="where to leave logs and histories")
     parser.add_argument("--rtt", type=int, default=80, help="ms between any two regions (%(default)s)")
@@ -209,16 +227,18 @@ def arguments():
         parser.add_argument("--%s-ms" % name, default=timers, metavar="ELECTION:HEARTBEAT",
                             help="its timers (%(default)s)")
     parser.add_argument("--seed", type=int, default=random.SystemRandom().randrange(1 << 31))
-    parser.add_argument("--only", choices=SYSTEMS, help=argparse.SUPPRESS)
+    parser.add_argument("--only", choices=SYSTEMS + PAGERS, help=argparse.SUPPRESS)
     parser.add_argument("--out", help=argparse.SUPPRESS)
     options = parser.parse_args()
-    options.scenarios, options.systems = options.scenarios.split(","), options.systems.split(",")
+    options.scenarios = options.scenarios.split(",")
+    systems = PAGERS if options.scenarios == NO_QUORUM else SYSTEMS
+    options.systems = options.systems.split(",") if options.systems else systems
     for name in options.scenarios:
-        if name not in SCENARIOS:
-            parser.error("there is no scenario %s; there are %s" % (name, ", ".join(SCENARIOS)))
+        if name not in SCENARIOS and options.scenarios != NO_QUORUM:
+            parser.error("there is no scenario %s; there are %s, or no-quorum alone" % (name, ", ".join(SCENARIOS)))
     for name in options.systems:
-        if name not in SYSTEMS:
-            parser.error("there is no system %s; there are %s" % (name, " and ".join(SYSTEMS)))
+        if name not in systems:
+            parser.error("there is no system %s; there are %s" % (name, " and ".join(systems)))
     for name in SYSTEMS:
         if not re.fullmatch(r"[0-9]+:[0-9]+", timers_of(options, name)):
             parser.error("--%s-ms: two numbers, such as %s" % (name, TIMERS[name]))
@@ -247,6 +267,8 @@ def main():
             json.dump({"rtt_ms": options.rtt, "timers_ms": {name: timers_of(options, name) for name in SYSTEMS},
                        "rounds": options.rounds, "seed": options.seed, "results": results}, out, indent=1)
     print()
+    if options.scenarios == NO_QUORUM:
+        return show_pages(results)
     for name in options.scenarios:
         for result in results:
             if result["scenario"] == name:

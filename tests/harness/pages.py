@@ -26,21 +26,27 @@ class Receiver(http.server.BaseHTTPRequestHandler):
         pass
 
 
-class Pager(http.server.ThreadingHTTPServer):
+class Phones(http.server.ThreadingHTTPServer):
     """`arrived` has the webhook's bodies. status(page) gives its answer; with 503 the page is not taken."""
     request_queue_size = 128
 
-    def __init__(self, cluster, host="127.0.0.1"):
+    def __init__(self, host):
         super().__init__((host, 0), Receiver)
-        self.cluster, self.arrived, self.status = cluster, [], lambda page: 204
-        self.tls = ssl.create_default_context(cafile=cluster.ca)
-        self.tls.load_cert_chain(*cluster.admin)
+        self.arrived, self.status = [], lambda page: 204
         threading.Thread(target=self.serve_forever, daemon=True).start()
-        self.call("ProviderService/CreateProvider", provider=dict(
-            name="hook", channel="CHANNEL_WEBHOOK", url="http://%s:%d/" % self.server_address))
 
     def handle_error(self, *args):
         """A node that was killed reads no answer."""
+
+
+class Pager(Phones):
+    def __init__(self, cluster, host="127.0.0.1"):
+        super().__init__(host)
+        self.cluster = cluster
+        self.tls = ssl.create_default_context(cafile=cluster.ca)
+        self.tls.load_cert_chain(*cluster.admin)
+        self.call("ProviderService/CreateProvider", provider=dict(
+            name="hook", channel="CHANNEL_WEBHOOK", url="http://%s:%d/" % self.server_address))
 
     def connect(self, node, seconds=5):
         return http.client.HTTPSConnection(node.admin, context=self.tls, timeout=seconds)
