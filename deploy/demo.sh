@@ -1,6 +1,7 @@
 #!/usr/bin/env bash
 # The outage of 30 June 2012, run on three regions on this machine, one of which is killed in the middle.
-# Then an alert escalates through six steps while the leader is killed again.
+# Then an alert escalates through six steps while the leader is killed again. A probed shop goes down.
+# At last two regions are killed, and the third still pages.
 #
 #   deploy/demo.sh           build, run the story, prove what was promised, leave the cluster running
 #   deploy/demo.sh --check   the same, then stop everything; exits non-zero if a promise is broken
@@ -119,7 +120,7 @@ make_cluster() {
   # Here the nodes are whoever's who runs this, with their data beside their configuration.
   sed -i 's/^data_dir:.*/data_dir: data/; /^user:/d' "$dir"/nodes/*/watchfired.yaml
   install -D -m 755 "$root/deploy/demo/phone" "$dir/programs/phone"
-  sed -i 's|^pager:$|&\n  programs: ../../programs|' "$dir"/nodes/*/watchfired.yaml
+  sed -i 's|^pager:$|&\n  programs: ../../programs\n  last_gasp_seconds: 10|' "$dir"/nodes/*/watchfired.yaml
   for node in "${nodes[@]}"; do start "$node" --bootstrap; done
   for node in "${nodes[@]}"; do ready "$node"; done
   as ricardo user set ricardo admin --display Ricardo -q >/dev/null
@@ -270,17 +271,32 @@ ring() { # PERSON...: show the page of each when it comes
   done
 }
 
+on_call() { # PERSON SERVICE: both are new
+  local contact code
+  as ricardo user set "$1" responder --display "${1^}" -q
+  contact=$(as ricardo contact add exec "$1" --user "$1" --rule high -q)
+  code=$(received code "$1" | cut -f 5)
+  as ricardo contact verify "$contact" "${code##* }" -q
+  as ricardo policy create "$2" --step "$1 1h" -q
+  as ricardo service create "$2" --policy "$2" -q
+} >/dev/null
+
+enqueue() { # ROUTING_KEY KEY SUMMARY: an alert, at fra
+  say "  curl https://127.0.0.1:${port[fra-1]}/v2/enqueue"
+  curl -fsS --retry 5 -o /dev/null -D "$dir/headers" --cacert "$dir/ca/ca.pem" -H 'content-type: application/json' \
+    "https://127.0.0.1:${port[fra-1]}/v2/enqueue" -d @- <<JSON
+{"routing_key": "$1", "event_action": "trigger", "dedup_key": "$2",
+ "payload": {"summary": "$3", "source": "demo", "severity": "critical"}}
+JSON
+  say "    $(grep -i ^watchfire-durability "$dir/headers" | tail -n 1 | tr -d '\r')"
+}
+
 page_through_an_outage() {
   step "An alert that nobody answers, and the leader's region goes dark again"
   local key alert
   key=$(as ricardo key create router demo -q)
-  say "  curl https://127.0.0.1:${port[fra-1]}/v2/enqueue"
-  curl -fsS --retry 5 -o /dev/null --cacert "$dir/ca/ca.pem" -H 'content-type: application/json' \
-    "https://127.0.0.1:${port[fra-1]}/v2/enqueue" -d @- <<JSON
-{"routing_key": "$key", "event_action": "trigger", "dedup_key": "5xx",
- "payload": {"summary": "30 % of requests fail", "source": "demo", "severity": "critical"}}
-JSON
-  alert=$(as ricardo alert list -q)
+  enqueue "$key" 5xx "30 % of requests fail"
+  alert=$(as ricardo alert list --service router -q)
   ring "${paged[@]:0:2}"
   victim=$(leader)
   [ -n "$victim" ] || die "no leader"
@@ -295,7 +311,7 @@ JSON
   step "watchfire page prove $alert"
   # Exit code 8 may mean a late step. It is shown; a busy machine breaks no promise.
   as blake page prove "$alert" || [ $? = 8 ]
-  grep ^alert "$dir/phones" | cut -f 3 | sort -u >"$dir/pages.received"
+  grep "^alert.*$alert " "$dir/phones" | cut -f 3 | sort -u >"$dir/pages.received"
   as blake page prove "$alert" --json >"$dir/ledger.json" 2>/dev/null || [ $? = 8 ]
   jq -r '.lines[].record | select(.action == "PAGER_ACTION_ATTEMPT") | .pageKey' "$dir/ledger.json" | sort -u >"$dir/pages.meant"
   [ -z "$(comm -23 "$dir/pages.received" "$dir/pages.meant")" ] || die "$dir/phones has a page that the ledger lacks"
@@ -318,18 +334,11 @@ verdict() { # WORDS: wait until the shop's verdict begins so, and show it
 
 probe_a_service() {
   step "A shop that every region probes: it fails from two of them, and then from all"
-  local shop contact code
+  local shop
   : >"$dir/shop.broken"
   read -r shop < <(exec setsid "$root/deploy/demo/shop" "$dir/shop.broken" 2>>"$dir/shop.log" </dev/null)
-  {
-    as ricardo user set gus responder --display Gus -q
-    contact=$(as ricardo contact add exec gus --user gus --rule high -q)
-    code=$(received code gus | cut -f 5)
-    as ricardo contact verify "$contact" "${code##* }" -q
-    as ricardo policy create shop --step "gus 1h" -q
-    as ricardo service create shop --policy shop -q
-    as ricardo probe add "http://127.0.0.1:$shop/" --name shop --service shop --every 1s --within 1s --down-from all -q
-  } >/dev/null
+  on_call gus shop
+  as ricardo probe add "http://127.0.0.1:$shop/" --name shop --service shop --every 1s --within 1s --down-from all -q >/dev/null
   say "  watchfire probe add http://127.0.0.1:$shop/ --service shop --down-from all"
   say "  (without --down-from all, two of three regions are enough to page)"
   verdict up
@@ -344,6 +353,35 @@ probe_a_service() {
   as ricardo probe show shop | sed -n '/Votes:/,$ s/^/  /p'
   : >"$dir/shop.broken"
   verdict up
+}
+
+# --- without a quorum -----------------------------------------------------------------------------
+
+lose_the_quorum() {
+  step "Two of three regions are killed, and a page still arrives"
+  local key node alert
+  on_call hana database
+  key=$(as ricardo key create database demo -q)
+  at fra-1 service show database >/dev/null # fra has applied all of it
+  kill -KILL "$(pid_of iad-1)" "$(pid_of syd-1)"
+  say "  $(date -u +%T.%3N)  kill -9 iad-1 syd-1"
+  enqueue "$key" primary "The primary does not answer"
+  say "  fra looks for a quorum for 10 s (30 s by default), and then pages by itself"
+  ring hana
+  alert=$(received alert hana | grep -oP '\[no quorum, region fra\] \KALT-\d+') || die "Hana's page has no mark; see $dir/phones"
+  for node in iad-1 syd-1; do start "$node"; done
+  for node in "${nodes[@]}"; do ready "$node"; done
+  for _ in $(seq 300); do
+    at syd-1 page prove "$alert" --json >"$dir/ledger.json" 2>/dev/null || :
+    ! grep -q PAGER_ACTION_SENT "$dir/ledger.json" || break
+    sleep 0.2
+  done
+  grep -q PAGER_ACTION_SENT "$dir/ledger.json" || die "the record lacks the page of $alert"
+  say "  iad-1 and syd-1 are back, and the record has what fra did alone"
+
+  step "watchfire page prove $alert"
+  at syd-1 page prove "$alert" || [ $? = 8 ]
+  as blake alert resolve "$alert" -q >/dev/null
 }
 
 # --- the proof ------------------------------------------------------------------------------------
@@ -442,7 +480,7 @@ main() {
       say "stopped"
       exit 0
       ;;
-    *) sed -n '2,10s/^# \{0,1\}//p' "$0"; exit 2 ;;
+    *) sed -n '2,11s/^# \{0,1\}//p' "$0"; exit 2 ;;
   esac
   trap cleanup EXIT
   trap 'exit 130' INT TERM
@@ -453,6 +491,7 @@ main() {
   set_up_pager
   page_through_an_outage
   probe_a_service
+  lose_the_quorum
   if prove; then ok=1; else ok=0; fi
   if [ $ok = 1 ] && [ $check = 0 ]; then keep=1; how_to_go_on; fi
   say ""
