@@ -3,6 +3,8 @@
 
 #include <stdlib.h>
 
+#include "tls/chain.h"
+
 struct wf_transfers {
     uv_timer_t timer; // first: the handle's address is freed
     CURLM *multi;
@@ -83,6 +85,13 @@ static int set_timer(CURLM *multi, long ms, void *transfers)
     return 0;
 }
 
+static CURLcode on_handshake(CURL *curl, void *ssl_ctx, void *unused)
+{
+    (void)curl, (void)unused;
+    wf_chain_guard(ssl_ctx);
+    return CURLE_OK;
+}
+
 // Without QUICK_EXIT libcurl blocks until a name server answers. Without CAINFO it reads the
 // system's whole bundle for each connection; from the folder it takes the one CA that it needs.
 CURL *wf_transfer_new(const char *url, const char *ca)
@@ -90,7 +99,8 @@ CURL *wf_transfer_new(const char *url, const char *ca)
 #define SET(option, value) (curl_easy_setopt(curl, CURLOPT_##option, value) == CURLE_OK)
     CURL *curl = curl_easy_init();
     if (curl && SET(URL, url) && SET(NOSIGNAL, 1L) && SET(QUICK_EXIT, 1L) && SET(CAINFO, ca) &&
-        SET(CAPATH, "/etc/ssl/certs") && SET(USERAGENT, "Watchfire/" WF_VERSION))
+        SET(CAPATH, "/etc/ssl/certs") && SET(USERAGENT, "Watchfire/" WF_VERSION) &&
+        SET(SSL_CTX_FUNCTION, on_handshake))
         return curl;
     curl_easy_cleanup(curl);
     return NULL;

@@ -9,6 +9,7 @@
 #include "base/address.h"
 #include "probe/check_internal.h"
 #include "probe/reach.h"
+#include "tls/chain.h"
 
 uint32_t wf_check_elapsed_us(const struct wf_check *k)
 {
@@ -112,6 +113,7 @@ static CURLcode on_handshake(CURL *curl, void *ssl_ctx, void *check)
     (void)curl;
     k->result.connected_us = wf_check_elapsed_us(k);
     k->waiting = WF_CHECK_TLS_TIMEOUT;
+    wf_chain_guard(ssl_ctx);
     SSL_CTX_set_cert_verify_callback(ssl_ctx, on_chain, k);
     SSL_CTX_set_info_callback(ssl_ctx, on_tls_step);
     SSL_CTX_set_options(ssl_ctx, SSL_OP_NO_RENEGOTIATION);
@@ -152,6 +154,10 @@ static bool set_address(struct wf_check *k, const char *url)
 static bool set_tls(struct wf_check *k)
 {
     struct curl_blob ca = {(void *)k->spec.ca, strlen(k->spec.ca), CURL_BLOB_COPY};
+    if (!wf_chain_pem_is_usual(k->spec.ca)) {
+        wf_check_stop(k, WF_CHECK_INVALID, "the CAs cannot be read");
+        return false;
+    }
     return SET(SSL_CTX_FUNCTION, on_handshake) && SET(SSL_CTX_DATA, k) &&
            SET(SSL_SESSIONID_CACHE, 0L) &&
            (!k->spec.insecure || (SET(SSL_VERIFYPEER, 0L) && SET(SSL_VERIFYHOST, 0L))) &&

@@ -152,33 +152,20 @@ static void count_extra(struct wf_session *s)
     SSL_set_shutdown(s->ssl, SSL_RECEIVED_SHUTDOWN); // ends the read
 }
 
-// No callback that can refuse comes before OpenSSL decodes a chain. So a chain that would take long
-// is wiped in OpenSSL's buffer, which makes the message malformed.
-static void screen_chain(struct wf_session *s, uint8_t *body, size_t len)
-{
-    if (wf_chain_length(body, len, SSL_version(s->ssl) == TLS1_3_VERSION) <= WF_CHAIN_MAX &&
-        !wf_chain_has_own_curve(body, len))
-        return;
-    wf_fail_reason(&s->refusal, WF_UNAUTHENTICATED, WF_WHY_CERTIFICATE_UNTRUSTED,
-                   "the peer shows more than %d certificates, or a key whose curve has no name: "
-                   "give it a usual chain",
-                   WF_CHAIN_MAX);
-    memset(body, 0, len);
-}
-
 static void on_message(int sent, int version, int type, const void *bytes, size_t len, SSL *ssl,
                        void *unused)
 {
     (void)version, (void)unused;
-    size_t head = SSL_is_dtls(ssl) ? DTLS1_HM_HEADER_LENGTH : SSL3_HM_HEADER_LENGTH;
-    if (sent || type != SSL3_RT_HANDSHAKE || len < head)
+    if (sent || type != SSL3_RT_HANDSHAKE)
         return;
     struct wf_session *s = SSL_get_app_data(ssl);
-    uint8_t *message = (uint8_t *)(uintptr_t)bytes;
     if (s->handshaken)
         count_extra(s);
-    else if (message[0] == SSL3_MT_CERTIFICATE)
-        screen_chain(s, message + head, len - head);
+    else if (!wf_chain_screen(ssl, bytes, len))
+        wf_fail_reason(&s->refusal, WF_UNAUTHENTICATED, WF_WHY_CERTIFICATE_UNTRUSTED,
+                       "the peer shows more than %d certificates, a key whose curve has no name, "
+                       "or a CRL with a relative name: give it a usual chain",
+                       WF_CHAIN_MAX);
 }
 
 static struct wf_session *new_session(struct wf_tls *t, bool server, bool datagrams)

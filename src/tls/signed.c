@@ -129,7 +129,7 @@ static STACK_OF(X509) *parse_certificates(const struct letter *l)
     const uint8_t *at = l->certificates, *last = at + l->certificates_len;
     while (all && at < last) {
         X509 *cert = sk_X509_num(all) < WF_CHAIN_MAX ? d2i_X509(NULL, &at, last - at) : NULL;
-        if (cert && sk_X509_push(all, cert) > 0)
+        if (cert && !wf_chain_has_relative_crl(cert) && sk_X509_push(all, cert) > 0)
             continue;
         X509_free(cert);
         sk_X509_pop_free(all, X509_free);

@@ -49,7 +49,7 @@ int LLVMFuzzerTestOneInput(const uint8_t *data, size_t size)
     struct wf_err err;
     if (!t)
         t = load();
-    WF_ASSERT(wf_chain_length(data, size, size % 2) <= size);
+    (void)wf_chain_is_usual(data, size, size % 2);
     int rc = wf_signed_read(t, data, size, &words, &n, &by, &err);
     WF_ASSERT(rc == WF_PERMISSION_DENIED && err.msg[0] != 0);
     return 0;

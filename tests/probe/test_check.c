@@ -171,6 +171,13 @@ static void tls_judges_chain_name_and_time(void **state)
     IS(OK, TLS, "localhost:444", .ca = other);
     IS(CERT_EXPIRING, TLS, "localhost:444", .ca = other, .min_days_left = 10000); // its CA is
     IS(INVALID, TLS, "localhost:443", .ca = "/etc/passwd");
+    const char *relative_crl = "-----BEGIN CERTIFICATE-----\n"
+                               "MIIAkzCCAIWgAwIBAgIBATAFBgMrZXAwCTEHMAUGAVUMADAeFw0yNjAxMDEwMDAw\n"
+                               "MDBaFw0yNjAxMDEwMDAwMDBaMAAwMjAQBgcqhkjOPQIBBgUrgQQAIQMeAAK3Dgy9\n"
+                               "a7S/fzITkLlKA8HTVsIRIjQygNYRXB0hoxMwETAPBgNVHR8ECDAGMASgAqEAMAUG\n"
+                               "AytlcAMBAA==\n"
+                               "-----END CERTIFICATE-----\n";
+    IS(INVALID, TLS, "localhost:443", .ca = relative_crl);
     IS(TLS_HANDSHAKE, TLS, "localhost:25");
 }
 

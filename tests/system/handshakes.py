@@ -1,11 +1,13 @@
 #!/usr/bin/python3
 # SPDX-License-Identifier: Apache-2.0
 """Certificates that are slow to decode stop no node, also when many strangers send them at once."""
+import contextlib
 import select
 import signal
+import socket
 import ssl
 
-from lib import Cluster, check, os, step
+from lib import Cli, Cluster, check, os, step, wait_for
 from hostile import wire
 
 
@@ -22,10 +24,11 @@ def number(n):
     return der(2, n.to_bytes(n.bit_length() // 8 + 1, "big"))
 
 
-def certificate(curve, point):
+def certificate(curve, point, issuer=b"", extensions=b""):
     signature, date = der(48, oid("2b6570")), der(23, b"260101000000Z")
     key = der(48, der(48, oid("2a8648ce3d0201"), curve), der(3, b"\0" + point))
-    return der(48, der(48, number(1), signature, der(48), der(48, date, date), der(48), key), signature, der(3, b"\0"))
+    return der(48, der(48, der(0xa0, number(2)), number(1), signature, der(48, issuer), der(48, date, date), der(48), key,
+                       extensions), signature, der(3, b"\0"))
 
 
 def own_curve():
@@ -36,7 +39,14 @@ def own_curve():
                            der(48, der(4, b"\1"), der(4, b"\x09")), der(4, point), number(p)), point)
 
 
-P224 = certificate(oid("2b81040021"), bytes.fromhex("02b70e0cbd6bb4bf7f321390b94a03c1d356c21122343280d6115c1d21"))
+KEY = oid("2b81040021"), bytes.fromhex("02b70e0cbd6bb4bf7f321390b94a03c1d356c21122343280d6115c1d21")
+P224 = certificate(*KEY)
+
+
+def relative_crls(n):
+    """OpenSSL makes n copies of a name of n parts."""
+    points = der(48, der(48, der(0xa0, der(0xa1))) * n)
+    return certificate(*KEY, der(49, der(48, oid("55"), der(12))) * n, der(0xa3, der(48, der(48, oid("551d1f"), der(4, points)))))
 
 
 def sized(data, width=3):
@@ -61,6 +71,25 @@ def greeted(node, tls):
     return s
 
 
+def called(server):
+    """Takes a node's call, and answers its greeting with TLS 1.2."""
+    s = server.accept()[0]
+    s.settimeout(60)
+    s.recv(int.from_bytes(s.recv(5, socket.MSG_WAITALL)[3:], "big"), socket.MSG_WAITALL)
+    s.sendall(b"\x16\3\3" + sized(b"\2" + sized(b"\3\3" + bytes(33) + b"\xc0\x2b\0" + sized(b"\xff\1\0\1\0", 2)), 2))
+    return s
+
+
+def alert(s, data):
+    """Returns the alert that answers the data; 0 if the connection just ends."""
+    with s, contextlib.suppress(ConnectionError):
+        s.sendall(data)
+        return sum(s.recv(7)[6:])
+    return 0
+
+
+SCREENED = ssl.ALERT_DESCRIPTION_DECODE_ERROR
+
 with Cluster(n=1) as c:
     c.start()
     node, tls = c.nodes[0], wire.context(c)
@@ -78,10 +107,23 @@ with Cluster(n=1) as c:
     check(b" 200 " in other.recv(4096), "the node is not ready")
     check(len(select.select(crowd, [], [], 0)[0]) < len(crowd), "the whole crowd came first")
 
-    step("long chains, and curves without a name, are not decoded")
-    for certificates in ([P224] * 11, [own_curve()]):
-        with greeted(node, tls) as s:
-            s.sendall(chain(certificates))
-            alert = s.recv(7)
-            check(alert[-1:] == bytes([ssl.ALERT_DESCRIPTION_DECODE_ERROR]), "the answer is %r" % alert)
+    step("long chains, curves without a name and relative CRLs are refused early")
+    for certificates in ([P224] * 11, [own_curve()], [P224, relative_crls(100)]):
+        check(alert(greeted(node, tls), chain(certificates)) == SCREENED, "the chain was taken")
+
+    step("so they are from providers and from targets of probes; a flood of handshake messages ends")
+    cli = Cli(c)
+    for kind in "provider", "probe":
+        with socket.create_server(("127.0.0.1", 0)) as server:
+            server.settimeout(90)
+            url = "https://127.0.0.1:%d/" % server.getsockname()[1]
+            if kind == "probe":
+                cli.ok("probe", "add", url, "--every", "1s")
+            else:
+                cli.ok("provider", "create", "push", "ntfy", "--url", url)
+                cli.ok("contact", "add", "ntfy", "topic")
+            answer = wait_for("a call that waits for us", lambda: alert(called(server), chain([relative_crls(100)])), 90)
+            check(answer == SCREENED, "the chain of a %s was taken" % kind)
+            flood = b"\x16\3\3" + sized(bytes(4) * 200, 2)  # HelloRequests
+            check(alert(called(server), flood + chain([P224])) != ssl.ALERT_DESCRIPTION_UNKNOWN_CA, "the flood was read")
 print("ok")
