@@ -53,8 +53,11 @@ void wf_distress(struct wf_op *op, const Wf__DistressCommand *c)
     if (!wf_need_line(op, "text", c->text, 1, WF_SUMMARY_MAX))
         return;
     const Wf__Policy *policy = wf_policy_of(db, op->arena, wf_owners(db, op->arena, &people));
-    for (size_t i = 0; !tell_all(op, &people, c) && i < policy->n_steps; i++) {
+    for (size_t i = 0; !tell_all(op, &people, c) && i <= policy->n_steps; i++) {
         people.n = 0;
-        wf_step_people(db, op->arena, policy->steps[i], op->time, &people);
+        if (i < policy->n_steps)
+            wf_step_people(db, op->arena, policy->steps[i], op->time, &people);
+        else
+            wf_owners_admins(db, op->arena, &people);
     }
 }

@@ -8,12 +8,8 @@
 // Whose the calls are. No user can have this name.
 #define CALLER "@the cluster"
 
-const Wf__Service *wf_owners(struct wf_db *db, struct wf_arena *a, struct wf_chosen *admins)
+void wf_owners_admins(struct wf_db *db, struct wf_arena *a, struct wf_chosen *admins)
 {
-    const Wf__Service *s = (void *)wf_thing_find(db, a, &wf_kind_service, WF_OWNERS_SERVICE);
-
-    if (s && !s->shadow && wf_policy_of(db, a, s)->n_steps > 0)
-        return s;
     sqlite3_stmt *q = wf_db_query(
         db, "SELECT name FROM users WHERE kind = ? AND role = ? ORDER BY name LIMIT ?", "iii",
         (int64_t)WF__ACTOR_KIND__USER, (int64_t)WF__ROLE__ADMIN, (int64_t)WF_PAGED_MAX);
@@ -21,6 +17,15 @@ const Wf__Service *wf_owners(struct wf_db *db, struct wf_arena *a, struct wf_cho
         const char *name = wf_arena_text(a, wf_db_text(q, 0));
         wf_choose(a, admins, &name, 1, "admin of the cluster");
     }
+}
+
+const Wf__Service *wf_owners(struct wf_db *db, struct wf_arena *a, struct wf_chosen *admins)
+{
+    const Wf__Service *s = (void *)wf_thing_find(db, a, &wf_kind_service, WF_OWNERS_SERVICE);
+
+    if (s && !s->shadow && wf_policy_of(db, a, s)->n_steps > 0)
+        return s;
+    wf_owners_admins(db, a, admins);
     return NULL;
 }
 

@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 // Alerts about the cluster itself, for its owners. The rules:
 //
-// - The service "watchfire" gets them, if it is live and has a policy.
+// - The service "watchfire" gets them, if it is live and has a policy. Only an admin makes it.
 // - Otherwise they are calls to the admins.
 // - A key has one open alert.
 #ifndef WF_STATE_OWNERS_H
@@ -18,5 +18,6 @@ void wf_owners_resolve(struct wf_op *op, const char *key, const char *why);
 
 // Returns the service that gets the alerts. If that is NULL, the admins are added to *admins.
 const Wf__Service *wf_owners(struct wf_db *db, struct wf_arena *a, struct wf_chosen *admins);
+void wf_owners_admins(struct wf_db *db, struct wf_arena *a, struct wf_chosen *admins);
 
 #endif

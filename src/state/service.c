@@ -1,11 +1,14 @@
 // SPDX-License-Identifier: Apache-2.0
 #include "state/service.h"
 
+#include <string.h>
+
 #include "pager/hours.h"
 #include "proto/time.h"
 #include "state/alerts.h"
 #include "state/clocks.h"
 #include "state/leaders.h"
+#include "state/owners.h"
 #include "state/refuse.h"
 #include "state/rows.h"
 #include "state/things.h"
@@ -17,6 +20,10 @@ static void check(struct wf_op *op, ProtobufCMessage *thing)
     const Wf__Service *s = (Wf__Service *)thing;
     int64_t ms;
 
+    // It takes the cluster's own pages from the admins.
+    if (s->revision == 0 && strcmp(s->name, WF_OWNERS_SERVICE) == 0 && wf_fits(op) &&
+        !wf_need_role(op, WF__ROLE__ADMIN))
+        return;
     wf_need_url(op, "runbook_url", s->runbook_url, 0);
     wf_need_duration(op, "ack_timeout", s->ack_timeout, ACK_S, 1, WF_ACK_MAX_S, &ms);
     wf_need_duration(op, "idle_timeout", s->idle_timeout, IDLE_MIN_S, IDLE_MIN_S, IDLE_MAX_S, &ms);

@@ -78,6 +78,8 @@ static void the_service_watchfire_gets_the_alerts_each_day(void **state)
     (void)state;
     contact("sam", "SMS", AFTER(0));
     steps(STEP("sam", 3600));
+    assert_int_equal(ask("sam", "create_service", "'service':{'name':'watchfire'}"),
+                     WF_PERMISSION_DENIED);
     ok("ada", "create_service", "'service':{'name':'watchfire','policy':'p'}");
     find(IS("syd", DOWN));
     until(40);
