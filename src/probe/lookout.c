@@ -16,6 +16,8 @@ enum {
     NOTES_A_BEAT = 128,
     FIRST_A_BEAT = 5, // checks: a start or a large apply must not overrun one server
     FAILING_AT_WORK = WF_CHECKS_MAX / 4, // each has two checks at most
+    CROWDED = WF_CHECKS_MAX * 3 / 4,
+    FEW = WF_CHECKS_MAX / 16,
 };
 
 struct watch {
@@ -38,6 +40,7 @@ struct wf_lookout {
     struct wf_poll_target *targets[WF_THINGS_MAX];
     const char *impaired[WF_MEMBERS_MAX]; // regions, by the state
     size_t n_impaired;
+    const char *makers[WF_POLL_MAKERS];
     struct wf_arena kept;  // has what was read
     struct wf_arena arena; // of one step
     struct wf_history history;
@@ -185,23 +188,39 @@ static bool is_failing(const struct wf_lookout *l, const struct watch *w)
     return w->target.heard[l->poll.self].ballot.vote == WF__VOTE__FAILS;
 }
 
+static unsigned checks_of(const struct watch *w)
+{
+    return (unsigned)(w->halves[0].check != NULL) + (w->halves[1].check != NULL);
+}
+
 // Targets that fail already may all hang. They leave half of the checks to the others.
+// Slow ones may pass, too, so the last quarter is for makers who have few checks under way.
 static void start_checks(struct wf_lookout *l, bool failing)
 {
-    unsigned taken = 0, first = 0;
-    for (size_t i = 0; failing && i < l->poll.n; i++)
-        taken += l->targets[i]->checking && is_failing(l, watch_at(l, i));
-    for (size_t i = 0; i < l->poll.n; i++, l->cursors[failing]++) {
-        struct watch *w = watch_at(l, l->cursors[failing] % l->poll.n);
+    unsigned taken = 0, first = 0, all = 0, of[WF_POLL_MAKERS] = {0};
+    bool waits = false;
+    for (size_t i = 0; i < l->poll.n; i++) {
+        const struct watch *w = watch_at(l, i);
+        taken += w->target.checking && is_failing(l, w);
+        of[w->target.maker] += checks_of(w);
+        all += checks_of(w);
+    }
+    for (size_t i = 0, from = l->cursors[failing]; i < l->poll.n; i++) {
+        struct watch *w = watch_at(l, (from + i) % l->poll.n);
         if (is_failing(l, w) != failing || !wf_poll_is_due(&w->target, l->now))
             continue;
-        if (w->target.checked_at == 0 && ++first > FIRST_A_BEAT)
+        bool room = all < CROWDED || (all < WF_CHECKS_MAX - 1 && of[w->target.maker] < FEW);
+        if (room && w->target.checked_at == 0 && ++first > FIRST_A_BEAT)
             continue;
-        if ((failing && ++taken > FAILING_AT_WORK) || !start(l, w)) {
-            wf_metric_add(l->metric.postponed, 1);
-            return;
+        if (room && !(failing && ++taken > FAILING_AT_WORK) && start(l, w)) {
+            of[w->target.maker] += checks_of(w);
+            all += checks_of(w);
+        } else if (!waits) {
+            waits = true;
+            l->cursors[failing] = from + i;
         }
     }
+    wf_metric_add(l->metric.postponed, waits);
 }
 
 // --- the state -----------------------------------------------------------------------------------
@@ -227,14 +246,24 @@ static struct watch *new_watch(struct wf_lookout *l, const struct wf_probe_recor
     return w;
 }
 
+static uint8_t number_of(struct wf_lookout *l, const char *maker)
+{
+    uint8_t i = 0;
+    while (i < WF_POLL_MAKERS - 1 && l->makers[i] && strcmp(l->makers[i], maker) != 0)
+        i++;
+    l->makers[i] = maker;
+    return i;
+}
+
 static void keep(struct wf_lookout *l, struct watch *w, const struct wf_probe_record *r)
 {
     Wf__ProbeCondition down = WF__PROBE_CONDITION__INIT, partial = down;
     partial.verdict = WF__PROBE_VERDICT__PARTIAL;
     down.verdict = WF__PROBE_VERDICT__DOWN;
-    w->record =
-        (struct wf_probe_record){wf_arena_clone(&l->kept, &r->probe->base),
-                                 wf_arena_clone(&l->kept, &r->condition->base), r->made, r->open};
+    w->record = (struct wf_probe_record){wf_arena_clone(&l->kept, &r->probe->base),
+                                         wf_arena_clone(&l->kept, &r->condition->base), r->made,
+                                         r->open, wf_arena_text(&l->kept, r->maker)};
+    w->target.maker = number_of(l, w->record.maker);
     w->target.canary = r->probe->canary && r->condition->verdict != WF__PROBE_VERDICT__DOWN;
     w->target.ruling.down_is_told = r->open >= wf_probe_action(r->probe, &down) &&
                                     r->open >= wf_probe_action(r->probe, &partial);
@@ -256,6 +285,7 @@ static void read_state(struct wf_lookout *l)
     memcpy(old, l->targets, n * sizeof *old);
     l->poll.n = 0;
     wf_arena_reset(&l->kept);
+    memset(l->makers, 0, sizeof l->makers);
     for (const struct wf_probe_record *r = read.records; r < read.records + read.n; r++) {
         while (at < n && old[at]->revision < r->probe->revision)
             drop((struct watch *)old[at++]);

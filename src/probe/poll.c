@@ -97,13 +97,28 @@ static void weigh(const struct wf_poll *p, const struct wf_poll_target *t, struc
 
 static void find_impaired(struct wf_poll *p)
 {
-    struct standing of[WF_MEMBERS_MAX] = {0};
+    struct standing of[WF_POLL_MAKERS][WF_MEMBERS_MAX];
     bool was = p->impaired[p->self];
-    for (size_t k = 0; k < p->n; k++)
-        weigh(p, p->targets[k], of);
-    for (unsigned i = 0; i < p->roster.n; i++)
-        p->impaired[i] = (of[i].canary_failed && !of[i].canary_passed) ||
-                         (of[i].blamed >= BLAMED_MIN && 2 * of[i].blamed > of[i].voted);
+    unsigned makers = 0;
+    for (size_t k = 0; k < p->n; k++) {
+        while (makers <= p->targets[k]->maker)
+            memset(of[makers++], 0, sizeof *of);
+        weigh(p, p->targets[k], of[p->targets[k]->maker]);
+    }
+    for (unsigned i = 0; i < p->roster.n; i++) {
+        struct standing all = {0};
+        int against = 0; // a maker has one voice: their targets may fail a region on purpose
+        for (unsigned m = 0; m < makers; m++) {
+            const struct standing *s = &of[m][i];
+            all.voted += s->voted;
+            all.blamed += s->blamed;
+            all.canary_passed |= s->canary_passed;
+            all.canary_failed |= s->canary_failed;
+            against += s->voted == 0 ? 0 : 2 * s->blamed > s->voted ? 1 : -1;
+        }
+        p->impaired[i] = (all.canary_failed && !all.canary_passed) ||
+                         (all.blamed >= BLAMED_MIN && 2 * all.blamed > all.voted && against > 0);
+    }
     for (size_t k = 0; was && !p->impaired[p->self] && k < p->n; k++)
         if (fails(&p->targets[k]->heard[p->self].ballot))
             check_soon(p->targets[k]); // its vote counts again, and is of the bad times

@@ -7,6 +7,7 @@
 // - Two failures in a row make a vote fail, and three passes in a row make it pass again.
 // - A changed vote is the question to all others: who sees it otherwise checks at once.
 // - A node is impaired if it fails all canaries, or most targets that a majority of regions reach.
+//   The latter must hold for most makers of probes, each by their own.
 //   Everybody works that out from its votes.
 #ifndef WF_PROBE_POLL_H
 #define WF_PROBE_POLL_H
@@ -15,6 +16,8 @@
 #include "port/grapevine.h"
 #include "probe/ruling.h"
 
+enum { WF_POLL_MAKERS = 64 }; // further makers of probes share the last number
+
 // The result of a check, or a node's vote: ProbeBallot in votes.proto.
 struct wf_ballot {
     uint8_t vote, error, family;
@@ -22,12 +25,13 @@ struct wf_ballot {
     uint32_t latency_us;
 };
 
-// The owner makes it with zeros, and sets the first four and those of the ruling. Times are
+// The owner makes it with zeros, and sets the first five and those of the ruling. Times are
 // monotonic, in ms; 0: never.
 struct wf_poll_target {
     uint64_t revision, made;
     int64_t every_ms;
     bool canary;
+    uint8_t maker; // stands for who has made the probe; below WF_POLL_MAKERS
     struct wf_ruling ruling;
 
     struct wf_heard_ballot {

@@ -459,12 +459,15 @@ Wf__Alert *wf_alert_signal_to(struct wf_op *op, const Wf__Actor *by, const Wf__S
     if (!op->spooled || wf_when(op) > wf_timestamp_ms(a.m->repeated_at))
         a.m->repeated_at = wf_arena_time(op->arena, wf_when(op));
     wf_spooled_names(op, a.number);
-    bool begins = !known || (urgency < a.m->urgency && s->severity < a.m->signal->severity);
+    // Whatever is no ticket is worse than any ticket, so that none can be planted to keep a page back.
+    bool worse =
+        s->ticket == a.m->signal->ticket ? s->severity < a.m->signal->severity : !s->ticket;
+    bool begins = !known || (urgency < a.m->urgency && worse);
     if (begins) {
         a.m->urgency = urgency;
         begin(op, &a, wf_when(op));
     }
-    if (begins || s->severity < a.m->signal->severity) {
+    if (begins || worse) {
         a.m->signal = s;
         note_trigger(op, &a, by);
     }

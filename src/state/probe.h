@@ -58,6 +58,7 @@ struct wf_probe_record {
     const Wf__ProbeCondition *condition;
     uint64_t made;        // its first revision
     Wf__ProbeAction open; // what its open alert is; NOTE: it has none
+    const char *maker;
 };
 
 // The probes that are not paused, by revision, and the regions that abstain. They are the reader's

@@ -146,8 +146,9 @@ static Wf__ProbeAction open_action(struct wf_db *db, struct wf_arena *a, const W
 
     if (!m)
         return WF__PROBE_ACTION__NOTE;
-    return m->signal->severity == WF__ALERT_SEVERITY__CRITICAL ? WF__PROBE_ACTION__PAGE
-                                                               : WF__PROBE_ACTION__TICKET;
+    return m->signal->severity == WF__ALERT_SEVERITY__CRITICAL && !m->signal->ticket
+               ? WF__PROBE_ACTION__PAGE
+               : WF__PROBE_ACTION__TICKET;
 }
 
 static void end_alert(struct wf_op *op, const Wf__Probe *p, const char *why)
@@ -339,8 +340,11 @@ static int by_revision(const void *a, const void *b)
 int wf_state_probes(struct wf_state_reader *r, struct wf_probe_records *out, struct wf_err *err)
 {
     bool begun = wf_reader_begin(r);
-    sqlite3_stmt *q = wf_db_query(r->db, "SELECT doc, name, made FROM probes LIMIT ?", "i",
-                                  (int64_t)WF_THINGS_MAX);
+    sqlite3_stmt *q =
+        wf_db_query(r->db,
+                    "SELECT p.doc, p.name, made, made_by FROM probes p CROSS JOIN things t"
+                    " ON kind = ? AND t.name = p.name LIMIT ?",
+                    "ii", (int64_t)WF__CONFIG_CHANGED__THING_PROBE, (int64_t)WF_THINGS_MAX);
 
     out->records = wf_arena_alloc(&r->arena, WF_THINGS_MAX * sizeof *out->records);
     for (out->n = 0; wf_db_next(r->db, q);) {
@@ -350,7 +354,8 @@ int wf_state_probes(struct wf_state_reader *r, struct wf_probe_records *out, str
             (void *)wf_thing_find(r->db, &r->arena, &wf_kind_probe, wf_db_text(q, 1));
         if (c && p && !p->paused)
             out->records[out->n++] = (struct wf_probe_record){
-                p, c, (uint64_t)sqlite3_column_int64(q, 2), open_action(r->db, &r->arena, p)};
+                p, c, (uint64_t)sqlite3_column_int64(q, 2), open_action(r->db, &r->arena, p),
+                wf_arena_text(&r->arena, wf_db_text(q, 3))};
     }
     qsort(out->records, out->n, sizeof *out->records, by_revision);
     out->impaired = impaired_regions(r, &out->n_impaired);

@@ -140,7 +140,7 @@ Wf__Alert *wf_route_signal(struct wf_op *op, const Wf__Actor *by, const Wf__Serv
     struct wf_case c = {db,       op->arena,     service, wf_signal_fit(op->arena, s),
                         op->time, WF_ROUTE_STEPS};
     bool open = wf_alert_load(op, wf_route_open(db, service->name, s->key), &a) && a.service;
-    if (open && c.signal->severity >= a.m->signal->severity)
+    if (open && c.signal->severity >= a.m->signal->severity && (s->ticket || !a.m->signal->ticket))
         return wf_alert_signal_to(op, by, a.service, s, a.number);
     const Wf__Route *r = wf_route_find(&c);
     bool leaves = r && strcmp(c.service->name, service->name) != 0;

@@ -178,6 +178,21 @@ static void a_region_that_fails_most_abstains_but_an_outage_of_all_is_down(void 
     is(0, DOWN);
 }
 
+static void one_makers_probes_take_no_vote_from_anothers(void **state)
+{
+    (void)state;
+    begin("abc", 4, 1000);
+    for (unsigned i = 0; i < 3; i++)
+        w.nodes[i].targets[0].maker = 1;
+    w.failing[1] = w.failing[2] = w.failing[3] = 1;
+    w.failing[0] = 3;
+    run(20000);
+    is(0, DOWN);
+    w.failing[0] = 1;
+    run(20000);
+    assert_true(wf_poll_is_impaired(&LAST->poll, "a"));
+}
+
 static void canaries_take_a_vote_unless_they_fail_everywhere(void **state)
 {
     (void)state;
@@ -257,6 +272,7 @@ int main(void)
         cmocka_unit_test(each_number_of_dead_and_failing_regions_has_its_verdict),
         cmocka_unit_test(the_first_votes_do_not_decide_what_the_others_can_turn),
         cmocka_unit_test(a_region_that_fails_most_abstains_but_an_outage_of_all_is_down),
+        cmocka_unit_test(one_makers_probes_take_no_vote_from_anothers),
         cmocka_unit_test(canaries_take_a_vote_unless_they_fail_everywhere),
         cmocka_unit_test(flapping_keeps_an_alert_and_holds_none_back),
         cmocka_unit_test(an_overtaken_vote_or_a_strangers_changes_nothing),

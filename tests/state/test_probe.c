@@ -74,6 +74,25 @@ static void the_last_vantage_pages_and_a_pause_ends_that(void **state)
     assert_int_equal(list()->probes[0]->condition->verdict, WF__PROBE_VERDICT__PAUSED);
 }
 
+static void a_planted_ticket_keeps_no_page_back(void **state)
+{
+    static const char ticket[] = "'service':'web','signal':{'key':'%s','ticket':true,"
+                                 "'severity':'ALERT_SEVERITY_CRITICAL'}";
+    (void)state;
+    shop();
+    ok("tia", "trigger_alert", ticket, "probe/shop");
+    ok("tia", "trigger_alert", ticket, "db");
+    verdict("DOWN", "FAILS");
+    got("0 sam SMS ALT-1");
+    fire("db");
+    assert_int_equal(alert(2)->urgency, WF__URGENCY__HIGH);
+    ok("tia", "trigger_alert", ticket, "db");
+    assert_false(alert(2)->signal->ticket);
+    assert_int_equal(recorded("no contact for low urgency"), 2);
+    while (next_message())
+        continue;
+}
+
 static void what_cannot_work_is_refused(void **state)
 {
     static const char *const wrong[] = {"'file:///etc/passwd'",
@@ -105,6 +124,7 @@ int main(void)
     const struct CMUnitTest tests[] = {
         PAGING_TEST(a_ticket_becomes_a_page_and_only_a_sure_verdict_ends_it),
         PAGING_TEST(the_last_vantage_pages_and_a_pause_ends_that),
+        PAGING_TEST(a_planted_ticket_keeps_no_page_back),
         PAGING_TEST(what_cannot_work_is_refused),
     };
     return cmocka_run_group_tests(tests, NULL, NULL);
