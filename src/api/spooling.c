@@ -2,6 +2,7 @@
 #include "api/spooling.h"
 
 #include "api/visit.h"
+#include "base/log.h"
 #include "gasp/backlog.h"
 #include "state/alone.h"
 
@@ -55,6 +56,9 @@ static int begin(struct wf_visit *v, struct wf_err *err)
         return WF_OK;
     if (wf_state_pulse(v->api->reader, peer->name, &member, err) != WF_OK || member.rank == 0)
         return wf_fail(err, WF_PERMISSION_DENIED, "%s is no member", peer->name);
+    if (!v->alone) // the events will name this node as their way
+        wf_log(WF_LOG_WARN, "a member hands its spool over", "peer", peer->name, "items",
+               wf_log_u(c->n_items), NULL);
     v->sender = UINT64_MAX / 2 + member.rank;
     return wf_visit_add(v, WF__COMMAND__REQUEST_SPOOL, c, (unsigned)c->n_items, err);
 }

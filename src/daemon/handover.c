@@ -6,6 +6,7 @@
 #include "api/spooling.h"
 #include "http/client.h"
 #include "proto/wire.h"
+#include "tls/revoked.h"
 
 static void on_headers(void *peer, int status, const struct wf_header *h, size_t n, bool end)
 {
@@ -71,7 +72,9 @@ static void go_on(struct wf_handover *h, struct wf_handover_peer *p)
 {
     static const struct wf_http_client_events events = {on_open, on_closed};
     uint64_t waited = uv_now(h->loop) - p->since;
-    if (p->client && (!p->listed || ((p->asking || !p->open) && waited > WF_SPOOL_OFFER_MS))) {
+    uint64_t revoked = wf_revoked_version(wf_tls_revoked(h->tls));
+    if (p->client && (!p->listed || p->revoked != revoked ||
+                      ((p->asking || !p->open) && waited > WF_SPOOL_OFFER_MS))) {
         hang_up(p);
     } else if (p->open) {
         offer(p);
@@ -79,6 +82,7 @@ static void go_on(struct wf_handover *h, struct wf_handover_peer *p)
         *p->address = 0;
     } else if (!p->client && waited >= h->again_ms) {
         p->since = uv_now(h->loop);
+        p->revoked = revoked;
         p->client = wf_http_client_dial(h->loop, h->tls, p->address, &events, p);
         h->clients += p->client != NULL;
     }

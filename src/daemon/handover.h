@@ -16,7 +16,8 @@ struct wf_handover_peer {
     struct wf_http_client *client;
     bool open, asking, closing, listed;
     int status;
-    uint64_t since; // the loop's time of the last dial or request
+    uint64_t since;   // the loop's time of the last dial or request
+    uint64_t revoked; // the version of that list when it was dialled
 };
 
 // The owner embeds it as zeros, and sets the first four.

@@ -9,6 +9,8 @@
 #include "state/spooled.h"
 
 enum { PART_BYTES = WF_COMMAND_MAX - 1024 }; // the rest is for the command around the items
+// A dozen senders could take all, each half of the rest. So one eighth is for those with few alerts.
+enum { EIGHTH = WF_SPOOL_BYTES / 8, MODEST = 8 * 1024 };
 
 void *wf_backlog_unpack(struct wf_arena *a, const ProtobufCMessageDescriptor *d, const void *data,
                         size_t len)
@@ -45,6 +47,22 @@ static uint64_t number_of(const void *data, size_t len, const char *text)
     return n | 1;
 }
 
+static uint64_t answerer_of(const Wf__Command *c)
+{
+    switch (c->request_case) {
+    case WF__COMMAND__REQUEST_ANSWER:
+        return number_of(&c->answer->page, sizeof c->answer->page, "a link");
+    case WF__COMMAND__REQUEST_OUTCOME:
+        return number_of(&c->outcome->page, sizeof c->outcome->page, "a receipt");
+    case WF__COMMAND__REQUEST_BUTTON:
+        return number_of("", 0, c->button->member);
+    case WF__COMMAND__REQUEST_REPLY:
+        return number_of("", 0, c->reply->from);
+    default:
+        return number_of(&c->caller->token, sizeof c->caller->token, c->caller->name);
+    }
+}
+
 // Fills in all but the bytes. True if the item's source says the same again and again.
 static bool describe(struct wf_arena *a, const Wf__SpoolItem *item, struct wf_backlog_item *out)
 {
@@ -56,6 +74,8 @@ static bool describe(struct wf_arena *a, const Wf__SpoolItem *item, struct wf_ba
     if (what == WF__COMMAND__REQUEST_TRIGGER_ALERT || what == WF__COMMAND__REQUEST_CALL_PEOPLE ||
         what == WF__COMMAND__REQUEST_SIGNAL)
         out->sender = number_of(&c->caller->token, sizeof c->caller->token, c->caller->name);
+    else if (what && what != WF__COMMAND__REQUEST_INTAKE && what != WF__COMMAND__REQUEST_DISTRESS)
+        out->answerer = answerer_of(c);
     if ((out->doubtful = what == WF__COMMAND__REQUEST_SIGNAL && c->signal->signal))
         out->subject = number_of("", 0, c->signal->signal->key);
     if (what != WF__COMMAND__REQUEST_INTAKE || c->intake->n_items != 1 ||
@@ -81,20 +101,35 @@ int wf_backlog_check(const struct wf_backlog *b, struct wf_arena *a, const Wf__S
     const struct wf_backlog_item *said = NULL;
     struct wf_backlog_item new;
     bool repeats = describe(a, item, &new) && fresh;
-    size_t own = 0;
+    size_t own = 0, answers = 0;
     if (!wf_backlog_fits(item))
         return WF_INVALID_ARGUMENT;
     for (const struct wf_backlog_item *i = TAILQ_FIRST(&b->items); i; i = TAILQ_NEXT(i, others)) {
         if (i->id == new.id && i->at == new.at)
             return WF_ALREADY_EXISTS;
-        own += i->sender == new.sender ? i->len + WF_SPOOL_ITEM_BYTES : 0;
+        size_t bytes = i->len + WF_SPOOL_ITEM_BYTES;
+        own += i->sender == new.sender && i->answerer == new.answerer ? bytes : 0;
+        answers += i->answerer ? bytes : 0;
         said = i->subject == new.subject ? i : said;
     }
     if (repeats && said && said->merged_at == 0 && said->action == new.action &&
         said->at > new.at - SAID_MS)
         return WF_ALREADY_EXISTS;
-    size_t kept_free = new.sender ? WF_SPOOL_BYTES / 4 + own : 0;
-    return b->bytes + new.len + kept_free <= WF_SPOOL_BYTES ? WF_OK : WF_RESOURCE_EXHAUSTED;
+    own += new.len;
+    bool shared = new.sender ? b->bytes - answers + own <= (own <= MODEST ? 6 * EIGHTH : 5 * EIGHTH)
+                             : !new.answerer || answers + own <= EIGHTH;
+    return shared && b->bytes + new.len <= WF_SPOOL_BYTES ? WF_OK : WF_RESOURCE_EXHAUSTED;
+}
+
+void wf_backlog_date(const struct wf_backlog *b, struct wf_arena *a, Wf__SpoolItem *item)
+{
+    struct wf_backlog_item new;
+    if (item->at_ms >= b->latest)
+        return;
+    describe(a, item, &new);
+    for (const struct wf_backlog_item *i = TAILQ_FIRST(&b->items); i; i = TAILQ_NEXT(i, others))
+        if (new.subject && i->subject == new.subject && i->at > item->at_ms)
+            item->at_ms = i->at;
 }
 
 static void believe(struct wf_backlog_item *from)
@@ -125,6 +160,7 @@ const struct wf_backlog_item *wf_backlog_add(struct wf_backlog *b, struct wf_are
     end_doubts(b, i, item->page);
     wf__spool_item__pack(item, i->packed);
     i->place = ++b->last;
+    b->latest = i->at > b->latest ? i->at : b->latest;
     if (i->sender == 0)
         b->last_deed = i->place;
     if (!b->unmerged)

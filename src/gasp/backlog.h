@@ -14,9 +14,10 @@ struct wf_backlog_item {
     TAILQ_ENTRY(wf_backlog_item) others;
     uint64_t place, id; // places count from 1 on
     wf_unix_ms at, merged_at;
-    uint64_t sender;  // of an alert; 0: the item is a page or an answer
-    uint64_t subject; // the sender's alert or heartbeat
-    int action;       // what a routing key says of it
+    uint64_t sender;   // of an alert; 0: the item is a page or an answer
+    uint64_t answerer; // who gives an answer, or the page that it is to; 0: the item is none
+    uint64_t subject;  // the sender's alert or heartbeat
+    int action;        // what a routing key says of it
     // A node's own finding, which may be its network's fault. A quorum judges for itself, and gets it
     // only if somebody was paged for it.
     bool doubtful;
@@ -29,6 +30,7 @@ struct wf_backlog {
     struct wf_backlog_item *unmerged; // the first, or NULL
     uint64_t last, last_deed;         // places: of any item, and of a page or an answer
     size_t bytes;
+    wf_unix_ms latest; // no item's time is after it
 };
 
 void wf_backlog_init(struct wf_backlog *b);
@@ -39,9 +41,13 @@ void wf_backlog_drop(struct wf_backlog *b);
 bool wf_backlog_fits(const Wf__SpoolItem *item);
 // Returns ALREADY_EXISTS if the item is there, or only repeats what its source has said last.
 // RESOURCE_EXHAUSTED if there is no room for it: alerts leave a quarter for pages and answers, and a
-// sender gets no more than is left for the others. INVALID_ARGUMENT if it does not fit.
+// sender gets no more than is left for the others. Answers share half of that quarter in the same
+// way. INVALID_ARGUMENT if it does not fit.
 int wf_backlog_check(const struct wf_backlog *b, struct wf_arena *a, const Wf__SpoolItem *item,
                      bool fresh);
+// Moves a new item's time up to that of its source's last word on the same alert. A clock may be
+// behind, and the merge would take the item for outdated.
+void wf_backlog_date(const struct wf_backlog *b, struct wf_arena *a, Wf__SpoolItem *item);
 // Returns NULL if out of memory.
 const struct wf_backlog_item *wf_backlog_add(struct wf_backlog *b, struct wf_arena *a,
                                              const Wf__SpoolItem *item);

@@ -60,6 +60,7 @@ static Wf__SpoolItem new_item(struct wf_gasp *g, const Wf__Command *c)
     item.at_ms = g->now;
     item.region = g->o.region;
     item.command = (ProtobufCBinaryData){packed.len, (uint8_t *)(uintptr_t)packed.data};
+    wf_backlog_date(&g->backlog, &g->arena, &item);
     return item;
 }
 

@@ -465,6 +465,54 @@ static void repeats_take_no_room_and_one_sender_not_all(void **state)
     assert_int_equal(ask(NULL, "signal", "'service':'web','signal':{'key':'probe/x'}"), WF_OK);
 }
 
+static void answers_and_many_senders_leave_room_for_an_alert(void **state)
+{
+    (void)state;
+    static const char sms[] = "'provider':'push','from':'+49%d','text':'%*d'";
+    static const char item[] = "'key_hash':'%04d','items':[{'signal':{'details':'%*d'}}]";
+    while (AT(FRA), ask(NULL, "reply", sms, 0, 30000, 0) == WF_OK)
+        continue;
+    AT(FRA);
+    assert_int_equal(ask(NULL, "reply", sms, 1, 30000, 0), WF_OK);
+    for (int key = 0; key < 30; key++)
+        while (AT(IAD), ask(NULL, "intake", item, key, key < 12 ? 30000 : 1, 0) == WF_OK)
+            continue;
+    fire_at(FRA, "a");
+    AT(IAD);
+    assert_int_equal(ask(NULL, "intake", item, 99, 2000, 0), WF_OK);
+}
+
+static void a_clock_that_is_behind_after_a_restart_loses_no_alert(void **state)
+{
+    (void)state;
+    nodes[IAD].dead = nodes[SYD].dead = true;
+    run(20);
+    fire_at(FRA, "a");
+    AT(FRA);
+    intake("RESOLVE", "a");
+    end(FRA);
+    rig.w.now -= 10000;
+    start(FRA);
+    fire_at(FRA, "a");
+    rig.w.now += 10000;
+    heal();
+    run(40);
+    assert_true(recorded("ALT-2") > 0);
+    while (next_message())
+        continue;
+}
+
+static void the_admins_are_paged_if_the_owners_service_reaches_nobody(void **state)
+{
+    (void)state;
+    contact("ada", "NTFY", AFTER(0));
+    ok("ada", "grant_role", "'name':'mute','kind':1,'role':2");
+    steps(STEP("mute", 100));
+    ok("ada", "create_service", "'service':{'name':'watchfire','policy':'p'}");
+    run(40);
+    gasped(33, FRA, "Watchfire needs you");
+}
+
 static void a_finding_is_merged_only_if_it_has_paged(void **state)
 {
     (void)state;
@@ -522,6 +570,9 @@ int main(void)
         CASE(a_spool_in_many_parts_pages_nobody_again),
         CASE(a_node_limits_its_rate),
         CASE(repeats_take_no_room_and_one_sender_not_all),
+        CASE(answers_and_many_senders_leave_room_for_an_alert),
+        CASE(a_clock_that_is_behind_after_a_restart_loses_no_alert),
+        CASE(the_admins_are_paged_if_the_owners_service_reaches_nobody),
         CASE(a_finding_is_merged_only_if_it_has_paged),
         CASE(an_item_brings_no_other_command),
     };
