@@ -43,6 +43,7 @@ void wf_owners_alert(struct wf_op *op, const char *key, bool urgent, const char 
     s.summary = summary;
     s.source = "Watchfire";
     s.severity = urgent ? WF__ALERT_SEVERITY__CRITICAL : WF__ALERT_SEVERITY__WARNING;
+    s.ticket = !urgent;
     op->work++;
     if (service) {
         wf_alert_signal(op, &wf_the_pager, service, &s);

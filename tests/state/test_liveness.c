@@ -88,7 +88,11 @@ static void the_service_watchfire_gets_the_alerts_each_day(void **state)
     until(90100);
     got("90030 sam SMS ALT-2");
     members("330");
+    contact("sam", "NTFY", "{'urgency':'URGENCY_LOW'}");
     assert_false(is_open(2));
+    find(IS("iad", UDP_IMPAIRED));
+    until(90200);
+    assert_int_equal(alert(3)->urgency, WF__URGENCY__LOW);
     drain();
 }
 
