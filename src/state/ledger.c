@@ -47,7 +47,7 @@ static Wf__ProofLine *line_of(struct wf_arena *a, const Wf__Event *e)
     const Wf__PagerRecord *r = l->record = e->pager;
 
     l->seq = e->seq;
-    l->at = e->at;
+    l->at = r->spooled_at ? r->spooled_at : e->at;
     l->text = e->text;
     l->fault = r->action == WF__PAGER_ACTION__NOBODY || r->action == WF__PAGER_ACTION__GIVEN_UP ||
                wf_figures_late(r, wf_timestamp_ms(e->at));
@@ -77,6 +77,11 @@ int wf_query_proof(struct wf_state_reader *r, const Wf__ProveAlertRequest *req,
 
     if (rc == WF_OK)
         rc = wf_alert_get(r, req->alert_id, &answer->alert, err);
+    if (rc == WF_NOT_FOUND && number >= WF_PROVISIONAL)
+        return wf_fail_reason(err, rc, WF_WHY_UNKNOWN_ALERT,
+                              "ALT-%lld is not on the record: if it was taken without a quorum, "
+                              "ask again when the cluster is back",
+                              (long long)number);
     if (rc != WF_OK)
         return rc;
     answer->lines = wf_reader_rows(r, page.size);

@@ -124,6 +124,8 @@ with Planted() as c:
     done = [line["record"]["action"] for line in proof["lines"] if line["record"].get("noQuorum") == "fra"]
     check(done == ["PAGER_ACTION_" + word for word in "TRIGGERED ESCALATED ATTEMPT SENT ACKNOWLEDGED".split()], str(done))
     check(proof["alert"]["acknowledgedBy"] == "ada" and len(proof["alert"]["id"]) < 8, str(proof["alert"]))
+    check(proof["lines"][0]["at"] == proof["lines"][0]["record"]["spooledAt"], "the proof has the time of the merge")
+    check("without a quorum" in cli("page", "prove", "ALT-99999999999")[2], "a provisional number is called unknown")
     print(cli("page", "prove", page["alert"]["id"])[1])
     wait_for("the link at another node", lambda: "resolved" in ask(syd, link, "do=resolve")[2])
 
