@@ -115,7 +115,7 @@ def udp_blocked(w):
     w.sleep(w.seconds / 3)
     text = status_text(w, w.leader())
     print(text)
-    w.expect(all(word in text for word in ("udp-impaired", "SEEN FROM", "  link", "%", "same")), "the status lacks something")
+    w.expect(all(word in text for word in ("udp-impaired", "for UDP", "SEEN FROM", "  link", "%", "same")), "the status lacks something")
     block(w.regions, "meta l4proto udp")
     await_health(w, w.nodes, dict.fromkeys(w.nodes, "udp-impaired"))
     w.sleep(w.seconds / 3)

@@ -124,6 +124,29 @@ static void print_days(struct wf_cli *cli, const Wf__GetProbeResponse *r)
     wf_table_free(&t);
 }
 
+// Returns what to do about a failure that may be the probe's or the node's, or NULL.
+static const char *advice_for(const Wf__Probe *p)
+{
+    static const struct {
+        const char *error, *scheme, *advice;
+    } known[] = {
+        {"local", "icmp:", "the node could not ping: is its group in net.ipv4.ping_group_range?"},
+        {"local", "", "the node could not try: has it a route for IPv6, and sockets left?"},
+        {"forbidden", "", "the address is closed to probes: see probes.allow in docs/checks.md"},
+        {"cert-chain", "",
+         "if the target has a CA of its own:\n"
+         "watchfire probe update {name} --trust=\"$(cat ca.pem)\""},
+        {"status 30", "", "to follow redirects:\nwatchfire probe update {name} --redirects 5"},
+    };
+    for (size_t i = 0; p->condition && i < p->condition->n_votes; i++)
+        for (size_t k = 0; k < sizeof known / sizeof *known; k++)
+            if (strncmp(p->condition->votes[i]->error, known[k].error, strlen(known[k].error)) ==
+                    0 &&
+                strncmp(p->url, known[k].scheme, strlen(known[k].scheme)) == 0)
+                return known[k].advice;
+    return NULL;
+}
+
 static int show_one(struct wf_cli *cli, const ProtobufCMessage *response)
 {
     const Wf__GetProbeResponse *r = (const void *)response;
@@ -139,6 +162,9 @@ static int show_one(struct wf_cli *cli, const ProtobufCMessage *response)
     if (r->n_days > 0)
         print_days(cli, r);
     wf_print_staleness(&cli->printer, response);
+    const char *advice = r->probe ? advice_for(r->probe) : NULL;
+    if (advice)
+        wf_cli_hint(cli, advice, &r->probe->base);
     return WF_CLI_EXIT_OK;
 }
 

@@ -51,6 +51,19 @@ static void warn_of_silent(struct wf_cli *cli, const status *s)
         put_warning(cli, warning);
 }
 
+static void warn_of_health(struct wf_cli *cli, const status *s, Wf__MemberHealth health,
+                           const char *advice)
+{
+    WF_SCOPED_BUF(text, HINT_MAX);
+    for (size_t i = 0; i < s->n_members; i++)
+        if (s->members[i]->health == health)
+            wf_buf_printf(&text, "%s%s", text.len > 0 ? ", " : "", s->members[i]->name);
+    if (text.len == 0)
+        return;
+    wf_buf_printf(&text, ": %s", advice);
+    put_warning(cli, wf_buf_text(&text));
+}
+
 static void put_status(struct wf_cli *cli, const status *s)
 {
     wf_cli_line(cli, "{cluster_name}, as {node} ({state}, {version}) sees it", &s->base);
@@ -78,6 +91,10 @@ static void put_status(struct wf_cli *cli, const status *s)
     wf_print_members_health(&cli->printer, s);
     if (s->leader[0])
         warn_of_silent(cli, s);
+    warn_of_health(cli, s, WF__MEMBER_HEALTH__UDP_IMPAIRED,
+                   "heard over TLS only; if that lasts, open the port for UDP");
+    warn_of_health(cli, s, WF__MEMBER_HEALTH__ASYMMETRIC,
+                   "cut from some nodes, or one way; check routes and firewalls");
     for (size_t i = 0; i < s->n_warnings; i++)
         put_warning(cli, s->warnings[i]);
 }
@@ -156,6 +173,7 @@ static void put_lost(const struct answers *a, const status *s)
                                       "docs/operations.md"
                                     : "mend the network between the nodes: they run, and do not "
                                       "reach each other");
+    wf_buf_puts(&hint, "\nmeanwhile stop no node: those that run page by themselves");
     const char *text = wf_buf_cstr(&hint);
     if (text)
         wf_cli_hint(a->cli, text, NULL);
@@ -166,7 +184,7 @@ static void put_replacement(struct wf_cli *cli, const status *s)
     for (size_t i = 0; i < s->n_members; i++) {
         const Wf__Member *m = s->members[i];
         char hint[2 * WF_NODE_NAME_MAX + 128];
-        if (!is_silent(m) || m->role != WF__MEMBER_ROLE__VOTER)
+        if (!is_silent(m)) // a standby, too: the autopilot makes one of a lost voter
             continue;
         snprintf(hint, sizeof hint,
                  "if %s is gone for good, where the folder DIR of `watchfire init` is:\n"
@@ -185,7 +203,8 @@ static int show(const struct answers *a, bool all)
         return wf_cli_show(cli, &s->base);
     bool lost = all && !s->leader[0] && !s->quorum;
     if (lost)
-        wf_cli_line(cli, "NO QUORUM: nothing can be written; reads work with --stale", NULL);
+        wf_cli_line(cli, "NO QUORUM: only alerts and answers are taken; reads work with --stale",
+                    NULL);
     put_status(cli, s);
     if (s->leader[0] && !first->leader[0]) {
         char text[WF_NODE_NAME_MAX + 64];

@@ -124,6 +124,7 @@ with Cluster() as c:
     code, shown, err = Cli(c)("cluster", "status")
     away = ", ".join(node.name for node in c.nodes if node is not last)
     check("NO QUORUM" in shown and "Next: start %s\n      if they are gone" % away in err, shown + err)
+    check("page by themselves" in err, err)
 
     step("the others return, while strangers crowd before the last")
     with strangers(last):

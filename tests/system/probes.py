@@ -92,6 +92,9 @@ with Cluster() as c:
     wf("apply " + file)  # it would ask, if there were a difference
     wf("probe list", "cert web ALT-.*backup")
     wf("probe show backup", "waiting")
+    wf("probe update health --check-certificate")
+    becomes("health", "down.*cert-chain")
+    wf("probe show health", "Next: .*probe update health --trust")
     for name in "cert", "health", "words":
         wf("probe delete -y " + name)
 
