@@ -51,6 +51,7 @@ struct wf_conn {
     bool paused;         // the user has paused reading
     bool waits_to_shake; // the greeting is complete, and the owner has not called conn_shake() yet
     bool shakes;         // it has called it
+    bool rests;          // the next read is left to the next turn
     bool writing;        // write_req is in progress
     bool wake;
     bool wants_turn, has_turn; // for wf_conn_take_turn()

@@ -25,7 +25,7 @@ static void on_alloc(uv_handle_t *h, size_t suggested, uv_buf_t *buf)
     struct wf_conn *c = h->data;
     (void)suggested;
     // Without room libuv leaves the bytes in the socket and gives on_read() UV_ENOBUFS.
-    size_t room = conn_must_wait(c) ? 0 : sizeof c->turn->cipher_in;
+    size_t room = c->rests || conn_must_wait(c) ? 0 : sizeof c->turn->cipher_in;
     *buf = uv_buf_init((char *)c->turn->cipher_in, (unsigned)room);
 }
 
@@ -112,13 +112,16 @@ static size_t decrypt(struct wf_conn *c, bool *eof)
     return have;
 }
 
-static void take_in(struct wf_conn *c)
+// Returns the bytes of plaintext that the protocol got.
+static size_t take_in(struct wf_conn *c)
 {
+    size_t all = 0;
     if (c->state == CONN_HANDSHAKE && !c->waits_to_shake)
         shake(c);
     while (c->state == CONN_OPEN && !c->paused && !c->eof) {
         bool eof = false;
         size_t n = decrypt(c, &eof);
+        all += n;
         if (n > 0)
             c->proto.read(c, c->user, c->turn->plain_in, n);
         if (eof && c->state == CONN_OPEN)
@@ -126,6 +129,7 @@ static void take_in(struct wf_conn *c)
         if (n == 0)
             break;
     }
+    return all;
 }
 
 static void socket_ended(struct wf_conn *c, int status)
@@ -153,7 +157,9 @@ static void on_read(uv_stream_t *stream, ssize_t nread, const uv_buf_t *buf)
     if (nread == 0 || c->state == CONN_CLOSED)
         return;
     if (nread == UV_ENOBUFS) {
-        conn_wait_to_read(c);
+        if (!c->rests)
+            conn_wait_to_read(c);
+        c->rests = false;
         return;
     }
     if (nread < 0) {
@@ -164,7 +170,9 @@ static void on_read(uv_stream_t *stream, ssize_t nread, const uv_buf_t *buf)
     if (c->state == CONN_CLOSING || c->eof)
         return; // drops what the peer still sends
     wf_session_lend(c->session, (const uint8_t *)buf->base, (size_t)nread);
-    take_in(c);
+    size_t plain = take_in(c);
+    // libuv repeats a full read 32 times, and links stand in no line. Tiny records are much work.
+    c->rests = !c->guest && nread == WF_TURN_READ_SIZE && plain < WF_TURN_READ_SIZE / 2;
     if (!c->session)
         return; // the session has moved to a parcel, with its bytes
     if (wf_session_keep(c->session) != WF_OK) {

@@ -17,6 +17,7 @@
 
 #include "base/limits.h"
 #include "testcert.h"
+#include "tls/conn_internal.h"
 #include "tls/neighbours.h"
 #include "tls/per_address.h"
 
@@ -213,6 +214,28 @@ static void dial(struct client *c, struct wf_tls *t, const char *address, const 
 }
 
 // --- tests ---
+
+static void tiny_records_get_one_read_in_a_turn(void **state)
+{
+    enum { RECORDS = 30000, RECORD_BYTES = 23 };
+    struct world w = {0};
+    struct client c = {.to_send = RECORDS, .sent = RECORDS};
+    (void)state;
+    open_world(&w);
+    dial(&c, w.client_tls, w.address, "echo");
+    while (w.opened == 0)
+        uv_run(&loop, UV_RUN_ONCE);
+    for (int i = 0; i < RECORDS; i++)
+        assert_int_equal(wf_session_write(w.last->session, &(uint8_t){(uint8_t)(i % 251)}, 1, NULL),
+                         WF_OK);
+    wf_conn_flush(w.last);
+    for (size_t before = 0; !c.closed; before = c.got) {
+        uv_run(&loop, UV_RUN_ONCE);
+        assert_in_range(c.got - before, 0, WF_TURN_READ_SIZE / RECORD_BYTES + 1);
+    }
+    assert_true(c.all);
+    close_world(&w);
+}
 
 static void echoes_much_and_little(void **state)
 {
@@ -727,6 +750,7 @@ int main(void)
 {
     const struct CMUnitTest tests[] = {
         cmocka_unit_test(links_between_nodes_have_room), // first: no node is known
+        cmocka_unit_test(tiny_records_get_one_read_in_a_turn),
         cmocka_unit_test(echoes_much_and_little),
         cmocka_unit_test(many_at_once),
         cmocka_unit_test(a_refusal_reaches_both_sides),
