@@ -43,9 +43,9 @@ KEY = oid("2b81040021"), bytes.fromhex("02b70e0cbd6bb4bf7f321390b94a03c1d356c211
 P224 = certificate(*KEY)
 
 
-def relative_crls(n):
+def relative_crls(n, name=der(0xa1)):
     """OpenSSL makes n copies of a name of n parts."""
-    points = der(48, der(48, der(0xa0, der(0xa1))) * n)
+    points = der(48, der(48, der(0xa0, name)) * n)
     return certificate(*KEY, der(49, der(48, oid("55"), der(12))) * n, der(0xa3, der(48, der(48, oid("551d1f"), der(4, points)))))
 
 
@@ -110,6 +110,8 @@ with Cluster(n=1) as c:
     step("long chains, curves without a name and relative CRLs are refused early")
     for certificates in ([P224] * 11, [own_curve()], [P224, relative_crls(100)]):
         check(alert(greeted(node, tls), chain(certificates)) == SCREENED, "the chain was taken")
+    usual = chain([relative_crls(2, der(0xa0, der(0x86, b"http://example.org/crl")))])
+    check(alert(greeted(node, tls), usual) == ssl.ALERT_DESCRIPTION_UNKNOWN_CA, "a CRL with a URL was refused")
 
     step("so they are from providers and from targets of probes; a flood of handshake messages ends")
     cli = Cli(c)
