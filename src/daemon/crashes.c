@@ -15,6 +15,7 @@ static struct wf_crashes earlier;
 static int fd = -1;
 static _Atomic uint64_t applying, earlier_in_copy;
 static atomic_bool in_copy;
+static _Thread_local bool applies, copies; // it is this thread that does
 
 // The kernel keeps it when the process ends, so it needs no sync.
 static bool store(uint64_t index, bool copy)
@@ -30,15 +31,18 @@ static bool store(uint64_t index, bool copy)
 
 void wf_crashes_count(void)
 {
-    if (applying != 0 || in_copy)
-        store(applying, in_copy);
+    if (applies || copies)
+        store(applies ? applying : 0, copies);
 }
 
 // A fault comes again by itself, so that a core or a sanitizer shows its place.
 static void on_fatal(int number, siginfo_t *info, void *context)
 {
     (void)context;
-    wf_crashes_count();
+    if (info->si_code <= 0 && info->si_pid != getpid()) // a watchdog's signal hits any thread
+        store(applying, in_copy);
+    else
+        wf_crashes_count();
     sigaction(number, &before[number], NULL);
     if (info->si_code <= 0 || number == SIGSYS || number == SIGTRAP)
         raise(number);
@@ -66,11 +70,12 @@ struct wf_crashes wf_crashes_open(const char *path)
 void wf_crashes_applying(uint64_t index)
 {
     applying = index;
+    applies = index != 0;
 }
 
 void wf_crashes_in_copy(bool inside)
 {
-    in_copy = inside;
+    in_copy = copies = inside;
 }
 
 void wf_crashes_forget_copy(void)

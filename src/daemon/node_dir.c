@@ -51,6 +51,9 @@ int wf_node_dir_open(struct wf_node_dir *d, const char *path, struct wf_err *err
     }
     snprintf(log, sizeof log, "%s/log.db", path);
     d->has_log = access(log, F_OK) == 0;
+    snprintf(log, sizeof log, "%s/crashes", path);
+    if (!d->has_log) // they were at an index of another log
+        (void)unlink(log);
     remove_leftovers(d);
     return WF_OK;
 }
