@@ -39,12 +39,18 @@ static void applying(void *ctx, bool begins)
 
 // --- commands ------------------------------------------------------------------------------------
 
+static wf_unix_ms time_of(const struct wf_lifeboat *b)
+{
+    return b->time_base + (int64_t)(wf_clock_mono_ns() / 1000000);
+}
+
 // A node that stops takes nothing, since nobody would page for it.
 static void take_ask(void *ctx, struct wf_ask *ask)
 {
     struct wf_lifeboat *b = ctx;
     struct wf_bytes result = {NULL, 0};
     struct wf_err err;
+    wf_gasp_set_time(b->gasp, time_of(b));
     int rc = b->thread.asked ? wf_fail_reason(&err, WF_UNAVAILABLE, WF_WHY_STOPPING,
                                               "the node is stopping: ask another")
                              : wf_gasp_take(b->gasp, ask->command, &result, &err);
@@ -155,7 +161,7 @@ static void beat(void *ctx, uint64_t n)
                                .poisoned = b->o.parking->poisoned};
     if (m.quorum)
         b->time_base = board->time_base;
-    m.now = b->time_base + (int64_t)(wf_clock_mono_ns() / 1000000);
+    m.now = time_of(b);
     wf_gasp_beat(b->gasp, &m);
     b->well = wf_gasp_well(b->gasp);
     list_others(b);

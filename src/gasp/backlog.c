@@ -76,8 +76,11 @@ static bool describe(struct wf_arena *a, const Wf__SpoolItem *item, struct wf_ba
         out->sender = number_of(&c->caller->token, sizeof c->caller->token, c->caller->name);
     else if (what && what != WF__COMMAND__REQUEST_INTAKE && what != WF__COMMAND__REQUEST_DISTRESS)
         out->answerer = answerer_of(c);
-    if ((out->doubtful = what == WF__COMMAND__REQUEST_SIGNAL && c->signal->signal))
+    if ((out->doubtful = what == WF__COMMAND__REQUEST_SIGNAL && c->signal->signal)) {
         out->subject = number_of("", 0, c->signal->signal->key);
+        out->action = c->signal->resolve;
+        return true;
+    }
     if (what != WF__COMMAND__REQUEST_INTAKE || c->intake->n_items != 1 ||
         !c->intake->items[0]->signal)
         return false;

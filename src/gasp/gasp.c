@@ -338,7 +338,7 @@ static const char *cause(const struct wf_gasp *g, const struct wf_gasp_moment *m
                       : "its leader does not do what is due";
 }
 
-static void set_time(struct wf_gasp *g, wf_unix_ms now)
+void wf_gasp_set_time(struct wf_gasp *g, wf_unix_ms now)
 {
     wf_unix_ms *all[] = {&g->quorum_at,  &g->moved_at,  &g->well_at,   &g->unwell_at,
                          &g->calm_at,    &g->helped_at, &g->copied_at, &g->distress_at,
@@ -352,7 +352,7 @@ static void look(struct wf_gasp *g, const struct wf_gasp_moment *m)
 {
     uint64_t row = g->pulse.row;
     struct wf_err err; // what was seen last stands
-    set_time(g, m->now);
+    wf_gasp_set_time(g, m->now);
     (void)wf_state_pulse(g->o.sender.reader, g->o.sender.node, &g->pulse, &err);
     if (g->pulse.row != row)
         g->moved_at = g->now;
@@ -420,6 +420,8 @@ static void tidy(struct wf_gasp *g)
            ((!g->stranded && ago(g, i->merged_at, KEPT)) ||
             wf_state_has_item(g->o.sender.reader, i->id)))
         wf_backlog_drop(&g->backlog);
+    if (g->well && !g->copy && !i) // the cluster has got through what crashed the copy
+        g->o.caution = WF_CAUTION_NONE;
     if (g->copy && !wf_sender_idle(g->copy->sender))
         return;
     if (g->copy && !g->stranded && !i)

@@ -51,6 +51,8 @@ struct wf_gasp_moment {
 // Call some times a second, and wf_gasp_turn() at both ends of a turn of the loop.
 void wf_gasp_beat(struct wf_gasp *g, const struct wf_gasp_moment *m);
 void wf_gasp_turn(struct wf_gasp *g);
+// Call before wf_gasp_take(): an item's time decides whether it came before or after a resolve.
+void wf_gasp_set_time(struct wf_gasp *g, wf_unix_ms now);
 
 // A way into the log: the node's own, or an address of another node. Begins as zeros.
 struct wf_gasp_way {

@@ -29,7 +29,7 @@ struct watch {
         struct wf_check *check; // NULL: none is under way
         struct wf_ballot result;
     } halves[2];
-    int64_t proposed_at;
+    int64_t proposed_at, stranded_at;
     int64_t untidy_at, unopened_at, unpaged_at; // since when the state is so; 0: it is not
     bool stranded;
 };
@@ -382,8 +382,12 @@ static void strand(struct wf_lookout *l, struct watch *w, const Wf__ProbeConditi
     bool blind = c->verdict == WF__PROBE_VERDICT__UNKNOWN && l->view.ready;
     bool late = lasts(l, &w->unpaged_at, pages && !logged && !blind, PATIENT_MS);
     w->stranded &= !logged;
+    // It is said again: a spool drops it when a quorum is found, which may not last.
+    if (late && l->now - w->stranded_at >= REOPEN_MS)
+        w->stranded = false;
     if (w->stranded ? pages : !late)
         return;
+    w->stranded_at = l->now;
     if (l->o.stranded)
         l->o.stranded(l->o.ctx, r->probe->service, wf_probe_signal(&l->arena, r->probe, c),
                       w->stranded);

@@ -38,12 +38,14 @@ void wf_covers_expect(struct wf_state *s)
         wf_mark_set(&s->db, WF_MARK_STALL, "ends", "", now + WF_MERGE_WAIT_MS);
 }
 
-void wf_covers_after_pause(struct wf_state *s)
+void wf_covers_after_pause(struct wf_state *s, wf_unix_ms before)
 {
     if (s->due > s->meta.time - SOONEST_MS)
         return;
     wf_mark_set(&s->db, WF_MARK_STALL, "doubt", "", s->meta.time);
-    wf_covers_expect(s);
+    // A quorum that has not outlived its last wait may not outlive this one.
+    if (mark(s, "ends") <= before || s->due > mark(s, "ends"))
+        wf_covers_expect(s);
 }
 
 void wf_covers_after_item(struct wf_op *op)

@@ -16,7 +16,7 @@ void wf_covers_merge(struct wf_op *op, const Wf__SpooledPage *s);
 bool wf_covered(struct wf_op *op, int64_t alert, int64_t contact, wf_unix_ms meant);
 
 // This entry is the first for WF_GASP_MS; an item is being merged; more items follow.
-void wf_covers_after_pause(struct wf_state *s);
+void wf_covers_after_pause(struct wf_state *s, wf_unix_ms before);
 void wf_covers_after_item(struct wf_op *op);
 void wf_covers_expect(struct wf_state *s);
 

@@ -466,6 +466,8 @@ Wf__Alert *wf_alert_signal_to(struct wf_op *op, const Wf__Actor *by, const Wf__S
     if (begins) {
         a.m->urgency = urgency;
         begin(op, &a, wf_when(op));
+        if (op->spooled) // it has not been idle there
+            a.m->held_at = wf_arena_time(op->arena, op->time);
     }
     if (begins || worse) {
         a.m->signal = s;
@@ -561,6 +563,26 @@ static void pass_on(struct wf_op *op, struct wf_alert *a, const Wf__Actor *by, W
         a->m->escalates_at = wf_arena_time(op->arena, wf_when(op));
 }
 
+// A spool says that the alert was over before it fired last. So that firing was no repeat, and pages,
+// unless somebody has heard of the alert since or will.
+static void fire_anew(struct wf_op *op, struct wf_alert *a)
+{
+    Wf__Alert *m = a->m;
+    bool acknowledged = m->state == WF__ALERT_STATE__ACKNOWLEDGED;
+
+    if (!a->service || m->escalates_at || (m->hold && !acknowledged) || m->merged_into[0] != '\0' ||
+        wf_timestamp_ms(m->acknowledged_at) > wf_when(op))
+        return;
+    for (size_t i = 0; i < m->n_people; i++)
+        if (wf_timestamp_ms(acknowledged ? m->people[i]->answered_at : m->people[i]->paged_at) >
+            wf_when(op))
+            return;
+    m->no_action = false;
+    m->held_at = wf_arena_time(op->arena, op->time);
+    begin_again(op, a, wf_timestamp_ms(m->repeated_at), "it was over, and has fired anew");
+    wf_alert_go_on(op, a);
+}
+
 bool wf_alert_answer(struct wf_op *op, struct wf_alert *a, const Wf__Actor *by, Wf__Answer answer,
                      int64_t snooze_ms)
 {
@@ -571,8 +593,13 @@ bool wf_alert_answer(struct wf_op *op, struct wf_alert *a, const Wf__Actor *by, 
                                  m->state == WF__ALERT_STATE__ACKNOWLEDGED && !(p && p->needed)
                            : p && p->answer == answer;
 
-    if (m->state == WF__ALERT_STATE__RESOLVED || said || wf_spooled_outdated(op, m, by, answer))
+    if (m->state == WF__ALERT_STATE__RESOLVED || said)
         return false;
+    if (wf_spooled_outdated(op, m, by, answer)) {
+        if (answer == WF__ANSWER__RESOLVE)
+            fire_anew(op, a);
+        return false;
+    }
     if (person && !p && m->n_people < WF_PAGED_MAX)
         p = add_person(op, m, by->name);
     if (p) {

@@ -10,6 +10,7 @@
 #include "state/covers.h"
 #include "state/escalation.h"
 #include "state/ledger.h"
+#include "state/owners.h"
 #include "state/refuse.h"
 #include "state/route.h"
 #include "state/routing_keys.h"
@@ -17,6 +18,7 @@
 #include "state/things.h"
 
 enum { LOOKED_BACK = 200 }; // alerts of a service among which a resolved one is looked for
+enum { UNSURE_MS = 1000 };  // two nodes' times that are closer say nothing of what came first
 
 bool wf_spooled_takes(int request_case)
 {
@@ -138,7 +140,8 @@ static const Wf__Signal *trigger_of(struct wf_op *op, const Wf__Command *c, cons
     return c->intake->items[0]->signal;
 }
 
-// True if the command would open an alert that somebody has resolved since.
+// True if the command would open an alert that somebody has resolved since. A time-out has only not
+// heard of it, and who resolves a milder alert says nothing of this one.
 static bool is_over(struct wf_op *op, const Wf__Command *c)
 {
     struct wf_db *db = &op->s->db;
@@ -152,7 +155,12 @@ static bool is_over(struct wf_op *op, const Wf__Command *c)
                                " WHERE owner = ? ORDER BY id DESC LIMIT ?) AND instr(doc, ?)",
                                "sib", service, (int64_t)LOOKED_BACK, s->key, strlen(s->key));
     const Wf__Alert *m = wf_alert_read(db, op->arena, number);
-    if (!m || strcmp(m->signal->key, s->key) != 0 || wf_timestamp_ms(m->resolved_at) <= wf_when(op))
+    if (!m || strcmp(m->signal->key, s->key) != 0 ||
+        wf_timestamp_ms(m->resolved_at) <= wf_when(op) + UNSURE_MS)
+        return false;
+    if (c->request_case == WF__COMMAND__REQUEST_INTAKE &&
+        (strcmp(m->resolved_by, wf_the_pager.name) == 0 ||
+         wf_signal_fit(op->arena, s)->severity < m->signal->severity))
         return false;
     wf_spooled_names(op, number);
     return true;
@@ -178,6 +186,37 @@ static Wf__Command *command_of(struct wf_op *op)
     return c;
 }
 
+// Returns what the command was to wake somebody for, or NULL.
+static const char *alarm_of(struct wf_op *op, const Wf__Command *c)
+{
+    const char *service;
+    const Wf__Signal *s = c->request_case == WF__COMMAND__REQUEST_TRIGGER_ALERT
+                              ? c->trigger_alert->signal
+                              : trigger_of(op, c, &service);
+
+    if (c->request_case == WF__COMMAND__REQUEST_CALL_PEOPLE)
+        return wf_signal_line(op->arena, c->call_people->why, WF_SUMMARY_MAX);
+    return s ? wf_signal_fit(op->arena, s)->summary : NULL;
+}
+
+// The sender has heard that the command was taken, and does not try again.
+static void tell_of_refusal(struct wf_op *op, const Wf__Command *c, const char *reason)
+{
+    const char *alarm = c ? alarm_of(op, c) : NULL;
+
+    wf_ledger_put(op, &wf_the_pager, 0, wf_ledger_record(op, WF__PAGER_ACTION__NOBODY, 0),
+                  wf_arena_printf(op->arena, "A spooled command is refused: %s (%s)%s%s",
+                                  c ? wf_method_of(c) : "it is not known", reason,
+                                  alarm ? ": " : "", alarm ? alarm : ""));
+    op->spooled = NULL; // the item does not name the owners' alert
+    if (alarm && !op->s->alone)
+        wf_owners_alert(op, "spool/refused", true,
+                        wf_arena_printf(op->arena,
+                                        "Spooled alerts are refused (%s), and page nobody: see "
+                                        "watchfire log show. The first: %s",
+                                        reason, alarm));
+}
+
 static const Wf__Result *merge_command(struct wf_op *op)
 {
     const Wf__Command *c = command_of(op);
@@ -186,10 +225,7 @@ static const Wf__Result *merge_command(struct wf_op *op)
         return NULL;
     const Wf__Result *r = c ? wf_apply_spooled(op, c) : NULL;
     if (!r || r->code != WF_OK)
-        wf_ledger_put(op, &wf_the_pager, 0, wf_ledger_record(op, WF__PAGER_ACTION__NOBODY, 0),
-                      wf_arena_printf(op->arena, "A spooled command is refused: %s (%s)",
-                                      c ? wf_method_of(c) : "it is not known",
-                                      r && r->detail ? r->detail->reason : "malformed"));
+        tell_of_refusal(op, c, r && r->detail ? r->detail->reason : "malformed");
     return r;
 }
 

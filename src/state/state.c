@@ -297,7 +297,7 @@ static void take_time(struct wf_state *s, wf_unix_ms time)
         return;
     s->meta.time = time;
     if (time - before >= s->gasp_ms)
-        wf_covers_after_pause(s);
+        wf_covers_after_pause(s, before);
     if (time < before && s->meta.genesis)
         wf_apply_set_back(s, before);
 }

@@ -20,6 +20,7 @@ static struct node {
     struct wf_gasp_way ways[NODES];
     struct wf_buf disk[RECORDS];
     size_t records;
+    enum wf_caution caution;
     bool dead, cut, quorum, mute;
 } nodes[NODES], *asked;
 static struct {
@@ -93,6 +94,7 @@ static void start(int i)
                                 .region = names[i],
                                 .late_ms = WF_GASP_MS,
                                 .random = random += 1000000,
+                                .caution = n->caution,
                                 .store = store,
                                 .clear = clear,
                                 .ctx = n};
@@ -413,6 +415,148 @@ static void an_old_word_undoes_no_newer_one(void **state)
     assert_int_equal(recorded("ALT-3"), 0);
 }
 
+static void only_syd_lives(void)
+{
+    nodes[FRA].dead = nodes[IAD].dead = true;
+}
+
+static void a_time_out_does_not_end_what_it_has_not_heard(void **state)
+{
+    (void)state;
+    ok("ada", "update_service", "'service':{'name':'web','idle_timeout':'70s'}");
+    fire("a");
+    got("0 sam NTFY ALT-1");
+    heal();
+    run(60);
+    nodes[SYD].dead = true;
+    fire_at(SYD, "a");
+    run(75);
+    nodes[SYD].dead = false;
+    run(90);
+    got("76 sam NTFY ALT-2");
+}
+
+static void an_alert_is_not_idle_while_it_is_spooled(void **state)
+{
+    (void)state;
+    only_syd_lives();
+    ok("ada", "update_service", "'service':{'name':'web','idle_timeout':'60s'}");
+    steps(STEP("sam", 3600));
+    fire_at(SYD, "a");
+    end(SYD);
+    rig.w.now += 100000;
+    start(SYD);
+    run(150);
+    assert_int_equal(n_sent, 1);
+    gasped(sent[0].at, SYD, "sam");
+}
+
+static void who_resolves_a_warning_has_not_seen_that_it_got_worse(void **state)
+{
+    (void)state;
+    fire("a");
+    got("0 sam NTFY ALT-1");
+    heal();
+    run(70);
+    nodes[SYD].dead = true;
+    AT(SYD);
+    ask(NULL, "intake",
+        "'key_hash':" KEY ",'items':[{'action':1,'signal':{'key':'a','severity':1}}]");
+    run(75);
+    act("sam", "resolve", 1);
+    nodes[SYD].dead = false;
+    run(90);
+    got("76 sam NTFY ALT-2");
+}
+
+static void a_clock_that_is_a_little_behind_loses_no_alert(void **state)
+{
+    (void)state;
+    fire("a");
+    got("0 sam NTFY ALT-1");
+    heal();
+    run(70);
+    intake("RESOLVE", "a");
+    wf_gasp_set_time(nodes[SYD].g, rig.w.now - 200);
+    fire_at(SYD, "a");
+    run(90);
+    got("71 sam NTFY ALT-2");
+}
+
+static void an_old_acknowledgement_silences_no_new_firing(void **state)
+{
+    (void)state;
+    fire("a");
+    got("0 sam NTFY ALT-1");
+    act("sam", "acknowledge", 1);
+    heal();
+    run(70);
+    nodes[SYD].dead = true;
+    AT(SYD);
+    intake("RESOLVE", "a");
+    run(75);
+    fire("a");
+    nodes[SYD].dead = false;
+    run(90);
+    got("76 sam NTFY ALT-1");
+}
+
+static void the_owners_hear_of_an_alert_that_the_merge_refuses(void **state)
+{
+    (void)state;
+    contact("ada", "NTFY", AFTER(0));
+    fire_at(SYD, "a");
+    ok("ada", "delete_routing_key", "'id':'key-%d'",
+       (int)wf_db_int(&rig.w.s->db, 0, "SELECT id FROM routing_keys", ""));
+    heal();
+    run(20);
+    assert_int_equal(recorded("A spooled command is refused"), 1);
+    got("1 ada NTFY ALT-1");
+    assert_non_null(strstr(alert(1)->signal->summary, "down"));
+}
+
+static void short_quorums_hold_a_page_back_only_once(void **state)
+{
+    (void)state;
+    only_syd_lives();
+    steps(STEP("sam", 20) "," STEP("tia", 3600));
+    fire("a");
+    got("0 sam NTFY ALT-1");
+    for (int at = 35; at < 300; at += 35) {
+        ticks = nodes[SYD].quorum = false;
+        run(at - 1);
+        heal();
+        run(at + 1);
+    }
+    got("70 tia NTFY ALT-1");
+}
+
+static void caution_ends_with_the_heal(void **state)
+{
+    (void)state;
+    only_syd_lives();
+    end(SYD);
+    nodes[SYD].caution = WF_CAUTION_NO_ALERTS;
+    start(SYD);
+    heal();
+    run(10);
+    ticks = nodes[SYD].quorum = false;
+    fire_at(SYD, "a");
+    run(60);
+    gasped(55, SYD, "down");
+}
+
+static void a_finding_that_is_said_again_is_kept_once(void **state)
+{
+    (void)state;
+    for (int i = 0; i < 5; i++) {
+        AT(SYD);
+        ask(NULL, "signal", "'service':'web','signal':{'key':'probe/x'},'resolve':%s",
+            i == 2 ? "true" : "false");
+    }
+    assert_int_equal(nodes[SYD].records, 3);
+}
+
 static void a_spool_in_many_parts_pages_nobody_again(void **state)
 {
     (void)state;
@@ -567,6 +711,15 @@ int main(void)
         CASE(a_leader_that_does_not_tick_is_as_none),
         CASE(so_is_a_quorum_that_takes_nothing),
         CASE(an_old_word_undoes_no_newer_one),
+        CASE(a_time_out_does_not_end_what_it_has_not_heard),
+        CASE(an_alert_is_not_idle_while_it_is_spooled),
+        CASE(who_resolves_a_warning_has_not_seen_that_it_got_worse),
+        CASE(a_clock_that_is_a_little_behind_loses_no_alert),
+        CASE(an_old_acknowledgement_silences_no_new_firing),
+        CASE(the_owners_hear_of_an_alert_that_the_merge_refuses),
+        CASE(short_quorums_hold_a_page_back_only_once),
+        CASE(caution_ends_with_the_heal),
+        CASE(a_finding_that_is_said_again_is_kept_once),
         CASE(a_spool_in_many_parts_pages_nobody_again),
         CASE(a_node_limits_its_rate),
         CASE(repeats_take_no_room_and_one_sender_not_all),
