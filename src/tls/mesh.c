@@ -120,9 +120,12 @@ static bool next_record(struct wf_bytes *rest, struct wf_bytes *record)
 }
 
 // OpenSSL drops a forged record, but ends the association for one that is too short for its seal.
+// Of one with another version it drops only the head, and takes the body for further records.
 static bool is_sealed(struct wf_bytes record)
 {
-    return record.data[3] == 0 && record.data[4] == 1 && record.len > HEAD + SEAL;
+    static const uint8_t version_and_epoch[] = {0xfe, 0xfd, 0, 1};
+    return record.len > HEAD + SEAL &&
+           memcmp(record.data + 1, version_and_epoch, sizeof version_and_epoch) == 0;
 }
 
 static void emit(struct wf_mesh *m, const struct association *a, const uint8_t *data, size_t len)

@@ -167,6 +167,23 @@ static void a_forged_record_ends_no_association(void **state)
     assert_true(is_heard(A) && is_heard(B));
 }
 
+static void a_record_inside_a_forged_one_is_not_read(void **state)
+{
+    (void)state;
+    tick(0);
+    assert_true(is_heard(A));
+    for (unsigned byte = 0; byte < 13; byte++) {
+        struct sent d = sent[n_sent - 1];
+        uint8_t *outer = d.data + WF_MESH_TAG, *inner = memcpy(outer + 13, outer, 13);
+        inner[8] = 1; // number
+        inner[11] = 0;
+        inner[12] = 1; // too short for a seal
+        outer[byte] ^= 2;
+        deliver(&d);
+        assert_true(is_heard(A));
+    }
+}
+
 // The mesh's time stands still, so no second handshake begins.
 static void each_datagram_of_a_handshake_may_be_lost(void **state)
 {
@@ -317,6 +334,7 @@ int main(void)
     const struct CMUnitTest tests[] = {
         TEST(what_is_played_again_changes_nothing_also_after_a_restart),
         TEST(a_forged_record_ends_no_association),
+        TEST(a_record_inside_a_forged_one_is_not_read),
         TEST(each_datagram_of_a_handshake_may_be_lost),
         TEST(a_member_is_its_key_and_not_its_address),
         TEST(of_two_machines_the_first_stays_until_the_link_moves),
