@@ -56,6 +56,12 @@ struct wf_session {
 
 static _Atomic unsigned split_hellos;
 
+// Returns the bytes that the peer may send for its handshake. A server also names its CAs.
+static size_t handshake_max(const struct wf_session *s)
+{
+    return s->server ? WF_HANDSHAKE_BYTES : 2 * WF_HANDSHAKE_BYTES;
+}
+
 // --- the BIO: our buffers as OpenSSL's source and sink ---
 
 static int bio_write(BIO *bio, const char *data, int len)
@@ -72,6 +78,10 @@ static int bio_read(BIO *bio, char *out, int cap)
     struct wf_session *s = BIO_get_data(bio);
     BIO_clear_retry_flags(bio);
     size_t n = s->stash.len - s->stash_at, room = cap > 0 ? (size_t)cap : 0;
+    if (!s->handshaken && s->received - s->lent_len - n > handshake_max(s)) {
+        BIO_set_retry_read(bio); // may_wait() refuses
+        return -1;
+    }
     if (n > 0) {
         n = n < room ? n : room;
         memcpy(out, s->stash.data + s->stash_at, n);
@@ -611,10 +621,10 @@ static bool may_wait(struct wf_session *s, int why)
     if (split && !s->split && split_hellos > WF_SPLIT_HELLOS_MAX)
         wf_fail(&s->refusal, WF_RESOURCE_EXHAUSTED,
                 "too many clients greet in several TLS records: let this one greet in one");
-    else if (s->server && s->received > WF_HANDSHAKE_BYTES)
+    else if (s->received > handshake_max(s))
         wf_fail(&s->refusal, WF_RESOURCE_EXHAUSTED,
-                "the client's TLS handshake is longer than %d bytes: let it send less",
-                WF_HANDSHAKE_BYTES);
+                "the %s's TLS handshake is longer than %zu bytes: let it send less",
+                s->server ? "client" : "server", handshake_max(s));
     s->split = split;
     return s->refusal.code == WF_OK;
 }

@@ -536,6 +536,24 @@ static void a_flood_of_key_updates_ends_it(void **state)
     }
 }
 
+// OpenSSL skips any number of HelloRequests. The alert behind them must not be reached.
+static void a_servers_endless_handshake_ends(void **state)
+{
+    static const uint8_t request[] = {22, 3, 3, 0, 4, 0, 0, 0, 0},
+                         alert[] = {21, 3, 3, 0, 2, 2, 40};
+    (void)state;
+    for (size_t step = 1000; step <= 1000000; step *= 1000) {
+        struct pair p = new_pair("node", "ca", "node2", "prod", "raft/1", NULL);
+        struct wf_buf *said = wf_session_output(p.server);
+        while (said->len < 4 * WF_HANDSHAKE_BYTES)
+            assert_int_equal(wf_buf_append(said, request, sizeof request), WF_OK);
+        assert_int_equal(wf_buf_append(said, alert, sizeof alert), WF_OK);
+        carry(p.server, p.client, &p.client_done, &p.client_err, step);
+        assert_int_equal(p.client_err.code, WF_RESOURCE_EXHAUSTED);
+        free_pair(&p);
+    }
+}
+
 static void a_clients_further_certificates_are_not_kept(void **state)
 {
     (void)state;
@@ -652,6 +670,7 @@ int main(void)
         cmocka_unit_test(a_renegotiation_ends_it),
         cmocka_unit_test(a_long_chain_is_refused),
         cmocka_unit_test(a_flood_of_key_updates_ends_it),
+        cmocka_unit_test(a_servers_endless_handshake_ends),
         cmocka_unit_test(a_clients_further_certificates_are_not_kept),
         cmocka_unit_test(goodbye_is_told_from_a_cut),
         cmocka_unit_test(spoiled_bytes_end_it),
