@@ -105,6 +105,7 @@ int wf_backlog_check(const struct wf_backlog *b, struct wf_arena *a, const Wf__S
     struct wf_backlog_item new;
     bool repeats = describe(a, item, &new) && fresh;
     size_t own = 0, answers = 0;
+    uint64_t answered = 0; // the place of the last answer
     if (!wf_backlog_fits(item))
         return WF_INVALID_ARGUMENT;
     for (const struct wf_backlog_item *i = TAILQ_FIRST(&b->items); i; i = TAILQ_NEXT(i, others)) {
@@ -114,7 +115,11 @@ int wf_backlog_check(const struct wf_backlog *b, struct wf_arena *a, const Wf__S
         own += i->sender == new.sender && i->answerer == new.answerer ? bytes : 0;
         answers += i->answerer ? bytes : 0;
         said = i->subject == new.subject ? i : said;
+        answered = i->answerer ? i->place : answered;
     }
+    // The answer may have resolved the alert. But repeats must leave room for new alerts.
+    if (said && answered > said->place && b->bytes < EIGHTH / 2)
+        said = NULL;
     if (repeats && said && said->merged_at == 0 && said->action == new.action &&
         said->at > new.at - SAID_MS)
         return WF_ALREADY_EXISTS;

@@ -600,6 +600,10 @@ bool wf_alert_answer(struct wf_op *op, struct wf_alert *a, const Wf__Actor *by, 
             fire_anew(op, a);
         return false;
     }
+    if (a->service && answer != WF__ANSWER__ESCALATE && wf_spooled_before(op, m)) {
+        note_by(op, a, by, WF__PAGER_ACTION__ACKNOWLEDGED, "acknowledged an earlier firing of");
+        return false;
+    }
     if (person && !p && m->n_people < WF_PAGED_MAX)
         p = add_person(op, m, by->name);
     if (p) {

@@ -10,6 +10,12 @@ enum { NOT_YET = -1 };
 
 static void mark(struct wf_db *db, uint64_t incarnation, wf_unix_ms end)
 {
+    if (wf_mark(db, WF_MARK_LOST, "", "end") != NOT_YET) {
+        wf_mark_set(db, WF_MARK_LOST, "", "alert",
+                    wf_db_int(db, 0, "SELECT max(id) FROM alerts", ""));
+        wf_mark_set(db, WF_MARK_LOST, "", "page",
+                    wf_db_int(db, 0, "SELECT max(id) FROM pages", ""));
+    }
     wf_mark_set(db, WF_MARK_LOST, "", "end", end);
     wf_mark_set(db, WF_MARK_LOST, "", "code",
                 (int64_t)((incarnation - 2) % BLOCKS + 1) * BLOCK + 1);
@@ -44,6 +50,11 @@ bool wf_lost_time_had(struct wf_op *op, const Wf__Page *p, wf_unix_ms meant)
            (meant < end || (p->n_attempts > 0 && p->attempts[p->n_attempts - 1]->repeat) ||
             wf_db_int(&op->s->db, 0, "SELECT 1 FROM told WHERE page = ? AND since < ?", "ii",
                       (int64_t)p->number, end));
+}
+
+bool wf_lost_time_gave(struct wf_op *op, const char *what, uint64_t number, wf_unix_ms said)
+{
+    return said < ended(op) && number > (uint64_t)wf_mark(&op->s->db, WF_MARK_LOST, "", what);
 }
 
 int64_t wf_lost_time_first_code(struct wf_op *op)

@@ -16,6 +16,9 @@ void wf_lost_time_end(struct wf_op *op);
 
 // True if a page was due in the lost time. meant: when its next attempt could have left.
 bool wf_lost_time_had(struct wf_op *op, const Wf__Page *p, wf_unix_ms meant);
+// True if the number of an "alert" or a "page" was one of the lost time when it was said. Another one
+// may have it by now.
+bool wf_lost_time_gave(struct wf_op *op, const char *what, uint64_t number, wf_unix_ms said);
 // Returns the least reply code that no page of the lost time can have.
 int64_t wf_lost_time_first_code(struct wf_op *op);
 

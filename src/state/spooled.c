@@ -10,6 +10,7 @@
 #include "state/covers.h"
 #include "state/escalation.h"
 #include "state/ledger.h"
+#include "state/lost_time.h"
 #include "state/owners.h"
 #include "state/refuse.h"
 #include "state/route.h"
@@ -91,6 +92,19 @@ bool wf_spooled_outdated(const struct wf_op *op, const Wf__Alert *m, const Wf__A
 {
     return op->spooled && (answer == WF__ANSWER__RESOLVE || by->role == WF__ROLE__INGEST) &&
            wf_timestamp_ms(m->repeated_at) > wf_when(op);
+}
+
+bool wf_spooled_before(const struct wf_op *op, const Wf__Alert *m)
+{
+    wf_unix_ms later = wf_when(op) + UNSURE_MS;
+
+    if (!op->spooled || wf_timestamp_ms(m->repeated_at) <= later)
+        return false;
+    bool anew = m->step == 0 && wf_timestamp_ms(m->escalates_at) > later;
+    for (size_t i = 0; m->step == 1 && i < m->n_people; i++)
+        anew |= wf_timestamp_ms(m->people[i]->paged_at) > later;
+    return wf_timestamp_ms(m->triggered_at) > later ||
+           (anew && m->round == 0 && !m->acknowledged_at);
 }
 
 const char *wf_spooled_mark(struct wf_op *op, Wf__PagerRecord *r, const char *sentence)
@@ -196,6 +210,11 @@ static const char *alarm_of(struct wf_op *op, const Wf__Command *c)
 
     if (c->request_case == WF__COMMAND__REQUEST_CALL_PEOPLE)
         return wf_signal_line(op->arena, c->call_people->why, WF_SUMMARY_MAX);
+    if (c->request_case == WF__COMMAND__REQUEST_INTAKE && c->intake->items[0]->signal &&
+        c->intake->items[0]->action == WF__INTAKE_ACTION__PING_FAILED)
+        return wf_arena_printf(
+            op->arena, "Heartbeat %s reports a failure",
+            wf_signal_line(op->arena, c->intake->items[0]->signal->key, WF_USER_NAME_MAX));
     return s ? wf_signal_fit(op->arena, s)->summary : NULL;
 }
 
@@ -217,12 +236,57 @@ static void tell_of_refusal(struct wf_op *op, const Wf__Command *c, const char *
                                         reason, alarm));
 }
 
+static bool is_lost(struct wf_op *op, const char *what, uint64_t number)
+{
+    return !is_provisional(number) && wf_lost_time_gave(op, what, number, wf_when(op));
+}
+
+// A spool outlives a restore, which gives the numbers of what it has lost to other alerts and pages.
+static bool answers_the_lost(struct wf_op *op, const Wf__Command *c)
+{
+    switch (c->request_case) {
+    case WF__COMMAND__REQUEST_ACKNOWLEDGE_ALERT:
+        return is_lost(op, "alert", (uint64_t)wf_alert_number(c->acknowledge_alert->alert_id));
+    case WF__COMMAND__REQUEST_SNOOZE_ALERT:
+        return is_lost(op, "alert", (uint64_t)wf_alert_number(c->snooze_alert->alert_id));
+    case WF__COMMAND__REQUEST_ESCALATE_ALERT:
+        return is_lost(op, "alert", (uint64_t)wf_alert_number(c->escalate_alert->alert_id));
+    case WF__COMMAND__REQUEST_RESOLVE_ALERT:
+        return is_lost(op, "alert", (uint64_t)wf_alert_number(c->resolve_alert->alert_id));
+    case WF__COMMAND__REQUEST_ANSWER:
+        return is_lost(op, "page", c->answer->page);
+    case WF__COMMAND__REQUEST_BUTTON:
+        return is_lost(op, "page", c->button->page);
+    case WF__COMMAND__REQUEST_OUTCOME:
+        return is_lost(op, "page", c->outcome->page);
+    default:
+        return false;
+    }
+}
+
+static void merge_page(struct wf_op *op, Wf__SpooledPage *s)
+{
+    size_t kept = 0;
+
+    for (size_t i = 0; i < s->n_alerts; i++)
+        if (!is_lost(op, "alert", s->alerts[i]))
+            s->alerts[kept++] = s->alerts[i];
+    s->n_alerts = kept;
+    if (is_lost(op, "alert", s->page->alert))
+        s->page->alert = kept > 0 ? s->alerts[0] : 0;
+    wf_covers_merge(op, s);
+}
+
 static const Wf__Result *merge_command(struct wf_op *op)
 {
     const Wf__Command *c = command_of(op);
 
     if (c && is_over(op, c))
         return NULL;
+    if (c && answers_the_lost(op, c)) {
+        tell_of_refusal(op, c, "a restore or a recovery has lost what it answers");
+        return NULL;
+    }
     const Wf__Result *r = c ? wf_apply_spooled(op, c) : NULL;
     if (!r || r->code != WF_OK)
         tell_of_refusal(op, c, r && r->detail ? r->detail->reason : "malformed");
@@ -242,7 +306,7 @@ static const Wf__Result *merge(struct wf_op *op, Wf__SpoolItem item)
     op->spooled = &item;
     wf_covers_after_item(op);
     if (item.page)
-        wf_covers_merge(op, item.page);
+        merge_page(op, item.page);
     else
         r = merge_command(op);
     op->spooled = NULL;

@@ -501,6 +501,69 @@ static void an_old_acknowledgement_silences_no_new_firing(void **state)
     got("76 sam NTFY ALT-1");
 }
 
+static void a_spooled_acknowledgement_silences_no_later_alert(void **state)
+{
+    (void)state;
+    only_syd_lives();
+    fire_at(SYD, "a");
+    run(50);
+    AT(SYD);
+    ask("sam", "acknowledge_alert", "'alert_id':'%s'", gasped(45, SYD, "sam"));
+    run(60);
+    intake("RESOLVE", "a");
+    fire("a");
+    got("60 sam NTFY ALT-1");
+    heal();
+    run(170);
+    got("160 tia NTFY ALT-1");
+    assert_int_equal(recorded("an earlier firing"), 1);
+}
+
+static void nor_one_that_has_become_urgent(void **state)
+{
+    (void)state;
+    ok("ada", "update_service", "'service':{'name':'web','urgent_from':1}");
+    fire("a");
+    AT(SYD);
+    ask("sam", "acknowledge_alert", "'alert_id':'ALT-1'");
+    run(5);
+    ok(NULL, "intake",
+       "'key_hash':" KEY ",'items':[{'action':1,'signal':{'key':'a','severity':1}}]");
+    heal();
+    run(110);
+    assert_int_equal(alert(1)->step, 2);
+    assert_true(recorded("no contact for low urgency"));
+    while (next_message())
+        continue;
+}
+
+static void the_owners_hear_of_a_failed_job_without_a_heartbeat(void **state)
+{
+    (void)state;
+    contact("ada", "NTFY", AFTER(0));
+    AT(SYD);
+    intake("PING_FAILED", "job");
+    heal();
+    run(20);
+    assert_int_equal(recorded("refused: node/intake"), 1);
+    got("1 ada NTFY ALT-1");
+}
+
+static void a_repeat_counts_after_a_person_has_resolved(void **state)
+{
+    (void)state;
+    fire("a");
+    got("0 sam NTFY ALT-1");
+    for (int i = 0; i < 4; i++)
+        if (AT(SYD), i == 1)
+            ask("sam", "resolve_alert", "'alert_id':'ALT-1'");
+        else
+            ask(NULL, "intake",
+                "'key_hash':" KEY
+                ",'items':[{'action':1,'lease_seconds':60,'signal':{'key':'a'}}]");
+    assert_int_equal(nodes[SYD].records, 3);
+}
+
 static void the_owners_hear_of_an_alert_that_the_merge_refuses(void **state)
 {
     (void)state;
@@ -716,6 +779,10 @@ int main(void)
         CASE(who_resolves_a_warning_has_not_seen_that_it_got_worse),
         CASE(a_clock_that_is_a_little_behind_loses_no_alert),
         CASE(an_old_acknowledgement_silences_no_new_firing),
+        CASE(a_spooled_acknowledgement_silences_no_later_alert),
+        CASE(nor_one_that_has_become_urgent),
+        CASE(the_owners_hear_of_a_failed_job_without_a_heartbeat),
+        CASE(a_repeat_counts_after_a_person_has_resolved),
         CASE(the_owners_hear_of_an_alert_that_the_merge_refuses),
         CASE(short_quorums_hold_a_page_back_only_once),
         CASE(caution_ends_with_the_heal),

@@ -2,6 +2,9 @@
 // What a restored cluster sends.
 #include "state/lost_time.h"
 
+#include <openssl/evp.h>
+#include <stdlib.h>
+
 #include "paging_rig.h"
 
 static void recorded_as(int incarnation)
@@ -52,10 +55,40 @@ static void a_code_of_the_lost_time_answers_nothing(void **state)
     assert_int_equal(got("90000 sam SMS ALT-3")->code, 1);
 }
 
+static void a_spooled_answer_does_not_go_to_the_heir_of_a_number(void **state)
+{
+    (void)state;
+    Wf__ResolveAlertRequest resolve = WF__RESOLVE_ALERT_REQUEST__INIT;
+    contact("sam", "NTFY", "");
+    steps(STEP("sam", 86400));
+    fire("in the backup");
+    assert_int_equal(wf_state_lose_time(rig.w.s, 2, NULL), WF_OK);
+    fire("the heir");
+    until(20);
+    recorded_as(2);
+    for (int i = 1; i <= 2; i++) {
+        size_t len;
+        unsigned char text[400];
+        resolve.alert_id = i == 1 ? "ALT-1" : "ALT-2";
+        uint8_t *packed = world_pack(&rig.w, "sam", &resolve.base, &len);
+        EVP_EncodeBlock(text, packed, (int)len);
+        free(packed);
+        ok(NULL, "spool",
+           "'items':[{'id':1234567890%d,'at_ms':%lld,'region':'fra','command':'%s'}]", i,
+           (long long)rig.began + 10000, text);
+    }
+    assert_int_equal(alert(1)->state, WF__ALERT_STATE__RESOLVED);
+    assert_int_equal(alert(2)->state, WF__ALERT_STATE__TRIGGERED);
+    assert_int_equal(recorded("has lost what it answers"), 1);
+    while (next_message())
+        continue;
+}
+
 int main(void)
 {
     const struct CMUnitTest tests[] = {
         PAGING_TEST(what_was_due_meanwhile_may_be_a_repeat),
+        PAGING_TEST(a_spooled_answer_does_not_go_to_the_heir_of_a_number),
         PAGING_TEST(a_code_of_the_lost_time_answers_nothing),
     };
     return cmocka_run_group_tests(tests, NULL, NULL);
