@@ -6,6 +6,7 @@
 
 #include "port/hub.h"
 #include "probe/note.h"
+#include "probe/ration.h"
 #include "state/probe.h"
 
 enum {
@@ -29,6 +30,8 @@ struct watch {
         struct wf_check *check; // NULL: none is under way
         struct wf_ballot result;
     } halves[2];
+    struct wf_ration ration;
+    uint64_t spent_at; // the state's index: a proposal that is only tried again costs nothing
     int64_t proposed_at, stranded_at;
     int64_t untidy_at, unopened_at, unpaged_at; // since when the state is so; 0: it is not
     bool stranded;
@@ -348,6 +351,8 @@ static Wf__ProbeCondition *condition_of(struct wf_lookout *l, const struct watch
     Wf__ProbeCondition *c = wf_arena_message(&l->arena, &wf__probe_condition__descriptor);
     c->verdict = w->target.ruling.verdict;
     c->feared_down = w->target.ruling.feared;
+    if (l->merged_at != 0 && l->now - l->merged_at < WF_MERGE_MS) // a spool may still come
+        c->since = wf_arena_time(&l->arena, l->history.time);
     c->n_votes = wf_poll_votes(&l->poll, &w->target, votes).regions;
     c->votes = wf_arena_calloc(&l->arena, c->n_votes, sizeof *c->votes);
     for (size_t i = 0; i < c->n_votes; i++) {
@@ -405,10 +410,14 @@ static void judge(struct wf_lookout *l, struct watch *w)
                   (r->open > wanted && wf_probe_is_sure(c->verdict));
     bool due = c->verdict != r->condition->verdict || c->feared_down != r->condition->feared_down;
     due |= lasts(l, &w->untidy_at, untidy, PATIENT_MS);
-    due |= lasts(l, &w->unopened_at, r->open < wanted, REOPEN_MS);
+    due &= wf_ration_allows(&w->ration, r, c, l->now);
+    bool reopens = lasts(l, &w->unopened_at, r->open < wanted, REOPEN_MS);
     changed.probe = r->probe->name;
-    if (due && l->now - w->proposed_at >= RETRY_MS &&
+    if ((due || reopens) && l->now - w->proposed_at >= RETRY_MS &&
         propose(l, &changed, w->target.revision, wanted == WF__PROBE_ACTION__PAGE)) {
+        if (due && w->spent_at != l->applied)
+            wf_ration_spend(&w->ration, l->now);
+        w->spent_at = l->applied;
         w->proposed_at = l->now;
         w->untidy_at = w->unopened_at = 0;
     }

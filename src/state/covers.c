@@ -54,6 +54,11 @@ void wf_covers_after_item(struct wf_op *op)
         wf_mark_set(&op->s->db, WF_MARK_STALL, "doubt", "", op->time);
 }
 
+void wf_covers_before_finding(struct wf_op *op)
+{
+    wf_mark_set(&op->s->db, WF_MARK_STALL, "finding", "", op->time + 1);
+}
+
 wf_unix_ms wf_covers_wait(struct wf_op *op, int64_t contact)
 {
     wf_unix_ms ends = mark(op->s, "ends");
@@ -82,6 +87,8 @@ wf_unix_ms wf_covers_wait_again(struct wf_op *op, const Wf__Page *p)
 
 bool wf_covers_doubt(struct wf_op *op, const Wf__Page *p)
 {
+    if (!op->s->alone && wanted_before(op, p, mark(op->s, "finding")))
+        return true;
     return op->s->alone ? p->kind != WF__PAGE_KIND__REPLY
                         : wanted_before(op, p, mark(op->s, "doubt"));
 }

@@ -19,6 +19,8 @@ bool wf_covered(struct wf_op *op, int64_t alert, int64_t contact, wf_unix_ms mea
 void wf_covers_after_pause(struct wf_state *s, wf_unix_ms before);
 void wf_covers_after_item(struct wf_op *op);
 void wf_covers_expect(struct wf_state *s);
+// This command opens an alert that nodes may have found, and paged for, by themselves.
+void wf_covers_before_finding(struct wf_op *op);
 
 // Return until when a contact's next page waits, and a page's next attempt; or 0.
 wf_unix_ms wf_covers_wait(struct wf_op *op, int64_t contact);

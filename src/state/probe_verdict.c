@@ -4,6 +4,7 @@
 #include <string.h>
 
 #include "pager/signal.h"
+#include "state/covers.h"
 #include "state/events.h"
 #include "state/ledger.h"
 #include "state/owners.h"
@@ -159,7 +160,7 @@ static void end_alert(struct wf_op *op, const Wf__Probe *p, const char *why)
         wf_alert_end(op, &a, &wf_the_pager, why);
 }
 
-static void follow(struct wf_op *op, const Wf__Probe *p, const Wf__ProbeCondition *c)
+static void follow(struct wf_op *op, const Wf__Probe *p, const Wf__ProbeCondition *c, bool late)
 {
     const void *service = wf_thing_find(&op->s->db, op->arena, &wf_kind_service, p->service);
     Wf__ProbeAction wanted = wf_probe_action(p, c), open = open_action(&op->s->db, op->arena, p);
@@ -169,6 +170,8 @@ static void follow(struct wf_op *op, const Wf__Probe *p, const Wf__ProbeConditio
         end_alert(op, p, s->summary);
         open = WF__PROBE_ACTION__NOTE;
     }
+    if (late && wanted > open && wanted == WF__PROBE_ACTION__PAGE)
+        wf_covers_before_finding(op);
     if (wanted > open && service)
         wf_route_signal(op, &wf_the_pager, service, s);
 }
@@ -268,7 +271,7 @@ void wf_probe_verdict(struct wf_op *op, const Wf__ProbeVerdictCommand *command)
     store(op, p, c);
     if (is_news(op->arena, old, c))
         announce(op, changed, wf_arena_printf(op->arena, "Probe %s is %s", p->name, c->summary));
-    follow(op, p, c);
+    follow(op, p, c, given->condition->since != NULL); // the leader sets it after a lost quorum
 }
 
 // --- reading ------------------------------------------------------------------------------------

@@ -93,6 +93,23 @@ static void a_planted_ticket_keeps_no_page_back(void **state)
         continue;
 }
 
+static void a_verdict_after_a_lost_quorum_may_be_a_repeat(void **state)
+{
+    (void)state;
+    shop();
+    ok(NULL, "probe_verdict",
+       "'revision':%llu,'changed':{'probe':'shop','condition':{'verdict':'PROBE_VERDICT_DOWN',"
+       "'since':'2026-01-01T00:00:00Z'}}",
+       (unsigned long long)list()->probes[0]->revision);
+    assert_non_null(strstr(got("0 sam SMS ALT-1")->way, "repeat"));
+    verdict("UP", "PASSES");
+    until(1000);
+    while (next_message())
+        continue;
+    verdict("DOWN", "FAILS");
+    assert_null(strstr(got("1000 sam SMS ALT-2")->way, "repeat"));
+}
+
 static void what_cannot_work_is_refused(void **state)
 {
     static const char *const wrong[] = {"'file:///etc/passwd'",
@@ -125,6 +142,7 @@ int main(void)
         PAGING_TEST(a_ticket_becomes_a_page_and_only_a_sure_verdict_ends_it),
         PAGING_TEST(the_last_vantage_pages_and_a_pause_ends_that),
         PAGING_TEST(a_planted_ticket_keeps_no_page_back),
+        PAGING_TEST(a_verdict_after_a_lost_quorum_may_be_a_repeat),
         PAGING_TEST(what_cannot_work_is_refused),
     };
     return cmocka_run_group_tests(tests, NULL, NULL);
