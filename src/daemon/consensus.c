@@ -19,6 +19,7 @@
 #include "daemon/reporter.h"
 #include "daemon/standing.h"
 #include "daemon/state_fsm.h"
+#include "replication/bootstrap.h"
 #include "replication/env_uv.h"
 #include "replication/log_store_sqlite.h"
 #include "replication/node.h"
@@ -393,6 +394,11 @@ int wf_consensus_open(struct wf_consensus **out, const struct wf_consensus_optio
     atomic_store(&c->hub.board.applied, wf_state_applied(opts->state));
     *out = c;
     return WF_OK;
+}
+
+int wf_consensus_check_member(const struct wf_consensus *c, struct wf_err *err)
+{
+    return c->store ? wf_check_not_ended(c->store, err) : WF_OK;
 }
 
 const struct wf_node_identity *wf_consensus_identity(const struct wf_consensus *c)

@@ -38,6 +38,8 @@ struct wf_consensus_options {
 int wf_consensus_open(struct wf_consensus **out, const struct wf_consensus_options *opts,
                       struct wf_err *err);
 const struct wf_node_identity *wf_consensus_identity(const struct wf_consensus *c);
+// Fails if the node has learned in an earlier run that it was removed or left behind.
+int wf_consensus_check_member(const struct wf_consensus *c, struct wf_err *err);
 // The other end of the ports of all threads.
 struct wf_hub *wf_consensus_hub(struct wf_consensus *c);
 // What it shares with the gossip thread.

@@ -18,12 +18,13 @@ static atomic_bool in_copy;
 static _Thread_local bool applies, copies; // it is this thread that does
 
 // The kernel keeps it when the process ends, so it needs no sync.
-static bool store(uint64_t index, bool copy)
+static bool store(uint64_t index, bool copy, bool hung)
 {
     struct wf_crashes c = earlier;
     c.in_copy = earlier_in_copy + copy;
     if (index != 0) {
         c.at_index = index == c.index ? c.at_index + 1 : 1;
+        c.hangs = (index == c.index ? c.hangs : 0) + hung;
         c.index = index;
     }
     return pwrite(fd, &c, sizeof c, 0) == sizeof c;
@@ -32,7 +33,7 @@ static bool store(uint64_t index, bool copy)
 void wf_crashes_count(void)
 {
     if (applies || copies)
-        store(applies ? applying : 0, copies);
+        store(applies ? applying : 0, copies, false);
 }
 
 // A fault comes again by itself, so that a core or a sanitizer shows its place.
@@ -40,7 +41,7 @@ static void on_fatal(int number, siginfo_t *info, void *context)
 {
     (void)context;
     if (info->si_code <= 0 && info->si_pid != getpid()) // a watchdog's signal hits any thread
-        store(applying, in_copy);
+        store(applying, in_copy, true);
     else
         wf_crashes_count();
     sigaction(number, &before[number], NULL);
@@ -57,7 +58,7 @@ struct wf_crashes wf_crashes_open(const char *path)
     fd = open(path, O_RDWR | O_CREAT | O_CLOEXEC, 0600);
     if (pread(fd, &earlier, sizeof earlier, 0) != sizeof earlier || earlier.program != program) {
         earlier = (struct wf_crashes){.program = program};
-        if (!store(0, false))
+        if (!store(0, false, false))
             wf_log(WF_LOG_WARN, "crashes may not be counted: the file cannot be written", "file",
                    path, NULL);
     }
@@ -81,5 +82,13 @@ void wf_crashes_in_copy(bool inside)
 void wf_crashes_forget_copy(void)
 {
     if (atomic_exchange(&earlier_in_copy, 0) != 0)
-        store(0, false);
+        store(0, false, false);
+}
+
+bool wf_crashes_forget_hang(void)
+{
+    struct wf_crashes c = earlier;
+    c.at_index--;
+    c.hangs--;
+    return pwrite(fd, &c, sizeof c, 0) == sizeof c;
 }

@@ -14,6 +14,7 @@ struct wf_crashes {
     uint64_t program; // another program begins at 0
     uint64_t index, at_index;
     uint64_t in_copy;
+    uint64_t hangs; // of at_index: a watchdog has ended it, maybe for a disk that hung
 };
 
 // Returns the counts of earlier runs, and counts from now on. Call once, before threads start.
@@ -26,5 +27,7 @@ void wf_crashes_in_copy(bool inside);
 void wf_crashes_count(void);
 // The node has a cluster again and needs no copy.
 void wf_crashes_forget_copy(void);
+// Takes one of the hangs back. False if the file cannot be written. Only for a parked node.
+bool wf_crashes_forget_hang(void);
 
 #endif

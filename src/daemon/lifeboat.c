@@ -13,17 +13,22 @@
 static void store(void *ctx, struct wf_bytes record)
 {
     struct wf_lifeboat *b = ctx;
+    b->holds = true;
     b->stored = wf_spool_file_add(b->file, record);
 }
 
 static void clear(void *ctx)
 {
-    wf_spool_file_clear(((struct wf_lifeboat *)ctx)->file);
+    struct wf_lifeboat *b = ctx;
+    b->holds = false;
+    wf_spool_file_clear(b->file);
 }
 
 static void load(void *ctx, struct wf_bytes record)
 {
-    wf_gasp_load(((struct wf_lifeboat *)ctx)->gasp, record);
+    struct wf_lifeboat *b = ctx;
+    b->holds = true;
+    wf_gasp_load(b->gasp, record);
 }
 
 static void synced(void *ctx)
@@ -70,7 +75,7 @@ static void take_ask(void *ctx, struct wf_ask *ask)
 static void answer(struct wf_lifeboat *b)
 {
     uint64_t now = uv_now(&b->thread.loop);
-    for (struct wf_ask *ask; (ask = STAILQ_FIRST(&b->waiting));) {
+    for (struct wf_ask *ask; !b->sealed && (ask = STAILQ_FIRST(&b->waiting));) {
         ask->unsynced = ask->index > wf_spool_file_synced(b->file);
         if (!ask->unsynced)
             b->waiting_since = now;
@@ -80,6 +85,12 @@ static void answer(struct wf_lifeboat *b)
         wf_hub_answer(ask);
     }
     wf_hub_send(&b->hub);
+}
+
+bool wf_lifeboat_seal(struct wf_lifeboat *b)
+{
+    b->sealed = true;
+    return b->holds;
 }
 
 void wf_lifeboat_signal(struct wf_lifeboat *b, const char *service, const Wf__Signal *s,
@@ -217,18 +228,17 @@ static const struct wf_thread_work work = {.name = "lifeboat",
                                            .take = take_signal,
                                            .drop = drop_signal};
 
-// A node that starts without a quorum has only its own clock, and the time of its last entry.
-static bool open_gasp(struct wf_lifeboat *b, wf_unix_ms last)
+struct wf_gasp_options wf_lifeboat_gasp_options(const struct wf_lifeboat_options *with,
+                                                uv_loop_t *loop, struct wf_state_reader *reader)
 {
-    const struct wf_config *config = b->o.config;
+    const struct wf_config *config = with->config;
     const char *ca = config->pager.provider_ca;
-    uint64_t caution = b->o.parking->crashes.in_copy / WF_CRASHES_MAX;
-    wf_unix_ms now = wf_clock_unix_ms() > last ? wf_clock_unix_ms() : last;
-    struct wf_gasp_options o = {.sender = {.loop = &b->thread.loop,
-                                           .reader = b->reader,
-                                           .metrics = b->o.metrics,
+    uint64_t caution = with->parking->crashes.in_copy / WF_CRASHES_MAX;
+    struct wf_gasp_options o = {.sender = {.loop = loop,
+                                           .reader = reader,
+                                           .metrics = with->metrics,
                                            .node = config->node.name,
-                                           .key = b->o.key,
+                                           .key = with->key,
                                            .public_url = config->pager.public_url,
                                            .programs = config->pager.programs,
                                            .ca = ca && access(ca, R_OK) == 0 ? ca : NULL},
@@ -236,13 +246,21 @@ static bool open_gasp(struct wf_lifeboat *b, wf_unix_ms last)
                                 .late_ms = (int64_t)config->pager.last_gasp_seconds * 1000,
                                 .caution = caution < WF_CAUTION_NO_ALERTS ? (enum wf_caution)caution
                                                                           : WF_CAUTION_NO_ALERTS,
-                                .store = store,
-                                .clear = clear,
-                                .applying = applying,
-                                .ctx = b};
+                                .applying = applying};
     if (caution > 0)
         wf_log(WF_LOG_ERROR, "last-gasp paging has crashed this node", "it_leaves_out",
                caution == WF_CAUTION_NO_WORDS ? "the texts of alerts" : "all alerts", NULL);
+    return o;
+}
+
+// A node that starts without a quorum has only its own clock, and the time of its last entry.
+static bool open_gasp(struct wf_lifeboat *b, wf_unix_ms last)
+{
+    wf_unix_ms now = wf_clock_unix_ms() > last ? wf_clock_unix_ms() : last;
+    struct wf_gasp_options o = wf_lifeboat_gasp_options(&b->o, &b->thread.loop, b->reader);
+    o.store = store;
+    o.clear = clear;
+    o.ctx = b;
     b->time_base = now - (int64_t)(wf_clock_mono_ns() / 1000000);
     b->handover.loop = &b->thread.loop;
     b->handover.tls = wf_tls_ref(b->o.tls);

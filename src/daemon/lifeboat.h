@@ -35,6 +35,7 @@ struct wf_lifeboat {
     struct wf_handover handover;
     struct wf_state_reader *reader;
     struct wf_spool_file *file;
+    atomic_bool holds, sealed;
     uint64_t stored;        // the number of the last record
     struct wf_asks waiting; // for the disk; index is the record that each needs
     uint64_t waiting_since; // the loop's time
@@ -46,6 +47,13 @@ int wf_lifeboat_open(struct wf_lifeboat *b, const struct wf_lifeboat_options *o,
                      struct wf_err *err);
 // Call after the thread has ended, and the fronts' ports are closed.
 void wf_lifeboat_close(struct wf_lifeboat *b);
+
+// Returns all options but random, store, clear and ctx.
+struct wf_gasp_options wf_lifeboat_gasp_options(const struct wf_lifeboat_options *with,
+                                                uv_loop_t *loop, struct wf_state_reader *reader);
+
+// Any thread, as the process ends. No more commands are answered. True if the spool has something.
+bool wf_lifeboat_seal(struct wf_lifeboat *b);
 
 // Any thread. Spools an alert that this node has found, or its end. It needs a key.
 void wf_lifeboat_signal(struct wf_lifeboat *b, const char *service, const Wf__Signal *s,

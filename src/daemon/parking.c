@@ -10,6 +10,9 @@
 #include "daemon/exit.h"
 #include "daemon/node_dir.h"
 
+// Ten minutes: if the entry is an endless loop, each try interrupts last-gasp paging.
+enum { RETRY_LOOKS = 1200 };
+
 void wf_parking_open(struct wf_parking *p, const char *dir, uint64_t applied)
 {
     char path[WF_DIR_PATH_MAX];
@@ -31,11 +34,17 @@ bool wf_parking_is_over(struct wf_parking *p)
         wf_log(WF_LOG_INFO, "there is room on the disk again", "data_dir", p->dir, NULL);
         return true;
     }
+    bool hung = p->poisoned && p->crashes.hangs > 0;
+    if (hung && p->looks >= RETRY_LOOKS && wf_crashes_forget_hang()) {
+        wf_log(WF_LOG_WARN, "the node tries the entry again: its disk may have hung", NULL);
+        return true;
+    }
     if (p->looks++ % 120 == 0)
         wf_log(WF_LOG_ERROR, "this node is in last-gasp mode, and applies nothing", "why", p->why,
                "data_dir", p->dir, "to_do",
-               p->poisoned ? "start a mended watchfired; or remove the file crashes, and start it"
-                           : "make room, and the node goes on by itself",
+               hung ? "a watchdog has ended it: check its disk; it tries again after ten minutes"
+               : p->poisoned ? "start a mended watchfired; or remove the file crashes, and start it"
+                             : "make room, and the node goes on by itself",
                NULL);
     return false;
 }

@@ -21,6 +21,7 @@
 #include "daemon/credentials.h"
 #include "daemon/crew.h"
 #include "daemon/disk_space.h"
+#include "daemon/farewell.h"
 #include "daemon/front.h"
 #include "daemon/gossiper.h"
 #include "daemon/lifeboat.h"
@@ -156,12 +157,14 @@ static void on_hup(uv_signal_t *s, int number)
 // End the process. A damaged state is removed first, so that the next start builds it again.
 static void on_fatal(void *ctx, const struct wf_err *why)
 {
-    const struct run *r = ctx;
+    struct run *r = ctx;
     struct wf_err err;
     if (wf_reason_is(why->reason, WF_WHY_STATE_DAMAGED) &&
         wf_node_dir_drop_state(&r->dir, &err) != WF_OK)
         wf_log(WF_LOG_ERROR, "the damaged state cannot be removed", "why", err.msg, NULL);
     wf_log(WF_LOG_ERROR, "cannot go on", "why", why->msg, "reason", why->reason, NULL);
+    if (wf_exit_of(why) == WF_EXIT_REMOVED && wf_lifeboat_seal(&r->lifeboat))
+        wf_parking_leave(r->path, false); // for its farewell, which needs no port
     sd_notifyf(0, "STOPPING=1\nSTATUS=%s", why->msg);
     // Nothing more may be acknowledged. No cleanup is needed: every file is as safe as after a
     // crash.
@@ -412,6 +415,12 @@ static int open_lifeboat(struct run *r, struct wf_err *err)
                                     .parking = &r->parking,
                                     .tls = r->tls,
                                     .metrics = r->metrics};
+    int rc = wf_consensus_check_member(r->consensus, err);
+    if (rc != WF_OK) {
+        if (wf_exit_of(err) == WF_EXIT_REMOVED)
+            wf_farewell(&o);
+        return rc;
+    }
     r->crew.threads[r->crew.n++] = &r->lifeboat.thread;
     return wf_lifeboat_open(&r->lifeboat, &o, err);
 }

@@ -354,6 +354,8 @@ static void look(struct wf_gasp *g, const struct wf_gasp_moment *m)
     struct wf_err err; // what was seen last stands
     wf_gasp_set_time(g, m->now);
     (void)wf_state_pulse(g->o.sender.reader, g->o.sender.node, &g->pulse, &err);
+    if (m->parked && g->backlog.unmerged && g->pulse.rank == 0)
+        g->pulse.rank = 1; // it was a member when it took that
     if (g->pulse.row != row)
         g->moved_at = g->now;
     if ((g->quorum = m->quorum))

@@ -1,0 +1,137 @@
+// SPDX-License-Identifier: Apache-2.0
+#include "daemon/farewell.h"
+
+#include <openssl/rand.h>
+#include <systemd/sd-daemon.h>
+
+#include "daemon/node_dir.h"
+#include "daemon/spool_file.h"
+#include "gasp/backlog.h"
+#include "pager/signal.h"
+#include "state/alone.h"
+
+enum {
+    BEAT_MS = 50,
+    LATE_MS = 2000,      // there is no quorum to look for, and no other node to wait for
+    LONGEST_MS = 300000, // providers are tried again, but nobody can acknowledge
+};
+
+struct farewell {
+    uv_loop_t loop;
+    struct wf_state_reader *reader;
+    struct wf_gasp *gasp;
+    struct wf_spool_file *file;
+    struct wf_arena arena;
+    unsigned alerts;
+};
+
+static void store(void *ctx, struct wf_bytes record)
+{
+    wf_spool_file_add(((struct farewell *)ctx)->file, record);
+}
+
+// No answer waits for the disk, and no merge clears it.
+static void ignore(void *ctx)
+{
+    (void)ctx;
+}
+
+// Returns what the command is to wake somebody for, or NULL.
+static const char *alarm_of(const Wf__Command *c)
+{
+    const Wf__Signal *s = NULL;
+    if (c->request_case == WF__COMMAND__REQUEST_CALL_PEOPLE)
+        return c->call_people->why;
+    if (c->request_case == WF__COMMAND__REQUEST_TRIGGER_ALERT)
+        s = c->trigger_alert->signal;
+    if (c->request_case == WF__COMMAND__REQUEST_INTAKE && c->intake->n_items > 0 &&
+        c->intake->items[0]->action == WF__INTAKE_ACTION__TRIGGER)
+        s = c->intake->items[0]->signal;
+    return s ? s->summary : NULL;
+}
+
+static void load(void *ctx, struct wf_bytes record)
+{
+    struct farewell *f = ctx;
+    char when[WF_RFC3339_SIZE];
+    wf_arena_reset(&f->arena);
+    const Wf__SpoolItem *item =
+        wf_backlog_unpack(&f->arena, &wf__spool_item__descriptor, record.data, record.len);
+    const Wf__Command *c = item && !item->page
+                               ? wf_backlog_unpack(&f->arena, &wf__command__descriptor,
+                                                   item->command.data, item->command.len)
+                               : NULL;
+    if (c && c->request_case == WF__COMMAND__REQUEST_SIGNAL)
+        return; // the cluster probes for itself
+    wf_gasp_load(f->gasp, record);
+    const char *alarm = c ? alarm_of(c) : NULL;
+    if (!alarm || wf_state_has_item(f->reader, item->id))
+        return;
+    f->alerts++;
+    wf_log(WF_LOG_ERROR, "the spool has an alert that the cluster may lack", "accepted",
+           wf_rfc3339(item->at_ms, when), "summary",
+           wf_signal_line(&f->arena, alarm, WF_SUMMARY_MAX), NULL);
+}
+
+// An attempt that is under way is due, too: at its time-out.
+static bool rests_until(struct farewell *f, wf_unix_ms end)
+{
+    struct wf_state_reader *copy = wf_gasp_borrow(f->gasp);
+    struct wf_pulse pulse = {0};
+    if (!copy)
+        return false;
+    int rc = wf_state_pulse(copy, "", &pulse, NULL);
+    wf_gasp_give_back(f->gasp);
+    return rc == WF_OK && pulse.due > end;
+}
+
+static void page(struct farewell *f, wf_unix_ms began)
+{
+    const char *why = wf_arena_printf(
+        &f->arena, "it is no member any more, and its spool has %u alert%s: see its log", f->alerts,
+        f->alerts == 1 ? "" : "s");
+    // As for a poison entry, an earlier page about the quorum does not stand for this one.
+    struct wf_gasp_moment m = {.now = began, .parked = why, .poisoned = true};
+    wf_mono_ns start = wf_clock_mono_ns();
+    sd_notifyf(0, "READY=1\nSTATUS=%s", why);
+    for (int paged_ms = 0; m.now < began + LONGEST_MS; uv_sleep(BEAT_MS)) {
+        m.now = began + (int64_t)((wf_clock_mono_ns() - start) / 1000000);
+        uv_run(&f->loop, UV_RUN_NOWAIT);
+        wf_gasp_beat(f->gasp, &m);
+        wf_gasp_turn(f->gasp);
+        sd_notify(0, "WATCHDOG=1");
+        paged_ms += wf_gasp_pages(f->gasp) ? BEAT_MS : 0;
+        if (paged_ms > LATE_MS && rests_until(f, began + LONGEST_MS))
+            return;
+    }
+}
+
+void wf_farewell(const struct wf_lifeboat_options *o)
+{
+    static struct farewell f; // the file's thread and the transfers may outlive the call
+    char path[WF_DIR_PATH_MAX];
+    struct wf_state_view state;
+    struct wf_err err = {.msg = "out of memory, or of threads"};
+    wf_unix_ms now = wf_clock_unix_ms();
+    snprintf(path, sizeof path, "%s/spool", o->config->data_dir);
+    wf_arena_init_sure(&f.arena);
+    if (wf_loop_open(&f.loop, &err) == WF_OK &&
+        wf_state_reader_open(&f.reader, o->state, &err) == WF_OK &&
+        wf_state_reader_view(f.reader, &state, &err) == WF_OK) {
+        struct wf_gasp_options g = wf_lifeboat_gasp_options(o, &f.loop, f.reader);
+        g.late_ms = LATE_MS;
+        g.store = store;
+        g.clear = ignore;
+        g.ctx = &f;
+        now = now > state.time ? now : state.time;
+        if (RAND_bytes((uint8_t *)&g.random, sizeof g.random) == 1)
+            f.gasp = wf_gasp_new(&g, now);
+    }
+    if (!f.gasp || !(f.file = wf_spool_file_open(path, load, ignore, &f))) {
+        wf_log(WF_LOG_ERROR, "the spool pages nobody: start the node again", "why", err.msg, NULL);
+        return;
+    }
+    if (f.alerts > 0)
+        page(&f, now);
+    wf_spool_file_close(f.file);
+}

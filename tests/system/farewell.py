@@ -1,0 +1,62 @@
+#!/usr/bin/python3
+# SPDX-License-Identifier: Apache-2.0
+"""A node that a recovery has left behind pages for its spool before it ends."""
+import json
+
+from lib import ADMIN, InitCluster, check, step, wait_for
+from harness.pages import Pager
+
+
+def ask(node, path, body=None):
+    connection = pager.connect(node, 20)
+    try:
+        connection.request("POST" if body else "GET", path, body)
+        answer = connection.getresponse()
+        return answer.getheader("watchfire-durability"), answer.read().decode()
+    finally:
+        connection.close()
+
+
+def ends(node):
+    c.start_node(node)
+    wait_for("the node to end", lambda: not node.process.alive(), 90)
+    check(node.process.child.returncode == 79, "the exit code is %d" % node.process.child.returncode)
+
+
+with InitCluster() as c:
+    c.start()
+    fra, iad, syd = c.nodes
+    pager = Pager(c)
+    pager.person("ada")
+    pager.person("owner")
+    pager.service(0, ("ada", 3600))
+    c.grant_role("owner", ADMIN)
+    c.settle()
+
+    step("only syd-1 has an alert, and fra-1 goes on alone")
+    fra.process.kill()
+    iad.process.kill()
+    wait_for("syd-1 to notice", lambda: "no leader" in ask(syd, "/readyz")[1], 60)
+    event = json.dumps(dict(routing_key="0" * 32, event_action="trigger", payload=dict(summary="db is down")))
+    wait_for("the alert to be spooled", lambda: ask(syd, "/v2/enqueue", event)[0] == "node", 60)
+    syd.process.kill()
+    code, text = c.run("recover", "--config", fra.config, "--force")
+    check(code == 0, text)
+    c.nodes = [fra]
+    c.start_node(fra)
+    c.wait()
+    c.settle()
+    c.nodes += [iad, syd]
+
+    step("it pages, tells the owners, lists the alert, and ends")
+    ends(syd)
+    print(wait_for("the page", lambda: pager.pages("ada"), 5)[0]["title"])
+    check(pager.pages("ada")[0]["no_quorum"] == "syd", "the page has no mark")
+    check(any("spool has 1 alert" in page["title"] for page in pager.arrived), "the owners have not heard of it")
+    check("db is down" in syd.process.tail(10000), "its log does not list the alert")
+    check("hands its spool over" not in fra.process.tail(10000), "the cluster has taken its spool")
+
+    step("another start repeats nothing")
+    pages = len(pager.pages("ada"))
+    ends(syd)
+    check(len(pager.pages("ada")) == pages, "it has paged again")
