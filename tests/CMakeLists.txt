@@ -1,3 +1,10 @@
+# Hundreds of programs are linked here, which gold does faster.
+include(CheckLinkerFlag)
+check_linker_flag(C -fuse-ld=gold WF_HAS_GOLD)
+if(WF_HAS_GOLD AND NOT WF_SANITIZE)
+  add_link_options(-fuse-ld=gold)
+endif()
+
 # Certificates made when a test runs, for all that speak TLS.
 add_library(wf_testcert STATIC ${CMAKE_CURRENT_SOURCE_DIR}/tls/testcert.c)
 target_include_directories(wf_testcert PUBLIC ${CMAKE_CURRENT_SOURCE_DIR}/tls)

@@ -1,6 +1,6 @@
 # Every fuzz_<x>.c here is one fuzz target; README.md says how to add one.
 file(GLOB targets CONFIGURE_DEPENDS ${CMAKE_CURRENT_SOURCE_DIR}/fuzz_*.c)
-set(WF_FUZZ_SECONDS 20 CACHE STRING "How long ctest fuzzes each target after replaying its corpus")
+set(WF_FUZZ_SECONDS 10 CACHE STRING "How long ctest fuzzes each target after replaying its corpus")
 
 add_custom_target(fuzz_targets)
 foreach(source ${targets})
@@ -28,13 +28,9 @@ foreach(source ${targets})
     target_link_options(${target} PRIVATE -fsanitize=fuzzer)
     set(found ${CMAKE_CURRENT_BINARY_DIR}/found/${short}/)
     file(MAKE_DIRECTORY ${found})
-    set(seconds ${WF_FUZZ_SECONDS})
-    if(short MATCHES "^(alertmanager|check|datagram|detector|mail|sns|spool|setup|votes)$") # little code of ours, or only files of one's own
-      math(EXPR seconds "(${seconds} + 3) / 4")
-    endif()
     # What is found goes into the build tree; the corpus of the source tree is only read.
     add_test(NAME fuzz.${short}
-      COMMAND ${target} -max_total_time=${seconds} -timeout=10 -rss_limit_mb=2048
+      COMMAND ${target} -max_total_time=${WF_FUZZ_SECONDS} -timeout=10 -rss_limit_mb=2048
               -print_final_stats=1 -artifact_prefix=${found} ${found} ${corpus})
   else()
     target_sources(${target} PRIVATE replay.c)

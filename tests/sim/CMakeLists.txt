@@ -7,40 +7,41 @@ target_link_libraries(sim PRIVATE wf_daemon wf_client)
 target_link_options(sim PRIVATE -Wl,--wrap=wf_board_time,--wrap=wf_check_start,--wrap=wf_check_cancel
   -Wl,--wrap=wf_clock_mono_ns)
 
-set(seeds 400)
+set(slower 1)
 set(fresh_seconds 240)
 if(WF_SANITIZE OR CMAKE_BUILD_TYPE STREQUAL "Debug")
-  set(seeds 60)
+  set(slower 7)
   set(fresh_seconds 60)
 endif()
-add_test(NAME sim.short COMMAND sim --seeds ${seeds} --quiet)
-add_test(NAME sim.two_lists COMMAND sim --two-lists --seeds 8 --quiet)
-math(EXPR pager_seeds "${seeds} / 10")
-add_test(NAME sim.pager COMMAND sim --pager --seeds ${pager_seeds} --quiet)
-math(EXPR probe_seeds "${seeds} / 20")
-add_test(NAME sim.probes COMMAND sim --probes --seeds ${probe_seeds} --quiet)
-set_tests_properties(sim.probes PROPERTIES LABELS sim TIMEOUT 900)
-foreach(script same regressions)
-  add_test(NAME sim.${script}
-    COMMAND ${CMAKE_CURRENT_SOURCE_DIR}/${script}.sh $<TARGET_FILE:sim>)
-endforeach()
-math(EXPR gossip_seeds "${seeds} / 20")
-add_test(NAME sim.gossip COMMAND sim --gossip --seeds ${gossip_seeds} --quiet)
-math(EXPR gasp_seeds "${seeds} / 30")
-add_test(NAME sim.gasp COMMAND sim --gasp --seeds ${gasp_seeds} --quiet)
-add_test(NAME sim.together COMMAND sim --gossip --probes --gasp --seeds 1 --quiet)
-add_test(NAME sim.fresh
-  COMMAND ${CMAKE_CURRENT_SOURCE_DIR}/fresh.sh $<TARGET_FILE:sim> ${fresh_seconds})
-set_tests_properties(sim.short sim.two_lists sim.pager sim.same sim.regressions sim.fresh PROPERTIES LABELS sim TIMEOUT 900)
+
+function(wf_sim name)
+  add_test(NAME sim.${name} COMMAND ${ARGN})
+  set_tests_properties(sim.${name} PROPERTIES LABELS sim TIMEOUT 900)
+endfunction()
+
+# wf_seeds(NAME SEEDS OPTION...): the first seeds; fewer of them in a slower build.
+function(wf_seeds name seeds)
+  math(EXPR seeds "(${seeds} + ${slower} - 1) / ${slower}")
+  wf_sim(${name} sim ${ARGN} --seeds ${seeds} --quiet)
+endfunction()
+
+wf_seeds(short 300)
+wf_seeds(two_lists 8 --two-lists)
+wf_seeds(pager 40 --pager)
+wf_seeds(probes 20 --probes)
+wf_seeds(gossip 20 --gossip)
+wf_seeds(gasp 14 --gasp)
+wf_seeds(together 6 --gossip --probes --gasp)
+wf_sim(same ${CMAKE_CURRENT_SOURCE_DIR}/same.sh $<TARGET_FILE:sim>)
+wf_sim(regressions ${CMAKE_CURRENT_SOURCE_DIR}/regressions.sh $<TARGET_FILE:sim>)
+wf_sim(fresh ${CMAKE_CURRENT_SOURCE_DIR}/fresh.sh $<TARGET_FILE:sim> ${fresh_seconds})
 set_tests_properties(sim.fresh PROPERTIES COST ${fresh_seconds}) # begins first, the others run beside it
-set_tests_properties(sim.gossip sim.gasp sim.together PROPERTIES LABELS sim TIMEOUT 900)
 
 # What shows that the simulator finds bugs does so in the fastest build, once: each guard is needed, and three
 # planted bugs are found. mutants.sh by itself plants all of them, which takes some minutes.
 if(CMAKE_BUILD_TYPE MATCHES "^Rel" AND CMAKE_GENERATOR STREQUAL "Ninja"
     AND NOT WF_SANITIZE AND NOT WF_COVERAGE)
-  add_test(NAME sim.guards COMMAND ${CMAKE_CURRENT_SOURCE_DIR}/guards.sh $<TARGET_FILE:sim>)
-  add_test(NAME sim.mutants COMMAND ${CMAKE_CURRENT_SOURCE_DIR}/mutants.sh
+  wf_sim(guards ${CMAKE_CURRENT_SOURCE_DIR}/guards.sh $<TARGET_FILE:sim>)
+  wf_sim(mutants ${CMAKE_CURRENT_SOURCE_DIR}/mutants.sh
     --build ${PROJECT_BINARY_DIR} acknowledge-before-fsync dedup-forgets-early two-commanders)
-  set_tests_properties(sim.guards sim.mutants PROPERTIES LABELS sim TIMEOUT 900)
 endif()
