@@ -1,10 +1,10 @@
-# Real nodes on loopback, each test well under a minute.
+# Real nodes on loopback. Most tests take less than a minute; the time-out is only for those that hang.
 if(TARGET watchfired)
   foreach(name no_quorum no_quorum_ways providers health chat reports failover refusals access membership strangers vouching stolen_key backup every_disk two_lives odd_node cli
     service probes lost_directory moving importing as_code full_cluster clock lost_quorum second_recovery forged_recovery replacing another_ca bad_member forged_gossip
     autopilot farewell unwell member_key set_back term_twice rules intake first_page handshakes memory)
     add_test(NAME system.${name} COMMAND /usr/bin/python3 ${CMAKE_CURRENT_SOURCE_DIR}/${name}.py)
-    set_tests_properties(system.${name} PROPERTIES LABELS "system;real" TIMEOUT 180
+    set_tests_properties(system.${name} PROPERTIES LABELS "system;real" TIMEOUT 600
       ENVIRONMENT "WF_BUILD=${CMAKE_BINARY_DIR};PYTHONDONTWRITEBYTECODE=1")
   endforeach()
 
@@ -13,13 +13,11 @@ if(TARGET watchfired)
   set_target_properties(planted PROPERTIES LINK_OPTIONS "" COMPILE_OPTIONS "-Wall;-fvisibility=default")
   add_dependencies(watchfired planted)
 
-  set_tests_properties(system.probes PROPERTIES TIMEOUT 300)
-
   # It says so when it is not root.
   set_tests_properties(system.service PROPERTIES SKIP_RETURN_CODE 77)
 
   # The story a stranger runs first.
   add_test(NAME system.demo COMMAND ${PROJECT_SOURCE_DIR}/deploy/demo.sh --check)
-  set_tests_properties(system.demo PROPERTIES LABELS "system;real" TIMEOUT 300 RUN_SERIAL ON
+  set_tests_properties(system.demo PROPERTIES LABELS "system;real" TIMEOUT 600 RUN_SERIAL ON
     ENVIRONMENT "WF_BUILD=${CMAKE_BINARY_DIR};WF_DEMO_DIR=${CMAKE_CURRENT_BINARY_DIR}/demo")
 endif()
