@@ -2,6 +2,7 @@
 #include "state/covers.h"
 
 #include "pager/signal.h"
+#include "pager/throttle.h"
 #include "pager/way.h"
 #include "proto/time.h"
 #include "state/contacts.h"
@@ -18,7 +19,7 @@ enum {
 
 // --- waiting for spools -------------------------------------------------------------------------
 
-// Pages wait from "began" to "ends". Those that were wanted before "doubt" may be repeats.
+// Pages wait from "began" to "ends". "doubt" is the last sign of a stall.
 static wf_unix_ms mark(struct wf_state *s, const char *name)
 {
     wf_unix_ms at = wf_mark(&s->db, WF_MARK_STALL, name, "");
@@ -90,7 +91,7 @@ bool wf_covers_doubt(struct wf_op *op, const Wf__Page *p)
     if (!op->s->alone && wanted_before(op, p, mark(op->s, "finding")))
         return true;
     return op->s->alone ? p->kind != WF__PAGE_KIND__REPLY
-                        : wanted_before(op, p, mark(op->s, "doubt"));
+                        : wanted_before(op, p, mark(op->s, "doubt") + WF_MERGE_MS);
 }
 
 // --- covers -------------------------------------------------------------------------------------
@@ -189,8 +190,9 @@ static void add_alert(struct wf_op *op, const Wf__Page *p, int64_t alert, wf_uni
 }
 
 // True if the contact may have had another page for what this one was wanted for. Nodes that
-// got the alert at different times wanted the same step at different times.
-static bool is_repeat(struct wf_op *op, const Wf__Page *p, wf_unix_ms since)
+// got the alert at different times wanted the same step at different times. One node keeps its pages
+// WF_THROTTLE_MS apart, so a closer one is another node's.
+static bool is_repeat(struct wf_op *op, const Wf__Page *p, wf_unix_ms since, wf_unix_ms made)
 {
     struct wf_db *db = &op->s->db;
     bool owed = wf_db_int(db, 0,
@@ -199,11 +201,12 @@ static bool is_repeat(struct wf_op *op, const Wf__Page *p, wf_unix_ms since)
                           "ii", (int64_t)p->alert, (int64_t)p->contact);
     const Wf__Page *other = wf_outbox_read(
         db, op->arena,
-        wf_db_int(db, 0,
-                  "SELECT max(page) FROM told WHERE alert = ? AND contact = ? AND at >= ?"
-                  " AND page <> ?",
-                  "iiii", (int64_t)p->alert, (int64_t)p->contact, owed ? since : since - WF_GASP_MS,
-                  (int64_t)p->number));
+        wf_db_int(
+            db, 0,
+            "SELECT max(page) FROM told WHERE alert = ? AND contact = ? AND (at >= ? OR at > ?)"
+            " AND page <> ?",
+            "iiiii", (int64_t)p->alert, (int64_t)p->contact, owed ? since : since - WF_GASP_MS,
+            made - WF_THROTTLE_MS, (int64_t)p->number));
 
     return other && !wf_way_lost(other);
 }
@@ -233,7 +236,7 @@ void wf_covers_merge(struct wf_op *op, const Wf__SpooledPage *s)
         p = add_page(op, s, c, made);
     for (size_t i = 0; i < s->n_alerts; i++)
         add_alert(op, p, (int64_t)s->alerts[i], made);
-    wf_outbox_learn(op, p, s->page, is_repeat(op, p, s->since_ms));
+    wf_outbox_learn(op, p, s->page, is_repeat(op, p, s->since_ms, made));
     bool arrived = has_arrived(op, p);
     if (arrived)
         wf_db_run(db, "UPDATE pages SET kind = ? WHERE id = ?", "ii", (int64_t)p->kind,

@@ -5,7 +5,8 @@
 //   a rule wanted for that contact and its alerts until then. If not, it covers nothing.
 // - After a stall, and while a spool comes in parts, old pages wait for what may cover them:
 //   WF_MERGE_WAIT_MS, and WF_MERGE_MS at most. New ones do not.
-// - A spool may never come. So what was wanted before says that it may be a repeat.
+// - A spool may never come. And a node that is still cut off may have had an alert sooner, and be
+//   steps ahead. So what is wanted before WF_MERGE_MS have passed says that it may be a repeat.
 #ifndef WF_STATE_COVERS_H
 #define WF_STATE_COVERS_H
 

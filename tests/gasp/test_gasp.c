@@ -245,7 +245,7 @@ static void nodes_that_cannot_talk_all_page_and_the_repeat_is_counted(void **sta
     heal();
     run(110);
     assert_int_equal(recorded("sent through push, a repeat"), 1);
-    assert_string_equal(got("100 tia NTFY ALT-1")->way, "fra push");
+    assert_string_equal(got("100 tia NTFY ALT-1")->way, "fra push repeat"); // soon after the heal
 }
 
 static void the_next_member_pages_if_the_first_reaches_no_provider(void **state)
