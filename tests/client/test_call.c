@@ -333,13 +333,11 @@ static void the_deadline_holds_over_all_tries(void **state)
     fake_node_stop(a.node);
 }
 
-// The address of a node that is gone.
+// The address of a node that is gone. The port of a stopped node would not do: the kernel may give it
+// to another test.
 static void dead_address(char out[64])
 {
-    struct script dead;
-    start(&dead, "o");
-    snprintf(out, 64, "%s", fake_node_address(dead.node));
-    fake_node_stop(dead.node);
+    strcpy(out, "127.0.0.1:1");
 }
 
 // "No leader" tells why a call does not get on; that another node is gone does not.
