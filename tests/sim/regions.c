@@ -109,13 +109,17 @@ static void do_no_harm(struct sim *s, unsigned kind)
 
 static void lose_region(struct sim *s)
 {
-    uint64_t region = sim_random(s, 0, s->profile.servers - 1);
+    // Often the one with two nodes, which do not die in the same instant.
+    uint64_t region = sim_random(s, 0, 1) ? 0 : sim_random(s, 0, s->profile.servers - 1);
 
     s->harmless = "the loss of another region";
     s->losses = 0;
-    for (unsigned i = 0; i < s->n_servers; i++)
-        if (sim_region_of(s, i) == region)
-            sim_server_crash(&s->servers[i]);
+    for (unsigned i = 0; i < s->n_servers; i++) {
+        if (sim_region_of(s, i) != region)
+            continue;
+        sim_server_crash(&s->servers[i]);
+        pass(s, 300);
+    }
     unsigned left = await(s, record_is_true, 15, "a lost region is not on record");
     await(s, can_lose_another, 15 + left, "no standby in a good place votes for the lost region");
     if (s->losses != 1)
