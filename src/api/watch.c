@@ -100,7 +100,7 @@ static int append_response(struct wf_buf *b, const uint8_t *canonical, size_t le
 // Reads the incident id from a packed Event: field 2. "" if there is none.
 static void incident_of(const uint8_t *p, size_t len, char out[INCIDENT_ID_MAX])
 {
-    struct wf_wire w = {p, p + len};
+    struct wf_wire w = wf_wire_of(p, len);
     struct wf_wire_field f;
     out[0] = 0;
     while (wf_wire_next(&w, &f) && f.number < 2)

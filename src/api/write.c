@@ -91,7 +91,7 @@ static const char *decimal(uint64_t v, char out[24])
 static bool done_well(struct wf_bytes packed, struct wf_bytes *response, bool *repeated)
 {
     enum { RESPONSE = 4, SEQ, REPEATED };
-    struct wf_wire w = {packed.data, packed.data + packed.len};
+    struct wf_wire w = wf_wire_of(packed.data, packed.len);
     struct wf_wire_field f;
     *response = (struct wf_bytes){packed.data, 0};
     while (wf_wire_next(&w, &f)) {

@@ -223,13 +223,12 @@ static int check(const ProtobufCMessageDescriptor *d, const uint8_t *bytes, size
                  bool strict, struct wf_err *err)
 {
     struct wf_field_path root = {NULL, NULL, -1, 0, strict};
-    struct wf_wire w = {bytes, bytes + len};
 
     WF_ASSERT(d && (bytes || len == 0));
     if (len > max)
         return wf_fail_reason(err, WF_INVALID_ARGUMENT, WF_WHY_TOO_LONG,
                               "message: %zu bytes, at most %zu", len, max);
-    return len == 0 ? WF_OK : walk(d, w, &root, err);
+    return walk(d, wf_wire_of(bytes, len), &root, err);
 }
 
 int wf_proto_check(const ProtobufCMessageDescriptor *d, const uint8_t *bytes, size_t len,

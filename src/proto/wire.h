@@ -18,6 +18,12 @@ struct wf_wire {
     const uint8_t *end;
 };
 
+// Returns a reader of the bytes. Those of an empty field are NULL.
+static inline struct wf_wire wf_wire_of(const uint8_t *data, size_t len)
+{
+    return (struct wf_wire){data, len ? data + len : data};
+}
+
 struct wf_wire_field {
     unsigned number;
     const uint8_t *start; // its tag

@@ -107,7 +107,7 @@ int wf_grpc_details_put(struct wf_buf *out, int code, const char *msg,
 
 static bool read_any(const uint8_t *data, size_t len, const char *type, struct wf_detail *out)
 {
-    struct wf_wire w = {data, data + len};
+    struct wf_wire w = wf_wire_of(data, len);
     struct wf_wire_field f;
     bool found = false;
     size_t prefix = sizeof type_prefix - 1, n = strlen(type);
@@ -135,7 +135,7 @@ bool wf_grpc_details_find(const char *value, const char *type, struct wf_buf *sc
     long len = bytes ? wf_base64_decode(value, n, bytes) : -1;
     if (len < 0)
         return false;
-    struct wf_wire w = {bytes, bytes + len};
+    struct wf_wire w = wf_wire_of(bytes, len);
     while (wf_wire_next(&w, &f))
         if (f.number == STATUS_DETAILS && f.data && read_any(f.data, f.len, type, out))
             return true;

@@ -65,7 +65,7 @@ enum { SET_FILE = 1, FILE_SOURCE_INFO = 9 };
 // Copies the file's bytes without source information, which is the largest part.
 static int strip(struct wf_schema *s, struct file *f, struct wf_err *err)
 {
-    struct wf_wire w = {f->raw, f->raw + f->raw_len};
+    struct wf_wire w = wf_wire_of(f->raw, f->raw_len);
     struct wf_wire_field field;
     uint8_t *out = wf_arena_alloc(&s->arena, f->raw_len);
 
@@ -96,7 +96,7 @@ static int read_file(struct wf_schema *s, struct file *f, struct wf_err *err)
 static int read_files(struct wf_schema *s, const struct wf_schema_source *source,
                       struct wf_err *err)
 {
-    struct wf_wire w = {source->set, source->set + source->len};
+    struct wf_wire w = wf_wire_of(source->set, source->len);
     struct wf_wire_field field;
     size_t n = 0;
 

@@ -224,7 +224,7 @@ static int make_room(struct wf_state *s, unsigned n, struct wf_err *err)
 // a refusal begins. Empty if there are none.
 static struct wf_bytes messages_of(struct wf_bytes result)
 {
-    struct wf_wire w = {result.data, result.data + result.len};
+    struct wf_wire w = wf_wire_of(result.data, result.len);
     struct wf_wire_field f;
 
     if (!wf_wire_next(&w, &f) || f.number != 1)
