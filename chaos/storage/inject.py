@@ -61,6 +61,6 @@ def _held(pid):
                 text = status.read()
                 if "TracerPid:\t0\n" in text and "State:\tZ" not in text:
                     return False
-    except FileNotFoundError:
+    except (FileNotFoundError, ProcessLookupError):  # a thread ended before the open, or before the read
         pass
     return True
