@@ -23,7 +23,7 @@ later=(libllhttp-dev debian-archive-keyring)
 run=(curl jq openssl procps ca-certificates tzdata)
 test=(clang libclang-rt-dev universal-ctags python3 python3-grpcio python3-protobuf python3-aiosmtpd
   clang-format nghttp2-client etcd-server etcd-client sqlite3 util-linux strace e2fsprogs iproute2
-  nftables libfaketime systemd zsh fish patch)
+  nftables libfaketime systemd zsh fish patch chromium)
 
 die() { printf '%s\n' "$*" >&2; exit 1; }
 # quietly COMMAND...: show the end of its output only when it fails.
@@ -97,16 +97,14 @@ unpack_peers() { # FOLDER PACKAGE...
 
 case $what in
   build) packages=("${build[@]}" "${run[@]}") ;;
-  test)
-    packages=("${build[@]}" "${run[@]}" "${test[@]}")
-    # npm comes with Debian's nodejs only as a package of its own; another Node.js brings it along.
-    command -v node >/dev/null || packages+=(nodejs)
-    command -v npm >/dev/null || packages+=(npm)
-    ;;
+  test) packages=("${build[@]}" "${run[@]}" "${test[@]}") ;;
   serf) unpack_peers serf serf; exit ;;
   mirror) mirror; exit ;;
   *) sed -n '4,7s/^# *//p' "$0" >&2; exit 2 ;;
 esac
+# npm comes with Debian's nodejs only as a package of its own; another Node.js brings it along.
+command -v node >/dev/null || packages+=(nodejs)
+command -v npm >/dev/null || packages+=(npm)
 if (. /etc/os-release && [ "${VERSION_CODENAME:-}" = bookworm ]); then
   install_missing "${packages[@]}" "${debian12[@]}"
 else

@@ -153,7 +153,7 @@ set_tests_properties(lint.format PROPERTIES SKIP_RETURN_CODE 77)
 
 # Folders with tests of another kind bring their own CMakeLists.txt. The label "real" marks those with
 # real processes: tests/run.sh gives them a second try, and names each that needed it.
-foreach(folder sim fuzz system interop examples crash hostile)
+foreach(folder sim fuzz system interop examples crash hostile web)
   if(EXISTS ${CMAKE_CURRENT_SOURCE_DIR}/${folder}/CMakeLists.txt)
     add_subdirectory(${folder})
   endif()

@@ -7,6 +7,7 @@
 #include "api/calendar.h"
 #include "api/callbacks.h"
 #include "api/chat.h"
+#include "api/console.h"
 #include "api/context.h"
 #include "api/intake.h"
 #include "api/link.h"
@@ -18,6 +19,7 @@ static const char welcome[] =
     "This is watchfired " WF_VERSION ", the incident log and pager that stays up when a cloud "
     "region is down.\n"
     "\n"
+    "  /          the console, in a browser\n"
     "  /healthz   the process runs\n"
     "  /readyz    it serves, and why not\n"
     "  /metrics   OpenMetrics; needs a client certificate or bearer token with the role viewer\n"
@@ -28,8 +30,10 @@ static const char welcome[] =
 
 static void home(void *ctx, struct wf_request *r, const char *const *parts)
 {
-    (void)ctx, (void)parts;
-    wf_request_reply_text(r, 200, welcome);
+    if (wf_console_wanted(r))
+        wf_console_page(ctx, r, parts);
+    else
+        wf_request_reply_text(r, 200, welcome);
 }
 
 static void healthz(void *ctx, struct wf_request *r, const char *const *parts)
@@ -82,6 +86,19 @@ static void metrics(void *ctx, struct wf_request *r, const char *const *parts)
 
 static const struct wf_http_route rows[] = {
     {"GET", "/", 0, 0, home, NULL},
+    {"GET", "/i/*", 0, 0, wf_console_page, NULL},
+    {"GET", "/i/*/brief", 0, 0, wf_console_page, NULL},
+    {"GET", "/i/*/review", 0, 0, wf_console_page, NULL},
+    {"GET", "/alerts", 0, 0, wf_console_page, NULL},
+    {"GET", "/alerts/*", 0, 0, wf_console_page, NULL},
+    {"GET", "/oncall", 0, 0, wf_console_page, NULL},
+    {"GET", "/oncall/*", 0, 0, wf_console_page, NULL},
+    {"GET", "/services", 0, 0, wf_console_page, NULL},
+    {"GET", "/services/*", 0, 0, wf_console_page, NULL},
+    {"GET", "/reports", 0, 0, wf_console_page, NULL},
+    {"GET", "/me", 0, 0, wf_console_page, NULL},
+    {"GET", "/cluster", 0, 0, wf_console_page, NULL},
+    {"GET", "/assets/*", 0, 0, wf_console_asset, NULL},
     {"GET", "/healthz", 0, 0, healthz, NULL},
     {"GET", "/metrics", WF__ROLE__VIEWER, 0, metrics, NULL},
     {"GET", "/api/v2/status", WF__ROLE__VIEWER, 0, wf_am_status, NULL},

@@ -3,6 +3,7 @@
 #include <stdio.h>
 #include <string.h>
 
+#include "api/console.h"
 #include "check.h"
 #include "world_call.h"
 
@@ -51,6 +52,56 @@ static void metrics_are_for_viewers(void **state)
     secret[10] ^= 1;
     assert_int_equal(ask(w, "GET", "/metrics", secret, text), 401);
     assert_int_equal(ask(w, "GET", "/metrics", "nonsense", text), 401);
+}
+
+static struct wf_exchange *browse(struct world *w, const char *path, const char *name,
+                                  const char *value)
+{
+    struct wf_exchange *ex = fake_new("GET", path, 20);
+    fake_header(ex, name, value);
+    wf_api_page(w->api, ex);
+    fake_end(ex);
+    return ex;
+}
+
+static void a_browser_gets_the_console_once(void **state)
+{
+    struct wf_exchange *ex = browse(*state, "/", "accept", "text/html,*/*;q=0.8");
+    assert_has(fake_text(ex), "<!doctype html>");
+    assert_string_equal(fake_answer(ex, "cache-control"), "no-cache");
+    assert_has(fake_answer(ex, "content-security-policy"), "require-trusted-types-for 'script'");
+    assert_null(strstr(fake_answer(ex, "content-security-policy"), "unsafe"));
+    struct wf_exchange *again = browse(*state, "/i/42", "if-none-match", fake_answer(ex, "etag"));
+    assert_int_equal(again->status, 304);
+    fake_close(again, WF_OK);
+    fake_close(ex, WF_OK);
+
+    ex = browse(*state, "/", "accept", "*/*");
+    assert_has(fake_text(ex), "This is watchfired");
+    fake_close(ex, WF_OK);
+    ex = browse(*state, "/assets/index.html", "accept", "*/*");
+    assert_int_equal(ex->status, 404);
+    fake_close(ex, WF_OK);
+}
+
+static void files_are_compressed_for_who_accepts_it(void **state)
+{
+    static const struct {
+        const char *accepts, *gets;
+    } cases[] = {{"gzip, deflate, br", "br"},
+                 {"BR ; q=0.5", "br"},
+                 {"br;q=0, gzip", ""},
+                 {"brr,,gzip;br", ""},
+                 {",", ""},
+                 {"", ""}};
+    const struct wf_console_file *file = &wf_console_files[1];
+    for (size_t i = 0; i < sizeof cases / sizeof *cases; i++) {
+        struct wf_exchange *ex = browse(*state, file->path, "accept-encoding", cases[i].accepts);
+        assert_string_equal(fake_answer(ex, "content-encoding"), cases[i].gets);
+        assert_int_equal(ex->body.len, *cases[i].gets ? file->brotli_len : file->plain_len);
+        assert_has(fake_answer(ex, "cache-control"), "immutable");
+        fake_close(ex, WF_OK);
+    }
 }
 
 static void outsiders_get_these_routes_and_no_others(void **state)
@@ -124,6 +175,8 @@ int main(void)
     const struct CMUnitTest tests[] = {
         cmocka_unit_test_setup_teardown(everybody_sees_how_the_node_is, make, end),
         cmocka_unit_test_setup_teardown(metrics_are_for_viewers, make, end),
+        cmocka_unit_test_setup_teardown(a_browser_gets_the_console_once, make, end),
+        cmocka_unit_test_setup_teardown(files_are_compressed_for_who_accepts_it, make, end),
         cmocka_unit_test_setup_teardown(outsiders_get_these_routes_and_no_others, make, end),
     };
     return cmocka_run_group_tests(tests, NULL, NULL);

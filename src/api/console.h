@@ -1,0 +1,32 @@
+// SPDX-License-Identifier: Apache-2.0
+// The console's files, which are part of the program (src/web). They hold nothing of the cluster, so
+// anybody may have them.
+#ifndef WF_API_CONSOLE_H
+#define WF_API_CONSOLE_H
+
+#include <stdbool.h>
+#include <stddef.h>
+
+struct wf_request;
+
+struct wf_console_file {
+    const char *path; // "/index.html", or "/assets/" and a name with a hash of the content
+    const char *type;
+    const char *etag;
+    const char *plain;
+    size_t plain_len;
+    const char *brotli;
+    size_t brotli_len;
+};
+
+// The first is index.html, and the last has no path. src/web/embed.js writes it.
+extern const struct wf_console_file wf_console_files[];
+
+// True if the request is a browser's for a page.
+bool wf_console_wanted(const struct wf_request *r);
+
+// Functions of routes: the page of any screen, and the file that the path's star names.
+void wf_console_page(void *ctx, struct wf_request *r, const char *const *parts);
+void wf_console_asset(void *ctx, struct wf_request *r, const char *const *parts);
+
+#endif

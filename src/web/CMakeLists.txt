@@ -1,0 +1,13 @@
+# The console as a table of files (api/console.h). All presets share one bundle: see build.sh.
+find_program(NPM npm)
+if(NOT NPM)
+  wf_missing("npm is missing")
+endif()
+file(GLOB_RECURSE sources CONFIGURE_DEPENDS * ${PROJECT_SOURCE_DIR}/proto/watchfire/v1/*.proto)
+add_custom_command(
+  OUTPUT console_files.c
+  COMMAND ${CMAKE_CURRENT_SOURCE_DIR}/build.sh ${CMAKE_CURRENT_BINARY_DIR}/console_files.c
+  DEPENDS ${sources} VERBATIM
+  COMMENT "console")
+add_library(wf_web STATIC console_files.c)
+target_include_directories(wf_web PRIVATE ${PROJECT_SOURCE_DIR}/src)

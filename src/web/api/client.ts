@@ -1,0 +1,93 @@
+// SPDX-License-Identifier: Apache-2.0
+// Calls of the public API: `client(AlertService).acknowledgeAlert({ alertId })`.
+//
+// A change gets a request id, and is repeated with it until the cluster answers.
+// A read that the cluster cannot answer is answered by the node alone, as stale.
+import { create, type DescService } from '@bufbuild/protobuf';
+import { Code, ConnectError, createClient, type Interceptor } from '@connectrpc/connect';
+import { createConnectTransport } from '@connectrpc/connect-web';
+import { ErrorDetailSchema, ReadOptionsSchema, type ReadInfo, type ReadOptions } from '$proto/common_pb';
+import { backOff, link, report } from './link';
+import { clock, span } from './time';
+
+const TRY_MS = 8_000; // a node that hangs looks like a slow one
+const FRESH_MS = 3_000; // longer than an election
+const REPEAT_MS = 9 * 60_000; // the cluster remembers a request id for ten minutes at least
+
+export const reasonOf = (error: unknown) => ConnectError.from(error).findDetails(ErrorDetailSchema)[0]?.reason ?? '';
+
+// True if the call may succeed when it is repeated. The browser's own network errors are Unknown.
+export function passing(error: unknown) {
+  const { code } = ConnectError.from(error);
+  return code === Code.Unavailable || code === Code.DeadlineExceeded || code === Code.Unknown ||
+    code === Code.Canceled || reasonOf(error) === 'UNKNOWN_OUTCOME';
+}
+
+// An error as a sentence for people.
+export function explain(error: unknown) {
+  const { code, rawMessage } = ConnectError.from(error);
+  if (code === Code.Unknown || code === Code.Canceled) return 'The cluster cannot be reached.';
+  return visible(rawMessage).replace(/^[a-z]+ /, (word) => word[0].toUpperCase() + word.slice(1));
+}
+
+// Control characters, and those that turn the direction of what follows, are shown by their numbers.
+const visible = (text: string) =>
+  text.replace(/[\0-\x08\x0b\x0c\x0e-\x1f\x7f-\x9f\u202a-\u202e\u2066-\u2069]/g,
+    (c) => `<U+${c.charCodeAt(0).toString(16).toUpperCase().padStart(4, '0')}>`);
+
+// Does so for all texts of an answer, so that no screen can forget it.
+export function defuse<T extends object>(message: T): T {
+  const fields = message as Record<string, unknown>;
+  for (const name in fields) {
+    const value = fields[name];
+    if (typeof value === 'string') fields[name] = visible(value);
+    else if (value && typeof value === 'object' && !(value instanceof Uint8Array)) defuse(value);
+  }
+  return message;
+}
+
+export function logInIfNeeded(error: unknown) {
+  if (ConnectError.from(error).code === Code.Unauthenticated)
+    location.assign(`/login?next=${encodeURIComponent(location.pathname + location.search)}`);
+}
+
+const persist: Interceptor = (next) => async (request) => {
+  if (request.stream) return next(request);
+  const message = request.message as { requestId?: string; read?: ReadOptions };
+  const changes = 'requestId' in request.method.input.field;
+  const mayBeStale = 'read' in request.method.input.field;
+  if (changes) message.requestId ||= crypto.randomUUID();
+  const began = Date.now();
+  for (let tries = 0; ; tries++) {
+    if (mayBeStale && (tries > 0 || link.value.state === 'no quorum'))
+      message.read = create(ReadOptionsSchema, { stale: true });
+    const limit = AbortSignal.timeout(mayBeStale && !message.read?.stale ? FRESH_MS : TRY_MS);
+    try {
+      const response = await next({ ...request, signal: AbortSignal.any([request.signal, limit]) });
+      const { read } = defuse(response.message) as { read?: ReadInfo };
+      if (read?.age && !link.value.asOf) report({ asOf: clock() - span(read.age) });
+      return response;
+    } catch (error) {
+      logInIfNeeded(error);
+      const again = changes ? Date.now() - began < REPEAT_MS : mayBeStale && !message.read?.stale;
+      if (!again || !passing(error) || request.signal.aborted) throw error;
+      if (changes) await backOff(tries);
+    }
+  }
+};
+
+const transport = createConnectTransport({ baseUrl: '/', useBinaryFormat: true, interceptors: [persist] });
+
+export const client = <S extends DescService>(service: S) => createClient(service, transport);
+
+// All pages of a list: `all((pageToken) => users.listUsers({ pageToken }), (page) => page.users)`.
+export async function all<P extends { nextPageToken: string }, T>(ask: (token: string) => Promise<P>, items: (page: P) => T[]) {
+  const found: T[] = [];
+  let token = '';
+  do {
+    const page = await ask(token);
+    found.push(...items(page));
+    token = page.nextPageToken;
+  } while (token);
+  return found;
+}

@@ -1,0 +1,21 @@
+// SPDX-License-Identifier: Apache-2.0
+// What every screen needs: who is here, everybody's name, and the open incidents.
+import { IncidentService } from '$proto/incident_pb';
+import { UserService } from '$proto/user_pb';
+import { all, client } from './client';
+import { query } from './live';
+
+export const incidents = client(IncidentService);
+
+// A vital changes without an event.
+export const overview = query(
+  () => incidents.getOverview({}),
+  ({ incidentId, what }) => (incidentId ? what.case !== 'note' && what.case !== 'pager' : what.case === 'access' || what.case === 'probe'),
+  15_000);
+
+export const users = query(
+  async () => {
+    const list = await all((pageToken) => client(UserService).listUsers({ pageToken, pageSize: 1000 }), (page) => page.users);
+    return new Map(list.map((user) => [user.name, user]));
+  },
+  ({ what }) => what.case === 'access' || (what.case === 'config' && what.value.thing.case === 'user'));

@@ -1,0 +1,129 @@
+// SPDX-License-Identifier: Apache-2.0
+// The tab's one stream of events, and reads that follow it.
+import { ClusterService, type GetClusterStatusResponse } from '$proto/cluster_pb';
+import { MemberHealth } from '$proto/common_pb';
+import { LogService, type Event } from '$proto/log_pb';
+import { client, defuse, explain, logInIfNeeded, passing, reasonOf } from './client';
+import { backOff, link, pause, report } from './link';
+import { Store } from './store';
+import { clock } from './time';
+
+const SILENCE_MS = 12_000; // a node gives a sign of life every 5 s
+const REGIONS_MS = 15_000;
+const RELOAD_MS = 250; // a storm of events costs each read four calls a second
+
+export const log = client(LogService);
+
+// Gets each event, and undefined when the stream has begun anew: what was read before may be old.
+type Listener = (event?: Event) => void;
+const listeners = new Set<Listener>();
+
+export function listen(listener: Listener) {
+  listeners.add(listener);
+  return () => void listeners.delete(listener);
+}
+
+function regionsOf({ members, node }: GetClusterStatusResponse) {
+  const up = members.filter((m) => m.connected && m.health !== MemberHealth.DOWN);
+  const count = (some: typeof members) => new Set(some.map((m) => m.region)).size;
+  return { region: members.find((m) => m.name === node)?.region ?? node, regionsUp: count(up), regions: count(members) };
+}
+
+// Asks the node how it is, which needs no quorum.
+const askNode = () => client(ClusterService).getClusterStatus({}, { timeoutMs: 4000 }).catch(() => undefined);
+
+async function countRegions() {
+  const status = await askNode();
+  if (status) report(regionsOf(status));
+}
+
+let place: { afterSeq: bigint; afterHash: Uint8Array } | undefined;
+
+async function stream() {
+  const silence = new AbortController();
+  const end = () => silence.abort();
+  let timer = setTimeout(end, SILENCE_MS);
+  let first = true;
+  addEventListener('offline', end);
+  try {
+    for await (const { event, lastSeq, lastHash } of log.watchEvents(place ?? { fromNow: true }, { signal: silence.signal })) {
+      clearTimeout(timer);
+      timer = setTimeout(end, SILENCE_MS);
+      if (event) place = { afterSeq: event.seq, afterHash: event.hash };
+      else place ??= { afterSeq: lastSeq, afterHash: lastHash };
+      report({ state: 'live', asOf: clock() });
+      if (first || event?.what.case === 'cluster') void countRegions();
+      if (first) for (const listener of [...listeners]) listener();
+      if (event) for (const listener of [...listeners]) listener(defuse(event));
+      first = false;
+    }
+  } finally {
+    clearTimeout(timer);
+    removeEventListener('offline', end);
+  }
+}
+
+// Keeps the stream going for as long as the tab lives.
+export async function watch() {
+  void askNode().then((status) => {
+    if (status && !status.quorum && link.value.state === 'connecting') report({ ...regionsOf(status), state: 'no quorum' });
+  });
+  setInterval(() => document.hidden || countRegions(), REGIONS_MS);
+  for (let tries = 0; ; tries++) {
+    const before = link.value.asOf;
+    await stream().catch((error) => {
+      logInIfNeeded(error);
+      if (reasonOf(error) === 'OTHER_RECORD') location.reload(); // the cluster was restored from a backup
+    });
+    if (link.value.state === 'live' && link.value.asOf !== before) tries = 0;
+    const status = await askNode();
+    if (status) report({ ...regionsOf(status), state: status.quorum ? 'connecting' : 'no quorum' });
+    else report({ state: 'offline' });
+    await backOff(tries);
+  }
+}
+
+export interface Answer<T> {
+  data?: T; // the last good answer
+  error?: string; // why there is none
+}
+
+export interface Query<T> extends Store<Answer<T>> {
+  reload(): void;
+}
+
+// A read that stays true: it is made again after each event that concerns it, and after a lost connection.
+// everyMs is for what changes without an event. It runs only while somebody reads the store.
+export function query<T>(read: () => Promise<T>, concerns: (event: Event) => boolean = () => true, everyMs = 0): Query<T> {
+  let wanted = false, busy = false, active = false;
+  async function reload() {
+    wanted = true;
+    if (busy) return;
+    busy = true;
+    for (let tries = 0; wanted && active; ) {
+      wanted = false;
+      try {
+        store.set({ data: await read() });
+        tries = 0;
+        await pause(RELOAD_MS);
+      } catch (error) {
+        if (!passing(error) || store.value.data === undefined) store.set({ error: explain(error) });
+        wanted ||= passing(error);
+        await backOff(++tries);
+      }
+    }
+    busy = false;
+  }
+  const store = new Store<Answer<T>>({}, () => {
+    const stop = listen((event) => (!event || concerns(event)) && reload());
+    const timer = everyMs ? setInterval(() => document.hidden || reload(), everyMs) : undefined;
+    active = true;
+    void reload();
+    return () => {
+      active = false;
+      clearInterval(timer);
+      stop();
+    };
+  });
+  return Object.assign(store, { reload });
+}

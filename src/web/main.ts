@@ -1,0 +1,7 @@
+// SPDX-License-Identifier: Apache-2.0
+import { mount } from 'svelte';
+import { watch } from './api/live';
+import Shell from './shell/Shell.svelte';
+
+void watch();
+mount(Shell, { target: document.body });

@@ -1,0 +1,10 @@
+<!-- From where and how old the screen is. -->
+<script lang="ts">
+  import { link } from '../api/link';
+  import Mark from './Mark.svelte';
+
+  const { state, region } = $derived($link);
+  const words = $derived({ live: region ? `Live from ${region}` : 'Live', connecting: 'Connecting', 'no quorum': 'No quorum', offline: 'No connection' });
+</script>
+
+<span class={{ fire: state === 'no quorum' || state === 'offline' }}><Mark shape={state === 'live' ? 'full' : 'open'} />{words[state]}</span>

@@ -1,0 +1,6 @@
+<!-- Why something was refused or cannot be shown. Nothing if there is no text. -->
+<script lang="ts">
+  let { text }: { text?: string } = $props();
+</script>
+
+{#if text}<p class="problem" role="alert">{text}</p>{/if}

@@ -1,0 +1,22 @@
+// SPDX-License-Identifier: Apache-2.0
+// The screens. Each is loaded when it is first shown. Their paths are rows of api/pages.c, too.
+import type { Component } from 'svelte';
+
+export interface Screen {
+  path: string; // a star is one part, which the screen gets as its property `name`
+  load: () => Promise<{ default: Component<{ name: string }> | Component<Record<string, never>> }>;
+  title?: string; // the palette offers it
+  key?: string; // g and this letter lead there
+  bar?: 'always' | 'wide'; // it stands in the bar on top: also on phones, or not
+}
+
+export const screens: Screen[] = [
+  { path: '/', load: () => import('../screens/Now.svelte'), title: 'Now', key: 'n', bar: 'always' },
+];
+
+export function screenAt(path: string) {
+  for (const screen of screens) {
+    const found = new RegExp(`^${screen.path.replace('*', '([^/]+)')}$`).exec(path);
+    if (found) return { screen, name: decodeURIComponent(found[1] ?? '') };
+  }
+}

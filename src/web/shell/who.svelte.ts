@@ -1,0 +1,27 @@
+// SPDX-License-Identifier: Apache-2.0
+// Who is at this screen, and what people are called.
+import { Role, type Actor } from '$proto/common_pb';
+import type { User } from '$proto/user_pb';
+import { overview, users } from '../api/cluster';
+
+let caller = $state.raw<Actor>();
+let commandRole = $state(Role.RESPONDER);
+let everybody = $state.raw(new Map<string, User>());
+
+overview.subscribe(({ data }) => {
+  if (data) ({ caller, commandRole } = data);
+});
+users.subscribe(({ data }) => (everybody = data ?? everybody));
+
+const atLeast = (role: Role) => !!caller && caller.role >= role && caller.role <= Role.ADMIN;
+
+// The cluster decides who may. These only hide buttons that it would refuse.
+export const me = {
+  get name() { return caller?.name ?? ''; },
+  get responds() { return atLeast(Role.RESPONDER); },
+  get commands() { return atLeast(commandRole); },
+  get admin() { return atLeast(Role.ADMIN); },
+};
+
+export const nameOf = (user: string) => everybody.get(user)?.displayName || user;
+export const people = () => [...everybody.values()];

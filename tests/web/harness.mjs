@@ -1,0 +1,204 @@
+// SPDX-License-Identifier: Apache-2.0
+// Three real nodes and Chromium. One test by hand:
+//
+//   WF_BUILD=$PWD/.build/debug src/web/build.sh --run node $PWD/tests/web/test_shell.mjs
+//
+// With WF_PICTURES=FOLDER, look() also leaves pictures there: three widths, light and dark.
+import assert from 'node:assert/strict';
+import { execFile, execFileSync, spawn } from 'node:child_process';
+import { X509Certificate, createHash } from 'node:crypto';
+import { once } from 'node:events';
+import fs from 'node:fs';
+import https from 'node:https';
+import { createRequire } from 'node:module';
+import net from 'node:net';
+import { tmpdir } from 'node:os';
+import { setTimeout as sleep } from 'node:timers/promises';
+import { fileURLToPath } from 'node:url';
+import { promisify } from 'node:util';
+
+const root = fileURLToPath(new URL('../..', import.meta.url));
+const build = process.env.WF_BUILD ?? `${root}/.build/release`;
+const require = createRequire(`${root}/.build/web/`);
+const PATIENCE_MS = 60_000; // only ends what hangs
+
+export const PHONE = { width: 390, height: 844 }, TABLET = { width: 820, height: 1180 }, DESK = { width: 1440, height: 900 };
+export const step = (text) => console.log(`- ${text}`);
+
+// Waits until the condition gives something true, and returns that. An exception counts as false.
+export async function until(what, condition) {
+  let last = '';
+  for (const end = Date.now() + PATIENCE_MS; Date.now() < end; await sleep(100)) {
+    try {
+      const result = await condition();
+      if (result) return result;
+    } catch (error) {
+      last = `: ${error.message}`;
+    }
+  }
+  assert.fail(`waited in vain for ${what}${last}`);
+}
+
+// Below the ports of outgoing connections, which could take one before its node has bound it.
+async function freePort() {
+  const below = parseInt(fs.readFileSync('/proc/sys/net/ipv4/ip_local_port_range', 'utf8'));
+  for (;;) {
+    const port = 10240 + Math.floor(Math.random() * (below - 10240));
+    const server = net.createServer().listen(port, '127.0.0.1');
+    if (await once(server, 'listening').catch(() => false)) return new Promise((done) => server.close(() => done(port)));
+  }
+}
+
+// ricardo is an admin, blake and chris are commanders.
+class Cluster {
+  dir = fs.mkdtempSync(`${tmpdir()}/wf-web-`);
+  nodes = [];
+  faults = []; // what pages have thrown, and what their policy has refused
+  #agents = {};
+  #browser;
+
+  async found() {
+    for (const region of ['fra', 'iad', 'syd']) this.nodes.push({ name: `${region}-1`, region, port: await freePort() });
+    execFileSync(`${build}/watchfire`, ['init', '--cluster', 'web', '--dir', `${this.dir}/c`, '--admin', 'ricardo', '--user', 'blake',
+      '--user', 'chris', ...this.nodes.flatMap((n) => ['--node', `${n.name}@${n.region}=127.0.0.1:${n.port}`])], { stdio: 'pipe' });
+    for (const node of this.nodes) {
+      node.config = `${this.dir}/c/nodes/${node.name}/watchfired.yaml`;
+      fs.writeFileSync(node.config, fs.readFileSync(node.config, 'utf8').replace(/^data_dir:.*/m, 'data_dir: data').replace(/^user:.*\n/m, ''));
+    }
+    await Promise.all(this.nodes.map((node) => this.start(node, '--bootstrap')));
+    for (const [user, role, name] of [['ricardo', 'admin', 'Ricardo'], ['blake', 'commander', 'Blake'], ['chris', 'commander', 'Chris Stolt']])
+      await this.cli('ricardo', 'user', 'set', user, role, '--display', name);
+  }
+
+  // Returns when the node is ready.
+  async start(node, ...flags) {
+    const log = fs.openSync(`${this.dir}/${node.name}.log`, 'a');
+    node.process = spawn('setpriv', ['--pdeathsig', 'KILL', '--', `${build}/watchfired`, '--config', node.config, ...flags], { stdio: ['ignore', log, log] });
+    fs.closeSync(log);
+    await until(`${node.name} to be ready`, async () => (await this.#ask('ricardo', node, '/readyz')).status === 200);
+  }
+
+  async kill(node) {
+    const { process } = node;
+    node.process = undefined;
+    if (process?.kill('SIGKILL')) await once(process, 'exit');
+  }
+
+  get alive() {
+    return this.nodes.filter((node) => node.process);
+  }
+
+  leader() {
+    return until('a leader', async () => {
+      const { leader } = await this.call('ricardo', 'ClusterService/GetClusterStatus');
+      return this.alive.find((node) => node.name === leader);
+    });
+  }
+
+  // What watchfire(1) prints for this user.
+  async cli(user, ...words) {
+    const { stdout } = await promisify(execFile)(`${build}/watchfire`, ['--config', `${this.dir}/c/users/${user}/config.yaml`, ...words]);
+    return stdout.trim();
+  }
+
+  #ask(user, node, path, body) {
+    const read = (file) => fs.readFileSync(`${this.dir}/c/${file}`);
+    const agent = (this.#agents[user] ??= new https.Agent({ keepAlive: true, maxSockets: 16,
+      ca: read('ca/ca.pem'), cert: read(`users/${user}/user.pem`), key: read(`users/${user}/user.key`) }));
+    return new Promise((resolve, reject) => {
+      https.request({ agent, host: '127.0.0.1', port: node.port, path, method: body ? 'POST' : 'GET', headers: { 'content-type': 'application/json' } },
+        (answer) => answer.toArray().then((parts) => resolve({ status: answer.statusCode, text: Buffer.concat(parts).toString() }), reject))
+        .on('error', reject).end(body);
+    });
+  }
+
+  // A call as JSON: call('blake', 'IncidentService/AddNote', { incidentId, text }).
+  async call(user, method, request = {}, node = this.alive[0]) {
+    const { status, text } = await this.#ask(user, node, `/watchfire.v1.${method}`, JSON.stringify(request));
+    assert.equal(status, 200, `${method}: ${text}`);
+    return JSON.parse(text);
+  }
+
+  // One address for all nodes, as a name with three addresses is: `first` answers while it lives.
+  async oneName(first) {
+    const server = net.createServer((near) => {
+      const far = net.connect((first.process ? first : this.alive[0]).port, '127.0.0.1');
+      for (const [from, to] of [[near, far], [far, near]]) from.setNoDelay().on('error', () => {}).on('close', () => to.destroy()).pipe(to);
+    }).listen(0, '127.0.0.1').unref();
+    await once(server, 'listening');
+    return { port: server.address().port };
+  }
+
+  #launch() {
+    const keys = this.nodes.map(({ name }) => {
+      const { publicKey } = new X509Certificate(fs.readFileSync(`${this.dir}/c/nodes/${name}/node.pem`));
+      return createHash('sha256').update(publicKey.export({ type: 'spki', format: 'der' })).digest('base64');
+    });
+    return require('playwright-core').chromium.launch({
+      executablePath: process.env.WF_CHROMIUM ?? execFileSync('sh', ['-c', 'command -v chromium'], { encoding: 'utf8' }).trim(),
+      args: ['--disable-gpu', '--disable-quic', '--no-proxy-server', `--ignore-certificate-errors-spki-list=${keys}`],
+    });
+  }
+
+  // A browser of this user's own, at a path. `at` is a node or oneName(); other options are Playwright's.
+  async open(user, path, { at = this.nodes[0], ...options } = {}) {
+    const browser = await (this.#browser ??= this.#launch());
+    const token = await this.cli(user, 'token', 'create', 'browser', '-q');
+    const context = await browser.newContext({ baseURL: `https://127.0.0.1:${at.port}`, viewport: DESK, timezoneId: 'UTC',
+      extraHTTPHeaders: { authorization: `Bearer ${token}` }, ...options });
+    context.setDefaultTimeout(PATIENCE_MS);
+    const page = await context.newPage();
+    page.on('pageerror', (error) => this.faults.push(error.stack));
+    page.on('console', (line) => /Content Security Policy|Trusted/.test(line.text()) && this.faults.push(line.text()));
+    await page.goto(path);
+    return page;
+  }
+
+  async end() {
+    await (await this.#browser)?.close();
+    for (const node of this.nodes) await this.kill(node);
+    fs.rmSync(this.dir, { recursive: true });
+  }
+}
+
+// Runs a test with a cluster, and ends the process.
+export async function withCluster(test) {
+  const cluster = new Cluster();
+  process.on('SIGTERM', () => cluster.end().finally(() => process.exit(143)));
+  try {
+    await cluster.found();
+    await test(cluster);
+    assert.deepEqual(cluster.faults, []);
+  } catch (error) {
+    process.exitCode = 1;
+    console.error(error, ...cluster.faults);
+    for (const { name } of cluster.nodes)
+      console.error(`--- log of ${name}\n${fs.readFileSync(`${cluster.dir}/${name}.log`, 'utf8').split('\n').slice(-8).join('\n')}`);
+  } finally {
+    await cluster.end();
+    process.exit();
+  }
+}
+
+export const sees = (page, text) => page.getByText(text).filter({ visible: true }).first().waitFor();
+
+// Fails if axe finds anything on the page as it stands, or if it scrolls sideways.
+export async function look(page, name) {
+  if (process.env.WF_PICTURES) await takePictures(page, `${process.env.WF_PICTURES}/${name}`);
+  if (!(await page.evaluate(() => 'axe' in window))) await page.evaluate(fs.readFileSync(require.resolve('axe-core/axe.min.js'), 'utf8'));
+  const { violations } = await page.evaluate(() => window.axe.run({ preload: false, resultTypes: ['violations'] }));
+  assert.deepEqual(violations.map(({ id, nodes }) => `${name}: ${id}: ${nodes[0].html} ${nodes[0].failureSummary}`), []);
+  assert.equal(await page.evaluate(() => document.documentElement.scrollWidth - innerWidth), 0, `${name} scrolls sideways`);
+}
+
+async function takePictures(page, prefix) {
+  const before = page.viewportSize();
+  for (const size of [PHONE, TABLET, DESK]) {
+    await page.setViewportSize(size);
+    for (const colorScheme of ['dark', 'light']) {
+      await page.emulateMedia({ colorScheme });
+      await page.screenshot({ path: `${prefix}-${size.width}-${colorScheme}.png`, caret: 'initial' });
+    }
+  }
+  await page.setViewportSize(before);
+}

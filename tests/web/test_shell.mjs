@@ -1,0 +1,32 @@
+// SPDX-License-Identifier: Apache-2.0
+// What all screens share: a small first load, live data, and the truth about the connection.
+import assert from 'node:assert/strict';
+import { look, sees, step, withCluster } from './harness.mjs';
+
+await withCluster(async (cluster) => {
+  step('an event shows without a reload');
+  const page = await cluster.open('blake', '/');
+  await sees(page, 'Live from fra');
+  await cluster.cli('ricardo', 'incident', 'declare', 'Git pushes time out');
+  await sees(page, 'Git pushes time out');
+  await look(page, 'now');
+
+  step('the first load has at most 80 kB');
+  const bytes = await page.evaluate(() => performance.getEntries()
+    .filter(({ name, encodedBodySize }) => encodedBodySize && !name.includes('/watchfire.v1.'))
+    .reduce((sum, entry) => sum + entry.encodedBodySize, 0));
+  console.log(`  ${bytes} bytes`);
+  assert.ok(bytes > 10_000 && bytes <= 80_000);
+
+  step('without a quorum the console loads, shows what its node has, and says so');
+  await Promise.all(cluster.nodes.slice(1).map((node) => cluster.kill(node)));
+  await sees(page, /No quorum, as of \d\d:\d\d:\d\d/);
+  await page.reload();
+  await sees(page, /No quorum, as of \d\d:\d\d:\d\d/);
+  await sees(page, 'Git pushes time out');
+  await look(page, 'now-no-quorum');
+
+  step('it is live again with the quorum');
+  await cluster.start(cluster.nodes[1]);
+  await sees(page, 'Live from fra');
+});
