@@ -106,6 +106,11 @@
 // admins make a fifth each at most, so that a faulty script leaves room for the others.
 #define WF_THINGS_MAX        1000
 #define WF_THINGS_OF_ONE_MAX 200
+// A checklist is read on one screen. A service keeps evidence for three full ones, and each change
+// puts all of that on the record.
+#define WF_CHECKLIST_POINTS_MAX 20
+#define WF_SERVICE_CHECKS_MAX   WF_LIST_MAX
+#define WF_EVIDENCE_MAX         400 // a link or a sentence
 // Work of one change set, counted in changed rows (state/changes.h). An admin's is more than all that
 // a cluster can hold. Others can compare all that, and change some hundred things.
 #define WF_CHANGES_WORK        8000000

@@ -301,6 +301,9 @@
     X(PAGE_EXPIRED, "FAILED_PRECONDITION", \
       "the page is older than a day, or its contact is gone", \
       "answer with `watchfire alert`") \
+    X(CHECKLIST_OPEN, "FAILED_PRECONDITION", \
+      "a service was to enter a stage, and points of that stage's checklist have no evidence", \
+      "`watchfire service checklist SERVICE` shows them, and `watchfire service check` gives evidence") \
     X(STILL_USED, "FAILED_PRECONDITION", \
       "something else names what was to be deleted, or the service has open alerts", \
       "change or resolve those first") \

@@ -28,6 +28,8 @@
              "an acknowledged alert pages again after this (30m)"),                                \
         CLEARABLE_FLAG("idle-timeout", "service.idle_timeout", MINUTES, "never",                   \
                        "resolve an alert that is not repeated for so long (never)"),               \
+        FLAG("board-group", 0, "service.board_group", STRING,                                      \
+             "its group on the board: \"kernel\""),                                                \
         FLAG("manager", 'm', "service.manager", STRING, "who answers for it (who makes it)"),      \
         FLAG("display", 'd', "service.display_name", STRING, "its name for people")
 
@@ -55,6 +57,7 @@ static const struct wf_cli_command commands[] = {
      SERVICE_CALL("CreateService"),
      .params = PARAMS(ARG("SERVICE", "service.name", STRING, "its name, which stays: \"router\""),
                       SERVICE_FLAGS,
+                      FLAG("stage", 0, "service.stage", ENUM, "where it stands on the board"),
                       FLAG("shadow", 0, "service.shadow", BOOL, "page nobody until it goes live")),
      .view = "service",
      .id = "service.name",
@@ -114,6 +117,47 @@ static const struct wf_cli_command commands[] = {
      .id = "service.name",
      .done = "{service.name} is live: its alerts page, also those that are open"},
     {.noun = "service",
+     .verb = "board",
+     .summary = "What runs, in which stage of its life, and who owns it",
+     SERVICE_CALL("GetBoard"),
+     .params = PARAMS(STALE_FLAG),
+     .view = "entries",
+     .id = "entries.service",
+     .run = wf_cli_run_board},
+    {.noun = "service",
+     .verb = "checklist",
+     .summary = "What a service has done for a stage, and what is missing",
+     SERVICE_CALL("GetReadiness"),
+     .params =
+         PARAMS(ARG("SERVICE", "name", STRING, "its name"),
+                OPT_ARG("STAGE", "stage", ENUM, "which (the next with a checklist)"), STALE_FLAG),
+     .view = "points",
+     .id = "points.point",
+     .run = wf_cli_run_checklist},
+    {.noun = "service",
+     .verb = "check",
+     .summary = "Give a point of a checklist its evidence or its owner",
+     SERVICE_CALL("SetCheck"),
+     .params = PARAMS(ARG("SERVICE", "name", STRING, "its name"),
+                      ARG("POINT", "point", STRING, "\"tls\""),
+                      FLAG("evidence", 0, "evidence", STRING, "a link or a sentence: it is done"),
+                      FLAG("owner", 0, "owner", STRING, "who answers for it (you)"),
+                      FLAG("reopen", 0, "reopen", BOOL, "take the evidence back")),
+     .view = "check",
+     .id = "check.point",
+     .done = "The point {check.point} of {SERVICE} is noted; {check.owner} owns it",
+     .next = "watchfire service checklist {SERVICE}"},
+    {.noun = "service",
+     .verb = "advance",
+     .alias = "move",
+     .summary = "Move a service to the next stage of its life, or to another",
+     SERVICE_CALL("AdvanceService"),
+     .params = PARAMS(ARG("SERVICE", "name", STRING, "its name"),
+                      OPT_ARG("STAGE", "stage", ENUM, "where to (the next one)")),
+     .view = "service",
+     .id = "service.stage",
+     .done = "{service.name} is in the stage {service.stage}"},
+    {.noun = "service",
      .verb = "delete",
      .alias = "rm remove",
      .summary = "Delete a service",
@@ -156,7 +200,7 @@ static const struct wf_cli_command commands[] = {
 };
 
 const struct wf_cli_part wf_cli_service = {
-    .nouns = NOUNS({"service", "svc", "Services: what alerts are about; maintenance"},
+    .nouns = NOUNS({"service", "svc", "Services: what alerts are about; their life; maintenance"},
                    {"key", NULL, "Routing keys, with which monitoring sends alerts"}),
     .commands = commands,
     .tables = TABLES(
@@ -164,6 +208,12 @@ const struct wf_cli_part wf_cli_service = {
          COLUMNS(TEXT("NAME", "name"), TEXT("SHADOW", "shadow"),
                  {.header = "POLICY", .path = "policy", .empty = "(none)"}, TEXT("TEAM", "team"),
                  TEXT("MANAGER", "manager"), AGO("MAINTENANCE ENDS", "maintenance_ends_at"))},
+        {&wf__check__descriptor,
+         COLUMNS(TEXT("POINT", "point"), TEXT("OWNER", "owner"), TEXT("EVIDENCE", "evidence"))},
+        {&wf__readiness_point__descriptor,
+         COLUMNS(TEXT("POINT", "point"), TEXT("OWNER", "owner"), TEXT("EVIDENCE", "evidence"))},
+        {&wf__board_entry__descriptor,
+         COLUMNS(TEXT("STAGE", "stage"), TEXT("SERVICE", "service"), TEXT("MANAGER", "manager"))},
         {&wf__routing_key__descriptor,
          COLUMNS(
              TEXT("ID", "id"), TEXT("SERVICE", "service"), TEXT("BY", "created_by"),

@@ -11,6 +11,7 @@
 #include "cli/text.h"
 #include "proto/names.h"
 #include "proto/time.h"
+#include "watchfire/v1/checklist.pb-c.h"
 #include "watchfire/v1/alert.pb-c.h"
 #include "watchfire/v1/policy.pb-c.h"
 #include "watchfire/v1/schedule.pb-c.h"
@@ -127,6 +128,16 @@ static int read_hours(Wf__Hours *h, char *text, struct wf_err *err)
     return rc;
 }
 
+static int read_point(ProtobufCMessage *point, char *text, struct wf_err *err)
+{
+    const char *name = strsep(&text, ":");
+    if (!text)
+        return wf_fail(err, WF_INVALID_ARGUMENT, "write a point like \"tls: It enforces TLS\"");
+    int rc = wf_cli_request_set(point, "name", WF_PARAM_STRING, name, err);
+    text += strspn(text, " ");
+    return rc == WF_OK ? wf_cli_request_set(point, "text", WF_PARAM_STRING, text, err) : rc;
+}
+
 int wf_cli_form_read(ProtobufCMessage *msg, const char *text, struct wf_err *err)
 {
     char *copy = strdup(text);
@@ -141,6 +152,8 @@ int wf_cli_form_read(ProtobufCMessage *msg, const char *text, struct wf_err *err
         rc = read_default(msg, copy, err);
     } else if (msg->descriptor == &wf__hours__descriptor) {
         rc = read_hours((Wf__Hours *)msg, copy, err);
+    } else if (msg->descriptor == &wf__checklist_point__descriptor) {
+        rc = read_point(msg, copy, err);
     } else {
         WF_ASSERT(msg->descriptor == &wf__label__descriptor);
         rc = read_label(msg, copy, err);
@@ -224,6 +237,11 @@ void wf_cli_form_write(struct wf_buf *out, const ProtobufCMessage *msg)
             wf_buf_putc(out, (char)tolower(*p));
         wf_buf_puts(out, rule->urgency == WF__URGENCY__LOW ? " low" : " high");
         put_wait(out, rule->after);
+    } else if (msg->descriptor == &wf__checklist_point__descriptor) {
+        const Wf__ChecklistPoint *point = (const void *)msg;
+        wf_text_clean(out, point->name, strlen(point->name), true);
+        wf_buf_puts(out, ": ");
+        wf_text_clean(out, point->text, strlen(point->text), true);
     } else if (msg->descriptor == &wf__label__descriptor) {
         const Wf__Label *label = (const void *)msg;
         wf_text_clean(out, label->name, strlen(label->name), true);

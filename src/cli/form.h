@@ -5,6 +5,7 @@
 //   ContactRule  "high 5m"
 //   DefaultRule  "sms high 5m"
 //   Label        "region=fra"
+//   ChecklistPoint  "tls: It enforces TLS"
 //   Hours        "mon-fri,sun 09:00-17:00"; one of the two may be left out
 #ifndef WF_CLI_FORM_H
 #define WF_CLI_FORM_H

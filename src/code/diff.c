@@ -36,10 +36,12 @@ static void put_lines(GString *out, const char *before, const char *after)
 static void complete(ProtobufCMessage *m, const ProtobufCMessage *now)
 {
     const ProtobufCMessageDescriptor *d = m->descriptor;
-    bool user = d == &wf__user__descriptor;
+    bool user = d == &wf__user__descriptor, service = d == &wf__service__descriptor;
     for (const ProtobufCFieldDescriptor *f = d->fields; now && f < d->fields + d->n_fields; f++) {
-        bool stays = strcmp(f->name, "manager") == 0 || strcmp(f->name, "revision") == 0 ||
-                     (user && (strcmp(f->name, "role") == 0 || strcmp(f->name, "kind") == 0));
+        bool stays =
+            strcmp(f->name, "manager") == 0 || strcmp(f->name, "revision") == 0 ||
+            (service && (strcmp(f->name, "stage") == 0 || strcmp(f->name, "checks") == 0)) ||
+            (user && (strcmp(f->name, "role") == 0 || strcmp(f->name, "kind") == 0));
         if (stays && !wf_field_is_set(f, m))
             wf_field_share(f, m, now);
     }

@@ -22,6 +22,7 @@
 #include "state/due.h"
 #include "state/handoff.h"
 #include "state/incident.h"
+#include "state/lifecycle.h"
 #include "state/liveness.h"
 #include "state/members.h"
 #include "state/merging.h"

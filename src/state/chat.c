@@ -259,6 +259,15 @@ void wf_chat_say(struct wf_op *op, const char *channel, const char *text)
         offer(op, room, LINE, 0, text);
 }
 
+void wf_chat_tell_all(struct wf_op *op, const char *channel, const char *text)
+{
+    struct rooms r = rooms_of(op, 0);
+
+    add_room(&r, room_named(op, channel));
+    for (size_t i = 0; i < r.n; i++)
+        offer(op, r.name[i], LINE, 0, text);
+}
+
 void wf_chat_group(struct wf_op *op, const char *group, const char *users)
 {
     const char *room = room_named(op, room_in(op, &chats[0], group));

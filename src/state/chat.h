@@ -25,6 +25,8 @@ void wf_chat_follow(struct wf_op *op, const struct wf_alert *a);
 void wf_chat_announce(struct wf_op *op, uint64_t incident, const Wf__Event *e);
 // Says a line in a channel that is written as a team's. "": in none.
 void wf_chat_say(struct wf_op *op, const char *channel, const char *text);
+// Says it there, and in the channels for everything.
+void wf_chat_tell_all(struct wf_op *op, const char *channel, const char *text);
 // Makes these users, with spaces between them, the members of a user group in Slack.
 void wf_chat_group(struct wf_op *op, const char *group, const char *users);
 

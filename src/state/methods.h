@@ -28,6 +28,7 @@
     KIND(Team, Teams, team, TEAM, RESPONDER, __VA_ARGS__) \
     KIND(Policy, Policies, policy, POLICY, RESPONDER, __VA_ARGS__) \
     KIND(Service, Services, service, SERVICE, RESPONDER, __VA_ARGS__) \
+    KIND(Checklist, Checklists, checklist, CHECKLIST, ADMIN, __VA_ARGS__) \
     KIND(Heartbeat, Heartbeats, heartbeat, HEARTBEAT, RESPONDER, __VA_ARGS__) \
     KIND(Silence, Silences, silence, SILENCE, RESPONDER, __VA_ARGS__) \
     KIND(Route, Routes, route, ROUTE, RESPONDER, __VA_ARGS__) \
@@ -133,6 +134,10 @@
     LOOK(Probe, GetProbe, VIEWER, wf_get_probe) \
     READ(Probe, ListProbes, VIEWER, NULL) \
     NODE(PROBE_VERDICT, probe_verdict, wf_probe_verdict) \
+    WRITE(Service, AdvanceService, RESPONDER, ADVANCE_SERVICE, advance_service, wf_lifecycle_advance) \
+    WRITE(Service, SetCheck, RESPONDER, SET_CHECK, set_check, wf_lifecycle_set_check) \
+    READ(Service, GetReadiness, VIEWER, NULL) \
+    READ(Service, GetBoard, VIEWER, NULL) \
     MAKE(Service, CreateRoutingKey, RESPONDER, CREATE_ROUTING_KEY, create_routing_key, wf_routing_key_create, wf_create_routing_key) \
     WRITE(Service, DeleteRoutingKey, RESPONDER, DELETE_ROUTING_KEY, delete_routing_key, wf_routing_key_delete) \
     READ(Service, ListRoutingKeys, VIEWER, NULL) \

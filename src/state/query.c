@@ -18,6 +18,7 @@
 #include "state/events.h"
 #include "state/incident.h"
 #include "state/ledger.h"
+#include "state/lifecycle.h"
 #include "state/overview.h"
 #include "state/page.h"
 #include "state/policy.h"
@@ -415,6 +416,8 @@ static int query_revoked(struct wf_state_reader *r, const Wf__ListRevokedCertifi
     X(get_provider_request, wf_query_provider, Wf__GetProviderRequest)                             \
     X(list_providers_request, wf_query_providers, Wf__ListProvidersRequest)                        \
     X(list_routing_keys_request, wf_query_routing_keys, Wf__ListRoutingKeysRequest)                \
+    X(get_readiness_request, wf_query_readiness, Wf__GetReadinessRequest)                          \
+    X(get_board_request, wf_query_board, Wf__GetBoardRequest)                                      \
     X(list_risks_request, wf_query_risks, Wf__ListRisksRequest)                                    \
     X(get_on_call_request, wf_query_on_call, Wf__GetOnCallRequest)                                 \
     X(get_shifts_request, wf_query_shifts, Wf__GetShiftsRequest)

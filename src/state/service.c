@@ -8,6 +8,7 @@
 #include "state/alerts.h"
 #include "state/clocks.h"
 #include "state/leaders.h"
+#include "state/lifecycle.h"
 #include "state/owners.h"
 #include "state/refuse.h"
 #include "state/rows.h"
@@ -33,6 +34,7 @@ static void check(struct wf_op *op, ProtobufCMessage *thing)
         wf_timestamp_ms(s->maintenance_ends_at) <= wf_timestamp_ms(s->maintenance_starts_at))
         wf_refuse_field(op, WF_WHY_OUT_OF_RANGE, "maintenance_ends_at", 0,
                         "maintenance needs an end that is after its beginning");
+    wf_lifecycle_check(op, s);
 }
 
 static bool may_go(struct wf_op *op, const char *name)
@@ -64,6 +66,7 @@ static void changed(struct wf_op *op, const void *before, const void *after)
     const Wf__Service *old = before;
 
     change_rules(op, old, after);
+    wf_lifecycle_changed(op, old, after);
     if (!after)
         wf_db_run(&op->s->db, "DELETE FROM routing_keys WHERE service = ?", "s", old->name);
     else if (old)
@@ -74,6 +77,7 @@ const struct wf_kind wf_kind_service = {
     .service = &wf__service_service__descriptor,
     .type = &wf__service__descriptor,
     .names = {{.field = "manager"},
+              {.field = "checks.owner"},
               {.field = "depends_on", .kind = &wf_kind_service},
               {.field = "team", .kind = &wf_kind_team},
               {.field = "policy", .kind = &wf_kind_policy}},

@@ -395,6 +395,16 @@ void wf_thing_create(struct wf_op *op, const void *request)
     op->response = answer_of(op->arena, k, CREATE, thing);
 }
 
+void wf_thing_replace(struct wf_op *op, const struct wf_kind *k, ProtobufCMessage *thing,
+                      const char *sentence)
+{
+    ProtobufCMessage *old = wf_thing_find(&op->s->db, op->arena, k, wf_field_text(thing, "name"));
+
+    forget_names(op, k, old);
+    wf_thing_event(op, WF__CONFIG_ACTION__UPDATED, thing, sentence);
+    store(op, k, old, thing);
+}
+
 void wf_thing_update(struct wf_op *op, const void *request)
 {
     const char *fields[FIELDS_MAX + 1];
@@ -410,7 +420,6 @@ void wf_thing_update(struct wf_op *op, const void *request)
     ProtobufCMessage *thing = wf_need_own_thing(op, k, path, name);
     if (!thing)
         return;
-    ProtobufCMessage *old = wf_thing_find(&op->s->db, op->arena, k, name);
     changeable(k, fields);
     uint32_t changed = wf_update(op, thing, given, mask, fields);
     check(op, k, thing, false, fields, changed);
@@ -419,9 +428,7 @@ void wf_thing_update(struct wf_op *op, const void *request)
                           *(uint64_t *)wf_field_at(thing, "revision")) ||
         !wf_need_change(op, changed != 0, name))
         return;
-    forget_names(op, k, old);
-    wf_thing_event(op, WF__CONFIG_ACTION__UPDATED, thing, say(op, k, "changed", name));
-    store(op, k, old, thing);
+    wf_thing_replace(op, k, thing, say(op, k, "changed", name));
     op->response = answer_of(op->arena, k, UPDATE, thing);
 }
 

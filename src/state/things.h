@@ -77,6 +77,10 @@ void wf_thing_create(struct wf_op *op, const void *request);
 void wf_thing_update(struct wf_op *op, const void *request);
 void wf_thing_delete(struct wf_op *op, const void *request);
 
+// Stores a thing that another rule has changed and checked, and puts that on the record.
+void wf_thing_replace(struct wf_op *op, const struct wf_kind *k, ProtobufCMessage *thing,
+                      const char *sentence);
+
 // Deletes a thing that nothing names, without any check.
 void wf_thing_drop(struct wf_op *op, const struct wf_kind *k, ProtobufCMessage *thing,
                    const char *sentence);

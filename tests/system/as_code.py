@@ -64,6 +64,15 @@ with Cluster() as c, Cluster(1) as other:
     apply("teams: []", "-y", "--prune", code=1, shows="STILL_USED")
     apply("heartbeats: []\nusers: []", "-y", "--prune", shows="0 to make, 0 to change, 1 to delete")
 
+    step("a file brings evidence and stage together, and leaves them alone if it has none")
+    life = pathlib.Path(__file__).resolve().parents[2].joinpath("docs/lifecycle.md").read_text().split("```yaml\n")[1].split("```")[0]
+    apply(life.split("    checks")[0], "-y", shows="+ checklist sunset")
+    apply(life.split("    checks")[0].replace("deactivated", "sunset"), "-y", code=1, shows="no evidence for data")
+    check("OPEN  data" in cli.ok("service", "checklist", "old-router"), "the point is not open")
+    apply(life.replace("deactivated", "sunset"), "-y", shows="+     stage: sunset")
+    apply("services: [{name: old-router, board_group: kernel}]", shows="Nothing to change")
+    check(cli.ok("service", "board").splitlines()[-1].split()[:3] == ["sunset", "old-router", "kernel"], "the board lacks it")
+
     step("what is larger than an entry of the log is done whole, or not at all")
     large = "services:\n" + "".join("- {name: s%d, runbook_url: 'https://x/%s'}\n" % (i, "x" * 1500) for i in range(200))
     before = cli.ok("export")
