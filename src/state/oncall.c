@@ -13,6 +13,8 @@
 #include "state/shifts.h"
 #include "state/things.h"
 
+enum { AHEAD_MS = 14 * 86400000, AHEAD_PAGE_MAX = 50 };
+
 static int need_schedule(struct wf_state_reader *r, const char *name, const Wf__Schedule **out,
                          struct wf_err *err)
 {
@@ -52,6 +54,25 @@ static Wf__OnCall *on_call(struct wf_state_reader *r, const char *schedule, wf_u
     return o;
 }
 
+// Adds what the next days hold for a user.
+static void look_ahead(struct wf_state_reader *r, Wf__OnCall *o, const char *user, wf_unix_ms at)
+{
+    const Wf__Schedule *s = (void *)wf_thing_find(r->db, &r->arena, &wf_kind_schedule, o->schedule);
+    struct wf_shifts_asked q = {at, at + AHEAD_MS, WF_GAPS_SHOWN, WF_SHIFTS_WITH, user};
+
+    o->display_name = s ? s->display_name : "";
+    o->n_own = wf_shifts_find(r->db, &r->arena, o->schedule, &q, &o->own);
+    q.which = WF_SHIFTS_GAPS;
+    o->n_gaps = wf_shifts_find(r->db, &r->arena, o->schedule, &q, &o->gaps);
+    size_t n = wf_overrides_between(r->db, &r->arena, o->schedule, q.from, q.until, &o->offers);
+    for (size_t i = 0; i < n; i++) {
+        Wf__Override *v = o->offers[i];
+        if (v->offered &&
+            (!*v->user || strcmp(v->user, user) == 0 || strcmp(v->instead_of, user) == 0))
+            o->offers[o->n_offers++] = v;
+    }
+}
+
 int wf_query_on_call(struct wf_state_reader *r, const Wf__GetOnCallRequest *q,
                      ProtobufCMessage **out, struct wf_err *err)
 {
@@ -66,6 +87,8 @@ int wf_query_on_call(struct wf_state_reader *r, const Wf__GetOnCallRequest *q,
         rc = need_schedule(r, q->schedule, &s, err);
     if (rc != WF_OK)
         return rc;
+    if (*q->ahead_for && page.size > AHEAD_PAGE_MAX)
+        page.size = AHEAD_PAGE_MAX;
     *out = &answer->base;
     answer->on_call = wf_reader_rows(r, page.size);
     sqlite3_stmt *names = wf_db_query(
@@ -73,6 +96,8 @@ int wf_query_on_call(struct wf_state_reader *r, const Wf__GetOnCallRequest *q,
         q->page_token, (int64_t)page.size + 1);
     while (!s && wf_db_next(r->db, names)) {
         Wf__OnCall *o = on_call(r, wf_arena_text(&r->arena, wf_db_text(names, 0)), at);
+        if (*q->ahead_for)
+            look_ahead(r, o, q->ahead_for, at);
         if (!wf_page_take(&page, &o->base, 0))
             break;
         answer->on_call[answer->n_on_call++] = o;
@@ -80,6 +105,8 @@ int wf_query_on_call(struct wf_state_reader *r, const Wf__GetOnCallRequest *q,
     wf_db_done(names);
     if (s)
         answer->on_call[answer->n_on_call++] = on_call(r, s->name, at);
+    if (s && *q->ahead_for)
+        look_ahead(r, answer->on_call[0], q->ahead_for, at);
     if (page.more)
         answer->next_page_token = answer->on_call[answer->n_on_call - 1]->schedule;
     return WF_OK;

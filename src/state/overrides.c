@@ -288,6 +288,13 @@ void wf_override_create(struct wf_op *op, const Wf__CreateOverrideRequest *r)
     answer->n_risks = wf_risks_of_override(op, o, &answer->risks);
     answer->override = o;
     answer->n_gaps = gaps_of(op, o, &answer->gaps);
+    if (op->dry)
+        answer->n_shifts =
+            wf_shifts_find(&op->s->db, op->arena, o->schedule,
+                           &(struct wf_shifts_asked){.from = wf_timestamp_ms(o->starts_at),
+                                                     .until = wf_timestamp_ms(o->ends_at),
+                                                     .max = WF_SHIFTS_PREVIEWED},
+                           &answer->shifts);
     op->response = &answer->base;
 }
 

@@ -11,6 +11,8 @@
 
 // Times without anybody that an answer shows.
 enum { WF_GAPS_SHOWN = 10 };
+// Shifts that the dry run of an override shows.
+enum { WF_SHIFTS_PREVIEWED = 100 };
 
 // Keeps a plan that fits the schedule, and works out its shifts.
 void wf_shifts_plan(struct wf_op *op, const Wf__Schedule *s, const Wf__SchedulePlan *plan);

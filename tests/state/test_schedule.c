@@ -173,6 +173,25 @@ static void turns_follow_each_other(void **state)
     world_close(&w);
 }
 
+static void the_days_ahead_show_own_shifts_and_gaps(void **state)
+{
+    struct world w;
+    Wf__GetOnCallRequest q = WF__GET_ON_CALL_REQUEST__INIT;
+    (void)state;
+    begin(&w);
+    assert_int_equal(override(&w, "sam", 2, 3, "", "ricardo"), WF_OK);
+    Google__Protobuf__Timestamp now;
+    wf_timestamp_init(&now, w.now);
+    q.at = &now;
+    q.ahead_for = "chris";
+    const Wf__OnCall *o = ((Wf__GetOnCallResponse *)query(&w, &q.base))->on_call[0];
+    assert_int_equal(o->n_own, 1);
+    assert_int_equal(wf_timestamp_ms(o->own[0]->starts_at), w.now + DAYS(7));
+    assert_int_equal(o->n_gaps, 1);
+    assert_int_equal(wf_timestamp_ms(o->gaps[0]->starts_at), w.now + HOURS(2));
+    world_close(&w);
+}
+
 static void a_change_of_rules_needs_its_plan(void **state)
 {
     struct world w;
@@ -729,6 +748,7 @@ int main(void)
 {
     const struct CMUnitTest tests[] = {
         cmocka_unit_test(turns_follow_each_other),
+        cmocka_unit_test(the_days_ahead_show_own_shifts_and_gaps),
         cmocka_unit_test(a_change_of_rules_needs_its_plan),
         cmocka_unit_test(what_is_wrong_with_rules_is_named),
         cmocka_unit_test(what_is_too_much_is_named),
