@@ -2,9 +2,6 @@
 // AccessService: who a caller is, and access tokens. This file creates the tokens' secrets and
 // never stores them.
 #include <openssl/crypto.h>
-#include <openssl/evp.h>
-#include <openssl/rand.h>
-#include <stdio.h>
 #include <stdlib.h>
 #include <string.h>
 
@@ -12,10 +9,11 @@
 #include "api/context.h"
 #include "api/rules.h"
 #include "api/write.h"
+#include "proto/time.h"
 #include "proto/wire.h"
 #include "watchfire/internal/v1/command.pb-c.h"
 
-enum { SECRET_BYTES = 32, SECRET_TEXT = 3 + 43 };
+enum { SECRET_TEXT = 3 + WF_SECRET_TEXT };
 
 static bool owns(const struct wf_principal *who, const char *owner)
 {
@@ -31,13 +29,18 @@ void wf_who_am_i(struct wf_api *api, struct wf_call *call, const struct wf_princ
 {
     Wf__WhoAmIResponse r = WF__WHO_AM_IRESPONSE__INIT;
     Wf__Actor actor = WF__ACTOR__INIT;
+    Google__Protobuf__Timestamp ends;
     (void)api;
     actor.name = who->name;
     actor.kind = (Wf__ActorKind)who->kind;
     actor.role = (Wf__Role)who->role;
     r.actor = &actor;
     r.token_id = who->token_id;
-    r.credential = *who->token_id ? WF__CREDENTIAL_KIND__TOKEN : WF__CREDENTIAL_KIND__CERTIFICATE;
+    r.credential = who->session     ? WF__CREDENTIAL_KIND__SESSION
+                   : *who->token_id ? WF__CREDENTIAL_KIND__TOKEN
+                                    : WF__CREDENTIAL_KIND__CERTIFICATE;
+    wf_timestamp_init(&ends, who->expires_at);
+    r.expires_at = who->expires_at != 0 ? &ends : NULL;
     r.display_name = who->display_name;
     wf_call_reply(call, &r.base);
 }
@@ -55,22 +58,6 @@ int wf_allow_list_tokens(const struct wf_principal *who, const ProtobufCMessage 
                               who->token_id, who->name);
     return wf_fail_reason(err, WF_PERMISSION_DENIED, WF_WHY_ROLE_TOO_LOW,
                           "owner %s lists your own tokens; those of others need ADMIN", who->name);
-}
-
-// Creates a secret: "wf_" and 256 random bits in URL-safe base64 without padding.
-static int draw_secret(char out[SECRET_TEXT + 1])
-{
-    uint8_t random[SECRET_BYTES];
-    unsigned char text[4 * ((SECRET_BYTES + 2) / 3) + 1];
-    if (RAND_bytes(random, sizeof random) != 1)
-        return WF_INTERNAL;
-    EVP_EncodeBlock(text, random, sizeof random);
-    for (unsigned char *p = text; *p; p++)
-        *p = *p == '+' ? '-' : *p == '/' ? '_' : *p;
-    snprintf(out, SECRET_TEXT + 1, "wf_%.43s", (const char *)text);
-    OPENSSL_cleanse(random, sizeof random);
-    OPENSSL_cleanse(text, sizeof text);
-    return WF_OK;
 }
 
 // Adds the secret as field 2 of the response. The state machine never receives the secret, so its
@@ -92,7 +79,7 @@ void wf_create_token(struct wf_api *api, struct wf_call *call, const struct wf_p
     Wf__CreateTokenCommand c = WF__CREATE_TOKEN_COMMAND__INIT;
     uint8_t hash[WF_HASH_SIZE];
     char *secret = malloc(SECRET_TEXT + 1);
-    if (!secret || draw_secret(secret) != WF_OK) {
+    if (!secret || !wf_secret_draw(stpcpy(secret, "wf_"))) {
         wf_call_refuse(call, WF_INTERNAL, WF_WHY_NONE, "no secret could be drawn");
         free(secret);
         return;

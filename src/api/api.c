@@ -269,8 +269,7 @@ static void on_call(void *ctx, struct wf_call *call)
     struct wf_api *api = ctx;
     struct wf_credential shown;
     struct wf_err err;
-    if (wf_credential_read(&shown, wf_call_peer(call), wf_call_metadata(call, "authorization"),
-                           &err) == WF_OK)
+    if (wf_credential_read(&shown, wf_call_http(call), &err) == WF_OK)
         judge(api, call, &shown, FIRST);
     else {
         struct wf_principal who = named_by(wf_call_peer(call));
@@ -285,8 +284,7 @@ void wf_api_put_back(struct wf_api *api, struct wf_call *call)
     struct wf_err err;
     if (wf_call_over(call))
         return;
-    if (wf_credential_read(&shown, wf_call_peer(call), wf_call_metadata(call, "authorization"),
-                           &err) != WF_OK ||
+    if (wf_credential_read(&shown, wf_call_http(call), &err) != WF_OK ||
         wf_identify(api, &shown, &who, &err) != WF_OK ||
         wf_turns_wait(api->turns, call, who->name, &shown, &err) != WF_OK)
         wf_api_fail(api, call, &err);
@@ -300,8 +298,7 @@ int wf_api_judge_again(struct wf_api *api, struct wf_call *call, const struct wf
     const struct wf_rule *rule = wf_rule_find(wf_call_method(call)->path);
     struct wf_credential shown;
     WF_ASSERT(rule);
-    int rc = wf_credential_read(&shown, wf_call_peer(call), wf_call_metadata(call, "authorization"),
-                                err);
+    int rc = wf_credential_read(&shown, wf_call_http(call), err);
     if (rc == WF_OK)
         rc = wf_identify(api, &shown, who, err);
     if (rc == WF_OK)

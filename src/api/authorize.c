@@ -2,12 +2,15 @@
 #include "api/authorize.h"
 
 #include <openssl/crypto.h>
+#include <openssl/rand.h>
 #include <stdlib.h>
 #include <string.h>
 #include <strings.h>
 
 #include "api/context.h"
 #include "api/refusals.h"
+#include "http/browser.h"
+#include "rpc/base64.h"
 #include "state/methods.h"
 
 enum { SLOTS = 256 };
@@ -40,6 +43,22 @@ void wf_identities_free(struct wf_identities *ids)
 void wf_token_hash(const char *secret, uint8_t out[WF_HASH_SIZE])
 {
     wf_hash_pair(secret, strlen(secret), "", 0, out);
+}
+
+// The NUL keeps these apart from bearer tokens, which have none.
+void wf_secret_hash(const char *purpose, const void *secret, size_t n, uint8_t out[WF_HASH_SIZE])
+{
+    wf_hash_pair(purpose, strlen(purpose) + 1, secret, n, out);
+}
+
+bool wf_secret_draw(char out[WF_SECRET_TEXT + 1])
+{
+    uint8_t random[32];
+    if (RAND_bytes(random, sizeof random) != 1)
+        return false;
+    wf_base64_url(random, sizeof random, out);
+    OPENSSL_cleanse(random, sizeof random);
+    return true;
 }
 
 static bool same(const struct wf_credential *a, const struct wf_credential *b)
@@ -81,10 +100,25 @@ static int look_up_name(struct wf_api *api, const struct wf_credential *shown,
     return wf_state_certificate(api->reader, shown->name, kind, out, err);
 }
 
-int wf_credential_read(struct wf_credential *out, const struct wf_identity *peer,
-                       const char *authorization, struct wf_err *err)
+int wf_credential_of_peer(struct wf_credential *out, const struct wf_identity *peer,
+                          struct wf_err *err)
 {
     static const char kinds[] = {[WF_ID_NODE] = 'n', [WF_ID_USER] = 'u', [WF_ID_SERVICE] = 's'};
+    memset(out, 0, sizeof *out);
+    if (peer->kind == WF_ID_NONE)
+        return wf_fail_reason(err, WF_UNAUTHENTICATED, WF_WHY_NO_CREDENTIALS,
+                              "show a client certificate of this cluster or a bearer token");
+    if (peer->kind == WF_ID_REVOKED)
+        return wf_fail_reason(err, WF_UNAUTHENTICATED, WF_WHY_CERTIFICATE_REVOKED,
+                              "the certificate of %s was revoked: have a new one made", peer->name);
+    out->kind = kinds[peer->kind];
+    memcpy(out->name, peer->name, sizeof out->name);
+    return WF_OK;
+}
+
+int wf_credential_read(struct wf_credential *out, const struct wf_request *r, struct wf_err *err)
+{
+    const char *authorization = wf_request_header(r, "authorization");
     memset(out, 0, sizeof *out);
     if (authorization) {
         if (strncasecmp(authorization, "Bearer ", 7) != 0)
@@ -95,15 +129,17 @@ int wf_credential_read(struct wf_credential *out, const struct wf_identity *peer
         wf_token_hash(secret + strspn(secret, " "), out->token);
         return WF_OK;
     }
-    if (peer->kind == WF_ID_NONE)
-        return wf_fail_reason(err, WF_UNAUTHENTICATED, WF_WHY_NO_CREDENTIALS,
-                              "show a client certificate of this cluster or a bearer token");
-    if (peer->kind == WF_ID_REVOKED)
-        return wf_fail_reason(err, WF_UNAUTHENTICATED, WF_WHY_CERTIFICATE_REVOKED,
-                              "the certificate of %s was revoked: have a new one made", peer->name);
-    out->kind = kinds[peer->kind];
-    memcpy(out->name, peer->name, sizeof out->name);
-    return WF_OK;
+    struct wf_bytes cookie = {NULL, 0};
+    if (r->ex)
+        cookie = wf_browser_cookie(r->ex, WF_SESSION_COOKIE);
+    int rc = WF_OK;
+    if (cookie.len > 0) {
+        out->kind = 't';
+        wf_secret_hash("cookie", cookie.data, cookie.len, out->token);
+    } else {
+        rc = wf_credential_of_peer(out, wf_request_peer(r), err);
+    }
+    return rc == WF_OK && r->ex ? wf_browser_check(r->ex, cookie.len > 0, err) : rc;
 }
 
 int wf_identify(struct wf_api *api, const struct wf_credential *shown,

@@ -1,6 +1,6 @@
 // SPDX-License-Identifier: Apache-2.0
-// Identifies callers by certificate or bearer token, from the state that this node has applied.
-// Belongs to one front thread.
+// Identifies callers by certificate, bearer token or cookie, from the state that this node has
+// applied. Belongs to one front thread.
 //
 // Results are cached until the node applies something new, and for at most a second, because tokens
 // expire by the clock. So an applied revocation takes effect at once.
@@ -25,10 +25,16 @@ struct wf_identities;
 struct wf_identities *wf_identities_new(void); // NULL: out of memory
 void wf_identities_free(struct wf_identities *ids);
 
-// Reads a caller's identity. peer is that of the certificate; authorization is the header of that
-// name or NULL. A token takes precedence over a certificate. UNAUTHENTICATED if there is neither.
-int wf_credential_read(struct wf_credential *out, const struct wf_identity *peer,
-                       const char *authorization, struct wf_err *err);
+// The prefix makes browsers keep the cookie to one host, and take it from no other.
+#define WF_SESSION_COOKIE "__Host-watchfire"
+
+// Reads a caller's identity: the bearer token, else the cookie, else the certificate.
+// UNAUTHENTICATED if there is none. A browser sends the last two by itself, so they are
+// PERMISSION_DENIED in a request from another site.
+int wf_credential_read(struct wf_credential *out, const struct wf_request *r, struct wf_err *err);
+// The same for a certificate alone.
+int wf_credential_of_peer(struct wf_credential *out, const struct wf_identity *peer,
+                          struct wf_err *err);
 
 // Looks up a caller in the current state. An unknown caller has the role UNSPECIFIED. Returns
 // UNAUTHENTICATED if the token is unknown, revoked or expired; *out is then its owner (for the
@@ -43,5 +49,12 @@ int wf_permit(const struct wf_rule *rule, const struct wf_principal *who,
 
 // Computes the SHA-256 of a token's secret, which is stored instead of the secret.
 void wf_token_hash(const char *secret, uint8_t out[WF_HASH_SIZE]);
+// The same for a secret with one purpose, such as "cookie". It is good for no other, and is no bearer
+// token.
+void wf_secret_hash(const char *purpose, const void *secret, size_t n, uint8_t out[WF_HASH_SIZE]);
+
+// Draws 256 random bits, as URL-safe base64 without padding. False if OpenSSL has none.
+enum { WF_SECRET_TEXT = 43 };
+bool wf_secret_draw(char out[WF_SECRET_TEXT + 1]);
 
 #endif

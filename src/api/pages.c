@@ -11,6 +11,7 @@
 #include "api/context.h"
 #include "api/intake.h"
 #include "api/link.h"
+#include "api/login.h"
 #include "api/refusals.h"
 #include "api/spooling.h"
 #include "intake/intake.h"
@@ -100,6 +101,10 @@ static const struct wf_http_route rows[] = {
     {"GET", "/cluster", 0, 0, wf_console_page, NULL},
     {"GET", "/assets/*", 0, 0, wf_console_asset, NULL},
     {"GET", "/healthz", 0, 0, healthz, NULL},
+    {"GET", "/login", 0, 0, wf_on_login_page, NULL},
+    {"POST", "/login", 0, WF_LOGIN_FORM_MAX, wf_on_login, NULL},
+    {"GET", "/login/link/*", 0, 0, wf_on_login_link, NULL},
+    {"POST", "/login/link/*", 0, WF_LOGIN_FORM_MAX, wf_on_login_link, NULL},
     {"GET", "/metrics", WF__ROLE__VIEWER, 0, metrics, NULL},
     {"GET", "/api/v2/status", WF__ROLE__VIEWER, 0, wf_am_status, NULL},
     {"GET", "/api/v2/alerts", WF__ROLE__VIEWER, 0, wf_am_visit, &wf_am_alerts},
@@ -145,8 +150,7 @@ static int permit(void *ctx, const struct wf_request *r, const struct wf_http_ro
     const struct wf_rule rule = {.path = row->path, .role = row->role, .kind = WF_RULE_HANDLER};
     const struct wf_principal *who = NULL;
     struct wf_credential shown;
-    int rc =
-        wf_credential_read(&shown, wf_request_peer(r), wf_request_header(r, "authorization"), err);
+    int rc = wf_credential_read(&shown, r, err);
     if (rc == WF_OK)
         rc = wf_identify(ctx, &shown, &who, err);
     // A token with scopes is limited to services of the API, and the pages are not one of them.

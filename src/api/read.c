@@ -251,6 +251,20 @@ int wf_read_query(struct wf_api *api, const ProtobufCMessage *request, Wf__ReadI
     return rc;
 }
 
+void wf_read_answer(struct wf_api *api, struct wf_call *call, const ProtobufCMessage *request,
+                    const Wf__ReadInfo *info)
+{
+    Wf__ReadInfo now = *info;
+    struct wf_err err;
+    int rc = wf_read_query(api, request, &now, &err);
+    if (rc == WF_OK)
+        rc = wf_read_append_info(&api->scratch, &now, &err);
+    if (rc == WF_OK)
+        wf_call_reply_packed(call, api->scratch.data, api->scratch.len);
+    else
+        wf_api_fail(api, call, &err);
+}
+
 static void answer_stale(struct wf_api *api, const struct waiting *w)
 {
     struct wf_read_info info = {.m = WF__READ_INFO__INIT};

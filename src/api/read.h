@@ -41,6 +41,9 @@ void wf_read_info_age(struct wf_read_info *i, int64_t ms);
 // scratch buffer. Updates *info for the answer.
 int wf_read_query(struct wf_api *api, const ProtobufCMessage *request, Wf__ReadInfo *info,
                   struct wf_err *err);
+// The same, and answers the call with it: for a request in which the front has filled something in.
+void wf_read_answer(struct wf_api *api, struct wf_call *call, const ProtobufCMessage *request,
+                    const Wf__ReadInfo *info);
 
 // Sends one request for all collected reads. Called at both ends of a loop turn.
 void wf_reads_flush(struct wf_api *api);

@@ -90,6 +90,13 @@ void wf_create_calendar(struct wf_api *api, struct wf_call *call, const struct w
 void wf_create_contact(struct wf_api *api, struct wf_call *call, const struct wf_principal *who);
 // backup.c
 void wf_backup(struct wf_api *api, struct wf_call *call, const struct wf_principal *who);
+// session.c
+void wf_create_login_link(struct wf_api *api, struct wf_call *call, const struct wf_principal *who);
+void wf_list_sessions(struct wf_api *api, struct wf_call *call, const struct wf_principal *who,
+                      const Wf__ReadInfo *info);
+void wf_log_out(struct wf_api *api, struct wf_call *call, const struct wf_principal *who);
+// provider.c
+void wf_set_oidc(struct wf_api *api, struct wf_call *call, const struct wf_principal *who);
 // access.c
 void wf_who_am_i(struct wf_api *api, struct wf_call *call, const struct wf_principal *who);
 void wf_create_token(struct wf_api *api, struct wf_call *call, const struct wf_principal *who);

@@ -341,21 +341,6 @@ void wf_plans_extend(struct wf_api *api)
 
 // --- reads ---------------------------------------------------------------------------------------
 
-// Answer a read as of a time that the front has filled in.
-static void answer(struct wf_api *api, struct wf_call *call, const ProtobufCMessage *request,
-                   const Wf__ReadInfo *info)
-{
-    Wf__ReadInfo now = *info;
-    struct wf_err err;
-    int rc = wf_read_query(api, request, &now, &err);
-    if (rc == WF_OK)
-        rc = wf_read_append_info(&api->scratch, &now, &err);
-    if (rc == WF_OK)
-        wf_call_reply_packed(call, api->scratch.data, api->scratch.len);
-    else
-        wf_api_fail(api, call, &err);
-}
-
 // The time now, and not before what the state has seen: who has just taken the pager has it.
 static wf_unix_ms now_of(struct wf_api *api)
 {
@@ -384,7 +369,7 @@ void wf_read_as_of_now(struct wf_api *api, struct wf_call *call, const struct wf
     wf_timestamp_init(&now, now_of(api));
     if (!wf_field_message(asked, "at"))
         *(Google__Protobuf__Timestamp **)wf_field_at(&q.base, "at") = &now;
-    answer(api, call, &q.base, info);
+    wf_read_answer(api, call, &q.base, info);
 }
 
 void wf_get_shifts(struct wf_api *api, struct wf_call *call, const struct wf_principal *who,
@@ -397,5 +382,5 @@ void wf_get_shifts(struct wf_api *api, struct wf_call *call, const struct wf_pri
     q.starts_at = q.starts_at ? q.starts_at : &from;
     wf_timestamp_init(&until, wf_timestamp_ms(q.starts_at) + 28 * DAY);
     q.ends_at = q.ends_at ? q.ends_at : &until;
-    answer(api, call, &q.base, info);
+    wf_read_answer(api, call, &q.base, info);
 }

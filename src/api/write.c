@@ -267,7 +267,8 @@ void wf_write_with(struct wf_api *api, struct wf_call *call, const struct wf_rul
                         .call = wf_call_ref(call),
                         .x = *x,
                         .cost = wf_turns_cost(call),
-                        .settle = wf_rule_is_of(rule, "AccessService")};
+                        .settle = wf_rule_is_of(rule, "AccessService") ||
+                                  wf_rule_is_of(rule, "SessionService")};
     wf_turns_begin(api->turns, w->cost);
 }
 

@@ -7,6 +7,7 @@
 
 #include <stdbool.h>
 #include <stddef.h>
+#include <stdint.h>
 
 struct wf_budget {
     size_t max, used;
@@ -16,6 +17,7 @@ struct wf_budget {
 // The parts of a front's budgets that one address holds.
 struct wf_holdings {
     size_t request_bytes, response_bytes, health_watches;
+    uint64_t address; // the same whenever that address comes back
 };
 
 // True if a holder that has held may take more on top.

@@ -92,6 +92,24 @@
 #define WF_TOKEN_SCOPES_MAX      8
 #define WF_SCOPE_MAX             31
 #define WF_SERIAL_MAX            40 // hexadecimal digits: RFC 5280 4.1.2.2 allows 20 bytes
+// Sessions and login links of one owner: a few browsers, at the address of each node.
+#define WF_SESSIONS_OF_ONE_MAX 32
+// A session lasts through a week on call, whenever in the week before it began.
+#define WF_SESSION_SECONDS_DEFAULT (14LL * 24 * 3600)
+#define WF_SESSION_SECONDS_MAX     (90LL * 24 * 3600)
+// A login link stays in terminals and chats, so it is good only for the way to a browser.
+#define WF_LOGIN_LINK_SECONDS_DEFAULT 600
+#define WF_LOGIN_LINK_SECONDS_MAX     3600
+#define WF_LOGIN_NEXT_MAX             512  // the path that opens afterwards; it has to fit a cookie
+#define WF_LOGIN_FORM_MAX             4096 // a token and that path, with escapes
+#define WF_OIDC_CLIENT_MAX            255
+#define WF_OIDC_SCOPES_MAX            8
+// Codes that one address may have a front take to the OpenID Connect provider: at once, for an office
+// that logs in together, and then in a second. A stranger can make up codes.
+#define WF_OIDC_CODES_BURST 60
+#define WF_OIDC_CODES_RATE  2
+// The provider's clock may differ from the cluster's by so many seconds.
+#define WF_OIDC_SKEW_S 120
 // Revoked certificates in the list. When the list is full, expired ones are deleted. Nodes send
 // each other the whole list in one message of at most WF_PEER_FRAME_MAX.
 #define WF_REVOKED_MAX 8000

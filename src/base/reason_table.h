@@ -207,10 +207,10 @@
       "the incident has that vendor's ticket already", \
       "update it") \
     X(TOKEN_EXPIRED, "UNAUTHENTICATED", \
-      "the token has ended", \
-      "make a new one") \
+      "the token or session has ended", \
+      "make a new one, or log in again") \
     X(TOKEN_REVOKED, "UNAUTHENTICATED", \
-      "the token, or one it was made with, was revoked, or its owner removed", \
+      "the token or session, or what it was made with, was revoked, or its owner removed", \
       "ask for a new one") \
     X(TOO_LONG, "INVALID_ARGUMENT", \
       "more bytes than `limit`", \
@@ -324,11 +324,14 @@
     X(BAD_AUTHORIZATION, "UNAUTHENTICATED", \
       "the `authorization` header is not `Bearer TOKEN`", \
       "send it so") \
+    X(CROSS_SITE, "PERMISSION_DENIED", \
+      "a page of another site has made the request, or one with a cookie has no `origin` header", \
+      "use the console at the node's own address; a proxy must keep the `host` header") \
     X(DRAINING, "UNAVAILABLE", \
       "the node is stopping, or the connection has reached its greatest age (an hour): watch streams end", \
       "watch again after the last seq, as the client library does by itself") \
     X(NO_CREDENTIALS, "UNAUTHENTICATED", \
-      "neither a client certificate nor a token", \
+      "no client certificate, token or session", \
       "show one") \
     X(NO_ROLE, "PERMISSION_DENIED", \
       "the caller is known, but has no role here", \

@@ -71,6 +71,11 @@ int wf_cli_run_secret(struct wf_cli *cli)
     return run(cli, !wf_cli_args_get(&cli->args, "clear"), wf_cli_show);
 }
 
+int wf_cli_run_oidc(struct wf_cli *cli)
+{
+    return run(cli, !wf_cli_args_get(&cli->args, "no-secret"), wf_cli_show);
+}
+
 // Show a new key with the command that sends a first alert.
 static int show_key(struct wf_cli *cli, const ProtobufCMessage *response)
 {

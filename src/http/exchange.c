@@ -128,6 +128,11 @@ const char *wf_exchange_header(const struct wf_exchange *ex, const char *name)
     return NULL;
 }
 
+const struct wf_header *wf_exchange_header_at(const struct wf_exchange *ex, size_t i)
+{
+    return i < ex->n_headers ? &ex->headers[i] : NULL;
+}
+
 const struct wf_identity *wf_exchange_peer(const struct wf_exchange *ex)
 {
     return ex->session->transport.peer;

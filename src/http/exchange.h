@@ -61,6 +61,8 @@ const char *wf_exchange_authority(const struct wf_exchange *ex);
 int wf_exchange_version(const struct wf_exchange *ex); // 10, 11 or 20
 // Returns the first value of a request header by its lower-case name. NULL if there is none.
 const char *wf_exchange_header(const struct wf_exchange *ex, const char *name);
+// Returns the request's header number i, or NULL past the last.
+const struct wf_header *wf_exchange_header_at(const struct wf_exchange *ex, size_t i);
 const struct wf_identity *wf_exchange_peer(const struct wf_exchange *ex);
 // Returns what the client's address holds of the shared budgets. Valid until closed.
 struct wf_holdings *wf_exchange_holdings(const struct wf_exchange *ex);

@@ -6,6 +6,7 @@
 
 #include "base/assert.h"
 #include "base/limits.h"
+#include "http/browser.h"
 #include "http/url.h"
 
 static const char plain[] = "text/plain; charset=utf-8";
@@ -116,23 +117,13 @@ static void on_fail(struct wf_request *r, const struct wf_err *err)
 
 static const struct wf_request_kind kind = {.whole = on_whole, .fail = on_fail};
 
-// Refuses what a page of another site makes a browser send with its user's certificate.
-static int check_origin(const struct wf_exchange *ex, struct wf_err *err)
-{
-    const char *origin = wf_exchange_header(ex, "origin");
-    if (!origin ||
-        (strncmp(origin, "https://", 8) == 0 && strcmp(origin + 8, wf_exchange_authority(ex)) == 0))
-        return WF_OK;
-    return wf_fail(err, WF_PERMISSION_DENIED, "a page of another site may not do this");
-}
-
 static int begin(struct visit *v, struct wf_exchange *ex, struct wf_err *err)
 {
     struct wf_request *r = &v->http;
     const struct wf_http_route *row = v->row;
     int rc = read_parts(v, wf_exchange_path(ex), err);
     if (rc == WF_OK && row->role != 0 && strcmp(row->method, "GET") != 0)
-        rc = check_origin(ex, err);
+        rc = wf_browser_check(ex, false, err);
     if (rc == WF_OK && row->role != 0)
         rc = v->routes->permit(v->routes->ctx, r, row, err);
     return rc == WF_OK

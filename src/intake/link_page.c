@@ -4,12 +4,10 @@
 #include <string.h>
 #include <time.h>
 
-#include "base/hash.h"
 #include "intake/markup.h"
 #include "intake/reading.h"
 #include "pager/signal.h"
 #include "proto/time.h"
-#include "rpc/base64.h"
 
 // Bytes of HTML that each part may take. Together they stay below WF_LINK_PAGE_MAX.
 enum { NAME = 130, LINE = 300, SUMMARY = 1200, ADDRESS = 2600, DETAILS = 2500, LIST = 1200 };
@@ -50,11 +48,7 @@ static const char style[] =
 
 void wf_link_page_policy(struct wf_buf *out)
 {
-    uint8_t hash[WF_HASH_SIZE];
-    wf_hash_pair(style, sizeof style - 1, "", 0, hash);
-    wf_buf_puts(out, "default-src 'none'; style-src 'sha256-");
-    wf_base64_put(out, hash, sizeof hash, true);
-    wf_buf_puts(out, "'; form-action 'self'; base-uri 'none'; frame-ancestors 'none'");
+    wf_markup_policy(out, style);
 }
 
 Wf__Answer wf_link_page_answer(const char *word)
@@ -90,24 +84,12 @@ static void put_time(struct wf_buf *out, const char *before, wf_unix_ms at,
         wf_buf_printf(out, "%s%s%s", before, text, b->time_zone ? "" : " UTC");
 }
 
-static void put_head(struct wf_buf *out, const char *title)
-{
-    put(out,
-        "<!doctype html>\n<html lang=\"en\"><head><meta charset=\"utf-8\"><meta name=\"viewport\" "
-        "content=\"width=device-width, initial-scale=1, viewport-fit=cover\">"
-        "<meta name=\"robots\" content=\"noindex\">\n<title>",
-        title, NAME, "</title>\n");
-    wf_buf_printf(out, "<style>%s</style></head>\n<body><main>\n", style);
-}
-
-static const char foot[] = "</main></body></html>\n";
-
 void wf_link_page_plain(struct wf_buf *out, const char *title, const char *text)
 {
-    put_head(out, title);
+    wf_markup_head(out, title, NAME, style);
     put(out, "<h1>", title, LINE, "</h1>\n");
     put(out, "<p>", text, SUMMARY, "</p>\n");
-    wf_buf_puts(out, foot);
+    wf_buf_puts(out, WF_MARKUP_FOOT);
 }
 
 // --- an alert ---
@@ -382,7 +364,7 @@ void wf_link_page(struct wf_buf *out, const Wf__Delivery *d, const struct wf_bes
 {
     static const Wf__Signal none = WF__SIGNAL__INIT;
     const Wf__Signal *s = d->alert->signal ? d->alert->signal : &none;
-    put_head(out, s->summary);
+    wf_markup_head(out, s->summary, NAME, style);
     if (*notice)
         put(out, "<p class=\"notice\" role=\"status\">", notice, LINE, "</p>\n");
     wf_buf_puts(out, "<header>");
@@ -399,5 +381,5 @@ void wf_link_page(struct wf_buf *out, const Wf__Delivery *d, const struct wf_bes
         put(out, "<small class=\"dim\">Times are those of ", beside->time_zone, NAME,
             ".</small>\n");
     put_form(out, d, you, beside, now);
-    wf_buf_puts(out, foot);
+    wf_buf_puts(out, WF_MARKUP_FOOT);
 }

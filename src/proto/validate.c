@@ -10,7 +10,7 @@
 #include "base/utf8.h"
 #include "proto/wire.h"
 
-enum { FIELDS_MAX = 128 }; // of a message; Command has the most
+enum { FIELDS_MAX = 256 }; // of a message; Command has the most
 
 struct seen {
     uint64_t fields[FIELDS_MAX / 64];

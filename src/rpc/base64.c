@@ -56,3 +56,15 @@ long wf_base64_decode(const char *s, size_t n, uint8_t *out)
     }
     return len;
 }
+
+char *wf_base64_url(const uint8_t *data, size_t n, char *out)
+{
+    static const char signs[] = "ABCDEFGHIJKLMNOPQRSTUVWXYZabcdefghijklmnopqrstuvwxyz0123456789-_";
+    char *p = out;
+    for (size_t bit = 0; bit < 8 * n; bit += 6) {
+        unsigned two = (unsigned)data[bit / 8] << 8 | (bit / 8 + 1 < n ? data[bit / 8 + 1] : 0u);
+        *p++ = signs[two >> (10 - bit % 8) & 63];
+    }
+    *p = '\0';
+    return out;
+}

@@ -13,6 +13,10 @@
 // same as wf_buf_append().
 int wf_base64_put(struct wf_buf *out, const uint8_t *data, size_t n, bool padded);
 
+// Writes n bytes in the alphabet for URLs, without padding and with a NUL: (4 * n + 2) / 3 + 1 bytes.
+// Returns out.
+char *wf_base64_url(const uint8_t *data, size_t n, char *out);
+
 // The largest number of bytes that n characters decode to.
 #define WF_BASE64_DECODED_MAX(n) (((n) + 3) / 4 * 3)
 

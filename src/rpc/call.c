@@ -55,6 +55,11 @@ struct wf_holdings *wf_call_holdings(struct wf_call *call)
     return call->http.holdings;
 }
 
+const struct wf_request *wf_call_http(const struct wf_call *call)
+{
+    return &call->http;
+}
+
 const struct wf_identity *wf_call_peer(const struct wf_call *call)
 {
     return wf_request_peer(&call->http);

@@ -15,6 +15,7 @@
 #include "base/budget.h"
 #include "base/clock.h"
 #include "base/result.h"
+#include "http/request.h"
 #include "rpc/method.h"
 #include "tls/identity.h"
 
@@ -35,6 +36,7 @@ const char *wf_call_metadata(const struct wf_call *call, const char *name);
 // Returns what the client's address holds of the shared budgets (base/budget.h). Valid until the
 // call ends.
 struct wf_holdings *wf_call_holdings(struct wf_call *call);
+const struct wf_request *wf_call_http(const struct wf_call *call);
 const struct wf_identity *wf_call_peer(const struct wf_call *call);
 bool wf_call_over(const struct wf_call *call);
 // Sets a function to call when the connection begins to be drained. If it is already being drained,

@@ -30,6 +30,8 @@ static bool makes_smaller(int command_case)
         protobuf_c_message_descriptor_get_field(&wf__command__descriptor, (unsigned)command_case);
 
     return command_case == WF__COMMAND__REQUEST_REVOKE_TOKEN ||
+           command_case == WF__COMMAND__REQUEST_REVOKE_SESSIONS ||
+           command_case == WF__COMMAND__REQUEST_LOG_OUT ||
            command_case == WF__COMMAND__REQUEST_RESOLVE_ALERT ||
            (f && strncmp(f->name, "delete_", 7) == 0);
 }

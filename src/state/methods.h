@@ -104,6 +104,14 @@
     WRITE(Access, RevokeCertificate, ADMIN, REVOKE_CERTIFICATE, revoke_certificate, wf_certificate_revoke) \
     READ(Access, ListRevokedCertificates, ADMIN, NULL) \
     READ(Access, ListAuditEntries, ADMIN, NULL) \
+    MAKE(Session, CreateLoginLink, VIEWER, CREATE_SESSION, create_session, wf_login_create, wf_create_login_link) \
+    LOOK(Session, ListSessions, VIEWER, wf_list_sessions) \
+    WRITE(Session, RevokeSessions, VIEWER, REVOKE_SESSIONS, revoke_sessions, wf_logins_revoke) \
+    MAKE(Session, LogOut, VIEWER, LOG_OUT, log_out, wf_login_end, wf_log_out) \
+    READ(Session, GetOidc, ADMIN, NULL) \
+    MAKE(Session, SetOidc, ADMIN, SET_OIDC, set_oidc, wf_oidc_set, wf_set_oidc) \
+    NODE(OPEN_SESSION, open_session, wf_login_open) \
+    NODE(OIDC_SESSION, oidc_session, wf_login_by_oidc) \
     MAKE(User, UpdateUser, VIEWER, UPDATE_USER, update_user, wf_user_update, wf_update_user) \
     READ(User, GetUser, VIEWER, NULL) \
     READ(User, ListUsers, VIEWER, NULL) \

@@ -49,16 +49,19 @@ void wf_principal_certificate(struct wf_db *db, const char *name, int kind,
 
 // --- tokens -------------------------------------------------------------------------------------
 
-static int refuse_token(struct wf_err *err, enum wf_reason reason, const char *what)
+static int refuse_token(struct wf_err *err, enum wf_reason reason, const struct wf_principal *who,
+                        const char *what)
 {
-    return wf_fail_reason(err, WF_UNAUTHENTICATED, reason, "%s: ask for a new token", what);
+    return wf_fail_reason(
+        err, WF_UNAUTHENTICATED, reason,
+        who->session ? "the session%s: log in again" : "the token%s: ask for a new token", what);
 }
 
 static int check_end(const struct wf_principal *who, wf_unix_ms now, struct wf_err *err)
 {
     if (who->expires_at == 0 || who->expires_at > now)
         return WF_OK;
-    return refuse_token(err, WF_WHY_TOKEN_EXPIRED, "the token has expired");
+    return refuse_token(err, WF_WHY_TOKEN_EXPIRED, who, " has expired");
 }
 
 static int fill_token(struct wf_db *db, const Wf__Token *t, struct wf_principal *out,
@@ -68,9 +71,9 @@ static int fill_token(struct wf_db *db, const Wf__Token *t, struct wf_principal 
 
     copy_text(out->name, sizeof out->name, t->owner);
     if (t->revoked)
-        return refuse_token(err, WF_WHY_TOKEN_REVOKED, "the token was revoked");
+        return refuse_token(err, WF_WHY_TOKEN_REVOKED, out, " was revoked");
     if (!known)
-        return refuse_token(err, WF_WHY_TOKEN_REVOKED, "the token's owner was removed");
+        return refuse_token(err, WF_WHY_TOKEN_REVOKED, out, "'s owner was removed");
     if (out->role != WF__ROLE__INGEST &&
         (t->role == WF__ROLE__INGEST || (int)t->role < out->role)) {
         out->role = (int)t->role;
@@ -93,6 +96,7 @@ int wf_principal_token(struct wf_db *db, struct wf_arena *a, sqlite3_stmt *q, wf
         return wf_fail_reason(err, WF_NOT_FOUND, WF_WHY_UNKNOWN_TOKEN,
                               "the token is not known here");
     const Wf__Token *t = wf_token_row(a, q);
+    out->session = sqlite3_column_int(q, 12) != 0;
     wf_db_done(q);
     int rc = fill_token(db, t, out, err);
     return rc == WF_OK ? check_end(out, now, err) : rc;
@@ -131,7 +135,7 @@ static int look_up(struct wf_op *op, const Wf__Caller *c, struct wf_caller *slot
             wf_db_query(db, "SELECT " WF_TOKEN_COLUMNS " WHERE t.id = ?", "i", (int64_t)c->token),
             op->time, &slot->who, err);
     if (rc == WF_NOT_FOUND) // expired tokens are deleted
-        return refuse_token(err, WF_WHY_TOKEN_EXPIRED, "the token has expired");
+        return refuse_token(err, WF_WHY_TOKEN_EXPIRED, &slot->who, " has expired");
     if (rc == WF_OK) {
         slot->as_of = op->s->access;
         slot->token = c->token;
@@ -139,7 +143,7 @@ static int look_up(struct wf_op *op, const Wf__Caller *c, struct wf_caller *slot
     return rc;
 }
 
-static void act_as(struct wf_op *op, const struct wf_principal *who)
+void wf_act_as(struct wf_op *op, const struct wf_principal *who)
 {
     op->who = who;
     op->self.name = who->name;
@@ -159,7 +163,7 @@ bool wf_need_caller(struct wf_op *op)
     if (!wf_need_line(op, "caller.name", c->name, 0, WF_USER_NAME_MAX))
         return false;
     if (c->token == 0 && c->kind == WF__ACTOR_KIND__NODE) {
-        act_as(op, &node);
+        wf_act_as(op, &node);
         op->self.name = c->name;
         op->display = c->name;
         return true;
@@ -169,6 +173,6 @@ bool wf_need_caller(struct wf_op *op)
         holds(op->s, slot, c) ? check_end(&slot->who, op->time, &err) : look_up(op, c, slot, &err);
     if (rc != WF_OK)
         return wf_refuse_err(op, &err);
-    act_as(op, &slot->who);
+    wf_act_as(op, &slot->who);
     return true;
 }

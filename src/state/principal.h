@@ -20,5 +20,7 @@ int wf_principal_token(struct wf_db *db, struct wf_arena *a, sqlite3_stmt *q, wf
 // Identifies the caller of the current command, at its time. Sets op->who, op->actor and
 // op->display. Results are cached until access changes (wf_access_event). False after refusing.
 bool wf_need_caller(struct wf_op *op);
+// Makes who the caller for the rest of the command. who must last that long.
+void wf_act_as(struct wf_op *op, const struct wf_principal *who);
 
 #endif

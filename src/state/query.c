@@ -19,12 +19,14 @@
 #include "state/incident.h"
 #include "state/ledger.h"
 #include "state/lifecycle.h"
+#include "state/oidc.h"
 #include "state/overview.h"
 #include "state/page.h"
 #include "state/policy.h"
 #include "state/probe.h"
 #include "state/reader.h"
 #include "state/retention.h"
+#include "state/sessions.h"
 #include "state/stand_ins.h"
 #include "state/revoked.h"
 #include "state/risks.h"
@@ -265,11 +267,13 @@ static int query_tokens(struct wf_state_reader *r, const Wf__ListTokensRequest *
     sqlite3_stmt *q =
         req->owner[0] != '\0'
             ? wf_db_query(r->db,
-                          "SELECT " WF_TOKEN_COLUMNS " WHERE t.owner = ? AND t.id < ?"
+                          "SELECT " WF_TOKEN_COLUMNS
+                          " WHERE t.owner = ? AND t.id < ? AND t.method = 0"
                           " ORDER BY t.id DESC LIMIT ?",
                           "sii", req->owner, page.below, (int64_t)page.size + 1)
             : wf_db_query(r->db,
-                          "SELECT " WF_TOKEN_COLUMNS " WHERE t.id < ? ORDER BY t.id DESC LIMIT ?",
+                          "SELECT " WF_TOKEN_COLUMNS
+                          " WHERE t.id < ? AND t.method = 0 ORDER BY t.id DESC LIMIT ?",
                           "ii", page.below, (int64_t)page.size + 1);
     while (wf_db_next(r->db, q)) {
         Wf__Token *t = wf_token_row(&r->arena, q);
@@ -399,6 +403,8 @@ static int query_revoked(struct wf_state_reader *r, const Wf__ListRevokedCertifi
     X(get_user_request, query_user, Wf__GetUserRequest)                                            \
     X(list_events_request, query_events, Wf__ListEventsRequest)                                    \
     X(list_tokens_request, query_tokens, Wf__ListTokensRequest)                                    \
+    X(list_sessions_request, wf_query_sessions, Wf__ListSessionsRequest)                           \
+    X(get_oidc_request, wf_query_oidc, Wf__GetOidcRequest)                                         \
     X(list_users_request, query_users, Wf__ListUsersRequest)                                       \
     X(list_revoked_certificates_request, query_revoked, Wf__ListRevokedCertificatesRequest)        \
     X(list_audit_entries_request, query_audit, Wf__ListAuditEntriesRequest)                        \

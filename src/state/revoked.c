@@ -8,6 +8,7 @@
 #include "proto/time.h"
 #include "state/access.h"
 #include "state/refuse.h"
+#include "state/sessions.h"
 
 Wf__RevokedCertificate *wf_revoked_row(struct wf_arena *a, sqlite3_stmt *q)
 {
@@ -188,6 +189,7 @@ void wf_certificate_revoke(struct wf_op *op, const Wf__RevokeCertificateRequest 
     if (!answer->certificate && !make_room(op))
         return;
     put(op, serial, r, end);
+    wf_logins_revoke_certified(op, serial, (int)r->kind, r->name);
     const Wf__RevokedCertificate *c = answer->certificate = find(op, serial, (int)r->kind, r->name);
     wf_access_event(op, WF__ACCESS_OBJECT__CERTIFICATE, serial[0] != '\0' ? serial : r->name,
                     WF__ACCESS_ACTION__REVOKED, WF__ROLE__UNSPECIFIED,

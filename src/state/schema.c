@@ -199,7 +199,11 @@ static const char *const steps[WF_SCHEMA_VERSION][STATEMENTS_MAX] = {
         "CREATE TABLE tokens(id INTEGER PRIMARY KEY, secret_hash BLOB NOT NULL UNIQUE,"
         " name TEXT NOT NULL, owner TEXT NOT NULL, role INTEGER NOT NULL, scopes TEXT NOT NULL,"
         " created_at INTEGER NOT NULL, created_by TEXT NOT NULL, expires_at INTEGER NOT NULL,"
-        " last_used_at INTEGER NOT NULL, revoked INTEGER NOT NULL) STRICT",
+        " last_used_at INTEGER NOT NULL, revoked INTEGER NOT NULL,"
+        // Of sessions: see struct wf_new_token.
+        " method INTEGER NOT NULL, opened_ends INTEGER NOT NULL, serial TEXT) STRICT",
+        "CREATE TABLE oidc(id INTEGER PRIMARY KEY CHECK(id = 1), doc BLOB NOT NULL,"
+        " sealed BLOB NOT NULL) STRICT",
         "CREATE INDEX tokens_of ON tokens(owner, id)",
         "CREATE INDEX tokens_end ON tokens(expires_at)",
         "CREATE TABLE token_makers(id INTEGER PRIMARY KEY, maker INTEGER NOT NULL) STRICT",

@@ -120,14 +120,13 @@ static int rank(int role)
 }
 
 // Returns the role of the new token, or WF__ROLE__UNSPECIFIED after refusing.
-static int need_token_role(struct wf_op *op, const Wf__CreateTokenRequest *r,
-                           const struct wf_user_row *owner, bool own)
+static int need_role(struct wf_op *op, int role, const struct wf_user_row *owner, bool own)
 {
-    int most = owner->role, asked = r->role != 0 ? (int)r->role : owner->role;
+    int most = owner->role, asked = role != 0 ? role : owner->role;
 
     if (own && rank((int)op->actor->role) < rank(most))
         most = (int)op->actor->role;
-    if (r->role == 0 && rank(asked) > rank(most))
+    if (role == 0 && rank(asked) > rank(most))
         asked = most;
     bool enough = asked == WF__ROLE__INGEST
                       ? most == WF__ROLE__INGEST || rank(most) >= WF__ROLE__RESPONDER
@@ -153,7 +152,15 @@ static bool need_owner(struct wf_op *op, const char *name, bool own, struct wf_u
                         "there is no user \"%s\"", wf_arena_cut(op->arena, name, WF_USER_NAME_MAX));
 }
 
-static bool need_room(struct wf_op *op, const char *owner, const ProtobufCBinaryData *hash)
+int wf_need_token_role(struct wf_op *op, const char *owner, int asked)
+{
+    bool own = strcmp(owner, op->actor->name) == 0;
+    struct wf_user_row user;
+
+    return need_owner(op, owner, own, &user) ? need_role(op, asked, &user, own) : 0;
+}
+
+bool wf_need_secret(struct wf_op *op, const ProtobufCBinaryData *hash)
 {
     struct wf_db *db = &op->s->db;
 
@@ -164,8 +171,14 @@ static bool need_room(struct wf_op *op, const char *owner, const ProtobufCBinary
                   "bi", hash->data, hash->len, op->time) > 0)
         return wf_refuse(op, WF_ALREADY_EXISTS, WF_WHY_SECRET_REUSED,
                          "that secret is a token's already");
-    if (wf_db_int(db, 0,
-                  "SELECT count(*) FROM tokens WHERE owner = ? AND revoked = 0 AND expires_at > ?",
+    return true;
+}
+
+static bool need_room(struct wf_op *op, const char *owner)
+{
+    if (wf_db_int(&op->s->db, 0,
+                  "SELECT count(*) FROM tokens WHERE owner = ? AND method = 0 AND revoked = 0"
+                  " AND expires_at > ?",
                   "si", owner, op->time) >= WF_TOKENS_OF_ONE_MAX)
         return wf_refuse_at(op, WF_RESOURCE_EXHAUSTED, WF_WHY_TOO_MANY, "owner",
                             WF_TOKENS_OF_ONE_MAX,
@@ -195,36 +208,43 @@ static int64_t need_life(struct wf_op *op, const Google__Protobuf__Duration *ask
     return 0;
 }
 
-// Deletes expired tokens, and an owner's revoked ones except the newest.
-static void drop_ended(struct wf_op *op, const char *owner)
+void wf_tokens_drop_expired(struct wf_op *op)
 {
     struct wf_db *db = &op->s->db;
-    int64_t last =
-        wf_db_int(db, 0,
-                  "SELECT id FROM tokens WHERE owner = ? AND revoked = 1 ORDER BY id DESC"
-                  " LIMIT 1 OFFSET ?",
-                  "si", owner, (int64_t)WF_TOKENS_REVOKED_KEPT);
 
     wf_db_run(db,
-              "DELETE FROM token_makers WHERE id IN (SELECT id FROM tokens WHERE expires_at <= ?"
-              " UNION ALL SELECT id FROM tokens WHERE owner = ? AND revoked = 1 AND id <= ?)",
-              "isi", op->time, owner, last);
+              "DELETE FROM token_makers WHERE id IN (SELECT id FROM tokens WHERE expires_at <= ?)",
+              "i", op->time);
     wf_db_run(db, "DELETE FROM tokens WHERE expires_at <= ?", "i", op->time);
-    wf_db_run(db, "DELETE FROM tokens WHERE owner = ? AND revoked = 1 AND id <= ?", "si", owner,
-              last);
 }
 
-static void insert(struct wf_op *op, const Wf__CreateTokenCommand *c, const char *owner, int role,
-                   const char *scopes, int64_t life)
+// Deletes an owner's revoked tokens except the newest. Sessions are counted apart from the others.
+static void drop_revoked(struct wf_op *op, const char *owner, int64_t sessions)
 {
-    drop_ended(op, owner);
-    wf_db_run(&op->s->db, "INSERT INTO tokens VALUES(?, ?, ?, ?, ?, ?, ?, ?, ?, 0, 0)", "ibssisisi",
-              (int64_t)++op->s->meta.tokens, c->secret_hash.data, c->secret_hash.len,
-              c->request->name, owner, (int64_t)role, scopes, op->time, op->actor->name,
-              op->time + life);
+#define OLD                                                                                        \
+    "SELECT id FROM tokens WHERE owner = ? AND revoked = 1 AND (method <> 0) = ? ORDER BY id "     \
+    "DESC LIMIT -1 OFFSET ?"
+    struct wf_db *db = &op->s->db;
+    const int64_t kept = WF_TOKENS_REVOKED_KEPT;
+
+    wf_db_run(db, "DELETE FROM token_makers WHERE id IN (" OLD ")", "sii", owner, sessions, kept);
+    wf_db_run(db, "DELETE FROM tokens WHERE id IN (" OLD ")", "sii", owner, sessions, kept);
+}
+
+int64_t wf_token_insert(struct wf_op *op, const struct wf_new_token *t)
+{
+    int64_t number = (int64_t)++op->s->meta.tokens;
+
+    wf_tokens_drop_expired(op);
+    drop_revoked(op, t->owner, t->method != 0);
+    wf_db_run(&op->s->db, "INSERT INTO tokens VALUES(?, ?, ?, ?, ?, ?, ?, ?, ?, 0, 0, ?, ?, ?)",
+              "ibssisisiiis", number, t->secret_hash->data, t->secret_hash->len, t->name, t->owner,
+              (int64_t)t->role, t->scopes, op->time, op->actor->name, t->ends, (int64_t)t->method,
+              t->opened_ends, t->serial);
     if (op->cmd->caller->token != 0)
-        wf_db_run(&op->s->db, "INSERT INTO token_makers VALUES(?, ?)", "ii",
-                  (int64_t)op->s->meta.tokens, (int64_t)op->cmd->caller->token);
+        wf_db_run(&op->s->db, "INSERT INTO token_makers VALUES(?, ?)", "ii", number,
+                  (int64_t)op->cmd->caller->token);
+    return number;
 }
 
 static void answer_created(struct wf_op *op)
@@ -243,45 +263,42 @@ static void answer_created(struct wf_op *op)
 void wf_token_create(struct wf_op *op, const Wf__CreateTokenCommand *c)
 {
     const Wf__CreateTokenRequest *r = c->request;
-    struct wf_user_row owner;
     const char *scopes;
 
     if (!wf_need_message(op, "request", r))
         return;
     const char *name = r->owner[0] != '\0' ? r->owner : op->actor->name;
-    bool own = strcmp(name, op->actor->name) == 0;
     wf_need_line(op, "name", r->name, 1, WF_NAME_MAX);
     int64_t life = need_life(op, r->expires_in);
     scopes = need_scopes(op, r);
-    if (!wf_fits(op) || !need_own_scopes(op, r) || !need_owner(op, name, own, &owner))
+    if (!wf_fits(op) || !need_own_scopes(op, r))
         return;
-    int role = need_token_role(op, r, &owner, own);
-    if (role == WF__ROLE__UNSPECIFIED || !need_room(op, name, &c->secret_hash))
+    int role = wf_need_token_role(op, name, (int)r->role);
+    if (role == WF__ROLE__UNSPECIFIED || !wf_need_secret(op, &c->secret_hash) ||
+        !need_room(op, name))
         return;
-    insert(op, c, name, role, scopes, life);
+    wf_token_insert(op, &(struct wf_new_token){.secret_hash = &c->secret_hash,
+                                               .name = r->name,
+                                               .owner = name,
+                                               .scopes = scopes,
+                                               .role = role,
+                                               .ends = op->time + life});
     answer_created(op);
 }
 
 // --- revoke, use --------------------------------------------------------------------------------
 
-// Selects the tokens of the first query and all tokens made with them, directly or indirectly.
-#define WITH_DESCENDANTS(first)                                                                    \
-    "WITH RECURSIVE made(id) AS (" first                                                           \
-    " UNION SELECT m.id FROM token_makers m JOIN made ON m.maker = made.id) "
-
 static void revoke_from(struct wf_op *op, uint64_t number, const Wf__Token *t)
 {
     struct wf_db *db = &op->s->db;
-    int64_t others =
-        wf_db_int(db, 0,
-                  WITH_DESCENDANTS("SELECT ?") "SELECT count(*) FROM tokens WHERE "
-                                               "revoked = 0 AND id IN made AND id <> ?",
-                  "ii", (int64_t)number, (int64_t)number);
+    int64_t others = wf_db_int(db, 0,
+                               WF_TOKENS_MADE("SELECT ?") "SELECT count(*) FROM tokens WHERE "
+                                                          "revoked = 0 AND id IN made AND id <> ?",
+                               "ii", (int64_t)number, (int64_t)number);
     const char *more =
         others == 0 ? "" : wf_arena_printf(op->arena, ", and %lld made with it", (long long)others);
 
-    wf_db_run(db, WITH_DESCENDANTS("SELECT ?") "UPDATE tokens SET revoked = 1 WHERE id IN made",
-              "i", (int64_t)number);
+    wf_db_run(db, WF_TOKENS_REVOKE("SELECT ?"), "i", (int64_t)number);
     wf_access_event(op, WF__ACCESS_OBJECT__TOKEN, t->id, WF__ACCESS_ACTION__REVOKED, (int)t->role,
                     wf_arena_printf(op->arena, "%s revoked token %s (%s) of %s%s", op->display,
                                     t->id, t->name, t->owner, more));
@@ -290,26 +307,24 @@ static void revoke_from(struct wf_op *op, uint64_t number, const Wf__Token *t)
 void wf_tokens_revoke_of(struct wf_op *op, const char *owner)
 {
     wf_db_run(&op->s->db,
-              WITH_DESCENDANTS("SELECT id FROM tokens WHERE owner = ?") "UPDATE tokens SET revoked "
-                                                                        "= 1 WHERE id IN made",
+              WF_TOKENS_REVOKE(
+                  "SELECT id FROM tokens WHERE owner = ?1 OR (method <> 0 AND created_by = ?1)"),
               "s", owner);
 }
 
-// Checks that the caller may revoke the token. A token with fewer rights than its owner can revoke
-// only itself and the tokens made with it.
-static bool need_reach(struct wf_op *op, const Wf__Token *t, uint64_t number)
+bool wf_need_reach(struct wf_op *op, const char *id, const char *owner)
 {
     int64_t own = (int64_t)op->cmd->caller->token;
 
     if (op->actor->role == WF__ROLE__ADMIN)
         return true;
-    if (strcmp(t->owner, op->actor->name) != 0)
+    if (strcmp(owner, op->actor->name) != 0)
         return wf_refuse(op, WF_PERMISSION_DENIED, WF_WHY_ROLE_TOO_LOW,
-                         "%s is %s's: it is revoked by them or by an admin", t->id, t->owner);
+                         "%s is %s's: it is revoked by them or by an admin", id, owner);
     return !op->who->lesser ||
            wf_db_int(&op->s->db, 0,
-                     WITH_DESCENDANTS("SELECT ?") "SELECT count(*) FROM made WHERE id = ?", "ii",
-                     own, (int64_t)number) > 0 ||
+                     WF_TOKENS_MADE("SELECT ?") "SELECT count(*) FROM made WHERE id = ?", "ii", own,
+                     (int64_t)wf_token_number(id)) > 0 ||
            wf_refuse(op, WF_PERMISSION_DENIED, WF_WHY_ROLE_TOO_LOW,
                      "%s may do less than %s, and revokes only itself and what it made: use a "
                      "certificate, or a token with all their rights",
@@ -326,7 +341,7 @@ void wf_token_revoke(struct wf_op *op, const Wf__RevokeTokenRequest *r)
                      wf_arena_cut(op->arena, r->id, 40));
         return;
     }
-    if (!need_reach(op, t, number))
+    if (!wf_need_reach(op, t->id, t->owner))
         return;
     if (!t->revoked) {
         t->revoked = true;

@@ -14,6 +14,8 @@
 // - The owner or an admin may revoke a token. Revoking it again changes nothing and gives no event.
 //   A token with fewer rights than its owner can revoke only itself and the tokens made with it.
 // - The last use is recorded to the hour, and is never before the token was made.
+//
+// The same table has the sessions of browsers (state/sessions.h).
 #ifndef WF_STATE_TOKENS_H
 #define WF_STATE_TOKENS_H
 
@@ -25,14 +27,49 @@ uint64_t wf_token_number(const char *id);
 // Returns a token from a row of a query of WF_TOKEN_COLUMNS, in the arena.
 #define WF_TOKEN_COLUMNS                                                                           \
     "t.id, t.name, t.owner, coalesce(u.kind, 0), t.role, t.scopes, t.created_at, t.created_by,"    \
-    " t.expires_at, t.last_used_at, t.revoked, coalesce(m.maker, 0) FROM tokens t"                 \
+    " t.expires_at, t.last_used_at, t.revoked, coalesce(m.maker, 0), t.method FROM tokens t"       \
     " LEFT JOIN users u ON u.name = t.owner LEFT JOIN token_makers m ON m.id = t.id"
 Wf__Token *wf_token_row(struct wf_arena *a, sqlite3_stmt *q);
 
 void wf_token_create(struct wf_op *op, const Wf__CreateTokenCommand *c);
 void wf_token_revoke(struct wf_op *op, const Wf__RevokeTokenRequest *r);
-// Revokes the tokens of a removed user, and all tokens made with them.
+// Revokes the tokens of a removed user, the sessions whose links they made, and all that was made
+// with these.
 void wf_tokens_revoke_of(struct wf_op *op, const char *owner);
 void wf_token_used(struct wf_op *op, const Wf__TokenUseCommand *c);
+
+// --- shared with sessions ---
+
+// Selects, as "made", the tokens of a query and all that were made with them, directly or not.
+#define WF_TOKENS_MADE(first)                                                                      \
+    "WITH RECURSIVE made(id) AS (" first                                                           \
+    " UNION SELECT m.id FROM token_makers m JOIN made ON m.maker = made.id) "
+// Revokes these. An access event must follow.
+#define WF_TOKENS_REVOKE(first)                                                                    \
+    WF_TOKENS_MADE(first) "UPDATE tokens SET revoked = 1 WHERE id IN made"
+
+struct wf_new_token {
+    const ProtobufCBinaryData *secret_hash;
+    const char *name; // of a session: its browser
+    const char *owner;
+    const char *scopes; // joined by spaces
+    int role;
+    wf_unix_ms ends;
+    int method;             // watchfire.v1.LoginMethod; 0: a bearer token
+    wf_unix_ms opened_ends; // of a link that was not used: when its session will end; else 0
+    const char *serial;     // of the certificate that a session ends with, or NULL
+};
+
+// Stores a token as made by the caller, and returns its number.
+int64_t wf_token_insert(struct wf_op *op, const struct wf_new_token *t);
+void wf_tokens_drop_expired(struct wf_op *op);
+
+// Checks that the hash is one, and that no token has it.
+bool wf_need_secret(struct wf_op *op, const ProtobufCBinaryData *hash);
+// Checks that the caller may make a token for this owner. Returns its role: the one asked for, or
+// for 0 the most it can have. Returns 0 after refusing.
+int wf_need_token_role(struct wf_op *op, const char *owner, int asked);
+// Checks that the caller may revoke that token of that owner.
+bool wf_need_reach(struct wf_op *op, const char *id, const char *owner);
 
 #endif

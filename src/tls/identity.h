@@ -4,6 +4,7 @@
 #ifndef WF_TLS_IDENTITY_H
 #define WF_TLS_IDENTITY_H
 
+#include "base/clock.h"
 #include "base/limits.h"
 #include "base/result.h"
 
@@ -19,6 +20,9 @@ struct wf_identity {
     enum wf_identity_kind kind;
     char cluster[WF_NODE_NAME_MAX + 1];
     char name[WF_USER_NAME_MAX + 1];
+    // Of the certificate, if it was read from one. The serial is as tls/revoked.h has it.
+    char serial[WF_SERIAL_MAX + 1];
+    wf_unix_ms ends;
 };
 
 // Parses such a URI, without anything before or after. Names have 1 to 63 bytes: lower-case

@@ -87,7 +87,7 @@ struct wf_guest *wf_per_address_enter(struct wf_per_address *p, uint64_t key, un
         g = calloc(1, sizeof *g);
         if (!g)
             return NULL;
-        g->key = key;
+        g->key = g->holdings.address = key;
         LIST_INSERT_HEAD(bucket, g, others);
         wf_line_lane_init(&g->lane, false);
         wf_line_lane_init(&g->fast_lane, true);

@@ -130,8 +130,7 @@ uint64_t wf_revoked_version(const struct wf_revoked *r)
     return atomic_load_explicit(&r->version, memory_order_acquire);
 }
 
-// Writes the certificate's serial. Returns false if the serial is longer than any on the list.
-static bool serial_of(const X509 *cert, char out[WF_SERIAL_MAX + 1])
+bool wf_certificate_serial(const X509 *cert, char out[WF_SERIAL_MAX + 1])
 {
     const ASN1_INTEGER *serial = X509_get0_serialNumber(cert);
     const uint8_t *p = ASN1_STRING_get0_data(serial);
@@ -177,7 +176,7 @@ static bool is_refused(const struct wf_revoked *r, const char *serial, const str
 bool wf_revoked_has(struct wf_revoked *r, const X509 *cert, const struct wf_identity *id)
 {
     char serial[WF_SERIAL_MAX + 1] = "";
-    bool serial_fits = serial_of(cert, serial) && *serial;
+    bool serial_fits = wf_certificate_serial(cert, serial) && *serial;
     pthread_rwlock_rdlock(&r->lock);
     const struct wf_revoked_entry *all = find(r, "", id->kind, id->name);
     bool has = (all && wf_certificate_time(X509_get0_notBefore(cert)) <= all->until) ||

@@ -25,6 +25,9 @@ struct wf_revoked_entry {
     wf_unix_ms until;
 };
 
+// Writes a certificate's serial in that form. False if it is longer than any on the list.
+bool wf_certificate_serial(const X509 *cert, char out[WF_SERIAL_MAX + 1]);
+
 struct wf_revoked *wf_revoked_new(void); // NULL: out of memory
 void wf_revoked_free(struct wf_revoked *r);
 

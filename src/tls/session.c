@@ -317,8 +317,11 @@ int wf_certificate_identity(X509 *cert, struct wf_identity *out, struct wf_err *
             found++;
     }
     GENERAL_NAMES_free(names);
-    if (found == 1)
+    if (found == 1) {
+        wf_certificate_serial(cert, out->serial);
+        out->ends = wf_certificate_time(X509_get0_notAfter(cert));
         return WF_OK;
+    }
     *out = (struct wf_identity){0};
     return wf_fail(err, WF_NOT_FOUND, "the certificate names %s", found ? "several" : "nobody");
 }

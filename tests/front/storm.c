@@ -376,10 +376,11 @@ static void put_h2(struct storm *s, struct line *l)
 static void dial(struct storm *s, struct line *l)
 {
     static const char preface[] = "PRI * HTTP/2.0\r\n\r\nSM\r\n\r\n";
-    static const struct wf_identity callers[] = {{WF_ID_NONE, "", ""},
-                                                 {WF_ID_USER, "test", "ricardo"},
-                                                 {WF_ID_USER, "test", "ricardo"},
-                                                 {WF_ID_USER, "test", "vera"}};
+    static const struct wf_identity callers[] = {
+        {.kind = WF_ID_NONE, .cluster = "", .name = ""},
+        {.kind = WF_ID_USER, .cluster = "test", .name = "ricardo"},
+        {.kind = WF_ID_USER, .cluster = "test", .name = "ricardo"},
+        {.kind = WF_ID_USER, .cluster = "test", .name = "vera"}};
     *l = (struct line){.h2 = roll(s, 3), .peer = PICK(s, callers)};
     wf_buf_init(&l->out, 256 * 1024 * 1024);
     const struct wf_transport t = {

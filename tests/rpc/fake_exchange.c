@@ -163,9 +163,15 @@ const char *wf_exchange_header(const struct wf_exchange *ex, const char *name)
     return find(ex->headers, ex->n_headers, name);
 }
 
+const struct wf_header *wf_exchange_header_at(const struct wf_exchange *ex, size_t i)
+{
+    return i < ex->n_headers ? &ex->headers[i] : NULL;
+}
+
 const struct wf_identity *wf_exchange_peer(const struct wf_exchange *ex)
 {
-    static const struct wf_identity peer = {WF_ID_USER, "test", "ricardo"};
+    static const struct wf_identity peer = {
+        .kind = WF_ID_USER, .cluster = "test", .name = "ricardo"};
     (void)ex;
     return &peer;
 }

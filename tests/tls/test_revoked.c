@@ -12,7 +12,7 @@
 #include "testcert.h"
 #include "tls/session.h"
 
-static const struct wf_identity jo = {WF_ID_USER, "prod", "jo"};
+static const struct wf_identity jo = {.kind = WF_ID_USER, .cluster = "prod", .name = "jo"};
 
 static X509 *certificate(const struct testcert_dir *dir, char serial[WF_SERIAL_MAX + 1])
 {
@@ -82,8 +82,8 @@ static void every_certificate_of_a_refused_node_is_refused(void **state)
     (void)state;
     static char refused[] = "syd-1";
     char *names[] = {refused};
-    const struct wf_identity node = {WF_ID_NODE, "prod", "syd-1"},
-                             user = {WF_ID_USER, "prod", "syd-1"};
+    const struct wf_identity node = {.kind = WF_ID_NODE, .cluster = "prod", .name = "syd-1"},
+                             user = {.kind = WF_ID_USER, .cluster = "prod", .name = "syd-1"};
     struct testcert_dir dir = testcert_new();
     struct wf_revoked *list = wf_revoked_new();
     char serial[WF_SERIAL_MAX + 1];

@@ -295,7 +295,8 @@ static void a_revoked_certificate_is_refused_and_speaks_for_nobody(void **state)
 static void the_server_is_checked_too(void **state)
 {
     (void)state;
-    struct wf_identity other = {WF_ID_NODE, "prod", "syd-1"}, same = {WF_ID_NODE, "prod", "fra-1"};
+    struct wf_identity other = {.kind = WF_ID_NODE, .cluster = "prod", .name = "syd-1"},
+                       same = {.kind = WF_ID_NODE, .cluster = "prod", .name = "fra-1"};
     struct pair p = new_pair("node", "other-ca", NULL, NULL, "h2", NULL);
     shake(&p, 1000);
     assert_false(p.client_done);

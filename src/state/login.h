@@ -1,0 +1,15 @@
+// SPDX-License-Identifier: Apache-2.0
+// What the page /login reads of the state, beside tokens (state/state.h). A reader's thread.
+#ifndef WF_STATE_LOGIN_H
+#define WF_STATE_LOGIN_H
+
+#include "base/arena.h"
+#include "state/state.h"
+#include "watchfire/v1/session.pb-c.h"
+
+// Returns the settings of the OpenID Connect provider, or NULL, and its sealed secret. Both are in
+// a, which must not fail.
+int wf_state_oidc(struct wf_state_reader *r, struct wf_arena *a, const Wf__Oidc **out,
+                  struct wf_bytes *sealed, struct wf_err *err);
+
+#endif
