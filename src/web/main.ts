@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 import { mount } from 'svelte';
 import { watch } from './api/live';
+import './api/outbox';
 import Shell from './shell/Shell.svelte';
 
 void watch();

@@ -202,3 +202,15 @@ async function takePictures(page, prefix) {
   }
   await page.setViewportSize(before);
 }
+
+// Goes to a button, link or field with the Tab key alone, and presses Enter or types there.
+export async function byKeys(page, role, name, text) {
+  const target = page.getByRole(role, { name }).filter({ visible: true }).first();
+  for (let tabs = 0; !(await target.evaluate((element) => element === document.activeElement)); tabs++) {
+    assert.ok(tabs < 100, `Tab does not lead to ${name}`);
+    await page.keyboard.press('Tab');
+  }
+  if (text === undefined) return page.keyboard.press('Enter');
+  await page.keyboard.press('Control+a');
+  await page.keyboard.insertText(text);
+}

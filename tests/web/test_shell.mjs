@@ -7,9 +7,10 @@ await withCluster(async (cluster) => {
   step('an event shows without a reload');
   const page = await cluster.open('blake', '/');
   await sees(page, 'Live from fra');
+  await sees(page, 'There is no schedule yet');
+  await look(page, 'now-empty');
   await cluster.cli('ricardo', 'incident', 'declare', 'Git pushes time out');
   await sees(page, 'Git pushes time out');
-  await look(page, 'now');
 
   step('the first load has at most 80 kB');
   const bytes = await page.evaluate(() => performance.getEntries()

@@ -1,19 +1,151 @@
-<!-- The first page. -->
+<!-- The first page: what waits for me, what burns, and who is on call. -->
 <script lang="ts">
-  import { overview } from '../api/cluster';
+  import { AlertService, AlertState, Answer, type Alert } from '$proto/alert_pb';
+  import { ScheduleService } from '$proto/schedule_pb';
+  import { all, client } from '../api/client';
+  import { incidents, overview } from '../api/cluster';
+  import { numberOf, roomOf } from '../api/incident';
+  import { query } from '../api/live';
+  import { MINUTE, age, clock, countdown, local, moment, now } from '../api/time';
+  import Cells from '../parts/Cells.svelte';
+  import Flag from '../parts/Flag.svelte';
+  import Health from '../parts/Health.svelte';
+  import Mark from '../parts/Mark.svelte';
   import Person from '../parts/Person.svelte';
   import Problem from '../parts/Problem.svelte';
+  import Questions, { type Questionnaire } from '../parts/Questions.svelte';
+  import { Sending } from '../parts/sending.svelte';
+  import When from '../parts/When.svelte';
+  import { offer } from '../shell/actions.svelte';
+  import { go } from '../shell/router.svelte';
+  import { me, nameOf } from '../shell/who.svelte';
+  import { list, severities } from './room/questions';
+
+  const ROWS = 8; // the screen On call has all
+  const alerts = client(AlertService), schedules = client(ScheduleService);
+  const open = query(() => all((pageToken) => alerts.listAlerts({ open: true, pageSize: 1000, pageToken }), (page) => page.alerts),
+    ({ what }) => what.case === 'pager');
+  const duty = query(readDuty, ({ what }) => what.case === 'config', MINUTE);
+
+  async function readDuty() {
+    const [onCall, known, user] = await Promise.all([
+      all((pageToken) => schedules.getOnCall({ pageSize: 1000, pageToken }), (page) => page.onCall),
+      all((pageToken) => schedules.listSchedules({ pageSize: 1000, pageToken }), (page) => page.schedules),
+      me.name || incidents.getOverview({}).then(({ caller }) => caller!.name)]);
+    const rows = onCall.map((row) => {
+      const schedule = known.find(({ name }) => name === row.schedule);
+      const mine = [row.users, row.next, ...(schedule?.layers.map(({ users }) => users) ?? [])].flat().includes(user);
+      return { ...row, title: schedule?.displayName || row.schedule, mine };
+    }).sort((a, b) => +b.mine - +a.mine);
+    const plans = await Promise.all(rows.filter(({ mine }) => mine).map(({ schedule }) => schedules.getShifts({ schedule })));
+    const starts = plans.flatMap(({ shifts }) => shifts.filter(({ users }, i) => i > 0 && users.includes(user) && !shifts[i - 1].users.includes(user)));
+    return { rows, nextShift: Math.min(...starts.map(({ startsAt }) => moment(startsAt)).filter((at) => at > clock())) };
+  }
+
+  const waitsForMe = ({ state, shadow, people }: Alert) => !shadow && people.some(({ user, answer, needed, relieved }) =>
+    user === me.name && !relieved && (needed ? answer === Answer.UNSPECIFIED : state === AlertState.TRIGGERED && answer !== Answer.ESCALATE));
+  const waiting = $derived(($open.data ?? []).filter(waitsForMe).reverse().sort((a, b) => a.signal!.severity - b.signal!.severity));
+  const first = $derived(waiting.at(0));
+
+  const sending = new Sending();
+  const acknowledge = () => sending.run(() => alerts.acknowledgeAlert({ alertId: first!.id }).then(open.reload));
+
+  let ask = $state.raw<Questionnaire>();
+  const declare = () => (ask = {
+    title: 'Declare an incident', text: 'You are its commander until you hand over.', verb: 'Declare',
+    fields: [{ label: 'What is wrong, in one line' }, { label: 'Severity', choices: severities, value: '3' }, { label: 'Groups of the status site, with commas', optional: true }],
+    submit: async (title, severity, groups) =>
+      go(roomOf((await incidents.declareIncident({ title, severity: +severity, componentGroups: list(groups) })).incident!.id)),
+  });
+
+  offer(() => [
+    first && { label: `Acknowledge ${first.id}`, key: 'a', cli: `ack ${numberOf(first.id)}`, run: acknowledge },
+    me.commands && { label: 'Declare an incident', key: 'd', cli: 'incident declare TITLE', run: declare },
+  ]);
 </script>
 
-<svelte:head><title>Now · Watchfire</title></svelte:head>
+<svelte:head><title>{waiting.length ? `${waiting.length} for you` : 'Now'} · Watchfire</title></svelte:head>
 
 <main class="page">
   <h1 class="off">Now</h1>
+  {#if first}
+    <section class="ask" aria-label="Waits for you">
+      <div>
+        <b class="summary"><a href="/alerts/{numberOf(first.id)}">{first.service && `${first.service}: `}<bdi>{first.signal?.summary}</bdi></a></b>
+        <small>
+          Waits for you{#if waiting.length > 1}, and <a href="/alerts">{waiting.length - 1} more</a>{/if}.
+          {#if first.escalatesAt}Escalates in {countdown(moment(first.escalatesAt) - $now)}{/if}
+        </small>
+        <Problem text={sending.error} />
+      </div>
+      {#if first.signal?.runbookUrl}<a class="button plain" href={first.signal.runbookUrl} target="_blank" rel="noreferrer">Runbook</a>{/if}
+      <button class="go" aria-disabled={sending.busy} onclick={acknowledge}>{sending.busy ? 'Sending' : 'Acknowledge'} <kbd>a</kbd></button>
+    </section>
+  {/if}
   <Problem text={$overview.error} />
-  <section>
-    <h2>Open incidents</h2>
-    {#each $overview.data?.open ?? [] as { incident } (incident!.id)}
-      <p>{incident!.id} <bdi>{incident!.title}</bdi>: <Person user={incident!.commander} /></p>
-    {/each}
-  </section>
+
+  {#if $overview.data}
+    {const { health, open: burning, moreOpen, resolved } = $derived($overview.data)}
+    <Health readings={health} />
+    <section>
+      <header>
+        <h2>Open incidents</h2>
+        {#if me.commands}<button class={['declare', { go: !first }]} onclick={declare}>Declare an incident <kbd>d</kbd></button>{/if}
+      </header>
+      {#each burning as { incident, status } (incident!.id)}
+        <a class="state" href={roomOf(incident!.id)} data-row><Flag incident={incident!} heading="h3" /><Cells incident={incident!} {status} /></a>
+      {:else}
+        <div class="flag calm"><h3><Mark shape="tick" />No open incident</h3></div>
+      {/each}
+      {#if moreOpen}<p class="more">Older ones are open, too: watchfire incident list</p>{/if}
+    </section>
+
+    <div class="pair">
+      <section>
+        <h2>On call now {#if $duty.data && isFinite($duty.data.nextShift)}<small>Your next shift: {local($duty.data.nextShift)}</small>{/if}</h2>
+        <Problem text={$duty.error} />
+        {#if $duty.data?.rows.length}
+          <table class="who"><tbody>
+            {#each $duty.data.rows.slice(0, ROWS) as { schedule, title, users, until, next } (schedule)}
+              <tr>
+                <td class="dim"><a href="/oncall/{schedule}" data-row><bdi>{title}</bdi></a></td>
+                <td>{#each users as user, i (user)}{i ? ', ' : ''}<b><Person {user} /></b>{:else}<b class="fire"><Mark shape="triangle" /> Nobody</b>{/each}</td>
+                <td>{#if until}until <When at={until} />{/if}</td>
+                <td class="dim">{#if next.length}then <bdi>{next.map(nameOf).join(', ')}</bdi>{/if}</td>
+              </tr>
+            {/each}
+          </tbody></table>
+          {#if $duty.data.rows.length > ROWS}<p class="more"><a href="/oncall">All {$duty.data.rows.length} schedules</a></p>{/if}
+        {:else if $duty.data}
+          <p class="dim">There is no schedule yet. <code>watchfire schedule create</code> makes one.</p>
+        {/if}
+      </section>
+      {#if resolved.length}
+        <section>
+          <h2>Resolved lately</h2>
+          <ul class="rows">
+            {#each resolved.slice(0, 5) as { id, title, resolvedAt } (id)}
+              <li><span class="dim">{id}</span><a href={roomOf(id)} data-row><bdi>{title}</bdi></a><small>{age($now - moment(resolvedAt))}</small></li>
+            {/each}
+          </ul>
+        </section>
+      {/if}
+    </div>
+  {/if}
+  {#if ask}<Questions {ask} onclose={() => (ask = undefined)} />{/if}
 </main>
+
+<style>
+  .page header { flex-direction: row; align-items: center; }
+  header h2 { margin: 0; }
+  .calm { padding-block: var(--s5); border-radius: var(--round); }
+  .summary { display: -webkit-box; -webkit-box-orient: vertical; -webkit-line-clamp: 3; line-clamp: 3; overflow: hidden; }
+  .summary a, .who a { text-decoration: none; }
+  .who a:hover { text-decoration: underline; }
+  @media (max-width: 47.99rem) {
+    .declare.go { position: fixed; inset: auto var(--s4) max(var(--s4), env(safe-area-inset-bottom)); z-index: 1; }
+    .who tr { grid-template-columns: 6rem minmax(0, 1fr); gap: 0 var(--s3); }
+    .who td:not(:first-child) { grid-column: 2; }
+    .who td:first-child { grid-row: span 3; }
+  }
+</style>

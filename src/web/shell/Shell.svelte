@@ -4,7 +4,10 @@
   import { link } from '../api/link';
   import { now, utc } from '../api/time';
   import Live from '../parts/Live.svelte';
-  import { offer, press } from './actions.svelte';
+  import { keys, offer, press } from './actions.svelte';
+  import Help from './Help.svelte';
+  import Offer from './Offer.svelte';
+  import Palette from './Palette.svelte';
   import { address, go } from './router.svelte';
   import { screenAt, screens } from './screens';
   import { me, nameOf } from './who.svelte';
@@ -13,18 +16,32 @@
   const section = $derived('/' + address.path.split('/')[1]);
   const asOf = $derived($link.asOf ? `, as of ${utc($link.asOf, true)} UTC` : '');
 
-  offer(() => screens.map(({ title, key, path }) => !!title && { label: `Go to ${title}`, key: key && `g ${key}`, run: () => go(path) }));
+  let above = $state<'palette' | 'help'>();
+  const closer = (which: typeof above) => () => above === which && (above = undefined);
+
+  offer(() => [
+    ...screens.map(({ title, key, path }) => !!title && { label: `Go to ${title}`, key: key && `g ${key}`, run: () => go(path) }),
+    { label: 'Show the keys', key: '?', run: () => (above = 'help') },
+  ]);
+  $effect(() => void document.body.classList.toggle('keyless', !keys.on));
+
+  function onkeydown(event: KeyboardEvent) {
+    if (event.key !== 'k' || !(event.ctrlKey || event.metaKey)) return press(event);
+    event.preventDefault();
+    above = 'palette';
+  }
 </script>
 
-<svelte:window onkeydown={press} />
+<svelte:window {onkeydown} />
 
 <nav class="bar" aria-label="Watchfire">
-  <b>Watchfire</b>
+  <b class="wide">Watchfire</b>
   {#each screens.filter((screen) => screen.bar) as { path, title, bar } (path)}
     <a href={path} class={{ wide: bar === 'wide' }} aria-current={path === section ? 'page' : undefined}>{title}</a>
   {/each}
-  <span class="from wide"><Live /></span>
+  <span class="from"><Live /></span>
   <time>{utc($now)} UTC</time>
+  <button class="plain" onclick={() => (above = 'palette')}><span class="wide">Find or run</span><span class="narrow">More</span> <kbd>Ctrl K</kbd></button>
   <a class="me wide" href="/me"><bdi>{nameOf(me.name) || 'Me'}</bdi></a>
 </nav>
 <div role="status">
@@ -34,6 +51,8 @@
     <p class="outage"><b>No connection{asOf}.</b> What you write waits, and is sent when it is back.</p>
   {/if}
 </div>
+<Offer />
+{#if above === 'palette'}<Palette onclose={closer('palette')} />{:else if above === 'help'}<Help onclose={closer('help')} />{/if}
 
 {#key address.path}
   {#if here}

@@ -12,6 +12,8 @@ export interface Screen {
 
 export const screens: Screen[] = [
   { path: '/', load: () => import('../screens/Now.svelte'), title: 'Now', key: 'n', bar: 'always' },
+  { path: '/i/*', load: () => import('../screens/Room.svelte') },
+  { path: '/i/*/brief', load: () => import('../screens/Brief.svelte') },
 ];
 
 export function screenAt(path: string) {

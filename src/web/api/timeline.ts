@@ -1,0 +1,78 @@
+// SPDX-License-Identifier: Apache-2.0
+// The events of one incident, oldest first: the newest at once, earlier ones on request, new ones as they come.
+import { PagerAction } from '$proto/alert_pb';
+import type { Event } from '$proto/log_pb';
+import { passing } from './client';
+import { backOff } from './link';
+import { listen, log } from './live';
+import { Store } from './store';
+
+const PAGE = 200; // decoding and drawing one page takes a few frames at most
+
+// Each step of a page is on the ledger of its alert.
+const routine = [PagerAction.ATTEMPT, PagerAction.SENT, PagerAction.DELIVERED, PagerAction.CANCELLED, PagerAction.HELD];
+const worthALine = ({ what }: Event) => what.case !== 'pager' || !routine.includes(what.value.action);
+
+export class Timeline extends Store<{ events: Event[]; cut: boolean; loaded: boolean }> {
+  #whole?: bigint; // no event is missing between #oldest and this one
+  #oldest = 0n;
+  #active = false;
+  #work = Promise.resolve();
+
+  constructor(private incidentId: string) {
+    super({ events: [], cut: false, loaded: false }, () => {
+      const stop = listen((event) => {
+        if (!event) this.#inTurn(() => this.#catchUp());
+        else if (event.incidentId === incidentId) this.#add([event]);
+      });
+      this.#active = true;
+      this.#inTurn(() => this.#catchUp());
+      return () => {
+        this.#active = false;
+        stop();
+      };
+    });
+  }
+
+  // Loads so many earlier events, or all that there are.
+  earlier(count: number) {
+    for (let left = count; left > 0; left -= PAGE) this.#inTurn(async () => void (this.value.cut && (await this.#pageBack())));
+  }
+
+  // A refusal is left to the screen's other read, which gets it too.
+  #inTurn(step: () => Promise<void>) {
+    this.#work = this.#work.then(async () => {
+      for (let tries = 1; this.#active; await backOff(tries++)) {
+        try {
+          return await step();
+        } catch (error) {
+          if (!passing(error)) return;
+        }
+      }
+    });
+  }
+
+  async #pageBack() {
+    const { events, nextPageToken, read } = await log.listEvents({ incidentId: this.incidentId, beforeSeq: this.#oldest, newestFirst: true, pageSize: PAGE });
+    this.#oldest = events.at(-1)?.seq ?? this.#oldest;
+    this.#whole ??= read?.seq;
+    this.#add(events.reverse(), { cut: nextPageToken !== '', loaded: true });
+  }
+
+  async #catchUp() {
+    if (this.#whole === undefined) return this.#pageBack();
+    for (let more = true; more; ) {
+      const { events, nextPageToken } = await log.listEvents({ incidentId: this.incidentId, afterSeq: this.#whole, pageSize: PAGE });
+      this.#whole = events.at(-1)?.seq ?? this.#whole;
+      this.#add(events);
+      more = nextPageToken !== '';
+    }
+  }
+
+  #add(more: Event[], news = {}) {
+    const events = [...this.value.events, ...more.filter(worthALine)]
+      .sort((a, b) => (a.seq < b.seq ? -1 : +(a.seq > b.seq)))
+      .filter((event, i, sorted) => event.seq !== sorted[i - 1]?.seq);
+    this.set({ ...this.value, events, ...news });
+  }
+}

@@ -1,0 +1,44 @@
+<!-- A dialog that is described by a few fields. -->
+<script lang="ts" module>
+  export interface Field {
+    label: string;
+    value?: string;
+    choices?: [value: string, label: string][];
+    type?: 'url' | 'number' | 'date';
+    optional?: boolean;
+    pattern?: string;
+  }
+  export interface Questionnaire {
+    title: string;
+    text?: string;
+    verb: string;
+    fields: Field[];
+    submit: (...answers: string[]) => Promise<unknown>;
+  }
+
+  // For what cannot be taken back.
+  export const typeNumber = (number: string): Field => ({ label: `This cannot be taken back. Type ${number} to go on`, pattern: number });
+</script>
+
+<script lang="ts">
+  import { untrack } from 'svelte';
+  import Dialog from './Dialog.svelte';
+
+  let { ask, onclose }: { ask: Questionnaire; onclose: () => void } = $props();
+  const answers = $state(untrack(() => ask.fields.map(({ value, choices }) => value ?? choices?.[0]?.[0] ?? '')));
+</script>
+
+<Dialog title={ask.title} verb={ask.verb} submit={() => ask.submit(...answers.map((answer) => String(answer ?? '').trim()))} {onclose}>
+  {#if ask.text}<p>{ask.text}</p>{/if}
+  {#each ask.fields as { label, choices, type, optional, pattern }, i (i)}
+    <label>{label}{optional && !choices ? ', if you like' : ''}
+      {#if choices}
+        <select bind:value={answers[i]} required={!optional}>
+          {#each choices as [value, text] (value)}<option {value}>{text}</option>{/each}
+        </select>
+      {:else}
+        <input bind:value={answers[i]} {type} {pattern} required={!optional} autocomplete="off" dir="auto">
+      {/if}
+    </label>
+  {/each}
+</Dialog>

@@ -1,0 +1,35 @@
+// SPDX-License-Identifier: Apache-2.0
+// An event as a line of a timeline. Announcements are bold, what was done is grey, what people wrote is ink.
+import { ActorKind } from '$proto/common_pb';
+import { RoleAction, type Event } from '$proto/log_pb';
+import { nameOf } from '../shell/who.svelte';
+
+export interface Line {
+  who: string;
+  did?: string;
+  wrote?: string;
+  all?: boolean;
+}
+
+export function lineOf({ actor, announcement, text, what }: Event): Line {
+  const who = !actor || actor.kind === ActorKind.NODE ? 'Watchfire' : nameOf(actor.name);
+  const done = text.startsWith(who) ? text.slice(who.length).replace(/^:? /, '') : text;
+  const reason = what.case === 'stateChanged' || what.case === 'role' ? what.value.reason : '';
+  if (announcement) return { who: '@all', all: true, wrote: announcement.replace(/^@all: /, '').replace(' -> ', ' → '), did: reason };
+  switch (what.case) {
+    case 'note':
+      return { who, wrote: what.value.text };
+    case 'status':
+      return { who, did: 'told customers', wrote: `“${what.value.body}”` };
+    case 'sitrep':
+      return { who, did: `${what.value.version > 1 ? 'amended' : 'posted'} sitrep ${what.value.number}`, wrote: what.value.whatIsBroken };
+    case 'correction':
+      return { who, did: 'corrected an earlier line', wrote: what.value.text };
+    case 'role':
+      return { who, did: done, wrote: what.value.action === RoleAction.DECLINED || what.value.action === RoleAction.CLAIMED ? reason : '' };
+    default:
+      return { who, did: done };
+  }
+}
+
+export const sentence = ({ who, did, wrote, all }: Line) => (all ? `${wrote}` : did ? `${who} ${did} ${wrote ?? ''}` : `${who}: ${wrote}`);

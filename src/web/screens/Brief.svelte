@@ -1,0 +1,116 @@
+<!-- "Can somebody fill me in?" It is live, and needs nobody. -->
+<script lang="ts">
+  import { untrack } from 'svelte';
+  import { briefOf, idOf, roleName, roomOf } from '../api/incident';
+  import { moment, utc } from '../api/time';
+  import Cells from '../parts/Cells.svelte';
+  import Flag from '../parts/Flag.svelte';
+  import Health from '../parts/Health.svelte';
+  import Person from '../parts/Person.svelte';
+  import Problem from '../parts/Problem.svelte';
+  import { Sending } from '../parts/sending.svelte';
+  import SitrepParts from '../parts/SitrepParts.svelte';
+  import { offer } from '../shell/actions.svelte';
+  import { nameOf } from '../shell/who.svelte';
+
+  let { name }: { name: string } = $props();
+  const id = idOf(untrack(() => name)), answer = briefOf(id), copying = new Sending();
+  let copied = $state(false);
+  const copy = async () => (copied = await copying.run(() => navigator.clipboard.writeText(location.href)));
+  offer(() => [{ label: 'Copy link', run: copy }]);
+</script>
+
+<svelte:head><title>Brief · {id} · Watchfire</title></svelte:head>
+
+<main class="page brief">
+  {#if $answer.data?.incident}
+    {const { health, sitrep, status, tasks, vendorTickets, links, timeline, timelineCut } = $derived($answer.data)}
+    {const incident = $derived($answer.data.incident)}
+    <div class="state"><Flag {incident} /><Cells {incident} {status} /></div>
+    {#if incident.duplicateOf}<p><b>This goes on in <a href="{roomOf(incident.duplicateOf)}/brief">{incident.duplicateOf}</a>.</b></p>{/if}
+    <Health readings={health} />
+    <div class="pair">
+      <div class="column">
+        <section class="lead"><SitrepParts {sitrep} /></section>
+        {#if status}
+          <section>
+            <h2>What customers were told <small>{utc(moment(status.postedAt))} UTC</small></h2>
+            <p class="text">“<bdi>{status.body}</bdi>”</p>
+          </section>
+        {/if}
+        <section>
+          <h2>{timelineCut ? 'Lately' : 'So far'} <small>UTC</small></h2>
+          <ol class="rows">
+            {#each timeline as { seq, at, actor, text, correctedBy } (seq)}
+              {const who = $derived(nameOf(actor))}
+              <li>
+                <time class="dim">{utc(moment(at))}</time>
+                <span class={['text', { wrong: correctedBy }]}>
+                  {#if text.startsWith('@all')}<b><bdi>{text.replace(' -> ', ' → ')}</bdi></b>
+                  {:else}{#if !text.includes(who)}<bdi class="dim">{who}</bdi>{' '}{/if}<bdi>{text}</bdi>{/if}
+                </span>
+                {#if correctedBy}<small>corrected</small>{/if}
+              </li>
+            {/each}
+          </ol>
+        </section>
+      </div>
+      <div class="column">
+        <section>
+          <h2>Who to ask</h2>
+          <ul class="rows">
+            {#each incident.roles.filter(({ holder }) => holder) as post (roleName(post))}
+              <li><span class="dim" title={roleName(post)}>{roleName(post)}</span><b><Person user={post.holder} /></b><small>since {utc(moment(post.takenAt))}</small></li>
+            {/each}
+          </ul>
+        </section>
+        {#if tasks.length}
+          <section>
+            <h2>Open tasks</h2>
+            <ul class="rows">
+              {#each tasks as { number, owner, title } (number)}<li><span class="dim"><bdi>{nameOf(owner) || 'Nobody'}</bdi></span><span><bdi>{title}</bdi></span></li>{/each}
+            </ul>
+          </section>
+        {/if}
+        {#if vendorTickets.length}
+          <section>
+            <h2>Vendor tickets</h2>
+            <ul class="rows">
+              {#each vendorTickets as { vendor, ticket, state }, i (i)}
+                <li><span class="dim"><bdi>{vendor}</bdi></span><span><bdi>{ticket}</bdi> <span class="dim">is <bdi>{state}</bdi></span></span></li>
+              {/each}
+            </ul>
+          </section>
+        {/if}
+        <section>
+          <h2>To help</h2>
+          <ul class="rows">
+            <li><span class="dim">Room</span><a href={roomOf(id)}>The whole timeline of {id}</a></li>
+            {#if incident.callUrl}<li><span class="dim">Call</span><a href={incident.callUrl} target="_blank" rel="noreferrer">{incident.callUrl}</a></li>{/if}
+            {#each links as { url, title }, i (i)}
+              <li><span class="dim">Link</span><a href={url} target="_blank" rel="noreferrer"><bdi>{title || url}</bdi></a></li>
+            {/each}
+          </ul>
+        </section>
+        <div class="ask">
+          <div role="status">{copying.error ? 'This browser does not let the page copy. Take its address.' : copied ? 'Copied.' : 'Somebody asks what is going on?'}</div>
+          <button class="go" onclick={copy}>Copy link</button>
+        </div>
+      </div>
+    </div>
+  {:else}
+    <h1>{id}</h1>
+    <Problem text={$answer.error} />
+  {/if}
+</main>
+
+<style>
+  .brief { max-width: 72rem; }
+  .brief .state:hover { border-color: var(--line); }
+  .column > * + * { margin-top: var(--s6); }
+  .lead :global(dd) { font-size: var(--lead); }
+  .rows li { grid-template-columns: 5.5rem minmax(0, 1fr) auto; }
+  ol.rows li { grid-template-columns: 3rem minmax(0, 1fr) auto; }
+  .text { white-space: pre-line; }
+  .wrong { text-decoration: line-through; }
+</style>

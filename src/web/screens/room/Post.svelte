@@ -1,0 +1,113 @@
+<!-- A post for customers. The cluster checks the draft while it is typed. -->
+<script lang="ts">
+  import { tick, untrack } from 'svelte';
+  import { DraftFindingKind, type DraftFinding } from '$proto/common_pb';
+  import { IncidentState, type Incident } from '$proto/incident_pb';
+  import { StatusKind, StatusService, type StatusPost } from '$proto/status_pb';
+  import { client } from '../../api/client';
+  import { pieces, rewrite } from '../../api/draft';
+  import { isOpen } from '../../api/incident';
+  import { sendNote } from '../../api/outbox';
+  import { MINUTE, clock, utc } from '../../api/time';
+  import { draft } from '../../parts/draft.svelte';
+  import Problem from '../../parts/Problem.svelte';
+  import Questions from '../../parts/Questions.svelte';
+  import { Sending } from '../../parts/sending.svelte';
+  import { asCommander } from './questions';
+
+  let { incident, last, close }: { incident: Incident; last?: StatusPost; close: () => void } = $props();
+  const status = client(StatusService), sending = new Sending();
+  const { INVESTIGATING, ISSUE, UPDATE, RESOLVED } = StatusKind;
+  const kinds = $derived(isOpen(incident) ? [INVESTIGATING, ISSUE, UPDATE] : [RESOLVED, UPDATE]);
+  const nextUpdate = Math.ceil(clock() / (15 * MINUTE) + 2) * 15 * MINUTE;
+  const promise = `Next update by ${utc(nextUpdate)} UTC.`;
+
+  function template() {
+    const what = incident.componentGroups.length ? new Intl.ListFormat('en').format(incident.componentGroups) : 'our service';
+    if (!isOpen(incident)) return last?.kind === RESOLVED ? { kind: UPDATE, body: '' } : { kind: RESOLVED, body: 'This incident is resolved. We are sorry for the trouble.' };
+    if (last) return { kind: UPDATE, body: '' };
+    if (incident.state === IncidentState.INVESTIGATING) return { kind: INVESTIGATING, body: `We are investigating possible problems with ${what}. ${promise}` };
+    return { kind: ISSUE, body: `There are problems with ${what}. Our engineers are working on them. ${promise}` };
+  }
+  const { fields, drop } = untrack(() => draft(`post ${incident.id} ${isOpen(incident)}`, template()));
+
+  const advice: Record<number, [string, string]> = {
+    [DraftFindingKind.ETA]: ['Promises a time.', promise],
+    [DraftFindingKind.PRESUMED_CAUSE]: ['Presumes the cause.', 'We are still looking into what happened.'],
+    [DraftFindingKind.BLAME]: ['Shifts blame.', 'We are working to restore our service.'],
+  };
+  let checked = $state.raw<{ body: string; findings: DraftFinding[] }>({ body: '', findings: [] });
+  // A finding stays while what stands before it is the same, so that nothing flickers under the hand.
+  const findings = $derived(checked.findings.filter((one) => fields.body.startsWith(pieces(checked.body, [one]).slice(0, 2).join(''))));
+  const finding = $derived(findings.at(0));
+  let overriding = $state(false);
+  let field: HTMLTextAreaElement;
+
+  // Posting checks again, so a check that fails loses nothing.
+  async function check(body: string) {
+    const answer = await status.checkStatusDraft({ body }).catch(() => undefined);
+    if (answer && body === fields.body) checked = { body, findings: answer.findings };
+  }
+  $effect(() => {
+    const body = fields.body, timer = body.trim() ? setTimeout(() => check(body), 250) : undefined;
+    return () => clearTimeout(timer);
+  });
+
+  async function post(overrideFindings: boolean) {
+    await status.postStatus({ ...asCommander(incident), ...fields, overrideFindings });
+    drop();
+  }
+
+  async function onsubmit(event: Event) {
+    event.preventDefault();
+    await check(fields.body);
+    if (!finding && (await sending.run(() => post(false)))) close();
+  }
+
+  async function override(reason: string) {
+    await post(true);
+    sendNote(incident.id, `Why this was posted against the check: ${reason}`);
+    close();
+  }
+
+  async function improve() {
+    fields.body = rewrite(fields.body, finding!, advice[finding!.kind][1]);
+    await tick();
+    field.focus();
+  }
+</script>
+
+<form class="draft" {onsubmit}>
+  <h2>Tell customers <small><bdi>{incident.componentGroups.join(', ')}</bdi></small></h2>
+  <div class="marked">
+    <div class="field" dir="auto" aria-hidden="true">{#each pieces(fields.body, findings) as piece, i (i)}{#if i % 2}<mark>{piece}</mark>{:else}{piece}{/if}{/each}{'\n'}</div>
+    <textarea class="field" dir="auto" required readonly={sending.busy} aria-label="What customers read" aria-describedby="finding"
+      placeholder="What is broken, what is being done, what customers can do meanwhile" bind:value={fields.body} bind:this={field}></textarea>
+  </div>
+  <div id="finding" role="status">
+    {#if finding}
+      <p class="finding">
+        <span><b>{advice[finding.kind][0]}</b> Better: “{advice[finding.kind][1]}”</span>
+        <button type="button" class="go" onclick={improve}>Use this</button>
+      </p>
+    {/if}
+  </div>
+  <Problem text={sending.error} />
+  <footer>
+    <label><span class="off">Kind</span>
+      <select bind:value={fields.kind}>
+        {#each kinds as kind (kind)}<option value={kind}>{['', 'Investigating', 'Issue', 'Update', 'Resolved'][kind]}</option>{/each}
+      </select>
+    </label>
+    <button type="button" class="plain" onclick={close}>Keep as draft</button>
+    {#if finding}
+      <button type="button" onclick={() => (overriding = true)}>Post as it is, with a reason</button>
+    {:else}
+      <button class="go" aria-disabled={sending.busy}>{sending.busy ? 'Sending' : 'Post to customers'} <kbd>Ctrl ↵</kbd></button>
+    {/if}
+  </footer>
+</form>
+{#if overriding}
+  <Questions onclose={() => (overriding = false)}
+    ask={{ title: 'Post against the check', text: finding?.advice, verb: 'Post as it is', fields: [{ label: 'Why; this stays on the record' }], submit: override }} />
+{/if}

@@ -1,0 +1,51 @@
+<!-- The next sitrep. It begins as a copy of the last one. -->
+<script lang="ts">
+  import { untrack } from 'svelte';
+  import type { Incident, Sitrep } from '$proto/incident_pb';
+  import { incidents } from '../../api/cluster';
+  import { roleName } from '../../api/incident';
+  import { MINUTE, wire } from '../../api/time';
+  import { draft } from '../../parts/draft.svelte';
+  import Problem from '../../parts/Problem.svelte';
+  import { Sending } from '../../parts/sending.svelte';
+  import { parts } from '../../parts/SitrepParts.svelte';
+  import { nameOf } from '../../shell/who.svelte';
+  import { asCommander } from './questions';
+
+  let { incident, last, close }: { incident: Incident; last?: Sitrep; close: () => void } = $props();
+  const sending = new Sending();
+  const { fields, drop } = untrack(() => draft(`sitrep ${incident.id}`, {
+    whatIsBroken: last?.whatIsBroken ?? incident.title,
+    impact: last?.impact ?? '',
+    beingDone: last?.beingDone ?? '',
+    who: last?.who ?? incident.roles.filter(({ holder }) => holder).map((post) => `${nameOf(post.holder)} (${roleName(post)})`).join(', '),
+    minutes: 60,
+  }));
+
+  async function onsubmit(event: Event) {
+    event.preventDefault();
+    const { minutes, ...four } = fields;
+    if (!(await sending.run(() => incidents.postSitrep({ ...asCommander(incident), ...four, nextDueIn: wire(minutes * MINUTE) })))) return;
+    drop();
+    close();
+  }
+</script>
+
+<form class="draft" {onsubmit}>
+  <h2>Sitrep {incident.lastSitrep + 1} <small>To everybody at the company</small></h2>
+  <div class="four">
+    {#each parts as [part, label] (part)}
+      <label>{label}<textarea rows="3" dir="auto" required readonly={sending.busy} bind:value={fields[part]}></textarea></label>
+    {/each}
+  </div>
+  <Problem text={sending.error} />
+  <footer>
+    <label>Next in
+      <select bind:value={fields.minutes}>
+        <option value={15}>15 minutes</option><option value={30}>30 minutes</option><option value={60}>1 hour</option><option value={240}>4 hours</option>
+      </select>
+    </label>
+    <button type="button" class="plain" onclick={close}>Keep as draft</button>
+    <button class="go" aria-disabled={sending.busy}>{sending.busy ? 'Sending' : 'Post sitrep'} <kbd>Ctrl ↵</kbd></button>
+  </footer>
+</form>

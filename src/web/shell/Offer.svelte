@@ -1,0 +1,48 @@
+<!-- On every screen: a role that is offered to me, or one of mine that somebody claims. -->
+<script lang="ts">
+  import { incidents, overview } from '../api/cluster';
+  import { roleInWords, roleLine, roomOf } from '../api/incident';
+  import { countdown, moment, now } from '../api/time';
+  import Problem from '../parts/Problem.svelte';
+  import { Sending } from '../parts/sending.svelte';
+  import { offer } from './actions.svelte';
+  import { go } from './router.svelte';
+  import { me, nameOf } from './who.svelte';
+
+  const sending = new Sending();
+  const mine = $derived(($overview.data?.open ?? [])
+    .flatMap(({ incident }) => incident!.roles.map((post) => ({ incident: incident!, post })))
+    .find(({ post }) => post.offer?.to === me.name || (post.claim && post.holder === me.name)));
+  const offered = $derived(mine?.post.offer?.to === me.name ? mine.post.offer : undefined);
+  const which = () => ({ incidentId: mine!.incident.id, role: mine!.post.role, group: mine!.post.group });
+
+  async function accept() {
+    const request = { ...which(), roleEpoch: mine!.post.epoch };
+    if (await sending.run(() => incidents.acceptRole(request))) go(roomOf(request.incidentId));
+  }
+  const decline = () => sending.run(() => incidents.declineRole(which()));
+  const refuse = () => sending.run(() => incidents.refuseClaim(which()));
+
+  offer(() => {
+    if (!mine) return [];
+    const what = `${roleInWords(mine.post)} of ${mine.incident.id}`, line = (verb: string) => roleLine(verb, mine.incident.id, mine.post);
+    if (!offered) return [{ label: `Keep ${what}`, cli: line('refuse'), run: refuse }];
+    return [{ label: `Accept ${what}`, cli: line('accept'), run: accept }, { label: `Decline ${what}`, cli: line('decline'), run: decline }];
+  });
+</script>
+
+{#if mine}
+  {const what = $derived(roleInWords(mine.post))}
+  <section class="ask offer" aria-label="Hand-off">
+    <div>
+      <b role="alert"><bdi>{nameOf(offered?.by ?? mine.post.claim!.by)}</bdi> {offered ? 'offers you' : 'steps up for'} {what} of {mine.incident.id}</b>
+      <small>
+        {offered ? `${countdown(moment(offered.expiresAt) - $now)} left` : `Theirs in ${countdown(moment(mine.post.claim!.validAt) - $now)}`} ·
+        <a href="{roomOf(mine.incident.id)}/brief"><bdi>{mine.incident.title}</bdi></a>
+      </small>
+      <Problem text={sending.error} />
+    </div>
+    {#if offered}<button class="plain" onclick={decline}>Decline</button>{/if}
+    <button class="go" aria-disabled={sending.busy} onclick={offered ? accept : refuse}>{sending.busy ? 'Sending' : offered ? `Accept ${what}` : 'I am here'}</button>
+  </section>
+{/if}

@@ -1,0 +1,84 @@
+// SPDX-License-Identifier: Apache-2.0
+// An incident from its page to its end on a phone's screen, by keyboard alone. The node that the browser
+// talks to leads, and is killed in the middle.
+import assert from 'node:assert/strict';
+import { PHONE, byKeys, look, sees, step, until, withCluster } from './harness.mjs';
+
+await withCluster(async (cluster) => {
+  const events = async () => (await cluster.call('blake', 'LogService/ListEvents', { incidentId: 'INC-1', pageSize: 1000 })).events;
+  const notes = async () => (await events()).flatMap(({ note }) => note?.text ?? []);
+  const leader = await cluster.leader();
+  const page = await cluster.open('blake', '/', { at: await cluster.oneName(leader), viewport: PHONE });
+  const press = (name) => byKeys(page, 'button', name), type = (name, text) => byKeys(page, 'textbox', name, text);
+  const inDialog = async (name) => {
+    await page.getByRole('dialog').getByRole('button', { name }).waitFor();
+    await page.keyboard.press('Enter');
+    await page.getByRole('dialog').waitFor({ state: 'detached' });
+  };
+
+  step('a page comes, and is acknowledged');
+  await cluster.cli('ricardo', 'policy', 'create', 'platform', '--step', 'blake 5m', '--step', 'chris 5m');
+  await cluster.cli('ricardo', 'service', 'create', 'router', '--policy', 'platform', '--runbook', 'https://wiki.example.org/router');
+  await cluster.call('ricardo', 'AlertService/TriggerAlert', { service: 'router', signal: { summary: '30 % of requests fail' } });
+  await sees(page, 'router: 30 % of requests fail');
+  await look(page, 'now-paged');
+  await page.keyboard.press('a');
+  await until('the acknowledgement', async () => (await cluster.call('blake', 'AlertService/GetAlert', { alertId: 'ALT-1' })).alert.acknowledgedBy === 'blake');
+
+  step('the incident is declared and confirmed');
+  await page.keyboard.press('d');
+  await type('What is wrong', 'Widespread Application Outage');
+  await type('Groups', 'Production, Development');
+  await inDialog('Declare');
+  await sees(page, 'Is this a real incident?');
+  await press('Confirm');
+  await inDialog('Confirm');
+  await sees(page, 'There is no sitrep yet');
+
+  step('a draft outlives a reload');
+  await page.keyboard.press('s');
+  await type('How far it reaches', '30 % of app servers');
+  await page.reload();
+  await press('Write sitrep');
+  assert.equal(await page.getByRole('textbox', { name: 'How far it reaches' }).inputValue(), '30 % of app servers');
+  await type('What is being done', 'Databases are restored from other zones.');
+  await look(page, 'room-sitrep');
+  await page.keyboard.press('Control+Enter');
+  await sees(page, 'Customers have not been told');
+
+  step('the leader dies under a note, which arrives once');
+  await page.keyboard.press('n');
+  await type('Note', 'Written while the region went dark');
+  await look(page, 'room-note');
+  leader.process.kill('SIGSTOP');
+  await page.keyboard.press('Enter');
+  await sees(page, '· sending');
+  await cluster.kill(leader);
+  await cluster.leader();
+  await until('the other note', () => cluster.call('chris', 'IncidentService/AddNote', { requestId: 'one', incidentId: 'INC-1', text: 'Seen from elsewhere' }));
+  await sees(page, `Live from ${cluster.alive[0].region}`);
+  await sees(page, '2 of 3 regions');
+  await page.getByText('· sending').waitFor({ state: 'detached' });
+  assert.deepEqual((await notes()).sort(), ['Seen from elsewhere', 'Written while the region went dark']);
+  for (const text of await notes()) await until(text, async () => (await page.locator('.log').getByText(text).count()) === 1);
+
+  step('a promise of a time is found while it is typed, and mended');
+  await page.keyboard.press('p');
+  await type('What customers read', 'Größere Störung: we restore databases. Everything will be back by 05:00. Thank you.');
+  await sees(page, 'Promises a time.');
+  assert.ok('Everything will be back by 05:00.'.includes(await page.locator('mark').textContent()));
+  await look(page, 'room-post');
+  await press('Use this');
+  await press('Post to customers');
+  const { status } = await until('the post', async () => (await events()).find(({ status }) => status));
+  assert.match(status.body, /^Größere Störung: we restore databases\. Next update by \d\d:\d\d UTC\. Thank you\.$/);
+
+  step('it is resolved, and customers are told');
+  await sees(page, 'Is it over?');
+  await press('Resolve');
+  await inDialog('Resolve');
+  await sees(page, 'Customers do not know that it is over');
+  await press('Tell customers');
+  await press('Post to customers');
+  await until('the last post', async () => (await events()).some(({ status }) => status?.kind === 'STATUS_KIND_RESOLVED'));
+});

@@ -1,0 +1,80 @@
+// SPDX-License-Identifier: Apache-2.0
+// The room at a desk: two people hand over command, the connection is lost, texts are hostile, and there are many.
+import assert from 'node:assert/strict';
+import { look, sees, step, until, withCluster } from './harness.mjs';
+import { playOutage } from './outage.mjs';
+
+await withCluster(async (cluster) => {
+  const call = (user, method, request) => cluster.call(user, `IncidentService/${method}`, { incidentId: 'INC-1', ...request });
+  const click = (page, name) => page.getByRole('button', { name }).filter({ visible: true }).last().click();
+  await playOutage(cluster);
+  const ricardo = await cluster.open('ricardo', '/i/1');
+  const blake = await cluster.open('blake', '/', { at: cluster.nodes[1] });
+
+  step('the palette shows the line for the terminal, and offers the command');
+  await sees(ricardo, 'no alerts coming through');
+  await ricardo.keyboard.press('Control+k');
+  await sees(ricardo, 'watchfire incident resolve 1');
+  await look(ricardo, 'palette');
+  await ricardo.keyboard.type('role offer');
+  await ricardo.keyboard.press('Enter');
+  await ricardo.getByRole('combobox', { name: 'To' }).selectOption('Blake');
+  await click(ricardo, /^Offer$/);
+  await sees(ricardo, 'Yours until accepted');
+  await look(ricardo, 'room');
+
+  step('the other one accepts on whatever page, and both see one commander');
+  await sees(blake, 'Ricardo offers you command of INC-1');
+  await look(blake, 'now-offered');
+  await click(blake, 'Accept command');
+  await blake.waitForURL('/i/1');
+  for (const [page, commander] of [[ricardo, 'Blake'], [blake, 'Blake, you']]) {
+    await sees(page, 'IC → Blake');
+    await until(commander, async () => (await page.locator('.cells dd').first().textContent()) === commander);
+  }
+
+  step('a task is added in one browser and done in the other');
+  await blake.keyboard.press('t');
+  await blake.keyboard.type('Call the ten largest customers\n');
+  await click(ricardo, 'Done: Call the ten');
+  await blake.getByRole('button', { name: 'Done: Call the ten' }).waitFor({ state: 'detached' });
+
+  step('the brief needs nobody');
+  await ricardo.keyboard.press('b');
+  await sees(ricardo, 'What customers were told');
+  await look(ricardo, 'brief');
+
+  step('without a connection a note waits, and nothing of the others is missed');
+  await blake.context().setOffline(true);
+  await sees(blake, /No connection, as of/);
+  await blake.getByRole('textbox', { name: 'Note' }).fill('Written in a tunnel');
+  await click(blake, 'Add note');
+  await call('chris', 'AddNote', { text: 'Said meanwhile' });
+  await sees(blake, '· sending');
+  await look(blake, 'room-offline');
+  await blake.context().setOffline(false);
+  await sees(blake, 'Said meanwhile');
+  await sees(ricardo, 'Written in a tunnel');
+  await ricardo.close();
+
+  step('markup, terminal escapes and marks that turn the direction are shown as text');
+  const markup = '<img src=x onerror=alert(1)><b>', name = 'محمد بن عبد الله الخوارزمي';
+  await cluster.cli('ricardo', 'user', 'set', 'chris', 'commander', '--display', name);
+  await cluster.call('blake', 'IncidentService/UpdateIncident', { incident: { id: 'INC-1', title: (markup + 'W'.repeat(200)).slice(0, 200) }, updateMask: 'title' });
+  await call('chris', 'AddNote', { text: `${markup} \u202egnp.exe \u001b[2J` });
+  await call('chris', 'AddTask', { title: 'x'.repeat(200), owner: 'chris' });
+  await sees(blake, `${markup} <U+202E>gnp.exe <U+001B>[2J`);
+  await sees(blake, `INC-1 ${markup}WWW`);
+  assert.equal(await blake.locator('main img').count(), 0);
+  await look(blake, 'room-overfull');
+
+  step('a long timeline has each event once and in order, also those that come while it loads');
+  const count = 1000, write = (from, to) => Promise.all(Array.from({ length: to - from }, (_, i) => call('chris', 'AddNote', { text: `write ${from + i}` })));
+  await blake.goto('/i/1/brief');
+  await write(0, count - 100);
+  await Promise.all([blake.goto('/i/1'), write(count - 100, count)]);
+  const shown = async () => (await blake.locator('.log li > :last-child').allTextContents()).map((text) => text.trim()).filter((text) => text.startsWith('write '));
+  await until('all lines', async () => (await shown()).length >= count);
+  const { events } = await cluster.call('blake', 'LogService/ListEvents', { incidentId: 'INC-1', newestFirst: true, pageSize: 1000 });
+  assert.deepEqual(await shown(), events.map(({ note }) => note.text).reverse());
+});
