@@ -6,23 +6,28 @@
 
 #include "api/link.h"
 #include "intake/button.h"
+#include "intake/slash.h"
 #include "state/paging.h"
 
-static int check_slack(struct wf_visit *v, const Wf__Delivery *d, const char *body,
-                       struct wf_err *err)
+// Checks that the provider's chat has sent the body. The proof is the second word of its secret.
+static int check_sender(struct wf_visit *v, const Wf__Provider *p, struct wf_bytes sealed,
+                        const char *body, struct wf_err *err)
 {
-    struct wf_bytes sealed = {d->sealed_secret.data, d->sealed_secret.len};
     char secret[WF_SECRET_MAX + 1];
-    if (wf_pager_key_unseal(v->api->o.pager_key, d->provider->name, sealed, secret, err) != WF_OK)
+    if (wf_pager_key_unseal(v->api->o.pager_key, p->name, sealed, secret, err) != WF_OK)
         return WF_UNAVAILABLE;
-    const char *space = strrchr(secret, ' ');
+    const char *space = strrchr(secret, ' '), *proof = space ? space + 1 : "";
     bool good =
-        wf_button_signed(v->arena, body, space ? space + 1 : "",
-                         wf_request_header(v->http, "x-slack-request-timestamp"),
-                         wf_request_header(v->http, "x-slack-signature"), wf_api_time(v->api));
+        p->channel == WF__CHANNEL__SLACK
+            ? wf_button_signed(v->arena, body, proof,
+                               wf_request_header(v->http, "x-slack-request-timestamp"),
+                               wf_request_header(v->http, "x-slack-signature"), wf_api_time(v->api))
+            : wf_slash_has_token(v->arena, body, proof);
     OPENSSL_cleanse(secret, sizeof secret);
-    return good ? WF_OK : wf_fail(err, WF_UNAUTHENTICATED, "Slack has not signed this");
+    return good ? WF_OK : wf_fail(err, WF_UNAUTHENTICATED, "the chat has not signed this");
 }
+
+// --- buttons ---
 
 // Mattermost keeps a button's token from its users, so that is the proof. Slack shows it, and signs.
 static int begin(struct wf_visit *v, struct wf_err *err)
@@ -42,7 +47,9 @@ static int begin(struct wf_visit *v, struct wf_err *err)
         d->page->channel != b.channel || !d->provider || d->provider->disabled ||
         d->provider->one_way)
         return wf_fail(err, WF_NOT_FOUND, "no message has this button");
-    if (b.channel == WF__CHANNEL__SLACK && (rc = check_slack(v, d, body, err)) != WF_OK)
+    struct wf_bytes sealed = {d->sealed_secret.data, d->sealed_secret.len};
+    if (b.channel == WF__CHANNEL__SLACK &&
+        (rc = check_sender(v, d->provider, sealed, body, err)) != WF_OK)
         return rc;
     v->sender = UINT64_MAX - b.channel;
     if (!d->alert || d->alert->state == WF__ALERT_STATE__RESOLVED) {
@@ -74,5 +81,55 @@ static void end(struct wf_visit *v, const struct wf_err *err)
 void wf_on_chat_button(void *api, struct wf_request *r, const char *const *parts)
 {
     static const struct wf_visit_kind kind = {begin, end, .person = true};
+    wf_visit_run(api, r, parts, &kind);
+}
+
+// --- commands ---
+
+// v->sender says which chat it is, once the request is known to come from there.
+static int begin_command(struct wf_visit *v, struct wf_err *err)
+{
+    Wf__ChatCommand c = WF__CHAT_COMMAND__INIT;
+    const char *body = wf_buf_cstr(&v->http->body);
+    const Wf__Provider *p = NULL;
+    struct wf_bytes sealed;
+    if (!body || !v->api->o.pager_key)
+        return wf_fail(err, WF_UNAVAILABLE, "this node lacks memory, or the pager's key");
+    int rc = wf_state_provider(v->api->reader, v->parts[0], &p, &sealed, err);
+    if (rc != WF_OK)
+        return rc;
+    if ((p->channel != WF__CHANNEL__SLACK && p->channel != WF__CHANNEL__MATTERMOST) ||
+        p->disabled || p->one_way || sealed.len == 0)
+        return wf_fail(err, WF_NOT_FOUND, "this provider takes no commands");
+    if ((rc = check_sender(v, p, sealed, body, err)) != WF_OK)
+        return rc;
+    v->sender = UINT64_MAX - p->channel;
+    c.provider = p->name;
+    rc = wf_slash_read(&c, v->arena, p->channel, body, err);
+    return rc == WF_OK ? wf_visit_add(v, WF__COMMAND__REQUEST_CHAT, &c, 1, err) : rc;
+}
+
+// A chat shows nothing of an answer that is not 200.
+static void end_command(struct wf_visit *v, const struct wf_err *err)
+{
+    if (v->sender == 0) {
+        bool busy = err->code != WF_NOT_FOUND && err->code != WF_UNAUTHENTICATED;
+        wf_request_reply_text(v->http, busy ? 503 : 403,
+                              busy ? "the node cannot check this now: try again\n"
+                                   : "the provider takes no commands, or this is not signed\n");
+        return;
+    }
+    wf_slash_answer(&v->api->scratch, (Wf__Channel)(UINT64_MAX - v->sender),
+                    !err ? wf_link_said(v)
+                    : err->code == WF_UNAVAILABLE
+                        ? "The cluster does not answer, so this may or may not be done. An alert's "
+                          "buttons, and the link in its page, work without a quorum."
+                        : wf_arena_printf(v->arena, "Nothing was done: %s", err->msg));
+    wf_visit_reply(v->api, v->http, 200, "application/json");
+}
+
+void wf_on_chat_command(void *api, struct wf_request *r, const char *const *parts)
+{
+    static const struct wf_visit_kind kind = {.begin = begin_command, .end = end_command};
     wf_visit_run(api, r, parts, &kind);
 }

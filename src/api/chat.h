@@ -1,10 +1,12 @@
 // SPDX-License-Identifier: Apache-2.0
-// The route for the buttons of alerts in chat channels (decision 0068). Front thread.
+// The routes for chats: the buttons of alerts (decision 0068), and commands (decision 0114). Front
+// thread.
 #ifndef WF_API_CHAT_H
 #define WF_API_CHAT_H
 
 #include "api/visit.h"
 
 void wf_on_chat_button(void *api, struct wf_request *r, const char *const *parts);
+void wf_on_chat_command(void *api, struct wf_request *r, const char *const *parts);
 
 #endif

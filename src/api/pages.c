@@ -137,6 +137,7 @@ static const struct wf_http_route rows[] = {
     {"POST", "/a/*", 0, WF_FORM_BYTES_MAX, wf_link_visit, NULL},
     {"POST", "/a/*/ack", 0, WF_FORM_BYTES_MAX, wf_link_visit, "ack"},
     {"POST", "/chat/button", 0, WF_BUTTON_BYTES_MAX, wf_on_chat_button, NULL},
+    {"POST", "/chat/command/*", 0, WF_BUTTON_BYTES_MAX / 2, wf_on_chat_command, NULL},
     {"GET", "/calendar/*", 0, 0, wf_on_calendar, NULL},
     {"POST", "/twilio/status/*/*", 0, WF_FORM_BYTES_MAX, wf_on_twilio_status, NULL},
     {"POST", "/twilio/key/*", 0, WF_FORM_BYTES_MAX, wf_on_twilio_key, NULL},

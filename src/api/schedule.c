@@ -357,6 +357,7 @@ void wf_read_as_of_now(struct wf_api *api, struct wf_call *call, const struct wf
     union {
         ProtobufCMessage base;
         Wf__GetOnCallRequest on_call;
+        Wf__GetPromptRequest prompt;
         Wf__ListRisksRequest risks;
         Wf__ProveAlertRequest proof;
         Wf__SimulateAlertRequest simulation;

@@ -55,6 +55,15 @@
 #define WF_SITREP_MIN_MIN     5 // minutes between sitreps
 #define WF_SITREP_MIN_MAX     1440
 #define WF_SITREP_MIN_DEFAULT 60
+#define WF_LOOP_S_MIN         60   // between two questions: with less, the commander only answers
+#define WF_LOOP_S_MAX         7200 // with more, a round of six outlasts a turn of command
+#define WF_LOOP_S_DEFAULT     300
+// Events in a post-mortem's timeline, and its actions. Nobody reads more, and they fit in one answer.
+#define WF_PICKED_MAX  100
+#define WF_ACTIONS_MAX 100
+#define WF_CUES_MAX    100  // of a drill's scenario, which is one command
+#define WF_SPEED_MAX   3600 // of a drill: an hour in a second
+#define WF_DRILLS_MAX  4    // that one director has running: each may page 64 people 100 times
 // Bytes of one entry's results, which are kept until the next entry: WF_ENTRY_COMMANDS_MAX answers
 // with one incident each.
 #define WF_RESULTS_MAX (256 * 1024 * 1024)

@@ -98,6 +98,24 @@
     X(NOT_A_PERSON, "INVALID_ARGUMENT", \
       "a program cannot hold a role of an incident, nor be in a team", \
       "name a person") \
+    X(NO_PROMPT, "FAILED_PRECONDITION", \
+      "the commander is not asked that now", \
+      "look again: `watchfire ic loop`") \
+    X(NO_POSTMORTEM, "NOT_FOUND", \
+      "the incident was never resolved, so it has no post-mortem", \
+      "resolve it first") \
+    X(PARTS_MISSING, "FAILED_PRECONDITION", \
+      "a post-mortem is published with all three parts", \
+      "write them: `watchfire postmortem write`") \
+    X(UNKNOWN_ACTION, "NOT_FOUND", \
+      "no action of that number", \
+      "`watchfire postmortem show` lists them") \
+    X(IS_A_DRILL, "FAILED_PRECONDITION", \
+      "a drill has nothing to do with real alerts, real incidents, customers, or people who do not take part", \
+      "if something is really wrong, declare an incident") \
+    X(NOT_A_DRILL, "NOT_FOUND", \
+      "the incident is a real one", \
+      "`watchfire drill list` has the drills") \
     X(NOT_COMMANDER, "PERMISSION_DENIED", \
       "the commander's to decide; `holder` is who that is", \
       "ask them, or claim the command if they are gone") \
@@ -290,7 +308,7 @@
       "none of those who were called has a contact that can be paged", \
       "call somebody else, or ring them") \
     X(NOT_OWNER, "PERMISSION_DENIED", \
-      "the contact is somebody else's", \
+      "the contact or the post-mortem is somebody else's", \
       "ask its owner") \
     X(NOT_VERIFIED, "FAILED_PRECONDITION", \
       "the contact is disabled, or its code was not entered", \

@@ -82,6 +82,8 @@ const char *wf_letter_kind(const struct wf_letter *l)
     size_t kind = l->delivery->page->kind;
     if (kind == WF__PAGE_KIND__CLUSTER)
         return "cluster";
+    if (kind == WF__PAGE_KIND__REMINDER)
+        return "reminder";
     if (kind == WF__PAGE_KIND__ON_CALL || kind == WF__PAGE_KIND__SYNTHETIC)
         return kind == WF__PAGE_KIND__ON_CALL ? "on_call" : "synthetic";
     return names[kind < sizeof names / sizeof *names ? kind : 0];

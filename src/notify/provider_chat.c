@@ -103,15 +103,17 @@ static void slack_send(const struct wf_letter *l, struct wf_dispatch *e, struct 
                          f);
 }
 
+// A secret's second word is the token of its slash command.
 static void mattermost_send(const struct wf_letter *l, struct wf_dispatch *e, struct wf_fate *f)
 {
     const char *id = earlier(l), *path = "/api/v4/posts", *to = l->delivery->address;
-    bool hook = wf_is_web_url(l->secret), edits = id && l->delivery->page->post->card;
-    if (!wf_provider_has(l->secret, "secret", f) ||
+    const char *secret = wf_arena_copy(l->arena, l->secret, strcspn(l->secret, " "));
+    bool hook = wf_is_web_url(secret), edits = id && l->delivery->page->post->card;
+    if (!wf_provider_has(secret, "secret", f) ||
         (!hook && !wf_provider_has(l->provider->url, "url", f)))
         return;
     if (hook) {
-        e->url = l->secret;
+        e->url = secret;
         wf_dispatch_json(l, e,
                          json_pack("{ss ss so*}", "channel", to, "text", text_of(l), "attachments",
                                    attachments(l, true)),
@@ -123,7 +125,7 @@ static void mattermost_send(const struct wf_letter *l, struct wf_dispatch *e, st
         path = wf_arena_printf(l->arena, "%s/%s/patch", path, wf_letter_percent(l, id));
     }
     e->url = wf_letter_url(l, "", path);
-    wf_dispatch_header(l, e, "Authorization: Bearer", l->secret);
+    wf_dispatch_header(l, e, "Authorization: Bearer", secret);
     wf_dispatch_json(l, e,
                      json_pack("{ss* ss* ss s{so*}}", "channel_id", edits ? NULL : to, "root_id",
                                edits ? NULL : id, "message", text_of(l), "props", "attachments",

@@ -6,6 +6,7 @@
 #include "state/access.h"
 #include "state/commanders.h"
 #include "state/contacts.h"
+#include "state/drill.h"
 #include "state/escalation.h"
 #include "state/incident.h"
 #include "state/muster.h"
@@ -156,6 +157,7 @@ void wf_people_call(struct wf_op *op, const Wf__CallPeopleRequest *r)
     choose_all(op, r->targets, r->n_targets, "calls", &c);
     if (!wf_fits(op) ||
         (r->incident_id[0] != '\0' && !(call.incident = wf_incident_load(op, r->incident_id))) ||
+        !wf_drill_choose(op, call.incident, &c) ||
         !wf_need_alert_room(op, wf_arena_printf(op->arena, "@%s", call.whose), 1) ||
         !wf_need_somebody(op, &c, WF__URGENCY__HIGH))
         return;

@@ -210,8 +210,7 @@ void wf_answer_tap(struct wf_op *op, Wf__Page *p)
         answer_all(op, p, by, WF__ANSWER__ACKNOWLEDGE, &(uint32_t){0});
 }
 
-// True if the provider has brought this message before.
-static bool came_before(struct wf_op *op, int64_t contact, const char *id)
+bool wf_answer_came_before(struct wf_op *op, int64_t contact, const char *id)
 {
     struct wf_db *db = &op->s->db;
 
@@ -238,7 +237,7 @@ void wf_answer_button(struct wf_op *op, const Wf__ButtonCommand *c)
         return;
     const Wf__Contact *contact = wf_contact_at(op, p->channel, c->member);
     const Wf__Actor *by = contact ? actor_of(op, contact->user) : NULL;
-    if (by && came_before(op, wf_contact_number(contact->id), c->id)) {
+    if (by && wf_answer_came_before(op, wf_contact_number(contact->id), c->id)) {
         text = "Nothing was done: this press has had its answer";
     } else if (by) {
         bool changed = answer_one(op, (int64_t)p->alert, by, c->answer, false, NULL);
@@ -322,7 +321,7 @@ void wf_answer_sms(struct wf_op *op, const Wf__ReplyCommand *cmd)
         return;
     int64_t contact = wf_contact_number(c->id);
     const Wf__Actor *by = actor_of(op, c->user);
-    if (came_before(op, contact, cmd->id))
+    if (wf_answer_came_before(op, contact, cmd->id))
         return;
     if (r.kind == WF_REPLY_STOP || r.kind == WF_REPLY_START) { // the carrier confirms these
         wf_contact_switch(op, c, r.kind == WF_REPLY_STOP);

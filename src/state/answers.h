@@ -23,4 +23,8 @@ void wf_answer_tap(struct wf_op *op, Wf__Page *p);
 // A button in a chat channel acts for whoever has the member as a verified contact.
 void wf_answer_button(struct wf_op *op, const Wf__ButtonCommand *c);
 
+// True if a provider has brought the contact's message with that id in the last WF_UPDATES_MS. From
+// now on it has. "" is no id.
+bool wf_answer_came_before(struct wf_op *op, int64_t contact, const char *id);
+
 #endif

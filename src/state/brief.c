@@ -69,15 +69,8 @@ static void timeline(struct wf_db *db, struct wf_arena *a, int64_t incident,
     b->timeline_cut = n > TIMELINE_LINES;
     n = b->timeline_cut ? TIMELINE_LINES : n;
     b->timeline = wf_arena_alloc(a, n * sizeof(void *));
-    while (n-- > 0) { // oldest first
-        Wf__TimelineLine *l = WF_NEW(a, Wf__TimelineLine, wf__timeline_line__init);
-        l->seq = events[n]->seq;
-        l->at = events[n]->at;
-        l->actor = events[n]->actor ? events[n]->actor->name : l->actor;
-        l->text = wf_event_line(events[n]);
-        l->corrected_by = events[n]->corrected_by;
-        b->timeline[b->n_timeline++] = l;
-    }
+    while (n-- > 0) // oldest first
+        b->timeline[b->n_timeline++] = wf_event_timeline_line(a, events[n]);
 }
 
 void wf_brief_fill(struct wf_db *db, struct wf_arena *a, uint64_t incident, Wf__GetBriefResponse *b)

@@ -82,53 +82,91 @@ static void add_room(struct rooms *r, const char *room)
         r->name[r->n++] = room;
 }
 
+// 0: it is over; 1: a drill; 2: a real incident.
+static int64_t need_of(struct wf_db *db, int64_t incident)
+{
+    return wf_db_int(db, 0,
+                     "SELECT 2 - EXISTS(SELECT 1 FROM drills WHERE incident = ?1) FROM incidents"
+                     " WHERE id = ?1 AND state <> ?2",
+                     "ii", incident, (int64_t)WF__INCIDENT_STATE__RESOLVED);
+}
+
 // Returns the incident's channel. If it has none, it takes the free one with the oldest incident.
-// If none is free, it is a guest in the first.
+// If none is free, a real incident takes a drill's, or else is a guest in the first. A drill has none
+// then: NULL.
 static const char *channel_of(struct wf_op *op, const struct chat *c, const Wf__Provider *p,
                               int64_t incident)
 {
     struct wf_db *db = &op->s->db;
-    const char *best = p->incident_channels[0];
-    int64_t oldest = INT64_MAX;
+    bool drill = wf_db_int(db, 0, "SELECT 1 FROM drills WHERE incident = ?", "i", incident);
+    const char *best = NULL;
+    int64_t least = drill ? 1 : 2, oldest = 0;
 
     for (size_t i = 0; i < p->n_incident_channels; i++) {
         const char *channel = p->incident_channels[i];
         int64_t has = wf_mark(db, WF_MARK_INCIDENT, c->prefix, channel);
         if (has == incident)
             return channel;
-        if (has < oldest && !wf_db_int(db, 0, "SELECT 1 FROM incidents WHERE id = ? AND state <> ?",
-                                       "ii", has, (int64_t)WF__INCIDENT_STATE__RESOLVED)) {
+        int64_t need = need_of(db, has);
+        if (need < least || (best && need == least && has < oldest)) {
+            least = need;
             oldest = has;
             best = channel;
         }
     }
-    if (oldest != INT64_MAX)
+    if (best)
         wf_mark_set(db, WF_MARK_INCIDENT, c->prefix, best, incident);
-    return best;
+    return best || drill ? best : p->incident_channels[0];
 }
 
-// Lists the channels for everything, and those of an incident (0: none). In each chat the first
-// provider that names some counts.
-static struct rooms rooms_of(struct wf_op *op, uint64_t incident)
+// The providers whose channels count in a chat: the first that names some. Each may be NULL.
+struct hosts {
+    const Wf__Provider *general, *pool;
+};
+
+static struct hosts hosts_of(struct wf_op *op, const struct chat *c)
+{
+    struct wf_way_provider all[WF_PROVIDERS_MAX];
+    struct hosts h = {NULL, NULL};
+
+    for (size_t i = wf_providers_of(op, c->channel, all); i-- > 0;) {
+        h.general = all[i].m->chat_channel[0] != '\0' ? all[i].m : h.general;
+        h.pool = all[i].m->n_incident_channels > 0 ? all[i].m : h.pool;
+    }
+    return h;
+}
+
+// Lists the channels of an incident (0: none), and with general those for everything.
+static struct rooms rooms_of(struct wf_op *op, uint64_t incident, bool general)
 {
     struct rooms r = {.n = 0};
 
     for (const struct chat *c = chats; c < chats + CHATS; c++) {
-        struct wf_way_provider all[WF_PROVIDERS_MAX];
-        const Wf__Provider *general = NULL, *pool = NULL;
-        for (size_t i = wf_providers_of(op, c->channel, all); i-- > 0;) {
-            general = all[i].m->chat_channel[0] != '\0' ? all[i].m : general;
-            pool = all[i].m->n_incident_channels > 0 ? all[i].m : pool;
-        }
-        if (general)
-            add_room(&r, room_in(op, c, general->chat_channel));
-        if (pool && incident != 0) {
-            const char *channel = channel_of(op, c, pool, (int64_t)incident);
-            add_room(&r, room_in(op, c, channel));
-            r.own = r.own ? r.own : channel;
-        }
+        struct hosts h = hosts_of(op, c);
+        const char *own =
+            h.pool && incident != 0 ? channel_of(op, c, h.pool, (int64_t)incident) : NULL;
+        if (general && h.general)
+            add_room(&r, room_in(op, c, h.general->chat_channel));
+        if (own)
+            add_room(&r, room_in(op, c, own));
+        r.own = r.own ? r.own : own;
     }
     return r;
+}
+
+bool wf_chat_has_channels(struct wf_op *op)
+{
+    return op->s->chat && (hosts_of(op, &chats[0]).pool || hosts_of(op, &chats[1]).pool);
+}
+
+uint64_t wf_chat_incident(struct wf_op *op, Wf__Channel chat, const char *id, const char *name)
+{
+    const char *prefix = chats[chat != chats[0].channel].prefix;
+
+    return (uint64_t)wf_db_int(&op->s->db, 0,
+                               "SELECT max(n) FROM marks WHERE kind = ?1 AND name = ?2"
+                               " AND part IN (?3, ?4, '#' || ?4)",
+                               "isss", (int64_t)WF_MARK_INCIDENT, prefix, id, name);
 }
 
 // --- the queue ----------------------------------------------------------------------------------
@@ -196,7 +234,7 @@ void wf_chat_paged(struct wf_op *op, const struct wf_alert *a, const struct wf_c
 
     if (!op->s->chat)
         return;
-    struct rooms r = rooms_of(op, wf_incident_number(a->m->incident_id));
+    struct rooms r = rooms_of(op, wf_incident_number(a->m->incident_id), true);
     const Wf__Team *team =
         a->service ? (void *)wf_thing_find(db, op->arena, &wf_kind_team, a->service->team) : NULL;
     if (team)
@@ -242,11 +280,11 @@ void wf_chat_announce(struct wf_op *op, uint64_t incident, const Wf__Event *e)
 
     if (!op->s->chat || (!declared && e->announcement[0] == '\0'))
         return;
-    struct rooms r = rooms_of(op, incident);
-    const char *text = declared
-                           ? wf_arena_printf(op->arena, "New: %s%s%s", e->text,
-                                             r.own ? ". Its channel is " : "", r.own ? r.own : "")
-                           : wf_arena_printf(op->arena, "%s (%s)", e->announcement, e->incident_id);
+    struct rooms r = rooms_of(op, incident, true);
+    const char *text =
+        declared ? wf_arena_printf(op->arena, "%sNew: %s%s%s", e->drill ? WF_DRILL_MARK : "",
+                                   e->text, r.own ? ". Its channel is " : "", r.own ? r.own : "")
+                 : wf_arena_printf(op->arena, "%s (%s)", e->announcement, e->incident_id);
     for (size_t i = 0; i < r.n; i++)
         offer(op, r.name[i], LINE, 0, text);
 }
@@ -261,9 +299,18 @@ void wf_chat_say(struct wf_op *op, const char *channel, const char *text)
 
 void wf_chat_tell_all(struct wf_op *op, const char *channel, const char *text)
 {
-    struct rooms r = rooms_of(op, 0);
+    struct rooms r = rooms_of(op, 0, true);
 
     add_room(&r, room_named(op, channel));
+    for (size_t i = 0; i < r.n; i++)
+        offer(op, r.name[i], LINE, 0, text);
+}
+
+void wf_chat_say_in(struct wf_op *op, uint64_t incident, const char *text)
+{
+    if (!op->s->chat)
+        return;
+    struct rooms r = rooms_of(op, incident, false);
     for (size_t i = 0; i < r.n; i++)
         offer(op, r.name[i], LINE, 0, text);
 }

@@ -27,6 +27,12 @@ void wf_chat_announce(struct wf_op *op, uint64_t incident, const Wf__Event *e);
 void wf_chat_say(struct wf_op *op, const char *channel, const char *text);
 // Says it there, and in the channels for everything.
 void wf_chat_tell_all(struct wf_op *op, const char *channel, const char *text);
+// Says a line in the channels of an incident, and in none for everything.
+void wf_chat_say_in(struct wf_op *op, uint64_t incident, const char *text);
+// True if a chat has channels for incidents.
+bool wf_chat_has_channels(struct wf_op *op);
+// Returns the incident that has the channel with that id or name, or had it last; 0: none.
+uint64_t wf_chat_incident(struct wf_op *op, Wf__Channel chat, const char *id, const char *name);
 // Makes these users, with spaces between them, the members of a user group in Slack.
 void wf_chat_group(struct wf_op *op, const char *group, const char *users);
 

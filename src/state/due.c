@@ -3,6 +3,7 @@
 
 #include "base/limits.h"
 #include "proto/names.h"
+#include "state/actions.h"
 #include "state/alone.h"
 #include "state/answers.h"
 #include "state/changes.h"
@@ -10,14 +11,17 @@
 #include "state/commanders.h"
 #include "state/condition.h"
 #include "state/contacts.h"
+#include "state/drill.h"
 #include "state/escalation.h"
 #include "state/heartbeat.h"
 #include "state/leaders.h"
 #include "state/lease.h"
 #include "state/liveness.h"
+#include "state/loop.h"
 #include "state/merging.h"
 #include "state/notices.h"
 #include "state/outbox.h"
+#include "state/postmortem.h"
 #include "state/retention.h"
 #include "state/roles.h"
 #include "state/schedule.h"
@@ -36,6 +40,8 @@ static void (*const settle[])(struct wf_op *op, const char *id) = {
     [WF_DUE_ON_CALL] = wf_notices_fall_due,     [WF_DUE_SYNTHETIC] = wf_synthetic_fall_due,
     [WF_DUE_TEST] = wf_contact_test_due,        [WF_DUE_CHAT] = wf_chat_fall_due,
     [WF_DUE_SUMMONS] = wf_summons_fall_due,     [WF_DUE_REMINDER] = wf_five_minutes_fall_due,
+    [WF_DUE_PROMPT] = wf_loop_fall_due,         [WF_DUE_OWED] = wf_postmortem_fall_due,
+    [WF_DUE_ACTION] = wf_action_fall_due,       [WF_DUE_CUE] = wf_drill_fall_due,
     [WF_DUE_MERGED] = wf_merging_fall_due,      [WF_DUE_UNREACHED] = wf_alert_unreached,
     [WF_DUE_PING] = wf_heartbeat_expect,        [WF_DUE_LEASE] = wf_lease_fall_due,
     [WF_DUE_SILENCE] = wf_silence_fall_due,     [WF_DUE_FOLLOWERS] = wf_leaders_fall_due,

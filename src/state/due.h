@@ -41,6 +41,10 @@ enum wf_due {
     WF_DUE_SOUNDING = 44,  // a node's word on a provider is too old
     WF_DUE_STAGED = 50,    // a caller's change sets were not applied in time
     WF_DUE_OLD = 60,       // old alerts and pages are to be deleted
+    WF_DUE_PROMPT = 80,    // a commander's prompt is to be said in chat
+    WF_DUE_OWED = 81,      // the owner of a post-mortem is asked for it
+    WF_DUE_ACTION = 82,    // an action of a post-mortem is overdue
+    WF_DUE_CUE = 83,       // a drill plays its next cue
     WF_DUE_CONTACT = 99,   // a contact may get a page; last, so that it has all that is due with it
 };
 

@@ -11,6 +11,7 @@
 #include "state/chat.h"
 #include "state/commanders.h"
 #include "state/contacts.h"
+#include "state/drill.h"
 #include "state/due.h"
 #include "state/figures.h"
 #include "state/leaders.h"
@@ -542,6 +543,8 @@ static void acknowledge(struct wf_op *op, struct wf_alert *a, const Wf__Actor *b
         m->acknowledged_at = wf_arena_time(op->arena, wf_when(op));
     if (quieten(op, a))
         m->escalates_at = NULL;
+    if (m->drill)
+        wf_drill_acknowledged(op, a);
     if (!a->service)
         return;
     if (!m->shadow)

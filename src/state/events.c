@@ -13,6 +13,7 @@
 #include "proto/validate.h"
 #include "state/allowance.h"
 #include "state/chat.h"
+#include "state/drill.h"
 
 Wf__Event *wf_event_new(struct wf_op *op, int what, const char *fmt, ...)
 {
@@ -61,6 +62,8 @@ uint64_t wf_event_append(struct wf_op *op, uint64_t incident, Wf__Event *e)
     e->actor = (Wf__Actor *)op->actor;
     e->request_id = op->cmd->request_id;
     e->via = op->via;
+    if (incident != 0)
+        wf_drill_mark(op, incident, e);
     chain(op, incident, e);
     if (incident != 0)
         wf_chat_announce(op, incident, e);
@@ -110,6 +113,18 @@ const char *wf_event_line(const Wf__Event *e)
     if (e->what_case == WF__EVENT__WHAT_NOTE && e->text[0] == '\0')
         return e->note->text;
     return e->text;
+}
+
+Wf__TimelineLine *wf_event_timeline_line(struct wf_arena *a, const Wf__Event *e)
+{
+    Wf__TimelineLine *l = WF_NEW(a, Wf__TimelineLine, wf__timeline_line__init);
+
+    l->seq = e->seq;
+    l->at = e->at;
+    l->actor = e->actor ? e->actor->name : l->actor;
+    l->text = wf_event_line(e);
+    l->corrected_by = e->corrected_by;
+    return l;
 }
 
 // True if the columns match the canonical bytes.

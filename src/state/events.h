@@ -24,6 +24,8 @@ void wf_event_newest(struct wf_db *db, uint64_t incident, uint64_t *seq, wf_unix
 
 // Returns the sentence for a timeline: the announcement, the text, or the content of a note.
 const char *wf_event_line(const Wf__Event *e);
+// Returns that with its time and actor, in the arena.
+Wf__TimelineLine *wf_event_timeline_line(struct wf_arena *a, const Wf__Event *e);
 
 // Recomputes the chain over all events and compares every column. *broken_seq is the first event
 // that is wrong, or 0. head is the last correct hash.

@@ -14,8 +14,8 @@ void wf_figures_of_alert(struct wf_op *op, const Wf__Alert *m, Wf__PagerRecord *
 
     r->shadow = m->shadow;
     r->low_urgency = m->urgency == WF__URGENCY__LOW;
-    r->counted =
-        r->action == WF__PAGER_ACTION__ESCALATED || (m->service[0] != '\0' && (opening || answer));
+    r->counted = (r->action == WF__PAGER_ACTION__ESCALATED && !m->drill) ||
+                 (m->service[0] != '\0' && (opening || answer));
     if (!r->counted || !answer)
         return;
     r->no_action = m->no_action;

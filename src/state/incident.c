@@ -10,10 +10,13 @@
 #include "proto/names.h"
 #include "proto/time.h"
 #include "state/access.h"
+#include "state/drill.h"
 #include "state/due.h"
 #include "state/events.h"
+#include "state/loop.h"
 #include "state/muster.h"
 #include "state/notes.h"
+#include "state/postmortem.h"
 #include "state/refuse.h"
 #include "state/roles.h"
 #include "state/summons.h"
@@ -122,6 +125,7 @@ void wf_incident_store(struct wf_op *op, const Wf__Incident *inc)
               (int64_t)wf_timestamp_ms(inc->resolved_at), (int64_t)contested(inc), bytes, len);
     wf_due_set(op, WF_DUE_ROLES, inc->id, wf_roles_due(inc));
     wf_summons_look(op, inc);
+    wf_loop_look(op, inc);
 }
 
 bool wf_is(const struct wf_op *op, const char *user)
@@ -200,16 +204,24 @@ static Wf__Incident *facts_of(struct wf_op *op, const Wf__DeclareIncidentRequest
     return inc;
 }
 
-static void begin(struct wf_op *op, Wf__Incident *inc, const char *commander)
+void wf_incident_open(struct wf_op *op, Wf__Incident *inc, const char *commander)
 {
     inc->id = wf_arena_printf(op->arena, "INC-%" PRIu64, ++op->s->meta.incidents);
     inc->state = WF__INCIDENT_STATE__INVESTIGATING;
     inc->declared_at = wf_arena_time(op->arena, op->time);
     inc->declared_by = (Wf__Actor *)op->actor;
     inc->next_sitrep_due_at =
-        wf_arena_time(op->arena, op->time + WF_SITREP_MIN_DEFAULT * 60 * 1000LL);
+        wf_arena_time(op->arena, op->time + wf_drill_sitrep_s(op, inc) * 1000);
     wf_role_give(op, inc, wf_role_add(op, inc, WF__INCIDENT_ROLE__COMMANDER, ""), commander);
-    inc->roles[0]->awaited = !wf_is(op, commander);
+    inc->roles[0]->awaited = inc->drill || !wf_is(op, commander);
+    uint64_t number = op->s->meta.incidents;
+    Wf__Event *e =
+        wf_event_new(op, WF__EVENT__WHAT_DECLARED, "%s declared %s: %s (%s)", op->display, inc->id,
+                     inc->title, wf_enum_name(&wf__severity__descriptor, (int)inc->severity));
+    e->declared = inc;
+    wf_event_append(op, number, e);
+    wf_role_event(op, inc, inc->roles[0], WF__ROLE_ACTION__TAKEN, "", commander, "declared");
+    wf_incident_store(op, inc);
 }
 
 void wf_incident_declare(struct wf_op *op, const Wf__DeclareIncidentRequest *r)
@@ -232,15 +244,7 @@ void wf_incident_declare(struct wf_op *op, const Wf__DeclareIncidentRequest *r)
         wf_need_recipient(op, "first_responder", commander, WF__INCIDENT_ROLE__COMMANDER);
     if (!wf_fits(op))
         return;
-    begin(op, inc, commander);
-    uint64_t number = op->s->meta.incidents;
-    Wf__Event *e =
-        wf_event_new(op, WF__EVENT__WHAT_DECLARED, "%s declared %s: %s (%s)", op->display, inc->id,
-                     inc->title, wf_enum_name(&wf__severity__descriptor, (int)inc->severity));
-    e->declared = inc;
-    wf_event_append(op, number, e);
-    wf_role_event(op, inc, inc->roles[0], WF__ROLE_ACTION__TAKEN, "", commander, "declared");
-    wf_incident_store(op, inc);
+    wf_incident_open(op, inc, commander);
     if (from.m)
         wf_muster_declared(op, inc, &from);
     WF_ANSWER_INCIDENT(op, inc, Wf__DeclareIncidentResponse, wf__declare_incident_response__init);
@@ -312,13 +316,14 @@ static void enter(struct wf_op *op, Wf__Incident *inc, int to)
         inc->resolved_at = wf_arena_time(op->arena, op->time);
         inc->next_sitrep_due_at = NULL;
         inc->rotation = NULL;
+        wf_postmortem_begin(op, inc);
         wf_roles_settle(op, inc, "the incident was resolved");
     } else if (was_over) {
         inc->resolved_at = NULL;
         inc->duplicate_of = "";
         inc->reopened_at = wf_arena_time(op->arena, op->time);
         inc->next_sitrep_due_at =
-            wf_arena_time(op->arena, op->time + WF_SITREP_MIN_DEFAULT * 60 * 1000LL);
+            wf_arena_time(op->arena, op->time + wf_drill_sitrep_s(op, inc) * 1000);
     }
 }
 
@@ -342,6 +347,12 @@ static void go(struct wf_op *op, Wf__Incident *inc, int to, const char *announce
                                       op->by_admin ? ", by " : "", op->by_admin ? op->display : "");
     wf_event_append(op, wf_incident_number(inc->id), e);
     enter(op, inc, to);
+}
+
+void wf_incident_end(struct wf_op *op, Wf__Incident *inc, const char *done)
+{
+    go(op, inc, WF__INCIDENT_STATE__RESOLVED, "@all: Incident Resolved", done, "");
+    wf_incident_store(op, inc);
 }
 
 // Checks that the caller may change the state. Everybody who may command may reopen. *takes is true
@@ -399,7 +410,9 @@ static Wf__Incident *merge_into(struct wf_op *op, const Wf__Incident *inc, const
         return NULL;
     }
     Wf__Incident *other = wf_incident_read(&op->s->db, op->arena, number, false);
-    return other && wf_need_open(op, other, "merge another into it") ? other : NULL;
+    if (!other || !wf_need_real(op, inc, "be merged") || !wf_need_real(op, other, "be merged"))
+        return NULL;
+    return wf_need_open(op, other, "merge another into it") ? other : NULL;
 }
 
 void wf_incident_merge(struct wf_op *op, const Wf__MergeIncidentRequest *r)
@@ -456,6 +469,8 @@ void wf_incident_update(struct wf_op *op, const Wf__UpdateIncidentRequest *r)
     if (!inc)
         return;
     uint32_t changed = wf_update(op, &inc->base, &r->incident->base, r->update_mask, facts);
+    if (inc->drill && inc->title[0] != '\0')
+        inc->title = wf_drill_marked(op->arena, inc->title);
     op->within = "incident.";
     check_facts(op, inc);
     if (!wf_fits(op) || !wf_need_command(op, inc, r->command_epoch) ||

@@ -22,6 +22,9 @@
 
 #include "state/machine.h"
 
+// What the title, the announcements and the calls of a drill begin with (state/drill.h).
+#define WF_DRILL_MARK "[DRILL] "
+
 // Returns the number in "INC-42"; 0 for other texts.
 uint64_t wf_incident_number(const char *id);
 
@@ -72,6 +75,11 @@ bool wf_need_command(struct wf_op *op, const Wf__Incident *inc, uint64_t epoch);
 
 // True if the caller is that user.
 bool wf_is(const struct wf_op *op, const char *user);
+
+// Gives an incident whose facts fit its number, its commander and its first events, and stores it.
+void wf_incident_open(struct wf_op *op, Wf__Incident *inc, const char *commander);
+// Resolves an open incident, and stores it. done: what the caller did, "stopped the drill INC-4".
+void wf_incident_end(struct wf_op *op, Wf__Incident *inc, const char *done);
 
 void wf_incident_declare(struct wf_op *op, const Wf__DeclareIncidentRequest *r);
 void wf_incident_change_state(struct wf_op *op, const Wf__ChangeIncidentStateRequest *r);

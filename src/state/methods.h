@@ -60,6 +60,9 @@
     WRITE(Incident, RefuseClaim, RESPONDER, REFUSE_CLAIM, refuse_claim, wf_role_refuse) \
     WRITE(Incident, ReleaseRole, RESPONDER, RELEASE_ROLE, release_role, wf_role_release) \
     WRITE(Incident, RotateCommand, RESPONDER, ROTATE_COMMAND, rotate_command, wf_rotation_set) \
+    WRITE(Incident, AnswerPrompt, RESPONDER, ANSWER_PROMPT, answer_prompt, wf_loop_answer) \
+    WRITE(Incident, SetLoop, RESPONDER, SET_LOOP, set_loop, wf_loop_set) \
+    LOOK(Incident, GetPrompt, VIEWER, wf_read_as_of_now) \
     WRITE(Incident, PostSitrep, RESPONDER, POST_SITREP, post_sitrep, wf_sitrep_post) \
     WRITE(Incident, AmendSitrep, RESPONDER, AMEND_SITREP, amend_sitrep, wf_sitrep_amend) \
     WRITE(Incident, AddNote, RESPONDER, ADD_NOTE, add_note, wf_note_add) \
@@ -75,6 +78,19 @@
     READ(Incident, ListIncidents, VIEWER, NULL) \
     READ(Incident, GetBrief, VIEWER, NULL) \
     READ(Incident, ListSitreps, VIEWER, NULL) \
+    WRITE(Postmortem, UpdatePostmortem, RESPONDER, UPDATE_POSTMORTEM, update_postmortem, wf_postmortem_update) \
+    WRITE(Postmortem, PublishPostmortem, RESPONDER, PUBLISH_POSTMORTEM, publish_postmortem, wf_postmortem_publish) \
+    WRITE(Postmortem, WaivePostmortem, RESPONDER, WAIVE_POSTMORTEM, waive_postmortem, wf_postmortem_waive) \
+    WRITE(Postmortem, AddAction, RESPONDER, ADD_ACTION, add_action, wf_action_add) \
+    WRITE(Postmortem, UpdateAction, RESPONDER, UPDATE_ACTION, update_action, wf_action_update) \
+    READ(Postmortem, GetPostmortem, VIEWER, NULL) \
+    READ(Postmortem, ListPostmortems, VIEWER, NULL) \
+    READ(Postmortem, ListActions, VIEWER, NULL) \
+    LOOK(Postmortem, ExportPostmortem, VIEWER, wf_export_postmortem) \
+    WRITE(Drill, StartDrill, RESPONDER, START_DRILL, start_drill, wf_drill_start) \
+    WRITE(Drill, StopDrill, RESPONDER, STOP_DRILL, stop_drill, wf_drill_stop) \
+    READ(Drill, GetDrill, VIEWER, NULL) \
+    READ(Drill, ListDrills, VIEWER, NULL) \
     MAKE(Status, PostStatus, RESPONDER, POST_STATUS, post_status, wf_status_post, wf_post_status) \
     HANDLE(Status, CheckStatusDraft, VIEWER, wf_check_draft) \
     READ(Status, ListStatusPosts, VIEWER, NULL) \
@@ -180,6 +196,7 @@
     NODE(OUTCOME, outcome, wf_outbox_outcome) \
     NODE(ANSWER, answer, wf_answer_page) \
     NODE(BUTTON, button, wf_answer_button) \
+    NODE(CHAT, chat, wf_chat_obey) \
     NODE(REPLY, reply, wf_answer_sms) \
     NODE(SPOOL, spool, wf_spooled_merge) \
     NODE(SIGNAL, signal, wf_spooled_signal) \

@@ -7,6 +7,7 @@
 #include "proto/time.h"
 #include "state/access.h"
 #include "state/alert_requests.h"
+#include "state/drill.h"
 #include "state/incident.h"
 #include "state/ledger.h"
 #include "state/methods.h"
@@ -46,10 +47,12 @@ Wf__Alert *wf_muster_call(struct wf_op *op, const struct wf_muster_call *call,
                           const struct wf_chosen *c)
 {
     Wf__Signal s = WF__SIGNAL__INIT;
+    bool drill = call->incident && call->incident->drill;
     struct wf_alert a;
 
-    s.summary = call->summary;
-    s.severity = WF__ALERT_SEVERITY__CRITICAL;
+    // In a page of several alerts, a drill's comes behind the real ones.
+    s.summary = drill ? wf_drill_marked(op->arena, call->summary) : call->summary;
+    s.severity = drill ? WF__ALERT_SEVERITY__INFO : WF__ALERT_SEVERITY__CRITICAL;
     s.source = call->by == &wf_the_pager ? "Watchfire" : wf_display_name(op, call->by->name);
     s.url = call->url && call->url[0] != '\0' ? call->url
             : call->incident                  ? call->incident->call_url
@@ -62,6 +65,7 @@ Wf__Alert *wf_muster_call(struct wf_op *op, const struct wf_muster_call *call,
         a.m->urgency = WF__URGENCY__LOW;
     if (call->incident) {
         a.m->incident_id = call->incident->id;
+        a.m->drill = drill;
         enlist(op, &a);
     }
     wf_alert_call(op, &a, call->by, c);
@@ -97,7 +101,10 @@ const Wf__Incident *wf_need_open_incident(struct wf_op *op, const char *id)
 {
     const Wf__Incident *inc = wf_incident_load(op, id);
 
-    return inc && wf_need_open(op, inc, "give it an alert") ? inc : NULL;
+    return inc && wf_need_real(op, inc, "have a real alert") &&
+                   wf_need_open(op, inc, "give it an alert")
+               ? inc
+               : NULL;
 }
 
 void wf_muster_tie(struct wf_op *op, struct wf_alert *a, const Wf__Incident *inc)

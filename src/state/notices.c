@@ -81,16 +81,22 @@ static const char *names(struct wf_op *op, const Wf__Shift *s, const char *betwe
     return text;
 }
 
+void wf_notices_tell(struct wf_op *op, const char *user, Wf__PageKind kind, const char *text)
+{
+    Wf__Contact *all[WF_CONTACTS_MAX];
+    size_t n = wf_contacts_of(&op->s->db, op->arena, user, all), i = 0;
+
+    while (i < n && (all[i]->no_updates || all[i]->channel == WF__CHANNEL__VOICE))
+        i++;
+    if (i < n)
+        wf_outbox_notice(op, all[i], kind, "", text);
+    op->work++;
+}
+
 static void tell(struct wf_op *op, const Wf__Shift *people, const char *text)
 {
-    for (size_t u = 0; u < people->n_users; u++, op->work++) {
-        Wf__Contact *all[WF_CONTACTS_MAX];
-        size_t n = wf_contacts_of(&op->s->db, op->arena, people->users[u], all), i = 0;
-        while (i < n && (all[i]->no_updates || all[i]->channel == WF__CHANNEL__VOICE))
-            i++;
-        if (i < n)
-            wf_outbox_notice(op, all[i], WF__PAGE_KIND__ON_CALL, "", text);
-    }
+    for (size_t u = 0; u < people->n_users; u++)
+        wf_notices_tell(op, people->users[u], WF__PAGE_KIND__ON_CALL, text);
 }
 
 static void announce(struct wf_op *op, const Wf__Schedule *s, const Wf__Shift *now,

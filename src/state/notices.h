@@ -19,4 +19,7 @@ void wf_notices_changed(struct wf_op *op, const Wf__Schedule *old, const Wf__Sch
 void wf_notices_look(struct wf_op *op, const Wf__Schedule *s);
 void wf_notices_fall_due(struct wf_op *op, const char *schedule);
 
+// Sends a text to the user's first contact that takes updates and is no phone call, if there is one.
+void wf_notices_tell(struct wf_op *op, const char *user, Wf__PageKind kind, const char *text);
+
 #endif

@@ -101,6 +101,8 @@ static const char *about(struct wf_arena *a, const Wf__Page *p)
         return p->alert != 0 ? wf_arena_printf(a, "News of %s", id) : "News";
     case WF__PAGE_KIND__ON_CALL:
         return "Who is on call";
+    case WF__PAGE_KIND__REMINDER:
+        return "A reminder";
     case WF__PAGE_KIND__SYNTHETIC:
         return "A synthetic page";
     default:

@@ -5,6 +5,7 @@
 #include "state/incident.h"
 #include "state/near.h"
 #include "state/page.h"
+#include "state/postmortem.h"
 #include "state/sitrep.h"
 #include "state/status.h"
 
@@ -52,5 +53,6 @@ void wf_overview_fill(struct wf_db *db, struct wf_arena *a, Wf__GetOverviewRespo
     open_ones(db, a, o);
     resolved_ones(db, a, o);
     wf_near_overview(db, a, o);
+    wf_postmortem_overview(db, o);
     o->command_role = wf_command_role(db);
 }

@@ -8,6 +8,7 @@
 #include "base/assert.h"
 #include "base/limits.h"
 #include "state/access.h"
+#include "state/actions.h"
 #include "state/alerts.h"
 #include "state/audit.h"
 #include "state/brief.h"
@@ -15,14 +16,17 @@
 #include "state/condition.h"
 #include "state/contact_card.h"
 #include "state/contacts.h"
+#include "state/drill.h"
 #include "state/events.h"
 #include "state/incident.h"
 #include "state/ledger.h"
 #include "state/lifecycle.h"
 #include "state/oidc.h"
+#include "state/loop.h"
 #include "state/overview.h"
 #include "state/page.h"
 #include "state/policy.h"
+#include "state/postmortem.h"
 #include "state/probe.h"
 #include "state/reader.h"
 #include "state/retention.h"
@@ -397,6 +401,12 @@ static int query_revoked(struct wf_state_reader *r, const Wf__ListRevokedCertifi
     X(list_incidents_request, query_incidents, Wf__ListIncidentsRequest)                           \
     X(get_brief_request, query_brief, Wf__GetBriefRequest)                                         \
     X(list_sitreps_request, query_sitreps, Wf__ListSitrepsRequest)                                 \
+    X(get_prompt_request, wf_query_prompt, Wf__GetPromptRequest)                                   \
+    X(get_postmortem_request, wf_query_postmortem, Wf__GetPostmortemRequest)                       \
+    X(list_postmortems_request, wf_query_postmortems, Wf__ListPostmortemsRequest)                  \
+    X(list_actions_request, wf_query_actions, Wf__ListActionsRequest)                              \
+    X(get_drill_request, wf_query_drill, Wf__GetDrillRequest)                                      \
+    X(list_drills_request, wf_query_drills, Wf__ListDrillsRequest)                                 \
     X(list_status_posts_request, query_status, Wf__ListStatusPostsRequest)                         \
     X(get_overview_request, query_overview, Wf__GetOverviewRequest)                                \
     X(get_command_role_request, query_command_role, Wf__GetCommandRoleRequest)                     \

@@ -13,7 +13,7 @@
 #include "state/roles.h"
 #include "state/update.h"
 
-enum { TURN_S = 8 * 3600, TURN_MIN_S = 60, TURN_MAX_S = 86400 };
+enum { TURN_MIN_S = 60, TURN_MAX_S = 86400 };
 
 // Returns the user's place in the list; n: they are not in it.
 static size_t place_of(const char *user, const char *const *list, size_t n)
@@ -102,7 +102,7 @@ static bool start(struct wf_op *op, Wf__Incident *inc, const Wf__RotateCommandRe
     struct wf_chosen c = {0};
     int64_t ms;
 
-    wf_need_duration(op, "turn", r->turn, TURN_S, TURN_MIN_S, TURN_MAX_S, &ms);
+    wf_need_duration(op, "turn", r->turn, WF_TURN_S, TURN_MIN_S, TURN_MAX_S, &ms);
     if (wf_need_range(op, "users", r->n_users, 0, WF_LIST_MAX - 1) &&
         wf_need_names(op, "users", r->users, r->n_users))
         for (size_t i = 0; i < r->n_users; i++)

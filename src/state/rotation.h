@@ -11,6 +11,8 @@
 
 #include "state/machine.h"
 
+enum { WF_TURN_S = 8 * 3600 }; // how long one person commands, unless a rotation says otherwise
+
 void wf_rotation_set(struct wf_op *op, const Wf__RotateCommandRequest *r);
 
 // The incident, which has a rotation, has a new commander.

@@ -47,6 +47,7 @@ enum wf_pager_mark {
     WF_MARK_INCIDENT = 41,   // the incident that has a chat channel, or had it last
     WF_MARK_SHIFTS = 42,     // how often a schedule's shifts were worked out
     WF_MARK_STAGE = 90,      // a service on the board; of: "stage", "since" or "first"
+    WF_MARK_PROMPT = 80,     // which prompt of an incident was said in chat last
     WF_MARK_STALL = 140,     // see state/covers.c
     WF_MARK_CHANGED = 141,   // in a private copy: a page that is not spooled as it stands
     WF_MARK_STALE = 150,     // a schedule whose shifts the running change set has yet to work out

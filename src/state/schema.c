@@ -52,6 +52,19 @@ static const char *const steps[WF_SCHEMA_VERSION][STATEMENTS_MAX] = {
         " title TEXT NOT NULL, owner TEXT NOT NULL, closed INTEGER NOT NULL, at INTEGER NOT NULL,"
         " added_by TEXT NOT NULL, PRIMARY KEY(incident, number)) STRICT, WITHOUT ROWID",
         "CREATE INDEX tasks_open ON tasks(incident, number) WHERE closed = 0",
+        "CREATE TABLE postmortems(incident INTEGER PRIMARY KEY, state INTEGER NOT NULL,"
+        " doc BLOB NOT NULL) STRICT",
+        "CREATE INDEX postmortems_owed ON postmortems(incident) WHERE state = 1",
+        // id: the incident's number times 1000, and the action's. state 0: open and overdue.
+        "CREATE TABLE actions(id INTEGER PRIMARY KEY, state INTEGER NOT NULL, owner TEXT NOT NULL,"
+        " due_at INTEGER NOT NULL, doc BLOB NOT NULL) STRICT",
+        "CREATE INDEX actions_due ON actions(due_at)",
+        "CREATE INDEX actions_overdue ON actions(id) WHERE state = 0",
+        // director '': it has ended.
+        "CREATE TABLE drills(incident INTEGER PRIMARY KEY, director TEXT NOT NULL,"
+        " doc BLOB NOT NULL) STRICT",
+        "CREATE TABLE cues(incident INTEGER NOT NULL, number INTEGER NOT NULL, doc BLOB NOT NULL,"
+        " PRIMARY KEY(incident, number)) STRICT, WITHOUT ROWID",
         // defaults: a User that has only default_rules.
         "CREATE TABLE users(name TEXT NOT NULL PRIMARY KEY, kind INTEGER NOT NULL,"
         " role INTEGER NOT NULL, display_name TEXT NOT NULL, revision INTEGER NOT NULL,"

@@ -3,6 +3,7 @@
 
 #include "base/limits.h"
 #include "state/access.h"
+#include "state/drill.h"
 #include "state/events.h"
 #include "state/incident.h"
 #include "state/refuse.h"
@@ -70,7 +71,7 @@ void wf_sitrep_post(struct wf_op *op, const Wf__PostSitrepRequest *r)
     s->being_done = r->being_done;
     s->who = r->who;
     check_sections(op, s);
-    wf_need_duration(op, "next_due_in", r->next_due_in, WF_SITREP_MIN_DEFAULT * 60,
+    wf_need_duration(op, "next_due_in", r->next_due_in, wf_drill_sitrep_s(op, inc),
                      WF_SITREP_MIN_MIN * 60, WF_SITREP_MIN_MAX * 60, &due);
     if (!wf_fits(op) || !may_report(op, inc, r->command_epoch) ||
         !wf_need_open(op, inc, "post a sitrep"))

@@ -13,6 +13,7 @@
 #include "state/apply.h"
 #include "state/chat.h"
 #include "state/covers.h"
+#include "state/drill.h"
 #include "state/due.h"
 #include "state/holds.h"
 #include "state/machine.h"
@@ -91,6 +92,7 @@ void wf_state_load(struct wf_state *s)
     s->life_of = 0;
     wf_due_look(s);
     wf_holds_load(s);
+    wf_drills_load(s);
 }
 
 int wf_state_open(struct wf_state **out, const char *dir, struct wf_err *err)

@@ -6,6 +6,7 @@
 #include "proto/time.h"
 #include "state/access.h"
 #include "state/contacts.h"
+#include "state/drill.h"
 #include "state/due.h"
 #include "state/incident.h"
 #include "state/ledger.h"
@@ -39,6 +40,7 @@ static void summon(struct causes *c, const char *user, const char *why, int64_t 
 
     c->keys = wf_arena_grow(op->arena, c->keys, c->n++, key);
     if (wf_mark(db, WF_MARK_SUMMONS, c->inc->id, key) != 0 ||
+        !wf_drill_may_call(op, c->inc, user) ||
         !wf_contacts_reach(db, op->arena, user, WF__URGENCY__HIGH))
         return;
     const struct wf_muster_call call = {
@@ -82,7 +84,7 @@ static void for_role(struct causes *c, const Wf__RoleAssignment *r)
                wf_arena_printf(a, "%s claims %s. To keep it: %s",
                                wf_display_name(c->op, r->claim->by), label,
                                line_for(c, r, "refuse")));
-    if (r->awaited)
+    if (r->awaited && !c->inc->drill)
         summon(c, r->holder, "first responder", 0,
                wf_arena_printf(a, "You are its commander. %s", c->inc->title));
 }

@@ -144,6 +144,7 @@ static void outsiders_get_these_routes_and_no_others(void **state)
         "POST /a/*",
         "POST /a/*/ack",
         "POST /chat/button",
+        "POST /chat/command/*",
         "GET /calendar/*",
         "POST /twilio/status/*/*",
         "POST /twilio/key/*",

@@ -129,7 +129,8 @@ int ask(const char *who, const char *command, const char *json, ...)
     vsnprintf(body, sizeof body, json, ap);
     va_end(ap);
     int code = apply(who, command, body);
-    if (code == WF_OK && (strcmp(command, "answer") == 0 || strcmp(command, "button") == 0)) {
+    if (code == WF_OK && (strcmp(command, "answer") == 0 || strcmp(command, "button") == 0 ||
+                          strcmp(command, "chat") == 0)) {
         Wf__AnswerResult *r = wf__answer_result__unpack(NULL, rig.w.result->response.len,
                                                         rig.w.result->response.data);
         snprintf(sentence, sizeof sentence, "%s", r->text);

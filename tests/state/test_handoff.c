@@ -422,7 +422,7 @@ static void resolving_settles_offers_and_claims(void **state)
     assert_int_equal(count_events(&w), before + 3);
     assert_null(role_of(&w, WF__INCIDENT_ROLE__SCRIBE, ""));
     assert_null(role_of(&w, WF__INCIDENT_ROLE__COMMANDER, "")->claim);
-    assert_true(wf_state_next_due(w.s) == INT64_MAX);
+    assert_true(wf_state_next_due(w.s) == w.now + 86400000); // only its post-mortem
     assert_int_equal(claim(&w, "chris", WF__INCIDENT_ROLE__COMMANDER, "", "gone"),
                      WF_FAILED_PRECONDITION);
     refused(&w, "INCIDENT_RESOLVED", "reopen");

@@ -1,0 +1,479 @@
+// SPDX-License-Identifier: Apache-2.0
+#include "state/chat_commands.h"
+
+#include <inttypes.h>
+#include <stdarg.h>
+#include <stdio.h>
+#include <string.h>
+#include <strings.h>
+
+#include "proto/names.h"
+#include "proto/time.h"
+#include "state/access.h"
+#include "state/allowance.h"
+#include "state/answers.h"
+#include "state/apply.h"
+#include "state/chat.h"
+#include "state/contacts.h"
+#include "state/escalation.h"
+#include "state/incident.h"
+#include "state/loop.h"
+#include "state/principal.h"
+#include "state/refuse.h"
+#include "state/roles.h"
+#include "state/rows.h"
+#include "state/shifts.h"
+#include "state/sitrep.h"
+#include "state/things.h"
+
+#define BLANKS " \t\r\n"
+enum { SHOWN = 10, PART_SHOWN = 700, REPLY_MAX = 3500 }; // Slack splits what is longer than 4000
+
+struct typed {
+    struct wf_op *op;
+    Wf__Command *cmd; // the user's, which op->cmd points to
+    char *rest;       // of the text
+    uint64_t channel; // the incident that has the channel, or had it last; 0: none
+    const char *reply;
+};
+
+__attribute__((format(printf, 2, 3))) static void say(struct typed *t, const char *fmt, ...)
+{
+    char line[1024];
+    va_list ap;
+
+    va_start(ap, fmt);
+    vsnprintf(line, sizeof line, fmt, ap);
+    va_end(ap);
+    if (strlen(t->reply) < REPLY_MAX)
+        t->reply = wf_arena_printf(t->op->arena, "%s%s%s", t->reply, *t->reply ? "\n" : "",
+                                   wf_arena_cut(t->op->arena, line, sizeof line));
+}
+
+// Takes the next word; "" at the end.
+static char *word(struct typed *t)
+{
+    char *w = t->rest + strspn(t->rest, BLANKS), *end = w + strcspn(w, BLANKS);
+
+    t->rest = end + strspn(end, BLANKS);
+    *end = '\0';
+    return w;
+}
+
+// Carries a request out as the user's. Returns its response, or NULL after refusing.
+static const void *ask(struct typed *t, Wf__Command__RequestCase which, const void *request)
+{
+    const ProtobufCMessage *m = request;
+
+    t->cmd->request_case = which;
+    t->cmd->add_note = wf_arena_clone(t->op->arena, m); // any member of the oneof
+    if (wf_need_allowance(t->op))
+        wf_apply_part(t->op);
+    return wf_fits(t->op) ? t->op->response : NULL;
+}
+
+// --- which incident -----------------------------------------------------------------------------
+
+static const Wf__Incident *incident_at(struct typed *t, uint64_t number)
+{
+    return wf_incident_read(&t->op->s->db, t->op->arena, number, false);
+}
+
+static bool names_incident(const struct typed *t)
+{
+    return strncasecmp(t->rest, "INC-", 4) == 0;
+}
+
+// Returns the open incident that has the channel, or NULL.
+static const Wf__Incident *incident_here(struct typed *t)
+{
+    const Wf__Incident *inc = incident_at(t, t->channel);
+
+    return inc && !inc->resolved_at ? inc : NULL;
+}
+
+// Returns the incident that is meant, or NULL after refusing.
+static const Wf__Incident *need_incident(struct typed *t)
+{
+    struct wf_op *op = t->op;
+    const Wf__Incident *inc;
+    int64_t open[2];
+
+    if (names_incident(t))
+        return incident_at(t,
+                           wf_need_incident(op, wf_arena_printf(op->arena, "INC-%s", word(t) + 4)));
+    if ((inc = incident_here(t)))
+        return inc;
+    size_t n = wf_rows_numbers(&op->s->db,
+                               wf_db_query(&op->s->db,
+                                           "SELECT id FROM incidents WHERE state <> 4"
+                                           " AND id NOT IN (SELECT incident FROM drills)",
+                                           ""),
+                               open, 2);
+    if (n == 1)
+        return incident_at(t, (uint64_t)open[0]);
+    wf_refuse(op, WF_INVALID_ARGUMENT, WF_WHY_REQUIRED, "%s: name one behind the verb, like INC-42",
+              n == 0 ? "no real incident is open" : "several incidents are open");
+    return NULL;
+}
+
+// --- reading ------------------------------------------------------------------------------------
+
+static void say_incident(struct typed *t, const Wf__Incident *inc)
+{
+    say(t, "%s %s %s: %s. IC is %s", inc->id,
+        wf_enum_name(&wf__incident_state__descriptor, (int)inc->state),
+        wf_enum_name(&wf__severity__descriptor, (int)inc->severity), inc->title,
+        wf_display_name(t->op, inc->commander));
+}
+
+static void say_alert(struct typed *t, const Wf__Alert *m)
+{
+    say(t, "%s %s, %s%s: %s", m->id, *m->service ? m->service : "call",
+        *m->acknowledged_by ? "acknowledged by "
+        : m->hold           ? "held back"
+                            : "NOT acknowledged",
+        m->acknowledged_by, wf_arena_cut(t->op->arena, m->signal->summary, 120));
+}
+
+static void status(struct typed *t)
+{
+    struct wf_db *db = &t->op->s->db;
+    int64_t all[SHOWN + 1];
+    const Wf__Incident *inc;
+    const Wf__Alert *m;
+
+    if (names_incident(t)) {
+        if ((inc = need_incident(t)))
+            say_incident(t, inc);
+        return;
+    }
+    size_t n = wf_rows_numbers(
+        db, wf_db_query(db, "SELECT id FROM incidents WHERE state <> 4 ORDER BY id DESC", ""), all,
+        SHOWN + 1);
+    for (size_t i = 0; i < n && i < SHOWN; i++)
+        if ((inc = incident_at(t, (uint64_t)all[i])))
+            say_incident(t, inc);
+    if (n == 0 || n > SHOWN)
+        say(t, "%s", n == 0 ? "No incident is open." : "More are open: watchfire incident list");
+    n = wf_rows_numbers(db, wf_db_query(db, "SELECT id FROM open_alerts ORDER BY id DESC", ""), all,
+                        SHOWN + 1);
+    for (size_t i = 0; i < n && i < SHOWN; i++)
+        if ((m = wf_alert_read(db, t->op->arena, all[i])))
+            say_alert(t, m);
+    if (n == 0 || n > SHOWN)
+        say(t, "%s", n == 0 ? "No alert is open." : "More are open: watchfire alert list --open");
+}
+
+static void say_on_call(struct typed *t, const char *schedule)
+{
+    struct wf_op *op = t->op;
+    const struct wf_shifts_asked now = {.from = op->time, .until = op->time + 1, .max = 1};
+    const char *names = "";
+    Wf__Shift **shifts;
+
+    if (wf_shifts_find(&op->s->db, op->arena, schedule, &now, &shifts) > 0)
+        for (size_t i = 0; i < shifts[0]->n_users; i++)
+            names = wf_arena_printf(op->arena, "%s%s%s", names, i ? ", " : "", shifts[0]->users[i]);
+    say(t, "On call in %s: %s", schedule, *names ? names : "NOBODY");
+}
+
+static void say_roles(struct typed *t, const Wf__Incident *inc)
+{
+    say(t, "%s: %s", inc->id, inc->title);
+    for (size_t i = 0; i < inc->n_roles; i++)
+        if (inc->roles[i]->holder[0] != '\0')
+            say(t, "%s: %s",
+                wf_role_label(t->op->arena, (int)inc->roles[i]->role, inc->roles[i]->group),
+                wf_display_name(t->op, inc->roles[i]->holder));
+}
+
+static void who(struct typed *t)
+{
+    struct wf_op *op = t->op;
+    bool named = names_incident(t);
+    const Wf__Incident *inc = named ? need_incident(t) : incident_here(t);
+    const char *schedule = word(t);
+
+    if (!named && *schedule) {
+        if (wf_need_thing(op, &wf_kind_schedule, "text", schedule))
+            say_on_call(t, schedule);
+        return;
+    }
+    if (inc)
+        say_roles(t, inc);
+    for (int i = 0; !named && i <= 2 * SHOWN; i++) {
+        schedule = wf_rows_text(
+            &op->s->db, op->arena,
+            wf_db_query(&op->s->db, "SELECT schedule FROM plans WHERE schedule > ? ORDER BY 1", "s",
+                        schedule));
+        if (!schedule)
+            break;
+        if (i < 2 * SHOWN)
+            say_on_call(t, schedule);
+        else
+            say(t, "There are more schedules: who SCHEDULE");
+    }
+    if (!*t->reply)
+        say(t, "There is no schedule.");
+}
+
+static void loop(struct typed *t)
+{
+    const Wf__Incident *inc = need_incident(t);
+
+    if (!inc)
+        return;
+    struct wf_prompts p = wf_loop_prompts(t->op->arena, inc, t->op->time);
+    say_incident(t, inc);
+    if (p.now)
+        say(t, "Asked now: %s", p.now->text);
+    else
+        say(t, "Nothing is asked now.%s%s", p.next ? " Next: " : "", p.next ? p.next->text : "");
+}
+
+// --- writing ------------------------------------------------------------------------------------
+
+static void page(struct typed *t)
+{
+    Wf__CallPeopleRequest r = WF__CALL_PEOPLE_REQUEST__INIT;
+    const char *targets[WF_TARGETS_MAX + 1];
+    bool named = names_incident(t);
+    const Wf__Incident *inc = named ? need_incident(t) : incident_here(t);
+    char *list = word(t);
+
+    if (named && !inc)
+        return;
+    if (!*t->rest) {
+        wf_refuse(t->op, WF_INVALID_ARGUMENT, WF_WHY_REQUIRED,
+                  "say whom and why: page ada,db the primary is gone");
+        return;
+    }
+    for (char *one; r.n_targets <= WF_TARGETS_MAX && (one = strsep(&list, ","));)
+        targets[r.n_targets++] = one + (*one == '@');
+    r.targets = targets;
+    r.why = t->rest;
+    r.incident_id = inc ? inc->id : "";
+    const Wf__CallPeopleResponse *done = ask(t, WF__COMMAND__REQUEST_CALL_PEOPLE, &r);
+    if (!done)
+        return;
+    say(t, "%s%s%s: %s", done->alert->id, inc ? " calls to " : "", r.incident_id,
+        done->alert->signal->summary);
+    for (size_t i = 0; i < done->alert->n_people; i++)
+        say(t, "%s %s", done->alert->people[i]->user,
+            done->alert->people[i]->unreachable ? "CANNOT be reached" : "is paged");
+}
+
+// Returns the id of the only alert that pages the user now, or NULL after refusing.
+static const char *only_alert(struct typed *t)
+{
+    struct wf_op *op = t->op;
+    struct wf_db *db = &op->s->db;
+    const char *found = NULL;
+    int64_t all[2 * SHOWN];
+    size_t n =
+        wf_rows_numbers(db,
+                        wf_db_query(db, "SELECT alert FROM paged WHERE user = ? ORDER BY alert",
+                                    "s", op->actor->name),
+                        all, 2 * SHOWN);
+    bool several = n == 2 * SHOWN;
+
+    for (size_t i = 0; i < n && !several; i++) {
+        const Wf__Alert *m = wf_alert_read(db, op->arena, all[i]);
+        const Wf__PagedPerson *p = m ? wf_alert_person(m, op->actor->name) : NULL;
+        if (!p || !p->rules_done_at)
+            continue;
+        several = found != NULL;
+        found = m->id;
+    }
+    if (found && !several)
+        return found;
+    wf_refuse(op, WF_INVALID_ARGUMENT, WF_WHY_REQUIRED, "%s: say which, like ack ALT-42",
+              several ? "several alerts have come to you" : "no alert pages you now");
+    return NULL;
+}
+
+static void ack(struct typed *t)
+{
+    Wf__AcknowledgeAlertRequest r = WF__ACKNOWLEDGE_ALERT_REQUEST__INIT;
+    const char *id = word(t);
+    const Wf__AcknowledgeAlertResponse *done;
+
+    r.alert_id =
+        *id ? wf_arena_printf(t->op->arena, "ALT-%s", id + (strncasecmp(id, "ALT-", 4) ? 0 : 4))
+            : only_alert(t);
+    if (r.alert_id && (done = ask(t, WF__COMMAND__REQUEST_ACKNOWLEDGE_ALERT, &r)))
+        say_alert(t, done->alert);
+}
+
+// Splits "broken: ... impact: ... doing: ... who: ..." in place. False if it is not like that.
+static bool split(char *text, const char *parts[4])
+{
+    static const char *const names[] = {"broken:", "impact:", "doing:", "who:"};
+
+    for (int i = 0; i < 4; i++) {
+        char *at = text;
+        size_t len = strlen(names[i]);
+        while (*at &&
+               (strncasecmp(at, names[i], len) != 0 || (at > text && !strchr(BLANKS, at[-1]))))
+            at++;
+        if (!*at || (i == 0 && at > text))
+            return false;
+        char *end = at;
+        while (end > text && strchr(BLANKS, end[-1]))
+            end--;
+        *end = '\0';
+        parts[i] = text = at + len + strspn(at + len, BLANKS);
+    }
+    return true;
+}
+
+static void say_sitrep(struct typed *t, const Wf__Incident *inc, const Wf__Sitrep *s)
+{
+    static const char *const labels[] = {"What is broken", "Impact", "Being done", "Who"};
+    const char *const parts[] = {s->what_is_broken, s->impact, s->being_done, s->who};
+    char at[WF_RFC3339_SIZE];
+
+    say(t, "Sitrep %u of %s, %.5s UTC: %s", s->number, inc->id,
+        wf_rfc3339(wf_timestamp_ms(s->posted_at), at) + strlen("2012-06-30T"), inc->title);
+    for (int i = 0; i < 4; i++)
+        say(t, "%s: %s%s", labels[i], wf_arena_cut(t->op->arena, parts[i], PART_SHOWN),
+            strlen(parts[i]) > PART_SHOWN ? "…" : "");
+}
+
+static void sitrep(struct typed *t)
+{
+    Wf__PostSitrepRequest r = WF__POST_SITREP_REQUEST__INIT;
+    const Wf__Incident *inc = need_incident(t);
+    const Wf__PostSitrepResponse *done;
+    const char *parts[4];
+
+    if (!inc)
+        return;
+    if (!*t->rest) {
+        const Wf__Sitrep *s =
+            wf_sitrep_read(&t->op->s->db, t->op->arena, wf_incident_number(inc->id), 0);
+        if (s)
+            say_sitrep(t, inc, s);
+        else
+            say(t, "%s has no sitrep yet: %s", inc->id, inc->title);
+        return;
+    }
+    if (!split(t->rest, parts)) {
+        wf_refuse(t->op, WF_INVALID_ARGUMENT, WF_WHY_REQUIRED,
+                  "a sitrep has four parts: sitrep broken: ... impact: ... doing: ... who: ...");
+        return;
+    }
+    r.incident_id = inc->id;
+    r.what_is_broken = parts[0];
+    r.impact = parts[1];
+    r.being_done = parts[2];
+    r.who = parts[3];
+    if ((done = ask(t, WF__COMMAND__REQUEST_POST_SITREP, &r)))
+        say_sitrep(t, inc, done->sitrep);
+}
+
+static void answer_prompt(struct typed *t, bool later)
+{
+    Wf__AnswerPromptRequest r = WF__ANSWER_PROMPT_REQUEST__INIT;
+    const Wf__Incident *inc = need_incident(t);
+    const Wf__AnswerPromptResponse *done;
+
+    if (!inc)
+        return;
+    r.incident_id = inc->id;
+    r.answer = t->rest;
+    r.later = later;
+    if ((done = ask(t, WF__COMMAND__REQUEST_ANSWER_PROMPT, &r)))
+        say(t, "%s%s in %s: %s", inc->drill ? WF_DRILL_MARK : "", later ? "Put off" : "Answered",
+            inc->id, done->answered->question);
+}
+
+static void answer(struct typed *t)
+{
+    answer_prompt(t, false);
+}
+
+static void later(struct typed *t)
+{
+    answer_prompt(t, true);
+}
+
+// --- the command --------------------------------------------------------------------------------
+
+static const struct verb {
+    const char *name, *help;
+    void (*run)(struct typed *t);
+} verbs[] = {
+    {"status", "[INC-42]: what is open", status},
+    {"who", "[SCHEDULE or INC-42]: who is on call, and who has which role", who},
+    {"page", "[INC-42] WHO,WHO WHY: page people, teams, schedules or services", page},
+    {"ack", "[ALT-42]: you are on it", ack},
+    {"sitrep", "[INC-42] [broken: ... impact: ... doing: ... who: ...]: the newest, or post one",
+     sitrep},
+    {"loop", "[INC-42]: what the commander is asked", loop},
+    {"answer", "[INC-42] TEXT: answer that", answer},
+    {"later", "[INC-42]: put it off", later},
+};
+
+static void carry_out(struct typed *t)
+{
+    enum { N = sizeof verbs / sizeof *verbs };
+    const char *verb = word(t);
+
+    for (size_t i = 0; i < N; i++) {
+        if (strcasecmp(verb, verbs[i].name) == 0) {
+            verbs[i].run(t);
+            return;
+        }
+    }
+    if (*verb && strcasecmp(verb, "help") != 0)
+        say(t, "Nothing was done: there is no \"%s\".", wf_arena_cut(t->op->arena, verb, 40));
+    for (size_t i = 0; i < N; i++)
+        say(t, "%s %s", verbs[i].name, verbs[i].help);
+}
+
+// Makes the command at hand the user's. False after refusing.
+static bool become(struct typed *t, const char *user)
+{
+    struct wf_op *op = t->op;
+
+    t->cmd = wf_arena_alloc(op->arena, sizeof *t->cmd);
+    *t->cmd = *op->cmd;
+    t->cmd->caller = WF_NEW(op->arena, Wf__Caller, wf__caller__init);
+    t->cmd->caller->name = user;
+    t->cmd->caller->kind = WF__ACTOR_KIND__USER;
+    t->cmd->caller->good_at = op->s->meta.revoked_at; // no certificate was shown
+    op->cmd = t->cmd;
+    return wf_need_caller(op) && wf_need_role(op, WF__ROLE__VIEWER);
+}
+
+void wf_chat_obey(struct wf_op *op, const Wf__ChatCommand *c)
+{
+    const Wf__Provider *p = (void *)wf_need_thing(op, &wf_kind_provider, "provider", c->provider);
+    struct typed t = {.op = op, .reply = ""};
+
+    if (!p || !wf_need_line(op, "id", c->id, 1, WF_ACCOUNT_MAX) ||
+        !wf_need_text(op, "text", c->text, 0, WF_BODY_MAX))
+        return;
+    if (!wf_is_chat(p->channel) || p->disabled || p->one_way) {
+        wf_refuse(op, WF_FAILED_PRECONDITION, WF_WHY_NO_PROVIDER, "%s takes no commands", p->name);
+        return;
+    }
+    const Wf__Contact *contact = wf_contact_at(op, p->channel, c->member);
+    if (!contact) {
+        wf_refuse(op, WF_FAILED_PRECONDITION, WF_WHY_UNKNOWN_CONTACT,
+                  "nobody has your account as a verified contact: watchfire contact add %s %s",
+                  p->channel == WF__CHANNEL__SLACK ? "slack" : "mattermost",
+                  wf_arena_cut(op->arena, c->member, 64));
+        return;
+    }
+    t.rest = wf_arena_text(op->arena, c->text);
+    t.channel = wf_chat_incident(op, p->channel, c->channel_id, c->channel_name);
+    if (wf_answer_came_before(op, wf_contact_number(contact->id), c->id))
+        say(&t, "Nothing was done: this command has had its answer");
+    else if (become(&t, contact->user))
+        carry_out(&t);
+    if (wf_fits(op))
+        WF_ANSWER(op, Wf__AnswerResult, wf__answer_result__init)->text = t.reply;
+}

@@ -1,0 +1,17 @@
+// SPDX-License-Identifier: Apache-2.0
+// Commands that people type in a chat (docs/chat.md, decision 0114). The rules:
+//
+// - A command counts for whoever has the account as a verified contact at this index. From there on
+//   it is that user's request, with their rights and under their name.
+// - Each request of the chat counts once, also one that was refused.
+// - It is about the incident that it names, else about the open one that has the channel, else about
+//   the only open one that is no drill.
+#ifndef WF_STATE_CHAT_COMMANDS_H
+#define WF_STATE_CHAT_COMMANDS_H
+
+#include "state/machine.h"
+
+// Answers with an AnswerResult, whose text has lines and no markup.
+void wf_chat_obey(struct wf_op *op, const Wf__ChatCommand *c);
+
+#endif
