@@ -13,12 +13,6 @@
 
 enum { TEXT_MAX = 256 * 1024 };
 
-static void heading(const struct wf_cli *cli, const char *title)
-{
-    bool color = cli->printer.color;
-    fprintf(cli->out, "\n%s%s%s\n", color ? "\033[1m" : "", title, color ? "\033[0m" : "");
-}
-
 static void put_filled(const struct wf_cli *cli, const char *text, const ProtobufCMessage *msg)
 {
     WF_SCOPED_BUF(line, TEXT_MAX);
@@ -34,7 +28,7 @@ static void put_list(const struct wf_cli *cli, const char *title, const Protobuf
     WF_ASSERT(f);
     if (wf_text_is_default(msg, f))
         return;
-    heading(cli, title);
+    wf_print_heading(&cli->printer, title);
     wf_print_list(&cli->printer, msg, f, 2);
 }
 
@@ -71,7 +65,7 @@ static void put_incident(const struct wf_cli *cli, const Wf__Incident *i)
 static void put_sitrep(const struct wf_cli *cli, const Wf__GetBriefResponse *b)
 {
     const Wf__Sitrep *s = b->sitrep;
-    heading(cli, "Sitrep");
+    wf_print_heading(&cli->printer, "Sitrep");
     if (s) {
         put_filled(cli, "  {sitrep.number} of {sitrep.posted_at} by {sitrep.posted_by}\n",
                    &b->base);
@@ -93,7 +87,7 @@ static void put_sitrep(const struct wf_cli *cli, const Wf__GetBriefResponse *b)
 
 static void put_status(const struct wf_cli *cli, const Wf__GetBriefResponse *b)
 {
-    heading(cli, "What customers were told");
+    wf_print_heading(&cli->printer, "What customers were told");
     if (!b->status) {
         fputs("  nothing yet\n", cli->out);
         return;
@@ -117,7 +111,7 @@ static void put_brief(struct wf_cli *cli, const Wf__GetBriefResponse *b)
         put_list(cli, "Roles", &b->incident->base, "roles");
     }
     if (b->n_called > 0) {
-        heading(cli, "Called");
+        wf_print_heading(&cli->printer, "Called");
         wf_cli_put_called(cli, b->called, b->n_called);
     }
     put_list(cli, "Alerts", &b->base, "alerts");

@@ -83,7 +83,8 @@ static const struct wf_cli_command commands[] = {
      .view = "incident",
      .id = "incident.id",
      .done = CHANGED,
-     .next = "watchfire status post {incident.id} resolved TEXT"},
+     .next = "watchfire status post {incident.id} resolved TEXT\n"
+             "watchfire postmortem show {incident.id}"},
     {.noun = "incident",
      .verb = "reopen",
      .summary = "A resolved incident is back, and you command it",

@@ -12,6 +12,7 @@
 #define ROLE_EPOCH_FLAG                                                                            \
     FLAG("epoch", 0, "role_epoch", NUMBER, "the role's epoch you believe in (not checked)")
 #define WAIT_FLAG  FLAG("wait", 0, "wait", SECONDS, "how long the holder may refuse, 1m to 10m (5m)")
+#define TO_FLAG    FLAG("to", 0, "kind", ENUM, "which prompt (the one that stands)")
 #define WHY_ARG    OPT_ARG("REASON", "reason", TEXT, "why, for the record")
 #define OFFERED    "Offered {role.role} {role.group} to {role.offer.to}, until {role.offer.expires_at}"
 #define HELD       "{role.role} {role.group} of {INCIDENT} is {role.holder}'s, epoch {role.epoch}"
@@ -109,6 +110,45 @@ static const struct wf_cli_command commands[] = {
      .id = "incident.id",
      .done = "{incident.commander} stays in command of {incident.id}"},
     {.noun = "ic",
+     .verb = "loop",
+     .summary = "The commander's loop: one question at a time, as they come",
+     INCIDENT_CALL("GetPrompt"),
+     .params = PARAMS(OPEN_INCIDENT_ARG,
+                      FLAG("once", 0, NULL, BOOL, "only show what is asked, also at a terminal"),
+                      STALE_FLAG),
+     .traits = WF_CLI_OPEN_INCIDENT,
+     .id = "prompt.kind",
+     .run = wf_cli_run_loop},
+    {.noun = "ic",
+     .verb = "answer",
+     .summary = "Answer what the loop asks",
+     INCIDENT_CALL("AnswerPrompt"),
+     .params = PARAMS(INCIDENT_ARG, ARG("TEXT", "answer", TEXT, "yes, no, or more"), TO_FLAG,
+                      EPOCH_FLAG, FILE_FLAG),
+     .view = "answered",
+     .id = "answered.kind",
+     .done = "Answered: {answered.question}",
+     .next = "watchfire ic loop {INCIDENT}"},
+    {.noun = "ic",
+     .verb = "later",
+     .summary = "Put off what the loop asks",
+     INCIDENT_CALL("AnswerPrompt"),
+     .params = PARAMS(OPEN_INCIDENT_ARG, TO_FLAG, EPOCH_FLAG),
+     .presets = PRESETS({"later", "true"}),
+     .traits = WF_CLI_OPEN_INCIDENT,
+     .view = "answered",
+     .id = "answered.kind",
+     .done = "Put off: {answered.question}"},
+    {.noun = "ic",
+     .verb = "pace",
+     .summary = "Say how often the loop asks",
+     INCIDENT_CALL("SetLoop"),
+     .params =
+         PARAMS(INCIDENT_ARG, OPT_ARG("EVERY", "interval", MINUTES, "1m to 2h (5m)"),
+                FLAG("off", 0, "off", BOOL, "ask only for sitreps and hand-overs"), EPOCH_FLAG),
+     .view = "incident.loop",
+     .id = "incident.id"},
+    {.noun = "ic",
      .verb = "who",
      .alias = "show",
      .summary = "Who commands, and who has the other roles",
@@ -192,7 +232,7 @@ static const struct wf_cli_command commands[] = {
 };
 
 const struct wf_cli_part wf_cli_role = {
-    .nouns = NOUNS({"ic", NULL, "The command of an incident: offer, accept, claim"},
+    .nouns = NOUNS({"ic", NULL, "The command of an incident: offer, accept, claim, loop"},
                    {"role", NULL, "The other roles of an incident"}),
     .commands = commands,
     .tables =

@@ -77,6 +77,14 @@ static int show(struct wf_cli *cli, const ProtobufCMessage *response)
     put_alerts(cli, r->read && r->read->stale);
     if (r->n_near_limits > 0)
         wf_cli_line(cli, "A limit is near: {near_limits}", response);
+    if (r->postmortems_owed > 0)
+        wf_cli_line(cli, "Post-mortems owed: {postmortems_owed} (watchfire postmortem list --owed)",
+                    response);
+    if (r->actions_overdue > 0)
+        wf_cli_line(cli, "Actions OVERDUE: {actions_overdue} (watchfire action list --overdue)",
+                    response);
+    if (r->postmortems_owed > 0 || r->actions_overdue > 0)
+        fputc('\n', cli->out);
     if (r->n_resolved > 0) {
         fputs("Resolved lately\n", cli->out);
         wf_print_list(&cli->printer, response, resolved, 2);

@@ -127,6 +127,11 @@ void wf_print_card(const struct wf_printer *p, const ProtobufCMessage *msg, unsi
     }
 }
 
+void wf_print_heading(const struct wf_printer *p, const char *title)
+{
+    fprintf(p->out, "\n%s%s%s\n", p->color ? "\033[1m" : "", title, p->color ? "\033[0m" : "");
+}
+
 void wf_print_section(const struct wf_printer *p, const char *label, const char *text)
 {
     WF_SCOPED_BUF(clean, OUTPUT_MAX);

@@ -35,6 +35,9 @@ void wf_print_list(const struct wf_printer *p, const ProtobufCMessage *msg,
                    const ProtobufCFieldDescriptor *list, unsigned indent);
 void wf_print_card(const struct wf_printer *p, const ProtobufCMessage *msg, unsigned indent);
 
+// Print an empty line and a title, which is bold at a terminal.
+void wf_print_heading(const struct wf_printer *p, const char *title);
+
 // Print "  label  text". Further lines of the text are aligned with the first one. If label is
 // NULL, only the text is printed.
 void wf_print_section(const struct wf_printer *p, const char *label, const char *text);

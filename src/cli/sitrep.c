@@ -12,6 +12,7 @@
 #include "base/hash.h"
 #include "base/limits.h"
 #include "cli/cli.h"
+#include "cli/editor.h"
 #include "cli/files.h"
 #include "cli/prompt.h"
 #include "cli/request.h"
@@ -195,34 +196,16 @@ static bool ask(struct wf_cli *cli, struct wf_prompt *prompt, const char *path,
     return true;
 }
 
-static bool run_editor(struct wf_cli *cli, const char *editor, const char *path)
-{
-    WF_SCOPED_BUF(command, 64 * 1024);
-    wf_buf_printf(&command, "%s ", editor); // may have arguments
-    wf_text_quote(&command, path);
-    const char *line = wf_buf_cstr(&command);
-    bool done = line && system(line) == 0;
-    if (!done)
-        wf_cli_aside(cli, "the editor \"%s\" failed: here are the questions", editor);
-    return done;
-}
-
-static const char *editor_of(const struct wf_cli *cli)
-{
-    const char *visual = getenv("VISUAL"), *editor = getenv("EDITOR");
-    if (!isatty(fileno(cli->out)))
-        return NULL; // the person would not see the editor
-    return visual && visual[0] ? visual : editor && editor[0] ? editor : NULL;
-}
-
 // Let a person write the parts in the editor, if there is one. The parts that are then missing are
 // asked for one by one.
 static int write_parts(struct wf_cli *cli, struct wf_prompt **prompt, const char *path,
                        struct wf_sitrep_text *t, const char *editor, enum which which)
 {
     struct wf_err err;
-    if (editor && !run_editor(cli, editor, path))
+    if (editor && !wf_cli_edit(editor, path)) {
+        wf_cli_aside(cli, "the editor \"%s\" failed: here are the questions", editor);
         editor = NULL;
+    }
     bool written = path && access(path, F_OK) == 0;
     for (int i = 0; written && i < WF_SITREP_PARTS; i++)
         wf_buf_reset(&t->part[i]);
@@ -280,7 +263,7 @@ static int write_sitrep(struct wf_cli *cli, const char *path, struct wf_sitrep_t
     struct wf_err err;
     struct wf_prompt *prompt = NULL;
     // A person who began with flags continues on the command line.
-    const char *editor = path && !any_given(cli) ? editor_of(cli) : NULL;
+    const char *editor = path && !any_given(cli) ? wf_cli_editor(cli) : NULL;
     bool found = path && access(path, F_OK) == 0;
     if (found)
         wf_cli_aside(cli, editor ? "going on from your draft"
@@ -294,7 +277,7 @@ static int write_sitrep(struct wf_cli *cli, const char *path, struct wf_sitrep_t
         prompt = NULL;
         if (path)
             save(cli, path, t);
-        code = write_parts(cli, &prompt, path, t, path ? editor_of(cli) : NULL, ALL);
+        code = write_parts(cli, &prompt, path, t, path ? wf_cli_editor(cli) : NULL, ALL);
     }
     wf_prompt_free(prompt);
     if (code != WF_CLI_EXIT_OK)

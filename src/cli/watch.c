@@ -31,7 +31,9 @@ static void put_event(struct wf_cli *cli, const Wf__Event *e)
     wf_buf_printf(&line, "  %" PRIu64 "  %s  ", e->seq, e->incident_id[0] ? e->incident_id : "-");
     const char *said = e->announcement[0] ? e->announcement : e->text;
     if (!said[0] && e->what_case == WF__EVENT__WHAT_NOTE)
-        said = e->note->text;        // a note has its text as the sentence
+        said = e->note->text;            // a note has its text as the sentence
+    if (e->drill && !e->announcement[0]) // an announcement has the mark
+        wf_buf_puts(&line, "[DRILL] ");
     if (said != e->text && e->actor) // a sentence already names the person
         wf_buf_printf(&line, "%s: ", e->actor->name);
     wf_text_clean(&line, said, strlen(said), true);

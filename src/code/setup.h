@@ -75,6 +75,10 @@ unsigned wf_item_line(const struct wf_item *item, const char *field, const char 
 
 // Adds what a YAML text has. Each fault becomes a remark: "FILE:LINE: ...".
 void wf_setup_read(struct wf_setup *s, const char *file, const uint8_t *text, size_t len);
+// The same for a text that is one message of any type. Returns it, in the setup's arena; NULL if the
+// text is empty. It is incomplete after a fault.
+void *wf_setup_read_one(struct wf_setup *s, const char *file, const uint8_t *text, size_t len,
+                        const ProtobufCMessageDescriptor *type);
 
 // Appends a section as YAML. The same things always give the same bytes.
 void wf_setup_write(const struct wf_setup *s, const struct wf_section *section, GString *out);

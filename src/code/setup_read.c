@@ -17,7 +17,9 @@ struct reading {
     struct wf_arena *a;
     const char *file;
     yaml_document_t doc;
-    struct wf_spot **spots; // where the next one of this item goes
+    struct wf_spot **spots;                 // where the next one of this item goes
+    const ProtobufCMessageDescriptor *type; // of the one message that the file has; NULL: sections
+    void *message;
 };
 
 static unsigned line_of(const yaml_node_t *n)
@@ -298,6 +300,10 @@ static bool read_document(struct reading *r)
     yaml_node_t *root = yaml_document_get_root_node(&r->doc), *key, *list;
     if (!root || is_null(root))
         return root != NULL;
+    if (r->type && r->message)
+        return fault(r, line_of(root), "a second document begins here");
+    if (r->type)
+        return (r->message = read_message(r, r->type, root, "")) != NULL;
     if (root->type != YAML_MAPPING_NODE)
         return fault(r, line_of(root), "a file has sections, such as \"teams:\"");
     for (yaml_node_pair_t *p = root->data.mapping.pairs.start; p < root->data.mapping.pairs.top;
@@ -307,9 +313,13 @@ static bool read_document(struct reading *r)
     return true;
 }
 
-void wf_setup_read(struct wf_setup *s, const char *file, const uint8_t *text, size_t len)
+void *wf_setup_read_one(struct wf_setup *s, const char *file, const uint8_t *text, size_t len,
+                        const ProtobufCMessageDescriptor *type)
 {
-    struct reading r = {.s = s, .a = &s->arena, .file = wf_arena_text(&s->arena, file)};
+    struct reading r = {
+        .s = s, .a = &s->arena, .file = wf_arena_text(&s->arena, file), .type = type};
+    struct wf_spot *spots;
+    r.spots = &spots;
     yaml_parser_t p;
     bool more = yaml_parser_initialize(&p) && len > 0;
     s->bytes += len;
@@ -325,4 +335,10 @@ void wf_setup_read(struct wf_setup *s, const char *file, const uint8_t *text, si
     if (p.error != YAML_NO_ERROR)
         fault(&r, line, "this is no YAML: %s", p.problem ? p.problem : "out of memory");
     yaml_parser_delete(&p);
+    return r.message;
+}
+
+void wf_setup_read(struct wf_setup *s, const char *file, const uint8_t *text, size_t len)
+{
+    wf_setup_read_one(s, file, text, len, NULL);
 }
