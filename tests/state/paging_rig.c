@@ -18,7 +18,7 @@ static struct wf_schema *schema;
 static struct message messages[MESSAGES];
 static unsigned sent, taken, n_named;
 static const char *named[NAMED];
-static char sentence[300];
+static char sentence[1024];
 
 // --- commands -----------------------------------------------------------------------------------
 
