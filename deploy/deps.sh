@@ -22,7 +22,7 @@ debian12=(libraft-dev grpc-proto node-llhttp)
 later=(libllhttp-dev debian-archive-keyring)
 run=(curl jq openssl procps ca-certificates tzdata)
 test=(clang libclang-rt-dev universal-ctags python3 python3-grpcio python3-protobuf python3-aiosmtpd
-  clang-format nghttp2-client etcd-server etcd-client sqlite3 util-linux strace e2fsprogs iproute2
+  clang-format nghttp2-client rsync etcd-server etcd-client sqlite3 util-linux strace e2fsprogs iproute2
   nftables libfaketime systemd zsh fish patch chromium)
 
 die() { printf '%s\n' "$*" >&2; exit 1; }

@@ -31,6 +31,7 @@ struct wf_api_options {
     const char *cluster_name;                // as in certificates
     const struct wf_node_identity *identity; // the cluster to which the node belongs
     struct wf_glance *glance;                // the votes on probes; may be NULL
+    struct wf_stand *stand;                  // has the status site; may be NULL
     const char *data_dir;                    // has probes.db; may be NULL
     const char *scratch_dir;                 // for files of running backups
     wf_unix_ms (*expires)(void);             // end of the node's certificate

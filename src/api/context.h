@@ -13,6 +13,8 @@
 #include "rpc/call.h"
 #include "watchfire/v1/access.pb-c.h"
 
+enum { WF_SUBSCRIBE_BUCKETS = 1021 };
+
 struct wf_api {
     struct wf_api_options o;
     struct wf_state_reader *reader;
@@ -32,13 +34,14 @@ struct wf_api {
     struct wf_buf scratch;            // for one packed message at a time
     struct wf_ratelimit calendars;    // bytes of feeds
     struct wf_ratelimit calendars_of[WF_CALENDAR_BUCKETS];
-    uint64_t certified;        // see wf_api_certified()
-    struct wf_rpc_server *rpc; // the server of the calls
-    struct wf_routes pages;    // pages.c
-    wf_unix_ms review_at;      // when the first token of an open stream expires
-    uint64_t reviewed;         // the board's access value at the last check of streams
-    uint64_t judged;           // the access value before the newest call was checked
-    bool current;              // this node has caught up with a leader since its start
+    struct wf_ratelimit subscribing[WF_SUBSCRIBE_BUCKETS]; // site.c
+    uint64_t certified;                                    // see wf_api_certified()
+    struct wf_rpc_server *rpc;                             // the server of the calls
+    struct wf_routes pages;                                // pages.c
+    wf_unix_ms review_at; // when the first token of an open stream expires
+    uint64_t reviewed;    // the board's access value at the last check of streams
+    uint64_t judged;      // the access value before the newest call was checked
+    bool current;         // this node has caught up with a leader since its start
     bool draining;
     bool verifying;               // a check of the chain is running; one at a time
     bool backing_up;              // one at a time: each needs a pool thread, as images do

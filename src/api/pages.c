@@ -13,6 +13,7 @@
 #include "api/link.h"
 #include "api/login.h"
 #include "api/refusals.h"
+#include "api/site.h"
 #include "api/spooling.h"
 #include "intake/intake.h"
 
@@ -142,6 +143,28 @@ static const struct wf_http_route rows[] = {
     {"POST", "/twilio/status/*/*", 0, WF_FORM_BYTES_MAX, wf_on_twilio_status, NULL},
     {"POST", "/twilio/key/*", 0, WF_FORM_BYTES_MAX, wf_on_twilio_key, NULL},
     {"POST", "/twilio/sms/*", 0, WF_FORM_BYTES_MAX, wf_on_twilio_sms, NULL},
+    // Only the public listener serves the rows from here on: the status site.
+    {"GET", "/", 0, 0, wf_on_site_file, NULL},
+    {"GET", "/incidents/*", 0, 0, wf_on_site_file, NULL},
+    {"GET", "/history", 0, 0, wf_on_site_file, NULL},
+    {"GET", "/history/*", 0, 0, wf_on_site_file, NULL},
+    {"GET", "/feed.atom", 0, 0, wf_on_site_file, NULL},
+    {"GET", "/feed.rss", 0, 0, wf_on_site_file, NULL},
+    {"GET", "/badge.svg", 0, 0, wf_on_site_file, NULL},
+    {"GET", "/api/v2/summary.json", 0, 0, wf_on_site_file, NULL},
+    {"GET", "/api/v2/status.json", 0, 0, wf_on_site_file, NULL},
+    {"GET", "/api/v2/components.json", 0, 0, wf_on_site_file, NULL},
+    {"GET", "/api/v2/incidents.json", 0, 0, wf_on_site_file, NULL},
+    {"GET", "/api/v2/incidents/unresolved.json", 0, 0, wf_on_site_file, NULL},
+    {"GET", "/api/v2/scheduled-maintenances.json", 0, 0, wf_on_site_file, NULL},
+    {"GET", "/api/v2/scheduled-maintenances/upcoming.json", 0, 0, wf_on_site_file, NULL},
+    {"GET", "/api/v2/scheduled-maintenances/active.json", 0, 0, wf_on_site_file, NULL},
+    {"GET", "/subscribe", 0, 0, wf_on_site_file, NULL},
+    {"POST", "/subscribe", 0, WF_FORM_BYTES_MAX, wf_on_subscribe, NULL},
+    {"GET", "/confirm/*", 0, 0, wf_on_subscription, "confirm"},
+    {"POST", "/confirm/*", 0, WF_FORM_BYTES_MAX, wf_on_subscription, "confirm"},
+    {"GET", "/unsubscribe/*", 0, 0, wf_on_subscription, NULL},
+    {"POST", "/unsubscribe/*", 0, WF_FORM_BYTES_MAX, wf_on_subscription, NULL},
 };
 
 // Checks the caller of a page by the same rules as that of a call, and records a refusal.
@@ -180,8 +203,11 @@ void wf_api_page(struct wf_api *api, struct wf_exchange *ex)
 
 struct wf_routes wf_api_pages(struct wf_api *api)
 {
+    size_t n = 0;
+    while (rows[n].fn != wf_on_site_file)
+        n++;
     return (struct wf_routes){.rows = rows,
-                              .n = sizeof rows / sizeof rows[0],
+                              .n = n,
                               .requests = wf_rpc_server_requests(api->rpc),
                               .permit = permit,
                               .refuse = refuse,
@@ -192,6 +218,7 @@ struct wf_routes wf_api_public(struct wf_api *api, struct wf_requests *requests)
 {
     struct wf_routes t = wf_api_pages(api);
     t.requests = requests;
+    t.n = sizeof rows / sizeof rows[0];
     for (; t.rows->fn != readyz; t.n--)
         t.rows++;
     return t;

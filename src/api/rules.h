@@ -49,6 +49,9 @@ void wf_export_postmortem(struct wf_api *api, struct wf_call *call, const struct
 // status.c
 void wf_post_status(struct wf_api *api, struct wf_call *call, const struct wf_principal *who);
 void wf_check_draft(struct wf_api *api, struct wf_call *call, const struct wf_principal *who);
+// site.c
+void wf_preview_status(struct wf_api *api, struct wf_call *call, const struct wf_principal *who,
+                       const Wf__ReadInfo *info);
 // watch.c
 void wf_watch_events(struct wf_api *api, struct wf_call *call, const struct wf_principal *who,
                      const Wf__ReadInfo *info);

@@ -692,6 +692,22 @@
 #define WF_VISIT_RESERVE      (128 * 1024)
 #define WF_VISIT_RESERVE_RATE 256
 
+// --- the status site ---------------------------------------------------------------------------
+// The site is in memory, and is made anew with each update. Older stories than these leave it.
+#define WF_SITE_STORIES  1000
+#define WF_SITE_BYTES    (4 * 1024 * 1024) // of their updates
+#define WF_SITE_FRONT    50000             // the first page: older updates are a link away
+#define WF_SITE_FRESH_MS 15000             // pages say their age, and caches keep them this long
+#define WF_PUBLISH_MS    120000            // for the program: the first copy has a thousand files
+// Subscribers. An update costs an entry of the log for each, and anybody can add them.
+#define WF_SUBSCRIBER_MAILS_MAX 10000
+#define WF_SUBSCRIBER_HOOKS_MAX 500 // a webhook that hangs takes seconds
+#define WF_SUBSCRIBER_MAX       512 // bytes of an address
+#define WF_SUBSCRIBE_HOURLY                                                                        \
+    600 // requests for confirmation, which go to people who may not want them
+#define WF_SUBSCRIBE_HOURLY_ONE 10 // of them from one IP address, at one front
+#define WF_NEWS_FLIGHTS         8 // mails under way, and as many webhooks: pages never queue behind them
+
 // --- without a quorum --------------------------------------------------------------------------
 // What is due may be this late until a node pages by itself: many elections, and half of a minute.
 #define WF_GASP_MS           30000

@@ -175,7 +175,7 @@
       "PEM. The key of that certificate.", \
       .path = true, .value = "public-key.pem") \
     X(public, text, listen, OPTIONAL, \
-      "A second port, which serves only [what outsiders use](intake.md) and `/readyz`.", \
+      "A second port, which serves only [what outsiders use](intake.md), `/readyz` and [the status site](status-site.md).", \
       .rule = bad_address, .value = "\"[::]:8443\"")
 
 #define WF_CONFIG_PROBES(X) \

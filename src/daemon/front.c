@@ -356,6 +356,7 @@ static int open_api(struct wf_front *f, struct wf_err *err)
                                .identity = f->o.identity,
                                .data_dir = f->o.config->data_dir,
                                .glance = f->o.glance,
+                               .stand = f->o.stand,
                                .scratch_dir = f->o.scratch_dir,
                                .expires = f->o.expires,
                                .pager_key = f->o.pager_key,

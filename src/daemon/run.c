@@ -27,6 +27,7 @@
 #include "daemon/lifeboat.h"
 #include "daemon/node_dir.h"
 #include "daemon/notifier.h"
+#include "daemon/press.h"
 #include "daemon/privileges.h"
 #include "daemon/prober.h"
 #include "rpc/schema.h"
@@ -60,6 +61,7 @@ struct run {
     struct wf_lifeboat lifeboat;
     struct wf_crew crew;
     struct wf_prober prober;
+    struct wf_press press;
 
     uv_loop_t loop;
     uv_async_t word;
@@ -341,6 +343,12 @@ static int open_prober(struct run *r, struct wf_err *err)
                           r->metrics, err);
 }
 
+static int open_press(struct run *r, struct wf_err *err)
+{
+    r->crew.threads[r->crew.n++] = &r->press.thread;
+    return wf_press_open(&r->press, r->config, wf_consensus_hub(r->consensus), r->state, err);
+}
+
 static int open_fronts(struct run *r, struct wf_err *err)
 {
     unsigned n = r->config->front.threads;
@@ -361,6 +369,7 @@ static int open_fronts(struct run *r, struct wf_err *err)
                                  .scratch_dir = r->dir.images,
                                  .expires = expires,
                                  .glance = &r->prober.glance,
+                                 .stand = &r->press.stand,
                                  .pager_key = r->pager_key,
                                  .backups = r->backup ? wf_backup_ages_of(r->backup) : NULL};
     int rc = WF_OK;
@@ -468,6 +477,8 @@ static int prepare(struct run *r, bool bootstrap, struct wf_err *err)
     if (rc == WF_OK)
         rc = open_prober(r, err);
     if (rc == WF_OK)
+        rc = open_press(r, err);
+    if (rc == WF_OK)
         rc = open_fronts(r, err);
     if (rc == WF_OK && !r->parking.parked)
         rc = open_gossiper(r, err);
@@ -479,6 +490,7 @@ static int prepare(struct run *r, bool bootstrap, struct wf_err *err)
 static void discard(struct run *r)
 {
     wf_prober_close(&r->prober);
+    wf_press_close(&r->press);
     wf_gossiper_free(r->gossiper);
     for (unsigned i = 0; i < r->n_fronts; i++)
         wf_front_free(r->fronts[i]);

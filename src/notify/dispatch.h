@@ -17,7 +17,8 @@ struct wf_dispatch {
     const char *headers[WF_DISPATCH_LIST];
     const char *from, *to;                                      // of a mail
     const char *argv[WF_DISPATCH_LIST], *env[WF_DISPATCH_LIST]; // of a program
-    bool knock; // only connect, or look whether the program is there
+    bool knock;        // only connect, or look whether the program is there
+    bool outside_only; // HTTP to a stranger's url: only addresses of notify/outside.h, and no proxy
 };
 
 struct wf_dispatch_end {

@@ -6,6 +6,7 @@
 
 #include "base/limits.h"
 #include "base/result.h"
+#include "notify/outside.h"
 #include "notify/program.h"
 #include "notify/transfers.h"
 
@@ -43,10 +44,20 @@ static int on_connected(void *flight, char *ip, char *own_ip, int port, int own_
     return may_leave(flight) ? CURL_PREREQFUNC_OK : CURL_PREREQFUNC_ABORT;
 }
 
+// Looks at the address that is dialled, so that no name server can answer one thing and then another.
+static curl_socket_t open_outside(void *unused, curlsocktype purpose, struct curl_sockaddr *to)
+{
+    (void)unused, (void)purpose;
+    return wf_is_outside(&to->addr) ? socket(to->family, to->socktype | SOCK_CLOEXEC, to->protocol)
+                                    : CURL_SOCKET_BAD;
+}
+
 // Each request has a connection of its own: libcurl sends a request again if a used one breaks.
 static bool init_http(struct wf_flight *f, const struct wf_dispatch *e)
 {
     bool ok = add_to_list(f, "Expect:");
+    if (e->outside_only)
+        ok = ok && SET(PROXY, "") && SET(OPENSOCKETFUNCTION, open_outside);
     for (size_t i = 0; ok && e->headers[i]; i++)
         ok = add_to_list(f, e->headers[i]);
     wf_buf_init(&f->bytes, WF_PROVIDER_ANSWER_MAX);

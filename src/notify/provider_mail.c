@@ -4,7 +4,9 @@
 #include <string.h>
 #include <time.h>
 
+#include "notify/newsletter.h"
 #include "notify/provider_internal.h"
+#include "pager/bulletin.h"
 
 // Bytes that fit a line of 76 as base64: in the body, and as a word of the subject (RFC 2047).
 enum { LINE = 57, WORD = 39, SUBJECT_MAX = 200 };
@@ -21,10 +23,11 @@ static bool is_address(const char *s)
     return is_ascii(s) && strchr(s, '@') && !strpbrk(s, " <>(),;:\"\\");
 }
 
-static const char *subject(const struct wf_letter *l)
+// Returns a text for a header. It is encoded if it has one of these signs.
+static const char *header_text(const struct wf_letter *l, const char *text, const char *signs)
 {
-    const char *s = wf_arena_cut(l->arena, l->words.title, SUBJECT_MAX), *out = "";
-    if (is_ascii(s) && !strstr(s, "=?"))
+    const char *s = wf_arena_cut(l->arena, text, SUBJECT_MAX), *out = "";
+    if (is_ascii(s) && !strstr(s, "=?") && !strpbrk(s, signs))
         return s;
     for (size_t n; (n = strlen(wf_arena_cut(l->arena, s, WORD))) > 0; s += n) {
         uint8_t word[WORD / 3 * 4 + 1];
@@ -65,9 +68,21 @@ static const char *thread(const struct wf_letter *l, const char *domain)
     return wf_arena_printf(l->arena, "In-Reply-To: %s\r\nReferences: %s\r\n", id, id);
 }
 
+// One click ends a subscription (RFC 8058).
+static const char *way_out(const struct wf_letter *l)
+{
+    const char *link = wf_newsletter_way_out(l);
+    return *link ? wf_arena_printf(l->arena,
+                                   "List-Unsubscribe: <%s>\r\n"
+                                   "List-Unsubscribe-Post: List-Unsubscribe=One-Click\r\n",
+                                   link)
+                 : "";
+}
+
 static void mail_send(const struct wf_letter *l, struct wf_dispatch *e, struct wf_fate *f)
 {
     const Wf__Provider *p = l->provider;
+    const Wf__Newsletter *news = l->delivery->newsletter;
     const char *to = l->delivery->address, *domain = strrchr(p->sender, '@');
     char date[64];
     struct tm tm = {0};
@@ -87,11 +102,15 @@ static void mail_send(const struct wf_letter *l, struct wf_dispatch *e, struct w
     }
     e->body = wf_arena_printf(
         l->arena,
-        "Date: %s\r\nFrom: Watchfire <%s>\r\nTo: <%s>\r\nSubject: %s\r\nMessage-ID: <%s%s>\r\n%s"
+        "Date: %s\r\nFrom: %s <%s>\r\nTo: <%s>\r\nSubject: %s\r\nMessage-ID: <%s%s>\r\n%s"
         "Auto-Submitted: auto-generated\r\nMIME-Version: 1.0\r\n"
         "Content-Type: text/plain; charset=utf-8\r\nContent-Transfer-Encoding: base64\r\n\r\n%s",
-        date, p->sender, to, subject(l), wf_letter_percent(l, l->delivery->page->key), domain,
-        thread(l, domain), body(l));
+        date,
+        news ? header_text(l, wf_bulletin_plain(l->arena, news->site), "()<>[]:;@\\,.\"")
+             : "Watchfire",
+        p->sender, to, header_text(l, l->words.title, ""),
+        wf_letter_percent(l, l->delivery->page->key), domain, news ? way_out(l) : thread(l, domain),
+        body(l));
 }
 
 static void mail_sent(const struct wf_dispatch_end *end, struct wf_fate *f)

@@ -5,6 +5,7 @@
 #include <sysexits.h>
 
 #include "base/hash.h"
+#include "notify/newsletter.h"
 #include "notify/provider_internal.h"
 
 static json_t *alert_json(const Wf__Delivery *d)
@@ -36,6 +37,10 @@ static void webhook_send(const struct wf_letter *l, struct wf_dispatch *e, struc
 {
     const Wf__Page *p = l->delivery->page;
     const struct wf_wording *w = &l->words;
+    if (l->delivery->newsletter) {
+        wf_newsletter_webhook(l, e, f);
+        return;
+    }
     if (!wf_provider_has(l->provider->url, "url", f))
         return;
     json_t *body = json_pack("{ss si sb ss ss ss ss ss ss sb si so}", "key", p->key, "attempt",

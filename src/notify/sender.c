@@ -6,6 +6,7 @@
 #include <string.h>
 
 #include "notify/courier.h"
+#include "notify/newsletter.h"
 #include "notify/reports.h"
 #include "state/paging.h"
 
@@ -16,7 +17,7 @@ enum {
 };
 
 // What one provider has under way. A provider that hangs fills only its own lane. Chat channels
-// have one apart, so that no page to a person waits for them.
+// and subscribers have one apart, so that no page to a person waits for them.
 struct lane {
     char provider[WF_NAME_MAX + 1];
     bool channels;
@@ -167,10 +168,15 @@ static void compose(struct job *j, const Wf__Delivery *d, const char *secret, in
                           .public_url = o->o.public_url,
                           .programs = o->o.programs,
                           .now = wf_board_time(o->o.port->board)};
-    if (o->o.key && l.public_url)
-        l.token = wf_page_token(o->o.key, d->page->number, d->page->key, token);
-    l.words = wf_message_words(
-        l.arena, d, l.token ? wf_arena_printf(l.arena, "%s/a/%s", l.public_url, l.token) : "");
+    if (d->newsletter) {
+        l.token = wf_page_token(o->o.key, d->page->news->subscriber, d->newsletter->key, token);
+        l.words = wf_newsletter_words(&l);
+    } else {
+        if (o->o.key && l.public_url)
+            l.token = wf_page_token(o->o.key, d->page->number, d->page->key, token);
+        l.words = wf_message_words(
+            l.arena, d, l.token ? wf_arena_printf(l.arena, "%s/a/%s", l.public_url, l.token) : "");
+    }
     j->carrier->send(&l, &e, &f);
     if (f.outcome)
         settle(j, &f);
@@ -195,6 +201,8 @@ static void send_page(struct job *j, int64_t ms)
         give_back(j, WF__OUTCOME__REFUSED, "the contact was deleted");
     else if (!d->provider || d->provider->disabled || d->provider->channel != d->page->channel)
         give_back(j, WF__OUTCOME__REFUSED, "the provider was deleted or disabled");
+    else if (d->newsletter && !j->sender->o.key)
+        give_back(j, WF__OUTCOME__UNREACHABLE, "the node does not have the pager's key");
     else if (wf_pager_key_unseal(j->sender->o.key, a->provider, sealed, secret, &err) != WF_OK)
         give_back(j, WF__OUTCOME__UNREACHABLE, err.msg);
     else
@@ -267,7 +275,7 @@ static void take(struct job *j, uint64_t floor)
     struct wf_sender *o = j->sender;
     const Wf__Delivery *d;
     const Wf__Attempt *a = read_attempt(j, &d);
-    if (!a || !(j->lane = join_lane(o, a->provider, d->page->post != NULL)))
+    if (!a || !(j->lane = join_lane(o, a->provider, d->page->post || d->page->news)))
         return;
     o->floor = a->index > o->floor ? a->index : o->floor;
     j->carrier = wf_carrier_of(d->page->channel);

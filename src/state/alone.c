@@ -26,6 +26,7 @@ static const struct {
     {"events", "seq = (SELECT max(seq) FROM events)"},
     {"incidents", "state <> 4"},
     {"audit", "0"},
+    {"bulletins", "0"},
     {"chat_queue", "0"},
     {"corrections", "0"},
     {"ledger", "0"},
@@ -35,6 +36,9 @@ static const struct {
     {"sitreps", "0"},
     {"staged", "0"},
     {"status_posts", "0"},
+    {"stories", "0"},
+    {"story_groups", "0"},
+    {"subscribers", "0"},
 };
 
 static bool copy_table(sqlite3 *to, sqlite3 *from, struct wf_arena *a, const char *table)

@@ -6,6 +6,7 @@
 #include "state/actions.h"
 #include "state/alone.h"
 #include "state/answers.h"
+#include "state/auto_post.h"
 #include "state/changes.h"
 #include "state/chat.h"
 #include "state/commanders.h"
@@ -18,7 +19,9 @@
 #include "state/lease.h"
 #include "state/liveness.h"
 #include "state/loop.h"
+#include "state/maintenance.h"
 #include "state/merging.h"
+#include "state/news.h"
 #include "state/notices.h"
 #include "state/outbox.h"
 #include "state/postmortem.h"
@@ -27,6 +30,8 @@
 #include "state/schedule.h"
 #include "state/shifts.h"
 #include "state/silence.h"
+#include "state/site.h"
+#include "state/subscribers.h"
 #include "state/summons.h"
 #include "state/waiting.h"
 #include "state/soundings.h"
@@ -47,7 +52,9 @@ static void (*const settle[])(struct wf_op *op, const char *id) = {
     [WF_DUE_SILENCE] = wf_silence_fall_due,     [WF_DUE_FOLLOWERS] = wf_leaders_fall_due,
     [WF_DUE_OLD] = wf_retention_fall_due,       [WF_DUE_STAGED] = wf_changes_fall_due,
     [WF_DUE_CONTACT] = wf_waiting_fall_due,     [WF_DUE_MEMBER] = wf_liveness_fall_due,
-    [WF_DUE_SOUNDING] = wf_sounding_fall_due,
+    [WF_DUE_AUTO_POST] = wf_auto_post_fall_due, [WF_DUE_WORKS] = wf_maintenance_fall_due,
+    [WF_DUE_PUBLISH] = wf_site_fall_due,        [WF_DUE_NEWS] = wf_news_fall_due,
+    [WF_DUE_CONFIRM] = wf_subscribers_fall_due, [WF_DUE_SOUNDING] = wf_sounding_fall_due,
 };
 
 void wf_due_set(struct wf_op *op, enum wf_due kind, const char *id, wf_unix_ms at)

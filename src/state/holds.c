@@ -119,6 +119,8 @@ void wf_holds_store(struct wf_op *op, const struct wf_alert *a)
 void wf_holds_load(struct wf_state *s)
 {
     s->may_have.silences = wf_db_int(&s->db, 0, "SELECT 1 FROM silences", "");
+    s->may_have.site = wf_db_int(&s->db, 0, "SELECT 1 FROM things WHERE kind = ?", "i",
+                                 (int64_t)WF__CONFIG_CHANGED__THING_SITE);
     s->may_have.routes =
         wf_db_int(&s->db, 0, "SELECT 1 FROM routes UNION ALL SELECT 1 FROM routed", "");
     s->may_have.leaders =

@@ -19,6 +19,7 @@
 #include "state/postmortem.h"
 #include "state/refuse.h"
 #include "state/roles.h"
+#include "state/stories.h"
 #include "state/summons.h"
 #include "state/update.h"
 
@@ -428,6 +429,7 @@ void wf_incident_merge(struct wf_op *op, const Wf__MergeIncidentRequest *r)
        wf_arena_printf(op->arena, "@all: %s Is a Duplicate of %s", inc->id, other->id),
        wf_arena_printf(op->arena, "merged %s into %s", inc->id, other->id), r->reason);
     wf_incident_store(op, inc);
+    wf_story_merge(op, inc->id, other->id);
     wf_note_append(op, wf_incident_number(other->id),
                    wf_arena_printf(op->arena, "%s was the same as this: %s", inc->id, inc->title));
     WF_ANSWER_INCIDENT(op, inc, Wf__MergeIncidentResponse, wf__merge_incident_response__init);

@@ -87,7 +87,7 @@ struct wf_state {
     // False saves the queries of rules that nobody uses. Nodes may differ in these, so nothing else
     // may follow from them.
     struct {
-        bool silences, routes, leaders, drills;
+        bool silences, routes, leaders, drills, site;
     } may_have;
     void (*on_busy)(void *ctx); // see wf_state_on_busy()
     void *busy_ctx;

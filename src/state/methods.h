@@ -33,6 +33,8 @@
     KIND(Silence, Silences, silence, SILENCE, RESPONDER, __VA_ARGS__) \
     KIND(Route, Routes, route, ROUTE, RESPONDER, __VA_ARGS__) \
     KIND(Vital, Vitals, vital, VITAL, RESPONDER, __VA_ARGS__) \
+    KIND(Site, Sites, site, SITE, ADMIN, __VA_ARGS__) \
+    KIND(Maintenance, Maintenances, maintenance, MAINTENANCE, COMMANDER, __VA_ARGS__) \
     KIND(Provider, Providers, provider, PROVIDER, ADMIN, __VA_ARGS__)
 #define WF_KINDS(KIND, ...) \
     WF_PLAIN_KINDS(KIND, __VA_ARGS__) \
@@ -94,6 +96,13 @@
     MAKE(Status, PostStatus, RESPONDER, POST_STATUS, post_status, wf_status_post, wf_post_status) \
     HANDLE(Status, CheckStatusDraft, VIEWER, wf_check_draft) \
     READ(Status, ListStatusPosts, VIEWER, NULL) \
+    LOOK(Status, PreviewStatusPost, VIEWER, wf_preview_status) \
+    WRITE(Site, CreateSubscriber, ADMIN, CREATE_SUBSCRIBER, create_subscriber, wf_subscriber_create) \
+    WRITE(Site, DeleteSubscriber, ADMIN, DELETE_SUBSCRIBER, delete_subscriber, wf_subscriber_delete) \
+    READ(Site, ListSubscribers, ADMIN, NULL) \
+    NODE(SUBSCRIBE, subscribe, wf_subscribe) \
+    NODE(SUBSCRIPTION, subscription, wf_subscription) \
+    NODE(PUBLISHED, published, wf_site_published) \
     READ(Log, ListEvents, VIEWER, NULL) \
     LOOK(Log, WatchEvents, VIEWER, wf_watch_events) \
     LOOK(Log, SearchEvents, VIEWER, wf_search_log) \

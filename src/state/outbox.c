@@ -19,6 +19,7 @@
 #include "state/ledger.h"
 #include "state/liveness.h"
 #include "state/lost_time.h"
+#include "state/news.h"
 #include "state/provider.h"
 #include "state/refuse.h"
 #include "state/rows.h"
@@ -114,6 +115,8 @@ static const char *about(struct wf_arena *a, const Wf__Page *p)
 static void note(struct wf_op *op, const Wf__Page *p, size_t attempt, int action, wf_unix_ms meant,
                  const char *words)
 {
+    if (p->news)
+        return;
     Wf__PagerRecord *r = wf_ledger_record(op, action, meant);
     const char *user = p->post ? p->post->address : p->user;
 
@@ -231,6 +234,10 @@ static size_t providers_for(struct wf_op *op, const Wf__Page *p,
 {
     size_t all = wf_providers_of(op, p->channel, out), n = 0;
 
+    if (p->news && p->channel == WF__CHANNEL__WEBHOOK) {
+        out[0] = (struct wf_way_provider){.m = &wf_news_webhook};
+        return 1;
+    }
     for (size_t i = 0; i < all && op->s->alone; i++)
         out[i].failed |= wf_alone_is_far(op, out[i].m);
     for (size_t i = 0; i < all; i++)
@@ -244,7 +251,9 @@ static size_t providers_for(struct wf_op *op, const Wf__Page *p,
 static void finish(struct wf_op *op, const Wf__Page *p, const Wf__Attempt *t, const char *message)
 {
     wait_for(op, p, WF_AWAITS_NOTHING, 0);
-    if (t)
+    if (p->news)
+        wf_news_over(op, p, t != NULL);
+    else if (t)
         wf_condition_note(op, t->provider, NULL);
     if (p->post)
         wf_chat_over(op, p, t ? t->provider : "", message);
@@ -258,7 +267,11 @@ static void go_on(struct wf_op *op, Wf__Page *p, wf_unix_ms meant, bool rested)
     struct wf_way_provider all[WF_PROVIDERS_MAX];
     int64_t pause;
 
-    if (!p->post && !keep(op, p))
+    if (p->news && !wf_news_wanted(op, p)) {
+        finish(op, p, NULL, "");
+        return;
+    }
+    if (!p->post && !p->news && !keep(op, p))
         return;
     wf_unix_ms merged = wf_covers_wait_again(op, p);
     if (merged > op->time) {
@@ -272,7 +285,8 @@ static void go_on(struct wf_op *op, Wf__Page *p, wf_unix_ms meant, bool rested)
         wf_waiting_pass_on(op, p);
     }
     // Only these are worth coming late, or again and again.
-    bool major = alert || p->post || p->kind == WF__PAGE_KIND__CLUSTER;
+    bool major = alert || p->post || p->kind == WF__PAGE_KIND__CLUSTER ||
+                 (p->news && p->channel == WF__CHANNEL__EMAIL);
     if (!provider || (spent && !major && p->n_attempts > WF_ATTEMPTS_MINOR)) {
         note(op, p, 0, WF__PAGER_ACTION__GIVEN_UP, 0, "no provider is left to try");
         finish(op, p, NULL, "");
@@ -288,11 +302,15 @@ static void go_on(struct wf_op *op, Wf__Page *p, wf_unix_ms meant, bool rested)
     }
 }
 
-// The last attempt has failed. Other pages learn from it.
+// The last attempt has failed. Other pages learn from it, unless it went to a subscriber.
 static void failed(struct wf_op *op, Wf__Page *p, wf_unix_ms meant)
 {
     const Wf__Attempt *t = last_attempt(p);
 
+    if (p->news) {
+        go_on(op, p, meant, false);
+        return;
+    }
     wf_condition_note(op, t->provider, t->detail);
     if (wf_way_spent(p, t->provider))
         wf_mark_set(&op->s->db, WF_MARK_FAILED, t->provider, "", op->time);

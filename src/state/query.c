@@ -38,6 +38,7 @@
 #include "state/shifts.h"
 #include "state/sitrep.h"
 #include "state/status.h"
+#include "state/subscribers.h"
 #include "state/things.h"
 #include "state/tokens.h"
 
@@ -408,6 +409,7 @@ static int query_revoked(struct wf_state_reader *r, const Wf__ListRevokedCertifi
     X(get_drill_request, wf_query_drill, Wf__GetDrillRequest)                                      \
     X(list_drills_request, wf_query_drills, Wf__ListDrillsRequest)                                 \
     X(list_status_posts_request, query_status, Wf__ListStatusPostsRequest)                         \
+    X(list_subscribers_request, wf_query_subscribers, Wf__ListSubscribersRequest)                  \
     X(get_overview_request, query_overview, Wf__GetOverviewRequest)                                \
     X(get_command_role_request, query_command_role, Wf__GetCommandRoleRequest)                     \
     X(get_user_request, query_user, Wf__GetUserRequest)                                            \

@@ -42,6 +42,23 @@ static const char *const steps[WF_SCHEMA_VERSION][STATEMENTS_MAX] = {
         " PRIMARY KEY(incident, number, version)) STRICT, WITHOUT ROWID",
         "CREATE TABLE status_posts(incident INTEGER NOT NULL, number INTEGER NOT NULL,"
         " seq INTEGER NOT NULL, PRIMARY KEY(incident, number)) STRICT, WITHOUT ROWID",
+        // state/stories.h. newest: its last bulletin.
+        "CREATE TABLE stories(id INTEGER PRIMARY KEY, owner TEXT NOT NULL, level INTEGER NOT NULL,"
+        " newest INTEGER NOT NULL) STRICT",
+        "CREATE INDEX stories_of ON stories(owner)", "CREATE INDEX stories_at ON stories(level)",
+        "CREATE TABLE bulletins(id INTEGER PRIMARY KEY, story INTEGER NOT NULL,"
+        " doc BLOB NOT NULL) STRICT",
+        "CREATE INDEX bulletins_of ON bulletins(story)",
+        // The groups that a story has named, and by which bulletin first. '': that named none.
+        "CREATE TABLE story_groups(story INTEGER NOT NULL, name TEXT NOT NULL COLLATE NOCASE,"
+        " since INTEGER NOT NULL, PRIMARY KEY(story, name)) STRICT, WITHOUT ROWID",
+        // state/news.h. sent: the last bulletin that it has had its turn for. page 0: none is under way.
+        "CREATE TABLE subscribers(id INTEGER PRIMARY KEY, address TEXT NOT NULL,"
+        " confirmed INTEGER NOT NULL, channel INTEGER NOT NULL, key TEXT NOT NULL,"
+        " sent INTEGER NOT NULL, page INTEGER NOT NULL, at INTEGER NOT NULL, doc BLOB NOT NULL,"
+        " UNIQUE(address, confirmed)) STRICT",
+        "CREATE INDEX subscribers_next ON subscribers(channel, page, sent)",
+        "CREATE INDEX subscribers_since ON subscribers(confirmed, at, channel)",
         "CREATE TABLE links(incident INTEGER NOT NULL, url TEXT NOT NULL, title TEXT NOT NULL,"
         " added_by TEXT NOT NULL, seq INTEGER NOT NULL,"
         " PRIMARY KEY(incident, url)) STRICT, WITHOUT ROWID",

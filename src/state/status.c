@@ -3,11 +3,13 @@
 
 #include "base/limits.h"
 #include "proto/names.h"
+#include "proto/time.h"
 #include "state/access.h"
 #include "state/events.h"
 #include "state/incident.h"
 #include "state/refuse.h"
 #include "state/roles.h"
+#include "state/stories.h"
 
 Wf__StatusPost *wf_status_newest(struct wf_db *db, struct wf_arena *a, uint64_t incident)
 {
@@ -77,6 +79,8 @@ static void fill(struct wf_op *op, const Wf__Incident *inc, const Wf__PostStatus
                            "i", (int64_t)wf_incident_number(inc->id));
     post->kind = r->kind;
     post->body = r->body;
+    post->title = r->title;
+    post->next_update_at = r->next_update_at;
     post->component_groups = own ? r->component_groups : inc->component_groups;
     post->n_component_groups = own ? r->n_component_groups : inc->n_component_groups;
     post->posted_at = wf_arena_time(op->arena, op->time);
@@ -85,9 +89,16 @@ static void fill(struct wf_op *op, const Wf__Incident *inc, const Wf__PostStatus
 
 static void check_fields(struct wf_op *op, const Wf__PostStatusRequest *r)
 {
+    enum { WEEK_MS = 7 * 86400000 };
+    wf_unix_ms next = wf_timestamp_ms(r->next_update_at);
+
     if (r->kind == 0)
         wf_refuse_field(op, WF_WHY_REQUIRED, "kind", 0, "kind is missing");
     wf_need_text(op, "body", r->body, 1, WF_BODY_MAX);
+    wf_need_line(op, "title", r->title, 0, WF_TITLE_MAX);
+    if (r->next_update_at && (next <= op->time || next > op->time + WEEK_MS))
+        wf_refuse_field(op, WF_WHY_OUT_OF_RANGE, "next_update_at", 0,
+                        "the next update must be within a week from now");
     wf_need_names(op, "component_groups", r->component_groups, r->n_component_groups);
 }
 
@@ -107,6 +118,7 @@ void wf_status_post(struct wf_op *op, const Wf__PostStatusCommand *c)
     fill(op, inc, r, post);
     post->overridden = c->findings;
     post->n_overridden = c->n_findings;
+    wf_story_post(op, inc, post);
     Wf__Event *e =
         wf_event_new(op, WF__EVENT__WHAT_STATUS, "Status post %u (%s) by %s: %s", post->number,
                      wf_enum_name(&wf__status_kind__descriptor, (int)post->kind), op->display,

@@ -16,7 +16,7 @@ enum { MESSAGES = 8192, NAMED = 16 };
 struct rig rig;
 static struct wf_schema *schema;
 static struct message messages[MESSAGES];
-static unsigned sent, taken, n_named;
+static unsigned sent, taken, n_named, n_news;
 static const char *named[NAMED];
 static char sentence[1024];
 
@@ -74,6 +74,15 @@ static void describe_post(struct message *m, const Wf__Delivery *d)
                            : d->page->text);
 }
 
+// "a@example.org: TEXT", or "a@example.org: confirm".
+static void describe_news(struct message *m, const Wf__Delivery *d)
+{
+    const Wf__Bulletin *b = d->newsletter->bulletin;
+
+    snprintf(m->line, sizeof m->line, "%s: %s", d->address, b ? b->body : "confirm");
+    n_news++;
+}
+
 static void describe(struct message *m, const Wf__Page *p)
 {
     const Wf__Attempt *t = p->attempts[p->n_attempts - 1];
@@ -104,6 +113,8 @@ static bool send_one(const char *node)
     describe(m, d->page);
     if (d->page->post)
         describe_post(m, d);
+    if (d->page->news)
+        describe_news(m, d);
     const char *outcome = rig.outcome ? rig.outcome(node, d->provider->name) : "SENT";
     if (!outcome)
         return true;
@@ -289,7 +300,7 @@ int rig_open(void **state)
 
     (void)state;
     rig = (struct rig){.leader = "fra"};
-    sent = taken = n_named = 0;
+    sent = taken = n_named = n_news = 0;
     assert_int_equal(wf_schema_new(&source, &schema, NULL), WF_OK);
     world_open_dir(&rig.w);
     rig.w.s->gasp_ms = INT64_MAX; // no node of the rig pages by itself
@@ -316,6 +327,6 @@ int rig_close(void **state)
     world_close(&rig.w);
     wf_schema_free(schema);
     got("nothing");
-    assert_int_equal(intents, sent);
+    assert_int_equal(intents, sent - n_news);
     return 0;
 }

@@ -6,7 +6,7 @@
 // Requests are JSON with ' for ". Times are seconds since the test began.
 //
 // Every test ends by asserting that nothing else was sent, that the record has no failure that was
-// not named, and that each message has its attempt on the record.
+// not named, and that each message has its attempt on the record, except those to subscribers.
 #ifndef WF_TESTS_STATE_PAGING_RIG_H
 #define WF_TESTS_STATE_PAGING_RIG_H
 

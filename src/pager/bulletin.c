@@ -1,0 +1,82 @@
+// SPDX-License-Identifier: Apache-2.0
+#include "pager/bulletin.h"
+
+#include <string.h>
+#include <strings.h>
+#include <time.h>
+
+#include "base/utf8.h"
+
+const char *wf_site_title(const Wf__Site *site)
+{
+    return site->display_name[0] != '\0' ? site->display_name : "Status";
+}
+
+size_t wf_group_place(const char *const *groups, size_t n, const char *group)
+{
+    size_t i = 0;
+
+    while (i < n && strcasecmp(groups[i], group) != 0)
+        i++;
+    return i;
+}
+
+const char *wf_bulletin_word(Wf__BulletinKind kind)
+{
+    static const char *const words[] = {"Update",    "Investigating", "Issue",       "Update",
+                                        "Resolved",  "Scheduled",     "In progress", "Completed",
+                                        "Cancelled", "Post-mortem",   "Moved"};
+
+    return words[(size_t)kind < sizeof words / sizeof *words ? kind : 0];
+}
+
+char *wf_bulletin_plain(struct wf_arena *a, const char *s)
+{
+    char *out = wf_arena_alloc(a, strlen(s) + 1), *to = out;
+
+    for (size_t left = strlen(s), n; left > 0; s += n, left -= n) {
+        uint32_t code;
+        n = wf_utf8_next(s, left, &code);
+        if (code == '\n' || !(wf_utf8_is_control(code) || (code == 0xfffd && n == 1)))
+            to = mempcpy(to, s, n);
+        else if (code != '\r')
+            *to++ = ' ';
+    }
+    *to = '\0';
+    return out;
+}
+
+const char *wf_bulletin_time(struct wf_arena *a, const char *format, wf_unix_ms t)
+{
+    char text[80] = "";
+    struct tm tm = {0};
+
+    gmtime_r(&(time_t){t / 1000}, &tm);
+    strftime(text, sizeof text, format, &tm);
+    return wf_arena_text(a, text + (text[0] == ' '));
+}
+
+const char *wf_bulletin_window(struct wf_arena *a, const Wf__Bulletin *b)
+{
+    enum { DAY_MS = 86400000 };
+    static const char whole[] = "%e %B %Y, %H:%M";
+
+    if (b->ends_ms == 0)
+        return "";
+    return wf_arena_printf(
+        a, "%s to %s UTC", wf_bulletin_time(a, whole, b->starts_ms),
+        wf_bulletin_time(a, b->starts_ms / DAY_MS == b->ends_ms / DAY_MS ? "%H:%M" : whole,
+                         b->ends_ms));
+}
+
+const char *wf_bulletin_list(struct wf_arena *a, const char *const *words, size_t n)
+{
+    size_t size = 1;
+
+    for (size_t i = 0; i < n; i++)
+        size += strlen(words[i]) + sizeof " and ";
+    char *out = wf_arena_calloc(a, size, 1), *to = out;
+    for (size_t i = 0; i < n; i++)
+        to = stpcpy(stpcpy(to, i == 0 ? "" : i + 1 < n ? ", " : " and "), words[i]);
+    return out;
+}

@@ -1,0 +1,49 @@
+// SPDX-License-Identifier: Apache-2.0
+// What the status site is made of, and the words that its pages and its mails share. A story is an
+// incident or a maintenance as customers know it; a bulletin is one update of it. Pure functions,
+// any thread; arenas must be those that do not fail.
+#ifndef WF_PAGER_BULLETIN_H
+#define WF_PAGER_BULLETIN_H
+
+#include <stdbool.h>
+
+#include "base/arena.h"
+#include "base/clock.h"
+#include "base/limits.h"
+#include "watchfire/internal/v1/bulletin.pb-c.h"
+#include "watchfire/v1/site.pb-c.h"
+
+struct wf_story {
+    const Wf__Bulletin **posts; // newest first
+    size_t n;                   // at least 1
+};
+
+// All that the site may show.
+struct wf_site_facts {
+    const Wf__Site *site;
+    struct wf_story *stories; // newest story first
+    size_t n_stories;
+    wf_unix_ms now;
+    wf_unix_ms as_of; // nothing was posted until then that is missing here
+    struct wf_site_region {
+        const char *name;
+        bool answers;
+    } regions[WF_MEMBERS_MAX];
+    size_t n_regions;
+};
+
+const char *wf_site_title(const Wf__Site *site);
+// Returns the place of a group in a list, whatever its case; n: it is not there.
+size_t wf_group_place(const char *const *groups, size_t n, const char *group);
+
+const char *wf_bulletin_word(Wf__BulletinKind kind); // "Investigating"
+// Returns a copy of s with spaces in place of all controls but the line feed.
+char *wf_bulletin_plain(struct wf_arena *a, const char *s);
+// Returns "30 June 2012, 03:18 UTC" for a format of strftime(); %e has no space before it.
+const char *wf_bulletin_time(struct wf_arena *a, const char *format, wf_unix_ms t);
+// Returns "30 June 2012, 02:00 to 04:00 UTC" for maintenance, else "".
+const char *wf_bulletin_window(struct wf_arena *a, const Wf__Bulletin *b);
+// Returns "a, b and c".
+const char *wf_bulletin_list(struct wf_arena *a, const char *const *words, size_t n);
+
+#endif

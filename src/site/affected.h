@@ -1,0 +1,31 @@
+// SPDX-License-Identifier: Apache-2.0
+// How long groups were affected. A group is affected from a bulletin of an open incident that names
+// it until the story's next bulletin. Maintenance does not count. Pure functions, any thread.
+#ifndef WF_SITE_AFFECTED_H
+#define WF_SITE_AFFECTED_H
+
+#include "pager/bulletin.h"
+
+enum { WF_SITE_DAYS = 90 };
+
+// A group over all stories. Time in which two of them overlap counts once.
+struct wf_affected {
+    Wf__StoryLevel level;       // the worst of the open stories that name it now
+    int64_t lasting_ms;         // without a break until now
+    int64_t days[WF_SITE_DAYS]; // milliseconds of each day in UTC; today is the last
+    wf_unix_ms changed;         // by its newest bulletin; 0: it has none
+};
+void wf_affected_of(const struct wf_site_facts *f, const char *group, struct wf_arena *a,
+                    struct wf_affected *out);
+
+// Returns how long one story has affected the group; negative: it has not.
+int64_t wf_affected_by(const struct wf_story *s, const char *group, wf_unix_ms now);
+
+// Returns the worst level of all open stories.
+Wf__StoryLevel wf_site_level(const struct wf_site_facts *f);
+bool wf_story_is_maintenance(const struct wf_story *s);
+// Return when it began, or was announced if it has not; and when it was over, or 0.
+wf_unix_ms wf_story_began(const struct wf_story *s);
+wf_unix_ms wf_story_ended(const struct wf_story *s);
+
+#endif

@@ -1,0 +1,185 @@
+// SPDX-License-Identifier: Apache-2.0
+#include "site/statuspage.h"
+
+#include <jansson.h>
+#include <string.h>
+
+#include "base/hash.h"
+#include "base/result.h"
+#include "proto/time.h"
+#include "site/affected.h"
+#include "site/feeds.h"
+
+enum { LISTED = 50, ID_BYTES = 6, LEVELS = WF__STORY_LEVEL__MAJOR + 1 };
+
+static const struct {
+    const char *indicator, *description, *component;
+} levels[LEVELS] = {{"none", "All Systems Operational", "operational"},
+                    {"none", "All Systems Operational", "operational"},
+                    {"maintenance", "Service Under Maintenance", "under_maintenance"},
+                    {"minor", "Minor Service Outage", "degraded_performance"},
+                    {"major", "Partial System Outage", "partial_outage"},
+                    {"critical", "Major System Outage", "major_outage"}};
+
+static size_t known(Wf__StoryLevel level)
+{
+    return (size_t)level < LEVELS ? (size_t)level : 0;
+}
+
+static const char *id_of(const struct wf_pen *p, const char *name)
+{
+    uint8_t hash[WF_HASH_SIZE];
+    wf_hash_pair(name, strlen(name), "", 0, hash);
+    return wf_hex(hash, ID_BYTES, wf_arena_alloc(p->arena, 2 * ID_BYTES + 1));
+}
+
+static const char *number(const struct wf_pen *p, uint64_t n)
+{
+    return wf_arena_printf(p->arena, "%llu", (unsigned long long)n);
+}
+
+// NULL for 0.
+static const char *stamp(const struct wf_pen *p, wf_unix_ms t)
+{
+    return t != 0 ? wf_pen_stamp(p, t) : NULL;
+}
+
+static json_t *components(const struct wf_pen *p)
+{
+    const Wf__Site *site = p->facts->site;
+    wf_unix_ms made = wf_timestamp_ms(site->updated_at);
+    json_t *all = json_array();
+    for (size_t i = 0; i < site->n_groups; i++) {
+        struct wf_affected of;
+        wf_affected_of(p->facts, site->groups[i], p->arena, &of);
+        json_array_append_new(
+            all,
+            json_pack("{ss ss ss ss ss si sn sb sn sn ss sb sb}", "id", id_of(p, site->groups[i]),
+                      "name", wf_bulletin_plain(p->arena, site->groups[i]), "status",
+                      levels[known(of.level)].component, "created_at", wf_pen_stamp(p, made),
+                      "updated_at", wf_pen_stamp(p, of.changed > made ? of.changed : made),
+                      "position", (int)i + 1, "description", "showcase", true, "start_date",
+                      "group_id", "page_id", id_of(p, site->url), "group", false,
+                      "only_show_if_degraded", false));
+    }
+    return all;
+}
+
+static const char *status_of(const Wf__Bulletin *b)
+{
+    static const char *const open[LEVELS] = {"resolved",      "scheduled",  "in_progress",
+                                             "investigating", "identified", "identified"};
+    if (b->level == 0 && (b->ends_ms != 0 || b->kind == WF__BULLETIN_KIND__POST_MORTEM))
+        return b->ends_ms != 0 ? "completed" : "postmortem";
+    return b->kind == WF__BULLETIN_KIND__INVESTIGATING ? "investigating" : open[known(b->level)];
+}
+
+// Returns what a component is by that bulletin, which may be NULL.
+static const char *component_by(const Wf__Bulletin *b, const char *group)
+{
+    bool named = b && wf_group_place(b->groups, b->n_groups, group) < b->n_groups;
+    return levels[named ? known(b->level) : 0].component;
+}
+
+static json_t *update_of(const struct wf_pen *p, const Wf__Bulletin *b, const Wf__Bulletin *before)
+{
+    const char *at = wf_pen_stamp(p, b->at_ms);
+    json_t *affected = json_array();
+    for (size_t i = 0; i < b->n_groups; i++)
+        json_array_append_new(affected, json_pack("{ss ss ss ss}", "code", id_of(p, b->groups[i]),
+                                                  "name", wf_bulletin_plain(p->arena, b->groups[i]),
+                                                  "old_status", component_by(before, b->groups[i]),
+                                                  "new_status", component_by(b, b->groups[i])));
+    return json_pack("{ss ss ss ss ss ss ss so}", "id", number(p, b->number), "status",
+                     status_of(b), "body", wf_bulletin_plain(p->arena, b->body), "incident_id",
+                     number(p, b->story), "created_at", at, "updated_at", at, "display_at", at,
+                     "affected_components", affected);
+}
+
+static json_t *story_of(const struct wf_pen *p, const struct wf_story *s, json_t *groups)
+{
+    const Wf__Site *site = p->facts->site;
+    const Wf__Bulletin *b = s->posts[0];
+    json_t *updates = json_array(), *named = json_array();
+    size_t worst = 0;
+    for (size_t i = 0; i < s->n; i++) {
+        json_array_append_new(updates,
+                              update_of(p, s->posts[i], i + 1 < s->n ? s->posts[i + 1] : NULL));
+        worst = known(s->posts[i]->level) > worst ? known(s->posts[i]->level) : worst;
+    }
+    for (size_t i = 0; i < site->n_groups; i++)
+        if (wf_affected_by(s, site->groups[i], p->facts->now) >= 0 ||
+            wf_group_place(b->groups, b->n_groups, site->groups[i]) < b->n_groups)
+            json_array_append(named, json_array_get(groups, i));
+    json_t *story = json_pack(
+        "{ss ss ss ss ss sn ss? ss ss ss ss so so}", "id", number(p, b->story), "name",
+        wf_bulletin_plain(p->arena, b->title), "status", status_of(b), "created_at",
+        wf_pen_stamp(p, s->posts[s->n - 1]->at_ms), "updated_at", wf_pen_stamp(p, b->at_ms),
+        "monitoring_at", "resolved_at", stamp(p, wf_story_ended(s)), "impact",
+        wf_story_is_maintenance(s) ? "maintenance" : levels[worst].indicator, "shortlink",
+        wf_pen_url(p, b), "started_at", wf_pen_stamp(p, wf_story_began(s)), "page_id",
+        id_of(p, site->url), "incident_updates", updates, "components", named);
+    if (wf_story_is_maintenance(s)) {
+        json_object_set_new(story, "scheduled_for", json_string(wf_pen_stamp(p, b->starts_ms)));
+        json_object_set_new(story, "scheduled_until", json_string(wf_pen_stamp(p, b->ends_ms)));
+    }
+    return story;
+}
+
+// Lists the newest incidents, or maintenances, with levels from least to most.
+static json_t *stories(const struct wf_pen *p, json_t *groups, bool maintenance,
+                       Wf__StoryLevel least, Wf__StoryLevel most)
+{
+    json_t *all = json_array();
+    for (size_t i = 0; i < p->facts->n_stories && json_array_size(all) < LISTED; i++) {
+        const struct wf_story *s = &p->facts->stories[i];
+        if (wf_story_is_maintenance(s) == maintenance && s->posts[0]->level >= least &&
+            s->posts[0]->level <= most)
+            json_array_append_new(all, story_of(p, s, groups));
+    }
+    return all;
+}
+
+static int append(const char *data, size_t n, void *out)
+{
+    return wf_buf_append(out, data, n) == WF_OK ? 0 : -1;
+}
+
+// Frees rest, which has all but the page.
+static void add(const struct wf_pen *p, struct wf_edition *e, const char *name, json_t *rest)
+{
+    const Wf__Site *site = p->facts->site;
+    json_t *all =
+        json_pack("{s{ss ss ss ss ss}}", "page", "id", id_of(p, site->url), "name",
+                  wf_bulletin_plain(p->arena, wf_site_title(site)), "url", site->url, "time_zone",
+                  "Etc/UTC", "updated_at", wf_pen_stamp(p, wf_site_updated(p->facts)));
+    e->failed |= json_object_update_new(all, rest) != 0 ||
+                 json_dump_callback(all, append, p->out, JSON_COMPACT) != 0;
+    json_decref(all);
+    wf_edition_add(e, wf_arena_printf(p->arena, "/api/v2/%s.json", name),
+                   "application/json; charset=utf-8", p->out);
+}
+
+void wf_statuspage_add(const struct wf_pen *p, struct wf_edition *e)
+{
+    static const char planned[] = "scheduled_maintenances";
+    const Wf__StoryLevel before = WF__STORY_LEVEL__PLANNED, during = WF__STORY_LEVEL__MAINTENANCE,
+                         worst = WF__STORY_LEVEL__MAJOR;
+    size_t level = known(wf_site_level(p->facts));
+    json_t *groups = components(p), *open = stories(p, groups, false, before, worst);
+    json_t *status = json_pack("{ss ss}", "indicator", levels[level].indicator, "description",
+                               levels[level].description);
+    add(p, e, "summary",
+        json_pack("{sO sO so sO}", "components", groups, "incidents", open, planned,
+                  stories(p, groups, true, before, during), "status", status));
+    add(p, e, "status", json_pack("{so}", "status", status));
+    add(p, e, "incidents", json_pack("{so}", "incidents", stories(p, groups, false, 0, worst)));
+    add(p, e, "incidents/unresolved", json_pack("{so}", "incidents", open));
+    add(p, e, "scheduled-maintenances",
+        json_pack("{so}", planned, stories(p, groups, true, 0, during)));
+    add(p, e, "scheduled-maintenances/upcoming",
+        json_pack("{so}", planned, stories(p, groups, true, before, before)));
+    add(p, e, "scheduled-maintenances/active",
+        json_pack("{so}", planned, stories(p, groups, true, during, during)));
+    add(p, e, "components", json_pack("{so}", "components", groups));
+}

@@ -1,0 +1,160 @@
+// SPDX-License-Identifier: Apache-2.0
+#include "state/news.h"
+
+#include "pager/way.h"
+#include "proto/time.h"
+#include "state/due.h"
+#include "state/outbox.h"
+#include "state/rows.h"
+#include "state/site.h"
+#include "state/stories.h"
+#include "state/subscribers.h"
+
+enum {
+    PAUSE_MS = 20, // outcomes gather meanwhile
+    STEPS = 16,    // of a channel in one tick: two thirds of it stay for all else
+    DAY_MS = 86400000,
+    FAILING_DAYS = 30,
+};
+
+const Wf__Provider wf_news_webhook = {.base = PROTOBUF_C_MESSAGE_INIT(&wf__provider__descriptor),
+                                      .name = "@subscribers",
+                                      .channel = WF__CHANNEL__WEBHOOK};
+
+void wf_news_look(struct wf_op *op)
+{
+    if (wf_db_int(&op->s->db, 0, "SELECT 1 FROM subscribers", ""))
+        wf_due_by(op, WF_DUE_NEWS, "", op->time + PAUSE_MS);
+}
+
+// True if the story has named one of the subscriber's groups by this bulletin, or none of the site's.
+static bool concerns(struct wf_op *op, const Wf__Site *site, const Wf__Bulletin *b,
+                     const Wf__Subscriber *s)
+{
+    static const char named[] =
+        "SELECT 1 FROM story_groups WHERE story = ? AND name IN (?, '') AND since <= ?";
+    Wf__Bulletin shown = *b;
+
+    wf_site_own_groups(site, op->arena, &shown);
+    if (wf_bulletin_meets(&shown, s->groups, s->n_groups))
+        return true;
+    for (size_t i = 0; i < s->n_groups; i++)
+        if (wf_db_int(&op->s->db, 0, named, "isi", (int64_t)b->story, s->groups[i],
+                      (int64_t)b->number))
+            return true;
+    return false;
+}
+
+static void send_page(struct wf_op *op, const Wf__Site *site, Wf__Channel channel,
+                      int64_t subscriber, int64_t bulletin)
+{
+    struct wf_db *db = &op->s->db;
+    Wf__Contact nobody = WF__CONTACT__INIT;
+
+    nobody.channel = channel;
+    Wf__Page *p = wf_outbox_new(op, &nobody, WF__PAGE_KIND__NEWS);
+    p->news = WF_NEW(op->arena, Wf__NewsOf, wf__news_of__init);
+    p->news->subscriber = (uint64_t)subscriber;
+    p->news->bulletin = (uint64_t)bulletin;
+    p->provider = channel == WF__CHANNEL__EMAIL ? site->mail_provider : wf_news_webhook.name;
+    wf_db_run(db, "UPDATE subscribers SET page = ? WHERE id = ?", "ii", (int64_t)p->number,
+              subscriber);
+    wf_outbox_send(op, p, "", op->time);
+    // The newest page stays, so that no number is used twice.
+    wf_db_run(db,
+              "DELETE FROM pages WHERE contact = 0 AND kind = ? AND id < ?"
+              " AND NOT EXISTS(SELECT 1 FROM outbox WHERE page = pages.id)",
+              "ii", (int64_t)WF__PAGE_KIND__NEWS, (int64_t)p->number);
+}
+
+// Moves the subscriber who is furthest behind one bulletin on. False if nobody can be.
+static bool step(struct wf_op *op, const Wf__Site *site, Wf__Channel channel)
+{
+    struct wf_db *db = &op->s->db;
+    int64_t id = wf_db_int(db, 0,
+                           "SELECT id FROM subscribers WHERE channel = ? AND page = 0"
+                           " AND sent < (SELECT coalesce(max(id), 0) FROM bulletins)"
+                           " ORDER BY sent, id",
+                           "i", (int64_t)channel);
+    const Wf__Subscriber *s = wf_subscriber_read(db, op->arena, id);
+
+    if (!s || wf_db_int(db, 0, "SELECT count(*) FROM subscribers WHERE channel = ? AND page > 0",
+                        "i", (int64_t)channel) >= WF_NEWS_FLIGHTS)
+        return false;
+    int64_t next = 1 + wf_db_int(db, 0, "SELECT sent FROM subscribers WHERE id = ?", "i", id);
+    Wf__Bulletin *b = wf_bulletin_read(db, op->arena, next);
+    wf_db_run(db, "UPDATE subscribers SET sent = ? WHERE id = ?", "ii",
+              s->confirmed ? next : INT64_MAX, id);
+    if (!s->confirmed ||
+        (b && !b->same && b->at_ms > op->time - DAY_MS && concerns(op, site, b, s)))
+        send_page(op, site, channel, id, next);
+    return true;
+}
+
+void wf_news_fall_due(struct wf_op *op, const char *id)
+{
+    static const Wf__Channel channels[] = {WF__CHANNEL__EMAIL, WF__CHANNEL__WEBHOOK};
+    const Wf__Site *site = wf_site_read(&op->s->db, op->arena);
+
+    (void)id;
+    for (int i = site && site->mail_provider[0] == '\0'; site && i < 2; i++) {
+        int steps = 0;
+        while (steps < STEPS && step(op, site, channels[i]))
+            steps++;
+        op->work += (unsigned)steps;
+        if (steps == STEPS)
+            wf_news_look(op);
+    }
+}
+
+static bool is_awaited(struct wf_db *db, const Wf__Page *p)
+{
+    return wf_db_int(db, 0, "SELECT 1 FROM subscribers WHERE id = ? AND page = ?", "ii",
+                     (int64_t)p->news->subscriber, (int64_t)p->number);
+}
+
+bool wf_news_wanted(struct wf_op *op, const Wf__Page *p)
+{
+    return is_awaited(&op->s->db, p) && !wf_way_may_repeat(p);
+}
+
+void wf_news_over(struct wf_op *op, const Wf__Page *p, bool arrived)
+{
+    struct wf_db *db = &op->s->db;
+    int64_t id = (int64_t)p->news->subscriber;
+    Wf__Subscriber *s = is_awaited(db, p) ? wf_subscriber_read(db, op->arena, id) : NULL;
+
+    if (!s)
+        return;
+    wf_db_run(db, "UPDATE subscribers SET page = 0 WHERE id = ?", "i", id);
+    if (arrived == (s->failing_since != NULL)) {
+        s->failing_since = arrived ? NULL : wf_arena_time(op->arena, op->time);
+        wf_subscriber_store(op, id, s);
+    } else if (!arrived && p->channel == WF__CHANNEL__WEBHOOK && s->added_by[0] == '\0' &&
+               wf_timestamp_ms(s->failing_since) < op->time - (int64_t)FAILING_DAYS * DAY_MS) {
+        wf_db_run(db, "DELETE FROM subscribers WHERE id = ?", "i", id);
+    }
+    wf_news_look(op);
+}
+
+void wf_news_complete(struct wf_db *db, struct wf_arena *a, Wf__Delivery *d)
+{
+    const Wf__NewsOf *of = d->page->news;
+    const Wf__Site *site = wf_site_read(db, a);
+    const Wf__Subscriber *s = wf_subscriber_read(db, a, (int64_t)of->subscriber);
+    const char *key = wf_subscriber_key(db, a, (int64_t)of->subscriber);
+
+    if (!site || !s || !key)
+        return;
+    Wf__Newsletter *n = d->newsletter = WF_NEW(a, Wf__Newsletter, wf__newsletter__init);
+    d->address = s->address;
+    if (d->page->channel == WF__CHANNEL__WEBHOOK)
+        d->provider = (Wf__Provider *)&wf_news_webhook;
+    n->site = wf_site_title(site);
+    n->url = site->url;
+    n->key = key;
+    n->trusted = s->added_by[0] != '\0';
+    n->bulletin = wf_bulletin_read(db, a, (int64_t)of->bulletin);
+    if (n->bulletin)
+        wf_site_own_groups(site, a, n->bulletin);
+}

@@ -1,0 +1,33 @@
+// SPDX-License-Identifier: Apache-2.0
+// Brings bulletins to subscribers, as pages of the outbox (decision 0110). The rules:
+//
+// - Each subscriber has a place in the list of bulletins, and at most one page under way. So updates
+//   come in their order, and a new leader goes on where the last one was.
+// - A page that may have arrived is not sent again.
+// - At most WF_NEWS_FLIGHTS pages of a channel are under way. They are on no record, and their
+//   failures count against no provider and no node.
+// - A subscriber to some groups gets the stories that name one of them, or none at all, to their end.
+// - Nobody gets a bulletin that says nothing new, or is older than a day.
+// - A stranger's webhook that has failed for 30 days is forgotten.
+#ifndef WF_STATE_NEWS_H
+#define WF_STATE_NEWS_H
+
+#include "state/machine.h"
+
+// In place of a bulletin's number: the subscriber is yet to be asked for the confirmation.
+enum { WF_NEWS_UNASKED = -1 };
+
+// What pages to webhooks have in place of a provider.
+extern const Wf__Provider wf_news_webhook;
+
+// A subscriber may have something to get.
+void wf_news_look(struct wf_op *op);
+void wf_news_fall_due(struct wf_op *op, const char *id);
+
+// For the outbox. True if the page should get another attempt.
+bool wf_news_wanted(struct wf_op *op, const Wf__Page *p);
+void wf_news_over(struct wf_op *op, const Wf__Page *p, bool arrived);
+// Adds address and newsletter to the delivery of such a page, unless its subscriber has gone.
+void wf_news_complete(struct wf_db *db, struct wf_arena *a, Wf__Delivery *d);
+
+#endif

@@ -1,0 +1,37 @@
+// SPDX-License-Identifier: Apache-2.0
+// What those who make and serve the status site read of the state. For a reader's thread. Messages
+// belong to the reader, and stay until its next call.
+#ifndef WF_STATE_SITE_READING_H
+#define WF_STATE_SITE_READING_H
+
+#include "pager/bulletin.h"
+#include "state/state.h"
+#include "watchfire/v1/status.pb-c.h"
+
+// Returns a number that changes with the site's settings and with each bulletin; 0: the site is off,
+// or the state cannot be read.
+uint64_t wf_state_site_version(struct wf_state_reader *r);
+
+// Returns the site's settings; NULL: likewise.
+const Wf__Site *wf_state_site_settings(struct wf_state_reader *r);
+
+// Reads the site with its open stories, and the newest others up to WF_SITE_STORIES and
+// WF_SITE_BYTES. Both times are that of the last entry. out->site is NULL if the site is off.
+int wf_state_site(struct wf_state_reader *r, struct wf_site_facts *out, struct wf_err *err);
+
+// Reads the same with one story only: the incident's, with the draft as if it were posted now. If the
+// site is off, out->site has no url and the draft's groups.
+int wf_state_site_draft(struct wf_state_reader *r, const Wf__PreviewStatusPostRequest *q,
+                        wf_unix_ms now, struct wf_site_facts *out, struct wf_err *err);
+
+// Returns how old the copy at the second home may be.
+int64_t wf_site_within_ms(const Wf__Site *site);
+
+// Reads the site's settings, and checks whether a stranger may subscribe that address now.
+int wf_state_subscribable(struct wf_state_reader *r, const char *address, wf_unix_ms now,
+                          const Wf__Site **site, struct wf_err *err);
+// Reads a subscriber, and what its links are made of. NOT_FOUND if there is none.
+int wf_state_subscriber(struct wf_state_reader *r, uint64_t number, const Wf__Subscriber **out,
+                        const char **key, struct wf_err *err);
+
+#endif

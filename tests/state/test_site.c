@@ -1,0 +1,367 @@
+// SPDX-License-Identifier: Apache-2.0
+// The status site in the state: stories, the automatic post, maintenance, the second home, and
+// subscribers.
+#include <stdio.h>
+#include <string.h>
+
+#include "paging_rig.h"
+#include "state/site_reading.h"
+
+#define SITE(more)                                                                                 \
+    ok("ada", "create_site",                                                                       \
+       "'site':{'name':'s','url':'https://s.example','groups':['Prod','Dev']%s}", more)
+#define DECLARE()                                                                                  \
+    ok("ricardo", "declare_incident",                                                              \
+       "'title':'db-3 of ACME is lost','severity':1,'component_groups':['prod','Billing']")
+#define POST(n, kind, body, more)                                                                  \
+    ok("ricardo", "post_status",                                                                   \
+       "'request':{'incident_id':'INC-%d','kind':'STATUS_KIND_" kind "','body':'%s'%s}", n, body,  \
+       more)
+#define TURN(n, to)                                                                                \
+    ok("ricardo", "change_incident_state", "'incident_id':'INC-%d','to':'INCIDENT_STATE_" to "'", n)
+#define ADD(address, groups)                                                                       \
+    ok("ada", "create_subscriber", "'subscriber':{'address':'%s','groups':[%s]}", address, groups)
+
+static struct wf_site_facts facts;
+
+// Asserts the stories, newest first: "2 level 4 'Title' Prod: Issue Investigating | 1 ...".
+static void shown(const char *wanted)
+{
+    WF_SCOPED_BUF(b, 4096);
+
+    assert_int_equal(wf_state_site(rig.w.r, &facts, NULL), WF_OK);
+    for (size_t k = 0; k < facts.n_stories; k++) {
+        const struct wf_story *s = &facts.stories[k];
+        wf_buf_printf(&b, "%s%u level %d '%s'", k > 0 ? " | " : "", (unsigned)s->posts[0]->story,
+                      (int)s->posts[0]->level, s->posts[0]->title);
+        for (size_t i = 0; i < s->posts[0]->n_groups; i++)
+            wf_buf_printf(&b, " %s", s->posts[0]->groups[i]);
+        wf_buf_putc(&b, ':');
+        for (size_t i = 0; i < s->n; i++)
+            wf_buf_printf(&b, " %s", wf_bulletin_word(s->posts[i]->kind));
+    }
+    assert_string_equal(wf_buf_text(&b), wanted);
+}
+
+static void only_an_admin_switches_the_one_site_on(void **state)
+{
+    static const char *const bad[] = {"",         "http://s.example",   "https://s.example/",
+                                      "https://", "https://s.example:", "https://a@b"};
+    (void)state;
+    assert_int_equal(wf_state_site_version(rig.w.r), 0);
+    assert_int_equal(ask("ricardo", "create_site", "'site':{'name':'s','url':'https://s'}"),
+                     WF_PERMISSION_DENIED);
+    for (size_t i = 0; i < sizeof bad / sizeof *bad; i++)
+        assert_int_equal(ask("ada", "create_site", "'site':{'name':'s','url':'%s'}", bad[i]),
+                         WF_INVALID_ARGUMENT);
+    assert_int_equal(
+        ask("ada", "create_site", "'site':{'name':'s','url':'https://s','publish':'../sh'}"),
+        WF_INVALID_ARGUMENT);
+    SITE("");
+    assert_int_not_equal(wf_state_site_version(rig.w.r), 0);
+    assert_int_equal(ask("ada", "create_site", "'site':{'name':'t','url':'https://t'}"),
+                     WF_ALREADY_EXISTS);
+}
+
+static void the_site_has_only_what_was_posted(void **state)
+{
+    (void)state;
+    SITE("");
+    DECLARE();
+    DECLARE();
+    shown("");
+    POST(2, "INVESTIGATING", "We look.", "");
+    shown("1 level 3 'Disruption of Prod' Prod: Investigating");
+    TURN(2, "MAJOR");
+    shown("1 level 3 'Disruption of Prod' Prod: Investigating");
+    POST(2, "ISSUE", "It is down.", ",'title':'Outage','component_groups':['Dev','Prod']");
+    shown("1 level 5 'Outage' Prod Dev: Issue Investigating");
+    TURN(2, "RESOLVED");
+    POST(2, "UPDATE", "We watch.", "");
+    shown("1 level 5 'Outage' Prod: Update Issue Investigating");
+    POST(2, "RESOLVED", "Over.", "");
+    POST(2, "UPDATE", "Sorry.", "");
+    shown("1 level 0 'Outage' Prod: Update Resolved Update Issue Investigating");
+}
+
+static void a_duplicate_does_not_stay_open(void **state)
+{
+    (void)state;
+    SITE("");
+    for (int i = 0; i < 3; i++)
+        DECLARE();
+    POST(1, "ISSUE", "One.", ",'title':'A'");
+    POST(3, "ISSUE", "Three.", ",'title':'B'");
+    ok("ricardo", "merge_incident", "'incident_id':'INC-1','into':'INC-2'");
+    POST(2, "UPDATE", "Two.", "");
+    shown("2 level 4 'B' Prod: Issue | 1 level 4 'A' Prod: Update Issue");
+    ok("ricardo", "merge_incident", "'incident_id':'INC-3','into':'INC-2'");
+    shown("2 level 0 'B' Prod: Moved Issue | 1 level 4 'A' Prod: Update Issue");
+}
+
+// --- the automatic post ---
+
+#define AUTO ",'auto_post':['service=web'],'auto_groups':['Prod']"
+
+static void an_alert_that_lasts_is_posted_and_resolved(void **state)
+{
+    (void)state;
+    SITE(AUTO);
+    fire("blip");
+    until(30);
+    intake("RESOLVE", "blip");
+    until(100);
+    fire("a");
+    until(159);
+    shown("");
+    fire("b");
+    until(160);
+    shown("1 level 3 'Potential platform errors' Prod: Investigating");
+    assert_string_equal(
+        facts.stories[0].posts[0]->body,
+        "Our automated systems have detected potential platform errors. We are investigating.");
+    intake("RESOLVE", "a");
+    until(300);
+    intake("RESOLVE", "b");
+    until(359);
+    shown("1 level 3 'Potential platform errors' Prod: Investigating");
+    until(360);
+    shown("1 level 0 'Potential platform errors' Prod: Resolved Investigating");
+    assert_int_equal(recorded("posted by itself"), 2);
+    recorded("nobody");
+}
+
+static void people_take_the_automatic_post_over(void **state)
+{
+    (void)state;
+    SITE(AUTO);
+    fire("a");
+    until(60);
+    DECLARE();
+    POST(1, "ISSUE", "It is down.", "");
+    intake("RESOLVE", "a");
+    until(200);
+    fire("b");
+    until(400);
+    shown("1 level 4 'Disruption of Prod' Prod: Issue Investigating");
+    recorded("nobody");
+}
+
+static void other_alerts_and_silenced_ones_are_not_posted(void **state)
+{
+    (void)state;
+    SITE(",'auto_post':['service=db']");
+    fire("a");
+    until(100);
+    ok("ada", "create_silence",
+       "'silence':{'name':'q','service':'web','ends_at':'2012-06-30T03:28:00Z'}");
+    ok("ada", "update_site", "'site':{'name':'s'" AUTO "},'update_mask':'autoPost'");
+    until(599);
+    shown("");
+    until(660);
+    shown("1 level 3 'Potential platform errors': Investigating");
+    recorded("nobody");
+}
+
+// --- maintenance, and the second home ---
+
+static void maintenance_begins_and_ends_by_itself(void **state)
+{
+    static const char create[] =
+        "'maintenance':{'name':'%s','display_name':'Upgrade','body':'Slow.','groups':['%s'],"
+        "'starts_at':'2012-06-30T03:20:00Z','ends_at':'2012-06-30T03:30:00Z'}";
+    (void)state;
+    SITE("");
+    assert_int_equal(ask("sam", "create_maintenance", create, "m", "Dev"), WF_PERMISSION_DENIED);
+    assert_int_equal(ask("chris", "create_maintenance", create, "m", "Nope"), WF_NOT_FOUND);
+    ok("chris", "create_maintenance", create, "m", "Dev");
+    ok("chris", "create_maintenance", create, "n", "Prod");
+    ok("chris", "delete_maintenance", "'name':'n'");
+#define CANCELLED "2 level 0 'Upgrade' Prod: Cancelled Scheduled | "
+    shown(CANCELLED "1 level 1 'Upgrade' Dev: Scheduled");
+    until(120);
+    shown(CANCELLED "1 level 2 'Upgrade' Dev: In progress Scheduled");
+    until(2 * 86400);
+    shown(CANCELLED "1 level 0 'Upgrade' Dev: Completed In progress Scheduled");
+    assert_int_equal(recorded("is over, and is deleted"), 1);
+}
+
+static void an_old_copy_pages_the_owners(void **state)
+{
+    (void)state;
+    SITE(",'publish':'rsync'");
+    until(200);
+    ok(NULL, "published", "%s", "");
+    stall_until(1000);
+    ok(NULL, "published", "'failure':'exit code 12'");
+    until(1299);
+    assert_null(alert(1));
+    until(1300);
+    assert_non_null(strstr(alert(1)->signal->summary, "is old (fra: exit code 12)"));
+    assert_int_equal(alert(1)->urgency, WF__URGENCY__HIGH);
+    ok(NULL, "published", "%s", "");
+    assert_int_equal(alert(1)->state, WF__ALERT_STATE__RESOLVED);
+    recorded("ALT-1");
+}
+
+// --- subscribers ---
+
+static void open_to_subscribers(void)
+{
+    ok("ada", "create_provider",
+       "'provider':{'name':'mail','channel':'CHANNEL_EMAIL','url':'smtp://"
+       "m','sender':'s@s.example'}");
+    SITE(",'mail_provider':'mail','webhooks':true");
+    DECLARE();
+}
+
+static void press(unsigned subscriber, bool confirm)
+{
+    const Wf__Subscriber *s;
+    const char *key;
+    char copy[64];
+
+    assert_int_equal(wf_state_subscriber(rig.w.r, subscriber, &s, &key, NULL), WF_OK);
+    snprintf(copy, sizeof copy, "%s", key);
+    ok(NULL, "subscription", "'subscriber':%u,'key':'%s','confirm':%s", subscriber, copy,
+       confirm ? "true" : "false");
+}
+
+static void a_stranger_gets_one_request_and_nothing_until_confirmed(void **state)
+{
+    (void)state;
+    open_to_subscribers();
+    ok(NULL, "subscribe", "'address':'a@x.example'");
+    ok(NULL, "subscribe", "'address':'A@X.example'");
+    ok(NULL, "subscribe", "'address':'b@x.example'");
+    POST(1, "ISSUE", "One.", "");
+    ok(NULL, "subscription", "'subscriber':2,'key':'wrong','confirm':true");
+    until(1);
+    got("a@x.example: confirm");
+    got("b@x.example: confirm");
+    press(1, true);
+    POST(1, "UPDATE", "Two.", "");
+    POST(1, "UPDATE", "Two.", "");
+    until(2 * 86400);
+    got("a@x.example: Two.");
+    assert_int_equal(ask("ada", "delete_subscriber", "'id':'sub-2'"), WF_NOT_FOUND);
+    press(1, false);
+    POST(1, "UPDATE", "Three.", "");
+    until(3 * 86400);
+    assert_int_equal(recorded("x.example"), 0);
+    recorded("INC-1");
+    recorded("ALT-");
+}
+
+static void strangers_are_bounded(void **state)
+{
+    static const char *const bad[] = {"",
+                                      "a",
+                                      "a@b",
+                                      "a b@c.d",
+                                      "a@b.c>",
+                                      "a@b.c\\r\\nBcc: d@e.f",
+                                      "http://x.example/",
+                                      "file:///etc/passwd"};
+    (void)state;
+    open_to_subscribers();
+    for (size_t i = 0; i < sizeof bad / sizeof *bad; i++)
+        assert_int_equal(ask(NULL, "subscribe", "'address':'%s'", bad[i]), WF_INVALID_ARGUMENT);
+    for (int i = 0; i < WF_SUBSCRIBE_HOURLY; i++)
+        ok(NULL, "subscribe", "'address':'a@x.example'");
+    assert_int_equal(ask(NULL, "subscribe", "'address':'b@x.example'"), WF_RESOURCE_EXHAUSTED);
+    until(3000);
+    ok(NULL, "subscribe", "'address':'b@x.example'");
+    until(3001);
+    got("a@x.example: confirm");
+    got("b@x.example: confirm");
+}
+
+static void a_subscriber_to_a_group_hears_of_its_stories_to_their_end(void **state)
+{
+    (void)state;
+    open_to_subscribers();
+    ADD("dev@x.example", "'Dev'");
+    POST(1, "ISSUE", "Prod.", "");
+    POST(1, "UPDATE", "Both.", ",'component_groups':['Prod','Dev']");
+    for (int i = 0; i < 20; i++)
+        POST(1, "UPDATE", i % 2 ? "Odd." : "Even.", "");
+    until(10);
+    got("dev@x.example: Both.");
+    for (int i = 0; i < 20; i++)
+        got(i % 2 ? "dev@x.example: Odd." : "dev@x.example: Even.");
+}
+
+static const char *says_nothing(const char *node, const char *provider)
+{
+    (void)node;
+    return strcmp(provider, "mail") == 0 ? NULL : "SENT";
+}
+
+static void few_are_under_way_and_none_goes_twice(void **state)
+{
+    char address[40];
+    (void)state;
+    open_to_subscribers();
+    contact("sam", "SMS", "");
+    steps(STEP("sam", 600));
+    for (int i = 0; i < WF_NEWS_FLIGHTS + 1; i++) {
+        snprintf(address, sizeof address, "%d@x.example", i);
+        ADD(address, "");
+    }
+    rig.outcome = says_nothing;
+    POST(1, "ISSUE", "Down.", "");
+    until(1);
+    for (int i = 0; i < WF_NEWS_FLIGHTS; i++) {
+        snprintf(address, sizeof address, "%d@x.example: Down.", i);
+        got(address);
+    }
+    fire("a");
+    got("1 sam SMS ALT-1");
+    rig.leader = "iad";
+    rig.outcome = NULL;
+    until(100);
+    got("8@x.example: Down.");
+}
+
+static const char *is_down(const char *node, const char *provider)
+{
+    (void)node, (void)provider;
+    return "UNREACHABLE";
+}
+
+static void what_has_not_left_is_tried_again(void **state)
+{
+    (void)state;
+    open_to_subscribers();
+    ADD("http://10.0.0.1/hook", "");
+    rig.outcome = is_down;
+    POST(1, "ISSUE", "Down.", "");
+    until(600);
+    for (int i = 0; i <= WF_ATTEMPTS_MINOR; i++)
+        got("http://10.0.0.1/hook: Down.");
+    rig.outcome = NULL;
+    POST(1, "UPDATE", "Better.", "");
+    until(700);
+    assert_string_equal(got("http://10.0.0.1/hook: Better.")->way, "fra @subscribers");
+}
+
+int main(void)
+{
+    const struct CMUnitTest tests[] = {
+        PAGING_TEST(only_an_admin_switches_the_one_site_on),
+        PAGING_TEST(the_site_has_only_what_was_posted),
+        PAGING_TEST(a_duplicate_does_not_stay_open),
+        PAGING_TEST(an_alert_that_lasts_is_posted_and_resolved),
+        PAGING_TEST(people_take_the_automatic_post_over),
+        PAGING_TEST(other_alerts_and_silenced_ones_are_not_posted),
+        PAGING_TEST(maintenance_begins_and_ends_by_itself),
+        PAGING_TEST(an_old_copy_pages_the_owners),
+        PAGING_TEST(a_stranger_gets_one_request_and_nothing_until_confirmed),
+        PAGING_TEST(strangers_are_bounded),
+        PAGING_TEST(a_subscriber_to_a_group_hears_of_its_stories_to_their_end),
+        PAGING_TEST(few_are_under_way_and_none_goes_twice),
+        PAGING_TEST(what_has_not_left_is_tried_again),
+    };
+    return cmocka_run_group_tests(tests, NULL, NULL);
+}
