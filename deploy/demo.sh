@@ -15,7 +15,7 @@ dir=$(realpath -m "${WF_DEMO_DIR:-$root/.demo}")
 build=$(realpath -m "${WF_BUILD:-$root/.build/release}")
 export PATH=$build:$PATH NO_COLOR=1
 nodes=(fra-1 iad-1 syd-1)
-declare -A region=([fra-1]=fra [iad-1]=iad [syd-1]=syd) port
+declare -A region=([fra-1]=fra [iad-1]=iad [syd-1]=syd) port public
 paged=(dana emil fay chris ricardo blake) # by the six steps, in order
 
 # At a terminal lines end between words.
@@ -76,11 +76,11 @@ ready() { # NODE: wait until it serves
   die "$node did not come up; its log is $dir/$node.log"
 }
 
-free_ports() { # three that nobody listens on
+free_ports() { # that nobody listens on: three for the API, then three for outsiders
   local p=${WF_DEMO_PORT:-7411} node
-  for node in "${nodes[@]}"; do
+  for node in "${nodes[@]}" "${nodes[@]}"; do
     while (exec 3<>"/dev/tcp/127.0.0.1/$p") 2>/dev/null; do p=$((p + 1)); done
-    port[$node]=$p
+    if [ -z "${port[$node]:-}" ]; then port[$node]=$p; else public[$node]=$p; fi
     p=$((p + 1))
   done
 }
@@ -121,11 +121,20 @@ make_cluster() {
   sed -i 's/^data_dir:.*/data_dir: data/; /^user:/d' "$dir"/nodes/*/watchfired.yaml
   install -D -m 755 "$root/deploy/demo/phone" "$dir/programs/phone"
   sed -i 's|^pager:$|&\n  programs: ../../programs\n  last_gasp_seconds: 10|' "$dir"/nodes/*/watchfired.yaml
+  # This certificate stands in for one of a public CA.
+  openssl req -x509 -newkey ec -pkeyopt ec_paramgen_curve:P-256 -nodes -days 30 -subj /CN=localhost \
+    -addext subjectAltName=DNS:localhost -keyout "$dir/public.key" -out "$dir/public.pem" 2>>"$dir/init.log"
+  for node in "${nodes[@]}"; do
+    echo "public: {name: localhost, cert: ../../public.pem, key: ../../public.key, listen: \"127.0.0.1:${public[$node]}\"}" \
+      >>"$dir/nodes/$node/watchfired.yaml"
+  done
   for node in "${nodes[@]}"; do start "$node" --bootstrap; done
   for node in "${nodes[@]}"; do ready "$node"; done
   as ricardo user set ricardo admin --display Ricardo -q >/dev/null
   as ricardo user set blake commander --display Blake -q >/dev/null
   as ricardo user set chris commander --display "Chris Stolt" -q >/dev/null
+  site=https://localhost:${public[fra-1]}
+  as ricardo site create status "$site" --display "Platform status" --group Production,Development -q >/dev/null
   as ricardo cluster status
 }
 
@@ -133,7 +142,7 @@ tell() { # NUMBER: post the n-th status post of the outage
   local post=$root/deploy/demo/outage-2012-06-30.json kind body
   kind=$(jq -r ".status_posts[$1].kind" "$post")
   body=$(jq -r ".status_posts[$1].body" "$post")
-  as "$2" status post "$incident" "$kind" "$body" -q >/dev/null
+  as "$2" status post "$incident" "$kind" --title "$(jq -r .title "$post")" "$body" -q >/dev/null
   say "  status, $kind: $body"
 }
 
@@ -368,6 +377,9 @@ lose_the_quorum() {
   enqueue "$key" primary "The primary does not answer"
   say "  fra looks for a quorum for 10 s (30 s by default), and then pages by itself"
   ring hana
+  curl -fsS --cacert "$dir/public.pem" -o "$dir/site.html" "$site/"
+  grep -q "We have lost connectivity" "$dir/site.html" || die "the status site lacks a post; see $dir/site.html"
+  say "  fra still serves the status site: $(grep -oP '<title>\K[^<]+' "$dir/site.html")"
   alert=$(received alert hana | grep -oP '\[no quorum, region fra\] \KALT-\d+') || die "Hana's page has no mark; see $dir/phones"
   for node in iad-1 syd-1; do start "$node"; done
   for node in "${nodes[@]}"; do ready "$node"; done
@@ -455,6 +467,7 @@ The cluster is running. In another terminal:
   curl --cacert $dir/ca/ca.pem -H "Authorization: Bearer \$TOKEN" -H 'content-type: application/json' \\
     https://127.0.0.1:$p/watchfire.v1.IncidentService/GetIncident -d '{"incidentId":"$incident"}'
 
+What customers read: $site/ (a browser warns of the demo's certificate)
 Any gRPC client can ask for reflection at 127.0.0.1:$p and needs $dir/ca/ca.pem and the token.
 Logs and data: $dir     Stop it: $stop
 MSG
