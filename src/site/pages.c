@@ -70,10 +70,9 @@ static void put_flag(const struct wf_pen *p, const struct wf_story *s, unsigned 
         wf_put(p, "<bdi>%s</bdi>", b->title);
     wf_put(p, "</h%u><p>", heading);
     if (b->level == 0) {
-        wf_put(p, "%s ",
-               !wf_story_is_maintenance(s) && b->kind != WF__BULLETIN_KIND__MERGED
-                   ? "Resolved"
-                   : wf_bulletin_word(b->kind));
+        bool told = !wf_story_is_maintenance(s) && b->kind != WF__BULLETIN_KIND__MERGED &&
+                    s->posts[s->n - 1]->kind != WF__BULLETIN_KIND__POST_MORTEM;
+        wf_put(p, "%s ", told ? "Resolved" : wf_bulletin_word(b->kind));
         wf_frame_time(p, "%e %B %Y, %H:%M", wf_story_ended(s));
     } else if (wf_story_is_maintenance(s)) {
         wf_put(p, "%s, ", b->level == WF__STORY_LEVEL__PLANNED ? "Planned" : "Maintenance");

@@ -16,6 +16,7 @@
 #include "state/reader.h"
 #include "state/refuse.h"
 #include "state/rows.h"
+#include "state/stories.h"
 #include "state/update.h"
 
 enum { DAY = 24 * 3600 * 1000, WEEK = 7 * DAY, LINE_MAX_BYTES = 1000 };
@@ -268,6 +269,7 @@ void wf_postmortem_publish(struct wf_op *op, const Wf__PublishPostmortemRequest 
     p->on_status_site = r->on_status_site;
     p->waived_because = "";
     tell(op, p, *p, WF__POSTMORTEM_CHANGE__PUBLISHED, e);
+    wf_story_postmortem(op, op->incident, p);
     wf_due_set(op, WF_DUE_OWED, p->incident_id, 0);
     WF_ANSWER(op, Wf__PublishPostmortemResponse, wf__publish_postmortem_response__init)
         ->postmortem = p;
@@ -296,14 +298,6 @@ void wf_postmortem_waive(struct wf_op *op, const Wf__WaivePostmortemRequest *r)
 }
 
 // --- reading ------------------------------------------------------------------------------------
-
-const Wf__Postmortem *wf_postmortem_public(struct wf_db *db, struct wf_arena *a, uint64_t incident)
-{
-    const Wf__Postmortem *p = read_row(db, a, incident);
-    const Wf__Event *e = p && p->on_status_site ? wf_event_read(db, a, p->published_seq) : NULL;
-
-    return e && e->what_case == WF__EVENT__WHAT_POSTMORTEM ? e->postmortem->postmortem : NULL;
-}
 
 void wf_postmortem_overview(struct wf_db *db, Wf__GetOverviewResponse *o)
 {

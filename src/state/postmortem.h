@@ -20,10 +20,6 @@ void wf_postmortem_begin(struct wf_op *op, const Wf__Incident *inc);
 // refusing. op->incident is its incident then.
 Wf__Postmortem *wf_postmortem_load(struct wf_op *op, const char *field, const char *id);
 
-// Returns an incident's post-mortem as it was last published, if that was for the status site; else
-// NULL. Only its title, times and three parts are for customers.
-const Wf__Postmortem *wf_postmortem_public(struct wf_db *db, struct wf_arena *a, uint64_t incident);
-
 void wf_postmortem_update(struct wf_op *op, const Wf__UpdatePostmortemRequest *r);
 void wf_postmortem_publish(struct wf_op *op, const Wf__PublishPostmortemRequest *r);
 void wf_postmortem_waive(struct wf_op *op, const Wf__WaivePostmortemRequest *r);

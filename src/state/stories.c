@@ -5,6 +5,7 @@
 #include <string.h>
 
 #include "proto/time.h"
+#include "state/due.h"
 #include "state/news.h"
 #include "state/rows.h"
 #include "state/site.h"
@@ -17,10 +18,11 @@ Wf__Bulletin *wf_bulletin_read(struct wf_db *db, struct wf_arena *a, int64_t num
 
 Wf__Bulletin *wf_story_newest(struct wf_db *db, struct wf_arena *a, const char *owner)
 {
-    return wf_bulletin_read(db, a,
-                            wf_db_int(db, 0,
-                                      "SELECT newest FROM stories WHERE owner = ? ORDER BY id DESC",
-                                      "s", owner));
+    return wf_bulletin_read(
+        db, a,
+        wf_db_int(db, 0,
+                  "SELECT newest FROM stories WHERE owner = ? ORDER BY level = 0, newest DESC", "s",
+                  owner));
 }
 
 Wf__Bulletin *wf_bulletin_after(struct wf_arena *a, const Wf__Bulletin *before)
@@ -30,6 +32,7 @@ Wf__Bulletin *wf_bulletin_after(struct wf_arena *a, const Wf__Bulletin *before)
     if (before) {
         *b = *before;
         b->next_ms = 0;
+        b->same = false;
     }
     return b;
 }
@@ -56,7 +59,7 @@ void wf_story_add(struct wf_op *op, const char *owner, Wf__Bulletin *b)
         b->story = 1 + (uint64_t)wf_db_int(db, 0, "SELECT max(id) FROM stories", "");
     b->number = 1 + (uint64_t)wf_db_int(db, 0, "SELECT max(id) FROM bulletins", "");
     b->at_ms = op->time;
-    b->same = before && is_same(before, b);
+    b->same = b->same || (before && is_same(before, b));
     struct wf_bytes doc = wf_row_pack(op->arena, &b->base);
     wf_db_run(db, "INSERT INTO bulletins VALUES(?, ?, ?)", "iib", (int64_t)b->number,
               (int64_t)b->story, doc.data, doc.len);
@@ -150,7 +153,6 @@ void wf_story_merge(struct wf_op *op, const char *duplicate, const char *into)
     if (!last || last->level == 0)
         return;
     if (!other || other->level == 0) {
-        wf_db_run(&op->s->db, "UPDATE stories SET owner = '' WHERE owner = ?", "s", into);
         wf_db_run(&op->s->db, "UPDATE stories SET owner = ? WHERE id = ?", "si", into,
                   (int64_t)last->story);
         return;
@@ -161,4 +163,54 @@ void wf_story_merge(struct wf_op *op, const char *duplicate, const char *into)
     b->body = wf_arena_printf(op->arena, "This is a part of \"%s\". Updates go on there. %s",
                               other->title, wf_story_url(op, other));
     wf_story_add(op, duplicate, b);
+}
+
+// Takes the story's post-mortem off the site. False if it has none. Its row stays, empty and in no
+// story, and another such row follows: numbers are never used twice, and the newest tells of a change.
+static bool withdraw(struct wf_op *op, int64_t story)
+{
+    struct wf_db *db = &op->s->db;
+    const char *name = wf_due_id(op, story);
+    int64_t number = wf_mark(db, WF_MARK_REVIEW, name, "");
+
+    if (number == 0)
+        return false;
+    wf_mark_set(db, WF_MARK_REVIEW, name, "", 0);
+    wf_db_run(db, "UPDATE bulletins SET story = 0, doc = x'' WHERE id = ?", "i", number);
+    wf_db_run(db, "INSERT INTO bulletins VALUES(NULL, 0, x'')", "");
+    wf_db_run(db,
+              "UPDATE stories SET newest = (SELECT coalesce(max(id), 0) FROM bulletins"
+              " WHERE story = ?1) WHERE id = ?1",
+              "i", story);
+    wf_news_look(op);
+    return true;
+}
+
+void wf_story_postmortem(struct wf_op *op, const Wf__Incident *inc, const Wf__Postmortem *p)
+{
+    struct wf_db *db = &op->s->db;
+    bool again = false;
+
+    // A merge may have given the incident several stories.
+    for (int64_t id = 0;
+         (id = wf_db_int(db, 0, "SELECT min(id) FROM stories WHERE owner = ? AND id > ?", "si",
+                         inc->id, id)) != 0;)
+        again |= withdraw(op, id);
+    if (!p->on_status_site)
+        return;
+    const Wf__Bulletin *last = wf_story_newest(db, op->arena, inc->id);
+    Wf__Bulletin *b = wf_bulletin_after(op->arena, last);
+    if (!last) {
+        b->story =
+            (uint64_t)wf_db_int(db, 0, "SELECT max(id) FROM stories WHERE owner = ?", "s", inc->id);
+        b->groups = inc->component_groups;
+        b->n_groups = inc->n_component_groups;
+        b->title = wf_story_title(db, op->arena, b);
+    }
+    b->kind = WF__BULLETIN_KIND__POST_MORTEM;
+    b->same = again;
+    b->body = wf_arena_printf(op->arena, "%s\n\nWhat happened\n%s\n\nWhat we are changing\n%s",
+                              p->apology, p->what_happened, p->remedy);
+    wf_story_add(op, inc->id, b);
+    wf_mark_set(db, WF_MARK_REVIEW, wf_due_id(op, (int64_t)b->story), "", (int64_t)b->number);
 }

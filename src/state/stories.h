@@ -16,7 +16,7 @@
 
 #define WF_STORY_AUTOMATIC "automatic"
 
-// Return a bulletin, and the newest one of an owner's newest story; in the arena, or NULL.
+// Return a bulletin, and an owner's newest one, of an open story if it has one; in the arena, or NULL.
 Wf__Bulletin *wf_bulletin_read(struct wf_db *db, struct wf_arena *a, int64_t number);
 Wf__Bulletin *wf_story_newest(struct wf_db *db, struct wf_arena *a, const char *owner);
 
@@ -38,5 +38,8 @@ Wf__Bulletin *wf_story_draft(struct wf_db *db, struct wf_arena *a, const Wf__Inc
 // Puts the post on the site, and sets its url.
 void wf_story_post(struct wf_op *op, const Wf__Incident *inc, Wf__StatusPost *post);
 void wf_story_merge(struct wf_op *op, const char *duplicate, const char *into);
+// The post-mortem was published. It replaces the one on the site, or takes that off. Subscribers get
+// only the first.
+void wf_story_postmortem(struct wf_op *op, const Wf__Incident *inc, const Wf__Postmortem *p);
 
 #endif

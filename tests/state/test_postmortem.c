@@ -5,7 +5,7 @@
 #include <stdio.h>
 #include <string.h>
 
-#include "state/postmortem.h"
+#include "state/stories.h"
 
 #define ONE   "'incident_id':'INC-1'"
 #define PARTS "'apology':'Sorry.','what_happened':'A region went.','remedy':'Three regions.'"
@@ -36,9 +36,9 @@ static const Wf__GetOverviewResponse *overview(void)
 // What customers read of INC-1's remedy; "": they have no post-mortem.
 static const char *on_site(void)
 {
-    const Wf__Postmortem *p = wf_postmortem_public(&rig.w.s->db, &rig.w.s->arena, 1);
+    const Wf__Bulletin *b = wf_story_newest(&rig.w.s->db, &rig.w.s->arena, "INC-1");
 
-    return p ? p->remedy : "";
+    return b && b->kind == WF__BULLETIN_KIND__POST_MORTEM ? strrchr(b->body, '\n') + 1 : "";
 }
 
 static void reminded(int day, const char *who, const char *begin)

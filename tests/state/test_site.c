@@ -292,6 +292,55 @@ static void a_subscriber_to_a_group_hears_of_its_stories_to_their_end(void **sta
         got(i % 2 ? "dev@x.example: Odd." : "dev@x.example: Even.");
 }
 
+static void a_drill_reaches_neither_site_nor_subscriber(void **state)
+{
+    (void)state;
+    open_to_subscribers();
+    ADD("a@x.example", "");
+    ok("ada", "update_site",
+       "'site':{'name':'s','auto_post':['summary=~.+']},'update_mask':'autoPost'");
+    ok("ricardo", "start_drill",
+       "'scenario':{'name':'fire','title':'Down','cues':[{'alert':'Down'}]},'participants':['"
+       "ricardo']");
+    uint64_t version = wf_state_site_version(rig.w.r);
+    until(100);
+    POST(2, "ISSUE", "Not real.", "");
+    until(200);
+    shown("");
+    assert_int_equal(wf_state_site_version(rig.w.r), version);
+    recorded("[DRILL]");
+    recorded("ricardo");
+}
+
+#define PUBLISH(on)                                                                                \
+    ok("ricardo", "publish_postmortem", "'incident_id':'INC-1','on_status_site':" #on)
+
+static void a_post_mortem_is_sent_once_and_can_be_taken_off(void **state)
+{
+    static const char parts[] = "'postmortem':{'incident_id':'INC-1','apology':'Sorry.','what_"
+                                "happened':'A.','remedy':'%s'}";
+    (void)state;
+    open_to_subscribers();
+    TURN(1, "RESOLVED");
+    POST(1, "RESOLVED", "Over.", "");
+    ADD("a@x.example", "");
+    ok("ricardo", "update_postmortem", parts, "B.");
+    PUBLISH(true);
+    until(1);
+    got("a@x.example: Sorry.\n\nWhat happened\nA.\n\nWhat we are changing\nB.");
+    ok("ricardo", "update_postmortem", parts, "C.");
+    PUBLISH(true);
+    shown("1 level 0 'Disruption of Prod' Prod: Post-mortem Resolved");
+    assert_non_null(strstr(facts.stories[0].posts[0]->body, "C."));
+    uint64_t version = wf_state_site_version(rig.w.r);
+    PUBLISH(false);
+    assert_int_not_equal(wf_state_site_version(rig.w.r), version);
+    shown("1 level 0 'Disruption of Prod' Prod: Resolved");
+    POST(1, "UPDATE", "More.", "");
+    until(2);
+    got("a@x.example: More.");
+}
+
 static const char *says_nothing(const char *node, const char *provider)
 {
     (void)node;
@@ -360,6 +409,8 @@ int main(void)
         PAGING_TEST(a_stranger_gets_one_request_and_nothing_until_confirmed),
         PAGING_TEST(strangers_are_bounded),
         PAGING_TEST(a_subscriber_to_a_group_hears_of_its_stories_to_their_end),
+        PAGING_TEST(a_drill_reaches_neither_site_nor_subscriber),
+        PAGING_TEST(a_post_mortem_is_sent_once_and_can_be_taken_off),
         PAGING_TEST(few_are_under_way_and_none_goes_twice),
         PAGING_TEST(what_has_not_left_is_tried_again),
     };
