@@ -1,7 +1,8 @@
 <!-- The first page: what waits for me, what burns, and who is on call. -->
 <script lang="ts">
-  import { AlertService, AlertState, Answer, type Alert } from '$proto/alert_pb';
+  import { AlertService } from '$proto/alert_pb';
   import { ScheduleService } from '$proto/schedule_pb';
+  import { waitsFor } from '../api/alert';
   import { all, client } from '../api/client';
   import { incidents, overview } from '../api/cluster';
   import { numberOf, roomOf } from '../api/incident';
@@ -42,9 +43,7 @@
     return { rows, nextShift: Math.min(...starts.map(({ startsAt }) => moment(startsAt)).filter((at) => at > clock())) };
   }
 
-  const waitsForMe = ({ state, shadow, people }: Alert) => !shadow && people.some(({ user, answer, needed, relieved }) =>
-    user === me.name && !relieved && (needed ? answer === Answer.UNSPECIFIED : state === AlertState.TRIGGERED && answer !== Answer.ESCALATE));
-  const waiting = $derived(($open.data ?? []).filter(waitsForMe).reverse().sort((a, b) => a.signal!.severity - b.signal!.severity));
+  const waiting = $derived(($open.data ?? []).filter((alert) => waitsFor(alert, me.name)).reverse().sort((a, b) => a.signal!.severity - b.signal!.severity));
   const first = $derived(waiting.at(0));
 
   const sending = new Sending();

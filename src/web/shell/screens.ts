@@ -14,6 +14,15 @@ export const screens: Screen[] = [
   { path: '/', load: () => import('../screens/Now.svelte'), title: 'Now', key: 'n', bar: 'always' },
   { path: '/i/*', load: () => import('../screens/Room.svelte') },
   { path: '/i/*/brief', load: () => import('../screens/Brief.svelte') },
+  { path: '/alerts', load: () => import('../screens/Alerts.svelte'), title: 'Alerts', key: 'a', bar: 'always' },
+  { path: '/alerts/*', load: () => import('../screens/Alert.svelte') },
+  { path: '/oncall', load: () => import('../screens/OnCall.svelte'), title: 'On call', key: 'o', bar: 'always' },
+  { path: '/oncall/*', load: () => import('../screens/Schedule.svelte') },
+  { path: '/services', load: () => import('../screens/Services.svelte'), title: 'Services', key: 's', bar: 'wide' },
+  { path: '/services/*', load: () => import('../screens/Service.svelte') },
+  { path: '/reports', load: () => import('../screens/Reports.svelte'), title: 'Reports', key: 'r', bar: 'wide' },
+  { path: '/cluster', load: () => import('../screens/Cluster.svelte'), title: 'Cluster', key: 'c', bar: 'wide' },
+  { path: '/me', load: () => import('../screens/Me.svelte'), title: 'Me', key: 'm' },
 ];
 
 export function screenAt(path: string) {

@@ -8,9 +8,14 @@ let caller = $state.raw<Actor>();
 let commandRole = $state(Role.RESPONDER);
 let everybody = $state.raw(new Map<string, User>());
 
-overview.subscribe(({ data }) => {
-  if (data) ({ caller, commandRole } = data);
-});
+const known = new Promise<string>((resolve) => overview.subscribe(({ data }) => {
+  if (!data) return;
+  ({ caller, commandRole } = data);
+  resolve(caller?.name ?? '');
+}));
+
+// For a read that needs the name: waits until the cluster has said it.
+export const myName = () => known;
 users.subscribe(({ data }) => (everybody = data ?? everybody));
 
 const atLeast = (role: Role) => !!caller && caller.role >= role && caller.role <= Role.ADMIN;

@@ -1,0 +1,27 @@
+// SPDX-License-Identifier: Apache-2.0
+// Small things that sentences and files need.
+import type { Event } from '$proto/log_pb';
+
+// "1 alert", "2 alerts".
+export const count = (n: number, one: string, many = `${one}s`) => `${n} ${n === 1 ? one : many}`;
+
+// "Production" for the name PRODUCTION of an enum's value.
+export const word = (name = '') => name.slice(0, 1) + name.slice(1).toLowerCase().replaceAll('_', ' ');
+
+// Keeps a name that is written from right to left from turning the sentence around it, where <bdi> cannot stand.
+export const isolate = (text: string) => `\u2068${text}\u2069`;
+
+// For query(): the events that change things of these kinds.
+export const changes = (...kinds: string[]) => ({ what }: Event) =>
+  what.case === 'config' && kinds.includes(what.value.thing.case ?? '');
+
+// Hands a text to the browser as a file.
+export function download(name: string, type: string, text: string) {
+  const href = URL.createObjectURL(new Blob([text], { type }));
+  Object.assign(document.createElement('a'), { href, download: name }).click();
+  setTimeout(() => URL.revokeObjectURL(href), 60_000);
+}
+
+// The value of an <input type="datetime-local">, in the reader's zone; and back. 0: it is no time.
+export const toField = (ms: number) => new Date(ms - new Date(ms).getTimezoneOffset() * 60_000).toISOString().slice(0, 16);
+export const fromField = (text: string) => new Date(text).getTime() || 0;

@@ -1,0 +1,115 @@
+<!-- The reader's contacts and their rules. -->
+<script lang="ts" module>
+  import { Channel, ContactService } from '$proto/contact_pb';
+  import { client } from '../../api/client';
+
+  export const contacts = client(ContactService);
+
+  // Each channel's name, and what its address is.
+  const channels: Record<number, [string, string]> = {
+    [Channel.VOICE]: ['Phone call', 'Number, such as +15551230100'],
+    [Channel.SMS]: ['SMS', 'Number, such as +15551230100'],
+    [Channel.PUSHOVER]: ['Pushover', 'User key'],
+    [Channel.NTFY]: ['ntfy', 'Topic'],
+    [Channel.EMAIL]: ['Mail', 'Address'],
+    [Channel.SLACK]: ['Slack', 'Member id'],
+    [Channel.MATTERMOST]: ['Mattermost', 'Name, such as @ada'],
+    [Channel.WEBHOOK]: ['Webhook', 'A name that the receiver knows'],
+    [Channel.EXEC]: ['Program', 'A name that the program knows'],
+  };
+  export const channelName = (channel: Channel) => channels[channel]?.[0] ?? 'Other';
+</script>
+
+<script lang="ts">
+  import { Urgency, type Contact } from '$proto/contact_pb';
+  import { duration, MINUTE, span, wire } from '../../api/time';
+  import Dialog from '../../parts/Dialog.svelte';
+  import Fault from '../../parts/Fault.svelte';
+  import When from '../../parts/When.svelte';
+
+  // served: the channels that have a provider.
+  let { list, served }: { list: Contact[]; served: Channel[] } = $props();
+
+  let doing = $state<'add' | 'verify' | 'rules' | 'delete'>();
+  let chosen = $state.raw<Contact>();
+  let channel = $state(Channel.UNSPECIFIED), address = $state(''), code = $state('');
+  let own = $state(false), high = $state(''), low = $state('');
+
+  const delays = (c: Contact, urgency: Urgency) => c.rules.filter((r) => r.urgency === urgency).map((r) => span(r.after)).sort((a, b) => a - b);
+  function rulesOf(c: Contact) {
+    const say = (title: string, all: number[]) => all.length && `${title}: ${all.map((ms) => (ms ? `after ${duration(ms)}` : 'at once')).join(', ')}`;
+    return [say('Urgent', delays(c, Urgency.HIGH)), say('Low urgency', delays(c, Urgency.LOW))].filter(Boolean).join('. ') || 'Only if another one fails';
+  }
+
+  export function add() {
+    [doing, channel, address] = ['add', served[0], ''];
+  }
+  export function begin(what: typeof doing, c: Contact) {
+    const minutes = (urgency: Urgency) => delays(c, urgency).map((ms) => +(ms / MINUTE).toFixed(2)).join(', ');
+    [doing, chosen, code, own, high, low] = [what, c, '', c.ownRules, minutes(Urgency.HIGH), minutes(Urgency.LOW)];
+  }
+
+  let made: Contact | undefined; // its code is asked for next
+  async function create() {
+    ({ contact: made } = await contacts.createContact({ contact: { channel, address: address.trim() } }));
+  }
+  function close() {
+    doing = undefined;
+    if (made) begin('verify', made);
+    made = undefined;
+  }
+  function saveRules() {
+    const parse = (text: string, urgency: Urgency) => (text.match(/[\d.]+/g) ?? []).map((n) => ({ urgency, after: wire(Math.round(+n * 60) * 1000) }));
+    const rules = own ? [...parse(high, Urgency.HIGH), ...parse(low, Urgency.LOW)] : [];
+    return contacts.updateContact({ contact: { id: chosen!.id, rules, ownRules: own }, updateMask: { paths: own ? ['rules', 'own_rules'] : ['own_rules'] } });
+  }
+  const numbers = String.raw`\s*(\d+(\.\d+)?(\s*,\s*|\s*$))*`;
+</script>
+
+<section>
+  <h2>Contacts {#if served.length}<small><button class="link" onclick={add}>Add a contact</button></small>{/if}</h2>
+  <ul class="lines">
+    {#each list as c (c.id)}
+      <li>
+        <p>
+          <b>{channelName(c.channel)}</b> <bdi>{c.address}</bdi>
+          <small class="under">
+            {#if !c.verified}Waits for its code{:else if c.disabled}<Fault>Switched off</Fault>
+            {:else if !served.includes(c.channel)}<Fault>No provider sends to it</Fault>{:else}{rulesOf(c)}{/if}
+          </small>
+          {#if c.lastResult}<small class="under">Last message: {c.lastResult}</small>{/if}
+          {#if c.testAt}<small class="under">A test comes at <When at={c.testAt} /></small>{/if}
+        </p>
+        <span class="verbs">
+          <button class="link" data-row onclick={() => begin(c.verified ? 'rules' : 'verify', c)}>{c.verified ? 'Rules' : 'Enter the code'}<span class="off"> of {c.address}</span></button>
+          <button class="link" onclick={() => begin('delete', c)}>Delete<span class="off"> {c.address}</span></button>
+        </span>
+      </li>
+    {:else}
+      <li class="dim"><p>{#if served.length}None yet{:else}An admin first adds a provider: <code>watchfire provider add</code>{/if}</p></li>
+    {/each}
+  </ul>
+</section>
+
+{#if doing === 'add'}
+  <Dialog title="Add a contact" verb="Send a code" submit={create} onclose={close}>
+    <label>How <select bind:value={channel}>{#each served as c (c)}<option value={c}>{channelName(c)}</option>{/each}</select></label>
+    <label>{channels[channel]?.[1]} <input required autocapitalize="off" spellcheck="false" bind:value={address} /></label>
+  </Dialog>
+{:else if doing === 'verify'}
+  <Dialog title="Enter the code" verb="Verify" submit={() => contacts.verifyContact({ contactId: chosen!.id, code })} onclose={close}>
+    <label>Six digits, sent to {chosen!.address} <input required inputmode="numeric" autocomplete="one-time-code" pattern={'\\d{6}'} bind:value={code} /></label>
+  </Dialog>
+{:else if doing === 'rules'}
+  <Dialog title="When {chosen!.address} is paged" verb="Save the rules" submit={saveRules} onclose={close}>
+    <label class="tick"><input type="checkbox" bind:checked={own} /> By its own rules, not by your defaults</label>
+    {#if own}
+      <label>Minutes after an urgent alert comes to you: “0, 5” is twice <input pattern={numbers} bind:value={high} /></label>
+      <label>Minutes after one of low urgency. Empty: never <input pattern={numbers} bind:value={low} /></label>
+    {/if}
+  </Dialog>
+{:else if doing === 'delete'}
+  <Dialog title="Delete {chosen!.address}?" verb="Delete the contact" submit={() => contacts.deleteContact({ contactId: chosen!.id })} onclose={close}>
+    <p>No page goes there any more.{list.some((c) => c !== chosen && c.verified && !c.disabled) ? '' : ' You have no other contact: nothing can wake you then.'}</p>
+  </Dialog>
+{/if}

@@ -1,0 +1,33 @@
+<!-- Takes a pager from now on. -->
+<script lang="ts">
+  import type { OnCall } from '$proto/schedule_pb';
+  import { clock, DAY, moment, wire } from '../../api/time';
+  import { fromField, toField } from '../../api/words';
+  import Crew from '../../parts/Crew.svelte';
+  import Dialog from '../../parts/Dialog.svelte';
+  import When from '../../parts/When.svelte';
+  import { schedules, titleOf } from './shifts';
+
+  let { among, onclose }: { among: OnCall[]; onclose: () => void } = $props();
+  let chosen = $state('');
+  const on = $derived(among.find((o) => o.schedule === chosen) ?? among[0]);
+  const ends = $derived(moment(on?.until));
+  // A shift may last for months.
+  let until = $derived(toField(ends && ends < clock() + 7 * DAY ? ends : clock() + DAY));
+
+  const submit = () => schedules.takePager({ schedule: on.schedule, endsAt: wire(fromField(until)) });
+</script>
+
+{#if on}
+  <Dialog title={among.length > 1 ? 'Take a pager' : `Take the ${titleOf(on)} pager`} verb="Take it" {submit} {onclose}>
+    {#if among.length > 1}
+      <label>Which
+        <select bind:value={() => on.schedule, (name) => (chosen = name)}>
+          {#each among as o (o.schedule)}<option value={o.schedule}>{titleOf(o)}</option>{/each}
+        </select>
+      </label>
+    {/if}
+    <p>On call now: <Crew users={on.users} />{#if on.until}, until <When at={on.until} />{/if}</p>
+    <label>Yours from now until <input type="datetime-local" required bind:value={until} /></label>
+  </Dialog>
+{/if}
