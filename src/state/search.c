@@ -19,7 +19,7 @@
 #include "watchfire/v1/log.pb-c.h"
 
 enum {
-    SEARCH_VERSION = 2,
+    SEARCH_VERSION = 3,
     PROGRESS_OPS = 100, // of SQLite's machine between two looks at the limit: some microseconds
 };
 
@@ -155,6 +155,10 @@ static void put_event(struct wf_buf *out, const Wf__Event *e)
     wf_buf_reset(out);
     if (e->announcement[0] != '\0') {
         wf_buf_puts(out, e->announcement);
+        wf_buf_putc(out, '\n');
+    }
+    if (e->what_case == WF__EVENT__WHAT_PAGER) { // only its sentence has an alert's summary
+        wf_buf_puts(out, e->text);
         wf_buf_putc(out, '\n');
     }
     if (e->what_case != 0) // all members are messages

@@ -305,6 +305,29 @@ static void a_random_night_ends_quiet_and_the_same_each_time(void **state)
     assert_memory_equal(first, second, WF_HASH_SIZE);
 }
 
+static bool never(void *ctx)
+{
+    (void)ctx;
+    return false;
+}
+
+static void an_alert_is_found_by_its_summary(void **state)
+{
+    const struct wf_state_limit no_limit = {never, NULL};
+    Wf__SearchEventsRequest r = WF__SEARCH_EVENTS_REQUEST__INIT;
+    ProtobufCMessage *found;
+    bool complete;
+
+    (void)state;
+    steps(STEP("sam", 60));
+    ok("ada", "trigger_alert", "'service':'web','signal':{'summary':'the boiler leaks'}");
+    recorded("cannot reach");
+    r.query = "boiler";
+    assert_int_equal(wf_state_index(rig.w.r, &no_limit, &complete, &rig.w.err), WF_OK);
+    assert_int_equal(wf_state_search(rig.w.r, &r.base, &no_limit, &found, &rig.w.err), WF_OK);
+    assert_int_equal(((const Wf__SearchEventsResponse *)found)->n_hits, 1);
+}
+
 int main(void)
 {
     const struct CMUnitTest tests[] = {
@@ -319,6 +342,7 @@ int main(void)
         PAGING_TEST(time_that_is_set_back_delays_nothing),
         PAGING_TEST(attempts_end_with_the_acknowledgement_or_their_limit),
         PAGING_TEST(a_random_night_ends_quiet_and_the_same_each_time),
+        PAGING_TEST(an_alert_is_found_by_its_summary),
     };
     return cmocka_run_group_tests(tests, NULL, NULL);
 }
