@@ -385,8 +385,10 @@ static void strand(struct wf_lookout *l, struct watch *w, const Wf__ProbeConditi
     bool logged = r->open == WF__PROBE_ACTION__PAGE ||
                   wf_probe_action(r->probe, r->condition) == WF__PROBE_ACTION__PAGE;
     bool blind = c->verdict == WF__PROBE_VERDICT__UNKNOWN && l->view.ready;
-    bool late = lasts(l, &w->unpaged_at, pages && !logged && !blind, PATIENT_MS);
-    w->stranded &= !logged;
+    // Without a quorum the record stands still, and a person may have resolved its alert since.
+    bool tended = logged && l->view.ready;
+    bool late = lasts(l, &w->unpaged_at, pages && !tended && !blind, PATIENT_MS);
+    w->stranded &= !tended && (pages || !logged); // one region ends no alert of the record
     // It is said again: a spool drops it when a quorum is found, which may not last.
     if (late && l->now - w->stranded_at >= REOPEN_MS)
         w->stranded = false;

@@ -140,5 +140,19 @@ with Cluster() as c:
     c.wait()
     wait_for("the merge", lambda: "\nwatchfire_spool_items 0" in c.get(c.nodes[0], "/metrics")[1], 60, 0.3)
     wf("alert show " + becomes("shop", "down")["alertId"], "critical: shop is feared down")  # no second alert has paged
+
+    step("without a quorum it pages again if its alert is resolved, although the record says that it is down")
+    alert = becomes("shop", "down")["alertId"]
+    c.settle()
+    broken = {}
+    for node in c.nodes[1:]:
+        node.process.kill()
+    wf("alert resolve %s --timeout 60s" % alert)
+    pages.clear()
+    broken = {"/shop": regions}
+    paged(r"\[no quorum, region %s\].*?shop is feared down" % regions[0])
+    for node in c.nodes[1:]:
+        c.start_node(node)
+    c.wait()
     broken = {}
     wait_for("the end of the alert", lambda: "alertId" not in becomes("shop", "up"), 60, 0.3)
