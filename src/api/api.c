@@ -148,7 +148,8 @@ static int vouch(struct wf_api *api, const struct wf_rule *rule, const ProtobufC
         wf_board_view(api->o.port->board, &view);
         api->current = view.current;
     }
-    if (api->current || wf_read_at_once(api, request) || wf_spools_call(api, rule->command_case))
+    if (api->current || wf_read_at_once(api, request) ||
+        wf_spools_call(api, rule->command_case, NULL))
         return WF_OK;
     return wf_fail_reason(err, WF_UNAVAILABLE, WF_WHY_BEHIND,
                           "this node has not caught up since it started, and does not know who may "
@@ -164,7 +165,8 @@ static bool is_long(wf_mono_ns work)
 // once. Calls that this node answers by itself wait only for the front, never for the cluster.
 static struct wf_turns *queue_for(struct wf_api *api, const struct wf_rule *rule, bool works)
 {
-    bool local = (works && rule->command_case == 0) || wf_spools_call(api, rule->command_case);
+    bool local =
+        (works && rule->command_case == 0) || wf_spools_call(api, rule->command_case, NULL);
     struct wf_turns *t = local ? api->local : api->turns;
     return wf_turns_taken(t) || (works && is_long(api->worked)) ? t : NULL;
 }

@@ -4,11 +4,44 @@
 #include "api/visit.h"
 #include "base/log.h"
 #include "gasp/backlog.h"
+#include "pager/reply.h"
+#include "proto/fields.h"
+#include "state/alerts.h"
 #include "state/alone.h"
+#include "state/spooled.h"
 
-bool wf_spools_call(const struct wf_api *api, int command_case)
+bool wf_spool_jammed(const struct wf_api *api)
 {
-    return api->o.spool && wf_gasp_takes(command_case) && wf_gasp_stranded(api->o.gasp);
+    return wf_gasp_well(api->o.gasp) && wf_gasp_stranded(api->o.gasp);
+}
+
+bool wf_spool_passed_by(int command_case, const void *request)
+{
+    struct wf_sms_reply sms;
+    switch (command_case) {
+    case WF__COMMAND__REQUEST_ACKNOWLEDGE_ALERT:
+    case WF__COMMAND__REQUEST_SNOOZE_ALERT:
+    case WF__COMMAND__REQUEST_ESCALATE_ALERT:
+    case WF__COMMAND__REQUEST_RESOLVE_ALERT:
+        return wf_alert_number(wf_field_text(request, "alert_id")) < WF_PROVISIONAL;
+    case WF__COMMAND__REQUEST_ANSWER:
+        return ((const Wf__AnswerCommand *)request)->page < WF_PROVISIONAL;
+    case WF__COMMAND__REQUEST_BUTTON:
+        return ((const Wf__ButtonCommand *)request)->page < WF_PROVISIONAL;
+    case WF__COMMAND__REQUEST_OUTCOME:
+        return ((const Wf__OutcomeCommand *)request)->page < WF_PROVISIONAL;
+    case WF__COMMAND__REQUEST_REPLY: // without a number it may mean a page of last gasp
+        sms = wf_reply_parse(((const Wf__ReplyCommand *)request)->text);
+        return sms.number > 0 && sms.number < WF_PROVISIONAL;
+    default:
+        return false;
+    }
+}
+
+bool wf_spools_call(const struct wf_api *api, int command_case, const ProtobufCMessage *request)
+{
+    return api->o.spool && wf_gasp_takes(command_case) && wf_gasp_stranded(api->o.gasp) &&
+           !(request && wf_spool_jammed(api) && wf_spool_passed_by(command_case, request));
 }
 
 bool wf_spools_after(const struct wf_api *api, const struct wf_err *err)
@@ -56,9 +89,12 @@ static int begin(struct wf_visit *v, struct wf_err *err)
         return WF_OK;
     if (wf_state_pulse(v->api->reader, peer->name, &member, err) != WF_OK || member.rank == 0)
         return wf_fail(err, WF_PERMISSION_DENIED, "%s is no member", peer->name);
+    if (member.incarnation < v->api->o.identity->incarnation)
+        return wf_fail(err, WF_UNAVAILABLE, "the members are those of before a recovery");
     if (!v->alone) // the events will name this node as their way
         wf_log(WF_LOG_WARN, "a member hands its spool over", "peer", peer->name, "items",
                wf_log_u(c->n_items), NULL);
+    wf_spooled_vouch(c, member.applied);
     v->sender = UINT64_MAX / 2 + member.rank;
     return wf_visit_add(v, WF__COMMAND__REQUEST_SPOOL, c, (unsigned)c->n_items, err);
 }

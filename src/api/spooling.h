@@ -9,9 +9,14 @@
 #define WF_SPOOL_PATH "/spool"
 #define WF_DURABILITY "watchfire-durability"
 
+// True if the cluster works, but does not take this node's spool: disks are short.
+bool wf_spool_jammed(const struct wf_api *api);
+// True if the command answers what the cluster knows, and so need not wait behind a jammed spool.
+bool wf_spool_passed_by(int command_case, const void *request);
+
 // True if such a call goes to the spool. Clients try other nodes, so that is only when this one has
-// found none with a quorum.
-bool wf_spools_call(const struct wf_api *api, int command_case);
+// found none with a quorum. request may be NULL.
+bool wf_spools_call(const struct wf_api *api, int command_case, const ProtobufCMessage *request);
 // True if an outsider's command that the cluster has failed with err goes to the spool.
 bool wf_spools_after(const struct wf_api *api, const struct wf_err *err);
 

@@ -3,6 +3,7 @@
 
 #include <stdio.h>
 #include <stdlib.h>
+#include <string.h>
 
 #include "api/spooling.h"
 #include "base/assert.h"
@@ -38,6 +39,7 @@ struct wf_visits {
     struct wf_ratelimit fences;     // in this second
     struct wf_ratelimit reserve[2]; // used of WF_VISIT_RESERVE: by alerts, and by answers
     struct wf_ratelimit of_class[2][CLASSES];
+    uint64_t spooling[CLASSES]; // the last sender of that class whose alerts the spool may have
     struct wf_arena arena;
 };
 
@@ -212,6 +214,8 @@ static void on_result(struct wf_ask *ask)
     v->unsynced |= ask->unsynced;
     if (ask->port == v->api->o.spool) {
         v->spooled = true;
+        if (!v->kind->person)
+            v->api->visits->spooling[v->sender % CLASSES] = v->sender;
     } else if (ask->err && may_spool(v) && !v->http->over && wf_spools_after(v->api, ask->err)) {
         wf_ask_clear(ask);
         if (wf_port_ask(v->api->o.spool, ask) == WF_OK)
@@ -245,8 +249,13 @@ int wf_visit_add(struct wf_visit *v, int request_case, const void *request, unsi
         free(s);
         return unavailable(err);
     }
-    s->ask->own =
-        wf_visits_reserve(v->api->visits, v->kind->person, v->sender, s->ask->command.len);
+    // A spool may be the noise that the reserve has refused before, so it gets only the upper half.
+    struct wf_visits *all = v->api->visits;
+    size_t len = s->ask->command.len;
+    s->ask->own = (request_case != WF__COMMAND__REQUEST_SPOOL ||
+                   wf_ratelimit_left(&all->reserve[0], WF_VISIT_RESERVE / 2) >= len) &&
+                  wf_visits_reserve(all, v->kind->person, v->sender, len);
+    v->in_order |= !wf_spool_passed_by(request_case, request);
     s->visit = v;
     s->cost = changes + (unsigned)(s->ask->command.len / WF_CALL_COST);
     STAILQ_INSERT_TAIL(&v->steps, s, others);
@@ -284,15 +293,37 @@ static void take_turns(struct wf_visits *all)
 
 // --- the beginning ---
 
+static int check(struct wf_visit *v)
+{
+    struct wf_state_reader *real = wf_spool_view(v->api, v->kind->person && v->alone);
+    int rc = wf_api_fenced(v->api, &v->err) ? WF_UNAVAILABLE : v->kind->begin(v, &v->err);
+    wf_spool_unview(v->api, real);
+    return rc;
+}
+
+// A cluster that takes no more of one sender still takes answers and pings, and pages without them.
+static int choose_and_check(struct wf_visit *v)
+{
+    bool diverts = may_spool(v) && wf_gasp_diverts(v->api->o.gasp);
+    bool may_pass = diverts && !v->alone && wf_spool_jammed(v->api);
+    v->alone |= diverts && !may_pass;
+    int rc = check(v);
+    if (may_pass && !v->kind->person)
+        v->alone |= v->api->visits->spooling[v->sender % CLASSES] == v->sender;
+    if (!may_pass || !v->kind->person || (rc != WF_NOT_FOUND && !v->in_order))
+        return rc;
+    drop_steps(v); // only the copy knows what it answers
+    v->note = NULL;
+    v->alone = true;
+    return check(v);
+}
+
 static void begin(struct wf_visit *v)
 {
     struct wf_visits *all = v->api->visits;
     release(v);
-    v->alone |= may_spool(v) && wf_gasp_diverts(v->api->o.gasp);
-    struct wf_state_reader *real = wf_spool_view(v->api, v->kind->person && v->alone);
-    int rc = wf_api_fenced(v->api, &v->err) ? WF_UNAVAILABLE : v->kind->begin(v, &v->err);
+    int rc = choose_and_check(v);
     bool unsure = (rc == WF_NOT_FOUND || rc == WF_UNAUTHENTICATED) && !v->current;
-    wf_spool_unview(v->api, real);
     if (unsure && v->alone) {
         rc = unavailable(&v->err);
         unsure = false;
@@ -404,6 +435,8 @@ void wf_visits_tick(struct wf_api *api)
 {
     struct wf_visits *all = api->visits;
     wf_ratelimit_reset(&all->fences);
+    if (api->o.spool && !wf_gasp_holds(api->o.gasp))
+        memset(all->spooling, 0, sizeof all->spooling);
     for (int i = 0; i < 2; i++) {
         wf_ratelimit_give(&all->reserve[i], WF_VISIT_RESERVE_RATE);
         for (int k = 0; k < CLASSES; k++)

@@ -46,6 +46,7 @@ struct wf_visit {
     STAILQ_HEAD(, wf_visit_step) steps;
     unsigned under_way;
     bool begun;
+    bool in_order; // a command must not pass the spool by
     struct wf_err err;
     STAILQ_ENTRY(wf_visit) others; // behind the same fence
 };

@@ -257,7 +257,8 @@ void wf_write_with(struct wf_api *api, struct wf_call *call, const struct wf_rul
         free(w);
         return;
     }
-    struct wf_port *port = wf_spools_call(api, rule->command_case) ? api->o.spool : api->o.port;
+    struct wf_port *port =
+        wf_spools_call(api, rule->command_case, wf_call_request(call)) ? api->o.spool : api->o.port;
     if (wf_api_ask_at(api, port, call, ask) != WF_OK) {
         free(x->extra);
         free(w);

@@ -669,6 +669,7 @@
 #define WF_SPOOL_BYTES      (16 * 1024 * 1024)
 #define WF_SPOOL_ITEM_BYTES 256           // an item counts for so many more than it has
 #define WF_SPOOL_RESERVED   (1024 * 1024) // on the disk from the start: thousands of usual alerts
+#define WF_SPOOL_LENT_BYTES (1024 * 1024) // handed over, and kept until the own log has them
 #define WF_SPOOL_SYNC_MS    2000          // then a caller hears that only memory has it
 #define WF_SPOOL_OFFER_MS   4000          // to dial another region, and for its commit
 #define WF_SPOOL_KEPT_MS    (30LL * 24 * 3600 * 1000) // merged items are known: longer than a repair

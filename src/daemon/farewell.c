@@ -65,7 +65,7 @@ static void load(void *ctx, struct wf_bytes record)
         return; // the cluster probes for itself
     wf_gasp_load(f->gasp, record);
     const char *alarm = c ? alarm_of(c) : NULL;
-    if (!alarm || wf_state_has_item(f->reader, item->id))
+    if (!alarm || wf_state_has_item(f->reader, item->id, item->at_ms))
         return;
     f->alerts++;
     wf_log(WF_LOG_ERROR, "the spool has an alert that the cluster may lack", "accepted",
@@ -120,6 +120,7 @@ void wf_farewell(const struct wf_lifeboat_options *o)
         wf_state_reader_view(f.reader, &state, &err) == WF_OK) {
         struct wf_gasp_options g = wf_lifeboat_gasp_options(o, &f.loop, f.reader);
         g.late_ms = LATE_MS;
+        g.spool_only = true;
         g.store = store;
         g.clear = ignore;
         g.ctx = &f;

@@ -19,9 +19,7 @@ static void store(void *ctx, struct wf_bytes record)
 
 static void clear(void *ctx)
 {
-    struct wf_lifeboat *b = ctx;
-    b->holds = false;
-    wf_spool_file_clear(b->file);
+    wf_spool_file_clear(((struct wf_lifeboat *)ctx)->file);
 }
 
 static void load(void *ctx, struct wf_bytes record)
@@ -192,6 +190,7 @@ static void turn(void *ctx)
     struct wf_lifeboat *b = ctx;
     wf_gasp_turn(b->gasp);
     wf_handover_turn(&b->handover);
+    b->holds = wf_gasp_holds(b->gasp);
     answer(b);
     if (b->thread.begun != WF_STEP_CLOSE) {
         merge(b);

@@ -25,17 +25,45 @@ void *wf_backlog_unpack(struct wf_arena *a, const ProtobufCMessageDescriptor *d,
 
 void wf_backlog_init(struct wf_backlog *b)
 {
-    *b = (struct wf_backlog){.items = TAILQ_HEAD_INITIALIZER(b->items)};
+    *b = (struct wf_backlog){.items = TAILQ_HEAD_INITIALIZER(b->items),
+                             .aside = TAILQ_HEAD_INITIALIZER(b->aside)};
 }
 
-void wf_backlog_drop(struct wf_backlog *b)
+void wf_backlog_free(struct wf_backlog *b)
+{
+    while (!TAILQ_EMPTY(&b->items))
+        wf_backlog_drop(b, true);
+    while (!TAILQ_EMPTY(&b->aside))
+        free(wf_backlog_reclaim(b));
+}
+
+struct wf_backlog_item *wf_backlog_reclaim(struct wf_backlog *b)
+{
+    struct wf_backlog_item *i = TAILQ_FIRST(&b->aside);
+    if (!i)
+        return NULL;
+    TAILQ_REMOVE(&b->aside, i, others);
+    b->aside_bytes -= i->len + WF_SPOOL_ITEM_BYTES;
+    b->lent--;
+    return i;
+}
+
+void wf_backlog_drop(struct wf_backlog *b, bool committed)
 {
     struct wf_backlog_item *i = TAILQ_FIRST(&b->items);
     if (b->unmerged == i)
         b->unmerged = TAILQ_NEXT(i, others);
     TAILQ_REMOVE(&b->items, i, others);
     b->bytes -= i->len + WF_SPOOL_ITEM_BYTES;
-    free(i);
+    if (committed || !i->lent) {
+        b->lent -= i->lent;
+        free(i);
+        return;
+    }
+    TAILQ_INSERT_TAIL(&b->aside, i, others);
+    b->aside_bytes += i->len + WF_SPOOL_ITEM_BYTES;
+    while (b->aside_bytes > WF_SPOOL_LENT_BYTES)
+        free(wf_backlog_reclaim(b));
 }
 
 static uint64_t number_of(const void *data, size_t len, const char *text)
@@ -69,8 +97,10 @@ static bool describe(struct wf_arena *a, const Wf__SpoolItem *item, struct wf_ba
     const Wf__Command *c =
         wf_backlog_unpack(a, &wf__command__descriptor, item->command.data, item->command.len);
     int what = c && c->caller ? (int)c->request_case : 0;
-    *out = (struct wf_backlog_item){
-        .id = item->id, .at = item->at_ms, .len = wf__spool_item__get_packed_size(item)};
+    *out = (struct wf_backlog_item){.id = item->id,
+                                    .at = item->at_ms,
+                                    .own = item->good_at == UINT64_MAX,
+                                    .len = wf__spool_item__get_packed_size(item)};
     if (what == WF__COMMAND__REQUEST_TRIGGER_ALERT || what == WF__COMMAND__REQUEST_CALL_PEOPLE ||
         what == WF__COMMAND__REQUEST_SIGNAL)
         out->sender = number_of(&c->caller->token, sizeof c->caller->token, c->caller->name);
@@ -199,9 +229,12 @@ Wf__SpoolCommand *wf_backlog_part(const struct wf_backlog *b, struct wf_arena *a
     return c;
 }
 
-void wf_backlog_merged(struct wf_backlog *b, uint64_t place, wf_unix_ms now)
+void wf_backlog_merged(struct wf_backlog *b, uint64_t place, wf_unix_ms now, bool handed)
 {
-    for (; b->unmerged && b->unmerged->place <= place;
-         b->unmerged = TAILQ_NEXT(b->unmerged, others))
-        b->unmerged->merged_at = now;
+    for (struct wf_backlog_item *i; (i = b->unmerged) && i->place <= place;) {
+        i->merged_at = now;
+        i->lent = handed && i->own && !i->doubtful;
+        b->lent += i->lent;
+        b->unmerged = TAILQ_NEXT(i, others);
+    }
 }

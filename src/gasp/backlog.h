@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 // A node's spool in memory: items in the order in which they came. The first ones are merged, which
-// means that a quorum has them. One thread.
+// means that a quorum has them. An item of its own that the node has handed over is only lent: the
+// other node may be a thief. One thread.
 #ifndef WF_GASP_BACKLOG_H
 #define WF_GASP_BACKLOG_H
 
@@ -21,6 +22,7 @@ struct wf_backlog_item {
     // A node's own finding, which may be its network's fault. A quorum judges for itself, and gets it
     // only if somebody was paged for it.
     bool doubtful;
+    bool own, lent;
     size_t len;
     uint8_t packed[];
 };
@@ -31,11 +33,18 @@ struct wf_backlog {
     uint64_t last, last_deed;         // places: of any item, and of a page or an answer
     size_t bytes;
     wf_unix_ms latest; // no item's time is after it
+    // Lent items that have left the list: the newest WF_SPOOL_LENT_BYTES of them.
+    struct wf_backlog_items aside;
+    size_t aside_bytes;
+    size_t lent; // how many are, in both lists
 };
 
 void wf_backlog_init(struct wf_backlog *b);
-// Frees the first item.
-void wf_backlog_drop(struct wf_backlog *b);
+void wf_backlog_free(struct wf_backlog *b);
+// Takes the first item out. A lent one is set aside, unless the node has seen it committed.
+void wf_backlog_drop(struct wf_backlog *b, bool committed);
+// Takes the oldest item that was set aside, for the caller to free(); NULL: there is none.
+struct wf_backlog_item *wf_backlog_reclaim(struct wf_backlog *b);
 
 // False if no state would take the item.
 bool wf_backlog_fits(const Wf__SpoolItem *item);
@@ -55,7 +64,8 @@ const struct wf_backlog_item *wf_backlog_add(struct wf_backlog *b, struct wf_are
 // Returns a command's worth of the unmerged items behind *place, and moves that to the last of them.
 Wf__SpoolCommand *wf_backlog_part(const struct wf_backlog *b, struct wf_arena *a, bool share,
                                   uint64_t *place);
-void wf_backlog_merged(struct wf_backlog *b, uint64_t place, wf_unix_ms now);
+// handed: by another node's word.
+void wf_backlog_merged(struct wf_backlog *b, uint64_t place, wf_unix_ms now, bool handed);
 
 // Unpacks outside bytes after checking them; NULL: they are no such message.
 void *wf_backlog_unpack(struct wf_arena *a, const ProtobufCMessageDescriptor *d, const void *data,

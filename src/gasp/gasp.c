@@ -33,10 +33,13 @@ struct wf_gasp {
     uint64_t copied;      // the real state's index in it
     struct wf_pulse pulse;
     wf_unix_ms now;
-    bool quorum, handing, poison_told;
+    bool quorum, had_quorum, handing, poison_told;
+    bool on_disk;    // the disk has records
+    size_t appended; // bytes of them since it was cleared
     // When it was last so.
     wf_unix_ms quorum_at, moved_at, well_at, unwell_at, calm_at, helped_at, copied_at, distress_at;
-    atomic_bool well, diverts, stranded, pages;
+    wf_unix_ms more_at;
+    atomic_bool well, holds, diverts, stranded, pages;
     struct wf_gasp_metrics metric;
 };
 
@@ -59,9 +62,34 @@ static Wf__SpoolItem new_item(struct wf_gasp *g, const Wf__Command *c)
     item.id = g->alone.next++;
     item.at_ms = g->now;
     item.region = g->o.region;
+    item.good_at = UINT64_MAX;
+    item.own_clock = !g->had_quorum;
     item.command = (ProtobufCBinaryData){packed.len, (uint8_t *)(uintptr_t)packed.data};
     wf_backlog_date(&g->backlog, &g->arena, &item);
     return item;
+}
+
+static void store(struct wf_gasp *g, const struct wf_backlog_item *i)
+{
+    g->o.store(g->o.ctx, (struct wf_bytes){i->packed, i->len});
+    g->on_disk = true;
+    g->appended += i->len;
+}
+
+// Leaves only the lent items on the disk, if all are merged. It does not write them again each time.
+static void renew_disk(struct wf_gasp *g)
+{
+    const struct wf_backlog *b = &g->backlog;
+    const struct wf_backlog_items *lists[] = {&b->aside, &b->items};
+    if (b->unmerged || !g->on_disk || (b->lent > 0 && g->appended < WF_SPOOL_LENT_BYTES))
+        return;
+    g->o.clear(g->o.ctx);
+    g->on_disk = false;
+    for (size_t k = 0; k < sizeof lists / sizeof *lists; k++)
+        for (const struct wf_backlog_item *i = TAILQ_FIRST(lists[k]); i; i = TAILQ_NEXT(i, others))
+            if (i->lent)
+                store(g, i);
+    g->appended = 0;
 }
 
 static int keep(struct wf_gasp *g, const Wf__SpoolItem *item, bool fresh)
@@ -70,8 +98,9 @@ static int keep(struct wf_gasp *g, const Wf__SpoolItem *item, bool fresh)
     if (rc != WF_OK)
         return rc;
     const struct wf_backlog_item *i = wf_backlog_add(&g->backlog, &g->arena, item);
+    g->holds = g->backlog.unmerged;
     if (i)
-        g->o.store(g->o.ctx, (struct wf_bytes){i->packed, i->len});
+        store(g, i);
     return i ? WF_OK : WF_RESOURCE_EXHAUSTED;
 }
 
@@ -103,11 +132,14 @@ static void keep_pages(struct wf_gasp *g)
 
 void wf_gasp_load(struct wf_gasp *g, struct wf_bytes record)
 {
+    g->on_disk = true;
+    g->appended += record.len;
     wf_arena_reset(&g->arena);
     const Wf__SpoolItem *item =
         wf_backlog_unpack(&g->arena, &wf__spool_item__descriptor, record.data, record.len);
     if (!item || !wf_backlog_fits(item) || !wf_backlog_add(&g->backlog, &g->arena, item))
         wf_log(WF_LOG_ERROR, "a record of the spool cannot be read, and is lost", NULL);
+    g->holds = g->backlog.unmerged;
 }
 
 // --- the copy ------------------------------------------------------------------------------------
@@ -231,6 +263,7 @@ static int take(struct wf_gasp *g, Wf__Command *c, struct wf_bytes *result)
     case WF__COMMAND__REQUEST_SIGNAL:
         return take_unseen(g, new_item(g, c), true);
     case WF__COMMAND__REQUEST_SPOOL:
+        g->more_at = c->spool->more && c->spool->n_items > 0 ? g->now : g->more_at;
         for (size_t i = 0; rc == WF_OK && i < c->spool->n_items; i++)
             rc = i < WF_INTAKE_MAX ? take_unseen(g, *c->spool->items[i], false)
                                    : WF_INVALID_ARGUMENT;
@@ -294,6 +327,7 @@ const Wf__SpoolCommand *wf_gasp_offer(struct wf_gasp *g, struct wf_gasp_way *way
     g->handing |= !way->own && !way->shares;
     Wf__SpoolCommand *c = wf_backlog_part(&g->backlog, &g->arena, way->shares, &way->offered);
     c->more |= g->copy && !wf_sender_idle(g->copy->sender);
+    c->more |= !ago(g, g->more_at, SEARCH); // it may have only the beginning of another's spool
     return c;
 }
 
@@ -306,9 +340,9 @@ void wf_gasp_answered(struct wf_gasp *g, struct wf_gasp_way *way, enum wf_gasp_a
     if (answer == WF_GASP_KEPT && way->shares)
         way->shared = way->offered;
     if (way->well && !way->shares && g->backlog.unmerged) {
-        wf_backlog_merged(&g->backlog, way->offered, g->now);
-        if (!g->backlog.unmerged)
-            g->o.clear(g->o.ctx);
+        wf_backlog_merged(&g->backlog, way->offered, g->now, !way->own);
+        g->holds = g->backlog.unmerged;
+        renew_disk(g);
     }
     if (way->well && (way->own ? g->well : !way->shares || !g->backlog.unmerged))
         g->helped_at = g->now;
@@ -340,9 +374,9 @@ static const char *cause(const struct wf_gasp *g, const struct wf_gasp_moment *m
 
 void wf_gasp_set_time(struct wf_gasp *g, wf_unix_ms now)
 {
-    wf_unix_ms *all[] = {&g->quorum_at,  &g->moved_at,  &g->well_at,   &g->unwell_at,
-                         &g->calm_at,    &g->helped_at, &g->copied_at, &g->distress_at,
-                         &g->alone.from, &g->alone.news};
+    wf_unix_ms *all[] = {&g->quorum_at,  &g->moved_at,   &g->well_at,   &g->unwell_at,
+                         &g->calm_at,    &g->helped_at,  &g->copied_at, &g->distress_at,
+                         &g->alone.from, &g->alone.news, &g->more_at};
     for (size_t i = 0; now < g->now && i < sizeof all / sizeof *all; i++)
         *all[i] -= g->now - now;
     g->now = now;
@@ -360,6 +394,7 @@ static void look(struct wf_gasp *g, const struct wf_gasp_moment *m)
         g->moved_at = g->now;
     if ((g->quorum = m->quorum))
         g->quorum_at = g->now;
+    g->had_quorum |= g->quorum;
     g->well = g->quorum && !stands_still(g, SEARCH);
     *(g->well ? &g->well_at : &g->unwell_at) = g->now;
     if ((g->well && !g->backlog.unmerged) || g->pulse.rank == 0)
@@ -415,13 +450,35 @@ static void hand_over_poison(struct wf_gasp *g, const char *why)
     g->poison_told = keep(g, &item, true) == WF_OK;
 }
 
+static bool is_committed(struct wf_gasp *g, const struct wf_backlog_item *i)
+{
+    return wf_state_has_item(g->o.sender.reader, i->id, i->at);
+}
+
+// Lets merged items go. A node that has caught up spools again what it has lent and its state lacks.
+static void let_go(struct wf_gasp *g)
+{
+    struct wf_backlog *b = &g->backlog;
+    struct wf_backlog_item *i;
+    while ((i = TAILQ_FIRST(&b->items)) && i != b->unmerged) {
+        bool committed = is_committed(g, i);
+        if (!committed && (g->stranded || !ago(g, i->merged_at, KEPT)) &&
+            !(i->lent && g->well && ago(g, i->merged_at, ELECTION)))
+            break;
+        wf_backlog_drop(b, committed);
+    }
+    while (g->well && (i = wf_backlog_reclaim(b))) {
+        if (!is_committed(g, i))
+            wf_gasp_load(g, (struct wf_bytes){i->packed, i->len}); // the disk still has it
+        free(i);
+    }
+    renew_disk(g);
+}
+
 static void tidy(struct wf_gasp *g)
 {
-    const struct wf_backlog_item *i;
-    while ((i = TAILQ_FIRST(&g->backlog.items)) && i != g->backlog.unmerged &&
-           ((!g->stranded && ago(g, i->merged_at, KEPT)) ||
-            wf_state_has_item(g->o.sender.reader, i->id)))
-        wf_backlog_drop(&g->backlog);
+    let_go(g);
+    const struct wf_backlog_item *i = TAILQ_FIRST(&g->backlog.items);
     if (g->well && !g->copy && !i) // the cluster has got through what crashed the copy
         g->o.caution = WF_CAUTION_NONE;
     if (g->copy && !wf_sender_idle(g->copy->sender))
@@ -491,8 +548,7 @@ struct wf_gasp *wf_gasp_new(const struct wf_gasp_options *o, wf_unix_ms now)
 void wf_gasp_free(struct wf_gasp *g)
 {
     wf_copy_free(g->copy);
-    while (!TAILQ_EMPTY(&g->backlog.items))
-        wf_backlog_drop(&g->backlog);
+    wf_backlog_free(&g->backlog);
     wf_arena_free(&g->arena);
     pthread_mutex_destroy(&g->lock);
     free(g);
@@ -501,6 +557,11 @@ void wf_gasp_free(struct wf_gasp *g)
 bool wf_gasp_well(const struct wf_gasp *g)
 {
     return g->well;
+}
+
+bool wf_gasp_holds(const struct wf_gasp *g)
+{
+    return g->holds;
 }
 
 bool wf_gasp_diverts(const struct wf_gasp *g)

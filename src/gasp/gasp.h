@@ -24,6 +24,7 @@ struct wf_gasp_options {
     int64_t late_ms; // WF_GASP_MS; all other times are parts of it
     uint64_t random; // new at each start
     enum wf_caution caution;
+    bool spool_only; // the state is old, and the cluster sees to what is due in it
     void (*store)(void *ctx, struct wf_bytes record); // append it to the disk's spool
     void (*clear)(void *ctx);                         // no record so far is needed any more
     void (*applying)(void *ctx, bool begins);         // around each command of the copy; or NULL
@@ -78,6 +79,7 @@ bool wf_gasp_troubled(const struct wf_gasp *g);
 // --- any thread ----------------------------------------------------------------------------------
 
 bool wf_gasp_well(const struct wf_gasp *g);     // there is a quorum, and it does what is due
+bool wf_gasp_holds(const struct wf_gasp *g);    // the spool has something that no quorum has taken
 bool wf_gasp_diverts(const struct wf_gasp *g);  // commands come here without trying the cluster
 bool wf_gasp_stranded(const struct wf_gasp *g); // it has looked for a quorum, and found none
 bool wf_gasp_pages(const struct wf_gasp *g);    // this node pages by itself

@@ -153,12 +153,13 @@ int wf_state_pulse(struct wf_state_reader *r, const char *node, struct wf_pulse 
         r->db,
         "SELECT applied, time, (SELECT count(*) FROM members WHERE role), (SELECT count(*)"
         " FROM members WHERE role AND name <= (SELECT name FROM members WHERE name = ? AND role)),"
-        " coalesce(at, ?), d.name FROM meta LEFT JOIN (SELECT at, at || kind || id AS name FROM due"
-        " ORDER BY at, kind, id LIMIT 1) d",
+        " coalesce(at, ?), d.name, incarnation FROM meta LEFT JOIN (SELECT at,"
+        " at || kind || id AS name FROM due ORDER BY at, kind, id LIMIT 1) d",
         "si", node, INT64_MAX);
 
     while (wf_db_next(r->db, q)) {
         *out = (struct wf_pulse){.applied = (uint64_t)sqlite3_column_int64(q, 0),
+                                 .incarnation = (uint64_t)sqlite3_column_int64(q, 6),
                                  .time = sqlite3_column_int64(q, 1),
                                  .n = (unsigned)sqlite3_column_int(q, 2),
                                  .rank = (unsigned)sqlite3_column_int(q, 3),
@@ -183,9 +184,10 @@ size_t wf_state_others(struct wf_state_reader *r, const char *node, const char *
     return n;
 }
 
-bool wf_state_has_item(struct wf_state_reader *r, uint64_t id)
+bool wf_state_has_item(struct wf_state_reader *r, uint64_t id, wf_unix_ms at)
 {
-    bool has = wf_db_int(r->db, 0, "SELECT 1 FROM spooled WHERE id = ?", "i", (int64_t)id);
+    bool has =
+        wf_db_int(r->db, 0, "SELECT 1 FROM spooled WHERE id = ? AND at = ?", "ii", (int64_t)id, at);
 
     return wf_reader_finish(r, WF_OK, NULL) == WF_OK && has;
 }

@@ -31,7 +31,7 @@ Wf__SpooledPage *wf_state_changed_page(struct wf_state *copy, struct wf_arena *a
 
 // What a node watches of its real state.
 struct wf_pulse {
-    uint64_t applied;
+    uint64_t applied, incarnation;
     wf_unix_ms time, due; // of the last entry, and of the first row that is due; INT64_MAX: none
     uint64_t row;         // tells that row from others
     unsigned rank, n;     // the node's place among the members, from 1 on; 0: it is none
@@ -41,7 +41,7 @@ int wf_state_pulse(struct wf_state_reader *r, const char *node, struct wf_pulse 
 // Lists the addresses of the other members. They belong to the reader.
 size_t wf_state_others(struct wf_state_reader *r, const char *node,
                        const char *out[WF_MEMBERS_MAX]);
-bool wf_state_has_item(struct wf_state_reader *r, uint64_t id);
+bool wf_state_has_item(struct wf_state_reader *r, uint64_t id, wf_unix_ms at);
 
 // --- for the rules, in a copy -------------------------------------------------------------------
 

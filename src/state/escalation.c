@@ -448,7 +448,8 @@ Wf__Alert *wf_alert_signal_to(struct wf_op *op, const Wf__Actor *by, const Wf__S
 {
     Wf__Signal *s = wf_signal_fit(op->arena, given);
     wf_unix_ms rises;
-    Wf__Urgency urgency = wf_service_urgency(&op->s->db, op->arena, service, s, op->time, &rises);
+    Wf__Urgency urgency =
+        wf_service_urgency(&op->s->db, op->arena, service, s, wf_when(op), &rises);
     struct wf_alert a;
     bool known = wf_alert_load(op, number, &a);
 

@@ -11,6 +11,7 @@
 #include "state/reader.h"
 #include "state/lost_time.h"
 #include "state/refuse.h"
+#include "state/spooled.h"
 #include "state/stand_ins.h"
 
 enum { REMOVED = 0 }; // stands for the role of a removed member
@@ -301,8 +302,10 @@ static void note_removed(struct wf_op *op, const Wf__MembersCommand *c, bool rec
             gone[n++] = wf_arena_text(op->arena, wf_db_text(q, 0));
     for (size_t i = 0; i < n; i++) {
         wf_db_run(&op->s->db, "UPDATE members SET role = 0 WHERE name = ?", "s", gone[i]);
-        if (recovered)
+        if (recovered) // what it has given to this node before has no other way to the record
             wf_db_run(&op->s->db, "INSERT OR IGNORE INTO left_behind VALUES(?)", "s", gone[i]);
+        else
+            wf_spooled_oust(op);
         tell(op, c->asked_by, gone[i], WF__CLUSTER_ACTION__MEMBER_REMOVED, "");
         wf_db_run(&op->s->db, "DELETE FROM member_plans WHERE node = ?", "s", gone[i]);
         wf_stand_ins_forget(op, gone[i]);

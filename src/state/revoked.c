@@ -8,6 +8,7 @@
 #include "proto/time.h"
 #include "state/access.h"
 #include "state/refuse.h"
+#include "state/spooled.h"
 
 Wf__RevokedCertificate *wf_revoked_row(struct wf_arena *a, sqlite3_stmt *q)
 {
@@ -168,6 +169,8 @@ static void put(struct wf_op *op, const char *serial, const Wf__RevokeCertificat
               "sissisi", serial, (int64_t)r->kind, r->name, r->reason, op->time, op->actor->name,
               end);
     wf_revoked_changed(op);
+    if (r->kind != WF__ACTOR_KIND__USER && r->kind != WF__ACTOR_KIND__SERVICE)
+        wf_spooled_oust(op);
 }
 
 void wf_certificate_revoke(struct wf_op *op, const Wf__RevokeCertificateRequest *r)

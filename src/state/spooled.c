@@ -64,7 +64,19 @@ size_t wf_spooled_cost(const Wf__SpoolItem *item)
     return !fits ? WF_INTAKE_MAX + 1 : p ? p->n_attempts + item->page->n_alerts : 1;
 }
 
+void wf_spooled_vouch(const Wf__SpoolCommand *c, uint64_t index)
+{
+    for (size_t i = 0; i < c->n_items; i++)
+        if (c->items[i]->good_at > index)
+            c->items[i]->good_at = index;
+}
+
 // --- for other rules ----------------------------------------------------------------------------
+
+void wf_spooled_oust(struct wf_op *op)
+{
+    wf_mark_set(&op->s->db, WF_MARK_OUSTED, "", "", (int64_t)op->s->meta.applied);
+}
 
 int64_t wf_spooled_alert(struct wf_db *db, int64_t number)
 {
@@ -162,7 +174,7 @@ static bool is_over(struct wf_op *op, const Wf__Command *c)
     const char *service = "";
     const Wf__Signal *s = trigger_of(op, c, &service);
 
-    if (!s || !*s->key || wf_route_alert(op, service, s->key) != 0)
+    if (!s || !*s->key || op->spooled->own_clock || wf_route_alert(op, service, s->key) != 0)
         return false;
     int64_t number = wf_db_int(db, 0,
                                "SELECT max(id) FROM alerts WHERE id IN (SELECT id FROM alerts"
@@ -277,6 +289,24 @@ static void merge_page(struct wf_op *op, Wf__SpooledPage *s)
     wf_covers_merge(op, s);
 }
 
+// A retry may be spooled although its first try has reached the log. Both name one alert.
+static void name_twin(struct wf_op *op, const Wf__Command *c, ProtobufCBinaryData first)
+{
+    const Wf__Alert *m = NULL;
+
+    if (c->request_case == WF__COMMAND__REQUEST_TRIGGER_ALERT) {
+        const Wf__TriggerAlertResponse *r = wf_arena_unpack(
+            op->arena, &wf__trigger_alert_response__descriptor, first.len, first.data);
+        m = r ? r->alert : NULL;
+    } else if (c->request_case == WF__COMMAND__REQUEST_CALL_PEOPLE) {
+        const Wf__CallPeopleResponse *r = wf_arena_unpack(
+            op->arena, &wf__call_people_response__descriptor, first.len, first.data);
+        m = r ? r->alert : NULL;
+    }
+    if (m)
+        wf_spooled_names(op, wf_spooled_alert(&op->s->db, wf_alert_number(m->id)));
+}
+
 static const Wf__Result *merge_command(struct wf_op *op)
 {
     const Wf__Command *c = command_of(op);
@@ -290,7 +320,20 @@ static const Wf__Result *merge_command(struct wf_op *op)
     const Wf__Result *r = c ? wf_apply_spooled(op, c) : NULL;
     if (!r || r->code != WF_OK)
         tell_of_refusal(op, c, r && r->detail ? r->detail->reason : "malformed");
+    else if (r->repeated)
+        name_twin(op, c, r->response);
     return r;
+}
+
+// Refuses an item once. Its row has another time, so that its maker can still bring it.
+static void distrust(struct wf_op *op)
+{
+    const Wf__SpoolItem *item = op->spooled;
+
+    wf_db_run(&op->s->db, "INSERT OR IGNORE INTO spooled VALUES(?, ?, 0, 0)", "ii",
+              (int64_t)item->id, op->time + (op->time == item->at_ms));
+    if (sqlite3_changes(op->s->db.conn) > 0 && !item->page)
+        tell_of_refusal(op, command_of(op), "it may come from a node that was removed or revoked");
 }
 
 static const Wf__Result *merge(struct wf_op *op, Wf__SpoolItem item)
@@ -301,11 +344,16 @@ static const Wf__Result *merge(struct wf_op *op, Wf__SpoolItem item)
     if (wf_db_int(db, 0, "SELECT at FROM spooled WHERE id = ?", "i", (int64_t)item.id) ==
         item.at_ms)
         return NULL;
-    wf_db_run(db, "REPLACE INTO spooled VALUES(?, ?, 0, 0)", "ii", (int64_t)item.id, item.at_ms);
     item.region = wf_signal_line(op->arena, item.region, WF_NODE_NAME_MAX);
     op->spooled = &item;
     wf_covers_after_item(op);
-    if (item.page)
+    bool trusted = item.good_at >= (uint64_t)wf_mark(db, WF_MARK_OUSTED, "", "");
+    if (trusted)
+        wf_db_run(db, "REPLACE INTO spooled VALUES(?, ?, 0, 0)", "ii", (int64_t)item.id,
+                  item.at_ms);
+    if (!trusted)
+        distrust(op);
+    else if (item.page)
         merge_page(op, item.page);
     else
         r = merge_command(op);

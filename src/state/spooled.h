@@ -4,6 +4,8 @@
 //
 // - An item counts once, however many nodes bring it.
 // - Its command is judged now, in its own caller's name. Steps and answers count from its own time.
+// - A node that is behind may have taken an item from one that was removed or revoked. Such an item
+//   does not count, but the copy of the node that made it still does.
 // - An old word does not undo a newer one: it resolves no alert that was repeated since, and opens
 //   none that was resolved since.
 // - Provisional numbers of alerts and pages go on naming them for WF_SPOOL_KEPT_MS.
@@ -19,6 +21,11 @@
 bool wf_spooled_takes(int request_case);
 // Returns an item's share of the WF_INTAKE_MAX of a command; more than that if it is malformed.
 size_t wf_spooled_cost(const Wf__SpoolItem *item);
+
+// For a node that takes items from another one, which is a member as of that index.
+void wf_spooled_vouch(const Wf__SpoolCommand *c, uint64_t index);
+// This entry removes a node, or may revoke a node's certificate.
+void wf_spooled_oust(struct wf_op *op);
 
 // In a private copy the response is the Result of the last item's command.
 void wf_spooled_merge(struct wf_op *op, const Wf__SpoolCommand *c);

@@ -67,8 +67,7 @@ int LLVMFuzzerTestOneInput(const uint8_t *data, size_t size)
     if (b.unmerged)
         merge(wf_backlog_part(&b, &a, true, &place), &a);
     WF_ASSERT((place != 0) == (b.unmerged != NULL));
-    while (b.unmerged)
-        wf_backlog_drop(&b);
+    wf_backlog_free(&b);
     wf_arena_free(&a);
     return 0;
 }

@@ -8,6 +8,7 @@
 #include "dark.h"
 #include "gasp/gasp.h"
 #include "gossip.h"
+#include "state/spooled.h"
 
 enum { BEAT_MS = 100, PATIENCE_MS = 3000 };
 
@@ -197,6 +198,8 @@ static void offer(struct life *l, struct server *to)
 
     if (!part)
         return;
+    if (!way->own && afloat(to->life))
+        wf_spooled_vouch(part, wf_state_applied(to->life->state));
     struct sim_errand *r = by_node(l, to->life, WF__COMMAND__REQUEST_SPOOL, part);
     r->way = way;
     r->empty = part->n_items == 0;

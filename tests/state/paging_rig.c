@@ -31,9 +31,11 @@ static int apply(const char *who, const char *command, const char *body)
 
     wf_arena_init(&a, WF_CALL_MEMORY_MAX);
     char *json = wf_arena_printf(
-        &a, "{'request_id_assigned':true,'sender':'%s','caller':{'name':'%s','kind':%d},'%s':{%s}}",
-        rig.leader, who ? who : rig.leader, who ? WF__ACTOR_KIND__USER : WF__ACTOR_KIND__NODE,
-        command, body);
+        &a,
+        "{'request_id':'%s','request_id_assigned':%s,'sender':'%s','caller':{'name':'%s','kind':%d}"
+        ",'%s':{%s}}",
+        rig.request_id ? rig.request_id : "", rig.request_id ? "false" : "true", rig.leader,
+        who ? who : rig.leader, who ? WF__ACTOR_KIND__USER : WF__ACTOR_KIND__NODE, command, body);
     for (char *p = json; (p = strchr(p, '\''));)
         *p = '"';
     if (wf_json_read(schema, &wf__command__descriptor, json, strlen(json), &a, &m, &err) != WF_OK)
@@ -42,6 +44,7 @@ static int apply(const char *who, const char *command, const char *body)
     int code = rig.elsewhere ? rig.elsewhere((struct wf_bytes){packed, len})
                              : world_apply(&rig.w, packed, len);
     rig.elsewhere = NULL;
+    rig.request_id = NULL;
     wf_arena_free(&a);
     return code;
 }

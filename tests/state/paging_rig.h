@@ -26,6 +26,7 @@ struct rig {
     // 90 s, or NULL for nothing. Without this function: SENT.
     const char *(*outcome)(const char *node, const char *provider);
     const char *leader;
+    const char *request_id;                    // of the next command, which is then remembered
     int (*elsewhere)(struct wf_bytes command); // takes the next command in place of the state
 };
 extern struct rig rig;

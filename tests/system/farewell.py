@@ -31,6 +31,9 @@ with InitCluster() as c:
     pager.person("owner")
     pager.service(0, ("ada", 3600))
     c.grant_role("owner", ADMIN)
+    pager.service(1, ("owner", 240), ("ada", 3600))
+    pager.fire(1, "the cluster's business")
+    wait_for("its first page", lambda: pager.pages("owner"), 60)
     c.settle()
 
     step("only syd-1 has an alert, and fra-1 goes on alone")
@@ -53,6 +56,7 @@ with InitCluster() as c:
     print(wait_for("the page", lambda: pager.pages("ada"), 5)[0]["title"])
     check(pager.pages("ada")[0]["no_quorum"] == "syd", "the page has no mark")
     check(any("spool has 1 alert" in page["title"] for page in pager.arrived), "the owners have not heard of it")
+    check(len(pager.pages("ada")) == 1, "it has escalated an alert of the cluster")
     check("db is down" in syd.process.tail(10000), "its log does not list the alert")
     check("hands its spool over" not in fra.process.tail(10000), "the cluster has taken its spool")
 

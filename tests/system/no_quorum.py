@@ -1,6 +1,7 @@
 #!/usr/bin/python3
 # SPDX-License-Identifier: Apache-2.0
 """Real nodes page without a quorum, with a stuck consensus thread, with a full disk, and after a poison entry."""
+import itertools
 import json
 import os
 import pathlib
@@ -41,9 +42,10 @@ def ask(node, path, body=None):
         connection.close()
 
 
-def send(node, service, what):
+def send(node, service, what, details=""):
     return ask(node, "/v2/enqueue", json.dumps(dict(
-        routing_key="%032d" % service, event_action="trigger", dedup_key=what, payload=dict(summary=what))))
+        routing_key="%032d" % service, event_action="trigger", dedup_key=what,
+        payload=dict(summary=what, custom_details=details))))
 
 
 def fire(node, service, what):
@@ -84,7 +86,7 @@ with Planted() as c:
     c.start()
     fra, iad, syd = c.nodes
     pager, cli = Pager(c), Cli(c)
-    for number, user in enumerate(("ada", "bob", "cat", "dan", "eve", "fay", "owner")):
+    for number, user in enumerate(("ada", "bob", "cat", "dan", "eve", "fay", "owner", "gus", "hal")):
         pager.person(user)
         pager.service(number, (user, 3600))
     c.grant_role("owner", ADMIN)
@@ -139,6 +141,19 @@ with Planted() as c:
     check("no_quorum" not in page_to("cat") and "\nwatchfire_last_gasp 0" in ask(stuck, "/metrics")[2],
           "the stuck node has paged")
     flag(stuck, "stuck").unlink()
+    healed()
+
+    step("on short disks one sender's noise is spooled, and other alerts and their answers pass it by")
+    for node in c.nodes:
+        flag(node, "full").touch()
+    noise = itertools.count()
+    wait_for("last gasp", lambda: send(fra, 8, str(next(noise)), "x" * 8000)
+             and "\nwatchfire_last_gasp 1" in ask(fra, "/metrics")[2], 120)
+    check(fire(fra, 7, "dns is down") == "quorum", "another sender's alert is spooled")
+    answer = ask(fra, page_to("gus")["link"].removeprefix(PUBLIC), "do=ack")
+    check(answer[0] == 200 and answer[1] != "node" and "is acknowledged" in answer[2], str(answer))
+    for node in c.nodes:
+        flag(node, "full").unlink()
     healed()
 
     step("nodes that start on full disks page, and go on by themselves when there is room")

@@ -1,0 +1,197 @@
+// SPDX-License-Identifier: Apache-2.0
+#include "gasp_rig.h"
+
+#include <string.h>
+
+#include "proto/wire.h"
+#include "state/spooled.h"
+
+static const char *const names[] = {"fra", "iad", "syd"};
+struct node nodes[NODES], *asked;
+struct sent sent[SENT];
+size_t n_sent, n_seen;
+bool ticks, commits;
+
+static int seconds(void)
+{
+    return (int)((rig.w.now - rig.began) / 1000);
+}
+
+struct wf_courier *wf_courier_new(uv_loop_t *loop, const char *ca)
+{
+    (void)ca;
+    return (void *)loop;
+}
+
+void wf_courier_close(struct wf_courier *c)
+{
+    (void)c;
+}
+
+void wf_trip_call_off(struct wf_trip *t)
+{
+    (void)t;
+}
+
+struct wf_trip *wf_courier_send(struct wf_courier *c, const struct wf_dispatch *e, unsigned ms,
+                                wf_trip_fn *done, void *ctx)
+{
+    (void)ms;
+    assert_true(n_sent < SENT);
+    if (((struct node *)c)->mute)
+        return NULL;
+    sent[n_sent].by = (struct node *)c;
+    sent[n_sent].at = seconds();
+    sent[n_sent].done = done;
+    sent[n_sent].ctx = ctx;
+    snprintf(sent[n_sent].text, sizeof sent->text, "%s %s", e->url, e->body);
+    return (void *)&sent[n_sent++];
+}
+
+static void store(void *node, struct wf_bytes record)
+{
+    struct node *n = node;
+    assert_true(n->records < RECORDS);
+    wf_buf_init(&n->disk[n->records], record.len);
+    wf_buf_append(&n->disk[n->records++], record.data, record.len);
+}
+
+static void clear(void *node)
+{
+    for (struct node *n = node; n->records > 0;)
+        wf_buf_free(&n->disk[--n->records]);
+}
+
+void start(int i)
+{
+    static uint64_t random;
+    struct node *n = &nodes[i];
+    struct wf_gasp_options o = {.sender = {.loop = &n->loop,
+                                           .reader = rig.w.r,
+                                           .metrics = n->metrics = wf_metrics_new(),
+                                           .node = names[i]},
+                                .region = names[i],
+                                .late_ms = WF_GASP_MS,
+                                .random = random += 1000000,
+                                .caution = n->caution,
+                                .store = store,
+                                .clear = clear,
+                                .ctx = n};
+    n->g = wf_gasp_new(&o, rig.w.now);
+    memset(n->ways, 0, sizeof n->ways);
+    n->ways[i].own = true;
+    for (size_t k = 0; k < n->records; k++)
+        wf_gasp_load(n->g, (struct wf_bytes){n->disk[k].data, n->disk[k].len});
+    wf_gasp_beat(n->g, &(struct wf_gasp_moment){.now = rig.w.now});
+}
+
+void end(int i)
+{
+    wf_gasp_free(nodes[i].g);
+    wf_metrics_free(nodes[i].metrics);
+}
+
+int take(struct wf_bytes command)
+{
+    struct wf_bytes result;
+    struct wf_err err;
+    return wf_gasp_take(asked->g, command, &result, &err);
+}
+
+enum wf_gasp_answer carry(struct node *from, struct node *to, const Wf__SpoolCommand *part)
+{
+    WF_SCOPED_BUF(b, WF_COMMAND_MAX);
+    struct wf_command c;
+    if (from != to)
+        wf_spooled_vouch(part, to->behind ? to->behind : wf_state_applied(rig.w.s));
+    wf_command_by_node(&c, "fra", "", WF__COMMAND__REQUEST_SPOOL, part);
+    assert_int_equal(wf_command_append(&c, &b), WF_OK);
+    if (from == to ? !commits : from->cut || to->cut || to->dead)
+        return WF_GASP_FAILED;
+    if (from != to && to->swallows)
+        return WF_GASP_WELL;
+    asked = to;
+    if (from != to && (!wf_gasp_well(to->g) || (!commits && !part->share)))
+        return take((struct wf_bytes){b.data, b.len}) == WF_OK ? WF_GASP_KEPT : WF_GASP_FAILED;
+    if (!part->share)
+        assert_int_equal(world_apply(&rig.w, b.data, b.len), WF_OK);
+    return WF_GASP_WELL;
+}
+
+static void work(struct node *n)
+{
+    static const uint8_t body[] = "{\"id\":\"x\",\"event\":\"message\"}";
+    const struct wf_dispatch_end taken = {
+        .left = true, .status = 200, .body = {body, sizeof body - 1}};
+    const Wf__SpoolCommand *part;
+    size_t before = n_sent;
+    wf_gasp_beat(n->g, &(struct wf_gasp_moment){.now = rig.w.now, .quorum = n->quorum});
+    for (wf_gasp_turn(n->g); before < n_sent; wf_gasp_turn(n->g), before++)
+        sent[before].done(sent[before].ctx, &taken);
+    for (int k = 0; k < NODES; k++)
+        if ((part = wf_gasp_offer(n->g, &n->ways[k])))
+            wf_gasp_answered(n->g, &n->ways[k], carry(n, &nodes[k], part));
+}
+
+// The cluster ticks before the spools come, as it does after an election.
+void run(int to)
+{
+    while (seconds() < to) {
+        rig.w.now += 1000;
+        if (ticks)
+            until(seconds());
+        for (struct node *n = nodes; n < nodes + NODES; n++)
+            if (!n->dead)
+                work(n);
+        if (ticks && rig.w.s->meta.time == rig.w.now)
+            ok(NULL, "tick", " "); // the rig sends after its own commands
+    }
+}
+
+void heal(void)
+{
+    ticks = true;
+    for (int i = 0; i < NODES; i++)
+        nodes[i].quorum = true;
+}
+
+const char *gasped(int at, int node, const char *words)
+{
+    static char id[40];
+    assert_true(n_seen < n_sent);
+    const char *text = sent[n_seen].text, *alt = strstr(text, "ALT-");
+    snprintf(id, sizeof id, "[no quorum, region %s]", names[node]);
+    if (sent[n_seen].at != at || !strstr(text, id) || !strstr(text, words))
+        fail_msg("at %d: %s", sent[n_seen].at, text);
+    n_seen++;
+    snprintf(id, sizeof id, "%.*s", alt ? (int)strcspn(alt, " ,") : 0, alt ? alt : "");
+    return id;
+}
+
+int set_up(void **state)
+{
+    rig_open(state);
+    rig.w.s->gasp_ms = WF_GASP_MS;
+    memset(nodes, 0, sizeof nodes);
+    n_sent = n_seen = 0;
+    ticks = false;
+    commits = true;
+    contact("sam", "NTFY", AFTER(0));
+    contact("tia", "NTFY", AFTER(0));
+    steps(STEP("sam", 100) "," STEP("tia", 3600));
+    until(0);
+    for (int i = 0; i < NODES; i++)
+        start(i);
+    return 0;
+}
+
+int tear_down(void **state)
+{
+    for (int i = 0; i < NODES; i++) {
+        end(i);
+        clear(&nodes[i]);
+    }
+    if (n_seen < n_sent)
+        fail_msg("at %d: %s", sent[n_seen].at, sent[n_seen].text);
+    return rig_close(state);
+}

@@ -1,0 +1,57 @@
+#!/usr/bin/python3
+# SPDX-License-Identifier: Apache-2.0
+"""A revoked node's key gives a spool to a member that has missed the revocation. It does not count."""
+import http.client
+import os
+import signal
+import ssl
+import time
+
+from lib import Cli, Cluster, check, pb, step, wait_for
+from harness.pages import Pager
+
+RESOLVE_ALERT, USER, OWN = 143, 1, b"\x31" + b"\xff" * 8  # the last: good_at as the item's maker sets it
+
+
+def give(node, certificate, body):
+    tls = ssl.create_default_context(cafile=c.ca)
+    tls.load_cert_chain(*certificate)
+    connection = http.client.HTTPSConnection(node.admin, context=tls, timeout=20)
+    try:
+        connection.request("POST", "/spool", body)
+        return connection.getresponse().status
+    except OSError:
+        return 0
+    finally:
+        connection.close()
+
+
+with Cluster() as c:
+    c.start()
+    fra, iad, syd = c.nodes
+    pager, cli = Pager(c), Cli(c)
+    pager.person("ada")
+    pager.service(0, ("ada", 3600))
+    pager.fire(0)
+    alert = wait_for("a page", lambda: pager.pages("ada"), 60)[0]["alert"]["id"]
+    c.settle()
+
+    step("syd-1 is revoked while iad-1 is away")
+    iad.stop()
+    c.leader()
+    pager.call("AccessService/RevokeCertificate", kind="ACTOR_KIND_NODE", name=syd.name)
+    syd.process.kill()
+
+    step("iad-1 starts alone, and takes the thief's word that root has resolved the alert")
+    fra.process.freeze()
+    c.start_node(iad)
+    command = pb.encode({2: True, 3: pb.encode({2: "root", 3: USER}), RESOLVE_ALERT: pb.encode({2: alert})})
+    item = pb.encode({1: 20000000000, 2: int(time.time() * 1000), 3: "syd", 4: command}) + OWN
+    key = [os.path.join(c.folder, syd.name + end) for end in (".pem", "-key.pem")]
+    wait_for("the spool to be taken", lambda: give(iad, key, pb.encode({1: [item]})) == 202, 60)
+
+    step("the merge refuses it, on the record")
+    fra.process.send(signal.SIGCONT)
+    wait_for("the refusal", lambda: "removed or revoked" in " ".join(cli("log", "show")[1].split()), 90, 0.5)
+    state = pager.call("AlertService/GetAlert", alertId=alert)["alert"]["state"]
+    check(state == "ALERT_STATE_TRIGGERED", state)
