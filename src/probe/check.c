@@ -1,4 +1,5 @@
 // SPDX-License-Identifier: Apache-2.0
+#include <limits.h>
 #include <stdlib.h>
 #include <string.h>
 
@@ -22,12 +23,42 @@ static void on_closed(uv_handle_t *h)
     free(k);
 }
 
-void wf_check_cancel(struct wf_check *k)
+static void release(struct wf_check *k)
 {
     wf_check_hang_up(k);
     LIST_REMOVE(k, others);
     k->checker->n--;
     uv_close((uv_handle_t *)&k->timer, on_closed);
+}
+
+static void on_lookup_over(uv_timer_t *t)
+{
+    release(t->data);
+}
+
+// The transfer goes on without a time-out, since only its end tells that the thread has ended.
+void wf_check_cancel(struct wf_check *k)
+{
+    enum { LOST_MS = 60000 }; // twice what glibc waits for three name servers
+    if (!k->looking) {
+        release(k);
+        return;
+    }
+    k->abandoned = true;
+    LIST_REMOVE(k, others);
+    LIST_INSERT_HEAD(&k->checker->lookups, k, others);
+    uv_timer_stop(&k->timer);
+    if (k->lost || !SET(CONNECTTIMEOUT_MS, (long)INT_MAX))
+        uv_timer_start(&k->timer, on_lookup_over, LOST_MS, 0);
+}
+
+unsigned wf_checker_lookups(const struct wf_checker *c, const char *maker)
+{
+    const struct wf_check *k;
+    unsigned n = 0;
+    LIST_FOREACH(k, &c->lookups, others)
+    n += !maker || strcmp(k->spec.maker, maker) == 0;
+    return n;
 }
 
 static void on_over(uv_timer_t *t)
@@ -80,6 +111,12 @@ static void on_timeout(uv_timer_t *t)
 static void on_transferred(void *check, CURLcode code)
 {
     struct wf_check *k = check;
+    k->lost = k->looking && code == CURLE_OPERATION_TIMEDOUT;
+    k->looking = k->lost;
+    if (k->abandoned) {
+        release(k);
+        return;
+    }
     if (k->result.total_us)
         return;
     if (code != CURLE_OK)
@@ -96,8 +133,9 @@ static void on_transferred(void *check, CURLcode code)
 static bool copy_spec(struct wf_check *k)
 {
     struct wf_check_spec *s = &k->spec;
-    const char **texts[] = {&s->target,  &s->address, &s->ca,      &s->send,   &s->expect,
-                            &s->pattern, &s->method,  &s->service, &s->record, &s->server};
+    const char **texts[] = {&s->target, &s->address, &s->ca,     &s->send,
+                            &s->expect, &s->pattern, &s->method, &s->service,
+                            &s->record, &s->server,  &s->maker};
     uint32_t *statuses = wf_arena_calloc(&k->arena, s->n_statuses + 1, sizeof *statuses);
 
     for (size_t i = 0; i < sizeof texts / sizeof *texts; i++)
@@ -151,7 +189,9 @@ struct wf_checker *wf_checker_new(uv_loop_t *loop, const struct wf_checker_optio
 void wf_checker_close(struct wf_checker *c)
 {
     while (!LIST_EMPTY(&c->checks))
-        wf_check_cancel(LIST_FIRST(&c->checks));
+        release(LIST_FIRST(&c->checks));
+    while (!LIST_EMPTY(&c->lookups))
+        release(LIST_FIRST(&c->lookups));
     wf_transfers_close(c->transfers);
     free(c);
 }

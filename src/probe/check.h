@@ -27,6 +27,7 @@ struct wf_check_spec {
     const char *target;
     unsigned timeout_ms; // for all of it; not 0
     unsigned family;     // 4 or 6; 0: whichever connects first
+    const char *maker;   // for wf_checker_lookups()
     const char *address; // a host to connect to in place of the target's, whose name still counts
 
     bool tls;               // TCP and GRPC: over TLS
@@ -113,5 +114,9 @@ struct wf_check *wf_check_start(struct wf_checker *c, const struct wf_check_spec
                                 wf_check_fn *done, void *ctx);
 // Ends a check without a call of done.
 void wf_check_cancel(struct wf_check *k);
+
+// The thread that looks up a name cannot be stopped. A check that ends before it counts as under
+// way until the system's resolver gives up. Returns how many such checks a maker has; NULL: all.
+unsigned wf_checker_lookups(const struct wf_checker *c, const char *maker);
 
 #endif

@@ -17,15 +17,21 @@ uint32_t wf_check_elapsed_us(const struct wf_check *k)
     return us < UINT32_MAX ? (uint32_t)us : UINT32_MAX;
 }
 
+static void begin(struct wf_check *k)
+{
+    k->waiting = WF_CHECK_NAME;
+    k->unmet.error = WF_CHECK_OK;
+    k->tried = false;
+    k->result.resolved_us = k->result.connected_us = k->result.secured_us = 0;
+}
+
 // Each redirect begins here again.
 static int on_resolve(void *resolver, void *reserved, void *check)
 {
     struct wf_check *k = check;
     (void)resolver, (void)reserved;
-    k->waiting = WF_CHECK_NAME;
-    k->unmet.error = WF_CHECK_OK;
-    k->tried = false;
-    k->result.resolved_us = k->result.connected_us = k->result.secured_us = 0;
+    begin(k);
+    k->looking = true;
     return 0;
 }
 
@@ -47,6 +53,9 @@ static curl_socket_t on_socket(void *check, curlsocktype purpose, struct curl_so
     int type = (k->datagrams ? SOCK_DGRAM : SOCK_STREAM) | SOCK_CLOEXEC | SOCK_NONBLOCK;
     int fd = CURL_SOCKET_BAD;
     (void)purpose;
+    k->looking = false;
+    if (k->abandoned)
+        return fd;
     if (k->waiting == WF_CHECK_NAME)
         k->result.resolved_us = wf_check_elapsed_us(k);
     k->waiting = WF_CHECK_CONNECT_TIMEOUT;
@@ -171,12 +180,13 @@ bool wf_check_dial(struct wf_check *k, const char *url)
                   : s->family == 6 ? CURL_IPRESOLVE_V6
                                    : CURL_IPRESOLVE_WHATEVER;
     wf_check_hang_up(k);
-    on_resolve(NULL, NULL, k);
+    begin(k);
     // A proxy would hide the address. libcurl shares its own time-out among a name's addresses.
+    // That comes after the check's timer, which lifts it for a look-up (wf_check_cancel()).
     return url && (k->curl = wf_transfer_new(url, k->checker->o.ca)) &&
            SET(PROTOCOLS_STR, "http,https") && SET(PROXY, "") && SET(FRESH_CONNECT, 1L) &&
            SET(DNS_CACHE_TIMEOUT, 0L) && SET(IPRESOLVE, family) &&
-           SET(CONNECTTIMEOUT_MS, (long)s->timeout_ms) &&
+           SET(CONNECTTIMEOUT_MS, (long)s->timeout_ms * 5 / 4) && SET(ERRORBUFFER, k->error) &&
            SET(RESOLVER_START_FUNCTION, on_resolve) && SET(RESOLVER_START_DATA, k) &&
            SET(OPENSOCKETFUNCTION, on_socket) && SET(OPENSOCKETDATA, k) &&
            SET(PREREQFUNCTION, on_open) && SET(PREREQDATA, k) && set_tls(k) &&
@@ -199,6 +209,7 @@ void wf_check_hang_up(struct wf_check *k)
     curl_easy_cleanup(k->curl);
     k->poll = NULL;
     k->curl = NULL;
+    k->looking = false;
 }
 
 const char *wf_check_url(struct wf_check *k, const char *address, const char *path)
@@ -243,6 +254,7 @@ static void not_believed(struct wf_check *k)
 // libcurl's own message may quote the target. Time-outs are left to the check's timer.
 void wf_check_broken(struct wf_check *k, CURLcode code)
 {
+    static const char no_thread[] = "getaddrinfo() thread failed"; // it has no code of its own
     long redirects = 0;
     bool bad_url = code == CURLE_UNSUPPORTED_PROTOCOL || code == CURLE_URL_MALFORMAT;
     curl_easy_getinfo(k->curl, CURLINFO_REDIRECT_COUNT, &redirects);
@@ -252,6 +264,8 @@ void wf_check_broken(struct wf_check *k, CURLcode code)
         not_connected(k);
     else if (code == CURLE_PEER_FAILED_VERIFICATION)
         not_believed(k);
+    else if (strncmp(k->error, no_thread, sizeof no_thread - 1) == 0)
+        wf_check_stop(k, WF_CHECK_LOCAL, "the node gets no thread to look up the name");
     else if (code == CURLE_COULDNT_RESOLVE_HOST)
         wf_check_stop(k, WF_CHECK_NAME, "the name does not resolve");
     else if (code == CURLE_TOO_MANY_REDIRECTS)

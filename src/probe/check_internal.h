@@ -16,8 +16,8 @@ struct wf_checker {
     uv_loop_t *loop;
     struct wf_checker_options o;
     struct wf_transfers *transfers;
-    LIST_HEAD(, wf_check) checks;
-    unsigned n;
+    LIST_HEAD(, wf_check) checks, lookups; // lookups: checks that have ended before their look-up
+    unsigned n;                            // of both
 };
 
 struct wf_check {
@@ -32,6 +32,10 @@ struct wf_check {
 
     CURL *curl;
     struct curl_slist *headers, *connect_to;
+    char error[CURL_ERROR_SIZE];
+    bool looking;   // a thread of libcurl may be looking up a name
+    bool lost;      // libcurl has given that thread up, and will not tell of its end
+    bool abandoned; // the check has ended, and is among the checker's lookups
     bool datagrams;
     bool own_server;              // the machine has named the address, and no user
     enum wf_check_class waiting;  // what a time-out would be now

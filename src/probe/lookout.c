@@ -174,6 +174,7 @@ static void cancel(struct watch *w)
 static bool start(struct wf_lookout *l, struct watch *w)
 {
     struct wf_check_spec spec = spec_of(l, w->record.probe);
+    spec.maker = l->makers[w->target.maker];
     unsigned n = w->record.probe->family == WF__PROBE_FAMILY__BOTH ? 2 : 1;
     for (struct half *h = w->halves; h < w->halves + n; h++, spec.family = 6) {
         h->watch = w;
@@ -198,10 +199,14 @@ static unsigned checks_of(const struct watch *w)
 
 // Targets that fail already may all hang. They leave half of the checks to the others.
 // Slow ones may pass, too, so the last quarter is for makers who have few checks under way.
+// Look-ups that outlive their checks count, too. A maker with many waits with those that fail.
 static void start_checks(struct wf_lookout *l, bool failing)
 {
-    unsigned taken = 0, first = 0, all = 0, of[WF_POLL_MAKERS] = {0};
+    unsigned taken = 0, first = 0, all = wf_checker_lookups(l->o.checker, NULL);
+    unsigned of[WF_POLL_MAKERS] = {0}, lookups[WF_POLL_MAKERS] = {0};
     bool waits = false;
+    for (size_t i = 0; all > 0 && i < WF_POLL_MAKERS && l->makers[i]; i++)
+        of[i] = lookups[i] = wf_checker_lookups(l->o.checker, l->makers[i]);
     for (size_t i = 0; i < l->poll.n; i++) {
         const struct watch *w = watch_at(l, i);
         taken += w->target.checking && is_failing(l, w);
@@ -213,6 +218,7 @@ static void start_checks(struct wf_lookout *l, bool failing)
         if (is_failing(l, w) != failing || !wf_poll_is_due(&w->target, l->now))
             continue;
         bool room = all < CROWDED || (all < WF_CHECKS_MAX - 1 && of[w->target.maker] < FEW);
+        room &= !failing || lookups[w->target.maker] < FAILING_AT_WORK;
         if (room && w->target.checked_at == 0 && ++first > FIRST_A_BEAT)
             continue;
         if (room && !(failing && ++taken > FAILING_AT_WORK) && start(l, w)) {

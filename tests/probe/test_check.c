@@ -1,6 +1,9 @@
 // SPDX-License-Identifier: Apache-2.0
 // Checks against the servers of targets.py, in a network of their own with its own name server.
 #include <dirent.h>
+#include <dlfcn.h>
+#include <errno.h>
+#include <pthread.h>
 #include <sched.h>
 #include <stdio.h>
 #include <string.h>
@@ -23,6 +26,15 @@ static struct wf_checker *checker;
 static struct wf_check_result last;
 static struct testcert_dir certs;
 static unsigned ended;
+static bool no_threads;
+
+__attribute__((visibility("default"))) int pthread_create(pthread_t *t, const pthread_attr_t *a,
+                                                          void *(*run)(void *), void *arg)
+{
+    typeof(pthread_create) *real;
+    *(void **)&real = dlsym(RTLD_NEXT, "pthread_create");
+    return no_threads ? EAGAIN : real(t, a, run, arg);
+}
 
 static void on_done(void *ctx, const struct wf_check_result *r)
 {
@@ -40,7 +52,8 @@ static void is(int line, enum wf_check_class class, struct wf_check_spec spec)
         ended = 0;
         assert_non_null(wf_check_start(checker, &spec, on_done, NULL));
         assert_int_equal(ended, 0);
-        uv_run(&loop, UV_RUN_DEFAULT);
+        while (ended == 0)
+            uv_run(&loop, UV_RUN_ONCE);
         assert_int_equal(ended, 1);
     } while (last.error != class && (spec.timeout_ms *= 4) < PATIENCE_MS);
     if (last.error != class)
@@ -107,11 +120,49 @@ static void liars_get_their_classes(void **state)
 static void a_name_is_looked_up_and_judged_each_time(void **state)
 {
     (void)state;
-    IS(NAME, HTTP, "http://silent.test", SOON);
     IS(OK, HTTP, "http://flip.test", .family = 4);
     IS(FORBIDDEN, HTTP, "http://flip.test", .family = 4);
     IS(REFUSED, HTTP, "http://flip.test", .family = 4);
     IS(NAME, HTTP, "http://none.test");
+}
+
+static void a_node_without_threads_blames_no_target(void **state)
+{
+    (void)state;
+    no_threads = true;
+    IS(LOCAL, HTTP, "http://four.test");
+}
+
+static int allow_threads(void **state)
+{
+    (void)state;
+    no_threads = false;
+    return 0;
+}
+
+// The thread of a look-up cannot be stopped, neither by a time-out nor by wf_check_cancel().
+static void a_look_up_keeps_its_place_until_it_ends(void **state)
+{
+    struct wf_check_spec s = {.target = "http://silent.test", .maker = "mal", .timeout_ms = 600000};
+    struct wf_check *cancelled = wf_check_start(checker, &s, on_done, NULL);
+    unsigned n = 0;
+    (void)state;
+    IS(NAME, HTTP, "http://silent.test", .maker = "ada", SOON);
+    wf_check_cancel(cancelled);
+    IS(TIMEOUT, HTTP, WEB ":9", SOON);
+    assert_int_equal(wf_checker_lookups(checker, "mal"), 1);
+    assert_int_equal(wf_checker_lookups(checker, "ada"), 1);
+
+    struct wf_check *all[WF_CHECKS_MAX];
+    while (n < WF_CHECKS_MAX && (all[n] = wf_check_start(checker, &s, on_done, NULL)))
+        n++;
+    assert_int_equal(n, WF_CHECKS_MAX - 2);
+    while (n > 0)
+        wf_check_cancel(all[--n]);
+    IS(OK, HTTP, "http://four.test"); // now the name server answers all
+    uv_run(&loop, UV_RUN_DEFAULT);
+    assert_int_equal(wf_checker_lookups(checker, NULL), 0);
+    assert_int_equal(ended, 1);
 }
 
 // A server does listen on the metadata address, and the environment names a proxy.
@@ -267,6 +318,8 @@ int main(void)
     const struct CMUnitTest refused[] = {cmocka_unit_test(needs_namespaces)};
     const struct CMUnitTest tests[] = {
         cmocka_unit_test(a_name_is_looked_up_and_judged_each_time),
+        cmocka_unit_test_teardown(a_node_without_threads_blames_no_target, allow_threads),
+        cmocka_unit_test(a_look_up_keeps_its_place_until_it_ends),
         cmocka_unit_test(http_judges_status_and_body),
         cmocka_unit_test(families_are_apart),
         cmocka_unit_test(liars_get_their_classes),

@@ -5,6 +5,7 @@ file(GLOB sources CONFIGURE_DEPENDS ${CMAKE_CURRENT_SOURCE_DIR}/*.c)
 add_executable(sim ${sources})
 target_link_libraries(sim PRIVATE wf_daemon wf_client)
 target_link_options(sim PRIVATE -Wl,--wrap=wf_board_time,--wrap=wf_check_start,--wrap=wf_check_cancel
+  -Wl,--wrap=wf_checker_lookups
   -Wl,--wrap=wf_clock_mono_ns)
 
 set(slower 1)

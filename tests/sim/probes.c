@@ -44,6 +44,7 @@ struct sim_lookout {
 // Linked in the place of the real ones. The checker is a life.
 typeof(wf_check_start) __wrap_wf_check_start;
 typeof(wf_check_cancel) __wrap_wf_check_cancel;
+typeof(wf_checker_lookups) __wrap_wf_checker_lookups;
 
 struct wf_check *__wrap_wf_check_start(struct wf_checker *c, const struct wf_check_spec *spec,
                                        wf_check_fn *done, void *ctx)
@@ -65,6 +66,12 @@ struct wf_check *__wrap_wf_check_start(struct wf_checker *c, const struct wf_che
 void __wrap_wf_check_cancel(struct wf_check *k)
 {
     k->done = NULL;
+}
+
+unsigned __wrap_wf_checker_lookups(const struct wf_checker *c, const char *maker)
+{
+    (void)c, (void)maker;
+    return 0;
 }
 
 // --- a node ------------------------------------------------------------------------------------
