@@ -3,6 +3,7 @@
 
 #include <dirent.h>
 #include <errno.h>
+#include <fcntl.h>
 #include <stdio.h>
 #include <string.h>
 #include <sys/stat.h>
@@ -92,6 +93,15 @@ int wf_node_dir_look(struct wf_node_dir *d, struct wf_err *err)
                                   path, d->path);
     }
     return WF_OK;
+}
+
+void wf_node_dir_keep_wal(const struct wf_node_dir *d)
+{
+    char path[WF_DIR_PATH_MAX + 16];
+    snprintf(path, sizeof path, "%s/state.db-wal", d->state);
+    int fd = open(path, O_WRONLY | O_CREAT | O_CLOEXEC, 0600);
+    if (fd >= 0)
+        close(fd);
 }
 
 int wf_node_dir_drop_state(const struct wf_node_dir *d, struct wf_err *err)

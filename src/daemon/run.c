@@ -30,6 +30,7 @@
 #include "daemon/privileges.h"
 #include "daemon/prober.h"
 #include "rpc/schema.h"
+#include "state/sums_vfs.h"
 #include "tls/listener.h"
 #include "tls/revoked.h"
 
@@ -428,9 +429,12 @@ static int open_lifeboat(struct run *r, struct wf_err *err)
 // On a full disk the node pages by the state that it has. Without one it waits for room.
 static int open_data(struct run *r, bool bootstrap, struct wf_err *err)
 {
-    if (r->dir.has_log && !bootstrap && wf_disk_space_is_full(r->dir.path) &&
-        wf_state_open(&r->state, r->dir.state, err) == WF_OK)
-        return WF_OK;
+    if (r->dir.has_log && !bootstrap && wf_disk_space_is_full(r->dir.path)) {
+        wf_sums_do_without_room();
+        if (wf_state_open(&r->state, r->dir.state, err) == WF_OK)
+            return WF_OK;
+        wf_log(WF_LOG_ERROR, "the node pages nobody until there is room", "why", err->msg, NULL);
+    }
     int rc = wf_disk_space_await(r->dir.path, err);
     if (rc == WF_OK)
         rc = wf_begin(r->config, &r->dir, r->tls, bootstrap, err);
@@ -486,8 +490,8 @@ static void discard(struct run *r)
     wf_lifeboat_close(&r->lifeboat);
     wf_consensus_free(r->consensus);
     wf_backup_free(r->backup);
-    if (r->state)
-        wf_state_close(r->state);
+    wf_state_close(r->state);
+    wf_node_dir_keep_wal(&r->dir);
     wf_method_table_free(r->methods);
     wf_schema_free(r->schema);
     wf_tls_unref(r->tls);

@@ -27,6 +27,7 @@ struct file {
 };
 
 static sqlite3_vfs *under, sums, rewrite;
+static sqlite3_vfs *exclusive;           // opens files in place of under; NULL: not asked for
 static sqlite3_io_methods methods_alone; // for files without shared memory
 static bool registered;
 
@@ -210,11 +211,12 @@ static const sqlite3_io_methods methods = {
 static int vfs_open(sqlite3_vfs *v, const char *name, sqlite3_file *f, int flags, int *out_flags)
 {
     struct file *file = (struct file *)f;
+    sqlite3_vfs *by = exclusive ? exclusive : under;
 
     *file = (struct file){
         .real = (sqlite3_file *)(file + 1), .flags = flags, .rewrites = v == &rewrite};
     memset(file->real, 0, (size_t)under->szOsFile);
-    int rc = under->xOpen(under, name, file->real, flags, out_flags);
+    int rc = by->xOpen(by, name, file->real, flags, out_flags);
     // SQLite closes every file that has methods, even after a failed open.
     if (file->real->pMethods)
         file->base.pMethods = file->real->pMethods->iVersion >= 2 ? &methods : &methods_alone;
@@ -250,6 +252,12 @@ const char *wf_sums_vfs(void)
 const char *wf_rewrite_vfs(void)
 {
     return wf_sums_vfs() ? rewrite.zName : NULL;
+}
+
+void wf_sums_do_without_room(void)
+{
+    exclusive = sqlite3_vfs_find("unix-excl");
+    WF_ASSERT(exclusive && exclusive->szOsFile == sqlite3_vfs_find(NULL)->szOsFile);
 }
 
 bool wf_sums_has(sqlite3 *conn)

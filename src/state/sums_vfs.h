@@ -21,6 +21,11 @@ const char *wf_sums_vfs(void);
 // written is not copied by the kernel, not synced, and does not delay the raft log.
 const char *wf_rewrite_vfs(void);
 
+// Lets databases be opened on a full disk: the index of their write-ahead log is kept in memory,
+// and not in a file. No other process can open them meanwhile. Holds until the process ends. Call
+// before a database is open, and before other threads run.
+void wf_sums_do_without_room(void);
+
 // Reserves room for checksums in a new database. Call before anything is written. Has no effect on
 // an existing database.
 int wf_sums_reserve(sqlite3 *conn);

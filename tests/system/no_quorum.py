@@ -157,7 +157,8 @@ with Planted() as c:
     healed()
 
     step("nodes that start on full disks page, and go on by themselves when there is room")
-    for node in c.nodes:
+    check(syd.stop() == 0, "the exit code")  # SQLite removes its files beside the state
+    for node in c.others(syd):
         node.process.kill()
     for node in c.nodes:
         flag(node, "full").touch()

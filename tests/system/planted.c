@@ -4,14 +4,19 @@
 // - It aborts when it writes a record of the pager that has the word in WF_POISON.
 // - Its consensus thread stands still in an entry for as long as the file WF_STUCK is there.
 //   Meanwhile it reaches nobody at 127.0.0.1, but everybody by the public address 127.0.0.2.
-// - Its disk has no room for as long as the file WF_FULL is there.
+// - Its disk has no room for as long as the file WF_FULL is there: the state's files are
+//   not made, and do not grow.
 #include <dlfcn.h>
 #include <errno.h>
+#include <fcntl.h>
+#include <stdarg.h>
+#include <stdio.h>
 #include <netinet/in.h>
 #include <sqlite3.h>
 #include <stdlib.h>
 #include <string.h>
 #include <sys/prctl.h>
+#include <sys/stat.h>
 #include <sys/statvfs.h>
 #include <unistd.h>
 
@@ -62,4 +67,32 @@ int statvfs(const char *path, struct statvfs *out)
     if (is_there("WF_FULL"))
         out->f_bavail = out->f_bfree = 0;
     return rc;
+}
+
+static int is_refused(const char *path, off64_t size)
+{
+    struct stat now;
+    if (!strstr(path, "/state.db") || !is_there("WF_FULL") ||
+        (stat(path, &now) == 0 && now.st_size >= size))
+        return 0;
+    errno = ENOSPC;
+    return 1;
+}
+
+int open64(const char *path, int flags, ...)
+{
+    va_list more;
+    va_start(more, flags);
+    mode_t mode = flags & O_CREAT ? va_arg(more, mode_t) : 0;
+    va_end(more);
+    return flags & O_CREAT && is_refused(path, 0) ? -1 : REAL(open64)(path, flags, mode);
+}
+
+ssize_t pwrite64(int fd, const void *data, size_t n, off64_t at)
+{
+    char link[32], path[4096] = "";
+    snprintf(link, sizeof link, "/proc/self/fd/%d", fd);
+    if (readlink(link, path, sizeof path - 1) > 0 && is_refused(path, at + (off64_t)n))
+        return -1;
+    return REAL(pwrite64)(fd, data, n, at);
 }
