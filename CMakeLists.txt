@@ -101,7 +101,7 @@ wf_module(gasp wf_notify)
 wf_module(api wf_gasp wf_intake wf_gossip wf_probe wf_notify wf_rpc wf_state wf_replication PkgConfig::GLIB)
 wf_module(client wf_rpc PkgConfig::CYAML)
 wf_module(code wf_rpc wf_pager PkgConfig::YAML PkgConfig::GLIB)
-wf_module(cli wf_client wf_code PkgConfig::CYAML PkgConfig::EDIT PkgConfig::JANSSON)
+wf_module(cli wf_client wf_code PkgConfig::CYAML PkgConfig::YAML PkgConfig::EDIT PkgConfig::JANSSON)
 target_link_libraries(wf_cli PRIVATE PkgConfig::GMIME)
 wf_module(daemon wf_api PkgConfig::CYAML PkgConfig::SYSTEMD)
 

@@ -7,6 +7,7 @@
 #include <stdlib.h>
 #include <string.h>
 #include <unistd.h>
+#include <yaml.h>
 
 #include "base/hash.h"
 #include "cli/files.h"
@@ -228,7 +229,7 @@ static bool take_over(struct wf_cluster_dir *d, const char *from, struct wf_buf 
 }
 
 int wf_cluster_dir_node(struct wf_cluster_dir *d, const struct wf_cluster_member *m,
-                        const char *in_place_of)
+                        const char *like)
 {
     char sub[PATH_SIZE], host[WF_ADDRESS_MAX + 1];
     snprintf(sub, sizeof sub, "nodes/%s", m->name);
@@ -254,7 +255,7 @@ int wf_cluster_dir_node(struct wf_cluster_dir *d, const struct wf_cluster_member
         put_members(&b, d);
     else
         put_join(&b, d, m->name);
-    if (!take_over(d, in_place_of, &b))
+    if (!take_over(d, like, &b))
         wf_buf_printf(&b,
                       "data_dir: /var/lib/watchfire\nuser: watchfire\n"
                       "# Of this node's own backups; docs/backups.md says where they go.\n"
@@ -265,6 +266,66 @@ int wf_cluster_dir_node(struct wf_cluster_dir *d, const struct wf_cluster_member
                       d->cluster.backup_key);
     rc = put_file(d, sub, "watchfired.yaml", &b, 0644);
     return rc;
+}
+
+bool wf_cluster_dir_has(const struct wf_cluster_dir *d, const char *node)
+{
+    char path[PATH_SIZE];
+    snprintf(path, sizeof path, "%s/nodes/%s/watchfired.yaml", d->path, node);
+    return access(path, R_OK) == 0;
+}
+
+// Returns NULL if map is NULL, no mapping, or without that key.
+static yaml_node_t *value_of(yaml_document_t *doc, const yaml_node_t *map, const char *key)
+{
+    if (!map || map->type != YAML_MAPPING_NODE)
+        return NULL;
+    for (yaml_node_pair_t *p = map->data.mapping.pairs.start; p < map->data.mapping.pairs.top;
+         p++) {
+        const yaml_node_t *k = yaml_document_get_node(doc, p->key);
+        if (k->type == YAML_SCALAR_NODE && strcmp((const char *)k->data.scalar.value, key) == 0)
+            return yaml_document_get_node(doc, p->value);
+    }
+    return NULL;
+}
+
+// An absolute path is one of the node's machine, so it is always listed.
+static void put_lacking(yaml_document_t *doc, const char *folder, struct wf_buf *out)
+{
+    static const char *const files[][2] = {{"public", "cert"},       {"public", "key"},
+                                           {"pager", "key_file"},    {"pager", "programs"},
+                                           {"pager", "provider_ca"}, {"probes", "ca"}};
+    for (size_t i = 0; i < sizeof files / sizeof *files; i++) {
+        char path[2 * PATH_SIZE];
+        const yaml_node_t *v = value_of(
+            doc, value_of(doc, yaml_document_get_root_node(doc), files[i][0]), files[i][1]);
+        if (!v || v->type != YAML_SCALAR_NODE)
+            continue;
+        const char *name = (const char *)v->data.scalar.value;
+        snprintf(path, sizeof path, "%s/%s", folder, name);
+        if (*name == '/' || access(path, F_OK) != 0)
+            wf_buf_printf(out, "      %s (%s.%s)\n", name, files[i][0], files[i][1]);
+    }
+}
+
+void wf_cluster_dir_lacks(const struct wf_cluster_dir *d, const char *node, struct wf_buf *out)
+{
+    char folder[PATH_SIZE], path[PATH_SIZE + 32];
+    yaml_parser_t parser;
+    yaml_document_t doc;
+    struct wf_err none; // the node says what is wrong with the file
+    WF_SCOPED_BUF(text, FILE_MAX);
+    snprintf(folder, sizeof folder, "%s/nodes/%s", d->path, node);
+    snprintf(path, sizeof path, "%s/watchfired.yaml", folder);
+    if (wf_file_read(path, NULL, &text, &none) != WF_OK || text.len == 0 ||
+        !yaml_parser_initialize(&parser))
+        return;
+    yaml_parser_set_input_string(&parser, text.data, text.len);
+    if (yaml_parser_load(&parser, &doc)) {
+        put_lacking(&doc, folder, out);
+        yaml_document_delete(&doc);
+    }
+    yaml_parser_delete(&parser);
 }
 
 int wf_cluster_dir_renew(struct wf_cluster_dir *d, const struct wf_cluster_member *m)

@@ -42,12 +42,16 @@ int wf_cluster_dir_load(struct wf_cluster_dir *d);
 // Write cluster.yaml.
 int wf_cluster_dir_save(struct wf_cluster_dir *d, bool force);
 
-// Make the directory of a node, or of a user or service. in_place_of names the node that the new
-// one replaces: the new node gets the settings that people have made in the old node's
-// watchfired.yaml here. NULL: no settings are copied.
+// Make the directory of a node, or of a user or service. The new node gets the settings that
+// people have made here in the watchfired.yaml of the node named like. NULL: none are copied.
 int wf_cluster_dir_node(struct wf_cluster_dir *d, const struct wf_cluster_member *m,
-                        const char *in_place_of);
+                        const char *like);
 int wf_cluster_dir_caller(struct wf_cluster_dir *d, enum wf_identity_kind kind, const char *name);
+// True if the node has a watchfired.yaml here.
+bool wf_cluster_dir_has(const struct wf_cluster_dir *d, const char *node);
+// Append a line "      FILE (SECTION.KEY)" for each file that the node's settings name and that its
+// directory lacks.
+void wf_cluster_dir_lacks(const struct wf_cluster_dir *d, const char *node, struct wf_buf *out);
 // Issue a new certificate for a node.
 int wf_cluster_dir_renew(struct wf_cluster_dir *d, const struct wf_cluster_member *m);
 

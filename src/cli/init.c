@@ -37,15 +37,61 @@ static int for_each(struct init *in, const char *flag, enum wf_identity_kind kin
     return rc;
 }
 
-// Make the directories of the nodes from index first on. They get the settings of the node
-// in_place_of; NULL: none.
+// Returns the node whose settings the node m gets, or NULL. That is the one it replaces, or itself
+// if it has a folder, or else the first that has one. A new cluster has no settings yet.
+static const char *model_for(const struct init *in, const struct wf_cluster_member *m,
+                             const char *in_place_of)
+{
+    if (in->d.admins)
+        return NULL;
+    if (in_place_of && wf_cluster_dir_has(&in->d, in_place_of))
+        return in_place_of;
+    if (wf_cluster_dir_has(&in->d, m->name))
+        return m->name;
+    for (unsigned i = 0; i < in->d.cluster.n_members; i++)
+        if (wf_cluster_dir_has(&in->d, in->d.cluster.members[i].name))
+            return in->d.cluster.members[i].name;
+    return NULL;
+}
+
+// Say where the settings of a new node come from, and what they still need.
+static void put_settings(const struct init *in, const char *node, const char *model)
+{
+    WF_SCOPED_BUF(files, TEXT_MAX);
+    if (model)
+        fprintf(in->cli->err,
+                "%s has the settings of nodes/%s/watchfired.yaml.\n"
+                "Next: add what was changed on the machines only, such as `pager.public_url`\n"
+                "      or `backup.folder`, to nodes/%s/watchfired.yaml\n",
+                node, model, node);
+    else
+        fprintf(in->cli->err,
+                "Next: copy the sections `pager`, `public`, `probes` and `backup` of another\n"
+                "      node to nodes/%s/watchfired.yaml\n",
+                node);
+    wf_cluster_dir_lacks(&in->d, node, &files);
+    if (files.len > 0 && wf_buf_cstr(&files))
+        fprintf(in->cli->err,
+                "Next: before it starts, put these into its folder, or on its machine:\n%s",
+                wf_buf_cstr(&files));
+}
+
+static int make_node(struct init *in, const struct wf_cluster_member *m, const char *in_place_of)
+{
+    const char *model = model_for(in, m, in_place_of);
+    int rc = wf_cluster_dir_node(&in->d, m, model);
+    if (rc == WF_OK && !in->d.admins && model != m->name)
+        put_settings(in, m->name, model);
+    return rc;
+}
+
+// Make the directories of the nodes from index first on. in_place_of may be NULL.
 static int make_nodes(struct init *in, unsigned first, const char *in_place_of)
 {
     int rc = WF_OK;
     for (unsigned i = first; rc == WF_OK && i < in->d.cluster.n_members; i++) {
         const struct wf_cluster_member *m = &in->d.cluster.members[i];
-        // A node that has a folder keeps its settings, unless the whole cluster is new.
-        rc = wf_cluster_dir_node(&in->d, m, in_place_of || in->d.admins ? in_place_of : m->name);
+        rc = make_node(in, m, in_place_of);
         if (rc == WF_OK)
             fprintf(in->cli->out, "%s/nodes/%s\n", in->d.path, m->name);
     }
@@ -279,12 +325,14 @@ static void put_nodes(const struct init *in, const struct wf_cluster_file *befor
             fprintf(in->cli->err, "Next: watchfire cluster replace %s %s\n",
                     wf_cli_args_get(&in->cli->args, "remove-node"), m->name);
         else if (!old)
-            fprintf(
-                in->cli->err,
-                "Next: watchfire cluster add %s %s %s\n"
-                "      then copy nodes/%s to its machine as /etc/watchfire, and there, as root:\n"
-                "      " WF_INIT_OWNER "\n      " WF_INIT_START "\n",
-                m->name, m->region, m->address, m->name);
+            fprintf(in->cli->err,
+                    "Next: watchfire cluster add %s %s %s\n"
+                    "      then copy nodes/%s to its machine as /etc/watchfire,\n"
+                    "      and there, as root:\n"
+                    "      " WF_INIT_OWNER "\n      " WF_INIT_START "\n"
+                    "Next: add %s to `endpoints` in the users' config.yaml:\n"
+                    "      the command line asks no other nodes when those are down\n",
+                    m->name, m->region, m->address, m->name, m->address);
         else
             put_copying(in, m->name, strcmp(old->address, m->address) != 0);
         if (old && strcmp(old->address, m->address) != 0)
@@ -447,15 +495,9 @@ static int take_place(struct init *in, const char *leaving, const struct wf_clus
     }
     int rc = wf_cluster_file_add(&in->d.cluster, m, true, in->d.err);
     if (rc == WF_OK)
-        rc = wf_cluster_dir_node(&in->d, m, leaving);
+        rc = make_node(in, m, leaving);
     if (rc == WF_OK)
         rc = wf_cluster_dir_save(&in->d, true);
-    if (rc == WF_OK)
-        fprintf(in->cli->err,
-                "Its settings are those of %s/nodes/%s/watchfired.yaml.\n"
-                "Next: what was changed on the machine of %s only, such as `folder` in the\n"
-                "      section `backup`, is not there: add it to nodes/%s/watchfired.yaml\n",
-                in->d.path, leaving, leaving, m->name);
     if (rc == WF_OK && before[0])
         put_outdated(in, before);
     return rc;

@@ -287,6 +287,31 @@ static void nobody_new_is_sent_to_a_removed_node(void **state)
                      WF_CLI_EXIT_USAGE);
 }
 
+static void a_new_node_gets_the_settings_of_the_others(void **state)
+{
+    (void)state;
+    char line[512], *errors;
+    snprintf(line, sizeof line,
+             "printf 'public: {name: p.example.org, cert: public.pem, key: /etc/ssl/p.key}\\n"
+             "probes:\\n  ca: ca.pem\\n' >>%s/nodes/fra-1/watchfired.yaml",
+             dir);
+    assert_int_equal(system(line), 0);
+    snprintf(line, sizeof line, "init --ca %s --add-node bom-1@bom=bom.example.org:7411", dir);
+    assert_int_equal(run(line, NULL, &errors), 0);
+    assert_true(holds("nodes/bom-1/watchfired.yaml", "p.example.org"));
+    assert_non_null(strstr(errors, "bom-1 has the settings of nodes/fra-1/watchfired.yaml"));
+    assert_non_null(strstr(errors, ":\n      public.pem (public.cert)\n"
+                                   "      /etc/ssl/p.key (public.key)\nNext"));
+    assert_non_null(strstr(errors, "add bom.example.org:7411 to `endpoints`"));
+    for (const char *at = errors; *at; at = strchr(at, '\n') + 1)
+        assert_in_range(strcspn(at, "\n"), 0, 80);
+    free(errors);
+    snprintf(line, sizeof line, "init --ca %s --remove-node bom-1 --add-node bom-2@bom=bom:1", dir);
+    assert_int_equal(run(line, NULL, &errors), 0);
+    assert_non_null(strstr(errors, "public.pem (public.cert)"));
+    free(errors);
+}
+
 // A node that is known keeps its place in the cluster: it needs its certificate and nothing else.
 static void a_node_that_moves_gets_a_certificate_for_its_new_address(void **state)
 {
@@ -395,6 +420,7 @@ int main(void)
         cmocka_unit_test(additions_are_signed_by_the_same_ca),
         cmocka_unit_test(a_certificate_is_renewed_and_nothing_else),
         cmocka_unit_test(nobody_new_is_sent_to_a_removed_node),
+        cmocka_unit_test(a_new_node_gets_the_settings_of_the_others),
         cmocka_unit_test(a_node_that_moves_gets_a_certificate_for_its_new_address),
         cmocka_unit_test(a_new_certificate_is_dated_after_all_that_was_before),
         cmocka_unit_test(mistakes_change_nothing),
