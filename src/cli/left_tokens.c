@@ -3,6 +3,7 @@
 
 #include <string.h>
 
+#include "cli/risks.h"
 #include "cli/runs.h"
 #include "proto/time.h"
 #include "watchfire/v1/access.pb-c.h"
@@ -81,9 +82,11 @@ int wf_cli_offer_revocation(struct wf_cli *cli, const char *user)
 static int show_removed(struct wf_cli *cli, const ProtobufCMessage *response)
 {
     int code = wf_cli_show(cli, response);
-    return code == WF_CLI_EXIT_OK
-               ? wf_cli_offer_revocation(cli, wf_cli_args_get(&cli->args, "NAME"))
-               : code;
+    if (code == WF_CLI_EXIT_OK)
+        code = wf_cli_offer_revocation(cli, wf_cli_args_get(&cli->args, "NAME"));
+    if (code == WF_CLI_EXIT_OK)
+        wf_cli_warn_of_gaps(cli);
+    return code;
 }
 
 int wf_cli_run_user_remove(struct wf_cli *cli)

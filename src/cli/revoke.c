@@ -180,7 +180,7 @@ static int show_revoked(struct wf_cli *cli, const ProtobufCMessage *response)
                 all && node ? "put another node in its place, where the CA is:\n"
                               "watchfire cluster replace {certificate.name} NEW --dir DIR"
                 : all
-                    ? "a new certificate, where the CA is:\n"
+                    ? "if they stay, a new certificate, where the CA is:\n"
                       "watchfire init --ca DIR --add-{certificate.kind} {certificate.name} --force"
                     : "watchfire cluster revoked",
                 response);

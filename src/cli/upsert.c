@@ -3,6 +3,7 @@
 // the cluster.
 #include "base/limits.h"
 #include "cli/cli.h"
+#include "cli/risks.h"
 #include "cli/runs.h"
 #include "watchfire/v1/access.pb-c.h"
 #include "watchfire/v1/incident.pb-c.h"
@@ -67,6 +68,8 @@ int wf_cli_run_user_set(struct wf_cli *cli)
     }
     if (code == WF_CLI_EXIT_OK)
         code = wf_cli_show(cli, response);
+    if (code == WF_CLI_EXIT_OK && grant->role == WF__ROLE__VIEWER) // who is not paged
+        wf_cli_warn_of_gaps(cli);
     protobuf_c_message_free_unpacked(request, NULL);
     protobuf_c_message_free_unpacked(response, NULL);
     return code;

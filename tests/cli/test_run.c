@@ -18,6 +18,7 @@
 #include "watchfire/v1/cluster.pb-c.h"
 #include "watchfire/v1/incident.pb-c.h"
 #include "watchfire/v1/log.pb-c.h"
+#include "watchfire/v1/schedule.pb-c.h"
 
 static struct testcert_dir certs;
 static struct fake_node *node;
@@ -358,6 +359,9 @@ static void on_call(void *ctx, struct wf_call *call)
         watch(call);
     } else if (strcmp(name, "ListTokens") == 0) {
         list_tokens(call);
+    } else if (strcmp(name, "ListRisks") == 0) {
+        Wf__ListRisksResponse a = WF__LIST_RISKS_RESPONSE__INIT;
+        wf_call_reply(call, &a.base);
     } else if (strcmp(name, "RevokeRole") == 0) {
         Wf__RevokeRoleResponse a = WF__REVOKE_ROLE_RESPONSE__INIT;
         wf_call_reply(call, &a.base);

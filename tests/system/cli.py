@@ -140,6 +140,17 @@ with Cluster(1) as c:
     cli.ok(*again[0].split(), "-y")
     check("GO ON" not in cli("user", "remove", "dana", "-y")[2], "nothing is left")
 
+    step("who takes the role of somebody on call hears of the gap")
+    cli.ok("user", "set", "blake", "responder")
+    cli.ok("schedule", "create", "ops", "-u", "blake", "--zone", "UTC", "--every", "week",
+           "--since", "2020-01-06T09:00")
+    for words in (("set", "blake", "viewer"), ("remove", "blake", "-y")):
+        cli.ok("user", "set", "blake", "responder")
+        code, _, err = cli("user", *words)
+        print(err)
+        check(code == 0 and "Warning: schedule ops: nobody is on call at " in err, "%d %s" % (code, err))
+    cli.ok("schedule", "delete", "ops", "-y")
+
     step("who is turned away learns what helps")
     late = c.authority.issue("late", "spiffe://%s/user/kim" % watchfire.NAME, days=-1)
     code, _, err = cli("whoami", "--cert", late[0], "--key", late[1])
