@@ -205,7 +205,9 @@ static void shake(struct wf_mesh *m, struct association *a, struct wf_bytes reco
         a->partner = &m->partners[alpn];
     if (rc != WF_OK || a->partner) // who names no member is not shown our certificate
         flush(m, a);
-    if (rc != WF_OK || !a->partner)
+    if (rc != WF_OK && wf_reason_is(err.reason, WF_WHY_NO_APPLICATION_PROTOCOL))
+        refuse(m, a, "it has not met this node over TCP yet, as after a start");
+    else if (rc != WF_OK || !a->partner)
         refuse(m, a, rc != WF_OK ? err.msg : "");
     else if (done)
         establish(m, a);
