@@ -68,6 +68,8 @@ struct run {
     uv_timer_t status;
     bool ending, again; // again: it starts anew afterwards
     char last_status[300];
+    bool had_log; // before this start
+    unsigned looks_without_state;
     struct wf_certificate_metrics metric;
 };
 
@@ -198,6 +200,19 @@ static void on_end_signal(uv_signal_t *s, int number)
     on_word(&r->word);
 }
 
+// A node applies its log only as far as a leader says that it is committed. So last-gasp paging has
+// nothing to go by if the state was dropped. Says so after two seconds, and then each minute.
+static void look_for_state(struct run *r, const struct wf_view *v)
+{
+    if (r->had_log && !r->parking.parked && !v->begun && !v->leader[0] &&
+        r->looks_without_state++ % 120 == 3)
+        wf_log(WF_LOG_ERROR, "this node has no state: it takes no alert, and pages nobody", "why",
+               "it builds the state from its log only when it has a leader", "to_do",
+               "unless it is a spare: bring a majority of the voters back, or see \"Lost quorum\" "
+               "in docs/operations.md",
+               NULL);
+}
+
 static void on_status(uv_timer_t *t)
 {
     struct run *r = t->data;
@@ -209,6 +224,7 @@ static void on_status(uv_timer_t *t)
     wf_board_view(&wf_consensus_hub(r->consensus)->board, &v);
     if (r->ending)
         return;
+    look_for_state(r, &v);
     if (r->parking.parked && wf_parking_is_over(&r->parking)) {
         r->ending = r->again = true;
         on_word(&r->word);
@@ -429,7 +445,8 @@ static int open_lifeboat(struct run *r, struct wf_err *err)
 // On a full disk the node pages by the state that it has. Without one it waits for room.
 static int open_data(struct run *r, bool bootstrap, struct wf_err *err)
 {
-    if (r->dir.has_log && !bootstrap && wf_disk_space_is_full(r->dir.path)) {
+    r->had_log = r->dir.has_log;
+    if (r->had_log && !bootstrap && wf_disk_space_is_full(r->dir.path)) {
         wf_sums_do_without_room();
         if (wf_state_open(&r->state, r->dir.state, err) == WF_OK)
             return WF_OK;

@@ -6,6 +6,7 @@ import json
 import os
 import pathlib
 import re
+import shutil
 import signal
 
 from lib import ADMIN, Cli, InitCluster, check, step, wait_for, watchfire
@@ -176,7 +177,7 @@ with Planted() as c:
     send(c.leader(), 5, "hemlock")
     print(wait_for("the owners' page", lambda: supervised(owners_heard("has crashed it twice")), 90)[0]["title"])
     parked = next(node for node in c.nodes if "last-gasp mode: entry" in ask(node, "/readyz")[2])
-    check(parked.process.tail(10000).count("is in last-gasp mode") > 1, "its log does not say so")
+    wait_for("its log to say so", lambda: parked.process.tail(10000).count("is in last-gasp mode") > 1)
 
     step("its source sends it again, and crashes last-gasp paging, too: the page comes without its text")
     wait_for("a page", lambda: send(parked, 4, "hemlock") and supervised(pager.pages("eve")), 90, 0.3)
@@ -195,3 +196,9 @@ with Planted() as c:
     for user in "cat", "dan", "eve":
         check(all(page["repeat"] for page in pager.pages(user)[1:]), "a repeat to %s has no label" % user)
     check([node.stop() for node in c.nodes] == [0, 0, 0], "the exit codes")
+
+    step("a node that has lost its state and has no quorum says that it pages nobody")
+    check("has no state" not in fra.process.tail(10000), "it has said so with a state")
+    shutil.rmtree(os.path.join(fra.data, "state"))
+    c.start_node(fra)
+    wait_for("its log to say so", lambda: "has no state: it takes no alert" in fra.process.tail(10))
