@@ -103,7 +103,7 @@ add_subdirectory(src/web)
 wf_module(api wf_web wf_gasp wf_site wf_intake wf_gossip wf_probe wf_notify wf_rpc wf_state wf_replication PkgConfig::GLIB)
 wf_module(client wf_rpc PkgConfig::CYAML)
 wf_module(code wf_rpc wf_pager PkgConfig::YAML PkgConfig::GLIB)
-wf_module(cli wf_client wf_code PkgConfig::CYAML PkgConfig::EDIT PkgConfig::JANSSON)
+wf_module(cli wf_client wf_code PkgConfig::CYAML PkgConfig::YAML PkgConfig::EDIT PkgConfig::JANSSON)
 target_link_libraries(wf_cli PRIVATE PkgConfig::GMIME)
 wf_module(daemon wf_api PkgConfig::CYAML PkgConfig::SYSTEMD)
 

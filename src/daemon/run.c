@@ -31,6 +31,7 @@
 #include "daemon/privileges.h"
 #include "daemon/prober.h"
 #include "rpc/schema.h"
+#include "state/sums_vfs.h"
 #include "tls/listener.h"
 #include "tls/revoked.h"
 
@@ -69,6 +70,8 @@ struct run {
     uv_timer_t status;
     bool ending, again; // again: it starts anew afterwards
     char last_status[300];
+    bool had_log; // before this start
+    unsigned looks_without_state;
     struct wf_certificate_metrics metric;
 };
 
@@ -199,6 +202,19 @@ static void on_end_signal(uv_signal_t *s, int number)
     on_word(&r->word);
 }
 
+// A node applies its log only as far as a leader says that it is committed. So last-gasp paging has
+// nothing to go by if the state was dropped. Says so after two seconds, and then each minute.
+static void look_for_state(struct run *r, const struct wf_view *v)
+{
+    if (r->had_log && !r->parking.parked && !v->begun && !v->leader[0] &&
+        r->looks_without_state++ % 120 == 3)
+        wf_log(WF_LOG_ERROR, "this node has no state: it takes no alert, and pages nobody", "why",
+               "it builds the state from its log only when it has a leader", "to_do",
+               "unless it is a spare: bring a majority of the voters back, or see \"Lost quorum\" "
+               "in docs/operations.md",
+               NULL);
+}
+
 static void on_status(uv_timer_t *t)
 {
     struct run *r = t->data;
@@ -210,6 +226,7 @@ static void on_status(uv_timer_t *t)
     wf_board_view(&wf_consensus_hub(r->consensus)->board, &v);
     if (r->ending)
         return;
+    look_for_state(r, &v);
     if (r->parking.parked && wf_parking_is_over(&r->parking)) {
         r->ending = r->again = true;
         on_word(&r->word);
@@ -437,9 +454,13 @@ static int open_lifeboat(struct run *r, struct wf_err *err)
 // On a full disk the node pages by the state that it has. Without one it waits for room.
 static int open_data(struct run *r, bool bootstrap, struct wf_err *err)
 {
-    if (r->dir.has_log && !bootstrap && wf_disk_space_is_full(r->dir.path) &&
-        wf_state_open(&r->state, r->dir.state, err) == WF_OK)
-        return WF_OK;
+    r->had_log = r->dir.has_log;
+    if (r->had_log && !bootstrap && wf_disk_space_is_full(r->dir.path)) {
+        wf_sums_do_without_room();
+        if (wf_state_open(&r->state, r->dir.state, err) == WF_OK)
+            return WF_OK;
+        wf_log(WF_LOG_ERROR, "the node pages nobody until there is room", "why", err->msg, NULL);
+    }
     int rc = wf_disk_space_await(r->dir.path, err);
     if (rc == WF_OK)
         rc = wf_begin(r->config, &r->dir, r->tls, bootstrap, err);
@@ -498,8 +519,8 @@ static void discard(struct run *r)
     wf_lifeboat_close(&r->lifeboat);
     wf_consensus_free(r->consensus);
     wf_backup_free(r->backup);
-    if (r->state)
-        wf_state_close(r->state);
+    wf_state_close(r->state);
+    wf_node_dir_keep_wal(&r->dir);
     wf_method_table_free(r->methods);
     wf_schema_free(r->schema);
     wf_tls_unref(r->tls);

@@ -1,10 +1,12 @@
 #!/usr/bin/python3
 # SPDX-License-Identifier: Apache-2.0
 """Real nodes page without a quorum, with a stuck consensus thread, with a full disk, and after a poison entry."""
+import itertools
 import json
 import os
 import pathlib
 import re
+import shutil
 import signal
 
 from lib import ADMIN, Cli, InitCluster, check, step, wait_for, watchfire
@@ -41,9 +43,10 @@ def ask(node, path, body=None):
         connection.close()
 
 
-def send(node, service, what):
+def send(node, service, what, details=""):
     return ask(node, "/v2/enqueue", json.dumps(dict(
-        routing_key="%032d" % service, event_action="trigger", dedup_key=what, payload=dict(summary=what))))
+        routing_key="%032d" % service, event_action="trigger", dedup_key=what,
+        payload=dict(summary=what, custom_details=details))))
 
 
 def fire(node, service, what):
@@ -84,7 +87,7 @@ with Planted() as c:
     c.start()
     fra, iad, syd = c.nodes
     pager, cli = Pager(c), Cli(c)
-    for number, user in enumerate(("ada", "bob", "cat", "dan", "eve", "fay", "owner")):
+    for number, user in enumerate(("ada", "bob", "cat", "dan", "eve", "fay", "owner", "gus", "hal")):
         pager.person(user)
         pager.service(number, (user, 3600))
     c.grant_role("owner", ADMIN)
@@ -141,8 +144,22 @@ with Planted() as c:
     flag(stuck, "stuck").unlink()
     healed()
 
-    step("nodes that start on full disks page, and go on by themselves when there is room")
+    step("on short disks one sender's noise is spooled, and other alerts and their answers pass it by")
     for node in c.nodes:
+        flag(node, "full").touch()
+    noise = itertools.count()
+    wait_for("last gasp", lambda: send(fra, 8, str(next(noise)), "x" * 8000)
+             and "\nwatchfire_last_gasp 1" in ask(fra, "/metrics")[2], 120)
+    check(fire(fra, 7, "dns is down") == "quorum", "another sender's alert is spooled")
+    answer = ask(fra, page_to("gus")["link"].removeprefix(PUBLIC), "do=ack")
+    check(answer[0] == 200 and answer[1] != "node" and "is acknowledged" in answer[2], str(answer))
+    for node in c.nodes:
+        flag(node, "full").unlink()
+    healed()
+
+    step("nodes that start on full disks page, and go on by themselves when there is room")
+    check(syd.stop() == 0, "the exit code")  # SQLite removes its files beside the state
+    for node in c.others(syd):
         node.process.kill()
     for node in c.nodes:
         flag(node, "full").touch()
@@ -160,7 +177,7 @@ with Planted() as c:
     send(c.leader(), 5, "hemlock")
     print(wait_for("the owners' page", lambda: supervised(owners_heard("has crashed it twice")), 90)[0]["title"])
     parked = next(node for node in c.nodes if "last-gasp mode: entry" in ask(node, "/readyz")[2])
-    check(parked.process.tail(10000).count("is in last-gasp mode") > 1, "its log does not say so")
+    wait_for("its log to say so", lambda: parked.process.tail(10000).count("is in last-gasp mode") > 1)
 
     step("its source sends it again, and crashes last-gasp paging, too: the page comes without its text")
     wait_for("a page", lambda: send(parked, 4, "hemlock") and supervised(pager.pages("eve")), 90, 0.3)
@@ -179,3 +196,9 @@ with Planted() as c:
     for user in "cat", "dan", "eve":
         check(all(page["repeat"] for page in pager.pages(user)[1:]), "a repeat to %s has no label" % user)
     check([node.stop() for node in c.nodes] == [0, 0, 0], "the exit codes")
+
+    step("a node that has lost its state and has no quorum says that it pages nobody")
+    check("has no state" not in fra.process.tail(10000), "it has said so with a state")
+    shutil.rmtree(os.path.join(fra.data, "state"))
+    c.start_node(fra)
+    wait_for("its log to say so", lambda: "has no state: it takes no alert" in fra.process.tail(10))
