@@ -15,7 +15,7 @@ unpacked=$root/.build/debian12
 what=${1:-build}
 
 build=(gcc libc6-dev cmake ninja-build pkg-config protobuf-compiler protobuf-c-compiler libprotobuf-dev
-  libprotobuf-c-dev libuv1-dev libssl-dev libsqlite3-dev libnghttp2-dev libjansson-dev libcyaml-dev
+  libprotobuf-c-dev libuv1-dev libssl-dev libsqlite3-dev libnghttp2-dev libjansson-dev libcjose-dev libcyaml-dev
   libyaml-dev libedit-dev libsystemd-dev libglib2.0-dev libcurl4-openssl-dev libcmocka-dev dpkg-dev file
   libgmime-3.0-dev)
 debian12=(libraft-dev grpc-proto node-llhttp)

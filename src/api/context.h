@@ -13,7 +13,7 @@
 #include "rpc/call.h"
 #include "watchfire/v1/access.pb-c.h"
 
-enum { WF_SUBSCRIBE_BUCKETS = 1021 };
+enum { WF_SUBSCRIBE_BUCKETS = 1021, WF_OIDC_BUCKETS = 61 };
 
 struct wf_api {
     struct wf_api_options o;
@@ -35,6 +35,7 @@ struct wf_api {
     struct wf_ratelimit calendars;    // bytes of feeds
     struct wf_ratelimit calendars_of[WF_CALENDAR_BUCKETS];
     struct wf_ratelimit subscribing[WF_SUBSCRIBE_BUCKETS]; // site.c
+    struct wf_ratelimit codes_of[WF_OIDC_BUCKETS];         // oidc.c, by address
     uint64_t certified;                                    // see wf_api_certified()
     struct wf_rpc_server *rpc;                             // the server of the calls
     struct wf_routes pages;                                // pages.c

@@ -168,7 +168,10 @@ void wf_login_turn_away(struct wf_visit *v, const struct wf_err *err, const char
         view.notice = "The cluster has not confirmed your login. Try again, or at another node.";
     else if (!notice)
         view.notice = wf_arena_printf(v->arena, "You are not logged in: %s.", why.msg);
-    show(v->api, v->http, &view, refused ? 403 : wf_http_status((int)why.code));
+    show(v->api, v->http, &view,
+         refused                  ? 403
+         : why.code == WF_UNKNOWN ? 502
+                                  : wf_http_status((int)why.code));
 }
 
 void wf_on_login_page(void *api, struct wf_request *r, const char *const *parts)

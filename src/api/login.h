@@ -38,6 +38,7 @@ struct wf_login *wf_login_draw(struct wf_visit *v, struct wf_err *err);
 // browser on.
 void wf_login_let_in(struct wf_visit *v, const char *next);
 // For end(): shows the ways in again, with what went wrong. The audit gets a refusal.
+// WF_UNKNOWN is a provider's fault.
 void wf_login_turn_away(struct wf_visit *v, const struct wf_err *err, const char *next,
                         const char *notice);
 // Sends the browser to another address.

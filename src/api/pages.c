@@ -12,6 +12,7 @@
 #include "api/intake.h"
 #include "api/link.h"
 #include "api/login.h"
+#include "api/oidc.h"
 #include "api/refusals.h"
 #include "api/site.h"
 #include "api/spooling.h"
@@ -106,6 +107,8 @@ static const struct wf_http_route rows[] = {
     {"POST", "/login", 0, WF_LOGIN_FORM_MAX, wf_on_login, NULL},
     {"GET", "/login/link/*", 0, 0, wf_on_login_link, NULL},
     {"POST", "/login/link/*", 0, WF_LOGIN_FORM_MAX, wf_on_login_link, NULL},
+    {"GET", "/login/oidc", 0, 0, wf_on_oidc, NULL},
+    {"GET", WF_OIDC_CALLBACK, 0, 0, wf_on_oidc_callback, NULL},
     {"GET", "/metrics", WF__ROLE__VIEWER, 0, metrics, NULL},
     {"GET", "/api/v2/status", WF__ROLE__VIEWER, 0, wf_am_status, NULL},
     {"GET", "/api/v2/alerts", WF__ROLE__VIEWER, 0, wf_am_visit, &wf_am_alerts},

@@ -32,6 +32,7 @@ struct wf_visit {
     uint64_t sender;          // tells senders apart; 0: a stranger
     const Wf__Caller *caller; // during begin(): in whose name commands are; NULL: the node's
     const char *note;         // from begin() for end(), in memory of http
+    void *kept;               // likewise, and for the next begin()
     struct wf_bytes response; // of the last command
     bool current;             // the node has caught up since the request came and was carried out
     bool alone;               // the cluster is not asked

@@ -40,6 +40,7 @@ int wf_cli_run_card(struct wf_cli *cli);
 int wf_cli_run_providers(struct wf_cli *cli);
 int wf_cli_run_secret(struct wf_cli *cli);
 int wf_cli_run_oidc(struct wf_cli *cli);
+int wf_cli_run_oidc_show(struct wf_cli *cli);
 int wf_cli_run_event(struct wf_cli *cli);
 int wf_cli_run_user_set(struct wf_cli *cli);
 int wf_cli_run_user_remove(struct wf_cli *cli);

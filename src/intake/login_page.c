@@ -20,11 +20,11 @@ static const char style[] =
     "font:1rem/1.5 system-ui,-apple-system,'Segoe UI',Roboto,sans-serif}"
     "main{display:flex;flex-direction:column;gap:1.5rem;max-width:25rem;min-height:100vh;"
     "min-height:100dvh;margin:auto;padding:1.5rem 1rem max(1rem,env(safe-area-inset-bottom))}"
-    "h1{margin-top:.25rem;font-size:1.375rem;font-weight:600;line-height:1.3}h1+p{margin-top:.5rem}"
+    "h1{font-size:1.375rem;font-weight:600;line-height:1.3}h1+p{margin-top:.25rem}"
     "header{margin-bottom:auto}b,label{font-weight:600}"
-    ".dim{color:var(--dim)}.fire{color:var(--fire)}"
+    ".dim,::placeholder{color:var(--dim)}.fire{color:var(--fire)}"
     ".notice{padding:.75rem 1rem;border-radius:.375rem;background:var(--wash)}"
-    "header .notice{margin-top:1rem}"
+    "header p+p{margin-top:1rem}"
     "code{font:.9em ui-monospace,'SF Mono',Menlo,Consolas,monospace;color:var(--ink);"
     "white-space:nowrap}"
     "input,button,a{display:block;width:100%;min-height:2.75rem;padding:.5625rem .75rem;"
@@ -72,10 +72,8 @@ static void put_form(struct page *p, const char *action)
 static void put_header(struct page *p)
 {
     const struct wf_login_view *v = p->v;
-    put(p, "<header><p class=\"dim\"><b>Watchfire</b> at ", v->node, NAME, "</p>\n");
-    put(p, "<h1>Log in to ", v->cluster, NAME, "</h1>\n");
-    if (v->link)
-        wf_buf_puts(p->out, "<p class=\"dim\">This link works once, for this browser.</p>\n");
+    put(p, "<header><h1>Log in to Watchfire</h1>\n<p class=\"dim\">Cluster ", v->cluster, NAME, "");
+    put(p, ", at ", v->node, NAME, v->link ? ". This link works once.</p>\n" : "</p>\n");
     if (v->session)
         put(p, "<p>You are logged in as <b><bdi>", v->session, NAME, "</bdi></b>.</p>\n");
     if (v->notice)
@@ -142,8 +140,7 @@ void wf_login_page(struct wf_buf *out, const struct wf_login_view *v)
     put_header(&p);
     if (v->link) {
         put_form(&p, "");
-        put(&p, "<button class=\"you\" autofocus>Log in as <bdi>", v->link, NAME,
-            "</bdi></button></form>\n");
+        put(&p, "<button class=\"you\">Log in as <bdi>", v->link, NAME, "</bdi></button></form>\n");
     } else {
         put_ways(&p);
     }

@@ -92,6 +92,12 @@ void wf_oidc_set(struct wf_op *op, const Wf__SetOidcCommand *c)
     const Wf__Oidc *old = wf_oidc_read(&op->s->db, op->arena, NULL);
     Wf__Oidc *o = c->oidc ? wf_arena_copy(op->arena, c->oidc, sizeof *o) : NULL;
 
+    if (op->who->n_scopes > 0) {
+        wf_refuse(op, WF_PERMISSION_DENIED, WF_WHY_OUT_OF_SCOPE,
+                  "%s is for certain services only, and a provider lets people in to all",
+                  op->who->token_id);
+        return;
+    }
     if (o) {
         o->claim = o->claim[0] != '\0' ? o->claim : "email";
         op->within = "oidc.";

@@ -298,7 +298,9 @@ void wf_logins_revoke(struct wf_op *op, const Wf__RevokeSessionsRequest *r)
 {
     if (r->all ? r->id[0] != '\0' : r->id[0] == '\0' || r->owner[0] != '\0') {
         wf_refuse_field(op, WF_WHY_REQUIRED, "id", 0,
-                        "give either the id of one session, or all with an owner or without");
+                        r->all             ? "id is for one session, and not for all"
+                        : r->id[0] != '\0' ? "id needs no owner"
+                                           : "id is missing: name one session, or ask for all");
         return;
     }
     uint32_t n = r->all ? revoke_all(op, r->owner[0] != '\0' ? r->owner : op->actor->name)

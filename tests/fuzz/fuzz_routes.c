@@ -1,6 +1,8 @@
 // SPDX-License-Identifier: Apache-2.0
 // links: wf_http
-// HTTP/1.1 requests to a table of routes, whose handlers read path, query and form.
+// HTTP/1.1 requests to a table of routes, whose handlers read path, query, form and what
+// browsers add.
+#include "http/browser.h"
 #include "http/routes.h"
 #include "http/url.h"
 #include "http_pipe.h"
@@ -19,6 +21,14 @@ static void form(void *ctx, struct wf_request *r, const char *const *parts)
         else if (value)
             WF_ASSERT(len <= strlen(texts[i]) && value[len] == '\0');
     }
+    char name[WF_BROWSER_NAME_SIZE];
+    struct wf_bytes cookie = wf_browser_cookie(r->ex, "a");
+    WF_ASSERT(cookie.len == 0 || !memchr(cookie.data, ';', cookie.len));
+    WF_ASSERT(*wf_browser_name(wf_request_header(r, "user-agent"), name));
+    WF_ASSERT(!wf_browser_own_path(parts[0]) || !strpbrk(parts[0], "\\\r\n\t\";"));
+    if (wf_browser_check(r->ex, true, NULL) == WF_OK &&
+        strcmp(wf_exchange_method(r->ex), "POST") == 0)
+        WF_ASSERT(wf_browser_origin(r->ex) == WF_ORIGIN_OWN);
     WF_ASSERT(*parts[0]);
     wf_request_set_header(r, "x-part", "1");
     wf_request_reply_text(r, 200, parts[0]);

@@ -128,6 +128,7 @@ static void a_session_has_the_scopes_of_its_token(void **state)
     Wf__CreateTokenCommand c = WF__CREATE_TOKEN_COMMAND__INIT;
     Wf__CreateTokenRequest r = WF__CREATE_TOKEN_REQUEST__INIT;
     Wf__LogOutRequest out = WF__LOG_OUT_REQUEST__INIT;
+    Wf__SetOidcCommand provider = WF__SET_OIDC_COMMAND__INIT;
     struct world w;
 
     (void)state;
@@ -137,13 +138,15 @@ static void a_session_has_the_scopes_of_its_token(void **state)
     r.n_scopes = 2;
     c.request = &r;
     c.secret_hash = HASH(1);
-    assert_int_equal(world_do(&w, "sam", &c.base), WF_OK);
-    assert_int_equal(make(&w, "sam", 2, (struct wish){.token = 1}), WF_OK);
+    assert_int_equal(world_do(&w, "ada", &c.base), WF_OK);
+    assert_int_equal(make(&w, "ada", 2, (struct wish){.token = 1}), WF_OK);
     assert_true(good(&w, 2) && p.n_scopes == 2);
+    w.token = 2; // a provider of its own would be a way out of them
+    assert_int_equal(world_do(&w, "ada", &provider.base), WF_PERMISSION_DENIED);
     w.token = 1; // a bearer token is not logged out
-    assert_int_equal(world_do(&w, "sam", &out.base), WF_OK);
-    assert_int_equal(end_sessions(&w, "sam", "tok-1", NULL), WF_NOT_FOUND);
-    assert_int_equal(end_sessions(&w, "sam", "", ""), WF_OK);
+    assert_int_equal(world_do(&w, "ada", &out.base), WF_OK);
+    assert_int_equal(end_sessions(&w, "ada", "tok-1", NULL), WF_NOT_FOUND);
+    assert_int_equal(end_sessions(&w, "ada", "", ""), WF_OK);
     assert_true(good(&w, 1) && !good(&w, 2));
     world_close(&w);
 }

@@ -1,20 +1,17 @@
 #!/usr/bin/python3
 # SPDX-License-Identifier: Apache-2.0
 """Chat channels and their buttons, notices, calendar feeds and tests, on real nodes and from the command line."""
-import filecmp
 import hmac
 import http.client
 import json
-import os
 import re
 import shlex
-import shutil
 import ssl
 import subprocess
 import time
 import urllib.parse
 
-from lib import check, step, wait_for, watchfire
+from lib import check, npm_folder, step, wait_for, watchfire
 from harness.providers import SECRET
 from providers import HOSTILE, PUBLIC, Pager
 
@@ -27,13 +24,7 @@ console.log(JSON.stringify({tel: c.getAllProperties("tel").map(p => p.getFirstVa
 
 
 def ical_js(text):
-    """npm's package stays in the build's folder."""
-    source = os.path.join(os.path.dirname(os.path.abspath(__file__)), "ical")
-    cache = os.path.join(os.path.dirname(watchfire.binary("watchfire")), "ical")
-    if not os.path.isdir(cache + "/node_modules/ical.js") or not filecmp.cmp(source + "/package.json", cache + "/package.json"):
-        shutil.copytree(source, cache, dirs_exist_ok=True)
-        subprocess.run("npm ci --ignore-scripts --no-audit --no-fund --loglevel=error".split(), cwd=cache, check=True)
-    return json.loads(subprocess.check_output(["node", "-e", READ], input=text.encode(), cwd=cache))
+    return json.loads(subprocess.check_output(["node", "-e", READ], input=text.encode(), cwd=npm_folder("ical")))
 
 
 def wf(line):

@@ -2,6 +2,7 @@
 """What the system tests share: a cluster, steps that are told, and checks that say what they saw."""
 import json
 import os
+import pathlib
 import pty
 import re
 import select
@@ -39,6 +40,18 @@ def wait_for(what, condition, seconds=20, pause=0.05):
         if time.monotonic() > end:
             sys.exit("FAILED: waited %d s for %s" % (seconds, what))
         time.sleep(pause)
+
+
+def npm_folder(name):
+    """Copies the folder of that name beside this file into the build's, installs its packages there, and returns the copy."""
+    source = pathlib.Path(__file__).resolve().parent / name
+    copy = pathlib.Path(watchfire.binary("watchfire")).parent / name
+    shutil.copytree(source, copy, dirs_exist_ok=True)
+    lock, installed = (source / "package-lock.json").read_text(), copy / "installed"
+    if not installed.exists() or installed.read_text() != lock:
+        subprocess.run("npm ci --ignore-scripts --no-audit --no-fund --loglevel=error".split(), cwd=copy, check=True)
+        installed.write_text(lock)
+    return str(copy)
 
 
 def make_keys(folder):
