@@ -448,8 +448,30 @@ prove() {
   return $broken
 }
 
+# --- the console ----------------------------------------------------------------------------------
+
+console_link() { at fra-1 login "/i/${incident#INC-}" --within 1h -q; }
+
+# Uses a link as a browser does: look, press the button, follow, and call with the cookie.
+try_a_link() {
+  step "The console: a link logs a browser in, once"
+  local link page home=https://127.0.0.1:${port[fra-1]}
+  local browser=(curl -fsS --cacert "$dir/ca/ca.pem" -b "$dir/cookies" -c "$dir/cookies" -H "origin: $home")
+  link=$(console_link)
+  page=$("${browser[@]}" "$link")
+  [[ $page == *"Log in as <bdi>Ricardo"* ]] || die "the page behind $link has no button"
+  page=$("${browser[@]}" -L -o /dev/null -w '%{url_effective} %{content_type}' -d "${link#*\?}" "$link")
+  [[ $page == "$home/i/${incident#INC-} text/html"* ]] || die "the link has led to $page"
+  page=$("${browser[@]}" -H 'content-type: application/json' -d "{\"incidentId\":\"$incident\"}" \
+    "$home/watchfire.v1.IncidentService/GetIncident")
+  say "  Ricardo's browser shows $incident: $(jq -r .incident.title <<<"$page")"
+  ! "${browser[@]}" -o /dev/null -d '' "$link" 2>/dev/null || die "the link has worked twice"
+  rm "$dir/cookies"
+}
+
 how_to_go_on() {
-  local p=${port[fra-1]} stop="$root/deploy/demo.sh stop"
+  local p=${port[fra-1]} stop="$root/deploy/demo.sh stop" link
+  link=$(console_link)
   [ -z "${WF_DEMO_DIR:-}" ] || stop="WF_DEMO_DIR=$dir $stop"
   cat <<MSG
 
@@ -462,6 +484,7 @@ The cluster is running. In another terminal:
   watchfire probe list
   watchfire alert show 1
   watchfire watch $incident
+  watchfire login /i/${incident#INC-}
 
   export TOKEN=\$(watchfire token create demo -q)
   curl --cacert $dir/ca/ca.pem -H "Authorization: Bearer \$TOKEN" -H 'content-type: application/json' \\
@@ -470,6 +493,11 @@ The cluster is running. In another terminal:
 What customers read: $site/ (a browser warns of the demo's certificate)
 Any gRPC client can ask for reflection at 127.0.0.1:$p and needs $dir/ca/ca.pem and the token.
 Logs and data: $dir     Stop it: $stop
+
+The console, as Ricardo. The link works once, for an hour. Your browser does not
+know the demo's CA, and will warn: choose Advanced, and go on (docs/login.md).
+
+  $link
 MSG
 }
 
@@ -505,6 +533,7 @@ main() {
   page_through_an_outage
   probe_a_service
   lose_the_quorum
+  try_a_link
   if prove; then ok=1; else ok=0; fi
   if [ $ok = 1 ] && [ $check = 0 ]; then keep=1; how_to_go_on; fi
   say ""
