@@ -45,9 +45,11 @@ install() {
 }
 
 generate() {
-  rm -rf gen
+  rm -rf gen proto
   mkdir gen
-  protoc -I "$root/proto" -I /usr/include --es_out=gen --es_opt=target=ts "$root"/proto/watchfire/v1/*.proto
+  cp -r "$root/proto" proto
+  node "$here/slim.js" proto/watchfire/v1
+  protoc -I proto -I /usr/include --es_out=gen --es_opt=target=ts proto/watchfire/v1/*.proto
 }
 
 # Node.js looks for packages above the sources, so these are copied.
@@ -59,7 +61,7 @@ bundle() {
 }
 
 once packages install "$here"/package{,-lock}.json
-once messages generate "$root/proto/watchfire/v1" packages.done
+once messages generate "$root/proto/watchfire/v1" "$here/slim.js" packages.done
 once bundle bundle "$here" messages.done
 if [ "$1" = --run ]; then
   shift

@@ -1,5 +1,6 @@
 // SPDX-License-Identifier: Apache-2.0
 import { svelte } from '@sveltejs/vite-plugin-svelte';
+import { readFileSync } from 'node:fs';
 import { fileURLToPath } from 'node:url';
 
 // The generated descriptors are in base64, which hides their repeated names from compression.
@@ -12,8 +13,32 @@ const plainDescriptors = {
   },
 };
 
+// The transport is binary (api/client.ts), but imports the codec of JSON, too: 4 kB that never run.
+const binaryOnly = {
+  name: 'binary-only',
+  transform: {
+    filter: { id: /@connectrpc\// },
+    handler: (code) => code.replace(/^import .*"@bufbuild\/protobuf";$/gm, (line) => line.replace(/\b(from|to)Json(String)?\b,?/g, '')),
+  },
+};
+
+// The manifest lets a phone install the console. It names its icons, whose names have hashes.
+let manifest;
+const installable = {
+  name: 'installable',
+  generateBundle() {
+    const emit = (name, source) => `/${this.getFileName(this.emitFile({ type: 'asset', name, source }))}`;
+    const icon = (name, sizes) => ({ src: emit(name, readFileSync(new URL(`style/${name}`, import.meta.url))), sizes });
+    manifest = emit('console.webmanifest', JSON.stringify({
+      name: 'Watchfire', id: '/', start_url: '/', scope: '/', display: 'standalone', background_color: '#0f1214',
+      icons: [icon('icon.svg', 'any'), icon('icon.png', '192x192')],
+    }));
+  },
+  transformIndexHtml: () => [{ tag: 'link', attrs: { rel: 'manifest', href: manifest }, injectTo: 'head' }],
+};
+
 export default {
-  plugins: [svelte({ configFile: false, compilerOptions: { runes: true, discloseVersion: false } }), plainDescriptors],
+  plugins: [svelte({ configFile: false, compilerOptions: { runes: true, discloseVersion: false } }), plainDescriptors, binaryOnly, installable],
   resolve: { alias: { $proto: fileURLToPath(new URL('../gen/watchfire/v1', import.meta.url)) } },
   build: {
     outDir: '../dist',

@@ -140,17 +140,18 @@ class Cluster {
     });
   }
 
-  // A browser of this user's own, at a path. `at` is a node or oneName(); other options are Playwright's.
+  // A browser of this user's own, logged in by a link, at a path. `at` is a node or oneName(); other options are Playwright's.
   async open(user, path, { at = this.nodes[0], ...options } = {}) {
     const browser = await (this.#browser ??= this.#launch());
-    const token = await this.cli(user, 'token', 'create', 'browser', '-q');
-    const context = await browser.newContext({ baseURL: `https://127.0.0.1:${at.port}`, viewport: DESK, timezoneId: 'UTC',
-      extraHTTPHeaders: { authorization: `Bearer ${token}` }, ...options });
+    const { url } = await this.call(user, 'SessionService/CreateLoginLink', { next: path });
+    const context = await browser.newContext({ baseURL: `https://127.0.0.1:${at.port}`, viewport: DESK, timezoneId: 'UTC', ...options });
     context.setDefaultTimeout(PATIENCE_MS);
     const page = await context.newPage();
     page.on('pageerror', (error) => this.faults.push(error.stack));
     page.on('console', (line) => /Content Security Policy|Trusted/.test(line.text()) && this.faults.push(line.text()));
-    await page.goto(path);
+    await page.goto(url.slice(url.indexOf('/login/')));
+    await page.getByRole('button', { name: 'Log in as' }).click();
+    await page.getByRole('navigation').waitFor();
     return page;
   }
 

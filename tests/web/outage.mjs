@@ -11,6 +11,10 @@ export async function playOutage(cluster) {
   const since = `${new Date().toISOString().slice(0, 10)}T00:00`;
   for (const [name, people] of [['runtime', 'ricardo,blake'], ['support', 'chris,ricardo'], ['command', 'blake,chris']])
     await cluster.cli('ricardo', 'schedule', 'create', name, '--user', people, '--zone', 'UTC', '--every', 'day', '--since', since);
+  for (const [name, displayName, value, threshold] of [['servers', 'App servers running', '70', '98'], ['http', 'HTTP availability', '99.95', '99.9']]) {
+    await cluster.call('ricardo', 'VitalService/CreateVital', { vital: { name, displayName, source: 'VITAL_SOURCE_PUSHED', unit: '%', badBelow: threshold } });
+    await cluster.call('ricardo', 'VitalService/PushVital', { name, value });
+  }
   await cluster.call('ricardo', 'IncidentService/DeclareIncident', { title: outage.title, severity: 'SEVERITY_SEV1', componentGroups: ['Production', 'Development'] });
   await tell('ricardo', outage.status_posts[0]);
   await note('ricardo', outage.facts[0]);

@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: Apache-2.0
-// An incident from its page to its end on a phone's screen, by keyboard alone. The node that the browser
+// An incident from its page to its post-mortem on a phone's screen, by keyboard alone. The node that the browser
 // talks to leads, and is killed in the middle.
 import assert from 'node:assert/strict';
 import { PHONE, byKeys, look, sees, step, until, withCluster } from './harness.mjs';
@@ -21,6 +21,7 @@ await withCluster(async (cluster) => {
   await cluster.cli('ricardo', 'service', 'create', 'router', '--policy', 'platform', '--runbook', 'https://wiki.example.org/router');
   await cluster.call('ricardo', 'AlertService/TriggerAlert', { service: 'router', signal: { summary: '30 % of requests fail' } });
   await sees(page, 'router: 30 % of requests fail');
+  await sees(page, 'Runbook');
   await look(page, 'now-paged');
   await page.keyboard.press('a');
   await until('the acknowledgement', async () => (await cluster.call('blake', 'AlertService/GetAlert', { alertId: 'ALT-1' })).alert.acknowledgedBy === 'blake');
@@ -74,11 +75,32 @@ await withCluster(async (cluster) => {
   assert.match(status.body, /^Größere Störung: we restore databases\. Next update by \d\d:\d\d UTC\. Thank you\.$/);
 
   step('it is resolved, and customers are told');
-  await sees(page, 'Is it over?');
+  await sees(page, 'Nothing is due.');
   await press('Resolve');
   await inDialog('Resolve');
   await sees(page, 'Customers do not know that it is over');
   await press('Tell customers');
   await press('Post to customers');
   await until('the last post', async () => (await events()).some(({ status }) => status?.kind === 'STATUS_KIND_RESOLVED'));
+
+  step('the post-mortem is written and published');
+  await press('Go to the post-mortem');
+  await sees(page, 'Three parts are missing');
+  await type('Apologize', 'We are sorry.');
+  await type('Show that', 'One region lost its storage.');
+  await type('Explain the remedy', 'We run in three regions.');
+  await press('Add an action');
+  await type('What is to be done', 'Move the API out of one region');
+  await inDialog('Add action');
+  await page.keyboard.press('j');
+  await page.keyboard.press('Space');
+  await sees(page, '1 ticked');
+  await look(page, 'review');
+  await press('Publish');
+  await type('Type 1', '1');
+  await inDialog('Publish');
+  await sees(page, 'Published to the company');
+  const { postmortem } = await cluster.call('chris', 'PostmortemService/GetPostmortem', { incidentId: 'INC-1' });
+  assert.deepEqual([postmortem.apology, postmortem.remedy, postmortem.timeline.length, postmortem.actions[0].owner, postmortem.edited],
+    ['We are sorry.', 'We run in three regions.', 1, 'blake', undefined]);
 });

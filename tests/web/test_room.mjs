@@ -4,6 +4,12 @@ import assert from 'node:assert/strict';
 import { look, sees, step, until, withCluster } from './harness.mjs';
 import { playOutage } from './outage.mjs';
 
+// GetPromptRequest.at, so many seconds from now: the test need not wait for the loop's five minutes.
+function askedAsOf(seconds) {
+  const time = Math.floor(Date.now() / 1000) + seconds;
+  return Buffer.from([0x12, 6, 0x08, ...[0, 7, 14, 21].map((bits) => ((time >>> bits) & 0x7f) | 0x80), time >>> 28]);
+}
+
 await withCluster(async (cluster) => {
   const call = (user, method, request) => cluster.call(user, `IncidentService/${method}`, { incidentId: 'INC-1', ...request });
   const click = (page, name) => page.getByRole('button', { name }).filter({ visible: true }).last().click();
@@ -33,6 +39,19 @@ await withCluster(async (cluster) => {
     await until(commander, async () => (await page.locator('.cells dd').first().textContent()) === commander);
   }
 
+  step('the commander is asked a question of the loop, and the answer is an event');
+  await blake.route('**/GetPrompt', (route) => route.continue({ postData: Buffer.concat([route.request().postDataBuffer(), askedAsOf(6 * 60)]) }));
+  await blake.reload();
+  await sees(blake, 'Does a group need support?');
+  await look(blake, 'room-prompt');
+  await click(blake, /^Answer$/);
+  await blake.unroute('**/GetPrompt');
+  await blake.getByRole('combobox').selectOption('Yes');
+  await blake.getByRole('textbox', { name: 'What follows' }).fill('two more for the databases');
+  await click(blake, 'Record answer');
+  await sees(ricardo, 'yes: two more for the databases');
+  await sees(blake, 'Nothing is due.');
+
   step('a task is added in one browser and done in the other');
   await blake.keyboard.press('t');
   await blake.keyboard.type('Call the ten largest customers\n');
@@ -55,6 +74,12 @@ await withCluster(async (cluster) => {
   await blake.context().setOffline(false);
   await sees(blake, 'Said meanwhile');
   await sees(ricardo, 'Written in a tunnel');
+
+  step('a drill does not look like an incident');
+  await cluster.cli('ricardo', 'drill', 'start', 'outage-2012');
+  await ricardo.goto('/');
+  await sees(ricardo, 'Drill: investigating');
+  await look(ricardo, 'now');
   await ricardo.close();
 
   step('markup, terminal escapes and marks that turn the direction are shown as text');

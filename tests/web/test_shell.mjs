@@ -12,12 +12,29 @@ await withCluster(async (cluster) => {
   await cluster.cli('ricardo', 'incident', 'declare', 'Git pushes time out');
   await sees(page, 'Git pushes time out');
 
-  step('the first load has at most 80 kB');
-  const bytes = await page.evaluate(() => performance.getEntries()
-    .filter(({ name, encodedBodySize }) => encodedBodySize && !name.includes('/watchfire.v1.'))
-    .reduce((sum, entry) => sum + entry.encodedBodySize, 0));
-  console.log(`  ${bytes} bytes`);
-  assert.ok(bytes > 10_000 && bytes <= 80_000);
+  step('the first load has at most 80 kB, and can be installed');
+  const devtools = await page.context().newCDPSession(page);
+  for (const path of ['/i/1', '/']) {
+    await devtools.send('Network.clearBrowserCache');
+    await page.goto(path);
+    await sees(page, 'Git pushes time out');
+    const bytes = await page.evaluate(() => performance.getEntries()
+      .filter(({ name, encodedBodySize }) => encodedBodySize && !name.includes('/watchfire.v1.'))
+      .reduce((sum, entry) => sum + entry.encodedBodySize, 0));
+    console.log(`  ${path}: ${bytes} bytes`);
+    assert.ok(bytes > 10_000 && bytes <= 80_000);
+  }
+  const { installabilityErrors } = await devtools.send('Page.getInstallabilityErrors');
+  assert.deepEqual(installabilityErrors.filter(({ errorId }) => errorId !== 'in-incognito'), []);
+
+  step('single keys can be switched off');
+  await page.keyboard.press('?');
+  await look(page, 'keys');
+  await page.getByRole('checkbox').uncheck();
+  await page.keyboard.press('Escape');
+  await page.getByRole('dialog').waitFor({ state: 'detached' });
+  await page.keyboard.press('d');
+  assert.equal(await page.getByRole('dialog').count(), 0);
 
   step('without a quorum the console loads, shows what its node has, and says so');
   await Promise.all(cluster.nodes.slice(1).map((node) => cluster.kill(node)));
@@ -30,4 +47,9 @@ await withCluster(async (cluster) => {
   step('it is live again with the quorum');
   await cluster.start(cluster.nodes[1]);
   await sees(page, 'Live from fra');
+
+  step('a session that ends leads to the login, which knows the way back');
+  await page.getByRole('link', { name: /INC-1/ }).click();
+  await cluster.call('blake', 'SessionService/RevokeSessions', { owner: 'blake' });
+  await page.waitForURL('/login?next=%2Fi%2F1');
 });

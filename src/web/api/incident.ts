@@ -11,6 +11,7 @@ export const idOf = (name: string) => `INC-${numberOf(name)}`;
 export const isOpen = (incident: Incident) => incident.state !== IncidentState.RESOLVED;
 
 export const stateNames = ['', 'Investigating', 'Confirmed', 'Major incident', 'Resolved'];
+export const stateOf = ({ state, drill }: Incident) => (drill ? `Drill: ${stateNames[state].split(' ')[0].toLowerCase()}` : stateNames[state]);
 
 // By IncidentRole: as announcements have it, and as the command line does.
 const roleNames = ['', 'IC', 'Ops', 'Comms', 'Scribe', 'Liaison'];
@@ -27,4 +28,4 @@ export const holds = (incident: Incident, user: string, role: IncidentRole) =>
   incident.roles.some((post) => post.role === role && post.holder === user);
 
 export const briefOf = (incidentId: string) =>
-  query(() => incidents.getBrief({ incidentId }), (event) => event.incidentId === incidentId, 15_000);
+  query(() => incidents.getBrief({ incidentId }), (event) => event.incidentId === incidentId && event.what.case !== 'note', 15_000);

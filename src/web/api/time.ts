@@ -33,10 +33,11 @@ const utcDates = dates('UTC'), localDates = dates();
 export const utcDate = (ms: number) => utcDates.format(ms).replace(',', '');
 export const localDate = (ms: number) => localDates.format(ms).replace(',', '');
 
-// In the reader's zone: "08:00" today, else "Tue 3 July, 08:00".
+// In the reader's zone: "08:00" today, "Tue 08:00" in the next days, else "Tue 3 July, 08:00".
 export function local(ms: number, today = clock()) {
   const date = new Date(ms), time = `${two(date.getHours())}:${two(date.getMinutes())}`;
-  return date.toDateString() === new Date(today).toDateString() ? time : `${localDate(ms)}, ${time}`;
+  if (date.toDateString() === new Date(today).toDateString()) return time;
+  return ms > today && ms < today + 5 * DAY ? `${localDate(ms).slice(0, 3)} ${time}` : `${localDate(ms)}, ${time}`;
 }
 
 // "40 s", "12 min", "1 h 05", "3 d 4 h".

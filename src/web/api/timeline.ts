@@ -13,6 +13,14 @@ const PAGE = 200; // decoding and drawing one page takes a few frames at most
 const routine = [PagerAction.ATTEMPT, PagerAction.SENT, PagerAction.DELIVERED, PagerAction.CANCELLED, PagerAction.HELD];
 const worthALine = ({ what }: Event) => what.case !== 'pager' || !routine.includes(what.value.action);
 
+// The numbers of events that are corrected. It is the same set until they change, so no line is drawn again.
+let corrected = new Set<bigint>();
+export function correctedAmong(events: Event[]) {
+  const found = new Set(events.flatMap(({ what }) => (what.case === 'correction' ? [what.value.seq] : [])));
+  if (found.size !== corrected.size || [...found].some((seq) => !corrected.has(seq))) corrected = found;
+  return corrected;
+}
+
 export class Timeline extends Store<{ events: Event[]; cut: boolean; loaded: boolean }> {
   #whole?: bigint; // no event is missing between #oldest and this one
   #oldest = 0n;

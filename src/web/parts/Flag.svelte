@@ -1,7 +1,7 @@
 <!-- The block that is the incident: its state, its age, its name. -->
 <script lang="ts">
   import type { Incident } from '$proto/incident_pb';
-  import { isOpen, stateNames } from '../api/incident';
+  import { isOpen, stateOf } from '../api/incident';
   import { duration, moment, now } from '../api/time';
   import Mark, { type Shape } from './Mark.svelte';
 
@@ -9,9 +9,9 @@
   const shapes: Shape[] = ['half', 'half', 'triangle', 'diamond', 'tick'];
 </script>
 
-<div class={['flag', ['', '', 'confirmed', 'major', ''][incident.state]]}>
+<div class={['flag', incident.drill ? 'drill' : ['', '', 'confirmed', 'major', ''][incident.state]]}>
   <div>
-    <svelte:element this={heading}><Mark shape={shapes[incident.state]} />{incident.duplicateOf ? 'Merged' : stateNames[incident.state]}</svelte:element>
+    <svelte:element this={heading}><Mark shape={shapes[incident.state]} />{incident.duplicateOf ? 'Merged' : stateOf(incident)}</svelte:element>
     <b>{duration((isOpen(incident) ? $now : moment(incident.resolvedAt)) - moment(incident.declaredAt))}</b>
   </div>
   <div><p title={incident.title}>{incident.id} <bdi>{incident.title}</bdi></p> <span>SEV{incident.severity}</span></div>

@@ -15,14 +15,16 @@ export function lineOf({ actor, announcement, text, what }: Event): Line {
   const who = !actor || actor.kind === ActorKind.NODE ? 'Watchfire' : nameOf(actor.name);
   const done = text.startsWith(who) ? text.slice(who.length).replace(/^:? /, '') : text;
   const reason = what.case === 'stateChanged' || what.case === 'role' ? what.value.reason : '';
-  if (announcement) return { who: '@all', all: true, wrote: announcement.replace(/^@all: /, '').replace(' -> ', ' → '), did: reason };
+  if (announcement) return { who: '@all', all: true, wrote: announcement.replace(/^@all: /, '').replace(' -> ', ' → '), did: reason === 'declared' ? '' : reason };
   switch (what.case) {
     case 'note':
       return { who, wrote: what.value.text };
     case 'status':
       return { who, did: 'told customers', wrote: `“${what.value.body}”` };
     case 'sitrep':
-      return { who, did: `${what.value.version > 1 ? 'amended' : 'posted'} sitrep ${what.value.number}`, wrote: what.value.whatIsBroken };
+      return { who, did: `${what.value.version > 1 ? 'amended' : 'posted'} sitrep ${what.value.number}:`, wrote: what.value.whatIsBroken };
+    case 'prompt':
+      return { who, did: what.value.later ? `put off “${what.value.question}”` : `answered “${what.value.question}”`, wrote: what.value.answer };
     case 'correction':
       return { who, did: 'corrected an earlier line', wrote: what.value.text };
     case 'role':

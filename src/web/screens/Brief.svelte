@@ -3,9 +3,11 @@
   import { untrack } from 'svelte';
   import { briefOf, idOf, roleName, roomOf } from '../api/incident';
   import { moment, utc } from '../api/time';
+  import { Timeline, correctedAmong } from '../api/timeline';
   import Cells from '../parts/Cells.svelte';
   import Flag from '../parts/Flag.svelte';
   import Health from '../parts/Health.svelte';
+  import Line from '../parts/Line.svelte';
   import Person from '../parts/Person.svelte';
   import Problem from '../parts/Problem.svelte';
   import { Sending } from '../parts/sending.svelte';
@@ -15,6 +17,9 @@
 
   let { name }: { name: string } = $props();
   const id = idOf(untrack(() => name)), answer = briefOf(id), copying = new Sending();
+  const LINES = 12, timeline = new Timeline(id);
+  const lately = $derived($timeline.events.slice(-LINES));
+  const corrected = $derived(correctedAmong(lately));
   let copied = $state(false);
   const copy = async () => (copied = await copying.run(() => navigator.clipboard.writeText(location.href)));
   offer(() => [{ label: 'Copy link', run: copy }]);
@@ -24,7 +29,7 @@
 
 <main class="page brief">
   {#if $answer.data?.incident}
-    {const { health, sitrep, status, tasks, vendorTickets, links, timeline, timelineCut } = $derived($answer.data)}
+    {const { health, sitrep, status, tasks, vendorTickets, links } = $derived($answer.data)}
     {const incident = $derived($answer.data.incident)}
     <div class="state"><Flag {incident} /><Cells {incident} {status} /></div>
     {#if incident.duplicateOf}<p><b>This goes on in <a href="{roomOf(incident.duplicateOf)}/brief">{incident.duplicateOf}</a>.</b></p>{/if}
@@ -39,20 +44,10 @@
           </section>
         {/if}
         <section>
-          <h2>{timelineCut ? 'Lately' : 'So far'} <small>UTC</small></h2>
-          <ol class="rows">
-            {#each timeline as { seq, at, actor, text, correctedBy } (seq)}
-              {const who = $derived(nameOf(actor))}
-              <li>
-                <time class="dim">{utc(moment(at))}</time>
-                <span class={['text', { wrong: correctedBy }]}>
-                  {#if text.startsWith('@all')}<b><bdi>{text.replace(' -> ', ' → ')}</bdi></b>
-                  {:else}{#if !text.includes(who)}<bdi class="dim">{who}</bdi>{' '}{/if}<bdi>{text}</bdi>{/if}
-                </span>
-                {#if correctedBy}<small>corrected</small>{/if}
-              </li>
-            {/each}
-          </ol>
+          <h2>{$timeline.events.length > LINES ? 'Lately' : 'So far'} <small>UTC</small></h2>
+          <div class="log">
+            <ol>{#each lately as event (event.seq)}<li class={{ all: event.announcement, wrong: corrected.has(event.seq) }}><Line {event} /></li>{/each}</ol>
+          </div>
         </section>
       </div>
       <div class="column">
@@ -110,7 +105,6 @@
   .column > * + * { margin-top: var(--s6); }
   .lead :global(dd) { font-size: var(--lead); }
   .rows li { grid-template-columns: 5.5rem minmax(0, 1fr) auto; }
-  ol.rows li { grid-template-columns: 3rem minmax(0, 1fr) auto; }
+  .log { padding: 0; }
   .text { white-space: pre-line; }
-  .wrong { text-decoration: line-through; }
 </style>

@@ -3,6 +3,7 @@
   import { AlertService } from '$proto/alert_pb';
   import { ScheduleService } from '$proto/schedule_pb';
   import { waitsFor } from '../api/alert';
+  import { ServiceService } from '$proto/service_pb';
   import { all, client } from '../api/client';
   import { incidents, overview } from '../api/cluster';
   import { numberOf, roomOf } from '../api/incident';
@@ -46,6 +47,10 @@
   const waiting = $derived(($open.data ?? []).filter((alert) => waitsFor(alert, me.name)).reverse().sort((a, b) => a.signal!.severity - b.signal!.severity));
   const first = $derived(waiting.at(0));
 
+  const service = $derived(first?.service);
+  const owner = $derived(service ? query(() => client(ServiceService).getService({ name: service }), () => false) : undefined);
+  const runbook = $derived(first?.signal?.runbookUrl || $owner?.data?.service?.runbookUrl);
+
   const sending = new Sending();
   const acknowledge = () => sending.run(() => alerts.acknowledgeAlert({ alertId: first!.id }).then(open.reload));
 
@@ -77,14 +82,14 @@
         </small>
         <Problem text={sending.error} />
       </div>
-      {#if first.signal?.runbookUrl}<a class="button plain" href={first.signal.runbookUrl} target="_blank" rel="noreferrer">Runbook</a>{/if}
+      {#if runbook}<a class="button plain" href={runbook} target="_blank" rel="noreferrer">Runbook</a>{/if}
       <button class="go" aria-disabled={sending.busy} onclick={acknowledge}>{sending.busy ? 'Sending' : 'Acknowledge'} <kbd>a</kbd></button>
     </section>
   {/if}
   <Problem text={$overview.error} />
 
   {#if $overview.data}
-    {const { health, open: burning, moreOpen, resolved } = $derived($overview.data)}
+    {const { health, open: burning, moreOpen, resolved, postmortemsOwed, actionsOverdue } = $derived($overview.data)}
     <Health readings={health} />
     <section>
       <header>
@@ -121,7 +126,9 @@
       </section>
       {#if resolved.length}
         <section>
-          <h2>Resolved lately</h2>
+          <h2>Resolved lately
+            <small>{[postmortemsOwed && `Post-mortems owed: ${postmortemsOwed}`, actionsOverdue && `Actions overdue: ${actionsOverdue}`].filter(Boolean).join(' · ')}</small>
+          </h2>
           <ul class="rows">
             {#each resolved.slice(0, 5) as { id, title, resolvedAt } (id)}
               <li><span class="dim">{id}</span><a href={roomOf(id)} data-row><bdi>{title}</bdi></a><small>{age($now - moment(resolvedAt))}</small></li>
@@ -136,15 +143,15 @@
 
 <style>
   .page header { flex-direction: row; align-items: center; }
-  header h2 { margin: 0; }
+  header h2 { flex: none; margin: 0; }
   .calm { padding-block: var(--s5); border-radius: var(--round); }
   .summary { display: -webkit-box; -webkit-box-orient: vertical; -webkit-line-clamp: 3; line-clamp: 3; overflow: hidden; }
   .summary a, .who a { text-decoration: none; }
   .who a:hover { text-decoration: underline; }
   @media (max-width: 47.99rem) {
+    .declare:not(.go) { padding: 0 var(--s3); }
     .declare.go { position: fixed; inset: auto var(--s4) max(var(--s4), env(safe-area-inset-bottom)); z-index: 1; }
-    .who tr { grid-template-columns: 6rem minmax(0, 1fr); gap: 0 var(--s3); }
-    .who td:not(:first-child) { grid-column: 2; }
-    .who td:first-child { grid-row: span 3; }
+    .who tr { grid-template-columns: 6rem minmax(0, 1fr) auto; gap: 0 var(--s3); }
+    .who td:last-child { grid-column: 2 / -1; }
   }
 </style>

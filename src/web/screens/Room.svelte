@@ -1,7 +1,7 @@
 <!-- The room of one incident. -->
 <script lang="ts">
   import { untrack } from 'svelte';
-  import { briefOf, idOf, stateNames } from '../api/incident';
+  import { briefOf, idOf, stateOf } from '../api/incident';
   import { Timeline } from '../api/timeline';
   import Cells from '../parts/Cells.svelte';
   import Flag from '../parts/Flag.svelte';
@@ -24,7 +24,7 @@
   const ask = (questions: Questionnaire) => (asked = questions);
 </script>
 
-<svelte:head><title>{incident ? `${stateNames[incident.state]} · ` : ''}{id} · Watchfire</title></svelte:head>
+<svelte:head><title>{incident ? `${stateOf(incident)} · ` : ''}{id} · Watchfire</title></svelte:head>
 
 {#if brief && incident}
   <main class="room">

@@ -8,6 +8,7 @@
   import { go } from './router.svelte';
 
   let { onclose }: { onclose: () => void } = $props();
+  const placesFirst = matchMedia('(max-width: 47.99rem)').matches; // there this is the menu
   let dialog: HTMLDialogElement;
   let typed = $state('');
   let at = $state(0);
@@ -18,15 +19,19 @@
 
   const found = $derived.by(() => {
     const open = ($overview.data?.open ?? []).map(({ incident }) => toRoom(incident!.id, `${incident!.id} ${incident!.title}`));
-    const list = [...actions(), ...open].filter(({ label, cli }) => words.every((word) => `${label} ${cli ?? ''}`.toLowerCase().includes(word)));
+    const offered = placesFirst ? actions().sort((a, b) => +!!b.place - +!!a.place) : actions();
+    const list = [...offered, ...open].filter(({ label, cli }) => words.every((word) => `${label} ${cli ?? ''}`.toLowerCase().includes(word)));
     const [, kind, number] = /^(inc|alt)?-?(\d+)$/i.exec(typed.trim()) ?? [];
     if (number && kind?.toLowerCase() !== 'inc') list.unshift({ label: `Open ALT-${number}`, cli: `alert show ${number}`, run: () => go(`/alerts/${number}`) });
     if (number && kind?.toLowerCase() !== 'alt') list.unshift(toRoom(number, `Open INC-${number}`));
     return [...list, ...hits.map(({ event, snippet }) => toRoom(event!.incidentId, `${event!.incidentId}: ${snippet}`, `log search ${words.join(' ')}`))];
   });
 
-  $effect(() => dialog.showModal());
-  $effect(() => document.getElementById(`choice-${at}`)?.scrollIntoView({ block: 'nearest' }));
+  $effect(() => {
+    dialog.showModal();
+    if (matchMedia('(pointer: coarse)').matches) dialog.querySelector('button')!.focus(); // a keyboard would hide the menu
+  });
+  $effect(() => void document.getElementById(`choice-${at}`)?.scrollIntoView({ block: 'nearest' }));
   $effect(() => {
     const query = words.join(' '), over = new AbortController();
     const search = () => log.searchEvents({ query: `${query}*`, pageSize: 8 }, { signal: over.signal })
@@ -79,7 +84,7 @@
   header { display: flex; align-items: center; padding-right: var(--s2); border-bottom: 1px solid var(--line); }
   input { flex: 1; min-width: 0; padding: var(--s3) var(--s4); border: 0; outline: 0; background: none; font-size: var(--lead); }
   #choices { max-height: 60dvh; padding: var(--s2); overflow: auto; }
-  #choices button { display: grid; grid-template-columns: minmax(0, 1fr) auto 2.5rem; width: 100%; padding: var(--s1) var(--s2); border: 0; font-weight: 400; text-align: left; }
+  #choices button { display: grid; grid-template-columns: minmax(0, 1fr) 23rem 2.5rem; width: 100%; padding: var(--s1) var(--s2); border: 0; font-weight: 400; text-align: left; }
   #choices button:hover { background: var(--wash); }
   #choices [aria-selected="true"] { background: var(--you-wash); font-weight: 600; }
   bdi, code { overflow: hidden; text-overflow: ellipsis; line-height: 1.5; }

@@ -20,7 +20,7 @@
   const closer = (which: typeof above) => () => above === which && (above = undefined);
 
   offer(() => [
-    ...screens.map(({ title, key, path }) => !!title && { label: `Go to ${title}`, key: key && `g ${key}`, run: () => go(path) }),
+    ...screens.map(({ title, key, path }) => !!title && { label: `Go to ${title}`, key: key && `g ${key}`, place: true, run: () => go(path) }),
     { label: 'Show the keys', key: '?', run: () => (above = 'help') },
   ]);
   $effect(() => void document.body.classList.toggle('keyless', !keys.on));

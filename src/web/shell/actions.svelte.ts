@@ -8,6 +8,7 @@ export interface Action {
   run: () => unknown;
   key?: string; // "a", or "g a" for one after the other
   cli?: string; // the same at a terminal, without "watchfire": "ack 7"
+  place?: boolean; // it leads to a screen
 }
 
 type Source = () => (Action | false | undefined)[];

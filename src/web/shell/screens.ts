@@ -14,6 +14,7 @@ export const screens: Screen[] = [
   { path: '/', load: () => import('../screens/Now.svelte'), title: 'Now', key: 'n', bar: 'always' },
   { path: '/i/*', load: () => import('../screens/Room.svelte') },
   { path: '/i/*/brief', load: () => import('../screens/Brief.svelte') },
+  { path: '/i/*/review', load: () => import('../screens/Review.svelte') },
   { path: '/alerts', load: () => import('../screens/Alerts.svelte'), title: 'Alerts', key: 'a', bar: 'always' },
   { path: '/alerts/*', load: () => import('../screens/Alert.svelte') },
   { path: '/oncall', load: () => import('../screens/OnCall.svelte'), title: 'On call', key: 'o', bar: 'always' },

@@ -138,7 +138,7 @@
   </details>
 
   <section class="facts">
-    <h2>Incident <small><a href="{roomOf(n)}/brief">Brief</a></small></h2>
+    <h2>Incident <small>{#if !isOpen(incident)}<a href="{roomOf(n)}/review">Post-mortem</a> · {/if}<a href="{roomOf(n)}/brief">Brief</a></small></h2>
     <ul class="rows">
       {#if incident.componentGroups.length + incident.services.length}
         <li><span class="dim">Affects</span><span><bdi>{[...incident.componentGroups, ...incident.services].join(', ')}</bdi></span></li>

@@ -4,8 +4,9 @@
   import type { Event } from '$proto/log_pb';
   import { forget, outbox } from '../../api/outbox';
   import { DAY, moment, utc, utcDate } from '../../api/time';
-  import type { Timeline } from '../../api/timeline';
+  import { correctedAmong, type Timeline } from '../../api/timeline';
   import { lineOf, sentence } from '../../parts/line';
+  import Line from '../../parts/Line.svelte';
   import { me, nameOf } from '../../shell/who.svelte';
   import type { Unread } from './unread.svelte';
 
@@ -13,7 +14,7 @@
   let { id, timeline, unread }: { id: string; timeline: Timeline; unread: Unread } = $props();
   const events = $derived($timeline.events);
   const firstNew = $derived(unread.among(events).at(0)?.seq);
-  const corrected = $derived(new Set(events.flatMap(({ what }) => (what.case === 'correction' ? [what.value.seq] : []))));
+  const corrected = $derived(correctedAmong(events));
 
   // Blocks are counted from one event, and one that has not changed stays the same object: it is not drawn again.
   interface Block { number: number; events: Event[]; before?: Event }
@@ -46,13 +47,9 @@
       <ol>
         {#each block.events as event, i (event.seq)}
           {const before = $derived(block.events[i - 1] ?? block.before)}
-          {const { who, did, wrote, all } = $derived(lineOf(event))}
           {#if !before || dayOf(before) !== dayOf(event)}<li class="day">{utcDate(moment(event.at))}, UTC</li>{/if}
           {#if event.seq === firstNew}<li class="new" id="new">New</li>{/if}
-          <li class={{ all, wrong: corrected.has(event.seq) }}>
-            <time>{utc(moment(event.at))}</time><span title={who}><bdi>{who}</bdi></span>
-            <span>{#if all}<bdi>{wrote}</bdi> <bdi class="dim">{did}</bdi>{:else}<bdi class="dim">{did}</bdi> <bdi>{wrote}</bdi>{/if}</span>
-          </li>
+          <li class={{ all: event.announcement, wrong: corrected.has(event.seq) }}><Line {event} /></li>
         {/each}
       </ol>
     {/each}
@@ -67,8 +64,3 @@
   </div>
 </section>
 <p class="off" aria-live="polite">{events.length ? sentence(lineOf(events.at(-1)!)) : ''}</p>
-
-<style>
-  .wrong > :last-child bdi { text-decoration: line-through; color: var(--ink-2); }
-  .wrong > :last-child::after { content: " corrected below"; color: var(--ink-2); font-size: var(--small); }
-</style>

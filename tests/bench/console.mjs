@@ -1,0 +1,57 @@
+// SPDX-License-Identifier: Apache-2.0
+// See README.md.
+import { loadavg } from 'node:os';
+import { setTimeout as sleep } from 'node:timers/promises';
+import { sees, until, withCluster } from '../web/harness.mjs';
+
+const EVENTS = 5000, SAMPLES = 200, PIXELS_A_FRAME = 300;
+const at = (values, share) => Math.round(values.toSorted((a, b) => a - b)[Math.ceil(values.length * share) - 1]);
+
+// In the page: notes when the frame with each sample has been painted.
+function noteSamples() {
+  window.painted = {};
+  new MutationObserver((changes) => {
+    for (const { textContent } of changes.flatMap(({ addedNodes }) => [...addedNodes])) {
+      const [, sample] = /sample (\d+)/.exec(textContent) ?? [];
+      if (sample) requestAnimationFrame(() => setTimeout(() => (window.painted[sample] ??= Date.now())));
+    }
+  }).observe(document.querySelector('.log'), { childList: true, subtree: true });
+}
+
+// In the page: from the newest line to the oldest. Returns the time from each frame to the next.
+async function scrollUp(pixels) {
+  const log = document.querySelector('.log'), frames = [];
+  const frame = () => new Promise(requestAnimationFrame);
+  for (let last = await frame(); log.scrollHeight + log.scrollTop > log.clientHeight + 1; ) {
+    log.scrollBy(0, -pixels);
+    const now = await frame();
+    frames.push(now - last);
+    last = now;
+  }
+  return frames;
+}
+
+await withCluster(async (cluster) => {
+  const leader = await cluster.leader();
+  const note = (text) => cluster.call('blake', 'IncidentService/AddNote', { incidentId: 'INC-1', text }, leader);
+  await cluster.cli('blake', 'incident', 'declare', 'A long night');
+  await Promise.all(Array.from({ length: EVENTS }, (_, i) => note(`note ${i}. ${'The replica is behind, and catches up. '.repeat(1 + (i % 4))}`)));
+  const page = await cluster.open('chris', '/i/1', { at: cluster.nodes.find((node) => node !== leader) });
+  await sees(page, 'Live from');
+  await until('the whole timeline', () => page.evaluate((count) => document.querySelectorAll('.log li').length > count, EVENTS));
+
+  await page.evaluate(noteSamples);
+  const sent = [];
+  for (let i = 0; i < SAMPLES; i++) {
+    sent.push(Date.now());
+    await note(`sample ${i}`);
+    await sleep(100);
+  }
+  await until('the last sample', () => page.evaluate((count) => Object.keys(window.painted).length === count, SAMPLES));
+  const painted = await page.evaluate(() => window.painted), delays = sent.map((time, i) => painted[i] - time);
+  const frames = await page.evaluate(scrollUp, PIXELS_A_FRAME);
+
+  console.log(`from sending a note to its pixels at another node: median ${at(delays, 0.5)} ms, p99 ${at(delays, 0.99)} ms (${SAMPLES} notes)`);
+  console.log(`scrolling through ${EVENTS} events: ${frames.length} frames, median ${at(frames, 0.5)} ms, p99 ${at(frames, 0.99)} ms, longest ${at(frames, 1)} ms`);
+  console.log(`pixels_p99_ms=${at(delays, 0.99)} frames_over_50_ms=${frames.filter((ms) => ms > 50.5).length} load=${loadavg()[0].toFixed(1)}`);
+});

@@ -1,0 +1,9 @@
+#!/usr/bin/env bash
+# From an event to pixels, and frames while a long timeline scrolls: see README.md.
+set -euo pipefail
+cd "$(dirname "$0")/../.."
+if [ -z "${WF_BUILD:-}" ]; then
+  cmake --preset release >/dev/null
+  cmake --build --preset release --target watchfired watchfire >/dev/null
+fi
+WF_BUILD=$(realpath "${WF_BUILD:-.build/release}") exec src/web/build.sh --run node "$PWD/tests/bench/console.mjs"
