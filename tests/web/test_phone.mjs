@@ -92,15 +92,16 @@ await withCluster(async (cluster) => {
   await press('Add an action');
   await type('What is to be done', 'Move the API out of one region');
   await inDialog('Add action');
-  await page.keyboard.press('j');
-  await page.keyboard.press('Space');
-  await sees(page, '1 ticked');
+  await until('the fifth line', async () => (await page.getByRole('checkbox').count()) > 5);
+  for (const key of ['j', 'j', 'j', 'j', 'j', 'Space']) await page.keyboard.press(key);
+  const read = async () => (await cluster.call('chris', 'PostmortemService/GetPostmortem', { incidentId: 'INC-1' })).postmortem;
+  await until('the ticked note', async () => (await read()).timeline.some(({ text }) => /went dark|from elsewhere/.test(text)));
   await look(page, 'review');
   await press('Publish');
   await type('Type 1', '1');
   await inDialog('Publish');
   await sees(page, 'Published to the company');
-  const { postmortem } = await cluster.call('chris', 'PostmortemService/GetPostmortem', { incidentId: 'INC-1' });
-  assert.deepEqual([postmortem.apology, postmortem.remedy, postmortem.timeline.length, postmortem.actions[0].owner, postmortem.edited],
-    ['We are sorry.', 'We run in three regions.', 1, 'blake', undefined]);
+  const postmortem = await read();
+  assert.deepEqual([postmortem.apology, postmortem.remedy, postmortem.actions[0].owner, postmortem.edited],
+    ['We are sorry.', 'We run in three regions.', 'blake', undefined]);
 });

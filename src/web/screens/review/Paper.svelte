@@ -137,7 +137,7 @@
   .title p { margin-top: var(--s1); }
   .title + .ask { margin-top: var(--s3); }
   .pair { grid-template-columns: repeat(auto-fit, minmax(min(26rem, 100%), 1fr)); }
-  .column > * + * { margin-top: var(--s5); }
+  .column { display: grid; gap: var(--s5); align-content: start; }
   .column h2 { margin-bottom: 0; }
   textarea { min-height: 6.5rem; field-sizing: content; resize: vertical; }
   .problem { margin-top: var(--s2); }
