@@ -7,11 +7,12 @@
 
 #include "http/routes.h"
 
-// Svelte's policy of Trusted Types is for the templates that it has compiled.
+// The policies of Trusted Types: for the templates that Svelte has compiled, and for the status site's
+// page in a frame without scripts.
 static const char policy[] =
     "default-src 'none'; script-src 'self'; style-src 'self'; img-src 'self'; connect-src 'self'; "
     "manifest-src 'self'; base-uri 'none'; form-action 'self'; frame-ancestors 'none'; "
-    "require-trusted-types-for 'script'; trusted-types svelte-trusted-html";
+    "require-trusted-types-for 'script'; trusted-types svelte-trusted-html status-preview";
 
 // True if a header such as "gzip, br;q=0.5" names the word, with a weight above 0.
 static bool accepts(const struct wf_request *r, const char *header, const char *word)

@@ -9,11 +9,12 @@ const at = (values, share) => Math.round(values.toSorted((a, b) => a - b)[Math.c
 
 // In the page: notes when the frame with each sample has been painted.
 function noteSamples() {
-  window.painted = {};
+  const samples = {};
+  window.painted = (sample) => (samples[sample] ??= Promise.withResolvers());
   new MutationObserver((changes) => {
     for (const { textContent } of changes.flatMap(({ addedNodes }) => [...addedNodes])) {
       const [, sample] = /sample (\d+)/.exec(textContent) ?? [];
-      if (sample) requestAnimationFrame(() => setTimeout(() => (window.painted[sample] ??= Date.now())));
+      if (sample) requestAnimationFrame(() => setTimeout(() => window.painted(sample).resolve(Date.now())));
     }
   }).observe(document.querySelector('.log'), { childList: true, subtree: true });
 }
@@ -40,17 +41,24 @@ await withCluster(async (cluster) => {
   await sees(page, 'Live from');
   await until('the whole timeline', () => page.evaluate((count) => document.querySelectorAll('.log li').length > count, EVENTS));
 
-  await page.evaluate(noteSamples);
-  const sent = [];
-  for (let i = 0; i < SAMPLES; i++) {
-    sent.push(Date.now());
-    await note(`sample ${i}`);
-    await sleep(100);
-  }
-  await until('the last sample', () => page.evaluate((count) => Object.keys(window.painted).length === count, SAMPLES));
-  const painted = await page.evaluate(() => window.painted), delays = sent.map((time, i) => painted[i] - time);
-  const frames = await page.evaluate(scrollUp, PIXELS_A_FRAME);
+  // The time that the page's thread has worked does not depend on what else the machine does.
+  const devtools = await page.context().newCDPSession(page);
+  await devtools.send('Performance.enable', { timeDomain: 'threadTicks' });
+  const worked = async () => (await devtools.send('Performance.getMetrics')).metrics.find(({ name }) => name === 'TaskDuration').value * 1000;
 
+  const delays = [], marks = [await worked()];
+  await page.evaluate(noteSamples);
+  for (let i = 0; i < SAMPLES; i++) {
+    await sleep(50);
+    const sent = Date.now();
+    await note(`sample ${i}`);
+    delays.push((await page.evaluate((sample) => window.painted(sample).promise, i)) - sent);
+  }
+  marks.push(await worked());
+  const frames = await page.evaluate(scrollUp, PIXELS_A_FRAME);
+  marks.push(await worked());
+
+  console.log(`the page's thread works ${((marks[1] - marks[0]) / SAMPLES).toFixed(1)} ms for a note, ${((marks[2] - marks[1]) / frames.length).toFixed(1)} ms for a frame`);
   console.log(`from sending a note to its pixels at another node: median ${at(delays, 0.5)} ms, p99 ${at(delays, 0.99)} ms (${SAMPLES} notes)`);
   console.log(`scrolling through ${EVENTS} events: ${frames.length} frames, median ${at(frames, 0.5)} ms, p99 ${at(frames, 0.99)} ms, longest ${at(frames, 1)} ms`);
   console.log(`pixels_p99_ms=${at(delays, 0.99)} frames_over_50_ms=${frames.filter((ms) => ms > 50.5).length} load=${loadavg()[0].toFixed(1)}`);

@@ -187,7 +187,7 @@ export const sees = (page, text) => page.getByText(text).filter({ visible: true 
 export async function look(page, name) {
   if (process.env.WF_PICTURES) await takePictures(page, `${process.env.WF_PICTURES}/${name}`);
   if (!(await page.evaluate(() => 'axe' in window))) await page.evaluate(fs.readFileSync(require.resolve('axe-core/axe.min.js'), 'utf8'));
-  const { violations } = await page.evaluate(() => window.axe.run({ preload: false, resultTypes: ['violations'] }));
+  const { violations } = await page.evaluate(() => window.axe.run({ preload: false, iframes: false, resultTypes: ['violations'] }));
   assert.deepEqual(violations.map(({ id, nodes }) => `${name}: ${id}: ${nodes[0].html} ${nodes[0].failureSummary}`), []);
   assert.equal(await page.evaluate(() => document.documentElement.scrollWidth - innerWidth), 0, `${name} scrolls sideways`);
 }

@@ -70,6 +70,10 @@ await withCluster(async (cluster) => {
   assert.ok('Everything will be back by 05:00.'.includes(await page.locator('mark').textContent()));
   await look(page, 'room-post');
   await press('Use this');
+  await press('Preview');
+  await page.frameLocator('iframe').getByText('we restore databases. Next update by').waitFor();
+  await look(page, 'room-preview');
+  await page.keyboard.press('Escape');
   await press('Post to customers');
   const { status } = await until('the post', async () => (await events()).find(({ status }) => status));
   assert.match(status.body, /^Größere Störung: we restore databases\. Next update by \d\d:\d\d UTC\. Thank you\.$/);

@@ -29,6 +29,7 @@ await withCluster(async (cluster) => {
 
   step('single keys can be switched off');
   await page.keyboard.press('?');
+  await sees(page, 'Single keys act');
   await look(page, 'keys');
   await page.getByRole('checkbox').uncheck();
   await page.keyboard.press('Escape');

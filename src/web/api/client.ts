@@ -46,10 +46,14 @@ export function defuse<T extends object>(message: T): T {
   return message;
 }
 
+let leaving = false; // a second start would break off the first, and on a slow line none would end
 export function logInIfNeeded(error: unknown) {
-  if (ConnectError.from(error).code === Code.Unauthenticated)
-    location.assign(`/login?next=${encodeURIComponent(location.pathname + location.search)}`);
+  if (leaving || ConnectError.from(error).code !== Code.Unauthenticated) return;
+  leaving = true;
+  location.assign(`/login?next=${encodeURIComponent(location.pathname + location.search)}`);
 }
+
+addEventListener('pageshow', () => (leaving = false));
 
 const persist: Interceptor = (next) => async (request) => {
   if (request.stream) return next(request);

@@ -30,7 +30,8 @@
     {@render children()}
     <Problem text={sending.error} />
     <footer>
-      <button type="button" class={{ plain: verb }} onclick={() => dialog.close()}>{verb && !sending.busy ? 'Cancel' : 'Close'}</button>
+      <!-- svelte-ignore a11y_autofocus (a dialog takes the focus anyway) -->
+      <button type="button" autofocus={!verb} class={{ plain: verb }} onclick={() => dialog.close()}>{verb && !sending.busy ? 'Cancel' : 'Close'}</button>
       {#if verb}<button class="go" aria-disabled={sending.busy}>{sending.busy ? 'Sending' : verb}</button>{/if}
     </footer>
   </form>

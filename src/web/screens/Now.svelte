@@ -44,7 +44,7 @@
     return { rows, nextShift: Math.min(...starts.map(({ startsAt }) => moment(startsAt)).filter((at) => at > clock())) };
   }
 
-  const waiting = $derived(($open.data ?? []).filter((alert) => waitsFor(alert, me.name)).reverse().sort((a, b) => a.signal!.severity - b.signal!.severity));
+  const waiting = $derived(($open.data ?? []).filter((alert) => waitsFor(alert, me.name)).reverse().sort((a, b) => +a.drill - +b.drill || a.signal!.severity - b.signal!.severity));
   const first = $derived(waiting.at(0));
 
   const service = $derived(first?.service);
@@ -96,7 +96,7 @@
         <h2>Open incidents</h2>
         {#if me.commands}<button class={['declare', { go: !first }]} onclick={declare}>Declare an incident <kbd>d</kbd></button>{/if}
       </header>
-      {#each burning as { incident, status } (incident!.id)}
+      {#each burning.toSorted(({ incident: a }, { incident: b }) => +a!.drill - +b!.drill || b!.state - a!.state) as { incident, status } (incident!.id)}
         <a class="state" href={roomOf(incident!.id)} data-row><Flag incident={incident!} heading="h3" /><Cells incident={incident!} {status} /></a>
       {:else}
         <div class="flag calm"><h3><Mark shape="tick" />No open incident</h3></div>

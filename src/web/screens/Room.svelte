@@ -31,7 +31,7 @@
     <header class="state">
       <Flag {incident} />
       <Cells {incident} status={brief.status} live />
-      <Latest events={$timeline.events} {unread} />
+      <Latest {id} events={$timeline.events} {unread} />
     </header>
     <div class="split">
       <Know {brief} {incident} {ask} />

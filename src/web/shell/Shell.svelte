@@ -5,9 +5,7 @@
   import { now, utc } from '../api/time';
   import Live from '../parts/Live.svelte';
   import { keys, offer, press } from './actions.svelte';
-  import Help from './Help.svelte';
   import Offer from './Offer.svelte';
-  import Palette from './Palette.svelte';
   import { address, go } from './router.svelte';
   import { screenAt, screens } from './screens';
   import { me, nameOf } from './who.svelte';
@@ -16,19 +14,25 @@
   const section = $derived('/' + address.path.split('/')[1]);
   const asOf = $derived($link.asOf ? `, as of ${utc($link.asOf, true)} UTC` : '');
 
-  let above = $state<'palette' | 'help'>();
-  const closer = (which: typeof above) => () => above === which && (above = undefined);
+  // Without a connection they do not come, and the line below the bar says why.
+  const palette = () => import('./Palette.svelte').catch(() => undefined), help = () => import('./Help.svelte').catch(() => undefined);
+  let above = $state.raw<{ Sheet: Component<{ onclose: () => void }>; close: () => void }>();
+  async function show(load: typeof palette | typeof help) {
+    const Sheet = (await load())?.default;
+    if (Sheet && Sheet !== above?.Sheet) above = { Sheet, close: () => above?.Sheet === Sheet && (above = undefined) };
+  }
 
   offer(() => [
     ...screens.map(({ title, key, path }) => !!title && { label: `Go to ${title}`, key: key && `g ${key}`, place: true, run: () => go(path) }),
-    { label: 'Show the keys', key: '?', run: () => (above = 'help') },
+    { label: 'Show the keys', key: '?', run: () => show(help) },
   ]);
   $effect(() => void document.body.classList.toggle('keyless', !keys.on));
 
   function onkeydown(event: KeyboardEvent) {
+    if (event.key === 'Control' || event.key === 'Meta') void palette();
     if (event.key !== 'k' || !(event.ctrlKey || event.metaKey)) return press(event);
     event.preventDefault();
-    above = 'palette';
+    void show(palette);
   }
 </script>
 
@@ -41,7 +45,7 @@
   {/each}
   <span class="from"><Live /></span>
   <time>{utc($now)} UTC</time>
-  <button class="plain" onclick={() => (above = 'palette')}><span class="wide">Find or run</span><span class="narrow">More</span> <kbd>Ctrl K</kbd></button>
+  <button class="plain" onclick={() => show(palette)}><span class="wide">Find or run</span><span class="narrow">More</span> <kbd>Ctrl K</kbd></button>
   <a class="me wide" href="/me"><bdi>{nameOf(me.name) || 'Me'}</bdi></a>
 </nav>
 <div role="status">
@@ -52,7 +56,7 @@
   {/if}
 </div>
 <Offer />
-{#if above === 'palette'}<Palette onclose={closer('palette')} />{:else if above === 'help'}<Help onclose={closer('help')} />{/if}
+{#each above ? [above] : [] as { Sheet, close } (Sheet)}<Sheet onclose={close} />{/each}
 
 {#key address.path}
   {#if here}

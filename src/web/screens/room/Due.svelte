@@ -6,7 +6,7 @@
   import { incidents } from '../../api/cluster';
   import { holds, isOpen, roomOf } from '../../api/incident';
   import { query } from '../../api/live';
-  import { MINUTE, countdown, duration, moment, now } from '../../api/time';
+  import { MINUTE, countdown, duration, moment, now, utc } from '../../api/time';
   import Problem from '../../parts/Problem.svelte';
   import type { Questionnaire } from '../../parts/Questions.svelte';
   import { Sending } from '../../parts/sending.svelte';
@@ -62,7 +62,9 @@
       yield { name: 'offer', text: prompt.text, verb: 'Offer command', run: () => ask(offerRole(incident, incident.roles[0])), prompt };
     if (leads && !sure) yield decide('Is this a real incident?', 'Confirm', IncidentState.CONFIRMED);
     if ((leads || scribes) && sure && !incident.lastSitrep && left >= SOON) yield sitrep('There is no sitrep yet');
-    if (comms === me.name && (told ? $now - told > SILENCE : sure))
+    const promised = told && moment(status?.nextUpdateAt);
+    if (comms === me.name && promised && promised - $now < SOON) yield post(`Customers were promised an update by ${utc(promised)} UTC`);
+    else if (comms === me.name && (told ? $now - told > SILENCE : sure))
       yield post(told ? `Customers have heard nothing for ${duration($now - told)}` : 'Customers have not been told');
     if (prompt && prompt.kind < PromptKind.SITREP_DUE) yield { name: 'loop', text: prompt.text, verb: 'Answer', run: () => answer(prompt), prompt };
   }

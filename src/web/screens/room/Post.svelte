@@ -3,7 +3,7 @@
   import { tick, untrack } from 'svelte';
   import { DraftFindingKind, type DraftFinding } from '$proto/common_pb';
   import { IncidentState, type Incident } from '$proto/incident_pb';
-  import { StatusKind, StatusService, type StatusPost } from '$proto/status_pb';
+  import { StatusKind, StatusService, type PreviewStatusPostResponse, type StatusPost } from '$proto/status_pb';
   import { client } from '../../api/client';
   import { pieces, rewrite } from '../../api/draft';
   import { isOpen } from '../../api/incident';
@@ -16,7 +16,7 @@
   import { asCommander } from './questions';
 
   let { incident, last, close }: { incident: Incident; last?: StatusPost; close: () => void } = $props();
-  const status = client(StatusService), sending = new Sending();
+  const status = client(StatusService), sending = new Sending(), looking = new Sending();
   const { INVESTIGATING, ISSUE, UPDATE, RESOLVED } = StatusKind;
   const kinds = $derived(isOpen(incident) ? [INVESTIGATING, ISSUE, UPDATE] : [RESOLVED, UPDATE]);
   const nextUpdate = Math.ceil(clock() / (15 * MINUTE) + 2) * 15 * MINUTE;
@@ -29,7 +29,7 @@
     if (incident.state === IncidentState.INVESTIGATING) return { kind: INVESTIGATING, body: `We are investigating possible problems with ${what}. ${promise}` };
     return { kind: ISSUE, body: `There are problems with ${what}. Our engineers are working on them. ${promise}` };
   }
-  const { fields, drop } = untrack(() => draft(`post ${incident.id} ${isOpen(incident)}`, template()));
+  const { fields, drop } = untrack(() => draft(`post ${incident.id} ${isOpen(incident)}`, { title: '', ...template() }));
 
   const advice: Record<number, [string, string]> = {
     [DraftFindingKind.ETA]: ['Promises a time.', promise],
@@ -70,6 +70,10 @@
     close();
   }
 
+  let previewing = $state.raw<[typeof import('./Preview.svelte'), PreviewStatusPostResponse]>();
+  const preview = () => looking.run(async () =>
+    (previewing = await Promise.all([import('./Preview.svelte'), status.previewStatusPost({ incidentId: incident.id, ...fields })])));
+
   async function improve() {
     fields.body = rewrite(fields.body, finding!, advice[finding!.kind][1]);
     await tick();
@@ -79,6 +83,7 @@
 
 <form class="draft" {onsubmit}>
   <h2>Tell customers <small><bdi>{incident.componentGroups.join(', ')}</bdi></small></h2>
+  {#if !last}<input class="field heading" dir="auto" aria-label="Heading" placeholder="A heading, if you like" bind:value={fields.title}>{/if}
   <div class="marked">
     <div class="field" dir="auto" aria-hidden="true">{#each pieces(fields.body, findings) as piece, i (i)}{#if i % 2}<mark>{piece}</mark>{:else}{piece}{/if}{/each}{'\n'}</div>
     <textarea class="field" dir="auto" required readonly={sending.busy} aria-label="What customers read" aria-describedby="finding"
@@ -92,13 +97,14 @@
       </p>
     {/if}
   </div>
-  <Problem text={sending.error} />
+  <Problem text={sending.error || looking.error} />
   <footer>
     <label><span class="off">Kind</span>
       <select bind:value={fields.kind}>
         {#each kinds as kind (kind)}<option value={kind}>{['', 'Investigating', 'Issue', 'Update', 'Resolved'][kind]}</option>{/each}
       </select>
     </label>
+    <button type="button" class="plain" onclick={preview}>Preview</button>
     <button type="button" class="plain" onclick={close}>Keep as draft</button>
     {#if finding}
       <button type="button" onclick={() => (overriding = true)}>Post as it is, with a reason</button>
@@ -107,6 +113,10 @@
     {/if}
   </footer>
 </form>
+{#if previewing}
+  {const Preview = $derived(previewing[0].default)}
+  <Preview preview={previewing[1]} onclose={() => (previewing = undefined)} />
+{/if}
 {#if overriding}
   <Questions onclose={() => (overriding = false)}
     ask={{ title: 'Post against the check', text: finding?.advice, verb: 'Post as it is', fields: [{ label: 'Why; this stays on the record' }], submit: override }} />
