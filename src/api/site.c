@@ -97,11 +97,11 @@ static const char *field(struct wf_visit *v, const char *name)
     return there && strlen(value) == len ? value : "";
 }
 
-// Addresses share buckets. What one of them loses by that is a few minutes.
-static bool has_turn(struct wf_visit *v)
+// Counts an entry of the log for an IP address or a subscriber. These share buckets, and what one of
+// them loses by that is a few minutes. The bucket's second is an hour.
+static bool has_turn(struct wf_visit *v, uint64_t who)
 {
-    uint64_t address = wf_exchange_holdings(v->http->ex)->address;
-    struct wf_ratelimit *bucket = &v->api->subscribing[address % WF_SUBSCRIBE_BUCKETS];
+    struct wf_ratelimit *bucket = &v->api->subscribing[who % WF_SUBSCRIBE_BUCKETS];
     wf_ratelimit_refill(bucket, wf_api_now(v->api) / 1000000 / 3600, WF_SUBSCRIBE_HOURLY_ONE);
     return wf_ratelimit_take(bucket, 1, WF_SUBSCRIBE_HOURLY_ONE);
 }
@@ -117,7 +117,7 @@ static int begin_subscribe(struct wf_visit *v, struct wf_err *err)
     int rc = wf_state_subscribable(v->api->reader, c.address, wf_api_time(v->api), &site, err);
     if (rc != WF_OK)
         return rc;
-    if (!has_turn(v))
+    if (!has_turn(v, wf_exchange_holdings(v->http->ex)->address))
         return wf_fail(err, WF_RESOURCE_EXHAUSTED,
                        "too many have subscribed from your network: try again in ten minutes");
     c.groups = groups;
@@ -170,6 +170,8 @@ static int begin_link(struct wf_visit *v, struct wf_err *err)
         rc = wf_fail(err, WF_NOT_FOUND, "there is no such subscriber");
     if (rc != WF_OK || !acts(v) || (c.confirm && s->confirmed))
         return rc;
+    if (c.confirm && !has_turn(v, c.subscriber)) // a site that is full refuses it again and again
+        return wf_fail(err, WF_RESOURCE_EXHAUSTED, "try again in ten minutes");
     return wf_visit_add(v, WF__COMMAND__REQUEST_SUBSCRIPTION, &c, 1, err);
 }
 

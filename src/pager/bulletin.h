@@ -13,6 +13,10 @@
 #include "watchfire/internal/v1/bulletin.pb-c.h"
 #include "watchfire/v1/site.pb-c.h"
 
+// What stands between the three parts of a post-mortem.
+#define WF_BULLETIN_EVENTS "\n\nWhat happened\n"
+#define WF_BULLETIN_REMEDY "\n\nWhat we are changing\n"
+
 struct wf_story {
     const Wf__Bulletin **posts; // newest first
     size_t n;                   // at least 1

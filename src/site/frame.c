@@ -29,7 +29,7 @@ static const char style[] =
     ".mark{width:1em;height:1em;vertical-align:-.125em;fill:currentColor}"
     "header,.group,.span{display:flex;justify-content:space-between;align-items:baseline;gap:1rem}"
     "header a:first-child{font-weight:600;text-decoration:none}"
-    "header a+a,.group>:last-child{flex:none}"
+    "header a+a{flex:none}.group{flex-wrap:wrap;row-gap:0}.flag p,#old,small{text-wrap:pretty}"
     "main>*,footer{margin-top:2rem}"
     "#old{margin-top:1rem;padding:.75rem 1rem;border:2px dashed var(--fire);border-radius:.375rem;"
     "color:var(--fire);font-weight:600}"
@@ -42,8 +42,8 @@ static const char style[] =
     ".ninety{display:block;width:100%;height:2rem;margin-bottom:1.5rem;stroke:var(--edge);"
     "stroke-width:4;stroke-dasharray:.8 .2}"
     ".ninety path+path{stroke:var(--fire);stroke-width:.8;stroke-dasharray:none}"
-    ".many h2{font-size:var(--text)}.many .ninety{height:1.125rem;margin-bottom:1rem}"
-    ".span{margin-top:-1rem}.many .span{margin-top:-.5rem}"
+    ".many h2{font-size:var(--text)}.many .ninety{height:1.125rem}"
+    ".span{margin-top:-1rem}legend{padding:0}"
     ".posts li{display:grid;grid-template-columns:9rem minmax(0,1fr);gap:.25rem 1.5rem;"
     "padding:1rem 0;border-top:1px solid var(--line)}"
     ".posts p{font-size:1.0625rem;white-space:pre-line}.posts small,.posts time span{display:block}"
@@ -57,8 +57,8 @@ static const char style[] =
     "@media(max-width:47.99rem){:root{--text:1rem;--small:.875rem}body{padding-top:1rem}"
     ".flag{padding:1rem 1rem 1rem 3.0625rem}.posts li{grid-template-columns:minmax(0,1fr)}"
     ".posts div small,.posts time span{display:inline}"
-    "header a,footer a,.span a{display:inline-block;padding:.75rem 0}header{margin-bottom:-.75rem}"
-    "footer{padding-top:0}footer p+p{margin:0}}";
+    "header a,footer a,nav a{padding:.75rem 0}header{margin-bottom:-.75rem}"
+    "footer{line-height:1.75rem}}";
 
 // Adds the reader's time to times in UTC. On a live page it says the page's age by the reader's clock,
 // confesses when that is too much, and takes a newer page when there is one.

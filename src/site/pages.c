@@ -89,9 +89,20 @@ static void put_flag(const struct wf_pen *p, const struct wf_story *s, unsigned 
 
 static void put_post(const struct wf_pen *p, const Wf__Bulletin *b, bool dated)
 {
+    static const char *const headings[] = {WF_BULLETIN_EVENTS, WF_BULLETIN_REMEDY};
+    char *text = wf_bulletin_plain(p->arena, b->body);
     wf_put(p, "<li id=u%u><div><b>%s</b> <small>", (unsigned)b->number, wf_bulletin_word(b->kind));
     wf_frame_time(p, dated || !is_today(p, b->at_ms) ? "%e %b, %H:%M" : "%H:%M", b->at_ms);
-    wf_put(p, "</small></div><p dir=auto>%s</p></li>\n", wf_bulletin_plain(p->arena, b->body));
+    wf_put(p, "</small></div><p dir=auto>");
+    for (int i = 0; b->kind == WF__BULLETIN_KIND__POST_MORTEM && i < 2; i++) {
+        char *at = strstr(text, headings[i]);
+        if (!at)
+            continue;
+        *at = '\0';
+        wf_put(p, "%s<b>%s</b>", text, headings[i]);
+        text = at + strlen(headings[i]);
+    }
+    wf_put(p, "%s</p></li>\n", text);
 }
 
 // A story in a list.
@@ -182,7 +193,7 @@ static void put_groups(const struct wf_pen *p)
 static void put_updates(const struct wf_pen *p, const struct wf_story *s, bool alone, size_t room)
 {
     size_t end = p->out->len + room, i = 0;
-    wf_put(p, "<section><h2 dir=auto>%s</h2><ol class=posts>\n",
+    wf_put(p, "<section><h2><bdi>%s</bdi></h2><ol class=posts>\n",
            alone ? "Updates" : s->posts[0]->title);
     for (; i < s->n; i++) {
         size_t before = p->out->len;

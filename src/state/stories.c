@@ -209,7 +209,7 @@ void wf_story_postmortem(struct wf_op *op, const Wf__Incident *inc, const Wf__Po
     }
     b->kind = WF__BULLETIN_KIND__POST_MORTEM;
     b->same = again;
-    b->body = wf_arena_printf(op->arena, "%s\n\nWhat happened\n%s\n\nWhat we are changing\n%s",
+    b->body = wf_arena_printf(op->arena, "%s" WF_BULLETIN_EVENTS "%s" WF_BULLETIN_REMEDY "%s",
                               p->apology, p->what_happened, p->remedy);
     wf_story_add(op, inc->id, b);
     wf_mark_set(db, WF_MARK_REVIEW, wf_due_id(op, (int64_t)b->story), "", (int64_t)b->number);

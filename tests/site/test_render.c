@@ -171,6 +171,17 @@ static void each_group_was_affected_for_its_own_time(void **state)
     HAS("/", "Affected on 0 of 90");
 }
 
+static void a_post_mortem_has_its_headings(void **state)
+{
+    (void)state;
+    outage();
+    recovery();
+    POST(DAY, POST_MORTEM, UNSPECIFIED, "Sorry." WF_BULLETIN_EVENTS "A <." WF_BULLETIN_REMEDY "B.");
+    render(2 * DAY);
+    HAS("/incidents/1", "Resolved", "11:18 UTC", "Sorry.<b>", "happened\n</b>A &lt;.<b>", "</b>B.");
+    HAS("/api/v2/incidents.json", "\"postmortem\"", "\"resolved_at\":\"2012-06-30T11:18:00Z");
+}
+
 static void time_of_two_incidents_counts_once(void **state)
 {
     struct wf_affected of;
@@ -305,6 +316,7 @@ int main(void)
         TEST(an_empty_site_works),
         TEST(the_outage_has_its_updates_newest_first),
         TEST(each_group_was_affected_for_its_own_time),
+        TEST(a_post_mortem_has_its_headings),
         TEST(time_of_two_incidents_counts_once),
         TEST(maintenance_is_shown_before_during_and_after),
         TEST(texts_stay_texts_in_every_file),
