@@ -167,6 +167,8 @@ with Cluster() as c:
 
     step("a bucket that fails is paged about, and gets the site when it is back")
     bucket = http.server.ThreadingHTTPServer(("127.0.0.1", 0), Bucket)
+    bucket.socket.listen(128)
+    bucket.handle_error = lambda *args: None  # curl hangs up after the first failure
     threading.Thread(target=bucket.serve_forever, daemon=True).start()
     install("publish-s3", "BUCKET=http://127.0.0.1:%d\nREGION=eu-1\nKEY_ID=id\nSECRET=secret\n" % bucket.server_port)
     Bucket.broken = True
