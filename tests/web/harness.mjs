@@ -40,7 +40,7 @@ export async function until(what, condition) {
 }
 
 // Below the ports of outgoing connections, which could take one before its node has bound it.
-async function freePort() {
+export async function freePort() {
   const below = parseInt(fs.readFileSync('/proc/sys/net/ipv4/ip_local_port_range', 'utf8'));
   for (;;) {
     const port = 10240 + Math.floor(Math.random() * (below - 10240));

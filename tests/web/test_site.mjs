@@ -1,0 +1,48 @@
+// SPDX-License-Identifier: Apache-2.0
+// The status site in a browser: its policy, its script, and the page without a script on the last node of three.
+import assert from 'node:assert/strict';
+import { execFileSync } from 'node:child_process';
+import fs from 'node:fs';
+import { PHONE, freePort, look, step, until, withCluster } from './harness.mjs';
+
+const outage = JSON.parse(fs.readFileSync(new URL('../../deploy/demo/outage-2012-06-30.json', import.meta.url)));
+
+await withCluster(async (cluster) => {
+  const [last, ...others] = cluster.nodes, port = await freePort(), url = `https://localhost:${port}`;
+  const cert = `${cluster.dir}/public.pem`, key = `${cluster.dir}/public.key`;
+  execFileSync('openssl', ['req', '-x509', '-newkey', 'ec', '-pkeyopt', 'ec_paramgen_curve:P-256', '-nodes', '-subj', '/CN=localhost',
+    '-keyout', key, '-out', cert], { stdio: 'pipe' });
+  await cluster.kill(last);
+  fs.appendFileSync(last.config, `public: {name: localhost, cert: ${cert}, key: ${key}, listen: "127.0.0.1:${port}"}\n`);
+  await cluster.start(last);
+  const cli = (...words) => cluster.cli('ricardo', ...words);
+  await cli('site', 'create', 'status', url, '--display', 'Platform status', '--group', 'Production,Development', '--webhooks');
+  const id = await cli('incident', 'declare', 'Internal', '--severity', 'sev1', '--group', 'Production,Development', '-q');
+  for (const { kind, body } of outage.status_posts) await cli('status', 'post', id, kind, '--title', outage.title, body);
+  const customer = (options) => cluster.open('ricardo', '/readyz', { baseURL: url, ignoreHTTPSErrors: true, extraHTTPHeaders: {}, ...options });
+  const shows = (page, text) => until(text, async () => (await page.goto('/')) && (await page.locator('body').innerText()).includes(text));
+
+  step("the policy lets style and script through, and the script adds the reader's time");
+  const page = await customer({ timezoneId: 'Asia/Tokyo' }), plain = await customer({ javaScriptEnabled: false, viewport: PHONE });
+  await shows(page, outage.status_posts[2].body);
+  assert.match(await page.locator('.posts time').first().innerText(), /UTC\s+\(.*\d\d:\d\d your time\)/);
+  assert.ok(await page.locator('#old').isHidden());
+  await look(page, 'site');
+
+  step('the form is sent under that policy');
+  await page.getByRole('link', { name: 'Get updates' }).click();
+  await page.getByLabel('The address of your webhook').fill('https://127.0.0.1:1/');
+  await look(page, 'site-subscribe');
+  await page.getByRole('button', { name: 'Subscribe' }).click();
+  await page.getByRole('heading', { name: 'One more step' }).waitFor();
+
+  step("a page that is old by the reader's clock confesses");
+  await page.clock.setFixedTime(Date.now() + 3 * 3600_000 + 600_000);
+  await shows(page, 'Not renewed for 3 hours; the last word is of');
+
+  step('without a script, and with two of three nodes dead');
+  for (const node of others) await cluster.kill(node);
+  await shows(plain, 'iad and syd do not answer');
+  await plain.getByRole('link', { name: outage.title }).click();
+  assert.deepEqual(await plain.locator('.posts b').allInnerTexts(), ['Update', 'Issue', 'Investigating']);
+});
