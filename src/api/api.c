@@ -182,6 +182,8 @@ static void judge(struct wf_api *api, struct wf_call *call, const struct wf_cred
     WF_ASSERT(rule);
     api->judged = api->o.port->board->access;
     int rc = vouch(api, rule, wf_call_request(call), &err);
+    if (rc == WF_OK && round != FIRST && shown->kind != 't') // it may be revoked by now
+        rc = wf_credential_of_peer(&(struct wf_credential){0}, wf_call_peer(call), &err);
     if (rc == WF_OK)
         rc = wf_identify(api, shown, &who, &err);
     if (rc == WF_OK)

@@ -242,7 +242,10 @@ void wf_write_with(struct wf_api *api, struct wf_call *call, const struct wf_rul
 {
     WF_ASSERT(rule->command_case != 0);
     struct wf_err held;
-    if (wf_check_allowance(who, rule->command_case, wf_api_time(api), &held) != WF_OK) {
+    // The command says that the certificate is good now, and the call may have waited.
+    if ((!*who->token_id && wf_call_peer(call)->kind == WF_ID_REVOKED &&
+         wf_credential_of_peer(&(struct wf_credential){0}, wf_call_peer(call), &held) != WF_OK) ||
+        wf_check_allowance(who, rule->command_case, wf_api_time(api), &held) != WF_OK) {
         wf_api_fail(api, call, &held);
         free(x->extra);
         return;

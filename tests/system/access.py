@@ -223,6 +223,21 @@ with Cluster() as c:
     c.settle()
     check(not [text for text in c.notes(still) if text.startswith("after")], "it was written")
 
+    step("calls that wait for their turn do not outlive their certificate")
+    c.grant_role("mallory", ADMIN)
+    c.settle()
+    asleep = c.others(c.leader())[0]
+    thief = c.client(asleep, "mallory")
+    thief.call(ACCESS + "WhoAmI", b"", 20)
+    asleep.process.freeze()
+    c.leader().client.call(ACCESS + "RevokeCertificate", pb.encode({3: 1, 4: "mallory"}), 20)
+    calls = [thief.start("/watchfire.v1.ScheduleService/DeleteSchedule", pb.encode({2: "none"}), 60) for _ in range(20)]
+    calls.append(thief.start(ACCESS + "GrantRole", pb.encode({2: "evil", 3: 1, 4: ADMIN}), 60))
+    time.sleep(0.5)  # for them to reach its socket
+    asleep.process.send(signal.SIGCONT)
+    check(all(call.exception() for call in calls), "a revoked certificate has made an admin")
+    c.settle()
+
     step("a node whose certificate was revoked is cut off until it has a new one")
     leader = c.leader()
     cut = next(n for n in c.nodes if n is not leader)
