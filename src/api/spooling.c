@@ -94,7 +94,10 @@ static int begin(struct wf_visit *v, struct wf_err *err)
     if (!v->alone) // the events will name this node as their way
         wf_log(WF_LOG_WARN, "a member hands its spool over", "peer", peer->name, "items",
                wf_log_u(c->n_items), NULL);
-    wf_spooled_vouch(c, member.applied);
+    // The reader may know of a revocation with which the connection was not compared yet.
+    uint64_t good_at = member.applied < v->api->certified ? member.applied : v->api->certified;
+    wf_spooled_vouch(c, (struct wf_spool_giver){peer->name, peer->serial, good_at},
+                     wf_api_time(v->api));
     v->sender = UINT64_MAX / 2 + member.rank;
     return wf_visit_add(v, WF__COMMAND__REQUEST_SPOOL, c, (unsigned)c->n_items, err);
 }

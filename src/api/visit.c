@@ -3,7 +3,6 @@
 
 #include <stdio.h>
 #include <stdlib.h>
-#include <string.h>
 
 #include "api/spooling.h"
 #include "base/assert.h"
@@ -39,7 +38,6 @@ struct wf_visits {
     struct wf_ratelimit fences;     // in this second
     struct wf_ratelimit reserve[2]; // used of WF_VISIT_RESERVE: by alerts, and by answers
     struct wf_ratelimit of_class[2][CLASSES];
-    uint64_t spooling[CLASSES]; // the last sender of that class whose alerts the spool may have
     struct wf_arena arena;
 };
 
@@ -214,8 +212,6 @@ static void on_result(struct wf_ask *ask)
     v->unsynced |= ask->unsynced;
     if (ask->port == v->api->o.spool) {
         v->spooled = true;
-        if (!v->kind->person)
-            v->api->visits->spooling[v->sender % CLASSES] = v->sender;
     } else if (ask->err && may_spool(v) && !v->http->over && wf_spools_after(v->api, ask->err)) {
         wf_ask_clear(ask);
         if (wf_port_ask(v->api->o.spool, ask) == WF_OK)
@@ -308,8 +304,6 @@ static int choose_and_check(struct wf_visit *v)
     bool may_pass = diverts && !v->alone && wf_spool_jammed(v->api);
     v->alone |= diverts && !may_pass;
     int rc = check(v);
-    if (may_pass && !v->kind->person)
-        v->alone |= v->api->visits->spooling[v->sender % CLASSES] == v->sender;
     if (!may_pass || !v->kind->person || (rc != WF_NOT_FOUND && !v->in_order))
         return rc;
     drop_steps(v); // only the copy knows what it answers
@@ -435,8 +429,6 @@ void wf_visits_tick(struct wf_api *api)
 {
     struct wf_visits *all = api->visits;
     wf_ratelimit_reset(&all->fences);
-    if (api->o.spool && !wf_gasp_holds(api->o.gasp))
-        memset(all->spooling, 0, sizeof all->spooling);
     for (int i = 0; i < 2; i++) {
         wf_ratelimit_give(&all->reserve[i], WF_VISIT_RESERVE_RATE);
         for (int k = 0; k < CLASSES; k++)

@@ -64,6 +64,8 @@ static void load(void *ctx, struct wf_bytes record)
     if (c && c->request_case == WF__COMMAND__REQUEST_SIGNAL)
         return; // the cluster probes for itself
     wf_gasp_load(f->gasp, record);
+    if (!wf_gasp_holds(f->gasp)) // all so far were handed over
+        f->alerts = 0;
     const char *alarm = c ? alarm_of(c) : NULL;
     if (!alarm || wf_state_has_item(f->reader, item->id, item->at_ms))
         return;

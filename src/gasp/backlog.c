@@ -99,7 +99,7 @@ static bool describe(struct wf_arena *a, const Wf__SpoolItem *item, struct wf_ba
     int what = c && c->caller ? (int)c->request_case : 0;
     *out = (struct wf_backlog_item){.id = item->id,
                                     .at = item->at_ms,
-                                    .own = item->good_at == UINT64_MAX,
+                                    .own = wf_spooled_is_own(item),
                                     .len = wf__spool_item__get_packed_size(item)};
     if (what == WF__COMMAND__REQUEST_TRIGGER_ALERT || what == WF__COMMAND__REQUEST_CALL_PEOPLE ||
         what == WF__COMMAND__REQUEST_SIGNAL)
@@ -220,6 +220,7 @@ Wf__SpoolCommand *wf_backlog_part(const struct wf_backlog *b, struct wf_arena *a
         Wf__SpoolItem *item = wf_arena_unpack(a, &wf__spool_item__descriptor, i->len, i->packed);
         if ((bytes += i->len) > PART_BYTES || (cost += wf_spooled_cost(item)) > WF_INTAKE_MAX)
             break;
+        item->own_clock |= i->undated;
         if (share || !i->doubtful)
             c->items[c->n_items++] = item;
         *place = i->place;

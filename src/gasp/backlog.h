@@ -23,6 +23,7 @@ struct wf_backlog_item {
     // only if somebody was paged for it.
     bool doubtful;
     bool own, lent;
+    bool undated; // the node's time has jumped since
     size_t len;
     uint8_t packed[];
 };

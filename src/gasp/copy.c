@@ -139,7 +139,7 @@ static int add_sender(struct wf_copy *c, struct wf_err *err)
 }
 
 struct wf_copy *wf_copy_new(const struct wf_gasp_options *o, struct wf_alone *alone, wf_unix_ms now,
-                            struct wf_err *err)
+                            bool bare, struct wf_err *err)
 {
     struct wf_copy *c = calloc(1, sizeof *c);
     wf_fail(err, WF_RESOURCE_EXHAUSTED, "out of memory");
@@ -150,7 +150,7 @@ struct wf_copy *wf_copy_new(const struct wf_gasp_options *o, struct wf_alone *al
     wf_buf_init(&c->command, WF_COMMAND_MAX);
     if (wf_hub_init(&c->hub, 1, wake_nobody, NULL) == WF_OK &&
         wf_state_copy(&c->state, o->sender.reader, alone,
-                      o->spool_only || o->caution == WF_CAUTION_NO_ALERTS, err) == WF_OK &&
+                      bare || o->spool_only || o->caution == WF_CAUTION_NO_ALERTS, err) == WF_OK &&
         wf_state_reader_open(&c->reader, c->state, err) == WF_OK && add_sender(c, err) == WF_OK)
         return c;
     wf_copy_free(c);

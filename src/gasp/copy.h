@@ -23,8 +23,9 @@ struct wf_copy {
 };
 
 // Both pointers must outlive the copy. Returns NULL after a failure.
+// bare: nothing of the state is due in it.
 struct wf_copy *wf_copy_new(const struct wf_gasp_options *o, struct wf_alone *alone, wf_unix_ms now,
-                            struct wf_err *err);
+                            bool bare, struct wf_err *err);
 void wf_copy_free(struct wf_copy *c);
 
 // Applies a command of this node. Returns its packed Result, valid until the next; data is NULL if

@@ -31,6 +31,8 @@ struct wf_gasp {
     pthread_mutex_t lock; // guards copy, and all of it
     struct wf_copy *copy; // NULL: none is needed
     uint64_t copied;      // the real state's index in it
+    bool bare;            // a working cluster sees to its own alerts, and the copy to the spool's
+    bool renewed;         // since the last beat
     struct wf_pulse pulse;
     wf_unix_ms now;
     bool quorum, had_quorum, handing, poison_told;
@@ -63,6 +65,7 @@ static Wf__SpoolItem new_item(struct wf_gasp *g, const Wf__Command *c)
     item.at_ms = g->now;
     item.region = g->o.region;
     item.good_at = UINT64_MAX;
+    item.givers = 1;
     item.own_clock = !g->had_quorum;
     item.command = (ProtobufCBinaryData){packed.len, (uint8_t *)(uintptr_t)packed.data};
     wf_backlog_date(&g->backlog, &g->arena, &item);
@@ -74,6 +77,14 @@ static void store(struct wf_gasp *g, const struct wf_backlog_item *i)
     g->o.store(g->o.ctx, (struct wf_bytes){i->packed, i->len});
     g->on_disk = true;
     g->appended += i->len;
+}
+
+// A record without an id says that all before it were handed over by then.
+static void store_handed(struct wf_gasp *g)
+{
+    Wf__SpoolItem handed = WF__SPOOL_ITEM__INIT;
+    handed.at_ms = g->now;
+    g->o.store(g->o.ctx, wf_row_pack(&g->arena, &handed.base));
 }
 
 // Leaves only the lent items on the disk, if all are merged. It does not write them again each time.
@@ -89,6 +100,8 @@ static void renew_disk(struct wf_gasp *g)
         for (const struct wf_backlog_item *i = TAILQ_FIRST(lists[k]); i; i = TAILQ_NEXT(i, others))
             if (i->lent)
                 store(g, i);
+    if (g->on_disk)
+        store_handed(g);
     g->appended = 0;
 }
 
@@ -137,7 +150,9 @@ void wf_gasp_load(struct wf_gasp *g, struct wf_bytes record)
     wf_arena_reset(&g->arena);
     const Wf__SpoolItem *item =
         wf_backlog_unpack(&g->arena, &wf__spool_item__descriptor, record.data, record.len);
-    if (!item || !wf_backlog_fits(item) || !wf_backlog_add(&g->backlog, &g->arena, item))
+    if (item && item->id == 0)
+        wf_backlog_merged(&g->backlog, UINT64_MAX, item->at_ms, true);
+    else if (!item || !wf_backlog_fits(item) || !wf_backlog_add(&g->backlog, &g->arena, item))
         wf_log(WF_LOG_ERROR, "a record of the spool cannot be read, and is lost", NULL);
     g->holds = g->backlog.unmerged;
 }
@@ -158,8 +173,10 @@ static void make_copy(struct wf_gasp *g)
 {
     struct wf_arena_mark mark = wf_arena_here(&g->arena);
     struct wf_err err;
-    struct wf_copy *c = wf_copy_new(&g->o, &g->alone, g->now, &err);
+    struct wf_copy *c = wf_copy_new(&g->o, &g->alone, g->now, g->well, &err);
     g->copied_at = g->now;
+    g->renewed = true;
+    g->bare = g->well;
     if (!c) {
         wf_log(WF_LOG_ERROR, "the node cannot page by itself", "why", err.msg, NULL);
         return;
@@ -256,7 +273,6 @@ static int take_judged(struct wf_gasp *g, Wf__SpoolItem item, struct wf_bytes *r
 
 static int take(struct wf_gasp *g, Wf__Command *c, struct wf_bytes *result)
 {
-    int rc = WF_OK;
     switch (c->request_case) {
     case WF__COMMAND__REQUEST_INTAKE:
         return take_intake(g, c);
@@ -264,10 +280,12 @@ static int take(struct wf_gasp *g, Wf__Command *c, struct wf_bytes *result)
         return take_unseen(g, new_item(g, c), true);
     case WF__COMMAND__REQUEST_SPOOL:
         g->more_at = c->spool->more && c->spool->n_items > 0 ? g->now : g->more_at;
-        for (size_t i = 0; rc == WF_OK && i < c->spool->n_items; i++)
-            rc = i < WF_INTAKE_MAX ? take_unseen(g, *c->spool->items[i], false)
-                                   : WF_INVALID_ARGUMENT;
-        return rc;
+        if (c->spool->n_items > WF_INTAKE_MAX)
+            return WF_INVALID_ARGUMENT;
+        // The giver keeps what finds no room here. Answers behind one sender's noise must come.
+        for (size_t i = 0; i < c->spool->n_items; i++)
+            (void)take_unseen(g, *c->spool->items[i], false);
+        return WF_OK;
     default:
         return take_judged(g, new_item(g, c), result);
     }
@@ -326,6 +344,7 @@ const Wf__SpoolCommand *wf_gasp_offer(struct wf_gasp *g, struct wf_gasp_way *way
     way->offered = way->shares ? way->shared : 0;
     g->handing |= !way->own && !way->shares;
     Wf__SpoolCommand *c = wf_backlog_part(&g->backlog, &g->arena, way->shares, &way->offered);
+    c->now_ms = g->now;
     c->more |= g->copy && !wf_sender_idle(g->copy->sender);
     c->more |= !ago(g, g->more_at, SEARCH); // it may have only the beginning of another's spool
     return c;
@@ -342,6 +361,8 @@ void wf_gasp_answered(struct wf_gasp *g, struct wf_gasp_way *way, enum wf_gasp_a
     if (way->well && !way->shares && g->backlog.unmerged) {
         wf_backlog_merged(&g->backlog, way->offered, g->now, !way->own);
         g->holds = g->backlog.unmerged;
+        if (!g->holds && g->backlog.lent > 0)
+            store_handed(g);
         renew_disk(g);
     }
     if (way->well && (way->own ? g->well : !way->shares || !g->backlog.unmerged))
@@ -379,6 +400,10 @@ void wf_gasp_set_time(struct wf_gasp *g, wf_unix_ms now)
                          &g->alone.from, &g->alone.news, &g->more_at};
     for (size_t i = 0; now < g->now && i < sizeof all / sizeof *all; i++)
         *all[i] -= g->now - now;
+    // The machine may have been suspended, and has dated what it took since by the old time.
+    for (struct wf_backlog_item *i = g->backlog.unmerged; i && now - g->now > WF_SPOOL_SKEW_MS;
+         i = TAILQ_NEXT(i, others))
+        i->undated |= i->own;
     g->now = now;
 }
 
@@ -468,11 +493,19 @@ static void let_go(struct wf_gasp *g)
         wf_backlog_drop(b, committed);
     }
     while (g->well && (i = wf_backlog_reclaim(b))) {
-        if (!is_committed(g, i))
-            wf_gasp_load(g, (struct wf_bytes){i->packed, i->len}); // the disk still has it
+        if (!is_committed(g, i)) {
+            store(g, i); // behind the word that it was handed over
+            wf_gasp_load(g, (struct wf_bytes){i->packed, i->len});
+        }
         free(i);
     }
     renew_disk(g);
+}
+
+// True if the copy lacks the alerts of a cluster that has stopped, or has those of one that works.
+static bool is_unfit(const struct wf_gasp *g)
+{
+    return g->copy && (g->bare ? !g->well : ago(g, g->unwell_at, SEARCH));
 }
 
 static void tidy(struct wf_gasp *g)
@@ -481,12 +514,15 @@ static void tidy(struct wf_gasp *g)
     const struct wf_backlog_item *i = TAILQ_FIRST(&g->backlog.items);
     if (g->well && !g->copy && !i) // the cluster has got through what crashed the copy
         g->o.caution = WF_CAUTION_NONE;
+    // A copy takes long, so its age counts from when it falls behind. A heal ends before then.
+    if (g->copy && (g->renewed || g->copied == g->pulse.applied))
+        g->copied_at = g->now;
+    g->renewed = false;
     if (g->copy && !wf_sender_idle(g->copy->sender))
         return;
     if (g->copy && !g->stranded && !i)
         set_copy(g, NULL);
-    else if (g->stranded && (!g->copy || g->copied != g->pulse.applied) &&
-             ago(g, g->copied_at, g->copy ? SEARCH : ASKING))
+    else if (g->stranded && (ago(g, g->copied_at, g->copy ? SEARCH : ASKING) || is_unfit(g)))
         make_copy(g);
 }
 

@@ -240,9 +240,17 @@ static bool is_own(const struct wf_op *op, const Wf__Page *p)
            strcmp(p->attempts[0]->node, op->s->alone->node) == 0;
 }
 
+bool wf_alone_owns(struct wf_op *op, const Wf__Page *told)
+{
+    const Wf__Page *known = wf_outbox_read(&op->s->db, op->arena, (int64_t)told->alias);
+
+    return is_own(op, told) || (known && is_own(op, known));
+}
+
+// What another node's item has changed must not become this node's word.
 void wf_alone_page_changed(struct wf_op *op, const Wf__Page *p)
 {
-    if (is_own(op, p) && !(op->spooled && op->spooled->page))
+    if (is_own(op, p) && !(op->spooled && (op->spooled->page || !wf_spooled_is_own(op->spooled))))
         wf_mark_set(&op->s->db, WF_MARK_CHANGED, p->key, "", (int64_t)p->number);
 }
 

@@ -305,7 +305,7 @@ static void note_removed(struct wf_op *op, const Wf__MembersCommand *c, bool rec
         if (recovered) // what it has given to this node before has no other way to the record
             wf_db_run(&op->s->db, "INSERT OR IGNORE INTO left_behind VALUES(?)", "s", gone[i]);
         else
-            wf_spooled_oust(op);
+            wf_spooled_oust(op, gone[i]);
         tell(op, c->asked_by, gone[i], WF__CLUSTER_ACTION__MEMBER_REMOVED, "");
         wf_db_run(&op->s->db, "DELETE FROM member_plans WHERE node = ?", "s", gone[i]);
         wf_stand_ins_forget(op, gone[i]);

@@ -171,7 +171,7 @@ static void put(struct wf_op *op, const char *serial, const Wf__RevokeCertificat
               end);
     wf_revoked_changed(op);
     if (r->kind != WF__ACTOR_KIND__USER && r->kind != WF__ACTOR_KIND__SERVICE)
-        wf_spooled_oust(op);
+        wf_spooled_oust(op, serial[0] != '\0' ? serial : r->name);
 }
 
 void wf_certificate_revoke(struct wf_op *op, const Wf__RevokeCertificateRequest *r)

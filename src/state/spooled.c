@@ -6,6 +6,7 @@
 #include "pager/signal.h"
 #include "proto/time.h"
 #include "proto/validate.h"
+#include "state/alone.h"
 #include "state/apply.h"
 #include "state/covers.h"
 #include "state/escalation.h"
@@ -19,6 +20,7 @@
 #include "state/things.h"
 
 enum { LOOKED_BACK = 200 }; // alerts of a service among which a resolved one is looked for
+enum { GIVER_BITS = 4 };    // of 64: one giver is taken for another once in 5,000 times
 enum { UNSURE_MS = 1000 };  // two nodes' times that are closer say nothing of what came first
 
 bool wf_spooled_takes(int request_case)
@@ -64,19 +66,51 @@ size_t wf_spooled_cost(const Wf__SpoolItem *item)
     return !fits ? WF_INTAKE_MAX + 1 : p ? p->n_attempts + item->page->n_alerts : 1;
 }
 
-void wf_spooled_vouch(const Wf__SpoolCommand *c, uint64_t index)
+// --- givers -------------------------------------------------------------------------------------
+
+static uint64_t bits_of(const char *name_or_serial)
 {
-    for (size_t i = 0; i < c->n_items; i++)
-        if (c->items[i]->good_at > index)
-            c->items[i]->good_at = index;
+    uint8_t hash[WF_HASH_SIZE];
+    uint64_t bits = 0;
+
+    wf_hash_pair(name_or_serial, strlen(name_or_serial), "", 0, hash);
+    for (int i = 0; i < GIVER_BITS; i++)
+        bits |= UINT64_C(1) << hash[i] % 64;
+    return bits;
+}
+
+void wf_spooled_vouch(const Wf__SpoolCommand *c, struct wf_spool_giver giver, wf_unix_ms now)
+{
+    uint64_t bits = bits_of(giver.name) | bits_of(giver.serial);
+
+    for (size_t i = 0; i < c->n_items; i++) {
+        Wf__SpoolItem *item = c->items[i];
+        item->own_clock |= c->now_ms < now - WF_SPOOL_SKEW_MS;
+        item->good_at = item->good_at < giver.good_at ? item->good_at : giver.good_at;
+        item->givers |= bits;
+    }
+}
+
+// False if one of its givers may have been ousted by an entry that the taker did not know.
+static bool is_trusted(struct wf_db *db, const Wf__SpoolItem *item)
+{
+    bool trusted = true;
+
+    if (wf_spooled_is_own(item))
+        return true;
+    sqlite3_stmt *q = wf_db_query(db, "SELECT name FROM marks WHERE kind = ? AND n > ?", "ii",
+                                  (int64_t)WF_MARK_OUSTED, (int64_t)item->good_at);
+    while (wf_db_next(db, q))
+        trusted &= (bits_of(wf_db_text(q, 0)) & ~item->givers) != 0;
+    return trusted;
+}
+
+void wf_spooled_oust(struct wf_op *op, const char *name_or_serial)
+{
+    wf_mark_set(&op->s->db, WF_MARK_OUSTED, name_or_serial, "", (int64_t)op->s->meta.applied);
 }
 
 // --- for other rules ----------------------------------------------------------------------------
-
-void wf_spooled_oust(struct wf_op *op)
-{
-    wf_mark_set(&op->s->db, WF_MARK_OUSTED, "", "", (int64_t)op->s->meta.applied);
-}
 
 int64_t wf_spooled_alert(struct wf_db *db, int64_t number)
 {
@@ -189,6 +223,9 @@ static bool is_over(struct wf_op *op, const Wf__Command *c)
          wf_signal_fit(op->arena, s)->severity < m->signal->severity))
         return false;
     wf_spooled_names(op, number);
+    wf_ledger_put(op, &wf_the_pager, number, wf_ledger_record(op, WF__PAGER_ACTION__SUPPRESSED, 0),
+                  wf_arena_printf(op->arena,
+                                  "A spooled alert pages nobody: %s was resolved after it", m->id));
     return true;
 }
 
@@ -233,7 +270,10 @@ static const char *alarm_of(struct wf_op *op, const Wf__Command *c)
 // The sender has heard that the command was taken, and does not try again.
 static void tell_of_refusal(struct wf_op *op, const Wf__Command *c, const char *reason)
 {
+    bool quotable = is_trusted(&op->s->db, op->spooled); // a thief's words reach no phone
     const char *alarm = c ? alarm_of(op, c) : NULL;
+    // The owners may have acknowledged an earlier one.
+    const char *key = wf_arena_printf(op->arena, "spool/refused/%lld", (long long)op->time / 60000);
 
     wf_ledger_put(op, &wf_the_pager, 0, wf_ledger_record(op, WF__PAGER_ACTION__NOBODY, 0),
                   wf_arena_printf(op->arena, "A spooled command is refused: %s (%s)%s%s",
@@ -241,11 +281,12 @@ static void tell_of_refusal(struct wf_op *op, const Wf__Command *c, const char *
                                   alarm ? ": " : "", alarm ? alarm : ""));
     op->spooled = NULL; // the item does not name the owners' alert
     if (alarm && !op->s->alone)
-        wf_owners_alert(op, "spool/refused", true,
+        wf_owners_alert(op, key, true,
                         wf_arena_printf(op->arena,
                                         "Spooled alerts are refused (%s), and page nobody: see "
-                                        "watchfire log show. The first: %s",
-                                        reason, alarm));
+                                        "watchfire log show%s%s",
+                                        reason, quotable ? ". The first: " : "",
+                                        quotable ? alarm : ""));
 }
 
 static bool is_lost(struct wf_op *op, const char *what, uint64_t number)
@@ -280,6 +321,8 @@ static void merge_page(struct wf_op *op, Wf__SpooledPage *s)
 {
     size_t kept = 0;
 
+    if (op->s->alone && !wf_spooled_is_own(op->spooled) && wf_alone_owns(op, s->page))
+        return; // nobody knows this node's pages better
     for (size_t i = 0; i < s->n_alerts; i++)
         if (!is_lost(op, "alert", s->alerts[i]))
             s->alerts[kept++] = s->alerts[i];
@@ -347,7 +390,7 @@ static const Wf__Result *merge(struct wf_op *op, Wf__SpoolItem item)
     item.region = wf_signal_line(op->arena, item.region, WF_NODE_NAME_MAX);
     op->spooled = &item;
     wf_covers_after_item(op);
-    bool trusted = item.good_at >= (uint64_t)wf_mark(db, WF_MARK_OUSTED, "", "");
+    bool trusted = is_trusted(db, &item);
     if (trusted)
         wf_db_run(db, "REPLACE INTO spooled VALUES(?, ?, 0, 0)", "ii", (int64_t)item.id,
                   item.at_ms);

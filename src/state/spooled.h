@@ -22,10 +22,21 @@ bool wf_spooled_takes(int request_case);
 // Returns an item's share of the WF_INTAKE_MAX of a command; more than that if it is malformed.
 size_t wf_spooled_cost(const Wf__SpoolItem *item);
 
-// For a node that takes items from another one, which is a member as of that index.
-void wf_spooled_vouch(const Wf__SpoolCommand *c, uint64_t index);
-// This entry removes a node, or may revoke a node's certificate.
-void wf_spooled_oust(struct wf_op *op);
+// True if no other node has passed the item on.
+static inline bool wf_spooled_is_own(const Wf__SpoolItem *item)
+{
+    return item->good_at == UINT64_MAX;
+}
+
+// Another node that gives items to this one.
+struct wf_spool_giver {
+    const char *name, *serial;
+    uint64_t good_at; // it is a member with a good certificate as of this index
+};
+// Notes the giver in each item, and whether its clock is behind the time now.
+void wf_spooled_vouch(const Wf__SpoolCommand *c, struct wf_spool_giver giver, wf_unix_ms now);
+// This entry removes or revokes the node of that name, or revokes the certificate of that serial.
+void wf_spooled_oust(struct wf_op *op, const char *name_or_serial);
 
 // In a private copy the response is the Result of the last item's command.
 void wf_spooled_merge(struct wf_op *op, const Wf__SpoolCommand *c);

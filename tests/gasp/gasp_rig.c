@@ -103,7 +103,11 @@ enum wf_gasp_answer carry(struct node *from, struct node *to, const Wf__SpoolCom
     WF_SCOPED_BUF(b, WF_COMMAND_MAX);
     struct wf_command c;
     if (from != to)
-        wf_spooled_vouch(part, to->behind ? to->behind : wf_state_applied(rig.w.s));
+        wf_spooled_vouch(
+            part,
+            (struct wf_spool_giver){names[from - nodes], from == &nodes[SYD] ? "5d" : "1",
+                                    to->behind ? to->behind : wf_state_applied(rig.w.s)},
+            rig.w.now);
     wf_command_by_node(&c, "fra", "", WF__COMMAND__REQUEST_SPOOL, part);
     assert_int_equal(wf_command_append(&c, &b), WF_OK);
     if (from == to ? !commits : from->cut || to->cut || to->dead)

@@ -1,5 +1,6 @@
 // SPDX-License-Identifier: Apache-2.0
 // What a spool must not believe: nodes that were ousted, another node's "committed", its own clock.
+#include <inttypes.h>
 #include <string.h>
 
 #include "gasp_rig.h"
@@ -57,12 +58,21 @@ static void nor_does_a_revoked_one(void **state)
     is_refused();
 }
 
+static void nor_one_whose_serial_is_revoked(void **state)
+{
+    (void)state;
+    forge();
+    ok("ada", "revoke_certificate", "'serial':'5D'");
+    is_refused();
+}
+
 static void what_a_node_gave_before_it_was_left_behind_counts(void **state)
 {
     (void)state;
     forge();
     remove_syd(2);
-    ok("ada", "revoke_certificate", "'kind':'ACTOR_KIND_USER','name':'vic'");
+    ok("ada", "revoke_certificate", "'kind':'ACTOR_KIND_NODE','name':'gru'");
+    ok("ada", "revoke_certificate", "'serial':'1234'");
     heal();
     run(90);
     assert_int_equal(alert(1)->state, WF__ALERT_STATE__RESOLVED);
@@ -79,14 +89,61 @@ static void the_maker_of_a_refused_item_can_still_bring_it(void **state)
     fire_at(FRA, "a");
     run(2);
     nodes[FRA].dead = true;
-    revoke_syd();
+    ok("ada", "revoke_certificate", "'serial':'1'"); // it has another certificate by now
     heal();
     run(10);
     assert_int_equal(recorded("A spooled command is refused"), 1);
     got("3 ada NTFY ALT-1");
+    assert_null(strstr(alert(1)->signal->summary, "down"));
     nodes[FRA].dead = false;
     run(20);
     got("11 sam NTFY ALT-2");
+}
+
+// syd shares a SpoolCommand with fra, or any other command as an item.
+static int syd_shares(struct wf_bytes command)
+{
+    Wf__Command *c = wf__command__unpack(NULL, command.len, command.data);
+    Wf__SpoolCommand part = WF__SPOOL_COMMAND__INIT;
+    Wf__SpoolItem item = WF__SPOOL_ITEM__INIT, *items = &item;
+    item.id = 20000000002;
+    item.at_ms = rig.w.now;
+    item.region = "fra";
+    item.good_at = UINT64_MAX;
+    item.command = (ProtobufCBinaryData){command.len, (uint8_t *)(uintptr_t)command.data};
+    part.items = c->request_case == WF__COMMAND__REQUEST_SPOOL ? c->spool->items : &items;
+    part.n_items = 1;
+    assert_int_equal(carry(&nodes[SYD], &nodes[FRA], &part), WF_GASP_KEPT);
+    wf__command__free_unpacked(c, NULL);
+    return WF_OK;
+}
+
+// The thief says that fra has sent a page, and that it has arrived.
+static void a_forged_delivery_does_not_become_the_word_of_its_node(void **state)
+{
+    (void)state;
+    nodes[IAD].dead = nodes[SYD].dead = true;
+    nodes[FRA].behind = wf_state_applied(rig.w.s);
+    fire_at(FRA, "a");
+    run(12);
+    Wf__SpoolItem *fired =
+        wf__spool_item__unpack(NULL, nodes[FRA].disk[0].len, nodes[FRA].disk[0].data);
+    rig.elsewhere = syd_shares;
+    ask(NULL, "spool",
+        "'items':[{'id':20000000001,'at_ms':%" PRId64 ",'region':'fra','good_at':1,'page':{"
+        "'made_ms':%" PRId64 ",'alerts':[%" PRIu64 "],'page':{'kind':1,'contact':1,'user':'sam',"
+        "'alert':%" PRIu64 ",'alias':30000000000,'attempts':[{'provider':'push','node':'fra'}]}}}]",
+        rig.w.now, rig.w.now, fired->id, fired->id);
+    rig.elsewhere = syd_shares;
+    ask(NULL, "outcome", "'page':30000000000,'attempt':1,'outcome':'OUTCOME_DELIVERED'");
+    wf__spool_item__free_unpacked(fired, NULL);
+    run(14);
+    revoke_syd();
+    heal();
+    run(30);
+    assert_int_equal(recorded("from a node that was removed or revoked"), 1);
+    const struct message *m = next_message();
+    assert_true(m && strstr(m->line, "sam NTFY ALT-1"));
 }
 
 static void lend_to_a_thief(void)
@@ -99,12 +156,11 @@ static void lend_to_a_thief(void)
 
 static void comes_with_the_heal(int at)
 {
-    char line[40];
     nodes[SYD].dead = true;
     heal();
-    run(at + 5);
-    snprintf(line, sizeof line, "%d sam NTFY ALT-1", at + 1);
-    got(line);
+    run(at + 8);
+    const struct message *m = next_message();
+    assert_true(m && strstr(m->line, "sam NTFY ALT-1"));
     assert_int_equal(nodes[FRA].records, 0);
 }
 
@@ -123,6 +179,19 @@ static void also_not_by_a_restart(void **state)
     end(FRA);
     start(FRA);
     comes_with_the_heal(5);
+}
+
+static void a_restart_pages_nothing_that_was_handed_over_long_ago(void **state)
+{
+    (void)state;
+    steps(STEP("sam", 3600));
+    lend_to_a_thief();
+    run(70);
+    nodes[SYD].dead = true;
+    end(FRA);
+    start(FRA);
+    run(130);
+    comes_with_the_heal(130);
 }
 
 static void what_is_lent_for_long_leaves_room(void **state)
@@ -151,6 +220,85 @@ static void a_node_that_has_only_its_slow_clock_loses_no_alert(void **state)
     nodes[SYD].dead = false;
     run(90);
     got("71 sam NTFY ALT-2");
+}
+
+// syd stands still from second 10 to 70, and so does its clock. Meanwhile "a" is resolved.
+static void suspend_syd(void)
+{
+    fire("a");
+    got("0 sam NTFY ALT-1");
+    heal();
+    run(10);
+    nodes[SYD].dead = true;
+    run(70);
+    intake("RESOLVE", "a");
+    fire_at(SYD, "a");
+}
+
+static void nor_does_one_that_was_suspended(void **state)
+{
+    (void)state;
+    suspend_syd();
+    nodes[SYD].dead = false;
+    run(90);
+    got("71 sam NTFY ALT-2");
+}
+
+static void also_if_it_hands_over_before_it_knows_the_time(void **state)
+{
+    (void)state;
+    suspend_syd();
+    wf_gasp_beat(nodes[SYD].g, &(struct wf_gasp_moment){.now = rig.began + 11000});
+    nodes[SYD].ways[FRA].well = true;
+    carry(&nodes[SYD], &nodes[FRA], wf_gasp_offer(nodes[SYD].g, &nodes[SYD].ways[FRA]));
+    ok(NULL, "tick", " "); // the rig sends after its own commands
+    got("70 sam NTFY ALT-2");
+}
+
+static void one_senders_noise_keeps_no_answer_from_other_nodes(void **state)
+{
+    static const char noise[] =
+        "'key_hash':'0000','items':[{'action':1,'signal':{'details':'%30000d'}}]";
+    (void)state;
+    fire("a");
+    got("0 sam NTFY ALT-1");
+    nodes[SYD].dead = true;
+    for (int node = FRA; node <= IAD; node++)
+        while (AT(node), ask(NULL, "intake", noise, 0) == WF_OK)
+            continue;
+    AT(FRA);
+    ok("sam", "acknowledge_alert", "'alert_id':'ALT-1'");
+    run(150);
+}
+
+static void the_owners_hear_of_each_refusal_in_a_later_minute(void **state)
+{
+    (void)state;
+    contact("ada", "NTFY", AFTER(0));
+    heal();
+    for (int i = 1; i <= 2; i++) {
+        AT(SYD);
+        intake("PING_FAILED", "job");
+        run(100 * i);
+        assert_non_null(next_message());
+        act("ada", "acknowledge", i);
+    }
+    assert_int_equal(recorded("refused: node/intake"), 2);
+}
+
+static void a_node_whose_spool_is_jammed_leaves_the_clusters_alerts_alone(void **state)
+{
+    (void)state;
+    fire("a");
+    got("0 sam NTFY ALT-1");
+    heal();
+    commits = false;
+    AT(FRA);
+    ok("ada", "call_people", "'targets':['sam'],'why':'come'");
+    run(95);
+    gasped(63, FRA, "You are called");
+    act("sam", "acknowledge", 1);
+    run(130);
 }
 
 static void a_retry_in_the_spool_names_the_alert_of_its_first_try(void **state)
@@ -230,12 +378,20 @@ int main(void)
     const struct CMUnitTest tests[] = {
         CASE(a_removed_node_writes_nothing_through_one_that_is_behind),
         CASE(nor_does_a_revoked_one),
+        CASE(nor_one_whose_serial_is_revoked),
         CASE(what_a_node_gave_before_it_was_left_behind_counts),
         CASE(the_maker_of_a_refused_item_can_still_bring_it),
+        CASE(a_forged_delivery_does_not_become_the_word_of_its_node),
         CASE(an_alert_that_a_thief_has_swallowed_is_not_lost),
         CASE(also_not_by_a_restart),
+        CASE(a_restart_pages_nothing_that_was_handed_over_long_ago),
         CASE(what_is_lent_for_long_leaves_room),
         CASE(a_node_that_has_only_its_slow_clock_loses_no_alert),
+        CASE(nor_does_one_that_was_suspended),
+        CASE(also_if_it_hands_over_before_it_knows_the_time),
+        CASE(one_senders_noise_keeps_no_answer_from_other_nodes),
+        CASE(the_owners_hear_of_each_refusal_in_a_later_minute),
+        CASE(a_node_whose_spool_is_jammed_leaves_the_clusters_alerts_alone),
         CASE(a_retry_in_the_spool_names_the_alert_of_its_first_try),
         CASE(an_alert_of_the_support_hours_stays_urgent_after_them),
         CASE(the_beginning_of_a_spool_pages_nobody_again),

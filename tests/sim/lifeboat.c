@@ -199,7 +199,9 @@ static void offer(struct life *l, struct server *to)
     if (!part)
         return;
     if (!way->own && afloat(to->life))
-        wf_spooled_vouch(part, wf_state_applied(to->life->state));
+        wf_spooled_vouch(
+            part, (struct wf_spool_giver){l->server->name, "", wf_state_applied(to->life->state)},
+            part->now_ms);
     struct sim_errand *r = by_node(l, to->life, WF__COMMAND__REQUEST_SPOOL, part);
     r->way = way;
     r->empty = part->n_items == 0;
