@@ -3,10 +3,13 @@
 
 #include <openssl/crypto.h>
 #include <string.h>
+#include <strings.h>
 
 #include "api/link.h"
+#include "api/vitals.h"
 #include "intake/button.h"
 #include "intake/slash.h"
+#include "proto/names.h"
 #include "state/paging.h"
 
 // Checks that the provider's chat has sent the body. The proof is the second word of its secret.
@@ -86,6 +89,8 @@ void wf_on_chat_button(void *api, struct wf_request *r, const char *const *parts
 
 // --- commands ---
 
+#define STATUS "status" // as v->note: the answer begins with the product's health
+
 // v->sender says which chat it is, once the request is known to come from there.
 static int begin_command(struct wf_visit *v, struct wf_err *err)
 {
@@ -106,7 +111,27 @@ static int begin_command(struct wf_visit *v, struct wf_err *err)
     v->sender = UINT64_MAX - p->channel;
     c.provider = p->name;
     rc = wf_slash_read(&c, v->arena, p->channel, body, err);
+    if (strncasecmp(c.text + strspn(c.text, " "), STATUS, strlen(STATUS)) == 0)
+        v->note = STATUS;
     return rc == WF_OK ? wf_visit_add(v, WF__COMMAND__REQUEST_CHAT, &c, 1, err) : rc;
+}
+
+// The state does not know the product's health: that is worked out here, when somebody asks.
+static const char *said(struct wf_visit *v)
+{
+    Wf__VitalReading *all[WF_VITALS_MAX];
+    const char *text = wf_link_said(v);
+    struct wf_err err;
+    size_t n;
+    if (!v->note || wf_vitals_read(v->api, v->arena, all, &n, &err) != WF_OK)
+        return text;
+    while (n-- > 0)
+        text = wf_arena_printf(v->arena, "%s is %s: %s%s%s\n%s", all[n]->display_name,
+                               wf_enum_name(&wf__vital_level__descriptor, (int)all[n]->level),
+                               *all[n]->value ? all[n]->value : all[n]->why,
+                               *all[n]->value && *all[n]->unit ? " " : "",
+                               *all[n]->value ? all[n]->unit : "", text);
+    return text;
 }
 
 // A chat shows nothing of an answer that is not 200.
@@ -120,7 +145,7 @@ static void end_command(struct wf_visit *v, const struct wf_err *err)
         return;
     }
     wf_slash_answer(&v->api->scratch, (Wf__Channel)(UINT64_MAX - v->sender),
-                    !err ? wf_link_said(v)
+                    !err ? said(v)
                     : err->code == WF_UNAVAILABLE
                         ? "The cluster does not answer, so this may or may not be done. An alert's "
                           "buttons, and the link in its page, work without a quorum."
