@@ -6,6 +6,7 @@
 
 #include "proto/time.h"
 #include "state/access.h"
+#include "state/allowance.h"
 #include "state/chat.h"
 #include "state/due.h"
 #include "state/events.h"
@@ -302,7 +303,7 @@ static bool may_start(struct wf_op *op)
 {
     struct wf_err why;
 
-    // A token that is only for drills must not page people and declare incidents by them.
+    // A token that is only for drills must not page people by them.
     if (wf_check_call(op->who, WF_METHOD_PATH(Alert, CallPeople), WF__ROLE__RESPONDER, &why) !=
         WF_OK)
         return wf_refuse_err(op, &why);
@@ -352,6 +353,8 @@ void wf_drill_start(struct wf_op *op, const Wf__StartDrillRequest *r)
     inc->n_component_groups = s->n_component_groups;
     inc->call_url = r->call_url;
     wf_incident_open(op, inc, d->director);
+    // The pager will write the cues, an alert's three times, and the director has asked for it.
+    wf_allowance_spend(op, 3 * protobuf_c_message_get_packed_size(&s->base));
     WF_ANSWER(op, Wf__StartDrillResponse, wf__start_drill_response__init)->drill = d;
 }
 
