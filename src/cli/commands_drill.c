@@ -24,7 +24,7 @@ static const struct wf_cli_command commands[] = {
              "{drill.speed}\n"
              "It pages only {drill.participants}",
      .next = "watchfire watch {drill.incident_id}\n"
-             "who is paged runs: watchfire ic claim {drill.incident_id} 'first responder'\n"
+             "others take command by: watchfire ic claim {drill.incident_id} 'I was paged'\n"
              "watchfire drill stop {drill.incident_id}"},
     {.noun = "drill",
      .verb = "stop",

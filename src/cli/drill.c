@@ -101,7 +101,8 @@ static int show_report(struct wf_cli *cli, const ProtobufCMessage *response)
                 "Started {started_at} by {director}",
                 &d->base);
     wf_cli_line(cli, d->ended_at ? "Ended {ended_at}" : "It runs", &d->base);
-    wf_cli_line(cli, "With {participants}\n", &d->base);
+    wf_cli_line(cli, "With {participants}", &d->base);
+    fputc('\n', cli->out);
     put_time(cli, "To acknowledge", d->to_acknowledge,
              d->alerted_at ? never : "no alert was played");
     put_time(cli, "To commander", d->to_commander, never);

@@ -39,7 +39,7 @@ static const char outage_2012[] =
     "  - at: 31m\n"
     "    fact: The paging provider is overwhelmed, and no alerts come through\n"
     "  - at: 50m\n"
-    "    from: An executive\n"
+    "    from: Management\n"
     "    message: I have just joined. Can somebody fill me in?\n"
     "  - at: 2h\n"
     "    from: Operations\n"
@@ -50,7 +50,7 @@ static const char outage_2012[] =
     "  - at: 5h\n"
     "    fact: Production apps run again. Development apps do not yet\n"
     "  - at: 7h\n"
-    "    from: An executive\n"
+    "    from: Management\n"
     "    message: Who takes over the command for the morning?\n"
     "  - at: 8h\n"
     "    fact: Development apps run again. All systems are back to normal\n";
