@@ -101,11 +101,12 @@ static void on_async(uv_async_t *async)
 static void serve(struct fake_node *n)
 {
     static const char *const services[] = {
-        "watchfire.v1.IncidentService", "watchfire.v1.LogService",
-        "watchfire.v1.ClusterService",  "watchfire.v1.AccessService",
-        "watchfire.v1.UserService",     "watchfire.v1.StatusService",
-        "watchfire.v1.ScheduleService", "watchfire.v1.AlertService",
-        "watchfire.v1.ContactService",  "watchfire.v1.ServiceService",
+        "watchfire.v1.IncidentService",   "watchfire.v1.LogService",
+        "watchfire.v1.ClusterService",    "watchfire.v1.AccessService",
+        "watchfire.v1.UserService",       "watchfire.v1.StatusService",
+        "watchfire.v1.ScheduleService",   "watchfire.v1.AlertService",
+        "watchfire.v1.ContactService",    "watchfire.v1.ServiceService",
+        "watchfire.v1.PostmortemService", "watchfire.v1.DrillService",
         "watchfire.v1.ProviderService"};
     struct wf_err err;
     struct wf_schema_source source = wf_schema_embedded();

@@ -6,6 +6,7 @@
 #include "base/assert.h"
 #include "code/diff.h"
 #include "code/import.h"
+#include "watchfire/v1/drill.pb-c.h"
 
 int LLVMFuzzerTestOneInput(const uint8_t *data, size_t size);
 
@@ -51,6 +52,8 @@ int LLVMFuzzerTestOneInput(const uint8_t *data, size_t size)
         wf_setup_read(s, "file", data, size);
     if (dump || s->remarks->len == 0)
         read_back(s);
+    if (!dump)
+        wf_setup_read_one(s, "scenario", data, size, &wf__scenario__descriptor);
     wf_setup_free(s);
     return 0;
 }
