@@ -30,6 +30,7 @@ struct wf_fate {
     char receipt[WF_ACCOUNT_MAX + 1];
     unsigned receipt_seconds;
     char message[WF_ACCOUNT_MAX + 1]; // its id in a chat
+    bool news;                        // to a subscriber of the status site
 };
 
 // All results must be zero before a call.

@@ -53,10 +53,12 @@ static void propose(struct wf_fate_report *r)
 void wf_reports_add(struct wf_reports *all, uint64_t page, uint32_t attempt,
                     const struct wf_fate *f)
 {
-    wf_metric_add(all->metric[f->outcome].attempts, 1);
-    wf_log(f->outcome > WF__OUTCOME__DELIVERED ? WF_LOG_WARN : WF_LOG_DEBUG, "attempt to page",
-           "page", wf_log_u(page), "attempt", wf_log_u(attempt), "outcome", names[f->outcome],
-           "why", f->detail, NULL);
+    // Anybody can subscribe an address that fails, so that must not look like trouble with pages.
+    enum wf_log_level failed = f->news ? WF_LOG_INFO : WF_LOG_WARN;
+    wf_metric_add(all->metric[f->outcome].attempts, !f->news);
+    wf_log(f->outcome > WF__OUTCOME__DELIVERED ? failed : WF_LOG_DEBUG,
+           f->news ? "update to a subscriber" : "attempt to page", "page", wf_log_u(page),
+           "attempt", wf_log_u(attempt), "outcome", names[f->outcome], "why", f->detail, NULL);
     struct wf_fate_report *r = malloc(sizeof *r);
     if (!r)
         return;

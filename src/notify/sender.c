@@ -45,6 +45,7 @@ struct job {
     struct lane *lane;
     struct wf_trip *trip; // NULL: none is under way
     bool queued;
+    bool news;   // to a subscriber of the status site
     bool deputy; // another node has sent it, and may die before the receipt comes
     wf_unix_ms ends;
     uint64_t next; // the loop's time for the next poll or stop
@@ -113,8 +114,10 @@ static void await(struct job *j, const char *receipt)
 
 static void settle(struct job *j, const struct wf_fate *f)
 {
+    struct wf_fate told = *f;
+    told.news = j->news;
     await(j, f->receipt);
-    wf_reports_add(&j->sender->reports, j->page, j->attempt, f);
+    wf_reports_add(&j->sender->reports, j->page, j->attempt, &told);
 }
 
 static void give_back(struct job *j, Wf__Outcome outcome, const char *why)
@@ -280,6 +283,7 @@ static void take(struct job *j, uint64_t floor)
     o->floor = a->index > o->floor ? a->index : o->floor;
     j->carrier = wf_carrier_of(d->page->channel);
     j->ends = a->ends_ms;
+    j->news = d->page->news != NULL;
     j->deputy = a->outcome && strcmp(a->node, o->o.node) != 0;
     if (!j->carrier)
         give_back(j, WF__OUTCOME__UNREACHABLE, "the node does not know the channel: upgrade it");

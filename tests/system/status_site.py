@@ -136,6 +136,7 @@ with Cluster() as c:
         check(not inside.accept(), "a node has dialled the inside")
     except BlockingIOError:
         pass
+    check(not any("attempt to page" in node.process.tail(1000) for node in c.nodes), "a stranger has raised a warning")
     check(429 in [posts(first, "/subscribe", "address=flood@example.org").status for _ in range(20)], "no limit")
 
     step("an alert makes the first post, and people go on from it")
