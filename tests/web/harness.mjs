@@ -140,15 +140,21 @@ class Cluster {
     });
   }
 
-  // A browser of this user's own, logged in by a link, at a path. `at` is a node or oneName(); other options are Playwright's.
-  async open(user, path, { at = this.nodes[0], ...options } = {}) {
+  // A browser that is not logged in. `at` is a node or oneName(); other options are Playwright's.
+  async stranger({ at = this.nodes[0], ...options } = {}) {
     const browser = await (this.#browser ??= this.#launch());
-    const { url } = await this.call(user, 'SessionService/CreateLoginLink', { next: path });
     const context = await browser.newContext({ baseURL: `https://127.0.0.1:${at.port}`, viewport: DESK, timezoneId: 'UTC', ...options });
     context.setDefaultTimeout(PATIENCE_MS);
     const page = await context.newPage();
     page.on('pageerror', (error) => this.faults.push(error.stack));
     page.on('console', (line) => /Content Security Policy|Trusted/.test(line.text()) && this.faults.push(line.text()));
+    return page;
+  }
+
+  // The same, logged in as this user by a link, at a path.
+  async open(user, path, options) {
+    const page = await this.stranger(options);
+    const { url } = await this.call(user, 'SessionService/CreateLoginLink', { next: path });
     await page.goto(url.slice(url.indexOf('/login/')));
     await page.getByRole('button', { name: 'Log in as' }).click();
     await page.getByRole('navigation').waitFor();

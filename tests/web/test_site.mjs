@@ -19,7 +19,7 @@ await withCluster(async (cluster) => {
   await cli('site', 'create', 'status', url, '--display', 'Platform status', '--group', 'Production,Development', '--webhooks');
   const id = await cli('incident', 'declare', 'Internal', '--severity', 'sev1', '--group', 'Production,Development', '-q');
   for (const { kind, body } of outage.status_posts) await cli('status', 'post', id, kind, '--title', outage.title, body);
-  const customer = (options) => cluster.open('ricardo', '/readyz', { baseURL: url, ignoreHTTPSErrors: true, extraHTTPHeaders: {}, ...options });
+  const customer = (options) => cluster.stranger({ baseURL: url, ignoreHTTPSErrors: true, ...options });
   const shows = (page, text) => until(text, async () => (await page.goto('/')) && (await page.locator('body').innerText()).includes(text));
 
   step("the policy lets style and script through, and the script adds the reader's time");
