@@ -176,8 +176,8 @@ static bool withdraw(struct wf_op *op, int64_t story)
     if (number == 0)
         return false;
     wf_mark_set(db, WF_MARK_REVIEW, name, "", 0);
-    wf_db_run(db, "UPDATE bulletins SET story = 0, doc = x'' WHERE id = ?", "i", number);
-    wf_db_run(db, "INSERT INTO bulletins VALUES(NULL, 0, x'')", "");
+    wf_db_run(db, "UPDATE bulletins SET story = -1, doc = x'' WHERE id = ?", "i", number);
+    wf_db_run(db, "INSERT INTO bulletins VALUES(NULL, -1, x'')", "");
     wf_db_run(db,
               "UPDATE stories SET newest = (SELECT coalesce(max(id), 0) FROM bulletins"
               " WHERE story = ?1) WHERE id = ?1",

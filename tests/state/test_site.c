@@ -339,6 +339,12 @@ static void a_post_mortem_is_sent_once_and_can_be_taken_off(void **state)
     POST(1, "UPDATE", "More.", "");
     until(2);
     got("a@x.example: More.");
+    // What was taken off is in no preview of a new story.
+    Wf__PreviewStatusPostRequest draft = WF__PREVIEW_STATUS_POST_REQUEST__INIT;
+    draft.incident_id = "INC-2";
+    DECLARE();
+    assert_int_equal(wf_state_site_draft(rig.w.r, &draft, rig.w.now, &facts, NULL), WF_OK);
+    assert_int_equal(facts.stories[0].n, 1);
 }
 
 static const char *says_nothing(const char *node, const char *provider)
