@@ -10,7 +10,7 @@
 #include "cli/text.h"
 
 enum {
-    SHOWN_MAX = 4,
+    SHOWN_MAX = 5,
     TYPOS_MAX = 2, // letters that may be wrong, missing or too many
     WORD_MAX = 30,
 };
