@@ -106,10 +106,13 @@ def intruders():
         browser = Browser(c, c.nodes[2])
         browser.cookies = dict(begun)
         return browser.page(re.sub(r"code=[^&]*", "code=" + code, thiefs)).text
-    with concurrent.futures.ThreadPoolExecutor(8) as pool:
-        hanging = pool.submit(made_up, "hang")
-        wait_for("the rate's limit", lambda: "come from your address" in "".join(pool.map(made_up, "abcdefg")), 120, 0)
-        check("in time" in hanging.result(), hanging.result())
+    with concurrent.futures.ThreadPoolExecutor(100) as pool:
+        texts = []
+
+        def both():
+            texts.extend(pool.map(made_up, ["hang"] * 100))
+            return all(words in "".join(texts) for words in ("in time", "come from your address"))
+        wait_for("the wait's end and the rate's limit", both, 120, 0)
 
 
 def changes(root):
