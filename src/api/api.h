@@ -38,7 +38,8 @@ struct wf_api_options {
     const struct wf_backup_ages *backups;    // NULL: the node makes no backups
     const struct wf_pager_key *pager_key;    // NULL: the node has none
     const char *public_url;                  // without a slash at its end; NULL: none
-    const char *provider_ca;                 // a file of more CAs for fetches, or NULL
+    const char *public_name; // by which browsers get a certificate they believe, or NULL
+    const char *provider_ca; // a file of more CAs for fetches, or NULL
 };
 
 int wf_api_open(struct wf_api **out, const struct wf_api_options *opts, struct wf_err *err);

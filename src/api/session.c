@@ -31,12 +31,17 @@ static void finish(struct wf_api *api, struct wf_call *call, struct wf_bytes res
     OPENSSL_cleanse(url, strlen(url));
 }
 
-// Returns NULL if out of memory. The caller frees it.
+// The command line cannot come by the public name, and a browser should. Returns NULL if out of
+// memory. The caller frees it.
 static char *url_of(struct wf_api *api, struct wf_call *call, const char *secret, const char *next)
 {
-    const char *host = wf_login_host(wf_call_http(call));
+    const char *host = wf_login_host(wf_call_http(call)), *name = api->o.public_name;
     char *escaped = g_uri_escape_string(next, "/", false), *url;
-    int n = asprintf(&url, "https://%s/login/link/%s%s%s", host ? host : api->o.advertise, secret,
+    host = host ? host : api->o.advertise;
+    const char *port = strrchr(host, ':');
+    if (name)
+        host = port && !strchr(port, ']') ? port : "";
+    int n = asprintf(&url, "https://%s%s/login/link/%s%s%s", name ? name : "", host, secret,
                      *next ? "?next=" : "", escaped);
     g_free(escaped);
     return n < 0 ? NULL : url;

@@ -361,6 +361,8 @@ static int open_api(struct wf_front *f, struct wf_err *err)
                                .expires = f->o.expires,
                                .pager_key = f->o.pager_key,
                                .public_url = f->o.config->pager.public_url,
+                               .public_name =
+                                   f->o.config->public ? f->o.config->public->name : NULL,
                                .provider_ca = f->o.config->pager.provider_ca,
                                .backups = f->o.backups};
     return wf_api_open(&f->api, &o, err);

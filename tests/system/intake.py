@@ -10,7 +10,7 @@ import signal
 import ssl
 import threading
 
-from lib import Cluster, certs, check, procs, step, wait_for, watchfire
+from lib import Cli, Cluster, certs, check, procs, step, wait_for, watchfire
 from harness.peers import start as start_peer
 
 SERVICES = ("events", "genie", "hook")
@@ -132,7 +132,9 @@ with Cluster() as c:
     step("the API's port shows the public certificate by its name; the public listener has no API")
     check(ask(first.by_name, phone, "/healthz")[0] == 200 and ask(first.by_name, phone, "/metrics")[0] == 401, "by name")
     check(patiently(first.public, phone, "/readyz")[0] == 200, "readiness")
-    for path, body in ("/", None), ("/metrics", None), (watchfire.CLUSTER + "GetClusterStatus", "{}"):
+    login = Cli(c).ok("login", "-q").strip().split("/", 3)
+    check(login[2] in [node.by_name for node in c.nodes], "a login link has not the public name")
+    for path, body in ("/", None), ("/metrics", None), ("/login", None), ("/" + login[3], "next=/"), (watchfire.CLUSTER + "GetClusterStatus", "{}"):
         check(ask(first.public, phone, path, body)[0] == 404, path + " is public")
 
     step("SIGHUP takes a new public certificate, and keeps the old one in place of a broken one")
