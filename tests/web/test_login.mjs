@@ -9,8 +9,7 @@ await withCluster(async (cluster) => {
   await cli('ricardo', 'incident', 'declare', 'Git pushes time out');
 
   step('the console sends a stranger to /login, and a token leads back');
-  const page = await cluster.open('blake', '/login', { extraHTTPHeaders: {} });
-  await page.context().clearCookies();
+  const page = await cluster.stranger();
   await page.goto('/?from=mail');
   await page.waitForURL('/login?next=%2F%3Ffrom%3Dmail');
   await look(page, 'login');
