@@ -20,7 +20,7 @@ static const struct wf_cli_command commands[] = {
     {.noun = "checklist",
      .verb = "show",
      .alias = "get",
-     .summary = "One checklist",
+     .summary = "One of your own checklists",
      CHECKLIST_CALL("GetChecklist"),
      .params = PARAMS(ARG("STAGE", "name", STRING, "its stage"), STALE_FLAG),
      .view = "checklist",

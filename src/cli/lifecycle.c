@@ -30,7 +30,7 @@ static int show_checklist(struct wf_cli *cli, const ProtobufCMessage *response)
     wf_cli_line(cli,
                 r->n_points == 0 ? "{SERVICE} has no checklist to do"
                 : r->open == 0   ? "{SERVICE} has done the checklist of {stage}"
-                                 : "{SERVICE} has {open} open in the checklist of {stage}",
+                                 : "Points that {SERVICE} lacks for {stage}: {open}",
                 response);
     wf_table_init(&t);
     wf_table_column(&t, "IS", false);

@@ -57,8 +57,9 @@ static void need_ready(struct wf_op *op, const Wf__Service *s)
                                     c->points[i]->name);
     if (n > 0)
         wf_refuse_at(op, WF_FAILED_PRECONDITION, WF_WHY_CHECKLIST_OPEN, "stage", 0,
-                     "%s is not ready for %s: there is no evidence for %s%s", s->name, c->name,
-                     names, n > OPEN_SHOWN ? " and more" : "");
+                     "%s is not ready for %s: there is no evidence for %s%s (watchfire service "
+                     "checklist %s %s)",
+                     s->name, c->name, names, n > OPEN_SHOWN ? " and more" : "", s->name, c->name);
 }
 
 static void check_checks(struct wf_op *op, const Wf__Service *s)
