@@ -120,6 +120,10 @@ await withCluster(async (cluster) => {
   await page.getByLabel('urgent alert').fill('0, 5');
   await button('Save the rules').click();
   await sees(page, 'Urgent: at once, after 5 min');
+  await button('Rules of').click();
+  await page.getByLabel('By its own rules').uncheck();
+  await button('Save the rules').click();
+  await sees(page, /^\s*Urgent: at once\s*$/);
   await button('Make a link').click();
   await sees(page, /^https:.*\.ics$/);
   await look(page, 'me-secret');
@@ -226,7 +230,20 @@ await withCluster(async (cluster) => {
   await admin.getByRole('link', { name: 'Cluster' }).click();
   await sees(admin, 'moved the service logplex to production');
   await look(admin, 'cluster');
+  await admin.getByRole('link', { name: 'Ricardo' }).click();
+  await admin.getByRole('button', { name: 'Log out', exact: true }).click();
+  await admin.waitForURL(/\/login/);
   await admin.close();
+
+  step('a viewer sees the screens, and none of their changes');
+  await cli('user', 'set', 'chris', 'viewer');
+  const viewer = await cluster.open('chris', '/me');
+  for (const [path, text] of [['/me', 'Sessions'], ['/oncall/runtime', 'Quality'], ['/services/cron', 'Routing keys'], ['/alerts/1', 'Ledger']]) {
+    await viewer.goto(path);
+    await sees(viewer, text);
+    assert.equal(await viewer.locator('.go, .problem').count(), 0, path);
+  }
+  await viewer.close();
 
   step('overfull screens keep their shape');
   await apply(overfull);

@@ -4,7 +4,7 @@
   import { Urgency } from '$proto/contact_pb';
   import { PolicyService } from '$proto/policy_pb';
   import { ServiceService } from '$proto/service_pb';
-  import { client } from '../api/client';
+  import { client, reasonOf } from '../api/client';
   import { numberOf } from '../api/incident';
   import { query } from '../api/live';
   import { countdown, duration, local, localDate, moment, now, utc } from '../api/time';
@@ -27,13 +27,15 @@
   let { name }: { name: string } = $props();
   const alertId = $derived(`ALT-${name.replace(/^alt-/i, '')}`);
 
+  const unless = (reason: string) => (error: unknown) => (reasonOf(error) === reason ? undefined : Promise.reject(error));
+
   // A page of several alerts names only the worst, so each of the pager's events may concern this one.
   const answer = query(async () => {
     // The ledger lacks what has happened without a quorum, and may lack the whole alert.
     const [alert, proof] = await Promise.all([
-      alerts.getAlert({ alertId }).then((a) => a.alert!), alerts.proveAlert({ alertId, pageSize: 1000 }).catch(() => undefined)]);
+      alerts.getAlert({ alertId }).then((a) => a.alert!), alerts.proveAlert({ alertId, pageSize: 1000 }).catch(unless('UNKNOWN_ALERT'))]);
     // The alert may have outlived its service.
-    const service = alert.service ? await client(ServiceService).getService({ name: alert.service }).then((a) => a.service, () => undefined) : undefined;
+    const service = alert.service ? await client(ServiceService).getService({ name: alert.service }).then((a) => a.service, unless('UNKNOWN_NAME')) : undefined;
     const policy = service?.policy ? (await client(PolicyService).getPolicy({ name: service.policy })).policy : undefined;
     return { proof, alert, service, policy };
   }, (event) => event.what.case === 'pager' || changes('service', 'policy')(event), ALONE_MS);

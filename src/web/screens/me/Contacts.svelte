@@ -106,6 +106,8 @@
     {#if own}
       <label>Minutes after an urgent alert comes to you: “0, 5” is twice <input pattern={numbers} bind:value={high} /></label>
       <label>Minutes after one of low urgency. Empty: never <input pattern={numbers} bind:value={low} /></label>
+    {:else}
+      <p class="dim">Set your defaults with <code>watchfire user profile {chosen!.user} --rule "sms high 2m"</code></p>
     {/if}
   </Dialog>
 {:else if doing === 'delete'}
