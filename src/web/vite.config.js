@@ -46,6 +46,6 @@ export default {
     assetsInlineLimit: 0, // the policy for content allows no data: URLs
     modulePreload: { polyfill: false },
     reportCompressedSize: false,
-    rolldownOptions: { output: { codeSplitting: { groups: [{ name: 'console', tags: ['$initial'] }] } } },
+    rolldownOptions: { checks: { bundlerTimings: false }, output: { codeSplitting: { groups: [{ name: 'console', tags: ['$initial'] }] } } },
   },
 };

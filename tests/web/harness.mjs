@@ -6,7 +6,7 @@
 // With WF_PICTURES=FOLDER, look() also leaves pictures there: three widths, light and dark.
 import assert from 'node:assert/strict';
 import { execFile, execFileSync, spawn } from 'node:child_process';
-import { X509Certificate, createHash } from 'node:crypto';
+import { X509Certificate, createHash, randomUUID } from 'node:crypto';
 import { once } from 'node:events';
 import fs from 'node:fs';
 import https from 'node:https';
@@ -48,6 +48,9 @@ export async function freePort() {
     if (await once(server, 'listening').catch(() => false)) return new Promise((done) => server.close(() => done(port)));
   }
 }
+
+const api = fs.readdirSync(`${root}/proto/watchfire/v1`).map((file) => fs.readFileSync(`${root}/proto/watchfire/v1/${file}`, 'utf8')).join('');
+const takesRequestId = (method) => new RegExp(`message ${method.split('/')[1]}Request \\{[^}]*string request_id = `).test(api);
 
 // ricardo is an admin, blake and chris are commanders.
 class Cluster {
@@ -114,7 +117,12 @@ class Cluster {
 
   // A call as JSON: call('blake', 'IncidentService/AddNote', { incidentId, text }).
   async call(user, method, request = {}, node = this.alive[0]) {
-    const { status, text } = await this.#ask(user, node, `/watchfire.v1.${method}`, JSON.stringify(request));
+    const body = JSON.stringify(takesRequestId(method) ? { requestId: randomUUID(), ...request } : request);
+    const { status, text } = await until(`an answer to ${method}`, async () => {
+      const answer = await this.#ask(user, node, `/watchfire.v1.${method}`, body);
+      assert.notEqual(answer.status, 503, answer.text); // a busy machine has elections
+      return answer;
+    });
     assert.equal(status, 200, `${method}: ${text}`);
     return JSON.parse(text);
   }

@@ -50,6 +50,7 @@ await withCluster(async (cluster) => {
   await blake.getByRole('textbox', { name: 'What follows' }).fill('two more for the databases');
   await click(blake, 'Record answer');
   await sees(ricardo, 'yes: two more for the databases');
+  await blake.getByRole('dialog').waitFor({ state: 'detached' });
   await sees(blake, 'Nothing is due.');
 
   step('a task is added in one browser and done in the other');
@@ -100,6 +101,11 @@ await withCluster(async (cluster) => {
   await Promise.all([blake.goto('/i/1'), write(count - 100, count)]);
   const shown = async () => (await blake.locator('.log li > :last-child').allTextContents()).map((text) => text.trim()).filter((text) => text.startsWith('write '));
   await until('all lines', async () => (await shown()).length >= count);
-  const { events } = await cluster.call('blake', 'LogService/ListEvents', { incidentId: 'INC-1', newestFirst: true, pageSize: 1000 });
-  assert.deepEqual(await shown(), events.map(({ note }) => note.text).reverse());
+  const recorded = [];
+  for (let page = {}; page.nextPageToken !== ''; page.nextPageToken ??= '') {
+    page = await cluster.call('blake', 'LogService/ListEvents', { incidentId: 'INC-1', pageSize: 1000, pageToken: page.nextPageToken });
+    recorded.push(...(page.events ?? []).flatMap(({ note }) => (note?.text.startsWith('write ') ? note.text : [])));
+  }
+  assert.equal(recorded.length, count);
+  assert.deepEqual(await shown(), recorded);
 });

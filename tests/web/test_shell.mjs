@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 // What all screens share: a small first load, live data, and the truth about the connection.
 import assert from 'node:assert/strict';
-import { look, sees, step, withCluster } from './harness.mjs';
+import { DESK, look, sees, step, withCluster } from './harness.mjs';
 
 await withCluster(async (cluster) => {
   step('an event shows without a reload');
@@ -44,6 +44,9 @@ await withCluster(async (cluster) => {
   await sees(page, /No quorum, as of \d\d:\d\d:\d\d/);
   await sees(page, 'Git pushes time out');
   await look(page, 'now-no-quorum');
+  await page.setViewportSize({ width: 320, height: 640 });
+  await look(page, 'now-narrow');
+  await page.setViewportSize(DESK);
 
   step('it is live again with the quorum');
   await cluster.start(cluster.nodes[1]);

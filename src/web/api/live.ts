@@ -10,7 +10,7 @@ import { clock } from './time';
 
 const SILENCE_MS = 12_000; // a node gives a sign of life every 5 s
 const REGIONS_MS = 15_000;
-const RELOAD_MS = 250; // a storm of events costs each read four calls a second
+const RELOAD_MS = 250, RELOAD_MS_MAX = 3000; // in a storm of events a read rests as long as it took, within these
 
 export const log = client(LogService);
 
@@ -103,9 +103,10 @@ export function query<T>(read: () => Promise<T>, concerns: (event: Event) => boo
     for (let tries = 0; wanted && active; ) {
       wanted = false;
       try {
+        const began = clock();
         store.set({ data: await read() });
         tries = 0;
-        await pause(RELOAD_MS);
+        await pause(Math.min(Math.max(clock() - began, RELOAD_MS), RELOAD_MS_MAX));
       } catch (error) {
         if (!passing(error) || store.value.data === undefined) store.set({ error: explain(error) });
         wanted ||= passing(error);

@@ -142,7 +142,7 @@
 </main>
 
 <style>
-  .page header { flex-direction: row; align-items: center; }
+  .page header { flex-flow: row wrap; align-items: center; gap: var(--s2); }
   header h2 { flex: none; margin: 0; }
   .calm { padding-block: var(--s5); border-radius: var(--round); }
   .summary { display: -webkit-box; -webkit-box-orient: vertical; -webkit-line-clamp: 3; line-clamp: 3; overflow: hidden; }

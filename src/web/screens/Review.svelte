@@ -6,6 +6,7 @@
   import { briefOf, idOf, roomOf } from '../api/incident';
   import { query } from '../api/live';
   import Problem from '../parts/Problem.svelte';
+  import { me } from '../shell/who.svelte';
   import Paper from './review/Paper.svelte';
 
   let { name }: { name: string } = $props();
@@ -21,7 +22,7 @@
 <svelte:head><title>Post-mortem · {id} · Watchfire</title></svelte:head>
 
 <main class="page">
-  {#if $answer.data && $brief.data?.incident}
+  {#if $answer.data && $brief.data?.incident && me.name}
     <Paper postmortem={$answer.data} incident={$brief.data.incident} />
   {:else}
     <h1>Post-mortem of {id}</h1>
