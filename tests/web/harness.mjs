@@ -6,7 +6,7 @@
 // With WF_PICTURES=FOLDER, look() also leaves pictures there: three widths, light and dark.
 import assert from 'node:assert/strict';
 import { execFile, execFileSync, spawn } from 'node:child_process';
-import { X509Certificate, createHash } from 'node:crypto';
+import { X509Certificate, createHash, randomUUID } from 'node:crypto';
 import { once } from 'node:events';
 import fs from 'node:fs';
 import https from 'node:https';
@@ -48,6 +48,9 @@ export async function freePort() {
     if (await once(server, 'listening').catch(() => false)) return new Promise((done) => server.close(() => done(port)));
   }
 }
+
+const api = fs.readdirSync(`${root}/proto/watchfire/v1`).map((file) => fs.readFileSync(`${root}/proto/watchfire/v1/${file}`, 'utf8')).join('');
+const takesRequestId = (method) => new RegExp(`message ${method.split('/')[1]}Request \\{[^}]*string request_id = `).test(api);
 
 // ricardo is an admin, blake and chris are commanders.
 class Cluster {
@@ -114,7 +117,12 @@ class Cluster {
 
   // A call as JSON: call('blake', 'IncidentService/AddNote', { incidentId, text }).
   async call(user, method, request = {}, node = this.alive[0]) {
-    const { status, text } = await this.#ask(user, node, `/watchfire.v1.${method}`, JSON.stringify(request));
+    const body = JSON.stringify(takesRequestId(method) ? { requestId: randomUUID(), ...request } : request);
+    const { status, text } = await until(`an answer to ${method}`, async () => {
+      const answer = await this.#ask(user, node, `/watchfire.v1.${method}`, body);
+      assert.notEqual(answer.status, 503, answer.text); // a busy machine has elections
+      return answer;
+    });
     assert.equal(status, 200, `${method}: ${text}`);
     return JSON.parse(text);
   }
@@ -140,15 +148,21 @@ class Cluster {
     });
   }
 
-  // A browser of this user's own, logged in by a link, at a path. `at` is a node or oneName(); other options are Playwright's.
-  async open(user, path, { at = this.nodes[0], ...options } = {}) {
+  // A browser that is not logged in. `at` is a node or oneName(); other options are Playwright's.
+  async stranger({ at = this.nodes[0], ...options } = {}) {
     const browser = await (this.#browser ??= this.#launch());
-    const { url } = await this.call(user, 'SessionService/CreateLoginLink', { next: path });
     const context = await browser.newContext({ baseURL: `https://127.0.0.1:${at.port}`, viewport: DESK, timezoneId: 'UTC', ...options });
     context.setDefaultTimeout(PATIENCE_MS);
     const page = await context.newPage();
     page.on('pageerror', (error) => this.faults.push(error.stack));
     page.on('console', (line) => /Content Security Policy|Trusted/.test(line.text()) && this.faults.push(line.text()));
+    return page;
+  }
+
+  // The same, logged in as this user by a link, at a path.
+  async open(user, path, options) {
+    const page = await this.stranger(options);
+    const { url } = await this.call(user, 'SessionService/CreateLoginLink', { next: path });
     await page.goto(url.slice(url.indexOf('/login/')));
     await page.getByRole('button', { name: 'Log in as' }).click();
     await page.getByRole('navigation').waitFor();
