@@ -131,7 +131,8 @@ static void a_forged_delivery_does_not_become_the_word_of_its_node(void **state)
     rig.elsewhere = syd_shares;
     ask(NULL, "spool",
         "'items':[{'id':20000000001,'at_ms':%" PRId64 ",'region':'fra','good_at':1,'page':{"
-        "'made_ms':%" PRId64 ",'alerts':[%" PRIu64 "],'page':{'kind':1,'contact':1,'user':'sam',"
+        "'made_ms':%" PRId64 ",'alerts':[%" PRIu64
+        "],'page':{'key':'k','alerts':1,'kind':1,'contact':1,'user':'sam',"
         "'alert':%" PRIu64 ",'alias':30000000000,'attempts':[{'provider':'push','node':'fra'}]}}}]",
         rig.w.now, rig.w.now, fired->id, fired->id);
     rig.elsewhere = syd_shares;
