@@ -60,13 +60,13 @@ class Cluster {
   #agents = {};
   #browser;
 
-  async found() {
+  async found(configure) {
     for (const region of ['fra', 'iad', 'syd']) this.nodes.push({ name: `${region}-1`, region, port: await freePort() });
     execFileSync(`${build}/watchfire`, ['init', '--cluster', 'web', '--dir', `${this.dir}/c`, '--admin', 'ricardo', '--user', 'blake',
       '--user', 'chris', ...this.nodes.flatMap((n) => ['--node', `${n.name}@${n.region}=127.0.0.1:${n.port}`])], { stdio: 'pipe' });
     for (const node of this.nodes) {
       node.config = `${this.dir}/c/nodes/${node.name}/watchfired.yaml`;
-      fs.writeFileSync(node.config, fs.readFileSync(node.config, 'utf8').replace(/^data_dir:.*/m, 'data_dir: data').replace(/^user:.*\n/m, ''));
+      fs.writeFileSync(node.config, configure(fs.readFileSync(node.config, 'utf8'), node).replace(/^data_dir:.*/m, 'data_dir: data').replace(/^user:.*\n/m, ''));
     }
     await Promise.all(this.nodes.map((node) => this.start(node, '--bootstrap')));
     for (const [user, role, name] of [['ricardo', 'admin', 'Ricardo'], ['blake', 'commander', 'Blake'], ['chris', 'commander', 'Chris Stolt']])
@@ -176,12 +176,12 @@ class Cluster {
   }
 }
 
-// Runs a test with a cluster, and ends the process.
-export async function withCluster(test) {
+// Runs a test with a cluster, and ends the process. configure(text, node) may change a node's configuration.
+export async function withCluster(test, configure = (text) => text) {
   const cluster = new Cluster();
   process.on('SIGTERM', () => cluster.end().finally(() => process.exit(143)));
   try {
-    await cluster.found();
+    await cluster.found(configure);
     await test(cluster);
     assert.deepEqual(cluster.faults, []);
   } catch (error) {

@@ -64,6 +64,9 @@ const overfull = {
   })),
 };
 
+// A calendar's link needs it.
+const withPublicUrl = (config, { port }) => config.replace(/^pager:\n/m, `$&  public_url: "https://127.0.0.1:${port}"\n`);
+
 await withCluster(async (cluster) => {
   const cli = (...words) => cluster.cli('ricardo', ...words);
   async function apply(setup) {
@@ -73,12 +76,6 @@ await withCluster(async (cluster) => {
   const trigger = async (service, summary, severity = 'CRITICAL', more = {}) =>
     (await cluster.call('ricardo', 'AlertService/TriggerAlert', { service, signal: { summary, severity: `ALERT_SEVERITY_${severity}`, ...more } })).alert.id.slice(4);
   const onCall = async (name, at) => (await cluster.call('ricardo', 'ScheduleService/GetOnCall', { schedule: name, at: new Date(at) })).onCall[0].users;
-
-  // A calendar's link needs a public address.
-  const [fra] = cluster.nodes;
-  await cluster.kill(fra);
-  fs.writeFileSync(fra.config, fs.readFileSync(fra.config, 'utf8').replace(/^pager:\n/m, `$&  public_url: "https://127.0.0.1:${fra.port}"\n`));
-  await cluster.start(fra);
 
   const page = await cluster.open('blake', '/', { timezoneId: 'Asia/Kolkata', permissions: ['clipboard-read', 'clipboard-write'] });
   const button = (name) => page.getByRole('button', { name }).last();
@@ -170,7 +167,7 @@ await withCluster(async (cluster) => {
   assert.deepEqual(await onCall('runtime', Date.now() + HOUR), ['ana']);
 
   step('alerts: one comes live, is acknowledged by key, and resolved as noise on a phone');
-  await visit('/alerts', 'No alert is open');
+  await visit('/alerts', 'Nothing urgent waits for you');
   await cli('ack', await trigger('postgres', 'Replication lag is 40 minutes', 'ERROR'));
   await trigger('router', 'The certificate ends in 12 days', 'WARNING');
   await trigger('dashboard', 'Logins fail from syd', 'ERROR');
@@ -272,4 +269,4 @@ await withCluster(async (cluster) => {
   await page.keyboard.press('a');
   await sees(page, 'You have it since');
   await look(page, 'alert-no-quorum');
-});
+}, withPublicUrl);

@@ -45,7 +45,7 @@
       <li class={{ gap: !turn.users.length, mine: turn.users.includes(me.name), preview: turn.preview, past: turn.until <= $now + MINUTE && from <= $now && $now < until }} title={hint(turn)}
         style:--from={share(turn.from)} style:--until={share(turn.until)}>
         {#if turn.users.length}<bdi>{names(turn)}</bdi>{:else}<Fault><b>Nobody</b></Fault>{/if}
-        <small>{turn.preview ? 'New: ' : ''}{turn.from <= $now && $now < turn.until ? `Now, until ${local(turn.until)}` : local(turn.from)}</small>
+        <small>{turn.from <= $now && $now < turn.until ? `Now, until ${local(turn.until)}` : local(turn.from)}{turn.preview ? ' (new)' : ''}</small>
       </li>
     {/each}
   </ol>
