@@ -229,7 +229,7 @@ await withCluster(async (cluster) => {
   await look(admin, 'cluster');
   await admin.getByRole('link', { name: 'Ricardo' }).click();
   await admin.getByRole('button', { name: 'Log out', exact: true }).click();
-  await admin.waitForURL(/\/login/);
+  await until('the login page', () => admin.url().includes('/login')); // the ended stream may lead there first
   await admin.close();
 
   step('a viewer sees the screens, and none of their changes');
