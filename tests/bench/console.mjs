@@ -4,7 +4,7 @@ import { loadavg } from 'node:os';
 import { setTimeout as sleep } from 'node:timers/promises';
 import { sees, until, withCluster } from '../web/harness.mjs';
 
-const EVENTS = 5000, SAMPLES = 200, PIXELS_A_FRAME = 300;
+const EVENTS = 5000, SAMPLES = 200, PIXELS_A_FRAME = 300, AT_LEADER = process.argv[2] === '--at-leader';
 const at = (values, share) => Math.round(values.toSorted((a, b) => a - b)[Math.ceil(values.length * share) - 1]);
 
 // In the page: notes when the frame with each sample has been painted.
@@ -37,7 +37,7 @@ await withCluster(async (cluster) => {
   const note = (text) => cluster.call('blake', 'IncidentService/AddNote', { incidentId: 'INC-1', text }, leader);
   await cluster.cli('blake', 'incident', 'declare', 'A long night');
   await Promise.all(Array.from({ length: EVENTS }, (_, i) => note(`note ${i}. ${'The replica is behind, and catches up. '.repeat(1 + (i % 4))}`)));
-  const page = await cluster.open('chris', '/i/1', { at: cluster.nodes.find((node) => node !== leader) });
+  const page = await cluster.open('chris', '/i/1', { at: cluster.nodes.find((node) => (node === leader) === AT_LEADER) });
   await sees(page, 'Live from');
   await until('the whole timeline', () => page.evaluate((count) => document.querySelectorAll('.log li').length > count, EVENTS));
 
@@ -59,7 +59,7 @@ await withCluster(async (cluster) => {
   marks.push(await worked());
 
   console.log(`the page's thread works ${((marks[1] - marks[0]) / SAMPLES).toFixed(1)} ms for a note, ${((marks[2] - marks[1]) / frames.length).toFixed(1)} ms for a frame`);
-  console.log(`from sending a note to its pixels at another node: median ${at(delays, 0.5)} ms, p99 ${at(delays, 0.99)} ms (${SAMPLES} notes)`);
+  console.log(`from sending a note to its pixels at ${AT_LEADER ? 'the leader' : 'a follower'}: median ${at(delays, 0.5)} ms, p99 ${at(delays, 0.99)} ms (${SAMPLES} notes)`);
   console.log(`scrolling through ${EVENTS} events: ${frames.length} frames, median ${at(frames, 0.5)} ms, p99 ${at(frames, 0.99)} ms, longest ${at(frames, 1)} ms`);
   console.log(`pixels_p99_ms=${at(delays, 0.99)} frames_over_50_ms=${frames.filter((ms) => ms > 50.5).length} load=${loadavg()[0].toFixed(1)}`);
 });

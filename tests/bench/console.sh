@@ -6,4 +6,4 @@ if [ -z "${WF_BUILD:-}" ]; then
   cmake --preset release >/dev/null
   cmake --build --preset release --target watchfired watchfire >/dev/null
 fi
-WF_BUILD=$(realpath "${WF_BUILD:-.build/release}") exec src/web/build.sh --run node "$PWD/tests/bench/console.mjs"
+WF_BUILD=$(realpath "${WF_BUILD:-.build/release}") exec src/web/build.sh --run node "$PWD/tests/bench/console.mjs" "$@"
