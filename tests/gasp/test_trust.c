@@ -132,9 +132,11 @@ static void a_forged_delivery_does_not_become_the_word_of_its_node(void **state)
     ask(NULL, "spool",
         "'items':[{'id':20000000001,'at_ms':%" PRId64 ",'region':'fra','good_at':1,'page':{"
         "'made_ms':%" PRId64 ",'alerts':[%" PRIu64
-        "],'page':{'key':'k','alerts':1,'kind':1,'contact':1,'user':'sam',"
+        "],'page':{'key':'k','alerts':1,'kind':1,'contact':%d,'user':'sam',"
         "'alert':%" PRIu64 ",'alias':30000000000,'attempts':[{'provider':'push','node':'fra'}]}}}]",
-        rig.w.now, rig.w.now, fired->id, fired->id);
+        rig.w.now, rig.w.now, fired->id,
+        (int)wf_db_int(&rig.w.s->db, 0, "SELECT id FROM contacts WHERE user = 'sam'", ""),
+        fired->id);
     rig.elsewhere = syd_shares;
     ask(NULL, "outcome", "'page':30000000000,'attempt':1,'outcome':'OUTCOME_DELIVERED'");
     wf__spool_item__free_unpacked(fired, NULL);
