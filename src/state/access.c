@@ -313,6 +313,8 @@ void wf_role_grant(struct wf_op *op, const Wf__GrantRoleRequest *r)
                   "there are %d users, as many as can be: remove one first", WF_USERS_MAX);
         return;
     }
+    if (old && old->role == WF__ROLE__ADMIN && r->role != WF__ROLE__ADMIN)
+        wf_tokens_revoke_links_of(op, r->name);
     wf_user_put(op, granted(op, r, old));
     wf_roles_access_changed(op);
     Wf__GrantRoleResponse *answer =

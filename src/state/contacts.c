@@ -10,6 +10,7 @@
 #include "proto/time.h"
 #include "state/access.h"
 #include "state/alerts.h"
+#include "state/chat.h"
 #include "state/due.h"
 #include "state/incident.h"
 #include "state/near.h"
@@ -240,6 +241,16 @@ static bool need_own_number(struct wf_op *op, const Wf__Contact *c)
                                other->id, other->user);
 }
 
+// Commands in a chat have all rights of the contact's owner.
+static bool need_all_rights(struct wf_op *op, const Wf__Contact *c)
+{
+    return !wf_is_chat(c->channel) || !op->who->lesser ||
+           wf_refuse(op, WF_PERMISSION_DENIED, WF_WHY_ROLE_TOO_LOW,
+                     "a chat account acts with all rights of %s, and this token or session has "
+                     "fewer: add it with a certificate",
+                     c->user);
+}
+
 static bool need_room(struct wf_op *op, const Wf__Contact *c)
 {
     Wf__Contact *all[WF_CONTACTS_MAX];
@@ -364,7 +375,7 @@ void wf_contact_create(struct wf_op *op, const Wf__CreateContactCommand *cmd)
     c->channel = given->channel;
     c->address = given->address;
     if (!wf_need_recipient(op, "user", c->user, WF__INCIDENT_ROLE__UNSPECIFIED) ||
-        !need_owner(op, c->user))
+        !need_owner(op, c->user) || !need_all_rights(op, c))
         return;
     wf_update(op, &c->base, &given->base, NULL, changeable);
     c->own_rules = c->own_rules || c->n_rules > 0;

@@ -243,8 +243,10 @@ void wf_drill_fall_due(struct wf_op *op, const char *id)
         wf_incident_read(&op->s->db, op->arena, wf_incident_number(id), false);
     const Wf__Drill *d = drill_of(op, id);
     Wf__Cue *cue = inc && d && d->speed > 0 ? cue_at(op, d, d->played) : NULL;
+    struct wf_user_row director;
 
-    if (!cue)
+    if (!cue || !wf_user_find(&op->s->db, d->director, &director) ||
+        !wf_role_suffices(director.role, WF__ROLE__RESPONDER))
         return;
     if (op->s->people >= WF_ENTRY_PEOPLE) { // real alerts have had this entry's share
         wf_due_set(op, WF_DUE_CUE, id, op->due_at);

@@ -312,6 +312,14 @@ void wf_tokens_revoke_of(struct wf_op *op, const char *owner)
               "s", owner);
 }
 
+void wf_tokens_revoke_links_of(struct wf_op *op, const char *admin)
+{
+    wf_db_run(&op->s->db,
+              WF_TOKENS_REVOKE(
+                  "SELECT id FROM tokens WHERE method <> 0 AND created_by = ?1 AND owner <> ?1"),
+              "s", admin);
+}
+
 bool wf_need_reach(struct wf_op *op, const char *id, const char *owner)
 {
     int64_t own = (int64_t)op->cmd->caller->token;

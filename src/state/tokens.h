@@ -36,6 +36,8 @@ void wf_token_revoke(struct wf_op *op, const Wf__RevokeTokenRequest *r);
 // Revokes the tokens of a removed user, the sessions whose links they made, and all that was made
 // with these.
 void wf_tokens_revoke_of(struct wf_op *op, const char *owner);
+// Revokes the sessions of others whose links an admin made, and all that was made with these.
+void wf_tokens_revoke_links_of(struct wf_op *op, const char *admin);
 void wf_token_used(struct wf_op *op, const Wf__TokenUseCommand *c);
 
 // --- shared with sessions ---

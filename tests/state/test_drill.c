@@ -153,6 +153,16 @@ static void resolving_ends_its_cues(void **state)
     assert_int_equal(drill()->played, 0);
 }
 
+static void a_director_who_is_removed_pages_no_more(void **state)
+{
+    (void)state;
+    contact("sam", "SMS", "");
+    assert_int_equal(start("{'at':'100s','alert':'Log in here'}"), WF_OK);
+    ok("ada", "revoke_role", "'name':'ricardo'");
+    until(20);
+    assert_int_equal(drill()->played, 0);
+}
+
 static void a_scenario_is_checked(void **state)
 {
     (void)state;
@@ -195,6 +205,7 @@ int main(void)
         cmocka_unit_test(its_mark_outlives_a_restart),
         PAGING_TEST(the_report_says_how_it_went),
         PAGING_TEST(resolving_ends_its_cues),
+        PAGING_TEST(a_director_who_is_removed_pages_no_more),
         PAGING_TEST(a_scenario_is_checked),
         PAGING_TEST(a_real_incident_takes_a_drills_channel),
     };

@@ -179,6 +179,42 @@ static void sessions_end_with_their_certificate_or_maker(void **state)
     world_close(&w);
 }
 
+static void an_admins_link_ends_with_the_role(void **state)
+{
+    struct world w;
+
+    (void)state;
+    world_open(&w);
+    assert_int_equal(set_user(&w, "ada", "chris", 0, WF__ROLE__ADMIN), WF_OK);
+    assert_int_equal(make(&w, "chris", 1, (struct wish){.serial = "c3"}), WF_OK);
+    assert_int_equal(
+        make(&w, "chris", 2, (struct wish){.serial = "c3", .owner = "ada", .link = true}), WF_OK);
+    assert_int_equal(set_user(&w, "ada", "chris", 0, WF__ROLE__VIEWER), WF_OK);
+    assert_int_equal(open_link(&w, 2, 3), WF_NOT_FOUND);
+    assert_true(good(&w, 1));
+    world_close(&w);
+}
+
+static void a_lesser_session_adds_no_chat_account(void **state)
+{
+    Wf__CreateContactCommand c = WF__CREATE_CONTACT_COMMAND__INIT;
+    Wf__CreateContactRequest r = WF__CREATE_CONTACT_REQUEST__INIT;
+    Wf__Contact account = WF__CONTACT__INIT;
+    struct world w;
+
+    (void)state;
+    world_open(&w);
+    assert_int_equal(make(&w, "ada", 1, (struct wish){.role = WF__ROLE__RESPONDER}), WF_OK);
+    account.channel = WF__CHANNEL__SLACK;
+    account.address = "U0EVIL";
+    r.contact = &account;
+    c.request = &r;
+    c.code = 123456;
+    w.token = 1;
+    assert_int_equal(world_do(&w, "ada", &c.base), WF_PERMISSION_DENIED);
+    world_close(&w);
+}
+
 static void one_more_ends_the_oldest_that_the_caller_may_end(void **state)
 {
     enum { MOST = WF_SESSIONS_OF_ONE_MAX };
@@ -269,6 +305,8 @@ int main(void)
         cmocka_unit_test(a_session_is_never_more_than_what_made_it),
         cmocka_unit_test(a_session_has_the_scopes_of_its_token),
         cmocka_unit_test(sessions_end_with_their_certificate_or_maker),
+        cmocka_unit_test(an_admins_link_ends_with_the_role),
+        cmocka_unit_test(a_lesser_session_adds_no_chat_account),
         cmocka_unit_test(one_more_ends_the_oldest_that_the_caller_may_end),
         cmocka_unit_test(the_provider_lets_in_people_who_are_users),
     };
