@@ -13,7 +13,7 @@
 #include "rpc/call.h"
 #include "watchfire/v1/access.pb-c.h"
 
-enum { WF_SUBSCRIBE_BUCKETS = 1021, WF_OIDC_BUCKETS = 61 };
+enum { WF_SUBSCRIBE_BUCKETS = 1021, WF_OIDC_BUCKETS = 4093 };
 
 struct wf_api {
     struct wf_api_options o;

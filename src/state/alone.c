@@ -24,7 +24,7 @@ static const struct {
     {"told", "alert IN (" OPEN ")"},
     {"pages", "id IN (SELECT page FROM told WHERE alert IN (" OPEN ") UNION " NEWEST("pages") ")"},
     {"events", "seq = (SELECT max(seq) FROM events)"},
-    {"incidents", "state <> 4"},
+    {"incidents", "state <> 4 OR id > (SELECT max(id) FROM incidents) - 100"},
     {"audit", "0"},
     {"bulletins", "0"},
     {"chat_queue", "0"},

@@ -16,6 +16,9 @@
 
 // A row's rank is its alert's severity, and LOW more for low urgency: the least is the worst. In the
 // statements, kind 1 is an alert and 2 an update.
+// All drills wait as one service, which goes last. So they make no storm. No service is called so.
+#define DRILLS "the drills"
+
 enum { LOW = 10, SUMMARY_SHOWN = 80, TOLD_MAX = WF_PAGED_MAX * WF_CONTACTS_MAX };
 _Static_assert(WF__PAGE_KIND__ALERT == 1 && WF__PAGE_KIND__UPDATE == 2, "the statements say so");
 
@@ -38,8 +41,8 @@ static void add(struct wf_op *op, int64_t contact, Wf__PageKind kind, const stru
     wf_db_run(&op->s->db,
               "INSERT INTO waiting VALUES(?1, ?2, ?3, ?4, ?5, ?6, ?6, ?7, ?8)"
               " ON CONFLICT DO UPDATE SET rank = ?5, since = ?6, text = ?7, may_pass = ?8",
-              "iisiiisi", contact, (int64_t)kind, a->owner, a->number, wf_waiting_rank(a->m), meant,
-              text, (int64_t)(kind == WF__PAGE_KIND__ALERT && !low));
+              "iisiiisi", contact, (int64_t)kind, a->m->drill ? DRILLS : a->owner, a->number,
+              wf_waiting_rank(a->m), meant, text, (int64_t)(kind == WF__PAGE_KIND__ALERT && !low));
     look(op, contact);
 }
 
@@ -213,8 +216,8 @@ static const char *first_service(struct wf_op *op, int64_t contact)
         db, op->arena,
         wf_db_query(db,
                     "SELECT owner FROM waiting w WHERE contact = ?1 AND kind = 1 GROUP BY owner"
-                    " ORDER BY min(rank) > ?2, (SELECT max(id) FROM pages WHERE subject = w.owner"
-                    " AND contact = ?1), min(meant_at), owner",
+                    " ORDER BY min(rank) > ?2, owner = '" DRILLS "', (SELECT max(id) FROM pages"
+                    " WHERE subject = w.owner AND contact = ?1), min(meant_at), owner",
                     "ii", contact, (int64_t)LOW));
 }
 

@@ -376,6 +376,17 @@ static void the_beginning_of_a_spool_pages_nobody_again(void **state)
     run(90);
 }
 
+static void a_call_may_name_a_resolved_incident(void **state)
+{
+    (void)state;
+    assert_int_equal(declare(&rig.w, "ada", "Over"), WF_OK);
+    ok("ada", "change_incident_state", "'incident_id':'INC-1','to':4");
+    AT(FRA);
+    ask("ada", "call_people", "'targets':['sam'],'why':'again','incident_id':'INC-1'");
+    run(40);
+    gasped(33, FRA, "again");
+}
+
 int main(void)
 {
     const struct CMUnitTest tests[] = {
@@ -398,6 +409,7 @@ int main(void)
         CASE(a_retry_in_the_spool_names_the_alert_of_its_first_try),
         CASE(an_alert_of_the_support_hours_stays_urgent_after_them),
         CASE(the_beginning_of_a_spool_pages_nobody_again),
+        CASE(a_call_may_name_a_resolved_incident),
     };
     return cmocka_run_group_tests(tests, NULL, NULL);
 }

@@ -153,6 +153,25 @@ static void resolving_ends_its_cues(void **state)
     assert_int_equal(drill()->played, 0);
 }
 
+static void drills_make_no_storm_for_a_real_alert(void **state)
+{
+    const struct message *m;
+    (void)state;
+    contact("sam", "NTFY", "");
+    steps(STEP("sam", 3600));
+    for (int i = 0; i < WF_DRILLS_MAX; i++)
+        assert_int_equal(
+            start("{'alert':'a'},{'at':'700s','alert':'b'},{'at':'1300s','alert':'c'}"), WF_OK);
+    until(140);
+    while (next_message())
+        continue;
+    fire("real");
+    until(200);
+    assert_non_null(m = next_message());
+    assert_string_equal(m->line, "190 sam NTFY ALT-13");
+    recorded("cannot reach chris");
+}
+
 static void a_director_who_is_removed_pages_no_more(void **state)
 {
     (void)state;
@@ -206,6 +225,7 @@ int main(void)
         PAGING_TEST(the_report_says_how_it_went),
         PAGING_TEST(resolving_ends_its_cues),
         PAGING_TEST(a_director_who_is_removed_pages_no_more),
+        PAGING_TEST(drills_make_no_storm_for_a_real_alert),
         PAGING_TEST(a_scenario_is_checked),
         PAGING_TEST(a_real_incident_takes_a_drills_channel),
     };
