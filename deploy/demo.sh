@@ -455,8 +455,8 @@ console_link() { at fra-1 login "/i/${incident#INC-}" --within 1h -q; }
 # Uses a link as a browser does: look, press the button, follow, and call with the cookie.
 try_a_link() {
   step "The console: a link logs a browser in, once"
-  local link page home=https://127.0.0.1:${port[fra-1]}
-  local browser=(curl -fsS --cacert "$dir/ca/ca.pem" -b "$dir/cookies" -c "$dir/cookies" -H "origin: $home")
+  local link page home=https://localhost:${port[fra-1]}
+  local browser=(curl -fsS --cacert "$dir/public.pem" -b "$dir/cookies" -c "$dir/cookies" -H "origin: $home")
   link=$(console_link)
   page=$("${browser[@]}" "$link")
   [[ $page == *"Log in as <bdi>Ricardo"* ]] || die "the page behind $link has no button"
@@ -495,7 +495,7 @@ Any gRPC client can ask for reflection at 127.0.0.1:$p and needs $dir/ca/ca.pem 
 Logs and data: $dir     Stop it: $stop
 
 The console, as Ricardo. The link works once, for an hour. Your browser does not
-know the demo's CA, and will warn: choose Advanced, and go on (docs/login.md).
+know the demo's certificate, and warns: choose Advanced, and go on.
 
   $link
 MSG
