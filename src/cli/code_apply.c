@@ -249,6 +249,9 @@ static void put_diff(struct wf_cli *cli, const struct wf_diff *d, FILE *out)
         fprintf(out,
                 "Careful: this puts %u of the live services in shadow mode, which pages nobody.\n",
                 d->shadowed);
+    if (d->site_deleted)
+        fputs("Careful: this forgets the status site's subscribers, also if it is only renamed.\n",
+              out);
     fflush(out);
 }
 

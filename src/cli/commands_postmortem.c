@@ -73,7 +73,7 @@ static const struct wf_cli_command commands[] = {
                                    "show customers its three parts; without this, they see none")),
      .view = "postmortem",
      .id = "postmortem.published_seq",
-     .done = "Published the post-mortem of {INCIDENT}\n"
+     .done = "The post-mortem of {INCIDENT}: {postmortem.state}\n"
              "On the status site: {postmortem.on_status_site}",
      .next = "watchfire postmortem export {INCIDENT}"},
     {.noun = "postmortem",

@@ -6,6 +6,7 @@
 #include "base/limits.h"
 #include "proto/fields.h"
 #include "proto/time.h"
+#include "watchfire/v1/site.pb-c.h"
 
 enum { CELLS_MAX = 1 << 22 }; // longer texts are shown as replaced
 
@@ -91,6 +92,7 @@ static void compare(struct wf_diff *d, struct wf_setup *s, struct wf_item *now,
     d->made += !now;
     d->changed += now && wanted;
     d->deleted += !wanted;
+    d->site_deleted |= !wanted && item->section->type == &wf__site__descriptor;
     d->shadowed +=
         now && wanted && wf_field_flag(wanted->m, "shadow") && !wf_field_flag(now->m, "shadow");
     g_string_append_printf(d->text, "%c %s %s\n",

@@ -18,6 +18,7 @@ struct wf_diff {
     unsigned made, changed, deleted;
     unsigned spared;   // what pruning would delete
     unsigned shadowed; // services that page now, and will not
+    bool site_deleted; // its subscribers go with it
 };
 
 // Completes the things in files from the cluster's. The diff points into both setups.

@@ -95,7 +95,7 @@ static int copy(struct wf_publisher *p, struct wf_arena *a)
                         &p->failure);
     if (rc != WF_OK)
         return rc;
-    struct wf_dispatch_end end = wf_exec_run(argv, env, is_over, p);
+    struct wf_dispatch_end end = wf_exec_run_tied(argv, env, is_over, p);
     if (end.failure)
         return wf_fail(&p->failure, WF_UNAVAILABLE, "%s", end.failure);
     return end.status == 0 ? WF_OK

@@ -50,8 +50,20 @@ struct wf_dispatch_end wf_exec_look(const char *path)
     return access(path, X_OK) == 0 ? (struct wf_dispatch_end){0} : not_started(errno);
 }
 
-struct wf_dispatch_end wf_exec_run(char *const *argv, char *const *env, bool (*over)(void *ctx),
-                                   void *ctx)
+// Has the kernel kill the process group when an end of the pipe is closed, as both are when the node
+// dies; group 0 undoes that. PR_SET_PDEATHSIG would spare the program's children.
+static void tie(const int ends[2], pid_t group)
+{
+    for (int i = 0; ends && i < 2; i++) {
+        (void)fcntl(ends[i], F_SETSIG, SIGKILL);
+        (void)fcntl(ends[i], F_SETOWN, -group);
+        (void)fcntl(ends[i], F_SETFL, group != 0 ? O_ASYNC : 0);
+    }
+}
+
+// ends is a pipe for tie(), or NULL.
+static struct wf_dispatch_end run(char *const *argv, char *const *env, bool (*over)(void *ctx),
+                                  void *ctx, const int ends[2])
 {
     struct wf_dispatch_end end = {0};
     pid_t pid = 0, ended;
@@ -59,6 +71,7 @@ struct wf_dispatch_end wf_exec_run(char *const *argv, char *const *env, bool (*o
     if (rc != 0)
         return not_started(rc);
     end.left = true;
+    tie(ends, pid);
     while ((ended = waitpid(pid, &status, WNOHANG)) == 0) {
         if (!end.failure && over(ctx)) {
             end.failure = "the program has not ended in time";
@@ -67,8 +80,27 @@ struct wf_dispatch_end wf_exec_run(char *const *argv, char *const *env, bool (*o
         }
         nanosleep(&(struct timespec){.tv_nsec = LOOK_MS * 1000000L}, NULL);
     }
+    tie(ends, 0);
     if (!end.failure && (ended < 0 || !WIFEXITED(status)))
         end.failure = "a signal has ended the program";
     end.status = WEXITSTATUS(status);
+    return end;
+}
+
+struct wf_dispatch_end wf_exec_run(char *const *argv, char *const *env, bool (*over)(void *ctx),
+                                   void *ctx)
+{
+    return run(argv, env, over, ctx, NULL);
+}
+
+struct wf_dispatch_end wf_exec_run_tied(char *const *argv, char *const *env,
+                                        bool (*over)(void *ctx), void *ctx)
+{
+    int ends[2];
+    if (pipe2(ends, O_CLOEXEC) != 0)
+        return not_started(errno);
+    struct wf_dispatch_end end = run(argv, env, over, ctx, ends);
+    close(ends[0]);
+    close(ends[1]);
     return end;
 }

@@ -9,6 +9,9 @@
 // Kills it and its process group as soon as over(ctx) is true.
 struct wf_dispatch_end wf_exec_run(char *const *argv, char *const *env, bool (*over)(void *ctx),
                                    void *ctx);
+// The same, but its process group is also killed when the node dies.
+struct wf_dispatch_end wf_exec_run_tied(char *const *argv, char *const *env,
+                                        bool (*over)(void *ctx), void *ctx);
 // Says whether it could be run. May block.
 struct wf_dispatch_end wf_exec_look(const char *path);
 

@@ -13,6 +13,20 @@
 
 static const int64_t DAY = 24 * 3600000;
 
+// A group that it has already may stay, even if the site has dropped it.
+static void check_groups(struct wf_op *op, const Wf__Maintenance *m)
+{
+    const Wf__Site *site = wf_site_read(&op->s->db, op->arena);
+    const Wf__Maintenance *old =
+        (void *)wf_thing_find(&op->s->db, op->arena, &wf_kind_maintenance, m->name);
+
+    if (!wf_need_names(op, "groups", m->groups, m->n_groups))
+        return;
+    for (size_t i = 0; i < m->n_groups; i++)
+        if (!old || wf_group_place(old->groups, old->n_groups, m->groups[i]) == old->n_groups)
+            wf_need_groups(op, site, "groups", &m->groups[i], 1);
+}
+
 static void check(struct wf_op *op, ProtobufCMessage *thing)
 {
     const Wf__Maintenance *m = (Wf__Maintenance *)thing;
@@ -21,7 +35,7 @@ static void check(struct wf_op *op, ProtobufCMessage *thing)
     if (m->display_name[0] == '\0')
         wf_refuse_field(op, WF_WHY_REQUIRED, "display_name", 0, "customers need a title");
     wf_need_text(op, "body", m->body, 1, WF_BODY_MAX);
-    wf_need_groups(op, wf_site_read(&op->s->db, op->arena), "groups", m->groups, m->n_groups);
+    check_groups(op, m);
     if (!wf_need_message(op, "starts_at", m->starts_at) ||
         !wf_need_message(op, "ends_at", m->ends_at))
         return;

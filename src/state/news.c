@@ -13,6 +13,10 @@
 enum {
     PAUSE_MS = 20, // outcomes gather meanwhile
     STEPS = 16,    // of a channel in one tick: two thirds of it stay for all else
+    REST_MIN_MS = 5000,
+    REST_MAX_MS = 900000,
+    WAKES = 500, // of subscribers at rest in one tick
+    HOUR_MS = 3600000,
     DAY_MS = 86400000,
     FAILING_DAYS = 30,
 };
@@ -91,12 +95,31 @@ static bool step(struct wf_op *op, const Wf__Site *site, Wf__Channel channel)
     return true;
 }
 
+// Lets those go on whose rest is over. A subscriber at rest has its end, negated, in place of a page.
+static void wake(struct wf_op *op)
+{
+    struct wf_db *db = &op->s->db;
+
+    wf_db_run(db,
+              "UPDATE subscribers SET page = 0 WHERE id IN (SELECT id FROM subscribers"
+              " WHERE channel = ? AND page BETWEEN ? AND -1 ORDER BY page DESC, sent DESC, id DESC"
+              " LIMIT ?)",
+              "iii", (int64_t)WF__CHANNEL__EMAIL, -op->time, (int64_t)WAKES);
+    wf_due_count_rows(op);
+    wf_unix_ms next =
+        -wf_db_int(db, 0, "SELECT max(page) FROM subscribers WHERE channel = ? AND page < 0", "i",
+                   (int64_t)WF__CHANNEL__EMAIL);
+    if (next != 0)
+        wf_due_by(op, WF_DUE_NEWS, "", next > op->time ? next : op->time + PAUSE_MS);
+}
+
 void wf_news_fall_due(struct wf_op *op, const char *id)
 {
     static const Wf__Channel channels[] = {WF__CHANNEL__EMAIL, WF__CHANNEL__WEBHOOK};
     const Wf__Site *site = wf_site_read(&op->s->db, op->arena);
 
     (void)id;
+    wake(op);
     for (int i = site && site->mail_provider[0] == '\0'; site && i < 2; i++) {
         int steps = 0;
         while (steps < STEPS && step(op, site, channels[i]))
@@ -113,9 +136,33 @@ static bool is_awaited(struct wf_db *db, const Wf__Page *p)
                      (int64_t)p->news->subscriber, (int64_t)p->number);
 }
 
+// True if the page was to bring a post-mortem that has been taken off the site.
+static bool is_withdrawn(struct wf_db *db, const Wf__Page *p)
+{
+    return wf_db_int(db, 0, "SELECT 1 FROM bulletins WHERE id = ? AND length(doc) = 0", "i",
+                     (int64_t)p->news->bulletin);
+}
+
 bool wf_news_wanted(struct wf_op *op, const Wf__Page *p)
 {
-    return is_awaited(&op->s->db, p) && !wf_way_may_repeat(p);
+    return is_awaited(&op->s->db, p) && !wf_way_may_repeat(p) && !is_withdrawn(&op->s->db, p);
+}
+
+void wf_news_put_off(struct wf_op *op, const Wf__Page *p)
+{
+    struct wf_db *db = &op->s->db;
+    int64_t id = (int64_t)p->news->subscriber, number = (int64_t)p->news->bulletin;
+    const Wf__Subscriber *s = wf_subscriber_read(db, op->arena, id);
+    const Wf__Bulletin *b = wf_bulletin_read(db, op->arena, number);
+
+    wf_news_over(op, p, false);
+    if (!s || (!b && s->confirmed))
+        return;
+    int64_t age = op->time - (b ? b->at_ms : wf_timestamp_ms(s->created_at));
+    int64_t rest = age < REST_MIN_MS ? REST_MIN_MS : age > REST_MAX_MS ? REST_MAX_MS : age;
+    if (b || age < HOUR_MS)
+        wf_db_run(db, "UPDATE subscribers SET sent = ?, page = ? WHERE id = ?", "iii", number - 1,
+                  -(op->time + rest), id);
 }
 
 void wf_news_over(struct wf_op *op, const Wf__Page *p, bool arrived)
@@ -144,7 +191,7 @@ void wf_news_complete(struct wf_db *db, struct wf_arena *a, Wf__Delivery *d)
     const Wf__Subscriber *s = wf_subscriber_read(db, a, (int64_t)of->subscriber);
     const char *key = wf_subscriber_key(db, a, (int64_t)of->subscriber);
 
-    if (!site || !s || !key)
+    if (!site || !s || !key || is_withdrawn(db, d->page))
         return;
     Wf__Newsletter *n = d->newsletter = WF_NEW(a, Wf__Newsletter, wf__newsletter__init);
     d->address = s->address;

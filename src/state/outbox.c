@@ -279,14 +279,18 @@ static void go_on(struct wf_op *op, Wf__Page *p, wf_unix_ms meant, bool rested)
         return;
     }
     const Wf__Provider *provider = wf_way_provider(p, all, providers_for(op, p, all), &pause);
+    if (p->news && p->channel == WF__CHANNEL__EMAIL && pause > 0) {
+        wf_news_put_off(op, p);
+        finish(op, p, NULL, "");
+        return;
+    }
     bool alert = p->kind == WF__PAGE_KIND__ALERT, spent = !provider || pause > 0;
     if (spent && alert && !p->passed_on) {
         p->passed_on = true;
         wf_waiting_pass_on(op, p);
     }
     // Only these are worth coming late, or again and again.
-    bool major = alert || p->post || p->kind == WF__PAGE_KIND__CLUSTER ||
-                 (p->news && p->channel == WF__CHANNEL__EMAIL);
+    bool major = alert || p->post || p->kind == WF__PAGE_KIND__CLUSTER;
     if (!provider || (spent && !major && p->n_attempts > WF_ATTEMPTS_MINOR)) {
         note(op, p, 0, WF__PAGER_ACTION__GIVEN_UP, 0, "no provider is left to try");
         finish(op, p, NULL, "");

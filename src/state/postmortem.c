@@ -222,19 +222,21 @@ void wf_postmortem_update(struct wf_op *op, const Wf__UpdatePostmortemRequest *r
         p;
 }
 
+static bool is_blank(const char *text)
+{
+    return text[strspn(text, " \t\r\n")] == '\0';
+}
+
 static void need_part(struct wf_op *op, const Wf__Postmortem *p, const char *field,
                       const char *text, const char *verb)
 {
-    if (text[strspn(text, " \t\r\n")] == '\0')
+    if (is_blank(text))
         wf_refuse_at(op, WF_FAILED_PRECONDITION, WF_WHY_PARTS_MISSING, field, 0,
                      "a part is missing: watchfire postmortem %s %s TEXT", verb, p->incident_id);
 }
 
 static bool may_publish(struct wf_op *op, const Wf__Postmortem *p, bool on_site)
 {
-    // Taking it off the site must always be possible.
-    if (p->on_status_site && !on_site)
-        return true;
     if (!op->incident->resolved_at)
         return wf_refuse(op, WF_FAILED_PRECONDITION, WF_WHY_NOT_RESOLVED,
                          "%s is open again: resolve it before you publish", p->incident_id);
@@ -250,27 +252,55 @@ static bool may_publish(struct wf_op *op, const Wf__Postmortem *p, bool on_site)
                                          "the post-mortem");
 }
 
-void wf_postmortem_publish(struct wf_op *op, const Wf__PublishPostmortemRequest *r)
+// Taking it off the site is always possible, also when it cannot be published as it stands.
+static bool only_takes_off(struct wf_op *op, const Wf__Postmortem *p, bool on_site)
 {
-    Wf__Postmortem *p = wf_postmortem_load(op, "incident_id", r->incident_id);
+    return p->on_status_site && !on_site &&
+           (!op->incident->resolved_at || is_blank(p->apology) || is_blank(p->what_happened) ||
+            is_blank(p->remedy));
+}
 
-    if (!p || !wf_need_revision(op, r->revision, p->revision) || !may_decide(op, p->owner) ||
-        !may_publish(op, p, r->on_status_site))
-        return;
+static void take_off(struct wf_op *op, Wf__Postmortem *p)
+{
+    p->on_status_site = false;
+    Wf__Postmortem shown = *p;
+    shown.apology = shown.what_happened = shown.remedy = "";
+    tell(op, p, shown, WF__POSTMORTEM_CHANGE__UPDATED,
+         wf_event_new(op, WF__EVENT__WHAT_POSTMORTEM,
+                      "%s left the post-mortem as it is, and took it off the status site",
+                      op->display));
+}
+
+static void publish(struct wf_op *op, Wf__Postmortem *p, bool on_site)
+{
     Wf__Event *e =
         wf_event_new(op, WF__EVENT__WHAT_POSTMORTEM, "%s published the post-mortem%s", op->display,
-                     r->on_status_site   ? ", also on the status site"
+                     on_site             ? ", also on the status site"
                      : p->on_status_site ? ", and took it off the status site"
                                          : "");
     p->state = WF__POSTMORTEM_STATE__PUBLISHED;
     p->published_at = wf_arena_time(op->arena, op->time);
     p->published_seq = op->s->meta.last_seq + 1;
     p->edited = false;
-    p->on_status_site = r->on_status_site;
+    p->on_status_site = on_site;
     p->waived_because = "";
     tell(op, p, *p, WF__POSTMORTEM_CHANGE__PUBLISHED, e);
-    wf_story_postmortem(op, op->incident, p);
     wf_due_set(op, WF_DUE_OWED, p->incident_id, 0);
+}
+
+void wf_postmortem_publish(struct wf_op *op, const Wf__PublishPostmortemRequest *r)
+{
+    Wf__Postmortem *p = wf_postmortem_load(op, "incident_id", r->incident_id);
+
+    if (!p || !wf_need_revision(op, r->revision, p->revision) || !may_decide(op, p->owner))
+        return;
+    if (only_takes_off(op, p, r->on_status_site))
+        take_off(op, p);
+    else if (may_publish(op, p, r->on_status_site))
+        publish(op, p, r->on_status_site);
+    else
+        return;
+    wf_story_postmortem(op, op->incident, p);
     WF_ANSWER(op, Wf__PublishPostmortemResponse, wf__publish_postmortem_response__init)
         ->postmortem = p;
 }

@@ -40,7 +40,10 @@ void wf_need_groups(struct wf_op *op, const Wf__Site *site, const char *field, c
     for (size_t i = 0; i < n; i++)
         if (!site || wf_group_place(site->groups, site->n_groups, groups[i]) == site->n_groups) {
             wf_refuse_at(op, WF_NOT_FOUND, WF_WHY_UNKNOWN_NAME, field, 0,
-                         "the status site has no group \"%s\"", groups[i]);
+                         "the status site has no group \"%s\": it has %s", groups[i],
+                         site && site->n_groups > 0
+                             ? wf_bulletin_list(op->arena, site->groups, site->n_groups)
+                             : "none");
             return;
         }
 }

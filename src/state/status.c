@@ -9,6 +9,7 @@
 #include "state/incident.h"
 #include "state/refuse.h"
 #include "state/roles.h"
+#include "state/site.h"
 #include "state/stories.h"
 
 Wf__StatusPost *wf_status_newest(struct wf_db *db, struct wf_arena *a, uint64_t incident)
@@ -40,8 +41,10 @@ static bool kind_fits(struct wf_op *op, const Wf__Incident *inc, int kind)
 {
     bool over = inc->state == WF__INCIDENT_STATE__RESOLVED;
 
-    if (kind == WF__STATUS_KIND__RESOLVED && inc->duplicate_of[0] != '\0')
-        return wf_refuse(op, WF_FAILED_PRECONDITION, WF_WHY_NOT_RESOLVED,
+    if (inc->duplicate_of[0] != '\0')
+        return wf_refuse(op, WF_FAILED_PRECONDITION,
+                         kind == WF__STATUS_KIND__RESOLVED ? WF_WHY_NOT_RESOLVED
+                                                           : WF_WHY_INCIDENT_RESOLVED,
                          "%s goes on as %s: tell customers there", inc->id, inc->duplicate_of);
     if (kind == WF__STATUS_KIND__RESOLVED && !over)
         return wf_refuse(op, WF_FAILED_PRECONDITION, WF_WHY_NOT_RESOLVED,
@@ -91,6 +94,7 @@ static void check_fields(struct wf_op *op, const Wf__PostStatusRequest *r)
 {
     enum { WEEK_MS = 7 * 86400000 };
     wf_unix_ms next = wf_timestamp_ms(r->next_update_at);
+    const Wf__Site *site = wf_site_read(&op->s->db, op->arena);
 
     if (r->kind == 0)
         wf_refuse_field(op, WF_WHY_REQUIRED, "kind", 0, "kind is missing");
@@ -99,7 +103,10 @@ static void check_fields(struct wf_op *op, const Wf__PostStatusRequest *r)
     if (r->next_update_at && (next <= op->time || next > op->time + WEEK_MS))
         wf_refuse_field(op, WF_WHY_OUT_OF_RANGE, "next_update_at", 0,
                         "the next update must be within a week from now");
-    wf_need_names(op, "component_groups", r->component_groups, r->n_component_groups);
+    if (site)
+        wf_need_groups(op, site, "component_groups", r->component_groups, r->n_component_groups);
+    else
+        wf_need_names(op, "component_groups", r->component_groups, r->n_component_groups);
 }
 
 void wf_status_post(struct wf_op *op, const Wf__PostStatusCommand *c)

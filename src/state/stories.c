@@ -5,7 +5,6 @@
 #include <string.h>
 
 #include "proto/time.h"
-#include "state/due.h"
 #include "state/news.h"
 #include "state/rows.h"
 #include "state/site.h"
@@ -165,17 +164,13 @@ void wf_story_merge(struct wf_op *op, const char *duplicate, const char *into)
     wf_story_add(op, duplicate, b);
 }
 
-// Takes the story's post-mortem off the site. False if it has none. Its row stays, empty and in no
-// story, and another such row follows: numbers are never used twice, and the newest tells of a change.
-static bool withdraw(struct wf_op *op, int64_t story)
+// Takes a post-mortem off the site, whoever owns its story by now. Its row stays, empty and in no story,
+// and another such row follows: numbers are never used twice, and the newest tells of a change.
+static void withdraw(struct wf_op *op, int64_t number)
 {
     struct wf_db *db = &op->s->db;
-    const char *name = wf_due_id(op, story);
-    int64_t number = wf_mark(db, WF_MARK_REVIEW, name, "");
+    int64_t story = wf_db_int(db, 0, "SELECT story FROM bulletins WHERE id = ?", "i", number);
 
-    if (number == 0)
-        return false;
-    wf_mark_set(db, WF_MARK_REVIEW, name, "", 0);
     wf_db_run(db, "UPDATE bulletins SET story = -1, doc = x'' WHERE id = ?", "i", number);
     wf_db_run(db, "INSERT INTO bulletins VALUES(NULL, -1, x'')", "");
     wf_db_run(db,
@@ -183,21 +178,30 @@ static bool withdraw(struct wf_op *op, int64_t story)
               " WHERE story = ?1) WHERE id = ?1",
               "i", story);
     wf_news_look(op);
-    return true;
+}
+
+// Subscribers who have not had the first version yet get this one in its place.
+static void replace_for_subscribers(struct wf_op *op, int64_t first, Wf__Bulletin b)
+{
+    b.same = false;
+    struct wf_bytes doc = wf_row_pack(op->arena, &b.base);
+    wf_db_run(&op->s->db, "UPDATE bulletins SET doc = ? WHERE id = ?", "bi", doc.data, doc.len,
+              first);
 }
 
 void wf_story_postmortem(struct wf_op *op, const Wf__Incident *inc, const Wf__Postmortem *p)
 {
     struct wf_db *db = &op->s->db;
-    bool again = false;
+    int64_t shown = wf_mark(db, WF_MARK_REVIEW, inc->id, "");
+    int64_t first = wf_mark(db, WF_MARK_REVIEW, inc->id, "first");
 
-    // A merge may have given the incident several stories.
-    for (int64_t id = 0;
-         (id = wf_db_int(db, 0, "SELECT min(id) FROM stories WHERE owner = ? AND id > ?", "si",
-                         inc->id, id)) != 0;)
-        again |= withdraw(op, id);
-    if (!p->on_status_site)
+    if (shown != 0)
+        withdraw(op, shown);
+    if (!p->on_status_site) {
+        wf_db_run(db, "UPDATE bulletins SET doc = x'' WHERE id = ?", "i", first);
+        wf_marks_drop(db, WF_MARK_REVIEW, inc->id);
         return;
+    }
     const Wf__Bulletin *last = wf_story_newest(db, op->arena, inc->id);
     Wf__Bulletin *b = wf_bulletin_after(op->arena, last);
     if (!last) {
@@ -208,9 +212,13 @@ void wf_story_postmortem(struct wf_op *op, const Wf__Incident *inc, const Wf__Po
         b->title = wf_story_title(db, op->arena, b);
     }
     b->kind = WF__BULLETIN_KIND__POST_MORTEM;
-    b->same = again;
+    b->same = first != 0;
     b->body = wf_arena_printf(op->arena, "%s" WF_BULLETIN_EVENTS "%s" WF_BULLETIN_REMEDY "%s",
                               p->apology, p->what_happened, p->remedy);
     wf_story_add(op, inc->id, b);
-    wf_mark_set(db, WF_MARK_REVIEW, wf_due_id(op, (int64_t)b->story), "", (int64_t)b->number);
+    wf_mark_set(db, WF_MARK_REVIEW, inc->id, "", (int64_t)b->number);
+    if (first != 0)
+        replace_for_subscribers(op, first, *b);
+    else
+        wf_mark_set(db, WF_MARK_REVIEW, inc->id, "first", (int64_t)b->number);
 }

@@ -39,7 +39,7 @@ Wf__Bulletin *wf_story_draft(struct wf_db *db, struct wf_arena *a, const Wf__Inc
 void wf_story_post(struct wf_op *op, const Wf__Incident *inc, Wf__StatusPost *post);
 void wf_story_merge(struct wf_op *op, const char *duplicate, const char *into);
 // The post-mortem was published. It replaces the one on the site, or takes that off. Subscribers get
-// only the first.
+// one version: the newest when their turn comes.
 void wf_story_postmortem(struct wf_op *op, const Wf__Incident *inc, const Wf__Postmortem *p);
 
 #endif

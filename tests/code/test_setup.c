@@ -88,6 +88,21 @@ static void a_diff_keeps_managers_and_roles_and_prunes_given_sections(void **sta
     wf_setup_free(cluster);
 }
 
+static void a_diff_knows_that_a_renamed_site_is_deleted(void **state)
+{
+    struct wf_setup *cluster = setup_of("sites: [{name: a}]");
+    struct wf_setup *files = setup_of("sites: [{name: b}]");
+    struct wf_diff d;
+    (void)state;
+    for (int prune = 0; prune < 2; prune++) {
+        wf_diff_make(&d, files, cluster, prune, 1000);
+        assert_int_equal(d.site_deleted, prune);
+        wf_diff_free(&d);
+    }
+    wf_setup_free(files);
+    wf_setup_free(cluster);
+}
+
 int main(void)
 {
     const struct CMUnitTest tests[] = {
@@ -95,6 +110,7 @@ int main(void)
         cmocka_unit_test(a_fault_names_file_and_line),
         cmocka_unit_test(what_is_written_is_what_was_read),
         cmocka_unit_test(a_diff_keeps_managers_and_roles_and_prunes_given_sections),
+        cmocka_unit_test(a_diff_knows_that_a_renamed_site_is_deleted),
     };
     struct wf_schema_source source = wf_schema_embedded();
     struct wf_schema *schema;

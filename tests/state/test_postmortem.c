@@ -121,6 +121,7 @@ static void customers_see_only_what_was_published_for_them(void **state)
     ok("ricardo", "publish_postmortem", ONE);
     assert_string_equal(on_site(), "");
     assert_int_equal(recorded("took it off the status site"), 1);
+    assert_true(postmortem(INC)->edited); // without a remedy it was not published
 }
 
 static void its_timeline_is_picked_from_its_own_events(void **state)

@@ -99,6 +99,32 @@ static void a_duplicate_does_not_stay_open(void **state)
     shown("2 level 0 'B' Prod: Moved Issue | 1 level 4 'A' Prod: Update Issue");
 }
 
+static void a_duplicate_takes_no_post(void **state)
+{
+    (void)state;
+    SITE("");
+    DECLARE();
+    DECLARE();
+    POST(1, "ISSUE", "One.", ",'title':'A'");
+    ok("ricardo", "merge_incident", "'incident_id':'INC-1','into':'INC-2'");
+    ask("ricardo", "post_status",
+        "'request':{'incident_id':'INC-1','kind':'STATUS_KIND_UPDATE','body':'Still.'}");
+    refused(&rig.w, "INCIDENT_RESOLVED", "INC-1 goes on as INC-2: tell customers there");
+    shown("1 level 4 'A' Prod: Issue");
+}
+
+static void a_post_names_only_groups_of_the_site(void **state)
+{
+    (void)state;
+    DECLARE();
+    POST(1, "ISSUE", "There is no site.", ",'component_groups':['Any']");
+    SITE("");
+    ask("ricardo", "post_status",
+        "'request':{'incident_id':'INC-1','kind':'STATUS_KIND_UPDATE','body':'Still.',"
+        "'component_groups':['dev','Prdo']}");
+    refused(&rig.w, "UNKNOWN_NAME", "the status site has no group \"Prdo\": it has Prod and Dev");
+}
+
 // --- the automatic post ---
 
 #define AUTO ",'auto_post':['service=web'],'auto_groups':['Prod']"
@@ -184,6 +210,20 @@ static void maintenance_begins_and_ends_by_itself(void **state)
     until(2 * 86400);
     shown(CANCELLED "1 level 0 'Upgrade' Dev: Completed In progress Scheduled");
     assert_int_equal(recorded("is over, and is deleted"), 1);
+}
+
+static void maintenance_keeps_a_group_that_the_site_has_dropped(void **state)
+{
+    (void)state;
+    SITE("");
+    ok("chris", "create_maintenance",
+       "'maintenance':{'name':'m','display_name':'Upgrade','body':'Slow.','groups':['Dev'],"
+       "'starts_at':'2012-06-30T03:20:00Z','ends_at':'2012-06-30T03:30:00Z'}");
+    ok("ada", "update_site", "'site':{'name':'s','groups':['Prod']},'update_mask':'groups'");
+    ok("chris", "update_maintenance", "'maintenance':{'name':'m','body':'Off.'}");
+    assert_int_equal(
+        ask("chris", "update_maintenance", "'maintenance':{'name':'m','groups':['Dev','Nope']}"),
+        WF_NOT_FOUND);
 }
 
 static void an_old_copy_pages_the_owners(void **state)
@@ -347,6 +387,111 @@ static void a_post_mortem_is_sent_once_and_can_be_taken_off(void **state)
     assert_int_equal(facts.stories[0].n, 1);
 }
 
+static void write_post_mortem(int incident, const char *remedy)
+{
+    ok("ricardo", "update_postmortem",
+       "'postmortem':{'incident_id':'INC-%d','apology':'S','what_happened':'W','remedy':'%s'}",
+       incident, remedy);
+}
+
+static void a_post_mortem_stays_its_incidents_after_a_merge(void **state)
+{
+    (void)state;
+    SITE("");
+    DECLARE();
+    DECLARE();
+    TURN(1, "RESOLVED");
+    write_post_mortem(1, "R");
+    PUBLISH(true);
+    TURN(1, "INVESTIGATING");
+    POST(1, "ISSUE", "Again.", ",'title':'A'");
+    ok("ricardo", "merge_incident", "'incident_id':'INC-1','into':'INC-2'");
+    TURN(2, "RESOLVED");
+    write_post_mortem(2, "R");
+    ok("ricardo", "publish_postmortem", "'incident_id':'INC-2'");
+    shown("1 level 4 'A' Prod: Issue Post-mortem");
+    PUBLISH(false);
+    shown("1 level 4 'A' Prod: Issue");
+}
+
+static const char *is_busy(const char *node, const char *provider)
+{
+    (void)node, (void)provider;
+    return "BUSY";
+}
+
+#define SENT_PARTS "S\n\nWhat happened\nW\n\nWhat we are changing\n"
+
+// Publishes a post-mortem, whose first attempt at the only subscriber fails.
+static void publish_in_vain(void)
+{
+    open_to_subscribers();
+    ADD("http://h/", "");
+    TURN(1, "RESOLVED");
+    write_post_mortem(1, "Typo");
+    rig.outcome = is_busy;
+    PUBLISH(true);
+    until(1);
+    got("http://h/: " SENT_PARTS "Typo");
+    rig.outcome = NULL;
+}
+
+static void who_still_waits_for_a_post_mortem_gets_the_mended_one(void **state)
+{
+    (void)state;
+    publish_in_vain();
+    write_post_mortem(1, "Tipo");
+    PUBLISH(true);
+    write_post_mortem(1, "Right");
+    PUBLISH(true);
+    until(100);
+    got("http://h/: " SENT_PARTS "Right");
+}
+
+static void who_still_waits_gets_nothing_of_what_was_taken_off(void **state)
+{
+    (void)state;
+    publish_in_vain();
+    write_post_mortem(1, "Tipo");
+    PUBLISH(true);
+    PUBLISH(false);
+    until(100);
+}
+
+static void mail_that_is_put_off_holds_up_nobody(void **state)
+{
+    char address[40];
+    unsigned tries = 0;
+    (void)state;
+    open_to_subscribers();
+    ADD("ann@x.example", "");
+    rig.outcome = is_busy;
+    for (int i = 0; i < WF_NEWS_FLIGHTS; i++)
+        ok(NULL, "subscribe", "'address':'%d@no.invalid'", i);
+    until(1);
+    for (int i = 0; i < WF_NEWS_FLIGHTS; i++) {
+        snprintf(address, sizeof address, "%d@no.invalid: confirm", i);
+        got(address);
+    }
+    POST(1, "ISSUE", "One.", "");
+    POST(1, "UPDATE", "Two.", "");
+    until(2);
+    got("ann@x.example: One.");
+    // Strangers are given up after an hour. ann gets all, in its order, when the server is back.
+    for (int s = 60; s <= 7200; s += 60) {
+        until(s);
+        for (const struct message *m; (m = next_message());)
+            tries += m->line[0] == '0';
+    }
+    assert_in_range(tries, 1, WF_ATTEMPTS_MAX);
+    rig.outcome = NULL;
+    until(9000);
+    got("ann@x.example: One.");
+    got("ann@x.example: Two.");
+    recorded("INC-1");
+    recorded("ALT-");
+}
+
 static const char *says_nothing(const char *node, const char *provider)
 {
     (void)node;
@@ -407,16 +552,23 @@ int main(void)
         PAGING_TEST(only_an_admin_switches_the_one_site_on),
         PAGING_TEST(the_site_has_only_what_was_posted),
         PAGING_TEST(a_duplicate_does_not_stay_open),
+        PAGING_TEST(a_duplicate_takes_no_post),
+        PAGING_TEST(a_post_names_only_groups_of_the_site),
         PAGING_TEST(an_alert_that_lasts_is_posted_and_resolved),
         PAGING_TEST(people_take_the_automatic_post_over),
         PAGING_TEST(other_alerts_and_silenced_ones_are_not_posted),
         PAGING_TEST(maintenance_begins_and_ends_by_itself),
+        PAGING_TEST(maintenance_keeps_a_group_that_the_site_has_dropped),
         PAGING_TEST(an_old_copy_pages_the_owners),
         PAGING_TEST(a_stranger_gets_one_request_and_nothing_until_confirmed),
         PAGING_TEST(strangers_are_bounded),
         PAGING_TEST(a_subscriber_to_a_group_hears_of_its_stories_to_their_end),
         PAGING_TEST(a_drill_reaches_neither_site_nor_subscriber),
         PAGING_TEST(a_post_mortem_is_sent_once_and_can_be_taken_off),
+        PAGING_TEST(a_post_mortem_stays_its_incidents_after_a_merge),
+        PAGING_TEST(who_still_waits_for_a_post_mortem_gets_the_mended_one),
+        PAGING_TEST(who_still_waits_gets_nothing_of_what_was_taken_off),
+        PAGING_TEST(mail_that_is_put_off_holds_up_nobody),
         PAGING_TEST(few_are_under_way_and_none_goes_twice),
         PAGING_TEST(what_has_not_left_is_tried_again),
     };
