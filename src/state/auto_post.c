@@ -17,6 +17,13 @@ static const char detected[] =
     "Our automated systems have detected potential platform errors. We are investigating.";
 static const char gone[] = "Our automated systems no longer detect errors.";
 
+// An alert that counts has a mark, and a second one, "new", until the site has told of it.
+static bool any_is_new(struct wf_db *db)
+{
+    return wf_db_int(db, 0, "SELECT 1 FROM marks WHERE kind = ? AND name = 'new'", "i",
+                     (int64_t)WF_MARK_AUTO_POST);
+}
+
 static bool any_counts(struct wf_db *db)
 {
     return wf_db_int(db, 0, "SELECT 1 FROM marks WHERE kind = ?", "i", (int64_t)WF_MARK_AUTO_POST);
@@ -52,9 +59,13 @@ void wf_auto_post_follow(struct wf_op *op, const struct wf_alert *a)
 
     if (!s || s->n_auto_post == 0)
         return;
-    bool before = any_counts(db);
-    wf_mark_set(db, WF_MARK_AUTO_POST, "", a->m->id, counts(op, s, a->m));
-    if (any_counts(db) != before)
+    bool now = counts(op, s, a->m);
+    if (now == (wf_mark(db, WF_MARK_AUTO_POST, "", a->m->id) != 0))
+        return;
+    bool awaited = any_is_new(db);
+    wf_mark_set(db, WF_MARK_AUTO_POST, "", a->m->id, now);
+    wf_mark_set(db, WF_MARK_AUTO_POST, "new", a->m->id, now);
+    if (now ? !awaited : !any_counts(db))
         wait_anew(op, s);
 }
 
@@ -69,6 +80,7 @@ void wf_auto_post_changed(struct wf_op *op, const Wf__Site *before, const Wf__Si
     if (same)
         return;
     wf_marks_drop(&op->s->db, WF_MARK_AUTO_POST, "");
+    wf_marks_drop(&op->s->db, WF_MARK_AUTO_POST, "new");
     wait_anew(op, after);
     if (n > 0)
         wf_alerts_look(op, "*");
@@ -119,10 +131,11 @@ void wf_auto_post_fall_due(struct wf_op *op, const char *id)
     struct wf_db *db = &op->s->db;
     const Wf__Site *s = wf_site_read(db, op->arena);
     const Wf__Bulletin *last = wf_story_newest(db, op->arena, WF_STORY_AUTOMATIC);
-    bool open = last && last->level != 0;
+    bool open = last && last->level != 0, news = any_is_new(db);
 
     (void)id;
-    if (any_counts(db) == open || (!open && (!s || is_told(op, s))))
+    wf_marks_drop(db, WF_MARK_AUTO_POST, "new");
+    if (open ? any_counts(db) : !news || !s || is_told(op, s))
         return;
     Wf__Bulletin *b = wf_bulletin_after(op->arena, open ? last : NULL);
     b->kind = open ? WF__BULLETIN_KIND__RESOLVED : WF__BULLETIN_KIND__INVESTIGATING;

@@ -5,6 +5,7 @@
 //   matchers. Nothing of the alert is shown.
 // - The post is made when some alert has counted for auto_after, unless an open incident on the site
 //   has one of its groups. It is resolved when none has counted for as long.
+// - An alert makes no second post, and keeps no other alert from making one.
 // - From an incident's first post on, the story is people's (state/stories.h).
 #ifndef WF_STATE_AUTO_POST_H
 #define WF_STATE_AUTO_POST_H

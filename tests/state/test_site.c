@@ -173,6 +173,29 @@ static void people_take_the_automatic_post_over(void **state)
     recorded("nobody");
 }
 
+static void an_old_alert_does_not_hide_a_new_one(void **state)
+{
+    (void)state;
+    SITE(AUTO);
+    fire("old");
+    until(60);
+    DECLARE();
+    POST(1, "ISSUE", "It is down.", ",'title':'A'");
+    TURN(1, "RESOLVED");
+    POST(1, "RESOLVED", "Over.", "");
+    fire("blip");
+    until(70);
+    intake("RESOLVE", "blip");
+    until(200);
+    fire("new");
+    until(259);
+#define OVER "1 level 0 'A' Prod: Resolved Issue Investigating"
+    shown(OVER);
+    until(260);
+    shown("2 level 3 'Potential platform errors' Prod: Investigating | " OVER);
+    recorded("nobody");
+}
+
 static void other_alerts_and_silenced_ones_are_not_posted(void **state)
 {
     (void)state;
@@ -556,6 +579,7 @@ int main(void)
         PAGING_TEST(a_post_names_only_groups_of_the_site),
         PAGING_TEST(an_alert_that_lasts_is_posted_and_resolved),
         PAGING_TEST(people_take_the_automatic_post_over),
+        PAGING_TEST(an_old_alert_does_not_hide_a_new_one),
         PAGING_TEST(other_alerts_and_silenced_ones_are_not_posted),
         PAGING_TEST(maintenance_begins_and_ends_by_itself),
         PAGING_TEST(maintenance_keeps_a_group_that_the_site_has_dropped),
