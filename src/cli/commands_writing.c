@@ -94,6 +94,7 @@ static const struct wf_cli_command commands[] = {
          EPOCH_FLAG, FILE_FLAG),
      .view = "post",
      .id = "post.number",
+     .run = wf_cli_run_status_post,
      .done = "Posted status {post.number} of {INCIDENT} ({post.kind})",
      .next = "watchfire status list {INCIDENT}"},
     {.noun = "status",

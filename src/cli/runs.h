@@ -19,6 +19,7 @@ int wf_cli_run_drill_report(struct wf_cli *cli);
 int wf_cli_run_drill_scenario(struct wf_cli *cli);
 int wf_cli_run_sitrep(struct wf_cli *cli);
 int wf_cli_run_sitrep_show(struct wf_cli *cli);
+int wf_cli_run_status_post(struct wf_cli *cli);
 int wf_cli_run_vendor(struct wf_cli *cli);
 int wf_cli_run_schedule(struct wf_cli *cli);
 int wf_cli_run_schedule_update(struct wf_cli *cli);

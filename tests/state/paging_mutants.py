@@ -33,7 +33,7 @@ BUGS = (
     (13, "pager/contact.c", "at >= added", "1"),
     (14, "state/due.c", "op->pages = false;", ""),
     (15, "state/state.c", "c.m.sender = sender;", ""),
-    (16, "state/waiting.c", "(SELECT max(id) FROM pages WHERE subject", "(SELECT 0 * count(id) FROM pages WHERE subject"),
+    (16, "state/waiting.c", "(SELECT max(id) FROM pages", "(SELECT 0 * count(id) FROM pages"),
     (16, "state/waiting.c", "if (own < at)", "if (0)"),
     (17, "state/answers.c", "alerts[done++]", "alerts[0 * done++]"),
     (18, "state/contacts.c", "c->verified && !c->disabled", "c->verified"),

@@ -196,6 +196,11 @@ with Cluster() as c:
     wait_for("the copy", lambda: "Both are down." in Bucket.objects["/index.html"][1], PATIENCE)
     shows(last, "/", "Both are down.")
 
+    step("who posts is told the page, and warned if no group is marked")
+    vague = cli.ok("incident", "declare", "no groups", "--severity", "sev3", "-q").strip()
+    said = " ".join(map(str, cli("status", "post", vague, "issue", "Something is slow.")))
+    check(URL + "/incidents/2" in said and "names no group" in said, said)
+
     step("with two of three dead the last node serves the site, also after a restart")
     other.process.kill()
     check("Both are down." in shows(last, "/", "do not answer").text, "the post is gone")
