@@ -161,6 +161,11 @@ run_incident() {
     --doing "API access is disabled while databases are restored from other zones." \
     --who "Ricardo (IC), Blake, the database group" >/dev/null
   say "  sitrep 1 posted"
+  as ricardo task add "$incident" "Restore the API's databases from other zones" --owner blake -q >/dev/null
+  as ricardo vendor set "$incident" Cloud 48151623 open -q >/dev/null
+  as ricardo vital create servers pushed --display "App servers running" --unit % --bad-below 98 --fresh-for 24h -q >/dev/null
+  as ricardo vital push servers 70 -q >/dev/null
+  say "  a task for Blake, a ticket with the vendor, and a vital: 70 % of app servers run"
   as ricardo incident major "$incident" -q >/dev/null
   tell 1 ricardo
   as ricardo role offer "$incident" comms chris -q >/dev/null && as chris role accept "$incident" comms -q >/dev/null
@@ -178,7 +183,7 @@ writer() {
   local i=0 seq
   while [ ! -e "$dir/stop" ]; do
     i=$((i + 1))
-    if seq=$(as blake note add "$incident" "write $i" -q --timeout 20s 2>>"$dir/writer.err"); then
+    if seq=$(as blake note add "$stream" "write $i" -q --timeout 20s 2>>"$dir/writer.err"); then
       echo "$i $seq $(now_ms)" >>"$dir/acknowledged"
     fi
   done
@@ -197,6 +202,8 @@ wait_writes() { # COUNT: until that many more are acknowledged
 
 lose_a_region() {
   step "A stream of writes, and the leader's region goes dark in the middle of it"
+  stream=$(as blake incident declare "A stream of numbered notes, to prove that none is lost" --severity sev4 -q)
+  say "  The writes are notes in $stream"
   : >"$dir/acknowledged"
   writer &
   writing=$!
@@ -226,6 +233,7 @@ lose_a_region() {
   touch "$dir/stop"
   wait "$writing" || :
   writing=
+  as blake incident resolve "$stream" -q >/dev/null
   failover_ms=$(awk 'NR>1 && $3-last>gap {gap=$3-last} {last=$3} END {print gap+0}' "$dir/acknowledged")
   say "  $(wc -l <"$dir/acknowledged") writes acknowledged; the longest wait between two was $failover_ms ms"
 }
@@ -265,7 +273,7 @@ set_up_pager() {
     as ricardo policy create platform -q --step "schedule:monkey 2s" --step "schedule:primary 5s" \
       --step "schedule:secondary 5s" --step "manager:runtime 5s" --step "schedule:ic-primary 5s" \
       --step "schedule:ic-secondary 1h"
-    as ricardo service create router --team runtime --policy platform --runbook https://wiki.example.org/router -q
+    as ricardo service create router --stage production --team runtime --policy platform --runbook https://wiki.example.org/router -q
   } >/dev/null
   say "  watchfire simulate --service router"
   as ricardo simulate --service router | sed 's/^/    /'
@@ -287,7 +295,7 @@ on_call() { # PERSON SERVICE: both are new
   code=$(received code "$1" | cut -f 5)
   as ricardo contact verify "$contact" "${code##* }" -q
   as ricardo policy create "$2" --step "$1 1h" -q
-  as ricardo service create "$2" --policy "$2" -q
+  as ricardo service create "$2" --policy "$2" --stage production -q
 } >/dev/null
 
 enqueue() { # ROUTING_KEY KEY SUMMARY: an alert, at fra
@@ -348,6 +356,7 @@ probe_a_service() {
   read -r shop < <(exec setsid "$root/deploy/demo/shop" "$dir/shop.broken" 2>>"$dir/shop.log" </dev/null)
   on_call gus shop
   as ricardo probe add "http://127.0.0.1:$shop/" --name shop --service shop --every 1s --within 1s --down-from all -q >/dev/null
+  as ricardo vital create shop availability --display "Shop availability" --probe shop --warn-below 100 --bad-below 50 -q >/dev/null
   say "  watchfire probe add http://127.0.0.1:$shop/ --service shop --down-from all"
   say "  (without --down-from all, two of three regions are enough to page)"
   verdict up
@@ -398,10 +407,10 @@ lose_the_quorum() {
 
 # --- the proof ------------------------------------------------------------------------------------
 
-events() { # NODE: every event of the incident, one JSON object a line
+events() { # NODE INCIDENT: each of its events, one JSON object a line
   local node=$1 after=0 page
   while :; do
-    page=$(at "$node" log show "$incident" --after "$after" --limit 1000 --json)
+    page=$(at "$node" log show "$2" --after "$after" --limit 1000 --json)
     jq -c '.events[]?' <<<"$page"
     [ -n "$(jq -r '.nextPageToken // ""' <<<"$page")" ] || break
     after=$(jq -r '.events[-1].seq' <<<"$page")
@@ -421,13 +430,13 @@ prove() {
   cut -d' ' -f1 "$dir/acknowledged" | sort >"$dir/want"
   total=$(wc -l <"$dir/want")
   for node in "${nodes[@]}"; do
-    events "$node" >"$dir/$node.events"
+    { events "$node" "$incident"; events "$node" "$stream"; } >"$dir/$node.events"
     jq -r '.note.text // empty' "$dir/$node.events" | sed -n 's/^write //p' | sort >"$dir/$node.have"
     a=$(sort -u "$dir/$node.have" | comm -23 "$dir/want" - | wc -l)
     b=$(uniq -d "$dir/$node.have" | wc -l)
     lost=$((lost + a)) duplicated=$((duplicated + b))
     at "$node" log verify >"$dir/$node.verify" 2>&1 || { chain=broken; broken=1; }
-    head=$(jq -s "$one_commander" "$dir/$node.events")
+    head=$(jq -s --arg id "$incident" "map(select(.incidentId == \$id)) | $one_commander" "$dir/$node.events")
     [ "$head" = true ] || broken=1
     say "  $node: $((total - a)) of $total acknowledged writes present, $b twice; chain $([ $chain = valid ] && echo valid || echo BROKEN); one commander at every index: $head"
   done
