@@ -37,6 +37,16 @@ const installable = {
   transformIndexHtml: () => [{ tag: 'link', attrs: { rel: 'manifest', href: manifest }, injectTo: 'head' }],
 };
 
+// Small files compress badly, so what is loaded together is one file.
+const groups = [
+  { name: 'console', tags: ['$initial'] },
+  { name: 'parts', test: /parts\/(Dialog|Fault|Person|When)\.svelte$|api\/words\.ts$/ },
+  { name: 'asking', test: /parts\/Questions\.svelte$/ },
+  { name: 'incident', test: /parts\/(Flag|Line|SitrepParts)\.svelte$|room\/questions\.ts$/ },
+  { name: 'alerts', test: /screens\/alerts\// },
+  { name: 'plans', test: /(schedule|service|policy)_pb\.ts$/ },
+];
+
 export default {
   plugins: [svelte({ configFile: false, compilerOptions: { runes: true, discloseVersion: false } }), plainDescriptors, binaryOnly, installable],
   resolve: { alias: { $proto: fileURLToPath(new URL('../gen/watchfire/v1', import.meta.url)) } },
@@ -46,6 +56,6 @@ export default {
     assetsInlineLimit: 0, // the policy for content allows no data: URLs
     modulePreload: { polyfill: false },
     reportCompressedSize: false,
-    rolldownOptions: { checks: { bundlerTimings: false }, output: { codeSplitting: { groups: [{ name: 'console', tags: ['$initial'] }] } } },
+    rolldownOptions: { checks: { bundlerTimings: false }, output: { codeSplitting: { groups } } },
   },
 };

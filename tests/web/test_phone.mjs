@@ -25,6 +25,8 @@ await withCluster(async (cluster) => {
   await look(page, 'now-paged');
   await page.keyboard.press('a');
   await until('the acknowledgement', async () => (await cluster.call('blake', 'AlertService/GetAlert', { alertId: 'ALT-1' })).alert.acknowledgedBy === 'blake');
+  await sees(page, 'You have ALT-1');
+  await look(page, 'now-acknowledged');
 
   step('the incident is declared and confirmed');
   await page.keyboard.press('d');

@@ -139,7 +139,7 @@ await withCluster(async (cluster) => {
   await visit('/oncall/runtime', 'Load, last four weeks', 'schedule');
   await button('Take it').click();
   await until('the gap to close', async () => (await onCall('runtime', Date.now() + 8 * DAY))?.[0] === 'blake');
-  await visit('/oncall', 'Your next shift begins');
+  await visit('/oncall', /Your next shift begins .*\d\d:\d\d\sGMT\+5:30/);
   await page.keyboard.press('t');
   await page.getByLabel('Which').selectOption('support');
   await button('Take it').click();
@@ -177,7 +177,10 @@ await withCluster(async (cluster) => {
   await look(page, 'alerts');
   await visit(`/alerts/${alert}`, /Waits for you. Next step in \d:\d\d/, 'alert');
   await page.keyboard.press('a');
-  await sees(page, 'You have it since');
+  await sees(page, /You have it since .*\d\d:\d\d UTC/);
+  const written = await page.locator('.ledger time').first().innerText();
+  const { lines } = await cluster.call('blake', 'AlertService/ProveAlert', { alertId: `ALT-${alert}` });
+  assert.equal(written, lines[0].at.slice(11, 19));
   await page.setViewportSize(PHONE);
   await button('Resolve').click();
   await page.getByLabel('it was noise').check();

@@ -14,10 +14,17 @@ await withCluster(async (cluster) => {
 
   step('the first load has at most 80 kB, and can be installed');
   const devtools = await page.context().newCDPSession(page);
-  for (const path of ['/i/1', '/']) {
+  await cluster.cli('ricardo', 'schedule', 'create', 'runtime', '--user', 'chris', '--zone', 'UTC', '--every', 'day', '--since', '2024-01-01T00:00');
+  await cluster.cli('ricardo', 'policy', 'create', 'platform', '--step', 'chris 1h');
+  await cluster.cli('ricardo', 'service', 'create', 'router', '--policy', 'platform');
+  await cluster.call('ricardo', 'AlertService/TriggerAlert', { service: 'router', signal: { summary: 'Requests fail' } });
+  const title = 'Git pushes time out';
+  for (const [path, text] of [['/alerts', 'Requests fail'], ['/alerts/1', 'Ledger'], ['/oncall', 'On call now'], ['/oncall/runtime', 'Quality'],
+    ['/services', 'Sunset'], ['/services/router', 'Routing keys'], ['/reports', title], ['/me', 'Sessions'], ['/cluster', 'Copy as YAML'],
+    ['/i/1/brief', title], ['/i/1/review', 'post-mortem'], ['/i/1', title], ['/', title]]) {
     await devtools.send('Network.clearBrowserCache');
     await page.goto(path);
-    await sees(page, 'Git pushes time out');
+    await sees(page, text);
     const bytes = await page.evaluate(() => performance.getEntries()
       .filter(({ name, encodedBodySize }) => encodedBodySize && !name.includes('/watchfire.v1.'))
       .reduce((sum, entry) => sum + entry.encodedBodySize, 0));

@@ -1,6 +1,12 @@
 // SPDX-License-Identifier: Apache-2.0
 // What all screens say alike about an alert.
-import { AlertState, Answer, type Alert } from '$proto/alert_pb';
+import { AlertService, AlertState, Answer, type Alert } from '$proto/alert_pb';
+import { all, client } from './client';
+import { query } from './live';
+
+export const openAlerts = query(
+  () => all((pageToken) => client(AlertService).listAlerts({ open: true, pageSize: 1000, pageToken }), (page) => page.alerts),
+  ({ what }) => what.case === 'pager');
 
 // The people whose answer it wants now. Who has acknowledged is asked again when that has run out.
 export const awaited = ({ state, shadow, mergedInto, people }: Alert) =>
@@ -9,3 +15,7 @@ export const awaited = ({ state, shadow, mergedInto, people }: Alert) =>
     !relieved && (needed ? !answer : state === AlertState.TRIGGERED && answer !== Answer.ESCALATE));
 
 export const waitsFor = (alert: Alert, user: string) => awaited(alert).some((person) => person.user === user);
+
+// The worst first, then the oldest. Drills come last.
+export const waitingFor = (alerts: Alert[] = [], user: string) =>
+  alerts.filter((alert) => waitsFor(alert, user)).reverse().sort((a, b) => +a.drill - +b.drill || a.signal!.severity - b.signal!.severity);

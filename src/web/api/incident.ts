@@ -13,6 +13,9 @@ export const isOpen = (incident: Incident) => incident.state !== IncidentState.R
 export const stateNames = ['', 'Investigating', 'Confirmed', 'Major incident', 'Resolved'];
 export const stateOf = ({ state, drill }: Incident) => (drill ? `Drill: ${stateNames[state].split(' ')[0].toLowerCase()}` : stateNames[state]);
 
+export const severities: [string, string][] = [['1', 'SEV1: most customers cannot use the product'], ['2', 'SEV2: many customers, or a core function'],
+  ['3', 'SEV3: some customers, with a way around'], ['4', 'SEV4: no customer notices']];
+
 // By IncidentRole: as announcements have it, and as the command line does.
 const roleNames = ['', 'IC', 'Ops', 'Comms', 'Scribe', 'Liaison'];
 type Post = Pick<RoleAssignment, 'role' | 'group'>;

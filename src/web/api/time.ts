@@ -33,9 +33,16 @@ const utcDates = dates('UTC'), localDates = dates();
 export const utcDate = (ms: number) => utcDates.format(ms).replace(',', '');
 export const localDate = (ms: number) => localDates.format(ms).replace(',', '');
 
-// In the reader's zone: "08:00" today, "Tue 08:00" in the next days, else "Tue 3 July, 08:00".
-export function local(ms: number, today = clock()) {
-  const date = new Date(ms), time = `${two(date.getHours())}:${two(date.getMinutes())}`;
+// For what has happened: "03:26 UTC" today, else "Tue 3 July, 03:26 UTC".
+export const stamp = (ms: number) => `${Math.floor(ms / DAY) === Math.floor(clock() / DAY) ? '' : `${utcDate(ms)}, `}${utc(ms)} UTC`;
+
+// For plans, in the reader's zone and with its name: "08:00 CET".
+const zones = new Intl.DateTimeFormat('en-GB', { timeZoneName: 'short' });
+export const local = (ms: number) => `${wallClock(ms)}\u00a0${zones.formatToParts(ms).at(-1)!.value}`;
+
+// The same where the zone is named already: "08:00" today, "Tue 08:00" in the next days, else "Tue 3 July, 08:00".
+export function wallClock(ms: number) {
+  const today = clock(), date = new Date(ms), time = `${two(date.getHours())}:${two(date.getMinutes())}`;
   if (date.toDateString() === new Date(today).toDateString()) return time;
   return ms > today && ms < today + 5 * DAY ? `${localDate(ms).slice(0, 3)} ${time}` : `${localDate(ms)}, ${time}`;
 }

@@ -8,6 +8,10 @@ export const count = (n: number, one: string, many = `${one}s`) => `${n} ${n ===
 // "Production" for the name PRODUCTION of an enum's value.
 export const word = (name = '') => name.slice(0, 1) + name.slice(1).toLowerCase().replaceAll('_', ' ');
 
+// The names in "a, b", and in a text with one on each line.
+export const list = (text: string, between = ',') => text.split(between).map((name) => name.trim()).filter(Boolean);
+export const lines = (text: string) => list(text, '\n');
+
 // Keeps a name that is written from right to left from turning the sentence around it, where <bdi> cannot stand.
 export const isolate = (text: string) => `\u2068${text}\u2069`;
 

@@ -4,7 +4,7 @@
     label: string;
     value?: string;
     choices?: [value: string, label: string][];
-    type?: 'url' | 'number' | 'date';
+    type?: 'url' | 'number' | 'date' | 'groups'; // groups: those of the status site, one on each line; it has its own label
     optional?: boolean;
     pattern?: string;
   }
@@ -22,6 +22,7 @@
 
 <script lang="ts">
   import { untrack } from 'svelte';
+  import { lines } from '../api/words';
   import Dialog from './Dialog.svelte';
 
   let { ask, onclose }: { ask: Questionnaire; onclose: () => void } = $props();
@@ -31,14 +32,22 @@
 <Dialog title={ask.title} verb={ask.verb} submit={() => ask.submit(...answers.map((answer) => String(answer ?? '').trim()))} {onclose}>
   {#if ask.text}<p>{ask.text}</p>{/if}
   {#each ask.fields as { label, choices, type, optional, pattern }, i (i)}
-    <label>{label}{optional && !choices ? ', if you like' : ''}
-      {#if choices}
-        <select bind:value={answers[i]} required={!optional}>
-          {#each choices as [value, text] (value)}<option {value}>{text}</option>{/each}
-        </select>
-      {:else}
-        <input bind:value={answers[i]} {type} {pattern} required={!optional} autocomplete="off" dir="auto">
-      {/if}
-    </label>
+    {#if type === 'groups'}
+      {#await import('./Groups.svelte') then { default: Groups }}
+        <Groups chosen={lines(answers[i])} onchange={(groups) => (answers[i] = groups.join('\n'))} />
+      {:catch}
+        <p class="dim">The groups could not be loaded.</p>
+      {/await}
+    {:else}
+      <label>{label}{optional && !choices ? ', if you like' : ''}
+        {#if choices}
+          <select bind:value={answers[i]} required={!optional}>
+            {#each choices as [value, text] (value)}<option {value}>{text}</option>{/each}
+          </select>
+        {:else}
+          <input bind:value={answers[i]} {type} {pattern} required={!optional} autocomplete="off" dir="auto">
+        {/if}
+      </label>
+    {/if}
   {/each}
 </Dialog>

@@ -7,7 +7,7 @@
   import { client, reasonOf } from '../api/client';
   import { numberOf } from '../api/incident';
   import { query } from '../api/live';
-  import { countdown, duration, local, localDate, moment, now, utc } from '../api/time';
+  import { countdown, duration, moment, now, stamp, utc, utcDate } from '../api/time';
   import { changes, word } from '../api/words';
   import Address from '../parts/Address.svelte';
   import Dialog from '../parts/Dialog.svelte';
@@ -16,13 +16,14 @@
   import Mark from '../parts/Mark.svelte';
   import Person from '../parts/Person.svelte';
   import Problem from '../parts/Problem.svelte';
+  import Questions, { type Questionnaire } from '../parts/Questions.svelte';
   import { Sending } from '../parts/sending.svelte';
-  import When from '../parts/When.svelte';
   import { offer } from '../shell/actions.svelte';
   import { me } from '../shell/who.svelte';
   import '../style/sheets.css';
   import { alerts, ALONE_MS, burns, shapeOf, standing, waitsForMe } from './alerts/alerts';
   import Steps from './alerts/Steps.svelte';
+  import { declaration } from './room/declare';
 
   let { name }: { name: string } = $props();
   const alertId = $derived(`ALT-${name.replace(/^alt-/i, '')}`);
@@ -50,6 +51,9 @@
   const DETAILS = 400; // characters that are shown at first
   const act = (call: () => Promise<unknown>) => sending.run(() => call().then(answer.reload));
   const acknowledge = () => act(() => alerts.acknowledgeAlert({ alertId }));
+  let ask = $state.raw<Questionnaire>();
+  const declares = $derived(acts && me.commands && !call && !alert?.drill && !alert?.incidentId);
+  const declare = () => (ask = declaration(alert));
   const others = $derived(!acts ? [] : [
     { label: call ? 'I cannot come' : 'Page the next step', cli: 'alert escalate', run: () => act(() => alerts.escalateAlert({ alertId })) },
     { label: call ? 'In an hour' : 'Snooze for an hour', cli: 'alert snooze', run: () => act(() => alerts.snoozeAlert({ alertId })) },
@@ -58,14 +62,14 @@
   offer(() => [
     acts && unanswered && { label: `Acknowledge ${alertId}`, key: 'a', cli: `ack ${numberOf(alertId)}`, run: acknowledge },
     acts && { label: `Resolve ${alertId}`, key: 'r', cli: `alert resolve ${numberOf(alertId)}`, run: () => (resolving = true) },
+    declares && { label: 'Declare an incident', key: 'd', cli: `alert declare ${numberOf(alertId)}`, run: declare },
     // These wake somebody or let an alert wait, so they have no key that a finger could slip on.
     ...others.map(({ label, cli, run }) => ({ label, run, cli: `${cli} ${numberOf(alertId)}` })),
   ]);
 
   const answers = ['', 'Acknowledged', 'Resolved', 'Passed it on', 'Snoozed'] satisfies Record<Answer, string>;
-  const said = (p: PagedPerson) => (p.answer ? `${answers[p.answer]}, ${local(moment(p.answeredAt))}` : p.relieved ? 'Relieved' : 'No answer');
+  const said = (p: PagedPerson) => (p.answer ? `${answers[p.answer]}, ${stamp(moment(p.answeredAt))}` : p.relieved ? 'Relieved' : 'No answer');
   const late = ({ at, record }: ProofLine) => (record?.meantAt ? moment(at) - moment(record.meantAt) : 0);
-  const clockOf = (ms: number) => new Date(ms).toTimeString().slice(0, 8);
 </script>
 
 <svelte:head><title>{alertId} {alert?.signal?.summary ?? ''} · Watchfire</title></svelte:head>
@@ -82,7 +86,7 @@
       <div>
         <p class={burns(alert) ? 'fire' : 'dim'}>
           <b><Mark shape={shapeOf(alert)} /> {alert.state === AlertState.RESOLVED ? 'Resolved' : call ? 'Call' : word(AlertSeverity[signal.severity])}</b>
-          {#if alert.state === AlertState.RESOLVED}after {duration(moment(alert.resolvedAt) - moment(alert.triggeredAt))}{:else}since <When at={alert.triggeredAt} />{/if}{alert.urgency === Urgency.LOW ? ', low urgency' : ''}
+          {#if alert.state === AlertState.RESOLVED}after {duration(moment(alert.resolvedAt) - moment(alert.triggeredAt))}{:else}since {stamp(moment(alert.triggeredAt))}{/if}{alert.urgency === Urgency.LOW ? ', low urgency' : ''}
         </p>
         <h1><bdi>{signal.summary}</bdi></h1>
         {#if mine}<p class="dim">It came to you: {mine.why}</p>{/if}
@@ -114,7 +118,7 @@
           {#if alert.incidentId}<div><dt>Incident</dt><dd><a href="/i/{numberOf(alert.incidentId)}">{alert.incidentId}</a></dd></div>{/if}
           <div>
             <dt>Alert</dt>
-            <dd>{alert.id} {#if call}is a call by hand{:else}of <a href="/services/{alert.service}"><bdi>{service?.displayName || alert.service}</bdi></a>{/if}{#if signal.source}, from <bdi>{signal.source}</bdi>{/if}{#if alert.count > 1n}, {alert.count} times, last <When at={alert.repeatedAt} />{/if}</dd>
+            <dd>{alert.id} {#if call}is a call by hand{:else}of <a href="/services/{alert.service}"><bdi>{service?.displayName || alert.service}</bdi></a>{/if}{#if signal.source}, from <bdi>{signal.source}</bdi>{/if}{#if alert.count > 1n}, {alert.count} times, last {stamp(moment(alert.repeatedAt))}{/if}</dd>
           </div>
           {#each [['A part of', [alert.mergedInto]], ['Its parts', alert.merged], ['Commander', [alert.commanderCallId]]] as const as [title, ids] (title)}
             {#if ids[0]}<div><dt>{title}</dt><dd>{#each ids as id (id)}<a href="/alerts/{numberOf(id)}">{id}</a>{' '}{/each}</dd></div>{/if}
@@ -130,7 +134,7 @@
             </div>
           {/if}
         </dl>
-        {#if others.length}<p class="tools others">{#each others as { label, run } (label)}<button onclick={run}>{label}</button>{/each}</p>{/if}
+        {#if others.length}<p class="tools others">{#if declares}<button onclick={declare}>Declare an incident <kbd>d</kbd></button>{/if}{#each others as { label, run } (label)}<button onclick={run}>{label}</button>{/each}</p>{/if}
       </section>
 
       <div class="stack">
@@ -157,15 +161,15 @@
     </div>
 
     <section>
-      <h2>Ledger <small>Every step, attempt and receipt</small></h2>
+      <h2>Ledger <small>Every step, attempt and receipt, in UTC</small></h2>
       {#if alert.noQuorum}<p class="none">Only {alert.noQuorum} knows what has happened without a quorum. The ledger gets it afterwards.</p>
-      {:else if proof?.overdueAt}<p class="none"><Fault>Something was due at <When at={proof.overdueAt} />, and has not happened</Fault></p>{/if}
+      {:else if proof?.overdueAt}<p class="none"><Fault>Something was due at {stamp(moment(proof.overdueAt))}, and has not happened</Fault></p>{/if}
       <ol class="ledger">
         {#each proof?.lines ?? [] as line, i (line.seq)}
           {const at = $derived(moment(line.at))}
-          {#if localDate(at) !== localDate(i ? moment(proof!.lines[i - 1].at) : $now)}<li><b class="day">{localDate(at)}</b></li>{/if}
+          {#if utcDate(at) !== utcDate(i ? moment(proof!.lines[i - 1].at) : $now)}<li><b class="day">{utcDate(at)}</b></li>{/if}
           <li>
-            <time class="dim" title="{utc(at, true)} UTC">{clockOf(at)}</time>
+            <time class="dim">{utc(at, true)}</time>
             <p>{#if line.fault}<Fault><bdi>{line.text}</bdi></Fault>{:else}<bdi>{line.text}</bdi>{/if}</p>
             <small class={{ fire: line.fault }}>{late(line) >= 1000 ? `${duration(late(line))} late` : line.record?.meantAt ? 'on time' : ''}</small>
           </li>
@@ -176,6 +180,7 @@
   {/if}
 </main>
 
+{#if ask}<Questions {ask} onclose={() => (ask = undefined)} />{/if}
 {#if resolving}
   <Dialog title="Did {alertId} need action?" verb="Resolve" submit={() => alerts.resolveAlert({ alertId, noAction }).then(answer.reload)} onclose={() => (resolving = false)}>
     <fieldset aria-label="Did it need action?">

@@ -1,8 +1,8 @@
 <!-- The first page: what waits for me, what burns, and who is on call. -->
 <script lang="ts">
-  import { AlertService } from '$proto/alert_pb';
+  import { AlertService, AlertState } from '$proto/alert_pb';
   import { ScheduleService } from '$proto/schedule_pb';
-  import { waitsFor } from '../api/alert';
+  import { openAlerts, waitingFor } from '../api/alert';
   import { ServiceService } from '$proto/service_pb';
   import { all, client } from '../api/client';
   import { incidents, overview } from '../api/cluster';
@@ -19,14 +19,11 @@
   import { Sending } from '../parts/sending.svelte';
   import When from '../parts/When.svelte';
   import { offer } from '../shell/actions.svelte';
-  import { go } from '../shell/router.svelte';
   import { me, nameOf } from '../shell/who.svelte';
-  import { list, severities } from './room/questions';
+  import { declaration } from './room/declare';
 
   const ROWS = 8; // the screen On call has all
   const alerts = client(AlertService), schedules = client(ScheduleService);
-  const open = query(() => all((pageToken) => alerts.listAlerts({ open: true, pageSize: 1000, pageToken }), (page) => page.alerts),
-    ({ what }) => what.case === 'pager');
   const duty = query(readDuty, ({ what }) => what.case === 'config', MINUTE);
 
   async function readDuty() {
@@ -44,23 +41,22 @@
     return { rows, nextShift: Math.min(...starts.map(({ startsAt }) => moment(startsAt)).filter((at) => at > clock())) };
   }
 
-  const waiting = $derived(($open.data ?? []).filter((alert) => waitsFor(alert, me.name)).reverse().sort((a, b) => +a.drill - +b.drill || a.signal!.severity - b.signal!.severity));
+  const waiting = $derived(waitingFor($openAlerts.data, me.name));
   const first = $derived(waiting.at(0));
+  // What I have acknowledged stays before me until it is resolved.
+  const held = $derived(($openAlerts.data ?? []).filter((alert) => alert.service && alert.state === AlertState.ACKNOWLEDGED && alert.acknowledgedBy === me.name)
+    .sort((a, b) => moment(b.acknowledgedAt) - moment(a.acknowledgedAt)));
+  const shown = $derived(first ?? held.at(0));
 
-  const service = $derived(first?.service);
+  const service = $derived(shown?.service);
   const owner = $derived(service ? query(() => client(ServiceService).getService({ name: service }), () => false) : undefined);
-  const runbook = $derived(first?.signal?.runbookUrl || $owner?.data?.service?.runbookUrl);
+  const runbook = $derived(shown?.signal?.runbookUrl || $owner?.data?.service?.runbookUrl);
 
   const sending = new Sending();
-  const acknowledge = () => sending.run(() => alerts.acknowledgeAlert({ alertId: first!.id }).then(open.reload));
+  const acknowledge = () => sending.run(() => alerts.acknowledgeAlert({ alertId: first!.id }).then(openAlerts.reload));
 
   let ask = $state.raw<Questionnaire>();
-  const declare = () => (ask = {
-    title: 'Declare an incident', text: 'You are its commander until you hand over.', verb: 'Declare',
-    fields: [{ label: 'What is wrong, in one line' }, { label: 'Severity', choices: severities, value: '3' }, { label: 'Groups of the status site, with commas', optional: true }],
-    submit: async (title, severity, groups) =>
-      go(roomOf((await incidents.declareIncident({ title, severity: +severity, componentGroups: list(groups) })).incident!.id)),
-  });
+  const declare = () => (ask = declaration());
 
   offer(() => [
     first && { label: `Acknowledge ${first.id}`, key: 'a', cli: `ack ${numberOf(first.id)}`, run: acknowledge },
@@ -72,18 +68,24 @@
 
 <main class="page">
   <h1 class="off">Now</h1>
-  {#if first}
-    <section class="ask" aria-label="Waits for you">
+  {#if shown}
+    {const more = $derived((first ? waiting : held).length - 1)}
+    {const href = $derived(`/alerts/${numberOf(shown.id)}`)}
+    <section class="ask" aria-label={first ? 'Waits for you' : 'Yours'}>
       <div>
-        <b class="summary"><a href="/alerts/{numberOf(first.id)}">{first.service && `${first.service}: `}<bdi>{first.signal?.summary}</bdi></a></b>
+        <b class="summary"><a {href}>{shown.service && `${shown.service}: `}<bdi>{shown.signal?.summary}</bdi></a></b>
         <small>
-          Waits for you{#if waiting.length > 1}, and <a href="/alerts">{waiting.length - 1} more</a>{/if}.
-          {#if first.escalatesAt}Escalates in {countdown(moment(first.escalatesAt) - $now)}{/if}
+          {first ? 'Waits for you' : `You have ${shown.id}`}{#if more}, and <a href="/alerts">{more} more</a>{/if}.
+          {#if first?.escalatesAt}Escalates in {countdown(moment(first.escalatesAt) - $now)}{/if}
         </small>
         <Problem text={sending.error} />
       </div>
       {#if runbook}<a class="button plain" href={runbook} target="_blank" rel="noreferrer">Runbook</a>{/if}
-      <button class="go" aria-disabled={sending.busy} onclick={acknowledge}>{sending.busy ? 'Sending' : 'Acknowledge'} <kbd>a</kbd></button>
+      {#if first}
+        <button class="go" aria-disabled={sending.busy} onclick={acknowledge}>{sending.busy ? 'Sending' : 'Acknowledge'} <kbd>a</kbd></button>
+      {:else}
+        <a class="button go" {href}>Open {shown.id}</a>
+      {/if}
     </section>
   {/if}
   <Problem text={$overview.error} />
@@ -94,7 +96,7 @@
     <section>
       <header>
         <h2>Open incidents</h2>
-        {#if me.commands}<button class={['declare', { go: !first }]} onclick={declare}>Declare an incident <kbd>d</kbd></button>{/if}
+        {#if me.commands}<button class={['declare', { go: !shown }]} onclick={declare}>Declare an incident <kbd>d</kbd></button>{/if}
       </header>
       {#each burning.toSorted(({ incident: a }, { incident: b }) => +a!.drill - +b!.drill || b!.state - a!.state) as { incident, status } (incident!.id)}
         <a class="state" href={roomOf(incident!.id)} data-row><Flag incident={incident!} heading="h3" /><Cells incident={incident!} {status} /></a>

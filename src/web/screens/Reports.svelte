@@ -6,10 +6,9 @@
   import { client } from '../api/client';
   import { incidents } from '../api/cluster';
   import { query } from '../api/live';
-  import { DAY, duration, MINUTE, moment, span, wire } from '../api/time';
+  import { DAY, duration, MINUTE, moment, span, stamp, wire } from '../api/time';
   import { count, download, word } from '../api/words';
   import Loading from '../parts/Loading.svelte';
-  import When from '../parts/When.svelte';
   import { offer } from '../shell/actions.svelte';
   import { address, go } from '../shell/router.svelte';
   import '../style/sheets.css';
@@ -124,7 +123,7 @@
       <ul class="lines">
         {#each data.incidents as i (i.id)}
           <li>
-            <p><a href="/i/{i.id.slice(4)}" data-row>{i.id} <bdi>{i.title}</bdi></a> <small class="under">{i.severity ? `${Severity[i.severity]}, ` : ''}<When at={i.declaredAt} /></small></p>
+            <p><a href="/i/{i.id.slice(4)}" data-row>{i.id} <bdi>{i.title}</bdi></a> <small class="under">{i.severity ? `${Severity[i.severity]}, ` : ''}{stamp(moment(i.declaredAt))}</small></p>
             <span class="verbs dim">{i.resolvedAt ? `Lasted ${duration(moment(i.resolvedAt) - moment(i.declaredAt))}` : word(IncidentState[i.state])}</span>
           </li>
         {:else}

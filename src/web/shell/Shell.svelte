@@ -6,6 +6,7 @@
   import Live from '../parts/Live.svelte';
   import { keys, offer, press } from './actions.svelte';
   import Offer from './Offer.svelte';
+  import Paged from './Paged.svelte';
   import { address, go } from './router.svelte';
   import { screenAt, screens } from './screens';
   import { me, nameOf } from './who.svelte';
@@ -50,11 +51,12 @@
 </nav>
 <div role="status">
   {#if $link.state === 'no quorum'}
-    <p class="outage"><b>No quorum{asOf}.</b> Paging goes on. What you write waits, and is sent when the cluster is back.</p>
+    <p class="outage"><b>No quorum{asOf}.</b> Paging goes on. Notes wait for the cluster; other changes for nine minutes, in this tab.</p>
   {:else if $link.state === 'offline'}
-    <p class="outage"><b>No connection{asOf}.</b> What you write waits, and is sent when it is back.</p>
+    <p class="outage"><b>No connection{asOf}.</b> Notes wait for it; other changes for nine minutes, in this tab.</p>
   {/if}
 </div>
+{#if section !== '/' && section !== '/alerts'}<Paged />{/if}
 <Offer />
 {#each above ? [above] : [] as { Sheet, close } (Sheet)}<Sheet onclose={close} />{/each}
 

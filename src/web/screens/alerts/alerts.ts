@@ -5,7 +5,7 @@ import { Urgency } from '$proto/contact_pb';
 import type { Event } from '$proto/log_pb';
 import { awaited, waitsFor } from '../../api/alert';
 import { client } from '../../api/client';
-import { countdown, local, moment } from '../../api/time';
+import { countdown, moment, stamp } from '../../api/time';
 import { isolate } from '../../api/words';
 import type { Shape } from '../../parts/Mark.svelte';
 import { me, nameOf } from '../../shell/who.svelte';
@@ -28,20 +28,20 @@ const who = (user: string) => (user === me.name ? 'You' : isolate(nameOf(user)))
 // Who has been paged, and may still answer.
 export const askedOf = (alert: Alert) => awaited(alert).filter((p) => !p.unreachable).map((p) => p.user);
 
-// True while it is urgent, and nobody has it.
+// True while it is urgent and real, and nobody has it.
 export const burns = (alert: Alert) =>
-  alert.state === AlertState.TRIGGERED && alert.urgency === Urgency.HIGH && !alert.shadow && !alert.mergedInto;
+  alert.state === AlertState.TRIGGERED && alert.urgency === Urgency.HIGH && !alert.drill && !alert.shadow && !alert.mergedInto;
 
 // Where it stands, in one sentence.
 export function standing(alert: Alert, now: number) {
   const { state, acknowledgedBy: by } = alert;
   if (state === AlertState.RESOLVED)
-    return `${who(alert.resolvedBy)} resolved it, ${local(moment(alert.resolvedAt))}${alert.noAction ? '. No action was needed' : ''}`;
+    return `${who(alert.resolvedBy)} resolved it, ${stamp(moment(alert.resolvedAt))}${alert.noAction ? '. No action was needed' : ''}`;
   if (alert.mergedInto) return `A part of ${alert.mergedInto}`;
   if (state === AlertState.SILENCED)
-    return `Held back by ${alert.hold?.cause}${alert.hold?.endsAt ? ` until ${local(moment(alert.hold.endsAt))}` : ''}`;
+    return `Held back by ${alert.hold?.cause}${alert.hold?.endsAt ? ` until ${stamp(moment(alert.hold.endsAt))}` : ''}`;
   if (alert.shadow) return 'Shadow mode: it pages nobody';
-  if (state === AlertState.ACKNOWLEDGED) return `${who(by)} ${by === me.name ? 'have' : 'has'} it since ${local(moment(alert.acknowledgedAt))}`;
+  if (state === AlertState.ACKNOWLEDGED) return `${who(by)} ${by === me.name ? 'have' : 'has'} it since ${stamp(moment(alert.acknowledgedAt))}`;
   const asked = askedOf(alert);
   const waits = waitsForMe(alert) ? 'Waits for you'
     : asked.length ? `Waits for ${who(asked.at(-1)!)}${asked.length > 1 ? ` and ${asked.length - 1} more` : ''}` : 'Nobody was reached';

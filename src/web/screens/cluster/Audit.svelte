@@ -3,7 +3,7 @@
   import { AccessService } from '$proto/access_pb';
   import { client } from '../../api/client';
   import { query } from '../../api/live';
-  import When from '../../parts/When.svelte';
+  import { moment, stamp } from '../../api/time';
 
   let refusalsOnly = $state(false), pageSize = $state(15);
   // A refusal is no event.
@@ -22,7 +22,7 @@
     {#each $audit.data?.entries ?? [] as e, i (i)}
       <li>
         <p>{#if e.code}<b>Refused {e.actor?.name || 'a stranger'}{e.count > 1 ? ` ${e.count} times` : ''}:</b>{/if} <bdi>{e.message}</bdi></p>
-        <small class="verbs"><When at={e.at} /></small>
+        <small class="verbs">{stamp(moment(e.at))}</small>
       </li>
     {:else}
       <li class="dim">{$audit.error ?? 'Nothing'}</li>

@@ -1,7 +1,7 @@
 <!-- Shifts over overrides over layers. On a narrow screen: the shifts alone, as a list. -->
 <script lang="ts">
   import type { GetShiftsResponse } from '$proto/schedule_pb';
-  import { local, MINUTE, moment, now, utc, utcDate } from '../../api/time';
+  import { local, MINUTE, moment, now, utc, utcDate, wallClock } from '../../api/time';
   import { isolate } from '../../api/words';
   import Fault from '../../parts/Fault.svelte';
   import { me, nameOf } from '../../shell/who.svelte';
@@ -45,7 +45,7 @@
       <li class={{ gap: !turn.users.length, mine: turn.users.includes(me.name), preview: turn.preview, past: turn.until <= $now + MINUTE && from <= $now && $now < until }} title={hint(turn)}
         style:--from={share(turn.from)} style:--until={share(turn.until)}>
         {#if turn.users.length}<bdi>{names(turn)}</bdi>{:else}<Fault><b>Nobody</b></Fault>{/if}
-        <small>{turn.from <= $now && $now < turn.until ? `Now, until ${local(turn.until)}` : local(turn.from)}{turn.preview ? ' (new)' : ''}</small>
+        <small>{turn.from <= $now && $now < turn.until ? `Now, until ${wallClock(turn.until)}` : wallClock(turn.from)}{turn.preview ? ' (new)' : ''}</small>
       </li>
     {/each}
   </ol>

@@ -29,7 +29,9 @@
     if (incident.state === IncidentState.INVESTIGATING) return { kind: INVESTIGATING, body: `We are investigating possible problems with ${what}. ${promise}` };
     return { kind: ISSUE, body: `There are problems with ${what}. Our engineers are working on them. ${promise}` };
   }
-  const { fields, drop } = untrack(() => draft(`post ${incident.id} ${isOpen(incident)}`, { title: '', ...template() }));
+  // A group that an earlier post has called healthy stays so.
+  const componentGroups = untrack(() => (last && last.kind !== RESOLVED ? last : incident).componentGroups);
+  const { fields, drop } = untrack(() => draft(`post ${incident.id} ${isOpen(incident)}`, { title: '', componentGroups, ...template() }));
 
   const advice: Record<number, [string, string]> = {
     [DraftFindingKind.ETA]: ['Promises a time.', promise],
@@ -82,7 +84,17 @@
 </script>
 
 <form class="draft" {onsubmit}>
-  <h2>Tell customers <small><bdi>{incident.componentGroups.join(', ')}</bdi></small></h2>
+  <h2>Tell customers</h2>
+  {#await import('../../parts/Groups.svelte') then { default: Groups }}
+    <Groups chosen={fields.componentGroups} onchange={(groups) => (fields.componentGroups = groups)} />
+  {:catch}
+    <p><bdi>{fields.componentGroups.join(', ')}</bdi></p>
+  {/await}
+  {#if !fields.componentGroups.length && incident.componentGroups.length}
+    <p><small>With none, the post names the incident’s: <bdi>{incident.componentGroups.join(', ')}</bdi></small></p>
+  {:else if !fields.componentGroups.length && isOpen(incident)}
+    <p><small class="fire">With none, customers read that every group works.</small></p>
+  {/if}
   {#if !last}<input class="field heading" dir="auto" aria-label="Heading" placeholder="A heading, if you like" bind:value={fields.title}>{/if}
   <div class="marked">
     <div class="field" dir="auto" aria-hidden="true">{#each pieces(fields.body, findings) as piece, i (i)}{#if i % 2}<mark>{piece}</mark>{:else}{piece}{/if}{/each}{'\n'}</div>

@@ -5,16 +5,14 @@ import { ActorKind, Role } from '$proto/common_pb';
 import { IncidentRole, IncidentState, type Incident, type RoleAssignment, type Task, type VendorTicket } from '$proto/incident_pb';
 import { client } from '../../api/client';
 import { incidents, overview } from '../../api/cluster';
-import { numberOf, roleInWords, roomOf } from '../../api/incident';
+import { numberOf, roleInWords, roomOf, severities } from '../../api/incident';
+import { lines, list } from '../../api/words';
 import { typeNumber, type Field, type Questionnaire } from '../../parts/Questions.svelte';
 import { go } from '../../shell/router.svelte';
 import { me, nameOf, people } from '../../shell/who.svelte';
 
 type Choices = NonNullable<Field['choices']>;
 
-export const list = (text: string) => text.split(',').map((word) => word.trim()).filter(Boolean);
-export const severities: Choices = [['1', 'SEV1: most customers cannot use the product'], ['2', 'SEV2: many customers, or a core function'],
-  ['3', 'SEV3: some customers, with a way around'], ['4', 'SEV4: no customer notices']];
 const roles: Choices = [['1', 'Command'], ['2', 'Operations'], ['3', 'Communications'], ['4', 'Scribe'], ['5', 'Liaison']];
 
 export const responders = (): Choices => people()
@@ -105,10 +103,10 @@ export const setImpact = ({ id, impact }: Incident): Questionnaire => ({
 export const edit = (incident: Incident): Questionnaire => ({
   title: `Correct ${incident.id}`, verb: 'Correct',
   fields: [{ label: 'Title', value: incident.title }, { label: 'Severity', choices: severities, value: `${incident.severity}` },
-    { label: 'Groups of the status site, with commas', value: incident.componentGroups.join(', '), optional: true },
+    { label: '', type: 'groups', value: incident.componentGroups.join('\n') },
     { label: 'Address of the call', type: 'url', value: incident.callUrl, optional: true }],
   submit: (title, severity, groups, callUrl) => incidents.updateIncident({ commandEpoch: asCommander(incident).commandEpoch,
-    incident: { id: incident.id, title, severity: +severity, componentGroups: list(groups), callUrl },
+    incident: { id: incident.id, title, severity: +severity, componentGroups: lines(groups), callUrl },
     updateMask: { paths: ['title', 'severity', 'component_groups', 'call_url'] } }),
 });
 

@@ -1,0 +1,58 @@
+// SPDX-License-Identifier: Apache-2.0
+// On a phone an acknowledged alert becomes an incident, and its posts name groups that the status site has.
+import assert from 'node:assert/strict';
+import { PHONE, look, sees, step, until, withCluster } from './harness.mjs';
+
+await withCluster(async (cluster) => {
+  const cli = (...words) => cluster.cli('ricardo', ...words);
+  await cli('site', 'create', 'status', 'https://status.example.net', '--group', 'Production,Development');
+  await cli('policy', 'create', 'platform', '--step', 'blake 1h');
+  await cli('service', 'create', 'router', '--policy', 'platform', '--runbook', 'https://wiki.example.org/router');
+  await cluster.call('ricardo', 'AlertService/TriggerAlert', { service: 'router', signal: { summary: 'Requests fail', severity: 'ALERT_SEVERITY_CRITICAL' } });
+  const page = await cluster.open('blake', '/', { viewport: PHONE, timezoneId: 'Europe/Berlin' });
+  const click = (name, role = 'button') => page.getByRole(role, { name }).filter({ visible: true }).last().click();
+  const box = (name) => page.getByRole('checkbox', { name });
+
+  step('the bar has room for the region');
+  await sees(page, 'Live from fra');
+  assert.ok(await page.locator('.bar .from').evaluate((from) => from.scrollWidth <= from.clientWidth));
+
+  step('the alert stays on Now, and leads to an incident that knows it');
+  await click('Acknowledge');
+  await sees(page, 'You have ALT-1');
+  await click('Open ALT-1', 'link');
+  await sees(page, 'Ledger');
+  await look(page, 'declare-alert');
+  await click('Declare an incident');
+  await box('Production').check();
+  await box('Development').check();
+  await look(page, 'declare');
+  await click(/^Declare$/);
+  await sees(page, 'ALT-1 of router belongs to this');
+  const { incident } = await cluster.call('blake', 'IncidentService/GetIncident', { incidentId: 'INC-1' });
+  assert.deepEqual([incident.title, incident.severity, incident.componentGroups], ['Requests fail', 'SEVERITY_SEV1', ['Production', 'Development']]);
+
+  step('a post leaves a group out, and so does the next one');
+  for (const [i, body] of ['Production works again.', 'We are still working on Development.'].entries()) {
+    await sees(page, 'Is this a real incident?');
+    await page.keyboard.press('p');
+    await box('Development').waitFor();
+    if (!i) await box('Production').uncheck();
+    await page.getByRole('textbox', { name: 'What customers read' }).fill(body);
+    if (!i) await look(page, 'declare-post');
+    await click('Post to customers');
+    const { status } = await until('the post', async () =>
+      (await cluster.call('blake', 'LogService/ListEvents', { incidentId: 'INC-1' })).events.find(({ status }) => status?.body === body));
+    assert.deepEqual(status.componentGroups, ['Development']);
+    await page.reload();
+    await sees(page, body);
+  }
+
+  step('a page shows in the room');
+  await cluster.call('ricardo', 'AlertService/TriggerAlert', { service: 'router', signal: { summary: 'The database is on fire' } });
+  await sees(page, 'ALT-2 waits for you');
+  await look(page, 'room-paged');
+  await click('ALT-2 waits for you', 'link');
+  await click('Acknowledge');
+  await sees(page, 'You have it since');
+});
