@@ -401,6 +401,7 @@ lose_the_quorum() {
   say "  iad-1 and syd-1 are back, and the record has what fra did alone"
 
   step "watchfire page prove $alert"
+  say "  A FAULT is to be expected here: the ledger counts the wait for a quorum as lateness"
   at syd-1 page prove "$alert" || [ $? = 8 ]
   as blake alert resolve "$alert" -q >/dev/null
 }
