@@ -90,7 +90,7 @@ static void put(struct wf_op *op, Wf__Oidc *o, const ProtobufCBinaryData *sealed
 void wf_oidc_set(struct wf_op *op, const Wf__SetOidcCommand *c)
 {
     const Wf__Oidc *old = wf_oidc_read(&op->s->db, op->arena, NULL);
-    Wf__Oidc *o = c->oidc ? wf_arena_copy(op->arena, c->oidc, sizeof *o) : NULL;
+    Wf__Oidc *o = c->oidc ? wf_arena_clone(op->arena, &c->oidc->base) : NULL;
 
     if (op->who->n_scopes > 0) {
         wf_refuse(op, WF_PERMISSION_DENIED, WF_WHY_OUT_OF_SCOPE,
