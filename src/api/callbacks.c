@@ -105,7 +105,7 @@ static int begin_status(struct wf_visit *v, struct wf_err *err)
 
 void wf_on_twilio_status(void *api, struct wf_request *r, const char *const *parts)
 {
-    static const struct wf_visit_kind kind = {begin_status, end, .person = true};
+    static const struct wf_visit_kind kind = {begin_status, end, .person = true, .signs = true};
     wf_visit_run(api, r, parts, &kind);
 }
 
@@ -129,7 +129,7 @@ static int begin_sms(struct wf_visit *v, struct wf_err *err)
 
 void wf_on_twilio_sms(void *api, struct wf_request *r, const char *const *parts)
 {
-    static const struct wf_visit_kind kind = {begin_sms, end, .person = true};
+    static const struct wf_visit_kind kind = {begin_sms, end, .person = true, .signs = true};
     wf_visit_run(api, r, parts, &kind);
 }
 
@@ -213,6 +213,6 @@ static void end_key(struct wf_visit *v, const struct wf_err *err)
 
 void wf_on_twilio_key(void *api, struct wf_request *r, const char *const *parts)
 {
-    static const struct wf_visit_kind kind = {begin_key, end_key, .person = true};
+    static const struct wf_visit_kind kind = {begin_key, end_key, .person = true, .signs = true};
     wf_visit_run(api, r, parts, &kind);
 }

@@ -83,7 +83,7 @@ static void end(struct wf_visit *v, const struct wf_err *err)
 
 void wf_on_chat_button(void *api, struct wf_request *r, const char *const *parts)
 {
-    static const struct wf_visit_kind kind = {begin, end, .person = true};
+    static const struct wf_visit_kind kind = {begin, end, .person = true, .signs = true};
     wf_visit_run(api, r, parts, &kind);
 }
 
@@ -155,6 +155,7 @@ static void end_command(struct wf_visit *v, const struct wf_err *err)
 
 void wf_on_chat_command(void *api, struct wf_request *r, const char *const *parts)
 {
-    static const struct wf_visit_kind kind = {.begin = begin_command, .end = end_command};
+    static const struct wf_visit_kind kind = {
+        .begin = begin_command, .end = end_command, .signs = true};
     wf_visit_run(api, r, parts, &kind);
 }

@@ -240,6 +240,8 @@ int wf_visit_add(struct wf_visit *v, int request_case, const void *request, unsi
     wf_command_by_node(&c, v->api->o.node, "", request_case, request);
     if (v->caller)
         c.caller = *v->caller;
+    else if (v->kind->signs)
+        c.caller.good_at = v->checked_at;
     c.m.sender = *view.leader ? view.leader : v->api->o.node;
     if (!s || !(s->ask = wf_ask_command(&c, on_result, s))) {
         free(s);
@@ -291,6 +293,8 @@ static void take_turns(struct wf_visits *all)
 
 static int check(struct wf_visit *v)
 {
+    if (v->kind->signs && wf_state_reader_applied(v->api->reader, &v->checked_at, &v->err) != WF_OK)
+        return WF_UNAVAILABLE;
     struct wf_state_reader *real = wf_spool_view(v->api, v->kind->person && v->alone);
     int rc = wf_api_fenced(v->api, &v->err) ? WF_UNAVAILABLE : v->kind->begin(v, &v->err);
     wf_spool_unview(v->api, real);

@@ -20,6 +20,7 @@ struct wf_visit_kind {
     void (*end)(struct wf_visit *v, const struct wf_err *err);
     bool person; // somebody waits for it, so it has every other turn
     bool alerts; // it brings alerts. These and a person's go to the spool if the cluster fails
+    bool signs;  // begin() checks a provider's signature, and the state asks how new its secret was
     bool shows;  // end() reads the state, so the node catches up before if it can
 };
 
@@ -46,6 +47,7 @@ struct wf_visit {
     size_t bytes; // counted for the lane
     STAILQ_HEAD(, wf_visit_step) steps;
     unsigned under_way;
+    uint64_t checked_at; // the state's index before begin()
     bool begun;
     bool in_order; // a command must not pass the spool by
     struct wf_err err;

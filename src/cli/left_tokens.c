@@ -8,18 +8,18 @@
 #include "proto/time.h"
 #include "watchfire/v1/access.pb-c.h"
 
-static bool is_left(const Wf__Token *t, const char *user, wf_unix_ms now)
+static bool is_left(const Wf__Token *t, const char *user, bool own_too, wf_unix_ms now)
 {
-    bool theirs = strcmp(t->created_by, user) == 0 || strcmp(t->owner, user) == 0;
+    bool theirs = strcmp(t->owner, user) == 0 ? own_too : strcmp(t->created_by, user) == 0;
     return theirs && !t->revoked && (!t->expires_at || wf_timestamp_ms(t->expires_at) > now);
 }
 
 // Keep the tokens that stay valid, and free the others.
-static void keep_left(Wf__ListTokensResponse *r, const char *user, wf_unix_ms now)
+static void keep_left(Wf__ListTokensResponse *r, const char *user, bool own_too, wf_unix_ms now)
 {
     size_t n = 0;
     for (size_t i = 0; i < r->n_tokens; i++)
-        if (is_left(r->tokens[i], user, now))
+        if (is_left(r->tokens[i], user, own_too, now))
             r->tokens[n++] = r->tokens[i];
         else
             wf__token__free_unpacked(r->tokens[i], NULL);
@@ -60,7 +60,7 @@ static int offer(struct wf_cli *cli, const Wf__ListTokensResponse *r, const char
     return WF_CLI_EXIT_OK;
 }
 
-int wf_cli_offer_revocation(struct wf_cli *cli, const char *user)
+int wf_cli_offer_revocation(struct wf_cli *cli, const char *user, bool own_too)
 {
     Wf__ListTokensRequest request = WF__LIST_TOKENS_REQUEST__INIT;
     ProtobufCMessage *response = NULL;
@@ -71,7 +71,7 @@ int wf_cli_offer_revocation(struct wf_cli *cli, const char *user)
                                  "tokens", &response);
     Wf__ListTokensResponse *r = (void *)response;
     if (code == WF_CLI_EXIT_OK) {
-        keep_left(r, user, cli->printer.now);
+        keep_left(r, user, own_too, cli->printer.now);
         if (r->n_tokens > 0)
             code = offer(cli, r, user);
     }
@@ -83,7 +83,7 @@ static int show_removed(struct wf_cli *cli, const ProtobufCMessage *response)
 {
     int code = wf_cli_show(cli, response);
     if (code == WF_CLI_EXIT_OK)
-        code = wf_cli_offer_revocation(cli, wf_cli_args_get(&cli->args, "NAME"));
+        code = wf_cli_offer_revocation(cli, wf_cli_args_get(&cli->args, "NAME"), true);
     if (code == WF_CLI_EXIT_OK)
         wf_cli_warn_of_gaps(cli);
     return code;

@@ -195,7 +195,7 @@ static int show(struct wf_cli *cli, const ProtobufCMessage *response)
     if (code != WF_CLI_EXIT_OK || !r->certificate || !r->certificate->name[0] ||
         r->certificate->kind == WF__ACTOR_KIND__NODE)
         return code;
-    return wf_cli_offer_revocation(cli, r->certificate->name);
+    return wf_cli_offer_revocation(cli, r->certificate->name, true);
 }
 
 int wf_cli_run_revoke(struct wf_cli *cli)

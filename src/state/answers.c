@@ -236,7 +236,7 @@ void wf_answer_button(struct wf_op *op, const Wf__ButtonCommand *c)
         !wf_need_line(op, "id", c->id, 0, WF_ACCOUNT_MAX))
         return;
     const Wf__Contact *contact = wf_contact_at(op, p->channel, c->member);
-    const Wf__Actor *by = contact ? actor_of(op, contact->user) : NULL;
+    const Wf__Actor *by = contact && !contact->disabled ? actor_of(op, contact->user) : NULL;
     if (by && wf_answer_came_before(op, wf_contact_number(contact->id), c->id)) {
         text = "Nothing was done: this press has had its answer";
     } else if (by) {

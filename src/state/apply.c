@@ -121,7 +121,8 @@ static bool may_ask(struct wf_op *op, const struct rule *rule)
     struct wf_err why;
 
     if (rule->role == BY_NODE)
-        return node || wf_refuse(op, WF_PERMISSION_DENIED, WF_WHY_NODES_ONLY, "only nodes do this");
+        return node ? wf_need_signature(op)
+                    : wf_refuse(op, WF_PERMISSION_DENIED, WF_WHY_NODES_ONLY, "only nodes do this");
     if (node)
         return wf_refuse(op, WF_PERMISSION_DENIED, WF_WHY_NODE,
                          "%s is a node: it changes nothing in its own name", op->actor->name);

@@ -461,11 +461,12 @@ void wf_chat_obey(struct wf_op *op, const Wf__ChatCommand *c)
         return;
     }
     const Wf__Contact *contact = wf_contact_at(op, p->channel, c->member);
-    if (!contact) {
-        wf_refuse(op, WF_FAILED_PRECONDITION, WF_WHY_UNKNOWN_CONTACT,
-                  "nobody has your account as a verified contact: watchfire contact add %s %s",
-                  p->channel == WF__CHANNEL__SLACK ? "slack" : "mattermost",
-                  wf_arena_cut(op->arena, c->member, 64));
+    if (!contact || contact->disabled) {
+        wf_refuse(
+            op, WF_FAILED_PRECONDITION, WF_WHY_UNKNOWN_CONTACT,
+            "nobody has your account as a verified contact that is on: watchfire contact add %s %s",
+            p->channel == WF__CHANNEL__SLACK ? "slack" : "mattermost",
+            wf_arena_cut(op->arena, c->member, 64));
         return;
     }
     t.rest = wf_arena_text(op->arena, c->text);

@@ -14,6 +14,7 @@
 #include "state/due.h"
 #include "state/incident.h"
 #include "state/near.h"
+#include "state/methods.h"
 #include "state/outbox.h"
 #include "state/page.h"
 #include "state/provider.h"
@@ -241,14 +242,21 @@ static bool need_own_number(struct wf_op *op, const Wf__Contact *c)
                                other->id, other->user);
 }
 
-// Commands in a chat have all rights of the contact's owner.
+// The links in a contact's pages answer alerts, and commands in a chat have all rights of its owner.
 static bool need_all_rights(struct wf_op *op, const Wf__Contact *c)
 {
-    return !wf_is_chat(c->channel) || !op->who->lesser ||
-           wf_refuse(op, WF_PERMISSION_DENIED, WF_WHY_ROLE_TOO_LOW,
-                     "a chat account acts with all rights of %s, and this token or session has "
-                     "fewer: add it with a certificate",
-                     c->user);
+    struct wf_err why;
+
+    if (wf_is_chat(c->channel) && op->who->lesser)
+        return wf_refuse(op, WF_PERMISSION_DENIED, WF_WHY_ROLE_TOO_LOW,
+                         "a chat account acts with all rights of %s, and this token or session has "
+                         "fewer: add it with a certificate",
+                         c->user);
+    return wf_check_call(op->who, WF_METHOD_PATH(Alert, ResolveAlert), WF__ROLE__RESPONDER, &why) ==
+               WF_OK ||
+           wf_refuse(
+               op, WF_PERMISSION_DENIED, WF_WHY_ROLE_TOO_LOW,
+               "a contact can answer alerts, and this token cannot: give it AlertService, too");
 }
 
 static bool need_room(struct wf_op *op, const Wf__Contact *c)

@@ -104,6 +104,7 @@ void wf_provider_secret_set(struct wf_op *op, const Wf__SetProviderSecretCommand
         return;
     wf_db_run(&op->s->db, "UPDATE providers SET sealed = coalesce(?, x'') WHERE name = ?", "bs",
               c->sealed.data, c->sealed.len, c->name);
+    wf_mark_set(&op->s->db, WF_MARK_SECRET, "", "", (int64_t)op->s->meta.applied);
     wf_marks_drop(&op->s->db, WF_MARK_FAILED, c->name);
     wf_soundings_drop(op, c->name);
     wf_access_event(op, WF__ACCESS_OBJECT__PROVIDER_SECRET, c->name,
@@ -111,6 +112,16 @@ void wf_provider_secret_set(struct wf_op *op, const Wf__SetProviderSecretCommand
                     WF__ROLE__UNSPECIFIED,
                     wf_arena_printf(op->arena, "%s %s the secret of the provider %s", op->display,
                                     set ? "set" : "removed", c->name));
+}
+
+bool wf_need_signature(struct wf_op *op)
+{
+    uint64_t good_at = op->cmd->caller->good_at;
+
+    return good_at == 0 || good_at >= (uint64_t)wf_mark(&op->s->db, WF_MARK_SECRET, "", "") ||
+           wf_refuse(op, WF_UNAVAILABLE, WF_WHY_ACCESS_CHANGED,
+                     "a provider's secret has changed since the node checked the signature: "
+                     "nothing was done, try again");
 }
 
 struct wf_bytes wf_provider_secret(struct wf_db *db, struct wf_arena *a, const char *name)

@@ -4,6 +4,8 @@
 
 #include <string.h>
 
+#include "state/machine.h"
+
 #define SITREP "broken: the API impact: all\\ndoing: a restart WHO: sam"
 
 static void slack(const char *more)
@@ -106,6 +108,36 @@ static void a_command_has_its_callers_rights_at_its_index(void **state)
     refused(&rig.w, "NO_PROVIDER", "takes no commands");
 }
 
+static uint64_t signed_at;
+
+static int apply_as_signed(struct wf_bytes command)
+{
+    static uint8_t packed[WF_COMMAND_MAX];
+    Wf__Command *c = wf__command__unpack(NULL, command.len, command.data);
+
+    c->caller->good_at = signed_at;
+    size_t len = wf__command__pack(c, packed);
+    wf__command__free_unpacked(c, NULL);
+    return world_apply(&rig.w, packed, len);
+}
+
+static void a_replaced_secret_and_a_disabled_account_command_nothing(void **state)
+{
+    (void)state;
+    slack("");
+    signed_at = wf_state_applied(rig.w.s);
+    rig.elsewhere = apply_as_signed;
+    assert_int_equal(type("sam", "status"), WF_OK);
+    ok("ada", "set_provider_secret", "'name':'slack','sealed':'AQID'");
+    rig.elsewhere = apply_as_signed;
+    type("sam", "status");
+    refused(&rig.w, "ACCESS_CHANGED", "secret has changed");
+    ok("sam", "update_contact", "'contact':{'id':'con-%d','disabled':true}",
+       (int)wf_db_int(&rig.w.s->db, 0, "SELECT id FROM contacts WHERE user = 'sam'", ""));
+    type("sam", "status");
+    refused(&rig.w, "UNKNOWN_CONTACT", "that is on");
+}
+
 static void a_request_counts_once_also_if_it_was_refused(void **state)
 {
     (void)state;
@@ -158,6 +190,7 @@ int main(void)
         PAGING_TEST(status_and_who_say_how_things_stand),
         PAGING_TEST(ack_and_page_are_done_in_the_callers_name),
         PAGING_TEST(a_command_has_its_callers_rights_at_its_index),
+        PAGING_TEST(a_replaced_secret_and_a_disabled_account_command_nothing),
         PAGING_TEST(a_request_counts_once_also_if_it_was_refused),
         PAGING_TEST(the_channel_says_which_incident_is_meant),
         PAGING_TEST(who_types_a_command_is_there),

@@ -42,6 +42,20 @@ static int open_link(struct world *w, int link, int secret)
     return world_node(w, &c.base);
 }
 
+static int add_contact(struct world *w, Wf__Channel channel, const char *address)
+{
+    Wf__CreateContactCommand c = WF__CREATE_CONTACT_COMMAND__INIT;
+    Wf__CreateContactRequest r = WF__CREATE_CONTACT_REQUEST__INIT;
+    Wf__Contact contact = WF__CONTACT__INIT;
+
+    contact.channel = channel;
+    contact.address = address;
+    r.contact = &contact;
+    c.request = &r;
+    c.code = 123456;
+    return world_do(w, "ada", &c.base);
+}
+
 static struct wf_principal p;
 
 static bool good(struct world *w, int secret)
@@ -134,13 +148,17 @@ static void a_session_has_the_scopes_of_its_token(void **state)
     (void)state;
     world_open(&w);
     r.name = "narrow";
-    r.scopes = (const char *[]){"SessionService", "LogService"};
+    r.scopes = (const char *[]){"SessionService", "ContactService"};
     r.n_scopes = 2;
     c.request = &r;
     c.secret_hash = HASH(1);
     assert_int_equal(world_do(&w, "ada", &c.base), WF_OK);
     assert_int_equal(make(&w, "ada", 2, (struct wish){.token = 1}), WF_OK);
     assert_true(good(&w, 2) && p.n_scopes == 2);
+    w.token = 1; // a contact would answer alerts
+    assert_int_equal(add_contact(&w, WF__CHANNEL__EMAIL, "thief@example.org"),
+                     WF_PERMISSION_DENIED);
+    assert_non_null(strstr(w.result->messages[0], "AlertService"));
     w.token = 2; // a provider of its own would be a way out of them
     assert_int_equal(world_do(&w, "ada", &provider.base), WF_PERMISSION_DENIED);
     w.token = 1; // a bearer token is not logged out
@@ -197,21 +215,13 @@ static void an_admins_link_ends_with_the_role(void **state)
 
 static void a_lesser_session_adds_no_chat_account(void **state)
 {
-    Wf__CreateContactCommand c = WF__CREATE_CONTACT_COMMAND__INIT;
-    Wf__CreateContactRequest r = WF__CREATE_CONTACT_REQUEST__INIT;
-    Wf__Contact account = WF__CONTACT__INIT;
     struct world w;
 
     (void)state;
     world_open(&w);
     assert_int_equal(make(&w, "ada", 1, (struct wish){.role = WF__ROLE__RESPONDER}), WF_OK);
-    account.channel = WF__CHANNEL__SLACK;
-    account.address = "U0EVIL";
-    r.contact = &account;
-    c.request = &r;
-    c.code = 123456;
     w.token = 1;
-    assert_int_equal(world_do(&w, "ada", &c.base), WF_PERMISSION_DENIED);
+    assert_int_equal(add_contact(&w, WF__CHANNEL__SLACK, "U0EVIL"), WF_PERMISSION_DENIED);
     world_close(&w);
 }
 

@@ -131,6 +131,8 @@ with Cluster(1) as c:
     cli.ok("user", "set", "dana", "admin")
     for owner in ("dana", "root"):
         cli.ok("token", "create", "of " + owner, "--owner", owner, "--cert", dana[0], "--key", dana[1])
+    code, _, err = cli("user", "set", "dana", "responder")
+    check(code == 0 and "of dana" not in err and "of root" in err, "%d %s" % (code, err))
     for what in ([dana[0]], ["--user", "dana"], ["--user", "dana", "--json"]):
         code, _, err = cli("cluster", "revoke", *what, "-y")
         check(code == 0 and "of dana" in err and "of root" in err, "%d %s" % (code, err))
