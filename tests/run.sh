@@ -6,7 +6,7 @@
 # clang and runs each for a short while. What takes longer has scripts of its own: tests/sim/run.sh,
 # tests/sim/mutants.sh, tests/crash/run.sh, tests/bench/*.sh, chaos/soak.sh.
 #
-#   tests/run.sh                  everything, about 40 minutes on two cores
+#   tests/run.sh                  everything, about 45 minutes on two cores
 #   tests/run.sh --quick          unit tests and lints of the release build
 #   tests/run.sh --quick state    only the unit tests of src/state, in seconds
 #
