@@ -233,10 +233,15 @@ static void buried(const struct arguments *a, struct slot *slot, int status)
                  strsignal(WTERMSIG(status)));
     else
         snprintf(what, sizeof what, "exit status %d", WEXITSTATUS(status));
-    if (slot->since != 0) {
-        report(a, slot->seed, what);
-        board->done++;
+    if (slot->since == 0) { // LeakSanitizer speaks when a worker has run all its seeds
+        printf(
+            "FAILED: a worker ended with %s after its last seed; run single seeds from %llu on\n",
+            what, (unsigned long long)a->first);
+        board->failures++;
+        return;
     }
+    report(a, slot->seed, what);
+    board->done++;
     spawn(a, slot);
 }
 
@@ -303,11 +308,12 @@ static void summary(const struct arguments *a)
            (unsigned long long)board->steps, (unsigned long long)board->failures);
 }
 
-// What libraft has loaded when a start fails it does not release; a daemon ends then.
+// What libraft has loaded when a start fails it does not release; a daemon ends then. Neither is a
+// guard released that has died during the start: the store may still call it.
 __attribute__((visibility("default"))) const char *__lsan_default_suppressions(void);
 const char *__lsan_default_suppressions(void)
 {
-    return "leak:load_record\n";
+    return "leak:load_record\nleak:wf_guard_start\n";
 }
 
 int main(int argc, char **argv)
