@@ -16,10 +16,10 @@
 enum { SLOTS = 256 };
 static const wf_mono_ns FRESH_NS = 1000000000;
 
-// One cached caller.
+// One cached caller. It holds until anybody's access changes or the token ends, and for a second at most.
 struct slot {
     struct wf_credential shown; // kind 0: empty
-    uint64_t applied;
+    uint64_t access;            // the board's, at the lookup
     wf_mono_ns until;
     struct wf_principal who;
 };
@@ -79,8 +79,9 @@ static struct slot *slot_of(struct wf_identities *ids, const struct wf_credentia
 
 static bool fresh(const struct wf_api *api, const struct slot *s, const struct wf_credential *shown)
 {
-    return same(&s->shown, shown) && s->applied == api->o.port->board->applied &&
-           wf_api_now(api) < s->until;
+    return same(&s->shown, shown) && s->access == api->o.port->board->access &&
+           wf_api_now(api) < s->until &&
+           (s->who.expires_at == 0 || wf_api_time(api) < s->who.expires_at);
 }
 
 static int look_up_token(struct wf_api *api, const struct wf_credential *shown,
@@ -155,7 +156,7 @@ int wf_identify(struct wf_api *api, const struct wf_credential *shown,
     }
     struct slot *s = slot_of(api->identities, shown);
     if (!fresh(api, s, shown)) {
-        uint64_t applied = api->o.port->board->applied;
+        uint64_t access = api->o.port->board->access;
         struct wf_principal who = {0};
         int rc = shown->kind == 't' ? look_up_token(api, shown, &who, err)
                                     : look_up_name(api, shown, &who, err);
@@ -164,7 +165,7 @@ int wf_identify(struct wf_api *api, const struct wf_credential *shown,
             *out = *who.name ? &api->identities->refused : NULL;
             return rc;
         }
-        *s = (struct slot){*shown, applied, wf_api_now(api) + FRESH_NS, who};
+        *s = (struct slot){*shown, access, wf_api_now(api) + FRESH_NS, who};
     }
     if (shown->kind == 't')
         wf_note_token_use(api, &s->who);
