@@ -47,6 +47,7 @@ void wf_guard_fatal(struct wf_guard *g, const struct wf_err *why)
         return;
     g->dead = true;
     g->env->timer_stop(g->env->ctx, &g->timer);
+    g->env->timer_stop(g->env->ctx, &g->tell);
     g->events.on_fatal(g->events.ctx, why);
 }
 
@@ -181,6 +182,7 @@ void guard_leave(struct wf_guard *g)
         return;
     }
     check(g);
+    guard_tell_commit_soon(g);
     g->events.on_settled(g->events.ctx);
 }
 
@@ -302,6 +304,7 @@ static void io_close(struct raft_io *io, raft_io_close_cb cb)
     struct wf_guard *g = io->impl;
 
     g->env->timer_stop(g->env->ctx, &g->timer);
+    g->env->timer_stop(g->env->ctx, &g->tell);
     g->close_cb = cb;
     g->store->close(g->store->ctx, store_closed, g);
 }
@@ -410,6 +413,7 @@ int wf_guard_start(struct wf_guard **out, const struct wf_guard_options *opts, s
     g->guards = opts->guards;
     g->applied = opts->applied;
     g->timer = (struct wf_timer){.fire = on_tick, .arg = g};
+    g->tell = (struct wf_timer){.fire = guard_on_tell, .arg = g};
     fill_io(g);
     if (raft_init(&g->raft, &g->io, fsm, opts->id, opts->name) != 0) {
         free(g);

@@ -142,6 +142,10 @@ void wf_guard_send_install(struct wf_guard *g, uint64_t to, const struct wf_mani
 // not call libraft, so it can be used while an entry is applied.
 void wf_guard_keep_alive(struct wf_guard *g);
 
+// Sends the commit index to a follower that has not been sent that index yet; 0: to each such
+// follower. libraft would wait for the next entry or heartbeat. No effect unless this node leads.
+void wf_guard_tell_commit(struct wf_guard *g, uint64_t only, uint64_t index);
+
 // Tells libraft that the state now holds the image from on_install, and that it can go on. Call
 // this once for each on_install.
 void wf_guard_installed(struct wf_guard *g);

@@ -154,6 +154,7 @@ static void append_finish(struct guard_op *op, int status)
     guard_enter(g);
     cb(req, status);
     guard_recheck_commit(g);
+    guard_follow_commit(g);
     guard_leave(g);
 }
 

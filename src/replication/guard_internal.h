@@ -78,12 +78,21 @@ struct wf_guard {
     // --- follower
     // B1: up to index match, our log is known to equal that of the leader of match_term.
     uint64_t match_term, match;
+    uint64_t leader_commit; // the highest commit index that this leader has told
+    bool unasked;           // libraft answers an append that the leader has not sent
 
     // --- leader
     struct raft_barrier barrier;
     uint64_t barrier_term;  // term of the barrier that we submitted; 0: none
     uint64_t barrier_index; // B2: index of that barrier
     bool barrier_applied;
+    // The commit index that each member was sent last, by its place in the membership.
+    struct {
+        uint64_t id, commit;
+    } told[WF_MEMBERS_MAX];
+    struct wf_timer tell; // tells tell_index to those who have not been sent it by then
+    uint64_t tell_index;
+    bool telling; // that timer runs
 
     // B32: the true term of a snapshot that is installed over a stale log; else 0.
     uint64_t b32_term;
@@ -118,7 +127,13 @@ int guard_snapshot_get(struct raft_io *io, struct raft_io_snapshot_get *req,
 void guard_op_abandon(struct guard_op *op);
 struct raft_snapshot *guard_make_snapshot(const struct wf_manifest *m);
 
+// guard_recv.c: applies what the leader has committed and this follower has stored.
+void guard_follow_commit(struct wf_guard *g);
+
 // guard_send.c
+// The commit index may have moved. Followers are told soon, unless an entry tells them first.
+void guard_tell_commit_soon(struct wf_guard *g);
+void guard_on_tell(void *guard);
 int guard_send(struct raft_io *io, struct raft_io_send *req, const struct raft_message *message,
                raft_io_send_cb cb);
 

@@ -2,6 +2,7 @@
 // Passes messages from the peers to libraft.
 #include <stdlib.h>
 #include <string.h>
+#include <sys/param.h>
 
 #include "base/assert.h"
 #include "replication/configuration.h"
@@ -148,7 +149,7 @@ static void note_match(struct wf_guard *g, uint64_t term, uint64_t index)
 {
     if (g->match_term != term) {
         g->match_term = term;
-        g->match = 0;
+        g->match = g->leader_commit = 0;
     }
     if (g->match < index)
         g->match = index;
@@ -168,6 +169,30 @@ static void begin_again(struct wf_guard *g, uint64_t conflict)
             "forgotten it; this node takes the leader's log when it starts again",
             (unsigned long long)conflict);
     wf_guard_fatal(g, &err);
+}
+
+// libraft looks at the commit index of an append only when its entries are stored, and applies
+// before it answers: the leader would wait for both. And it forgets the part that it has not stored
+// yet. Repeat the commit index as an empty append, so that the state works while the disk does.
+void guard_follow_commit(struct wf_guard *g)
+{
+    const struct raft *r = &g->raft;
+    uint64_t index = MIN(MIN(g->leader_commit, g->match), wf_raft_stored(r));
+
+    if (!ON(g, B1) || g->dead || g->stopping || g->installing || index <= wf_raft_commit(r) ||
+        g->match_term != wf_raft_term(r) || wf_raft_state(r) != RAFT_FOLLOWER ||
+        wf_raft_leader_id(r) == 0)
+        return;
+    struct raft_message m = {.type = RAFT_IO_APPEND_ENTRIES,
+                             .server_id = wf_raft_leader_id(r),
+                             .server_address = "",
+                             .append_entries = {.term = wf_raft_term(r),
+                                                .prev_log_index = index,
+                                                .prev_log_term = wf_raft_term_of(r, index),
+                                                .leader_commit = index}};
+    g->unasked = true;
+    g->recv(&g->io, &m);
+    g->unasked = false;
 }
 
 static void receive_append(struct wf_guard *g, uint64_t from, const struct wf_msg_append *a)
@@ -210,8 +235,10 @@ static void receive_append(struct wf_guard *g, uint64_t from, const struct wf_ms
             return;
         }
         note_match(g, a->term, v.prev + v.n);
+        g->leader_commit = MAX(g->leader_commit, v.commit);
     }
     g->recv(&g->io, &m);
+    guard_follow_commit(g);
 }
 
 // --- snapshots ---------------------------------------------------------------------------------

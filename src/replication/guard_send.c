@@ -1,9 +1,13 @@
 // SPDX-License-Identifier: Apache-2.0
 // Passes libraft's messages to the peers.
 #include <stdlib.h>
+#include <sys/param.h>
 
 #include "base/assert.h"
 #include "replication/guard_internal.h"
+
+// A commit index waits this long for an entry to take it along. Under load one comes sooner.
+enum { TELL_MS = 5 };
 
 // Returns the status of a send for libraft. B16: after a failed append libraft forgets all progress
 // of the follower, and a new leader then sends a whole snapshot. The next probe finds a lost append
@@ -18,6 +22,18 @@ static int outcome(const struct wf_guard *g, unsigned short type, int rc)
 static size_t record_size(const struct raft_entry *e)
 {
     return e->buf.len + 13; // size in the encoding of wire.h
+}
+
+static void note_told(struct wf_guard *g, uint64_t to, uint64_t commit)
+{
+    const struct raft_configuration *c = wf_raft_configuration(&g->raft);
+
+    for (unsigned i = 0; i < c->n && i < WF_MEMBERS_MAX; i++) {
+        if (c->servers[i].id == to) {
+            g->told[i].id = to;
+            g->told[i].commit = commit;
+        }
+    }
 }
 
 // B18: libraft puts all entries from next_index on into one message. Split it at WF_APPEND_MAX. A
@@ -57,6 +73,7 @@ static int send_append(struct wf_guard *g, uint64_t to, const struct raft_append
         from += n;
     } while (rc == WF_OK && from < a->n_entries && !p.probing);
     free(records);
+    note_told(g, to, MIN(a->leader_commit, m.append.prev_index));
     return rc;
 }
 
@@ -134,7 +151,7 @@ static int send_message(struct wf_guard *g, const struct raft_message *m)
     case RAFT_IO_APPEND_ENTRIES:
         return send_append(g, to, &m->append_entries);
     case RAFT_IO_APPEND_ENTRIES_RESULT:
-        return send_append_result(g, to, &m->append_entries_result);
+        return g->unasked ? WF_OK : send_append_result(g, to, &m->append_entries_result);
     case RAFT_IO_REQUEST_VOTE: {
         const struct raft_request_vote *v = &m->request_vote;
 
@@ -181,27 +198,68 @@ int guard_send(struct raft_io *io, struct raft_io_send *req, const struct raft_m
     return 0;
 }
 
-static void send_heartbeats(struct wf_guard *g)
+static void send_heartbeat(struct wf_guard *g, uint64_t to, const struct wf_raft_progress *p)
 {
     const struct raft *r = &g->raft;
-    const struct raft_configuration *c = wf_raft_configuration(r);
+    // Who has been sent this entry applies it now, not after us.
+    uint64_t prev = p->probing || p->snapshotting ? p->match : p->next - 1;
+
+    if (prev == 0 || wf_raft_term_of(r, prev) == 0)
+        return; // it is not of the majority that has committed it
+    (void)send_append(g, to,
+                      &(struct raft_append_entries){.term = wf_raft_term(r),
+                                                    .prev_log_index = prev,
+                                                    .prev_log_term = wf_raft_term_of(r, prev),
+                                                    .leader_commit = wf_raft_commit(r)});
+}
+
+static void send_heartbeats(struct wf_guard *g)
+{
+    const struct raft_configuration *c = wf_raft_configuration(&g->raft);
     struct wf_raft_progress p;
 
-    for (unsigned i = 0; i < c->n; i++) {
-        uint64_t to = c->servers[i].id;
+    for (unsigned i = 0; i < c->n; i++)
+        if (c->servers[i].id != g->id && wf_raft_progress_of(&g->raft, c->servers[i].id, &p))
+            send_heartbeat(g, c->servers[i].id, &p);
+}
 
-        if (to == g->id || !wf_raft_progress_of(r, to, &p))
-            continue;
-        // Who has been sent this entry applies it now, not after us.
-        uint64_t prev = p.probing || p.snapshotting ? p.match : p.next - 1;
-        if (prev == 0 || wf_raft_term_of(r, prev) == 0)
-            continue; // it is not of the majority that has committed it
-        (void)send_append(g, to,
-                          &(struct raft_append_entries){.term = wf_raft_term(r),
-                                                        .prev_log_index = prev,
-                                                        .prev_log_term = wf_raft_term_of(r, prev),
-                                                        .leader_commit = wf_raft_commit(r)});
+void wf_guard_tell_commit(struct wf_guard *g, uint64_t only, uint64_t index)
+{
+    const struct raft_configuration *c = wf_raft_configuration(&g->raft);
+    struct wf_raft_progress p;
+
+    if (g->dead || g->stopping)
+        return;
+    for (unsigned i = 0; i < c->n && i < WF_MEMBERS_MAX; i++) {
+        uint64_t to = c->servers[i].id;
+        bool knows = g->told[i].id == to && g->told[i].commit >= index;
+
+        if (to != g->id && (only == 0 || to == only) && !knows &&
+            wf_raft_progress_of(&g->raft, to, &p) && !p.probing && !p.snapshotting)
+            send_heartbeat(g, to, &p);
     }
+}
+
+void guard_tell_commit_soon(struct wf_guard *g)
+{
+    uint64_t commit = wf_raft_commit(&g->raft);
+
+    if (g->telling || commit <= g->tell_index || wf_raft_state(&g->raft) != RAFT_LEADER)
+        return;
+    g->tell_index = commit;
+    g->telling = true;
+    g->env->timer_start(g->env->ctx, &g->tell, TELL_MS, 0);
+}
+
+void guard_on_tell(void *guard)
+{
+    struct wf_guard *g = guard;
+
+    g->telling = false;
+    if (g->dead || g->stopping)
+        return;
+    wf_guard_tell_commit(g, 0, g->tell_index);
+    guard_tell_commit_soon(g);
 }
 
 void wf_guard_keep_alive(struct wf_guard *g)

@@ -330,6 +330,8 @@ static void answer_peer(struct wf_node *n, const struct read *r)
 {
     struct wf_msg m = {.kind = WF_MSG_READ_INDEX_RESULT};
 
+    if (r->code == WF_OK && !n->stopping) // the follower will wait until it has applied this index
+        wf_guard_tell_commit(n->guard, r->peer, r->index);
     m.result.seq = r->seq;
     m.result.index = r->index;
     m.result.code = (uint8_t)r->code;

@@ -23,8 +23,10 @@ static uint64_t random_number(void *ctx, uint64_t min, uint64_t max)
 static void timer_start(void *ctx, struct wf_timer *t, uint64_t first_ms, uint64_t repeat_ms)
 {
     (void)first_ms;
-    (void)repeat_ms;
-    ((struct rig *)ctx)->tick = t;
+    if (repeat_ms != 0)
+        ((struct rig *)ctx)->tick = t;
+    else
+        ((struct rig *)ctx)->once = t;
 }
 
 static void timer_stop(void *ctx, struct wf_timer *t)

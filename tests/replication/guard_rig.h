@@ -20,7 +20,7 @@ struct rig {
     struct raft_fsm fsm;
     struct wf_guard *guard;
     uint64_t now_ms;
-    struct wf_timer *tick;
+    struct wf_timer *tick, *once; // the timer that repeats, and the one that does not
     // what is loaded at start
     uint64_t id, term, vote, first, applied;
     struct wf_record log[RIG_LOG_MAX];

@@ -47,11 +47,121 @@ static void a_follower_in_a_long_apply_answers_and_does_not_stand(void **state)
     rig_stop(&r);
 }
 
+static void stored_by(struct rig *r, uint64_t follower, uint64_t index)
+{
+    rig_receive(r, follower,
+                (struct wf_msg){.kind = WF_MSG_APPEND_RESULT,
+                                .append_result = {wf_raft_term(&r->guard->raft), 0, index}});
+}
+
+// Node 1 leads, both followers have its barrier at index 2, and neither knows that it is committed.
+static void commit_the_barrier(struct rig *r)
+{
+    rig_init(r, 1, 3);
+    rig_start(r, WF_GUARD_ALL);
+    rig_elect(r);
+    rig_complete_all(r);
+    stored_by(r, 2, 2);
+    stored_by(r, 3, 2);
+    assert_int_equal(wf_raft_commit(&r->guard->raft), 2);
+    rig_forget(r);
+}
+
+static void let_the_timer_run_out(struct rig *r)
+{
+    for (struct wf_timer *t; (t = r->once);) {
+        r->once = NULL;
+        t->fire(t->arg);
+    }
+}
+
+static void followers_learn_of_a_commit_before_the_next_heartbeat(void **state)
+{
+    struct rig r;
+
+    (void)state;
+    commit_the_barrier(&r);
+    let_the_timer_run_out(&r);
+    assert_int_equal(rig_count(&r, WF_MSG_APPEND), 2);
+    assert_int_equal(rig_last(&r, WF_MSG_APPEND)->append.commit, 2);
+    rig_stop(&r);
+}
+
+static void a_follower_is_told_of_a_commit_once(void **state)
+{
+    struct rig r;
+
+    (void)state;
+    commit_the_barrier(&r);
+    wf_guard_tell_commit(r.guard, 3, 2); // as for a read
+    wf_guard_tell_commit(r.guard, 3, 2);
+    assert_int_equal(r.n_sent, 1);
+    assert_int_equal(r.sent[0].to, 3);
+    let_the_timer_run_out(&r);
+    assert_int_equal(r.n_sent, 2);
+    assert_int_equal(r.sent[1].to, 2);
+    rig_stop(&r);
+}
+
+static void a_follower_applies_while_its_disk_writes_the_next_entry(void **state)
+{
+    struct rig r;
+
+    (void)state;
+    rig_init(&r, 1, 3);
+    rig_start(&r, WF_GUARD_ALL);
+    rig_append(&r, 2, 1, 1, 1, 1, 1, (uint64_t[]){1});
+    rig_complete_all(&r);
+    rig_forget(&r);
+    rig_append(&r, 2, 1, 2, 1, 2, 1, (uint64_t[]){1});
+    assert_int_equal(wf_raft_applied(&r.guard->raft), 2);
+    assert_int_equal(r.n_sent, 0);
+    rig_complete_all(&r);
+    assert_int_equal(r.n_sent, 1);
+    assert_int_equal(rig_last(&r, WF_MSG_APPEND_RESULT)->append_result.last_index, 3);
+    rig_stop(&r);
+}
+
+static void a_commit_that_overtakes_the_disk_is_not_forgotten(void **state)
+{
+    struct rig r;
+
+    (void)state;
+    rig_init(&r, 1, 3);
+    rig_start(&r, WF_GUARD_ALL);
+    rig_append(&r, 2, 1, 1, 1, 1, 1, (uint64_t[]){1});
+    rig_append(&r, 2, 1, 2, 1, 2, 0, NULL);
+    assert_int_equal(wf_raft_applied(&r.guard->raft), 1);
+    rig_complete_all(&r);
+    assert_int_equal(wf_raft_applied(&r.guard->raft), 2);
+    rig_stop(&r);
+}
+
+static void a_commit_index_is_forgotten_with_its_leader(void **state)
+{
+    struct rig r;
+
+    (void)state;
+    rig_init(&r, 1, 3);
+    rig_start(&r, WF_GUARD_ALL);
+    rig_append(&r, 2, 1, 1, 1, 1, 1, (uint64_t[]){1});
+    rig_append(&r, 2, 1, 2, 1, 2, 0, NULL);
+    rig_append(&r, 3, 2, 2, 1, 1, 0, NULL);
+    rig_complete_all(&r);
+    assert_int_equal(wf_raft_applied(&r.guard->raft), 1);
+    rig_stop(&r);
+}
+
 int main(void)
 {
     const struct CMUnitTest tests[] = {
         cmocka_unit_test(a_long_apply_costs_no_leader),
         cmocka_unit_test(a_follower_in_a_long_apply_answers_and_does_not_stand),
+        cmocka_unit_test(followers_learn_of_a_commit_before_the_next_heartbeat),
+        cmocka_unit_test(a_follower_is_told_of_a_commit_once),
+        cmocka_unit_test(a_follower_applies_while_its_disk_writes_the_next_entry),
+        cmocka_unit_test(a_commit_that_overtakes_the_disk_is_not_forgotten),
+        cmocka_unit_test(a_commit_index_is_forgotten_with_its_leader),
     };
 
     return cmocka_run_group_tests(tests, NULL, NULL);
