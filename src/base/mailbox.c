@@ -64,11 +64,9 @@ int wf_mailbox_send(struct wf_mailbox *m, void *item)
         m->items[(m->head + m->count) % m->capacity] = item;
         first = m->count++ == 0;
     }
-    // wake() runs under the lock, so no call of it is still running when wf_mailbox_close()
-    // returns.
-    if (first)
-        m->wake(m->ctx);
     unlock(m);
+    if (first) // not under the lock: the receiver may take this core, and would wait for it
+        m->wake(m->ctx);
     return rc;
 }
 

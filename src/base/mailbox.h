@@ -1,6 +1,6 @@
 // SPDX-License-Identifier: Apache-2.0
 // A bounded queue from many threads to one. Threads exchange messages this way instead of sharing
-// locks. A callback wakes the receiver, normally with uv_async_send().
+// locks. A callback wakes the receiver, normally with a bell.
 //
 // The owner creates the queue before the threads start and frees it after they end. Items are
 // pointers; a sent item belongs to the receiver.

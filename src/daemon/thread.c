@@ -24,9 +24,9 @@ static void take_mail(struct wf_thread *t)
         t->work->take(t->ctx, items[i]);
 }
 
-static void on_wake(uv_async_t *h)
+static void on_wake(void *thread)
 {
-    struct wf_thread *t = h->data;
+    struct wf_thread *t = thread;
     enum wf_ending asked = t->asked; // first: earlier mail goes before the step
     t->work->woken(t->ctx);
     take_mail(t);
@@ -67,15 +67,16 @@ int wf_thread_open(struct wf_thread *t, const struct wf_thread_work *work, void 
     if (!t->mail)
         return wf_fail(err, WF_RESOURCE_EXHAUSTED, "out of memory");
     int rc = wf_loop_open(&t->loop, err);
+    if (rc == WF_OK && (rc = wf_bell_open(&t->wake, &t->loop, on_wake, t, err)) != WF_OK)
+        uv_loop_close(&t->loop);
     if (rc != WF_OK) {
         wf_mailbox_free(t->mail);
         return rc;
     }
-    uv_async_init(&t->loop, &t->wake, on_wake);
     uv_prepare_init(&t->loop, &t->before);
     uv_check_init(&t->loop, &t->after);
     uv_timer_init(&t->loop, &t->beat);
-    t->wake.data = t->before.data = t->after.data = t->beat.data = t;
+    t->before.data = t->after.data = t->beat.data = t;
     uv_prepare_start(&t->before, on_before);
     uv_check_start(&t->after, on_after);
     uv_timer_start(&t->beat, on_beat, WF_BEAT_MS, WF_BEAT_MS);
@@ -105,7 +106,7 @@ int wf_thread_start(struct wf_thread *t, uv_async_t *word)
 
 void wf_thread_end(struct wf_thread *t)
 {
-    uv_close((uv_handle_t *)&t->wake, NULL);
+    wf_bell_stop(&t->wake, NULL);
     uv_close((uv_handle_t *)&t->before, NULL);
     uv_close((uv_handle_t *)&t->after, NULL);
     uv_close((uv_handle_t *)&t->beat, NULL);
@@ -119,6 +120,7 @@ void wf_thread_close(struct wf_thread *t)
         for (size_t i = 0; i < n; i++)
             t->work->drop(items[i]);
     wf_mailbox_free(t->mail);
+    wf_bell_close(&t->wake);
     int rc = uv_loop_close(&t->loop);
     WF_ASSERT(rc == 0);
 }
@@ -131,7 +133,7 @@ void wf_thread_done(struct wf_thread *t)
 
 void wf_thread_wake(void *thread)
 {
-    uv_async_send(&((struct wf_thread *)thread)->wake);
+    wf_bell_ring(&((struct wf_thread *)thread)->wake);
 }
 
 int wf_thread_send(struct wf_thread *t, void *item)

@@ -12,6 +12,7 @@
 
 #include "base/mailbox.h"
 #include "base/result.h"
+#include "replication/bell.h"
 #include "tls/tls.h"
 
 enum { WF_BEAT_MS = 50 };
@@ -43,7 +44,7 @@ struct wf_thread {
     uv_loop_t loop;
     const struct wf_thread_work *work;
     void *ctx;
-    uv_async_t wake;
+    struct wf_bell wake;
     uv_prepare_t before;
     uv_check_t after;
     uv_timer_t beat;

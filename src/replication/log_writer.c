@@ -113,7 +113,6 @@ static void finish_group(struct wf_log_writer *w, struct wf_log_op *group)
     }
     int rc = pthread_cond_broadcast(&w->reply);
     WF_ASSERT(rc == 0);
-    uv_async_send(&w->async);
 }
 
 // Returns the next group, or NULL. Requires the lock.
@@ -148,6 +147,7 @@ static void *log_thread(void *arg)
 {
     struct wf_log_writer *w = arg;
     bool more = true; // there may be old garbage
+    pthread_setname_np(pthread_self(), "wf-log");
     lock(w);
     for (;;) {
         while (STAILQ_EMPTY(&w->asked) && !w->stopping && (w->broken || !more))
@@ -166,20 +166,21 @@ static void *log_thread(void *arg)
             break_down(w, &err);
         if (group)
             finish_group(w, group);
-        if (w->broken)
-            continue;
         bool busy = !STAILQ_EMPTY(&w->asked);
+        broken = w->broken;
         unlock(w);
+        if (group)
+            wf_bell_ring(&w->bell);
         atomic_store(&w->busy_since, wf_clock_mono_ns());
-        rc = tidy(w, busy, &more, &err);
+        rc = broken ? WF_OK : tidy(w, busy, &more, &err);
         atomic_store(&w->busy_since, 0);
         lock(w);
         if (rc != WF_OK)
             break_down(w, &err);
     }
     w->exited = true;
-    uv_async_send(&w->async);
     unlock(w);
+    wf_bell_ring(&w->bell);
     return NULL;
 }
 
@@ -209,9 +210,9 @@ void wf_log_writer_ask(struct wf_log_writer *w, struct wf_log_op *op)
     lock(w);
     WF_ASSERT(w->running && !w->stopping);
     STAILQ_INSERT_TAIL(&w->asked, op, next);
+    unlock(w);
     int rc = pthread_cond_signal(&w->wake);
     WF_ASSERT(rc == 0);
-    unlock(w);
 }
 
 void wf_log_writer_no_memory(struct wf_log_writer *w, wf_store_cb cb, void *arg)
@@ -255,11 +256,18 @@ int wf_log_writer_wait(struct wf_log_writer *w, struct wf_log_op *op, struct wf_
     return rc;
 }
 
-static void on_closed(uv_handle_t *handle)
+static void on_closed(void *writer)
 {
-    struct wf_log_writer *w = handle->data;
-    w->async_open = false;
+    struct wf_log_writer *w = writer;
+    if (w->bell_open)
+        wf_bell_close(&w->bell);
+    w->bell_open = false;
     w->closed(w->closed_arg);
+}
+
+static void on_later(uv_handle_t *later)
+{
+    on_closed(later->data);
 }
 
 // Runs when the log thread has ended and all callbacks were called.
@@ -270,13 +278,13 @@ static void finish_close(struct wf_log_writer *w)
     w->running = false;
     w->db.broken |= w->broken; // the log thread no longer owns the database
     wf_log_db_close(&w->db);
-    uv_close((uv_handle_t *)&w->async, on_closed);
+    wf_bell_stop(&w->bell, on_closed);
 }
 
 // Calls the callbacks in order. After a callback has reported a failure, no more are called.
-static void on_async(uv_async_t *async)
+static void on_finished(void *writer)
 {
-    struct wf_log_writer *w = async->data;
+    struct wf_log_writer *w = writer;
     for (;;) {
         lock(w);
         struct wf_log_op *op = list_take(&w->finished);
@@ -302,11 +310,10 @@ static void on_async(uv_async_t *async)
 int wf_log_writer_start(struct wf_log_writer *w, struct wf_err *err)
 {
     WF_ASSERT(!w->running);
-    int rc = uv_async_init(w->loop, &w->async, on_async);
-    if (rc != 0)
-        return wf_fail(err, WF_INTERNAL, "cannot wake the loop: %s", uv_strerror(rc));
-    w->async.data = w;
-    w->async_open = true;
+    int rc = wf_bell_open(&w->bell, w->loop, on_finished, w, err);
+    if (rc != WF_OK)
+        return rc;
+    w->bell_open = true;
     rc = pthread_create(&w->thread, NULL, log_thread, w);
     if (rc != 0)
         return wf_fail(err, wf_code_from_errno(rc), "cannot start the log thread: %s",
@@ -323,12 +330,15 @@ void wf_log_writer_close(struct wf_log_writer *w, void (*done)(void *arg), void 
     w->closed = done;
     w->closed_arg = arg;
     if (!w->running) { // the writer was not started, or the start failed
-        int rv = uv_async_init(w->loop, &w->async, on_async);
-        WF_ASSERT(rv == 0);
-        w->async.data = w;
-        w->async_open = w->stopping = true;
+        w->stopping = true;
         wf_log_db_close(&w->db);
-        uv_close((uv_handle_t *)&w->async, on_closed);
+        if (w->bell_open) {
+            wf_bell_stop(&w->bell, on_closed);
+            return;
+        }
+        uv_timer_init(w->loop, &w->later);
+        w->later.data = w;
+        uv_close((uv_handle_t *)&w->later, on_later);
         return;
     }
     lock(w);
@@ -353,7 +363,7 @@ int wf_log_writer_init(struct wf_log_writer *w, uv_loop_t *loop, struct wf_metri
 
 void wf_log_writer_free(struct wf_log_writer *w)
 {
-    WF_ASSERT(!w->running && !w->async_open);
+    WF_ASSERT(!w->running && !w->bell_open);
     for (struct wf_log_op *op; (op = list_take(&w->asked));) // left after a failure
         wf_log_op_free(op);
     pthread_cond_destroy(&w->wake);

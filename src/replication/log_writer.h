@@ -17,6 +17,7 @@
 
 #include "base/clock.h"
 #include "base/metrics.h"
+#include "replication/bell.h"
 #include "replication/log_db.h"
 #include "replication/log_store.h"
 
@@ -51,9 +52,10 @@ struct wf_log_writer {
     struct wf_log_db db; // belongs to the log thread while it runs, else to the owner
     size_t unswept;      // bytes appended since garbage was last removed; log thread only
     uv_loop_t *loop;
-    uv_async_t async;
-    bool async_open;
-    bool running; // the log thread exists
+    struct wf_bell bell; // operations are finished
+    bool bell_open;
+    uv_timer_t later; // without a bell, the end is told when this has closed
+    bool running;     // the log thread exists
     pthread_t thread;
 
     pthread_mutex_t lock; // guards asked, finished, stopping, broken, broken_why and exited
