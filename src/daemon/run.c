@@ -31,7 +31,7 @@
 #include "daemon/privileges.h"
 #include "daemon/prober.h"
 #include "rpc/schema.h"
-#include "state/sums_vfs.h"
+#include "vfs/vfs.h"
 #include "tls/listener.h"
 #include "tls/revoked.h"
 

@@ -15,4 +15,4 @@ endif()
 add_library(libraft STATIC IMPORTED GLOBAL)
 set_target_properties(libraft PROPERTIES
   IMPORTED_LOCATION ${LIBRAFT} INTERFACE_INCLUDE_DIRECTORIES ${LIBRAFT_INCLUDE})
-wf_module(replication wf_base libraft PkgConfig::UV PkgConfig::SQLITE)
+wf_module(replication wf_vfs libraft PkgConfig::UV)

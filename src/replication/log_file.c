@@ -11,6 +11,7 @@
 #include "base/assert.h"
 #include "base/file.h"
 #include "replication/wal_check.h"
+#include "vfs/vfs.h"
 
 #define APPLICATION_ID 0x57464c47 // "WFLG"
 
@@ -51,7 +52,9 @@ static int configure(struct wf_log_db *db, struct wf_err *err)
 static int open_sql(struct wf_log_db *db, const char *path, bool create, struct wf_err *err)
 {
     int flags = SQLITE_OPEN_READWRITE | SQLITE_OPEN_NOMUTEX | SQLITE_OPEN_EXRESCODE;
-    int rc = sqlite3_open_v2(path, &db->sql, flags | (create ? SQLITE_OPEN_CREATE : 0), NULL);
+    const char *vfs = wf_plain_vfs();
+    int rc = vfs ? sqlite3_open_v2(path, &db->sql, flags | (create ? SQLITE_OPEN_CREATE : 0), vfs)
+                 : SQLITE_NOMEM;
     if (!db->sql)
         return wf_fail(err, WF_RESOURCE_EXHAUSTED, "out of memory");
     return rc == SQLITE_OK ? WF_OK : wf_log_db_fail(db, err, "cannot open");

@@ -5,7 +5,7 @@
 #include <string.h>
 
 #include "base/assert.h"
-#include "state/sums_vfs.h"
+#include "vfs/vfs.h"
 
 static enum wf_code code_of(int rc)
 {

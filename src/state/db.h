@@ -31,7 +31,7 @@ struct wf_db {
 int wf_db_open(struct wf_db *db, const char *path, int flags, struct wf_err *err);
 int wf_db_open_vfs(struct wf_db *db, const char *path, int flags, const char *vfs,
                    struct wf_err *err);
-// Like wf_db_open(), for a file of the state, whose pages have checksums (sums_vfs.h). Reading a
+// Like wf_db_open(), for a file of the state, whose pages have checksums (vfs/vfs.h). Reading a
 // damaged page fails with WF_DATA_LOSS and reason STATE_DAMAGED.
 int wf_db_open_state(struct wf_db *db, const char *path, int flags, struct wf_err *err);
 // Checks that a non-empty file has checksums; else FAILED_PRECONDITION with reason NO_SUMS. Call

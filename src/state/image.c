@@ -15,7 +15,7 @@
 #include "base/limits.h"
 #include "state/machine.h"
 #include "state/schema.h"
-#include "state/sums_vfs.h"
+#include "vfs/vfs.h"
 
 struct wf_state_image {
     struct wf_db db;        // in a read transaction, or a copy in memory

@@ -19,7 +19,7 @@
 #include "state/machine.h"
 #include "state/requests.h"
 #include "state/schema.h"
-#include "state/sums_vfs.h"
+#include "vfs/vfs.h"
 
 // --- open and close -----------------------------------------------------------------------------
 

@@ -5,8 +5,8 @@ root=$1
 cd "$root/src"
 grep -rnE '^[[:space:]]*#[[:space:]]*include[[:space:]]+"[a-z]+/' . --include='*.[ch]' | awk -F: '
   BEGIN {
-    may["base"] = ""; may["proto"] = "base"; may["pager"] = "base proto"; may["state"] = "base proto pager"
-    may["replication"] = "base"; may["tls"] = "base"; may["http"] = "base tls"; may["port"] = "base proto"
+    may["base"] = ""; may["proto"] = "base"; may["pager"] = "base proto"; may["state"] = "base proto pager vfs"
+    may["vfs"] = "base"; may["replication"] = "base vfs"; may["tls"] = "base"; may["http"] = "base tls"; may["port"] = "base proto"
     may["notify"] = may["gossip"] = "base proto pager state tls http port"
     may["rpc"] = "base proto tls http"
     may["probe"] = may["notify"] " notify"
@@ -16,7 +16,7 @@ grep -rnE '^[[:space:]]*#[[:space:]]*include[[:space:]]+"[a-z]+/' . --include='*
     may["client"] = "base proto tls http rpc"; may["cli"] = "base proto tls http rpc client code"
     may["code"] = "base proto pager rpc"
     may["gasp"] = "base proto pager state port notify"; may["api"] = may["api"] " gasp"
-    may["daemon"] = may["api"] " api"
+    may["daemon"] = may["api"] " vfs api"
   }
   {
     split($1, path, "/"); folder = path[2]

@@ -135,7 +135,7 @@ static int x_delete(sqlite3_vfs *v, const char *name, int sync_dir)
 void failing_vfs_install(void)
 {
     real_vfs = sqlite3_vfs_find(NULL);
-    WF_ASSERT(real_vfs && real_vfs != &vfs);
+    WF_ASSERT(real_vfs && real_vfs != &vfs && !sqlite3_vfs_find("watchfire-plain"));
     vfs = *real_vfs;
     vfs.zName = "failing";
     vfs.pNext = NULL;
@@ -145,12 +145,6 @@ void failing_vfs_install(void)
     int rc = sqlite3_vfs_register(&vfs, 1);
     WF_ASSERT(rc == SQLITE_OK);
     failing_vfs_arm(0, 0, false);
-}
-
-void failing_vfs_remove(void)
-{
-    sqlite3_vfs_unregister(&vfs);
-    sqlite3_vfs_register(real_vfs, 1);
 }
 
 void failing_vfs_arm(int n, int rc, bool from_then_on)

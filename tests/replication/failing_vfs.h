@@ -1,13 +1,12 @@
 // SPDX-License-Identifier: Apache-2.0
-// An SQLite VFS whose n-th write, sync, truncation or deletion fails, once or from then on. While
-// it is installed it is the default one.
+// An SQLite VFS whose n-th write, sync, truncation or deletion fails, once or from then on.
 #ifndef WF_TESTS_FAILING_VFS_H
 #define WF_TESTS_FAILING_VFS_H
 
 #include <stdbool.h>
 
+// Call it before the first database is opened: vfs/vfs.h then stands on it for good.
 void failing_vfs_install(void);
-void failing_vfs_remove(void);
 
 // Count from now on; the n-th operation fails with code (SQLITE_FULL, SQLITE_IOERR_FSYNC ...), and
 // with always all after it. n = 0: none fails.

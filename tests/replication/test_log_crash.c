@@ -167,32 +167,28 @@ static void fail_each_operation(int code, bool always)
 static void any_write_may_fail_once(void **state)
 {
     (void)state;
-    failing_vfs_install();
     fail_each_operation(SQLITE_IOERR_WRITE, false);
-    failing_vfs_remove();
+    failing_vfs_arm(0, 0, false);
 }
 
 static void any_sync_may_fail_once_and_is_not_tried_again(void **state)
 {
     (void)state;
-    failing_vfs_install();
     fail_each_operation(SQLITE_IOERR_FSYNC, false);
-    failing_vfs_remove();
+    failing_vfs_arm(0, 0, false);
 }
 
 static void the_disk_may_fill_up_at_any_point(void **state)
 {
     (void)state;
-    failing_vfs_install();
     fail_each_operation(SQLITE_FULL, true);
-    failing_vfs_remove();
+    failing_vfs_arm(0, 0, false);
 }
 
 static void a_failure_is_told_once_and_stays(void **state)
 {
     struct fixture f;
     (void)state;
-    failing_vfs_install();
     fixture_init(&f);
     assert_int_equal(fixture_open(&f), WF_OK);
     failing_vfs_arm(1, SQLITE_FULL, false); // one failure; the disk would work again after it
@@ -213,7 +209,7 @@ static void a_failure_is_told_once_and_stays(void **state)
     fixture_close(&f);
     assert_int_equal(f.failures, 1);
     assert_int_equal(failing_vfs_count(), writes); // nothing was written again, not even on closing
-    failing_vfs_remove();
+    failing_vfs_arm(0, 0, false);
     fixture_done(&f);
 }
 
@@ -279,5 +275,6 @@ int main(void)
         cmocka_unit_test(a_failure_is_told_once_and_stays),
         cmocka_unit_test(a_full_disk_is_told_and_loses_nothing),
     };
+    failing_vfs_install();
     return cmocka_run_group_tests(tests, NULL, NULL);
 }

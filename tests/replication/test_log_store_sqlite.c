@@ -341,7 +341,9 @@ static void a_newer_format_is_refused(void **state)
     sqlite3 *sql;
     snprintf(path, sizeof path, "%s/log.db", f->dir);
     assert_int_equal(sqlite3_open(path, &sql), SQLITE_OK);
-    assert_int_equal(sqlite3_exec(sql, "PRAGMA user_version = 99", NULL, NULL, NULL), SQLITE_OK);
+    assert_int_equal(sqlite3_exec(sql, "PRAGMA locking_mode = EXCLUSIVE; PRAGMA user_version = 99",
+                                  NULL, NULL, NULL),
+                     SQLITE_OK);
     sqlite3_close(sql);
     assert_int_equal(fixture_open(f), WF_FAILED_PRECONDITION);
     assert_string_equal(f->err.reason, "NEWER_FORMAT");
@@ -368,7 +370,6 @@ static void metrics_count_what_is_written(void **state)
 static void a_disk_that_hangs_is_seen_from_outside(void **state)
 {
     struct fixture *f = *state;
-    failing_vfs_install();
     assert_int_equal(fixture_open(f), WF_OK);
     while (wf_log_store_sqlite_busy_ns(f->store) != 0) // it tidies up after the start
         usleep(1000);
@@ -384,7 +385,7 @@ static void a_disk_that_hangs_is_seen_from_outside(void **state)
     while (wf_log_store_sqlite_busy_ns(f->store) != 0)
         usleep(1000);
     fixture_close(f);
-    failing_vfs_remove();
+    failing_vfs_arm(0, 0, false);
 }
 
 #define TEST(f) cmocka_unit_test_setup_teardown(f, setup, teardown)
@@ -411,5 +412,6 @@ int main(void)
         TEST(metrics_count_what_is_written),
         TEST(a_disk_that_hangs_is_seen_from_outside),
     };
+    failing_vfs_install();
     return cmocka_run_group_tests(tests, NULL, NULL);
 }

@@ -9,7 +9,7 @@
 #include "model.h"
 #include "sim.h"
 #include "state/machine.h"
-#include "state/sums_vfs.h"
+#include "vfs/vfs.h"
 
 // Longer than anybody repeats a request: a client's patience, a try, and what a paused machine
 // takes to read it.

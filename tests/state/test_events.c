@@ -8,7 +8,7 @@
 #include <stdlib.h>
 #include <string.h>
 
-#include "state/sums_vfs.h"
+#include "vfs/vfs.h"
 
 static void sql(const struct world *w, const char *text)
 {

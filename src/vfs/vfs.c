@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: Apache-2.0
-#include "state/sums_vfs.h"
+#include "vfs/vfs.h"
 
 #include <endian.h>
 #include <pthread.h>
@@ -7,6 +7,7 @@
 #include <string.h>
 
 #include "base/assert.h"
+#include "vfs/wal_buffer.h"
 
 enum {
     PAGE_MIN = 512,
@@ -14,7 +15,8 @@ enum {
     SUM = 8,
     HEADER = 100,
     VERSIONS_AT = 18,
-    RESERVED_AT = 20
+    RESERVED_AT = 20,
+    WAL_WRITE_LOCK = 0,
 };
 
 // The file of the underlying VFS follows this in memory.
@@ -24,9 +26,13 @@ struct file {
     int flags;     // with which it was opened
     bool summed;   // the pages have checksums
     bool rewrites; // opened by wf_rewrite_vfs()
+    bool plain;    // opened by wf_plain_vfs()
+    // A database and its write-ahead log point to each other while both are open.
+    struct file *partner;
+    struct wf_wal_buffer frames; // of a write-ahead log
 };
 
-static sqlite3_vfs *under, sums, rewrite;
+static sqlite3_vfs *under, sums, rewrite, plain;
 static sqlite3_vfs *exclusive;           // opens files in place of under; NULL: not asked for
 static sqlite3_io_methods methods_alone; // for files without shared memory
 static bool registered;
@@ -63,7 +69,7 @@ static bool is_page(const struct file *f, int n, sqlite3_int64 at)
 // Reads from the header whether the pages have checksums.
 static void note_header(struct file *f, const uint8_t *data, int n, sqlite3_int64 at)
 {
-    if (at == 0 && n >= HEADER && memcmp(data, "SQLite format 3", 16) == 0)
+    if (at == 0 && n >= HEADER && !f->plain && memcmp(data, "SQLite format 3", 16) == 0)
         f->summed = data[RESERVED_AT] == SUM;
 }
 
@@ -83,6 +89,9 @@ static int sums_read(sqlite3_file *f, void *to, int n, sqlite3_int64 at)
 {
     struct file *file = (struct file *)f;
     uint8_t sum[SUM];
+
+    if (file->flags & SQLITE_OPEN_WAL)
+        return wf_wal_buffer_read(&file->frames, to, n, at);
     int rc = file->real->pMethods->xRead(file->real, to, n, at);
 
     if (rc == SQLITE_IOERR_SHORT_READ && file->summed && is_page(file, n, at))
@@ -101,6 +110,8 @@ static int sums_write(sqlite3_file *f, const void *from, int n, sqlite3_int64 at
     static _Thread_local uint8_t page[PAGE_MAX];
     struct file *file = (struct file *)f;
 
+    if (file->flags & SQLITE_OPEN_WAL)
+        return wf_wal_buffer_write(&file->frames, from, n, at);
     // If this read fails or is short (past the end), write the page.
     if (file->rewrites && n <= PAGE_MAX && sums_read(f, page, n, at) == SQLITE_OK &&
         memcmp(page, from, (size_t)(file->summed && is_page(file, n, at) ? n - SUM : n)) == 0)
@@ -120,22 +131,33 @@ static int sums_write(sqlite3_file *f, const void *from, int n, sqlite3_int64 at
 
 static int file_close(sqlite3_file *f)
 {
+    struct file *file = (struct file *)f;
+
+    if (file->partner)
+        file->partner->partner = NULL;
+    wf_wal_buffer_free(&file->frames);
     return PASS(f, xClose);
 }
 
 static int file_truncate(sqlite3_file *f, sqlite3_int64 size)
 {
-    return PASS_(f, xTruncate, size);
+    int rc = wf_wal_buffer_flush(&((struct file *)f)->frames);
+
+    return rc == SQLITE_OK ? PASS_(f, xTruncate, size) : rc;
 }
 
 static int file_sync(sqlite3_file *f, int flags)
 {
-    return PASS_(f, xSync, flags);
+    int rc = wf_wal_buffer_flush(&((struct file *)f)->frames);
+
+    return rc == SQLITE_OK ? PASS_(f, xSync, flags) : rc;
 }
 
 static int file_size(sqlite3_file *f, sqlite3_int64 *size)
 {
-    return PASS_(f, xFileSize, size);
+    int rc = wf_wal_buffer_flush(&((struct file *)f)->frames);
+
+    return rc == SQLITE_OK ? PASS_(f, xFileSize, size) : rc;
 }
 
 static int file_lock(sqlite3_file *f, int level)
@@ -175,6 +197,10 @@ static int file_shm_map(sqlite3_file *f, int region, int size, int extend, void 
 
 static int file_shm_lock(sqlite3_file *f, int offset, int n, int flags)
 {
+    struct file *wal = ((struct file *)f)->partner;
+
+    if (wal && offset == WAL_WRITE_LOCK && (flags & SQLITE_SHM_UNLOCK))
+        wf_wal_buffer_forget(&wal->frames); // they were rolled back
     return PASS_(f, xShmLock, offset, n, flags);
 }
 
@@ -213,13 +239,20 @@ static int vfs_open(sqlite3_vfs *v, const char *name, sqlite3_file *f, int flags
     struct file *file = (struct file *)f;
     sqlite3_vfs *by = exclusive ? exclusive : under;
 
-    *file = (struct file){
-        .real = (sqlite3_file *)(file + 1), .flags = flags, .rewrites = v == &rewrite};
+    *file = (struct file){.real = (sqlite3_file *)(file + 1),
+                          .flags = flags,
+                          .rewrites = v == &rewrite,
+                          .plain = v == &plain};
+    file->frames.file = file->real;
     memset(file->real, 0, (size_t)under->szOsFile);
     int rc = by->xOpen(by, name, file->real, flags, out_flags);
     // SQLite closes every file that has methods, even after a failed open.
     if (file->real->pMethods)
         file->base.pMethods = file->real->pMethods->iVersion >= 2 ? &methods : &methods_alone;
+    if (rc == SQLITE_OK && (flags & SQLITE_OPEN_WAL)) {
+        file->partner = (struct file *)sqlite3_database_file_object(name);
+        file->partner->partner = file;
+    }
     return rc;
 }
 
@@ -238,7 +271,8 @@ static void set_up(void)
     WF_ASSERT(under);
     methods_alone = methods;
     methods_alone.iVersion = 1;
-    registered = add_vfs(&sums, "watchfire-sums") && add_vfs(&rewrite, "watchfire-rewrite");
+    registered = add_vfs(&sums, "watchfire-sums") && add_vfs(&rewrite, "watchfire-rewrite") &&
+                 add_vfs(&plain, "watchfire-plain");
 }
 
 const char *wf_sums_vfs(void)
@@ -252,6 +286,11 @@ const char *wf_sums_vfs(void)
 const char *wf_rewrite_vfs(void)
 {
     return wf_sums_vfs() ? rewrite.zName : NULL;
+}
+
+const char *wf_plain_vfs(void)
+{
+    return wf_sums_vfs() ? plain.zName : NULL;
 }
 
 void wf_sums_do_without_room(void)

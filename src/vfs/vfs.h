@@ -5,9 +5,11 @@
 // page, which SQLite leaves free on request; other SQLite programs ignore it and can read the file.
 // (The write-ahead log has its own checksums, which SQLite checks when it recovers.)
 //
+// A commit goes to the write-ahead log in one piece (wal_buffer.h).
+//
 // Databases without checksums are read without checks; state.c refuses them. Any thread.
-#ifndef WF_STATE_SUMS_VFS_H
-#define WF_STATE_SUMS_VFS_H
+#ifndef WF_VFS_VFS_H
+#define WF_VFS_VFS_H
 
 #include <sqlite3.h>
 #include <stdbool.h>
@@ -20,6 +22,9 @@ const char *wf_sums_vfs(void);
 // not changed. A state image differs little from the one before the last. A page that is not
 // written is not copied by the kernel, not synced, and does not delay the raft log.
 const char *wf_rewrite_vfs(void);
+
+// The same for a VFS without checksums. The raft log has its own.
+const char *wf_plain_vfs(void);
 
 // Lets databases be opened on a full disk: the index of their write-ahead log is kept in memory,
 // and not in a file. No other process can open them meanwhile. Holds until the process ends. Call

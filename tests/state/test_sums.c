@@ -1,6 +1,6 @@
 // SPDX-License-Identifier: Apache-2.0
 // A state whose file was damaged answers what it answered before, or that it is damaged.
-#include "state/sums_vfs.h"
+#include "vfs/vfs.h"
 
 #include <fcntl.h>
 #include <stdio.h>
