@@ -74,6 +74,8 @@ foreach(folder base proto pager vfs state replication tls http port notify gasp 
   endif()
 endforeach()
 
+target_link_libraries(test_proto_pack PRIVATE wf_test_service) # has fields of every type
+
 # The pager's behaviours stand side by side, also those that need the senders or the front.
 target_link_libraries(test_state_paging_faults PRIVATE wf_notify)
 set_property(TARGET test_state_paging_front PROPERTY LINK_LIBRARIES wf_tests_api)

@@ -6,6 +6,7 @@
 #include <string.h>
 
 #include "base/assert.h"
+#include "proto/pack.h"
 
 // Replaces an error for which there is no memory.
 static struct wf_err no_memory;
@@ -34,12 +35,17 @@ static struct wf_ask *new_ask(enum wf_ask_kind kind, size_t n, void (*done)(stru
 
 struct wf_ask *wf_ask_command(const struct wf_command *c, void (*done)(struct wf_ask *), void *user)
 {
-    size_t n = wf__command__get_packed_size(&c->m);
+    uint8_t usual[WF_PACK_USUAL];
+    size_t n = wf_pack(&c->m.base, usual, sizeof usual);
     struct wf_ask *ask = new_ask(WF_ASK_COMMAND, n, done, user);
-    if (ask)
-        ask->command = (struct wf_bytes){(uint8_t *)(ask + 1), n};
-    if (ask)
-        wf__command__pack(&c->m, (uint8_t *)(ask + 1));
+    if (!ask)
+        return NULL;
+    uint8_t *packed = (uint8_t *)(ask + 1);
+    if (n <= sizeof usual)
+        memcpy(packed, usual, n);
+    else
+        wf_pack(&c->m.base, packed, n);
+    ask->command = (struct wf_bytes){packed, n};
     return ask;
 }
 

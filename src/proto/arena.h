@@ -6,12 +6,16 @@
 #include <protobuf-c/protobuf-c.h>
 
 #include "base/arena.h"
+#include "base/buf.h"
 #include "base/clock.h"
 #include "google/protobuf/timestamp.pb-c.h"
 
 // Unpacks a message of type d. Returns NULL if data is no such message or the arena is full.
 void *wf_arena_unpack(struct wf_arena *a, const ProtobufCMessageDescriptor *d, size_t len,
                       const uint8_t *data);
+
+// Packs a message. data is NULL if the arena is full.
+struct wf_bytes wf_arena_pack(struct wf_arena *a, const ProtobufCMessage *m);
 
 // Return an empty message of type d, and a deep copy of m. NULL if the arena is full.
 void *wf_arena_message(struct wf_arena *a, const ProtobufCMessageDescriptor *d);

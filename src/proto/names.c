@@ -63,3 +63,16 @@ uint64_t wf_id_number(const char *prefix, const char *id)
     }
     return n;
 }
+
+const char *wf_id_text(const char *prefix, uint64_t n, char out[WF_ID_SIZE])
+{
+    size_t len = strlen(prefix);
+    char *p = out + WF_ID_SIZE;
+
+    *--p = '\0';
+    do
+        *--p = (char)('0' + n % 10);
+    while (n /= 10);
+    WF_ASSERT(len <= (size_t)(p - out));
+    return memcpy(p - len, prefix, len);
+}

@@ -18,4 +18,9 @@ int wf_enum_value(const ProtobufCEnumDescriptor *e, const char *name);
 // zeros.
 uint64_t wf_id_number(const char *prefix, const char *id);
 
+enum { WF_ID_SIZE = 48 }; // a prefix of up to 27 bytes, 20 digits and a NUL
+
+// Returns "INC-42" for 42 with the prefix "INC-". The text is somewhere in out.
+const char *wf_id_text(const char *prefix, uint64_t n, char out[WF_ID_SIZE]);
+
 #endif

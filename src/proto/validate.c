@@ -69,24 +69,12 @@ static bool skip(struct wf_wire *w, uint64_t n)
     return true;
 }
 
-static unsigned wire_type(ProtobufCType t)
+// Reads a tag or a length. protobuf-c refuses one of more than five bytes.
+static bool read_head(struct wf_wire *w, uint64_t *out)
 {
-    switch (t) {
-    case PROTOBUF_C_TYPE_STRING:
-    case PROTOBUF_C_TYPE_BYTES:
-    case PROTOBUF_C_TYPE_MESSAGE:
-        return WF_WIRE_BYTES;
-    case PROTOBUF_C_TYPE_FIXED64:
-    case PROTOBUF_C_TYPE_SFIXED64:
-    case PROTOBUF_C_TYPE_DOUBLE:
-        return WF_WIRE_64;
-    case PROTOBUF_C_TYPE_FIXED32:
-    case PROTOBUF_C_TYPE_SFIXED32:
-    case PROTOBUF_C_TYPE_FLOAT:
-        return WF_WIRE_32;
-    default:
-        return WF_WIRE_VARINT;
-    }
+    const uint8_t *start = w->p;
+
+    return wf_wire_varint(w, out) && w->p - start <= 5;
 }
 
 static int walk(const ProtobufCMessageDescriptor *d, struct wf_wire w,
@@ -99,7 +87,7 @@ static int check_scalar(const ProtobufCFieldDescriptor *f, struct wf_wire *w,
     uint64_t v = 0;
     bool ok;
 
-    switch (wire_type(f->type)) {
+    switch (wf_wire_type(f->type)) {
     case WF_WIRE_64:
         ok = skip(w, 8);
         break;
@@ -135,7 +123,7 @@ static int check_known(const ProtobufCFieldDescriptor *f, unsigned type, struct 
 {
     struct wf_wire run;
     uint64_t n;
-    unsigned want = wire_type(f->type);
+    unsigned want = wf_wire_type(f->type);
     bool packed =
         type == WF_WIRE_BYTES && want != WF_WIRE_BYTES && f->label == PROTOBUF_C_LABEL_REPEATED;
 
@@ -143,7 +131,7 @@ static int check_known(const ProtobufCFieldDescriptor *f, unsigned type, struct 
         return wf_proto_refuse(err, at, WF_WHY_MALFORMED, "of another type on the wire");
     if (type != WF_WIRE_BYTES)
         return check_scalar(f, w, at, err);
-    if (!wf_wire_varint(w, &n))
+    if (!read_head(w, &n))
         return wf_proto_refuse(err, at, WF_WHY_MALFORMED, "cut short");
     run.p = w->p;
     if (!skip(w, n))
@@ -172,7 +160,7 @@ static int skip_unknown(unsigned number, unsigned type, struct wf_wire *w,
     else if (type == WF_WIRE_32)
         ok = skip(w, 4);
     else if (type == WF_WIRE_BYTES)
-        ok = wf_wire_varint(w, &n) && skip(w, n);
+        ok = read_head(w, &n) && skip(w, n);
     return ok ? WF_OK : wf_proto_refuse(err, at, WF_WHY_MALFORMED, "an unknown field is malformed");
 }
 
@@ -202,10 +190,10 @@ static int walk(const ProtobufCMessageDescriptor *d, struct wf_wire w,
         return wf_proto_refuse(err, at, WF_WHY_MALFORMED, "nested too deep");
     while (w.p < w.end) {
         uint64_t tag;
-        if (!wf_wire_varint(&w, &tag) || tag > UINT32_MAX || tag >> 3 == 0)
+        if (!read_head(&w, &tag) || tag > UINT32_MAX || tag >> 3 == 0)
             return wf_proto_refuse(err, at, WF_WHY_MALFORMED, "not a protobuf message");
         unsigned number = (unsigned)(tag >> 3), type = (unsigned)(tag & 7);
-        const ProtobufCFieldDescriptor *f = protobuf_c_message_descriptor_get_field(d, number);
+        const ProtobufCFieldDescriptor *f = wf_wire_field_of(d, number);
         struct wf_field_path here = {at, f ? f->name : NULL, -1, at->depth + 1, at->strict};
         if (f && f->label == PROTOBUF_C_LABEL_REPEATED)
             here.index = index = number == last ? index + 1 : 0;

@@ -2,23 +2,7 @@
 #include "proto/wire.h"
 
 #include "base/result.h"
-
-bool wf_wire_varint(struct wf_wire *w, uint64_t *out)
-{
-    uint64_t v = 0;
-
-    for (unsigned shift = 0; shift < 70 && w->p < w->end; shift += 7) {
-        uint8_t b = *w->p++;
-        if (shift == 63 && b > 1)
-            return false;
-        v |= (uint64_t)(b & 0x7f) << shift;
-        if (b < 0x80) {
-            *out = v;
-            return true;
-        }
-    }
-    return false;
-}
+#include "proto/pack.h"
 
 static bool read_field(struct wf_wire *w, struct wf_wire_field *f)
 {
@@ -85,17 +69,23 @@ size_t wf_wire_varint_size(uint64_t v)
 
 int wf_wire_pack(struct wf_buf *out, const ProtobufCMessage *m)
 {
-    size_t n = protobuf_c_message_get_packed_size(m);
-    uint8_t *room = wf_buf_reserve(out, n ? n : 1); // so out->data is never NULL
-    if (!room)
+    uint8_t *at = wf_buf_reserve(out, out->data ? 0 : 1); // so out->data is never NULL
+    if (!at)
         return WF_RESOURCE_EXHAUSTED;
-    wf_buf_commit(out, protobuf_c_message_pack(m, room));
+    size_t room = out->cap - out->len, n = wf_pack(m, at, room);
+    if (n > room) {
+        at = wf_buf_reserve(out, n);
+        if (!at)
+            return WF_RESOURCE_EXHAUSTED;
+        wf_pack(m, at, n);
+    }
+    wf_buf_commit(out, n);
     return WF_OK;
 }
 
 int wf_wire_put_message(struct wf_buf *out, unsigned field, const ProtobufCMessage *m)
 {
     wf_wire_put_varint(out, field << 3 | WF_WIRE_BYTES);
-    wf_wire_put_varint(out, protobuf_c_message_get_packed_size(m));
+    wf_wire_put_varint(out, wf_pack(m, NULL, 0));
     return wf_wire_pack(out, m);
 }

@@ -7,6 +7,7 @@
 #include "base/limits.h"
 #include "proto/fields.h"
 #include "proto/validate.h"
+#include "proto/wire.h"
 #include "state/access.h"
 #include "state/actions.h"
 #include "state/alert_requests.h"
@@ -199,22 +200,11 @@ static int no_memory(struct wf_err *err)
 
 static int put_result(struct wf_op *op, struct wf_err *err)
 {
-    struct wf_state *s = op->s;
-    size_t len;
-
     if (op->response && op->result.code == WF_OK) {
-        len = protobuf_c_message_get_packed_size(op->response);
-        op->result.response.data = wf_arena_alloc(op->arena, len);
-        op->result.response.len = len;
-        protobuf_c_message_pack(op->response, op->result.response.data);
+        struct wf_bytes response = wf_arena_pack(op->arena, op->response);
+        op->result.response = (ProtobufCBinaryData){response.len, (uint8_t *)response.data};
     }
-    len = protobuf_c_message_get_packed_size(&op->result.base);
-    uint8_t *at = wf_buf_reserve(&s->results, len);
-    if (!at)
-        return no_memory(err);
-    protobuf_c_message_pack(&op->result.base, at);
-    wf_buf_commit(&s->results, len);
-    return WF_OK;
+    return wf_wire_pack(&op->s->results, &op->result.base) == WF_OK ? WF_OK : no_memory(err);
 }
 
 // Field "repeated" goes behind the result as it was.

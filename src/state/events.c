@@ -9,8 +9,10 @@
 #include "base/assert.h"
 #include "base/memory.h"
 #include "base/limits.h"
+#include "proto/names.h"
 #include "proto/time.h"
 #include "proto/validate.h"
+#include "proto/wire.h"
 #include "state/allowance.h"
 #include "state/chat.h"
 #include "state/drill.h"
@@ -32,13 +34,12 @@ Wf__Event *wf_event_new(struct wf_op *op, int what, const char *fmt, ...)
 static void chain(struct wf_op *op, uint64_t incident, const Wf__Event *e)
 {
     struct wf_state *s = op->s;
-    size_t len = wf__event__get_packed_size(e);
 
     wf_buf_reset(&s->canonical);
-    WF_ASSERT(len <= s->canonical.max); // a command is shorter than this
-    uint8_t *bytes = wf_need(wf_buf_reserve(&s->canonical, len), "an event");
-    wf__event__pack(e, bytes);
-    wf_buf_commit(&s->canonical, len);
+    if (wf_wire_pack(&s->canonical, &e->base) != WF_OK) // a command is shorter than its limit
+        wf_out_of_memory("an event");
+    const uint8_t *bytes = s->canonical.data;
+    size_t len = s->canonical.len;
     wf_hash_pair(s->meta.head, WF_HASH_SIZE, bytes, len, s->meta.head);
     wf_db_run(&s->db, "INSERT INTO events VALUES(?, ?, ?, ?, ?, ?)", "iiiibb", (int64_t)e->seq,
               (int64_t)incident, op->time, (int64_t)e->what_case, bytes, len, s->meta.head,
@@ -49,15 +50,13 @@ static void chain(struct wf_op *op, uint64_t incident, const Wf__Event *e)
 uint64_t wf_event_append(struct wf_op *op, uint64_t incident, Wf__Event *e)
 {
     Google__Protobuf__Timestamp at;
-    char id[32] = "";
+    char id[WF_ID_SIZE];
 
     WF_ASSERT(op->result.code == WF_OK && e->what_case != 0 && e->hash.len == 0);
     WF_ASSERT(incident <= op->s->meta.incidents);
-    if (incident != 0)
-        snprintf(id, sizeof id, "INC-%" PRIu64, incident);
     wf_timestamp_init(&at, op->time);
     e->seq = ++op->s->meta.last_seq;
-    e->incident_id = id;
+    e->incident_id = incident != 0 ? wf_id_text("INC-", incident, id) : "";
     e->at = &at;
     e->actor = (Wf__Actor *)op->actor;
     e->request_id = op->cmd->request_id;

@@ -64,10 +64,7 @@ static struct wf_bytes without_incident(struct wf_op *op)
     Wf__Result r = op->result;
 
     r.response = (ProtobufCBinaryData){0, NULL};
-    size_t len = protobuf_c_message_get_packed_size(&r.base);
-    uint8_t *packed = wf_arena_alloc(op->arena, len);
-    protobuf_c_message_pack(&r.base, packed);
-    return (struct wf_bytes){packed, len};
+    return wf_arena_pack(op->arena, &r.base);
 }
 
 static struct wf_bytes with_incident(struct wf_op *op, struct wf_bytes kept, uint64_t incident)
@@ -79,13 +76,9 @@ static struct wf_bytes with_incident(struct wf_op *op, struct wf_bytes kept, uin
     answer.incident = wf_incident_read(&op->s->db, a, incident, true);
     if (!r || !answer.incident)
         return kept; // the database has failed, which the end of the batch reports
-    r->response.len = protobuf_c_message_get_packed_size(&answer.base);
-    r->response.data = wf_arena_alloc(a, r->response.len);
-    protobuf_c_message_pack(&answer.base, r->response.data);
-    size_t len = protobuf_c_message_get_packed_size(&r->base);
-    uint8_t *packed = wf_arena_alloc(a, len);
-    protobuf_c_message_pack(&r->base, packed);
-    return (struct wf_bytes){packed, len};
+    struct wf_bytes response = wf_arena_pack(a, &answer.base);
+    r->response = (ProtobufCBinaryData){response.len, (uint8_t *)response.data};
+    return wf_arena_pack(a, &r->base);
 }
 
 // Compares the command with the stored request of the same id (fingerprint, incident, result):

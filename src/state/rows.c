@@ -42,9 +42,7 @@ size_t wf_rows_numbers(struct wf_db *db, sqlite3_stmt *q, int64_t *out, size_t m
 
 struct wf_bytes wf_row_pack(struct wf_arena *a, const ProtobufCMessage *m)
 {
-    uint8_t *doc = wf_arena_alloc(a, protobuf_c_message_get_packed_size(m));
-
-    return (struct wf_bytes){doc, protobuf_c_message_pack(m, doc)};
+    return wf_arena_pack(a, m);
 }
 
 int64_t wf_mark(struct wf_db *db, enum wf_pager_mark kind, const char *name, const char *of)

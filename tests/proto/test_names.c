@@ -40,12 +40,23 @@ static void ids_are_read_strictly(void **state)
         assert_int_equal(wf_id_number("INC-", wrong[i]), 0);
 }
 
+static void ids_are_written(void **state)
+{
+    char id[WF_ID_SIZE];
+    (void)state;
+    assert_string_equal(wf_id_text("INC-", 42, id), "INC-42");
+    assert_string_equal(wf_id_text("", 0, id), "0");
+    assert_string_equal(wf_id_text("auto-0123456789abcdef-", UINT64_MAX, id),
+                        "auto-0123456789abcdef-18446744073709551615");
+}
+
 int main(void)
 {
     const struct CMUnitTest tests[] = {
         cmocka_unit_test(values_have_short_names),
         cmocka_unit_test(names_are_read_leniently),
         cmocka_unit_test(ids_are_read_strictly),
+        cmocka_unit_test(ids_are_written),
     };
     return cmocka_run_group_tests(tests, NULL, NULL);
 }

@@ -185,6 +185,19 @@ static void nesting_is_bounded(void **state)
     assert_non_null(strstr(err.msg, "nested too deep"));
 }
 
+// protobuf-c reads five bytes of them at most, and the state counts on unpacking what has passed.
+static void tags_and_lengths_of_six_bytes_are_refused(void **state)
+{
+    struct wf_err err;
+
+    (void)state;
+    assert_int_equal(CHECK(COMMAND, "\x8a\x80\x80\x80\x00\x81\x80\x80\x80\x00x", &err), WF_OK);
+    assert_int_equal(CHECK(COMMAND, "\x8a\x80\x80\x80\x80\x00\x01x", &err), WF_INVALID_ARGUMENT);
+    assert_int_equal(CHECK(COMMAND, "\x0a\x81\x80\x80\x80\x80\x00x", &err), WF_INVALID_ARGUMENT);
+    assert_int_equal(CHECK(DECLARE, "\xa2\x06\x81\x80\x80\x80\x80\x00x", &err),
+                     WF_INVALID_ARGUMENT); // of an unknown field
+}
+
 int main(void)
 {
     const struct CMUnitTest tests[] = {
@@ -194,6 +207,7 @@ int main(void)
         cmocka_unit_test(bad_text_is_named_with_its_place),
         cmocka_unit_test(unknown_enum_is_refused),
         cmocka_unit_test(malformed_bytes_are_refused),
+        cmocka_unit_test(tags_and_lengths_of_six_bytes_are_refused),
         cmocka_unit_test(length_is_bounded),
         cmocka_unit_test(nesting_is_bounded),
     };
