@@ -7,9 +7,10 @@
 #include "state/methods.h"
 #include "watchfire/internal/v1/command.pb-c.h"
 
+#define PACKAGE "watchfire.v1."
 #define ROW(of, method, least, how, ...)                                                           \
     {.path = WF_METHOD_PATH(of, method),                                                           \
-     .service = "watchfire.v1." #of "Service",                                                     \
+     .service = PACKAGE #of "Service",                                                             \
      .role = WF__ROLE__##least,                                                                    \
      .kind = WF_RULE_##how,                                                                        \
      __VA_ARGS__},
@@ -44,5 +45,6 @@ const struct wf_rule *wf_rule_find(const char *path)
 
 bool wf_rule_is_of(const struct wf_rule *r, const char *service)
 {
-    return strcmp(strrchr(r->service, '.') + 1, service) == 0;
+    const char *name = r->service + strlen(PACKAGE);
+    return *name == *service && strcmp(name, service) == 0;
 }

@@ -14,6 +14,7 @@
 #include "base/assert.h"
 #include "base/hash.h"
 #include "base/utf8.h"
+#include "http/usual.h"
 #include "proto/fields.h"
 #include "proto/names.h"
 #include "proto/wire.h"
@@ -32,9 +33,8 @@ struct write {
 
 const char *wf_assign_id(struct wf_api *api, char out[WF_ASSIGNED_ID_SIZE])
 {
-    snprintf(out, WF_ASSIGNED_ID_SIZE, "%s%llx", api->id_prefix,
-             (unsigned long long)++api->id_next);
-    return out;
+    _Static_assert(WF_ASSIGNED_ID_SIZE >= (int)WF_ID_SIZE, "room for an id");
+    return wf_id_text(api->id_prefix, ++api->id_next, out);
 }
 
 // Computes the SHA-256 of the method and the original request. Data that the front adds, such as
@@ -74,17 +74,6 @@ static void fail_with(struct wf_api *api, struct wf_call *call, const result *r)
     wf_call_fail(call, &err, &r->detail->base);
 }
 
-// Writes v in decimal with a NUL. out has 24 bytes.
-static const char *decimal(uint64_t v, char out[24])
-{
-    char *p = out + 23;
-    *p = 0;
-    do
-        *--p = (char)('0' + v % 10);
-    while (v /= 10);
-    return p;
-}
-
 // Finds the response in a packed Result of a successful command (field 4) without unpacking it,
 // which is enough for nearly every answer. False if the command was refused or the Result has
 // another form.
@@ -115,7 +104,7 @@ static void reply(struct wf_api *api, const struct write *w, struct wf_bytes res
 
 static void answer(struct wf_api *api, const struct write *w, const struct wf_ask *ask)
 {
-    char index[24];
+    char index[WF_ID_SIZE];
     struct wf_bytes response;
     bool repeated = false;
     if (ask->err) {
@@ -125,7 +114,7 @@ static void answer(struct wf_api *api, const struct write *w, const struct wf_as
     if (ask->port == api->o.spool)
         wf_call_set_metadata(w->call, WF_DURABILITY, ask->unsynced ? "memory" : "node");
     else
-        wf_call_set_metadata(w->call, "watchfire-index", decimal(ask->index, index));
+        wf_call_set_metadata(w->call, wf_usual.index, wf_id_text("", ask->index, index));
     if (done_well(ask->result, &response, &repeated)) {
         reply(api, w, response, repeated);
         return;

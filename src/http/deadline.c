@@ -18,29 +18,29 @@ void wf_deadlines_free(struct wf_deadlines *h)
     wf_deadlines_init(h);
 }
 
-static void place(struct wf_deadlines *h, size_t pos, struct wf_deadline *d)
+static void place(struct wf_deadlines *h, size_t pos, struct wf_deadline_slot s)
 {
-    h->heap[pos] = d;
-    d->pos = pos;
+    h->heap[pos] = s;
+    s.d->pos = pos;
 }
 
-static void sift_up(struct wf_deadlines *h, size_t pos, struct wf_deadline *d)
+static void sift_up(struct wf_deadlines *h, size_t pos, struct wf_deadline_slot s)
 {
-    for (; pos > 1 && h->heap[pos / 2]->at > d->at; pos /= 2)
+    for (; pos > 1 && h->heap[pos / 2].at > s.at; pos /= 2)
         place(h, pos, h->heap[pos / 2]);
-    place(h, pos, d);
+    place(h, pos, s);
 }
 
-static void sift_down(struct wf_deadlines *h, size_t pos, struct wf_deadline *d)
+static void sift_down(struct wf_deadlines *h, size_t pos, struct wf_deadline_slot s)
 {
     for (size_t child; (child = 2 * pos) <= h->n; pos = child) {
-        if (child < h->n && h->heap[child + 1]->at < h->heap[child]->at)
+        if (child < h->n && h->heap[child + 1].at < h->heap[child].at)
             child++;
-        if (h->heap[child]->at >= d->at)
+        if (h->heap[child].at >= s.at)
             break;
         place(h, pos, h->heap[child]);
     }
-    place(h, pos, d);
+    place(h, pos, s);
 }
 
 int wf_deadlines_add(struct wf_deadlines *h, struct wf_deadline *d, wf_mono_ns at)
@@ -48,14 +48,14 @@ int wf_deadlines_add(struct wf_deadlines *h, struct wf_deadline *d, wf_mono_ns a
     WF_ASSERT(d->pos == 0);
     if (h->n + 1 >= h->cap) {
         size_t cap = h->cap > 0 ? h->cap * 2 : 64;
-        struct wf_deadline **heap = realloc(h->heap, cap * sizeof *heap);
+        struct wf_deadline_slot *heap = realloc(h->heap, cap * sizeof *heap);
         if (!heap)
             return WF_RESOURCE_EXHAUSTED;
         h->heap = heap;
         h->cap = cap;
     }
     d->at = at;
-    sift_up(h, ++h->n, d);
+    sift_up(h, ++h->n, (struct wf_deadline_slot){at, d});
     return WF_OK;
 }
 
@@ -65,12 +65,12 @@ void wf_deadlines_remove(struct wf_deadlines *h, struct wf_deadline *d)
 
     if (pos == 0)
         return;
-    WF_ASSERT(pos <= h->n && h->heap[pos] == d);
+    WF_ASSERT(pos <= h->n && h->heap[pos].d == d);
     d->pos = 0;
-    struct wf_deadline *last = h->heap[h->n--];
-    if (last == d)
+    struct wf_deadline_slot last = h->heap[h->n--];
+    if (last.d == d)
         return;
-    if (pos > 1 && h->heap[pos / 2]->at > last->at)
+    if (pos > 1 && h->heap[pos / 2].at > last.at)
         sift_up(h, pos, last);
     else
         sift_down(h, pos, last);
@@ -78,5 +78,5 @@ void wf_deadlines_remove(struct wf_deadlines *h, struct wf_deadline *d)
 
 struct wf_deadline *wf_deadlines_first(const struct wf_deadlines *h)
 {
-    return h->n > 0 ? h->heap[1] : NULL;
+    return h->n > 0 ? h->heap[1].d : NULL;
 }

@@ -14,8 +14,14 @@ struct wf_deadline {
     size_t pos; // position in the heap, from 1; 0: in no heap
 };
 
+// The time stands in the heap, too, so that sorting reads none of the owners.
+struct wf_deadline_slot {
+    wf_mono_ns at;
+    struct wf_deadline *d;
+};
+
 struct wf_deadlines {
-    struct wf_deadline **heap; // from index 1
+    struct wf_deadline_slot *heap; // from index 1
     size_t n, cap;
 };
 

@@ -9,6 +9,7 @@
 #include "base/limits.h"
 #include "base/log.h"
 #include "http/exchange_internal.h"
+#include "http/usual.h"
 
 // --- towards the handler ---
 
@@ -173,9 +174,12 @@ static bool is_gone(const struct wf_exchange *ex)
 static bool allowed(const struct wf_header *h, size_t n)
 {
     for (size_t i = 0; i < n; i++) {
-        const uint8_t *name = (const uint8_t *)h[i].name, *value = (const uint8_t *)h[i].value;
-        if (!nghttp2_check_header_name(name, strlen(h[i].name)) || h[i].name[0] == ':' ||
-            !nghttp2_check_header_value(value, strlen(h[i].value))) {
+        const char *name = h[i].name, *value = h[i].value;
+        bool name_ok =
+            wf_is_usual(name) || nghttp2_check_header_name((const uint8_t *)name, strlen(name));
+        bool value_ok =
+            wf_is_usual(value) || nghttp2_check_header_value((const uint8_t *)value, strlen(value));
+        if (!name_ok || name[0] == ':' || !value_ok) {
             wf_log(WF_LOG_ERROR, "response header not allowed", "name", h[i].name, NULL);
             return false;
         }

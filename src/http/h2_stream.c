@@ -8,6 +8,7 @@
 #include "base/assert.h"
 #include "base/limits.h"
 #include "http/h2_internal.h"
+#include "http/usual.h"
 
 enum { SPARE_MAX = 256, RESPONSE_HEADERS_MAX = 64, KEEP_OUT = 4096 };
 
@@ -34,12 +35,15 @@ static void stream_hungry(struct h2_stream *st)
 
 static int make_nv(nghttp2_nv *nv, const struct wf_header *h, size_t n)
 {
-    for (size_t i = 0; i < n; i++)
+    for (size_t i = 0; i < n; i++) {
+        uint8_t flags = (wf_is_usual(h[i].name) ? NGHTTP2_NV_FLAG_NO_COPY_NAME : 0) |
+                        (wf_is_usual(h[i].value) ? NGHTTP2_NV_FLAG_NO_COPY_VALUE : 0);
         nv[i] = (nghttp2_nv){.name = (uint8_t *)h[i].name,
                              .value = (uint8_t *)h[i].value,
                              .namelen = strlen(h[i].name),
                              .valuelen = strlen(h[i].value),
-                             .flags = NGHTTP2_NV_FLAG_NONE};
+                             .flags = flags};
+    }
     return (int)n;
 }
 
@@ -132,8 +136,9 @@ static int h2_respond(struct wf_exchange *ex, int status, const struct wf_header
     nghttp2_nv nv[RESPONSE_HEADERS_MAX];
     char text[8];
     WF_ASSERT(n < RESPONSE_HEADERS_MAX);
-    snprintf(text, sizeof text, "%d", status);
-    const struct wf_header first = {":status", text};
+    if (status != 200)
+        snprintf(text, sizeof text, "%d", status);
+    const struct wf_header first = {wf_usual.status, status == 200 ? wf_usual.ok : text};
     make_nv(nv, &first, 1);
     make_nv(nv + 1, headers, n);
     nghttp2_data_provider body = {.source.ptr = st, .read_callback = on_body};
@@ -177,8 +182,8 @@ static bool keep_trailers(struct h2_stream *st, const struct wf_header *h, size_
 {
     st->trailers = wf_arena_alloc(&st->arena, n * sizeof *h);
     for (size_t i = 0; st->trailers && i < n; i++) {
-        st->trailers[i].name = wf_arena_copy(&st->arena, h[i].name, strlen(h[i].name));
-        st->trailers[i].value = wf_arena_copy(&st->arena, h[i].value, strlen(h[i].value));
+        st->trailers[i].name = wf_usual_or_copy(&st->arena, h[i].name);
+        st->trailers[i].value = wf_usual_or_copy(&st->arena, h[i].value);
         if (!st->trailers[i].name || !st->trailers[i].value)
             return false;
     }

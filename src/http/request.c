@@ -6,6 +6,7 @@
 
 #include "base/assert.h"
 #include "base/limits.h"
+#include "http/usual.h"
 
 struct wf_requests {
     uv_loop_t *loop;
@@ -330,15 +331,15 @@ void wf_request_set_header(struct wf_request *r, const char *name, const char *v
 {
     if (r->over || r->n_headers == WF_REPLY_HEADERS_MAX)
         return;
-    char *n = wf_arena_text(&r->arena, name);
-    char *v = wf_arena_text(&r->arena, value);
+    const char *n = wf_usual_or_copy(&r->arena, name);
+    const char *v = wf_usual_or_copy(&r->arena, value);
     if (n && v)
         r->headers[r->n_headers++] = (struct wf_header){n, v};
 }
 
 size_t wf_request_headers(const struct wf_request *r, const char *type, struct wf_header *h)
 {
-    h[0] = (struct wf_header){"content-type", type};
+    h[0] = (struct wf_header){wf_usual.content_type, type};
     for (size_t i = 0; i < r->n_headers; i++)
         h[i + 1] = r->headers[i];
     return r->n_headers + 1;

@@ -4,6 +4,7 @@
 #include <string.h>
 
 #include "base/assert.h"
+#include "http/usual.h"
 #include "rpc/call_internal.h"
 
 // Bytes of grpc-message and grpc-status-details-bin together. Longer ones are not sent, because
@@ -28,11 +29,12 @@ static int head(struct wf_call *call, struct wf_err *err)
 static size_t trailers(const struct wf_err *err, const struct wf_detail *detail,
                        struct wf_buf *text, struct wf_header *h)
 {
-    static const char *const numbers[WF_CODE_MAX_] = {
-        "0", "1", "2", "3", "4", "5", "6", "7", "8", "9", "10", "11", "12", "13", "14", "15", "16"};
+    static const char *const numbers[WF_CODE_MAX_] = {wf_usual.zero, "1",  "2",  "3",  "4",  "5",
+                                                      "6",           "7",  "8",  "9",  "10", "11",
+                                                      "12",          "13", "14", "15", "16"};
     size_t n = 0, details;
 
-    h[n++] = (struct wf_header){"grpc-status", numbers[err != NULL ? err->code : WF_OK]};
+    h[n++] = (struct wf_header){wf_usual.grpc_status, numbers[err != NULL ? err->code : WF_OK]};
     if (!err)
         return n;
     wf_grpc_message_put(text, err->msg);
@@ -74,7 +76,7 @@ static void end(struct wf_call *call, const struct wf_err *err, const struct wf_
 
 const struct wf_codec wf_codec_grpc = {
     .framed = true,
-    .content_type = {"application/grpc", "application/grpc+json"},
+    .content_type = {wf_usual.grpc, "application/grpc+json"},
     .head = head,
     .end = end,
 };
