@@ -178,7 +178,6 @@ void roll_follow(struct wf_node *n)
 {
     struct raft *r = node_raft(n);
     uint64_t committed = wf_raft_configuration_index(r);
-    struct roll next = {.begun = true};
     struct wf_record record;
 
     if (!n->peers->roll.begun)
@@ -188,6 +187,7 @@ void roll_follow(struct wf_node *n)
         believe_log(n);
     if (committed <= n->peers->roll.index)
         return;
+    struct roll next = {.begun = true}; // large, and nearly every call has returned by now
     if (wf_raft_configuration_uncommitted(r) == 0)
         take(&next, committed, wf_raft_configuration(r));
     else if (!wf_raft_entry(r, committed, &record) || // libraft already has the next membership
