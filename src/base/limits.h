@@ -368,12 +368,19 @@
 // An incarnation made from a time is its milliseconds, followed by this many bits. It stays below
 // 2^53, which JSON can represent.
 #define WF_INCARNATION_BITS 10
-// Bytes of log kept in memory and on disk behind an image. A follower that missed less than this
-// catches up from the log alone.
+// Bytes of applied entries that stay in memory: a tenth of a second of full load. A follower that is
+// further behind is served from the disk.
+#define WF_LOG_MEMORY_BYTES (2 * 1024 * 1024)
+// Bytes of log kept on disk behind an image. A follower that missed less than this catches up from
+// the log alone.
 #define WF_LOG_TRAILING_BYTES (16 * 1024 * 1024)
-// Bytes of log after which a new image is made. Until then libraft keeps them in memory, together
-// with those that arrive while the image is written.
-#define WF_IMAGE_EVERY_BYTES (40 * 1024 * 1024)
+// Bytes of log after which a new image is made: half the last image, so that images cost each write
+// the same, within these bounds. Each start reads and checks the whole log.
+#define WF_IMAGE_EVERY_BYTES     (40 * 1024 * 1024)
+#define WF_IMAGE_EVERY_BYTES_MAX (1024 * 1024 * 1024)
+// Entries after which a new image is made, however small they are. libraft needs 72 to 144 bytes of
+// memory for each one in the log.
+#define WF_IMAGE_EVERY_ENTRIES 100000
 
 // A node ignores a raft message whose term is this far ahead, because no real candidate or leader
 // sends one: an election each second takes half a year to get there. Terms are stored on every disk

@@ -205,7 +205,7 @@ static void step_down(struct wf_consensus *c)
         on_transferred(c, NULL);
 }
 
-// A large change set is being applied (decision 0098).
+// A large change set is being applied (decision 0098), or a long log replayed.
 static void on_busy(void *ctx)
 {
     struct wf_consensus *c = ctx;
@@ -452,7 +452,7 @@ int wf_consensus_start(struct wf_consensus *c, struct wf_err *err)
                                       .address = c->o.config->advertise,
                                       .endpoints = c->endpoints,
                                       .n_endpoints = find_endpoints(c)};
-    struct wf_node_events events = {c, on_applied, on_change, on_fatal, on_gossip};
+    struct wf_node_events events = {c, on_applied, on_change, on_fatal, on_gossip, on_busy};
     struct wf_node_options options;
     if (c->o.parked) {
         struct wf_view v = {.begun = wf_state_last_seq(c->o.state) > 0};

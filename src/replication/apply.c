@@ -159,23 +159,45 @@ static int apply_entry(struct wf_node *n, uint64_t index, struct wf_bytes bytes)
     return 0;
 }
 
+// Returns true if libraft hands out another command right after this one.
+static bool more_follow(const struct wf_node *n, uint64_t index)
+{
+    struct raft *r = node_raft(n);
+    struct wf_record record;
+
+    while (++index <= wf_raft_commit(r) && wf_raft_entry(r, index, &record))
+        if (record.type == WF_RECORD_COMMAND)
+            return true;
+    return false;
+}
+
 static int fsm_apply(struct raft_fsm *f, const struct raft_buffer *buf, void **result)
 {
     struct wf_node *n = f->data;
+    // libraft raises last_applied only after this function returns.
+    uint64_t index = wf_raft_applied(node_raft(n)) + 1;
+    struct wf_record record = {.data = {buf->base, buf->len}};
 
     *result = NULL;
     if (n->dead)
         return RAFT_SHUTDOWN;
     n->log_bytes += buf->len;
     n->n_results = 0;
+    // After a start most entries are only on disk. Of those that the state does not take, only the
+    // last one's time is needed.
+    if (!buf->base) {
+        if ((take_busy(n) || index <= apply_index(n)) && more_follow(n, index))
+            return 0;
+        node_busy(n);
+        if (!wf_guard_entry(n->guard, index, &record))
+            return RAFT_IOERR;
+    }
     if (take_busy(n)) {
         n->result_index = 0;
-        pass_over(n, (struct wf_bytes){buf->base, buf->len});
+        pass_over(n, record.data);
         return 0; // the entry stays in the log, which is replayed after the seed
     }
-    // libraft raises last_applied only after this function returns.
-    return apply_entry(n, wf_raft_applied(node_raft(n)) + 1,
-                       (struct wf_bytes){buf->base, buf->len});
+    return apply_entry(n, index, record.data);
 }
 
 // libraft calls this at the start and when a snapshot is installed. In the second case the image is
@@ -209,8 +231,8 @@ bool apply_replay(struct wf_node *n, size_t max_bytes)
     for (uint64_t i = apply_index(n) + 1; i <= wf_raft_applied(r) && !n->dead; i++) {
         if (bytes > max_bytes)
             return true;
-        if (!wf_raft_entry(r, i, &record)) {
-            misplaced(n, i);
+        if (!wf_guard_entry(n->guard, i, &record)) {
+            misplaced(n, i); // unless the node has ended already, because it cannot be read
             return false;
         }
         bytes += record.data.len;

@@ -88,7 +88,7 @@ wf_unix_ms clock_last(const struct wf_node *n)
          i--) {
         struct wf_batch batch;
 
-        if (record.type == WF_RECORD_COMMAND &&
+        if (record.type == WF_RECORD_COMMAND && wf_guard_entry(n->guard, i, &record) &&
             wf_batch_decode(record.data, n->commands, n->via, &batch) == WF_OK)
             return batch.time;
     }

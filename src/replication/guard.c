@@ -168,6 +168,8 @@ void guard_leave(struct wf_guard *g)
         end_transfer(g);
         ensure_barrier(g);
         guard_drain(g);
+        guard_feed_all(g);
+        guard_shed(g);
     }
     g->depth--;
     if (!g->started || g->stopping || g->dead)
@@ -316,6 +318,7 @@ static void raft_closed(struct raft *r)
     void *ctx = g->stop_ctx;
 
     wf_manifest_free(&g->manifest);
+    guard_drop_piece(g);
     free(g);
     cb(ctx);
 }
@@ -338,6 +341,7 @@ static void on_tick(void *arg)
 
     if (g->dead || g->stopping)
         return;
+    guard_drop_piece(g);
     guard_before_tick(g);
     if (g->dead)
         return;
@@ -377,6 +381,7 @@ static void fill_io(struct wf_guard *g)
 static void abort_start(struct wf_guard *g)
 {
     raft_free(g->raft.address);
+    guard_drop_piece(g);
     wf_manifest_free(&g->manifest);
     free(g);
 }
@@ -412,6 +417,8 @@ int wf_guard_start(struct wf_guard **out, const struct wf_guard_options *opts, s
     g->id = opts->id;
     g->guards = opts->guards;
     g->applied = opts->applied;
+    g->memory_bytes = opts->memory_bytes != 0 ? opts->memory_bytes : WF_LOG_MEMORY_BYTES;
+    g->piece_bytes = opts->piece_bytes != 0 ? opts->piece_bytes : WF_APPEND_MAX;
     g->timer = (struct wf_timer){.fire = on_tick, .arg = g};
     g->tell = (struct wf_timer){.fire = guard_on_tell, .arg = g};
     fill_io(g);

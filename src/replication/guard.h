@@ -74,6 +74,8 @@ struct wf_guard_options {
     // The index that the state has applied. It is therefore committed, which libraft does not know
     // after a start. 0: in doubt.
     uint64_t applied;
+    size_t memory_bytes; // of applied entries that stay in memory; 0: WF_LOG_MEMORY_BYTES
+    size_t piece_bytes;  // read from the log at a time; 0: WF_APPEND_MAX
 };
 
 // Events for the node. All are called outside libraft, except have_image.
@@ -111,6 +113,11 @@ bool wf_guard_on(const struct wf_guard *g, enum wf_guard_bit bit);
 uint64_t wf_guard_now_ms(const struct wf_guard *g);
 // Returns the manifest of the newest stored snapshot; index 0 if there is none.
 const struct wf_manifest *wf_guard_manifest(const struct wf_guard *g);
+
+// Returns the entry at index with its bytes. If they have left memory, it reads them from the log and
+// waits for that. They are valid until the next call, and at most for this turn. Returns false if the
+// log does not have the entry, or if it cannot be read: on_fatal was called then.
+bool wf_guard_entry(struct wf_guard *g, uint64_t index, struct wf_record *out);
 
 // Returns true if this node leads and has applied an entry of its own term. Its commit index is
 // then current (B2, M5).

@@ -37,7 +37,23 @@ struct loading {
     struct raft_entry *entries;
     size_t n, cap;
     struct wf_bytes configuration; // from the last change entry; points into entries
+    size_t shed;                   // so many of the first entries have left their bytes on disk
+    size_t held, most;             // bytes of the others
 };
+
+// Keeps only the newest commands in memory, as guard_shed() does later.
+static void load_shed(struct loading *l)
+{
+    while (l->held > l->most) {
+        struct raft_entry *e = &l->entries[l->shed++];
+
+        l->held -= e->buf.len;
+        if (e->type == RAFT_COMMAND) {
+            raft_free(e->buf.base);
+            e->buf.base = NULL;
+        }
+    }
+}
 
 static int load_record(void *arg, uint64_t index, const struct wf_record *record)
 {
@@ -65,6 +81,8 @@ static int load_record(void *arg, uint64_t index, const struct wf_record *record
     if (record->type == WF_RECORD_CHANGE)
         l->configuration = (struct wf_bytes){e->buf.base, e->buf.len};
     l->n++;
+    l->held += record->data.len;
+    load_shed(l);
     return WF_OK;
 }
 
@@ -80,7 +98,7 @@ int guard_load(struct raft_io *io, raft_term *term, raft_id *vote, struct raft_s
 {
     struct wf_guard *g = io->impl;
     struct wf_log_state state = {0};
-    struct loading l = {0};
+    struct loading l = {.most = g->memory_bytes};
     struct wf_err err = {0};
     int rc = g->store->load(g->store->ctx, &state, load_record, &l, &err);
 
@@ -109,6 +127,7 @@ int guard_load(struct raft_io *io, raft_term *term, raft_id *vote, struct raft_s
     *entries = l.entries;
     *n = l.n;
     g->next_index = state.first_index + l.n;
+    g->shed = g->weighed = state.first_index - 1 + l.shed;
     return 0;
 }
 
@@ -216,6 +235,7 @@ int guard_truncate(struct raft_io *io, raft_index index)
     // index and term were appended again, both would share a reference and be freed twice.
     g->cut_wait = g->appends_pending;
     g->next_index = index;
+    guard_cut(g, index);
     g->store->truncate(g->store->ctx, index, on_truncated, op);
     return 0;
 }
@@ -324,12 +344,14 @@ int guard_snapshot_put(struct raft_io *io, unsigned trailing, struct raft_io_sna
     fill_manifest(&op->manifest, snapshot, g->b32_term != 0 ? g->b32_term : snapshot->term);
     if (op->install) {
         g->installing = true;
+        guard_cut(g, 1);
         g->next_index = snapshot->index + 1;
         keep = WF_KEEP_NONE;
     } else {
         keep = snapshot->index > trailing ? snapshot->index - trailing + 1 : 1;
     }
     g->store->snapshot_put(g->store->ctx, &op->manifest, keep, on_snapshot_stored, op);
+    g->kept = op->install ? snapshot->index + 1 : keep;
     return 0;
 }
 
@@ -357,6 +379,8 @@ void guard_op_abandon(struct guard_op *op)
         snapshot_finish(op, RAFT_CANCELED);
         break;
     default:
+        if (op->kind == GUARD_READ)
+            free(op->read.piece);
         guard_op_unlink(op, &op->guard->disk);
         free(op);
         break;

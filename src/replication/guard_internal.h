@@ -12,7 +12,26 @@
 
 // An operation that libraft waits for: a disk operation of the store, or a completion that must not
 // run inside the call that requested it.
-enum guard_op_kind { GUARD_APPEND, GUARD_TRUNCATE, GUARD_SNAPSHOT, GUARD_SEND, GUARD_SNAPSHOT_GET };
+enum guard_op_kind {
+    GUARD_APPEND,
+    GUARD_TRUNCATE,
+    GUARD_SNAPSHOT,
+    GUARD_SEND,
+    GUARD_SNAPSHOT_GET,
+    GUARD_READ, // ours: libraft knows nothing of it
+};
+
+enum { FEED_PIECES = 8 }; // sent and not acknowledged: half of WF_PEER_QUEUE_MAX
+
+// A follower that is sent entries from the disk (guard_feed.c).
+struct guard_feed {
+    uint64_t to, term;
+    uint64_t next;              // the entry that it is sent next; 0: the feed has ended
+    uint64_t ends[FEED_PIECES]; // the last index of each of the last pieces
+    unsigned pieces;            // sent so far
+    bool probe;                 // one small piece only
+    bool reading;               // the slot stays until the read is done
+};
 
 struct guard_op {
     struct wf_guard *guard;
@@ -39,6 +58,11 @@ struct guard_op {
             struct raft_io_snapshot_get *req;
             raft_io_snapshot_get_cb cb;
         } get;
+        struct {
+            struct guard_feed *feed;
+            uint64_t term;
+            struct wf_log_piece *piece; // owned
+        } read;
     };
 };
 
@@ -75,6 +99,13 @@ struct wf_guard {
     struct guard_op *stored;
     struct wf_manifest manifest; // copy of the stored manifest
 
+    // --- entries whose bytes are only on disk (guard_window.c)
+    size_t memory_bytes, piece_bytes;
+    uint64_t shed;              // the commands up to this index have no bytes in memory
+    uint64_t weighed, held;     // the entries after shed, up to weighed, have held bytes
+    uint64_t kept;              // the store has dropped the records below, or is about to
+    struct wf_log_piece *piece; // what wf_guard_entry() has read last
+
     // --- follower
     // B1: up to index match, our log is known to equal that of the leader of match_term.
     uint64_t match_term, match;
@@ -93,6 +124,9 @@ struct wf_guard {
     struct wf_timer tell; // tells tell_index to those who have not been sent it by then
     uint64_t tell_index;
     bool telling; // that timer runs
+
+    struct guard_feed feeds[WF_MEMBERS_MAX];
+    unsigned n_feeds; // the slots from here on are free
 
     // B32: the true term of a snapshot that is installed over a stale log; else 0.
     uint64_t b32_term;
@@ -129,6 +163,23 @@ struct raft_snapshot *guard_make_snapshot(const struct wf_manifest *m);
 
 // guard_recv.c: applies what the leader has committed and this follower has stored.
 void guard_follow_commit(struct wf_guard *g);
+
+// guard_window.c
+void guard_shed(struct wf_guard *g);                // call between calls into libraft
+void guard_cut(struct wf_guard *g, uint64_t index); // the entries from index on are dropped
+void guard_drop_piece(struct wf_guard *g);
+// Makes a piece of the entries from first on, up to last and to about max bytes, as wf_raft_entry()
+// gives them. with_room: the store is to fill it. free() it. NULL: out of memory.
+struct wf_log_piece *guard_piece(const struct wf_guard *g, uint64_t first, uint64_t last,
+                                 size_t max, bool with_room);
+// Returns true if a record that was read is libraft's entry at index. Else the node ends.
+bool guard_is_entry(struct wf_guard *g, uint64_t index, const struct wf_record *read);
+
+// guard_feed.c
+// Returns true if libraft's append is not to be sent, because the follower is served from the disk. It
+// has been sent a heartbeat instead, with the result *rc.
+bool guard_feeds(struct wf_guard *g, uint64_t to, const struct raft_append_entries *a, int *rc);
+void guard_feed_all(struct wf_guard *g); // call between calls into libraft
 
 // guard_send.c
 // The commit index may have moved. Followers are told soon, unless an entry tells them first.

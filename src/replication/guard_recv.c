@@ -44,12 +44,12 @@ static bool prev_matches(const struct wf_guard *g, const struct append_view *v)
 //
 // B36: two leaders of one term are possible after the disk of a voter was set back, because it has
 // forgotten whom it had elected. Their entries have the same index and term.
-static bool differs(const struct wf_guard *g, uint64_t index, const struct wf_record *theirs)
+static bool differs(struct wf_guard *g, uint64_t index, const struct wf_record *theirs)
 {
     uint64_t term = wf_raft_term_of(&g->raft, index);
     struct wf_record ours;
 
-    if (term == 0 || term != theirs->term || !ON(g, B36) || !wf_raft_entry(&g->raft, index, &ours))
+    if (term == 0 || term != theirs->term || !ON(g, B36) || !wf_guard_entry(g, index, &ours))
         return term != 0 && term != theirs->term;
     return ours.type != theirs->type ||
            (ours.type == WF_RECORD_COMMAND &&
@@ -59,7 +59,7 @@ static bool differs(const struct wf_guard *g, uint64_t index, const struct wf_re
 
 // Returns the first index at which this append shows a difference between the leader's log and
 // ours; 0: none.
-static uint64_t find_conflict(const struct wf_guard *g, const struct append_view *v)
+static uint64_t find_conflict(struct wf_guard *g, const struct append_view *v)
 {
     uint64_t term = v->prev != 0 ? wf_raft_term_of(&g->raft, v->prev) : 0;
 
@@ -94,6 +94,8 @@ static bool roll_back_membership(struct wf_guard *g, const struct append_view *v
     uint64_t conflict = find_conflict(g, v);
     struct wf_err err;
 
+    if (g->dead)
+        return false; // an entry of ours could not be read, so it was not compared
     if (!ON(g, M2) || conflict == 0 || wf_raft_configuration_uncommitted(&g->raft) < conflict)
         return true;
     if (wf_raft_reconfigure(&g->raft, conflict, &g->manifest) == WF_OK)

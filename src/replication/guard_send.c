@@ -41,11 +41,14 @@ static void note_told(struct wf_guard *g, uint64_t to, uint64_t commit)
 static int send_append(struct wf_guard *g, uint64_t to, const struct raft_append_entries *a)
 {
     struct wf_raft_progress p = {0};
-    struct wf_record *records = calloc(a->n_entries + 1, sizeof *records);
+    struct wf_record *records;
     struct wf_msg m = {.kind = WF_MSG_APPEND};
     unsigned from = 0;
     int rc;
 
+    if (guard_feeds(g, to, a, &rc))
+        return rc;
+    records = calloc(a->n_entries + 1, sizeof *records);
     if (!records)
         return WF_RESOURCE_EXHAUSTED;
     (void)wf_raft_progress_of(&g->raft, to, &p);

@@ -36,15 +36,15 @@ static uint64_t record_bytes(const struct wf_node *n, uint64_t index)
 }
 
 // Returns how many entries up to index to keep. That is as many as fit in log_trailing_bytes, and
-// also all entries behind an image that is being sent to a peer, up to four times those bytes.
-// Without them the peer would at once need another image.
+// also all entries behind an image that is being sent to a peer: those since the last image, and up to
+// four times those bytes more. Without them the peer would at once need another image.
 static uint64_t trailing_at(const struct wf_node *n, uint64_t index)
 {
     uint64_t keep = n->opts.log_trailing_bytes, bytes = 0, i = index, needed = ship_lowest(n);
 
     while (i >= wf_raft_first(node_raft(n)) && i > 0) {
         bytes += record_bytes(n, i);
-        if (bytes > keep && (needed == 0 || i <= needed || bytes > 4 * keep))
+        if (bytes > keep && (needed == 0 || i <= needed || bytes > n->log_bytes + 4 * keep))
             break;
         i--;
     }
@@ -235,11 +235,50 @@ static void lose_patience(struct wf_node *n)
     answer(n, &err);
 }
 
+// Returns the bytes of log between an image of this size and the next one.
+static uint64_t image_interval(uint64_t size)
+{
+    if (size / 2 < WF_IMAGE_EVERY_BYTES)
+        return WF_IMAGE_EVERY_BYTES;
+    return size / 2 < WF_IMAGE_EVERY_BYTES_MAX ? size / 2 : WF_IMAGE_EVERY_BYTES_MAX;
+}
+
+// A log that grows on must not take the room that its image needs. So the disk is looked at after each
+// WF_IMAGE_EVERY_BYTES, and the image is made early if it is tight.
+static bool log_is_long(struct wf_node *n)
+{
+    const struct wf_manifest *last = wf_guard_manifest(n->guard);
+    const struct wf_files *files = n->env->files;
+    struct wf_image_info info;
+    struct wf_err err;
+    wf_unix_ms time;
+
+    if (wf_raft_applied(node_raft(n)) >= last->index + WF_IMAGE_EVERY_ENTRIES)
+        return true;
+    if (n->opts.image_every_bytes != 0)
+        return n->log_bytes >= n->opts.image_every_bytes;
+    if (n->log_bytes < n->images->room_seen)
+        n->images->room_seen = 0; // there is a new image
+    if (n->log_bytes < n->images->room_seen + WF_IMAGE_EVERY_BYTES)
+        return false;
+    if (last->index == 0 || wf_manifest_decode(last->data, &time, &info) != WF_OK)
+        return true;
+    uint64_t interval = image_interval(info.size);
+    // The state and its image grow with the log, by about twice its bytes each.
+    if (n->log_bytes >= interval ||
+        files->need(files->ctx, n->image_dir, info.size + 5 * interval, &err) != WF_OK)
+        return true;
+    n->images->room_seen = n->log_bytes < interval - WF_IMAGE_EVERY_BYTES
+                               ? n->log_bytes
+                               : interval - WF_IMAGE_EVERY_BYTES;
+    return false;
+}
+
 void image_make_turn(struct wf_node *n)
 {
     lose_patience(n);
-    if (n->images->due || n->images->job.running || n->log_bytes < n->opts.image_every_bytes ||
-        (NODE_ON(n, B28) && node_now_ms(n) < n->images->retry_ms))
+    if (n->images->due || n->images->job.running ||
+        (NODE_ON(n, B28) && node_now_ms(n) < n->images->retry_ms) || !log_is_long(n))
         return;
     n->images->due = true;
     wf_guard_snapshot_at_next(n->guard, true);

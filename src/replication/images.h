@@ -83,6 +83,7 @@ struct images {
     bool due;          // libraft is to ask for one at the next entry
     bool wanted;       // somebody waits for one, since wanted_ms
     uint64_t wanted_ms;
+    uint64_t room_seen; // log_bytes when the disk was last seen to have room for a longer log
     struct answer *answer;
     // shipping
     uint64_t budget, budget_ms; // bytes that may be sent until the next tick, and when that was set

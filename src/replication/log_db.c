@@ -17,6 +17,8 @@ static const char *const statements[WF_SQL_COUNT_] = {
     [WF_SQL_META_SET] = "INSERT OR REPLACE INTO meta VALUES (?1, ?2, ?3)",
     [WF_SQL_INSERT] = "INSERT INTO log VALUES (?1, ?2, ?3, ?4, ?5, ?6)",
     [WF_SQL_HASH] = "SELECT hash FROM log WHERE idx = ?1",
+    [WF_SQL_PIECE] =
+        "SELECT idx, term, type, previous, hash, data FROM log WHERE idx > ?1 ORDER BY idx",
     [WF_SQL_DROP_FROM] = "DELETE FROM log WHERE idx >= ?1",
     [WF_SQL_GARBAGE] = "SELECT idx, length(data) FROM log WHERE idx <= ?1 ORDER BY idx",
     [WF_SQL_SWEEP] = "DELETE FROM log WHERE idx <= ?1",
@@ -176,11 +178,10 @@ static int damaged(struct wf_log_db *db, uint64_t index, const char *how, struct
     return wf_fail(err, WF_DATA_LOSS, "%s/log.db: %s", db->dir, why);
 }
 
-// Checks that the present row is the one after last_index, and moves last_index to it.
-static int check_row(struct wf_log_db *db, sqlite3_stmt *s, struct wf_record *record,
-                     struct wf_err *err)
+// Checks that the present row is record `want` and follows the hash in chain, which becomes its own.
+static int check_row(struct wf_log_db *db, sqlite3_stmt *s, uint64_t want,
+                     uint8_t chain[WF_HASH_SIZE], struct wf_record *record, struct wf_err *err)
 {
-    uint64_t want = db->last_index + 1;
     uint64_t index = (uint64_t)sqlite3_column_int64(s, 0);
     int64_t type = sqlite3_column_int64(s, 2);
     uint8_t hash[WF_HASH_SIZE];
@@ -191,16 +192,25 @@ static int check_row(struct wf_log_db *db, sqlite3_stmt *s, struct wf_record *re
     if (type < WF_RECORD_COMMAND || type > WF_RECORD_CHANGE)
         return damaged(db, index, "has been altered", err);
     record->type = (enum wf_record_type)type;
-    if (!is_hash(column(s, 3), db->last_hash))
+    if (!is_hash(column(s, 3), chain))
         return damaged(db, index, "does not follow the one before it", err);
-    wf_chain_record(db->last_hash, index, record, hash);
+    wf_chain_record(chain, index, record, hash);
     if (!is_hash(column(s, 4), hash))
         return damaged(db, index, "has been altered", err);
-    if (index == db->marked.index && db->marked.generation >= db->base.generation &&
-        memcmp(hash, db->marked.hash, sizeof hash) != 0)
-        return damaged(db, index, "is not the one that was made durable", err);
-    db->last_index = index;
-    memcpy(db->last_hash, hash, sizeof hash);
+    memcpy(chain, hash, sizeof hash);
+    return WF_OK;
+}
+
+// Checks that the present row is the one after last_index, and moves last_index to it.
+static int load_row(struct wf_log_db *db, sqlite3_stmt *s, struct wf_record *record,
+                    struct wf_err *err)
+{
+    int rc = check_row(db, s, db->last_index + 1, db->last_hash, record, err);
+    if (rc != WF_OK)
+        return rc;
+    if (++db->last_index == db->marked.index && db->marked.generation >= db->base.generation &&
+        memcmp(db->last_hash, db->marked.hash, WF_HASH_SIZE) != 0)
+        return damaged(db, db->last_index, "is not the one that was made durable", err);
     return WF_OK;
 }
 
@@ -208,25 +218,18 @@ typedef int (*each_fn)(void *arg, uint64_t index, const struct wf_record *record
 
 static int read_rows(struct wf_log_db *db, each_fn each, void *arg, struct wf_err *err)
 {
-    sqlite3_stmt *s = NULL;
-    int rc = sqlite3_prepare_v2(db->sql,
-                                "SELECT idx, term, type, previous, hash, data FROM log"
-                                " WHERE idx > ?1 ORDER BY idx",
-                                -1, &s, NULL);
-    if (rc != SQLITE_OK)
-        return wf_log_db_fail(db, err, "cannot read");
+    sqlite3_stmt *s = wf_log_db_use(db, WF_SQL_PIECE);
     sqlite3_bind_int64(s, 1, (sqlite3_int64)db->base.index);
-    int step;
-    rc = WF_OK;
+    int step, rc = WF_OK;
     while (rc == WF_OK && (step = sqlite3_step(s)) == SQLITE_ROW) {
         struct wf_record record;
-        rc = check_row(db, s, &record, err);
+        rc = load_row(db, s, &record, err);
         if (rc == WF_OK && each)
             rc = each(arg, db->last_index, &record);
     }
     if (rc == WF_OK && step != SQLITE_DONE)
         rc = wf_log_db_fail(db, err, "cannot read");
-    sqlite3_finalize(s);
+    sqlite3_reset(s);
     return rc;
 }
 
@@ -312,13 +315,52 @@ static int hash_at(struct wf_log_db *db, uint64_t index, uint8_t out[WF_HASH_SIZ
     }
     sqlite3_stmt *s = wf_log_db_use(db, WF_SQL_HASH);
     sqlite3_bind_int64(s, 1, (sqlite3_int64)index);
-    int rc = WF_OK;
-    if (sqlite3_step(s) != SQLITE_ROW)
+    int rc = WF_OK, step = sqlite3_step(s);
+    if (step == SQLITE_DONE)
+        rc = damaged(db, index, "is missing", err);
+    else if (step != SQLITE_ROW)
         rc = wf_log_db_fail(db, err, "cannot read");
     else if (sqlite3_column_bytes(s, 0) != WF_HASH_SIZE)
         rc = damaged(db, index, "has been altered", err);
     else
         memcpy(out, sqlite3_column_blob(s, 0), WF_HASH_SIZE);
+    sqlite3_reset(s);
+    return rc;
+}
+
+// Copies the next row to record i of the piece. *used counts the bytes of its room.
+static int read_row(struct wf_log_db *db, sqlite3_stmt *s, struct wf_log_piece *piece, unsigned i,
+                    uint8_t chain[WF_HASH_SIZE], size_t *used, struct wf_err *err)
+{
+    struct wf_record *record = &piece->records[i];
+    int step = sqlite3_step(s);
+    if (step == SQLITE_DONE)
+        return damaged(db, piece->first + i, "is missing", err);
+    if (step != SQLITE_ROW)
+        return wf_log_db_fail(db, err, "cannot read");
+    // SQLite gives no bytes if it has no memory for them. That is no damage.
+    if (!sqlite3_column_blob(s, 5) && sqlite3_errcode(db->sql) == SQLITE_NOMEM)
+        return wf_log_db_fail(db, err, "cannot read");
+    int rc = check_row(db, s, piece->first + i, chain, record, err);
+    if (rc != WF_OK)
+        return rc;
+    if (record->data.len > piece->size - *used)
+        return damaged(db, piece->first + i, "is not the one that was written", err);
+    record->data.data = memcpy(piece->room + *used, record->data.data, record->data.len);
+    *used += record->data.len;
+    return WF_OK;
+}
+
+int wf_log_db_read(struct wf_log_db *db, struct wf_log_piece *piece, struct wf_err *err)
+{
+    WF_ASSERT(db->loaded && piece->n > 0);
+    uint8_t chain[WF_HASH_SIZE];
+    size_t used = 0;
+    int rc = hash_at(db, piece->first - 1, chain, err);
+    sqlite3_stmt *s = wf_log_db_use(db, WF_SQL_PIECE);
+    sqlite3_bind_int64(s, 1, (sqlite3_int64)piece->first - 1);
+    for (unsigned i = 0; i < piece->n && rc == WF_OK; i++)
+        rc = read_row(db, s, piece, i, chain, &used, err);
     sqlite3_reset(s);
     return rc;
 }

@@ -30,6 +30,7 @@ enum wf_log_stmt { // prepared statements
     WF_SQL_META_SET,
     WF_SQL_INSERT,
     WF_SQL_HASH,
+    WF_SQL_PIECE,
     WF_SQL_DROP_FROM,
     WF_SQL_GARBAGE,
     WF_SQL_SWEEP,
@@ -85,6 +86,10 @@ void wf_log_db_close(struct wf_log_db *db);
 int wf_log_db_load(struct wf_log_db *db,
                    int (*each)(void *arg, uint64_t index, const struct wf_record *record),
                    void *arg, struct wf_err *err);
+
+// Fills a piece (log_store.h). Checks each record's hash, and that it follows the one before it.
+// Returns WF_DATA_LOSS and sets db->lost if one does not. Requires wf_log_db_load().
+int wf_log_db_read(struct wf_log_db *db, struct wf_log_piece *piece, struct wf_err *err);
 
 int wf_log_db_begin(struct wf_log_db *db, struct wf_err *err);
 // Commits. The transaction is durable on return. Then updates the mark.

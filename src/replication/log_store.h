@@ -31,6 +31,16 @@ struct wf_record {
     struct wf_bytes data; // opaque; never NULL, but may be empty
 };
 
+// Records that follow each other in the log. The reader sets first and n, and gives size bytes of room
+// for their data. The store fills in the records.
+struct wf_log_piece {
+    uint64_t first;
+    unsigned n;
+    uint8_t *room;
+    size_t size;
+    struct wf_record records[];
+};
+
 // A raft snapshot. It does not hold the state, but a manifest that names the state image, and the
 // configuration that was in force at index.
 struct wf_manifest {
@@ -108,6 +118,13 @@ struct wf_log_store {
     // only during the call.
     void (*append)(void *ctx, uint64_t first, const struct wf_record *records, unsigned n,
                    wf_store_cb cb, void *arg);
+
+    // Reads a piece of the log as the operations requested before leave it, and checks each
+    // record's hash. The piece must stay valid until cb is called. A record that is missing, damaged
+    // or too long for the room gives WF_DATA_LOSS, and stops the store like a failed write.
+    void (*read)(void *ctx, struct wf_log_piece *piece, wf_store_cb cb, void *arg);
+    // The same, and waits for it. The records must be durable.
+    int (*read_now)(void *ctx, struct wf_log_piece *piece, struct wf_err *err);
 
     // Drops all records from index on.
     void (*truncate)(void *ctx, uint64_t index, wf_store_cb cb, void *arg);

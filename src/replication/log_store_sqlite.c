@@ -126,6 +126,25 @@ static void store_append(void *ctx, uint64_t first, const struct wf_record *reco
     wf_log_writer_ask(&s->writer, op);
 }
 
+static void store_read(void *ctx, struct wf_log_piece *piece, wf_store_cb cb, void *arg)
+{
+    struct wf_log_op *op = wf_log_op_new(WF_LOG_READ, 0, cb, arg);
+    if (!op) {
+        wf_log_writer_no_memory(&store_of(ctx)->writer, cb, arg);
+        return;
+    }
+    op->piece = piece;
+    wf_log_writer_ask(&store_of(ctx)->writer, op);
+}
+
+static int store_read_now(void *ctx, struct wf_log_piece *piece, struct wf_err *err)
+{
+    struct wf_log_op *op = wf_log_op_new(WF_LOG_READ, 0, NULL, NULL);
+    if (op)
+        op->piece = piece;
+    return wf_log_writer_wait(&store_of(ctx)->writer, op, err);
+}
+
 static void store_truncate(void *ctx, uint64_t index, wf_store_cb cb, void *arg)
 {
     struct wf_log_op *op = wf_log_op_new(WF_LOG_TRUNCATE, 0, cb, arg);
@@ -308,6 +327,8 @@ static void set_ops(struct store *s)
         .load = store_load,
         .set_vote = store_set_vote,
         .append = store_append,
+        .read = store_read,
+        .read_now = store_read_now,
         .truncate = store_truncate,
         .snapshot_put = store_snapshot_put,
         .bootstrap = store_bootstrap,

@@ -65,6 +65,8 @@ static int carry_out(struct wf_log_writer *w, struct wf_log_op *op, struct wf_er
         return wf_log_db_set_vote(db, op->first, op->vote, err);
     case WF_LOG_VALUE:
         return wf_log_db_set(db, op->key, op->value, err);
+    case WF_LOG_READ:
+        return wf_log_db_read(db, op->piece, err);
     }
     WF_UNREACHABLE();
 }
@@ -72,8 +74,13 @@ static int carry_out(struct wf_log_writer *w, struct wf_log_op *op, struct wf_er
 // Writes the operations in one transaction.
 static int commit_group(struct wf_log_writer *w, struct wf_log_op *group, struct wf_err *err)
 {
+    int rc = WF_OK;
+    for (; group && group->kind == WF_LOG_READ && rc == WF_OK; group = STAILQ_NEXT(group, next))
+        rc = carry_out(w, group, err); // needs no transaction
+    if (!group || rc != WF_OK)
+        return rc;
     wf_mono_ns begin = wf_clock_mono_ns();
-    int rc = wf_log_db_begin(&w->db, err);
+    rc = wf_log_db_begin(&w->db, err);
     for (struct wf_log_op *op = group; op && rc == WF_OK; op = STAILQ_NEXT(op, next))
         rc = carry_out(w, op, err);
     // Remove dropped records in the same transaction, faster than new ones arrive. This needs no

@@ -1,8 +1,8 @@
 // SPDX-License-Identifier: Apache-2.0
 // The log thread: writes operations to a log database in the order of the requests. All waiting
 // operations go into one transaction and share one fsync. Between transactions the thread keeps the
-// files small. After a failed write or sync it writes nothing more, and reports the reason to the
-// callers that wait.
+// files small. Reads take their place in the same order. After a failed read, write or sync it does
+// nothing more, and reports the reason to the callers that wait.
 //
 // The owner embeds the struct and calls the functions on the loop's thread. Before
 // wf_log_writer_start() the database belongs to the owner, and wf_log_writer_wait() writes at once.
@@ -27,9 +27,10 @@ enum wf_log_op_kind {
     WF_LOG_SNAPSHOT,
     WF_LOG_VOTE,
     WF_LOG_VALUE,
+    WF_LOG_READ,
 };
 
-// One operation to write.
+// One operation of the log thread.
 struct wf_log_op {
     STAILQ_ENTRY(wf_log_op) next;
     enum wf_log_op_kind kind;
@@ -42,6 +43,7 @@ struct wf_log_op {
     struct wf_manifest manifest; // a copy, freed with the operation
     const char *key;             // value: its key
     struct wf_bytes value;
+    struct wf_log_piece *piece; // read: belongs to the caller
     unsigned n;
     struct wf_record records[];
 };

@@ -72,6 +72,12 @@ void node_wake(struct wf_node *n)
     n->env->soon(n->env->ctx, &whole(n)->soon);
 }
 
+void node_busy(struct wf_node *n)
+{
+    if (n->started && whole(n)->events.on_busy)
+        whole(n)->events.on_busy(whole(n)->events.ctx);
+}
+
 struct raft *node_raft(const struct wf_node *n)
 {
     return wf_guard_raft(n->guard);
@@ -475,8 +481,6 @@ static void fill_options(struct wf_node *n, const struct wf_node_options *opts)
         o->election_timeout_ms = ELECTION_TIMEOUT_MS;
     if (o->heartbeat_timeout_ms == 0)
         o->heartbeat_timeout_ms = HEARTBEAT_MS;
-    if (o->image_every_bytes == 0)
-        o->image_every_bytes = WF_IMAGE_EVERY_BYTES;
     if (o->log_trailing_bytes == 0)
         o->log_trailing_bytes = WF_LOG_TRAILING_BYTES;
     if (o->stock)
@@ -552,7 +556,9 @@ static int start_guard(struct wf_node *n, struct wf_err *err)
                                     n->opts.election_timeout_ms,
                                     n->opts.heartbeat_timeout_ms,
                                     n->opts.guards,
-                                    n->fenced ? 0 : apply_index(n)};
+                                    n->fenced ? 0 : apply_index(n),
+                                    n->opts.log_memory_bytes,
+                                    n->opts.log_piece_bytes};
     struct wf_guard_events events = {n,       on_settled, on_guard_fatal, on_conflict,
                                      on_ship, have_image, on_install};
 

@@ -83,8 +83,10 @@ struct wf_node_options {
     unsigned election_timeout_ms;  // base value; 0: default
     unsigned heartbeat_timeout_ms; // 0: default
     const char *image_dir;         // a directory that holds only state images
-    // Bytes of log after which a new image is made; 0: WF_IMAGE_EVERY_BYTES.
+    // Bytes of log after which a new image is made; 0: by the size of the state.
     uint64_t image_every_bytes;
+    size_t log_memory_bytes;     // of applied entries that stay in memory; 0: WF_LOG_MEMORY_BYTES
+    size_t log_piece_bytes;      // read from the log at a time; 0: WF_APPEND_MAX
     uint64_t log_trailing_bytes; // bytes of log kept behind an image; 0: WF_LOG_TRAILING_BYTES
     uint32_t guards;             // 0: all; tests switch some off (guard.h)
     bool stock;                  // tests: run libraft without any guard
@@ -105,6 +107,9 @@ struct wf_node_events {
     void (*on_fatal)(void *ctx, const struct wf_err *why);
     // A member has sent this with wf_node_gossip(). May be NULL.
     void (*on_gossip)(void *ctx, uint64_t from, struct wf_bytes packet);
+    // The node is replaying a long log, and the loop makes no turn: call wf_node_keep_alive(). May
+    // be NULL.
+    void (*on_busy)(void *ctx);
 };
 
 // Creates and starts a node. The store must be open and hold this node's identity. Everything that

@@ -76,6 +76,7 @@ bool node_leads(const struct wf_node *n);
 uint64_t node_leader(const struct wf_node *n); // 0: none known
 int node_send(struct wf_node *n, uint64_t to, const struct wf_msg *msg);
 void node_wake(struct wf_node *n); // lets all parts have their turn after the events of this one
+void node_busy(struct wf_node *n); // tells the owner that the loop is held up by a replay
 void node_fatal(struct wf_node *n, const struct wf_err *why);
 void node_finish_stop(struct wf_node *n); // call when jobs_pending has fallen and the node stops
 

@@ -103,6 +103,21 @@ bool wf_raft_entry(const struct raft *r, uint64_t index, struct wf_record *out)
     return true;
 }
 
+bool wf_raft_shed(struct raft *r, uint64_t index)
+{
+    struct raft_entry *e = (struct raft_entry *)log_at(r, index);
+    const struct raft_entry_ref *ref = &r->log.refs[(index - 1) % r->log.refs_size];
+
+    WF_ASSERT(e && !e->batch && ref->index == index);
+    if (ref->count != 1 || ref->next)
+        return false;
+    if (e->type == RAFT_COMMAND) {
+        raft_free(e->buf.base);
+        e->buf.base = NULL; // libraft frees no NULL, and never looks into a command
+    }
+    return true;
+}
+
 bool wf_raft_disown(struct raft *r, uint64_t index)
 {
     struct raft_entry *e = (struct raft_entry *)log_at(r, index);

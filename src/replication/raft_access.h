@@ -30,7 +30,11 @@ uint64_t wf_raft_snapshot_index(const struct raft *r); // index of the last snap
 void wf_raft_set_snapshot_term(struct raft *r, uint64_t term);
 uint64_t wf_raft_term_of(const struct raft *r, uint64_t index); // 0: not known
 // Returns the entry at index; libraft owns its bytes. Returns false if the entry is not held.
+// A command whose bytes are only on disk has its length, and NULL for them: see wf_guard_entry().
 bool wf_raft_entry(const struct raft *r, uint64_t index, struct wf_record *out);
+// Frees the bytes of the entry at index, if it is a command. Returns false if a write or a send still
+// uses them.
+bool wf_raft_shed(struct raft *r, uint64_t index);
 // Gives our entry at index another term, so that libraft cuts it off when the leader's entry arrives.
 // Returns false if the entry is still being written.
 bool wf_raft_disown(struct raft *r, uint64_t index);

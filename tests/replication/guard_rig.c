@@ -80,6 +80,40 @@ static void append(void *ctx, uint64_t first, const struct wf_record *records, u
     ask(ctx, cb, arg);
 }
 
+static void fill(const struct rig *r, struct wf_log_piece *piece)
+{
+    uint8_t *at = piece->room;
+
+    assert_true(piece->first >= r->first && piece->first < r->first + r->n_log);
+    // What was appended since stays as the guard has described it.
+    for (unsigned i = 0; i < piece->n && piece->first + i < r->first + r->n_log; i++) {
+        const struct wf_record *record = &r->log[piece->first + i - r->first];
+
+        assert_true(at + record->data.len <= piece->room + piece->size);
+        piece->records[i] = *record;
+        piece->records[i].data.data = memcpy(at, record->data.data, record->data.len);
+        at += record->data.len;
+    }
+}
+
+static void read_piece(void *ctx, struct wf_log_piece *piece, wf_store_cb cb, void *arg)
+{
+    struct rig *r = ctx;
+
+    r->reads++;
+    fill(r, piece);
+    ask(r, cb, arg);
+}
+
+static int read_now(void *ctx, struct wf_log_piece *piece, struct wf_err *err)
+{
+    struct rig *r = ctx;
+
+    r->waits++;
+    fill(r, piece);
+    return r->unreadable ? wf_fail(err, WF_DATA_LOSS, "damaged") : WF_OK;
+}
+
 static void truncate_from(void *ctx, uint64_t index, wf_store_cb cb, void *arg)
 {
     (void)index;
@@ -112,6 +146,8 @@ static int net_send(void *ctx, uint64_t to, const struct wf_msg *msg)
 
     assert_true(r->n_sent < RIG_SENT_MAX);
     r->sent[r->n_sent].to = to;
+    if (msg->kind == WF_MSG_APPEND && msg->append.n > 0 && msg->append.entries[0].data.len > 0)
+        r->sent[r->n_sent].first_byte = msg->append.entries[0].data.data[0];
     r->sent[r->n_sent++].msg = *msg;
     return r->send_rc;
 }
@@ -219,6 +255,8 @@ void rig_init(struct rig *r, uint64_t id, unsigned n)
                                      .load = load,
                                      .set_vote = set_vote,
                                      .append = append,
+                                     .read = read_piece,
+                                     .read_now = read_now,
                                      .truncate = truncate_from,
                                      .snapshot_put = snapshot_put,
                                      .close = close_store};
@@ -233,8 +271,8 @@ void rig_init(struct rig *r, uint64_t id, unsigned n)
 
 void rig_start(struct rig *r, uint32_t guards)
 {
-    struct wf_guard_options opts = {r->id,  "n",       RIG_ELECTION_MS, RIG_HEARTBEAT_MS,
-                                    guards, r->applied};
+    struct wf_guard_options opts = {r->id,  "n",        RIG_ELECTION_MS, RIG_HEARTBEAT_MS,
+                                    guards, r->applied, r->memory_bytes, r->piece_bytes};
     struct wf_guard_events events = {r,       on_settled, on_fatal,  on_conflict,
                                      on_ship, have_image, on_install};
     struct wf_err err = {0};

@@ -10,7 +10,8 @@ enum { RIG_LOG_MAX = 64, RIG_SENT_MAX = 256, RIG_ELECTION_MS = 300, RIG_HEARTBEA
 
 struct rig_sent {
     uint64_t to;
-    struct wf_msg msg; // its arrays and bytes are not kept
+    struct wf_msg msg;  // its arrays and bytes are not kept
+    uint8_t first_byte; // of an append's first entry
 };
 
 struct rig {
@@ -26,6 +27,7 @@ struct rig {
     struct wf_record log[RIG_LOG_MAX];
     unsigned n_log;
     struct wf_manifest manifest;
+    size_t memory_bytes, piece_bytes;
     // what was asked of the store
     uint64_t stored_term, stored_vote;
     struct {
@@ -34,6 +36,8 @@ struct rig {
     } ops[RIG_SENT_MAX];
     unsigned ops_asked, ops_done;
     struct wf_manifest put; // index and term of the last snapshot_put
+    unsigned reads, waits;  // of the log: asked for, and waited for. They give what was loaded
+    bool unreadable;        // the latter fail
     // what was sent
     struct rig_sent sent[RIG_SENT_MAX];
     unsigned n_sent;

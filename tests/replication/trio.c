@@ -75,7 +75,7 @@ int trio_try(struct trio *c, unsigned i, struct wf_err *err)
 {
     struct trio_node *s = &c->s[i];
     struct wf_node_options opts = c->opts;
-    struct wf_node_events events = {s, on_applied, on_change, on_fatal, NULL};
+    struct wf_node_events events = {s, on_applied, on_change, on_fatal, NULL, NULL};
     int rc = wf_env_uv_init(&s->env, &c->loop, err);
     if (rc == WF_OK)
         rc = wf_log_store_sqlite_open(&s->store, s->dir, &c->loop, NULL, err);
@@ -163,7 +163,9 @@ void trio_found(struct trio *c)
     c->opts = (struct wf_node_options){.election_timeout_ms = 300,
                                        .heartbeat_timeout_ms = 50,
                                        .image_every_bytes = 200000,
-                                       .log_trailing_bytes = 50000};
+                                       .log_trailing_bytes = 50000,
+                                       .log_memory_bytes = 300,
+                                       .log_piece_bytes = 16000};
     for (unsigned i = 0; i < TRIO; i++) {
         struct trio_node *s = &c->s[i];
         s->cluster = c;

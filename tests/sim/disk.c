@@ -2,7 +2,7 @@
 // A log store that completes in order, late. What was asked for and is not complete is written and
 // not synced: a crash keeps a prefix of it, for the real store's transactions are one after the
 // other and a torn one ends them. Every record on the medium carries the hash that ties it to the
-// one before, as the real one's does, so that a bit that flips at rest is found at the next start.
+// one before, as the real one's does, so that a bit that flips is found at the next start or read.
 #include <raft.h>
 #include <stdlib.h>
 #include <string.h>
@@ -11,7 +11,7 @@
 #include "replication/log_chain.h"
 #include "sim.h"
 
-enum op_kind { OP_APPEND, OP_TRUNCATE, OP_SNAPSHOT };
+enum op_kind { OP_APPEND, OP_TRUNCATE, OP_SNAPSHOT, OP_READ };
 
 struct op {
     struct op *next;
@@ -22,6 +22,7 @@ struct op {
     struct rec *recs;
     unsigned n;
     struct wf_manifest manifest;
+    struct wf_log_piece *piece;
 };
 
 static uint8_t *copy(const void *data, size_t len)
@@ -96,6 +97,43 @@ static void put(struct disk *d, const struct rec *r)
     chain(d, d->n - 1, d->recs[d->n - 1].hash);
 }
 
+static int unreadable(const struct server *v, uint64_t index, struct wf_err *err)
+{
+    return wf_fail_reason(err, WF_DATA_LOSS, WF_WHY_UNREADABLE_LOG,
+                          "%s: record %llu does not check", v->name, (unsigned long long)index);
+}
+
+static bool checks(const struct disk *d, size_t i)
+{
+    uint8_t hash[WF_HASH_SIZE];
+
+    chain(d, i, hash);
+    return memcmp(hash, d->recs[i].hash, WF_HASH_SIZE) == 0;
+}
+
+static int read_piece(struct server *v, struct wf_log_piece *piece, struct wf_err *err)
+{
+    const struct disk *d = &v->disk;
+    size_t used = 0;
+
+    if (piece->first < d->first || piece->first + piece->n > d->first + d->n) {
+        sim_fail(v->sim, "%s reads %u records from %llu on, which its log does not have", v->name,
+                 piece->n, (unsigned long long)piece->first);
+        return unreadable(v, piece->first, err);
+    }
+    for (unsigned k = 0; k < piece->n; k++) {
+        size_t i = piece->first + k - d->first;
+        const struct rec *r = &d->recs[i];
+
+        if (!checks(d, i) || r->len > piece->size - used)
+            return unreadable(v, d->first + i, err);
+        piece->records[k] = record_of(r);
+        piece->records[k].data.data = memcpy(piece->room + used, r->data, r->len);
+        used += r->len;
+    }
+    return WF_OK;
+}
+
 // Make an operation durable. Takes what it holds.
 static void carry_out(struct server *v, struct op *op)
 {
@@ -125,6 +163,8 @@ static void carry_out(struct server *v, struct op *op)
         } else {
             cut_prefix(d, op->index);
         }
+        break;
+    case OP_READ:
         break;
     }
 }
@@ -168,17 +208,20 @@ static void complete(struct sim *s, struct event *e)
     struct op *op;
     struct wf_err err = {0};
 
-    (void)s;
     if (l->store_failed)
         return;
     op = take(l);
     if (!op)
         return; // a crash has emptied the queue
-    if (!l->dead && (l->server->disk_fails || l->server->disk_full)) {
+    if (!l->dead && (l->server->disk_fails || (l->server->disk_full && op->kind != OP_READ))) {
         l->server->disk_fails = false;
         l->store_failed = true;
-        wf_fail(&err, WF_RESOURCE_EXHAUSTED, "the log cannot be written");
+        wf_fail(&err, WF_RESOURCE_EXHAUSTED, "the log's disk fails");
         op->cb(op->arg, &err);
+    } else if (!l->dead && op->kind == OP_READ) {
+        s->pieces++;
+        l->store_failed = read_piece(l->server, op->piece, &err) != WF_OK;
+        op->cb(op->arg, l->store_failed ? &err : NULL);
     } else {
         if (!l->dead)
             carry_out(l->server, op);
@@ -235,12 +278,6 @@ static void store_identity(void *ctx, struct wf_node_identity *out)
     *out = l->server->disk.identity;
 }
 
-static int unreadable(const struct server *v, uint64_t index, struct wf_err *err)
-{
-    return wf_fail_reason(err, WF_DATA_LOSS, WF_WHY_UNREADABLE_LOG,
-                          "%s: record %llu does not check", v->name, (unsigned long long)index);
-}
-
 static int store_load(void *ctx, struct wf_log_state *out,
                       int (*each)(void *arg, uint64_t index, const struct wf_record *record),
                       void *arg, struct wf_err *err)
@@ -253,11 +290,9 @@ static int store_load(void *ctx, struct wf_log_state *out,
     *out = (struct wf_log_state){d->term, d->vote, d->manifest, d->first};
     for (size_t i = 0; i < d->n; i++) {
         struct wf_record r = record_of(&d->recs[i]);
-        uint8_t hash[WF_HASH_SIZE];
         int rc;
 
-        chain(d, i, hash);
-        if (memcmp(hash, d->recs[i].hash, WF_HASH_SIZE) != 0)
+        if (!checks(d, i))
             return unreadable(l->server, d->first + i, err);
         rc = each(arg, d->first + i, &r);
         if (rc != WF_OK)
@@ -297,6 +332,33 @@ static void store_append(void *ctx, uint64_t first, const struct wf_record *reco
                                    .len = records[i].data.len,
                                    .data = copy(records[i].data.data, records[i].data.len)};
     ask(l, op, cb, arg);
+}
+
+static void store_read(void *ctx, struct wf_log_piece *piece, wf_store_cb cb, void *arg)
+{
+    struct op *op = calloc(1, sizeof *op);
+
+    if (!op)
+        abort();
+    op->kind = OP_READ;
+    op->piece = piece;
+    ask(ctx, op, cb, arg);
+}
+
+// It takes no time here, and so must not ask for what an earlier operation is about to drop.
+static int store_read_now(void *ctx, struct wf_log_piece *piece, struct wf_err *err)
+{
+    struct life *l = ctx;
+
+    for (const struct op *op = l->ops; op; op = op->next)
+        if (op->kind == OP_SNAPSHOT && op->index > piece->first)
+            sim_fail(l->sim, "%s reads what an image has replaced", l->server->name);
+    l->sim->waits++;
+    if (l->server->disk_fails) {
+        l->server->disk_fails = false;
+        return wf_fail(err, WF_INTERNAL, "the log's disk fails");
+    }
+    return read_piece(l->server, piece, err);
 }
 
 static void store_truncate(void *ctx, uint64_t index, wf_store_cb cb, void *arg)
@@ -371,6 +433,8 @@ void sim_disk_init(struct life *l)
                                      .load = store_load,
                                      .set_vote = store_vote,
                                      .append = store_append,
+                                     .read = store_read,
+                                     .read_now = store_read_now,
                                      .truncate = store_truncate,
                                      .snapshot_put = store_snapshot,
                                      .fence = store_fence,

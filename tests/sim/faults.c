@@ -304,7 +304,16 @@ static void rot(struct sim *s, struct server *v)
     sim_trace(s, "%s has a BIT of its state FLIPPED at rest", v->name);
 }
 
-// A disk that lies is found out at the next start.
+static void give_up(struct sim *s, struct event *e)
+{
+    struct server *v = e->p;
+
+    (void)s;
+    if (!v->gone)
+        sim_lose(v, "its disk rots");
+}
+
+// A disk that lies is found out at the next start, or when the record is read.
 static void damage(struct sim *s)
 {
     struct server *v = any_server(s);
@@ -317,8 +326,14 @@ static void damage(struct sim *s)
     }
     if (!may_lose_one(s))
         return;
-    crash(s, v);
+    // An image may take a damaged record away before anybody reads it. The machine is lost all the same.
+    bool running =
+        !s->profile.membership && s->now + SEC(4) < MS(FAULTS_MS) && sim_aside(s, 0, 1) == 1;
+    if (!running)
+        crash(s, v);
     v->damaged = sim_disk_damage(v);
+    if (v->damaged && running)
+        sim_at(s, s->now + SEC(4), give_up, v);
     if (v->damaged)
         sim_trace(s, "%s is DAMAGED at rest", v->name);
 }

@@ -30,6 +30,7 @@ struct board {
     _Atomic bool enough; // the time is over
     _Atomic uint64_t next, done, failures;
     _Atomic uint64_t writes, reads, changes, crashes, images, installs, steps, pages, repeats;
+    _Atomic uint64_t served, pieces, waits;
     struct slot slots[JOBS_MAX];
 };
 
@@ -181,6 +182,9 @@ static void one_seed(const struct arguments *a, uint64_t seed)
     board->crashes += sim.crashes;
     board->images += sim.images_made;
     board->installs += sim.installs;
+    board->served += sim.pieces > 0;
+    board->pieces += sim.pieces;
+    board->waits += sim.waits;
     board->pages += sim.pages;
     board->repeats += sim.repeats;
     board->steps += sim.steps;
@@ -300,6 +304,10 @@ static void summary(const struct arguments *a)
                (unsigned long long)board->writes, (unsigned long long)board->reads,
                (unsigned long long)board->changes, (unsigned long long)board->crashes,
                (unsigned long long)board->images, (unsigned long long)board->installs);
+    if (!a->quiet)
+        printf("sim: runs_served_from_disk=%llu pieces=%llu reads_waited_for=%llu\n",
+               (unsigned long long)board->served, (unsigned long long)board->pieces,
+               (unsigned long long)board->waits);
     if (a->run.pager)
         printf("sim: pages=%llu repeats=%llu\n", (unsigned long long)board->pages,
                (unsigned long long)board->repeats);

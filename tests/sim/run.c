@@ -123,6 +123,15 @@ static void draw_lines(struct sim *s)
     }
 }
 
+// In most runs entries leave memory at once or soon, and whoever is behind is served from the disk.
+static void draw_window(struct sim *s)
+{
+    static const size_t memory[] = {1, 1, 500, 4000, 0}, piece[] = {2000, 16000, 0};
+
+    s->profile.log_memory = memory[s->seed % 5];
+    s->profile.log_piece = piece[s->seed % 3];
+}
+
 static void draw_profile(struct sim *s)
 {
     struct profile *p = &s->profile;
@@ -169,6 +178,7 @@ static void draw_profile(struct sim *s)
     p->full = !p->clocks && sim_aside(s, 0, 99) < 25; // where time jumps, anything is old
     p->one_clock = sim_aside(s, 0, 99) < 70;
     p->thief = sim_aside(s, 0, 99) < 40;
+    draw_window(s);
     if (s->opts.pager) { // its checks need a record that is right, and a time that does not jump
         p->corrupt = p->clocks = false;
         p->shortage = sim_chance(s, 400);

@@ -74,7 +74,9 @@ static void on_fatal(void *ctx, const struct wf_err *why)
         l->server->drop_state = true;
     else if (wf_reason_is(why->reason, WF_WHY_SCHEMA_NEWER) && is_spare(l))
         l->server->knows = WF_SCHEMA_VERSION; // somebody reads what it says
-    else if (!l->server->hurt)                // but for the disk errors that we made
+    else if (why->code == WF_DATA_LOSS && l->server->damaged)
+        return;                // it has read what rotted under it
+    else if (!l->server->hurt) // but for the disk errors that we made
         sim_fail(l->sim, "%s gave up: %s", l->server->name, why->msg);
 }
 
@@ -91,6 +93,8 @@ static void fill_options(struct server *v, struct wf_node_options *o, char *imag
                                   .guards = v->sim->opts.guards,
                                   .stock = v->sim->opts.stock};
     snprintf(o->name, sizeof o->name, "%s", v->name);
+    o->log_memory_bytes = p->log_memory;
+    o->log_piece_bytes = p->log_piece;
     o->image_every_bytes = UINT64_MAX / 2;
     if (!p->images)
         return;
@@ -144,7 +148,7 @@ void sim_server_start(struct server *v)
     struct life *l = life_new(v);
     char image_dir[WF_IMAGE_PATH_MAX];
     struct wf_node_options opts;
-    struct wf_node_events events = {l, on_applied, on_change, on_fatal, NULL};
+    struct wf_node_events events = {l, on_applied, on_change, on_fatal, NULL, NULL};
     struct wf_fsm fsm;
     struct wf_err err = {0};
 

@@ -171,6 +171,7 @@ struct profile {
     unsigned clients, think_ms;
     unsigned loss_pm, dup_pm, reorder_pm; // at most, per mille
     uint64_t jitter;                      // at most
+    size_t log_memory, log_piece;         // bytes; 0: as in a real node
     unsigned capacity;                    // messages on the way between two machines; 0: any
 };
 
@@ -250,6 +251,7 @@ struct sim {
     uint64_t reads_arrived, writes_arrived, writes_arrived_late;
     uint64_t changes, changes_refused, transfers, images_made, crashes, flips, installs, pages,
         repeats;
+    uint64_t pieces, waits; // reads of the log: for a follower, and those that a node waited for
     uint64_t trace_hash;
     char failure[400];
 };
