@@ -264,7 +264,7 @@ static bool log_is_long(struct wf_node *n)
     if (last->index == 0 || wf_manifest_decode(last->data, &time, &info) != WF_OK)
         return true;
     uint64_t interval = image_interval(info.size);
-    // The state and its image grow with the log, by about twice its bytes each.
+    // The state and its image grow with the log, each by up to twice its bytes.
     if (n->log_bytes >= interval ||
         files->need(files->ctx, n->image_dir, info.size + 5 * interval, &err) != WF_OK)
         return true;

@@ -15,7 +15,7 @@
 
 #define APPLICATION_ID 0x57464c47 // "WFLG"
 
-enum { CACHE_KIB = 4096, WAL_KEPT = 4 * 1024 * 1024, PATH_SIZE = 4096 };
+enum { CACHE_KIB = 1024, WAL_KEPT = 4 * 1024 * 1024, PATH_SIZE = 4096 };
 
 static const char schema[] =
     "CREATE TABLE log (idx INTEGER PRIMARY KEY, term INTEGER NOT NULL, type INTEGER NOT NULL,"

@@ -27,6 +27,9 @@ struct wf_state_image {
 // Sizes of one piece of work, for which a commit may have to wait.
 enum { PAGES_PER_STEP = 256, HASH_PIECE = 1024 * 1024 };
 
+// A copy sees each page once. And the heap of each pool thread keeps what a cache has taken.
+static const char small_cache[] = "PRAGMA cache_size = -256";
+
 // Copies a whole database to another connection. fd is the file written to, or -1. It is written to
 // disk step by step; otherwise, on a journaling file system, the next fsync of the raft log would
 // wait for the whole file.
@@ -76,6 +79,7 @@ static int pin(struct wf_state *s, struct wf_state_image *image, struct wf_err *
         rc = copy(&image->db, &s->db, -1, err);
     if (rc != WF_OK)
         return rc;
+    wf_db_exec(&image->db, small_cache);
     wf_db_run(&image->db, "BEGIN", "");
     wf_meta_load(&image->db, &m); // the first read pins the snapshot
     image->index = m.applied;
@@ -154,6 +158,7 @@ int wf_state_image_copy(struct wf_db *to, struct wf_db *from, int fd, struct wf_
 {
     wf_db_exec(to, "PRAGMA journal_mode = OFF");
     wf_db_exec(to, "PRAGMA synchronous = OFF"); // the whole file is fsynced afterwards
+    wf_db_exec(to, small_cache);
     int rc = begin_like(to, from, err);
     return rc == WF_OK ? copy(to, from, fd, err) : rc;
 }
