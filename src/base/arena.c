@@ -141,11 +141,14 @@ char *wf_arena_printf(struct wf_arena *a, const char *fmt, ...)
     va_list ap, again;
     va_start(ap, fmt);
     va_copy(again, ap);
-    int n = vsnprintf(NULL, 0, fmt, ap);
+    char *s = (char *)a->now.at;
+    size_t left = (size_t)(a->now.end - a->now.at);
+    int n = vsnprintf(s, left, fmt, ap);
     va_end(ap);
     WF_ASSERT(n >= 0);
-    char *s = wf_arena_alloc(a, (size_t)n + 1);
-    if (s)
+    if ((size_t)n < left)
+        a->now.at += n + 1;
+    else if ((s = take_more(a, (size_t)n + 1)))
         vsnprintf(s, (size_t)n + 1, fmt, again);
     va_end(again);
     return s;

@@ -74,6 +74,14 @@ static void texts(void **state)
     assert_string_equal(wf_arena_cut(&a, "na\xc3\xafve", 3), "na");
     assert_string_equal(wf_arena_cut(&a, "na\xc3\xafve", 100), "na\xc3\xafve");
     assert_string_equal(wf_arena_printf(&a, "%d %s", 7, "of nine"), "7 of nine");
+    for (int n = 0; n < 5000; n++) { // up to the end of a block, and beyond
+        struct wf_arena_mark mark = wf_arena_here(&a);
+        const char *text = wf_arena_printf(&a, "%*s", n, ""), *next = wf_arena_text(&a, "x");
+        assert_int_equal(strlen(text), n);
+        assert_true(next || n >= 4096);
+        wf_arena_back(&a, mark);
+    }
+    assert_null(wf_arena_printf(&a, "%*s", 9000, ""));
     char **list = wf_arena_grow(&a, NULL, 0, wf_arena_text(&a, "a"));
     list = wf_arena_grow(&a, list, 1, wf_arena_text(&a, "b"));
     assert_string_equal(list[0], "a");
