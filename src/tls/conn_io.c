@@ -13,9 +13,9 @@
 
 enum {
     ENCRYPT_STEP = 16 * 16384, // 16 full records, then see how much the kernel takes
-    FLUSH_ROUNDS = 8, // rounds of encrypting and sending in one turn, so that others get theirs
-    FIRST_CAP = 16 * 1024, // first size of the plaintext queue: one record
-    KEEP_CAP = 4 * 1024,   // larger empty buffers are freed, because most connections are idle
+    FLUSH_ROUNDS = 8,    // rounds of encrypting and sending in one turn, so that others get theirs
+    FIRST_CAP = 512,     // first size of the plaintext queue: a short answer
+    KEEP_CAP = 4 * 1024, // larger empty buffers are freed, because most connections are idle
 };
 
 // --- in ---
@@ -327,10 +327,7 @@ static bool encrypt(struct wf_conn *c)
     if (plain_left(c) > 0)
         return true;
     c->plain_at = 0;
-    if (c->plain.cap > KEEP_CAP)
-        wf_buf_free(&c->plain);
-    else
-        wf_buf_reset(&c->plain);
+    wf_buf_free(&c->plain);
     return true;
 }
 

@@ -36,6 +36,7 @@ struct wf_session {
     bool greeted;              // the first greeting is complete
     uint64_t data, extras;     // plaintext bytes both ways; handshake messages after the handshake
     bool handshaken;
+    bool has_read; // the last read gave plaintext
     bool goodbye;
     bool renegotiates;   // the peer has tried to; nothing more is sent
     const uint8_t *lent; // the caller's bytes until wf_session_keep()
@@ -678,8 +679,13 @@ int wf_session_read(struct wf_session *s, uint8_t *buf, size_t cap, size_t *n, b
     WF_ASSERT(s->handshaken && cap > 0);
     *n = 0;
     *eof = false;
+    // OpenSSL would allocate a buffer, only to find that the last read has used up the input.
+    if (s->has_read && s->lent_len == 0 && s->stash.len == 0 && s->refusal.code == WF_OK &&
+        SSL_pending(s->ssl) == 0 && !SSL_has_pending(s->ssl))
+        return WF_OK;
     ERR_clear_error();
-    if (SSL_read_ex(s->ssl, buf, cap, n) == 1 && !s->renegotiates) {
+    s->has_read = SSL_read_ex(s->ssl, buf, cap, n) == 1 && !s->renegotiates;
+    if (s->has_read) {
         s->data += *n;
         return WF_OK;
     }
