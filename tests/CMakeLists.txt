@@ -118,9 +118,11 @@ set_tests_properties(cli.completion PROPERTIES LABELS unit TIMEOUT 120
 add_executable(log_append bench/log_append.c)
 target_link_libraries(log_append PRIVATE wf_replication)
 
-# What applying a command costs: tests/bench/apply.c, built and not run here.
+# What applying a command costs: tests/bench/apply.c and alerts.c, built and not run here.
 add_executable(bench_apply bench/apply.c)
 target_link_libraries(bench_apply PRIVATE wf_state)
+add_executable(bench_alerts bench/alerts.c)
+target_link_libraries(bench_alerts PRIVATE wf_state wf_rpc)
 
 # What TLS and HTTP cost by themselves (tests/bench/http.sh), and the server that real clients meet.
 add_executable(http_echo bench/http_echo.c)

@@ -1,8 +1,6 @@
 // SPDX-License-Identifier: Apache-2.0
 #include "state/alerts.h"
 
-#include <inttypes.h>
-
 #include "proto/names.h"
 #include "proto/time.h"
 #include "state/alone.h"
@@ -29,7 +27,9 @@ int64_t wf_alert_number(const char *id)
 
 const char *wf_alert_id(struct wf_arena *a, int64_t number)
 {
-    return wf_arena_printf(a, "ALT-%" PRId64, number);
+    char id[WF_ID_SIZE];
+
+    return wf_arena_text(a, wf_id_text("ALT-", (uint64_t)number, id));
 }
 
 int64_t wf_alert_open(struct wf_db *db, const char *service, const char *key)
@@ -50,11 +50,6 @@ bool wf_need_alert_room(struct wf_op *op, const char *owner, int64_t more)
            wf_refuse_at(op, WF_RESOURCE_EXHAUSTED, WF_WHY_TOO_MANY, "service", WF_ALERTS_OPEN_MAX,
                         "%s would have more than %d open alerts: resolve some first", owner,
                         WF_ALERTS_OPEN_MAX);
-}
-
-static void count_open(struct wf_db *db, const char *owner, int more)
-{
-    wf_mark_set(db, WF_MARK_OPEN, owner, "", wf_mark(db, WF_MARK_OPEN, owner, "") + more);
 }
 
 void wf_alert_new(struct wf_op *op, const char *owner, const Wf__Service *service, Wf__Signal *s,
@@ -78,7 +73,7 @@ void wf_alert_new(struct wf_op *op, const char *owner, const Wf__Service *servic
     m->count = 1;
     m->triggered_at = m->repeated_at = wf_arena_time(op->arena, wf_when(op));
     wf_db_run(db, "INSERT INTO open_alerts VALUES(?, ?, ?, 0)", "iss", out->number, owner, s->key);
-    count_open(db, owner, 1);
+    wf_mark_add(db, WF_MARK_OPEN, owner, "", 1);
 }
 
 static void move_back(Google__Protobuf__Timestamp *t, int64_t by)
@@ -112,6 +107,7 @@ static bool read_row(struct wf_db *db, struct wf_arena *a, int64_t number, struc
     if (wf_db_next(db, q) && (out->m = wf_row_doc(db, a, &wf__alert__descriptor, q))) {
         out->owner = wf_arena_text(a, wf_db_text(q, 1));
         out->print = sqlite3_column_int64(q, 2);
+        out->moved = sqlite3_column_int64(q, 3) != 0;
         set_back(out->m, sqlite3_column_int64(q, 3));
     }
     wf_db_done(q);
@@ -120,11 +116,9 @@ static bool read_row(struct wf_db *db, struct wf_arena *a, int64_t number, struc
 
 bool wf_alert_load(struct wf_op *op, int64_t number, struct wf_alert *out)
 {
-    struct wf_db *db = &op->s->db;
-
-    if (number == 0 || !read_row(db, op->arena, number, out))
+    if (number == 0 || !read_row(&op->s->db, op->arena, number, out))
         return false;
-    out->service = (Wf__Service *)wf_thing_find(db, op->arena, &wf_kind_service, out->m->service);
+    out->service = wf_memo_service(op, out->m->service);
     return true;
 }
 
@@ -155,13 +149,13 @@ void wf_alert_store(struct wf_op *op, const struct wf_alert *a, wf_unix_ms due)
     op->work += (unsigned)(a->m->n_people * WF_DUE_STEP / WF_ENTRY_PEOPLE);
     wf_due_set(op, WF_DUE_ALERT, wf_due_id(op, a->number), due == INT64_MAX ? 0 : due);
     if (a->m->state != WF__ALERT_STATE__RESOLVED) {
-        wf_db_run(db, "UPDATE open_alerts SET ahead = 0 WHERE id = ? AND ahead <> 0", "i",
-                  a->number);
+        if (a->moved)
+            wf_db_run(db, "UPDATE open_alerts SET ahead = 0 WHERE id = ?", "i", a->number);
         return;
     }
     wf_db_run(db, "DELETE FROM open_alerts WHERE id = ?", "i", a->number);
     wf_db_run(db, "DELETE FROM paged WHERE alert = ?", "i", a->number);
-    count_open(db, a->owner, -1);
+    wf_mark_add(db, WF_MARK_OPEN, a->owner, "", -1);
 }
 
 void wf_alert_follows(struct wf_op *op, const struct wf_alert *a, const char *user)
@@ -190,8 +184,8 @@ void wf_alerts_fall_due(struct wf_op *op, const char *whose)
         wf_db_run(db, "INSERT INTO due SELECT ?, name, ? FROM marks WHERE kind = ?" WF_DUE_SOONER,
                   "iii", (int64_t)WF_DUE_ALERTS, op->time, (int64_t)WF_MARK_OPEN);
     else if (whose[0] == '@')
-        wf_db_run(db, "INSERT INTO due SELECT ?, alert, ? FROM paged WHERE user = ?" WF_DUE_SOONER,
-                  "iis", (int64_t)WF_DUE_ALERT, op->time, whose + 1);
+        wf_db_run(db, "INSERT INTO due SELECT ?, alert, ? FROM " WF_PAGED_TO WF_DUE_SOONER, "iis",
+                  (int64_t)WF_DUE_ALERT, op->time, whose + 1);
     else
         wf_db_run(db,
                   "INSERT INTO due SELECT ?, id, ? FROM open_alerts WHERE owner = ?" WF_DUE_SOONER,
@@ -220,6 +214,7 @@ void wf_alerts_set_back(struct wf_op *op, int64_t by)
     wf_db_run(db, "UPDATE waiting SET since = since - ?1, meant_at = meant_at - ?1", "i", by);
     wf_db_run(db, "UPDATE told SET since = since - ?1, at = at - ?1 WHERE live", "i", by);
     wf_db_run(db, "UPDATE pages SET made_at = made_at - ? WHERE made_at > ?", "ii", by, op->time);
+    wf_db_run(db, "DELETE FROM marks WHERE kind = ?", "i", (int64_t)WF_MARK_RESTS);
     // Silences, maintenance and hours go by the calendar.
     wf_db_run(db, "UPDATE due SET at = ? WHERE kind = ?", "ii", op->time, (int64_t)WF_DUE_SILENCE);
     if (wf_db_int(db, 0, "SELECT 1 FROM open_alerts", ""))
@@ -305,7 +300,7 @@ static sqlite3_stmt *select_alerts(struct wf_db *db, const Wf__ListAlertsRequest
     return wf_db_query(
         db,
         req->open ? "SELECT id FROM open_alerts WHERE owner = ? AND id < ? ORDER BY id DESC"
-                  : "SELECT id FROM alerts WHERE owner = ? AND id < ? ORDER BY id DESC",
+                  : "SELECT id FROM " WF_ALERTS_OF " AND id < ?" WF_NEWEST_FIRST,
         "si", req->service, below);
 }
 

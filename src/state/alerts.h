@@ -16,7 +16,20 @@ struct wf_alert {
     const char *owner;          // the service's name; "@ada" for a call that ada made
     int64_t print;              // of the steps that it follows: wf_policy_print()
     const Wf__Service *service; // NULL for a call
+    bool moved;                 // its times differ from the stored ones, since time was set back
 };
+
+// Two indexes begin with the era: 4,096 alerts in a row. So the alerts of a storm share a few pages
+// of them, where each would change a page of its own (decision 0118). A query asks era by era.
+#define WF_IN_ERAS(table, id)                                                                      \
+    table " WHERE " id " >> 12 IN (WITH RECURSIVE eras(n) AS (SELECT min(" id                      \
+          ") >> 12 FROM " table " UNION ALL SELECT (SELECT min(" id ") >> 12 FROM " table          \
+          " WHERE " id " >= (n + 1) << 12)"                                                        \
+          " FROM eras WHERE n NOT NULL) SELECT n FROM eras)"
+// For FROM: the alerts of the owner ?, and the open alerts that have come to the user ?.
+#define WF_ALERTS_OF    WF_IN_ERAS("alerts", "id") " AND owner = ?"
+#define WF_NEWEST_FIRST " ORDER BY id >> 12 DESC, id DESC"
+#define WF_PAGED_TO     WF_IN_ERAS("paged", "alert") " AND user = ?"
 
 // Returns the number in "ALT-42"; 0 for other texts.
 int64_t wf_alert_number(const char *id);

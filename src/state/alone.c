@@ -72,9 +72,9 @@ static bool copy_table(sqlite3 *to, sqlite3 *from, struct wf_arena *a, const cha
 static void take_over(struct wf_db *db)
 {
     wf_db_run(db,
-              "INSERT OR IGNORE INTO waiting SELECT t.contact, 1, owner, alert, rank, since, since,"
-              " 'its page was under way', 0 FROM outbox CROSS JOIN told t USING(page) WHERE live"
-              " AND NOT EXISTS(SELECT 1 FROM covers c WHERE c.alert = t.alert"
+              "INSERT OR IGNORE INTO waiting SELECT t.contact, 1, 0, owner, alert, rank, since,"
+              " since, 'its page was under way' FROM outbox CROSS JOIN told t USING(page)"
+              " WHERE live AND NOT EXISTS(SELECT 1 FROM covers c WHERE c.alert = t.alert"
               " AND c.contact = t.contact AND c.at >= since)",
               "");
     wf_db_run(db, "REPLACE INTO due SELECT DISTINCT ?, contact, time FROM waiting, meta", "i",

@@ -246,6 +246,7 @@ static void begin(struct wf_op *op, struct wf_state *s, uint64_t via)
 {
     init(op, s, via);
     wf_arena_reset(op->arena);
+    wf_memo_tidy(&s->memo, &s->db);
 }
 
 static void refuse_malformed(struct wf_op *op, const struct wf_err *why)

@@ -271,11 +271,11 @@ static const char *only_alert(struct typed *t)
     struct wf_db *db = &op->s->db;
     const char *found = NULL;
     int64_t all[2 * SHOWN];
-    size_t n =
-        wf_rows_numbers(db,
-                        wf_db_query(db, "SELECT alert FROM paged WHERE user = ? ORDER BY alert",
-                                    "s", op->actor->name),
-                        all, 2 * SHOWN);
+    size_t n = wf_rows_numbers(
+        db,
+        wf_db_query(db, "SELECT alert FROM " WF_PAGED_TO " ORDER BY alert >> 12, alert", "s",
+                    op->actor->name),
+        all, 2 * SHOWN);
     bool several = n == 2 * SHOWN;
 
     for (size_t i = 0; i < n && !several; i++) {

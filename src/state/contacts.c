@@ -96,16 +96,22 @@ size_t wf_contacts_of(struct wf_db *db, struct wf_arena *a, const char *user,
     return n;
 }
 
+bool wf_contacts_have_rule(const Wf__Contact *const *all, size_t n, Wf__Urgency urgency)
+{
+    for (size_t i = 0; i < n; i++)
+        for (size_t k = 0; k < all[i]->n_rules; k++)
+            if (all[i]->rules[k]->urgency == urgency)
+                return true;
+    return false;
+}
+
 bool wf_contacts_reach(struct wf_db *db, struct wf_arena *a, const char *user, Wf__Urgency urgency)
 {
     struct wf_arena_mark mark = wf_arena_here(a);
     Wf__Contact *all[WF_CONTACTS_MAX];
     size_t n = wf_contacts_of(db, a, user, all);
-    bool any = false;
+    bool any = wf_contacts_have_rule((const Wf__Contact *const *)all, n, urgency);
 
-    for (size_t i = 0; i < n; i++)
-        for (size_t k = 0; k < all[i]->n_rules; k++)
-            any = any || all[i]->rules[k]->urgency == urgency;
     wf_arena_back(a, mark);
     return any;
 }

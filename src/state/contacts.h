@@ -29,6 +29,7 @@ size_t wf_contacts_of(struct wf_db *db, struct wf_arena *a, const char *user,
 
 // True if one of them has a rule for that urgency.
 bool wf_contacts_reach(struct wf_db *db, struct wf_arena *a, const char *user, Wf__Urgency urgency);
+bool wf_contacts_have_rule(const Wf__Contact *const *all, size_t n, Wf__Urgency urgency);
 
 // Disables or enables a contact, because its owner has said so on the phone.
 void wf_contact_switch(struct wf_op *op, Wf__Contact *c, bool disabled);

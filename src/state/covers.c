@@ -6,6 +6,7 @@
 #include "pager/way.h"
 #include "proto/time.h"
 #include "state/contacts.h"
+#include "state/due.h"
 #include "state/escalation.h"
 #include "state/outbox.h"
 #include "state/rows.h"
@@ -238,9 +239,11 @@ void wf_covers_merge(struct wf_op *op, const Wf__SpooledPage *s)
         add_alert(op, p, (int64_t)s->alerts[i], made);
     wf_outbox_learn(op, p, s->page, is_repeat(op, p, s->since_ms, made));
     bool arrived = has_arrived(op, p);
-    if (arrived)
+    if (arrived) {
         wf_db_run(db, "UPDATE pages SET kind = ? WHERE id = ?", "ii", (int64_t)p->kind,
                   (int64_t)p->number);
+        wf_marks_drop(db, WF_MARK_RESTS, wf_due_id(op, (int64_t)p->contact));
+    }
     for (size_t i = 0; i < s->n_alerts; i++) {
         int64_t alert = wf_spooled_alert(db, (int64_t)s->alerts[i]);
         if (arrived)

@@ -111,6 +111,39 @@ void wf_db_close(struct wf_db *db)
     memset(db, 0, sizeof *db);
 }
 
+static bool is_watched(const struct wf_db *db, const char *table)
+{
+    for (const char *const *t = db->watched; *t; t++)
+        if (strcmp(*t, table) == 0)
+            return true;
+    return false;
+}
+
+// SQLite tells here what a statement will do, while it prepares it.
+static int note_action(void *ctx, int action, const char *what, const char *column,
+                       const char *schema, const char *trigger)
+{
+    struct wf_db *db = ctx;
+    struct wf_db_statement *s = db->preparing;
+
+    (void)column, (void)schema, (void)trigger;
+    if (!s)
+        return SQLITE_OK;
+    if (action == SQLITE_INSERT || action == SQLITE_UPDATE || action == SQLITE_DELETE)
+        s->edits |= is_watched(db, what);
+    else if (action == SQLITE_TRANSACTION || action == SQLITE_SAVEPOINT)
+        s->edits |= strcmp(what, "ROLLBACK") == 0;
+    else if (action == SQLITE_READ)
+        s->strays |= !is_watched(db, what);
+    return SQLITE_OK;
+}
+
+void wf_db_watch(struct wf_db *db, const char *const *tables)
+{
+    db->watched = tables;
+    sqlite3_set_authorizer(db->conn, note_action, db);
+}
+
 int wf_db_fault(const struct wf_db *db, struct wf_err *err)
 {
     if (!db->broken)
@@ -130,31 +163,34 @@ void wf_db_exec(struct wf_db *db, const char *sql)
 {
     if (db->broken)
         return;
+    db->edits++;
+    db->strays++;
     int rc = sqlite3_exec(db->conn, sql, NULL, NULL, NULL);
     if (rc != SQLITE_OK)
         stick(db, rc, sql);
 }
 
-static sqlite3_stmt *prepared(struct wf_db *db, const char *sql)
+static const struct wf_db_statement *prepared(struct wf_db *db, const char *sql)
 {
     unsigned i = (unsigned)(((uintptr_t)sql * 0x9e3779b97f4a7c15u) >> 48) % WF_DB_STATEMENTS;
 
     for (unsigned seen = 0;; i = (i + 1) % WF_DB_STATEMENTS, seen++) {
         WF_ASSERT(seen < WF_DB_STATEMENTS);
         if (db->statements[i].sql == sql)
-            return db->statements[i].stmt;
+            return &db->statements[i];
         if (!db->statements[i].sql)
             break;
     }
-    sqlite3_stmt *q = NULL;
-    int rc = sqlite3_prepare_v3(db->conn, sql, -1, SQLITE_PREPARE_PERSISTENT, &q, NULL);
+    struct wf_db_statement s = {.sql = sql};
+    db->preparing = &s;
+    int rc = sqlite3_prepare_v3(db->conn, sql, -1, SQLITE_PREPARE_PERSISTENT, &s.stmt, NULL);
+    db->preparing = NULL;
     if (rc != SQLITE_OK) {
         stick(db, rc, sql);
         return NULL;
     }
-    db->statements[i].sql = sql;
-    db->statements[i].stmt = q;
-    return q;
+    db->statements[i] = s;
+    return &db->statements[i];
 }
 
 static int bind_one(sqlite3_stmt *q, int at, char type, va_list *ap)
@@ -178,9 +214,12 @@ static sqlite3_stmt *begin(struct wf_db *db, const char *sql, const char *types,
 {
     if (db->broken)
         return NULL;
-    sqlite3_stmt *q = prepared(db, sql);
-    if (!q)
+    const struct wf_db_statement *s = prepared(db, sql);
+    if (!s)
         return NULL;
+    sqlite3_stmt *q = s->stmt;
+    db->edits += s->edits;
+    db->strays += s->strays;
     WF_ASSERT(!sqlite3_stmt_busy(q));
     WF_ASSERT(sqlite3_bind_parameter_count(q) == (int)strlen(types));
     for (int i = 0; types[i] != '\0'; i++) {

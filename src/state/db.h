@@ -20,10 +20,15 @@ struct wf_db {
     bool broken;
     struct wf_err fault;
     // Hash table by address of the SQL text. Each statement is a string literal where it is used.
-    struct {
+    struct wf_db_statement {
         const char *sql;
         sqlite3_stmt *stmt;
+        bool edits, strays; // it counts as that when it is run
     } statements[WF_DB_STATEMENTS];
+    // See wf_db_watch().
+    const char *const *watched;
+    struct wf_db_statement *preparing;
+    uint64_t edits, strays;
 };
 
 // Open path with SQLITE_OPEN_ flags. vfs is the name of the VFS; NULL: the default. On failure *db
@@ -38,6 +43,11 @@ int wf_db_open_state(struct wf_db *db, const char *path, int flags, struct wf_er
 // before wf_sums_reserve().
 int wf_db_check_sums(struct wf_db *db, struct wf_err *err);
 void wf_db_close(struct wf_db *db);
+
+// Counts the statements of this connection from now on: in edits those that may change one of these
+// tables, rollbacks among them, and in strays those that read another one. tables ends with NULL,
+// and must stay. Call before the first statement.
+void wf_db_watch(struct wf_db *db, const char *const *tables);
 
 // Returns the kept failure as a result, or WF_OK if there is none.
 int wf_db_fault(const struct wf_db *db, struct wf_err *err);

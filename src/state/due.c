@@ -91,7 +91,9 @@ bool wf_due_is_late(const struct wf_op *op, int64_t waited_ms)
 
 const char *wf_due_id(struct wf_op *op, int64_t number)
 {
-    return wf_arena_printf(op->arena, "%lld", (long long)number);
+    char id[WF_ID_SIZE];
+
+    return wf_arena_text(op->arena, wf_id_text("", (uint64_t)number, id));
 }
 
 int64_t wf_due_number(const char *id)

@@ -150,11 +150,12 @@ static size_t come_to(struct wf_op *op, struct wf_alert *a, const struct wf_chos
                       wf_unix_ms meant)
 {
     for (size_t i = 0; i < c->n; i++) {
+        const struct wf_memo_contacts *own = wf_memo_contacts(op, c->user[i]);
         Wf__PagedPerson *p = add_person(op, a->m, c->user[i]);
         p->why = c->why[i];
         p->paged_at = wf_arena_time(op->arena, meant);
         p->rules_done_at = a->m->shadow ? NULL : wf_arena_time(op->arena, meant - 1);
-        p->unreachable = !wf_contacts_reach(&op->s->db, op->arena, p->user, a->m->urgency);
+        p->unreachable = !wf_contacts_have_rule(own->all, own->n, a->m->urgency);
         p->needed = needed && !p->unreachable;
         wf_alert_follows(op, a, p->user);
     }
@@ -173,17 +174,17 @@ static wf_unix_ms follow_rules(struct wf_op *op, const struct wf_alert *a, Wf__P
 {
     wf_unix_ms paged = wf_timestamp_ms(p->paged_at), done = wf_timestamp_ms(p->rules_done_at);
     struct wf_arena_mark mark = wf_arena_here(op->arena);
-    Wf__Contact *all[WF_CONTACTS_MAX];
-    size_t n = wf_contacts_of(&op->s->db, op->arena, p->user, all);
+    const struct wf_memo_contacts *own = wf_memo_contacts(op, p->user);
     wf_unix_ms next = INT64_MAX;
 
-    for (size_t i = 0; i < n; i++) {
-        wf_unix_ms at = wf_contact_next(all[i], a->m->urgency, paged, done, op->time);
+    for (size_t i = 0; i < own->n; i++) {
+        const Wf__Contact *c = own->all[i];
+        wf_unix_ms at = wf_contact_next(c, a->m->urgency, paged, done, op->time);
         if (at <= op->time) {
-            wf_waiting_add(op, all[i], a, p->why, at);
+            wf_waiting_add(op, c, a, p->why, at);
             p->unreachable = false;
         }
-        next = sooner(next, wf_contact_next(all[i], a->m->urgency, paged, op->time, op->time));
+        next = sooner(next, wf_contact_next(c, a->m->urgency, paged, op->time, op->time));
     }
     wf_arena_back(op->arena, mark);
     p->rules_done_at = wf_arena_time(op->arena, op->time);
@@ -380,8 +381,9 @@ static void overrule_holds(struct wf_op *op, Wf__Alert *m)
 // Returns when its urgency or its hold changes.
 static wf_unix_ms follow_policy(struct wf_op *op, struct wf_alert *a)
 {
-    const Wf__Policy *policy = wf_policy_of(&op->s->db, op->arena, a->service);
-    int64_t print = wf_policy_print(op->arena, policy);
+    const struct wf_memo_policy *kept = wf_memo_policy(op, a->service);
+    const Wf__Policy *policy = kept->m;
+    int64_t print = kept->print;
     Wf__Alert *m = a->m;
 
     if (m->shadow && !a->service->shadow)
@@ -688,7 +690,7 @@ void wf_alert_give(struct wf_op *op, struct wf_alert *a, const struct wf_chosen 
     m->acknowledged_by = m->merged_into = "";
     if (m->urgency == WF__URGENCY__HIGH)
         m->escalates_at = wf_arena_time(op->arena, op->time + REASSIGNED_MS);
-    int64_t print = wf_policy_print(op->arena, wf_policy_of(&op->s->db, op->arena, a->service));
+    int64_t print = wf_memo_policy(op, a->service)->print;
     if (a->print != print) // the policy has changed meanwhile: its first step is the next
         m->step = m->round = 0;
     a->print = print;
@@ -731,7 +733,7 @@ void wf_alert_unreached(struct wf_op *op, const char *number)
     if (!wf_alert_load(op, wf_due_number(number), &a) || a.m->state != WF__ALERT_STATE__TRIGGERED ||
         wf_timestamp_ms(a.m->escalates_at) <= op->time || !step_failed(op, &a))
         return;
-    if (a.service && a.m->step >= wf_policy_of(&op->s->db, op->arena, a.service)->n_steps) {
+    if (a.service && a.m->step >= wf_memo_policy(op, a.service)->m->n_steps) {
         give_up_on_people(op, &a);
         return;
     }

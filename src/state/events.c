@@ -41,9 +41,10 @@ static void chain(struct wf_op *op, uint64_t incident, const Wf__Event *e)
     const uint8_t *bytes = s->canonical.data;
     size_t len = s->canonical.len;
     wf_hash_pair(s->meta.head, WF_HASH_SIZE, bytes, len, s->meta.head);
-    wf_db_run(&s->db, "INSERT INTO events VALUES(?, ?, ?, ?, ?, ?)", "iiiibb", (int64_t)e->seq,
-              (int64_t)incident, op->time, (int64_t)e->what_case, bytes, len, s->meta.head,
-              (size_t)WF_HASH_SIZE);
+    wf_db_run(&s->db, "INSERT INTO events VALUES(?, nullif(?, -1), ?, ?, ?, ?)", "iiiibb",
+              (int64_t)e->seq,
+              incident == 0 && e->what_case == WF__EVENT__WHAT_PAGER ? -1 : (int64_t)incident,
+              op->time, (int64_t)e->what_case, bytes, len, s->meta.head, (size_t)WF_HASH_SIZE);
     wf_allowance_spend(op, len);
 }
 

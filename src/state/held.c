@@ -38,6 +38,7 @@ void wf_held_end(struct wf_op *op, int64_t contact, int64_t page)
     if (page != 0)
         wf_db_run(db, "INSERT INTO ledger VALUES(?, ?)", "ii", -page, seq);
     wf_mark_set(db, WF_MARK_HELD, wf_due_id(op, contact), "", 0);
+    wf_mark_set(db, WF_MARK_RESTS, wf_due_id(op, contact), "", 0);
 }
 
 void wf_held_keep(struct wf_op *op, int64_t alert)

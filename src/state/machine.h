@@ -14,6 +14,7 @@
 #include "base/hash.h"
 #include "proto/arena.h"
 #include "state/db.h"
+#include "state/memo.h"
 #include "state/state.h"
 #include "watchfire/internal/v1/command.pb-c.h"
 #include "watchfire/v1/log.pb-c.h"
@@ -59,6 +60,7 @@ struct wf_dedup {
 struct wf_state {
     struct wf_db db;
     struct wf_meta meta;
+    struct wf_memo memo;
     struct wf_arena arena;   // of the current command
     struct wf_buf canonical; // the event being appended
     struct wf_buf results;   // of the last batch

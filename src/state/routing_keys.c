@@ -1,7 +1,6 @@
 // SPDX-License-Identifier: Apache-2.0
 #include "state/routing_keys.h"
 
-#include <inttypes.h>
 #include <string.h>
 
 #include "pager/signal.h"
@@ -24,7 +23,9 @@ enum { DAY_MS = 86400000, ITEM_BYTES = 256 }; // an item counts for its events, 
 
 static const char *id_of(struct wf_arena *a, int64_t number)
 {
-    return wf_arena_printf(a, "key-%" PRId64, number);
+    char id[WF_ID_SIZE];
+
+    return wf_arena_text(a, wf_id_text("key-", (uint64_t)number, id));
 }
 
 // --- keys ---------------------------------------------------------------------------------------
@@ -88,6 +89,7 @@ void wf_routing_key_delete(struct wf_op *op, const Wf__DeleteRoutingKeyRequest *
     if (!wf_need_own_thing(op, &wf_kind_service, "id", service))
         return;
     wf_db_run(db, "DELETE FROM routing_keys WHERE id = ?", "i", number);
+    op->s->access++; // fronts remember good keys
     wf_access_event(op, WF__ACCESS_OBJECT__ROUTING_KEY, r->id, WF__ACCESS_ACTION__REVOKED,
                     WF__ROLE__UNSPECIFIED,
                     wf_arena_printf(op->arena, "%s deleted the routing key %s of %s", op->display,
@@ -187,6 +189,17 @@ static bool resolved_before(const Wf__IntakeCommand *c, size_t i)
     return false;
 }
 
+// True if the items cannot bring the service near its limit, whichever of their alerts are open.
+static bool has_ample_room(struct wf_op *op, const char *service, const Wf__IntakeCommand *c)
+{
+    int64_t triggers = 0;
+
+    for (size_t i = 0; i < c->n_items; i++)
+        triggers += c->items[i]->action == WF__INTAKE_ACTION__TRIGGER;
+    return triggers == 0 || wf_mark(&op->s->db, WF_MARK_OPEN, service, "") + triggers <
+                                WF_ALERTS_OPEN_MAX * WF_NEAR_PERCENT / 100;
+}
+
 static bool need_items(struct wf_op *op, const Wf__Service *to, const Wf__IntakeCommand *c)
 {
     const char *service = to->name;
@@ -194,6 +207,7 @@ static bool need_items(struct wf_op *op, const Wf__Service *to, const Wf__Intake
 
     if (!wf_need_range(op, "items", c->n_items, 0, WF_INTAKE_MAX))
         return false;
+    bool ample = has_ample_room(op, service, c);
     for (size_t i = 0; i < c->n_items; i++) {
         const Wf__IntakeItem *item = c->items[i];
         if (!wf_need_message(op, "signal", item->signal) ||
@@ -205,6 +219,8 @@ static bool need_items(struct wf_op *op, const Wf__Service *to, const Wf__Intake
                              "service %s has no heartbeat \"%s\": make it with watchfire heartbeat "
                              "create",
                              service, wf_signal_line(op->arena, key, WF_USER_NAME_MAX));
+        if (ample)
+            continue;
         bool anew = resolved_before(c, i);
         bool open = !anew && wf_alert_open(&op->s->db, service, key) != 0;
         more += (item->action == WF__INTAKE_ACTION__TRIGGER && !open &&
@@ -267,7 +283,9 @@ void wf_routing_key_intake(struct wf_op *op, const Wf__IntakeCommand *c)
         key.written += c->items[i]->action == WF__INTAKE_ACTION__RENEW ? 0 : ITEM_BYTES;
     wf_db_run(db, "UPDATE routing_keys SET used_at = ?, written = ? WHERE id = ?", "iii", op->time,
               key.written, key.number);
-    const void *service = wf_need_thing(op, &wf_kind_service, "service", key.service);
+    const void *service = wf_memo_service(op, key.service);
+    if (!service)
+        service = wf_need_thing(op, &wf_kind_service, "service", key.service); // refuses
     if (!service || !need_items(op, service, c))
         return;
     by.name = id_of(op->arena, key.number);

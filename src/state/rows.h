@@ -43,6 +43,7 @@ enum wf_pager_mark {
     WF_MARK_SUMMONS = 33,    // a call that an incident has made itself; of: what for
     WF_MARK_REMINDED = 34,   // when a user was last reminded of the five-minute rule
     WF_MARK_HELD = 35,       // the event that says that a contact's pages are held back
+    WF_MARK_RESTS = 36,      // until when a contact waits only for the minute after its last page
     WF_MARK_POSTING = 40,    // the page that is on its way to a chat channel
     WF_MARK_INCIDENT = 41,   // the incident that has a chat channel, or had it last
     WF_MARK_SHIFTS = 42,     // how often a schedule's shifts were worked out
@@ -64,6 +65,8 @@ enum wf_pager_mark {
 int64_t wf_mark(struct wf_db *db, enum wf_pager_mark kind, const char *name, const char *of);
 void wf_mark_set(struct wf_db *db, enum wf_pager_mark kind, const char *name, const char *of,
                  int64_t n);
+void wf_mark_add(struct wf_db *db, enum wf_pager_mark kind, const char *name, const char *of,
+                 int64_t more);
 void wf_marks_drop(struct wf_db *db, enum wf_pager_mark kind, const char *name);
 
 #endif

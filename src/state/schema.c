@@ -17,10 +17,11 @@ static const char *const steps[WF_SCHEMA_VERSION][STATEMENTS_MAX] = {
         " refusals INTEGER NOT NULL, revoked_at INTEGER NOT NULL, cluster_id BLOB NOT NULL,"
         " cluster_name TEXT NOT NULL, incarnation INTEGER NOT NULL, configuration INTEGER NOT NULL,"
         " command_role INTEGER NOT NULL) STRICT",
-        "CREATE TABLE events(seq INTEGER PRIMARY KEY, incident INTEGER NOT NULL,"
+        // incident 0: of none. NULL: of the pager, whose many events stay out of the index.
+        "CREATE TABLE events(seq INTEGER PRIMARY KEY, incident INTEGER,"
         " at INTEGER NOT NULL, kind INTEGER NOT NULL, canonical BLOB NOT NULL,"
         " hash BLOB NOT NULL) STRICT",
-        "CREATE INDEX events_of ON events(incident, seq)",
+        "CREATE INDEX events_of ON events(incident, seq) WHERE incident NOT NULL",
         // The newest correction of each event that has one.
         "CREATE TABLE corrections(seq INTEGER PRIMARY KEY, corrected_by INTEGER NOT NULL) STRICT",
         // contested: somebody claims a role of it, or its commander is awaited.
@@ -133,7 +134,7 @@ static const char *const steps[WF_SCHEMA_VERSION][STATEMENTS_MAX] = {
         // See struct wf_alert.
         "CREATE TABLE alerts(id INTEGER PRIMARY KEY, owner TEXT NOT NULL,"
         " print INTEGER NOT NULL, doc BLOB NOT NULL) STRICT",
-        "CREATE INDEX alerts_of ON alerts(owner)",
+        "CREATE INDEX alerts_of ON alerts(id >> 12, owner)", // see WF_IN_ERAS
         // ahead: by so much the times in the alert's document are, since time was set back.
         "CREATE TABLE open_alerts(id INTEGER PRIMARY KEY, owner TEXT NOT NULL,"
         " key TEXT NOT NULL, ahead INTEGER NOT NULL) STRICT",
@@ -159,15 +160,15 @@ static const char *const steps[WF_SCHEMA_VERSION][STATEMENTS_MAX] = {
         // Whom open alerts have come to.
         "CREATE TABLE paged(alert INTEGER NOT NULL, user TEXT NOT NULL,"
         " PRIMARY KEY(alert, user)) STRICT, WITHOUT ROWID",
-        "CREATE INDEX paged_user ON paged(user)",
+        "CREATE INDEX paged_user ON paged(alert >> 12, user)",
         // state/waiting.h. since: when a rule wanted it. may_pass: the next contact has not had it.
+        // The key's columns come first: else the check of SQLite 3.40 finds NULLs that are not there.
         "CREATE TABLE waiting(contact INTEGER NOT NULL, kind INTEGER NOT NULL,"
-        " owner TEXT NOT NULL, alert INTEGER NOT NULL, rank INTEGER NOT NULL,"
-        " since INTEGER NOT NULL, meant_at INTEGER NOT NULL, text TEXT NOT NULL,"
-        " may_pass INTEGER NOT NULL, PRIMARY KEY(contact, kind, owner, alert)) STRICT,"
+        " may_pass INTEGER NOT NULL, owner TEXT NOT NULL, alert INTEGER NOT NULL,"
+        " rank INTEGER NOT NULL, since INTEGER NOT NULL, meant_at INTEGER NOT NULL,"
+        " text TEXT NOT NULL, PRIMARY KEY(contact, kind, may_pass, owner, alert)) STRICT,"
         " WITHOUT ROWID",
-        "CREATE INDEX waiting_alert ON waiting(alert)",
-        "CREATE INDEX waiting_to_pass ON waiting(contact) WHERE may_pass",
+        "CREATE UNIQUE INDEX waiting_alert ON waiting(alert, contact, kind)",
         // The alerts of each page. live: the person is still to be paged for it.
         "CREATE TABLE told(alert INTEGER NOT NULL, page INTEGER NOT NULL,"
         " contact INTEGER NOT NULL, at INTEGER NOT NULL, live INTEGER NOT NULL,"

@@ -67,10 +67,12 @@ static void changed(struct wf_op *op, const void *before, const void *after)
 
     change_rules(op, old, after);
     wf_lifecycle_changed(op, old, after);
-    if (!after)
+    if (!after) {
         wf_db_run(&op->s->db, "DELETE FROM routing_keys WHERE service = ?", "s", old->name);
-    else if (old)
+        op->s->access++; // fronts remember good keys
+    } else if (old) {
         wf_alerts_look(op, old->name);
+    }
 }
 
 const struct wf_kind wf_kind_service = {

@@ -210,10 +210,11 @@ static bool is_over(struct wf_op *op, const Wf__Command *c)
 
     if (!s || !*s->key || op->spooled->own_clock || wf_route_alert(op, service, s->key) != 0)
         return false;
-    int64_t number = wf_db_int(db, 0,
-                               "SELECT max(id) FROM alerts WHERE id IN (SELECT id FROM alerts"
-                               " WHERE owner = ? ORDER BY id DESC LIMIT ?) AND instr(doc, ?)",
-                               "sib", service, (int64_t)LOOKED_BACK, s->key, strlen(s->key));
+    int64_t number = wf_db_int(
+        db, 0,
+        "SELECT max(id) FROM alerts WHERE id IN (SELECT id FROM " WF_ALERTS_OF WF_NEWEST_FIRST
+        " LIMIT ?) AND instr(doc, ?)",
+        "sib", service, (int64_t)LOOKED_BACK, s->key, strlen(s->key));
     const Wf__Alert *m = wf_alert_read(db, op->arena, number);
     if (!m || strcmp(m->signal->key, s->key) != 0 ||
         wf_timestamp_ms(m->resolved_at) <= wf_when(op) + UNSURE_MS)

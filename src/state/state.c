@@ -79,6 +79,7 @@ static void check_head(struct wf_state *s)
 
 void wf_state_load(struct wf_state *s)
 {
+    s->db.edits++; // another connection may have written, or SQLite has rolled back by itself
     wf_meta_load(&s->db, &s->meta);
     s->schema = wf_schema_version(&s->db);
     check_head(s);
@@ -103,6 +104,7 @@ int wf_state_open(struct wf_state **out, const char *dir, struct wf_err *err)
     if (!s)
         return wf_fail(err, WF_RESOURCE_EXHAUSTED, "out of memory opening the state");
     wf_arena_init_sure(&s->arena);
+    wf_memo_init(&s->memo);
     wf_buf_init(&s->canonical, WF_MESSAGE_MAX);
     wf_buf_init(&s->results, WF_RESULTS_MAX);
     snprintf(path, sizeof path, "%s/state.db", dir ? dir : "");
@@ -118,8 +120,10 @@ int wf_state_open(struct wf_state **out, const char *dir, struct wf_err *err)
                  ? wf_fail(err, WF_RESOURCE_EXHAUSTED, "out of memory opening the state")
                  : wf_db_open_state(&s->db, dir ? path : ":memory:",
                                     SQLITE_OPEN_READWRITE | SQLITE_OPEN_CREATE, err);
-    if (rc == WF_OK)
+    if (rc == WF_OK) {
+        wf_memo_watch(&s->db);
         rc = wf_db_check_sums(&s->db, err);
+    }
     // A flipped bit may also have changed the byte that indicates checksums. In both cases the
     // state is rebuilt.
     if (rc == WF_FAILED_PRECONDITION)
@@ -149,6 +153,7 @@ void wf_state_close(struct wf_state *s)
         return;
     wf_db_close(&s->db);
     wf_arena_free(&s->arena);
+    wf_memo_free(&s->memo);
     wf_buf_free(&s->canonical);
     wf_buf_free(&s->results);
     free(s->ends);

@@ -33,17 +33,33 @@ static void look(struct wf_op *op, int64_t contact)
     op->pages = true;
 }
 
+// True if one more alert of that owner changes nothing for the contact: it is looked at when the
+// minute after its last page is over, and others of the owner wait for that already.
+static bool joins_others(struct wf_op *op, int64_t contact, const char *owner, bool may_pass)
+{
+    return !op->s->alone &&
+           wf_db_int(&op->s->db, 0,
+                     "SELECT 1 FROM marks m CROSS JOIN waiting w WHERE m.kind = ? AND name = ?"
+                     " AND part = '' AND n > ? AND contact = ? AND w.kind = 1 AND may_pass = ?"
+                     " AND owner = ?",
+                     "isiiis", (int64_t)WF_MARK_RESTS, wf_due_id(op, contact), op->time, contact,
+                     (int64_t)may_pass, owner);
+}
+
 static void add(struct wf_op *op, int64_t contact, Wf__PageKind kind, const struct wf_alert *a,
                 const char *text, wf_unix_ms meant)
 {
-    bool low = a->m->urgency == WF__URGENCY__LOW;
+    bool may_pass = kind == WF__PAGE_KIND__ALERT && a->m->urgency != WF__URGENCY__LOW;
+    const char *owner = a->m->drill ? DRILLS : a->owner;
+    bool joins = kind == WF__PAGE_KIND__ALERT && joins_others(op, contact, owner, may_pass);
 
     wf_db_run(&op->s->db,
-              "INSERT INTO waiting VALUES(?1, ?2, ?3, ?4, ?5, ?6, ?6, ?7, ?8)"
+              "INSERT INTO waiting VALUES(?1, ?2, ?8, ?3, ?4, ?5, ?6, ?6, ?7)"
               " ON CONFLICT DO UPDATE SET rank = ?5, since = ?6, text = ?7, may_pass = ?8",
-              "iisiiisi", contact, (int64_t)kind, a->m->drill ? DRILLS : a->owner, a->number,
-              wf_waiting_rank(a->m), meant, text, (int64_t)(kind == WF__PAGE_KIND__ALERT && !low));
-    look(op, contact);
+              "iisiiisi", contact, (int64_t)kind, owner, a->number, wf_waiting_rank(a->m), meant,
+              text, (int64_t)may_pass);
+    if (!joins)
+        look(op, contact);
 }
 
 void wf_waiting_add(struct wf_op *op, const Wf__Contact *c, const struct wf_alert *a,
@@ -133,7 +149,7 @@ void wf_waiting_pass_on(struct wf_op *op, const Wf__Page *page)
 
     for (size_t i = 0; i < n; i++) {
         wf_db_run(&op->s->db,
-                  "INSERT OR IGNORE INTO waiting SELECT ?1, 1, owner, alert, rank, since, ?2, ?3, 1"
+                  "INSERT OR IGNORE INTO waiting SELECT ?1, 1, 1, owner, alert, rank, since, ?2, ?3"
                   " FROM told x WHERE page = ?4 AND live AND rank < ?5" NEWS,
                   "iisii", next[i], op->time, page->text, (int64_t)page->number, (int64_t)LOW);
         if (wf_due_count_rows(op) > 0)
@@ -152,15 +168,13 @@ void wf_waiting_pass_on_held(struct wf_op *op, const Wf__Contact *c)
     for (size_t i = 0; i < n; i++) {
         wf_db_run(
             db,
-            "INSERT OR IGNORE INTO waiting SELECT ?1, 1, owner, alert, rank, since, ?2, text, 1"
-            " FROM waiting x INDEXED BY waiting_to_pass WHERE contact = ?3 AND may_pass" NEWS,
+            "INSERT OR IGNORE INTO waiting SELECT ?1, 1, 1, owner, alert, rank, since, ?2, text"
+            " FROM waiting x WHERE contact = ?3 AND kind = 1 AND may_pass = 1" NEWS,
             "iii", next[i], op->time, contact);
         if (wf_due_count_rows(op) > 0)
             look(op, next[i]);
     }
-    wf_db_run(db,
-              "UPDATE waiting INDEXED BY waiting_to_pass SET may_pass = 0 WHERE contact = ?"
-              " AND may_pass",
+    wf_db_run(db, "UPDATE waiting SET may_pass = 0 WHERE contact = ? AND kind = 1 AND may_pass = 1",
               "i", contact);
 }
 
@@ -181,29 +195,34 @@ static struct wf_sent sent_to(struct wf_op *op, const Wf__Contact *c, Wf__PageKi
 
     while (n < WF_THROTTLE_KEPT && wf_db_next(db, q) &&
            (at[n] = sqlite3_column_int64(q, 1)) >= op->time - WF_THROTTLE_LONGEST_MS) {
-        const Wf__Page *p = wf_row_doc(db, op->arena, &wf__page__descriptor, q);
+        bool counts = n == 0 || sqlite3_column_int(q, 2);
+        const Wf__Page *p = counts ? NULL : wf_row_doc(db, op->arena, &wf__page__descriptor, q);
         if (about)
             about[n] = wf_arena_text(op->arena, wf_db_text(q, 3));
-        n += n == 0 || sqlite3_column_int(q, 2) || !p || !wf_way_lost(p);
+        n += !p || !wf_way_lost(p);
     }
     wf_db_done(q);
     return (struct wf_sent){at, n};
 }
 
+// Begins a query for the first owner behind ?2 of whom an alert waits for the contact ?1.
+#define NEXT_OWNER                                                                                 \
+    "(SELECT min(owner) AS next FROM waiting WHERE contact = ?1 AND kind = 1 AND owner > ?2"
+
 // Counts the services whose alerts wait, up to a storm, without reading each row.
 static int count_services(struct wf_op *op, int64_t contact,
                           const char *names[WF_STORM_SERVICES + 1])
 {
+    static const char either[] =
+        "SELECT coalesce(min(a.next, b.next), a.next, b.next) FROM " NEXT_OWNER
+        " AND may_pass = 0) a, " NEXT_OWNER " AND may_pass = 1) b";
     struct wf_db *db = &op->s->db;
     const char *owner = "";
     int n = 0;
 
     while (n <= WF_STORM_SERVICES &&
-           (owner = wf_rows_text(db, op->arena,
-                                 wf_db_query(db,
-                                             "SELECT owner FROM waiting WHERE contact = ?"
-                                             " AND kind = 1 AND owner > ? ORDER BY owner",
-                                             "is", contact, owner))))
+           (owner = wf_rows_text(db, op->arena, wf_db_query(db, either, "is", contact, owner))) &&
+           owner[0] != '\0')
         names[n++] = owner;
     return n;
 }
@@ -324,8 +343,8 @@ static bool shares_a_storm(struct wf_op *op, int64_t contact, struct wf_sent sen
 
     return sent.n >= 2 && sent.at[1] > op->time - 10 * WF_THROTTLE_MS &&
            wf_db_int(&op->s->db, 0,
-                     "SELECT 1 FROM waiting WHERE contact = ? AND kind = 1 AND owner = ?"
-                     " LIMIT 1 OFFSET ?",
+                     "SELECT 1 FROM waiting WHERE contact = ? AND kind = 1 AND may_pass IN (0, 1)"
+                     " AND owner = ? LIMIT 1 OFFSET ?",
                      "isi", contact, first, (int64_t)FEW);
 }
 
@@ -349,6 +368,9 @@ static wf_unix_ms look_at_alerts(struct wf_op *op, const Wf__Contact *c, int64_t
             quiet = names[i];
         }
     }
+    // Whichever alerts leave, and whichever pages are lost, this time stays: see joins_others().
+    bool rests = at > op->time && !quiet && at == sent.at[0] + WF_THROTTLE_MS;
+    wf_mark_set(&op->s->db, WF_MARK_RESTS, wf_due_id(op, contact), "", rests ? at : 0);
     if (at > op->time)
         wf_held_until(op, c, at);
     if (at > op->time + WF_THROTTLE_MS)
@@ -358,7 +380,10 @@ static wf_unix_ms look_at_alerts(struct wf_op *op, const Wf__Contact *c, int64_t
     wf_unix_ms turn = op->s->alone ? wf_alone_turn(op, contact, at) : wf_covers_wait(op, contact);
     if (turn > op->time)
         return turn;
-    const char *service = storm ? "" : quiet ? quiet : first_service(op, contact);
+    const char *service = storm           ? ""
+                          : quiet         ? quiet
+                          : services == 1 ? names[0]
+                                          : first_service(op, contact);
     if (services > 1 && !quiet && shares_a_storm(op, contact, sent, service))
         service = "";
     if (service)
@@ -391,9 +416,9 @@ void wf_waiting_fall_due(struct wf_op *op, const char *id)
 {
     struct wf_db *db = &op->s->db;
     int64_t contact = wf_due_number(id);
-    const Wf__Contact *c = wf_contact_read(db, op->arena, contact);
+    const Wf__Contact *c = wf_memo_contact(op, id);
 
-    if (!wf_contact_usable(db, c)) {
+    if (!c) {
         wf_held_end(op, contact, 0);
         wf_db_run(db, "DELETE FROM waiting WHERE contact = ?", "i", contact);
         wf_due_count_rows(op);

@@ -57,9 +57,10 @@ static void get(const char *path, off_t at, void *data, size_t n)
 // Read every row of every table; false when that is refused, otherwise the sum of what was read.
 static bool read_all(const char *path, uint8_t out[WF_HASH_SIZE])
 {
-    static const char *const queries[] = {"SELECT * FROM meta", "SELECT * FROM events",
-                                          "SELECT * FROM incidents", "SELECT * FROM users",
-                                          "SELECT seq FROM events ORDER BY incident, seq"};
+    static const char *const queries[] = {
+        "SELECT * FROM meta", "SELECT * FROM events", "SELECT * FROM incidents",
+        "SELECT * FROM users",
+        "SELECT seq FROM events WHERE incident NOT NULL ORDER BY incident, seq"};
     sqlite3 *conn = NULL;
     struct wf_hash h;
     bool good = sqlite3_open_v2(path, &conn, SQLITE_OPEN_READWRITE, wf_sums_vfs()) == SQLITE_OK;
