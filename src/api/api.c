@@ -10,6 +10,7 @@
 #include "api/clocks.h"
 #include "api/context.h"
 #include "api/fetches.h"
+#include "api/intake.h"
 #include "api/mailing.h"
 #include "api/read.h"
 #include "api/refusals.h"
@@ -450,6 +451,7 @@ static void discard(struct wf_api *api)
     wf_searches_free(api->reports);
     wf_turns_free(api->turns);
     wf_visits_free(api->visits);
+    free(api->intakes);
     wf_turns_free(api->local);
     free(api->planning);
     wf_buf_free(&api->scratch);
@@ -476,11 +478,13 @@ int wf_api_open(struct wf_api **out, const struct wf_api_options *opts, struct w
     api->turns = wf_turns_new();
     api->began = uv_hrtime();
     api->visits = wf_visits_new();
+    api->intakes = wf_intakes_new();
     api->local = wf_turns_new();
     api->planning = calloc(1, sizeof *api->planning);
     int rc = WF_OK;
     if (!api->identities || !api->refusals || !api->reads || !api->watches || !api->searches ||
-        !api->reports || !api->turns || !api->local || !api->visits || !api->planning)
+        !api->reports || !api->turns || !api->local || !api->visits || !api->intakes ||
+        !api->planning)
         rc = wf_fail(err, WF_RESOURCE_EXHAUSTED, "out of memory");
     if (rc == WF_OK && RAND_bytes(random, sizeof random) != 1)
         rc = wf_fail(err, WF_INTERNAL, "no random numbers from OpenSSL");

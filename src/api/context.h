@@ -29,6 +29,7 @@ struct wf_api {
     struct wf_fetches *fetches;       // fetches.c; NULL until the first one
     struct wf_turns *turns;           // turns.c
     struct wf_visits *visits;         // visit.c
+    struct wf_intakes *intakes;       // intake.c
     struct wf_turns *local;           // the same for calls that this node answers by itself
     wf_mono_ns worked;                // on calls that came in during this turn of the loop
     struct wf_buf scratch;            // for one packed message at a time

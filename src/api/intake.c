@@ -2,12 +2,74 @@
 #include "api/intake.h"
 
 #include <openssl/rand.h>
+#include <stdlib.h>
 #include <string.h>
 
 #include "api/fetches.h"
 #include "api/visit.h"
 #include "intake/intake.h"
 #include "state/paging.h"
+
+enum { KEYS = 1024, FRESH_BYTES = 16 };
+static const wf_mono_ns KEY_NS = 1000000000;
+
+struct wf_intakes {
+    // Keys that the state has found good. Each holds until anybody's access changes, and for a
+    // second at most. The state machine checks each command anyway.
+    struct good_key {
+        uint8_t hash[WF_HASH_SIZE];
+        uint64_t access; // the board's, before the lookup
+        wf_mono_ns until;
+    } keys[KEYS];
+    // Drawing a few random bytes costs nearly as much as drawing many.
+    uint8_t random[64 * FRESH_BYTES];
+    size_t random_left;
+};
+
+struct wf_intakes *wf_intakes_new(void)
+{
+    return calloc(1, sizeof(struct wf_intakes));
+}
+
+// Returns the key's place, or the older one of the two that it may have.
+static struct good_key *place_of(struct wf_intakes *all, const uint8_t hash[WF_HASH_SIZE])
+{
+    struct good_key *k = &all->keys[(hash[0] << 8 | hash[1]) % (KEYS / 2) * 2];
+    for (int i = 0; i < 2; i++)
+        if (memcmp(k[i].hash, hash, WF_HASH_SIZE) == 0)
+            return &k[i];
+    return &k[k[1].until < k[0].until];
+}
+
+// Like wf_state_routing_key(). Each entry empties the reader's cache, so a lookup reads the file.
+static int check_key(struct wf_api *api, const uint8_t hash[WF_HASH_SIZE], bool *spent,
+                     struct wf_err *err)
+{
+    struct good_key *k = place_of(api->intakes, hash);
+    uint64_t access = api->o.port->board->access;
+    *spent = false;
+    if (memcmp(k->hash, hash, WF_HASH_SIZE) == 0 && k->access == access &&
+        wf_api_now(api) < k->until)
+        return WF_OK;
+    int rc = wf_state_routing_key(api->reader, hash, wf_api_time(api), spent, err);
+    if (rc == WF_OK && !*spent) {
+        *k = (struct good_key){.access = access, .until = wf_api_now(api) + KEY_NS};
+        memcpy(k->hash, hash, WF_HASH_SIZE);
+    }
+    return rc;
+}
+
+// Returns a key for an alert that comes without one. NULL: OpenSSL has failed.
+static const char *fresh_key(struct wf_intakes *all, char out[2 * FRESH_BYTES + 1])
+{
+    if (all->random_left == 0) {
+        if (RAND_bytes(all->random, sizeof all->random) != 1)
+            return NULL;
+        all->random_left = sizeof all->random;
+    }
+    all->random_left -= FRESH_BYTES;
+    return wf_hex(all->random + all->random_left, FRESH_BYTES, out);
+}
 
 struct admission {
     struct wf_visit *visit;
@@ -20,7 +82,7 @@ static int admit(void *ctx, const char *routing_key, struct wf_err *err)
     struct admission *a = ctx;
     struct wf_visit *v = a->visit;
     wf_hash_pair(routing_key, strlen(routing_key), "", 0, a->hash);
-    int rc = wf_state_routing_key(v->api->reader, a->hash, wf_api_time(v->api), &a->spent, err);
+    int rc = check_key(v->api, a->hash, &a->spent, err);
     if (rc == WF_OK)
         memcpy(&v->sender, a->hash, sizeof v->sender);
     else if (!v->note)
@@ -52,19 +114,18 @@ static int begin(struct wf_visit *v, struct wf_err *err)
     const struct wf_protocol *protocol = wf_request_route(v->http)->with;
     Wf__IntakeCommand c = WF__INTAKE_COMMAND__INIT;
     struct admission a = {.visit = v};
-    uint8_t random[16];
-    char fresh[2 * sizeof random + 1];
+    char fresh[2 * FRESH_BYTES + 1];
     // All that have waited for the node to catch up begin again at once: parse no stranger's body.
     if (v->note && admit(&a, v->note, err) != WF_OK)
         return (int)err->code;
-    if (RAND_bytes(random, sizeof random) != 1)
+    if (!fresh_key(v->api->intakes, fresh))
         return wf_fail(err, WF_INTERNAL, "no random numbers from OpenSSL");
     struct wf_intake in = {.arena = v->arena,
                            .parts = v->parts,
                            .query = wf_exchange_query(v->http->ex),
                            .authorization = wf_request_header(v->http, "authorization"),
                            .body = {v->http->body.data, v->http->body.len},
-                           .fresh = wf_hex(random, sizeof random, fresh),
+                           .fresh = fresh,
                            .now = wf_api_time(v->api),
                            .admit = admit,
                            .fetch = fetch,

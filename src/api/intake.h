@@ -5,6 +5,9 @@
 
 #include "api/context.h"
 
+// What a front keeps for these routes; free() it. NULL: out of memory.
+struct wf_intakes *wf_intakes_new(void);
+
 // The function of such a row.
 void wf_take_in(void *api, struct wf_request *r, const char *const *parts);
 // Answers a request for such a row with an error, as its protocol has it.

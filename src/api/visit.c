@@ -27,10 +27,12 @@ struct wf_visit_step {
 
 // Senders fall into classes. One class may use only a part of the reserve.
 enum { CLASSES = 61, CLASS_PERCENT = 75 };
+enum { LANE_LISTS = 509 }; // a storm has hundreds of senders
 
 struct wf_visits {
     struct wf_budget bytes;
-    LIST_HEAD(, wf_visit_lane) lanes;
+    LIST_HEAD(, wf_visit_lane) lanes[LANE_LISTS]; // by sender
+    size_t n_lanes;
     struct wf_line line; // visits with commands that were not sent yet
     unsigned at_work;    // cost of the commands under way
     // One read index is under way at a time. Whoever comes meanwhile shares the next one.
@@ -56,7 +58,7 @@ struct wf_visits *wf_visits_new(void)
 
 bool wf_visits_idle(const struct wf_visits *all)
 {
-    return LIST_EMPTY(&all->lanes);
+    return all->n_lanes == 0;
 }
 
 void wf_visits_free(struct wf_visits *all)
@@ -74,7 +76,7 @@ void wf_visits_free(struct wf_visits *all)
 static bool hold(struct wf_visit *v)
 {
     struct wf_visits *all = v->api->visits;
-    struct wf_visit_lane *lane = LIST_FIRST(&all->lanes);
+    struct wf_visit_lane *lane = LIST_FIRST(&all->lanes[v->sender % LANE_LISTS]);
     size_t bytes = WF_CALL_COST + v->http->body.cap + v->http->arena.total;
     for (struct wf_visit_step *s = STAILQ_FIRST(&v->steps); s; s = STAILQ_NEXT(s, others))
         bytes += s->ask->command.len;
@@ -87,7 +89,8 @@ static bool hold(struct wf_visit *v)
             return false;
         wf_line_lane_init(&lane->line, v->kind->person);
         lane->sender = v->sender;
-        LIST_INSERT_HEAD(&all->lanes, lane, others);
+        LIST_INSERT_HEAD(&all->lanes[v->sender % LANE_LISTS], lane, others);
+        all->n_lanes++;
     }
     v->lane = lane;
     v->bytes = bytes;
@@ -102,6 +105,7 @@ static void release(struct wf_visit *v)
     wf_budget_move(&v->api->visits->bytes, &v->lane->bytes, v->bytes, 0);
     if (v->lane->bytes == 0) {
         LIST_REMOVE(v->lane, others);
+        v->api->visits->n_lanes--;
         free(v->lane);
     }
     v->lane = NULL;

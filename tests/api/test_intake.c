@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 // Alerts on their way from a route into the state.
 #include <stdio.h>
+#include <stdlib.h>
 #include <string.h>
 
 #include "check.h"
@@ -78,6 +79,19 @@ static void wrong_keys_share_one_look_and_write_nothing(void **state)
     for (int i = 1; i < 300; i++)
         outside_expect(w, ex[i], 400, "routing key");
     assert_int_equal(w->reads, 1);
+    assert_int_equal(w->proposed, 0);
+}
+
+static void a_deleted_key_is_not_remembered(void **state)
+{
+    struct world *w = *state;
+    outside_expect(w, event(w, OUTSIDE_KEY, "trigger"), 202, "success");
+    for (const char *id;
+         (id = strstr(outside_call(w, "ServiceService/ListRoutingKeys", "{}"), "key-"));)
+        outside_call(w, "ServiceService/DeleteRoutingKey", "{'id':'key-%d'}",
+                     atoi(id + strlen("key-")));
+    w->proposed = 0;
+    outside_expect(w, event(w, OUTSIDE_KEY, "trigger"), 400, "routing key");
     assert_int_equal(w->proposed, 0);
 }
 
@@ -170,6 +184,7 @@ int main(void)
                                         outside_end),
         cmocka_unit_test_setup_teardown(a_large_body_becomes_several_commands, outside_make,
                                         outside_end),
+        cmocka_unit_test_setup_teardown(a_deleted_key_is_not_remembered, outside_make, outside_end),
         cmocka_unit_test_setup_teardown(wrong_keys_share_one_look_and_write_nothing, outside_make,
                                         outside_end),
         cmocka_unit_test_setup_teardown(the_body_of_a_wrong_key_is_parsed_once, outside_make,
