@@ -129,9 +129,12 @@ def main():
     accepted("events without effect", folder, enqueue, IDLE, nodes)
     we = accepted("alerts", folder, enqueue, OURS, nodes)
     cluster.settle()
-    they = accepted("alerts", folder, "http://%s/api/v2/alerts" % manager, THEIRS, {"alertmanager": its_process})
     ours.close()  # the node may have closed it meanwhile
     stored = int(call("AlertService/ListAlerts", pageSize=1)["alerts"][0]["id"].removeprefix("ALT-")) - SERVICES
+    ours.close()
+    for node in cluster.nodes:  # their images and pages would take Alertmanager's cores
+        node.stop()
+    they = accepted("alerts", folder, "http://%s/api/v2/alerts" % manager, THEIRS, {"alertmanager": its_process})
     p50, p99 = SERVICES // 2, SERVICES * 99 // 100 - 1
     print("p50_ms=%.1f p99_ms=%.1f p99_over_commit_ms=%.1f alertmanager_p50_ms=%.1f ratio_accepted=%.2f" % (
         whole[p50], whole[p99], over_commit[p99], managers[p50], we / they))
