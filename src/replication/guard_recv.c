@@ -8,6 +8,10 @@
 #include "replication/configuration.h"
 #include "replication/guard_internal.h"
 
+// The highest term that a node takes is this, and one more for each millisecond since 1970. No real
+// cluster gets here, whatever its clocks say: an election each second takes 136 years.
+static const uint64_t TERMS_AT_FIRST = 1ull << 32;
+
 // --- append entries ----------------------------------------------------------------------------
 
 // The rest of an append after trimming.
@@ -424,18 +428,20 @@ static bool is_usurped(const struct wf_guard *g, const struct wf_msg *msg)
            wf_raft_state(&g->raft) == RAFT_LEADER && term_of(msg) == wf_raft_term(&g->raft);
 }
 
-// Returns false if a term in the message is too far ahead. A node stores a higher term, tells it to
-// all others and never goes back. A member that sent the highest possible term would leave the
-// cluster without a leader for ever.
+// Returns false if a term in the message is too high. A node stores a higher term, tells it to all
+// others and never goes back. A member that sent the highest possible term would leave the cluster
+// without a leader for ever. The bound is the same for all nodes: one that went by our own term
+// would let a member push nodes out of each other's reach.
 static bool has_sane_terms(const struct wf_guard *g, const struct wf_msg *msg)
 {
-    uint64_t term = term_of(msg), most = wf_raft_term(&g->raft) + WF_TERMS_AHEAD_MAX;
+    uint64_t term = term_of(msg);
 
     if (msg->kind == WF_MSG_INSTALL && msg->install.manifest.term > term)
         return false;
     if (msg->kind == WF_MSG_APPEND && !has_sane_entries(&msg->append))
         return false;
-    return term <= most;
+    return term <= MAX(wf_raft_term(&g->raft), TERMS_AT_FIRST) ||
+           term - TERMS_AT_FIRST <= (uint64_t)MAX(g->env->unix_ms(g->env->ctx), 0);
 }
 
 void wf_guard_receive(struct wf_guard *g, uint64_t from, const struct wf_msg *msg)

@@ -20,6 +20,11 @@ static uint64_t random_number(void *ctx, uint64_t min, uint64_t max)
     return min;
 }
 
+static wf_unix_ms wall(void *ctx)
+{
+    return RIG_UNIX_MS + (wf_unix_ms)((struct rig *)ctx)->now_ms;
+}
+
 static void timer_start(void *ctx, struct wf_timer *t, uint64_t first_ms, uint64_t repeat_ms)
 {
     (void)first_ms;
@@ -248,6 +253,7 @@ void rig_init(struct rig *r, uint64_t id, unsigned n)
     memset(r, 0, sizeof *r);
     r->env = (struct wf_env){.ctx = r,
                              .mono_ns = mono,
+                             .unix_ms = wall,
                              .random = random_number,
                              .timer_start = timer_start,
                              .timer_stop = timer_stop};

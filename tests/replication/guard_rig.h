@@ -8,6 +8,8 @@
 
 enum { RIG_LOG_MAX = 64, RIG_SENT_MAX = 256, RIG_ELECTION_MS = 300, RIG_HEARTBEAT_MS = 50 };
 
+#define RIG_UNIX_MS 1700000000000 // the time of day when now_ms is 0
+
 struct rig_sent {
     uint64_t to;
     struct wf_msg msg;  // its arrays and bytes are not kept

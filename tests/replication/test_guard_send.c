@@ -152,6 +152,30 @@ static void a_commit_index_is_forgotten_with_its_leader(void **state)
     rig_stop(&r);
 }
 
+// Two nodes are given terms as high as they take, one of them many times. The other must still hear it.
+static void nobody_is_pushed_out_of_reach_by_terms(void **state)
+{
+    struct rig pushed, other;
+
+    (void)state;
+    rig_init(&pushed, 1, 3);
+    rig_init(&other, 2, 3);
+    rig_start(&pushed, WF_GUARD_ALL);
+    rig_start(&other, WF_GUARD_ALL);
+    for (uint64_t step = 1ull << 62; step > 0; step /= 2)
+        for (int i = 0; i < 2; i++) {
+            rig_forget(&pushed);
+            rig_append(&pushed, 3, wf_raft_term(&pushed.guard->raft) + step, 1, 1, 1, 0, NULL);
+        }
+    uint64_t term = wf_raft_term(&pushed.guard->raft);
+    assert_in_range(term, RIG_UNIX_MS, 2 * RIG_UNIX_MS);
+    rig_pass(&other, 1);
+    rig_append(&other, 1, term + 1, 1, 1, 1, 0, NULL);
+    assert_int_equal(wf_raft_term(&other.guard->raft), term + 1);
+    rig_stop(&pushed);
+    rig_stop(&other);
+}
+
 int main(void)
 {
     const struct CMUnitTest tests[] = {
@@ -162,6 +186,7 @@ int main(void)
         cmocka_unit_test(a_follower_applies_while_its_disk_writes_the_next_entry),
         cmocka_unit_test(a_commit_that_overtakes_the_disk_is_not_forgotten),
         cmocka_unit_test(a_commit_index_is_forgotten_with_its_leader),
+        cmocka_unit_test(nobody_is_pushed_out_of_reach_by_terms),
     };
 
     return cmocka_run_group_tests(tests, NULL, NULL);
