@@ -47,6 +47,18 @@ static void digest(void *ctx, uint8_t out[WF_HASH_SIZE])
     wf_state_digest(((struct wf_state_fsm *)ctx)->state, out);
 }
 
+static void head(void *ctx, struct wf_record_end *out)
+{
+    struct wf_state_fsm *f = ctx;
+    out->seq = wf_state_last_seq(f->state);
+    out->time = wf_state_head(f->state, out->hash);
+}
+
+static bool had(void *ctx, const struct wf_record_end *h)
+{
+    return wf_state_has_event(((struct wf_state_fsm *)ctx)->state, h->seq, h->hash);
+}
+
 static bool takes(void *ctx, struct wf_bytes command)
 {
     return wf_state_takes(((struct wf_state_fsm *)ctx)->state, command);
@@ -141,6 +153,8 @@ void wf_state_fsm_init(struct wf_state_fsm *f, struct wf_state *state, struct wf
                              .apply = apply,
                              .applied = applied,
                              .digest = digest,
+                             .head = head,
+                             .had = had,
                              .knows = wf_state_knows(state),
                              .all_know = all_know,
                              .takes = takes,

@@ -152,7 +152,7 @@ void forward_receive(struct wf_node *n, uint64_t from, const struct wf_msg_forwa
     p->peer = from;
     p->seq = m->seq;
     p->own = m->own;
-    if (!node_leads(n))
+    if (!node_leads(n) || !peer_in_step(n, from)) // its callers may be known to no other node
         proposal_finish(n, p, WF_UNAVAILABLE, WF_WHY_NO_LEADER);
     else if (!n->fenced && n->fsm.takes && !n->fsm.takes(n->fsm.ctx, m->command))
         proposal_finish(n, p, WF_FAILED_PRECONDITION, WF_WHY_NOT_TAKEN);

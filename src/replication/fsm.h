@@ -36,6 +36,13 @@ struct wf_image_info {
     uint8_t digest[WF_HASH_SIZE]; // the state's digest at index
 };
 
+// Where a state's record ends: its last event, and the time of its last commands.
+struct wf_record_end {
+    uint64_t seq;
+    uint8_t hash[WF_HASH_SIZE];
+    wf_unix_ms time;
+};
+
 struct wf_fsm {
     void *ctx;
 
@@ -52,6 +59,11 @@ struct wf_fsm {
     // Returns the rolling digest over all applied commands and results. It is equal on all nodes at
     // the same index.
     void (*digest)(void *ctx, uint8_t out[WF_HASH_SIZE]);
+
+    // had returns true if the record has the last event of that head, however old it is. Both may be
+    // NULL: every member is in step then (in_step.c).
+    void (*head)(void *ctx, struct wf_record_end *out);
+    bool (*had)(void *ctx, const struct wf_record_end *head);
 
     // The newest version of the state's rules that this program knows; 0: no versions.
     uint32_t knows;

@@ -208,6 +208,7 @@ static void on_soon(void *arg)
         return;
     if (!n->stopping) {
         notice_leadership(n);
+        peers_turn(n);
         membership_tick(n);
         transfer_tick(n);
         propose_flush(n);
@@ -376,6 +377,8 @@ static void on_message(void *ctx, uint64_t from, const struct wf_msg *m)
     // Until this node listens, handle only the messages about who may speak: STATUS, MEMBERS and
     // REMOVED.
     if (!(m->kind >= WF_MSG_STATUS && m->kind <= WF_MSG_REMOVED) && !roll_listens(n))
+        return;
+    if (!step_heeds(n, peer, m))
         return;
     if (m->kind >= WF_MSG_VOTE && m->kind <= WF_MSG_TIMEOUT_NOW) {
         if (!meeting_heeds(n, m) || !transfer_heeds(n, from, m))

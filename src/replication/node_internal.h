@@ -124,6 +124,8 @@ bool peer_heard(const struct wf_node *n, uint64_t id, uint64_t ms);
 bool peer_answers(const struct wf_node *n, uint64_t id);
 // Returns true if that node, which may be this one, last said that it is short of disk.
 bool peer_disk_low(const struct wf_node *n, uint64_t id);
+// True if the member has shown that it has not missed our last removal or revocation (in_step.c).
+bool peer_in_step(const struct wf_node *n, uint64_t id);
 bool peer_fenced(const struct wf_node *n, uint64_t id);
 uint32_t peers_all_know(const struct wf_node *n); // see all_know in struct wf_fsm
 

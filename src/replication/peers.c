@@ -354,6 +354,7 @@ static void tell_status(struct wf_node *n, const struct peer *only)
         if (!p->member || (only && p != only))
             continue;
         clock_tell(n, &p->clock, &m.status.clock);
+        step_tell(n, p, &m.status.step);
         (void)node_send(n, p->id, &m);
     }
 }
@@ -465,7 +466,6 @@ void peers_status(struct wf_node *n, uint64_t from, const struct wf_msg_status *
     struct peer *p = peer_get(n, from);
 
     WF_ASSERT(p && p->member);
-    roll_compare(n, from, &m->roll);
     if (p->has_status && p->status.leader == from && m->leader == 0 && p->status.term == m->term &&
         m->term == wf_raft_term(node_raft(n)))
         wf_node_suspect(n, from); // the leader has stepped down, although we still hear it
@@ -474,8 +474,11 @@ void peers_status(struct wf_node *n, uint64_t from, const struct wf_msg_status *
     p->status_ms = node_now_ms(n);
     roll_heard(n, p);
     clock_heard(n, &p->clock, &m->clock);
-    if (m->clock.echo == 0) // the peer has just met us and needs our stamp to measure our clock
+    p->step.looked_at = 0;
+    // A peer that has just met us needs our stamp to measure our clock.
+    if (step_look(n, p) || m->clock.echo == 0)
         tell_status(n, p);
+    roll_compare(n, from, &m->roll); // the peer takes a roll only from who is in step
     if (is_beyond_us(n, m))
         wf_guard_write_barrier(n->guard);
     if (!n->fenced && agrees(n, m, 0) == 0) {
@@ -484,6 +487,18 @@ void peers_status(struct wf_node *n, uint64_t from, const struct wf_msg_status *
                count(n, 1, n->fence.index) >
                    wf_configuration_voters(wf_raft_configuration(node_raft(n))) / 2) {
         node_unfence(n); // the other state was the wrong one
+    }
+}
+
+void peers_turn(struct wf_node *n)
+{
+    bool all = step_moved(n);
+
+    for (unsigned i = 0; i < n->peers->n; i++) {
+        struct peer *p = &n->peers->all[i];
+
+        if (p->member && (step_look(n, p) || all))
+            tell_status(n, p);
     }
 }
 

@@ -1,6 +1,6 @@
 // SPDX-License-Identifier: Apache-2.0
 // The other nodes: which ones this node talks to, what it knows of each, and whose word counts.
-// Files: peers.c, roll.c, recovered.c, meeting.c.
+// Files: peers.c, roll.c, in_step.c, recovered.c, meeting.c.
 #ifndef WF_REPLICATION_PEERS_H
 #define WF_REPLICATION_PEERS_H
 
@@ -12,6 +12,18 @@
 #include "replication/propose.h"
 #include "replication/read_index.h"
 #include "replication/wire.h"
+
+// See in_step.c.
+struct peer_step {
+    uint64_t holds;  // our state has all that the peer had applied at this index
+    uint64_t stored; // the same of our log
+    uint64_t
+        looked_at; // our applied index + 1 when we last looked for what its status names; 0: not yet
+    uint64_t refused_ms;   // since when its messages are dropped; 0: they are not
+    uint64_t next_term_ms; // a higher term is not taken from it before then
+    unsigned terms;        // how many were taken
+    struct wf_seldom warned;
+};
 
 // A node that this node has heard of.
 struct peer {
@@ -32,6 +44,7 @@ struct peer {
     uint8_t told[WF_HASH_SIZE]; // hash of the news in its last MEMBERS message
     uint64_t told_ms;           // when that message arrived
     uint64_t changed_ms;        // when its news last differed from the news before; 0: never
+    struct peer_step step;
     struct peer_clock clock;
     struct peer_round round;
     struct peer_forwards forwards;
@@ -76,6 +89,8 @@ struct peers {
     // Name of the first member that said that we were removed; "": none.
     char disowned_by[WF_NODE_NAME_MAX + 1];
 
+    uint64_t step_needed; // in_step.c: what members were last told to show
+
     // recovered.c
     // HELLO of a node that seems to have recovered quorum without us; node_id 0: none.
     struct wf_msg_hello recovery;
@@ -100,6 +115,7 @@ void peers_follow_configuration(struct wf_node *n);
 // Returns the new address of a member that has moved, else NULL.
 const char *peers_place(const struct wf_node *n, const char *name);
 void peers_tick(struct wf_node *n);
+void peers_turn(struct wf_node *n);
 void peers_tell_status(struct wf_node *n); // to all members
 // Call this when our link to that node comes up or breaks. When it comes up, states and clocks are
 // exchanged. Returns false if there is no room for another node.
@@ -131,6 +147,14 @@ void roll_heard(struct wf_node *n, struct peer *p);
 void roll_told(struct wf_node *n, uint64_t from, const struct wf_msg_members *m);
 void roll_removed(struct wf_node *n, uint64_t from, uint64_t index);
 void roll_tick(struct wf_node *n);
+
+// in_step.c
+void step_tell(const struct wf_node *n, const struct peer *p, struct wf_msg_step *out);
+// Looks for what the peer's last status asks. True if it is found now: the peer should be told.
+bool step_look(struct wf_node *n, struct peer *p);
+bool step_moved(struct wf_node *n); // true if members must show more than when this was last called
+// Returns false if m must be dropped, because the member is not in step.
+bool step_heeds(struct wf_node *n, struct peer *p, const struct wf_msg *m);
 
 // recovered.c
 void recovered_tick(struct wf_node *n);

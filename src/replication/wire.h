@@ -144,6 +144,14 @@ struct wf_roll_index {
     uint64_t members, revoked;
 };
 
+// Whether sender and receiver are in step (in_step.c).
+struct wf_msg_step {
+    uint64_t holds;  // the sender's state has all that the receiver's had at this index
+    uint64_t stored; // the same of the sender's log
+    uint64_t needed; // the least that the receiver's holds must be; 0: nothing, and no head
+    struct wf_record_end head; // at the sender's applied index
+};
+
 struct wf_msg_status {
     uint64_t term, commit, leader;
     uint64_t applied;
@@ -159,6 +167,7 @@ struct wf_msg_status {
     uint32_t pager_key;               // see wf_node_set_pager_key()
     char version[WF_VERSION_MAX + 1]; // version of the sender's program
     struct wf_msg_clock clock;
+    struct wf_msg_step step;
 };
 
 struct wf_msg_members {

@@ -188,6 +188,18 @@ uint64_t wf_state_last_seq(const struct wf_state *s)
     return s->meta.last_seq;
 }
 
+wf_unix_ms wf_state_head(const struct wf_state *s, uint8_t hash[WF_HASH_SIZE])
+{
+    memcpy(hash, s->meta.head, WF_HASH_SIZE);
+    return s->meta.time;
+}
+
+bool wf_state_has_event(struct wf_state *s, uint64_t seq, const uint8_t hash[WF_HASH_SIZE])
+{
+    return seq == 0 || wf_db_int(&s->db, 0, "SELECT 1 FROM events WHERE seq = ? AND hash = ?", "ib",
+                                 (int64_t)seq, hash, (size_t)WF_HASH_SIZE);
+}
+
 uint64_t wf_state_access(const struct wf_state *s)
 {
     return s->access;

@@ -40,6 +40,9 @@ uint64_t wf_state_applied(const struct wf_state *s);
 void wf_state_on_busy(struct wf_state *s, void (*fn)(void *ctx), void *ctx);
 void wf_state_digest(const struct wf_state *s, uint8_t out[WF_HASH_SIZE]);
 uint64_t wf_state_last_seq(const struct wf_state *s);
+// Returns the hash of the last event in hash, and the time of the last commands.
+wf_unix_ms wf_state_head(const struct wf_state *s, uint8_t hash[WF_HASH_SIZE]);
+bool wf_state_has_event(struct wf_state *s, uint64_t seq, const uint8_t hash[WF_HASH_SIZE]);
 // Return the recorded incarnation of the cluster and index of the membership; 0: never recorded.
 void wf_state_membership(const struct wf_state *s, uint64_t *incarnation, uint64_t *configuration);
 // Returns the number by which backups of that incarnation are sorted; 0 if the incarnation is not

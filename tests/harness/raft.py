@@ -8,7 +8,7 @@ import struct
 
 from . import pb
 
-HELLO, SIGNED_HELLO, VOTE, APPEND, TIMEOUT_NOW, READ_INDEX, FORWARD = 1, 2, 10, 12, 15, 22, 30
+HELLO, SIGNED_HELLO, VOTE, VOTE_RESULT, APPEND, TIMEOUT_NOW, READ_INDEX, FORWARD = 1, 2, 10, 11, 12, 15, 22, 30
 STATUS, MEMBERS, REMOVED, OFFER = 40, 41, 42, 50
 
 
@@ -60,7 +60,8 @@ def members(index, servers, revoked_at=0, revoked=b""):
 def status(members=0, revoked=0):
     """The indexes of the membership and of the revoked certificates that the node vouches for."""
     return (struct.pack("<B", STATUS) + bytes(4 * 8 + 32 + 8 + 32 + 1 + 4) +
-            struct.pack("<QQB", members, revoked, members > 0) + bytes(1 + 4 + 4) + data(b"") + bytes(4 * 8))
+            struct.pack("<QQB", members, revoked, members > 0) + bytes(1 + 4 + 4) + data(b"") + bytes(4 * 8) +
+            struct.pack("<Q", 1 << 62) + bytes(3 * 8 + 32 + 8))  # it claims to be in step
 
 
 def forward(seq, command):

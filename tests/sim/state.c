@@ -323,6 +323,20 @@ static void fsm_digest(void *ctx, uint8_t out[WF_HASH_SIZE])
     l->glue.fsm.digest(&l->glue, out);
 }
 
+static void fsm_head(void *ctx, struct wf_record_end *out)
+{
+    struct life *l = ctx;
+
+    l->glue.fsm.head(&l->glue, out);
+}
+
+static bool fsm_had(void *ctx, const struct wf_record_end *head)
+{
+    struct life *l = ctx;
+
+    return l->glue.fsm.had(&l->glue, head);
+}
+
 static wf_unix_ms fsm_next_due(void *ctx)
 {
     struct life *l = ctx;
@@ -457,6 +471,8 @@ void sim_state_fsm(struct life *l, struct wf_fsm *out)
                            .apply = fsm_apply,
                            .applied = fsm_applied,
                            .digest = fsm_digest,
+                           .head = fsm_head,
+                           .had = fsm_had,
                            .knows = l->glue.fsm.knows,
                            .all_know = fsm_all_know,
                            .next_due = fsm_next_due,

@@ -1,0 +1,112 @@
+#!/usr/bin/python3
+# SPDX-License-Identifier: Apache-2.0
+"""A machine that was removed and revoked misleads a node that was away. The others take nothing from that node."""
+import contextlib
+import signal
+import struct
+import threading
+import time
+
+from lib import STANDBY, VOTER, Cluster, check, pb, rpc, step, wait_for, watchfire
+from liar import Liar, change, disk_of, join
+from harness import raft
+
+NODE, ADMIN = 3, 4  # kind of actor; role
+
+
+class Captor(threading.Thread):
+    """Leads the node in ever higher terms, gives it a forged entry, and has it stand for election."""
+
+    def __init__(self, cluster, link, node, before, via):
+        super().__init__(daemon=True)
+        self.cluster, self.link, self.node, self.before, self.via = cluster, link, node, before, via
+        self.term, self.done = before.term + 100, threading.Event()
+
+    def lead(self):
+        index = self.before.commit + 1
+        batch = struct.pack("<BQQIQ", 1, index, int(time.time() * 1000), 1, self.via) + raft.data(
+            raft.grant_role("root", "mallory", ADMIN))
+        self.term += 3
+        self.link.send(raft.status(1), struct.pack("<BQQQQIQB", raft.APPEND, self.term, index - 1, self.before.term, 0, 1,
+                                                   self.term, 1) + raft.data(batch))
+
+    def run(self):
+        with contextlib.suppress(OSError):  # the node has ended, or has learnt the truth while this thread got no CPU
+            self.mislead()
+
+    def mislead(self):
+        for turn in range(1, 1 << 30):
+            self.lead()
+            if self.done.wait(0.1):
+                return
+            if turn % 10 == 0:  # it has the vote of whom it takes for a member, and then leads
+                self.link.send(raft.timeout_now(self.term))
+                time.sleep(0.1)
+                self.link.send(struct.pack("<BQBB", raft.VOTE_RESULT, self.term + 1, 1, 2))
+                time.sleep(0.3)
+
+
+def written(cluster, node, text):
+    try:
+        node.client.call(watchfire.ADD_NOTE, cluster.note(text, "id-" + text), 5)
+        return True
+    except rpc.Error:
+        return False
+
+
+with Cluster() as c:
+    c.start()
+    step("one is away while a third is replaced, removed and revoked")
+    leader = c.leader()
+    away, sold = c.others(leader)
+    status = pb.decode(leader.client.call(watchfire.CLUSTER + "GetClusterStatus", b"", 5))
+    ids = {m.str(2): m.int(1) for m in status.messages(9)}
+    c.settle()
+    before = c.status(away)
+    c.nodes = [leader, away, sold]  # a new node joins by the first
+    away.stop()
+    new = join(c, "gru-1")
+    for role in (STANDBY, VOTER):
+        change(leader, "AssignMember", {2: new.name, 3: role})
+    change(leader, "RemoveMember", {2: sold.name})
+    leader.client.call(watchfire.ACCESS + "RevokeCertificate", pb.encode({3: NODE, 4: sold.name}), 20)
+    sold.process.kill()
+    c.nodes.remove(sold)
+    c.nodes.append(new)
+    healthy = (leader, new)
+    wait_for("a note", lambda: written(c, new, "acknowledged"))
+    thief = Liar(c, sold.name, ids[sold.name], sold.address,
+                 (c.folder + "/%s.pem" % sold.name, c.folder + "/%s-key.pem" % sold.name), disk_of(sold))
+
+    step("back, it hears only that machine, and believes it")
+    for node in healthy:
+        node.process.freeze()
+    c.start_node(away)
+    link = thief.link(away, status, ids)
+    captor = Captor(c, link, away, before, ids[leader.name])
+    captor.start()
+    wait_for("it to be misled", lambda: c.status(away, 10).term > before.term + 100)
+    for node in healthy:
+        node.process.send(signal.SIGCONT)
+
+    step("the others go on, and say whom they do not heed")
+    notes = ["acknowledged"]
+
+    def warned():
+        check(all(node.process.alive() for node in healthy), "a healthy node has ended")
+        text = "meanwhile-%d" % len(notes)
+        wait_for("a note", lambda: written(c, healthy[len(notes) % 2], text), 60)
+        notes.append(text)
+        return not captor.is_alive() or any("may have misled it" in node.process.tail(200) for node in healthy)
+    wait_for("a warning", warned, 120, 0.5)
+
+    step("the machine is stopped, and the node takes the log of the others")
+    captor.done.set()
+    captor.join()
+    link.close()
+    wait_for("it to follow", lambda: written(c, away, "together"), 120)
+    c.settle()
+    for node in c.nodes:
+        check(c.notes(node) == notes + ["together"], "%s has %s" % (node.name, c.notes(node)))
+        check(b"mallory" not in node.client.call(watchfire.USERS + "ListUsers", b"", 20), "%s knows mallory" % node.name)
+print("ok")
