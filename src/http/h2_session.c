@@ -315,6 +315,8 @@ static void h2_lost(struct wf_http_session *s)
         wf_h2_stream_free(st);
     }
     nghttp2_session_del(h2->ng);
+    // Blocks of connections that have left would keep pages all over the heap from being given back.
+    wf_spares_clear(&s->shared->spares);
     wf_buf_free(&h2->stash);
     free(h2);
 }
@@ -328,6 +330,28 @@ static const struct wf_http_session_ops ops = {
     .lost = h2_lost,
 };
 
+static void *ng_malloc(size_t n, void *spares)
+{
+    return wf_spares_take(spares, n);
+}
+
+static void ng_free(void *block, void *spares)
+{
+    wf_spares_give(spares, block);
+}
+
+static void *ng_calloc(size_t n, size_t size, void *spares)
+{
+    (void)spares;
+    return calloc(n, size);
+}
+
+static void *ng_realloc(void *block, size_t n, void *spares)
+{
+    (void)spares;
+    return realloc(block, n);
+}
+
 static int new_nghttp2(struct h2 *h2)
 {
     nghttp2_session_callbacks *callbacks = wf_h2_callbacks();
@@ -339,7 +363,8 @@ static int new_nghttp2(struct h2 *h2)
     for (int type = NGHTTP2_ALTSVC; type <= UINT8_MAX; type++) // frames of other types are counted
         nghttp2_option_set_user_recv_extension_type(option, (uint8_t)type);
     nghttp2_option_set_stream_reset_rate_limit(option, WF_RESET_BURST, WF_RESET_RATE);
-    int rc = nghttp2_session_server_new2(&h2->ng, callbacks, h2, option);
+    nghttp2_mem mem = {&h2->base.shared->spares, ng_malloc, ng_free, ng_calloc, ng_realloc};
+    int rc = nghttp2_session_server_new3(&h2->ng, callbacks, h2, option, &mem);
     nghttp2_option_del(option);
     return rc == 0 ? WF_OK : WF_RESOURCE_EXHAUSTED;
 }

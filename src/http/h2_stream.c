@@ -307,6 +307,7 @@ void wf_h2_free_spares(struct wf_http_shared *shared)
         free(st);
     }
     shared->n_spare = 0;
+    wf_spares_clear(&shared->spares);
 }
 
 // True if the client reads the response too slowly or not at all.

@@ -12,6 +12,7 @@
 #include "base/metrics.h"
 #include "http/exchange.h"
 #include "http/server.h"
+#include "http/spares.h"
 
 struct wf_transport_ops {
     int (*write)(void *ctx, const uint8_t *data, size_t len); // as wf_conn_write()
@@ -41,6 +42,7 @@ struct wf_http_shared {
     struct wf_budget responses;           // bytes that clients have not read yet
     LIST_HEAD(, h2_stream) spare_streams; // for reuse
     unsigned n_spare;
+    struct wf_spares spares; // for nghttp2
     struct wf_http_metrics metric;
     struct wf_http_version_metrics version[3]; // HTTP/1.0, 1.1, 2
 };
