@@ -36,7 +36,7 @@ struct wf_api {
     struct wf_ratelimit calendars;    // bytes of feeds
     struct wf_ratelimit calendars_of[WF_CALENDAR_BUCKETS];
     struct wf_ratelimit subscribing[WF_SUBSCRIBE_BUCKETS]; // site.c
-    struct wf_ratelimit codes_of[WF_OIDC_BUCKETS];         // oidc.c, by address
+    struct wf_ratelimit codes_of[2][WF_OIDC_BUCKETS];      // oidc.c, by address and by user
     uint64_t certified;                                    // see wf_api_certified()
     struct wf_rpc_server *rpc;                             // the server of the calls
     struct wf_routes pages;                                // pages.c

@@ -23,9 +23,11 @@ struct fetch {
     struct wf_visit_queue waiting;
 };
 
+enum pool { ALERTS, STRANGERS, USERS, POOLS };
+
 struct wf_fetches {
     struct wf_courier *courier;
-    struct fetch all[2][WF_FETCHES_MAX]; // of senders of alerts, and of logins
+    struct fetch all[POOLS][WF_FETCHES_MAX];
 };
 
 static void on_end(void *fetch, const struct wf_dispatch_end *end)
@@ -86,13 +88,13 @@ static void key_of(const struct wf_dispatch *d, uint8_t out[WF_HASH_SIZE])
     wf_hash_final(&h, out);
 }
 
-static struct wf_fetched fetch(struct wf_visit *v, bool login, uint64_t sender,
+static struct wf_fetched fetch(struct wf_visit *v, enum pool pool, uint64_t sender,
                                const struct wf_dispatch *d, unsigned good_s)
 {
     struct wf_api *api = v->api;
     uint8_t key[WF_HASH_SIZE];
     key_of(d, key);
-    struct fetch *f = prepare(api) ? place_of(api->fetches->all[login], key, sender) : NULL;
+    struct fetch *f = prepare(api) ? place_of(api->fetches->all[pool], key, sender) : NULL;
     if (!f)
         return (struct wf_fetched){0};
     f->used = wf_api_now(api);
@@ -116,15 +118,15 @@ static struct wf_fetched fetch(struct wf_visit *v, bool login, uint64_t sender,
 int wf_fetch(struct wf_visit *v, const char *url, struct wf_bytes *body)
 {
     const struct wf_dispatch get = {.kind = WF_DISPATCH_HTTP, .url = url};
-    struct wf_fetched got = fetch(v, false, v->sender, &get, GOOD_S);
+    struct wf_fetched got = fetch(v, ALERTS, v->sender, &get, GOOD_S);
     *body = got.body;
     return got.status;
 }
 
-struct wf_fetched wf_fetch_for_login(struct wf_visit *v, const struct wf_dispatch *d,
+struct wf_fetched wf_fetch_for_login(struct wf_visit *v, uint64_t user, const struct wf_dispatch *d,
                                      unsigned good_s)
 {
-    return fetch(v, true, v->http->holdings->address, d, good_s);
+    return fetch(v, user ? USERS : STRANGERS, user ? user : v->http->holdings->address, d, good_s);
 }
 
 void wf_fetches_close(struct wf_api *api)
@@ -133,7 +135,7 @@ void wf_fetches_close(struct wf_api *api)
         return;
     if (api->fetches->courier)
         wf_courier_close(api->fetches->courier);
-    for (int i = 0; i < 2 * WF_FETCHES_MAX; i++)
+    for (int i = 0; i < POOLS * WF_FETCHES_MAX; i++)
         wf_buf_free(&api->fetches->all[i / WF_FETCHES_MAX][i % WF_FETCHES_MAX].body);
     free(api->fetches);
     api->fetches = NULL;

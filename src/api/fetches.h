@@ -20,8 +20,8 @@ struct wf_fetched {
 
 // The same for any request of a login. An answer counts for good_s seconds; with 0, only for those
 // who have waited for it. Strangers can begin logins, so these have places of their own, which
-// addresses share.
-struct wf_fetched wf_fetch_for_login(struct wf_visit *v, const struct wf_dispatch *d,
+// addresses share. So have the browsers of known users; user is 0 for a stranger.
+struct wf_fetched wf_fetch_for_login(struct wf_visit *v, uint64_t user, const struct wf_dispatch *d,
                                      unsigned good_s);
 
 // Requires that no visit waits.

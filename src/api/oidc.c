@@ -18,17 +18,22 @@
 // The browser comes back from another site, and would not send a Strict cookie.
 #define COOKIE       "__Host-watchfire-oidc"
 #define COOKIE_RULES "; Path=/; Secure; HttpOnly; SameSite=Lax"
+// A browser that has logged in here keeps its user's number, signed. That opens no session: it only
+// keeps the next login apart from those of strangers.
+#define KNOWN "__Host-watchfire-known"
 
 // Seconds: for a person to log in at the provider; for which its documents count; and after which
 // its keys are fetched again for a token that none of them has signed.
 enum { FLOW_S = 900, GOOD_S = 600, KEYS_AGAIN_S = 2 };
+enum { KNOWN_S = 400 * 86400 }; // as long as browsers allow
 
 // One request of a login. begin() runs anew after each wait, so this lasts as long as the request.
 struct flow {
     char secret[WF_SECRET_TEXT + 1];
     const char *next;
     const char *to;               // the address at the provider
-    bool counted;                 // against the address's rate
+    uint64_t known;               // the user's number in the cookie KNOWN; 0: a stranger
+    bool counted;                 // against the rate of that user, or of the address
     struct wf_oidc_tokens tokens; // a code is good once
     const char *user;
     uint64_t revision; // of the settings with which the code was redeemed
@@ -81,7 +86,7 @@ static const char *callback_of(struct step *s)
 static int ask(struct step *s, const struct wf_dispatch *d, unsigned good_s, struct wf_fetched *got,
                struct wf_err *err)
 {
-    *got = wf_fetch_for_login(s->v, d, good_s);
+    *got = wf_fetch_for_login(s->v, s->flow->known, d, good_s);
     if (got->status > 0)
         return WF_OK;
     return wf_fail(err, WF_UNKNOWN, "%s has no answer from the provider: %s", s->v->api->o.node,
@@ -119,13 +124,34 @@ static int discover(struct step *s, struct wf_err *err)
     return rc == WF_OK ? wf_oidc_read_discovery(body, issuer, s->v->arena, &s->provider, err) : rc;
 }
 
+// No page has the key KNOWN, so neither token passes for the other.
+static uint64_t known_user(struct wf_visit *v)
+{
+    struct wf_bytes cookie = wf_browser_cookie(v->http->ex, KNOWN);
+    const char *token = cookie.len ? wf_arena_copy(v->arena, cookie.data, cookie.len) : "";
+    return wf_page_token_ok(v->api->o.pager_key, token, KNOWN) ? wf_page_token_number(token) : 0;
+}
+
+static void make_known(struct wf_visit *v, const char *user)
+{
+    const struct wf_pager_key *key = v->api->o.pager_key;
+    char token[WF_PAGE_TOKEN_SIZE];
+    if (key)
+        wf_request_set_header(
+            v->http, "set-cookie",
+            wf_arena_printf(v->arena, KNOWN "=%s; Max-Age=%d" COOKIE_RULES,
+                            wf_page_token(key, g_str_hash(user) + 1ull, KNOWN, token), KNOWN_S));
+}
+
 // Returns NULL if out of memory.
 static struct flow *flow_of(struct wf_visit *v)
 {
-    v->sender = g_str_hash(COOKIE); // all that wait for the provider, apart from other strangers
-    if (!v->kept && (v->kept = wf_arena_calloc(&v->http->arena, 1, sizeof(struct flow))))
-        ((struct flow *)v->kept)->next = "/";
-    return v->kept;
+    struct flow *f = v->kept;
+    if (!f && (v->kept = f = wf_arena_alloc(&v->http->arena, sizeof *f)))
+        *f = (struct flow){.next = "/", .known = known_user(v)};
+    // Strangers that wait for the provider are one sender, apart from other strangers.
+    v->sender = f && f->known ? f->known : g_str_hash(COOKIE);
+    return f;
 }
 
 // --- to the provider ---
@@ -206,7 +232,8 @@ static int check_state(struct step *s, struct wf_err *err)
 static int check_callback(struct step *s, struct wf_err *err)
 {
     struct wf_request *r = s->v->http;
-    struct wf_ratelimit *rate = &s->v->api->codes_of[r->holdings->address % WF_OIDC_BUCKETS];
+    uint64_t known = s->flow->known, who = known ? known : r->holdings->address;
+    struct wf_ratelimit *rate = &s->v->api->codes_of[known != 0][who % WF_OIDC_BUCKETS];
     const char *issuer = wf_login_param(r, "iss"); // RFC 9207
     if (*issuer && strcmp(issuer, s->o->issuer) != 0)
         return wf_fail(err, WF_PERMISSION_DENIED, "the answer is of another provider");
@@ -216,7 +243,8 @@ static int check_callback(struct step *s, struct wf_err *err)
     wf_ratelimit_refill(rate, wf_api_now(s->v->api) / 1000000, WF_OIDC_CODES_RATE);
     if (!wf_ratelimit_take(rate, 1, WF_OIDC_CODES_BURST))
         return wf_fail(err, WF_RESOURCE_EXHAUSTED,
-                       "too many logins come from your address; try again in a moment");
+                       "too many logins come from your %s; try again in a moment",
+                       known ? "browsers" : "address");
     s->flow->counted = true;
     s->flow->revision = s->o->revision;
     return WF_OK;
@@ -344,10 +372,12 @@ static void end_return(struct wf_visit *v, const struct wf_err *err)
     const struct flow *f = v->kept;
     if (f && f->counted)
         wf_request_set_header(v->http, "set-cookie", COOKIE "=; Max-Age=0" COOKIE_RULES);
-    if (err)
+    if (err) {
         wf_login_turn_away(v, err, f ? f->next : "/", NULL);
-    else
-        wf_login_let_in(v, f->next);
+        return;
+    }
+    make_known(v, f->user);
+    wf_login_let_in(v, f->next);
 }
 
 void wf_on_oidc_callback(void *api, struct wf_request *r, const char *const *parts)

@@ -2,6 +2,8 @@
 # SPDX-License-Identifier: Apache-2.0
 """People log in at npm's oidc-provider and come back to three real nodes; intruders try the same."""
 import concurrent.futures
+import contextlib
+import http.client
 import json
 import os
 import pathlib
@@ -13,6 +15,7 @@ from lib import Cli, InitCluster, certs, check, npm_folder, procs, step, wait_fo
 from login import COOKIE, Browser
 
 SECRET = "s3cret+with spaces:and%signs"
+KNOWN = "__Host-watchfire-known"
 
 
 class Provider:
@@ -66,7 +69,7 @@ def people():
     check("Log in with <bdi>Example ID" in Browser(c, c.nodes[1]).page("/login").text, "the button")
     for node in range(3):
         browser, answer = log_in("Root@Example.com", node)
-        check(answer.status == 303 and answer.headers["location"] == "/i/1?a=b" and list(browser.cookies) == [COOKIE], answer.text)
+        check(answer.status == 303 and answer.headers["location"] == "/i/1?a=b" and list(browser.cookies) == [KNOWN, COOKIE], answer.text)
         check(browser.me()["actor"] == dict(name="root", kind="ACTOR_KIND_USER", role="ROLE_RESPONDER"), str(browser.me()))
     check(cli.ok("session", "list").count("oidc") == 3, "the list")
     shown = cli.ok("oidc", "show", "--json") + cli.ok("audit")
@@ -115,6 +118,35 @@ def intruders():
         wait_for("the wait's end and the rate's limit", both, 120, 0)
 
 
+def crowd(known):
+    step("strangers with many addresses do not keep out a browser that has logged in before")
+    stranger = Browser(c, c.nodes[1])
+    back = provider.visit(stranger, "root@example.com")
+    cookie = "%s=%s" % next(iter(stranger.cookies.items()))
+    stranger.cookies[KNOWN] = "1" + known[KNOWN]
+    forged, codes = dict(stranger.cookies), iter(range(10**6))
+
+    def made_up():
+        return re.sub(r"code=[^&]*", "code=hang%d" % next(codes), back)
+
+    def full():
+        stranger.cookies = dict(forged)
+        return "too many logins are under way" in stranger.page(made_up()).text
+
+    def gets_in():
+        browser = Browser(c, c.nodes[1])
+        browser.cookies = dict(known)
+        check(browser.me()["status"] == 401, "the cookie is a session")
+        path = provider.visit(browser, "root@example.com")
+        with contextlib.ExitStack() as all_:
+            for i in range(72):
+                one = http.client.HTTPSConnection(browser.address, context=browser.tls, timeout=60, source_address=("127.0.1.%d" % (1 + i % 24), 0))
+                all_.callback(one.close)
+                one.request("GET", made_up(), headers=dict(cookie=cookie))
+            return full() and browser.page(path).status == 303 and full()
+    wait_for("a login while all places of strangers are taken", gets_in, 120, 0)
+
+
 def changes(root):
     step("new keys of the provider are fetched; a wrong secret or issuer is named")
     provider.process.kill()
@@ -150,4 +182,5 @@ with InitCluster() as c:
     cli = Cli(c)
     first = people()
     intruders()
+    crowd({KNOWN: first.cookies[KNOWN]})
     changes(first)
