@@ -7,12 +7,12 @@
 
 #include "http/routes.h"
 
-// The policies of Trusted Types: for the templates that Svelte has compiled, and for the status site's
-// page in a frame without scripts.
+// The policies of Trusted Types: for the templates that Svelte has compiled, for the status site's
+// page in a frame without scripts, and for the address of the service worker.
 static const char policy[] =
     "default-src 'none'; script-src 'self'; style-src 'self'; img-src 'self'; connect-src 'self'; "
     "manifest-src 'self'; base-uri 'none'; form-action 'self'; frame-ancestors 'none'; "
-    "require-trusted-types-for 'script'; trusted-types svelte-trusted-html status-preview";
+    "require-trusted-types-for 'script'; trusted-types svelte-trusted-html status-preview worker";
 
 // True if a header such as "gzip, br;q=0.5" names the word, with a weight above 0.
 static bool accepts(const struct wf_request *r, const char *header, const char *word)
@@ -58,9 +58,15 @@ void wf_console_page(void *ctx, struct wf_request *r, const char *const *parts)
     serve(r, &wf_console_files[0], "no-cache");
 }
 
+void wf_console_worker(void *ctx, struct wf_request *r, const char *const *parts)
+{
+    (void)ctx, (void)parts;
+    serve(r, &wf_console_files[1], "no-cache");
+}
+
 void wf_console_asset(void *ctx, struct wf_request *r, const char *const *parts)
 {
-    const struct wf_console_file *file = &wf_console_files[1];
+    const struct wf_console_file *file = &wf_console_files[2];
     (void)ctx;
     while (file->path && strcmp(file->path + strlen("/assets/"), parts[0]) != 0)
         file++;

@@ -10,7 +10,8 @@
 struct wf_request;
 
 struct wf_console_file {
-    const char *path; // "/index.html", or "/assets/" and a name with a hash of the content
+    const char
+        *path; // "/index.html", "/worker.js", or "/assets/" and a name with a hash of the content
     const char *type;
     const char *etag;
     const char *plain;
@@ -19,14 +20,15 @@ struct wf_console_file {
     size_t brotli_len;
 };
 
-// The first is index.html, and the last has no path. src/web/embed.js writes it.
+// The first two are index.html and worker.js, and the last has no path. src/web/embed.js writes it.
 extern const struct wf_console_file wf_console_files[];
 
 // True if the request is a browser's for a page.
 bool wf_console_wanted(const struct wf_request *r);
 
-// Functions of routes: the page of any screen, and the file that the path's star names.
+// Functions of routes: the page of any screen, the service worker, and the file that the path's star names.
 void wf_console_page(void *ctx, struct wf_request *r, const char *const *parts);
+void wf_console_worker(void *ctx, struct wf_request *r, const char *const *parts);
 void wf_console_asset(void *ctx, struct wf_request *r, const char *const *parts);
 
 #endif

@@ -1,6 +1,6 @@
 // SPDX-License-Identifier: Apache-2.0
-// The pager's requests to which the front adds what it draws at random: a routing key, and the code
-// that verifies a contact.
+// The pager's requests to which the front adds what the state cannot know: a routing key, the code
+// that verifies a contact, the name of a browser, and the key for web push.
 #include <openssl/crypto.h>
 #include <openssl/rand.h>
 #include <stdlib.h>
@@ -8,8 +8,11 @@
 
 #include "api/authorize.h"
 #include "api/context.h"
+#include "api/read.h"
 #include "api/rules.h"
 #include "api/write.h"
+#include "http/browser.h"
+#include "notify/web_push.h"
 #include "proto/wire.h"
 
 enum { KEY_MIN = 32, KEY_MAX = 64 }; // PagerDuty's have 32 characters, Opsgenie's 36
@@ -76,17 +79,65 @@ void wf_create_routing_key(struct wf_api *api, struct wf_call *call, const struc
                   &(struct wf_write_extra){.body = &c.base, .finish = finish_key, .extra = secret});
 }
 
+// A copy of a request, whose contact is called "Chrome on Android 3f9a". By the digits a browser
+// knows its own contact.
+struct named_device {
+    Wf__CreateContactRequest request;
+    Wf__Contact contact;
+    char name[WF_BROWSER_NAME_SIZE + 5];
+};
+
+static Wf__CreateContactRequest *name_device(struct wf_call *call, struct named_device *out)
+{
+    char browser[WF_BROWSER_NAME_SIZE];
+    uint8_t hash[WF_HASH_SIZE];
+    out->request = *(const Wf__CreateContactRequest *)wf_call_request(call);
+    out->contact = *out->request.contact;
+    const char *endpoint = out->request.subscription->endpoint;
+    wf_hash_pair(endpoint, strlen(endpoint), "", 0, hash);
+    snprintf(out->name, sizeof out->name, "%s %02x%02x",
+             wf_browser_name(wf_call_metadata(call, "user-agent"), browser), hash[0], hash[1]);
+    out->contact.address = out->name;
+    out->request.contact = &out->contact;
+    return &out->request;
+}
+
 void wf_create_contact(struct wf_api *api, struct wf_call *call, const struct wf_principal *who)
 {
     Wf__CreateContactCommand c = WF__CREATE_CONTACT_COMMAND__INIT;
+    struct named_device device;
     uint64_t random;
     if (RAND_bytes((uint8_t *)&random, sizeof random) != 1) {
         fail_to_draw(api, call);
         return;
     }
     c.request = (Wf__CreateContactRequest *)(uintptr_t)wf_call_request(call);
+    if (c.request->subscription && c.request->contact && !*c.request->contact->address)
+        c.request = name_device(call, &device);
     c.code = (uint32_t)(100000 + random % 900000);
     c.dry_run = c.request->dry_run;
     wf_write_with(api, call, wf_rule_find(wf_call_method(call)->path), who,
                   &(struct wf_write_extra){.body = &c.base});
+}
+
+void wf_get_contact_card(struct wf_api *api, struct wf_call *call, const struct wf_principal *who,
+                         const Wf__ReadInfo *info)
+{
+    enum { KEY_FIELD = 4 };
+    Wf__ReadInfo now = *info;
+    uint8_t key[WF_PUSH_KEY_SIZE];
+    struct wf_err err;
+    int rc = wf_read_query(api, wf_call_request(call), &now, &err);
+    (void)who;
+    if (rc == WF_OK && api->o.pager_key &&
+        (!wf_push_public_key(api->o.pager_key->push, key) ||
+         wf_wire_put_bytes(&api->scratch, KEY_FIELD, key, sizeof key) != WF_OK))
+        rc = wf_fail_reason(&err, WF_RESOURCE_EXHAUSTED, WF_WHY_NO_MEMORY,
+                            "the node is out of memory: try again");
+    if (rc == WF_OK)
+        rc = wf_read_append_info(&api->scratch, &now, &err);
+    if (rc == WF_OK)
+        wf_call_reply_packed(call, api->scratch.data, api->scratch.len);
+    else
+        wf_api_fail(api, call, &err);
 }

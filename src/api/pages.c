@@ -101,6 +101,7 @@ static const struct wf_http_route rows[] = {
     {"GET", "/reports", 0, 0, wf_console_page, NULL},
     {"GET", "/me", 0, 0, wf_console_page, NULL},
     {"GET", "/cluster", 0, 0, wf_console_page, NULL},
+    {"GET", "/worker.js", 0, 0, wf_console_worker, NULL},
     {"GET", "/assets/*", 0, 0, wf_console_asset, NULL},
     {"GET", "/healthz", 0, 0, healthz, NULL},
     {"GET", "/login", 0, 0, wf_on_login_page, NULL},

@@ -94,6 +94,8 @@ void wf_create_routing_key(struct wf_api *api, struct wf_call *call,
                            const struct wf_principal *who);
 void wf_create_calendar(struct wf_api *api, struct wf_call *call, const struct wf_principal *who);
 void wf_create_contact(struct wf_api *api, struct wf_call *call, const struct wf_principal *who);
+void wf_get_contact_card(struct wf_api *api, struct wf_call *call, const struct wf_principal *who,
+                         const Wf__ReadInfo *info);
 // backup.c
 void wf_backup(struct wf_api *api, struct wf_call *call, const struct wf_principal *who);
 // session.c

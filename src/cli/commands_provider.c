@@ -10,7 +10,7 @@
          "its server (the channel's usual one); everybody can read it"),                           \
         FLAG("account", 0, "provider.account", STRING, "the account or user name there"),          \
         FLAG("sender", 0, "provider.sender", STRING,                                               \
-             "the number or address that messages come from"),                                     \
+             "the number or address that messages come from; for web-push, your mail address"),    \
         FLAG("program", 0, "provider.program", STRING,                                             \
              "for exec: its name in the nodes' pager.programs"),                                   \
         FLAG("region", 0, "provider.regions", LIST, "nodes of these regions send first"),          \

@@ -13,6 +13,7 @@ struct wf_dispatch {
     enum wf_dispatch_kind kind;
     const char *url, *user, *password;
     const char *body;   // HTTP without one is a GET
+    size_t body_len;    // of an HTTP body that is no text
     const char *method; // in place of POST
     const char *headers[WF_DISPATCH_LIST];
     const char *from, *to;                                      // of a mail

@@ -65,7 +65,9 @@ static bool init_http(struct wf_flight *f, const struct wf_dispatch *e)
            SET(HTTP_VERSION, (long)CURL_HTTP_VERSION_1_1) && SET(FORBID_REUSE, 1L) &&
            SET(HTTPHEADER, f->list) && SET(WRITEFUNCTION, on_answer) && SET(WRITEDATA, f) &&
            SET(PREREQFUNCTION, on_connected) && SET(PREREQDATA, f) &&
-           SET(CUSTOMREQUEST, e->method) && (!e->body || SET(COPYPOSTFIELDS, e->body));
+           SET(CUSTOMREQUEST, e->method) &&
+           (!e->body_len || SET(POSTFIELDSIZE, (long)e->body_len)) &&
+           (!e->body || SET(COPYPOSTFIELDS, e->body));
 }
 
 static size_t on_mail(char *out, size_t size, size_t n, void *flight)

@@ -34,6 +34,8 @@ void wf_pager_key_init(struct wf_pager_key *k, const uint8_t random[WF_HASH_SIZE
     sign(random, "watchfire pager 1", "seal", k->seal);
     sign(random, "watchfire pager 1", "nonce", k->nonce);
     sign(random, "watchfire pager 1", "link", k->link);
+    sign(random, "watchfire pager 1", "web push", k->push);
+    k->push[0] &= 0x7f; // below the curve's order
     sign(random, "watchfire pager 1", "fingerprint", print);
     wf_hex(print, PRINT / 2, k->fingerprint);
 }

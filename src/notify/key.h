@@ -1,6 +1,6 @@
 // SPDX-License-Identifier: Apache-2.0
 // The pager's key. All nodes have the same one in a file; it is in no log, backup or export. It
-// seals the secrets of providers, and signs the links of pages. A plain value; any thread.
+// seals the secrets of providers, and signs the links of pages and web push. A plain value; any thread.
 #ifndef WF_NOTIFY_KEY_H
 #define WF_NOTIFY_KEY_H
 
@@ -16,7 +16,8 @@ enum {
 
 struct wf_pager_key {
     uint8_t seal[WF_HASH_SIZE], nonce[WF_HASH_SIZE], link[WF_HASH_SIZE]; // one for each purpose
-    char fingerprint[9];                                                 // no secret
+    uint8_t push[WF_HASH_SIZE]; // a private key of P-256 (decision 0119)
+    char fingerprint[9];        // no secret
 };
 
 void wf_pager_key_init(struct wf_pager_key *k, const uint8_t random[WF_HASH_SIZE]);

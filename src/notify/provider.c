@@ -19,7 +19,8 @@ const struct wf_carrier *wf_carrier_of(Wf__Channel channel)
                                                    [WF__CHANNEL__MATTERMOST] =
                                                        &wf_carrier_mattermost,
                                                    [WF__CHANNEL__WEBHOOK] = &wf_carrier_webhook,
-                                                   [WF__CHANNEL__EXEC] = &wf_carrier_exec};
+                                                   [WF__CHANNEL__EXEC] = &wf_carrier_exec,
+                                                   [WF__CHANNEL__WEB_PUSH] = &wf_carrier_web_push};
     return (size_t)channel < sizeof all / sizeof *all ? all[channel] : NULL;
 }
 

@@ -1,12 +1,13 @@
 // SPDX-License-Identifier: Apache-2.0
 // What is said to the providers of each channel, and what their answers mean (docs/providers.md).
-// Pure functions, any thread.
+// No I/O, any thread. Only web push draws at random.
 #ifndef WF_NOTIFY_PROVIDER_H
 #define WF_NOTIFY_PROVIDER_H
 
 #include "base/clock.h"
 #include "base/limits.h"
 #include "notify/dispatch.h"
+#include "notify/key.h"
 #include "notify/message.h"
 
 // What a dispatch is made of.
@@ -20,6 +21,7 @@ struct wf_letter {
     struct wf_wording words;
     const char *public_url, *token; // token NULL: the page has no link
     const char *programs;           // the folder, or NULL
+    const struct wf_pager_key *key; // or NULL
     wf_unix_ms now;
 };
 
@@ -31,6 +33,7 @@ struct wf_fate {
     unsigned receipt_seconds;
     char message[WF_ACCOUNT_MAX + 1]; // its id in a chat
     bool news;                        // to a subscriber of the status site
+    bool gone;                        // the subscription to web push has ended
 };
 
 // All results must be zero before a call.

@@ -9,7 +9,7 @@
 
 extern const struct wf_carrier wf_carrier_mail, wf_carrier_sms, wf_carrier_voice, wf_carrier_ntfy,
     wf_carrier_pushover, wf_carrier_slack, wf_carrier_mattermost, wf_carrier_webhook,
-    wf_carrier_exec;
+    wf_carrier_exec, wf_carrier_web_push;
 
 // The usual servers.
 #define WF_TWILIO_URL   "https://api.twilio.com"

@@ -41,6 +41,7 @@ static void propose(struct wf_fate_report *r)
     outcome.receipt = r->fate.receipt;
     outcome.message = r->fate.message;
     outcome.receipt_seconds = r->fate.receipt_seconds;
+    outcome.gone = r->fate.gone;
     wf_command_by_node(&c, r->all->node, "", WF__COMMAND__REQUEST_OUTCOME, &outcome);
     wf_board_view(r->all->port->board, &view);
     c.m.sender = *view.leader ? view.leader : r->all->node;

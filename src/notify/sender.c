@@ -170,6 +170,7 @@ static void compose(struct job *j, const Wf__Delivery *d, const char *secret, in
                           .delivery = d,
                           .public_url = o->o.public_url,
                           .programs = o->o.programs,
+                          .key = o->o.key,
                           .now = wf_board_time(o->o.port->board)};
     if (d->newsletter) {
         l.token = wf_page_token(o->o.key, d->page->news->subscriber, d->newsletter->key, token);

@@ -10,6 +10,7 @@
 #include "notify/provider.h"
 #include "proto/time.h"
 #include "state/paging.h"
+#include "state/soundings.h"
 
 enum { TRIES = 2, REFUSED_ROUNDS = 10 };
 
@@ -94,7 +95,7 @@ static void attempt(struct trial *t)
     struct wf_err err;
 
     if (wf_state_provider(s->o.reader, t->provider, &l.provider, &sealed, &err) != WF_OK ||
-        l.provider->unprobed) {
+        !wf_is_probed(l.provider)) {
         free_trial(t);
         return;
     }

@@ -31,9 +31,23 @@ const char *wf_contact_fault(Wf__Channel channel, const char *s)
     case WF__CHANNEL__NTFY:
     case WF__CHANNEL__PUSHOVER:
         return made_of(s, PLAIN) ? NULL : "letters-digits_123";
+    case WF__CHANNEL__WEB_PUSH:
+        return made_of(s, PLAIN " ") ? NULL : "Work phone";
     default:
         return made_of(s, PLAIN ".@#+:") ? NULL : "ada, @ada or #ops";
     }
+}
+
+size_t wf_push_origin(const char *endpoint)
+{
+    static const char scheme[] = "https://";
+    size_t n = strlen(scheme);
+
+    if (strncmp(endpoint, scheme, n) != 0)
+        return 0;
+    size_t host = strspn(endpoint + n, PLAIN ".:[]");
+    const char *path = endpoint + n + host;
+    return host > 0 && *path == '/' && made_of(path, PLAIN ".~/?%:@!$&'()*+,;=") ? n + host : 0;
 }
 
 wf_unix_ms wf_contact_next(const Wf__Contact *c, Wf__Urgency urgency, wf_unix_ms paged_at,

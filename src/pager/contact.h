@@ -10,6 +10,12 @@
 // character that means something in a header, a URL or a command line.
 const char *wf_contact_fault(Wf__Channel channel, const char *address);
 
+enum { WF_PUSH_KEY_SIZE = 65, WF_PUSH_AUTH_SIZE = 16 }; // of a PushSubscription (RFC 8291)
+
+// Returns the length of the origin with which an endpoint of web push begins: "https://host:port". 0: it is
+// no endpoint, or one in which a reader might see another host.
+size_t wf_push_origin(const char *endpoint);
+
 // Returns the first time later than after at which a rule fires for an alert that came to the
 // contact's owner at paged_at; INT64_MAX: none does.
 wf_unix_ms wf_contact_next(const Wf__Contact *c, Wf__Urgency urgency, wf_unix_ms paged_at,

@@ -16,7 +16,7 @@ static const char *advice[] = {
     "from starred contacts. At night use Do Not Disturb, not mute.",
     "Pushover: in its settings, allow critical alerts (iPhone), or let emergency priority override "
     "Do Not Disturb (Android).",
-    "Others: do not count on ntfy, mail or chat to wake you.",
+    "Others: do not count on web push, ntfy, mail or chat to wake you.",
 };
 
 // Returns the senders that are addresses on that channel, each once.

@@ -11,6 +11,7 @@
 #include "state/access.h"
 #include "state/alerts.h"
 #include "state/chat.h"
+#include "state/devices.h"
 #include "state/due.h"
 #include "state/incident.h"
 #include "state/near.h"
@@ -143,6 +144,7 @@ static void erase(struct wf_op *op, const Wf__Contact *c)
     wf_db_run(&op->s->db, "DELETE FROM contacts WHERE id = ?", "i", number);
     wf_db_run(&op->s->db, "DELETE FROM reply_codes WHERE contact = ?", "i", number);
     wf_db_run(&op->s->db, "DELETE FROM replies WHERE contact = ?", "i", number);
+    wf_device_set(op, number, NULL);
     wf_due_set(op, WF_DUE_CODE, wf_due_id(op, number), 0);
     wf_due_set(op, WF_DUE_TEST, wf_due_id(op, number), 0);
     wf_outbox_look_at_contact(op, number);
@@ -172,6 +174,16 @@ void wf_contact_switch(struct wf_op *op, Wf__Contact *c, bool disabled)
         return;
     c->disabled = disabled;
     changed(op, c, disabled ? "An answer by phone disabled" : "An answer by phone enabled");
+}
+
+void wf_contact_gone(struct wf_op *op, int64_t number)
+{
+    Wf__Contact *c = wf_contact_read(&op->s->db, op->arena, number);
+
+    if (!c || c->disabled)
+        return;
+    c->disabled = true;
+    changed(op, c, "The end of its subscription disabled");
 }
 
 void wf_contact_fall_due(struct wf_op *op, const char *number)
@@ -381,7 +393,8 @@ void wf_contact_create(struct wf_op *op, const Wf__CreateContactCommand *cmd)
     int64_t number = (int64_t)op->s->meta.last_seq + 1;
 
     if (!wf_need_message(op, "contact", given) ||
-        !wf_need_range(op, "code", cmd->code, 100000, 999999))
+        !wf_need_range(op, "code", cmd->code, 100000, 999999) ||
+        !wf_need_device(op, given->channel, cmd->request->subscription))
         return;
     op->within = "contact.";
     c->id = wf_arena_printf(op->arena, "con-%" PRId64, number);
@@ -400,6 +413,7 @@ void wf_contact_create(struct wf_op *op, const Wf__CreateContactCommand *cmd)
         return;
     wf_db_run(&op->s->db, "INSERT INTO contacts VALUES(?, ?, ?, ?, ?, 0, x'')", "isisi", number,
               c->user, (int64_t)c->channel, c->address, (int64_t)cmd->code);
+    wf_device_set(op, number, cmd->request->subscription);
     put(op, WF__CONFIG_ACTION__CREATED, c, caller_has(op, "added"));
     wf_due_set(op, WF_DUE_CODE, wf_due_id(op, number), op->time + WF_CODE_MS);
     wf_outbox_say(op, c, WF__PAGE_KIND__CODE,

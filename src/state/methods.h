@@ -183,7 +183,7 @@
     WRITE(Contact, DeleteContact, RESPONDER, DELETE_CONTACT, delete_contact, wf_contact_delete) \
     WRITE(Contact, TestContact, RESPONDER, TEST_CONTACT, test_contact, wf_contact_test) \
     READ(Contact, ListContacts, RESPONDER, NULL) \
-    READ(Contact, GetContactCard, RESPONDER, NULL) \
+    LOOK(Contact, GetContactCard, RESPONDER, wf_get_contact_card) \
     MAKE(Calendar, CreateCalendar, VIEWER, CREATE_CALENDAR, create_calendar, wf_calendar_create, wf_create_calendar) \
     WRITE(Calendar, RevokeCalendar, VIEWER, REVOKE_CALENDAR, revoke_calendar, wf_calendar_revoke) \
     READ(Calendar, ListCalendars, VIEWER, NULL) \

@@ -406,6 +406,8 @@ void wf_outbox_outcome(struct wf_op *op, const Wf__OutcomeCommand *c)
 
     if (!t || !is_news(t->outcome, c->outcome))
         return;
+    bool gone =
+        c->gone && c->outcome == WF__OUTCOME__REFUSED && p->channel == WF__CHANNEL__WEB_PUSH;
     bool present = t == last_attempt(p) && awaits(op, (int64_t)p->number) != WF_AWAITS_NOTHING;
     t->outcome = c->outcome;
     t->detail = wf_signal_line(op->arena, c->detail, WF_ACCOUNT_MAX);
@@ -424,9 +426,13 @@ void wf_outbox_outcome(struct wf_op *op, const Wf__OutcomeCommand *c)
         t->receipt = c->receipt;
         t->ends_ms = op->time + c->receipt_seconds * 1000;
         wait_for(op, p, WF_AWAITS_RECEIPT, t->ends_ms);
+    } else if (gone) { // the provider is not to blame
+        go_on(op, p, op->time, false);
     } else {
         failed(op, p, op->time);
     }
+    if (gone && !op->s->alone)
+        wf_contact_gone(op, (int64_t)p->contact);
 }
 
 // True if that is news.

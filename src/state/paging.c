@@ -8,6 +8,7 @@
 #include "state/chat.h"
 #include "state/commanders.h"
 #include "state/contacts.h"
+#include "state/devices.h"
 #include "state/news.h"
 #include "state/outbox.h"
 #include "state/policy.h"
@@ -44,6 +45,8 @@ static Wf__Delivery *delivery_of(struct wf_db *db, struct wf_arena *a, Wf__Page 
 
     d->page = p;
     d->address = c ? c->address : p->post ? p->post->address : "";
+    if (p->channel == WF__CHANNEL__WEB_PUSH)
+        d->subscription = wf_device_read(db, a, (int64_t)p->contact);
     if (p->post && p->post->group)
         d->members = wf_chat_members(db, a, p->text);
     d->provider = (Wf__Provider *)wf_thing_find(db, a, &wf_kind_provider, provider);

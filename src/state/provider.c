@@ -3,6 +3,7 @@
 
 #include <string.h>
 
+#include "pager/contact.h"
 #include "proto/names.h"
 #include "state/access.h"
 #include "state/chat.h"
@@ -50,6 +51,10 @@ static void check(struct wf_op *op, ProtobufCMessage *thing)
     wf_need_line(op, "account", p->account, phone, WF_ACCOUNT_MAX);
     wf_need_line(op, "sender", p->sender, phone || p->channel == WF__CHANNEL__EMAIL,
                  WF_ACCOUNT_MAX);
+    if (p->channel == WF__CHANNEL__WEB_PUSH && wf_contact_fault(WF__CHANNEL__EMAIL, p->sender))
+        wf_refuse_field(op, WF_WHY_BAD_CONTACT, "sender", 0,
+                        "push services want a mail address at which they reach you: --sender "
+                        "ops@example.com");
     if (p->channel == WF__CHANNEL__EXEC || p->program[0] != '\0')
         wf_need_user_name(op, "program", p->program);
     wf_need_names(op, "regions", p->regions, p->n_regions);

@@ -131,6 +131,7 @@ static const char *const steps[WF_SCHEMA_VERSION][STATEMENTS_MAX] = {
         " misses INTEGER NOT NULL, doc BLOB NOT NULL) STRICT",
         "CREATE INDEX contacts_of ON contacts(user)",
         "CREATE INDEX contacts_at ON contacts(address)",
+        "CREATE TABLE devices(contact INTEGER PRIMARY KEY, doc BLOB NOT NULL) STRICT",
         // See struct wf_alert.
         "CREATE TABLE alerts(id INTEGER PRIMARY KEY, owner TEXT NOT NULL,"
         " print INTEGER NOT NULL, doc BLOB NOT NULL) STRICT",

@@ -20,9 +20,9 @@
 
 static const int64_t spare = WF__MEMBER_ROLE__SPARE, good = WF__SOUNDING_STATE__GOOD;
 
-static bool is_probed(const Wf__Provider *p)
+bool wf_is_probed(const Wf__Provider *p)
 {
-    return p && !p->disabled && !p->unprobed;
+    return p && !p->disabled && !p->unprobed && (p->channel != WF__CHANNEL__WEB_PUSH || *p->url);
 }
 
 void wf_sounding_note(struct wf_op *op, const Wf__SoundingCommand *c)
@@ -32,7 +32,7 @@ void wf_sounding_note(struct wf_op *op, const Wf__SoundingCommand *c)
 
     if (!wf_need_range(op, "state", c->state, WF__SOUNDING_STATE__GOOD,
                        WF__SOUNDING_STATE__REFUSED) ||
-        !is_probed((void *)wf_thing_find(db, op->arena, &wf_kind_provider, c->provider)) ||
+        !wf_is_probed((void *)wf_thing_find(db, op->arena, &wf_kind_provider, c->provider)) ||
         wf_db_int(db, 0, "SELECT role FROM members WHERE name = ?", "s", node) <= spare)
         return;
     wf_db_run(db, "REPLACE INTO soundings VALUES(?, ?, ?, ?, ?, ?)", "ssisii", c->provider, node,
@@ -105,7 +105,7 @@ size_t wf_soundings_read(struct wf_state_reader *r, Wf__Provider *const *provide
 
     *out = wf_reader_rows(r, n * WF_MEMBERS_MAX + 1);
     for (size_t i = 0; i < n; i++)
-        if (is_probed(providers[i]))
+        if (wf_is_probed(providers[i]))
             rows += soundings_of(r->db, &r->arena, providers[i]->name, *out + rows);
     return rows;
 }

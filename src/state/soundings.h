@@ -13,6 +13,9 @@
 #include "pager/way.h"
 #include "state/machine.h"
 
+// True if nodes probe it. p may be NULL. Web push has no server of its own, unless its url names one.
+bool wf_is_probed(const Wf__Provider *p);
+
 void wf_sounding_note(struct wf_op *op, const Wf__SoundingCommand *c);
 void wf_sounding_fall_due(struct wf_op *op, const char *id);
 void wf_sounding_disprove(struct wf_op *op, const char *provider, const char *node);

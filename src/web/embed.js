@@ -21,7 +21,7 @@ function literal(bytes) {
 
 const folder = process.argv[2];
 console.log('#include "api/console.h"\nconst struct wf_console_file wf_console_files[] = {');
-for (const path of ['index.html', ...readdirSync(`${folder}/assets`).sort().map((name) => `assets/${name}`)]) {
+for (const path of ['index.html', 'worker.js', ...readdirSync(`${folder}/assets`).sort().map((name) => `assets/${name}`)]) {
   const bytes = readFileSync(`${folder}/${path}`);
   const type = types[extname(path)];
   if (!type) throw new Error(`${path} has no content type; add one to src/web/embed.js`);

@@ -6,3 +6,4 @@ import Shell from './shell/Shell.svelte';
 
 void watch();
 mount(Shell, { target: document.body });
+if (matchMedia('(display-mode: standalone)').matches) import('./api/worker').then(({ startWorker }) => startWorker()).catch(() => undefined);

@@ -1,5 +1,6 @@
 // SPDX-License-Identifier: Apache-2.0
 import { svelte } from '@sveltejs/vite-plugin-svelte';
+import { createHash } from 'node:crypto';
 import { readFileSync } from 'node:fs';
 import { fileURLToPath } from 'node:url';
 
@@ -37,6 +38,20 @@ const installable = {
   transformIndexHtml: () => [{ tag: 'link', attrs: { rel: 'manifest', href: manifest }, injectTo: 'head' }],
 };
 
+// The service worker names all files, so it changes with each of them.
+const worker = {
+  name: 'worker',
+  generateBundle: {
+    order: 'post',
+    handler(_, bundle) {
+      const files = JSON.stringify(Object.keys(bundle).filter((name) => name.startsWith('assets/')).sort().map((name) => `/${name}`));
+      const version = createHash('sha256').update(files + bundle['index.html'].source).digest('hex').slice(0, 16);
+      const code = readFileSync(new URL('worker.js', import.meta.url), 'utf8');
+      this.emitFile({ type: 'asset', fileName: 'worker.js', source: `const FILES = ${files}, VERSION = '${version}';\n${code}` });
+    },
+  },
+};
+
 // Small files compress badly, so what is loaded together is one file.
 const groups = [
   { name: 'console', tags: ['$initial'] },
@@ -48,7 +63,7 @@ const groups = [
 ];
 
 export default {
-  plugins: [svelte({ configFile: false, compilerOptions: { runes: true, discloseVersion: false } }), plainDescriptors, binaryOnly, installable],
+  plugins: [svelte({ configFile: false, compilerOptions: { runes: true, discloseVersion: false } }), plainDescriptors, binaryOnly, installable, worker],
   resolve: { alias: { $proto: fileURLToPath(new URL('../gen/watchfire/v1', import.meta.url)) } },
   build: {
     outDir: '../dist',

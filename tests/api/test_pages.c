@@ -84,6 +84,14 @@ static void a_browser_gets_the_console_once(void **state)
     fake_close(ex, WF_OK);
 }
 
+static void a_browser_asks_for_a_newer_worker(void **state)
+{
+    struct wf_exchange *ex = browse(*state, "/worker.js", "accept", "*/*");
+    assert_string_equal(fake_answer(ex, "cache-control"), "no-cache");
+    assert_has(fake_answer(ex, "content-type"), "text/javascript");
+    fake_close(ex, WF_OK);
+}
+
 static void files_are_compressed_for_who_accepts_it(void **state)
 {
     static const struct {
@@ -94,7 +102,7 @@ static void files_are_compressed_for_who_accepts_it(void **state)
                  {"brr,,gzip;br", ""},
                  {",", ""},
                  {"", ""}};
-    const struct wf_console_file *file = &wf_console_files[1];
+    const struct wf_console_file *file = &wf_console_files[2];
     for (size_t i = 0; i < sizeof cases / sizeof *cases; i++) {
         struct wf_exchange *ex = browse(*state, file->path, "accept-encoding", cases[i].accepts);
         assert_string_equal(fake_answer(ex, "content-encoding"), cases[i].gets);
@@ -199,6 +207,7 @@ int main(void)
         cmocka_unit_test_setup_teardown(everybody_sees_how_the_node_is, make, end),
         cmocka_unit_test_setup_teardown(metrics_are_for_viewers, make, end),
         cmocka_unit_test_setup_teardown(a_browser_gets_the_console_once, make, end),
+        cmocka_unit_test_setup_teardown(a_browser_asks_for_a_newer_worker, make, end),
         cmocka_unit_test_setup_teardown(files_are_compressed_for_who_accepts_it, make, end),
         cmocka_unit_test_setup_teardown(outsiders_get_these_routes_and_no_others, make, end),
     };

@@ -19,7 +19,7 @@ import { promisify } from 'node:util';
 
 const root = fileURLToPath(new URL('../..', import.meta.url));
 const build = process.env.WF_BUILD ?? `${root}/.build/release`;
-const require = createRequire(`${root}/.build/web/`);
+export const require = createRequire(`${root}/.build/web/`);
 const PATIENCE_MS = 60_000; // only ends what hangs
 
 export const PHONE = { width: 390, height: 844 }, TABLET = { width: 820, height: 1180 }, DESK = { width: 1440, height: 900 };
@@ -130,7 +130,9 @@ class Cluster {
   // One address for all nodes, as a name with three addresses is: `first` answers while it lives.
   async oneName(first) {
     const server = net.createServer((near) => {
-      const far = net.connect((first.process ? first : this.alive[0]).port, '127.0.0.1');
+      const node = first.process ? first : this.alive[0];
+      if (!node) return near.destroy();
+      const far = net.connect(node.port, '127.0.0.1');
       for (const [from, to] of [[near, far], [far, near]]) from.setNoDelay().on('error', () => {}).on('close', () => to.destroy()).pipe(to);
     }).listen(0, '127.0.0.1').unref();
     await once(server, 'listening');

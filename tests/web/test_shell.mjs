@@ -18,6 +18,7 @@ await withCluster(async (cluster) => {
   await cluster.cli('ricardo', 'policy', 'create', 'platform', '--step', 'chris 1h');
   await cluster.cli('ricardo', 'service', 'create', 'router', '--policy', 'platform');
   await cluster.call('ricardo', 'AlertService/TriggerAlert', { service: 'router', signal: { summary: 'Requests fail' } });
+  await cluster.cli('ricardo', 'provider', 'create', 'browsers', 'web-push', '--sender', 'ops@example.org');
   const title = 'Git pushes time out';
   for (const [path, text] of [['/alerts', 'Requests fail'], ['/alerts/1', 'Ledger'], ['/oncall', 'On call now'], ['/oncall/runtime', 'Quality'],
     ['/services', 'Sunset'], ['/services/router', 'Routing keys'], ['/reports', title], ['/me', 'Sessions'], ['/cluster', 'Copy as YAML'],

@@ -78,7 +78,7 @@
       {#if $answer.data}
         {const { card, served } = $derived($answer.data)}
         <div class="stack">
-          <Contacts list={$answer.data.list} {served} bind:this={list} />
+          <Contacts list={$answer.data.list} {served} pushKey={card.webPushKey} bind:this={list} />
           <section>
             <h2>Make this phone ring at night</h2>
             <ul class="lines">

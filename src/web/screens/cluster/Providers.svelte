@@ -25,7 +25,7 @@
         {#each providers as p (p.name)}
           {const c = $derived(conditions.find((c) => c.provider === p.name))}
           <tr>
-            <th scope="row"><bdi>{p.displayName || p.name}</bdi> <small>{Channel[p.channel].toLowerCase()}</small></th>
+            <th scope="row"><bdi>{p.displayName || p.name}</bdi> <small>{Channel[p.channel].toLowerCase().replace('_', ' ')}</small></th>
             <td>
               {#if p.disabled}<span class="dim">Switched off</span>
               {:else if c?.failing}<Fault>Failed {age($now - moment(c.failedAt))}: {c.failure}</Fault>

@@ -11,6 +11,7 @@
     [Channel.SMS]: ['SMS', 'Number, such as +15551230100'],
     [Channel.PUSHOVER]: ['Pushover', 'User key'],
     [Channel.NTFY]: ['ntfy', 'Topic'],
+    [Channel.WEB_PUSH]: ['Web push', ''],
     [Channel.EMAIL]: ['Mail', 'Address'],
     [Channel.SLACK]: ['Slack', 'Member id'],
     [Channel.MATTERMOST]: ['Mattermost', 'Name, such as @ada'],
@@ -26,9 +27,12 @@
   import Dialog from '../../parts/Dialog.svelte';
   import Fault from '../../parts/Fault.svelte';
   import When from '../../parts/When.svelte';
+  import Device from './Device.svelte';
 
   // served: the channels that have a provider.
-  let { list, served }: { list: Contact[]; served: Channel[] } = $props();
+  let { list, served, pushKey }: { list: Contact[]; served: Channel[]; pushKey: Uint8Array } = $props();
+  const typed = $derived(served.filter((c) => c !== Channel.WEB_PUSH)); // these have an address to type
+  let device = $state<Device>(), here = $state.raw<Contact>();
 
   let doing = $state<'add' | 'verify' | 'rules' | 'delete'>();
   let chosen = $state.raw<Contact>();
@@ -42,7 +46,8 @@
   }
 
   export function add() {
-    [doing, channel, address] = ['add', served[0], ''];
+    if (typed.length) [doing, channel, address] = ['add', typed[0], ''];
+    else void device?.add();
   }
   export function begin(what: typeof doing, c: Contact) {
     const minutes = (urgency: Urgency) => delays(c, urgency).map((ms) => +(ms / MINUTE).toFixed(2)).join(', ');
@@ -67,12 +72,12 @@
 </script>
 
 <section>
-  <h2>Contacts {#if served.length}<small><button class="link" onclick={add}>Add a contact</button></small>{/if}</h2>
+  <h2>Contacts {#if typed.length}<small><button class="link" onclick={add}>Add a contact</button></small>{/if}</h2>
   <ul class="lines">
     {#each list as c (c.id)}
       <li>
         <p>
-          <b>{channelName(c.channel)}</b> <bdi>{c.address}</bdi>
+          <b>{channelName(c.channel)}</b> <bdi>{c.address}</bdi>{#if c.id === here?.id}, this device{/if}
           <small class="under">
             {#if !c.verified}Waits for its code{:else if c.disabled}<Fault>Switched off</Fault>
             {:else if !served.includes(c.channel)}<Fault>No provider sends to it</Fault>{:else}{rulesOf(c)}{/if}
@@ -88,12 +93,13 @@
     {:else}
       <li class="dim"><p>{#if served.length}None yet{:else}An admin first adds a provider: <code>watchfire provider add</code>{/if}</p></li>
     {/each}
+    {#if served.includes(Channel.WEB_PUSH)}<Device {list} {pushKey} bind:own={here} bind:this={device} />{/if}
   </ul>
 </section>
 
 {#if doing === 'add'}
   <Dialog title="Add a contact" verb="Send a code" submit={create} onclose={close}>
-    <label>How <select bind:value={channel}>{#each served as c (c)}<option value={c}>{channelName(c)}</option>{/each}</select></label>
+    <label>How <select bind:value={channel}>{#each typed as c (c)}<option value={c}>{channelName(c)}</option>{/each}</select></label>
     <label>{channels[channel]?.[1]} <input required autocapitalize="off" spellcheck="false" bind:value={address} /></label>
   </Dialog>
 {:else if doing === 'verify'}

@@ -1,0 +1,48 @@
+<!-- The row that makes this device a contact, as long as it is none. The service worker enters the code. -->
+<script lang="ts">
+  import { Channel, type Contact } from '$proto/contact_pb';
+  import Problem from '../../parts/Problem.svelte';
+  import { Sending } from '../../parts/sending.svelte';
+  import { contacts } from './Contacts.svelte';
+
+  // own: this device's contact.
+  let { list, pushKey, own = $bindable() }: { list: Contact[]; pushKey: Uint8Array; own?: Contact } = $props();
+
+  const able = 'PushManager' in window, sending = new Sending();
+  let digits = $state(''), stale = $state(false);
+
+  // The name of its contact ends with the first digits of the endpoint's hash.
+  async function recognize() {
+    const found = await (await navigator.serviceWorker.getRegistration())?.pushManager.getSubscription();
+    if (!found) return;
+    const hash = await crypto.subtle.digest('SHA-256', new TextEncoder().encode(found.endpoint));
+    digits = new DataView(hash).getUint16(0).toString(16).padStart(4, '0');
+    stale = `${new Uint8Array(found.options.applicationServerKey!)}` !== `${pushKey}`;
+  }
+  if (able) recognize().catch(() => undefined);
+  $effect(() => void (own = list.find((c) => digits && c.channel === Channel.WEB_PUSH && c.address.endsWith(` ${digits}`))));
+
+  // Safari asks for the permission only while the tap lasts, so nothing is awaited before.
+  export const add = () => sending.run(async () => {
+    const permission = able ? await Notification.requestPermission() : undefined, old = own;
+    const subscription = await (await import('./device')).subscribe(permission, pushKey);
+    if (old) await contacts.deleteContact({ contactId: old.id });
+    await contacts.createContact({ contact: { channel: Channel.WEB_PUSH, ...(old?.ownRules && { ownRules: true, rules: old.rules }) }, subscription });
+    await recognize();
+  });
+</script>
+
+{#if !own?.verified || own.disabled || stale}
+  <li>
+    <p>
+      <b>This device</b>
+      <small class="under">
+        {#if !able}This browser has no web push. On an iPhone: tap Share, Add to Home Screen, and open Watchfire there
+        {:else if own && !own.verified && !own.disabled}Enters its code by itself when that comes
+        {:else}Gets no pages{/if}
+      </small>
+    </p>
+    {#if able}<span class="verbs"><button class="link" aria-disabled={sending.busy} onclick={add}>{sending.busy ? 'Subscribing' : 'Page this device'}</button></span>{/if}
+  </li>
+  {#if sending.error}<li><Problem text={sending.error} /></li>{/if}
+{/if}
