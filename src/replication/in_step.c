@@ -67,7 +67,8 @@ static bool has_stored(struct wf_node *n, const struct wf_msg_status *m)
 
     for (uint64_t i = m->applied; i > 0 && wf_raft_entry(node_raft(n), i, &record); i--)
         if (record.type == WF_RECORD_COMMAND)
-            return wf_batch_decode(record.data, n->commands, n->via, &batch) == WF_OK &&
+            return record.data.data && // else it is applied, and the state tells
+                   wf_batch_decode(record.data, n->commands, n->via, &batch) == WF_OK &&
                    batch.time == m->step.head.time;
     return false;
 }
