@@ -95,6 +95,13 @@ unpack_peers() { # FOLDER PACKAGE...
   rm -rf "$peers.new"
 }
 
+# Debian 12 has no ntfy server. Without one its test is skipped, and says so.
+fetch_ntfy() {
+  [ ! -x "$root/.build/ntfy/bin/ntfy" ] && ! command -v ntfy >/dev/null && command -v micromamba >/dev/null || return 0
+  echo "taking ntfy from conda-forge into .build/ntfy" >&2
+  quietly timeout 300 micromamba create -y -p "$root/.build/ntfy" --override-channels -c conda-forge ntfy=2.21 || true
+}
+
 case $what in
   build) packages=("${build[@]}" "${run[@]}") ;;
   test) packages=("${build[@]}" "${run[@]}" "${test[@]}") ;;
@@ -112,3 +119,4 @@ else
   unpack_debian12
 fi
 [ "$what" != test ] || unpack_peers peers prometheus prometheus-alertmanager
+[ "$what" != test ] || fetch_ntfy

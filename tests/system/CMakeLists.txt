@@ -2,7 +2,7 @@
 if(TARGET watchfired)
   foreach(name no_quorum no_quorum_ways forged_spool providers health chat practice reports failover refusals access login oidc membership strangers vouching misled stolen_key backup every_disk two_lives odd_node cli
     service probes lost_directory moving importing as_code full_cluster clock lost_quorum second_recovery forged_recovery replacing another_ca bad_member forged_gossip
-    status_site autopilot farewell unwell member_key set_back term_twice rules intake first_page handshakes memory)
+    status_site autopilot farewell unwell member_key set_back term_twice rules intake first_page ntfy handshakes memory)
     add_test(NAME system.${name} COMMAND /usr/bin/python3 ${CMAKE_CURRENT_SOURCE_DIR}/${name}.py)
     set_tests_properties(system.${name} PROPERTIES LABELS "system;real" TIMEOUT 600
       ENVIRONMENT "WF_BUILD=${CMAKE_BINARY_DIR};PYTHONDONTWRITEBYTECODE=1")
@@ -13,8 +13,8 @@ if(TARGET watchfired)
   set_target_properties(planted PROPERTIES LINK_OPTIONS "" COMPILE_OPTIONS "-Wall;-fvisibility=default")
   add_dependencies(watchfired planted)
 
-  # It says so when it is not root.
-  set_tests_properties(system.service PROPERTIES SKIP_RETURN_CODE 77)
+  # These say so when the one is not root, and the other has no server.
+  set_tests_properties(system.service system.ntfy PROPERTIES SKIP_RETURN_CODE 77)
 
   # The story a stranger runs first.
   add_test(NAME system.demo COMMAND ${PROJECT_SOURCE_DIR}/deploy/demo.sh --check)
