@@ -31,11 +31,14 @@ new_enough='const [a, b] = process.versions.node.split(".").map(Number)
   process.exit(a > 22 || (a == 22 && b >= 12) || (a == 20 && b >= 19) ? 0 : 1)'
 if ! node -e "$new_enough"; then
   package=node-linux-$(node -p process.arch)
-  if [ ! -d node ]; then
+  # conda-forge builds Node.js itself. npm has only somebody's copy, and serves where there is no micromamba.
+  if [ ! -d node ] && ! { command -v micromamba &&
+    micromamba create -y -q -p "$web/node" --override-channels -c conda-forge nodejs=22.22.3; } >/dev/null; then
+    rm -rf node
     npm install --prefix node.new "${quiet[@]}" "$package@22.22.3" npm@10.9.4 >/dev/null
     mv node.new node
   fi
-  PATH=$web/node/node_modules/$package/bin:$web/node/node_modules/.bin:$PATH
+  PATH=$web/node/bin:$web/node/node_modules/$package/bin:$web/node/node_modules/.bin:$PATH
 fi
 PATH=$web/node_modules/.bin:$PATH
 
