@@ -66,10 +66,12 @@ static void give_up(struct wf_history *h, struct wf_err why)
 }
 
 // node is '' for this one. news: 1 has changed, 2 belongs to the summary.
+// A doubt's node has its tallies dropped up to the first summary after until, which then becomes 0.
 static const char schema[] =
     "PRAGMA journal_mode = WAL; PRAGMA synchronous = NORMAL;"
     "CREATE TABLE IF NOT EXISTS tallies(id INTEGER PRIMARY KEY, made INTEGER, day INTEGER,"
     " node TEXT, region TEXT, checks INTEGER, news INTEGER, doc BLOB, UNIQUE(made, day, node));"
+    "CREATE TABLE IF NOT EXISTS doubts(node TEXT PRIMARY KEY, revoked_at INTEGER, until INTEGER);"
     "CREATE INDEX IF NOT EXISTS tallies_by_day ON tallies(day);"
     "CREATE INDEX IF NOT EXISTS own_tallies ON tallies(news) WHERE node = ''";
 
@@ -161,6 +163,25 @@ void wf_history_count(struct wf_history *h, const char *region, uint64_t made, b
     wf_history_merge(h, "", region, &t);
 }
 
+void wf_history_doubt(struct wf_history *h, const char *node, wf_unix_ms revoked_at)
+{
+    enum { LINKS_END_MS = 5000 }; // so long the thief may still be heard
+    if (begin(h))
+        wf_db_run(&h->db,
+                  "INSERT INTO doubts VALUES(?1, ?2, ?3) ON CONFLICT DO UPDATE"
+                  " SET revoked_at = ?2, until = ?3 WHERE revoked_at <> ?2",
+                  "sii", node, revoked_at, h->time + LINKS_END_MS);
+}
+
+static void drop_doubted(struct wf_history *h)
+{
+    if (!wf_db_int(&h->db, 0, "SELECT 1 FROM doubts WHERE until", ""))
+        return;
+    wf_db_run(&h->db, "DELETE FROM tallies WHERE node IN (SELECT node FROM doubts WHERE until)",
+              "");
+    wf_db_run(&h->db, "UPDATE doubts SET until = 0 WHERE until <= ?", "i", h->time);
+}
+
 void wf_history_summarize(struct wf_history *h)
 {
     enum { RETOLD = 8 };
@@ -171,6 +192,7 @@ void wf_history_summarize(struct wf_history *h)
     wf_db_run(&h->db,
               "DELETE FROM tallies WHERE id IN (SELECT id FROM tallies WHERE day <= ? LIMIT 16)",
               "i", h->time / WF_DAY_MS - WF_PROBE_DAYS);
+    drop_doubted(h);
     size_t n = wf_rows_numbers(
         &h->db,
         wf_db_query(

@@ -31,8 +31,12 @@ void wf_history_count(struct wf_history *h, const char *region, uint64_t made, b
 bool wf_history_merge(struct wf_history *h, const char *node, const char *region,
                       const Wf__ProbeTally *t);
 
+// A certificate of the node was revoked at that time, so a thief may have made its tallies. If that is
+// news, the next summaries drop them. The node itself tells them again, if it is still there.
+void wf_history_doubt(struct wf_history *h, const char *node, wf_unix_ms revoked_at);
+
 // Begins a summary: this node's tallies that have changed, and some old ones for who has missed
-// them. Drops some that are too old.
+// them. Drops some that are too old, and all that are doubted.
 void wf_history_summarize(struct wf_history *h);
 // Takes the summary's next tally, if it has at most so many bytes. NULL otherwise.
 Wf__ProbeTally *wf_history_next(struct wf_history *h, struct wf_arena *a, size_t room);

@@ -309,6 +309,8 @@ static void read_state(struct wf_lookout *l)
         drop((struct watch *)old[at++]);
     for (l->n_impaired = 0; l->n_impaired < read.n_impaired; l->n_impaired++)
         l->impaired[l->n_impaired] = wf_arena_text(&l->kept, read.impaired[l->n_impaired]);
+    for (size_t i = 0; i < read.n_revoked; i++)
+        wf_history_doubt(&l->history, read.revoked[i].name, read.revoked[i].at);
 }
 
 // The state shows whether it has to be proposed again.

@@ -61,12 +61,18 @@ struct wf_probe_record {
     const char *maker;
 };
 
-// The probes that are not paused, by revision, and the regions that abstain. They are the reader's
-// until its next query.
+struct wf_revoked_node {
+    const char *name;
+    wf_unix_ms at; // of the last revocation
+};
+
+// The probes that are not paused, by revision, the regions that abstain, and the nodes that have had
+// a certificate revoked. They are the reader's until its next query.
 struct wf_probe_records {
     struct wf_probe_record *records;
     const char **impaired;
-    size_t n, n_impaired;
+    struct wf_revoked_node *revoked;
+    size_t n, n_impaired, n_revoked;
 };
 int wf_state_probes(struct wf_state_reader *r, struct wf_probe_records *out, struct wf_err *err);
 // Finds a probe's first revision; 0: there is no such probe.

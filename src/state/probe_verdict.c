@@ -340,6 +340,20 @@ static int by_revision(const void *a, const void *b)
     return (x->probe->revision > y->probe->revision) - (x->probe->revision < y->probe->revision);
 }
 
+// Lists the newest: the older ones were seen before.
+static void revoked_nodes(struct wf_state_reader *r, struct wf_probe_records *out)
+{
+    sqlite3_stmt *q = wf_db_query(
+        r->db, "SELECT name, max(at) FROM revoked WHERE kind = ? GROUP BY name ORDER BY 2 DESC",
+        "i", (int64_t)WF__ACTOR_KIND__NODE);
+
+    out->revoked = wf_arena_alloc(&r->arena, WF_MEMBERS_MAX * sizeof *out->revoked);
+    while (out->n_revoked < WF_MEMBERS_MAX && wf_db_next(r->db, q))
+        out->revoked[out->n_revoked++] = (struct wf_revoked_node){
+            wf_arena_text(&r->arena, wf_db_text(q, 0)), sqlite3_column_int64(q, 1)};
+    wf_db_done(q);
+}
+
 int wf_state_probes(struct wf_state_reader *r, struct wf_probe_records *out, struct wf_err *err)
 {
     bool begun = wf_reader_begin(r);
@@ -362,6 +376,9 @@ int wf_state_probes(struct wf_state_reader *r, struct wf_probe_records *out, str
     }
     qsort(out->records, out->n, sizeof *out->records, by_revision);
     out->impaired = impaired_regions(r, &out->n_impaired);
+    out->n_revoked = 0;
+    if (out->n > 0)
+        revoked_nodes(r, out);
     return wf_reader_end(r, begun, WF_OK, err);
 }
 

@@ -96,6 +96,36 @@ static void lost_and_repeated_summaries_leave_the_count_right(void **state)
     assert_int_equal(days().n_days, 3);
 }
 
+static void forge(void)
+{
+    Wf__ProbeTally t = WF__PROBE_TALLY__INIT;
+    t.made = MADE;
+    t.failed = UINT32_MAX;
+    for (t.day = DAY - 1; t.day <= DAY; t.day++)
+        assert_true(wf_history_merge(&fra, "syd-1", "syd", &t));
+}
+
+static void a_revocation_drops_what_a_thief_has_counted(void **state)
+{
+    (void)state;
+    wf_unix_ms revoked_at = fra.time;
+    wf_history_count(&fra, "fra", MADE, true, 1000);
+    wf_history_count(&syd, "syd", MADE, true, 1000);
+    for (int i = 0; i < 2; i++, fra.time += WF_VOTE_SUMMARY_MS) {
+        forge(); // also in the moment after the revocation
+        wf_history_doubt(&fra, "syd-1", revoked_at);
+        wf_history_summarize(&fra);
+    }
+    assert_int_equal(days().n_days, 2);
+    syd_tells(true); // with a new certificate
+    wf_history_doubt(&fra, "syd-1", revoked_at);
+    wf_history_summarize(&fra);
+    Wf__GetProbeResponse r = days();
+    assert_int_equal(r.n_days, 3);
+    assert_int_equal(r.days[2]->checks, 2);
+    assert_int_equal(r.days[2]->failed, 0);
+}
+
 static void a_damaged_file_is_begun_anew(void **state)
 {
     (void)state;
@@ -114,6 +144,8 @@ int main(void)
     const struct CMUnitTest tests[] = {
         cmocka_unit_test_setup_teardown(quantiles_are_right_within_7_percent, set_up, tear_down),
         cmocka_unit_test_setup_teardown(lost_and_repeated_summaries_leave_the_count_right, set_up,
+                                        tear_down),
+        cmocka_unit_test_setup_teardown(a_revocation_drops_what_a_thief_has_counted, set_up,
                                         tear_down),
         cmocka_unit_test_setup_teardown(a_damaged_file_is_begun_anew, set_up, tear_down),
     };
