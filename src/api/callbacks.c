@@ -41,12 +41,15 @@ static int check(struct wf_visit *v, const struct wf_callback *c, const char *pr
     int rc = wf_state_provider(v->api->reader, provider, &p, &sealed, err);
     if (rc != WF_OK)
         return rc;
-    if (!signature || (p->channel != WF__CHANNEL__SMS && p->channel != WF__CHANNEL__VOICE))
+    if (!signature || p->disabled ||
+        (p->channel != WF__CHANNEL__SMS && p->channel != WF__CHANNEL__VOICE))
         return wf_fail(err, WF_UNAUTHENTICATED, "Twilio has not signed this");
     if (wf_pager_key_unseal(v->api->o.pager_key, provider, sealed, token, err) != WF_OK)
         rc = WF_UNAVAILABLE;
     else if (!wf_callback_signed(c, address(v, wf_exchange_query(v->http->ex)), token, signature))
         rc = wf_fail(err, WF_UNAUTHENTICATED, "Twilio has not signed this");
+    else
+        wf_visit_signed(v, provider, sealed);
     OPENSSL_cleanse(token, sizeof token);
     return rc;
 }
@@ -82,7 +85,8 @@ static void end(struct wf_visit *v, const struct wf_err *err)
         wf_metric_add(v->api->m.callbacks_refused, 1);
         wf_request_reply_text(v->http, 403,
                               "the address or X-Twilio-Signature is wrong: check pager.public_url, "
-                              "and that the provider's secret is the account's auth token\n");
+                              "that the provider is enabled, and that its secret is the account's "
+                              "auth token\n");
     } else {
         wf_request_reply_text(v->http, wf_http_status((int)err->code), err->msg);
     }
@@ -105,7 +109,7 @@ static int begin_status(struct wf_visit *v, struct wf_err *err)
 
 void wf_on_twilio_status(void *api, struct wf_request *r, const char *const *parts)
 {
-    static const struct wf_visit_kind kind = {begin_status, end, .person = true, .signs = true};
+    static const struct wf_visit_kind kind = {begin_status, end, .person = true};
     wf_visit_run(api, r, parts, &kind);
 }
 
@@ -129,7 +133,7 @@ static int begin_sms(struct wf_visit *v, struct wf_err *err)
 
 void wf_on_twilio_sms(void *api, struct wf_request *r, const char *const *parts)
 {
-    static const struct wf_visit_kind kind = {begin_sms, end, .person = true, .signs = true};
+    static const struct wf_visit_kind kind = {begin_sms, end, .person = true};
     wf_visit_run(api, r, parts, &kind);
 }
 
@@ -213,6 +217,6 @@ static void end_key(struct wf_visit *v, const struct wf_err *err)
 
 void wf_on_twilio_key(void *api, struct wf_request *r, const char *const *parts)
 {
-    static const struct wf_visit_kind kind = {begin_key, end_key, .person = true, .signs = true};
+    static const struct wf_visit_kind kind = {begin_key, end_key, .person = true};
     wf_visit_run(api, r, parts, &kind);
 }

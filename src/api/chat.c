@@ -27,7 +27,10 @@ static int check_sender(struct wf_visit *v, const Wf__Provider *p, struct wf_byt
                                wf_request_header(v->http, "x-slack-signature"), wf_api_time(v->api))
             : wf_slash_has_token(v->arena, body, proof);
     OPENSSL_cleanse(secret, sizeof secret);
-    return good ? WF_OK : wf_fail(err, WF_UNAUTHENTICATED, "the chat has not signed this");
+    if (!good)
+        return wf_fail(err, WF_UNAUTHENTICATED, "the chat has not signed this");
+    wf_visit_signed(v, p->name, sealed);
+    return WF_OK;
 }
 
 // --- buttons ---
@@ -51,8 +54,9 @@ static int begin(struct wf_visit *v, struct wf_err *err)
         d->provider->one_way)
         return wf_fail(err, WF_NOT_FOUND, "no message has this button");
     struct wf_bytes sealed = {d->sealed_secret.data, d->sealed_secret.len};
-    if (b.channel == WF__CHANNEL__SLACK &&
-        (rc = check_sender(v, d->provider, sealed, body, err)) != WF_OK)
+    if (b.channel != WF__CHANNEL__SLACK)
+        wf_visit_signed(v, d->provider->name, (struct wf_bytes){NULL, 0});
+    else if ((rc = check_sender(v, d->provider, sealed, body, err)) != WF_OK)
         return rc;
     v->sender = UINT64_MAX - b.channel;
     if (!d->alert || d->alert->state == WF__ALERT_STATE__RESOLVED) {
@@ -83,7 +87,7 @@ static void end(struct wf_visit *v, const struct wf_err *err)
 
 void wf_on_chat_button(void *api, struct wf_request *r, const char *const *parts)
 {
-    static const struct wf_visit_kind kind = {begin, end, .person = true, .signs = true};
+    static const struct wf_visit_kind kind = {begin, end, .person = true};
     wf_visit_run(api, r, parts, &kind);
 }
 
@@ -155,7 +159,6 @@ static void end_command(struct wf_visit *v, const struct wf_err *err)
 
 void wf_on_chat_command(void *api, struct wf_request *r, const char *const *parts)
 {
-    static const struct wf_visit_kind kind = {
-        .begin = begin_command, .end = end_command, .signs = true};
+    static const struct wf_visit_kind kind = {.begin = begin_command, .end = end_command};
     wf_visit_run(api, r, parts, &kind);
 }

@@ -234,6 +234,17 @@ static void on_result(struct wf_ask *ask)
     finish_if_done(v);
 }
 
+void wf_visit_signed(struct wf_visit *v, const char *provider, struct wf_bytes sealed)
+{
+    v->signer = wf_arena_message(v->arena, &wf__signer__descriptor);
+    v->signer->provider = wf_arena_text(v->arena, provider);
+    if (sealed.len == 0)
+        return;
+    v->signer->secret_hash.len = WF_HASH_SIZE;
+    v->signer->secret_hash.data = wf_arena_alloc(v->arena, WF_HASH_SIZE);
+    wf_hash_pair(sealed.data, sealed.len, "", 0, v->signer->secret_hash.data);
+}
+
 int wf_visit_add(struct wf_visit *v, int request_case, const void *request, unsigned changes,
                  struct wf_err *err)
 {
@@ -244,8 +255,7 @@ int wf_visit_add(struct wf_visit *v, int request_case, const void *request, unsi
     wf_command_by_node(&c, v->api->o.node, "", request_case, request);
     if (v->caller)
         c.caller = *v->caller;
-    else if (v->kind->signs)
-        c.caller.good_at = v->checked_at;
+    c.m.signer = v->signer;
     c.m.sender = *view.leader ? view.leader : v->api->o.node;
     if (!s || !(s->ask = wf_ask_command(&c, on_result, s))) {
         free(s);
@@ -297,10 +307,9 @@ static void take_turns(struct wf_visits *all)
 
 static int check(struct wf_visit *v)
 {
-    if (v->kind->signs && wf_state_reader_applied(v->api->reader, &v->checked_at, &v->err) != WF_OK)
-        return WF_UNAVAILABLE;
     struct wf_state_reader *real = wf_spool_view(v->api, v->kind->person && v->alone);
     int rc = wf_api_fenced(v->api, &v->err) ? WF_UNAVAILABLE : v->kind->begin(v, &v->err);
+    v->signer = NULL;
     wf_spool_unview(v->api, real);
     return rc;
 }

@@ -20,7 +20,6 @@ struct wf_visit_kind {
     void (*end)(struct wf_visit *v, const struct wf_err *err);
     bool person; // somebody waits for it, so it has every other turn
     bool alerts; // it brings alerts. These and a person's go to the spool if the cluster fails
-    bool signs;  // begin() checks a provider's signature, and the state asks how new its secret was
     bool shows;  // end() reads the state, so the node catches up before if it can
 };
 
@@ -47,7 +46,7 @@ struct wf_visit {
     size_t bytes; // counted for the lane
     STAILQ_HEAD(, wf_visit_step) steps;
     unsigned under_way;
-    uint64_t checked_at; // the state's index before begin()
+    Wf__Signer *signer; // during begin()
     bool begun;
     bool in_order; // a command must not pass the spool by
     struct wf_err err;
@@ -69,6 +68,9 @@ bool wf_visits_reserve(struct wf_visits *all, bool person, uint64_t sender, size
 void wf_visit_run(struct wf_api *api, struct wf_request *r, const char *const *parts,
                   const struct wf_visit_kind *kind);
 
+// For begin(): the commands rest on that provider's word. sealed is the secret that has signed, or
+// empty if the proof was another.
+void wf_visit_signed(struct wf_visit *v, const char *provider, struct wf_bytes sealed);
 // For begin(): adds a command in this node's name, which makes so many changes.
 int wf_visit_add(struct wf_visit *v, int request_case, const void *request, unsigned changes,
                  struct wf_err *err);

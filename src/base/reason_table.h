@@ -316,8 +316,11 @@
     X(NO_PROVIDER, "FAILED_PRECONDITION", \
       "no provider carries that channel", \
       "an admin adds one with `watchfire provider create`") \
+    X(PROVIDER_CHANGED, "FAILED_PRECONDITION", \
+      "the provider that has sent the request is deleted or disabled, or has another secret by now; nothing was done", \
+      "send it again, or answer with `watchfire alert`") \
     X(PAGE_EXPIRED, "FAILED_PRECONDITION", \
-      "the page is older than a day, or its contact is gone", \
+      "the page is older than a day, or its contact is disabled or gone", \
       "answer with `watchfire alert`") \
     X(CHECKLIST_OPEN, "FAILED_PRECONDITION", \
       "a service was to enter a stage, and points of that stage's checklist have no evidence", \

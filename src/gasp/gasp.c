@@ -259,7 +259,10 @@ static int take_intake(struct wf_gasp *g, Wf__Command *c)
 // What this node does not know, another one may.
 static int take_judged(struct wf_gasp *g, Wf__SpoolItem item, struct wf_bytes *result)
 {
-    int rc = wf_backlog_check(&g->backlog, &g->arena, &item, true);
+    Wf__SpoolItem largest = item; // it grows when the copy has judged it
+    largest.person = wf_arena_printf(&g->arena, "%*s", WF_USER_NAME_MAX, "");
+    largest.alert = UINT64_MAX;
+    int rc = wf_backlog_check(&g->backlog, &g->arena, &largest, true);
     if (rc != WF_OK)
         return rc;
     if (!g->copy)
@@ -268,6 +271,7 @@ static int take_judged(struct wf_gasp *g, Wf__SpoolItem item, struct wf_bytes *r
     if (!r || r->code == WF_NOT_FOUND)
         return WF_NOT_FOUND;
     *result = wf_row_pack(&g->arena, &r->base);
+    wf_spooled_promise(g->copy->state, &item);
     return r->code == WF_OK && !r->repeated ? keep(g, &item, true) : WF_OK;
 }
 

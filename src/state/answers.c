@@ -54,6 +54,7 @@ static bool answer_one(struct wf_op *op, int64_t alert, const Wf__Actor *by, Wf_
     bool there = wf_alert_load(op, alert, &a);
     const Wf__PagedPerson *p = there && left ? wf_alert_person(a.m, by->name) : NULL;
 
+    wf_spooled_heed(op, by->name, alert);
     if (p && p->relieved) {
         ++*left;
         there = false;
@@ -106,6 +107,7 @@ void wf_answer_fall_due(struct wf_op *op, const char *page)
 static bool answer_all(struct wf_op *op, Wf__Page *p, const Wf__Actor *by, Wf__Answer answer,
                        uint32_t *left)
 {
+    wf_spooled_heed(op, by->name, p->alerts > 1 ? 0 : (int64_t)p->alert);
     if (p->answers & (1u << answer | 1u << WF__ANSWER__RESOLVE))
         return false;
     p->answers |= 1u << answer;
@@ -169,7 +171,7 @@ void wf_answer_page(struct wf_op *op, const Wf__AnswerCommand *c)
     struct wf_db *db = &op->s->db;
     Wf__Page *p = wf_outbox_read(db, op->arena, (int64_t)c->page);
     Wf__Contact *contact = p ? wf_contact_read(db, op->arena, (int64_t)p->contact) : NULL;
-    const Wf__Actor *by = contact ? actor_of(op, p->user) : NULL;
+    const Wf__Actor *by = contact && (!contact->disabled || c->stop) ? actor_of(op, p->user) : NULL;
     const char *text = "There is nothing to answer";
 
     if (!p) {
@@ -191,6 +193,7 @@ void wf_answer_page(struct wf_op *op, const Wf__AnswerCommand *c)
             wf_commander_call(op, wf_alert_id(op->arena, (int64_t)p->alert), by);
         if (!call)
             return;
+        wf_spooled_heed(op, by->name, 0);
         text = wf_arena_printf(op->arena, "%s is called as incident commander",
                                wf_display_name(op, call->people[0]->user));
     } else if (p->kind == WF__PAGE_KIND__ALERT) {
@@ -219,7 +222,11 @@ bool wf_answer_came_before(struct wf_op *op, int64_t contact, const char *id)
     wf_db_run(db, "DELETE FROM replies WHERE contact = ? AND at < ?", "ii", contact,
               (int64_t)(op->time - WF_UPDATES_MS));
     wf_db_run(db, "INSERT OR IGNORE INTO replies VALUES(?, ?, ?)", "isi", contact, id, op->time);
-    return sqlite3_changes(db->conn) == 0;
+    bool before = sqlite3_changes(db->conn) == 0;
+    const Wf__Contact *c = before ? wf_contact_read(db, op->arena, contact) : NULL;
+    if (c) // it has counted by another way
+        wf_spooled_heed(op, c->user, 0);
+    return before;
 }
 
 void wf_answer_button(struct wf_op *op, const Wf__ButtonCommand *c)

@@ -2,7 +2,7 @@
 // What people say to a page from a phone: by its link, a key in its call, or an SMS. The rules:
 //
 // - An answer counts for the person whom the page went to, if at this index they still have the
-//   contact and may act on alerts. A page takes each answer once, for WF_ANSWER_MS.
+//   contact, enabled, and may act on alerts. A page takes each answer once, for WF_ANSWER_MS.
 // - It counts for all alerts of the page: some at once, the others with the next ticks.
 //   Of several alerts, those that were reassigned to others are left out.
 // - "I can't" does not undo what somebody else has acknowledged meanwhile.

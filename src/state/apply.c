@@ -11,6 +11,7 @@
 #include "state/access.h"
 #include "state/actions.h"
 #include "state/alert_requests.h"
+#include "state/alerts.h"
 #include "state/allowance.h"
 #include "state/answers.h"
 #include "state/audit.h"
@@ -354,6 +355,9 @@ const Wf__Result *wf_apply_spooled(struct wf_op *outer, const Wf__Command *cmd)
     op.spooled = outer->spooled;
     if (carry_out(&op, packed, &s->db.fault) != WF_OK)
         s->db.broken = true;
+    if (op.actor->kind != WF__ACTOR_KIND__NODE)
+        wf_spooled_heed(&op, op.actor->name,
+                        wf_alert_number(wf_field_text(request_of(&op), "alert_id")));
     outer->pages |= op.pages;
     size_t len = s->results.len - at;
     s->results.len = at;

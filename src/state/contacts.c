@@ -23,6 +23,7 @@
 #include "state/refuse.h"
 #include "state/risks.h"
 #include "state/rows.h"
+#include "state/spooled.h"
 #include "state/things.h"
 #include "state/update.h"
 #include "state/waiting.h"
@@ -170,6 +171,7 @@ static void changed(struct wf_op *op, Wf__Contact *c, const char *what)
 
 void wf_contact_switch(struct wf_op *op, Wf__Contact *c, bool disabled)
 {
+    wf_spooled_heed(op, c->user, 0);
     if (!c->disabled == !disabled)
         return;
     c->disabled = disabled;

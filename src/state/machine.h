@@ -91,6 +91,11 @@ struct wf_state {
     struct {
         bool silences, routes, leaders, drills, site;
     } may_have;
+    // Of the spool's item that was merged last: see wf_spooled_heed().
+    struct wf_heeded {
+        char person[WF_USER_NAME_MAX + 1];
+        int64_t alert;
+    } heeded;
     void (*on_busy)(void *ctx); // see wf_state_on_busy()
     void *busy_ctx;
     struct wf_caller callers[WF_CALLERS];

@@ -93,6 +93,16 @@ void wf_notices_tell(struct wf_op *op, const char *user, Wf__PageKind kind, cons
     op->work++;
 }
 
+void wf_notices_warn(struct wf_op *op, const char *user, const char *text)
+{
+    Wf__Contact *all[WF_CONTACTS_MAX];
+    size_t n = wf_contacts_of(&op->s->db, op->arena, user, all), calls = 0;
+
+    for (size_t i = 0; i < n; i++)
+        if (all[i]->channel != WF__CHANNEL__VOICE || ++calls == n)
+            wf_outbox_notice(op, all[i], WF__PAGE_KIND__REMINDER, "", text);
+}
+
 static void tell(struct wf_op *op, const Wf__Shift *people, const char *text)
 {
     for (size_t u = 0; u < people->n_users; u++)

@@ -55,7 +55,7 @@ static Wf__Delivery *delivery_of(struct wf_db *db, struct wf_arena *a, Wf__Page 
     if (d->alert)
         d->service = (Wf__Service *)wf_thing_find(db, a, &wf_kind_service, d->alert->service);
     d->commander_callable = d->alert && wf_commander_callable(db, a, d->alert, p->user, 0);
-    d->answerable_ms = c ? wf_outbox_answerable(db, p) : 0;
+    d->answerable_ms = c && !c->disabled ? wf_outbox_answerable(db, p) : 0;
     if (p->news)
         wf_news_complete(db, a, d);
     if (p->alias != 0) // the number that holds on every node

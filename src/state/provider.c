@@ -109,7 +109,6 @@ void wf_provider_secret_set(struct wf_op *op, const Wf__SetProviderSecretCommand
         return;
     wf_db_run(&op->s->db, "UPDATE providers SET sealed = coalesce(?, x'') WHERE name = ?", "bs",
               c->sealed.data, c->sealed.len, c->name);
-    wf_mark_set(&op->s->db, WF_MARK_SECRET, "", "", (int64_t)op->s->meta.applied);
     wf_marks_drop(&op->s->db, WF_MARK_FAILED, c->name);
     wf_soundings_drop(op, c->name);
     wf_access_event(op, WF__ACCESS_OBJECT__PROVIDER_SECRET, c->name,
@@ -121,12 +120,24 @@ void wf_provider_secret_set(struct wf_op *op, const Wf__SetProviderSecretCommand
 
 bool wf_need_signature(struct wf_op *op)
 {
-    uint64_t good_at = op->cmd->caller->good_at;
+    const Wf__Signer *by = op->cmd->signer;
+    uint8_t hash[WF_HASH_SIZE];
 
-    return good_at == 0 || good_at >= (uint64_t)wf_mark(&op->s->db, WF_MARK_SECRET, "", "") ||
-           wf_refuse(op, WF_UNAVAILABLE, WF_WHY_ACCESS_CHANGED,
-                     "a provider's secret has changed since the node checked the signature: "
-                     "nothing was done, try again");
+    if (!by)
+        return true;
+    const Wf__Provider *p =
+        (void *)wf_thing_find(&op->s->db, op->arena, &wf_kind_provider, by->provider);
+    struct wf_bytes sealed = wf_provider_secret(&op->s->db, op->arena, by->provider);
+    size_t len = by->secret_hash.len;
+
+    wf_hash_pair(sealed.data, sealed.len, "", 0, hash);
+    bool same = len == 0 || (len == sizeof hash && memcmp(by->secret_hash.data, hash, len) == 0);
+    return (p && !p->disabled && same) ||
+           wf_refuse(op, WF_FAILED_PRECONDITION, WF_WHY_PROVIDER_CHANGED, "the provider %s %s",
+                     wf_arena_cut(op->arena, by->provider, WF_NAME_MAX),
+                     !p            ? "is deleted"
+                     : p->disabled ? "is disabled"
+                                   : "has another secret by now");
 }
 
 struct wf_bytes wf_provider_secret(struct wf_db *db, struct wf_arena *a, const char *name)

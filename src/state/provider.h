@@ -8,7 +8,8 @@
 #include "state/machine.h"
 
 void wf_provider_secret_set(struct wf_op *op, const Wf__SetProviderSecretCommand *c);
-// For a node's command: checks that a provider's signature on it was compared with the newest secret.
+// Checks that the command's signer, if it has one, is there and enabled, and has the secret that
+// has signed. Refuses with PROVIDER_CHANGED.
 bool wf_need_signature(struct wf_op *op);
 
 // Returns the provider's sealed secret, in the arena; empty if it has none.

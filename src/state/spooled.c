@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 #include "state/spooled.h"
 
+#include <stdio.h>
 #include <string.h>
 
 #include "pager/signal.h"
@@ -12,6 +13,7 @@
 #include "state/escalation.h"
 #include "state/ledger.h"
 #include "state/lost_time.h"
+#include "state/notices.h"
 #include "state/owners.h"
 #include "state/refuse.h"
 #include "state/route.h"
@@ -131,6 +133,22 @@ void wf_spooled_names(struct wf_op *op, int64_t alert)
     if (op->spooled)
         wf_db_run(&op->s->db, "UPDATE spooled SET alert = ? WHERE id = ? AND alert = 0", "ii",
                   alert, (int64_t)op->spooled->id);
+}
+
+void wf_spooled_heed(struct wf_op *op, const char *person, int64_t alert)
+{
+    struct wf_heeded *h = &op->s->heeded;
+
+    if (!op->spooled || *h->person)
+        return;
+    snprintf(h->person, sizeof h->person, "%s", person);
+    h->alert = alert;
+}
+
+void wf_spooled_promise(const struct wf_state *copy, Wf__SpoolItem *item)
+{
+    item->person = copy->heeded.person;
+    item->alert = (uint64_t)copy->heeded.alert;
 }
 
 bool wf_spooled_outdated(const struct wf_op *op, const Wf__Alert *m, const Wf__Actor *by,
@@ -260,6 +278,8 @@ static const char *alarm_of(struct wf_op *op, const Wf__Command *c)
 
     if (c->request_case == WF__COMMAND__REQUEST_CALL_PEOPLE)
         return wf_signal_line(op->arena, c->call_people->why, WF_SUMMARY_MAX);
+    if (c->request_case == WF__COMMAND__REQUEST_ANSWER && c->answer->call_commander)
+        return "A call of the incident commander";
     if (c->request_case == WF__COMMAND__REQUEST_INTAKE && c->intake->items[0]->signal &&
         c->intake->items[0]->action == WF__INTAKE_ACTION__PING_FAILED)
         return wf_arena_printf(
@@ -268,31 +288,76 @@ static const char *alarm_of(struct wf_op *op, const Wf__Command *c)
     return s ? wf_signal_fit(op->arena, s)->summary : NULL;
 }
 
-// The sender has heard that the command was taken, and does not try again.
-static void tell_of_refusal(struct wf_op *op, const Wf__Command *c, const char *reason)
-{
-    bool quotable = is_trusted(&op->s->db, op->spooled); // a thief's words reach no phone
-    const char *alarm = c ? alarm_of(op, c) : NULL;
-    // The owners may have acknowledged an earlier one.
-    const char *key = wf_arena_printf(op->arena, "spool/refused/%lld", (long long)op->time / 60000);
-
-    wf_ledger_put(op, &wf_the_pager, 0, wf_ledger_record(op, WF__PAGER_ACTION__NOBODY, 0),
-                  wf_arena_printf(op->arena, "A spooled command is refused: %s (%s)%s%s",
-                                  c ? wf_method_of(c) : "it is not known", reason,
-                                  alarm ? ": " : "", alarm ? alarm : ""));
-    op->spooled = NULL; // the item does not name the owners' alert
-    if (alarm && !op->s->alone)
-        wf_owners_alert(op, key, true,
-                        wf_arena_printf(op->arena,
-                                        "Spooled alerts are refused (%s), and page nobody: see "
-                                        "watchfire log show%s%s",
-                                        reason, quotable ? ". The first: " : "",
-                                        quotable ? alarm : ""));
-}
-
 static bool is_lost(struct wf_op *op, const char *what, uint64_t number)
 {
     return !is_provisional(number) && wf_lost_time_gave(op, what, number, wf_when(op));
+}
+
+// True if a person believes that the item counts, and that still matters.
+static bool is_owed(struct wf_op *op)
+{
+    const Wf__SpoolItem *item = op->spooled;
+    struct wf_db *db = &op->s->db;
+
+    if (!*item->person || item->alert == 0 || is_lost(op, "alert", item->alert))
+        return *item->person;
+    const Wf__Alert *m = wf_alert_read(db, op->arena, wf_spooled_alert(db, (int64_t)item->alert));
+    return !m || m->state != WF__ALERT_STATE__RESOLVED;
+}
+
+// Returns "answer to ALT-4", or the like.
+static const char *word_of(struct wf_op *op, bool alarm)
+{
+    int64_t alert = wf_spooled_alert(&op->s->db, (int64_t)op->spooled->alert);
+
+    if (alarm || alert == 0)
+        return alarm ? "alert or call" : "answer";
+    return wf_arena_printf(op->arena, "answer to %s", wf_alert_id(op->arena, alert));
+}
+
+// quote: what the first alarm says, or NULL.
+static void tell_owners(struct wf_op *op, bool alarm, const char *reason, const char *quote)
+{
+    // The owners may have acknowledged an earlier one.
+    const char *key = wf_arena_printf(op->arena, "spool/%s/%lld", alarm ? "refused" : "unanswered",
+                                      (long long)op->time / 60000);
+
+    wf_owners_alert(
+        op, key, true,
+        wf_arena_printf(
+            op->arena, "Spooled %s are refused (%s), and %s: see watchfire log show%s%s",
+            alarm ? "alerts" : "answers", reason, alarm ? "page nobody" : "stop nothing",
+            quote ? ". The first: " : "", quote ? quote : ""));
+}
+
+// The sender has heard that the command was taken, and does not try again. A thief's words reach no
+// phone, so only what is quotable does.
+static void tell_of_refusal(struct wf_op *op, const Wf__Command *c, const char *reason,
+                            bool quotable)
+{
+    const char *alarm = c ? alarm_of(op, c) : NULL, *word = word_of(op, alarm != NULL);
+    const char *person = op->spooled->person, *what = alarm;
+    bool owed = is_owed(op);
+    char when[WF_RFC3339_SIZE];
+
+    wf_rfc3339(wf_when(op), when);
+    if (!alarm && *person)
+        what = wf_arena_printf(op->arena, "%s's %s", person, word);
+    wf_ledger_put(op, &wf_the_pager, 0, wf_ledger_record(op, WF__PAGER_ACTION__NOBODY, 0),
+                  wf_arena_printf(op->arena, "A spooled command is refused: %s (%s)%s%s",
+                                  c ? wf_method_of(c) : "it is not known", reason, what ? ": " : "",
+                                  what ? what : ""));
+    op->spooled = NULL; // what follows is the cluster's own doing
+    if (op->s->alone)
+        return;
+    if (owed)
+        wf_notices_warn(op, person,
+                        wf_arena_printf(op->arena,
+                                        "Your %s at %.5s UTC does NOT count: the cluster was away, "
+                                        "and refuses it now. Do it again",
+                                        word, when + strlen("2026-12-25T")));
+    if (alarm || owed)
+        tell_owners(op, alarm != NULL, reason, quotable ? alarm : NULL);
 }
 
 // A spool outlives a restore, which gives the numbers of what it has lost to other alerts and pages.
@@ -351,6 +416,13 @@ static void name_twin(struct wf_op *op, const Wf__Command *c, ProtobufCBinaryDat
         wf_spooled_names(op, wf_spooled_alert(&op->s->db, wf_alert_number(m->id)));
 }
 
+// True if the command's key, token or role is gone. It may have been taken from a thief.
+static bool lacks_access(const Wf__Result *r)
+{
+    return r->code == WF_UNAUTHENTICATED || r->code == WF_PERMISSION_DENIED ||
+           (r->detail && wf_reason_is(r->detail->reason, WF_WHY_UNKNOWN_KEY));
+}
+
 static const Wf__Result *merge_command(struct wf_op *op)
 {
     const Wf__Command *c = command_of(op);
@@ -358,12 +430,15 @@ static const Wf__Result *merge_command(struct wf_op *op)
     if (c && is_over(op, c))
         return NULL;
     if (c && answers_the_lost(op, c)) {
-        tell_of_refusal(op, c, "a restore or a recovery has lost what it answers");
+        tell_of_refusal(op, c, "a restore or a recovery has lost what it answers", false);
         return NULL;
     }
     const Wf__Result *r = c ? wf_apply_spooled(op, c) : NULL;
     if (!r || r->code != WF_OK)
-        tell_of_refusal(op, c, r && r->detail ? r->detail->reason : "malformed");
+        tell_of_refusal(op, c, r && r->detail ? r->detail->reason : "malformed",
+                        r && !lacks_access(r));
+    else if (!*op->s->heeded.person && is_owed(op))
+        tell_of_refusal(op, c, "its person, contact or page cannot answer any more", false);
     else if (r->repeated)
         name_twin(op, c, r->response);
     return r;
@@ -377,7 +452,8 @@ static void distrust(struct wf_op *op)
     wf_db_run(&op->s->db, "INSERT OR IGNORE INTO spooled VALUES(?, ?, 0, 0)", "ii",
               (int64_t)item->id, op->time + (op->time == item->at_ms));
     if (sqlite3_changes(op->s->db.conn) > 0 && !item->page)
-        tell_of_refusal(op, command_of(op), "it may come from a node that was removed or revoked");
+        tell_of_refusal(op, command_of(op), "it may come from a node that was removed or revoked",
+                        false);
 }
 
 static const Wf__Result *merge(struct wf_op *op, Wf__SpoolItem item)
@@ -385,10 +461,13 @@ static const Wf__Result *merge(struct wf_op *op, Wf__SpoolItem item)
     const Wf__Result *r = NULL;
     struct wf_db *db = &op->s->db;
 
+    op->s->heeded = (struct wf_heeded){.alert = 0};
     if (wf_db_int(db, 0, "SELECT at FROM spooled WHERE id = ?", "i", (int64_t)item.id) ==
         item.at_ms)
         return NULL;
     item.region = wf_signal_line(op->arena, item.region, WF_NODE_NAME_MAX);
+    item.person = wf_signal_line(op->arena, item.person, WF_USER_NAME_MAX);
+    item.alert = item.alert < 10 * WF_PROVISIONAL ? item.alert : 0;
     op->spooled = &item;
     wf_covers_after_item(op);
     bool trusted = is_trusted(db, &item);

@@ -8,6 +8,7 @@
 //   does not count, but the copy of the node that made it still does.
 // - An old word does not undo a newer one: it resolves no alert that was repeated since, and opens
 //   none that was resolved since.
+// - A person who was told that a command is done is told if it does not count, and so are the owners.
 // - Provisional numbers of alerts and pages go on naming them for WF_SPOOL_KEPT_MS.
 #ifndef WF_STATE_SPOOLED_H
 #define WF_STATE_SPOOLED_H
@@ -40,6 +41,8 @@ void wf_spooled_oust(struct wf_op *op, const char *name_or_serial);
 
 // In a private copy the response is the Result of the last item's command.
 void wf_spooled_merge(struct wf_op *op, const Wf__SpoolCommand *c);
+// Notes in an item that the copy has just merged whose word it is. The name belongs to the copy.
+void wf_spooled_promise(const struct wf_state *copy, Wf__SpoolItem *item);
 void wf_spooled_signal(struct wf_op *op, const Wf__SignalCommand *c);
 
 // Return the number of the row that a number stands for.
@@ -53,6 +56,8 @@ static inline wf_unix_ms wf_when(const struct wf_op *op)
 }
 // The command, if it is an item's, has opened or repeated that alert.
 void wf_spooled_names(struct wf_op *op, int64_t alert);
+// The command, if it is an item's, counts as that person's word on that alert; 0: on none, or several.
+void wf_spooled_heed(struct wf_op *op, const char *person, int64_t alert);
 // True if the answer is an item's, and the alert's source has said something newer.
 bool wf_spooled_outdated(const struct wf_op *op, const Wf__Alert *m, const Wf__Actor *by,
                          Wf__Answer answer);

@@ -59,6 +59,19 @@ static void a_link_ends_with_its_persons_access(void **state)
     outside_expect(w, visit(w, token, "", NULL), 410, "has expired");
 }
 
+static void a_link_rests_while_its_contact_is_disabled(void **state)
+{
+    struct world *w = *state;
+    const char *token = outside_page(w, "CHANNEL_SMS");
+    char contact[32];
+    world_value(outside_call(w, "ContactService/ListContacts", "{}"), "id", contact,
+                sizeof contact);
+    outside_call(w, "ContactService/UpdateContact", "{'contact':{'id':'%s','disabled':true}}",
+                 contact);
+    outside_expect(w, visit(w, token, "", NULL), 410, "has expired");
+    outside_expect(w, visit(w, token, "", "do=resolve"), 410, "has expired");
+}
+
 static void a_node_in_trouble_says_what_it_cannot_know(void **state)
 {
     struct world *w = *state;
@@ -77,6 +90,8 @@ int main(void)
 {
     const struct CMUnitTest tests[] = {
         cmocka_unit_test_setup_teardown(a_link_ends_with_its_persons_access, outside_make,
+                                        outside_end),
+        cmocka_unit_test_setup_teardown(a_link_rests_while_its_contact_is_disabled, outside_make,
                                         outside_end),
         cmocka_unit_test_setup_teardown(get_shows_and_post_acts_once, outside_make, outside_end),
         cmocka_unit_test_setup_teardown(a_wrong_or_old_link_shows_nothing, outside_make,

@@ -364,7 +364,8 @@ static void the_owners_hear_of_an_alert_that_the_merge_refuses(void **state)
     run(20);
     assert_int_equal(recorded("A spooled command is refused"), 1);
     got("1 ada NTFY ALT-1");
-    assert_non_null(strstr(alert(1)->signal->summary, "down"));
+    assert_int_equal(recorded("(UNKNOWN_KEY): down"), 1);
+    assert_null(strstr(alert(1)->signal->summary, "down")); // the key may have been stolen
 }
 
 static void short_quorums_hold_a_page_back_only_once(void **state)

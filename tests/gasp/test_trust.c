@@ -38,8 +38,10 @@ static void is_refused(void)
     heal();
     run(90);
     assert_int_equal(alert(1)->state, WF__ALERT_STATE__TRIGGERED);
-    assert_int_equal(recorded("from a node that was removed or revoked"), 1);
+    assert_int_equal(recorded("from a node that was removed or revoked): ada's answer"), 1);
     assert_int_equal(nodes[IAD].records, 0);
+    assert_non_null(strstr(next_message()->line, "ada NTFY Your answer to ALT-1"));
+    got("3 ada NTFY ALT-2"); // as an owner
 }
 
 static void a_removed_node_writes_nothing_through_one_that_is_behind(void **state)

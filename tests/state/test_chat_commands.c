@@ -108,30 +108,24 @@ static void a_command_has_its_callers_rights_at_its_index(void **state)
     refused(&rig.w, "NO_PROVIDER", "takes no commands");
 }
 
-static uint64_t signed_at;
-
-static int apply_as_signed(struct wf_bytes command)
+// The hash is that of the sealed secret "AQID".
+static int type_signed(const char *id)
 {
-    static uint8_t packed[WF_COMMAND_MAX];
-    Wf__Command *c = wf__command__unpack(NULL, command.len, command.data);
-
-    c->caller->good_at = signed_at;
-    size_t len = wf__command__pack(c, packed);
-    wf__command__free_unpacked(c, NULL);
-    return world_apply(&rig.w, packed, len);
+    return ask(NULL, "chat",
+               "'provider':'slack','member':'Us','id':'%s','text':'status'},'signer':{'provider':"
+               "'slack','secret_hash':'A5BYxvLAy0ksUzsKTRTvd8wPeKvMztUofYShogEc+4E='",
+               id);
 }
 
 static void a_replaced_secret_and_a_disabled_account_command_nothing(void **state)
 {
     (void)state;
     slack("");
-    signed_at = wf_state_applied(rig.w.s);
-    rig.elsewhere = apply_as_signed;
-    assert_int_equal(type("sam", "status"), WF_OK);
     ok("ada", "set_provider_secret", "'name':'slack','sealed':'AQID'");
-    rig.elsewhere = apply_as_signed;
-    type("sam", "status");
-    refused(&rig.w, "ACCESS_CHANGED", "secret has changed");
+    assert_int_equal(type_signed("1"), WF_OK);
+    ok("ada", "set_provider_secret", "'name':'slack','sealed':'BAUG'");
+    assert_int_equal(type_signed("2"), WF_FAILED_PRECONDITION); // so its author hears "nothing"
+    refused(&rig.w, "PROVIDER_CHANGED", "slack has another secret");
     ok("sam", "update_contact", "'contact':{'id':'con-%d','disabled':true}",
        (int)wf_db_int(&rig.w.s->db, 0, "SELECT id FROM contacts WHERE user = 'sam'", ""));
     type("sam", "status");

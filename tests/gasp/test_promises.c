@@ -1,0 +1,182 @@
+// SPDX-License-Identifier: Apache-2.0
+// What a node without a quorum has told a person either counts at the merge, or they hear of it.
+#include <string.h>
+
+#include "gasp_rig.h"
+
+// The secret of the provider "voice", and its hash.
+#define SEALED "'sealed':'AQID'"
+#define SIGNED                                                                                     \
+    "},'signer':{'provider':'voice','secret_hash':'A5BYxvLAy0ksUzsKTRTvd8wPeKvMztUofYShogEc+4E='"
+
+static unsigned page_sam(void)
+{
+    contact("ada", "NTFY", AFTER(0));
+    ok("ada", "set_provider_secret", "'name':'voice'," SEALED);
+    nodes[FRA].dead = nodes[IAD].dead = true;
+    fire("a");
+    return got("0 sam NTFY ALT-1")->page;
+}
+
+static void sam_presses_a_key(void)
+{
+    unsigned page = page_sam();
+    AT(SYD);
+    ok(NULL, "answer", "'page':%u,'answer':1" SIGNED, page);
+    assert_int_equal(nodes[SYD].records, 1);
+}
+
+static void merge(void)
+{
+    heal();
+    run(20);
+    n_seen = n_sent;
+}
+
+static void next_has(const char *to, const char *words)
+{
+    const struct message *m = next_message();
+    if (!m || !strstr(m->line, to) || !strstr(m->line, words))
+        fail_msg("%s", m ? m->line : "nothing");
+}
+
+// to: sam's contact that hears of it; NULL: he has none.
+static void is_refused(const char *to, const char *reason)
+{
+    merge();
+    assert_int_equal(alert(1)->state, WF__ALERT_STATE__TRIGGERED);
+    assert_int_equal(recorded("): sam's answer to ALT-1"), 1);
+    if (to)
+        next_has(to, "Your answer to ALT-1 at ");
+    next_has("ada NTFY", "ALT-2");
+    assert_non_null(strstr(alert(2)->signal->summary, reason));
+}
+
+static void other_changes_of_providers_drop_no_answer(void **state)
+{
+    (void)state;
+    sam_presses_a_key();
+    ok("ada", "set_provider_secret", "'name':'sms','sealed':'BAUG'");
+    ok("ada", "delete_provider", "'name':'sms'");
+    ok("ada", "set_provider_secret", "'name':'voice'," SEALED);
+    ok("ada", "update_provider", "'provider':{'name':'voice','sender':'other'}");
+    merge();
+    assert_string_equal(alert(1)->acknowledged_by, "sam");
+}
+
+static void a_replaced_secret_answers_nothing(void **state)
+{
+    (void)state;
+    sam_presses_a_key();
+    ok("ada", "set_provider_secret", "'name':'voice','sealed':'BAUG'");
+    is_refused("sam NTFY", "PROVIDER_CHANGED");
+}
+
+static void nor_does_a_deleted_provider(void **state)
+{
+    (void)state;
+    sam_presses_a_key();
+    ok("ada", "delete_provider", "'name':'voice'");
+    is_refused("sam NTFY", "PROVIDER_CHANGED");
+}
+
+static void nor_a_disabled_one(void **state)
+{
+    (void)state;
+    sam_presses_a_key();
+    ok("ada", "update_provider", "'provider':{'name':'voice','disabled':true}");
+    is_refused("sam NTFY", "PROVIDER_CHANGED");
+}
+
+static void disable(const char *channel)
+{
+    ok("sam", "update_contact", "'contact':{'id':'con-%d','disabled':true}",
+       (int)wf_db_int(&rig.w.s->db, 0, "SELECT id FROM contacts WHERE address = ?", "s",
+                      strcmp(channel, "NTFY") == 0 ? "sam" : phone_of("sam")));
+}
+
+static void who_has_only_calls_left_hears_it_by_a_call(void **state)
+{
+    (void)state;
+    contact("sam", "VOICE", AFTER(3000));
+    sam_presses_a_key();
+    disable("NTFY");
+    is_refused("sam VOICE", "PAGE_EXPIRED");
+}
+
+static void the_owners_hear_of_the_answer_of_somebody_who_was_removed(void **state)
+{
+    (void)state;
+    page_sam();
+    AT(SYD);
+    act("sam", "acknowledge", 1);
+    ok("ada", "revoke_role", "'name':'sam'");
+    is_refused(NULL, "answers are refused");
+}
+
+static void an_sms_that_the_cluster_would_ignore_is_not_dropped_in_silence(void **state)
+{
+    (void)state;
+    contact("sam", "SMS", AFTER(0));
+    until(100);
+    rig.began = rig.w.now;
+    page_sam();
+    got("0 sam SMS ALT-1");
+    nodes[SYD].mute = true;
+    AT(SYD);
+    sms_from("sam", "ack");
+    disable("SMS");
+    is_refused("sam NTFY", "cannot answer any more");
+}
+
+static void an_sms_of_a_stranger_wakes_nobody(void **state)
+{
+    (void)state;
+    page_sam();
+    AT(SYD);
+    ok(NULL, "reply", "'provider':'voice','from':'+15550000','text':'ack'" SIGNED);
+    ok("ada", "delete_provider", "'name':'voice'");
+    merge();
+    assert_int_equal(recorded("A spooled command is refused"), 1);
+}
+
+static void nor_does_an_answer_to_what_is_resolved_by_now(void **state)
+{
+    (void)state;
+    sam_presses_a_key();
+    ok("ada", "delete_provider", "'name':'voice'");
+    intake("RESOLVE", "a");
+    merge();
+    assert_int_equal(recorded("A spooled command is refused"), 1);
+}
+
+static void who_has_raised_an_alert_hears_that_it_is_refused(void **state)
+{
+    (void)state;
+    contact("ada", "NTFY", AFTER(0));
+    AT(SYD);
+    ok("tia", "trigger_alert", "'service':'web','signal':{'summary':'down'}");
+    ok("ada", "delete_service", "'name':'web'");
+    merge();
+    assert_int_equal(recorded("A spooled command is refused"), 1);
+    next_has("tia NTFY", "Your alert or call at ");
+    next_has("ada NTFY", "ALT-1");
+    assert_non_null(strstr(alert(1)->signal->summary, "The first: down"));
+}
+
+int main(void)
+{
+    const struct CMUnitTest tests[] = {
+        CASE(other_changes_of_providers_drop_no_answer),
+        CASE(a_replaced_secret_answers_nothing),
+        CASE(nor_does_a_deleted_provider),
+        CASE(nor_a_disabled_one),
+        CASE(who_has_only_calls_left_hears_it_by_a_call),
+        CASE(the_owners_hear_of_the_answer_of_somebody_who_was_removed),
+        CASE(an_sms_that_the_cluster_would_ignore_is_not_dropped_in_silence),
+        CASE(an_sms_of_a_stranger_wakes_nobody),
+        CASE(nor_does_an_answer_to_what_is_resolved_by_now),
+        CASE(who_has_raised_an_alert_hears_that_it_is_refused),
+    };
+    return cmocka_run_group_tests(tests, NULL, NULL);
+}
