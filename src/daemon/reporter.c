@@ -141,6 +141,30 @@ static void record(struct wf_reporter *r, struct wf_node *node, const struct wf_
         r->recorded = 0;
 }
 
+static void on_handed_over(void *ctx, const struct wf_err *err)
+{
+    ((struct wf_reporter *)ctx)->handing_over = !err;
+}
+
+// A leader cannot know whether the others reach it at its new address, and a wrong one on record
+// would cut it off. The next leader records it as it does any member's: when it has a link there.
+static void hand_over_if_moved(struct wf_reporter *r, struct wf_node *node,
+                               const struct wf_node_status *s)
+{
+    const wf_mono_ns pause = 5 * UINT64_C(1000000000); // for the others to come, and between tries
+    wf_mono_ns now = wf_clock_mono_ns();
+    if (r->handing_over || s->n < 2 || !*s->self.address ||
+        strcmp(s->self.address, r->config->advertise) == 0 || now < r->hand_over_at)
+        return;
+    bool first = r->hand_over_at == 0;
+    r->hand_over_at = now + pause;
+    if (first)
+        return;
+    r->handing_over = true;
+    if (wf_node_transfer(node, "", on_handed_over, r) != WF_OK)
+        r->handing_over = false;
+}
+
 struct places {
     struct wf_place items[WF_MEMBERS_MAX];
     unsigned n;
@@ -183,5 +207,6 @@ void wf_reporter_look(struct wf_reporter *r, struct wf_node *node, const struct 
         begin(r, node, s);
     } else {
         record(r, node, s);
+        hand_over_if_moved(r, node, s);
     }
 }

@@ -24,7 +24,9 @@ struct wf_reporter {
     struct wf_place places[WF_MEMBERS_MAX];
     char asked_by[WF_USER_NAME_MAX + 1]; // who asked for the last change by this leader
     uint64_t moves;                      // version of the addresses that the node has
-    struct wf_repeats failures;          // limits repeated log lines
+    bool handing_over;          // to have its own new address put on record; that is done once
+    wf_mono_ns hand_over_at;    // not before
+    struct wf_repeats failures; // limits repeated log lines
 };
 
 // Propose what the record lacks if the node leads, and tell the node which members have moved. Call
