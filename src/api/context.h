@@ -35,6 +35,8 @@ struct wf_api {
     struct wf_buf scratch;            // for one packed message at a time
     struct wf_ratelimit calendars;    // bytes of feeds
     struct wf_ratelimit calendars_of[WF_CALENDAR_BUCKETS];
+    struct wf_ratelimit drafts_of[WF_DRAFT_BUCKETS];       // status.c
+    struct wf_ratelimit posts_of[WF_DRAFT_BUCKETS];        // apart: no draft keeps a post back
     struct wf_ratelimit subscribing[WF_SUBSCRIBE_BUCKETS]; // site.c
     struct wf_ratelimit codes_of[2][WF_OIDC_BUCKETS];      // oidc.c, by address and by user
     uint64_t certified;                                    // see wf_api_certified()

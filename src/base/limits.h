@@ -100,7 +100,14 @@
 #define WF_TOKEN_SECONDS_DEFAULT (90LL * 24 * 3600)
 #define WF_TOKEN_SCOPES_MAX      8
 #define WF_SCOPE_MAX             31
-#define WF_SERIAL_MAX            40 // hexadecimal digits: RFC 5280 4.1.2.2 allows 20 bytes
+#define WF_ORPHANS_SHOWN         20 // in the answer to a revocation, which is remembered
+#define WF_ADOPTED_MAX           100 // grants in one command: each is a walk through what rests on it
+// Bytes of drafts and posts that a node checks for one caller at once, and in a second. The longest
+// takes the front up to 50 ms. Callers share buckets by their names' hashes.
+#define WF_DRAFT_BURST   (4 * WF_BODY_MAX)
+#define WF_DRAFT_RATE    (WF_BODY_MAX / 2)
+#define WF_DRAFT_BUCKETS 1021
+#define WF_SERIAL_MAX    40 // hexadecimal digits: RFC 5280 4.1.2.2 allows 20 bytes
 // Sessions and login links of one owner: a few browsers, at the address of each node.
 #define WF_SESSIONS_OF_ONE_MAX 32
 // A session lasts through a week on call, whenever in the week before it began.

@@ -605,6 +605,11 @@ static void drafts_are_checked_without_a_node(void **state)
         "{\"body\":\"We expect to be back in 20 minutes. This was caused by Amazon.\"}", NULL);
     assert_has(t, "DRAFT_FINDING_KIND_ETA");
     assert_has(t, "20 minutes");
+    static char flood[WF_BODY_MAX + 20];
+    snprintf(flood, sizeof flood, "{\"body\":\"%*s\"}", WF_BODY_MAX, "a");
+    for (int i = 0; i < 1000 && !strstr(t, "QUEUE_FULL"); i++)
+        t = world_text(w, "StatusService/CheckStatusDraft", NULL, flood, NULL);
+    assert_has(t, "for one caller");
     world_fill(w, false);
 }
 
