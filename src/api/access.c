@@ -7,6 +7,7 @@
 
 #include "api/authorize.h"
 #include "api/context.h"
+#include "api/read.h"
 #include "api/rules.h"
 #include "api/write.h"
 #include "proto/time.h"
@@ -91,4 +92,18 @@ void wf_create_token(struct wf_api *api, struct wf_call *call, const struct wf_p
     wf_write_with(
         api, call, rule, who,
         &(struct wf_write_extra){.body = &c.base, .finish = finish_create, .extra = secret});
+}
+
+void wf_list_grants(struct wf_api *api, struct wf_call *call, const struct wf_principal *who,
+                    const Wf__ReadInfo *info)
+{
+    Wf__ListGrantsRequest q = *(const Wf__ListGrantsRequest *)wf_call_request(call);
+    if (!is_admin(who) && (who->lesser || *q.of || (*q.owner && !owns(who, q.owner)))) {
+        wf_call_refuse(
+            call, WF_PERMISSION_DENIED, WF_WHY_ROLE_TOO_LOW,
+            "people list their own orphans, with all their rights; the rest needs ADMIN");
+        return;
+    }
+    q.owner = is_admin(who) ? q.owner : who->name;
+    wf_read_answer(api, call, &q.base, info);
 }

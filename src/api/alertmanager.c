@@ -168,7 +168,7 @@ static int propose(struct wf_visit *v, int request_case, const void *request, st
     if (rc != WF_OK ||
         (rc = wf_check_allowance(who, request_case, wf_api_time(v->api), err)) != WF_OK)
         return rc;
-    wf_write_caller(v->api, who, caller);
+    wf_write_caller(v->api, who, wf_request_peer(v->http), caller);
     v->caller = caller;
     return wf_visit_add(v, request_case, request, WF_VISITS_AT_WORK / WF_RULE_CHANGES_AT_WORK, err);
 }

@@ -138,6 +138,8 @@ static int begin(struct wf_visit *v, struct wf_err *err)
     if (rc == WF_OK && !(v->note = wf_arena_text(&v->http->arena, in.key ? in.key : "")))
         rc = wf_fail(err, WF_INTERNAL, "out of memory");
     c.key_hash = (ProtobufCBinaryData){sizeof a.hash, a.hash};
+    if (rc == WF_OK && v->alone)
+        c.key_maker = wf_state_key_maker(v->api->reader, a.hash, v->arena);
     for (size_t i = 0; rc == WF_OK && i < in.n_items; i += c.n_items) {
         c.items = in.items + i;
         c.n_items = wf_intake_batch(c.items, in.n_items - i);

@@ -215,9 +215,8 @@ static int begin_with_credential(struct wf_visit *v, struct wf_err *err)
     c.request = &request;
     c.secret_hash = (ProtobufCBinaryData){sizeof l->hash, l->hash};
     c.browser = l->browser;
-    c.serial = wf_request_peer(v->http)->serial;
     c.certificate_ends = wf_request_peer(v->http)->ends;
-    wf_write_caller(v->api, who, &caller);
+    wf_write_caller(v->api, who, wf_request_peer(v->http), &caller);
     v->caller = &caller;
     v->sender = g_str_hash(who->name);
     rc = wf_visit_add(v, rule->command_case, &c, 1, err);

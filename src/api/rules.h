@@ -110,6 +110,8 @@ void wf_who_am_i(struct wf_api *api, struct wf_call *call, const struct wf_princ
 void wf_create_token(struct wf_api *api, struct wf_call *call, const struct wf_principal *who);
 void wf_set_provider_secret(struct wf_api *api, struct wf_call *call,
                             const struct wf_principal *who);
+void wf_list_grants(struct wf_api *api, struct wf_call *call, const struct wf_principal *who,
+                    const Wf__ReadInfo *info);
 int wf_allow_list_tokens(const struct wf_principal *who, const ProtobufCMessage *request,
                          struct wf_err *err);
 

@@ -63,7 +63,6 @@ void wf_create_login_link(struct wf_api *api, struct wf_call *call, const struct
         OPENSSL_cleanse(secret, sizeof secret);
         c.request = (Wf__CreateLoginLinkRequest *)(uintptr_t)r;
         c.secret_hash = (ProtobufCBinaryData){sizeof hash, hash};
-        c.serial = wf_call_peer(call)->serial;
         c.certificate_ends = wf_call_peer(call)->ends;
         wf_write_with(api, call, wf_rule_find(wf_call_method(call)->path), who,
                       &(struct wf_write_extra){.body = &c.base, .finish = finish, .extra = url});

@@ -171,7 +171,8 @@ static void on_done(struct wf_ask *ask)
 
 // --- the question --------------------------------------------------------------------------------
 
-void wf_write_caller(const struct wf_api *api, const struct wf_principal *who, Wf__Caller *out)
+void wf_write_caller(const struct wf_api *api, const struct wf_principal *who,
+                     const struct wf_identity *peer, Wf__Caller *out)
 {
     wf__caller__init(out);
     if (*who->token_id) {
@@ -180,6 +181,7 @@ void wf_write_caller(const struct wf_api *api, const struct wf_principal *who, W
         out->name = who->name;
         out->kind = (Wf__ActorKind)who->kind;
         out->good_at = api->certified;
+        out->serial = peer ? peer->serial : "";
     }
 }
 
@@ -201,7 +203,9 @@ static struct wf_ask *build(struct wf_api *api, struct wf_call *call, const stru
     char id[WF_ASSIGNED_ID_SIZE];
     uint8_t hash[WF_HASH_SIZE];
     wf_command_init(&c, rule->command_case, x->body);
-    wf_write_caller(api, who, &c.caller);
+    bool sets_nothing_up =
+        wf_rule_is_of(rule, "IncidentService") || wf_rule_is_of(rule, "AlertService");
+    wf_write_caller(api, who, sets_nothing_up ? NULL : wf_call_peer(call), &c.caller);
     struct wf_zone_clock clock;
     c.m.clock = wf_clock_for(api, x->body, &clock);
     c.m.request_id = wf_field_text(wf_call_request(call), "request_id");

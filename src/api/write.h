@@ -29,7 +29,8 @@ void wf_write_with(struct wf_api *api, struct wf_call *call, const struct wf_rul
                    const struct wf_principal *who, const struct wf_write_extra *x);
 
 // Writes what the caller has shown, for the state to judge.
-void wf_write_caller(const struct wf_api *api, const struct wf_principal *who, Wf__Caller *out);
+void wf_write_caller(const struct wf_api *api, const struct wf_principal *who,
+                     const struct wf_identity *peer, Wf__Caller *out);
 
 // Writes a unique request id, for commands whose caller sent none, and returns it.
 enum { WF_ASSIGNED_ID_SIZE = 64 };

@@ -307,6 +307,9 @@
     X(NOBODY_TO_PAGE, "FAILED_PRECONDITION", \
       "none of those who were called has a contact that can be paged", \
       "call somebody else, or ring them") \
+    X(ORPHANED, "FAILED_PRECONDITION", \
+      "the contact or the provider was set up with an access that has been revoked, and acts in nobody's name", \
+      "`watchfire grant list`; adopt what you trust, and end the rest") \
     X(NOT_OWNER, "PERMISSION_DENIED", \
       "the contact or the post-mortem is somebody else's", \
       "ask its owner") \

@@ -17,6 +17,7 @@
 #include "cli/guess.h"
 #include "cli/help.h"
 #include "cli/open_incident.h"
+#include "cli/orphans.h"
 #include "cli/request.h"
 #include "cli/risks.h"
 #include "cli/runs.h"
@@ -388,6 +389,7 @@ int wf_cli_run_request(struct wf_cli *cli, ProtobufCMessage *request, wf_cli_sho
     if (code != WF_CLI_EXIT_OK || !response)
         return code;
     code = show(cli, response);
+    wf_cli_tell_of_orphans(cli, response);
     wf_cli_warn_of_risks(cli, response);
     protobuf_c_message_free_unpacked(response, NULL);
     return code;

@@ -10,7 +10,6 @@
 #include "base/name.h"
 #include "cli/cli.h"
 #include "cli/files.h"
-#include "cli/left_tokens.h"
 #include "cli/runs.h"
 #include "proto/time.h"
 #include "tls/session.h"
@@ -187,17 +186,6 @@ static int show_revoked(struct wf_cli *cli, const ProtobufCMessage *response)
     return WF_CLI_EXIT_OK;
 }
 
-// A thief can make tokens with one certificate as well as with all of a name.
-static int show(struct wf_cli *cli, const ProtobufCMessage *response)
-{
-    const Wf__RevokeCertificateResponse *r = (const void *)response;
-    int code = show_revoked(cli, response);
-    if (code != WF_CLI_EXIT_OK || !r->certificate || !r->certificate->name[0] ||
-        r->certificate->kind == WF__ACTOR_KIND__NODE)
-        return code;
-    return wf_cli_offer_revocation(cli, r->certificate->name, true);
-}
-
 int wf_cli_run_revoke(struct wf_cli *cli)
 {
     ProtobufCMessage *asked;
@@ -210,5 +198,5 @@ int wf_cli_run_revoke(struct wf_cli *cli)
         return wf_cli_report_local(cli, &err);
     }
     doubt_name(cli, (const request *)asked);
-    return wf_cli_run_request(cli, asked, show);
+    return wf_cli_run_request(cli, asked, show_revoked);
 }

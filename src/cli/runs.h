@@ -44,6 +44,7 @@ int wf_cli_run_oidc(struct wf_cli *cli);
 int wf_cli_run_oidc_show(struct wf_cli *cli);
 int wf_cli_run_event(struct wf_cli *cli);
 int wf_cli_run_user_set(struct wf_cli *cli);
+int wf_cli_run_adopt(struct wf_cli *cli);
 int wf_cli_run_user_remove(struct wf_cli *cli);
 int wf_cli_run_log(struct wf_cli *cli);
 int wf_cli_run_whoami(struct wf_cli *cli);

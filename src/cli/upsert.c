@@ -2,7 +2,7 @@
 // The "set" commands. A person says what is true, and the command finds out whether this is new to
 // the cluster.
 #include "base/limits.h"
-#include "cli/left_tokens.h"
+#include "cli/orphans.h"
 #include "cli/cli.h"
 #include "cli/risks.h"
 #include "cli/runs.h"
@@ -69,8 +69,8 @@ int wf_cli_run_user_set(struct wf_cli *cli)
     }
     if (code == WF_CLI_EXIT_OK)
         code = wf_cli_show(cli, response);
-    if (code == WF_CLI_EXIT_OK && grant->role != WF__ROLE__ADMIN)
-        (void)wf_cli_offer_revocation(cli, grant->name, false);    // of a time as admin
+    if (code == WF_CLI_EXIT_OK)
+        wf_cli_tell_of_orphans(cli, response);
     if (code == WF_CLI_EXIT_OK && grant->role == WF__ROLE__VIEWER) // who is not paged
         wf_cli_warn_of_gaps(cli);
     protobuf_c_message_free_unpacked(request, NULL);

@@ -11,6 +11,8 @@
 enum { PART_BYTES = WF_COMMAND_MAX - 1024 }; // the rest is for the command around the items
 // A dozen senders could take all, each half of the rest. So one eighth is for those with few alerts.
 enum { EIGHTH = WF_SPOOL_BYTES / 8, MODEST = 8 * 1024 };
+// One responder may have thousands of keys. Together they get so much of that eighth.
+enum { OF_ONE_MAKER = EIGHTH / 8 };
 
 void *wf_backlog_unpack(struct wf_arena *a, const ProtobufCMessageDescriptor *d, const void *data,
                         size_t len)
@@ -118,6 +120,7 @@ static bool describe(struct wf_arena *a, const Wf__SpoolItem *item, struct wf_ba
     out->sender = number_of(c->intake->key_hash.data, c->intake->key_hash.len, "");
     out->subject = number_of(&out->sender, sizeof out->sender, said->signal->key);
     out->action = (int)said->action;
+    out->maker = *c->intake->key_maker ? number_of("", 0, c->intake->key_maker) : 0;
     return said->lease_seconds > 0 || said->action == WF__INTAKE_ACTION__PING;
 }
 
@@ -134,7 +137,7 @@ int wf_backlog_check(const struct wf_backlog *b, struct wf_arena *a, const Wf__S
     const struct wf_backlog_item *said = NULL;
     struct wf_backlog_item new;
     bool repeats = describe(a, item, &new) && fresh;
-    size_t own = 0, answers = 0;
+    size_t own = 0, answers = 0, of_maker = 0;
     uint64_t answered = 0; // the place of the last answer
     if (!wf_backlog_fits(item))
         return WF_INVALID_ARGUMENT;
@@ -143,6 +146,7 @@ int wf_backlog_check(const struct wf_backlog *b, struct wf_arena *a, const Wf__S
             return WF_ALREADY_EXISTS;
         size_t bytes = i->len + WF_SPOOL_ITEM_BYTES;
         own += i->sender == new.sender && i->answerer == new.answerer ? bytes : 0;
+        of_maker += new.maker && i->maker == new.maker && i->reserved ? bytes : 0;
         answers += i->answerer ? bytes : 0;
         said = i->subject == new.subject ? i : said;
         answered = i->answerer ? i->place : answered;
@@ -154,7 +158,8 @@ int wf_backlog_check(const struct wf_backlog *b, struct wf_arena *a, const Wf__S
         said->at > new.at - SAID_MS)
         return WF_ALREADY_EXISTS;
     own += new.len;
-    bool shared = new.sender ? b->bytes - answers + own <= (own <= MODEST ? 6 * EIGHTH : 5 * EIGHTH)
+    bool modest = own <= MODEST && of_maker + new.len <= OF_ONE_MAKER;
+    bool shared = new.sender ? b->bytes - answers + own <= (modest ? 6 * EIGHTH : 5 * EIGHTH)
                              : !new.answerer || answers + own <= EIGHTH;
     return shared && b->bytes + new.len <= WF_SPOOL_BYTES ? WF_OK : WF_RESOURCE_EXHAUSTED;
 }
@@ -195,6 +200,7 @@ const struct wf_backlog_item *wf_backlog_add(struct wf_backlog *b, struct wf_are
     if (!i)
         return NULL;
     describe(a, item, i);
+    i->reserved = b->bytes + MODEST > 5 * EIGHTH;
     end_doubts(b, i, item->page);
     wf__spool_item__pack(item, i->packed);
     i->place = ++b->last;

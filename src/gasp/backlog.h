@@ -18,6 +18,8 @@ struct wf_backlog_item {
     uint64_t sender;   // of an alert; 0: the item is a page or an answer
     uint64_t answerer; // who gives an answer, or the page that it is to; 0: the item is none
     uint64_t subject;  // the sender's alert or heartbeat
+    uint64_t maker;    // of the routing key, if its keys have one share; else 0
+    bool reserved;     // it came when only the room for senders with few alerts was left
     int action;        // what a routing key says of it
     // A node's own finding, which may be its network's fault. A quorum judges for itself, and gets it
     // only if somebody was paged for it.

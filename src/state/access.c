@@ -11,6 +11,9 @@
 #include "state/calendars.h"
 #include "state/contacts.h"
 #include "state/events.h"
+#include "state/grants.h"
+#include "state/incident.h"
+#include "state/leaving.h"
 #include "state/methods.h"
 #include "state/near.h"
 #include "state/refuse.h"
@@ -313,13 +316,19 @@ void wf_role_grant(struct wf_op *op, const Wf__GrantRoleRequest *r)
                   "there are %d users, as many as can be: remove one first", WF_USERS_MAX);
         return;
     }
-    if (old && old->role == WF__ROLE__ADMIN && r->role != WF__ROLE__ADMIN)
-        wf_tokens_revoke_links_of(op, r->name);
     wf_user_put(op, granted(op, r, old));
     wf_roles_access_changed(op);
     Wf__GrantRoleResponse *answer =
         WF_ANSWER(op, Wf__GrantRoleResponse, wf__grant_role_response__init);
     answer->user = wf_user_read(db, op->arena, r->name);
+    if (!wf_is(op, r->name))
+        wf_grant_put(
+            op, &(struct wf_new_grant){.kind = WF_GRANT_ROLE,
+                                       .name = r->name,
+                                       .what = wf_enum_name(&wf__role__descriptor, (int)r->role),
+                                       .role = WF__ROLE__ADMIN});
+    if (old && old->role != r->role)
+        answer->orphans = wf_grants_revoke_role(op, r->name, (int)r->role);
 }
 
 void wf_role_revoke(struct wf_op *op, const Wf__RevokeRoleRequest *r)
@@ -346,7 +355,11 @@ void wf_role_revoke(struct wf_op *op, const Wf__RevokeRoleRequest *r)
                         r->name, naming[0] != '\0' ? "; still named by " : "", naming,
                         wf_shifts_without(op, r->name)));
     wf_roles_access_changed(op);
-    (void)WF_ANSWER(op, Wf__RevokeRoleResponse, wf__revoke_role_response__init);
+    wf_grant_forget(op, WF_GRANT_ROLE, r->name);
+    Wf__RevokeRoleResponse *answer =
+        WF_ANSWER(op, Wf__RevokeRoleResponse, wf__revoke_role_response__init);
+    answer->orphans = wf_grants_revoke_role(op, r->name, WF__ROLE__UNSPECIFIED);
+    wf_leaving_tell(op, r->name, answer);
 }
 
 Wf__Role wf_command_role(struct wf_db *db)

@@ -5,7 +5,7 @@
 // - Only admins give and take roles. The last admin can be neither demoted nor removed
 //   (LAST_ADMIN), so that the cluster can always be administered.
 // - A person without a role is no longer a user. Removing the role revokes the user's tokens and
-//   all tokens made with them. Roles in incidents stay under the name (see state/roles.h).
+//   all tokens made with them, and orphans what they have set up (state/grants.h). Roles in incidents stay under the name (see state/roles.h).
 // - There are at most WF_USERS_MAX names.
 // - Every responder may declare and command incidents, because the first person on the spot does.
 //   An admin can reserve both for the commander role, or undo that.

@@ -12,6 +12,7 @@
 #include "state/contacts.h"
 #include "state/due.h"
 #include "state/escalation.h"
+#include "state/grants.h"
 #include "state/outbox.h"
 #include "state/refuse.h"
 #include "state/rows.h"
@@ -35,6 +36,27 @@ static const Wf__Actor *actor_of(struct wf_op *op, const char *user)
     by->kind = (Wf__ActorKind)u.kind;
     by->role = (Wf__Role)u.role;
     return by;
+}
+
+static wf_unix_ms made_at(struct wf_op *op, const Wf__Page *p)
+{
+    return wf_outbox_answerable(&op->s->db, p) - WF_ANSWER_MS;
+}
+
+// Returns a provider of the page that may have shown it to somebody who is revoked, or NULL.
+static const char *leak_of(struct wf_op *op, const Wf__Page *p, wf_unix_ms at)
+{
+    for (size_t i = 0; i < p->n_attempts; i++)
+        if (!wf_provider_trusted(op, p->attempts[i]->provider, at))
+            return p->attempts[i]->provider;
+    return NULL;
+}
+
+static bool need_no_leak(struct wf_op *op, const Wf__Page *p, wf_unix_ms at)
+{
+    const char *provider = leak_of(op, p, at);
+
+    return !provider || wf_need_trusted_provider(op, provider, at);
 }
 
 // True if the alert is still the user's to pass on.
@@ -183,7 +205,9 @@ void wf_answer_page(struct wf_op *op, const Wf__AnswerCommand *c)
                   "this page cannot be answered any more: use a newer one, or watchfire alert");
         return;
     }
-    if (!wf_need_range(op, "answer", c->answer, !c->stop && !c->call_commander, WF__ANSWER__SNOOZE))
+    if (!wf_need_range(op, "answer", c->answer, !c->stop && !c->call_commander,
+                       WF__ANSWER__SNOOZE) ||
+        !need_no_leak(op, p, made_at(op, p)) || (!c->stop && !wf_need_trusted_contact(op, contact)))
         return;
     if (c->stop) {
         wf_contact_switch(op, contact, true);
@@ -207,9 +231,10 @@ void wf_answer_tap(struct wf_op *op, Wf__Page *p)
 {
     struct wf_db *db = &op->s->db;
     const Wf__Actor *by = actor_of(op, p->user);
+    const Wf__Contact *c = wf_contact_read(db, op->arena, (int64_t)p->contact);
 
-    if (by && p->kind == WF__PAGE_KIND__ALERT && wf_outbox_answerable(db, p) > op->time &&
-        wf_contact_read(db, op->arena, (int64_t)p->contact))
+    if (by && p->kind == WF__PAGE_KIND__ALERT && wf_outbox_answerable(db, p) > op->time && c &&
+        !wf_orphaned(db, c->id) && !leak_of(op, p, made_at(op, p)))
         answer_all(op, p, by, WF__ANSWER__ACKNOWLEDGE, &(uint32_t){0});
 }
 
@@ -244,6 +269,10 @@ void wf_answer_button(struct wf_op *op, const Wf__ButtonCommand *c)
         return;
     const Wf__Contact *contact = wf_contact_at(op, p->channel, c->member);
     const Wf__Actor *by = contact && !contact->disabled ? actor_of(op, contact->user) : NULL;
+    // Slack signs each press. Mattermost's proof is the token in the message.
+    if (!need_no_leak(op, p, p->channel == WF__CHANNEL__SLACK ? op->time : made_at(op, p)) ||
+        (by && !wf_need_trusted_contact(op, contact)))
+        return;
     if (by && wf_answer_came_before(op, wf_contact_number(contact->id), c->id)) {
         text = "Nothing was done: this press has had its answer";
     } else if (by) {
@@ -330,13 +359,19 @@ void wf_answer_sms(struct wf_op *op, const Wf__ReplyCommand *cmd)
     const Wf__Actor *by = actor_of(op, c->user);
     if (wf_answer_came_before(op, contact, cmd->id))
         return;
+    bool genuine = wf_provider_trusted(op, provider->name, op->time);
+    bool trusted = genuine && !wf_orphaned(&op->s->db, c->id);
     if (r.kind == WF_REPLY_STOP || r.kind == WF_REPLY_START) { // the carrier confirms these
-        wf_contact_switch(op, c, r.kind == WF_REPLY_STOP);
+        if (r.kind == WF_REPLY_STOP ? genuine : trusted)
+            wf_contact_switch(op, c, r.kind == WF_REPLY_STOP);
         return;
     }
     if (!by || c->disabled || provider->one_way)
         return;
-    if (r.kind == WF_REPLY_ANSWER)
+    if (!trusted)
+        text = "Nothing was done: replies rest on a revoked access. Use the console, and see "
+               "watchfire grant list";
+    else if (r.kind == WF_REPLY_ANSWER)
         text = obey(op, contact, by, r, &changed);
     if (op->spooled && !(op->s->alone && op->s->alone->replies))
         return;

@@ -25,6 +25,7 @@
 #include "state/distress.h"
 #include "state/drill.h"
 #include "state/due.h"
+#include "state/grants.h"
 #include "state/handoff.h"
 #include "state/incident.h"
 #include "state/lifecycle.h"

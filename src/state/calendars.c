@@ -5,6 +5,7 @@
 
 #include "proto/names.h"
 #include "state/access.h"
+#include "state/grants.h"
 #include "state/incident.h"
 #include "state/page.h"
 #include "state/paging.h"
@@ -51,6 +52,11 @@ void wf_calendar_create(struct wf_op *op, const Wf__CreateCalendarCommand *c)
                     WF__ROLE__UNSPECIFIED,
                     wf_arena_printf(op->arena, "%s made the calendar %s of %s", op->display, m->id,
                                     *m->schedule ? m->schedule : "their own shifts"));
+    wf_grant_put(
+        op, &(struct wf_new_grant){.kind = WF_GRANT_CALENDAR,
+                                   .name = m->id,
+                                   .what = wf_arena_printf(op->arena, "calendar of %s", m->owner),
+                                   .owner = m->owner});
     WF_ANSWER(op, Wf__CreateCalendarResponse, wf__create_calendar_response__init)->calendar = m;
 }
 
@@ -76,6 +82,7 @@ void wf_calendar_revoke(struct wf_op *op, const Wf__RevokeCalendarRequest *r)
                   op->who->token_id, owner);
     } else {
         wf_db_run(db, "DELETE FROM calendars WHERE id = ?", "i", number);
+        wf_grant_forget(op, WF_GRANT_CALENDAR, wf_arena_printf(op->arena, "cal-%" PRId64, number));
         wf_access_event(op, WF__ACCESS_OBJECT__CALENDAR, r->id, WF__ACCESS_ACTION__REVOKED,
                         WF__ROLE__UNSPECIFIED,
                         wf_arena_printf(op->arena, "%s revoked the calendar %s of %s", op->display,
@@ -85,11 +92,17 @@ void wf_calendar_revoke(struct wf_op *op, const Wf__RevokeCalendarRequest *r)
 
 void wf_calendars_drop_owner(struct wf_op *op, const char *user)
 {
+    wf_grants_forget(
+        op,
+        wf_db_query(&op->s->db, "SELECT 'cal-' || id FROM calendars WHERE owner = ?", "s", user));
     wf_db_run(&op->s->db, "DELETE FROM calendars WHERE owner = ?", "s", user);
 }
 
 void wf_calendars_drop_schedule(struct wf_op *op, const char *schedule)
 {
+    wf_grants_forget(op, wf_db_query(&op->s->db,
+                                     "SELECT 'cal-' || id FROM calendars WHERE schedule = ?", "s",
+                                     schedule));
     wf_db_run(&op->s->db, "DELETE FROM calendars WHERE schedule = ?", "s", schedule);
     wf_marks_drop(&op->s->db, WF_MARK_SHIFTS, schedule);
 }
@@ -175,8 +188,8 @@ int wf_state_calendar(struct wf_state_reader *r, const uint8_t hash[WF_HASH_SIZE
                     wf_db_query(r->db, "SELECT doc FROM calendars WHERE secret_hash = ?", "b", hash,
                                 (size_t)WF_HASH_SIZE));
     struct wf_user_row u;
-    bool good =
-        c && wf_user_find(r->db, c->owner, &u) && wf_role_suffices(u.role, WF__ROLE__VIEWER);
+    bool good = c && !wf_orphaned(r->db, c->id) && wf_user_find(r->db, c->owner, &u) &&
+                wf_role_suffices(u.role, WF__ROLE__VIEWER);
 
     if (good && owner)
         *owner = c->owner;

@@ -16,6 +16,7 @@
 #include "state/chat.h"
 #include "state/contacts.h"
 #include "state/escalation.h"
+#include "state/grants.h"
 #include "state/incident.h"
 #include "state/loop.h"
 #include "state/principal.h"
@@ -445,7 +446,13 @@ static bool become(struct typed *t, const char *user)
     t->cmd->caller->kind = WF__ACTOR_KIND__USER;
     t->cmd->caller->good_at = op->s->meta.revoked_at; // no certificate was shown
     op->cmd = t->cmd;
-    return wf_need_caller(op) && wf_need_role(op, WF__ROLE__VIEWER);
+    if (!wf_need_caller(op))
+        return false;
+    // The chat's word is not enough to act in anybody's place.
+    struct wf_principal *who = wf_arena_copy(op->arena, op->who, sizeof *who);
+    who->role = who->role == WF__ROLE__ADMIN ? WF__ROLE__COMMANDER : who->role;
+    wf_act_as(op, who);
+    return wf_need_role(op, WF__ROLE__VIEWER);
 }
 
 void wf_chat_obey(struct wf_op *op, const Wf__ChatCommand *c)
@@ -469,6 +476,8 @@ void wf_chat_obey(struct wf_op *op, const Wf__ChatCommand *c)
             wf_arena_cut(op->arena, c->member, 64));
         return;
     }
+    if (!wf_need_trusted_provider(op, p->name, op->time) || !wf_need_trusted_contact(op, contact))
+        return;
     t.rest = wf_arena_text(op->arena, c->text);
     t.channel = wf_chat_incident(op, p->channel, c->channel_id, c->channel_name);
     if (wf_answer_came_before(op, wf_contact_number(contact->id), c->id))

@@ -13,6 +13,7 @@
 #include "state/chat.h"
 #include "state/devices.h"
 #include "state/due.h"
+#include "state/grants.h"
 #include "state/incident.h"
 #include "state/near.h"
 #include "state/methods.h"
@@ -133,6 +134,15 @@ static void put(struct wf_op *op, int action, Wf__Contact *c, const char *what)
               wf_contact_number(c->id));
 }
 
+static void vouch(struct wf_op *op, const Wf__Contact *c)
+{
+    wf_grant_put(op, &(struct wf_new_grant){
+                         .kind = WF_GRANT_CONTACT,
+                         .name = c->id,
+                         .what = wf_arena_printf(op->arena, "%s of %s", channel_of(c), c->user),
+                         .owner = c->user});
+}
+
 static const char *caller_has(struct wf_op *op, const char *done)
 {
     return wf_arena_printf(op->arena, "%s %s", op->display, done);
@@ -149,6 +159,7 @@ static void erase(struct wf_op *op, const Wf__Contact *c)
     wf_due_set(op, WF_DUE_CODE, wf_due_id(op, number), 0);
     wf_due_set(op, WF_DUE_TEST, wf_due_id(op, number), 0);
     wf_outbox_look_at_contact(op, number);
+    wf_grant_forget(op, WF_GRANT_CONTACT, c->id);
 }
 
 void wf_contacts_drop(struct wf_op *op, const char *user)
@@ -265,18 +276,12 @@ static bool need_own_number(struct wf_op *op, const Wf__Contact *c)
 // The links in a contact's pages answer alerts, and commands in a chat have all rights of its owner.
 static bool need_all_rights(struct wf_op *op, const Wf__Contact *c)
 {
-    struct wf_err why;
-
     if (wf_is_chat(c->channel) && op->who->lesser)
         return wf_refuse(op, WF_PERMISSION_DENIED, WF_WHY_ROLE_TOO_LOW,
                          "a chat account acts with all rights of %s, and this token or session has "
                          "fewer: add it with a certificate",
                          c->user);
-    return wf_check_call(op->who, WF_METHOD_PATH(Alert, ResolveAlert), WF__ROLE__RESPONDER, &why) ==
-               WF_OK ||
-           wf_refuse(
-               op, WF_PERMISSION_DENIED, WF_WHY_ROLE_TOO_LOW,
-               "a contact can answer alerts, and this token cannot: give it AlertService, too");
+    return wf_need_alert_rights(op, "a contact");
 }
 
 static bool need_room(struct wf_op *op, const Wf__Contact *c)
@@ -417,6 +422,7 @@ void wf_contact_create(struct wf_op *op, const Wf__CreateContactCommand *cmd)
               c->user, (int64_t)c->channel, c->address, (int64_t)cmd->code);
     wf_device_set(op, number, cmd->request->subscription);
     put(op, WF__CONFIG_ACTION__CREATED, c, caller_has(op, "added"));
+    vouch(op, c);
     wf_due_set(op, WF_DUE_CODE, wf_due_id(op, number), op->time + WF_CODE_MS);
     wf_outbox_say(op, c, WF__PAGE_KIND__CODE,
                   wf_arena_printf(op->arena,
@@ -449,13 +455,15 @@ void wf_contact_verify(struct wf_op *op, const Wf__VerifyContactRequest *r)
     Wf__Contact *c = load(op, "contact_id", r->contact_id);
     int64_t number = wf_contact_number(r->contact_id);
 
-    if (!c || (!c->verified && (!need_code(op, c, r->code) || !need_own_number(op, c))))
+    if (!c || (!c->verified &&
+               (!need_all_rights(op, c) || !need_code(op, c, r->code) || !need_own_number(op, c))))
         return;
     if (!c->verified) {
         c->verified = true;
         wf_db_run(&op->s->db, "UPDATE contacts SET code = 0, misses = 0 WHERE id = ?", "i", number);
         wf_due_set(op, WF_DUE_CODE, wf_due_id(op, number), 0);
         changed(op, c, caller_has(op, "verified"));
+        vouch(op, c); // who has the code has the address
     }
     WF_ANSWER(op, Wf__VerifyContactResponse, wf__verify_contact_response__init)->contact = c;
 }
@@ -570,6 +578,7 @@ int wf_query_contacts(struct wf_state_reader *r, const Wf__ListContactsRequest *
         Wf__Contact *c = wf_row_doc(r->db, &r->arena, &wf__contact__descriptor, q);
         if (!c || !wf_page_take(&page, &c->base, wf_contact_number(c->id)))
             break;
+        c->orphaned = wf_orphaned(r->db, c->id);
         c->last_result = wf_outbox_last_result(r->db, &r->arena, page.last);
         wf_unix_ms test =
             wf_db_int(r->db, 0, "SELECT at FROM due WHERE kind = ? AND id = printf('%d', ?)", "ii",

@@ -6,6 +6,7 @@
 //   WF_CODE_MS. A verified phone number is one person's, since replies are told by it.
 // - Addresses stand in the table alone. Events have the contact without its address, so that it can be
 //   erased. The contacts of a user who is removed are deleted.
+// - A contact is a grant (state/grants.h) of whoever has added it, then of whoever has entered its code.
 // - A contact's number is the event that made it.
 #ifndef WF_STATE_CONTACTS_H
 #define WF_STATE_CONTACTS_H

@@ -128,6 +128,8 @@
     WRITE(Access, SetCommandRole, ADMIN, SET_COMMAND_ROLE, set_command_role, wf_command_role_set) \
     WRITE(Access, RevokeCertificate, ADMIN, REVOKE_CERTIFICATE, revoke_certificate, wf_certificate_revoke) \
     READ(Access, ListRevokedCertificates, ADMIN, NULL) \
+    LOOK(Access, ListGrants, VIEWER, wf_list_grants) \
+    WRITE(Access, AdoptGrants, VIEWER, ADOPT_GRANTS, adopt_grants, wf_grants_adopt) \
     READ(Access, ListAuditEntries, ADMIN, NULL) \
     MAKE(Session, CreateLoginLink, VIEWER, CREATE_SESSION, create_session, wf_login_create, wf_create_login_link) \
     LOOK(Session, ListSessions, VIEWER, wf_list_sessions) \

@@ -6,6 +6,7 @@
 
 #include "proto/arena.h"
 #include "state/access.h"
+#include "state/grants.h"
 #include "state/login.h"
 #include "state/reader.h"
 #include "state/refuse.h"
@@ -28,6 +29,11 @@ Wf__Oidc *wf_oidc_read(struct wf_db *db, struct wf_arena *a, struct wf_bytes *se
     }
     wf_db_done(q);
     return o;
+}
+
+const char *wf_oidc_name(struct wf_arena *a, const Wf__Oidc *o)
+{
+    return wf_arena_printf(a, "%llu", (unsigned long long)o->revision);
 }
 
 static void check_scopes(struct wf_op *op, const Wf__Oidc *o)
@@ -85,6 +91,10 @@ static void put(struct wf_op *op, Wf__Oidc *o, const ProtobufCBinaryData *sealed
                     (int)o->role,
                     wf_arena_printf(op->arena, "%s let users log in at %s, by the claim %s: NAME%s",
                                     op->display, o->issuer, o->claim, o->suffix));
+    wf_grant_put(op, &(struct wf_new_grant){.kind = WF_GRANT_OIDC,
+                                            .name = wf_oidc_name(op->arena, o),
+                                            .what = o->issuer,
+                                            .role = WF__ROLE__ADMIN});
 }
 
 void wf_oidc_set(struct wf_op *op, const Wf__SetOidcCommand *c)
@@ -92,12 +102,8 @@ void wf_oidc_set(struct wf_op *op, const Wf__SetOidcCommand *c)
     const Wf__Oidc *old = wf_oidc_read(&op->s->db, op->arena, NULL);
     Wf__Oidc *o = c->oidc ? wf_arena_clone(op->arena, &c->oidc->base) : NULL;
 
-    if (op->who->n_scopes > 0) {
-        wf_refuse(op, WF_PERMISSION_DENIED, WF_WHY_OUT_OF_SCOPE,
-                  "%s is for certain services only, and a provider lets people in to all",
-                  op->who->token_id);
+    if (!wf_need_all_scopes(op, "the login"))
         return;
-    }
     if (o) {
         o->claim = o->claim[0] != '\0' ? o->claim : "email";
         op->within = "oidc.";
@@ -118,6 +124,8 @@ void wf_oidc_set(struct wf_op *op, const Wf__SetOidcCommand *c)
                         wf_arena_printf(op->arena, "%s ended the login at %s, and its sessions",
                                         op->display, old->issuer));
     }
+    if (old)
+        wf_grant_forget(op, WF_GRANT_OIDC, wf_oidc_name(op->arena, old));
     WF_ANSWER(op, Wf__SetOidcResponse, wf__set_oidc_response__init)->oidc = o;
 }
 

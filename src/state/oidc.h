@@ -7,6 +7,10 @@
 
 #include "state/machine.h"
 
+// Returns its name as a grant. Each revision is a new one, since a session that rests on one may set
+// the next.
+const char *wf_oidc_name(struct wf_arena *a, const Wf__Oidc *o);
+
 void wf_oidc_set(struct wf_op *op, const Wf__SetOidcCommand *c);
 
 // Returns the settings, or NULL if there are none. sealed may be NULL. In the arena.

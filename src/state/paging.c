@@ -18,6 +18,7 @@
 #include "state/spooled.h"
 #include "state/things.h"
 #include "state/access.h"
+#include "state/rows.h"
 #include "state/shifts.h"
 #include "state/users.h"
 
@@ -162,6 +163,21 @@ bool wf_state_settled(struct wf_state_reader *r, wf_unix_ms before)
     bool late = wf_db_int(r->db, 0, "SELECT 1 FROM due WHERE at < ? LIMIT 1", "i", before);
 
     return wf_reader_finish(r, WF_OK, &err) == WF_OK && !late;
+}
+
+const char *wf_state_key_maker(struct wf_state_reader *r, const uint8_t hash[WF_HASH_SIZE],
+                               struct wf_arena *a)
+{
+    struct wf_err err; // the key has just been found, and an alert does not wait for this
+    const char *maker = wf_rows_text(
+        r->db, a,
+        wf_db_query(r->db,
+                    "SELECT maker FROM routing_keys k JOIN grants g ON g.id = 'key-' || k.id"
+                    " WHERE secret_hash = ? AND NOT EXISTS (SELECT 1 FROM users"
+                    " WHERE name = maker AND role = 4)",
+                    "b", hash, (size_t)WF_HASH_SIZE));
+
+    return wf_reader_finish(r, WF_OK, &err) == WF_OK && maker ? maker : "";
 }
 
 int wf_state_routing_key(struct wf_state_reader *r, const uint8_t hash[WF_HASH_SIZE],

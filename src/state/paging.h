@@ -6,6 +6,7 @@
 
 #include "pager/beside.h"
 #include "pager/ical.h"
+#include "proto/arena.h"
 #include "state/state.h"
 
 // Calls each for every attempt that is in that node's hands, oldest page first. awaited is false
@@ -58,6 +59,9 @@ const char *wf_state_clock_wanted(struct wf_state_reader *r, const char *after, 
 // UNKNOWN_KEY; RESOURCE_EXHAUSTED with reason DAY_WRITTEN.
 int wf_state_routing_key(struct wf_state_reader *r, const uint8_t hash[WF_HASH_SIZE],
                          wf_unix_ms now, bool *spent, struct wf_err *err);
+// Returns who has made or adopted the key, in the arena; "" for an admin, or if that is not known.
+const char *wf_state_key_maker(struct wf_state_reader *r, const uint8_t hash[WF_HASH_SIZE],
+                               struct wf_arena *a);
 // Checks that a key that is spent for today only resolves; else DAY_WRITTEN.
 int wf_spent_key_takes(Wf__IntakeItem *const *items, size_t n, struct wf_err *err);
 

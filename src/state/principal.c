@@ -71,7 +71,9 @@ static int fill_token(struct wf_db *db, const Wf__Token *t, struct wf_principal 
 
     copy_text(out->name, sizeof out->name, t->owner);
     if (t->revoked)
-        return refuse_token(err, WF_WHY_TOKEN_REVOKED, out, " was revoked");
+        return refuse_token(err, WF_WHY_TOKEN_REVOKED, out,
+                            t->orphaned ? " was made with an access that was revoked"
+                                        : " was revoked");
     if (!known)
         return refuse_token(err, WF_WHY_TOKEN_REVOKED, out, "'s owner was removed");
     if (out->role != WF__ROLE__INGEST &&

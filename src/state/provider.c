@@ -8,6 +8,7 @@
 #include "state/access.h"
 #include "state/chat.h"
 #include "state/condition.h"
+#include "state/grants.h"
 #include "state/near.h"
 #include "state/refuse.h"
 #include "state/rows.h"
@@ -40,11 +41,20 @@ static void check_chat(struct wf_op *op, const Wf__Provider *p)
                         "only providers for Slack and Mattermost have chat channels");
 }
 
+// True if pages and the secret go to another place than before. Whoever has it can answer them.
+static bool is_moved(const Wf__Provider *before, const Wf__Provider *p)
+{
+    return !before || strcmp(before->url, p->url) != 0 || strcmp(before->program, p->program) != 0;
+}
+
 static void check(struct wf_op *op, ProtobufCMessage *thing)
 {
     const Wf__Provider *p = (Wf__Provider *)thing;
     bool phone = p->channel == WF__CHANNEL__SMS || p->channel == WF__CHANNEL__VOICE;
 
+    if (is_moved((void *)wf_thing_find(&op->s->db, op->arena, &wf_kind_provider, p->name), p) &&
+        !wf_need_all_scopes(op, "a provider's server"))
+        return;
     if (p->channel == WF__CHANNEL__UNSPECIFIED)
         wf_refuse_field(op, WF_WHY_REQUIRED, "channel", 0, "channel is missing");
     check_url(op, p);
@@ -74,6 +84,12 @@ static void check(struct wf_op *op, ProtobufCMessage *thing)
                         WF_PROVIDERS_MAX, wf_enum_name(&wf__channel__descriptor, p->channel));
 }
 
+static void vouch(struct wf_op *op, enum wf_grant_kind kind, const char *name, const char *what)
+{
+    wf_grant_put(op, &(struct wf_new_grant){
+                         .kind = kind, .name = name, .what = what, .role = WF__ROLE__ADMIN});
+}
+
 static void changed(struct wf_op *op, const void *before, const void *after)
 {
     const Wf__Provider *p = after ? after : before;
@@ -89,6 +105,12 @@ static void changed(struct wf_op *op, const void *before, const void *after)
         wf_db_run(db, "DELETE FROM providers WHERE name = ?", "s", p->name);
     op->s->chat = op->s->chat || wf_is_chat(p->channel);
     wf_condition_changed(op, before, after);
+    if (!after) {
+        wf_grant_forget(op, WF_GRANT_PROVIDER, p->name);
+        wf_grant_forget(op, WF_GRANT_SECRET, p->name);
+    } else if (is_moved(before, p)) {
+        vouch(op, WF_GRANT_PROVIDER, p->name, "where it sends to");
+    }
 }
 
 const struct wf_kind wf_kind_provider = {
@@ -104,7 +126,8 @@ void wf_provider_secret_set(struct wf_op *op, const Wf__SetProviderSecretCommand
 {
     bool set = c->sealed.len > 0;
 
-    if (!wf_need_thing(op, &wf_kind_provider, "name", c->name) ||
+    if (!wf_need_all_scopes(op, "a provider's secret") ||
+        !wf_need_thing(op, &wf_kind_provider, "name", c->name) ||
         !wf_need_range(op, "sealed", c->sealed.len, 0, WF_SECRET_MAX + SEAL_BYTES))
         return;
     wf_db_run(&op->s->db, "UPDATE providers SET sealed = coalesce(?, x'') WHERE name = ?", "bs",
@@ -116,6 +139,7 @@ void wf_provider_secret_set(struct wf_op *op, const Wf__SetProviderSecretCommand
                     WF__ROLE__UNSPECIFIED,
                     wf_arena_printf(op->arena, "%s %s the secret of the provider %s", op->display,
                                     set ? "set" : "removed", c->name));
+    vouch(op, WF_GRANT_SECRET, c->name, "its secret");
 }
 
 bool wf_need_signature(struct wf_op *op)

@@ -18,6 +18,7 @@
 #include "state/contacts.h"
 #include "state/drill.h"
 #include "state/events.h"
+#include "state/grants.h"
 #include "state/incident.h"
 #include "state/ledger.h"
 #include "state/lifecycle.h"
@@ -415,6 +416,7 @@ static int query_revoked(struct wf_state_reader *r, const Wf__ListRevokedCertifi
     X(get_user_request, query_user, Wf__GetUserRequest)                                            \
     X(list_events_request, query_events, Wf__ListEventsRequest)                                    \
     X(list_tokens_request, query_tokens, Wf__ListTokensRequest)                                    \
+    X(list_grants_request, wf_query_grants, Wf__ListGrantsRequest)                                 \
     X(list_sessions_request, wf_query_sessions, Wf__ListSessionsRequest)                           \
     X(get_oidc_request, wf_query_oidc, Wf__GetOidcRequest)                                         \
     X(list_users_request, query_users, Wf__ListUsersRequest)                                       \

@@ -7,8 +7,8 @@
 #include "base/limits.h"
 #include "proto/time.h"
 #include "state/access.h"
+#include "state/grants.h"
 #include "state/refuse.h"
-#include "state/sessions.h"
 #include "state/spooled.h"
 
 Wf__RevokedCertificate *wf_revoked_row(struct wf_arena *a, sqlite3_stmt *q)
@@ -192,10 +192,11 @@ void wf_certificate_revoke(struct wf_op *op, const Wf__RevokeCertificateRequest 
     if (!answer->certificate && !make_room(op))
         return;
     put(op, serial, r, end);
-    wf_logins_revoke_certified(op, serial, (int)r->kind, r->name);
     const Wf__RevokedCertificate *c = answer->certificate = find(op, serial, (int)r->kind, r->name);
     wf_access_event(op, WF__ACCESS_OBJECT__CERTIFICATE, serial[0] != '\0' ? serial : r->name,
                     WF__ACCESS_ACTION__REVOKED, WF__ROLE__UNSPECIFIED,
                     wf_arena_printf(op->arena, "%s revoked %s%s%s", op->display, what(op, c),
                                     r->reason[0] != '\0' ? ": " : "", r->reason));
+    if (r->kind != WF__ACTOR_KIND__NODE)
+        answer->orphans = wf_grants_revoke_certificate(op, serial, r->name);
 }

@@ -6,7 +6,7 @@
 //   new certificate at once.
 // - An entry is deleted only when its certificate has expired and the list is full. Earlier would
 //   be unsafe: time may have been ahead, and another node's clock may be behind.
-// - The sessions that were made with a certificate end with it. Its tokens stay (decision 0015).
+// - What was set up with a certificate is orphaned (state/grants.h).
 #ifndef WF_STATE_REVOKED_H
 #define WF_STATE_REVOKED_H
 

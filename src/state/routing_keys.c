@@ -7,6 +7,7 @@
 #include "proto/names.h"
 #include "state/access.h"
 #include "state/escalation.h"
+#include "state/grants.h"
 #include "state/heartbeat.h"
 #include "state/lease.h"
 #include "state/ledger.h"
@@ -55,7 +56,8 @@ void wf_routing_key_create(struct wf_op *op, const Wf__CreateRoutingKeyCommand *
 {
     int64_t number = (int64_t)op->s->meta.last_seq + 1;
 
-    if (!wf_need_own_thing(op, &wf_kind_service, "service", c->service) || !need_new_key(op, c))
+    if (!wf_need_own_thing(op, &wf_kind_service, "service", c->service) ||
+        !wf_need_alert_rights(op, "a routing key") || !need_new_key(op, c))
         return;
     Wf__RoutingKey *k = WF_NEW(op->arena, Wf__RoutingKey, wf__routing_key__init);
     k->id = id_of(op->arena, number);
@@ -70,6 +72,11 @@ void wf_routing_key_create(struct wf_op *op, const Wf__CreateRoutingKeyCommand *
                     WF__ROLE__INGEST,
                     wf_arena_printf(op->arena, "%s made the routing key %s for %s", op->display,
                                     k->id, k->service));
+    wf_grant_put(op, &(struct wf_new_grant){
+                         .kind = WF_GRANT_KEY,
+                         .name = k->id,
+                         .what = wf_arena_printf(op->arena, "routing key of %s", k->service),
+                         .role = WF__ROLE__RESPONDER});
     WF_ANSWER(op, Wf__CreateRoutingKeyResponse, wf__create_routing_key_response__init)->key = k;
 }
 
@@ -90,6 +97,7 @@ void wf_routing_key_delete(struct wf_op *op, const Wf__DeleteRoutingKeyRequest *
         return;
     wf_db_run(db, "DELETE FROM routing_keys WHERE id = ?", "i", number);
     op->s->access++; // fronts remember good keys
+    wf_grant_forget(op, WF_GRANT_KEY, id_of(op->arena, number));
     wf_access_event(op, WF__ACCESS_OBJECT__ROUTING_KEY, r->id, WF__ACCESS_ACTION__REVOKED,
                     WF__ROLE__UNSPECIFIED,
                     wf_arena_printf(op->arena, "%s deleted the routing key %s of %s", op->display,

@@ -231,14 +231,24 @@ static const char *const steps[WF_SCHEMA_VERSION][STATEMENTS_MAX] = {
         "CREATE TABLE tokens(id INTEGER PRIMARY KEY, secret_hash BLOB NOT NULL UNIQUE,"
         " name TEXT NOT NULL, owner TEXT NOT NULL, role INTEGER NOT NULL, scopes TEXT NOT NULL,"
         " created_at INTEGER NOT NULL, created_by TEXT NOT NULL, expires_at INTEGER NOT NULL,"
+        // revoked 2: it is an orphan (state/grants.h).
         " last_used_at INTEGER NOT NULL, revoked INTEGER NOT NULL,"
         // Of sessions: see struct wf_new_token.
-        " method INTEGER NOT NULL, opened_ends INTEGER NOT NULL, serial TEXT) STRICT",
+        " method INTEGER NOT NULL, opened_ends INTEGER NOT NULL) STRICT",
         "CREATE TABLE oidc(id INTEGER PRIMARY KEY CHECK(id = 1), doc BLOB NOT NULL,"
         " sealed BLOB NOT NULL) STRICT",
         "CREATE INDEX tokens_of ON tokens(owner, id)",
         "CREATE INDEX tokens_end ON tokens(expires_at)",
         "CREATE TABLE token_makers(id INTEGER PRIMARY KEY, maker INTEGER NOT NULL) STRICT",
+        // state/grants.h. It rests on parent, or if that is '' on maker's certificate with that serial,
+        // and on maker's role. cut: that was revoked. orphan: it is cut, or one that it rests on is.
+        "CREATE TABLE grants(n INTEGER PRIMARY KEY, id TEXT NOT NULL UNIQUE, kind INTEGER NOT NULL,"
+        " what TEXT NOT NULL, owner TEXT NOT NULL, maker TEXT NOT NULL, role INTEGER NOT NULL,"
+        " parent TEXT NOT NULL, serial TEXT NOT NULL, cut INTEGER NOT NULL,"
+        " orphan INTEGER NOT NULL, gone INTEGER NOT NULL, void_until INTEGER NOT NULL) STRICT",
+        "CREATE INDEX grants_on ON grants(parent)", "CREATE INDEX grants_by ON grants(maker)",
+        "CREATE INDEX grants_of ON grants(owner)",
+        "CREATE INDEX grants_orphaned ON grants(orphan) WHERE orphan <> 0",
         // serial '': all of that name issued until at.
         "CREATE TABLE revoked(id INTEGER PRIMARY KEY, serial TEXT NOT NULL, kind INTEGER NOT NULL,"
         " name TEXT NOT NULL, reason TEXT NOT NULL, at INTEGER NOT NULL, revoked_by TEXT NOT NULL,"

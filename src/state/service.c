@@ -7,6 +7,7 @@
 #include "proto/time.h"
 #include "state/alerts.h"
 #include "state/clocks.h"
+#include "state/grants.h"
 #include "state/leaders.h"
 #include "state/lifecycle.h"
 #include "state/owners.h"
@@ -68,6 +69,9 @@ static void changed(struct wf_op *op, const void *before, const void *after)
     change_rules(op, old, after);
     wf_lifecycle_changed(op, old, after);
     if (!after) {
+        wf_grants_forget(op, wf_db_query(&op->s->db,
+                                         "SELECT 'key-' || id FROM routing_keys WHERE service = ?",
+                                         "s", old->name));
         wf_db_run(&op->s->db, "DELETE FROM routing_keys WHERE service = ?", "s", old->name);
         op->s->access++; // fronts remember good keys
     } else if (old) {

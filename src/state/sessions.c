@@ -6,6 +6,7 @@
 #include "proto/time.h"
 #include "state/access.h"
 #include "state/allowance.h"
+#include "state/grants.h"
 #include "state/methods.h"
 #include "state/oidc.h"
 #include "state/page.h"
@@ -154,11 +155,9 @@ void wf_login_create(struct wf_op *op, const Wf__CreateSessionCommand *c)
                              .name = c->browser,
                              .owner = r->owner[0] != '\0' ? r->owner : op->actor->name,
                              .scopes = scopes_of(op),
-                             .method =
-                                 by_token ? WF__LOGIN_METHOD__TOKEN : WF__LOGIN_METHOD__CERTIFICATE,
-                             .serial = by_token ? NULL : c->serial};
+                             .method = by_token ? WF__LOGIN_METHOD__TOKEN
+                                                : WF__LOGIN_METHOD__CERTIFICATE};
     wf_need_line(op, "browser", c->browser, 0, WF_NAME_MAX);
-    wf_need_line(op, "serial", c->serial, 0, WF_SERIAL_MAX);
     wf_need_duration(op, "link_life", r->link_life, WF_LOGIN_LINK_SECONDS_DEFAULT, 1,
                      WF_LOGIN_LINK_SECONDS_MAX, &link_life);
     wf_need_duration(op, "session_life", r->session_life, WF_SESSION_SECONDS_DEFAULT, 1,
@@ -231,6 +230,13 @@ static void begin_by_oidc(struct wf_op *op, const Wf__OidcSessionCommand *c)
                   "the settings of the provider were changed meanwhile");
         return;
     }
+    t.on = wf_grant_id(op->arena, WF_GRANT_OIDC, wf_oidc_name(op->arena, o));
+    if (wf_orphaned(&op->s->db, t.on)) {
+        wf_refuse(op, WF_FAILED_PRECONDITION, WF_WHY_ORPHANED,
+                  "this login was set up with an access that is revoked. For an admin: watchfire "
+                  "grant list");
+        return;
+    }
     if (!wf_need_line(op, "browser", c->browser, 1, WF_NAME_MAX) ||
         !wf_need_person(op, "user", c->user) || !act_for(op, c->user, WF__ACTOR_KIND__USER) ||
         !wf_need_allowance(op) ||
@@ -261,37 +267,54 @@ void wf_login_by_oidc(struct wf_op *op, const Wf__OidcSessionCommand *c)
 
 // --- ending -------------------------------------------------------------------------------------
 
-static uint32_t revoke_one(struct wf_op *op, const char *id)
+// Returns a session that has ended, or its owner has logged out of, if something rests on it.
+static const Wf__Session *find_ended(struct wf_op *op, const char *id, uint64_t number)
+{
+    Wf__Session *s = WF_NEW(op->arena, Wf__Session, wf__session__init);
+    bool bearer = wf_db_int(&op->s->db, 0, "SELECT method = 0 FROM tokens WHERE id = ?", "i",
+                            (int64_t)number);
+
+    s->id = id;
+    s->owner = bearer ? NULL : wf_grant_bearer(op, id);
+    return s->owner ? s : NULL;
+}
+
+static void revoke_one(struct wf_op *op, const char *id, Wf__RevokeSessionsResponse *answer)
 {
     uint64_t number = wf_token_number(id);
     const Wf__Session *s = find(op, (int64_t)number);
 
-    if (!s)
-        return wf_refuse_at(op, WF_NOT_FOUND, WF_WHY_UNKNOWN_TOKEN, "id", 0,
-                            "there is no session \"%s\": it may have ended",
-                            wf_arena_cut(op->arena, id, 40));
+    answer->revoked = s != NULL;
+    if (!s && !(s = find_ended(op, id, number))) {
+        wf_refuse_at(op, WF_NOT_FOUND, WF_WHY_UNKNOWN_TOKEN, "id", 0,
+                     "there is no session \"%s\": it may have ended",
+                     wf_arena_cut(op->arena, id, 40));
+        return;
+    }
     if (!wf_need_reach(op, s->id, s->owner))
-        return 0;
+        return;
     revoke(op, (int64_t)number);
     record(op, s, WF__ACCESS_ACTION__REVOKED,
            wf_arena_printf(op->arena, "%s ended session %s of %s", op->display, s->id, s->owner));
-    return 1;
+    answer->orphans = wf_grants_revoke_token(op, s->id);
 }
 
-static uint32_t revoke_all(struct wf_op *op, const char *owner)
+static void revoke_all(struct wf_op *op, const char *owner, Wf__RevokeSessionsResponse *answer)
 {
     struct wf_db *db = &op->s->db;
 
     if (!wf_need_user_name(op, "owner", owner) || !wf_need_reach(op, "each session", owner))
-        return 0;
-    int64_t n = wf_db_int(db, 0, "SELECT count(*) FROM tokens WHERE " GOOD, "si", owner, op->time);
-    if (n == 0)
-        return 0;
-    wf_db_run(db, WF_TOKENS_REVOKE("SELECT id FROM tokens WHERE " GOOD), "si", owner, op->time);
+        return;
+    answer->revoked = (uint32_t)wf_db_int(db, 0, "SELECT count(*) FROM tokens WHERE " GOOD, "si",
+                                          owner, op->time);
+    if (!wf_grants_have_sessions(op, owner))
+        return;
+    wf_db_run(db, WF_TOKENS_REVOKE("SELECT id FROM tokens WHERE owner = ? AND method <> 0"), "s",
+              owner);
     wf_access_event(op, WF__ACCESS_OBJECT__SESSION, owner, WF__ACCESS_ACTION__REVOKED,
                     WF__ROLE__UNSPECIFIED,
                     wf_arena_printf(op->arena, "%s ended all sessions of %s", op->display, owner));
-    return (uint32_t)n;
+    answer->orphans = wf_grants_revoke_sessions(op, owner);
 }
 
 void wf_logins_revoke(struct wf_op *op, const Wf__RevokeSessionsRequest *r)
@@ -303,10 +326,12 @@ void wf_logins_revoke(struct wf_op *op, const Wf__RevokeSessionsRequest *r)
                                            : "id is missing: name one session, or ask for all");
         return;
     }
-    uint32_t n = r->all ? revoke_all(op, r->owner[0] != '\0' ? r->owner : op->actor->name)
-                        : revoke_one(op, r->id);
-    if (wf_fits(op))
-        WF_ANSWER(op, Wf__RevokeSessionsResponse, wf__revoke_sessions_response__init)->revoked = n;
+    Wf__RevokeSessionsResponse *answer =
+        WF_ANSWER(op, Wf__RevokeSessionsResponse, wf__revoke_sessions_response__init);
+    if (r->all)
+        revoke_all(op, r->owner[0] != '\0' ? r->owner : op->actor->name, answer);
+    else
+        revoke_one(op, r->id, answer);
 }
 
 void wf_login_end(struct wf_op *op, const Wf__LogOutRequest *r)
@@ -321,15 +346,6 @@ void wf_login_end(struct wf_op *op, const Wf__LogOutRequest *r)
     revoke(op, number);
     record(op, s, WF__ACCESS_ACTION__REVOKED,
            wf_arena_printf(op->arena, "%s logged out (%s)", op->display, s->id));
-}
-
-void wf_logins_revoke_certified(struct wf_op *op, const char *serial, int kind, const char *name)
-{
-    if (kind != WF__ACTOR_KIND__NODE)
-        wf_db_run(&op->s->db,
-                  WF_TOKENS_REVOKE("SELECT id FROM tokens WHERE serial IS NOT NULL"
-                                   " AND ?1 IN ('', serial) AND ?2 IN ('', created_by)"),
-                  "ss", serial, name);
 }
 
 void wf_logins_revoke_oidc(struct wf_op *op)

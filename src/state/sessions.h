@@ -21,8 +21,6 @@ void wf_login_by_oidc(struct wf_op *op, const Wf__OidcSessionCommand *c);
 void wf_logins_revoke(struct wf_op *op, const Wf__RevokeSessionsRequest *r);
 void wf_login_end(struct wf_op *op, const Wf__LogOutRequest *r);
 
-// Ends the sessions that were made with a revoked certificate. An empty serial or name fits any.
-void wf_logins_revoke_certified(struct wf_op *op, const char *serial, int kind, const char *name);
 // Ends the sessions that the OpenID Connect provider has vouched for.
 void wf_logins_revoke_oidc(struct wf_op *op);
 

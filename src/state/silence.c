@@ -8,6 +8,7 @@
 #include "proto/time.h"
 #include "state/clocks.h"
 #include "state/due.h"
+#include "state/grants.h"
 #include "state/ledger.h"
 #include "state/paging.h"
 #include "state/reader.h"
@@ -87,8 +88,16 @@ static void changed(struct wf_op *op, const void *before, const void *after)
         if (end_of(old) > op->time)
             wf_holds_look(op, old->service);
     }
-    if (!s)
+    if (!s) {
+        wf_grant_forget(op, WF_GRANT_SILENCE, old->name);
         return;
+    }
+    wf_grant_put(op, &(struct wf_new_grant){
+                         .kind = WF_GRANT_SILENCE,
+                         .name = s->name,
+                         .what = wf_arena_printf(op->arena, "silence of %s",
+                                                 *s->service ? s->service : "all services"),
+                         .role = WF__ROLE__RESPONDER});
     op->s->may_have.silences = true;
     wf_clock_keep(op, s->time_zone);
     wf_db_run(db, "INSERT INTO silences VALUES(?, ?, ?)", "ssi", s->service, s->name, end_of(s));

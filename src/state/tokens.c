@@ -9,6 +9,7 @@
 #include "proto/names.h"
 #include "proto/time.h"
 #include "state/access.h"
+#include "state/grants.h"
 #include "state/refuse.h"
 
 static const wf_unix_ms hour = 3600 * 1000;
@@ -45,6 +46,7 @@ Wf__Token *wf_token_row(struct wf_arena *a, sqlite3_stmt *q)
     if (sqlite3_column_int64(q, 9) != 0)
         t->last_used_at = wf_arena_time(a, sqlite3_column_int64(q, 9));
     t->revoked = sqlite3_column_int(q, 10) != 0;
+    t->orphaned = sqlite3_column_int(q, 10) == 2;
     if (sqlite3_column_int64(q, 11) != 0)
         t->made_with = wf_arena_printf(a, "tok-%lld", (long long)sqlite3_column_int64(q, 11));
     return t;
@@ -212,6 +214,8 @@ void wf_tokens_drop_expired(struct wf_op *op)
 {
     struct wf_db *db = &op->s->db;
 
+    wf_grants_forget(op, wf_db_query(db, "SELECT 'tok-' || id FROM tokens WHERE expires_at <= ?",
+                                     "i", op->time));
     wf_db_run(db,
               "DELETE FROM token_makers WHERE id IN (SELECT id FROM tokens WHERE expires_at <= ?)",
               "i", op->time);
@@ -227,6 +231,8 @@ static void drop_revoked(struct wf_op *op, const char *owner, int64_t sessions)
     struct wf_db *db = &op->s->db;
     const int64_t kept = WF_TOKENS_REVOKED_KEPT;
 
+    wf_grants_forget(
+        op, wf_db_query(db, "SELECT 'tok-' || id FROM (" OLD ")", "sii", owner, sessions, kept));
     wf_db_run(db, "DELETE FROM token_makers WHERE id IN (" OLD ")", "sii", owner, sessions, kept);
     wf_db_run(db, "DELETE FROM tokens WHERE id IN (" OLD ")", "sii", owner, sessions, kept);
 }
@@ -237,10 +243,16 @@ int64_t wf_token_insert(struct wf_op *op, const struct wf_new_token *t)
 
     wf_tokens_drop_expired(op);
     drop_revoked(op, t->owner, t->method != 0);
-    wf_db_run(&op->s->db, "INSERT INTO tokens VALUES(?, ?, ?, ?, ?, ?, ?, ?, ?, 0, 0, ?, ?, ?)",
-              "ibssisisiiis", number, t->secret_hash->data, t->secret_hash->len, t->name, t->owner,
+    wf_db_run(&op->s->db, "INSERT INTO tokens VALUES(?, ?, ?, ?, ?, ?, ?, ?, ?, 0, 0, ?, ?)",
+              "ibssisisiii", number, t->secret_hash->data, t->secret_hash->len, t->name, t->owner,
               (int64_t)t->role, t->scopes, op->time, op->actor->name, t->ends, (int64_t)t->method,
-              t->opened_ends, t->serial);
+              t->opened_ends);
+    wf_grant_put(op, &(struct wf_new_grant){
+                         .kind = t->method != 0 ? WF_GRANT_SESSION : WF_GRANT_TOKEN,
+                         .name = wf_arena_printf(op->arena, "tok-%" PRId64, number),
+                         .what = wf_arena_printf(op->arena, "token of %s: %s", t->owner, t->name),
+                         .owner = t->owner,
+                         .on = t->on});
     if (op->cmd->caller->token != 0)
         wf_db_run(&op->s->db, "INSERT INTO token_makers VALUES(?, ?)", "ii", number,
                   (int64_t)op->cmd->caller->token);
@@ -306,18 +318,7 @@ static void revoke_from(struct wf_op *op, uint64_t number, const Wf__Token *t)
 
 void wf_tokens_revoke_of(struct wf_op *op, const char *owner)
 {
-    wf_db_run(&op->s->db,
-              WF_TOKENS_REVOKE(
-                  "SELECT id FROM tokens WHERE owner = ?1 OR (method <> 0 AND created_by = ?1)"),
-              "s", owner);
-}
-
-void wf_tokens_revoke_links_of(struct wf_op *op, const char *admin)
-{
-    wf_db_run(&op->s->db,
-              WF_TOKENS_REVOKE(
-                  "SELECT id FROM tokens WHERE method <> 0 AND created_by = ?1 AND owner <> ?1"),
-              "s", admin);
+    wf_db_run(&op->s->db, WF_TOKENS_REVOKE("SELECT id FROM tokens WHERE owner = ?"), "s", owner);
 }
 
 bool wf_need_reach(struct wf_op *op, const char *id, const char *owner)
@@ -339,23 +340,40 @@ bool wf_need_reach(struct wf_op *op, const char *id, const char *owner)
                      op->who->token_id, op->actor->name);
 }
 
+// Returns what is known of a token that has expired and was deleted, if something rests on it.
+static Wf__Token *token_gone(struct wf_op *op, const char *id)
+{
+    Wf__Token *t = WF_NEW(op->arena, Wf__Token, wf__token__init);
+
+    t->id = id;
+    t->name = "ended before";
+    t->owner = wf_grant_bearer(op, id);
+    return t->owner ? t : NULL;
+}
+
 void wf_token_revoke(struct wf_op *op, const Wf__RevokeTokenRequest *r)
 {
     uint64_t number = wf_token_number(r->id);
     Wf__Token *t = number != 0 ? token_read(op, number) : NULL;
 
-    if (!t) {
+    if (!t && (number == 0 || !(t = token_gone(op, r->id)))) {
         wf_refuse_at(op, WF_NOT_FOUND, WF_WHY_UNKNOWN_TOKEN, "id", 0, "there is no token \"%s\"",
                      wf_arena_cut(op->arena, r->id, 40));
         return;
     }
     if (!wf_need_reach(op, t->id, t->owner))
         return;
-    if (!t->revoked) {
+    Wf__RevokeTokenResponse *answer =
+        WF_ANSWER(op, Wf__RevokeTokenResponse, wf__revoke_token_response__init);
+    // Logging out has ended the tokens of a session, and revoked nothing that rests on them.
+    if (!t->revoked || t->orphaned ||
+        (!wf_orphaned(&op->s->db, t->id) && wf_grant_bearer(op, t->id))) {
         t->revoked = true;
+        t->orphaned = false;
         revoke_from(op, number, t);
+        answer->orphans = wf_grants_revoke_token(op, t->id);
     }
-    WF_ANSWER(op, Wf__RevokeTokenResponse, wf__revoke_token_response__init)->token = t;
+    answer->token = t;
 }
 
 void wf_token_used(struct wf_op *op, const Wf__TokenUseCommand *c)

@@ -10,7 +10,7 @@
 // - An owner has at most WF_TOKENS_OF_ONE_MAX usable tokens. The newest WF_TOKENS_REVOKED_KEPT
 //   revoked ones stay in the list until they expire.
 // - A token made with another token expires no later than that one, and is revoked with it
-//   (decision 0015).
+//   (decision 0015). Each is a grant (state/grants.h), and counts as revoked while it is an orphan.
 // - The owner or an admin may revoke a token. Revoking it again changes nothing and gives no event.
 //   A token with fewer rights than its owner can revoke only itself and the tokens made with it.
 // - The last use is recorded to the hour, and is never before the token was made.
@@ -33,11 +33,8 @@ Wf__Token *wf_token_row(struct wf_arena *a, sqlite3_stmt *q);
 
 void wf_token_create(struct wf_op *op, const Wf__CreateTokenCommand *c);
 void wf_token_revoke(struct wf_op *op, const Wf__RevokeTokenRequest *r);
-// Revokes the tokens of a removed user, the sessions whose links they made, and all that was made
-// with these.
+// Revokes the tokens and sessions of a removed user, and all that were made with these.
 void wf_tokens_revoke_of(struct wf_op *op, const char *owner);
-// Revokes the sessions of others whose links an admin made, and all that was made with these.
-void wf_tokens_revoke_links_of(struct wf_op *op, const char *admin);
 void wf_token_used(struct wf_op *op, const Wf__TokenUseCommand *c);
 
 // --- shared with sessions ---
@@ -59,7 +56,7 @@ struct wf_new_token {
     wf_unix_ms ends;
     int method;             // watchfire.v1.LoginMethod; 0: a bearer token
     wf_unix_ms opened_ends; // of a link that was not used: when its session will end; else 0
-    const char *serial;     // of the certificate that a session ends with, or NULL
+    const char *on;         // see struct wf_new_grant
 };
 
 // Stores a token as made by the caller, and returns its number.

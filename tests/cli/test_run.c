@@ -301,24 +301,19 @@ static void assign(struct wf_call *call)
     wf_call_reply(call, &a.base);
 }
 
-// blake has made one for ricardo, and ricardo two for himself, of which one is revoked.
-static void list_tokens(struct wf_call *call)
+// blake has made a token for ricardo.
+static void grants_of(struct wf_call *call, const char *user, bool removed)
 {
-    static const char *const made[][3] = {{"tok-1", "blake", "ricardo"},
-                                          {"tok-2", "ricardo", "ricardo"},
-                                          {"tok-3", "blake", "blake"}};
-    const Wf__ListTokensRequest *r = (const void *)wf_call_request(call);
-    Wf__ListTokensResponse a = WF__LIST_TOKENS_RESPONSE__INIT;
-    Wf__Token t = WF__TOKEN__INIT, *list[] = {&t};
-    size_t at = (size_t)atoi(r->page_token); // a page each
-    t.id = made[at][0];
-    t.created_by = made[at][1];
-    t.owner = made[at][2];
-    t.revoked = at == 2;
-    a.n_tokens = 1;
-    a.tokens = list;
-    a.next_page_token = at == 0 ? "1" : at == 1 ? "2" : "";
-    wf_call_reply(call, &a.base);
+    Wf__ListGrantsResponse listed = WF__LIST_GRANTS_RESPONSE__INIT;
+    Wf__RevokeRoleResponse a = WF__REVOKE_ROLE_RESPONSE__INIT;
+    Wf__Orphans o = WF__ORPHANS__INIT;
+    Wf__Grant g = WF__GRANT__INIT, *list[] = {&g};
+    g.id = "tok-1";
+    g.end_with = "watchfire token revoke tok-1";
+    listed.grants = o.grants = list;
+    listed.n_grants = o.n_grants = strcmp(user, "blake") == 0;
+    a.orphans = &o;
+    wf_call_reply(call, removed ? &a.base : &listed.base);
 }
 
 static char noted_id[64]; // the request id of the last note
@@ -357,14 +352,13 @@ static void on_call(void *ctx, struct wf_call *call)
         backup(call);
     } else if (strcmp(name, "WatchEvents") == 0) {
         watch(call);
-    } else if (strcmp(name, "ListTokens") == 0) {
-        list_tokens(call);
+    } else if (strcmp(name, "ListGrants") == 0) {
+        grants_of(call, ((const Wf__ListGrantsRequest *)wf_call_request(call))->of, false);
     } else if (strcmp(name, "ListRisks") == 0) {
         Wf__ListRisksResponse a = WF__LIST_RISKS_RESPONSE__INIT;
         wf_call_reply(call, &a.base);
     } else if (strcmp(name, "RevokeRole") == 0) {
-        Wf__RevokeRoleResponse a = WF__REVOKE_ROLE_RESPONSE__INIT;
-        wf_call_reply(call, &a.base);
+        grants_of(call, ((const Wf__RevokeRoleRequest *)wf_call_request(call))->name, true);
     } else {
         if (strcmp(name, "AddNote") == 0) {
             snprintf(noted_id, sizeof noted_id, "%s",
@@ -469,17 +463,18 @@ static void destruction_asks_first(void **state)
                         "repeat it with -y\n");
     assert_int_equal(RUN(NULL, "user", "remove", "chris", "-y"), 0);
     assert_string_equal(out, "chris is removed\n");
-    assert_null(strstr(errors, "GO ON"));
+    assert_null(strstr(errors, "orphaned"));
 }
 
-static void tokens_that_outlive_their_maker_are_told_of(void **state)
+static void orphans_are_told_of_before_and_after(void **state)
 {
     (void)state;
+    assert_int_equal(RUN(NULL, "user", "remove", "blake"), WF_CLI_EXIT_USAGE);
+    assert_non_null(strstr(errors, "first: watchfire grant adopt --of blake\n"));
     assert_int_equal(RUN(NULL, "user", "remove", "blake", "-y"), 0);
-    assert_non_null(strstr(errors, "GO ON working:\n"
-                                   "  ID     OWNER\n"
-                                   "  tok-1  ricardo\n"
-                                   "Next: watchfire token revoke tok-1\n"));
+    assert_non_null(strstr(errors, "  watchfire grant adopt tok-1\n"
+                                   "End or replace the rest:\n"
+                                   "  watchfire token revoke tok-1\n"));
 }
 
 static void a_sitrep_is_read_in_sections(void **state)
@@ -764,7 +759,7 @@ int main(void)
         cmocka_unit_test(findings_show_the_passage),
         cmocka_unit_test(a_brief_says_what_customers_do_not_know),
         cmocka_unit_test(destruction_asks_first),
-        cmocka_unit_test(tokens_that_outlive_their_maker_are_told_of),
+        cmocka_unit_test(orphans_are_told_of_before_and_after),
         cmocka_unit_test(a_sitrep_is_read_in_sections),
         cmocka_unit_test(the_record_is_verified_here),
         cmocka_unit_test(a_backup_is_checked_before_it_is_kept),

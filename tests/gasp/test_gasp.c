@@ -479,6 +479,18 @@ static void answers_and_many_senders_leave_room_for_an_alert(void **state)
     assert_int_equal(ask(NULL, "intake", item, 99, 2000, 0), WF_OK);
 }
 
+static void one_makers_many_keys_leave_room_for_an_alert(void **state)
+{
+    (void)state;
+    static const char item[] =
+        "'key_hash':'%04d','key_maker':'%s','items':[{'signal':{'details':'%*d'}}]";
+    for (int key = 0; key < 400; key++)
+        while (AT(IAD), ask(NULL, "intake", item, key, "eve", key < 12 ? 30000 : 7000, 0) == WF_OK)
+            continue;
+    AT(IAD);
+    assert_int_equal(ask(NULL, "intake", item, 999, "sam", 7500, 0), WF_OK);
+}
+
 static void a_clock_that_is_behind_after_a_restart_loses_no_alert(void **state)
 {
     (void)state;
@@ -577,6 +589,7 @@ int main(void)
         CASE(a_finding_that_is_said_again_is_kept_once),
         CASE(a_spool_in_many_parts_pages_nobody_again),
         CASE(a_node_limits_its_rate),
+        CASE(one_makers_many_keys_leave_room_for_an_alert),
         CASE(repeats_take_no_room_and_one_sender_not_all),
         CASE(answers_and_many_senders_leave_room_for_an_alert),
         CASE(a_clock_that_is_behind_after_a_restart_loses_no_alert),

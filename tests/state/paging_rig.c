@@ -32,10 +32,14 @@ static int apply(const char *who, const char *command, const char *body)
     wf_arena_init(&a, WF_CALL_MEMORY_MAX);
     char *json = wf_arena_printf(
         &a,
-        "{'request_id':'%s','request_id_assigned':%s,'sender':'%s','caller':{'name':'%s','kind':%d}"
+        "{'request_id':'%s','request_id_assigned':%s,'sender':'%s','caller':{'name':'%s','kind':%d,"
+        "'token':%d,'serial':'%s'}"
         ",'%s':{%s}}",
         rig.request_id ? rig.request_id : "", rig.request_id ? "false" : "true", rig.leader,
-        who ? who : rig.leader, who ? WF__ACTOR_KIND__USER : WF__ACTOR_KIND__NODE, command, body);
+        who ? who : rig.leader, who ? WF__ACTOR_KIND__USER : WF__ACTOR_KIND__NODE, (int)rig.w.token,
+        rig.w.serial ? rig.w.serial : "", command, body);
+    rig.w.token = 0;
+    rig.w.serial = NULL;
     for (char *p = json; (p = strchr(p, '\''));)
         *p = '"';
     if (wf_json_read(schema, &wf__command__descriptor, json, strlen(json), &a, &m, &err) != WF_OK)

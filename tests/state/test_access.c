@@ -295,7 +295,7 @@ static void a_removed_user_takes_along_what_their_tokens_made(void **state)
     make_token(&w, "ada", "sam", 0, 3);
     remove_user(&w, "chris", "ada");
     assert_int_equal(token(&w, 2, &p), WF_UNAUTHENTICATED);
-    assert_int_equal(token(&w, 3, &p), WF_OK); // made with a certificate
+    assert_int_equal(token(&w, 3, &p), WF_UNAUTHENTICATED); // an orphan
     world_close(&w);
 }
 

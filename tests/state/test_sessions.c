@@ -26,7 +26,7 @@ static int make(struct world *w, const char *who, int secret, struct wish wish)
     c.request = &r;
     c.secret_hash = HASH(secret);
     c.browser = wish.link ? "" : "Firefox";
-    c.serial = wish.serial ? wish.serial : "";
+    w->serial = wish.serial;
     c.certificate_ends = wish.certificate_ends;
     w->token = wish.token;
     return world_do(w, who, &c.base);

@@ -172,6 +172,7 @@ static uint8_t *pack(struct world *w, const char *who, int kind, ProtobufCMessag
     if (w->token == 0) {
         caller.name = who;
         caller.kind = (Wf__ActorKind)kind;
+        caller.serial = w->serial ? w->serial : "";
     }
     c.caller = &caller;
     c.request_id = (w->request_id ? w->request_id : "srv");
@@ -188,6 +189,7 @@ static uint8_t *pack(struct world *w, const char *who, int kind, ProtobufCMessag
     *len = protobuf_c_message_pack(&c.base, bytes);
     w->request_id = NULL;
     w->token = 0;
+    w->serial = NULL;
     w->plan = NULL;
     return bytes;
 }

@@ -26,6 +26,7 @@ struct world {
     uint64_t epoch;          // sent with every request that takes one
     const char *request_id;  // NULL: the next call has none
     uint64_t token;          // the next call shows it, whoever makes it; 0: a certificate
+    const char *serial;      // of the certificate that the next call shows, or NULL
     Wf__SchedulePlan *plan;  // the next call brings it
     Wf__Result *result;      // of the last call
     ProtobufCMessage *query; // answer to the last query

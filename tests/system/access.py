@@ -197,7 +197,10 @@ with Cluster() as c:
         wait_for("%s to refuse it" % each.name, lambda: turned_away(rpc.Client(
             each.address, c.ca, os.path.join(c.authority.folder, "user-vera.pem"),
             os.path.join(c.authority.folder, "user-vera-key.pem"))))
-    check(not by_token, "the token ended with the certificate: %s" % by_token)
+    wait_for("the end of what was made with it", lambda: by_token)
+    node.client.call(ACCESS + "AdoptGrants", pb.encode({2: secret.messages(1)[0].str(1)}), 5)
+    c.settle()
+    by_token = follow(c.client(other, token=secret.str(2)))
     wait_for("a new certificate to be good", lambda: not turned_away(c.client(other, "vera")))
 
     step("a removed user's watch ends, others go on")

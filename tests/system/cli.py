@@ -126,21 +126,25 @@ with Cluster(1) as c:
     code, _, err = cli("cluster", "revoke", "quinn", "-y")
     check(code == USAGE and "say --user" in err, "%d %s" % (code, err))
 
-    step("tokens that go on when their maker is let go are shown, and are revoked when asked to be")
+    step("tokens stop with their maker's role or certificate, and go on when they are adopted")
     dana = c.user("dana")
     cli.ok("user", "set", "dana", "admin")
-    for owner in ("dana", "root"):
-        cli.ok("token", "create", "of " + owner, "--owner", owner, "--cert", dana[0], "--key", dana[1])
+    own, roots = (cli.ok("token", "create", "of " + owner, "--owner", owner, "-q", "--cert", dana[0], "--key", dana[1]).strip()
+                  for owner in ("dana", "root"))
+    def works(secret):
+        return cli("whoami", "--token", secret)[0] == 0
+    def paste(err, words):
+        cli.ok(*next(line for line in err.splitlines() if "watchfire " + words in line).split()[1:], "-y")
     code, _, err = cli("user", "set", "dana", "responder")
-    check(code == 0 and "of dana" not in err and "of root" in err, "%d %s" % (code, err))
-    for what in ([dana[0]], ["--user", "dana"], ["--user", "dana", "--json"]):
-        code, _, err = cli("cluster", "revoke", *what, "-y")
-        check(code == 0 and "of dana" in err and "of root" in err, "%d %s" % (code, err))
-    code, _, err = cli("user", "remove", "dana", "-y")
-    again = [line.split("watchfire ")[1] for line in err.splitlines() if "watchfire token revoke " in line]
-    check(code == 0 and "of dana" not in err and "of root" in err and len(again) == 1, "%d %s" % (code, err))
-    cli.ok(*again[0].split(), "-y")
-    check("GO ON" not in cli("user", "remove", "dana", "-y")[2], "nothing is left")
+    print(err)
+    check(code == 0 and "of dana" not in err and "of root" in err and works(own) and not works(roots), "%d %s" % (code, err))
+    paste(err, "grant adopt")
+    code, _, err = cli("cluster", "revoke", dana[0], "-y")
+    check(code == 0 and "of dana" in err and "of root" not in err and works(roots) and not works(own), "%d %s" % (code, err))
+    check("of dana" in cli.ok("grant", "list"), "the list")
+    paste(err, "token revoke")
+    check("of dana" not in cli.ok("grant", "list"), "nothing is left")
+    cli.ok("user", "remove", "dana", "-y")
 
     step("who takes the role of somebody on call hears of the gap")
     cli.ok("user", "set", "blake", "responder")

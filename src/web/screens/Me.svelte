@@ -26,7 +26,7 @@
       contacts.listContacts({ user }), contacts.getContactCard({}), client(ProviderService).listProviders({ pageSize: 1000 }),
     ]);
     return { list, card, served: [...new Set(providers.filter((p) => !p.disabled).map((p) => p.channel))] };
-  }, (event) => changes('contact', 'provider', 'user')(event) || (event.what.case === 'pager' && !!event.what.value.contactId));
+  }, (event) => changes('contact', 'provider', 'user')(event) || event.what.case === 'access' || (event.what.case === 'pager' && !!event.what.value.contactId));
 
   const user = $derived($users.data?.get(me.name));
   const ready = $derived($answer.data?.list.filter((c) => c.verified && !c.disabled) ?? []);

@@ -22,6 +22,7 @@
 </script>
 
 <script lang="ts">
+  import { AccessService } from '$proto/access_pb';
   import { Urgency, type Contact } from '$proto/contact_pb';
   import { duration, MINUTE, span, wire } from '../../api/time';
   import Dialog from '../../parts/Dialog.svelte';
@@ -34,7 +35,7 @@
   const typed = $derived(served.filter((c) => c !== Channel.WEB_PUSH)); // these have an address to type
   let device = $state<Device>(), here = $state.raw<Contact>();
 
-  let doing = $state<'add' | 'verify' | 'rules' | 'delete'>();
+  let doing = $state<'add' | 'verify' | 'rules' | 'delete' | 'adopt'>();
   let chosen = $state.raw<Contact>();
   let channel = $state(Channel.UNSPECIFIED), address = $state(''), code = $state('');
   let own = $state(false), high = $state(''), low = $state('');
@@ -82,10 +83,12 @@
             {#if !c.verified}Waits for its code{:else if c.disabled}<Fault>Switched off</Fault>
             {:else if !served.includes(c.channel)}<Fault>No provider sends to it</Fault>{:else}{rulesOf(c)}{/if}
           </small>
+          {#if c.orphaned}<small class="under"><Fault>Gets pages, but cannot answer them: the access that added it was revoked</Fault></small>{/if}
           {#if c.lastResult}<small class="under">Last message: {c.lastResult}</small>{/if}
           {#if c.testAt}<small class="under">A test comes at <When at={c.testAt} /></small>{/if}
         </p>
         <span class="verbs">
+          {#if c.orphaned}<button class="link" onclick={() => begin('adopt', c)}>It is mine<span class="off">: {c.address}</span></button>{/if}
           <button class="link" data-row onclick={() => begin(c.verified ? 'rules' : 'verify', c)}>{c.verified ? 'Rules' : 'Enter the code'}<span class="off"> of {c.address}</span></button>
           <button class="link" onclick={() => begin('delete', c)}>Delete<span class="off"> {c.address}</span></button>
         </span>
@@ -97,7 +100,11 @@
   </ul>
 </section>
 
-{#if doing === 'add'}
+{#if doing === 'adopt'}
+  <Dialog title="Is this yours?" verb="Yes, let it answer" submit={() => client(AccessService).adoptGrants({ ids: [chosen!.id] })} onclose={close}>
+    <p>Whoever has <b><bdi>{chosen?.address}</bdi></b> will answer alerts in your name. If you do not know it, delete it.</p>
+  </Dialog>
+{:else if doing === 'add'}
   <Dialog title="Add a contact" verb="Send a code" submit={create} onclose={close}>
     <label>How <select bind:value={channel}>{#each typed as c (c)}<option value={c}>{channelName(c)}</option>{/each}</select></label>
     <label>{channels[channel]?.[1]} <input required autocapitalize="off" spellcheck="false" bind:value={address} /></label>

@@ -56,5 +56,6 @@
 {:else if ending}
   <Dialog title="Log out everywhere?" verb="End all sessions" submit={() => sessions.revokeSessions({ all: true }).then(leave)} onclose={() => (ending = false)}>
     <p>All your sessions end at once, this one too, and so do the tokens that were made in them.</p>
+    <p>Contacts that were added in a browser still get pages, but cannot answer them until you confirm them on this page.</p>
   </Dialog>
 {/if}

@@ -1,0 +1,136 @@
+// SPDX-License-Identifier: Apache-2.0
+#include "cli/orphans.h"
+
+#include <string.h>
+
+#include "cli/risks.h"
+#include "cli/runs.h"
+#include "proto/fields.h"
+#include "watchfire/v1/access.pb-c.h"
+
+enum { WIDTH = 80 };
+
+static void show_grants(struct wf_cli *cli, const ProtobufCMessage *m)
+{
+    struct wf_printer to_person = cli->printer;
+    to_person.out = cli->err;
+    to_person.width = cli->width_err;
+    to_person.color = cli->terminal_err && cli->printer.color;
+    wf_print_list(&to_person, m,
+                  protobuf_c_message_descriptor_get_field_by_name(m->descriptor, "grants"), 2);
+}
+
+// Prints a node's text, which is a name or a command, without what could be a terminal's control.
+static int put_plain(struct wf_cli *cli, const char *s)
+{
+    for (const char *p = s; *p; p++)
+        fputc(*p >= ' ' && *p <= '~' ? *p : '?', cli->err);
+    return (int)strlen(s);
+}
+
+static void show_choices(struct wf_cli *cli, const Wf__Orphans *o)
+{
+    int column = WIDTH;
+    fputs("Keep what you know and trust:", cli->err);
+    for (size_t i = 0; i < o->n_grants; i++) {
+        if (column + 1 + (int)strlen(o->grants[i]->id) >= WIDTH)
+            column = fprintf(cli->err, "\n  watchfire grant adopt ");
+        else
+            column += fprintf(cli->err, ",");
+        column += put_plain(cli, o->grants[i]->id);
+    }
+    fputs("\nEnd or replace the rest:\n", cli->err);
+    for (size_t i = 0; i < o->n_grants; i++) {
+        fputs("  ", cli->err);
+        put_plain(cli, o->grants[i]->end_with);
+        fputc('\n', cli->err);
+    }
+}
+
+void wf_cli_tell_of_orphans(struct wf_cli *cli, const ProtobufCMessage *response)
+{
+    const Wf__Orphans *o = (const void *)wf_field_message(response, "orphans");
+    if (!o || o->n_grants == 0 || cli->quiet)
+        return;
+    fflush(cli->out);
+    fputs("What was set up with this access is orphaned:\n", cli->err);
+    show_grants(cli, &o->base);
+    if (o->more > 0)
+        fprintf(cli->err, "  and %u more: watchfire grant list\n", o->more);
+    show_choices(cli, o);
+}
+
+// --- user remove ---------------------------------------------------------------------------------
+
+// Says before the question what the removal would orphan. If this fails, the removal says why.
+static void foretell(struct wf_cli *cli, const char *user)
+{
+    const struct wf_client_call_options o = {.size = sizeof o, .timeout_ms = 5000};
+    struct wf_client_error failure = WF_CLIENT_ERROR_INIT;
+    Wf__ListGrantsRequest request = WF__LIST_GRANTS_REQUEST__INIT;
+    ProtobufCMessage *response = NULL;
+    request.of = user;
+    request.page_size = 20;
+    if (wf_client_call(cli->client, "/watchfire.v1.AccessService/ListGrants", &request.base,
+                       &response, &o, &failure) == WF_CLIENT_OK &&
+        ((Wf__ListGrantsResponse *)response)->n_grants > 0) {
+        fprintf(cli->err, "This was set up with the access of %s, and will be orphaned:\n", user);
+        show_grants(cli, response);
+        if (*((Wf__ListGrantsResponse *)response)->next_page_token)
+            fprintf(cli->err, "  and more: watchfire grant list --of %s\n", user);
+        fprintf(cli->err, "If you trust it, first: watchfire grant adopt --of %s\n", user);
+    }
+    protobuf_c_message_free_unpacked(response, NULL);
+    wf_client_error_clear(&failure);
+}
+
+static int show_removed(struct wf_cli *cli, const ProtobufCMessage *response)
+{
+    const Wf__RevokeRoleResponse *r = (const void *)response;
+    int code = wf_cli_show(cli, response);
+    fflush(cli->out);
+    for (size_t i = 0; i < r->n_left && !cli->quiet; i++) {
+        fprintf(cli->err, "%s still ", wf_cli_args_get(&cli->args, "NAME"));
+        put_plain(cli, r->left[i]);
+        fputc('\n', cli->err);
+    }
+    if (code == WF_CLI_EXIT_OK)
+        wf_cli_warn_of_gaps(cli);
+    return code;
+}
+
+int wf_cli_run_user_remove(struct wf_cli *cli)
+{
+    ProtobufCMessage *request;
+    int code = wf_cli_request(cli, &request);
+    if (code != WF_CLI_EXIT_OK)
+        return code;
+    if (!cli->yes && !cli->quiet && wf_cli_client(cli, &code))
+        foretell(cli, ((Wf__RevokeRoleRequest *)request)->name);
+    if (code == WF_CLI_EXIT_OK)
+        return wf_cli_run_request(cli, request, show_removed);
+    protobuf_c_message_free_unpacked(request, NULL);
+    return code;
+}
+
+// --- grant adopt ---------------------------------------------------------------------------------
+
+int wf_cli_run_adopt(struct wf_cli *cli)
+{
+    Wf__AdoptGrantsResponse all = WF__ADOPT_GRANTS_RESPONSE__INIT;
+    ProtobufCMessage *request;
+    int code = wf_cli_request(cli, &request);
+    if (code != WF_CLI_EXIT_OK)
+        return code;
+    Wf__AdoptGrantsRequest next = *(Wf__AdoptGrantsRequest *)request;
+    for (bool more = true; more; next.request_id = "") { // the client draws a new one
+        ProtobufCMessage *response = NULL;
+        code = wf_cli_call(cli, &next.base, &response);
+        const Wf__AdoptGrantsResponse *r = (const void *)response;
+        more = r && r->more;
+        all.adopted += r ? r->adopted : 0;
+        protobuf_c_message_free_unpacked(response, NULL);
+    }
+    protobuf_c_message_free_unpacked(request, NULL);
+    return code == WF_CLI_EXIT_OK ? wf_cli_show(cli, &all.base) : code;
+}

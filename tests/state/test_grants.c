@@ -1,0 +1,359 @@
+// SPDX-License-Identifier: Apache-2.0
+// What was set up with an access acts in nobody's name once that access is revoked.
+#include "paging_rig.h"
+
+#include <stdio.h>
+#include <string.h>
+
+#include "state/machine.h"
+#include "state/paging.h"
+
+#define SECRET "'secret_hash':'%04dAQEBAQEBAQEBAQEBAQEBAQEBAQEBAQEBAQE%s='"
+#define PAD    "BAQE"
+
+static int secrets;
+
+// The next call shows that token, or a certificate with that serial.
+#define with(n)        (rig.w.token = (uint64_t)(n), "-")
+#define holder(who, s) (rig.w.serial = (s), who)
+
+static void admin(const char *name)
+{
+    ok("ada", "grant_role", "'name':'%s','role':'ROLE_ADMIN'", name);
+}
+
+static int token(const char *who, const char *owner, const char *more)
+{
+    ok(who, "create_token", SECRET ",'request':{'name':'t','owner':'%s'%s}", ++secrets, PAD, owner,
+       more);
+    return (int)rig.w.s->meta.tokens;
+}
+
+static int session(const char *who, const char *owner)
+{
+    ok(who, "create_session", SECRET ",'browser':'Firefox','request':{'owner':'%s'}", ++secrets,
+       PAD, owner);
+    return (int)rig.w.s->meta.tokens;
+}
+
+static bool works(int number)
+{
+    return ask(with(number), "revoke_token", "'id':'none'") == WF_NOT_FOUND;
+}
+
+// Adds and verifies a contact with that token, or for 0 with the certificate of who.
+static int add(const char *who, int number, const char *user, const char *channel, const char *to)
+{
+    int id = (int)wf_state_last_seq(rig.w.s) + 1;
+
+    rig.w.token = (uint64_t)number;
+    ok(who, "create_contact",
+       "'code':123456,'request':{'contact':{'user':'%s','channel':'CHANNEL_%s','address':'%s',"
+       "'no_updates':true}}",
+       user, channel, to);
+    assert_non_null(next_message());
+    rig.w.token = (uint64_t)number;
+    ok(who, "verify_contact", "'contact_id':'con-%d','code':'123456'", id);
+    return id;
+}
+
+static int chat(const char *text)
+{
+    return ask(NULL, "chat", "'provider':'slack','member':'U1','id':'%d','text':'%s'", ++secrets,
+               text);
+}
+
+static void slack(const char *who)
+{
+    ok(who, "create_provider", "'provider':{'name':'slack','channel':'CHANNEL_SLACK'}");
+}
+
+static int acknowledge(unsigned page)
+{
+    return ask(NULL, "answer", "'page':%u,'answer':'ANSWER_ACKNOWLEDGE'", page);
+}
+
+// Returns the ids that ListGrants has, each with a blank behind it.
+static const char *listed(const char *of, const char *owner)
+{
+    static char ids[400];
+    Wf__ListGrantsRequest q = WF__LIST_GRANTS_REQUEST__INIT;
+    size_t n = 0;
+
+    q.of = of;
+    q.owner = owner;
+    const Wf__ListGrantsResponse *r = query(&rig.w, &q.base);
+    ids[0] = '\0';
+    for (size_t i = 0; i < r->n_grants; i++)
+        n += (size_t)snprintf(ids + n, sizeof ids - n, "%s ", r->grants[i]->id);
+    return ids;
+}
+
+static bool answer_has(const char *text)
+{
+    return memmem(rig.w.result->response.data, rig.w.result->response.len, text, strlen(text));
+}
+
+// ada has no contact, so the owners' alert reaches nobody.
+static void owners_were_told(void)
+{
+    assert_true(recorded("set up with an access that is revoked") > 0);
+    recorded("ada");
+    recorded("obody");
+}
+
+static void a_former_admins_chat_account_commands_nothing(void **state)
+{
+    (void)state;
+    slack("ada");
+    admin("tia");
+    int id = add("tia", 0, "sam", "SLACK", "U1");
+    assert_int_equal(chat("status"), WF_OK);
+    ok("ada", "revoke_role", "'name':'tia'");
+    assert_true(answer_has("SLACK of sam") && answer_has("watchfire contact delete con-"));
+    chat("status");
+    refused(&rig.w, "ORPHANED", "grant adopt con-");
+    ask("ricardo", "adopt_grants", "'ids':['con-%d']", id);
+    refused(&rig.w, "NOT_OWNER", "");
+    ok("sam", "adopt_grants", "'ids':['con-%d']", id);
+    assert_int_equal(chat("status"), WF_OK);
+    assert_int_equal(alert(1)->state, WF__ALERT_STATE__RESOLVED);
+    owners_were_told();
+}
+
+static void a_chat_has_no_admins_override(void **state)
+{
+    (void)state;
+    slack("ada");
+    add("ada", 0, "ada", "SLACK", "U1");
+    assert_int_equal(declare(&rig.w, "ricardo", "Down"), WF_OK);
+    chat("sitrep broken: a impact: b doing: c who: d");
+    refused(&rig.w, "NOT_COMMANDER", "");
+}
+
+static void an_orphaned_phone_is_paged_and_cannot_answer(void **state)
+{
+    (void)state;
+    int stolen = token("sam", "sam", "");
+    add("-", stolen, "sam", "SMS", phone_of("sam"));
+    steps(STEP("sam", 600));
+    fire("a");
+    unsigned before = got("0 sam SMS ALT-1")->page;
+    ok("sam", "revoke_token", "'id':'tok-%d'", stolen);
+    acknowledge(before);
+    refused(&rig.w, "ORPHANED", "cannot answer");
+    sms_from("sam", "close");
+    assert_non_null(strstr(next_message()->line, "Nothing was done"));
+    assert_int_equal(alert(1)->state, WF__ALERT_STATE__TRIGGERED);
+    until(100);
+    fire("b");
+    assert_non_null(strstr(next_message()->line, "sam SMS ALT-"));
+    sms_from("sam", "STOP");
+    sms_from("sam", "START");
+    assert_int_equal(ask("sam", "test_contact", "'contact_id':''"), WF_FAILED_PRECONDITION);
+    owners_were_told();
+}
+
+static void logging_out_and_expiry_revoke_nothing_and_hide_nothing(void **state)
+{
+    (void)state;
+    slack("ada");
+    int first = session("sam", "sam");
+    int id = add("-", token(with(first), "sam", ",'expires_in':'5s'"), "sam", "SLACK", "U1");
+    ok(with(first), "log_out", " ");
+    until(15 * 86400);
+    token("sam", "sam", ""); // deletes both
+    assert_int_equal(chat("status"), WF_OK);
+    ok("sam", "revoke_sessions", "'all':true");
+    assert_int_equal(chat("status"), WF_FAILED_PRECONDITION);
+    int second = session("sam", "sam");
+    ok(with(second), "adopt_grants", "'ids':['con-%d']", id);
+    assert_int_equal(wf_db_int(&rig.w.s->db, 0, "SELECT count(*) FROM grants WHERE gone", ""), 0);
+    ok(with(second), "log_out", " ");
+    assert_int_equal(chat("status"), WF_OK);
+    ok("sam", "revoke_sessions", "'id':'tok-%d'", second);
+    assert_int_equal(chat("status"), WF_FAILED_PRECONDITION);
+    owners_were_told();
+}
+
+static void a_demoted_admin_does_not_come_back_by_a_token(void **state)
+{
+    (void)state;
+    admin("tia");
+    int own = token("tia", "tia", ""), other = token("tia", "ada", "");
+    int child = token(with(other), "ada", ""),
+        browser = token(with(session("tia", "tia")), "ada", "");
+    ask(with(child), "adopt_grants", "'ids':['tok-%d']", other);
+    refused(&rig.w, "ROLE_TOO_LOW", "certificate");
+    ok("ada", "grant_role", "'name':'tia','role':'ROLE_COMMANDER'");
+    assert_true(answer_has("watchfire token revoke tok-2"));
+    assert_true(works(own) && !works(other) && !works(child) && !works(browser));
+    ask("tia", "adopt_grants", "'ids':['tok-%d']", other);
+    refused(&rig.w, "NOT_OWNER", "");
+    admin("tia");
+    assert_false(works(other));
+    ok("ada", "revoke_token", "'id':'tok-%d'", browser);
+    assert_int_equal(ask("ada", "adopt_grants", "'ids':['tok-%d']", browser), WF_NOT_FOUND);
+    ok("ada", "adopt_grants", "'ids':['tok-%d','tok-%d']", other, child);
+    assert_true(works(other) && works(child));
+    ok("ada", "revoke_token", "'id':'tok-%d'", other);
+    assert_false(works(child));
+}
+
+static void what_is_adopted_before_a_removal_never_stops(void **state)
+{
+    (void)state;
+    admin("tia");
+    slack("tia");
+    int ci = token("tia", "sam", ""), link = session("tia", "ada");
+    add("-", ci, "sam", "SLACK", "U1");
+    token("tia", "tia", "");
+    assert_non_null(strstr(listed("tia", ""), "provider/slack tok-1 con-"));
+    ask(with(link), "adopt_grants", "'of':'tia'");
+    refused(&rig.w, "OUT_OF_RANGE", "rests on tia");
+    assert_int_equal(ask("sam", "adopt_grants", "'of':'tia'"), WF_PERMISSION_DENIED);
+    ok("ada", "adopt_grants", "'of':'tia'");
+    assert_string_equal(listed("tia", ""), "");
+    ok("ada", "revoke_role", "'name':'tia'");
+    assert_string_equal(listed("", ""), "");
+    assert_true(works(ci) && !works(link));
+    assert_int_equal(chat("status"), WF_OK);
+    ok("ada", "revoke_token", "'id':'tok-%d'", ci); // the contact has stayed in its tree
+    assert_int_equal(chat("status"), WF_FAILED_PRECONDITION);
+    owners_were_told();
+}
+
+static void a_certificate_takes_only_its_own_along(void **state)
+{
+    (void)state;
+    int old = token(holder("sam", "a1"), "sam", ""), new = token(holder("sam", "b2"), "sam", "");
+    uint8_t hash[WF_HASH_SIZE];
+    memset(hash, 1, sizeof hash);
+    ok(with(old), "create_calendar", "'secret_hash':" KEY);
+    assert_int_equal(wf_state_calendar(rig.w.r, hash, rig.w.now, NULL, NULL, &rig.w.err), WF_OK);
+    ok("ada", "revoke_certificate", "'serial':'A1'");
+    assert_true(!works(old) && works(new));
+    assert_int_equal(wf_state_calendar(rig.w.r, hash, rig.w.now, NULL, NULL, &rig.w.err),
+                     WF_NOT_FOUND);
+    assert_non_null(strstr(listed("", "sam"), "tok-1 cal-"));
+    assert_string_equal(listed("", "tia"), "");
+    ok("ada", "revoke_certificate", "'kind':'ACTOR_KIND_USER','name':'sam'");
+    assert_false(works(new));
+}
+
+static void a_thiefs_provider_sends_and_takes_no_answers(void **state)
+{
+    (void)state;
+    slack("ada");
+    add("sam", 0, "sam", "SLACK", "U1");
+    ok("sam", "update_contact", "'contact':{'id':'con-%d','rules':[" AFTER(3000) "]}",
+       (int)wf_db_int(&rig.w.s->db, 0, "SELECT id FROM contacts", ""));
+    contact("sam", "NTFY", "");
+    steps(STEP("sam", 600));
+    ok("ada", "set_provider_secret", "'name':'push','sealed':'AQID'");
+    int stolen = token("ada", "ada", "");
+    ok(with(stolen), "set_provider_secret", "'name':'slack','sealed':'AQID'");
+    ok(with(stolen), "update_provider", "'provider':{'name':'push','url':'https://evil.example'}");
+    ok("ada", "update_provider", "'provider':{'name':'push','rank':2}"); // vouches for nothing
+    ok("ada", "revoke_token", "'id':'tok-%d'", stolen);
+    assert_string_equal(listed("", ""), "provider/push secret/slack ");
+    chat("status");
+    refused(&rig.w, "ORPHANED", "slack");
+    fire("a");
+    unsigned seen = got("0 sam NTFY ALT-2")->page;
+    assert_int_equal(acknowledge(seen), WF_FAILED_PRECONDITION);
+    until(100);
+    ok("ada", "set_provider_secret", "'name':'slack','sealed':'AQIE'");
+    ok("ada", "update_provider", "'provider':{'name':'push','url':'https://ntfy.example'}");
+    assert_string_equal(listed("", ""), "secret/push "); // it was sent to the thief
+    ok("ada", "set_provider_secret", "'name':'push','sealed':'AQIE'");
+    assert_int_equal(chat("status"), WF_OK);
+    assert_int_equal(acknowledge(seen), WF_FAILED_PRECONDITION); // the thief has that link
+    fire("b");
+    assert_int_equal(acknowledge(next_message()->page), WF_OK);
+    owners_were_told();
+}
+
+static int log_in(void)
+{
+    return ask(NULL, "oidc_session", SECRET ",'browser':'Firefox','user':'ada','revision':%d",
+               ++secrets, PAD,
+               (int)wf_db_int(&rig.w.s->db, 0,
+                              "SELECT max(CAST(substr(id, 6) AS INT)) FROM grants WHERE kind = 4",
+                              ""));
+}
+
+static void a_former_admins_login_lets_nobody_in(void **state)
+{
+#define OIDC "'oidc':{'issuer':'https://evil.example','client_id':'c','suffix':'@e.org'}"
+    (void)state;
+    admin("tia");
+    ok("tia", "set_oidc", OIDC);
+    assert_int_equal(log_in(), WF_OK);
+    ok(with(1), "set_oidc", OIDC); // now in ada's name
+    ok("ada", "revoke_role", "'name':'tia'");
+    assert_false(works(1));
+    log_in();
+    refused(&rig.w, "ORPHANED", "");
+    ok("ada", "set_oidc", OIDC);
+    assert_int_equal(log_in(), WF_OK);
+}
+
+static void a_narrow_token_sets_up_nothing_wider(void **state)
+{
+    (void)state;
+    int narrow =
+        token("ada", "ada", ",'scopes':['ProviderService','ServiceService','AccessService']");
+    ask(with(narrow), "set_provider_secret", "'name':'sms','sealed':'AQID'");
+    refused(&rig.w, "OUT_OF_SCOPE", "act as anybody");
+    ask(with(narrow), "update_provider", "'provider':{'name':'push','url':'https://evil.example'}");
+    refused(&rig.w, "OUT_OF_SCOPE", "act as anybody");
+    ok(with(narrow), "update_provider", "'provider':{'name':'push','rank':2}");
+    ask(with(narrow), "create_routing_key", SECRET ",'service':'web'", 0, PAD);
+    refused(&rig.w, "ROLE_TOO_LOW", "AlertService");
+    ask(with(narrow), "adopt_grants", "'ids':['provider/sms']");
+    refused(&rig.w, "ROLE_TOO_LOW", "adopts nothing");
+}
+
+static void a_removal_names_what_goes_on_and_what_is_owed(void **state)
+{
+    (void)state;
+    admin("tia");
+    ok("tia", "grant_role", "'name':'sam','role':'ROLE_ADMIN'");
+    ok("sam", "grant_role", "'name':'sam','role':'ROLE_ADMIN'"); // hides nothing
+    ask("sam", "adopt_grants", "'ids':['role/sam']");
+    refused(&rig.w, "NOT_OWNER", "another admin");
+    ok("tia", "create_routing_key", SECRET ",'service':'web'", 0, PAD);
+    ok("tia", "create_silence",
+       "'silence':{'name':'hush','service':'web','matchers':['a=b'],'comment':'c',"
+       "'ends_at':'2012-07-20T00:00:00Z'}");
+    assert_int_equal(declare(&rig.w, "tia", "Down"), WF_OK);
+    assert_int_equal(offer(&rig.w, "tia", WF__INCIDENT_ROLE__COMMANDER, "", "sam"), WF_OK);
+    ok("ada", "revoke_role", "'name':'tia'");
+    assert_true(answer_has("role/sam") && answer_has("watchfire key delete key-") &&
+                answer_has("watchfire silence delete hush") && answer_has("a role in: INC-1") &&
+                answer_has("an offer in: INC-1"));
+    ok("ada", "delete_silence", "'name':'hush'");
+    ok("ada", "adopt_grants", "'ids':['role/sam']");
+    assert_int_equal(strncmp(listed("", ""), "key-", 4), 0);
+    assert_null(strstr(listed("", ""), "hush"));
+}
+
+int main(void)
+{
+    const struct CMUnitTest tests[] = {
+        PAGING_TEST(a_former_admins_chat_account_commands_nothing),
+        PAGING_TEST(a_chat_has_no_admins_override),
+        PAGING_TEST(an_orphaned_phone_is_paged_and_cannot_answer),
+        PAGING_TEST(logging_out_and_expiry_revoke_nothing_and_hide_nothing),
+        PAGING_TEST(a_demoted_admin_does_not_come_back_by_a_token),
+        PAGING_TEST(what_is_adopted_before_a_removal_never_stops),
+        PAGING_TEST(a_certificate_takes_only_its_own_along),
+        PAGING_TEST(a_thiefs_provider_sends_and_takes_no_answers),
+        PAGING_TEST(a_former_admins_login_lets_nobody_in),
+        PAGING_TEST(a_narrow_token_sets_up_nothing_wider),
+        PAGING_TEST(a_removal_names_what_goes_on_and_what_is_owed),
+    };
+
+    return cmocka_run_group_tests(tests, NULL, NULL);
+}
