@@ -125,15 +125,19 @@ def oom(w):
     for victim in (w.follower(), w.leader()):
         w.may_end.add(victim.name)
         group = nemesis.limit_memory(w, victim, 256 << 10)
-        number = itertools.count()
+        number, clients = itertools.count(), []
 
         def ended():
-            for _ in range(20):  # its log in memory grows
+            for _ in range(20):  # its caches grow for a while, and its connections without end
                 if victim.process.alive():
+                    clients.append(w.fresh_client(victim))
+                    w.serves_client(clients[-1], 1)
                     w.write_large("%s-%d" % (victim.name, next(number)))
             return not victim.process.alive()
 
         w.wait_for("%s to be killed for its memory" % victim.name, ended, 60)
+        for client in clients:
+            client.close()
         w.expect(victim.process.child.returncode == -signal.SIGKILL,
                  "%s ended with %d" % (victim.name, victim.process.child.returncode))
         group.remove()

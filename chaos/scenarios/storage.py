@@ -587,7 +587,7 @@ def no_memory(w):
 
 
 def large_notes(w):
-    """Written without waiting: each node's log in memory grows by them."""
+    """Written without waiting: each node needs memory for all of them at once."""
     leader = w.leader_if_any() or w.nodes[0]
     for _ in range(LARGE_NOTES):
         leader.client.start(watchfire.ADD_NOTE, w.cluster.note("x" * 8000, "hungry-%d" % next(numbers)), 10)
