@@ -32,7 +32,7 @@ ROUNDS = 7       # six scenarios on two systems, so often, take a good quarter o
 CALM_S = 1       # of ordinary work before a round: no gap of the last one reaches into this one
 HEALED_S = 60    # by then everybody is served again
 SLOW_WRITES = 20  # a second, which the leader's disk does: an fsync takes about 100 ms
-LOSS = 0.1
+LOSS = 10        # per cent of all packets
 
 
 # --- faults: each is a function of the world and the leader; what it did, heal() undoes ---
@@ -53,8 +53,8 @@ def deaf_leader(w, leader):
 
 
 def loss(w, _leader):
-    """Every link loses one packet in ten."""
-    w.wan("link", "*", "*", "loss=%g" % LOSS)
+    """Every link loses packets: --loss per cent."""
+    w.wan("link", "*", "*", "loss=%g" % (w.loss / 100))
 
 
 def slow_disk(w, leader):
@@ -204,7 +204,8 @@ def measure(system, options):
         argv = [sys.executable, os.path.abspath(__file__), "--rounds", str(options.rounds), "--scenarios",
                 ",".join(options.scenarios), "--only", system, "--out", results.name, "--rtt", str(options.rtt),
                 *itertools.chain(*(["--%s-ms" % name, timers_of(options, name)] for name in SYSTEMS)),
-                "--seed", str(options.seed), *(["--keep", options.keep] if options.keep else [])]
+                "--loss", str(options.loss), "--seed", str(options.seed),
+                *(["--keep", options.keep] if options.keep else [])]
         child = subprocess.Popen(argv)
         try:
             code = child.wait()
@@ -223,6 +224,8 @@ def arguments():
     parser.add_argument("--json", help="a file for all that was measured")
     parser.add_argument("--keep", metavar="FOLDER", help="where to leave logs and histories")
     parser.add_argument("--rtt", type=int, default=80, help="ms between any two regions (%(default)s)")
+    parser.add_argument("--loss", type=float, default=LOSS, metavar="PERCENT",
+                        help="of all packets, in the scenario loss (%(default)s)")
     for name, timers in TIMERS.items():
         parser.add_argument("--%s-ms" % name, default=timers, metavar="ELECTION:HEARTBEAT",
                             help="its timers (%(default)s)")
@@ -242,6 +245,8 @@ def arguments():
     for name in SYSTEMS:
         if not re.fullmatch(r"[0-9]+:[0-9]+", timers_of(options, name)):
             parser.error("--%s-ms: two numbers, such as %s" % (name, TIMERS[name]))
+    if not 0 <= options.loss <= 100:
+        parser.error("--loss: 0 to 100")
     if options.rounds < 1:
         parser.error("--rounds: one or more")
     return options
@@ -265,7 +270,8 @@ def main():
     if options.json:
         with open(options.json, "w") as out:
             json.dump({"rtt_ms": options.rtt, "timers_ms": {name: timers_of(options, name) for name in SYSTEMS},
-                       "rounds": options.rounds, "seed": options.seed, "results": results}, out, indent=1)
+                       "loss_percent": options.loss, "rounds": options.rounds, "seed": options.seed,
+                       "results": results}, out, indent=1)
     print()
     if options.scenarios == NO_QUORUM:
         return show_pages(results)
