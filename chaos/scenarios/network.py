@@ -5,6 +5,7 @@ import time
 
 import nemesis
 from registry import scenario
+from verdicts import metric
 
 LOSSES = (0.01, 0.05, 0.10, 0.25, 0.50)
 LARGE_NOTES = 10
@@ -164,7 +165,10 @@ def region_flaps(w):
 
 @scenario("loss", rows=[28], seconds=50)
 def loss(w):
-    """1, 5, 10, 25 and 50 % of all packets are lost: slower and slower, never wrong."""
+    """1, 5, 10, 25 and 50 % of all packets are lost: slower and slower, never wrong. Links over so
+    long a line have a second connection, which brings some bytes before the first does."""
+    leader, follower = w.leader(), w.follower()
+    w.wait_for("a second connection", lambda: metric(w, leader, 'peer_twin_up{peer="%s"}' % follower.name))
     for fraction in LOSSES:
         nemesis.link(w, loss=fraction)
         since = time.monotonic_ns()
@@ -174,6 +178,8 @@ def loss(w):
             100 * fraction, sum(rates.values()), w.changes_of_leader(since)))
         w.expect(sum(rates.values()) > 0 or fraction > 0.3, "no write with %g %% loss" % (100 * fraction))
     nemesis.link(w, loss=0)
+    w.expect(metric(w, follower, 'peer_twin_ahead_bytes_total{peer="%s"}' % leader.name),
+             "the second connection has brought nothing")
 
 
 @scenario("bursts", rows=[29])

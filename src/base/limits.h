@@ -453,6 +453,13 @@
 // --- the peer network --------------------------------------------------------------------------
 #define WF_PEER_FRAME_MAX (1024 * 1024)     // one frame on a raft/1 link
 #define WF_PEER_QUEUE_MAX (8 * 1024 * 1024) // bytes queued to one peer before messages are dropped
+// The longest write that also goes over a link's second connection: a TLS record. TCP repairs a
+// loss within a longer one quickly, because the packets behind it show the gap.
+#define WF_TWIN_COPY_MAX (16 * 1024)
+// Copies for one peer. Hundreds of writes a second fit; a flood is not paid for twice.
+#define WF_TWIN_BYTES_PER_S (128 * 1024)
+// Copies from one peer that wait for bytes before them: two seconds at that rate.
+#define WF_TWIN_HELD_MAX (256 * 1024)
 // Bytes accepted on one link from a node that this node does not know as a member: a HELLO and many
 // statuses. A leader that joined while this node was away may send more; it is disconnected and
 // connects again.

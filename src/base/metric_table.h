@@ -112,6 +112,10 @@
     X(counter, received_bytes, "watchfire_peer_received_bytes", "peer", "Bytes from the peer") \
     X(counter, dropped, "watchfire_peer_messages_dropped", "peer", "Messages dropped because no link was up or its queue was full") \
     X(counter, dials, "watchfire_peer_dials", "peer", "Attempts to reach the peer") \
+    X(gauge, twin_up, "watchfire_peer_twin_up", "peer", "Whether the link has a second connection, as it should on a slow or lossy line") \
+    X(counter, twin_dials, "watchfire_peer_twin_dials", "peer", "Attempts to open the second connection") \
+    X(counter, twin_sent_bytes, "watchfire_peer_twin_sent_bytes", "peer", "Bytes of copies sent over the second connection") \
+    X(counter, twin_ahead_bytes, "watchfire_peer_twin_ahead_bytes", "peer", "Bytes from the peer that its second connection brought before the first") \
     X(gauge, up, "watchfire_peer_up", "peer", "Whether the link to the peer is up")
 #define WF_LAG_METRICS(X) \
     X(gauge, bytes, "watchfire_peer_lag_bytes", "peer", "Bytes of log a member is behind, as the leader knows; -1: not known")

@@ -45,7 +45,18 @@ static void link_close(struct wf_link *link)
     wf_conn_close(l->conn, false); // on_closed frees the link
 }
 
-static const struct wf_link_ops ops = {link_write, link_queued, link_ip, link_close};
+static void link_stats(struct wf_link *link, struct wf_tcp_stats *out)
+{
+    wf_conn_stats(((struct raft_link *)link)->conn, out);
+}
+
+static bool link_secret(struct wf_link *link, uint8_t out[WF_HASH_SIZE])
+{
+    return wf_conn_secret(((struct raft_link *)link)->conn, "EXPORTER-watchfire-raft-twin", out);
+}
+
+static const struct wf_link_ops ops = {link_write, link_queued, link_ip,
+                                       link_close, link_stats,  link_secret};
 
 static int on_open(void *ctx, struct wf_conn *conn)
 {

@@ -12,8 +12,10 @@
 #include <stddef.h>
 #include <stdint.h>
 
+#include "base/hash.h"
 #include "base/limits.h"
 #include "base/result.h"
+#include "base/tcp_stats.h"
 
 struct wf_link;
 
@@ -25,8 +27,8 @@ struct wf_link_events {
     // All written bytes have gone to the kernel: more may be written.
     void (*on_writable)(void *ctx, struct wf_link *link);
     // The dial failed, the peer closed the link, or an error occurred. Reason RESOLVE_FAILED: the
-    // name has no address. Code WF_UNAUTHENTICATED: one side refuses the other's certificate. Not
-    // called after wf_link_ops.close.
+    // name has no address. Code WF_UNAUTHENTICATED: one side refuses the other's certificate. Code
+    // WF_PERMISSION_DENIED: the peer's certificate was revoked. Not called after wf_link_ops.close.
     void (*on_close)(void *ctx, struct wf_link *link, const struct wf_err *why);
 };
 
@@ -46,6 +48,11 @@ struct wf_link_ops {
     void (*ip)(struct wf_link *link, char out[WF_IP_PORT_SIZE]);
     // Closes the link now. No event follows.
     void (*close)(struct wf_link *link);
+    // The next two are for a second connection (twin.h). Both may be NULL: the link then has none.
+    // Writes what is known about the line.
+    void (*stats)(struct wf_link *link, struct wf_tcp_stats *out);
+    // Writes a secret that only the two ends of this link know. Returns false if it cannot.
+    bool (*secret)(struct wf_link *link, uint8_t out[WF_HASH_SIZE]);
 };
 
 // Opens links to other nodes. dial returns NULL only if memory runs out. Otherwise on_open or

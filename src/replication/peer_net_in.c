@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: Apache-2.0
-// Incoming links: finds out whose they are, and reads their messages.
+// Incoming links and their second connections: finds out whose they are, and reads their messages.
 #include <stdlib.h>
 #include <string.h>
 
@@ -26,11 +26,19 @@ static void in_release(struct in *in)
     if (in->link || in->inside > 0)
         return;
     wf_frames_free(&in->frames);
+    wf_merge_free(&in->merge);
     free(in);
 }
 
+static void in_close(struct in *in);
+
 static void in_forget(struct in *in)
 {
+    if (in->twin)
+        in_close(in->twin);
+    if (in->first)
+        in->first->twin = NULL;
+    in->first = NULL;
     LIST_REMOVE(in, others);
     in->link = NULL;
     net_timer_stop(in->net, &in->patience);
@@ -139,19 +147,74 @@ static int on_hello(struct in *in, struct wf_bytes message)
     return net_write_hello(n, in->link, in->id);
 }
 
+// Makes the connection the twin of the link that the peer with this certificate has. Only the process
+// at the other end of that link can make the proof, so all that its HELLO has shown holds here, too.
+// A twin never takes the place of a link.
+static int on_twin(struct in *in, struct wf_bytes message)
+{
+    struct net *n = in->net;
+    struct net_peer *p = net_find_name(n, in->certificate);
+    struct wf_twin_proofs proofs;
+    struct wf_msg msg;
+    struct wf_err err;
+    if (!p || !p->in || !net_twin_prove(&proofs, p->in->link, in->link))
+        return WF_FAILED_PRECONDITION; // the link has just ended, or is a stranger's
+    int rc = wf_msg_decode(&msg, message, &err);
+    if (rc == WF_OK && !net_twin_shows(&msg, proofs.ask))
+        rc = wf_fail(&err, WF_PERMISSION_DENIED,
+                     "it opened a second connection that does not belong to its link");
+    if (rc != WF_OK) {
+        net_refuse(n, in->certificate, &err);
+        return rc;
+    }
+    if (p->in->twin) // the peer gave it up before we noticed
+        in_close(p->in->twin);
+    p->in->twin = in;
+    in->first = p->in;
+    net_timer_stop(n, &in->patience);
+    return net_twin_show(n, in->link, proofs.answer);
+}
+
+static int on_stream(void *arg, struct wf_bytes bytes);
+
+// Hands a copy from the twin to its link. What is wrong in the stream ends the link, as it would
+// have a moment later. What is no copy ends only the twin.
+static int on_copy(struct in *twin, struct wf_bytes message)
+{
+    struct in *in = twin->first;
+    struct wf_msg msg;
+    if (message.data[0] != WF_MSG_COPY || wf_msg_decode(&msg, message, NULL) != WF_OK)
+        return WF_INVALID_ARGUMENT;
+    in->inside++;
+    in->heard = twin->heard;
+    uint64_t before = in->merge.passed;
+    int rc = wf_merge_copy(&in->merge, msg.copy.place, msg.copy.bytes, on_stream, in);
+    if (in->peer)
+        wf_metric_add(in->peer->count.twin_ahead_bytes, in->merge.passed - before);
+    if (rc != WF_OK)
+        in_close(in);
+    in->inside--;
+    in_release(in);
+    return twin->link ? WF_OK : WF_CANCELLED; // closed meanwhile
+}
+
 static int on_frame(void *arg, struct wf_bytes message)
 {
     struct in *in = arg;
     struct net *n = in->net;
     if (in->refused)
         return WF_OK;
+    if (in->first)
+        return on_copy(in, message);
     if (in->id == 0)
-        return on_hello(in, message);
+        return message.data[0] == WF_MSG_TWIN ? on_twin(in, message) : on_hello(in, message);
     struct wf_msg msg;
     struct wf_err err;
     int rc = wf_msg_decode(&msg, message, &err);
     if (rc == WF_OK && msg.kind == WF_MSG_HELLO)
         rc = wf_fail(&err, WF_INVALID_ARGUMENT, "a second HELLO");
+    if (rc == WF_OK && (msg.kind == WF_MSG_TWIN || msg.kind == WF_MSG_COPY))
+        rc = wf_fail(&err, WF_INVALID_ARGUMENT, "a message that belongs on a second connection");
     if (rc != WF_OK) {
         net_refuse(n, in->certificate, &err);
         return rc;
@@ -167,12 +230,18 @@ static int on_frame(void *arg, struct wf_bytes message)
 
 // --- the link -----------------------------------------------------------------------------------
 
+// Returns true if the connection is a peer's link or the twin of one.
+static bool is_known(const struct in *in)
+{
+    return in->peer || in->first;
+}
+
 // Limits the bytes from strangers before they are stored or parsed: anyone with the certificate of
 // some node can send them.
 static int ration(struct in *in, size_t len, struct wf_err *err)
 {
-    in->strange += in->peer ? 0 : len;
-    if (in->peer || in->strange <= WF_STRANGER_BYTES_MAX)
+    in->strange += is_known(in) ? 0 : len;
+    if (is_known(in) || in->strange <= WF_STRANGER_BYTES_MAX)
         return WF_OK;
     return wf_fail_reason(
         err, WF_RESOURCE_EXHAUSTED, WF_WHY_STRANGER,
@@ -180,19 +249,26 @@ static int ration(struct in *in, size_t len, struct wf_err *err)
         in->certificate, WF_STRANGER_BYTES_MAX);
 }
 
+// Takes the next bytes of the link, whichever connection has brought them.
+static int on_stream(void *arg, struct wf_bytes bytes)
+{
+    struct in *in = arg;
+    struct wf_err err = {.msg = ""};
+    int rc = ration(in, bytes.len, &err);
+    if (rc == WF_OK)
+        rc = wf_frames_feed(&in->frames, bytes.data, bytes.len, on_frame, in, &err);
+    if (rc != WF_OK && err.msg[0])
+        net_refuse(in->net, in->certificate, &err);
+    return rc;
+}
+
 static void in_data(void *ctx, struct wf_link *link, const uint8_t *data, size_t len)
 {
     struct in *in = ctx;
-    struct wf_err err = {.msg = ""};
     (void)link;
     in->inside++;
     in->heard = net_now(in->net);
-    int rc = ration(in, len, &err);
-    if (rc == WF_OK)
-        rc = wf_frames_feed(&in->frames, data, len, on_frame, in, &err);
-    if (rc != WF_OK && err.msg[0])
-        net_refuse(in->net, in->certificate, &err);
-    if (rc != WF_OK)
+    if (wf_merge_first(&in->merge, (struct wf_bytes){data, len}, on_stream, in) != WF_OK)
         in_close(in);
     in->inside--;
     in_release(in);
@@ -217,8 +293,12 @@ static void in_closed(void *ctx, struct wf_link *link, const struct wf_err *why)
     struct in *in = ctx;
     WF_ASSERT(in->link == link);
     wf_log(WF_LOG_DEBUG, "link from peer closed", "peer", in->certificate, "why", why->msg, NULL);
+    // The peer may have renewed its certificate between the two handshakes. Either one ends both.
+    struct in *revoked = why->code == WF_PERMISSION_DENIED ? in->first : NULL;
     in_forget(in);
     in_release(in);
+    if (revoked)
+        in_close(revoked);
 }
 
 static const struct wf_link_events in_events = {in_open, in_data, in_writable, in_closed};
@@ -240,7 +320,7 @@ static void make_room(struct net *n, const char *certificate)
     unsigned all = 0, same = 0;
     struct in *oldest = NULL, *oldest_same = NULL;
     for (struct in *in = LIST_FIRST(&n->ins); in; in = LIST_NEXT(in, others)) {
-        if (in->peer)
+        if (is_known(in))
             continue;
         all++;
         if (!net_find_name(n, in->certificate))
@@ -271,6 +351,7 @@ void net_in_accept(void *ctx, struct wf_link *link, const char *peer)
     in->net = n;
     in->link = link;
     strcpy(in->certificate, peer);
+    wf_merge_init(&in->merge);
     wf_frames_init(&in->frames);
     in->patience = (struct wf_timer){.fire = patience_ended, .arg = in};
     LIST_INSERT_HEAD(&n->ins, in, others);
@@ -297,6 +378,16 @@ void net_in_admit(struct net *n)
         else
             in_close(in);
     }
+}
+
+void net_in_disown(struct net_peer *p)
+{
+    if (!p->in)
+        return;
+    if (p->in->twin)
+        in_close(p->in->twin);
+    p->in->peer = NULL;
+    p->in = NULL;
 }
 
 // Sends the message on the link that the receiver has dialled. A stranger has no other link. A

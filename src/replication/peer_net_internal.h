@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
-// The structs and functions that peer_net_link.c, peer_net_out.c (our links to the peers) and
-// peer_net_in.c (incoming links) share. No other file includes this header.
+// The structs and functions that peer_net_link.c, peer_net_out.c (our links to the peers),
+// peer_net_twin.c (their second connections) and peer_net_in.c (incoming links) share. No other file
+// includes this header.
 #ifndef WF_REPLICATION_PEER_NET_INTERNAL_H
 #define WF_REPLICATION_PEER_NET_INTERNAL_H
 
@@ -10,8 +11,10 @@
 #include "base/repeats.h"
 #include "replication/frame.h"
 #include "replication/lanes.h"
+#include "replication/merge.h"
 #include "replication/peer_net_link.h"
 #include "replication/scout.h"
+#include "replication/twin.h"
 #include "replication/whereabouts.h"
 
 enum {
@@ -21,6 +24,16 @@ enum {
 
 struct net;
 struct in;
+
+// The second connection of our link to a peer. All zero while there is no link.
+struct net_twin {
+    struct wf_twin rules;
+    struct wf_link *link; // NULL in the state WF_TWIN_NONE
+    struct wf_twin_proofs proofs;
+    struct wf_frames frames; // the peer's answer
+    struct wf_timer look;
+    uint64_t place; // bytes written to the first connection
+};
 
 // Our link to a peer, and the messages that wait for it.
 enum out_state { OUT_IDLE, OUT_DIALLING, OUT_HELLO, OUT_UP };
@@ -36,6 +49,7 @@ struct net_peer {
     // The peer's answers on our link: its HELLO, then STATUS, MEMBERS and REMOVED.
     struct wf_frames frames;
     struct wf_lanes lanes;
+    struct net_twin twin;
     struct wf_timer retry; // starts the next dial, or ends the wait for a HELLO
     struct wf_timer flush;
     unsigned backoff_ms;
@@ -50,7 +64,7 @@ struct net_peer {
     struct wf_peer_metrics count;
 };
 
-// An incoming link.
+// An incoming link, or the second connection of one.
 struct in {
     struct net *net;
     struct wf_link *link; // NULL: closed
@@ -62,6 +76,9 @@ struct in {
     struct net_peer *peer; // NULL: the link belongs to a stranger
     wf_mono_ns heard;      // when bytes last arrived
     size_t strange;        // bytes received while the link belonged to a stranger
+    struct in *twin;       // the link's second connection; only a peer's link has one
+    struct in *first;      // not NULL: this is the second connection of that link, and has no id
+    struct wf_merge merge; // what both connections bring, on its way to frames
     struct wf_frames frames;
     struct wf_timer patience;
     LIST_ENTRY(in) others;
@@ -109,10 +126,23 @@ void net_out_drop(struct net_peer *p, bool tell);
 void net_out_found(struct net_peer *p, const char *address);
 void net_out_push(struct net_peer *p);  // writes what waits, without any event
 void net_out_hurry(struct net_peer *p); // the peer is up: dial without further delay
+void net_out_fail(struct net_peer *p, const char *why); // gives up the link; may free the peer
+
+// peer_net_twin.c
+void net_twin_start(struct net_peer *p); // our link is up
+void net_twin_stop(struct net_peer *p);  // our link is down, or was never up
+// Call after each write to our link, with all that was written.
+void net_twin_written(struct net_peer *p, const struct wf_buf *bytes);
+// Returns false if the connections give no secrets.
+bool net_twin_prove(struct wf_twin_proofs *out, struct wf_link *first, struct wf_link *twin);
+int net_twin_show(struct net *n, struct wf_link *twin, const uint8_t proof[WF_HASH_SIZE]);
+bool net_twin_shows(const struct wf_msg *msg, const uint8_t proof[WF_HASH_SIZE]);
 
 // peer_net_in.c
 void net_in_accept(void *ctx, struct wf_link *link, const char *peer);
 void net_in_admit(struct net *n); // call after the set of peers has changed
+// Makes the peer's link, if it has one, a stranger's, who can be told that it was removed.
+void net_in_disown(struct net_peer *p);
 int net_in_answer(struct net *n, uint64_t to, const struct wf_msg *msg);
 void net_in_close_all(struct net *n);
 

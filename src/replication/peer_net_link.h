@@ -3,7 +3,8 @@
 //
 // Each direction has its own link. We dial each peer to send, and read on the links that peers have
 // dialled. Both sides first send HELLO on each link. Messages wait in three lanes (wf_msg_lane).
-// They leave once in each turn, urgent ones first, as many as the link takes.
+// They leave once in each turn, urgent ones first, as many as the link takes. On a slow or lossy
+// line, short writes also go over a second connection (twin.h).
 #ifndef WF_REPLICATION_PEER_NET_LINK_H
 #define WF_REPLICATION_PEER_NET_LINK_H
 

@@ -43,6 +43,7 @@ static void out_down(struct net_peer *p, bool tell)
     net_timer_stop(n, &p->flush);
     wf_lanes_clear(&p->lanes);
     wf_frames_free(&p->frames);
+    net_twin_stop(p);
     wf_metric_set(p->count.up, 0);
     if (link)
         link->ops->close(link);
@@ -78,11 +79,15 @@ static void release(struct net_peer *p)
     free(p);
 }
 
+void net_out_fail(struct net_peer *p, const char *why)
+{
+    out_failed(p, why);
+    release(p);
+}
+
 static void hello_timed_out(void *arg)
 {
-    struct net_peer *p = arg;
-    out_failed(p, "no answer to HELLO");
-    release(p);
+    net_out_fail(arg, "no answer to HELLO");
 }
 
 // --- what the peer says on it -------------------------------------------------------------------
@@ -143,6 +148,7 @@ static int on_answer(void *arg, struct wf_bytes message)
     wf_metric_set(p->count.up, 1);
     wf_log(WF_LOG_INFO, "link to peer up", "peer", p->is.name, "address", p->where.at, NULL);
     remember_ip(p);
+    net_twin_start(p);
     n->events->on_peer(n->events->ctx, p->is.id, true);
     return p->state == OUT_UP ? WF_OK : WF_CANCELLED; // the peer was removed meanwhile
 }
@@ -161,6 +167,7 @@ static void out_open(void *ctx, struct wf_link *link, const char *peer)
         out_failed(p, "cannot write");
     if (p->state != OUT_HELLO)
         return;
+    net_twin_written(p, &p->net->scratch); // the HELLO
     p->retry.fire = hello_timed_out;
     net_timer_start(p->net, &p->retry, NET_HELLO_MS);
 }
@@ -219,8 +226,7 @@ static void out_close(void *ctx, struct wf_link *link, const struct wf_err *why)
                        "it hangs up on this node; its log says why");
         complain(p, &said);
     }
-    out_failed(p, why->msg);
-    release(p);
+    net_out_fail(p, why->msg);
 }
 
 static const struct wf_link_events out_events = {out_open, out_data, out_writable, out_close};
@@ -257,6 +263,7 @@ static const char *write_lanes(struct net_peer *p)
             p->moved = net_now(n);
         if (p->link->ops->write(p->link, n->scratch.data, n->scratch.len) != WF_OK)
             return "cannot write";
+        net_twin_written(p, &n->scratch);
     }
     return NULL;
 }
@@ -264,10 +271,8 @@ static const char *write_lanes(struct net_peer *p)
 static void flush(void *arg)
 {
     const char *why = write_lanes(arg);
-    if (why) {
-        out_failed(arg, why);
-        release(arg);
-    }
+    if (why)
+        net_out_fail(arg, why);
 }
 
 void net_out_push(struct net_peer *p)
@@ -320,9 +325,8 @@ void net_out_drop(struct net_peer *p, bool tell)
     out_down(p, tell);
     p->inside--;
     wf_metric_hide(p->count.up);
-    if (p->in) // the link now belongs to a stranger, who can be told that it was removed
-        p->in->peer = NULL;
-    p->in = NULL;
+    wf_metric_hide(p->count.twin_up);
+    net_in_disown(p);
     release(p);
 }
 

@@ -42,6 +42,8 @@ static const struct field hello[] = {
     FIXED(hello.origin),   TEXT(hello.name),        TEXT(hello.address),
 };
 static const struct field signed_hello[] = {BYTES(signed_hello.letter, WF_SIGNED_MAX)};
+static const struct field twin[] = {FIXED(twin.proof)};
+static const struct field copy[] = {PLACE(copy.place), BYTES(copy.bytes, WF_TWIN_COPY_MAX)};
 static const struct field vote[] = {
     PLACE(vote.term),      NUMBER(vote.candidate),    PLACE(vote.last_index),
     PLACE(vote.last_term), FLAG(vote.disrupt_leader), FLAG(vote.pre_vote),
@@ -116,6 +118,8 @@ static const struct kind {
 } kinds[] = {
     [WF_MSG_HELLO] = {"hello", WF_LANE_URGENT, ALL(hello)},
     [WF_MSG_SIGNED_HELLO] = {"signed_hello", WF_LANE_URGENT, ALL(signed_hello)},
+    [WF_MSG_TWIN] = {"twin", WF_LANE_URGENT, ALL(twin)},
+    [WF_MSG_COPY] = {"copy", WF_LANE_URGENT, ALL(copy)},
     [WF_MSG_VOTE] = {"vote", WF_LANE_URGENT, ALL(vote)},
     [WF_MSG_VOTE_RESULT] = {"vote_result", WF_LANE_URGENT, ALL(vote_result)},
     [WF_MSG_APPEND] = {"append", WF_LANE_NORMAL, ALL(append)},

@@ -28,6 +28,9 @@ enum wf_msg_kind {
     WF_MSG_HELLO = 1, // peer_net only: the first message of a link, in each direction
     // Sent in place of HELLO: the signed HELLO of another node (hello.h).
     WF_MSG_SIGNED_HELLO,
+    // Only on the second connection of a link (twin.h): first TWIN in each direction, then copies.
+    WF_MSG_TWIN,
+    WF_MSG_COPY,
     // raft
     WF_MSG_VOTE = 10,
     WF_MSG_VOTE_RESULT,
@@ -73,6 +76,15 @@ struct wf_msg_hello {
 
 struct wf_msg_signed_hello {
     struct wf_bytes letter; // at most WF_SIGNED_MAX
+};
+
+struct wf_msg_twin {
+    uint8_t proof[WF_HASH_SIZE]; // see struct wf_twin_proofs
+};
+
+struct wf_msg_copy {
+    uint64_t place;        // the number of bytes before these on the first connection
+    struct wf_bytes bytes; // at most WF_TWIN_COPY_MAX
 };
 
 struct wf_msg_vote {
@@ -197,6 +209,8 @@ struct wf_msg {
     union {
         struct wf_msg_hello hello;
         struct wf_msg_signed_hello signed_hello;
+        struct wf_msg_twin twin;
+        struct wf_msg_copy copy;
         struct wf_msg_vote vote;
         struct wf_msg_vote_result vote_result;
         struct wf_msg_append append;

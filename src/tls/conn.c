@@ -2,6 +2,8 @@
 #include "tls/conn.h"
 
 #include <arpa/inet.h>
+#include <openssl/err.h>
+#include <openssl/ssl.h>
 #include <stdio.h>
 #include <stdlib.h>
 #include <string.h>
@@ -89,6 +91,24 @@ void wf_conn_ip(const struct wf_conn *c, char out[WF_IP_PORT_SIZE])
     *out = 0;
     if (uv_tcp_getpeername(&c->tcp, (struct sockaddr *)&from, &len) == 0)
         format_address(&from, out, WF_IP_PORT_SIZE);
+}
+
+void wf_conn_stats(const struct wf_conn *c, struct wf_tcp_stats *out)
+{
+    uv_os_fd_t fd;
+    *out = (struct wf_tcp_stats){0};
+    if (uv_fileno((const uv_handle_t *)&c->tcp, &fd) == 0)
+        wf_tcp_stats_read(fd, out);
+}
+
+bool wf_conn_secret(struct wf_conn *c, const char *label, uint8_t out[WF_HASH_SIZE])
+{
+    if (c->state != CONN_OPEN)
+        return false;
+    int rc = SSL_export_keying_material(wf_session_ssl(c->session), out, WF_HASH_SIZE, label,
+                                        strlen(label), NULL, 0, 0);
+    ERR_clear_error();
+    return rc == 1;
 }
 
 void conn_set_address(struct wf_conn *c)

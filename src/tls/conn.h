@@ -13,7 +13,9 @@
 #include <uv.h>
 
 #include "base/budget.h"
+#include "base/hash.h"
 #include "base/result.h"
+#include "base/tcp_stats.h"
 #include "tls/identity.h"
 #include "tls/tls.h"
 
@@ -109,6 +111,11 @@ void wf_conn_is_member(const struct wf_conn *conn);
 const char *wf_conn_address(const struct wf_conn *conn);
 // Writes the peer's IP address and port; "" if the peer is gone.
 void wf_conn_ip(const struct wf_conn *conn, char out[WF_IP_PORT_SIZE]);
+// Writes what the kernel knows about the line; all 0 if the socket is gone.
+void wf_conn_stats(const struct wf_conn *conn, struct wf_tcp_stats *out);
+// Writes a secret that only the two ends of this connection know, another one for each label (RFC
+// 8446, 7.5). Returns false if the connection is not open, or if memory runs out.
+bool wf_conn_secret(struct wf_conn *conn, const char *label, uint8_t out[WF_HASH_SIZE]);
 
 // An open connection that moves to another loop. It owns the file descriptor, the SSL object and
 // the bytes not read yet.

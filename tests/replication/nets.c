@@ -26,6 +26,8 @@ static void on_message(void *ctx, uint64_t from, const struct wf_msg *msg)
     n->seen[n->n_seen].from = from;
     n->seen[n->n_seen].kind = msg->kind;
     n->seen[n->n_seen++].number = msg->kind == WF_MSG_READ_INDEX ? msg->read_index.seq : 0;
+    if (n->then)
+        n->then(n);
 }
 
 static void on_peer(void *ctx, uint64_t id, bool up)

@@ -27,6 +27,7 @@ struct node {
     } seen[NETS_SEEN_MAX];
     unsigned n_seen;
     bool stopped;
+    void (*then)(struct node *n); // called after each message, if set
 };
 
 struct world {

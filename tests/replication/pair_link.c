@@ -5,6 +5,8 @@
 #include <string.h>
 
 #include "base/assert.h"
+#include "replication/frame.h"
+#include "replication/wire.h"
 
 enum { HOSTS_MAX = 8, TIMERS_MAX = 256, LINKS_MAX = 64, QUEUE_MAX = 64 * 1024 * 1024 };
 
@@ -18,6 +20,9 @@ struct end {
     bool dialled, opened, closed, told;
     bool stranger; // who answered is not who was dialled
     bool raw;
+    bool wrote, twin; // twin: the first message written is a TWIN
+    size_t let;       // bytes that may still arrive
+    uint64_t secret;  // the same at both ends
     struct wf_buf *reply;
     bool *raw_closed;
 };
@@ -37,6 +42,8 @@ struct board {
     struct end *ends[LINKS_MAX];
     unsigned n_ends;
     bool nameless; // DNS is down
+    struct wf_tcp_stats line;
+    uint64_t connections;
     char held[64];
     char recorded[64];
     struct wf_buf *record;
@@ -125,6 +132,8 @@ static int end_write(struct wf_link *link, const uint8_t *data, size_t len)
 {
     struct end *e = end_of(link);
     WF_ASSERT(!e->closed);
+    e->twin |= !e->wrote && len > WF_FRAME_HEADER && data[WF_FRAME_HEADER] == WF_MSG_TWIN;
+    e->wrote = true;
     return e->other ? wf_buf_append(&e->out, data, len) : WF_UNAVAILABLE;
 }
 
@@ -156,7 +165,20 @@ static void end_close(struct wf_link *link)
     e->other = NULL;
 }
 
-static const struct wf_link_ops ops = {end_write, end_queued, end_ip, end_close};
+static void end_stats(struct wf_link *link, struct wf_tcp_stats *out)
+{
+    *out = end_of(link)->board->line;
+}
+
+static bool end_secret(struct wf_link *link, uint8_t out[WF_HASH_SIZE])
+{
+    memset(out, 0, WF_HASH_SIZE);
+    wf_put_le(out, end_of(link)->secret, 8);
+    return true;
+}
+
+static const struct wf_link_ops ops = {end_write, end_queued, end_ip,
+                                       end_close, end_stats,  end_secret};
 
 static struct end *new_end(struct board *b, const char *name, const char *peer)
 {
@@ -164,6 +186,7 @@ static struct end *new_end(struct board *b, const char *name, const char *peer)
     WF_ASSERT(e && b->n_ends < LINKS_MAX);
     e->link.ops = &ops;
     e->board = b;
+    e->let = SIZE_MAX;
     strcpy(e->name, name);
     strcpy(e->peer, peer);
     wf_buf_init(&e->out, QUEUE_MAX);
@@ -189,6 +212,7 @@ static struct end *connect_to(struct board *b, const char *name, const char *add
         e->other = new_end(b, h->name, name);
         e->other->other = e;
         e->other->opened = true;
+        e->other->secret = e->secret = ++b->connections;
     }
     return e;
 }
@@ -247,8 +271,16 @@ static bool deliver(struct end *e)
     struct end *to = e->other;
     if (e->closed || !to || e->out.len == 0 || !e->opened || strcmp(b->held, e->name) == 0)
         return false;
+    if (e->let == 0)
+        return false;
     size_t len;
     uint8_t *data = wf_buf_take(&e->out, &len);
+    if (len > e->let) {
+        wf_buf_append(&e->out, data + e->let, len - e->let);
+        len = e->let;
+    }
+    if (e->let != SIZE_MAX)
+        e->let -= len;
     if (b->record && e->dialled && strcmp(b->recorded, e->name) == 0)
         wf_buf_append(b->record, data, len);
     if (to->raw)
@@ -368,6 +400,39 @@ unsigned board_links(struct board *b)
 {
     sweep(b);
     return b->n_ends / 2;
+}
+
+void board_line(struct board *b, struct wf_tcp_stats line)
+{
+    b->line = line;
+}
+
+struct wf_link *board_end(struct board *b, const char *from, const char *to, bool twin)
+{
+    for (unsigned i = 0; i < b->n_ends; i++) {
+        struct end *e = b->ends[i];
+        if (e->dialled && e->other && !e->raw && e->twin == twin && strcmp(e->name, from) == 0 &&
+            strcmp(e->peer, to) == 0)
+            return &e->link;
+    }
+    return NULL;
+}
+
+struct wf_link *board_far_end(struct wf_link *link)
+{
+    return &end_of(link)->other->link;
+}
+
+void board_let(struct wf_link *link, size_t bytes)
+{
+    end_of(link)->let = bytes;
+}
+
+void board_revoke(struct wf_link *link)
+{
+    end_close(link);
+    link->events->on_close(link->ctx, link,
+                           &(struct wf_err){.code = WF_PERMISSION_DENIED, .msg = "revoked"});
 }
 
 struct wf_link *board_dial_raw(struct board *b, const char *name, const char *address,

@@ -40,6 +40,16 @@ void board_record(struct board *b, const char *name, struct wf_buf *out);
 void board_cut(struct board *b, const char *name);
 unsigned board_links(struct board *b);
 
+// What all connections say of their line from now on. At first it is a good one.
+void board_line(struct board *b, struct wf_tcp_stats line);
+// The end at `from` of the link that it has dialled to `to`, or of that link's twin; NULL: none.
+struct wf_link *board_end(struct board *b, const char *from, const char *to, bool twin);
+struct wf_link *board_far_end(struct wf_link *link);
+// Only so many more of the bytes written to this end arrive. SIZE_MAX: all, as at first.
+void board_let(struct wf_link *link, size_t bytes);
+// Closes the connection, and tells this end at once that the peer's certificate was revoked.
+void board_revoke(struct wf_link *link);
+
 // A link to address as somebody with that name in the certificate, from a machine of their own; what
 // comes back goes to reply.
 struct wf_link *board_dial_raw(struct board *b, const char *name, const char *address,

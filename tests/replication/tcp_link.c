@@ -96,7 +96,8 @@ static void link_close(struct wf_link *link)
     shut((struct tcp_link *)link);
 }
 
-static const struct wf_link_ops ops = {link_write, link_queued, link_ip, link_close};
+static const struct wf_link_ops ops = {
+    .write = link_write, .queued = link_queued, .ip = link_ip, .close = link_close};
 
 static void say_name(struct tcp_link *l)
 {

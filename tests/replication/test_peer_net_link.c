@@ -20,12 +20,12 @@ static void everybody_reaches_everybody(void **state)
             assert_int_equal(w->nodes[i].up[j + 1], i != j);
     assert_int_equal(board_links(w->board), NETS * (NETS - 1)); // one a direction and peer
     struct wf_msg m;
-    for (unsigned k = 1; k < WIRE_SAMPLES; k++) {
+    for (unsigned k = 1; k < WIRE_SAMPLES - WIRE_SAMPLES_OF_TWINS; k++) {
         wire_sample(k, &m);
         assert_int_equal(nets_send(w, 0, 3, &m), WF_OK);
     }
     board_turn(w->board, 0);
-    assert_int_equal(w->nodes[2].n_seen, WIRE_SAMPLES - 1);
+    assert_int_equal(w->nodes[2].n_seen, WIRE_SAMPLES - WIRE_SAMPLES_OF_TWINS - 1);
     assert_int_equal(w->nodes[2].seen[0].from, 1);
     assert_int_equal(w->nodes[1].n_seen, 0);
 }

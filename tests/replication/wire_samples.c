@@ -4,12 +4,30 @@
 #include <string.h>
 
 static const enum wf_msg_kind kinds[WIRE_SAMPLES] = {
-    WF_MSG_HELLO,          WF_MSG_VOTE,       WF_MSG_VOTE_RESULT,       WF_MSG_APPEND,
-    WF_MSG_APPEND_RESULT,  WF_MSG_INSTALL,    WF_MSG_TIMEOUT_NOW,       WF_MSG_CONFIRM,
-    WF_MSG_CONFIRM_OK,     WF_MSG_READ_INDEX, WF_MSG_READ_INDEX_RESULT, WF_MSG_FORWARD,
-    WF_MSG_FORWARD_RESULT, WF_MSG_STATUS,     WF_MSG_MEMBERS,           WF_MSG_REMOVED,
-    WF_MSG_IMAGE_OFFER,    WF_MSG_IMAGE_ACK,  WF_MSG_IMAGE_CHUNK,       WF_MSG_IMAGE_REQUEST,
-    WF_MSG_SIGNED_HELLO,   WF_MSG_GOSSIP,
+    WF_MSG_HELLO,
+    WF_MSG_VOTE,
+    WF_MSG_VOTE_RESULT,
+    WF_MSG_APPEND,
+    WF_MSG_APPEND_RESULT,
+    WF_MSG_INSTALL,
+    WF_MSG_TIMEOUT_NOW,
+    WF_MSG_CONFIRM,
+    WF_MSG_CONFIRM_OK,
+    WF_MSG_READ_INDEX,
+    WF_MSG_READ_INDEX_RESULT,
+    WF_MSG_FORWARD,
+    WF_MSG_FORWARD_RESULT,
+    WF_MSG_STATUS,
+    WF_MSG_MEMBERS,
+    WF_MSG_REMOVED,
+    WF_MSG_IMAGE_OFFER,
+    WF_MSG_IMAGE_ACK,
+    WF_MSG_IMAGE_CHUNK,
+    WF_MSG_IMAGE_REQUEST,
+    WF_MSG_SIGNED_HELLO,
+    WF_MSG_GOSSIP,
+    WF_MSG_TWIN,
+    WF_MSG_COPY,
 };
 
 static struct wf_bytes text(const char *s)
@@ -120,6 +138,12 @@ void wire_sample(unsigned i, struct wf_msg *out)
         break;
     case WF_MSG_SIGNED_HELLO:
         out->signed_hello.letter = text("a letter");
+        break;
+    case WF_MSG_TWIN:
+        memset(out->twin.proof, 9, sizeof out->twin.proof);
+        break;
+    case WF_MSG_COPY:
+        out->copy = (struct wf_msg_copy){4000, text("bytes of the stream")};
         break;
     case WF_MSG_VOTE:
         out->vote = (struct wf_msg_vote){6, 11, 100, 5, true, false};

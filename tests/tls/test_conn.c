@@ -256,6 +256,29 @@ static void echoes_much_and_little(void **state)
     assert_int_equal(w.closed, 4);
 }
 
+static void both_ends_have_a_secret_that_no_other_connection_has(void **state)
+{
+    struct world w = {0};
+    uint8_t here[2][WF_HASH_SIZE], there[WF_HASH_SIZE];
+    (void)state;
+    open_world(&w);
+    for (int i = 0; i < 2; i++) {
+        struct client c = {.to_send = 1, .hold = true};
+        dial(&c, w.client_tls, w.address, "echo");
+        assert_false(wf_conn_secret(c.conn, "EXPORTER-a", here[i]));
+        run_until(&c.all);
+        assert_true(wf_conn_secret(c.conn, "EXPORTER-a", here[i]));
+        assert_true(wf_conn_secret(w.last, "EXPORTER-a", there));
+        assert_memory_equal(here[i], there, WF_HASH_SIZE);
+        assert_true(wf_conn_secret(w.last, "EXPORTER-b", there));
+        assert_memory_not_equal(here[i], there, WF_HASH_SIZE);
+        wf_conn_close(c.conn, true);
+        run_until(&c.closed);
+    }
+    assert_memory_not_equal(here[0], here[1], WF_HASH_SIZE);
+    close_world(&w);
+}
+
 static void many_at_once(void **state)
 {
     enum { N = WF_HANDSHAKES_TURN + 1 }; // more than begin in one turn of the loop
@@ -752,6 +775,7 @@ int main(void)
         cmocka_unit_test(links_between_nodes_have_room), // first: no node is known
         cmocka_unit_test(tiny_records_get_one_read_in_a_turn),
         cmocka_unit_test(echoes_much_and_little),
+        cmocka_unit_test(both_ends_have_a_secret_that_no_other_connection_has),
         cmocka_unit_test(many_at_once),
         cmocka_unit_test(a_refusal_reaches_both_sides),
         cmocka_unit_test(dialling_fails_in_words),
