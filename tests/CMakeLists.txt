@@ -124,6 +124,10 @@ target_link_libraries(bench_apply PRIVATE wf_state)
 add_executable(bench_alerts bench/alerts.c)
 target_link_libraries(bench_alerts PRIVATE wf_state wf_rpc)
 
+# Load with another request each time, for tests/bench/commits.sh.
+add_executable(bench_questions bench/questions.c)
+target_link_libraries(bench_questions PRIVATE wf_http)
+
 # What TLS and HTTP cost by themselves (tests/bench/http.sh), and the server that real clients meet.
 add_executable(http_echo bench/http_echo.c)
 target_link_libraries(http_echo PRIVATE wf_http wf_testcert)

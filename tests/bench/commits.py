@@ -4,14 +4,17 @@
 import argparse
 import os
 import statistics
+import subprocess
 import sys
 import threading
 
 sys.path.insert(0, os.path.join(os.path.dirname(os.path.abspath(__file__)), ".."))
-from harness import etcd, h2load, procs, watchfire  # noqa: E402
+from harness import etcd, h2load, pb, procs, watchfire  # noqa: E402
 
 KINDS = (("write", 1), ("write", 64), ("write", 512), ("read", 1), ("read", 64), ("read", 512),
-         ("busy read", 512))  # busy: beside somebody who writes, one call after the other
+         ("busy read", 512),  # beside somebody who writes, one call after the other
+         ("new read", 512))  # another question each time
+QUESTIONS = 4096  # of the new reads, in turn: far more than a node remembers
 
 
 class Bench:
@@ -40,7 +43,18 @@ class Bench:
             return self.cluster.write_path, self.cluster.write_request()
         return self.cluster.read_path_and_request()
 
+    def ask_new_questions(self, outstanding, requests):
+        file, calls = os.path.join(self.folder, "questions"), [self.cluster.read_path_and_request(n + 1) for n in range(QUESTIONS)]
+        with open(file, "wb") as out:
+            out.write(b"".join(pb.grpc_frame(request) for _, request in calls))
+        said = subprocess.run([watchfire.binary("bench_questions", "tests"), self.cluster.ca, self.target().address, calls[0][0], file,
+                               *map(str, (requests, h2load.clients_for(outstanding), outstanding)), *filter(None, [self.cluster.token])],
+                              stdout=subprocess.PIPE, check=True).stdout.split()
+        return h2load.Result(requests, float(said[0]), int(said[1]), None)
+
     def load(self, kind, outstanding, requests):
+        if kind == "new read":
+            return self.ask_new_questions(outstanding, requests)
         path, request = self.call(kind)
         node = self.target()
         answer = len(node.client.call(path, request)) + 5
@@ -79,7 +93,9 @@ class Bench:
         return all(count == self.written for count in counts)
 
     def rate(self, kind, outstanding):
-        return statistics.median(r.rate for r in self.results[kind, outstanding])
+        """Over all turns: a median would leave out those in which a state image is written."""
+        turns = self.results[kind, outstanding]
+        return sum(r.requests for r in turns) / sum(r.seconds for r in turns)
 
     def latency_ms(self, kind):
         return statistics.median(r.median_us for r in self.results[kind, 1]) / 1000
@@ -109,7 +125,7 @@ class Writer:
 
 
 def table(ours, theirs):
-    print("\n%-24s %12s %12s %8s" % ("medians", "etcd " + theirs.cluster.version, "watchfire", "ratio"))
+    print("\n%-24s %12s %12s %8s" % ("", "etcd " + theirs.cluster.version, "watchfire", "ratio"))
     for kind, outstanding in KINDS:
         a, b = theirs.rate(kind, outstanding), ours.rate(kind, outstanding)
         print("%-24s %12.0f %12.0f %8.2f" % ("%ss/s at %d" % (kind, outstanding), a, b, b / a))
@@ -120,8 +136,8 @@ def table(ours, theirs):
 
 def main():
     parser = argparse.ArgumentParser(description=__doc__)
-    parser.add_argument("--rounds", type=int, default=5)
-    parser.add_argument("--seconds", type=float, default=5, help="per measurement")
+    parser.add_argument("--rounds", type=int, default=10)
+    parser.add_argument("--seconds", type=float, default=2, help="per measurement")
     parser.add_argument("--at", choices=("leader", "follower"), default="leader",
                         help="which node all connections go to, in both systems")
     options = parser.parse_args()
@@ -142,10 +158,11 @@ def main():
     table(ours, theirs)
     print()
     exact = [bench.check() for bench in (theirs, ours)]
-    print("ratio_writes_512=%.2f ratio_latency_1=%.2f ratio_reads_512=%.2f" % (
+    print("ratio_writes_512=%.2f ratio_latency_1=%.2f ratio_reads_512=%.2f ratio_new_reads_512=%.2f" % (
         ours.rate("write", 512) / theirs.rate("write", 512),
         ours.latency_ms("write") / theirs.latency_ms("write"),
-        ours.rate("read", 512) / theirs.rate("read", 512)))
+        ours.rate("read", 512) / theirs.rate("read", 512),
+        ours.rate("new read", 512) / theirs.rate("new read", 512)))
     if not all(exact):
         sys.exit("acknowledged and stored writes differ")
 

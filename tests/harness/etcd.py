@@ -48,7 +48,7 @@ class Cluster:
         self.ca = authority.ca
         self.nodes, self.options = self.founders(n), list(options)
         hosts = {host.rsplit(":", 1)[0] for node in self.nodes for host in (node.address, node.admin)}
-        self.cert, self.key = authority.issue("node", addresses=sorted(hosts))
+        self.cert, self.key = authority.issue("node", "spiffe://etcd/node/etcd", addresses=sorted(hosts))
         self.token = None
         self.version = subprocess.run(["etcd", "--version"], capture_output=True,
                                       text=True).stdout.split()[2]
@@ -138,5 +138,6 @@ class Cluster:
     def write_request(self):
         return pb.encode({1: KEY, 2: b"x" * 256})
 
-    def read_path_and_request(self):
-        return RANGE, pb.encode({1: KEY})
+    def read_path_and_request(self, n=0):
+        """Each n gives other bytes, and the same answer."""
+        return RANGE, pb.encode({1: KEY, 3: n} if n else {1: KEY})  # a limit

@@ -246,8 +246,9 @@ class Cluster:
         return pb.encode({1: request_id, 2: self.incident, 3: text} if request_id
                          else {2: self.incident, 3: text})
 
-    def read_path_and_request(self):
-        return INCIDENTS + "GetIncident", pb.encode({1: self.incident})
+    def read_path_and_request(self, n=0):
+        """Each n gives other bytes, and the same answer. The record must have n events."""
+        return INCIDENTS + "GetIncident", pb.encode({1: self.incident, 15: pb.encode({2: n})} if n else {1: self.incident})
 
     def record(self, node):
         """Every event of the node's record, its hash chain checked here: (event, its hash)."""
