@@ -59,16 +59,15 @@ void step_tell(const struct wf_node *n, const struct peer *p, struct wf_msg_step
         n->fsm.head(n->fsm.ctx, &out->head);
 }
 
-// Returns true if our log has the last commands that the sender of m has applied.
+// Returns true if our log has the last commands that the sender of m has applied. May wait for the disk.
 static bool has_stored(struct wf_node *n, const struct wf_msg_status *m)
 {
     struct wf_record record;
     struct wf_batch batch;
 
-    for (uint64_t i = m->applied; i > 0 && wf_raft_entry(node_raft(n), i, &record); i--)
+    for (uint64_t i = m->applied; i > 0 && wf_guard_entry(n->guard, i, &record); i--)
         if (record.type == WF_RECORD_COMMAND)
-            return record.data.data && // else it is applied, and the state tells
-                   wf_batch_decode(record.data, n->commands, n->via, &batch) == WF_OK &&
+            return wf_batch_decode(record.data, n->commands, n->via, &batch) == WF_OK &&
                    batch.time == m->step.head.time;
     return false;
 }
@@ -81,11 +80,13 @@ bool step_look(struct wf_node *n, struct peer *p)
         (p->step.looked_at != 0 && apply_index(n) < m->applied))
         return false;
     p->step.looked_at = apply_index(n) + 1;
-    if (has_stored(n, m))
-        p->step.stored = m->applied; // the next status tells it
-    if (take_busy(n) || !n->fsm.had || !n->fsm.had(n->fsm.ctx, &m->step.head))
+    if (!take_busy(n) && n->fsm.had && n->fsm.had(n->fsm.ctx, &m->step.head)) {
+        p->step.holds = m->applied;
+        return true;
+    }
+    if (node_leader(n) != 0 || p->step.stored >= m->step.needed || !has_stored(n, m))
         return false;
-    p->step.holds = m->applied;
+    p->step.stored = m->applied;
     return true;
 }
 
