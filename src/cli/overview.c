@@ -74,6 +74,12 @@ static int show(struct wf_cli *cli, const ProtobufCMessage *response)
             put_summary(cli, r->open[i]);
     if (r->more_open)
         fputs("More are open: watchfire incident list --open\n\n", cli->out);
+    for (size_t i = 0; i < r->n_still_public; i++) {
+        wf_cli_line(cli, "{id} is resolved, and still open on the status site. Tell customers:",
+                    &r->still_public[i]->base);
+        wf_cli_line(cli, "  watchfire status post {id} resolved TEXT", &r->still_public[i]->base);
+        fputc('\n', cli->out);
+    }
     put_alerts(cli, r->read && r->read->stale);
     if (r->n_near_limits > 0)
         wf_cli_line(cli, "A limit is near: {near_limits}", response);

@@ -1,12 +1,14 @@
 // SPDX-License-Identifier: Apache-2.0
-// watchfire status post: says where customers read it, and warns if it marks no group.
+// watchfire status post: says where customers read it, and warns of groups that it does not mark.
+#include "base/buf.h"
 #include "cli/cli.h"
 #include "cli/runs.h"
 #include "watchfire/v1/status.pb-c.h"
 
 static int show(struct wf_cli *cli, const ProtobufCMessage *response)
 {
-    const Wf__StatusPost *p = ((const Wf__PostStatusResponse *)response)->post;
+    const Wf__PostStatusResponse *r = (const void *)response;
+    const Wf__StatusPost *p = r->post;
     if (cli->quiet || cli->printer.format != WF_PRINT_HUMAN || !p || p->url[0] == '\0')
         return wf_cli_show(cli, response);
     wf_cli_line(cli, cli->args.command->done, response);
@@ -15,6 +17,14 @@ static int show(struct wf_cli *cli, const ProtobufCMessage *response)
         wf_cli_say(cli, "Warning: ",
                    "the post names no group, so the site marks none as affected. If one is, post "
                    "again with --group.");
+    for (size_t i = 0; i < r->n_left_out && p->kind != WF__STATUS_KIND__RESOLVED; i++) {
+        WF_SCOPED_BUF(text, 1024);
+        wf_buf_printf(&text,
+                      "the site has no group %s, and leaves it out. If it is misspelt, post again "
+                      "with --group.",
+                      r->left_out[i]);
+        wf_cli_say(cli, "Warning: ", wf_buf_text(&text));
+    }
     wf_cli_hint(cli, cli->args.command->next, response);
     return WF_CLI_EXIT_OK;
 }

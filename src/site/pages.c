@@ -13,6 +13,7 @@ enum {
     ROWS = 5,       // of each list below them
     FEW_GROUPS = 6, // more stand closer
     NAMED = 6,      // groups in a line of a list
+    NEWEST = 2000,  // bytes that the groups leave to the updates of open stories
     FOOT = 7000,    // bytes kept for what follows the updates on the first page
 };
 
@@ -48,10 +49,8 @@ static const char *durations(const struct wf_pen *p, const struct wf_story *s, s
 
 static void put_window(const struct wf_pen *p, const Wf__Bulletin *b)
 {
-    wf_frame_time(p, "%e %B, %H:%M", b->starts_ms);
-    wf_put(p, " to ");
-    wf_frame_time(p, b->starts_ms / DAY_MS == b->ends_ms / DAY_MS ? "%H:%M" : "%e %B, %H:%M",
-                  b->ends_ms);
+    wf_put(p, "<time datetime=\"%s\" data-to=\"%s\">%s</time>", wf_pen_stamp(p, b->starts_ms),
+           wf_pen_stamp(p, b->ends_ms), wf_bulletin_window(p->arena, b));
 }
 
 // The state block. heading: 1 or 2.
@@ -114,12 +113,13 @@ static void put_row(const struct wf_pen *p, const struct wf_story *s)
     wf_put(p, "<li><div><b>%s</b></div><p><a href=\"/incidents/%u\" dir=auto>%s</a><small>",
            wf_bulletin_time(p->arena, "%e %B", planned ? b->starts_ms : wf_story_began(s)),
            (unsigned)b->story, b->title);
-    if (wf_story_is_maintenance(s))
-        wf_put(p, "%s, %s",
-               b->kind == WF__BULLETIN_KIND__CANCELLED ? "Cancelled maintenance" : "Maintenance",
-               wf_bulletin_window(p->arena, b));
-    else
+    if (wf_story_is_maintenance(s)) {
+        wf_put(p, b->kind == WF__BULLETIN_KIND__CANCELLED ? "Cancelled maintenance, "
+                                                          : "Maintenance, ");
+        put_window(p, b);
+    } else {
         wf_put(p, "%s%s", b->level == 0 ? "" : *lasted ? "Still open. " : "Still open", lasted);
+    }
     wf_put(p, "</small></p></li>\n");
 }
 
@@ -149,44 +149,78 @@ static unsigned bar_of(int64_t ms)
     return 8 + root;
 }
 
-static void put_group(const struct wf_pen *p, const char *group)
+// A bar stands for so many days, and is as tall as the worst of them. The number is odd.
+static void put_bars(const struct wf_pen *p, const struct wf_affected *of, unsigned span)
 {
-    struct wf_affected of;
     unsigned days = 0;
-    wf_affected_of(p->facts, group, p->arena, &of);
-    bool affected = of.level >= WF__STORY_LEVEL__INVESTIGATING;
-    of.days[WF_SITE_DAYS - 1] += affected; // also in its first moment
-    wf_put(p, "<div class=group><h2 dir=auto>%s</h2> ", group);
-    if (of.level < WF__STORY_LEVEL__MAINTENANCE) {
-        wf_put(p, "<span>Works</span>");
-    } else {
-        wf_put(p, of.level >= WF__STORY_LEVEL__CONFIRMED ? "<b class=fire>" : "<b>");
-        wf_frame_mark(p, of.level);
-        wf_put(p, " %s%s</b>", affected ? "Affected for " : "Maintenance",
-               affected ? wf_pen_duration(p, of.lasting_ms) : "");
-    }
     for (unsigned i = 0; i < WF_SITE_DAYS; i++)
-        days += of.days[i] > 0;
+        days += of->days[i] > 0;
     wf_put(p,
-           "</div><svg class=ninety viewBox=\"-.4 0 89.8 32\" preserveAspectRatio=none role=img"
+           "<svg class=ninety viewBox=\"-.4 0 89.8 32\" preserveAspectRatio=none role=img"
            " aria-label=\"Affected on %u of 90 days\"><path d=\"M-.4 30h90\"/><path d=\"",
            days);
-    for (unsigned i = 0; i < WF_SITE_DAYS; i++)
-        if (of.days[i] > 0)
-            wf_put(p, "M%u 32V%u", i, 32 - bar_of(of.days[i]));
+    for (unsigned i = 0; i < WF_SITE_DAYS; i += span) {
+        int64_t worst = 0;
+        for (unsigned k = i; k < i + span; k++)
+            worst = of->days[k] > worst ? of->days[k] : worst;
+        if (worst > 0)
+            wf_put(p, "M%u 32V%u", i + span / 2, 32 - bar_of(worst));
+    }
     wf_put(p, "\"/></svg>\n");
 }
 
-static void put_groups(const struct wf_pen *p)
+static void put_group(const struct wf_pen *p, const char *group, const struct wf_affected *of)
+{
+    bool affected = of->level >= WF__STORY_LEVEL__INVESTIGATING;
+    wf_put(p, "<div class=group><h2 dir=auto>%s</h2> ", group);
+    if (of->level < WF__STORY_LEVEL__MAINTENANCE) {
+        wf_put(p, "<span>Works</span>");
+    } else {
+        wf_put(p, of->level >= WF__STORY_LEVEL__CONFIRMED ? "<b class=fire>" : "<b>");
+        wf_frame_mark(p, of->level);
+        wf_put(p, " %s%s</b>", affected ? "Affected for " : "Maintenance",
+               affected ? wf_pen_duration(p, of->lasting_ms) : "");
+    }
+    wf_put(p, "</div>");
+}
+
+// span: the days of a bar; 0: there are no bars.
+static void put_groups_as(const struct wf_pen *p, const struct wf_affected *of, unsigned span)
 {
     const Wf__Site *site = p->facts->site;
+    wf_put(p, "<section class=\"%sby%u\">\n", site->n_groups > FEW_GROUPS ? "many " : "", span);
+    for (size_t i = 0; i < site->n_groups; i++) {
+        put_group(p, site->groups[i], &of[i]);
+        if (span > 0)
+            put_bars(p, &of[i], span);
+    }
+    if (span > 0)
+        wf_put(p, "<p class=span><span>90 days ago</span> <span>%s</span> <span>Today</span></p>",
+               span > 1 ? wf_arena_printf(p->arena, "A bar is %u days", span)
+                        : "The taller, the longer");
+    wf_put(p, "</section>\n");
+}
+
+// Writes all groups, with the finest bars that the page has room for.
+static void put_groups(const struct wf_pen *p)
+{
+    static const unsigned spans[] = {1, 3, 9, 0}; // the style knows these
+    const Wf__Site *site = p->facts->site;
+    size_t before = p->out->len;
     if (site->n_groups == 0)
         return;
-    wf_put(p, site->n_groups > FEW_GROUPS ? "<section class=many>\n" : "<section>\n");
-    for (size_t i = 0; i < site->n_groups; i++)
-        put_group(p, site->groups[i]);
-    wf_put(p, "<p class=span><span>90 days ago</span> <span>The taller, the longer</span> "
-              "<span>Today</span></p></section>\n");
+    struct wf_affected *of = wf_arena_calloc(p->arena, site->n_groups, sizeof *of);
+    for (size_t i = 0; i < site->n_groups; i++) {
+        wf_affected_of(p->facts, site->groups[i], p->arena, &of[i]);
+        // Today has a bar from the first moment on.
+        of[i].days[WF_SITE_DAYS - 1] += of[i].level >= WF__STORY_LEVEL__INVESTIGATING;
+    }
+    for (size_t i = 0; i < sizeof spans / sizeof *spans; i++) {
+        p->out->len = before;
+        put_groups_as(p, of, spans[i]);
+        if (p->out->len <= WF_SITE_FRONT - FOOT - NEWEST)
+            return;
+    }
 }
 
 // Writes the newest updates that fit into so many bytes.

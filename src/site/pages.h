@@ -5,7 +5,7 @@
 
 #include "site/pen.h"
 
-// The first page leaves out older updates to stay within WF_SITE_FRONT.
+// The first page leaves out older updates, and makes the groups' bars coarser, to stay within WF_SITE_FRONT.
 void wf_site_front(const struct wf_pen *p);
 void wf_site_story(const struct wf_pen *p, const struct wf_story *s);
 

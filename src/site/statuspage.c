@@ -10,7 +10,12 @@
 #include "site/affected.h"
 #include "site/feeds.h"
 
-enum { LISTED = 50, ID_BYTES = 6, LEVELS = WF__STORY_LEVEL__MAJOR + 1 };
+enum {
+    LISTED = 50,
+    UPDATES_BYTES = 256 * 1024, // of a list's updates, shared by its stories; each has its newest
+    ID_BYTES = 6,
+    LEVELS = WF__STORY_LEVEL__MAJOR + 1,
+};
 
 static const struct {
     const char *indicator, *description, *component;
@@ -96,17 +101,27 @@ static json_t *update_of(const struct wf_pen *p, const Wf__Bulletin *b, const Wf
                      "affected_components", affected);
 }
 
-static json_t *story_of(const struct wf_pen *p, const struct wf_story *s, json_t *groups)
+// Lists the newest updates, until they have used so many bytes.
+static json_t *updates_of(const struct wf_pen *p, const struct wf_story *s, size_t room)
+{
+    json_t *all = json_array();
+    for (size_t i = 0, used = 0; i < s->n && used < room; i++) {
+        json_t *update = update_of(p, s->posts[i], i + 1 < s->n ? s->posts[i + 1] : NULL);
+        used += json_dumpb(update, NULL, 0, JSON_COMPACT);
+        json_array_append_new(all, update);
+    }
+    return all;
+}
+
+static json_t *story_of(const struct wf_pen *p, const struct wf_story *s, json_t *groups,
+                        size_t room)
 {
     const Wf__Site *site = p->facts->site;
     const Wf__Bulletin *b = s->posts[0];
-    json_t *updates = json_array(), *named = json_array();
+    json_t *updates = updates_of(p, s, room), *named = json_array();
     size_t worst = 0;
-    for (size_t i = 0; i < s->n; i++) {
-        json_array_append_new(updates,
-                              update_of(p, s->posts[i], i + 1 < s->n ? s->posts[i + 1] : NULL));
+    for (size_t i = 0; i < s->n; i++)
         worst = known(s->posts[i]->level) > worst ? known(s->posts[i]->level) : worst;
-    }
     for (size_t i = 0; i < site->n_groups; i++)
         if (wf_affected_by(s, site->groups[i], p->facts->now) >= 0 ||
             wf_group_place(b->groups, b->n_groups, site->groups[i]) < b->n_groups)
@@ -130,13 +145,17 @@ static json_t *story_of(const struct wf_pen *p, const struct wf_story *s, json_t
 static json_t *stories(const struct wf_pen *p, json_t *groups, bool maintenance,
                        Wf__StoryLevel least, Wf__StoryLevel most)
 {
+    const struct wf_story *listed[LISTED];
     json_t *all = json_array();
-    for (size_t i = 0; i < p->facts->n_stories && json_array_size(all) < LISTED; i++) {
+    size_t n = 0;
+    for (size_t i = 0; i < p->facts->n_stories && n < LISTED; i++) {
         const struct wf_story *s = &p->facts->stories[i];
         if (wf_story_is_maintenance(s) == maintenance && s->posts[0]->level >= least &&
             s->posts[0]->level <= most)
-            json_array_append_new(all, story_of(p, s, groups));
+            listed[n++] = s;
     }
+    for (size_t i = 0; i < n; i++)
+        json_array_append_new(all, story_of(p, listed[i], groups, UPDATES_BYTES / n));
     return all;
 }
 

@@ -1,15 +1,20 @@
 // SPDX-License-Identifier: Apache-2.0
 #include "state/news.h"
 
+#include <string.h>
+
 #include "pager/way.h"
 #include "proto/time.h"
 #include "state/due.h"
 #include "state/outbox.h"
+#include "state/owners.h"
 #include "state/rows.h"
 #include "state/site.h"
 #include "state/stories.h"
 #include "state/subscribers.h"
 
+#define ALERT_KEY  "site/mail"
+#define MAIL_WATCH "mail" // the id of its due row
 enum {
     PAUSE_MS = 20, // outcomes gather meanwhile
     STEPS = 16,    // of a channel in one tick: two thirds of it stay for all else
@@ -19,6 +24,8 @@ enum {
     HOUR_MS = 3600000,
     DAY_MS = 86400000,
     FAILING_DAYS = 30,
+    UNMAILED_MS = 600000, // longer than a server greylists
+    UNMAILED_URGENT = 3,
 };
 
 const Wf__Provider wf_news_webhook = {.base = PROTOBUF_C_MESSAGE_INIT(&wf__provider__descriptor),
@@ -71,19 +78,34 @@ static void send_page(struct wf_op *op, const Wf__Site *site, Wf__Channel channe
               "ii", (int64_t)WF__PAGE_KIND__NEWS, (int64_t)p->number);
 }
 
-// Moves the subscriber who is furthest behind one bulletin on. False if nobody can be.
+// Returns the subscriber whose turn it is: who is furthest behind. 0: nobody, or no flight is free.
+static int64_t next_in_turn(struct wf_db *db, Wf__Channel channel)
+{
+    for (int64_t failing = 0; failing <= 1; failing++) {
+        int64_t id = wf_db_int(db, 0,
+                               "SELECT id FROM subscribers WHERE channel = ? AND page = 0"
+                               " AND failing = ?"
+                               " AND sent < (SELECT coalesce(max(id), 0) FROM bulletins)"
+                               " ORDER BY sent, id",
+                               "ii", (int64_t)channel, failing);
+        if (id == 0)
+            continue;
+        int64_t flights =
+            wf_db_int(db, 0, "SELECT count(*) FROM subscribers WHERE channel = ? AND page > 0", "i",
+                      (int64_t)channel);
+        return flights < (failing ? WF_NEWS_FLIGHTS / 2 : WF_NEWS_FLIGHTS) ? id : 0;
+    }
+    return 0;
+}
+
+// Moves a subscriber one bulletin on. False if nobody can be.
 static bool step(struct wf_op *op, const Wf__Site *site, Wf__Channel channel)
 {
     struct wf_db *db = &op->s->db;
-    int64_t id = wf_db_int(db, 0,
-                           "SELECT id FROM subscribers WHERE channel = ? AND page = 0"
-                           " AND sent < (SELECT coalesce(max(id), 0) FROM bulletins)"
-                           " ORDER BY sent, id",
-                           "i", (int64_t)channel);
+    int64_t id = next_in_turn(db, channel);
     const Wf__Subscriber *s = wf_subscriber_read(db, op->arena, id);
 
-    if (!s || wf_db_int(db, 0, "SELECT count(*) FROM subscribers WHERE channel = ? AND page > 0",
-                        "i", (int64_t)channel) >= WF_NEWS_FLIGHTS)
+    if (!s)
         return false;
     int64_t next = 1 + wf_db_int(db, 0, "SELECT sent FROM subscribers WHERE id = ?", "i", id);
     Wf__Bulletin *b = wf_bulletin_read(db, op->arena, next);
@@ -96,21 +118,69 @@ static bool step(struct wf_op *op, const Wf__Site *site, Wf__Channel channel)
 }
 
 // Lets those go on whose rest is over. A subscriber at rest has its end, negated, in place of a page.
-static void wake(struct wf_op *op)
+static void wake(struct wf_op *op, Wf__Channel channel)
 {
     struct wf_db *db = &op->s->db;
 
     wf_db_run(db,
               "UPDATE subscribers SET page = 0 WHERE id IN (SELECT id FROM subscribers"
-              " WHERE channel = ? AND page BETWEEN ? AND -1 ORDER BY page DESC, sent DESC, id DESC"
-              " LIMIT ?)",
-              "iii", (int64_t)WF__CHANNEL__EMAIL, -op->time, (int64_t)WAKES);
+              " WHERE channel = ? AND page BETWEEN ? AND -1"
+              " ORDER BY page DESC, failing DESC, sent DESC, id DESC LIMIT ?)",
+              "iii", (int64_t)channel, -op->time, (int64_t)WAKES);
     wf_due_count_rows(op);
     wf_unix_ms next =
         -wf_db_int(db, 0, "SELECT max(page) FROM subscribers WHERE channel = ? AND page < 0", "i",
-                   (int64_t)WF__CHANNEL__EMAIL);
+                   (int64_t)channel);
     if (next != 0)
         wf_due_by(op, WF_DUE_NEWS, "", next > op->time ? next : op->time + PAUSE_MS);
+}
+
+// Counts those whom mail has failed since any last arrived, up to UNMAILED_URGENT.
+static int64_t unmailed(struct wf_db *db)
+{
+    return wf_db_int(db, 0, "SELECT count(*) FROM marks WHERE kind = ? AND name = 'failed'", "i",
+                     (int64_t)WF_MARK_MAILED);
+}
+
+void wf_news_forget_failures(struct wf_op *op)
+{
+    if (unmailed(&op->s->db) == 0)
+        return;
+    wf_marks_drop(&op->s->db, WF_MARK_MAILED, "failed");
+    wf_due_set(op, WF_DUE_NEWS, MAIL_WATCH, op->time);
+}
+
+// A failure says nothing about the provider if other mail has arrived since the update was posted.
+static void watch_mail(struct wf_op *op, const Wf__Page *p, bool arrived)
+{
+    struct wf_db *db = &op->s->db;
+
+    if (arrived) {
+        wf_mark_set(db, WF_MARK_MAILED, "", "", op->time);
+        wf_news_forget_failures(op);
+        return;
+    }
+    const Wf__Bulletin *b = wf_bulletin_read(db, op->arena, (int64_t)p->news->bulletin);
+    if (!b || wf_mark(db, WF_MARK_MAILED, "", "") > b->at_ms)
+        return;
+    if (unmailed(db) < UNMAILED_URGENT)
+        wf_mark_set(db, WF_MARK_MAILED, "failed",
+                    wf_arena_printf(op->arena, "%lld", (long long)p->news->subscriber), 1);
+    wf_due_by(op, WF_DUE_NEWS, MAIL_WATCH, op->time + UNMAILED_MS);
+}
+
+// The alert does not quote the server: its words may have an address in them.
+static void tell_owners(struct wf_op *op, const Wf__Site *site)
+{
+    int64_t n = unmailed(&op->s->db);
+
+    if (n == 0 || !site || site->mail_provider[0] == '\0')
+        wf_owners_resolve(op, ALERT_KEY, "no mail to subscribers fails any more");
+    else
+        wf_owners_alert(op, ALERT_KEY, n >= UNMAILED_URGENT,
+                        wf_arena_printf(op->arena,
+                                        "Mail to the status site's subscribers fails (provider %s)",
+                                        site->mail_provider));
 }
 
 void wf_news_fall_due(struct wf_op *op, const char *id)
@@ -118,8 +188,12 @@ void wf_news_fall_due(struct wf_op *op, const char *id)
     static const Wf__Channel channels[] = {WF__CHANNEL__EMAIL, WF__CHANNEL__WEBHOOK};
     const Wf__Site *site = wf_site_read(&op->s->db, op->arena);
 
-    (void)id;
-    wake(op);
+    if (strcmp(id, MAIL_WATCH) == 0) {
+        tell_owners(op, site);
+        return;
+    }
+    for (int i = 0; i < 2; i++)
+        wake(op, channels[i]);
     for (int i = site && site->mail_provider[0] == '\0'; site && i < 2; i++) {
         int steps = 0;
         while (steps < STEPS && step(op, site, channels[i]))
@@ -160,7 +234,9 @@ void wf_news_put_off(struct wf_op *op, const Wf__Page *p)
         return;
     int64_t age = op->time - (b ? b->at_ms : wf_timestamp_ms(s->created_at));
     int64_t rest = age < REST_MIN_MS ? REST_MIN_MS : age > REST_MAX_MS ? REST_MAX_MS : age;
-    if (b || age < HOUR_MS)
+    bool mail = p->channel == WF__CHANNEL__EMAIL;
+    // A stranger can aim a webhook's confirmation at anybody, so it is repeated only once.
+    if (age < (mail && b ? INT64_MAX : mail || b ? HOUR_MS : REST_MIN_MS))
         wf_db_run(db, "UPDATE subscribers SET sent = ?, page = ? WHERE id = ?", "iii", number - 1,
                   -(op->time + rest), id);
 }
@@ -174,6 +250,8 @@ void wf_news_over(struct wf_op *op, const Wf__Page *p, bool arrived)
     if (!s)
         return;
     wf_db_run(db, "UPDATE subscribers SET page = 0 WHERE id = ?", "i", id);
+    if (p->channel == WF__CHANNEL__EMAIL && p->n_attempts > 0)
+        watch_mail(op, p, arrived);
     if (arrived == (s->failing_since != NULL)) {
         s->failing_since = arrived ? NULL : wf_arena_time(op->arena, op->time);
         wf_subscriber_store(op, id, s);

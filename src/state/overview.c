@@ -1,11 +1,13 @@
 // SPDX-License-Identifier: Apache-2.0
 #include "state/overview.h"
 
+#include "pager/bulletin.h"
 #include "state/access.h"
 #include "state/incident.h"
 #include "state/near.h"
 #include "state/page.h"
 #include "state/postmortem.h"
+#include "state/site.h"
 #include "state/sitrep.h"
 #include "state/status.h"
 
@@ -34,24 +36,38 @@ static void open_ones(struct wf_db *db, struct wf_arena *a, Wf__GetOverviewRespo
     o->more_open = page.more;
 }
 
-static void resolved_ones(struct wf_db *db, struct wf_arena *a, Wf__GetOverviewResponse *o)
+// Reads the incidents whose numbers the query gives, which are at most RESOLVED.
+static size_t read_all(struct wf_db *db, struct wf_arena *a, sqlite3_stmt *q, Wf__Incident ***out)
 {
-    o->resolved = wf_arena_alloc(a, RESOLVED * sizeof(void *));
-    sqlite3_stmt *q = wf_db_query(db,
-                                  "SELECT id FROM incidents WHERE resolved_at IS NOT NULL"
-                                  " ORDER BY resolved_at DESC, id DESC LIMIT ?",
-                                  "i", (int64_t)RESOLVED);
+    size_t n = 0;
+
+    *out = wf_arena_alloc(a, RESOLVED * sizeof(void *));
     while (wf_db_next(db, q)) {
         Wf__Incident *inc = wf_incident_read(db, a, (uint64_t)sqlite3_column_int64(q, 0), true);
         if (inc)
-            o->resolved[o->n_resolved++] = inc;
+            (*out)[n++] = inc;
     }
+    return n;
 }
 
 void wf_overview_fill(struct wf_db *db, struct wf_arena *a, Wf__GetOverviewResponse *o)
 {
+    static const char resolved[] = "SELECT id FROM incidents WHERE resolved_at IS NOT NULL"
+                                   " ORDER BY resolved_at DESC, id DESC LIMIT ?";
+    static const char still_public[] =
+        "SELECT DISTINCT i.id FROM stories s CROSS JOIN incidents i"
+        " ON i.id = CAST(substr(s.owner, length('INC-') + 1) AS INTEGER)"
+        " WHERE s.level >= ? AND i.state = 4 ORDER BY i.id DESC LIMIT ?";
+
     open_ones(db, a, o);
-    resolved_ones(db, a, o);
+    o->n_resolved =
+        read_all(db, a, wf_db_query(db, resolved, "i", (int64_t)RESOLVED), &o->resolved);
+    if (wf_site_read(db, a))
+        o->n_still_public =
+            read_all(db, a,
+                     wf_db_query(db, still_public, "ii", (int64_t)WF__STORY_LEVEL__INVESTIGATING,
+                                 (int64_t)RESOLVED),
+                     &o->still_public);
     wf_near_overview(db, a, o);
     wf_postmortem_overview(db, o);
     o->command_role = wf_command_role(db);

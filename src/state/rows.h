@@ -51,9 +51,11 @@ enum wf_pager_mark {
     WF_MARK_PUBLISHED = 76,  // when the status site was last copied; "failure": why not since
     WF_MARK_SUBSCRIBED = 77, // strangers' requests in an hour; of: which "hour", the "last" number
     WF_MARK_REVIEW = 78, // the bulletin that shows an incident's post-mortem; "first": that sent it
-    WF_MARK_STAGE = 90,  // a service on the board; of: "stage", "since" or "first"
-    WF_MARK_PROMPT = 80, // which prompt of an incident was said in chat last
-    WF_MARK_STALL = 140, // see state/covers.c
+    WF_MARK_MAILED =
+        79,             // when mail last reached a subscriber; "failed": some whom it has not since
+    WF_MARK_STAGE = 90, // a service on the board; of: "stage", "since" or "first"
+    WF_MARK_PROMPT = 80,   // which prompt of an incident was said in chat last
+    WF_MARK_STALL = 140,   // see state/covers.c
     WF_MARK_CHANGED = 141, // in a private copy: a page that is not spooled as it stands
     WF_MARK_OUSTED = 142,  // the index at which a node's name, or a serial, was removed or revoked
     WF_MARK_STALE = 150,   // a schedule whose shifts the running change set has yet to work out

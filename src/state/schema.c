@@ -57,8 +57,8 @@ static const char *const steps[WF_SCHEMA_VERSION][STATEMENTS_MAX] = {
         "CREATE TABLE subscribers(id INTEGER PRIMARY KEY, address TEXT NOT NULL,"
         " confirmed INTEGER NOT NULL, channel INTEGER NOT NULL, key TEXT NOT NULL,"
         " sent INTEGER NOT NULL, page INTEGER NOT NULL, at INTEGER NOT NULL, doc BLOB NOT NULL,"
-        " UNIQUE(address, confirmed)) STRICT",
-        "CREATE INDEX subscribers_next ON subscribers(channel, page, sent)",
+        " failing INTEGER NOT NULL, UNIQUE(address, confirmed)) STRICT",
+        "CREATE INDEX subscribers_next ON subscribers(channel, page, failing, sent)",
         "CREATE INDEX subscribers_since ON subscribers(confirmed, at, channel)",
         "CREATE TABLE links(incident INTEGER NOT NULL, url TEXT NOT NULL, title TEXT NOT NULL,"
         " added_by TEXT NOT NULL, seq INTEGER NOT NULL,"

@@ -114,6 +114,8 @@ static void changed(struct wf_op *op, const void *before, const void *after)
     wf_auto_post_changed(op, old, s);
     if (!s)
         wf_db_run(&op->s->db, "DELETE FROM subscribers", "");
+    if (old && old->mail_provider[0] != '\0' && (!s || s->mail_provider[0] == '\0'))
+        wf_news_forget_failures(op);
     wf_news_look(op);
     if (s && s->publish[0] != '\0') {
         watch(op, s);

@@ -109,6 +109,20 @@ static void check_fields(struct wf_op *op, const Wf__PostStatusRequest *r)
         wf_need_names(op, "component_groups", r->component_groups, r->n_component_groups);
 }
 
+static void answer(struct wf_op *op, Wf__StatusPost *post)
+{
+    const Wf__Site *site = wf_site_read(&op->s->db, op->arena);
+    Wf__PostStatusResponse *r =
+        WF_ANSWER(op, Wf__PostStatusResponse, wf__post_status_response__init);
+
+    r->post = post;
+    r->left_out = wf_arena_calloc(op->arena, post->n_component_groups + 1, sizeof *r->left_out);
+    for (size_t i = 0; site && i < post->n_component_groups; i++)
+        if (wf_group_place(site->groups, site->n_groups, post->component_groups[i]) ==
+            site->n_groups)
+            r->left_out[r->n_left_out++] = post->component_groups[i];
+}
+
 void wf_status_post(struct wf_op *op, const Wf__PostStatusCommand *c)
 {
     const Wf__PostStatusRequest *r = c->request;
@@ -133,5 +147,5 @@ void wf_status_post(struct wf_op *op, const Wf__PostStatusCommand *c)
     e->status = post;
     wf_db_run(&op->s->db, "INSERT INTO status_posts VALUES(?, ?, ?)", "iii", (int64_t)incident,
               (int64_t)post->number, (int64_t)wf_event_append(op, incident, e));
-    WF_ANSWER(op, Wf__PostStatusResponse, wf__post_status_response__init)->post = post;
+    answer(op, post);
 }

@@ -29,8 +29,8 @@ void wf_subscriber_store(struct wf_op *op, int64_t number, const Wf__Subscriber 
 {
     struct wf_bytes doc = wf_row_pack(op->arena, &s->base);
 
-    wf_db_run(&op->s->db, "UPDATE subscribers SET doc = ? WHERE id = ?", "bi", doc.data, doc.len,
-              number);
+    wf_db_run(&op->s->db, "UPDATE subscribers SET doc = ?, failing = ? WHERE id = ?", "bii",
+              doc.data, doc.len, (int64_t)(s->failing_since != NULL), number);
 }
 
 const char *wf_subscriber_key(struct wf_db *db, struct wf_arena *a, int64_t number)
@@ -139,8 +139,8 @@ static int64_t add(struct wf_op *op, Wf__Subscriber *s)
     wf_hash_pair(op->s->meta.head, WF_HASH_SIZE, s->address, strlen(s->address), hash);
     s->id = wf_arena_printf(op->arena, "sub-%" PRId64, number);
     s->created_at = wf_arena_time(op->arena, op->time);
-    wf_db_run(db, "INSERT INTO subscribers VALUES(?, ?, 0, ?, ?, ?, 0, ?, x'')", "isisii", number,
-              folded(op->arena, s->address), (int64_t)channel_of(s->address),
+    wf_db_run(db, "INSERT INTO subscribers VALUES(?, ?, 0, ?, ?, ?, 0, ?, x'', 0)", "isisii",
+              number, folded(op->arena, s->address), (int64_t)channel_of(s->address),
               wf_arena_printf(op->arena, "sub-%s", wf_hex(hash, KEY_BYTES, hex)),
               (int64_t)WF_NEWS_UNASKED, op->time);
     wf_subscriber_store(op, number, s);

@@ -213,7 +213,9 @@ static void maintenance_is_shown_before_during_and_after(void **state)
     begin_story();
     during(POST(0, SCHEDULED, PLANNED, "We upgrade."));
     render(HOUR);
-    HAS("/", "Everything works", "Planned", "30 June 2012, 02:00 to 04:00 UTC");
+    HAS("/", "Everything works", "Planned",
+        "<time datetime=\"2012-06-30T02:00:00Z\" data-to=\"2012-06-30T04:00:00Z\">"
+        "30 June 2012, 02:00 to 04:00 UTC");
     HAS("/api/v2/scheduled-maintenances/upcoming.json", "\"scheduled\"", "scheduled_until");
     during(POST(2 * HOUR, BEGUN, MAINTENANCE, "We upgrade."));
     render(3 * HOUR);
@@ -309,6 +311,54 @@ static void the_first_page_stays_small(void **state)
     HAS("/", "3 more", "The newest.", "All 10 updates", "Component group 39");
 }
 
+// Gives the site all the groups that it can have, with names of so many bytes.
+static void most_groups(int width)
+{
+    static const char *groups[WF_LIST_MAX];
+    for (int i = 0; i < WF_LIST_MAX; i++)
+        groups[i] = wf_arena_printf(&arena, "%0*d", width, i);
+    site.groups = groups;
+    site.n_groups = WF_LIST_MAX;
+}
+
+static void the_first_page_stays_small_when_all_groups_failed_each_day(void **state)
+{
+    char *title = memset(wf_arena_calloc(&arena, WF_TITLE_MAX + 1, 1), 'x', WF_TITLE_MAX);
+    (void)state;
+    most_groups(1);
+    for (int day = 1; day <= 90; day++) {
+        begin_story();
+        POST(day * DAY, ISSUE, CONFIRMED, "Down.");
+        POST(day * DAY + HOUR, RESOLVED, UNSPECIFIED, "Up.")->title = title;
+    }
+    for (int i = 0; i < 8; i++) {
+        begin_story();
+        POST(90 * DAY, ISSUE, INVESTIGATING, "The newest.")->title = title;
+    }
+    for (int width = WF_NAME_MAX; width >= 10; width -= 10) {
+        most_groups(width);
+        render(90 * DAY + 2 * HOUR);
+        assert_in_range(strlen(file("/")), 0, WF_SITE_FRONT - 1);
+        HAS("/", "The newest.", site.groups[WF_LIST_MAX - 1], "Affected for");
+    }
+    HAS("/", "Affected on 90 of 90 days", "A bar is 9 days");
+}
+
+static void json_has_the_newest_updates_only(void **state)
+{
+    (void)state;
+    most_groups(WF_NAME_MAX);
+    for (int i = 0; i < 5; i++) {
+        begin_story();
+        for (int k = 1; k <= POSTS; k++)
+            POST(k, UPDATE, MAJOR, "Down.")->level -= k > 1;
+    }
+    render(HOUR);
+    assert_in_range(strlen(file("/api/v2/summary.json")), 0, 500000);
+    HAS("/api/v2/summary.json", "\"critical\"", "\"id\":\"500\"", "\"id\":\"499\"",
+        "\"id\":\"100\"");
+}
+
 int main(void)
 {
 #define TEST(name) cmocka_unit_test_setup_teardown(name, make, end)
@@ -323,6 +373,8 @@ int main(void)
         TEST(the_policy_allows_the_style_and_the_script_by_their_hashes),
         TEST(an_old_page_confesses_without_a_script),
         TEST(the_first_page_stays_small),
+        TEST(the_first_page_stays_small_when_all_groups_failed_each_day),
+        TEST(json_has_the_newest_updates_only),
     };
     return cmocka_run_group_tests(tests, NULL, NULL);
 }

@@ -560,13 +560,105 @@ static void what_has_not_left_is_tried_again(void **state)
     ADD("http://10.0.0.1/hook", "");
     rig.outcome = is_down;
     POST(1, "ISSUE", "Down.", "");
-    until(600);
-    for (int i = 0; i <= WF_ATTEMPTS_MINOR; i++)
-        got("http://10.0.0.1/hook: Down.");
+    // Two regions try at once, after 5 seconds, and so on by the update's age, for an hour.
+    until(1);
+    got("http://10.0.0.1/hook: Down.");
+    got("http://10.0.0.1/hook: Down.");
+    unsigned tries = 0;
+    for (int s = 60; s <= 7200; s += 60)
+        for (until(s); next_message(); tries++)
+            assert_in_range(s, 0, 3600 + 900);
+    assert_in_range(tries, WF_ATTEMPTS_MINOR, 30);
     rig.outcome = NULL;
     POST(1, "UPDATE", "Better.", "");
-    until(700);
+    until(7300);
     assert_string_equal(got("http://10.0.0.1/hook: Better.")->way, "fra @subscribers");
+}
+
+static const char *hangs(const char *node, const char *provider)
+{
+    (void)node, (void)provider;
+    return NULL;
+}
+
+// Returns how many messages have gone to addresses that begin so, and forgets all.
+static unsigned went_to(const char *address)
+{
+    unsigned n = 0;
+    for (const struct message *m; (m = next_message());)
+        n += strncmp(m->line, address, strlen(address)) == 0;
+    return n;
+}
+
+static void dead_webhooks_hold_up_nobody(void **state)
+{
+    char address[40];
+    (void)state;
+    open_to_subscribers();
+    for (int i = 0; i < 2 * WF_NEWS_FLIGHTS; i++) {
+        snprintf(address, sizeof address, "http://dead/%d", i);
+        ADD(address, "");
+    }
+    rig.outcome = is_down;
+    POST(1, "ISSUE", "One.", "");
+    until(1);
+    assert_int_equal(went_to("http://dead/"), 2 * 2 * WF_NEWS_FLIGHTS);
+    rig.outcome = hangs;
+    until(7);
+    assert_int_equal(went_to("http://dead/"), WF_NEWS_FLIGHTS / 2);
+    ADD("http://well/", "");
+    POST(1, "UPDATE", "Two.", "");
+    until(8);
+    got("http://well/: Two.");
+}
+
+static void mail_that_reaches_nobody_pages_the_owners(void **state)
+{
+    (void)state;
+    open_to_subscribers();
+    ADD("a@x.example", "");
+    ADD("b@x.example", "");
+    ADD("c@x.example", "");
+    rig.outcome = is_down;
+    POST(1, "ISSUE", "Down.", "");
+    until(599);
+    assert_null(alert(1));
+    until(601);
+    assert_non_null(alert(1));
+    assert_non_null(strstr(alert(1)->signal->summary, "subscribers fails (provider mail)"));
+    assert_int_equal(alert(1)->urgency, WF__URGENCY__HIGH);
+    went_to("");
+    rig.outcome = NULL;
+    until(1500);
+    assert_int_equal(went_to("c@x.example: Down."), 1);
+    assert_int_equal(alert(1)->state, WF__ALERT_STATE__RESOLVED);
+    recorded("INC-1");
+    recorded("ALT-1");
+}
+
+static void one_bad_mailbox_wakes_nobody(void **state)
+{
+    (void)state;
+    open_to_subscribers();
+    ADD("bad@x.example", "");
+    rig.outcome = is_busy;
+    POST(1, "ISSUE", "One.", "");
+    until(601);
+    assert_non_null(alert(1));
+    assert_int_equal(alert(1)->urgency, WF__URGENCY__LOW);
+    went_to("");
+    rig.outcome = NULL;
+    ADD("good@x.example", "");
+    POST(1, "UPDATE", "Two.", "");
+    until(602);
+    got("good@x.example: Two.");
+    assert_int_equal(alert(1)->state, WF__ALERT_STATE__RESOLVED);
+    rig.outcome = is_busy;
+    until(3000);
+    assert_int_not_equal(went_to("bad@"), 0);
+    assert_null(alert(2));
+    recorded("INC-1");
+    recorded("ALT-1");
 }
 
 int main(void)
@@ -595,6 +687,9 @@ int main(void)
         PAGING_TEST(mail_that_is_put_off_holds_up_nobody),
         PAGING_TEST(few_are_under_way_and_none_goes_twice),
         PAGING_TEST(what_has_not_left_is_tried_again),
+        PAGING_TEST(dead_webhooks_hold_up_nobody),
+        PAGING_TEST(mail_that_reaches_nobody_pages_the_owners),
+        PAGING_TEST(one_bad_mailbox_wakes_nobody),
     };
     return cmocka_run_group_tests(tests, NULL, NULL);
 }

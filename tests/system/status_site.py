@@ -200,6 +200,15 @@ with Cluster() as c:
     vague = cli.ok("incident", "declare", "no groups", "--severity", "sev3", "-q").strip()
     said = " ".join(map(str, cli("status", "post", vague, "issue", "Something is slow.")))
     check(URL + "/incidents/2" in said and "names no group" in said, said)
+    misspelt = cli.ok("incident", "declare", "misspelt", "--severity", "sev3", "--group", "Prodcution", "-q").strip()
+    said = " ".join(" ".join(map(str, cli("status", "post", misspelt, "issue", "Something else is slow."))).split())
+    check("has no group Prodcution" in said, said)
+
+    step("an incident is in the overview until customers know that it is over")
+    cli.ok("incident", "resolve", misspelt)
+    check("watchfire status post %s resolved" % misspelt in cli.ok("status"), cli.ok("status"))
+    cli.ok("status", "post", misspelt, "resolved", "It is over.")
+    check("status site" not in cli.ok("status"), cli.ok("status"))
 
     step("with two of three dead the last node serves the site, also after a restart")
     other.process.kill()
