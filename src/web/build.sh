@@ -51,7 +51,7 @@ generate() {
   rm -rf gen proto
   mkdir gen
   cp -r "$root/proto" proto
-  node "$here/slim.js" proto/watchfire/v1
+  node "$here/slim.js" proto/watchfire/v1 "$here"
   protoc -I proto -I /usr/include --es_out=gen --es_opt=target=ts proto/watchfire/v1/*.proto
 }
 
@@ -64,7 +64,7 @@ bundle() {
 }
 
 once packages install "$here"/package{,-lock}.json
-once messages generate "$root/proto/watchfire/v1" "$here/slim.js" packages.done
+once messages generate "$root/proto/watchfire/v1" "$here" packages.done
 once bundle bundle "$here" messages.done
 if [ "$1" = --run ]; then
   shift

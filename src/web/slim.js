@@ -1,15 +1,34 @@
 // SPDX-License-Identifier: Apache-2.0
-// Rewrites a copy of log.proto, which imports nearly the whole API and is part of the first load.
+// Rewrites a copy of the API to what the console uses. Descriptors cannot be shaken out of a bundle, and
+// many are part of the first load.
+//
+//   node slim.js PROTOS SOURCES
+import { readFileSync, readdirSync, writeFileSync } from 'node:fs';
+
+const [folder, sources] = process.argv.slice(2);
+const read = (...path) => readFileSync(path.join('/'), 'utf8');
+const files = Object.fromEntries(readdirSync(folder).map((name) => [name.replace('.proto', ''), read(folder, name).replace(/^ *\/\/.*\n/gm, '')]));
+const rewrite = (pattern, by) => Object.keys(files).forEach((file) => (files[file] = files[file].replace(pattern, (...found) => by(file, ...found))));
+const typesOf = (file) => [...files[file].matchAll(/^(message|enum) (\w+)/gm)].map(([, kind, name]) => ({ kind, name }));
+const IMPORT = /^import "watchfire\/v1\/(\w+)\.proto";\n/gm;
+
 // What an event holds beyond incidents and alerts becomes bytes: the same on the wire, and enough to
 // know what to read again. The descriptors of the rest come with the screens that call it.
-import { readFileSync, writeFileSync } from 'node:fs';
+for (const [, file] of files.log.matchAll(IMPORT))
+  for (const { kind, name } of ['alert', 'common', 'incident', 'status'].includes(file) ? [] : typesOf(file))
+    files.log = files.log.replace(new RegExp(`\\b${name}(?= \\w+ = \\d+;)`, 'g'), kind === 'enum' ? 'int32' : 'bytes');
 
-const folder = process.argv[2], kept = ['alert', 'common', 'incident', 'status'];
-let log = readFileSync(`${folder}/log.proto`, 'utf8');
-for (const [line, file] of log.matchAll(/^import "watchfire\/v1\/(\w+)\.proto";\n/gm)) {
-  if (kept.includes(file)) continue;
-  log = log.replace(line, '');
-  for (const [, kind, name] of readFileSync(`${folder}/${file}.proto`, 'utf8').matchAll(/^(message|enum) (\w+)/gm))
-    log = log.replace(new RegExp(`\\b${name}(?= \\w+ = \\d+;)`, 'g'), kind === 'enum' ? 'int32' : 'bytes');
+// Methods that no source names go, then the types and the imports that nothing needs any more.
+const named = new Set(readdirSync(sources, { recursive: true }).filter((path) => /\.(ts|svelte)$/.test(path))
+  .flatMap((path) => read(sources, path).match(/[A-Za-z]+/g) ?? []).map((word) => word.replace(/Schema$/, '')));
+rewrite(/^ {2}rpc (\w)(\w+)\([^;{]*(;|\{[^}]*\})\n/gm, (_, rpc, first, rest) => (named.has(first.toLowerCase() + rest) ? rpc : ''));
+for (let before, now; (now = Object.values(files).join('')) !== before; before = now) {
+  const count = {};
+  for (const word of now.match(/\w+/g)) count[word] = (count[word] ?? 0) + 1;
+  rewrite(/^(?:message|enum) (\w+) \{(?:\}|[^]*?^\})\n/gm, (_, type, name) => (count[name] > 1 || named.has(name) ? type : ''));
 }
-writeFileSync(`${folder}/log.proto`, log);
+rewrite(IMPORT, (file, line, other) => (typesOf(other).some(({ name }) => new RegExp(`\\b${name}\\b`).test(files[file])) ? line : ''));
+rewrite(/^import "google\/protobuf\/(\w+)\.proto";\n/gm, (file, line, other) =>
+  (files[file].toLowerCase().includes(`google.protobuf.${other.replace('_', '')}`) ? line : ''));
+
+for (const [file, text] of Object.entries(files)) writeFileSync(`${folder}/${file}.proto`, text);
