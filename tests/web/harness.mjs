@@ -3,7 +3,7 @@
 //
 //   WF_BUILD=$PWD/.build/debug src/web/build.sh --run node $PWD/tests/web/test_shell.mjs
 //
-// With WF_PICTURES=FOLDER, look() also leaves pictures there: three widths, light and dark.
+// With WF_PICTURES=FOLDER, look() also leaves pictures there: three widths; dark as the window shows it, light at length.
 import assert from 'node:assert/strict';
 import { execFile, execFileSync, spawn } from 'node:child_process';
 import { X509Certificate, createHash, randomUUID } from 'node:crypto';
@@ -104,6 +104,22 @@ class Cluster {
     return stdout.trim();
   }
 
+  async apply(setup) {
+    fs.writeFileSync(`${this.dir}/setup.yaml`, JSON.stringify(setup));
+    await this.cli('ricardo', 'apply', `${this.dir}/setup.yaml`, '-y');
+  }
+
+  // Gives a node a listener for outsiders, and returns its address.
+  async listenForOutsiders(node) {
+    const port = await freePort(), cert = `${this.dir}/public.pem`, key = `${this.dir}/public.key`;
+    execFileSync('openssl', ['req', '-x509', '-newkey', 'ec', '-pkeyopt', 'ec_paramgen_curve:P-256', '-nodes', '-subj', '/CN=localhost',
+      '-keyout', key, '-out', cert], { stdio: 'pipe' });
+    await this.kill(node);
+    fs.appendFileSync(node.config, `public: {name: localhost, cert: ${cert}, key: ${key}, listen: "127.0.0.1:${port}"}\n`);
+    await this.start(node);
+    return `https://localhost:${port}`;
+  }
+
   #ask(user, node, path, body) {
     const read = (file) => fs.readFileSync(`${this.dir}/c/${file}`);
     const agent = (this.#agents[user] ??= new https.Agent({ keepAlive: true, maxSockets: 16,
@@ -199,6 +215,12 @@ export async function withCluster(test, configure = (text) => text) {
 
 export const sees = (page, text) => page.getByText(text).filter({ visible: true }).first().waitFor();
 
+// Goes to a screen as a link does: without loading the console again.
+export const goTo = (page, path) => page.evaluate((to) => {
+  history.pushState(null, '', to);
+  dispatchEvent(new PopStateEvent('popstate'));
+}, path);
+
 // Fails if axe finds anything on the page as it stands, or if it scrolls sideways.
 export async function look(page, name) {
   if (process.env.WF_PICTURES) await takePictures(page, `${process.env.WF_PICTURES}/${name}`);
@@ -208,13 +230,14 @@ export async function look(page, name) {
   assert.equal(await page.evaluate(() => document.documentElement.scrollWidth - innerWidth), 0, `${name} scrolls sideways`);
 }
 
-async function takePictures(page, prefix) {
+export async function takePictures(page, prefix) {
   const before = page.viewportSize();
   for (const size of [PHONE, TABLET, DESK]) {
     await page.setViewportSize(size);
     for (const colorScheme of ['dark', 'light']) {
       await page.emulateMedia({ colorScheme });
-      await page.screenshot({ path: `${prefix}-${size.width}-${colorScheme}.png`, caret: 'initial' });
+      const whole = colorScheme === 'light' && { fullPage: true, clip: { x: 0, y: 0, width: size.width, height: 2400 } };
+      await page.screenshot({ path: `${prefix}-${size.width}-${colorScheme}.png`, caret: 'initial', ...whole });
     }
   }
   await page.setViewportSize(before);

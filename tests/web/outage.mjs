@@ -4,7 +4,8 @@ import fs from 'node:fs';
 
 const outage = JSON.parse(fs.readFileSync(new URL('../../deploy/demo/outage-2012-06-30.json', import.meta.url)));
 
-export async function playOutage(cluster) {
+// declared() runs while the incident is still empty.
+export async function playOutage(cluster, declared) {
   const call = (user, method, request) => cluster.call(user, `IncidentService/${method}`, { incidentId: 'INC-1', ...request });
   const tell = (user, { kind, body }) => cluster.call(user, 'StatusService/PostStatus', { incidentId: 'INC-1', kind: `STATUS_KIND_${kind.toUpperCase()}`, body });
   const note = (user, fact) => call(user, 'AddNote', { text: fact[0].toUpperCase() + fact.slice(1) });
@@ -16,6 +17,7 @@ export async function playOutage(cluster) {
     await cluster.call('ricardo', 'VitalService/PushVital', { name, value });
   }
   await cluster.call('ricardo', 'IncidentService/DeclareIncident', { title: outage.title, severity: 'SEVERITY_SEV1', componentGroups: ['Production', 'Development'] });
+  await declared?.();
   await tell('ricardo', outage.status_posts[0]);
   await note('ricardo', outage.facts[0]);
   await call('ricardo', 'ChangeIncidentState', { to: 'INCIDENT_STATE_CONFIRMED' });

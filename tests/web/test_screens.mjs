@@ -4,14 +4,8 @@ import assert from 'node:assert/strict';
 import { once } from 'node:events';
 import fs from 'node:fs';
 import http from 'node:http';
-import { DESK, look, PHONE, sees, step, until, withCluster } from './harness.mjs';
-
-const HOUR = 3600_000, DAY = 24 * HOUR;
-const LONG = 'The primary of the customer databases does not answer, and its follower is far behind <b>now</b> ; '.repeat(3).slice(0, 200);
-const times = (n, make) => Array.from({ length: n }, (_, i) => make(i));
-// Half a day from any hand-over, whenever the test runs.
-const daily = (users, more) => ({ users, unit: 'day', first_handover: `${new Date(Date.now() - 12 * HOUR).toISOString().slice(0, 13)}:00`, ...more });
-const schedule = (name, display_name, ...layers) => ({ name, display_name, manager: 'blake', time_zone: 'UTC', layers });
+import { DESK, goTo, look, PHONE, sees, step, until, withCluster } from './harness.mjs';
+import { DAY, HOUR, LONG, overfull, usual } from './setups.mjs';
 
 // Stands in for an ntfy server, and is what the probe checks.
 const pushes = [];
@@ -23,68 +17,19 @@ const server = http.createServer(async (request, answer) => {
 await once(server, 'listening');
 const url = `http://127.0.0.1:${server.address().port}`;
 
-const points = ['code', 'docs', 'staging', 'alerts', 'logs', 'tls', 'credentials', 'launch', 'board', 'scaling', 'healing'];
-const checks = points.map((point) => ({ point, owner: 'blake', evidence: `https://wiki.example.org/${point}` }));
-const usual = {
-  users: ['Noah', 'Keiko', 'Femi', 'Ana'].map((name) => ({ name: name.toLowerCase(), display_name: name })),
-  providers: [{ name: 'push', channel: 'ntfy', url }],
-  teams: [{ name: 'runtime', manager: 'ricardo', members: ['blake', 'noah'] }, { name: 'data', manager: 'keiko' }],
-  schedules: [
-    schedule('runtime', 'Runtime', daily(['ricardo', 'noah', 'keiko', 'femi', 'blake', 'ana', 'ricardo', 'noah', '', 'femi', 'blake', 'ana', 'keiko', 'chris', 'noah'], { name: 'Daily' })),
-    schedule('data', 'Data', daily(['keiko', 'femi'], { unit: 'week' })),
-    schedule('support', 'Support', daily(['chris', 'ana'])),
-  ],
-  policies: [
-    { name: 'runtime', display_name: 'Runtime: "first" line', repeats: 1, steps: [{ users: ['blake'], wait: '9m' }, { schedules: ['runtime'], wait: '90s' }, { managers_of: ['runtime'] }] },
-    { name: 'data', steps: [{ schedules: ['data'] }] },
-  ],
-  services: [
-    { name: 'router', stage: 'production', board_group: 'kernel', team: 'runtime', manager: 'blake', policy: 'runtime', checks, runbook_url: 'https://runbooks.example.org/router', urgent_from: 'error' },
-    { name: 'postgres', stage: 'production', board_group: 'platform', team: 'data', manager: 'keiko', policy: 'data', checks: checks.slice(3) },
-    { name: 'dashboard', stage: 'production', board_group: 'platform', manager: 'ana' },
-    { name: 'logplex', display_name: 'Logplex', stage: 'development', team: 'runtime', manager: 'blake', policy: 'runtime', depends_on: ['postgres'], checks: checks.slice(0, -1) },
-    { name: 'pipelines', stage: 'prototype', manager: 'noah' },
-    { name: 'bamboo', stage: 'deprecated', team: 'runtime', manager: 'femi' },
-    { name: 'aspen', stage: 'sunset', team: 'runtime', manager: 'femi' },
-    { name: 'cron', manager: 'chris' },
-  ],
-  routes: [{ name: 'databases', service: 'router', matchers: ['app=~"pg.*"', 'region=fra'], to_service: 'postgres' }],
-  probes: [{ name: 'drains', url, service: 'logplex', every: '1s' }],
-};
-const names = times(20, (i) => `person-${i}`);
-const overfull = {
-  users: names.map((name, i) => ({ name, display_name: `${['ليلى عبد الرحمن', 'נועה כהן', LONG.slice(0, 110)][i % 3]} ${i}` })),
-  schedules: [
-    schedule('busy', LONG.slice(0, 120), daily(names, { unit: 'hour', length: 4 }), daily(names.slice(1), { name: 'לילות', joins: true, hours: [{ starts: '22:00', ends: '06:00' }] })),
-    ...times(55, (i) => schedule(`rota-${i}`, i % 9 ? '' : 'فريق قواعد البيانات', daily([names[i % 20], 'ana'], { unit: 'month' }))),
-  ],
-  services: times(200, (i) => ({
-    name: `service-${i}`, display_name: i % 7 ? '' : i % 2 ? LONG.slice(0, 120) : 'خدمة الدفع', manager: names[i % 20], policy: 'data',
-    stage: ['prototype', 'development', 'deprecated'][i % 12] ?? 'production', board_group: i % 12 < 3 ? '' : `group ${i % 40}`,
-  })),
-};
-
 // A calendar's link needs it.
 const withPublicUrl = (config, { port }) => config.replace(/^pager:\n/m, `$&  public_url: "https://127.0.0.1:${port}"\n`);
 
 await withCluster(async (cluster) => {
   const cli = (...words) => cluster.cli('ricardo', ...words);
-  async function apply(setup) {
-    fs.writeFileSync(`${cluster.dir}/setup.yaml`, JSON.stringify(setup));
-    await cli('apply', `${cluster.dir}/setup.yaml`, '-y');
-  }
   const trigger = async (service, summary, severity = 'CRITICAL', more = {}) =>
     (await cluster.call('ricardo', 'AlertService/TriggerAlert', { service, signal: { summary, severity: `ALERT_SEVERITY_${severity}`, ...more } })).alert.id.slice(4);
   const onCall = async (name, at) => (await cluster.call('ricardo', 'ScheduleService/GetOnCall', { schedule: name, at: new Date(at) })).onCall[0].users;
 
   const page = await cluster.open('blake', '/', { timezoneId: 'Asia/Kolkata', permissions: ['clipboard-read', 'clipboard-write'] });
   const button = (name) => page.getByRole('button', { name }).last();
-  // As a link does it: without loading the console again.
   async function visit(path, text, name) {
-    await page.evaluate((to) => {
-      history.pushState(null, '', to);
-      dispatchEvent(new PopStateEvent('popstate'));
-    }, path);
+    await goTo(page, path);
     await sees(page, text);
     if (!name) return;
     await look(page, name);
@@ -101,7 +46,7 @@ await withCluster(async (cluster) => {
   await visit('/me', 'An admin first adds a provider', 'me-empty');
   await visit('/cluster', 'nobody can be paged', 'cluster-empty');
   await visit('/alerts/9', 'there is no alert', 'alert-unknown');
-  await apply(usual);
+  await cluster.apply(usual(url));
 
   step('me: a contact is added, verified and tested');
   await visit('/me', 'No page can reach you');
@@ -246,7 +191,7 @@ await withCluster(async (cluster) => {
   await viewer.close();
 
   step('overfull screens keep their shape');
-  await apply(overfull);
+  await cluster.apply(overfull);
   const long = await trigger('router', LONG, 'CRITICAL', { details: 'x'.repeat(2000), url: `https://example.org/${'y'.repeat(300)}` });
   for (let i = 0; i < 25; i++) await trigger(`service-${i}`, i % 3 ? LONG : 'قاعدة البيانات لا تستجيب (primary)', 'ERROR');
   await visit('/services', '208 services', 'services-full');

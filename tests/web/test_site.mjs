@@ -1,20 +1,13 @@
 // SPDX-License-Identifier: Apache-2.0
 // The status site in a browser: its policy, its script, and the page without a script on the last node of three.
 import assert from 'node:assert/strict';
-import { execFileSync } from 'node:child_process';
 import fs from 'node:fs';
-import { PHONE, freePort, look, step, until, withCluster } from './harness.mjs';
+import { PHONE, look, step, until, withCluster } from './harness.mjs';
 
 const outage = JSON.parse(fs.readFileSync(new URL('../../deploy/demo/outage-2012-06-30.json', import.meta.url)));
 
 await withCluster(async (cluster) => {
-  const [last, ...others] = cluster.nodes, port = await freePort(), url = `https://localhost:${port}`;
-  const cert = `${cluster.dir}/public.pem`, key = `${cluster.dir}/public.key`;
-  execFileSync('openssl', ['req', '-x509', '-newkey', 'ec', '-pkeyopt', 'ec_paramgen_curve:P-256', '-nodes', '-subj', '/CN=localhost',
-    '-keyout', key, '-out', cert], { stdio: 'pipe' });
-  await cluster.kill(last);
-  fs.appendFileSync(last.config, `public: {name: localhost, cert: ${cert}, key: ${key}, listen: "127.0.0.1:${port}"}\n`);
-  await cluster.start(last);
+  const [last, ...others] = cluster.nodes, url = await cluster.listenForOutsiders(last);
   const cli = (...words) => cluster.cli('ricardo', ...words);
   await cli('site', 'create', 'status', url, '--display', 'Platform status', '--group', 'Production,Development', '--webhooks');
   const id = await cli('incident', 'declare', 'Internal', '--severity', 'sev1', '--group', 'Production,Development', '-q');

@@ -1,0 +1,50 @@
+// SPDX-License-Identifier: Apache-2.0
+// Two companies for `watchfire apply`: a usual one, and what makes it overfull.
+export const HOUR = 3600_000, DAY = 24 * HOUR;
+export const LONG = 'The primary of the customer databases does not answer, and its follower is far behind <b>now</b> ; '.repeat(3).slice(0, 200);
+export const times = (n, make) => Array.from({ length: n }, (_, i) => make(i));
+// Half a day from any hand-over, whenever the test runs.
+const daily = (users, more) => ({ users, unit: 'day', first_handover: `${new Date(Date.now() - 12 * HOUR).toISOString().slice(0, 13)}:00`, ...more });
+const schedule = (name, display_name, ...layers) => ({ name, display_name, manager: 'blake', time_zone: 'UTC', layers });
+
+const points = ['code', 'docs', 'staging', 'alerts', 'logs', 'tls', 'credentials', 'launch', 'board', 'scaling', 'healing'];
+const checks = points.map((point) => ({ point, owner: 'blake', evidence: `https://wiki.example.org/${point}` }));
+// url stands in for an ntfy server, and is what the probe checks.
+export const usual = (url) => ({
+  users: ['Noah', 'Keiko', 'Femi', 'Ana'].map((name) => ({ name: name.toLowerCase(), display_name: name })),
+  providers: [{ name: 'push', channel: 'ntfy', url }],
+  teams: [{ name: 'runtime', manager: 'ricardo', members: ['blake', 'noah'] }, { name: 'data', manager: 'keiko' }],
+  schedules: [
+    schedule('runtime', 'Runtime', daily(['ricardo', 'noah', 'keiko', 'femi', 'blake', 'ana', 'ricardo', 'noah', '', 'femi', 'blake', 'ana', 'keiko', 'chris', 'noah'], { name: 'Daily' })),
+    schedule('data', 'Data', daily(['keiko', 'femi'], { unit: 'week' })),
+    schedule('support', 'Support', daily(['chris', 'ana'])),
+  ],
+  policies: [
+    { name: 'runtime', display_name: 'Runtime: "first" line', repeats: 1, steps: [{ users: ['blake'], wait: '9m' }, { schedules: ['runtime'], wait: '90s' }, { managers_of: ['runtime'] }] },
+    { name: 'data', steps: [{ schedules: ['data'] }] },
+  ],
+  services: [
+    { name: 'router', stage: 'production', board_group: 'kernel', team: 'runtime', manager: 'blake', policy: 'runtime', checks, runbook_url: 'https://runbooks.example.org/router', urgent_from: 'error' },
+    { name: 'postgres', stage: 'production', board_group: 'platform', team: 'data', manager: 'keiko', policy: 'data', checks: checks.slice(3) },
+    { name: 'dashboard', stage: 'production', board_group: 'platform', manager: 'ana' },
+    { name: 'logplex', display_name: 'Logplex', stage: 'development', team: 'runtime', manager: 'blake', policy: 'runtime', depends_on: ['postgres'], checks: checks.slice(0, -1) },
+    { name: 'pipelines', stage: 'prototype', manager: 'noah' },
+    { name: 'bamboo', stage: 'deprecated', team: 'runtime', manager: 'femi' },
+    { name: 'aspen', stage: 'sunset', team: 'runtime', manager: 'femi' },
+    { name: 'cron', manager: 'chris' },
+  ],
+  routes: [{ name: 'databases', service: 'router', matchers: ['app=~"pg.*"', 'region=fra'], to_service: 'postgres' }],
+  probes: [{ name: 'drains', url, service: 'logplex', every: '1s' }],
+});
+const names = times(20, (i) => `person-${i}`);
+export const overfull = {
+  users: names.map((name, i) => ({ name, display_name: `${['ليلى عبد الرحمن', 'נועה כהן', LONG.slice(0, 110)][i % 3]} ${i}` })),
+  schedules: [
+    schedule('busy', LONG.slice(0, 120), daily(names, { unit: 'hour', length: 4 }), daily(names.slice(1), { name: 'לילות', joins: true, hours: [{ starts: '22:00', ends: '06:00' }] })),
+    ...times(55, (i) => schedule(`rota-${i}`, i % 9 ? '' : 'فريق قواعد البيانات', daily([names[i % 20], 'ana'], { unit: 'month' }))),
+  ],
+  services: times(200, (i) => ({
+    name: `service-${i}`, display_name: i % 7 ? '' : i % 2 ? LONG.slice(0, 120) : 'خدمة الدفع', manager: names[i % 20], policy: 'data',
+    stage: ['prototype', 'development', 'deprecated'][i % 12] ?? 'production', board_group: i % 12 < 3 ? '' : `group ${i % 40}`,
+  })),
+};
