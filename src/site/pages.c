@@ -297,14 +297,11 @@ void wf_site_front(const struct wf_pen *p)
 
 // --- the others ---
 
-void wf_site_story(const struct wf_pen *p, const struct wf_story *s)
+static void put_story_groups(const struct wf_pen *p, const struct wf_story *s, bool live)
 {
     const Wf__Bulletin *b = s->posts[0];
     const Wf__Site *site = p->facts->site;
-    bool live = b->level >= WF__STORY_LEVEL__MAINTENANCE;
     size_t n = 0;
-    wf_frame_begin(p, b->title, live);
-    put_flag(p, s, 1, false);
     for (size_t i = 0; i < site->n_groups; i++) {
         int64_t ms = wf_affected_by(s, site->groups[i], p->facts->now);
         bool named = wf_group_place(b->groups, b->n_groups, site->groups[i]) < b->n_groups;
@@ -318,10 +315,23 @@ void wf_site_story(const struct wf_pen *p, const struct wf_story *s)
                ms < 0 ? "" : wf_pen_duration(p, ms));
     }
     wf_put(p, n > 0 ? "</section>" : "");
+}
+
+void wf_site_story(const struct wf_pen *p, const struct wf_story *s)
+{
+    const Wf__Bulletin *b = s->posts[0];
+    bool live = b->level >= WF__STORY_LEVEL__MAINTENANCE;
+    bool many = b->n_groups > FEW_GROUPS; // the updates would be out of sight
+    wf_frame_begin(p, b->title, live);
+    put_flag(p, s, 1, false);
+    if (!many)
+        put_story_groups(p, s, live);
     wf_put(p, "<section><h2>Updates</h2><ol class=posts>\n");
     for (size_t i = 0; i < s->n; i++)
         put_post(p, s->posts[i], !live);
     wf_put(p, "</ol></section>\n");
+    if (many)
+        put_story_groups(p, s, live);
     wf_frame_end(p, live);
 }
 

@@ -48,9 +48,36 @@ await withCluster(async (cluster) => {
     await sees(page, body);
   }
 
-  step('a page shows in the room');
+  step('the better sentence leaves what fails');
+  await page.keyboard.press('p');
+  const draft = page.getByRole('textbox', { name: 'What customers read' });
+  for (const [before, after] of [
+    ['Sorry. Payments fail because our cloud provider broke its network. Thank you.', /^Sorry\. Payments fail\. We are [^.]*\. Thank you\.$/],
+    ['Due to a bad deploy, card payments fail.', /^Card payments fail\. We are still looking [^.]*\.$/],
+    ['Logins, pushes and builds fail, and will be back by 05:00', /^Logins, pushes and builds fail\. Next update by \d\d:\d\d UTC\.$/],
+  ]) {
+    await draft.fill(before);
+    await click('Use this');
+    assert.match(await draft.inputValue(), after);
+    await page.locator('.finding').waitFor({ state: 'detached' });
+  }
+  await page.keyboard.press('Escape');
+
+  step('Now tells of a resolved incident until customers know');
+  await cli('incident', 'resolve', '1');
+  await click('Now', 'link');
+  await sees(page, 'Customers do not know that INC-1 is over');
+  await look(page, 'now-untold');
+  await page.locator('.untold a').click();
+  await click('Tell customers');
+  await click('Post to customers');
+  await sees(page, 'What is there to learn?');
+  assert.equal((await cluster.call('blake', 'IncidentService/GetOverview')).stillPublic, undefined);
+
+  step('a page shows in the room, and in the title of its tab');
   await cluster.call('ricardo', 'AlertService/TriggerAlert', { service: 'router', signal: { summary: 'The database is on fire' } });
   await sees(page, 'ALT-2 waits for you');
+  assert.equal(await page.title(), '1 for you · Resolved · INC-1 · Watchfire');
   await look(page, 'room-paged');
   await click('ALT-2 waits for you', 'link');
   await click('Acknowledge');

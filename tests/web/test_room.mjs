@@ -59,6 +59,16 @@ await withCluster(async (cluster) => {
   await click(ricardo, 'Done: Call the ten');
   await blake.getByRole('button', { name: 'Done: Call the ten' }).waitFor({ state: 'detached' });
 
+  step('the room has the vitals, and a sitrep is corrected without a new number');
+  await sees(blake, /^\s*Bad: below 98/);
+  await blake.keyboard.press('s');
+  await blake.getByRole('textbox', { name: 'How far it reaches' }).fill('40 % of app servers');
+  await blake.getByLabel('Only correct sitrep 1').check();
+  await look(blake, 'room-amend');
+  await click(blake, 'Correct sitrep');
+  await ricardo.locator('.parts').getByText('40 % of app servers').waitFor();
+  assert.equal((await call('blake', 'GetIncident')).incident.lastSitrep, 1);
+
   step('the brief needs nobody');
   await ricardo.keyboard.press('b');
   await sees(ricardo, 'What customers were told');
@@ -76,12 +86,16 @@ await withCluster(async (cluster) => {
   await sees(blake, 'Said meanwhile');
   await sees(ricardo, 'Written in a tunnel');
 
-  step('a drill does not look like an incident');
-  await cluster.cli('ricardo', 'drill', 'start', 'outage-2012');
+  step('a drill does not look like an incident, and asks the first responder to take command');
+  await cluster.cli('ricardo', 'drill', 'start', 'outage-2012', '--with', 'ricardo,chris');
   await ricardo.goto('/');
   await sees(ricardo, 'Drill: investigating');
   await look(ricardo, 'now');
   await ricardo.close();
+  const chris = await cluster.open('chris', '/i/2');
+  await click(chris, 'Take command');
+  await sees(chris, 'Is this a real incident?');
+  await chris.close();
 
   step('markup, terminal escapes and marks that turn the direction are shown as text');
   const markup = '<img src=x onerror=alert(1)><b>', name = 'محمد بن عبد الله الخوارزمي';

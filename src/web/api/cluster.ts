@@ -10,7 +10,7 @@ export const incidents = client(IncidentService);
 // A vital changes without an event.
 export const overview = query(
   () => incidents.getOverview({}),
-  ({ incidentId, what }) => (incidentId ? what.case !== 'note' && what.case !== 'pager' : what.case === 'access' || what.case === 'probe'),
+  ({ incidentId, what }) => (incidentId ? what.case !== 'note' && what.case !== 'pager' : ['access', 'probe', 'config'].includes(what.case!)),
   15_000);
 
 export const users = query(

@@ -14,5 +14,5 @@
     <svelte:element this={heading}><Mark shape={shapes[incident.state]} />{incident.duplicateOf ? 'Merged' : stateOf(incident)}</svelte:element>
     <b>{duration((isOpen(incident) ? $now : moment(incident.resolvedAt)) - moment(incident.declaredAt))}</b>
   </div>
-  <div><p title={incident.title}>{incident.id} <bdi>{incident.title}</bdi></p> <span>SEV{incident.severity}</span></div>
+  <div><p class="two" title={incident.title}>{incident.id} <bdi>{incident.title}</bdi></p> <span>SEV{incident.severity}</span></div>
 </div>

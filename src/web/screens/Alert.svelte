@@ -18,6 +18,7 @@
   import Problem from '../parts/Problem.svelte';
   import Questions, { type Questionnaire } from '../parts/Questions.svelte';
   import { Sending } from '../parts/sending.svelte';
+  import Title from '../parts/Title.svelte';
   import { offer } from '../shell/actions.svelte';
   import { me } from '../shell/who.svelte';
   import '../style/sheets.css';
@@ -72,7 +73,7 @@
   const late = ({ at, record }: ProofLine) => (record?.meantAt ? moment(at) - moment(record.meantAt) : 0);
 </script>
 
-<svelte:head><title>{alertId} {alert?.signal?.summary ?? ''} · Watchfire</title></svelte:head>
+<Title text="{alertId} {alert?.signal?.summary ?? ''}" />
 
 <main class="page">
   {#if !$answer.data || !alert}

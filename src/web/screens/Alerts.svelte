@@ -9,6 +9,7 @@
   import Loading from '../parts/Loading.svelte';
   import Problem from '../parts/Problem.svelte';
   import { Sending } from '../parts/sending.svelte';
+  import Title from '../parts/Title.svelte';
   import { offer } from '../shell/actions.svelte';
   import { me } from '../shell/who.svelte';
   import '../style/sheets.css';
@@ -37,7 +38,7 @@
   offer(() => [first && { label: `Acknowledge ${first.id}`, key: 'a', cli: `ack ${numberOf(first.id)}`, run: acknowledge }]);
 </script>
 
-<svelte:head><title>{mine.length ? title : 'Alerts'} · Watchfire</title></svelte:head>
+<Title text="Alerts" />
 
 <main class="page">
   {#if !$answer.data}

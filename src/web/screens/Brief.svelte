@@ -12,6 +12,7 @@
   import Problem from '../parts/Problem.svelte';
   import { Sending } from '../parts/sending.svelte';
   import SitrepParts from '../parts/SitrepParts.svelte';
+  import Title from '../parts/Title.svelte';
   import { offer } from '../shell/actions.svelte';
   import { nameOf } from '../shell/who.svelte';
 
@@ -25,7 +26,7 @@
   offer(() => [{ label: 'Copy link', run: copy }]);
 </script>
 
-<svelte:head><title>Brief · {id} · Watchfire</title></svelte:head>
+<Title text="Brief · {id}" />
 
 <main class="page brief">
   {#if $answer.data?.incident}

@@ -12,6 +12,7 @@
   import Fault from '../parts/Fault.svelte';
   import Loading from '../parts/Loading.svelte';
   import Mark from '../parts/Mark.svelte';
+  import Title from '../parts/Title.svelte';
   import { offer } from '../shell/actions.svelte';
   import { me } from '../shell/who.svelte';
   import '../style/sheets.css';
@@ -45,7 +46,7 @@
   offer(() => [copier && { label: 'Copy policies and routes as YAML', key: 'y', cli: 'export', run: () => copier?.copy() }]);
 </script>
 
-<svelte:head><title>Cluster · Watchfire</title></svelte:head>
+<Title text="Cluster" />
 
 <main class="page">
   {#if !$status.data}

@@ -11,6 +11,7 @@
   import Loading from '../parts/Loading.svelte';
   import Problem from '../parts/Problem.svelte';
   import { Sending } from '../parts/sending.svelte';
+  import Title from '../parts/Title.svelte';
   import { offer } from '../shell/actions.svelte';
   import { me, myName, nameOf } from '../shell/who.svelte';
   import '../style/sheets.css';
@@ -44,7 +45,7 @@
   offer(() => [ready.length > 0 && { label: 'Send me a test page', key: 't', cli: 'me test', run: test }]);
 </script>
 
-<svelte:head><title>Me · Watchfire</title></svelte:head>
+<Title text="Me" />
 
 <main class="page">
   {#if !user}

@@ -10,6 +10,7 @@
   import { query } from '../api/live';
   import { MINUTE, age, clock, countdown, local, moment, now } from '../api/time';
   import Cells from '../parts/Cells.svelte';
+  import Fault from '../parts/Fault.svelte';
   import Flag from '../parts/Flag.svelte';
   import Health from '../parts/Health.svelte';
   import Mark from '../parts/Mark.svelte';
@@ -17,6 +18,7 @@
   import Problem from '../parts/Problem.svelte';
   import Questions, { type Questionnaire } from '../parts/Questions.svelte';
   import { Sending } from '../parts/sending.svelte';
+  import Title from '../parts/Title.svelte';
   import When from '../parts/When.svelte';
   import { offer } from '../shell/actions.svelte';
   import { me, nameOf } from '../shell/who.svelte';
@@ -64,7 +66,7 @@
   ]);
 </script>
 
-<svelte:head><title>{waiting.length ? `${waiting.length} for you` : 'Now'} · Watchfire</title></svelte:head>
+<Title text="Now" />
 
 <main class="page">
   <h1 class="off">Now</h1>
@@ -91,7 +93,7 @@
   <Problem text={$overview.error} />
 
   {#if $overview.data}
-    {const { health, open: burning, moreOpen, resolved, postmortemsOwed, actionsOverdue } = $derived($overview.data)}
+    {const { health, open: burning, moreOpen, resolved, stillPublic, postmortemsOwed, actionsOverdue } = $derived($overview.data)}
     <Health readings={health} />
     <section>
       <header>
@@ -102,6 +104,9 @@
         <a class="state" href={roomOf(incident!.id)} data-row><Flag incident={incident!} heading="h3" /><Cells incident={incident!} {status} /></a>
       {:else}
         <div class="flag calm"><h3><Mark shape="tick" />No open incident</h3></div>
+      {/each}
+      {#each stillPublic as { id, title } (id)}
+        <p class="untold two"><Fault>Customers do not know that {id} is over:</Fault> <a href={roomOf(id)} data-row><bdi>{title}</bdi></a></p>
       {/each}
       {#if moreOpen}<p class="more">Older ones are open, too: watchfire incident list</p>{/if}
     </section>
@@ -114,10 +119,10 @@
           <table class="who"><tbody>
             {#each $duty.data.rows.slice(0, ROWS) as { schedule, title, users, until, next } (schedule)}
               <tr>
-                <td class="dim"><a href="/oncall/{schedule}" data-row><bdi>{title}</bdi></a></td>
-                <td>{#each users as user, i (user)}{i ? ', ' : ''}<b><Person {user} /></b>{:else}<b class="fire"><Mark shape="triangle" /> Nobody</b>{/each}</td>
+                <td class="dim"><a class="two" href="/oncall/{schedule}" data-row><bdi>{title}</bdi></a></td>
+                <td><div class="two">{#each users as user, i (user)}{i ? ', ' : ''}<b><Person {user} /></b>{:else}<b class="fire"><Mark shape="triangle" /> Nobody</b>{/each}</div></td>
                 <td>{#if until}until <When at={until} />{/if}</td>
-                <td class="dim">{#if next.length}then <bdi>{next.map(nameOf).join(', ')}</bdi>{/if}</td>
+                <td class="dim"><div class="two">{#each next as user, i (user)}{i ? ', ' : 'then '}<bdi>{nameOf(user)}</bdi>{/each}</div></td>
               </tr>
             {/each}
           </tbody></table>
@@ -133,7 +138,7 @@
           </h2>
           <ul class="rows">
             {#each resolved.slice(0, 5) as { id, title, resolvedAt } (id)}
-              <li><span class="dim">{id}</span><a href={roomOf(id)} data-row><bdi>{title}</bdi></a><small>{age($now - moment(resolvedAt))}</small></li>
+              <li><span class="dim">{id}</span><a class="two" href={roomOf(id)} data-row><bdi>{title}</bdi></a><small>{age($now - moment(resolvedAt))}</small></li>
             {/each}
           </ul>
         </section>
@@ -147,13 +152,20 @@
   .page header { flex-flow: row wrap; align-items: center; gap: var(--s2); }
   header h2 { flex: none; margin: 0; }
   .calm { padding-block: var(--s5); border-radius: var(--round); }
+  .ask div > small { white-space: normal; }
+  .untold { margin-top: var(--s3); }
   .summary { display: -webkit-box; -webkit-box-orient: vertical; -webkit-line-clamp: 3; line-clamp: 3; overflow: hidden; }
   .summary a, .who a { text-decoration: none; }
   .who a:hover { text-decoration: underline; }
+  @media (min-width: 48rem) {
+    .who { table-layout: fixed; }
+    .who td:nth-child(3) { width: 38%; }
+  }
   @media (max-width: 47.99rem) {
     .declare:not(.go) { padding: 0 var(--s3); }
     .declare.go { position: fixed; inset: auto var(--s4) max(var(--s4), env(safe-area-inset-bottom)); z-index: 1; }
-    .who tr { grid-template-columns: 6rem minmax(0, 1fr) auto; gap: 0 var(--s3); }
-    .who td:last-child { grid-column: 2 / -1; }
+    .who tr { display: grid; grid-template-columns: 6rem minmax(0, 1fr); gap: 0 var(--s3); padding: var(--s2) 0; border-top: 1px solid var(--line); }
+    .who td { padding: 0; border: 0; }
+    .who td:first-child { grid-row: span 3; }
   }
 </style>

@@ -10,6 +10,7 @@
   import Loading from '../parts/Loading.svelte';
   import Problem from '../parts/Problem.svelte';
   import { Sending } from '../parts/sending.svelte';
+  import Title from '../parts/Title.svelte';
   import When from '../parts/When.svelte';
   import { offer } from '../shell/actions.svelte';
   import { me, myName, nameOf } from '../shell/who.svelte';
@@ -54,7 +55,7 @@
   ]);
 </script>
 
-<svelte:head><title>On call · Watchfire</title></svelte:head>
+<Title text="On call" />
 
 <main class="page">
   {#if !$answer.data}
@@ -126,6 +127,6 @@
   @media (min-width: 48rem) {
     table { table-layout: fixed; }
     tbody :is(th, td:not(:last-child)) { overflow: hidden; text-overflow: ellipsis; white-space: nowrap; }
-    thead th:nth-child(3) { width: 13.5rem; }
+    thead th:nth-child(3) { width: 16rem; }
   }
 </style>

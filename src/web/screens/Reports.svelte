@@ -9,6 +9,7 @@
   import { DAY, duration, MINUTE, moment, span, stamp, wire } from '../api/time';
   import { count, download, word } from '../api/words';
   import Loading from '../parts/Loading.svelte';
+  import Title from '../parts/Title.svelte';
   import { offer } from '../shell/actions.svelte';
   import { address, go } from '../shell/router.svelte';
   import '../style/sheets.css';
@@ -66,7 +67,7 @@
   ] : []);
 </script>
 
-<svelte:head><title>Reports · Watchfire</title></svelte:head>
+<Title text="Reports" />
 
 <main class="page">
   {#if !data}
@@ -123,7 +124,7 @@
       <ul class="lines">
         {#each data.incidents as i (i.id)}
           <li>
-            <p><a href="/i/{i.id.slice(4)}" data-row>{i.id} <bdi>{i.title}</bdi></a> <small class="under">{i.severity ? `${Severity[i.severity]}, ` : ''}{stamp(moment(i.declaredAt))}</small></p>
+            <p><a class="two" href="/i/{i.id.slice(4)}" data-row>{i.id} <bdi>{i.title}</bdi></a> <small class="under">{i.severity ? `${Severity[i.severity]}, ` : ''}{stamp(moment(i.declaredAt))}</small></p>
             <span class="verbs dim">{i.resolvedAt ? `Lasted ${duration(moment(i.resolvedAt) - moment(i.declaredAt))}` : word(IncidentState[i.state])}</span>
           </li>
         {:else}

@@ -6,6 +6,7 @@
   import { briefOf, idOf, roomOf } from '../api/incident';
   import { query } from '../api/live';
   import Problem from '../parts/Problem.svelte';
+  import Title from '../parts/Title.svelte';
   import { me } from '../shell/who.svelte';
   import Paper from './review/Paper.svelte';
 
@@ -19,7 +20,7 @@
     ({ incidentId }) => incidentId === id);
 </script>
 
-<svelte:head><title>Post-mortem · {id} · Watchfire</title></svelte:head>
+<Title text="Post-mortem · {id}" />
 
 <main class="page">
   {#if $answer.data && $brief.data?.incident && me.name}

@@ -7,6 +7,7 @@
   import Flag from '../parts/Flag.svelte';
   import Problem from '../parts/Problem.svelte';
   import Questions, { type Questionnaire } from '../parts/Questions.svelte';
+  import Title from '../parts/Title.svelte';
   import { me } from '../shell/who.svelte';
   import Dock from './room/Dock.svelte';
   import Know from './room/Know.svelte';
@@ -24,7 +25,7 @@
   const ask = (questions: Questionnaire) => (asked = questions);
 </script>
 
-<svelte:head><title>{incident ? `${stateOf(incident)} · ` : ''}{id} · Watchfire</title></svelte:head>
+<Title text="{incident ? `${stateOf(incident)} · ` : ''}{id}" />
 
 {#if brief && incident}
   <main class="room">

@@ -8,6 +8,7 @@
   import Loading from '../parts/Loading.svelte';
   import Problem from '../parts/Problem.svelte';
   import { Sending } from '../parts/sending.svelte';
+  import Title from '../parts/Title.svelte';
   import When from '../parts/When.svelte';
   import { offer } from '../shell/actions.svelte';
   import { me, myName, nameOf } from '../shell/who.svelte';
@@ -68,7 +69,7 @@
   ]);
 </script>
 
-<svelte:head><title>{data ? `${titleOf(data.on)}: ${who(data.on.users)}` : name} · Watchfire</title></svelte:head>
+<Title text={data ? `${titleOf(data.on)}: ${who(data.on.users)}` : name} />
 
 <main class="page">
   {#if !data}

@@ -13,6 +13,7 @@
   import Person from '../parts/Person.svelte';
   import Problem from '../parts/Problem.svelte';
   import { Sending } from '../parts/sending.svelte';
+  import Title from '../parts/Title.svelte';
   import When from '../parts/When.svelte';
   import { offer } from '../shell/actions.svelte';
   import { me } from '../shell/who.svelte';
@@ -74,7 +75,7 @@
   ]);
 </script>
 
-<svelte:head><title>{data?.service.displayName || name} · Watchfire</title></svelte:head>
+<Title text={data?.service.displayName || name} />
 
 <main class="page">
   {#if !data}
@@ -169,6 +170,7 @@
   .track li { padding-top: var(--s1); border-top: 4px solid var(--line); }
   .track .behind { border-color: var(--edge); }
   .track [aria-current] { border-color: var(--ink); color: var(--ink); font-weight: 600; }
+  .track span { white-space: nowrap; }
   .page > .track + .ask { margin-top: var(--s5); }
-  @media (max-width: 47.99rem) { .track span { position: absolute; width: 1px; height: 1px; overflow: hidden; clip-path: inset(50%); } }
+  @media (max-width: 47.99rem) { .track li:not([aria-current]) span { position: absolute; width: 1px; height: 1px; overflow: hidden; clip-path: inset(50%); } }
 </style>

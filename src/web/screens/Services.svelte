@@ -9,6 +9,7 @@
   import Loading from '../parts/Loading.svelte';
   import Mark from '../parts/Mark.svelte';
   import Person from '../parts/Person.svelte';
+  import Title from '../parts/Title.svelte';
   import { offer } from '../shell/actions.svelte';
   import { me, nameOf } from '../shell/who.svelte';
   import '../style/sheets.css';
@@ -30,7 +31,7 @@
   offer(() => [entries.length > 0 && { label: 'Filter the services', key: '/', cli: 'service board', run: () => field?.focus() }]);
 </script>
 
-<svelte:head><title>Services · Watchfire</title></svelte:head>
+<Title text="Services" />
 
 <main class="page">
   {#if !$board.data}

@@ -51,9 +51,9 @@
 </nav>
 <div role="status">
   {#if $link.state === 'no quorum'}
-    <p class="outage"><b>No quorum{asOf}.</b> Paging goes on. Notes wait for the cluster; other changes for nine minutes, in this tab.</p>
+    <p class="outage"><b class="fire">No quorum{asOf}.</b> Paging goes on. Notes wait for the cluster; other changes for nine minutes, in this tab.</p>
   {:else if $link.state === 'offline'}
-    <p class="outage"><b>No connection{asOf}.</b> Notes wait for it; other changes for nine minutes, in this tab.</p>
+    <p class="outage"><b class="fire">No connection{asOf}.</b> Notes wait for it; other changes for nine minutes, in this tab.</p>
   {/if}
 </div>
 {#if section !== '/' && section !== '/alerts'}<Paged />{/if}

@@ -29,7 +29,7 @@
   <ol class="strip beneath">
     {#each turns as turn, i (i)}
       <li class={{ over: turn.out, mine: !turn.out && turn.users.includes(me.name) }} title={hint(turn)}
-        style:--from={share(turn.from)} style:--until={share(turn.until)}><bdi>{names(turn)}</bdi></li>
+        style:--from={share(turn.from)} style:--until={share(turn.until)}><bdi dir="ltr">{names(turn)}</bdi></li>
     {/each}
   </ol>
 {/snippet}
@@ -44,7 +44,7 @@
     {#each final as turn (turn.from)}
       <li class={{ gap: !turn.users.length, mine: turn.users.includes(me.name), preview: turn.preview, past: turn.until <= $now + MINUTE && from <= $now && $now < until }} title={hint(turn)}
         style:--from={share(turn.from)} style:--until={share(turn.until)}>
-        {#if turn.users.length}<bdi>{names(turn)}</bdi>{:else}<Fault><b>Nobody</b></Fault>{/if}
+        {#if turn.users.length}<bdi dir="ltr">{names(turn)}</bdi>{:else}<Fault><b>Nobody</b></Fault>{/if}
         <small>{turn.from <= $now && $now < turn.until ? `Now, until ${wallClock(turn.until)}` : wallClock(turn.from)}{turn.preview ? ' (new)' : ''}</small>
       </li>
     {/each}

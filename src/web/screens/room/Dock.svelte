@@ -63,7 +63,7 @@
   {:else if writing === 'post'}
     <Post {incident} last={brief.status} {close} />
   {:else}
-    <Due {incident} status={brief.status} {write} {ask} />
+    <Due {incident} status={brief.status} {reports} {posts} {write} {ask} />
     <form class={['write', { sheet: writing === 'note' }]} onsubmit={addNote}>
       <textarea name="note" rows="1" dir="auto" placeholder="Note what you see or do" aria-label="Note" bind:value={note.fields.text}></textarea>
       <fieldset>

@@ -19,11 +19,13 @@
   interface Props {
     incident: Incident;
     status?: StatusPost;
+    reports: boolean; // I may post a sitrep
+    posts: boolean; // I may tell customers
     write: (what: 'note' | 'sitrep' | 'post') => void;
     ask: (questions: Questionnaire) => void;
   }
   interface Step { name: string; text: string; verb: string; key?: string; run: () => unknown; prompt?: Prompt }
-  let { incident, status, write, ask }: Props = $props();
+  let { incident, status, reports, posts, write, ask }: Props = $props();
   const putOff = $state<Record<string, number>>({});
   const incidentId = untrack(() => incident.id), sending = new Sending();
   const prompts = query(() => incidents.getPrompt({ incidentId }), (event) => event.incidentId === incidentId && event.what.case !== 'note', 15_000);
@@ -49,10 +51,13 @@
     const sitrep = (text: string) => ({ name: 'sitrep', text, verb: 'Write sitrep', key: 's', run: () => write('sitrep') });
     const decide = (text: string, verb: string, to: IncidentState) => ({ name: verb, text, verb, run: () => ask(changeState(incident, to)) });
     if (!isOpen(incident)) {
-      if (comms === me.name && status && status.kind !== StatusKind.RESOLVED && !incident.duplicateOf) yield post('Customers do not know that it is over');
+      if (posts && status && status.kind !== StatusKind.RESOLVED && !incident.duplicateOf) yield post('Customers do not know that it is over');
       if (!incident.duplicateOf) yield { name: 'review', text: 'What is there to learn?', verb: 'Go to the post-mortem', run: () => go(`${roomOf(incidentId)}/review`) };
       return;
     }
+    const command = () => sending.run(() => incidents.claimRole({ incidentId, role: IncidentRole.COMMANDER, reason: 'first responder' }));
+    if (incident.drill && incident.roles[0].awaited && !leads && me.commands)
+      yield { name: 'claim', text: 'Nobody has taken command yet', verb: 'Take command', run: command };
     const left = moment(incident.nextSitrepDueAt) - $now, sure = incident.state !== IncidentState.INVESTIGATING;
     const next = `Sitrep ${incident.lastSitrep + 1}`, scribes = holds(incident, me.name, IncidentRole.SCRIBE);
     const prompt = leads ? $prompts.data?.prompt : undefined;
@@ -84,5 +89,7 @@
     <div class="dim">Nothing is due.</div>
     <button onclick={() => ask(changeState(incident, IncidentState.RESOLVED))}>Resolve</button>
   {/if}
+  {#if !step && reports}<button class="plain also" onclick={() => write('sitrep')}>Sitrep</button>{/if}
+  {#if !step && posts}<button class="plain also" onclick={() => write('post')}>Tell customers</button>{/if}
   <button class={['note', { go: !step }]} onclick={() => write('note')}>{step ? 'Note' : 'Add a note'}</button>
 </div>

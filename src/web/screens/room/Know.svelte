@@ -4,6 +4,7 @@
   import { incidents } from '../../api/cluster';
   import { isOpen, numberOf, roleName, roomOf } from '../../api/incident';
   import { countdown, duration, moment, now, utc } from '../../api/time';
+  import Health from '../../parts/Health.svelte';
   import Mark from '../../parts/Mark.svelte';
   import Person from '../../parts/Person.svelte';
   import Problem from '../../parts/Problem.svelte';
@@ -64,6 +65,7 @@
 
 <section class="know" aria-label="What we know">
   {#if incident.duplicateOf}<p><b>This goes on in <a href={roomOf(incident.duplicateOf)}>{incident.duplicateOf}</a>.</b></p>{/if}
+  <Health readings={brief.health} />
   <section><SitrepParts sitrep={brief.sitrep} /></section>
 
   <section>
@@ -72,7 +74,7 @@
       {#each incident.roles.filter(({ holder, offer, claim }) => holder || offer || claim) as post (roleName(post))}
         <li>
           <span class="dim" title={roleName(post)}>{roleName({ role: post.role, group: '' })}</span>
-          <span>{#if post.holder}<b><Person user={post.holder} /></b>{:else}<span class="dim">Vacant</span>{/if}{#if post.group}<span class="dim"> · <bdi>{post.group}</bdi></span>{/if}</span>
+          <span>{#if post.holder}<b><Person user={post.holder} /></b>{:else}<span class="dim">Vacant</span>{/if}{#if post.group}<span class="dim">{' · '}<bdi>{post.group}</bdi></span>{/if}</span>
           {#if works && post.holder === me.name && post.role !== IncidentRole.COMMANDER}
             {@render change('Give up', () => incidents.releaseRole(which(post)))}
           {:else}<small>{post.holder && `since ${utc(moment(post.takenAt))}`}</small>{/if}

@@ -42,6 +42,7 @@
   // A finding stays while what stands before it is the same, so that nothing flickers under the hand.
   const findings = $derived(checked.findings.filter((one) => fields.body.startsWith(pieces(checked.body, [one]).slice(0, 2).join(''))));
   const finding = $derived(findings.at(0));
+  const better = $derived(finding && rewrite(fields.body, finding, advice[finding.kind][1]));
   let overriding = $state(false);
   let field: HTMLTextAreaElement;
 
@@ -77,7 +78,7 @@
     (previewing = await Promise.all([import('./Preview.svelte'), status.previewStatusPost({ incidentId: incident.id, ...fields })])));
 
   async function improve() {
-    fields.body = rewrite(fields.body, finding!, advice[finding!.kind][1]);
+    fields.body = better!.text;
     await tick();
     field.focus();
   }
@@ -104,7 +105,7 @@
   <div id="finding" role="status">
     {#if finding}
       <p class="finding">
-        <span><b>{advice[finding.kind][0]}</b> Better: “{advice[finding.kind][1]}”</span>
+        <span><b>{advice[finding.kind][0]}</b> Better: “<bdi>{better?.sentences}</bdi>”</span>
         <button type="button" class="go" onclick={improve}>Use this</button>
       </p>
     {/if}

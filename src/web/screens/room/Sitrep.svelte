@@ -22,30 +22,35 @@
     minutes: 60,
   }));
 
+  let amending = $state(false);
+
   async function onsubmit(event: Event) {
     event.preventDefault();
-    const { minutes, ...four } = fields;
-    if (!(await sending.run(() => incidents.postSitrep({ ...asCommander(incident), ...four, nextDueIn: wire(minutes * MINUTE) })))) return;
+    const { minutes, ...four } = fields, updateMask = { paths: ['what_is_broken', 'impact', 'being_done', 'who'] };
+    const send = () => (amending ? incidents.amendSitrep({ ...asCommander(incident), sitrep: { number: last!.number, ...four }, updateMask })
+      : incidents.postSitrep({ ...asCommander(incident), ...four, nextDueIn: wire(minutes * MINUTE) }));
+    if (!(await sending.run(send))) return;
     drop();
     close();
   }
 </script>
 
 <form class="draft" {onsubmit}>
-  <h2>Sitrep {incident.lastSitrep + 1} <small>To everybody at the company</small></h2>
+  <h2>Sitrep {incident.lastSitrep + +!amending} <small>To everybody at the company</small></h2>
   <div class="four">
     {#each parts as [part, label] (part)}
       <label>{label}<textarea rows="3" dir="auto" required readonly={sending.busy} bind:value={fields[part]}></textarea></label>
     {/each}
   </div>
+  {#if last}<label class="tick"><input type="checkbox" bind:checked={amending}> Only correct sitrep {last.number}</label>{/if}
   <Problem text={sending.error} />
   <footer>
     <label>Next in
-      <select bind:value={fields.minutes}>
+      <select bind:value={fields.minutes} disabled={amending}>
         <option value={15}>15 minutes</option><option value={30}>30 minutes</option><option value={60}>1 hour</option><option value={240}>4 hours</option>
       </select>
     </label>
     <button type="button" class="plain" onclick={close}>Keep as draft</button>
-    <button class="go" aria-disabled={sending.busy}>{sending.busy ? 'Sending' : 'Post sitrep'} <kbd>Ctrl ↵</kbd></button>
+    <button class="go" aria-disabled={sending.busy}>{sending.busy ? 'Sending' : amending ? 'Correct sitrep' : 'Post sitrep'} <kbd>Ctrl ↵</kbd></button>
   </footer>
 </form>
