@@ -23,6 +23,15 @@ const binaryOnly = {
   },
 };
 
+// No page comes from a server. As a constant, Svelte's switch takes the code for such pages out of the bundle.
+const neverHydrates = {
+  name: 'never-hydrates',
+  transform: {
+    filter: { id: /svelte\/.*\/dom\/hydration\.js$/ },
+    handler: (code) => code.replace('export let hydrating =', 'export const hydrating =').replace('hydrating = value;', ''),
+  },
+};
+
 // The manifest lets a phone install the console. It names its icons, whose names have hashes.
 let manifest;
 const installable = {
@@ -63,7 +72,7 @@ const groups = [
 ];
 
 export default {
-  plugins: [svelte({ configFile: false, compilerOptions: { runes: true, discloseVersion: false } }), plainDescriptors, binaryOnly, installable, worker],
+  plugins: [svelte({ configFile: false, compilerOptions: { runes: true, discloseVersion: false } }), plainDescriptors, binaryOnly, neverHydrates, installable, worker],
   resolve: { alias: { $proto: fileURLToPath(new URL('../gen/watchfire/v1', import.meta.url)) } },
   build: {
     outDir: '../dist',
