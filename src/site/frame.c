@@ -54,7 +54,7 @@ static const char style[] =
     ".posts p{font-size:1.0625rem;white-space:pre-line}.posts small,.posts time span{display:block}"
     "footer{padding-top:1rem;border-top:1px solid var(--line)}footer p+p{margin-top:.25rem}"
     "form>*+*,.plain>*+*{margin-top:1rem}label{display:block}"
-    "fieldset{display:grid;grid-template-columns:repeat(auto-fill,minmax(9.5rem,1fr));gap:0 1rem}"
+    "fieldset{display:grid;grid-template-columns:repeat(auto-fill,minmax(18rem,1fr));gap:0 1rem}"
     "fieldset label{display:flex;align-items:baseline;gap:.25rem;padding:.625rem 0}"
     "fieldset p{grid-column:1/-1}"
     "#to,button{min-height:2.75rem;padding:0 1rem;border:1px solid var(--edge);"
