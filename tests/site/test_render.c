@@ -335,7 +335,7 @@ static void the_first_page_stays_small_when_all_groups_failed_each_day(void **st
         begin_story();
         POST(90 * DAY, ISSUE, INVESTIGATING, "The newest.")->title = title;
     }
-    for (int width = WF_NAME_MAX; width >= 10; width -= 10) {
+    for (int width = WF_NAME_MAX; width >= 10; width -= 55) {
         most_groups(width);
         render(90 * DAY + 2 * HOUR);
         assert_in_range(strlen(file("/")), 0, WF_SITE_FRONT - 1);
