@@ -203,6 +203,7 @@ await withCluster(async (cluster) => {
 
   step('the last node pages without a quorum');
   const owner = await device('ricardo');
+  assert.ok((await contacts('ricardo'))[0].verified); // after this read the last node has applied it
   await Promise.all(cluster.nodes.slice(1).map((node) => cluster.kill(node)));
   await trigger('dns', 'No answers');
   const gasp = await until('the page', () => owner.got.find(({ text }) => text.includes('No answers')));
