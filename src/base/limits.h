@@ -389,11 +389,6 @@
 // memory for each one in the log.
 #define WF_IMAGE_EVERY_ENTRIES 100000
 
-// A node ignores a raft message whose term is this far ahead, because no real candidate or leader
-// sends one: an election each second takes half a year to get there. Terms are stored on every disk
-// for good, and no term follows the highest number.
-#define WF_TERMS_AHEAD_MAX (1 << 24)
-
 // --- the disk ----------------------------------------------------------------------------------
 // The disk counts as hung if one write of the log thread takes this long. This is ten times a slow
 // fsync of a good disk, and short enough to have a new leader within three seconds.
