@@ -71,8 +71,9 @@ def main():
         print("restart %d, %s: %.0f ms, %.1f MiB" % (
             i + 1, node.name, times[-1], node.process.memory_kib() / 1024), flush=True)
         cluster.leader()
-        if cluster.settle(120) != have:
-            sys.exit("events changed over a restart")
+        before, have = have, cluster.settle(120)  # a slow restart is on the record as down and up
+        if have < before:
+            sys.exit("events were lost over a restart")
     rss = max(max(loaded), max(node.process.memory_kib() for node in cluster.nodes))
     print("restart_ms=%.0f rss_mib=%.1f idle_rss_mib=%.1f" % (
         statistics.median(times), rss / 1024, idle / 1024))
