@@ -70,31 +70,42 @@ static void review_links(struct wf_access_watch *w)
     wf_raft_dialer_review(w->dialer);
 }
 
-// Takes ownership of entries.
-static void give_to_tls(struct wf_access_watch *w, struct wf_revoked_entry *entries, size_t n)
+static bool append(struct list *l, const struct wf_revoked_entry *entries, size_t n)
 {
-    wf_revoked_set(w->revoked, entries, n);
-    review_links(w);
-    warn_of_own(w);
+    void *grown = realloc(l->entries, (l->n + n + 1) * sizeof *l->entries);
+    if (!grown)
+        return false;
+    l->entries = grown;
+    if (n > 0)
+        memcpy(l->entries + l->n, entries, n * sizeof *entries);
+    l->room = l->n += n;
+    return true;
 }
 
-// If memory is short, the next look tries again.
-static void take_own(struct wf_access_watch *w, uint64_t now)
+// Gives TLS our own list and these entries of others. Nobody's word takes a revocation back. If memory
+// is short, nothing changes.
+static bool give_to_tls(struct wf_access_watch *w, const struct wf_revoked_entry *told, size_t n)
 {
     struct list l = {0};
-    if (!w->hearsay && read_own(w, &l) != WF_OK)
-        return;
+    uint64_t now = wf_state_revocations(w->state);
+    if (read_own(w, &l) != WF_OK)
+        return false;
+    if (!append(&l, told, n)) {
+        free(l.entries);
+        return false;
+    }
     w->seen = now;
     w->index = wf_state_revoked_at(w->state);
-    if (!w->hearsay)
-        give_to_tls(w, l.entries, l.n);
+    wf_revoked_set(w->revoked, l.entries, l.n);
+    review_links(w);
+    warn_of_own(w);
+    return true;
 }
 
 void wf_access_watch_look(struct wf_access_watch *w)
 {
-    uint64_t now = wf_state_revocations(w->state);
-    if (now != w->seen)
-        take_own(w, now);
+    if (wf_state_revocations(w->state) != w->seen)
+        (void)give_to_tls(w, w->told, w->n_told); // else the next look tries again
     if (wf_revoked_version(w->revoked) != w->reviewed)
         review_links(w); // the configuration refuses other nodes now
     atomic_store_explicit(&w->board->access, wf_state_access(w->state), memory_order_release);
@@ -118,22 +129,39 @@ static int own_list(void *ctx, struct wf_buf *out)
     return out->failed ? WF_RESOURCE_EXHAUSTED : WF_OK;
 }
 
-static bool believe(void *ctx, struct wf_bytes list)
+static bool believe(void *ctx, const struct wf_bytes *lists, unsigned count)
 {
     struct wf_access_watch *w = ctx;
-    struct wf_revoked_entry *entries;
-    size_t n;
-    if (wf_revoked_unpack(list.data, list.len, &entries, &n) != WF_OK)
+    struct list told = {0};
+    for (unsigned i = 0; i < count && !told.failed; i++) {
+        struct wf_revoked_entry *entries;
+        size_t n;
+        int rc = wf_revoked_unpack(lists[i].data, lists[i].len, &entries, &n);
+        told.failed = rc == WF_OK ? !append(&told, entries, n) : rc != WF_INVALID_ARGUMENT;
+        if (rc == WF_OK)
+            free(entries);
+    }
+    if (told.failed || !told.entries || !give_to_tls(w, told.entries, told.n)) {
+        free(told.entries);
         return false;
-    w->hearsay = true;
-    give_to_tls(w, entries, n);
+    }
+    wf_access_watch_free(w);
+    w->told = told.entries;
+    w->n_told = told.n;
     return true;
+}
+
+void wf_access_watch_free(struct wf_access_watch *w)
+{
+    free(w->told);
+    w->told = NULL;
+    w->n_told = 0;
 }
 
 static void believe_own(void *ctx)
 {
     struct wf_access_watch *w = ctx;
-    w->hearsay = false;
+    wf_access_watch_free(w);
     w->seen = 0; // TLS has a different list
     wf_access_watch_look(w);
 }

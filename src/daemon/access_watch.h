@@ -17,15 +17,18 @@ struct wf_access_watch {
     struct wf_revoked *revoked;
     struct wf_raft_dialer *dialer;
     struct wf_board *board;
-    uint64_t seen;     // wf_state_revocations() when the list was last read
-    uint64_t index;    // wf_state_revoked_at() of that list
-    bool hearsay;      // TLS has a list from another node instead
+    uint64_t seen;                 // wf_state_revocations() when the list was last read
+    uint64_t index;                // wf_state_revoked_at() of that list
+    struct wf_revoked_entry *told; // what other nodes have told; TLS has that, too
+    size_t n_told;
     uint64_t reviewed; // wf_revoked_version() when the links were last checked
 };
 
 void wf_access_watch_init(struct wf_access_watch *w, struct wf_state *state,
                           struct wf_revoked *revoked, struct wf_raft_dialer *dialer,
                           struct wf_board *board);
+
+void wf_access_watch_free(struct wf_access_watch *w);
 
 // Call after anything that may have changed the state. Costs almost nothing if no access was
 // revoked.

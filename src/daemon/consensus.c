@@ -491,6 +491,7 @@ void wf_consensus_free(struct wf_consensus *c)
     if (c->net)
         wf_peer_net_link_free(c->net);
     wf_log_store_sqlite_free(c->store);
+    wf_access_watch_free(&c->access);
     wf_liaison_destroy(&c->liaison);
     wf_thread_close(&c->thread);
     wf_hub_destroy(&c->hub);

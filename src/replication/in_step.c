@@ -80,11 +80,14 @@ bool step_look(struct wf_node *n, struct peer *p)
         (p->step.looked_at != 0 && apply_index(n) < m->applied))
         return false;
     p->step.looked_at = apply_index(n) + 1;
-    if (!take_busy(n) && n->fsm.had && n->fsm.had(n->fsm.ctx, &m->step.head)) {
+    bool had = !take_busy(n) && n->fsm.had && n->fsm.had(n->fsm.ctx, &m->step.head);
+
+    // While we believe what others have told of the roll, we may still heed whom our state shuts out.
+    if (had && roll_vouches(n)) {
         p->step.holds = m->applied;
         return true;
     }
-    if (node_leader(n) != 0 || p->step.stored >= m->step.needed || !has_stored(n, m))
+    if (node_leader(n) != 0 || p->step.stored >= m->step.needed || !(had || has_stored(n, m)))
         return false;
     p->step.stored = m->applied;
     return true;

@@ -372,13 +372,17 @@ static void on_message(void *ctx, uint64_t from, const struct wf_msg *m)
             roll_compare(n, from, &m->status.roll);
         return;
     }
+    if (roll_shuns(n, peer))
+        return;
     peer->heard_ms = node_now_ms(n);
     roll_met(n);
+    uint64_t wary_ms = n->peers->wary_ms;
+
     // Until this node listens, handle only the messages about who may speak: STATUS, MEMBERS and
     // REMOVED.
     if (!(m->kind >= WF_MSG_STATUS && m->kind <= WF_MSG_REMOVED) && !roll_listens(n))
         return;
-    if (!step_heeds(n, peer, m))
+    if (n->peers->wary_ms != wary_ms || !step_heeds(n, peer, m)) // its link may be closed now
         return;
     if (m->kind >= WF_MSG_VOTE && m->kind <= WF_MSG_TIMEOUT_NOW) {
         if (!meeting_heeds(n, m) || !transfer_heeds(n, from, m))
@@ -469,6 +473,7 @@ static void on_install(void *ctx, const struct wf_manifest *m)
 static void free_node(struct wf_node *n)
 {
     ship_stop_all(n);
+    roll_free(n);
     free(n->commands);
     free(n->via);
     free(n->results);

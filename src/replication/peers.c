@@ -251,6 +251,8 @@ void peers_note_append(struct wf_node *n, const struct wf_msg_append *m)
 {
     if (m->term < wf_raft_term(node_raft(n)))
         return;
+    if (m->commit < n->peers->heard_commit)
+        n->peers->heard_commit = 0; // that was another leader's word, or a lie that no log reaches
     if (apply_index(n) >= m->commit)
         n->peers->fresh_ms = node_now_ms(n);
     else if (n->peers->heard_commit <= apply_index(n)) {

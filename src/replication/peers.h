@@ -44,6 +44,8 @@ struct peer {
     uint8_t told[WF_HASH_SIZE]; // hash of the news in its last MEMBERS message
     uint64_t told_ms;           // when that message arrived
     uint64_t changed_ms;        // when its news last differed from the news before; 0: never
+    unsigned stories; // how many different rolls it has told since we met, before we listen
+    bool accused;     // another member has told a newer roll without it
     struct peer_step step;
     struct peer_clock clock;
     struct peer_round round;
@@ -51,7 +53,7 @@ struct peer {
     struct peer_images images;
 };
 
-enum { PEERS_MAX = 2 * WF_MEMBERS_MAX };
+enum { PEERS_MAX = 2 * WF_MEMBERS_MAX, STORIES_MAX = 2 };
 
 // The newest committed membership that this node knows.
 struct roll {
@@ -86,6 +88,12 @@ struct peers {
     uint64_t met_ms;      // when the first member was heard after the start or after a long silence
     bool listens;         // messages from members have an effect
     bool warned;          // it is logged that members do not agree on who may speak
+    // The lists of revoked certificates that were told before we listen, and their highest index.
+    struct wf_bytes lists[STORIES_MAX * WF_MEMBERS_MAX];
+    unsigned n_lists;
+    uint64_t lists_index;
+    uint64_t wary_ms; // since when all that was told against anybody is in force; 0: it is not
+    bool was_wary;    // and our log has not caught up since
     // Name of the first member that said that we were removed; "": none.
     char disowned_by[WF_NODE_NAME_MAX + 1];
 
@@ -133,8 +141,11 @@ unsigned roll_list(const struct wf_node *n, struct wf_peer out[WF_MEMBERS_MAX]);
 // Call when a member is heard. After a long silence, members must again agree before we listen.
 void roll_met(struct wf_node *n);
 // True if messages from members have an effect. If false, only their STATUS, MEMBERS and REMOVED
-// are read.
+// are read. When it becomes true and wary_ms is set, links may have been closed.
 bool roll_listens(struct wf_node *n);
+// True if the member is taken for a stranger, because members disagreed on who may speak.
+bool roll_shuns(const struct wf_node *n, const struct peer *p);
+void roll_free(struct wf_node *n);
 // How new our roll is: membership and revoked certificates. roll_vouches() returns true if our own
 // log has all of it.
 struct wf_roll_index roll_index(const struct wf_node *n);

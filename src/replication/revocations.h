@@ -22,11 +22,12 @@ struct wf_revocations {
     // nodes. Returns WF_RESOURCE_EXHAUSTED if memory runs out.
     int (*list)(void *ctx, struct wf_buf *out);
 
-    // Puts another node's list in force. Before return, closes the links whose peers showed a
-    // certificate on the list, and tells the users of those links. Returns false and changes
-    // nothing if the bytes are not a list or memory runs out.
-    bool (*believe)(void *ctx, struct wf_bytes list);
-    // Puts our own list in force again.
+    // Puts these lists of other nodes in force beside our own, in place of earlier ones. Bytes that
+    // are no list are left out. Before return, closes the links whose peers showed a certificate on
+    // a list, and tells the users of those links. Returns false and changes nothing if none is a
+    // list or memory runs out.
+    bool (*believe)(void *ctx, const struct wf_bytes *lists, unsigned n);
+    // Leaves only our own list in force.
     void (*believe_own)(void *ctx);
 };
 

@@ -14,11 +14,15 @@
 // holds for a thief with the key of a member, even if the certificate was revoked meanwhile.
 // Therefore a node that has just started, or has heard nobody for long, does not listen to any
 // member until a second member has said how new its roll is. Until then it reads only messages
-// about the roll.
+// about the roll. If the members do not come to agree, it believes all that any of them says against
+// another: a liar can then keep it from hearing anybody, but cannot be heard himself.
 #include <stdio.h>
+#include <stdlib.h>
 #include <string.h>
+#include <sys/param.h>
 
 #include "base/log.h"
+#include "base/memory.h"
 #include "replication/node_internal.h"
 #include "replication/peers.h"
 
@@ -241,6 +245,12 @@ static bool since(const struct wf_node *n, uint64_t ms, unsigned elections)
     return node_now_ms(n) - ms >= (uint64_t)elections * n->opts.election_timeout_ms;
 }
 
+// Returns true if a second member had time to speak. One that a liar has shut out must dial again first.
+static bool waited_for_second(const struct wf_node *n)
+{
+    return since(n, n->peers->met_ms, n->peers->was_wary ? CLAIM_WAIT : SECOND_WAIT);
+}
+
 // Returns true if the member has recently told us how new its own roll is.
 static bool speaks(const struct wf_node *n, const struct peer *p)
 {
@@ -284,35 +294,106 @@ static bool heard_enough(const struct wf_node *n)
         if (claims_newer(n, p) && !waited)
             return false; // the member is about to send its newer roll
     }
-    return heard >= 2 || heard == members || since(n, n->peers->met_ms, SECOND_WAIT);
+    return heard >= 2 || heard == members || waited_for_second(n);
+}
+
+void roll_free(struct wf_node *n)
+{
+    while (n->peers->n_lists > 0)
+        free((void *)n->peers->lists[--n->peers->n_lists].data);
+}
+
+static void meet_again(struct wf_node *n)
+{
+    n->peers->listens = n->peers->warned = false;
+    n->peers->met_ms = node_now_ms(n);
+    n->peers->wary_ms = n->peers->lists_index = 0;
+    roll_free(n);
+    for (unsigned i = 0; i < n->peers->n; i++) {
+        n->peers->all[i].stories = 0;
+        n->peers->all[i].accused = false;
+    }
 }
 
 void roll_met(struct wf_node *n)
 {
-    if (n->peers->heard_ms == 0 || since(n, n->peers->heard_ms, SILENCE)) {
-        n->peers->listens = n->peers->warned = false;
-        n->peers->met_ms = node_now_ms(n);
-    }
+    if (n->peers->heard_ms == 0 || since(n, n->peers->heard_ms, SILENCE))
+        meet_again(n);
     n->peers->heard_ms = node_now_ms(n);
 }
 
-static void warn_of_claims(const struct wf_node *n)
+// Returns true if there are any.
+static bool warn_of_claims(const struct wf_node *n)
 {
-    for (unsigned i = 0; i < n->peers->n; i++)
-        if (claims_newer(n, &n->peers->all[i]))
-            wf_log(
-                WF_LOG_WARN,
-                "a member claims to know newer members or revoked certificates, and has not sent "
-                "them: this node waits no longer. If this repeats, somebody else may have the "
-                "member's key: see \"A stolen node key\" in docs/operations.md",
-                "member", peer_name(n, n->peers->all[i].id), NULL);
+    bool any = false;
+
+    for (unsigned i = 0; i < n->peers->n; i++) {
+        if (!claims_newer(n, &n->peers->all[i]))
+            continue;
+        any = true;
+        wf_log(WF_LOG_WARN,
+               "a member claims to know newer members or revoked certificates, and has not sent "
+               "them, or is contradicted: this node waits no longer, and heeds nobody whom another "
+               "has shut out. If this repeats, somebody else may have the member's key: see \"A "
+               "stolen node key\" in docs/operations.md",
+               "member", peer_name(n, n->peers->all[i].id), NULL);
+    }
+    return any;
+}
+
+// Notes whom a roll shuts out that is told before we listen. Who tells one roll after the other is not
+// one machine, or lies.
+static void note_story(struct wf_node *n, struct peer *by, const struct wf_msg_members *m)
+{
+    struct peers *all = n->peers;
+    struct wf_roll_index ours = roll_index(n);
+    struct roll theirs;
+    void *list;
+
+    if (m->newest.index > ours.members && take_bytes(&theirs, &m->newest))
+        for (unsigned i = 0; i < all->n; i++)
+            all->all[i].accused |=
+                find(&all->roll, all->all[i].id) && !find(&theirs, all->all[i].id);
+    by->accused |= ++by->stories > STORIES_MAX;
+    if (by->stories > STORIES_MAX || m->revoked_at <= revoked_own(n) ||
+        all->n_lists == sizeof all->lists / sizeof *all->lists)
+        return;
+    list = wf_need(malloc(m->revoked.len + 1), "a list of revoked certificates");
+    if (m->revoked.len > 0)
+        memcpy(list, m->revoked.data, m->revoked.len);
+    all->lists[all->n_lists++] = (struct wf_bytes){list, m->revoked.len};
+    all->lists_index = MAX(all->lists_index, m->revoked_at);
+}
+
+// The members have not come to agree. An honest one shuts out only who is shut out, so all are believed.
+static void be_wary(struct wf_node *n)
+{
+    const struct wf_revocations *r = n->opts.revocations;
+    struct peers *all = n->peers;
+    bool any = false;
+
+    for (unsigned i = 0; i < all->n; i++)
+        any |= all->all[i].stories > 0;
+    if (!any)
+        return;
+    all->was_wary = true;
+    all->wary_ms = all->believed_ms = node_now_ms(n);
+    if (r && all->n_lists > 0 && r->believe(r->ctx, all->lists, all->n_lists))
+        all->revoked = MAX(all->revoked, all->lists_index);
+}
+
+bool roll_shuns(const struct wf_node *n, const struct peer *p)
+{
+    return n->peers->wary_ms != 0 && p->accused;
 }
 
 bool roll_listens(struct wf_node *n)
 {
     if (!n->peers->listens && heard_enough(n)) {
         n->peers->listens = true;
-        warn_of_claims(n);
+        if (warn_of_claims(n))
+            be_wary(n);
+        roll_free(n);
     }
     return n->peers->listens;
 }
@@ -366,6 +447,8 @@ static bool contradicts_itself(struct wf_node *n, struct peer *by, const struct 
     uint8_t told[WF_HASH_SIZE];
 
     hash_news(n, m, told);
+    if (!n->peers->listens && (by->stories == 0 || memcmp(told, by->told, sizeof told) != 0))
+        note_story(n, by, m);
     if (by->told_ms >= n->peers->met_ms && memcmp(told, by->told, sizeof told) != 0)
         by->changed_ms = node_now_ms(n);
     memcpy(by->told, told, sizeof told);
@@ -386,7 +469,7 @@ static bool has_a_say(const struct wf_node *n, const struct peer *p)
 static bool is_agreed(struct wf_node *n, struct peer *by, const struct wf_msg_members *m)
 {
     const struct peer *other = contradicts_itself(n, by, m) ? by : NULL;
-    bool alone = true, waited = since(n, n->peers->met_ms, SECOND_WAIT);
+    bool alone = true, waited = waited_for_second(n);
 
     for (unsigned i = 0; i < n->peers->n && !n->peers->listens; i++) {
         const struct peer *p = &n->peers->all[i];
@@ -518,7 +601,7 @@ void roll_told(struct wf_node *n, uint64_t from, const struct wf_msg_members *m)
     if (!is_newer(n, &theirs) || is_led(n) || !is_agreed(n, peer_get(n, from), m))
         return;
     bool others = theirs.members > ours.members && read_members(n, &m->newest, &next);
-    if (r && theirs.revoked > ours.revoked && r->believe(r->ctx, m->revoked))
+    if (r && theirs.revoked > ours.revoked && r->believe(r->ctx, &m->revoked, 1))
         n->peers->revoked = theirs.revoked;
     if (others) {
         n->peers->roll = next;
@@ -541,8 +624,17 @@ void roll_tick(struct wf_node *n)
         believe_log(n);
         peers_follow_configuration(n);
     }
+    // The liar may have shut out our leader, and gone since.
+    bool in_vain = n->peers->wary_ms != 0 && !is_led(n) && since(n, n->peers->wary_ms, SILENCE);
+
+    if (in_vain)
+        meet_again(n);
+    if (n->peers->was_wary && caught_up(n)) {
+        n->peers->was_wary = false;
+        n->peers->wary_ms = 0;
+    }
     if (n->peers->revoked == 0 || (revoked_own(n) < n->peers->revoked && !caught_up(n) &&
-                                   !since(n, n->peers->heard_ms, SILENCE)))
+                                   !in_vain && !since(n, n->peers->heard_ms, SILENCE)))
         return;
     n->peers->revoked = 0;
     r->believe_own(r->ctx);

@@ -55,6 +55,14 @@ void wf_revoked_set(struct wf_revoked *r, struct wf_revoked_entry *entries, size
 {
     if (n > 0)
         qsort(entries, n, sizeof *entries, compare);
+    size_t kept = 0;
+    for (size_t i = 0; i < n; i++) {
+        if (kept == 0 || compare(&entries[kept - 1], &entries[i]) != 0)
+            entries[kept++] = entries[i];
+        else if (entries[i].until > entries[kept - 1].until)
+            entries[kept - 1].until = entries[i].until;
+    }
+    n = kept;
     pthread_rwlock_wrlock(&r->lock);
     struct wf_revoked_entry *old = r->entries;
     r->entries = entries;

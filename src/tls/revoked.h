@@ -31,7 +31,7 @@ bool wf_certificate_serial(const X509 *cert, char out[WF_SERIAL_MAX + 1]);
 struct wf_revoked *wf_revoked_new(void); // NULL: out of memory
 void wf_revoked_free(struct wf_revoked *r);
 
-// Replaces the list. entries must come from malloc(); r takes ownership.
+// Replaces the list. entries must come from malloc(); r takes ownership. Of two for one name the later time counts.
 void wf_revoked_set(struct wf_revoked *r, struct wf_revoked_entry *entries, size_t n);
 // Encodes entries as nodes send them to each other. For each: u8 length and the serial, u8 length
 // and the name, u8 kind, u64 until, little-endian.

@@ -33,12 +33,19 @@ static int own_list(void *ctx, struct wf_buf *out)
     return wf_buf_put_u64(out, own_index(ctx));
 }
 
-static bool believe(void *ctx, struct wf_bytes list)
+static bool believe(void *ctx, const struct wf_bytes *lists, unsigned n)
 {
-    struct wf_reader r = wf_reader_of(list.data, list.len);
+    uint64_t newest = 0;
 
-    ((struct life *)ctx)->revoked_told = wf_get_u64(&r);
-    return !r.failed;
+    for (unsigned i = 0; i < n; i++) {
+        struct wf_reader r = wf_reader_of(lists[i].data, lists[i].len);
+        uint64_t index = wf_get_u64(&r);
+
+        newest = index > newest ? index : newest;
+    }
+    if (newest != 0)
+        ((struct life *)ctx)->revoked_told = newest;
+    return newest != 0;
 }
 
 static void believe_own(void *ctx)
@@ -54,7 +61,7 @@ void sim_revocations_init(struct life *l)
 // TLS turns the thief away there.
 static bool knows(struct life *l, uint64_t index)
 {
-    return (l->revoked_told != 0 ? l->revoked_told : own_index(l)) >= index;
+    return l->revoked_told >= index || own_index(l) >= index;
 }
 
 void sim_thief_warned(struct life *l, uint64_t by, const struct wf_msg *m)

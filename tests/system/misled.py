@@ -2,13 +2,15 @@
 # SPDX-License-Identifier: Apache-2.0
 """A machine that was removed and revoked misleads a node that was away. The others take nothing from that node."""
 import contextlib
+import os
+import shutil
 import signal
 import struct
 import threading
 import time
 
 from lib import STANDBY, VOTER, Cluster, check, pb, rpc, step, wait_for, watchfire
-from liar import Liar, change, disk_of, join
+from liar import BEYOND, Liar, change, disk_of, join
 from harness import raft
 
 NODE, ADMIN = 3, 4  # kind of actor; role
@@ -78,7 +80,24 @@ with Cluster() as c:
     thief = Liar(c, sold.name, ids[sold.name], sold.address,
                  (c.folder + "/%s.pem" % sold.name, c.folder + "/%s-key.pem" % sold.name), disk_of(sold))
 
-    step("back, it hears only that machine, and believes it")
+    step("back, it hears that machine contradict the only member that it knows: after the wait it heeds that member")
+    shutil.copytree(away.data, away.data + ".old")
+    logged = os.path.getsize(away.log)
+    c.start_node(away)
+    lie = raft.members(BEYOND, [(ids[node.name], node.name, node.address) for node in (leader, away, sold)], BEYOND)
+    wait_for("the member's link", lambda: 'link to peer up" peer=' + leader.name in open(away.log).read()[logged:], 60, 0.01)
+    with contextlib.suppress(OSError):  # until its link is closed
+        link, end = thief.link(away, status, ids), time.monotonic() + 10
+        while time.monotonic() < end:
+            link.send(raft.status(BEYOND, BEYOND), lie, raft.append(before.term + 100))
+            time.sleep(0.02)
+    check(c.status(away, 10).term < before.term + 100, "it has taken the machine's term")
+    wait_for("it to follow", lambda: written(c, away, "acknowledged"), 120)
+
+    step("with its old disk it hears only that machine, and believes it")
+    away.stop()
+    shutil.rmtree(away.data)
+    os.rename(away.data + ".old", away.data)
     for node in healthy:
         node.process.freeze()
     c.start_node(away)

@@ -72,6 +72,15 @@ static void one_is_known_by_its_serial_all_of_a_name_by_their_date(void **state)
     assert_false(wf_revoked_has(list, cert, &jo));
     put_on(list, "", WF_ID_NODE, "jo", issued);
     assert_false(wf_revoked_has(list, cert, &jo));
+    for (int true_one = 0; true_one < 3;
+         true_one++) { // a liar's entries for that name hide nothing
+        struct wf_revoked_entry *e = calloc(3, sizeof *e);
+        assert_non_null(e);
+        for (int i = 0; i < 3; i++)
+            e[i] = (struct wf_revoked_entry){"", WF_ID_USER, "jo", i == true_one ? issued : 0};
+        wf_revoked_set(list, e, 3);
+        assert_true(wf_revoked_has(list, cert, &jo));
+    }
     X509_free(cert);
     wf_revoked_free(list);
     testcert_remove(&dir);
