@@ -367,13 +367,12 @@ static void on_message(void *ctx, uint64_t from, const struct wf_msg *m)
     if (n->dead || n->stopping || from == n->opts.id)
         return;
     peer = peer_get(n, from);
-    if (!peer || !peer->member) { // a stranger: its messages have no effect here
+    if (!peer || !peer->member ||
+        roll_shuns(n, peer)) { // a stranger's messages have no effect here
         if (m->kind == WF_MSG_STATUS)
             roll_compare(n, from, &m->status.roll);
         return;
     }
-    if (roll_shuns(n, peer))
-        return;
     peer->heard_ms = node_now_ms(n);
     roll_met(n);
     uint64_t wary_ms = n->peers->wary_ms;

@@ -44,8 +44,8 @@ struct peer {
     uint8_t told[WF_HASH_SIZE]; // hash of the news in its last MEMBERS message
     uint64_t told_ms;           // when that message arrived
     uint64_t changed_ms;        // when its news last differed from the news before; 0: never
-    unsigned stories; // how many different rolls it has told since we met, before we listen
-    bool accused;     // another member has told a newer roll without it
+    unsigned lists;             // how many of peers.lists it has told
+    bool accused;               // another member has told a newer roll without it
     struct peer_step step;
     struct peer_clock clock;
     struct peer_round round;
@@ -53,7 +53,7 @@ struct peer {
     struct peer_images images;
 };
 
-enum { PEERS_MAX = 2 * WF_MEMBERS_MAX, STORIES_MAX = 2 };
+enum { PEERS_MAX = 2 * WF_MEMBERS_MAX, LISTS_EACH = 3 };
 
 // The newest committed membership that this node knows.
 struct roll {
@@ -89,8 +89,9 @@ struct peers {
     bool listens;         // messages from members have an effect
     bool warned;          // it is logged that members do not agree on who may speak
     // The lists of revoked certificates that were told before we listen, and their highest index.
-    struct wf_bytes lists[STORIES_MAX * WF_MEMBERS_MAX];
+    struct wf_bytes lists[LISTS_EACH * WF_MEMBERS_MAX];
     unsigned n_lists;
+    bool heard_story; // any roll was told
     uint64_t lists_index;
     uint64_t wary_ms; // since when all that was told against anybody is in force; 0: it is not
     bool was_wary;    // and our log has not caught up since

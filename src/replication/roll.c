@@ -305,12 +305,12 @@ void roll_free(struct wf_node *n)
 
 static void meet_again(struct wf_node *n)
 {
-    n->peers->listens = n->peers->warned = false;
+    n->peers->listens = n->peers->warned = n->peers->heard_story = false;
     n->peers->met_ms = node_now_ms(n);
     n->peers->wary_ms = n->peers->lists_index = 0;
     roll_free(n);
     for (unsigned i = 0; i < n->peers->n; i++) {
-        n->peers->all[i].stories = 0;
+        n->peers->all[i].lists = 0;
         n->peers->all[i].accused = false;
     }
 }
@@ -341,27 +341,37 @@ static bool warn_of_claims(const struct wf_node *n)
     return any;
 }
 
-// Notes whom a roll shuts out that is told before we listen. Who tells one roll after the other is not
-// one machine, or lies.
+static bool is_noted(const struct peers *all, struct wf_bytes list)
+{
+    for (unsigned i = 0; i < all->n_lists; i++)
+        if (all->lists[i].len == list.len && memcmp(all->lists[i].data, list.data, list.len) == 0)
+            return true;
+    return false;
+}
+
+// Notes whom a roll shuts out that is told before we listen. Who tells more lists than there is room
+// for is shut out himself.
 static void note_story(struct wf_node *n, struct peer *by, const struct wf_msg_members *m)
 {
     struct peers *all = n->peers;
-    struct wf_roll_index ours = roll_index(n);
     struct roll theirs;
-    void *list;
 
-    if (m->newest.index > ours.members && take_bytes(&theirs, &m->newest))
+    all->heard_story = true;
+    if (m->newest.index > roll_index(n).members && take_bytes(&theirs, &m->newest))
         for (unsigned i = 0; i < all->n; i++)
             all->all[i].accused |=
                 find(&all->roll, all->all[i].id) && !find(&theirs, all->all[i].id);
-    by->accused |= ++by->stories > STORIES_MAX;
-    if (by->stories > STORIES_MAX || m->revoked_at <= revoked_own(n) ||
-        all->n_lists == sizeof all->lists / sizeof *all->lists)
+    if (m->revoked_at <= revoked_own(n) || m->revoked.len == 0 || is_noted(all, m->revoked))
         return;
-    list = wf_need(malloc(m->revoked.len + 1), "a list of revoked certificates");
-    if (m->revoked.len > 0)
-        memcpy(list, m->revoked.data, m->revoked.len);
-    all->lists[all->n_lists++] = (struct wf_bytes){list, m->revoked.len};
+    if (by->lists == LISTS_EACH || all->n_lists == sizeof all->lists / sizeof *all->lists) {
+        by->accused = true;
+        return;
+    }
+    void *list = wf_need(malloc(m->revoked.len), "a list of revoked certificates");
+
+    by->lists++;
+    all->lists[all->n_lists++] =
+        (struct wf_bytes){memcpy(list, m->revoked.data, m->revoked.len), m->revoked.len};
     all->lists_index = MAX(all->lists_index, m->revoked_at);
 }
 
@@ -370,12 +380,7 @@ static void be_wary(struct wf_node *n)
 {
     const struct wf_revocations *r = n->opts.revocations;
     struct peers *all = n->peers;
-    bool any = false;
 
-    for (unsigned i = 0; i < all->n; i++)
-        any |= all->all[i].stories > 0;
-    if (!any)
-        return;
     all->was_wary = true;
     all->wary_ms = all->believed_ms = node_now_ms(n);
     if (r && all->n_lists > 0 && r->believe(r->ctx, all->lists, all->n_lists))
@@ -391,7 +396,7 @@ bool roll_listens(struct wf_node *n)
 {
     if (!n->peers->listens && heard_enough(n)) {
         n->peers->listens = true;
-        if (warn_of_claims(n))
+        if (warn_of_claims(n) && n->peers->heard_story)
             be_wary(n);
         roll_free(n);
     }
@@ -447,8 +452,6 @@ static bool contradicts_itself(struct wf_node *n, struct peer *by, const struct 
     uint8_t told[WF_HASH_SIZE];
 
     hash_news(n, m, told);
-    if (!n->peers->listens && (by->stories == 0 || memcmp(told, by->told, sizeof told) != 0))
-        note_story(n, by, m);
     if (by->told_ms >= n->peers->met_ms && memcmp(told, by->told, sizeof told) != 0)
         by->changed_ms = node_now_ms(n);
     memcpy(by->told, told, sizeof told);
@@ -598,6 +601,8 @@ void roll_told(struct wf_node *n, uint64_t from, const struct wf_msg_members *m)
     struct wf_roll_index ours = roll_index(n), theirs = {m->newest.index, m->revoked_at};
     struct roll next = {.begun = true, .told = true};
 
+    if (!n->peers->listens)
+        note_story(n, peer_get(n, from), m);
     if (!is_newer(n, &theirs) || is_led(n) || !is_agreed(n, peer_get(n, from), m))
         return;
     bool others = theirs.members > ours.members && read_members(n, &m->newest, &next);
