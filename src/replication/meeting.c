@@ -36,12 +36,12 @@ bool meeting_waits(const struct wf_node *n, char missing[WF_NODE_NAME_MAX + 1])
     return false;
 }
 
-// Returns true if m shows that the cluster has begun. Its sender leads or has entries of a leader,
-// so all first members had met, including this node.
+// Returns true if m shows that the cluster has begun. Its sender is past term 1, which takes the
+// consent of a majority that has met all first members, including this node.
 static bool has_begun(const struct wf_msg *m)
 {
     return m->kind == WF_MSG_APPEND || m->kind == WF_MSG_INSTALL || m->kind == WF_MSG_TIMEOUT_NOW ||
-           (m->kind == WF_MSG_VOTE && m->vote.last_term > 1);
+           (m->kind == WF_MSG_VOTE && m->vote.term > 1u + m->vote.pre_vote);
 }
 
 bool meeting_heeds(const struct wf_node *n, const struct wf_msg *m)
