@@ -275,6 +275,8 @@ def main():
     print()
     if options.scenarios == NO_QUORUM:
         return show_pages(results)
+    if all(len(result["gaps_ms"]) < 100 for result in results):
+        print("With fewer than 100 rounds, p99 is the worst one.")
     for name in options.scenarios:
         for result in results:
             if result["scenario"] == name:
