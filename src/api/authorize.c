@@ -165,7 +165,9 @@ int wf_identify(struct wf_api *api, const struct wf_credential *shown,
             *out = *who.name ? &api->identities->refused : NULL;
             return rc;
         }
-        *s = (struct slot){*shown, access, wf_api_now(api) + FRESH_NS, who};
+        // A pinned reader may see a state from before that count of changes.
+        bool keep = !wf_state_reader_pinned(api->reader);
+        *s = (struct slot){*shown, access, keep ? wf_api_now(api) + FRESH_NS : 0, who};
     }
     if (shown->kind == 't')
         wf_note_token_use(api, &s->who);

@@ -157,11 +157,16 @@ int wf_state_reader_pin(struct wf_state_reader *r, struct wf_state_view *out, st
     return rc;
 }
 
+bool wf_state_reader_pinned(const struct wf_state_reader *r)
+{
+    return sqlite3_get_autocommit(r->db->conn) == 0;
+}
+
 void wf_state_reader_unpin(struct wf_state_reader *r)
 {
     struct wf_err ignored; // a failure is reported by the next query
 
-    if (sqlite3_get_autocommit(r->db->conn) == 0)
+    if (wf_state_reader_pinned(r))
         wf_db_run(r->db, "COMMIT", "");
     (void)wf_reader_finish(r, WF_OK, &ignored);
 }

@@ -206,6 +206,7 @@ int wf_state_reader_view(struct wf_state_reader *r, struct wf_state_view *out, s
 // within one turn of the loop, because checkpoints wait for it.
 int wf_state_reader_pin(struct wf_state_reader *r, struct wf_state_view *out, struct wf_err *err);
 void wf_state_reader_unpin(struct wf_state_reader *r);
+bool wf_state_reader_pinned(const struct wf_state_reader *r);
 
 // Answers a read request such as GetIncidentRequest. *response belongs to the reader and stays until
 // its next call. The caller sets the `read` field, and the caller's name in an overview. Handles

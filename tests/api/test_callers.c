@@ -4,6 +4,8 @@
 #include <stdlib.h>
 #include <string.h>
 
+#include "api/authorize.h"
+#include "api/context.h"
 #include "api/refusals.h"
 #include "check.h"
 #include "watchfire/v1/access.pb-c.h"
@@ -210,6 +212,27 @@ static void a_token_ends_when_it_is_revoked(void **state)
     assert_int_equal(status, 401);
 }
 
+// A batch of reads looks at its callers again while it holds the state as it was.
+static void a_lookup_in_an_older_state_is_not_remembered(void **state)
+{
+    struct world *w = *state;
+    char secret[64], id[32], body[64];
+    struct wf_credential shown = {.kind = 't'};
+    const struct wf_principal *who;
+    struct wf_state_view view;
+    struct wf_err err;
+    world_token(w, "ROLE_VIEWER", secret, id);
+    wf_token_hash(secret, shown.token);
+    assert_int_equal(wf_state_reader_pin(w->api->reader, &view, &err), WF_OK);
+    int status;
+    snprintf(body, sizeof body, "{\"id\":\"%s\"}", id);
+    world_text(w, ACCESS "RevokeToken", NULL, body, &status);
+    assert_int_equal(status, 200);
+    assert_int_equal(wf_identify(w->api, &shown, &who, &err), WF_OK);
+    wf_state_reader_unpin(w->api->reader);
+    assert_int_equal(wf_identify(w->api, &shown, &who, &err), WF_UNAUTHENTICATED);
+}
+
 static void a_node_that_has_not_caught_up_vouches_for_nobody(void **state)
 {
     struct world *w = *state;
@@ -379,6 +402,7 @@ int main(void)
         TEST(a_refusal_is_recorded_whatever_it_is_about),
         TEST(a_scoped_token_makes_none_beyond_its_scopes),
         TEST(a_token_ends_when_it_is_revoked),
+        TEST(a_lookup_in_an_older_state_is_not_remembered),
         TEST(a_node_that_has_not_caught_up_vouches_for_nobody),
         TEST(a_repeated_creation_names_the_token_whose_secret_is_gone),
         TEST(a_token_made_with_a_token_is_revoked_with_it),
