@@ -2,7 +2,9 @@
 #include "state/owners.h"
 
 #include "pager/signal.h"
+#include "state/contacts.h"
 #include "state/ledger.h"
+#include "state/policy.h"
 #include "state/things.h"
 
 // Whose the calls are. No user can have this name.
@@ -29,6 +31,30 @@ const Wf__Service *wf_owners(struct wf_db *db, struct wf_arena *a, struct wf_cho
     return NULL;
 }
 
+static bool rings(struct wf_op *op, const struct wf_chosen *c)
+{
+    for (size_t i = 0; i < c->n; i++)
+        if (wf_contacts_reach(&op->s->db, op->arena, c->user[i], WF__URGENCY__HIGH))
+            return true;
+    return false;
+}
+
+// True if no step of the service's policy can wake anybody, and an admin can be woken.
+static bool admins_step_in(struct wf_op *op, const Wf__Service *s, struct wf_chosen *admins)
+{
+    const Wf__Policy *policy = wf_policy_of(&op->s->db, op->arena, s);
+
+    for (size_t i = 0; i < policy->n_steps; i++) {
+        struct wf_chosen c = {0};
+
+        wf_step_people(&op->s->db, op->arena, policy->steps[i], op->time, &c);
+        if (rings(op, &c))
+            return false;
+    }
+    wf_owners_admins(&op->s->db, op->arena, admins);
+    return rings(op, admins);
+}
+
 void wf_owners_alert(struct wf_op *op, const char *key, bool urgent, const char *summary)
 {
     struct wf_db *db = &op->s->db;
@@ -45,7 +71,8 @@ void wf_owners_alert(struct wf_op *op, const char *key, bool urgent, const char 
     s.severity = urgent ? WF__ALERT_SEVERITY__CRITICAL : WF__ALERT_SEVERITY__WARNING;
     s.ticket = !urgent;
     op->work++;
-    if (service) {
+    if (service && (!urgent || wf_alert_open(db, WF_OWNERS_SERVICE, key) != 0 ||
+                    !admins_step_in(op, service, &admins))) {
         wf_alert_signal(op, &wf_the_pager, service, &s);
         return;
     }

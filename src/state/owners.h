@@ -2,7 +2,7 @@
 // Alerts about the cluster itself, for its owners. The rules:
 //
 // - The service "watchfire" gets them, if it is live and has a policy. Only an admin makes it.
-// - Otherwise they are calls to the admins.
+// - Otherwise they are calls to the admins. So is an urgent one if that policy can wake nobody.
 // - A key has one open alert.
 #ifndef WF_STATE_OWNERS_H
 #define WF_STATE_OWNERS_H

@@ -96,6 +96,17 @@ static void the_service_watchfire_gets_the_alerts_each_day(void **state)
     drain();
 }
 
+static void admins_are_woken_if_the_service_watchfire_can_wake_nobody(void **state)
+{
+    (void)state;
+    contact("ada", "SMS", AFTER(0));
+    steps(STEP("sam", 3600));
+    ok("ada", "create_service", "'service':{'name':'watchfire','policy':'p'}");
+    find(IS("syd", DOWN));
+    until(40);
+    got("30 ada SMS ALT-1");
+}
+
 static void clocks_digests_and_networks_raise_alerts(void **state)
 {
     (void)state;
@@ -180,6 +191,7 @@ int main(void)
         PAGING_TEST(a_lost_region_is_one_event_and_one_page),
         PAGING_TEST(a_restart_wakes_nobody_and_a_spare_is_not_missed),
         PAGING_TEST(the_service_watchfire_gets_the_alerts_each_day),
+        PAGING_TEST(admins_are_woken_if_the_service_watchfire_can_wake_nobody),
         PAGING_TEST(clocks_digests_and_networks_raise_alerts),
         PAGING_TEST(only_the_leader_gives_verdicts),
         PAGING_TEST(a_stand_in_of_a_stand_in_gives_way_to_the_first_voter),
