@@ -129,7 +129,7 @@ static void put_ways(struct page *p)
         "type=\"password\" placeholder=\"wf_…\" autocomplete=\"current-password\" required>\n"
         "<button%s>Log in with the token</button></form>\n"
         "<p class=\"dim\">Or run <code>watchfire login</code> in a terminal, and open "
-        "the link that it prints.</p>\n",
+        "the link that it prints. No terminal? Ask an admin for a link.</p>\n",
         look(p));
 }
 

@@ -39,7 +39,7 @@
         <p class="dim">The groups could not be loaded.</p>
       {/await}
     {:else}
-      <label>{label}{optional && !choices ? ', if you like' : ''}
+      <label>{label}{optional && !choices && !label.endsWith(')') ? ', if you like' : ''}
         {#if choices}
           <select bind:value={answers[i]} required={!optional}>
             {#each choices as [value, text] (value)}<option {value}>{text}</option>{/each}

@@ -3,6 +3,8 @@
 import { Code, ConnectError } from '@connectrpc/connect';
 import { startWorker } from '../../api/worker';
 
+const PATIENCE_MS = 20_000; // a browser that does not reach its push service waits for ever
+
 function refuse(text: string): never {
   throw new ConnectError(text, Code.FailedPrecondition);
 }
@@ -16,7 +18,10 @@ export async function subscribe(permission: NotificationPermission | undefined, 
     refuse('The browser has not taken the service worker. It needs a connection, and a certificate that it believes.'));
   try {
     await (await pushManager.getSubscription())?.unsubscribe();
-    const made = await pushManager.subscribe({ userVisibleOnly: true, applicationServerKey: new Uint8Array(key) });
+    const made = await Promise.race([
+      pushManager.subscribe({ userVisibleOnly: true, applicationServerKey: new Uint8Array(key) }),
+      new Promise<never>((_, fail) => setTimeout(fail, PATIENCE_MS, new Error('it does not answer. Try another network, or add another contact.'))),
+    ]);
     return { endpoint: made.endpoint, p256dh: new Uint8Array(made.getKey('p256dh')!), auth: new Uint8Array(made.getKey('auth')!) };
   } catch (error) {
     refuse(`The browser’s push service has given no subscription: ${(error as Error).message}`);

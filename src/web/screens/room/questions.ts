@@ -35,7 +35,8 @@ export const edges: [IncidentState, string, string][][] = [
 export function changeState(incident: Incident, to: IncidentState): Questionnaire {
   const [, verb] = edges[incident.state].find(([state]) => state === to)!;
   return {
-    title: `${incident.id}: ${verb}`, verb, text: incident.state === RESOLVED ? 'Everybody is told, and you take command.' : 'Everybody is told.',
+    title: `${incident.id}: ${verb}`, verb, text: incident.state === RESOLVED ? 'Everybody is told, and you take command.'
+      : to === RESOLVED ? 'Everybody is told. Its alerts page again until they are resolved, too.' : 'Everybody is told.',
     fields: [{ label: 'Why', optional: true }],
     submit: (reason) => incidents.changeIncidentState({ ...asCommander(incident), from: incident.state, to, reason }),
   };
