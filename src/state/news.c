@@ -229,6 +229,8 @@ void wf_news_put_off(struct wf_op *op, const Wf__Page *p)
     const Wf__Subscriber *s = wf_subscriber_read(db, op->arena, id);
     const Wf__Bulletin *b = wf_bulletin_read(db, op->arena, number);
 
+    if (p->channel == WF__CHANNEL__EMAIL && p->n_attempts == 0)
+        watch_mail(op, p, false);
     wf_news_over(op, p, false);
     if (!s || (!b && s->confirmed))
         return;

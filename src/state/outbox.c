@@ -279,7 +279,7 @@ static void go_on(struct wf_op *op, Wf__Page *p, wf_unix_ms meant, bool rested)
         return;
     }
     const Wf__Provider *provider = wf_way_provider(p, all, providers_for(op, p, all), &pause);
-    if (p->news && pause > 0) {
+    if (p->news && (pause > 0 || (!provider && p->n_attempts == 0))) { // or it is disabled
         wf_news_put_off(op, p);
         finish(op, p, NULL, "");
         return;

@@ -636,6 +636,24 @@ static void mail_that_reaches_nobody_pages_the_owners(void **state)
     recorded("ALT-1");
 }
 
+static void mail_waits_for_a_provider_that_is_disabled(void **state)
+{
+    (void)state;
+    open_to_subscribers();
+    ADD("a@x.example", "");
+    ok("ada", "update_provider", "'provider':{'name':'mail','disabled':true}");
+    POST(1, "ISSUE", "Down.", "");
+    until(601);
+    assert_non_null(alert(1));
+    went_to("");
+    ok("ada", "update_provider", "'provider':{'name':'mail'},'update_mask':'disabled'");
+    until(1500);
+    assert_int_equal(went_to("a@x.example: Down."), 1);
+    assert_int_equal(alert(1)->state, WF__ALERT_STATE__RESOLVED);
+    recorded("INC-1");
+    recorded("ALT-1");
+}
+
 static void one_bad_mailbox_wakes_nobody(void **state)
 {
     (void)state;
@@ -689,6 +707,7 @@ int main(void)
         PAGING_TEST(what_has_not_left_is_tried_again),
         PAGING_TEST(dead_webhooks_hold_up_nobody),
         PAGING_TEST(mail_that_reaches_nobody_pages_the_owners),
+        PAGING_TEST(mail_waits_for_a_provider_that_is_disabled),
         PAGING_TEST(one_bad_mailbox_wakes_nobody),
     };
     return cmocka_run_group_tests(tests, NULL, NULL);
