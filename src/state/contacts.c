@@ -189,6 +189,41 @@ void wf_contact_switch(struct wf_op *op, Wf__Contact *c, bool disabled)
     changed(op, c, disabled ? "An answer by phone disabled" : "An answer by phone enabled");
 }
 
+static int64_t wait_ms(const Wf__ContactRule *r)
+{
+    return r->after ? wf_duration_ms(r->after) : 0;
+}
+
+// Returns the contact's first rule for urgent alerts, or NULL.
+static Wf__ContactRule *first_urgent(const Wf__Contact *c)
+{
+    Wf__ContactRule *first = NULL;
+
+    for (size_t i = 0; i < c->n_rules; i++)
+        if (c->rules[i]->urgency == WF__URGENCY__HIGH &&
+            (!first || wait_ms(c->rules[i]) < wait_ms(first)))
+            first = c->rules[i];
+    return first;
+}
+
+// Nobody has chosen to be paged later, so the person's next contact takes the place of the one that is gone.
+static void move_up(struct wf_op *op, const Wf__Contact *gone)
+{
+    const Wf__ContactRule *was = first_urgent(gone);
+    Wf__Contact *all[WF_CONTACTS_MAX], *next = NULL;
+    size_t n = wf_contacts_of(&op->s->db, op->arena, gone->user, all);
+
+    for (size_t i = 0; i < n; i++)
+        if (first_urgent(all[i]) &&
+            (!next || wait_ms(first_urgent(all[i])) < wait_ms(first_urgent(next))))
+            next = all[i];
+    if (!was || !next || wait_ms(first_urgent(next)) <= wait_ms(was))
+        return;
+    first_urgent(next)->after = was->after;
+    next->own_rules = true;
+    put(op, WF__CONFIG_ACTION__UPDATED, next, "The end of a device's subscription moved up");
+}
+
 void wf_contact_gone(struct wf_op *op, int64_t number)
 {
     Wf__Contact *c = wf_contact_read(&op->s->db, op->arena, number);
@@ -197,6 +232,7 @@ void wf_contact_gone(struct wf_op *op, int64_t number)
         return;
     c->disabled = true;
     changed(op, c, "The end of its subscription disabled");
+    move_up(op, c);
 }
 
 void wf_contact_fall_due(struct wf_op *op, const char *number)

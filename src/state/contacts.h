@@ -34,7 +34,7 @@ bool wf_contacts_have_rule(const Wf__Contact *const *all, size_t n, Wf__Urgency 
 
 // Disables or enables a contact, because its owner has said so on the phone.
 void wf_contact_switch(struct wf_op *op, Wf__Contact *c, bool disabled);
-// Disables a contact whose subscription has ended (state/devices.h).
+// Disables a contact whose subscription has ended (state/devices.h). If it was the first to be paged, the next one is from now on.
 void wf_contact_gone(struct wf_op *op, int64_t number);
 
 // Refuses what does not fit in a user's default_rules.

@@ -87,6 +87,8 @@ static void one_that_has_ended_is_not_asked_again(void **state)
     until(60);
     fire("b");
     until(120);
+    got("60 sam SMS ALT-2"); // and not in an hour
+    assert_int_equal(recorded("moved up"), 1);
 }
 
 int main(void)
