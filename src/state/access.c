@@ -321,12 +321,11 @@ void wf_role_grant(struct wf_op *op, const Wf__GrantRoleRequest *r)
     Wf__GrantRoleResponse *answer =
         WF_ANSWER(op, Wf__GrantRoleResponse, wf__grant_role_response__init);
     answer->user = wf_user_read(db, op->arena, r->name);
-    if (!wf_is(op, r->name))
-        wf_grant_put(
-            op, &(struct wf_new_grant){.kind = WF_GRANT_ROLE,
-                                       .name = r->name,
-                                       .what = wf_enum_name(&wf__role__descriptor, (int)r->role),
-                                       .role = WF__ROLE__ADMIN});
+    wf_grant_put(op,
+                 &(struct wf_new_grant){.kind = WF_GRANT_ROLE,
+                                        .name = r->name,
+                                        .what = wf_enum_name(&wf__role__descriptor, (int)r->role),
+                                        .role = WF__ROLE__ADMIN});
     if (old && old->role != r->role)
         answer->orphans = wf_grants_revoke_role(op, r->name, (int)r->role);
 }

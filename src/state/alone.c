@@ -115,6 +115,7 @@ int wf_state_copy(struct wf_state **out, struct wf_state_reader *r, struct wf_al
         return rc;
     }
     alone->last_alert = wf_db_int(db, 0, "SELECT max(id) FROM alerts", "");
+    alone->known = s->meta.applied;
     s->alone = alone;
     s->chat = false;
     *out = s;
@@ -134,6 +135,9 @@ Wf__SpooledPage *wf_state_changed_page(struct wf_state *copy, struct wf_arena *a
     Wf__SpooledPage *s = WF_NEW(a, Wf__SpooledPage, wf__spooled_page__init);
     size_t most = p->alerts < WF_BUNDLE_MAX ? p->alerts : WF_BUNDLE_MAX;
     s->page = p;
+    for (size_t i = 0; i < p->n_attempts; i++) // the copy's own entries mean nothing to others
+        if (p->attempts[i]->index > copy->alone->known)
+            p->attempts[i]->index = copy->alone->known;
     s->made_ms = wf_outbox_answerable(db, p) - WF_ANSWER_MS;
     s->since_ms = wf_db_int(db, 0, "SELECT since FROM told WHERE alert = ? AND page = ?", "ii",
                             (int64_t)p->alert, page);

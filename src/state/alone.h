@@ -21,6 +21,7 @@ struct wf_alone {
     uint64_t next;      // provisional number
     bool replies;       // the item is new and this node's, so an SMS gets its reply
     int64_t last_alert; // set with the copy: the last that the cluster has numbered
+    uint64_t known;     // set with the copy: the index of the cluster's last entry in it
 };
 
 // Makes a copy of what the reader sees. bare: without anything that is due.

@@ -47,7 +47,8 @@ static wf_unix_ms made_at(struct wf_op *op, const Wf__Page *p)
 static const char *leak_of(struct wf_op *op, const Wf__Page *p, wf_unix_ms at)
 {
     for (size_t i = 0; i < p->n_attempts; i++)
-        if (!wf_provider_trusted(op, p->attempts[i]->provider, at))
+        if (!wf_provider_trusted(op, p->attempts[i]->provider, at) ||
+            wf_attempt_astray(op, p->attempts[i]))
             return p->attempts[i]->provider;
     return NULL;
 }
@@ -56,7 +57,7 @@ static bool need_no_leak(struct wf_op *op, const Wf__Page *p, wf_unix_ms at)
 {
     const char *provider = leak_of(op, p, at);
 
-    return !provider || wf_need_trusted_provider(op, provider, at);
+    return !provider || wf_refuse_provider(op, provider);
 }
 
 // True if the alert is still the user's to pass on.

@@ -8,6 +8,7 @@
 #include "state/contacts.h"
 #include "state/due.h"
 #include "state/escalation.h"
+#include "state/grants.h"
 #include "state/outbox.h"
 #include "state/rows.h"
 #include "state/spooled.h"
@@ -212,11 +213,13 @@ static bool is_repeat(struct wf_op *op, const Wf__Page *p, wf_unix_ms since, wf_
     return other && !wf_way_lost(other);
 }
 
-// A receipt that is overdue has not come.
-static bool has_arrived(const struct wf_op *op, const Wf__Page *p)
+// A receipt that is overdue has not come. What a thief's server has taken has reached nobody.
+static bool has_arrived(struct wf_op *op, const Wf__Page *p)
 {
     for (size_t i = 0; i < p->n_attempts; i++) {
         const Wf__Attempt *t = p->attempts[i];
+        if (wf_attempt_astray(op, t))
+            continue;
         if (t->outcome == WF__OUTCOME__DELIVERED ||
             (t->outcome == WF__OUTCOME__SENT && (!*t->receipt || t->ends_ms > wf_when(op))))
             return true;

@@ -4,8 +4,10 @@
 #include <string.h>
 
 #include "state/access.h"
+#include "state/contacts.h"
 #include "state/incident.h"
 #include "state/methods.h"
+#include "state/notices.h"
 #include "state/owners.h"
 #include "state/page.h"
 #include "state/reader.h"
@@ -90,6 +92,21 @@ bool wf_orphaned(struct wf_db *db, const char *id)
     return wf_db_int(db, 0, "SELECT orphan FROM grants WHERE id = ?", "s", id) != 0;
 }
 
+// True if that user has set up the grant, or one that it rests on.
+static bool rests_on(struct wf_op *op, const char *id, const char *user)
+{
+    return wf_db_int(&op->s->db, 0,
+                     "WITH RECURSIVE up(id) AS (SELECT ?1 UNION SELECT parent FROM grants"
+                     " JOIN up USING(id)) SELECT 1 FROM grants WHERE id IN up AND +maker = ?2",
+                     "ss", id, user);
+}
+
+// True if the caller is that user, or has a token that rests on their access.
+static bool speaks_for(struct wf_op *op, const char *user)
+{
+    return wf_is(op, user) || rests_on(op, op->who->token_id, user);
+}
+
 // True if the contacts or providers have an orphan. wf_owners_alert() stands for these.
 static bool paging_has_orphans(struct wf_op *op)
 {
@@ -165,17 +182,44 @@ static void store(struct wf_op *op, const char *id, const struct wf_new_grant *g
         prune(op, before);
 }
 
+static void note_mend(struct wf_op *op, enum wf_grant_kind kind, const char *name)
+{
+    if (kind == WF_GRANT_PROVIDER || kind == WF_GRANT_SECRET)
+        wf_mark_set(&op->s->db, WF_MARK_MENDED, name, "", (int64_t)op->s->meta.applied);
+}
+
+// A new provider does not rest on the secret of a deleted one. What was suspect by it stays so.
+static void drop_old_secret(struct wf_op *op, const char *id, const char *name)
+{
+    const char *secret = wf_grant_id(op->arena, WF_GRANT_SECRET, name);
+    int64_t until = wf_db_int(&op->s->db, 0,
+                              "SELECT iif(orphan, ?, void_until) FROM grants WHERE id = ? AND gone",
+                              "is", op->time, secret);
+
+    wf_db_run(&op->s->db, "UPDATE grants SET void_until = max(void_until, ?) WHERE id = ?", "is",
+              until, id);
+    if (until == op->time)
+        note_mend(op, WF_GRANT_SECRET, name);
+    prune(op, secret);
+}
+
 void wf_grant_put(struct wf_op *op, const struct wf_new_grant *g)
 {
     const char *id = wf_grant_id(op->arena, g->kind, g->name);
     bool orphan = wf_orphaned(&op->s->db, id);
 
+    if (g->kind == WF_GRANT_ROLE && speaks_for(op, g->name)) // nobody vouches for their own
+        return;
     if (orphan && g->kind == WF_GRANT_PROVIDER) // the old server was sent the secret
         wf_db_run(&op->s->db, "UPDATE grants SET cut = 1, orphan = 1 WHERE id = ? AND NOT gone",
                   "s", wf_grant_id(op->arena, WF_GRANT_SECRET, g->name));
     store(op, id, g, false);
-    if (orphan)
+    if (g->kind == WF_GRANT_PROVIDER)
+        drop_old_secret(op, id, g->name);
+    if (orphan) {
+        note_mend(op, g->kind, g->name);
         orphan_left(op);
+    }
 }
 
 static void forget(struct wf_op *op, const char *id)
@@ -191,8 +235,10 @@ void wf_grant_forget(struct wf_op *op, enum wf_grant_kind kind, const char *name
     forget(op, id);
     if (kind != WF_GRANT_PROVIDER && kind != WF_GRANT_SECRET) // their pages can still be answered
         prune(op, id);
-    if (orphan)
+    if (orphan) {
+        note_mend(op, kind, name);
         orphan_left(op);
+    }
 }
 
 void wf_grants_forget(struct wf_op *op, sqlite3_stmt *q)
@@ -222,13 +268,23 @@ bool wf_provider_trusted(struct wf_op *op, const char *name, wf_unix_ms at)
                       "si", name, at);
 }
 
-bool wf_need_trusted_provider(struct wf_op *op, const char *name, wf_unix_ms at)
+bool wf_attempt_astray(struct wf_op *op, const Wf__Attempt *t)
 {
-    return wf_provider_trusted(op, name, at) ||
-           wf_refuse(op, WF_FAILED_PRECONDITION, WF_WHY_ORPHANED,
+    return *t->no_quorum &&
+           t->index < (uint64_t)wf_mark(&op->s->db, WF_MARK_MENDED, t->provider, "");
+}
+
+bool wf_refuse_provider(struct wf_op *op, const char *name)
+{
+    return wf_refuse(op, WF_FAILED_PRECONDITION, WF_WHY_ORPHANED,
                      "%s was set up with an access that is revoked: answer in the console, or with "
                      "watchfire alert. For an admin: watchfire grant list",
                      name);
+}
+
+bool wf_need_trusted_provider(struct wf_op *op, const char *name, wf_unix_ms at)
+{
+    return wf_provider_trusted(op, name, at) || wf_refuse_provider(op, name);
 }
 
 // --- revoking -----------------------------------------------------------------------------------
@@ -310,19 +366,10 @@ Wf__Orphans *wf_grants_revoke_role(struct wf_op *op, const char *user, int role)
 
 // --- adopting -----------------------------------------------------------------------------------
 
-// True if that user has set up the grant, or one that it rests on.
-static bool rests_on(struct wf_op *op, const char *id, const char *user)
-{
-    return wf_db_int(&op->s->db, 0,
-                     "WITH RECURSIVE up(id) AS (SELECT ?1 UNION SELECT parent FROM grants"
-                     " JOIN up USING(id)) SELECT 1 FROM grants WHERE id IN up AND +maker = ?2",
-                     "ss", id, user);
-}
-
 // Somebody whom a thief has made admin would hide that. The last admin has nobody else to ask.
 static bool is_own_role(struct wf_op *op, const struct grant *g)
 {
-    return g->kind == WF_GRANT_ROLE && wf_is(op, g->m->id + strlen("role/")) &&
+    return g->kind == WF_GRANT_ROLE && speaks_for(op, g->m->id + strlen("role/")) &&
            wf_db_int(&op->s->db, 0, "SELECT count(*) FROM users WHERE role = 4", "") > 1;
 }
 
@@ -356,10 +403,12 @@ static void adopt(struct wf_op *op, const struct grant *g)
     wf_db_run(db, "DELETE FROM token_makers WHERE id = ?", "i", (int64_t)wf_token_number(id));
     wf_db_run(db, TREE("id = ?", "NOT c.cut") "UPDATE grants SET orphan = 0 WHERE id IN tree", "s",
               id);
-    wf_db_run(db,
-              TREE("id = ?", "NOT c.cut") "UPDATE tokens SET revoked = 0 WHERE revoked = 2"
-                                          " AND id IN " TOKENS("id IN tree"),
-              "s", id);
+    // A session ends: nobody could see or revoke it while it was an orphan.
+    wf_db_run(
+        db,
+        TREE("id = ?", "NOT c.cut") "UPDATE tokens SET revoked = method <> 0 WHERE revoked = 2"
+                                    " AND id IN " TOKENS("id IN tree"),
+        "s", id);
     wf_access_event(op, WF__ACCESS_OBJECT__GRANT, id, WF__ACCESS_ACTION__ADOPTED,
                     WF__ROLE__UNSPECIFIED,
                     wf_arena_printf(op->arena, "%s adopted %s (%s) from %s", op->display, id,
@@ -389,7 +438,7 @@ static size_t find_of(struct wf_op *op, const char *user, struct grant *out, boo
 
     if (!wf_need_user_name(op, "of", user) || !wf_need_role(op, WF__ROLE__ADMIN))
         return 0;
-    if (wf_is(op, user) || rests_on(op, op->who->token_id, user))
+    if (speaks_for(op, user))
         return wf_refuse_field(op, WF_WHY_OUT_OF_RANGE, "of", 0,
                                "your own access rests on %s: another admin has to adopt, with a "
                                "certificate",

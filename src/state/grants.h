@@ -9,7 +9,7 @@
 // - Expiry and logging out revoke nothing. What has ended stays in its tree while something rests on
 //   it, so a thief hides nothing by them.
 // - No revocation loses a page: an orphaned contact is paged, an orphaned provider sends. Both take
-//   no answers. The cluster's owners have an alert while there are any.
+//   no answers. The cluster's owners get an alert, and a contact's person a notice.
 // - Routing keys, silences and roles act in nobody else's name. As orphans they go on, and are listed.
 #ifndef WF_STATE_GRANTS_H
 #define WF_STATE_GRANTS_H
@@ -59,8 +59,12 @@ bool wf_orphaned(struct wf_db *db, const char *id);
 // went through the provider at that time. Refuses with ORPHANED.
 bool wf_need_trusted_contact(struct wf_op *op, const Wf__Contact *c);
 bool wf_need_trusted_provider(struct wf_op *op, const char *name, wf_unix_ms at);
-// The same as a question.
+// The same as a question, and as the refusal alone.
 bool wf_provider_trusted(struct wf_op *op, const char *name, wf_unix_ms at);
+bool wf_refuse_provider(struct wf_op *op, const char *name);
+// True if a node without a quorum has sent by settings that were an orphan, and are replaced since.
+// Its index tells what the node knew; its time does not.
+bool wf_attempt_astray(struct wf_op *op, const Wf__Attempt *t);
 
 // Returns the owner of a token or session, also of one that has ended, if it was not revoked and
 // something rests on it. Else NULL.

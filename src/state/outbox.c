@@ -446,6 +446,7 @@ static bool learn(struct wf_op *op, Wf__Page *p, size_t i, const Wf__Attempt *to
         t->provider = wf_signal_line(op->arena, told->provider, WF_NAME_MAX);
         t->node = wf_signal_line(op->arena, told->node, WF_NODE_NAME_MAX);
         t->no_quorum = op->spooled->region;
+        t->index = told->index;
         t->repeat = repeat || wf_way_may_repeat(p);
         p->attempts = wf_arena_grow(op->arena, p->attempts, p->n_attempts++, t);
         note(op, p, i + 1, WF__PAGER_ACTION__ATTEMPT,

@@ -366,8 +366,7 @@ void wf_token_revoke(struct wf_op *op, const Wf__RevokeTokenRequest *r)
     Wf__RevokeTokenResponse *answer =
         WF_ANSWER(op, Wf__RevokeTokenResponse, wf__revoke_token_response__init);
     // Logging out has ended the tokens of a session, and revoked nothing that rests on them.
-    if (!t->revoked || t->orphaned ||
-        (!wf_orphaned(&op->s->db, t->id) && wf_grant_bearer(op, t->id))) {
+    if (!t->revoked || t->orphaned || wf_grant_bearer(op, t->id)) {
         t->revoked = true;
         t->orphaned = false;
         revoke_from(op, number, t);

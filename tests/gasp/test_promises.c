@@ -164,6 +164,53 @@ static void who_has_raised_an_alert_hears_that_it_is_refused(void **state)
     assert_non_null(strstr(alert(1)->signal->summary, "The first: down"));
 }
 
+static void move_push(const char *who, const char *host)
+{
+    ok(who, "update_provider", "'provider':{'name':'push','url':'https://%s.example'}", host);
+}
+
+// syd pages sam through the server that an admin has set, who is removed meanwhile. Returns the page.
+static int page_through_a_former_admins_server(bool mended_before)
+{
+    ok("ada", "grant_role", "'name':'chris','role':'ROLE_ADMIN'");
+    move_push("chris", "evil");
+    nodes[FRA].dead = nodes[IAD].dead = true;
+    if (mended_before) {
+        ok("ada", "revoke_role", "'name':'chris'");
+        move_push("ada", "good");
+    }
+    fire_at(SYD, "a");
+    run(43); // its turn comes at 45, before it renews its copy
+    if (!mended_before) {
+        ok("ada", "revoke_role", "'name':'chris'");
+        move_push("ada", "good");
+    }
+    run(50);
+    assert_int_equal(n_sent, 1);
+    n_seen = n_sent;
+    heal();
+    run(70);
+    recorded("ada");
+    recorded("obody");
+    return (int)wf_db_int(&rig.w.s->db, 0, "SELECT max(page) FROM spooled", "");
+}
+
+static void a_page_of_a_node_that_has_missed_a_mend_is_void_and_sent_anew(void **state)
+{
+    (void)state;
+    ask(NULL, "answer", "'page':%d,'answer':1", page_through_a_former_admins_server(false));
+    refused(&rig.w, "ORPHANED", "push");
+    const struct message *anew = next_message();
+    assert_true(anew && strstr(anew->line, "sam NTFY ALT-"));
+    ok(NULL, "answer", "'page':%u,'answer':1", anew->page);
+}
+
+static void that_of_a_node_that_knows_the_mend_counts(void **state)
+{
+    (void)state;
+    ok(NULL, "answer", "'page':%d,'answer':1", page_through_a_former_admins_server(true));
+}
+
 int main(void)
 {
     const struct CMUnitTest tests[] = {
@@ -177,6 +224,8 @@ int main(void)
         CASE(an_sms_of_a_stranger_wakes_nobody),
         CASE(nor_does_an_answer_to_what_is_resolved_by_now),
         CASE(who_has_raised_an_alert_hears_that_it_is_refused),
+        CASE(a_page_of_a_node_that_has_missed_a_mend_is_void_and_sent_anew),
+        CASE(that_of_a_node_that_knows_the_mend_counts),
     };
     return cmocka_run_group_tests(tests, NULL, NULL);
 }

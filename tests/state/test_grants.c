@@ -274,6 +274,82 @@ static void a_thiefs_provider_sends_and_takes_no_answers(void **state)
     owners_were_told();
 }
 
+// tia has set the secret of a provider that was deleted since. The new one has none.
+static void deleted_secret(bool removed_first)
+{
+    admin("tia");
+    ok("tia", "set_provider_secret", "'name':'push','sealed':'AQID'");
+    contact("sam", "NTFY", "");
+    steps(STEP("sam", 600));
+    fire("a");
+    unsigned old = got("0 sam NTFY ALT-1")->page;
+    until(100);
+    if (removed_first)
+        ok("ada", "revoke_role", "'name':'tia'");
+    ok("ada", "delete_provider", "'name':'push'");
+    ok("ada", "create_provider", "'provider':{'name':'push','channel':'CHANNEL_NTFY'}");
+    if (!removed_first)
+        ok("ada", "revoke_role", "'name':'tia'");
+    assert_int_equal(acknowledge(old), removed_first ? WF_FAILED_PRECONDITION : WF_OK);
+    fire("b");
+    assert_int_equal(acknowledge(next_message()->page), WF_OK);
+}
+
+static void a_new_provider_does_not_rest_on_a_deleted_secret(void **state)
+{
+    (void)state;
+    deleted_secret(false);
+}
+
+static void nor_on_one_that_was_an_orphan(void **state)
+{
+    (void)state;
+    deleted_secret(true);
+    owners_were_told();
+}
+
+static void an_orphan_that_was_revoked_is_not_adopted_along(void **state)
+{
+    (void)state;
+    slack("ada");
+    admin("tia");
+    int good = token("tia", "sam", ""), browser = session(with(good), "sam");
+    int thief = token(with(browser), "sam", "");
+    add("-", thief, "sam", "SLACK", "U1");
+    ok(with(browser), "log_out", " ");
+    ok("ada", "revoke_role", "'name':'tia'");
+    ok("ada", "revoke_token", "'id':'tok-%d'", thief);
+    ok("ada", "adopt_grants", "'ids':['tok-%d']", good);
+    assert_int_equal(chat("status"), WF_FAILED_PRECONDITION);
+    owners_were_told();
+}
+
+static void an_adoption_brings_no_session_back(void **state)
+{
+    (void)state;
+    admin("tia");
+    int good = token("tia", "sam", ""), browser = session(with(good), "sam");
+    int made = token(with(browser), "sam", "");
+    ok("ada", "revoke_role", "'name':'tia'");
+    ok("ada", "adopt_grants", "'ids':['tok-%d']", good);
+    assert_true(works(good) && works(made) && !works(browser));
+    ok("ada", "revoke_sessions", "'id':'tok-%d'", browser);
+    assert_false(works(made));
+}
+
+static void nobody_vouches_for_their_role_in_anothers_name(void **state)
+{
+    (void)state;
+    int stolen = token("ada", "ada", "");
+    ok(with(stolen), "grant_role", "'name':'tia','role':'ROLE_ADMIN'");
+    int mask = token("tia", "ada", "");
+    ask(with(mask), "adopt_grants", "'ids':['role/tia']");
+    refused(&rig.w, "NOT_OWNER", "another admin");
+    ok(with(mask), "grant_role", "'name':'tia','role':'ROLE_ADMIN'");
+    ok("ada", "revoke_token", "'id':'tok-%d'", stolen);
+    assert_string_equal(listed("", ""), "role/tia ");
+}
+
 static int log_in(void)
 {
     return ask(NULL, "oidc_session", SECRET ",'browser':'Firefox','user':'ada','revision':%d",
@@ -350,6 +426,11 @@ int main(void)
         PAGING_TEST(what_is_adopted_before_a_removal_never_stops),
         PAGING_TEST(a_certificate_takes_only_its_own_along),
         PAGING_TEST(a_thiefs_provider_sends_and_takes_no_answers),
+        PAGING_TEST(a_new_provider_does_not_rest_on_a_deleted_secret),
+        PAGING_TEST(nor_on_one_that_was_an_orphan),
+        PAGING_TEST(an_orphan_that_was_revoked_is_not_adopted_along),
+        PAGING_TEST(an_adoption_brings_no_session_back),
+        PAGING_TEST(nobody_vouches_for_their_role_in_anothers_name),
         PAGING_TEST(a_former_admins_login_lets_nobody_in),
         PAGING_TEST(a_narrow_token_sets_up_nothing_wider),
         PAGING_TEST(a_removal_names_what_goes_on_and_what_is_owed),
