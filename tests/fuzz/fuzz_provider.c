@@ -10,6 +10,15 @@
 
 int LLVMFuzzerTestOneInput(const uint8_t *data, size_t size);
 
+// The browser of RFC 8291, section 5.
+static uint8_t p256dh[] = {0x04, 0x25, 0x71, 0xb2, 0xbe, 0xcd, 0xfd, 0xe3, 0x60, 0x55, 0x1a,
+                           0xaf, 0x1e, 0xd0, 0xf4, 0xcd, 0x36, 0x6c, 0x11, 0xce, 0xbe, 0x55,
+                           0x5f, 0x89, 0xbc, 0xb7, 0xb1, 0x86, 0xa5, 0x33, 0x39, 0x17, 0x31,
+                           0x68, 0xec, 0xe2, 0xeb, 0xe0, 0x18, 0x59, 0x7b, 0xd3, 0x04, 0x79,
+                           0xb8, 0x6e, 0x3c, 0x8f, 0x8e, 0xce, 0xd5, 0x77, 0xca, 0x59, 0x18,
+                           0x7e, 0x92, 0x46, 0x99, 0x0d, 0xb6, 0x82, 0x00, 0x8b, 0x0e},
+               auth[16];
+
 static void compose(struct wf_arena *a, Wf__Channel channel, const char *text)
 {
     struct sample s;
@@ -26,7 +35,16 @@ static void compose(struct wf_arena *a, Wf__Channel channel, const char *text)
         s.page.kind = WF__PAGE_KIND__CHAT;
         s.page.post = &post;
     }
+    Wf__PushSubscription to = WF__PUSH_SUBSCRIPTION__INIT;
+    to.endpoint = "https://push.example.net/1";
+    to.p256dh = (ProtobufCBinaryData){sizeof p256dh, p256dh};
+    to.auth = (ProtobufCBinaryData){sizeof auth, auth};
+    s.d.subscription = &to;
+    static struct wf_pager_key key;
+    if (!*key.fingerprint)
+        wf_pager_key_init(&key, (const uint8_t[WF_HASH_SIZE]){1});
     struct wf_letter l = sample_letter(&s, a);
+    l.key = &key;
     wf_carrier_of(channel)->send(&l, &e, &f);
     WF_ASSERT(!f.outcome); // no text keeps a page from leaving
     WF_ASSERT(!strpbrk(l.words.title, "\r\n"));
