@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 #include "state/search.h"
 
+#include <pthread.h>
 #include <inttypes.h>
 #include <stdio.h>
 #include <string.h>
@@ -58,7 +59,12 @@ static int open_file(struct wf_search *x, const char *path, struct wf_err *err)
         wf_db_close(&x->db);
         return wf_fail(err, WF_RESOURCE_EXHAUSTED, "out of memory opening %s", path);
     }
+    // Of two that give a new file its journal at once, SQLite refuses one without waiting.
+    static pthread_mutex_t one_at_a_time = PTHREAD_MUTEX_INITIALIZER;
+
+    pthread_mutex_lock(&one_at_a_time);
     wf_db_exec(&x->db, "PRAGMA journal_mode = WAL");
+    pthread_mutex_unlock(&one_at_a_time);
     wf_db_exec(&x->db, "PRAGMA synchronous = NORMAL");
     make_tables(&x->db);
     rc = wf_db_fault(&x->db, err);
