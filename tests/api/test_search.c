@@ -83,6 +83,7 @@ static void a_large_search_takes_several_places(void **state)
     struct wf_exchange *all[N];
     for (size_t i = 0; i < sizeof body; i++)
         body[i] = "\n\1x"[i % 3];
+    memcpy(body, "\n\x80\0", 3); // a padded length: the library reads this, with more for each copy
     sqlite3 *db = hold_index(w);
     for (int i = 0; i < N; i++) {
         all[i] = fake_new("POST", "/watchfire.v1." SEARCH, 20);

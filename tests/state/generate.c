@@ -385,7 +385,8 @@ static struct wf_bytes command(struct generator *g)
     c.fingerprint.data = print;
     c.fingerprint.len = sizeof print;
     struct wf_bytes packed = pack(g, &c.base);
-    if (generate_below(g, 25) == 0)
+    // Another bit in a migration's version rightly stops the machine.
+    if (generate_below(g, 25) == 0 && c.request_case != WF__COMMAND__REQUEST_MIGRATE)
         damage(g, &packed);
     return packed;
 }
