@@ -13,6 +13,8 @@
 #include "state/due.h"
 #include "state/escalation.h"
 #include "state/grants.h"
+#include "state/ledger.h"
+#include "state/notices.h"
 #include "state/outbox.h"
 #include "state/refuse.h"
 #include "state/rows.h"
@@ -228,14 +230,37 @@ void wf_answer_page(struct wf_op *op, const Wf__AnswerCommand *c)
     WF_ANSWER(op, Wf__AnswerResult, wf__answer_result__init)->text = text;
 }
 
+// Records an answer that gets no reply of ours and does not count, and tells its person. A private
+// copy leaves that to the merge.
+static void tell_of_orphan(struct wf_op *op, const char *user, const char *answer)
+{
+    const Wf__SpoolItem *spooled = op->spooled;
+    const char *text = wf_arena_printf(op->arena,
+                                       "%s's %s does NOT count: it rests on a revoked access. Use "
+                                       "the console, and see watchfire grant list",
+                                       user, answer);
+
+    if (op->s->alone)
+        return;
+    wf_ledger_put(op, &wf_the_pager, 0, wf_ledger_record(op, WF__PAGER_ACTION__NOBODY, 0), text);
+    op->spooled = NULL; // the notice is the cluster's own doing
+    wf_notices_warn(op, user, text);
+    op->spooled = spooled;
+}
+
 void wf_answer_tap(struct wf_op *op, Wf__Page *p)
 {
     struct wf_db *db = &op->s->db;
     const Wf__Actor *by = actor_of(op, p->user);
     const Wf__Contact *c = wf_contact_read(db, op->arena, (int64_t)p->contact);
 
-    if (by && p->kind == WF__PAGE_KIND__ALERT && wf_outbox_answerable(db, p) > op->time && c &&
-        !wf_orphaned(db, c->id) && !leak_of(op, p, made_at(op, p)))
+    if (!by || p->kind != WF__PAGE_KIND__ALERT || wf_outbox_answerable(db, p) <= op->time || !c)
+        return;
+    if (wf_orphaned(db, c->id) || leak_of(op, p, made_at(op, p)))
+        tell_of_orphan(
+            op, p->user,
+            wf_arena_printf(op->arena, "tap on %s", wf_alert_id(op->arena, (int64_t)p->alert)));
+    else
         answer_all(op, p, by, WF__ANSWER__ACKNOWLEDGE, &(uint32_t){0});
 }
 
@@ -363,8 +388,11 @@ void wf_answer_sms(struct wf_op *op, const Wf__ReplyCommand *cmd)
     bool genuine = wf_provider_trusted(op, provider->name, op->time);
     bool trusted = genuine && !wf_orphaned(&op->s->db, c->id);
     if (r.kind == WF_REPLY_STOP || r.kind == WF_REPLY_START) { // the carrier confirms these
-        if (r.kind == WF_REPLY_STOP ? genuine : trusted)
-            wf_contact_switch(op, c, r.kind == WF_REPLY_STOP);
+        bool stop = r.kind == WF_REPLY_STOP;
+        if (stop ? genuine : trusted)
+            wf_contact_switch(op, c, stop);
+        else if (!c->disabled == stop && may_idle(op, contact))
+            tell_of_orphan(op, c->user, stop ? "STOP by SMS" : "START by SMS");
         return;
     }
     if (!by || c->disabled || provider->one_way)

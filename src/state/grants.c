@@ -309,6 +309,37 @@ bool wf_grants_have_sessions(struct wf_op *op, const char *owner)
 #define CUT(which) "UPDATE grants SET cut = 1, orphan = iif(orphan, orphan, 2) WHERE " which
 #define FRESH      "orphan <> 0 AND orphan = 2" // the first half is for the index
 
+// Raises the owners' alert, and sends a notice to the admins whom that may miss and to the people of
+// the fresh orphans among the contacts: to WF_PAGED_MAX in all.
+static void tell_of_orphans(struct wf_op *op)
+{
+    static const char summary[] =
+        "Contacts or providers were set up with an access that is revoked. "
+        "They get pages, and take no answers: see watchfire grant list";
+    static const char yours[] =
+        "A contact of yours cannot answer pages: it was added with an access "
+        "that is revoked. Answer in the console, and see watchfire grant list";
+    struct wf_chosen admins = {0}, told = {0};
+    struct wf_db *db = &op->s->db;
+    bool service = wf_owners(db, op->arena, &admins) != NULL;
+
+    wf_owners_alert(op, ALERT_KEY, false, summary);
+    if (service)
+        wf_owners_admins(db, op->arena, &admins);
+    for (size_t i = 0; i < admins.n; i++)
+        if (service || !wf_contacts_reach(db, op->arena, admins.user[i], WF__URGENCY__LOW))
+            wf_choose(op->arena, &told, &admins.user[i], 1, summary);
+    sqlite3_stmt *q = wf_db_query(
+        db, "SELECT owner FROM grants WHERE " FRESH " AND kind = 6 AND gone = 0 ORDER BY n", "");
+    while (told.n < WF_PAGED_MAX && wf_db_next(db, q)) {
+        const char *owner = wf_arena_text(op->arena, wf_db_text(q, 0));
+        wf_choose(op->arena, &told, &owner, 1, yours);
+    }
+    wf_db_done(q);
+    for (size_t i = 0; i < told.n; i++)
+        wf_notices_warn(op, told.user[i], told.why[i]);
+}
+
 static Wf__Orphans *settle(struct wf_op *op)
 {
     Wf__Orphans *o = WF_NEW(op->arena, Wf__Orphans, wf__orphans__init);
@@ -329,11 +360,9 @@ static Wf__Orphans *settle(struct wf_op *op)
         else
             o->more++;
     }
-    wf_db_run(db, "UPDATE grants SET orphan = 1 WHERE " FRESH, "");
     if (pages)
-        wf_owners_alert(op, ALERT_KEY, false,
-                        "Contacts or providers were set up with an access that is revoked. They "
-                        "get pages, and take no answers: see watchfire grant list");
+        tell_of_orphans(op);
+    wf_db_run(db, "UPDATE grants SET orphan = 1 WHERE " FRESH, "");
     return o->n_grants > 0 ? o : NULL;
 }
 

@@ -94,12 +94,28 @@ static bool answer_has(const char *text)
     return memmem(rig.w.result->response.data, rig.w.result->response.len, text, strlen(text));
 }
 
+static void next_has(const char *words)
+{
+    const struct message *m = next_message();
+
+    if (!m || !strstr(m->line, words))
+        fail_msg("%s", m ? m->line : "nothing");
+}
+
+#define SAM_IS_TOLD(channel) next_has("sam " channel " A contact of yours cannot answer")
+
 // ada has no contact, so the owners' alert reaches nobody.
 static void owners_were_told(void)
 {
     assert_true(recorded("set up with an access that is revoked") > 0);
     recorded("ada");
     recorded("obody");
+}
+
+static const char *no_report(const char *node, const char *provider)
+{
+    (void)node, (void)provider;
+    return NULL;
 }
 
 static void a_former_admins_chat_account_commands_nothing(void **state)
@@ -109,8 +125,11 @@ static void a_former_admins_chat_account_commands_nothing(void **state)
     admin("tia");
     int id = add("tia", 0, "sam", "SLACK", "U1");
     assert_int_equal(chat("status"), WF_OK);
+    rig.outcome = no_report; // it would take the answer's place
     ok("ada", "revoke_role", "'name':'tia'");
+    rig.outcome = NULL;
     assert_true(answer_has("SLACK of sam") && answer_has("watchfire contact delete con-"));
+    SAM_IS_TOLD("SLACK");
     chat("status");
     refused(&rig.w, "ORPHANED", "grant adopt con-");
     ask("ricardo", "adopt_grants", "'ids':['con-%d']", id);
@@ -140,6 +159,7 @@ static void an_orphaned_phone_is_paged_and_cannot_answer(void **state)
     fire("a");
     unsigned before = got("0 sam SMS ALT-1")->page;
     ok("sam", "revoke_token", "'id':'tok-%d'", stolen);
+    SAM_IS_TOLD("SMS");
     acknowledge(before);
     refused(&rig.w, "ORPHANED", "cannot answer");
     sms_from("sam", "close");
@@ -150,7 +170,50 @@ static void an_orphaned_phone_is_paged_and_cannot_answer(void **state)
     assert_non_null(strstr(next_message()->line, "sam SMS ALT-"));
     sms_from("sam", "STOP");
     sms_from("sam", "START");
+    assert_int_equal(recorded("START by SMS does NOT count"), 1);
     assert_int_equal(ask("sam", "test_contact", "'contact_id':''"), WF_FAILED_PRECONDITION);
+    owners_were_told();
+}
+
+static void an_admin_without_a_rule_for_low_urgency_is_told(void **state)
+{
+    (void)state;
+    contact("ada", "SMS", "");
+    admin("tia");
+    slack("tia");
+    ok("ada", "revoke_role", "'name':'tia'");
+    next_has("ada SMS Contacts or providers were set up");
+    owners_were_told();
+}
+
+static const char *rings(const char *node, const char *provider)
+{
+    (void)node, (void)provider;
+    return "RECEIPT";
+}
+
+static void a_tap_or_a_start_that_does_not_count_is_told(void **state)
+{
+    (void)state;
+    ok("ada", "create_provider", "'provider':{'name':'po','channel':'CHANNEL_PUSHOVER'}");
+    int stolen = token("sam", "sam", "");
+    add("-", stolen, "sam", "PUSHOVER", "uQiRzpo4DXghDmr9QzzfQu27cmVRsG");
+    add("-", stolen, "sam", "SMS", phone_of("sam"));
+    sms_from("sam", "STOP");
+    ok("sam", "revoke_token", "'id':'tok-%d'", stolen);
+    SAM_IS_TOLD("PUSHOVER");
+    sms_from("sam", "START");
+    next_has("sam PUSHOVER sam's START by SMS does NOT count");
+    assert_true(recorded("sam's START by SMS does NOT count") > 0);
+    steps(STEP("sam", 600));
+    rig.outcome = rings;
+    fire("a");
+    unsigned page = got("0 sam PUSHOVER ALT-2")->page;
+    rig.outcome = NULL;
+    ok(NULL, "outcome", "'page':%u,'attempt':1,'outcome':'OUTCOME_DELIVERED'", page);
+    next_has("sam PUSHOVER sam's tap on ALT-2 does NOT count");
+    assert_true(recorded("tap on ALT-2 does NOT count") > 0);
+    assert_int_equal(alert(2)->state, WF__ALERT_STATE__TRIGGERED);
     owners_were_told();
 }
 
@@ -165,6 +228,7 @@ static void logging_out_and_expiry_revoke_nothing_and_hide_nothing(void **state)
     token("sam", "sam", ""); // deletes both
     assert_int_equal(chat("status"), WF_OK);
     ok("sam", "revoke_sessions", "'all':true");
+    SAM_IS_TOLD("SLACK");
     assert_int_equal(chat("status"), WF_FAILED_PRECONDITION);
     int second = session("sam", "sam");
     ok(with(second), "adopt_grants", "'ids':['con-%d']", id);
@@ -172,6 +236,7 @@ static void logging_out_and_expiry_revoke_nothing_and_hide_nothing(void **state)
     ok(with(second), "log_out", " ");
     assert_int_equal(chat("status"), WF_OK);
     ok("sam", "revoke_sessions", "'id':'tok-%d'", second);
+    SAM_IS_TOLD("SLACK");
     assert_int_equal(chat("status"), WF_FAILED_PRECONDITION);
     owners_were_told();
 }
@@ -219,6 +284,7 @@ static void what_is_adopted_before_a_removal_never_stops(void **state)
     assert_true(works(ci) && !works(link));
     assert_int_equal(chat("status"), WF_OK);
     ok("ada", "revoke_token", "'id':'tok-%d'", ci); // the contact has stayed in its tree
+    SAM_IS_TOLD("SLACK");
     assert_int_equal(chat("status"), WF_FAILED_PRECONDITION);
     owners_were_told();
 }
@@ -319,6 +385,7 @@ static void an_orphan_that_was_revoked_is_not_adopted_along(void **state)
     ok(with(browser), "log_out", " ");
     ok("ada", "revoke_role", "'name':'tia'");
     ok("ada", "revoke_token", "'id':'tok-%d'", thief);
+    SAM_IS_TOLD("SLACK");
     ok("ada", "adopt_grants", "'ids':['tok-%d']", good);
     assert_int_equal(chat("status"), WF_FAILED_PRECONDITION);
     owners_were_told();
@@ -421,6 +488,8 @@ int main(void)
         PAGING_TEST(a_former_admins_chat_account_commands_nothing),
         PAGING_TEST(a_chat_has_no_admins_override),
         PAGING_TEST(an_orphaned_phone_is_paged_and_cannot_answer),
+        PAGING_TEST(an_admin_without_a_rule_for_low_urgency_is_told),
+        PAGING_TEST(a_tap_or_a_start_that_does_not_count_is_told),
         PAGING_TEST(logging_out_and_expiry_revoke_nothing_and_hide_nothing),
         PAGING_TEST(a_demoted_admin_does_not_come_back_by_a_token),
         PAGING_TEST(what_is_adopted_before_a_removal_never_stops),
