@@ -17,6 +17,7 @@ struct sim_errand {
     struct life *from, *to;
     struct wf_gasp_way *way; // NULL: a client's
     bool empty, share, decided, over;
+    bool own; // of the way, which ends with its node
     enum wf_gasp_answer answer;
     sim_taken_fn *taken;
     void *ctx;
@@ -123,9 +124,9 @@ static void spool(struct sim *s, struct event *e)
     (void)s;
     if (r->decided || !afloat(r->to))
         return;
-    bool kept = !(r->way && r->way->own) &&
-                wf_gasp_take(r->to->lifeboat->gasp, (struct wf_bytes){r->command, r->len}, &result,
-                             &err) == WF_OK;
+    bool kept =
+        !r->own && wf_gasp_take(r->to->lifeboat->gasp, (struct wf_bytes){r->command, r->len},
+                                &result, &err) == WF_OK;
     decide(r, kept ? WF_GASP_KEPT : WF_GASP_FAILED, result);
 }
 
@@ -147,8 +148,8 @@ static void arrive(struct sim *s, struct event *e)
     if (!afloat(r->to))
         return;
     const struct wf_gasp *g = r->to->lifeboat->gasp;
-    bool own = r->way && r->way->own;
-    bool alone = !r->way ? wf_gasp_diverts(g) : !own && (!wf_gasp_well(g) || wf_gasp_stranded(g));
+    bool alone =
+        !r->way ? wf_gasp_diverts(g) : !r->own && (!wf_gasp_well(g) || wf_gasp_stranded(g));
 
     if (alone) {
         spool(s, e);
@@ -204,6 +205,7 @@ static void offer(struct life *l, struct server *to)
             part->now_ms);
     struct sim_errand *r = by_node(l, to->life, WF__COMMAND__REQUEST_SPOOL, part);
     r->way = way;
+    r->own = way->own;
     r->empty = part->n_items == 0;
     r->share = part->share;
     if (!r->share)
