@@ -214,10 +214,10 @@ _Noreturn static void fill_a_disk(void)
     struct wf_backup_shelf shelf = {.n = 0};
     if (unshare(CLONE_NEWNS) != 0 || mount(NULL, "/", NULL, MS_REC | MS_PRIVATE, NULL) != 0)
         _exit(77);
-    setup(&w, "backups", "size=720k"); // a state of 320 to 520 KiB fits beside one old file only
+    setup(&w, "backups", "size=1620k"); // a state of 420 to 1,020 KiB fits beside one old file only
     w.section.keep = 9;
-    put_old(&w, 5, 200 * 1024);
-    put_old(&w, 3, 200 * 1024);
+    put_old(&w, 5, 600 * 1024);
+    put_old(&w, 3, 600 * 1024);
     start(&w);
     apply(&w);
     look_until(&w, &wf_backup_ages_of(w.backup)->state);
