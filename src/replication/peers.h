@@ -53,7 +53,10 @@ struct peer {
     struct peer_images images;
 };
 
-enum { PEERS_MAX = 2 * WF_MEMBERS_MAX, LISTS_EACH = 3 };
+enum {
+    PEERS_MAX = 2 * WF_MEMBERS_MAX,
+    LISTS_EACH = 16, // an honest member may tell a longer one for each status of the wait
+};
 
 // The newest committed membership that this node knows.
 struct roll {
