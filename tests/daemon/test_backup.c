@@ -96,7 +96,7 @@ static void look_until(struct world *w, const _Atomic wf_unix_ms *time)
 
 static void put_file(const struct world *w, const struct wf_backup_name *name, size_t size)
 {
-    static const char zeros[200 * 1024];
+    static const char zeros[600 * 1024];
     char text[WF_BACKUP_NAME_MAX], path[300];
     wf_backup_name_write(name, text);
     snprintf(path, sizeof path, "%s/%s", w->folder, text);
