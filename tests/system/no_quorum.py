@@ -23,7 +23,7 @@ class Planted(InitCluster):
         super().start_node(node, [
             "prlimit", "--core=0", "env", "LD_PRELOAD=" + PLANTED, "WF_POISON=" + self.poison,
             "ASAN_OPTIONS=verify_asan_link_order=0:" + os.environ.get("ASAN_OPTIONS", ""),
-            "WF_STUCK=%s" % flag(node, "stuck"), "WF_FULL=%s" % flag(node, "full")])
+            "WF_STUCK=%s" % flag(node, "stuck"), "WF_FULL=%s" % flag(node, "full"), "WF_SHORT=%s" % flag(node, "short")])
 
 
 def flag(node, name):
@@ -146,7 +146,7 @@ with Planted() as c:
 
     step("on short disks one sender's noise is spooled, and other alerts and their answers pass it by")
     for node in c.nodes:
-        flag(node, "full").touch()
+        flag(node, "short").touch()
     noise = itertools.count()
     wait_for("last gasp", lambda: send(fra, 8, str(next(noise)), "x" * 8000)
              and "\nwatchfire_last_gasp 1" in ask(fra, "/metrics")[2], 120)
@@ -154,7 +154,7 @@ with Planted() as c:
     answer = ask(fra, page_to("gus")["link"].removeprefix(PUBLIC), "do=ack")
     check(answer[0] == 200 and answer[1] != "node" and "is acknowledged" in answer[2], str(answer))
     for node in c.nodes:
-        flag(node, "full").unlink()
+        flag(node, "short").unlink()
     healed()
 
     step("nodes that start on full disks page, and go on by themselves when there is room")

@@ -5,7 +5,7 @@
 // - Its consensus thread stands still in an entry for as long as the file WF_STUCK is there.
 //   Meanwhile it reaches nobody at 127.0.0.1, but everybody by the public address 127.0.0.2.
 // - Its disk has no room for as long as the file WF_FULL is there: the state's files are
-//   not made, and do not grow.
+//   not made, and do not grow. With the file WF_SHORT it only says that it has none.
 #include <dlfcn.h>
 #include <errno.h>
 #include <fcntl.h>
@@ -64,7 +64,7 @@ int connect(int fd, __CONST_SOCKADDR_ARG address, socklen_t len)
 int statvfs(const char *path, struct statvfs *out)
 {
     int rc = REAL(statvfs)(path, out);
-    if (is_there("WF_FULL"))
+    if (is_there("WF_FULL") || is_there("WF_SHORT"))
         out->f_bavail = out->f_bfree = 0;
     return rc;
 }
