@@ -18,12 +18,7 @@ void wf_get_overview(struct wf_api *api, struct wf_call *call, const struct wf_p
     actor.kind = (Wf__ActorKind)who->kind;
     actor.role = (Wf__Role)who->role;
     int rc = wf_read_query(api, wf_call_request(call), &now, &err);
-    if (rc == WF_OK) {
-        wf_wire_put_message(&api->scratch, CALLER, &actor.base);
-        rc = wf_read_append_info(&api->scratch, &now, &err);
-    }
     if (rc == WF_OK)
-        wf_call_reply_packed(call, api->scratch.data, api->scratch.len);
-    else
-        wf_api_fail(api, call, &err);
+        wf_wire_put_message(&api->scratch, CALLER, &actor.base);
+    wf_read_reply(api, call, rc, &now, &err);
 }

@@ -134,10 +134,5 @@ void wf_get_contact_card(struct wf_api *api, struct wf_call *call, const struct 
          wf_wire_put_bytes(&api->scratch, KEY_FIELD, key, sizeof key) != WF_OK))
         rc = wf_fail_reason(&err, WF_RESOURCE_EXHAUSTED, WF_WHY_NO_MEMORY,
                             "the node is out of memory: try again");
-    if (rc == WF_OK)
-        rc = wf_read_append_info(&api->scratch, &now, &err);
-    if (rc == WF_OK)
-        wf_call_reply_packed(call, api->scratch.data, api->scratch.len);
-    else
-        wf_api_fail(api, call, &err);
+    wf_read_reply(api, call, rc, &now, &err);
 }

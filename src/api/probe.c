@@ -38,9 +38,8 @@ void wf_get_probe(struct wf_api *api, struct wf_call *call, const struct wf_prin
     Wf__ReadInfo now = *info;
     struct wf_err err;
     (void)who;
-    if (wf_read_query(api, &q->base, &now, &err) == WF_OK && append_days(api, q, &err) == WF_OK &&
-        wf_read_append_info(&api->scratch, &now, &err) == WF_OK)
-        wf_call_reply_packed(call, api->scratch.data, api->scratch.len);
-    else
-        wf_api_fail(api, call, &err);
+    int rc = wf_read_query(api, &q->base, &now, &err);
+    if (rc == WF_OK)
+        rc = append_days(api, q, &err);
+    wf_read_reply(api, call, rc, &now, &err);
 }

@@ -115,6 +115,15 @@ int wf_read_append_info(struct wf_buf *b, const Wf__ReadInfo *info, struct wf_er
                : wf_fail(err, WF_RESOURCE_EXHAUSTED, "the answer is too large: ask for fewer rows");
 }
 
+void wf_read_reply(struct wf_api *api, struct wf_call *call, int rc, const Wf__ReadInfo *info,
+                   struct wf_err *err)
+{
+    if (rc == WF_OK && wf_read_append_info(&api->scratch, info, err) == WF_OK)
+        wf_call_reply_packed(call, api->scratch.data, api->scratch.len);
+    else
+        wf_api_fail(api, call, err);
+}
+
 // Returns the cache slot for a request, or NULL if the request is too long. question receives the
 // packed request.
 static struct answered *slot_of(struct wf_reads *r, const ProtobufCMessage *request,
@@ -201,12 +210,7 @@ static void answer(struct wf_api *api, struct wf_call *call, const Wf__ReadInfo 
         rc = query_at(api, request, digest, &err);
     if (rc == WF_OK)
         rc = wf_vitals_append(api, request, &err);
-    if (rc == WF_OK)
-        rc = wf_read_append_info(&api->scratch, &own, &err);
-    if (rc == WF_OK)
-        wf_call_reply_packed(call, api->scratch.data, api->scratch.len);
-    else
-        wf_api_fail(api, call, &err);
+    wf_read_reply(api, call, rc, &own, &err);
 }
 
 // Passes the call to its rule's own function. The reader is not pinned, because the function may
@@ -257,12 +261,7 @@ void wf_read_answer(struct wf_api *api, struct wf_call *call, const ProtobufCMes
     Wf__ReadInfo now = *info;
     struct wf_err err;
     int rc = wf_read_query(api, request, &now, &err);
-    if (rc == WF_OK)
-        rc = wf_read_append_info(&api->scratch, &now, &err);
-    if (rc == WF_OK)
-        wf_call_reply_packed(call, api->scratch.data, api->scratch.len);
-    else
-        wf_api_fail(api, call, &err);
+    wf_read_reply(api, call, rc, &now, &err);
 }
 
 static void answer_stale(struct wf_api *api, const struct waiting *w)

@@ -18,6 +18,9 @@ void wf_read(struct wf_api *api, struct wf_call *call, const struct wf_rule *rul
 
 // Appends the ReadInfo to a packed answer. It is field 15, the last field of every answer.
 int wf_read_append_info(struct wf_buf *b, const Wf__ReadInfo *info, struct wf_err *err);
+// Ends the call: with the answer in api->scratch and that ReadInfo, or with err unless rc is WF_OK.
+void wf_read_reply(struct wf_api *api, struct wf_call *call, int rc, const Wf__ReadInfo *info,
+                   struct wf_err *err);
 
 // True if the request can be answered from the local state at once: it asks for a stale read, and
 // the state has the event that it requires. Without that event it is treated as linearizable, and
