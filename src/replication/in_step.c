@@ -1,9 +1,10 @@
 // SPDX-License-Identifier: Apache-2.0
-// Keeps a member harmless that has missed a removal or a revocation (decision 0129).
+// Guards against a member that has missed a removal or a revocation. This is the second defence,
+// after roll.c, and has gaps: decision 0129 names them.
 //
 // Such a member may believe the machine that was shut out. It then has that machine's terms,
 // entries, members and tokens, and passes them on in good faith. So a member is in step only if it
-// has something of our record that was written since: the machine cannot know that. Each status
+// has something of our record that was written since, which the machine seldom knows. Each status
 // says where the sender's record ends, and the receiver answers whether it has that. Whoever could
 // rightly be elected has it, because it is committed.
 #include <sys/param.h>
