@@ -8,6 +8,16 @@ target_link_options(sim PRIVATE -Wl,--wrap=wf_board_time,--wrap=wf_check_start,-
   -Wl,--wrap=wf_checker_lookups
   -Wl,--wrap=wf_clock_mono_ns)
 
+# Half of a run's time is SQLite's. Its archive, where there is one, is the same code without the shared
+# library's detour for each inner call.
+find_library(SQLITE_ARCHIVE libsqlite3.a HINTS ${SQLITE_LIBDIR})
+if(SQLITE_ARCHIVE)
+  target_link_libraries(sim PRIVATE "$<LINK_LIBRARY:WHOLE_ARCHIVE,${SQLITE_ARCHIVE}>" m)
+endif()
+if(WF_SANITIZE)
+  target_compile_definitions(sim PRIVATE SIM_PLAIN_MALLOC)
+endif()
+
 set(slower 1)
 set(fresh_seconds 240)
 if(WF_SANITIZE OR CMAKE_BUILD_TYPE STREQUAL "Debug")

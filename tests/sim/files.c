@@ -117,9 +117,12 @@ static void stretch(uint8_t **data, size_t *len, size_t *cap, uint64_t to)
 
 static void put(uint8_t **data, size_t *len, size_t *cap, uint64_t at, const void *bytes, size_t n)
 {
-    stretch(data, len, cap, at + n);
+    *data = grown(*data, cap, at + n);
+    stretch(data, len, cap, at);
     if (n > 0)
         memcpy(*data + at, bytes, n);
+    if (*len < at + n)
+        *len = at + n;
 }
 
 static void cut(uint8_t **data, size_t *len, size_t *cap, uint64_t to)
@@ -146,54 +149,53 @@ void sim_file_truncate(struct sim_file *f, uint64_t len)
         note(f, &c, NULL);
 }
 
-static void keep_all(struct sim_file *f)
+// Reads the change at *at, and moves on to the next. Returns its bytes.
+static const uint8_t *next_change(const struct sim_file *f, size_t *at, struct change *c)
 {
-    f->kept = realloc(f->kept, f->len + 1);
-    if (!f->kept)
-        abort();
-    if (f->len > 0)
-        memcpy(f->kept, f->data, f->len);
-    f->kept_len = f->len;
-    f->changes_len = 0;
+    const uint8_t *bytes = f->changes + *at + sizeof *c;
+
+    memcpy(c, f->changes + *at, sizeof *c);
+    *at += sizeof *c + c->n;
+    return bytes;
 }
 
 void sim_file_sync(struct sim_file *f)
 {
     f->named = true;
-    if (f->changes_len > 0)
-        keep_all(f);
+    for (size_t at = 0; at < f->changes_len;) {
+        struct change c;
+        const uint8_t *bytes = next_change(f, &at, &c);
+
+        if (c.cut)
+            cut(&f->kept, &f->kept_len, &f->kept_cap, c.at);
+        else
+            put(&f->kept, &f->kept_len, &f->kept_cap, c.at, bytes, c.n);
+    }
+    f->changes_len = 0;
 }
 
 // --- a power cut -------------------------------------------------------------------------------
 
 // Where a write goes that does not go where it should: somewhere in what was not synced.
-static uint64_t misplaced(struct sim *s, const struct sim_file *f, uint64_t at)
+static uint64_t misplaced(struct sim *s, uint64_t synced, uint64_t written, uint64_t at)
 {
-    uint64_t first = (f->kept_len + SECTOR - 1) / SECTOR;
+    uint64_t first = (synced + SECTOR - 1) / SECTOR;
 
-    return f->len / SECTOR <= first ? at : sim_random(s, first, f->len / SECTOR) * SECTOR;
+    return written / SECTOR <= first ? at : sim_random(s, first, written / SECTOR) * SECTOR;
 }
 
 // What is on the medium after all: the synced bytes and, of the writes since, those that made it.
 // A disk writes them in any order; a torn one ends at a sector.
-static void settle(struct sim *s, struct sim_file *f, uint8_t **data, size_t *len)
+static void settle(struct sim *s, struct sim_file *f)
 {
-    size_t cap = f->kept_len, at = 0;
+    size_t synced = f->kept_len, at = 0;
     unsigned lost_pm = (unsigned)sim_random(s, 0, 1000);
     bool in_order = sim_chance(s, 500);
 
-    *data = malloc(f->kept_len + 1);
-    if (!*data)
-        abort();
-    *len = f->kept_len;
-    if (f->kept_len > 0)
-        memcpy(*data, f->kept, f->kept_len);
     while (at < f->changes_len) {
         struct change c;
-        const uint8_t *bytes = f->changes + at + sizeof c;
+        const uint8_t *bytes = next_change(f, &at, &c);
 
-        memcpy(&c, f->changes + at, sizeof c);
-        at += sizeof c + (c.cut ? 0 : c.n);
         if (sim_chance(s, in_order ? lost_pm / 50 : lost_pm)) {
             if (in_order) // nothing behind it was written; of itself, some sectors
                 at = f->changes_len;
@@ -201,46 +203,38 @@ static void settle(struct sim *s, struct sim_file *f, uint8_t **data, size_t *le
                 continue;
             c.n = sim_random(s, 0, c.n / SECTOR) * SECTOR;
         }
+        if (!c.cut && sim_chance(s, 10))
+            c.at = misplaced(s, synced, f->len, c.at);
         if (c.cut)
-            cut(data, len, &cap, c.at);
+            cut(&f->kept, &f->kept_len, &f->kept_cap, c.at);
         else
-            put(data, len, &cap, sim_chance(s, 10) ? misplaced(s, f, c.at) : c.at, bytes, c.n);
+            put(&f->kept, &f->kept_len, &f->kept_cap, c.at, bytes, c.n);
     }
+    f->changes_len = 0;
 }
 
+// The file as the next life finds it. It takes the medium along: the dead keep only what they see.
 static struct sim_file *survivor(struct sim *s, struct sim_file *f, bool power)
 {
     struct sim_file *g = calloc(1, sizeof *g);
+    bool loses = power && f->changes_len > 0;
 
     if (!g)
         abort();
+    if (loses)
+        settle(s, f);
+    *g = (struct sim_file){.linked = true,
+                           .named = f->named || !power,
+                           .kept = f->kept,
+                           .kept_len = f->kept_len,
+                           .kept_cap = f->kept_cap,
+                           .changes = f->changes,
+                           .changes_len = f->changes_len,
+                           .changes_cap = f->changes_cap};
     memcpy(g->name, f->name, sizeof g->name);
-    g->linked = true;
-    g->named = f->named || !power;
-    if (power && f->changes_len > 0) {
-        settle(s, f, &g->data, &g->len);
-        g->cap = g->len;
-        keep_all(g);
-    } else {
-        g->cap = g->len = f->len;
-        g->data = malloc(f->len + 1);
-        if (!g->data)
-            abort();
-        if (f->len > 0)
-            memcpy(g->data, f->data, f->len);
-        g->kept_len = f->kept_len;
-        if (f->kept) {
-            g->kept = malloc(f->kept_len + 1);
-            if (!g->kept)
-                abort();
-            memcpy(g->kept, f->kept, f->kept_len);
-        }
-        if (f->changes_len > 0) {
-            g->changes = grown(NULL, &g->changes_cap, f->changes_len);
-            memcpy(g->changes, f->changes, f->changes_len);
-            g->changes_len = f->changes_len;
-        }
-    }
+    put(&g->data, &g->len, &g->cap, 0, loses ? f->kept : f->data, loses ? f->kept_len : f->len);
+    f->kept = f->changes = NULL;
+    f->kept_len = f->kept_cap = f->changes_len = f->changes_cap = 0;
     return g;
 }
 

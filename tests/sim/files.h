@@ -22,13 +22,13 @@ struct server;
 struct sim_file {
     struct sim_file *next;
     char name[160];
-    unsigned open;    // handles
-    bool linked;      // it has a name
-    bool named;       // and the name is durable
-    uint8_t *data;    // as written
-    size_t len, cap;  //
-    uint8_t *kept;    // as synced
-    size_t kept_len;  //
+    unsigned open;   // handles
+    bool linked;     // it has a name
+    bool named;      // and the name is durable
+    uint8_t *data;   // as written
+    size_t len, cap; //
+    uint8_t *kept;   // as synced
+    size_t kept_len, kept_cap;
     uint8_t *changes; // since then: struct change and its bytes, one after the other
     size_t changes_len, changes_cap;
     // SQLite's locks, and the shared memory beside a WAL (vfs.c)

@@ -1,11 +1,11 @@
 // SPDX-License-Identifier: Apache-2.0
 // The state machine of a life: the real one, behind the daemon's own glue, with eyes on it.
-#include <malloc.h>
 #include <stdio.h>
 #include <stdlib.h>
 #include <string.h>
 
 #include "files.h"
+#include "heap.h"
 #include "model.h"
 #include "sim.h"
 #include "state/machine.h"
@@ -275,9 +275,7 @@ void sim_setup(struct sim *s)
 {
     struct life l = {.sim = s, .server = &s->servers[0], .home = "template"};
 
-    // Runs are alike: memory is kept for the next one rather than given back.
-    mallopt(M_MMAP_THRESHOLD, 1 << 30);
-    mallopt(M_TRIM_THRESHOLD, 1 << 30);
+    sim_heap_setup();
     sim_vfs_install(s);
     s->metrics = wf_metrics_new();
     s->n_servers = 1;
