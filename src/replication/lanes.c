@@ -53,10 +53,10 @@ int wf_lanes_frame(const struct wf_msg *msg, struct wf_buf *out)
 int wf_lanes_put(struct wf_lanes *l, const struct wf_msg *msg)
 {
     enum wf_lane i = wf_msg_lane(msg->kind);
-    size_t max = i == WF_LANE_BULK ? WF_PEER_QUEUE_MAX / 2 : WF_PEER_QUEUE_MAX;
-    size_t queued = i == WF_LANE_BULK ? l->lane[i].bytes : l->bytes;
     WF_SCOPED_BUF(b, WF_FRAME_HEADER + WF_PEER_FRAME_MAX);
-    if (wf_lanes_frame(msg, &b) != WF_OK || queued + b.len > max)
+    if (wf_lanes_frame(msg, &b) != WF_OK || l->bytes + b.len > WF_PEER_QUEUE_MAX)
+        return WF_RESOURCE_EXHAUSTED;
+    if (i == WF_LANE_BULK && l->lane[i].bytes + b.len > WF_PEER_QUEUE_MAX / 2)
         return WF_RESOURCE_EXHAUSTED;
     struct wf_lane_frame *f = calloc(1, sizeof *f);
     if (!f)

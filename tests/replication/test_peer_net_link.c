@@ -145,6 +145,22 @@ static void queues_have_caps(void **state)
     assert_int_equal(nets_send(w, 0, 2, &append), WF_OK);
 }
 
+static void chunks_do_not_join_a_full_queue(void **state)
+{
+    struct world *w = *state;
+    struct wf_msg chunk, append;
+    struct wf_record record;
+    nets_start_all(w);
+    fill_chunk(&chunk);
+    fill_append(&append, &record);
+    size_t bytes = 0;
+    while (nets_send(w, 0, 2, &append) == WF_OK)
+        bytes += record.data.len;
+    while (nets_send(w, 0, 2, &chunk) == WF_OK)
+        bytes += WF_IMAGE_CHUNK;
+    assert_in_range(bytes, WF_PEER_QUEUE_MAX - 100000, WF_PEER_QUEUE_MAX);
+}
+
 static void a_link_that_takes_nothing_is_given_up(void **state)
 {
     struct world *w = *state;
@@ -484,6 +500,7 @@ int main(void)
         TEST(a_turn_s_messages_leave_in_one_write),
         TEST(urgent_goes_before_entries_before_images),
         TEST(queues_have_caps),
+        TEST(chunks_do_not_join_a_full_queue),
         TEST(a_link_that_takes_nothing_is_given_up),
         TEST(a_lost_link_is_made_again_with_backoff),
         TEST(a_peer_that_comes_back_is_dialled_at_once),
