@@ -5,7 +5,7 @@ file(GLOB sources CONFIGURE_DEPENDS ${CMAKE_CURRENT_SOURCE_DIR}/*.c)
 add_executable(sim ${sources})
 target_link_libraries(sim PRIVATE wf_daemon wf_client)
 target_link_options(sim PRIVATE -Wl,--wrap=wf_board_time,--wrap=wf_check_start,--wrap=wf_check_cancel
-  -Wl,--wrap=wf_checker_lookups
+  -Wl,--wrap=wf_checker_lookups,--wrap=wf_merge_copy
   -Wl,--wrap=wf_clock_mono_ns)
 
 # Half of a run's time is SQLite's. Its archive, where there is one, is the same code without the shared
@@ -43,16 +43,18 @@ wf_seeds(probes 20 --probes)
 wf_seeds(gossip 20 --gossip)
 wf_seeds(gasp 14 --gasp)
 wf_seeds(together 6 --gossip --probes --gasp)
+wf_seeds(links 2000 --links)
 wf_sim(same ${CMAKE_CURRENT_SOURCE_DIR}/same.sh $<TARGET_FILE:sim>)
 wf_sim(regressions ${CMAKE_CURRENT_SOURCE_DIR}/regressions.sh $<TARGET_FILE:sim>)
 wf_sim(fresh ${CMAKE_CURRENT_SOURCE_DIR}/fresh.sh $<TARGET_FILE:sim> ${fresh_seconds})
 set_tests_properties(sim.fresh PROPERTIES COST ${fresh_seconds}) # begins first, the others run beside it
 
-# What shows that the simulator finds bugs does so in the fastest build, once: each guard is needed, and three
+# What shows that the simulator finds bugs does so in the fastest build, once: each guard is needed, and five
 # planted bugs are found. mutants.sh by itself plants all of them, which takes some minutes.
 if(CMAKE_BUILD_TYPE MATCHES "^Rel" AND CMAKE_GENERATOR STREQUAL "Ninja"
     AND NOT WF_SANITIZE AND NOT WF_COVERAGE)
   wf_sim(guards ${CMAKE_CURRENT_SOURCE_DIR}/guards.sh $<TARGET_FILE:sim>)
   wf_sim(mutants ${CMAKE_CURRENT_SOURCE_DIR}/mutants.sh
-    --build ${PROJECT_BINARY_DIR} acknowledge-before-fsync dedup-forgets-early two-commanders)
+    --build ${PROJECT_BINARY_DIR} acknowledge-before-fsync dedup-forgets-early two-commanders
+    overlap-passed-twice place-of-the-old-link)
 endif()

@@ -31,6 +31,7 @@ struct board {
     _Atomic uint64_t next, done, failures;
     _Atomic uint64_t writes, reads, changes, crashes, images, installs, steps, pages, repeats;
     _Atomic uint64_t served, pieces, waits;
+    _Atomic uint64_t links, messages, overtaken, simulated_ms;
     struct slot slots[JOBS_MAX];
 };
 
@@ -75,7 +76,7 @@ static _Noreturn void usage(void)
 {
     fprintf(stderr, "usage: sim [--seeds N] [--seed S] [--seconds N] [--jobs J] [--trace] "
                     "[--stock] [--harsh] [--dense] [--two-lists] [--pager | --gasp] [--probes] "
-                    "[--gossip] [--without GUARD] [--quiet]\nguards:");
+                    "[--gossip] [--links] [--without GUARD] [--quiet]\nguards:");
     for (int i = 0; i < WF_GUARD_COUNT; i++)
         fprintf(stderr, " %s", guard_names[i]);
     fprintf(stderr, "\n");
@@ -137,6 +138,8 @@ static void parse(int argc, char **argv, struct arguments *a)
             a->run.gasp = true;
         } else if (strcmp(argv[i], "--probes") == 0) {
             a->run.probes = true;
+        } else if (strcmp(argv[i], "--links") == 0) {
+            a->run.links = true;
         } else if (strcmp(argv[i], "--quiet") == 0) {
             a->quiet = true;
         } else {
@@ -161,14 +164,14 @@ static void report(const struct arguments *a, uint64_t seed, const char *what)
 {
     if (atomic_fetch_add(&board->failures, 1) >= SHOWN_MAX)
         return;
-    printf(
-        "FAIL seed %llu: %s\n  replay: tests/sim/run.sh --seed %llu --trace%s%s%s%s%s%s%s%s%s%s\n",
-        (unsigned long long)seed, what, (unsigned long long)seed, a->run.stock ? " --stock" : "",
-        a->run.probes ? " --probes" : "", a->run.gossip ? " --gossip" : "",
-        a->run.gasp ? " --gasp" : "", a->run.harsh ? " --harsh" : "",
-        a->run.dense ? " --dense" : "", a->run.two_lists ? " --two-lists" : "",
-        a->run.pager ? " --pager" : "", a->without ? " --without " : "",
-        a->without ? a->without : "");
+    printf("FAIL seed %llu: %s\n  replay: tests/sim/run.sh --seed %llu "
+           "--trace%s%s%s%s%s%s%s%s%s%s%s\n",
+           (unsigned long long)seed, what, (unsigned long long)seed, a->run.stock ? " --stock" : "",
+           a->run.probes ? " --probes" : "", a->run.gossip ? " --gossip" : "",
+           a->run.gasp ? " --gasp" : "", a->run.harsh ? " --harsh" : "",
+           a->run.dense ? " --dense" : "", a->run.two_lists ? " --two-lists" : "",
+           a->run.pager ? " --pager" : "", a->run.links ? " --links" : "",
+           a->without ? " --without " : "", a->without ? a->without : "");
     fflush(stdout);
 }
 
@@ -187,6 +190,10 @@ static void one_seed(const struct arguments *a, uint64_t seed)
     board->waits += sim.waits;
     board->pages += sim.pages;
     board->repeats += sim.repeats;
+    board->links += sim.links;
+    board->messages += sim.messages;
+    board->overtaken += sim.overtaken;
+    board->simulated_ms += a->run.links ? sim.end / MS(1) : RUN_MS;
     board->steps += sim.steps;
     if (rc != 0)
         report(a, seed, sim.failure);
@@ -299,12 +306,18 @@ static void run_all(const struct arguments *a)
 
 static void summary(const struct arguments *a)
 {
-    if (!a->quiet)
+    bool nodes = !a->quiet && !a->run.links;
+
+    if (a->run.links)
+        printf("sim: links=%llu messages=%llu by_second_connection=%llu\n",
+               (unsigned long long)board->links, (unsigned long long)board->messages,
+               (unsigned long long)board->overtaken);
+    if (nodes)
         printf("sim: writes=%llu reads=%llu changes=%llu crashes=%llu images=%llu installs=%llu\n",
                (unsigned long long)board->writes, (unsigned long long)board->reads,
                (unsigned long long)board->changes, (unsigned long long)board->crashes,
                (unsigned long long)board->images, (unsigned long long)board->installs);
-    if (!a->quiet)
+    if (nodes)
         printf("sim: runs_served_from_disk=%llu pieces=%llu reads_waited_for=%llu\n",
                (unsigned long long)board->served, (unsigned long long)board->pieces,
                (unsigned long long)board->waits);
@@ -312,7 +325,7 @@ static void summary(const struct arguments *a)
         printf("sim: pages=%llu repeats=%llu\n", (unsigned long long)board->pages,
                (unsigned long long)board->repeats);
     printf("sim: seeds=%llu simulated_hours=%.2f events=%llu failures=%llu\n",
-           (unsigned long long)board->done, (double)board->done * RUN_MS / 3600000.0,
+           (unsigned long long)board->done, (double)board->simulated_ms / 3600000.0,
            (unsigned long long)board->steps, (unsigned long long)board->failures);
 }
 

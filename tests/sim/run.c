@@ -254,20 +254,30 @@ static void reset(struct sim *s, uint64_t seed, const struct options *opts)
     memcpy(s, &kept, sizeof *s);
     s->opts = *opts;
     s->seed = seed;
+    seed_rng(s->rng, s->seed);
+    seed_rng(s->aside, ~s->seed);
+}
+
+static void make_records(struct sim *s)
+{
     s->model = model_new(s);
     s->digest_at = calloc(SIM_INDEX_MAX, sizeof *s->digest_at);
     s->leader_of = calloc(SIM_TERMS_MAX, sizeof *s->leader_of);
     s->tainted_at = calloc(SIM_INDEX_MAX, sizeof *s->tainted_at);
     if (!s->digest_at || !s->tainted_at || !s->leader_of)
         abort();
-    seed_rng(s->rng, s->seed);
-    seed_rng(s->aside, ~s->seed);
     sqlite3_randomness(0, NULL); // SQLite draws from ours again, from the beginning
 }
 
 int sim_run(uint64_t seed, const struct options *opts, struct sim *s)
 {
     reset(s, seed, opts);
+    if (opts->links) {
+        sim_links(s);
+        sim_events_free(s);
+        return s->failure[0] != '\0';
+    }
+    make_records(s);
     draw_profile(s);
     if (opts->gasp)
         sim_dark_start(s);

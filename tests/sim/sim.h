@@ -180,7 +180,7 @@ struct options {
     bool gossip;
     bool gasp;
     uint32_t guards;
-    bool stock, trace, harsh, dense, two_lists, pager;
+    bool stock, trace, harsh, dense, two_lists, pager, links;
 };
 
 // The file of a state that nothing was applied to.
@@ -252,6 +252,8 @@ struct sim {
     uint64_t changes, changes_refused, transfers, images_made, crashes, flips, installs, pages,
         repeats;
     uint64_t pieces, waits; // reads of the log: for a follower, and those that a node waited for
+    // With --links. overtaken: messages that a second connection has completed.
+    uint64_t links, messages, overtaken;
     uint64_t trace_hash;
     char failure[400];
 };
@@ -336,5 +338,8 @@ int sim_run(uint64_t seed, const struct options *opts,
 void sim_founders_start(struct sim *s);
 bool sim_founder_admits(const struct server *v, const struct server *peer); // by the rules of HELLO
 void sim_two_lists(struct sim *s); // the run of --two-lists: no faults, no clients
+
+// links.c
+void sim_links(struct sim *s); // the run of --links: no nodes, only their peer networks
 
 #endif
