@@ -158,7 +158,12 @@ void net_twin_written(struct net_peer *p, const struct wf_buf *bytes)
     struct wf_link *link = p->twin.link;
     uint64_t place = p->twin.place;
     p->twin.place += bytes->len;
-    if (!link || !wf_twin_copies(&p->twin.rules, bytes->len, link->ops->queued(link), now_ms(p)))
+    if (!link)
+        return;
+    struct wf_tcp_stats first;
+    p->link->ops->stats(p->link, &first);
+    wf_twin_glance(&p->twin.rules, &first, now_ms(p));
+    if (!wf_twin_copies(&p->twin.rules, bytes->len, link->ops->queued(link), now_ms(p)))
         return;
     struct wf_msg copy = {.kind = WF_MSG_COPY, .copy = {place, {bytes->data, bytes->len}}};
     WF_SCOPED_BUF(frame, WF_PEER_FRAME_MAX);

@@ -12,9 +12,13 @@ enum {
     LOST_MIN = 3,
     LOST_ONE_IN = 200,
     COUNT_MS = 10000,
-    KEEP_MS = 60000,    // the twin stays this long after the line has become good
-    JAM_US = 250000,    // packets that wait this long in a queue show that the line is full
-    JAM_MS = 60000,     // copies pause this long then
+    KEEP_MS = 60000, // the twin stays this long after the line has become good
+    JAM_US = 250000, // packets that wait this long in a queue show that the line is full
+    JAM_MS = 60000,  // copies pause this long then
+    // On a line that loses nothing copies gain nothing, so a short queue pauses them. It must be
+    // longer than the delay of an acknowledgement (40 ms).
+    CROWD_US = 50000,
+    LOSING_MIN = 2,     // lost packets; a queue that grows makes TCP repeat one
     JOINING_MS = 10000, // the dial (WF_DIAL_MS), and as long again for the answer
     HELD_MS = 10000,    // a twin that ends sooner does not reset the delay between dials
     BACKOFF_FIRST_MS = 1000,
@@ -22,9 +26,14 @@ enum {
 };
 
 // A busy peer acknowledges late, and TCP then repeats what was never lost. That does not count.
+static int64_t lost_since(const struct wf_tcp_stats *before, const struct wf_tcp_stats *now)
+{
+    return (int64_t)(now->repeated - before->repeated) - (now->needless - before->needless);
+}
+
 static bool is_lossy(const struct wf_tcp_stats *before, const struct wf_tcp_stats *now)
 {
-    int64_t lost = (int64_t)(now->repeated - before->repeated) - (now->needless - before->needless);
+    int64_t lost = lost_since(before, now);
     return lost >= LOST_MIN && lost * LOST_ONE_IN >= now->sent - before->sent;
 }
 
@@ -75,9 +84,19 @@ void wf_twin_ended(struct wf_twin *t, uint64_t now)
     t->since = now;
 }
 
+void wf_twin_glance(struct wf_twin *t, const struct wf_tcp_stats *first, uint64_t now)
+{
+    if (lost_since(&t->counted, first) >= LOSING_MIN)
+        t->losing_until = now + KEEP_MS;
+    if (now < t->losing_until)
+        t->crowded_until = 0;
+    else if (first->usual_us > (uint64_t)first->shortest_us + CROWD_US)
+        t->crowded_until = now + JAM_MS;
+}
+
 bool wf_twin_copies(struct wf_twin *t, size_t len, size_t queued, uint64_t now)
 {
-    if (t->state != WF_TWIN_UP || now < t->jammed_until)
+    if (t->state != WF_TWIN_UP || now < t->jammed_until || now < t->crowded_until)
         return false;
     if (len > WF_TWIN_COPY_MAX || queued > WF_TWIN_COPY_MAX)
         return false;

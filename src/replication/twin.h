@@ -28,6 +28,8 @@ struct wf_twin {
     struct wf_tcp_stats counted;
     uint64_t counted_at;
     uint64_t jammed_until; // the line was full, and copies would only lengthen its queue
+    // Packets began to queue on a line that lost none. Copies pause, unless it begins to lose.
+    uint64_t crowded_until, losing_until;
     struct wf_ratelimit copied;
 };
 
@@ -40,6 +42,9 @@ void wf_twin_joined(struct wf_twin *t, uint64_t now); // the peer has accepted t
 // long, up to ten minutes, unless this one had been up for a while.
 void wf_twin_ended(struct wf_twin *t, uint64_t now);
 
+// Takes the figures of the first connection before a write. Copies fill a narrow line in less time
+// than lies between two looks.
+void wf_twin_glance(struct wf_twin *t, const struct wf_tcp_stats *first, uint64_t now);
 // True if a write of len bytes goes over the twin, too. queued: the bytes that wait there.
 bool wf_twin_copies(struct wf_twin *t, size_t len, size_t queued, uint64_t now);
 

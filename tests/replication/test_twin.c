@@ -151,6 +151,36 @@ static void a_full_line_gets_no_copies(void **state)
     assert_true(wf_twin_copies(&twin, 1, 0, now));
 }
 
+static bool copies_after_a_glance(void)
+{
+    wf_twin_glance(&twin, &first, now);
+    return wf_twin_copies(&twin, 1, 0, now);
+}
+
+static void a_line_that_fills_gets_no_copies_until_it_loses(void **state)
+{
+    (void)state;
+    join_on_a_slow_line();
+    first.usual_us += 40000; // a late acknowledgement
+    assert_true(copies_after_a_glance());
+    first.usual_us += 20000;
+    assert_false(copies_after_a_glance());
+    first.usual_us = first.shortest_us; // because the copies have paused
+    first.repeated += 5;
+    first.needless += 4;
+    assert_false(copies_after_a_glance());
+    first.repeated++;
+    assert_true(copies_after_a_glance());
+    first.usual_us *= 2;
+    for (int s = 0; s < 30; s++, look()) // the count of losses begins anew meanwhile
+        assert_true(copies_after_a_glance());
+    now += 60000;
+    assert_false(copies_after_a_glance());
+    first.usual_us = first.shortest_us;
+    now += 60000;
+    assert_true(copies_after_a_glance());
+}
+
 static void a_proof_hangs_on_both_connections_and_the_direction(void **state)
 {
     static const uint8_t a[WF_HASH_SIZE] = {1}, b[WF_HASH_SIZE] = {2}, c[WF_HASH_SIZE] = {3};
@@ -177,6 +207,7 @@ int main(void)
         TEST(a_peer_that_does_not_answer_is_given_up),
         TEST(copies_are_short_and_few),
         TEST(a_full_line_gets_no_copies),
+        TEST(a_line_that_fills_gets_no_copies_until_it_loses),
         TEST(a_proof_hangs_on_both_connections_and_the_direction),
     };
     return cmocka_run_group_tests(tests, NULL, NULL);
