@@ -7,6 +7,7 @@
 #include <string.h>
 #include <unistd.h>
 
+#include "base/limits.h"
 #include "base/name.h"
 #include "cli/cli.h"
 #include "cli/files.h"
@@ -162,9 +163,30 @@ static void doubt_name(struct wf_cli *cli, const request *r)
     wf_client_error_clear(&failure);
 }
 
+// A revocation by name goes by the cluster's time. This machine's clock is a second opinion.
+static void doubt_time(struct wf_cli *cli, const Wf__RevokedCertificate *c)
+{
+    char until[WF_RFC3339_SIZE], text[400];
+    if (!c || c->serial[0] || !c->revoked_at)
+        return;
+    wf_unix_ms at = wf_timestamp_ms(c->revoked_at), now = wf_clock_unix_ms();
+    wf_unix_ms began = now - (wf_unix_ms)((wf_clock_mono_ns() - cli->began) / 1000000);
+    if (at >= began - WF_CLOCK_SKEW_MS && at <= now + WF_CLOCK_SKEW_MS)
+        return;
+    snprintf(text, sizeof text, "this covers certificates issued until %s. %s",
+             wf_rfc3339(at, until),
+             at < began ? "This machine's clock is later than that. If it is right, newer "
+                          "certificates are NOT revoked: mend the nodes' clocks, and revoke again."
+                        : "This machine's clock is earlier than that, so a new certificate may be "
+                          "refused, too. If the nodes' clocks had been ahead and are right now, "
+                          "revoke again with --time-is-right.");
+    wf_cli_say(cli, "Warning: ", text);
+}
+
 static int show_revoked(struct wf_cli *cli, const ProtobufCMessage *response)
 {
     const Wf__RevokeCertificateResponse *r = (const void *)response;
+    doubt_time(cli, r->certificate);
     if (cli->quiet || cli->printer.format != WF_PRINT_HUMAN || !r->certificate)
         return wf_cli_show(cli, response);
     bool all = !r->certificate->serial[0], named = r->certificate->name[0];

@@ -168,9 +168,7 @@ void wf_cluster_set_back(struct wf_op *op, wf_unix_ms before)
               op->time);
     wf_db_run(db, "UPDATE requests SET at = at - ? WHERE at > ?", "ii", by, op->time);
     wf_requests_load(op->s);
-    wf_db_run(db, "UPDATE revoked SET at = at - ? WHERE at > ?", "ii", by, op->time);
-    if (sqlite3_changes(db->conn) > 0)
-        wf_revoked_changed(op);
+    wf_revoked_set_back(op, before);
     wf_shifts_set_back(op);
     wf_vitals_set_back(op, by);
     wf_alerts_set_back(op, by);
@@ -179,7 +177,7 @@ void wf_cluster_set_back(struct wf_op *op, wf_unix_ms before)
                      wf_arena_printf(op->arena, "%" PRId64, by),
                      wf_arena_printf(op->arena,
                                      "The cluster's time was set back by %" PRId64
-                                     " s: it had been ahead, and so are times on the record before",
+                                     " s: it had been ahead, or most clocks are behind now",
                                      by / 1000));
 }
 

@@ -9,7 +9,7 @@
 //   two leaders may have asked.
 // - When time is set back, the record stays as it is. Future deadlines keep their remaining time,
 //   and tokens made under the wrong time end earlier by the same amount. What fell due too early
-//   stays done.
+//   stays done. Revocations stay as they are: the new time may be the wrong one.
 // - Only nodes may make these commands, and nodes may make no others.
 #ifndef WF_STATE_CLUSTER_H
 #define WF_STATE_CLUSTER_H
@@ -25,8 +25,7 @@ void wf_cluster_genesis(struct wf_op *op, const Wf__GenesisCommand *c);
 void wf_cluster_backup(struct wf_op *op, const Wf__TakeBackupCommand *c);
 void wf_cluster_migrate(struct wf_op *op, const Wf__MigrateCommand *c);
 void wf_cluster_tick(struct wf_op *op, const Wf__TickCommand *c);
-// Adjusts deadlines after time was set back. op->time is right; before is the time until now, which
-// was ahead.
+// Adjusts deadlines after time was set back from before to op->time.
 void wf_cluster_set_back(struct wf_op *op, wf_unix_ms before);
 
 #endif

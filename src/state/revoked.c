@@ -9,6 +9,7 @@
 #include "state/access.h"
 #include "state/grants.h"
 #include "state/refuse.h"
+#include "state/rows.h"
 #include "state/spooled.h"
 
 Wf__RevokedCertificate *wf_revoked_row(struct wf_arena *a, sqlite3_stmt *q)
@@ -152,24 +153,42 @@ static const char *what(struct wf_op *op, const Wf__RevokedCertificate *c)
                            c->name);
 }
 
-void wf_revoked_changed(struct wf_op *op)
+void wf_revoked_set_back(struct wf_op *op, wf_unix_ms before)
 {
-    op->s->meta.revoked_at = op->s->meta.applied;
-    op->s->revocations++;
+    if (before > wf_mark(&op->s->db, WF_MARK_LATEST, "", ""))
+        wf_mark_set(&op->s->db, WF_MARK_LATEST, "", "", before);
+}
+
+// Returns the latest "not before" that a revocation of all certificates of a name covers.
+static wf_unix_ms reach(struct wf_op *op, const Wf__RevokeCertificateRequest *r)
+{
+    struct wf_db *db = &op->s->db;
+
+    if (r->time_is_right) {
+        wf_marks_drop(db, WF_MARK_LATEST, "");
+        return op->time;
+    }
+    return wf_db_int(db, op->time,
+                     "SELECT max(?, ?, ifnull(max(at), 0)) FROM revoked"
+                     " WHERE serial = '' AND kind = ? AND name = ?",
+                     "iiis", op->time, wf_mark(db, WF_MARK_LATEST, "", ""), (int64_t)r->kind,
+                     r->name);
 }
 
 static void put(struct wf_op *op, const char *serial, const Wf__RevokeCertificateRequest *r,
                 wf_unix_ms end)
 {
     struct wf_db *db = &op->s->db;
+    wf_unix_ms at = serial[0] != '\0' ? op->time : reach(op, r);
 
     // REPLACE is for a second revocation of all certificates of a name.
     wf_db_run(db,
               "INSERT OR REPLACE INTO revoked"
               " SELECT ifnull(max(id), 0) + 1, ?, ?, ?, ?, ?, ?, ? FROM revoked",
-              "sissisi", serial, (int64_t)r->kind, r->name, r->reason, op->time, op->actor->name,
+              "sissisi", serial, (int64_t)r->kind, r->name, r->reason, at, op->actor->name,
               end);
-    wf_revoked_changed(op);
+    op->s->meta.revoked_at = op->s->meta.applied; // nodes compare the versions of their lists
+    op->s->revocations++;
     if (r->kind != WF__ACTOR_KIND__USER && r->kind != WF__ACTOR_KIND__SERVICE)
         wf_spooled_oust(op, serial[0] != '\0' ? serial : r->name);
 }

@@ -4,6 +4,8 @@
 // - A revocation is for one certificate by its serial, or for all of a name by time. Certificates
 //   whose "not before" is after the revocation are valid, so that somebody who lost a key can get a
 //   new certificate at once.
+// - That time is the latest that the cluster ever had, and it is never set back: the clocks may be
+//   behind now. Only an admin can say that they had been ahead instead (decision 0135).
 // - An entry is deleted only when its certificate has expired and the list is full. Earlier would
 //   be unsafe: time may have been ahead, and another node's clock may be behind.
 // - What was set up with a certificate is orphaned (state/grants.h).
@@ -22,8 +24,8 @@ Wf__RevokedCertificate *wf_revoked_row(struct wf_arena *a, sqlite3_stmt *q);
 // up.
 bool wf_need_certificate(struct wf_op *op);
 
-// Call after each change of the table. Nodes compare the versions of their lists.
-void wf_revoked_changed(struct wf_op *op);
+// Call when the cluster's time was set back from before.
+void wf_revoked_set_back(struct wf_op *op, wf_unix_ms before);
 
 void wf_certificate_revoke(struct wf_op *op, const Wf__RevokeCertificateRequest *r);
 

@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: Apache-2.0
-// The cluster's time was twelve hours ahead, and is set back.
+// The cluster's time is set back by twelve hours.
 #include "world.h"
 
 #include <stdio.h>
@@ -34,34 +34,59 @@ static void what_was_to_come_keeps_the_time_it_had_left(void **state)
     world_close(&w);
 }
 
-// Certificates that were made meanwhile, where the clock was right, stay good.
-static void a_revocation_that_was_ahead_comes_back(void **state)
-{
-    struct world w;
-    Wf__RevokeCertificateRequest r = WF__REVOKE_CERTIFICATE_REQUEST__INIT;
-    Wf__ListRevokedCertificatesRequest all = WF__LIST_REVOKED_CERTIFICATES_REQUEST__INIT;
-
-    (void)state;
-    world_open(&w);
-    world_pass(&w, AHEAD_S);
-    r.kind = WF__ACTOR_KIND__USER;
-    r.name = "sam";
-    assert_int_equal(world_do(&w, "ada", &r.base), WF_OK);
-    uint64_t before = wf_state_revocations(w.s);
-    world_pass(&w, 100 - AHEAD_S);
-    assert_int_equal(world_tick(&w), WF_OK);
-    assert_true(wf_state_revocations(w.s) != before);
-    Wf__ListRevokedCertificatesResponse *l = query(&w, &all.base);
-    assert_int_equal(l->n_certificates, 1);
-    assert_true(wf_timestamp_ms(l->certificates[0]->revoked_at) == w.now);
-    world_close(&w);
-}
-
 static void set_back(struct world *w)
 {
     world_pass(w, 100 - AHEAD_S);
     assert_int_equal(world_tick(w), WF_OK);
     assert_int_equal(newest_event(w)->cluster->action, WF__CLUSTER_ACTION__CLOCK_SET_BACK);
+}
+
+// Revokes all certificates of the user, and returns how far that reaches.
+static wf_unix_ms revoke_all(struct world *w, const char *name, bool time_is_right)
+{
+    Wf__RevokeCertificateRequest r = WF__REVOKE_CERTIFICATE_REQUEST__INIT;
+
+    r.kind = WF__ACTOR_KIND__USER;
+    r.name = name;
+    r.time_is_right = time_is_right;
+    assert_int_equal(world_do(w, "ada", &r.base), WF_OK);
+    return wf_db_int(&w->s->db, 0, "SELECT at FROM revoked WHERE name = ?", "s", name);
+}
+
+// The state cannot tell a time that was ahead from one that is behind now.
+static void a_time_that_is_behind_brings_no_certificate_back(void **state)
+{
+    struct world w;
+
+    (void)state;
+    world_open(&w);
+    world_pass(&w, AHEAD_S);
+    wf_unix_ms right = revoke_all(&w, "sam", false);
+    assert_true(right == w.now);
+    set_back(&w);
+    assert_true(wf_db_int(&w.s->db, 0, "SELECT at FROM revoked", "") == right);
+    world_pass(&w, -50);
+    assert_true(revoke_all(&w, "sam", false) == right);
+    assert_true(revoke_all(&w, "tia", false) == right);
+    world_pass(&w, AHEAD_S);
+    assert_true(revoke_all(&w, "tia", false) == w.now);
+    world_close(&w);
+}
+
+static void an_admin_ends_a_revocation_that_was_ahead(void **state)
+{
+    struct world w;
+
+    (void)state;
+    world_open(&w);
+    world_pass(&w, AHEAD_S);
+    revoke_all(&w, "sam", false);
+    set_back(&w);
+    uint64_t before = wf_state_revocations(w.s);
+    assert_true(revoke_all(&w, "sam", true) == w.now);
+    assert_true(wf_state_revocations(w.s) != before);
+    assert_true(revoke_all(&w, "tia", false) == w.now);
+    world_close(&w);
 }
 
 static void who_had_written_too_much_waits_no_longer_for_it(void **state)
@@ -141,7 +166,8 @@ int main(void)
 {
     const struct CMUnitTest tests[] = {
         cmocka_unit_test(what_was_to_come_keeps_the_time_it_had_left),
-        cmocka_unit_test(a_revocation_that_was_ahead_comes_back),
+        cmocka_unit_test(a_time_that_is_behind_brings_no_certificate_back),
+        cmocka_unit_test(an_admin_ends_a_revocation_that_was_ahead),
         cmocka_unit_test(who_had_written_too_much_waits_no_longer_for_it),
         cmocka_unit_test(a_token_is_shortened_once),
         cmocka_unit_test(a_moment_is_waited_out),

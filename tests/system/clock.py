@@ -4,7 +4,7 @@
 cluster's time goes back by itself once the clocks are right; one that is behind keeps no node out."""
 import os
 
-from lib import COMMANDER, Cluster, check, pb, refusal, rpc, step, time, wait_for, watchfire
+from lib import COMMANDER, Cli, Cluster, check, pb, refusal, rpc, step, time, wait_for, watchfire
 
 FAKETIME = "/usr/lib/x86_64-linux-gnu/faketime/libfaketimeMT.so.1"
 AHEAD_S, COMMAND = 12 * 3600, 1
@@ -85,6 +85,13 @@ with Clocked() as c:
     c.set_clock(second, 0)
     wait_for("time to go back", lambda: c.write() < 600)
     check("clock set back" in [action for action, *_ in c.changes(right)], "the record does not tell")
+
+    step("a revocation reaches as far as the time had been, until an admin says that it is right now")
+    cli = Cli(c)
+    code, _, text = cli("cluster", "revoke", "--user", "chris", "-y")
+    check(code == 0 and "--time-is-right" in text, text)
+    code, _, text = cli("cluster", "revoke", "--user", "chris", "-y", "--time-is-right")
+    check(code == 0 and "Warning" not in text, text)
 
     step("a node that starts with its clock an hour behind takes certificates made a moment ago")
     second.stop()
