@@ -4,8 +4,10 @@
 #include <string.h>
 
 #include "api/spooling.h"
+#include "base/log.h"
 #include "http/client.h"
 #include "proto/wire.h"
+#include "state/alone.h"
 #include "tls/revoked.h"
 
 static void on_headers(void *peer, int status, const struct wf_header *h, size_t n, bool end)
@@ -33,7 +35,10 @@ static void on_answer(void *peer, const struct wf_err *err, bool processed)
 
 static void on_open(void *peer)
 {
-    ((struct wf_handover_peer *)peer)->open = true;
+    struct wf_handover_peer *p = peer;
+    snprintf(p->name, sizeof p->name, "%.*s", WF_NODE_NAME_MAX,
+             wf_http_client_peer(p->client)->name);
+    p->open = true;
 }
 
 static void on_closed(void *peer, const struct wf_err *err)
@@ -52,6 +57,22 @@ static void hang_up(struct wf_handover_peer *p)
     wf_http_client_close(p->client);
 }
 
+// TLS takes every node's certificate, also one that was removed or never added. Its "all is well"
+// would keep this node from paging.
+static bool is_member(struct wf_handover_peer *p)
+{
+    struct wf_pulse member = {0};
+    struct wf_err err;
+    uint64_t before;
+    if (wf_state_pulse(p->all->reader, p->name, &member, &err) == WF_OK && member.rank > 0)
+        return true;
+    if (wf_seldom(&p->stranger, uv_now(p->all->loop), &before))
+        wf_log(WF_LOG_WARN,
+               "a node that is no member answers at a member's address, and gets no spool", "peer",
+               p->name, "address", p->address, "times_not_logged", wf_log_u(before), NULL);
+    return false;
+}
+
 static void offer(struct wf_handover_peer *p)
 {
     static const struct wf_http_response_events events = {on_headers, on_data, NULL, on_answer};
@@ -62,7 +83,7 @@ static void offer(struct wf_handover_peer *p)
     p->asking = true;
     p->status = 0;
     p->since = uv_now(p->all->loop);
-    if (wf_wire_pack(&body, &c->base) != WF_OK ||
+    if (!is_member(p) || wf_wire_pack(&body, &c->base) != WF_OK ||
         !wf_http_client_request(p->client, "POST", WF_SPOOL_PATH, NULL, 0, body.data, body.len,
                                 &events, p))
         hang_up(p);

@@ -1,10 +1,13 @@
 // SPDX-License-Identifier: Apache-2.0
 // Offers a node's spool to other nodes, at the port that clients use and over connections of its own.
-// So it needs neither the consensus thread nor gossip. One loop's thread.
+// So it needs neither the consensus thread nor gossip. Only members are told or believed, whoever
+// answers at an address. One loop's thread.
 #ifndef WF_DAEMON_HANDOVER_H
 #define WF_DAEMON_HANDOVER_H
 
+#include "base/seldom.h"
 #include "gasp/gasp.h"
+#include "state/state.h"
 #include "tls/tls.h"
 
 enum { WF_HANDOVER_PEERS = 2 * WF_MEMBERS_MAX }; // each at its own and at a public address
@@ -14,17 +17,20 @@ struct wf_handover_peer {
     char address[WF_ADDRESS_MAX + 1]; // "": the place is free
     struct wf_gasp_way way;
     struct wf_http_client *client;
+    char name[WF_NODE_NAME_MAX + 1]; // of its certificate, while open
+    struct wf_seldom stranger;
     bool open, asking, closing, listed;
     int status;
     uint64_t since;   // the loop's time of the last dial or request
     uint64_t revoked; // the version of that list when it was dialled
 };
 
-// The owner embeds it as zeros, and sets the first four.
+// The owner embeds it as zeros, and sets the first five.
 struct wf_handover {
     uv_loop_t *loop;
     struct wf_tls *tls;
     struct wf_gasp *gasp;
+    struct wf_state_reader *reader;
     uint64_t again_ms; // between two dials
     unsigned clients;  // that are not closed yet
     struct wf_handover_peer peers[WF_HANDOVER_PEERS];

@@ -214,6 +214,11 @@ bool wf_http_client_connected(const struct wf_http_client *c)
     return c->conn && wf_conn_connected(c->conn);
 }
 
+const struct wf_identity *wf_http_client_peer(const struct wf_http_client *c)
+{
+    return wf_conn_peer(c->conn);
+}
+
 bool wf_http_client_draining(const struct wf_http_client *c)
 {
     return c->draining || c->closing;

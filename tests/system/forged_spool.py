@@ -1,6 +1,7 @@
 #!/usr/bin/python3
 # SPDX-License-Identifier: Apache-2.0
-"""A revoked node's key gives a spool to a member that has missed the revocation. It does not count."""
+"""A revoked node's key gives a spool to a member that has missed the revocation. It does not count. And a node's
+key that is no member's keeps nobody from paging."""
 import http.client
 import os
 import signal
@@ -9,6 +10,7 @@ import time
 
 from lib import Cli, Cluster, check, pb, step, wait_for
 from harness.pages import Pager
+from liar import Liar
 
 RESOLVE_ALERT, USER, OWN = 143, 1, b"\x31" + b"\xff" * 8  # the last: good_at as the item's maker sets it
 
@@ -55,3 +57,22 @@ with Cluster() as c:
     wait_for("the refusal", lambda: "removed or revoked" in " ".join(cli("log", "show")[1].split()), 90, 0.5)
     state = pager.call("AlertService/GetAlert", alertId=alert)["alert"]["state"]
     check(state == "ALERT_STATE_TRIGGERED", state)
+
+with Cluster() as c:
+    for node in c.nodes:
+        with open(node.config, "a") as out:
+            out.write("pager: {last_gasp_seconds: 6}\n")
+    c.start()
+    fra, iad, syd = c.nodes
+    pager = Pager(c)
+    pager.person("ada")
+    pager.service(0, ("ada", 3600))
+    wait_for("the members to be on record", lambda: "created" in [action for action, *_ in c.changes(fra)])
+    c.settle()
+
+    step("two members die, and a key that was never added says at the address of one that all is well")
+    iad.process.kill()
+    syd.process.kill()
+    Liar(c, "eve-1", 9, syd.address, c.authority.issue("eve-1", "spiffe://bench/node/eve-1"), None).answer(b"")
+    wait_for("the stranger to be named", lambda: "peer=eve-1" in open(fra.log).read(), 60)
+    wait_for("a page", lambda: pager.pages(), 60)
