@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 #include "daemon/access_watch.h"
 
+#include <stdio.h>
 #include <stdlib.h>
 #include <string.h>
 
@@ -43,6 +44,28 @@ static void take(void *ctx, const struct wf_state_revoked *r)
     *e = (struct wf_revoked_entry){.kind = identity_kind(r->kind), .until = r->at};
     strcpy(e->serial, r->serial);
     strcpy(e->name, r->name);
+}
+
+static void take_removed(void *ctx, const char *name)
+{
+    struct wf_state_revoked all = {.kind = WF__ACTOR_KIND__NODE, .at = INT64_MAX};
+    snprintf(all.name, sizeof all.name, "%s", name);
+    take(ctx, &all);
+}
+
+int wf_access_shut_out(struct wf_state *state, struct wf_revoked *revoked, struct wf_err *err)
+{
+    struct list l = {0};
+    int rc = wf_state_each_revoked(state, take, &l, err);
+    if (rc == WF_OK)
+        rc = wf_state_each_removed(state, take_removed, &l, err);
+    if (rc == WF_OK && l.failed)
+        rc = wf_fail(err, WF_RESOURCE_EXHAUSTED, "out of memory");
+    if (rc == WF_OK)
+        wf_revoked_set(revoked, l.entries, l.n);
+    else
+        free(l.entries);
+    return rc;
 }
 
 static void warn_of_own(const struct wf_access_watch *w)

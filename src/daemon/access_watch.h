@@ -28,6 +28,10 @@ void wf_access_watch_init(struct wf_access_watch *w, struct wf_state *state,
                           struct wf_revoked *revoked, struct wf_raft_dialer *dialer,
                           struct wf_board *board);
 
+// For a node that does not run, and asks others whether the cluster lives. Puts on the list all that
+// the state has revoked, and the nodes that it has removed. Main thread.
+int wf_access_shut_out(struct wf_state *state, struct wf_revoked *revoked, struct wf_err *err);
+
 void wf_access_watch_free(struct wf_access_watch *w);
 
 // Call after anything that may have changed the state. Costs almost nothing if no access was

@@ -2,10 +2,13 @@
 #include "daemon/ask_peer.h"
 
 #include <stdio.h>
+#include <stdlib.h>
+#include <string.h>
 #include <uv.h>
 
 #include "base/assert.h"
 #include "base/buf.h"
+#include "base/memory.h"
 #include "daemon/thread.h"
 #include "http/client.h"
 #include "proto/validate.h"
@@ -16,6 +19,7 @@ struct question {
     uv_loop_t loop;
     uv_timer_t timer;
     struct wf_http_client *client;
+    struct wf_identity peer;
     struct wf_buf body;
     int status;
     bool answered;
@@ -56,6 +60,7 @@ static void on_open(void *ctx)
 {
     struct question *q = ctx;
     static const struct wf_header headers[] = {{"content-type", "application/proto"}};
+    q->peer = *wf_http_client_peer(q->client);
     if (!wf_http_client_request(q->client, "POST", WF_METHOD_PATH(Cluster, GetClusterStatus),
                                 headers, 1, "", 0, &response_events, q)) {
         wf_fail(&q->err, WF_UNAVAILABLE, "the connection took no request");
@@ -85,6 +90,13 @@ static void on_timeout(uv_timer_t *t)
 }
 
 static const struct wf_http_client_events client_events = {on_open, on_closed};
+
+static void name_peer(Wf__GetClusterStatusResponse *s, const struct wf_identity *peer)
+{
+    if (s->node != protobuf_c_empty_string)
+        free((void *)(uintptr_t)s->node);
+    s->node = wf_need(strdup(peer->name), "a node's name");
+}
 
 static int read_answer(struct question *q, Wf__GetClusterStatusResponse **out, struct wf_err *err)
 {
@@ -119,6 +131,8 @@ int wf_ask_status(struct wf_tls *tls, const char *address, unsigned timeout_ms,
     rc = uv_loop_close(&q.loop);
     WF_ASSERT(rc == 0);
     rc = read_answer(&q, out, err);
+    if (rc == WF_OK)
+        name_peer(*out, &q.peer);
     wf_buf_free(&q.body);
     return rc == WF_OK ? WF_OK : wf_wrap(err, rc, "asking %s", address);
 }

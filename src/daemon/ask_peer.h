@@ -11,7 +11,9 @@
 
 // Call GetClusterStatus of the node at address with our node's certificate. The caller frees *out
 // with wf__get_cluster_status_response__free_unpacked(*out, NULL). Only the reason CONNECT_FAILED
-// means that no node is there. A node that refuses us or does not answer may be a healthy member.
+// means that no node is there, and CERTIFICATE_REVOKED that it is on our list. A node that refuses us
+// or does not answer may be a healthy member. The answer's field node is the name in the certificate,
+// whatever was said.
 int wf_ask_status(struct wf_tls *tls, const char *address, unsigned timeout_ms,
                   Wf__GetClusterStatusResponse **out, struct wf_err *err);
 

@@ -282,16 +282,17 @@ static int check_founder(const struct wf_config *config, const char *address, co
 
 // Refuse to restore while the old cluster has a leader: two clusters with the same id would both
 // accept writes from clients. Without a leader, the old cluster is not alive.
-static int check_no_leader(const status *s, struct wf_err *err)
+static int check_no_leader(const char *address, const status *s, struct wf_err *err)
 {
     if (*s->leader == '\0')
         return WF_OK;
     return wf_fail_reason(
         err, WF_FAILED_PRECONDITION, WF_WHY_CLUSTER_RUNNING,
-        "the cluster lives: %s follows its leader %s. Nothing has to be restored: "
+        "the cluster lives: %s at %s follows its leader %.40s. Nothing has to be restored: "
         "\"watchfire cluster replace\" gives it a new node in place of this one. "
-        "To give it up all the same, stop its nodes first",
-        s->node, s->leader);
+        "To give it up all the same, stop its nodes first. If that machine is not yours, add "
+        "\"refuse_nodes: [%s]\" to the configuration",
+        s->node, address, s->leader, s->node);
 }
 
 int wf_begin_check_gone(const struct wf_config *config, struct wf_tls *tls, const char *address,
@@ -303,7 +304,7 @@ int wf_begin_check_gone(const struct wf_config *config, struct wf_tls *tls, cons
     if (wf_ask_status(tls, address, ASK_MS, &s, &unreachable) != WF_OK)
         return WF_OK;
     int rc = strcmp(s->cluster_id, wf_hex(config->cluster_id, WF_UUID_SIZE, hex)) == 0
-                 ? check_no_leader(s, err)
+                 ? check_no_leader(address, s, err)
                  : WF_OK;
     wf__get_cluster_status_response__free_unpacked(s, NULL);
     return rc;
@@ -312,7 +313,8 @@ int wf_begin_check_gone(const struct wf_config *config, struct wf_tls *tls, cons
 // Check a founder that already runs a cluster of this id: the one restored from this state, or
 // another incarnation.
 static int check_restored(const struct wf_config *config, const uint8_t *digest,
-                          uint64_t incarnation, const status *s, struct wf_err *err)
+                          uint64_t incarnation, const char *address, const status *s,
+                          struct wf_err *err)
 {
     char hex[2 * WF_UUID_SIZE + 1];
     uint8_t origin[WF_UUID_SIZE];
@@ -321,7 +323,7 @@ static int check_restored(const struct wf_config *config, const uint8_t *digest,
         return rc;
     return strcmp(s->origin, wf_hex(origin, sizeof origin, hex)) == 0
                ? check_place(config, s, "restoring", err)
-               : check_no_leader(s, err);
+               : check_no_leader(address, s, err);
 }
 
 // Ask all founders that can be reached. digest belongs to the restored state; NULL for a new
@@ -342,7 +344,7 @@ int wf_begin_check_founders(const struct wf_config *config, struct wf_tls *tls,
         // all founders (decision 0031).
         if (wf_ask_status(tls, b->members[i].address, ASK_MS, &s, &unreachable) != WF_OK)
             continue;
-        rc = digest ? check_restored(config, digest, incarnation, s, err)
+        rc = digest ? check_restored(config, digest, incarnation, b->members[i].address, s, err)
                     : check_founder(config, b->members[i].address, s, err);
         wf__get_cluster_status_response__free_unpacked(s, NULL);
     }

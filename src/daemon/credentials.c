@@ -4,6 +4,8 @@
 #include <stdio.h>
 #include <string.h>
 
+#include "tls/revoked.h"
+
 int wf_credentials_load(const struct wf_config *config, struct wf_revoked *revoked,
                         struct wf_tls **out, struct wf_err *err)
 {
@@ -27,6 +29,16 @@ int wf_credentials_load(const struct wf_config *config, struct wf_revoked *revok
     }
     *out = t;
     return WF_OK;
+}
+
+int wf_credentials_load_offline(const struct wf_config *config, struct wf_revoked **revoked,
+                                struct wf_tls **out, struct wf_err *err)
+{
+    *revoked = wf_revoked_new();
+    if (!*revoked)
+        return wf_fail(err, WF_RESOURCE_EXHAUSTED, "out of memory");
+    wf_revoked_refuse_nodes(*revoked, config->refuse_nodes, config->refuse_nodes_count);
+    return wf_credentials_load(config, *revoked, out, err);
 }
 
 int wf_credentials_load_all(const struct wf_config *config, struct wf_revoked *revoked,

@@ -10,7 +10,11 @@
 // revoked is as in wf_tls_options. A failure has the reason TLS. The caller unrefs *out.
 int wf_credentials_load(const struct wf_config *config, struct wf_revoked *revoked,
                         struct wf_tls **out, struct wf_err *err);
-// The same with the public certificate, if the configuration has one.
+// The same for a node that does not run, with a new list that has refuse_nodes. The caller frees
+// *revoked after *out, also after a failure.
+int wf_credentials_load_offline(const struct wf_config *config, struct wf_revoked **revoked,
+                                struct wf_tls **out, struct wf_err *err);
+// The same as the first, with the public certificate, if the configuration has one.
 int wf_credentials_load_all(const struct wf_config *config, struct wf_revoked *revoked,
                             struct wf_tls **out, struct wf_err *err);
 

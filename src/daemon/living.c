@@ -5,6 +5,7 @@
 #include <string.h>
 
 #include "base/hash.h"
+#include "daemon/access_watch.h"
 #include "daemon/ask_peer.h"
 #include "daemon/credentials.h"
 
@@ -59,6 +60,11 @@ struct sight {
 static void note_failure(struct sight *seen, const char *address, const struct wf_err *err)
 {
     bool nobody = wf_reason_is(err->reason, WF_WHY_CONNECT_FAILED);
+    if (wf_reason_is(err->reason, WF_WHY_CERTIFICATE_REVOKED)) {
+        printf("%s: a node that was removed, revoked or refused is there (%s)\n", address,
+               err->msg);
+        return;
+    }
     printf("%s: %s (%s)\n", address, nobody ? "nobody is there" : "it is not certain who is there",
            err->msg);
     if (nobody || (seen->unclear && !wf_reason_is(err->reason, WF_WHY_CERTIFICATE_REFUSED)))
@@ -119,12 +125,14 @@ int wf_living_check(const struct wf_config *config, const struct wf_recover_repo
     struct places p = {.n = 0};
     struct sight seen = {.running = 0};
     struct wf_tls *tls = NULL;
-    int rc = wf_credentials_load(config, NULL, &tls, err);
-    if (rc != WF_OK)
-        return rc;
+    struct wf_revoked *revoked;
+    int rc = wf_credentials_load_offline(config, &revoked, &tls, err);
+    if (rc == WF_OK && state) // a damaged state shuts nobody out
+        (void)wf_access_shut_out(state, revoked, &(struct wf_err){0});
     find_places(&p, config, self, state);
-    for (unsigned i = 0; i < p.n; i++)
+    for (unsigned i = 0; rc == WF_OK && i < p.n; i++)
         ask(tls, p.at[i], self, &seen);
     wf_tls_unref(tls);
-    return judge(&seen, err);
+    wf_revoked_free(revoked);
+    return rc == WF_OK ? judge(&seen, err) : rc;
 }

@@ -12,6 +12,7 @@
 #include <unistd.h>
 
 #include "base/progress.h"
+#include "daemon/access_watch.h"
 #include "daemon/backup_file.h"
 #include "daemon/backup_shelf.h"
 #include "daemon/begin.h"
@@ -32,6 +33,7 @@ struct restore {
     const char *folder; // of the node's own backups
     char around[PATH_SIZE];
     struct wf_node_dir dir;
+    struct wf_revoked *revoked; // refuse_nodes; after the backups are read, also what they revoke
     struct wf_tls *tls;
     struct wf_state *state;
     struct wf_backup_shelf shelf;
@@ -497,6 +499,8 @@ static int found(struct restore *r, const char *without, bool configured, struct
     if (!configured)
         r->config = &r->founders.config;
     if (rc == WF_OK)
+        rc = wf_access_shut_out(r->state, r->revoked, err);
+    if (rc == WF_OK)
         rc = wf_begin_check_founders(r->config, r->tls, info.digest, r->begins, err);
     if (rc == WF_OK)
         rc = ask_others(r, err);
@@ -541,7 +545,7 @@ static int prepare(struct restore *r, bool configured, struct wf_err *err)
             err, WF_INVALID_ARGUMENT, WF_WHY_CONFIG,
             "restoring needs cluster.id in the configuration, the same on all nodes");
     if (rc == WF_OK)
-        rc = wf_credentials_load(r->config, NULL, &r->tls, err);
+        rc = wf_credentials_load_offline(r->config, &r->revoked, &r->tls, err);
     snprintf(r->scratch, sizeof r->scratch, "%s/restore.new", r->dir.images);
     return rc;
 }
@@ -563,6 +567,7 @@ int wf_restore(const struct wf_config *config, const char *from, const char *wit
     if (r->state)
         wf_state_close(r->state);
     wf_tls_unref(r->tls);
+    wf_revoked_free(r->revoked);
     wf_backup_shelf_free(&r->shelf);
     wf_node_dir_close(&r->dir);
     OPENSSL_cleanse(r->key, sizeof r->key);

@@ -250,6 +250,18 @@ bool wf_state_was_left_behind(struct wf_state *s, const char *name)
     return wf_db_int(&s->db, 0, "SELECT 1 FROM left_behind WHERE name = ?", "s", name) != 0;
 }
 
+int wf_state_each_removed(struct wf_state *s, void (*each)(void *ctx, const char *name), void *ctx,
+                          struct wf_err *err)
+{
+    sqlite3_stmt *q = wf_db_query(
+        &s->db, "SELECT name FROM members WHERE role = 0 EXCEPT SELECT name FROM left_behind", "");
+
+    while (wf_db_next(&s->db, q))
+        each(ctx, wf_db_text(q, 0));
+    wf_db_done(q);
+    return wf_db_fault(&s->db, err);
+}
+
 uint64_t wf_state_moves(const struct wf_state *s)
 {
     return s->moves;

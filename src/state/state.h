@@ -72,6 +72,10 @@ bool wf_state_recovery(struct wf_state *s, unsigned turn, struct wf_buf *out);
 // True if a member has or had that name. For the reader's thread.
 bool wf_state_knows_member(struct wf_state_reader *r, const char *name);
 
+// Calls each for every node that an admin has removed.
+int wf_state_each_removed(struct wf_state *s, void (*each)(void *ctx, const char *name), void *ctx,
+                          struct wf_err *err);
+
 // True if that node was a member until quorum was recovered without it. False if an admin removed
 // it.
 bool wf_state_was_left_behind(struct wf_state *s, const char *name);
