@@ -76,6 +76,20 @@ const struct wf_backup_name *wf_backup_shelf_newest(const struct wf_backup_shelf
     return NULL;
 }
 
+const struct wf_backup_name *wf_backup_shelf_rival(const struct wf_backup_shelf *s,
+                                                   uint64_t incarnation,
+                                                   const struct wf_backup_name *before)
+{
+    wf_unix_ms began = INT64_MAX;
+    for (size_t i = 0; i < s->n; i++)
+        if (s->files[i].incarnation == incarnation && s->files[i].time < began)
+            began = s->files[i].time;
+    for (size_t i = before ? (size_t)(before - s->files) : s->n; i-- > 0;)
+        if (s->files[i].incarnation < incarnation && s->files[i].time > began)
+            return &s->files[i];
+    return NULL;
+}
+
 void wf_backup_shelf_remove(struct wf_backup_shelf *s, const struct wf_backup_name *name)
 {
     size_t n = 0;

@@ -29,6 +29,13 @@ const struct wf_backup_name *wf_backup_shelf_newest(const struct wf_backup_shelf
                                                     enum wf_backup_kind kind, const char *node,
                                                     const struct wf_backup_name *before);
 
+// Returns a file of a lower incarnation whose time is later than that of the first file of this
+// incarnation: the two may have lived side by side. It is the newest that comes before the given file
+// (NULL: the newest of all). Returns NULL if there is none.
+const struct wf_backup_name *wf_backup_shelf_rival(const struct wf_backup_shelf *s,
+                                                   uint64_t incarnation,
+                                                   const struct wf_backup_name *before);
+
 // Returns NULL if the file is not in the list.
 const struct wf_backup_name *wf_backup_shelf_find(const struct wf_backup_shelf *s,
                                                   const struct wf_backup_name *name);

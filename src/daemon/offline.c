@@ -197,10 +197,15 @@ static int drop_fenced_state(struct offline *o, struct wf_err *err)
     if (fence.why[0] == '\0')
         return WF_OK;
     if (fence.ended[0] != '\0')
-        printf("This node had ended: %s. That is taken back, and it is a cluster of its own now.\n"
-               "If the others live, stop one of the two. A recovered node that is still alone ends "
-               "when it meets this one.\n",
-               fence.why);
+        printf(
+            "This node had ended: %s. That is taken back, and it is a cluster of its own now.\n"
+            "If the others live, stop one of the two. A recovered node that is still alone ends "
+            "when it meets this one.\n"
+            "Once started, it acts as the cluster: it pages, pings heartbeats, publishes the "
+            "status site and\n"
+            "stores backups. If you only want to read it, start it without any network, and take\n"
+            "\"backup\" and \"pager.programs\" out of its configuration first.\n",
+            fence.why);
     else
         printf("The state of this node was fenced (%s).\n", fence.why);
     printf("Its state is made anew from its log.\n");

@@ -312,6 +312,27 @@ static int follow_log(struct restore *r, struct wf_err *err)
     return rc;
 }
 
+// Refuse if a lower incarnation went on after ours had begun. Ours may be of a node that was started
+// alone to be read, or of a trial restore, and the other the real cluster. Only a person knows.
+static int check_rivals(struct restore *r, struct wf_err *err)
+{
+    const struct wf_backup_name *rival = NULL;
+    struct wf_backup_file *f;
+    while ((rival = wf_backup_shelf_rival(&r->shelf, r->incarnation, rival))) {
+        if (open_named(r, rival, &f, &(struct wf_err){0}) != WF_OK)
+            continue;
+        wf_backup_file_close(f);
+        return wf_fail_reason(err, WF_FAILED_PRECONDITION, WF_WHY_NO_BACKUP,
+                              "two clusters lived side by side, and only one can be restored. Move "
+                              "the files of the other "
+                              "out of the folder, on all machines: *.%" PRIu64
+                              ".*-*.age to go on with what %s stored as "
+                              "incarnation %" PRIu64 ", or else *.%" PRIu64 ".*-*.age",
+                              r->incarnation, rival->node, rival->incarnation, rival->incarnation);
+    }
+    return WF_OK;
+}
+
 // --- what there is -------------------------------------------------------------------------------
 
 // Find the folder, read its list of backups, and print how new they are.
@@ -341,6 +362,12 @@ static int look(struct wf_backup_shelf *shelf, const struct wf_config *config, c
            "%" PRIu64 ", index %" PRIu64 ").\n",
            *folder, wf_rfc3339(s->time, state), s->node, wf_rfc3339(l->time, log), l->incarnation,
            l->to);
+    const struct wf_backup_name *rival = wf_backup_shelf_rival(shelf, l->incarnation, NULL);
+    if (rival)
+        printf("Warning: %s stored incarnation %" PRIu64 " until %s (index %" PRIu64
+               "), after that one had begun. "
+               "Two clusters may have lived side by side.\n",
+               rival->node, rival->incarnation, wf_rfc3339(rival->time, log), rival->to);
     fflush(stdout);
     return WF_OK;
 }
@@ -423,7 +450,9 @@ static int take(struct restore *r, const char *from, struct wf_err *err)
         again = rc != WF_OK && may_ask_again(err);
         rc = again ? WF_OK : rc;
     }
-    return rc == WF_OK && source == FOLDER ? follow_log(r, err) : rc;
+    if (rc == WF_OK && source == FOLDER)
+        rc = follow_log(r, err);
+    return rc == WF_OK && source == FOLDER ? check_rivals(r, err) : rc;
 }
 
 // --- a founder -----------------------------------------------------------------------------------
