@@ -75,4 +75,5 @@ with Cluster() as c:
     syd.process.kill()
     Liar(c, "eve-1", 9, syd.address, c.authority.issue("eve-1", "spiffe://bench/node/eve-1"), None).answer(b"")
     wait_for("the stranger to be named", lambda: "peer=eve-1" in open(fra.log).read(), 60)
-    wait_for("a page", lambda: pager.pages(), 60)
+    pager.fire(0)
+    wait_for("a page", lambda: pager.pages("ada"), 60)

@@ -27,6 +27,8 @@ with Cluster() as c:
     syd.stop()
     c.leader()
     cli.ok("cluster", "revoke", "--node", syd.name, "-y")
+    applied = max(c.status(node).applied for node in (fra, iad))
+    wait_for("both to know", lambda: min(c.status(node).applied for node in (fra, iad)) >= applied)
     code, text = c.run("recover", "--config", syd.config, "--force", "--leave-behind")
     check(code == 0, text)
     c.start_node(syd)
