@@ -185,8 +185,7 @@ static void put(struct wf_op *op, const char *serial, const Wf__RevokeCertificat
     wf_db_run(db,
               "INSERT OR REPLACE INTO revoked"
               " SELECT ifnull(max(id), 0) + 1, ?, ?, ?, ?, ?, ?, ? FROM revoked",
-              "sissisi", serial, (int64_t)r->kind, r->name, r->reason, at, op->actor->name,
-              end);
+              "sissisi", serial, (int64_t)r->kind, r->name, r->reason, at, op->actor->name, end);
     op->s->meta.revoked_at = op->s->meta.applied; // nodes compare the versions of their lists
     op->s->revocations++;
     if (r->kind != WF__ACTOR_KIND__USER && r->kind != WF__ACTOR_KIND__SERVICE)
