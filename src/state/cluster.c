@@ -18,6 +18,7 @@
 #include "state/revoked.h"
 #include "state/schema.h"
 #include "state/shifts.h"
+#include "state/tokens.h"
 #include "state/vital.h"
 
 void wf_cluster_event(struct wf_op *op, int action, const char *node, const char *detail,
@@ -158,12 +159,7 @@ void wf_cluster_set_back(struct wf_op *op, wf_unix_ms before)
         wf_incident_store(op, inc);
         wf_arena_back(op->arena, mark);
     }
-    wf_db_run(db,
-              "UPDATE tokens SET expires_at = expires_at - ?, created_at = created_at - ?"
-              " WHERE created_at > ?",
-              "iii", by, by, op->time);
-    wf_db_run(db, "UPDATE tokens SET last_used_at = ? WHERE last_used_at > ?", "ii", op->time,
-              op->time);
+    wf_tokens_set_back(op, by);
     wf_db_run(db, "UPDATE users SET written_at = written_at - ? WHERE written_at > ?", "ii", by,
               op->time);
     wf_db_run(db, "UPDATE requests SET at = at - ? WHERE at > ?", "ii", by, op->time);

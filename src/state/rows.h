@@ -63,6 +63,7 @@ enum wf_pager_mark {
     WF_MARK_CHANGES = 151, // until when a user's change sets have used their share; "": everybody's
     WF_MARK_OLD = 60,      // how long alerts are kept, and how far the sweep is
     WF_MARK_LATEST = 71,   // the latest time from which the cluster's time was set back
+    WF_MARK_CUT = 72,      // how much earlier a token ends since time was set back
     WF_MARK_LOST = 70,     // see state/lost_time.c
 };
 int64_t wf_mark(struct wf_db *db, enum wf_pager_mark kind, const char *name, const char *of);

@@ -19,6 +19,7 @@
 #include "state/machine.h"
 #include "state/requests.h"
 #include "state/schema.h"
+#include "state/tokens.h"
 #include "vfs/vfs.h"
 
 // --- open and close -----------------------------------------------------------------------------
@@ -317,6 +318,8 @@ static void take_time(struct wf_state *s, wf_unix_ms time)
     s->meta.time = time;
     if (time - before >= s->gasp_ms)
         wf_covers_after_pause(s, before);
+    if (time - before > WF_CLOCK_SKEW_MS)
+        wf_tokens_after_step(s, time - before);
     if (time < before && s->meta.genesis)
         wf_apply_set_back(s, before);
 }

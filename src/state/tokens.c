@@ -11,6 +11,7 @@
 #include "state/access.h"
 #include "state/grants.h"
 #include "state/refuse.h"
+#include "state/rows.h"
 
 static const wf_unix_ms hour = 3600 * 1000;
 
@@ -220,6 +221,42 @@ void wf_tokens_drop_expired(struct wf_op *op)
               "DELETE FROM token_makers WHERE id IN (SELECT id FROM tokens WHERE expires_at <= ?)",
               "i", op->time);
     wf_db_run(db, "DELETE FROM tokens WHERE expires_at <= ?", "i", op->time);
+}
+
+void wf_tokens_set_back(struct wf_op *op, int64_t by)
+{
+    struct wf_db *db = &op->s->db;
+
+    wf_db_run(db,
+              "DELETE FROM marks WHERE kind = ?"
+              " AND NOT EXISTS (SELECT 1 FROM tokens WHERE id = CAST(marks.name AS INTEGER))",
+              "i", (int64_t)WF_MARK_CUT);
+    wf_db_run(db,
+              "INSERT INTO marks SELECT ?1, id, '', ?2 FROM tokens WHERE created_at > ?3"
+              " ON CONFLICT DO UPDATE SET n = n + ?2",
+              "iii", (int64_t)WF_MARK_CUT, by, op->time);
+    wf_db_run(db,
+              "UPDATE tokens SET expires_at = expires_at - ?, created_at = created_at - ?"
+              " WHERE created_at > ?",
+              "iii", by, by, op->time);
+    wf_db_run(db, "UPDATE tokens SET last_used_at = ? WHERE last_used_at > ?", "ii", op->time,
+              op->time);
+}
+
+void wf_tokens_after_step(struct wf_state *s, int64_t step)
+{
+    int64_t most = step + WF_CLOCK_SKEW_MS;
+
+    if (!wf_db_int(&s->db, 0, "SELECT 1 FROM marks WHERE kind = ? AND n <= ? LIMIT 1", "ii",
+                   (int64_t)WF_MARK_CUT, most))
+        return;
+    wf_db_run(&s->db,
+              "UPDATE tokens SET expires_at = expires_at + m.n, created_at = created_at + m.n"
+              " FROM marks m WHERE m.kind = ? AND m.n <= ? AND id = CAST(m.name AS INTEGER)",
+              "ii", (int64_t)WF_MARK_CUT, most);
+    wf_db_run(&s->db, "DELETE FROM marks WHERE kind = ? AND n <= ?", "ii", (int64_t)WF_MARK_CUT,
+              most);
+    s->access++;
 }
 
 // Deletes an owner's revoked tokens except the newest. Sessions are counted apart from the others.

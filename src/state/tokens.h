@@ -63,6 +63,12 @@ struct wf_new_token {
 int64_t wf_token_insert(struct wf_op *op, const struct wf_new_token *t);
 void wf_tokens_drop_expired(struct wf_op *op);
 
+// Call after time was set back. Tokens that were made after the new time end earlier by as much.
+void wf_tokens_set_back(struct wf_op *op, int64_t by);
+// Call after time went forward in one step. A token that was shortened by no more than that gets its
+// first end back: the clocks had been behind.
+void wf_tokens_after_step(struct wf_state *s, int64_t step);
+
 // Checks that the hash is one, and that no token has it.
 bool wf_need_secret(struct wf_op *op, const ProtobufCBinaryData *hash);
 // Checks that the caller may make a token for this owner. Returns its role: the one asked for, or

@@ -144,6 +144,34 @@ static void a_token_is_shortened_once(void **state)
     world_close(&w);
 }
 
+static void a_token_outlives_clocks_that_were_behind(void **state)
+{
+    struct world w;
+    Wf__CreateTokenCommand c = WF__CREATE_TOKEN_COMMAND__INIT;
+    Wf__CreateTokenRequest r = WF__CREATE_TOKEN_REQUEST__INIT;
+    uint8_t hash[WF_HASH_SIZE] = {1};
+
+    (void)state;
+    world_open(&w);
+    world_pass(&w, AHEAD_S);
+    r.name = "script";
+    c.request = &r;
+    c.secret_hash = (ProtobufCBinaryData){sizeof hash, hash};
+    assert_int_equal(world_do(&w, "sam", &c.base), WF_OK);
+    int64_t end = wf_db_int(&w.s->db, 0, "SELECT expires_at FROM tokens", "");
+    for (int dips = 0; dips < 2; dips++) {
+        set_back(&w);
+        assert_true(wf_db_int(&w.s->db, 0, "SELECT expires_at FROM tokens", "") < end);
+        world_pass(&w, AHEAD_S - 100);
+        assert_int_equal(world_tick(&w), WF_OK);
+        assert_true(wf_db_int(&w.s->db, 0, "SELECT expires_at FROM tokens", "") == end);
+    }
+    world_pass(&w, AHEAD_S);
+    assert_int_equal(world_tick(&w), WF_OK);
+    assert_true(wf_db_int(&w.s->db, 0, "SELECT expires_at FROM tokens", "") == end);
+    world_close(&w);
+}
+
 static void a_moment_is_waited_out(void **state)
 {
     struct world w;
@@ -170,6 +198,7 @@ int main(void)
         cmocka_unit_test(an_admin_ends_a_revocation_that_was_ahead),
         cmocka_unit_test(who_had_written_too_much_waits_no_longer_for_it),
         cmocka_unit_test(a_token_is_shortened_once),
+        cmocka_unit_test(a_token_outlives_clocks_that_were_behind),
         cmocka_unit_test(a_moment_is_waited_out),
     };
 

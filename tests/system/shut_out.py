@@ -20,7 +20,7 @@ with Cluster() as c:
     c.start()
     cli = Cli(c)
     c.settle()
-    alive = fra.client.call(watchfire.CLUSTER + "GetClusterStatus", b"", 5)
+    alive = iad.client.call(watchfire.CLUSTER + "GetClusterStatus", b"", 5)
     wait_for("a state of fra-1", lambda: [name for name in os.listdir(folder) if "fra-1" in name and "state" in name], 30)
 
     step("syd-1 is revoked, and is started alone to be read")
