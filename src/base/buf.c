@@ -242,3 +242,22 @@ uint64_t wf_get_u64(struct wf_reader *r)
 {
     return wf_get_le(r, 8);
 }
+
+int wf_buf_put_text(struct wf_buf *b, const char *text)
+{
+    WF_ASSERT(strlen(text) <= UINT8_MAX);
+    int rc = wf_buf_put_u8(b, (uint8_t)strlen(text));
+    return rc == WF_OK ? wf_buf_puts(b, text) : rc;
+}
+
+void wf_get_text(struct wf_reader *r, char *out, size_t size)
+{
+    size_t n = wf_get_u8(r);
+    const uint8_t *text = n < size ? wf_get_bytes(r, n) : NULL;
+    if (!text || memchr(text, 0, n)) {
+        r->failed = true;
+        return;
+    }
+    memcpy(out, text, n);
+    out[n] = 0;
+}

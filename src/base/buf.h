@@ -94,4 +94,8 @@ const uint8_t *wf_get_bytes(struct wf_reader *r, size_t n);
 // Copies the next n bytes. If there are fewer, the reader fails and out stays as it is.
 void wf_get_copy(struct wf_reader *r, void *out, size_t n);
 
+// A short text is its length in one byte, then its bytes. Reading fails if it has a NUL or does not fit.
+int wf_buf_put_text(struct wf_buf *b, const char *text);
+void wf_get_text(struct wf_reader *r, char *out, size_t size);
+
 #endif

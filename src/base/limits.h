@@ -372,6 +372,9 @@
 #define WF_PROPOSALS_MAX 65536
 #define WF_READS_MAX     65536 // reads waiting for a read index
 #define WF_MEMBERS_MAX   31    // servers of one cluster, standbys and spares included
+// Keys that a node remembers to have believed (decision 0130): the present and the last one of each
+// member. Beyond that it forgets the one that it has not believed for longest.
+#define WF_SOURCES_MAX 64
 // An incarnation made from a time is its milliseconds, followed by this many bits. It stays below
 // 2^53, which JSON can represent.
 #define WF_INCARNATION_BITS 10

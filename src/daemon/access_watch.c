@@ -189,12 +189,18 @@ static void believe_own(void *ctx)
     wf_access_watch_look(w);
 }
 
+static wf_unix_ms shut_out_at(void *ctx, const struct wf_node_key *key)
+{
+    struct wf_access_watch *w = ctx;
+    return wf_state_shut_out_at(w->state, key->name, key->serial, key->issued);
+}
+
 void wf_access_watch_init(struct wf_access_watch *w, struct wf_state *state,
                           struct wf_revoked *revoked, struct wf_raft_dialer *dialer,
                           struct wf_board *board)
 {
     *w = (struct wf_access_watch){
-        .revocations = {w, own_index, own_list, believe, believe_own},
+        .revocations = {w, own_index, own_list, believe, believe_own, shut_out_at},
         .state = state,
         .revoked = revoked,
         .dialer = dialer,

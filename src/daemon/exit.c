@@ -34,6 +34,7 @@ enum wf_exit wf_exit_of(const struct wf_err *err)
         {WF_WHY_UNREADABLE_LOG, WF_EXIT_LOG_UNREADABLE},
         {WF_WHY_REMOVED, WF_EXIT_REMOVED},
         {WF_WHY_LEFT_BEHIND, WF_EXIT_REMOVED},
+        {WF_WHY_MISLED, WF_EXIT_REMOVED},
         {WF_WHY_FENCED, WF_EXIT_FENCED},
     };
     for (size_t i = 0; i < sizeof reasons / sizeof *reasons; i++)

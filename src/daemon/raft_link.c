@@ -55,8 +55,15 @@ static bool link_secret(struct wf_link *link, uint8_t out[WF_HASH_SIZE])
     return wf_conn_secret(((struct raft_link *)link)->conn, "EXPORTER-watchfire-raft-twin", out);
 }
 
-static const struct wf_link_ops ops = {link_write, link_queued, link_ip,
-                                       link_close, link_stats,  link_secret};
+static void link_key(struct wf_link *link, struct wf_node_key *out)
+{
+    const struct wf_identity *peer = wf_conn_peer(((struct raft_link *)link)->conn);
+    strcpy(out->serial, peer->serial);
+    out->issued = peer->begins;
+}
+
+static const struct wf_link_ops ops = {link_write, link_queued, link_ip, link_close,
+                                       link_stats, link_secret, link_key};
 
 static int on_open(void *ctx, struct wf_conn *conn)
 {

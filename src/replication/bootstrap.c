@@ -34,6 +34,12 @@ int wf_check_not_ended(struct wf_log_store *store, struct wf_err *err)
     store->fence(store->ctx, &fence);
     if (fence.ended[0] == '\0')
         return WF_OK;
+    if (wf_reason_is(fence.ended, WF_WHY_MISLED))
+        return wf_fail_reason(err, WF_FAILED_PRECONDITION, WF_WHY_MISLED,
+                              "%s. Its data may be forged: empty its data directory, and see \"A "
+                              "member that was misled\" in docs/operations.md for \"watchfire "
+                              "cluster replace\"",
+                              fence.why);
     return wf_fail_reason(
         err, WF_FAILED_PRECONDITION, wf_reason_of(fence.ended),
         "%s. To use the machine again, empty its data directory and add it under a new name. Its "

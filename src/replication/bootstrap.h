@@ -18,7 +18,7 @@ int wf_bootstrap_encode(const struct wf_member *members, unsigned n, struct wf_b
                         struct wf_err *err);
 void wf_bootstrap_free(struct wf_bytes configuration);
 
-// Fails with reason REMOVED or LEFT_BEHIND if the cluster goes on without this node. The node then
+// Fails with reason REMOVED, LEFT_BEHIND or MISLED if the cluster goes on without this node. The node then
 // must not start, unless it is recovered.
 int wf_check_not_ended(struct wf_log_store *store, struct wf_err *err);
 

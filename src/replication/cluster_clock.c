@@ -104,6 +104,13 @@ wf_unix_ms clock_now(const struct wf_node *n)
     return t != 0 ? t : own(n); // no clock is known and the log has no time
 }
 
+wf_unix_ms clock_latest(const struct wf_node *n)
+{
+    wf_unix_ms reached = bounds(n).least;
+
+    return reached > own(n) ? reached : own(n);
+}
+
 wf_unix_ms wf_node_time(const struct wf_node *n)
 {
     return clock_now(n);

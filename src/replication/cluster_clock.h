@@ -26,8 +26,10 @@ const struct peer_clock *peer_clock(const struct wf_node *n, uint64_t id);
 
 void clock_tell(const struct wf_node *n, const struct peer_clock *to, struct wf_msg_clock *out);
 void clock_heard(struct wf_node *n, struct peer_clock *from, const struct wf_msg_clock *m);
-bool clock_is_off(const struct wf_node *n);     // this machine's clock is wrong
-wf_unix_ms clock_now(const struct wf_node *n);  // the cluster's time
+bool clock_is_off(const struct wf_node *n);    // this machine's clock is wrong
+wf_unix_ms clock_now(const struct wf_node *n); // the cluster's time
+// This machine's clock, or what a majority has reached if that is later. Nobody can make it earlier.
+wf_unix_ms clock_latest(const struct wf_node *n);
 wf_unix_ms clock_last(const struct wf_node *n); // time of the last entry in our log, applied or not
 // Returns the time for an entry that follows an entry of time `last`. The result is not before
 // `last`, with one exception: if a majority of the clocks is behind `last` by more than

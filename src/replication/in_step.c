@@ -1,6 +1,6 @@
 // SPDX-License-Identifier: Apache-2.0
-// Guards against a member that has missed a removal or a revocation. This is the second defence,
-// after roll.c, and has gaps: decision 0129 names them.
+// Guards against a member that has missed a removal or a revocation. This needs no clock, and does not
+// see everything: sources.c is the last defence (decision 0129).
 //
 // Such a member may believe the machine that was shut out. It then has that machine's terms,
 // entries, members and tokens, and passes them on in good faith. So a member is in step only if it

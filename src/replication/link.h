@@ -12,12 +12,20 @@
 #include <stddef.h>
 #include <stdint.h>
 
+#include "base/clock.h"
 #include "base/hash.h"
 #include "base/limits.h"
 #include "base/result.h"
 #include "base/tcp_stats.h"
 
 struct wf_link;
+
+// A node's certificate, as far as a removal or a revocation can name it.
+struct wf_node_key {
+    char name[WF_NODE_NAME_MAX + 1];
+    char serial[WF_SERIAL_MAX + 1]; // lower-case hexadecimal
+    wf_unix_ms issued;              // its "not before"
+};
 
 // Events for the user of a link. After on_close the link is gone.
 struct wf_link_events {
@@ -53,6 +61,8 @@ struct wf_link_ops {
     void (*stats)(struct wf_link *link, struct wf_tcp_stats *out);
     // Writes a secret that only the two ends of this link know. Returns false if it cannot.
     bool (*secret)(struct wf_link *link, uint8_t out[WF_HASH_SIZE]);
+    // Writes serial and time of the peer's certificate. May be NULL: the link knows only the name.
+    void (*key)(struct wf_link *link, struct wf_node_key *out);
 };
 
 // Opens links to other nodes. dial returns NULL only if memory runs out. Otherwise on_open or

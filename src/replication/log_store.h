@@ -72,7 +72,7 @@ struct wf_fence {
     // nothing.
     uint64_t index;
     char why[200];  // "": no fence
-    char ended[40]; // REMOVED or LEFT_BEHIND: the node must not start again; "": neither
+    char ended[40]; // REMOVED, LEFT_BEHIND or MISLED: the node must not start again; "": none
 };
 
 // A committed membership and its place in the log.
@@ -149,6 +149,11 @@ struct wf_log_store {
     // one, durably before return.
     void (*fence)(void *ctx, struct wf_fence *out);
     int (*set_fence)(void *ctx, const struct wf_fence *fence, struct wf_err *err);
+
+    // sources returns the list of source_list.h that was stored when the store was opened; empty: none.
+    // set_sources stores another one (copied).
+    struct wf_bytes (*sources)(void *ctx);
+    void (*set_sources)(void *ctx, struct wf_bytes list, wf_store_cb cb, void *arg);
 
     // Checks the disk id that a peer has shown. The first one is stored, durably before return.
     // Later a different one gives WF_FAILED_PRECONDITION with reason DISK_CHANGED: a wiped node

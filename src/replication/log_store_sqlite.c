@@ -9,6 +9,7 @@
 #include "replication/log_writer.h"
 #include "replication/manifest.h"
 #include "replication/met.h"
+#include "replication/source_list.h"
 
 enum {
     PEERS_BUF_MAX = 64 * 1024, // all peers ever met
@@ -22,6 +23,7 @@ struct store {
     struct wf_buf peers;      // met.h
     struct wf_buf membership; // the told membership: u64 index, then the configuration; empty: none
     struct wf_fence fence;
+    struct wf_buf sources; // as they were when the store was opened
 };
 
 static struct store *store_of(void *ctx)
@@ -303,6 +305,26 @@ static int read_fence(struct store *s, struct wf_err *err)
     return rc;
 }
 
+// --- sources -------------------------------------------------------------------------------------
+
+static struct wf_bytes store_sources(void *ctx)
+{
+    return (struct wf_bytes){store_of(ctx)->sources.data, store_of(ctx)->sources.len};
+}
+
+static void store_set_sources(void *ctx, struct wf_bytes list, wf_store_cb cb, void *arg)
+{
+    struct wf_log_op *op = wf_log_op_new(WF_LOG_VALUE, 0, cb, arg);
+    if (!op || !(op->owned = malloc(list.len + 1))) {
+        wf_log_op_free(op);
+        wf_log_writer_no_memory(&store_of(ctx)->writer, cb, arg);
+        return;
+    }
+    op->key = "sources";
+    op->value = (struct wf_bytes){memcpy(op->owned, list.data, list.len), list.len};
+    wf_log_writer_ask(&store_of(ctx)->writer, op);
+}
+
 // --- life ----------------------------------------------------------------------------------------
 
 static void store_close(void *ctx, void (*done)(void *arg), void *arg)
@@ -335,6 +357,8 @@ static void set_ops(struct store *s)
         .recover = store_recover,
         .fence = store_fence,
         .set_fence = store_set_fence,
+        .sources = store_sources,
+        .set_sources = store_set_sources,
         .check_peer = store_check_peer,
         .peer_ip = store_peer_ip,
         .set_peer_ip = store_set_peer_ip,
@@ -349,6 +373,8 @@ static int read_values(struct store *s, struct wf_err *err)
     int rc = wf_log_db_get(&s->writer.db, "peers", &s->peers, &found, err);
     if (rc == WF_OK)
         rc = wf_log_db_get(&s->writer.db, "told", &s->membership, &found, err);
+    if (rc == WF_OK)
+        rc = wf_log_db_get(&s->writer.db, "sources", &s->sources, &found, err);
     return rc == WF_OK ? read_fence(s, err) : rc;
 }
 
@@ -360,6 +386,7 @@ int wf_log_store_sqlite_open(struct wf_log_store **out, const char *dir, uv_loop
         return wf_fail(err, WF_RESOURCE_EXHAUSTED, "out of memory");
     wf_buf_init(&s->peers, PEERS_BUF_MAX);
     wf_buf_init(&s->membership, TOLD_BUF_MAX);
+    wf_buf_init(&s->sources, WF_SOURCE_LIST_BYTES + 1);
     set_ops(s);
     int rc = wf_log_writer_init(&s->writer, loop, metrics, err);
     if (rc == WF_OK)
@@ -388,5 +415,6 @@ void wf_log_store_sqlite_free(struct wf_log_store *store)
     wf_log_writer_free(&s->writer);
     wf_buf_free(&s->peers);
     wf_buf_free(&s->membership);
+    wf_buf_free(&s->sources);
     free(s);
 }

@@ -195,8 +195,10 @@ static void *log_thread(void *arg)
 
 void wf_log_op_free(struct wf_log_op *op)
 {
-    if (op)
-        wf_manifest_free(&op->manifest);
+    if (!op)
+        return;
+    wf_manifest_free(&op->manifest);
+    free(op->owned);
     free(op);
 }
 

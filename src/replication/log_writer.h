@@ -43,6 +43,7 @@ struct wf_log_op {
     struct wf_manifest manifest; // a copy, freed with the operation
     const char *key;             // value: its key
     struct wf_bytes value;
+    void *owned;                // freed with the operation
     struct wf_log_piece *piece; // read: belongs to the caller
     unsigned n;
     struct wf_record records[];

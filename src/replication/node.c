@@ -383,6 +383,8 @@ static void on_message(void *ctx, uint64_t from, const struct wf_msg *m)
         return;
     if (n->peers->wary_ms != wary_ms || !step_heeds(n, peer, m)) // its link may be closed now
         return;
+    if (!sources_heed(n, peer, m))
+        return;
     if (m->kind >= WF_MSG_VOTE && m->kind <= WF_MSG_TIMEOUT_NOW) {
         if (!meeting_heeds(n, m) || !transfer_heeds(n, from, m))
             return;
@@ -473,6 +475,7 @@ static void free_node(struct wf_node *n)
 {
     ship_stop_all(n);
     roll_free(n);
+    sources_free(n);
     free(n->commands);
     free(n->via);
     free(n->results);
@@ -584,6 +587,8 @@ int wf_node_start(struct wf_node **out, const struct wf_node_options *opts, stru
     if (!n)
         return wf_fail(err, WF_RESOURCE_EXHAUSTED, "out of memory");
     rc = wf_check_not_ended(store, err);
+    if (rc == WF_OK)
+        rc = sources_begin(n, err);
     if (rc == WF_OK)
         rc = net->start(net->ctx, &whole(n)->net_events, err);
     if (rc == WF_OK) {

@@ -22,6 +22,7 @@
 #include "replication/wire.h"
 
 struct wf_link;
+struct wf_node_key;
 
 struct wf_peer {
     uint64_t id;
@@ -56,8 +57,13 @@ struct wf_peer_net {
     // not up, STATUS, MEMBERS and REMOVED go back on the link that the receiver has opened. The
     // same holds for strangers. Returns WF_UNAVAILABLE if there is no link, and
     // WF_RESOURCE_EXHAUSTED if the peer's queue is full (WF_PEER_QUEUE_MAX, half of that for the
-    // bulk lane). In both cases the message is dropped.
+    // bulk lane). In both cases the message is dropped. After a STATUS was dropped from a link, so is
+    // all else until the next one: the peer judges our messages by it (sources.c).
     int (*send)(void *ctx, uint64_t to, const struct wf_msg *msg);
+
+    // Returns the certificate with which the present message came. Call this only inside on_message, and
+    // not for STATUS, MEMBERS or REMOVED.
+    const struct wf_node_key *(*speaker)(void *ctx);
 
     // Writes what waits to the links now, not at the end of the loop's turn. May be NULL.
     void (*push)(void *ctx);

@@ -63,7 +63,7 @@ static void in_bind(struct in *in, struct net_peer *p)
     struct in *before = p->in;
     p->in = in;
     in->peer = p;
-    wf_repeats_forget(&in->net->repeats, in->certificate);
+    wf_repeats_forget(&in->net->repeats, in->key.name);
     if (before && before != in) { // the peer gave up its old link before we noticed
         before->peer = NULL;
         in_close(before);
@@ -122,7 +122,7 @@ static int on_hello(struct in *in, struct wf_bytes message)
     struct wf_msg msg = {0};
     struct wf_err err = {.reason = ""};
     bool member = false;
-    int rc = net_check_hello(n, message, in->certificate, 0, &msg, &member, &err);
+    int rc = net_check_hello(n, message, in->key.name, 0, &msg, &member, &err);
     if (wf_reason_is(err.reason, WF_WHY_OLD_INCARNATION) ||
         wf_reason_is(err.reason, WF_WHY_RECOVERED_EARLIER)) {
         // The node was left behind. Show it the proof now, or when it dials again.
@@ -133,7 +133,7 @@ static int on_hello(struct in *in, struct wf_bytes message)
     if (rc == WF_OK && member)
         rc = check_alone(in, net_find(n, msg.hello.node_id), &err);
     if (err.reason[0] || rc != WF_OK) {
-        net_refuse(n, in->certificate, &err);
+        net_refuse(n, in->key.name, &err);
         return rc;
     }
     in->id = msg.hello.node_id;
@@ -143,7 +143,7 @@ static int on_hello(struct in *in, struct wf_bytes message)
         net_out_found(net_find(n, in->id), msg.hello.address);
         in_bind(in, net_find(n, in->id));
     } else // not refused: the node may learn that it was removed, or may soon be a member
-        net_refuse(n, in->certificate, wf_hello_stranger(&err, in->certificate, msg.hello.address));
+        net_refuse(n, in->key.name, wf_hello_stranger(&err, in->key.name, msg.hello.address));
     return net_write_hello(n, in->link, in->id);
 }
 
@@ -153,7 +153,7 @@ static int on_hello(struct in *in, struct wf_bytes message)
 static int on_twin(struct in *in, struct wf_bytes message)
 {
     struct net *n = in->net;
-    struct net_peer *p = net_find_name(n, in->certificate);
+    struct net_peer *p = net_find_name(n, in->key.name);
     struct wf_twin_proofs proofs;
     struct wf_msg msg;
     struct wf_err err;
@@ -164,7 +164,7 @@ static int on_twin(struct in *in, struct wf_bytes message)
         rc = wf_fail(&err, WF_PERMISSION_DENIED,
                      "it opened a second connection that does not belong to its link");
     if (rc != WF_OK) {
-        net_refuse(n, in->certificate, &err);
+        net_refuse(n, in->key.name, &err);
         return rc;
     }
     if (p->in->twin) // the peer gave it up before we noticed
@@ -216,14 +216,16 @@ static int on_frame(void *arg, struct wf_bytes message)
     if (rc == WF_OK && (msg.kind == WF_MSG_TWIN || msg.kind == WF_MSG_COPY))
         rc = wf_fail(&err, WF_INVALID_ARGUMENT, "a message that belongs on a second connection");
     if (rc != WF_OK) {
-        net_refuse(n, in->certificate, &err);
+        net_refuse(n, in->key.name, &err);
         return rc;
     }
     if (in->peer) {
         wf_metric_add(in->peer->count.received, 1);
         wf_metric_add(in->peer->count.received_bytes, message.len);
     }
+    n->speaker = in;
     n->events->on_message(n->events->ctx, in->id, &msg);
+    n->speaker = NULL;
     wf_msg_free(&msg);
     return in->link ? WF_OK : WF_CANCELLED; // closed meanwhile
 }
@@ -245,8 +247,8 @@ static int ration(struct in *in, size_t len, struct wf_err *err)
         return WF_OK;
     return wf_fail_reason(
         err, WF_RESOURCE_EXHAUSTED, WF_WHY_STRANGER,
-        "node %s has sent more than %d bytes and is no member that this node knows",
-        in->certificate, WF_STRANGER_BYTES_MAX);
+        "node %s has sent more than %d bytes and is no member that this node knows", in->key.name,
+        WF_STRANGER_BYTES_MAX);
 }
 
 // Takes the next bytes of the link, whichever connection has brought them.
@@ -258,7 +260,7 @@ static int on_stream(void *arg, struct wf_bytes bytes)
     if (rc == WF_OK)
         rc = wf_frames_feed(&in->frames, bytes.data, bytes.len, on_frame, in, &err);
     if (rc != WF_OK && err.msg[0])
-        net_refuse(in->net, in->certificate, &err);
+        net_refuse(in->net, in->key.name, &err);
     return rc;
 }
 
@@ -292,7 +294,7 @@ static void in_closed(void *ctx, struct wf_link *link, const struct wf_err *why)
 {
     struct in *in = ctx;
     WF_ASSERT(in->link == link);
-    wf_log(WF_LOG_DEBUG, "link from peer closed", "peer", in->certificate, "why", why->msg, NULL);
+    wf_log(WF_LOG_DEBUG, "link from peer closed", "peer", in->key.name, "why", why->msg, NULL);
     // The peer may have renewed its certificate between the two handshakes. Either one ends both.
     struct in *revoked = why->code == WF_PERMISSION_DENIED ? in->first : NULL;
     in_forget(in);
@@ -309,7 +311,7 @@ static void patience_ended(void *arg)
     struct wf_err err;
     wf_fail(&err, WF_DEADLINE_EXCEEDED, "it opened a link and did not say HELLO");
     if (!in->refused)
-        net_refuse(in->net, in->certificate, &err);
+        net_refuse(in->net, in->key.name, &err);
     in_close(in);
 }
 
@@ -323,9 +325,9 @@ static void make_room(struct net *n, const char *certificate)
         if (is_known(in))
             continue;
         all++;
-        if (!net_find_name(n, in->certificate))
+        if (!net_find_name(n, in->key.name))
             oldest = in;
-        if (strcmp(in->certificate, certificate) == 0) {
+        if (strcmp(in->key.name, certificate) == 0) {
             same++;
             oldest_same = in;
         }
@@ -340,7 +342,7 @@ void net_in_accept(void *ctx, struct wf_link *link, const char *peer)
 {
     struct net *n = ctx;
     struct in *in = NULL;
-    if (n->started && !n->stopping && strlen(peer) < sizeof in->certificate) {
+    if (n->started && !n->stopping && strlen(peer) < sizeof in->key.name) {
         make_room(n, peer);
         in = calloc(1, sizeof *in);
     }
@@ -350,7 +352,9 @@ void net_in_accept(void *ctx, struct wf_link *link, const char *peer)
     }
     in->net = n;
     in->link = link;
-    strcpy(in->certificate, peer);
+    strcpy(in->key.name, peer);
+    if (link->ops->key)
+        link->ops->key(link, &in->key);
     wf_merge_init(&in->merge);
     wf_frames_init(&in->frames);
     in->patience = (struct wf_timer){.fire = patience_ended, .arg = in};
@@ -372,7 +376,7 @@ void net_in_admit(struct net *n)
         struct net_peer *p = in->peer || in->id == 0 ? NULL : net_find(n, in->id);
         if (!p)
             continue;
-        if (!p->in && strcmp(p->is.name, in->certificate) == 0 &&
+        if (!p->in && strcmp(p->is.name, in->key.name) == 0 &&
             n->opts.store->check_peer(n->opts.store->ctx, in->id, in->disk_id, &err) == WF_OK)
             in_bind(in, p);
         else

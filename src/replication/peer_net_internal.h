@@ -49,6 +49,7 @@ struct net_peer {
     // The peer's answers on our link: its HELLO, then STATUS, MEMBERS and REMOVED.
     struct wf_frames frames;
     struct wf_lanes lanes;
+    bool owes_status; // one did not fit the lanes
     struct net_twin twin;
     struct wf_timer retry; // starts the next dial, or ends the wait for a HELLO
     struct wf_timer flush;
@@ -69,8 +70,8 @@ struct in {
     struct net *net;
     struct wf_link *link; // NULL: closed
     unsigned inside;
-    char certificate[WF_NODE_NAME_MAX + 1];
-    uint64_t id; // from its HELLO; 0: no HELLO yet
+    struct wf_node_key key; // of its certificate
+    uint64_t id;            // from its HELLO; 0: no HELLO yet
     uint8_t disk_id[WF_UUID_SIZE];
     bool refused;          // the node was told why it is refused; its messages are ignored
     struct net_peer *peer; // NULL: the link belongs to a stranger
@@ -94,7 +95,8 @@ struct net {
     const struct wf_peer_net_events *events;
     struct net_peer *peers[WF_MEMBERS_MAX];
     unsigned n_peers;
-    LIST_HEAD(, in) ins; // newest first
+    LIST_HEAD(, in) ins;      // newest first
+    const struct in *speaker; // while its message is handed on
     bool started, stopping;
     struct wf_timer stopped;
     void (*done)(void *arg);

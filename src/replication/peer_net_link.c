@@ -168,11 +168,20 @@ static int net_send(void *ctx, uint64_t to, const struct wf_msg *msg)
             wf_metric_add(p->count.dropped, 1);
         return rc;
     }
-    int rc = wf_lanes_put(&p->lanes, msg);
+    bool is_status = msg->kind == WF_MSG_STATUS;
+    int rc = p->owes_status && !is_status ? WF_RESOURCE_EXHAUSTED : wf_lanes_put(&p->lanes, msg);
+    if (is_status)
+        p->owes_status = rc != WF_OK;
     if (rc != WF_OK)
         wf_metric_add(p->count.dropped, 1);
     n->opts.env->soon(n->opts.env->ctx, &p->flush);
     return rc;
+}
+
+static const struct wf_node_key *net_speaker(void *ctx)
+{
+    WF_ASSERT(net_of(ctx)->speaker);
+    return &net_of(ctx)->speaker->key;
 }
 
 static void net_push(void *ctx)
@@ -244,6 +253,7 @@ int wf_peer_net_link_new(struct wf_peer_net **out, const struct wf_peer_net_opti
         .start = net_start,
         .set_peers = net_set_peers,
         .send = net_send,
+        .speaker = net_speaker,
         .push = net_push,
         .queued = net_queued,
         .connected = net_connected,

@@ -357,6 +357,7 @@ static void tell_status(struct wf_node *n, const struct peer *only)
             continue;
         clock_tell(n, &p->clock, &m.status.clock);
         step_tell(n, p, &m.status.step);
+        sources_tell(n, p, &m.status.sources);
         (void)node_send(n, p->id, &m);
     }
 }
@@ -376,6 +377,7 @@ bool peers_link(struct wf_node *n, uint64_t id, bool up)
     p->met |= up;
     if (!up)
         return true;
+    p->sources.echo = 0; // it may be another process
     tell_status(n, p);
     if (p->has_status) // its roll could not be answered while the link was down
         roll_compare(n, id, &p->status.roll);
@@ -468,17 +470,29 @@ void peers_status(struct wf_node *n, uint64_t from, const struct wf_msg_status *
     struct peer *p = peer_get(n, from);
 
     WF_ASSERT(p && p->member);
+    bool answer = sources_heard(n, p, &m->sources);
+
+    if (n->dead)
+        return;
+    if (p->sources.misled) {
+        p->has_status = false;
+        if (answer)
+            tell_status(n, p);
+        roll_compare(n, from, &m->roll); // it may yet learn whom it must not believe
+        return;
+    }
     if (p->has_status && p->status.leader == from && m->leader == 0 && p->status.term == m->term &&
         m->term == wf_raft_term(node_raft(n)))
         wf_node_suspect(n, from); // the leader has stepped down, although we still hear it
     p->status = *m;
+    p->status.sources.list = (struct wf_bytes){0};
     p->has_status = true;
     p->status_ms = node_now_ms(n);
     roll_heard(n, p);
     clock_heard(n, &p->clock, &m->clock);
     p->step.looked_at = 0;
     // A peer that has just met us needs our stamp to measure our clock.
-    if (step_look(n, p) || m->clock.echo == 0)
+    if (step_look(n, p) || m->clock.echo == 0 || answer)
         tell_status(n, p);
     roll_compare(n, from, &m->roll); // the peer takes a roll only from who is in step
     if (is_beyond_us(n, m))

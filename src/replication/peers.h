@@ -1,6 +1,6 @@
 // SPDX-License-Identifier: Apache-2.0
 // The other nodes: which ones this node talks to, what it knows of each, and whose word counts.
-// Files: peers.c, roll.c, in_step.c, recovered.c, meeting.c.
+// Files: peers.c, roll.c, in_step.c, sources.c, recovered.c, meeting.c.
 #ifndef WF_REPLICATION_PEERS_H
 #define WF_REPLICATION_PEERS_H
 
@@ -11,6 +11,7 @@
 #include "replication/node.h"
 #include "replication/propose.h"
 #include "replication/read_index.h"
+#include "replication/source_list.h"
 #include "replication/wire.h"
 
 // See in_step.c.
@@ -23,6 +24,26 @@ struct peer_step {
     uint64_t next_term_ms; // a higher term is not taken from it before then
     unsigned terms;        // how many were taken
     struct wf_seldom warned;
+};
+
+// See sources.c.
+struct peer_sources {
+    struct wf_source_list list;
+    uint64_t version; // of that list
+    uint64_t echo;    // the version of our list that the peer has
+    bool known;       // it is the list that the peer's last status names
+    bool inherited;   // our list has all of it
+    bool misled;      // it has a key that was shut out before
+    struct wf_seldom warned;
+};
+
+struct sources {
+    struct wf_source_list list;
+    struct wf_buf packed;
+    uint64_t version;
+    uint64_t met_ms;   // peers.met_ms when first_ms was set
+    uint64_t first_ms; // when a member was first heeded since then
+    struct wf_seldom accused;
 };
 
 // A node that this node has heard of.
@@ -47,6 +68,7 @@ struct peer {
     unsigned lists;             // how many of peers.lists it has told
     bool accused;               // another member has told a newer roll without it
     struct peer_step step;
+    struct peer_sources sources;
     struct peer_clock clock;
     struct peer_round round;
     struct peer_forwards forwards;
@@ -102,6 +124,7 @@ struct peers {
     char disowned_by[WF_NODE_NAME_MAX + 1];
 
     uint64_t step_needed; // in_step.c: what members were last told to show
+    struct sources sources;
 
     // recovered.c
     // HELLO of a node that seems to have recovered quorum without us; node_id 0: none.
@@ -170,6 +193,15 @@ bool step_look(struct wf_node *n, struct peer *p);
 bool step_moved(struct wf_node *n); // true if members must show more than when this was last called
 // Returns false if m must be dropped, because the member is not in step.
 bool step_heeds(struct wf_node *n, struct peer *p, const struct wf_msg *m);
+
+// sources.c
+int sources_begin(struct wf_node *n, struct wf_err *err);
+void sources_free(struct wf_node *n);
+void sources_tell(const struct wf_node *n, const struct peer *p, struct wf_msg_sources *out);
+// Call with each status of a member. Returns true if the member should get ours at once.
+bool sources_heard(struct wf_node *n, struct peer *p, const struct wf_msg_sources *m);
+// Returns false if m must be dropped. If not, and m may change our log or state, stores whose it is.
+bool sources_heed(struct wf_node *n, struct peer *p, const struct wf_msg *m);
 
 // recovered.c
 void recovered_tick(struct wf_node *n);

@@ -11,6 +11,7 @@
 
 #include "base/buf.h"
 #include "replication/fsm.h"
+#include "replication/link.h"
 
 struct wf_revocations {
     void *ctx;
@@ -29,6 +30,10 @@ struct wf_revocations {
     bool (*believe)(void *ctx, const struct wf_bytes *lists, unsigned n);
     // Leaves only our own list in force.
     void (*believe_own)(void *ctx);
+
+    // Returns when our own state first shut that key out, by a revocation or by the removal of its node;
+    // 0: it has not.
+    wf_unix_ms (*shut_out_at)(void *ctx, const struct wf_node_key *key);
 };
 
 #endif

@@ -5,6 +5,7 @@
 #include <string.h>
 
 #include "base/assert.h"
+#include "replication/source_list.h"
 
 // Encoded size of an entry without its data: term, type, length.
 enum { ENTRY_HEAD = 8 + 1 + 4 };
@@ -83,15 +84,36 @@ static const struct field forward[] = {
     BYTES(forward.command, WF_COMMAND_MAX),
 };
 static const struct field status[] = {
-    PLACE(status.term),           PLACE(status.commit),          NUMBER(status.leader),
-    PLACE(status.applied),        FIXED(status.digest),          PLACE(status.mark),
-    FIXED(status.mark_digest),    FLAG(status.fenced),           NUMBER(status.knows),
-    PLACE(status.roll.members),   PLACE(status.roll.revoked),    FLAG(status.vouches),
-    FLAG(status.disk_low),        NUMBER(status.backup_age_s),   NUMBER(status.pager_key),
-    TEXT(status.version),         PLACE(status.clock.time),      PLACE(status.clock.stamp),
-    PLACE(status.clock.echo),     PLACE(status.clock.held_ms),   PLACE(status.step.holds),
-    PLACE(status.step.stored),    PLACE(status.step.needed),     PLACE(status.step.head.seq),
-    FIXED(status.step.head.hash), NUMBER(status.step.head.time),
+    PLACE(status.term),
+    PLACE(status.commit),
+    NUMBER(status.leader),
+    PLACE(status.applied),
+    FIXED(status.digest),
+    PLACE(status.mark),
+    FIXED(status.mark_digest),
+    FLAG(status.fenced),
+    NUMBER(status.knows),
+    PLACE(status.roll.members),
+    PLACE(status.roll.revoked),
+    FLAG(status.vouches),
+    FLAG(status.disk_low),
+    NUMBER(status.backup_age_s),
+    NUMBER(status.pager_key),
+    TEXT(status.version),
+    PLACE(status.clock.time),
+    PLACE(status.clock.stamp),
+    PLACE(status.clock.echo),
+    PLACE(status.clock.held_ms),
+    PLACE(status.step.holds),
+    PLACE(status.step.stored),
+    PLACE(status.step.needed),
+    PLACE(status.step.head.seq),
+    FIXED(status.step.head.hash),
+    NUMBER(status.step.head.time),
+    NUMBER(status.sources.version),
+    NUMBER(status.sources.echo),
+    FLAG(status.sources.misled),
+    BYTES(status.sources.list, WF_SOURCE_LIST_BYTES),
 };
 static const struct field members[] = {
     PLACE(members.newest.index),

@@ -164,6 +164,14 @@ struct wf_msg_step {
     struct wf_record_end head; // at the sender's applied index
 };
 
+// The keys that the sender has believed (sources.c).
+struct wf_msg_sources {
+    uint64_t version;     // from the hash of the list; 0: the list is empty
+    uint64_t echo;        // the version of the receiver's list that the sender has
+    bool misled;          // the sender heeds the receiver no more, because of that list
+    struct wf_bytes list; // see source_list.h; left out if the receiver has echoed its version
+};
+
 struct wf_msg_status {
     uint64_t term, commit, leader;
     uint64_t applied;
@@ -180,6 +188,7 @@ struct wf_msg_status {
     char version[WF_VERSION_MAX + 1]; // version of the sender's program
     struct wf_msg_clock clock;
     struct wf_msg_step step;
+    struct wf_msg_sources sources;
 };
 
 struct wf_msg_members {

@@ -11,6 +11,7 @@
 #include "state/reader.h"
 #include "state/lost_time.h"
 #include "state/refuse.h"
+#include "state/rows.h"
 #include "state/spooled.h"
 #include "state/stand_ins.h"
 
@@ -279,6 +280,7 @@ static void note(struct wf_op *op, const char *by, const Wf__Member *m, bool sil
               (int64_t)m->role, m->region, m->address);
     // The founder of a restored cluster may have the name of a member that was left behind.
     wf_db_run(&op->s->db, "DELETE FROM left_behind WHERE name = ?", "s", m->name);
+    wf_marks_drop(&op->s->db, WF_MARK_REMOVED, m->name);
     op->s->moves += moved;
     if (!silent && moved && role != REMOVED)
         move_event(op, m->name, m->address);
@@ -314,6 +316,7 @@ static void note_removed(struct wf_op *op, const Wf__MembersCommand *c, bool rec
             gone[n++] = wf_arena_text(op->arena, wf_db_text(q, 0));
     for (size_t i = 0; i < n; i++) {
         wf_db_run(&op->s->db, "UPDATE members SET role = 0 WHERE name = ?", "s", gone[i]);
+        wf_mark_set(&op->s->db, WF_MARK_REMOVED, gone[i], "", op->time);
         if (recovered) // what it has given to this node before has no other way to the record
             wf_db_run(&op->s->db, "INSERT OR IGNORE INTO left_behind VALUES(?)", "s", gone[i]);
         else

@@ -44,6 +44,17 @@ int wf_state_each_revoked(struct wf_state *s,
     return wf_db_fault(&s->db, err);
 }
 
+wf_unix_ms wf_state_shut_out_at(struct wf_state *s, const char *node, const char *serial,
+                                wf_unix_ms issued)
+{
+    return wf_db_int(
+        &s->db, 0,
+        "SELECT min(n) FROM marks WHERE kind = ?4 AND name = ?1"
+        " OR kind = ?5 AND name = ?1 AND n >= ?3 OR kind = ?6 AND name = ?2 AND part IN ('', ?1)",
+        "ssiiii", node, serial, issued, (int64_t)WF_MARK_REMOVED, (int64_t)WF_MARK_REVOKED,
+        (int64_t)WF_MARK_SERIAL);
+}
+
 bool wf_need_certificate(struct wf_op *op)
 {
     uint64_t good_at = op->cmd->caller->good_at;
@@ -175,6 +186,22 @@ static wf_unix_ms reach(struct wf_op *op, const Wf__RevokeCertificateRequest *r)
                      r->name);
 }
 
+// The list keeps only the last revocation of a name. wf_state_shut_out_at() needs each.
+static void shut_out(struct wf_op *op, const char *serial, const char *node, wf_unix_ms at)
+{
+    struct wf_db *db = &op->s->db;
+
+    wf_spooled_oust(op, serial[0] != '\0' ? serial : node);
+    if (serial[0] != '\0') {
+        wf_mark_set(db, WF_MARK_SERIAL, serial, node, at);
+        return;
+    }
+    wf_db_run(db, "DELETE FROM marks WHERE kind = ? AND name = ? AND n > ?", "isi",
+              (int64_t)WF_MARK_REVOKED, node, at); // an admin has said that the time is right
+    wf_mark_set(db, WF_MARK_REVOKED, node,
+                wf_arena_printf(op->arena, "%llu", (unsigned long long)op->s->meta.applied), at);
+}
+
 static void put(struct wf_op *op, const char *serial, const Wf__RevokeCertificateRequest *r,
                 wf_unix_ms end)
 {
@@ -189,7 +216,7 @@ static void put(struct wf_op *op, const char *serial, const Wf__RevokeCertificat
     op->s->meta.revoked_at = op->s->meta.applied; // nodes compare the versions of their lists
     op->s->revocations++;
     if (r->kind != WF__ACTOR_KIND__USER && r->kind != WF__ACTOR_KIND__SERVICE)
-        wf_spooled_oust(op, serial[0] != '\0' ? serial : r->name);
+        shut_out(op, serial, r->name, at);
 }
 
 void wf_certificate_revoke(struct wf_op *op, const Wf__RevokeCertificateRequest *r)

@@ -116,6 +116,11 @@ uint64_t wf_state_pages(const struct wf_state *s);
 // Returns the index of the last change to the list of revoked certificates; 0: the list is empty.
 uint64_t wf_state_revoked_at(const struct wf_state *s);
 
+// Returns when a node's certificate was first shut out, by a revocation or by the node's removal; 0: it was
+// not. issued is its "not before".
+wf_unix_ms wf_state_shut_out_at(struct wf_state *s, const char *node, const char *serial,
+                                wf_unix_ms issued);
+
 // A revoked certificate, or all certificates of one name issued until at.
 struct wf_state_revoked {
     char serial[WF_SERIAL_MAX + 1]; // lower-case hexadecimal; "": all of that name

@@ -22,7 +22,7 @@ struct wf_identity {
     char name[WF_USER_NAME_MAX + 1];
     // Of the certificate, if it was read from one. The serial is as tls/revoked.h has it.
     char serial[WF_SERIAL_MAX + 1];
-    wf_unix_ms ends;
+    wf_unix_ms begins, ends;
 };
 
 // Parses such a URI, without anything before or after. Names have 1 to 63 bytes: lower-case

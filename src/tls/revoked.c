@@ -74,38 +74,20 @@ void wf_revoked_set(struct wf_revoked *r, struct wf_revoked_entry *entries, size
 
 // --- as nodes tell each other --------------------------------------------------------------------
 
-static void put_text(struct wf_buf *b, const char *s)
-{
-    wf_buf_put_u8(b, (uint8_t)strlen(s));
-    wf_buf_puts(b, s);
-}
-
 void wf_revoked_pack(const struct wf_revoked_entry *entries, size_t n, struct wf_buf *out)
 {
     for (size_t i = 0; i < n; i++) {
-        put_text(out, entries[i].serial);
-        put_text(out, entries[i].name);
+        wf_buf_put_text(out, entries[i].serial);
+        wf_buf_put_text(out, entries[i].name);
         wf_buf_put_u8(out, (uint8_t)entries[i].kind);
         wf_buf_put_u64(out, (uint64_t)entries[i].until);
     }
 }
 
-static void get_text(struct wf_reader *r, char *out, size_t size)
-{
-    size_t n = wf_get_u8(r);
-    const uint8_t *text = n < size ? wf_get_bytes(r, n) : NULL;
-    if (!text || memchr(text, 0, n)) {
-        r->failed = true;
-        return;
-    }
-    memcpy(out, text, n);
-    out[n] = 0;
-}
-
 static void get_entry(struct wf_reader *r, struct wf_revoked_entry *e)
 {
-    get_text(r, e->serial, sizeof e->serial);
-    get_text(r, e->name, sizeof e->name);
+    wf_get_text(r, e->serial, sizeof e->serial);
+    wf_get_text(r, e->name, sizeof e->name);
     e->kind = (enum wf_identity_kind)wf_get_u8(r);
     e->until = (wf_unix_ms)wf_get_u64(r);
     r->failed |= e->kind > WF_ID_SERVICE;

@@ -320,6 +320,7 @@ int wf_certificate_identity(X509 *cert, struct wf_identity *out, struct wf_err *
     GENERAL_NAMES_free(names);
     if (found == 1) {
         wf_certificate_serial(cert, out->serial);
+        out->begins = wf_certificate_time(X509_get0_notBefore(cert));
         out->ends = wf_certificate_time(X509_get0_notAfter(cert));
         return WF_OK;
     }

@@ -1,6 +1,7 @@
 # SPDX-License-Identifier: Apache-2.0
 """A raft/1 link from outside, spoken by hand: frames, HELLO, and the messages that a test wants to send
 with some node's certificate. The formats are those of src/replication/frame.h and wire.h."""
+import hashlib
 import os
 import socket
 import ssl
@@ -57,11 +58,17 @@ def members(index, servers, revoked_at=0, revoked=b""):
         for number, name, address in servers)) + struct.pack("<Q", revoked_at) + data(revoked)
 
 
-def status(members=0, revoked=0):
+def version(sources):
+    digest = hashlib.sha256(sources).digest()
+    return bytes([digest[0] | 1]) + digest[1:8] if sources else bytes(8)
+
+
+def status(members=0, revoked=0, sources=b"", misled=False):
     """The indexes of the membership and of the revoked certificates that the node vouches for."""
     return (struct.pack("<B", STATUS) + bytes(4 * 8 + 32 + 8 + 32 + 1 + 4) +
             struct.pack("<QQB", members, revoked, members > 0) + bytes(1 + 4 + 4) + data(b"") + bytes(4 * 8) +
-            struct.pack("<Q", 1 << 62) + bytes(3 * 8 + 32 + 8))  # it claims to be in step
+            struct.pack("<Q", 1 << 62) + bytes(3 * 8 + 32 + 8) +  # it claims to be in step
+            version(sources) + bytes(8) + struct.pack("<B", misled) + data(sources))
 
 
 def forward(seq, command):

@@ -88,7 +88,8 @@ static void fill_status(struct wf_msg_status *m)
                                 .pager_key = 9,
                                 .version = "0.1.0",
                                 .clock = {1700000000000, 5000, 4000, 30},
-                                .step = {90, 91, 43, {70, {9}, 1699999999000}}};
+                                .step = {90, 91, 43, {70, {9}, 1699999999000}},
+                                .sources = {7, 9, true, {(const uint8_t *)"keys", 4}}};
     memset(m->digest, 7, sizeof m->digest);
     memset(m->mark_digest, 8, sizeof m->mark_digest);
 }

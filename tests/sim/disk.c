@@ -11,7 +11,7 @@
 #include "replication/log_chain.h"
 #include "sim.h"
 
-enum op_kind { OP_APPEND, OP_TRUNCATE, OP_SNAPSHOT, OP_READ };
+enum op_kind { OP_APPEND, OP_TRUNCATE, OP_SNAPSHOT, OP_SOURCES, OP_READ };
 
 struct op {
     struct op *next;
@@ -22,6 +22,7 @@ struct op {
     struct rec *recs;
     unsigned n;
     struct wf_manifest manifest;
+    struct wf_bytes sources;
     struct wf_log_piece *piece;
 };
 
@@ -164,6 +165,11 @@ static void carry_out(struct server *v, struct op *op)
             cut_prefix(d, op->index);
         }
         break;
+    case OP_SOURCES:
+        free((void *)d->sources.data);
+        d->sources = op->sources;
+        op->sources = (struct wf_bytes){0};
+        break;
     case OP_READ:
         break;
     }
@@ -174,6 +180,7 @@ static void op_free(struct op *op)
     for (unsigned i = 0; i < op->n; i++)
         free(op->recs[i].data);
     free(op->recs);
+    free((void *)op->sources.data);
     manifest_free(&op->manifest);
     free(op);
 }
@@ -400,6 +407,22 @@ static int store_set_fence(void *ctx, const struct wf_fence *fence, struct wf_er
     return WF_OK;
 }
 
+static struct wf_bytes store_sources(void *ctx)
+{
+    return ((struct life *)ctx)->server->disk.sources;
+}
+
+static void store_set_sources(void *ctx, struct wf_bytes list, wf_store_cb cb, void *arg)
+{
+    struct op *op = calloc(1, sizeof *op);
+
+    if (!op)
+        abort();
+    op->kind = OP_SOURCES;
+    op->sources = (struct wf_bytes){copy(list.data, list.len), list.len};
+    ask(ctx, op, cb, arg);
+}
+
 static int store_check_peer(void *ctx, uint64_t peer, const uint8_t disk_id[WF_UUID_SIZE],
                             struct wf_err *err)
 {
@@ -439,6 +462,8 @@ void sim_disk_init(struct life *l)
                                      .snapshot_put = store_snapshot,
                                      .fence = store_fence,
                                      .set_fence = store_set_fence,
+                                     .sources = store_sources,
+                                     .set_sources = store_set_sources,
                                      .check_peer = store_check_peer,
                                      .close = store_close};
 }
@@ -485,6 +510,7 @@ void sim_disk_free(struct server *v)
     cut_suffix(&v->disk, 0);
     free(v->disk.recs);
     manifest_free(&v->disk.manifest);
+    free((void *)v->disk.sources.data);
     raft_free((void *)v->disk.told.configuration.data);
     sim_files_free(v);
 }

@@ -42,6 +42,7 @@ static void deliver(struct sim *s, struct event *e)
     }
     sim_trace(s, "%s <- %s %s", l->server->name, from->name, wf_msg_name(msg.kind));
     sim_check_heard(l, e->from, &msg);
+    strcpy(l->speaker.name, from->name);
     l->net_events->on_message(l->net_events->ctx, from->id, &msg);
     l->told = false;
     wf_msg_free(&msg);
@@ -190,6 +191,11 @@ static void net_set_peers(void *ctx, const struct wf_peer *peers, unsigned n)
     (void)n;
 }
 
+static const struct wf_node_key *net_speaker(void *ctx)
+{
+    return &((struct life *)ctx)->speaker;
+}
+
 static size_t net_queued(void *ctx, uint64_t to, enum wf_lane lane)
 {
     (void)ctx;
@@ -236,6 +242,7 @@ void sim_net_init(struct life *l)
                                   .start = net_start,
                                   .set_peers = net_set_peers,
                                   .send = net_send,
+                                  .speaker = net_speaker,
                                   .queued = net_queued,
                                   .connected = net_connected,
                                   .accept = net_accept,

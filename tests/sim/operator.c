@@ -187,6 +187,18 @@ static void grow(struct sim *s, struct life *l, const struct wf_node_status *st)
         add(s, l);
 }
 
+// The leader puts a removal on the record, with the cluster's time.
+static void record_removals(struct sim *s, const struct life *l, const struct wf_node_status *st)
+{
+    for (struct server *v = s->servers; v < s->servers + s->n_servers; v++) {
+        if (v->removed_at != 0 || wf_raft_role(node_raft(l->node), v->id) >= 0 ||
+            st->configuration <= v->disk.told.index || st->configuration > st->applied)
+            continue;
+        v->removed_at = st->applied;
+        v->removed_ms = wf_node_time(l->node);
+    }
+}
+
 // One that was away while all members it knew were replaced: one of those is back for a moment, and
 // vouches for the present ones.
 static void introduce(struct sim *s, const struct wf_node *leader, const struct wf_node_status *st)
@@ -235,6 +247,7 @@ static void operate(struct sim *s, struct event *e)
     wf_node_status(l->node, &st);
     if (!st.change_pending && wf_guard_established(l->node->guard))
         set_up_new(s, &st);
+    record_removals(s, l, &st);
     introduce(s, l->node, &st);
     if (s->healed || st.n == 0)
         return;

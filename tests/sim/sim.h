@@ -78,6 +78,7 @@ struct disk {
     uint8_t before[WF_HASH_SIZE]; // the hash before recs[0]
     struct wf_manifest manifest;  // its bytes are ours
     struct wf_fence fence;
+    struct wf_bytes sources; // ours
 };
 
 struct server {
@@ -90,17 +91,19 @@ struct server {
     struct wf_buf spool; // with --gasp
     struct life *life;
     unsigned lives;
-    bool gone;         // for good: dead, or removed
-    bool removed;      // it was told so
-    bool left_out;     // of the peace after the faults: a minority stays as it is
-    bool damaged;      // its log was tampered with at rest, and it will not start
-    bool rotten;       // its state was, which it is to find out and mend
-    bool image_rotten; // likewise an image
-    bool drop_state;   // it did, and begins anew
-    bool fenced;       // it was when it was last seen
-    bool hurt;         // this life's disk was made to fail
-    bool restarting;   // it will come back by itself
-    int knows;         // which schema of the state its program knows
+    bool gone;             // for good: dead, or removed
+    bool removed;          // it was told so
+    uint64_t removed_at;   // the index of the membership without it; 0: none is applied anywhere
+    wf_unix_ms removed_ms; // when that was
+    bool left_out;         // of the peace after the faults: a minority stays as it is
+    bool damaged;          // its log was tampered with at rest, and it will not start
+    bool rotten;           // its state was, which it is to find out and mend
+    bool image_rotten;     // likewise an image
+    bool drop_state;       // it did, and begins anew
+    bool fenced;           // it was when it was last seen
+    bool hurt;             // this life's disk was made to fail
+    bool restarting;       // it will come back by itself
+    int knows;             // which schema of the state its program knows
     // its disk
     uint64_t disk_min, disk_max;  // latency of an append, ns
     bool disk_fails, state_fails; // the next write does
@@ -144,6 +147,7 @@ struct life {
     struct life *next; // all of the run's: events point at them
     bool store_failed;
     struct sim_lookout *lookout; // with --probes
+    struct wf_node_key speaker;  // of the message that it hears
     uint64_t liar;               // a member that is made to lie to it; 0: none yet
     // thief.c
     struct wf_revocations revocations;

@@ -281,9 +281,10 @@ static bool end_secret(struct wf_link *link, uint8_t out[WF_HASH_SIZE])
     return true;
 }
 
-static const struct wf_link_ops ops = {end_write, end_queued, end_ip,
-                                       end_close, end_stats,  end_secret};
-static const struct wf_link_ops older_ops = {end_write, end_queued, end_ip, end_close, NULL, NULL};
+static const struct wf_link_ops ops = {end_write, end_queued, end_ip, end_close,
+                                       end_stats, end_secret, NULL};
+static const struct wf_link_ops older_ops = {end_write, end_queued, end_ip, end_close,
+                                             NULL,      NULL,       NULL};
 
 // --- dialling ----------------------------------------------------------------------------------
 

@@ -53,9 +53,22 @@ static void believe_own(void *ctx)
     ((struct life *)ctx)->revoked_told = 0;
 }
 
+// The keys that are revoked here are in no honest hand. Those of removed machines are.
+static wf_unix_ms shut_out_at(void *ctx, const struct wf_node_key *key)
+{
+    const struct life *l = ctx;
+
+    for (const struct server *v = l->sim->servers; v < l->sim->servers + l->sim->n_servers; v++)
+        if (v->removed_at != 0 && v->removed_at <= sim_state_applied(l) &&
+            strcmp(v->name, key->name) == 0)
+            return v->removed_ms;
+    return 0;
+}
+
 void sim_revocations_init(struct life *l)
 {
-    l->revocations = (struct wf_revocations){l, own_index, own_list, believe, believe_own};
+    l->revocations =
+        (struct wf_revocations){l, own_index, own_list, believe, believe_own, shut_out_at};
 }
 
 // TLS turns the thief away there.

@@ -61,6 +61,36 @@ static void an_admin_revokes_by_serial_or_name(void **state)
     world_close(&w);
 }
 
+static wf_unix_ms revoked_now(struct world *w, const char *serial, int kind, const char *name)
+{
+    w->now += 1000;
+    assert_int_equal(revoke_certificate(w, "ada", serial, kind, name), WF_OK);
+    return w->now;
+}
+
+static void a_key_of_a_node_is_shut_out_by_the_first_revocation_that_names_it(void **state)
+{
+    struct world w;
+
+    (void)state;
+    world_open(&w);
+    wf_unix_ms issued = w.now;
+
+    (void)revoked_now(&w, "", WF__ACTOR_KIND__USER, "fra-1");
+    (void)revoked_now(&w, "a1", WF__ACTOR_KIND__NODE, "iad-1");
+    assert_int_equal(wf_state_shut_out_at(w.s, "fra-1", "a1", issued), 0);
+    wf_unix_ms by_serial = revoked_now(&w, "b2", 0, "");
+    wf_unix_ms once = revoked_now(&w, "", WF__ACTOR_KIND__NODE, "fra-1");
+    wf_unix_ms again = revoked_now(&w, "", WF__ACTOR_KIND__NODE, "fra-1");
+
+    assert_int_equal(wf_state_shut_out_at(w.s, "fra-1", "b2", issued), by_serial);
+    assert_int_equal(wf_state_shut_out_at(w.s, "fra-1", "a1", issued), once);
+    assert_int_equal(wf_state_shut_out_at(w.s, "fra-1", "c3", once + 1), again);
+    assert_int_equal(wf_state_shut_out_at(w.s, "fra-1", "d4", again + 1), 0);
+    assert_int_equal(wf_state_shut_out_at(w.s, "syd-1", "a1", issued), 0);
+    world_close(&w);
+}
+
 static void all_of_a_name_again_moves_the_time(void **state)
 {
     struct world w;
@@ -199,6 +229,7 @@ int main(void)
 {
     const struct CMUnitTest tests[] = {
         cmocka_unit_test(an_admin_revokes_by_serial_or_name),
+        cmocka_unit_test(a_key_of_a_node_is_shut_out_by_the_first_revocation_that_names_it),
         cmocka_unit_test(all_of_a_name_again_moves_the_time),
         cmocka_unit_test(what_has_ended_stays_while_there_is_room),
         cmocka_unit_test(what_has_ended_leaves_a_full_list_only),

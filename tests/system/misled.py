@@ -5,6 +5,7 @@ import contextlib
 import os
 import shutil
 import signal
+import sqlite3
 import struct
 import threading
 import time
@@ -26,8 +27,7 @@ class Captor(threading.Thread):
 
     def lead(self):
         index = self.before.commit + 1
-        batch = struct.pack("<BQQIQ", 1, index, int(time.time() * 1000), 1, self.via) + raft.data(
-            raft.grant_role("root", "mallory", ADMIN))
+        batch = forged(index, self.via)
         self.term += 3
         self.link.send(raft.status(1), struct.pack("<BQQQQIQB", raft.APPEND, self.term, index - 1, self.before.term, 0, 1,
                                                    self.term, 1) + raft.data(batch))
@@ -56,6 +56,29 @@ def written(cluster, node, text):
         return False
 
 
+def lead(node):
+    def leads():
+        with contextlib.suppress(rpc.Error):
+            c.leader().client.call(watchfire.CLUSTER + "TransferLeadership", pb.encode({1: node.name}), 20)
+        return c.leader() is node
+    wait_for(node.name + " to lead", leads, 120)
+
+
+def liar(node, ids):
+    pair = (c.folder + "/%s.pem" % node.name, c.folder + "/%s-key.pem" % node.name)
+    return Liar(c, node.name, ids[node.name], node.address, pair, disk_of(node))
+
+
+def forged(index, via):
+    return struct.pack("<BQQIQ", 1, index, int(time.time() * 1000), 1, via) + raft.data(
+        raft.grant_role("root", "mallory", ADMIN))
+
+
+def says(node, words):
+    with open(node.log, errors="replace") as log:
+        return words in log.read()
+
+
 with Cluster() as c:
     c.start()
     step("one is away while a third is replaced, removed and revoked")
@@ -63,6 +86,10 @@ with Cluster() as c:
     away, sold = c.others(leader)
     status = pb.decode(leader.client.call(watchfire.CLUSTER + "GetClusterStatus", b"", 5))
     ids = {m.str(2): m.int(1) for m in status.messages(9)}
+    c.settle()
+    lead(sold)  # so the node that goes away has believed it, and rightly
+    wait_for("a note", lambda: written(c, away, "early"))
+    lead(leader)
     c.settle()
     before = c.status(away)
     c.nodes = [leader, away, sold]  # a new node joins by the first
@@ -77,8 +104,7 @@ with Cluster() as c:
     c.nodes.append(new)
     healthy = (leader, new)
     wait_for("a note", lambda: written(c, new, "acknowledged"))
-    thief = Liar(c, sold.name, ids[sold.name], sold.address,
-                 (c.folder + "/%s.pem" % sold.name, c.folder + "/%s-key.pem" % sold.name), disk_of(sold))
+    thief = liar(sold, ids)
 
     step("back, it hears that machine contradict the only member that it knows: after the wait it heeds that member")
     shutil.copytree(away.data, away.data + ".old")
@@ -109,23 +135,66 @@ with Cluster() as c:
         node.process.send(signal.SIGCONT)
 
     step("the others go on, and say whom they do not heed")
-    notes = ["acknowledged"]
+    notes = ["early", "acknowledged"]
 
     def warned():
         check(all(node.process.alive() for node in healthy), "a healthy node has ended")
         text = "meanwhile-%d" % len(notes)
         wait_for("a note", lambda: written(c, healthy[len(notes) % 2], text), 60)
         notes.append(text)
-        return not captor.is_alive() or any("may have misled it" in node.process.tail(200) for node in healthy)
+        return says(leader, "a member was misled")
     wait_for("a warning", warned, 120, 0.5)
 
-    step("the machine is stopped, and the node takes the log of the others")
+    step("the machine is stopped; the node hears it from two members, and ends for good")
     captor.done.set()
     captor.join()
     link.close()
-    wait_for("it to follow", lambda: written(c, away, "together"), 120)
-    c.settle()
-    for node in c.nodes:
-        check(c.notes(node) == notes + ["together"], "%s has %s" % (node.name, c.notes(node)))
+    wait_for("it to end", lambda: not away.process.alive(), 120)
+    code, said = c.run("--config", away.config)
+    check(code == 79 and "has believed a machine" in said, "it starts again: %d %s" % (code, said))
+    for node in healthy:
+        check(c.notes(node) == notes, "%s has %s" % (node.name, c.notes(node)))
         check(b"mallory" not in node.client.call(watchfire.USERS + "ListUsers", b"", 20), "%s knows mallory" % node.name)
+
+with Cluster() as c:
+    c.start()
+    step("a member stores its own revocation while one is away, so it knows the whole record")
+    leader = c.leader()
+    away, sold = c.others(leader)
+    status = pb.decode(leader.client.call(watchfire.CLUSTER + "GetClusterStatus", b"", 5))
+    ids = {m.str(2): m.int(1) for m in status.messages(9)}
+    c.settle()
+    before = c.status(away)
+    away.stop()
+    leader.client.call(watchfire.ACCESS + "RevokeCertificate", pb.encode({3: NODE, 4: sold.name}), 20)
+    sold.stop()
+    with contextlib.closing(sqlite3.connect("file:%s/log.db?mode=ro" % sold.data, uri=True)) as log:
+        rows = log.execute("select term, type, data from log where idx > ? order by idx", (before.commit,)).fetchall()
+    last, term = before.commit + len(rows), before.term + 100
+    rows.append((term, 1, forged(last + 1, ids[leader.name])))
+
+    step("it gives that node the revocation, and a forged entry behind it")
+    leader.stop()
+    c.start_node(away)
+    link = liar(sold, ids).link(away, status, ids)
+    entries = struct.pack("<BQQQQI", raft.APPEND, term, before.commit, before.term, last, len(rows)) + b"".join(
+        struct.pack("<QB", *row[:2]) + raft.data(row[2]) for row in rows)
+
+    def taken():
+        with contextlib.suppress(OSError):  # the node applies the revocation, and closes the link
+            link.send(raft.status(1), entries)
+        return c.status(away, 10).commit >= last
+    wait_for("it to take them", taken, 60, 0.05)
+    link.close()
+
+    step("the node has the best log, and is killed and started; the other does not elect it")
+    away.process.kill()
+    c.start_node(away)
+    c.start_node(leader)
+    wait_for("the verdict", lambda: says(leader, "a member was misled") and says(away, "a member says that this node was misled"))
+    end = time.monotonic() + 4  # some election time-outs
+    while time.monotonic() < end:
+        check(c.status(leader, 10).term < term, "it has taken the machine's term")
+        time.sleep(0.2)
+    check(away.process.alive(), "one member's word has ended it")
 print("ok")

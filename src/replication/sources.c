@@ -1,0 +1,283 @@
+// SPDX-License-Identifier: Apache-2.0
+// Keeps what a machine says after it was shut out from reaching the cluster through another member
+// (decision 0130).
+//
+// A node that was away cannot tell such a machine from a member, and may take its entries, images,
+// votes and commands. But the node is honest. Before it takes a word, it stores whose key said it, and
+// when, and takes over the sender's own list. It tells the list in its status. A member that knows
+// that a key on it was shut out before that time heeds nothing from the node, ever.
+#include <string.h>
+#include <sys/param.h>
+
+#include "base/log.h"
+#include "replication/node_internal.h"
+#include "replication/peers.h"
+
+// Counted in election timeouts.
+enum {
+    // A key's time is stored again when it is so old.
+    RENEW = 10,
+    // A message may have waited so long, in a line or while this process stood still. After a longer
+    // silence members must agree again before any is heeded (roll.c).
+    LATE = 10,
+    // Until all have applied that a key is shut out, they may rightly take its word.
+    GRACE = 1,
+};
+
+static wf_unix_ms timeouts(const struct wf_node *n, unsigned count)
+{
+    return (wf_unix_ms)count * n->opts.election_timeout_ms;
+}
+
+// --- our own list --------------------------------------------------------------------------------
+
+static struct wf_bytes packed(const struct sources *s)
+{
+    return (struct wf_bytes){s->packed.data, s->packed.len};
+}
+
+static uint64_t version_of(struct wf_bytes list)
+{
+    uint8_t hash[WF_HASH_SIZE];
+
+    if (list.len == 0)
+        return 0;
+    wf_hash_pair(list.data, list.len, NULL, 0, hash);
+    struct wf_reader r = wf_reader_of(hash, sizeof hash);
+
+    return wf_get_u64(&r) | 1;
+}
+
+static void pack(struct sources *s)
+{
+    wf_buf_reset(&s->packed);
+    wf_source_list_pack(&s->list, &s->packed);
+    s->version = version_of(packed(s));
+}
+
+int sources_begin(struct wf_node *n, struct wf_err *err)
+{
+    struct sources *s = &n->peers->sources;
+    struct wf_bytes stored = n->store->sources(n->store->ctx);
+
+    wf_buf_init(&s->packed, WF_SOURCE_LIST_BYTES + 1);
+    if (!wf_buf_reserve(&s->packed, WF_SOURCE_LIST_BYTES))
+        return wf_fail(err, WF_RESOURCE_EXHAUSTED, "out of memory");
+    if (!wf_source_list_unpack(&s->list, stored.data, stored.len))
+        return wf_fail_reason(err, WF_DATA_LOSS, WF_WHY_UNREADABLE_LOG,
+                              "log.db: the list of keys that this node has believed is malformed");
+    pack(s);
+    return WF_OK;
+}
+
+void sources_free(struct wf_node *n)
+{
+    wf_buf_free(&n->peers->sources.packed);
+}
+
+static void on_stored(void *arg, const struct wf_err *err)
+{
+    struct wf_node *n = arg;
+
+    if (err && !n->stopping)
+        node_fatal(n, err);
+}
+
+// The store keeps the order, and so does each link: neither our disk nor a member gets anything that
+// rests on a key before it has the key.
+static void publish(struct wf_node *n)
+{
+    pack(&n->peers->sources);
+    n->store->set_sources(n->store->ctx, packed(&n->peers->sources), on_stored, n);
+    peers_tell_status(n);
+}
+
+// --- the lists of others -------------------------------------------------------------------------
+
+// Returns true if the member took the key's word when we know that it was shut out.
+static bool is_too_late(const struct wf_node *n, const struct wf_source *theirs)
+{
+    const struct wf_revocations *r = n->opts.revocations;
+    wf_unix_ms ours = wf_source_time(&n->peers->sources.list, &theirs->key);
+
+    if (theirs->at <= ours)
+        return false; // our own record rests on as much
+    wf_unix_ms since = r->shut_out_at(r->ctx, &theirs->key), last = since + timeouts(n, GRACE);
+
+    // A revocation that waited long for a quorum has a time long before its commit.
+    return since != 0 && theirs->at > (ours > last ? ours + timeouts(n, RENEW) : last);
+}
+
+static void warn(struct wf_node *n, struct peer *p, const struct wf_source *by)
+{
+    uint64_t before;
+
+    if (wf_seldom(&p->sources.warned, node_now_ms(n), &before))
+        wf_log(
+            WF_LOG_ERROR,
+            "a member was misled by a machine that had been removed or revoked, and is heeded no "
+            "more. Replace it: see \"A member that was misled\" in docs/operations.md",
+            "member", peer_name(n, p->id), "by", by->key.name, "serial", by->key.serial, NULL);
+}
+
+static void judge(struct wf_node *n, struct peer *p)
+{
+    const struct wf_source_list *l = &p->sources.list;
+    unsigned i = 0;
+
+    if (take_busy(n))
+        return; // the state cannot be asked; the last verdict stands
+    while (i < l->n && !is_too_late(n, &l->all[i]))
+        i++;
+    p->sources.misled = i < l->n;
+    if (p->sources.misled)
+        warn(n, p, &l->all[i]);
+}
+
+// A clock that is ahead gives times that lie after the next removal. They tell against nobody if all
+// have them by then. Most get around through the leader, but not those of its own key.
+static void share_leader(struct wf_node *n, const struct wf_source_list *theirs)
+{
+    struct wf_source_list *own = &n->peers->sources.list;
+    const char *leader = peer_name(n, node_leader(n));
+    bool changed = false;
+
+    for (const struct wf_source *s = theirs->all; s < theirs->all + theirs->n; s++)
+        if (strcmp(s->key.name, leader) == 0 && wf_source_time(own, &s->key) != 0 &&
+            s->at > clock_latest(n))
+            changed |= wf_source_note(own, &s->key, s->at);
+    if (changed)
+        publish(n);
+}
+
+// One member's word is not enough: it may be the machine itself.
+static void hear_verdict(struct wf_node *n, struct peer *p)
+{
+    const struct peer *other = NULL;
+    uint64_t before;
+    struct wf_err err;
+
+    for (const struct peer *each = n->peers->all; each < n->peers->all + n->peers->n; each++)
+        if (each != p && each->member && each->has_status && each->status.sources.misled)
+            other = each;
+    if (!other) {
+        if (wf_seldom(&n->peers->sources.accused, node_now_ms(n), &before))
+            wf_log(WF_LOG_ERROR,
+                   "a member says that this node was misled by a machine that had been removed or "
+                   "revoked, and heeds it no more; it ends if another says so. See \"A member that "
+                   "was misled\" in docs/operations.md",
+                   "member", peer_name(n, p->id), NULL);
+        return;
+    }
+    wf_fail_reason(&err, WF_FAILED_PRECONDITION, WF_WHY_MISLED,
+                   "this node (%s) has believed a machine that had been removed or revoked",
+                   n->opts.name);
+    node_end(n, &err);
+}
+
+bool sources_heard(struct wf_node *n, struct peer *p, const struct wf_msg_sources *m)
+{
+    struct peer_sources *s = &p->sources;
+    bool was_misled = s->misled;
+
+    if (!n->opts.revocations)
+        return false;
+    s->echo = m->echo;
+    if (!s->known || s->version != m->version) {
+        s->known = version_of(m->list) == m->version &&
+                   wf_source_list_unpack(&s->list, m->list.data, m->list.len);
+        s->version = s->known ? m->version : 0;
+        s->inherited = false;
+    }
+    if (s->known)
+        judge(n, p);
+    if (s->known && !s->misled && p->id != node_leader(n))
+        share_leader(n, &s->list);
+    if (m->misled && !s->misled)
+        hear_verdict(n, p);
+    // Nothing is answered twice: two nodes that cannot read each other's list would never stop.
+    return (!s->known && m->list.len == 0 && m->version != 0) || s->misled != was_misled;
+}
+
+void sources_tell(const struct wf_node *n, const struct peer *p, struct wf_msg_sources *out)
+{
+    const struct sources *own = &n->peers->sources;
+
+    *out = (struct wf_msg_sources){
+        .version = own->version, .echo = p->sources.version, .misled = p->sources.misled};
+    if (p->sources.echo != own->version)
+        out->list = packed(own);
+}
+
+// --- taking a word -------------------------------------------------------------------------------
+
+// Returns true if the message may put something into our log or state, or let us do so.
+static bool is_word(const struct wf_node *n, uint64_t from, const struct wf_msg *m)
+{
+    const struct raft *r = node_raft(n);
+    struct wf_raft_progress known;
+
+    switch (m->kind) {
+    case WF_MSG_APPEND:
+        return m->append.term >= wf_raft_term(r) &&
+               (m->append.n > 0 || m->append.commit > wf_raft_commit(r));
+    case WF_MSG_INSTALL:
+        return m->install.term >= wf_raft_term(r);
+    case WF_MSG_IMAGE_OFFER: // it names the hash of the chunks
+        return from == node_leader(n);
+    case WF_MSG_VOTE_RESULT:
+        return wf_raft_state(r) == RAFT_CANDIDATE && m->vote_result.granted &&
+               m->vote_result.pre_vote != raft_tribool_true;
+    case WF_MSG_APPEND_RESULT:
+        return m->append_result.term == wf_raft_term(r) && wf_raft_progress_of(r, from, &known) &&
+               m->append_result.last_index > known.match;
+    case WF_MSG_FORWARD:
+        return node_leads(n);
+    default:
+        return false;
+    }
+}
+
+// Stores that the key is believed now. Returns true if the list has changed.
+static bool note(struct wf_node *n, struct peer *p, const struct wf_node_key *key)
+{
+    struct sources *own = &n->peers->sources;
+    wf_unix_ms now = clock_latest(n), before = wf_source_time(&own->list, key);
+    wf_unix_ms first = now - (wf_unix_ms)(node_now_ms(n) - own->first_ms);
+    wf_unix_ms said = MAX(MAX(now - timeouts(n, LATE), first), 1);
+    bool is_due =
+        before == 0 || before + timeouts(n, 1) / 2 < first || said - before >= timeouts(n, RENEW);
+    bool changed = is_due && wf_source_note(&own->list, key, said);
+
+    if (!p->sources.inherited)
+        changed |= wf_source_inherit(&own->list, key, &p->sources.list);
+    p->sources.inherited = true;
+    return changed;
+}
+
+bool sources_heed(struct wf_node *n, struct peer *p, const struct wf_msg *m)
+{
+    struct sources *own = &n->peers->sources;
+
+    if (!n->opts.revocations || m->kind == WF_MSG_STATUS)
+        return true;
+    if (p->sources.misled)
+        return false;
+    if (m->kind == WF_MSG_MEMBERS || m->kind == WF_MSG_REMOVED)
+        return true; // these come before we listen
+    if (own->met_ms != n->peers->met_ms) {
+        own->met_ms = n->peers->met_ms;
+        own->first_ms = node_now_ms(n);
+    }
+    if (!p->sources.known)
+        return false;
+    if (!is_word(n, p->id, m))
+        return true;
+    if (!p->sources.inherited)
+        judge(n, p); // we may have applied more since its status came
+    if (p->sources.misled)
+        return false;
+    if (note(n, p, n->net->speaker(n->net->ctx)))
+        publish(n);
+    return true;
+}
