@@ -449,7 +449,7 @@ void sim_heal(struct sim *s)
     s->loss_pm = s->dup_pm = s->reorder_pm = 0;
     s->profile.capacity = 0;
     s->delay_max = s->delay_min + MS(2);
-    if (s->profile.core_only)
+    if (s->profile.core_only && s->led_at != 0) // else it waits for all first members
         leave_some_out(s);
     for (unsigned i = 0; i < s->n_servers; i++) {
         struct server *v = &s->servers[i];
