@@ -320,7 +320,7 @@ static void try_one(struct set *s, const Wf__StagedChange *c, uint32_t place,
 {
     struct wf_op *op = s->op;
     struct wf_arena_mark mark = wf_arena_here(op->arena);
-    int64_t rows = sqlite3_total_changes64(op->s->db.conn);
+    int64_t rows = wf_db_changed(&op->s->db);
     size_t bytes = step == change ? wf__staged_change__get_packed_size(c) : 0;
     struct part p;
 
@@ -336,7 +336,7 @@ static void try_one(struct set *s, const Wf__StagedChange *c, uint32_t place,
         blame(op, &p.op, place);
     else
         wf_arena_back(op->arena, mark);
-    rows = sqlite3_total_changes64(op->s->db.conn) - rows + (step == change);
+    rows = wf_db_changed(&op->s->db) - rows + (step == change);
     if (!fits) // it has looked up names, of a few bytes each
         rows += (int64_t)bytes / (ROW_BYTES / 4);
     spend(s, rows + p.op.work + (int64_t)p.op.shifts / ROW_SHIFTS);

@@ -129,6 +129,7 @@ static int note_action(void *ctx, int action, const char *what, const char *colu
     (void)column, (void)schema, (void)trigger;
     if (!s)
         return SQLITE_OK;
+    s->needs_held |= action == SQLITE_TRANSACTION || action == SQLITE_SAVEPOINT;
     if (action == SQLITE_INSERT || action == SQLITE_UPDATE || action == SQLITE_DELETE)
         s->edits |= is_watched(db, what);
     else if (action == SQLITE_TRANSACTION || action == SQLITE_SAVEPOINT)
@@ -144,6 +145,27 @@ void wf_db_watch(struct wf_db *db, const char *const *tables)
     sqlite3_set_authorizer(db->conn, note_action, db);
 }
 
+void wf_db_hold_back(struct wf_db *db, const char *table, void (*write)(void *ctx, unsigned n),
+                     void *ctx)
+{
+    WF_ASSERT(db->watched); // note_action() finds the savepoints
+    db->held = (struct wf_db_held){table, write, ctx, 0};
+}
+
+void wf_db_write_held(struct wf_db *db)
+{
+    unsigned n = db->held.n;
+
+    db->held.n = 0;
+    if (n > 0)
+        db->held.write(db->held.ctx, n);
+}
+
+int64_t wf_db_changed(const struct wf_db *db)
+{
+    return sqlite3_total_changes64(db->conn) + db->held.n;
+}
+
 int wf_db_fault(const struct wf_db *db, struct wf_err *err)
 {
     if (!db->broken)
@@ -156,11 +178,13 @@ int wf_db_fault(const struct wf_db *db, struct wf_err *err)
 void wf_db_clear(struct wf_db *db)
 {
     db->broken = false;
+    db->held.n = 0;
     memset(&db->fault, 0, sizeof db->fault);
 }
 
 void wf_db_exec(struct wf_db *db, const char *sql)
 {
+    wf_db_write_held(db);
     if (db->broken)
         return;
     db->edits++;
@@ -181,7 +205,8 @@ static const struct wf_db_statement *prepared(struct wf_db *db, const char *sql)
         if (!db->statements[i].sql)
             break;
     }
-    struct wf_db_statement s = {.sql = sql};
+    struct wf_db_statement s = {.sql = sql,
+                                .needs_held = db->held.table && strstr(sql, db->held.table)};
     db->preparing = &s;
     int rc = sqlite3_prepare_v3(db->conn, sql, -1, SQLITE_PREPARE_PERSISTENT, &s.stmt, NULL);
     db->preparing = NULL;
@@ -196,10 +221,14 @@ static const struct wf_db_statement *prepared(struct wf_db *db, const char *sql)
 static int bind_one(sqlite3_stmt *q, int at, char type, va_list *ap)
 {
     const void *p;
+    int64_t n;
 
     switch (type) {
     case 'i':
         return sqlite3_bind_int64(q, at, va_arg(*ap, int64_t));
+    case 'n':
+        n = va_arg(*ap, int64_t);
+        return n < 0 ? sqlite3_bind_null(q, at) : sqlite3_bind_int64(q, at, n);
     case 's':
         return sqlite3_bind_text(q, at, va_arg(*ap, const char *), -1, SQLITE_STATIC);
     case 'b':
@@ -215,7 +244,9 @@ static sqlite3_stmt *begin(struct wf_db *db, const char *sql, const char *types,
     if (db->broken)
         return NULL;
     const struct wf_db_statement *s = prepared(db, sql);
-    if (!s)
+    if (s && s->needs_held)
+        wf_db_write_held(db);
+    if (!s || db->broken)
         return NULL;
     sqlite3_stmt *q = s->stmt;
     db->edits += s->edits;

@@ -24,11 +24,19 @@ struct wf_db {
         const char *sql;
         sqlite3_stmt *stmt;
         bool edits, strays; // it counts as that when it is run
+        bool needs_held;    // the rows that are held back are written before it runs
     } statements[WF_DB_STATEMENTS];
     // See wf_db_watch().
     const char *const *watched;
     struct wf_db_statement *preparing;
     uint64_t edits, strays;
+    // See wf_db_hold_back().
+    struct wf_db_held {
+        const char *table;
+        void (*write)(void *ctx, unsigned n);
+        void *ctx;
+        unsigned n;
+    } held;
 };
 
 // Open path with SQLITE_OPEN_ flags. vfs is the name of the VFS; NULL: the default. On failure *db
@@ -49,10 +57,21 @@ void wf_db_close(struct wf_db *db);
 // and must stay. Call before the first statement.
 void wf_db_watch(struct wf_db *db, const char *const *tables);
 
+// Lets the owner hold back new rows of one table within a transaction, to insert several at once. It
+// counts them in held.n. They are written before any statement that names the table, and before a
+// savepoint or a transaction begins or ends. So no statement can tell. Call after wf_db_watch().
+void wf_db_hold_back(struct wf_db *db, const char *table, void (*write)(void *ctx, unsigned n),
+                     void *ctx);
+// Writes the rows that are held back.
+void wf_db_write_held(struct wf_db *db);
+
+// Returns the number of rows that this connection has changed, with those held back.
+int64_t wf_db_changed(const struct wf_db *db);
+
 // Returns the kept failure as a result, or WF_OK if there is none.
 int wf_db_fault(const struct wf_db *db, struct wf_err *err);
 
-// Clears the kept failure, for a connection that continues (a reader).
+// Clears the kept failure, for a connection that continues (a reader). Drops rows that are held back.
 void wf_db_clear(struct wf_db *db);
 
 // Runs SQL text once, for pragmas and the schema. Rows are ignored.
@@ -60,6 +79,7 @@ void wf_db_exec(struct wf_db *db, const char *sql);
 
 // Runs a statement to its end. sql must be a string literal. types has one letter per parameter:
 //     i  int64_t     s  const char * (NULL: NULL)     b  const void *, size_t
+//     n  int64_t (negative: NULL)
 void wf_db_run(struct wf_db *db, const char *sql, const char *types, ...);
 
 // wf_db_query() begins a query; its parameter values must stay valid until it ends. wf_db_next()

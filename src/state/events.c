@@ -31,20 +31,61 @@ Wf__Event *wf_event_new(struct wf_op *op, int what, const char *fmt, ...)
     return e;
 }
 
+// OR FAIL, since any failure rolls the whole entry back. SQLite then keeps no copies of pages for
+// taking back half a statement.
+#define INSERT "INSERT OR FAIL INTO events VALUES"
+#define MARKS  "(?, ?, ?, ?, ?, ?)"
+#define TYPES  "iniibb"
+#define ROW(i)                                                                                     \
+    r[i].seq, r[i].incident, r[i].at, r[i].kind, s->canonical.data + r[i].begin, r[i].len,         \
+        r[i].hash, sizeof r[i].hash
+
+static void write_held(void *state, unsigned n)
+{
+    struct wf_state *s = state;
+    const struct wf_event_row *r = s->held;
+
+    _Static_assert(WF_HELD_EVENTS == 8, "the statement has eight rows");
+    if (n == WF_HELD_EVENTS)
+        wf_db_run(&s->db,
+                  INSERT MARKS "," MARKS "," MARKS "," MARKS "," MARKS "," MARKS "," MARKS
+                               "," MARKS,
+                  TYPES TYPES TYPES TYPES TYPES TYPES TYPES TYPES, ROW(0), ROW(1), ROW(2), ROW(3),
+                  ROW(4), ROW(5), ROW(6), ROW(7));
+    else
+        for (unsigned i = 0; i < n; i++)
+            wf_db_run(&s->db, INSERT MARKS, TYPES, ROW(i));
+}
+
+void wf_events_hold_back(struct wf_state *s)
+{
+    wf_db_hold_back(&s->db, "events", write_held, s);
+}
+
 static void chain(struct wf_op *op, uint64_t incident, const Wf__Event *e)
 {
     struct wf_state *s = op->s;
+    bool of_pager = incident == 0 && e->what_case == WF__EVENT__WHAT_PAGER;
 
-    wf_buf_reset(&s->canonical);
+    if (s->db.held.n == 0)
+        wf_buf_reset(&s->canonical);
+    size_t begin = s->canonical.len;
     if (wf_wire_pack(&s->canonical, &e->base) != WF_OK) // a command is shorter than its limit
         wf_out_of_memory("an event");
-    const uint8_t *bytes = s->canonical.data;
-    size_t len = s->canonical.len;
+    const uint8_t *bytes = s->canonical.data + begin;
+    size_t len = s->canonical.len - begin;
     wf_hash_pair(s->meta.head, WF_HASH_SIZE, bytes, len, s->meta.head);
-    wf_db_run(&s->db, "INSERT INTO events VALUES(?, nullif(?, -1), ?, ?, ?, ?)", "iiiibb",
-              (int64_t)e->seq,
-              incident == 0 && e->what_case == WF__EVENT__WHAT_PAGER ? -1 : (int64_t)incident,
-              op->time, (int64_t)e->what_case, bytes, len, s->meta.head, (size_t)WF_HASH_SIZE);
+    struct wf_event_row *r = &s->held[s->db.held.n++];
+    *r = (struct wf_event_row){.seq = (int64_t)e->seq,
+                               .incident = of_pager ? -1 : (int64_t)incident,
+                               .at = op->time,
+                               .kind = e->what_case,
+                               .begin = begin,
+                               .len = len};
+    memcpy(r->hash, s->meta.head, WF_HASH_SIZE);
+    if (s->db.held.n == WF_HELD_EVENTS || s->canonical.len >= WF_HELD_BYTES ||
+        sqlite3_get_autocommit(s->db.conn))
+        wf_db_write_held(&s->db);
     wf_allowance_spend(op, len);
 }
 

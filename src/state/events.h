@@ -6,6 +6,9 @@
 
 #include "state/machine.h"
 
+// Makes the state's connection insert new events eight at a time (decision 0131).
+void wf_events_hold_back(struct wf_state *s);
+
 // Appends *e and returns its seq, which is also the command's. The caller has set `what`, text and
 // announcement; this function sets seq, time, actor, incident and request id. incident is 0 for
 // events of the cluster.

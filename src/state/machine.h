@@ -49,6 +49,16 @@ struct wf_caller {
 
 enum { WF_CALLERS = 64, WF_OWN_COMMAND_MAX = 64 + WF_NODE_NAME_MAX };
 
+// The row of an event that is held back (decision 0131).
+struct wf_event_row {
+    int64_t seq, incident, at, kind; // incident -1: NULL
+    size_t begin, len;               // of its bytes in wf_state.canonical
+    uint8_t hash[WF_HASH_SIZE];
+};
+
+// Most events held back, and the bytes from which no further one is.
+enum { WF_HELD_EVENTS = 8, WF_HELD_BYTES = 16 * 1024 };
+
 // Limits for remembered requests. The values are WF_DEDUP_..., or less in a test.
 struct wf_dedup {
     int64_t day_bytes;
@@ -62,10 +72,11 @@ struct wf_state {
     struct wf_meta meta;
     struct wf_memo memo;
     struct wf_arena arena;   // of the current command
-    struct wf_buf canonical; // the event being appended
+    struct wf_buf canonical; // the events that are held back
     struct wf_buf results;   // of the last batch
     size_t *ends;            // end of each result of the batch in results
     unsigned ends_cap;
+    struct wf_event_row held[WF_HELD_EVENTS]; // db.held.n of them
     struct wf_dedup dedup;
     int64_t gasp_ms;           // WF_GASP_MS, or more in a test
     struct wf_alone *alone;    // of a private copy (state/alone.h); NULL: the cluster's state

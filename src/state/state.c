@@ -15,6 +15,7 @@
 #include "state/covers.h"
 #include "state/drill.h"
 #include "state/due.h"
+#include "state/events.h"
 #include "state/holds.h"
 #include "state/machine.h"
 #include "state/requests.h"
@@ -106,7 +107,7 @@ int wf_state_open(struct wf_state **out, const char *dir, struct wf_err *err)
         return wf_fail(err, WF_RESOURCE_EXHAUSTED, "out of memory opening the state");
     wf_arena_init_sure(&s->arena);
     wf_memo_init(&s->memo);
-    wf_buf_init(&s->canonical, WF_MESSAGE_MAX);
+    wf_buf_init(&s->canonical, WF_HELD_BYTES + WF_MESSAGE_MAX);
     wf_buf_init(&s->results, WF_RESULTS_MAX);
     snprintf(path, sizeof path, "%s/state.db", dir ? dir : "");
     s->dir = dir ? strdup(dir) : NULL;
@@ -123,6 +124,7 @@ int wf_state_open(struct wf_state **out, const char *dir, struct wf_err *err)
                                     SQLITE_OPEN_READWRITE | SQLITE_OPEN_CREATE, err);
     if (rc == WF_OK) {
         wf_memo_watch(&s->db);
+        wf_events_hold_back(s);
         rc = wf_db_check_sums(&s->db, err);
     }
     // A flipped bit may also have changed the byte that indicates checksums. In both cases the

@@ -8,6 +8,9 @@
 #include <stdlib.h>
 #include <string.h>
 
+#include "state/apply.h"
+#include "state/machine.h"
+#include "state/notes.h"
 #include "vfs/vfs.h"
 
 static void sql(const struct world *w, const char *text)
@@ -187,6 +190,74 @@ static void a_flipped_byte_anywhere_is_found(void **state)
     world_close(&w);
 }
 
+static void a_command_sees_the_events_of_its_own_entry(void **state)
+{
+    enum { N = 30, CORRECTS = 11 };
+    static char large[WF_BODY_MAX];
+    struct wf_bytes commands[N], results[N];
+    struct world w;
+    uint64_t events;
+
+    (void)state;
+    memset(large, 'x', sizeof large - 1);
+    world_open(&w);
+    declare(&w, "ricardo", "x");
+    uint64_t before = count_events(&w);
+    for (unsigned i = 0; i < N; i++) {
+        Wf__AddNoteRequest add = WF__ADD_NOTE_REQUEST__INIT;
+        Wf__CorrectEventRequest correct = WF__CORRECT_EVENT_REQUEST__INIT;
+
+        add.incident_id = correct.incident_id = "INC-1";
+        add.text = correct.text = i >= 22 && i < 27 ? large : "x";
+        correct.seq = before + i; // the note just before
+        commands[i].data =
+            world_pack(&w, "sam", i == CORRECTS ? &correct.base : &add.base, &commands[i].len);
+    }
+    // An entry that fails at its end leaves none of its events behind.
+    struct wf_state_batch other = {.index = wf_state_applied(w.s) + 1,
+                                   .term = 1,
+                                   .time = w.now,
+                                   .commands = commands,
+                                   .n = N,
+                                   .digest = (uint8_t[WF_HASH_SIZE]){0}};
+    assert_int_equal(wf_state_apply(w.s, &other, results, &w.err), WF_DATA_LOSS);
+    assert_int_equal(count_events(&w), before);
+    assert_int_equal(world_batch(&w, commands, N, results), WF_OK);
+    assert_int_equal(broken(&w, &events), 0);
+    assert_int_equal(events, before + N);
+    for (unsigned i = 0; i < N; i++)
+        free((void *)commands[i].data);
+    world_close(&w);
+}
+
+static void what_is_taken_back_takes_only_its_own_events(void **state)
+{
+    static const Wf__Command command = WF__COMMAND__INIT;
+    Wf__Actor actor = WF__ACTOR__INIT;
+    struct world w;
+    uint64_t events;
+
+    (void)state;
+    world_open(&w);
+    declare(&w, "ricardo", "x");
+    uint64_t before = count_events(&w);
+    struct wf_op op = {
+        .s = w.s, .arena = &w.s->arena, .time = w.now, .cmd = &command, .actor = &actor};
+    wf_db_run(&w.s->db, "BEGIN", "");
+    int64_t rows = wf_db_changed(&w.s->db);
+    wf_note_append(&op, 1, "stays");
+    assert_int_equal(wf_db_changed(&w.s->db), rows + 1);
+    struct wf_meta meta = wf_apply_try(&op);
+    wf_note_append(&op, 1, "goes");
+    wf_apply_take_back(&op, &meta);
+    wf_note_append(&op, 1, "stays, too");
+    wf_meta_save(&w.s->db, &w.s->meta);
+    wf_db_run(&w.s->db, "COMMIT", "");
+    assert_int_equal(broken(&w, &events), 0);
+    assert_int_equal(events, before + 2);
+    world_close(&w);
+}
+
 static void missing_events_are_found(void **state)
 {
     struct world w;
@@ -226,6 +297,8 @@ int main(void)
         cmocka_unit_test(anybody_can_follow_the_chain),
         cmocka_unit_test(events_are_filtered_and_stopped),
         cmocka_unit_test(a_flipped_byte_anywhere_is_found),
+        cmocka_unit_test(a_command_sees_the_events_of_its_own_entry),
+        cmocka_unit_test(what_is_taken_back_takes_only_its_own_events),
         cmocka_unit_test(missing_events_are_found),
     };
     return cmocka_run_group_tests(tests, NULL, NULL);
