@@ -27,9 +27,10 @@ struct file {
     bool summed;   // the pages have checksums
     bool rewrites; // opened by wf_rewrite_vfs()
     bool plain;    // opened by wf_plain_vfs()
+    bool shared;   // it has a write-ahead log whose index other connections can see
     // A database and its write-ahead log point to each other while both are open.
     struct file *partner;
-    struct wf_wal_buffer frames; // of a write-ahead log
+    struct wf_wal_buffer frames; // or pages
 };
 
 static sqlite3_vfs *under, sums, rewrite, plain;
@@ -89,11 +90,10 @@ static int sums_read(sqlite3_file *f, void *to, int n, sqlite3_int64 at)
 {
     struct file *file = (struct file *)f;
     uint8_t sum[SUM];
+    int rc = wf_wal_buffer_read(&file->frames, to, n, at);
 
     if (file->flags & SQLITE_OPEN_WAL)
-        return wf_wal_buffer_read(&file->frames, to, n, at);
-    int rc = file->real->pMethods->xRead(file->real, to, n, at);
-
+        return rc;
     if (rc == SQLITE_IOERR_SHORT_READ && file->summed && is_page(file, n, at))
         return short_page(file, at);
     if (rc != SQLITE_OK)
@@ -103,6 +103,17 @@ static int sums_read(sqlite3_file *f, void *to, int n, sqlite3_int64 at)
         return SQLITE_OK;
     sum_of(to, n, at, sum);
     return memcmp(sum, (uint8_t *)to + n - SUM, SUM) == 0 ? SQLITE_OK : SQLITE_IOERR_DATA;
+}
+
+// Pages of the raft log go out in runs. They may wait only where SQLite asks for a sync before it
+// relies on them, and so hears of a failure. After a checkpoint beside other connections it does not.
+static int put(struct file *file, const void *from, int n, sqlite3_int64 at)
+{
+    if (file->plain && !file->shared && is_page(file, n, at))
+        return wf_wal_buffer_write_page(&file->frames, from, n, at);
+    int rc = wf_wal_buffer_flush(&file->frames);
+
+    return rc == SQLITE_OK ? file->real->pMethods->xWrite(file->real, from, n, at) : rc;
 }
 
 static int sums_write(sqlite3_file *f, const void *from, int n, sqlite3_int64 at)
@@ -118,10 +129,10 @@ static int sums_write(sqlite3_file *f, const void *from, int n, sqlite3_int64 at
         return SQLITE_OK;
     note_header(file, from, n, at);
     if (!file->summed || !is_page(file, n, at))
-        return file->real->pMethods->xWrite(file->real, from, n, at);
+        return put(file, from, n, at);
     memcpy(page, from, (size_t)n - SUM);
     sum_of(page, n, at, page + n - SUM);
-    return file->real->pMethods->xWrite(file->real, page, n, at);
+    return put(file, page, n, at);
 }
 
 // All other methods are passed on. Files are not memory-mapped.
@@ -167,6 +178,7 @@ static int file_lock(sqlite3_file *f, int level)
 
 static int file_unlock(sqlite3_file *f, int level)
 {
+    wf_wal_buffer_forget(&((struct file *)f)->frames); // pages whose write has failed
     return PASS_(f, xUnlock, level);
 }
 
@@ -177,7 +189,11 @@ static int file_check_lock(sqlite3_file *f, int *out)
 
 static int file_control(sqlite3_file *f, int op, void *arg)
 {
-    return PASS_(f, xFileControl, op, arg);
+    struct file *file = (struct file *)f;
+    // SQLite sends this at each commit, also with synchronous = OFF.
+    int rc = op == SQLITE_FCNTL_SYNC ? wf_wal_buffer_flush(&file->frames) : SQLITE_OK;
+
+    return rc == SQLITE_OK ? PASS_(f, xFileControl, op, arg) : rc;
 }
 
 static int file_sector_size(sqlite3_file *f)
@@ -192,6 +208,7 @@ static int file_characteristics(sqlite3_file *f)
 
 static int file_shm_map(sqlite3_file *f, int region, int size, int extend, void volatile **out)
 {
+    ((struct file *)f)->shared = true;
     return PASS_(f, xShmMap, region, size, extend, out);
 }
 

@@ -23,7 +23,8 @@ const char *wf_sums_vfs(void);
 // written is not copied by the kernel, not synced, and does not delay the raft log.
 const char *wf_rewrite_vfs(void);
 
-// The same for a VFS without checksums. The raft log has its own.
+// The same for a VFS without checksums. The raft log has its own. With exclusive locking it
+// writes neighbouring pages at once.
 const char *wf_plain_vfs(void);
 
 // Lets databases be opened on a full disk: the index of their write-ahead log is kept in memory,

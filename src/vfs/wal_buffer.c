@@ -5,12 +5,15 @@
 #include <stdlib.h>
 #include <string.h>
 
+#include "base/assert.h"
+
 enum {
     FILE_HEADER = 32,
     FRAME_HEADER = 24,
     COMMIT_AT = 4, // in a frame's header: the size of the database, or 0 if it does not commit
     PAGE_MIN = 512,
     HELD_MAX = 128 * 1024 - 1, // SQLite's unix VFS writes no more at a time
+    RUN = 64 * 1024,           // of pages, and aligned, which the kernel keeps as one piece
 };
 
 int wf_wal_buffer_flush(struct wf_wal_buffer *f)
@@ -61,6 +64,22 @@ int wf_wal_buffer_write(struct wf_wal_buffer *f, const void *from, int n, sqlite
     if (!waits && (rc = wf_wal_buffer_flush(f)) != SQLITE_OK)
         f->n -= n;
     return rc;
+}
+
+int wf_wal_buffer_write_page(struct wf_wal_buffer *f, const void *from, int n, sqlite3_int64 at)
+{
+    int rc = at != f->at + f->n || at % RUN == 0 ? wf_wal_buffer_flush(f) : SQLITE_OK;
+
+    if (rc != SQLITE_OK)
+        return rc;
+    if (!f->held && !(f->held = malloc(HELD_MAX)))
+        return f->file->pMethods->xWrite(f->file, from, n, at);
+    if (f->n == 0)
+        f->at = at;
+    WF_ASSERT(n <= HELD_MAX - f->n);
+    memcpy(f->held + f->n, from, (size_t)n);
+    f->n += n;
+    return SQLITE_OK;
 }
 
 int wf_wal_buffer_read(struct wf_wal_buffer *f, void *to, int n, sqlite3_int64 at)

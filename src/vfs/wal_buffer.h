@@ -3,7 +3,9 @@
 // writes them all at once, when the page of the commit frame comes. So nothing committed is ever
 // held, and a failed write fails its commit.
 //
-// One for each open write-ahead log, on the thread of its connection. Results are SQLite's.
+// It also collects the neighbouring pages that a checkpoint writes to a database (decision 0132).
+//
+// One for each open file, on the thread of its connection. Results are SQLite's.
 #ifndef WF_VFS_WAL_BUFFER_H
 #define WF_VFS_WAL_BUFFER_H
 
@@ -23,6 +25,8 @@ struct wf_wal_buffer {
 };
 
 int wf_wal_buffer_write(struct wf_wal_buffer *f, const void *from, int n, sqlite3_int64 at);
+// Holds a whole page of a database back. Its failure shows at a later call, at the latest in the flush.
+int wf_wal_buffer_write_page(struct wf_wal_buffer *f, const void *from, int n, sqlite3_int64 at);
 int wf_wal_buffer_read(struct wf_wal_buffer *f, void *to, int n, sqlite3_int64 at);
 // Writes what is held. Call it before the file is synced, cut or measured.
 int wf_wal_buffer_flush(struct wf_wal_buffer *f);

@@ -160,6 +160,73 @@ static void a_failed_write_fails_its_statement_and_no_other(void **state)
     }
 }
 
+static sqlite3 *open_alone(void)
+{
+    sqlite3 *db;
+    char path[100];
+
+    snprintf(path, sizeof path, "%s/a", dir);
+    assert_int_equal(
+        sqlite3_open_v2(path, &db, SQLITE_OPEN_READWRITE | SQLITE_OPEN_CREATE, wf_plain_vfs()),
+        SQLITE_OK);
+    run(db,
+        "PRAGMA locking_mode = EXCLUSIVE; PRAGMA journal_mode = WAL; PRAGMA wal_autocheckpoint = 0;"
+        "PRAGMA synchronous = OFF; CREATE TABLE t (n INTEGER, b BLOB)");
+    return db;
+}
+
+static int sum_of_copy(const char *copy)
+{
+    shell("rm -f crashed*");
+    shell(copy);
+    sqlite3 *crashed = open_db("crashed", "");
+    int n = sum(crashed);
+
+    sqlite3_close(crashed);
+    return n;
+}
+
+static void a_checkpoint_writes_runs_and_hears_of_each_failure(void **state)
+{
+    (void)state;
+    for (unsigned n = 1, failed = 1; failed; n++) {
+        sqlite3 *db = open_alone();
+
+        run(db, ROWS(100));
+        writes = 0;
+        fail_at = n;
+        int rc = sqlite3_wal_checkpoint(db, NULL);
+        failed = writes >= n;
+        fail_at = 0;
+        assert_int_equal(rc, failed ? SQLITE_FULL : SQLITE_OK);
+        if (!failed) {
+            assert_int_equal(writes, 7); // for 102 pages
+            assert_int_equal(sum_of_copy("cp a crashed"), 100);
+        }
+        run(db, "UPDATE t SET n = 2");
+        assert_int_equal(sum_of_copy("cp a crashed && cp a-wal crashed-wal"), 200);
+        assert_int_equal(sqlite3_wal_checkpoint(db, NULL), SQLITE_OK);
+        assert_int_equal(sum_of_copy("cp a crashed"), 200);
+        finish(db);
+    }
+}
+
+// A reader makes the checkpoint partial. SQLite then relies on its pages without a sync.
+static void pages_never_wait_beside_other_connections(void **state)
+{
+    sqlite3 *db = open_db("a", ""), *reader = open_db("a", "");
+
+    (void)state;
+    run(db, ROWS(10));
+    run(reader, "BEGIN; SELECT count(*) FROM t");
+    run(db, ROWS(1));
+    assert_int_equal(sqlite3_wal_checkpoint(db, NULL), SQLITE_OK);
+    run(reader, "COMMIT");
+    assert_int_equal(sum(reader), 11);
+    sqlite3_close(reader);
+    finish(db);
+}
+
 static int begin(void **state)
 {
     sqlite3_vfs *unix_vfs = sqlite3_vfs_find(NULL);
@@ -185,6 +252,8 @@ int main(void)
         cmocka_unit_test(frames_that_were_rolled_back_never_land_on_anothers_commit),
         cmocka_unit_test(a_split_frame_is_written_whole),
         cmocka_unit_test(a_failed_write_fails_its_statement_and_no_other),
+        cmocka_unit_test(a_checkpoint_writes_runs_and_hears_of_each_failure),
+        cmocka_unit_test(pages_never_wait_beside_other_connections),
     };
 
     return cmocka_run_group_tests(tests, begin, end);
