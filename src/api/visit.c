@@ -37,9 +37,9 @@ struct wf_visits {
     unsigned at_work;    // cost of the commands under way
     // One read index is under way at a time. Whoever comes meanwhile shares the next one.
     STAILQ_HEAD(, wf_visit) asked, next;
-    struct wf_ratelimit fences;     // in this second
-    struct wf_ratelimit reserve[2]; // used of WF_VISIT_RESERVE: by alerts, and by answers
-    struct wf_ratelimit of_class[2][CLASSES];
+    struct wf_ratelimit fences;               // in this second
+    struct wf_ratelimit reserve[WF_RESERVES]; // used of WF_VISIT_RESERVE
+    struct wf_ratelimit of_class[WF_RESERVES][CLASSES];
     struct wf_arena arena;
 };
 
@@ -264,9 +264,11 @@ int wf_visit_add(struct wf_visit *v, int request_case, const void *request, unsi
     // A spool may be the noise that the reserve has refused before, so it gets only the upper half.
     struct wf_visits *all = v->api->visits;
     size_t len = s->ask->command.len;
-    s->ask->own = (request_case != WF__COMMAND__REQUEST_SPOOL ||
-                   wf_ratelimit_left(&all->reserve[0], WF_VISIT_RESERVE / 2) >= len) &&
-                  wf_visits_reserve(all, v->kind->person, v->sender, len);
+    s->ask->own =
+        (request_case != WF__COMMAND__REQUEST_SPOOL ||
+         wf_ratelimit_left(&all->reserve[WF_RESERVE_ALERTS], WF_VISIT_RESERVE / 2) >= len) &&
+        wf_visits_reserve(all, v->kind->person ? WF_RESERVE_ANSWERS : WF_RESERVE_ALERTS, v->sender,
+                          len);
     v->in_order |= !wf_spool_passed_by(request_case, request);
     s->visit = v;
     s->cost = changes + (unsigned)(s->ask->command.len / WF_CALL_COST);
@@ -432,11 +434,11 @@ void wf_visits_go_on(struct wf_api *api)
         pass_fence(all, false);
 }
 
-bool wf_visits_reserve(struct wf_visits *all, bool person, uint64_t sender, size_t bytes)
+bool wf_visits_reserve(struct wf_visits *all, enum wf_reserve of, uint64_t sender, size_t bytes)
 {
-    struct wf_ratelimit *own = &all->of_class[person][sender % CLASSES];
+    struct wf_ratelimit *own = &all->of_class[of][sender % CLASSES];
     if (wf_ratelimit_left(own, WF_VISIT_RESERVE * CLASS_PERCENT / 100) < bytes ||
-        !wf_ratelimit_take(&all->reserve[person], bytes, WF_VISIT_RESERVE))
+        !wf_ratelimit_take(&all->reserve[of], bytes, WF_VISIT_RESERVE))
         return false;
     wf_ratelimit_charge(own, bytes);
     return true;
@@ -446,7 +448,7 @@ void wf_visits_tick(struct wf_api *api)
 {
     struct wf_visits *all = api->visits;
     wf_ratelimit_reset(&all->fences);
-    for (int i = 0; i < 2; i++) {
+    for (int i = 0; i < WF_RESERVES; i++) {
         wf_ratelimit_give(&all->reserve[i], WF_VISIT_RESERVE_RATE);
         for (int k = 0; k < CLASSES; k++)
             wf_ratelimit_give(&all->of_class[i][k], WF_VISIT_RESERVE_RATE * CLASS_PERCENT / 100);

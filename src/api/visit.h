@@ -60,9 +60,11 @@ void wf_visits_free(struct wf_visits *all);
 // Call at both ends of a turn of the loop, and once a second.
 void wf_visits_go_on(struct wf_api *api);
 void wf_visits_tick(struct wf_api *api);
-// Takes bytes of what alerts, or people's answers, may write while disks are short. False if too
-// few are left, of all or for this sender.
-bool wf_visits_reserve(struct wf_visits *all, bool person, uint64_t sender, size_t bytes);
+
+// Each of these may write WF_VISIT_RESERVE while disks are short.
+enum wf_reserve { WF_RESERVE_ALERTS, WF_RESERVE_ANSWERS, WF_RESERVE_REVOCATIONS, WF_RESERVES };
+// Takes bytes of a reserve. False if too few are left, of all or for this sender.
+bool wf_visits_reserve(struct wf_visits *all, enum wf_reserve of, uint64_t sender, size_t bytes);
 
 // Takes a whole request of a route over.
 void wf_visit_run(struct wf_api *api, struct wf_request *r, const char *const *parts,

@@ -185,14 +185,44 @@ void wf_write_caller(const struct wf_api *api, const struct wf_principal *who,
     }
 }
 
-// True if the command is written even while disks are short.
-static bool may_use_reserve(struct wf_api *api, const struct wf_rule *rule, const char *who,
-                            size_t bytes)
+// True if the command can end somebody's access. GrantRole lowers a role, too, and a new secret
+// ends the old one.
+static bool takes_access_away(int command_case)
 {
-    bool person = rule->command_case != WF__COMMAND__REQUEST_TRIGGER_ALERT;
+    switch (command_case) {
+    case WF__COMMAND__REQUEST_REVOKE_TOKEN:
+    case WF__COMMAND__REQUEST_REVOKE_ROLE:
+    case WF__COMMAND__REQUEST_GRANT_ROLE:
+    case WF__COMMAND__REQUEST_SET_COMMAND_ROLE:
+    case WF__COMMAND__REQUEST_REVOKE_CERTIFICATE:
+    case WF__COMMAND__REQUEST_REVOKE_SESSIONS:
+    case WF__COMMAND__REQUEST_LOG_OUT:
+    case WF__COMMAND__REQUEST_SET_OIDC:
+    case WF__COMMAND__REQUEST_SET_PROVIDER_SECRET:
+    case WF__COMMAND__REQUEST_DELETE_ROUTING_KEY:
+    case WF__COMMAND__REQUEST_DELETE_CONTACT:
+    case WF__COMMAND__REQUEST_REVOKE_CALENDAR:
+        return true;
+    default:
+        return false;
+    }
+}
+
+// True if the command is written even while disks are short. An admin's revocation needs no share
+// of the reserve, so that a thief cannot use it up (decision 0138).
+static bool may_use_reserve(struct wf_api *api, const struct wf_rule *rule,
+                            const struct wf_principal *who, size_t bytes)
+{
+    enum { KEPT_BESIDE = 512 }; // a revocation is tiny: count its record, event and result, too
+    bool alert = rule->command_case == WF__COMMAND__REQUEST_TRIGGER_ALERT;
+    if (takes_access_away(rule->command_case))
+        return who->role == WF__ROLE__ADMIN ||
+               wf_visits_reserve(api->visits, WF_RESERVE_REVOCATIONS, g_str_hash(who->name),
+                                 bytes + KEPT_BESIDE);
     return wf_rule_is_of(rule, "ClusterService") ||
            (wf_rule_is_of(rule, "AlertService") &&
-            wf_visits_reserve(api->visits, person, g_str_hash(who), bytes));
+            wf_visits_reserve(api->visits, alert ? WF_RESERVE_ALERTS : WF_RESERVE_ANSWERS,
+                              g_str_hash(who->name), bytes));
 }
 
 static struct wf_ask *build(struct wf_api *api, struct wf_call *call, const struct wf_rule *rule,
@@ -226,7 +256,7 @@ static struct wf_ask *build(struct wf_api *api, struct wf_call *call, const stru
     }
     struct wf_ask *ask = wf_ask_command(&c, on_done, w);
     if (ask)
-        ask->own = may_use_reserve(api, rule, who->name, ask->command.len);
+        ask->own = may_use_reserve(api, rule, who, ask->command.len);
     return ask;
 }
 

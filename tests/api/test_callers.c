@@ -213,6 +213,43 @@ static void a_token_ends_when_it_is_revoked(void **state)
 }
 
 // A batch of reads looks at its callers again while it holds the state as it was.
+static bool is_disk_low(struct world *w, const char *method, const char *secret, const char *body)
+{
+    return strstr(world_text(w, method, secret, body, NULL), "DISK_LOW") != NULL;
+}
+
+static void access_is_taken_away_while_disks_are_short(void **state)
+{
+    static const char *const calls[][2] = {
+        {ACCESS "GrantRole", "{\"name\":\"sam\",\"role\":\"ROLE_VIEWER\"}"},
+        {"SessionService/RevokeSessions", "{\"all\":true,\"owner\":\"sam\"}"},
+        {ACCESS "RevokeRole", "{\"name\":\"sam\"}"},
+        {ACCESS "RevokeCertificate", "{\"serial\":\"0a\"}"},
+    };
+    struct world *w = *state;
+    char secret[64], id[32], body[64];
+    int status, taken = 0;
+    world_token(w, "ROLE_VIEWER", secret, id);
+    world_text(w, ACCESS "GrantRole", NULL, "{\"name\":\"sam\",\"role\":\"ROLE_ADMIN\"}", NULL);
+    w->disk_low = true;
+    assert_true(is_disk_low(w, ACCESS "CreateToken", NULL, "{\"name\":\"u\"}"));
+
+    // A viewer may revoke, too, but cannot fill the disks with it, nor keep an admin from it.
+    while (taken < 2000 && !is_disk_low(w, ACCESS "RevokeToken", secret, "{\"id\":\"tok-999\"}"))
+        taken++;
+    assert_in_range(taken, 10, 1000);
+    for (size_t i = 0; i < sizeof calls / sizeof calls[0]; i++) {
+        world_text(w, calls[i][0], NULL, calls[i][1], &status);
+        assert_int_equal(status, 200);
+    }
+    snprintf(body, sizeof body, "{\"id\":\"%s\"}", id);
+    world_text(w, ACCESS "RevokeToken", NULL, body, &status);
+    assert_int_equal(status, 200);
+    world_text(w, ACCESS "WhoAmI", secret, "{}", &status);
+    assert_int_equal(status, 401);
+    w->disk_low = false;
+}
+
 static void a_lookup_in_an_older_state_is_not_remembered(void **state)
 {
     struct world *w = *state;
@@ -402,6 +439,7 @@ int main(void)
         TEST(a_refusal_is_recorded_whatever_it_is_about),
         TEST(a_scoped_token_makes_none_beyond_its_scopes),
         TEST(a_token_ends_when_it_is_revoked),
+        TEST(access_is_taken_away_while_disks_are_short),
         TEST(a_lookup_in_an_older_state_is_not_remembered),
         TEST(a_node_that_has_not_caught_up_vouches_for_nobody),
         TEST(a_repeated_creation_names_the_token_whose_secret_is_gone),
