@@ -38,6 +38,7 @@ endfunction()
 
 wf_seeds(short 300)
 wf_seeds(two_lists 8 --two-lists)
+wf_seeds(misled 60 --misled)
 wf_seeds(pager 40 --pager)
 wf_seeds(probes 20 --probes)
 wf_seeds(gossip 20 --gossip)

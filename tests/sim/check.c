@@ -117,7 +117,7 @@ void sim_check_vote(struct life *l, uint64_t term, uint64_t vote)
     const struct sim *s = l->sim;
     unsigned voters = 0, yes = 0;
 
-    if (s->opts.stock || vote != l->server->id || l->told || !l->node)
+    if (s->opts.stock || vote != l->server->id || l->told || !l->node || l->server->exposed)
         return; // (a sole voter votes for itself when it starts)
     for (unsigned i = 0; i < s->n_servers; i++) {
         if (wf_raft_role(node_raft(l->node), s->servers[i].id) != RAFT_VOTER)
@@ -152,7 +152,7 @@ void sim_check_life(struct life *l)
         sim_fail(s, "%s: a queue is past its limit", l->server->name);
     if (l->owes != 0)
         sim_fail(s, "%s does not tell a member who may speak", l->server->name);
-    if (!node_leads(l->node))
+    if (!node_leads(l->node) || l->server->exposed)
         return;
     term = wf_raft_term(node_raft(l->node));
     if (term >= SIM_TERMS_MAX) {

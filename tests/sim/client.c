@@ -585,7 +585,8 @@ static void arrive(struct sim *s, struct event *e)
     struct try *t = e->p;
     struct life *l = s->servers[t->to].life;
 
-    if (!l || l->dead || l->fatal || (e->to && e->to != l)) {
+    if (!l || l->dead || l->fatal || (e->to && e->to != l) ||
+        (s->misled && !sim_misled_serves(l->server))) {
         broken(t, false); // connection refused
         return;
     }

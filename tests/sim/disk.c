@@ -329,6 +329,8 @@ static void store_append(void *ctx, uint64_t first, const struct wf_record *reco
 
     if (!op)
         abort();
+    if (l->sim->misled)
+        sim_misled_stores(l, records, n);
     op->kind = OP_APPEND;
     op->index = first;
     op->recs = calloc(n, sizeof *op->recs);

@@ -76,7 +76,7 @@ static _Noreturn void usage(void)
 {
     fprintf(stderr, "usage: sim [--seeds N] [--seed S] [--seconds N] [--jobs J] [--trace] "
                     "[--stock] [--harsh] [--dense] [--two-lists] [--pager | --gasp] [--probes] "
-                    "[--gossip] [--links] [--without GUARD] [--quiet]\nguards:");
+                    "[--gossip] [--links] [--misled] [--without GUARD] [--quiet]\nguards:");
     for (int i = 0; i < WF_GUARD_COUNT; i++)
         fprintf(stderr, " %s", guard_names[i]);
     fprintf(stderr, "\n");
@@ -132,6 +132,8 @@ static void parse(int argc, char **argv, struct arguments *a)
             a->run.dense = true;
         } else if (strcmp(argv[i], "--two-lists") == 0) {
             a->run.two_lists = true;
+        } else if (strcmp(argv[i], "--misled") == 0) {
+            a->run.misled = true;
         } else if (strcmp(argv[i], "--pager") == 0) {
             a->run.pager = true;
         } else if (strcmp(argv[i], "--gasp") == 0) {
@@ -148,6 +150,8 @@ static void parse(int argc, char **argv, struct arguments *a)
     }
     if (a->run.pager && a->run.gasp)
         usage();
+    if (a->run.misled && (a->run.pager || a->run.gasp || a->run.probes || a->run.gossip))
+        usage(); // its script takes the place of what these count on
     if (a->seeds == 0)
         a->seeds = a->seconds != 0 ? UINT64_MAX / 2 : 1;
     if (a->jobs == 0)
@@ -165,13 +169,14 @@ static void report(const struct arguments *a, uint64_t seed, const char *what)
     if (atomic_fetch_add(&board->failures, 1) >= SHOWN_MAX)
         return;
     printf("FAIL seed %llu: %s\n  replay: tests/sim/run.sh --seed %llu "
-           "--trace%s%s%s%s%s%s%s%s%s%s%s\n",
+           "--trace%s%s%s%s%s%s%s%s%s%s%s%s\n",
            (unsigned long long)seed, what, (unsigned long long)seed, a->run.stock ? " --stock" : "",
            a->run.probes ? " --probes" : "", a->run.gossip ? " --gossip" : "",
            a->run.gasp ? " --gasp" : "", a->run.harsh ? " --harsh" : "",
            a->run.dense ? " --dense" : "", a->run.two_lists ? " --two-lists" : "",
            a->run.pager ? " --pager" : "", a->run.links ? " --links" : "",
-           a->without ? " --without " : "", a->without ? a->without : "");
+           a->run.misled ? " --misled" : "", a->without ? " --without " : "",
+           a->without ? a->without : "");
     fflush(stdout);
 }
 

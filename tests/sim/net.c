@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 // A network between lives. Every message goes through the real codec. Within a lane the order is
 // kept, as TCP does, unless this run reorders; a process that dies takes its links along.
+// With --misled a link loses nothing but its end, and nothing overtakes the urgent lane.
 #include <stdlib.h>
 #include <string.h>
 
@@ -34,7 +35,7 @@ static void deliver(struct sim *s, struct event *e)
     if (l->dead || l->fatal || l->server->life != l || !reaches(s, e->from, l->server->at))
         return;
     // A link does not outlive the process at either end, once the next one has come up.
-    if (!from->life ? sim_chance(s, 500) : from->life->number != e->from_life)
+    if (!from->life ? !s->misled && sim_chance(s, 500) : from->life->number != e->from_life)
         return;
     if (wf_msg_decode(&msg, (struct wf_bytes){e->bytes, e->len}, NULL) != WF_OK) {
         sim_fail(s, "a message of kind %u does not decode", e->len > 0 ? e->bytes[0] : 0u);
@@ -42,6 +43,8 @@ static void deliver(struct sim *s, struct event *e)
     }
     sim_trace(s, "%s <- %s %s", l->server->name, from->name, wf_msg_name(msg.kind));
     sim_check_heard(l, e->from, &msg);
+    if (s->misled)
+        sim_misled_heard(l, from, &msg);
     strcpy(l->speaker.name, from->name);
     l->net_events->on_message(l->net_events->ctx, from->id, &msg);
     l->told = false;
@@ -59,6 +62,8 @@ static void launch(struct life *l, struct server *to, enum wf_lane lane, const s
 
     if (s->clogged[from][to->at] && at < s->clogged_until[from][to->at])
         at = s->clogged_until[from][to->at];
+    if (s->misled && at <= s->last_at[from][to->at][WF_LANE_URGENT])
+        at = s->last_at[from][to->at][WF_LANE_URGENT] + 1;
     if (!sim_chance(s, s->reorder_pm)) {
         if (at <= *last)
             at = *last + 1;
@@ -97,6 +102,8 @@ static int net_send(void *ctx, uint64_t to_id, const struct wf_msg *msg)
     if (!to->life || to->life->dead || !reaches(s, l->server->at, to->at) ||
         sim_chance(s, s->loss_pm))
         return WF_OK; // sent, and lost
+    if (s->misled && l->up[to->at] != to->life->number)
+        return WF_OK; // the link leads to a process that has ended
     wf_buf_init(&b, 64u << 20);
     if (wf_msg_encode(msg, &b) != WF_OK)
         abort();
@@ -116,6 +123,8 @@ static void link_event(struct sim *s, struct event *e)
     bool up = e->p != NULL;
 
     if (l->dead || l->fatal || l->server->life != l || !l->net_events)
+        return;
+    if (up && s->misled && !reaches(s, l->server->at, peer->at))
         return;
     // News of a life that is not the present one any more.
     if (up ? !peer->life || peer->life->number != e->from_life || l->up[e->from] != 0
@@ -155,6 +164,19 @@ void sim_net_started(struct life *l)
         link_at(l, other, sim_random(s, MS(2), MS(120)), true);
         link_at(other, l, sim_random(s, MS(2), MS(300)), true);
     }
+}
+
+void sim_net_link(struct server *a, struct server *b, bool up)
+{
+    struct sim *s = a->sim;
+
+    if (a == b || reaches(s, a->at, b->at) == up)
+        return;
+    s->cut[a->at][b->at] = s->cut[b->at][a->at] = !up;
+    if (!a->life || !b->life)
+        return;
+    link_at(a->life, b->life, sim_random(s, MS(2), MS(300)), up);
+    link_at(b->life, a->life, sim_random(s, MS(2), MS(300)), up);
 }
 
 void sim_net_crashed(struct life *l)

@@ -243,6 +243,7 @@ static void finish(struct sim *s)
     free(s->leader_of);
     free(s->pager);
     free(s->dark);
+    free(s->misled);
     free(s->probes);
     model_free(s->model);
 }
@@ -281,18 +282,24 @@ int sim_run(uint64_t seed, const struct options *opts, struct sim *s)
     draw_profile(s);
     if (opts->gasp)
         sim_dark_start(s);
+    if (opts->misled)
+        sim_misled_plan(s);
     sim_founders_start(s);
     if (opts->two_lists) {
         sim_two_lists(s);
         finish(s);
         return s->failure[0] != '\0';
     }
-    sim_faults_start(s);
-    sim_shortage_start(s);
-    sim_clients_start(s);
-    sim_witness_start(s);
-    sim_intruder_start(s);
-    sim_thief_start(s);
+    if (opts->misled) {
+        sim_misled_start(s);
+    } else {
+        sim_faults_start(s);
+        sim_shortage_start(s);
+        sim_clients_start(s);
+        sim_witness_start(s);
+        sim_intruder_start(s);
+        sim_thief_start(s);
+    }
     if (opts->probes)
         sim_probes_start(s);
     if (opts->pager)

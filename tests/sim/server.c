@@ -70,6 +70,8 @@ static void on_fatal(void *ctx, const struct wf_err *why)
     sim_trace(l->sim, "%s FATAL %s", l->server->name, why->msg);
     if (wf_reason_is(why->reason, WF_WHY_REMOVED))
         l->server->removed = true;
+    else if (l->server->exposed)
+        sim_misled_gave_up(l, why);
     else if (wf_reason_is(why->reason, WF_WHY_STATE_DAMAGED) && l->server->rotten)
         l->server->drop_state = true;
     else if (wf_reason_is(why->reason, WF_WHY_SCHEMA_NEWER) && is_spare(l))
@@ -226,7 +228,7 @@ struct life *sim_leader(struct sim *s)
     for (unsigned i = 0; i < s->n_servers; i++) {
         struct life *l = s->servers[i].life;
 
-        if (!l || l->fatal || !node_leads(l->node))
+        if (!l || l->fatal || l->server->exposed || !node_leads(l->node))
             continue;
         if (!best || wf_raft_term(node_raft(l->node)) > best_term) {
             best = l;

@@ -29,6 +29,8 @@ struct sim_file;
 
 // When a run begins by the civil time.
 #define SIM_BEGAN_MS INT64_C(1700000000000)
+// The key that the thief of --misled has stolen. Those of honest nodes have no serial.
+#define SIM_STOLEN_SERIAL "bad"
 
 enum { SERVERS_MAX = 24, SIM_INDEX_MAX = 1 << 17, SIM_TERMS_MAX = 1 << 16 };
 enum { REVOKED_MAX = 32 };         // keys in one run
@@ -101,6 +103,7 @@ struct server {
     bool image_rotten;     // likewise an image
     bool drop_state;       // it did, and begins anew
     bool fenced;           // it was when it was last seen
+    bool exposed;          // it may have believed the thief of --misled
     bool hurt;             // this life's disk was made to fail
     bool restarting;       // it will come back by itself
     int knows;             // which schema of the state its program knows
@@ -184,7 +187,7 @@ struct options {
     bool gossip;
     bool gasp;
     uint32_t guards;
-    bool stock, trace, harsh, dense, two_lists, pager, links;
+    bool stock, trace, harsh, dense, two_lists, misled, pager, links;
 };
 
 // The file of a state that nothing was applied to.
@@ -214,11 +217,13 @@ struct sim {
     struct server *wrong_clock;    // the first that was
     uint64_t revoked[REVOKED_MAX]; // the indexes at which keys were revoked, oldest first
     unsigned n_revoked;
-    uint64_t robbed; // whose key was the last of them
+    uint64_t robbed;       // whose key was the last of them
+    wf_unix_ms revoked_ms; // when the key with SIM_STOLEN_SERIAL was
     unsigned lives_open;
     struct life *lives;
     struct sim_probes *probes; // with --probes
     struct sim_dark *dark;     // with --gasp
+    struct sim_misled *misled; // with --misled
 
     bool clogged[SERVERS_MAX][SERVERS_MAX];
     uint64_t clogged_until[SERVERS_MAX][SERVERS_MAX];
@@ -280,6 +285,7 @@ bool sim_disk_damage(struct server *v); // flips a bit at rest; false: there is 
 void sim_net_init(struct life *l);
 void sim_net_started(struct life *l);
 void sim_net_crashed(struct life *l);
+void sim_net_link(struct server *a, struct server *b, bool up); // a cut that both notice
 int sim_state_open(struct life *l, struct wf_err *err);
 void sim_state_run(struct life *l); // it is up: look after its WAL
 void sim_state_close(struct life *l);
@@ -312,6 +318,7 @@ void sim_liar_start(struct life *l);
 void sim_say(struct life *l, uint64_t from, const struct wf_msg *m, const char *who); // in vain
 void sim_thief_start(struct sim *s);
 void sim_thief_warned(struct life *l, uint64_t by, const struct wf_msg *m); // before it hears it
+bool sim_knows_thief(struct life *l, const struct server *robbed);          // and turns him away
 void sim_revocations_init(struct life *l);
 void sim_operator_start(struct sim *s);
 bool sim_all_quiet(struct sim *s); // nobody is down, no change of members is under way
@@ -342,6 +349,14 @@ int sim_run(uint64_t seed, const struct options *opts,
 void sim_founders_start(struct sim *s);
 bool sim_founder_admits(const struct server *v, const struct server *peer); // by the rules of HELLO
 void sim_two_lists(struct sim *s); // the run of --two-lists: no faults, no clients
+
+// misled.c
+void sim_misled_plan(struct sim *s); // before the founders start: it replaces the profile
+void sim_misled_start(struct sim *s);
+void sim_misled_stores(struct life *l, const struct wf_record *records, unsigned n);
+void sim_misled_heard(struct life *l, const struct server *from, const struct wf_msg *m);
+void sim_misled_gave_up(struct life *l, const struct wf_err *why); // a node that is exposed
+bool sim_misled_serves(const struct server *v);                    // clients reach it
 
 // links.c
 void sim_links(struct sim *s); // the run of --links: no nodes, only their peer networks

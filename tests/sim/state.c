@@ -38,7 +38,7 @@ static void look_at(struct life *l)
     }
     if (l->tainted) {
         s->tainted_at[applied] = digest;
-    } else if (applied > 0) {
+    } else if (applied > 0 && !l->server->exposed) {
         sim_check_applied(l, applied, digest);
         model_take(s->model, l);
     }

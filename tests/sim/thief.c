@@ -58,6 +58,8 @@ static wf_unix_ms shut_out_at(void *ctx, const struct wf_node_key *key)
 {
     const struct life *l = ctx;
 
+    if (strcmp(key->serial, SIM_STOLEN_SERIAL) == 0)
+        return own_index(ctx) != 0 ? l->sim->revoked_ms : 0;
     for (const struct server *v = l->sim->servers; v < l->sim->servers + l->sim->n_servers; v++)
         if (v->removed_at != 0 && v->removed_at <= sim_state_applied(l) &&
             strcmp(v->name, key->name) == 0)
@@ -75,6 +77,13 @@ void sim_revocations_init(struct life *l)
 static bool knows(struct life *l, uint64_t index)
 {
     return l->revoked_told >= index || own_index(l) >= index;
+}
+
+bool sim_knows_thief(struct life *l, const struct server *robbed)
+{
+    if (robbed->removed_at != 0)
+        return robbed->removed_at <= sim_state_applied(l);
+    return l->sim->n_revoked > 0 && knows(l, l->sim->revoked[0]);
 }
 
 void sim_thief_warned(struct life *l, uint64_t by, const struct wf_msg *m)
