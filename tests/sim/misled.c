@@ -62,15 +62,15 @@ static bool is_away(const struct server *v)
     return v == v->sim->misled->first || v == v->sim->misled->second;
 }
 
-static bool is_forged(const void *data, size_t len)
+static bool is_forged(enum wf_record_type type, const void *data, size_t len)
 {
-    return len > 0 && memmem(data, len, MARK, strlen(MARK));
+    return type == WF_RECORD_COMMAND && memmem(data, len, MARK, strlen(MARK));
 }
 
 static bool holds_forged(const struct server *v)
 {
     for (size_t i = 0; i < v->disk.n; i++)
-        if (is_forged(v->disk.recs[i].data, v->disk.recs[i].len))
+        if (is_forged(v->disk.recs[i].type, v->disk.recs[i].data, v->disk.recs[i].len))
             return true;
     return false;
 }
@@ -80,7 +80,7 @@ static bool holds_forged(const struct server *v)
 void sim_misled_stores(struct life *l, const struct wf_record *records, unsigned n)
 {
     for (unsigned i = 0; i < n && !l->dead && !l->server->exposed; i++)
-        if (is_forged(records[i].data.data, records[i].data.len))
+        if (is_forged(records[i].type, records[i].data.data, records[i].data.len))
             sim_fail(l->sim, "%s knew, and stores what was forged", l->server->name);
 }
 
