@@ -100,3 +100,10 @@ int wf_frames_feed(struct wf_frames *f, const uint8_t *data, size_t len,
         return wf_fail(err, WF_RESOURCE_EXHAUSTED, "out of memory for a frame");
     return rc;
 }
+
+struct wf_bytes wf_frames_begun(const struct wf_frames *f)
+{
+    if (f->partial.len <= WF_FRAME_HEADER)
+        return (struct wf_bytes){0};
+    return (struct wf_bytes){f->partial.data + WF_FRAME_HEADER, f->partial.len - WF_FRAME_HEADER};
+}

@@ -30,4 +30,7 @@ void wf_frames_free(struct wf_frames *f);
 int wf_frames_feed(struct wf_frames *f, const uint8_t *data, size_t len,
                    int (*each)(void *arg, struct wf_bytes message), void *arg, struct wf_err *err);
 
+// Returns what has arrived of a message that is not whole yet. Valid until the next feed.
+struct wf_bytes wf_frames_begun(const struct wf_frames *f);
+
 #endif

@@ -11,8 +11,6 @@
 #include "base/assert.h"
 #include "replication/guard_internal.h"
 
-enum { PROBE_PART = 8 }; // of a piece: a follower that is silent is probed at each heartbeat
-
 static struct guard_feed *find(struct wf_guard *g, uint64_t to)
 {
     for (unsigned i = 0; i < g->n_feeds; i++)
@@ -47,14 +45,14 @@ static bool goes_on(const struct wf_guard *g, const struct guard_feed *f,
 }
 
 static int send_after(struct wf_guard *g, uint64_t to, uint64_t prev, struct wf_record *records,
-                      unsigned n)
+                      unsigned n, bool probe)
 {
     const struct raft *r = &g->raft;
     struct wf_msg m = {
         .kind = WF_MSG_APPEND,
         .append = {wf_raft_term(r), prev, wf_raft_term_of(r, prev), wf_raft_commit(r), records, n}};
 
-    return g->net->send(g->net->ctx, to, &m);
+    return guard_send_append(g, to, &m, probe);
 }
 
 bool guard_feeds(struct wf_guard *g, uint64_t to, const struct raft_append_entries *a, int *rc)
@@ -79,7 +77,7 @@ bool guard_feeds(struct wf_guard *g, uint64_t to, const struct raft_append_entri
             f->next = 0;
         return false;
     }
-    *rc = send_after(g, to, prev, NULL, 0);
+    *rc = send_after(g, to, prev, NULL, 0, false);
     if (*rc != WF_OK && f)
         f->next = 0; // nothing is read for a follower that cannot be reached
     return true;
@@ -87,7 +85,7 @@ bool guard_feeds(struct wf_guard *g, uint64_t to, const struct raft_append_entri
 
 static void send_piece(struct wf_guard *g, struct guard_feed *f, struct wf_log_piece *piece)
 {
-    int rc = send_after(g, f->to, piece->first - 1, piece->records, piece->n);
+    int rc = send_after(g, f->to, piece->first - 1, piece->records, piece->n, f->probe);
 
     f->next += piece->n;
     f->ends[f->pieces++ % FEED_PIECES] = f->next - 1;

@@ -22,6 +22,7 @@ enum guard_op_kind {
 };
 
 enum { FEED_PIECES = 8 }; // sent and not acknowledged: half of WF_PEER_QUEUE_MAX
+enum { PROBE_PART = 8 };  // of a piece or an append: the follower may refuse a probe
 
 // A follower that is sent entries from the disk (guard_feed.c).
 struct guard_feed {
@@ -121,6 +122,11 @@ struct wf_guard {
     struct {
         uint64_t id, commit;
     } told[WF_MEMBERS_MAX];
+    // The last probe with entries that each member was sent, by the same places.
+    struct guard_probe {
+        uint64_t to, term, prev;
+        uint64_t again_ms; // until then it may be on its way
+    } probes[WF_MEMBERS_MAX];
     struct wf_timer tell; // tells tell_index to those who have not been sent it by then
     uint64_t tell_index;
     bool telling; // that timer runs
@@ -182,6 +188,8 @@ bool guard_feeds(struct wf_guard *g, uint64_t to, const struct raft_append_entri
 void guard_feed_all(struct wf_guard *g); // call between calls into libraft
 
 // guard_send.c
+// Sends an append. A probe with entries is noted, so that it is not repeated too soon.
+int guard_send_append(struct wf_guard *g, uint64_t to, const struct wf_msg *m, bool probe);
 // The commit index may have moved. Followers are told soon, unless an entry tells them first.
 void guard_tell_commit_soon(struct wf_guard *g);
 void guard_on_tell(void *guard);

@@ -8,6 +8,9 @@
 
 // A commit index waits this long for an entry to take it along. Under load one comes sooner.
 enum { TELL_MS = 5 };
+// libraft repeats a probe at each heartbeat. Its entries go along at this rate at most: else copies
+// would pile up on a narrow line (decision 0139).
+enum { PROBE_BYTES_PER_MS = 160 };
 
 // Returns the status of a send for libraft. B16: after a failed append libraft forgets all progress
 // of the follower, and a new leader then sends a whole snapshot. The next probe finds a lost append
@@ -24,34 +27,73 @@ static size_t record_size(const struct raft_entry *e)
     return e->buf.len + 13; // size in the encoding of wire.h
 }
 
-static void note_told(struct wf_guard *g, uint64_t to, uint64_t commit)
+// Returns the member's place in the membership; WF_MEMBERS_MAX: none.
+static unsigned place_of(const struct wf_guard *g, uint64_t id)
 {
     const struct raft_configuration *c = wf_raft_configuration(&g->raft);
 
-    for (unsigned i = 0; i < c->n && i < WF_MEMBERS_MAX; i++) {
-        if (c->servers[i].id == to) {
-            g->told[i].id = to;
-            g->told[i].commit = commit;
-        }
+    for (unsigned i = 0; i < c->n && i < WF_MEMBERS_MAX; i++)
+        if (c->servers[i].id == id)
+            return i;
+    return WF_MEMBERS_MAX;
+}
+
+static void note_told(struct wf_guard *g, uint64_t to, uint64_t commit)
+{
+    unsigned at = place_of(g, to);
+
+    if (at < WF_MEMBERS_MAX) {
+        g->told[at].id = to;
+        g->told[at].commit = commit;
     }
 }
 
-// B18: libraft puts all entries from next_index on into one message. Split it at WF_APPEND_MAX. A
-// follower that is being probed gets only the first part, because it may refuse it.
-static int send_append(struct wf_guard *g, uint64_t to, const struct raft_append_entries *a)
+int guard_send_append(struct wf_guard *g, uint64_t to, const struct wf_msg *m, bool probe)
 {
+    const struct wf_msg_append *a = &m->append;
+    unsigned at = probe && a->n > 0 ? place_of(g, to) : WF_MEMBERS_MAX;
+    int rc = g->net->send(g->net->ctx, to, m);
+    size_t size = 0;
+
+    if (rc != WF_OK || at == WF_MEMBERS_MAX)
+        return rc;
+    for (unsigned i = 0; i < a->n; i++)
+        size += a->entries[i].data.len;
+    g->probes[at] = (struct guard_probe){to, a->term, a->prev_index,
+                                         wf_guard_now_ms(g) + size / PROBE_BYTES_PER_MS};
+    return WF_OK;
+}
+
+static bool probe_is_under_way(struct wf_guard *g, uint64_t to, const struct raft_append_entries *a)
+{
+    unsigned at = place_of(g, to);
+    const struct guard_probe *last = at < WF_MEMBERS_MAX ? &g->probes[at] : NULL;
+
+    return last && last->to == to && last->term == a->term && last->prev == a->prev_log_index &&
+           wf_guard_now_ms(g) < last->again_ms;
+}
+
+// B18: libraft puts all entries from next_index on into one message. Split it at WF_APPEND_MAX. A
+// follower that is being probed gets only a small first part, because it may refuse it.
+static int send_append(struct wf_guard *g, uint64_t to, const struct raft_append_entries *asked)
+{
+    struct raft_append_entries allowed = *asked, *a = &allowed;
     struct wf_raft_progress p = {0};
     struct wf_record *records;
     struct wf_msg m = {.kind = WF_MSG_APPEND};
     unsigned from = 0;
     int rc;
 
+    (void)wf_raft_progress_of(&g->raft, to, &p);
+    size_t max = WF_APPEND_MAX / (p.probing ? PROBE_PART : 1);
+
+    if (ON(g, B18) && p.probing && probe_is_under_way(g, to, a))
+        a->n_entries = 0;
     if (guard_feeds(g, to, a, &rc))
         return rc;
     records = calloc(a->n_entries + 1, sizeof *records);
     if (!records)
         return WF_RESOURCE_EXHAUSTED;
-    (void)wf_raft_progress_of(&g->raft, to, &p);
     m.append = (struct wf_msg_append){a->term,          a->prev_log_index, a->prev_log_term,
                                       a->leader_commit, records,           0};
     do {
@@ -61,14 +103,14 @@ static int send_append(struct wf_guard *g, uint64_t to, const struct raft_append
         for (; from + n < a->n_entries; n++) {
             const struct raft_entry *e = &a->entries[from + n];
 
-            if (ON(g, B18) && n > 0 && size + record_size(e) > WF_APPEND_MAX)
+            if (ON(g, B18) && n > 0 && size + record_size(e) > max)
                 break;
             size += record_size(e);
             records[n] = (struct wf_record){
                 e->term, (enum wf_record_type)e->type, {e->buf.base, e->buf.len}};
         }
         m.append.n = n;
-        rc = g->net->send(g->net->ctx, to, &m);
+        rc = guard_send_append(g, to, &m, p.probing);
         if (n > 0) {
             m.append.prev_index += n;
             m.append.prev_term = records[n - 1].term;

@@ -9,6 +9,8 @@
 // has the peer's name, and its disk id has not changed. A message from any other id comes from a
 // stranger, who has the certificate of some node and may have invented the id.
 //
+// An append that is slow to arrive may come several times without its entries before it comes whole.
+//
 // An implementation refuses links by the rules in hello.h, and logs one line that says what to do.
 #ifndef WF_REPLICATION_PEER_NET_H
 #define WF_REPLICATION_PEER_NET_H

@@ -198,6 +198,14 @@ static int on_copy(struct in *twin, struct wf_bytes message)
     return twin->link ? WF_OK : WF_CANCELLED; // closed meanwhile
 }
 
+static void deliver(struct in *in, const struct wf_msg *msg)
+{
+    struct net *n = in->net;
+    n->speaker = in;
+    n->events->on_message(n->events->ctx, in->id, msg);
+    n->speaker = NULL;
+}
+
 static int on_frame(void *arg, struct wf_bytes message)
 {
     struct in *in = arg;
@@ -223,9 +231,7 @@ static int on_frame(void *arg, struct wf_bytes message)
         wf_metric_add(in->peer->count.received, 1);
         wf_metric_add(in->peer->count.received_bytes, message.len);
     }
-    n->speaker = in;
-    n->events->on_message(n->events->ctx, in->id, &msg);
-    n->speaker = NULL;
+    deliver(in, &msg);
     wf_msg_free(&msg);
     return in->link ? WF_OK : WF_CANCELLED; // closed meanwhile
 }
@@ -251,6 +257,24 @@ static int ration(struct in *in, size_t len, struct wf_err *err)
         WF_STRANGER_BYTES_MAX);
 }
 
+// On a narrow line one append can take longer than an election timeout, and the heartbeats wait
+// behind it. So while its bytes arrive, its beginning counts as a heartbeat (decision 0139). The
+// sender could have sent that, and gets an answer. fresh: the bytes that have just arrived.
+static int hear_arriving(struct in *in, size_t fresh)
+{
+    struct wf_bytes begun = wf_frames_begun(&in->frames);
+    struct wf_msg beat;
+    if (begun.len <= fresh) {
+        in->arriving = in->heard;
+    } else if (in->heard - in->arriving >= NET_ARRIVING_MS * 1000000ull && in->peer &&
+               !in->refused && wf_msg_decode_heartbeat(&beat, begun)) {
+        in->arriving = in->heard;
+        deliver(in, &beat);
+        return in->link ? WF_OK : WF_CANCELLED; // closed meanwhile
+    }
+    return WF_OK;
+}
+
 // Takes the next bytes of the link, whichever connection has brought them.
 static int on_stream(void *arg, struct wf_bytes bytes)
 {
@@ -261,7 +285,7 @@ static int on_stream(void *arg, struct wf_bytes bytes)
         rc = wf_frames_feed(&in->frames, bytes.data, bytes.len, on_frame, in, &err);
     if (rc != WF_OK && err.msg[0])
         net_refuse(in->net, in->key.name, &err);
-    return rc;
+    return rc == WF_OK ? hear_arriving(in, bytes.len) : rc;
 }
 
 static void in_data(void *ctx, struct wf_link *link, const uint8_t *data, size_t len)

@@ -20,6 +20,7 @@
 enum {
     NET_WINDOW = 256 * 1024, // bytes given to a link at a time; an urgent message waits behind them
     NET_HELLO_MS = 5000,
+    NET_ARRIVING_MS = 50, // an append that is still arriving counts as a heartbeat this often
 };
 
 struct net;
@@ -58,6 +59,7 @@ struct net_peer {
     bool brief;        // the last link broke soon after it came up
     wf_mono_ns up_at;  // when the last link came up
     wf_mono_ns moved;  // when the link last took bytes
+    size_t held;       // bytes in the link's queue when we last looked or wrote
     struct in *in;     // the peer's link to us
     unsigned contests; // links in a row that took the place of one that was alive
     wf_mono_ns contested_at;
@@ -76,6 +78,7 @@ struct in {
     bool refused;          // the node was told why it is refused; its messages are ignored
     struct net_peer *peer; // NULL: the link belongs to a stranger
     wf_mono_ns heard;      // when bytes last arrived
+    wf_mono_ns arriving;   // when the unfinished message began, or last counted as a heartbeat
     size_t strange;        // bytes received while the link belonged to a stranger
     struct in *twin;       // the link's second connection; only a peer's link has one
     struct in *first;      // not NULL: this is the second connection of that link, and has no id

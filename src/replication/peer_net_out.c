@@ -251,6 +251,9 @@ static const char *write_lanes(struct net_peer *p)
     struct net *n = p->net;
     while (p->state == OUT_UP && p->lanes.bytes > 0) {
         size_t queued = p->link->ops->queued(p->link);
+        if (queued == 0 || queued < p->held) // a narrow line may never empty the queue
+            p->moved = net_now(n);
+        p->held = queued;
         if (queued >= NET_WINDOW) // out_writable() continues
             return net_now(n) - p->moved > STALL_MS * 1000000ull ? "it takes no more bytes" : NULL;
         wf_buf_reset(&n->scratch);
@@ -259,10 +262,9 @@ static const char *write_lanes(struct net_peer *p)
             break;
         wf_metric_add(p->count.sent, frames);
         wf_metric_add(p->count.sent_bytes, n->scratch.len);
-        if (queued == 0)
-            p->moved = net_now(n);
         if (p->link->ops->write(p->link, n->scratch.data, n->scratch.len) != WF_OK)
             return "cannot write";
+        p->held = p->link->ops->queued(p->link);
         net_twin_written(p, &n->scratch);
     }
     return NULL;

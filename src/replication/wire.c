@@ -348,6 +348,18 @@ int wf_msg_decode(struct wf_msg *out, struct wf_bytes in, struct wf_err *err)
                    (unsigned)m.kind, wf_msg_name(m.kind), in.len);
 }
 
+bool wf_msg_decode_heartbeat(struct wf_msg *out, struct wf_bytes beginning)
+{
+    struct wf_reader r = wf_reader_of(beginning.data, beginning.len);
+    if (wf_get_u8(&r) != WF_MSG_APPEND)
+        return false;
+    *out = (struct wf_msg){.kind = WF_MSG_APPEND};
+    for (size_t i = 0; i < kinds[WF_MSG_APPEND].n; i++)
+        get_field(&r, &append[i], out);
+    out->append.n = 0;
+    return !r.failed;
+}
+
 void wf_msg_free(struct wf_msg *msg)
 {
     if (msg->kind != WF_MSG_APPEND)

@@ -255,6 +255,10 @@ int wf_msg_encode(const struct wf_msg *msg, struct wf_buf *out);
 // failure (WF_INVALID_ARGUMENT, WF_RESOURCE_EXHAUSTED) there is nothing to free.
 int wf_msg_decode(struct wf_msg *out, struct wf_bytes in, struct wf_err *err);
 
+// Decodes the beginning of an append as an append without entries. Returns false if the bytes begin
+// anything else, or are too few. There is nothing to free.
+bool wf_msg_decode_heartbeat(struct wf_msg *out, struct wf_bytes beginning);
+
 // Frees the memory that wf_msg_decode() allocated, not the bytes that the message points to.
 void wf_msg_free(struct wf_msg *msg);
 

@@ -13,8 +13,13 @@ int LLVMFuzzerTestOneInput(const uint8_t *data, size_t size)
     struct wf_msg msg;
     if (size > WF_PEER_FRAME_MAX)
         return 0;
+    struct wf_msg beat;
+    bool begins_append = wf_msg_decode_heartbeat(&beat, (struct wf_bytes){data, size});
     if (wf_msg_decode(&msg, (struct wf_bytes){data, size}, NULL) != WF_OK)
         return 0;
+    WF_ASSERT(begins_append == (msg.kind == WF_MSG_APPEND));
+    WF_ASSERT(!begins_append || (beat.append.n == 0 && beat.append.term == msg.append.term &&
+                                 beat.append.prev_index == msg.append.prev_index));
     struct wf_buf again;
     wf_buf_init(&again, WF_PEER_FRAME_MAX);
     int rc = wf_msg_encode(&msg, &again);

@@ -25,7 +25,9 @@ static void on_message(void *ctx, uint64_t from, const struct wf_msg *msg)
     assert_true(n->n_seen < NETS_SEEN_MAX);
     n->seen[n->n_seen].from = from;
     n->seen[n->n_seen].kind = msg->kind;
-    n->seen[n->n_seen++].number = msg->kind == WF_MSG_READ_INDEX ? msg->read_index.seq : 0;
+    n->seen[n->n_seen++].number = msg->kind == WF_MSG_READ_INDEX ? msg->read_index.seq
+                                  : msg->kind == WF_MSG_APPEND   ? msg->append.n
+                                                                 : 0;
     if (n->then)
         n->then(n);
 }

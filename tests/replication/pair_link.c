@@ -288,7 +288,7 @@ static bool deliver(struct end *e)
     else
         to->link.events->on_data(to->link.ctx, &to->link, data, len);
     free(data);
-    if (!e->closed && !e->raw && e->other && e->dialled)
+    if (!e->closed && !e->raw && e->other && e->dialled && e->out.len == 0)
         e->link.events->on_writable(e->link.ctx, &e->link);
     return true;
 }

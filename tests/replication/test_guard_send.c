@@ -54,6 +54,55 @@ static void stored_by(struct rig *r, uint64_t follower, uint64_t index)
                                 .append_result = {wf_raft_term(&r->guard->raft), 0, index}});
 }
 
+// Lets heartbeats pass for ms. Returns how many entries node 3 was sent meanwhile.
+static unsigned entries_to_3(struct rig *r, unsigned ms)
+{
+    unsigned n = 0;
+
+    for (unsigned passed = 0; passed < ms; passed += RIG_HEARTBEAT_MS) {
+        unsigned appends = 0;
+
+        rig_forget(r);
+        rig_pass(r, RIG_HEARTBEAT_MS);
+        stored_by(r, 2, 2);
+        rig_tick(r);
+        for (unsigned i = 0; i < r->n_sent; i++) {
+            if (r->sent[i].to == 3 && r->sent[i].msg.kind == WF_MSG_APPEND) {
+                appends++;
+                n += r->sent[i].msg.append.n;
+            }
+        }
+        assert_int_equal(appends, 1);
+    }
+    return n;
+}
+
+static void a_large_probe_is_not_repeated_while_it_may_be_on_its_way(void **state)
+{
+    static const uint8_t bytes[160000];
+    struct rig r;
+
+    (void)state;
+    rig_init(&r, 1, 3);
+    for (int i = 0; i < 3; i++)
+        rig_add(&r, 1, WF_RECORD_COMMAND, (struct wf_bytes){bytes, sizeof bytes});
+    rig_start(&r, WF_GUARD_ALL);
+    rig_elect(&r);
+    rig_complete_all(&r);
+    r.send_rc = WF_UNAVAILABLE; // what was not sent is not waited for
+    rig_receive(&r, 3,
+                (struct wf_msg){.kind = WF_MSG_APPEND_RESULT,
+                                .append_result = {wf_raft_term(&r.guard->raft), 4, 1}});
+    r.send_rc = WF_OK;
+    assert_int_equal(entries_to_3(&r, RIG_HEARTBEAT_MS), 1);
+    assert_int_equal(entries_to_3(&r, 900), 0);
+    assert_int_equal(entries_to_3(&r, 200), 1); // it may be lost
+    rig_forget(&r);
+    stored_by(&r, 3, 2);
+    assert_int_equal(rig_last(&r, WF_MSG_APPEND)->append.n, 3); // the rest, and the barrier
+    rig_stop(&r);
+}
+
 // Node 1 leads, both followers have its barrier at index 2, and neither knows that it is committed.
 static void commit_the_barrier(struct rig *r)
 {
@@ -180,6 +229,7 @@ int main(void)
 {
     const struct CMUnitTest tests[] = {
         cmocka_unit_test(a_long_apply_costs_no_leader),
+        cmocka_unit_test(a_large_probe_is_not_repeated_while_it_may_be_on_its_way),
         cmocka_unit_test(a_follower_in_a_long_apply_answers_and_does_not_stand),
         cmocka_unit_test(followers_learn_of_a_commit_before_the_next_heartbeat),
         cmocka_unit_test(a_follower_is_told_of_a_commit_once),

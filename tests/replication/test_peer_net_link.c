@@ -180,6 +180,60 @@ static void a_link_that_takes_nothing_is_given_up(void **state)
     assert_true(w->nodes[0].up[2]);
 }
 
+// Lets fra-1's link to iad-1 carry 80 kB a second, for a tenth of a second.
+static void trickle(struct world *w)
+{
+    board_let(board_end(w->board, "fra-1", "iad-1", false), 8000);
+    board_turn(w->board, 100);
+}
+
+static void an_append_is_a_heartbeat_while_it_arrives(void **state)
+{
+    struct world *w = *state;
+    struct node *to = &w->nodes[1];
+    struct wf_msg append, chunk;
+    struct wf_record record;
+    nets_start_all(w);
+    fill_append(&append, &record);
+    fill_chunk(&chunk);
+    assert_int_equal(nets_send(w, 0, 2, &append), WF_OK);
+    board_turn(w->board, 1000);
+    assert_int_equal(to->n_seen, 1); // a fast line brings nothing but the append
+
+    assert_int_equal(nets_send(w, 0, 2, &append), WF_OK);
+    assert_int_equal(nets_send(w, 0, 2, &chunk), WF_OK);
+    for (int i = 0; i < 10; i++)
+        trickle(w);
+    unsigned seen = to->n_seen;
+    assert_in_range(seen, 1 + 8, 1 + 10);
+    for (unsigned i = 1; i < seen; i++)
+        assert_true(to->seen[i].kind == WF_MSG_APPEND && to->seen[i].number == 0);
+    board_turn(w->board, 2000);
+    assert_int_equal(to->n_seen, seen); // no bytes, no heartbeat
+
+    for (int i = 0; i < 15; i++)
+        trickle(w);
+    assert_int_equal(to->seen[to->n_seen - 2].number, 1);
+    assert_int_equal(to->seen[to->n_seen - 1].kind, WF_MSG_IMAGE_CHUNK);
+}
+
+static void a_link_that_takes_little_is_kept(void **state)
+{
+    struct world *w = *state;
+    struct wf_msg append;
+    struct wf_record record;
+    nets_start_all(w);
+    fill_append(&append, &record);
+    for (int i = 0; i < 40; i++)
+        assert_int_equal(nets_send(w, 0, 2, &append), WF_OK);
+    for (uint64_t i = 0; i < 300; i++) {
+        assert_int_equal(nets_send_number(w, 0, 2, i), WF_OK); // each tops the link's queue up
+        trickle(w);
+        struct wf_peer_net *net = w->nodes[0].net;
+        assert_true(net->queued(net->ctx, 2, WF_LANE_NORMAL) > 0); // a new link begins empty
+    }
+}
+
 static void a_lost_link_is_made_again_with_backoff(void **state)
 {
     struct world *w = *state;
@@ -502,6 +556,8 @@ int main(void)
         TEST(queues_have_caps),
         TEST(chunks_do_not_join_a_full_queue),
         TEST(a_link_that_takes_nothing_is_given_up),
+        TEST(an_append_is_a_heartbeat_while_it_arrives),
+        TEST(a_link_that_takes_little_is_kept),
         TEST(a_lost_link_is_made_again_with_backoff),
         TEST(a_peer_that_comes_back_is_dialled_at_once),
         TEST(where_another_node_is_a_peer_is_looked_for_rarely),
