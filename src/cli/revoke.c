@@ -110,6 +110,75 @@ static int fill(struct wf_cli *cli, request *r, struct wf_err *err)
     return *field ? WF_OK : no_memory(err);
 }
 
+// --- does the quorum need the node? -------------------------------------------------------------
+
+static bool is_there(const Wf__Member *m)
+{
+    return m->connected && m->health != WF__MEMBER_HEALTH__DOWN;
+}
+
+// Returns true if the voters that are there are a majority only with this node. *absent is then a
+// voter that is not there, or NULL.
+static bool quorum_needs(const Wf__GetClusterStatusResponse *s, const char *name,
+                         const char **absent)
+{
+    size_t voters = 0, there = 0;
+    bool among = false;
+    *absent = NULL;
+    for (size_t i = 0; i < s->n_members; i++) {
+        const Wf__Member *m = s->members[i];
+        if (m->role != WF__MEMBER_ROLE__VOTER)
+            continue;
+        voters++;
+        there += is_there(m);
+        among |= is_there(m) && strcmp(m->name, name) == 0;
+        if (!is_there(m) && wf_name_ok(m->name))
+            *absent = m->name;
+    }
+    return among && voters > 1 && there == voters / 2 + 1;
+}
+
+// Warn if the revocation takes the quorum away, and return true then. It is not refused: a stolen
+// key may be worse. One certificate of a node may be one that the node has given up.
+static bool warn_of_quorum(struct wf_cli *cli, const ProtobufCMessage *status, const request *r)
+{
+    const char *absent;
+    char text[400];
+    if (!quorum_needs((const void *)status, r->name, &absent))
+        return false;
+    snprintf(text, sizeof text,
+             "%sthis takes the quorum away.\nThe voters that are up are no majority without %s.\n"
+             "Nothing can be written then, and no node can be replaced.",
+             r->serial[0] ? "if the node still uses it, " : "", r->name);
+    wf_cli_say(cli, "Warning: ", text);
+    if (absent)
+        fprintf(cli->err,
+                "First start %s again, or replace it, where the CA is:\n"
+                "      watchfire cluster replace %s NEW --dir DIR\n",
+                absent, absent);
+    else
+        fputs("First add a voter: watchfire help cluster add\n", cli->err);
+    fprintf(cli->err,
+            "Or, if the machine is still yours, keep its node.pem, and give it a new one:\n"
+            "      watchfire init --ca DIR --renew %s\n"
+            "      Copy node.pem and node.key there; systemctl reload watchfired\n"
+            "      watchfire cluster revoke OLD.pem\n",
+            r->name);
+    return true;
+}
+
+static void tell_way_back(struct wf_cli *cli, const char *name, bool sure)
+{
+    fflush(cli->out);
+    fprintf(cli->err,
+            "Next: %sthe cluster has no quorum now.\n"
+            "      Start a voter that is down, or give this one a new certificate:\n"
+            "      watchfire init --ca DIR --renew %s\n"
+            "      Copy node.pem and node.key there; systemctl reload watchfired\n"
+            "      If neither can be done, see \"Lost quorum\" in docs/operations.md\n",
+            sure ? "" : "if it was done, ", name);
+}
+
 // --- is there such a name? -----------------------------------------------------------------------
 
 static bool is_member(const ProtobufCMessage *response, const char *name)
@@ -132,8 +201,9 @@ static bool is_user(const ProtobufCMessage *response, const char *name)
 
 // Warn about an unknown name, but refuse nothing. A misspelt name is revoked without an error, and
 // a thief can still use the certificate of the right name. A user or node that was removed is
-// unknown, too, but may be revoked.
-static void doubt_name(struct wf_cli *cli, const request *r)
+// unknown, too, but may be revoked. Returns true if all certificates of a node are revoked that the
+// quorum needs.
+static bool look_first(struct wf_cli *cli, const request *r)
 {
     Wf__GetClusterStatusRequest status = WF__GET_CLUSTER_STATUS_REQUEST__INIT;
     Wf__ListUsersRequest users = WF__LIST_USERS_REQUEST__INIT;
@@ -146,21 +216,23 @@ static void doubt_name(struct wf_cli *cli, const request *r)
     users.page_size = 1000;
     anyhow.stale = true;
     users.read = &anyhow;
-    if (r->serial[0] || !wf_cli_client(cli, &code))
-        return;
+    if ((r->serial[0] && !node) || !wf_cli_client(cli, &code))
+        return false;
     // If this fails, the next call fails, too, and reports the reason.
-    if (wf_client_call(cli->client,
+    bool told =
+        wf_client_call(cli->client,
                        node ? "/watchfire.v1.ClusterService/GetClusterStatus"
                             : "/watchfire.v1.UserService/ListUsers",
-                       node ? &status.base : &users.base, &response, &o,
-                       &failure) == WF_CLIENT_OK &&
-        !(node ? is_member : is_user)(response, r->name))
+                       node ? &status.base : &users.base, &response, &o, &failure) == WF_CLIENT_OK;
+    bool needed = told && node && warn_of_quorum(cli, response, r);
+    if (told && !r->serial[0] && !(node ? is_member : is_user)(response, r->name))
         wf_cli_aside(cli,
                      node ? "there is no member %s now: misspelt, or removed before?"
                           : "there is no user %s now: misspelt, or removed before?",
                      r->name);
     protobuf_c_message_free_unpacked(response, NULL);
     wf_client_error_clear(&failure);
+    return needed && !r->serial[0];
 }
 
 // A revocation by name goes by the cluster's time. This machine's clock is a second opinion.
@@ -183,11 +255,16 @@ static void doubt_time(struct wf_cli *cli, const Wf__RevokedCertificate *c)
     wf_cli_say(cli, "Warning: ", text);
 }
 
+static bool is_for_people(const struct wf_cli *cli, const Wf__RevokeCertificateResponse *r)
+{
+    return !cli->quiet && cli->printer.format == WF_PRINT_HUMAN && r->certificate;
+}
+
 static int show_revoked(struct wf_cli *cli, const ProtobufCMessage *response)
 {
     const Wf__RevokeCertificateResponse *r = (const void *)response;
     doubt_time(cli, r->certificate);
-    if (cli->quiet || cli->printer.format != WF_PRINT_HUMAN || !r->certificate)
+    if (!is_for_people(cli, r))
         return wf_cli_show(cli, response);
     bool all = !r->certificate->serial[0], named = r->certificate->name[0];
     wf_cli_line(cli,
@@ -196,6 +273,16 @@ static int show_revoked(struct wf_cli *cli, const ProtobufCMessage *response)
                 : named ? "Certificate {certificate.serial} ({certificate.name}) is revoked"
                         : "Certificate {certificate.serial} is revoked",
                 response);
+    return WF_CLI_EXIT_OK;
+}
+
+static int show_and_advise(struct wf_cli *cli, const ProtobufCMessage *response)
+{
+    const Wf__RevokeCertificateResponse *r = (const void *)response;
+    int code = show_revoked(cli, response);
+    if (!is_for_people(cli, r))
+        return code;
+    bool all = !r->certificate->serial[0];
     bool node = r->certificate->kind == WF__ACTOR_KIND__NODE;
     wf_cli_hint(cli,
                 all && node ? "put another node in its place, where the CA is:\n"
@@ -219,6 +306,10 @@ int wf_cli_run_revoke(struct wf_cli *cli)
         protobuf_c_message_free_unpacked(asked, NULL);
         return wf_cli_report_local(cli, &err);
     }
-    doubt_name(cli, (const request *)asked);
-    return wf_cli_run_request(cli, asked, show_revoked);
+    if (!look_first(cli, (const request *)asked))
+        return wf_cli_run_request(cli, asked, show_and_advise);
+    code = wf_cli_run_request(cli, asked, show_revoked);
+    if (code == WF_CLI_EXIT_OK || code == WF_CLI_EXIT_UNREACHABLE)
+        tell_way_back(cli, wf_cli_args_get(&cli->args, "node"), code == WF_CLI_EXIT_OK);
+    return code;
 }

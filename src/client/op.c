@@ -139,7 +139,9 @@ static void out_of_time(struct wf_client_op *op)
     char last[800] = "";
     bool told = op->told.msg[0];
     if (told || op->err.message[0])
-        snprintf(last, sizeof last, "; last: %.700s", told ? op->told.msg : op->err.message);
+        snprintf(last, sizeof last, "; %slast: %.700s",
+                 op->open && op->policy.tries > 1 ? "one of them may have been written; " : "",
+                 told ? op->told.msg : op->err.message);
     wf_fail(&err,
             op->policy.tries > 1 || op->phase != WF_CLIENT_OP_SENT ? WF_UNAVAILABLE
                                                                    : WF_DEADLINE_EXCEEDED,
