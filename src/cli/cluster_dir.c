@@ -145,12 +145,13 @@ static void put_members(struct wf_buf *b, const struct wf_cluster_dir *d)
 // before it starts.
 static void put_join(struct wf_buf *b, const struct wf_cluster_dir *d, const char *self)
 {
+    const struct wf_cluster_file *joined = d->joined ? d->joined : &d->cluster;
     wf_buf_puts(b, "join:\n  endpoints: [");
     const char *gap = "";
-    for (unsigned i = 0; i < d->cluster.n_members; i++) {
-        if (strcmp(d->cluster.members[i].name, self) == 0)
+    for (unsigned i = 0; i < joined->n_members; i++) {
+        if (strcmp(joined->members[i].name, self) == 0)
             continue;
-        wf_buf_printf(b, "%s\"%s\"", gap, d->cluster.members[i].address);
+        wf_buf_printf(b, "%s\"%s\"", gap, joined->members[i].address);
         gap = ", ";
     }
     wf_buf_puts(b, "]\n");

@@ -23,6 +23,8 @@
 struct wf_cluster_dir {
     const char *path;
     struct wf_cluster_file cluster; // cluster.yaml; the caller changes it, and saves it
+    const struct wf_cluster_file
+        *joined; // the members that a new node asks; NULL: those of cluster
     struct wf_pki_pair ca;
     struct wf_buf believed;           // ca.pem: all CAs that are trusted
     int days;                         // validity of new certificates

@@ -504,11 +504,13 @@ static int take_place(struct init *in, const char *leaving, const struct wf_clus
 }
 
 int wf_cli_init_replace(struct wf_cli *cli, const char *dir, const char *leaving,
-                        const struct wf_cluster_member *m, struct wf_err *err)
+                        const struct wf_cluster_member *m, const struct wf_cluster_file *staying,
+                        struct wf_err *err)
 {
     struct init in = {.cli = cli};
     wf_cluster_dir_init(&in.d, dir, LEAF_DAYS, err);
     in.d.force = true;
+    in.d.joined = staying->n_members > 0 ? staying : NULL;
     int rc = wf_cluster_dir_load(&in.d);
     if (rc == WF_OK)
         rc = take_place(&in, leaving, m);

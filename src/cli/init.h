@@ -12,8 +12,10 @@
 #define WF_INIT_START "systemctl enable --now watchfired"
 
 // Make the directory of a node that replaces the node leaving. dir is the directory of an earlier
-// init. If the new node already has a directory, it is not changed.
+// init. If the new node already has a directory, it is not changed. The node joins the members of
+// staying, or else those of cluster.yaml.
 int wf_cli_init_replace(struct wf_cli *cli, const char *dir, const char *leaving,
-                        const struct wf_cluster_member *m, struct wf_err *err);
+                        const struct wf_cluster_member *m, const struct wf_cluster_file *staying,
+                        struct wf_err *err);
 
 #endif

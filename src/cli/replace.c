@@ -21,6 +21,7 @@ struct replacement {
     struct wf_cli *cli;
     const char *old, *dir; // dir may be NULL
     struct wf_cluster_member is;
+    struct wf_cluster_file staying; // the other members, where the cluster knows them to be
 };
 
 static bool take_member(struct replacement *r, const status *s, const char *name)
@@ -34,6 +35,19 @@ static bool take_member(struct replacement *r, const status *s, const char *name
         return true;
     }
     return false;
+}
+
+static void take_staying(struct replacement *r, const status *s)
+{
+    for (size_t i = 0; i < s->n_members && r->staying.n_members < WF_MEMBERS_MAX; i++) {
+        const Wf__Member *m = s->members[i];
+        if (strcmp(m->name, r->old) == 0 || strcmp(m->name, r->is.name) == 0 ||
+            !wf_address_ok(m->address, 1))
+            continue;
+        struct wf_cluster_member *to = &r->staying.members[r->staying.n_members++];
+        snprintf(to->name, sizeof to->name, "%s", m->name);
+        snprintf(to->address, sizeof to->address, "%s", m->address);
+    }
 }
 
 static int take_file(struct replacement *r, struct wf_err *err)
@@ -60,6 +74,7 @@ static int find_place(struct replacement *r, const status *s, struct wf_err *err
     bool there = take_member(r, s, r->is.name);
     if (!there)
         take_member(r, s, r->old);
+    take_staying(r, s);
     int rc = r->dir ? take_file(r, err) : WF_OK;
     if (rc == WF_OK && !r->is.address[0])
         return wf_fail(err, WF_NOT_FOUND, "no member is named %s%s", r->old,
@@ -80,7 +95,7 @@ static int prepare(void *ctx)
     struct replacement *r = ctx;
     struct wf_cli *cli = r->cli;
     struct wf_err err;
-    if (r->dir && wf_cli_init_replace(cli, r->dir, r->old, &r->is, &err) != WF_OK)
+    if (r->dir && wf_cli_init_replace(cli, r->dir, r->old, &r->is, &r->staying, &err) != WF_OK)
         return wf_cli_report_local(cli, &err);
     if (!r->dir)
         fprintf(cli->err,

@@ -26,6 +26,10 @@ with InitCluster() as c:
     replace = ("cluster", "replace", "syd-1", "syd-2", "--dir", c.made, "-y")
     new = c.node_at("syd-2", int(syd.address.rsplit(":")[-1]))
     new.joining = True
+    with open(os.path.join(c.made, "cluster.yaml"), "r+") as known:  # as if iad-1 had moved since
+        text = known.read().replace(iad.address, "127.0.0.9:" + iad.address.rsplit(":")[-1])
+        known.seek(0)
+        known.write(text)
     for after in ("is a member now", "is a standby", "Waiting for it"):
         _, shown = cli.interrupted(*replace, after=after)
         check(after in shown or after != "Waiting for it", shown)
@@ -33,6 +37,8 @@ with InitCluster() as c:
     check("copy %s/nodes/syd-2 to its machine (%s)" % (c.made, syd.address) in shown, shown)
     check("If syd-1 runs there, stop it" in shown and "chown -R watchfire: /etc/watchfire" in shown, shown)
     check(not [line for line in open(os.path.join(c.made, "cluster.yaml")) if "syd-1" in line], "it is still there")
+    joins = re.search(r"join:\n  endpoints: (.*)", open(new.config).read())[1]
+    check(sorted(re.findall(r'"(.*?)"', joins)) == sorted([fra.address, iad.address]), joins)
     c.start_node(new)
     cli.interrupted(*replace, after="has caught up and votes")
 
