@@ -231,6 +231,8 @@ static bool is_word(const struct wf_node *n, uint64_t from, const struct wf_msg 
     case WF_MSG_APPEND_RESULT:
         return m->append_result.term == wf_raft_term(r) && wf_raft_progress_of(r, from, &known) &&
                m->append_result.last_index > known.match;
+    case WF_MSG_READ_INDEX_RESULT: // it says what is committed
+        return from == node_leader(n) && m->result.index > wf_raft_commit(r);
     case WF_MSG_FORWARD:
         return node_leads(n);
     default:
