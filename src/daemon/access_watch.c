@@ -192,7 +192,8 @@ static void believe_own(void *ctx)
 static wf_unix_ms shut_out_at(void *ctx, const struct wf_node_key *key)
 {
     struct wf_access_watch *w = ctx;
-    return wf_state_shut_out_at(w->state, key->name, key->serial, key->issued);
+    return key ? wf_state_shut_out_at(w->state, key->name, key->serial, key->issued)
+               : wf_state_first_shut_out(w->state);
 }
 
 void wf_access_watch_init(struct wf_access_watch *w, struct wf_state *state,

@@ -40,6 +40,15 @@ void wf_standing_judge(const struct wf_standing *st, int64_t age, bool begun, st
     v->ready = !*v->reason;
 }
 
+static void show_doubted(struct wf_standing *st)
+{
+    struct wf_doubted doubted = {0};
+    for (unsigned i = 0; i < st->status.n; i++)
+        if (st->status.members[i].doubted)
+            strcpy(doubted.names[doubted.n++], st->status.members[i].member.name);
+    wf_board_set_doubted(st->board, &doubted);
+}
+
 void wf_standing_look(struct wf_standing *st)
 {
     struct wf_view v = {0};
@@ -51,6 +60,7 @@ void wf_standing_look(struct wf_standing *st)
     wf_revoked_set_time(st->revoked, wf_node_knows_time(st->node) ? time : 0);
     wf_node_status(st->node, &st->status);
     wf_standing_judge(st, age, wf_state_last_seq(st->state) > 0, &v);
+    show_doubted(st);
     wf_board_set_view(st->board, &v);
     char now[128];
     snprintf(now, sizeof now, "%s of %s", wf_node_state_name(&st->status), v.leader);

@@ -3,6 +3,7 @@
 
 #include <inttypes.h>
 #include <stdio.h>
+#include <string.h>
 
 #include "base/assert.h"
 
@@ -23,6 +24,23 @@ void wf_board_set_view(struct wf_board *b, const struct wf_view *view)
     pthread_mutex_lock(&b->lock);
     b->view = *view;
     pthread_mutex_unlock(&b->lock);
+}
+
+void wf_board_set_doubted(struct wf_board *b, const struct wf_doubted *doubted)
+{
+    pthread_mutex_lock(&b->lock);
+    b->doubted = *doubted;
+    pthread_mutex_unlock(&b->lock);
+}
+
+bool wf_board_doubts(struct wf_board *b, const char *member)
+{
+    bool doubts = false;
+    pthread_mutex_lock(&b->lock);
+    for (unsigned i = 0; i < b->doubted.n; i++)
+        doubts |= strcmp(b->doubted.names[i], member) == 0;
+    pthread_mutex_unlock(&b->lock);
+    return doubts;
 }
 
 void wf_board_view(struct wf_board *b, struct wf_view *out)

@@ -22,6 +22,12 @@ struct wf_view {
     char leader_address[WF_ADDRESS_MAX + 1];
 };
 
+// Members from which nothing is taken, see struct wf_member_status.
+struct wf_doubted {
+    unsigned n;
+    char names[WF_MEMBERS_MAX][WF_NODE_NAME_MAX + 1];
+};
+
 struct wf_board {
     _Atomic uint64_t applied;    // newest index applied on this node
     _Atomic uint64_t access;     // changes with anybody's access: wf_state_access()
@@ -30,14 +36,17 @@ struct wf_board {
     // The cluster's time in ms when the local monotonic clock was 0. 0: not known.
     _Atomic int64_t time_base;
     _Atomic uint64_t turned_at; // wf_mono_ns of the last turn of the consensus loop; 0: none yet
-    pthread_mutex_t lock;       // guards view
+    pthread_mutex_t lock;       // guards view and doubted
     struct wf_view view;
+    struct wf_doubted doubted;
 };
 
 void wf_board_init(struct wf_board *b);
 void wf_board_destroy(struct wf_board *b);
 void wf_board_set_view(struct wf_board *b, const struct wf_view *view);
+void wf_board_set_doubted(struct wf_board *b, const struct wf_doubted *doubted);
 
+bool wf_board_doubts(struct wf_board *b, const char *member);
 void wf_board_view(struct wf_board *b, struct wf_view *out);
 // Returns the age of the local state in ms; negative: not known.
 int64_t wf_board_age_ms(const struct wf_board *b);

@@ -41,6 +41,7 @@ void clock_heard(struct wf_node *n, struct peer_clock *from, const struct wf_msg
     from->stamp_ms = now;
     if (m->echo == 0 || earliest > now)
         return;
+    from->echo = m->echo > from->echo ? m->echo : from->echo;
     heard = (struct wf_clock_bounds){m->time - (int64_t)now, m->time - (int64_t)earliest};
     from->bounds = from->measured_ms != 0 ? wf_clock_measured(from->bounds, heard) : heard;
     from->measured_ms = now;

@@ -18,6 +18,7 @@ struct cluster_clock {
 // What this node knows of another node's clock. The table of peers has one for each node.
 struct peer_clock {
     uint64_t stamp, stamp_ms; // its last clock stamp, which we echo, and when it arrived; 0: none
+    uint64_t echo;            // our newest stamp that it has repeated
     struct wf_clock_bounds bounds; // its clock at the moment when our monotonic clock was 0
     uint64_t measured_ms;          // time of that measurement; 0: never
 };

@@ -259,6 +259,7 @@ static void on_tick(void *arg)
     read_tick(n);
     peers_tick(n);
     roll_tick(n);
+    sources_look(n);
     recovered_tick(n);
     disk_low_tick(n);
     meeting_tick(n);

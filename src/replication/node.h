@@ -51,6 +51,8 @@ struct wf_member_status {
     uint32_t pager_key;               // see wf_node_set_pager_key()
     char version[WF_VERSION_MAX + 1]; // version of the member's program; "": not known
     int64_t clock_ahead_ms; // how far its clock is ahead of the cluster's time; 0 also if not known
+    // A machine that was shut out has misled the member, or may have: take nothing from it.
+    bool doubted;
     bool clock_known;
     bool clock_off; // the clock is so wrong that it is not used
 };

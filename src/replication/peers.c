@@ -470,7 +470,7 @@ void peers_status(struct wf_node *n, uint64_t from, const struct wf_msg_status *
     struct peer *p = peer_get(n, from);
 
     WF_ASSERT(p && p->member);
-    bool answer = sources_heard(n, p, &m->sources);
+    bool answer = sources_heard(n, p, m);
 
     if (n->dead)
         return;
@@ -510,6 +510,8 @@ void peers_turn(struct wf_node *n)
 {
     bool all = step_moved(n);
 
+    if (all)
+        sources_look(n);
     for (unsigned i = 0; i < n->peers->n; i++) {
         struct peer *p = &n->peers->all[i];
 

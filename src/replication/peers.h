@@ -29,11 +29,15 @@ struct peer_step {
 // See sources.c.
 struct peer_sources {
     struct wf_source_list list;
-    uint64_t version; // of that list
-    uint64_t echo;    // the version of our list that the peer has
-    bool known;       // it is the list that the peer's last status names
-    bool inherited;   // our list has all of it
-    bool misled;      // it has a key that was shut out before
+    uint64_t version;    // of that list
+    uint64_t echo;       // the version of our list that the peer has
+    bool known;          // it is the list that the peer's last status names
+    bool inherited;      // our list has all of it
+    bool misled;         // it has a key that was shut out before, or may have forgotten one
+    bool proven;         // it has
+    bool doubted;        // see struct wf_member_status
+    uint64_t told_ms;    // when its last status came
+    wf_unix_ms ahead_ms; // how far its clock was ahead of the cluster's time then
     struct wf_seldom warned;
 };
 
@@ -43,6 +47,7 @@ struct sources {
     uint64_t version;
     uint64_t met_ms;   // peers.met_ms when first_ms was set
     uint64_t first_ms; // when a member was first heeded since then
+    bool was_silent;   // that was not the first meeting of this process
     struct wf_seldom accused;
 };
 
@@ -199,7 +204,8 @@ int sources_begin(struct wf_node *n, struct wf_err *err);
 void sources_free(struct wf_node *n);
 void sources_tell(const struct wf_node *n, const struct peer *p, struct wf_msg_sources *out);
 // Call with each status of a member. Returns true if the member should get ours at once.
-bool sources_heard(struct wf_node *n, struct peer *p, const struct wf_msg_sources *m);
+bool sources_heard(struct wf_node *n, struct peer *p, const struct wf_msg_status *status);
+void sources_look(struct wf_node *n); // finds out again which members are doubted
 // Returns false if m must be dropped. If not, and m may change our log or state, stores whose it is.
 bool sources_heed(struct wf_node *n, struct peer *p, const struct wf_msg *m);
 

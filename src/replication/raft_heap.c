@@ -9,7 +9,8 @@
 static void *heap_malloc(void *data, size_t n)
 {
     (void)data;
-    return wf_need(malloc(n), "libraft");
+    // The eight bytes of a barrier go to the disk and to the peers as they are.
+    return wf_need(n == 8 ? calloc(1, n) : malloc(n), "libraft");
 }
 
 static void *heap_calloc(void *data, size_t n, size_t size)

@@ -32,7 +32,7 @@ struct wf_revocations {
     void (*believe_own)(void *ctx);
 
     // Returns when our own state first shut that key out, by a revocation or by the removal of its node;
-    // 0: it has not.
+    // 0: it has not. key NULL: any key of a node.
     wf_unix_ms (*shut_out_at)(void *ctx, const struct wf_node_key *key);
 };
 

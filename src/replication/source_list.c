@@ -4,7 +4,8 @@
 #include <string.h>
 #include <sys/param.h>
 
-#include "base/assert.h"
+// Nothing that is added to a time can overflow.
+static const uint64_t TIME_MAX = INT64_MAX / 2;
 
 static bool is_same(const struct wf_node_key *a, const struct wf_node_key *b)
 {
@@ -26,49 +27,45 @@ wf_unix_ms wf_source_time(const struct wf_source_list *l, const struct wf_node_k
 {
     unsigned i = find(l, key);
 
-    return i < l->n ? l->all[i].at : 0;
+    return i < l->n ? MAX(l->all[i].at, l->forgotten) : l->forgotten;
 }
 
-// Puts the key at place `to`, which is not behind its present one.
-static void put(struct wf_source_list *l, unsigned to, struct wf_source source)
+wf_unix_ms wf_source_horizon(const struct wf_source_list *l)
 {
-    unsigned from = MIN(find(l, &source.key), WF_SOURCES_MAX - 1);
+    unsigned half = WF_SOURCES_MAX / 2;
 
-    l->n = MAX(l->n, from + 1);
-    memmove(&l->all[to + 1], &l->all[to], (from - to) * sizeof *l->all);
-    l->all[to] = source;
+    return l->n < half ? l->forgotten : MAX(l->all[half - 1].at, l->forgotten);
 }
 
 bool wf_source_note(struct wf_source_list *l, const struct wf_node_key *key, wf_unix_ms at)
 {
+    unsigned from = find(l, key), to = 0;
+
     if (at <= wf_source_time(l, key))
         return false;
-    put(l, 0, (struct wf_source){*key, at});
+    while (to < from && l->all[to].at >= at)
+        to++;
+    if (from == WF_SOURCES_MAX) {
+        from--;
+        l->forgotten = MAX(l->forgotten, MIN(l->all[from].at, at));
+        if (to > from)
+            return true;
+    }
+    l->n = MAX(l->n, from + 1);
+    memmove(&l->all[to + 1], &l->all[to], (from - to) * sizeof *l->all);
+    l->all[to] = (struct wf_source){*key, at};
     return true;
 }
 
 bool wf_source_inherit(struct wf_source_list *l, const struct wf_node_key *key,
                        const struct wf_source_list *theirs)
 {
-    unsigned sender = find(l, key), behind = 1;
-    bool changed = false;
+    bool changed = theirs->forgotten > l->forgotten;
 
-    WF_ASSERT(sender < l->n);
-    for (const struct wf_source *s = theirs->all; s < theirs->all + theirs->n; s++) {
-        if (is_same(&s->key, key) || s->at <= wf_source_time(l, &s->key))
-            continue;
-        if (!changed)
-            put(l, 0, l->all[sender]);
-        changed = true;
-        unsigned now = find(l, &s->key), to = MIN(behind, now);
-
-        while (to < now && l->all[to].at >= s->at)
-            to++;
-        if (to == WF_SOURCES_MAX)
-            continue;
-        put(l, to, *s);
-        behind = MAX(behind, to + 1);
-    }
+    if (changed)
+        l->forgotten = theirs->forgotten;
+    for (const struct wf_source *s = theirs->all; s < theirs->all + theirs->n; s++)
+        changed |= !is_same(&s->key, key) && wf_source_note(l, &s->key, s->at);
     return changed;
 }
 
@@ -76,6 +73,8 @@ bool wf_source_inherit(struct wf_source_list *l, const struct wf_node_key *key,
 
 void wf_source_list_pack(const struct wf_source_list *l, struct wf_buf *out)
 {
+    if (l->n > 0)
+        wf_buf_put_u64(out, (uint64_t)l->forgotten);
     for (const struct wf_source *s = l->all; s < l->all + l->n; s++) {
         wf_buf_put_text(out, s->key.name);
         wf_buf_put_text(out, s->key.serial);
@@ -84,23 +83,33 @@ void wf_source_list_pack(const struct wf_source_list *l, struct wf_buf *out)
     }
 }
 
+static wf_unix_ms get_time(struct wf_reader *r)
+{
+    uint64_t at = wf_get_u64(r);
+
+    r->failed |= at > TIME_MAX;
+    return (wf_unix_ms)at;
+}
+
 bool wf_source_list_unpack(struct wf_source_list *out, const uint8_t *data, size_t len)
 {
     struct wf_reader r = wf_reader_of(data, len);
 
     out->n = 0;
+    out->forgotten = len > 0 ? get_time(&r) : 0;
     while (r.left > 0 && !r.failed && out->n < WF_SOURCES_MAX) {
         struct wf_source s = {0};
 
         wf_get_text(&r, s.key.name, sizeof s.key.name);
         wf_get_text(&r, s.key.serial, sizeof s.key.serial);
         s.key.issued = (wf_unix_ms)wf_get_u64(&r);
-        s.at = (wf_unix_ms)wf_get_u64(&r);
-        r.failed |= s.at <= 0 || s.at > INT64_MAX / 2 || find(out, &s.key) < out->n;
+        s.at = get_time(&r);
+        r.failed |= s.at == 0 || (out->n > 0 && s.at > out->all[out->n - 1].at) ||
+                    find(out, &s.key) < out->n;
         out->all[out->n++] = s;
     }
-    if (!r.failed && r.left == 0)
+    if (!r.failed && r.left == 0 && (out->n > 0 || len == 0))
         return true;
-    out->n = 0;
+    out->forgotten = out->n = 0;
     return false;
 }

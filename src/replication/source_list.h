@@ -17,28 +17,32 @@ struct wf_source {
     wf_unix_ms at; // > 0
 };
 
-// Those that were believed last stand first. A full list forgets its last. All zero: empty.
+// A full list forgets its oldest key, but not that time. So no list of invented keys can hide a real
+// one. All zero: empty.
 struct wf_source_list {
+    wf_unix_ms forgotten; // any key may have been believed until then; 0: none was forgotten
     unsigned n;
-    struct wf_source all[WF_SOURCES_MAX];
+    struct wf_source all[WF_SOURCES_MAX]; // newest first
 };
 
-enum { WF_SOURCE_LIST_BYTES = WF_SOURCES_MAX * (1 + WF_NODE_NAME_MAX + 1 + WF_SERIAL_MAX + 8 + 8) };
+enum {
+    WF_SOURCE_LIST_BYTES = 8 + WF_SOURCES_MAX * (1 + WF_NODE_NAME_MAX + 1 + WF_SERIAL_MAX + 8 + 8)
+};
 
-// Returns the key's time; 0: it is not on the list.
+// Returns the last time at which the key may have been believed; 0: never.
 wf_unix_ms wf_source_time(const struct wf_source_list *l, const struct wf_node_key *key);
+// Returns how much another list may have forgotten that grew beside this one.
+wf_unix_ms wf_source_horizon(const struct wf_source_list *l);
 
-// Raises the key's time to `at`, and puts the key first. Returns true if the list has changed.
+// Raises the key's time to `at`. Returns true if the list has changed.
 bool wf_source_note(struct wf_source_list *l, const struct wf_node_key *key, wf_unix_ms at);
-
-// Takes over the list of the node with that key, which must be on ours. All that comes from it stands
-// behind it and keeps its order, so a list of invented keys cannot push it out. What the list says of
-// that key itself does not count. Returns true if it had anything newer.
+// Takes over the list of the node with that key, except for what it says of that key itself. Returns true
+// if our list has changed.
 bool wf_source_inherit(struct wf_source_list *l, const struct wf_node_key *key,
                        const struct wf_source_list *theirs);
 
-// For each source: u8 length and the name, u8 length and the serial, u64 issued, u64 time,
-// little-endian. out needs room for WF_SOURCE_LIST_BYTES.
+// u64 forgotten. Then for each source: u8 length and the name, u8 length and the serial, u64 issued, u64
+// time. All little-endian. An empty list has no bytes. out needs room for WF_SOURCE_LIST_BYTES.
 void wf_source_list_pack(const struct wf_source_list *l, struct wf_buf *out);
 // Returns false if the bytes are no list. *out is empty then.
 bool wf_source_list_unpack(struct wf_source_list *out, const uint8_t *data, size_t len);

@@ -24,6 +24,8 @@ enum {
     GRACE = 1,
 };
 
+enum { TOLD_MS = 1200 }; // a member sends its status every 500 ms
+
 static wf_unix_ms timeouts(const struct wf_node *n, unsigned count)
 {
     return (wf_unix_ms)count * n->opts.election_timeout_ms;
@@ -94,58 +96,89 @@ static void publish(struct wf_node *n)
 
 // --- the lists of others -------------------------------------------------------------------------
 
-// Returns true if the member took the key's word when we know that it was shut out.
-static bool is_too_late(const struct wf_node *n, const struct wf_source *theirs)
+// Returns how far the clock of any member is ahead. Its times are late by so much, also where others
+// have taken them over.
+static wf_unix_ms most_ahead(const struct wf_node *n)
 {
-    const struct wf_revocations *r = n->opts.revocations;
-    wf_unix_ms ours = wf_source_time(&n->peers->sources.list, &theirs->key);
+    wf_unix_ms most = 0;
 
-    if (theirs->at <= ours)
-        return false; // our own record rests on as much
-    wf_unix_ms since = r->shut_out_at(r->ctx, &theirs->key), last = since + timeouts(n, GRACE);
-
-    // A revocation that waited long for a quorum has a time long before its commit.
-    return since != 0 && theirs->at > (ours > last ? ours + timeouts(n, RENEW) : last);
+    for (const struct peer *p = n->peers->all; p < n->peers->all + n->peers->n; p++)
+        if (p->member && node_now_ms(n) - p->sources.told_ms < (uint64_t)timeouts(n, LATE))
+            most = MAX(most, p->sources.ahead_ms);
+    return most;
 }
 
-static void warn(struct wf_node *n, struct peer *p, const struct wf_source *by)
+// Returns by how much a member has believed the key for longer than is right; 0 or less: it has not.
+// key NULL: one that the member has forgotten.
+static wf_unix_ms excess(const struct wf_node *n, const struct wf_node_key *key, wf_unix_ms at)
 {
-    uint64_t before;
+    const struct wf_revocations *r = n->opts.revocations;
+    const struct wf_source_list *own = &n->peers->sources.list;
+    wf_unix_ms ours = key ? wf_source_time(own, key) : wf_source_horizon(own);
 
-    if (wf_seldom(&p->sources.warned, node_now_ms(n), &before))
-        wf_log(
-            WF_LOG_ERROR,
-            "a member was misled by a machine that had been removed or revoked, and is heeded no "
-            "more. Replace it: see \"A member that was misled\" in docs/operations.md",
-            "member", peer_name(n, p->id), "by", by->key.name, "serial", by->key.serial, NULL);
+    if (at <= ours)
+        return 0; // our own record rests on as much
+    wf_unix_ms since = r->shut_out_at(r->ctx, key), last = since + timeouts(n, GRACE);
+
+    // A revocation that waited long for a quorum has a time long before its commit.
+    return since == 0 ? 0 : at - (ours > last ? ours + timeouts(n, RENEW) : last);
+}
+
+// Returns the source that has misled the member; NULL: none. A time that only a wrong clock explains
+// becomes ours: it is still there when the clock has been set.
+static const struct wf_source *culprit(struct wf_node *n, const struct wf_source_list *l)
+{
+    bool explained = false, changed = false;
+
+    for (const struct wf_source *s = l->all; s < l->all + l->n; s++) {
+        wf_unix_ms by = excess(n, &s->key, s->at);
+
+        if (by > 0 && by > most_ahead(n))
+            return s;
+        explained |= by > 0;
+    }
+    for (const struct wf_source *s = l->all; s < l->all + l->n && explained; s++)
+        if (excess(n, &s->key, s->at) > 0)
+            changed |= wf_source_note(&n->peers->sources.list, &s->key, s->at);
+    if (changed)
+        publish(n);
+    return NULL;
 }
 
 static void judge(struct wf_node *n, struct peer *p)
 {
-    const struct wf_source_list *l = &p->sources.list;
-    unsigned i = 0;
+    struct peer_sources *s = &p->sources;
+    uint64_t before;
 
     if (take_busy(n))
         return; // the state cannot be asked; the last verdict stands
-    while (i < l->n && !is_too_late(n, &l->all[i]))
-        i++;
-    p->sources.misled = i < l->n;
-    if (p->sources.misled)
-        warn(n, p, &l->all[i]);
+    const struct wf_source *by = culprit(n, &s->list);
+
+    // What it has forgotten is no proof: we may be the ones who were away for years.
+    s->proven = by != NULL;
+    s->misled = s->proven || excess(n, NULL, s->list.forgotten) > 0;
+    if (s->misled && wf_seldom(&s->warned, node_now_ms(n), &before))
+        wf_log(
+            WF_LOG_ERROR,
+            "a member was misled by a machine that had been removed or revoked, and is heeded no "
+            "more. Replace it: see \"A member that was misled\" in docs/operations.md",
+            "member", peer_name(n, p->id), "by", by ? by->key.name : "one of too many keys",
+            "serial", by ? by->key.serial : "", NULL);
 }
 
 // A clock that is ahead gives times that lie after the next removal. They tell against nobody if all
 // have them by then. Most get around through the leader, but not those of its own key.
-static void share_leader(struct wf_node *n, const struct wf_source_list *theirs)
+static void share_leader(struct wf_node *n, const struct peer *p)
 {
-    struct wf_source_list *own = &n->peers->sources.list;
-    const char *leader = peer_name(n, node_leader(n));
+    const struct wf_source_list *theirs = &p->sources.list;
     bool changed = false;
 
+    if (node_leader(n) == 0 || node_leader(n) == p->id || node_leads(n))
+        return;
     for (const struct wf_source *s = theirs->all; s < theirs->all + theirs->n; s++)
-        if (strcmp(s->key.name, leader) == 0 && wf_source_time(own, &s->key) != 0 &&
-            s->at > clock_latest(n))
-            changed |= wf_source_note(own, &s->key, s->at);
+        if (strcmp(s->key.name, peer_name(n, node_leader(n))) == 0 && s->at > clock_latest(n) &&
+            s->at - clock_latest(n) <= p->sources.ahead_ms)
+            changed |= wf_source_note(&n->peers->sources.list, &s->key, s->at);
     if (changed)
         publish(n);
 }
@@ -175,14 +208,17 @@ static void hear_verdict(struct wf_node *n, struct peer *p)
     node_end(n, &err);
 }
 
-bool sources_heard(struct wf_node *n, struct peer *p, const struct wf_msg_sources *m)
+bool sources_heard(struct wf_node *n, struct peer *p, const struct wf_msg_status *status)
 {
+    const struct wf_msg_sources *m = &status->sources;
     struct peer_sources *s = &p->sources;
-    bool was_misled = s->misled;
+    bool was_proven = s->proven;
 
     if (!n->opts.revocations)
         return false;
     s->echo = m->echo;
+    s->told_ms = node_now_ms(n);
+    s->ahead_ms = status->clock.time - MAX(clock_latest(n), 0);
     if (!s->known || s->version != m->version) {
         s->known = version_of(m->list) == m->version &&
                    wf_source_list_unpack(&s->list, m->list.data, m->list.len);
@@ -191,12 +227,12 @@ bool sources_heard(struct wf_node *n, struct peer *p, const struct wf_msg_source
     }
     if (s->known)
         judge(n, p);
-    if (s->known && !s->misled && p->id != node_leader(n))
-        share_leader(n, &s->list);
+    if (s->known && !s->misled)
+        share_leader(n, p);
     if (m->misled && !s->misled)
         hear_verdict(n, p);
     // Nothing is answered twice: two nodes that cannot read each other's list would never stop.
-    return (!s->known && m->list.len == 0 && m->version != 0) || s->misled != was_misled;
+    return (!s->known && m->list.len == 0 && m->version != 0) || s->proven != was_proven;
 }
 
 void sources_tell(const struct wf_node *n, const struct peer *p, struct wf_msg_sources *out)
@@ -204,9 +240,33 @@ void sources_tell(const struct wf_node *n, const struct peer *p, struct wf_msg_s
     const struct sources *own = &n->peers->sources;
 
     *out = (struct wf_msg_sources){
-        .version = own->version, .echo = p->sources.version, .misled = p->sources.misled};
+        .version = own->version, .echo = p->sources.version, .misled = p->sources.proven};
     if (p->sources.echo != own->version)
         out->list = packed(own);
+}
+
+// A member that is in step refuses all keys that we refuse. Any other may have been misled since it last
+// told its list.
+static bool is_doubted(const struct wf_node *n, const struct peer *p)
+{
+    const struct wf_revocations *r = n->opts.revocations;
+    const struct peer_sources *s = &p->sources;
+
+    if (!r || s->misled)
+        return s->misled;
+    if (s->known && (peer_in_step(n, p->id) || node_now_ms(n) - s->told_ms < TOLD_MS))
+        return false;
+    return take_busy(n) ? s->doubted : r->shut_out_at(r->ctx, NULL) != 0;
+}
+
+void sources_look(struct wf_node *n)
+{
+    for (struct peer *p = n->peers->all; p < n->peers->all + n->peers->n; p++) {
+        bool doubted = p->member && is_doubted(n, p);
+
+        n->changed |= doubted != p->sources.doubted;
+        p->sources.doubted = doubted;
+    }
 }
 
 // --- taking a word -------------------------------------------------------------------------------
@@ -251,7 +311,7 @@ static bool note(struct wf_node *n, struct peer *p, const struct wf_node_key *ke
         before == 0 || before + timeouts(n, 1) / 2 < first || said - before >= timeouts(n, RENEW);
     bool changed = is_due && wf_source_note(&own->list, key, said);
 
-    if (!p->sources.inherited)
+    if (changed || !p->sources.inherited) // with a new key, what it says of its old one counts
         changed |= wf_source_inherit(&own->list, key, &p->sources.list);
     p->sources.inherited = true;
     return changed;
@@ -268,6 +328,7 @@ bool sources_heed(struct wf_node *n, struct peer *p, const struct wf_msg *m)
     if (m->kind == WF_MSG_MEMBERS || m->kind == WF_MSG_REMOVED)
         return true; // these come before we listen
     if (own->met_ms != n->peers->met_ms) {
+        own->was_silent = own->met_ms != 0;
         own->met_ms = n->peers->met_ms;
         own->first_ms = node_now_ms(n);
     }
@@ -275,6 +336,8 @@ bool sources_heed(struct wf_node *n, struct peer *p, const struct wf_msg *m)
         return false;
     if (!is_word(n, p->id, m))
         return true;
+    if (own->was_silent && p->clock.echo < own->met_ms)
+        return false; // it may have waited in the line all that time
     if (!p->sources.inherited)
         judge(n, p); // we may have applied more since its status came
     if (p->sources.misled)

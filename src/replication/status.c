@@ -68,6 +68,7 @@ static void member_status(const struct wf_node *n, const struct raft_server *s,
     }
     if (p) {
         out->connected = p->up;
+        out->doubted = p->sources.doubted;
         if (p->has_status) {
             out->applied = p->status.applied;
             out->backup_age_s = p->status.backup_age_s;

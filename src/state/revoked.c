@@ -55,6 +55,12 @@ wf_unix_ms wf_state_shut_out_at(struct wf_state *s, const char *node, const char
         (int64_t)WF_MARK_SERIAL);
 }
 
+wf_unix_ms wf_state_first_shut_out(struct wf_state *s)
+{
+    return wf_db_int(&s->db, 0, "SELECT min(n) FROM marks WHERE kind IN (?, ?, ?)", "iii",
+                     (int64_t)WF_MARK_REMOVED, (int64_t)WF_MARK_REVOKED, (int64_t)WF_MARK_SERIAL);
+}
+
 bool wf_need_certificate(struct wf_op *op)
 {
     uint64_t good_at = op->cmd->caller->good_at;

@@ -120,6 +120,7 @@ uint64_t wf_state_revoked_at(const struct wf_state *s);
 // not. issued is its "not before".
 wf_unix_ms wf_state_shut_out_at(struct wf_state *s, const char *node, const char *serial,
                                 wf_unix_ms issued);
+wf_unix_ms wf_state_first_shut_out(struct wf_state *s); // the same of any node's
 
 // A revoked certificate, or all certificates of one name issued until at.
 struct wf_state_revoked {

@@ -1,6 +1,6 @@
 // SPDX-License-Identifier: Apache-2.0
 // A member's list of the keys that it has believed. What decodes must encode to the same bytes again, and
-// no list may push its sender off the list of whoever takes it over.
+// whoever takes it over loses none of its times, and none of his own.
 // links: wf_replication
 #include <string.h>
 
@@ -31,7 +31,9 @@ int LLVMFuzzerTestOneInput(const uint8_t *data, size_t size)
         (void)wf_source_note(&ours, &(struct wf_node_key){"fra-1", "b2", i}, i);
     (void)wf_source_note(&ours, &sender, 100);
     (void)wf_source_inherit(&ours, &sender, &theirs);
-    WF_ASSERT(ours.all[0].at == 100 && wf_source_time(&ours, &sender) == 100);
+    WF_ASSERT(wf_source_time(&ours, &sender) >= 100 && ours.forgotten >= theirs.forgotten);
+    for (const struct wf_source *s = theirs.all; s < theirs.all + theirs.n; s++)
+        WF_ASSERT(strcmp(s->key.name, sender.name) == 0 || wf_source_time(&ours, &s->key) >= s->at);
     check_bytes(&ours, NULL, 0);
     return 0;
 }

@@ -15,7 +15,7 @@ static void fill(struct wf_source_list *l, const char *name, wf_unix_ms at)
         struct wf_node_key key = {0};
 
         snprintf(key.name, sizeof key.name, "%s-%u", name, i);
-        assert_true(wf_source_note(l, &key, at + i));
+        (void)wf_source_note(l, &key, at + i);
     }
 }
 
@@ -42,7 +42,7 @@ static void a_time_only_grows_and_belongs_to_one_certificate(void **state)
     assert_int_equal(wf_source_time(&l, &first), 0);
 }
 
-static void a_full_list_forgets_whom_it_believed_first(void **state)
+static void a_full_list_forgets_its_oldest_key_but_not_the_time(void **state)
 {
     struct wf_source_list l = {0};
 
@@ -50,7 +50,12 @@ static void a_full_list_forgets_whom_it_believed_first(void **state)
     (void)wf_source_note(&l, &first, 100);
     fill(&l, "later", 200);
     assert_int_equal(l.n, WF_SOURCES_MAX);
-    assert_int_equal(wf_source_time(&l, &first), 0);
+    assert_int_equal(l.forgotten, 100);
+    assert_int_equal(wf_source_time(&l, &first), 100);
+    assert_true(wf_source_note(&l, &second, 150)); // older than all that are there
+    assert_int_equal(l.forgotten, 150);
+    assert_int_equal(l.all[WF_SOURCES_MAX - 1].at, 200);
+    assert_int_equal(wf_source_horizon(&l), 200 + WF_SOURCES_MAX / 2);
 }
 
 static void a_key_says_nothing_of_itself_but_its_node_may_of_an_older_one(void **state)
@@ -66,27 +71,23 @@ static void a_key_says_nothing_of_itself_but_its_node_may_of_an_older_one(void *
     assert_false(wf_source_inherit(&l, &renewed, &theirs));
 }
 
-// The thief leads the first node, which then hears an old member, and leads the second.
-static void invented_keys_do_not_push_the_thief_out(void **state)
+// The thief has led both nodes. He gives the first one invented keys, and that leads the second.
+static void invented_keys_hide_no_time(void **state)
 {
-    static const struct wf_node_key old = {"gru-1", "e5", 5};
     static const wf_unix_ms times[] = {10, 990, 1001, 1000000};
 
     (void)state;
     for (size_t i = 0; i < sizeof times / sizeof *times; i++) {
-        struct wf_source_list invented = {0}, olds = {0}, one = {0}, two = {0};
+        struct wf_source_list invented = {0}, one = {0}, two = {0}, three = {0};
 
         fill(&invented, "invented", times[i]);
-        fill(&olds, "old", 100);
-        fill(&one, "one", 200);
-        fill(&two, "two", 300);
+        (void)wf_source_note(&two, &thief, 1000);
         follow(&one, &thief, 1000, &invented);
-        follow(&one, &old, 1100, &olds);
-        assert_int_equal(wf_source_time(&one, &thief), 1000);
         follow(&two, &first, 1200, &one);
-        assert_int_equal(wf_source_time(&two, &thief), 1000);
-        follow(&two, &old, 1300, &olds);
-        assert_int_equal(wf_source_time(&two, &thief), 1000);
+        follow(&three, &second, 1300, &two);
+        assert_true(wf_source_time(&one, &thief) >= 1000);
+        assert_true(wf_source_time(&two, &thief) >= 1000);
+        assert_true(wf_source_time(&three, &thief) >= 1000);
     }
 }
 
@@ -102,7 +103,8 @@ static void bytes_give_the_same_list_or_none(void **state)
 
     for (size_t cut = 1; cut < one; cut++)
         assert_false(wf_source_list_unpack(&back, b.data, cut));
-    wf_source_list_pack(&l, &b);
+    wf_buf_reset(&b);
+    wf_source_list_pack(&(struct wf_source_list){0, 2, {{first, 2}, {first, 1}}}, &b);
     assert_false(wf_source_list_unpack(&back, b.data, b.len)); // one key twice
     assert_int_equal(back.n, 0);
 
@@ -111,7 +113,7 @@ static void bytes_give_the_same_list_or_none(void **state)
     wf_source_list_pack(&l, &b);
     assert_true(wf_source_list_unpack(&back, b.data, b.len));
     assert_int_equal(back.n, 2);
-    assert_string_equal(back.all[0].key.name, "iad-1");
+    assert_string_equal(back.all[1].key.name, "iad-1");
     assert_int_equal(wf_source_time(&back, &first), 100);
     assert_true(wf_source_list_unpack(&back, NULL, 0));
 
@@ -119,7 +121,8 @@ static void bytes_give_the_same_list_or_none(void **state)
     fill(&l, "many", 200);
     wf_source_list_pack(&l, &b);
     assert_true(wf_source_list_unpack(&back, b.data, b.len));
-    wf_source_list_pack(&(struct wf_source_list){1, {{thief, 1}}}, &b);
+    assert_int_equal(back.forgotten, 100);
+    wf_buf_append(&b, (uint8_t[18]){[10] = 1}, 18);
     assert_false(wf_source_list_unpack(&back, b.data, b.len)); // one too many
 }
 
@@ -127,9 +130,9 @@ int main(void)
 {
     const struct CMUnitTest tests[] = {
         cmocka_unit_test(a_time_only_grows_and_belongs_to_one_certificate),
-        cmocka_unit_test(a_full_list_forgets_whom_it_believed_first),
+        cmocka_unit_test(a_full_list_forgets_its_oldest_key_but_not_the_time),
         cmocka_unit_test(a_key_says_nothing_of_itself_but_its_node_may_of_an_older_one),
-        cmocka_unit_test(invented_keys_do_not_push_the_thief_out),
+        cmocka_unit_test(invented_keys_hide_no_time),
         cmocka_unit_test(bytes_give_the_same_list_or_none),
     };
     return cmocka_run_group_tests(tests, NULL, NULL);

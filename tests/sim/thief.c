@@ -58,6 +58,8 @@ static wf_unix_ms shut_out_at(void *ctx, const struct wf_node_key *key)
 {
     const struct life *l = ctx;
 
+    if (!key)
+        return 0; // no list gets full here, and no spool is asked whose it is
     if (strcmp(key->serial, SIM_STOLEN_SERIAL) == 0)
         return own_index(ctx) != 0 ? l->sim->revoked_ms : 0;
     for (const struct server *v = l->sim->servers; v < l->sim->servers + l->sim->n_servers; v++)

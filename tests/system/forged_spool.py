@@ -2,30 +2,15 @@
 # SPDX-License-Identifier: Apache-2.0
 """A revoked node's key gives a spool to a member that has missed the revocation. It does not count. And a node's
 key that is no member's keeps nobody from paging."""
-import http.client
 import os
 import signal
-import ssl
 import time
 
 from lib import Cli, Cluster, check, pb, step, wait_for
 from harness.pages import Pager
-from liar import Liar
+from liar import Liar, give
 
 RESOLVE_ALERT, USER, OWN = 143, 1, b"\x31" + b"\xff" * 8  # the last: good_at as the item's maker sets it
-
-
-def give(node, certificate, body):
-    tls = ssl.create_default_context(cafile=c.ca)
-    tls.load_cert_chain(*certificate)
-    connection = http.client.HTTPSConnection(node.admin, context=tls, timeout=20)
-    try:
-        connection.request("POST", "/spool", body)
-        return connection.getresponse().status
-    except OSError:
-        return 0
-    finally:
-        connection.close()
 
 
 with Cluster() as c:
@@ -50,7 +35,7 @@ with Cluster() as c:
     command = pb.encode({2: True, 3: pb.encode({2: "root", 3: USER}), RESOLVE_ALERT: pb.encode({2: alert})})
     item = pb.encode({1: 20000000000, 2: int(time.time() * 1000), 3: "syd", 4: command}) + OWN
     key = [os.path.join(c.folder, syd.name + end) for end in (".pem", "-key.pem")]
-    wait_for("the spool to be taken", lambda: give(iad, key, pb.encode({1: [item]})) == 202, 60)
+    wait_for("the spool to be taken", lambda: give(c, iad, key, pb.encode({1: [item]})) == 202, 60)
 
     step("the merge refuses it, on the record")
     fra.process.send(signal.SIGCONT)

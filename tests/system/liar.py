@@ -1,6 +1,7 @@
 # SPDX-License-Identifier: Apache-2.0
 """Who has the certificate of a node and is no member: answers GetClusterStatus with a lie, and speaks raft/1."""
 import contextlib
+import http.client
 import socket
 import sqlite3
 import ssl
@@ -39,6 +40,20 @@ def join(cluster, name, liar=None, lie=b""):
         liar.answer(liar.status(leader) + lie)
     cluster.start_node(new)
     return new
+
+
+def give(cluster, node, certificate, body):
+    """Hands a spool over. Returns the status; 0: the connection was refused."""
+    tls = ssl.create_default_context(cafile=cluster.ca)
+    tls.load_cert_chain(*certificate)
+    connection = http.client.HTTPSConnection(node.admin, context=tls, timeout=20)
+    try:
+        connection.request("POST", "/spool", body)
+        return connection.getresponse().status
+    except OSError:
+        return 0
+    finally:
+        connection.close()
 
 
 def disk_of(node):

@@ -2,19 +2,23 @@
 # SPDX-License-Identifier: Apache-2.0
 """A machine that was removed and revoked misleads a node that was away. The others take nothing from that node."""
 import contextlib
+import glob
 import os
 import shutil
 import signal
 import sqlite3
 import struct
+import subprocess
 import threading
 import time
 
 from lib import STANDBY, VOTER, Cluster, check, pb, rpc, step, wait_for, watchfire
-from liar import BEYOND, Liar, change, disk_of, join
+from liar import BEYOND, Liar, change, disk_of, give, join
 from harness import raft
 
 NODE, ADMIN = 3, 4  # kind of actor; role
+AN_HOUR_AHEAD = ["env", "LD_PRELOAD=" + glob.glob("/usr/lib/*/faketime/libfaketimeMT.so.1")[0], "FAKETIME=+3600",
+                 "FAKETIME_DONT_FAKE_MONOTONIC=1", "FAKETIME_FORCE_MONOTONIC_FIX=0"]
 
 
 class Captor(threading.Thread):
@@ -64,9 +68,17 @@ def lead(node):
     wait_for(node.name + " to lead", leads, 120)
 
 
+def pair(node):
+    return c.folder + "/%s.pem" % node.name, c.folder + "/%s-key.pem" % node.name
+
+
 def liar(node, ids):
-    pair = (c.folder + "/%s.pem" % node.name, c.folder + "/%s-key.pem" % node.name)
-    return Liar(c, node.name, ids[node.name], node.address, pair, disk_of(node))
+    return Liar(c, node.name, ids[node.name], node.address, pair(node), disk_of(node))
+
+
+def takes_spool(node, of):
+    item = pb.encode({1: 2 * 10**10, 2: int(time.time() * 1000), 3: "fra", 4: b""})
+    return give(c, node, pair(of), pb.encode({1: [item]})) != 503
 
 
 def forged(index, via):
@@ -106,6 +118,10 @@ with Cluster() as c:
     wait_for("a note", lambda: written(c, new, "acknowledged"))
     thief = liar(sold, ids)
 
+    step("nobody takes a spool from the node that is away: it may have been misled, and not have said so yet")
+    wait_for("the refusal", lambda: not takes_spool(leader, away))
+    wait_for("a healthy member's spool to be taken", lambda: takes_spool(leader, new))
+
     step("back, it hears that machine contradict the only member that it knows: after the wait it heeds that member")
     shutil.copytree(away.data, away.data + ".old")
     logged = os.path.getsize(away.log)
@@ -144,6 +160,7 @@ with Cluster() as c:
         notes.append(text)
         return says(leader, "a member was misled")
     wait_for("a warning", warned, 120, 0.5)
+    wait_for("the refusal of its spool", lambda: not takes_spool(leader, away))
 
     step("the machine is stopped; the node hears it from two members, and ends for good")
     captor.done.set()
@@ -173,16 +190,18 @@ with Cluster() as c:
     last, term = before.commit + len(rows), before.term + 100
     rows.append((term, 1, forged(last + 1, ids[leader.name])))
 
-    step("it gives that node the revocation, and a forged entry behind it")
+    step("it gives that node the revocation, a forged entry behind it, and more keys than its list can hold")
     leader.stop()
     c.start_node(away)
     link = liar(sold, ids).link(away, status, ids)
     entries = struct.pack("<BQQQQI", raft.APPEND, term, before.commit, before.term, last, len(rows)) + b"".join(
         struct.pack("<QB", *row[:2]) + raft.data(row[2]) for row in rows)
 
+    invented = bytes(8) + b"".join(b"\1k\1a" + struct.pack("<QQ", i, 1 << 50) for i in range(64))
+
     def taken():
         with contextlib.suppress(OSError):  # the node applies the revocation, and closes the link
-            link.send(raft.status(1), entries)
+            link.send(raft.status(1, sources=invented), entries)
         return c.status(away, 10).commit >= last
     wait_for("it to take them", taken, 60, 0.05)
     link.close()
@@ -191,10 +210,29 @@ with Cluster() as c:
     away.process.kill()
     c.start_node(away)
     c.start_node(leader)
-    wait_for("the verdict", lambda: says(leader, "a member was misled") and says(away, "a member says that this node was misled"))
+    wait_for("the verdict", lambda: says(leader, "a member was misled"))
     end = time.monotonic() + 4  # some election time-outs
     while time.monotonic() < end:
         check(c.status(leader, 10).term < term, "it has taken the machine's term")
         time.sleep(0.2)
-    check(away.process.alive(), "one member's word has ended it")
+
+with Cluster() as c:
+    step("a follower whose clock is ahead gets the revocation of the leader's old certificate last, and is innocent")
+    ahead, start = c.nodes[2], c.start_node
+    c.start_node = lambda node: start(node, AN_HOUR_AHEAD if node is ahead else ())
+    c.start()
+    leader = c.nodes[0]
+    lead(leader)
+    old = subprocess.check_output(["openssl", "x509", "-noout", "-serial", "-in", pair(leader)[0]], text=True)
+    time.sleep(21)  # election time-outs: it will store the time of the leader's next word
+    c.authority.issue(leader.name, "spiffe://bench/node/" + leader.name)
+    leader.process.send(signal.SIGHUP)
+    wait_for("the new certificate", lambda: says(leader, "certificates reloaded"))
+    ahead.process.freeze()
+    leader.client.call(watchfire.ACCESS + "RevokeCertificate", pb.encode({2: old.strip().split("=")[1]}), 20)
+    time.sleep(0.2)
+    ahead.process.send(signal.SIGCONT)
+    wait_for("a note through it", lambda: written(c, ahead, "innocent"), 60)
+    c.settle()
+    check(not any(says(node, "was misled") for node in c.nodes), "it was found misled")
 print("ok")
