@@ -8,8 +8,6 @@
 #include "proto/fields.h"
 #include "watchfire/v1/access.pb-c.h"
 
-enum { WIDTH = 80 };
-
 static void show_grants(struct wf_cli *cli, const ProtobufCMessage *m)
 {
     struct wf_printer to_person = cli->printer;
@@ -21,30 +19,52 @@ static void show_grants(struct wf_cli *cli, const ProtobufCMessage *m)
 }
 
 // Prints a node's text, which is a name or a command, without what could be a terminal's control.
-static int put_plain(struct wf_cli *cli, const char *s)
+static void put_plain(struct wf_cli *cli, const char *s)
 {
     for (const char *p = s; *p; p++)
         fputc(*p >= ' ' && *p <= '~' ? *p : '?', cli->err);
-    return (int)strlen(s);
 }
 
+// Returns why this command must not run by a careless paste, or NULL.
+static const char *loss_by(const char *command)
+{
+    static const char *const losses[][2] = {
+        {"watchfire provider delete ", "nobody is paged through it then"},
+        {"watchfire provider secret ", "reads the new secret"},
+        {"watchfire contact delete ", "it gets no pages then"},
+        {"watchfire key delete ", "its alerts are refused then"},
+    };
+    for (size_t i = 0; i < sizeof losses / sizeof *losses; i++)
+        if (strncmp(command, losses[i][0], strlen(losses[i][0])) == 0)
+            return losses[i][1];
+    return NULL;
+}
+
+// People paste these lines in a hurry, and the orphans are the victim's and the thief's, mixed. So
+// no line adopts, removes a user or stops pages as it stands.
 static void show_choices(struct wf_cli *cli, const Wf__Orphans *o)
 {
-    int column = WIDTH;
-    fputs("Keep what you know and trust:", cli->err);
+    static const char ROLE[] = "role/";
+    bool roles = false;
+    fputs("Keep each one that you know and trust:\n"
+          "  watchfire grant adopt ID\n"
+          "End or replace the rest:\n",
+          cli->err);
     for (size_t i = 0; i < o->n_grants; i++) {
-        if (column + 1 + (int)strlen(o->grants[i]->id) >= WIDTH)
-            column = fprintf(cli->err, "\n  watchfire grant adopt ");
-        else
-            column += fprintf(cli->err, ",");
-        column += put_plain(cli, o->grants[i]->id);
+        const Wf__Grant *g = o->grants[i];
+        const char *loss = loss_by(g->end_with);
+        bool role = strncmp(g->id, ROLE, strlen(ROLE)) == 0;
+        fputs(role ? "  watchfire user set " : loss ? "  # " : "  ", cli->err);
+        put_plain(cli, role ? g->id + strlen(ROLE) : g->end_with);
+        if (loss)
+            fprintf(cli->err, "   (%s)", loss);
+        fputs(role ? " ROLE\n" : "\n", cli->err);
+        roles |= role;
     }
-    fputs("\nEnd or replace the rest:\n", cli->err);
-    for (size_t i = 0; i < o->n_grants; i++) {
-        fputs("  ", cli->err);
-        put_plain(cli, o->grants[i]->end_with);
-        fputc('\n', cli->err);
-    }
+    if (roles)
+        fputs("Remove a user whom nobody knows; that ends their contacts for good:\n"
+              "  watchfire user remove NAME\n",
+              cli->err);
 }
 
 void wf_cli_tell_of_orphans(struct wf_cli *cli, const ProtobufCMessage *response)

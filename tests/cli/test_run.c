@@ -301,17 +301,20 @@ static void assign(struct wf_call *call)
     wf_call_reply(call, &a.base);
 }
 
-// blake has made a token for ricardo.
+// blake has made a token for ricardo, a role and a routing key.
 static void grants_of(struct wf_call *call, const char *user, bool removed)
 {
     Wf__ListGrantsResponse listed = WF__LIST_GRANTS_RESPONSE__INIT;
     Wf__RevokeRoleResponse a = WF__REVOKE_ROLE_RESPONSE__INIT;
     Wf__Orphans o = WF__ORPHANS__INIT;
-    Wf__Grant g = WF__GRANT__INIT, *list[] = {&g};
+    Wf__Grant g = WF__GRANT__INIT, role = g, key = g, *list[] = {&g, &role, &key};
+    role.id = "role/dana";
+    key.id = "key-1";
+    key.end_with = "watchfire key delete key-1";
     g.id = "tok-1";
     g.end_with = "watchfire token revoke tok-1";
     listed.grants = o.grants = list;
-    listed.n_grants = o.n_grants = strcmp(user, "blake") == 0;
+    listed.n_grants = o.n_grants = strcmp(user, "blake") == 0 ? 3 : 0;
     a.orphans = &o;
     wf_call_reply(call, removed ? &a.base : &listed.base);
 }
@@ -472,9 +475,11 @@ static void orphans_are_told_of_before_and_after(void **state)
     assert_int_equal(RUN(NULL, "user", "remove", "blake"), WF_CLI_EXIT_USAGE);
     assert_non_null(strstr(errors, "first: watchfire grant adopt --of blake\n"));
     assert_int_equal(RUN(NULL, "user", "remove", "blake", "-y"), 0);
-    assert_non_null(strstr(errors, "  watchfire grant adopt tok-1\n"
+    assert_non_null(strstr(errors, "  watchfire grant adopt ID\n"
                                    "End or replace the rest:\n"
-                                   "  watchfire token revoke tok-1\n"));
+                                   "  watchfire token revoke tok-1\n"
+                                   "  watchfire user set dana ROLE\n"
+                                   "  # watchfire key delete key-1   (its alerts are refused"));
 }
 
 static void a_sitrep_is_read_in_sections(void **state)

@@ -138,7 +138,7 @@ with Cluster(1) as c:
     code, _, err = cli("user", "set", "dana", "responder")
     print(err)
     check(code == 0 and "of dana" not in err and "of root" in err and works(own) and not works(roots), "%d %s" % (code, err))
-    paste(err, "grant adopt")
+    paste(err.replace("adopt ID", "adopt " + next(w for w in err.split() if w.startswith("tok-"))), "grant adopt")
     code, _, err = cli("cluster", "revoke", dana[0], "-y")
     check(code == 0 and "of dana" in err and "of root" not in err and works(roots) and not works(own), "%d %s" % (code, err))
     check("of dana" in cli.ok("grant", "list"), "the list")
