@@ -65,8 +65,10 @@ static void note_failure(struct sight *seen, const char *address, const struct w
                err->msg);
         return;
     }
-    printf("%s: %s (%s)\n", address, nobody ? "nobody is there" : "it is not certain who is there",
-           err->msg);
+    if (nobody)
+        printf("%s: nobody is there\n", address);
+    else
+        printf("%s: it is not certain who is there (%s)\n", address, err->msg);
     if (nobody || (seen->unclear && !wf_reason_is(err->reason, WF_WHY_CERTIFICATE_REFUSED)))
         return;
     seen->unclear = true;

@@ -228,7 +228,10 @@ static int recover(struct offline *o, const struct wf_recover_report *report, st
         rc = drop_fenced_state(o, err);
     if (rc == WF_OK)
         printf("%s is now the only voter. Start it; then replace each of the others:\n"
-               "  watchfire cluster replace OLD NEW --dir DIR   # where watchfire init made DIR\n",
+               "  watchfire cluster replace OLD NEW --dir DIR   # where watchfire init made DIR\n"
+               "What was revoked or removed while this node was cut off is good again.\n"
+               "Look, and revoke it anew:\n"
+               "  watchfire cluster revoked; watchfire token list; watchfire user list\n",
                o->config->node.name);
     return rc;
 }
@@ -269,7 +272,7 @@ int wf_offline_recover(const struct wf_config *config, enum wf_recovery how, str
     if (rc == WF_OK && how != WF_INSPECT)
         rc = recover(&o, &report, err);
     else if (rc == WF_OK)
-        printf("Of the nodes that are left, recover the one whose last entry has the highest "
+        printf("Of the nodes that are left, recover the one whose last entry has the highest\n"
                "term, and among those the highest index; only that one.\n");
     close_all(&o);
     return rc;

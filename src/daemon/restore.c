@@ -358,14 +358,15 @@ static int look(struct wf_backup_shelf *shelf, const struct wf_config *config, c
                               "another folder with --from FOLDER",
                               *folder);
     l = l && l > s ? l : s; // the shelf is sorted
-    printf("%s has the cluster's state of %s, made by %s, and its log until %s (incarnation "
-           "%" PRIu64 ", index %" PRIu64 ").\n",
-           *folder, wf_rfc3339(s->time, state), s->node, wf_rfc3339(l->time, log), l->incarnation,
-           l->to);
+    printf(
+        "%s has\n  the cluster's state of %s, made by %s,\n  and its log until %s\n  (incarnation "
+        "%" PRIu64 ", index %" PRIu64 ").\n",
+        *folder, wf_rfc3339(s->time, state), s->node, wf_rfc3339(l->time, log), l->incarnation,
+        l->to);
     const struct wf_backup_name *rival = wf_backup_shelf_rival(shelf, l->incarnation, NULL);
     if (rival)
-        printf("Warning: %s stored incarnation %" PRIu64 " until %s (index %" PRIu64
-               "), after that one had begun. "
+        printf("Warning: %s stored incarnation %" PRIu64 "\nuntil %s (index %" PRIu64
+               "), after that one had begun.\n"
                "Two clusters may have lived side by side.\n",
                rival->node, rival->incarnation, wf_rfc3339(rival->time, log), rival->to);
     fflush(stdout);
@@ -382,7 +383,7 @@ int wf_restore_inspect(const struct wf_config *config, const char *folder, struc
 
 static int ask_key(struct restore *r, struct wf_err *err)
 {
-    return wf_secret_ask("To restore it here, paste the backup key, which begins with "
+    return wf_secret_ask("To restore it here, paste the backup key, which begins with\n"
                          "AGE-SECRET-KEY-1 (Ctrl-C: leave all as it is): ",
                          r->key, sizeof r->key, err);
 }
@@ -549,10 +550,11 @@ static void say(const struct restore *r)
     if (r->until)
         snprintf(as_of, sizeof as_of, "as of %s, ", wf_rfc3339(r->until, when));
     wf_founders_text(r->config->bootstrap, founders);
-    printf("Restored %sup to index %" PRIu64 ", event %" PRIu64 ", digest %.8s, as incarnation "
+    printf("Restored %sup to index %" PRIu64 ", event %" PRIu64 ",\ndigest %.8s, as incarnation "
            "%" PRIu64 ".\n"
-           "Do the same, with the same files, on each of %s. When all have said the same line, "
-           "start them.\n",
+           "Do the same, with the same files, on each of %s.\nWhen all have said the same, "
+           "start them.\n"
+           "What was revoked or removed after the backup is good again: revoke it anew.\n",
            as_of, wf_state_applied(r->state), wf_state_last_seq(r->state),
            wf_hex(bytes, sizeof bytes, digest), r->begins, founders);
 }

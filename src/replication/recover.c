@@ -106,7 +106,8 @@ int wf_recover_print(const struct wf_recover_report *r, struct wf_buf *out)
     wf_buf_printf(out, "log from     index %" PRIu64 "\n", r->first_index);
     if (r->image_index > 0)
         wf_buf_printf(out, "image        index %" PRIu64 "\n", r->image_index);
-    wf_buf_printf(out, "members      as of index %" PRIu64 "\n", r->configuration_index);
+    wf_buf_printf(out, "members      as of index %" PRIu64 "; they may have moved since\n",
+                  r->configuration_index);
     for (unsigned i = 0; i < r->n; i++)
         wf_buf_printf(out, "  %" PRIu64 "  %s  %s  %s  %s%s\n", r->members[i].id,
                       r->members[i].name, r->members[i].region, r->members[i].address,

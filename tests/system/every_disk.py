@@ -83,7 +83,7 @@ with Cluster() as c:
         code, text = restore(node, secret, folder)
         check(code == 0 and text.count("Passed over: ") >= 6 and "somebody has renamed it" in text,
               "%d %s" % (code, text))
-        said.add(re.search(r"^Restored .*", text, re.M)[0])
+        said.add(re.search(r"^Restored .*\ndigest .*", text, re.M)[0])
     check(len(said) == 1, "not the same everywhere: %s" % said)
     for node in c.nodes:
         c.start_node(node)
