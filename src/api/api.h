@@ -17,6 +17,7 @@
 #include "state/state.h"
 
 struct wf_api;
+struct wf_revoked;
 
 // All pointers must outlive the api.
 struct wf_api_options {
@@ -35,6 +36,8 @@ struct wf_api_options {
     const char *data_dir;                    // has probes.db; may be NULL
     const char *scratch_dir;                 // for files of running backups
     wf_unix_ms (*expires)(void);             // end of the node's certificate
+    unsigned (*cas)(void);                   // how many CAs the node trusts; may be NULL
+    struct wf_revoked *revoked;              // whom the node refuses; may be NULL
     const struct wf_backup_ages *backups;    // NULL: the node makes no backups
     const struct wf_pager_key *pager_key;    // NULL: the node has none
     const char *public_url;                  // without a slash at its end; NULL: none

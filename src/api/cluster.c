@@ -12,11 +12,12 @@
 #include "base/hash.h"
 #include "base/name.h"
 #include "proto/time.h"
+#include "tls/revoked.h"
 #include "watchfire/v1/cluster.pb-c.h"
 
 typedef Wf__Member member;
 
-enum { WARNINGS_MAX = 13, WARNING_SIZE = WF_NODE_NAME_MAX + 100 };
+enum { WARNINGS_MAX = 14 + WF_MEMBERS_MAX, WARNING_SIZE = WF_NODE_NAME_MAX + 100 };
 
 // The data that an ask to the node needs for its answer.
 struct question {
@@ -206,9 +207,36 @@ static bool warn_of_key(const struct wf_node_status *s, char text[WARNING_SIZE])
     return odd != NULL;
 }
 
+// Adds a warning for each member without a link that this node refuses by its name. Only a
+// handshake would show whether the member has a later certificate.
+static unsigned warn_of_shut_out(const struct wf_api *api, const struct wf_node_status *s,
+                                 char text[][WARNING_SIZE], const char **out)
+{
+    unsigned n = 0;
+    for (unsigned i = 0; i < s->n && api->o.revoked; i++) {
+        const struct wf_member *m = &s->members[i].member;
+        char when[WF_RFC3339_SIZE];
+        wf_unix_ms until;
+        if (s->members[i].connected || m->id == s->self.id ||
+            !wf_revoked_has_node(api->o.revoked, m->name, &until))
+            continue;
+        if (until == INT64_MAX)
+            snprintf(text[n], WARNING_SIZE,
+                     "%s" WF_SHUT_OUT "refuse_nodes of this node names it, or it was removed",
+                     m->name);
+        else
+            snprintf(text[n], WARNING_SIZE,
+                     "%s" WF_SHUT_OUT "its certificates made until %s are revoked", m->name,
+                     wf_rfc3339(until, when));
+        out[n] = text[n];
+        n++;
+    }
+    return n;
+}
+
 // Lists warnings for people, the most important first. Those that name a member are written to text.
 static unsigned warn(const struct wf_api *api, const struct wf_node_status *s,
-                     char text[2][WARNING_SIZE], const char *out[WARNINGS_MAX])
+                     char text[2 + WF_MEMBERS_MAX][WARNING_SIZE], const char *out[WARNINGS_MAX])
 {
     unsigned regions, in_touch, n = 0;
     unsigned total = voters(s, &in_touch), most = largest_region(s, &regions);
@@ -224,6 +252,10 @@ static unsigned warn(const struct wf_api *api, const struct wf_node_status *s,
         out[n++] =
             "quorum was recovered twice, and two clusters go on: the log names the other one; "
             "stop one of them (docs/operations.md, Lost quorum)";
+    n += warn_of_shut_out(api, s, text + 2, out + n);
+    if (api->o.cas && api->o.cas() > 1)
+        out[n++] = "this node trusts more than one CA, and each can make admins: take the old one "
+                   "out (docs/operations.md, Another CA)";
     if (s->disk_low)
         out[n++] =
             "writes are refused: too few voters have room on their disks; make room on those "
@@ -339,7 +371,7 @@ static void on_status(struct wf_ask *ask)
         struct shown members[WF_MEMBERS_MAX];
         member *pointers[WF_MEMBERS_MAX];
         const char *warnings[WARNINGS_MAX];
-        char text[2][WARNING_SIZE];
+        char text[2 + WF_MEMBERS_MAX][WARNING_SIZE];
         char id[33], origin[33], digest[WF_HASH_HEX_SIZE];
         struct parts parts;
         for (unsigned i = 0; i < s->n; i++) {

@@ -2,7 +2,10 @@
 #include "cli/cluster_dir.h"
 
 #include <ctype.h>
+#include <dirent.h>
 #include <errno.h>
+#include <openssl/err.h>
+#include <openssl/pem.h>
 #include <openssl/rand.h>
 #include <stdlib.h>
 #include <string.h>
@@ -424,7 +427,55 @@ static int move_ca(const struct wf_cluster_dir *d, const char *from, const char 
                    strerror(errno));
 }
 
-// The old CA stays trusted, after the new one, until somebody removes it from the files.
+// True if the folder has such a certificate, and another CA has signed it.
+static bool is_of_other_ca(const struct wf_cluster_dir *d, const char *sub, const char *word)
+{
+    char path[2 * PATH_SIZE];
+    snprintf(path, sizeof path, "%s/%s/%s.pem", d->path, sub, word);
+    BIO *file = BIO_new_file(path, "r");
+    X509 *cert = file ? PEM_read_bio_X509(file, NULL, NULL, NULL) : NULL;
+    bool other = cert && X509_verify(cert, d->ca.key) != 1;
+    X509_free(cert);
+    BIO_free(file);
+    ERR_clear_error();
+    return other;
+}
+
+// Replace ca.pem in the folder of each "node", "user" or "service". The folders of former members
+// count, too: somebody may copy them. behind may be NULL.
+static int hand_out_to(struct wf_cluster_dir *d, const char *word, struct wf_buf *behind)
+{
+    char sub[PATH_SIZE], path[2 * PATH_SIZE];
+    struct dirent **names;
+    snprintf(path, sizeof path, "%s/%ss", d->path, word);
+    int rc = WF_OK, n = scandir(path, &names, NULL, alphasort);
+    if (n < 0)
+        return errno == ENOENT ? WF_OK
+                               : wf_fail(d->err, wf_code_from_errno(errno), "cannot read %s: %s",
+                                         path, strerror(errno));
+    for (int i = 0; i < n; i++) {
+        const char *name = names[i]->d_name;
+        snprintf(sub, sizeof sub, "%ss/%s", word, name);
+        snprintf(path, sizeof path, "%s/%s/ca.pem", d->path, sub);
+        bool has = *name != '.' && (access(path, F_OK) == 0 || errno == EACCES);
+        if (rc == WF_OK && has)
+            rc = put_file(d, sub, "ca.pem", &d->believed, 0644);
+        if (has && behind && is_of_other_ca(d, sub, word))
+            wf_buf_printf(behind, "      %s\n", sub);
+        free(names[i]);
+    }
+    free(names);
+    return rc;
+}
+
+static int hand_out(struct wf_cluster_dir *d, struct wf_buf *behind)
+{
+    int rc = hand_out_to(d, "node", NULL);
+    if (rc == WF_OK)
+        rc = hand_out_to(d, "user", behind);
+    return rc == WF_OK ? hand_out_to(d, "service", behind) : rc;
+}
+
 int wf_cluster_dir_change_ca(struct wf_cluster_dir *d)
 {
     struct wf_buf before = d->believed;
@@ -433,8 +484,8 @@ int wf_cluster_dir_change_ca(struct wf_cluster_dir *d)
     snprintf(old, sizeof old, "%s/ca.old", d->path);
     if (access(old, F_OK) == 0)
         return wf_fail(d->err, WF_ALREADY_EXISTS,
-                       "%s is there: the CA was changed before. Remove it when that is done, and "
-                       "its CA is in no ca.pem any more",
+                       "%s is there: the CA was changed before. Finish that change first, as "
+                       "\"Another CA\" in docs/operations.md says",
                        old);
     wf_pki_pair_free(&d->ca);
     wf_buf_init(&d->believed, FILE_MAX);
@@ -448,8 +499,76 @@ int wf_cluster_dir_change_ca(struct wf_cluster_dir *d)
         rc = move_ca(d, "ca", "ca.old");
     if (rc == WF_OK)
         rc = move_ca(d, "ca.new", "ca");
+    if (rc == WF_OK)
+        rc = hand_out(d, NULL);
     d->force = force;
     wf_buf_free(&before);
+    return rc;
+}
+
+// A member with a certificate of the old CA would be shut out.
+static int check_renewed(const struct wf_cluster_dir *d)
+{
+    for (unsigned i = 0; i < d->cluster.n_members; i++) {
+        const char *name = d->cluster.members[i].name;
+        char sub[PATH_SIZE];
+        snprintf(sub, sizeof sub, "nodes/%s", name);
+        if (is_of_other_ca(d, sub, "node"))
+            return wf_fail(d->err, WF_FAILED_PRECONDITION,
+                           "%s still has a certificate of the old CA: nothing was changed. "
+                           "First make it a new one with --renew %s, and copy that to its machine",
+                           name, name);
+    }
+    return WF_OK;
+}
+
+// Destroy the old CA's key. Its certificate is added to ca/retired.pem, which nobody trusts: the
+// backups from before the change are checked with it.
+static int retire_ca(struct wf_cluster_dir *d)
+{
+    static const char *const gone[] = {"ca.old/ca.key", "ca.old/ca.pem", "ca.old/retired.pem",
+                                       "ca.old"};
+    char path[PATH_SIZE];
+    int rc = WF_OK;
+    WF_SCOPED_BUF(retired, FILE_MAX);
+    WF_SCOPED_BUF(earlier, FILE_MAX);
+    snprintf(path, sizeof path, "%s/ca.old/ca.pem", d->path);
+    if (access(path, F_OK) == 0)
+        rc = wf_file_read(path, NULL, &retired, d->err);
+    snprintf(path, sizeof path, "%s/ca.old/retired.pem", d->path);
+    if (rc == WF_OK && access(path, F_OK) == 0)
+        rc = wf_file_read(path, NULL, &earlier, d->err);
+    if (rc == WF_OK && retired.len > 0) {
+        if (earlier.len > 0)
+            wf_buf_append(&retired, earlier.data, earlier.len);
+        rc = put_file(d, "ca", "retired.pem", &retired, 0644);
+    }
+    for (size_t i = 0; rc == WF_OK && i < sizeof gone / sizeof *gone; i++) {
+        snprintf(path, sizeof path, "%s/%s", d->path, gone[i]);
+        if (remove(path) != 0 && errno != ENOENT)
+            rc = wf_fail(d->err, wf_code_from_errno(errno), "cannot remove %s: %s", path,
+                         strerror(errno));
+    }
+    return rc;
+}
+
+int wf_cluster_dir_drop_old_ca(struct wf_cluster_dir *d, struct wf_buf *behind)
+{
+    bool force = d->force;
+    int rc = check_renewed(d);
+    if (rc != WF_OK)
+        return rc;
+    wf_buf_free(&d->believed);
+    wf_buf_init(&d->believed, FILE_MAX);
+    d->force = true;
+    rc = wf_pki_cert_pem(d->ca.cert, &d->believed, d->err);
+    if (rc == WF_OK)
+        rc = put_file(d, "ca", "ca.pem", &d->believed, 0644);
+    if (rc == WF_OK)
+        rc = hand_out(d, behind);
+    if (rc == WF_OK)
+        rc = retire_ca(d);
+    d->force = force;
     return rc;
 }
 

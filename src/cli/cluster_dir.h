@@ -4,6 +4,7 @@
 //   DIR/cluster.yaml               name, id and nodes, for later changes
 //   DIR/ca/ca.pem, ca.key          the key stays on the machine where init runs. The first
 //                                  certificate is the CA's; the one of an earlier CA may follow
+//   DIR/ca/retired.pem             the certificates of earlier CAs, for old backups only
 //   DIR/pager.key                  the pager's key (notify/key.h); it outlasts a change of the CA
 //   DIR/nodes/NAME/                watchfired.yaml, ca.pem, node.pem, node.key, pager.key: copy it
 //                                  to the node
@@ -57,8 +58,11 @@ void wf_cluster_dir_lacks(const struct wf_cluster_dir *d, const char *node, stru
 // Issue a new certificate for a node.
 int wf_cluster_dir_renew(struct wf_cluster_dir *d, const struct wf_cluster_member *m);
 
-// Change to a new CA. The old CA stays trusted, after the new one, until somebody removes it from
-// the files.
+// Change to a new CA. The old CA stays trusted, after the new one, in every ca.pem here.
 int wf_cluster_dir_change_ca(struct wf_cluster_dir *d);
+// Take all CAs but the current one out of every ca.pem here, and destroy the old key. Refuses while
+// a member has a certificate of another CA. Appends a line "      users/NAME" to behind for each
+// user or service that has one. May be repeated.
+int wf_cluster_dir_drop_old_ca(struct wf_cluster_dir *d, struct wf_buf *behind);
 
 #endif

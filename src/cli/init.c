@@ -267,12 +267,35 @@ static int change_ca(struct init *in)
     int rc = wf_cluster_dir_change_ca(&in->d);
     if (rc == WF_OK)
         fprintf(in->cli->err,
-                "Next: copy %s/ca/ca.pem over the ca.pem of every node and every user, before you\n"
-                "      make certificates: it has both CAs. Then, on each node:\n"
+                "Next: copy %s/ca/ca.pem over the ca.pem of every node\n"
+                "      and every user, before you make certificates: it has both CAs.\n"
+                "      Then, on each node:\n"
                 "      systemctl reload watchfired\n"
                 "      \"Another CA\" in docs/operations.md says how it goes on.\n",
                 in->d.path);
     return rc;
+}
+
+static int drop_old_ca(struct init *in)
+{
+    if (!wf_cli_args_get(&in->cli->args, "drop-old-ca"))
+        return WF_OK;
+    WF_SCOPED_BUF(behind, TEXT_MAX);
+    int rc = wf_cluster_dir_drop_old_ca(&in->d, &behind);
+    if (rc != WF_OK)
+        return rc;
+    if (behind.len > 0)
+        fprintf(in->cli->err,
+                "Warning: these have a certificate of the old CA, and will be refused:\n%s",
+                wf_buf_text(&behind));
+    fprintf(in->cli->err,
+            "Next: copy %s/ca/ca.pem over the ca.pem of every node\n"
+            "      and every user: they trust the old CA until then.\n"
+            "      Then, on one node after the other:\n"
+            "      systemctl restart watchfired\n"
+            "      Replace every copy of this folder: those trust the old CA, too.\n",
+            in->d.path);
+    return WF_OK;
 }
 
 static unsigned count_values(const struct init *in, const char *flag)
@@ -408,15 +431,18 @@ static int change_backup_key(struct init *in)
     fprintf(in->cli->err,
             "Next: change `key` in the section `backup` of each node's watchfired.yaml to\n"
             "      %s\n"
-            "      and restart one node after the other. Keep the old key, too: backups that were\n"
-            "      made before need it.\n",
-            in->d.cluster.backup_key);
+            "      on the machines AND in %s/nodes, which a restore copies.\n"
+            "      Restart one node after the other. Keep the old key, too: backups that\n"
+            "      were made before need it.\n",
+            in->d.cluster.backup_key, in->d.path);
     return WF_OK;
 }
 
 static int init_change(struct init *in)
 {
     int rc = wf_cluster_dir_load(&in->d);
+    if (rc == WF_OK) // before a renewal, which the machines would not have yet
+        rc = drop_old_ca(in);
     if (rc == WF_OK)
         rc = change_backup_key(in);
     if (rc == WF_OK)
@@ -441,8 +467,9 @@ static int init_change(struct init *in)
 static int check_flags(struct init *in)
 {
     static const char *const fresh_only[] = {"cluster", "dir", "node", "admin", "user"};
-    static const char *const adding_only[] = {
-        "add-user", "add-node", "add-service", "remove-node", "renew", "new-ca", "new-backup-key"};
+    static const char *const adding_only[] = {"add-user",    "add-node",      "add-service",
+                                              "remove-node", "renew",         "new-ca",
+                                              "drop-old-ca", "new-backup-key"};
     const struct wf_cli_args *a = &in->cli->args;
     bool adding = wf_cli_args_get(a, "ca"), any = false;
     for (size_t i = 0; i < sizeof fresh_only / sizeof fresh_only[0]; i++)
@@ -462,7 +489,7 @@ static int check_flags(struct init *in)
     if (adding && !any)
         return wf_fail(in->d.err, WF_INVALID_ARGUMENT,
                        "nothing to do: --add-user, --add-node, --add-service, --remove-node, "
-                       "--renew, --new-ca or --new-backup-key");
+                       "--renew, --new-ca, --drop-old-ca or --new-backup-key");
     const char *days = wf_cli_args_get(a, "days");
     in->d.days = days ? atoi(days) : LEAF_DAYS;
     if (in->d.days < 1 || in->d.days > DAYS_MAX)

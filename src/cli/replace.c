@@ -122,6 +122,10 @@ static int look(struct replacement *r)
                                   &request.base, &response, WF_WHY_NONE);
     if (code == WF_CLI_EXIT_OK && find_place(r, (const status *)response, &err) != WF_OK)
         code = wf_cli_report_local(r->cli, &err);
+    if (code == WF_CLI_EXIT_OK && !((const status *)response)->quorum)
+        wf_cli_say(r->cli, "Warning: ",
+                   "the node that answered sees no quorum. No node can be replaced without one, so "
+                   "this waits for it. What brings it back:\nwatchfire cluster status");
     protobuf_c_message_free_unpacked(response, NULL);
     return code;
 }

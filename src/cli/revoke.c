@@ -286,13 +286,30 @@ static int show_and_advise(struct wf_cli *cli, const ProtobufCMessage *response)
     bool node = r->certificate->kind == WF__ACTOR_KIND__NODE;
     wf_cli_hint(cli,
                 all && node ? "put another node in its place, where the CA is:\n"
-                              "watchfire cluster replace {certificate.name} NEW --dir DIR"
+                              "watchfire cluster replace {certificate.name} NEW --dir DIR\n"
+                              "or, if the machine is still yours, give it a new certificate:\n"
+                              "watchfire init --ca DIR --renew {certificate.name}"
                 : all
                     ? "if they stay, a new certificate, where the CA is:\n"
                       "watchfire init --ca DIR --add-{certificate.kind} {certificate.name} --force"
                     : "watchfire cluster revoked",
                 response);
     return WF_CLI_EXIT_OK;
+}
+
+static void say_what(struct wf_cli *cli, const request *r)
+{
+    char text[400];
+    const char *kind = r->kind == WF__ACTOR_KIND__NODE      ? "node"
+                       : r->kind == WF__ACTOR_KIND__SERVICE ? "service"
+                                                            : "user";
+    if (!r->serial[0])
+        snprintf(text, sizeof text, "each certificate that %s %s has now", kind, r->name);
+    else if (r->name[0])
+        snprintf(text, sizeof text, "certificate %s of %s %s", r->serial, kind, r->name);
+    else
+        snprintf(text, sizeof text, "certificate %s", r->serial);
+    wf_cli_say(cli, "To be revoked: ", text);
 }
 
 int wf_cli_run_revoke(struct wf_cli *cli)
@@ -306,7 +323,10 @@ int wf_cli_run_revoke(struct wf_cli *cli)
         protobuf_c_message_free_unpacked(asked, NULL);
         return wf_cli_report_local(cli, &err);
     }
-    if (!look_first(cli, (const request *)asked))
+    bool needed = look_first(cli, (const request *)asked);
+    if (!cli->yes)
+        say_what(cli, (const request *)asked);
+    if (!needed)
         return wf_cli_run_request(cli, asked, show_and_advise);
     code = wf_cli_run_request(cli, asked, show_revoked);
     if (code == WF_CLI_EXIT_OK || code == WF_CLI_EXIT_UNREACHABLE)

@@ -11,6 +11,7 @@
 #include "cli/runs.h"
 #include "cli/text.h"
 #include "cli/wrap.h"
+#include "tls/revoked.h"
 #include "watchfire/v1/cluster.pb-c.h"
 
 enum { ANSWERS_MAX = 64, SOON_MS = 1500, HINT_MAX = 8192 };
@@ -38,12 +39,22 @@ static bool is_silent(const Wf__Member *m)
     return !m->connected && m->role != WF__MEMBER_ROLE__SPARE && wf_name_ok(m->name);
 }
 
+static bool was_shut_out(const status *s, const Wf__Member *m)
+{
+    char begin[WF_NODE_NAME_MAX + sizeof WF_SHUT_OUT];
+    snprintf(begin, sizeof begin, "%s" WF_SHUT_OUT, m->name);
+    for (size_t i = 0; i < s->n_warnings; i++)
+        if (strncmp(s->warnings[i], begin, strlen(begin)) == 0)
+            return true;
+    return false;
+}
+
 // An empty cell in the table is easily overlooked.
 static void warn_of_silent(struct wf_cli *cli, const status *s)
 {
     WF_SCOPED_BUF(text, HINT_MAX);
     for (size_t i = 0; i < s->n_members; i++)
-        if (is_silent(s->members[i]))
+        if (is_silent(s->members[i]) && !was_shut_out(s, s->members[i]))
             wf_buf_printf(&text, "%s%s", text.len > 0 ? ", " : "no link to ", s->members[i]->name);
     wf_buf_printf(&text, " from %s: start what is down, or mend the network", s->node);
     const char *warning = wf_buf_cstr(&text);
@@ -157,22 +168,45 @@ static bool answered(const struct answers *a, const char *node)
     return false;
 }
 
-static void put_lost(const struct answers *a, const status *s)
+// Returns true if a member was shut out.
+static bool put_ways_in(struct wf_cli *cli, const status *s)
+{
+    bool any = false;
+    for (size_t i = 0; i < s->n_members; i++) {
+        const Wf__Member *m = s->members[i];
+        char hint[2 * WF_NODE_NAME_MAX + 256];
+        if (!is_silent(m) || !was_shut_out(s, m))
+            continue;
+        snprintf(hint, sizeof hint,
+                 "only if the machine of %s is still yours, start it; it needs\n"
+                 "a later certificate, and no node's refuse_nodes may name it:\n"
+                 "watchfire init --ca DIR --renew %s",
+                 m->name, m->name);
+        wf_cli_hint(cli, hint, NULL);
+        any = true;
+    }
+    return any;
+}
+
+static void put_lost(const struct answers *a, const status *s, bool shut_out)
 {
     WF_SCOPED_BUF(hint, HINT_MAX);
     const char *gap = "start ";
     for (size_t i = 0; i < s->n_members; i++) {
         const Wf__Member *m = s->members[i];
         if (m->role != WF__MEMBER_ROLE__VOTER || !wf_name_ok(m->name) || m->connected ||
-            answered(a, m->name))
+            answered(a, m->name) || was_shut_out(s, m))
             continue;
         wf_buf_printf(&hint, "%s%s", gap, m->name);
         gap = ", ";
     }
-    wf_buf_puts(&hint, hint.len > 0 ? "\nif they are gone for good: \"Lost quorum\" in "
-                                      "docs/operations.md"
-                                    : "mend the network between the nodes: they run, and do not "
-                                      "reach each other");
+    if (hint.len > 0)
+        wf_buf_puts(&hint, "\n");
+    wf_buf_puts(&hint, hint.len > 0 || shut_out
+                           ? "if they are gone for good: \"Lost quorum\" in "
+                             "docs/operations.md"
+                           : "mend the network between the nodes: they run, and do not "
+                             "reach each other");
     wf_buf_puts(&hint, "\nmeanwhile stop no node: those that run page by themselves");
     const char *text = wf_buf_cstr(&hint);
     if (text)
@@ -211,8 +245,9 @@ static int show(const struct answers *a, bool all)
         snprintf(text, sizeof text, "%s is cut off from the others", first->node);
         put_warning(cli, text);
     }
+    bool shut_out = put_ways_in(cli, s);
     if (lost)
-        put_lost(a, s);
+        put_lost(a, s, shut_out);
     else if (s->leader[0] && s->quorum)
         put_replacement(cli, s);
     return WF_CLI_EXIT_OK;

@@ -1,6 +1,9 @@
 // SPDX-License-Identifier: Apache-2.0
 #include "daemon/credentials.h"
 
+#include <openssl/err.h>
+#include <openssl/pem.h>
+#include <openssl/x509v3.h>
 #include <stdio.h>
 #include <string.h>
 
@@ -55,4 +58,16 @@ int wf_credentials_load_all(const struct wf_config *config, struct wf_revoked *r
         *out = NULL;
     }
     return rc;
+}
+
+unsigned wf_credentials_count_cas(const struct wf_config *config)
+{
+    unsigned n = 0;
+    BIO *file = BIO_new_file(config->tls.ca, "r");
+    for (X509 *cert; file && (cert = PEM_read_bio_X509_AUX(file, NULL, NULL, NULL));
+         X509_free(cert))
+        n += (X509_get_extension_flags(cert) & EXFLAG_SS) != 0;
+    BIO_free(file);
+    ERR_clear_error();
+    return n;
 }

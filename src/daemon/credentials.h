@@ -18,4 +18,7 @@ int wf_credentials_load_offline(const struct wf_config *config, struct wf_revoke
 int wf_credentials_load_all(const struct wf_config *config, struct wf_revoked *revoked,
                             struct wf_tls **out, struct wf_err *err);
 
+// Returns the number of CAs in tls.ca. Intermediate ones do not count.
+unsigned wf_credentials_count_cas(const struct wf_config *config);
+
 #endif

@@ -359,6 +359,8 @@ static int open_api(struct wf_front *f, struct wf_err *err)
                                .stand = f->o.stand,
                                .scratch_dir = f->o.scratch_dir,
                                .expires = f->o.expires,
+                               .cas = f->o.cas,
+                               .revoked = f->o.revoked,
                                .pager_key = f->o.pager_key,
                                .public_url = f->o.config->pager.public_url,
                                .public_name =

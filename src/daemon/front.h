@@ -25,11 +25,12 @@ struct wf_front_options {
     int bound;        // socket that is already bound (tls/listener.h); 0: none
     int bound_public; // the same for the public listener
     struct wf_tls *tls;
-    const struct wf_revoked *revoked; // the list that tls uses
+    struct wf_revoked *revoked; // the list that tls uses
     struct wf_metrics *metrics;
     const struct wf_node_identity *identity;
     const char *scratch_dir;
     wf_unix_ms (*expires)(void);
+    unsigned (*cas)(void);
     const struct wf_backup_ages *backups; // NULL: the node makes none
     const struct wf_pager_key *pager_key; // NULL: the node has none
     struct wf_glance *glance;             // the votes on probes

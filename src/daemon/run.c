@@ -83,6 +83,14 @@ static wf_unix_ms expires(void)
     return certificate_expires;
 }
 
+// How many CAs the node trusts. All fronts read it.
+static _Atomic unsigned trusted_cas;
+
+static unsigned cas(void)
+{
+    return trusted_cas;
+}
+
 static double expires_in_s(void *ctx)
 {
     (void)ctx;
@@ -117,6 +125,10 @@ static void note_ends(struct run *r, const struct wf_tls *t)
 {
     const struct wf_tls *public = wf_tls_public(t);
     certificate_expires = wf_tls_expires(t);
+    trusted_cas = wf_credentials_count_cas(r->config);
+    if (trusted_cas > 1)
+        wf_log(WF_LOG_WARN, "this node trusts more than one CA: each can make admins and nodes",
+               "file", r->config->tls.ca, NULL);
     if (!public) {
         wf_metric_hide(r->metric.public_expires_at);
         return;
@@ -385,6 +397,7 @@ static int open_fronts(struct run *r, struct wf_err *err)
                                  .identity = wf_consensus_identity(r->consensus),
                                  .scratch_dir = r->dir.images,
                                  .expires = expires,
+                                 .cas = cas,
                                  .glance = &r->prober.glance,
                                  .stand = &r->press.stand,
                                  .pager_key = r->pager_key,

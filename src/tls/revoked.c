@@ -163,6 +163,18 @@ static bool is_refused(const struct wf_revoked *r, const char *serial, const str
     return is;
 }
 
+bool wf_revoked_has_node(struct wf_revoked *r, const char *name, wf_unix_ms *until)
+{
+    bool refused = false;
+    pthread_rwlock_rdlock(&r->lock);
+    for (unsigned i = 0; i < r->n_refused; i++)
+        refused |= strcmp(r->refused[i], name) == 0;
+    const struct wf_revoked_entry *all = find(r, "", WF_ID_NODE, name);
+    *until = all && !refused ? all->until : INT64_MAX;
+    pthread_rwlock_unlock(&r->lock);
+    return all || refused;
+}
+
 bool wf_revoked_has(struct wf_revoked *r, const X509 *cert, const struct wf_identity *id)
 {
     char serial[WF_SERIAL_MAX + 1] = "";

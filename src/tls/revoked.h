@@ -51,6 +51,12 @@ bool wf_revoked_has(struct wf_revoked *r, const X509 *cert, const struct wf_iden
 // who has a member's key can keep it without one.
 void wf_revoked_refuse_nodes(struct wf_revoked *r, char *const *nodes, unsigned n);
 
+// True if a node of that name is refused, or was revoked by its name. *until is then the latest
+// "not before" that is refused; INT64_MAX: any.
+bool wf_revoked_has_node(struct wf_revoked *r, const char *name, wf_unix_ms *until);
+// In the cluster's status, the warning of such a member begins with its name and these words.
+#define WF_SHUT_OUT " was shut out: "
+
 // Sets the cluster's time. Call this regularly. 0, the initial value: not known.
 void wf_revoked_set_time(struct wf_revoked *r, wf_unix_ms now);
 // Returns the time that decides whether a certificate has expired: the cluster's time, or this

@@ -8,11 +8,13 @@
 #include "cli/cli.h"
 #include "fake_node.h"
 #include "run_cli.h"
+#include "tls/revoked.h"
 #include "watchfire/v1/access.pb-c.h"
 #include "watchfire/v1/cluster.pb-c.h"
 
 // Of the voters fra-1, iad-1 and syd-1, the one of this name is down.
 static const char *_Atomic trio_lacks;
+static atomic_bool trio_sold; // syd-1 is revoked, too
 
 static void get_trio(struct wf_call *call)
 {
@@ -25,7 +27,16 @@ static void get_trio(struct wf_call *call)
         m[i].role = WF__MEMBER_ROLE__VOTER;
         m[i].connected = strcmp(names[i], trio_lacks) != 0;
     }
-    a.quorum = true;
+    const char *warnings[] = {"syd-1" WF_SHUT_OUT "its certificates are revoked"};
+    if (trio_sold) {
+        m[2].connected = false;
+        a.n_warnings = 1;
+        a.warnings = warnings;
+    }
+    m[0].region = m[1].region = m[2].region = "r";
+    m[0].address = m[1].address = m[2].address = "127.0.0.1:1";
+    a.node = "fra-1";
+    a.quorum = !trio_sold;
     a.n_members = 3;
     a.members = list;
     wf_call_reply(call, &a.base);
@@ -84,12 +95,38 @@ static void a_revocation_that_takes_the_quorum_says_so_first(void **state)
     assert_int_equal(RUN(NULL, "cluster", "revoke", "--node", "syd-1", "-y"), 0);
     assert_null(strstr(errors, "quorum"));
     assert_non_null(strstr(errors, "watchfire cluster replace syd-1 NEW"));
+    assert_non_null(strstr(errors, "watchfire init --ca DIR --renew syd-1\n"));
+}
+
+static void the_question_names_what_is_revoked(void **state)
+{
+    (void)state;
+    trio_lacks = "nobody";
+    assert_int_equal(RUN(NULL, "cluster", "revoke", "--node", "syd-1"), WF_CLI_EXIT_USAGE);
+    assert_non_null(strstr(errors, "To be revoked: each certificate that node syd-1 has now\n"));
+    assert_int_equal(RUN(NULL, "cluster", "revoke", "0a1b"), WF_CLI_EXIT_USAGE);
+    assert_non_null(strstr(errors, "To be revoked: certificate 0a1b\n"));
+}
+
+static void nobody_is_sent_to_start_a_sold_machine(void **state)
+{
+    (void)state;
+    trio_lacks = "iad-1";
+    trio_sold = true;
+    assert_int_equal(RUN(NULL, "cluster", "status"), 0);
+    assert_non_null(strstr(errors, "Next: start iad-1\n"));
+    assert_non_null(strstr(errors, "only if the machine of syd-1 is still yours"));
+    assert_int_equal(RUN(NULL, "cluster", "replace", "syd-1", "syd-2"), WF_CLI_EXIT_USAGE);
+    assert_non_null(strstr(errors, "sees no quorum"));
+    trio_sold = false;
 }
 
 int main(void)
 {
     const struct CMUnitTest tests[] = {
         cmocka_unit_test(a_revocation_that_takes_the_quorum_says_so_first),
+        cmocka_unit_test(the_question_names_what_is_revoked),
+        cmocka_unit_test(nobody_is_sent_to_start_a_sold_machine),
     };
     struct testcert_dir certs = fake_node_certs();
     struct fake_node *node = fake_node_start(&certs, on_call, NULL);

@@ -1,10 +1,10 @@
 #!/usr/bin/python3
 # SPDX-License-Identifier: Apache-2.0
 """The CA is changed while the cluster serves: both are believed, certificates change, the old one goes."""
+import glob
 import os
 import shutil
 import signal
-import subprocess
 
 from lib import ADMIN, Cli, InitCluster, check, procs, step, wait_for, watchfire
 
@@ -31,6 +31,10 @@ def copy_ca(c, *folders):
         shutil.copy(c.ca, os.path.join(folder, "ca.pem"))
 
 
+def warns(c, cli):
+    return ["more than one CA" in cli.ok("cluster", "status", "--node", node.address) for node in c.nodes]
+
+
 def linked(c):
     return all(up for node in c.nodes for _, up in c.members(node).values())
 
@@ -55,6 +59,10 @@ with InitCluster() as c:
     copy_ca(c, home, old_home, *(os.path.dirname(node.config) for node in c.nodes))
     reload(c)
     serves(c, root)
+    check(all(warns(c, root)), "a node does not say that it trusts two CAs")
+    code, _, err = root("init", "--ca", c.made, "--drop-old-ca")
+    check(code != 0 and "--renew " + c.nodes[0].name in err, "%d %s" % (code, err))
+    check(open(c.ca).read().count("BEGIN CERTIFICATE") == 2, "a refusal has changed ca.pem")
 
     step("nodes and users get new certificates, one after the other")
     for node in c.nodes:
@@ -76,10 +84,16 @@ with InitCluster() as c:
     step("the old CA goes, and what it certified is refused")
     code, _, err = root("init", "--ca", c.made, "--new-ca")
     check(code != 0 and "the CA was changed before" in err, "%d %s" % (code, err))
-    alone = subprocess.run(["openssl", "x509", "-in", c.ca], check=True, capture_output=True, text=True).stdout
-    with open(c.ca, "w") as f:
-        f.write(alone)
-    copy_ca(c, home, *(os.path.dirname(node.config) for node in c.nodes))
+    old_ca = open(os.path.join(c.made, "ca.old", "ca.pem")).read()
+    for _ in range(2):  # it may be repeated
+        said = c.init("--ca", c.made, "--drop-old-ca")
+        check("users/blake" in said and "users/root" not in said, said)
+    copies = glob.glob(os.path.join(c.made, "**", "ca.pem"), recursive=True)
+    check(len(copies) == 1 + len(c.nodes) + 2, str(copies))
+    for copy in copies:  # a restore sets machines up from these
+        check(old_ca not in open(copy).read(), "%s still has the old CA" % copy)
+    check(not os.path.exists(os.path.join(c.made, "ca.old")), "the old key is still there")
+    check(open(os.path.join(c.made, "ca", "retired.pem")).read() == old_ca, "retired.pem")
     reload(c)
     serves(c, root)
     code, _, err = before("whoami", "--timeout", "5s")
@@ -90,4 +104,10 @@ with InitCluster() as c:
         c.wait()
     wait_for("the links", lambda: linked(c))
     serves(c, root)
+    check(not any(warns(c, root)), "a node still warns of two CAs")
+
+    step("the status names a member that was revoked")
+    root.ok("cluster", "revoke", "--node", new.name, "-y")
+    wait_for("the warning", lambda: "gru-1 was shut out: its certificates" in
+             root("cluster", "status", "--node", c.nodes[0].address)[1])
 print("ok")
