@@ -153,14 +153,16 @@ static void begin(struct wf_node *n)
 
 // Returns true if our log has everything that the leader reported as committed after we last
 // accepted a roll from others, up to an entry of the leader's own term. The log then also has the
-// membership that made it leader. A leader that is not on the roll proves nothing.
+// membership that made it leader. A leader that is not on the roll proves nothing, and neither
+// does this node by leading, unless a majority has answered it since: it may have stood still.
 static bool caught_up(const struct wf_node *n)
 {
     const struct raft *r = node_raft(n);
     uint64_t leader = node_leader(n), applied = apply_index(n);
+    int64_t age_ms = wf_node_age_ms(n);
 
     return leader != 0 && find(&n->peers->roll, leader) && applied >= n->peers->heard_commit &&
-           (node_leads(n) || n->peers->fresh_ms > n->peers->believed_ms) &&
+           age_ms >= 0 && node_now_ms(n) - (uint64_t)age_ms > n->peers->believed_ms &&
            wf_raft_term_of(r, applied) == wf_raft_term(r);
 }
 
