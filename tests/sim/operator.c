@@ -4,6 +4,7 @@
 #include <stdio.h>
 #include <stdlib.h>
 #include <string.h>
+#include <sys/param.h>
 
 #include "replication/node_internal.h"
 #include "replication/peers.h"
@@ -195,7 +196,8 @@ static void record_removals(struct sim *s, const struct life *l, const struct wf
             st->configuration <= v->disk.told.index || st->configuration > st->applied)
             continue;
         v->removed_at = st->applied;
-        v->removed_ms = wf_node_time(l->node);
+        // Where most clocks are behind, the right ones are ahead: see is_dated_ahead() in thief.c.
+        v->removed_ms = MAX(wf_node_time(l->node), SIM_BEGAN_MS + (wf_unix_ms)(s->now / MS(1)));
     }
 }
 

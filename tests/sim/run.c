@@ -15,6 +15,7 @@
 #include "dark.h"
 #include "probes.h"
 #include "replication/configuration.h"
+#include "replication/node_internal.h"
 #include "sim.h"
 #include "state/schema.h"
 
@@ -203,6 +204,15 @@ static void heal(struct sim *s, struct event *e)
     sim_heal(s);
 }
 
+// A fenced node asks twice for an image, two seconds apart: the first time the leader makes one.
+static uint64_t needs_a_leader_for(const struct sim *s)
+{
+    for (unsigned i = 0; i < s->n_servers; i++)
+        if (s->servers[i].life && s->servers[i].life->node->fenced)
+            return MS(5000);
+    return MS(1000);
+}
+
 // What the leader has then is what everybody has at the end. When votes are still being split, the
 // end waits for them, within reason.
 static void settled(struct sim *s, struct event *e)
@@ -211,7 +221,7 @@ static void settled(struct sim *s, struct event *e)
 
     (void)e;
     s->settled_index = l ? sim_state_applied(l) : UINT64_MAX;
-    if ((l && s->now >= s->led_at + MS(1000)) || s->now >= MS(2 * RUN_MS - FAULTS_MS))
+    if ((l && s->now >= s->led_at + needs_a_leader_for(s)) || s->now >= MS(2 * RUN_MS - FAULTS_MS))
         return;
     s->end += MS(1000);
     sim_at(s, s->now + MS(1000), settled, NULL);

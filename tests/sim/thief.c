@@ -53,6 +53,25 @@ static void believe_own(void *ctx)
     ((struct life *)ctx)->revoked_told = 0;
 }
 
+// True if a clock that was ahead has left a time for the key on some machine. Such a machine may be found
+// misled though it is innocent (decision 0130), and the run could not be won.
+static bool is_dated_ahead(const struct life *asker, const struct wf_node_key *key)
+{
+    const struct sim *s = asker->sim;
+    struct wf_source_list stored;
+
+    for (const struct server *v = s->servers; v < s->servers + s->n_servers; v++) {
+        const struct wf_source_list *l =
+            v->life && v->life->node ? &v->life->node->peers->sources.list : &stored;
+
+        if (l == &stored)
+            (void)wf_source_list_unpack(&stored, v->disk.sources.data, v->disk.sources.len);
+        if (wf_source_time(l, key) > SIM_BEGAN_MS + (wf_unix_ms)(s->now / MS(1)) + 1000)
+            return true;
+    }
+    return false;
+}
+
 // The keys that are revoked here are in no honest hand. Those of removed machines are.
 static wf_unix_ms shut_out_at(void *ctx, const struct wf_node_key *key)
 {
@@ -65,7 +84,7 @@ static wf_unix_ms shut_out_at(void *ctx, const struct wf_node_key *key)
     for (const struct server *v = l->sim->servers; v < l->sim->servers + l->sim->n_servers; v++)
         if (v->removed_at != 0 && v->removed_at <= sim_state_applied(l) &&
             strcmp(v->name, key->name) == 0)
-            return v->removed_ms;
+            return is_dated_ahead(l, key) ? 0 : v->removed_ms;
     return 0;
 }
 
