@@ -235,10 +235,14 @@ void wf_user_put(struct wf_op *op, const Wf__User *u)
                                     op->display, u->name, role, wf_shifts_without(op, u->name)));
 }
 
-static bool other_admins(struct wf_op *op, const char *name)
+// An admin whose revocation reaches into the future does not count: no certificate lets them in.
+bool wf_other_admins(struct wf_op *op, const char *name)
 {
-    return wf_db_int(&op->s->db, 0, "SELECT count(*) FROM users WHERE role = 4 AND name <> ?", "s",
-                     name) > 0;
+    return wf_db_int(&op->s->db, 0,
+                     "SELECT count(*) FROM users u WHERE role = 4 AND name <> ? AND NOT EXISTS"
+                     " (SELECT 1 FROM revoked r WHERE r.serial = '' AND r.kind = u.kind"
+                     " AND r.name = u.name AND r.at > ?)",
+                     "si", name, op->time) > 0;
 }
 
 static bool keeps_an_admin(struct wf_op *op, const char *name, int new_role)
@@ -246,7 +250,7 @@ static bool keeps_an_admin(struct wf_op *op, const char *name, int new_role)
     struct wf_user_row old;
 
     if (new_role == WF__ROLE__ADMIN || !wf_user_find(&op->s->db, name, &old) ||
-        old.role != WF__ROLE__ADMIN || other_admins(op, name))
+        old.role != WF__ROLE__ADMIN || wf_other_admins(op, name))
         return true;
     return wf_refuse(op, WF_FAILED_PRECONDITION, WF_WHY_LAST_ADMIN,
                      "%s is the last admin: make somebody else admin first", name);

@@ -41,6 +41,9 @@ int wf_role_to_hold(const struct wf_op *op, int incident_role);
 // (op->by_admin and op->display), so call it last, when the caller has no right of their own.
 bool wf_as_admin(struct wf_op *op);
 
+// True if somebody else than that user can administer the cluster.
+bool wf_other_admins(struct wf_op *op, const char *name);
+
 // True if that user may hold a role of an incident.
 bool wf_may_hold(struct wf_op *op, const char *name, int incident_role);
 

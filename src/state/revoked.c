@@ -181,15 +181,32 @@ static wf_unix_ms reach(struct wf_op *op, const Wf__RevokeCertificateRequest *r)
 {
     struct wf_db *db = &op->s->db;
 
-    if (r->time_is_right) {
-        wf_marks_drop(db, WF_MARK_LATEST, "");
+    if (r->time_is_right)
         return op->time;
-    }
     return wf_db_int(db, op->time,
                      "SELECT max(?, ?, ifnull(max(at), 0)) FROM revoked"
                      " WHERE serial = '' AND kind = ? AND name = ?",
                      "iiis", op->time, wf_mark(db, WF_MARK_LATEST, "", ""), (int64_t)r->kind,
                      r->name);
+}
+
+// A revocation that reaches into the future also hits new certificates, and only an admin can end
+// it. The caller must not count on another one: that may be the thief (decision 0140).
+static bool leaves_an_admin(struct wf_op *op, const Wf__RevokeCertificateRequest *r)
+{
+    struct wf_user_row user;
+    char until[WF_RFC3339_SIZE];
+    wf_unix_ms at = reach(op, r);
+
+    if (at <= op->time || !wf_user_find(&op->s->db, r->name, &user) || user.kind != (int)r->kind ||
+        user.role != WF__ROLE__ADMIN ||
+        (strcmp(r->name, op->actor->name) != 0 && wf_other_admins(op, r->name)))
+        return true;
+    return wf_refuse(op, WF_FAILED_PRECONDITION, WF_WHY_LAST_ADMIN,
+                     "nothing was revoked: the cluster's time was once %s, so admin %s could have "
+                     "no new certificate until then. If the nodes' clocks are right now, add "
+                     "--time-is-right; if not, set them first",
+                     wf_rfc3339(at, until), r->name);
 }
 
 // The list keeps only the last revocation of a name. wf_state_shut_out_at() needs each.
@@ -214,6 +231,8 @@ static void put(struct wf_op *op, const char *serial, const Wf__RevokeCertificat
     struct wf_db *db = &op->s->db;
     wf_unix_ms at = serial[0] != '\0' ? op->time : reach(op, r);
 
+    if (serial[0] == '\0' && r->time_is_right)
+        wf_marks_drop(db, WF_MARK_LATEST, "");
     // REPLACE is for a second revocation of all certificates of a name.
     wf_db_run(db,
               "INSERT OR REPLACE INTO revoked"
@@ -234,7 +253,7 @@ void wf_certificate_revoke(struct wf_op *op, const Wf__RevokeCertificateRequest 
 
     need_subject(op, r);
     wf_need_line(op, "reason", r->reason, 0, WF_TITLE_MAX);
-    if (!wf_fits(op))
+    if (!wf_fits(op) || (serial[0] == '\0' && !leaves_an_admin(op, r)))
         return;
     op->response = &answer->base;
     answer->certificate = find(op, serial, (int)r->kind, r->name);

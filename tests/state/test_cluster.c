@@ -89,6 +89,32 @@ static void an_admin_ends_a_revocation_that_was_ahead(void **state)
     world_close(&w);
 }
 
+static void a_revocation_that_reaches_ahead_leaves_an_admin(void **state)
+{
+    struct world w;
+    Wf__RevokeCertificateRequest r = WF__REVOKE_CERTIFICATE_REQUEST__INIT;
+
+    (void)state;
+    r.kind = WF__ACTOR_KIND__USER;
+    r.name = "ada";
+    world_open(&w);
+    world_pass(&w, AHEAD_S);
+    assert_int_equal(world_tick(&w), WF_OK);
+    set_back(&w);
+    assert_int_equal(world_do(&w, "ada", &r.base), WF_FAILED_PRECONDITION);
+    refused(&w, "LAST_ADMIN", "--time-is-right; if not, set them first");
+    // The other admin may be the thief's.
+    assert_int_equal(set_user(&w, "ada", "sam", WF__ACTOR_KIND__USER, WF__ROLE__ADMIN), WF_OK);
+    assert_int_equal(world_do(&w, "ada", &r.base), WF_FAILED_PRECONDITION);
+    assert_int_equal(wf_db_int(&w.s->db, 0, "SELECT count(*) FROM revoked", ""), 0);
+    // He can be revoked, and is then no admin to leave the cluster to.
+    assert_true(revoke_all(&w, "sam", false) > w.now);
+    set_user(&w, "ada", "ada", WF__ACTOR_KIND__USER, WF__ROLE__VIEWER);
+    refused(&w, "LAST_ADMIN", "ada is the last admin");
+    assert_true(revoke_all(&w, "ada", true) == w.now);
+    world_close(&w);
+}
+
 static void who_had_written_too_much_waits_no_longer_for_it(void **state)
 {
     struct world w;
@@ -195,6 +221,7 @@ int main(void)
     const struct CMUnitTest tests[] = {
         cmocka_unit_test(what_was_to_come_keeps_the_time_it_had_left),
         cmocka_unit_test(a_time_that_is_behind_brings_no_certificate_back),
+        cmocka_unit_test(a_revocation_that_reaches_ahead_leaves_an_admin),
         cmocka_unit_test(an_admin_ends_a_revocation_that_was_ahead),
         cmocka_unit_test(who_had_written_too_much_waits_no_longer_for_it),
         cmocka_unit_test(a_token_is_shortened_once),
