@@ -11,6 +11,8 @@
 // How long a clock counts after it was last heard. By then the monotonic clocks have drifted apart
 // by about a second.
 enum { KEPT_MS = 30 * 60 * 1000 };
+// A clock that was not heard for so long may have been set since. It is told twice a second.
+enum { FRESH_MS = 3000 };
 
 static wf_unix_ms own(const struct wf_node *n)
 {
@@ -49,22 +51,23 @@ void clock_heard(struct wf_node *n, struct peer_clock *from, const struct wf_msg
 
 // --- the cluster's time --------------------------------------------------------------------------
 
-// Returns what a voter's clock shows now. Returns false if it is not known.
-static bool clock_of(const struct wf_node *n, uint64_t id, struct wf_clock_bounds *out)
+// Returns what a voter's clock shows now. Returns false if it was not heard within that time.
+static bool clock_of(const struct wf_node *n, uint64_t id, int64_t within_ms,
+                     struct wf_clock_bounds *out)
 {
     const struct peer_clock *p = peer_clock(n, id);
     int64_t now = (int64_t)node_now_ms(n);
 
     if (id == n->opts.id)
         *out = (struct wf_clock_bounds){own(n), own(n)};
-    else if (p && p->measured_ms != 0 && now - (int64_t)p->measured_ms < KEPT_MS)
+    else if (p && p->measured_ms != 0 && now - (int64_t)p->measured_ms < within_ms)
         *out = (struct wf_clock_bounds){p->bounds.least + now, p->bounds.most + now};
     else
         return false;
     return true;
 }
 
-static struct wf_clock_bounds bounds(const struct wf_node *n)
+static struct wf_clock_bounds bounds_within(const struct wf_node *n, int64_t ms)
 {
     const struct raft_configuration *c = wf_raft_configuration(node_raft(n));
     struct wf_clock_bounds clocks[WF_MEMBERS_MAX];
@@ -75,9 +78,14 @@ static struct wf_clock_bounds bounds(const struct wf_node *n)
             continue;
         voters++;
         known +=
-            clock_of(n, c->servers[i].id, &clocks[known]) && clocks[known].most >= WF_CLOCK_SET;
+            clock_of(n, c->servers[i].id, ms, &clocks[known]) && clocks[known].most >= WF_CLOCK_SET;
     }
     return wf_clock_majority(clocks, known, voters);
+}
+
+static struct wf_clock_bounds bounds(const struct wf_node *n)
+{
+    return bounds_within(n, KEPT_MS);
 }
 
 wf_unix_ms clock_last(const struct wf_node *n)
@@ -122,11 +130,21 @@ bool wf_node_knows_time(const struct wf_node *n)
     return bounds(n).least != INT64_MIN;
 }
 
+wf_unix_ms wf_node_other_time(const struct wf_node *n)
+{
+    wf_unix_ms now = clock_now(n), t = own(n), least = now;
+
+    // Our clock alone must not bring an expired certificate back.
+    if (n->clock->agreed != 0 && n->clock->agreed + (int64_t)node_now_ms(n) < now)
+        least = n->clock->agreed + (int64_t)node_now_ms(n);
+    return wf_clock_hold(bounds_within(n, FRESH_MS), t > least ? t : least);
+}
+
 bool clock_known(const struct wf_node *n, uint64_t id)
 {
     struct wf_clock_bounds theirs;
 
-    return wf_node_knows_time(n) && clock_of(n, id, &theirs);
+    return wf_node_knows_time(n) && clock_of(n, id, KEPT_MS, &theirs);
 }
 
 bool clock_off(const struct wf_node *n, uint64_t id, int64_t *by_ms)
@@ -137,7 +155,7 @@ bool clock_off(const struct wf_node *n, uint64_t id, int64_t *by_ms)
     *by_ms = 0;
     if (!wf_node_knows_time(n)) // the time is only that of the last entry
         return false;
-    *by_ms = clock_of(n, id, &theirs) ? wf_clock_hold(theirs, now) - now : 0;
+    *by_ms = clock_of(n, id, KEPT_MS, &theirs) ? wf_clock_hold(theirs, now) - now : 0;
     return *by_ms > WF_CLOCK_SKEW_MS || *by_ms < -WF_CLOCK_SKEW_MS;
 }
 
@@ -186,6 +204,9 @@ void clock_tick(struct wf_node *n)
     if (n->clock->newest != 0 || bounds(n).least != INT64_MIN)
         n->clock->base = clock_now(n) - (int64_t)node_now_ms(n);
     off = clock_off(n, n->opts.id, &by);
+    if (!off && wf_node_knows_time(n) &&
+        (n->clock->agreed == 0 || n->clock->base < n->clock->agreed))
+        n->clock->agreed = n->clock->base;
     if (off == n->clock->is_off)
         return;
     n->clock->is_off = off;

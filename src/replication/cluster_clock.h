@@ -11,6 +11,7 @@ struct wf_node;
 struct cluster_clock {
     // The cluster's time at the moment when our monotonic clock was 0; 0: not known yet.
     int64_t base;
+    int64_t agreed;    // the least base with which this machine's clock has agreed; 0: none
     wf_unix_ms newest; // time of the last entry that libraft has handed out, applied or not
     bool is_off;       // this machine's clock is wrong
 };

@@ -181,6 +181,9 @@ wf_unix_ms wf_node_time(const struct wf_node *node);
 // Returns false if too few clocks are known. wf_node_time() then only continues the time of the
 // log, which may be hours old.
 bool wf_node_knows_time(const struct wf_node *node);
+// Returns what the time may be instead, if the clocks that are silent have been set since they were
+// heard: this machine's, as far as the clocks that are heard now allow it (decision 0140).
+wf_unix_ms wf_node_other_time(const struct wf_node *node);
 
 void wf_node_status(const struct wf_node *node, struct wf_node_status *out);
 // Returns "leader", "follower", "candidate" or "starting"; "fenced" if the node does not serve, in

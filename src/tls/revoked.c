@@ -21,6 +21,7 @@ struct wf_revoked {
     unsigned n_refused;
     _Atomic uint64_t version;
     _Atomic wf_unix_ms time;
+    _Atomic int64_t doubt_ms;
 };
 
 struct wf_revoked *wf_revoked_new(void)
@@ -195,14 +196,27 @@ void wf_revoked_set_time(struct wf_revoked *r, wf_unix_ms now)
         atomic_fetch_add(&r->version, 1);
 }
 
-wf_unix_ms wf_revoked_time(const struct wf_revoked *r)
+void wf_revoked_set_doubt(struct wf_revoked *r, int64_t ms)
 {
-    wf_unix_ms now = r ? atomic_load_explicit(&r->time, memory_order_relaxed) : 0;
-    return now != 0 ? now : wf_clock_unix_ms();
+    if (ms >= -WF_CLOCK_SKEW_MS && ms <= WF_CLOCK_SKEW_MS)
+        ms = 0;
+    if (atomic_exchange(&r->doubt_ms, ms) > 0 && ms <= 0)
+        atomic_fetch_add(&r->version, 1); // a link that it let in may be dated ahead after all
 }
 
-bool wf_revoked_misses(const struct wf_revoked *r, const X509 *cert)
+wf_unix_ms wf_revoked_time(const struct wf_revoked *r, bool node_link)
 {
-    wf_unix_ms now = atomic_load_explicit(&r->time, memory_order_relaxed);
-    return now != 0 && wf_certificate_time(X509_get0_notBefore(cert)) > now + WF_CLOCK_SKEW_MS;
+    wf_unix_ms now = r ? atomic_load_explicit(&r->time, memory_order_relaxed) : 0;
+    if (now == 0)
+        return wf_clock_unix_ms();
+    int64_t doubt = node_link ? atomic_load(&r->doubt_ms) : 0;
+    return doubt < 0 ? now + doubt : now;
+}
+
+bool wf_revoked_misses(const struct wf_revoked *r, const X509 *cert, bool node_link)
+{
+    wf_unix_ms now = r ? atomic_load_explicit(&r->time, memory_order_relaxed) : 0;
+    int64_t doubt = now != 0 && node_link ? atomic_load(&r->doubt_ms) : 0;
+    wf_unix_ms latest = now + (doubt > 0 ? doubt : 0) + WF_CLOCK_SKEW_MS;
+    return now != 0 && wf_certificate_time(X509_get0_notBefore(cert)) > latest;
 }

@@ -59,11 +59,14 @@ bool wf_revoked_has_node(struct wf_revoked *r, const char *name, wf_unix_ms *unt
 
 // Sets the cluster's time. Call this regularly. 0, the initial value: not known.
 void wf_revoked_set_time(struct wf_revoked *r, wf_unix_ms now);
+// Says by how much the true time may be later (or, if negative, earlier) than the cluster's. Only
+// links between nodes get the benefit of that doubt: they bring the clocks that end it.
+void wf_revoked_set_doubt(struct wf_revoked *r, int64_t ms);
 // Returns the time that decides whether a certificate has expired: the cluster's time, or this
 // machine's while the cluster's is not known. r may be NULL: a client has only its own clock.
-wf_unix_ms wf_revoked_time(const struct wf_revoked *r);
+wf_unix_ms wf_revoked_time(const struct wf_revoked *r, bool node_link);
 // Returns true if the certificate's "not before" is so far in the future that a revocation of all
-// certificates of its name would miss it. Returns false while the time is not known.
-bool wf_revoked_misses(const struct wf_revoked *r, const X509 *cert);
+// certificates of its name would miss it. Returns false while the time is not known, or r is NULL.
+bool wf_revoked_misses(const struct wf_revoked *r, const X509 *cert, bool node_link);
 
 #endif

@@ -334,20 +334,19 @@ static bool is_revoked(const struct wf_session *s, const X509 *leaf, const struc
     return list && wf_revoked_has(list, leaf, id);
 }
 
-static bool is_dated_ahead(const struct wf_session *s, const X509 *leaf)
+static bool must_be_node(const struct wf_session *s)
 {
-    const struct wf_revoked *list = wf_tls_revoked(s->tls);
-    return list && wf_revoked_misses(list, leaf);
+    return s->server ? s->alpn >= 0 && s->alpns[s->alpn].needs_node : s->expect_node;
+}
+
+static bool is_node_link(const struct wf_session *s)
+{
+    return must_be_node(s) || s->expect.kind == WF_ID_NODE;
 }
 
 static wf_unix_ms now_of(const struct wf_session *s)
 {
-    return wf_revoked_time(wf_tls_revoked(s->tls));
-}
-
-static bool must_be_node(const struct wf_session *s)
-{
-    return s->server ? s->alpn >= 0 && s->alpns[s->alpn].needs_node : s->expect_node;
+    return wf_revoked_time(wf_tls_revoked(s->tls), is_node_link(s));
 }
 
 // Notes the identity in a refused certificate, but only if it is of our cluster: the same name in
@@ -382,11 +381,12 @@ static bool acceptable(struct wf_session *s, X509 *leaf, struct wf_identity *id)
     } else if (is_revoked(s, leaf, id)) {
         wf_fail_reason(&s->refusal, WF_UNAUTHENTICATED, WF_WHY_CERTIFICATE_REVOKED,
                        "the certificate for %s was revoked: it needs a new one", is);
-    } else if (is_dated_ahead(s, leaf)) {
-        wf_fail_reason(&s->refusal, WF_UNAUTHENTICATED, WF_WHY_CERTIFICATE_NOT_YET_VALID,
-                       "the certificate for %s is dated ahead of the cluster's time: set the clock "
-                       "of the machine where it was made, and make it anew",
-                       is);
+    } else if (wf_revoked_misses(wf_tls_revoked(s->tls), leaf, is_node_link(s))) {
+        wf_fail_reason(
+            &s->refusal, WF_UNAUTHENTICATED, WF_WHY_CERTIFICATE_NOT_YET_VALID,
+            "the certificate for %s is dated ahead of the cluster's time: set the nodes' "
+            "clocks, or that of the machine where it was made and make it anew",
+            is);
     }
     if (s->refusal.code != WF_OK)
         note_refused(s, id);
@@ -468,7 +468,8 @@ bool wf_session_review(struct wf_session *s)
 {
     X509 *leaf = s->handshaken ? SSL_get0_peer_certificate(s->ssl) : NULL;
     if (leaf && s->peer.kind != WF_ID_REVOKED &&
-        (is_revoked(s, leaf, &s->peer) || is_dated_ahead(s, leaf) || has_ended(s)))
+        (is_revoked(s, leaf, &s->peer) ||
+         wf_revoked_misses(wf_tls_revoked(s->tls), leaf, is_node_link(s)) || has_ended(s)))
         s->peer.kind = WF_ID_REVOKED;
     return s->peer.kind == WF_ID_REVOKED;
 }

@@ -157,7 +157,7 @@ static bool is_valid(const struct wf_tls *t, const struct signing *s, STACK_OF(X
     X509_STORE *store = SSL_CTX_get_cert_store(SSL_get_SSL_CTX(s->ssl));
     bool good = x && X509_STORE_CTX_init(x, store, sk_X509_value(all, 0), all) == 1;
     if (good) {
-        X509_STORE_CTX_set_time(x, 0, (time_t)(wf_revoked_time(wf_tls_revoked(t)) / 1000));
+        X509_STORE_CTX_set_time(x, 0, (time_t)(wf_revoked_time(wf_tls_revoked(t), false) / 1000));
         good = X509_verify_cert(x) == 1;
     }
     X509_STORE_CTX_free(x);

@@ -44,6 +44,10 @@ class Clocked(Cluster):
         return pb.decode(self.nodes[2].client.call(
             watchfire.INCIDENTS + "GetIncident", request, 5)).message(1).str(11)
 
+    def times_wrong(self, node):
+        with open(node.log) as file:
+            return file.read().count("this machine's clock is wrong")
+
     def told_of(self, node):
         """The others say that its clock alone is wrong."""
         status = pb.decode(self.nodes[2].client.call(watchfire.CLUSTER + "GetClusterStatus", b"", 5))
@@ -99,4 +103,19 @@ with Clocked() as c:
     c.wait()
     wait_for("a write", c.try_to_write)
     c.settle()
+
+    for wrong in (-3600, 4000 * 86400):  # every certificate is dated ahead, or has expired
+        step("two clocks are off by %d s, and one machine comes back mended: the third lets it in" % wrong)
+        c.set_clock(second, 0)
+        said = c.times_wrong(right)
+        c.set_clock(first, wrong)
+        c.set_clock(second, wrong)
+        wait_for("the third to take their time", lambda: c.times_wrong(right) > said)
+        first.stop()
+        second.stop()
+        c.start_node(first)
+        wait_for("a write", c.try_to_write)
+        c.start_node(second)
+        c.wait()
+        c.settle()
 print("ok")

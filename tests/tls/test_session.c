@@ -251,6 +251,7 @@ static void a_certificate_dated_ahead_of_the_clusters_time_is_refused(void **sta
     free_pair(&good);
 
     wf_revoked_set_time(list, now);
+    wf_revoked_set_doubt(list, minute); // users gain nothing by it
     struct pair ahead = new_pair_of(t, "ca", "early", NULL, "h2", NULL);
     shake(&ahead, 1000);
     assert_false(ahead.server_done);
@@ -421,6 +422,7 @@ static void a_certificate_ends_by_the_clusters_time(void **state)
     uint64_t version = wf_revoked_version(list);
     wf_revoked_set_time(list, now + two_hours);
     assert_true(wf_revoked_version(list) > version); // a better clock: all are looked at again
+    wf_revoked_set_doubt(list, -two_hours);          // users gain nothing by it
     struct pair resumed = resume(&open, "h2");
     assert_string_equal(resumed.server_err.reason, "CERTIFICATE_EXPIRED");
     free_pair(&resumed);
