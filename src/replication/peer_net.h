@@ -63,8 +63,7 @@ struct wf_peer_net {
     // all else until the next one: the peer judges our messages by it (sources.c).
     int (*send)(void *ctx, uint64_t to, const struct wf_msg *msg);
 
-    // Returns the certificate with which the present message came. Call this only inside on_message, and
-    // not for STATUS, MEMBERS or REMOVED.
+    // Returns the certificate with which the present message came. Call this only inside on_message.
     const struct wf_node_key *(*speaker)(void *ctx);
 
     // Writes what waits to the links now, not at the end of the loop's turn. May be NULL.

@@ -201,7 +201,7 @@ static int on_copy(struct in *twin, struct wf_bytes message)
 static void deliver(struct in *in, const struct wf_msg *msg)
 {
     struct net *n = in->net;
-    n->speaker = in;
+    n->speaker = &in->key;
     n->events->on_message(n->events->ctx, in->id, msg);
     n->speaker = NULL;
 }

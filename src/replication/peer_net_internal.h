@@ -98,8 +98,8 @@ struct net {
     const struct wf_peer_net_events *events;
     struct net_peer *peers[WF_MEMBERS_MAX];
     unsigned n_peers;
-    LIST_HEAD(, in) ins;      // newest first
-    const struct in *speaker; // while its message is handed on
+    LIST_HEAD(, in) ins;               // newest first
+    const struct wf_node_key *speaker; // while its message is handed on
     bool started, stopping;
     struct wf_timer stopped;
     void (*done)(void *arg);

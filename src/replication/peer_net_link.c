@@ -181,7 +181,7 @@ static int net_send(void *ctx, uint64_t to, const struct wf_msg *msg)
 static const struct wf_node_key *net_speaker(void *ctx)
 {
     WF_ASSERT(net_of(ctx)->speaker);
-    return &net_of(ctx)->speaker->key;
+    return net_of(ctx)->speaker;
 }
 
 static void net_push(void *ctx)

@@ -99,10 +99,16 @@ static int on_word(struct net_peer *p, struct wf_bytes message)
     int rc = wf_msg_decode(&msg, message, NULL);
     if (rc != WF_OK)
         return rc;
+    struct wf_node_key key = {0};
+    strcpy(key.name, p->is.name);
+    if (p->link->ops->key)
+        p->link->ops->key(p->link, &key);
+    n->speaker = &key;
     if (net_is_word(msg.kind))
         n->events->on_message(n->events->ctx, p->is.id, &msg);
     else
         rc = WF_INVALID_ARGUMENT;
+    n->speaker = NULL;
     wf_msg_free(&msg);
     return rc;
 }

@@ -94,6 +94,34 @@ static void publish(struct wf_node *n)
     peers_tell_status(n);
 }
 
+// Notes that the sender of the present message is believed. Returns true if the list has changed.
+static bool believe_speaker(struct wf_node *n)
+{
+    const struct wf_node_key *key = n->net->speaker(n->net->ctx);
+    struct sources *own = &n->peers->sources;
+    wf_unix_ms now = clock_latest(n), before = wf_source_time(&own->list, key);
+    wf_unix_ms first = now - (wf_unix_ms)(node_now_ms(n) - own->first_ms);
+    wf_unix_ms said = MAX(MAX(now - timeouts(n, LATE), first), 1);
+    bool is_due =
+        before == 0 || before + timeouts(n, 1) / 2 < first || said - before >= timeouts(n, RENEW);
+
+    return is_due && wf_source_note(&own->list, key, said);
+}
+
+// Takes over one time from the sender's list. That is a word like any other, so it counts only where
+// words do. Returns true if the list has changed.
+static bool adopt(struct wf_node *n, const struct wf_source *s)
+{
+    struct sources *own = &n->peers->sources;
+
+    if (!n->peers->listens || own->met_ms != n->peers->met_ms || node_leader(n) == 0 ||
+        s->at <= wf_source_time(&own->list, &s->key))
+        return false;
+    (void)believe_speaker(n);
+    (void)wf_source_note(&own->list, &s->key, s->at);
+    return true;
+}
+
 // --- the lists of others -------------------------------------------------------------------------
 
 // Returns how far the clock of any member is ahead. Its times are late by so much, also where others
@@ -139,7 +167,7 @@ static const struct wf_source *culprit(struct wf_node *n, const struct wf_source
     }
     for (const struct wf_source *s = l->all; s < l->all + l->n && explained; s++)
         if (excess(n, &s->key, s->at) > 0)
-            changed |= wf_source_note(&n->peers->sources.list, &s->key, s->at);
+            changed |= adopt(n, s);
     if (changed)
         publish(n);
     return NULL;
@@ -178,7 +206,7 @@ static void share_leader(struct wf_node *n, const struct peer *p)
     for (const struct wf_source *s = theirs->all; s < theirs->all + theirs->n; s++)
         if (strcmp(s->key.name, peer_name(n, node_leader(n))) == 0 && s->at > clock_latest(n) &&
             s->at - clock_latest(n) <= p->sources.ahead_ms)
-            changed |= wf_source_note(&n->peers->sources.list, &s->key, s->at);
+            changed |= adopt(n, s);
     if (changed)
         publish(n);
 }
@@ -300,16 +328,12 @@ static bool is_word(const struct wf_node *n, uint64_t from, const struct wf_msg 
     }
 }
 
-// Stores that the key is believed now. Returns true if the list has changed.
-static bool note(struct wf_node *n, struct peer *p, const struct wf_node_key *key)
+// Returns true if the list has changed.
+static bool note(struct wf_node *n, struct peer *p)
 {
+    const struct wf_node_key *key = n->net->speaker(n->net->ctx);
     struct sources *own = &n->peers->sources;
-    wf_unix_ms now = clock_latest(n), before = wf_source_time(&own->list, key);
-    wf_unix_ms first = now - (wf_unix_ms)(node_now_ms(n) - own->first_ms);
-    wf_unix_ms said = MAX(MAX(now - timeouts(n, LATE), first), 1);
-    bool is_due =
-        before == 0 || before + timeouts(n, 1) / 2 < first || said - before >= timeouts(n, RENEW);
-    bool changed = is_due && wf_source_note(&own->list, key, said);
+    bool changed = believe_speaker(n);
 
     if (changed || !p->sources.inherited) // with a new key, what it says of its old one counts
         changed |= wf_source_inherit(&own->list, key, &p->sources.list);
@@ -342,7 +366,7 @@ bool sources_heed(struct wf_node *n, struct peer *p, const struct wf_msg *m)
         judge(n, p); // we may have applied more since its status came
     if (p->sources.misled)
         return false;
-    if (note(n, p, n->net->speaker(n->net->ctx)))
+    if (note(n, p))
         publish(n);
     return true;
 }

@@ -93,20 +93,6 @@ void wf_spooled_vouch(const Wf__SpoolCommand *c, struct wf_spool_giver giver, wf
     }
 }
 
-// False if one of its givers may have been ousted by an entry that the taker did not know.
-static bool is_trusted(struct wf_db *db, const Wf__SpoolItem *item)
-{
-    bool trusted = true;
-
-    if (wf_spooled_is_own(item))
-        return true;
-    sqlite3_stmt *q = wf_db_query(db, "SELECT name FROM marks WHERE kind = ? AND n > ?", "ii",
-                                  (int64_t)WF_MARK_OUSTED, (int64_t)item->good_at);
-    while (wf_db_next(db, q))
-        trusted &= (bits_of(wf_db_text(q, 0)) & ~item->givers) != 0;
-    return trusted;
-}
-
 void wf_spooled_oust(struct wf_op *op, const char *name_or_serial)
 {
     wf_mark_set(&op->s->db, WF_MARK_OUSTED, name_or_serial, "", (int64_t)op->s->meta.applied);
@@ -286,6 +272,30 @@ static const char *alarm_of(struct wf_op *op, const Wf__Command *c)
             op->arena, "Heartbeat %s reports a failure",
             wf_signal_line(op->arena, c->intake->items[0]->signal->key, WF_USER_NAME_MAX));
     return s ? wf_signal_fit(op->arena, s)->summary : NULL;
+}
+
+// False if the item was passed on to a node that did not know of an ousting, and either a giver may be the
+// one who was ousted, or the item can keep somebody from being woken. Whoever was ousted may have misled the
+// giver.
+static bool is_trusted(struct wf_op *op)
+{
+    const Wf__SpoolItem *item = op->spooled;
+    struct wf_db *db = &op->s->db;
+    bool trusted = true, missed = false;
+
+    if (wf_spooled_is_own(item))
+        return true;
+    sqlite3_stmt *q = wf_db_query(db, "SELECT name FROM marks WHERE kind = ? AND n > ?", "ii",
+                                  (int64_t)WF_MARK_OUSTED, (int64_t)item->good_at);
+    while (wf_db_next(db, q)) {
+        missed = true;
+        trusted &= (bits_of(wf_db_text(q, 0)) & ~item->givers) != 0;
+    }
+    if (!missed || !trusted)
+        return trusted;
+    const Wf__Command *c = item->page ? NULL : command_of(op);
+
+    return c && (c->request_case == WF__COMMAND__REQUEST_DISTRESS || alarm_of(op, c));
 }
 
 static bool is_lost(struct wf_op *op, const char *what, uint64_t number)
@@ -470,7 +480,7 @@ static const Wf__Result *merge(struct wf_op *op, Wf__SpoolItem item)
     item.alert = item.alert < 10 * WF_PROVISIONAL ? item.alert : 0;
     op->spooled = &item;
     wf_covers_after_item(op);
-    bool trusted = is_trusted(db, &item);
+    bool trusted = is_trusted(op);
     if (trusted)
         wf_db_run(db, "REPLACE INTO spooled VALUES(?, ?, 0, 0)", "ii", (int64_t)item.id,
                   item.at_ms);

@@ -5,7 +5,8 @@
 // - An item counts once, however many nodes bring it.
 // - Its command is judged now, in its own caller's name. Steps and answers count from its own time.
 // - A node that is behind may have taken an item from one that was removed or revoked. Such an item
-//   does not count, but the copy of the node that made it still does.
+//   does not count, but the copy of the node that made it still does. Of what it has taken from others
+//   meanwhile, only that counts which wakes somebody.
 // - An old word does not undo a newer one: it resolves no alert that was repeated since, and opens
 //   none that was resolved since.
 // - A person who was told that a command is done is told if it does not count, and so are the owners.

@@ -68,13 +68,37 @@ static void nor_one_whose_serial_is_revoked(void **state)
     is_refused();
 }
 
+// gru may have forged ada's token into syd.
+static void nor_one_that_has_misled_the_giver(void **state)
+{
+    (void)state;
+    forge();
+    ok("ada", "revoke_certificate", "'kind':'ACTOR_KIND_NODE','name':'gru'");
+    is_refused();
+}
+
+static void an_alert_counts_although_another_node_was_revoked(void **state)
+{
+    (void)state;
+    nodes[SYD].dead = true;
+    nodes[IAD].behind = wf_state_applied(rig.w.s);
+    fire_at(FRA, "a");
+    run(2);
+    nodes[FRA].dead = true;
+    ok("ada", "revoke_certificate", "'kind':'ACTOR_KIND_NODE','name':'gru'");
+    ok("ada", "revoke_certificate", "'serial':'1234'");
+    heal();
+    run(90);
+    assert_int_equal(alert(1)->state, WF__ALERT_STATE__TRIGGERED);
+    while (next_message())
+        continue;
+}
+
 static void what_a_node_gave_before_it_was_left_behind_counts(void **state)
 {
     (void)state;
     forge();
     remove_syd(2);
-    ok("ada", "revoke_certificate", "'kind':'ACTOR_KIND_NODE','name':'gru'");
-    ok("ada", "revoke_certificate", "'serial':'1234'");
     heal();
     run(90);
     assert_int_equal(alert(1)->state, WF__ALERT_STATE__RESOLVED);
@@ -395,6 +419,8 @@ int main(void)
         CASE(a_removed_node_writes_nothing_through_one_that_is_behind),
         CASE(nor_does_a_revoked_one),
         CASE(nor_one_whose_serial_is_revoked),
+        CASE(nor_one_that_has_misled_the_giver),
+        CASE(an_alert_counts_although_another_node_was_revoked),
         CASE(what_a_node_gave_before_it_was_left_behind_counts),
         CASE(the_maker_of_a_refused_item_can_still_bring_it),
         CASE(a_forged_delivery_does_not_become_the_word_of_its_node),
