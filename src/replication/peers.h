@@ -35,6 +35,7 @@ struct peer_sources {
     bool inherited;      // our list has all of it
     bool misled;         // it has a key that was shut out before, or may have forgotten one
     bool proven;         // it has
+    bool forgetful;      // it has forgotten keys that it believed after one was shut out
     bool doubted;        // see struct wf_member_status
     uint64_t told_ms;    // when its last status came
     wf_unix_ms ahead_ms; // how far its clock was ahead of the cluster's time then
@@ -45,9 +46,8 @@ struct sources {
     struct wf_source_list list;
     struct wf_buf packed;
     uint64_t version;
-    uint64_t met_ms;   // peers.met_ms when first_ms was set
-    uint64_t first_ms; // when a member was first heeded since then
-    bool was_silent;   // that was not the first meeting of this process
+    uint64_t met_ms; // peers.met_ms when a member was last heeded
+    bool was_silent; // that was not the first meeting of this process
     struct wf_seldom accused;
 };
 

@@ -57,15 +57,14 @@ bool wf_source_note(struct wf_source_list *l, const struct wf_node_key *key, wf_
     return true;
 }
 
-bool wf_source_inherit(struct wf_source_list *l, const struct wf_node_key *key,
-                       const struct wf_source_list *theirs)
+bool wf_source_inherit(struct wf_source_list *l, const struct wf_source_list *theirs)
 {
     bool changed = theirs->forgotten > l->forgotten;
 
     if (changed)
         l->forgotten = theirs->forgotten;
     for (const struct wf_source *s = theirs->all; s < theirs->all + theirs->n; s++)
-        changed |= !is_same(&s->key, key) && wf_source_note(l, &s->key, s->at);
+        changed |= wf_source_note(l, &s->key, s->at);
     return changed;
 }
 

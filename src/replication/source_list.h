@@ -36,10 +36,8 @@ wf_unix_ms wf_source_horizon(const struct wf_source_list *l);
 
 // Raises the key's time to `at`. Returns true if the list has changed.
 bool wf_source_note(struct wf_source_list *l, const struct wf_node_key *key, wf_unix_ms at);
-// Takes over the list of the node with that key, except for what it says of that key itself. Returns true
-// if our list has changed.
-bool wf_source_inherit(struct wf_source_list *l, const struct wf_node_key *key,
-                       const struct wf_source_list *theirs);
+// Raises all times to those of the other list. Returns true if ours has changed.
+bool wf_source_inherit(struct wf_source_list *l, const struct wf_source_list *theirs);
 
 // u64 forgotten. Then for each source: u8 length and the name, u8 length and the serial, u64 issued, u64
 // time. All little-endian. An empty list has no bytes. out needs room for WF_SOURCE_LIST_BYTES.

@@ -17,8 +17,8 @@
 enum {
     // A key's time is stored again when it is so old.
     RENEW = 10,
-    // A message may have waited so long, in a line or while this process stood still. After a longer
-    // silence members must agree again before any is heeded (roll.c).
+    // Each word is dated back by so much. It may have waited in a line, or while this process stood still.
+    // Or a revocation of the leader's own key is committed, and the leader has yet to learn that.
     LATE = 10,
     // Until all have applied that a key is shut out, they may rightly take its word.
     GRACE = 1,
@@ -98,14 +98,11 @@ static void publish(struct wf_node *n)
 static bool believe_speaker(struct wf_node *n)
 {
     const struct wf_node_key *key = n->net->speaker(n->net->ctx);
-    struct sources *own = &n->peers->sources;
-    wf_unix_ms now = clock_latest(n), before = wf_source_time(&own->list, key);
-    wf_unix_ms first = now - (wf_unix_ms)(node_now_ms(n) - own->first_ms);
-    wf_unix_ms said = MAX(MAX(now - timeouts(n, LATE), first), 1);
-    bool is_due =
-        before == 0 || before + timeouts(n, 1) / 2 < first || said - before >= timeouts(n, RENEW);
+    struct wf_source_list *own = &n->peers->sources.list;
+    wf_unix_ms before = wf_source_time(own, key),
+               said = MAX(clock_latest(n) - timeouts(n, LATE), 1);
 
-    return is_due && wf_source_note(&own->list, key, said);
+    return (before == 0 || said - before >= timeouts(n, RENEW)) && wf_source_note(own, key, said);
 }
 
 // Takes over one time from the sender's list. That is a word like any other, so it counts only where
@@ -173,6 +170,18 @@ static const struct wf_source *culprit(struct wf_node *n, const struct wf_source
     return NULL;
 }
 
+// Returns true if most voters have forgotten much more than we have: we were away for long. Those who
+// were misled are never so many.
+static bool have_most_forgotten(const struct wf_node *n)
+{
+    const struct raft *r = node_raft(n);
+    unsigned voters = 0;
+
+    for (const struct peer *p = n->peers->all; p < n->peers->all + n->peers->n; p++)
+        voters += p->member && p->sources.forgetful && wf_raft_role(r, p->id) == RAFT_VOTER;
+    return voters > wf_configuration_voters(wf_raft_configuration(r)) / 2;
+}
+
 static void judge(struct wf_node *n, struct peer *p)
 {
     struct peer_sources *s = &p->sources;
@@ -182,9 +191,9 @@ static void judge(struct wf_node *n, struct peer *p)
         return; // the state cannot be asked; the last verdict stands
     const struct wf_source *by = culprit(n, &s->list);
 
-    // What it has forgotten is no proof: we may be the ones who were away for years.
     s->proven = by != NULL;
-    s->misled = s->proven || excess(n, NULL, s->list.forgotten) > 0;
+    s->forgetful = excess(n, NULL, s->list.forgotten) > 0;
+    s->misled = s->proven || (s->forgetful && !have_most_forgotten(n));
     if (s->misled && wf_seldom(&s->warned, node_now_ms(n), &before))
         wf_log(
             WF_LOG_ERROR,
@@ -192,23 +201,6 @@ static void judge(struct wf_node *n, struct peer *p)
             "more. Replace it: see \"A member that was misled\" in docs/operations.md",
             "member", peer_name(n, p->id), "by", by ? by->key.name : "one of too many keys",
             "serial", by ? by->key.serial : "", NULL);
-}
-
-// A clock that is ahead gives times that lie after the next removal. They tell against nobody if all
-// have them by then. Most get around through the leader, but not those of its own key.
-static void share_leader(struct wf_node *n, const struct peer *p)
-{
-    const struct wf_source_list *theirs = &p->sources.list;
-    bool changed = false;
-
-    if (node_leader(n) == 0 || node_leader(n) == p->id || node_leads(n))
-        return;
-    for (const struct wf_source *s = theirs->all; s < theirs->all + theirs->n; s++)
-        if (strcmp(s->key.name, peer_name(n, node_leader(n))) == 0 && s->at > clock_latest(n) &&
-            s->at - clock_latest(n) <= p->sources.ahead_ms)
-            changed |= adopt(n, s);
-    if (changed)
-        publish(n);
 }
 
 // One member's word is not enough: it may be the machine itself.
@@ -255,8 +247,6 @@ bool sources_heard(struct wf_node *n, struct peer *p, const struct wf_msg_status
     }
     if (s->known)
         judge(n, p);
-    if (s->known && !s->misled)
-        share_leader(n, p);
     if (m->misled && !s->misled)
         hear_verdict(n, p);
     // Nothing is answered twice: two nodes that cannot read each other's list would never stop.
@@ -328,19 +318,6 @@ static bool is_word(const struct wf_node *n, uint64_t from, const struct wf_msg 
     }
 }
 
-// Returns true if the list has changed.
-static bool note(struct wf_node *n, struct peer *p)
-{
-    const struct wf_node_key *key = n->net->speaker(n->net->ctx);
-    struct sources *own = &n->peers->sources;
-    bool changed = believe_speaker(n);
-
-    if (changed || !p->sources.inherited) // with a new key, what it says of its old one counts
-        changed |= wf_source_inherit(&own->list, key, &p->sources.list);
-    p->sources.inherited = true;
-    return changed;
-}
-
 bool sources_heed(struct wf_node *n, struct peer *p, const struct wf_msg *m)
 {
     struct sources *own = &n->peers->sources;
@@ -354,7 +331,6 @@ bool sources_heed(struct wf_node *n, struct peer *p, const struct wf_msg *m)
     if (own->met_ms != n->peers->met_ms) {
         own->was_silent = own->met_ms != 0;
         own->met_ms = n->peers->met_ms;
-        own->first_ms = node_now_ms(n);
     }
     if (!p->sources.known)
         return false;
@@ -366,7 +342,12 @@ bool sources_heed(struct wf_node *n, struct peer *p, const struct wf_msg *m)
         judge(n, p); // we may have applied more since its status came
     if (p->sources.misled)
         return false;
-    if (note(n, p))
+    bool changed = believe_speaker(n);
+
+    if (!p->sources.inherited)
+        changed |= wf_source_inherit(&own->list, &p->sources.list);
+    p->sources.inherited = true;
+    if (changed)
         publish(n);
     return true;
 }

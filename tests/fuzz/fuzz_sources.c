@@ -30,10 +30,10 @@ int LLVMFuzzerTestOneInput(const uint8_t *data, size_t size)
     for (wf_unix_ms i = 1; i < WF_SOURCES_MAX - 2; i++)
         (void)wf_source_note(&ours, &(struct wf_node_key){"fra-1", "b2", i}, i);
     (void)wf_source_note(&ours, &sender, 100);
-    (void)wf_source_inherit(&ours, &sender, &theirs);
+    (void)wf_source_inherit(&ours, &theirs);
     WF_ASSERT(wf_source_time(&ours, &sender) >= 100 && ours.forgotten >= theirs.forgotten);
     for (const struct wf_source *s = theirs.all; s < theirs.all + theirs.n; s++)
-        WF_ASSERT(strcmp(s->key.name, sender.name) == 0 || wf_source_time(&ours, &s->key) >= s->at);
+        WF_ASSERT(wf_source_time(&ours, &s->key) >= s->at);
     check_bytes(&ours, NULL, 0);
     return 0;
 }

@@ -23,7 +23,7 @@ static void follow(struct wf_source_list *l, const struct wf_node_key *key, wf_u
                    const struct wf_source_list *theirs)
 {
     (void)wf_source_note(l, key, at);
-    (void)wf_source_inherit(l, key, theirs);
+    (void)wf_source_inherit(l, theirs);
 }
 
 static void a_time_only_grows_and_belongs_to_one_certificate(void **state)
@@ -58,7 +58,8 @@ static void a_full_list_forgets_its_oldest_key_but_not_the_time(void **state)
     assert_int_equal(wf_source_horizon(&l), 200 + WF_SOURCES_MAX / 2);
 }
 
-static void a_key_says_nothing_of_itself_but_its_node_may_of_an_older_one(void **state)
+// Also the sender's own: the leader passes on when its followers have believed it.
+static void all_times_are_taken_over_once(void **state)
 {
     struct wf_source_list l = {0}, theirs = {0};
 
@@ -66,9 +67,9 @@ static void a_key_says_nothing_of_itself_but_its_node_may_of_an_older_one(void *
     (void)wf_source_note(&theirs, &renewed, 9000);
     (void)wf_source_note(&theirs, &thief, 70);
     follow(&l, &renewed, 100, &theirs);
-    assert_int_equal(wf_source_time(&l, &renewed), 100);
+    assert_int_equal(wf_source_time(&l, &renewed), 9000);
     assert_int_equal(wf_source_time(&l, &thief), 70);
-    assert_false(wf_source_inherit(&l, &renewed, &theirs));
+    assert_false(wf_source_inherit(&l, &theirs));
 }
 
 // The thief has led both nodes. He gives the first one invented keys, and that leads the second.
@@ -131,7 +132,7 @@ int main(void)
     const struct CMUnitTest tests[] = {
         cmocka_unit_test(a_time_only_grows_and_belongs_to_one_certificate),
         cmocka_unit_test(a_full_list_forgets_its_oldest_key_but_not_the_time),
-        cmocka_unit_test(a_key_says_nothing_of_itself_but_its_node_may_of_an_older_one),
+        cmocka_unit_test(all_times_are_taken_over_once),
         cmocka_unit_test(invented_keys_hide_no_time),
         cmocka_unit_test(bytes_give_the_same_list_or_none),
     };

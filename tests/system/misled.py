@@ -17,6 +17,7 @@ from liar import BEYOND, Liar, change, disk_of, give, join
 from harness import raft
 
 NODE, ADMIN = 3, 4  # kind of actor; role
+HARMLESS_S = 12  # a key that was shut out can mislead a node that was away for 11 s (decision 0130)
 AN_HOUR_AHEAD = ["env", "LD_PRELOAD=" + glob.glob("/usr/lib/*/faketime/libfaketimeMT.so.1")[0], "FAKETIME=+3600",
                  "FAKETIME_DONT_FAKE_MONOTONIC=1", "FAKETIME_FORCE_MONOTONIC_FIX=0"]
 
@@ -111,6 +112,7 @@ with Cluster() as c:
         change(leader, "AssignMember", {2: new.name, 3: role})
     change(leader, "RemoveMember", {2: sold.name})
     leader.client.call(watchfire.ACCESS + "RevokeCertificate", pb.encode({3: NODE, 4: sold.name}), 20)
+    harmless = time.monotonic() + HARMLESS_S
     sold.process.kill()
     c.nodes.remove(sold)
     c.nodes.append(new)
@@ -140,6 +142,7 @@ with Cluster() as c:
     away.stop()
     shutil.rmtree(away.data)
     os.rename(away.data + ".old", away.data)
+    time.sleep(max(0, harmless - time.monotonic()))
     for node in healthy:
         node.process.freeze()
     c.start_node(away)
@@ -192,6 +195,7 @@ with Cluster() as c:
 
     step("it gives that node the revocation, a forged entry behind it, and more keys than its list can hold")
     leader.stop()
+    time.sleep(HARMLESS_S)
     c.start_node(away)
     link = liar(sold, ids).link(away, status, ids)
     entries = struct.pack("<BQQQQI", raft.APPEND, term, before.commit, before.term, last, len(rows)) + b"".join(
@@ -234,5 +238,21 @@ with Cluster() as c:
     ahead.process.send(signal.SIGCONT)
     wait_for("a note through it", lambda: written(c, ahead, "innocent"), 60)
     c.settle()
+    check(not any(says(node, "was misled") for node in c.nodes), "it was found misled")
+
+with Cluster() as c:
+    step("the revocation of the leader's key waits for a follower that starts, which is innocent")
+    c.start()
+    c.settle()
+    leader = c.leader()
+    paused, late = c.others(leader)
+    late.stop()
+    paused.process.freeze()
+    with contextlib.suppress(rpc.Error):
+        leader.client.call(watchfire.ACCESS + "RevokeCertificate", pb.encode({3: NODE, 4: leader.name}), 2)
+    c.start_node(late)
+    time.sleep(1.2)  # it waits an election time-out for a second member
+    paused.process.send(signal.SIGCONT)
+    wait_for("a note", lambda: written(c, late, "innocent"), 60)
     check(not any(says(node, "was misled") for node in c.nodes), "it was found misled")
 print("ok")
