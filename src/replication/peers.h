@@ -46,8 +46,6 @@ struct sources {
     struct wf_source_list list;
     struct wf_buf packed;
     uint64_t version;
-    uint64_t met_ms; // peers.met_ms when a member was last heeded
-    bool was_silent; // that was not the first meeting of this process
     struct wf_seldom accused;
 };
 

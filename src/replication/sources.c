@@ -111,8 +111,7 @@ static bool adopt(struct wf_node *n, const struct wf_source *s)
 {
     struct sources *own = &n->peers->sources;
 
-    if (!n->peers->listens || own->met_ms != n->peers->met_ms || node_leader(n) == 0 ||
-        s->at <= wf_source_time(&own->list, &s->key))
+    if (!n->peers->listens || node_leader(n) == 0 || s->at <= wf_source_time(&own->list, &s->key))
         return false;
     (void)believe_speaker(n);
     (void)wf_source_note(&own->list, &s->key, s->at);
@@ -318,6 +317,16 @@ static bool is_word(const struct wf_node *n, uint64_t from, const struct wf_msg 
     }
 }
 
+// Returns true if the member's messages may have waited in the line all through a long silence. They have
+// not once it repeats a stamp that we have sent since.
+static bool may_be_old(const struct wf_node *n, const struct peer *p)
+{
+    const struct peers *all = n->peers;
+
+    return all->met_ms - all->started_ms >= (uint64_t)timeouts(n, LATE) &&
+           p->clock.echo < all->met_ms;
+}
+
 bool sources_heed(struct wf_node *n, struct peer *p, const struct wf_msg *m)
 {
     struct sources *own = &n->peers->sources;
@@ -328,16 +337,12 @@ bool sources_heed(struct wf_node *n, struct peer *p, const struct wf_msg *m)
         return false;
     if (m->kind == WF_MSG_MEMBERS || m->kind == WF_MSG_REMOVED)
         return true; // these come before we listen
-    if (own->met_ms != n->peers->met_ms) {
-        own->was_silent = own->met_ms != 0;
-        own->met_ms = n->peers->met_ms;
-    }
     if (!p->sources.known)
         return false;
     if (!is_word(n, p->id, m))
         return true;
-    if (own->was_silent && p->clock.echo < own->met_ms)
-        return false; // it may have waited in the line all that time
+    if (may_be_old(n, p))
+        return false;
     if (!p->sources.inherited)
         judge(n, p); // we may have applied more since its status came
     if (p->sources.misled)
