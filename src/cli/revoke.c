@@ -16,6 +16,7 @@
 #include "tls/session.h"
 #include "watchfire/v1/access.pb-c.h"
 #include "watchfire/v1/cluster.pb-c.h"
+#include "watchfire/v1/session.pb-c.h"
 #include "watchfire/v1/user.pb-c.h"
 
 enum { PEM_MAX = 64 * 1024, LOOK_MS = 5000 };
@@ -190,13 +191,23 @@ static bool is_member(const ProtobufCMessage *response, const char *name)
     return false;
 }
 
-static bool is_user(const ProtobufCMessage *response, const char *name)
+// A certificate names its kind, so --user revokes nothing that a service has, and the reverse.
+static void doubt_user(struct wf_cli *cli, const ProtobufCMessage *response, const request *asked)
 {
     const Wf__ListUsersResponse *r = (const void *)response;
-    for (size_t i = 0; i < r->n_users; i++)
-        if (strcmp(r->users[i]->name, name) == 0)
-            return true;
-    return r->next_page_token[0]; // more than one page: not certain
+    for (size_t i = 0; i < r->n_users; i++) {
+        if (strcmp(r->users[i]->name, asked->name) != 0)
+            continue;
+        const char *kind = r->users[i]->kind == WF__ACTOR_KIND__SERVICE ? "service" : "user";
+        if (r->users[i]->kind != asked->kind)
+            fprintf(cli->err,
+                    "Warning: %s is a %s, whose certificates this does NOT revoke. Use:\n"
+                    "      watchfire cluster revoke --%s %s\n",
+                    asked->name, kind, kind, asked->name);
+        return;
+    }
+    if (!r->next_page_token[0]) // more than one page: not certain
+        wf_cli_aside(cli, "there is no user %s now: misspelt, or removed before?", asked->name);
 }
 
 // Warn about an unknown name, but refuse nothing. A misspelt name is revoked without an error, and
@@ -225,11 +236,10 @@ static bool look_first(struct wf_cli *cli, const request *r)
                             : "/watchfire.v1.UserService/ListUsers",
                        node ? &status.base : &users.base, &response, &o, &failure) == WF_CLIENT_OK;
     bool needed = told && node && warn_of_quorum(cli, response, r);
-    if (told && !r->serial[0] && !(node ? is_member : is_user)(response, r->name))
-        wf_cli_aside(cli,
-                     node ? "there is no member %s now: misspelt, or removed before?"
-                          : "there is no user %s now: misspelt, or removed before?",
-                     r->name);
+    if (told && !node)
+        doubt_user(cli, response, r);
+    else if (told && !r->serial[0] && !is_member(response, r->name))
+        wf_cli_aside(cli, "there is no member %s now: misspelt, or removed before?", r->name);
     protobuf_c_message_free_unpacked(response, NULL);
     wf_client_error_clear(&failure);
     return needed && !r->serial[0];
@@ -253,6 +263,71 @@ static void doubt_time(struct wf_cli *cli, const Wf__RevokedCertificate *c)
                           "refused, too. If the nodes' clocks had been ahead and are right now, "
                           "revoke again with --time-is-right.");
     wf_cli_say(cli, "Warning: ", text);
+}
+
+// --- what else lets the owner in? ----------------------------------------------------------------
+
+// Returns NULL if the list cannot be read, as after the revocation of one's own certificate.
+static void *list(struct wf_cli *cli, const char *method, ProtobufCMessage *asked)
+{
+    struct wf_client_error failure = WF_CLIENT_ERROR_INIT;
+    ProtobufCMessage *response = NULL;
+    int rc = wf_cli_look(cli, method, asked, &response, &failure);
+    wf_client_error_clear(&failure);
+    return rc == WF_CLIENT_OK ? response : NULL;
+}
+
+static void tell_of_tokens(struct wf_cli *cli, const char *owner)
+{
+    Wf__ListTokensRequest asked = WF__LIST_TOKENS_REQUEST__INIT;
+    asked.owner = owner;
+    asked.page_size = 1000;
+    Wf__ListTokensResponse *r = list(cli, "/watchfire.v1.AccessService/ListTokens", &asked.base);
+    size_t told = 0;
+    for (size_t i = 0; r && i < r->n_tokens; i++) {
+        const Wf__Token *t = r->tokens[i];
+        if (t->revoked || t->orphaned || !wf_name_ok(t->id) ||
+            (t->expires_at && wf_timestamp_ms(t->expires_at) < wf_clock_unix_ms()))
+            continue;
+        if (told++ == 0)
+            fprintf(cli->err, "Warning: tokens of %s still work. End those that may be stolen:\n",
+                    owner);
+        fprintf(cli->err, "      watchfire token revoke %s\n", t->id);
+    }
+    if (!r || r->next_page_token[0])
+        fprintf(cli->err,
+                "Warning: tokens of %s may still work. To see them all:\n"
+                "      watchfire token list --owner %s\n",
+                owner, owner);
+    protobuf_c_message_free_unpacked((ProtobufCMessage *)r, NULL);
+}
+
+static void tell_of_sessions(struct wf_cli *cli, const char *owner)
+{
+    Wf__ListSessionsRequest asked = WF__LIST_SESSIONS_REQUEST__INIT;
+    asked.owner = owner;
+    asked.page_size = 1000;
+    Wf__ListSessionsResponse *r =
+        list(cli, "/watchfire.v1.SessionService/ListSessions", &asked.base);
+    if (!r || r->n_sessions > 0 || r->next_page_token[0]) {
+        fprintf(cli->err, "Warning: sessions of %s may still work. End them all, or one:\n", owner);
+        fprintf(cli->err, "      watchfire session revoke --all --user %s\n", owner);
+    }
+    for (size_t i = 0; r && i < r->n_sessions; i++)
+        if (wf_name_ok(r->sessions[i]->id))
+            fprintf(cli->err, "      watchfire session revoke %s\n", r->sessions[i]->id);
+    protobuf_c_message_free_unpacked((ProtobufCMessage *)r, NULL);
+}
+
+// A revocation ends only what was set up with the certificates. The stolen machine may also have a
+// token that somebody else made, or a session from a login.
+static void tell_what_is_left(struct wf_cli *cli, const Wf__RevokedCertificate *c)
+{
+    if (c->serial[0] || c->kind == WF__ACTOR_KIND__NODE || !wf_name_ok(c->name))
+        return;
+    fflush(cli->out);
+    tell_of_tokens(cli, c->name);
+    tell_of_sessions(cli, c->name);
 }
 
 static bool is_for_people(const struct wf_cli *cli, const Wf__RevokeCertificateResponse *r)
@@ -284,6 +359,7 @@ static int show_and_advise(struct wf_cli *cli, const ProtobufCMessage *response)
         return code;
     bool all = !r->certificate->serial[0];
     bool node = r->certificate->kind == WF__ACTOR_KIND__NODE;
+    tell_what_is_left(cli, r->certificate);
     wf_cli_hint(cli,
                 all && node ? "put another node in its place, where the CA is:\n"
                               "watchfire cluster replace {certificate.name} NEW --dir DIR\n"

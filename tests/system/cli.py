@@ -126,6 +126,23 @@ with Cluster(1) as c:
     code, _, err = cli("cluster", "revoke", "quinn", "-y")
     check(code == USAGE and "say --user" in err, "%d %s" % (code, err))
 
+    step("a revocation names the tokens and sessions that outlast it, and the right kind")
+    check("--add-service bot" in cli("user", "set", "bot", "responder", "--kind", "service")[2], "the hint")
+    code, _, err = cli("cluster", "revoke", "--user", "bot")
+    check(code == USAGE and "watchfire cluster revoke --service bot" in err, "%d %s" % (code, err))
+    cli.ok("user", "set", "robin", "responder")
+    laptop = cli.ok("token", "create", "laptop", "--owner", "robin", "-q").strip()
+    err = cli("cluster", "revoke", "--user", "robin", "-y")[2]
+    lines = [line.split()[1:] for line in err.splitlines() if "watchfire token revoke" in line]
+    check(len(lines) == 1 and "sessions" not in err and cli("whoami", "--token", laptop)[0] == 0, err)
+    cli.ok(*lines[0], "-y")
+    check(cli("whoami", "--token", laptop)[0] != 0, "the token works")
+    err = cli("cluster", "revoke", "--user", "robin", "-y")[2]
+    check("Warning" not in err, err)
+    cli.ok("login", "--user", "robin")
+    err = cli("cluster", "revoke", "--user", "robin", "-y")[2]
+    check("watchfire session revoke --all --user robin" in err and "watchfire session revoke tok-" in err, err)
+
     step("tokens stop with their maker's role or certificate, and go on when they are adopted")
     dana = c.user("dana")
     cli.ok("user", "set", "dana", "admin")
