@@ -77,15 +77,21 @@ const struct wf_backup_name *wf_backup_shelf_newest(const struct wf_backup_shelf
 }
 
 const struct wf_backup_name *wf_backup_shelf_rival(const struct wf_backup_shelf *s,
-                                                   uint64_t incarnation,
+                                                   uint64_t incarnation, wf_unix_ms now,
                                                    const struct wf_backup_name *before)
 {
-    wf_unix_ms began = INT64_MAX;
-    for (size_t i = 0; i < s->n; i++)
-        if (s->files[i].incarnation == incarnation && s->files[i].time < began)
+    wf_unix_ms began = INT64_MAX, until = now;
+    for (size_t i = 0; i < s->n; i++) {
+        if (s->files[i].incarnation != incarnation)
+            continue;
+        if (s->files[i].time < began)
             began = s->files[i].time;
+        if (s->files[i].time > now)
+            until = INT64_MAX;
+    }
     for (size_t i = before ? (size_t)(before - s->files) : s->n; i-- > 0;)
-        if (s->files[i].incarnation < incarnation && s->files[i].time > began)
+        if (s->files[i].incarnation < incarnation && s->files[i].time > began &&
+            s->files[i].time <= until)
             return &s->files[i];
     return NULL;
 }

@@ -31,9 +31,10 @@ const struct wf_backup_name *wf_backup_shelf_newest(const struct wf_backup_shelf
 
 // Returns a file of a lower incarnation whose time is later than that of the first file of this
 // incarnation: the two may have lived side by side. It is the newest that comes before the given file
-// (NULL: the newest of all). Returns NULL if there is none.
+// (NULL: the newest of all). Returns NULL if there is none. A time after now is of a wrong clock and
+// does not count, unless this incarnation has such times, too: then now may be what is wrong.
 const struct wf_backup_name *wf_backup_shelf_rival(const struct wf_backup_shelf *s,
-                                                   uint64_t incarnation,
+                                                   uint64_t incarnation, wf_unix_ms now,
                                                    const struct wf_backup_name *before);
 
 // Returns NULL if the file is not in the list.

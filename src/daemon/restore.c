@@ -312,23 +312,29 @@ static int follow_log(struct restore *r, struct wf_err *err)
     return rc;
 }
 
+// Returns the latest time that a node with a good clock can have given to a backup.
+static wf_unix_ms latest_time(void)
+{
+    return wf_clock_unix_ms() + WF_CLOCK_SKEW_MS;
+}
+
 // Refuse if a lower incarnation went on after ours had begun. Ours may be of a node that was started
 // alone to be read, or of a trial restore, and the other the real cluster. Only a person knows.
 static int check_rivals(struct restore *r, struct wf_err *err)
 {
     const struct wf_backup_name *rival = NULL;
     struct wf_backup_file *f;
-    while ((rival = wf_backup_shelf_rival(&r->shelf, r->incarnation, rival))) {
+    while ((rival = wf_backup_shelf_rival(&r->shelf, r->incarnation, latest_time(), rival))) {
         if (open_named(r, rival, &f, &(struct wf_err){0}) != WF_OK)
             continue;
         wf_backup_file_close(f);
-        return wf_fail_reason(err, WF_FAILED_PRECONDITION, WF_WHY_NO_BACKUP,
-                              "two clusters lived side by side, and only one can be restored. Move "
-                              "the files of the other "
-                              "out of the folder, on all machines: *.%" PRIu64
-                              ".*-*.age to go on with what %s stored as "
-                              "incarnation %" PRIu64 ", or else *.%" PRIu64 ".*-*.age",
-                              r->incarnation, rival->node, rival->incarnation, rival->incarnation);
+        return wf_fail_reason(
+            err, WF_FAILED_PRECONDITION, WF_WHY_NO_BACKUP,
+            "two clusters lived side by side, or a clock was wrong. On all machines, move "
+            "*.%" PRIu64
+            ".*-*.age out of the folder to go on with the newer one. Only if what %s stored as "
+            "incarnation %" PRIu64 " is the real one, move *.%" PRIu64 ".*-*.age instead",
+            rival->incarnation, rival->node, rival->incarnation, r->incarnation);
     }
     return WF_OK;
 }
@@ -363,12 +369,17 @@ static int look(struct wf_backup_shelf *shelf, const struct wf_config *config, c
         "%" PRIu64 ", index %" PRIu64 ").\n",
         *folder, wf_rfc3339(s->time, state), s->node, wf_rfc3339(l->time, log), l->incarnation,
         l->to);
-    const struct wf_backup_name *rival = wf_backup_shelf_rival(shelf, l->incarnation, NULL);
+    const struct wf_backup_name *rival =
+        wf_backup_shelf_rival(shelf, l->incarnation, latest_time(), NULL);
     if (rival)
         printf("Warning: %s stored incarnation %" PRIu64 "\nuntil %s (index %" PRIu64
                "), after that one had begun.\n"
-               "Two clusters may have lived side by side.\n",
+               "Two clusters may have lived side by side, or a clock was wrong.\n",
                rival->node, rival->incarnation, wf_rfc3339(rival->time, log), rival->to);
+    else if ((rival = wf_backup_shelf_rival(shelf, l->incarnation, INT64_MAX, NULL)))
+        printf("A file of incarnation %" PRIu64 " is dated %s, in the future.\n"
+               "It counts as older. If this machine's clock is behind, set it first.\n",
+               rival->incarnation, wf_rfc3339(rival->time, log));
     fflush(stdout);
     return WF_OK;
 }

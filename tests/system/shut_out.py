@@ -54,6 +54,13 @@ with Cluster() as c:
     check(code == 0 and "side by side" in text, "%d %s" % (code, text))
     code, text = restore(fra, secret, folder)
     check(code == REFUSED and "side by side" in text and "*.%d.*" % life(folder) in text, "%d %s" % (code, text))
+    check(text.index("*.1.*") < text.index("*.%d.*" % life(folder)), "the newer life is dropped first: " + text)
+    ahead = os.path.join(c.home, "ahead")
+    os.mkdir(ahead)
+    for name in os.listdir(folder):
+        os.link(os.path.join(folder, name), os.path.join(ahead, "2099" + name[4:] if ".1." in name else name))
+    code, text = c.run("restore", "--config", fra.config, "--from", ahead, "--inspect")
+    check(code == 0 and "side by side" not in text and "in the future" in text, "%d %s" % (code, text))
     for name in [name for name in os.listdir(folder) if ".%d." % life(folder) in name]:
         os.remove(os.path.join(folder, name))
     code, text = restore(fra, secret, folder)
