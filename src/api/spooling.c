@@ -92,8 +92,7 @@ static int begin(struct wf_visit *v, struct wf_err *err)
     if (member.incarnation < v->api->o.identity->incarnation)
         return wf_fail(err, WF_UNAVAILABLE, "the members are those of before a recovery");
     if (wf_board_doubts(v->api->o.port->board, peer->name)) // its indexes mean nothing then
-        return wf_fail(err, WF_UNAVAILABLE,
-                       "%s has missed a removal or a revocation, and may have been misled",
+        return wf_fail(err, WF_UNAVAILABLE, "%s has not shown that nobody has misled it",
                        peer->name);
     if (!v->alone) // the events will name this node as their way
         wf_log(WF_LOG_WARN, "a member hands its spool over", "peer", peer->name, "items",

@@ -196,12 +196,25 @@ static wf_unix_ms shut_out_at(void *ctx, const struct wf_node_key *key)
                : wf_state_first_shut_out(w->state);
 }
 
+static bool was_member(void *ctx, const char *name)
+{
+    return wf_state_had_member(((struct wf_access_watch *)ctx)->state, name);
+}
+
+static bool revokes_us(void *ctx, struct wf_bytes command, wf_unix_ms time)
+{
+    struct wf_access_watch *w = ctx;
+    const struct wf_identity *us = wf_tls_identity(w->dialer->tls);
+    return wf_state_revokes(w->state, command, us->begins <= time ? us->name : "", us->serial);
+}
+
 void wf_access_watch_init(struct wf_access_watch *w, struct wf_state *state,
                           struct wf_revoked *revoked, struct wf_raft_dialer *dialer,
                           struct wf_board *board)
 {
     *w = (struct wf_access_watch){
-        .revocations = {w, own_index, own_list, believe, believe_own, shut_out_at},
+        .revocations = {w, own_index, own_list, believe, believe_own, shut_out_at, was_member,
+                        revokes_us},
         .state = state,
         .revoked = revoked,
         .dialer = dialer,

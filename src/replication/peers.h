@@ -35,7 +35,7 @@ struct peer_sources {
     bool inherited;      // our list has all of it
     bool misled;         // it has a key that was shut out before, or may have forgotten one
     bool proven;         // it has
-    bool forgetful;      // it has forgotten keys that it believed after one was shut out
+    bool odd;            // it has a key that we cannot clear: a forgotten one, or one of no member
     bool doubted;        // see struct wf_member_status
     uint64_t told_ms;    // when its last status came
     wf_unix_ms ahead_ms; // how far its clock was ahead of the cluster's time then
@@ -46,6 +46,8 @@ struct sources {
     struct wf_source_list list;
     struct wf_buf packed;
     uint64_t version;
+    struct wf_source teller; // of the roll, if no second member has told the same; at 0: none
+    wf_unix_ms current_at;   // when our state last had all that was committed; 0: never
     struct wf_seldom accused;
 };
 
@@ -203,6 +205,8 @@ void sources_free(struct wf_node *n);
 void sources_tell(const struct wf_node *n, const struct peer *p, struct wf_msg_sources *out);
 // Call with each status of a member. Returns true if the member should get ours at once.
 bool sources_heard(struct wf_node *n, struct peer *p, const struct wf_msg_status *status);
+// Call when the present message has given us a roll. alone: no other member has told the same.
+void sources_told_roll(struct wf_node *n, bool alone);
 void sources_look(struct wf_node *n); // finds out again which members are doubted
 // Returns false if m must be dropped. If not, and m may change our log or state, stores whose it is.
 bool sources_heed(struct wf_node *n, struct peer *p, const struct wf_msg *m);

@@ -17,6 +17,18 @@ struct wf_source {
     wf_unix_ms at; // > 0
 };
 
+// A key that has only named members stands on the list with `issued` inverted. This turns one form into the other.
+static inline struct wf_node_key wf_source_as_teller(struct wf_node_key key)
+{
+    key.issued = ~key.issued;
+    return key;
+}
+
+static inline bool wf_source_is_teller(const struct wf_node_key *key)
+{
+    return key->issued < 0;
+}
+
 // A full list forgets its oldest key, but not that time. So no list of invented keys can hide a real
 // one. All zero: empty.
 struct wf_source_list {

@@ -10,6 +10,7 @@
 #include <sys/param.h>
 
 #include "base/log.h"
+#include "replication/batch.h"
 #include "replication/node_internal.h"
 #include "replication/peers.h"
 
@@ -22,9 +23,12 @@ enum {
     LATE = 10,
     // Until all have applied that a key is shut out, they may rightly take its word.
     GRACE = 1,
+    // A leader that was deposed goes on for less than this.
+    DEPOSED = 3,
 };
 
-enum { TOLD_MS = 1200 }; // a member sends its status every 500 ms
+enum { LAST_ENTRIES = 4 * WF_ENTRIES_IN_FLIGHT }; // a node gets no more behind its own revocation
+enum { TOLD_MS = 1200 };                          // a member sends its status every 500 ms
 
 static wf_unix_ms timeouts(const struct wf_node *n, unsigned count)
 {
@@ -105,6 +109,30 @@ static bool believe_speaker(struct wf_node *n)
     return (before == 0 || said - before >= timeouts(n, RENEW)) && wf_source_note(own, key, said);
 }
 
+void sources_told_roll(struct wf_node *n, bool alone)
+{
+    struct wf_source *teller = &n->peers->sources.teller;
+
+    // A lone teller may have named the two who now agree, and may name them again.
+    if (n->opts.revocations && alone && (teller->at == 0 || !n->peers->roll.told))
+        *teller = (struct wf_source){wf_source_as_teller(*n->net->speaker(n->net->ctx)),
+                                     MAX(clock_latest(n) - timeouts(n, LATE), 1)};
+    else if (!n->peers->roll.told)
+        teller->at = 0;
+}
+
+// A member that our log does not know speaks on the word of whoever has named it. Returns true if the list
+// has changed.
+static bool believe_teller(struct wf_node *n)
+{
+    struct sources *own = &n->peers->sources;
+    struct wf_member member;
+
+    return own->teller.at != 0 && n->peers->roll.told &&
+           !membership_find(n, n->net->speaker(n->net->ctx)->name, &member) &&
+           wf_source_note(&own->list, &own->teller.key, own->teller.at);
+}
+
 // Takes over one time from the sender's list. That is a word like any other, so it counts only where
 // words do. Returns true if the list has changed.
 static bool adopt(struct wf_node *n, const struct wf_source *s)
@@ -155,29 +183,60 @@ static const struct wf_source *culprit(struct wf_node *n, const struct wf_source
     bool explained = false, changed = false;
 
     for (const struct wf_source *s = l->all; s < l->all + l->n; s++) {
-        wf_unix_ms by = excess(n, &s->key, s->at);
+        wf_unix_ms by = wf_source_is_teller(&s->key) ? 0 : excess(n, &s->key, s->at);
 
         if (by > 0 && by > most_ahead(n))
             return s;
         explained |= by > 0;
     }
     for (const struct wf_source *s = l->all; s < l->all + l->n && explained; s++)
-        if (excess(n, &s->key, s->at) > 0)
+        if (!wf_source_is_teller(&s->key) && excess(n, &s->key, s->at) > 0)
             changed |= adopt(n, s);
     if (changed)
         publish(n);
     return NULL;
 }
 
-// Returns true if most voters have forgotten much more than we have: we were away for long. Those who
-// were misled are never so many.
-static bool have_most_forgotten(const struct wf_node *n)
+// Returns true if a machine has named members to the member after it was shut out.
+static bool has_late_teller(const struct wf_node *n, const struct wf_source_list *l)
+{
+    for (const struct wf_source *s = l->all; s < l->all + l->n; s++) {
+        struct wf_node_key key = wf_source_as_teller(s->key);
+
+        if (wf_source_is_teller(&s->key) &&
+            s->at > wf_source_time(&n->peers->sources.list, &s->key) &&
+            excess(n, &key, s->at) > most_ahead(n))
+            return true;
+    }
+    return false;
+}
+
+// Returns a source whose name we have never had as a member, if we would know it by now or such a machine has
+// named it; NULL: none. Any certificate of a node can also answer one that joins.
+static const struct wf_source *stranger(const struct wf_node *n, const struct wf_source_list *l)
+{
+    const struct wf_revocations *r = n->opts.revocations;
+    const struct sources *own = &n->peers->sources;
+    wf_unix_ms known_until = MAX(n->time, own->current_at) - timeouts(n, LATE + DEPOSED);
+    struct wf_member member;
+
+    for (const struct wf_source *s = l->all; s < l->all + l->n && r->was_member; s++)
+        if (s->at > wf_source_time(&own->list, &s->key) &&
+            !membership_find(n, s->key.name, &member) && !r->was_member(r->ctx, s->key.name) &&
+            (s->at <= known_until || has_late_teller(n, l)))
+            return s;
+    return NULL;
+}
+
+// Returns true if most voters have keys that we cannot clear: we were away for long. Those who were misled
+// are never so many.
+static bool are_most_odd(const struct wf_node *n)
 {
     const struct raft *r = node_raft(n);
     unsigned voters = 0;
 
     for (const struct peer *p = n->peers->all; p < n->peers->all + n->peers->n; p++)
-        voters += p->member && p->sources.forgetful && wf_raft_role(r, p->id) == RAFT_VOTER;
+        voters += p->member && p->sources.odd && wf_raft_role(r, p->id) == RAFT_VOTER;
     return voters > wf_configuration_voters(wf_raft_configuration(r)) / 2;
 }
 
@@ -191,15 +250,20 @@ static void judge(struct wf_node *n, struct peer *p)
     const struct wf_source *by = culprit(n, &s->list);
 
     s->proven = by != NULL;
-    s->forgetful = excess(n, NULL, s->list.forgotten) > 0;
-    s->misled = s->proven || (s->forgetful && !have_most_forgotten(n));
+    by = by ? by : stranger(n, &s->list);
+    s->odd = !s->proven && (by || excess(n, NULL, s->list.forgotten) > 0);
+    s->misled = s->proven || (s->odd && !are_most_odd(n));
     if (s->misled && wf_seldom(&s->warned, node_now_ms(n), &before))
-        wf_log(
-            WF_LOG_ERROR,
-            "a member was misled by a machine that had been removed or revoked, and is heeded no "
-            "more. Replace it: see \"A member that was misled\" in docs/operations.md",
-            "member", peer_name(n, p->id), "by", by ? by->key.name : "one of too many keys",
-            "serial", by ? by->key.serial : "", NULL);
+        wf_log(WF_LOG_ERROR,
+               s->proven
+                   ? "a member was misled by a machine that had been removed or revoked, and is "
+                     "heeded no "
+                     "more. Replace it: see \"A member that was misled\" in docs/operations.md"
+                   : "a member was misled by a machine that is no member, unless this node was "
+                     "away for very long. "
+                     "It is not heeded: see \"A member that was misled\" in docs/operations.md",
+               "member", peer_name(n, p->id), "by", by ? by->key.name : "one of too many keys",
+               "serial", by ? by->key.serial : "", NULL);
 }
 
 // One member's word is not enough: it may be the machine itself.
@@ -269,15 +333,24 @@ static bool is_doubted(const struct wf_node *n, const struct peer *p)
     const struct wf_revocations *r = n->opts.revocations;
     const struct peer_sources *s = &p->sources;
 
-    if (!r || s->misled)
-        return s->misled;
-    if (s->known && (peer_in_step(n, p->id) || node_now_ms(n) - s->told_ms < TOLD_MS))
+    if (!r)
+        return false;
+    if (s->misled || !s->known)
+        return true;
+    if (peer_in_step(n, p->id) || node_now_ms(n) - s->told_ms < TOLD_MS)
         return false;
     return take_busy(n) ? s->doubted : r->shut_out_at(r->ctx, NULL) != 0;
 }
 
 void sources_look(struct wf_node *n)
 {
+    const struct raft *r = node_raft(n);
+    int64_t age_ms = wf_node_age_ms(n);
+
+    // A new leader does not know at first what is committed.
+    if (node_leader(n) != 0 && age_ms >= 0 && age_ms < timeouts(n, 1) &&
+        wf_raft_term_of(r, apply_index(n)) == wf_raft_term(r))
+        n->peers->sources.current_at = clock_now(n) - age_ms;
     for (struct peer *p = n->peers->all; p < n->peers->all + n->peers->n; p++) {
         bool doubted = p->member && is_doubted(n, p);
 
@@ -307,7 +380,8 @@ static bool is_word(const struct wf_node *n, uint64_t from, const struct wf_msg 
                m->vote_result.pre_vote != raft_tribool_true;
     case WF_MSG_APPEND_RESULT:
         return m->append_result.term == wf_raft_term(r) && wf_raft_progress_of(r, from, &known) &&
-               m->append_result.last_index > known.match;
+               (m->append_result.last_index > known.match ||
+                (m->append_result.rejected == 0 && !peer_get(n, from)->sources.inherited));
     case WF_MSG_READ_INDEX_RESULT: // it says what is committed
         return from == node_leader(n) && m->result.index > wf_raft_commit(r);
     case WF_MSG_FORWARD:
@@ -327,6 +401,28 @@ static bool may_be_old(const struct wf_node *n, const struct peer *p)
            p->clock.echo < all->met_ms;
 }
 
+// Returns true if our log ends with a revocation of our own key. The others cut a node off before they tell
+// it that this is committed. If it were elected by those who were away, it would mislead them.
+static bool may_be_revoked(struct wf_node *n)
+{
+    const struct wf_revocations *r = n->opts.revocations;
+    uint64_t last = wf_raft_last(node_raft(n));
+    struct wf_record record;
+    struct wf_batch batch;
+
+    if (!r->revokes_us || take_busy(n))
+        return false;
+    for (uint64_t i = last; i > apply_index(n) && last - i < LAST_ENTRIES; i--) {
+        if (!wf_guard_entry(n->guard, i, &record) || record.type != WF_RECORD_COMMAND ||
+            wf_batch_decode(record.data, n->commands, n->via, &batch) != WF_OK)
+            continue;
+        for (unsigned k = 0; k < batch.n; k++)
+            if (r->revokes_us(r->ctx, batch.commands[k], batch.time))
+                return true;
+    }
+    return false;
+}
+
 bool sources_heed(struct wf_node *n, struct peer *p, const struct wf_msg *m)
 {
     struct sources *own = &n->peers->sources;
@@ -339,6 +435,8 @@ bool sources_heed(struct wf_node *n, struct peer *p, const struct wf_msg *m)
         return true; // these come before we listen
     if (!p->sources.known)
         return false;
+    if (m->kind == WF_MSG_VOTE_RESULT && m->vote_result.granted && may_be_revoked(n))
+        return false;
     if (!is_word(n, p->id, m))
         return true;
     if (may_be_old(n, p))
@@ -349,6 +447,7 @@ bool sources_heed(struct wf_node *n, struct peer *p, const struct wf_msg *m)
         return false;
     bool changed = believe_speaker(n);
 
+    changed |= believe_teller(n);
     if (!p->sources.inherited)
         changed |= wf_source_inherit(&own->list, &p->sources.list);
     p->sources.inherited = true;

@@ -246,6 +246,11 @@ bool wf_state_knows_member(struct wf_state_reader *r, const char *name)
     return known;
 }
 
+bool wf_state_had_member(struct wf_state *s, const char *name)
+{
+    return wf_db_int(&s->db, 0, "SELECT 1 FROM members WHERE name = ?", "s", name) != 0;
+}
+
 bool wf_state_was_left_behind(struct wf_state *s, const char *name)
 {
     return wf_db_int(&s->db, 0, "SELECT 1 FROM left_behind WHERE name = ?", "s", name) != 0;

@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 #include "state/revoked.h"
 
+#include <ctype.h>
 #include <stdio.h>
 #include <string.h>
 
@@ -242,6 +243,17 @@ static void put(struct wf_op *op, const char *serial, const Wf__RevokeCertificat
     op->s->revocations++;
     if (r->kind != WF__ACTOR_KIND__USER && r->kind != WF__ACTOR_KIND__SERVICE)
         shut_out(op, serial, r->name, at);
+}
+
+bool wf_revocation_names(const Wf__RevokeCertificateRequest *r, const char *node,
+                         const char *serial)
+{
+    if (r->serial[0] == '\0')
+        return r->kind == WF__ACTOR_KIND__NODE && node[0] != '\0' && strcmp(r->name, node) == 0;
+    for (const char *p = r->serial + strspn(r->serial, "0:"); *p != '\0'; p++)
+        if (*p != ':' && (*serial == '\0' || tolower((unsigned char)*p) != *serial++))
+            return false;
+    return *serial == '\0';
 }
 
 void wf_certificate_revoke(struct wf_op *op, const Wf__RevokeCertificateRequest *r)

@@ -291,11 +291,13 @@ static bool is_trusted(struct wf_op *op)
         missed = true;
         trusted &= (bits_of(wf_db_text(q, 0)) & ~item->givers) != 0;
     }
-    if (!missed || !trusted)
+    if (!missed || !trusted || item->givers == 0)
         return trusted;
     const Wf__Command *c = item->page ? NULL : command_of(op);
 
-    return c && (c->request_case == WF__COMMAND__REQUEST_DISTRESS || alarm_of(op, c));
+    // A routing key comes as the hash of its secret, which no forged state can supply.
+    return c && (c->request_case == WF__COMMAND__REQUEST_INTAKE ||
+                 c->request_case == WF__COMMAND__REQUEST_DISTRESS || alarm_of(op, c));
 }
 
 static bool is_lost(struct wf_op *op, const char *what, uint64_t number)

@@ -6,7 +6,7 @@
 // - Its command is judged now, in its own caller's name. Steps and answers count from its own time.
 // - A node that is behind may have taken an item from one that was removed or revoked. Such an item
 //   does not count, but the copy of the node that made it still does. Of what it has taken from others
-//   meanwhile, only that counts which wakes somebody.
+//   meanwhile, only that counts which wakes somebody, or has a routing key.
 // - An old word does not undo a newer one: it resolves no alert that was repeated since, and opens
 //   none that was resolved since.
 // - A person who was told that a command is done is told if it does not count, and so are the owners.

@@ -122,6 +122,11 @@ wf_unix_ms wf_state_shut_out_at(struct wf_state *s, const char *node, const char
                                 wf_unix_ms issued);
 wf_unix_ms wf_state_first_shut_out(struct wf_state *s); // the same of any node's
 
+bool wf_state_had_member(struct wf_state *s, const char *name);
+// True if the command asks to revoke that serial, or all certificates of that node.
+bool wf_state_revokes(struct wf_state *s, struct wf_bytes command, const char *node,
+                      const char *serial);
+
 // A revoked certificate, or all certificates of one name issued until at.
 struct wf_state_revoked {
     char serial[WF_SERIAL_MAX + 1]; // lower-case hexadecimal; "": all of that name

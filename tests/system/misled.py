@@ -12,7 +12,7 @@ import subprocess
 import threading
 import time
 
-from lib import STANDBY, VOTER, Cluster, check, pb, rpc, step, wait_for, watchfire
+from lib import STANDBY, VOTER, Cluster, check, pb, procs, rpc, step, wait_for, watchfire
 from liar import BEYOND, Liar, change, disk_of, give, join
 from harness import raft
 
@@ -124,6 +124,12 @@ with Cluster() as c:
     wait_for("the refusal", lambda: not takes_spool(leader, away))
     wait_for("a healthy member's spool to be taken", lambda: takes_spool(leader, new))
 
+    step("nor from a member that has believed a name that never was a member's, as one that joins can")
+    with contextlib.closing(liar(away, ids).link(leader, status, ids)) as link:
+        eve = bytes(8) + b"\5eve-1\1a" + struct.pack("<QQ", 1, int(time.time() - 20) * 1000)
+        wait_for("the verdict", lambda: link.send(raft.status(1, sources=eve)) or says(leader, "by=eve-1"))
+    wait_for("the refusal", lambda: not takes_spool(leader, away))
+
     step("back, it hears that machine contradict the only member that it knows: after the wait it heeds that member")
     shutil.copytree(away.data, away.data + ".old")
     logged = os.path.getsize(away.log)
@@ -161,7 +167,7 @@ with Cluster() as c:
         text = "meanwhile-%d" % len(notes)
         wait_for("a note", lambda: written(c, healthy[len(notes) % 2], text), 60)
         notes.append(text)
-        return says(leader, "a member was misled")
+        return any(says(node, "a member was misled by a machine that had been") for node in healthy)
     wait_for("a warning", warned, 120, 0.5)
     wait_for("the refusal of its spool", lambda: not takes_spool(leader, away))
 
@@ -176,7 +182,8 @@ with Cluster() as c:
         check(c.notes(node) == notes, "%s has %s" % (node.name, c.notes(node)))
         check(b"mallory" not in node.client.call(watchfire.USERS + "ListUsers", b"", 20), "%s knows mallory" % node.name)
 
-with Cluster() as c:
+
+def last_word(by_proxy):
     c.start()
     step("a member stores its own revocation while one is away, so it knows the whole record")
     leader = c.leader()
@@ -193,19 +200,28 @@ with Cluster() as c:
     last, term = before.commit + len(rows), before.term + 100
     rows.append((term, 1, forged(last + 1, ids[leader.name])))
 
-    step("it gives that node the revocation, a forged entry behind it, and more keys than its list can hold")
+    step("it gives that node the revocation and a forged entry behind it, " +
+         ("through a certificate that it names as a member" if by_proxy else "and more keys than its list can hold"))
     leader.stop()
     time.sleep(HARMLESS_S)
     c.start_node(away)
     link = liar(sold, ids).link(away, status, ids)
     entries = struct.pack("<BQQQQI", raft.APPEND, term, before.commit, before.term, last, len(rows)) + b"".join(
         struct.pack("<QB", *row[:2]) + raft.data(row[2]) for row in rows)
-
     invented = bytes(8) + b"".join(b"\1k\1a" + struct.pack("<QQ", i, 1 << 50) for i in range(64))
+    eve = Liar(c, "eve-1", 77, "127.0.0.1:%d" % procs.free_ports(1)[0],
+               c.authority.issue("eve-1", "spiffe://bench/node/eve-1"), bytes(range(16)))
+    roll = raft.members(BEYOND, [(ids[node.name], node.name, node.address) for node in c.nodes] + [(77, eve.name, eve.address)])
 
     def taken():
         with contextlib.suppress(OSError):  # the node applies the revocation, and closes the link
-            link.send(raft.status(1, sources=invented), entries)
+            if not by_proxy:
+                link.send(raft.status(1, sources=invented), entries)
+            else:
+                link.send(raft.status(BEYOND), roll)
+                with contextlib.closing(eve.link(away, status, ids)) as hers:
+                    hers.send(raft.status(1), entries)
+                    time.sleep(0.3)
         return c.status(away, 10).commit >= last
     wait_for("it to take them", taken, 60, 0.05)
     link.close()
@@ -219,6 +235,11 @@ with Cluster() as c:
     while time.monotonic() < end:
         check(c.status(leader, 10).term < term, "it has taken the machine's term")
         time.sleep(0.2)
+
+
+for way in (False, True):
+    with Cluster() as c:
+        last_word(way)
 
 with Cluster() as c:
     step("a follower whose clock is ahead gets the revocation of the leader's old certificate last, and is innocent")
@@ -255,4 +276,20 @@ with Cluster() as c:
     paused.process.send(signal.SIGCONT)
     wait_for("a note", lambda: written(c, late, "innocent"), 60)
     check(not any(says(node, "was misled") for node in c.nodes), "it was found misled")
+
+with Cluster() as c:
+    step("a follower that has stored its own revocation does not lead a node that was away")
+    c.start()
+    c.settle()
+    leader = c.leader()
+    away, revoked = c.others(leader)
+    away.stop()
+    leader.client.call(watchfire.ACCESS + "RevokeCertificate", pb.encode({3: NODE, 4: revoked.name}), 20)
+    leader.stop()
+    logged = os.path.getsize(revoked.log)
+    c.start_node(away)
+    time.sleep(6)  # some election time-outs
+    check("state=leader" not in open(revoked.log).read()[logged:], "it was elected")
+    c.start_node(leader)
+    wait_for("a note", lambda: written(c, away, "innocent"), 60)
 print("ok")
