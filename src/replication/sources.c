@@ -218,12 +218,14 @@ static const struct wf_source *stranger(const struct wf_node *n, const struct wf
     const struct wf_revocations *r = n->opts.revocations;
     const struct sources *own = &n->peers->sources;
     wf_unix_ms known_until = MAX(n->time, own->current_at) - timeouts(n, LATE + DEPOSED);
+    bool is_current =
+        clock_now(n) - own->current_at < timeouts(n, 1); // a key can date itself ahead
     struct wf_member member;
 
     for (const struct wf_source *s = l->all; s < l->all + l->n && r->was_member; s++)
         if (s->at > wf_source_time(&own->list, &s->key) &&
             !membership_find(n, s->key.name, &member) && !r->was_member(r->ctx, s->key.name) &&
-            (s->at <= known_until || has_late_teller(n, l)))
+            (is_current || s->at <= known_until || has_late_teller(n, l)))
             return s;
     return NULL;
 }
@@ -335,9 +337,9 @@ static bool is_doubted(const struct wf_node *n, const struct peer *p)
 
     if (!r)
         return false;
-    if (s->misled || !s->known)
-        return true;
-    if (peer_in_step(n, p->id) || node_now_ms(n) - s->told_ms < TOLD_MS)
+    if (s->misled || (!s->known && wf_raft_role(node_raft(n), p->id) != RAFT_VOTER))
+        return true; // it may have joined through anybody; a voter has caught up with a leader
+    if (s->known && (peer_in_step(n, p->id) || node_now_ms(n) - s->told_ms < TOLD_MS))
         return false;
     return take_busy(n) ? s->doubted : r->shut_out_at(r->ctx, NULL) != 0;
 }

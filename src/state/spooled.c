@@ -295,9 +295,11 @@ static bool is_trusted(struct wf_op *op)
         return trusted;
     const Wf__Command *c = item->page ? NULL : command_of(op);
 
-    // A routing key comes as the hash of its secret, which no forged state can supply.
-    return c && (c->request_case == WF__COMMAND__REQUEST_INTAKE ||
-                 c->request_case == WF__COMMAND__REQUEST_DISTRESS || alarm_of(op, c));
+    // The node that made the item has seen the routing key's secret. A giver before it needed only the hash.
+    if (c && c->request_case == WF__COMMAND__REQUEST_INTAKE &&
+        __builtin_popcountll(item->givers) <= 2 * GIVER_BITS)
+        return true;
+    return c && (c->request_case == WF__COMMAND__REQUEST_DISTRESS || alarm_of(op, c));
 }
 
 static bool is_lost(struct wf_op *op, const char *what, uint64_t number)
