@@ -46,7 +46,7 @@ struct sources {
     struct wf_source_list list;
     struct wf_buf packed;
     uint64_t version;
-    struct wf_source teller; // of the roll, if no second member has told the same; at 0: none
+    struct wf_source teller; // of the roll; at 0: none
     wf_unix_ms current_at;   // when our state last had all that was committed; 0: never
     struct wf_seldom accused;
 };
@@ -205,9 +205,8 @@ void sources_free(struct wf_node *n);
 void sources_tell(const struct wf_node *n, const struct peer *p, struct wf_msg_sources *out);
 // Call with each status of a member. Returns true if the member should get ours at once.
 bool sources_heard(struct wf_node *n, struct peer *p, const struct wf_msg_status *status);
-// Call when the present message has given us a roll. alone: no other member has told the same.
-void sources_told_roll(struct wf_node *n, bool alone);
-void sources_look(struct wf_node *n); // finds out again which members are doubted
+void sources_told_roll(struct wf_node *n); // call when the present message has given us a roll
+void sources_look(struct wf_node *n);      // finds out again which members are doubted
 // Returns false if m must be dropped. If not, and m may change our log or state, stores whose it is.
 bool sources_heed(struct wf_node *n, struct peer *p, const struct wf_msg *m);
 

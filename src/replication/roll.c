@@ -469,14 +469,6 @@ static bool has_a_say(const struct wf_node *n, const struct peer *p)
            (p->told_ms >= n->peers->met_ms || !since(n, n->peers->met_ms, WORD_WAIT));
 }
 
-static bool is_seconded(const struct wf_node *n, const struct peer *by)
-{
-    for (const struct peer *p = n->peers->all; p < n->peers->all + n->peers->n; p++)
-        if (p != by && has_a_say(n, p) && memcmp(p->told, by->told, sizeof p->told) == 0)
-            return true;
-    return false;
-}
-
 // Before this node listens, two members must say the same, or one member if no other contradicts
 // it.
 static bool is_agreed(struct wf_node *n, struct peer *by, const struct wf_msg_members *m)
@@ -617,7 +609,7 @@ void roll_told(struct wf_node *n, uint64_t from, const struct wf_msg_members *m)
         return;
     bool others = theirs.members > ours.members && read_members(n, &m->newest, &next);
     if (others)
-        sources_told_roll(n, !is_seconded(n, peer_get(n, from)));
+        sources_told_roll(n);
     if (r && theirs.revoked > ours.revoked && r->believe(r->ctx, &m->revoked, 1))
         n->peers->revoked = theirs.revoked;
     if (others) {

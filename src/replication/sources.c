@@ -109,16 +109,14 @@ static bool believe_speaker(struct wf_node *n)
     return (before == 0 || said - before >= timeouts(n, RENEW)) && wf_source_note(own, key, said);
 }
 
-void sources_told_roll(struct wf_node *n, bool alone)
+void sources_told_roll(struct wf_node *n)
 {
     struct wf_source *teller = &n->peers->sources.teller;
 
-    // A lone teller may have named the two who now agree, and may name them again.
-    if (n->opts.revocations && alone && (teller->at == 0 || !n->peers->roll.told))
+    // The first teller stays: the next one may be a member that he has named.
+    if (n->opts.revocations && (teller->at == 0 || !n->peers->roll.told))
         *teller = (struct wf_source){wf_source_as_teller(*n->net->speaker(n->net->ctx)),
                                      MAX(clock_latest(n) - timeouts(n, LATE), 1)};
-    else if (!n->peers->roll.told)
-        teller->at = 0;
 }
 
 // A member that our log does not know speaks on the word of whoever has named it. Returns true if the list
