@@ -167,7 +167,7 @@ with Cluster() as c:
         text = "meanwhile-%d" % len(notes)
         wait_for("a note", lambda: written(c, healthy[len(notes) % 2], text), 60)
         notes.append(text)
-        return any(says(node, "a member was misled by a machine that had been") for node in healthy)
+        return says(away, "a member says that this node was misled")
     wait_for("a warning", warned, 120, 0.5)
     wait_for("the refusal of its spool", lambda: not takes_spool(leader, away))
 
