@@ -35,20 +35,21 @@ struct peer_sources {
     bool inherited;      // our list has all of it
     bool misled;         // it has a key that was shut out before, or may have forgotten one
     bool proven;         // it has
-    bool odd;            // it has a key that we cannot clear: a forgotten one, or one of no member
+    bool unclear;        // it has a key that we cannot clear: a forgotten one, or one of no member
+    bool odd;            // and that is not because we are behind
     bool doubted;        // see struct wf_member_status
     uint64_t told_ms;    // when its last status came
     wf_unix_ms ahead_ms; // how far its clock was ahead of the cluster's time then
-    struct wf_seldom warned;
+    struct wf_seldom warned[2]; // by `proven`
 };
 
 struct sources {
     struct wf_source_list list;
     struct wf_buf packed;
     uint64_t version;
-    struct wf_source teller; // of the roll; at 0: none
-    wf_unix_ms current_at;   // when our state last had all that was committed; 0: never
-    struct wf_seldom accused;
+    struct wf_source_list tellers; // who has told us a roll since we last had our own
+    wf_unix_ms current_at;         // when our state last had all that was committed; 0: never
+    struct wf_seldom accused, unelectable;
 };
 
 // A node that this node has heard of.

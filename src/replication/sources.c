@@ -98,37 +98,38 @@ static void publish(struct wf_node *n)
     peers_tell_status(n);
 }
 
-// Notes that the sender of the present message is believed. Returns true if the list has changed.
-static bool believe_speaker(struct wf_node *n)
+// Notes the sender of the present message on the list. Returns true if that has changed.
+static bool note_speaker(struct wf_node *n, struct wf_source_list *l, bool as_teller)
 {
-    const struct wf_node_key *key = n->net->speaker(n->net->ctx);
-    struct wf_source_list *own = &n->peers->sources.list;
-    wf_unix_ms before = wf_source_time(own, key),
-               said = MAX(clock_latest(n) - timeouts(n, LATE), 1);
+    struct wf_node_key key = *n->net->speaker(n->net->ctx);
 
-    return (before == 0 || said - before >= timeouts(n, RENEW)) && wf_source_note(own, key, said);
+    key = as_teller ? wf_source_as_teller(key) : key;
+    wf_unix_ms before = wf_source_time(l, &key), said = MAX(clock_latest(n) - timeouts(n, LATE), 1);
+
+    return (before == 0 || said - before >= timeouts(n, RENEW)) && wf_source_note(l, &key, said);
 }
 
 void sources_told_roll(struct wf_node *n)
 {
-    struct wf_source *teller = &n->peers->sources.teller;
+    struct wf_source_list *tellers = &n->peers->sources.tellers;
 
-    // The first teller stays: the next one may be a member that he has named.
-    if (n->opts.revocations && (teller->at == 0 || !n->peers->roll.told))
-        *teller = (struct wf_source){wf_source_as_teller(*n->net->speaker(n->net->ctx)),
-                                     MAX(clock_latest(n) - timeouts(n, LATE), 1)};
+    if (!n->peers->roll.told)
+        *tellers = (struct wf_source_list){0};
+    if (n->opts.revocations)
+        (void)note_speaker(n, tellers, true);
 }
 
-// A member that our log does not know speaks on the word of whoever has named it. Returns true if the list
-// has changed.
-static bool believe_teller(struct wf_node *n)
+// Notes that the sender of the present message is believed. One that our log does not know speaks on the
+// word of all who have named members to us. Returns true if the list has changed.
+static bool believe_speaker(struct wf_node *n)
 {
     struct sources *own = &n->peers->sources;
     struct wf_member member;
+    bool changed = note_speaker(n, &own->list, false);
 
-    return own->teller.at != 0 && n->peers->roll.told &&
-           !membership_find(n, n->net->speaker(n->net->ctx)->name, &member) &&
-           wf_source_note(&own->list, &own->teller.key, own->teller.at);
+    if (n->peers->roll.told && !membership_find(n, n->net->speaker(n->net->ctx)->name, &member))
+        changed |= wf_source_inherit(&own->list, &own->tellers);
+    return changed;
 }
 
 // Takes over one time from the sender's list. That is a word like any other, so it counts only where
@@ -209,23 +210,38 @@ static bool has_late_teller(const struct wf_node *n, const struct wf_source_list
     return false;
 }
 
-// Returns a source whose name we have never had as a member, if we would know it by now or such a machine has
-// named it; NULL: none. Any certificate of a node can also answer one that joins.
-static const struct wf_source *stranger(const struct wf_node *n, const struct wf_source_list *l)
+// Returns the oldest source whose name we have never had as a member; at 0: none. A key that the member has
+// forgotten, and we have not, has no name.
+static struct wf_source stranger(const struct wf_node *n, const struct wf_source_list *l)
 {
     const struct wf_revocations *r = n->opts.revocations;
-    const struct sources *own = &n->peers->sources;
-    wf_unix_ms known_until = MAX(n->time, own->current_at) - timeouts(n, LATE + DEPOSED);
-    bool is_current =
-        clock_now(n) - own->current_at < timeouts(n, 1); // a key can date itself ahead
+    const struct wf_source_list *own = &n->peers->sources.list;
+    struct wf_source oldest = {0};
     struct wf_member member;
 
+    if (l->forgotten > wf_source_horizon(own))
+        return (struct wf_source){.at = l->forgotten};
     for (const struct wf_source *s = l->all; s < l->all + l->n && r->was_member; s++)
-        if (s->at > wf_source_time(&own->list, &s->key) &&
-            !membership_find(n, s->key.name, &member) && !r->was_member(r->ctx, s->key.name) &&
-            (is_current || s->at <= known_until || has_late_teller(n, l)))
-            return s;
-    return NULL;
+        if (s->at > wf_source_time(own, &s->key) && !membership_find(n, s->key.name, &member) &&
+            !r->was_member(r->ctx, s->key.name))
+            oldest = *s;
+    return oldest;
+}
+
+// Returns true if the stranger is not just a member that has come while we were away. A node gets to believe
+// one in two ways: it joins through it, or a machine that was shut out names it.
+static bool is_intruder(const struct wf_node *n, const struct peer *p, wf_unix_ms at)
+{
+    wf_unix_ms current_at = n->peers->sources.current_at;
+
+    // Only a leader makes voters, so no voter has come the first way.
+    if (node_leads(n) && wf_raft_role(node_raft(n), p->id) != RAFT_VOTER)
+        return true;
+    if (has_late_teller(n, &p->sources.list))
+        return true;
+    // A thief has named it while he was a member. We see that if we would know a new member by now.
+    return clock_now(n) - current_at < timeouts(n, 1) ||
+           at <= MAX(n->time, current_at) - timeouts(n, LATE + DEPOSED);
 }
 
 // Returns true if most voters have keys that we cannot clear: we were away for long. Those who were misled
@@ -240,30 +256,36 @@ static bool are_most_odd(const struct wf_node *n)
     return voters > wf_configuration_voters(wf_raft_configuration(r)) / 2;
 }
 
+static void warn(struct wf_node *n, struct peer *p, const struct wf_node_key *by)
+{
+    static const char *const SAYS[] = {
+        "a member was misled by a machine that is no member, unless this node was away for very "
+        "long. It is not heeded: see \"A member that was misled\" in docs/operations.md",
+        "a member was misled by a machine that had been removed or revoked, and is heeded no more. "
+        "Replace it: see \"A member that was misled\" in docs/operations.md"};
+    uint64_t before;
+
+    if (wf_seldom(&p->sources.warned[p->sources.proven], node_now_ms(n), &before))
+        wf_log(WF_LOG_ERROR, SAYS[p->sources.proven], "member", peer_name(n, p->id), "by",
+               by->name[0] ? by->name : "one of too many keys", "serial", by->serial, NULL);
+}
+
 static void judge(struct wf_node *n, struct peer *p)
 {
     struct peer_sources *s = &p->sources;
-    uint64_t before;
 
     if (take_busy(n))
         return; // the state cannot be asked; the last verdict stands
+    struct wf_source unknown = stranger(n, &s->list);
     const struct wf_source *by = culprit(n, &s->list);
 
     s->proven = by != NULL;
-    by = by ? by : stranger(n, &s->list);
-    s->odd = !s->proven && (by || excess(n, NULL, s->list.forgotten) > 0);
+    s->unclear = unknown.at != 0;
+    s->odd = !s->proven && s->unclear &&
+             (is_intruder(n, p, unknown.at) || excess(n, NULL, s->list.forgotten) > 0);
     s->misled = s->proven || (s->odd && !are_most_odd(n));
-    if (s->misled && wf_seldom(&s->warned, node_now_ms(n), &before))
-        wf_log(WF_LOG_ERROR,
-               s->proven
-                   ? "a member was misled by a machine that had been removed or revoked, and is "
-                     "heeded no "
-                     "more. Replace it: see \"A member that was misled\" in docs/operations.md"
-                   : "a member was misled by a machine that is no member, unless this node was "
-                     "away for very long. "
-                     "It is not heeded: see \"A member that was misled\" in docs/operations.md",
-               "member", peer_name(n, p->id), "by", by ? by->key.name : "one of too many keys",
-               "serial", by ? by->key.serial : "", NULL);
+    if (s->misled)
+        warn(n, p, by ? &by->key : &unknown.key);
 }
 
 // One member's word is not enough: it may be the machine itself.
@@ -335,7 +357,7 @@ static bool is_doubted(const struct wf_node *n, const struct peer *p)
 
     if (!r)
         return false;
-    if (s->misled || (!s->known && wf_raft_role(node_raft(n), p->id) != RAFT_VOTER))
+    if (s->misled || s->unclear || (!s->known && wf_raft_role(node_raft(n), p->id) != RAFT_VOTER))
         return true; // it may have joined through anybody; a voter has caught up with a leader
     if (s->known && (peer_in_step(n, p->id) || node_now_ms(n) - s->told_ms < TOLD_MS))
         return false;
@@ -426,6 +448,7 @@ static bool may_be_revoked(struct wf_node *n)
 bool sources_heed(struct wf_node *n, struct peer *p, const struct wf_msg *m)
 {
     struct sources *own = &n->peers->sources;
+    uint64_t before;
 
     if (!n->opts.revocations || m->kind == WF_MSG_STATUS)
         return true;
@@ -435,8 +458,14 @@ bool sources_heed(struct wf_node *n, struct peer *p, const struct wf_msg *m)
         return true; // these come before we listen
     if (!p->sources.known)
         return false;
-    if (m->kind == WF_MSG_VOTE_RESULT && m->vote_result.granted && may_be_revoked(n))
+    if (m->kind == WF_MSG_VOTE_RESULT && m->vote_result.granted && may_be_revoked(n)) {
+        if (wf_seldom(&own->unelectable, node_now_ms(n), &before))
+            wf_log(WF_LOG_WARN,
+                   "this node takes no votes: its log ends with a revocation of its own key. Start "
+                   "another voter, or give this node a new certificate (watchfire init --renew)",
+                   NULL);
         return false;
+    }
     if (!is_word(n, p->id, m))
         return true;
     if (may_be_old(n, p))
@@ -447,7 +476,6 @@ bool sources_heed(struct wf_node *n, struct peer *p, const struct wf_msg *m)
         return false;
     bool changed = believe_speaker(n);
 
-    changed |= believe_teller(n);
     if (!p->sources.inherited)
         changed |= wf_source_inherit(&own->list, &p->sources.list);
     p->sources.inherited = true;

@@ -21,6 +21,11 @@ def vote(term, candidate, disrupt=True, pre=False):
     return struct.pack("<BQQQQBB", VOTE, term, candidate, 1 << 40, term - 1, disrupt, pre)
 
 
+def vote_result(term, pre=False):
+    """The vote is granted."""
+    return struct.pack("<BQBB", VOTE_RESULT, term, 1, 1 if pre else 2)
+
+
 def append(term, prev=0, commit=0):
     """No entries: a heartbeat."""
     return struct.pack("<BQQQQI", APPEND, term, prev, 0, commit, 0)

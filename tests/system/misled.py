@@ -4,8 +4,10 @@
 import contextlib
 import glob
 import os
+import select
 import shutil
 import signal
+import socket
 import sqlite3
 import struct
 import subprocess
@@ -49,7 +51,7 @@ class Captor(threading.Thread):
             if turn % 10 == 0:  # it has the vote of whom it takes for a member, and then leads
                 self.link.send(raft.timeout_now(self.term))
                 time.sleep(0.1)
-                self.link.send(struct.pack("<BQBB", raft.VOTE_RESULT, self.term + 1, 1, 2))
+                self.link.send(raft.vote_result(self.term + 1))
                 time.sleep(0.3)
 
 
@@ -87,6 +89,22 @@ def forged(index, via):
         raft.grant_role("root", "mallory", ADMIN))
 
 
+def members_of(node):
+    """Its cluster status, and the members' ids by name."""
+    status = pb.decode(node.client.call(watchfire.CLUSTER + "GetClusterStatus", b"", 5))
+    return status, {m.str(2): m.int(1) for m in status.messages(9)}
+
+
+def revoke(by, node, seconds=20):
+    by.client.call(watchfire.ACCESS + "RevokeCertificate", pb.encode({3: NODE, 4: node.name}), seconds)
+
+
+def keys(name, count=1, forgotten=0):
+    """A list of sources with so many keys of that name, all dated far ahead."""
+    return struct.pack("<Q", forgotten) + b"".join(
+        bytes([len(name)]) + name.encode() + b"\1a" + struct.pack("<QQ", i + 1, 1 << 50) for i in range(count))
+
+
 def says(node, words):
     with open(node.log, errors="replace") as log:
         return words in log.read()
@@ -97,8 +115,7 @@ with Cluster() as c:
     step("one is away while a third is replaced, removed and revoked")
     leader = c.leader()
     away, sold = c.others(leader)
-    status = pb.decode(leader.client.call(watchfire.CLUSTER + "GetClusterStatus", b"", 5))
-    ids = {m.str(2): m.int(1) for m in status.messages(9)}
+    status, ids = members_of(leader)
     c.settle()
     lead(sold)  # so the node that goes away has believed it, and rightly
     wait_for("a note", lambda: written(c, away, "early"))
@@ -111,7 +128,7 @@ with Cluster() as c:
     for role in (STANDBY, VOTER):
         change(leader, "AssignMember", {2: new.name, 3: role})
     change(leader, "RemoveMember", {2: sold.name})
-    leader.client.call(watchfire.ACCESS + "RevokeCertificate", pb.encode({3: NODE, 4: sold.name}), 20)
+    revoke(leader, sold)
     harmless = time.monotonic() + HARMLESS_S
     sold.process.kill()
     c.nodes.remove(sold)
@@ -123,12 +140,6 @@ with Cluster() as c:
     step("nobody takes a spool from the node that is away: it may have been misled, and not have said so yet")
     wait_for("the refusal", lambda: not takes_spool(leader, away))
     wait_for("a healthy member's spool to be taken", lambda: takes_spool(leader, new))
-
-    step("nor from a member that has believed a name that never was a member's, as one that joins can")
-    with contextlib.closing(liar(away, ids).link(leader, status, ids)) as link:
-        eve = bytes(8) + b"\5eve-1\1a" + struct.pack("<QQ", 1, int(time.time() - 20) * 1000)
-        wait_for("the verdict", lambda: link.send(raft.status(1, sources=eve)) or says(leader, "by=eve-1"))
-    wait_for("the refusal", lambda: not takes_spool(leader, away))
 
     step("back, it hears that machine contradict the only member that it knows: after the wait it heeds that member")
     shutil.copytree(away.data, away.data + ".old")
@@ -188,12 +199,11 @@ def last_word(by_proxy):
     step("a member stores its own revocation while one is away, so it knows the whole record")
     leader = c.leader()
     away, sold = c.others(leader)
-    status = pb.decode(leader.client.call(watchfire.CLUSTER + "GetClusterStatus", b"", 5))
-    ids = {m.str(2): m.int(1) for m in status.messages(9)}
+    status, ids = members_of(leader)
     c.settle()
     before = c.status(away)
     away.stop()
-    leader.client.call(watchfire.ACCESS + "RevokeCertificate", pb.encode({3: NODE, 4: sold.name}), 20)
+    revoke(leader, sold)
     sold.stop()
     with contextlib.closing(sqlite3.connect("file:%s/log.db?mode=ro" % sold.data, uri=True)) as log:
         rows = log.execute("select term, type, data from log where idx > ? order by idx", (before.commit,)).fetchall()
@@ -208,15 +218,19 @@ def last_word(by_proxy):
     link = liar(sold, ids).link(away, status, ids)
     entries = struct.pack("<BQQQQI", raft.APPEND, term, before.commit, before.term, last, len(rows)) + b"".join(
         struct.pack("<QB", *row[:2]) + raft.data(row[2]) for row in rows)
-    invented = bytes(8) + b"".join(b"\1k\1a" + struct.pack("<QQ", i, 1 << 50) for i in range(64))
     eve = Liar(c, "eve-1", 77, "127.0.0.1:%d" % procs.free_ports(1)[0],
                c.authority.issue("eve-1", "spiffe://bench/node/eve-1"), bytes(range(16)))
-    roll = raft.members(BEYOND, [(ids[node.name], node.name, node.address) for node in c.nodes] + [(77, eve.name, eve.address)])
+    members = [(ids[node.name], node.name, node.address) for node in c.nodes]
+    roll = raft.members(BEYOND, members + [(77, eve.name, eve.address)])
+    if by_proxy:  # a member that is not shut out is the first to name members
+        with contextlib.closing(liar(leader, ids).link(away, status, ids)) as first, socket.create_server(("127.0.0.1", 0)) as gru:
+            told = raft.members(BEYOND - 1, members + [(78, "gru-1", "127.0.0.1:%d" % gru.getsockname()[1])])
+            wait_for("it to dial the new one", lambda: first.send(raft.status(BEYOND - 1), told) or select.select([gru], [], [], 0)[0])
 
     def taken():
         with contextlib.suppress(OSError):  # the node applies the revocation, and closes the link
             if not by_proxy:
-                link.send(raft.status(1, sources=invented), entries)
+                link.send(raft.status(1, sources=keys("k", 64)), entries)
             else:
                 link.send(raft.status(BEYOND), roll)
                 with contextlib.closing(eve.link(away, status, ids)) as hers:
@@ -240,6 +254,42 @@ def last_word(by_proxy):
 for way in (False, True):
     with Cluster() as c:
         last_word(way)
+
+with Cluster() as c:
+    step("a spare has joined through a machine that is no member, and has dated that key ahead or forgotten it")
+    c.start()
+    c.settle()
+    leader = c.leader()
+    judge, other = c.others(leader)
+    spare = join(c, "gru-1")
+    wait_for("it to join", lambda: says(spare, 'link to peer up" peer=' + judge.name))
+    status, ids = members_of(leader)
+    spare.stop()
+    lists = keys("eve-1"), keys(leader.name, 64, 1 << 50)
+    with contextlib.closing(liar(spare, ids).link(leader, status, ids)) as link:
+        wait_for("the verdict", lambda: link.send(raft.status(1, sources=lists[0])) or says(leader, "by=eve-1"))
+
+    step("a node without a leader takes no spool from it")
+    leader.process.kill()
+    other.process.kill()
+    wait_for("no leader", lambda: not c.status(judge, 10).leader)
+    with contextlib.closing(liar(spare, ids).link(judge, status, ids)) as link:
+        for sources in lists:
+            wait_for("its spool to be taken", lambda: link.send(raft.status(1)) or takes_spool(judge, spare))
+            wait_for("the refusal", lambda: link.send(raft.status(1, sources=sources)) or not takes_spool(judge, spare))
+
+        step("when it is elected, and does not know yet what is committed, it does not take that list over")
+        with contextlib.closing(liar(other, ids).link(judge, status, ids)) as voter:  # votes, and acknowledges nothing
+            def pestered():
+                now = c.status(judge, 10)
+                voter.send(raft.status(1), raft.vote_result(now.term + 1, pre=True), raft.vote_result(now.term + 1))
+                link.send(raft.status(1, sources=lists[0]), raft.forward(1, raft.grant_role("root", "mallory", ADMIN)))
+                return now.leader
+            wait_for("it to lead", pestered, 60)
+            time.sleep(0.2)
+    judge.stop()
+    with contextlib.closing(sqlite3.connect("file:%s/log.db?mode=ro" % judge.data, uri=True)) as log:
+        check(b"eve-1" not in log.execute("select value from meta where key = 'sources'").fetchone()[0], "it has")
 
 with Cluster() as c:
     step("a follower whose clock is ahead gets the revocation of the leader's old certificate last, and is innocent")
@@ -270,7 +320,7 @@ with Cluster() as c:
     late.stop()
     paused.process.freeze()
     with contextlib.suppress(rpc.Error):
-        leader.client.call(watchfire.ACCESS + "RevokeCertificate", pb.encode({3: NODE, 4: leader.name}), 2)
+        revoke(leader, leader, 2)
     c.start_node(late)
     time.sleep(1.2)  # it waits an election time-out for a second member
     paused.process.send(signal.SIGCONT)
@@ -284,7 +334,7 @@ with Cluster() as c:
     leader = c.leader()
     away, revoked = c.others(leader)
     away.stop()
-    leader.client.call(watchfire.ACCESS + "RevokeCertificate", pb.encode({3: NODE, 4: revoked.name}), 20)
+    revoke(leader, revoked)
     leader.stop()
     logged = os.path.getsize(revoked.log)
     c.start_node(away)
