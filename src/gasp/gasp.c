@@ -65,7 +65,7 @@ static Wf__SpoolItem new_item(struct wf_gasp *g, const Wf__Command *c)
     item.at_ms = g->now;
     item.region = g->o.region;
     item.good_at = UINT64_MAX;
-    item.givers = 1;
+    item.givers = WF_NO_GIVERS;
     item.own_clock = !g->had_quorum;
     item.command = (ProtobufCBinaryData){packed.len, (uint8_t *)(uintptr_t)packed.data};
     wf_backlog_date(&g->backlog, &g->arena, &item);

@@ -440,6 +440,26 @@ static void go_on(struct wf_op *op, struct wf_alert *a)
     wf_alert_store(op, a, sooner(due, end_of(a)));
 }
 
+// A spool says that the alert was over at that time, before it fired last. So that firing was no repeat,
+// and pages, unless somebody has heard of the alert since or will. True if it pages.
+static bool fire_anew(struct wf_op *op, struct wf_alert *a, wf_unix_ms over)
+{
+    Wf__Alert *m = a->m;
+    bool acknowledged = m->state == WF__ALERT_STATE__ACKNOWLEDGED;
+
+    if (!a->service || m->escalates_at || (m->hold && !acknowledged) || m->merged_into[0] != '\0' ||
+        wf_timestamp_ms(m->acknowledged_at) > over)
+        return false;
+    for (size_t i = 0; i < m->n_people; i++)
+        if (wf_timestamp_ms(acknowledged ? m->people[i]->answered_at : m->people[i]->paged_at) >
+            over)
+            return false;
+    m->no_action = false;
+    m->held_at = wf_arena_time(op->arena, op->time);
+    begin_again(op, a, wf_timestamp_ms(m->repeated_at), "it was over, and has fired anew");
+    return true;
+}
+
 Wf__Alert *wf_alert_signal(struct wf_op *op, const Wf__Actor *by, const Wf__Service *service,
                            const Wf__Signal *s)
 {
@@ -479,8 +499,17 @@ Wf__Alert *wf_alert_signal_to(struct wf_op *op, const Wf__Actor *by, const Wf__S
     }
     if (!known && rises != INT64_MAX)
         note(op, &a, WF__PAGER_ACTION__SUPPRESSED, 0, wf_service_why_low(op->arena, rises));
+    wf_unix_ms over = wf_spooled_take_refused_resolve(op, a.m);
+    if (over != 0)
+        fire_anew(op, &a, over);
     wf_alert_go_on(op, &a);
     return a.m;
+}
+
+void wf_alert_fire_anew(struct wf_op *op, struct wf_alert *a)
+{
+    if (fire_anew(op, a, wf_when(op)))
+        wf_alert_go_on(op, a);
 }
 
 void wf_alert_call(struct wf_op *op, struct wf_alert *a, const Wf__Actor *by,
@@ -508,6 +537,7 @@ static void finish(struct wf_op *op, struct wf_alert *a, const Wf__Actor *by, co
     if (a->service || by != &wf_the_pager)
         wf_waiting_update(op, a, by, sentence);
     wf_alert_store(op, a, INT64_MAX);
+    (void)wf_spooled_take_refused_resolve(op, m);
     wf_merging_end(op, m);
     if (m->commander_call_id[0] != '\0')
         wf_muster_dismiss(op, wf_alert_number(m->commander_call_id), by, sentence);
@@ -569,26 +599,6 @@ static void pass_on(struct wf_op *op, struct wf_alert *a, const Wf__Actor *by, W
         a->m->escalates_at = wf_arena_time(op->arena, wf_when(op));
 }
 
-// A spool says that the alert was over before it fired last. So that firing was no repeat, and pages,
-// unless somebody has heard of the alert since or will.
-static void fire_anew(struct wf_op *op, struct wf_alert *a)
-{
-    Wf__Alert *m = a->m;
-    bool acknowledged = m->state == WF__ALERT_STATE__ACKNOWLEDGED;
-
-    if (!a->service || m->escalates_at || (m->hold && !acknowledged) || m->merged_into[0] != '\0' ||
-        wf_timestamp_ms(m->acknowledged_at) > wf_when(op))
-        return;
-    for (size_t i = 0; i < m->n_people; i++)
-        if (wf_timestamp_ms(acknowledged ? m->people[i]->answered_at : m->people[i]->paged_at) >
-            wf_when(op))
-            return;
-    m->no_action = false;
-    m->held_at = wf_arena_time(op->arena, op->time);
-    begin_again(op, a, wf_timestamp_ms(m->repeated_at), "it was over, and has fired anew");
-    wf_alert_go_on(op, a);
-}
-
 bool wf_alert_answer(struct wf_op *op, struct wf_alert *a, const Wf__Actor *by, Wf__Answer answer,
                      int64_t snooze_ms)
 {
@@ -603,7 +613,7 @@ bool wf_alert_answer(struct wf_op *op, struct wf_alert *a, const Wf__Actor *by, 
         return false;
     if (wf_spooled_outdated(op, m, by, answer)) {
         if (answer == WF__ANSWER__RESOLVE)
-            fire_anew(op, a);
+            wf_alert_fire_anew(op, a);
         return false;
     }
     if (a->service && answer != WF__ANSWER__ESCALATE && wf_spooled_before(op, m)) {

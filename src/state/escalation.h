@@ -25,6 +25,10 @@ Wf__Alert *wf_alert_signal(struct wf_op *op, const Wf__Actor *by, const Wf__Serv
 Wf__Alert *wf_alert_signal_to(struct wf_op *op, const Wf__Actor *by, const Wf__Service *service,
                               const Wf__Signal *s, int64_t number);
 
+// The command is a spooled resolve, and the alert has fired since. That firing pages, unless somebody has
+// heard of the alert since or will.
+void wf_alert_fire_anew(struct wf_op *op, struct wf_alert *a);
+
 // Pages these people for a new call, and stores it.
 void wf_alert_call(struct wf_op *op, struct wf_alert *a, const Wf__Actor *by,
                    const struct wf_chosen *c);

@@ -4,6 +4,7 @@
 #include <stdio.h>
 #include <string.h>
 
+#include "pager/reply.h"
 #include "pager/signal.h"
 #include "proto/time.h"
 #include "proto/validate.h"
@@ -157,6 +158,16 @@ bool wf_spooled_before(const struct wf_op *op, const Wf__Alert *m)
            (anew && m->round == 0 && !m->acknowledged_at);
 }
 
+wf_unix_ms wf_spooled_take_refused_resolve(struct wf_op *op, const Wf__Alert *m)
+{
+    struct wf_db *db = &op->s->db;
+    wf_unix_ms at = op->s->may_have.refused_resolves ? wf_mark(db, WF_MARK_UNENDED, m->id, "") : 0;
+
+    if (at != 0)
+        wf_marks_drop(db, WF_MARK_UNENDED, m->id);
+    return at;
+}
+
 const char *wf_spooled_mark(struct wf_op *op, Wf__PagerRecord *r, const char *sentence)
 {
     char when[WF_RFC3339_SIZE];
@@ -186,11 +197,19 @@ void wf_spooled_signal(struct wf_op *op, const Wf__SignalCommand *c)
 
 // --- commands -----------------------------------------------------------------------------------
 
+// Returns the service of the command's routing key; "": the key is not known.
+static const char *service_of(struct wf_op *op, const Wf__IntakeCommand *c)
+{
+    struct wf_bytes hash = {c->key_hash.data, c->key_hash.len};
+    struct wf_routing_key key;
+
+    (void)wf_routing_key_find(&op->s->db, op->arena, hash, op->time, &key, NULL);
+    return key.service;
+}
+
 // Returns the signal with which a source's command opens an alert of *service, or NULL.
 static const Wf__Signal *trigger_of(struct wf_op *op, const Wf__Command *c, const char **service)
 {
-    struct wf_routing_key key;
-
     if (c->request_case == WF__COMMAND__REQUEST_SIGNAL && !c->signal->resolve) {
         *service = c->signal->service;
         return c->signal->signal;
@@ -198,9 +217,7 @@ static const Wf__Signal *trigger_of(struct wf_op *op, const Wf__Command *c, cons
     if (c->request_case != WF__COMMAND__REQUEST_INTAKE ||
         c->intake->items[0]->action != WF__INTAKE_ACTION__TRIGGER)
         return NULL;
-    struct wf_bytes hash = {c->intake->key_hash.data, c->intake->key_hash.len};
-    (void)wf_routing_key_find(&op->s->db, op->arena, hash, op->time, &key, NULL);
-    *service = key.service;
+    *service = service_of(op, c->intake);
     return c->intake->items[0]->signal;
 }
 
@@ -297,7 +314,7 @@ static bool is_trusted(struct wf_op *op)
 
     // The node that made the item has seen the routing key's secret. A giver before it needed only the hash.
     if (c && c->request_case == WF__COMMAND__REQUEST_INTAKE &&
-        __builtin_popcountll(item->givers) <= 2 * GIVER_BITS)
+        __builtin_popcountll(item->givers & ~WF_NO_GIVERS) <= 2 * GIVER_BITS)
         return true;
     return c && (c->request_case == WF__COMMAND__REQUEST_DISTRESS || alarm_of(op, c));
 }
@@ -344,6 +361,52 @@ static void tell_owners(struct wf_op *op, bool alarm, const char *reason, const 
             quote ? ". The first: " : "", quote ? quote : ""));
 }
 
+static bool is_persons_resolve(const Wf__Command *c)
+{
+    switch (c->request_case) {
+    case WF__COMMAND__REQUEST_ANSWER:
+        return c->answer->answer == WF__ANSWER__RESOLVE;
+    case WF__COMMAND__REQUEST_BUTTON:
+        return c->button->answer == WF__ANSWER__RESOLVE;
+    case WF__COMMAND__REQUEST_REPLY:
+        return wf_reply_parse(c->reply->text).answer == WF__ANSWER__RESOLVE;
+    default:
+        return c->request_case == WF__COMMAND__REQUEST_RESOLVE_ALERT;
+    }
+}
+
+// Returns the number of the one alert that the command would resolve, or 0.
+static int64_t resolved_by(struct wf_op *op, const Wf__Command *c)
+{
+    const Wf__IntakeItem *item =
+        c->request_case == WF__COMMAND__REQUEST_INTAKE ? c->intake->items[0] : NULL;
+
+    if (item && item->action == WF__INTAKE_ACTION__RESOLVE && item->signal)
+        return wf_route_alert(op, service_of(op, c->intake), item->signal->key);
+    if (c->request_case == WF__COMMAND__REQUEST_SIGNAL && c->signal->resolve && c->signal->signal)
+        return wf_route_alert(op, c->signal->service, c->signal->signal->key);
+    if (!is_persons_resolve(c) || is_lost(op, "alert", op->spooled->alert))
+        return 0;
+    return wf_spooled_alert(&op->s->db, (int64_t)op->spooled->alert);
+}
+
+// A refused resolve may be true. Then the next firing is a new one, which the old acknowledgement must not
+// hide. A forged one can only wake somebody by this.
+static void watch_for_firing(struct wf_op *op, const Wf__Command *c)
+{
+    struct wf_db *db = &op->s->db;
+    struct wf_alert a;
+
+    if (!wf_alert_load(op, resolved_by(op, c), &a) || a.m->state == WF__ALERT_STATE__RESOLVED)
+        return;
+    if (wf_timestamp_ms(a.m->repeated_at) > wf_when(op)) {
+        wf_alert_fire_anew(op, &a);
+    } else if (wf_when(op) > wf_mark(db, WF_MARK_UNENDED, a.m->id, "")) {
+        wf_mark_set(db, WF_MARK_UNENDED, a.m->id, "", wf_when(op));
+        op->s->may_have.refused_resolves = true;
+    }
+}
+
 // The sender has heard that the command was taken, and does not try again. A thief's words reach no
 // phone, so only what is quotable does.
 static void tell_of_refusal(struct wf_op *op, const Wf__Command *c, const char *reason,
@@ -361,6 +424,8 @@ static void tell_of_refusal(struct wf_op *op, const Wf__Command *c, const char *
                   wf_arena_printf(op->arena, "A spooled command is refused: %s (%s)%s%s",
                                   c ? wf_method_of(c) : "it is not known", reason, what ? ": " : "",
                                   what ? what : ""));
+    if (c)
+        watch_for_firing(op, c);
     op->spooled = NULL; // what follows is the cluster's own doing
     if (op->s->alone)
         return;

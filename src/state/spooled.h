@@ -6,9 +6,10 @@
 // - Its command is judged now, in its own caller's name. Steps and answers count from its own time.
 // - A node that is behind may have taken an item from one that was removed or revoked. Such an item
 //   does not count, but the copy of the node that made it still does. Of what it has taken from others
-//   meanwhile, only that counts which wakes somebody, or has a routing key.
+//   meanwhile, only that counts which wakes somebody, or has a routing key and was passed on only once.
 // - An old word does not undo a newer one: it resolves no alert that was repeated since, and opens
 //   none that was resolved since.
+// - A resolve that is refused ends nothing, but the firing after it pages as a new one would.
 // - A person who was told that a command is done is told if it does not count, and so are the owners.
 // - Provisional numbers of alerts and pages go on naming them for WF_SPOOL_KEPT_MS.
 #ifndef WF_STATE_SPOOLED_H
@@ -18,6 +19,8 @@
 
 // Provisional numbers have eleven digits.
 #define WF_PROVISIONAL INT64_C(10000000000)
+// An item's givers as its maker sets them.
+#define WF_NO_GIVERS UINT64_C(1)
 
 // True if an item may have such a command.
 bool wf_spooled_takes(int request_case);
@@ -64,6 +67,8 @@ bool wf_spooled_outdated(const struct wf_op *op, const Wf__Alert *m, const Wf__A
                          Wf__Answer answer);
 // True if the command is an item's, and the alert has opened or become urgent only since.
 bool wf_spooled_before(const struct wf_op *op, const Wf__Alert *m);
+// Returns the time of the alert's last resolve that was refused, and forgets it; 0: there is none.
+wf_unix_ms wf_spooled_take_refused_resolve(struct wf_op *op, const Wf__Alert *m);
 // Adds an item's region and time to a record, and returns the sentence with them.
 const char *wf_spooled_mark(struct wf_op *op, Wf__PagerRecord *r, const char *sentence);
 

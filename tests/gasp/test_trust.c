@@ -4,6 +4,7 @@
 #include <string.h>
 
 #include "gasp_rig.h"
+#include "state/rows.h"
 
 #define MEMBER(name) "{'name':'" name "','region':'" name "','address':'" name ":1','role':3}"
 
@@ -92,6 +93,122 @@ static void an_alert_counts_although_another_node_was_revoked(void **state)
     assert_int_equal(alert(1)->state, WF__ALERT_STATE__TRIGGERED);
     while (next_message())
         continue;
+}
+
+// The source resolves ALT-1 at fra. iad has missed a revocation, and brings that. If it has it from syd, fra
+// may be a stranger that syd was misled into believing, and that knows only the key's hash.
+// fra's name and serial have no bit of the givers in common.
+static void relay_a_sources_resolve(bool through_syd)
+{
+    fire("a");
+    got("0 sam NTFY ALT-1");
+    act("sam", "acknowledge", 1);
+    nodes[SYD].behind = nodes[IAD].behind = wf_state_applied(rig.w.s);
+    nodes[through_syd ? IAD : SYD].dead = true;
+    run(1);
+    AT(FRA);
+    assert_int_equal(intake("RESOLVE", "a"), WF_OK);
+    run(3);
+    nodes[FRA].dead = true;
+    nodes[IAD].dead = false;
+    run(6);
+    assert_int_equal(nodes[IAD].records, 1);
+    nodes[SYD].dead = true;
+    ok("ada", "revoke_certificate", "'kind':'ACTOR_KIND_NODE','name':'gru'");
+    heal();
+    run(90);
+}
+
+static void a_sources_resolve_counts_if_it_was_passed_on_once(void **state)
+{
+    (void)state;
+    relay_a_sources_resolve(false);
+    assert_int_equal(alert(1)->state, WF__ALERT_STATE__RESOLVED);
+}
+
+static void but_not_if_it_was_passed_on_twice(void **state)
+{
+    (void)state;
+    relay_a_sources_resolve(true);
+    assert_int_equal(alert(1)->state, WF__ALERT_STATE__ACKNOWLEDGED);
+    assert_int_equal(recorded("from a node that was removed or revoked"), 1);
+}
+
+static void the_firing_after_a_sources_refused_resolve_pages_once(void **state)
+{
+    but_not_if_it_was_passed_on_twice(state);
+    fire("a");
+    got("90 sam NTFY ALT-1");
+    act("sam", "acknowledge", 1);
+    fire("a");
+    run(200);
+}
+
+// sam has acknowledged ALT-1, and answers by his link at fra. iad is behind, and gets that.
+static void relay_a_persons_answer(const char *answer)
+{
+    contact("ada", "NTFY", AFTER(0));
+    fire("a");
+    unsigned page = got("0 sam NTFY ALT-1")->page;
+    act("sam", "acknowledge", 1);
+    nodes[SYD].dead = true;
+    nodes[IAD].behind = wf_state_applied(rig.w.s);
+    run(1);
+    AT(FRA);
+    ok(NULL, "answer", "'page':%u,'answer':'%s'", page, answer);
+    run(3);
+}
+
+// Returns how often sam is paged for ALT-1.
+static int pages_after_the_refusal(void)
+{
+    int pages = 0;
+    nodes[FRA].dead = true;
+    ok("ada", "revoke_certificate", "'serial':'1234'");
+    heal();
+    run(90);
+    assert_int_equal(recorded("from a node that was removed or revoked): sam's answer"), 1);
+    for (const struct message *m; (m = next_message());)
+        pages += strstr(m->line, "sam NTFY ALT-1") != NULL;
+    return pages;
+}
+
+static void so_does_a_spooled_one_after_a_persons(void **state)
+{
+    (void)state;
+    relay_a_persons_answer("ANSWER_RESOLVE");
+    fire_at(FRA, "a");
+    run(5);
+    assert_int_equal(pages_after_the_refusal(), 1);
+    assert_int_equal(alert(1)->state, WF__ALERT_STATE__TRIGGERED);
+}
+
+static void and_one_that_the_cluster_has_had_before_the_refusal(void **state)
+{
+    (void)state;
+    relay_a_persons_answer("ANSWER_RESOLVE");
+    fire("a");
+    assert_int_equal(pages_after_the_refusal(), 1);
+}
+
+static void a_refused_resolve_alone_pages_nobody_and_leaves_nothing(void **state)
+{
+    (void)state;
+    relay_a_persons_answer("ANSWER_RESOLVE");
+    assert_int_equal(pages_after_the_refusal(), 0);
+    assert_int_equal(alert(1)->state, WF__ALERT_STATE__ACKNOWLEDGED);
+    assert_int_not_equal(wf_mark(&rig.w.s->db, WF_MARK_UNENDED, "ALT-1", ""), 0);
+    act("sam", "resolve", 1);
+    assert_int_equal(wf_mark(&rig.w.s->db, WF_MARK_UNENDED, "ALT-1", ""), 0);
+}
+
+static void a_repeat_after_another_refused_answer_pages_nobody(void **state)
+{
+    (void)state;
+    relay_a_persons_answer("ANSWER_SNOOZE");
+    fire_at(FRA, "a");
+    run(5);
+    assert_int_equal(pages_after_the_refusal(), 0);
 }
 
 static void what_a_node_gave_before_it_was_left_behind_counts(void **state)
@@ -421,6 +538,13 @@ int main(void)
         CASE(nor_one_whose_serial_is_revoked),
         CASE(nor_one_that_has_misled_the_giver),
         CASE(an_alert_counts_although_another_node_was_revoked),
+        CASE(a_sources_resolve_counts_if_it_was_passed_on_once),
+        CASE(but_not_if_it_was_passed_on_twice),
+        CASE(the_firing_after_a_sources_refused_resolve_pages_once),
+        CASE(so_does_a_spooled_one_after_a_persons),
+        CASE(and_one_that_the_cluster_has_had_before_the_refusal),
+        CASE(a_refused_resolve_alone_pages_nobody_and_leaves_nothing),
+        CASE(a_repeat_after_another_refused_answer_pages_nobody),
         CASE(what_a_node_gave_before_it_was_left_behind_counts),
         CASE(the_maker_of_a_refused_item_can_still_bring_it),
         CASE(a_forged_delivery_does_not_become_the_word_of_its_node),
