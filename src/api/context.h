@@ -9,6 +9,7 @@
 #include "base/buf.h"
 #include "base/line.h"
 #include "base/ratelimit.h"
+#include "base/seldom.h"
 #include "http/routes.h"
 #include "rpc/call.h"
 #include "watchfire/v1/access.pb-c.h"
@@ -39,6 +40,7 @@ struct wf_api {
     struct wf_ratelimit posts_of[WF_DRAFT_BUCKETS];        // apart: no draft keeps a post back
     struct wf_ratelimit subscribing[WF_SUBSCRIBE_BUCKETS]; // site.c
     struct wf_ratelimit codes_of[2][WF_OIDC_BUCKETS];      // oidc.c, by address and by user
+    struct wf_seldom doubted[WF_MEMBERS_MAX];              // spooling.c, by rank
     uint64_t certified;                                    // see wf_api_certified()
     struct wf_rpc_server *rpc;                             // the server of the calls
     struct wf_routes pages;                                // pages.c

@@ -73,6 +73,19 @@ bool wf_spool_answers(const struct wf_api *api, const ProtobufCMessage *request)
              (list->open || (!*list->page_token && !*list->service))));
 }
 
+static int refuse_doubted(struct wf_api *api, const char *member, unsigned rank, struct wf_err *err)
+{
+    uint64_t before;
+    if (wf_seldom(&api->doubted[rank % WF_MEMBERS_MAX], wf_api_now(api) / 1000000, &before))
+        wf_log(WF_LOG_WARN,
+               "a member's spool is refused until it shows that nobody has misled it, which a "
+               "parked node cannot do. If that lasts, it pages by itself: see \"A spool that is "
+               "refused\" in "
+               "docs/no-quorum.md",
+               "peer", member, "times_not_logged", wf_log_u(before), NULL);
+    return wf_fail(err, WF_UNAVAILABLE, "%s has not shown that nobody has misled it", member);
+}
+
 // A node that was removed may ask whether there is a quorum, so that it does not page the owners.
 static int begin(struct wf_visit *v, struct wf_err *err)
 {
@@ -92,8 +105,7 @@ static int begin(struct wf_visit *v, struct wf_err *err)
     if (member.incarnation < v->api->o.identity->incarnation)
         return wf_fail(err, WF_UNAVAILABLE, "the members are those of before a recovery");
     if (wf_board_doubts(v->api->o.port->board, peer->name)) // its indexes mean nothing then
-        return wf_fail(err, WF_UNAVAILABLE, "%s has not shown that nobody has misled it",
-                       peer->name);
+        return refuse_doubted(v->api, peer->name, member.rank, err);
     if (!v->alone) // the events will name this node as their way
         wf_log(WF_LOG_WARN, "a member hands its spool over", "peer", peer->name, "items",
                wf_log_u(c->n_items), NULL);

@@ -21,10 +21,24 @@ static void on_data(void *peer, const uint8_t *data, size_t len)
     (void)peer, (void)data, (void)len;
 }
 
+// A refusal that passes before the node pages is not worth a line.
+static void log_refusal(struct wf_handover_peer *p)
+{
+    uint64_t before;
+    if (wf_gasp_pages(p->all->gasp) && wf_seldom(&p->refused, uv_now(p->all->loop), &before))
+        wf_log(WF_LOG_WARN,
+               "a member refuses this node's spool, and this node pages by itself: see that "
+               "member's log, and \"A spool that is refused\" in docs/no-quorum.md",
+               "peer", p->name, "status", wf_log_i(p->status), "times_not_logged", wf_log_u(before),
+               NULL);
+}
+
 static void on_answer(void *peer, const struct wf_err *err, bool processed)
 {
     struct wf_handover_peer *p = peer;
     (void)err, (void)processed;
+    if (p->asking && p->status >= 400)
+        log_refusal(p);
     if (p->asking)
         wf_gasp_answered(p->all->gasp, &p->way,
                          p->status == 200   ? WF_GASP_WELL

@@ -18,7 +18,7 @@ struct wf_handover_peer {
     struct wf_gasp_way way;
     struct wf_http_client *client;
     char name[WF_NODE_NAME_MAX + 1]; // of its certificate, while open
-    struct wf_seldom stranger;
+    struct wf_seldom stranger, refused;
     bool open, asking, closing, listed;
     int status;
     uint64_t since;   // the loop's time of the last dial or request

@@ -87,7 +87,7 @@ with Planted() as c:
     c.start()
     fra, iad, syd = c.nodes
     pager, cli = Pager(c), Cli(c)
-    for number, user in enumerate(("ada", "bob", "cat", "dan", "eve", "fay", "owner", "gus", "hal")):
+    for number, user in enumerate(("ada", "bob", "cat", "dan", "eve", "fay", "owner", "gus", "hal", "ivy")):
         pager.person(user)
         pager.service(number, (user, 3600))
     c.grant_role("owner", ADMIN)
@@ -195,6 +195,22 @@ with Planted() as c:
     check(len(pager.pages("ada")) == len(pager.pages("bob")) == 1, "the merge has paged again")
     for user in "cat", "dan", "eve":
         check(all(page["repeat"] for page in pager.pages(user)[1:]), "a repeat to %s has no label" % user)
+
+    step("after a revocation, members that have restarted refuse a parked node's spool: both say so, and it pages")
+    pager.call("AccessService/RevokeCertificate", serial="1234abcd")
+    c.settle()
+    check([node.stop() for node in c.nodes] == [0, 0, 0], "the exit codes")
+    flag(syd, "full").touch()
+    for node in c.nodes:
+        c.start_node(node)
+    fire(syd, 9, "dns is down")
+    check(page_to("ivy")["no_quorum"], "no mark")
+    wait_for("its log to say so", lambda: "refuses this node's spool" in syd.process.tail(10000), 60)
+    wait_for("a member's log to say so", lambda: any(
+        re.search("spool is refused until.*peer=" + syd.name, node.process.tail(10000)) for node in c.others(syd)), 60)
+    flag(syd, "full").unlink()
+    healed()
+    check("dns is down" in [a["signal"]["summary"] for a in pager.all("AlertService/ListAlerts", "alerts")], "it is lost")
     check([node.stop() for node in c.nodes] == [0, 0, 0], "the exit codes")
 
     step("a node that has lost its state and has no quorum says that it pages nobody")
