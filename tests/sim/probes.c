@@ -15,6 +15,7 @@
 #include "dark.h"
 #include "port/hub.h"
 #include "probe/lookout.h"
+#include "replication/node_internal.h"
 
 enum { SHAKY, DEAD, FAR, MOODY, WELL, TARGETS };
 
@@ -22,7 +23,8 @@ struct sim_probes {
     enum { FAULTS, PEACE, OUTAGE } phase;
     bool made[TARGETS], moody_fails;
     Wf__ProbeVerdict verdicts[TARGETS]; // on record
-    unsigned checks[TARGETS], alerts, stranded;
+    unsigned checks[SERVERS_MAX];       // of the target that is well, by server
+    unsigned alerts, stranded;
 };
 
 struct sim_lookout {
@@ -57,7 +59,7 @@ struct wf_check *__wrap_wf_check_start(struct wf_checker *c, const struct wf_che
     if (i == SHAKY)
         o->shaken = !o->shaken && sim_chance(s, 300);
     bool fails[TARGETS] = {o->shaken, true, o->far, s->probes->moody_fails, false};
-    s->probes->checks[i]++;
+    s->probes->checks[l->server->at] += i == WELL;
     o->checks[i] = (struct wf_check){done, ctx, s->now + sim_random(s, 0, MS(900)),
                                      fails[i] || s->probes->phase == OUTAGE};
     return &o->checks[i];
@@ -292,6 +294,26 @@ static void pass(struct sim *s, unsigned seconds)
         continue;
 }
 
+// The members share the turns. A node that was removed runs on until two of them have told it, and may know
+// only one. Nobody counts on its turns, so they come on top.
+static void count_checks(struct sim *s)
+{
+    unsigned *checks = s->probes->checks, of_members = 0;
+
+    memset(checks, 0, sizeof s->probes->checks);
+    pass(s, 18);
+    struct life *leader = sim_leader(s);
+    for (const struct server *v = s->servers; v < s->servers + s->n_servers; v++) {
+        if (!leader || wf_raft_role(node_raft(leader->node), v->id) >= 0)
+            of_members += checks[v->at];
+        else if (checks[v->at] > 7)
+            sim_fail(s, "%s is no member, and has made %u checks in 6 intervals", v->name,
+                     checks[v->at]);
+    }
+    if (of_members < 5 || of_members > 7)
+        sim_fail(s, "a target has seen %u checks of members in 6 intervals", of_members);
+}
+
 // The verdicts become true. A target sees one check in each interval. An outage of everything is down,
 // with an alert, within an interval and the time for the others' checks. It pages without a quorum, too.
 void sim_probes_try(struct sim *s)
@@ -301,10 +323,7 @@ void sim_probes_try(struct sim *s)
     await(s, DEAD, WF__PROBE_VERDICT__DOWN, 30, "of peace a dead target is not down");
     await(s, WELL, WF__PROBE_VERDICT__UP, 30, "of peace a target that is well is not up");
     pass(s, 3);
-    p->checks[WELL] = 0;
-    pass(s, 18);
-    if (p->checks[WELL] < 5 || p->checks[WELL] > 7)
-        sim_fail(s, "a target has seen %u checks in 6 intervals", p->checks[WELL]);
+    count_checks(s);
     p->phase = OUTAGE;
     await(s, WELL, WF__PROBE_VERDICT__DOWN, 8, "an outage is not on record");
     pass(s, 8);
