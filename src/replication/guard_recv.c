@@ -172,7 +172,8 @@ static void begin_again(struct wf_guard *g, uint64_t conflict)
         return;
     wf_fail(&err, WF_ABORTED,
             "the leader's log differs at index %llu, which was committed here: a majority has "
-            "forgotten it; this node takes the leader's log when it starts again",
+            "forgotten it, or a removed machine has misled this node; it takes the leader's log "
+            "when it starts again",
             (unsigned long long)conflict);
     wf_guard_fatal(g, &err);
 }

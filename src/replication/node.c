@@ -446,7 +446,7 @@ static void on_conflict(void *ctx, uint64_t index)
         return;
     snprintf(why, sizeof why,
              "the leader's log differs at index %llu, which is applied here: a majority has "
-             "forgotten it; the state is being replaced from the leader",
+             "forgotten it, or this node was misled; the state is being replaced from the leader",
              (unsigned long long)index);
     node_fence(n, apply_index(n), why);
 }

@@ -254,7 +254,8 @@ static void restart(struct sim *s, struct event *e)
     sim_at(s, s->now + sim_random(s, MS(5), MS(500)), start, v);
 }
 
-// A node may get the true log before the second verdict. It then starts again (B36), and is to end still.
+// A node may get the true log before the second verdict. It then names that cause, starts again (B36),
+// and is to end still.
 void sim_misled_gave_up(struct life *l, const struct wf_err *why)
 {
     struct sim *s = l->sim;
@@ -263,7 +264,7 @@ void sim_misled_gave_up(struct life *l, const struct wf_err *why)
     s->misled->spoiled[v->at] |= holds_forged(v);
     if (wf_reason_is(why->reason, WF_WHY_MISLED))
         v->gone = true;
-    else if (why->code == WF_ABORTED && s->misled->spoiled[v->at])
+    else if (why->code == WF_ABORTED && s->misled->spoiled[v->at] && strstr(why->msg, "misled"))
         sim_at(s, s->now, restart, v);
     else
         sim_fail(s, "%s gave up: %s", v->name, why->msg);
