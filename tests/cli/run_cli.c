@@ -24,6 +24,23 @@ void run_cli_ask(const struct testcert_dir *shown, const char *asked)
     setenv("WATCHFIRE_CONFIG", "/dev/null", 1); // not of whoever runs the tests
 }
 
+static struct testcert_dir own_certs;
+static struct fake_node *own_node;
+
+void run_cli_begin(void (*fn)(void *ctx, struct wf_call *call))
+{
+    own_certs = fake_node_certs();
+    own_node = fake_node_start(&own_certs, fn, NULL);
+    run_cli_ask(&own_certs, fake_node_address(own_node));
+}
+
+void run_cli_end(void)
+{
+    fake_node_stop(own_node);
+    testcert_remove(&own_certs);
+    run_cli_free();
+}
+
 static int run(const char *const *words, FILE *in, FILE *to, FILE *err)
 {
     const char *argv[48] = {"watchfire",

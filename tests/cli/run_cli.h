@@ -3,6 +3,7 @@
 #ifndef WF_TESTS_RUN_CLI_H
 #define WF_TESTS_RUN_CLI_H
 
+#include "rpc/call.h"
 #include "testcert.h"
 
 // What the last run printed.
@@ -10,6 +11,10 @@ extern char *out, *errors;
 
 // All further runs know these nodes ("host:port", commas between) and show the user's certificate.
 void run_cli_ask(const struct testcert_dir *certs, const char *endpoints);
+// Starts one node whose calls go to fn, and lets all further runs ask it.
+void run_cli_begin(void (*fn)(void *ctx, struct wf_call *call));
+// Stops that node, and frees all.
+void run_cli_end(void);
 // Returns the exit code. in may be NULL: nothing can be read.
 int run_cli(const char *in, const char *const *words);
 void run_cli_free(void);

@@ -177,13 +177,9 @@ int main(void)
     struct wf_schema_source source = wf_schema_embedded();
     if (wf_schema_new(&source, &schema, NULL) != WF_OK)
         return 1;
-    struct testcert_dir certs = fake_node_certs();
-    struct fake_node *node = fake_node_start(&certs, on_call, NULL);
-    run_cli_ask(&certs, fake_node_address(node));
+    run_cli_begin(on_call);
     int failed = cmocka_run_group_tests(tests, NULL, NULL);
-    fake_node_stop(node);
-    testcert_remove(&certs);
-    run_cli_free();
+    run_cli_end();
     wf_schema_free(schema);
     return failed;
 }

@@ -7,12 +7,10 @@
 #include <string.h>
 
 #include "cli/exit.h"
-#include "fake_node.h"
 #include "run_cli.h"
 #include "proto/time.h"
 #include "watchfire/v1/incident.pb-c.h"
 
-static struct testcert_dir certs;
 static unsigned open_incidents;
 static bool leads;         // else only stale reads are answered, and then somebody does
 static uint64_t seq, then; // of the record, now and when somebody leads
@@ -128,11 +126,8 @@ int main(void)
         cmocka_unit_test(what_was_written_since_is_shown_then),
         cmocka_unit_test(the_only_open_incident_needs_no_name),
     };
-    certs = fake_node_certs();
-    struct fake_node *node = fake_node_start(&certs, on_call, NULL);
-    run_cli_ask(&certs, fake_node_address(node));
+    run_cli_begin(on_call);
     int failed = cmocka_run_group_tests(tests, NULL, NULL);
-    fake_node_stop(node);
-    testcert_remove(&certs);
+    run_cli_end();
     return failed;
 }

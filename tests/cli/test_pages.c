@@ -5,7 +5,6 @@
 #include <string.h>
 
 #include "cli/cli.h"
-#include "fake_node.h"
 #include "proto/time.h"
 #include "run_cli.h"
 #include "watchfire/v1/log.pb-c.h"
@@ -55,12 +54,8 @@ int main(void)
         cmocka_unit_test(all_pages_are_shown),
         cmocka_unit_test(what_was_said_since_a_time_is_shown_in_order),
     };
-    struct testcert_dir certs = fake_node_certs();
-    struct fake_node *node = fake_node_start(&certs, list_events, NULL);
-    run_cli_ask(&certs, fake_node_address(node));
+    run_cli_begin(list_events);
     int failed = cmocka_run_group_tests(tests, NULL, NULL);
-    fake_node_stop(node);
-    run_cli_free();
-    testcert_remove(&certs);
+    run_cli_end();
     return failed;
 }

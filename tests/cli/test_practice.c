@@ -8,13 +8,11 @@
 #include <unistd.h>
 
 #include "cli/exit.h"
-#include "fake_node.h"
 #include "proto/time.h"
 #include "run_cli.h"
 #include "watchfire/v1/drill.pb-c.h"
 #include "watchfire/v1/postmortem.pb-c.h"
 
-static struct testcert_dir certs;
 static char heard[1000]; // what the node was asked to do
 static unsigned answers;
 static bool stale; // the post-mortem changes while it is edited
@@ -189,12 +187,8 @@ int main(void)
         cmocka_unit_test(the_scenario_that_is_printed_is_the_one_that_is_played),
         cmocka_unit_test(a_wrong_scenario_is_told_by_its_lines),
     };
-    certs = fake_node_certs();
-    struct fake_node *node = fake_node_start(&certs, on_call, NULL);
-    run_cli_ask(&certs, fake_node_address(node));
+    run_cli_begin(on_call);
     int failed = cmocka_run_group_tests(tests, NULL, NULL);
-    fake_node_stop(node);
-    testcert_remove(&certs);
-    run_cli_free();
+    run_cli_end();
     return failed;
 }

@@ -11,7 +11,6 @@
 #include "base/hash.h"
 #include "cli/cli.h"
 #include "cli/command.h"
-#include "fake_node.h"
 #include "run_cli.h"
 #include "proto/time.h"
 #include "watchfire/v1/access.pb-c.h"
@@ -20,8 +19,6 @@
 #include "watchfire/v1/log.pb-c.h"
 #include "watchfire/v1/schedule.pb-c.h"
 
-static struct testcert_dir certs;
-static struct fake_node *node;
 static char work[64];
 
 // --- the node ------------------------------------------------------------------------------------
@@ -787,13 +784,9 @@ int main(void)
     strcpy(work, "/tmp/wf-run-XXXXXX");
     if (!mkdtemp(work))
         return 1;
-    certs = fake_node_certs();
-    node = fake_node_start(&certs, on_call, NULL);
-    run_cli_ask(&certs, fake_node_address(node));
+    run_cli_begin(on_call);
     int failed = cmocka_run_group_tests(tests, NULL, NULL);
-    fake_node_stop(node);
-    testcert_remove(&certs);
-    run_cli_free();
+    run_cli_end();
     char command[100];
     snprintf(command, sizeof command, "rm -rf '%s'", work);
     return system(command) != 0 || failed;

@@ -118,12 +118,8 @@ int main(void)
         cmocka_unit_test(more_layers_are_not_thrown_away),
         cmocka_unit_test(the_noun_alone_tells_who_is_on_call),
     };
-    struct testcert_dir certs = fake_node_certs();
-    struct fake_node *node = fake_node_start(&certs, on_call, NULL);
-    run_cli_ask(&certs, fake_node_address(node));
+    run_cli_begin(on_call);
     int failed = cmocka_run_group_tests(tests, NULL, NULL);
-    fake_node_stop(node);
-    testcert_remove(&certs);
-    run_cli_free();
+    run_cli_end();
     return failed;
 }

@@ -7,7 +7,6 @@
 #include <sys/stat.h>
 
 #include "cli/cli.h"
-#include "fake_node.h"
 #include "run_cli.h"
 #include "watchfire/v1/incident.pb-c.h"
 
@@ -15,7 +14,6 @@
 #define PASTE  "\033[200~first\rWho: me\033[201~"
 #define CTRL_C "\003"
 
-static struct testcert_dir certs;
 static char work[64];
 static char posted[400]; // the parts of the last sitrep, with '|' between
 static const char *refusal;
@@ -326,12 +324,9 @@ int main(void)
     setenv("XDG_STATE_HOME", work, 1);
     unsetenv("EDITOR");
     unsetenv("VISUAL");
-    certs = fake_node_certs();
-    struct fake_node *node = fake_node_start(&certs, on_call, NULL);
-    run_cli_ask(&certs, fake_node_address(node));
+    run_cli_begin(on_call);
     int failed = cmocka_run_group_tests(tests, NULL, NULL);
-    fake_node_stop(node);
-    testcert_remove(&certs);
+    run_cli_end();
     char command[100];
     snprintf(command, sizeof command, "rm -rf '%s'", work);
     return system(command) != 0 || failed;
