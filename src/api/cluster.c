@@ -1,5 +1,6 @@
 // SPDX-License-Identifier: Apache-2.0
 // ClusterService: the status of this node, and changes of members, which only the leader makes.
+// Also revocations, which can take a member away.
 #include <stdio.h>
 #include <stdlib.h>
 #include <string.h>
@@ -13,11 +14,14 @@
 #include "base/name.h"
 #include "proto/time.h"
 #include "tls/revoked.h"
+#include "watchfire/v1/access.pb-c.h"
 #include "watchfire/v1/cluster.pb-c.h"
 
 typedef Wf__Member member;
 
-enum { WARNINGS_MAX = 14 + WF_MEMBERS_MAX, WARNING_SIZE = WF_NODE_NAME_MAX + 100 };
+enum { WARNINGS_MAX = 14 + WF_MEMBERS_MAX, WARNING_SIZE = 2 * WF_NODE_NAME_MAX + 100 };
+
+#define SEE_MISLED " (docs/operations.md, A member that was misled)"
 
 // The data that an ask to the node needs for its answer.
 struct question {
@@ -26,6 +30,7 @@ struct question {
     char name[WF_NODE_NAME_MAX + 1]; // the member concerned
     char by[WF_USER_NAME_MAX + 1];   // who requests the change
     bool repeated;                   // this request was made before
+    struct wf_principal who;         // of a revocation
 };
 
 static struct question *question_new(struct wf_api *api, struct wf_call *call, const char *name)
@@ -112,6 +117,11 @@ static void fill_member(const struct wf_node_status *s, const struct wf_member_s
     }
 }
 
+static bool is_to_come(const struct wf_api *api, wf_unix_ms at)
+{
+    return at > wf_api_time(api) + WF_CLOCK_SKEW_MS;
+}
+
 static unsigned voters(const struct wf_node_status *s, unsigned *in_touch)
 {
     unsigned n = 0;
@@ -121,7 +131,7 @@ static unsigned voters(const struct wf_node_status *s, unsigned *in_touch)
         if (m->member.role != WF_VOTER)
             continue;
         n++;
-        *in_touch += m->connected || m->member.id == s->self.id;
+        *in_touch += (m->connected && !m->misled) || m->member.id == s->self.id;
     }
     return n;
 }
@@ -207,37 +217,60 @@ static bool warn_of_key(const struct wf_node_status *s, char text[WARNING_SIZE])
     return odd != NULL;
 }
 
-// Adds a warning for each member without a link that this node refuses by its name. Only a
-// handshake would show whether the member has a later certificate.
-static unsigned warn_of_shut_out(const struct wf_api *api, const struct wf_node_status *s,
-                                 char text[][WARNING_SIZE], const char **out)
+// Writes a warning if this node refuses the member by its name.
+static bool warn_of_name(const struct wf_api *api, const char *name, char text[WARNING_SIZE])
 {
-    unsigned n = 0;
-    for (unsigned i = 0; i < s->n && api->o.revoked; i++) {
-        const struct wf_member *m = &s->members[i].member;
-        char when[WF_RFC3339_SIZE];
-        wf_unix_ms until;
-        if (s->members[i].connected || m->id == s->self.id ||
-            !wf_revoked_has_node(api->o.revoked, m->name, &until))
-            continue;
-        if (until == INT64_MAX)
-            snprintf(text[n], WARNING_SIZE,
-                     "%s" WF_SHUT_OUT "refuse_nodes of this node names it, or it was removed",
-                     m->name);
-        else
-            snprintf(text[n], WARNING_SIZE,
-                     "%s" WF_SHUT_OUT "its certificates made until %s are revoked", m->name,
-                     wf_rfc3339(until, when));
-        out[n] = text[n];
-        n++;
-    }
-    return n;
+    char when[WF_RFC3339_SIZE];
+    wf_unix_ms until;
+    if (!api->o.revoked || !wf_revoked_has_node(api->o.revoked, name, &until))
+        return false;
+    if (until == INT64_MAX)
+        snprintf(text, WARNING_SIZE,
+                 "%s" WF_SHUT_OUT "refuse_nodes of this node names it, or it was removed", name);
+    else
+        snprintf(text, WARNING_SIZE,
+                 "%s" WF_SHUT_OUT "its certificates made until %s are revoked%s", name,
+                 wf_rfc3339(until, when), is_to_come(api, until) ? WF_NEW_ONES_TOO : "");
+    return true;
+}
+
+// Writes a warning if this node knows that its own certificate is revoked, or another one says so.
+static bool warn_of_self(const struct wf_api *api, const struct wf_node_ask *answer,
+                         char text[WARNING_SIZE])
+{
+    const char *name = answer->status.self.name;
+    if (answer->revoked && !warn_of_name(api, name, text))
+        snprintf(text, WARNING_SIZE, "%s" WF_SHUT_OUT "its certificate is revoked", name);
+    else if (!answer->revoked && *answer->refused_by)
+        snprintf(text, WARNING_SIZE, "%s" WF_SHUT_OUT "%s refuses its certificate as revoked", name,
+                 answer->refused_by);
+    return answer->revoked || *answer->refused_by;
+}
+
+// Writes a warning if this node and another member take nothing from each other. Only a handshake would
+// show whether a member without a link has a later certificate.
+static bool warn_of_other(const struct wf_api *api, const struct wf_member_status *m,
+                          char text[WARNING_SIZE])
+{
+    const char *name = m->member.name;
+    if (m->proven)
+        snprintf(text, WARNING_SIZE,
+                 "%s" WF_WAS_MISLED "it has believed a removed or revoked machine", name);
+    else if (!m->connected && warn_of_name(api, name, text))
+        return true;
+    else if (m->misled)
+        snprintf(text, WARNING_SIZE, "%s may have been misled, and is not heeded" SEE_MISLED, name);
+    else if (m->accuses)
+        snprintf(text, WARNING_SIZE, "%s says that this node was misled; ask the others" SEE_MISLED,
+                 name);
+    return m->misled || m->accuses;
 }
 
 // Lists warnings for people, the most important first. Those that name a member are written to text.
-static unsigned warn(const struct wf_api *api, const struct wf_node_status *s,
+static unsigned warn(const struct wf_api *api, const struct wf_node_ask *answer,
                      char text[2 + WF_MEMBERS_MAX][WARNING_SIZE], const char *out[WARNINGS_MAX])
 {
+    const struct wf_node_status *s = &answer->status;
     unsigned regions, in_touch, n = 0;
     unsigned total = voters(s, &in_touch), most = largest_region(s, &regions);
     int64_t days = (api->o.expires() - wf_clock_unix_ms()) / (24 * 3600 * 1000);
@@ -252,7 +285,10 @@ static unsigned warn(const struct wf_api *api, const struct wf_node_status *s,
         out[n++] =
             "quorum was recovered twice, and two clusters go on: the log names the other one; "
             "stop one of them (docs/operations.md, Lost quorum)";
-    n += warn_of_shut_out(api, s, text + 2, out + n);
+    for (unsigned i = 0; i < s->n; i++)
+        if (s->members[i].member.id == s->self.id ? warn_of_self(api, answer, text[2 + i])
+                                                  : warn_of_other(api, &s->members[i], text[2 + i]))
+            out[n++] = text[2 + i];
     if (api->o.cas && api->o.cas() > 1)
         out[n++] = "this node trusts more than one CA, and each can make admins: take the old one "
                    "out (docs/operations.md, Another CA)";
@@ -383,7 +419,7 @@ static void on_status(struct wf_ask *ask)
         r.members = pointers;
         fill_status(q->api, answer, &r, id, origin, digest);
         fill_parts(q->api, s, &r, &parts);
-        r.n_warnings = warn(q->api, s, text, warnings);
+        r.n_warnings = warn(q->api, answer, text, warnings);
         r.warnings = warnings;
         wf_call_reply(q->call, &r.base);
     }
@@ -401,6 +437,63 @@ void wf_get_cluster_status(struct wf_api *api, struct wf_call *call, const struc
 {
     (void)who;
     ask_status(api, call, "", on_status);
+}
+
+// --- revocations ---------------------------------------------------------------------------------
+
+// Returns true if the voters that are in touch are a majority only with that one. The link to one whose
+// new certificates are all revoked is about to end.
+static bool quorum_needs(const struct wf_api *api, const struct wf_node_status *s, const char *name)
+{
+    unsigned total = 0, others = 0;
+    bool among = false;
+    for (const struct wf_member_status *m = s->members; m < s->members + s->n; m++) {
+        wf_unix_ms until;
+        if (m->member.role != WF_VOTER)
+            continue;
+        total++;
+        if (strcmp(m->member.name, name) == 0)
+            among = true;
+        else if (m->connected && !m->misled)
+            others += !api->o.revoked ||
+                      !wf_revoked_has_node(api->o.revoked, m->member.name, &until) ||
+                      !is_to_come(api, until);
+    }
+    return among && total > 1 && others <= total / 2;
+}
+
+static void on_voters_known(struct wf_ask *ask)
+{
+    struct question *q = ask->user;
+    char until[WF_RFC3339_SIZE];
+    if (ask->err)
+        wf_api_fail(q->api, q->call, ask->err);
+    else if (quorum_needs(q->api, &wf_node_ask_of(ask)->status, q->name))
+        wf_call_refuse(
+            q->call, WF_FAILED_PRECONDITION, WF_WHY_QUORUM_NEEDS_IT,
+            "nothing was revoked: the cluster's time was once %s, so %s could have no new "
+            "certificate until then, and the quorum needs it. If the nodes' clocks are right "
+            "now, add --time-is-right; if not, set them first",
+            wf_rfc3339(wf_state_reach(q->api->reader, q->name), until), q->name);
+    else if (!wf_call_over(q->call))
+        wf_write(q->api, q->call, wf_rule_find(wf_call_method(q->call)->path), &q->who);
+    question_end(q, ask);
+}
+
+// Only a quorum can end a revocation that reaches into the future, so such a one must leave a quorum
+// (decision 0140). The state cannot see to that: it does not know who is in touch.
+void wf_revoke_certificate(struct wf_api *api, struct wf_call *call, const struct wf_principal *who)
+{
+    const Wf__RevokeCertificateRequest *r = (const void *)wf_call_request(call);
+    if (*r->serial || r->kind != WF__ACTOR_KIND__NODE || r->time_is_right || !wf_name_ok(r->name) ||
+        !is_to_come(api, wf_state_reach(api->reader, r->name))) {
+        wf_write(api, call, wf_rule_find(wf_call_method(call)->path), who);
+        return;
+    }
+    struct question *q = question_new(api, call, r->name);
+    if (q)
+        q->who = *who;
+    submit(api, call, q, wf_node_ask_new(WF_ASK_STATUS, NULL, on_voters_known, q));
 }
 
 // --- changes -------------------------------------------------------------------------------------

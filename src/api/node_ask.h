@@ -30,6 +30,9 @@ struct wf_node_ask {
     struct wf_node_status status;
     struct wf_gossip_view gossip;
     uint64_t last_seq; // of the record, with the status
+    // With the status, too: this node's own list has its certificate; a node that refuses it as revoked, or "".
+    bool revoked;
+    char refused_by[WF_USER_NAME_MAX + 1];
 };
 
 // Creates an ask, and returns its first part. member may be NULL; its name must have been checked.

@@ -74,6 +74,8 @@ void wf_update_user(struct wf_api *api, struct wf_call *call, const struct wf_pr
 // cluster.c
 void wf_get_cluster_status(struct wf_api *api, struct wf_call *call,
                            const struct wf_principal *who);
+void wf_revoke_certificate(struct wf_api *api, struct wf_call *call,
+                           const struct wf_principal *who);
 void wf_add_member(struct wf_api *api, struct wf_call *call, const struct wf_principal *who);
 void wf_assign_member(struct wf_api *api, struct wf_call *call, const struct wf_principal *who);
 void wf_remove_member(struct wf_api *api, struct wf_call *call, const struct wf_principal *who);

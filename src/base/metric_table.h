@@ -118,7 +118,8 @@
     X(counter, twin_ahead_bytes, "watchfire_peer_twin_ahead_bytes", "peer", "Bytes from the peer that its second connection brought before the first") \
     X(gauge, up, "watchfire_peer_up", "peer", "Whether the link to the peer is up")
 #define WF_LAG_METRICS(X) \
-    X(gauge, bytes, "watchfire_peer_lag_bytes", "peer", "Bytes of log a member is behind, as the leader knows; -1: not known")
+    X(gauge, bytes, "watchfire_peer_lag_bytes", "peer", "Bytes of log a member is behind, as the leader knows; -1: not known") \
+    X(gauge, misled, "watchfire_peer_misled", "peer", "1 while this node takes nothing from the member, because a machine that is no member has misled it")
 
 #define WF_MESH_METRICS(X) \
     X(counter, sent, "watchfire_gossip_sent_bytes", "", "Bytes of datagrams sent, without the headers of UDP and IP") \

@@ -74,6 +74,9 @@
     X(LAST_ADMIN, "FAILED_PRECONDITION", \
       "nobody could administer the cluster any more", \
       "make somebody else admin first") \
+    X(QUORUM_NEEDS_IT, "FAILED_PRECONDITION", \
+      "a node's revocation would reach into the future and take the quorum, so nobody could end it", \
+      "if the nodes' clocks are right, add `--time-is-right`; else set them first") \
     X(MALFORMED, "INVALID_ARGUMENT", \
       "not a message of that type", \
       "regenerate the client from the protocol") \
@@ -359,7 +362,7 @@
       "show one") \
     X(NO_ROLE, "PERMISSION_DENIED", \
       "the caller is known, but has no role here", \
-      "an admin gives one with `watchfire user set`") \
+      "an admin gives one with `watchfire user set`; without one, see operations.md, No admin is left") \
     X(OUT_OF_SCOPE, "PERMISSION_DENIED", \
       "the token is not for this service, or would make a token for others than its own", \
       "use another token, or name scopes that it has") \

@@ -24,8 +24,8 @@ static const char NEXT[] = "Next: ", SELF[] = "watchfire: ";
     "the node needs a new certificate, for the address it has now; where the CA is:\n"             \
     "watchfire init --ca DIR --add-node NAME@REGION=HOST:PORT --force"
 
-static const char SEE_STATUS[] =
-    "watchfire cluster status tells what a node sees; reads work with --stale";
+#define STATUS_TELLS "watchfire cluster status tells what a node sees"
+static const char SEE_STATUS[] = STATUS_TELLS "; reads work with --stale";
 
 // Returns advice for a person, as commands of this program, or NULL. If a call got no answer or the
 // caller is unknown, the advice depends on the code.
@@ -48,6 +48,7 @@ static const char *advice_for(const struct wf_client_error *err)
         {WF_WHY_UNKNOWN_TASK, "watchfire task list INCIDENT shows them"},
         {WF_WHY_UNKNOWN_EVENT, "watchfire log show INCIDENT --all shows them"},
         {WF_WHY_OTHER_RECORD, "watchfire log show shows where it ends"},
+        {WF_WHY_NO_ROLE, "if no admin can, see \"No admin is left\" in docs/operations.md"},
         {WF_WHY_TOKEN_EXPIRED, ANOTHER_TOKEN},
         {WF_WHY_TOKEN_REVOKED, ANOTHER_TOKEN},
         {WF_WHY_CERTIFICATE_REFUSED,
@@ -99,6 +100,9 @@ void wf_cli_advise(struct wf_cli *cli, const struct wf_client_error *err)
         advice = NOBODY_THERE; // this was the command
     if (advice == SEE_STATUS && cli->repeatable)
         advice = NULL; // a repetition helps more
+    if (advice == SEE_STATUS &&
+        (wf_reason_is(err->reason, WF_WHY_FENCED) || (c && wf_cli_args_get(&cli->args, "stale"))))
+        advice = STATUS_TELLS; // a fenced node refuses stale reads, too
     if (wf_reason_is(err->reason, WF_WHY_UNKNOWN_USER) && c && strcmp(c->noun, "policy") == 0)
         advice = "a step names a schedule as schedule:NAME, and a team as team:NAME";
     if (advice && !cli->quiet)

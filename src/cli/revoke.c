@@ -191,8 +191,9 @@ static bool is_member(const ProtobufCMessage *response, const char *name)
     return false;
 }
 
-// A certificate names its kind, so --user revokes nothing that a service has, and the reverse.
-static void doubt_user(struct wf_cli *cli, const ProtobufCMessage *response, const request *asked)
+// Returns true if there is no such user or service. A certificate names its kind, so --user revokes nothing
+// that a service has, and the reverse.
+static bool doubt_user(struct wf_cli *cli, const ProtobufCMessage *response, const request *asked)
 {
     const Wf__ListUsersResponse *r = (const void *)response;
     for (size_t i = 0; i < r->n_users; i++) {
@@ -204,17 +205,23 @@ static void doubt_user(struct wf_cli *cli, const ProtobufCMessage *response, con
                     "Warning: %s is a %s, whose certificates this does NOT revoke. Use:\n"
                     "      watchfire cluster revoke --%s %s\n",
                     asked->name, kind, kind, asked->name);
-        return;
+        return r->users[i]->kind != asked->kind;
     }
     if (!r->next_page_token[0]) // more than one page: not certain
         wf_cli_aside(cli, "there is no user %s now: misspelt, or removed before?", asked->name);
+    return !r->next_page_token[0];
 }
+
+enum finding {
+    USUAL,
+    NEEDED,  // all certificates of a node are revoked that the quorum needs
+    UNKNOWN, // the cluster has no such user or service
+};
 
 // Warn about an unknown name, but refuse nothing. A misspelt name is revoked without an error, and
 // a thief can still use the certificate of the right name. A user or node that was removed is
-// unknown, too, but may be revoked. Returns true if all certificates of a node are revoked that the
-// quorum needs.
-static bool look_first(struct wf_cli *cli, const request *r)
+// unknown, too, but may be revoked.
+static enum finding look_first(struct wf_cli *cli, const request *r)
 {
     Wf__GetClusterStatusRequest status = WF__GET_CLUSTER_STATUS_REQUEST__INIT;
     Wf__ListUsersRequest users = WF__LIST_USERS_REQUEST__INIT;
@@ -228,7 +235,7 @@ static bool look_first(struct wf_cli *cli, const request *r)
     anyhow.stale = true;
     users.read = &anyhow;
     if ((r->serial[0] && !node) || !wf_cli_client(cli, &code))
-        return false;
+        return USUAL;
     // If this fails, the next call fails, too, and reports the reason.
     bool told =
         wf_client_call(cli->client,
@@ -236,13 +243,12 @@ static bool look_first(struct wf_cli *cli, const request *r)
                             : "/watchfire.v1.UserService/ListUsers",
                        node ? &status.base : &users.base, &response, &o, &failure) == WF_CLIENT_OK;
     bool needed = told && node && warn_of_quorum(cli, response, r);
-    if (told && !node)
-        doubt_user(cli, response, r);
-    else if (told && !r->serial[0] && !is_member(response, r->name))
+    bool unknown = told && !node && doubt_user(cli, response, r);
+    if (told && node && !r->serial[0] && !is_member(response, r->name))
         wf_cli_aside(cli, "there is no member %s now: misspelt, or removed before?", r->name);
     protobuf_c_message_free_unpacked(response, NULL);
     wf_client_error_clear(&failure);
-    return needed && !r->serial[0];
+    return unknown ? UNKNOWN : needed && !r->serial[0] ? NEEDED : USUAL;
 }
 
 // A revocation by name goes by the cluster's time. This machine's clock is a second opinion.
@@ -348,6 +354,7 @@ static int show_revoked(struct wf_cli *cli, const ProtobufCMessage *response)
                 : named ? "Certificate {certificate.serial} ({certificate.name}) is revoked"
                         : "Certificate {certificate.serial} is revoked",
                 response);
+    tell_what_is_left(cli, r->certificate);
     return WF_CLI_EXIT_OK;
 }
 
@@ -359,7 +366,6 @@ static int show_and_advise(struct wf_cli *cli, const ProtobufCMessage *response)
         return code;
     bool all = !r->certificate->serial[0];
     bool node = r->certificate->kind == WF__ACTOR_KIND__NODE;
-    tell_what_is_left(cli, r->certificate);
     wf_cli_hint(cli,
                 all && node ? "put another node in its place, where the CA is:\n"
                               "watchfire cluster replace {certificate.name} NEW --dir DIR\n"
@@ -399,13 +405,11 @@ int wf_cli_run_revoke(struct wf_cli *cli)
         protobuf_c_message_free_unpacked(asked, NULL);
         return wf_cli_report_local(cli, &err);
     }
-    bool needed = look_first(cli, (const request *)asked);
+    enum finding found = look_first(cli, (const request *)asked);
     if (!cli->yes)
         say_what(cli, (const request *)asked);
-    if (!needed)
-        return wf_cli_run_request(cli, asked, show_and_advise);
-    code = wf_cli_run_request(cli, asked, show_revoked);
-    if (code == WF_CLI_EXIT_OK || code == WF_CLI_EXIT_UNREACHABLE)
+    code = wf_cli_run_request(cli, asked, found == USUAL ? show_and_advise : show_revoked);
+    if (found == NEEDED && (code == WF_CLI_EXIT_OK || code == WF_CLI_EXIT_UNREACHABLE))
         tell_way_back(cli, wf_cli_args_get(&cli->args, "node"), code == WF_CLI_EXIT_OK);
     return code;
 }

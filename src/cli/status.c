@@ -39,14 +39,15 @@ static bool is_silent(const Wf__Member *m)
     return !m->connected && m->role != WF__MEMBER_ROLE__SPARE && wf_name_ok(m->name);
 }
 
-static bool was_shut_out(const status *s, const Wf__Member *m)
+// Returns the warning that begins with that name and those words; NULL: there is none.
+static const char *warning_of(const status *s, const char *name, const char *words)
 {
-    char begin[WF_NODE_NAME_MAX + sizeof WF_SHUT_OUT];
-    snprintf(begin, sizeof begin, "%s" WF_SHUT_OUT, m->name);
+    size_t n = strlen(name);
     for (size_t i = 0; i < s->n_warnings; i++)
-        if (strncmp(s->warnings[i], begin, strlen(begin)) == 0)
-            return true;
-    return false;
+        if (strncmp(s->warnings[i], name, n) == 0 &&
+            strncmp(s->warnings[i] + n, words, strlen(words)) == 0)
+            return s->warnings[i];
+    return NULL;
 }
 
 // An empty cell in the table is easily overlooked.
@@ -54,7 +55,8 @@ static void warn_of_silent(struct wf_cli *cli, const status *s)
 {
     WF_SCOPED_BUF(text, HINT_MAX);
     for (size_t i = 0; i < s->n_members; i++)
-        if (is_silent(s->members[i]) && !was_shut_out(s, s->members[i]))
+        if (is_silent(s->members[i]) && !warning_of(s, s->members[i]->name, WF_SHUT_OUT) &&
+            !warning_of(s, s->members[i]->name, WF_WAS_MISLED))
             wf_buf_printf(&text, "%s%s", text.len > 0 ? ", " : "no link to ", s->members[i]->name);
     wf_buf_printf(&text, " from %s: start what is down, or mend the network", s->node);
     const char *warning = wf_buf_cstr(&text);
@@ -118,12 +120,13 @@ static const status *answer(const struct answers *a, size_t i)
 }
 
 // Returns the answer of a node with a leader, or else of a node in contact with a majority, which
-// will soon have a leader.
+// will soon have a leader. What a misled node says does not count.
 static const status *best(const struct answers *a)
 {
     const status *found = answer(a, 0);
     for (size_t i = 1; i < a->n && !found->leader[0]; i++)
-        if (answer(a, i)->leader[0] || (answer(a, i)->quorum && !found->quorum))
+        if ((answer(a, i)->leader[0] || (answer(a, i)->quorum && !found->quorum)) &&
+            !warning_of(found, answer(a, i)->node, WF_WAS_MISLED))
             found = answer(a, i);
     return found;
 }
@@ -168,41 +171,96 @@ static bool answered(const struct answers *a, const char *node)
     return false;
 }
 
-// Returns true if a member was shut out.
-static bool put_ways_in(struct wf_cli *cli, const status *s)
+// Returns such a warning of any node that has answered. A node that was shut out or misled knows least
+// about it, so its own comes last. Only a node with a leader is believed while there is one.
+static const char *any_warning_of(const struct answers *a, const char *name, const char *words)
+{
+    const status *s = best(a);
+    const char *own = NULL;
+    if (s->leader[0])
+        return warning_of(s, name, words);
+    for (size_t i = 0; i < a->n; i++) {
+        const char *found = warning_of(answer(a, i), name, words);
+        if (found && strcmp(answer(a, i)->node, name) != 0)
+            return found;
+        own = found ? found : own;
+    }
+    return own;
+}
+
+// Prints what only the other nodes know about members that are left out.
+static void put_warnings_of_others(const struct answers *a, const status *s)
+{
+    static const char *const kinds[] = {WF_SHUT_OUT, WF_WAS_MISLED};
+    for (size_t i = 0; i < s->n_members; i++)
+        for (size_t k = 0; k < sizeof kinds / sizeof kinds[0]; k++) {
+            const char *name = s->members[i]->name, *found = any_warning_of(a, name, kinds[k]);
+            if (found && !warning_of(s, name, kinds[k]))
+                put_warning(a->cli, found);
+        }
+}
+
+static void put_way_in(struct wf_cli *cli, const char *name, const char *warning)
+{
+    WF_SCOPED_BUF(hint, HINT_MAX);
+    if (strstr(warning, WF_NEW_ONES_TOO))
+        wf_buf_printf(&hint,
+                      "if the clocks are right, let the revocation end now; that needs a quorum:\n"
+                      "watchfire cluster revoke --node %s --time-is-right\n",
+                      name);
+    wf_buf_printf(&hint,
+                  "only if the machine of %s is still yours, let it in again; it needs\n"
+                  "a later certificate, and no node's refuse_nodes may name it:\n"
+                  "watchfire init --ca DIR --renew %s",
+                  name, name);
+    wf_cli_hint(cli, wf_buf_text(&hint), NULL);
+}
+
+static void put_way_out(struct wf_cli *cli, const char *name)
+{
+    char hint[2 * WF_NODE_NAME_MAX + 256];
+    snprintf(hint, sizeof hint,
+             "stop %s, and do not recover or restore from it; with a quorum:\n"
+             "watchfire cluster replace %s NEW --dir DIR",
+             name, name);
+    wf_cli_hint(cli, hint, NULL);
+}
+
+// Says what to do about each member that was misled or shut out. Returns true if there is one.
+static bool put_left_out(const struct answers *a, const status *s)
 {
     bool any = false;
     for (size_t i = 0; i < s->n_members; i++) {
         const Wf__Member *m = s->members[i];
-        char hint[2 * WF_NODE_NAME_MAX + 256];
-        if (!is_silent(m) || !was_shut_out(s, m))
+        if (m->role == WF__MEMBER_ROLE__SPARE || !wf_name_ok(m->name))
             continue;
-        snprintf(hint, sizeof hint,
-                 "only if the machine of %s is still yours, start it; it needs\n"
-                 "a later certificate, and no node's refuse_nodes may name it:\n"
-                 "watchfire init --ca DIR --renew %s",
-                 m->name, m->name);
-        wf_cli_hint(cli, hint, NULL);
-        any = true;
+        const char *misled = any_warning_of(a, m->name, WF_WAS_MISLED);
+        const char *shut_out = any_warning_of(a, m->name, WF_SHUT_OUT);
+        if (misled)
+            put_way_out(a->cli, m->name);
+        else if (shut_out)
+            put_way_in(a->cli, m->name, shut_out);
+        any |= misled || shut_out;
     }
     return any;
 }
 
-static void put_lost(const struct answers *a, const status *s, bool shut_out)
+static void put_lost(const struct answers *a, const status *s, bool left_out)
 {
     WF_SCOPED_BUF(hint, HINT_MAX);
     const char *gap = "start ";
     for (size_t i = 0; i < s->n_members; i++) {
         const Wf__Member *m = s->members[i];
         if (m->role != WF__MEMBER_ROLE__VOTER || !wf_name_ok(m->name) || m->connected ||
-            answered(a, m->name) || was_shut_out(s, m))
+            answered(a, m->name) || any_warning_of(a, m->name, WF_SHUT_OUT) ||
+            any_warning_of(a, m->name, WF_WAS_MISLED))
             continue;
         wf_buf_printf(&hint, "%s%s", gap, m->name);
         gap = ", ";
     }
     if (hint.len > 0)
         wf_buf_puts(&hint, "\n");
-    wf_buf_puts(&hint, hint.len > 0 || shut_out
+    wf_buf_puts(&hint, hint.len > 0 || left_out
                            ? "if they are gone for good: \"Lost quorum\" in "
                              "docs/operations.md"
                            : "mend the network between the nodes: they run, and do not "
@@ -218,7 +276,8 @@ static void put_replacement(struct wf_cli *cli, const status *s)
     for (size_t i = 0; i < s->n_members; i++) {
         const Wf__Member *m = s->members[i];
         char hint[2 * WF_NODE_NAME_MAX + 128];
-        if (!is_silent(m)) // a standby, too: the autopilot makes one of a lost voter
+        // A standby, too: the autopilot makes one of a lost voter.
+        if (!is_silent(m) || warning_of(s, m->name, WF_WAS_MISLED))
             continue;
         snprintf(hint, sizeof hint,
                  "if %s is gone for good, where the folder DIR of `watchfire init` is:\n"
@@ -245,9 +304,10 @@ static int show(const struct answers *a, bool all)
         snprintf(text, sizeof text, "%s is cut off from the others", first->node);
         put_warning(cli, text);
     }
-    bool shut_out = put_ways_in(cli, s);
+    put_warnings_of_others(a, s);
+    bool left_out = put_left_out(a, s);
     if (lost)
-        put_lost(a, s, shut_out);
+        put_lost(a, s, left_out);
     else if (s->leader[0] && s->quorum)
         put_replacement(cli, s);
     return WF_CLI_EXIT_OK;

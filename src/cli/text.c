@@ -82,7 +82,13 @@ void wf_text_relative(struct wf_buf *out, wf_unix_ms t, wf_unix_ms now)
 void wf_text_time(struct wf_buf *out, wf_unix_ms t, wf_unix_ms now, enum wf_text_time form)
 {
     char utc[WF_RFC3339_SIZE];
-    if (form != WF_TIME_RELATIVE) {
+    if (form == WF_TIME_REACH && t >= now + 5 * SECOND) {
+        wf_buf_puts(out, "now, and ");
+        wf_text_duration(out, t - now);
+        wf_buf_puts(out, " ahead");
+        return;
+    }
+    if (form == WF_TIME_BOTH || form == WF_TIME_UTC) {
         wf_rfc3339(t, utc);
         wf_buf_printf(out, "%.10s %.8sZ", utc, utc + 11);
     }

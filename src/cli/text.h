@@ -16,6 +16,7 @@ enum wf_text_time {
     WF_TIME_BOTH,     // "2012-06-30 03:18:00Z (3 min ago)"
     WF_TIME_UTC,      // "2012-06-30 03:18:00Z"
     WF_TIME_RELATIVE, // "3 min ago"
+    WF_TIME_REACH,    // the same, but a time to come is "now, and 3 h ahead"
 };
 
 // Append text with control characters replaced. Newlines become spaces if one_line is set, and stay

@@ -128,6 +128,8 @@ static int take_node_ask(struct wf_clerk *c, struct wf_node_ask *n)
     case WF_ASK_STATUS:
         wf_node_status(c->standing->node, &n->status);
         n->gossip = *c->gossip;
+        n->revoked = c->dialer->tls && wf_tls_is_revoked(c->dialer->tls);
+        strcpy(n->refused_by, wf_raft_dialer_refused_by(c->dialer));
         n->last_seq = wf_state_last_seq(c->state);
         break;
     case WF_ASK_PIN:

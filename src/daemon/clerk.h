@@ -5,6 +5,7 @@
 #define WF_DAEMON_CLERK_H
 
 #include "base/metrics.h"
+#include "daemon/raft_link.h"
 #include "daemon/reporter.h"
 #include "daemon/standing.h"
 #include "gossip/view.h"
@@ -15,6 +16,7 @@ struct wf_clerk {
     struct wf_standing *standing;
     struct wf_reporter *reporter; // is told who asked for a membership change
     const struct wf_gossip_view *gossip;
+    const struct wf_raft_dialer *dialer;
     struct wf_consensus_metrics metric;
     bool stopping; // set by the owner: the node takes no more requests
 };

@@ -345,6 +345,7 @@ static void hire(struct wf_consensus *c)
         (struct wf_clerk){.state = c->o.state, .standing = &c->standing, .reporter = &c->reporter};
     c->pilot.state = c->o.state;
     c->clerk.gossip = &c->liaison.view;
+    c->clerk.dialer = &c->dialer;
     wf_liaison_init(&c->liaison, &c->thread, c->o.metrics);
     c->hub.take = wf_clerk_take;
     c->hub.ctx = &c->clerk;

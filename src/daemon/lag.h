@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: Apache-2.0
-// Shows in /metrics how far each member is behind. Former members are not shown. One thread.
+// Shows in /metrics how far each member is behind, and if it was misled. Former members are not shown. One thread.
 #ifndef WF_DAEMON_LAG_H
 #define WF_DAEMON_LAG_H
 

@@ -7,14 +7,19 @@
 #include "base/assert.h"
 #include "base/log.h"
 #include "replication/hello.h"
+#include "tls/revoked.h"
 #include "tls/signed.h"
+
+// A refusal that is not repeated for this long is forgotten. A member is dialled at least twice as often.
+static const wf_mono_ns REFUSAL_NS = 30000000000;
 
 struct raft_link {
     struct wf_link link; // must be first: see link.h
     struct wf_raft_dialer *dialer;
     struct wf_conn *conn;
-    bool closed;                  // by the user, or the user was told
-    LIST_ENTRY(raft_link) others; // the dialer's list
+    char dialled[WF_USER_NAME_MAX + 1]; // the peer that we have dialled and verified; else ""
+    bool closed;                        // by the user, or the user was told
+    LIST_ENTRY(raft_link) others;       // the dialer's list
 };
 
 static int link_write(struct wf_link *link, const uint8_t *data, size_t len)
@@ -69,8 +74,10 @@ static int on_open(void *ctx, struct wf_conn *conn)
 {
     struct raft_link *l = ctx;
     l->conn = conn;
-    if (!l->closed && l->link.events)
-        l->link.events->on_open(l->link.ctx, &l->link, wf_conn_peer(conn)->name);
+    if (l->closed || !l->link.events)
+        return WF_OK;
+    strcpy(l->dialled, wf_conn_peer(conn)->name);
+    l->link.events->on_open(l->link.ctx, &l->link, l->dialled);
     return WF_OK;
 }
 
@@ -78,6 +85,8 @@ static void on_read(struct wf_conn *conn, void *user, const uint8_t *data, size_
 {
     struct raft_link *l = user;
     (void)conn;
+    if (*l->dialer->refused_by && strcmp(l->dialer->refused_by, l->dialled) == 0)
+        *l->dialer->refused_by = '\0';
     if (!l->closed)
         l->link.events->on_data(l->link.ctx, &l->link, data, len);
 }
@@ -101,6 +110,11 @@ static void on_closed(struct wf_conn *conn, void *user, const struct wf_err *err
     struct raft_link *l = user;
     struct wf_raft_dialer *d = l->dialer;
     (void)conn;
+    if (*l->dialled && err && wf_reason_is(err->reason, WF_WHY_CERTIFICATE_REFUSED) &&
+        strstr(err->msg, WF_ALERT_REVOKED)) {
+        strcpy(d->refused_by, l->dialled);
+        d->refused_at = wf_clock_mono_ns();
+    }
     if (!l->closed && l->link.events) {
         l->closed = true;
         l->link.events->on_close(l->link.ctx, &l->link, err);
@@ -203,6 +217,12 @@ void wf_raft_dialer_set_tls(struct wf_raft_dialer *d, struct wf_tls *tls)
     struct wf_tls *old = d->tls;
     d->tls = wf_tls_ref(tls);
     wf_tls_unref(old);
+    *d->refused_by = '\0';
+}
+
+const char *wf_raft_dialer_refused_by(const struct wf_raft_dialer *d)
+{
+    return wf_clock_mono_ns() - d->refused_at < REFUSAL_NS ? d->refused_by : "";
 }
 
 void wf_raft_dialer_review(struct wf_raft_dialer *d)

@@ -22,6 +22,8 @@ struct wf_raft_dialer {
     struct wf_tls *tls; // a reference, used by the next dial
     struct wf_state *state;
     unsigned shown; // which recovery to show next to nodes that were left behind
+    char refused_by[WF_USER_NAME_MAX + 1]; // see wf_raft_dialer_refused_by()
+    wf_mono_ns refused_at;
     LIST_HEAD(, raft_link) all;
     void (*idle)(void *ctx);
     void *ctx;
@@ -33,6 +35,9 @@ void wf_raft_dialer_set_tls(struct wf_raft_dialer *d, struct wf_tls *tls);
 // Call after certificates were revoked. Closes the links to peers that used one of them. The users
 // of the links are told before this function returns.
 void wf_raft_dialer_review(struct wf_raft_dialer *d);
+// Returns the name of a node that has just refused our certificate as revoked; "": none. That is often all
+// that a revoked node learns: the others cut it off before it applies the revocation.
+const char *wf_raft_dialer_refused_by(const struct wf_raft_dialer *d);
 // Call idle(ctx) when the last connection has ended, or at once if there is none. Requires that all
 // links were closed.
 void wf_raft_dialer_close(struct wf_raft_dialer *d, void (*idle)(void *ctx), void *ctx);

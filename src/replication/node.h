@@ -53,6 +53,9 @@ struct wf_member_status {
     int64_t clock_ahead_ms; // how far its clock is ahead of the cluster's time; 0 also if not known
     // A machine that was shut out has misled the member, or may have: take nothing from it.
     bool doubted;
+    bool misled;  // this node has found that, and does not heed the member
+    bool proven;  // it has not merely believed a key that this node does not know
+    bool accuses; // the member has found this node misled
     bool clock_known;
     bool clock_off; // the clock is so wrong that it is not used
 };

@@ -69,7 +69,10 @@ static void member_status(const struct wf_node *n, const struct raft_server *s,
     if (p) {
         out->connected = p->up;
         out->doubted = p->sources.doubted;
+        out->misled = p->sources.misled;
+        out->proven = p->sources.proven;
         if (p->has_status) {
+            out->accuses = p->status.sources.misled;
             out->applied = p->status.applied;
             out->backup_age_s = p->status.backup_age_s;
             out->pager_key = p->status.pager_key;

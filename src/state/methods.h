@@ -126,7 +126,7 @@
     WRITE(Access, RevokeRole, ADMIN, REVOKE_ROLE, revoke_role, wf_role_revoke) \
     READ(Access, GetCommandRole, VIEWER, NULL) \
     WRITE(Access, SetCommandRole, ADMIN, SET_COMMAND_ROLE, set_command_role, wf_command_role_set) \
-    WRITE(Access, RevokeCertificate, ADMIN, REVOKE_CERTIFICATE, revoke_certificate, wf_certificate_revoke) \
+    MAKE(Access, RevokeCertificate, ADMIN, REVOKE_CERTIFICATE, revoke_certificate, wf_certificate_revoke, wf_revoke_certificate) \
     READ(Access, ListRevokedCertificates, ADMIN, NULL) \
     LOOK(Access, ListGrants, VIEWER, wf_list_grants) \
     WRITE(Access, AdoptGrants, VIEWER, ADOPT_GRANTS, adopt_grants, wf_grants_adopt) \

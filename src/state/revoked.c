@@ -9,6 +9,7 @@
 #include "proto/time.h"
 #include "state/access.h"
 #include "state/grants.h"
+#include "state/reader.h"
 #include "state/refuse.h"
 #include "state/rows.h"
 #include "state/spooled.h"
@@ -177,18 +178,27 @@ void wf_revoked_set_back(struct wf_op *op, wf_unix_ms before)
         wf_mark_set(&op->s->db, WF_MARK_LATEST, "", "", before);
 }
 
-// Returns the latest "not before" that a revocation of all certificates of a name covers.
-static wf_unix_ms reach(struct wf_op *op, const Wf__RevokeCertificateRequest *r)
+// Returns the latest "not before" that a revocation of all certificates of a name covers at that time.
+static wf_unix_ms reach_at(struct wf_db *db, wf_unix_ms time, int kind, const char *name)
 {
-    struct wf_db *db = &op->s->db;
-
-    if (r->time_is_right)
-        return op->time;
-    return wf_db_int(db, op->time,
+    return wf_db_int(db, time,
                      "SELECT max(?, ?, ifnull(max(at), 0)) FROM revoked"
                      " WHERE serial = '' AND kind = ? AND name = ?",
-                     "iiis", op->time, wf_mark(db, WF_MARK_LATEST, "", ""), (int64_t)r->kind,
-                     r->name);
+                     "iiis", time, wf_mark(db, WF_MARK_LATEST, "", ""), (int64_t)kind, name);
+}
+
+static wf_unix_ms reach(struct wf_op *op, const Wf__RevokeCertificateRequest *r)
+{
+    return r->time_is_right ? op->time : reach_at(&op->s->db, op->time, (int)r->kind, r->name);
+}
+
+wf_unix_ms wf_state_reach(struct wf_state_reader *r, const char *node)
+{
+    struct wf_err ignored; // a damaged state is reported by the next query
+    wf_unix_ms at = reach_at(r->db, 0, WF__ACTOR_KIND__NODE, node);
+
+    (void)wf_reader_finish(r, WF_OK, &ignored);
+    return at;
 }
 
 // A revocation that reaches into the future also hits new certificates, and only an admin can end

@@ -123,6 +123,9 @@ wf_unix_ms wf_state_shut_out_at(struct wf_state *s, const char *node, const char
 wf_unix_ms wf_state_first_shut_out(struct wf_state *s); // the same of any node's
 
 bool wf_state_had_member(struct wf_state *s, const char *name);
+// Returns the latest "not before" that a revocation of the node's name would cover, unless the cluster's
+// time is later. 0: that time decides. For the reader's thread.
+wf_unix_ms wf_state_reach(struct wf_state_reader *r, const char *node);
 // True if the command asks to revoke that serial, or all certificates of that node.
 bool wf_state_revokes(struct wf_state *s, struct wf_bytes command, const char *node,
                       const char *serial);

@@ -56,6 +56,13 @@ void wf_revoked_refuse_nodes(struct wf_revoked *r, char *const *nodes, unsigned 
 bool wf_revoked_has_node(struct wf_revoked *r, const char *name, wf_unix_ms *until);
 // In the cluster's status, the warning of such a member begins with its name and these words.
 #define WF_SHUT_OUT " was shut out: "
+// It ends with these if the revocation reaches into the future.
+#define WF_NEW_ONES_TOO ", new ones too"
+// Such a machine has misled a member (decision 0130): these words follow that member's name.
+#define WF_WAS_MISLED " was misled: "
+
+// An error with the reason CERTIFICATE_REFUSED has these words if the peer has our certificate on its list.
+#define WF_ALERT_REVOKED "certificate revoked"
 
 // Sets the cluster's time. Call this regularly. 0, the initial value: not known.
 void wf_revoked_set_time(struct wf_revoked *r, wf_unix_ms now);

@@ -6,6 +6,7 @@
 #include <stdio.h>
 
 #include "tls/identity.h"
+#include "tls/revoked.h"
 #include "tls/session.h"
 
 // Writes the identity that an unverified certificate claims, for a log.
@@ -60,7 +61,7 @@ static const char *certificate_alert(int alert)
     case SSL_AD_UNSUPPORTED_CERTIFICATE:
         return "its type is not supported";
     case SSL_AD_CERTIFICATE_REVOKED:
-        return "certificate revoked";
+        return WF_ALERT_REVOKED;
     case SSL_AD_CERTIFICATE_EXPIRED:
         return "certificate expired";
     case SSL_AD_CERTIFICATE_UNKNOWN:

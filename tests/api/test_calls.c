@@ -469,6 +469,23 @@ static void the_status_says_whose_backups_fail(void **state)
     w->status = NULL;
 }
 
+static void the_status_says_who_was_misled(void **state)
+{
+    static const char method[] = "ClusterService/GetClusterStatus";
+    struct world *w = *state;
+    struct wf_node_status s = three_voters();
+    w->status = &s;
+    s.members[1].accuses = true;
+    assert_has(world_text(w, method, NULL, "{}", NULL), "iad-1 says that this node was misled");
+    assert_has(world_text(w, method, NULL, "{}", NULL), "\"quorum\":true");
+    s.members[1].misled = s.members[2].misled = s.members[2].proven = true;
+    const char *t = world_text(w, method, NULL, "{}", NULL);
+    assert_has(t, "iad-1 may have been misled");
+    assert_has(t, "syd-1 was misled");
+    assert_null(strstr(t, "\"quorum\":true"));
+    w->status = NULL;
+}
+
 static void the_status_says_whose_pagers_key_differs(void **state)
 {
     static const char method[] = "ClusterService/GetClusterStatus";
@@ -658,6 +675,7 @@ int main(void)
         TEST(a_member_needs_an_address_to_dial),
         TEST(a_name_that_is_none_is_refused_and_not_cut),
         TEST(the_status_says_whose_backups_fail),
+        TEST(the_status_says_who_was_misled),
         TEST(the_status_says_whose_pagers_key_differs),
         TEST(the_status_says_whose_disk_is_short_of_room),
         TEST(a_full_node_says_so_at_once),

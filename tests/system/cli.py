@@ -98,6 +98,7 @@ with Cluster(1) as c:
     serial = subprocess.run(["openssl", "x509", "-noout", "-serial", "-in", pem], check=True,
                             capture_output=True, text=True).stdout.split("=")[1].strip()
     check(shown == "Certificate %s (blake) is revoked\n" % serial.lower().lstrip("0"), shown)
+    cli.ok("user", "set", "quinn", "viewer")
     code, _, err = cli("cluster", "revoke", "--user", "quinn", "-y")
     check(code == 0 and "--add-user quinn --force" in err, "%d %s" % (code, err))
     cli.ok("cluster", "revoke", "0A:FF", "-y")

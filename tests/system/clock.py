@@ -118,4 +118,35 @@ with Clocked() as c:
         c.start_node(second)
         c.wait()
         c.settle()
+
+with Clocked() as c:
+    step("after clocks were ahead, a node's revocation that would take the quorum for that long is refused")
+    c.start()
+    cli = Cli(c)
+    lost, stolen, right = c.nodes
+    for ahead in AHEAD_S, 0:
+        c.set_clock(lost, ahead)
+        c.set_clock(stolen, ahead)
+        wait_for("time to move", lambda: abs(c.write() - ahead) < 600)
+
+    def status(*node):
+        return "".join(cli("cluster", "status", *node)[1:])
+
+    lost.stop()
+    wait_for("a write", c.try_to_write)
+    wait_for("the loss to be seen", lambda: all(
+        "no link to " + lost.name in status("--node", node.address) for node in (stolen, right)))
+    code, _, text = cli("cluster", "revoke", "--node", stolen.name, "-y")
+    check(code != 0 and "QUORUM_NEEDS_IT" in text and "--time-is-right" in text, text)
+    wait_for("a write", c.try_to_write)
+
+    step("one that leaves the quorum is made, and the status says how to end it")
+    cli.ok("cluster", "revoke", "--node", lost.name, "-y")
+    wait_for("the advice", lambda: "revoke --node %s --time-is-right" % lost.name in status())
+
+    step("with the flag the quorum goes; the revoked node says why")
+    cli("cluster", "revoke", "--node", stolen.name, "-y", "--time-is-right", "--timeout", "3s")
+    wait_for("it to know", lambda: stolen.name + " was shut out" in status("--node", stolen.address))
+    wait_for("the quorum to go", lambda: "NO QUORUM" in status())
+    check("--renew " + stolen.name in status() and "mend the network" not in status(), status())
 print("ok")

@@ -14,7 +14,7 @@ import subprocess
 import threading
 import time
 
-from lib import STANDBY, VOTER, Cluster, check, pb, procs, rpc, step, wait_for, watchfire
+from lib import STANDBY, VOTER, Cli, Cluster, check, pb, procs, rpc, step, wait_for, watchfire
 from liar import BEYOND, Liar, change, disk_of, give, join
 from harness import raft
 
@@ -189,6 +189,9 @@ with Cluster() as c:
     wait_for("it to end", lambda: not away.process.alive(), 120)
     code, said = c.run("--config", away.config)
     check(code == 79 and "has believed a machine" in said, "it starts again: %d %s" % (code, said))
+    _, shown, advice = Cli(c)("cluster", "status", "--node", leader.address)
+    check(away.name + " was misled" in shown and "start what is down" not in shown, shown)
+    check("cluster replace %s NEW" % away.name in advice, advice)
     for node in healthy:
         check(c.notes(node) == notes, "%s has %s" % (node.name, c.notes(node)))
         check(b"mallory" not in node.client.call(watchfire.USERS + "ListUsers", b"", 20), "%s knows mallory" % node.name)
@@ -245,6 +248,9 @@ def last_word(by_proxy):
     c.start_node(away)
     c.start_node(leader)
     wait_for("the verdict", lambda: says(leader, "a member was misled"))
+    wait_for("the metric", lambda: 'watchfire_peer_misled{peer="%s"} 1' % away.name in c.get(leader, "/metrics")[1])
+    shown = Cli(c).ok("cluster", "status", "--node", leader.address)
+    check(any(away.name + words in shown for words in (" was misled", " may have been misled")), shown)
     end = time.monotonic() + 4  # some election time-outs
     while time.monotonic() < end:
         check(c.status(leader, 10).term < term, "it has taken the machine's term")
@@ -335,6 +341,7 @@ with Cluster() as c:
     away, revoked = c.others(leader)
     away.stop()
     revoke(leader, revoked)
+    wait_for("it to say so", lambda: revoked.name + " was shut out" in Cli(c).ok("cluster", "status", "--node", revoked.address))
     leader.stop()
     logged = os.path.getsize(revoked.log)
     c.start_node(away)
