@@ -104,8 +104,8 @@ static int begin(struct wf_visit *v, struct wf_err *err)
         return wf_fail(err, WF_PERMISSION_DENIED, "%s is no member", peer->name);
     if (member.incarnation < v->api->o.identity->incarnation)
         return wf_fail(err, WF_UNAVAILABLE, "the members are those of before a recovery");
-    if (wf_board_doubts(v->api->o.port->board, peer->name)) // its indexes mean nothing then
-        return refuse_doubted(v->api, peer->name, member.rank, err);
+    if (wf_board_trust(v->api->o.port->board, peer->name) != WF_TRUSTED)
+        return refuse_doubted(v->api, peer->name, member.rank, err); // its indexes mean nothing
     if (!v->alone) // the events will name this node as their way
         wf_log(WF_LOG_WARN, "a member hands its spool over", "peer", peer->name, "items",
                wf_log_u(c->n_items), NULL);

@@ -72,12 +72,14 @@ static void hang_up(struct wf_handover_peer *p)
 }
 
 // TLS takes every node's certificate, also one that was removed or never added. Its "all is well"
-// would keep this node from paging.
-static bool is_member(struct wf_handover_peer *p)
+// would keep this node from paging. So would that of a member that follows such a machine.
+static bool is_believed(struct wf_handover_peer *p)
 {
     struct wf_pulse member = {0};
     struct wf_err err;
     uint64_t before;
+    if (wf_board_trust(p->all->board, p->name) == WF_MISLED)
+        return false; // the consensus thread has logged it
     if (wf_state_pulse(p->all->reader, p->name, &member, &err) == WF_OK && member.rank > 0)
         return true;
     if (wf_seldom(&p->stranger, uv_now(p->all->loop), &before))
@@ -97,7 +99,7 @@ static void offer(struct wf_handover_peer *p)
     p->asking = true;
     p->status = 0;
     p->since = uv_now(p->all->loop);
-    if (!is_member(p) || wf_wire_pack(&body, &c->base) != WF_OK ||
+    if (!is_believed(p) || wf_wire_pack(&body, &c->base) != WF_OK ||
         !wf_http_client_request(p->client, "POST", WF_SPOOL_PATH, NULL, 0, body.data, body.len,
                                 &events, p))
         hang_up(p);

@@ -7,6 +7,7 @@
 
 #include "base/seldom.h"
 #include "gasp/gasp.h"
+#include "port/board.h"
 #include "state/state.h"
 #include "tls/tls.h"
 
@@ -25,12 +26,13 @@ struct wf_handover_peer {
     uint64_t revoked; // the version of that list when it was dialled
 };
 
-// The owner embeds it as zeros, and sets the first five.
+// The owner embeds it as zeros, and sets the first six.
 struct wf_handover {
     uv_loop_t *loop;
     struct wf_tls *tls;
     struct wf_gasp *gasp;
     struct wf_state_reader *reader;
+    struct wf_board *board;
     uint64_t again_ms; // between two dials
     unsigned clients;  // that are not closed yet
     struct wf_handover_peer peers[WF_HANDOVER_PEERS];

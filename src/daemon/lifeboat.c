@@ -264,6 +264,7 @@ static bool open_gasp(struct wf_lifeboat *b, wf_unix_ms last)
     b->handover.loop = &b->thread.loop;
     b->handover.tls = wf_tls_ref(b->o.tls);
     b->handover.reader = b->reader;
+    b->handover.board = b->port.board;
     b->handover.again_ms = (uint64_t)o.late_ms / 30;
     return RAND_bytes((uint8_t *)&o.random, sizeof o.random) == 1 &&
            (b->handover.gasp = b->gasp = wf_gasp_new(&o, now));

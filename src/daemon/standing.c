@@ -43,9 +43,13 @@ void wf_standing_judge(const struct wf_standing *st, int64_t age, bool begun, st
 static void show_doubted(struct wf_standing *st)
 {
     struct wf_doubted doubted = {0};
-    for (unsigned i = 0; i < st->status.n; i++)
-        if (st->status.members[i].doubted)
-            strcpy(doubted.names[doubted.n++], st->status.members[i].member.name);
+    for (unsigned i = 0; i < st->status.n; i++) {
+        const struct wf_member_status *m = &st->status.members[i];
+        if (!m->doubted && !m->misled)
+            continue;
+        strcpy(doubted.all[doubted.n].name, m->member.name);
+        doubted.all[doubted.n++].trust = m->misled ? WF_MISLED : WF_DOUBTED;
+    }
     wf_board_set_doubted(st->board, &doubted);
 }
 

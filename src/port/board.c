@@ -33,14 +33,15 @@ void wf_board_set_doubted(struct wf_board *b, const struct wf_doubted *doubted)
     pthread_mutex_unlock(&b->lock);
 }
 
-bool wf_board_doubts(struct wf_board *b, const char *member)
+enum wf_trust wf_board_trust(struct wf_board *b, const char *member)
 {
-    bool doubts = false;
+    enum wf_trust trust = WF_TRUSTED;
     pthread_mutex_lock(&b->lock);
     for (unsigned i = 0; i < b->doubted.n; i++)
-        doubts |= strcmp(b->doubted.names[i], member) == 0;
+        if (strcmp(b->doubted.all[i].name, member) == 0)
+            trust = b->doubted.all[i].trust;
     pthread_mutex_unlock(&b->lock);
-    return doubts;
+    return trust;
 }
 
 void wf_board_view(struct wf_board *b, struct wf_view *out)

@@ -22,10 +22,16 @@ struct wf_view {
     char leader_address[WF_ADDRESS_MAX + 1];
 };
 
-// Members from which nothing is taken, see struct wf_member_status.
+// See struct wf_member_status.
+enum wf_trust { WF_TRUSTED, WF_DOUBTED, WF_MISLED };
+
+// The members that are not trusted.
 struct wf_doubted {
     unsigned n;
-    char names[WF_MEMBERS_MAX][WF_NODE_NAME_MAX + 1];
+    struct {
+        char name[WF_NODE_NAME_MAX + 1];
+        enum wf_trust trust;
+    } all[WF_MEMBERS_MAX];
 };
 
 struct wf_board {
@@ -46,7 +52,7 @@ void wf_board_destroy(struct wf_board *b);
 void wf_board_set_view(struct wf_board *b, const struct wf_view *view);
 void wf_board_set_doubted(struct wf_board *b, const struct wf_doubted *doubted);
 
-bool wf_board_doubts(struct wf_board *b, const char *member);
+enum wf_trust wf_board_trust(struct wf_board *b, const char *member);
 void wf_board_view(struct wf_board *b, struct wf_view *out);
 // Returns the age of the local state in ms; negative: not known.
 int64_t wf_board_age_ms(const struct wf_board *b);

@@ -609,6 +609,7 @@ int wf_node_start(struct wf_node **out, const struct wf_node_options *opts, stru
     env->timer_start(env->ctx, &whole(n)->tick, n->opts.heartbeat_timeout_ms,
                      n->opts.heartbeat_timeout_ms);
     receive_collect_soon(n);
+    sources_look(n);
     n->started = true;
     *out = n;
     return WF_OK;

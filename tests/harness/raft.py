@@ -63,6 +63,12 @@ def members(index, servers, revoked_at=0, revoked=b""):
         for number, name, address in servers)) + struct.pack("<Q", revoked_at) + data(revoked)
 
 
+def keys(name, count=1, forgotten=0):
+    """A list of sources with so many keys of that name, all dated far ahead."""
+    return struct.pack("<Q", forgotten) + b"".join(
+        bytes([len(name)]) + name.encode() + b"\1a" + struct.pack("<QQ", i + 1, 1 << 50) for i in range(count))
+
+
 def version(sources):
     digest = hashlib.sha256(sources).digest()
     return bytes([digest[0] | 1]) + digest[1:8] if sources else bytes(8)

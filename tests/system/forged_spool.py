@@ -1,14 +1,15 @@
 #!/usr/bin/python3
 # SPDX-License-Identifier: Apache-2.0
 """A revoked node's key gives a spool to a member that has missed the revocation. It does not count. And a node's
-key that is no member's keeps nobody from paging."""
-import os
+key that is no member's, or a member that was misled, keeps nobody from paging."""
+import contextlib
 import signal
 import time
 
-from lib import Cli, Cluster, check, pb, step, wait_for
+from lib import Cli, Cluster, check, pb, step, wait_for, watchfire
+from harness import raft
 from harness.pages import Pager
-from liar import Liar, give
+from liar import Liar, disk_of, give
 
 RESOLVE_ALERT, USER, OWN = 143, 1, b"\x31" + b"\xff" * 8  # the last: good_at as the item's maker sets it
 
@@ -34,8 +35,7 @@ with Cluster() as c:
     c.start_node(iad)
     command = pb.encode({2: True, 3: pb.encode({2: "root", 3: USER}), RESOLVE_ALERT: pb.encode({2: alert})})
     item = pb.encode({1: 20000000000, 2: int(time.time() * 1000), 3: "syd", 4: command}) + OWN
-    key = [os.path.join(c.folder, syd.name + end) for end in (".pem", "-key.pem")]
-    wait_for("the spool to be taken", lambda: give(c, iad, key, pb.encode({1: [item]})) == 202, 60)
+    wait_for("the spool to be taken", lambda: give(c, iad, c.pair(syd), pb.encode({1: [item]})) == 202, 60)
 
     step("the merge refuses it, on the record")
     fra.process.send(signal.SIGCONT)
@@ -43,22 +43,48 @@ with Cluster() as c:
     state = pager.call("AlertService/GetAlert", alertId=alert)["alert"]["state"]
     check(state == "ALERT_STATE_TRIGGERED", state)
 
-with Cluster() as c:
+
+def prepared(c):
     for node in c.nodes:
         with open(node.config, "a") as out:
             out.write("pager: {last_gasp_seconds: 6}\n")
     c.start()
-    fra, iad, syd = c.nodes
     pager = Pager(c)
     pager.person("ada")
     pager.service(0, ("ada", 3600))
-    wait_for("the members to be on record", lambda: "created" in [action for action, *_ in c.changes(fra)])
+    wait_for("the members to be on record", lambda: "created" in [action for action, *_ in c.changes(c.nodes[0])])
     c.settle()
+    return pager
+
+
+with Cluster() as c:
+    pager = prepared(c)
+    fra, iad, syd = c.nodes
 
     step("two members die, and a key that was never added says at the address of one that all is well")
     iad.process.kill()
     syd.process.kill()
     Liar(c, "eve-1", 9, syd.address, c.authority.issue("eve-1", "spiffe://bench/node/eve-1"), None).answer(b"")
     wait_for("the stranger to be named", lambda: "peer=eve-1" in open(fra.log).read(), 60)
+    pager.fire(0)
+    wait_for("a page", lambda: pager.pages("ada"), 60)
+
+with Cluster() as c:
+    pager = prepared(c)
+    fra, iad, syd = c.nodes
+
+    step("nor is a member believed that follows a revoked one")
+    status = pb.decode(fra.client.call(watchfire.CLUSTER + "GetClusterStatus", b"", 5))
+    ids = {m.str(2): m.int(1) for m in status.messages(9)}
+    iad.process.kill()
+    c.leader()
+    pager.call("AccessService/RevokeCertificate", kind="ACTOR_KIND_NODE", name=iad.name)
+    wait_for("all to have applied it", lambda: c.status(fra).applied >= c.status(syd).commit)
+    syd.process.kill()
+    misled = Liar(c, syd.name, ids[syd.name], syd.address, c.pair(syd), disk_of(syd))
+    with contextlib.closing(misled.link(fra, status, ids)) as link:
+        wait_for("the verdict", lambda: link.send(raft.status(1, sources=raft.keys(iad.name))) or
+                 "a member was misled" in open(fra.log).read())
+    misled.answer(b"")
     pager.fire(0)
     wait_for("a page", lambda: pager.pages("ada"), 60)

@@ -125,13 +125,12 @@ class Liar:
 
     def reply(self, line, lie):
         line.sendall(wire.frame(wire.SETTINGS, 0, 0))
-        heard = b""
+        heard, at = b"", len(wire.PREFACE)
         while True:
             piece = line.recv(65536)
             if not piece:
                 return
             heard += piece
-            at = len(wire.PREFACE)
             while len(heard) >= at + 9:
                 length = int.from_bytes(heard[at:at + 3], "big")
                 kind, flags = heard[at + 3], heard[at + 4]
@@ -139,11 +138,9 @@ class Liar:
                 if len(heard) < at + 9 + length:
                     break
                 at += 9 + length
+                if kind == wire.SETTINGS and not flags & wire.ACK:
+                    line.sendall(wire.frame(wire.SETTINGS, wire.ACK, 0))
                 if kind in (wire.HEADERS, wire.DATA) and flags & wire.END_STREAM:
-                    line.sendall(wire.frame(wire.SETTINGS, wire.ACK, 0) + wire.frame(
-                        wire.HEADERS, wire.END_HEADERS, stream, wire.literal(":status", "200") +
-                        wire.literal("content-type", "application/proto")) +
+                    line.sendall(wire.frame(wire.HEADERS, wire.END_HEADERS, stream, wire.literal(":status", "200") +
+                                            wire.literal("content-type", "application/proto")) +
                                  wire.frame(wire.DATA, wire.END_STREAM, stream, lie))
-                    while line.recv(65536):
-                        pass
-                    return

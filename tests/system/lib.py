@@ -132,6 +132,10 @@ class Cluster(watchfire.Cluster):
         cert = self.user(user) if user else ()
         return rpc.Client(node.address, self.ca, *cert, token=token)
 
+    def pair(self, node):
+        """The files of its certificate and key."""
+        return tuple(os.path.join(self.folder, node.name + end) for end in (".pem", "-key.pem"))
+
     def others(self, node):
         return [other for other in self.nodes if other is not node]
 

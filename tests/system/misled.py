@@ -71,17 +71,13 @@ def lead(node):
     wait_for(node.name + " to lead", leads, 120)
 
 
-def pair(node):
-    return c.folder + "/%s.pem" % node.name, c.folder + "/%s-key.pem" % node.name
-
-
 def liar(node, ids):
-    return Liar(c, node.name, ids[node.name], node.address, pair(node), disk_of(node))
+    return Liar(c, node.name, ids[node.name], node.address, c.pair(node), disk_of(node))
 
 
 def takes_spool(node, of):
     item = pb.encode({1: 2 * 10**10, 2: int(time.time() * 1000), 3: "fra", 4: b""})
-    return give(c, node, pair(of), pb.encode({1: [item]})) != 503
+    return give(c, node, c.pair(of), pb.encode({1: [item]})) != 503
 
 
 def forged(index, via):
@@ -97,12 +93,6 @@ def members_of(node):
 
 def revoke(by, node, seconds=20):
     by.client.call(watchfire.ACCESS + "RevokeCertificate", pb.encode({3: NODE, 4: node.name}), seconds)
-
-
-def keys(name, count=1, forgotten=0):
-    """A list of sources with so many keys of that name, all dated far ahead."""
-    return struct.pack("<Q", forgotten) + b"".join(
-        bytes([len(name)]) + name.encode() + b"\1a" + struct.pack("<QQ", i + 1, 1 << 50) for i in range(count))
 
 
 def says(node, words):
@@ -233,7 +223,7 @@ def last_word(by_proxy):
     def taken():
         with contextlib.suppress(OSError):  # the node applies the revocation, and closes the link
             if not by_proxy:
-                link.send(raft.status(1, sources=keys("k", 64)), entries)
+                link.send(raft.status(1, sources=raft.keys("k", 64)), entries)
             else:
                 link.send(raft.status(BEYOND), roll)
                 with contextlib.closing(eve.link(away, status, ids)) as hers:
@@ -271,7 +261,7 @@ with Cluster() as c:
     wait_for("it to join", lambda: says(spare, 'link to peer up" peer=' + judge.name))
     status, ids = members_of(leader)
     spare.stop()
-    lists = keys("eve-1"), keys(leader.name, 64, 1 << 50)
+    lists = raft.keys("eve-1"), raft.keys(leader.name, 64, 1 << 50)
     with contextlib.closing(liar(spare, ids).link(leader, status, ids)) as link:
         wait_for("the verdict", lambda: link.send(raft.status(1, sources=lists[0])) or says(leader, "by=eve-1"))
 
@@ -304,7 +294,7 @@ with Cluster() as c:
     c.start()
     leader = c.nodes[0]
     lead(leader)
-    old = subprocess.check_output(["openssl", "x509", "-noout", "-serial", "-in", pair(leader)[0]], text=True)
+    old = subprocess.check_output(["openssl", "x509", "-noout", "-serial", "-in", c.pair(leader)[0]], text=True)
     time.sleep(21)  # election time-outs: it will store the time of the leader's next word
     c.authority.issue(leader.name, "spiffe://bench/node/" + leader.name)
     leader.process.send(signal.SIGHUP)
