@@ -80,8 +80,7 @@ static int refuse_doubted(struct wf_api *api, const char *member, unsigned rank,
         wf_log(WF_LOG_WARN,
                "a member's spool is refused until it shows that nobody has misled it, which a "
                "parked node cannot do. If that lasts, it pages by itself: see \"A spool that is "
-               "refused\" in "
-               "docs/no-quorum.md",
+               "refused\" in docs/no-quorum.md",
                "peer", member, "times_not_logged", wf_log_u(before), NULL);
     return wf_fail(err, WF_UNAVAILABLE, "%s has not shown that nobody has misled it", member);
 }

@@ -74,8 +74,7 @@ static void warn_of_own(const struct wf_access_watch *w)
         wf_log(WF_LOG_ERROR, "this node's own certificate was revoked: no other node takes it",
                "hint",
                "make a new one with watchfire init --ca DIR --renew NAME, copy it here and send "
-               "SIGHUP; "
-               "a node that shall not come back is removed with watchfire cluster remove",
+               "SIGHUP; a node that shall not come back is removed with watchfire cluster remove",
                NULL);
 }
 
