@@ -21,6 +21,10 @@ typedef Wf__Member member;
 
 enum { WARNINGS_MAX = 14 + WF_MEMBERS_MAX, WARNING_SIZE = 2 * WF_NODE_NAME_MAX + 100 };
 
+enum {
+    DARK_MS = 2000
+}; // a member sends its status every 500 ms; the link to a dark one stands longer
+
 #define SEE_MISLED " (docs/operations.md, A member that was misled)"
 
 // The data that an ask to the node needs for its answer.
@@ -217,12 +221,13 @@ static bool warn_of_key(const struct wf_node_status *s, char text[WARNING_SIZE])
     return odd != NULL;
 }
 
-// Writes a warning if this node refuses the member by its name.
-static bool warn_of_name(const struct wf_api *api, const char *name, char text[WARNING_SIZE])
+// Writes a warning if this node refuses by its name the member's certificate that was issued then.
+static bool warn_of_name(const struct wf_api *api, const char *name, wf_unix_ms issued,
+                         char text[WARNING_SIZE])
 {
     char when[WF_RFC3339_SIZE];
     wf_unix_ms until;
-    if (!api->o.revoked || !wf_revoked_has_node(api->o.revoked, name, &until))
+    if (!api->o.revoked || !wf_revoked_has_node(api->o.revoked, name, &until) || issued > until)
         return false;
     if (until == INT64_MAX)
         snprintf(text, WARNING_SIZE,
@@ -239,7 +244,7 @@ static bool warn_of_self(const struct wf_api *api, const struct wf_node_ask *ans
                          char text[WARNING_SIZE])
 {
     const char *name = answer->status.self.name;
-    if (answer->revoked && !warn_of_name(api, name, text))
+    if (answer->revoked && !warn_of_name(api, name, 0, text))
         snprintf(text, WARNING_SIZE, "%s" WF_SHUT_OUT "its certificate is revoked", name);
     else if (!answer->revoked && *answer->refused_by)
         snprintf(text, WARNING_SIZE, "%s" WF_SHUT_OUT "%s refuses its certificate as revoked", name,
@@ -256,7 +261,7 @@ static bool warn_of_other(const struct wf_api *api, const struct wf_member_statu
     if (m->proven)
         snprintf(text, WARNING_SIZE,
                  "%s" WF_WAS_MISLED "it has believed a removed or revoked machine", name);
-    else if (!m->connected && warn_of_name(api, name, text))
+    else if (!m->connected && warn_of_name(api, name, m->issued, text))
         return true;
     else if (m->misled)
         snprintf(text, WARNING_SIZE, "%s may have been misled, and is not heeded" SEE_MISLED, name);
@@ -454,7 +459,7 @@ static bool quorum_needs(const struct wf_api *api, const struct wf_node_status *
         total++;
         if (strcmp(m->member.name, name) == 0)
             among = true;
-        else if (m->connected && !m->misled)
+        else if (m->connected && !m->misled && m->heard_ms_ago < DARK_MS)
             others += !api->o.revoked ||
                       !wf_revoked_has_node(api->o.revoked, m->member.name, &until) ||
                       !is_to_come(api, until);

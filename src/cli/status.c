@@ -209,7 +209,7 @@ static void put_way_in(struct wf_cli *cli, const char *name, const char *warning
                       "watchfire cluster revoke --node %s --time-is-right\n",
                       name);
     wf_buf_printf(&hint,
-                  "only if the machine of %s is still yours, let it in again; it needs\n"
+                  "only if the machine of %s is still yours, start it; it needs\n"
                   "a later certificate, and no node's refuse_nodes may name it:\n"
                   "watchfire init --ca DIR --renew %s",
                   name, name);

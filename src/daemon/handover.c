@@ -33,6 +33,14 @@ static void log_refusal(struct wf_handover_peer *p)
                NULL);
 }
 
+// "All is well" counts for nothing from a member that may follow a machine that was shut out.
+static enum wf_gasp_answer answer_of(const struct wf_handover_peer *p)
+{
+    if (p->status == 200 && wf_board_trust(p->all->board, p->name) == WF_TRUSTED)
+        return WF_GASP_WELL;
+    return p->status == 202 ? WF_GASP_KEPT : WF_GASP_FAILED;
+}
+
 static void on_answer(void *peer, const struct wf_err *err, bool processed)
 {
     struct wf_handover_peer *p = peer;
@@ -40,10 +48,7 @@ static void on_answer(void *peer, const struct wf_err *err, bool processed)
     if (p->asking && p->status >= 400)
         log_refusal(p);
     if (p->asking)
-        wf_gasp_answered(p->all->gasp, &p->way,
-                         p->status == 200   ? WF_GASP_WELL
-                         : p->status == 202 ? WF_GASP_KEPT
-                                            : WF_GASP_FAILED);
+        wf_gasp_answered(p->all->gasp, &p->way, answer_of(p));
     p->asking = false;
 }
 

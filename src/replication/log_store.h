@@ -160,6 +160,8 @@ struct wf_log_store {
     // that uses its old id has forgotten its votes.
     int (*check_peer)(void *ctx, uint64_t peer, const uint8_t disk_id[WF_UUID_SIZE],
                       struct wf_err *err);
+    // Forgets all peers but these, durably before return. NULL: the store forgets nobody.
+    void (*keep_peers)(void *ctx, const uint64_t *peers, unsigned n);
 
     // The IP address at which a peer last answered, kept over restarts. It is used while the peer's
     // name has no address. "": not known. set_peer_ip is durable before return; it stores nothing

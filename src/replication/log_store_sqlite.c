@@ -250,6 +250,14 @@ static int store_check_peer(void *ctx, uint64_t peer, const uint8_t disk_id[WF_U
     return put_met(s, &m, err);
 }
 
+static void store_keep_peers(void *ctx, const uint64_t *peers, unsigned n)
+{
+    struct store *s = store_of(ctx);
+    struct wf_err ignored; // the next start forgets them again
+    if (wf_met_keep(&s->peers, peers, n))
+        (void)save(s, "peers", &s->peers, &ignored);
+}
+
 static void store_peer_ip(void *ctx, uint64_t peer, char out[WF_IP_PORT_SIZE])
 {
     wf_met_ip(&store_of(ctx)->peers, peer, out);
@@ -360,6 +368,7 @@ static void set_ops(struct store *s)
         .sources = store_sources,
         .set_sources = store_set_sources,
         .check_peer = store_check_peer,
+        .keep_peers = store_keep_peers,
         .peer_ip = store_peer_ip,
         .set_peer_ip = store_set_peer_ip,
         .close = store_close,

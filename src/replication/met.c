@@ -62,6 +62,22 @@ int wf_met_put(struct wf_buf *all, const struct wf_met *m, struct wf_err *err)
         return WF_OK;
     all->len = before;
     all->failed = false;
-    return wf_fail(err, WF_RESOURCE_EXHAUSTED,
-                   "no room to remember one more peer than the %zu ever seen", before / BYTES);
+    return wf_fail(err, WF_RESOURCE_EXHAUSTED, "no room to remember one more peer than %zu",
+                   before / BYTES);
+}
+
+bool wf_met_keep(struct wf_buf *all, const uint64_t *ids, unsigned n)
+{
+    size_t before = all->len, kept = 0;
+    for (unsigned i = 0; i < n; i++) {
+        uint8_t *known = find(all, ids[i]), one[BYTES];
+        if (!known || known < all->data + kept)
+            continue;
+        memcpy(one, known - 8, BYTES);
+        memmove(known - 8, all->data + kept, BYTES);
+        memcpy(all->data + kept, one, BYTES);
+        kept += BYTES;
+    }
+    all->len = kept;
+    return kept < before;
 }

@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: Apache-2.0
-// The peers that a node has ever met: their disk ids, and the IP address at which each last
+// The members that a node has met: their disk ids, and the IP address at which each last
 // answered. They are kept in a buffer, which the store saves unchanged. Pure.
 #ifndef WF_REPLICATION_MET_H
 #define WF_REPLICATION_MET_H
@@ -21,5 +21,7 @@ int wf_met_check(const struct wf_met *m, const uint8_t disk_id[WF_UUID_SIZE], st
 // Adds the peer or replaces what is known of it. Returns WF_RESOURCE_EXHAUSTED if there is no room
 // for another peer.
 int wf_met_put(struct wf_buf *all, const struct wf_met *m, struct wf_err *err);
+// Drops all peers but these. Returns true if there were any.
+bool wf_met_keep(struct wf_buf *all, const uint64_t *ids, unsigned n);
 
 #endif

@@ -51,6 +51,7 @@ struct wf_member_status {
     uint32_t pager_key;               // see wf_node_set_pager_key()
     char version[WF_VERSION_MAX + 1]; // version of the member's program; "": not known
     int64_t clock_ahead_ms; // how far its clock is ahead of the cluster's time; 0 also if not known
+    wf_unix_ms issued;      // "not before" of its newest certificate that was believed; 0: none
     // A machine that was shut out has misled the member, or may have: take nothing from it.
     bool doubted;
     bool misled;  // this node has found that, and does not heed the member

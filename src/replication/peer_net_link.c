@@ -143,7 +143,8 @@ static void net_set_peers(void *ctx, const struct wf_peer *peers, unsigned count
     for (unsigned i = n->n_peers; i-- > 0;) {
         bool kept = false;
         for (unsigned j = 0; j < count; j++)
-            kept |= peers[j].id == n->peers[i]->is.id;
+            kept |= peers[j].id == n->peers[i]->is.id &&
+                    strcmp(peers[j].name, n->peers[i]->is.name) == 0;
         if (!kept)
             net_out_drop(n->peers[i], false);
     }

@@ -167,6 +167,31 @@ void wf_node_set_places(struct wf_node *n, const struct wf_place *places, unsign
         peers_follow_configuration(n);
 }
 
+// True if the number belongs to another name now. Only a forged membership does that.
+static bool is_renamed(const struct peer *p, const struct wf_peer *now)
+{
+    return p && p->name[0] && strcmp(p->name, now->name) != 0;
+}
+
+// Numbers are never used twice, so the disk ids of others can go. A machine that was shut out may have
+// invented them, to fill the table or to take the numbers of members that are to come.
+static void forget_disks(struct wf_node *n, const struct wf_peer *peers, unsigned count)
+{
+    const struct raft_configuration *c = wf_raft_configuration(node_raft(n));
+    uint64_t ids[2 * WF_MEMBERS_MAX];
+    unsigned k = 0;
+
+    for (unsigned i = 0; i < c->n && i < WF_MEMBERS_MAX; i++)
+        ids[k++] = c->servers[i].id;
+    for (unsigned j = 0; j < count; j++)
+        ids[k++] = peers[j].id;
+    for (unsigned j = 0; j < count; j++)
+        for (unsigned i = 0; i < k && is_renamed(peer_get(n, peers[j].id), &peers[j]); i++)
+            ids[i] = ids[i] == peers[j].id ? 0 : ids[i];
+    if (count > 0 && n->store->keep_peers)
+        n->store->keep_peers(n->store->ctx, ids, k);
+}
+
 static void mark_members(struct wf_node *n, const struct wf_peer *peers, unsigned count)
 {
     struct peer *p;
@@ -177,9 +202,16 @@ static void mark_members(struct wf_node *n, const struct wf_peer *peers, unsigne
             n->peers->all[i].member |= peers[j].id == n->peers->all[i].id;
     }
     // Add new members only now: they may reuse the slots of removed ones.
-    for (unsigned j = 0; j < count; j++)
-        if ((p = peer_note(n, peers[j].id)))
-            p->member = true;
+    for (unsigned j = 0; j < count; j++) {
+        if (!(p = peer_note(n, peers[j].id)))
+            continue;
+        if (is_renamed(p, &peers[j])) { // what one has said is not the other's word
+            ship_stop(&p->images);
+            *p = (struct peer){.id = p->id};
+        }
+        strcpy(p->name, peers[j].name);
+        p->member = true;
+    }
 }
 
 void peers_follow_configuration(struct wf_node *n)
@@ -199,6 +231,7 @@ void peers_follow_configuration(struct wf_node *n)
     n->peers->roll_seen = n->peers->roll.index;
     n->changed = true;
     count = roll_list(n, peers);
+    forget_disks(n, peers, count);
     mark_members(n, peers, count);
     n->net->set_peers(n->net->ctx, peers, count);
 }

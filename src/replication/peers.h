@@ -47,14 +47,14 @@ struct sources {
     struct wf_source_list list;
     struct wf_buf packed;
     uint64_t version;
-    struct wf_source_list tellers; // who has told us a roll since we last had our own
-    wf_unix_ms current_at;         // when our state last had all that was committed; 0: never
-    struct wf_seldom accused, unelectable;
+    struct wf_source_list tellers; // who has told us a roll since we had our own, and their lists
+    struct wf_seldom accused, unelectable, unvouched;
 };
 
 // A node that this node has heard of.
 struct peer {
     uint64_t id;
+    char name[WF_NODE_NAME_MAX + 1]; // that it had when it last was a member
     bool member, up;
     bool met;                        // our link to the peer was up once: the peer knows our disk id
     uint64_t heard_ms;               // time of its last message; 0: never
@@ -183,6 +183,7 @@ void roll_free(struct wf_node *n);
 // log has all of it.
 struct wf_roll_index roll_index(const struct wf_node *n);
 bool roll_vouches(const struct wf_node *n);
+bool roll_votes(const struct wf_node *n, uint64_t id); // true if the roll has it as a voter
 // Compares our roll with that of any sender, stranger or member, and sends it what is newer.
 void roll_compare(struct wf_node *n, uint64_t from, const struct wf_roll_index *theirs);
 // Call when the status of a member has arrived.
@@ -206,8 +207,13 @@ void sources_free(struct wf_node *n);
 void sources_tell(const struct wf_node *n, const struct peer *p, struct wf_msg_sources *out);
 // Call with each status of a member. Returns true if the member should get ours at once.
 bool sources_heard(struct wf_node *n, struct peer *p, const struct wf_msg_status *status);
-void sources_told_roll(struct wf_node *n); // call when the present message has given us a roll
-void sources_look(struct wf_node *n);      // finds out again which members are doubted
+// Returns true if nothing on the member's list speaks against believing it.
+bool sources_clear(struct wf_node *n, struct peer *p);
+// Call when the present message has given us a roll.
+void sources_told_roll(struct wf_node *n, const struct peer *by);
+// Returns the "not before" of the newest key of that name that we rest on; 0: none.
+wf_unix_ms sources_issued(const struct wf_node *n, const char *name);
+void sources_look(struct wf_node *n); // finds out again which members are doubted
 // Returns false if m must be dropped. If not, and m may change our log or state, stores whose it is.
 bool sources_heed(struct wf_node *n, struct peer *p, const struct wf_msg *m);
 

@@ -60,6 +60,13 @@ const char *peer_name(const struct wf_node *n, uint64_t id)
     return m ? m->name : "";
 }
 
+bool roll_votes(const struct wf_node *n, uint64_t id)
+{
+    const struct wf_member *m = find(&n->peers->roll, id);
+
+    return m && m->role == WF_VOTER;
+}
+
 // --- how new it is ------------------------------------------------------------------------------
 
 // Returns how new our own state's list of revoked certificates is.
@@ -578,12 +585,19 @@ void roll_removed(struct wf_node *n, uint64_t from, uint64_t index)
     node_end(n, &err);
 }
 
-static bool is_sound(const struct roll *roll)
+// A number keeps its name for ever.
+static bool is_sound(const struct wf_node *n, const struct roll *roll)
 {
+    const struct raft_configuration *c = wf_raft_configuration(node_raft(n));
+    const struct wf_member *theirs;
+    struct wf_member ours;
     bool sound = true;
 
     for (unsigned i = 0; i < roll->n; i++)
         sound = sound && wf_member_check(&roll->members[i], NULL) == WF_OK;
+    for (unsigned i = 0; i < c->n; i++)
+        if (wf_member_parse(&c->servers[i], &ours) == WF_OK && (theirs = find(roll, ours.id)))
+            sound = sound && strcmp(theirs->name, ours.name) == 0;
     return sound;
 }
 
@@ -592,7 +606,7 @@ static bool is_sound(const struct roll *roll)
 static bool read_members(const struct wf_node *n, const struct wf_membership *newest,
                          struct roll *out)
 {
-    return take_bytes(out, newest) && is_sound(out) && find(out, n->opts.id);
+    return take_bytes(out, newest) && is_sound(n, out) && find(out, n->opts.id);
 }
 
 // Takes over the revoked certificates first, so that nobody becomes a member with a revoked
@@ -602,14 +616,16 @@ void roll_told(struct wf_node *n, uint64_t from, const struct wf_msg_members *m)
     const struct wf_revocations *r = n->opts.revocations;
     struct wf_roll_index ours = roll_index(n), theirs = {m->newest.index, m->revoked_at};
     struct roll next = {.begun = true, .told = true};
+    struct peer *by = peer_get(n, from);
 
     if (!n->peers->listens)
-        note_story(n, peer_get(n, from), m);
-    if (!is_newer(n, &theirs) || is_led(n) || !is_agreed(n, peer_get(n, from), m))
+        note_story(n, by, m);
+    if (!is_newer(n, &theirs) || is_led(n) || !is_agreed(n, by, m))
         return;
-    bool others = theirs.members > ours.members && read_members(n, &m->newest, &next);
+    bool others =
+        theirs.members > ours.members && sources_clear(n, by) && read_members(n, &m->newest, &next);
     if (others)
-        sources_told_roll(n);
+        sources_told_roll(n, by);
     if (r && theirs.revoked > ours.revoked && r->believe(r->ctx, &m->revoked, 1))
         n->peers->revoked = theirs.revoked;
     if (others) {

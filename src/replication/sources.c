@@ -23,8 +23,6 @@ enum {
     LATE = 10,
     // Until all have applied that a key is shut out, they may rightly take its word.
     GRACE = 1,
-    // A leader that was deposed goes on for less than this.
-    DEPOSED = 3,
 };
 
 enum { LAST_ENTRIES = 4 * WF_ENTRIES_IN_FLIGHT }; // a node gets no more behind its own revocation
@@ -109,27 +107,41 @@ static bool note_speaker(struct wf_node *n, struct wf_source_list *l, bool as_te
     return (before == 0 || said - before >= timeouts(n, RENEW)) && wf_source_note(l, &key, said);
 }
 
-void sources_told_roll(struct wf_node *n)
+void sources_told_roll(struct wf_node *n, const struct peer *by)
 {
     struct wf_source_list *tellers = &n->peers->sources.tellers;
 
+    if (!n->opts.revocations)
+        return;
     if (!n->peers->roll.told)
         *tellers = (struct wf_source_list){0};
-    if (n->opts.revocations)
-        (void)note_speaker(n, tellers, true);
+    (void)note_speaker(n, tellers, true);
+    (void)wf_source_inherit(tellers, &by->sources.list);
 }
 
-// Notes that the sender of the present message is believed. One that our log does not know speaks on the
+// Notes that the sender of the present message is believed. One that is no voter in our log speaks on the
 // word of all who have named members to us. Returns true if the list has changed.
 static bool believe_speaker(struct wf_node *n)
 {
     struct sources *own = &n->peers->sources;
-    struct wf_member member;
+    struct wf_member m;
     bool changed = note_speaker(n, &own->list, false);
 
-    if (n->peers->roll.told && !membership_find(n, n->net->speaker(n->net->ctx)->name, &member))
+    if (n->peers->roll.told &&
+        !(membership_find(n, n->net->speaker(n->net->ctx)->name, &m) && m.role == WF_VOTER))
         changed |= wf_source_inherit(&own->list, &own->tellers);
     return changed;
+}
+
+wf_unix_ms sources_issued(const struct wf_node *n, const char *name)
+{
+    const struct wf_source_list *l = &n->peers->sources.list;
+    wf_unix_ms latest = 0;
+
+    for (const struct wf_source *s = l->all; s < l->all + l->n; s++)
+        if (strcmp(s->key.name, name) == 0)
+            latest = MAX(latest, s->key.issued);
+    return latest;
 }
 
 // Takes over one time from the sender's list. That is a word like any other, so it counts only where
@@ -210,38 +222,31 @@ static bool has_late_teller(const struct wf_node *n, const struct wf_source_list
     return false;
 }
 
-// Returns the oldest source whose name we have never had as a member; at 0: none. A key that the member has
-// forgotten, and we have not, has no name.
-static struct wf_source stranger(const struct wf_node *n, const struct wf_source_list *l)
+// Returns a key whose name we have never had as a member; NULL: none. One that the member has forgotten, and we
+// have not, has no name.
+static const struct wf_node_key *stranger(const struct wf_node *n, const struct wf_source_list *l)
 {
+    static const struct wf_node_key forgotten;
     const struct wf_revocations *r = n->opts.revocations;
     const struct wf_source_list *own = &n->peers->sources.list;
-    struct wf_source oldest = {0};
     struct wf_member member;
 
-    if (l->forgotten > wf_source_horizon(own))
-        return (struct wf_source){.at = l->forgotten};
     for (const struct wf_source *s = l->all; s < l->all + l->n && r->was_member; s++)
         if (s->at > wf_source_time(own, &s->key) && !membership_find(n, s->key.name, &member) &&
             !r->was_member(r->ctx, s->key.name))
-            oldest = *s;
-    return oldest;
+            return &s->key;
+    return l->forgotten > wf_source_horizon(own) ? &forgotten : NULL;
 }
 
-// Returns true if the stranger is not just a member that has come while we were away. A node gets to believe
-// one in two ways: it joins through it, or a machine that was shut out names it.
-static bool is_intruder(const struct wf_node *n, const struct peer *p, wf_unix_ms at)
+// Returns true if we have applied all that is committed, and so know all members.
+static bool is_current(const struct wf_node *n)
 {
-    wf_unix_ms current_at = n->peers->sources.current_at;
+    const struct raft *r = node_raft(n);
+    int64_t age_ms = wf_node_age_ms(n);
 
-    // Only a leader makes voters, so no voter has come the first way.
-    if (node_leads(n) && wf_raft_role(node_raft(n), p->id) != RAFT_VOTER)
-        return true;
-    if (has_late_teller(n, &p->sources.list))
-        return true;
-    // A thief has named it while he was a member. We see that if we would know a new member by now.
-    return clock_now(n) - current_at < timeouts(n, 1) ||
-           at <= MAX(n->time, current_at) - timeouts(n, LATE + DEPOSED);
+    // A new leader does not know at first what is committed.
+    return node_leader(n) != 0 && age_ms >= 0 && age_ms < timeouts(n, 1) &&
+           wf_raft_term_of(r, apply_index(n)) == wf_raft_term(r);
 }
 
 // Returns true if most voters have keys that we cannot clear: we were away for long. Those who were misled
@@ -276,16 +281,33 @@ static void judge(struct wf_node *n, struct peer *p)
 
     if (take_busy(n))
         return; // the state cannot be asked; the last verdict stands
-    struct wf_source unknown = stranger(n, &s->list);
+    const struct wf_node_key *unknown = stranger(n, &s->list);
     const struct wf_source *by = culprit(n, &s->list);
 
     s->proven = by != NULL;
-    s->unclear = unknown.at != 0;
-    s->odd = !s->proven && s->unclear &&
-             (is_intruder(n, p, unknown.at) || excess(n, NULL, s->list.forgotten) > 0);
+    s->unclear = unknown != NULL;
+    s->odd =
+        !s->proven && s->unclear &&
+        (is_current(n) || has_late_teller(n, &s->list) || excess(n, NULL, s->list.forgotten) > 0);
     s->misled = s->proven || (s->odd && !are_most_odd(n));
     if (s->misled)
-        warn(n, p, by ? &by->key : &unknown.key);
+        warn(n, p, by ? &by->key : unknown);
+}
+
+bool sources_clear(struct wf_node *n, struct peer *p)
+{
+    const struct peer_sources *s = &p->sources;
+
+    if (!n->opts.revocations)
+        return true;
+    if (!s->known)
+        return false;
+    if (!s->inherited)
+        judge(n, p); // we may have applied more since its status came
+    // A node that joins believes whoever answers. Only a leader makes voters, and none of such a node.
+    bool votes = wf_raft_role(node_raft(n), p->id) == RAFT_VOTER || roll_votes(n, p->id);
+
+    return !s->misled && (votes || !(s->unclear || take_busy(n)));
 }
 
 // One member's word is not enough: it may be the machine itself.
@@ -366,13 +388,6 @@ static bool is_doubted(const struct wf_node *n, const struct peer *p)
 
 void sources_look(struct wf_node *n)
 {
-    const struct raft *r = node_raft(n);
-    int64_t age_ms = wf_node_age_ms(n);
-
-    // A new leader does not know at first what is committed.
-    if (node_leader(n) != 0 && age_ms >= 0 && age_ms < timeouts(n, 1) &&
-        wf_raft_term_of(r, apply_index(n)) == wf_raft_term(r))
-        n->peers->sources.current_at = clock_now(n) - age_ms;
     for (struct peer *p = n->peers->all; p < n->peers->all + n->peers->n; p++) {
         bool doubted = p->member && is_doubted(n, p);
 
@@ -383,7 +398,17 @@ void sources_look(struct wf_node *n)
 
 // --- taking a word -------------------------------------------------------------------------------
 
-// Returns true if the message may put something into our log or state, or let us do so.
+// Returns true if a member has applied more than we have. It may know that our leader was shut out.
+static bool is_behind(const struct wf_node *n)
+{
+    for (const struct peer *p = n->peers->all; p < n->peers->all + n->peers->n; p++)
+        if (p->member && p->has_status && p->status.applied > apply_index(n))
+            return true;
+    return false;
+}
+
+// Returns true if the message may put something into our log or state, or let us do so, or keeps us
+// from the real leader. The heartbeats of an idle cluster are none, and cost no write.
 static bool is_word(const struct wf_node *n, uint64_t from, const struct wf_msg *m)
 {
     const struct raft *r = node_raft(n);
@@ -392,7 +417,7 @@ static bool is_word(const struct wf_node *n, uint64_t from, const struct wf_msg 
     switch (m->kind) {
     case WF_MSG_APPEND:
         return m->append.term >= wf_raft_term(r) &&
-               (m->append.n > 0 || m->append.commit > wf_raft_commit(r));
+               (m->append.n > 0 || m->append.commit > wf_raft_commit(r) || is_behind(n));
     case WF_MSG_INSTALL:
         return m->install.term >= wf_raft_term(r);
     case WF_MSG_IMAGE_OFFER: // it names the hash of the chunks
@@ -466,13 +491,22 @@ bool sources_heed(struct wf_node *n, struct peer *p, const struct wf_msg *m)
                    NULL);
         return false;
     }
-    if (!is_word(n, p->id, m))
+    bool word = is_word(n, p->id, m);
+
+    if ((word || p->sources.unclear) && !sources_clear(n, p)) {
+        if (m->kind == WF_MSG_APPEND && !p->sources.misled &&
+            wf_seldom(&own->unvouched, node_now_ms(n), &before))
+            wf_log(
+                WF_LOG_WARN,
+                "a member leads that this node knows as no voter, and is not heeded until a voter "
+                "vouches for it. If this repeats, start a voter that this node knows, or replace "
+                "this node",
+                "member", peer_name(n, p->id), NULL);
+        return false;
+    }
+    if (!word)
         return true;
     if (may_be_old(n, p))
-        return false;
-    if (!p->sources.inherited)
-        judge(n, p); // we may have applied more since its status came
-    if (p->sources.misled)
         return false;
     bool changed = believe_speaker(n);
 

@@ -68,6 +68,7 @@ static void member_status(const struct wf_node *n, const struct raft_server *s,
     }
     if (p) {
         out->connected = p->up;
+        out->issued = sources_issued(n, out->member.name);
         out->doubted = p->sources.doubted;
         out->misled = p->sources.misled;
         out->proven = p->sources.proven;

@@ -263,6 +263,28 @@ static void a_peer_with_another_disk_is_refused(void **state)
     fixture_close(f);
 }
 
+static void peers_that_are_not_kept_are_forgotten(void **state)
+{
+    struct fixture *f = *state;
+    uint8_t disk[WF_UUID_SIZE] = {1}, other[WF_UUID_SIZE] = {2};
+    assert_int_equal(fixture_open(f), WF_OK);
+    struct wf_log_store *s = f->store;
+    for (uint64_t peer = 4; peer <= 8; peer++)
+        assert_int_equal(s->check_peer(s->ctx, peer, disk, NULL), WF_OK);
+    s->keep_peers(s->ctx, (uint64_t[]){7, 0, 5, 9, 7, 5}, 6);
+    fixture_close(f);
+    assert_int_equal(fixture_open(f), WF_OK);
+    s = f->store;
+    for (uint64_t peer = 4; peer <= 8; peer++)
+        assert_int_equal(s->check_peer(s->ctx, peer, other, NULL),
+                         peer == 5 || peer == 7 ? WF_FAILED_PRECONDITION : WF_OK);
+    s->keep_peers(s->ctx, NULL, 0);
+    fixture_close(f);
+    assert_int_equal(fixture_open(f), WF_OK);
+    assert_int_equal(f->store->check_peer(f->store->ctx, 5, other, NULL), WF_OK);
+    fixture_close(f);
+}
+
 static void where_a_peer_answered_is_remembered(void **state)
 {
     struct fixture *f = *state;
@@ -405,6 +427,7 @@ int main(void)
         TEST(a_snapshot_drops_the_front_and_the_file_stays_small),
         TEST(an_installed_image_replaces_the_log),
         TEST(a_peer_with_another_disk_is_refused),
+        TEST(peers_that_are_not_kept_are_forgotten),
         TEST(where_a_peer_answered_is_remembered),
         TEST(a_fence_is_kept_until_it_is_taken_down),
         TEST(recovery_adds_a_configuration_and_raises_the_incarnation),
