@@ -143,7 +143,8 @@ unsigned wf_ask_members(const Wf__GetClusterStatusResponse *status,
     unsigned n = 0;
     for (; n < status->n_members && n < WF_MEMBERS_MAX; n++) {
         const Wf__Member *m = status->members[n];
-        out[n] = (struct wf_member){.id = m->id, .role = WF_SPARE}; // the role does not matter here
+        bool votes = m->role == WF__MEMBER_ROLE__VOTER; // other roles do not matter here
+        out[n] = (struct wf_member){.id = m->id, .role = votes ? WF_VOTER : WF_SPARE};
         snprintf(out[n].name, sizeof out[n].name, "%s", m->name);
         snprintf(out[n].region, sizeof out[n].region, "%s", m->region);
         snprintf(out[n].address, sizeof out[n].address, "%s", m->address);

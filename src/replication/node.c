@@ -371,7 +371,7 @@ static void on_message(void *ctx, uint64_t from, const struct wf_msg *m)
     if (!peer || !peer->member ||
         roll_shuns(n, peer)) { // a stranger's messages have no effect here
         if (m->kind == WF_MSG_STATUS)
-            roll_compare(n, from, &m->status.roll);
+            roll_compare(n, from, &m->status);
         return;
     }
     peer->heard_ms = node_now_ms(n);

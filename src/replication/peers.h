@@ -183,9 +183,10 @@ void roll_free(struct wf_node *n);
 // log has all of it.
 struct wf_roll_index roll_index(const struct wf_node *n);
 bool roll_vouches(const struct wf_node *n);
-bool roll_votes(const struct wf_node *n, uint64_t id); // true if the roll has it as a voter
+bool roll_votes(const struct wf_node *n,
+                uint64_t id); // true if the roll or our log has it as a voter
 // Compares our roll with that of any sender, stranger or member, and sends it what is newer.
-void roll_compare(struct wf_node *n, uint64_t from, const struct wf_roll_index *theirs);
+void roll_compare(struct wf_node *n, uint64_t from, const struct wf_msg_status *status);
 // Call when the status of a member has arrived.
 void roll_heard(struct wf_node *n, struct peer *p);
 // A member sends a newer roll, or says that this node is no longer a member.

@@ -64,7 +64,7 @@ bool roll_votes(const struct wf_node *n, uint64_t id)
 {
     const struct wf_member *m = find(&n->peers->roll, id);
 
-    return m && m->role == WF_VOTER;
+    return (m && m->role == WF_VOTER) || wf_raft_role(node_raft(n), id) == RAFT_VOTER;
 }
 
 // --- how new it is ------------------------------------------------------------------------------
@@ -523,8 +523,17 @@ static void send_roll(struct wf_node *n, uint64_t to, bool revoked)
     wf_buf_free(&list);
 }
 
-void roll_compare(struct wf_node *n, uint64_t from, const struct wf_roll_index *theirs)
+// Returns true if our record has the end of the sender's. If not, it is this node that was misled, and it
+// must not end the others.
+static bool has_record(const struct wf_node *n, const struct wf_msg_step *theirs)
 {
+    return theirs->needed == 0 || !n->fsm.had ||
+           (!take_busy(n) && n->fsm.had(n->fsm.ctx, &theirs->head));
+}
+
+void roll_compare(struct wf_node *n, uint64_t from, const struct wf_msg_status *status)
+{
+    const struct wf_roll_index *theirs = &status->roll;
     struct wf_roll_index ours = roll_index(n);
     struct wf_msg m = {.kind = WF_MSG_REMOVED};
 
@@ -534,7 +543,8 @@ void roll_compare(struct wf_node *n, uint64_t from, const struct wf_roll_index *
         if (theirs->members < ours.members || theirs->revoked < ours.revoked)
             send_roll(n, from, theirs->revoked < ours.revoked);
     } else if (theirs->members < ours.members &&
-               wf_raft_role(node_raft(n), from) < 0) { // and no pending change adds it
+               wf_raft_role(node_raft(n), from) < 0 && // no pending change adds it
+               has_record(n, &status->step)) {
         m.removed.configuration_index = n->peers->roll.index;
         (void)node_send(n, from, &m);
     }
@@ -555,17 +565,18 @@ static uint64_t member_since(const struct wf_node *n)
 }
 
 // Returns true if this node may believe that it was removed. A machine that was removed while this
-// node was away still counts as a member here, so one member's word is not enough unless this node
-// knows no other member. A node that was really removed hears it from all members.
+// node was away still counts as a member here, so one voter's word is not enough unless this node
+// knows no other member. One that is no voter may have joined through anybody. A node that was really removed
+// hears it from all.
 static bool is_second_word(struct wf_node *n, uint64_t from)
 {
     const struct raft_configuration *c = wf_raft_configuration(node_raft(n));
     const struct wf_member *by = find(&n->peers->roll, from);
 
+    if (!by || !roll_votes(n, from))
+        return false;
     if (c->n <= 2 && n->peers->roll.n <= 2)
         return true;
-    if (!by)
-        return false;
     if (n->peers->disowned_by[0] == '\0') {
         strcpy(n->peers->disowned_by, by->name);
         wf_log(WF_LOG_WARN, "a member says that this node was removed; it ends if another says so",
@@ -620,10 +631,9 @@ void roll_told(struct wf_node *n, uint64_t from, const struct wf_msg_members *m)
 
     if (!n->peers->listens)
         note_story(n, by, m);
-    if (!is_newer(n, &theirs) || is_led(n) || !is_agreed(n, by, m))
+    if (!is_newer(n, &theirs) || is_led(n) || !is_agreed(n, by, m) || !sources_clear(n, by))
         return;
-    bool others =
-        theirs.members > ours.members && sources_clear(n, by) && read_members(n, &m->newest, &next);
+    bool others = theirs.members > ours.members && read_members(n, &m->newest, &next);
     if (others)
         sources_told_roll(n, by);
     if (r && theirs.revoked > ours.revoked && r->believe(r->ctx, &m->revoked, 1))

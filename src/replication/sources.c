@@ -305,9 +305,7 @@ bool sources_clear(struct wf_node *n, struct peer *p)
     if (!s->inherited)
         judge(n, p); // we may have applied more since its status came
     // A node that joins believes whoever answers. Only a leader makes voters, and none of such a node.
-    bool votes = wf_raft_role(node_raft(n), p->id) == RAFT_VOTER || roll_votes(n, p->id);
-
-    return !s->misled && (votes || !(s->unclear || take_busy(n)));
+    return !s->misled && (roll_votes(n, p->id) || !(s->unclear || take_busy(n)));
 }
 
 // One member's word is not enough: it may be the machine itself.
@@ -317,8 +315,9 @@ static void hear_verdict(struct wf_node *n, struct peer *p)
     uint64_t before;
     struct wf_err err;
 
-    for (const struct peer *each = n->peers->all; each < n->peers->all + n->peers->n; each++)
-        if (each != p && each->member && each->has_status && each->status.sources.misled)
+    for (struct peer *each = n->peers->all; each < n->peers->all + n->peers->n; each++)
+        if (each != p && each->member && each->has_status && each->status.sources.misled &&
+            sources_clear(n, each))
             other = each;
     if (!other) {
         if (wf_seldom(&n->peers->sources.accused, node_now_ms(n), &before))
@@ -354,7 +353,7 @@ bool sources_heard(struct wf_node *n, struct peer *p, const struct wf_msg_status
     }
     if (s->known)
         judge(n, p);
-    if (m->misled && !s->misled)
+    if (m->misled && sources_clear(n, p))
         hear_verdict(n, p);
     // Nothing is answered twice: two nodes that cannot read each other's list would never stop.
     return (!s->known && m->list.len == 0 && m->version != 0) || s->proven != was_proven;

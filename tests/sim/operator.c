@@ -201,11 +201,6 @@ static void record_removals(struct sim *s, const struct life *l, const struct wf
     }
 }
 
-static bool was_voter(const struct wf_node *n, uint64_t id)
-{
-    return wf_raft_role(node_raft(n), id) == RAFT_VOTER || roll_votes(n, id);
-}
-
 // One that was away while all voters it knew were replaced: one of those is back for a moment, and
 // vouches for the present ones.
 static void introduce(struct sim *s, const struct wf_node *leader, const struct wf_node_status *st)
@@ -229,12 +224,12 @@ static void introduce(struct sim *s, const struct wf_node *leader, const struct 
 
             // A spare has only heard who they are: its log ends before the change that made it one.
             knows |= st->members[j].member.role != WF_SPARE && p && p->member && other &&
-                     other->life && was_voter(l->node, p->id);
+                     other->life && roll_votes(l->node, p->id);
         }
         for (unsigned j = 0; j < l->node->peers->n && !knows; j++) {
             struct peer *p = &l->node->peers->all[j];
 
-            knows = p->member && was_voter(l->node, p->id);
+            knows = p->member && roll_votes(l->node, p->id);
             p->sources.known |= knows; // its status comes first
             if (knows)
                 roll_told(l->node, p->id, &newest);

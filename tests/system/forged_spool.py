@@ -69,11 +69,10 @@ with Cluster() as c:
     pager.fire(0)
     wait_for("a page", lambda: pager.pages("ada"), 60)
 
-with Cluster() as c:
+
+def all_is_well(found):
     pager = prepared(c)
     fra, iad, syd = c.nodes
-
-    step("nor is a member believed that follows a revoked one")
     status = pb.decode(fra.client.call(watchfire.CLUSTER + "GetClusterStatus", b"", 5))
     ids = {m.str(2): m.int(1) for m in status.messages(9)}
     iad.process.kill()
@@ -82,9 +81,20 @@ with Cluster() as c:
     wait_for("all to have applied it", lambda: c.status(fra).applied >= c.status(syd).commit)
     syd.process.kill()
     misled = Liar(c, syd.name, ids[syd.name], syd.address, c.pair(syd), disk_of(syd))
-    with contextlib.closing(misled.link(fra, status, ids)) as link:
-        wait_for("the verdict", lambda: link.send(raft.status(1, sources=raft.keys(iad.name))) or
-                 "a member was misled" in open(fra.log).read())
+    if found:
+        step("nor is a member believed that follows a revoked one")
+        with contextlib.closing(misled.link(fra, status, ids)) as link:
+            wait_for("the verdict", lambda: link.send(raft.status(1, sources=raft.keys(iad.name))) or
+                     "a member was misled" in open(fra.log).read())
+    else:
+        step("nor one that has not shown that it knows of the revocation")
+        fra.stop()
+        c.start_node(fra)
     misled.answer(b"")
     pager.fire(0)
     wait_for("a page", lambda: pager.pages("ada"), 60)
+
+
+for verdict in (True, False):
+    with Cluster() as c:
+        all_is_well(verdict)

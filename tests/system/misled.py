@@ -11,6 +11,7 @@ import socket
 import sqlite3
 import struct
 import subprocess
+import tempfile
 import threading
 import time
 
@@ -93,6 +94,15 @@ def members_of(node):
 
 def revoke(by, node, seconds=20):
     by.client.call(watchfire.ACCESS + "RevokeCertificate", pb.encode({3: NODE, 4: node.name}), seconds)
+
+
+def stored(node, key):
+    """A value beside the log. A node that runs has locked the file, so this reads a copy."""
+    with tempfile.TemporaryDirectory() as folder:
+        for path in glob.glob(node.data + "/log.db*"):
+            shutil.copy(path, folder)
+        with contextlib.closing(sqlite3.connect(folder + "/log.db")) as log:
+            return log.execute("select value from meta where key = ?", (key,)).fetchone()[0]
 
 
 def says(node, words):
@@ -274,6 +284,13 @@ with Cluster() as c:
             wait_for("its spool to be taken", lambda: link.send(raft.status(1)) or takes_spool(judge, spare))
             wait_for("the refusal", lambda: link.send(raft.status(1, sources=sources)) or not takes_spool(judge, spare))
 
+        step("nor does it follow it, or take its word that it is a voter")
+        term = c.status(judge, 10).term + 100
+        roll = raft.members(BEYOND, [(ids[node.name], node.name, node.address) for node in c.nodes + [spare]])
+        wait_for("its answer", lambda: link.send(raft.status(BEYOND, sources=lists[0]), roll, raft.append(term)) or
+                 says(judge, "knows as no voter") or c.status(judge, 10).term >= term)
+        check(c.status(judge, 10).term < term, "it has taken the spare's term")
+
         step("when it is elected, and does not know yet what is committed, it does not take that list over")
         with contextlib.closing(liar(other, ids).link(judge, status, ids)) as voter:  # votes, and acknowledges nothing
             def pestered():
@@ -284,8 +301,48 @@ with Cluster() as c:
             wait_for("it to lead", pestered, 60)
             time.sleep(0.2)
     judge.stop()
-    with contextlib.closing(sqlite3.connect("file:%s/log.db?mode=ro" % judge.data, uri=True)) as log:
-        check(b"eve-1" not in log.execute("select value from meta where key = 'sources'").fetchone()[0], "it has")
+    check(b"eve-1" not in stored(judge, "sources"), "it has")
+
+with Cluster() as c:
+    step("a revoked machine shows disks under invented numbers to a node that was away, which forgets them")
+    c.start()
+    c.settle()
+    leader = c.leader()
+    away, sold = c.others(leader)
+    status, ids = members_of(leader)
+    term = c.status(away).term + 100
+    away.stop()
+    revoke(leader, sold)
+    harmless = time.monotonic() + HARMLESS_S
+    sold.stop()
+    leader.stop()
+    c.start_node(away)
+    members = [(ids[node.name], node.name, node.address) for node in c.nodes]
+    twins = [Liar(c, sold.name, number, sold.address, c.pair(sold), b"invented disk %d" % number) for number in (77, 78)]
+
+    def tell(link, index, names):
+        link.send(raft.status(index), raft.members(index, members + [(77 + i, name, "127.0.0.1:9") for i, name in enumerate(names)]))
+
+    def shown(link, twin):
+        tell(link, BEYOND, [sold.name] * 2)
+        twin.disk_of(away, status, ids)
+        return twin.disk in stored(away, "peers")
+    with contextlib.closing(liar(sold, ids).link(away, status, ids)) as link:
+        for twin in twins:
+            wait_for("the disk to be stored", lambda: shown(link, twin))
+        wait_for("a number with another name to be forgotten", lambda: tell(link, BEYOND + 1, ["gru-1", sold.name]) or
+                 twins[0].disk not in stored(away, "peers"))
+    away.process.kill()
+    c.start_node(away)
+    check(twins[1].disk not in stored(away, "peers") and disk_of(leader) in stored(away, "peers"), "it has kept the wrong ones")
+
+    step("the machine leads that node with nothing but heartbeats, and is found")
+    time.sleep(max(0, harmless - time.monotonic()))
+    with contextlib.closing(liar(sold, ids).link(away, status, ids)) as link:
+        wait_for("it to follow", lambda: link.send(raft.status(1), raft.append(term)) or c.status(away, 10).term >= term)
+        c.start_node(leader)
+        wait_for("the verdict", lambda: link.send(raft.status(1), raft.append(c.status(away, 10).term)) or
+                 says(leader, "a member was misled"))
 
 with Cluster() as c:
     step("a follower whose clock is ahead gets the revocation of the leader's old certificate last, and is innocent")
@@ -339,4 +396,16 @@ with Cluster() as c:
     check("state=leader" not in open(revoked.log).read()[logged:], "it was elected")
     c.start_node(leader)
     wait_for("a note", lambda: written(c, away, "innocent"), 60)
+
+    step("with a new certificate it is a member like any other, also when it is down")
+    c.authority.issue(revoked.name, "spiffe://bench/node/" + revoked.name)
+    revoked.stop()
+    c.start_node(revoked)
+    wait_for("a note through it", lambda: written(c, revoked, "renewed"), 60)
+    leader = c.leader()
+    if leader is revoked:
+        lead(away)
+        leader = away
+    revoked.process.kill()
+    wait_for("the advice", lambda: "start what is down" in Cli(c)("cluster", "status", "--node", leader.address)[1])
 print("ok")
