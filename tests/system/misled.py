@@ -267,10 +267,11 @@ with Cluster() as c:
     c.settle()
     leader = c.leader()
     judge, other = c.others(leader)
-    spare = join(c, "gru-1")
-    wait_for("it to join", lambda: says(spare, 'link to peer up" peer=' + judge.name))
+    spare, second = join(c, "gru-1"), join(c, "gru-2")
+    for node in (spare, second):
+        wait_for("it to join", lambda: says(node, 'link to peer up" peer=' + judge.name))
+        node.stop()
     status, ids = members_of(leader)
-    spare.stop()
     lists = raft.keys("eve-1"), raft.keys(leader.name, 64, 1 << 50)
     with contextlib.closing(liar(spare, ids).link(leader, status, ids)) as link:
         wait_for("the verdict", lambda: link.send(raft.status(1, sources=lists[0])) or says(leader, "by=eve-1"))
@@ -290,6 +291,13 @@ with Cluster() as c:
         wait_for("its answer", lambda: link.send(raft.status(BEYOND, sources=lists[0]), roll, raft.append(term)) or
                  says(judge, "knows as no voter") or c.status(judge, 10).term >= term)
         check(c.status(judge, 10).term < term, "it has taken the spare's term")
+
+        step("nor does it end when two such spares say that it was removed, or misled")
+        with contextlib.closing(liar(second, ids).link(judge, status, ids)) as also:
+            for each in (link, also) * 10:
+                each.send(raft.removed(BEYOND), raft.status(1, sources=lists[0], misled=True))
+                time.sleep(0.02)
+        check(not says(judge, "says that this node"), "it has believed one")
 
         step("when it is elected, and does not know yet what is committed, it does not take that list over")
         with contextlib.closing(liar(other, ids).link(judge, status, ids)) as voter:  # votes, and acknowledges nothing
@@ -321,7 +329,7 @@ with Cluster() as c:
     twins = [Liar(c, sold.name, number, sold.address, c.pair(sold), b"invented disk %d" % number) for number in (77, 78)]
 
     def tell(link, index, names):
-        link.send(raft.status(index), raft.members(index, members + [(77 + i, name, "127.0.0.1:9") for i, name in enumerate(names)]))
+        link.send(raft.status(index), raft.members(index, members + [(77 + i, name, "127.0.0.1:%d" % (9 + i)) for i, name in enumerate(names)]))
 
     def shown(link, twin):
         tell(link, BEYOND, [sold.name] * 2)
@@ -334,7 +342,8 @@ with Cluster() as c:
                  twins[0].disk not in stored(away, "peers"))
     away.process.kill()
     c.start_node(away)
-    check(twins[1].disk not in stored(away, "peers") and disk_of(leader) in stored(away, "peers"), "it has kept the wrong ones")
+    wait_for("a number that is gone to be forgotten", lambda: twins[1].disk not in stored(away, "peers"))
+    check(disk_of(leader) in stored(away, "peers"), "it has forgotten a member")
 
     step("the machine leads that node with nothing but heartbeats, and is found")
     time.sleep(max(0, harmless - time.monotonic()))
