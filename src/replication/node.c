@@ -371,7 +371,7 @@ static void on_message(void *ctx, uint64_t from, const struct wf_msg *m)
     if (!peer || !peer->member ||
         roll_shuns(n, peer)) { // a stranger's messages have no effect here
         if (m->kind == WF_MSG_STATUS)
-            roll_compare(n, from, &m->status);
+            roll_compare(n, from, &m->status.roll);
         return;
     }
     peer->heard_ms = node_now_ms(n);
@@ -382,6 +382,8 @@ static void on_message(void *ctx, uint64_t from, const struct wf_msg *m)
     // REMOVED.
     if (!(m->kind >= WF_MSG_STATUS && m->kind <= WF_MSG_REMOVED) && !roll_listens(n))
         return;
+    if (m->kind == WF_MSG_MEMBERS)
+        (void)roll_listens(n); // the wait must end, also if the leader is a stranger so far
     if (n->peers->wary_ms != wary_ms || !step_heeds(n, peer, m)) // its link may be closed now
         return;
     if (!sources_heed(n, peer, m))

@@ -413,7 +413,7 @@ bool peers_link(struct wf_node *n, uint64_t id, bool up)
     p->sources.echo = 0; // it may be another process
     tell_status(n, p);
     if (p->has_status) // its roll could not be answered while the link was down
-        roll_compare(n, id, &p->status);
+        roll_compare(n, id, &p->status.roll);
     return true;
 }
 
@@ -511,7 +511,7 @@ void peers_status(struct wf_node *n, uint64_t from, const struct wf_msg_status *
         p->has_status = false;
         if (answer)
             tell_status(n, p);
-        roll_compare(n, from, m); // it may yet learn whom it must not believe
+        roll_compare(n, from, &m->roll); // it may yet learn whom it must not believe
         return;
     }
     if (p->has_status && p->status.leader == from && m->leader == 0 && p->status.term == m->term &&
@@ -527,7 +527,7 @@ void peers_status(struct wf_node *n, uint64_t from, const struct wf_msg_status *
     // A peer that has just met us needs our stamp to measure our clock.
     if (step_look(n, p) || m->clock.echo == 0 || answer)
         tell_status(n, p);
-    roll_compare(n, from, m); // the peer takes a roll only from who is in step
+    roll_compare(n, from, &m->roll); // the peer takes a roll only from who is in step
     if (is_beyond_us(n, m))
         wf_guard_write_barrier(n->guard);
     if (!n->fenced && agrees(n, m, 0) == 0) {

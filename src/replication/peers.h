@@ -73,6 +73,7 @@ struct peer {
     uint64_t changed_ms;        // when its news last differed from the news before; 0: never
     unsigned lists;             // how many of peers.lists it has told
     bool accused;               // another member has told a newer roll without it
+    bool disowns;               // it has said that this node was removed
     struct peer_step step;
     struct peer_sources sources;
     struct peer_clock clock;
@@ -126,8 +127,6 @@ struct peers {
     uint64_t lists_index;
     uint64_t wary_ms; // since when all that was told against anybody is in force; 0: it is not
     bool was_wary;    // and our log has not caught up since
-    // Name of the first member that said that we were removed; "": none.
-    char disowned_by[WF_NODE_NAME_MAX + 1];
 
     uint64_t step_needed; // in_step.c: what members were last told to show
     struct sources sources;
@@ -186,7 +185,7 @@ bool roll_vouches(const struct wf_node *n);
 bool roll_votes(const struct wf_node *n,
                 uint64_t id); // true if the roll or our log has it as a voter
 // Compares our roll with that of any sender, stranger or member, and sends it what is newer.
-void roll_compare(struct wf_node *n, uint64_t from, const struct wf_msg_status *status);
+void roll_compare(struct wf_node *n, uint64_t from, const struct wf_roll_index *theirs);
 // Call when the status of a member has arrived.
 void roll_heard(struct wf_node *n, struct peer *p);
 // A member sends a newer roll, or says that this node is no longer a member.
@@ -208,8 +207,6 @@ void sources_free(struct wf_node *n);
 void sources_tell(const struct wf_node *n, const struct peer *p, struct wf_msg_sources *out);
 // Call with each status of a member. Returns true if the member should get ours at once.
 bool sources_heard(struct wf_node *n, struct peer *p, const struct wf_msg_status *status);
-// Returns true if nothing on the member's list speaks against believing it.
-bool sources_clear(struct wf_node *n, struct peer *p);
 // Call when the present message has given us a roll.
 void sources_told_roll(struct wf_node *n, const struct peer *by);
 // Returns the "not before" of the newest key of that name that we rest on; 0: none.

@@ -523,17 +523,8 @@ static void send_roll(struct wf_node *n, uint64_t to, bool revoked)
     wf_buf_free(&list);
 }
 
-// Returns true if our record has the end of the sender's. If not, it is this node that was misled, and it
-// must not end the others.
-static bool has_record(const struct wf_node *n, const struct wf_msg_step *theirs)
+void roll_compare(struct wf_node *n, uint64_t from, const struct wf_roll_index *theirs)
 {
-    return theirs->needed == 0 || !n->fsm.had ||
-           (!take_busy(n) && n->fsm.had(n->fsm.ctx, &theirs->head));
-}
-
-void roll_compare(struct wf_node *n, uint64_t from, const struct wf_msg_status *status)
-{
-    const struct wf_roll_index *theirs = &status->roll;
     struct wf_roll_index ours = roll_index(n);
     struct wf_msg m = {.kind = WF_MSG_REMOVED};
 
@@ -543,8 +534,7 @@ void roll_compare(struct wf_node *n, uint64_t from, const struct wf_msg_status *
         if (theirs->members < ours.members || theirs->revoked < ours.revoked)
             send_roll(n, from, theirs->revoked < ours.revoked);
     } else if (theirs->members < ours.members &&
-               wf_raft_role(node_raft(n), from) < 0 && // no pending change adds it
-               has_record(n, &status->step)) {
+               wf_raft_role(node_raft(n), from) < 0) { // and no pending change adds it
         m.removed.configuration_index = n->peers->roll.index;
         (void)node_send(n, from, &m);
     }
@@ -565,31 +555,35 @@ static uint64_t member_since(const struct wf_node *n)
 }
 
 // Returns true if this node may believe that it was removed. A machine that was removed while this
-// node was away still counts as a member here, so one voter's word is not enough unless this node
-// knows no other member. One that is no voter may have joined through anybody. A node that was really removed
-// hears it from all.
-static bool is_second_word(struct wf_node *n, uint64_t from)
+// node was away still counts as a member here, so one word is not enough unless this node knows no other
+// member. Such a machine can mislead all who were away, but those are fewer than half of the voters. One
+// that is no voter may have joined through anybody. A node that was really removed hears it from all.
+static bool are_enough_words(struct wf_node *n, struct peer *by)
 {
     const struct raft_configuration *c = wf_raft_configuration(node_raft(n));
-    const struct wf_member *by = find(&n->peers->roll, from);
+    unsigned voters = roll_votes(n, n->opts.id), words = 0;
+    bool repeated = by->disowns;
 
-    if (!by || !roll_votes(n, from))
+    if (!roll_votes(n, by->id))
         return false;
-    if (c->n <= 2 && n->peers->roll.n <= 2)
-        return true;
-    if (n->peers->disowned_by[0] == '\0') {
-        strcpy(n->peers->disowned_by, by->name);
-        wf_log(WF_LOG_WARN, "a member says that this node was removed; it ends if another says so",
-               "member", by->name, NULL);
+    by->disowns = true;
+    for (const struct peer *p = n->peers->all; p < n->peers->all + n->peers->n; p++) {
+        voters += p->member && roll_votes(n, p->id);
+        words += p->member && p->disowns;
     }
-    return strcmp(n->peers->disowned_by, by->name) != 0;
+    if ((c->n <= 2 && n->peers->roll.n <= 2) || (words >= 2 && 2 * words >= voters))
+        return true;
+    if (!repeated)
+        wf_log(WF_LOG_WARN, "a member says that this node was removed; it ends if more say so",
+               "member", by->name, NULL);
+    return false;
 }
 
 void roll_removed(struct wf_node *n, uint64_t from, uint64_t index)
 {
     struct wf_err err;
 
-    if (index <= member_since(n) || !is_second_word(n, from))
+    if (index <= member_since(n) || !are_enough_words(n, peer_get(n, from)))
         return;
     wf_fail_reason(&err, WF_FAILED_PRECONDITION, WF_WHY_REMOVED,
                    "this node (%s) was removed from the cluster", n->opts.name);
@@ -631,7 +625,7 @@ void roll_told(struct wf_node *n, uint64_t from, const struct wf_msg_members *m)
 
     if (!n->peers->listens)
         note_story(n, by, m);
-    if (!is_newer(n, &theirs) || is_led(n) || !is_agreed(n, by, m) || !sources_clear(n, by))
+    if (!is_newer(n, &theirs) || is_led(n) || !is_agreed(n, by, m))
         return;
     bool others = theirs.members > ours.members && read_members(n, &m->newest, &next);
     if (others)

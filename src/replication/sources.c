@@ -294,12 +294,11 @@ static void judge(struct wf_node *n, struct peer *p)
         warn(n, p, by ? &by->key : unknown);
 }
 
-bool sources_clear(struct wf_node *n, struct peer *p)
+// Returns true if nothing on the member's list speaks against believing it.
+static bool is_clear(struct wf_node *n, struct peer *p)
 {
     const struct peer_sources *s = &p->sources;
 
-    if (!n->opts.revocations)
-        return true;
     if (!s->known)
         return false;
     if (!s->inherited)
@@ -317,7 +316,7 @@ static void hear_verdict(struct wf_node *n, struct peer *p)
 
     for (struct peer *each = n->peers->all; each < n->peers->all + n->peers->n; each++)
         if (each != p && each->member && each->has_status && each->status.sources.misled &&
-            sources_clear(n, each))
+            is_clear(n, each))
             other = each;
     if (!other) {
         if (wf_seldom(&n->peers->sources.accused, node_now_ms(n), &before))
@@ -353,7 +352,7 @@ bool sources_heard(struct wf_node *n, struct peer *p, const struct wf_msg_status
     }
     if (s->known)
         judge(n, p);
-    if (m->misled && sources_clear(n, p))
+    if (m->misled && is_clear(n, p))
         hear_verdict(n, p);
     // Nothing is answered twice: two nodes that cannot read each other's list would never stop.
     return (!s->known && m->list.len == 0 && m->version != 0) || s->proven != was_proven;
@@ -397,17 +396,25 @@ void sources_look(struct wf_node *n)
 
 // --- taking a word -------------------------------------------------------------------------------
 
-// Returns true if a member has applied more than we have. It may know that our leader was shut out.
-static bool is_behind(const struct wf_node *n)
+// Returns true if we hear all members of our log, and none has applied more. Any other may know that our
+// leader was shut out, and that machine has ways to keep us from hearing it.
+static bool is_undisputed(const struct wf_node *n)
 {
-    for (const struct peer *p = n->peers->all; p < n->peers->all + n->peers->n; p++)
-        if (p->member && p->has_status && p->status.applied > apply_index(n))
-            return true;
-    return false;
+    const struct raft_configuration *c = wf_raft_configuration(node_raft(n));
+
+    for (const struct raft_server *s = c->servers; s < c->servers + c->n; s++) {
+        const struct peer *p = peer_get(n, s->id);
+
+        if (s->id != n->opts.id && s->role != RAFT_SPARE &&
+            (!p || !p->has_status || node_now_ms(n) - p->status_ms >= TOLD_MS ||
+             p->status.applied > apply_index(n)))
+            return false;
+    }
+    return true;
 }
 
 // Returns true if the message may put something into our log or state, or let us do so, or keeps us
-// from the real leader. The heartbeats of an idle cluster are none, and cost no write.
+// from the real leader. The heartbeats of a whole, idle cluster are none, and cost no write.
 static bool is_word(const struct wf_node *n, uint64_t from, const struct wf_msg *m)
 {
     const struct raft *r = node_raft(n);
@@ -416,7 +423,7 @@ static bool is_word(const struct wf_node *n, uint64_t from, const struct wf_msg 
     switch (m->kind) {
     case WF_MSG_APPEND:
         return m->append.term >= wf_raft_term(r) &&
-               (m->append.n > 0 || m->append.commit > wf_raft_commit(r) || is_behind(n));
+               (m->append.n > 0 || m->append.commit > wf_raft_commit(r) || !is_undisputed(n));
     case WF_MSG_INSTALL:
         return m->install.term >= wf_raft_term(r);
     case WF_MSG_IMAGE_OFFER: // it names the hash of the chunks
@@ -478,8 +485,10 @@ bool sources_heed(struct wf_node *n, struct peer *p, const struct wf_msg *m)
         return true;
     if (p->sources.misled)
         return false;
-    if (m->kind == WF_MSG_MEMBERS || m->kind == WF_MSG_REMOVED)
-        return true; // these come before we listen
+    if (m->kind == WF_MSG_REMOVED)
+        return true; // who has removed us tells us no list
+    if (m->kind == WF_MSG_MEMBERS)
+        return is_clear(n, p);
     if (!p->sources.known)
         return false;
     if (m->kind == WF_MSG_VOTE_RESULT && m->vote_result.granted && may_be_revoked(n)) {
@@ -492,7 +501,7 @@ bool sources_heed(struct wf_node *n, struct peer *p, const struct wf_msg *m)
     }
     bool word = is_word(n, p->id, m);
 
-    if ((word || p->sources.unclear) && !sources_clear(n, p)) {
+    if ((word || p->sources.unclear) && !is_clear(n, p)) {
         if (m->kind == WF_MSG_APPEND && !p->sources.misled &&
             wf_seldom(&own->unvouched, node_now_ms(n), &before))
             wf_log(

@@ -105,11 +105,13 @@ static void lie(struct life *l)
     uint64_t members[PEERS_MAX];
     unsigned n = 0;
 
-    for (unsigned i = 0; i < l->node->peers->n; i++)
+    for (unsigned i = 0; i < l->node->peers->n; i++) {
+        if (l->node->peers->all[i].disowns)
+            return; // a second who says that this node was removed may be believed
         if (l->node->peers->all[i].member)
             members[n++] = l->node->peers->all[i].id;
-    // The only other one is to be believed, and the second who says that this node was removed.
-    if (n < 2 || l->node->peers->disowned_by[0] != '\0')
+    }
+    if (n < 2) // the only other one is to be believed
         return;
     if (l->liar == 0) // always the same one: two would be believed
         l->liar = members[sim_aside(l->sim, 0, n - 1)];
