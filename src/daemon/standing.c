@@ -48,9 +48,11 @@ static void show_doubted(struct wf_standing *st)
         if (!m->doubted && !m->misled)
             continue;
         strcpy(doubted.all[doubted.n].name, m->member.name);
+        doubted.all[doubted.n].cleared = m->cleared;
         doubted.all[doubted.n++].trust = m->misled ? WF_MISLED : WF_DOUBTED;
     }
     wf_board_set_doubted(st->board, &doubted);
+    atomic_store(&st->board->list, st->status.list);
 }
 
 void wf_standing_look(struct wf_standing *st)

@@ -33,12 +33,13 @@ void wf_board_set_doubted(struct wf_board *b, const struct wf_doubted *doubted)
     pthread_mutex_unlock(&b->lock);
 }
 
-enum wf_trust wf_board_trust(struct wf_board *b, const char *member)
+enum wf_trust wf_board_trust(struct wf_board *b, const char *member, uint64_t list)
 {
     enum wf_trust trust = WF_TRUSTED;
     pthread_mutex_lock(&b->lock);
     for (unsigned i = 0; i < b->doubted.n; i++)
-        if (strcmp(b->doubted.all[i].name, member) == 0)
+        if (strcmp(b->doubted.all[i].name, member) == 0 &&
+            (list == 0 || list != b->doubted.all[i].cleared))
             trust = b->doubted.all[i].trust;
     pthread_mutex_unlock(&b->lock);
     return trust;

@@ -31,6 +31,7 @@ struct wf_doubted {
     struct {
         char name[WF_NODE_NAME_MAX + 1];
         enum wf_trust trust;
+        uint64_t cleared;
     } all[WF_MEMBERS_MAX];
 };
 
@@ -42,6 +43,7 @@ struct wf_board {
     // The cluster's time in ms when the local monotonic clock was 0. 0: not known.
     _Atomic int64_t time_base;
     _Atomic uint64_t turned_at; // wf_mono_ns of the last turn of the consensus loop; 0: none yet
+    _Atomic uint64_t list;      // see struct wf_node_status; 0: the node is parked
     pthread_mutex_t lock;       // guards view and doubted
     struct wf_view view;
     struct wf_doubted doubted;
@@ -52,7 +54,8 @@ void wf_board_destroy(struct wf_board *b);
 void wf_board_set_view(struct wf_board *b, const struct wf_view *view);
 void wf_board_set_doubted(struct wf_board *b, const struct wf_doubted *doubted);
 
-enum wf_trust wf_board_trust(struct wf_board *b, const char *member);
+// list: what the member has just shown of its board; 0: nothing.
+enum wf_trust wf_board_trust(struct wf_board *b, const char *member, uint64_t list);
 void wf_board_view(struct wf_board *b, struct wf_view *out);
 // Returns the age of the local state in ms; negative: not known.
 int64_t wf_board_age_ms(const struct wf_board *b);

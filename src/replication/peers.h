@@ -37,6 +37,7 @@ struct peer_sources {
     bool proven;         // it has
     bool unclear;        // it has a key that we cannot clear: a forgotten one, or one of no member
     bool odd;            // and that is not because we are behind
+    uint64_t cleared;    // see struct wf_member_status
     bool doubted;        // see struct wf_member_status
     uint64_t told_ms;    // when its last status came
     wf_unix_ms ahead_ms; // how far its clock was ahead of the cluster's time then
@@ -200,10 +201,13 @@ bool step_look(struct wf_node *n, struct peer *p);
 bool step_moved(struct wf_node *n); // true if members must show more than when this was last called
 // Returns false if m must be dropped, because the member is not in step.
 bool step_heeds(struct wf_node *n, struct peer *p, const struct wf_msg *m);
+// Returns true if the member has applied what it takes to be in step.
+bool step_holds(const struct wf_node *n, const struct peer *p);
 
 // sources.c
 int sources_begin(struct wf_node *n, struct wf_err *err);
 void sources_free(struct wf_node *n);
+uint64_t sources_tag(const struct wf_node *n); // see list in struct wf_node_status
 void sources_tell(const struct wf_node *n, const struct peer *p, struct wf_msg_sources *out);
 // Call with each status of a member. Returns true if the member should get ours at once.
 bool sources_heard(struct wf_node *n, struct peer *p, const struct wf_msg_status *status);

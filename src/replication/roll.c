@@ -340,6 +340,8 @@ static bool warn_of_claims(const struct wf_node *n)
         if (!claims_newer(n, &n->peers->all[i]))
             continue;
         any = true;
+        if (n->peers->all[i].sources.unclear && !roll_votes(n, n->peers->all[i].id))
+            continue; // it may have sent them: sources.c says why they do not count
         wf_log(WF_LOG_WARN,
                "a member claims to know newer members or revoked certificates, and has not sent "
                "them, or is contradicted: this node waits no longer, and heeds nobody whom another "
@@ -556,22 +558,21 @@ static uint64_t member_since(const struct wf_node *n)
 
 // Returns true if this node may believe that it was removed. A machine that was removed while this
 // node was away still counts as a member here, so one word is not enough unless this node knows no other
-// member. Such a machine can mislead all who were away, but those are fewer than half of the voters. One
+// voter. Such a machine can mislead all who were away, but those are fewer than half of the voters. One
 // that is no voter may have joined through anybody. A node that was really removed hears it from all.
 static bool are_enough_words(struct wf_node *n, struct peer *by)
 {
-    const struct raft_configuration *c = wf_raft_configuration(node_raft(n));
-    unsigned voters = roll_votes(n, n->opts.id), words = 0;
+    unsigned others = 0, words = 0;
     bool repeated = by->disowns;
 
     if (!roll_votes(n, by->id))
         return false;
     by->disowns = true;
     for (const struct peer *p = n->peers->all; p < n->peers->all + n->peers->n; p++) {
-        voters += p->member && roll_votes(n, p->id);
+        others += p->member && roll_votes(n, p->id);
         words += p->member && p->disowns;
     }
-    if ((c->n <= 2 && n->peers->roll.n <= 2) || (words >= 2 && 2 * words >= voters))
+    if (others == 1 || (words >= 2 && 2 * words >= others + roll_votes(n, n->opts.id)))
         return true;
     if (!repeated)
         wf_log(WF_LOG_WARN, "a member says that this node was removed; it ends if more say so",

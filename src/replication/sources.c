@@ -23,6 +23,8 @@ enum {
     LATE = 10,
     // Until all have applied that a key is shut out, they may rightly take its word.
     GRACE = 1,
+    // A voter that runs has told us who the members are by then.
+    UNVOUCHED = 3,
 };
 
 enum { LAST_ENTRIES = 4 * WF_ENTRIES_IN_FLIGHT }; // a node gets no more behind its own revocation
@@ -57,6 +59,17 @@ static void pack(struct sources *s)
     wf_buf_reset(&s->packed);
     wf_source_list_pack(&s->list, &s->packed);
     s->version = version_of(packed(s));
+}
+
+// 0 stays free for "not known".
+static uint64_t tag_of(uint64_t version)
+{
+    return version | 2;
+}
+
+uint64_t sources_tag(const struct wf_node *n)
+{
+    return tag_of(n->peers->sources.version);
 }
 
 int sources_begin(struct wf_node *n, struct wf_err *err)
@@ -94,6 +107,7 @@ static void publish(struct wf_node *n)
     pack(&n->peers->sources);
     n->store->set_sources(n->store->ctx, packed(&n->peers->sources), on_stored, n);
     peers_tell_status(n);
+    n->changed = true;
 }
 
 // Notes the sender of the present message on the list. Returns true if that has changed.
@@ -243,7 +257,11 @@ static bool is_current(const struct wf_node *n)
 {
     const struct raft *r = node_raft(n);
     int64_t age_ms = wf_node_age_ms(n);
+    const struct peer *leader = peer_get(n, node_leader(n));
 
+    // After a pause the heartbeats that have waited look fresh.
+    if (leader && leader->status.applied > apply_index(n))
+        return false;
     // A new leader does not know at first what is committed.
     return node_leader(n) != 0 && age_ms >= 0 && age_ms < timeouts(n, 1) &&
            wf_raft_term_of(r, apply_index(n)) == wf_raft_term(r);
@@ -290,6 +308,10 @@ static void judge(struct wf_node *n, struct peer *p)
         !s->proven && s->unclear &&
         (is_current(n) || has_late_teller(n, &s->list) || excess(n, NULL, s->list.forgotten) > 0);
     s->misled = s->proven || (s->odd && !are_most_odd(n));
+    uint64_t cleared = s->proven || s->unclear ? 0 : tag_of(s->version);
+
+    n->changed |= cleared != s->cleared;
+    s->cleared = cleared;
     if (s->misled)
         warn(n, p, by ? &by->key : unknown);
 }
@@ -304,7 +326,9 @@ static bool is_clear(struct wf_node *n, struct peer *p)
     if (!s->inherited)
         judge(n, p); // we may have applied more since its status came
     // A node that joins believes whoever answers. Only a leader makes voters, and none of such a node.
-    return !s->misled && (roll_votes(n, p->id) || !(s->unclear || take_busy(n)));
+    // While we join ourselves, all names are unknown and the roles may be old.
+    return !s->misled &&
+           (roll_votes(n, p->id) || n->peers->roll.joined != 0 || !(s->unclear || take_busy(n)));
 }
 
 // One member's word is not enough: it may be the machine itself.
@@ -368,8 +392,8 @@ void sources_tell(const struct wf_node *n, const struct peer *p, struct wf_msg_s
         out->list = packed(own);
 }
 
-// A member that is in step refuses all keys that we refuse. Any other may have been misled since it last
-// told its list.
+// A voter has caught up with a leader, and one that is in step refuses all keys that we refuse. Any other
+// member may have been misled since it last told its list.
 static bool is_doubted(const struct wf_node *n, const struct peer *p)
 {
     const struct wf_revocations *r = n->opts.revocations;
@@ -377,11 +401,11 @@ static bool is_doubted(const struct wf_node *n, const struct peer *p)
 
     if (!r)
         return false;
-    if (s->misled || s->unclear || (!s->known && wf_raft_role(node_raft(n), p->id) != RAFT_VOTER))
-        return true; // it may have joined through anybody; a voter has caught up with a leader
-    if (s->known && (peer_in_step(n, p->id) || node_now_ms(n) - s->told_ms < TOLD_MS))
-        return false;
-    return take_busy(n) ? s->doubted : r->shut_out_at(r->ctx, NULL) != 0;
+    if (s->misled || s->unclear || wf_raft_role(node_raft(n), p->id) != RAFT_VOTER)
+        return true;
+    if (take_busy(n) || n->fenced)
+        return s->doubted || !s->known; // the state cannot be asked
+    return r->shut_out_at(r->ctx, NULL) != 0 && !(s->known && step_holds(n, p));
 }
 
 void sources_look(struct wf_node *n)
@@ -410,7 +434,7 @@ static bool is_undisputed(const struct wf_node *n)
              p->status.applied > apply_index(n)))
             return false;
     }
-    return true;
+    return c->n > 0;
 }
 
 // Returns true if the message may put something into our log or state, or let us do so, or keeps us
@@ -483,13 +507,9 @@ bool sources_heed(struct wf_node *n, struct peer *p, const struct wf_msg *m)
 
     if (!n->opts.revocations || m->kind == WF_MSG_STATUS)
         return true;
-    if (p->sources.misled)
-        return false;
     if (m->kind == WF_MSG_REMOVED)
-        return true; // who has removed us tells us no list
-    if (m->kind == WF_MSG_MEMBERS)
-        return is_clear(n, p);
-    if (!p->sources.known)
+        return !p->sources.proven; // who has removed us tells no list that could clear it
+    if (p->sources.misled || !p->sources.known)
         return false;
     if (m->kind == WF_MSG_VOTE_RESULT && m->vote_result.granted && may_be_revoked(n)) {
         if (wf_seldom(&own->unelectable, node_now_ms(n), &before))
@@ -500,15 +520,16 @@ bool sources_heed(struct wf_node *n, struct peer *p, const struct wf_msg *m)
         return false;
     }
     bool word = is_word(n, p->id, m);
+    bool names = m->kind == WF_MSG_MEMBERS;
 
-    if ((word || p->sources.unclear) && !is_clear(n, p)) {
-        if (m->kind == WF_MSG_APPEND && !p->sources.misled &&
+    if ((word || names || p->sources.unclear) && !is_clear(n, p)) {
+        if ((names || m->kind == WF_MSG_APPEND) && !p->sources.misled && node_leader(n) == 0 &&
+            node_now_ms(n) - n->peers->met_ms >= (uint64_t)timeouts(n, UNVOUCHED) &&
             wf_seldom(&own->unvouched, node_now_ms(n), &before))
             wf_log(
                 WF_LOG_WARN,
-                "a member leads that this node knows as no voter, and is not heeded until a voter "
-                "vouches for it. If this repeats, start a voter that this node knows, or replace "
-                "this node",
+                "a member that this node knows as no voter is not heeded until a voter vouches "
+                "for it. If this repeats, start a voter that this node knows, or replace this node",
                 "member", peer_name(n, p->id), NULL);
         return false;
     }

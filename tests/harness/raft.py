@@ -74,11 +74,16 @@ def version(sources):
     return bytes([digest[0] | 1]) + digest[1:8] if sources else bytes(8)
 
 
-def status(members=0, revoked=0, sources=b"", misled=False):
+def tag(sources):
+    """What stands for that list in a header."""
+    return "%x" % (int.from_bytes(version(sources), "little") | 2)
+
+
+def status(members=0, revoked=0, sources=b"", misled=False, in_step=True):
     """The indexes of the membership and of the revoked certificates that the node vouches for."""
     return (struct.pack("<B", STATUS) + bytes(4 * 8 + 32 + 8 + 32 + 1 + 4) +
             struct.pack("<QQB", members, revoked, members > 0) + bytes(1 + 4 + 4) + data(b"") + bytes(4 * 8) +
-            struct.pack("<Q", 1 << 62) + bytes(3 * 8 + 32 + 8) +  # it claims to be in step
+            struct.pack("<Q", in_step << 62) + bytes(3 * 8 + 32 + 8) +
             version(sources) + bytes(8) + struct.pack("<B", misled) + data(sources))
 
 

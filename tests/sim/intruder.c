@@ -103,15 +103,16 @@ static void say(struct life *l, uint64_t from, const char *who)
 static void lie(struct life *l)
 {
     uint64_t members[PEERS_MAX];
-    unsigned n = 0;
+    unsigned n = 0, voters = 0;
 
     for (unsigned i = 0; i < l->node->peers->n; i++) {
+        voters += l->node->peers->all[i].member && roll_votes(l->node, l->node->peers->all[i].id);
         if (l->node->peers->all[i].disowns)
             return; // a second who says that this node was removed may be believed
         if (l->node->peers->all[i].member)
             members[n++] = l->node->peers->all[i].id;
     }
-    if (n < 2) // the only other one is to be believed
+    if (voters < 2) // the only other one is to be believed
         return;
     if (l->liar == 0) // always the same one: two would be believed
         l->liar = members[sim_aside(l->sim, 0, n - 1)];

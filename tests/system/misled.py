@@ -76,9 +76,9 @@ def liar(node, ids):
     return Liar(c, node.name, ids[node.name], node.address, c.pair(node), disk_of(node))
 
 
-def takes_spool(node, of):
+def takes_spool(node, of, sources=None):
     item = pb.encode({1: 2 * 10**10, 2: int(time.time() * 1000), 3: "fra", 4: b""})
-    return give(c, node, c.pair(of), pb.encode({1: [item]})) != 503
+    return give(c, node, c.pair(of), pb.encode({1: [item]}), sources) != 503
 
 
 def forged(index, via):
@@ -140,6 +140,11 @@ with Cluster() as c:
     step("nobody takes a spool from the node that is away: it may have been misled, and not have said so yet")
     wait_for("the refusal", lambda: not takes_spool(leader, away))
     wait_for("a healthy member's spool to be taken", lambda: takes_spool(leader, new))
+
+    with contextlib.closing(liar(away, ids).link(leader, status, ids)) as link:
+        behind = raft.status(1, in_step=False)
+        wait_for("its spool to be taken with a clean list", lambda: link.send(behind) or takes_spool(leader, away, b""))
+        check(not link.send(behind) and not takes_spool(leader, away, raft.keys(sold.name)), "and with a later one")
 
     step("back, it hears that machine contradict the only member that it knows: after the wait it heeds that member")
     shutil.copytree(away.data, away.data + ".old")
@@ -282,8 +287,10 @@ with Cluster() as c:
     wait_for("no leader", lambda: not c.status(judge, 10).leader)
     with contextlib.closing(liar(spare, ids).link(judge, status, ids)) as link:
         for sources in lists:
-            wait_for("its spool to be taken", lambda: link.send(raft.status(1)) or takes_spool(judge, spare))
-            wait_for("the refusal", lambda: link.send(raft.status(1, sources=sources)) or not takes_spool(judge, spare))
+            wait_for("its spool to be taken", lambda: link.send(raft.status(1)) or takes_spool(judge, spare, b""))
+            check(not takes_spool(judge, spare, sources), "a list that was clean excuses a later one")
+            wait_for("the refusal", lambda: link.send(raft.status(1, sources=sources)) or not takes_spool(judge, spare, b""))
+            check(not takes_spool(judge, spare, sources), "it has taken the spool with that list")
 
         step("nor does it follow it, or take its word that it is a voter")
         term = c.status(judge, 10).term + 100
