@@ -424,4 +424,24 @@ with Cluster() as c:
         leader = away
     revoked.process.kill()
     wait_for("the advice", lambda: "start what is down" in Cli(c)("cluster", "status", "--node", leader.address)[1])
+
+with Cluster() as c:
+    step("a node that is replaced while it stands still reads old heartbeats, and still ends")
+    c.start()
+    c.settle()
+    leader = c.leader()
+    paused, other = c.others(leader)
+    c.nodes = [leader, other]
+    paused.process.freeze()
+    thaw = time.monotonic() + 6
+    new = join(c, "gru-1")
+    for role in (STANDBY, VOTER):
+        change(leader, "AssignMember", {2: new.name, 3: role})
+    change(leader, "RemoveMember", {2: paused.name})
+    wait_for("a note", lambda: written(c, new, "replaced"), 60)
+    time.sleep(max(0, thaw - time.monotonic()))
+    paused.process.send(signal.SIGCONT)
+    c.nodes += [paused, new]
+    wait_for("it to end", lambda: not paused.process.alive(), 60)
+    check(says(paused, "was removed from the cluster"), "it has ended for another reason")
 print("ok")
