@@ -77,15 +77,20 @@ bool wf_spool_answers(const struct wf_api *api, const ProtobufCMessage *request)
              (list->open || (!*list->page_token && !*list->service))));
 }
 
-const char *wf_spool_list(const struct wf_board *board, char out[WF_SPOOL_LIST_SIZE])
+const char *wf_spool_show(const struct wf_board *board, char out[WF_SPOOL_SHOWN_SIZE])
 {
-    snprintf(out, WF_SPOOL_LIST_SIZE, "%" PRIx64, atomic_load(&board->list));
+    snprintf(out, WF_SPOOL_SHOWN_SIZE, "%" PRIx64 " %" PRIx64, atomic_load(&board->list),
+             atomic_load(&board->disk));
     return out;
 }
 
-uint64_t wf_spool_list_parse(const char *value)
+struct wf_shown wf_spool_shown(const char *value)
 {
-    return value ? strtoull(value, NULL, 16) : 0;
+    struct wf_shown shown;
+    char *rest;
+    shown.list = strtoull(value ? value : "", &rest, 16);
+    shown.disk = strtoull(rest, NULL, 16);
+    return shown;
 }
 
 static int refuse_doubted(struct wf_api *api, const char *member, unsigned rank, struct wf_err *err)
@@ -118,8 +123,8 @@ static int begin(struct wf_visit *v, struct wf_err *err)
         return wf_fail(err, WF_PERMISSION_DENIED, "%s is no member", peer->name);
     if (member.incarnation < v->api->o.identity->incarnation)
         return wf_fail(err, WF_UNAVAILABLE, "the members are those of before a recovery");
-    uint64_t list = wf_spool_list_parse(wf_request_header(v->http, WF_SPOOL_LIST));
-    if (wf_board_trust(v->api->o.port->board, peer->name, list) != WF_TRUSTED)
+    struct wf_shown shown = wf_spool_shown(wf_request_header(v->http, WF_SPOOL_SHOWN));
+    if (wf_board_trust(v->api->o.port->board, peer->name, shown) != WF_TRUSTED)
         return refuse_doubted(v->api, peer->name, member.rank, err); // its indexes mean nothing
     if (!v->alone) // the events will name this node as their way
         wf_log(WF_LOG_WARN, "a member hands its spool over", "peer", peer->name, "items",
@@ -135,8 +140,8 @@ static int begin(struct wf_visit *v, struct wf_err *err)
 static void end(struct wf_visit *v, const struct wf_err *err)
 {
     int status = v->alone || v->spooled ? 202 : 200;
-    char list[WF_SPOOL_LIST_SIZE];
-    wf_request_set_header(v->http, WF_SPOOL_LIST, wf_spool_list(v->api->o.port->board, list));
+    char value[WF_SPOOL_SHOWN_SIZE];
+    wf_request_set_header(v->http, WF_SPOOL_SHOWN, wf_spool_show(v->api->o.port->board, value));
     wf_request_reply_text(v->http, err ? wf_http_status((int)err->code) : status,
                           err ? err->msg : "ok\n");
 }

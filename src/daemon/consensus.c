@@ -390,6 +390,7 @@ int wf_consensus_open(struct wf_consensus **out, const struct wf_consensus_optio
     }
     if (c->store)
         c->store->identity(c->store->ctx, &c->identity);
+    c->standing.store = c->store;
     c->reporter = (struct wf_reporter){
         .config = opts->config, .state = opts->state, .store = c->store, .dialer = &c->dialer};
     atomic_store(&c->hub.board.applied, wf_state_applied(opts->state));

@@ -16,8 +16,8 @@ static void on_headers(void *peer, int status, const struct wf_header *h, size_t
     (void)end;
     p->status = status;
     for (size_t i = 0; i < n; i++)
-        if (strcmp(h[i].name, WF_SPOOL_LIST) == 0)
-            p->list = wf_spool_list_parse(h[i].value);
+        if (strcmp(h[i].name, WF_SPOOL_SHOWN) == 0)
+            p->shown = wf_spool_shown(h[i].value);
 }
 
 static void on_data(void *peer, const uint8_t *data, size_t len)
@@ -40,7 +40,7 @@ static void log_refusal(struct wf_handover_peer *p)
 // "All is well" counts for nothing from a member that may follow a machine that was shut out.
 static enum wf_gasp_answer answer_of(const struct wf_handover_peer *p)
 {
-    if (p->status == 200 && wf_board_trust(p->all->board, p->name, p->list) == WF_TRUSTED)
+    if (p->status == 200 && wf_board_trust(p->all->board, p->name, p->shown) == WF_TRUSTED)
         return WF_GASP_WELL;
     return p->status == 202 ? WF_GASP_KEPT : WF_GASP_FAILED;
 }
@@ -87,7 +87,7 @@ static bool is_believed(struct wf_handover_peer *p)
     struct wf_pulse member = {0};
     struct wf_err err;
     uint64_t before;
-    if (wf_board_trust(p->all->board, p->name, 0) == WF_MISLED)
+    if (wf_board_trust(p->all->board, p->name, p->shown) == WF_MISLED)
         return false; // the consensus thread has logged it
     if (wf_state_pulse(p->all->reader, p->name, &member, &err) == WF_OK && member.rank > 0)
         return true;
@@ -107,10 +107,10 @@ static void offer(struct wf_handover_peer *p)
         return;
     p->asking = true;
     p->status = 0;
-    p->list = 0;
+    p->shown = (struct wf_shown){0};
     p->since = uv_now(p->all->loop);
-    char list[WF_SPOOL_LIST_SIZE]; // read after the items, so it is no older than they are
-    struct wf_header shown = {WF_SPOOL_LIST, wf_spool_list(p->all->board, list)};
+    char value[WF_SPOOL_SHOWN_SIZE]; // read after the items, so it is no older than they are
+    struct wf_header shown = {WF_SPOOL_SHOWN, wf_spool_show(p->all->board, value)};
     if (!is_believed(p) || wf_wire_pack(&body, &c->base) != WF_OK ||
         !wf_http_client_request(p->client, "POST", WF_SPOOL_PATH, &shown, 1, body.data, body.len,
                                 &events, p))

@@ -22,9 +22,9 @@ struct wf_handover_peer {
     struct wf_seldom stranger, refused;
     bool open, asking, closing, listed;
     int status;
-    uint64_t list;    // that the answer has shown
-    uint64_t since;   // the loop's time of the last dial or request
-    uint64_t revoked; // the version of that list when it was dialled
+    struct wf_shown shown; // by the answer
+    uint64_t since;        // the loop's time of the last dial or request
+    uint64_t revoked;      // the version of that list when it was dialled
 };
 
 // The owner embeds it as zeros, and sets the first six.

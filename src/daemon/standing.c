@@ -5,6 +5,8 @@
 #include <string.h>
 
 #include "base/log.h"
+#include "replication/log_store_sqlite.h"
+#include "replication/met.h"
 
 void wf_standing_judge(const struct wf_standing *st, int64_t age, bool begun, struct wf_view *v)
 {
@@ -40,18 +42,30 @@ void wf_standing_judge(const struct wf_standing *st, int64_t age, bool begun, st
     v->ready = !*v->reason;
 }
 
+static uint64_t beginning_of(const uint8_t disk_id[WF_UUID_SIZE])
+{
+    struct wf_reader r = wf_reader_of(disk_id, WF_UUID_SIZE);
+    return wf_get_u64(&r);
+}
+
 static void show_doubted(struct wf_standing *st)
 {
-    struct wf_doubted doubted = {0};
+    struct wf_doubted doubted = {.n = st->status.n};
+    struct wf_node_identity self;
+    st->store->identity(st->store->ctx, &self);
     for (unsigned i = 0; i < st->status.n; i++) {
         const struct wf_member_status *m = &st->status.members[i];
-        if (!m->doubted && !m->misled)
-            continue;
-        strcpy(doubted.all[doubted.n].name, m->member.name);
-        doubted.all[doubted.n].cleared = m->cleared;
-        doubted.all[doubted.n++].trust = m->misled ? WF_MISLED : WF_DOUBTED;
+        struct wf_met met = {0};
+        if (m->member.id == self.node_id) // a public address may lead back here
+            memcpy(met.disk_id, self.disk_id, WF_UUID_SIZE);
+        else
+            (void)wf_log_store_sqlite_met(st->store, m->member.id, &met);
+        strcpy(doubted.all[i].name, m->member.name);
+        doubted.all[i].known = (struct wf_shown){m->cleared, beginning_of(met.disk_id)};
+        doubted.all[i].trust = m->misled ? WF_MISLED : m->doubted ? WF_DOUBTED : WF_TRUSTED;
     }
     wf_board_set_doubted(st->board, &doubted);
+    atomic_store(&st->board->disk, beginning_of(self.disk_id));
     atomic_store(&st->board->list, st->status.list);
 }
 

@@ -15,6 +15,7 @@
 struct wf_standing {
     struct wf_node *node;   // NULL: the node does not run
     struct wf_state *state; // these pointers belong to the owner
+    struct wf_log_store *store;
     struct wf_board *board;
     struct wf_revoked *revoked; // is told the cluster's time
     const struct wf_disk_watch *disk;

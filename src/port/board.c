@@ -33,14 +33,23 @@ void wf_board_set_doubted(struct wf_board *b, const struct wf_doubted *doubted)
     pthread_mutex_unlock(&b->lock);
 }
 
-enum wf_trust wf_board_trust(struct wf_board *b, const char *member, uint64_t list)
+// A machine with another disk is not the member that we know, whatever its name.
+static enum wf_trust weigh(enum wf_trust trust, struct wf_shown known, struct wf_shown shown)
 {
-    enum wf_trust trust = WF_TRUSTED;
+    if (trust == WF_MISLED || shown.list == 0)
+        return trust;
+    if (shown.disk != known.disk)
+        return WF_DOUBTED;
+    return shown.list == known.list ? WF_TRUSTED : trust;
+}
+
+enum wf_trust wf_board_trust(struct wf_board *b, const char *member, struct wf_shown shown)
+{
     pthread_mutex_lock(&b->lock);
+    enum wf_trust trust = b->doubted.n == 0 ? WF_TRUSTED : WF_DOUBTED;
     for (unsigned i = 0; i < b->doubted.n; i++)
-        if (strcmp(b->doubted.all[i].name, member) == 0 &&
-            (list == 0 || list != b->doubted.all[i].cleared))
-            trust = b->doubted.all[i].trust;
+        if (strcmp(b->doubted.all[i].name, member) == 0)
+            trust = weigh(b->doubted.all[i].trust, b->doubted.all[i].known, shown);
     pthread_mutex_unlock(&b->lock);
     return trust;
 }

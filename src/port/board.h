@@ -25,13 +25,19 @@ struct wf_view {
 // See struct wf_member_status.
 enum wf_trust { WF_TRUSTED, WF_DOUBTED, WF_MISLED };
 
-// The members that are not trusted.
+// What a member shows of itself in a hand-over. Both are 0 if it is parked.
+struct wf_shown {
+    uint64_t list; // see struct wf_node_status
+    uint64_t disk; // the beginning of its disk id
+};
+
+// The members, and how far each is trusted.
 struct wf_doubted {
     unsigned n;
     struct {
         char name[WF_NODE_NAME_MAX + 1];
         enum wf_trust trust;
-        uint64_t cleared;
+        struct wf_shown known; // the list that was cleared, and the disk that we have met; 0: none
     } all[WF_MEMBERS_MAX];
 };
 
@@ -42,9 +48,9 @@ struct wf_board {
     _Atomic uint64_t current_at; // wf_mono_ns at which the state was last current; 0: never
     // The cluster's time in ms when the local monotonic clock was 0. 0: not known.
     _Atomic int64_t time_base;
-    _Atomic uint64_t turned_at; // wf_mono_ns of the last turn of the consensus loop; 0: none yet
-    _Atomic uint64_t list;      // see struct wf_node_status; 0: the node is parked
-    pthread_mutex_t lock;       // guards view and doubted
+    _Atomic uint64_t turned_at;  // wf_mono_ns of the last turn of the consensus loop; 0: none yet
+    _Atomic uint64_t list, disk; // this node's struct wf_shown
+    pthread_mutex_t lock;        // guards view and doubted
     struct wf_view view;
     struct wf_doubted doubted;
 };
@@ -54,8 +60,8 @@ void wf_board_destroy(struct wf_board *b);
 void wf_board_set_view(struct wf_board *b, const struct wf_view *view);
 void wf_board_set_doubted(struct wf_board *b, const struct wf_doubted *doubted);
 
-// list: what the member has just shown of its board; 0: nothing.
-enum wf_trust wf_board_trust(struct wf_board *b, const char *member, uint64_t list);
+// A node that knows no members trusts all: it is parked.
+enum wf_trust wf_board_trust(struct wf_board *b, const char *member, struct wf_shown shown);
 void wf_board_view(struct wf_board *b, struct wf_view *out);
 // Returns the age of the local state in ms; negative: not known.
 int64_t wf_board_age_ms(const struct wf_board *b);

@@ -37,6 +37,7 @@ struct peer_sources {
     bool proven;         // it has
     bool unclear;        // it has a key that we cannot clear: a forgotten one, or one of no member
     bool odd;            // and that is not because we are behind
+    bool has_voted;      // it has been a voter in our log since we started
     uint64_t cleared;    // see struct wf_member_status
     bool doubted;        // see struct wf_member_status
     uint64_t told_ms;    // when its last status came
@@ -49,6 +50,7 @@ struct sources {
     struct wf_buf packed;
     uint64_t version;
     struct wf_source_list tellers; // who has told us a roll since we had our own, and their lists
+    wf_unix_ms shut_out_at;        // when a key was last shut out, as of the last look; 0: never
     struct wf_seldom accused, unelectable, unvouched;
 };
 

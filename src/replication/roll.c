@@ -562,7 +562,8 @@ static uint64_t member_since(const struct wf_node *n)
 // that is no voter may have joined through anybody. A node that was really removed hears it from all.
 static bool are_enough_words(struct wf_node *n, struct peer *by)
 {
-    unsigned others = 0, words = 0;
+    unsigned others = 0, words = 0, self = roll_votes(n, n->opts.id);
+    unsigned in_log = wf_configuration_voters(wf_raft_configuration(node_raft(n)));
     bool repeated = by->disowns;
 
     if (!roll_votes(n, by->id))
@@ -572,7 +573,9 @@ static bool are_enough_words(struct wf_node *n, struct peer *by)
         others += p->member && roll_votes(n, p->id);
         words += p->member && p->disowns;
     }
-    if (others == 1 || (words >= 2 && 2 * words >= others + roll_votes(n, n->opts.id)))
+    // The machine may have told us the roll.
+    others = MAX(others, in_log - (wf_raft_role(node_raft(n), n->opts.id) == RAFT_VOTER));
+    if (others == 1 || (words >= 2 && 2 * words >= others + self))
         return true;
     if (!repeated)
         wf_log(WF_LOG_WARN, "a member says that this node was removed; it ends if more say so",

@@ -392,29 +392,39 @@ void sources_tell(const struct wf_node *n, const struct peer *p, struct wf_msg_s
         out->list = packed(own);
 }
 
-// A voter has caught up with a leader, and one that is in step refuses all keys that we refuse. Any other
-// member may have been misled since it last told its list.
+// Who has been a voter has caught up with a leader, and who is in step refuses all keys that we refuse. Any
+// other member may have been misled since it last told its list.
 static bool is_doubted(const struct wf_node *n, const struct peer *p)
 {
-    const struct wf_revocations *r = n->opts.revocations;
     const struct peer_sources *s = &p->sources;
 
-    if (!r)
-        return false;
-    if (s->misled || s->unclear || wf_raft_role(node_raft(n), p->id) != RAFT_VOTER)
+    if (s->misled || s->unclear || !s->has_voted)
         return true;
     if (take_busy(n) || n->fenced)
         return s->doubted || !s->known; // the state cannot be asked
-    return r->shut_out_at(r->ctx, NULL) != 0 && !(s->known && step_holds(n, p));
+    return n->peers->sources.shut_out_at != 0 && !(s->known && step_holds(n, p));
 }
 
 void sources_look(struct wf_node *n)
 {
+    const struct wf_revocations *r = n->opts.revocations;
+    struct sources *own = &n->peers->sources;
+    wf_unix_ms before = own->shut_out_at;
+
+    if (!r)
+        return;
+    if (!take_busy(n))
+        own->shut_out_at = r->shut_out_at(r->ctx, NULL);
     for (struct peer *p = n->peers->all; p < n->peers->all + n->peers->n; p++) {
+        struct peer_sources *s = &p->sources;
+
+        s->has_voted |= wf_raft_role(node_raft(n), p->id) == RAFT_VOTER;
         bool doubted = p->member && is_doubted(n, p);
 
-        n->changed |= doubted != p->sources.doubted;
-        p->sources.doubted = doubted;
+        n->changed |= doubted != s->doubted || own->shut_out_at != before;
+        s->doubted = doubted;
+        if (own->shut_out_at != before)
+            s->cleared = 0; // that was before we knew of this key
     }
 }
 
@@ -458,7 +468,8 @@ static bool is_word(const struct wf_node *n, uint64_t from, const struct wf_msg 
     case WF_MSG_APPEND_RESULT:
         return m->append_result.term == wf_raft_term(r) && wf_raft_progress_of(r, from, &known) &&
                (m->append_result.last_index > known.match ||
-                (m->append_result.rejected == 0 && !peer_get(n, from)->sources.inherited));
+                (m->append_result.rejected == 0 && !peer_get(n, from)->sources.inherited &&
+                 is_current(n)));
     case WF_MSG_READ_INDEX_RESULT: // it says what is committed
         return from == node_leader(n) && m->result.index > wf_raft_commit(r);
     case WF_MSG_FORWARD:

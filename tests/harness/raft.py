@@ -74,9 +74,9 @@ def version(sources):
     return bytes([digest[0] | 1]) + digest[1:8] if sources else bytes(8)
 
 
-def tag(sources):
-    """What stands for that list in a header."""
-    return "%x" % (int.from_bytes(version(sources), "little") | 2)
+def shown(sources, disk):
+    """What stands for that list and disk in a header."""
+    return "%x %x" % (int.from_bytes(version(sources), "little") | 2, int.from_bytes(disk[:8], "little"))
 
 
 def status(members=0, revoked=0, sources=b"", misled=False, in_step=True):

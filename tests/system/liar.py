@@ -42,13 +42,13 @@ def join(cluster, name, liar=None, lie=b""):
     return new
 
 
-def give(cluster, node, certificate, body, sources=None):
-    """Hands a spool over, and shows that list. Returns the status; 0: the connection was refused."""
+def give(cluster, node, certificate, body, shown=None):
+    """Hands a spool over, and shows that list and disk. Returns the status; 0: the connection was refused."""
     tls = ssl.create_default_context(cafile=cluster.ca)
     tls.load_cert_chain(*certificate)
     connection = http.client.HTTPSConnection(node.admin, context=tls, timeout=20)
     try:
-        connection.request("POST", "/spool", body, {} if sources is None else {"watchfire-list": raft.tag(sources)})
+        connection.request("POST", "/spool", body, {"watchfire-shown": raft.shown(*shown)} if shown else {})
         return connection.getresponse().status
     except OSError:
         return 0

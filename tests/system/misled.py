@@ -76,9 +76,10 @@ def liar(node, ids):
     return Liar(c, node.name, ids[node.name], node.address, c.pair(node), disk_of(node))
 
 
-def takes_spool(node, of, sources=None):
+def takes_spool(node, of, sources=None, disk=None):
     item = pb.encode({1: 2 * 10**10, 2: int(time.time() * 1000), 3: "fra", 4: b""})
-    return give(c, node, c.pair(of), pb.encode({1: [item]}), sources) != 503
+    shown = None if sources is None else (sources, disk or stored(of, "identity")[32:48])
+    return give(c, node, c.pair(of), pb.encode({1: [item]}), shown) != 503
 
 
 def forged(index, via):
@@ -139,7 +140,8 @@ with Cluster() as c:
 
     step("nobody takes a spool from the node that is away: it may have been misled, and not have said so yet")
     wait_for("the refusal", lambda: not takes_spool(leader, away))
-    wait_for("a healthy member's spool to be taken", lambda: takes_spool(leader, new))
+    wait_for("a healthy member's spool to be taken", lambda: takes_spool(leader, new, b""))
+    check(not takes_spool(leader, new, b"", b"another disk"), "and that of another machine with its name")
 
     with contextlib.closing(liar(away, ids).link(leader, status, ids)) as link:
         behind = raft.status(1, in_step=False)
@@ -352,6 +354,16 @@ with Cluster() as c:
     wait_for("a number that is gone to be forgotten", lambda: twins[1].disk not in stored(away, "peers"))
     check(disk_of(leader) in stored(away, "peers"), "it has forgotten a member")
 
+    step("the machine cannot end that node by leaving the other voter out of the members")
+    with contextlib.closing(liar(sold, ids).link(away, status, ids)) as link:
+        two = raft.members(BEYOND, [member for member in members if member[1] != leader.name])
+        for _ in range(20):  # longer than it waits for a second member
+            link.send(raft.status(BEYOND), two)
+            time.sleep(0.1)
+        wait_for("its doubt", lambda: link.send(raft.removed(BEYOND + 1)) or says(away, "it ends if more say so"))
+    away.process.kill()
+    c.start_node(away)
+
     step("the machine leads that node with nothing but heartbeats, and is found")
     time.sleep(max(0, harmless - time.monotonic()))
     with contextlib.closing(liar(sold, ids).link(away, status, ids)) as link:
@@ -359,6 +371,22 @@ with Cluster() as c:
         c.start_node(leader)
         wait_for("the verdict", lambda: link.send(raft.status(1), raft.append(c.status(away, 10).term)) or
                  says(leader, "a member was misled"))
+
+with Cluster() as c:
+    step("a list that was cleared before a revocation is not trusted after it")
+    c.start()
+    c.settle()
+    leader = c.leader()
+    spare = join(c, "gru-1")
+    wait_for("it to join", lambda: says(spare, 'link to peer up" peer=' + leader.name))
+    status, ids = members_of(leader)
+    spare.stop()
+    sold = c.others(leader)[0]
+    with contextlib.closing(liar(spare, ids).link(leader, status, ids)) as link:
+        wait_for("its spool to be taken", lambda: link.send(raft.status(1, sources=raft.keys(sold.name))) or
+                 takes_spool(leader, spare, raft.keys(sold.name)))
+    revoke(leader, sold)
+    wait_for("the refusal", lambda: not takes_spool(leader, spare, raft.keys(sold.name)))
 
 with Cluster() as c:
     step("a follower whose clock is ahead gets the revocation of the leader's old certificate last, and is innocent")
