@@ -50,7 +50,8 @@ struct sources {
     struct wf_buf packed;
     uint64_t version;
     struct wf_source_list tellers; // who has told us a roll since we had our own, and their lists
-    wf_unix_ms shut_out_at;        // when a key was last shut out, as of the last look; 0: never
+    bool any_shut_out;             // a key was, as of the last look
+    uint64_t cleared_for;          // step_needed at that look
     struct wf_seldom accused, unelectable, unvouched;
 };
 

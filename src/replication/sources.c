@@ -402,29 +402,32 @@ static bool is_doubted(const struct wf_node *n, const struct peer *p)
         return true;
     if (take_busy(n) || n->fenced)
         return s->doubted || !s->known; // the state cannot be asked
-    return n->peers->sources.shut_out_at != 0 && !(s->known && step_holds(n, p));
+    return n->peers->sources.any_shut_out && !(s->known && step_holds(n, p));
 }
 
 void sources_look(struct wf_node *n)
 {
     const struct wf_revocations *r = n->opts.revocations;
     struct sources *own = &n->peers->sources;
-    wf_unix_ms before = own->shut_out_at;
 
     if (!r)
         return;
     if (!take_busy(n))
-        own->shut_out_at = r->shut_out_at(r->ctx, NULL);
+        own->any_shut_out = r->shut_out_at(r->ctx, NULL) != 0;
+    // This moves with each change of members and each revocation that is applied.
+    bool moved = own->cleared_for != n->peers->step_needed;
+
+    own->cleared_for = n->peers->step_needed;
     for (struct peer *p = n->peers->all; p < n->peers->all + n->peers->n; p++) {
         struct peer_sources *s = &p->sources;
 
         s->has_voted |= wf_raft_role(node_raft(n), p->id) == RAFT_VOTER;
         bool doubted = p->member && is_doubted(n, p);
 
-        n->changed |= doubted != s->doubted || own->shut_out_at != before;
+        n->changed |= doubted != s->doubted || (moved && s->cleared != 0);
         s->doubted = doubted;
-        if (own->shut_out_at != before)
-            s->cleared = 0; // that was before we knew of this key
+        if (moved)
+            s->cleared = 0; // its next status is judged by what we know now
     }
 }
 

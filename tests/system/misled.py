@@ -377,6 +377,7 @@ with Cluster() as c:
     c.start()
     c.settle()
     leader = c.leader()
+    leader.client.call(watchfire.ACCESS + "RevokeCertificate", pb.encode({3: NODE, 4: "old-1"}), 20)  # nor after a second one
     spare = join(c, "gru-1")
     wait_for("it to join", lambda: says(spare, 'link to peer up" peer=' + leader.name))
     status, ids = members_of(leader)
