@@ -314,12 +314,50 @@ static void count_checks(struct sim *s)
         sim_fail(s, "a target has seen %u checks of members in 6 intervals", of_members);
 }
 
+static bool is_alive(const struct sim *s, uint64_t id)
+{
+    for (const struct server *v = s->servers; v < s->servers + s->n_servers; v++)
+        if (v->id == id)
+            return v->life && !v->left_out;
+    return false;
+}
+
+// Returns true if the regions that are left are no majority of all. No target is down or up then.
+static bool is_blind(struct sim *s)
+{
+    struct life *leader = sim_leader(s);
+    struct wf_node_status st;
+    unsigned all = 0, left = 0;
+
+    if (!leader)
+        return false;
+    wf_node_status(leader->node, &st);
+    for (unsigned i = 0; i < st.n; i++) {
+        bool first = true, alive = false;
+
+        for (unsigned k = 0; k < st.n; k++) {
+            if (strcmp(st.members[k].member.region, st.members[i].member.region) != 0)
+                continue;
+            first &= k >= i;
+            alive |= is_alive(s, st.members[k].member.id);
+        }
+        all += first;
+        left += first && alive;
+    }
+    return 2 * left <= all;
+}
+
 // The verdicts become true. A target sees one check in each interval. An outage of everything is down,
 // with an alert, within an interval and the time for the others' checks. It pages without a quorum, too.
 void sim_probes_try(struct sim *s)
 {
     struct sim_probes *p = s->probes;
 
+    if (is_blind(s)) {
+        p->phase = OUTAGE;
+        await(s, WELL, WF__PROBE_VERDICT__UNKNOWN, 30, "an outage is not feared by who is left");
+        return;
+    }
     await(s, DEAD, WF__PROBE_VERDICT__DOWN, 30, "of peace a dead target is not down");
     await(s, WELL, WF__PROBE_VERDICT__UP, 30, "of peace a target that is well is not up");
     pass(s, 3);
