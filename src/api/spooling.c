@@ -1,10 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 #include "api/spooling.h"
 
-#include <inttypes.h>
-#include <stdio.h>
-#include <stdlib.h>
-
+#include "api/trust.h"
 #include "api/visit.h"
 #include "base/log.h"
 #include "gasp/backlog.h"
@@ -77,32 +74,16 @@ bool wf_spool_answers(const struct wf_api *api, const ProtobufCMessage *request)
              (list->open || (!*list->page_token && !*list->service))));
 }
 
-const char *wf_spool_show(const struct wf_board *board, char out[WF_SPOOL_SHOWN_SIZE])
-{
-    snprintf(out, WF_SPOOL_SHOWN_SIZE, "%" PRIx64 " %" PRIx64, atomic_load(&board->list),
-             atomic_load(&board->disk));
-    return out;
-}
-
-struct wf_shown wf_spool_shown(const char *value)
-{
-    struct wf_shown shown;
-    char *rest;
-    shown.list = strtoull(value ? value : "", &rest, 16);
-    shown.disk = strtoull(rest, NULL, 16);
-    return shown;
-}
-
-static int refuse_doubted(struct wf_api *api, const char *member, unsigned rank, struct wf_err *err)
+static int refuse_doubted(struct wf_api *api, const char *member, unsigned rank, const char *why,
+                          struct wf_err *err)
 {
     uint64_t before;
     if (wf_seldom(&api->doubted[rank % WF_MEMBERS_MAX], wf_api_now(api) / 1000000, &before))
         wf_log(WF_LOG_WARN,
-               "a member's spool is refused until it shows that nobody has misled it, which a "
-               "parked node cannot do. If that lasts, it pages by itself: see \"A spool that is "
-               "refused\" in docs/no-quorum.md",
-               "peer", member, "times_not_logged", wf_log_u(before), NULL);
-    return wf_fail(err, WF_UNAVAILABLE, "%s has not shown that nobody has misled it", member);
+               "a member's spool is refused. If that lasts, it pages by itself: see \"A spool that "
+               "is refused\" in docs/no-quorum.md",
+               "peer", member, "why", why, "times_not_logged", wf_log_u(before), NULL);
+    return wf_fail(err, WF_UNAVAILABLE, "the spool of %s is refused: %s", member, why);
 }
 
 // A node that was removed may ask whether there is a quorum, so that it does not page the owners.
@@ -123,9 +104,10 @@ static int begin(struct wf_visit *v, struct wf_err *err)
         return wf_fail(err, WF_PERMISSION_DENIED, "%s is no member", peer->name);
     if (member.incarnation < v->api->o.identity->incarnation)
         return wf_fail(err, WF_UNAVAILABLE, "the members are those of before a recovery");
-    struct wf_shown shown = wf_spool_shown(wf_request_header(v->http, WF_SPOOL_SHOWN));
-    if (wf_board_trust(v->api->o.port->board, peer->name, shown) != WF_TRUSTED)
-        return refuse_doubted(v->api, peer->name, member.rank, err); // its indexes mean nothing
+    const char *doubt = wf_trust_doubt(v->api->o.port->board, v->api->reader, peer->name,
+                                       wf_request_header(v->http, WF_TRUST_HEADER));
+    if (doubt) // its indexes mean nothing
+        return refuse_doubted(v->api, peer->name, member.rank, doubt, err);
     if (!v->alone) // the events will name this node as their way
         wf_log(WF_LOG_WARN, "a member hands its spool over", "peer", peer->name, "items",
                wf_log_u(c->n_items), NULL);
@@ -140,8 +122,10 @@ static int begin(struct wf_visit *v, struct wf_err *err)
 static void end(struct wf_visit *v, const struct wf_err *err)
 {
     int status = v->alone || v->spooled ? 202 : 200;
-    char value[WF_SPOOL_SHOWN_SIZE];
-    wf_request_set_header(v->http, WF_SPOOL_SHOWN, wf_spool_show(v->api->o.port->board, value));
+    char shown[WF_TRUST_SHOWN_SIZE];
+    if (!err)
+        wf_request_set_header(v->http, WF_TRUST_HEADER,
+                              wf_trust_show(v->api->o.port->board, shown));
     wf_request_reply_text(v->http, err ? wf_http_status((int)err->code) : status,
                           err ? err->msg : "ok\n");
 }

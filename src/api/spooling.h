@@ -7,16 +7,6 @@
 #include "gasp/gasp.h"
 
 #define WF_SPOOL_PATH "/spool"
-// A header of the request and of the answer: struct wf_shown. With it a member shows that it has believed
-// nobody since it last told its list (decision 0130).
-#define WF_SPOOL_SHOWN "watchfire-shown"
-
-enum { WF_SPOOL_SHOWN_SIZE = 2 * 17 };
-
-// Writes the value of that header, and returns it.
-const char *wf_spool_show(const struct wf_board *board, char out[WF_SPOOL_SHOWN_SIZE]);
-// Reads it. Returns zeros for NULL.
-struct wf_shown wf_spool_shown(const char *value);
 #define WF_DURABILITY "watchfire-durability"
 
 // True if the cluster works, but does not take this node's spool: disks are short.

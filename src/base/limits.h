@@ -8,6 +8,7 @@
 // The length of a DNS label. Names of clusters, nodes, regions and users appear in certificates and
 // metrics.
 #define WF_NODE_NAME_MAX 63
+#define WF_UUID_SIZE     16 // bytes of the random id of a cluster or a disk
 #define WF_VERSION_MAX   31 // a program's version, as members report it
 #define WF_USER_NAME_MAX 63
 // "host:port": 255 for the longest DNS name, 6 for ":65535".
@@ -375,6 +376,8 @@
 // Keys that a node remembers to have believed (decision 0130): the present and the last one of each
 // member. Beyond that it forgets the one that it has not believed for longest.
 #define WF_SOURCES_MAX 64
+#define WF_SOURCE_LIST_BYTES                                                                       \
+    (8 + WF_SOURCES_MAX * (1 + WF_NODE_NAME_MAX + 1 + WF_SERIAL_MAX + 8 + 8))
 // An incarnation made from a time is its milliseconds, followed by this many bits. It stays below
 // 2^53, which JSON can represent.
 #define WF_INCARNATION_BITS 10

@@ -193,7 +193,7 @@ static wf_unix_ms shut_out_at(void *ctx, const struct wf_node_key *key)
 {
     struct wf_access_watch *w = ctx;
     return key ? wf_state_shut_out_at(w->state, key->name, key->serial, key->issued)
-               : wf_state_first_shut_out(w->state);
+               : wf_state_shut_out_at(w->state, NULL, NULL, 0);
 }
 
 static bool was_member(void *ctx, const char *name)

@@ -88,6 +88,11 @@ static void on_gossip(void *ctx, uint64_t from, struct wf_bytes packet)
     wf_liaison_heard(&((struct wf_consensus *)ctx)->liaison, from, packet);
 }
 
+static void on_sources(void *ctx, struct wf_bytes list)
+{
+    wf_board_set_believed(&((struct wf_consensus *)ctx)->hub.board, list);
+}
+
 // Requires that the standing was looked at just now.
 static void look_at_gossip(struct wf_consensus *c)
 {
@@ -391,6 +396,7 @@ int wf_consensus_open(struct wf_consensus **out, const struct wf_consensus_optio
     if (c->store)
         c->store->identity(c->store->ctx, &c->identity);
     c->standing.store = c->store;
+    c->standing.election_timeout_ms = opts->config->raft.election_timeout_ms;
     c->reporter = (struct wf_reporter){
         .config = opts->config, .state = opts->state, .store = c->store, .dialer = &c->dialer};
     atomic_store(&c->hub.board.applied, wf_state_applied(opts->state));
@@ -454,12 +460,11 @@ int wf_consensus_start(struct wf_consensus *c, struct wf_err *err)
                                       .address = c->o.config->advertise,
                                       .endpoints = c->endpoints,
                                       .n_endpoints = find_endpoints(c)};
-    struct wf_node_events events = {c, on_applied, on_change, on_fatal, on_gossip, on_busy};
+    struct wf_node_events events = {c,         on_applied, on_change, on_fatal,
+                                    on_gossip, on_busy,    on_sources};
     struct wf_node_options options;
     if (c->o.parked) {
-        struct wf_view v = {.begun = wf_state_last_seq(c->o.state) > 0};
-        snprintf(v.reason, sizeof v.reason, "last-gasp mode: %s", c->o.parked);
-        wf_board_set_view(&c->hub.board, &v);
+        wf_standing_park(&c->standing, c->o.parked, c->o.log_dir, &c->thread.loop);
         return WF_OK;
     }
     int rc = wf_peer_net_link_new(&c->net, &net, err);

@@ -4,6 +4,7 @@
 #include <string.h>
 
 #include "api/spooling.h"
+#include "api/trust.h"
 #include "base/log.h"
 #include "http/client.h"
 #include "proto/wire.h"
@@ -13,11 +14,13 @@
 static void on_headers(void *peer, int status, const struct wf_header *h, size_t n, bool end)
 {
     struct wf_handover_peer *p = peer;
+    const char *shown = NULL;
     (void)end;
-    p->status = status;
     for (size_t i = 0; i < n; i++)
-        if (strcmp(h[i].name, WF_SPOOL_SHOWN) == 0)
-            p->shown = wf_spool_shown(h[i].value);
+        if (strcmp(h[i].name, WF_TRUST_HEADER) == 0)
+            shown = h[i].value;
+    p->status = status;
+    p->doubt = status == 200 ? wf_trust_doubt(p->all->board, p->all->reader, p->name, shown) : NULL;
 }
 
 static void on_data(void *peer, const uint8_t *data, size_t len)
@@ -37,10 +40,20 @@ static void log_refusal(struct wf_handover_peer *p)
                NULL);
 }
 
+static void log_doubt(struct wf_handover_peer *p)
+{
+    uint64_t before;
+    if (wf_gasp_pages(p->all->gasp) && wf_seldom(&p->doubted, uv_now(p->all->loop), &before))
+        wf_log(WF_LOG_WARN,
+               "a member says that the cluster works, and is not believed: this node pages by "
+               "itself. See \"A spool that is refused\" in docs/no-quorum.md",
+               "peer", p->name, "why", p->doubt, "times_not_logged", wf_log_u(before), NULL);
+}
+
 // "All is well" counts for nothing from a member that may follow a machine that was shut out.
 static enum wf_gasp_answer answer_of(const struct wf_handover_peer *p)
 {
-    if (p->status == 200 && wf_board_trust(p->all->board, p->name, p->shown) == WF_TRUSTED)
+    if (p->status == 200 && !p->doubt)
         return WF_GASP_WELL;
     return p->status == 202 ? WF_GASP_KEPT : WF_GASP_FAILED;
 }
@@ -49,10 +62,13 @@ static void on_answer(void *peer, const struct wf_err *err, bool processed)
 {
     struct wf_handover_peer *p = peer;
     (void)err, (void)processed;
-    if (p->asking && p->status >= 400)
+    if (!p->asking)
+        return;
+    if (p->status >= 400)
         log_refusal(p);
-    if (p->asking)
-        wf_gasp_answered(p->all->gasp, &p->way, answer_of(p));
+    else if (p->status == 200 && p->doubt)
+        log_doubt(p);
+    wf_gasp_answered(p->all->gasp, &p->way, answer_of(p));
     p->asking = false;
 }
 
@@ -87,7 +103,7 @@ static bool is_believed(struct wf_handover_peer *p)
     struct wf_pulse member = {0};
     struct wf_err err;
     uint64_t before;
-    if (wf_board_trust(p->all->board, p->name, p->shown) == WF_MISLED)
+    if (wf_trust_is_misled(p->all->board, p->name))
         return false; // the consensus thread has logged it
     if (wf_state_pulse(p->all->reader, p->name, &member, &err) == WF_OK && member.rank > 0)
         return true;
@@ -107,10 +123,9 @@ static void offer(struct wf_handover_peer *p)
         return;
     p->asking = true;
     p->status = 0;
-    p->shown = (struct wf_shown){0};
     p->since = uv_now(p->all->loop);
-    char value[WF_SPOOL_SHOWN_SIZE]; // read after the items, so it is no older than they are
-    struct wf_header shown = {WF_SPOOL_SHOWN, wf_spool_show(p->all->board, value)};
+    char value[WF_TRUST_SHOWN_SIZE]; // read after the items, so it is no older than they are
+    struct wf_header shown = {WF_TRUST_HEADER, wf_trust_show(p->all->board, value)};
     if (!is_believed(p) || wf_wire_pack(&body, &c->base) != WF_OK ||
         !wf_http_client_request(p->client, "POST", WF_SPOOL_PATH, &shown, 1, body.data, body.len,
                                 &events, p))

@@ -19,12 +19,12 @@ struct wf_handover_peer {
     struct wf_gasp_way way;
     struct wf_http_client *client;
     char name[WF_NODE_NAME_MAX + 1]; // of its certificate, while open
-    struct wf_seldom stranger, refused;
+    struct wf_seldom stranger, refused, doubted;
     bool open, asking, closing, listed;
     int status;
-    struct wf_shown shown; // by the answer
-    uint64_t since;        // the loop's time of the last dial or request
-    uint64_t revoked;      // the version of that list when it was dialled
+    const char *doubt; // why the answer is not believed; NULL: it is
+    uint64_t since;    // the loop's time of the last dial or request
+    uint64_t revoked;  // the version of that list when it was dialled
 };
 
 // The owner embeds it as zeros, and sets the first six.

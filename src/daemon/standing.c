@@ -6,7 +6,6 @@
 
 #include "base/log.h"
 #include "replication/log_store_sqlite.h"
-#include "replication/met.h"
 
 void wf_standing_judge(const struct wf_standing *st, int64_t age, bool begun, struct wf_view *v)
 {
@@ -42,31 +41,37 @@ void wf_standing_judge(const struct wf_standing *st, int64_t age, bool begun, st
     v->ready = !*v->reason;
 }
 
-static uint64_t beginning_of(const uint8_t disk_id[WF_UUID_SIZE])
+static void show_acquaintance(const struct wf_standing *st, struct wf_log_store *store)
 {
-    struct wf_reader r = wf_reader_of(disk_id, WF_UUID_SIZE);
-    return wf_get_u64(&r);
+    struct wf_acquaintance r = {.election_timeout_ms = st->election_timeout_ms};
+    struct wf_node_identity self;
+    store->identity(store->ctx, &self);
+    memcpy(r.disks[0], self.disk_id, WF_UUID_SIZE); // a public address may lead back here
+    r.n_disks =
+        1 + wf_log_store_sqlite_disks(store, r.disks + 1, sizeof r.disks / sizeof *r.disks - 1);
+    for (unsigned i = 0; i < st->status.n; i++)
+        if (st->status.members[i].misled)
+            strcpy(r.misled[r.n_misled++], st->status.members[i].member.name);
+    wf_board_set_acquaintance(st->board, &r);
 }
 
-static void show_doubted(struct wf_standing *st)
+void wf_standing_park(struct wf_standing *st, const char *why, const char *dir, uv_loop_t *loop)
 {
-    struct wf_doubted doubted = {.n = st->status.n};
-    struct wf_node_identity self;
-    st->store->identity(st->store->ctx, &self);
-    for (unsigned i = 0; i < st->status.n; i++) {
-        const struct wf_member_status *m = &st->status.members[i];
-        struct wf_met met = {0};
-        if (m->member.id == self.node_id) // a public address may lead back here
-            memcpy(met.disk_id, self.disk_id, WF_UUID_SIZE);
-        else
-            (void)wf_log_store_sqlite_met(st->store, m->member.id, &met);
-        strcpy(doubted.all[i].name, m->member.name);
-        doubted.all[i].known = (struct wf_shown){m->cleared, beginning_of(met.disk_id)};
-        doubted.all[i].trust = m->misled ? WF_MISLED : m->doubted ? WF_DOUBTED : WF_TRUSTED;
+    struct wf_view v = {.begun = wf_state_last_seq(st->state) > 0};
+    struct wf_log_store *store;
+    struct wf_err err;
+    snprintf(v.reason, sizeof v.reason, "last-gasp mode: %s", why);
+    wf_board_set_view(st->board, &v);
+    if (wf_log_store_sqlite_open(&store, dir, loop, NULL, &err) != WF_OK) {
+        wf_log(WF_LOG_WARN,
+               "this node cannot read whom it has believed. It hands no spool over and takes none, "
+               "and pages by itself",
+               "why", err.msg, NULL);
+        return;
     }
-    wf_board_set_doubted(st->board, &doubted);
-    atomic_store(&st->board->disk, beginning_of(self.disk_id));
-    atomic_store(&st->board->list, st->status.list);
+    wf_board_set_believed(st->board, store->sources(store->ctx));
+    show_acquaintance(st, store);
+    wf_log_store_sqlite_leave(store);
 }
 
 void wf_standing_look(struct wf_standing *st)
@@ -81,7 +86,7 @@ void wf_standing_look(struct wf_standing *st)
     wf_revoked_set_time(st->revoked, wf_node_knows_time(st->node) ? time : 0);
     wf_node_status(st->node, &st->status);
     wf_standing_judge(st, age, wf_state_last_seq(st->state) > 0, &v);
-    show_doubted(st);
+    show_acquaintance(st, st->store);
     wf_board_set_view(st->board, &v);
     char now[128];
     snprintf(now, sizeof now, "%s of %s", wf_node_state_name(&st->status), v.leader);

@@ -4,6 +4,8 @@
 #ifndef WF_DAEMON_STANDING_H
 #define WF_DAEMON_STANDING_H
 
+#include <uv.h>
+
 #include "base/metrics.h"
 #include "daemon/disk_watch.h"
 #include "daemon/lag.h"
@@ -19,6 +21,7 @@ struct wf_standing {
     struct wf_board *board;
     struct wf_revoked *revoked; // is told the cluster's time
     const struct wf_disk_watch *disk;
+    unsigned election_timeout_ms;
     bool stepping_down;           // set by the owner
     struct wf_node_status status; // at the last look
     char was[128];                // the state that was last logged
@@ -28,6 +31,9 @@ struct wf_standing {
 
 // Ask the node for its status, and show it. Requires that the node runs.
 void wf_standing_look(struct wf_standing *st);
+
+// Show once what there is to show of a parked node. Reads log.db in dir, and writes nothing.
+void wf_standing_park(struct wf_standing *st, const char *why, const char *dir, uv_loop_t *loop);
 
 // Summarise the status for callers of this node. age is the age of the state in ms, negative if not
 // known. begun is true if the state has the beginning of the cluster. Pure.

@@ -26,32 +26,31 @@ void wf_board_set_view(struct wf_board *b, const struct wf_view *view)
     pthread_mutex_unlock(&b->lock);
 }
 
-void wf_board_set_doubted(struct wf_board *b, const struct wf_doubted *doubted)
+void wf_board_set_acquaintance(struct wf_board *b, const struct wf_acquaintance *known)
 {
     pthread_mutex_lock(&b->lock);
-    b->doubted = *doubted;
+    b->acquaintance = *known;
     pthread_mutex_unlock(&b->lock);
 }
 
-// A machine with another disk is not the member that we know, whatever its name.
-static enum wf_trust weigh(enum wf_trust trust, struct wf_shown known, struct wf_shown shown)
+void wf_board_set_believed(struct wf_board *b, struct wf_bytes list)
 {
-    if (trust == WF_MISLED || shown.list == 0)
-        return trust;
-    if (shown.disk != known.disk)
-        return WF_DOUBTED;
-    return shown.list == known.list ? WF_TRUSTED : trust;
+    WF_ASSERT(list.len <= sizeof b->believed.list);
+    pthread_mutex_lock(&b->lock);
+    b->believed.len = list.len;
+    if (list.len > 0)
+        memcpy(b->believed.list, list.data, list.len);
+    pthread_mutex_unlock(&b->lock);
 }
 
-enum wf_trust wf_board_trust(struct wf_board *b, const char *member, struct wf_shown shown)
+void wf_board_acquaintance(struct wf_board *b, struct wf_acquaintance *out,
+                           struct wf_believed *believed)
 {
     pthread_mutex_lock(&b->lock);
-    enum wf_trust trust = b->doubted.n == 0 ? WF_TRUSTED : WF_DOUBTED;
-    for (unsigned i = 0; i < b->doubted.n; i++)
-        if (strcmp(b->doubted.all[i].name, member) == 0)
-            trust = weigh(b->doubted.all[i].trust, b->doubted.all[i].known, shown);
+    *out = b->acquaintance;
+    if (believed)
+        *believed = b->believed;
     pthread_mutex_unlock(&b->lock);
-    return trust;
 }
 
 void wf_board_view(struct wf_board *b, struct wf_view *out)

@@ -8,6 +8,7 @@
 #include <stdatomic.h>
 #include <stdbool.h>
 
+#include "base/buf.h"
 #include "base/clock.h"
 #include "base/limits.h"
 
@@ -22,23 +23,18 @@ struct wf_view {
     char leader_address[WF_ADDRESS_MAX + 1];
 };
 
-// See struct wf_member_status.
-enum wf_trust { WF_TRUSTED, WF_DOUBTED, WF_MISLED };
-
-// What a member shows of itself in a hand-over. Both are 0 if it is parked.
-struct wf_shown {
-    uint64_t list; // see struct wf_node_status
-    uint64_t disk; // the beginning of its disk id
+// What this node knows of the members. Hand-overs of spools are judged by it (api/trust.h).
+struct wf_acquaintance {
+    unsigned election_timeout_ms;
+    unsigned n_disks, n_misled; // n_disks 0: the node cannot read its disk id, or its list
+    uint8_t disks[1 + 2 * WF_MEMBERS_MAX][WF_UUID_SIZE]; // its own, then those that it has met
+    char misled[WF_MEMBERS_MAX][WF_NODE_NAME_MAX + 1];
 };
 
-// The members, and how far each is trusted.
-struct wf_doubted {
-    unsigned n;
-    struct {
-        char name[WF_NODE_NAME_MAX + 1];
-        enum wf_trust trust;
-        struct wf_shown known; // the list that was cleared, and the disk that we have met; 0: none
-    } all[WF_MEMBERS_MAX];
+// The keys that this node has believed, packed (replication/source_list.h).
+struct wf_believed {
+    size_t len;
+    uint8_t list[WF_SOURCE_LIST_BYTES];
 };
 
 struct wf_board {
@@ -48,20 +44,23 @@ struct wf_board {
     _Atomic uint64_t current_at; // wf_mono_ns at which the state was last current; 0: never
     // The cluster's time in ms when the local monotonic clock was 0. 0: not known.
     _Atomic int64_t time_base;
-    _Atomic uint64_t turned_at;  // wf_mono_ns of the last turn of the consensus loop; 0: none yet
-    _Atomic uint64_t list, disk; // this node's struct wf_shown
-    pthread_mutex_t lock;        // guards view and doubted
+    _Atomic uint64_t turned_at; // wf_mono_ns of the last turn of the consensus loop; 0: none yet
+    pthread_mutex_t lock;       // guards the rest
     struct wf_view view;
-    struct wf_doubted doubted;
+    struct wf_acquaintance acquaintance;
+    struct wf_believed believed;
 };
 
 void wf_board_init(struct wf_board *b);
 void wf_board_destroy(struct wf_board *b);
 void wf_board_set_view(struct wf_board *b, const struct wf_view *view);
-void wf_board_set_doubted(struct wf_board *b, const struct wf_doubted *doubted);
+void wf_board_set_acquaintance(struct wf_board *b, const struct wf_acquaintance *known);
+// Requires at most WF_SOURCE_LIST_BYTES.
+void wf_board_set_believed(struct wf_board *b, struct wf_bytes list);
 
-// A node that knows no members trusts all: it is parked.
-enum wf_trust wf_board_trust(struct wf_board *b, const char *member, struct wf_shown shown);
+// believed may be NULL.
+void wf_board_acquaintance(struct wf_board *b, struct wf_acquaintance *out,
+                           struct wf_believed *believed);
 void wf_board_view(struct wf_board *b, struct wf_view *out);
 // Returns the age of the local state in ms; negative: not known.
 int64_t wf_board_age_ms(const struct wf_board *b);

@@ -42,16 +42,12 @@ static bool is_dire(const struct wf_node *n)
                                       (uint64_t)DIRE_AFTER * n->opts.election_timeout_ms;
 }
 
-bool step_holds(const struct wf_node *n, const struct peer *p)
-{
-    return p->status.step.holds >= needed(n);
-}
-
 bool peer_in_step(const struct wf_node *n, uint64_t id)
 {
     const struct peer *p = peer_get(n, id);
 
-    return p && (step_holds(n, p) || (p->status.step.stored >= needed(n) && is_dire(n)));
+    return p && (p->status.step.holds >= needed(n) ||
+                 (p->status.step.stored >= needed(n) && is_dire(n)));
 }
 
 // --- showing it ----------------------------------------------------------------------------------

@@ -19,8 +19,6 @@
 #include "base/result.h"
 #include "replication/fsm.h"
 
-enum { WF_UUID_SIZE = 16 };
-
 // libraft's numbers.
 enum wf_record_type { WF_RECORD_COMMAND = 1, WF_RECORD_BARRIER = 2, WF_RECORD_CHANGE = 3 };
 

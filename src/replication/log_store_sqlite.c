@@ -9,7 +9,6 @@
 #include "replication/log_writer.h"
 #include "replication/manifest.h"
 #include "replication/met.h"
-#include "replication/source_list.h"
 
 enum {
     PEERS_BUF_MAX = 64 * 1024, // all peers ever met
@@ -268,6 +267,12 @@ bool wf_log_store_sqlite_met(struct wf_log_store *store, uint64_t peer, struct w
     return wf_met_find(&store_of(store->ctx)->peers, peer, out);
 }
 
+unsigned wf_log_store_sqlite_disks(struct wf_log_store *store, uint8_t out[][WF_UUID_SIZE],
+                                   unsigned most)
+{
+    return wf_met_disks(&store_of(store->ctx)->peers, out, most);
+}
+
 static int store_set_peer_ip(void *ctx, uint64_t peer, const char *ip, struct wf_err *err)
 {
     struct wf_met m;
@@ -426,4 +431,10 @@ void wf_log_store_sqlite_free(struct wf_log_store *store)
     wf_buf_free(&s->membership);
     wf_buf_free(&s->sources);
     free(s);
+}
+
+void wf_log_store_sqlite_leave(struct wf_log_store *store)
+{
+    store_of(store->ctx)->writer.db.broken = true;
+    wf_log_store_sqlite_free(store);
 }

@@ -38,9 +38,14 @@ wf_mono_ns wf_log_store_sqlite_busy_ns(const struct wf_log_store *store);
 // Frees the store after close has called done, or without close if load was never called. Does
 // nothing for NULL.
 void wf_log_store_sqlite_free(struct wf_log_store *store);
+// Frees a store that was only opened and read, and writes nothing: the disk may be full, or hang.
+void wf_log_store_sqlite_leave(struct wf_log_store *store);
 
 // Looks up the disk and the last IP address of a peer, in memory. False if it was never met.
 struct wf_met;
 bool wf_log_store_sqlite_met(struct wf_log_store *store, uint64_t peer, struct wf_met *out);
+// Lists the disk ids of at most `most` peers. Returns how many.
+unsigned wf_log_store_sqlite_disks(struct wf_log_store *store, uint8_t out[][WF_UUID_SIZE],
+                                   unsigned most);
 
 #endif

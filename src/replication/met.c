@@ -29,6 +29,14 @@ bool wf_met_find(const struct wf_buf *all, uint64_t id, struct wf_met *out)
     return true;
 }
 
+unsigned wf_met_disks(const struct wf_buf *all, uint8_t out[][WF_UUID_SIZE], unsigned most)
+{
+    unsigned n = 0;
+    for (size_t at = 0; at + BYTES <= all->len && n < most; at += BYTES)
+        memcpy(out[n++], all->data + at + 8, WF_UUID_SIZE);
+    return n;
+}
+
 void wf_met_ip(const struct wf_buf *all, uint64_t id, char out[WF_IP_PORT_SIZE])
 {
     struct wf_met m = {.ip = ""};

@@ -15,6 +15,8 @@ struct wf_met {
 
 // Returns false if the peer was never met.
 bool wf_met_find(const struct wf_buf *all, uint64_t id, struct wf_met *out);
+// Lists at most `most` disk ids. Returns how many.
+unsigned wf_met_disks(const struct wf_buf *all, uint8_t out[][WF_UUID_SIZE], unsigned most);
 void wf_met_ip(const struct wf_buf *all, uint64_t id, char out[WF_IP_PORT_SIZE]);
 // Checks the disk id of a known peer, see check_peer in log_store.h.
 int wf_met_check(const struct wf_met *m, const uint8_t disk_id[WF_UUID_SIZE], struct wf_err *err);

@@ -78,6 +78,12 @@ void node_busy(struct wf_node *n)
         whole(n)->events.on_busy(whole(n)->events.ctx);
 }
 
+void node_show_sources(struct wf_node *n, struct wf_bytes list)
+{
+    if (whole(n)->events.on_sources)
+        whole(n)->events.on_sources(whole(n)->events.ctx, list);
+}
+
 struct raft *node_raft(const struct wf_node *n)
 {
     return wf_guard_raft(n->guard);
@@ -259,7 +265,6 @@ static void on_tick(void *arg)
     read_tick(n);
     peers_tick(n);
     roll_tick(n);
-    sources_look(n);
     recovered_tick(n);
     disk_low_tick(n);
     meeting_tick(n);
@@ -611,7 +616,6 @@ int wf_node_start(struct wf_node **out, const struct wf_node_options *opts, stru
     env->timer_start(env->ctx, &whole(n)->tick, n->opts.heartbeat_timeout_ms,
                      n->opts.heartbeat_timeout_ms);
     receive_collect_soon(n);
-    sources_look(n);
     n->started = true;
     *out = n;
     return WF_OK;

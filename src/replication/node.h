@@ -52,13 +52,9 @@ struct wf_member_status {
     char version[WF_VERSION_MAX + 1]; // version of the member's program; "": not known
     int64_t clock_ahead_ms; // how far its clock is ahead of the cluster's time; 0 also if not known
     wf_unix_ms issued;      // "not before" of its newest certificate that was believed; 0: none
-    // A machine that was shut out has misled the member, or may have: take nothing from it, unless it shows
-    // that its list is still the one that was cleared. cleared 0: none was.
-    bool doubted;
-    uint64_t cleared;
-    bool misled;  // this node has found that, and does not heed the member
-    bool proven;  // it has not merely believed a key that this node does not know
-    bool accuses; // the member has found this node misled
+    bool misled;            // this node has found that the member was misled, and does not heed it
+    bool proven;            // it has not merely believed a key that this node does not know
+    bool accuses;           // the member has found this node misled
     bool clock_known;
     bool clock_off; // the clock is so wrong that it is not used
 };
@@ -69,7 +65,6 @@ struct wf_node_status {
     uint64_t term, commit, applied, last_index, first_index, image_index;
     uint64_t leader_id;     // 0: none known
     uint64_t configuration; // index of the committed membership; 0: a change is in progress
-    uint64_t list;          // stands for the list of keys that this node has believed; never 0
     bool change_pending;
     bool disk_low; // new writes are refused (DISK_LOW); on a follower an estimate
     bool serving;  // false: fenced (unreadable log, different digest), see fence_reason
@@ -119,6 +114,9 @@ struct wf_node_events {
     // The node is replaying a long log, and the loop makes no turn: call wf_node_keep_alive(). May
     // be NULL.
     void (*on_busy)(void *ctx);
+    // The keys that this node has believed (source_list.h): at the start, and before the node takes
+    // anything that rests on a change. May be NULL.
+    void (*on_sources)(void *ctx, struct wf_bytes list);
 };
 
 // Creates and starts a node. The store must be open and hold this node's identity. Everything that

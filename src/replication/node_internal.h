@@ -93,6 +93,7 @@ bool node_holds_back(const struct wf_node *n);
 void node_hand_over(struct wf_node *n);
 // Lets libraft apply an empty entry: it looks for some things to do only when it applies one.
 void node_nudge(struct wf_node *n);
+void node_show_sources(struct wf_node *n, struct wf_bytes list); // see on_sources in node.h
 
 // --- fence.c -----------------------------------------------------------------------------------
 

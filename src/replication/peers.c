@@ -543,8 +543,6 @@ void peers_turn(struct wf_node *n)
 {
     bool all = step_moved(n);
 
-    if (all)
-        sources_look(n);
     for (unsigned i = 0; i < n->peers->n; i++) {
         struct peer *p = &n->peers->all[i];
 

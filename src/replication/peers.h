@@ -37,9 +37,6 @@ struct peer_sources {
     bool proven;         // it has
     bool unclear;        // it has a key that we cannot clear: a forgotten one, or one of no member
     bool odd;            // and that is not because we are behind
-    bool has_voted;      // it has been a voter in our log since we started
-    uint64_t cleared;    // see struct wf_member_status
-    bool doubted;        // see struct wf_member_status
     uint64_t told_ms;    // when its last status came
     wf_unix_ms ahead_ms; // how far its clock was ahead of the cluster's time then
     struct wf_seldom warned[2]; // by `proven`
@@ -50,8 +47,6 @@ struct sources {
     struct wf_buf packed;
     uint64_t version;
     struct wf_source_list tellers; // who has told us a roll since we had our own, and their lists
-    bool any_shut_out;             // a key was, as of the last look
-    uint64_t cleared_for;          // step_needed at that look
     struct wf_seldom accused, unelectable, unvouched;
 };
 
@@ -204,13 +199,10 @@ bool step_look(struct wf_node *n, struct peer *p);
 bool step_moved(struct wf_node *n); // true if members must show more than when this was last called
 // Returns false if m must be dropped, because the member is not in step.
 bool step_heeds(struct wf_node *n, struct peer *p, const struct wf_msg *m);
-// Returns true if the member has applied what it takes to be in step.
-bool step_holds(const struct wf_node *n, const struct peer *p);
 
 // sources.c
 int sources_begin(struct wf_node *n, struct wf_err *err);
 void sources_free(struct wf_node *n);
-uint64_t sources_tag(const struct wf_node *n); // see list in struct wf_node_status
 void sources_tell(const struct wf_node *n, const struct peer *p, struct wf_msg_sources *out);
 // Call with each status of a member. Returns true if the member should get ours at once.
 bool sources_heard(struct wf_node *n, struct peer *p, const struct wf_msg_status *status);
@@ -218,7 +210,6 @@ bool sources_heard(struct wf_node *n, struct peer *p, const struct wf_msg_status
 void sources_told_roll(struct wf_node *n, const struct peer *by);
 // Returns the "not before" of the newest key of that name that we rest on; 0: none.
 wf_unix_ms sources_issued(const struct wf_node *n, const char *name);
-void sources_look(struct wf_node *n); // finds out again which members are doubted
 // Returns false if m must be dropped. If not, and m may change our log or state, stores whose it is.
 bool sources_heed(struct wf_node *n, struct peer *p, const struct wf_msg *m);
 

@@ -68,6 +68,45 @@ bool wf_source_inherit(struct wf_source_list *l, const struct wf_source_list *th
     return changed;
 }
 
+// --- judging the list of another node ------------------------------------------------------------
+
+// Election timeouts. Until all have applied that a key is shut out, they may rightly take its word.
+enum { GRACE = 1 };
+
+wf_unix_ms wf_source_excess(const struct wf_source_judge *j, const struct wf_node_key *key,
+                            wf_unix_ms at)
+{
+    wf_unix_ms ours = key ? wf_source_time(j->own, key) : wf_source_horizon(j->own);
+
+    if (at <= ours)
+        return 0; // the judge's own record rests on as much
+    wf_unix_ms since = j->shut_out_at(j->ctx, key), last = since + GRACE * j->election_timeout_ms;
+
+    // A revocation that waited long for a quorum has a time long before its commit.
+    if (ours > last)
+        last = ours + WF_SOURCE_RENEW * j->election_timeout_ms;
+    return since == 0 ? 0 : at - last;
+}
+
+const struct wf_node_key *wf_source_stranger(const struct wf_source_judge *j,
+                                             const struct wf_source_list *l)
+{
+    static const struct wf_node_key forgotten;
+
+    for (const struct wf_source *s = l->all; s < l->all + l->n; s++)
+        if (s->at > wf_source_time(j->own, &s->key) && !j->was_member(j->ctx, s->key.name))
+            return &s->key;
+    return l->forgotten > wf_source_horizon(j->own) ? &forgotten : NULL;
+}
+
+bool wf_source_list_is_clean(const struct wf_source_judge *j, const struct wf_source_list *l)
+{
+    for (const struct wf_source *s = l->all; s < l->all + l->n; s++)
+        if (!wf_source_is_teller(&s->key) && wf_source_excess(j, &s->key, s->at) > 0)
+            return false;
+    return !wf_source_stranger(j, l);
+}
+
 // --- as bytes ------------------------------------------------------------------------------------
 
 void wf_source_list_pack(const struct wf_source_list *l, struct wf_buf *out)

@@ -37,10 +37,6 @@ struct wf_source_list {
     struct wf_source all[WF_SOURCES_MAX]; // newest first
 };
 
-enum {
-    WF_SOURCE_LIST_BYTES = 8 + WF_SOURCES_MAX * (1 + WF_NODE_NAME_MAX + 1 + WF_SERIAL_MAX + 8 + 8)
-};
-
 // Returns the last time at which the key may have been believed; 0: never.
 wf_unix_ms wf_source_time(const struct wf_source_list *l, const struct wf_node_key *key);
 // Returns how much another list may have forgotten that grew beside this one.
@@ -50,6 +46,32 @@ wf_unix_ms wf_source_horizon(const struct wf_source_list *l);
 bool wf_source_note(struct wf_source_list *l, const struct wf_node_key *key, wf_unix_ms at);
 // Raises all times to those of the other list. Returns true if ours has changed.
 bool wf_source_inherit(struct wf_source_list *l, const struct wf_source_list *theirs);
+
+// --- judging the list of another node ------------------------------------------------------------
+
+enum { WF_SOURCE_RENEW = 10 }; // election timeouts; a key's time is stored again when it is so old
+
+// What the judging node knows.
+struct wf_source_judge {
+    const struct wf_source_list *own;
+    wf_unix_ms election_timeout_ms;
+    void *ctx;
+    wf_unix_ms (*shut_out_at)(void *ctx, const struct wf_node_key *key); // see revocations.h
+    bool (*was_member)(void *ctx, const char *name);
+};
+
+// Returns by how much the other node has believed the key for longer than is right; 0 or less: it has not.
+// key NULL: one that it has forgotten.
+wf_unix_ms wf_source_excess(const struct wf_source_judge *j, const struct wf_node_key *key,
+                            wf_unix_ms at);
+// Returns a key whose name the judge has never had as a member; NULL: none. One that the other node has
+// forgotten, and the judge has not, has no name.
+const struct wf_node_key *wf_source_stranger(const struct wf_source_judge *j,
+                                             const struct wf_source_list *l);
+// Returns true if nothing on the list speaks against its node, whatever the clocks are.
+bool wf_source_list_is_clean(const struct wf_source_judge *j, const struct wf_source_list *l);
+
+// --- as bytes ------------------------------------------------------------------------------------
 
 // u64 forgotten. Then for each source: u8 length and the name, u8 length and the serial, u64 issued, u64
 // time. All little-endian. An empty list has no bytes. out needs room for WF_SOURCE_LIST_BYTES.

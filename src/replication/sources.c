@@ -16,13 +16,9 @@
 
 // Counted in election timeouts.
 enum {
-    // A key's time is stored again when it is so old.
-    RENEW = 10,
     // Each word is dated back by so much. It may have waited in a line, or while this process stood still.
     // Or a revocation of the leader's own key is committed, and the leader has yet to learn that.
     LATE = 10,
-    // Until all have applied that a key is shut out, they may rightly take its word.
-    GRACE = 1,
     // A voter that runs has told us who the members are by then.
     UNVOUCHED = 3,
 };
@@ -54,22 +50,14 @@ static uint64_t version_of(struct wf_bytes list)
     return wf_get_u64(&r) | 1;
 }
 
-static void pack(struct sources *s)
+static void pack(struct wf_node *n)
 {
+    struct sources *s = &n->peers->sources;
+
     wf_buf_reset(&s->packed);
     wf_source_list_pack(&s->list, &s->packed);
     s->version = version_of(packed(s));
-}
-
-// 0 stays free for "not known".
-static uint64_t tag_of(uint64_t version)
-{
-    return version | 2;
-}
-
-uint64_t sources_tag(const struct wf_node *n)
-{
-    return tag_of(n->peers->sources.version);
+    node_show_sources(n, packed(s));
 }
 
 int sources_begin(struct wf_node *n, struct wf_err *err)
@@ -83,7 +71,7 @@ int sources_begin(struct wf_node *n, struct wf_err *err)
     if (!wf_source_list_unpack(&s->list, stored.data, stored.len))
         return wf_fail_reason(err, WF_DATA_LOSS, WF_WHY_UNREADABLE_LOG,
                               "log.db: the list of keys that this node has believed is malformed");
-    pack(s);
+    pack(n);
     return WF_OK;
 }
 
@@ -104,10 +92,9 @@ static void on_stored(void *arg, const struct wf_err *err)
 // rests on a key before it has the key.
 static void publish(struct wf_node *n)
 {
-    pack(&n->peers->sources);
+    pack(n);
     n->store->set_sources(n->store->ctx, packed(&n->peers->sources), on_stored, n);
     peers_tell_status(n);
-    n->changed = true;
 }
 
 // Notes the sender of the present message on the list. Returns true if that has changed.
@@ -118,7 +105,8 @@ static bool note_speaker(struct wf_node *n, struct wf_source_list *l, bool as_te
     key = as_teller ? wf_source_as_teller(key) : key;
     wf_unix_ms before = wf_source_time(l, &key), said = MAX(clock_latest(n) - timeouts(n, LATE), 1);
 
-    return (before == 0 || said - before >= timeouts(n, RENEW)) && wf_source_note(l, &key, said);
+    return (before == 0 || said - before >= timeouts(n, WF_SOURCE_RENEW)) &&
+           wf_source_note(l, &key, said);
 }
 
 void sources_told_roll(struct wf_node *n, const struct peer *by)
@@ -185,20 +173,32 @@ static wf_unix_ms most_ahead(const struct wf_node *n)
     return most;
 }
 
-// Returns by how much a member has believed the key for longer than is right; 0 or less: it has not.
-// key NULL: one that the member has forgotten.
+static wf_unix_ms shut_out_at(void *node, const struct wf_node_key *key)
+{
+    const struct wf_revocations *r = ((const struct wf_node *)node)->opts.revocations;
+
+    return r->shut_out_at(r->ctx, key);
+}
+
+static bool was_member(void *node, const char *name)
+{
+    const struct wf_revocations *r = ((const struct wf_node *)node)->opts.revocations;
+    struct wf_member member;
+
+    return !r->was_member || membership_find(node, name, &member) || r->was_member(r->ctx, name);
+}
+
+static struct wf_source_judge judge_of(const struct wf_node *n)
+{
+    return (struct wf_source_judge){&n->peers->sources.list, timeouts(n, 1), (void *)n, shut_out_at,
+                                    was_member};
+}
+
 static wf_unix_ms excess(const struct wf_node *n, const struct wf_node_key *key, wf_unix_ms at)
 {
-    const struct wf_revocations *r = n->opts.revocations;
-    const struct wf_source_list *own = &n->peers->sources.list;
-    wf_unix_ms ours = key ? wf_source_time(own, key) : wf_source_horizon(own);
+    struct wf_source_judge j = judge_of(n);
 
-    if (at <= ours)
-        return 0; // our own record rests on as much
-    wf_unix_ms since = r->shut_out_at(r->ctx, key), last = since + timeouts(n, GRACE);
-
-    // A revocation that waited long for a quorum has a time long before its commit.
-    return since == 0 ? 0 : at - (ours > last ? ours + timeouts(n, RENEW) : last);
+    return wf_source_excess(&j, key, at);
 }
 
 // Returns the source that has misled the member; NULL: none. A time that only a wrong clock explains
@@ -234,22 +234,6 @@ static bool has_late_teller(const struct wf_node *n, const struct wf_source_list
             return true;
     }
     return false;
-}
-
-// Returns a key whose name we have never had as a member; NULL: none. One that the member has forgotten, and we
-// have not, has no name.
-static const struct wf_node_key *stranger(const struct wf_node *n, const struct wf_source_list *l)
-{
-    static const struct wf_node_key forgotten;
-    const struct wf_revocations *r = n->opts.revocations;
-    const struct wf_source_list *own = &n->peers->sources.list;
-    struct wf_member member;
-
-    for (const struct wf_source *s = l->all; s < l->all + l->n && r->was_member; s++)
-        if (s->at > wf_source_time(own, &s->key) && !membership_find(n, s->key.name, &member) &&
-            !r->was_member(r->ctx, s->key.name))
-            return &s->key;
-    return l->forgotten > wf_source_horizon(own) ? &forgotten : NULL;
 }
 
 // Returns true if we have applied all that is committed, and so know all members.
@@ -299,7 +283,8 @@ static void judge(struct wf_node *n, struct peer *p)
 
     if (take_busy(n))
         return; // the state cannot be asked; the last verdict stands
-    const struct wf_node_key *unknown = stranger(n, &s->list);
+    struct wf_source_judge j = judge_of(n);
+    const struct wf_node_key *unknown = wf_source_stranger(&j, &s->list);
     const struct wf_source *by = culprit(n, &s->list);
 
     s->proven = by != NULL;
@@ -307,11 +292,10 @@ static void judge(struct wf_node *n, struct peer *p)
     s->odd =
         !s->proven && s->unclear &&
         (is_current(n) || has_late_teller(n, &s->list) || excess(n, NULL, s->list.forgotten) > 0);
-    s->misled = s->proven || (s->odd && !are_most_odd(n));
-    uint64_t cleared = s->proven || s->unclear ? 0 : tag_of(s->version);
+    bool misled = s->proven || (s->odd && !are_most_odd(n));
 
-    n->changed |= cleared != s->cleared;
-    s->cleared = cleared;
+    n->changed |= misled != s->misled;
+    s->misled = misled;
     if (s->misled)
         warn(n, p, by ? &by->key : unknown);
 }
@@ -390,45 +374,6 @@ void sources_tell(const struct wf_node *n, const struct peer *p, struct wf_msg_s
         .version = own->version, .echo = p->sources.version, .misled = p->sources.proven};
     if (p->sources.echo != own->version)
         out->list = packed(own);
-}
-
-// Who has been a voter has caught up with a leader, and who is in step refuses all keys that we refuse. Any
-// other member may have been misled since it last told its list.
-static bool is_doubted(const struct wf_node *n, const struct peer *p)
-{
-    const struct peer_sources *s = &p->sources;
-
-    if (s->misled || s->unclear || !s->has_voted)
-        return true;
-    if (take_busy(n) || n->fenced)
-        return s->doubted || !s->known; // the state cannot be asked
-    return n->peers->sources.any_shut_out && !(s->known && step_holds(n, p));
-}
-
-void sources_look(struct wf_node *n)
-{
-    const struct wf_revocations *r = n->opts.revocations;
-    struct sources *own = &n->peers->sources;
-
-    if (!r)
-        return;
-    if (!take_busy(n))
-        own->any_shut_out = r->shut_out_at(r->ctx, NULL) != 0;
-    // This moves with each change of members and each revocation that is applied.
-    bool moved = own->cleared_for != n->peers->step_needed;
-
-    own->cleared_for = n->peers->step_needed;
-    for (struct peer *p = n->peers->all; p < n->peers->all + n->peers->n; p++) {
-        struct peer_sources *s = &p->sources;
-
-        s->has_voted |= wf_raft_role(node_raft(n), p->id) == RAFT_VOTER;
-        bool doubted = p->member && is_doubted(n, p);
-
-        n->changed |= doubted != s->doubted || (moved && s->cleared != 0);
-        s->doubted = doubted;
-        if (moved)
-            s->cleared = 0; // its next status is judged by what we know now
-    }
 }
 
 // --- taking a word -------------------------------------------------------------------------------

@@ -69,8 +69,6 @@ static void member_status(const struct wf_node *n, const struct raft_server *s,
     if (p) {
         out->connected = p->up;
         out->issued = sources_issued(n, out->member.name);
-        out->cleared = p->sources.cleared;
-        out->doubted = p->sources.doubted;
         out->misled = p->sources.misled;
         out->proven = p->sources.proven;
         if (p->has_status) {
@@ -119,7 +117,6 @@ void wf_node_status(const struct wf_node *n, struct wf_node_status *out)
     out->first_index = wf_raft_first(r);
     out->image_index = wf_guard_manifest(n->guard)->index;
     out->leader_id = node_leader(n);
-    out->list = sources_tag(n);
     if (wf_raft_configuration_uncommitted(r) == 0)
         out->configuration = wf_raft_configuration_index(r);
     out->change_pending = wf_node_changing(n) || wf_raft_configuration_uncommitted(r) != 0;

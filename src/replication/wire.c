@@ -5,7 +5,6 @@
 #include <string.h>
 
 #include "base/assert.h"
-#include "replication/source_list.h"
 
 // Encoded size of an entry without its data: term, type, length.
 enum { ENTRY_HEAD = 8 + 1 + 4 };

@@ -46,21 +46,33 @@ int wf_state_each_revoked(struct wf_state *s,
     return wf_db_fault(&s->db, err);
 }
 
-wf_unix_ms wf_state_shut_out_at(struct wf_state *s, const char *node, const char *serial,
-                                wf_unix_ms issued)
+static wf_unix_ms shut_out_at(struct wf_db *db, const char *node, const char *serial,
+                              wf_unix_ms issued)
 {
+    if (!node)
+        return wf_db_int(db, 0, "SELECT min(n) FROM marks WHERE kind IN (?, ?, ?)", "iii",
+                         (int64_t)WF_MARK_REMOVED, (int64_t)WF_MARK_REVOKED,
+                         (int64_t)WF_MARK_SERIAL);
     return wf_db_int(
-        &s->db, 0,
+        db, 0,
         "SELECT min(n) FROM marks WHERE kind = ?4 AND name = ?1"
         " OR kind = ?5 AND name = ?1 AND n >= ?3 OR kind = ?6 AND name = ?2 AND part IN ('', ?1)",
         "ssiiii", node, serial, issued, (int64_t)WF_MARK_REMOVED, (int64_t)WF_MARK_REVOKED,
         (int64_t)WF_MARK_SERIAL);
 }
 
-wf_unix_ms wf_state_first_shut_out(struct wf_state *s)
+wf_unix_ms wf_state_shut_out_at(struct wf_state *s, const char *node, const char *serial,
+                                wf_unix_ms issued)
 {
-    return wf_db_int(&s->db, 0, "SELECT min(n) FROM marks WHERE kind IN (?, ?, ?)", "iii",
-                     (int64_t)WF_MARK_REMOVED, (int64_t)WF_MARK_REVOKED, (int64_t)WF_MARK_SERIAL);
+    return shut_out_at(&s->db, node, serial, issued);
+}
+
+wf_unix_ms wf_state_read_shut_out_at(struct wf_state_reader *r, const char *node,
+                                     const char *serial, wf_unix_ms issued)
+{
+    wf_unix_ms at = shut_out_at(r->db, node, serial, issued);
+
+    return wf_reader_finish(r, WF_OK, NULL) == WF_OK ? at : 1;
 }
 
 bool wf_need_certificate(struct wf_op *op)

@@ -117,12 +117,15 @@ uint64_t wf_state_pages(const struct wf_state *s);
 uint64_t wf_state_revoked_at(const struct wf_state *s);
 
 // Returns when a node's certificate was first shut out, by a revocation or by the node's removal; 0: it was
-// not. issued is its "not before".
+// not. issued is its "not before". node NULL: any node's.
 wf_unix_ms wf_state_shut_out_at(struct wf_state *s, const char *node, const char *serial,
                                 wf_unix_ms issued);
-wf_unix_ms wf_state_first_shut_out(struct wf_state *s); // the same of any node's
-
 bool wf_state_had_member(struct wf_state *s, const char *name);
+// The same two for a reader's thread. If the state cannot be read, the answer speaks against the key.
+wf_unix_ms wf_state_read_shut_out_at(struct wf_state_reader *r, const char *node,
+                                     const char *serial, wf_unix_ms issued);
+bool wf_state_read_had_member(struct wf_state_reader *r, const char *name);
+
 // Returns the latest "not before" that a revocation of the node's name would cover, unless the cluster's
 // time is later. 0: that time decides. For the reader's thread.
 wf_unix_ms wf_state_reach(struct wf_state_reader *r, const char *node);

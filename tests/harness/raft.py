@@ -1,6 +1,7 @@
 # SPDX-License-Identifier: Apache-2.0
 """A raft/1 link from outside, spoken by hand: frames, HELLO, and the messages that a test wants to send
 with some node's certificate. The formats are those of src/replication/frame.h and wire.h."""
+import base64
 import hashlib
 import os
 import socket
@@ -75,8 +76,8 @@ def version(sources):
 
 
 def shown(sources, disk):
-    """What stands for that list and disk in a header."""
-    return "%x %x" % (int.from_bytes(version(sources), "little") | 2, int.from_bytes(disk[:8], "little"))
+    """The header of a hand-over that shows that list and disk."""
+    return base64.urlsafe_b64encode(disk + sources).decode()
 
 
 def status(members=0, revoked=0, sources=b"", misled=False, in_step=True):

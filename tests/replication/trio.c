@@ -75,7 +75,7 @@ int trio_try(struct trio *c, unsigned i, struct wf_err *err)
 {
     struct trio_node *s = &c->s[i];
     struct wf_node_options opts = c->opts;
-    struct wf_node_events events = {s, on_applied, on_change, on_fatal, NULL, NULL};
+    struct wf_node_events events = {s, on_applied, on_change, on_fatal, NULL, NULL, NULL};
     int rc = wf_env_uv_init(&s->env, &c->loop, err);
     if (rc == WF_OK)
         rc = wf_log_store_sqlite_open(&s->store, s->dir, &c->loop, NULL, err);

@@ -150,7 +150,7 @@ void sim_server_start(struct server *v)
     struct life *l = life_new(v);
     char image_dir[WF_IMAGE_PATH_MAX];
     struct wf_node_options opts;
-    struct wf_node_events events = {l, on_applied, on_change, on_fatal, NULL, NULL};
+    struct wf_node_events events = {l, on_applied, on_change, on_fatal, NULL, NULL, NULL};
     struct wf_fsm fsm;
     struct wf_err err = {0};
 

@@ -3,13 +3,15 @@
 """A revoked node's key gives a spool to a member that has missed the revocation. It does not count. And a node's
 key that is no member's, or a member that was misled, keeps nobody from paging."""
 import contextlib
+import os
+import shutil
 import signal
 import time
 
-from lib import Cli, Cluster, check, pb, step, wait_for, watchfire
+from lib import Cli, Cluster, check, flag, pb, planted, step, wait_for
 from harness import raft
 from harness.pages import Pager
-from liar import Liar, disk_of, give
+from liar import BEYOND, HARMLESS_S, Liar, disk_of, give, members_of, posing_as, revoke, says
 
 RESOLVE_ALERT, USER, OWN = 143, 1, b"\x31" + b"\xff" * 8  # the last: good_at as the item's maker sets it
 
@@ -35,7 +37,7 @@ with Cluster() as c:
     c.start_node(iad)
     command = pb.encode({2: True, 3: pb.encode({2: "root", 3: USER}), RESOLVE_ALERT: pb.encode({2: alert})})
     item = pb.encode({1: 20000000000, 2: int(time.time() * 1000), 3: "syd", 4: command}) + OWN
-    wait_for("the spool to be taken", lambda: give(c, iad, c.pair(syd), pb.encode({1: [item]})) == 202, 60)
+    wait_for("the spool to be taken", lambda: give(c, iad, c.pair(syd), pb.encode({1: [item]}), (b"", disk_of(syd))) == 202, 60)
 
     step("the merge refuses it, on the record")
     fra.process.send(signal.SIGCONT)
@@ -73,21 +75,20 @@ with Cluster() as c:
 def all_is_well(found):
     pager = prepared(c)
     fra, iad, syd = c.nodes
-    status = pb.decode(fra.client.call(watchfire.CLUSTER + "GetClusterStatus", b"", 5))
-    ids = {m.str(2): m.int(1) for m in status.messages(9)}
+    status, ids = members_of(fra)
     iad.process.kill()
     c.leader()
     pager.call("AccessService/RevokeCertificate", kind="ACTOR_KIND_NODE", name=iad.name)
     wait_for("all to have applied it", lambda: c.status(fra).applied >= c.status(syd).commit)
     syd.process.kill()
-    misled = Liar(c, syd.name, ids[syd.name], syd.address, c.pair(syd), disk_of(syd))
+    misled = posing_as(c, syd, ids)
     if found:
         step("nor is a member believed that follows a revoked one")
         with contextlib.closing(misled.link(fra, status, ids)) as link:
             wait_for("the verdict", lambda: link.send(raft.status(1, sources=raft.keys(iad.name))) or
                      "a member was misled" in open(fra.log).read())
     else:
-        step("nor one that has not shown that it knows of the revocation")
+        step("nor one that does not show whom it has believed")
         fra.stop()
         c.start_node(fra)
     misled.answer(b"")
@@ -98,3 +99,49 @@ def all_is_well(found):
 for verdict in (True, False):
     with Cluster() as c:
         all_is_well(verdict)
+
+
+with Cluster() as c:
+    pager = prepared(c)
+    leader = c.leader()
+    away, sold = c.others(leader)
+    status, ids = members_of(leader)
+
+    step("a voter has applied a revocation, and is then started on a snapshot of its disk from before")
+    away.stop()
+    shutil.copytree(away.data, away.data + ".old")
+    c.start_node(away)
+    c.wait()
+    sold.stop()
+    revoke(leader, sold)
+    time.sleep(HARMLESS_S)
+    term = c.status(away).term + 100
+    leader.process.freeze()
+    away.process.kill()
+    shutil.rmtree(away.data)
+    os.rename(away.data + ".old", away.data)
+    c.start_node(away)
+
+    step("the revoked machine leads it, and keeps it from telling the other voter; that refuses its spool")
+    refusal = 'peer=%s why="it has believed a machine' % away.name
+    roll = raft.members(BEYOND, [(ids[node.name], node.name, node.address) for node in (away, sold)])
+    with contextlib.closing(posing_as(c, sold, ids).link(away, status, ids)) as link:
+        for _ in range(30):  # longer than it waits for a second member
+            link.send(raft.status(BEYOND), roll)
+            time.sleep(0.1)
+        wait_for("it to follow", lambda: link.send(raft.status(BEYOND), raft.append(term)) or c.status(away, 10).term >= term)
+        leader.process.send(signal.SIGCONT)
+        wait_for("no leader", lambda: link.send(raft.status(BEYOND)) or not c.status(away, 10).leader)
+        pager.fire(0, "forged", pager.connect(away, 20))
+        wait_for("the refusal", lambda: link.send(raft.status(BEYOND)) or says(leader, refusal), 60)
+
+    step("so it does when both are parked")
+    logged = os.path.getsize(leader.log)
+    for node in (away, leader):
+        node.process.kill()
+    for node in (away, leader):
+        flag(node, "full").touch()
+        c.start_node(node, planted(node))
+    wait_for("the refusal", lambda: says(leader, refusal, logged), 60)
+    with open(leader.data + "/spool", "rb") as spool:
+        check(b"forged is down" not in spool.read(), "it has taken the alert")

@@ -5,15 +5,17 @@ import http.client
 import socket
 import sqlite3
 import ssl
+import struct
 import threading
 import time
 
-from lib import check, pb, procs, rpc, wait_for, watchfire
+from lib import ADMIN, check, pb, procs, rpc, wait_for, watchfire
 from harness import raft
 from hostile import wire
 
 REMOVED = raft.REMOVED
 BEYOND = 1 << 60  # no log ever gets there
+HARMLESS_S = 12  # a key that was shut out can mislead a node that was away for 11 s (decision 0130)
 
 
 def change(node, method, request):
@@ -60,6 +62,33 @@ def disk_of(node):
     """The random id of its data directory."""
     with contextlib.closing(sqlite3.connect("file:%s/log.db?mode=ro" % node.data, uri=True)) as log:
         return log.execute("select value from meta where key = 'identity'").fetchone()[0][32:48]
+
+
+def forged(index, via):
+    """An entry in which root makes mallory an admin."""
+    return struct.pack("<BQQIQ", 1, index, int(time.time() * 1000), 1, via) + raft.data(
+        raft.grant_role("root", "mallory", ADMIN))
+
+
+def members_of(node):
+    """Its cluster status, and the members' ids by name."""
+    status = pb.decode(node.client.call(watchfire.CLUSTER + "GetClusterStatus", b"", 5))
+    return status, {m.str(2): m.int(1) for m in status.messages(9)}
+
+
+def revoke(by, node, seconds=20):
+    by.client.call(watchfire.ACCESS + "RevokeCertificate", pb.encode({3: 3, 4: node.name}), seconds)
+
+
+def posing_as(cluster, node, ids):
+    """Somebody with the key and the disk id of a node that does not run."""
+    return Liar(cluster, node.name, ids[node.name], node.address, cluster.pair(node), disk_of(node))
+
+
+def says(node, words, since=0):
+    """True if its log has the words behind that many bytes."""
+    with open(node.log, "rb") as log:
+        return words.encode() in log.read()[since:]
 
 
 class Liar:

@@ -96,6 +96,19 @@ def lose(nodes):
         os.mkdir(node.data, 0o700)
 
 
+def flag(node, name):
+    """While this file exists, a node that runs under planted() has that fault."""
+    return pathlib.Path(node.config + "." + name)
+
+
+def planted(node, poison="no such word"):
+    """What stands before a node's command line, so that it has the faults of planted.c."""
+    library = os.path.join(os.path.dirname(watchfire.binary("watchfired")), "tests", "system", "libplanted.so")
+    return ["prlimit", "--core=0", "env", "LD_PRELOAD=" + library, "WF_POISON=" + poison,
+            "ASAN_OPTIONS=verify_asan_link_order=0:" + os.environ.get("ASAN_OPTIONS", ""),
+            *["WF_%s=%s" % (name.upper(), flag(node, name)) for name in ("stuck", "full", "short")]]
+
+
 def refusal(call, *args, **kw):
     """The error of a call that must be refused: (code, message, reason of its ErrorDetail)."""
     try:

@@ -16,11 +16,9 @@ import threading
 import time
 
 from lib import STANDBY, VOTER, Cli, Cluster, check, pb, procs, rpc, step, wait_for, watchfire
-from liar import BEYOND, Liar, change, disk_of, give, join
+from liar import BEYOND, HARMLESS_S, Liar, change, disk_of, forged, give, join, members_of, posing_as, revoke, says
 from harness import raft
 
-NODE, ADMIN = 3, 4  # kind of actor; role
-HARMLESS_S = 12  # a key that was shut out can mislead a node that was away for 11 s (decision 0130)
 AN_HOUR_AHEAD = ["env", "LD_PRELOAD=" + glob.glob("/usr/lib/*/faketime/libfaketimeMT.so.1")[0], "FAKETIME=+3600",
                  "FAKETIME_DONT_FAKE_MONOTONIC=1", "FAKETIME_FORCE_MONOTONIC_FIX=0"]
 
@@ -72,29 +70,10 @@ def lead(node):
     wait_for(node.name + " to lead", leads, 120)
 
 
-def liar(node, ids):
-    return Liar(c, node.name, ids[node.name], node.address, c.pair(node), disk_of(node))
-
-
 def takes_spool(node, of, sources=None, disk=None):
     item = pb.encode({1: 2 * 10**10, 2: int(time.time() * 1000), 3: "fra", 4: b""})
     shown = None if sources is None else (sources, disk or stored(of, "identity")[32:48])
     return give(c, node, c.pair(of), pb.encode({1: [item]}), shown) != 503
-
-
-def forged(index, via):
-    return struct.pack("<BQQIQ", 1, index, int(time.time() * 1000), 1, via) + raft.data(
-        raft.grant_role("root", "mallory", ADMIN))
-
-
-def members_of(node):
-    """Its cluster status, and the members' ids by name."""
-    status = pb.decode(node.client.call(watchfire.CLUSTER + "GetClusterStatus", b"", 5))
-    return status, {m.str(2): m.int(1) for m in status.messages(9)}
-
-
-def revoke(by, node, seconds=20):
-    by.client.call(watchfire.ACCESS + "RevokeCertificate", pb.encode({3: NODE, 4: node.name}), seconds)
 
 
 def stored(node, key):
@@ -104,11 +83,6 @@ def stored(node, key):
             shutil.copy(path, folder)
         with contextlib.closing(sqlite3.connect(folder + "/log.db")) as log:
             return log.execute("select value from meta where key = ?", (key,)).fetchone()[0]
-
-
-def says(node, words):
-    with open(node.log, errors="replace") as log:
-        return words in log.read()
 
 
 with Cluster() as c:
@@ -136,17 +110,15 @@ with Cluster() as c:
     c.nodes.append(new)
     healthy = (leader, new)
     wait_for("a note", lambda: written(c, new, "acknowledged"))
-    thief = liar(sold, ids)
+    thief = posing_as(c, sold, ids)
 
-    step("nobody takes a spool from the node that is away: it may have been misled, and not have said so yet")
-    wait_for("the refusal", lambda: not takes_spool(leader, away))
-    wait_for("a healthy member's spool to be taken", lambda: takes_spool(leader, new, b""))
-    check(not takes_spool(leader, new, b"", b"another disk"), "and that of another machine with its name")
-
-    with contextlib.closing(liar(away, ids).link(leader, status, ids)) as link:
-        behind = raft.status(1, in_step=False)
-        wait_for("its spool to be taken with a clean list", lambda: link.send(behind) or takes_spool(leader, away, b""))
-        check(not link.send(behind) and not takes_spool(leader, away, raft.keys(sold.name)), "and with a later one")
+    step("a spool is taken by what its sender shows: the keys that it has believed, and its disk")
+    wait_for("a spool with a clean list to be taken", lambda: takes_spool(leader, away, b""))
+    check(not takes_spool(leader, away), "one that shows nothing is taken")
+    check(not takes_spool(leader, new, b"", b"a different disk"), "that of another machine with a member's name is taken")
+    for sources in raft.keys(sold.name), raft.keys("eve-1"), raft.keys(leader.name, 64, 1 << 50), b"no list":
+        check(not takes_spool(leader, away, sources), "one is taken with %r" % sources[:20])
+    check(takes_spool(leader, away, raft.keys(new.name, 64)), "a full list does not fit")
 
     step("back, it hears that machine contradict the only member that it knows: after the wait it heeds that member")
     shutil.copytree(away.data, away.data + ".old")
@@ -187,7 +159,7 @@ with Cluster() as c:
         notes.append(text)
         return says(away, "a member says that this node was misled")
     wait_for("a warning", warned, 120, 0.5)
-    wait_for("the refusal of its spool", lambda: not takes_spool(leader, away))
+    wait_for("the refusal of its spool", lambda: not takes_spool(leader, away, b""))
 
     step("the machine is stopped; the node hears it from two members, and ends for good")
     captor.done.set()
@@ -225,7 +197,7 @@ def last_word(by_proxy):
     leader.stop()
     time.sleep(HARMLESS_S)
     c.start_node(away)
-    link = liar(sold, ids).link(away, status, ids)
+    link = posing_as(c, sold, ids).link(away, status, ids)
     entries = struct.pack("<BQQQQI", raft.APPEND, term, before.commit, before.term, last, len(rows)) + b"".join(
         struct.pack("<QB", *row[:2]) + raft.data(row[2]) for row in rows)
     eve = Liar(c, "eve-1", 77, "127.0.0.1:%d" % procs.free_ports(1)[0],
@@ -233,7 +205,7 @@ def last_word(by_proxy):
     members = [(ids[node.name], node.name, node.address) for node in c.nodes]
     roll = raft.members(BEYOND, members + [(77, eve.name, eve.address)])
     if by_proxy:  # a member that is not shut out is the first to name members
-        with contextlib.closing(liar(leader, ids).link(away, status, ids)) as first, socket.create_server(("127.0.0.1", 0)) as gru:
+        with contextlib.closing(posing_as(c, leader, ids).link(away, status, ids)) as first, socket.create_server(("127.0.0.1", 0)) as gru:
             told = raft.members(BEYOND - 1, members + [(78, "gru-1", "127.0.0.1:%d" % gru.getsockname()[1])])
             wait_for("it to dial the new one", lambda: first.send(raft.status(BEYOND - 1), told) or select.select([gru], [], [], 0)[0])
 
@@ -280,18 +252,16 @@ with Cluster() as c:
         node.stop()
     status, ids = members_of(leader)
     lists = raft.keys("eve-1"), raft.keys(leader.name, 64, 1 << 50)
-    with contextlib.closing(liar(spare, ids).link(leader, status, ids)) as link:
+    with contextlib.closing(posing_as(c, spare, ids).link(leader, status, ids)) as link:
         wait_for("the verdict", lambda: link.send(raft.status(1, sources=lists[0])) or says(leader, "by=eve-1"))
 
     step("a node without a leader takes no spool from it")
     leader.process.kill()
     other.process.kill()
     wait_for("no leader", lambda: not c.status(judge, 10).leader)
-    with contextlib.closing(liar(spare, ids).link(judge, status, ids)) as link:
+    with contextlib.closing(posing_as(c, spare, ids).link(judge, status, ids)) as link:
+        check(takes_spool(judge, spare, b""), "nor one with a clean list")
         for sources in lists:
-            wait_for("its spool to be taken", lambda: link.send(raft.status(1)) or takes_spool(judge, spare, b""))
-            check(not takes_spool(judge, spare, sources), "a list that was clean excuses a later one")
-            wait_for("the refusal", lambda: link.send(raft.status(1, sources=sources)) or not takes_spool(judge, spare, b""))
             check(not takes_spool(judge, spare, sources), "it has taken the spool with that list")
 
         step("nor does it follow it, or take its word that it is a voter")
@@ -302,14 +272,14 @@ with Cluster() as c:
         check(c.status(judge, 10).term < term, "it has taken the spare's term")
 
         step("nor does it end when two such spares say that it was removed, or misled")
-        with contextlib.closing(liar(second, ids).link(judge, status, ids)) as also:
+        with contextlib.closing(posing_as(c, second, ids).link(judge, status, ids)) as also:
             for each in (link, also) * 10:
                 each.send(raft.removed(BEYOND), raft.status(1, sources=lists[0], misled=True))
                 time.sleep(0.02)
         check(not says(judge, "says that this node"), "it has believed one")
 
         step("when it is elected, and does not know yet what is committed, it does not take that list over")
-        with contextlib.closing(liar(other, ids).link(judge, status, ids)) as voter:  # votes, and acknowledges nothing
+        with contextlib.closing(posing_as(c, other, ids).link(judge, status, ids)) as voter:  # votes, and acknowledges nothing
             def pestered():
                 now = c.status(judge, 10)
                 voter.send(raft.status(1), raft.vote_result(now.term + 1, pre=True), raft.vote_result(now.term + 1))
@@ -344,7 +314,7 @@ with Cluster() as c:
         tell(link, BEYOND, [sold.name] * 2)
         twin.disk_of(away, status, ids)
         return twin.disk in stored(away, "peers")
-    with contextlib.closing(liar(sold, ids).link(away, status, ids)) as link:
+    with contextlib.closing(posing_as(c, sold, ids).link(away, status, ids)) as link:
         for twin in twins:
             wait_for("the disk to be stored", lambda: shown(link, twin))
         wait_for("a number with another name to be forgotten", lambda: tell(link, BEYOND + 1, ["gru-1", sold.name]) or
@@ -355,7 +325,7 @@ with Cluster() as c:
     check(disk_of(leader) in stored(away, "peers"), "it has forgotten a member")
 
     step("the machine cannot end that node by leaving the other voter out of the members")
-    with contextlib.closing(liar(sold, ids).link(away, status, ids)) as link:
+    with contextlib.closing(posing_as(c, sold, ids).link(away, status, ids)) as link:
         two = raft.members(BEYOND, [member for member in members if member[1] != leader.name])
         for _ in range(20):  # longer than it waits for a second member
             link.send(raft.status(BEYOND), two)
@@ -366,28 +336,11 @@ with Cluster() as c:
 
     step("the machine leads that node with nothing but heartbeats, and is found")
     time.sleep(max(0, harmless - time.monotonic()))
-    with contextlib.closing(liar(sold, ids).link(away, status, ids)) as link:
+    with contextlib.closing(posing_as(c, sold, ids).link(away, status, ids)) as link:
         wait_for("it to follow", lambda: link.send(raft.status(1), raft.append(term)) or c.status(away, 10).term >= term)
         c.start_node(leader)
         wait_for("the verdict", lambda: link.send(raft.status(1), raft.append(c.status(away, 10).term)) or
                  says(leader, "a member was misled"))
-
-with Cluster() as c:
-    step("a list that was cleared before a revocation is not trusted after it")
-    c.start()
-    c.settle()
-    leader = c.leader()
-    leader.client.call(watchfire.ACCESS + "RevokeCertificate", pb.encode({3: NODE, 4: "old-1"}), 20)  # nor after a second one
-    spare = join(c, "gru-1")
-    wait_for("it to join", lambda: says(spare, 'link to peer up" peer=' + leader.name))
-    status, ids = members_of(leader)
-    spare.stop()
-    sold = c.others(leader)[0]
-    with contextlib.closing(liar(spare, ids).link(leader, status, ids)) as link:
-        wait_for("its spool to be taken", lambda: link.send(raft.status(1, sources=raft.keys(sold.name))) or
-                 takes_spool(leader, spare, raft.keys(sold.name)))
-    revoke(leader, sold)
-    wait_for("the refusal", lambda: not takes_spool(leader, spare, raft.keys(sold.name)))
 
 with Cluster() as c:
     step("a follower whose clock is ahead gets the revocation of the leader's old certificate last, and is innocent")

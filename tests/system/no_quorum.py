@@ -9,25 +9,17 @@ import re
 import shutil
 import signal
 
-from lib import ADMIN, Cli, InitCluster, check, step, wait_for, watchfire
+from lib import ADMIN, Cli, InitCluster, check, flag, planted, step, wait_for
 from harness.pages import Pager
 
 PUBLIC = "https://page.example.org"
-PLANTED = os.path.join(os.path.dirname(watchfire.binary("watchfired")), "tests", "system", "libplanted.so")
 
 
 class Planted(InitCluster):
     poison = "hemlock"
 
     def start_node(self, node, prefix=()):
-        super().start_node(node, [
-            "prlimit", "--core=0", "env", "LD_PRELOAD=" + PLANTED, "WF_POISON=" + self.poison,
-            "ASAN_OPTIONS=verify_asan_link_order=0:" + os.environ.get("ASAN_OPTIONS", ""),
-            "WF_STUCK=%s" % flag(node, "stuck"), "WF_FULL=%s" % flag(node, "full"), "WF_SHORT=%s" % flag(node, "short")])
-
-
-def flag(node, name):
-    return pathlib.Path(node.config).with_name(name)
+        super().start_node(node, planted(node, self.poison))
 
 
 def ask(node, path, body=None):
@@ -196,21 +188,18 @@ with Planted() as c:
     for user in "cat", "dan", "eve":
         check(all(page["repeat"] for page in pager.pages(user)[1:]), "a repeat to %s has no label" % user)
 
-    step("after a revocation, members that have restarted refuse a parked node's spool: both say so, and it pages")
+    step("also after a revocation, members that have restarted take a parked node's spool")
     pager.call("AccessService/RevokeCertificate", serial="1234abcd")
     c.settle()
     check([node.stop() for node in c.nodes] == [0, 0, 0], "the exit codes")
     flag(syd, "full").touch()
     for node in c.nodes:
         c.start_node(node)
+    c.leader()
     fire(syd, 9, "dns is down")
-    check(page_to("ivy")["no_quorum"], "no mark")
-    wait_for("its log to say so", lambda: "refuses this node's spool" in syd.process.tail(10000), 60)
-    wait_for("a member's log to say so", lambda: any(
-        re.search("spool is refused until.*peer=" + syd.name, node.process.tail(10000)) for node in c.others(syd)), 60)
+    wait_for("the cluster's page", lambda: any("no_quorum" not in page for page in pager.pages("ivy")), 60)
     flag(syd, "full").unlink()
     healed()
-    check("dns is down" in [a["signal"]["summary"] for a in pager.all("AlertService/ListAlerts", "alerts")], "it is lost")
     check([node.stop() for node in c.nodes] == [0, 0, 0], "the exit codes")
 
     step("a node that has lost its state and has no quorum says that it pages nobody")

@@ -1,0 +1,27 @@
+// SPDX-License-Identifier: Apache-2.0
+// Whether a member is believed in the hand-over of a spool (decision 0142). The request and the answer each
+// show the sender's disk id, and all keys that it has believed. The receiver judges them by its own state, so
+// it needs no status of the sender, and neither needs its consensus thread. Any thread that has a reader.
+#ifndef WF_API_TRUST_H
+#define WF_API_TRUST_H
+
+#include "port/board.h"
+#include "rpc/base64.h"
+#include "state/state.h"
+
+// The header. Its value is base64 of the disk id and the packed list (replication/source_list.h).
+#define WF_TRUST_HEADER "watchfire-shown"
+
+enum { WF_TRUST_SHOWN_SIZE = (4 * (WF_UUID_SIZE + WF_SOURCE_LIST_BYTES) + 2) / 3 + 1 };
+
+// Writes this node's value of that header, and returns it. It is "" if the node cannot show itself.
+const char *wf_trust_show(struct wf_board *board, char out[WF_TRUST_SHOWN_SIZE]);
+
+// True if the consensus thread has found that member misled.
+bool wf_trust_is_misled(struct wf_board *board, const char *member);
+
+// Returns why the member that shows this is not believed, in words for the log; NULL: it is. shown may be NULL.
+const char *wf_trust_doubt(struct wf_board *board, struct wf_state_reader *reader,
+                           const char *member, const char *shown);
+
+#endif
