@@ -600,6 +600,9 @@
     X(TLS, "FAILED_PRECONDITION", \
       "certificate, key or CA are missing or do not fit", \
       "as the message says") \
+    X(TWO_STORIES, "FAILED_PRECONDITION", \
+      "the backups of two nodes do not agree on what has happened", \
+      "take out those of the node that was away when a node was removed or revoked: see \"After a node was misled\" in docs/backups.md") \
     X(UNREADABLE_LOG, "DATA_LOSS", \
       "the raft log cannot be read", \
       "replace the node") \

@@ -242,6 +242,7 @@ static int write_image(struct wf_backup *b, const char *path, struct wf_backup_l
     b->pinned = wf_clock_unix_ms();
     label->time = at.time;
     label->incarnation = at.incarnation;
+    label->last = at.last;
     label->from.index = wf_state_image_index(pin);
     wf_state_image_digest(pin, label->from.digest);
     label->to = label->from;
@@ -425,6 +426,7 @@ static int store_log(struct wf_backup *b, const struct wf_backup_run *run, struc
                                     .incarnation = run->at.incarnation,
                                     .from = run->from,
                                     .to = run->to,
+                                    .last = run->at.last,
                                     .size = run->records.len};
     int rc = open_folder(b, err);
     if (rc != WF_OK)

@@ -40,23 +40,31 @@ static void skip_to(struct wf_backup_feed *f, const struct wf_backup_place *plac
     pthread_cond_broadcast(&f->change);
 }
 
+static void note_last_event(struct wf_backup_feed *f, const struct wf_state *state)
+{
+    f->last.seq = wf_state_last_seq(state);
+    (void)wf_state_head(state, f->last.hash);
+}
+
 void wf_backup_feed_begin(struct wf_backup_feed *f, const struct wf_state *state)
 {
     struct wf_backup_place place = {.index = wf_state_applied(state)};
     wf_state_digest(state, place.digest);
     pthread_mutex_lock(&f->lock);
+    note_last_event(f, state);
     skip_to(f, &place);
     pthread_mutex_unlock(&f->lock);
 }
 
 void wf_backup_feed_add(struct wf_backup_feed *f, const struct wf_batch *batch,
-                        const uint8_t digest[WF_HASH_SIZE])
+                        const struct wf_state *state)
 {
     struct wf_backup_place place = {.index = batch->index};
-    memcpy(place.digest, digest, WF_HASH_SIZE);
+    wf_state_digest(state, place.digest);
     pthread_mutex_lock(&f->lock);
     WF_ASSERT(batch->index == f->run.to.index + 1);
-    if (wf_backup_record_write(&f->run.records, batch, digest) != WF_OK) {
+    note_last_event(f, state);
+    if (wf_backup_record_write(&f->run.records, batch, place.digest) != WF_OK) {
         skip_to(f, &place); // the backup thread takes no records, or memory is short
     } else {
         f->run.to = place;
@@ -78,6 +86,7 @@ void wf_backup_feed_look(struct wf_backup_feed *f, struct wf_state *state,
     if (f->wanted && current && wf_state_image_begin(state, &f->pin, &err) == WF_OK) {
         f->wanted = f->gap = false;
         f->pinned_at = *now;
+        f->pinned_at.last = f->last;
         pthread_cond_broadcast(&f->change);
     }
     pthread_mutex_unlock(&f->lock);
@@ -127,6 +136,7 @@ void wf_backup_feed_take(struct wf_backup_feed *f, struct wf_backup_run *out)
     pthread_mutex_lock(&f->lock);
     *out = f->run;
     out->at = f->now;
+    out->at.last = f->last;
     wf_buf_init(&f->run.records, WF_BACKUP_LOG_MAX);
     f->run.from = f->run.to;
     pthread_mutex_unlock(&f->lock);

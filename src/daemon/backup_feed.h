@@ -16,6 +16,7 @@
 struct wf_backup_moment {
     wf_unix_ms time; // by the cluster's clock
     uint64_t incarnation;
+    struct wf_backup_event last; // the feed sets it
 };
 
 // Records of consecutive entries.
@@ -30,9 +31,10 @@ struct wf_backup_feed {
     pthread_mutex_t lock; // guards the members below
     pthread_cond_t change;
     struct wf_backup_run run;
-    bool gap;    // entries were left out; only a new state closes the gap
-    bool stop;   // no thread waits any more
-    bool wanted; // a backup thread wants a pinned state
+    struct wf_backup_event last; // at run.to
+    bool gap;                    // entries were left out; only a new state closes the gap
+    bool stop;                   // no thread waits any more
+    bool wanted;                 // a backup thread wants a pinned state
     struct wf_state_image *pin, *spent;
     struct wf_backup_moment now, pinned_at;
     struct wf_backup_ages ages; // needs no lock
@@ -49,9 +51,9 @@ void wf_backup_feed_destroy(struct wf_backup_feed *f);
 
 // Begin again with this state: at the start, and after an image has replaced the state.
 void wf_backup_feed_begin(struct wf_backup_feed *f, const struct wf_state *state);
-// Add an applied batch. digest is the digest of the state after the batch.
+// Add the batch that the state has just applied.
 void wf_backup_feed_add(struct wf_backup_feed *f, const struct wf_batch *batch,
-                        const uint8_t digest[WF_HASH_SIZE]);
+                        const struct wf_state *state);
 // Call often. Pins the state if a backup thread wants it and current says that the state is the
 // cluster's newest.
 void wf_backup_feed_look(struct wf_backup_feed *f, struct wf_state *state,

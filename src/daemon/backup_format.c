@@ -72,6 +72,10 @@ void wf_backup_label_write(const struct wf_backup_label *l, struct wf_buf *out)
     put_place(out, &l->to);
     wf_buf_put_u64(out, l->size);
     wf_buf_append(out, l->hash, sizeof l->hash);
+    if (l->last.seq == 0)
+        return;
+    wf_buf_put_u64(out, l->last.seq);
+    wf_buf_append(out, l->last.hash, sizeof l->last.hash);
 }
 
 int wf_backup_label_read(const uint8_t *data, size_t len, struct wf_backup_label *l)
@@ -88,6 +92,11 @@ int wf_backup_label_read(const uint8_t *data, size_t len, struct wf_backup_label
     wf_get_copy(&r, l->to.digest, WF_HASH_SIZE);
     l->size = wf_get_u64(&r);
     wf_get_copy(&r, l->hash, WF_HASH_SIZE);
+    if (r.left > 0) {
+        l->last.seq = wf_get_u64(&r);
+        wf_get_copy(&r, l->last.hash, WF_HASH_SIZE);
+        r.failed |= l->last.seq == 0;
+    }
     bool good = !r.failed && r.left == 0 && memcmp(begin, magic, sizeof magic) == 0 &&
                 (l->kind == WF_BACKUP_STATE || l->kind == WF_BACKUP_LOG) &&
                 l->from.index <= l->to.index && l->incarnation < INT64_MAX; // a restore adds 1

@@ -45,6 +45,12 @@ struct wf_backup_place {
     uint8_t digest[WF_HASH_SIZE];
 };
 
+// The last event of the record.
+struct wf_backup_event {
+    uint64_t seq; // 0: not known
+    uint8_t hash[WF_HASH_SIZE];
+};
+
 struct wf_backup_label {
     enum wf_backup_kind kind;
     wf_unix_ms time;                 // everything applied up to then is in the backup
@@ -52,6 +58,7 @@ struct wf_backup_label {
     struct wf_backup_place from, to; // for a log: before its first record and after its last
     uint64_t size;                   // of the body
     uint8_t hash[WF_HASH_SIZE];      // SHA-256 of the body
+    struct wf_backup_event last;     // at `to`
 };
 
 // Append a label to out.

@@ -40,10 +40,11 @@ struct restore {
     bool own_fault; // this machine has failed, and not a backup
     char key[256];
     char scratch[PATH_SIZE];
-    uint64_t incarnation;       // of the state's file, or of the last log; 0: not known
-    wf_unix_ms until;           // everything applied up to then is restored; 0: not known
-    uint64_t begins;            // the incarnation of the restored cluster
-    struct wf_backup_place odd; // where a node's log led to a state that ours does not reach
+    uint64_t incarnation;          // of the state's file, or of the last log; 0: not known
+    char by[WF_NODE_NAME_MAX + 1]; // who has made that file
+    wf_unix_ms until;              // everything applied up to then is restored; 0: not known
+    uint64_t begins;               // the incarnation of the restored cluster
+    struct wf_backup_place odd;    // where a node's log led to a state that ours does not reach
     char odd_node[WF_NODE_NAME_MAX + 1]; // name of that node
     struct wf_bytes commands[WF_ENTRY_COMMANDS_MAX], results[WF_ENTRY_COMMANDS_MAX];
     uint64_t via[WF_ENTRY_COMMANDS_MAX];
@@ -81,6 +82,7 @@ static int take_state(struct restore *r, struct wf_backup_file *f, struct wf_err
         return wf_fail(err, WF_DATA_LOSS, "this is a log: name a file that ends in .state.age");
     r->until = label->time;
     r->incarnation = label->incarnation;
+    snprintf(r->by, sizeof r->by, "%s", wf_backup_file_by(f));
     int fd = open(r->scratch, O_WRONLY | O_CREAT | O_TRUNC | O_CLOEXEC, 0600);
     int rc = fd < 0 ? wf_fail_errno(err, errno, "cannot make %s", r->scratch)
                     : wf_backup_file_body(f, fd, NULL, err);
@@ -266,6 +268,7 @@ static int apply_file(struct restore *r, const struct wf_backup_name *file, stru
     if (wf_state_applied(r->state) > before) {
         r->until = rc == WF_OK ? label->time : r->until;
         r->incarnation = label->incarnation;
+        snprintf(r->by, sizeof r->by, "%s", wf_backup_file_by(f));
     }
     wf_backup_file_close(f);
     return rc;
@@ -337,6 +340,89 @@ static int check_rivals(struct restore *r, struct wf_err *err)
             rival->incarnation, rival->node, rival->incarnation, r->incarnation);
     }
     return WF_OK;
+}
+
+// --- other stories -------------------------------------------------------------------------------
+
+enum story { UNTOLD, SAME, OTHER };
+
+// Compares the state with the place in a log that begins at its index or before, and ends behind it.
+static enum story story_within(struct restore *r, struct wf_backup_file *f)
+{
+    struct wf_backup_place at = wf_backup_file_label(f)->from;
+    struct wf_backup_record record;
+    WF_SCOPED_BUF(body, WF_BACKUP_LOG_MAX);
+    if (wf_backup_file_body(f, -1, &body, &(struct wf_err){0}) != WF_OK)
+        return UNTOLD;
+    struct wf_reader records = wf_reader_of(body.data, body.len);
+    while (at.index < wf_state_applied(r->state)) {
+        if (records.left == 0 ||
+            wf_backup_record_read(&records, r->commands, r->via, &record) != WF_OK)
+            return UNTOLD;
+        at.index = record.batch.index;
+        memcpy(at.digest, record.digest, sizeof at.digest);
+    }
+    return is_at(r, &at) ? SAME : OTHER;
+}
+
+// Returns whether the file lies on the way to the restored state, or passes through it.
+static enum story story_of(struct restore *r, const struct wf_backup_name *file)
+{
+    uint64_t applied = wf_state_applied(r->state);
+    struct wf_backup_file *f;
+    if (file->incarnation != r->incarnation || file->from > applied ||
+        open_named(r, file, &f, &(struct wf_err){0}) != WF_OK)
+        return UNTOLD;
+    const struct wf_backup_event *last = &wf_backup_file_label(f)->last;
+    enum story story = file->to > applied                                    ? story_within(r, f)
+                       : wf_state_has_event(r->state, last->seq, last->hash) ? SAME
+                                                                             : OTHER;
+    wf_backup_file_close(f);
+    return story;
+}
+
+// Refuse if a node's newest file tells another story than the restored state. A misled node signs
+// what the thief has told it, and he chooses the index. Only a person knows which node was away
+// (decision 0143).
+static int check_stories(struct restore *r, const struct wf_backup_shelf *shelf, struct wf_err *err)
+{
+    const char *agree[2 * WF_MEMBERS_MAX]; // of further nodes all files are read
+    size_t n = 0;
+    for (size_t i = shelf->n; i-- > 0;) {
+        const struct wf_backup_name *file = &shelf->files[i];
+        size_t k = 0;
+        while (k < n && strcmp(agree[k], file->node) != 0)
+            k++;
+        enum story story = k < n ? UNTOLD : story_of(r, file);
+        if (story == SAME && n < sizeof agree / sizeof *agree)
+            agree[n++] = file->node;
+        if (story == OTHER)
+            return wf_fail_reason(
+                err, WF_FAILED_PRECONDITION, WF_WHY_TWO_STORIES,
+                "the backups of %s in %s tell another story than the newest ones, of %s. One of "
+                "the "
+                "two was misled while it was away, or its state was damaged. On all machines, move "
+                "that node's files (*.NAME.*.age) out of each folder. \"After a node was misled\" "
+                "in "
+                "docs/backups.md helps to choose",
+                file->node, r->folder, r->by);
+    }
+    return WF_OK;
+}
+
+// The folder may be a copy from a node that was misled. This machine's own backups are a witness.
+static int check_own_stories(struct restore *r, struct wf_err *err)
+{
+    const char *copy = r->folder;
+    struct wf_backup_shelf own = {.n = 0};
+    int rc = WF_OK;
+    r->folder = r->config->backup ? r->config->backup->folder : NULL;
+    if (r->folder && strcmp(r->folder, copy) != 0 &&
+        wf_backup_shelf_read(&own, r->folder, &(struct wf_err){0}) == WF_OK)
+        rc = check_stories(r, &own, err);
+    wf_backup_shelf_free(&own);
+    r->folder = copy;
+    return rc;
 }
 
 // --- what there is -------------------------------------------------------------------------------
@@ -462,9 +548,14 @@ static int take(struct restore *r, const char *from, struct wf_err *err)
         again = rc != WF_OK && may_ask_again(err);
         rc = again ? WF_OK : rc;
     }
-    if (rc == WF_OK && source == FOLDER)
-        rc = follow_log(r, err);
-    return rc == WF_OK && source == FOLDER ? check_rivals(r, err) : rc;
+    if (rc != WF_OK || source != FOLDER)
+        return rc;
+    rc = follow_log(r, err);
+    if (rc == WF_OK)
+        rc = check_rivals(r, err);
+    if (rc == WF_OK)
+        rc = check_stories(r, &r->shelf, err);
+    return rc == WF_OK ? check_own_stories(r, err) : rc;
 }
 
 // --- a founder -----------------------------------------------------------------------------------

@@ -27,11 +27,8 @@ static int apply(void *ctx, const struct wf_batch *b, struct wf_bytes *results, 
     if (rc == WF_INTERNAL && !*err->reason) // a statement has failed, and not for the disk
         wf_crashes_count();
     wf_crashes_applying(0);
-    if (rc == WF_OK && f->feed) {
-        uint8_t after[WF_HASH_SIZE];
-        wf_state_digest(f->state, after);
-        wf_backup_feed_add(f->feed, b, after);
-    }
+    if (rc == WF_OK && f->feed)
+        wf_backup_feed_add(f->feed, b, f->state);
     wf_metric_observe(f->metric.apply_seconds, (double)(wf_clock_mono_ns() - start) / 1e9);
     wf_metric_observe(f->metric.batch_commands, b->n);
     return rc;

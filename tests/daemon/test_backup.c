@@ -75,11 +75,9 @@ static void apply(struct world *w)
 {
     uint64_t index = wf_state_applied(w->state) + 1;
     const struct wf_state_batch batch = {.index = index, .term = 1};
-    uint8_t digest[WF_HASH_SIZE];
     assert_int_equal(wf_state_apply(w->state, &batch, NULL, NULL), WF_OK);
-    wf_state_digest(w->state, digest);
     wf_backup_feed_add(wf_backup_feed_of(w->backup), &(struct wf_batch){.index = index, .term = 1},
-                       digest);
+                       w->state);
 }
 
 // Look as the consensus thread does, until that is so.

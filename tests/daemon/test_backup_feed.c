@@ -6,11 +6,9 @@
 
 #include "check.h"
 
-static void add(struct wf_backup_feed *f, uint64_t index)
+static void add(struct wf_backup_feed *f, struct wf_state *s, uint64_t index)
 {
-    uint8_t digest[WF_HASH_SIZE];
-    memset(digest, (int)index, sizeof digest);
-    wf_backup_feed_add(f, &(struct wf_batch){.index = index, .term = 1}, digest);
+    wf_backup_feed_add(f, &(struct wf_batch){.index = index, .term = 1}, s);
 }
 
 // A state in memory: index 0.
@@ -29,17 +27,19 @@ static void runs_follow_each_other(void **state)
     struct wf_state *s;
     (void)state;
     open_feed(&f, &s);
-    add(&f, 1);
-    add(&f, 2);
+    add(&f, s, 1);
+    add(&f, s, 2);
     wf_backup_feed_take(&f, &run);
     assert_true(run.from.index == 0 && run.to.index == 2 && run.records.len > 0);
     wf_buf_free(&run.records);
     wf_backup_feed_take(&f, &run);
     assert_true(run.from.index == 2 && run.to.index == 2 && run.records.len == 0);
-    add(&f, 3);
+    add(&f, s, 3);
     wf_backup_feed_take(&f, &run);
     assert_true(run.from.index == 2 && run.to.index == 3);
-    assert_int_equal(run.from.digest[0], 2);
+    uint8_t digest[WF_HASH_SIZE];
+    wf_state_digest(s, digest);
+    assert_memory_equal(run.from.digest, digest, sizeof digest);
     wf_buf_free(&run.records);
     assert_false(f.gap);
     wf_backup_feed_destroy(&f);
@@ -56,11 +56,11 @@ static void a_gap_is_closed_by_a_state(void **state)
     struct wf_backup_moment at;
     (void)state;
     open_feed(&f, &s);
-    add(&f, 1);
+    add(&f, s, 1);
     wf_backup_feed_begin(&f, s);
     assert_true(f.gap);
     assert_true(wf_backup_feed_wait(&f, 3600 * 1000, SIZE_MAX, true)); // it is not waited for
-    add(&f, 1);
+    add(&f, s, 1);
     wf_backup_feed_take(&f, &run);
     assert_true(run.from.index == 0 && run.to.index == 1);
     struct wf_reader records = wf_reader_of(run.records.data, run.records.len);
@@ -71,15 +71,15 @@ static void a_gap_is_closed_by_a_state(void **state)
     assert_int_equal(records.left, 0); // what was before is not with it
     wf_buf_free(&run.records);
     f.wanted = true;
-    wf_backup_feed_look(&f, s, &(struct wf_backup_moment){6, 1}, false);
+    wf_backup_feed_look(&f, s, &(struct wf_backup_moment){.time = 6, .incarnation = 1}, false);
     assert_null(f.pin); // who is behind makes none
-    wf_backup_feed_look(&f, s, &(struct wf_backup_moment){7, 2}, true);
+    wf_backup_feed_look(&f, s, &(struct wf_backup_moment){.time = 7, .incarnation = 2}, true);
     assert_false(f.gap);
     struct wf_state_image *pin = wf_backup_feed_pin(&f, &at);
     assert_non_null(pin);
     assert_true(at.time == 7 && at.incarnation == 2);
     wf_backup_feed_unpin(&f, pin);
-    wf_backup_feed_look(&f, s, &(struct wf_backup_moment){7, 2}, true);
+    wf_backup_feed_look(&f, s, &(struct wf_backup_moment){.time = 7, .incarnation = 2}, true);
     assert_null(f.pin); // it was not asked for
     wf_backup_feed_destroy(&f);
     wf_state_close(s);

@@ -72,6 +72,12 @@ static void labels_come_back(void **state)
     assert_string_equal(name, "20261217T130510Z.fra-1.4.5-9.log.age");
     for (size_t n = 0; n < b.len; n++)
         assert_int_equal(wf_backup_label_read(b.data, n, &is), WF_DATA_LOSS);
+    l.last = (struct wf_backup_event){6, {7}};
+    wf_buf_reset(&b);
+    wf_backup_label_write(&l, &b);
+    assert_int_equal(wf_backup_label_read(b.data, b.len - 1, &is), WF_DATA_LOSS);
+    assert_int_equal(wf_backup_label_read(b.data, b.len, &is), WF_OK);
+    assert_true(is.last.seq == 6 && is.last.hash[0] == 7);
     b.data[0] ^= 1; // a node signs other words, too
     assert_int_equal(wf_backup_label_read(b.data, b.len, &is), WF_DATA_LOSS);
     wf_buf_free(&b);

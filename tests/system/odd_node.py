@@ -1,7 +1,8 @@
 #!/usr/bin/python3
 # SPDX-License-Identifier: Apache-2.0
-"""A node whose state differs stores its log until that is noticed: a restore goes on with the others' logs, and stops
-where there are none. Founders that were restored as different incarnations say so."""
+"""A node whose state differs stores its log until that is noticed: a restore stops there, and asks if the others'
+logs go on. Founders that were restored as different incarnations say so."""
+import glob
 import os
 import re
 import shutil
@@ -69,13 +70,17 @@ with Cluster() as c:
     check(index == first and "another state there than it does here" in text, text)
     check("what is between is missing or damaged" in text, text)
 
-    step("with the others' logs nothing is lost")
+    step("beside the others' logs, a restore asks whose story counts; without its files nothing is lost")
     together = os.path.join(c.home, "together")
     os.mkdir(together)
     for node in c.nodes:
         for name in os.listdir(folders[node]):
             if node is not odd or name.endswith(".log.age"):
                 shutil.copy(os.path.join(folders[node], name), together)
+    code, text = restore(late, secret, together)
+    check(code != 0 and "the backups of %s in %s tell another story" % (odd.name, together) in " ".join(text.split()), text)
+    for path in glob.glob(together + "/*.%s.*.age" % odd.name) + glob.glob(folders[odd] + "/*"):
+        os.remove(path)
     text, index = restored(odd, together)
     check(index >= last, text)
     for node in c.nodes:

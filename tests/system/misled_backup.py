@@ -1,0 +1,70 @@
+#!/usr/bin/python3
+# SPDX-License-Identifier: Apache-2.0
+"""A node that was misled backs up what the thief has told it. A restore does not take that without asking."""
+import contextlib
+import glob
+import os
+import shutil
+
+from lib import Cluster, check, covered, lose, make_keys, restore, step, wait_for, watchfire
+from liar import forged, members_of, posing_as, revoke
+from harness import raft
+
+
+def refused(node, folder):
+    code, text = restore(node, secret, folder)
+    check(code != 0 and "tell another story" in " ".join(text.split()), "%d %s" % (code, text))
+    return text
+
+
+with Cluster() as c:
+    public, secret = make_keys(os.path.join(c.home, "keys"))
+    folders = {node: os.path.join(c.home, "folder-" + node.name) for node in c.nodes}
+    for node in c.nodes:
+        with open(node.config, "a") as out:
+            out.write("backup: {key: %s, folder: %s}\n" % (public, folders[node]))
+    c.start()
+    leader = c.leader()
+    away, sold = c.others(leader)
+    status, ids = members_of(leader)
+    c.settle()
+    wait_for("the first states", lambda: all(os.path.isdir(f) and covered(f)[1] for f in folders.values()), 60)
+
+    step("a node is revoked while another is away, and gives that one more entries than the cluster has")
+    before = c.status(away)
+    away.stop()
+    revoke(leader, sold)
+    last = c.status(leader).applied
+    sold.stop()
+    leader.stop()
+    check(covered(folders[leader])[0] >= last, "the leader has not stored its log")
+    c.start_node(away)
+    with contextlib.closing(posing_as(c, sold, ids).link(away, status, ids)) as link:
+        term = before.term + 100
+        entries = [raft.entry(term, index - 1, term if index > before.commit + 1 else before.term, forged(index, ids[leader.name]))
+                   for index in range(before.commit + 1, last + 10)]
+        wait_for("it to take them", lambda: link.send(raft.status(1), *entries) or c.status(away, 10).applied > last + 8)
+    away.stop()
+    check(covered(folders[away])[0] > last + 8, "the misled node has not stored its log")
+    lose(c.nodes)
+
+    step("its folder is the newest, but another machine's own backups speak against it")
+    print(refused(leader, folders[away]))
+
+    step("so they do in one folder, on any machine")
+    together = os.path.join(c.home, "together")
+    for node in (leader, away):
+        shutil.copytree(folders[node], together, dirs_exist_ok=True)
+    refused(sold, together)
+
+    step("without its files the true state comes back")
+    for path in glob.glob(c.home + "/*/*.%s.*.age" % away.name):
+        os.remove(path)
+    c.nodes.remove(sold)
+    for node in c.nodes:
+        code, text = restore(node, secret, together, "--without", sold.name)
+        check(code == 0, text)
+        c.start_node(node)
+    c.wait()
+    check(b"mallory" not in away.client.call(watchfire.USERS + "ListUsers", b"", 20), "it knows mallory")
+print("ok")
