@@ -236,9 +236,9 @@ void wf_tokens_set_back(struct wf_op *op, int64_t by)
               " ON CONFLICT DO UPDATE SET n = n + ?2",
               "iii", (int64_t)WF_MARK_CUT, by, op->time);
     wf_db_run(db,
-              "UPDATE tokens SET expires_at = expires_at - ?, created_at = created_at - ?"
-              " WHERE created_at > ?",
-              "iii", by, by, op->time);
+              "UPDATE tokens SET expires_at = expires_at - ?1, created_at = created_at - ?1,"
+              " opened_ends = iif(opened_ends, opened_ends - ?1, 0) WHERE created_at > ?2",
+              "ii", by, op->time);
     wf_db_run(db, "UPDATE tokens SET last_used_at = ? WHERE last_used_at > ?", "ii", op->time,
               op->time);
 }
@@ -251,7 +251,8 @@ void wf_tokens_after_step(struct wf_state *s, int64_t step)
                    (int64_t)WF_MARK_CUT, most))
         return;
     wf_db_run(&s->db,
-              "UPDATE tokens SET expires_at = expires_at + m.n, created_at = created_at + m.n"
+              "UPDATE tokens SET expires_at = expires_at + m.n, created_at = created_at + m.n,"
+              " opened_ends = iif(opened_ends, opened_ends + m.n, 0)"
               " FROM marks m WHERE m.kind = ? AND m.n <= ? AND id = CAST(m.name AS INTEGER)",
               "ii", (int64_t)WF_MARK_CUT, most);
     wf_db_run(&s->db, "DELETE FROM marks WHERE kind = ? AND n <= ?", "ii", (int64_t)WF_MARK_CUT,

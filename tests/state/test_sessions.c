@@ -108,6 +108,22 @@ static void a_link_works_once_and_not_for_long(void **state)
     world_close(&w);
 }
 
+static void a_link_from_a_time_that_was_ahead_opens_no_longer_session(void **state)
+{
+    struct world w;
+
+    (void)state;
+    world_open(&w);
+    world_pass(&w, DAY);
+    assert_int_equal(make(&w, "sam", 1, (struct wish){.link = true}), WF_OK);
+    world_pass(&w, -DAY);
+    assert_int_equal(open_link(&w, 1, 11), WF_OK);
+    assert_true(good(&w, 11));
+    world_pass(&w, WF_SESSION_SECONDS_DEFAULT + 1);
+    assert_false(good(&w, 11));
+    world_close(&w);
+}
+
 static void a_session_is_never_more_than_what_made_it(void **state)
 {
     struct world w;
@@ -312,6 +328,7 @@ int main(void)
 {
     const struct CMUnitTest tests[] = {
         cmocka_unit_test(a_link_works_once_and_not_for_long),
+        cmocka_unit_test(a_link_from_a_time_that_was_ahead_opens_no_longer_session),
         cmocka_unit_test(a_session_is_never_more_than_what_made_it),
         cmocka_unit_test(a_session_has_the_scopes_of_its_token),
         cmocka_unit_test(sessions_end_with_their_certificate_or_maker),
