@@ -18,6 +18,7 @@ enum { WF_DAY_MS = 86400000 };
 struct wf_history {
     const char *dir; // NULL: nothing is kept
     wf_unix_ms time; // the cluster's
+    bool behind;     // the node may have missed a removal, and so takes no tallies
     struct wf_db db;
     bool failed;     // and is left alone until the next summary
     bool complained; // and has not worked since

@@ -527,6 +527,7 @@ void wf_lookout_beat(struct wf_lookout *l, int64_t now)
         l->merged_at = now + WF_MERGE_WAIT_MS;
     l->led_at = l->view.leader[0] ? now : l->led_at;
     l->history.time = wf_board_time(l->o.port->board);
+    l->history.behind = !l->view.ready;
     if (reads) {
         l->read_at = now + READ_MS;
         read_state(l);

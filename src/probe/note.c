@@ -75,7 +75,7 @@ bool wf_note_hear(struct wf_poll *p, struct wf_history *h, struct wf_arena *a,
                                         note->number};
         wf_poll_hear(p, r->member, b->revision, &heard);
     }
-    for (size_t i = 0; i < note->n_tallies; i++)
+    for (size_t i = 0; i < note->n_tallies && !h->behind; i++)
         if (is_wanted(p, note->tallies[i], h->time / WF_DAY_MS) &&
             !wf_history_merge(h, r->name, r->region, note->tallies[i]))
             return false;

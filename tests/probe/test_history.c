@@ -139,6 +139,19 @@ static void a_damaged_file_is_begun_anew(void **state)
     assert_int_equal(days().days[0]->checks, 1);
 }
 
+static void a_node_that_is_behind_takes_tallies_only_later(void **state)
+{
+    (void)state;
+    wf_history_count(&fra, "fra", MADE, true, 1000);
+    wf_history_count(&syd, "syd", MADE, true, 1000);
+    fra.behind = true;
+    syd_tells(true);
+    assert_int_equal(days().n_days, 2);
+    fra.behind = false;
+    syd_tells(true);
+    assert_int_equal(days().n_days, 3);
+}
+
 int main(void)
 {
     const struct CMUnitTest tests[] = {
@@ -146,6 +159,8 @@ int main(void)
         cmocka_unit_test_setup_teardown(lost_and_repeated_summaries_leave_the_count_right, set_up,
                                         tear_down),
         cmocka_unit_test_setup_teardown(a_revocation_drops_what_a_thief_has_counted, set_up,
+                                        tear_down),
+        cmocka_unit_test_setup_teardown(a_node_that_is_behind_takes_tallies_only_later, set_up,
                                         tear_down),
         cmocka_unit_test_setup_teardown(a_damaged_file_is_begun_anew, set_up, tear_down),
     };
