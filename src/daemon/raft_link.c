@@ -218,6 +218,7 @@ void wf_raft_dialer_set_tls(struct wf_raft_dialer *d, struct wf_tls *tls)
     d->tls = wf_tls_ref(tls);
     wf_tls_unref(old);
     *d->refused_by = '\0';
+    wf_raft_dialer_review(d);
 }
 
 const char *wf_raft_dialer_refused_by(const struct wf_raft_dialer *d)
@@ -225,18 +226,31 @@ const char *wf_raft_dialer_refused_by(const struct wf_raft_dialer *d)
     return wf_clock_mono_ns() - d->refused_at < REFUSAL_NS ? d->refused_by : "";
 }
 
+// A peer that is behind would go on believing our old certificate, and the others would take it for misled
+// (decision 0130). Without a good certificate the links stay: the peers must yet hear what is committed.
+static bool is_outdated(const struct raft_link *l)
+{
+    return wf_conn_shows_revoked(l->conn) && !wf_tls_is_revoked(l->dialer->tls);
+}
+
 void wf_raft_dialer_review(struct wf_raft_dialer *d)
 {
     struct wf_err err;
-    wf_fail(&err, WF_PERMISSION_DENIED, "the peer's certificate was revoked");
     struct raft_link *l;
     LIST_FOREACH(l, &d->all, others)
     {
-        if (l->closed || !l->conn || !wf_conn_review(l->conn))
+        if (l->closed || !l->conn)
             continue;
-        wf_log(WF_LOG_WARN,
-               "link closed: the peer's certificate was revoked, or refuse_nodes names it",
-               "address", wf_conn_address(l->conn), NULL);
+        if (wf_conn_review(l->conn)) {
+            wf_fail(&err, WF_PERMISSION_DENIED, "the peer's certificate was revoked");
+            wf_log(WF_LOG_WARN,
+                   "link closed: the peer's certificate was revoked, or refuse_nodes names it",
+                   "address", wf_conn_address(l->conn), NULL);
+        } else if (is_outdated(l)) {
+            wf_fail(&err, WF_UNAVAILABLE, "it began with this node's old certificate");
+        } else {
+            continue;
+        }
         wf_conn_close(l->conn, false);
         l->closed = true; // data that was not read yet is dropped
         if (l->link.events)
@@ -272,7 +286,7 @@ struct wf_link *wf_raft_link_adopt(struct wf_raft_dialer *d, struct wf_conn_parc
     }
     l->conn = conn;
     wf_conn_set_user(conn, l);
-    if (wf_conn_review(conn)) { // revoked since the handshake on the other thread
+    if (wf_conn_review(conn) || is_outdated(l)) { // revoked since the handshake on the other thread
         wf_conn_close(conn, false);
         l->closed = true;
         return NULL;

@@ -122,3 +122,18 @@ void wf_chain_guard(SSL_CTX *ctx)
     SSL_CTX_set_msg_callback(ctx, on_message);
     SSL_CTX_set_msg_callback_arg(ctx, NULL);
 }
+
+static bool is_address(const char *host)
+{
+    ASN1_OCTET_STRING *ip = a2i_IPADDRESS(host);
+    ASN1_OCTET_STRING_free(ip);
+    return ip != NULL;
+}
+
+bool wf_chain_expect_host(SSL *ssl, const char *host, bool must_match)
+{
+    if (is_address(host))
+        return !must_match || X509_VERIFY_PARAM_set1_ip_asc(SSL_get0_param(ssl), host) == 1;
+    return SSL_set_tlsext_host_name(ssl, host) == 1 &&
+           (!must_match || SSL_set1_host(ssl, host) == 1);
+}

@@ -29,4 +29,8 @@ bool wf_chain_screen(const SSL *ssl, const void *message, size_t len);
 // messages without end. A connection with a message callback of its own must do both itself.
 void wf_chain_guard(SSL_CTX *ctx);
 
+// Sends the host's name to the server. must_match: its certificate must also carry the name or address,
+// because nothing else identifies the server.
+bool wf_chain_expect_host(SSL *ssl, const char *host, bool must_match);
+
 #endif

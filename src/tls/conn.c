@@ -277,6 +277,11 @@ bool wf_conn_review(struct wf_conn *c)
     return c->session && wf_session_review(c->session);
 }
 
+bool wf_conn_shows_revoked(const struct wf_conn *c)
+{
+    return c->session && wf_session_shows_revoked(c->session);
+}
+
 void wf_conn_is_member(const struct wf_conn *c)
 {
     struct sockaddr_storage from = {0};

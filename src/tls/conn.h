@@ -101,6 +101,8 @@ int64_t wf_conn_peer_left_ms(const struct wf_conn *conn);
 // Checks again whether the peer's certificate was revoked. If so, returns true, and wf_conn_peer()
 // is WF_ID_REVOKED from then on. The connection must be open or closing.
 bool wf_conn_review(struct wf_conn *conn);
+// See wf_session_shows_revoked().
+bool wf_conn_shows_revoked(const struct wf_conn *conn);
 // Returns what the peer's address uses of the resources that all connections of the listener share;
 // NULL if the connection has no listener. Valid until closed has returned.
 struct wf_holdings *wf_conn_holdings(struct wf_conn *conn);

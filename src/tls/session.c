@@ -232,23 +232,6 @@ struct wf_session *wf_session_datagram_server(struct wf_tls *t, const struct wf_
     return as_server(new_session(t, true, true), alpns, n);
 }
 
-static bool is_address(const char *host)
-{
-    ASN1_OCTET_STRING *ip = a2i_IPADDRESS(host);
-    ASN1_OCTET_STRING_free(ip);
-    return ip != NULL;
-}
-
-// Sends the host's name to the server. must_match: the certificate must also carry the name or
-// address, because nothing else identifies the server.
-static bool set_host(struct wf_session *s, const char *host, bool must_match)
-{
-    if (is_address(host))
-        return !must_match || X509_VERIFY_PARAM_set1_ip_asc(SSL_get0_param(s->ssl), host) == 1;
-    return SSL_set_tlsext_host_name(s->ssl, host) == 1 &&
-           (!must_match || SSL_set1_host(s->ssl, host) == 1);
-}
-
 static struct wf_session *as_client(struct wf_session *s, const char *alpn, const char *host,
                                     const struct wf_identity *expect)
 {
@@ -263,7 +246,7 @@ static struct wf_session *as_client(struct wf_session *s, const char *alpn, cons
     wire[0] = (unsigned char)n;
     memcpy(wire + 1, alpn, n);
     if (SSL_set_alpn_protos(s->ssl, wire, (unsigned)n + 1) != 0 ||
-        (host && !set_host(s, host, !expect && !s->expect_node))) {
+        (host && !wf_chain_expect_host(s->ssl, host, !expect && !s->expect_node))) {
         wf_session_free(s);
         return NULL;
     }
@@ -472,6 +455,11 @@ bool wf_session_review(struct wf_session *s)
          wf_revoked_misses(wf_tls_revoked(s->tls), leaf, is_node_link(s)) || has_ended(s)))
         s->peer.kind = WF_ID_REVOKED;
     return s->peer.kind == WF_ID_REVOKED;
+}
+
+bool wf_session_shows_revoked(const struct wf_session *s)
+{
+    return wf_tls_is_revoked(s->tls);
 }
 
 // Returns true if the list of protocols (a length byte before each name) has that name.
