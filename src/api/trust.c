@@ -45,7 +45,7 @@ static wf_unix_ms shut_out_at(void *reader, const struct wf_node_key *key)
 
 static bool was_member(void *reader, const char *name)
 {
-    return wf_state_read_had_member(reader, name);
+    return wf_state_knows_member(reader, name);
 }
 
 const char *wf_trust_doubt(struct wf_board *board, struct wf_state_reader *reader,

@@ -201,11 +201,17 @@ static bool was_member(void *ctx, const char *name)
     return wf_state_had_member(((struct wf_access_watch *)ctx)->state, name);
 }
 
-static bool revokes_us(void *ctx, struct wf_bytes command, wf_unix_ms time)
+static bool revokes(void *ctx, struct wf_bytes command, struct wf_node_key *out)
 {
-    struct wf_access_watch *w = ctx;
-    const struct wf_identity *us = wf_tls_identity(w->dialer->tls);
-    return wf_state_revokes(w->state, command, us->begins <= time ? us->name : "", us->serial);
+    return wf_state_revokes(((struct wf_access_watch *)ctx)->state, command, out->name,
+                            out->serial);
+}
+
+static void own_key(void *ctx, struct wf_node_key *out)
+{
+    const struct wf_identity *us = wf_tls_identity(((struct wf_access_watch *)ctx)->dialer->tls);
+    strcpy(out->serial, us->serial);
+    out->issued = us->begins;
 }
 
 void wf_access_watch_init(struct wf_access_watch *w, struct wf_state *state,
@@ -214,7 +220,7 @@ void wf_access_watch_init(struct wf_access_watch *w, struct wf_state *state,
 {
     *w = (struct wf_access_watch){
         .revocations = {w, own_index, own_list, believe, believe_own, shut_out_at, was_member,
-                        revokes_us},
+                        revokes, own_key},
         .state = state,
         .revoked = revoked,
         .dialer = dialer,

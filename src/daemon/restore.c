@@ -618,6 +618,18 @@ static int ask_others(struct restore *r, struct wf_err *err)
     return rc;
 }
 
+// The founders elect before any entry can say that they are members again. Each would take the others for
+// misled by one that was removed (decision 0130).
+static void revive_founders(struct restore *r)
+{
+    const struct wf_config_bootstrap *b = r->config->bootstrap;
+    for (unsigned i = 0; i < b->members_count; i++)
+        if (wf_state_revive(r->state, b->members[i].name))
+            printf("%s was removed before the backup, and is a member again. So is whoever\n"
+                   "has an old certificate of it, unless that was revoked.\n",
+                   b->members[i].name);
+}
+
 // Create the new cluster with a new incarnation. The incarnation separates its nodes from those of
 // the old cluster, and the record shows that the cluster was restored. All founders have the same
 // files, so they find the same incarnation. The log is created last and in one step. Until then the
@@ -636,6 +648,8 @@ static int found(struct restore *r, const char *without, bool configured, struct
         rc = wf_begin_check_founders(r->config, r->tls, info.digest, r->begins, err);
     if (rc == WF_OK)
         rc = ask_others(r, err);
+    if (rc == WF_OK)
+        revive_founders(r);
     if (rc == WF_OK)
         rc = wf_state_lose_time(r->state, r->begins, err);
     if (rc == WF_OK)

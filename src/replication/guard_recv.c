@@ -389,26 +389,6 @@ static void forget_deposed(struct wf_guard *g, uint64_t term_before, const struc
         wf_raft_forget_leader(&g->raft);
 }
 
-static uint64_t term_of(const struct wf_msg *msg)
-{
-    switch (msg->kind) {
-    case WF_MSG_VOTE:
-        return msg->vote.term;
-    case WF_MSG_VOTE_RESULT:
-        return msg->vote_result.term;
-    case WF_MSG_APPEND:
-        return msg->append.term;
-    case WF_MSG_APPEND_RESULT:
-        return msg->append_result.term;
-    case WF_MSG_INSTALL:
-        return msg->install.term;
-    case WF_MSG_TIMEOUT_NOW:
-        return msg->timeout_now.term;
-    default:
-        WF_UNREACHABLE();
-    }
-}
-
 // Returns true if the terms of the entries never go back and none is 0. libraft ends the process over
 // others.
 static bool has_sane_entries(const struct wf_msg_append *a)
@@ -426,7 +406,7 @@ static bool has_sane_entries(const struct wf_msg_append *a)
 static bool is_usurped(const struct wf_guard *g, const struct wf_msg *msg)
 {
     return (msg->kind == WF_MSG_APPEND || msg->kind == WF_MSG_INSTALL) &&
-           wf_raft_state(&g->raft) == RAFT_LEADER && term_of(msg) == wf_raft_term(&g->raft);
+           wf_raft_state(&g->raft) == RAFT_LEADER && wf_msg_term(msg) == wf_raft_term(&g->raft);
 }
 
 // Returns false if a term in the message is too high. A node stores a higher term, tells it to all
@@ -435,7 +415,7 @@ static bool is_usurped(const struct wf_guard *g, const struct wf_msg *msg)
 // would let a member push nodes out of each other's reach.
 static bool has_sane_terms(const struct wf_guard *g, const struct wf_msg *msg)
 {
-    uint64_t term = term_of(msg);
+    uint64_t term = wf_msg_term(msg);
 
     if (msg->kind == WF_MSG_INSTALL && msg->install.manifest.term > term)
         return false;

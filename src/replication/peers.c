@@ -543,6 +543,8 @@ void peers_turn(struct wf_node *n)
 {
     bool all = step_moved(n);
 
+    if (all)
+        sources_review(n);
     for (unsigned i = 0; i < n->peers->n; i++) {
         struct peer *p = &n->peers->all[i];
 

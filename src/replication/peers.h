@@ -1,6 +1,6 @@
 // SPDX-License-Identifier: Apache-2.0
 // The other nodes: which ones this node talks to, what it knows of each, and whose word counts.
-// Files: peers.c, roll.c, in_step.c, sources.c, recovered.c, meeting.c.
+// Files: peers.c, roll.c, in_step.c, sources.c, revoking.c, recovered.c, meeting.c.
 #ifndef WF_REPLICATION_PEERS_H
 #define WF_REPLICATION_PEERS_H
 
@@ -29,12 +29,13 @@ struct peer_step {
 // See sources.c.
 struct peer_sources {
     struct wf_source_list list;
-    uint64_t version;    // of that list
-    uint64_t echo;       // the version of our list that the peer has
-    bool known;          // it is the list that the peer's last status names
-    bool inherited;      // our list has all of it
-    bool misled;         // it has a key that was shut out before, or may have forgotten one
-    bool proven;         // it has
+    struct wf_node_key key; // that its last status came with
+    uint64_t version;       // of that list
+    uint64_t echo;          // the version of our list that the peer has
+    bool known;             // it is the list that the peer's last status names
+    bool inherited;         // our list has all of it
+    bool misled;            // it has a key that was shut out before, or may have forgotten one
+    bool proven;            // it has
     bool unclear;        // it has a key that we cannot clear: a forgotten one, or one of no member
     bool odd;            // and that is not because we are behind
     uint64_t told_ms;    // when its last status came
@@ -47,7 +48,20 @@ struct sources {
     struct wf_buf packed;
     uint64_t version;
     struct wf_source_list tellers; // who has told us a roll since we had our own, and their lists
-    struct wf_seldom accused, unelectable, unvouched;
+    struct wf_seldom accused, unvouched;
+};
+
+enum { REVOKING_MAX = 2 * WF_MEMBERS_MAX }; // beyond that the oldest is forgotten
+
+// See revoking.c.
+struct revoking {
+    uint64_t index, term; // of the last entry that was read
+    unsigned n;
+    struct revocation {
+        uint64_t index, term;
+        struct wf_node_key of; // a serial, or all keys of a name that were issued until then
+    } all[REVOKING_MAX];
+    struct wf_seldom warned;
 };
 
 // A node that this node has heard of.
@@ -129,6 +143,7 @@ struct peers {
 
     uint64_t step_needed; // in_step.c: what members were last told to show
     struct sources sources;
+    struct revoking revoking;
 
     // recovered.c
     // HELLO of a node that seems to have recovered quorum without us; node_id 0: none.
@@ -212,6 +227,12 @@ void sources_told_roll(struct wf_node *n, const struct peer *by);
 wf_unix_ms sources_issued(const struct wf_node *n, const char *name);
 // Returns false if m must be dropped. If not, and m may change our log or state, stores whose it is.
 bool sources_heed(struct wf_node *n, struct peer *p, const struct wf_msg *m);
+// Forgets what members have said with keys that are shut out by now.
+void sources_review(struct wf_node *n);
+
+// revoking.c
+// Returns false if m must be dropped, because of a revocation that is stored and not applied.
+bool revoking_heeds(struct wf_node *n, const struct wf_msg *m);
 
 // recovered.c
 void recovered_tick(struct wf_node *n);

@@ -34,10 +34,12 @@ struct wf_revocations {
     // Returns when our own state first shut that key out, by a revocation or by the removal of its node;
     // 0: it has not. key NULL: any key of a node.
     wf_unix_ms (*shut_out_at)(void *ctx, const struct wf_node_key *key);
-    // The next two may be NULL. Returns true if our state has ever had a member of that name.
+    // The next three may be NULL. Returns true if our state has ever had a member of that name.
     bool (*was_member)(void *ctx, const char *name);
-    // Returns true if the command asks to revoke this node's own certificate at that time.
-    bool (*revokes_us)(void *ctx, struct wf_bytes command, wf_unix_ms time);
+    // Returns true if the command asks to revoke what may be a node's key. Sets out's serial, or its name for
+    // all keys of that node; the other is "".
+    bool (*revokes)(void *ctx, struct wf_bytes command, struct wf_node_key *out);
+    void (*own_key)(void *ctx, struct wf_node_key *out); // sets serial and issued
 };
 
 #endif

@@ -10,7 +10,6 @@
 #include <sys/param.h>
 
 #include "base/log.h"
-#include "replication/batch.h"
 #include "replication/node_internal.h"
 #include "replication/peers.h"
 
@@ -23,8 +22,9 @@ enum {
     UNVOUCHED = 3,
 };
 
-enum { LAST_ENTRIES = 4 * WF_ENTRIES_IN_FLIGHT }; // a node gets no more behind its own revocation
-enum { TOLD_MS = 1200 };                          // a member sends its status every 500 ms
+enum { TOLD_MS = 1200 }; // a member sends its status every 500 ms
+// No elections take the term so far beyond the last entry's: an election a second would need twelve days.
+enum { TERM_LEAP = 1 << 20 };
 
 static wf_unix_ms timeouts(const struct wf_node *n, unsigned count)
 {
@@ -349,6 +349,7 @@ bool sources_heard(struct wf_node *n, struct peer *p, const struct wf_msg_status
 
     if (!n->opts.revocations)
         return false;
+    s->key = *n->net->speaker(n->net->ctx);
     s->echo = m->echo;
     s->told_ms = node_now_ms(n);
     s->ahead_ms = status->clock.time - MAX(clock_latest(n), 0);
@@ -374,6 +375,21 @@ void sources_tell(const struct wf_node *n, const struct peer *p, struct wf_msg_s
         .version = own->version, .echo = p->sources.version, .misled = p->sources.proven};
     if (p->sources.echo != own->version)
         out->list = packed(own);
+}
+
+void sources_review(struct wf_node *n)
+{
+    if (!n->opts.revocations || take_busy(n))
+        return;
+    for (struct peer *p = n->peers->all; p < n->peers->all + n->peers->n; p++) {
+        if (!p->member || !p->sources.key.name[0] || shut_out_at(n, &p->sources.key) == 0)
+            continue;
+        p->sources.key = (struct wf_node_key){0};
+        p->sources.ahead_ms = 0;
+        p->clock = (struct peer_clock){0};
+        p->status = (struct wf_msg_status){0};
+        p->has_status = p->disowns = false;
+    }
 }
 
 // --- taking a word -------------------------------------------------------------------------------
@@ -402,6 +418,11 @@ static bool is_word(const struct wf_node *n, uint64_t from, const struct wf_msg 
     const struct raft *r = node_raft(n);
     struct wf_raft_progress known;
 
+    // Terms never go back, and there is a highest one. Small steps are no words: an honest node that was
+    // revoked may well have a later term than ours.
+    if (wf_msg_term(m) > wf_raft_term(r) &&
+        wf_msg_term(m) - wf_raft_term_of(r, wf_raft_last(r)) > TERM_LEAP)
+        return true;
     switch (m->kind) {
     case WF_MSG_APPEND:
         return m->append.term >= wf_raft_term(r) &&
@@ -437,28 +458,6 @@ static bool may_be_old(const struct wf_node *n, const struct peer *p)
            p->clock.echo < all->met_ms;
 }
 
-// Returns true if our log ends with a revocation of our own key. The others cut a node off before they tell
-// it that this is committed. If it were elected by those who were away, it would mislead them.
-static bool may_be_revoked(struct wf_node *n)
-{
-    const struct wf_revocations *r = n->opts.revocations;
-    uint64_t last = wf_raft_last(node_raft(n));
-    struct wf_record record;
-    struct wf_batch batch;
-
-    if (!r->revokes_us || take_busy(n))
-        return false;
-    for (uint64_t i = last; i > apply_index(n) && last - i < LAST_ENTRIES; i--) {
-        if (!wf_guard_entry(n->guard, i, &record) || record.type != WF_RECORD_COMMAND ||
-            wf_batch_decode(record.data, n->commands, n->via, &batch) != WF_OK)
-            continue;
-        for (unsigned k = 0; k < batch.n; k++)
-            if (r->revokes_us(r->ctx, batch.commands[k], batch.time))
-                return true;
-    }
-    return false;
-}
-
 bool sources_heed(struct wf_node *n, struct peer *p, const struct wf_msg *m)
 {
     struct sources *own = &n->peers->sources;
@@ -468,16 +467,8 @@ bool sources_heed(struct wf_node *n, struct peer *p, const struct wf_msg *m)
         return true;
     if (m->kind == WF_MSG_REMOVED)
         return !p->sources.proven; // who has removed us tells no list that could clear it
-    if (p->sources.misled || !p->sources.known)
+    if (p->sources.misled || !p->sources.known || !revoking_heeds(n, m))
         return false;
-    if (m->kind == WF_MSG_VOTE_RESULT && m->vote_result.granted && may_be_revoked(n)) {
-        if (wf_seldom(&own->unelectable, node_now_ms(n), &before))
-            wf_log(WF_LOG_WARN,
-                   "this node takes no votes: its log ends with a revocation of its own key. Start "
-                   "another voter, or give this node a new certificate (watchfire init --renew)",
-                   NULL);
-        return false;
-    }
     bool word = is_word(n, p->id, m);
     bool names = m->kind == WF_MSG_MEMBERS;
 

@@ -367,3 +367,23 @@ void wf_msg_free(struct wf_msg *msg)
     msg->append.entries = NULL;
     msg->append.n = 0;
 }
+
+uint64_t wf_msg_term(const struct wf_msg *msg)
+{
+    switch (msg->kind) {
+    case WF_MSG_VOTE:
+        return msg->vote.term;
+    case WF_MSG_VOTE_RESULT:
+        return msg->vote_result.term;
+    case WF_MSG_APPEND:
+        return msg->append.term;
+    case WF_MSG_APPEND_RESULT:
+        return msg->append_result.term;
+    case WF_MSG_INSTALL:
+        return msg->install.term;
+    case WF_MSG_TIMEOUT_NOW:
+        return msg->timeout_now.term;
+    default:
+        return 0;
+    }
+}

@@ -259,6 +259,9 @@ int wf_msg_decode(struct wf_msg *out, struct wf_bytes in, struct wf_err *err);
 // anything else, or are too few. There is nothing to free.
 bool wf_msg_decode_heartbeat(struct wf_msg *out, struct wf_bytes beginning);
 
+// Returns the term of one of Raft's own messages; 0 for any other.
+uint64_t wf_msg_term(const struct wf_msg *msg);
+
 // Frees the memory that wf_msg_decode() allocated, not the bytes that the message points to.
 void wf_msg_free(struct wf_msg *msg);
 

@@ -301,15 +301,15 @@ bool wf_state_takes(struct wf_state *s, struct wf_bytes command)
     }
 }
 
-bool wf_state_revokes(struct wf_state *s, struct wf_bytes command, const char *node,
-                      const char *serial)
+bool wf_state_revokes(struct wf_state *s, struct wf_bytes command, char node[WF_NODE_NAME_MAX + 1],
+                      char serial[WF_SERIAL_MAX + 1])
 {
     struct wf_op op;
 
     begin(&op, s, 0);
     return unpack(&op, command, NULL) == WF_OK &&
            op.cmd->request_case == WF__COMMAND__REQUEST_REVOKE_CERTIFICATE &&
-           wf_revocation_names(op.cmd->revoke_certificate, node, serial);
+           wf_revocation_names(&op, op.cmd->revoke_certificate, node, serial);
 }
 
 static int carry_out(struct wf_op *op, struct wf_bytes command, struct wf_err *err)

@@ -246,21 +246,17 @@ bool wf_state_knows_member(struct wf_state_reader *r, const char *name)
     return known;
 }
 
-static bool had_member(struct wf_db *db, const char *name)
-{
-    return wf_db_int(db, 0, "SELECT 1 FROM members WHERE name = ?", "s", name) != 0;
-}
-
 bool wf_state_had_member(struct wf_state *s, const char *name)
 {
-    return had_member(&s->db, name);
+    return wf_db_int(&s->db, 0, "SELECT 1 FROM members WHERE name = ?", "s", name) != 0;
 }
 
-bool wf_state_read_had_member(struct wf_state_reader *r, const char *name)
+bool wf_state_revive(struct wf_state *s, const char *founder)
 {
-    bool had = had_member(r->db, name);
+    bool was_removed = wf_mark(&s->db, WF_MARK_REMOVED, founder, "") != 0;
 
-    return wf_reader_finish(r, WF_OK, NULL) == WF_OK && had;
+    wf_marks_drop(&s->db, WF_MARK_REMOVED, founder);
+    return was_removed;
 }
 
 bool wf_state_was_left_behind(struct wf_state *s, const char *name)

@@ -267,15 +267,17 @@ static void put(struct wf_op *op, const char *serial, const Wf__RevokeCertificat
         shut_out(op, serial, r->name, at);
 }
 
-bool wf_revocation_names(const Wf__RevokeCertificateRequest *r, const char *node,
-                         const char *serial)
+bool wf_revocation_names(struct wf_op *op, const Wf__RevokeCertificateRequest *r,
+                         char node[WF_NODE_NAME_MAX + 1], char serial[WF_SERIAL_MAX + 1])
 {
-    if (r->serial[0] == '\0')
-        return r->kind == WF__ACTOR_KIND__NODE && node[0] != '\0' && strcmp(r->name, node) == 0;
-    for (const char *p = r->serial + strspn(r->serial, "0:"); *p != '\0'; p++)
-        if (*p != ':' && (*serial == '\0' || tolower((unsigned char)*p) != *serial++))
-            return false;
-    return *serial == '\0';
+    const char *stored = need_serial(op, r->serial);
+
+    if (!stored || strlen(r->name) > WF_NODE_NAME_MAX ||
+        (r->kind != WF__ACTOR_KIND__NODE && (r->kind != WF__ACTOR_KIND__UNSPECIFIED || !*stored)))
+        return false;
+    strcpy(node, *stored ? "" : r->name);
+    strcpy(serial, stored);
+    return true;
 }
 
 void wf_certificate_revoke(struct wf_op *op, const Wf__RevokeCertificateRequest *r)

@@ -27,9 +27,9 @@ bool wf_need_certificate(struct wf_op *op);
 // Call when the cluster's time was set back from before.
 void wf_revoked_set_back(struct wf_op *op, wf_unix_ms before);
 
-// True if the request is for that serial, or for all certificates of that node.
-bool wf_revocation_names(const Wf__RevokeCertificateRequest *r, const char *node,
-                         const char *serial);
+// See wf_state_revokes().
+bool wf_revocation_names(struct wf_op *op, const Wf__RevokeCertificateRequest *r,
+                         char node[WF_NODE_NAME_MAX + 1], char serial[WF_SERIAL_MAX + 1]);
 
 void wf_certificate_revoke(struct wf_op *op, const Wf__RevokeCertificateRequest *r);
 

@@ -120,18 +120,21 @@ uint64_t wf_state_revoked_at(const struct wf_state *s);
 // not. issued is its "not before". node NULL: any node's.
 wf_unix_ms wf_state_shut_out_at(struct wf_state *s, const char *node, const char *serial,
                                 wf_unix_ms issued);
-bool wf_state_had_member(struct wf_state *s, const char *name);
-// The same two for a reader's thread. If the state cannot be read, the answer speaks against the key.
+// The same for a reader's thread. Returns 1 if the state cannot be read.
 wf_unix_ms wf_state_read_shut_out_at(struct wf_state_reader *r, const char *node,
                                      const char *serial, wf_unix_ms issued);
-bool wf_state_read_had_member(struct wf_state_reader *r, const char *name);
 
+bool wf_state_had_member(struct wf_state *s, const char *name);
+// Forgets that a founder of a restored cluster was removed once, and returns true if it was. Every founder
+// must do it, before wf_state_lose_time(), which reports a failure. Index and digest stay.
+bool wf_state_revive(struct wf_state *s, const char *founder);
 // Returns the latest "not before" that a revocation of the node's name would cover, unless the cluster's
 // time is later. 0: that time decides. For the reader's thread.
 wf_unix_ms wf_state_reach(struct wf_state_reader *r, const char *node);
-// True if the command asks to revoke that serial, or all certificates of that node.
-bool wf_state_revokes(struct wf_state *s, struct wf_bytes command, const char *node,
-                      const char *serial);
+// True if the command asks to revoke a certificate that may be a node's. Sets serial for one certificate, or
+// node for all of that node; the other is "".
+bool wf_state_revokes(struct wf_state *s, struct wf_bytes command, char node[WF_NODE_NAME_MAX + 1],
+                      char serial[WF_SERIAL_MAX + 1]);
 
 // A revoked certificate, or all certificates of one name issued until at.
 struct wf_state_revoked {

@@ -7,6 +7,7 @@ import os
 import socket
 import ssl
 import struct
+import time
 
 from . import pb
 
@@ -80,11 +81,14 @@ def shown(sources, disk):
     return base64.urlsafe_b64encode(disk + sources).decode()
 
 
-def status(members=0, revoked=0, sources=b"", misled=False, in_step=True):
-    """The indexes of the membership and of the revoked certificates that the node vouches for."""
+def status(members=0, revoked=0, sources=b"", misled=False, ahead_s=None):
+    """The indexes of the membership and of the revoked certificates that the node vouches for. ahead_s: the sender's
+    clock; that works only on the receiver's machine, whose monotonic clock it repeats."""
+    now = int(time.monotonic() * 1000)
+    clock = bytes(4 * 8) if ahead_s is None else struct.pack("<QQQQ", int((time.time() + ahead_s) * 1000), now, now - 200, 0)
     return (struct.pack("<B", STATUS) + bytes(4 * 8 + 32 + 8 + 32 + 1 + 4) +
-            struct.pack("<QQB", members, revoked, members > 0) + bytes(1 + 4 + 4) + data(b"") + bytes(4 * 8) +
-            struct.pack("<Q", in_step << 62) + bytes(3 * 8 + 32 + 8) +
+            struct.pack("<QQB", members, revoked, members > 0) + bytes(1 + 4 + 4) + data(b"") + clock +
+            struct.pack("<Q", 1 << 62) + bytes(3 * 8 + 32 + 8) +
             version(sources) + bytes(8) + struct.pack("<B", misled) + data(sources))
 
 

@@ -90,8 +90,8 @@ static wf_unix_ms shut_out_at(void *ctx, const struct wf_node_key *key)
 
 void sim_revocations_init(struct life *l)
 {
-    l->revocations = (struct wf_revocations){l,           own_index,   own_list, believe,
-                                             believe_own, shut_out_at, NULL,     NULL};
+    l->revocations = (struct wf_revocations){l,           own_index, own_list, believe, believe_own,
+                                             shut_out_at, NULL,      NULL,     NULL};
 }
 
 // TLS turns the thief away there.

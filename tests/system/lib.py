@@ -1,5 +1,6 @@
 # SPDX-License-Identifier: Apache-2.0
 """What the system tests share: a cluster, steps that are told, and checks that say what they saw."""
+import contextlib
 import json
 import os
 import pathlib
@@ -106,7 +107,7 @@ def planted(node, poison="no such word"):
     library = os.path.join(os.path.dirname(watchfire.binary("watchfired")), "tests", "system", "libplanted.so")
     return ["prlimit", "--core=0", "env", "LD_PRELOAD=" + library, "WF_POISON=" + poison,
             "ASAN_OPTIONS=verify_asan_link_order=0:" + os.environ.get("ASAN_OPTIONS", ""),
-            *["WF_%s=%s" % (name.upper(), flag(node, name)) for name in ("stuck", "full", "short")]]
+            *["WF_%s=%s" % (name.upper(), flag(node, name)) for name in ("stuck", "full", "short", "hung")]]
 
 
 def refusal(call, *args, **kw):
@@ -156,6 +157,21 @@ class Cluster(watchfire.Cluster):
         """watchfired with these arguments to its end: (exit code, output)."""
         done = subprocess.run([self.program, *args], capture_output=True, text=True, timeout=seconds)
         return done.returncode, done.stdout + done.stderr
+
+    def written(self, node, text):
+        """True if the node has acknowledged that note. It is added once, however often this is called."""
+        try:
+            node.client.call(watchfire.ADD_NOTE, self.note(text, "id-" + text), 5)
+            return True
+        except rpc.Error:
+            return False
+
+    def lead(self, node):
+        def leads():
+            with contextlib.suppress(rpc.Error):
+                self.leader().client.call(watchfire.CLUSTER + "TransferLeadership", pb.encode({1: node.name}), 20)
+            return self.leader() is node
+        wait_for(node.name + " to lead", leads, 120)
 
     def members(self, node):
         """name -> (role, connected) as the node has it."""

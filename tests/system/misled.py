@@ -10,17 +10,13 @@ import signal
 import socket
 import sqlite3
 import struct
-import subprocess
 import tempfile
 import threading
 import time
 
-from lib import STANDBY, VOTER, Cli, Cluster, check, pb, procs, rpc, step, wait_for, watchfire
+from lib import ADMIN, STANDBY, VOTER, Cli, Cluster, check, pb, procs, rpc, step, wait_for, watchfire
 from liar import BEYOND, HARMLESS_S, Liar, change, disk_of, forged, give, join, members_of, posing_as, revoke, says
 from harness import raft
-
-AN_HOUR_AHEAD = ["env", "LD_PRELOAD=" + glob.glob("/usr/lib/*/faketime/libfaketimeMT.so.1")[0], "FAKETIME=+3600",
-                 "FAKETIME_DONT_FAKE_MONOTONIC=1", "FAKETIME_FORCE_MONOTONIC_FIX=0"]
 
 
 class Captor(threading.Thread):
@@ -54,26 +50,16 @@ class Captor(threading.Thread):
                 time.sleep(0.3)
 
 
-def written(cluster, node, text):
-    try:
-        node.client.call(watchfire.ADD_NOTE, cluster.note(text, "id-" + text), 5)
-        return True
-    except rpc.Error:
-        return False
-
-
-def lead(node):
-    def leads():
-        with contextlib.suppress(rpc.Error):
-            c.leader().client.call(watchfire.CLUSTER + "TransferLeadership", pb.encode({1: node.name}), 20)
-        return c.leader() is node
-    wait_for(node.name + " to lead", leads, 120)
-
-
 def takes_spool(node, of, sources=None, disk=None):
     item = pb.encode({1: 2 * 10**10, 2: int(time.time() * 1000), 3: "fra", 4: b""})
     shown = None if sources is None else (sources, disk or stored(of, "identity")[32:48])
     return give(c, node, c.pair(of), pb.encode({1: [item]}), shown) != 503
+
+
+def clock_ahead_s(node, of):
+    """0 if the node does not know."""
+    member = next(m for m in members_of(node)[0].messages(9) if m.str(2) == of.name)
+    return member.message(13).int(1) if 13 in member else 0
 
 
 def stored(node, key):
@@ -92,9 +78,9 @@ with Cluster() as c:
     away, sold = c.others(leader)
     status, ids = members_of(leader)
     c.settle()
-    lead(sold)  # so the node that goes away has believed it, and rightly
-    wait_for("a note", lambda: written(c, away, "early"))
-    lead(leader)
+    c.lead(sold)  # so the node that goes away has believed it, and rightly
+    wait_for("a note", lambda: c.written(away, "early"))
+    c.lead(leader)
     c.settle()
     before = c.status(away)
     c.nodes = [leader, away, sold]  # a new node joins by the first
@@ -109,7 +95,7 @@ with Cluster() as c:
     c.nodes.remove(sold)
     c.nodes.append(new)
     healthy = (leader, new)
-    wait_for("a note", lambda: written(c, new, "acknowledged"))
+    wait_for("a note", lambda: c.written(new, "acknowledged"))
     thief = posing_as(c, sold, ids)
 
     step("a spool is taken by what its sender shows: the keys that it has believed, and its disk")
@@ -132,7 +118,7 @@ with Cluster() as c:
             link.send(raft.status(BEYOND, BEYOND), lie, raft.append(before.term + 100))
             time.sleep(0.02)
     check(c.status(away, 10).term < before.term + 100, "it has taken the machine's term")
-    wait_for("it to follow", lambda: written(c, away, "acknowledged"), 120)
+    wait_for("it to follow", lambda: c.written(away, "acknowledged"), 120)
 
     step("with its old disk it hears only that machine, and believes it")
     away.stop()
@@ -155,7 +141,7 @@ with Cluster() as c:
     def warned():
         check(all(node.process.alive() for node in healthy), "a healthy node has ended")
         text = "meanwhile-%d" % len(notes)
-        wait_for("a note", lambda: written(c, healthy[len(notes) % 2], text), 60)
+        wait_for("a note", lambda: c.written(healthy[len(notes) % 2], text), 60)
         notes.append(text)
         return says(away, "a member says that this node was misled")
     wait_for("a warning", warned, 120, 0.5)
@@ -343,87 +329,36 @@ with Cluster() as c:
                  says(leader, "a member was misled"))
 
 with Cluster() as c:
-    step("a follower whose clock is ahead gets the revocation of the leader's old certificate last, and is innocent")
-    ahead, start = c.nodes[2], c.start_node
-    c.start_node = lambda node: start(node, AN_HOUR_AHEAD if node is ahead else ())
-    c.start()
-    leader = c.nodes[0]
-    lead(leader)
-    old = subprocess.check_output(["openssl", "x509", "-noout", "-serial", "-in", c.pair(leader)[0]], text=True)
-    time.sleep(21)  # election time-outs: it will store the time of the leader's next word
-    c.authority.issue(leader.name, "spiffe://bench/node/" + leader.name)
-    leader.process.send(signal.SIGHUP)
-    wait_for("the new certificate", lambda: says(leader, "certificates reloaded"))
-    ahead.process.freeze()
-    leader.client.call(watchfire.ACCESS + "RevokeCertificate", pb.encode({2: old.strip().split("=")[1]}), 20)
-    time.sleep(0.2)
-    ahead.process.send(signal.SIGCONT)
-    wait_for("a note through it", lambda: written(c, ahead, "innocent"), 60)
-    c.settle()
-    check(not any(says(node, "was misled") for node in c.nodes), "it was found misled")
-
-with Cluster() as c:
-    step("the revocation of the leader's key waits for a follower that starts, which is innocent")
+    step("a revoked machine tells a node that was away its clock, and nothing else: that counts no more with the revocation")
     c.start()
     c.settle()
     leader = c.leader()
-    paused, late = c.others(leader)
-    late.stop()
-    paused.process.freeze()
-    with contextlib.suppress(rpc.Error):
-        revoke(leader, leader, 2)
-    c.start_node(late)
-    time.sleep(1.2)  # it waits an election time-out for a second member
-    paused.process.send(signal.SIGCONT)
-    wait_for("a note", lambda: written(c, late, "innocent"), 60)
-    check(not any(says(node, "was misled") for node in c.nodes), "it was found misled")
-
-with Cluster() as c:
-    step("a follower that has stored its own revocation does not lead a node that was away")
-    c.start()
-    c.settle()
-    leader = c.leader()
-    away, revoked = c.others(leader)
+    away, sold = c.others(leader)
+    status, ids = members_of(leader)
     away.stop()
-    revoke(leader, revoked)
-    wait_for("it to say so", lambda: revoked.name + " was shut out" in Cli(c).ok("cluster", "status", "--node", revoked.address))
-    leader.stop()
-    logged = os.path.getsize(revoked.log)
+    revoke(leader, sold)
+    harmless = time.monotonic() + HARMLESS_S
+    sold.stop()
+    leader.process.freeze()
+    shutil.copytree(away.data, away.data + ".old")
     c.start_node(away)
-    time.sleep(6)  # some election time-outs
-    check("state=leader" not in open(revoked.log).read()[logged:], "it was elected")
-    c.start_node(leader)
-    wait_for("a note", lambda: written(c, away, "innocent"), 60)
+    with contextlib.closing(posing_as(c, sold, ids).link(away, status, ids)) as link:
+        wait_for("the clock to be heard", lambda: link.send(raft.status(1, ahead_s=86400)) or clock_ahead_s(away, sold) > 80000)
+    leader.process.send(signal.SIGCONT)
+    wait_for("a note", lambda: c.written(away, "back"), 60)
+    wait_for("the clock to be forgotten", lambda: clock_ahead_s(away, sold) == 0)
 
-    step("with a new certificate it is a member like any other, also when it is down")
-    c.authority.issue(revoked.name, "spiffe://bench/node/" + revoked.name)
-    revoked.stop()
-    c.start_node(revoked)
-    wait_for("a note through it", lambda: written(c, revoked, "renewed"), 60)
-    leader = c.leader()
-    if leader is revoked:
-        lead(away)
-        leader = away
-    revoked.process.kill()
-    wait_for("the advice", lambda: "start what is down" in Cli(c)("cluster", "status", "--node", leader.address)[1])
-
-with Cluster() as c:
-    step("a node that is replaced while it stands still reads old heartbeats, and still ends")
-    c.start()
-    c.settle()
-    leader = c.leader()
-    paused, other = c.others(leader)
-    c.nodes = [leader, other]
-    paused.process.freeze()
-    thaw = time.monotonic() + 6
-    new = join(c, "gru-1")
-    for role in (STANDBY, VOTER):
-        change(leader, "AssignMember", {2: new.name, 3: role})
-    change(leader, "RemoveMember", {2: paused.name})
-    wait_for("a note", lambda: written(c, new, "replaced"), 60)
-    time.sleep(max(0, thaw - time.monotonic()))
-    paused.process.send(signal.SIGCONT)
-    c.nodes += [paused, new]
-    wait_for("it to end", lambda: not paused.process.alive(), 60)
-    check(says(paused, "was removed from the cluster"), "it has ended for another reason")
+    step("it gives that node nearly the highest term, and nothing else: the other voter does not take it")
+    away.stop()
+    shutil.rmtree(away.data)
+    os.rename(away.data + ".old", away.data)
+    time.sleep(max(0, harmless - time.monotonic()))
+    leader.process.freeze()
+    c.start_node(away)
+    term = int(time.time() * 1000)
+    with contextlib.closing(posing_as(c, sold, ids).link(away, status, ids)) as link:
+        wait_for("the term", lambda: link.send(raft.status(1), raft.vote(term, ids[sold.name])) or c.status(away, 10).term >= term)
+    leader.process.send(signal.SIGCONT)
+    wait_for("the verdict", lambda: says(leader, "a member was misled") or c.status(leader, 10).term >= term)
+    check(c.status(leader, 10).term < term, "it has taken the machine's term")
 print("ok")

@@ -6,6 +6,7 @@
 //   Meanwhile it reaches nobody at 127.0.0.1, but everybody by the public address 127.0.0.2.
 // - Its disk has no room for as long as the file WF_FULL is there: the state's files are
 //   not made, and do not grow. With the file WF_SHORT it only says that it has none.
+// - Its syncs hang for as long as the file WF_HUNG is there.
 #include <dlfcn.h>
 #include <errno.h>
 #include <fcntl.h>
@@ -67,6 +68,20 @@ int statvfs(const char *path, struct statvfs *out)
     if (is_there("WF_FULL") || is_there("WF_SHORT"))
         out->f_bavail = out->f_bfree = 0;
     return rc;
+}
+
+int fsync(int fd)
+{
+    while (is_there("WF_HUNG"))
+        usleep(10000);
+    return REAL(fsync)(fd);
+}
+
+int fdatasync(int fd)
+{
+    while (is_there("WF_HUNG"))
+        usleep(10000);
+    return REAL(fdatasync)(fd);
 }
 
 static int is_refused(const char *path, off64_t size)

@@ -1,0 +1,98 @@
+// SPDX-License-Identifier: Apache-2.0
+// The revocations that our log has and our state has not applied. They may be committed since long: this
+// node may have died before it heard so, or be making its state anew.
+//
+// The key of such an entry must not help to elect anybody. Whoever was so elected would have believed it, and
+// those who have applied the entry would end him and all who follow him (decision 0130). This costs no quorum:
+// a leader would commit the entry at once, and lose that key.
+#include <string.h>
+#include <sys/param.h>
+
+#include "base/log.h"
+#include "replication/batch.h"
+#include "replication/node_internal.h"
+#include "replication/peers.h"
+
+static void note(struct revoking *r, const struct revocation *one)
+{
+    if (r->n == REVOKING_MAX)
+        memmove(r->all, r->all + 1, --r->n * sizeof *r->all);
+    r->all[r->n++] = *one;
+}
+
+// Reads each entry once. May wait for the disk.
+static void read_log(struct wf_node *n)
+{
+    const struct wf_revocations *list = n->opts.revocations;
+    const struct raft *raft = node_raft(n);
+    struct revoking *r = &n->peers->revoking;
+    struct wf_record record;
+    struct wf_batch batch;
+
+    if (wf_raft_term_of(raft, r->index) != r->term)
+        r->index = r->n = 0; // a leader has replaced those entries, or an image
+    for (uint64_t i = MAX(r->index, apply_index(n)) + 1; wf_guard_entry(n->guard, i, &record);
+         i++) {
+        struct revocation one = {.index = i, .term = wf_raft_term_of(raft, i)};
+
+        r->index = one.index;
+        r->term = one.term;
+        if (record.type != WF_RECORD_COMMAND ||
+            wf_batch_decode(record.data, n->commands, n->via, &batch) != WF_OK)
+            continue;
+        one.of.issued = batch.time;
+        for (unsigned k = 0; k < batch.n; k++)
+            if (list->revokes(list->ctx, batch.commands[k], &one.of))
+                note(r, &one);
+    }
+}
+
+// Returns true if an entry from before that term revokes the key.
+static bool is_revoking(const struct wf_node *n, const struct wf_node_key *key, uint64_t term)
+{
+    const struct revoking *r = &n->peers->revoking;
+
+    for (const struct revocation *one = r->all; one < r->all + r->n; one++)
+        if (one->index > apply_index(n) && one->term < term &&
+            wf_raft_term_of(node_raft(n), one->index) == one->term &&
+            (one->of.serial[0]
+                 ? strcmp(one->of.serial, key->serial) == 0
+                 : strcmp(one->of.name, key->name) == 0 && key->issued <= one->of.issued))
+            return true;
+    return false;
+}
+
+// The others cut a node off before they tell it that its revocation is committed. So it must look itself.
+static bool takes_vote(struct wf_node *n, const struct wf_node_key *voter)
+{
+    struct wf_node_key own;
+    uint64_t before;
+
+    if (!take_busy(n))
+        read_log(n);
+    strcpy(own.name, n->opts.name);
+    n->opts.revocations->own_key(n->opts.revocations->ctx, &own);
+    const struct wf_node_key *revoked = is_revoking(n, &own, UINT64_MAX)    ? &own
+                                        : is_revoking(n, voter, UINT64_MAX) ? voter
+                                                                            : NULL;
+
+    if (revoked && wf_seldom(&n->peers->revoking.warned, node_now_ms(n), &before))
+        wf_log(WF_LOG_WARN,
+               "a vote does not count: this node's log ends with a revocation of that node's key. "
+               "Start another voter, or give that node a new certificate (watchfire init --renew)",
+               "revoked", revoked->name, NULL);
+    return !revoked;
+}
+
+bool revoking_heeds(struct wf_node *n, const struct wf_msg *m)
+{
+    const struct wf_node_key *speaker = n->net->speaker(n->net->ctx);
+
+    if (!n->opts.revocations->revokes)
+        return true;
+    if (m->kind == WF_MSG_VOTE_RESULT)
+        return !m->vote_result.granted || takes_vote(n, speaker);
+    // A leader may need the key to commit its own revocation of it, but not an earlier leader's.
+    return (m->kind != WF_MSG_APPEND_RESULT && m->kind != WF_MSG_FORWARD) || !node_leads(n) ||
+           !is_revoking(n, speaker, wf_raft_term(node_raft(n)));
+}
