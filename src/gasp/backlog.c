@@ -142,7 +142,7 @@ int wf_backlog_check(const struct wf_backlog *b, struct wf_arena *a, const Wf__S
     if (!wf_backlog_fits(item))
         return WF_INVALID_ARGUMENT;
     for (const struct wf_backlog_item *i = TAILQ_FIRST(&b->items); i; i = TAILQ_NEXT(i, others)) {
-        if (i->id == new.id && i->at == new.at)
+        if (i->id == new.id && i->at == new.at && !fresh)
             return WF_ALREADY_EXISTS;
         size_t bytes = i->len + WF_SPOOL_ITEM_BYTES;
         own += i->sender == new.sender && i->answerer == new.answerer ? bytes : 0;
@@ -170,9 +170,14 @@ void wf_backlog_date(const struct wf_backlog *b, struct wf_arena *a, Wf__SpoolIt
     if (item->at_ms >= b->latest)
         return;
     describe(a, item, &new);
-    for (const struct wf_backlog_item *i = TAILQ_FIRST(&b->items); i; i = TAILQ_NEXT(i, others))
-        if (new.subject && i->subject == new.subject && i->at > item->at_ms)
+    for (const struct wf_backlog_item *i = TAILQ_FIRST(&b->items); i; i = TAILQ_NEXT(i, others)) {
+        if (!new.subject || i->subject != new.subject || i->at <= item->at_ms)
+            continue;
+        if (i->own || i->at - new.at <= WF_SPOOL_SKEW_MS)
             item->at_ms = i->at;
+        else
+            item->own_clock = true;
+    }
 }
 
 static void believe(struct wf_backlog_item *from)

@@ -51,14 +51,15 @@ struct wf_backlog_item *wf_backlog_reclaim(struct wf_backlog *b);
 
 // False if no state would take the item.
 bool wf_backlog_fits(const Wf__SpoolItem *item);
-// Returns ALREADY_EXISTS if the item is there, or only repeats what its source has said last.
+// Returns ALREADY_EXISTS if the item is there, or is fresh and only repeats what its source has said last.
 // RESOURCE_EXHAUSTED if there is no room for it: alerts leave a quarter for pages and answers, and a
 // sender gets no more than is left for the others. Answers share half of that quarter in the same
 // way. INVALID_ARGUMENT if it does not fit.
 int wf_backlog_check(const struct wf_backlog *b, struct wf_arena *a, const Wf__SpoolItem *item,
                      bool fresh);
 // Moves a new item's time up to that of its source's last word on the same alert. A clock may be
-// behind, and the merge would take the item for outdated.
+// behind, and the merge would take the item for outdated. Another node may be a thief: if its time is
+// far ahead, the item only says that its own is in doubt.
 void wf_backlog_date(const struct wf_backlog *b, struct wf_arena *a, Wf__SpoolItem *item);
 // Returns NULL if out of memory.
 const struct wf_backlog_item *wf_backlog_add(struct wf_backlog *b, struct wf_arena *a,

@@ -281,7 +281,8 @@ static const char *alarm_of(struct wf_op *op, const Wf__Command *c)
 
     if (c->request_case == WF__COMMAND__REQUEST_CALL_PEOPLE)
         return wf_signal_line(op->arena, c->call_people->why, WF_SUMMARY_MAX);
-    if (c->request_case == WF__COMMAND__REQUEST_ANSWER && c->answer->call_commander)
+    if (c->request_case == WF__COMMAND__REQUEST_ANSWER && c->answer->call_commander &&
+        !c->answer->stop)
         return "A call of the incident commander";
     if (c->request_case == WF__COMMAND__REQUEST_INTAKE && c->intake->items[0]->signal &&
         c->intake->items[0]->action == WF__INTAKE_ACTION__PING_FAILED)

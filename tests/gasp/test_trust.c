@@ -243,14 +243,17 @@ static void the_maker_of_a_refused_item_can_still_bring_it(void **state)
     got("11 sam NTFY ALT-2");
 }
 
+static uint64_t planted_id; // of the next such item; 0: any
+static wf_unix_ms planted_at;
+
 // syd shares a SpoolCommand with fra, or any other command as an item.
 static int syd_shares(struct wf_bytes command)
 {
     Wf__Command *c = wf__command__unpack(NULL, command.len, command.data);
     Wf__SpoolCommand part = WF__SPOOL_COMMAND__INIT;
     Wf__SpoolItem item = WF__SPOOL_ITEM__INIT, *items = &item;
-    item.id = 20000000002;
-    item.at_ms = rig.w.now;
+    item.id = planted_id ? planted_id : 20000000002;
+    item.at_ms = planted_at ? planted_at : rig.w.now;
     item.region = "fra";
     item.good_at = UINT64_MAX;
     item.command = (ProtobufCBinaryData){command.len, (uint8_t *)(uintptr_t)command.data};
@@ -262,9 +265,8 @@ static int syd_shares(struct wf_bytes command)
 }
 
 // The thief says that fra has sent a page, and that it has arrived.
-static void a_forged_delivery_does_not_become_the_word_of_its_node(void **state)
+static void forge_delivery(const char *attempts)
 {
-    (void)state;
     nodes[IAD].dead = nodes[SYD].dead = true;
     nodes[FRA].behind = wf_state_applied(rig.w.s);
     fire_at(FRA, "a");
@@ -276,13 +278,19 @@ static void a_forged_delivery_does_not_become_the_word_of_its_node(void **state)
         "'items':[{'id':20000000001,'at_ms':%" PRId64 ",'region':'fra','good_at':1,'page':{"
         "'made_ms':%" PRId64 ",'alerts':[%" PRIu64
         "],'page':{'key':'k','alerts':1,'kind':1,'contact':%d,'user':'sam',"
-        "'alert':%" PRIu64 ",'alias':30000000000,'attempts':[{'provider':'push','node':'fra'}]}}}]",
+        "'alert':%" PRIu64 ",'alias':30000000000,'attempts':[%s]}}}]",
         rig.w.now, rig.w.now, fired->id,
         (int)wf_db_int(&rig.w.s->db, 0, "SELECT id FROM contacts WHERE user = 'sam'", ""),
-        fired->id);
+        fired->id, attempts);
     rig.elsewhere = syd_shares;
     ask(NULL, "outcome", "'page':30000000000,'attempt':1,'outcome':'OUTCOME_DELIVERED'");
     wf__spool_item__free_unpacked(fired, NULL);
+}
+
+static void a_forged_delivery_does_not_become_the_word_of_its_node(void **state)
+{
+    (void)state;
+    forge_delivery("{'provider':'push','node':'fra'}");
     run(14);
     revoke_syd();
     heal();
@@ -290,6 +298,71 @@ static void a_forged_delivery_does_not_become_the_word_of_its_node(void **state)
     assert_int_equal(recorded("from a node that was removed or revoked"), 1);
     const struct message *m = next_message();
     assert_true(m && strstr(m->line, "sam NTFY ALT-1"));
+}
+
+// The name is stored without the space. The receipt that is overdue would be the node's own change.
+static void nor_does_one_with_a_space_before_its_name(void **state)
+{
+    char attempts[300];
+    (void)state;
+    snprintf(attempts, sizeof attempts,
+             "{'provider':'push','node':' fra','outcome':2},"
+             "{'provider':'push','node':' fra','outcome':1,'receipt':'r','ends_ms':%" PRId64 "}",
+             rig.w.now + 14000);
+    forge_delivery(attempts);
+    run(40);
+    gasped(33, FRA, "sam");
+}
+
+// The thief gives fra a resolve of "a" with that id and time. Only fra, which is behind, runs.
+static void plant(uint64_t id, wf_unix_ms at)
+{
+    nodes[IAD].dead = nodes[SYD].dead = true;
+    nodes[FRA].behind = wf_state_applied(rig.w.s);
+    planted_id = id;
+    planted_at = at;
+    rig.elsewhere = syd_shares;
+    intake("RESOLVE", "a");
+    planted_id = planted_at = 0;
+}
+
+static void a_planted_time_does_not_make_an_old_resolve_the_newest(void **state)
+{
+    (void)state;
+    plant(0, rig.w.now + 86400000);
+    AT(FRA);
+    intake("RESOLVE", "a");
+    nodes[FRA].dead = true;
+    revoke_syd();
+    nodes[IAD].dead = false;
+    heal();
+    run(20);
+    fire("a");
+    nodes[FRA].dead = false;
+    run(40);
+    assert_int_equal(recorded("from a node that was removed or revoked"), 1);
+    assert_int_equal(alert(1)->state, WF__ALERT_STATE__TRIGGERED);
+    while (next_message())
+        continue;
+}
+
+static void a_planted_id_swallows_no_alert(void **state)
+{
+    (void)state;
+    fire_at(FRA, "b");
+    Wf__SpoolItem *seen =
+        wf__spool_item__unpack(NULL, nodes[FRA].disk[0].len, nodes[FRA].disk[0].data);
+    plant(seen->id + 1, rig.w.now);
+    wf__spool_item__free_unpacked(seen, NULL);
+    fire_at(FRA, "a");
+    revoke_syd();
+    heal();
+    run(20);
+    assert_int_equal(recorded("from a node that was removed or revoked"), 1);
+    assert_non_null(alert(2));
+    assert_string_equal(alert(2)->signal->key, "a");
+    while (next_message())
+        continue;
 }
 
 static void lend_to_a_thief(void)
@@ -548,6 +621,9 @@ int main(void)
         CASE(what_a_node_gave_before_it_was_left_behind_counts),
         CASE(the_maker_of_a_refused_item_can_still_bring_it),
         CASE(a_forged_delivery_does_not_become_the_word_of_its_node),
+        CASE(nor_does_one_with_a_space_before_its_name),
+        CASE(a_planted_time_does_not_make_an_old_resolve_the_newest),
+        CASE(a_planted_id_swallows_no_alert),
         CASE(an_alert_that_a_thief_has_swallowed_is_not_lost),
         CASE(also_not_by_a_restart),
         CASE(a_restart_pages_nothing_that_was_handed_over_long_ago),
