@@ -344,7 +344,7 @@ static int check_rivals(struct restore *r, struct wf_err *err)
 
 // --- other stories -------------------------------------------------------------------------------
 
-enum story { UNTOLD, SAME, OTHER };
+enum story { UNTOLD, SEALED_AWAY, SAME, OTHER };
 
 // Compares the state with the place in a log that begins at its index or before, and ends behind it.
 static enum story story_within(struct restore *r, struct wf_backup_file *f)
@@ -370,9 +370,11 @@ static enum story story_of(struct restore *r, const struct wf_backup_name *file)
 {
     uint64_t applied = wf_state_applied(r->state);
     struct wf_backup_file *f;
-    if (file->incarnation != r->incarnation || file->from > applied ||
-        open_named(r, file, &f, &(struct wf_err){0}) != WF_OK)
+    struct wf_err err;
+    if (file->incarnation != r->incarnation || file->from > applied)
         return UNTOLD;
+    if (open_named(r, file, &f, &err) != WF_OK)
+        return wf_reason_is(err.reason, WF_WHY_WRONG_KEY) ? SEALED_AWAY : UNTOLD;
     const struct wf_backup_event *last = &wf_backup_file_label(f)->last;
     enum story story = file->to > applied                                    ? story_within(r, f)
                        : wf_state_has_event(r->state, last->seq, last->hash) ? SAME
@@ -386,24 +388,27 @@ static enum story story_of(struct restore *r, const struct wf_backup_name *file)
 // (decision 0143).
 static int check_stories(struct restore *r, const struct wf_backup_shelf *shelf, struct wf_err *err)
 {
-    const char *agree[2 * WF_MEMBERS_MAX]; // of further nodes all files are read
+    const char *heard[2 * WF_MEMBERS_MAX]; // of further nodes all files are read
     size_t n = 0;
     for (size_t i = shelf->n; i-- > 0;) {
         const struct wf_backup_name *file = &shelf->files[i];
         size_t k = 0;
-        while (k < n && strcmp(agree[k], file->node) != 0)
+        while (k < n && strcmp(heard[k], file->node) != 0)
             k++;
         enum story story = k < n ? UNTOLD : story_of(r, file);
-        if (story == SAME && n < sizeof agree / sizeof *agree)
-            agree[n++] = file->node;
+        if (story == SEALED_AWAY)
+            printf(
+                "Warning: the backups of %s have another key, and are not compared.\n"
+                "If that is the newer key, see \"After a node was misled\" in docs/backups.md.\n",
+                file->node);
+        if ((story == SAME || story == SEALED_AWAY) && n < sizeof heard / sizeof *heard)
+            heard[n++] = file->node;
         if (story == OTHER)
             return wf_fail_reason(
                 err, WF_FAILED_PRECONDITION, WF_WHY_TWO_STORIES,
-                "the backups of %s in %s tell another story than the newest ones, of %s. One of "
-                "the "
-                "two was misled while it was away, or its state was damaged. On all machines, move "
-                "that node's files (*.NAME.*.age) out of each folder. \"After a node was misled\" "
-                "in "
+                "the backups of %s in %s tell another story than those of %s. One of the two was "
+                "misled while it was away, or its state was damaged. On all machines, move that "
+                "node's files (*.NAME.*.age) out of each folder. \"After a node was misled\" in "
                 "docs/backups.md helps to choose",
                 file->node, r->folder, r->by);
     }
@@ -447,7 +452,7 @@ static int look(struct wf_backup_shelf *shelf, const struct wf_config *config, c
     if (!s)
         return wf_fail_reason(err, WF_NOT_FOUND, WF_WHY_NO_BACKUP,
                               "%s has no backup: copy those of another region there, or name "
-                              "another folder with --from FOLDER",
+                              "another folder",
                               *folder);
     l = l && l > s ? l : s; // the shelf is sorted
     printf(
@@ -548,10 +553,9 @@ static int take(struct restore *r, const char *from, struct wf_err *err)
         again = rc != WF_OK && may_ask_again(err);
         rc = again ? WF_OK : rc;
     }
-    if (rc != WF_OK || source != FOLDER)
-        return rc;
-    rc = follow_log(r, err);
-    if (rc == WF_OK)
+    if (rc == WF_OK && source == FOLDER)
+        rc = follow_log(r, err);
+    if (rc == WF_OK && source == FOLDER)
         rc = check_rivals(r, err);
     if (rc == WF_OK)
         rc = check_stories(r, &r->shelf, err);
@@ -667,12 +671,13 @@ static void say(const struct restore *r)
         snprintf(as_of, sizeof as_of, "as of %s, ", wf_rfc3339(r->until, when));
     wf_founders_text(r->config->bootstrap, founders);
     printf("Restored %sup to index %" PRIu64 ", event %" PRIu64 ",\ndigest %.8s, as incarnation "
-           "%" PRIu64 ".\n"
+           "%" PRIu64 " of cluster %.8s.\n"
            "Do the same, with the same files, on each of %s.\nWhen all have said the same, "
            "start them.\n"
-           "What was revoked or removed after the backup is good again: revoke it anew.\n",
+           "What was revoked or removed after the backup is good again: revoke it anew.\n"
+           "Then see that a page arrives: watchfire contact test CONTACT\n",
            as_of, wf_state_applied(r->state), wf_state_last_seq(r->state),
-           wf_hex(bytes, sizeof bytes, digest), r->begins, founders);
+           wf_hex(bytes, sizeof bytes, digest), r->begins, r->config->cluster.id, founders);
 }
 
 static int prepare(struct restore *r, bool configured, struct wf_err *err)
@@ -682,7 +687,7 @@ static int prepare(struct restore *r, bool configured, struct wf_err *err)
         rc = wf_fail_reason(
             err, WF_FAILED_PRECONDITION, WF_WHY_NOT_EMPTY,
             "%s holds a node already. If nobody needs what it has, put it aside, as root: "
-            "cd %s && mkdir -p old && mv log.* old",
+            "cd %s && mv log.* state images $(mktemp -d old.XXXX)",
             r->dir.path, r->dir.path);
     if (rc == WF_OK && configured && !r->config->bootstrap)
         rc = wf_fail_reason(err, WF_INVALID_ARGUMENT, WF_WHY_CONFIG,

@@ -6,7 +6,7 @@ import glob
 import os
 import shutil
 
-from lib import Cluster, check, covered, lose, make_keys, restore, step, wait_for, watchfire
+from lib import Cluster, backups, check, covered, lose, make_keys, restore, step, wait_for, watchfire
 from liar import forged, members_of, posing_as, revoke
 from harness import raft
 
@@ -44,6 +44,8 @@ with Cluster() as c:
         entries = [raft.entry(term, index - 1, term if index > before.commit + 1 else before.term, forged(index, ids[leader.name]))
                    for index in range(before.commit + 1, last + 10)]
         wait_for("it to take them", lambda: link.send(raft.status(1), *entries) or c.status(away, 10).applied > last + 8)
+        wait_for("a state of it", lambda: link.send(raft.status(1), entries[-1]) or
+                 any(kind == "state" and index > last for _, index, kind in backups(folders[away])), 60)
     away.stop()
     check(covered(folders[away])[0] > last + 8, "the misled node has not stored its log")
     lose(c.nodes)
@@ -56,6 +58,9 @@ with Cluster() as c:
     for node in (leader, away):
         shutil.copytree(folders[node], together, dirs_exist_ok=True)
     refused(sold, together)
+
+    step("and against one of its states that is named")
+    refused(sold, max(glob.glob(together + "/*.%s.*.state.age" % away.name)))
 
     step("without its files the true state comes back")
     for path in glob.glob(c.home + "/*/*.%s.*.age" % away.name):
