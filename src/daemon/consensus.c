@@ -168,6 +168,8 @@ static void beat(void *ctx, uint64_t n)
     wf_access_watch_look(&c->access); // the state may have been replaced
     wf_hub_pages(&c->hub, wf_state_pages(c->o.state));
     wf_standing_look(&c->standing);
+    wf_raft_dialer_look(&c->dialer, c->standing.status.state == WF_STATE_LEADER,
+                        c->standing.status.leader_id != 0);
     wf_reporter_look(&c->reporter, c->standing.node, &c->standing.status);
     look_at_gossip(c);
     look_at_backups(c);

@@ -226,35 +226,66 @@ const char *wf_raft_dialer_refused_by(const struct wf_raft_dialer *d)
     return wf_clock_mono_ns() - d->refused_at < REFUSAL_NS ? d->refused_by : "";
 }
 
+// Drops what was not read yet. ours: our own certificate is the reason, so nothing more may arrive there either.
+static void cut_off(struct raft_link *l, bool ours, const char *why)
+{
+    struct wf_err err;
+    wf_fail(&err, ours ? WF_UNAVAILABLE : WF_PERMISSION_DENIED, "%s", why);
+    if (ours)
+        wf_conn_reset(l->conn);
+    else
+        wf_conn_close(l->conn, false);
+    l->closed = true;
+    if (l->link.events)
+        l->link.events->on_close(l->link.ctx, &l->link, &err);
+}
+
+// Returns the credentials that the link has shown, if the node has another certificate by now; else NULL.
+static const struct wf_tls *old_tls(const struct raft_link *l)
+{
+    const struct wf_tls *shown = wf_conn_tls(l->conn);
+    const char *serial = wf_tls_identity(l->dialer->tls)->serial;
+    return shown && strcmp(wf_tls_identity(shown)->serial, serial) != 0 ? shown : NULL;
+}
+
 // A peer that is behind would go on believing our old certificate, and the others would take it for misled
-// (decision 0130). Without a good certificate the links stay: the peers must yet hear what is committed.
+// (decision 0130).
 static bool is_outdated(const struct raft_link *l)
 {
-    return wf_conn_shows_revoked(l->conn) && !wf_tls_is_revoked(l->dialer->tls);
+    return old_tls(l) && wf_tls_is_revoked(old_tls(l));
 }
 
 void wf_raft_dialer_review(struct wf_raft_dialer *d)
 {
-    struct wf_err err;
     struct raft_link *l;
     LIST_FOREACH(l, &d->all, others)
     {
         if (l->closed || !l->conn)
             continue;
         if (wf_conn_review(l->conn)) {
-            wf_fail(&err, WF_PERMISSION_DENIED, "the peer's certificate was revoked");
             wf_log(WF_LOG_WARN,
                    "link closed: the peer's certificate was revoked, or refuse_nodes names it",
                    "address", wf_conn_address(l->conn), NULL);
+            cut_off(l, false, "the peer's certificate was revoked");
         } else if (is_outdated(l)) {
-            wf_fail(&err, WF_UNAVAILABLE, "it began with this node's old certificate");
-        } else {
-            continue;
+            cut_off(l, true, "it began with this node's old certificate");
         }
-        wf_conn_close(l->conn, false);
-        l->closed = true; // data that was not read yet is dropped
-        if (l->link.events)
-            l->link.events->on_close(l->link.ctx, &l->link, &err);
+    }
+}
+
+void wf_raft_dialer_look(struct wf_raft_dialer *d, bool leading, bool led)
+{
+    bool deposed = d->leading && !leading && wf_tls_is_revoked(d->tls);
+    struct raft_link *l;
+    d->leading = leading;
+    LIST_FOREACH(l, &d->all, others)
+    {
+        if (l->closed || !l->conn)
+            continue;
+        if (deposed)
+            cut_off(l, true, "this node has led with a certificate that is revoked");
+        else if (!led && old_tls(l))
+            cut_off(l, true, "it began with this node's old certificate");
     }
 }
 

@@ -22,6 +22,7 @@ struct wf_raft_dialer {
     struct wf_tls *tls; // a reference, used by the next dial
     struct wf_state *state;
     unsigned shown; // which recovery to show next to nodes that were left behind
+    bool leading;   // at the last look
     char refused_by[WF_USER_NAME_MAX + 1]; // see wf_raft_dialer_refused_by()
     wf_mono_ns refused_at;
     LIST_HEAD(, raft_link) all;
@@ -35,6 +36,11 @@ void wf_raft_dialer_set_tls(struct wf_raft_dialer *d, struct wf_tls *tls);
 // Call after certificates were revoked. Closes the links to peers that used one of them. The users
 // of the links are told before this function returns.
 void wf_raft_dialer_review(struct wf_raft_dialer *d);
+// Call often, and not from inside the node. led: there is a leader, this node or another. Closes links in the
+// same way, so that no honest node speaks with a revoked key for long:
+// - without a leader, those that show an old certificate. It may be revoked without our knowing.
+// - all, if this node has led until now and its certificate is revoked. Entries may wait in a slow line.
+void wf_raft_dialer_look(struct wf_raft_dialer *d, bool leading, bool led);
 // Returns the name of a node that has just refused our certificate as revoked; "": none. That is often all
 // that a revoked node learns: the others cut it off before it applies the revocation.
 const char *wf_raft_dialer_refused_by(const struct wf_raft_dialer *d);

@@ -265,6 +265,8 @@ static void on_tick(void *arg)
     read_tick(n);
     peers_tick(n);
     roll_tick(n);
+    sources_tick(n);
+    revoking_tick(n);
     recovered_tick(n);
     disk_low_tick(n);
     meeting_tick(n);

@@ -36,10 +36,11 @@ struct peer_sources {
     bool inherited;         // our list has all of it
     bool misled;            // it has a key that was shut out before, or may have forgotten one
     bool proven;            // it has
-    bool unclear;        // it has a key that we cannot clear: a forgotten one, or one of no member
-    bool odd;            // and that is not because we are behind
-    uint64_t told_ms;    // when its last status came
-    wf_unix_ms ahead_ms; // how far its clock was ahead of the cluster's time then
+    bool unclear;         // it has a key that we cannot clear: a forgotten one, or one of no member
+    bool odd;             // and that is not because we are behind
+    uint64_t told_ms;     // when its last status came
+    uint64_t believed_ms; // when we last took its word
+    wf_unix_ms ahead_ms;  // how far its clock was ahead of the cluster's time then
     struct wf_seldom warned[2]; // by `proven`
 };
 
@@ -61,6 +62,7 @@ struct revoking {
         uint64_t index, term;
         struct wf_node_key of; // a serial, or all keys of a name that were issued until then
     } all[REVOKING_MAX];
+    bool is_own_applied; // our state has shut our own key out
     struct wf_seldom warned;
 };
 
@@ -140,6 +142,8 @@ struct peers {
     uint64_t lists_index;
     uint64_t wary_ms; // since when all that was told against anybody is in force; 0: it is not
     bool was_wary;    // and our log has not caught up since
+
+    bool is_new; // the node began as one that joins, and has not caught up since
 
     uint64_t step_needed; // in_step.c: what members were last told to show
     struct sources sources;
@@ -229,10 +233,12 @@ wf_unix_ms sources_issued(const struct wf_node *n, const char *name);
 bool sources_heed(struct wf_node *n, struct peer *p, const struct wf_msg *m);
 // Forgets what members have said with keys that are shut out by now.
 void sources_review(struct wf_node *n);
+void sources_tick(struct wf_node *n);
 
 // revoking.c
-// Returns false if m must be dropped, because of a revocation that is stored and not applied.
+// Returns false if m must be dropped, because our log revokes its sender's key, or our own.
 bool revoking_heeds(struct wf_node *n, const struct wf_msg *m);
+void revoking_tick(struct wf_node *n);
 
 // recovered.c
 void recovered_tick(struct wf_node *n);

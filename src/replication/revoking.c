@@ -5,6 +5,9 @@
 // The key of such an entry must not help to elect anybody. Whoever was so elected would have believed it, and
 // those who have applied the entry would end him and all who follow him (decision 0130). This costs no quorum:
 // a leader would commit the entry at once, and lose that key.
+//
+// For the same reason a node does not lead once its own key is shut out. A follower that is behind would go on
+// believing it.
 #include <string.h>
 #include <sys/param.h>
 
@@ -62,23 +65,43 @@ static bool is_revoking(const struct wf_node *n, const struct wf_node_key *key, 
     return false;
 }
 
+static struct wf_node_key own_key(const struct wf_node *n)
+{
+    struct wf_node_key own;
+
+    strcpy(own.name, n->opts.name);
+    n->opts.revocations->own_key(n->opts.revocations->ctx, &own);
+    return own;
+}
+
+void revoking_tick(struct wf_node *n)
+{
+    const struct wf_revocations *list = n->opts.revocations;
+
+    if (!list || !list->own_key || take_busy(n) || wf_raft_state(node_raft(n)) == RAFT_FOLLOWER)
+        return;
+    struct wf_node_key own = own_key(n);
+
+    n->peers->revoking.is_own_applied = list->shut_out_at(list->ctx, &own) != 0;
+}
+
 // The others cut a node off before they tell it that its revocation is committed. So it must look itself.
 static bool takes_vote(struct wf_node *n, const struct wf_node_key *voter)
 {
-    struct wf_node_key own;
+    struct wf_node_key own = own_key(n);
+    const struct wf_node_key *revoked = NULL;
     uint64_t before;
 
     if (!take_busy(n))
         read_log(n);
-    strcpy(own.name, n->opts.name);
-    n->opts.revocations->own_key(n->opts.revocations->ctx, &own);
-    const struct wf_node_key *revoked = is_revoking(n, &own, UINT64_MAX)    ? &own
-                                        : is_revoking(n, voter, UINT64_MAX) ? voter
-                                                                            : NULL;
-
+    revoking_tick(n);
+    if (n->peers->revoking.is_own_applied || is_revoking(n, &own, UINT64_MAX))
+        revoked = &own;
+    else if (is_revoking(n, voter, UINT64_MAX))
+        revoked = voter;
     if (revoked && wf_seldom(&n->peers->revoking.warned, node_now_ms(n), &before))
         wf_log(WF_LOG_WARN,
-               "a vote does not count: this node's log ends with a revocation of that node's key. "
+               "a vote does not count: this node's log has a revocation of that node's key. "
                "Start another voter, or give that node a new certificate (watchfire init --renew)",
                "revoked", revoked->name, NULL);
     return !revoked;
@@ -92,7 +115,10 @@ bool revoking_heeds(struct wf_node *n, const struct wf_msg *m)
         return true;
     if (m->kind == WF_MSG_VOTE_RESULT)
         return !m->vote_result.granted || takes_vote(n, speaker);
-    // A leader may need the key to commit its own revocation of it, but not an earlier leader's.
-    return (m->kind != WF_MSG_APPEND_RESULT && m->kind != WF_MSG_FORWARD) || !node_leads(n) ||
+    if ((m->kind != WF_MSG_APPEND_RESULT && m->kind != WF_MSG_FORWARD) || !node_leads(n))
+        return true;
+    // A leader without answers steps down. It may need a key to commit its own revocation of it, but not an
+    // earlier leader's.
+    return !n->peers->revoking.is_own_applied &&
            !is_revoking(n, speaker, wf_raft_term(node_raft(n)));
 }

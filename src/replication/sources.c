@@ -392,6 +392,23 @@ void sources_review(struct wf_node *n)
     }
 }
 
+// A node that joins knows no revocations at first, so a thief may have shown it a member's disk. Once it knows
+// them, only the disks of members with a link are sure.
+void sources_tick(struct wf_node *n)
+{
+    uint64_t linked[PEERS_MAX];
+    unsigned k = 0;
+
+    if (!n->peers->is_new || !is_current(n))
+        return;
+    n->peers->is_new = false;
+    for (const struct peer *p = n->peers->all; p < n->peers->all + n->peers->n; p++)
+        if (p->up)
+            linked[k++] = p->id;
+    if (n->store->keep_peers)
+        n->store->keep_peers(n->store->ctx, linked, k);
+}
+
 // --- taking a word -------------------------------------------------------------------------------
 
 // Returns true if we hear all members of our log, and none has applied more. Any other may know that our
@@ -412,7 +429,8 @@ static bool is_undisputed(const struct wf_node *n)
 }
 
 // Returns true if the message may put something into our log or state, or let us do so, or keeps us
-// from the real leader. The heartbeats of a whole, idle cluster are none, and cost no write.
+// from the real leader. The heartbeats of a whole, idle cluster are none, and cost no write. The first one
+// after a start or a long silence is: all whom we hear may have been shut out meanwhile.
 static bool is_word(const struct wf_node *n, uint64_t from, const struct wf_msg *m)
 {
     const struct raft *r = node_raft(n);
@@ -426,7 +444,8 @@ static bool is_word(const struct wf_node *n, uint64_t from, const struct wf_msg 
     switch (m->kind) {
     case WF_MSG_APPEND:
         return m->append.term >= wf_raft_term(r) &&
-               (m->append.n > 0 || m->append.commit > wf_raft_commit(r) || !is_undisputed(n));
+               (m->append.n > 0 || m->append.commit > wf_raft_commit(r) || !is_undisputed(n) ||
+                peer_get(n, from)->sources.believed_ms < n->peers->met_ms);
     case WF_MSG_INSTALL:
         return m->install.term >= wf_raft_term(r);
     case WF_MSG_IMAGE_OFFER: // it names the hash of the chunks
@@ -492,6 +511,7 @@ bool sources_heed(struct wf_node *n, struct peer *p, const struct wf_msg *m)
     if (!p->sources.inherited)
         changed |= wf_source_inherit(&own->list, &p->sources.list);
     p->sources.inherited = true;
+    p->sources.believed_ms = node_now_ms(n);
     if (changed)
         publish(n);
     return true;

@@ -239,6 +239,15 @@ void wf_conn_close(struct wf_conn *c, bool graceful)
         conn_destroy(c, &err);
 }
 
+void wf_conn_reset(struct wf_conn *c)
+{
+    static const struct linger at_once = {.l_onoff = 1};
+    uv_os_fd_t fd;
+    if (wf_conn_connected(c) && uv_fileno((uv_handle_t *)&c->tcp, &fd) == 0)
+        (void)setsockopt(fd, SOL_SOCKET, SO_LINGER, &at_once, sizeof at_once);
+    wf_conn_close(c, false);
+}
+
 void wf_conn_set_idle_timeout(struct wf_conn *c, unsigned ms)
 {
     c->idle_ms = ms;
@@ -277,9 +286,9 @@ bool wf_conn_review(struct wf_conn *c)
     return c->session && wf_session_review(c->session);
 }
 
-bool wf_conn_shows_revoked(const struct wf_conn *c)
+const struct wf_tls *wf_conn_tls(const struct wf_conn *c)
 {
-    return c->session && wf_session_shows_revoked(c->session);
+    return c->session ? wf_session_tls(c->session) : NULL;
 }
 
 void wf_conn_is_member(const struct wf_conn *c)

@@ -90,6 +90,8 @@ void wf_conn_resume(struct wf_conn *conn);
 // Closes the connection. graceful: the queue is sent first. Otherwise, and before the handshake is
 // done, the queue is dropped. Nothing more is read. closed is called later.
 void wf_conn_close(struct wf_conn *conn, bool graceful);
+// Closes it at once, and drops what the kernel has not sent, too.
+void wf_conn_reset(struct wf_conn *conn);
 
 // Closes the connection if nothing is read within ms. 0 switches this off.
 void wf_conn_set_idle_timeout(struct wf_conn *conn, unsigned ms);
@@ -101,8 +103,8 @@ int64_t wf_conn_peer_left_ms(const struct wf_conn *conn);
 // Checks again whether the peer's certificate was revoked. If so, returns true, and wf_conn_peer()
 // is WF_ID_REVOKED from then on. The connection must be open or closing.
 bool wf_conn_review(struct wf_conn *conn);
-// See wf_session_shows_revoked().
-bool wf_conn_shows_revoked(const struct wf_conn *conn);
+// See wf_session_tls(). NULL: nothing was shown yet.
+const struct wf_tls *wf_conn_tls(const struct wf_conn *conn);
 // Returns what the peer's address uses of the resources that all connections of the listener share;
 // NULL if the connection has no listener. Valid until closed has returned.
 struct wf_holdings *wf_conn_holdings(struct wf_conn *conn);

@@ -457,9 +457,9 @@ bool wf_session_review(struct wf_session *s)
     return s->peer.kind == WF_ID_REVOKED;
 }
 
-bool wf_session_shows_revoked(const struct wf_session *s)
+const struct wf_tls *wf_session_tls(const struct wf_session *s)
 {
-    return wf_tls_is_revoked(s->tls);
+    return s->tls;
 }
 
 // Returns true if the list of protocols (a length byte before each name) has that name.

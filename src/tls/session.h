@@ -83,8 +83,8 @@ int64_t wf_session_peer_left_ms(const struct wf_session *s);
 // time that was not known then. If so, returns true, and the peer's identity is WF_ID_REVOKED from
 // then on.
 bool wf_session_review(struct wf_session *s);
-// True if the certificate that this side has shown is revoked by now.
-bool wf_session_shows_revoked(const struct wf_session *s);
+// Returns the credentials that this side has shown.
+const struct wf_tls *wf_session_tls(const struct wf_session *s);
 // For tests, and for values that only OpenSSL has.
 SSL *wf_session_ssl(struct wf_session *s);
 

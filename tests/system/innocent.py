@@ -129,6 +129,34 @@ with Cluster() as c:
     all_are_innocent()
 
 with Cluster() as c:
+    step("the leader's own key is revoked while a follower's disk hangs: it leads no more")
+    slow, start = c.nodes[2], c.start_node
+    c.start_node = lambda node: start(node, planted(node))
+    c.start()
+    leader, other = c.nodes[:2]
+    c.lead(leader)
+    flag(slow, "hung").touch()
+    wait_for("a note", lambda: c.written(leader, "before"), 60)
+    revoke(other, leader)
+    end = time.monotonic() + 2 * HARMLESS_S
+    while time.monotonic() < end:
+        c.written(leader, "never")
+        time.sleep(1)
+    flag(slow, "hung").unlink()
+    wait_for("a note through it", lambda: all_are_innocent() or c.written(slow, "innocent"), 60)
+    all_are_innocent()
+
+with Cluster() as c:
+    step("a node that loses its leader dials anew with its new certificate: the old one may be revoked by now")
+    c.start()
+    leader = c.leader()
+    renewed, other = c.others(leader)
+    renew(renewed)
+    leader.process.kill()
+    wait_for("the new link", lambda: says(renewed, "it began with this node's old certificate"), 60)
+    wait_for("a note", lambda: c.written(other, "innocent"), 60)
+
+with Cluster() as c:
     step("a voter has a revocation only in its log, and meets the revoked node alone: it is not elected by that")
     c.start()
     c.settle()

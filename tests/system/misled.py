@@ -325,8 +325,10 @@ with Cluster() as c:
     with contextlib.closing(posing_as(c, sold, ids).link(away, status, ids)) as link:
         wait_for("it to follow", lambda: link.send(raft.status(1), raft.append(term)) or c.status(away, 10).term >= term)
         c.start_node(leader)
-        wait_for("the verdict", lambda: link.send(raft.status(1), raft.append(c.status(away, 10).term)) or
-                 says(leader, "a member was misled"))
+        with contextlib.suppress(OSError):  # until the node hears of the revocation
+            wait_for("the verdict", lambda: link.send(raft.status(1), raft.append(c.status(away, 10).term)) or
+                     says(leader, "a member was misled"))
+    wait_for("the verdict", lambda: says(leader, "a member was misled"))
 
 with Cluster() as c:
     step("a revoked machine tells a node that was away its clock, and nothing else: that counts no more with the revocation")
@@ -361,4 +363,42 @@ with Cluster() as c:
     leader.process.send(signal.SIGCONT)
     wait_for("the verdict", lambda: says(leader, "a member was misled") or c.status(leader, 10).term >= term)
     check(c.status(leader, 10).term < term, "it has taken the machine's term")
+
+with Cluster() as c:
+    step("a thief shows a node that joins a false disk of a member: it forgets that when it has caught up")
+    c.start()
+    c.settle()
+    leader = c.leader()
+    other, member = c.others(leader)
+    c.nodes = [leader, other, member]  # a new node joins by the first
+    member.stop()
+    new = join(c, "gru-1")
+    status, ids = members_of(leader)
+    thief = Liar(c, member.name, ids[member.name], member.address, c.pair(member), b"an invented disk")
+    wait_for("the disk to be stored", lambda: thief.disk_of(new, status, ids) and thief.disk in stored(new, "peers"))
+    c.start_node(member)
+    change(leader, "AssignMember", {2: new.name, 3: STANDBY})
+    wait_for("the link to the member", lambda: c.ready(new) and c.members(new)[member.name][1], 60)
+
+with Cluster() as c:
+    step("two keys that are shut out are all that a node hears: their heartbeats are stored")
+    c.start()
+    c.settle()
+    leader = c.leader()
+    away, other = c.others(leader)
+    status, ids = members_of(leader)
+    term = c.status(away).term
+    for node in c.nodes:
+        node.process.kill()
+    before = stored(away, "sources")
+    time.sleep(HARMLESS_S)
+    c.start_node(away)
+    links = [posing_as(c, node, ids).link(away, status, ids) for node in (other, leader)]
+    for _ in range(30):
+        for link in links:
+            link.send(raft.status(1))
+        links[1].send(raft.append(term + 100))
+        time.sleep(0.1)
+    wait_for("its list to change", lambda: [link.send(raft.status(1)) for link in links] and
+             not links[1].send(raft.append(term + 100)) and stored(away, "sources") != before)
 print("ok")
