@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 // ClusterService: the status of this node, and changes of members, which only the leader makes.
 // Also revocations, which can take a member away.
+#include <openssl/crypto.h>
 #include <stdio.h>
 #include <stdlib.h>
 #include <string.h>
@@ -12,14 +13,16 @@
 #include "base/assert.h"
 #include "base/hash.h"
 #include "base/name.h"
+#include "notify/key.h"
 #include "proto/time.h"
+#include "state/paging.h"
 #include "tls/revoked.h"
 #include "watchfire/v1/access.pb-c.h"
 #include "watchfire/v1/cluster.pb-c.h"
 
 typedef Wf__Member member;
 
-enum { WARNINGS_MAX = 14 + WF_MEMBERS_MAX, WARNING_SIZE = 2 * WF_NODE_NAME_MAX + 100 };
+enum { WARNINGS_MAX = 14 + WF_MEMBERS_MAX, WARNING_SIZE = 2 * WF_NODE_NAME_MAX + 130 };
 
 enum {
     DARK_MS = 2000
@@ -221,6 +224,29 @@ static bool warn_of_key(const struct wf_node_status *s, char text[WARNING_SIZE])
     return odd != NULL;
 }
 
+// Names an enabled provider whose secret this node cannot open. All nodes may have the same wrong key.
+static bool warn_of_secret(const struct wf_api *api, const char *node, char text[WARNING_SIZE])
+{
+    char name[WF_NAME_MAX + 1] = "", secret[WF_SECRET_MAX + 1];
+    const Wf__Provider *provider;
+    struct wf_bytes sealed;
+    struct wf_err err;
+    int rc = WF_OK;
+    for (const Wf__Sounding *s;
+         rc == WF_OK && (s = wf_state_next_sounding(api->reader, node, name));) {
+        snprintf(name, sizeof name, "%s", s->provider);
+        if (wf_state_provider(api->reader, name, &provider, &sealed, &err) == WF_OK)
+            rc = wf_pager_key_unseal(api->o.pager_key, name, sealed, secret, &err);
+    }
+    OPENSSL_cleanse(secret, sizeof secret);
+    if (rc != WF_OK)
+        snprintf(text, WARNING_SIZE,
+                 "%s cannot open the secret of %s, and pages nobody through it: restart it with "
+                 "the right pager.key, or set the secret again",
+                 node, name);
+    return rc != WF_OK;
+}
+
 // Writes a warning if this node refuses by its name the member's certificate that was issued then.
 static bool warn_of_name(const struct wf_api *api, const char *name, wf_unix_ms issued,
                          char text[WARNING_SIZE])
@@ -305,7 +331,7 @@ static unsigned warn(const struct wf_api *api, const struct wf_node_ask *answer,
         out[n++] = "a member is short of disk: make room on it before it is full";
     if (clock_off)
         out[n++] = "a member's clock is wrong: see to the time service of its machine";
-    if (warn_of_key(s, text[0]))
+    if (warn_of_key(s, text[0]) || warn_of_secret(api, s->self.name, text[0]))
         out[n++] = text[0];
     if (total > 1 && in_touch < total && in_touch > total / 2 && in_touch - 1 <= total / 2)
         out[n++] = "one more voter lost and there is no quorum";

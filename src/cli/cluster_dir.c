@@ -106,25 +106,28 @@ static int make_pager_key(struct wf_cluster_dir *d)
     return rc;
 }
 
+static int put_pager_key(struct wf_cluster_dir *d, const char *sub, const char *from)
+{
+    WF_SCOPED_BUF(key, FILE_MAX);
+    int rc = wf_file_read(from, NULL, &key, d->err);
+    if (rc == WF_OK)
+        rc = put_file(d, sub, "pager.key", &key, 0600);
+    if (key.data)
+        OPENSSL_cleanse(key.data, key.len);
+    return rc;
+}
+
 // A missing key is not made anew: the nodes would have two.
 static int copy_pager_key(struct wf_cluster_dir *d, const char *sub)
 {
     char path[PATH_SIZE];
-    struct wf_buf key;
     snprintf(path, sizeof path, "%s/pager.key", d->path);
     if (access(path, F_OK) != 0)
         return wf_fail(d->err, WF_NOT_FOUND,
                        "%s is missing: copy it from a node. If no node has one:\n(umask 077; "
                        "openssl rand -hex 32 >%s)",
                        path, path);
-    wf_buf_init(&key, FILE_MAX);
-    int rc = wf_file_read(path, NULL, &key, d->err);
-    if (rc == WF_OK)
-        rc = put_file(d, sub, "pager.key", &key, 0600);
-    if (key.data)
-        OPENSSL_cleanse(key.data, key.len);
-    wf_buf_free(&key);
-    return rc;
+    return put_pager_key(d, sub, path);
 }
 
 // --- nodes ---------------------------------------------------------------------------------------
@@ -293,6 +296,14 @@ static yaml_node_t *value_of(yaml_document_t *doc, const yaml_node_t *map, const
     return NULL;
 }
 
+// Returns "" if the configuration has no such key.
+static const char *text_of(yaml_document_t *doc, const char *section, const char *key)
+{
+    const yaml_node_t *v =
+        value_of(doc, value_of(doc, yaml_document_get_root_node(doc), section), key);
+    return v && v->type == YAML_SCALAR_NODE ? (const char *)v->data.scalar.value : "";
+}
+
 // An absolute path is one of the node's machine, so it is always listed.
 static void put_lacking(yaml_document_t *doc, const char *folder, struct wf_buf *out)
 {
@@ -301,35 +312,44 @@ static void put_lacking(yaml_document_t *doc, const char *folder, struct wf_buf 
                                            {"pager", "provider_ca"}, {"probes", "ca"}};
     for (size_t i = 0; i < sizeof files / sizeof *files; i++) {
         char path[2 * PATH_SIZE];
-        const yaml_node_t *v = value_of(
-            doc, value_of(doc, yaml_document_get_root_node(doc), files[i][0]), files[i][1]);
-        if (!v || v->type != YAML_SCALAR_NODE)
+        const char *name = text_of(doc, files[i][0], files[i][1]);
+        if (!*name)
             continue;
-        const char *name = (const char *)v->data.scalar.value;
         snprintf(path, sizeof path, "%s/%s", folder, name);
         if (*name == '/' || access(path, F_OK) != 0)
             wf_buf_printf(out, "      %s (%s.%s)\n", name, files[i][0], files[i][1]);
     }
 }
 
+// Reads watchfired.yaml in the folder. After WF_OK the caller deletes the document.
+static int load_config(const char *folder, yaml_document_t *doc, struct wf_err *err)
+{
+    char path[PATH_SIZE + 32];
+    yaml_parser_t parser;
+    WF_SCOPED_BUF(text, FILE_MAX);
+    snprintf(path, sizeof path, "%s/watchfired.yaml", folder);
+    int rc = wf_file_read(path, NULL, &text, err);
+    if (rc != WF_OK)
+        return rc;
+    bool good = text.len > 0 && yaml_parser_initialize(&parser);
+    if (good) {
+        yaml_parser_set_input_string(&parser, text.data, text.len);
+        good = yaml_parser_load(&parser, doc);
+        yaml_parser_delete(&parser);
+    }
+    return good ? WF_OK : wf_fail(err, WF_INVALID_ARGUMENT, "%s is no configuration", path);
+}
+
 void wf_cluster_dir_lacks(const struct wf_cluster_dir *d, const char *node, struct wf_buf *out)
 {
-    char folder[PATH_SIZE], path[PATH_SIZE + 32];
-    yaml_parser_t parser;
+    char folder[PATH_SIZE];
     yaml_document_t doc;
     struct wf_err none; // the node says what is wrong with the file
-    WF_SCOPED_BUF(text, FILE_MAX);
     snprintf(folder, sizeof folder, "%s/nodes/%s", d->path, node);
-    snprintf(path, sizeof path, "%s/watchfired.yaml", folder);
-    if (wf_file_read(path, NULL, &text, &none) != WF_OK || text.len == 0 ||
-        !yaml_parser_initialize(&parser))
+    if (load_config(folder, &doc, &none) != WF_OK)
         return;
-    yaml_parser_set_input_string(&parser, text.data, text.len);
-    if (yaml_parser_load(&parser, &doc)) {
-        put_lacking(&doc, folder, out);
-        yaml_document_delete(&doc);
-    }
-    yaml_parser_delete(&parser);
+    put_lacking(&doc, folder, out);
+    yaml_document_delete(&doc);
 }
 
 int wf_cluster_dir_renew(struct wf_cluster_dir *d, const struct wf_cluster_member *m)
@@ -378,14 +398,47 @@ static int make_ca(struct wf_cluster_dir *d, const char *sub)
     return rc == WF_OK ? put_key(d, sub, "ca.key", d->ca.key) : rc;
 }
 
-int wf_cluster_dir_begin(struct wf_cluster_dir *d)
+// Takes what a new CA does not change from the configuration in the folder.
+static int take_after(struct wf_cluster_dir *d, yaml_document_t *doc, const char *folder)
+{
+    const char *name = text_of(doc, "cluster", "name"), *id = text_of(doc, "cluster", "id");
+    const char *key = text_of(doc, "pager", "key_file");
+    char path[2 * PATH_SIZE];
+    if (strcmp(name, d->cluster.name) != 0)
+        return wf_fail(d->err, WF_INVALID_ARGUMENT, "the node in %s is of cluster %s, not of %s",
+                       folder, name, d->cluster.name);
+    if (strlen(id) != sizeof d->cluster.id - 1 || !*key)
+        return wf_fail(d->err, WF_INVALID_ARGUMENT,
+                       "%s/watchfired.yaml lacks cluster.id or pager.key_file: take another node's",
+                       folder);
+    strcpy(d->cluster.id, id);
+    snprintf(d->cluster.backup_key, sizeof d->cluster.backup_key, "%s",
+             text_of(doc, "backup", "key"));
+    snprintf(path, sizeof path, "%s/%s", *key == '/' ? "" : folder, key + (*key == '/'));
+    return put_pager_key(d, "", path);
+}
+
+static int begin_like(struct wf_cluster_dir *d, const char *folder)
+{
+    yaml_document_t doc;
+    int rc = load_config(folder, &doc, d->err);
+    if (rc != WF_OK)
+        return rc;
+    rc = take_after(d, &doc, folder);
+    yaml_document_delete(&doc);
+    return rc;
+}
+
+int wf_cluster_dir_begin(struct wf_cluster_dir *d, const char *like)
 {
     uint8_t id[16];
     if (RAND_bytes(id, sizeof id) != 1)
         return wf_fail(d->err, WF_INTERNAL, "the system gives no random numbers");
     wf_hex(id, sizeof id, d->cluster.id);
-    int rc = make_ca(d, "ca");
+    int rc = like ? begin_like(d, like) : WF_OK;
     if (rc == WF_OK)
+        rc = make_ca(d, "ca");
+    if (rc == WF_OK && !like)
         rc = make_pager_key(d);
     return rc == WF_OK ? put_file(d, "ca", "ca.pem", &d->believed, 0644) : rc;
 }

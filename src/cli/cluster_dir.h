@@ -38,8 +38,9 @@ struct wf_cluster_dir {
 void wf_cluster_dir_init(struct wf_cluster_dir *d, const char *path, int days, struct wf_err *err);
 void wf_cluster_dir_free(struct wf_cluster_dir *d);
 
-// Start a new cluster with the name in d->cluster: make its id, its CA and the pager's key.
-int wf_cluster_dir_begin(struct wf_cluster_dir *d);
+// Start a new cluster with the name in d->cluster: make its id, its CA and the pager's key. like may be NULL,
+// or the folder of a node's configuration: then the id, the pager's key and any backup key are that node's.
+int wf_cluster_dir_begin(struct wf_cluster_dir *d, const char *like);
 // Load a cluster that was made before.
 int wf_cluster_dir_load(struct wf_cluster_dir *d);
 // Write cluster.yaml.

@@ -142,6 +142,7 @@ static const struct wf_cli_command commands[] = {
          FLAG("node", 0, NULL, LIST, "NAME@REGION=HOST:PORT of a first member; repeat for each"),
          FLAG("admin", 0, NULL, LIST, "a user who is an admin from the start; may be repeated"),
          FLAG("user", 0, NULL, LIST, "another user to make a certificate for; may be repeated"),
+         FLAG("like", 0, NULL, STRING, "for a lost directory: a node's /etc/watchfire, or a copy"),
          FLAG("ca", 0, NULL, STRING, "the directory of an earlier init, to add to"),
          FLAG("add-user", 0, NULL, LIST, "with --ca: certificate and configuration for a user"),
          FLAG("add-node", 0, NULL, LIST, "with --ca: for a node, NAME@REGION=HOST:PORT"),

@@ -236,10 +236,11 @@ static int init_fresh(struct init *in)
              wf_cli_args_get(&in->cli->args, "cluster"));
     if (!in->d.path)
         in->d.path = in->d.cluster.name;
+    const char *like = wf_cli_args_get(&in->cli->args, "like");
     rc = protect_ca(in);
     if (rc == WF_OK)
-        rc = wf_cluster_dir_begin(&in->d);
-    if (rc == WF_OK)
+        rc = wf_cluster_dir_begin(&in->d, like);
+    if (rc == WF_OK && !*in->d.cluster.backup_key)
         rc = wf_seal_new_keys(in->d.cluster.backup_key, in->backup_secret, in->d.err);
     if (rc == WF_OK)
         rc = make_nodes(in, 0, NULL);
@@ -253,8 +254,16 @@ static int init_fresh(struct init *in)
         fputs("Warning: fewer than three regions cannot survive the loss of one.\n", in->cli->err);
     if (rc != WF_OK)
         return rc;
-    put_backup_key(in);
-    put_beginning(in);
+    if (*in->backup_secret)
+        put_backup_key(in);
+    if (like)
+        fprintf(in->cli->err,
+                "%s has the cluster's id, pager's key and backup key, and a new CA.\n"
+                "Next: if the nodes run, \"Another CA\" in docs/operations.md; if their disks\n"
+                "      are lost, \"A machine that has nothing\" in docs/backups.md\n",
+                in->d.path);
+    else
+        put_beginning(in);
     return rc;
 }
 
@@ -466,7 +475,7 @@ static int init_change(struct init *in)
 
 static int check_flags(struct init *in)
 {
-    static const char *const fresh_only[] = {"cluster", "dir", "node", "admin", "user"};
+    static const char *const fresh_only[] = {"cluster", "dir", "node", "admin", "user", "like"};
     static const char *const adding_only[] = {"add-user",    "add-node",      "add-service",
                                               "remove-node", "renew",         "new-ca",
                                               "drop-old-ca", "new-backup-key"};

@@ -11,6 +11,7 @@
 #include "base/assert.h"
 #include "base/clock.h"
 #include "base/hash.h"
+#include "daemon/backup_shelf.h"
 #include "daemon/living.h"
 #include "daemon/node_dir.h"
 #include "daemon/thread.h"
@@ -188,6 +189,25 @@ static int print_report(const struct wf_recover_report *report, struct wf_err *e
     return rc == WF_OK ? WF_OK : wf_fail(err, WF_RESOURCE_EXHAUSTED, "out of memory");
 }
 
+// The lost nodes may have backed up more than this one has heard of.
+static void tell_of_backups(const struct offline *o, const struct wf_recover_report *report)
+{
+    const char *folder = o->config->backup ? o->config->backup->folder : NULL;
+    struct wf_backup_shelf shelf = {.n = 0};
+    if (folder)
+        (void)wf_backup_shelf_read(&shelf, folder, &(struct wf_err){0});
+    const struct wf_backup_name *last = shelf.n > 0 ? &shelf.files[shelf.n - 1] : NULL;
+    if (last && last->incarnation >= report->identity.incarnation && last->to > report->last_index)
+        printf("Warning: the backups of %s reach index %" PRIu64 ", and this node only %" PRIu64
+               ".\nA restore loses less than a recovery: see docs/backups.md.\n",
+               last->node, last->to, report->last_index);
+    else if (o->config->backup)
+        printf("If another region's backups reach beyond index %" PRIu64 ", a restore loses less:\n"
+               "  watchfire cluster restore --inspect FOLDER\n",
+               report->last_index);
+    wf_backup_shelf_free(&shelf);
+}
+
 // Remove the state if it was fenced. No other node will be left to replace a wrong state, so this
 // node builds it again from its own image and log.
 static int drop_fenced_state(struct offline *o, struct wf_err *err)
@@ -265,6 +285,8 @@ int wf_offline_recover(const struct wf_config *config, enum wf_recovery how, str
     }
     if (rc == WF_OK)
         rc = print_report(&report, err);
+    if (rc == WF_OK)
+        tell_of_backups(&o, &report);
     if (rc == WF_OK && how == WF_ALONE)
         rc = wf_check_not_ended(o.store, err);
     if (rc == WF_OK && how == WF_ALONE)

@@ -36,7 +36,7 @@ static void what_was_begun_is_gone_on_with(void **state)
     wf_cluster_dir_init(&d, path, 30, &err);
     strcpy(d.cluster.name, "acme");
     strcpy(d.cluster.backup_key, "age1");
-    assert_int_equal(wf_cluster_dir_begin(&d), WF_OK);
+    assert_int_equal(wf_cluster_dir_begin(&d, NULL), WF_OK);
     assert_int_equal(wf_cluster_file_add(&d.cluster, &m, false, &err), WF_OK);
     assert_int_equal(wf_cluster_dir_node(&d, &m, NULL), WF_OK);
     assert_int_equal(wf_cluster_dir_node(&d, &m, NULL), WF_ALREADY_EXISTS); // it may run by now
@@ -82,7 +82,7 @@ static void settings_go_to_the_successor(void **state)
     wf_cluster_dir_init(&d, path, 30, &err);
     strcpy(d.cluster.name, "acme");
     strcpy(d.cluster.backup_key, "age1new");
-    assert_int_equal(wf_cluster_dir_begin(&d), WF_OK);
+    assert_int_equal(wf_cluster_dir_begin(&d, NULL), WF_OK);
     assert_int_equal(wf_cluster_dir_node(&d, &m, NULL), WF_OK);
     write_file("nodes/fra-1/watchfired.yaml",
                "# who\n"
