@@ -3,9 +3,12 @@
 
 #include <dirent.h>
 #include <errno.h>
+#include <signal.h>
 #include <stdio.h>
 #include <stdlib.h>
 #include <string.h>
+#include <sys/wait.h>
+#include <unistd.h>
 
 #include "replication/env.h"
 
@@ -64,6 +67,28 @@ int wf_backup_shelf_read(struct wf_backup_shelf *s, const char *folder, struct w
         wf_backup_shelf_free(s);
     wf_backup_shelf_sort(s);
     return rc;
+}
+
+void wf_backup_shelf_glance(struct wf_backup_shelf *s, const char *folder)
+{
+    enum { PATIENCE_MS = 5000, PAUSE_MS = 10 };
+    struct wf_err ignored;
+    pid_t child = fork();
+    if (child < 0)
+        return;
+    if (child == 0) {
+        (void)close_range(0, ~0U, 0); // it may hang for good, and must not hold the data directory
+        _exit(wf_backup_shelf_read(s, folder, &ignored) != WF_OK);
+    }
+    for (int waited = 0; waitpid(child, NULL, WNOHANG) == 0; waited += PAUSE_MS) {
+        if (waited >= PATIENCE_MS) {
+            kill(child, SIGKILL);
+            printf("%s does not answer: its backups are not compared.\n", folder);
+            return;
+        }
+        usleep(PAUSE_MS * 1000);
+    }
+    (void)wf_backup_shelf_read(s, folder, &ignored);
 }
 
 const struct wf_backup_name *wf_backup_shelf_newest(const struct wf_backup_shelf *s,

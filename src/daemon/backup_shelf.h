@@ -19,6 +19,10 @@ void wf_backup_shelf_free(struct wf_backup_shelf *s);
 // frees it, also after a failure.
 int wf_backup_shelf_read(struct wf_backup_shelf *s, const char *folder, struct wf_err *err);
 
+// The same for a folder that a command can do without. It may be on a machine that is lost, so a child
+// process tries it first. If that hangs, this says so on stdout. The shelf stays empty after any failure.
+void wf_backup_shelf_glance(struct wf_backup_shelf *s, const char *folder);
+
 // Add a name. Call wf_backup_shelf_sort() afterwards. Returns RESOURCE_EXHAUSTED if out of memory.
 int wf_backup_shelf_add(struct wf_backup_shelf *s, const struct wf_backup_name *name);
 void wf_backup_shelf_sort(struct wf_backup_shelf *s);

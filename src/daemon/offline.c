@@ -195,7 +195,7 @@ static void tell_of_backups(const struct offline *o, const struct wf_recover_rep
     const char *folder = o->config->backup ? o->config->backup->folder : NULL;
     struct wf_backup_shelf shelf = {.n = 0};
     if (folder)
-        (void)wf_backup_shelf_read(&shelf, folder, &(struct wf_err){0});
+        wf_backup_shelf_glance(&shelf, folder);
     const struct wf_backup_name *last = shelf.n > 0 ? &shelf.files[shelf.n - 1] : NULL;
     if (last && last->incarnation >= report->identity.incarnation && last->to > report->last_index)
         printf("Warning: the backups of %s reach index %" PRIu64 ", and this node only %" PRIu64

@@ -420,11 +420,10 @@ static int check_own_stories(struct restore *r, struct wf_err *err)
 {
     const char *copy = r->folder;
     struct wf_backup_shelf own = {.n = 0};
-    int rc = WF_OK;
     r->folder = r->config->backup ? r->config->backup->folder : NULL;
-    if (r->folder && strcmp(r->folder, copy) != 0 &&
-        wf_backup_shelf_read(&own, r->folder, &(struct wf_err){0}) == WF_OK)
-        rc = check_stories(r, &own, err);
+    if (r->folder && strcmp(r->folder, copy) != 0)
+        wf_backup_shelf_glance(&own, r->folder);
+    int rc = check_stories(r, &own, err);
     wf_backup_shelf_free(&own);
     r->folder = copy;
     return rc;

@@ -6,7 +6,7 @@ import pathlib
 import re
 import subprocess
 
-from lib import Cli, InitCluster, check, step, wait_for, watchfire
+from lib import Cli, InitCluster, check, flag, planted, step, wait_for, watchfire
 from harness.pages import Pager
 
 
@@ -52,4 +52,10 @@ with InitCluster() as c:
     for node in fra, iad:
         node.stop()
     check("A restore loses less" in c.run("recover", "--config", syd.config, "--inspect")[1], "it does not")
+
+    step("it does not wait for a folder that hangs")
+    flag(syd, "hung").touch()
+    done = subprocess.run([*planted(syd), c.program, "recover", "--config", syd.config, "--inspect"],
+                          capture_output=True, text=True, timeout=120)
+    check(done.returncode == 0 and "does not answer" in done.stdout, done.stdout + done.stderr)
 print("ok")

@@ -6,7 +6,8 @@
 //   Meanwhile it reaches nobody at 127.0.0.1, but everybody by the public address 127.0.0.2.
 // - Its disk has no room for as long as the file WF_FULL is there: the state's files are
 //   not made, and do not grow. With the file WF_SHORT it only says that it has none.
-// - Its syncs hang for as long as the file WF_HUNG is there.
+// - Its syncs, and its looks into a folder "backups", hang for as long as the file WF_HUNG is there.
+#include <dirent.h>
 #include <dlfcn.h>
 #include <errno.h>
 #include <fcntl.h>
@@ -82,6 +83,13 @@ int fdatasync(int fd)
     while (is_there("WF_HUNG"))
         usleep(10000);
     return REAL(fdatasync)(fd);
+}
+
+DIR *opendir(const char *path)
+{
+    while (strstr(path, "/backups") && is_there("WF_HUNG"))
+        usleep(10000);
+    return REAL(opendir)(path);
 }
 
 static int is_refused(const char *path, off64_t size)
