@@ -486,6 +486,7 @@ static void free_node(struct wf_node *n)
     ship_stop_all(n);
     roll_free(n);
     sources_free(n);
+    revoking_free(n);
     free(n->commands);
     free(n->via);
     free(n->results);

@@ -52,17 +52,15 @@ struct sources {
     struct wf_seldom accused, unvouched;
 };
 
-enum { REVOKING_MAX = 2 * WF_MEMBERS_MAX }; // beyond that the oldest is forgotten
-
 // See revoking.c.
 struct revoking {
     uint64_t index, term; // of the last entry that was read
-    unsigned n;
+    size_t n, room;
     struct revocation {
         uint64_t index, term;
         struct wf_node_key of; // a serial, or all keys of a name that were issued until then
-    } all[REVOKING_MAX];
-    bool is_own_applied; // our state has shut our own key out
+    } * all;                   // as many as the log has
+    bool is_own_applied;       // our state has shut our own key out
     struct wf_seldom warned;
 };
 
@@ -239,6 +237,7 @@ void sources_tick(struct wf_node *n);
 // Returns false if m must be dropped, because our log revokes its sender's key, or our own.
 bool revoking_heeds(struct wf_node *n, const struct wf_msg *m);
 void revoking_tick(struct wf_node *n);
+void revoking_free(struct wf_node *n);
 
 // recovered.c
 void recovered_tick(struct wf_node *n);

@@ -8,19 +8,32 @@
 //
 // For the same reason a node does not lead once its own key is shut out. A follower that is behind would go on
 // believing it.
+#include <stdlib.h>
 #include <string.h>
 #include <sys/param.h>
 
 #include "base/log.h"
+#include "base/memory.h"
 #include "replication/batch.h"
 #include "replication/node_internal.h"
 #include "replication/peers.h"
 
 static void note(struct revoking *r, const struct revocation *one)
 {
-    if (r->n == REVOKING_MAX)
-        memmove(r->all, r->all + 1, --r->n * sizeof *r->all);
+    if (r->n == r->room) {
+        r->room = 2 * r->room + 4;
+        r->all = wf_need(reallocarray(r->all, r->room, sizeof *r->all), "the log's revocations");
+    }
     r->all[r->n++] = *one;
+}
+
+void revoking_free(struct wf_node *n)
+{
+    struct revoking *r = &n->peers->revoking;
+
+    free(r->all);
+    r->all = NULL;
+    r->n = r->room = 0;
 }
 
 // Reads each entry once. May wait for the disk.
@@ -55,13 +68,16 @@ static bool is_revoking(const struct wf_node *n, const struct wf_node_key *key, 
 {
     const struct revoking *r = &n->peers->revoking;
 
-    for (const struct revocation *one = r->all; one < r->all + r->n; one++)
+    for (size_t i = 0; i < r->n; i++) {
+        const struct revocation *one = &r->all[i];
+
         if (one->index > apply_index(n) && one->term < term &&
             wf_raft_term_of(node_raft(n), one->index) == one->term &&
             (one->of.serial[0]
                  ? strcmp(one->of.serial, key->serial) == 0
                  : strcmp(one->of.name, key->name) == 0 && key->issued <= one->of.issued))
             return true;
+    }
     return false;
 }
 
@@ -77,12 +93,15 @@ static struct wf_node_key own_key(const struct wf_node *n)
 void revoking_tick(struct wf_node *n)
 {
     const struct wf_revocations *list = n->opts.revocations;
+    struct revoking *r = &n->peers->revoking;
 
+    if (r->n > 0 && r->all[r->n - 1].index <= apply_index(n))
+        revoking_free(n);
     if (!list || !list->own_key || take_busy(n) || wf_raft_state(node_raft(n)) == RAFT_FOLLOWER)
         return;
     struct wf_node_key own = own_key(n);
 
-    n->peers->revoking.is_own_applied = list->shut_out_at(list->ctx, &own) != 0;
+    r->is_own_applied = list->shut_out_at(list->ctx, &own) != 0;
 }
 
 // The others cut a node off before they tell it that its revocation is committed. So it must look itself.

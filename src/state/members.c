@@ -317,7 +317,8 @@ static bool has(const Wf__MembersCommand *c, const char *name)
     return false;
 }
 
-static void note_removed(struct wf_op *op, const Wf__MembersCommand *c, bool recovered)
+// anew: the cluster begins again, after a recovery or a restore.
+static void note_removed(struct wf_op *op, const Wf__MembersCommand *c, bool anew)
 {
     char *gone[2 * WF_MEMBERS_MAX];
     size_t n = 0;
@@ -330,10 +331,10 @@ static void note_removed(struct wf_op *op, const Wf__MembersCommand *c, bool rec
     for (size_t i = 0; i < n; i++) {
         wf_db_run(&op->s->db, "UPDATE members SET role = 0 WHERE name = ?", "s", gone[i]);
         wf_mark_set(&op->s->db, WF_MARK_REMOVED, gone[i], "", op->time);
-        if (recovered) // what it has given to this node before has no other way to the record
-            wf_db_run(&op->s->db, "INSERT OR IGNORE INTO left_behind VALUES(?)", "s", gone[i]);
-        else
+        if (!anew) // else what it has given to this node before has no other way to the record
             wf_spooled_oust(op, gone[i]);
+        else if (!c->restored)
+            wf_db_run(&op->s->db, "INSERT OR IGNORE INTO left_behind VALUES(?)", "s", gone[i]);
         tell(op, c->asked_by, gone[i], WF__CLUSTER_ACTION__MEMBER_REMOVED, "");
         wf_db_run(&op->s->db, "DELETE FROM member_plans WHERE node = ?", "s", gone[i]);
         wf_stand_ins_forget(op, gone[i]);
@@ -399,5 +400,5 @@ void wf_members_note(struct wf_op *op, const Wf__MembersCommand *c)
                   (int64_t)c->incarnation, c->signed_hello.data, c->signed_hello.len);
     for (size_t i = 0; i < c->n_members; i++)
         note(op, c->asked_by, c->members[i], first);
-    note_removed(op, c, c->incarnation > before && !c->restored);
+    note_removed(op, c, c->incarnation > before);
 }

@@ -223,6 +223,22 @@ static void what_a_node_gave_before_it_was_left_behind_counts(void **state)
         continue;
 }
 
+static void or_before_a_restore_left_it_out(void **state)
+{
+    (void)state;
+    nodes[FRA].dead = true;
+    nodes[IAD].behind = wf_state_applied(rig.w.s);
+    fire_at(SYD, "a");
+    run(2);
+    nodes[SYD].dead = true;
+    ok(NULL, "members", "'incarnation':2,'restored':true,'configuration':2,'members':[%s,%s]",
+       MEMBER("fra"), MEMBER("iad"));
+    heal();
+    run(20);
+    const struct message *m = next_message();
+    assert_true(m && strstr(m->line, "sam NTFY ALT-1"));
+}
+
 static void the_maker_of_a_refused_item_can_still_bring_it(void **state)
 {
     (void)state;
@@ -619,6 +635,7 @@ int main(void)
         CASE(a_refused_resolve_alone_pages_nobody_and_leaves_nothing),
         CASE(a_repeat_after_another_refused_answer_pages_nobody),
         CASE(what_a_node_gave_before_it_was_left_behind_counts),
+        CASE(or_before_a_restore_left_it_out),
         CASE(the_maker_of_a_refused_item_can_still_bring_it),
         CASE(a_forged_delivery_does_not_become_the_word_of_its_node),
         CASE(nor_does_one_with_a_space_before_its_name),

@@ -164,6 +164,8 @@ with Cluster() as c:
     revoked, voter = c.others(leader)
     revoked.stop()
     revoke(leader, revoked)
+    for serial in range(1, 101):  # none of them makes it forget that
+        leader.client.call(watchfire.ACCESS + "RevokeCertificate", pb.encode({2: str(serial)}), 20)
     time.sleep(HARMLESS_S)
     for node in (voter, leader):
         node.process.kill()
