@@ -14,6 +14,15 @@ enum { EIGHTH = WF_SPOOL_BYTES / 8, MODEST = 8 * 1024 };
 // One responder may have thousands of keys. Together they get so much of that eighth.
 enum { OF_ONE_MAKER = EIGHTH / 8 };
 
+// Other nodes may be thieves. Their items of each kind leave room for the node's own.
+enum kind { ALERT, ANSWER, PAGE };
+static const size_t OF_OTHERS[] = {[ALERT] = 3 * EIGHTH, [ANSWER] = EIGHTH / 2, [PAGE] = EIGHTH};
+
+static enum kind kind_of(const struct wf_backlog_item *i)
+{
+    return i->sender ? ALERT : i->answerer ? ANSWER : PAGE;
+}
+
 void *wf_backlog_unpack(struct wf_arena *a, const ProtobufCMessageDescriptor *d, const void *data,
                         size_t len)
 {
@@ -39,15 +48,30 @@ void wf_backlog_free(struct wf_backlog *b)
         free(wf_backlog_reclaim(b));
 }
 
-struct wf_backlog_item *wf_backlog_reclaim(struct wf_backlog *b)
+static struct wf_backlog_item *take_aside(struct wf_backlog *b, struct wf_backlog_item *i)
 {
-    struct wf_backlog_item *i = TAILQ_FIRST(&b->aside);
-    if (!i)
-        return NULL;
     TAILQ_REMOVE(&b->aside, i, others);
     b->aside_bytes -= i->len + WF_SPOOL_ITEM_BYTES;
     b->lent--;
     return i;
+}
+
+struct wf_backlog_item *wf_backlog_reclaim(struct wf_backlog *b)
+{
+    return TAILQ_EMPTY(&b->aside) ? NULL : take_aside(b, TAILQ_FIRST(&b->aside));
+}
+
+// Pages go first: a lost one is only repeated, and others can have this node make them.
+static void trim_aside(struct wf_backlog *b)
+{
+    for (struct wf_backlog_item *i = TAILQ_FIRST(&b->aside), *next;
+         i && b->aside_bytes > WF_SPOOL_LENT_BYTES; i = next) {
+        next = TAILQ_NEXT(i, others);
+        if (kind_of(i) == PAGE)
+            free(take_aside(b, i));
+    }
+    while (b->aside_bytes > WF_SPOOL_LENT_BYTES)
+        free(wf_backlog_reclaim(b));
 }
 
 void wf_backlog_drop(struct wf_backlog *b, bool committed)
@@ -64,8 +88,7 @@ void wf_backlog_drop(struct wf_backlog *b, bool committed)
     }
     TAILQ_INSERT_TAIL(&b->aside, i, others);
     b->aside_bytes += i->len + WF_SPOOL_ITEM_BYTES;
-    while (b->aside_bytes > WF_SPOOL_LENT_BYTES)
-        free(wf_backlog_reclaim(b));
+    trim_aside(b);
 }
 
 static uint64_t number_of(const void *data, size_t len, const char *text)
@@ -137,7 +160,7 @@ int wf_backlog_check(const struct wf_backlog *b, struct wf_arena *a, const Wf__S
     const struct wf_backlog_item *said = NULL;
     struct wf_backlog_item new;
     bool repeats = describe(a, item, &new) && fresh;
-    size_t own = 0, answers = 0, of_maker = 0;
+    size_t own = 0, answers = 0, of_maker = 0, of_others = 0;
     uint64_t answered = 0; // the place of the last answer
     if (!wf_backlog_fits(item))
         return WF_INVALID_ARGUMENT;
@@ -145,10 +168,12 @@ int wf_backlog_check(const struct wf_backlog *b, struct wf_arena *a, const Wf__S
         if (i->id == new.id && i->at == new.at && !fresh)
             return WF_ALREADY_EXISTS;
         size_t bytes = i->len + WF_SPOOL_ITEM_BYTES;
-        own += i->sender == new.sender && i->answerer == new.answerer ? bytes : 0;
-        of_maker += new.maker && i->maker == new.maker && i->reserved ? bytes : 0;
+        bool alike = i->own == new.own;
+        own += alike && i->sender == new.sender && i->answerer == new.answerer ? bytes : 0;
+        of_maker += alike && new.maker && i->maker == new.maker && i->reserved ? bytes : 0;
+        of_others += !i->own && kind_of(i) == kind_of(&new) ? bytes : 0;
         answers += i->answerer ? bytes : 0;
-        said = i->subject == new.subject ? i : said;
+        said = i->own && i->subject == new.subject ? i : said;
         answered = i->answerer ? i->place : answered;
     }
     // The answer may have resolved the alert. But repeats must leave room for new alerts.
@@ -157,6 +182,8 @@ int wf_backlog_check(const struct wf_backlog *b, struct wf_arena *a, const Wf__S
     if (repeats && said && said->merged_at == 0 && said->action == new.action &&
         said->at > new.at - SAID_MS)
         return WF_ALREADY_EXISTS;
+    if (!new.own && of_others + new.len > OF_OTHERS[kind_of(&new)])
+        return WF_RESOURCE_EXHAUSTED;
     own += new.len;
     bool modest = own <= MODEST && of_maker + new.len <= OF_ONE_MAKER;
     bool shared = new.sender ? b->bytes - answers + own <= (modest ? 6 * EIGHTH : 5 * EIGHTH)

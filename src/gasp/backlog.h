@@ -36,7 +36,7 @@ struct wf_backlog {
     uint64_t last, last_deed;         // places: of any item, and of a page or an answer
     size_t bytes;
     wf_unix_ms latest; // no item's time is after it
-    // Lent items that have left the list: the newest WF_SPOOL_LENT_BYTES of them.
+    // Lent items that have left the list: the newest WF_SPOOL_LENT_BYTES, and pages least.
     struct wf_backlog_items aside;
     size_t aside_bytes;
     size_t lent; // how many are, in both lists
@@ -51,10 +51,11 @@ struct wf_backlog_item *wf_backlog_reclaim(struct wf_backlog *b);
 
 // False if no state would take the item.
 bool wf_backlog_fits(const Wf__SpoolItem *item);
-// Returns ALREADY_EXISTS if the item is there, or is fresh and only repeats what its source has said last.
+// Returns ALREADY_EXISTS if the item is there, or is fresh and only repeats what its source has said last
+// to this node.
 // RESOURCE_EXHAUSTED if there is no room for it: alerts leave a quarter for pages and answers, and a
 // sender gets no more than is left for the others. Answers share half of that quarter in the same
-// way. INVALID_ARGUMENT if it does not fit.
+// way. Other nodes' items never take all of any room. INVALID_ARGUMENT if it does not fit.
 int wf_backlog_check(const struct wf_backlog *b, struct wf_arena *a, const Wf__SpoolItem *item,
                      bool fresh);
 // Moves a new item's time up to that of its source's last word on the same alert. A clock may be

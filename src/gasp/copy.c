@@ -7,6 +7,7 @@
 #include "base/log.h"
 #include "gasp/backlog.h"
 #include "state/rows.h"
+#include "state/spooled.h"
 
 static struct wf_bytes apply(struct wf_copy *c, struct wf_bytes command)
 {
@@ -77,6 +78,7 @@ const Wf__Result *wf_copy_merge(struct wf_copy *c, struct wf_arena *a, const Wf_
     Wf__SpoolItem own = *item, *list = &own;
     if (c->o->caution == WF_CAUTION_NO_ALERTS && (!item->page || item->page->n_alerts > 0))
         return NULL;
+    c->has_hearsay |= !wf_spooled_is_own(item);
     if (c->o->caution == WF_CAUTION_NO_WORDS)
         take_words_out(a, &own);
     spool.items = &list;

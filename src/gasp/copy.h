@@ -10,7 +10,8 @@
 
 struct wf_copy {
     const struct wf_gasp_options *o;
-    wf_unix_ms now; // the owner moves it on
+    bool has_hearsay; // it has merged an item of another node
+    wf_unix_ms now;   // the owner moves it on
     struct wf_state *state;
     struct wf_state_reader *reader;
     struct wf_sender *sender;

@@ -72,6 +72,12 @@ static Wf__SpoolItem new_item(struct wf_gasp *g, const Wf__Command *c)
     return item;
 }
 
+// For an item that comes from what the copy says.
+static uint64_t judged_at(const struct wf_gasp *g)
+{
+    return g->copy && g->copy->has_hearsay ? g->copied : 0;
+}
+
 static void store(struct wf_gasp *g, const struct wf_backlog_item *i)
 {
     g->o.store(g->o.ctx, (struct wf_bytes){i->packed, i->len});
@@ -136,6 +142,7 @@ static void keep_pages(struct wf_gasp *g)
         do {
             Wf__SpoolItem item = new_item(g, NULL);
             item.page = p;
+            item.judged_at = judged_at(g);
             p->n_alerts = left < PART ? left : PART;
             (void)keep(g, &item, true);
             p->alerts += p->n_alerts;
@@ -261,7 +268,7 @@ static int take_judged(struct wf_gasp *g, Wf__SpoolItem item, struct wf_bytes *r
 {
     Wf__SpoolItem largest = item; // it grows when the copy has judged it
     largest.person = wf_arena_printf(&g->arena, "%*s", WF_USER_NAME_MAX, "");
-    largest.alert = UINT64_MAX;
+    largest.alert = largest.judged_at = UINT64_MAX;
     int rc = wf_backlog_check(&g->backlog, &g->arena, &largest, true);
     if (rc != WF_OK)
         return rc;
@@ -272,6 +279,7 @@ static int take_judged(struct wf_gasp *g, Wf__SpoolItem item, struct wf_bytes *r
         return WF_NOT_FOUND;
     *result = wf_row_pack(&g->arena, &r->base);
     wf_spooled_promise(g->copy->state, &item);
+    item.judged_at = judged_at(g);
     return r->code == WF_OK && !r->repeated ? keep(g, &item, true) : WF_OK;
 }
 

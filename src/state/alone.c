@@ -136,13 +136,9 @@ Wf__SpooledPage *wf_state_changed_page(struct wf_state *copy, struct wf_arena *a
     Wf__SpooledPage *s = WF_NEW(a, Wf__SpooledPage, wf__spooled_page__init);
     size_t most = p->alerts < WF_BUNDLE_MAX ? p->alerts : WF_BUNDLE_MAX;
     s->page = p;
-    int64_t hearsay = wf_mark(db, WF_MARK_HEARSAY, p->key, "");
-    for (size_t i = 0; i < p->n_attempts; i++) {
-        if (p->attempts[i]->index > copy->alone->known) // its own entries mean nothing to others
+    for (size_t i = 0; i < p->n_attempts; i++) // the copy's own entries mean nothing to others
+        if (p->attempts[i]->index > copy->alone->known)
             p->attempts[i]->index = copy->alone->known;
-        if (hearsay >> i & 1) // the other node's item tells that, if it counts
-            p->attempts[i]->outcome = WF__OUTCOME__UNKNOWN;
-    }
     s->made_ms = wf_outbox_answerable(db, p) - WF_ANSWER_MS;
     s->since_ms = wf_db_int(db, 0, "SELECT since FROM told WHERE alert = ? AND page = ?", "ii",
                             (int64_t)p->alert, page);
@@ -262,18 +258,10 @@ bool wf_alone_owns(struct wf_op *op, const Wf__Page *told)
 }
 
 // What another node's item has changed must not become this node's word.
-void wf_alone_page_changed(struct wf_op *op, const Wf__Page *p, size_t attempt)
+void wf_alone_page_changed(struct wf_op *op, const Wf__Page *p)
 {
-    struct wf_db *db = &op->s->db;
-    Wf__Outcome outcome = p->attempts[attempt - 1]->outcome;
-
-    if (!is_own(op, p) || (op->spooled && op->spooled->page))
-        return;
-    if (!op->spooled || wf_spooled_is_own(op->spooled))
-        wf_mark_set(db, WF_MARK_CHANGED, p->key, "", (int64_t)p->number);
-    else if (outcome == WF__OUTCOME__SENT || outcome == WF__OUTCOME__DELIVERED)
-        wf_mark_set(db, WF_MARK_HEARSAY, p->key, "",
-                    wf_mark(db, WF_MARK_HEARSAY, p->key, "") | INT64_C(1) << (attempt - 1));
+    if (is_own(op, p) && !(op->spooled && (op->spooled->page || !wf_spooled_is_own(op->spooled))))
+        wf_mark_set(&op->s->db, WF_MARK_CHANGED, p->key, "", (int64_t)p->number);
 }
 
 wf_unix_ms wf_alone_turn(struct wf_op *op, int64_t contact, wf_unix_ms allowed)

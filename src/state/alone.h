@@ -52,7 +52,7 @@ int64_t wf_alone_alert_number(struct wf_op *op);
 uint64_t wf_alone_page_alias(struct wf_op *op, const Wf__Page *p);
 // True if an item's page is one of this node, or says that it is.
 bool wf_alone_owns(struct wf_op *op, const Wf__Page *told);
-void wf_alone_page_changed(struct wf_op *op, const Wf__Page *p, size_t attempt); // from 1 on
+void wf_alone_page_changed(struct wf_op *op, const Wf__Page *p);
 // Returns when this node pages a contact whose own limits allow it at that time.
 wf_unix_ms wf_alone_turn(struct wf_op *op, int64_t contact, wf_unix_ms allowed);
 // True if the provider is at home in other regions, which may be those that have failed.

@@ -21,7 +21,7 @@ static void tell(struct wf_op *op, const Wf__Contact *to, const Wf__DistressComm
         &op->s->db, 0, "SELECT max(made_at) FROM pages WHERE subject = ? AND contact = ? AND kind",
         "si", subject, wf_contact_number(to->id));
 
-    if (last > op->time - WF_DISTRESS_MS && (last > c->since_ms || !op->s->alone))
+    if (last > op->time - WF_DISTRESS_MS && (last > c->since_ms || !op->s->alone || op->spooled))
         return;
     Wf__Page *p = wf_outbox_new(op, to, WF__PAGE_KIND__CLUSTER);
     p->text = c->text;

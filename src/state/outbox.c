@@ -133,7 +133,7 @@ static void note(struct wf_op *op, const Wf__Page *p, size_t attempt, int action
     }
     wf_figures_of_page(op, p, r);
     if (op->s->alone && attempt > 0)
-        wf_alone_page_changed(op, p, attempt);
+        wf_alone_page_changed(op, p);
     wf_ledger_put(op, &wf_the_pager, -(int64_t)p->number, r,
                   wf_arena_printf(op->arena, "%s to %s by %s: %s", about(op->arena, p), user,
                                   wf_enum_name(&wf__channel__descriptor, p->channel), words));

@@ -64,7 +64,6 @@ enum wf_pager_mark {
     WF_MARK_REVOKED = 145, // with all others of the node; of: the index of each such revocation
     WF_MARK_SERIAL = 146,  // by its serial; of: the node, or "" for any
     WF_MARK_UNENDED = 147, // when an open alert got a spooled resolve that was refused
-    WF_MARK_HEARSAY = 148, // in a private copy: a page's attempts that only others call a success
     WF_MARK_STALE = 150,   // a schedule whose shifts the running change set has yet to work out
     WF_MARK_CHANGES = 151, // until when a user's change sets have used their share; "": everybody's
     WF_MARK_OLD = 60,      // how long alerts are kept, and how far the sweep is

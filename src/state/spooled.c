@@ -292,6 +292,21 @@ static const char *alarm_of(struct wf_op *op, const Wf__Command *c)
     return s ? wf_signal_fit(op->arena, s)->summary : NULL;
 }
 
+// True if the item's maker had taken others' items, and did not know of an ousting. The thief may have made
+// up the alert that a page or an answer is about, or the page's success.
+static bool rests_on_hearsay(struct wf_op *op)
+{
+    const Wf__SpoolItem *item = op->spooled;
+
+    if (item->judged_at == 0 ||
+        !wf_db_int(&op->s->db, 0, "SELECT 1 FROM marks WHERE kind = ? AND n > ? LIMIT 1", "ii",
+                   (int64_t)WF_MARK_OUSTED, (int64_t)item->judged_at))
+        return false;
+    const Wf__Command *c = item->page ? NULL : command_of(op);
+
+    return !c || !alarm_of(op, c);
+}
+
 // False if the item was passed on to a node that did not know of an ousting, and either a giver may be the
 // one who was ousted, or the item can keep somebody from being woken. Whoever was ousted may have misled the
 // giver.
@@ -550,7 +565,7 @@ static const Wf__Result *merge(struct wf_op *op, Wf__SpoolItem item)
     item.alert = item.alert < 10 * WF_PROVISIONAL ? item.alert : 0;
     op->spooled = &item;
     wf_covers_after_item(op);
-    bool trusted = is_trusted(op);
+    bool trusted = is_trusted(op) && !rests_on_hearsay(op);
     if (trusted)
         wf_db_run(db, "REPLACE INTO spooled VALUES(?, ?, 0, 0)", "ii", (int64_t)item.id,
                   item.at_ms);

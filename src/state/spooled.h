@@ -7,6 +7,7 @@
 // - A node that is behind may have taken an item from one that was removed or revoked. Such an item
 //   does not count, but the copy of the node that made it still does. Of what it has taken from others
 //   meanwhile, only that counts which wakes somebody, or has a routing key and was passed on only once.
+//   Nor do its own pages and answers count, once it has taken any item: a thief may have shaped them.
 // - An old word does not undo a newer one: it resolves no alert that was repeated since, and opens
 //   none that was resolved since.
 // - A resolve that is refused ends nothing, but the firing after it pages as a new one would.

@@ -381,6 +381,63 @@ static void a_planted_id_swallows_no_alert(void **state)
         continue;
 }
 
+// The page has the thief's text.
+static void a_page_that_a_thief_has_shaped_covers_no_alert(void **state)
+{
+    (void)state;
+    nodes[IAD].dead = nodes[SYD].dead = true;
+    nodes[FRA].behind = wf_state_applied(rig.w.s);
+    rig.elsewhere = syd_shares;
+    fire("a");
+    fire_at(FRA, "a");
+    run(40);
+    gasped(33, FRA, "sam");
+    contact("ada", "NTFY", AFTER(0));
+    revoke_syd();
+    heal();
+    run(60);
+    assert_int_equal(recorded("A spooled command is refused"), 1);
+    int pages = 0;
+    for (const struct message *m; (m = next_message());)
+        pages += strstr(m->line, "sam NTFY") != NULL;
+    assert_int_equal(pages, 1);
+}
+
+static int repeat_at(int (*to)(struct wf_bytes))
+{
+    asked = &nodes[FRA];
+    rig.elsewhere = to;
+    return ask(NULL, "intake",
+               "'key_hash':" KEY ",'items':[{'action':1,'lease_seconds':60,'signal':{'key':'a'}}]");
+}
+
+static void another_nodes_word_makes_no_alert_a_repeat(void **state)
+{
+    (void)state;
+    nodes[IAD].dead = nodes[SYD].dead = true;
+    repeat_at(syd_shares);
+    assert_int_equal(repeat_at(take), WF_OK);
+    assert_int_equal(repeat_at(take), WF_OK);
+    assert_int_equal(nodes[FRA].records, 2);
+}
+
+static void other_nodes_items_leave_room_for_the_own(void **state)
+{
+    static uint8_t junk[30000];
+    Wf__SpoolCommand part = WF__SPOOL_COMMAND__INIT;
+    Wf__SpoolItem item = WF__SPOOL_ITEM__INIT, *items = &item;
+    (void)state;
+    item.at_ms = rig.w.now;
+    item.region = "syd";
+    item.command = (ProtobufCBinaryData){sizeof junk, junk};
+    part.items = &items;
+    part.n_items = 1;
+    for (item.id = 20000000000; item.id < 20000000000 + WF_SPOOL_BYTES / sizeof junk; item.id++)
+        carry(&nodes[SYD], &nodes[FRA], &part);
+    AT(FRA);
+    assert_int_equal(intake("TRIGGER", "a"), WF_OK);
+}
+
 static void lend_to_a_thief(void)
 {
     nodes[IAD].dead = nodes[SYD].swallows = true;
@@ -641,6 +698,9 @@ int main(void)
         CASE(nor_does_one_with_a_space_before_its_name),
         CASE(a_planted_time_does_not_make_an_old_resolve_the_newest),
         CASE(a_planted_id_swallows_no_alert),
+        CASE(a_page_that_a_thief_has_shaped_covers_no_alert),
+        CASE(another_nodes_word_makes_no_alert_a_repeat),
+        CASE(other_nodes_items_leave_room_for_the_own),
         CASE(an_alert_that_a_thief_has_swallowed_is_not_lost),
         CASE(also_not_by_a_restart),
         CASE(a_restart_pages_nothing_that_was_handed_over_long_ago),
