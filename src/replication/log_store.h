@@ -160,6 +160,8 @@ struct wf_log_store {
                       struct wf_err *err);
     // Forgets all peers but these, durably before return. NULL: the store forgets nobody.
     void (*keep_peers)(void *ctx, const uint64_t *peers, unsigned n);
+    // True if the peer's disk id is remembered. May be NULL; if not, keep_peers is not either.
+    bool (*has_peer)(void *ctx, uint64_t peer);
 
     // The IP address at which a peer last answered, kept over restarts. It is used while the peer's
     // name has no address. "": not known. set_peer_ip is durable before return; it stores nothing

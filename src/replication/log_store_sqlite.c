@@ -257,6 +257,11 @@ static void store_keep_peers(void *ctx, const uint64_t *peers, unsigned n)
         (void)save(s, "peers", &s->peers, &ignored);
 }
 
+static bool store_has_peer(void *ctx, uint64_t peer)
+{
+    return wf_met_find(&store_of(ctx)->peers, peer, &(struct wf_met){0});
+}
+
 static void store_peer_ip(void *ctx, uint64_t peer, char out[WF_IP_PORT_SIZE])
 {
     wf_met_ip(&store_of(ctx)->peers, peer, out);
@@ -374,6 +379,7 @@ static void set_ops(struct store *s)
         .set_sources = store_set_sources,
         .check_peer = store_check_peer,
         .keep_peers = store_keep_peers,
+        .has_peer = store_has_peer,
         .peer_ip = store_peer_ip,
         .set_peer_ip = store_set_peer_ip,
         .close = store_close,

@@ -209,6 +209,8 @@ static void mark_members(struct wf_node *n, const struct wf_peer *peers, unsigne
             ship_stop(&p->images);
             *p = (struct peer){.id = p->id};
         }
+        if (!p->name[0] && n->store->has_peer && n->peers->roll.joined == 0)
+            p->is_disk_sure = n->store->has_peer(n->store->ctx, p->id);
         strcpy(p->name, peers[j].name);
         p->member = true;
     }

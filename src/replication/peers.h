@@ -69,7 +69,9 @@ struct peer {
     uint64_t id;
     char name[WF_NODE_NAME_MAX + 1]; // that it had when it last was a member
     bool member, up;
-    bool met;                        // our link to the peer was up once: the peer knows our disk id
+    bool
+        is_disk_sure; // we knew its disk before this start, or had a link to it while we were current
+    bool met;         // our link to the peer was up once: the peer knows our disk id
     uint64_t heard_ms;               // time of its last message; 0: never
     uint64_t answer_ms, answer_term; // time and term of its last answer to an append
     // Since when each of its answers denies entries that it has acknowledged; 0: they do not.
@@ -140,8 +142,6 @@ struct peers {
     uint64_t lists_index;
     uint64_t wary_ms; // since when all that was told against anybody is in force; 0: it is not
     bool was_wary;    // and our log has not caught up since
-
-    bool is_new; // the node began as one that joins, and has not caught up since
 
     uint64_t step_needed; // in_step.c: what members were last told to show
     struct sources sources;

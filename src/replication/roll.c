@@ -152,7 +152,6 @@ static void begin(struct wf_node *n)
         take_bytes(&n->peers->roll, &told)) {
         n->peers->roll.told = true;
         n->peers->roll.joined = told.index;
-        n->peers->is_new = true;
         n->peers->roll.index = newest.index;
         n->peers->roll_seen = UINT64_MAX; // makes peers_follow_configuration() see a new membership
     }

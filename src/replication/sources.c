@@ -377,6 +377,19 @@ void sources_tell(const struct wf_node *n, const struct peer *p, struct wf_msg_s
         out->list = packed(own);
 }
 
+// A node that has missed a revocation may have been shown the thief's disk under a member's number.
+static void forget_unsure_disks(struct wf_node *n)
+{
+    uint64_t kept[PEERS_MAX];
+    unsigned k = 0;
+
+    for (const struct peer *p = n->peers->all; p < n->peers->all + n->peers->n; p++)
+        if (p->is_disk_sure || p->up)
+            kept[k++] = p->id;
+    if (k < n->peers->n && n->store->has_peer && shut_out_at(n, NULL) != 0)
+        n->store->keep_peers(n->store->ctx, kept, k);
+}
+
 void sources_review(struct wf_node *n)
 {
     if (!n->opts.revocations || take_busy(n))
@@ -390,23 +403,13 @@ void sources_review(struct wf_node *n)
         p->status = (struct wf_msg_status){0};
         p->has_status = p->disowns = false;
     }
+    forget_unsure_disks(n);
 }
 
-// A node that joins knows no revocations at first, so a thief may have shown it a member's disk. Once it knows
-// them, only the disks of members with a link are sure.
 void sources_tick(struct wf_node *n)
 {
-    uint64_t linked[PEERS_MAX];
-    unsigned k = 0;
-
-    if (!n->peers->is_new || !is_current(n))
-        return;
-    n->peers->is_new = false;
-    for (const struct peer *p = n->peers->all; p < n->peers->all + n->peers->n; p++)
-        if (p->up)
-            linked[k++] = p->id;
-    if (n->store->keep_peers)
-        n->store->keep_peers(n->store->ctx, linked, k);
+    for (struct peer *p = n->peers->all; p < n->peers->all + n->peers->n; p++)
+        p->is_disk_sure |= p->up && is_current(n);
 }
 
 // --- taking a word -------------------------------------------------------------------------------

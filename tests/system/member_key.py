@@ -97,7 +97,7 @@ with Cluster() as cluster:
     thief.end()
 
     step("he poses as the leader, and nobody can write; each node's configuration refuses him")
-    thief.begin(rest, lambda node: [raft.status(1), raft.append(term(node) + 1)])
+    thief.begin(rest, lambda node: [raft.status(1, ahead_s=0), raft.append(term(node) + 1)])
     wait_for("the writes to end", lambda: not writes("no"))
     configure(REFUSED % robbed.name)
     wait_for("a write", lambda: writes("again"), 30)

@@ -365,7 +365,7 @@ with Cluster() as c:
     check(c.status(leader, 10).term < term, "it has taken the machine's term")
 
 with Cluster() as c:
-    step("a thief shows a node that joins a false disk of a member: it forgets that when it has caught up")
+    step("a revoked key shows a false disk to a node that has never met that member: the node forgets it")
     c.start()
     c.settle()
     leader = c.leader()
@@ -373,11 +373,21 @@ with Cluster() as c:
     c.nodes = [leader, other, member]  # a new node joins by the first
     member.stop()
     new = join(c, "gru-1")
+    change(leader, "AssignMember", {2: new.name, 3: STANDBY})
+    wait_for("it to be ready", lambda: c.ready(new), 60)
     status, ids = members_of(leader)
+    new.stop()
+    revoke(leader, member)
+    for node in leader, other:
+        node.process.freeze()
+    c.start_node(new)
     thief = Liar(c, member.name, ids[member.name], member.address, c.pair(member), b"an invented disk")
     wait_for("the disk to be stored", lambda: thief.disk_of(new, status, ids) and thief.disk in stored(new, "peers"))
+    for node in leader, other:
+        node.process.send(signal.SIGCONT)
+    time.sleep(1)  # a certificate's time has whole seconds
+    c.authority.issue(member.name, "spiffe://bench/node/" + member.name)
     c.start_node(member)
-    change(leader, "AssignMember", {2: new.name, 3: STANDBY})
     wait_for("the link to the member", lambda: c.ready(new) and c.members(new)[member.name][1], 60)
 
 with Cluster() as c:
