@@ -42,6 +42,7 @@ bool wf_spool_passed_by(int command_case, const void *request)
 bool wf_spools_call(const struct wf_api *api, int command_case, const ProtobufCMessage *request)
 {
     return api->o.spool && wf_gasp_takes(command_case) && wf_gasp_stranded(api->o.gasp) &&
+           !api->o.port->board->shut_out &&
            !(request && wf_spool_jammed(api) && wf_spool_passed_by(command_case, request));
 }
 

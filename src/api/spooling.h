@@ -15,7 +15,7 @@ bool wf_spool_jammed(const struct wf_api *api);
 bool wf_spool_passed_by(int command_case, const void *request);
 
 // True if such a call goes to the spool. Clients try other nodes, so that is only when this one has
-// found none with a quorum. request may be NULL.
+// found none with a quorum. A node that is shut out cannot know that, and takes none. request may be NULL.
 bool wf_spools_call(const struct wf_api *api, int command_case, const ProtobufCMessage *request);
 // True if an outsider's command that the cluster has failed with err goes to the spool.
 bool wf_spools_after(const struct wf_api *api, const struct wf_err *err);

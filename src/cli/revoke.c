@@ -367,7 +367,7 @@ static int show_and_advise(struct wf_cli *cli, const ProtobufCMessage *response)
     bool all = !r->certificate->serial[0];
     bool node = r->certificate->kind == WF__ACTOR_KIND__NODE;
     wf_cli_hint(cli,
-                all && node ? "put another node in its place, where the CA is:\n"
+                all && node ? "stop that node, and put another in its place, where the CA is:\n"
                               "watchfire cluster replace {certificate.name} NEW --dir DIR\n"
                               "or, if the machine is still yours, give it a new certificate:\n"
                               "watchfire init --ca DIR --renew {certificate.name}"

@@ -170,6 +170,9 @@ static void beat(void *ctx, uint64_t n)
     wf_standing_look(&c->standing);
     wf_raft_dialer_look(&c->dialer, c->standing.status.state == WF_STATE_LEADER,
                         c->standing.status.leader_id != 0);
+    c->hub.board.shut_out =
+        !c->standing.status.leader_id &&
+        (wf_tls_is_revoked(c->dialer.tls) || *wf_raft_dialer_refused_by(&c->dialer));
     wf_reporter_look(&c->reporter, c->standing.node, &c->standing.status);
     look_at_gossip(c);
     look_at_backups(c);

@@ -45,6 +45,7 @@ struct wf_board {
     // The cluster's time in ms when the local monotonic clock was 0. 0: not known.
     _Atomic int64_t time_base;
     _Atomic uint64_t turned_at; // wf_mono_ns of the last turn of the consensus loop; 0: none yet
+    atomic_bool shut_out;       // it has no leader, and its certificate is revoked or refused
     pthread_mutex_t lock;       // guards the rest
     struct wf_view view;
     struct wf_acquaintance acquaintance;

@@ -72,6 +72,18 @@ with Cluster() as c:
     wait_for("a page", lambda: pager.pages("ada"), 60)
 
 
+with Cluster() as c:
+    pager = prepared(c)
+    first = c.nodes[0]
+
+    step("a revoked node that runs on takes no alert from the command line, which asks it first")
+    c.lead(c.nodes[1])
+    revoke(c.leader(), first)
+    wait_for("it to page by itself", lambda: says(first, "last gasp: this node pages"), 60)
+    Cli(c).ok("alert", "trigger", "s0", "db is down")
+    check("no_quorum" not in wait_for("a page", lambda: pager.pages("ada"), 60)[0], "the revoked node has paged")
+
+
 def all_is_well(found):
     pager = prepared(c)
     fra, iad, syd = c.nodes
