@@ -106,14 +106,15 @@ static int make_pager_key(struct wf_cluster_dir *d)
     return rc;
 }
 
-static int put_pager_key(struct wf_cluster_dir *d, const char *sub, const char *from)
+static int copy_file(struct wf_cluster_dir *d, const char *sub, const char *name, const char *from,
+                     mode_t mode)
 {
-    WF_SCOPED_BUF(key, FILE_MAX);
-    int rc = wf_file_read(from, NULL, &key, d->err);
+    WF_SCOPED_BUF(text, FILE_MAX);
+    int rc = wf_file_read(from, NULL, &text, d->err);
     if (rc == WF_OK)
-        rc = put_file(d, sub, "pager.key", &key, 0600);
-    if (key.data)
-        OPENSSL_cleanse(key.data, key.len);
+        rc = put_file(d, sub, name, &text, mode);
+    if (text.data)
+        OPENSSL_cleanse(text.data, text.len);
     return rc;
 }
 
@@ -127,7 +128,7 @@ static int copy_pager_key(struct wf_cluster_dir *d, const char *sub)
                        "%s is missing: copy it from a node. If no node has one:\n(umask 077; "
                        "openssl rand -hex 32 >%s)",
                        path, path);
-    return put_pager_key(d, sub, path);
+    return copy_file(d, sub, "pager.key", path, 0600);
 }
 
 // --- nodes ---------------------------------------------------------------------------------------
@@ -398,7 +399,13 @@ static int make_ca(struct wf_cluster_dir *d, const char *sub)
     return rc == WF_OK ? put_key(d, sub, "ca.key", d->ca.key) : rc;
 }
 
-// Takes what a new CA does not change from the configuration in the folder.
+static const char *path_in(const char *folder, const char *name, char out[2 * PATH_SIZE])
+{
+    snprintf(out, 2 * PATH_SIZE, "%s/%s", folder, name);
+    return *name == '/' ? name : out;
+}
+
+// Takes what a new CA does not change from the configuration in the folder, and the old CA for its backups.
 static int take_after(struct wf_cluster_dir *d, yaml_document_t *doc, const char *folder)
 {
     const char *name = text_of(doc, "cluster", "name"), *id = text_of(doc, "cluster", "id");
@@ -414,8 +421,10 @@ static int take_after(struct wf_cluster_dir *d, yaml_document_t *doc, const char
     strcpy(d->cluster.id, id);
     snprintf(d->cluster.backup_key, sizeof d->cluster.backup_key, "%s",
              text_of(doc, "backup", "key"));
-    snprintf(path, sizeof path, "%s/%s", *key == '/' ? "" : folder, key + (*key == '/'));
-    return put_pager_key(d, "", path);
+    int rc = copy_file(d, "", "pager.key", path_in(folder, key, path), 0600);
+    return rc == WF_OK ? copy_file(d, "ca", "retired.pem",
+                                   path_in(folder, text_of(doc, "tls", "ca"), path), 0644)
+                       : rc;
 }
 
 static int begin_like(struct wf_cluster_dir *d, const char *folder)

@@ -342,6 +342,28 @@ static int check_rivals(struct restore *r, struct wf_err *err)
     return WF_OK;
 }
 
+// Refuse if a newer file is not signed by a CA that this machine trusts. The CA may have been changed.
+static int check_newer(struct restore *r, struct wf_err *err)
+{
+    struct wf_backup_file *f;
+    wf_unix_ms until;
+    for (size_t i = r->shelf.n; i-- > 0;) {
+        const struct wf_backup_name *file = &r->shelf.files[i];
+        if (file->incarnation < r->incarnation ||
+            (file->incarnation == r->incarnation && file->to <= wf_state_applied(r->state)))
+            break;
+        if (wf_revoked_has_node(r->revoked, file->node, &until))
+            continue;
+        if (open_named(r, file, &f, err) == WF_OK)
+            wf_backup_file_close(f);
+        else if (wf_reason_is(err->reason, WF_WHY_BACKUP_UNSIGNED))
+            return wf_wrap(err, WF_PERMISSION_DENIED,
+                           "a newer backup would be lost. Add each CA that the cluster has had to "
+                           "tls.ca. Only if it is a stranger's, move it out of the folder");
+    }
+    return WF_OK;
+}
+
 // --- other stories -------------------------------------------------------------------------------
 
 enum story { UNTOLD, SEALED_AWAY, SAME, OTHER };
@@ -556,6 +578,8 @@ static int take(struct restore *r, const char *from, struct wf_err *err)
         rc = follow_log(r, err);
     if (rc == WF_OK && source == FOLDER)
         rc = check_rivals(r, err);
+    if (rc == WF_OK && source == FOLDER)
+        rc = check_newer(r, err);
     if (rc == WF_OK)
         rc = check_stories(r, &r->shelf, err);
     return rc == WF_OK ? check_own_stories(r, err) : rc;

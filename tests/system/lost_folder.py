@@ -31,6 +31,7 @@ with InitCluster() as c:
     check(done.returncode != 0 and "is of cluster" in done.stderr and not os.path.exists(again), done.stderr)
     said = c.init("--cluster", watchfire.NAME, *first)
     check("AGE-SECRET-KEY" not in said, said)
+    check(pathlib.Path(again, "ca", "retired.pem").read_text() == pathlib.Path(c.ca).read_text(), "the old CA is lost")
     c.init("--ca", again, "--add-node", "gru-1@gru=127.0.0.1:9")
     for name in "fra-1", "gru-1":
         check(kept(os.path.join(again, "nodes", name)) == kept(like), "%s has another" % name)

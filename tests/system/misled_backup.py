@@ -4,9 +4,10 @@
 import contextlib
 import glob
 import os
+import pathlib
 import shutil
 
-from lib import Cluster, backups, check, covered, lose, make_keys, restore, step, wait_for, watchfire
+from lib import Cluster, backups, certs, check, covered, lose, make_keys, restore, step, wait_for, watchfire
 from liar import forged, members_of, posing_as, revoke
 from harness import raft
 
@@ -72,4 +73,28 @@ with Cluster() as c:
         c.start_node(node)
     c.wait()
     check(b"mallory" not in away.client.call(watchfire.USERS + "ListUsers", b"", 20), "it knows mallory")
+
+    step("a restore does not leave newer backups out because their CA is not trusted")
+    leader.stop()
+    other = certs.Authority(os.path.join(c.home, "other"), "spiffe://bench")
+    pair = other.issue(leader.name, "spiffe://bench/node/" + leader.name)
+    with open(c.ca) as ours, open(other.ca) as theirs, open(c.home + "/both.pem", "w") as both:
+        both.write(ours.read() + theirs.read())
+    away.stop()
+    for node in c.nodes:
+        config = pathlib.Path(node.config)
+        config.write_text(config.read_text().replace(c.ca, both.name))
+    for source, target in zip(pair, c.pair(leader)):
+        shutil.copy(source, target)
+    for node in c.nodes:
+        c.start_node(node)
+    old = os.listdir(folders[leader])
+    wait_for("a note", lambda: c.written(away, "with another CA"), 60)
+    last = c.status(away).applied
+    wait_for("its backup", lambda: any(index >= last for _, index, _ in backups(folders[leader], old)), 60)
+    lose(c.nodes)
+    config = pathlib.Path(away.config)
+    config.write_text(config.read_text().replace(both.name, c.ca))
+    code, text = restore(away, secret, folders[leader])
+    check(code != 0 and "a newer backup would be lost" in text, "%d %s" % (code, text))
 print("ok")
