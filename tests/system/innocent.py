@@ -152,8 +152,10 @@ with Cluster() as c:
     leader = c.leader()
     renewed, other = c.others(leader)
     renew(renewed)
+    other.process.freeze()
     leader.process.kill()
     wait_for("the new link", lambda: says(renewed, "it began with this node's old certificate"), 60)
+    other.process.send(signal.SIGCONT)
     wait_for("a note", lambda: c.written(other, "innocent"), 60)
 
 with Cluster() as c:
