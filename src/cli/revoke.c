@@ -366,16 +366,17 @@ static int show_and_advise(struct wf_cli *cli, const ProtobufCMessage *response)
         return code;
     bool all = !r->certificate->serial[0];
     bool node = r->certificate->kind == WF__ACTOR_KIND__NODE;
-    wf_cli_hint(cli,
-                all && node ? "stop that node, and put another in its place, where the CA is:\n"
-                              "watchfire cluster replace {certificate.name} NEW --dir DIR\n"
-                              "or, if the machine is still yours, give it a new certificate:\n"
-                              "watchfire init --ca DIR --renew {certificate.name}"
-                : all
-                    ? "if they stay, a new certificate, where the CA is:\n"
+    wf_cli_hint(
+        cli,
+        all && node ? "take that node out of your load balancer, and stop it a minute later.\n"
+                      "Put another node in its place, where the CA is:\n"
+                      "watchfire cluster replace {certificate.name} NEW --dir DIR\n"
+                      "or, if the machine is still yours, give it a new certificate:\n"
+                      "watchfire init --ca DIR --renew {certificate.name}"
+        : all       ? "if they stay, a new certificate, where the CA is:\n"
                       "watchfire init --ca DIR --add-{certificate.kind} {certificate.name} --force"
                     : "watchfire cluster revoked",
-                response);
+        response);
     return WF_CLI_EXIT_OK;
 }
 
