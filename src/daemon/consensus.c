@@ -157,6 +157,16 @@ static void look_at_backups(struct wf_consensus *c)
                            c->o.backups ? wf_backup_feed_age(c->o.backups) : WF_NO_BACKUP);
 }
 
+// Any machine with a node's certificate can refuse ours. Only a member's word counts.
+static bool is_shut_out(const struct wf_consensus *c)
+{
+    const struct wf_node_status *s = &c->standing.status;
+    bool refused = wf_tls_is_revoked(c->dialer.tls);
+    for (unsigned i = 0; i < s->n; i++)
+        refused |= strcmp(s->members[i].member.name, wf_raft_dialer_refused_by(&c->dialer)) == 0;
+    return refused && s->leader_id == 0;
+}
+
 static void beat(void *ctx, uint64_t n)
 {
     struct wf_consensus *c = ctx;
@@ -170,9 +180,7 @@ static void beat(void *ctx, uint64_t n)
     wf_standing_look(&c->standing);
     wf_raft_dialer_look(&c->dialer, c->standing.status.state == WF_STATE_LEADER,
                         c->standing.status.leader_id != 0);
-    c->hub.board.shut_out =
-        !c->standing.status.leader_id &&
-        (wf_tls_is_revoked(c->dialer.tls) || *wf_raft_dialer_refused_by(&c->dialer));
+    c->hub.board.shut_out = is_shut_out(c);
     wf_reporter_look(&c->reporter, c->standing.node, &c->standing.status);
     look_at_gossip(c);
     look_at_backups(c);

@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 #include "state/spooled.h"
 
+#include <inttypes.h>
 #include <stdio.h>
 #include <string.h>
 
@@ -539,14 +540,23 @@ static const Wf__Result *merge_command(struct wf_op *op)
     return r;
 }
 
-// Refuses an item once. Its row has another time, so that its maker can still bring it.
+// Tells once that a command is refused. Its row is below 0, by what it says: its maker can still bring it,
+// and no other item with that id silences this.
 static void distrust(struct wf_op *op)
 {
     const Wf__SpoolItem *item = op->spooled;
+    const char *words = wf_arena_printf(op->arena, "%" PRIu64 " %" PRId64 " %" PRIu64 " %s",
+                                        item->id, item->at_ms, item->alert, item->person);
+    uint8_t hash[WF_HASH_SIZE];
+
+    if (item->page)
+        return;
+    wf_hash_pair(words, strlen(words) + 1, item->command.data, item->command.len, hash);
+    struct wf_reader r = wf_reader_of(hash, sizeof hash);
 
     wf_db_run(&op->s->db, "INSERT OR IGNORE INTO spooled VALUES(?, ?, 0, 0)", "ii",
-              (int64_t)item->id, op->time + (op->time == item->at_ms));
-    if (sqlite3_changes(op->s->db.conn) > 0 && !item->page)
+              -1 - (int64_t)(wf_get_u64(&r) >> 1), op->time);
+    if (sqlite3_changes(op->s->db.conn) > 0)
         tell_of_refusal(op, command_of(op), "it may come from a node that was removed or revoked",
                         false);
 }

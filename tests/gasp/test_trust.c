@@ -403,6 +403,60 @@ static void a_page_that_a_thief_has_shaped_covers_no_alert(void **state)
     assert_int_equal(pages, 1);
 }
 
+static void a_node_that_hears_of_a_revocation_forgets_the_thiefs_acknowledgement(void **state)
+{
+    (void)state;
+    nodes[IAD].dead = nodes[SYD].dead = true;
+    nodes[FRA].behind = wf_state_applied(rig.w.s);
+    rig.elsewhere = syd_shares;
+    fire("a");
+    planted_id = 20000000003;
+    rig.elsewhere = syd_shares;
+    intake("ACKNOWLEDGE", "a");
+    planted_id = 0;
+    fire_at(FRA, "a");
+    run(40);
+    assert_int_equal(n_sent, 0);
+    nodes[FRA].missed = true;
+    run(60);
+    gasped(sent[0].at, FRA, "sam");
+}
+
+static void a_planted_request_id_swallows_no_call(void **state)
+{
+    static const char call[] = "'targets':['sam'],'why':'come'";
+    (void)state;
+    nodes[IAD].dead = nodes[SYD].dead = true;
+    rig.request_id = "deploy-4711";
+    rig.elsewhere = syd_shares;
+    ask("ada", "call_people", call);
+    rig.request_id = "deploy-4711";
+    AT(FRA);
+    ok("ada", "call_people", call);
+    assert_int_equal(nodes[FRA].records, 2);
+}
+
+static void a_planted_id_silences_no_refusal(void **state)
+{
+    (void)state;
+    contact("ada", "NTFY", AFTER(0));
+    fire("a");
+    got("0 sam NTFY ALT-1");
+    fire_at(FRA, "b");
+    Wf__SpoolItem *seen =
+        wf__spool_item__unpack(NULL, nodes[FRA].disk[0].len, nodes[FRA].disk[0].data);
+    plant(seen->id + 1, rig.w.now - 5000);
+    wf__spool_item__free_unpacked(seen, NULL);
+    AT(FRA);
+    ok("sam", "acknowledge_alert", "'alert_id':'ALT-1'");
+    revoke_syd();
+    heal();
+    run(20);
+    assert_int_equal(recorded("A spooled command is refused"), 2);
+    while (next_message())
+        continue;
+}
+
 static int repeat_at(int (*to)(struct wf_bytes))
 {
     asked = &nodes[FRA];
@@ -699,6 +753,9 @@ int main(void)
         CASE(a_planted_time_does_not_make_an_old_resolve_the_newest),
         CASE(a_planted_id_swallows_no_alert),
         CASE(a_page_that_a_thief_has_shaped_covers_no_alert),
+        CASE(a_node_that_hears_of_a_revocation_forgets_the_thiefs_acknowledgement),
+        CASE(a_planted_request_id_swallows_no_call),
+        CASE(a_planted_id_silences_no_refusal),
         CASE(another_nodes_word_makes_no_alert_a_repeat),
         CASE(other_nodes_items_leave_room_for_the_own),
         CASE(an_alert_that_a_thief_has_swallowed_is_not_lost),
