@@ -173,7 +173,8 @@ int wf_backlog_check(const struct wf_backlog *b, struct wf_arena *a, const Wf__S
         of_maker += alike && new.maker && i->maker == new.maker && i->reserved ? bytes : 0;
         of_others += !i->own && kind_of(i) == kind_of(&new) ? bytes : 0;
         answers += i->answerer ? bytes : 0;
-        said = i->own && i->subject == new.subject ? i : said;
+        if (i->subject == new.subject && (i->own || i->action != new.action))
+            said = i; // another node's word can end the repeats, but not begin them
         answered = i->answerer ? i->place : answered;
     }
     // The answer may have resolved the alert. But repeats must leave room for new alerts.
@@ -182,10 +183,11 @@ int wf_backlog_check(const struct wf_backlog *b, struct wf_arena *a, const Wf__S
     if (repeats && said && said->merged_at == 0 && said->action == new.action &&
         said->at > new.at - SAID_MS)
         return WF_ALREADY_EXISTS;
-    if (!new.own && of_others + new.len > OF_OTHERS[kind_of(&new)])
-        return WF_RESOURCE_EXHAUSTED;
     own += new.len;
     bool modest = own <= MODEST && of_maker + new.len <= OF_ONE_MAKER;
+    size_t kept = new.sender && !modest ? EIGHTH / 2 : 0; // for senders with few alerts
+    if (!new.own && of_others + new.len + kept > OF_OTHERS[kind_of(&new)])
+        return WF_RESOURCE_EXHAUSTED;
     bool shared = new.sender ? b->bytes - answers + own <= (modest ? 6 * EIGHTH : 5 * EIGHTH)
                              : !new.answerer || answers + own <= EIGHTH;
     return shared && b->bytes + new.len <= WF_SPOOL_BYTES ? WF_OK : WF_RESOURCE_EXHAUSTED;

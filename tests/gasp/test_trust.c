@@ -475,6 +475,35 @@ static void another_nodes_word_makes_no_alert_a_repeat(void **state)
     assert_int_equal(nodes[FRA].records, 2);
 }
 
+static void but_its_resolve_ends_the_repeats(void **state)
+{
+    (void)state;
+    nodes[IAD].dead = nodes[SYD].dead = true;
+    assert_int_equal(repeat_at(take), WF_OK);
+    rig.elsewhere = syd_shares;
+    intake("RESOLVE", "a");
+    assert_int_equal(repeat_at(take), WF_OK);
+    assert_int_equal(nodes[FRA].records, 3);
+}
+
+static void other_nodes_noise_leaves_room_for_their_quiet_senders(void **state)
+{
+    static const char noise[] =
+        "'key_hash':'%04d','items':[{'action':1,'signal':{'details':'%*d'}}]";
+    (void)state;
+    planted_id = 20000000000;
+    for (int size = 30000; size > 0; size /= 20)
+        for (int i = 0; i < 400; i++, planted_id++) {
+            rig.elsewhere = syd_shares;
+            ask(NULL, "intake", noise, i % 8, size, 0);
+        }
+    size_t before = nodes[FRA].records;
+    rig.elsewhere = syd_shares;
+    fire("a");
+    planted_id = 0;
+    assert_int_equal(nodes[FRA].records, before + 1);
+}
+
 static void other_nodes_items_leave_room_for_the_own(void **state)
 {
     static uint8_t junk[30000];
@@ -757,6 +786,8 @@ int main(void)
         CASE(a_planted_request_id_swallows_no_call),
         CASE(a_planted_id_silences_no_refusal),
         CASE(another_nodes_word_makes_no_alert_a_repeat),
+        CASE(but_its_resolve_ends_the_repeats),
+        CASE(other_nodes_noise_leaves_room_for_their_quiet_senders),
         CASE(other_nodes_items_leave_room_for_the_own),
         CASE(an_alert_that_a_thief_has_swallowed_is_not_lost),
         CASE(also_not_by_a_restart),
