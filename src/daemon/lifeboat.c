@@ -166,7 +166,6 @@ static void beat(void *ctx, uint64_t n)
         return;
     wf_board_view(board, &view);
     struct wf_gasp_moment m = {.quorum = view.ready && wf_board_age_ms(board) < WF_WATCH_AGE_MS,
-                               .missed = view.told,
                                .parked = b->o.parking->parked ? b->o.parking->why : NULL,
                                .poisoned = b->o.parking->poisoned};
     if (m.quorum)

@@ -13,7 +13,6 @@ void wf_standing_judge(const struct wf_standing *st, int64_t age, bool begun, st
     v->leading = s->state == WF_STATE_LEADER;
     v->fenced = !s->serving;
     v->current = age >= 0;
-    v->told = s->told;
     for (unsigned i = 0; i < s->n; i++)
         if (s->members[i].is_leader) {
             snprintf(v->leader, sizeof v->leader, "%s", s->members[i].member.name);

@@ -35,8 +35,6 @@ struct wf_gasp {
     bool renewed;         // since the last beat
     struct wf_pulse pulse;
     wf_unix_ms now;
-    bool wary;      // the state has missed what may be an ousting, and cannot judge others' items
-    bool copy_wary; // so it was when the copy was made
     bool quorum, had_quorum, handing, poison_told;
     bool on_disk;    // the disk has records
     size_t appended; // bytes of them since it was cleared
@@ -177,12 +175,6 @@ static void set_copy(struct wf_gasp *g, struct wf_copy *c)
     wf_copy_free(old);
 }
 
-// A wary node goes by nothing that a thief may have said or shaped. It so repeats other nodes' pages.
-static bool is_heeded(const struct wf_gasp *g, const Wf__SpoolItem *item)
-{
-    return !g->copy_wary || (wf_spooled_is_own(item) && item->judged_at == 0);
-}
-
 // The copy is always the real state and the spool, so a restart and a heal are the same merge.
 static void make_copy(struct wf_gasp *g)
 {
@@ -197,12 +189,9 @@ static void make_copy(struct wf_gasp *g)
         return;
     }
     g->copied = wf_state_applied(c->state);
-    g->copy_wary = g->wary;
     for (struct wf_backlog_item *i = TAILQ_FIRST(&g->backlog.items); i; i = TAILQ_NEXT(i, others)) {
-        const Wf__SpoolItem *item =
-            wf_arena_unpack(&g->arena, &wf__spool_item__descriptor, i->len, i->packed);
-        if (is_heeded(g, item))
-            wf_copy_merge(c, &g->arena, item);
+        wf_copy_merge(c, &g->arena,
+                      wf_arena_unpack(&g->arena, &wf__spool_item__descriptor, i->len, i->packed));
         wf_arena_back(&g->arena, mark);
     }
     set_copy(g, c);
@@ -210,7 +199,7 @@ static void make_copy(struct wf_gasp *g)
 
 static const Wf__Result *merge(struct wf_gasp *g, const Wf__SpoolItem *item, bool fresh)
 {
-    if (!g->copy || !is_heeded(g, item))
+    if (!g->copy)
         return NULL;
     pthread_mutex_lock(&g->lock);
     g->alone.replies = fresh;
@@ -274,8 +263,8 @@ static int take_intake(struct wf_gasp *g, Wf__Command *c)
     return rc;
 }
 
-// What this node does not know, another one may. alarm: the item wakes somebody, and so always counts.
-static int take_judged(struct wf_gasp *g, Wf__SpoolItem item, bool alarm, struct wf_bytes *result)
+// What this node does not know, another one may.
+static int take_judged(struct wf_gasp *g, Wf__SpoolItem item, struct wf_bytes *result)
 {
     Wf__SpoolItem largest = item; // it grows when the copy has judged it
     largest.person = wf_arena_printf(&g->arena, "%*s", WF_USER_NAME_MAX, "");
@@ -290,9 +279,16 @@ static int take_judged(struct wf_gasp *g, Wf__SpoolItem item, bool alarm, struct
         return WF_NOT_FOUND;
     *result = wf_row_pack(&g->arena, &r->base);
     wf_spooled_promise(g->copy->state, &item);
-    item.judged_at = alarm ? 0 : judged_at(g);
+    item.judged_at = judged_at(g);
     // The first try may be a thief's. The merge drops a true twin.
-    return r->code == WF_OK && (!r->repeated || judged_at(g) != 0) ? keep(g, &item, true) : WF_OK;
+    return r->code == WF_OK && (!r->repeated || item.judged_at != 0) ? keep(g, &item, true) : WF_OK;
+}
+
+// A node that is behind passes on all that a thief gives it. That must leave room for its own alerts.
+static bool is_junk(const struct wf_gasp *g, const Wf__SpoolItem *item)
+{
+    return g->backlog.bytes > WF_SPOOL_OUSTED_BYTES &&
+           wf_state_ousts_giver(g->o.sender.reader, item);
 }
 
 static int take(struct wf_gasp *g, Wf__Command *c, struct wf_bytes *result)
@@ -308,13 +304,11 @@ static int take(struct wf_gasp *g, Wf__Command *c, struct wf_bytes *result)
             return WF_INVALID_ARGUMENT;
         // The giver keeps what finds no room here. Answers behind one sender's noise must come.
         for (size_t i = 0; i < c->spool->n_items; i++)
-            (void)take_unseen(g, *c->spool->items[i], false);
+            if (!is_junk(g, c->spool->items[i]))
+                (void)take_unseen(g, *c->spool->items[i], false);
         return WF_OK;
-    case WF__COMMAND__REQUEST_TRIGGER_ALERT:
-    case WF__COMMAND__REQUEST_CALL_PEOPLE:
-        return take_judged(g, new_item(g, c), true, result);
     default:
-        return take_judged(g, new_item(g, c), false, result);
+        return take_judged(g, new_item(g, c), result);
     }
 }
 
@@ -447,7 +441,6 @@ static void look(struct wf_gasp *g, const struct wf_gasp_moment *m)
     if ((g->quorum = m->quorum))
         g->quorum_at = g->now;
     g->had_quorum |= g->quorum;
-    g->wary = m->missed || (g->wary && !g->quorum);
     g->well = g->quorum && !stands_still(g, SEARCH);
     *(g->well ? &g->well_at : &g->unwell_at) = g->now;
     if ((g->well && !g->backlog.unmerged) || g->pulse.rank == 0)
@@ -530,12 +523,10 @@ static void let_go(struct wf_gasp *g)
     renew_disk(g);
 }
 
-// True if the copy lacks the alerts of a cluster that has stopped, or has those of one that works, or has
-// what may be a thief's.
+// True if the copy lacks the alerts of a cluster that has stopped, or has those of one that works.
 static bool is_unfit(const struct wf_gasp *g)
 {
-    return g->copy &&
-           ((g->wary && !g->copy_wary) || (g->bare ? !g->well : ago(g, g->unwell_at, SEARCH)));
+    return g->copy && (g->bare ? !g->well : ago(g, g->unwell_at, SEARCH));
 }
 
 static void tidy(struct wf_gasp *g)

@@ -48,7 +48,6 @@ struct wf_gasp_moment {
     bool quorum;        // the node is ready, and has heard of its leader lately
     const char *parked; // why the node takes no part in the cluster; NULL: it does
     bool poisoned;      // the owners must hear that also if others have a quorum
-    bool missed;        // the node knows that its state lacks a change of members or a revocation
 };
 // Call some times a second, and wf_gasp_turn() at both ends of a turn of the loop.
 void wf_gasp_beat(struct wf_gasp *g, const struct wf_gasp_moment *m);

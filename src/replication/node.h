@@ -66,7 +66,6 @@ struct wf_node_status {
     uint64_t leader_id;     // 0: none known
     uint64_t configuration; // index of the committed membership; 0: a change is in progress
     bool change_pending;
-    bool told;     // members have told it of members or revocations that its log lacks
     bool disk_low; // new writes are refused (DISK_LOW); on a follower an estimate
     bool serving;  // false: fenced (unreadable log, different digest), see fence_reason
     char fence_reason[200];

@@ -121,7 +121,6 @@ void wf_node_status(const struct wf_node *n, struct wf_node_status *out)
         out->configuration = wf_raft_configuration_index(r);
     out->change_pending = wf_node_changing(n) || wf_raft_configuration_uncommitted(r) != 0;
     out->disk_low = node_leads(n) ? n->refusing : disk_low_too_few(n);
-    out->told = n->peers->roll.told || n->peers->revoked != 0;
     out->serving = !n->fenced && !n->dead;
     snprintf(out->fence_reason, sizeof out->fence_reason, "%s", n->fence.why);
     strcpy(out->rival, n->peers->rival);

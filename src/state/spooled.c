@@ -17,6 +17,7 @@
 #include "state/lost_time.h"
 #include "state/notices.h"
 #include "state/owners.h"
+#include "state/reader.h"
 #include "state/refuse.h"
 #include "state/route.h"
 #include "state/routing_keys.h"
@@ -93,6 +94,25 @@ void wf_spooled_vouch(const Wf__SpoolCommand *c, struct wf_spool_giver giver, wf
         item->good_at = item->good_at < giver.good_at ? item->good_at : giver.good_at;
         item->givers |= bits;
     }
+}
+
+// True if one of the item's givers may be a node that was ousted since. *missed: any node was.
+static bool has_ousted_giver(struct wf_db *db, const Wf__SpoolItem *item, bool *missed)
+{
+    sqlite3_stmt *q = wf_db_query(db, "SELECT name FROM marks WHERE kind = ? AND n > ?", "ii",
+                                  (int64_t)WF_MARK_OUSTED, (int64_t)item->good_at);
+    bool has = false;
+
+    for (*missed = false; wf_db_next(db, q); *missed = true)
+        has |= (bits_of(wf_db_text(q, 0)) & ~item->givers) == 0;
+    return has;
+}
+
+bool wf_state_ousts_giver(struct wf_state_reader *r, const Wf__SpoolItem *item)
+{
+    bool missed, has = has_ousted_giver(r->db, item, &missed);
+
+    return wf_reader_finish(r, WF_OK, NULL) == WF_OK && has;
 }
 
 void wf_spooled_oust(struct wf_op *op, const char *name_or_serial)
@@ -314,17 +334,12 @@ static bool rests_on_hearsay(struct wf_op *op)
 static bool is_trusted(struct wf_op *op)
 {
     const Wf__SpoolItem *item = op->spooled;
-    struct wf_db *db = &op->s->db;
-    bool trusted = true, missed = false;
+    bool missed;
 
     if (wf_spooled_is_own(item))
         return true;
-    sqlite3_stmt *q = wf_db_query(db, "SELECT name FROM marks WHERE kind = ? AND n > ?", "ii",
-                                  (int64_t)WF_MARK_OUSTED, (int64_t)item->good_at);
-    while (wf_db_next(db, q)) {
-        missed = true;
-        trusted &= (bits_of(wf_db_text(q, 0)) & ~item->givers) != 0;
-    }
+    bool trusted = !has_ousted_giver(&op->s->db, item, &missed);
+
     if (!missed || !trusted || item->givers == 0)
         return trusted;
     const Wf__Command *c = item->page ? NULL : command_of(op);

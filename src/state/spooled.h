@@ -41,6 +41,8 @@ struct wf_spool_giver {
 };
 // Notes the giver in each item, and whether its clock is behind the time now.
 void wf_spooled_vouch(const Wf__SpoolCommand *c, struct wf_spool_giver giver, wf_unix_ms now);
+// True if the item was passed on by a node that the reader's state has ousted since.
+bool wf_state_ousts_giver(struct wf_state_reader *r, const Wf__SpoolItem *item);
 // This entry removes or revokes the node of that name, or revokes the certificate of that serial.
 void wf_spooled_oust(struct wf_op *op, const char *name_or_serial);
 

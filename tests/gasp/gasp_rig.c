@@ -129,8 +129,7 @@ static void work(struct node *n)
         .left = true, .status = 200, .body = {body, sizeof body - 1}};
     const Wf__SpoolCommand *part;
     size_t before = n_sent;
-    wf_gasp_beat(
-        n->g, &(struct wf_gasp_moment){.now = rig.w.now, .quorum = n->quorum, .missed = n->missed});
+    wf_gasp_beat(n->g, &(struct wf_gasp_moment){.now = rig.w.now, .quorum = n->quorum});
     for (wf_gasp_turn(n->g); before < n_sent; wf_gasp_turn(n->g), before++)
         sent[before].done(sent[before].ctx, &taken);
     for (int k = 0; k < NODES; k++)

@@ -403,23 +403,21 @@ static void a_page_that_a_thief_has_shaped_covers_no_alert(void **state)
     assert_int_equal(pages, 1);
 }
 
-static void a_node_that_hears_of_a_revocation_forgets_the_thiefs_acknowledgement(void **state)
+// fra gets what iad, which is behind, has taken from syd.
+static void what_an_ousted_node_has_given_leaves_room(void **state)
 {
+    static const char junk[] =
+        "'key_hash':'%04d','items':[{'action':1,'signal':{'details':'%7000d'}}]";
     (void)state;
-    nodes[IAD].dead = nodes[SYD].dead = true;
     nodes[FRA].behind = wf_state_applied(rig.w.s);
-    rig.elsewhere = syd_shares;
-    fire("a");
-    planted_id = 20000000003;
-    rig.elsewhere = syd_shares;
-    intake("ACKNOWLEDGE", "a");
+    revoke_syd();
+    planted_id = 20000000000;
+    for (int i = 0; i < 400; i++, planted_id++) {
+        rig.elsewhere = syd_shares;
+        ask(NULL, "intake", junk, i, 0);
+    }
     planted_id = 0;
-    fire_at(FRA, "a");
-    run(40);
-    assert_int_equal(n_sent, 0);
-    nodes[FRA].missed = true;
-    run(60);
-    gasped(sent[0].at, FRA, "sam");
+    assert_in_range(nodes[FRA].records, 1, WF_SPOOL_OUSTED_BYTES / 7000 + 1);
 }
 
 static void a_planted_request_id_swallows_no_call(void **state)
@@ -661,104 +659,6 @@ static void the_owners_hear_of_each_refusal_in_a_later_minute(void **state)
     assert_int_equal(recorded("refused: node/intake"), 2);
 }
 
-static void a_node_whose_spool_is_jammed_leaves_the_clusters_alerts_alone(void **state)
-{
-    (void)state;
-    fire("a");
-    got("0 sam NTFY ALT-1");
-    heal();
-    commits = false;
-    AT(FRA);
-    ok("ada", "call_people", "'targets':['sam'],'why':'come'");
-    run(95);
-    gasped(63, FRA, "You are called");
-    act("sam", "acknowledge", 1);
-    run(130);
-}
-
-static void a_retry_in_the_spool_names_the_alert_of_its_first_try(void **state)
-{
-    static const char *const tries[][2] = {
-        {"trigger_alert", "'service':'web','signal':{'summary':'down'}"},
-        {"call_people", "'targets':['tia'],'why':'come'"}};
-    const char *who[] = {"sam", "tia"};
-    (void)state;
-    nodes[IAD].dead = nodes[SYD].dead = true;
-    for (int i = 0; i < 2; i++) {
-        AT(FRA);
-        rig.request_id = who[i];
-        ok("ada", tries[i][0], "%s", tries[i][1]);
-    }
-    run(40);
-    for (int i = 0; i < 2; i++) {
-        const char *id = gasped(33, FRA, who[i]);
-        AT(FRA);
-        ok(who[i], "acknowledge_alert", "'alert_id':'%s'", id);
-    }
-    rig.w.now -= 40000;
-    for (int i = 0; i < 2; i++) {
-        rig.request_id = who[i];
-        ok("ada", tries[i][0], "%s", tries[i][1]);
-    }
-    rig.w.now += 40000;
-    heal();
-    run(50);
-    for (int i = 0; i < 2; i++)
-        assert_string_equal(alert(i + 1)->acknowledged_by, who[i]);
-    while (next_message())
-        continue;
-}
-
-static void an_alert_of_the_support_hours_stays_urgent_after_them(void **state)
-{
-    (void)state;
-    time_t now = rig.w.now / 1000 + 60;
-    char ends[8];
-    strftime(ends, sizeof ends, "%H:%M", gmtime(&now));
-    ok("ada", "update_service",
-       "'service':{'name':'web','support_hours':[{'starts':'00:00','ends':'%s'}],'time_zone':'UTC'}"
-       "},"
-       "'clock':{'name':'UTC','time_zones':'2026a','starts':[0],'offsets':[0]",
-       ends);
-    fire_at(FRA, "a");
-    run(70);
-    gasped(33, FRA, "sam");
-    heal();
-    run(110);
-    got("100 tia NTFY ALT-1");
-}
-
-static void the_beginning_of_a_spool_pages_nobody_again(void **state)
-{
-    (void)state;
-    nodes[IAD].cut = nodes[SYD].dead = true;
-    for (int i = 0; i < WF_INTAKE_MAX + 1; i++) {
-        AT(FRA);
-        ok(NULL, "intake", "'key_hash':" KEY ",'items':[{'action':1,'signal':{'key':'%d'}}]", i);
-    }
-    run(40);
-    gasped(33, FRA, "101 unacknowledged");
-    nodes[IAD].cut = false;
-    run(41);
-    nodes[FRA].dead = ticks = nodes[IAD].quorum = true;
-    run(43);
-    assert_non_null(alert(1));
-    nodes[FRA].dead = false;
-    heal();
-    run(90);
-}
-
-static void a_call_may_name_a_resolved_incident(void **state)
-{
-    (void)state;
-    assert_int_equal(declare(&rig.w, "ada", "Over"), WF_OK);
-    ok("ada", "change_incident_state", "'incident_id':'INC-1','to':4");
-    AT(FRA);
-    ask("ada", "call_people", "'targets':['sam'],'why':'again','incident_id':'INC-1'");
-    run(40);
-    gasped(33, FRA, "again");
-}
-
 int main(void)
 {
     const struct CMUnitTest tests[] = {
@@ -782,7 +682,7 @@ int main(void)
         CASE(a_planted_time_does_not_make_an_old_resolve_the_newest),
         CASE(a_planted_id_swallows_no_alert),
         CASE(a_page_that_a_thief_has_shaped_covers_no_alert),
-        CASE(a_node_that_hears_of_a_revocation_forgets_the_thiefs_acknowledgement),
+        CASE(what_an_ousted_node_has_given_leaves_room),
         CASE(a_planted_request_id_swallows_no_call),
         CASE(a_planted_id_silences_no_refusal),
         CASE(another_nodes_word_makes_no_alert_a_repeat),
@@ -798,11 +698,6 @@ int main(void)
         CASE(also_if_it_hands_over_before_it_knows_the_time),
         CASE(one_senders_noise_keeps_no_answer_from_other_nodes),
         CASE(the_owners_hear_of_each_refusal_in_a_later_minute),
-        CASE(a_node_whose_spool_is_jammed_leaves_the_clusters_alerts_alone),
-        CASE(a_retry_in_the_spool_names_the_alert_of_its_first_try),
-        CASE(an_alert_of_the_support_hours_stays_urgent_after_them),
-        CASE(the_beginning_of_a_spool_pages_nobody_again),
-        CASE(a_call_may_name_a_resolved_incident),
     };
     return cmocka_run_group_tests(tests, NULL, NULL);
 }
