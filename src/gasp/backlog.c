@@ -156,7 +156,9 @@ bool wf_backlog_fits(const Wf__SpoolItem *item)
 int wf_backlog_check(const struct wf_backlog *b, struct wf_arena *a, const Wf__SpoolItem *item,
                      bool fresh)
 {
-    enum { SAID_MS = 10 * 60 * 1000 }; // then it counts again: a person may have resolved it
+    // Then a repeat counts again: the alert may have been resolved at a node that we do not hear.
+    bool small = b->bytes < EIGHTH / 2;
+    int64_t said_ms = (small ? 50 : 600) * 1000;
     const struct wf_backlog_item *said = NULL;
     struct wf_backlog_item new;
     bool repeats = describe(a, item, &new) && fresh;
@@ -178,10 +180,10 @@ int wf_backlog_check(const struct wf_backlog *b, struct wf_arena *a, const Wf__S
         answered = i->answerer ? i->place : answered;
     }
     // The answer may have resolved the alert. But repeats must leave room for new alerts.
-    if (said && answered > said->place && b->bytes < EIGHTH / 2)
+    if (said && answered > said->place && small)
         said = NULL;
     if (repeats && said && said->merged_at == 0 && said->action == new.action &&
-        said->at > new.at - SAID_MS)
+        said->at > new.at - said_ms)
         return WF_ALREADY_EXISTS;
     own += new.len;
     bool modest = own <= MODEST && of_maker + new.len <= OF_ONE_MAKER;

@@ -484,6 +484,17 @@ static void but_its_resolve_ends_the_repeats(void **state)
     assert_int_equal(nodes[FRA].records, 3);
 }
 
+// The resolve may have gone to a node whose spool this one does not get.
+static void a_small_spool_takes_a_repeat_each_minute(void **state)
+{
+    (void)state;
+    nodes[IAD].dead = nodes[SYD].dead = true;
+    assert_int_equal(repeat_at(take), WF_OK);
+    wf_gasp_set_time(nodes[FRA].g, rig.w.now + 60000);
+    assert_int_equal(repeat_at(take), WF_OK);
+    assert_int_equal(nodes[FRA].records, 2);
+}
+
 static void other_nodes_noise_leaves_room_for_their_quiet_senders(void **state)
 {
     static const char noise[] =
@@ -687,6 +698,7 @@ int main(void)
         CASE(a_planted_id_silences_no_refusal),
         CASE(another_nodes_word_makes_no_alert_a_repeat),
         CASE(but_its_resolve_ends_the_repeats),
+        CASE(a_small_spool_takes_a_repeat_each_minute),
         CASE(other_nodes_noise_leaves_room_for_their_quiet_senders),
         CASE(other_nodes_items_leave_room_for_the_own),
         CASE(an_alert_that_a_thief_has_swallowed_is_not_lost),
