@@ -114,8 +114,17 @@ await withCluster(async (cluster) => {
   await button('Page this device').click();
   await sees(page, 'Enters its code by itself');
   const phone = service.all.at(-1), registrationId = await registered, { origin } = new URL(page.url());
-  const deliver = ({ data }) => devtools.send('ServiceWorker.deliverPushMessage', { origin, registrationId, data });
   const worker = () => context.serviceWorkers().at(-1);
+  // Chromium stores a notification before it shows it. A look between the two takes it for a leftover, and deletes it.
+  async function deliver({ data }) {
+    await worker().evaluate(() => {
+      self.showing = new Promise((done) => {
+        registration.showNotification = (...all) => ServiceWorkerRegistration.prototype.showNotification.apply(registration, all).finally(done);
+      });
+    });
+    await devtools.send('ServiceWorker.deliverPushMessage', { origin, registrationId, data });
+    await worker().evaluate(() => self.showing);
+  }
   const shown = (tag) => worker().evaluate(async (tag) => (await registration.getNotifications({ tag })).map((n) =>
     ({ title: n.title, body: n.body, stays: n.requireInteraction, actions: n.actions.map((a) => a.title) }))[0], tag);
   // No protocol lets a test tap a notification. Returns the address that is opened.
