@@ -87,6 +87,20 @@ static int refuse_doubted(struct wf_api *api, const char *member, unsigned rank,
     return wf_fail(err, WF_UNAVAILABLE, "the spool of %s is refused: %s", member, why);
 }
 
+// The spool hears that before it gets the member's items, and even if those are refused.
+static void hear_oustings(struct wf_visit *v, struct wf_giver member)
+{
+    const struct wf_api *api = v->api;
+    const Wf__SpoolCommand *news = wf_trust_hear(api->o.port->board, api->reader, v->arena, member,
+                                                 wf_request_header(v->http, WF_TRUST_HEADER),
+                                                 wf_request_header(v->http, WF_OUSTED_HEADER));
+    struct wf_command c;
+    if (!news)
+        return;
+    wf_command_by_node(&c, api->o.node, "", WF__COMMAND__REQUEST_SPOOL, news);
+    (void)wf_port_ask(api->o.spool, wf_ask_command(&c, wf_ask_free, NULL)); // else in a second
+}
+
 // A node that was removed may ask whether there is a quorum, so that it does not page the owners.
 static int begin(struct wf_visit *v, struct wf_err *err)
 {
@@ -94,8 +108,9 @@ static int begin(struct wf_visit *v, struct wf_err *err)
     struct wf_pulse member = {0};
     if (peer->kind != WF_ID_NODE || !v->api->o.spool)
         return wf_fail(err, WF_PERMISSION_DENIED, "only nodes hand a spool over");
-    const Wf__SpoolCommand *c = wf_backlog_unpack(v->arena, &wf__spool_command__descriptor,
-                                                  v->http->body.data, v->http->body.len);
+    hear_oustings(v, wf_giver_of(peer));
+    Wf__SpoolCommand *c = wf_backlog_unpack(v->arena, &wf__spool_command__descriptor,
+                                            v->http->body.data, v->http->body.len);
     if (!c || c->n_items > WF_INTAKE_MAX)
         return wf_fail(err, WF_INVALID_ARGUMENT, "the body is no part of a spool");
     v->alone = !wf_gasp_well(v->api->o.gasp) || wf_gasp_stranded(v->api->o.gasp);
@@ -114,8 +129,7 @@ static int begin(struct wf_visit *v, struct wf_err *err)
                wf_log_u(c->n_items), NULL);
     // The reader may know of a revocation with which the connection was not compared yet.
     uint64_t good_at = member.applied < v->api->certified ? member.applied : v->api->certified;
-    wf_spooled_vouch(c, (struct wf_spool_giver){peer->name, peer->serial, good_at},
-                     wf_api_time(v->api));
+    wf_givers_add(c, wf_giver_of(peer), good_at, wf_api_time(v->api));
     v->sender = UINT64_MAX / 2 + member.rank;
     return wf_visit_add(v, WF__COMMAND__REQUEST_SPOOL, c, (unsigned)c->n_items, err);
 }
@@ -124,9 +138,11 @@ static void end(struct wf_visit *v, const struct wf_err *err)
 {
     int status = v->alone || v->spooled ? 202 : 200;
     char shown[WF_TRUST_SHOWN_SIZE];
-    if (!err)
+    if (wf_request_peer(v->http)->kind == WF_ID_NODE) {
         wf_request_set_header(v->http, WF_TRUST_HEADER,
                               wf_trust_show(v->api->o.port->board, shown));
+        wf_request_set_header(v->http, WF_OUSTED_HEADER, wf_trust_tell(v->api->reader, v->arena));
+    }
     wf_request_reply_text(v->http, err ? wf_http_status((int)err->code) : status,
                           err ? err->msg : "ok\n");
 }

@@ -11,16 +11,30 @@
 #include "state/alone.h"
 #include "tls/revoked.h"
 
+static const char *value_of(const struct wf_header *h, size_t n, const char *name)
+{
+    for (size_t i = 0; i < n; i++)
+        if (strcmp(h[i].name, name) == 0)
+            return h[i].value;
+    return NULL;
+}
+
 static void on_headers(void *peer, int status, const struct wf_header *h, size_t n, bool end)
 {
     struct wf_handover_peer *p = peer;
-    const char *shown = NULL;
+    const struct wf_handover *all = p->all;
+    const char *shown = value_of(h, n, WF_TRUST_HEADER);
+    struct wf_arena arena;
     (void)end;
-    for (size_t i = 0; i < n; i++)
-        if (strcmp(h[i].name, WF_TRUST_HEADER) == 0)
-            shown = h[i].value;
     p->status = status;
-    p->doubt = status == 200 ? wf_trust_doubt(p->all->board, p->all->reader, p->name, shown) : NULL;
+    p->doubt = status == 200 ? wf_trust_doubt(all->board, all->reader, p->who.name, shown) : NULL;
+    wf_arena_init_sure(&arena);
+    const Wf__SpoolCommand *news =
+        wf_trust_hear(all->board, all->reader, &arena, wf_giver_of(&p->who), shown,
+                      value_of(h, n, WF_OUSTED_HEADER));
+    if (news)
+        wf_gasp_hear(all->gasp, news);
+    wf_arena_free(&arena);
 }
 
 static void on_data(void *peer, const uint8_t *data, size_t len)
@@ -28,26 +42,14 @@ static void on_data(void *peer, const uint8_t *data, size_t len)
     (void)peer, (void)data, (void)len;
 }
 
-// A refusal that passes before the node pages is not worth a line.
-static void log_refusal(struct wf_handover_peer *p)
+// What passes before the node pages is not worth a line.
+static void warn(struct wf_handover_peer *p, struct wf_seldom *seldom, const char *what,
+                 const char *key, const char *value)
 {
     uint64_t before;
-    if (wf_gasp_pages(p->all->gasp) && wf_seldom(&p->refused, uv_now(p->all->loop), &before))
-        wf_log(WF_LOG_WARN,
-               "a member refuses this node's spool, and this node pages by itself: see that "
-               "member's log, and \"A spool that is refused\" in docs/no-quorum.md",
-               "peer", p->name, "status", wf_log_i(p->status), "times_not_logged", wf_log_u(before),
-               NULL);
-}
-
-static void log_doubt(struct wf_handover_peer *p)
-{
-    uint64_t before;
-    if (wf_gasp_pages(p->all->gasp) && wf_seldom(&p->doubted, uv_now(p->all->loop), &before))
-        wf_log(WF_LOG_WARN,
-               "a member says that the cluster works, and is not believed: this node pages by "
-               "itself. See \"A spool that is refused\" in docs/no-quorum.md",
-               "peer", p->name, "why", p->doubt, "times_not_logged", wf_log_u(before), NULL);
+    if (wf_gasp_pages(p->all->gasp) && wf_seldom(seldom, uv_now(p->all->loop), &before))
+        wf_log(WF_LOG_WARN, what, "peer", p->who.name, key, value, "times_not_logged",
+               wf_log_u(before), NULL);
 }
 
 // "All is well" counts for nothing from a member that may follow a machine that was shut out.
@@ -64,10 +66,18 @@ static void on_answer(void *peer, const struct wf_err *err, bool processed)
     (void)err, (void)processed;
     if (!p->asking)
         return;
+    if (p->status == 200 && !p->doubt) // another member may have spoken since the headers came
+        p->doubt = wf_gasp_doubt(p->all->gasp, wf_giver_of(&p->who));
     if (p->status >= 400)
-        log_refusal(p);
+        warn(p, &p->refused,
+             "a member refuses this node's spool, and this node pages by itself: see that "
+             "member's log, and \"A spool that is refused\" in docs/no-quorum.md",
+             "status", wf_log_i(p->status));
     else if (p->status == 200 && p->doubt)
-        log_doubt(p);
+        warn(p, &p->doubted,
+             "a member says that the cluster works, and is not believed: this node pages by "
+             "itself. See \"A spool that is refused\" in docs/no-quorum.md",
+             "why", p->doubt);
     wf_gasp_answered(p->all->gasp, &p->way, answer_of(p));
     p->asking = false;
 }
@@ -75,8 +85,7 @@ static void on_answer(void *peer, const struct wf_err *err, bool processed)
 static void on_open(void *peer)
 {
     struct wf_handover_peer *p = peer;
-    snprintf(p->name, sizeof p->name, "%.*s", WF_NODE_NAME_MAX,
-             wf_http_client_peer(p->client)->name);
+    p->who = *wf_http_client_peer(p->client);
     p->open = true;
 }
 
@@ -103,14 +112,14 @@ static bool is_believed(struct wf_handover_peer *p)
     struct wf_pulse member = {0};
     struct wf_err err;
     uint64_t before;
-    if (wf_trust_is_misled(p->all->board, p->name))
+    if (wf_trust_is_misled(p->all->board, p->who.name))
         return false; // the consensus thread has logged it
-    if (wf_state_pulse(p->all->reader, p->name, &member, &err) == WF_OK && member.rank > 0)
+    if (wf_state_pulse(p->all->reader, p->who.name, &member, &err) == WF_OK && member.rank > 0)
         return true;
     if (wf_seldom(&p->stranger, uv_now(p->all->loop), &before))
         wf_log(WF_LOG_WARN,
                "a node that is no member answers at a member's address, and gets no spool", "peer",
-               p->name, "address", p->address, "times_not_logged", wf_log_u(before), NULL);
+               p->who.name, "address", p->address, "times_not_logged", wf_log_u(before), NULL);
     return false;
 }
 
@@ -125,11 +134,15 @@ static void offer(struct wf_handover_peer *p)
     p->status = 0;
     p->since = uv_now(p->all->loop);
     char value[WF_TRUST_SHOWN_SIZE]; // read after the items, so it is no older than they are
-    struct wf_header shown = {WF_TRUST_HEADER, wf_trust_show(p->all->board, value)};
+    struct wf_arena arena;
+    wf_arena_init_sure(&arena);
+    const struct wf_header headers[] = {{WF_TRUST_HEADER, wf_trust_show(p->all->board, value)},
+                                        {WF_OUSTED_HEADER, wf_trust_tell(p->all->reader, &arena)}};
     if (!is_believed(p) || wf_wire_pack(&body, &c->base) != WF_OK ||
-        !wf_http_client_request(p->client, "POST", WF_SPOOL_PATH, &shown, 1, body.data, body.len,
+        !wf_http_client_request(p->client, "POST", WF_SPOOL_PATH, headers, 2, body.data, body.len,
                                 &events, p))
         hang_up(p);
+    wf_arena_free(&arena);
 }
 
 static void go_on(struct wf_handover *h, struct wf_handover_peer *p)

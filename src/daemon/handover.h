@@ -10,6 +10,7 @@
 #include "port/board.h"
 #include "state/state.h"
 #include "tls/tls.h"
+#include "tls/identity.h"
 
 enum { WF_HANDOVER_PEERS = 2 * WF_MEMBERS_MAX }; // each at its own and at a public address
 
@@ -18,7 +19,7 @@ struct wf_handover_peer {
     char address[WF_ADDRESS_MAX + 1]; // "": the place is free
     struct wf_gasp_way way;
     struct wf_http_client *client;
-    char name[WF_NODE_NAME_MAX + 1]; // of its certificate, while open
+    struct wf_identity who; // while open
     struct wf_seldom stranger, refused, doubted;
     bool open, asking, closing, listed;
     int status;

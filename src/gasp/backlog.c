@@ -7,6 +7,7 @@
 #include "pager/way.h"
 #include "proto/validate.h"
 #include "state/spooled.h"
+#include "state/episodes.h"
 
 enum { PART_BYTES = WF_COMMAND_MAX - 1024 }; // the rest is for the command around the items
 // A dozen senders could take all, each half of the rest. So one eighth is for those with few alerts.
@@ -21,6 +22,11 @@ static const size_t OF_OTHERS[] = {[ALERT] = 3 * EIGHTH, [ANSWER] = EIGHTH / 2, 
 static enum kind kind_of(const struct wf_backlog_item *i)
 {
     return i->sender ? ALERT : i->answerer ? ANSWER : PAGE;
+}
+
+static size_t bytes_of(const struct wf_backlog_item *i)
+{
+    return i->len + WF_SPOOL_ITEM_BYTES;
 }
 
 void *wf_backlog_unpack(struct wf_arena *a, const ProtobufCMessageDescriptor *d, const void *data,
@@ -51,7 +57,7 @@ void wf_backlog_free(struct wf_backlog *b)
 static struct wf_backlog_item *take_aside(struct wf_backlog *b, struct wf_backlog_item *i)
 {
     TAILQ_REMOVE(&b->aside, i, others);
-    b->aside_bytes -= i->len + WF_SPOOL_ITEM_BYTES;
+    b->aside_bytes -= bytes_of(i);
     b->lent--;
     return i;
 }
@@ -74,21 +80,25 @@ static void trim_aside(struct wf_backlog *b)
         free(wf_backlog_reclaim(b));
 }
 
-void wf_backlog_drop(struct wf_backlog *b, bool committed)
+static void drop(struct wf_backlog *b, struct wf_backlog_item *i, bool committed)
 {
-    struct wf_backlog_item *i = TAILQ_FIRST(&b->items);
     if (b->unmerged == i)
         b->unmerged = TAILQ_NEXT(i, others);
     TAILQ_REMOVE(&b->items, i, others);
-    b->bytes -= i->len + WF_SPOOL_ITEM_BYTES;
+    b->bytes -= bytes_of(i);
     if (committed || !i->lent) {
         b->lent -= i->lent;
         free(i);
         return;
     }
     TAILQ_INSERT_TAIL(&b->aside, i, others);
-    b->aside_bytes += i->len + WF_SPOOL_ITEM_BYTES;
+    b->aside_bytes += bytes_of(i);
     trim_aside(b);
+}
+
+void wf_backlog_drop(struct wf_backlog *b, bool committed)
+{
+    drop(b, TAILQ_FIRST(&b->items), committed);
 }
 
 static uint64_t number_of(const void *data, size_t len, const char *text)
@@ -116,14 +126,15 @@ static uint64_t answerer_of(const Wf__Command *c)
     }
 }
 
-// Fills in all but the bytes. True if the item's source says the same again and again.
-static bool describe(struct wf_arena *a, const Wf__SpoolItem *item, struct wf_backlog_item *out)
+// Fills in what the item itself says, without its bytes.
+static void describe(struct wf_arena *a, const Wf__SpoolItem *item, struct wf_backlog_item *out)
 {
     const Wf__Command *c =
         wf_backlog_unpack(a, &wf__command__descriptor, item->command.data, item->command.len);
     int what = c && c->caller ? (int)c->request_case : 0;
     *out = (struct wf_backlog_item){.id = item->id,
                                     .at = item->at_ms,
+                                    .words = number_of(item->command.data, item->command.len, ""),
                                     .own = wf_spooled_is_own(item),
                                     .len = wf__spool_item__get_packed_size(item)};
     if (what == WF__COMMAND__REQUEST_TRIGGER_ALERT || what == WF__COMMAND__REQUEST_CALL_PEOPLE ||
@@ -134,17 +145,18 @@ static bool describe(struct wf_arena *a, const Wf__SpoolItem *item, struct wf_ba
     if ((out->doubtful = what == WF__COMMAND__REQUEST_SIGNAL && c->signal->signal)) {
         out->subject = number_of("", 0, c->signal->signal->key);
         out->action = c->signal->resolve;
-        return true;
+        out->repeats = true;
     }
     if (what != WF__COMMAND__REQUEST_INTAKE || c->intake->n_items != 1 ||
         !c->intake->items[0]->signal)
-        return false;
+        return;
     const Wf__IntakeItem *said = c->intake->items[0];
     out->sender = number_of(c->intake->key_hash.data, c->intake->key_hash.len, "");
     out->subject = number_of(&out->sender, sizeof out->sender, said->signal->key);
     out->action = (int)said->action;
     out->maker = *c->intake->key_maker ? number_of("", 0, c->intake->key_maker) : 0;
-    return said->lease_seconds > 0 || said->action == WF__INTAKE_ACTION__PING;
+    out->began = said->began_ms;
+    out->repeats = said->lease_seconds > 0 || said->action == WF__INTAKE_ACTION__PING;
 }
 
 bool wf_backlog_fits(const Wf__SpoolItem *item)
@@ -153,46 +165,69 @@ bool wf_backlog_fits(const Wf__SpoolItem *item)
            wf_spooled_cost(item) <= WF_INTAKE_MAX;
 }
 
-int wf_backlog_check(const struct wf_backlog *b, struct wf_arena *a, const Wf__SpoolItem *item,
-                     bool fresh)
+// A thief can guess an id and a time, and can pass a true item on.
+static bool has(const struct wf_backlog *b, const struct wf_backlog_item *new)
 {
-    // Then a repeat counts again: the alert may have been resolved at a node that we do not hear.
-    bool small = b->bytes < EIGHTH / 2;
-    int64_t said_ms = (small ? 50 : 600) * 1000;
+    for (const struct wf_backlog_item *i = TAILQ_FIRST(&b->items); i; i = TAILQ_NEXT(i, others))
+        if (i->id == new->id && i->at == new->at && i->words == new->words &&
+            (new->ousted || !i->ousted))
+            return true;
+    return false;
+}
+
+static bool is_repeat(const struct wf_backlog *b, const struct wf_backlog_item *new)
+{
     const struct wf_backlog_item *said = NULL;
-    struct wf_backlog_item new;
-    bool repeats = describe(a, item, &new) && fresh;
-    size_t own = 0, answers = 0, of_maker = 0, of_others = 0;
     uint64_t answered = 0; // the place of the last answer
-    if (!wf_backlog_fits(item))
-        return WF_INVALID_ARGUMENT;
     for (const struct wf_backlog_item *i = TAILQ_FIRST(&b->items); i; i = TAILQ_NEXT(i, others)) {
-        if (i->id == new.id && i->at == new.at && !fresh)
-            return WF_ALREADY_EXISTS;
-        size_t bytes = i->len + WF_SPOOL_ITEM_BYTES;
-        bool alike = i->own == new.own;
-        own += alike && i->sender == new.sender && i->answerer == new.answerer ? bytes : 0;
-        of_maker += alike && new.maker && i->maker == new.maker && i->reserved ? bytes : 0;
-        of_others += !i->own && kind_of(i) == kind_of(&new) ? bytes : 0;
-        answers += i->answerer ? bytes : 0;
-        if (i->subject == new.subject && (i->own || i->action != new.action))
+        if (i->subject == new->subject && (i->own || i->action != new->action))
             said = i; // another node's word can end the repeats, but not begin them
         answered = i->answerer ? i->place : answered;
     }
-    // The answer may have resolved the alert. But repeats must leave room for new alerts.
-    if (said && answered > said->place && small)
-        said = NULL;
-    if (repeats && said && said->merged_at == 0 && said->action == new.action &&
-        said->at > new.at - said_ms)
+    // The alert may have been resolved by that answer, or at a node that we do not hear. But repeats must
+    // leave room for new alerts.
+    bool small = b->bytes < EIGHTH / 2;
+    int64_t said_ms = (small && new->began == 0 ? 50 : 600) * 1000;
+    return said && said->merged_at == 0 && said->action == new->action &&
+           said->at > new->at - said_ms && !(small && answered > said->place) &&
+           !wf_episode_is_later(new->began, said->at, new->at);
+}
+
+static bool has_room(const struct wf_backlog *b, const struct wf_backlog_item *new)
+{
+    size_t own = new->len, of_maker = new->len, of_others = new->len, answers = 0, ousted = 0;
+    for (const struct wf_backlog_item *i = TAILQ_FIRST(&b->items); i; i = TAILQ_NEXT(i, others)) {
+        size_t bytes = i->ousted ? 0 : bytes_of(i);
+        bool alike = i->own == new->own;
+        own += alike && i->sender == new->sender && i->answerer == new->answerer ? bytes : 0;
+        of_maker += alike && new->maker && i->maker == new->maker && i->reserved ? bytes : 0;
+        of_others += !i->own && kind_of(i) == kind_of(new) ? bytes : 0;
+        answers += i->answerer ? bytes : 0;
+        ousted += bytes_of(i) - bytes;
+    }
+    if (b->bytes - ousted + new->len > WF_SPOOL_BYTES)
+        return false;
+    if (new->ousted)
+        return ousted + bytes_of(new) <= WF_SPOOL_OUSTED_BYTES;
+    bool modest = own <= MODEST && of_maker <= OF_ONE_MAKER;
+    size_t kept = new->sender && !modest ? EIGHTH / 2 : 0; // for senders with few alerts
+    if (!new->own && of_others + kept > OF_OTHERS[kind_of(new)])
+        return false;
+    return new->sender ? b->bytes - ousted - answers + own <= (modest ? 6 * EIGHTH : 5 * EIGHTH)
+                       : !new->answerer || answers + own <= EIGHTH;
+}
+
+int wf_backlog_check(const struct wf_backlog *b, struct wf_arena *a, const Wf__SpoolItem *item,
+                     bool ousted)
+{
+    struct wf_backlog_item new;
+    if (!wf_backlog_fits(item))
+        return WF_INVALID_ARGUMENT;
+    describe(a, item, &new);
+    new.ousted = ousted;
+    if (new.own ? new.repeats &&is_repeat(b, &new) : has(b, &new))
         return WF_ALREADY_EXISTS;
-    own += new.len;
-    bool modest = own <= MODEST && of_maker + new.len <= OF_ONE_MAKER;
-    size_t kept = new.sender && !modest ? EIGHTH / 2 : 0; // for senders with few alerts
-    if (!new.own && of_others + new.len + kept > OF_OTHERS[kind_of(&new)])
-        return WF_RESOURCE_EXHAUSTED;
-    bool shared = new.sender ? b->bytes - answers + own <= (modest ? 6 * EIGHTH : 5 * EIGHTH)
-                             : !new.answerer || answers + own <= EIGHTH;
-    return shared && b->bytes + new.len <= WF_SPOOL_BYTES ? WF_OK : WF_RESOURCE_EXHAUSTED;
+    return has_room(b, &new) ? WF_OK : WF_RESOURCE_EXHAUSTED;
 }
 
 void wf_backlog_date(const struct wf_backlog *b, struct wf_arena *a, Wf__SpoolItem *item)
@@ -202,7 +237,7 @@ void wf_backlog_date(const struct wf_backlog *b, struct wf_arena *a, Wf__SpoolIt
         return;
     describe(a, item, &new);
     for (const struct wf_backlog_item *i = TAILQ_FIRST(&b->items); i; i = TAILQ_NEXT(i, others)) {
-        if (!new.subject || i->subject != new.subject || i->at <= item->at_ms)
+        if (!new.subject || i->subject != new.subject || i->at <= item->at_ms || i->ousted)
             continue;
         if (i->own || i->at - new.at <= WF_SPOOL_SKEW_MS)
             item->at_ms = i->at;
@@ -230,12 +265,13 @@ static void end_doubts(struct wf_backlog *b, struct wf_backlog_item *new, const 
 }
 
 const struct wf_backlog_item *wf_backlog_add(struct wf_backlog *b, struct wf_arena *a,
-                                             const Wf__SpoolItem *item)
+                                             const Wf__SpoolItem *item, bool ousted)
 {
     struct wf_backlog_item *i = malloc(sizeof *i + wf__spool_item__get_packed_size(item));
     if (!i)
         return NULL;
     describe(a, item, i);
+    i->ousted = ousted;
     i->reserved = b->bytes + MODEST > 5 * EIGHTH;
     end_doubts(b, i, item->page);
     wf__spool_item__pack(item, i->packed);
@@ -245,9 +281,24 @@ const struct wf_backlog_item *wf_backlog_add(struct wf_backlog *b, struct wf_are
         b->last_deed = i->place;
     if (!b->unmerged)
         b->unmerged = i;
-    b->bytes += i->len + WF_SPOOL_ITEM_BYTES;
+    b->bytes += bytes_of(i);
     TAILQ_INSERT_TAIL(&b->items, i, others);
     return i;
+}
+
+void wf_backlog_review(struct wf_backlog *b, struct wf_arena *a,
+                       bool (*is_ousted)(void *ctx, const Wf__SpoolItem *item), void *ctx)
+{
+    struct wf_arena_mark mark = wf_arena_here(a);
+    size_t ousted = 0;
+    for (struct wf_backlog_item *i = TAILQ_FIRST(&b->items), *next; i; i = next) {
+        next = TAILQ_NEXT(i, others);
+        i->ousted = !i->own && is_ousted(ctx, wf_arena_unpack(a, &wf__spool_item__descriptor,
+                                                              i->len, i->packed));
+        wf_arena_back(a, mark);
+        if (i->ousted && (ousted += bytes_of(i)) > WF_SPOOL_OUSTED_BYTES)
+            drop(b, i, true);
+    }
 }
 
 Wf__SpoolCommand *wf_backlog_part(const struct wf_backlog *b, struct wf_arena *a, bool share,

@@ -15,16 +15,20 @@ struct wf_backlog_item {
     TAILQ_ENTRY(wf_backlog_item) others;
     uint64_t place, id; // places count from 1 on
     wf_unix_ms at, merged_at;
+    uint64_t words;    // a hash of its command
     uint64_t sender;   // of an alert; 0: the item is a page or an answer
     uint64_t answerer; // who gives an answer, or the page that it is to; 0: the item is none
     uint64_t subject;  // the sender's alert or heartbeat
     uint64_t maker;    // of the routing key, if its keys have one share; else 0
     bool reserved;     // it came when only the room for senders with few alerts was left
     int action;        // what a routing key says of it
+    bool repeats;      // its source says the same again and again
+    wf_unix_ms began;  // since when it fires, if the source says so
     // A node's own finding, which may be its network's fault. A quorum judges for itself, and gets it
     // only if somebody was paged for it.
     bool doubtful;
     bool own, lent;
+    bool ousted;  // one of its givers was: it has a room of its own, and no say in others' items
     bool undated; // the node's time has jumped since
     size_t len;
     uint8_t packed[];
@@ -51,20 +55,23 @@ struct wf_backlog_item *wf_backlog_reclaim(struct wf_backlog *b);
 
 // False if no state would take the item.
 bool wf_backlog_fits(const Wf__SpoolItem *item);
-// Returns ALREADY_EXISTS if the item is there, or is fresh and only repeats what its source has said last
-// to this node.
+// Returns ALREADY_EXISTS if another node's item is there, or an own one only repeats what its source has said
+// last to this node.
 // RESOURCE_EXHAUSTED if there is no room for it: alerts leave a quarter for pages and answers, and a
 // sender gets no more than is left for the others. Answers share half of that quarter in the same
 // way. Other nodes' items never take all of any room. INVALID_ARGUMENT if it does not fit.
 int wf_backlog_check(const struct wf_backlog *b, struct wf_arena *a, const Wf__SpoolItem *item,
-                     bool fresh);
+                     bool ousted);
 // Moves a new item's time up to that of its source's last word on the same alert. A clock may be
 // behind, and the merge would take the item for outdated. Another node may be a thief: if its time is
 // far ahead, the item only says that its own is in doubt.
 void wf_backlog_date(const struct wf_backlog *b, struct wf_arena *a, Wf__SpoolItem *item);
 // Returns NULL if out of memory.
 const struct wf_backlog_item *wf_backlog_add(struct wf_backlog *b, struct wf_arena *a,
-                                             const Wf__SpoolItem *item);
+                                             const Wf__SpoolItem *item, bool ousted);
+// Asks anew of each item of other nodes whether a giver was ousted. Drops those that then have no room.
+void wf_backlog_review(struct wf_backlog *b, struct wf_arena *a,
+                       bool (*is_ousted)(void *ctx, const Wf__SpoolItem *item), void *ctx);
 
 // Returns a command's worth of the unmerged items behind *place, and moves that to the last of them.
 Wf__SpoolCommand *wf_backlog_part(const struct wf_backlog *b, struct wf_arena *a, bool share,

@@ -33,6 +33,8 @@ struct wf_gasp {
     uint64_t copied;      // the real state's index in it
     bool bare;            // a working cluster sees to its own alerts, and the copy to the spool's
     bool renewed;         // since the last beat
+    bool misjudged;       // the copy has judged others' items by other oustings
+    bool told_anew;       // oustings were loaded, and the items not judged by them
     struct wf_pulse pulse;
     wf_unix_ms now;
     bool quorum, had_quorum, handing, poison_told;
@@ -66,6 +68,7 @@ static Wf__SpoolItem new_item(struct wf_gasp *g, const Wf__Command *c)
     item.region = g->o.region;
     item.good_at = UINT64_MAX;
     item.givers = WF_NO_GIVERS;
+    item.issued_ms = INT64_MAX;
     item.own_clock = !g->had_quorum;
     item.command = (ProtobufCBinaryData){packed.len, (uint8_t *)(uintptr_t)packed.data};
     wf_backlog_date(&g->backlog, &g->arena, &item);
@@ -93,12 +96,22 @@ static void store_handed(struct wf_gasp *g)
     g->o.store(g->o.ctx, wf_row_pack(&g->arena, &handed.base));
 }
 
-// Leaves only the lent items on the disk, if all are merged. It does not write them again each time.
+// This record has no id either.
+static void store_told(struct wf_gasp *g, Wf__Ousting *o)
+{
+    Wf__SpoolItem told = WF__SPOOL_ITEM__INIT;
+    told.ousting = o;
+    g->o.store(g->o.ctx, wf_row_pack(&g->arena, &told.base));
+    g->on_disk = true;
+}
+
+// Leaves only the lent items and the told oustings on the disk, if all are merged. It does not write them again each time.
 static void renew_disk(struct wf_gasp *g)
 {
     const struct wf_backlog *b = &g->backlog;
     const struct wf_backlog_items *lists[] = {&b->aside, &b->items};
-    if (b->unmerged || !g->on_disk || (b->lent > 0 && g->appended < WF_SPOOL_LENT_BYTES))
+    size_t worth = b->lent > 0 ? WF_SPOOL_LENT_BYTES : g->alone.told.n > 0;
+    if (b->unmerged || !g->on_disk || g->appended < worth)
         return;
     g->o.clear(g->o.ctx);
     g->on_disk = false;
@@ -108,15 +121,26 @@ static void renew_disk(struct wf_gasp *g)
                 store(g, i);
     if (g->on_disk)
         store_handed(g);
+    for (size_t i = 0; i < g->alone.told.n; i++)
+        store_told(g, &g->alone.told.all[i]);
     g->appended = 0;
 }
 
-static int keep(struct wf_gasp *g, const Wf__SpoolItem *item, bool fresh)
+static bool is_ousted(void *gasp, const Wf__SpoolItem *item)
 {
-    int rc = wf_backlog_check(&g->backlog, &g->arena, item, fresh);
+    const struct wf_gasp *g = gasp;
+    return !wf_spooled_is_own(item) &&
+           (wf_told_names(&g->alone.told, item->givers, item->issued_ms) ||
+            wf_state_ousts_giver(g->o.sender.reader, item));
+}
+
+static int keep(struct wf_gasp *g, const Wf__SpoolItem *item)
+{
+    bool ousted = is_ousted(g, item);
+    int rc = wf_backlog_check(&g->backlog, &g->arena, item, ousted);
     if (rc != WF_OK)
         return rc;
-    const struct wf_backlog_item *i = wf_backlog_add(&g->backlog, &g->arena, item);
+    const struct wf_backlog_item *i = wf_backlog_add(&g->backlog, &g->arena, item, ousted);
     g->holds = g->backlog.unmerged;
     if (i)
         store(g, i);
@@ -144,10 +168,17 @@ static void keep_pages(struct wf_gasp *g)
             item.page = p;
             item.judged_at = judged_at(g);
             p->n_alerts = left < PART ? left : PART;
-            (void)keep(g, &item, true);
+            (void)keep(g, &item);
             p->alerts += p->n_alerts;
         } while ((left -= p->n_alerts) > 0 && was_taken(p->page));
     }
+}
+
+static void take_back(struct wf_gasp *g, const Wf__SpoolItem *item)
+{
+    if (!item || !wf_backlog_fits(item) || !wf_backlog_add(&g->backlog, &g->arena, item, false))
+        wf_log(WF_LOG_ERROR, "a record of the spool cannot be read, and is lost", NULL);
+    g->holds = g->backlog.unmerged;
 }
 
 void wf_gasp_load(struct wf_gasp *g, struct wf_bytes record)
@@ -157,11 +188,86 @@ void wf_gasp_load(struct wf_gasp *g, struct wf_bytes record)
     wf_arena_reset(&g->arena);
     const Wf__SpoolItem *item =
         wf_backlog_unpack(&g->arena, &wf__spool_item__descriptor, record.data, record.len);
-    if (item && item->id == 0)
+    if (!item || item->id != 0)
+        take_back(g, item);
+    else if (item->ousting)
+        g->told_anew |= wf_told_add(&g->alone.told, item->ousting);
+    else
         wf_backlog_merged(&g->backlog, UINT64_MAX, item->at_ms, true);
-    else if (!item || !wf_backlog_fits(item) || !wf_backlog_add(&g->backlog, &g->arena, item))
-        wf_log(WF_LOG_ERROR, "a record of the spool cannot be read, and is lost", NULL);
     g->holds = g->backlog.unmerged;
+}
+
+static bool is_committed(struct wf_gasp *g, const struct wf_backlog_item *i)
+{
+    return wf_state_has_item(g->o.sender.reader, i->id, i->at);
+}
+
+// Spools again what was set aside, if the state lacks it.
+static void reclaim(struct wf_gasp *g)
+{
+    struct wf_arena_mark mark = wf_arena_here(&g->arena);
+    for (struct wf_backlog_item *i; (i = wf_backlog_reclaim(&g->backlog)); free(i)) {
+        if (is_committed(g, i))
+            continue;
+        store(g, i); // behind the word that it was handed over
+        take_back(g, wf_arena_unpack(&g->arena, &wf__spool_item__descriptor, i->len, i->packed));
+        wf_arena_back(&g->arena, mark);
+    }
+}
+
+// --- oustings ------------------------------------------------------------------------------------
+
+static void review(struct wf_gasp *g)
+{
+    wf_backlog_review(&g->backlog, &g->arena, is_ousted, g);
+    g->holds = g->backlog.unmerged;
+    g->misjudged = true;
+    g->told_anew = false;
+}
+
+// Whoever has said "committed" may be the one who was ousted.
+static void recall(struct wf_gasp *g)
+{
+    struct wf_backlog *b = &g->backlog;
+    for (reclaim(g); TAILQ_FIRST(&b->items) != b->unmerged; reclaim(g))
+        wf_backlog_drop(b, false);
+}
+
+void wf_gasp_hear(struct wf_gasp *g, const Wf__SpoolCommand *c)
+{
+    struct wf_told_oustings *told = &g->alone.told;
+    size_t before = told->n;
+    for (size_t i = 0; i < c->n_oustings && !g->well; i++)
+        if (c->oustings[i]->index > g->pulse.applied)
+            wf_told_add(told, c->oustings[i]);
+    if (told->n == before)
+        return;
+    if (before == 0)
+        wf_log(WF_LOG_WARN,
+               "a member says that this node has missed a removal or a revocation. Until it has "
+               "caught up it may repeat pages: see \"A node that is behind\" in docs/no-quorum.md",
+               NULL);
+    recall(g);
+    for (size_t i = before; i < told->n; i++)
+        store_told(g, &told->all[i]);
+    review(g);
+}
+
+const char *wf_gasp_doubt(const struct wf_gasp *g, struct wf_giver member)
+{
+    uint64_t bits = wf_giver_bits(member);
+    if (wf_told_names(&g->alone.told, bits, member.issued))
+        return "another member says that it was removed or revoked";
+    return wf_told_all_by(&g->alone.told, bits) ? NULL : "it has missed a removal or a revocation";
+}
+
+// Real oustings take the place of told ones. What a working cluster does not bring was a lie.
+static void follow_oustings(struct wf_gasp *g, uint64_t ousted_before)
+{
+    bool caught_up = g->well && g->unwell_at != 0 && ago(g, g->unwell_at, SEARCH);
+    if (wf_told_forget(&g->alone.told, caught_up ? UINT64_MAX : g->pulse.applied) || g->told_anew ||
+        g->pulse.ousted != ousted_before)
+        review(g);
 }
 
 // --- the copy ------------------------------------------------------------------------------------
@@ -184,6 +290,7 @@ static void make_copy(struct wf_gasp *g)
     g->copied_at = g->now;
     g->renewed = true;
     g->bare = g->well;
+    g->misjudged = !c;
     if (!c) {
         wf_log(WF_LOG_ERROR, "the node cannot page by itself", "why", err.msg, NULL);
         return;
@@ -245,7 +352,7 @@ static void take_turns(struct wf_gasp *g, const Wf__SpoolItem *item)
 // For what needs no answer of the state. It costs no copy, so an election is bridged cheaply.
 static int take_unseen(struct wf_gasp *g, Wf__SpoolItem item, bool fresh)
 {
-    int rc = keep(g, &item, fresh);
+    int rc = keep(g, &item);
     if (rc == WF_OK) {
         take_turns(g, &item);
         merge(g, &item, fresh);
@@ -269,7 +376,7 @@ static int take_judged(struct wf_gasp *g, Wf__SpoolItem item, struct wf_bytes *r
     Wf__SpoolItem largest = item; // it grows when the copy has judged it
     largest.person = wf_arena_printf(&g->arena, "%*s", WF_USER_NAME_MAX, "");
     largest.alert = largest.judged_at = UINT64_MAX;
-    int rc = wf_backlog_check(&g->backlog, &g->arena, &largest, true);
+    int rc = wf_backlog_check(&g->backlog, &g->arena, &largest, false);
     if (rc != WF_OK)
         return rc;
     if (!g->copy)
@@ -281,14 +388,7 @@ static int take_judged(struct wf_gasp *g, Wf__SpoolItem item, struct wf_bytes *r
     wf_spooled_promise(g->copy->state, &item);
     item.judged_at = judged_at(g);
     // The first try may be a thief's. The merge drops a true twin.
-    return r->code == WF_OK && (!r->repeated || item.judged_at != 0) ? keep(g, &item, true) : WF_OK;
-}
-
-// A node that is behind passes on all that a thief gives it. That must leave room for its own alerts.
-static bool is_junk(const struct wf_gasp *g, const Wf__SpoolItem *item)
-{
-    return g->backlog.bytes > WF_SPOOL_OUSTED_BYTES &&
-           wf_state_ousts_giver(g->o.sender.reader, item);
+    return r->code == WF_OK && (!r->repeated || item.judged_at != 0) ? keep(g, &item) : WF_OK;
 }
 
 static int take(struct wf_gasp *g, Wf__Command *c, struct wf_bytes *result)
@@ -302,10 +402,10 @@ static int take(struct wf_gasp *g, Wf__Command *c, struct wf_bytes *result)
         g->more_at = c->spool->more && c->spool->n_items > 0 ? g->now : g->more_at;
         if (c->spool->n_items > WF_INTAKE_MAX)
             return WF_INVALID_ARGUMENT;
+        wf_gasp_hear(g, c->spool);
         // The giver keeps what finds no room here. Answers behind one sender's noise must come.
         for (size_t i = 0; i < c->spool->n_items; i++)
-            if (!is_junk(g, c->spool->items[i]))
-                (void)take_unseen(g, *c->spool->items[i], false);
+            (void)take_unseen(g, *c->spool->items[i], false);
         return WF_OK;
     default:
         return take_judged(g, new_item(g, c), result);
@@ -354,7 +454,7 @@ static bool is_time(const struct wf_gasp *g, const struct wf_gasp_way *way)
 
 // Items must be committed in their order. So a node that is known to be well gets the first ones,
 // and any other gets those that it has not had, only to keep them.
-const Wf__SpoolCommand *wf_gasp_offer(struct wf_gasp *g, struct wf_gasp_way *way)
+Wf__SpoolCommand *wf_gasp_offer(struct wf_gasp *g, struct wf_gasp_way *way)
 {
     if (way->busy || !is_time(g, way))
         return NULL;
@@ -430,7 +530,7 @@ void wf_gasp_set_time(struct wf_gasp *g, wf_unix_ms now)
 
 static void look(struct wf_gasp *g, const struct wf_gasp_moment *m)
 {
-    uint64_t row = g->pulse.row;
+    uint64_t row = g->pulse.row, ousted = g->pulse.ousted;
     struct wf_err err; // what was seen last stands
     wf_gasp_set_time(g, m->now);
     (void)wf_state_pulse(g->o.sender.reader, g->o.sender.node, &g->pulse, &err);
@@ -443,6 +543,7 @@ static void look(struct wf_gasp *g, const struct wf_gasp_moment *m)
     g->had_quorum |= g->quorum;
     g->well = g->quorum && !stands_still(g, SEARCH);
     *(g->well ? &g->well_at : &g->unwell_at) = g->now;
+    follow_oustings(g, ousted);
     if ((g->well && !g->backlog.unmerged) || g->pulse.rank == 0)
         g->calm_at = g->now;
     g->stranded = ago(g, g->calm_at, SEARCH) && ago(g, g->helped_at, SEARCH);
@@ -493,12 +594,7 @@ static void hand_over_poison(struct wf_gasp *g, const char *why)
     struct wf_command c;
     wf_command_by_node(&c, g->o.sender.node, "", WF__COMMAND__REQUEST_DISTRESS, &d);
     Wf__SpoolItem item = new_item(g, &c.m);
-    g->poison_told = keep(g, &item, true) == WF_OK;
-}
-
-static bool is_committed(struct wf_gasp *g, const struct wf_backlog_item *i)
-{
-    return wf_state_has_item(g->o.sender.reader, i->id, i->at);
+    g->poison_told = keep(g, &item) == WF_OK;
 }
 
 // Lets merged items go. A node that has caught up spools again what it has lent and its state lacks.
@@ -513,20 +609,17 @@ static void let_go(struct wf_gasp *g)
             break;
         wf_backlog_drop(b, committed);
     }
-    while (g->well && (i = wf_backlog_reclaim(b))) {
-        if (!is_committed(g, i)) {
-            store(g, i); // behind the word that it was handed over
-            wf_gasp_load(g, (struct wf_bytes){i->packed, i->len});
-        }
-        free(i);
-    }
+    if (g->well)
+        reclaim(g);
     renew_disk(g);
 }
 
-// True if the copy lacks the alerts of a cluster that has stopped, or has those of one that works.
+// True if the copy lacks the alerts of a cluster that has stopped, has those of one that works, or may have a
+// thief's items.
 static bool is_unfit(const struct wf_gasp *g)
 {
-    return g->copy && (g->bare ? !g->well : ago(g, g->unwell_at, SEARCH));
+    return g->copy &&
+           (g->well ? !g->bare && ago(g, g->unwell_at, SEARCH) : g->bare || g->misjudged);
 }
 
 static void tidy(struct wf_gasp *g)

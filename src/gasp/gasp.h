@@ -6,6 +6,7 @@
 #define WF_GASP_GASP_H
 
 #include "notify/sender.h"
+#include "state/givers.h"
 
 struct wf_gasp;
 
@@ -70,8 +71,13 @@ enum wf_gasp_answer {
 };
 // Returns what is to go that way now, valid until the next call; NULL: nothing. Each offer needs its
 // answer, WF_GASP_FAILED after some seconds at the latest.
-const Wf__SpoolCommand *wf_gasp_offer(struct wf_gasp *g, struct wf_gasp_way *way);
+Wf__SpoolCommand *wf_gasp_offer(struct wf_gasp *g, struct wf_gasp_way *way);
 void wf_gasp_answered(struct wf_gasp *g, struct wf_gasp_way *way, enum wf_gasp_answer answer);
+
+// A member has told these oustings. wf_gasp_take() hears those of a SpoolCommand, too.
+void wf_gasp_hear(struct wf_gasp *g, const Wf__SpoolCommand *c);
+// Returns why that member's answer must not count as WF_GASP_WELL, in words for the log; NULL: it may.
+const char *wf_gasp_doubt(const struct wf_gasp *g, struct wf_giver member);
 
 // True if there may be something to offer.
 bool wf_gasp_troubled(const struct wf_gasp *g);

@@ -41,6 +41,7 @@ void wf_intake_alert(struct wf_intake *in, const json_t *alert, const char *key,
     json_t *labels = json_object_get(alert, "labels");
     json_t *notes = json_object_get(alert, "annotations");
     Wf__Signal s = WF__SIGNAL__INIT;
+    wf_unix_ms began;
     if (resolved) {
         add_resolve(in, key);
         return;
@@ -55,6 +56,8 @@ void wf_intake_alert(struct wf_intake *in, const json_t *alert, const char *key,
     s.runbook_url = FIRST(in, notes, "runbook_url", "runbook");
     wf_intake_labels(in, &s, labels);
     wf_intake_add(in, WF__INTAKE_ACTION__TRIGGER, &s);
+    if (wf_rfc3339_parse(wf_intake_member(in, alert, "startsAt"), &began) == WF_OK && began > 0)
+        in->items[in->n_items - 1]->began_ms = began;
 }
 
 static int add_alert(struct wf_intake *in, const json_t *alert, struct wf_err *err)

@@ -99,12 +99,12 @@ const struct wf_node_key *wf_source_stranger(const struct wf_source_judge *j,
     return l->forgotten > wf_source_horizon(j->own) ? &forgotten : NULL;
 }
 
-bool wf_source_list_is_clean(const struct wf_source_judge *j, const struct wf_source_list *l)
+bool wf_source_list_has_excess(const struct wf_source_judge *j, const struct wf_source_list *l)
 {
     for (const struct wf_source *s = l->all; s < l->all + l->n; s++)
         if (!wf_source_is_teller(&s->key) && wf_source_excess(j, &s->key, s->at) > 0)
-            return false;
-    return !wf_source_stranger(j, l);
+            return true;
+    return false;
 }
 
 // --- as bytes ------------------------------------------------------------------------------------

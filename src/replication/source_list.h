@@ -68,8 +68,8 @@ wf_unix_ms wf_source_excess(const struct wf_source_judge *j, const struct wf_nod
 // forgotten, and the judge has not, has no name.
 const struct wf_node_key *wf_source_stranger(const struct wf_source_judge *j,
                                              const struct wf_source_list *l);
-// Returns true if nothing on the list speaks against its node, whatever the clocks are.
-bool wf_source_list_is_clean(const struct wf_source_judge *j, const struct wf_source_list *l);
+// Returns true if its node has believed any key for longer than is right, whatever the clocks are.
+bool wf_source_list_has_excess(const struct wf_source_judge *j, const struct wf_source_list *l);
 
 // --- as bytes ------------------------------------------------------------------------------------
 

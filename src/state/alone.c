@@ -162,13 +162,15 @@ int wf_state_pulse(struct wf_state_reader *r, const char *node, struct wf_pulse 
         r->db,
         "SELECT applied, time, (SELECT count(*) FROM members WHERE role), (SELECT count(*)"
         " FROM members WHERE role AND name <= (SELECT name FROM members WHERE name = ? AND role)),"
-        " coalesce(at, ?), d.name, incarnation FROM meta LEFT JOIN (SELECT at,"
+        " coalesce(at, ?), d.name, incarnation, (SELECT max(n) FROM marks WHERE kind = ?)"
+        " FROM meta LEFT JOIN (SELECT at,"
         " at || kind || id AS name FROM due ORDER BY at, kind, id LIMIT 1) d",
-        "si", node, INT64_MAX);
+        "sii", node, INT64_MAX, (int64_t)WF_MARK_OUSTED);
 
     while (wf_db_next(r->db, q)) {
         *out = (struct wf_pulse){.applied = (uint64_t)sqlite3_column_int64(q, 0),
                                  .incarnation = (uint64_t)sqlite3_column_int64(q, 6),
+                                 .ousted = (uint64_t)sqlite3_column_int64(q, 7),
                                  .time = sqlite3_column_int64(q, 1),
                                  .n = (unsigned)sqlite3_column_int(q, 2),
                                  .rank = (unsigned)sqlite3_column_int(q, 3),

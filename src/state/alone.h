@@ -11,17 +11,19 @@
 
 #include "proto/arena.h"
 #include "state/state.h"
+#include "state/told_oustings.h"
 
 // The copy's owner keeps it, and may change it between commands.
 struct wf_alone {
     const char *node, *region;
-    wf_unix_ms from;    // when the node began to page by itself
-    wf_unix_ms news;    // when turns last began anew
-    int64_t stagger_ms; // what is wanted waits so long for other nodes
-    uint64_t next;      // provisional number
-    bool replies;       // the item is new and this node's, so an SMS gets its reply
-    int64_t last_alert; // set with the copy: the last that the cluster has numbered
-    uint64_t known;     // set with the copy: the index of the cluster's last entry in it
+    wf_unix_ms from;              // when the node began to page by itself
+    wf_unix_ms news;              // when turns last began anew
+    int64_t stagger_ms;           // what is wanted waits so long for other nodes
+    uint64_t next;                // provisional number
+    bool replies;                 // the item is new and this node's, so an SMS gets its reply
+    int64_t last_alert;           // set with the copy: the last that the cluster has numbered
+    uint64_t known;               // set with the copy: the index of the cluster's last entry in it
+    struct wf_told_oustings told; // a change needs a new copy
 };
 
 // Makes a copy of what the reader sees. bare: without anything that is due.
@@ -33,6 +35,7 @@ Wf__SpooledPage *wf_state_changed_page(struct wf_state *copy, struct wf_arena *a
 // What a node watches of its real state.
 struct wf_pulse {
     uint64_t applied, incarnation;
+    uint64_t ousted;      // the index at which a node last was; 0: none was
     wf_unix_ms time, due; // of the last entry, and of the first row that is due; INT64_MAX: none
     uint64_t row;         // tells that row from others
     unsigned rank, n;     // the node's place among the members, from 1 on; 0: it is none

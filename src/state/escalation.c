@@ -21,6 +21,7 @@
 #include "state/service.h"
 #include "state/spooled.h"
 #include "state/waiting.h"
+#include "state/episodes.h"
 
 enum { CALL_MS = 24 * 3600 * 1000, REASSIGNED_MS = 5 * 60 * 1000, NAMES_SHOWN = 5 };
 
@@ -440,19 +441,17 @@ static void go_on(struct wf_op *op, struct wf_alert *a)
     wf_alert_store(op, a, sooner(due, end_of(a)));
 }
 
-// A spool says that the alert was over at that time, before it fired last. So that firing was no repeat,
-// and pages, unless somebody has heard of the alert since or will. True if it pages.
-static bool fire_anew(struct wf_op *op, struct wf_alert *a, wf_unix_ms over)
+// True if it pages.
+static bool fire_anew(struct wf_op *op, struct wf_alert *a, wf_unix_ms at)
 {
     Wf__Alert *m = a->m;
     bool acknowledged = m->state == WF__ALERT_STATE__ACKNOWLEDGED;
 
     if (!a->service || m->escalates_at || (m->hold && !acknowledged) || m->merged_into[0] != '\0' ||
-        wf_timestamp_ms(m->acknowledged_at) > over)
+        wf_timestamp_ms(m->acknowledged_at) > at)
         return false;
     for (size_t i = 0; i < m->n_people; i++)
-        if (wf_timestamp_ms(acknowledged ? m->people[i]->answered_at : m->people[i]->paged_at) >
-            over)
+        if (wf_timestamp_ms(acknowledged ? m->people[i]->answered_at : m->people[i]->paged_at) > at)
             return false;
     m->no_action = false;
     m->held_at = wf_arena_time(op->arena, op->time);
@@ -499,16 +498,17 @@ Wf__Alert *wf_alert_signal_to(struct wf_op *op, const Wf__Actor *by, const Wf__S
     }
     if (!known && rises != INT64_MAX)
         note(op, &a, WF__PAGER_ACTION__SUPPRESSED, 0, wf_service_why_low(op->arena, rises));
-    wf_unix_ms over = wf_spooled_take_refused_resolve(op, a.m);
-    if (over != 0)
-        fire_anew(op, &a, over);
+    if (!known && op->spooled)
+        wf_episode_opened(op, a.m);
+    else if (known && wf_episode_take(op, a.m))
+        fire_anew(op, &a, wf_when(op));
     wf_alert_go_on(op, &a);
     return a.m;
 }
 
-void wf_alert_fire_anew(struct wf_op *op, struct wf_alert *a)
+void wf_alert_fire_anew(struct wf_op *op, struct wf_alert *a, wf_unix_ms at)
 {
-    if (fire_anew(op, a, wf_when(op)))
+    if (fire_anew(op, a, at))
         wf_alert_go_on(op, a);
 }
 
@@ -537,7 +537,7 @@ static void finish(struct wf_op *op, struct wf_alert *a, const Wf__Actor *by, co
     if (a->service || by != &wf_the_pager)
         wf_waiting_update(op, a, by, sentence);
     wf_alert_store(op, a, INT64_MAX);
-    (void)wf_spooled_take_refused_resolve(op, m);
+    wf_episode_forget(op, m);
     wf_merging_end(op, m);
     if (m->commander_call_id[0] != '\0')
         wf_muster_dismiss(op, wf_alert_number(m->commander_call_id), by, sentence);
@@ -545,6 +545,8 @@ static void finish(struct wf_op *op, struct wf_alert *a, const Wf__Actor *by, co
 
 static void resolve(struct wf_op *op, struct wf_alert *a, const Wf__Actor *by)
 {
+    if (a->service && by != &wf_the_pager)
+        wf_episode_resolved(op, a->m->signal->key);
     finish(op, a, by, note_by(op, a, by, WF__PAGER_ACTION__RESOLVED, "resolved"));
 }
 
@@ -613,7 +615,7 @@ bool wf_alert_answer(struct wf_op *op, struct wf_alert *a, const Wf__Actor *by, 
         return false;
     if (wf_spooled_outdated(op, m, by, answer)) {
         if (answer == WF__ANSWER__RESOLVE)
-            wf_alert_fire_anew(op, a);
+            wf_alert_fire_anew(op, a, wf_timestamp_ms(m->repeated_at));
         return false;
     }
     if (a->service && answer != WF__ANSWER__ESCALATE && wf_spooled_before(op, m)) {

@@ -25,9 +25,8 @@ Wf__Alert *wf_alert_signal(struct wf_op *op, const Wf__Actor *by, const Wf__Serv
 Wf__Alert *wf_alert_signal_to(struct wf_op *op, const Wf__Actor *by, const Wf__Service *service,
                               const Wf__Signal *s, int64_t number);
 
-// The command is a spooled resolve, and the alert has fired since. That firing pages, unless somebody has
-// heard of the alert since or will.
-void wf_alert_fire_anew(struct wf_op *op, struct wf_alert *a);
+// The alert's firing at that time was no repeat. It pages, unless somebody has heard of the alert since or will.
+void wf_alert_fire_anew(struct wf_op *op, struct wf_alert *a, wf_unix_ms at);
 
 // Pages these people for a new call, and stores it.
 void wf_alert_call(struct wf_op *op, struct wf_alert *a, const Wf__Actor *by,

@@ -9,6 +9,7 @@
 #include "state/route.h"
 #include "state/routing_keys.h"
 #include "state/rows.h"
+#include "state/episodes.h"
 
 enum { RESERVE_MS = 300000 };
 
@@ -70,7 +71,10 @@ static bool is_news(struct wf_state_reader *r, const char *service, wf_unix_ms n
 
     if (alert == 0 || !fires)
         return fires == (alert == 0);
+    if (wf_episode_is_news(r, alert, item, now))
+        return true;
     item->action = WF__INTAKE_ACTION__RENEW;
+    item->began_ms = 0;
     wf__signal__init(item->signal);
     item->signal->key = key;
     return wf_due_at(r->db, WF_DUE_LEASE, wf_arena_printf(&r->arena, "%lld", (long long)alert)) <

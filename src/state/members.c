@@ -12,7 +12,7 @@
 #include "state/lost_time.h"
 #include "state/refuse.h"
 #include "state/rows.h"
-#include "state/spooled.h"
+#include "state/givers.h"
 #include "state/stand_ins.h"
 
 enum { REMOVED = 0 }; // stands for the role of a removed member
@@ -332,7 +332,7 @@ static void note_removed(struct wf_op *op, const Wf__MembersCommand *c, bool ane
         wf_db_run(&op->s->db, "UPDATE members SET role = 0 WHERE name = ?", "s", gone[i]);
         wf_mark_set(&op->s->db, WF_MARK_REMOVED, gone[i], "", op->time);
         if (!anew) // else what it has given to this node before has no other way to the record
-            wf_spooled_oust(op, gone[i]);
+            wf_givers_oust(op, gone[i]);
         else if (!c->restored)
             wf_db_run(&op->s->db, "INSERT OR IGNORE INTO left_behind VALUES(?)", "s", gone[i]);
         tell(op, c->asked_by, gone[i], WF__CLUSTER_ACTION__MEMBER_REMOVED, "");

@@ -12,7 +12,7 @@
 #include "state/reader.h"
 #include "state/refuse.h"
 #include "state/rows.h"
-#include "state/spooled.h"
+#include "state/givers.h"
 
 Wf__RevokedCertificate *wf_revoked_row(struct wf_arena *a, sqlite3_stmt *q)
 {
@@ -237,7 +237,7 @@ static void shut_out(struct wf_op *op, const char *serial, const char *node, wf_
 {
     struct wf_db *db = &op->s->db;
 
-    wf_spooled_oust(op, serial[0] != '\0' ? serial : node);
+    wf_givers_oust(op, serial[0] != '\0' ? serial : node);
     if (serial[0] != '\0') {
         wf_mark_set(db, WF_MARK_SERIAL, serial, node, at);
         return;

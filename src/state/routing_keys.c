@@ -19,6 +19,7 @@
 #include "state/route.h"
 #include "state/rows.h"
 #include "state/things.h"
+#include "state/episodes.h"
 
 enum { DAY_MS = 86400000, ITEM_BYTES = 256 }; // an item counts for its events, however short it is
 
@@ -250,6 +251,18 @@ static void note_change(struct wf_op *op, const Wf__Actor *by, const char *servi
                                   s->url[0] != '\0' ? " " : "", s->url));
 }
 
+static void trigger(struct wf_op *op, const Wf__Actor *by, const Wf__Service *service,
+                    const Wf__IntakeItem *item)
+{
+    bool anew = wf_episode_begins(op, service->name, item);
+    int64_t number = wf_alert_number(wf_route_signal(op, by, service, item->signal)->id);
+    struct wf_alert a;
+
+    if (anew && wf_alert_load(op, number, &a))
+        wf_alert_fire_anew(op, &a, item->began_ms);
+    wf_lease_renew(op, number, item->lease_seconds);
+}
+
 static void take_in(struct wf_op *op, const Wf__Actor *by, const Wf__Service *service,
                     const Wf__IntakeItem *item)
 {
@@ -259,8 +272,7 @@ static void take_in(struct wf_op *op, const Wf__Actor *by, const Wf__Service *se
     struct wf_alert a;
 
     if (item->action == WF__INTAKE_ACTION__TRIGGER)
-        wf_lease_renew(op, wf_alert_number(wf_route_signal(op, by, service, s)->id),
-                       item->lease_seconds);
+        trigger(op, by, service, item);
     else if (item->action == WF__INTAKE_ACTION__RENEW)
         wf_lease_renew(op, wf_route_alert(op, service->name, s->key), item->lease_seconds);
     else if (item->action == WF__INTAKE_ACTION__CHANGE)
@@ -270,6 +282,8 @@ static void take_in(struct wf_op *op, const Wf__Actor *by, const Wf__Service *se
     else if ((resolves || item->action == WF__INTAKE_ACTION__ACKNOWLEDGE) &&
              wf_alert_load(op, wf_route_alert(op, service->name, s->key), &a))
         wf_alert_answer(op, &a, by, resolves ? WF__ANSWER__RESOLVE : WF__ANSWER__ACKNOWLEDGE, 0);
+    else if (resolves)
+        wf_episode_resolved(op, s->key);
 }
 
 void wf_routing_key_intake(struct wf_op *op, const Wf__IntakeCommand *c)

@@ -23,9 +23,9 @@
 #include "state/routing_keys.h"
 #include "state/rows.h"
 #include "state/things.h"
+#include "state/episodes.h"
 
 enum { LOOKED_BACK = 200 }; // alerts of a service among which a resolved one is looked for
-enum { GIVER_BITS = 4 };    // of 64: one giver is taken for another once in 5,000 times
 enum { UNSURE_MS = 1000 };  // two nodes' times that are closer say nothing of what came first
 
 bool wf_spooled_takes(int request_case)
@@ -69,55 +69,6 @@ size_t wf_spooled_cost(const Wf__SpoolItem *item)
                 (!item->page || (page_fits(p) && item->page->made_ms > 0));
 
     return !fits ? WF_INTAKE_MAX + 1 : p ? p->n_attempts + item->page->n_alerts : 1;
-}
-
-// --- givers -------------------------------------------------------------------------------------
-
-static uint64_t bits_of(const char *name_or_serial)
-{
-    uint8_t hash[WF_HASH_SIZE];
-    uint64_t bits = 0;
-
-    wf_hash_pair(name_or_serial, strlen(name_or_serial), "", 0, hash);
-    for (int i = 0; i < GIVER_BITS; i++)
-        bits |= UINT64_C(1) << hash[i] % 64;
-    return bits;
-}
-
-void wf_spooled_vouch(const Wf__SpoolCommand *c, struct wf_spool_giver giver, wf_unix_ms now)
-{
-    uint64_t bits = bits_of(giver.name) | bits_of(giver.serial);
-
-    for (size_t i = 0; i < c->n_items; i++) {
-        Wf__SpoolItem *item = c->items[i];
-        item->own_clock |= c->now_ms < now - WF_SPOOL_SKEW_MS;
-        item->good_at = item->good_at < giver.good_at ? item->good_at : giver.good_at;
-        item->givers |= bits;
-    }
-}
-
-// True if one of the item's givers may be a node that was ousted since. *missed: any node was.
-static bool has_ousted_giver(struct wf_db *db, const Wf__SpoolItem *item, bool *missed)
-{
-    sqlite3_stmt *q = wf_db_query(db, "SELECT name FROM marks WHERE kind = ? AND n > ?", "ii",
-                                  (int64_t)WF_MARK_OUSTED, (int64_t)item->good_at);
-    bool has = false;
-
-    for (*missed = false; wf_db_next(db, q); *missed = true)
-        has |= (bits_of(wf_db_text(q, 0)) & ~item->givers) == 0;
-    return has;
-}
-
-bool wf_state_ousts_giver(struct wf_state_reader *r, const Wf__SpoolItem *item)
-{
-    bool missed, has = has_ousted_giver(r->db, item, &missed);
-
-    return wf_reader_finish(r, WF_OK, NULL) == WF_OK && has;
-}
-
-void wf_spooled_oust(struct wf_op *op, const char *name_or_serial)
-{
-    wf_mark_set(&op->s->db, WF_MARK_OUSTED, name_or_serial, "", (int64_t)op->s->meta.applied);
 }
 
 // --- for other rules ----------------------------------------------------------------------------
@@ -179,16 +130,6 @@ bool wf_spooled_before(const struct wf_op *op, const Wf__Alert *m)
            (anew && m->round == 0 && !m->acknowledged_at);
 }
 
-wf_unix_ms wf_spooled_take_refused_resolve(struct wf_op *op, const Wf__Alert *m)
-{
-    struct wf_db *db = &op->s->db;
-    wf_unix_ms at = op->s->may_have.refused_resolves ? wf_mark(db, WF_MARK_UNENDED, m->id, "") : 0;
-
-    if (at != 0)
-        wf_marks_drop(db, WF_MARK_UNENDED, m->id);
-    return at;
-}
-
 const char *wf_spooled_mark(struct wf_op *op, Wf__PagerRecord *r, const char *sentence)
 {
     char when[WF_RFC3339_SIZE];
@@ -212,7 +153,9 @@ void wf_spooled_signal(struct wf_op *op, const Wf__SignalCommand *c)
     bool open = wf_alert_load(op, wf_route_alert(op, c->service, c->signal->key), &a);
     if (c->resolve && open)
         wf_alert_answer(op, &a, &source, WF__ANSWER__RESOLVE, 0);
-    else if (!c->resolve && wf_need_alert_room(op, c->service, !open))
+    else if (c->resolve)
+        wf_episode_resolved(op, c->signal->key);
+    else if (wf_need_alert_room(op, c->service, !open))
         wf_route_signal(op, &source, service, c->signal);
 }
 
@@ -319,9 +262,7 @@ static bool rests_on_hearsay(struct wf_op *op)
 {
     const Wf__SpoolItem *item = op->spooled;
 
-    if (item->judged_at == 0 ||
-        !wf_db_int(&op->s->db, 0, "SELECT 1 FROM marks WHERE kind = ? AND n > ? LIMIT 1", "ii",
-                   (int64_t)WF_MARK_OUSTED, (int64_t)item->judged_at))
+    if (item->judged_at == 0 || !wf_ousted_since(&op->s->db, item->judged_at))
         return false;
     const Wf__Command *c = item->page ? NULL : command_of(op);
 
@@ -334,19 +275,22 @@ static bool rests_on_hearsay(struct wf_op *op)
 static bool is_trusted(struct wf_op *op)
 {
     const Wf__SpoolItem *item = op->spooled;
-    bool missed;
+    const struct wf_told_oustings *told = op->s->alone ? &op->s->alone->told : NULL;
+    struct wf_db *db = &op->s->db;
 
     if (wf_spooled_is_own(item))
         return true;
-    bool trusted = !has_ousted_giver(&op->s->db, item, &missed);
+    if (wf_has_ousted_giver(db, item) ||
+        (told && wf_told_names(told, item->givers, item->issued_ms)))
+        return false;
+    bool missed = wf_ousted_since(db, item->good_at) || (told && !wf_told_by_maker(told, item));
 
-    if (!missed || !trusted || item->givers == 0)
-        return trusted;
+    if (!missed || item->givers == 0)
+        return true;
     const Wf__Command *c = item->page ? NULL : command_of(op);
 
     // The node that made the item has seen the routing key's secret. A giver before it needed only the hash.
-    if (c && c->request_case == WF__COMMAND__REQUEST_INTAKE &&
-        __builtin_popcountll(item->givers & ~WF_NO_GIVERS) <= 2 * GIVER_BITS)
+    if (c && c->request_case == WF__COMMAND__REQUEST_INTAKE && wf_givers_are_one(item))
         return true;
     return c && (c->request_case == WF__COMMAND__REQUEST_DISTRESS || alarm_of(op, c));
 }
@@ -426,17 +370,14 @@ static int64_t resolved_by(struct wf_op *op, const Wf__Command *c)
 // hide. A forged one can only wake somebody by this.
 static void watch_for_firing(struct wf_op *op, const Wf__Command *c)
 {
-    struct wf_db *db = &op->s->db;
     struct wf_alert a;
 
     if (!wf_alert_load(op, resolved_by(op, c), &a) || a.m->state == WF__ALERT_STATE__RESOLVED)
         return;
-    if (wf_timestamp_ms(a.m->repeated_at) > wf_when(op)) {
-        wf_alert_fire_anew(op, &a);
-    } else if (wf_when(op) > wf_mark(db, WF_MARK_UNENDED, a.m->id, "")) {
-        wf_mark_set(db, WF_MARK_UNENDED, a.m->id, "", wf_when(op));
-        op->s->may_have.refused_resolves = true;
-    }
+    if (wf_timestamp_ms(a.m->repeated_at) > wf_when(op))
+        wf_alert_fire_anew(op, &a, wf_timestamp_ms(a.m->repeated_at));
+    else
+        wf_episode_over(op, a.m, wf_when(op));
 }
 
 // The sender has heard that the command was taken, and does not try again. A thief's words reach no

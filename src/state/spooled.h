@@ -8,20 +8,19 @@
 //   does not count, but the copy of the node that made it still does. Of what it has taken from others
 //   meanwhile, only that counts which wakes somebody, or has a routing key and was passed on only once.
 //   Nor do its own pages and answers count, once it has taken any item: a thief may have shaped them.
+//   A private copy also judges others' items by the oustings that its node was told.
 // - An old word does not undo a newer one: it resolves no alert that was repeated since, and opens
 //   none that was resolved since.
-// - A resolve that is refused ends nothing, but the firing after it pages as a new one would.
+// - A resolve that is refused ends nothing, but the firing after it pages (state/episodes.h).
 // - A person who was told that a command is done is told if it does not count, and so are the owners.
 // - Provisional numbers of alerts and pages go on naming them for WF_SPOOL_KEPT_MS.
 #ifndef WF_STATE_SPOOLED_H
 #define WF_STATE_SPOOLED_H
 
-#include "state/machine.h"
+#include "state/givers.h"
 
 // Provisional numbers have eleven digits.
 #define WF_PROVISIONAL INT64_C(10000000000)
-// An item's givers as its maker sets them.
-#define WF_NO_GIVERS UINT64_C(1)
 
 // True if an item may have such a command.
 bool wf_spooled_takes(int request_case);
@@ -33,18 +32,6 @@ static inline bool wf_spooled_is_own(const Wf__SpoolItem *item)
 {
     return item->good_at == UINT64_MAX;
 }
-
-// Another node that gives items to this one.
-struct wf_spool_giver {
-    const char *name, *serial;
-    uint64_t good_at; // it is a member with a good certificate as of this index
-};
-// Notes the giver in each item, and whether its clock is behind the time now.
-void wf_spooled_vouch(const Wf__SpoolCommand *c, struct wf_spool_giver giver, wf_unix_ms now);
-// True if the item was passed on by a node that the reader's state has ousted since.
-bool wf_state_ousts_giver(struct wf_state_reader *r, const Wf__SpoolItem *item);
-// This entry removes or revokes the node of that name, or revokes the certificate of that serial.
-void wf_spooled_oust(struct wf_op *op, const char *name_or_serial);
 
 // In a private copy the response is the Result of the last item's command.
 void wf_spooled_merge(struct wf_op *op, const Wf__SpoolCommand *c);
@@ -70,8 +57,6 @@ bool wf_spooled_outdated(const struct wf_op *op, const Wf__Alert *m, const Wf__A
                          Wf__Answer answer);
 // True if the command is an item's, and the alert has opened or become urgent only since.
 bool wf_spooled_before(const struct wf_op *op, const Wf__Alert *m);
-// Returns the time of the alert's last resolve that was refused, and forgets it; 0: there is none.
-wf_unix_ms wf_spooled_take_refused_resolve(struct wf_op *op, const Wf__Alert *m);
 // Adds an item's region and time to a record, and returns the sentence with them.
 const char *wf_spooled_mark(struct wf_op *op, Wf__PagerRecord *r, const char *sentence);
 

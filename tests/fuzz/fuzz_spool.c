@@ -23,9 +23,11 @@ static void close_rig(void)
     world_close(&rig.w);
 }
 
-static void merge(const Wf__SpoolCommand *part, struct wf_arena *a)
+static void merge(const Wf__SpoolCommand *part, const Wf__SpoolCommand *told, struct wf_arena *a)
 {
     struct wf_alone alone = {.node = "fra", .region = "fra", .next = 50000000000};
+    for (size_t i = 0; i < told->n_oustings; i++)
+        wf_told_add(&alone.told, told->oustings[i]);
     WF_SCOPED_BUF(packed, WF_COMMAND_MAX);
     struct wf_command c;
     struct wf_state *s;
@@ -62,10 +64,10 @@ int LLVMFuzzerTestOneInput(const uint8_t *data, size_t size)
     WF_ASSERT(wf_spool_file_read((struct wf_bytes){data, size}, each, &a) <= size);
     const Wf__SpoolCommand *c = wf_backlog_unpack(&a, &wf__spool_command__descriptor, data, size);
     for (size_t i = 0; c && i < c->n_items; i++)
-        if (wf_backlog_check(&b, &a, c->items[i], true) == WF_OK)
-            wf_backlog_add(&b, &a, c->items[i]);
+        if (wf_backlog_check(&b, &a, c->items[i], false) == WF_OK)
+            wf_backlog_add(&b, &a, c->items[i], false);
     if (b.unmerged)
-        merge(wf_backlog_part(&b, &a, true, &place), &a);
+        merge(wf_backlog_part(&b, &a, true, &place), c, &a);
     WF_ASSERT((place != 0) == (b.unmerged != NULL));
     wf_backlog_free(&b);
     wf_arena_free(&a);

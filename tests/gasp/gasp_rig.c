@@ -98,22 +98,36 @@ int take(struct wf_bytes command)
     return wf_gasp_take(asked->g, command, &result, &err);
 }
 
-enum wf_gasp_answer carry(struct node *from, struct node *to, const Wf__SpoolCommand *part)
+static struct wf_giver giver(const struct node *n)
+{
+    return (struct wf_giver){names[n - nodes], n == &nodes[SYD] ? "5d" : "1", n->issued};
+}
+
+void tell(int from, int to, int ousted)
+{
+    Wf__SpoolCommand c = WF__SPOOL_COMMAND__INIT;
+    Wf__Ousting o = WF__OUSTING__INIT, *list = &o;
+    o.bits = wf_giver_bits((struct wf_giver){names[ousted], names[ousted], 0});
+    o.index = 1000;
+    o.teller = wf_giver_bits(giver(&nodes[from]));
+    c.oustings = &list;
+    c.n_oustings = 1;
+    wf_gasp_hear(nodes[to].g, &c);
+}
+
+enum wf_gasp_answer carry(struct node *from, struct node *to, Wf__SpoolCommand *part)
 {
     WF_SCOPED_BUF(b, WF_COMMAND_MAX);
     struct wf_command c;
     if (from != to)
-        wf_spooled_vouch(
-            part,
-            (struct wf_spool_giver){names[from - nodes], from == &nodes[SYD] ? "5d" : "1",
-                                    to->behind ? to->behind : wf_state_applied(rig.w.s)},
-            rig.w.now);
+        wf_givers_add(part, giver(from), to->behind ? to->behind : wf_state_applied(rig.w.s),
+                      rig.w.now);
     wf_command_by_node(&c, "fra", "", WF__COMMAND__REQUEST_SPOOL, part);
     assert_int_equal(wf_command_append(&c, &b), WF_OK);
     if (from == to ? !commits : from->cut || to->cut || to->dead)
         return WF_GASP_FAILED;
     if (from != to && to->swallows)
-        return WF_GASP_WELL;
+        return wf_gasp_doubt(from->g, giver(to)) ? WF_GASP_FAILED : WF_GASP_WELL;
     asked = to;
     if (from != to && (!wf_gasp_well(to->g) || (!commits && !part->share)))
         return take((struct wf_bytes){b.data, b.len}) == WF_OK ? WF_GASP_KEPT : WF_GASP_FAILED;
@@ -127,7 +141,7 @@ static void work(struct node *n)
     static const uint8_t body[] = "{\"id\":\"x\",\"event\":\"message\"}";
     const struct wf_dispatch_end taken = {
         .left = true, .status = 200, .body = {body, sizeof body - 1}};
-    const Wf__SpoolCommand *part;
+    Wf__SpoolCommand *part;
     size_t before = n_sent;
     wf_gasp_beat(n->g, &(struct wf_gasp_moment){.now = rig.w.now, .quorum = n->quorum});
     for (wf_gasp_turn(n->g); before < n_sent; wf_gasp_turn(n->g), before++)

@@ -20,8 +20,9 @@ extern struct node {
     size_t records;
     enum wf_caution caution;
     bool dead, cut, quorum, mute;
-    bool swallows;   // it says that its cluster has committed what it was given
-    uint64_t behind; // the index at which it takes items from others; 0: the newest
+    bool swallows;     // it says that its cluster has committed what it was given
+    uint64_t behind;   // the index at which it takes items from others; 0: the newest
+    wf_unix_ms issued; // of its certificate
 } nodes[NODES], *asked;
 extern struct sent {
     struct node *by;
@@ -47,7 +48,9 @@ void heal(void);
 int take(struct wf_bytes command);
 #define AT(node)           (asked = &nodes[node], rig.elsewhere = take)
 #define fire_at(node, key) (AT(node), fire(key))
-enum wf_gasp_answer carry(struct node *from, struct node *to, const Wf__SpoolCommand *part);
+enum wf_gasp_answer carry(struct node *from, struct node *to, Wf__SpoolCommand *part);
+// One node tells another that a third one's name is revoked for what was issued until time 0.
+void tell(int from, int to, int ousted);
 
 // Asserts what a node has sent next by itself, and returns the id of its alert.
 const char *gasped(int at, int node, const char *words);

@@ -13,7 +13,7 @@ static void lend(struct wf_backlog *b, struct wf_arena *a, uint64_t id, struct w
     item.id = id;
     item.good_at = UINT64_MAX;
     item.command = (ProtobufCBinaryData){command.len, (uint8_t *)(uintptr_t)command.data};
-    assert_non_null(wf_backlog_add(b, a, &item));
+    assert_non_null(wf_backlog_add(b, a, &item, false));
     wf_backlog_merged(b, UINT64_MAX, 1, true);
     wf_backlog_drop(b, false);
 }

@@ -195,14 +195,13 @@ void sim_lifeboat_signal(struct life *l, const char *service, const Wf__Signal *
 static void offer(struct life *l, struct server *to)
 {
     struct wf_gasp_way *way = &l->lifeboat->ways[to->at];
-    const Wf__SpoolCommand *part = wf_gasp_offer(l->lifeboat->gasp, way);
+    Wf__SpoolCommand *part = wf_gasp_offer(l->lifeboat->gasp, way);
 
     if (!part)
         return;
     if (!way->own && afloat(to->life))
-        wf_spooled_vouch(
-            part, (struct wf_spool_giver){l->server->name, "", wf_state_applied(to->life->state)},
-            part->now_ms);
+        wf_givers_add(part, (struct wf_giver){l->server->name, "", 0},
+                      wf_state_applied(to->life->state), part->now_ms);
     struct sim_errand *r = by_node(l, to->life, WF__COMMAND__REQUEST_SPOOL, part);
     r->way = way;
     r->own = way->own;

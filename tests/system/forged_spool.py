@@ -3,6 +3,7 @@
 """A revoked node's key gives a spool to a member that has missed the revocation. It does not count. And a node's
 key that is no member's, or a member that was misled, keeps nobody from paging."""
 import contextlib
+import hashlib
 import os
 import shutil
 import signal
@@ -82,6 +83,40 @@ with Cluster() as c:
     wait_for("it to page by itself", lambda: says(first, "last gasp: this node pages"), 60)
     Cli(c).ok("alert", "trigger", "s0", "db is down")
     check("no_quorum" not in wait_for("a page", lambda: pager.pages("ada"), 60)[0], "the revoked node has paged")
+
+
+def intake(number, action, key):
+    """An item of a source of s0, as a thief makes it."""
+    said = pb.encode({1: hashlib.sha256(b"%032d" % 0).digest(), 2: [pb.encode({1: action, 2: pb.encode({1: key, 3: 1})})]})
+    command = pb.encode({2: True, 3: pb.encode({2: "thief", 3: 3}), 67: said})
+    return pb.encode({1: 20000000000 + number, 2: int(time.time() * 1000), 3: "syd", 4: command}) + OWN
+
+
+with Cluster(5) as c:
+    pager = prepared(c)
+    knows = c.leader()
+    away, sold, *rest = c.others(knows)
+
+    step("a node has missed a revocation, and takes the thief's word that an alert is acknowledged")
+    away.stop()
+    revoke(knows, sold)
+    for node in (sold, *rest):
+        node.process.kill()
+    knows.process.freeze()
+    c.start_node(away)
+    decoy = pb.encode({1: [intake(1, 1, "db"), intake(2, 2, "db")]})
+    wait_for("the spool to be taken", lambda: give(c, away, c.pair(sold), decoy, (b"", disk_of(sold))) == 202, 60)
+
+    step("a member tells it of the revocation, and dies")
+    knows.process.send(signal.SIGCONT)
+    wait_for("it to hear", lambda: says(away, "has missed a removal or a revocation"), 60)
+    knows.process.kill()
+
+    step("it pages for the true alert, also after a restart")
+    away.stop()
+    c.start_node(away)
+    pager.fire(0, "db", pager.connect(away, 20))
+    check("db is down" in wait_for("a page", lambda: pager.pages("ada"), 60)[0]["title"], "the page has the thief's text")
 
 
 def all_is_well(found):

@@ -1,0 +1,60 @@
+// SPDX-License-Identifier: Apache-2.0
+#include "state/told_oustings.h"
+
+// A name that is revoked again is told with the later index.
+static bool has_told(const struct wf_told_oustings *t, uint64_t teller, const Wf__Ousting *what)
+{
+    for (const Wf__Ousting *o = t->all; o < t->all + t->n; o++)
+        if (o->teller == teller && o->bits == what->bits && o->index >= what->index)
+            return true;
+    return false;
+}
+
+bool wf_told_add(struct wf_told_oustings *t, const Wf__Ousting *o)
+{
+    size_t by_teller = 0;
+
+    for (size_t i = 0; i < t->n; i++)
+        by_teller += t->all[i].teller == o->teller;
+    if (by_teller == WF_OUSTINGS_TOLD || t->n == sizeof t->all / sizeof *t->all ||
+        has_told(t, o->teller, o))
+        return false;
+    t->all[t->n] = *o;
+    t->all[t->n++].base.n_unknown_fields = 0;
+    return true;
+}
+
+bool wf_told_forget(struct wf_told_oustings *t, uint64_t index)
+{
+    size_t before = t->n;
+
+    t->n = 0;
+    for (size_t i = 0; i < before; i++)
+        if (t->all[i].index > index)
+            t->all[t->n++] = t->all[i];
+    return t->n < before;
+}
+
+bool wf_told_names(const struct wf_told_oustings *t, uint64_t givers, wf_unix_ms issued)
+{
+    for (size_t i = 0; i < t->n; i++)
+        if (wf_ousting_names(&t->all[i], givers, issued))
+            return true;
+    return false;
+}
+
+bool wf_told_all_by(const struct wf_told_oustings *t, uint64_t teller)
+{
+    for (size_t i = 0; i < t->n; i++)
+        if (!has_told(t, teller, &t->all[i]))
+            return false;
+    return true;
+}
+
+bool wf_told_by_maker(const struct wf_told_oustings *t, const Wf__SpoolItem *item)
+{
+    for (size_t i = 0; i < t->n && item->judged_at != 0; i++)
+        if (t->all[i].index > item->judged_at)
+            return false;
+    return wf_told_all_by(t, item->givers);
+}

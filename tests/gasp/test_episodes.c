@@ -1,0 +1,185 @@
+// SPDX-License-Identifier: Apache-2.0
+// An alert fires at a node that is cut off, and its resolve goes to the cluster. The next firing pages.
+#include <inttypes.h>
+#include <string.h>
+
+#include "gasp_rig.h"
+#include "state/paging.h"
+
+// As Prometheus says it: the alert has begun in that second.
+static void repeat(int began)
+{
+    ok(NULL, "intake",
+       "'key_hash':" KEY ",'items':[{'action':1,'lease_seconds':3600,'began_ms':%" PRId64
+       ",'signal':{'key':'a'}}]",
+       rig.began + began * 1000);
+}
+
+static void cut_fra_off(void)
+{
+    heal();
+    run(1);
+    nodes[FRA].cut = true;
+    nodes[FRA].quorum = false;
+}
+
+static void sam_acknowledges_at_fra(void)
+{
+    run(40);
+    const char *id = gasped(34, FRA, "sam");
+    AT(FRA);
+    ok("sam", "acknowledge_alert", "'alert_id':'%s'", id);
+    run(50);
+}
+
+static void fra_comes_back(int at)
+{
+    run(at);
+    nodes[FRA].cut = false;
+    heal();
+    run(at + 20);
+}
+
+static void a_repeat_after_the_heal_pages_nobody(void **state)
+{
+    (void)state;
+    cut_fra_off();
+    fire_at(FRA, "a");
+    sam_acknowledges_at_fra();
+    fra_comes_back(100);
+    fire("a");
+    assert_int_equal(alert(1)->state, WF__ALERT_STATE__ACKNOWLEDGED);
+}
+
+static void pages_once_after_the_heal(void)
+{
+    fra_comes_back(100);
+    fire("a");
+    got("120 sam NTFY ALT-1");
+    act("sam", "acknowledge", 1);
+    run(200);
+    fire("a");
+}
+
+static void but_a_firing_after_a_resolve_that_found_no_alert_does(void **state)
+{
+    (void)state;
+    cut_fra_off();
+    fire_at(FRA, "a");
+    sam_acknowledges_at_fra();
+    intake("RESOLVE", "a");
+    pages_once_after_the_heal();
+}
+
+static void also_if_the_resolve_came_before_the_acknowledgement(void **state)
+{
+    (void)state;
+    cut_fra_off();
+    fire_at(FRA, "a");
+    run(10);
+    intake("RESOLVE", "a");
+    sam_acknowledges_at_fra();
+    pages_once_after_the_heal();
+}
+
+static void or_the_firing_is_in_the_spool(void **state)
+{
+    (void)state;
+    cut_fra_off();
+    fire_at(FRA, "a");
+    sam_acknowledges_at_fra();
+    fire_at(FRA, "a");
+    run(60);
+    intake("RESOLVE", "a");
+    run(62);
+    fire_at(FRA, "a");
+    nodes[FRA].dead = true; // all have one state here, so its next copy would know of the resolve
+    run(100);
+    nodes[FRA].cut = false;
+    nodes[FRA].ways[IAD].well = true;
+    carry(&nodes[FRA], &nodes[IAD], wf_gasp_offer(nodes[FRA].g, &nodes[FRA].ways[IAD]));
+    run(105);
+    ok(NULL, "tick", " "); // the rig sends after its own commands
+    got("105 sam NTFY ALT-1");
+}
+
+static void a_new_start_pages_without_a_quorum(void **state)
+{
+    (void)state;
+    cut_fra_off();
+    AT(FRA);
+    repeat(0);
+    sam_acknowledges_at_fra();
+    AT(FRA);
+    repeat(0);
+    size_t records = nodes[FRA].records;
+    run(120);
+    AT(FRA);
+    repeat(0);
+    assert_int_equal(nodes[FRA].records, records);
+    AT(FRA);
+    repeat(110);
+    run(130);
+    gasped(123, FRA, "sam");
+    fra_comes_back(130);
+}
+
+static bool is_news(int began)
+{
+    Wf__IntakeItem item = WF__INTAKE_ITEM__INIT, *items = &item;
+    Wf__Signal signal = WF__SIGNAL__INIT;
+    uint8_t hash[WF_HASH_SIZE];
+    size_t n = 1;
+    sqlite3_stmt *q = wf_db_query(&rig.w.s->db, "SELECT secret_hash FROM routing_keys", "");
+    assert_true(wf_db_next(&rig.w.s->db, q));
+    memcpy(hash, sqlite3_column_blob(q, 0), sizeof hash);
+    wf_db_done(q);
+    signal.key = "a";
+    item.action = WF__INTAKE_ACTION__TRIGGER;
+    item.signal = &signal;
+    item.began_ms = rig.began + began * 1000;
+    assert_int_equal(wf_state_news(rig.w.r, hash, rig.w.now, &items, &n, NULL), WF_OK);
+    return item.action == WF__INTAKE_ACTION__TRIGGER;
+}
+
+static void and_after_the_heal(void **state)
+{
+    (void)state;
+    cut_fra_off();
+    AT(FRA);
+    repeat(0);
+    sam_acknowledges_at_fra();
+    fra_comes_back(100);
+    assert_false(is_news(0));
+    assert_false(is_news(4000)); // the source's clock is wrong
+    assert_true(is_news(115));
+    repeat(115);
+    got("120 sam NTFY ALT-1");
+    assert_false(is_news(115));
+}
+
+static void but_not_where_no_spool_had_a_part(void **state)
+{
+    (void)state;
+    heal();
+    repeat(0);
+    got("0 sam NTFY ALT-1");
+    act("sam", "acknowledge", 1);
+    run(100);
+    assert_false(is_news(90));
+    repeat(90);
+}
+
+int main(void)
+{
+    const struct CMUnitTest tests[] = {
+        CASE(a_repeat_after_the_heal_pages_nobody),
+        CASE(but_a_firing_after_a_resolve_that_found_no_alert_does),
+        CASE(also_if_the_resolve_came_before_the_acknowledgement),
+        CASE(or_the_firing_is_in_the_spool),
+        CASE(a_new_start_pages_without_a_quorum),
+        CASE(and_after_the_heal),
+        CASE(but_not_where_no_spool_had_a_part),
+    };
+    return cmocka_run_group_tests(tests, NULL, NULL);
+}
