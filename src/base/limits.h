@@ -129,7 +129,8 @@
 #define WF_OIDC_SKEW_S 120
 // Revoked certificates in the list. When the list is full, expired ones are deleted. Nodes send
 // each other the whole list in one message of at most WF_PEER_FRAME_MAX.
-#define WF_REVOKED_MAX 8000
+#define WF_REVOKED_MAX   8000
+#define WF_REVOKED_NAMES 1000 // the last places, which only revocations of all of a name get
 // For each certificate: serial and name with their lengths, the kind of owner, and a time.
 #define WF_REVOKED_BYTES_MAX (WF_REVOKED_MAX * (1 + WF_SERIAL_MAX + 1 + WF_USER_NAME_MAX + 1 + 8))
 // How long a revocation is kept if the certificate's end is unknown: the lifetime of the CA that

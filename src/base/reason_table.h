@@ -54,7 +54,7 @@
       "the log has a command of a newer version; the node stops", \
       "install the newer `watchfired`") \
     X(DAY_WRITTEN, "RESOURCE_EXHAUSTED", \
-      "this user, with all tokens and certificates together, has written as much as one may in a day: 4 GiB, a viewer 1 MiB; nothing was done", \
+      "this user has written as much as one may in a day: 4 GiB, a viewer 1 MiB; nothing was done. Tokens with fewer rights than their owner are counted apart, by their role", \
       "find and stop what writes so much; the message says in how many seconds there is room for more. An admin gives a whole day's at once by setting the user's role again") \
     X(DRAFT_FINDINGS, "FAILED_PRECONDITION", \
       "the draft promises a time, presumes a cause or shifts blame; `findings` has the passages", \

@@ -21,6 +21,7 @@
 #include "state/shifts.h"
 #include "state/things.h"
 #include "state/tokens.h"
+#include "state/rows.h"
 
 bool wf_user_find(struct wf_db *db, const char *name, struct wf_user_row *out)
 {
@@ -228,6 +229,7 @@ void wf_user_put(struct wf_op *op, const Wf__User *u)
               " written = 0, written_at = 0",
               "siisii", u->name, (int64_t)u->kind, (int64_t)u->role, u->display_name,
               (int64_t)op->s->meta.last_seq + 1, op->time);
+    wf_marks_drop(&op->s->db, WF_MARK_WRITTEN, u->name);
     wf_access_event(op, WF__ACCESS_OBJECT__USER, u->name,
                     known ? WF__ACCESS_ACTION__ROLE_CHANGED : WF__ACCESS_ACTION__CREATED,
                     (int)u->role,
@@ -348,6 +350,7 @@ void wf_role_revoke(struct wf_op *op, const Wf__RevokeRoleRequest *r)
     if (!keeps_an_admin(op, r->name, WF__ROLE__UNSPECIFIED))
         return;
     wf_db_run(&op->s->db, "DELETE FROM users WHERE name = ?", "s", r->name);
+    wf_marks_drop(&op->s->db, WF_MARK_WRITTEN, r->name);
     wf_tokens_revoke_of(op, r->name);
     wf_contacts_drop(op, r->name);
     wf_calendars_drop_owner(op, r->name);

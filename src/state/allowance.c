@@ -1,16 +1,19 @@
 // SPDX-License-Identifier: Apache-2.0
 #include "state/allowance.h"
 
+#include <stdio.h>
 #include <string.h>
 
 #include "base/limits.h"
 #include "state/refuse.h"
+#include "state/rows.h"
 
 static const wf_unix_ms day = 24 * 3600 * 1000;
 // An event of n bytes counts as STEP bytes with a probability of n / STEP, and otherwise as
 // nothing. Over a day the sum is the same, but only one write in fifty changes the user's row. The
 // event's hash decides, which is the same on every node and which nobody can choose.
 enum { STEP = 16 * 1024 };
+enum { GRACE = 1024 * 1024 }; // beyond the allowance, for commands that end something
 
 static int64_t of_a_day(int role)
 {
@@ -24,7 +27,24 @@ wf_unix_ms wf_allowance_back(const struct wf_user_row *u)
     return over < 0 ? 0 : u->written_at + (over + 1) * day / most + 1;
 }
 
-static bool makes_smaller(int command_case)
+// The marks of a role's account: its bytes, and when they were counted.
+static const char *part_of(int role, bool time, char out[16])
+{
+    snprintf(out, 16, "%d%s", role, time ? " at" : "");
+    return out;
+}
+
+struct wf_user_row wf_allowance_of_lesser(struct wf_db *db, const struct wf_principal *who)
+{
+    struct wf_user_row u = {.role = who->role};
+    char part[16];
+
+    u.written = wf_mark(db, WF_MARK_WRITTEN, who->name, part_of(u.role, false, part));
+    u.written_at = wf_mark(db, WF_MARK_WRITTEN, who->name, part_of(u.role, true, part));
+    return u;
+}
+
+static bool ends_something(int command_case)
 {
     const ProtobufCFieldDescriptor *f =
         protobuf_c_message_descriptor_get_field(&wf__command__descriptor, (unsigned)command_case);
@@ -32,6 +52,7 @@ static bool makes_smaller(int command_case)
     return command_case == WF__COMMAND__REQUEST_REVOKE_TOKEN ||
            command_case == WF__COMMAND__REQUEST_REVOKE_SESSIONS ||
            command_case == WF__COMMAND__REQUEST_LOG_OUT ||
+           command_case == WF__COMMAND__REQUEST_ACKNOWLEDGE_ALERT ||
            command_case == WF__COMMAND__REQUEST_RESOLVE_ALERT ||
            (f && strncmp(f->name, "delete_", 7) == 0);
 }
@@ -41,12 +62,16 @@ int wf_check_allowance(const struct wf_principal *who, int command_case, wf_unix
 {
     wf_unix_ms wait = who->held_until - now;
 
-    if (wait <= 0 || who->role == WF__ROLE__ADMIN || (wait < day && makes_smaller(command_case)))
+    if (wait <= 0 || who->role == WF__ROLE__ADMIN ||
+        (wait < GRACE * day / of_a_day(who->role) && ends_something(command_case)))
         return WF_OK;
-    return wf_fail_reason(err, WF_RESOURCE_EXHAUSTED, WF_WHY_DAY_WRITTEN,
-                          "%s has written as much as one user may in a day: nothing was done; stop "
-                          "what writes so much, and try again in %lld s",
-                          who->name, (long long)(wait + 999) / 1000);
+    return wf_fail_reason(
+        err, WF_RESOURCE_EXHAUSTED, WF_WHY_DAY_WRITTEN,
+        "%s%s has written as much as one user may in a day: nothing was done; stop "
+        "what writes so much, and try again in %lld s. An admin ends the wait with "
+        "watchfire user set",
+        who->lesser ? "with tokens of fewer rights, " : "", who->name,
+        (long long)(wait + 999) / 1000);
 }
 
 bool wf_need_allowance(struct wf_op *op)
@@ -57,22 +82,44 @@ bool wf_need_allowance(struct wf_op *op)
            wf_refuse_err(op, &why);
 }
 
+static void store(struct wf_op *op, const struct wf_user_row *u, bool lesser)
+{
+    struct wf_db *db = &op->s->db;
+    const char *name = op->actor->name;
+    char part[16];
+
+    if (!lesser) {
+        wf_db_run(db, "UPDATE users SET written = ?, written_at = ? WHERE name = ?", "iis",
+                  u->written, u->written_at, name);
+        return;
+    }
+    wf_mark_set(db, WF_MARK_WRITTEN, name, part_of(u->role, false, part), u->written);
+    wf_mark_set(db, WF_MARK_WRITTEN, name, part_of(u->role, true, part), u->written_at);
+}
+
+static bool is_free(const struct wf_op *op)
+{
+    return op->actor->role == WF__ROLE__ADMIN || op->actor->kind == WF__ACTOR_KIND__NODE;
+}
+
 static void spend(struct wf_op *op, size_t len, size_t random)
 {
     size_t steps = (len + random % STEP) / STEP;
     struct wf_user_row u;
 
-    if (steps == 0 || op->actor->role == WF__ROLE__ADMIN ||
-        !wf_user_find(&op->s->db, op->actor->name, &u) || u.kind != (int)op->actor->kind)
+    if (steps == 0 || is_free(op) || !wf_user_find(&op->s->db, op->actor->name, &u) ||
+        u.kind != (int)op->actor->kind)
         return;
+    bool lesser = op->who && op->who->lesser && strcmp(op->who->name, u.name) == 0;
+    if (lesser)
+        u = wf_allowance_of_lesser(&op->s->db, op->who);
     wf_unix_ms since = op->time - u.written_at;
     // At most twice the allowance is used up, and three days refill that.
     since = since < 0 ? 0 : since < 3 * day ? since : 3 * day;
     int64_t left = u.written - since * of_a_day(u.role) / day;
     u.written = (left > 0 ? left : 0) + (int64_t)(steps * STEP);
     u.written_at = op->time;
-    wf_db_run(&op->s->db, "UPDATE users SET written = ?, written_at = ? WHERE name = ?", "iis",
-              u.written, u.written_at, u.name);
+    store(op, &u, lesser);
     if (wf_allowance_back(&u) != 0)
         op->s->access++; // forces a new lookup of callers
 }
@@ -86,13 +133,15 @@ void wf_allowance_spend(struct wf_op *op, size_t len)
 
 // The head stays as it is here. The digest is of the entry before, which nobody can choose, and the
 // command begins with its request id, which tells it from others of its entry.
-void wf_allowance_spend_idle(struct wf_op *op, struct wf_bytes command)
+void wf_allowance_spend_idle(struct wf_op *op, struct wf_bytes command, size_t kept)
 {
     enum { BEGINNING = 512 };
     uint32_t h;
 
+    if (is_free(op))
+        return;
     memcpy(&h, op->s->meta.digest, sizeof h);
     for (size_t i = 0; i < command.len && i < BEGINNING; i++)
         h = (h ^ command.data[i]) * 16777619u;
-    spend(op, command.len, h >> 8);
+    spend(op, command.len + kept, h >> 8);
 }

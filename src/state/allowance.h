@@ -3,13 +3,14 @@
 // a stolen token could fill every node's disk. The rules:
 //
 // - A user may write WF_DAY_BYTES of events in a day. A viewer, who writes only their tokens, may
-//   write WF_DAY_BYTES_VIEWER. All tokens and certificates of a user share this allowance. It
-//   refills steadily by the cluster's time, so a user who has used it up can continue slowly
-//   (DAY_WRITTEN).
-// - A command that is refused, or a dry run, adds nothing to the record, but as much to the log and to
-//   its backups. It is counted by its length.
-// - Admins have no limit. Tokens can still be revoked, things deleted and alerts resolved, until twice
-//   the allowance is used up. An admin who sets a user's role again restores the user's whole allowance.
+//   write WF_DAY_BYTES_VIEWER. It refills steadily by the cluster's time, so a user who has used it up
+//   can continue slowly (DAY_WRITTEN).
+// - A user's certificates and full tokens share one allowance. Tokens with fewer rights share one for each
+//   role, so that a dashboard's token cannot lock its owner out.
+// - A command without an event adds nothing to the record, but as much to the log and to its backups. It is
+//   counted by its length, and by what is remembered of it.
+// - Admins have no limit. Tokens can still be revoked, things deleted and alerts answered, for one MiB
+//   more. An admin who sets a user's role again restores the user's whole allowance.
 // - Not every event is counted, because that would cost each write another row: see allowance.c.
 #ifndef WF_STATE_ALLOWANCE_H
 #define WF_STATE_ALLOWANCE_H
@@ -19,6 +20,8 @@
 
 // Returns the time at which the user may write again; 0: now.
 wf_unix_ms wf_allowance_back(const struct wf_user_row *u);
+// Returns the role and what is written of a token with fewer rights than its owner.
+struct wf_user_row wf_allowance_of_lesser(struct wf_db *db, const struct wf_principal *who);
 
 // Checks that somebody may write a command of that case (of Command.request) now. DAY_WRITTEN if not.
 // Fronts ask, too, so that what is refused for this reason is not even in the log.
@@ -28,7 +31,7 @@ bool wf_need_allowance(struct wf_op *op);
 
 // Counts the newest event, which is the caller's and has len bytes. Its hash must be in meta.head.
 void wf_allowance_spend(struct wf_op *op, size_t len);
-// Counts a command that has added nothing to the record.
-void wf_allowance_spend_idle(struct wf_op *op, struct wf_bytes command);
+// Counts a command that has added nothing to the record, and of which the state keeps so many bytes.
+void wf_allowance_spend_idle(struct wf_op *op, struct wf_bytes command, size_t kept);
 
 #endif

@@ -312,7 +312,8 @@ bool wf_state_revokes(struct wf_state *s, struct wf_bytes command, char node[WF_
            wf_revocation_names(&op, op.cmd->revoke_certificate, node, serial);
 }
 
-static int carry_out(struct wf_op *op, struct wf_bytes command, struct wf_err *err)
+// *kept: the bytes that are remembered of it.
+static int answer(struct wf_op *op, size_t *kept, struct wf_err *err)
 {
     struct wf_state *s = op->s;
     struct wf_bytes known = {NULL, 0};
@@ -337,12 +338,21 @@ static int carry_out(struct wf_op *op, struct wf_bytes command, struct wf_err *e
         wf_changes_charge(op);
     if (op->result.code != WF_OK)
         wf_audit_refused(op, wf_target_of(request_of(op)));
-    if (op->result.code != WF_OK || op->dry)
-        wf_allowance_spend_idle(op, command);
     size_t at = s->results.len;
     int rc = put_result(op, err);
     if (rc == WF_OK)
-        wf_requests_remember(op, s->results.data + at, s->results.len - at);
+        *kept = wf_requests_remember(op, s->results.data + at, s->results.len - at);
+    return rc;
+}
+
+static int carry_out(struct wf_op *op, struct wf_bytes command, struct wf_err *err)
+{
+    uint64_t seq = op->s->meta.last_seq;
+    size_t kept = 0;
+    int rc = answer(op, &kept, err);
+
+    if (op->who && op->s->meta.last_seq == seq)
+        wf_allowance_spend_idle(op, command, kept);
     return rc;
 }
 

@@ -7,7 +7,6 @@
 #include "base/limits.h"
 #include "proto/fields.h"
 #include "state/access.h"
-#include "state/allowance.h"
 #include "state/apply.h"
 #include "state/due.h"
 #include "state/refuse.h"
@@ -115,7 +114,6 @@ void wf_changes_stage(struct wf_op *op, const Wf__StageChangesCommand *c)
     struct wf_bytes doc = wf_row_pack(op->arena, &c->base);
     wf_db_run(&op->s->db, "INSERT INTO staged VALUES(NULL, ?, ?, ?, ?)", "ssib", op->actor->name,
               stored(op, c->name), (int64_t)staged, doc.data, doc.len);
-    wf_allowance_spend_idle(op, doc);
     wf_due_set(op, WF_DUE_STAGED, op->actor->name, op->time + WF_STAGED_MS);
     WF_ANSWER(op, Wf__StageChangesResponse, wf__stage_changes_response__init)->staged = staged;
 }

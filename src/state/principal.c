@@ -85,6 +85,10 @@ static int fill_token(struct wf_db *db, const Wf__Token *t, struct wf_principal 
     for (size_t i = 0; i < t->n_scopes && i < WF_TOKEN_SCOPES_MAX; i++)
         copy_text(out->scopes[out->n_scopes++], sizeof out->scopes[0], t->scopes[i]);
     out->lesser = out->lesser || out->n_scopes > 0;
+    if (out->lesser) {
+        struct wf_user_row own = wf_allowance_of_lesser(db, out);
+        out->held_until = wf_allowance_back(&own);
+    }
     out->expires_at = wf_timestamp_ms(t->expires_at);
     out->last_used = t->last_used_at ? wf_timestamp_ms(t->last_used_at) : 0;
     return WF_OK;

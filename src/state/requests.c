@@ -177,12 +177,13 @@ void wf_requests_load(struct wf_state *s)
 static bool need_room(struct wf_op *op, int64_t bytes)
 {
     const struct wf_dedup *d = &op->s->dedup;
+    int64_t most = op->who->lesser ? d->bytes - d->bytes / 4 : d->bytes;
 
     if (bytes < d->day_bytes ||
-        forget(op->s, op->request_caller, op->time - d->kept_ms, ROOM_STEP) > 0 || bytes < d->bytes)
+        forget(op->s, op->request_caller, op->time - d->kept_ms, ROOM_STEP) > 0 || bytes < most)
         return true;
     return wf_refuse_at(
-        op, WF_RESOURCE_EXHAUSTED, WF_WHY_REQUEST_IDS_FULL, "request_id", d->bytes,
+        op, WF_RESOURCE_EXHAUSTED, WF_WHY_REQUEST_IDS_FULL, "request_id", most,
         "%s has sent so many requests in %d minutes that their ids take %lld MB: nothing was "
         "done; write more slowly, or spread the work over several users",
         op->actor->name, (int)(d->kept_ms / 60000), (long long)(bytes / 1000000));
@@ -223,14 +224,14 @@ static void add_caller(struct wf_op *op)
               op->actor->name);
 }
 
-void wf_requests_remember(struct wf_op *op, const uint8_t *result, size_t len)
+size_t wf_requests_remember(struct wf_op *op, const uint8_t *result, size_t len)
 {
     struct wf_state *s = op->s;
     const Wf__Command *c = op->cmd;
     struct wf_bytes kept = {result, len};
 
     if (!memorable(op) || op->result.code != WF_OK)
-        return;
+        return 0;
     uint64_t incident = incident_shown(op);
     if (incident != 0)
         kept = without_incident(op);
@@ -246,4 +247,5 @@ void wf_requests_remember(struct wf_op *op, const uint8_t *result, size_t len)
               op->request_caller);
     if (s->oldest_request == 0 && last_to_expire(s) > 0)
         s->oldest_request = oldest(s);
+    return (size_t)bytes;
 }

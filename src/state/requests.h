@@ -6,7 +6,8 @@
 // - An id is remembered for a day (WF_DEDUP_MS), and then until a tick deletes it, once an hour. If
 //   a caller's ids take more than WF_DEDUP_DAY_BYTES, the oldest are deleted to make room, but none
 //   younger than WF_DEDUP_KEPT_MS. If those alone take WF_DEDUP_BYTES, the caller's new ids are
-//   refused (REQUEST_IDS_FULL). No caller's ids push out those of another.
+//   refused (REQUEST_IDS_FULL). No caller's ids push out those of another. A token with fewer rights leaves
+//   a quarter to its owner.
 // - An answer that shows an incident is not stored: a retry gets the incident as it is then.
 // - Ids created by the front are not remembered, because nobody can repeat them.
 // - The retry of a request that created a token is refused (SECRET_GONE), because the secret is not
@@ -21,8 +22,8 @@
 // REQUEST_IDS_FULL, SECRET_GONE, TOO_LONG).
 bool wf_requests_recall(struct wf_op *op, struct wf_bytes *known);
 
-// Stores the packed result of the current command, if it must be remembered.
-void wf_requests_remember(struct wf_op *op, const uint8_t *result, size_t len);
+// Stores the packed result of the current command, if it must be remembered. Returns the bytes that this takes.
+size_t wf_requests_remember(struct wf_op *op, const uint8_t *result, size_t len);
 
 // Deletes expired ids, at most WF_EXPIRE_STEP.
 void wf_requests_expire(struct wf_state *s, wf_unix_ms now);

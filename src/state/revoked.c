@@ -117,19 +117,13 @@ static bool need_subject(struct wf_op *op, const Wf__RevokeCertificateRequest *r
     return wf_need_user_name(op, "name", r->name);
 }
 
-// Returns when the entry may be deleted; 0 after refusing.
-static wf_unix_ms need_end(struct wf_op *op, const Wf__RevokeCertificateRequest *r)
+// Returns when the entry may be deleted. A certificate that has ended is revoked for what was made with it.
+static wf_unix_ms end_of(struct wf_op *op, const Wf__RevokeCertificateRequest *r)
 {
     wf_unix_ms most = op->time + WF_REVOKED_MS;
+    wf_unix_ms at = r->expires_at && r->serial[0] != '\0' ? wf_timestamp_ms(r->expires_at) : most;
 
-    if (!r->expires_at || r->serial[0] == '\0')
-        return most;
-    wf_unix_ms at = wf_timestamp_ms(r->expires_at);
-    if (at > op->time)
-        return at < most ? at : most;
-    wf_refuse_field(op, WF_WHY_OUT_OF_RANGE, "expires_at", 0,
-                    "the certificate has ended already, and is refused everywhere");
-    return 0;
+    return at < op->time ? op->time : at < most ? at : most;
 }
 
 static Wf__RevokedCertificate *find(struct wf_op *op, const char *serial, int kind,
@@ -146,12 +140,14 @@ static Wf__RevokedCertificate *find(struct wf_op *op, const char *serial, int ki
     return c;
 }
 
-// Makes room in a full list by deleting the certificate that expired first.
-static bool make_room(struct wf_op *op)
+// Makes room in a full list by deleting the certificate that expired first. Made-up serials leave
+// room for names.
+static bool make_room(struct wf_op *op, bool by_name)
 {
     struct wf_db *db = &op->s->db;
+    int most = WF_REVOKED_MAX - (by_name ? 0 : WF_REVOKED_NAMES);
 
-    if (wf_db_int(db, 0, "SELECT count(*) FROM revoked", "") < WF_REVOKED_MAX)
+    if (wf_db_int(db, 0, "SELECT count(*) FROM revoked", "") < most)
         return true;
     int64_t ended = wf_db_int(
         db, 0, "SELECT id FROM revoked WHERE expires_at <= ? ORDER BY expires_at, id LIMIT 1", "i",
@@ -162,9 +158,10 @@ static bool make_room(struct wf_op *op)
     }
     return wf_refuse(
         op, WF_RESOURCE_EXHAUSTED, WF_WHY_TOO_MANY,
-        "%d certificates are revoked, as many as can be: revoke all of a name at once, "
-        "or give the cluster a new CA",
-        WF_REVOKED_MAX);
+        "%d certificates are revoked, as many as can be: %s", most,
+        by_name ? "remove the user or member instead (watchfire user remove, watchfire cluster "
+                  "remove), and give the cluster a new CA"
+                : "revoke all of a name at once, with --user, --service or --node");
 }
 
 // Describes the revocation: "all certificates of user ricardo issued until now", "certificate 3f
@@ -285,7 +282,7 @@ void wf_certificate_revoke(struct wf_op *op, const Wf__RevokeCertificateRequest 
     Wf__RevokeCertificateResponse *answer =
         WF_NEW(op->arena, Wf__RevokeCertificateResponse, wf__revoke_certificate_response__init);
     const char *serial = need_serial(op, r->serial);
-    wf_unix_ms end = need_end(op, r);
+    wf_unix_ms end = end_of(op, r);
 
     need_subject(op, r);
     wf_need_line(op, "reason", r->reason, 0, WF_TITLE_MAX);
@@ -293,9 +290,14 @@ void wf_certificate_revoke(struct wf_op *op, const Wf__RevokeCertificateRequest 
         return;
     op->response = &answer->base;
     answer->certificate = find(op, serial, (int)r->kind, r->name);
-    if (answer->certificate && serial[0] != '\0')
+    if (answer->certificate &&
+        serial[0] != '\0') { // a thief may have entered it, with an early end
+        wf_db_run(&op->s->db, "UPDATE revoked SET expires_at = max(expires_at, ?) WHERE serial = ?",
+                  "is", end, serial);
+        answer->certificate = find(op, serial, (int)r->kind, r->name);
         return;
-    if (!answer->certificate && !make_room(op))
+    }
+    if (!answer->certificate && !make_room(op, serial[0] == '\0'))
         return;
     put(op, serial, r, end);
     const Wf__RevokedCertificate *c = answer->certificate = find(op, serial, (int)r->kind, r->name);

@@ -95,6 +95,49 @@ static void refused_commands_and_dry_runs_count(void **state)
     world_close(&w);
 }
 
+// Each has made a row for its request id, and a retry an entry of the log.
+static void so_does_what_succeeds_without_an_event(void **state)
+{
+    char id[WF_REQUEST_ID_MAX + 1];
+    struct world w;
+
+    (void)state;
+    for (int step = 0; step <= 1; step++) {
+        int n = 0;
+        world_open(&w);
+        assert_int_equal(make_token(&w, "vic"), WF_OK);
+        do {
+            snprintf(id, sizeof id, "%0*d", WF_REQUEST_ID_MAX, n * step);
+            w.request_id = id;
+        } while (revoke_newest(&w, "vic") == WF_OK && ++n < 6000);
+        assert_int_equal(make_token(&w, "vic"), WF_RESOURCE_EXHAUSTED);
+        refused(&w, "DAY_WRITTEN", "vic");
+        world_close(&w);
+    }
+}
+
+static void a_token_with_fewer_rights_does_not_lock_its_owner_out(void **state)
+{
+    static char id[60001];
+    Wf__RevokeTokenRequest r = WF__REVOKE_TOKEN_REQUEST__INIT;
+    struct world w;
+    int n = 0;
+
+    (void)state;
+    world_open(&w);
+    declare(&w, "ricardo", "x");
+    assert_int_equal(make_token(&w, "sam"), WF_OK);
+    wf_db_run(&w.s->db, "UPDATE tokens SET role = ?", "i", (int64_t)WF__ROLE__VIEWER);
+    r.id = memset(id, 'x', sizeof id - 1);
+    do
+        w.token = w.s->meta.tokens;
+    while (world_do(&w, "sam", &r.base) == WF_NOT_FOUND && ++n < 100);
+    refused(&w, "DAY_WRITTEN", "fewer rights");
+    assert_int_equal(note(&w, "sam", "x"), WF_OK);
+    assert_int_equal(revoke_newest(&w, "sam"), WF_OK);
+    world_close(&w);
+}
+
 static void write_as_much_as_allowed(struct world *w, const char *who)
 {
     wf_db_run(&w->s->db, "UPDATE users SET written = ?, written_at = ? WHERE name = ?", "iis",
@@ -153,6 +196,8 @@ int main(void)
     const struct CMUnitTest tests[] = {
         cmocka_unit_test(a_viewer_fills_no_disk_with_tokens),
         cmocka_unit_test(refused_commands_and_dry_runs_count),
+        cmocka_unit_test(so_does_what_succeeds_without_an_event),
+        cmocka_unit_test(a_token_with_fewer_rights_does_not_lock_its_owner_out),
         cmocka_unit_test(who_has_written_too_much_goes_on_soon),
         cmocka_unit_test(an_admin_ends_it_and_is_not_held_back),
         cmocka_unit_test(a_node_that_was_restarted_says_the_same),

@@ -317,7 +317,7 @@ static void b38_a_limit_warns_then_refuses_and_lets_things_shrink(void **state)
 
     ok("sam", "create_team", "'team':{'name':'t'}");
     wf_db_run(&rig.w.s->db, "UPDATE users SET written = ?, written_at = ?", "ii",
-              (int64_t)WF_DAY_BYTES * 3 / 2, rig.w.now);
+              (int64_t)WF_DAY_BYTES + 500000, rig.w.now);
     rig.w.s->access++;
     assert_int_equal(ask("sam", "create_team", "'team':{'name':'u'}"), WF_RESOURCE_EXHAUSTED);
     ok("sam", "delete_team", "'name':'t'");

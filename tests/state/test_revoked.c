@@ -127,7 +127,7 @@ static void what_has_ended_leaves_a_full_list_only(void **state)
 
     (void)state;
     world_open(&w);
-    for (unsigned i = 1; i <= WF_REVOKED_MAX; i++)
+    for (unsigned i = 1; i <= WF_REVOKED_MAX - WF_REVOKED_NAMES; i++)
         assert_int_equal(
             revoke_until(&w, i, w.now + (i <= 2 ? 86400 * 1000 - i : 5 * AHEAD_S * 1000)), WF_OK);
     assert_int_equal(revoke_certificate(&w, "ada", "abcdef", 0, ""), WF_RESOURCE_EXHAUSTED);
@@ -135,10 +135,10 @@ static void what_has_ended_leaves_a_full_list_only(void **state)
     world_pass(&w, AHEAD_S);
     assert_int_equal(revoke_certificate(&w, "ada", "abcdef", 0, ""), WF_OK);
     uint64_t events = count_events(&w);
-    assert_int_equal(revoke_certificate(&w, "ada", "1", 0, ""), WF_OK); // it is there
+    assert_int_equal(revoke_certificate(&w, "ada", "1", 0, ""), WF_OK); // it is there, and stays
     assert_int_equal(count_events(&w), events);
-    assert_int_equal(revoke_certificate(&w, "ada", "2", 0, ""), WF_OK); // it ended first
-    assert_int_equal(count_events(&w), events + 1);
+    assert_int_equal(revoke_certificate(&w, "ada", "2", 0, ""), WF_RESOURCE_EXHAUSTED);
+    assert_int_equal(revoke_certificate(&w, "ada", "", WF__ACTOR_KIND__USER, "sam"), WF_OK);
     world_close(&w);
 }
 
@@ -152,10 +152,7 @@ static void what_has_ended_stays_while_there_is_room(void **state)
     world_open(&w);
     r.serial = "17";
     r.expires_at = &end;
-    wf_timestamp_init(&end, w.now);
-    assert_int_equal(world_do(&w, "ada", &r.base), WF_INVALID_ARGUMENT);
-    refused(&w, "OUT_OF_RANGE", "ended already");
-    wf_timestamp_init(&end, w.now + 60000);
+    wf_timestamp_init(&end, w.now - 60000); // what was made with it lives on
     assert_int_equal(world_do(&w, "ada", &r.base), WF_OK);
     world_pass(&w, 61);
     assert_int_equal(revoke_certificate(&w, "ada", "18", 0, ""), WF_OK);
