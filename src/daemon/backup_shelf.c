@@ -114,6 +114,10 @@ const struct wf_backup_name *wf_backup_shelf_rival(const struct wf_backup_shelf 
         if (s->files[i].time > now)
             until = INT64_MAX;
     }
+    if (began > now) { // it may have been given up for its clocks
+        began = 0;
+        until = now;
+    }
     for (size_t i = before ? (size_t)(before - s->files) : s->n; i-- > 0;)
         if (s->files[i].incarnation < incarnation && s->files[i].time > began &&
             s->files[i].time <= until)

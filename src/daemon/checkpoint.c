@@ -12,6 +12,8 @@
 // Pages in the WAL that make a checkpoint worth it: 4 MiB. The size of commands is no measure, since
 // one short alert changes twenty pages. With little load, a checkpoint can wait for half a minute.
 enum { WORTH_IT = 1024, SOME_TIME_MS = 30000 };
+// A checkpoint also syncs. A node that starts alone after a power cut must know who was revoked.
+enum { ACCESS_MS = 1000 };
 
 static void run(uv_work_t *work)
 {
@@ -50,8 +52,10 @@ void wf_checkpoint_look(struct wf_checkpoint *c, struct wf_state *state)
     c->pages += wf_state_pages_written(state);
     if (stat(c->wal, &st) == 0)
         wf_metric_set(c->metric.wal_bytes, (double)st.st_size);
-    if (c->running || c->pages == 0 || (c->pages < WORTH_IT && now - c->done_ms < SOME_TIME_MS))
+    uint64_t access = wf_state_access(state), wait = access != c->access ? ACCESS_MS : SOME_TIME_MS;
+    if (c->running || c->pages == 0 || (c->pages < WORTH_IT && now - c->done_ms < wait))
         return;
+    c->access = access;
     c->running = true;
     c->pages = 0;
     c->done_ms = now;

@@ -21,6 +21,7 @@ struct wf_checkpoint {
     bool running;
     uint64_t pages;   // written since the last checkpoint started
     uint64_t done_ms; // when the last checkpoint started
+    uint64_t access;  // wf_state_access() then
     uv_work_t work;
     struct wf_seldom failures; // used by the pool thread during a checkpoint
     struct wf_checkpoint_metrics metric;

@@ -256,6 +256,24 @@ static int recover(struct offline *o, const struct wf_recover_report *report, st
     return rc;
 }
 
+// Of two recoveries the later one counts, by the clocks of their machines.
+static int check_clock(const struct wf_state *state, struct wf_err *err)
+{
+    char now[WF_RFC3339_SIZE], last[WF_RFC3339_SIZE];
+    struct wf_state_reader *r = NULL;
+    struct wf_state_view view = {.time = 0};
+    if (state && wf_state_reader_open(&r, state, err) == WF_OK)
+        (void)wf_state_reader_view(r, &view, err);
+    wf_state_reader_close(r);
+    if (view.time <= wf_clock_unix_ms() + WF_RECOVERY_SKEW_MS)
+        return WF_OK;
+    return wf_fail(
+        err, WF_FAILED_PRECONDITION,
+        "this machine's clock says %s, but its last entry is of %s: set the clock. If it is "
+        "right, stop the other nodes and add --leave-behind",
+        wf_rfc3339(wf_clock_unix_ms(), now), wf_rfc3339(view.time, last));
+}
+
 // Refuse to split a cluster that is still alive.
 static int check_alone(struct offline *o, const struct wf_recover_report *report,
                        struct wf_err *err)
@@ -266,6 +284,8 @@ static int check_alone(struct offline *o, const struct wf_recover_report *report
     if (access(path, F_OK) == 0 && wf_state_open(&o->state, o->dir.state, &damaged) != WF_OK)
         o->state = NULL;
     int rc = wf_living_check(o->config, report, o->state, err);
+    if (rc == WF_OK)
+        rc = check_clock(o->state, err);
     if (o->state)
         wf_state_close(o->state);
     o->state = NULL;

@@ -681,6 +681,8 @@ static int found(struct restore *r, const char *without, bool configured, struct
         rc = wf_state_lose_time(r->state, r->begins, err);
     if (rc == WF_OK)
         rc = make_image(r, &info, err);
+    if (rc == WF_OK) // it syncs the state
+        rc = wf_state_checkpoint(r->dir.state, err);
     return rc == WF_OK ? wf_begin_found(r->config, &r->dir, &info, r->begins, err) : rc;
 }
 

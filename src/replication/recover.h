@@ -32,6 +32,8 @@ int wf_recover_look(struct wf_log_store *store, struct wf_recover_report *out, s
 // Appends the report as text, one fact on each line. Returns WF_OK or WF_RESOURCE_EXHAUSTED.
 int wf_recover_print(const struct wf_recover_report *report, struct wf_buf *out);
 
+#define WF_RECOVERY_SKEW_MS 60000 // a clock that is further off cannot say which recovery is later
+
 // Returns the number of the new incarnation: the time of the recovery and a few random bits. If two
 // nodes are recovered without knowing of each other, the later one gets the higher number, and the
 // cluster continues with that one. The result is higher than before even if the clock is wrong.

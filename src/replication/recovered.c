@@ -18,6 +18,7 @@
 #include "base/log.h"
 #include "replication/node_internal.h"
 #include "replication/peers.h"
+#include "replication/recover.h"
 
 enum {
     RIVAL_MS = 60000, // each cluster looks for the other every few seconds
@@ -51,6 +52,15 @@ static bool is_forged(struct wf_node *n, const struct wf_msg_hello *by)
 static bool is_alone(const struct wf_node *n)
 {
     return n->peers->roll.n == 1 && wf_raft_configuration(node_raft(n))->n == 1;
+}
+
+// A recovery's number is its time. One from the future says nothing of which came later, and neither does it
+// once that time has come.
+static bool is_later(const struct wf_node *n, const struct wf_msg_hello *by, uint64_t own)
+{
+    return by->incarnation > own && strcmp(n->peers->rival, by->name) != 0 &&
+           by->incarnation >> WF_INCARNATION_BITS <=
+               (uint64_t)(clock_latest(n) + WF_RECOVERY_SKEW_MS);
 }
 
 static void end(struct wf_node *n, const char *by)
@@ -91,7 +101,7 @@ void wf_node_recovered(struct wf_node *n, const struct wf_msg_hello *by, bool le
     n->store->identity(n->store->ctx, &self);
     if (n->dead || n->stopping || by->node_id == n->opts.id)
         return;
-    if (by->incarnation > self.incarnation && left_behind && is_alone(n))
+    if (left_behind && is_alone(n) && is_later(n, by, self.incarnation))
         end(n, by->name);
     else if (by->incarnation > self.incarnation && is_member(n, by))
         note_recovery(n, by);

@@ -2,6 +2,9 @@
 # SPDX-License-Identifier: Apache-2.0
 """After a second recovery, of a node that was left behind by the first one, a node that is still alone gives way
 to the later one. Others have joined the cluster: then one machine does not end it, and a person has to choose."""
+import glob
+import subprocess
+
 from lib import STANDBY, Cluster, check, pb, procs, rpc, step, wait_for, watchfire
 
 REMOVED = 79  # the exit code of a node that the cluster goes on without
@@ -17,6 +20,12 @@ def warns(node):
         return b"quorum was recovered twice" in node.client.call(watchfire.CLUSTER + "GetClusterStatus", b"", 5)
     except rpc.Error:  # it has just started
         return False
+
+
+def recover_at(c, node, clock):
+    return subprocess.run(["env", "LD_PRELOAD=" + glob.glob("/usr/lib/*/faketime/libfaketimeMT.so.1")[0], "FAKETIME=" + clock,
+                           "FAKETIME_DONT_FAKE_MONOTONIC=1", "FAKETIME_FORCE_MONOTONIC_FIX=0", c.program, "recover", "--config",
+                           node.config, "--force"], capture_output=True, text=True, timeout=60)
 
 
 def recover(c, node, *how):
@@ -63,4 +72,22 @@ with Cluster() as c:
     recover(c, third, "--leave-behind")
     ends(later)
     check(third.process.alive(), "%s has ended, too" % third.name)
+
+with Cluster() as c:
+    c.start()
+    c.settle()
+    first, later, _ = c.nodes
+    for node in c.nodes:
+        node.process.kill()
+
+    step("a clock that is behind the log recovers nothing")
+    refused = recover_at(c, first, "-600")
+    check(refused.returncode != 0 and "set the clock" in refused.stderr, refused.stderr)
+
+    step("a recovery by a clock that is ahead does not end a later one")
+    check(recover_at(c, first, "+3600").returncode == 0, "it is refused")
+    recover(c, later)
+    c.start_node(first)
+    wait_for("the warning", lambda: warns(later))
+    check(later.process.alive(), "it has ended")
 print("ok")
