@@ -263,6 +263,21 @@ static void one_caller_leaves_watches_for_others(void **state)
     struct wf_exchange *more = stream(w, LOG "WatchEvents");
     assert_true(more->finished && says(more, "TOO_MANY_WATCHES"));
     fake_close(more, WF_OK);
+    char secret[64], bearer[80];
+    assert_has(world_text(w, "AccessService/GrantRole", NULL,
+                          "{\"name\":\"vic\",\"role\":\"ROLE_VIEWER\"}", NULL),
+               "vic");
+    const char *made = world_text(w, "AccessService/CreateToken", NULL,
+                                  "{\"name\":\"t\",\"owner\":\"vic\"}", NULL);
+    assert_int_equal(sscanf(strstr(made, "\"secret\":\""), "\"secret\":\"%63[^\"]", secret), 1);
+    snprintf(bearer, sizeof bearer, "Bearer %s", secret);
+    more = fake_new("POST", "/watchfire.v1." LOG "WatchEvents", 20);
+    fake_header(more, "content-type", "application/connect+json");
+    fake_header(more, "authorization", bearer);
+    assert_true(fake_run(w->rpc, more, "\0\0\0\0\2{}", 7));
+    world_turn(w);
+    assert_false(more->finished);
+    fake_close(more, WF_CANCELLED);
     for (size_t i = 0; i < HALF; i++)
         fake_close(all[i], WF_CANCELLED);
 }

@@ -57,6 +57,18 @@ def said_goodbye_with_a_deadline(cluster, node, pair):
     must_live(cluster, "an unfinished call whose client said goodbye")
 
 
+def viewer_said_goodbye(cluster, node):
+    """The same with an unfinished gRPC read."""
+    head = [("grpc-timeout", "100m"), ("authorization", "Bearer " + cluster.create_token(1))]
+    h2 = H2(cluster, node)
+    h2.send(frame(HEADERS, END_HEADERS, 1, request_headers(watchfire.LOG + "ListEvents", head)))
+    time.sleep(0.02)
+    say_goodbye(h2.socket)
+    time.sleep(0.3)
+    h2.socket.close()
+    must_live(cluster, "a viewer's unfinished read whose client said goodbye")
+
+
 def callers(cluster):
     """Nobody, a viewer, who may write, an admin; and a token of nobody's beside a certificate that may
     write, as whom nothing may happen."""
@@ -116,6 +128,7 @@ def main():
     cluster.start()
     follower = next(node for node in cluster.nodes if node is not cluster.leader())
     said_goodbye_with_a_deadline(cluster, follower, None)
+    viewer_said_goodbye(cluster, follower)
     cancelled_with_an_unknown_token(cluster, follower, cluster.admin)
     rage(cluster, options.seed, options.seconds)
 

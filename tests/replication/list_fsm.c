@@ -124,6 +124,8 @@ static int image_adopt(void *ctx, const char *path, const struct wf_image_info *
     (void)err;
     WF_ASSERT(l->taken.applied == info->index);
     l->now = l->taken;
+    l->now.hash[0] ^= l->spoils;
+    l->spoils = false;
     l->installed++;
     return WF_OK;
 }

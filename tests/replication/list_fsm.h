@@ -22,6 +22,7 @@ struct list_fsm {
     struct list_state now, taken;
     wf_unix_ms due;     // when a tick is; 0: never
     unsigned installed; // images
+    bool spoils;        // the next image differs once it is adopted
     atomic_bool hold;   // an image that is being taken waits while this is set
     atomic_uint takes;  // begun
     struct wf_fsm fsm;  // set by list_fsm_init

@@ -268,6 +268,8 @@ static void a_state_that_differs_is_replaced_while_others_write(void **state)
     uint64_t before = fsm->now.applied;
     trio_propose_surely(c, l, 300);
     assert_true(fenced(c, wrong));
+    assert_int_equal(trio_propose(c, wrong, 1), 0);
+    assert_string_equal(c->err.reason, "FENCED");
     assert_int_equal(fsm->now.applied, before);
     assert_int_equal(fsm->installed, 0);
     atomic_store(&fsm->hold, false);
@@ -276,6 +278,19 @@ static void a_state_that_differs_is_replaced_while_others_write(void **state)
         trio_turn(c);
     assert_true(fsm->installed > 0);
     trio_propose_surely(c, wrong, 20);
+    trio_await_even(c);
+}
+
+// Nobody writes after the image either.
+static void what_differs_after_an_image_is_found(void **state)
+{
+    struct trio *c = *state;
+    unsigned l = trio_await_leader(c), away = await_held_install(c, l);
+    c->s[away].fsm.spoils = true;
+    atomic_store(&c->s[away].fsm.hold, false);
+    trio_deadline(c);
+    while (c->s[away].fsm.installed < 2)
+        trio_turn(c);
     trio_await_even(c);
 }
 
@@ -701,6 +716,7 @@ int main(void)
         TEST(one_whose_image_is_damaged_before_it_is_taken_gets_another),
         TEST(one_that_starts_with_a_damaged_image_gets_another),
         TEST(a_state_that_differs_is_replaced_while_others_write),
+        TEST(what_differs_after_an_image_is_found),
         TEST(a_fence_outlasts_a_restart),
         TEST(a_leader_that_says_it_stepped_down_is_believed),
         TEST(leadership_is_handed_over),

@@ -50,12 +50,13 @@ wf_sim(regressions ${CMAKE_CURRENT_SOURCE_DIR}/regressions.sh $<TARGET_FILE:sim>
 wf_sim(fresh ${CMAKE_CURRENT_SOURCE_DIR}/fresh.sh $<TARGET_FILE:sim> ${fresh_seconds})
 set_tests_properties(sim.fresh PROPERTIES COST ${fresh_seconds}) # begins first, the others run beside it
 
-# What shows that the simulator finds bugs does so in the fastest build, once: each guard is needed, and five
+# What shows that the simulator finds bugs does so in the fastest build, once: each guard is needed, and ten
 # planted bugs are found. mutants.sh by itself plants all of them, which takes some minutes.
 if(CMAKE_BUILD_TYPE MATCHES "^Rel" AND CMAKE_GENERATOR STREQUAL "Ninja"
     AND NOT WF_SANITIZE AND NOT WF_COVERAGE)
   wf_sim(guards ${CMAKE_CURRENT_SOURCE_DIR}/guards.sh $<TARGET_FILE:sim>)
   wf_sim(mutants ${CMAKE_CURRENT_SOURCE_DIR}/mutants.sh
     --build ${PROJECT_BINARY_DIR} acknowledge-before-fsync dedup-forgets-early two-commanders
-    overlap-passed-twice place-of-the-old-link)
+    overlap-passed-twice place-of-the-old-link a-stranger-counts role-believed fence-forgotten clock-far-ahead
+    two-founders-lists)
 endif()

@@ -188,6 +188,8 @@ with Cluster(1) as c:
     _, _, err = cli("token", "list", "--cert", kim[0], "--key", kim[1])
     check("--owner kim lists your own tokens" in err, err)
     cli.ok("token", "list", "--owner", "kim", "--cert", kim[0], "--key", kim[1])
+    wall = cli.ok("token", "create", "wall", "--role", "viewer", "-q").strip()
+    check("does not list their tokens" in " ".join(cli("token", "list", "--owner", "root", "--token", wall)[2].split()), "it lists")
     check("watchfire cluster revoke --user kim " in cli("user", "remove", "kim", "-y")[2], "the hint")
 
     code, _, err = cli("cluster", "status", "--node", "127.0.0.1:1", "--timeout", "1s")
@@ -200,6 +202,12 @@ with Cluster(1) as c:
     cli.ok("role", "offer", *ops, "kim")
     check("\nwatchfire role withdraw %s ops --group db\n" % c.incident in cli("role", "offer", *ops, "kim")[2], "ops")
     cli.ok("role", "withdraw", *ops)
+
+    step("a closed standard stream is no crash")
+    for closed in "012":
+        done = subprocess.run(["sh", "-c", 'exec "$@" %s>&-' % closed, "sh", *cli.argv, "user", "set", "kim", "commander"],
+                              env=cli.env, capture_output=True, timeout=60)
+        check(0 <= done.returncode < 128, "stream %s: %d" % (closed, done.returncode))
 
     step("a wrong command line is told from a cluster that does not answer")
     for wrong in (("cluster", "status", "--endpoint", "nonsense"),

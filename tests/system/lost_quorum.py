@@ -6,7 +6,7 @@ import shutil
 import signal
 import subprocess
 
-from lib import STANDBY, Cluster, check, pb, procs, rpc, step, wait_for, watchfire
+from lib import STANDBY, Cli, Cluster, check, pb, procs, rpc, step, wait_for, watchfire
 
 REFUSED, REMOVED = 67, 79  # exit codes; the second one of a node that the cluster goes on without
 
@@ -93,6 +93,7 @@ with Cluster() as c:
     wait_for("the record to tell of it", lambda: "recovered" in [a for a, *_ in c.changes(alone)])
     status = pb.decode(alone.client.call(watchfire.CLUSTER + "GetClusterStatus", b"", 5))
     check(status.int(20) > 1, "incarnation %d" % status.int(20))
+    check("Incarnation %d" % status.int(20) in Cli(c)("cluster", "status")[1], "the status does not show it")
 
     step("a lost one comes back, cannot find it, and is found: it is no second cluster, and ends")
     early, late = lost

@@ -1,7 +1,7 @@
 #!/usr/bin/python3
 # SPDX-License-Identifier: Apache-2.0
 """Nodes move to other addresses, one alone and then all at once, and find each other."""
-from lib import Cluster, check, pb, procs, refusal, rpc, step, wait_for, watchfire
+from lib import Cli, Cluster, check, pb, procs, refusal, rpc, step, wait_for, watchfire
 
 MOVE = watchfire.CLUSTER + "MoveMember"
 
@@ -81,7 +81,7 @@ with Cluster() as c:
                                  pb.encode({2: "nobody", 3: "127.0.0.1:1"}), 10)
     check(reason == "UNKNOWN_MEMBER", "%s %s" % (code, text))
     leader = c.leader()
-    leader.client.call(MOVE, pb.encode({2: leader.name, 3: leader.address}), 10)
+    Cli(c).ok("cluster", "set-address", leader.name, leader.address)
     check(c.changes(leader)[-1] == ("moved", leader.name, "root"), str(c.changes(leader)[-1]))
 
     step("a wrong one does not stay on record while the leader reaches the member elsewhere")
