@@ -4,6 +4,7 @@
 #include <errno.h>
 #include <fcntl.h>
 #include <libgen.h>
+#include <signal.h>
 #include <stdlib.h>
 #include <string.h>
 #include <sys/stat.h>
@@ -18,8 +19,31 @@ static int errno_fail(struct wf_err *err, const char *what, const char *path)
     return wf_fail(err, wf_code_from_errno(e), "cannot %s %s: %s", what, path, strerror(e));
 }
 
+static const char *volatile unfinished; // the name of the newest draft that has one
+
+static void on_signal(int number)
+{
+    if (unfinished)
+        unlink(unfinished);
+    raise(number);
+}
+
+// Signals that are handled or ignored stay so.
+static void remove_at_a_signal(const char *temp)
+{
+    static const int ending[] = {SIGINT, SIGTERM, SIGHUP};
+    const struct sigaction once = {.sa_handler = on_signal, .sa_flags = (int)SA_RESETHAND};
+    struct sigaction before;
+    unfinished = temp;
+    for (size_t i = 0; i < sizeof ending / sizeof *ending; i++)
+        if (sigaction(ending[i], NULL, &before) == 0 && before.sa_handler == SIG_DFL)
+            sigaction(ending[i], &once, NULL);
+}
+
 static void draft_free(struct wf_file_draft *d)
 {
+    if (unfinished == d->temp)
+        unfinished = NULL;
     free(d->path);
     free(d->temp);
     *d = (struct wf_file_draft){0};
@@ -44,7 +68,8 @@ int wf_file_begin(struct wf_file_draft *d, const char *path, mode_t mode, struct
     int fd = open_unnamed(path, mode);
     if (fd < 0) {
         fd = mkstemp(d->temp);
-        d->named = fd >= 0;
+        if ((d->named = fd >= 0))
+            remove_at_a_signal(d->temp);
     }
     if (fd >= 0 && fchmod(fd, mode) == 0 && (d->f = fdopen(fd, "w")))
         return WF_OK;

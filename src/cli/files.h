@@ -27,8 +27,8 @@ int wf_file_read(const char *path, FILE *in, struct wf_buf *out, struct wf_err *
 // A file that is written piece by piece and has no name yet. Call wf_file_begin(), then
 // wf_file_commit() or wf_file_abort(). wf_file_commit() fsyncs the file and the directory, and puts
 // the file in place by the rules of wf_file_write(). If the program is interrupted, nothing is
-// left. File systems without unnamed files (NFS) are an exception: there the file has the name temp
-// until it is complete.
+// left. On file systems without unnamed files (NFS) the file has the name temp until it is
+// complete, and SIGKILL leaves it.
 struct wf_file_draft {
     FILE *f;
     char *path, *temp;
