@@ -194,7 +194,7 @@ static void judge(struct wf_api *api, struct wf_call *call, const struct wf_cred
                  (rule->kind == WF_RULE_HANDLER || wf_read_at_once(api, wf_call_request(call)));
     struct wf_turns *queue = is_new ? queue_for(api, rule, works) : NULL;
     if (queue) {
-        if (wf_turns_wait(queue, call, who->name, shown, &err) == WF_OK)
+        if (wf_turns_wait(queue, call, who->share, shown, &err) == WF_OK)
             return;
         wf_metric_add(api->m.queue_full, 1);
         rc = (int)err.code;
@@ -291,7 +291,7 @@ void wf_api_put_back(struct wf_api *api, struct wf_call *call)
         return;
     if (wf_credential_read(&shown, wf_call_http(call), &err) != WF_OK ||
         wf_identify(api, &shown, &who, &err) != WF_OK ||
-        wf_turns_wait(api->turns, call, who->name, &shown, &err) != WF_OK)
+        wf_turns_wait(api->turns, call, who->share, &shown, &err) != WF_OK)
         wf_api_fail(api, call, &err);
 }
 

@@ -133,7 +133,7 @@ void wf_export_log(struct wf_api *api, struct wf_call *call, const struct wf_pri
     if (rc == WF_OK)
         rc = wf_state_reader_view(api->reader, &end, &err);
     if (rc == WF_OK)
-        rc = export_admit(api, x, who->name, &err);
+        rc = export_admit(api, x, who->share, &err);
     if (rc != WF_OK) {
         wf_api_fail(api, call, &err);
         free(x);

@@ -218,7 +218,7 @@ static int begin_with_credential(struct wf_visit *v, struct wf_err *err)
     c.certificate_ends = wf_request_peer(v->http)->ends;
     wf_write_caller(v->api, who, wf_request_peer(v->http), &caller);
     v->caller = &caller;
-    v->sender = g_str_hash(who->name);
+    v->sender = g_str_hash(who->share);
     rc = wf_visit_add(v, rule->command_case, &c, 1, err);
     v->caller = NULL;
     return rc;

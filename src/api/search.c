@@ -22,7 +22,7 @@ struct search {
     TAILQ_ENTRY(search) others;
     struct wf_searches *all;
     struct wf_call *call;
-    char who[WF_USER_NAME_MAX + 1];
+    char who[WF_USER_NAME_MAX + 1], share[WF_USER_NAME_MAX + 1];
     uint64_t access; // the board's access value before the caller was checked
     struct wf_read_info info;
     wf_unix_ms asked_at;
@@ -195,7 +195,7 @@ static bool has_room(const struct wf_searches *s, const struct wf_call *call, co
     TAILQ_FOREACH(q, &s->queue, others)
     {
         all.used += places_of(q->call);
-        *ahead += strcmp(q->who, who) == 0 ? places_of(q->call) : 0;
+        *ahead += strcmp(q->share, who) == 0 ? places_of(q->call) : 0;
     }
     return wf_budget_room(&all, *ahead, places_of(call));
 }
@@ -221,7 +221,7 @@ static void take(struct wf_searches *s, struct wf_call *call, const struct wf_pr
 {
     struct wf_api *api = s->api;
     size_t ahead;
-    bool room = has_room(s, call, who->name, &ahead);
+    bool room = has_room(s, call, who->share, &ahead);
     struct search *q = room ? calloc(1, sizeof *q) : NULL;
     if (!q) {
         wf_metric_add(api->m.queue_full, 1);
@@ -237,6 +237,7 @@ static void take(struct wf_searches *s, struct wf_call *call, const struct wf_pr
     q->access = api->judged;
     wf_read_info_keep(&q->info, info);
     snprintf(q->who, sizeof q->who, "%s", who->name);
+    snprintf(q->share, sizeof q->share, "%s", who->share);
     q->ahead = ahead;
     enter_queue(q);
     wf_call_set_user(call, q, on_over, free);

@@ -14,7 +14,7 @@
 static bool need_share(struct wf_api *api, struct wf_call *call, struct wf_ratelimit *buckets,
                        const struct wf_principal *who, const char *body)
 {
-    struct wf_ratelimit *own = &buckets[g_str_hash(who->name) % WF_DRAFT_BUCKETS];
+    struct wf_ratelimit *own = &buckets[g_str_hash(who->share) % WF_DRAFT_BUCKETS];
     wf_ratelimit_refill(own, wf_api_now(api) / 1000000, WF_DRAFT_RATE);
     if (wf_ratelimit_take(own, strnlen(body, WF_BODY_MAX), WF_DRAFT_BURST))
         return true;

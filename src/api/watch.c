@@ -363,7 +363,7 @@ void wf_watch_events(struct wf_api *api, struct wf_call *call, const struct wf_p
         rc = wf_fail(&err, WF_RESOURCE_EXHAUSTED, "out of memory");
     if (rc == WF_OK && api->watches->n == 0)
         rc = look_up_end(api, &err);
-    if (rc == WF_OK && !(s->by = wf_streams_enter(&api->watches->callers, who->name)))
+    if (rc == WF_OK && !(s->by = wf_streams_enter(&api->watches->callers, who->share)))
         rc = wf_fail_reason(&err, WF_RESOURCE_EXHAUSTED, WF_WHY_TOO_MANY_WATCHES,
                             "%s has as many watch streams at this node as are left for others: "
                             "end some, or watch another node",

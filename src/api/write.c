@@ -217,12 +217,12 @@ static bool may_use_reserve(struct wf_api *api, const struct wf_rule *rule,
     bool alert = rule->command_case == WF__COMMAND__REQUEST_TRIGGER_ALERT;
     if (takes_access_away(rule->command_case))
         return who->role == WF__ROLE__ADMIN ||
-               wf_visits_reserve(api->visits, WF_RESERVE_REVOCATIONS, g_str_hash(who->name),
+               wf_visits_reserve(api->visits, WF_RESERVE_REVOCATIONS, g_str_hash(who->share),
                                  bytes + KEPT_BESIDE);
     return wf_rule_is_of(rule, "ClusterService") ||
            (wf_rule_is_of(rule, "AlertService") &&
             wf_visits_reserve(api->visits, alert ? WF_RESERVE_ALERTS : WF_RESERVE_ANSWERS,
-                              g_str_hash(who->name), bytes));
+                              g_str_hash(who->share), bytes));
 }
 
 static struct wf_ask *build(struct wf_api *api, struct wf_call *call, const struct wf_rule *rule,

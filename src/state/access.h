@@ -85,5 +85,10 @@ void wf_command_role_set(struct wf_op *op, const Wf__SetCommandRoleRequest *r);
 // event's seq.
 uint64_t wf_access_event(struct wf_op *op, int object, const char *name, int action, int role,
                          const char *sentence);
+// Returns how much of an owner's room the caller may fill. A token with fewer rights leaves a quarter.
+static inline int64_t wf_places(const struct wf_op *op, int64_t all)
+{
+    return op->who->lesser ? all - all / 4 : all;
+}
 
 #endif

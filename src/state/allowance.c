@@ -10,8 +10,8 @@
 
 static const wf_unix_ms day = 24 * 3600 * 1000;
 // An event of n bytes counts as STEP bytes with a probability of n / STEP, and otherwise as
-// nothing. Over a day the sum is the same, but only one write in fifty changes the user's row. The
-// event's hash decides, which is the same on every node and which nobody can choose.
+// nothing. Over a day the sum is the same, but only one write in fifty changes the user's row. A hash
+// decides, which is the same on every node. Who knows the state can dodge that, so viewers are counted exactly.
 enum { STEP = 16 * 1024 };
 enum { GRACE = 1024 * 1024 }; // beyond the allowance, for commands that end something
 
@@ -104,10 +104,10 @@ static bool is_free(const struct wf_op *op)
 
 static void spend(struct wf_op *op, size_t len, size_t random)
 {
-    size_t steps = (len + random % STEP) / STEP;
+    size_t bytes = op->actor->role == WF__ROLE__VIEWER ? len : (len + random % STEP) / STEP * STEP;
     struct wf_user_row u;
 
-    if (steps == 0 || is_free(op) || !wf_user_find(&op->s->db, op->actor->name, &u) ||
+    if (bytes == 0 || is_free(op) || !wf_user_find(&op->s->db, op->actor->name, &u) ||
         u.kind != (int)op->actor->kind)
         return;
     bool lesser = op->who && op->who->lesser && strcmp(op->who->name, u.name) == 0;
@@ -117,7 +117,7 @@ static void spend(struct wf_op *op, size_t len, size_t random)
     // At most twice the allowance is used up, and three days refill that.
     since = since < 0 ? 0 : since < 3 * day ? since : 3 * day;
     int64_t left = u.written - since * of_a_day(u.role) / day;
-    u.written = (left > 0 ? left : 0) + (int64_t)(steps * STEP);
+    u.written = (left > 0 ? left : 0) + (int64_t)bytes;
     u.written_at = op->time;
     store(op, &u, lesser);
     if (wf_allowance_back(&u) != 0)
@@ -128,20 +128,25 @@ void wf_allowance_spend(struct wf_op *op, size_t len)
 {
     const uint8_t *hash = op->s->meta.head;
 
+    op->spent += len;
     spend(op, len, (size_t)(hash[0] << 8 | hash[1]));
 }
 
-// The head stays as it is here. The digest is of the entry before, which nobody can choose, and the
-// command begins with its request id, which tells it from others of its entry.
-void wf_allowance_spend_idle(struct wf_op *op, struct wf_bytes command, size_t kept)
+// The head may have stayed as it was. The digest is of the entry before, and the place of the result tells the
+// command from others of its entry.
+void wf_allowance_spend_rest(struct wf_op *op, size_t len)
 {
-    enum { BEGINNING = 512 };
     uint32_t h;
 
-    if (is_free(op))
-        return;
     memcpy(&h, op->s->meta.digest, sizeof h);
-    for (size_t i = 0; i < command.len && i < BEGINNING; i++)
-        h = (h ^ command.data[i]) * 16777619u;
-    spend(op, command.len + kept, h >> 8);
+    if (len > op->spent)
+        spend(op, len - op->spent, (h ^ (uint32_t)op->s->results.len) * 2654435761u >> 8);
+}
+
+void wf_allowance_set_back(struct wf_op *op, int64_t by)
+{
+    wf_db_run(&op->s->db, "UPDATE users SET written_at = written_at - ? WHERE written_at > ?", "ii",
+              by, op->time);
+    wf_db_run(&op->s->db, "UPDATE marks SET n = n - ? WHERE kind = ? AND n > ?", "iii", by,
+              (int64_t)WF_MARK_WRITTEN, op->time);
 }

@@ -7,8 +7,8 @@
 //   can continue slowly (DAY_WRITTEN).
 // - A user's certificates and full tokens share one allowance. Tokens with fewer rights share one for each
 //   role, so that a dashboard's token cannot lock its owner out.
-// - A command without an event adds nothing to the record, but as much to the log and to its backups. It is
-//   counted by its length, and by what is remembered of it.
+// - The log and its backups have each command, whatever comes of it. So it counts for its length and what is
+//   remembered of it, if that is more than its events.
 // - Admins have no limit. Tokens can still be revoked, things deleted and alerts answered, for one MiB
 //   more. An admin who sets a user's role again restores the user's whole allowance.
 // - Not every event is counted, because that would cost each write another row: see allowance.c.
@@ -31,7 +31,9 @@ bool wf_need_allowance(struct wf_op *op);
 
 // Counts the newest event, which is the caller's and has len bytes. Its hash must be in meta.head.
 void wf_allowance_spend(struct wf_op *op, size_t len);
-// Counts a command that has added nothing to the record, and of which the state keeps so many bytes.
-void wf_allowance_spend_idle(struct wf_op *op, struct wf_bytes command, size_t kept);
+// Counts what the command's events have left of len: its length, and what the state remembers of it.
+void wf_allowance_spend_rest(struct wf_op *op, size_t len);
+// The cluster's time was set back by so much.
+void wf_allowance_set_back(struct wf_op *op, int64_t by);
 
 #endif

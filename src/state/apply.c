@@ -172,6 +172,7 @@ void wf_apply_take_back(struct wf_op *op, const struct wf_meta *before)
     s->due_changed = true; // what else is in memory is looked up again
     s->access++;
     op->result.seq = 0;
+    op->spent = 0;
 }
 
 // Like run(), and nothing of it is kept but the answer.
@@ -347,12 +348,11 @@ static int answer(struct wf_op *op, size_t *kept, struct wf_err *err)
 
 static int carry_out(struct wf_op *op, struct wf_bytes command, struct wf_err *err)
 {
-    uint64_t seq = op->s->meta.last_seq;
     size_t kept = 0;
     int rc = answer(op, &kept, err);
 
-    if (op->who && op->s->meta.last_seq == seq)
-        wf_allowance_spend_idle(op, command, kept);
+    if (op->who)
+        wf_allowance_spend_rest(op, command.len + kept);
     return rc;
 }
 

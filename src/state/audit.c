@@ -76,6 +76,8 @@ static void put_own(struct wf_op *op, const char *target, uint32_t code, const c
 
 void wf_audit_change(struct wf_op *op, const char *target, const char *message, uint64_t seq)
 {
+    if (op->who && *op->who->token_id) // somebody else may have made it in the actor's name
+        message = wf_arena_printf(op->arena, "%s [%s]", message, op->who->token_id);
     put_own(op, target, 0, message, seq);
 }
 

@@ -136,6 +136,7 @@ struct wf_op {
     bool by_admin;                  // an admin acts for somebody else: see wf_as_admin()
     bool pages;                     // a contact has become due: see wf_due_settle_pages()
     unsigned work;                  // done so far, counted in things that were due
+    size_t spent;                   // bytes of its events: see state/allowance.h
     size_t shifts;                  // worked out so far
     struct wf_bulk *bulk;           // not NULL in a change set, where nobody reads the response
     int64_t changes_work;           // see wf_changes_charge()

@@ -2,6 +2,7 @@
 #include "state/principal.h"
 
 #include <inttypes.h>
+#include <stdio.h>
 #include <string.h>
 
 #include "base/limits.h"
@@ -26,6 +27,7 @@ static bool fill_user(struct wf_db *db, const char *name, struct wf_principal *o
     if (!wf_user_find(db, name, &u))
         return false;
     copy_text(out->name, sizeof out->name, u.name);
+    copy_text(out->share, sizeof out->share, u.name);
     copy_text(out->display_name, sizeof out->display_name,
               u.display_name[0] != '\0' ? u.display_name : u.name);
     out->kind = u.kind;
@@ -42,6 +44,7 @@ void wf_principal_certificate(struct wf_db *db, const char *name, int kind,
     if (fill_user(db, name, out) && out->kind == kind)
         return;
     copy_text(out->name, sizeof out->name, name);
+    copy_text(out->share, sizeof out->share, name);
     copy_text(out->display_name, sizeof out->display_name, name);
     out->kind = kind;
     out->role = WF__ROLE__UNSPECIFIED;
@@ -88,6 +91,7 @@ static int fill_token(struct wf_db *db, const Wf__Token *t, struct wf_principal 
     if (out->lesser) {
         struct wf_user_row own = wf_allowance_of_lesser(db, out);
         out->held_until = wf_allowance_back(&own);
+        snprintf(out->share, sizeof out->share, "a lesser token of %.45s", out->name);
     }
     out->expires_at = wf_timestamp_ms(t->expires_at);
     out->last_used = t->last_used_at ? wf_timestamp_ms(t->last_used_at) : 0;

@@ -7,6 +7,7 @@
 #include "base/limits.h"
 #include "state/incident.h"
 #include "state/refuse.h"
+#include "state/access.h"
 
 static const wf_unix_ms hour = 3600 * 1000;
 // The most rows deleted to make room for a new one. More than one, so that a full memory shrinks.
@@ -177,7 +178,7 @@ void wf_requests_load(struct wf_state *s)
 static bool need_room(struct wf_op *op, int64_t bytes)
 {
     const struct wf_dedup *d = &op->s->dedup;
-    int64_t most = op->who->lesser ? d->bytes - d->bytes / 4 : d->bytes;
+    int64_t most = wf_places(op, d->bytes);
 
     if (bytes < d->day_bytes ||
         forget(op->s, op->request_caller, op->time - d->kept_ms, ROOM_STEP) > 0 || bytes < most)

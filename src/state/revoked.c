@@ -140,8 +140,16 @@ static Wf__RevokedCertificate *find(struct wf_op *op, const char *serial, int ki
     return c;
 }
 
-// Makes room in a full list by deleting the certificate that expired first. Made-up serials leave
-// room for names.
+static bool is_known(struct wf_op *op, const char *name)
+{
+    return wf_db_int(
+        &op->s->db, 0,
+        "SELECT 1 FROM users WHERE name = ?1 UNION ALL SELECT 1 FROM members WHERE name = ?1", "s",
+        name);
+}
+
+// Makes room in a full list by deleting the certificate that expired first. What is made up leaves
+// room for the names of users and members.
 static bool make_room(struct wf_op *op, bool by_name)
 {
     struct wf_db *db = &op->s->db;
@@ -161,7 +169,7 @@ static bool make_room(struct wf_op *op, bool by_name)
         "%d certificates are revoked, as many as can be: %s", most,
         by_name ? "remove the user or member instead (watchfire user remove, watchfire cluster "
                   "remove), and give the cluster a new CA"
-                : "revoke all of a name at once, with --user, --service or --node");
+                : "revoke all of a user or member at once, with --user, --service or --node");
 }
 
 // Describes the revocation: "all certificates of user ricardo issued until now", "certificate 3f
@@ -297,7 +305,7 @@ void wf_certificate_revoke(struct wf_op *op, const Wf__RevokeCertificateRequest 
         answer->certificate = find(op, serial, (int)r->kind, r->name);
         return;
     }
-    if (!answer->certificate && !make_room(op, serial[0] == '\0'))
+    if (!answer->certificate && !make_room(op, serial[0] == '\0' && is_known(op, r->name)))
         return;
     put(op, serial, r, end);
     const Wf__RevokedCertificate *c = answer->certificate = find(op, serial, (int)r->kind, r->name);

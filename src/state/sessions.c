@@ -76,7 +76,7 @@ static bool need_room(struct wf_op *op, const char *owner, int64_t *number)
 
     *number = 0;
     if (wf_db_int(db, 0, "SELECT count(*) FROM tokens WHERE " GOOD, "si", owner, op->time) <
-        WF_SESSIONS_OF_ONE_MAX)
+        wf_places(op, WF_SESSIONS_OF_ONE_MAX))
         return true;
     *number = wf_db_int(
         db, 0,
@@ -92,7 +92,7 @@ static bool need_room(struct wf_op *op, const char *owner, int64_t *number)
            wf_refuse_at(op, WF_RESOURCE_EXHAUSTED, WF_WHY_TOO_MANY, "owner", WF_SESSIONS_OF_ONE_MAX,
                         "%s has %d sessions, as many as one owner can have: end some with "
                         "watchfire session revoke",
-                        owner, WF_SESSIONS_OF_ONE_MAX);
+                        owner, (int)wf_places(op, WF_SESSIONS_OF_ONE_MAX));
 }
 
 // All that makes a session has this answer.

@@ -287,6 +287,8 @@ int wf_state_verify(struct wf_state_reader *r, uint64_t *events, uint64_t *broke
 // A caller and their permissions.
 struct wf_principal {
     char name[64];
+    char share
+        [64]; // whose share of a node's queues it uses: lesser tokens have one apart from their owner
     char display_name[121];
     int kind;           // watchfire.v1.ActorKind
     int role;           // watchfire.v1.Role; UNSPECIFIED: no role in the cluster

@@ -182,12 +182,12 @@ static bool need_room(struct wf_op *op, const char *owner)
     if (wf_db_int(&op->s->db, 0,
                   "SELECT count(*) FROM tokens WHERE owner = ? AND method = 0 AND revoked = 0"
                   " AND expires_at > ?",
-                  "si", owner, op->time) >= WF_TOKENS_OF_ONE_MAX)
+                  "si", owner, op->time) >= wf_places(op, WF_TOKENS_OF_ONE_MAX))
         return wf_refuse_at(op, WF_RESOURCE_EXHAUSTED, WF_WHY_TOO_MANY, "owner",
                             WF_TOKENS_OF_ONE_MAX,
                             "%s has %d tokens, as many as one owner can have: revoke those that "
                             "are not used",
-                            owner, WF_TOKENS_OF_ONE_MAX);
+                            owner, (int)wf_places(op, WF_TOKENS_OF_ONE_MAX));
     return true;
 }
 

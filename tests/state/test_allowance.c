@@ -116,6 +116,30 @@ static void so_does_what_succeeds_without_an_event(void **state)
     }
 }
 
+static void so_does_a_long_command_with_a_short_event(void **state)
+{
+    static const char *paths[4000];
+    Google__Protobuf__FieldMask mask = GOOGLE__PROTOBUF__FIELD_MASK__INIT;
+    Wf__UpdateUserRequest r = WF__UPDATE_USER_REQUEST__INIT;
+    Wf__User u = WF__USER__INIT;
+    struct world w;
+    int n = 0;
+
+    (void)state;
+    world_open(&w);
+    for (; mask.n_paths < sizeof paths / sizeof *paths; mask.n_paths++)
+        paths[mask.n_paths] = "display_name";
+    mask.paths = (void *)paths;
+    u.name = "vic";
+    r.user = &u;
+    r.update_mask = &mask;
+    do
+        u.display_name = n % 2 ? "Vic One" : "Vic Two";
+    while (world_do(&w, "vic", &r.base) == WF_OK && ++n < 40);
+    refused(&w, "DAY_WRITTEN", "vic");
+    world_close(&w);
+}
+
 static void a_token_with_fewer_rights_does_not_lock_its_owner_out(void **state)
 {
     static char id[60001];
@@ -197,6 +221,7 @@ int main(void)
         cmocka_unit_test(a_viewer_fills_no_disk_with_tokens),
         cmocka_unit_test(refused_commands_and_dry_runs_count),
         cmocka_unit_test(so_does_what_succeeds_without_an_event),
+        cmocka_unit_test(so_does_a_long_command_with_a_short_event),
         cmocka_unit_test(a_token_with_fewer_rights_does_not_lock_its_owner_out),
         cmocka_unit_test(who_has_written_too_much_goes_on_soon),
         cmocka_unit_test(an_admin_ends_it_and_is_not_held_back),

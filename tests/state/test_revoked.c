@@ -138,6 +138,8 @@ static void what_has_ended_leaves_a_full_list_only(void **state)
     assert_int_equal(revoke_certificate(&w, "ada", "1", 0, ""), WF_OK); // it is there, and stays
     assert_int_equal(count_events(&w), events);
     assert_int_equal(revoke_certificate(&w, "ada", "2", 0, ""), WF_RESOURCE_EXHAUSTED);
+    assert_int_equal(revoke_certificate(&w, "ada", "", WF__ACTOR_KIND__USER, "u1"),
+                     WF_RESOURCE_EXHAUSTED);
     assert_int_equal(revoke_certificate(&w, "ada", "", WF__ACTOR_KIND__USER, "sam"), WF_OK);
     world_close(&w);
 }
