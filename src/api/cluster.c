@@ -187,7 +187,8 @@ static unsigned warn_of_backups(const struct wf_node_status *s, const struct wf_
     if (fails || none) {
         snprintf(text, WARNING_SIZE,
                  fails ? "the backups of %s fail: its log says why"
-                       : "%s has no backups: give its configuration a section \"backup\"",
+                       : "%s has no backups: unless it has just begun, give its configuration a "
+                         "section \"backup\"",
                  fails ? fails : none);
         out[n++] = text;
     }
@@ -218,7 +219,8 @@ static bool warn_of_key(const struct wf_node_status *s, char text[WARNING_SIZE])
     }
     if (odd)
         snprintf(text, WARNING_SIZE,
-                 "%s has %s pager's key, and cannot page: give it the others' pager.key, and "
+                 "%s has %s pager's key, and may not page: unless the key is being changed, give "
+                 "it the others' pager.key, and "
                  "restart it",
                  odd->member.name, odd->pager_key ? "another" : "no");
     return odd != NULL;

@@ -9,7 +9,7 @@
 #include "state/alone.h"
 #include "state/rows.h"
 
-enum { TOLD_CHARS = WF_OUSTINGS_TOLD * 44 }; // an ousting has at most 33 bytes
+enum { TOLD_CHARS = WF_OUSTINGS_TOLD * 56 }; // an ousting has at most 42 bytes
 static_assert(WF_TRUST_SHOWN_SIZE + TOLD_CHARS + 1024 < WF_HEADERS_MAX,
               "both fit beside other headers");
 

@@ -130,7 +130,7 @@
 // Revoked certificates in the list. When the list is full, expired ones are deleted. Nodes send
 // each other the whole list in one message of at most WF_PEER_FRAME_MAX.
 #define WF_REVOKED_MAX   8000
-#define WF_REVOKED_NAMES 1000 // the last places, which only revocations of all of a name get
+#define WF_REVOKED_NAMES 1000 // the last places, which only all of a user or member get
 // For each certificate: serial and name with their lengths, the kind of owner, and a time.
 #define WF_REVOKED_BYTES_MAX (WF_REVOKED_MAX * (1 + WF_SERIAL_MAX + 1 + WF_USER_NAME_MAX + 1 + 8))
 // How long a revocation is kept if the certificate's end is unknown: the lifetime of the CA that
@@ -741,7 +741,7 @@
 #define WF_SPOOL_ITEM_BYTES   256           // an item counts for so many more than it has
 #define WF_SPOOL_RESERVED     (1024 * 1024) // on the disk from the start: thousands of usual alerts
 #define WF_SPOOL_LENT_BYTES   (1024 * 1024) // handed over, and kept until the own log has them
-#define WF_SPOOL_OUSTED_BYTES (1024 * 1024) // given by ousted nodes, and kept only for the record
+#define WF_SPOOL_OUSTED_BYTES (1024 * 1024) // of one giver: from ousted nodes, kept for the record
 #define WF_OUSTINGS_TOLD      64            // the newest, in a header of each hand-over
 #define WF_SPOOL_SYNC_MS      2000          // then a caller hears that only memory has it
 #define WF_SPOOL_SKEW_MS      2000 // a node that is further behind cannot say what came first

@@ -60,6 +60,12 @@ static enum wf_gasp_answer answer_of(const struct wf_handover_peer *p)
     return p->status == 202 ? WF_GASP_KEPT : WF_GASP_FAILED;
 }
 
+// Over Raft's links a thief can tell this node that the honest members are revoked. It must still hear who he is.
+static bool is_only_heard(const struct wf_handover_peer *p)
+{
+    return wf_revoked_is_told(wf_tls_revoked(p->all->tls), &p->who);
+}
+
 static void on_answer(void *peer, const struct wf_err *err, bool processed)
 {
     struct wf_handover_peer *p = peer;
@@ -78,7 +84,8 @@ static void on_answer(void *peer, const struct wf_err *err, bool processed)
              "a member says that the cluster works, and is not believed: this node pages by "
              "itself. See \"A spool that is refused\" in docs/no-quorum.md",
              "why", p->doubt);
-    wf_gasp_answered(p->all->gasp, &p->way, answer_of(p));
+    wf_gasp_answered(p->all->gasp, &p->way,
+                     p->only_heard || is_only_heard(p) ? WF_GASP_FAILED : answer_of(p));
     p->asking = false;
 }
 
@@ -86,6 +93,8 @@ static void on_open(void *peer)
 {
     struct wf_handover_peer *p = peer;
     p->who = *wf_http_client_peer(p->client);
+    p->way.bits = wf_giver_bits(wf_giver_of(&p->who));
+    p->way.issued = p->who.begins;
     p->open = true;
 }
 
@@ -126,10 +135,12 @@ static bool is_believed(struct wf_handover_peer *p)
 static void offer(struct wf_handover_peer *p)
 {
     static const struct wf_http_response_events events = {on_headers, on_data, NULL, on_answer};
-    const Wf__SpoolCommand *c = wf_gasp_offer(p->all->gasp, &p->way);
+    Wf__SpoolCommand *c = wf_gasp_offer(p->all->gasp, &p->way);
     WF_SCOPED_BUF(body, WF_COMMAND_MAX);
     if (!c)
         return;
+    if ((p->only_heard = is_only_heard(p)))
+        c->n_items = 0;
     p->asking = true;
     p->status = 0;
     p->since = uv_now(p->all->loop);

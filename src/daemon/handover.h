@@ -22,6 +22,7 @@ struct wf_handover_peer {
     struct wf_identity who; // while open
     struct wf_seldom stranger, refused, doubted;
     bool open, asking, closing, listed;
+    bool only_heard; // the offer under way has no items
     int status;
     const char *doubt; // why the answer is not believed; NULL: it is
     uint64_t since;    // the loop's time of the last dial or request
@@ -31,7 +32,7 @@ struct wf_handover_peer {
 // The owner embeds it as zeros, and sets the first six.
 struct wf_handover {
     uv_loop_t *loop;
-    struct wf_tls *tls;
+    struct wf_tls *tls; // from wf_tls_doubting_told()
     struct wf_gasp *gasp;
     struct wf_state_reader *reader;
     struct wf_board *board;

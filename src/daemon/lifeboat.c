@@ -214,7 +214,7 @@ static void set_tls(void *ctx, struct wf_tls *tls)
 {
     struct wf_lifeboat *b = ctx;
     wf_tls_unref(b->handover.tls);
-    b->handover.tls = wf_tls_ref(tls);
+    b->handover.tls = wf_tls_doubting_told(tls);
 }
 
 static const struct wf_thread_work work = {.name = "lifeboat",
@@ -262,7 +262,7 @@ static bool open_gasp(struct wf_lifeboat *b, wf_unix_ms last)
     o.ctx = b;
     b->time_base = now - (int64_t)(wf_clock_mono_ns() / 1000000);
     b->handover.loop = &b->thread.loop;
-    b->handover.tls = wf_tls_ref(b->o.tls);
+    b->handover.tls = wf_tls_doubting_told(b->o.tls);
     b->handover.reader = b->reader;
     b->handover.board = b->port.board;
     b->handover.again_ms = (uint64_t)o.late_ms / 30;

@@ -657,6 +657,18 @@ static void revive_founders(struct restore *r)
                    b->members[i].name);
 }
 
+// The cluster begins only when all founders have met.
+static void warn_of_revoked(struct restore *r)
+{
+    const struct wf_config_bootstrap *b = r->config->bootstrap;
+    wf_unix_ms until;
+    for (unsigned i = 0; i < b->members_count; i++)
+        if (wf_revoked_has_node(r->revoked, b->members[i].name, &until))
+            printf("Certificates of %s were revoked. Unless it has a newer one, the others\n"
+                   "wait for it for ever: then restore again with --without %s.\n",
+                   b->members[i].name, b->members[i].name);
+}
+
 // Create the new cluster with a new incarnation. The incarnation separates its nodes from those of
 // the old cluster, and the record shows that the cluster was restored. All founders have the same
 // files, so they find the same incarnation. The log is created last and in one step. Until then the
@@ -739,8 +751,10 @@ int wf_restore(const struct wf_config *config, const char *from, const char *wit
         rc = take(r, from, err);
     if (rc == WF_OK)
         rc = found(r, without, configured, err);
-    if (rc == WF_OK)
+    if (rc == WF_OK) {
         say(r);
+        warn_of_revoked(r);
+    }
     if (r->state)
         wf_state_close(r->state);
     wf_tls_unref(r->tls);

@@ -46,14 +46,6 @@ void wf_backlog_init(struct wf_backlog *b)
                              .aside = TAILQ_HEAD_INITIALIZER(b->aside)};
 }
 
-void wf_backlog_free(struct wf_backlog *b)
-{
-    while (!TAILQ_EMPTY(&b->items))
-        wf_backlog_drop(b, true);
-    while (!TAILQ_EMPTY(&b->aside))
-        free(wf_backlog_reclaim(b));
-}
-
 static struct wf_backlog_item *take_aside(struct wf_backlog *b, struct wf_backlog_item *i)
 {
     TAILQ_REMOVE(&b->aside, i, others);
@@ -62,43 +54,89 @@ static struct wf_backlog_item *take_aside(struct wf_backlog *b, struct wf_backlo
     return i;
 }
 
-struct wf_backlog_item *wf_backlog_reclaim(struct wf_backlog *b)
-{
-    return TAILQ_EMPTY(&b->aside) ? NULL : take_aside(b, TAILQ_FIRST(&b->aside));
-}
-
-// Pages go first: a lost one is only repeated, and others can have this node make them.
-static void trim_aside(struct wf_backlog *b)
-{
-    for (struct wf_backlog_item *i = TAILQ_FIRST(&b->aside), *next;
-         i && b->aside_bytes > WF_SPOOL_LENT_BYTES; i = next) {
-        next = TAILQ_NEXT(i, others);
-        if (kind_of(i) == PAGE)
-            free(take_aside(b, i));
-    }
-    while (b->aside_bytes > WF_SPOOL_LENT_BYTES)
-        free(wf_backlog_reclaim(b));
-}
-
-static void drop(struct wf_backlog *b, struct wf_backlog_item *i, bool committed)
+static struct wf_backlog_item *take_listed(struct wf_backlog *b, struct wf_backlog_item *i)
 {
     if (b->unmerged == i)
         b->unmerged = TAILQ_NEXT(i, others);
     TAILQ_REMOVE(&b->items, i, others);
     b->bytes -= bytes_of(i);
+    b->lent -= i->lent;
+    return i;
+}
+
+void wf_backlog_free(struct wf_backlog *b)
+{
+    while (!TAILQ_EMPTY(&b->items))
+        free(take_listed(b, TAILQ_FIRST(&b->items)));
+    while (!TAILQ_EMPTY(&b->aside))
+        free(take_aside(b, TAILQ_FIRST(&b->aside)));
+}
+
+void wf_backlog_reclaim(struct wf_backlog *b,
+                        bool (*wanted)(void *ctx, const struct wf_backlog_item *i), void *ctx,
+                        struct wf_backlog_items *out)
+{
+    struct wf_backlog_item *i, *next;
+    for (i = TAILQ_FIRST(&b->aside); i; i = next) {
+        next = TAILQ_NEXT(i, others);
+        if (wanted && !wanted(ctx, i))
+            continue;
+        take_aside(b, i);
+        TAILQ_INSERT_TAIL(out, i, others);
+    }
+    for (i = TAILQ_FIRST(&b->items); wanted && i != b->unmerged; i = next) {
+        next = TAILQ_NEXT(i, others);
+        if (!i->lent || !wanted(ctx, i))
+            continue;
+        take_listed(b, i);
+        TAILQ_INSERT_TAIL(out, i, others);
+    }
+}
+
+// Returns the oldest item of the giver that has most bytes set aside; NULL: all are the node's own.
+static struct wf_backlog_item *of_greediest(const struct wf_backlog *b)
+{
+    struct {
+        struct wf_backlog_item *oldest;
+        size_t bytes;
+    } all[WF_MEMBERS_MAX] = {{NULL, 0}};
+    size_t most = 0;
+    for (struct wf_backlog_item *i = TAILQ_FIRST(&b->aside); i; i = TAILQ_NEXT(i, others)) {
+        size_t k = 0;
+        if (i->own)
+            continue;
+        while (k < WF_MEMBERS_MAX - 1 && all[k].oldest && all[k].oldest->giver != i->giver)
+            k++;
+        all[k].oldest = all[k].oldest ? all[k].oldest : i;
+        all[k].bytes += bytes_of(i);
+        most = all[k].bytes > all[most].bytes ? k : most;
+    }
+    return all[most].oldest;
+}
+
+// Pages go first: a lost one is only repeated, and others can have this node make them.
+static void trim_aside(struct wf_backlog *b)
+{
+    while (b->aside_bytes > WF_SPOOL_LENT_BYTES) {
+        struct wf_backlog_item *i = TAILQ_FIRST(&b->aside);
+        while (i && kind_of(i) != PAGE)
+            i = TAILQ_NEXT(i, others);
+        i = i ? i : of_greediest(b);
+        free(take_aside(b, i ? i : TAILQ_FIRST(&b->aside)));
+    }
+}
+
+void wf_backlog_drop(struct wf_backlog *b, bool committed)
+{
+    struct wf_backlog_item *i = take_listed(b, TAILQ_FIRST(&b->items));
     if (committed || !i->lent) {
-        b->lent -= i->lent;
         free(i);
         return;
     }
     TAILQ_INSERT_TAIL(&b->aside, i, others);
     b->aside_bytes += bytes_of(i);
+    b->lent++;
     trim_aside(b);
-}
-
-void wf_backlog_drop(struct wf_backlog *b, bool committed)
-{
-    drop(b, TAILQ_FIRST(&b->items), committed);
 }
 
 static uint64_t number_of(const void *data, size_t len, const char *text)
@@ -134,6 +172,7 @@ static void describe(struct wf_arena *a, const Wf__SpoolItem *item, struct wf_ba
     int what = c && c->caller ? (int)c->request_case : 0;
     *out = (struct wf_backlog_item){.id = item->id,
                                     .at = item->at_ms,
+                                    .giver = item->giver,
                                     .words = number_of(item->command.data, item->command.len, ""),
                                     .own = wf_spooled_is_own(item),
                                     .len = wf__spool_item__get_packed_size(item)};
@@ -155,7 +194,7 @@ static void describe(struct wf_arena *a, const Wf__SpoolItem *item, struct wf_ba
     out->subject = number_of(&out->sender, sizeof out->sender, said->signal->key);
     out->action = (int)said->action;
     out->maker = *c->intake->key_maker ? number_of("", 0, c->intake->key_maker) : 0;
-    out->began = said->began_ms;
+    out->began = wf_episode_start(said, item->at_ms);
     out->repeats = said->lease_seconds > 0 || said->action == WF__INTAKE_ACTION__PING;
 }
 
@@ -179,9 +218,12 @@ static bool is_repeat(const struct wf_backlog *b, const struct wf_backlog_item *
 {
     const struct wf_backlog_item *said = NULL;
     uint64_t answered = 0; // the place of the last answer
+    wf_unix_ms began = 0;
     for (const struct wf_backlog_item *i = TAILQ_FIRST(&b->items); i; i = TAILQ_NEXT(i, others)) {
         if (i->subject == new->subject && (i->own || i->action != new->action))
             said = i; // another node's word can end the repeats, but not begin them
+        if (i->subject == new->subject && i->own && i->began > began)
+            began = i->began;
         answered = i->answerer ? i->place : answered;
     }
     // The alert may have been resolved by that answer, or at a node that we do not hear. But repeats must
@@ -190,7 +232,19 @@ static bool is_repeat(const struct wf_backlog *b, const struct wf_backlog_item *
     int64_t said_ms = (small && new->began == 0 ? 50 : 600) * 1000;
     return said && said->merged_at == 0 && said->action == new->action &&
            said->at > new->at - said_ms && !(small && answered > said->place) &&
-           !wf_episode_is_later(new->began, said->at, new->at);
+           new->began <= began;
+}
+
+// A lie can name an honest giver. So a thief's junk must not take that one's room.
+static bool has_room_for_ousted(const struct wf_backlog *b, const struct wf_backlog_item *new)
+{
+    size_t all = bytes_of(new), of_giver = all;
+    for (const struct wf_backlog_item *i = TAILQ_FIRST(&b->items); i && i != new;
+         i = TAILQ_NEXT(i, others)) {
+        all += i->ousted ? bytes_of(i) : 0;
+        of_giver += i->ousted && i->giver == new->giver ? bytes_of(i) : 0;
+    }
+    return of_giver <= WF_SPOOL_OUSTED_BYTES && all <= WF_SPOOL_BYTES / 2;
 }
 
 static bool has_room(const struct wf_backlog *b, const struct wf_backlog_item *new)
@@ -207,8 +261,6 @@ static bool has_room(const struct wf_backlog *b, const struct wf_backlog_item *n
     }
     if (b->bytes - ousted + new->len > WF_SPOOL_BYTES)
         return false;
-    if (new->ousted)
-        return ousted + bytes_of(new) <= WF_SPOOL_OUSTED_BYTES;
     bool modest = own <= MODEST && of_maker <= OF_ONE_MAKER;
     size_t kept = new->sender && !modest ? EIGHTH / 2 : 0; // for senders with few alerts
     if (!new->own && of_others + kept > OF_OTHERS[kind_of(new)])
@@ -227,7 +279,7 @@ int wf_backlog_check(const struct wf_backlog *b, struct wf_arena *a, const Wf__S
     new.ousted = ousted;
     if (new.own ? new.repeats &&is_repeat(b, &new) : has(b, &new))
         return WF_ALREADY_EXISTS;
-    return has_room(b, &new) ? WF_OK : WF_RESOURCE_EXHAUSTED;
+    return (ousted ? has_room_for_ousted : has_room)(b, &new) ? WF_OK : WF_RESOURCE_EXHAUSTED;
 }
 
 void wf_backlog_date(const struct wf_backlog *b, struct wf_arena *a, Wf__SpoolItem *item)
@@ -290,14 +342,13 @@ void wf_backlog_review(struct wf_backlog *b, struct wf_arena *a,
                        bool (*is_ousted)(void *ctx, const Wf__SpoolItem *item), void *ctx)
 {
     struct wf_arena_mark mark = wf_arena_here(a);
-    size_t ousted = 0;
     for (struct wf_backlog_item *i = TAILQ_FIRST(&b->items), *next; i; i = next) {
         next = TAILQ_NEXT(i, others);
         i->ousted = !i->own && is_ousted(ctx, wf_arena_unpack(a, &wf__spool_item__descriptor,
                                                               i->len, i->packed));
         wf_arena_back(a, mark);
-        if (i->ousted && (ousted += bytes_of(i)) > WF_SPOOL_OUSTED_BYTES)
-            drop(b, i, true);
+        if (i->ousted && !has_room_for_ousted(b, i))
+            free(take_listed(b, i));
     }
 }
 
@@ -323,11 +374,13 @@ Wf__SpoolCommand *wf_backlog_part(const struct wf_backlog *b, struct wf_arena *a
     return c;
 }
 
-void wf_backlog_merged(struct wf_backlog *b, uint64_t place, wf_unix_ms now, bool handed)
+void wf_backlog_merged(struct wf_backlog *b, uint64_t place, wf_unix_ms now,
+                       const struct wf_holder *holder)
 {
     for (struct wf_backlog_item *i; (i = b->unmerged) && i->place <= place;) {
         i->merged_at = now;
-        i->lent = handed && i->own && !i->doubtful;
+        i->lent = holder && !i->doubtful && !i->ousted && (i->own || kind_of(i) != PAGE);
+        i->holder = holder ? *holder : i->holder;
         b->lent += i->lent;
         b->unmerged = TAILQ_NEXT(i, others);
     }

@@ -1,6 +1,6 @@
 // SPDX-License-Identifier: Apache-2.0
 // A node's spool in memory: items in the order in which they came. The first ones are merged, which
-// means that a quorum has them. An item of its own that the node has handed over is only lent: the
+// means that a quorum has them. An item that the node has handed over is only lent: the
 // other node may be a thief. One thread.
 #ifndef WF_GASP_BACKLOG_H
 #define WF_GASP_BACKLOG_H
@@ -10,6 +10,12 @@
 #include "base/buf.h"
 #include "proto/arena.h"
 #include "watchfire/internal/v1/command.pb-c.h"
+
+// The node that has said "committed": see wf_ousting_names().
+struct wf_holder {
+    uint64_t bits;
+    wf_unix_ms issued;
+};
 
 struct wf_backlog_item {
     TAILQ_ENTRY(wf_backlog_item) others;
@@ -28,7 +34,10 @@ struct wf_backlog_item {
     // only if somebody was paged for it.
     bool doubtful;
     bool own, lent;
-    bool ousted;  // one of its givers was: it has a room of its own, and no say in others' items
+    uint64_t giver;          // the last one
+    struct wf_holder holder; // if it is lent; zeros after a restart
+    bool
+        ousted; // one of its givers was: it has no say in others' items, and each giver a room for such
     bool undated; // the node's time has jumped since
     size_t len;
     uint8_t packed[];
@@ -40,7 +49,7 @@ struct wf_backlog {
     uint64_t last, last_deed;         // places: of any item, and of a page or an answer
     size_t bytes;
     wf_unix_ms latest; // no item's time is after it
-    // Lent items that have left the list: the newest WF_SPOOL_LENT_BYTES, and pages least.
+    // Lent items that have left the list: the newest WF_SPOOL_LENT_BYTES. Pages go first, then others' items.
     struct wf_backlog_items aside;
     size_t aside_bytes;
     size_t lent; // how many are, in both lists
@@ -50,8 +59,11 @@ void wf_backlog_init(struct wf_backlog *b);
 void wf_backlog_free(struct wf_backlog *b);
 // Takes the first item out. A lent one is set aside, unless the node has seen it committed.
 void wf_backlog_drop(struct wf_backlog *b, bool committed);
-// Takes the oldest item that was set aside, for the caller to free(); NULL: there is none.
-struct wf_backlog_item *wf_backlog_reclaim(struct wf_backlog *b);
+// Takes lent items out, oldest first, and appends them to *out for the caller to free(). wanted NULL: all that
+// were set aside.
+void wf_backlog_reclaim(struct wf_backlog *b,
+                        bool (*wanted)(void *ctx, const struct wf_backlog_item *i), void *ctx,
+                        struct wf_backlog_items *out);
 
 // False if no state would take the item.
 bool wf_backlog_fits(const Wf__SpoolItem *item);
@@ -76,8 +88,9 @@ void wf_backlog_review(struct wf_backlog *b, struct wf_arena *a,
 // Returns a command's worth of the unmerged items behind *place, and moves that to the last of them.
 Wf__SpoolCommand *wf_backlog_part(const struct wf_backlog *b, struct wf_arena *a, bool share,
                                   uint64_t *place);
-// handed: by another node's word.
-void wf_backlog_merged(struct wf_backlog *b, uint64_t place, wf_unix_ms now, bool handed);
+// holder: by that node's word; NULL: by the own log.
+void wf_backlog_merged(struct wf_backlog *b, uint64_t place, wf_unix_ms now,
+                       const struct wf_holder *holder);
 
 // Unpacks outside bytes after checking them; NULL: they are no such message.
 void *wf_backlog_unpack(struct wf_arena *a, const ProtobufCMessageDescriptor *d, const void *data,

@@ -19,7 +19,8 @@ enum {
     FIRST = 3,    // stagger of the first member: a cluster that works goes before it
     LAST = 15,    // and of the last
     LATE = 30,
-    KEPT = 60, // an item that was handed over: the others may fail before they have paged
+    DISPUTE = 300, // between two pages about alerts that are left out
+    KEPT = 60,     // an item that was handed over: the others may fail before they have paged
 };
 enum { TICKS = 4, BORROW_MS = 200 }; // of a beat; until a front does without the copy
 
@@ -31,6 +32,7 @@ struct wf_gasp {
     pthread_mutex_t lock; // guards copy, and all of it
     struct wf_copy *copy; // NULL: none is needed
     uint64_t copied;      // the real state's index in it
+    uint32_t copy_told;   // alone.told.distinct when it was made
     bool bare;            // a working cluster sees to its own alerts, and the copy to the spool's
     bool renewed;         // since the last beat
     bool misjudged;       // the copy has judged others' items by other oustings
@@ -42,7 +44,8 @@ struct wf_gasp {
     size_t appended; // bytes of them since it was cleared
     // When it was last so.
     wf_unix_ms quorum_at, moved_at, well_at, unwell_at, calm_at, helped_at, copied_at, distress_at;
-    wf_unix_ms more_at;
+    wf_unix_ms more_at, disputed_at;
+    bool disputed; // the owners have yet to hear that the copy leaves an alert out
     atomic_bool well, holds, diverts, stranded, pages;
     struct wf_gasp_metrics metric;
 };
@@ -68,6 +71,7 @@ static Wf__SpoolItem new_item(struct wf_gasp *g, const Wf__Command *c)
     item.region = g->o.region;
     item.good_at = UINT64_MAX;
     item.givers = WF_NO_GIVERS;
+    item.giver = WF_NO_GIVERS;
     item.issued_ms = INT64_MAX;
     item.own_clock = !g->had_quorum;
     item.command = (ProtobufCBinaryData){packed.len, (uint8_t *)(uintptr_t)packed.data};
@@ -76,9 +80,12 @@ static Wf__SpoolItem new_item(struct wf_gasp *g, const Wf__Command *c)
 }
 
 // For an item that comes from what the copy says.
-static uint64_t judged_at(const struct wf_gasp *g)
+static void note_hearsay(const struct wf_gasp *g, Wf__SpoolItem *item)
 {
-    return g->copy && g->copy->has_hearsay ? g->copied : 0;
+    if (!g->copy || !g->copy->has_hearsay)
+        return;
+    item->judged_at = g->copied;
+    item->told = g->copy_told;
 }
 
 static void store(struct wf_gasp *g, const struct wf_backlog_item *i)
@@ -134,6 +141,12 @@ static bool is_ousted(void *gasp, const Wf__SpoolItem *item)
             wf_state_ousts_giver(g->o.sender.reader, item));
 }
 
+// Only a member's word says that the alert is a thief's, and that member may be the thief.
+static void note_dispute(struct wf_gasp *g, const struct wf_backlog_item *i)
+{
+    g->disputed |= i->ousted && i->sender && g->alone.told.n > 0;
+}
+
 static int keep(struct wf_gasp *g, const Wf__SpoolItem *item)
 {
     bool ousted = is_ousted(g, item);
@@ -142,9 +155,11 @@ static int keep(struct wf_gasp *g, const Wf__SpoolItem *item)
         return rc;
     const struct wf_backlog_item *i = wf_backlog_add(&g->backlog, &g->arena, item, ousted);
     g->holds = g->backlog.unmerged;
-    if (i)
-        store(g, i);
-    return i ? WF_OK : WF_RESOURCE_EXHAUSTED;
+    if (!i)
+        return WF_RESOURCE_EXHAUSTED;
+    store(g, i);
+    note_dispute(g, i);
+    return WF_OK;
 }
 
 // Only a page that a provider has taken, or had, needs all its alerts on the record.
@@ -166,7 +181,7 @@ static void keep_pages(struct wf_gasp *g)
         do {
             Wf__SpoolItem item = new_item(g, NULL);
             item.page = p;
-            item.judged_at = judged_at(g);
+            note_hearsay(g, &item);
             p->n_alerts = left < PART ? left : PART;
             (void)keep(g, &item);
             p->alerts += p->n_alerts;
@@ -193,7 +208,7 @@ void wf_gasp_load(struct wf_gasp *g, struct wf_bytes record)
     else if (item->ousting)
         g->told_anew |= wf_told_add(&g->alone.told, item->ousting);
     else
-        wf_backlog_merged(&g->backlog, UINT64_MAX, item->at_ms, true);
+        wf_backlog_merged(&g->backlog, UINT64_MAX, item->at_ms, &(struct wf_holder){0});
     g->holds = g->backlog.unmerged;
 }
 
@@ -202,11 +217,15 @@ static bool is_committed(struct wf_gasp *g, const struct wf_backlog_item *i)
     return wf_state_has_item(g->o.sender.reader, i->id, i->at);
 }
 
-// Spools again what was set aside, if the state lacks it.
-static void reclaim(struct wf_gasp *g)
+// Spools lent items again, if the state lacks them. wanted NULL: all that were set aside.
+static void reclaim(struct wf_gasp *g, bool (*wanted)(void *ctx, const struct wf_backlog_item *i),
+                    void *ctx)
 {
+    struct wf_backlog_items all = TAILQ_HEAD_INITIALIZER(all);
     struct wf_arena_mark mark = wf_arena_here(&g->arena);
-    for (struct wf_backlog_item *i; (i = wf_backlog_reclaim(&g->backlog)); free(i)) {
+    wf_backlog_reclaim(&g->backlog, wanted, ctx, &all);
+    for (struct wf_backlog_item *i, *next = TAILQ_FIRST(&all); (i = next); free(i)) {
+        next = TAILQ_NEXT(i, others);
         if (is_committed(g, i))
             continue;
         store(g, i); // behind the word that it was handed over
@@ -222,24 +241,31 @@ static void review(struct wf_gasp *g)
     wf_backlog_review(&g->backlog, &g->arena, is_ousted, g);
     g->holds = g->backlog.unmerged;
     g->misjudged = true;
+    g->disputed = false;
     g->told_anew = false;
+    for (const struct wf_backlog_item *i = TAILQ_FIRST(&g->backlog.items); i;
+         i = TAILQ_NEXT(i, others))
+        note_dispute(g, i);
 }
 
-// Whoever has said "committed" may be the one who was ousted.
-static void recall(struct wf_gasp *g)
+// True if the item's holder may be the thief of that key, or misled by him.
+static bool is_swallowed(void *ousting, const struct wf_backlog_item *i)
 {
-    struct wf_backlog *b = &g->backlog;
-    for (reclaim(g); TAILQ_FIRST(&b->items) != b->unmerged; reclaim(g))
-        wf_backlog_drop(b, false);
+    const Wf__Ousting *o = ousting;
+    return i->merged_at + WF_SPOOL_SKEW_MS >= o->at_ms ||
+           (i->holder.bits && wf_ousting_names(o, i->holder.bits, i->holder.issued));
 }
 
 void wf_gasp_hear(struct wf_gasp *g, const Wf__SpoolCommand *c)
 {
     struct wf_told_oustings *told = &g->alone.told;
     size_t before = told->n;
-    for (size_t i = 0; i < c->n_oustings && !g->well; i++)
-        if (c->oustings[i]->index > g->pulse.applied)
-            wf_told_add(told, c->oustings[i]);
+    for (size_t i = 0; i < c->n_oustings && !g->well; i++) {
+        uint32_t distinct = told->distinct;
+        if (c->oustings[i]->index > g->pulse.applied && wf_told_add(told, c->oustings[i]) &&
+            told->distinct > distinct)
+            reclaim(g, is_swallowed, c->oustings[i]);
+    }
     if (told->n == before)
         return;
     if (before == 0)
@@ -247,7 +273,6 @@ void wf_gasp_hear(struct wf_gasp *g, const Wf__SpoolCommand *c)
                "a member says that this node has missed a removal or a revocation. Until it has "
                "caught up it may repeat pages: see \"A node that is behind\" in docs/no-quorum.md",
                NULL);
-    recall(g);
     for (size_t i = before; i < told->n; i++)
         store_told(g, &told->all[i]);
     review(g);
@@ -296,6 +321,7 @@ static void make_copy(struct wf_gasp *g)
         return;
     }
     g->copied = wf_state_applied(c->state);
+    g->copy_told = g->alone.told.distinct;
     for (struct wf_backlog_item *i = TAILQ_FIRST(&g->backlog.items); i; i = TAILQ_NEXT(i, others)) {
         wf_copy_merge(c, &g->arena,
                       wf_arena_unpack(&g->arena, &wf__spool_item__descriptor, i->len, i->packed));
@@ -375,6 +401,7 @@ static int take_judged(struct wf_gasp *g, Wf__SpoolItem item, struct wf_bytes *r
 {
     Wf__SpoolItem largest = item; // it grows when the copy has judged it
     largest.person = wf_arena_printf(&g->arena, "%*s", WF_USER_NAME_MAX, "");
+    largest.told = UINT32_MAX;
     largest.alert = largest.judged_at = UINT64_MAX;
     int rc = wf_backlog_check(&g->backlog, &g->arena, &largest, false);
     if (rc != WF_OK)
@@ -386,7 +413,7 @@ static int take_judged(struct wf_gasp *g, Wf__SpoolItem item, struct wf_bytes *r
         return WF_NOT_FOUND;
     *result = wf_row_pack(&g->arena, &r->base);
     wf_spooled_promise(g->copy->state, &item);
-    item.judged_at = judged_at(g);
+    note_hearsay(g, &item);
     // The first try may be a thief's. The merge drops a true twin.
     return r->code == WF_OK && (!r->repeated || item.judged_at != 0) ? keep(g, &item) : WF_OK;
 }
@@ -480,7 +507,8 @@ void wf_gasp_answered(struct wf_gasp *g, struct wf_gasp_way *way, enum wf_gasp_a
     if (answer == WF_GASP_KEPT && way->shares)
         way->shared = way->offered;
     if (way->well && !way->shares && g->backlog.unmerged) {
-        wf_backlog_merged(&g->backlog, way->offered, g->now, !way->own);
+        wf_backlog_merged(&g->backlog, way->offered, g->now,
+                          way->own ? NULL : &(struct wf_holder){way->bits, way->issued});
         g->holds = g->backlog.unmerged;
         if (!g->holds && g->backlog.lent > 0)
             store_handed(g);
@@ -518,7 +546,7 @@ void wf_gasp_set_time(struct wf_gasp *g, wf_unix_ms now)
 {
     wf_unix_ms *all[] = {&g->quorum_at,  &g->moved_at,   &g->well_at,   &g->unwell_at,
                          &g->calm_at,    &g->helped_at,  &g->copied_at, &g->distress_at,
-                         &g->alone.from, &g->alone.news, &g->more_at};
+                         &g->alone.from, &g->alone.news, &g->more_at,   &g->disputed_at};
     for (size_t i = 0; now < g->now && i < sizeof all / sizeof *all; i++)
         *all[i] -= g->now - now;
     // The machine may have been suspended, and has dated what it took since by the old time.
@@ -584,6 +612,15 @@ static void page(struct wf_gasp *g, const char *why, bool poison)
         g->distress_at = g->now;
         g->poison_told = true;
     }
+    if (g->disputed && ago(g, g->disputed_at, DISPUTE)) {
+        Wf__DistressCommand d = distress(
+            g,
+            "it pages nobody for alerts from a node that may be revoked: look at your monitoring",
+            poison);
+        d.since_ms = g->disputed_at = g->now;
+        wf_copy_apply(g->copy, WF__COMMAND__REQUEST_DISTRESS, &d);
+        g->disputed = false;
+    }
     for (int i = 0; i < TICKS && wf_state_next_due(g->copy->state) <= g->now; i++)
         wf_copy_apply(g->copy, WF__COMMAND__REQUEST_TICK, &tick);
 }
@@ -610,7 +647,7 @@ static void let_go(struct wf_gasp *g)
         wf_backlog_drop(b, committed);
     }
     if (g->well)
-        reclaim(g);
+        reclaim(g, NULL, NULL);
     renew_disk(g);
 }
 

@@ -59,6 +59,8 @@ void wf_gasp_set_time(struct wf_gasp *g, wf_unix_ms now);
 // A way into the log: the node's own, or an address of another node. Begins as zeros.
 struct wf_gasp_way {
     bool own;
+    uint64_t bits;     // wf_giver_bits() of the node that answers, if the owner knows it
+    wf_unix_ms issued; // of its certificate
     // For gasp.c only.
     bool busy, well, shares;
     uint64_t offered, shared; // places in the spool

@@ -20,6 +20,8 @@
 #include "state/shifts.h"
 #include "state/tokens.h"
 #include "state/vital.h"
+#include "state/episodes.h"
+#include "state/allowance.h"
 
 void wf_cluster_event(struct wf_op *op, int action, const char *node, const char *detail,
                       const char *sentence)
@@ -160,14 +162,14 @@ void wf_cluster_set_back(struct wf_op *op, wf_unix_ms before)
         wf_arena_back(op->arena, mark);
     }
     wf_tokens_set_back(op, by);
-    wf_db_run(db, "UPDATE users SET written_at = written_at - ? WHERE written_at > ?", "ii", by,
-              op->time);
+    wf_allowance_set_back(op, by);
     wf_db_run(db, "UPDATE requests SET at = at - ? WHERE at > ?", "ii", by, op->time);
     wf_requests_load(op->s);
     wf_revoked_set_back(op, before);
     wf_shifts_set_back(op);
     wf_vitals_set_back(op, by);
     wf_alerts_set_back(op, by);
+    wf_episodes_set_back(op);
     op->s->access++;
     wf_cluster_event(op, WF__CLUSTER_ACTION__CLOCK_SET_BACK, "",
                      wf_arena_printf(op->arena, "%" PRId64, by),

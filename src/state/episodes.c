@@ -3,16 +3,16 @@
 
 #include <string.h>
 
-#include "proto/time.h"
 #include "state/alerts.h"
 #include "state/reader.h"
-#include "state/route.h"
 #include "state/rows.h"
 #include "state/spooled.h"
 
 // All keys share so many rows. A key that is taken for another costs one page more, at worst.
 enum { BUCKETS = 4096 };
-enum { NO_END = 1 }; // as WF_MARK_UNENDED: a resolve may be lost, but none is known
+enum { AHEAD_MS = 60000 };
+enum { NO_END = 1 };  // as WF_MARK_UNENDED: a resolve may be lost, but none is known
+#define START "start" // as its part: the latest that the source has named
 
 static const char *bucket_of(struct wf_op *op, const char *key)
 {
@@ -51,42 +51,65 @@ void wf_episode_over(struct wf_op *op, const Wf__Alert *m, wf_unix_ms at)
     op->s->may_have.unended = true;
 }
 
-void wf_episode_forget(struct wf_op *op, const Wf__Alert *m)
+void wf_episodes_set_back(struct wf_op *op)
 {
-    if (op->s->may_have.unended)
-        wf_marks_drop(&op->s->db, WF_MARK_UNENDED, m->id);
+    wf_db_run(&op->s->db,
+              "UPDATE marks SET n = ?1 WHERE n > ?1 AND (kind IN (?2, ?3) OR kind = ?4 AND part = "
+              "'well')",
+              "iiii", op->time, (int64_t)WF_MARK_UNENDED, (int64_t)WF_MARK_RESOLVED,
+              (int64_t)WF_MARK_BEAT);
 }
 
+void wf_episode_forget(struct wf_op *op, const Wf__Alert *m)
+{
+    wf_marks_drop(&op->s->db, WF_MARK_UNENDED, m->id);
+}
+
+// The mark has only the latest time at which the alert may have been over. So it stays until then.
 bool wf_episode_take(struct wf_op *op, const Wf__Alert *m)
 {
     wf_unix_ms end = end_of(op, m);
 
-    if (end <= NO_END || end > wf_when(op))
-        return false;
-    wf_mark_set(&op->s->db, WF_MARK_UNENDED, m->id, "", NO_END);
-    return true;
+    if (end > NO_END && end <= wf_when(op))
+        wf_mark_set(&op->s->db, WF_MARK_UNENDED, m->id, "", NO_END);
+    return end > NO_END;
+}
+
+wf_unix_ms wf_episode_start(const Wf__IntakeItem *item, wf_unix_ms now)
+{
+    return item->began_ms > 0 && item->began_ms <= now + AHEAD_MS ? item->began_ms : 0;
 }
 
 // A Prometheus that restarts says that its alerts begin anew. So that counts only where a spool had a part.
-bool wf_episode_begins(struct wf_op *op, const char *service, const Wf__IntakeItem *item)
+bool wf_episode_begins(struct wf_op *op, int64_t alert, const Wf__IntakeItem *item)
 {
-    if (item->began_ms == 0 || !(op->spooled || op->s->may_have.unended))
-        return false;
-    const Wf__Alert *m =
-        wf_alert_read(&op->s->db, op->arena, wf_route_alert(op, service, item->signal->key));
+    wf_unix_ms start = wf_episode_start(item, wf_when(op));
+    struct wf_db *db = &op->s->db;
 
-    return m && (op->spooled || end_of(op, m) != 0) &&
-           wf_episode_is_later(item->began_ms, wf_timestamp_ms(m->repeated_at), wf_when(op));
+    if (start == 0 || alert == 0)
+        return false;
+    const char *id = wf_alert_id(op->arena, alert);
+    wf_unix_ms heard = wf_mark(db, WF_MARK_UNENDED, id, START);
+
+    if (start <= heard)
+        return false;
+    wf_mark_set(db, WF_MARK_UNENDED, id, START, start);
+    if (heard == 0 || op->spooled)
+        return heard != 0;
+    if (wf_mark(db, WF_MARK_UNENDED, id, "") == 0)
+        return false;
+    wf_mark_set(db, WF_MARK_UNENDED, id, "", 0); // the cluster hears all resolves from here on
+    return true;
 }
 
-bool wf_episode_is_news(struct wf_state_reader *r, int64_t alert, const Wf__IntakeItem *item,
-                        wf_unix_ms now)
+enum wf_episode_news wf_episode_news(struct wf_state_reader *r, int64_t alert,
+                                     const Wf__IntakeItem *item, wf_unix_ms now)
 {
-    wf_unix_ms end = wf_mark(r->db, WF_MARK_UNENDED, wf_alert_id(&r->arena, alert), "");
+    const char *id = wf_alert_id(&r->arena, alert);
+    wf_unix_ms end = wf_mark(r->db, WF_MARK_UNENDED, id, "");
+    bool moved = wf_episode_start(item, now) > wf_mark(r->db, WF_MARK_UNENDED, id, START);
 
-    if (end != NO_END)
-        return end != 0;
-    const Wf__Alert *m = wf_alert_read(r->db, &r->arena, alert);
-
-    return m && wf_episode_is_later(item->began_ms, wf_timestamp_ms(m->repeated_at), now);
+    return end > NO_END || (end == NO_END && moved) ? WF_FIRES_ANEW
+           : moved                                  ? WF_START_MOVED
+                                                    : WF_REPEATS;
 }

@@ -13,22 +13,20 @@ void wf_episode_resolved(struct wf_op *op, const char *key);
 void wf_episode_opened(struct wf_op *op, const Wf__Alert *m);
 // The open alert may have been over at that time.
 void wf_episode_over(struct wf_op *op, const Wf__Alert *m, wf_unix_ms at);
+// The cluster's time was set back.
+void wf_episodes_set_back(struct wf_op *op);
 // The alert is resolved.
 void wf_episode_forget(struct wf_op *op, const Wf__Alert *m);
 
-// The command repeats the alert. True if it is the first that does so since the alert may have been over.
+// The command repeats the alert. True if the alert may have been over before.
 bool wf_episode_take(struct wf_op *op, const Wf__Alert *m);
-// True if a source's trigger says that it has begun since that service's open alert fired last.
-bool wf_episode_begins(struct wf_op *op, const char *service, const Wf__IntakeItem *item);
-// True if a trigger of that open alert may be more than a repeat.
-bool wf_episode_is_news(struct wf_state_reader *r, int64_t alert, const Wf__IntakeItem *item,
-                        wf_unix_ms now);
-
-// True if what began at `began`, and is said now, is newer than what was said last. A source whose clock is
-// far ahead begins nothing.
-static inline bool wf_episode_is_later(wf_unix_ms began, wf_unix_ms last, wf_unix_ms now)
-{
-    return began > last && began <= now + WF_SPOOL_SKEW_MS;
-}
+// Returns since when the source says that its alert fires; 0: it does not, or its clock is far ahead.
+wf_unix_ms wf_episode_start(const Wf__IntakeItem *item, wf_unix_ms now);
+// Notes that start for the open alert. True if it is later than any before, and a resolve may be lost.
+bool wf_episode_begins(struct wf_op *op, int64_t alert, const Wf__IntakeItem *item);
+// Says what a trigger of that open alert may be. A start that has moved must be noted before a spool brings it.
+enum wf_episode_news { WF_REPEATS, WF_START_MOVED, WF_FIRES_ANEW };
+enum wf_episode_news wf_episode_news(struct wf_state_reader *r, int64_t alert,
+                                     const Wf__IntakeItem *item, wf_unix_ms now);
 
 #endif

@@ -441,6 +441,12 @@ static void go_on(struct wf_op *op, struct wf_alert *a)
     wf_alert_store(op, a, sooner(due, end_of(a)));
 }
 
+// An answer keeps its time when the cluster's is set back.
+static bool is_since(const struct wf_op *op, const Google__Protobuf__Timestamp *t, wf_unix_ms at)
+{
+    return wf_timestamp_ms(t) > at && wf_timestamp_ms(t) <= op->time;
+}
+
 // True if it pages.
 static bool fire_anew(struct wf_op *op, struct wf_alert *a, wf_unix_ms at)
 {
@@ -448,14 +454,15 @@ static bool fire_anew(struct wf_op *op, struct wf_alert *a, wf_unix_ms at)
     bool acknowledged = m->state == WF__ALERT_STATE__ACKNOWLEDGED;
 
     if (!a->service || m->escalates_at || (m->hold && !acknowledged) || m->merged_into[0] != '\0' ||
-        wf_timestamp_ms(m->acknowledged_at) > at)
+        is_since(op, m->acknowledged_at, at))
         return false;
     for (size_t i = 0; i < m->n_people; i++)
-        if (wf_timestamp_ms(acknowledged ? m->people[i]->answered_at : m->people[i]->paged_at) > at)
+        if (is_since(op, acknowledged ? m->people[i]->answered_at : m->people[i]->paged_at, at))
             return false;
     m->no_action = false;
     m->held_at = wf_arena_time(op->arena, op->time);
-    begin_again(op, a, wf_timestamp_ms(m->repeated_at), "it was over, and has fired anew");
+    wf_unix_ms last = wf_timestamp_ms(m->repeated_at);
+    begin_again(op, a, at > last ? at : last, "it was over, and has fired anew");
     return true;
 }
 

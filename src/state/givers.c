@@ -41,6 +41,7 @@ void wf_givers_add(Wf__SpoolCommand *c, struct wf_giver giver, uint64_t good_at,
         item->good_at = MIN(item->good_at, good_at);
         item->issued_ms = MIN(item->issued_ms, giver.issued);
         item->givers |= bits;
+        item->giver = bits;
     }
 }
 
@@ -60,16 +61,19 @@ bool wf_ousted_since(struct wf_db *db, uint64_t index)
                      (int64_t)WF_MARK_OUSTED, (int64_t)index);
 }
 
-// Newest first. Only the revocation of a name leaves newer certificates good.
+// Newest first. Only the revocation of a name leaves newer certificates good. The last column is false for a
+// bare serial, which may be anybody's.
 static sqlite3_stmt *oustings_since(struct wf_db *db, uint64_t index)
 {
     return wf_db_query(
         db,
         "SELECT name, n, coalesce((SELECT ?5 FROM marks WHERE kind = ?3 AND name = o.name),"
-        " (SELECT max(n) FROM marks WHERE kind = ?4 AND name = o.name), ?5)"
+        " (SELECT max(n) FROM marks WHERE kind = ?4 AND name = o.name), ?5),"
+        " (SELECT min(n) FROM marks WHERE kind IN (?3, ?4, ?6) AND name = o.name),"
+        " NOT EXISTS(SELECT 1 FROM marks WHERE kind = ?6 AND name = o.name AND part = '')"
         " FROM marks o WHERE kind = ?1 AND n > ?2 ORDER BY n DESC, name",
-        "iiiii", (int64_t)WF_MARK_OUSTED, (int64_t)index, (int64_t)WF_MARK_REMOVED,
-        (int64_t)WF_MARK_REVOKED, INT64_MAX);
+        "iiiiii", (int64_t)WF_MARK_OUSTED, (int64_t)index, (int64_t)WF_MARK_REMOVED,
+        (int64_t)WF_MARK_REVOKED, INT64_MAX, (int64_t)WF_MARK_SERIAL);
 }
 
 static Wf__Ousting ousting_of(sqlite3_stmt *q)
@@ -79,6 +83,7 @@ static Wf__Ousting ousting_of(sqlite3_stmt *q)
     o.bits = bits_of(wf_db_text(q, 0));
     o.index = (uint64_t)sqlite3_column_int64(q, 1);
     o.until_ms = sqlite3_column_int64(q, 2);
+    o.at_ms = sqlite3_column_int64(q, 3);
     return o;
 }
 
@@ -108,6 +113,8 @@ Wf__SpoolCommand *wf_state_oustings(struct wf_state_reader *r, struct wf_arena *
 
     c->oustings = wf_arena_calloc(a, WF_OUSTINGS_TOLD, sizeof *c->oustings);
     while (c->n_oustings < WF_OUSTINGS_TOLD && wf_db_next(r->db, q)) {
+        if (c->n_oustings >= WF_OUSTINGS_TOLD / 2 && !sqlite3_column_int(q, 4))
+            continue;
         Wf__Ousting *o = c->oustings[c->n_oustings++] = wf_arena_alloc(a, sizeof *o);
         *o = ousting_of(q);
     }

@@ -31,7 +31,7 @@ bool wf_ousted_since(struct wf_db *db, uint64_t index);
 // True if one of the item's givers may be a node that was ousted since it was taken.
 bool wf_has_ousted_giver(struct wf_db *db, const Wf__SpoolItem *item);
 bool wf_state_ousts_giver(struct wf_state_reader *r, const Wf__SpoolItem *item);
-// Returns the newest WF_OUSTINGS_TOLD in the arena, for another node.
+// Returns the newest WF_OUSTINGS_TOLD in the arena, for another node. Bare serials get only the first half.
 Wf__SpoolCommand *wf_state_oustings(struct wf_state_reader *r, struct wf_arena *a);
 
 #endif

@@ -11,6 +11,8 @@
 #include "state/refuse.h"
 #include "state/rows.h"
 #include "state/things.h"
+#include "state/episodes.h"
+#include "state/spooled.h"
 
 enum { GRACE_S = 60, LONGEST_S = 366 * 86400, AGAIN_MS = 60000 };
 
@@ -96,10 +98,25 @@ void wf_heartbeat_ping(struct wf_op *op, const Wf__Actor *by, const Wf__Heartbea
         return;
     set_mark(op, h, "state", failed ? WF__HEARTBEAT_STATE__FAILED : WF__HEARTBEAT_STATE__WELL);
     wait_anew(op, h);
-    if (failed)
-        trigger(op, by, h, "reports a failure", s->details);
-    else
+    wf_unix_ms well = mark(&op->s->db, h, "well");
+    struct wf_alert a;
+
+    if (!failed) {
+        set_mark(op, h, "well", wf_when(op) > well ? wf_when(op) : well);
         resolve(op, by, h);
+        return;
+    }
+    trigger(op, by, h, "reports a failure", s->details);
+    if (op->spooled && well > wf_when(op) && wf_alert_load(op, wf_heartbeat_alert(op, h->name), &a))
+        wf_episode_over(op, a.m, well);
+}
+
+int64_t wf_heartbeat_alert(struct wf_op *op, const char *name)
+{
+    const Wf__Heartbeat *h =
+        (Wf__Heartbeat *)wf_thing_find(&op->s->db, op->arena, &wf_kind_heartbeat, name);
+
+    return h ? wf_alert_open(&op->s->db, h->service, key_of(op, h)) : 0;
 }
 
 void wf_heartbeat_fall_due(struct wf_op *op, const char *name)

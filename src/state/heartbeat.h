@@ -16,5 +16,7 @@ void wf_heartbeat_ping(struct wf_op *op, const Wf__Actor *by, const Wf__Heartbea
 // hear the job, which gets more time (decision 0064).
 void wf_heartbeat_expect(struct wf_op *op, const char *name);
 void wf_heartbeat_fall_due(struct wf_op *op, const char *name);
+// Returns the number of its open alert, or 0.
+int64_t wf_heartbeat_alert(struct wf_op *op, const char *name);
 
 #endif

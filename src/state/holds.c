@@ -121,8 +121,8 @@ void wf_holds_load(struct wf_state *s)
     s->may_have.silences = wf_db_int(&s->db, 0, "SELECT 1 FROM silences", "");
     s->may_have.site = wf_db_int(&s->db, 0, "SELECT 1 FROM things WHERE kind = ?", "i",
                                  (int64_t)WF__CONFIG_CHANGED__THING_SITE);
-    s->may_have.unended =
-        wf_db_int(&s->db, 0, "SELECT 1 FROM marks WHERE kind = ?", "i", (int64_t)WF_MARK_UNENDED);
+    s->may_have.unended = wf_db_int(&s->db, 0, "SELECT 1 FROM marks WHERE kind = ? AND part = ''",
+                                    "i", (int64_t)WF_MARK_UNENDED);
     s->may_have.routes =
         wf_db_int(&s->db, 0, "SELECT 1 FROM routes UNION ALL SELECT 1 FROM routed", "");
     s->may_have.leaders =

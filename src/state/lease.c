@@ -71,14 +71,15 @@ static bool is_news(struct wf_state_reader *r, const char *service, wf_unix_ms n
 
     if (alert == 0 || !fires)
         return fires == (alert == 0);
-    if (wf_episode_is_news(r, alert, item, now))
+    enum wf_episode_news news = wf_episode_news(r, alert, item, now);
+    if (news == WF_FIRES_ANEW)
         return true;
     item->action = WF__INTAKE_ACTION__RENEW;
-    item->began_ms = 0;
     wf__signal__init(item->signal);
     item->signal->key = key;
-    return wf_due_at(r->db, WF_DUE_LEASE, wf_arena_printf(&r->arena, "%lld", (long long)alert)) <
-           now + (int64_t)item->lease_seconds * 1000;
+    return news == WF_START_MOVED ||
+           wf_due_at(r->db, WF_DUE_LEASE, wf_arena_printf(&r->arena, "%lld", (long long)alert)) <
+               now + (int64_t)item->lease_seconds * 1000;
 }
 
 int wf_state_news(struct wf_state_reader *r, const uint8_t hash[WF_HASH_SIZE], wf_unix_ms now,

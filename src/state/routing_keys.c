@@ -2,6 +2,7 @@
 #include "state/routing_keys.h"
 
 #include <string.h>
+#include <sys/param.h>
 
 #include "pager/signal.h"
 #include "proto/names.h"
@@ -20,6 +21,7 @@
 #include "state/rows.h"
 #include "state/things.h"
 #include "state/episodes.h"
+#include "state/spooled.h"
 
 enum { DAY_MS = 86400000, ITEM_BYTES = 256 }; // an item counts for its events, however short it is
 
@@ -251,16 +253,14 @@ static void note_change(struct wf_op *op, const Wf__Actor *by, const char *servi
                                   s->url[0] != '\0' ? " " : "", s->url));
 }
 
-static void trigger(struct wf_op *op, const Wf__Actor *by, const Wf__Service *service,
-                    const Wf__IntakeItem *item)
+// The source says that the alert fires.
+static void goes_on(struct wf_op *op, int64_t alert, const Wf__IntakeItem *item)
 {
-    bool anew = wf_episode_begins(op, service->name, item);
-    int64_t number = wf_alert_number(wf_route_signal(op, by, service, item->signal)->id);
     struct wf_alert a;
 
-    if (anew && wf_alert_load(op, number, &a))
-        wf_alert_fire_anew(op, &a, item->began_ms);
-    wf_lease_renew(op, number, item->lease_seconds);
+    if (wf_episode_begins(op, alert, item) && wf_alert_load(op, alert, &a))
+        wf_alert_fire_anew(op, &a, MIN(item->began_ms, wf_when(op)));
+    wf_lease_renew(op, alert, item->lease_seconds);
 }
 
 static void take_in(struct wf_op *op, const Wf__Actor *by, const Wf__Service *service,
@@ -272,9 +272,9 @@ static void take_in(struct wf_op *op, const Wf__Actor *by, const Wf__Service *se
     struct wf_alert a;
 
     if (item->action == WF__INTAKE_ACTION__TRIGGER)
-        trigger(op, by, service, item);
+        goes_on(op, wf_alert_number(wf_route_signal(op, by, service, s)->id), item);
     else if (item->action == WF__INTAKE_ACTION__RENEW)
-        wf_lease_renew(op, wf_route_alert(op, service->name, s->key), item->lease_seconds);
+        goes_on(op, wf_route_alert(op, service->name, s->key), item);
     else if (item->action == WF__INTAKE_ACTION__CHANGE)
         note_change(op, by, service->name, s);
     else if (is_ping(item) && (h = heartbeat_of(op, service->name, s->key)))

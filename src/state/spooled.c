@@ -24,6 +24,7 @@
 #include "state/rows.h"
 #include "state/things.h"
 #include "state/episodes.h"
+#include "state/heartbeat.h"
 
 enum { LOOKED_BACK = 200 }; // alerts of a service among which a resolved one is looked for
 enum { UNSURE_MS = 1000 };  // two nodes' times that are closer say nothing of what came first
@@ -204,6 +205,9 @@ static bool is_over(struct wf_op *op, const Wf__Command *c)
     if (!m || strcmp(m->signal->key, s->key) != 0 ||
         wf_timestamp_ms(m->resolved_at) <= wf_when(op) + UNSURE_MS)
         return false;
+    if (wf_timestamp_ms(m->resolved_at) > op->time ||
+        wf_timestamp_ms(m->resolved_at) <= wf_mark(db, WF_MARK_LATEST, "", ""))
+        return false; // that may be a time from before the cluster's was set back
     if (c->request_case == WF__COMMAND__REQUEST_INTAKE &&
         (strcmp(m->resolved_by, wf_the_pager.name) == 0 ||
          wf_signal_fit(op->arena, s)->severity < m->signal->severity))
@@ -262,7 +266,9 @@ static bool rests_on_hearsay(struct wf_op *op)
 {
     const Wf__SpoolItem *item = op->spooled;
 
-    if (item->judged_at == 0 || !wf_ousted_since(&op->s->db, item->judged_at))
+    bool told = op->s->alone && wf_spooled_is_own(item) && item->told < op->s->alone->told.distinct;
+
+    if (item->judged_at == 0 || !(told || wf_ousted_since(&op->s->db, item->judged_at)))
         return false;
     const Wf__Command *c = item->page ? NULL : command_of(op);
 
@@ -359,6 +365,8 @@ static int64_t resolved_by(struct wf_op *op, const Wf__Command *c)
 
     if (item && item->action == WF__INTAKE_ACTION__RESOLVE && item->signal)
         return wf_route_alert(op, service_of(op, c->intake), item->signal->key);
+    if (item && item->action == WF__INTAKE_ACTION__PING && item->signal)
+        return wf_heartbeat_alert(op, item->signal->key);
     if (c->request_case == WF__COMMAND__REQUEST_SIGNAL && c->signal->resolve && c->signal->signal)
         return wf_route_alert(op, c->signal->service, c->signal->signal->key);
     if (!is_persons_resolve(c) || is_lost(op, "alert", op->spooled->alert))

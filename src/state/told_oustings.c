@@ -13,12 +13,17 @@ static bool has_told(const struct wf_told_oustings *t, uint64_t teller, const Wf
 bool wf_told_add(struct wf_told_oustings *t, const Wf__Ousting *o)
 {
     size_t by_teller = 0;
+    bool known = false;
 
-    for (size_t i = 0; i < t->n; i++)
-        by_teller += t->all[i].teller == o->teller;
+    for (const Wf__Ousting *k = t->all; k < t->all + t->n; k++) {
+        by_teller += k->teller == o->teller;
+        known |= k->bits == o->bits && k->index == o->index && k->until_ms == o->until_ms &&
+                 k->at_ms == o->at_ms;
+    }
     if (by_teller == WF_OUSTINGS_TOLD || t->n == sizeof t->all / sizeof *t->all ||
         has_told(t, o->teller, o))
         return false;
+    t->distinct += !known;
     t->all[t->n] = *o;
     t->all[t->n++].base.n_unknown_fields = 0;
     return true;
@@ -32,6 +37,7 @@ bool wf_told_forget(struct wf_told_oustings *t, uint64_t index)
     for (size_t i = 0; i < before; i++)
         if (t->all[i].index > index)
             t->all[t->n++] = t->all[i];
+    t->distinct = t->n > 0 ? t->distinct : 0;
     return t->n < before;
 }
 

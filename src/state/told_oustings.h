@@ -10,6 +10,7 @@
 struct wf_told_oustings {
     Wf__Ousting all[WF_MEMBERS_MAX * WF_OUSTINGS_TOLD];
     size_t n;
+    uint32_t distinct; // grows with each that no other member has told, until all are forgotten
 };
 
 // Returns false if its teller has told it before, or has told WF_OUSTINGS_TOLD others.

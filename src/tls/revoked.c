@@ -49,7 +49,9 @@ static int compare(const void *a, const void *b)
     int by = strcmp(x->serial, y->serial);
     if (by == 0)
         by = (int)x->kind - (int)y->kind;
-    return by != 0 ? by : strcmp(x->name, y->name);
+    if (by == 0)
+        by = strcmp(x->name, y->name);
+    return by != 0 ? by : x->told - y->told;
 }
 
 void wf_revoked_set(struct wf_revoked *r, struct wf_revoked_entry *entries, size_t n)
@@ -89,6 +91,7 @@ static void get_entry(struct wf_reader *r, struct wf_revoked_entry *e)
 {
     wf_get_text(r, e->serial, sizeof e->serial);
     wf_get_text(r, e->name, sizeof e->name);
+    e->told = true;
     e->kind = (enum wf_identity_kind)wf_get_u8(r);
     e->until = (wf_unix_ms)wf_get_u64(r);
     r->failed |= e->kind > WF_ID_SERVICE;
@@ -135,9 +138,9 @@ bool wf_certificate_serial(const X509 *cert, char out[WF_SERIAL_MAX + 1])
 }
 
 static const struct wf_revoked_entry *find(const struct wf_revoked *r, const char *serial,
-                                           enum wf_identity_kind kind, const char *name)
+                                           enum wf_identity_kind kind, const char *name, bool told)
 {
-    struct wf_revoked_entry key = {.kind = kind};
+    struct wf_revoked_entry key = {.kind = kind, .told = told};
     snprintf(key.serial, sizeof key.serial, "%s", serial);
     snprintf(key.name, sizeof key.name, "%s", name);
     return r->n > 0 ? bsearch(&key, r->entries, r->n, sizeof key, compare) : NULL;
@@ -170,24 +173,41 @@ bool wf_revoked_has_node(struct wf_revoked *r, const char *name, wf_unix_ms *unt
     pthread_rwlock_rdlock(&r->lock);
     for (unsigned i = 0; i < r->n_refused; i++)
         refused |= strcmp(r->refused[i], name) == 0;
-    const struct wf_revoked_entry *all = find(r, "", WF_ID_NODE, name);
+    const struct wf_revoked_entry *all = find(r, "", WF_ID_NODE, name, false);
+    const struct wf_revoked_entry *told = find(r, "", WF_ID_NODE, name, true);
+    all = !all || (told && told->until > all->until) ? told : all;
     *until = all && !refused ? all->until : INT64_MAX;
     pthread_rwlock_unlock(&r->lock);
     return all || refused;
 }
 
+static bool names(const struct wf_revoked *r, const struct wf_identity *id, const char *serial,
+                  wf_unix_ms begins, bool told)
+{
+    const struct wf_revoked_entry *all = find(r, "", id->kind, id->name, told);
+    return (all && begins <= all->until) || (!told && is_refused(r, serial, id)) ||
+           (*serial &&
+            (find(r, serial, WF_ID_NONE, "", told) || find(r, serial, id->kind, id->name, told)));
+}
+
 bool wf_revoked_has(struct wf_revoked *r, const X509 *cert, const struct wf_identity *id)
 {
     char serial[WF_SERIAL_MAX + 1] = "";
-    bool serial_fits = wf_certificate_serial(cert, serial) && *serial;
+    wf_unix_ms begins = wf_certificate_time(X509_get0_notBefore(cert));
+    (void)wf_certificate_serial(cert, serial);
     pthread_rwlock_rdlock(&r->lock);
-    const struct wf_revoked_entry *all = find(r, "", id->kind, id->name);
-    bool has = (all && wf_certificate_time(X509_get0_notBefore(cert)) <= all->until) ||
-               is_refused(r, serial, id);
-    if (!has && serial_fits)
-        has = find(r, serial, WF_ID_NONE, "") || find(r, serial, id->kind, id->name);
+    bool has = names(r, id, serial, begins, false) || names(r, id, serial, begins, true);
     pthread_rwlock_unlock(&r->lock);
     return has;
+}
+
+bool wf_revoked_is_told(struct wf_revoked *r, const struct wf_identity *id)
+{
+    pthread_rwlock_rdlock(&r->lock);
+    bool is =
+        !names(r, id, id->serial, id->begins, false) && names(r, id, id->serial, id->begins, true);
+    pthread_rwlock_unlock(&r->lock);
+    return is;
 }
 
 void wf_revoked_set_time(struct wf_revoked *r, wf_unix_ms now)

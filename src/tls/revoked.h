@@ -23,6 +23,7 @@ struct wf_revoked_entry {
     enum wf_identity_kind kind; // with a serial: WF_ID_NONE means any name
     char name[WF_USER_NAME_MAX + 1];
     wf_unix_ms until;
+    bool told; // only other nodes say so
 };
 
 // Writes a certificate's serial in that form. False if it is longer than any on the list.
@@ -44,6 +45,8 @@ int wf_revoked_unpack(const uint8_t *data, size_t len, struct wf_revoked_entry *
 // connections must then be checked again.
 uint64_t wf_revoked_version(const struct wf_revoked *r);
 bool wf_revoked_has(struct wf_revoked *r, const X509 *cert, const struct wf_identity *id);
+// True if only told entries name the certificate that id was read from.
+bool wf_revoked_is_told(struct wf_revoked *r, const struct wf_identity *id);
 
 // Refuses these nodes, whatever the log says, until the next call. Each is a node's name, for all
 // of its certificates, or the serial number of one certificate, in hexadecimal. They come from this

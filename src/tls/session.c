@@ -314,7 +314,8 @@ int wf_certificate_identity(X509 *cert, struct wf_identity *out, struct wf_err *
 static bool is_revoked(const struct wf_session *s, const X509 *leaf, const struct wf_identity *id)
 {
     struct wf_revoked *list = wf_tls_revoked(s->tls);
-    return list && wf_revoked_has(list, leaf, id);
+    return list && wf_revoked_has(list, leaf, id) &&
+           !(wf_tls_doubts_told(s->tls) && wf_revoked_is_told(list, id));
 }
 
 static bool must_be_node(const struct wf_session *s)

@@ -16,6 +16,7 @@
 #include "tls/revoked.h"
 #include "tls/session.h"
 #include "tls/ticket.h"
+#include "base/memory.h"
 
 // The least strength of our own key: that of P-256.
 enum { OWN_KEY_BITS = 128 };
@@ -30,6 +31,7 @@ struct wf_tls {
     wf_unix_ms expires;
     struct wf_revoked *revoked;
     struct wf_tls *public; // or NULL
+    bool doubts_told;
     char public_name[WF_ADDRESS_MAX + 1];
 };
 
@@ -344,6 +346,24 @@ void wf_tls_unref(struct wf_tls *t)
     SSL_CTX_free(t->datagrams);
     wf_ticket_keys_free(t->tickets);
     free(t);
+}
+
+struct wf_tls *wf_tls_doubting_told(const struct wf_tls *t)
+{
+    struct wf_tls *d = wf_need(calloc(1, sizeof *d), "credentials");
+    atomic_init(&d->refs, 1);
+    SSL_CTX_up_ref(d->side[0] = t->side[0]);
+    d->identity = t->identity;
+    strcpy(d->cluster, t->cluster);
+    d->expires = t->expires;
+    d->revoked = t->revoked;
+    d->doubts_told = true;
+    return d;
+}
+
+bool wf_tls_doubts_told(const struct wf_tls *t)
+{
+    return t->doubts_told;
 }
 
 const struct wf_identity *wf_tls_identity(const struct wf_tls *t)

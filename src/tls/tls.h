@@ -42,6 +42,11 @@ struct wf_tls *wf_tls_public(const struct wf_tls *t);
 // Changes to the public certificate if the client's greeting names its host. Only for tls/session.h.
 void wf_tls_choose(const struct wf_tls *t, SSL *ssl);
 
+// Returns new credentials, only for dialling, that accept a peer whom only other nodes call revoked. Their
+// user must look for that: wf_revoked_is_told().
+struct wf_tls *wf_tls_doubting_told(const struct wf_tls *t);
+bool wf_tls_doubts_told(const struct wf_tls *t);
+
 // Returns the identity in the leaf certificate; kind WF_ID_NONE if there is none.
 const struct wf_identity *wf_tls_identity(const struct wf_tls *t);
 // Returns the cluster given at load, or "".

@@ -11,6 +11,7 @@ struct node nodes[NODES], *asked;
 struct sent sent[SENT];
 size_t n_sent, n_seen;
 bool ticks, commits;
+int ousted_at;
 
 static int seconds(void)
 {
@@ -109,6 +110,7 @@ void tell(int from, int to, int ousted)
     Wf__Ousting o = WF__OUSTING__INIT, *list = &o;
     o.bits = wf_giver_bits((struct wf_giver){names[ousted], names[ousted], 0});
     o.index = 1000;
+    o.at_ms = rig.began + ousted_at * 1000;
     o.teller = wf_giver_bits(giver(&nodes[from]));
     c.oustings = &list;
     c.n_oustings = 1;
@@ -193,6 +195,7 @@ int set_up(void **state)
     memset(nodes, 0, sizeof nodes);
     n_sent = n_seen = 0;
     ticks = false;
+    ousted_at = 0;
     commits = true;
     contact("sam", "NTFY", AFTER(0));
     contact("tia", "NTFY", AFTER(0));

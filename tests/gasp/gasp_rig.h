@@ -50,6 +50,7 @@ int take(struct wf_bytes command);
 #define fire_at(node, key) (AT(node), fire(key))
 enum wf_gasp_answer carry(struct node *from, struct node *to, Wf__SpoolCommand *part);
 // One node tells another that a third one's name is revoked for what was issued until time 0.
+extern int ousted_at; // in which second that was
 void tell(int from, int to, int ousted);
 
 // Asserts what a node has sent next by itself, and returns the id of its alert.

@@ -14,7 +14,7 @@ static void lend(struct wf_backlog *b, struct wf_arena *a, uint64_t id, struct w
     item.good_at = UINT64_MAX;
     item.command = (ProtobufCBinaryData){command.len, (uint8_t *)(uintptr_t)command.data};
     assert_non_null(wf_backlog_add(b, a, &item, false));
-    wf_backlog_merged(b, UINT64_MAX, 1, true);
+    wf_backlog_merged(b, UINT64_MAX, 1, &(struct wf_holder){0});
     wf_backlog_drop(b, false);
 }
 
@@ -36,9 +36,7 @@ static void pages_push_no_lent_alert_out(void **state)
     for (uint64_t id = 2; id < 2 * WF_SPOOL_LENT_BYTES / sizeof page; id++)
         lend(&b, &a, id, (struct wf_bytes){page, sizeof page});
     assert_true(b.aside_bytes <= WF_SPOOL_LENT_BYTES);
-    struct wf_backlog_item *oldest = wf_backlog_reclaim(&b);
-    assert_int_equal(oldest->id, 1);
-    free(oldest);
+    assert_int_equal(TAILQ_FIRST(&b.aside)->id, 1);
     wf_backlog_free(&b);
     wf_arena_free(&a);
 }

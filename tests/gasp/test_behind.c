@@ -94,6 +94,76 @@ static void it_takes_back_what_the_thief_has_swallowed(void **state)
     gasped(104, FRA, "tia");
 }
 
+static void also_another_members_alert(void **state)
+{
+    (void)state;
+    steps(STEP("sam", 3600));
+    fire_at(IAD, "a");
+    run(1);
+    nodes[SYD].dead = false;
+    nodes[IAD].dead = nodes[SYD].swallows = nodes[SYD].mute = true;
+    run(90);
+    assert_false(wf_gasp_holds(nodes[FRA].g));
+    tell(IAD, FRA, SYD);
+    run(110);
+    gasped(104, FRA, "sam");
+}
+
+static void but_not_what_it_has_lent_before_the_ousting(void **state)
+{
+    (void)state;
+    nodes[IAD].swallows = nodes[IAD].mute = true;
+    fire_at(FRA, "a");
+    run(90);
+    ousted_at = 80;
+    tell(IAD, FRA, SYD);
+    assert_false(wf_gasp_holds(nodes[FRA].g));
+}
+
+// The decoy has the id of the true alert, and the page its text.
+static void its_page_for_a_decoy_covers_nothing(void **state)
+{
+    (void)state;
+    nodes[IAD].dead = true;
+    AT(FRA);
+    intake("RESOLVE", "b");
+    Wf__SpoolItem *seen =
+        wf__spool_item__unpack(NULL, nodes[FRA].disk[0].len, nodes[FRA].disk[0].data);
+    plant.id = seen->id + 1;
+    wf__spool_item__free_unpacked(seen, NULL);
+    THIEF_AT(FRA);
+    fire("a");
+    run(1);
+    fire_at(FRA, "a");
+    run(40);
+    gasped(33, FRA, "sam");
+    tell(IAD, FRA, SYD);
+    run(90);
+    gasped(41, FRA, "sam");
+}
+
+// syd names iad, and fills its own room.
+static void the_owners_hear_of_an_alert_that_a_lie_keeps_back(void **state)
+{
+    (void)state;
+    contact("ada", "NTFY", AFTER(0));
+    tell(SYD, FRA, IAD);
+    tell(IAD, FRA, SYD);
+    for (int i = 0; i < 80; i++) {
+        THIEF_AT(FRA);
+        ask(NULL, "reply", "'provider':'push','from':'+49%d','text':'%*d'", i,
+            i < 50 ? 20000 : 2000 / (i - 49), 0);
+    }
+    nodes[IAD].mute = true;
+    run(60);
+    gasped(33, FRA, "it has no quorum");
+    size_t before = nodes[FRA].records;
+    fire_at(IAD, "a");
+    run(62);
+    assert_true(nodes[FRA].records > before);
+    gasped(62, FRA, "look at your monitoring");
+}
+
 static void all_is_well_counts_from_who_knows_as_much(void **state)
 {
     const struct wf_giver iad = {"iad", "1", 0}, gru = {"gru", "2", 0};
@@ -216,6 +286,10 @@ int main(void)
         TEST(also_after_a_restart),
         TEST(and_whatever_the_thief_has_told_it),
         TEST(it_takes_back_what_the_thief_has_swallowed),
+        TEST(also_another_members_alert),
+        TEST(but_not_what_it_has_lent_before_the_ousting),
+        TEST(its_page_for_a_decoy_covers_nothing),
+        TEST(the_owners_hear_of_an_alert_that_a_lie_keeps_back),
         TEST(all_is_well_counts_from_who_knows_as_much),
         TEST(so_does_an_acknowledgement),
         TEST(a_node_with_a_new_certificate_is_not_taken_for_the_thief),

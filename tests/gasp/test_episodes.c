@@ -88,13 +88,12 @@ static void or_the_firing_is_in_the_spool(void **state)
     cut_fra_off();
     fire_at(FRA, "a");
     sam_acknowledges_at_fra();
-    fire_at(FRA, "a");
-    run(60);
     intake("RESOLVE", "a");
     run(62);
     fire_at(FRA, "a");
     nodes[FRA].dead = true; // all have one state here, so its next copy would know of the resolve
     run(100);
+    intake("RESOLVE", "a"); // as one of another key of that row
     nodes[FRA].cut = false;
     nodes[FRA].ways[IAD].well = true;
     carry(&nodes[FRA], &nodes[IAD], wf_gasp_offer(nodes[FRA].g, &nodes[FRA].ways[IAD]));
@@ -124,7 +123,22 @@ static void a_new_start_pages_without_a_quorum(void **state)
     fra_comes_back(130);
 }
 
-static bool is_news(int began)
+static void so_does_a_failure_after_a_good_ping(void **state)
+{
+    (void)state;
+    ok("ada", "create_heartbeat", "'heartbeat':{'name':'job','service':'web','every':'3600s'}");
+    cut_fra_off();
+    AT(FRA);
+    intake("PING_FAILED", "job");
+    sam_acknowledges_at_fra();
+    intake("PING", "job");
+    fra_comes_back(100);
+    intake("PING_FAILED", "job");
+    got("120 sam NTFY ALT-1");
+}
+
+// Returns what goes into the log for such a repeat; 0: nothing.
+static int news(int began)
 {
     Wf__IntakeItem item = WF__INTAKE_ITEM__INIT, *items = &item;
     Wf__Signal signal = WF__SIGNAL__INIT;
@@ -139,7 +153,7 @@ static bool is_news(int began)
     item.signal = &signal;
     item.began_ms = rig.began + began * 1000;
     assert_int_equal(wf_state_news(rig.w.r, hash, rig.w.now, &items, &n, NULL), WF_OK);
-    return item.action == WF__INTAKE_ACTION__TRIGGER;
+    return n > 0 ? (int)item.action : 0;
 }
 
 static void and_after_the_heal(void **state)
@@ -150,12 +164,12 @@ static void and_after_the_heal(void **state)
     repeat(0);
     sam_acknowledges_at_fra();
     fra_comes_back(100);
-    assert_false(is_news(0));
-    assert_false(is_news(4000)); // the source's clock is wrong
-    assert_true(is_news(115));
+    assert_int_equal(news(0), 0);
+    assert_int_equal(news(4000), 0); // the source's clock is wrong
+    assert_int_equal(news(115), WF__INTAKE_ACTION__TRIGGER);
     repeat(115);
     got("120 sam NTFY ALT-1");
-    assert_false(is_news(115));
+    assert_int_equal(news(115), 0);
 }
 
 static void but_not_where_no_spool_had_a_part(void **state)
@@ -166,8 +180,27 @@ static void but_not_where_no_spool_had_a_part(void **state)
     got("0 sam NTFY ALT-1");
     act("sam", "acknowledge", 1);
     run(100);
-    assert_false(is_news(90));
+    assert_int_equal(news(90), WF__INTAKE_ACTION__RENEW);
     repeat(90);
+    AT(FRA);
+    repeat(90); // the cluster has heard of that start
+    run(120);
+}
+
+static void a_resolve_from_when_the_clocks_were_ahead_drops_no_alert(void **state)
+{
+    (void)state;
+    fire("a");
+    got("0 sam NTFY ALT-1");
+    world_pass(&rig.w, 1000);
+    intake("RESOLVE", "a");
+    world_pass(&rig.w, -1000);
+    ok(NULL, "tick", " ");
+    cut_fra_off();
+    fire_at(FRA, "a");
+    run(70);
+    assert_int_equal(n_sent, 1);
+    n_seen = n_sent;
 }
 
 int main(void)
@@ -178,7 +211,9 @@ int main(void)
         CASE(also_if_the_resolve_came_before_the_acknowledgement),
         CASE(or_the_firing_is_in_the_spool),
         CASE(a_new_start_pages_without_a_quorum),
+        CASE(so_does_a_failure_after_a_good_ping),
         CASE(and_after_the_heal),
+        CASE(a_resolve_from_when_the_clocks_were_ahead_drops_no_alert),
         CASE(but_not_where_no_spool_had_a_part),
     };
     return cmocka_run_group_tests(tests, NULL, NULL);

@@ -96,6 +96,7 @@ with Cluster(5) as c:
     pager = prepared(c)
     knows = c.leader()
     away, sold, *rest = c.others(knows)
+    status, ids = members_of(knows)
 
     step("a node has missed a revocation, and takes the thief's word that an alert is acknowledged")
     away.stop()
@@ -107,9 +108,14 @@ with Cluster(5) as c:
     decoy = pb.encode({1: [intake(1, 1, "db"), intake(2, 2, "db")]})
     wait_for("the spool to be taken", lambda: give(c, away, c.pair(sold), decoy, (b"", disk_of(sold))) == 202, 60)
 
-    step("a member tells it of the revocation, and dies")
-    knows.process.send(signal.SIGCONT)
-    wait_for("it to hear", lambda: says(away, "has missed a removal or a revocation"), 60)
+    step("a member tells it of the revocation, although the thief calls that member revoked, and dies")
+    lie = raft.members(1, [], BEYOND, raft.revoked([(knows.name, int(time.time() * 1000) + 3600000)]))
+    with contextlib.closing(posing_as(c, sold, ids).link(away, status, ids)) as link:
+        def lie_until(what, done):
+            wait_for(what, lambda: link.send(raft.status(0, BEYOND), lie) or done(), 60)
+        lie_until("it to believe him", lambda: give(c, away, c.pair(knows), b"") == 0)
+        knows.process.send(signal.SIGCONT)
+        lie_until("it to hear", lambda: says(away, "has missed a removal or a revocation"))
     knows.process.kill()
 
     step("it pages for the true alert, also after a restart")

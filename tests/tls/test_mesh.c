@@ -256,7 +256,7 @@ static void a_new_certificate_outlives_the_revocation_of_the_old(void **state)
     struct wf_tls *t = load(B, "b2");
     struct wf_revoked_entry *old = malloc(sizeof *old);
     (void)state;
-    *old = (struct wf_revoked_entry){"", WF_ID_NODE, "b", wf_clock_unix_ms() - 3600000};
+    *old = (struct wf_revoked_entry){"", WF_ID_NODE, "b", wf_clock_unix_ms() - 3600000, false};
     tick(0);
     wf_mesh_set_tls(sides[B].mesh, t);
     wf_tls_unref(t);

@@ -77,7 +77,8 @@ static void one_is_known_by_its_serial_all_of_a_name_by_their_date(void **state)
         struct wf_revoked_entry *e = calloc(3, sizeof *e);
         assert_non_null(e);
         for (int i = 0; i < 3; i++)
-            e[i] = (struct wf_revoked_entry){"", WF_ID_USER, "jo", i == true_one ? issued : 0};
+            e[i] =
+                (struct wf_revoked_entry){"", WF_ID_USER, "jo", i == true_one ? issued : 0, i == 1};
         wf_revoked_set(list, e, 3);
         assert_true(wf_revoked_has(list, cert, &jo));
     }
@@ -139,6 +140,7 @@ static void the_longest_list_is_told_whole(void **state)
         memset(all[i].name, 'n', WF_USER_NAME_MAX);
         all[i].kind = WF_ID_NODE;
         all[i].until = INT64_MAX - i;
+        all[i].told = true;
     }
     wf_buf_init(&b, WF_REVOKED_BYTES_MAX);
     wf_revoked_pack(all, WF_REVOKED_MAX, &b);
