@@ -42,6 +42,11 @@ wf_unix_ms wf_api_time(const struct wf_api *api)
     return wf_board_time(api->o.port->board);
 }
 
+wf_unix_ms wf_api_outside_time(const struct wf_api *api)
+{
+    return api->o.port->board->time_unknown ? wf_clock_unix_ms() : wf_api_time(api);
+}
+
 void wf_api_fail(struct wf_api *api, struct wf_call *call, const struct wf_err *err)
 {
     Wf__ErrorDetail detail = WF__ERROR_DETAIL__INIT;

@@ -9,6 +9,8 @@
 #include "api/visit.h"
 #include "intake/intake.h"
 #include "state/paging.h"
+#include "base/log.h"
+#include "base/seldom.h"
 
 enum { KEYS = 1024, FRESH_BYTES = 16 };
 static const wf_mono_ns KEY_NS = 1000000000;
@@ -24,6 +26,8 @@ struct wf_intakes {
     // Drawing a few random bytes costs nearly as much as drawing many.
     uint8_t random[64 * FRESH_BYTES];
     size_t random_left;
+    struct wf_past_ends past_ends;
+    struct wf_seldom skewed;
 };
 
 struct wf_intakes *wf_intakes_new(void)
@@ -126,11 +130,19 @@ static int begin(struct wf_visit *v, struct wf_err *err)
                            .authorization = wf_request_header(v->http, "authorization"),
                            .body = {v->http->body.data, v->http->body.len},
                            .fresh = fresh,
-                           .now = wf_api_time(v->api),
+                           .now = wf_api_outside_time(v->api),
+                           .past_ends = &v->api->intakes->past_ends,
                            .admit = admit,
                            .fetch = fetch,
                            .ctx = &a};
     int rc = protocol->read(&in, err);
+    uint64_t before;
+    if (in.skewed && wf_seldom(&v->api->intakes->skewed, wf_api_now(v->api) / 1000000, &before))
+        wf_log(
+            WF_LOG_ERROR,
+            "Prometheus fires alerts whose endsAt has passed, so they page two repeats late: its "
+            "clock is behind, or the cluster's time is ahead",
+            "times_not_logged", wf_log_u(before), NULL);
     if (rc == WF_OK && in.repeats && !v->alone)
         rc = keep_news(&a, &in, err);
     if (rc == WF_OK && a.spent)

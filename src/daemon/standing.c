@@ -82,6 +82,7 @@ void wf_standing_look(struct wf_standing *st)
         atomic_store(&st->board->current_at, wf_clock_mono_ns() - (uint64_t)age * 1000000);
     wf_unix_ms time = wf_node_time(st->node);
     atomic_store(&st->board->time_base, time - (int64_t)(wf_clock_mono_ns() / 1000000));
+    st->board->time_unknown = !wf_node_knows_time(st->node);
     wf_revoked_set_doubt(st->revoked, wf_node_other_time(st->node) - time);
     wf_revoked_set_time(st->revoked, wf_node_knows_time(st->node) ? time : 0);
     wf_node_status(st->node, &st->status);

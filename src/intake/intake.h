@@ -6,11 +6,20 @@
 
 #include "base/arena.h"
 #include "base/buf.h"
+#include "base/limits.h"
 #include "base/clock.h"
 #include "base/result.h"
 #include "watchfire/internal/v1/pager.pb-c.h"
 
 enum { WF_FETCH_LATER = -1 };
+
+// The ends that Prometheus has named and that had passed. Begins as zeros; an alert may push another out.
+struct wf_past_ends {
+    struct wf_past_end {
+        uint32_t alert, rises;
+        wf_unix_ms latest;
+    } all[2 * WF_ALERTS_OPEN_MAX];
+};
 
 struct wf_intake {
     // The request.
@@ -20,7 +29,8 @@ struct wf_intake {
     const char *authorization; // or NULL
     struct wf_bytes body;
     wf_unix_ms now;
-    const char *fresh; // a random key, for an alert that comes without one
+    struct wf_past_ends *past_ends; // kept from one request to the next; may be NULL
+    const char *fresh;              // a random key, for an alert that comes without one
     // Checks the routing key, as early as the protocol allows. An error ends the reading.
     int (*admit)(void *ctx, const char *routing_key, struct wf_err *err);
     // Returns the status of a GET, or 0 if there is no answer. After WF_FETCH_LATER the reading ends with
@@ -32,6 +42,7 @@ struct wf_intake {
     Wf__IntakeItem **items;
     size_t n_items;
     bool repeats;    // the sender says all of it again and again
+    bool skewed;     // it fires for alerts whose end has passed: its clock or ours is wrong
     const char *key; // of the alert that the answer names, or NULL
 };
 

@@ -38,6 +38,37 @@ static const char *fingerprint(struct wf_intake *in, json_t *labels)
     return wf_arena_printf(in->arena, "%016" PRIx64, sum);
 }
 
+// Returns the alert's place, or the one that it may take.
+static struct wf_past_end *place_of(struct wf_past_ends *p, uint64_t sum)
+{
+    enum { WAYS = 8, SETS = sizeof p->all / sizeof *p->all / WAYS };
+    struct wf_past_end *set = &p->all[sum % SETS * WAYS], *oldest = set;
+    for (struct wf_past_end *e = set; e < set + WAYS; e++) {
+        if (e->alert == (uint32_t)(sum >> 32))
+            return e;
+        oldest = e->latest < oldest->latest ? e : oldest;
+    }
+    return oldest;
+}
+
+// The end of a resolved alert stands still, and that of a firing one rises with each repeat. So one that has
+// passed and goes on rising says that a clock is wrong. One rise may be the second Prometheus of a pair.
+static bool still_fires(struct wf_intake *in, const json_t *alert, const char *key, wf_unix_ms ends)
+{
+    const char *starts = wf_intake_member(in, alert, "startsAt");
+    uint64_t sum = fnv(fnv(UINT64_C(14695981039346656037), key), starts);
+    if (!in->past_ends || !*starts)
+        return false;
+    struct wf_past_end *e = place_of(in->past_ends, sum);
+    if (e->alert != (uint32_t)(sum >> 32))
+        *e = (struct wf_past_end){(uint32_t)(sum >> 32), 0, ends};
+    if (ends > e->latest && ends < in->now - AHEAD_MS) { // a script may say "now" each time
+        e->rises += e->rises < 2;
+        e->latest = ends;
+    }
+    return e->rises == 2 && ends == e->latest;
+}
+
 static int alerts_of(struct wf_intake *in, json_t *root, struct wf_err *err)
 {
     if (!json_is_array(root))
@@ -53,7 +84,12 @@ static int alerts_of(struct wf_intake *in, json_t *root, struct wf_err *err)
         if (wf_rfc3339_parse(wf_intake_member(in, alert, "endsAt"), &ends) != WF_OK || ends <= 0)
             ends = in->now + LEASE_MS;
         int64_t seconds = ends <= in->now + AHEAD_MS ? 0 : (ends - in->now + 999) / 1000;
-        wf_intake_alert(in, alert, fingerprint(in, labels), seconds == 0);
+        const char *key = fingerprint(in, labels);
+        if (seconds == 0 && still_fires(in, alert, key, ends)) {
+            seconds = LEASE_MS / 1000;
+            in->skewed = true;
+        }
+        wf_intake_alert(in, alert, key, seconds == 0);
         in->items[i]->lease_seconds =
             (uint32_t)(seconds < WF_LEASE_MAX_S ? seconds : WF_LEASE_MAX_S);
     }

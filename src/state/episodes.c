@@ -2,6 +2,7 @@
 #include "state/episodes.h"
 
 #include <string.h>
+#include <sys/param.h>
 
 #include "state/alerts.h"
 #include "state/reader.h"
@@ -11,8 +12,10 @@
 // All keys share so many rows. A key that is taken for another costs one page more, at worst.
 enum { BUCKETS = 4096 };
 enum { AHEAD_MS = 60000 };
-enum { NO_END = 1 };  // as WF_MARK_UNENDED: a resolve may be lost, but none is known
-#define START "start" // as its part: the latest that the source has named
+enum { NO_END = 1 };    // as WF_MARK_UNENDED: a resolve may be lost, but none is known
+#define FROM   "from"   // as its part: the earliest time at which it may have been over
+#define BEFORE "before" // as part of WF_MARK_RESOLVED: the last resolve but one
+#define START  "start"  // as its part: the latest that the source has named
 
 static const char *bucket_of(struct wf_op *op, const char *key)
 {
@@ -29,25 +32,40 @@ static wf_unix_ms end_of(struct wf_op *op, const Wf__Alert *m)
 
 void wf_episode_resolved(struct wf_op *op, const char *key)
 {
-    if (*key)
-        wf_db_run(&op->s->db,
-                  "INSERT INTO marks VALUES(?, ?, '', ?) ON CONFLICT DO UPDATE SET n = max(n, ?3)",
-                  "isi", (int64_t)WF_MARK_RESOLVED, bucket_of(op, key), wf_when(op));
+    struct wf_db *db = &op->s->db;
+
+    if (!*key)
+        return;
+    const char *bucket = bucket_of(op, key);
+    wf_unix_ms last = wf_mark(db, WF_MARK_RESOLVED, bucket, ""), at = wf_when(op);
+
+    if (last != 0)
+        wf_mark_set(
+            db, WF_MARK_RESOLVED, bucket, BEFORE,
+            MAX(MIN(last, at), at < last ? wf_mark(db, WF_MARK_RESOLVED, bucket, BEFORE) : 0));
+    wf_mark_set(db, WF_MARK_RESOLVED, bucket, "", MAX(last, at));
 }
 
 void wf_episode_opened(struct wf_op *op, const Wf__Alert *m)
 {
     if (!*m->signal->key)
         return;
-    wf_unix_ms at = wf_mark(&op->s->db, WF_MARK_RESOLVED, bucket_of(op, m->signal->key), "");
+    const char *bucket = bucket_of(op, m->signal->key);
+    wf_unix_ms last = wf_mark(&op->s->db, WF_MARK_RESOLVED, bucket, ""), opened = wf_when(op);
+    bool several = wf_mark(&op->s->db, WF_MARK_RESOLVED, bucket, BEFORE) > opened;
 
-    wf_episode_over(op, m, at > wf_when(op) ? at : NO_END);
+    wf_episode_over(op, m, several ? opened : last, last > opened ? last : NO_END);
 }
 
-void wf_episode_over(struct wf_op *op, const Wf__Alert *m, wf_unix_ms at)
+void wf_episode_over(struct wf_op *op, const Wf__Alert *m, wf_unix_ms from, wf_unix_ms until)
 {
-    if (at > end_of(op, m))
-        wf_mark_set(&op->s->db, WF_MARK_UNENDED, m->id, "", at);
+    struct wf_db *db = &op->s->db;
+    wf_unix_ms end = end_of(op, m);
+
+    if (until > NO_END && (end <= NO_END || from < wf_mark(db, WF_MARK_UNENDED, m->id, FROM)))
+        wf_mark_set(db, WF_MARK_UNENDED, m->id, FROM, from);
+    if (until > end)
+        wf_mark_set(db, WF_MARK_UNENDED, m->id, "", until);
     op->s->may_have.unended = true;
 }
 
@@ -65,14 +83,17 @@ void wf_episode_forget(struct wf_op *op, const Wf__Alert *m)
     wf_marks_drop(&op->s->db, WF_MARK_UNENDED, m->id);
 }
 
-// The mark has only the latest time at which the alert may have been over. So it stays until then.
-bool wf_episode_take(struct wf_op *op, const Wf__Alert *m)
+// A firing that only may be new begins now. By its own time all steps would be due at once.
+wf_unix_ms wf_episode_take(struct wf_op *op, const Wf__Alert *m)
 {
     wf_unix_ms end = end_of(op, m);
 
-    if (end > NO_END && end <= wf_when(op))
-        wf_mark_set(&op->s->db, WF_MARK_UNENDED, m->id, "", NO_END);
-    return end > NO_END;
+    if (end <= NO_END || wf_when(op) < wf_mark(&op->s->db, WF_MARK_UNENDED, m->id, FROM))
+        return 0;
+    if (wf_when(op) < end)
+        return op->s->alone ? wf_when(op) : op->time;
+    wf_mark_set(&op->s->db, WF_MARK_UNENDED, m->id, "", NO_END);
+    return wf_when(op);
 }
 
 wf_unix_ms wf_episode_start(const Wf__IntakeItem *item, wf_unix_ms now)

@@ -11,15 +11,15 @@
 void wf_episode_resolved(struct wf_op *op, const char *key);
 // The command is an item's, and has opened the alert.
 void wf_episode_opened(struct wf_op *op, const Wf__Alert *m);
-// The open alert may have been over at that time.
-void wf_episode_over(struct wf_op *op, const Wf__Alert *m, wf_unix_ms at);
+// The open alert may have been over at some time between these.
+void wf_episode_over(struct wf_op *op, const Wf__Alert *m, wf_unix_ms from, wf_unix_ms until);
 // The cluster's time was set back.
 void wf_episodes_set_back(struct wf_op *op);
 // The alert is resolved.
 void wf_episode_forget(struct wf_op *op, const Wf__Alert *m);
 
-// The command repeats the alert. True if the alert may have been over before.
-bool wf_episode_take(struct wf_op *op, const Wf__Alert *m);
+// The command repeats the alert. Returns when its first step is due if it may have been over before; else 0.
+wf_unix_ms wf_episode_take(struct wf_op *op, const Wf__Alert *m);
 // Returns since when the source says that its alert fires; 0: it does not, or its clock is far ahead.
 wf_unix_ms wf_episode_start(const Wf__IntakeItem *item, wf_unix_ms now);
 // Notes that start for the open alert. True if it is later than any before, and a resolve may be lost.

@@ -476,7 +476,7 @@ Wf__Alert *wf_alert_signal_to(struct wf_op *op, const Wf__Actor *by, const Wf__S
                               const Wf__Signal *given, int64_t number)
 {
     Wf__Signal *s = wf_signal_fit(op->arena, given);
-    wf_unix_ms rises;
+    wf_unix_ms rises, anew;
     Wf__Urgency urgency =
         wf_service_urgency(&op->s->db, op->arena, service, s, wf_when(op), &rises);
     struct wf_alert a;
@@ -507,8 +507,8 @@ Wf__Alert *wf_alert_signal_to(struct wf_op *op, const Wf__Actor *by, const Wf__S
         note(op, &a, WF__PAGER_ACTION__SUPPRESSED, 0, wf_service_why_low(op->arena, rises));
     if (!known && op->spooled)
         wf_episode_opened(op, a.m);
-    else if (known && wf_episode_take(op, a.m))
-        fire_anew(op, &a, wf_when(op));
+    else if (known && (anew = wf_episode_take(op, a.m)))
+        fire_anew(op, &a, anew);
     wf_alert_go_on(op, &a);
     return a.m;
 }

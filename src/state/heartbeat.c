@@ -108,7 +108,7 @@ void wf_heartbeat_ping(struct wf_op *op, const Wf__Actor *by, const Wf__Heartbea
     }
     trigger(op, by, h, "reports a failure", s->details);
     if (op->spooled && well > wf_when(op) && wf_alert_load(op, wf_heartbeat_alert(op, h->name), &a))
-        wf_episode_over(op, a.m, well);
+        wf_episode_over(op, a.m, wf_timestamp_ms(a.m->triggered_at), well);
 }
 
 int64_t wf_heartbeat_alert(struct wf_op *op, const char *name)

@@ -127,7 +127,9 @@ bool wf_spooled_before(const struct wf_op *op, const Wf__Alert *m)
     bool anew = m->step == 0 && wf_timestamp_ms(m->escalates_at) > later;
     for (size_t i = 0; m->step == 1 && i < m->n_people; i++)
         anew |= wf_timestamp_ms(m->people[i]->paged_at) > later;
-    return wf_timestamp_ms(m->triggered_at) > later ||
+    // triggered_at stays as it is when the cluster's time is set back.
+    return (wf_timestamp_ms(m->triggered_at) > later &&
+            wf_timestamp_ms(m->triggered_at) <= op->time) ||
            (anew && m->round == 0 && !m->acknowledged_at);
 }
 
@@ -385,7 +387,7 @@ static void watch_for_firing(struct wf_op *op, const Wf__Command *c)
     if (wf_timestamp_ms(a.m->repeated_at) > wf_when(op))
         wf_alert_fire_anew(op, &a, wf_timestamp_ms(a.m->repeated_at));
     else
-        wf_episode_over(op, a.m, wf_when(op));
+        wf_episode_over(op, a.m, wf_when(op), wf_when(op));
 }
 
 // The sender has heard that the command was taken, and does not try again. A thief's words reach no

@@ -51,6 +51,18 @@ static void a_repeat_after_the_heal_pages_nobody(void **state)
     assert_int_equal(alert(1)->state, WF__ALERT_STATE__ACKNOWLEDGED);
 }
 
+static void nor_does_one_before_the_resolve(void **state)
+{
+    (void)state;
+    cut_fra_off();
+    fire_at(FRA, "a");
+    sam_acknowledges_at_fra();
+    fire_at(FRA, "a");
+    run(60);
+    intake("RESOLVE", "a");
+    fra_comes_back(100);
+}
+
 static void pages_once_after_the_heal(void)
 {
     fra_comes_back(100);
@@ -207,6 +219,7 @@ int main(void)
 {
     const struct CMUnitTest tests[] = {
         CASE(a_repeat_after_the_heal_pages_nobody),
+        CASE(nor_does_one_before_the_resolve),
         CASE(but_a_firing_after_a_resolve_that_found_no_alert_does),
         CASE(also_if_the_resolve_came_before_the_acknowledgement),
         CASE(or_the_firing_is_in_the_spool),

@@ -32,6 +32,8 @@ static const Wf__IntakeItem *post(const char *text)
                            .now = 60000,
                            .authorization = "Bearer K",
                            .admit = admit};
+    static struct wf_past_ends past_ends;
+    in.past_ends = &past_ends;
     return wf_prometheus_alerts.read(&in, &err) == WF_OK ? in.items[0] : NULL;
 }
 
@@ -44,6 +46,21 @@ static void an_end_becomes_a_lease(void **state)
     assert_int_equal(ENDS("soon")->lease_seconds, 300);
     assert_int_equal(ENDS("9999-01-01T00:00:00Z")->lease_seconds, WF_LEASE_MAX_S);
     assert_int_equal(ENDS("1970-01-01T00:01:00.5Z")->action, WF__INTAKE_ACTION__RESOLVE);
+}
+
+static void an_end_that_has_passed_and_keeps_rising_fires(void **state)
+{
+    (void)state;
+#define SAYS(second)                                                                               \
+    post("[{'labels':{'a':'b'},'startsAt':'1970-01-01T00:00:01Z','endsAt':'1970-01-01T00:"         \
+         "00:" second "Z'}]")                                                                      \
+        ->action
+    for (int i = 0; i < 4; i++)
+        assert_int_equal(SAYS("10"), WF__INTAKE_ACTION__RESOLVE);
+    assert_int_equal(SAYS("20"), WF__INTAKE_ACTION__RESOLVE);
+    assert_int_equal(SAYS("30"), WF__INTAKE_ACTION__TRIGGER);
+    assert_int_equal(SAYS("30"), WF__INTAKE_ACTION__TRIGGER);
+    assert_int_equal(SAYS("25"), WF__INTAKE_ACTION__RESOLVE);
 }
 
 static void labels_are_the_key_in_any_order(void **state)
@@ -77,6 +94,7 @@ int main(void)
 {
     const struct CMUnitTest tests[] = {
         cmocka_unit_test(an_end_becomes_a_lease),
+        cmocka_unit_test(an_end_that_has_passed_and_keeps_rising_fires),
         cmocka_unit_test(labels_are_the_key_in_any_order),
         cmocka_unit_test(a_matcher_keeps_its_meaning),
     };
