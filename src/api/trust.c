@@ -119,6 +119,7 @@ const Wf__SpoolCommand *wf_trust_hear(struct wf_board *board, struct wf_state_re
     news->oustings = all->oustings;
     for (size_t i = 0; i < all->n_oustings; i++) {
         all->oustings[i]->teller = wf_giver_bits(teller);
+        all->oustings[i]->teller_issued_ms = teller.issued;
         if (all->oustings[i]->index > own.applied)
             news->oustings[news->n_oustings++] = all->oustings[i];
     }

@@ -177,6 +177,8 @@ void wf_write_caller(const struct wf_api *api, const struct wf_principal *who,
     wf__caller__init(out);
     if (*who->token_id) {
         out->token = wf_id_number("tok-", who->token_id);
+        out->payer = who->name;
+        out->lesser = who->lesser ? (Wf__Role)who->role : WF__ROLE__UNSPECIFIED;
     } else {
         out->name = who->name;
         out->kind = (Wf__ActorKind)who->kind;

@@ -61,9 +61,9 @@ static enum wf_gasp_answer answer_of(const struct wf_handover_peer *p)
 }
 
 // Over Raft's links a thief can tell this node that the honest members are revoked. It must still hear who he is.
-static bool is_only_heard(const struct wf_handover_peer *p)
+static enum wf_revoked_by revoked_by(const struct wf_handover_peer *p)
 {
-    return wf_revoked_is_told(wf_tls_revoked(p->all->tls), &p->who);
+    return wf_revoked_by(wf_tls_revoked(p->all->tls), &p->who);
 }
 
 static void on_answer(void *peer, const struct wf_err *err, bool processed)
@@ -85,7 +85,8 @@ static void on_answer(void *peer, const struct wf_err *err, bool processed)
              "itself. See \"A spool that is refused\" in docs/no-quorum.md",
              "why", p->doubt);
     wf_gasp_answered(p->all->gasp, &p->way,
-                     p->only_heard || is_only_heard(p) ? WF_GASP_FAILED : answer_of(p));
+                     p->only_heard || revoked_by(p) != WF_REVOKED_NOT ? WF_GASP_FAILED
+                                                                      : answer_of(p));
     p->asking = false;
 }
 
@@ -139,7 +140,7 @@ static void offer(struct wf_handover_peer *p)
     WF_SCOPED_BUF(body, WF_COMMAND_MAX);
     if (!c)
         return;
-    if ((p->only_heard = is_only_heard(p)))
+    if ((p->only_heard = revoked_by(p) != WF_REVOKED_NOT))
         c->n_items = 0;
     p->asking = true;
     p->status = 0;
@@ -160,8 +161,7 @@ static void go_on(struct wf_handover *h, struct wf_handover_peer *p)
 {
     static const struct wf_http_client_events events = {on_open, on_closed};
     uint64_t waited = uv_now(h->loop) - p->since;
-    uint64_t revoked = wf_revoked_version(wf_tls_revoked(h->tls));
-    if (p->client && (!p->listed || p->revoked != revoked ||
+    if (p->client && (!p->listed || (p->open && revoked_by(p) == WF_REVOKED_HERE) ||
                       ((p->asking || !p->open) && waited > WF_SPOOL_OFFER_MS))) {
         hang_up(p);
     } else if (p->open) {
@@ -170,7 +170,6 @@ static void go_on(struct wf_handover *h, struct wf_handover_peer *p)
         *p->address = 0;
     } else if (!p->client && waited >= h->again_ms) {
         p->since = uv_now(h->loop);
-        p->revoked = revoked;
         p->client = wf_http_client_dial(h->loop, h->tls, p->address, &events, p);
         h->clients += p->client != NULL;
     }

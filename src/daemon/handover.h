@@ -26,7 +26,6 @@ struct wf_handover_peer {
     int status;
     const char *doubt; // why the answer is not believed; NULL: it is
     uint64_t since;    // the loop's time of the last dial or request
-    uint64_t revoked;  // the version of that list when it was dialled
 };
 
 // The owner embeds it as zeros, and sets the first six.

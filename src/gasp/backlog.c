@@ -173,6 +173,7 @@ static void describe(struct wf_arena *a, const Wf__SpoolItem *item, struct wf_ba
     *out = (struct wf_backlog_item){.id = item->id,
                                     .at = item->at_ms,
                                     .giver = item->giver,
+                                    .direct = item->givers == item->giver,
                                     .words = number_of(item->command.data, item->command.len, ""),
                                     .own = wf_spooled_is_own(item),
                                     .len = wf__spool_item__get_packed_size(item)};
@@ -235,14 +236,15 @@ static bool is_repeat(const struct wf_backlog *b, const struct wf_backlog_item *
            new->began <= began;
 }
 
-// A lie can name an honest giver. So a thief's junk must not take that one's room.
+// A lie can name an honest giver. So a thief's junk must not take the room of what that one has made.
 static bool has_room_for_ousted(const struct wf_backlog *b, const struct wf_backlog_item *new)
 {
     size_t all = bytes_of(new), of_giver = all;
     for (const struct wf_backlog_item *i = TAILQ_FIRST(&b->items); i && i != new;
          i = TAILQ_NEXT(i, others)) {
         all += i->ousted ? bytes_of(i) : 0;
-        of_giver += i->ousted && i->giver == new->giver ? bytes_of(i) : 0;
+        of_giver +=
+            i->ousted && i->giver == new->giver && i->direct == new->direct ? bytes_of(i) : 0;
     }
     return of_giver <= WF_SPOOL_OUSTED_BYTES && all <= WF_SPOOL_BYTES / 2;
 }
@@ -379,7 +381,7 @@ void wf_backlog_merged(struct wf_backlog *b, uint64_t place, wf_unix_ms now,
 {
     for (struct wf_backlog_item *i; (i = b->unmerged) && i->place <= place;) {
         i->merged_at = now;
-        i->lent = holder && !i->doubtful && !i->ousted && (i->own || kind_of(i) != PAGE);
+        i->lent = holder && !i->doubtful && (i->own || kind_of(i) != PAGE);
         i->holder = holder ? *holder : i->holder;
         b->lent += i->lent;
         b->unmerged = TAILQ_NEXT(i, others);

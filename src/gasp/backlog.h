@@ -35,6 +35,7 @@ struct wf_backlog_item {
     bool doubtful;
     bool own, lent;
     uint64_t giver;          // the last one
+    bool direct;             // that one has made it
     struct wf_holder holder; // if it is lent; zeros after a restart
     bool
         ousted; // one of its givers was: it has no say in others' items, and each giver a room for such

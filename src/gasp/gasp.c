@@ -151,6 +151,7 @@ static int keep(struct wf_gasp *g, const Wf__SpoolItem *item)
 {
     bool ousted = is_ousted(g, item);
     int rc = wf_backlog_check(&g->backlog, &g->arena, item, ousted);
+    g->disputed |= rc == WF_RESOURCE_EXHAUSTED && ousted && g->alone.told.n > 0;
     if (rc != WF_OK)
         return rc;
     const struct wf_backlog_item *i = wf_backlog_add(&g->backlog, &g->arena, item, ousted);
@@ -260,7 +261,7 @@ void wf_gasp_hear(struct wf_gasp *g, const Wf__SpoolCommand *c)
 {
     struct wf_told_oustings *told = &g->alone.told;
     size_t before = told->n;
-    for (size_t i = 0; i < c->n_oustings && !g->well; i++) {
+    for (size_t i = 0; i < c->n_oustings; i++) {
         uint32_t distinct = told->distinct;
         if (c->oustings[i]->index > g->pulse.applied && wf_told_add(told, c->oustings[i]) &&
             told->distinct > distinct)
@@ -286,12 +287,12 @@ const char *wf_gasp_doubt(const struct wf_gasp *g, struct wf_giver member)
     return wf_told_all_by(&g->alone.told, bits) ? NULL : "it has missed a removal or a revocation";
 }
 
-// Real oustings take the place of told ones. What a working cluster does not bring was a lie.
+// Real oustings take the place of told ones, and end a thief's lies. A leader alone ends nothing: it may be he.
 static void follow_oustings(struct wf_gasp *g, uint64_t ousted_before)
 {
-    bool caught_up = g->well && g->unwell_at != 0 && ago(g, g->unwell_at, SEARCH);
-    if (wf_told_forget(&g->alone.told, caught_up ? UINT64_MAX : g->pulse.applied) || g->told_anew ||
-        g->pulse.ousted != ousted_before)
+    bool changed = g->told_anew || g->pulse.ousted != ousted_before;
+    if (wf_told_forget(&g->alone.told, g->pulse.applied, changed ? g->o.sender.reader : NULL) ||
+        changed)
         review(g);
 }
 
@@ -655,8 +656,9 @@ static void let_go(struct wf_gasp *g)
 // thief's items.
 static bool is_unfit(const struct wf_gasp *g)
 {
-    return g->copy &&
-           (g->well ? !g->bare && ago(g, g->unwell_at, SEARCH) : g->bare || g->misjudged);
+    if (g->copy && g->misjudged && (!g->well || g->alone.told.n > 0))
+        return true;
+    return g->copy && (g->bare ? !g->well : ago(g, g->unwell_at, SEARCH));
 }
 
 static void tidy(struct wf_gasp *g)

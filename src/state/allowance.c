@@ -34,13 +34,13 @@ static const char *part_of(int role, bool time, char out[16])
     return out;
 }
 
-struct wf_user_row wf_allowance_of_lesser(struct wf_db *db, const struct wf_principal *who)
+struct wf_user_row wf_allowance_of_lesser(struct wf_db *db, const char *owner, int role)
 {
-    struct wf_user_row u = {.role = who->role};
+    struct wf_user_row u = {.role = role};
     char part[16];
 
-    u.written = wf_mark(db, WF_MARK_WRITTEN, who->name, part_of(u.role, false, part));
-    u.written_at = wf_mark(db, WF_MARK_WRITTEN, who->name, part_of(u.role, true, part));
+    u.written = wf_mark(db, WF_MARK_WRITTEN, owner, part_of(u.role, false, part));
+    u.written_at = wf_mark(db, WF_MARK_WRITTEN, owner, part_of(u.role, true, part));
     return u;
 }
 
@@ -82,10 +82,9 @@ bool wf_need_allowance(struct wf_op *op)
            wf_refuse_err(op, &why);
 }
 
-static void store(struct wf_op *op, const struct wf_user_row *u, bool lesser)
+static void store(struct wf_op *op, const char *name, const struct wf_user_row *u, bool lesser)
 {
     struct wf_db *db = &op->s->db;
-    const char *name = op->actor->name;
     char part[16];
 
     if (!lesser) {
@@ -97,31 +96,35 @@ static void store(struct wf_op *op, const struct wf_user_row *u, bool lesser)
     wf_mark_set(db, WF_MARK_WRITTEN, name, part_of(u->role, true, part), u->written_at);
 }
 
-static bool is_free(const struct wf_op *op)
+// lesser: the role of such a token, or 0.
+static void charge(struct wf_op *op, const char *name, int lesser, size_t bytes)
 {
-    return op->actor->role == WF__ROLE__ADMIN || op->actor->kind == WF__ACTOR_KIND__NODE;
-}
-
-static void spend(struct wf_op *op, size_t len, size_t random)
-{
-    size_t bytes = op->actor->role == WF__ROLE__VIEWER ? len : (len + random % STEP) / STEP * STEP;
     struct wf_user_row u;
 
-    if (bytes == 0 || is_free(op) || !wf_user_find(&op->s->db, op->actor->name, &u) ||
-        u.kind != (int)op->actor->kind)
+    if (!wf_user_find(&op->s->db, name, &u) || (lesser ? lesser : u.role) == WF__ROLE__ADMIN)
         return;
-    bool lesser = op->who && op->who->lesser && strcmp(op->who->name, u.name) == 0;
     if (lesser)
-        u = wf_allowance_of_lesser(&op->s->db, op->who);
+        u = wf_allowance_of_lesser(&op->s->db, name, lesser);
     wf_unix_ms since = op->time - u.written_at;
     // At most twice the allowance is used up, and three days refill that.
     since = since < 0 ? 0 : since < 3 * day ? since : 3 * day;
     int64_t left = u.written - since * of_a_day(u.role) / day;
     u.written = (left > 0 ? left : 0) + (int64_t)bytes;
     u.written_at = op->time;
-    store(op, &u, lesser);
+    store(op, name, &u, lesser);
     if (wf_allowance_back(&u) != 0)
         op->s->access++; // forces a new lookup of callers
+}
+
+static void spend(struct wf_op *op, size_t len, size_t random)
+{
+    const Wf__Actor *by = op->actor;
+    size_t bytes = by->role == WF__ROLE__VIEWER ? len : (len + random % STEP) / STEP * STEP;
+    bool lesser = op->who && op->who->lesser && by == &op->self;
+
+    if (bytes > 0 && by->role != WF__ROLE__ADMIN && by->role != WF__ROLE__UNSPECIFIED &&
+        by->kind != WF__ACTOR_KIND__NODE)
+        charge(op, by->name, lesser ? op->who->role : 0, bytes);
 }
 
 void wf_allowance_spend(struct wf_op *op, size_t len)
@@ -136,10 +139,13 @@ void wf_allowance_spend(struct wf_op *op, size_t len)
 // command from others of its entry.
 void wf_allowance_spend_rest(struct wf_op *op, size_t len)
 {
+    const Wf__Caller *c = op->cmd->caller;
     uint32_t h;
 
     memcpy(&h, op->s->meta.digest, sizeof h);
-    if (len > op->spent)
+    if (!op->who && c && c->token != 0)
+        charge(op, c->payer, (int)c->lesser, len);
+    else if (len > op->spent)
         spend(op, len - op->spent, (h ^ (uint32_t)op->s->results.len) * 2654435761u >> 8);
 }
 

@@ -8,7 +8,7 @@
 // - A user's certificates and full tokens share one allowance. Tokens with fewer rights share one for each
 //   role, so that a dashboard's token cannot lock its owner out.
 // - The log and its backups have each command, whatever comes of it. So it counts for its length and what is
-//   remembered of it, if that is more than its events.
+//   remembered of it, if that is more than its events. So it does if its token has ended on the way.
 // - Admins have no limit. Tokens can still be revoked, things deleted and alerts answered, for one MiB
 //   more. An admin who sets a user's role again restores the user's whole allowance.
 // - Not every event is counted, because that would cost each write another row: see allowance.c.
@@ -21,7 +21,7 @@
 // Returns the time at which the user may write again; 0: now.
 wf_unix_ms wf_allowance_back(const struct wf_user_row *u);
 // Returns the role and what is written of a token with fewer rights than its owner.
-struct wf_user_row wf_allowance_of_lesser(struct wf_db *db, const struct wf_principal *who);
+struct wf_user_row wf_allowance_of_lesser(struct wf_db *db, const char *owner, int role);
 
 // Checks that somebody may write a command of that case (of Command.request) now. DAY_WRITTEN if not.
 // Fronts ask, too, so that what is refused for this reason is not even in the log.

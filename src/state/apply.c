@@ -351,8 +351,7 @@ static int carry_out(struct wf_op *op, struct wf_bytes command, struct wf_err *e
     size_t kept = 0;
     int rc = answer(op, &kept, err);
 
-    if (op->who)
-        wf_allowance_spend_rest(op, command.len + kept);
+    wf_allowance_spend_rest(op, command.len + kept);
     return rc;
 }
 

@@ -89,7 +89,7 @@ static int fill_token(struct wf_db *db, const Wf__Token *t, struct wf_principal 
         copy_text(out->scopes[out->n_scopes++], sizeof out->scopes[0], t->scopes[i]);
     out->lesser = out->lesser || out->n_scopes > 0;
     if (out->lesser) {
-        struct wf_user_row own = wf_allowance_of_lesser(db, out);
+        struct wf_user_row own = wf_allowance_of_lesser(db, out->name, out->role);
         out->held_until = wf_allowance_back(&own);
         snprintf(out->share, sizeof out->share, "a lesser token of %.45s", out->name);
     }

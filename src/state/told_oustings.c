@@ -29,13 +29,22 @@ bool wf_told_add(struct wf_told_oustings *t, const Wf__Ousting *o)
     return true;
 }
 
-bool wf_told_forget(struct wf_told_oustings *t, uint64_t index)
+static bool is_by_ousted(struct wf_state_reader *r, const Wf__Ousting *o)
+{
+    Wf__SpoolItem word = WF__SPOOL_ITEM__INIT;
+
+    word.givers = o->teller;
+    word.issued_ms = o->teller_issued_ms;
+    return wf_state_ousts_giver(r, &word);
+}
+
+bool wf_told_forget(struct wf_told_oustings *t, uint64_t index, struct wf_state_reader *r)
 {
     size_t before = t->n;
 
     t->n = 0;
     for (size_t i = 0; i < before; i++)
-        if (t->all[i].index > index)
+        if (t->all[i].index > index && !(r && is_by_ousted(r, &t->all[i])))
             t->all[t->n++] = t->all[i];
     t->distinct = t->n > 0 ? t->distinct : 0;
     return t->n < before;

@@ -201,13 +201,14 @@ bool wf_revoked_has(struct wf_revoked *r, const X509 *cert, const struct wf_iden
     return has;
 }
 
-bool wf_revoked_is_told(struct wf_revoked *r, const struct wf_identity *id)
+enum wf_revoked_by wf_revoked_by(struct wf_revoked *r, const struct wf_identity *id)
 {
     pthread_rwlock_rdlock(&r->lock);
-    bool is =
-        !names(r, id, id->serial, id->begins, false) && names(r, id, id->serial, id->begins, true);
+    enum wf_revoked_by by = names(r, id, id->serial, id->begins, false)  ? WF_REVOKED_HERE
+                            : names(r, id, id->serial, id->begins, true) ? WF_REVOKED_TOLD
+                                                                         : WF_REVOKED_NOT;
     pthread_rwlock_unlock(&r->lock);
-    return is;
+    return by;
 }
 
 void wf_revoked_set_time(struct wf_revoked *r, wf_unix_ms now)

@@ -45,8 +45,9 @@ int wf_revoked_unpack(const uint8_t *data, size_t len, struct wf_revoked_entry *
 // connections must then be checked again.
 uint64_t wf_revoked_version(const struct wf_revoked *r);
 bool wf_revoked_has(struct wf_revoked *r, const X509 *cert, const struct wf_identity *id);
-// True if only told entries name the certificate that id was read from.
-bool wf_revoked_is_told(struct wf_revoked *r, const struct wf_identity *id);
+// Says on whose word the certificate that id was read from is revoked.
+enum wf_revoked_by { WF_REVOKED_NOT, WF_REVOKED_TOLD, WF_REVOKED_HERE };
+enum wf_revoked_by wf_revoked_by(struct wf_revoked *r, const struct wf_identity *id);
 
 // Refuses these nodes, whatever the log says, until the next call. Each is a node's name, for all
 // of its certificates, or the serial number of one certificate, in hexadecimal. They come from this

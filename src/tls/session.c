@@ -315,7 +315,7 @@ static bool is_revoked(const struct wf_session *s, const X509 *leaf, const struc
 {
     struct wf_revoked *list = wf_tls_revoked(s->tls);
     return list && wf_revoked_has(list, leaf, id) &&
-           !(wf_tls_doubts_told(s->tls) && wf_revoked_is_told(list, id));
+           !(wf_tls_doubts_told(s->tls) && wf_revoked_by(list, id) == WF_REVOKED_TOLD);
 }
 
 static bool must_be_node(const struct wf_session *s)

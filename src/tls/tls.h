@@ -43,7 +43,7 @@ struct wf_tls *wf_tls_public(const struct wf_tls *t);
 void wf_tls_choose(const struct wf_tls *t, SSL *ssl);
 
 // Returns new credentials, only for dialling, that accept a peer whom only other nodes call revoked. Their
-// user must look for that: wf_revoked_is_told().
+// user must look for that: wf_revoked_by().
 struct wf_tls *wf_tls_doubting_told(const struct wf_tls *t);
 bool wf_tls_doubts_told(const struct wf_tls *t);
 

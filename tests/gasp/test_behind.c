@@ -216,15 +216,16 @@ static void nor_is_it_at_the_merge(void **state)
     got("3 sam NTFY ALT-1");
 }
 
-static void a_lie_ends_with_the_heal(void **state)
+static void a_lie_ends_with_its_tellers_ousting(void **state)
 {
     const struct wf_giver iad = {"iad", "1", 0};
     (void)state;
     tell(SYD, FRA, IAD);
-    run(5);
+    heal(); // the leader may be the thief
+    run(30);
     assert_non_null(wf_gasp_doubt(nodes[FRA].g, iad));
-    heal();
-    run(20);
+    ok("ada", "revoke_certificate", "'serial':'5D'");
+    run(32);
     assert_null(wf_gasp_doubt(nodes[FRA].g, iad));
     assert_int_equal(nodes[FRA].records, 0);
 }
@@ -294,7 +295,7 @@ int main(void)
         TEST(so_does_an_acknowledgement),
         TEST(a_node_with_a_new_certificate_is_not_taken_for_the_thief),
         TEST(nor_is_it_at_the_merge),
-        TEST(a_lie_ends_with_the_heal),
+        TEST(a_lie_ends_with_its_tellers_ousting),
         TEST(the_thiefs_twin_makes_no_alert_a_duplicate),
         TEST(his_junk_leaves_room_for_answers),
     };

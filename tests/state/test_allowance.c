@@ -140,6 +140,26 @@ static void so_does_a_long_command_with_a_short_event(void **state)
     world_close(&w);
 }
 
+// A front lets them in until the revocation is applied.
+static void and_what_comes_behind_its_tokens_revocation(void **state)
+{
+    static char id[60001];
+    Wf__RevokeTokenRequest r = WF__REVOKE_TOKEN_REQUEST__INIT;
+    struct world w;
+
+    (void)state;
+    world_open(&w);
+    assert_int_equal(make_token(&w, "vic"), WF_OK);
+    assert_int_equal(revoke_newest(&w, "vic"), WF_OK);
+    r.id = memset(id, 'x', sizeof id - 1);
+    for (int i = 0; i < 20; i++) {
+        w.token = w.s->meta.tokens;
+        assert_int_equal(world_do(&w, "vic", &r.base), WF_UNAUTHENTICATED);
+    }
+    assert_int_equal(make_token(&w, "vic"), WF_RESOURCE_EXHAUSTED);
+    world_close(&w);
+}
+
 static void a_token_with_fewer_rights_does_not_lock_its_owner_out(void **state)
 {
     static char id[60001];
@@ -222,6 +242,7 @@ int main(void)
         cmocka_unit_test(refused_commands_and_dry_runs_count),
         cmocka_unit_test(so_does_what_succeeds_without_an_event),
         cmocka_unit_test(so_does_a_long_command_with_a_short_event),
+        cmocka_unit_test(and_what_comes_behind_its_tokens_revocation),
         cmocka_unit_test(a_token_with_fewer_rights_does_not_lock_its_owner_out),
         cmocka_unit_test(who_has_written_too_much_goes_on_soon),
         cmocka_unit_test(an_admin_ends_it_and_is_not_held_back),

@@ -169,6 +169,7 @@ static uint8_t *pack(struct world *w, const char *who, int kind, ProtobufCMessag
     uint8_t print[WF_HASH_SIZE], *bytes;
 
     caller.token = w->token;
+    caller.payer = w->token != 0 && who ? who : "";
     if (w->token == 0) {
         caller.name = who;
         caller.kind = (Wf__ActorKind)kind;
