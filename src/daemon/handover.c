@@ -140,7 +140,9 @@ static void offer(struct wf_handover_peer *p)
     WF_SCOPED_BUF(body, WF_COMMAND_MAX);
     if (!c)
         return;
-    if ((p->only_heard = revoked_by(p) != WF_REVOKED_NOT))
+    p->only_heard =
+        revoked_by(p) != WF_REVOKED_NOT || wf_gasp_shuns(p->all->gasp, wf_giver_of(&p->who));
+    if (p->only_heard)
         c->n_items = 0;
     p->asking = true;
     p->status = 0;

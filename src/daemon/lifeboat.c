@@ -168,7 +168,8 @@ static void beat(void *ctx, uint64_t n)
     struct wf_gasp_moment m = {.quorum = view.ready && wf_board_age_ms(board) < WF_WATCH_AGE_MS,
                                .parked = b->o.parking->parked ? b->o.parking->why : NULL,
                                .poisoned = b->o.parking->poisoned};
-    if (m.quorum)
+    // Without a majority's clocks that time may stand at the last entry, and nothing would fall due.
+    if (m.quorum && (!board->time_unknown || board->time_base > b->time_base))
         b->time_base = board->time_base;
     m.now = time_of(b);
     wf_gasp_beat(b->gasp, &m);

@@ -287,6 +287,11 @@ const char *wf_gasp_doubt(const struct wf_gasp *g, struct wf_giver member)
     return wf_told_all_by(&g->alone.told, bits) ? NULL : "it has missed a removal or a revocation";
 }
 
+bool wf_gasp_shuns(const struct wf_gasp *g, struct wf_giver member)
+{
+    return wf_told_names_undisputed(&g->alone.told, wf_giver_bits(member), member.issued);
+}
+
 // Real oustings take the place of told ones, and end a thief's lies. A leader alone ends nothing: it may be he.
 static void follow_oustings(struct wf_gasp *g, uint64_t ousted_before)
 {

@@ -80,6 +80,8 @@ void wf_gasp_answered(struct wf_gasp *g, struct wf_gasp_way *way, enum wf_gasp_a
 void wf_gasp_hear(struct wf_gasp *g, const Wf__SpoolCommand *c);
 // Returns why that member's answer must not count as WF_GASP_WELL, in words for the log; NULL: it may.
 const char *wf_gasp_doubt(const struct wf_gasp *g, struct wf_giver member);
+// True if that member is to get no items. If it and its accuser accuse each other, both get them.
+bool wf_gasp_shuns(const struct wf_gasp *g, struct wf_giver member);
 
 // True if there may be something to offer.
 bool wf_gasp_troubled(const struct wf_gasp *g);

@@ -58,6 +58,15 @@ bool wf_told_names(const struct wf_told_oustings *t, uint64_t givers, wf_unix_ms
     return false;
 }
 
+bool wf_told_names_undisputed(const struct wf_told_oustings *t, uint64_t givers, wf_unix_ms issued)
+{
+    for (const Wf__Ousting *o = t->all; o < t->all + t->n; o++)
+        if (wf_ousting_names(o, givers, issued) &&
+            !wf_told_names(t, o->teller, o->teller_issued_ms))
+            return true;
+    return false;
+}
+
 bool wf_told_all_by(const struct wf_told_oustings *t, uint64_t teller)
 {
     for (size_t i = 0; i < t->n; i++)

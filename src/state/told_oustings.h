@@ -21,6 +21,8 @@ bool wf_told_forget(struct wf_told_oustings *t, uint64_t index, struct wf_state_
 
 // True if one may be that of one of the givers, whose oldest certificate was issued then.
 bool wf_told_names(const struct wf_told_oustings *t, uint64_t givers, wf_unix_ms issued);
+// The same by one whose teller no other names.
+bool wf_told_names_undisputed(const struct wf_told_oustings *t, uint64_t givers, wf_unix_ms issued);
 // True if that node has told all that any has told.
 bool wf_told_all_by(const struct wf_told_oustings *t, uint64_t teller);
 // True if the item's maker has given it itself, and knew all of them when it made it.

@@ -173,6 +173,16 @@ static void all_is_well_counts_from_who_knows_as_much(void **state)
     assert_non_null(wf_gasp_doubt(nodes[FRA].g, gru));
 }
 
+static void the_thief_gets_no_items_unless_it_is_word_against_word(void **state)
+{
+    const struct wf_giver iad = {"iad", "1", 0}, syd = {"syd", "5d", 0};
+    (void)state;
+    tell(IAD, FRA, SYD);
+    assert_true(wf_gasp_shuns(nodes[FRA].g, syd));
+    tell(SYD, FRA, IAD);
+    assert_false(wf_gasp_shuns(nodes[FRA].g, iad));
+}
+
 static void so_does_an_acknowledgement(void **state)
 {
     (void)state;
@@ -292,6 +302,7 @@ int main(void)
         TEST(its_page_for_a_decoy_covers_nothing),
         TEST(the_owners_hear_of_an_alert_that_a_lie_keeps_back),
         TEST(all_is_well_counts_from_who_knows_as_much),
+        TEST(the_thief_gets_no_items_unless_it_is_word_against_word),
         TEST(so_does_an_acknowledgement),
         TEST(a_node_with_a_new_certificate_is_not_taken_for_the_thief),
         TEST(nor_is_it_at_the_merge),

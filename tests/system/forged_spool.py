@@ -7,6 +7,7 @@ import hashlib
 import os
 import shutil
 import signal
+import threading
 import time
 
 from lib import Cli, Cluster, check, flag, pb, planted, step, wait_for
@@ -94,6 +95,9 @@ def intake(number, action, key):
 
 with Cluster(5) as c:
     pager = prepared(c)
+    pager.person("eve")
+    pager.service(1, ("eve", 3600))
+    c.settle()
     knows = c.leader()
     away, sold, *rest = c.others(knows)
     status, ids = members_of(knows)
@@ -123,6 +127,17 @@ with Cluster(5) as c:
     c.start_node(away)
     pager.fire(0, "db", pager.connect(away, 20))
     check("db is down" in wait_for("a page", lambda: pager.pages("ada"), 60)[0]["title"], "the page has the thief's text")
+
+    step("and while the thief leads it with heartbeats")
+    term = c.status(away).term + 100
+    with contextlib.closing(posing_as(c, sold, ids).link(away, status, ids)) as link:
+        def lead_until(what, done):
+            wait_for(what, lambda: link.send(raft.status(), raft.append(term)) or done(), 90)
+        lead_until("it to follow", lambda: c.status(away, 10).leader)
+        firing = threading.Thread(target=pager.fire, args=(1, "db", pager.connect(away, 60)))
+        firing.start()
+        lead_until("a page", lambda: pager.pages("eve"))
+        firing.join()
 
 
 def all_is_well(found):
