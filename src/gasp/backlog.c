@@ -220,6 +220,8 @@ static bool is_repeat(const struct wf_backlog *b, const struct wf_backlog_item *
     const struct wf_backlog_item *said = NULL;
     uint64_t answered = 0; // the place of the last answer
     wf_unix_ms began = 0;
+    if (!new->repeats)
+        return false;
     for (const struct wf_backlog_item *i = TAILQ_FIRST(&b->items); i; i = TAILQ_NEXT(i, others)) {
         if (i->subject == new->subject && (i->own || i->action != new->action))
             said = i; // another node's word can end the repeats, but not begin them
@@ -279,7 +281,7 @@ int wf_backlog_check(const struct wf_backlog *b, struct wf_arena *a, const Wf__S
         return WF_INVALID_ARGUMENT;
     describe(a, item, &new);
     new.ousted = ousted;
-    if (new.own ? new.repeats &&is_repeat(b, &new) : has(b, &new))
+    if (new.own ? is_repeat(b, &new) : has(b, &new))
         return WF_ALREADY_EXISTS;
     return (ousted ? has_room_for_ousted : has_room)(b, &new) ? WF_OK : WF_RESOURCE_EXHAUSTED;
 }

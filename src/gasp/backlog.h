@@ -37,8 +37,8 @@ struct wf_backlog_item {
     uint64_t giver;          // the last one
     bool direct;             // that one has made it
     struct wf_holder holder; // if it is lent; zeros after a restart
-    bool
-        ousted; // one of its givers was: it has no say in others' items, and each giver a room for such
+    // One of its givers was ousted. It has no say in others' items, and each giver a room for such.
+    bool ousted;
     bool undated; // the node's time has jumped since
     size_t len;
     uint8_t packed[];

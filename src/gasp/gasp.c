@@ -112,7 +112,8 @@ static void store_told(struct wf_gasp *g, Wf__Ousting *o)
     g->on_disk = true;
 }
 
-// Leaves only the lent items and the told oustings on the disk, if all are merged. It does not write them again each time.
+// Leaves only the lent items and the told oustings on the disk, if all are merged. It does not write
+// them again each time.
 static void renew_disk(struct wf_gasp *g)
 {
     const struct wf_backlog *b = &g->backlog;
@@ -242,7 +243,7 @@ static void review(struct wf_gasp *g)
     wf_backlog_review(&g->backlog, &g->arena, is_ousted, g);
     g->holds = g->backlog.unmerged;
     g->misjudged = true;
-    g->disputed = false;
+    g->disputed &= g->alone.told.n > 0;
     g->told_anew = false;
     for (const struct wf_backlog_item *i = TAILQ_FIRST(&g->backlog.items); i;
          i = TAILQ_NEXT(i, others))
