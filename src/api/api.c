@@ -42,7 +42,7 @@ wf_unix_ms wf_api_time(const struct wf_api *api)
     return wf_board_time(api->o.port->board);
 }
 
-wf_unix_ms wf_api_outside_time(const struct wf_api *api)
+wf_unix_ms wf_api_other_time(const struct wf_api *api)
 {
     return api->o.port->board->time_unknown ? wf_clock_unix_ms() : wf_api_time(api);
 }

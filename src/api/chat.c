@@ -20,12 +20,14 @@ static int check_sender(struct wf_visit *v, const Wf__Provider *p, struct wf_byt
     if (wf_pager_key_unseal(v->api->o.pager_key, p->name, sealed, secret, err) != WF_OK)
         return WF_UNAVAILABLE;
     const char *space = strrchr(secret, ' '), *proof = space ? space + 1 : "";
-    bool good = p->channel == WF__CHANNEL__SLACK
-                    ? wf_button_signed(v->arena, body, proof,
-                                       wf_request_header(v->http, "x-slack-request-timestamp"),
-                                       wf_request_header(v->http, "x-slack-signature"),
-                                       wf_api_outside_time(v->api))
-                    : wf_slash_has_token(v->arena, body, proof);
+    const char *stamp = wf_request_header(v->http, "x-slack-request-timestamp");
+    const char *signature = wf_request_header(v->http, "x-slack-signature");
+    bool good =
+        p->channel == WF__CHANNEL__SLACK
+            ? wf_button_signed(v->arena, body, proof, stamp, signature, wf_api_time(v->api)) ||
+                  wf_button_signed(v->arena, body, proof, stamp, signature,
+                                   wf_api_other_time(v->api))
+            : wf_slash_has_token(v->arena, body, proof);
     OPENSSL_cleanse(secret, sizeof secret);
     if (!good)
         return wf_fail(err, WF_UNAUTHENTICATED, "the chat has not signed this");

@@ -113,8 +113,8 @@ bool wf_api_may_still(struct wf_api *api, struct wf_call *call, struct wf_err *e
 wf_mono_ns wf_api_now(const struct wf_api *api);
 // Returns the cluster's time, by which tokens expire.
 wf_unix_ms wf_api_time(const struct wf_api *api);
-// The time to compare with other machines'. A node that has started alone goes on from its last entry, so then
-// it is the machine's own.
-wf_unix_ms wf_api_outside_time(const struct wf_api *api);
+// Returns another time that may be the true one. A node that has started alone goes on from its last entry: it is
+// its machine's then.
+wf_unix_ms wf_api_other_time(const struct wf_api *api);
 
 #endif

@@ -58,6 +58,20 @@ static void one_key_is_one_alert_through_any_protocol(void **state)
     assert_has(newest(w), "ALT-2");
 }
 
+static void the_machines_clock_alone_makes_no_firing_a_resolve(void **state)
+{
+    struct world *w = *state;
+    char body[200], ends[WF_RFC3339_SIZE];
+    world_pass(w, -3600000);
+    w->hub.board.time_unknown = true;
+    snprintf(body, sizeof body, "[{\"labels\":{\"alertname\":\"Db\"},\"endsAt\":\"%s\"}]",
+             wf_rfc3339(wf_board_time(&w->hub.board) + 240000, ends));
+    struct wf_exchange *ex = fake_new("POST", "/api/v2/alerts", 20);
+    fake_header(ex, "authorization", "Bearer " OUTSIDE_KEY);
+    outside_expect(w, outside_send(w, ex, body), 200, "");
+    assert_has(newest(w), "ALT-1");
+}
+
 static void a_large_body_becomes_several_commands(void **state)
 {
     struct world *w = *state;
@@ -182,6 +196,8 @@ int main(void)
     const struct CMUnitTest tests[] = {
         cmocka_unit_test_setup_teardown(one_key_is_one_alert_through_any_protocol, outside_make,
                                         outside_end),
+        cmocka_unit_test_setup_teardown(the_machines_clock_alone_makes_no_firing_a_resolve,
+                                        outside_make, outside_end),
         cmocka_unit_test_setup_teardown(a_large_body_becomes_several_commands, outside_make,
                                         outside_end),
         cmocka_unit_test_setup_teardown(a_deleted_key_is_not_remembered, outside_make, outside_end),
