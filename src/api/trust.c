@@ -113,13 +113,15 @@ const Wf__SpoolCommand *wf_trust_hear(struct wf_board *board, struct wf_state_re
         len > 0 ? wf_backlog_unpack(a, &wf__spool_command__descriptor, bytes, (size_t)len) : NULL;
     struct wf_pulse own;
 
-    if (!all || wf_state_pulse(reader, teller.name, &own, NULL) != WF_OK || own.rank == 0)
+    if (!all || wf_state_pulse(reader, teller.name, &own, NULL) != WF_OK || own.rank == 0 ||
+        wf_state_read_shut_out_at(reader, teller.name, teller.serial, teller.issued) != 0)
         return NULL;
     Wf__SpoolCommand *news = wf_arena_message(a, &wf__spool_command__descriptor);
     news->oustings = all->oustings;
     for (size_t i = 0; i < all->n_oustings; i++) {
         all->oustings[i]->teller = wf_giver_bits(teller);
         all->oustings[i]->teller_issued_ms = teller.issued;
+        all->oustings[i]->teller_good_at = own.applied;
         if (all->oustings[i]->index > own.applied)
             news->oustings[news->n_oustings++] = all->oustings[i];
     }

@@ -157,6 +157,18 @@ static void list_others(struct wf_lifeboat *b)
 
 // --- the thread ----------------------------------------------------------------------------------
 
+// Without a majority's clocks the cluster's time may stand at the last entry, and nothing would fall due. So it
+// may if a thief is part of that majority, and a silence that is over would hold again.
+static void follow_time(struct wf_lifeboat *b, bool quorum)
+{
+    const struct wf_board *board = b->port.board;
+    int64_t own = wf_clock_unix_ms() - (int64_t)(wf_clock_mono_ns() / 1000000);
+    if (quorum && (!board->time_unknown || board->time_base > b->time_base))
+        b->time_base = board->time_base;
+    if (wf_gasp_is_behind(b->gasp) && own > b->time_base)
+        b->time_base = own;
+}
+
 static void beat(void *ctx, uint64_t n)
 {
     struct wf_lifeboat *b = ctx;
@@ -168,9 +180,7 @@ static void beat(void *ctx, uint64_t n)
     struct wf_gasp_moment m = {.quorum = view.ready && wf_board_age_ms(board) < WF_WATCH_AGE_MS,
                                .parked = b->o.parking->parked ? b->o.parking->why : NULL,
                                .poisoned = b->o.parking->poisoned};
-    // Without a majority's clocks that time may stand at the last entry, and nothing would fall due.
-    if (m.quorum && (!board->time_unknown || board->time_base > b->time_base))
-        b->time_base = board->time_base;
+    follow_time(b, m.quorum);
     m.now = time_of(b);
     wf_gasp_beat(b->gasp, &m);
     b->well = wf_gasp_well(b->gasp);

@@ -36,7 +36,7 @@ struct wf_gasp {
     bool bare;            // a working cluster sees to its own alerts, and the copy to the spool's
     bool renewed;         // since the last beat
     bool misjudged;       // the copy has judged others' items by other oustings
-    bool told_anew;       // oustings were loaded, and the items not judged by them
+    bool told_anew;       // since the last beat; the teller may be ousted by now
     struct wf_pulse pulse;
     wf_unix_ms now;
     bool quorum, had_quorum, handing, poison_told;
@@ -278,6 +278,7 @@ void wf_gasp_hear(struct wf_gasp *g, const Wf__SpoolCommand *c)
     for (size_t i = before; i < told->n; i++)
         store_told(g, &told->all[i]);
     review(g);
+    g->told_anew = true;
 }
 
 const char *wf_gasp_doubt(const struct wf_gasp *g, struct wf_giver member)
@@ -286,6 +287,11 @@ const char *wf_gasp_doubt(const struct wf_gasp *g, struct wf_giver member)
     if (wf_told_names(&g->alone.told, bits, member.issued))
         return "another member says that it was removed or revoked";
     return wf_told_all_by(&g->alone.told, bits) ? NULL : "it has missed a removal or a revocation";
+}
+
+bool wf_gasp_is_behind(const struct wf_gasp *g)
+{
+    return g->alone.told.n > 0;
 }
 
 bool wf_gasp_shuns(const struct wf_gasp *g, struct wf_giver member)

@@ -78,6 +78,8 @@ void wf_gasp_answered(struct wf_gasp *g, struct wf_gasp_way *way, enum wf_gasp_a
 
 // A member has told these oustings. wf_gasp_take() hears those of a SpoolCommand, too.
 void wf_gasp_hear(struct wf_gasp *g, const Wf__SpoolCommand *c);
+// True if the node was told of an ousting that it has not applied.
+bool wf_gasp_is_behind(const struct wf_gasp *g);
 // Returns why that member's answer must not count as WF_GASP_WELL, in words for the log; NULL: it may.
 const char *wf_gasp_doubt(const struct wf_gasp *g, struct wf_giver member);
 // True if that member is to get no items. If it and its accuser accuse each other, both get them.

@@ -34,6 +34,7 @@ static bool is_by_ousted(struct wf_state_reader *r, const Wf__Ousting *o)
     Wf__SpoolItem word = WF__SPOOL_ITEM__INIT;
 
     word.givers = o->teller;
+    word.good_at = o->teller_good_at;
     word.issued_ms = o->teller_issued_ms;
     return wf_state_ousts_giver(r, &word);
 }

@@ -240,6 +240,17 @@ static void a_lie_ends_with_its_tellers_ousting(void **state)
     assert_int_equal(nodes[FRA].records, 0);
 }
 
+// It has waited in a queue.
+static void also_one_that_comes_after_it(void **state)
+{
+    (void)state;
+    ok("ada", "revoke_certificate", "'serial':'5D'");
+    run(2);
+    tell(SYD, FRA, IAD);
+    run(4);
+    assert_false(wf_gasp_is_behind(nodes[FRA].g));
+}
+
 // iad knows of the revocation. It has the thief's items from a node that does not.
 static void iad_knows_better(void)
 {
@@ -307,6 +318,7 @@ int main(void)
         TEST(a_node_with_a_new_certificate_is_not_taken_for_the_thief),
         TEST(nor_is_it_at_the_merge),
         TEST(a_lie_ends_with_its_tellers_ousting),
+        TEST(also_one_that_comes_after_it),
         TEST(the_thiefs_twin_makes_no_alert_a_duplicate),
         TEST(his_junk_leaves_room_for_answers),
     };
