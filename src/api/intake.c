@@ -125,18 +125,19 @@ static int begin(struct wf_visit *v, struct wf_err *err)
         return (int)err->code;
     if (!fresh_key(v->api->intakes, fresh))
         return wf_fail(err, WF_INTERNAL, "no random numbers from OpenSSL");
-    struct wf_intake in = {
-        .arena = v->arena,
-        .parts = v->parts,
-        .query = wf_exchange_query(v->http->ex),
-        .authorization = wf_request_header(v->http, "authorization"),
-        .body = {v->http->body.data, v->http->body.len},
-        .fresh = fresh,
-        .now = MIN(wf_api_time(v->api), wf_api_other_time(v->api)), // in doubt an alert fires
-        .past_ends = &v->api->intakes->past_ends,
-        .admit = admit,
-        .fetch = fetch,
-        .ctx = &a};
+    wf_unix_ms now = wf_api_time(v->api), other = wf_api_other_time(v->api);
+    struct wf_intake in = {.arena = v->arena,
+                           .parts = v->parts,
+                           .query = wf_exchange_query(v->http->ex),
+                           .authorization = wf_request_header(v->http, "authorization"),
+                           .body = {v->http->body.data, v->http->body.len},
+                           .fresh = fresh,
+                           .now = MIN(now, other),
+                           .doubt_ms = MAX(now, other) - MIN(now, other),
+                           .past_ends = &v->api->intakes->past_ends,
+                           .admit = admit,
+                           .fetch = fetch,
+                           .ctx = &a};
     int rc = protocol->read(&in, err);
     uint64_t before;
     if (in.skewed && wf_seldom(&v->api->intakes->skewed, wf_api_now(v->api) / 1000000, &before))

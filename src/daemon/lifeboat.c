@@ -162,11 +162,14 @@ static void list_others(struct wf_lifeboat *b)
 static void follow_time(struct wf_lifeboat *b, bool quorum)
 {
     const struct wf_board *board = b->port.board;
-    int64_t own = wf_clock_unix_ms() - (int64_t)(wf_clock_mono_ns() / 1000000);
-    if (quorum && (!board->time_unknown || board->time_base > b->time_base))
+    bool behind = wf_gasp_is_behind(b->gasp);
+    if (quorum && (!board->time_unknown || board->time_base > b->time_base)) {
         b->time_base = board->time_base;
-    if (wf_gasp_is_behind(b->gasp) && own > b->time_base)
-        b->time_base = own;
+        b->sure_base = board->applied > b->applied && !behind ? b->time_base : b->sure_base;
+        b->applied = board->applied;
+    }
+    if (behind && b->sure_base > b->time_base)
+        b->time_base = b->sure_base;
 }
 
 static void beat(void *ctx, uint64_t n)
@@ -271,7 +274,7 @@ static bool open_gasp(struct wf_lifeboat *b, wf_unix_ms last)
     o.store = store;
     o.clear = clear;
     o.ctx = b;
-    b->time_base = now - (int64_t)(wf_clock_mono_ns() / 1000000);
+    b->sure_base = b->time_base = now - (int64_t)(wf_clock_mono_ns() / 1000000);
     b->handover.loop = &b->thread.loop;
     b->handover.tls = wf_tls_doubting_told(b->o.tls);
     b->handover.reader = b->reader;
@@ -294,6 +297,7 @@ int wf_lifeboat_open(struct wf_lifeboat *b, const struct wf_lifeboat_options *o,
         return rc;
     b->o = *o;
     b->own.own = true;
+    b->applied = state.index;
     b->fronts = o->config->front.threads;
     STAILQ_INIT(&b->waiting);
     snprintf(path, sizeof path, "%s/spool", o->config->data_dir);

@@ -40,6 +40,8 @@ struct wf_lifeboat {
     struct wf_asks waiting; // for the disk; index is the record that each needs
     uint64_t waiting_since; // the loop's time
     int64_t time_base;      // as the board's
+    int64_t sure_base;      // what it was at the start, or when a quorum last brought entries
+    uint64_t applied;       // the last of them
 };
 
 // After a failure the process has to end.

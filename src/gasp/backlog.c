@@ -193,7 +193,7 @@ static void describe(struct wf_arena *a, const Wf__SpoolItem *item, struct wf_ba
     const Wf__IntakeItem *said = c->intake->items[0];
     out->sender = number_of(c->intake->key_hash.data, c->intake->key_hash.len, "");
     out->subject = number_of(&out->sender, sizeof out->sender, said->signal->key);
-    out->action = (int)said->action;
+    out->action = said->may_be_over ? -1 : (int)said->action;
     out->maker = *c->intake->key_maker ? number_of("", 0, c->intake->key_maker) : 0;
     out->began = wf_episode_start(said, item->at_ms);
     out->repeats = said->lease_seconds > 0 || said->action == WF__INTAKE_ACTION__PING;

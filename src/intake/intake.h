@@ -29,6 +29,7 @@ struct wf_intake {
     const char *authorization; // or NULL
     struct wf_bytes body;
     wf_unix_ms now;
+    int64_t doubt_ms;               // it may be later by so much
     struct wf_past_ends *past_ends; // kept from one request to the next; may be NULL
     const char *fresh;              // a random key, for an alert that comes without one
     // Checks the routing key, as early as the protocol allows. An error ends the reading.

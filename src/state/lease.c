@@ -72,7 +72,7 @@ static bool is_news(struct wf_state_reader *r, const char *service, wf_unix_ms n
     if (alert == 0 || !fires)
         return fires == (alert == 0);
     enum wf_episode_news news = wf_episode_news(r, alert, item, now);
-    if (news == WF_FIRES_ANEW)
+    if (news == WF_FIRES_ANEW || item->may_be_over)
         return true;
     item->action = WF__INTAKE_ACTION__RENEW;
     wf__signal__init(item->signal);

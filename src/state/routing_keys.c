@@ -263,6 +263,20 @@ static void goes_on(struct wf_op *op, int64_t alert, const Wf__IntakeItem *item)
     wf_lease_renew(op, alert, item->lease_seconds);
 }
 
+// It opens the alert as a firing would, and the next firing pages as after a resolve.
+static void fire_in_doubt(struct wf_op *op, const Wf__Actor *by, const Wf__Service *service,
+                          const Wf__IntakeItem *item)
+{
+    int64_t alert = wf_route_alert(op, service->name, item->signal->key);
+    struct wf_alert a;
+
+    if (alert == 0)
+        alert = wf_alert_number(wf_route_signal(op, by, service, item->signal)->id);
+    goes_on(op, alert, item);
+    if (wf_alert_load(op, alert, &a))
+        wf_episode_over(op, a.m, wf_when(op), wf_when(op));
+}
+
 static void take_in(struct wf_op *op, const Wf__Actor *by, const Wf__Service *service,
                     const Wf__IntakeItem *item)
 {
@@ -271,7 +285,9 @@ static void take_in(struct wf_op *op, const Wf__Actor *by, const Wf__Service *se
     const Wf__Heartbeat *h;
     struct wf_alert a;
 
-    if (item->action == WF__INTAKE_ACTION__TRIGGER)
+    if (item->action == WF__INTAKE_ACTION__TRIGGER && item->may_be_over)
+        fire_in_doubt(op, by, service, item);
+    else if (item->action == WF__INTAKE_ACTION__TRIGGER)
         goes_on(op, wf_alert_number(wf_route_signal(op, by, service, s)->id), item);
     else if (item->action == WF__INTAKE_ACTION__RENEW)
         goes_on(op, wf_route_alert(op, service->name, s->key), item);

@@ -44,9 +44,12 @@ bool wf_told_forget(struct wf_told_oustings *t, uint64_t index, struct wf_state_
     size_t before = t->n;
 
     t->n = 0;
-    for (size_t i = 0; i < before; i++)
-        if (t->all[i].index > index && !(r && is_by_ousted(r, &t->all[i])))
-            t->all[t->n++] = t->all[i];
+    for (Wf__Ousting *o = t->all; o < t->all + before; o++) {
+        if (o->teller_good_at > index) // a restore has taken the state back
+            o->teller_good_at = index;
+        if (o->index > index && !(r && is_by_ousted(r, o)))
+            t->all[t->n++] = *o;
+    }
     t->distinct = t->n > 0 ? t->distinct : 0;
     return t->n < before;
 }

@@ -184,6 +184,23 @@ static void and_after_the_heal(void **state)
     assert_int_equal(news(115), 0);
 }
 
+static void so_it_does_after_what_may_have_been_a_resolve(void **state)
+{
+    (void)state;
+    heal();
+    repeat(0);
+    got("0 sam NTFY ALT-1");
+    act("sam", "acknowledge", 1);
+    run(70);
+    for (int i = 0; i < 2; i++)
+        ok(NULL, "intake",
+           "'key_hash':" KEY ",'items':[{'action':1,'may_be_over':true,'signal':{'key':'a'}}]");
+    run(100);
+    assert_int_equal(news(90), WF__INTAKE_ACTION__TRIGGER);
+    repeat(90);
+    got("100 sam NTFY ALT-1");
+}
+
 static void but_not_where_no_spool_had_a_part(void **state)
 {
     (void)state;
@@ -227,6 +244,7 @@ int main(void)
         CASE(so_does_a_failure_after_a_good_ping),
         CASE(and_after_the_heal),
         CASE(a_resolve_from_when_the_clocks_were_ahead_drops_no_alert),
+        CASE(so_it_does_after_what_may_have_been_a_resolve),
         CASE(but_not_where_no_spool_had_a_part),
     };
     return cmocka_run_group_tests(tests, NULL, NULL);
