@@ -122,6 +122,7 @@ const Wf__SpoolCommand *wf_trust_hear(struct wf_board *board, struct wf_state_re
         all->oustings[i]->teller = wf_giver_bits(teller);
         all->oustings[i]->teller_issued_ms = teller.issued;
         all->oustings[i]->teller_good_at = own.applied;
+        all->oustings[i]->incarnation = own.incarnation;
         if (all->oustings[i]->index > own.applied)
             news->oustings[news->n_oustings++] = all->oustings[i];
     }

@@ -744,6 +744,7 @@
 #define WF_SPOOL_OUSTED_BYTES (1024 * 1024) // of one giver: from ousted nodes, kept for the record
 #define WF_OUSTINGS_TOLD      64            // the newest, in a header of each hand-over
 #define WF_SPOOL_SYNC_MS      2000          // then a caller hears that only memory has it
+#define WF_SPOOL_UNSURE_MS    1000 // two times that are closer say nothing of what came first
 #define WF_SPOOL_SKEW_MS      2000 // a node that is further behind cannot say what came first
 #define WF_SPOOL_OFFER_MS     4000 // to dial another region, and for its commit
 #define WF_SPOOL_KEPT_MS      (30LL * 24 * 3600 * 1000) // merged items are known: longer than a repair

@@ -42,9 +42,14 @@ static void applying(void *ctx, bool begins)
 
 // --- commands ------------------------------------------------------------------------------------
 
+static int64_t mono_ms(void)
+{
+    return (int64_t)(wf_clock_mono_ns() / 1000000);
+}
+
 static wf_unix_ms time_of(const struct wf_lifeboat *b)
 {
-    return b->time_base + (int64_t)(wf_clock_mono_ns() / 1000000);
+    return b->time.base + mono_ms();
 }
 
 // A node that stops takes nothing, since nobody would page for it.
@@ -157,19 +162,18 @@ static void list_others(struct wf_lifeboat *b)
 
 // --- the thread ----------------------------------------------------------------------------------
 
-// Without a majority's clocks the cluster's time may stand at the last entry, and nothing would fall due. So it
-// may if a thief is part of that majority, and a silence that is over would hold again.
-static void follow_time(struct wf_lifeboat *b, bool quorum)
+static void follow_time(struct wf_lifeboat *b, struct wf_gasp_moment *m)
 {
     const struct wf_board *board = b->port.board;
-    bool behind = wf_gasp_is_behind(b->gasp);
-    if (quorum && (!board->time_unknown || board->time_base > b->time_base)) {
-        b->time_base = board->time_base;
-        b->sure_base = board->applied > b->applied && !behind ? b->time_base : b->sure_base;
-        b->applied = board->applied;
-    }
-    if (behind && b->sure_base > b->time_base)
-        b->time_base = b->sure_base;
+    const struct wf_time_sources sources = {.cluster = board->time_base,
+                                            .machine = wf_clock_unix_ms() - mono_ms(),
+                                            .applied = board->applied,
+                                            .quorum = m->quorum,
+                                            .cluster_unknown = board->time_unknown,
+                                            .behind = wf_gasp_is_behind(b->gasp)};
+    wf_spool_time_follow(&b->time, &sources);
+    m->now = time_of(b);
+    m->time_in_doubt = b->time.in_doubt;
 }
 
 static void beat(void *ctx, uint64_t n)
@@ -183,8 +187,7 @@ static void beat(void *ctx, uint64_t n)
     struct wf_gasp_moment m = {.quorum = view.ready && wf_board_age_ms(board) < WF_WATCH_AGE_MS,
                                .parked = b->o.parking->parked ? b->o.parking->why : NULL,
                                .poisoned = b->o.parking->poisoned};
-    follow_time(b, m.quorum);
-    m.now = time_of(b);
+    follow_time(b, &m);
     wf_gasp_beat(b->gasp, &m);
     b->well = wf_gasp_well(b->gasp);
     list_others(b);
@@ -267,14 +270,14 @@ struct wf_gasp_options wf_lifeboat_gasp_options(const struct wf_lifeboat_options
 }
 
 // A node that starts without a quorum has only its own clock, and the time of its last entry.
-static bool open_gasp(struct wf_lifeboat *b, wf_unix_ms last)
+static bool open_gasp(struct wf_lifeboat *b, const struct wf_state_view *state)
 {
-    wf_unix_ms now = wf_clock_unix_ms() > last ? wf_clock_unix_ms() : last;
+    wf_unix_ms now = wf_clock_unix_ms() > state->time ? wf_clock_unix_ms() : state->time;
     struct wf_gasp_options o = wf_lifeboat_gasp_options(&b->o, &b->thread.loop, b->reader);
     o.store = store;
     o.clear = clear;
     o.ctx = b;
-    b->sure_base = b->time_base = now - (int64_t)(wf_clock_mono_ns() / 1000000);
+    wf_spool_time_init(&b->time, now - mono_ms(), state->index);
     b->handover.loop = &b->thread.loop;
     b->handover.tls = wf_tls_doubting_told(b->o.tls);
     b->handover.reader = b->reader;
@@ -297,13 +300,12 @@ int wf_lifeboat_open(struct wf_lifeboat *b, const struct wf_lifeboat_options *o,
         return rc;
     b->o = *o;
     b->own.own = true;
-    b->applied = state.index;
     b->fronts = o->config->front.threads;
     STAILQ_INIT(&b->waiting);
     snprintf(path, sizeof path, "%s/spool", o->config->data_dir);
     if (wf_hub_init(&b->hub, b->fronts, wf_thread_wake, &b->thread) != WF_OK ||
         wf_port_open(&b->port, o->cluster, wf_thread_wake, &b->thread) != WF_OK ||
-        !open_gasp(b, state.time) || !(b->file = wf_spool_file_open(path, load, synced, b)))
+        !open_gasp(b, &state) || !(b->file = wf_spool_file_open(path, load, synced, b)))
         return wf_fail(err, WF_RESOURCE_EXHAUSTED, "out of memory, or of threads");
     b->hub.take = take_ask;
     b->hub.ctx = b;

@@ -8,6 +8,7 @@
 #include "daemon/handover.h"
 #include "daemon/parking.h"
 #include "daemon/thread.h"
+#include "gasp/spool_time.h"
 #include "port/hub.h"
 
 // All pointers must outlive the lifeboat.
@@ -39,9 +40,7 @@ struct wf_lifeboat {
     uint64_t stored;        // the number of the last record
     struct wf_asks waiting; // for the disk; index is the record that each needs
     uint64_t waiting_since; // the loop's time
-    int64_t time_base;      // as the board's
-    int64_t sure_base;      // what it was at the start, or when a quorum last brought entries
-    uint64_t applied;       // the last of them
+    struct wf_spool_time time;
 };
 
 // After a failure the process has to end.

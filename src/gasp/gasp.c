@@ -35,7 +35,7 @@ struct wf_gasp {
     uint32_t copy_told;   // alone.told.distinct when it was made
     bool bare;            // a working cluster sees to its own alerts, and the copy to the spool's
     bool renewed;         // since the last beat
-    bool misjudged;       // the copy has judged others' items by other oustings
+    bool misjudged;       // the copy has judged by other oustings, or other trust in its time
     bool told_anew;       // since the last beat; the teller may be ousted by now
     struct wf_pulse pulse;
     wf_unix_ms now;
@@ -303,7 +303,8 @@ bool wf_gasp_shuns(const struct wf_gasp *g, struct wf_giver member)
 static void follow_oustings(struct wf_gasp *g, uint64_t ousted_before)
 {
     bool changed = g->told_anew || g->pulse.ousted != ousted_before;
-    if (wf_told_forget(&g->alone.told, g->pulse.applied, changed ? g->o.sender.reader : NULL) ||
+    if (wf_told_forget(&g->alone.told, g->pulse.applied, g->pulse.incarnation,
+                       changed ? g->o.sender.reader : NULL) ||
         changed)
         review(g);
 }
@@ -574,6 +575,8 @@ static void look(struct wf_gasp *g, const struct wf_gasp_moment *m)
     uint64_t row = g->pulse.row, ousted = g->pulse.ousted;
     struct wf_err err; // what was seen last stands
     wf_gasp_set_time(g, m->now);
+    g->misjudged |= m->time_in_doubt != g->alone.time_in_doubt;
+    g->alone.time_in_doubt = m->time_in_doubt;
     (void)wf_state_pulse(g->o.sender.reader, g->o.sender.node, &g->pulse, &err);
     if (m->parked && g->backlog.unmerged && g->pulse.rank == 0)
         g->pulse.rank = 1; // it was a member when it took that

@@ -82,7 +82,9 @@ static int alerts_of(struct wf_intake *in, json_t *root, struct wf_err *err)
         if (json_object_size(labels) == 0)
             return wf_fail(err, WF_INVALID_ARGUMENT, "alert %zu needs 'labels'", i);
         wf_unix_ms latest = in->now + in->doubt_ms;
-        if (wf_rfc3339_parse(wf_intake_member(in, alert, "endsAt"), &ends) != WF_OK || ends <= 0)
+        bool given =
+            wf_rfc3339_parse(wf_intake_member(in, alert, "endsAt"), &ends) == WF_OK && ends > 0;
+        if (!given)
             ends = latest + LEASE_MS;
         bool passed = ends <= latest + AHEAD_MS, doubt = passed && ends > in->now + AHEAD_MS;
         int64_t seconds = doubt ? LEASE_MS / 1000 : passed ? 0 : (ends - latest + 999) / 1000;
@@ -93,6 +95,7 @@ static int alerts_of(struct wf_intake *in, json_t *root, struct wf_err *err)
         }
         wf_intake_alert(in, alert, key, seconds == 0);
         in->items[i]->may_be_over = doubt;
+        in->items[i]->ends_ms = in->doubt_ms > 0 && given ? ends : 0;
         in->items[i]->lease_seconds =
             (uint32_t)(seconds < WF_LEASE_MAX_S ? seconds : WF_LEASE_MAX_S);
     }

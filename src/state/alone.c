@@ -205,6 +205,11 @@ bool wf_state_has_item(struct wf_state_reader *r, uint64_t id, wf_unix_ms at)
 
 // --- for the rules ------------------------------------------------------------------------------
 
+bool wf_alone_doubts_time(const struct wf_op *op)
+{
+    return op->s->alone && op->s->alone->time_in_doubt;
+}
+
 bool wf_alone_settles(int due_kind)
 {
     switch (due_kind) {

@@ -21,6 +21,7 @@ struct wf_alone {
     int64_t stagger_ms;           // what is wanted waits so long for other nodes
     uint64_t next;                // provisional number
     bool replies;                 // the item is new and this node's, so an SMS gets its reply
+    bool time_in_doubt;           // no silence, maintenance or support hours keep a page back
     int64_t last_alert;           // set with the copy: the last that the cluster has numbered
     uint64_t known;               // set with the copy: the index of the cluster's last entry in it
     struct wf_told_oustings told; // a change needs a new copy
@@ -50,6 +51,8 @@ bool wf_state_has_item(struct wf_state_reader *r, uint64_t id, wf_unix_ms at);
 // --- for the rules, in a copy -------------------------------------------------------------------
 
 struct wf_op;
+// False in the real state.
+bool wf_alone_doubts_time(const struct wf_op *op);
 bool wf_alone_settles(int due_kind);
 int64_t wf_alone_alert_number(struct wf_op *op);
 uint64_t wf_alone_page_alias(struct wf_op *op, const Wf__Page *p);

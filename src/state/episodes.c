@@ -4,7 +4,9 @@
 #include <string.h>
 #include <sys/param.h>
 
+#include "proto/time.h"
 #include "state/alerts.h"
+#include "state/escalation.h"
 #include "state/reader.h"
 #include "state/rows.h"
 #include "state/spooled.h"
@@ -67,6 +69,14 @@ void wf_episode_over(struct wf_op *op, const Wf__Alert *m, wf_unix_ms from, wf_u
     if (until > end)
         wf_mark_set(db, WF_MARK_UNENDED, m->id, "", until);
     op->s->may_have.unended = true;
+}
+
+void wf_episode_may_be_over(struct wf_op *op, struct wf_alert *a)
+{
+    if (wf_timestamp_ms(a->m->repeated_at) > wf_when(op))
+        wf_alert_fire_anew(op, a, wf_timestamp_ms(a->m->repeated_at));
+    else
+        wf_episode_over(op, a->m, wf_when(op), wf_when(op));
 }
 
 void wf_episodes_set_back(struct wf_op *op)

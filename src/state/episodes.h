@@ -5,7 +5,7 @@
 #ifndef WF_STATE_EPISODES_H
 #define WF_STATE_EPISODES_H
 
-#include "state/machine.h"
+#include "state/alerts.h"
 
 // The command resolves what has this key, whether an alert is open or not.
 void wf_episode_resolved(struct wf_op *op, const char *key);
@@ -13,6 +13,8 @@ void wf_episode_resolved(struct wf_op *op, const char *key);
 void wf_episode_opened(struct wf_op *op, const Wf__Alert *m);
 // The open alert may have been over at some time between these.
 void wf_episode_over(struct wf_op *op, const Wf__Alert *m, wf_unix_ms from, wf_unix_ms until);
+// The command may be a true resolve of the open alert, and does not count. A firing after it is no repeat.
+void wf_episode_may_be_over(struct wf_op *op, struct wf_alert *a);
 // The cluster's time was set back.
 void wf_episodes_set_back(struct wf_op *op);
 // The alert is resolved.

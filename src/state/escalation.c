@@ -13,6 +13,7 @@
 #include "state/contacts.h"
 #include "state/drill.h"
 #include "state/due.h"
+#include "state/episodes.h"
 #include "state/figures.h"
 #include "state/leaders.h"
 #include "state/ledger.h"
@@ -21,7 +22,6 @@
 #include "state/service.h"
 #include "state/spooled.h"
 #include "state/waiting.h"
-#include "state/episodes.h"
 
 enum { CALL_MS = 24 * 3600 * 1000, REASSIGNED_MS = 5 * 60 * 1000, NAMES_SHOWN = 5 };
 
@@ -324,7 +324,7 @@ static wf_unix_ms follow_hours(struct wf_op *op, struct wf_alert *a)
     if (m->state == WF__ALERT_STATE__ACKNOWLEDGED || (m->urgency == WF__URGENCY__HIGH && !m->hold))
         return INT64_MAX;
     Wf__Urgency was = m->urgency;
-    m->urgency = wf_service_urgency(&op->s->db, op->arena, a->service, m->signal, op->time, &rises);
+    m->urgency = wf_holds_urgency(op, a->service, m->signal, op->time, &rises);
     if (m->urgency > was)
         note(op, a, WF__PAGER_ACTION__SUPPRESSED, 0, wf_service_why_low(op->arena, rises));
     else if (m->urgency < was && !m->hold)
@@ -477,8 +477,7 @@ Wf__Alert *wf_alert_signal_to(struct wf_op *op, const Wf__Actor *by, const Wf__S
 {
     Wf__Signal *s = wf_signal_fit(op->arena, given);
     wf_unix_ms rises, anew;
-    Wf__Urgency urgency =
-        wf_service_urgency(&op->s->db, op->arena, service, s, wf_when(op), &rises);
+    Wf__Urgency urgency = wf_holds_urgency(op, service, s, wf_when(op), &rises);
     struct wf_alert a;
     bool known = wf_alert_load(op, number, &a);
 

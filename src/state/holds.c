@@ -5,6 +5,7 @@
 
 #include "pager/signal.h"
 #include "proto/time.h"
+#include "state/alone.h"
 #include "state/due.h"
 #include "state/escalation.h"
 #include "state/leaders.h"
@@ -77,18 +78,31 @@ Wf__Hold *wf_holds_find(struct wf_op *op, const struct wf_alert *a)
     Wf__Service service = *a->service;
     service.shadow = m->shadow; // an alert that came before the shadow mode still pages
     struct wf_case c = {&op->s->db, op->arena, &service, m->signal, op->time, WF_SILENCE_STEPS};
-    Wf__Hold *h = op->s->may_have.silences ? wf_silence_hold(&c, m->escalated_seq) : NULL;
+    bool timed = !wf_alone_doubts_time(op);
+    Wf__Hold *h = timed && op->s->may_have.silences ? wf_silence_hold(&c, m->escalated_seq) : NULL;
 
     if (!h && c.steps < 0 && m->step == 0)
         wf_alert_note(op, a, WF__PAGER_ACTION__UNMATCHED,
                       "is not silenced: the silences take too long to match");
     if (!h && (m->hold || !has_begun(m)))
-        h = early_hold(&c, a->number, wf_timestamp_ms(m->triggered_at), m->urgency);
+        h = (timed ? early_hold : wf_leaders_hold)(&c, a->number, wf_timestamp_ms(m->triggered_at),
+                                                   m->urgency);
     wf_holds_count(op, WF_SILENCE_STEPS - c.steps);
     // Another leader is no new cause: thousands may follow one after the other.
     if (h && (!m->hold || m->hold->kind != h->kind || strcmp(m->hold->name, h->name) != 0))
         wf_alert_note(op, a, WF__PAGER_ACTION__SUPPRESSED, words_of(op->arena, h));
     return h;
+}
+
+Wf__Urgency wf_holds_urgency(struct wf_op *op, const Wf__Service *service, const Wf__Signal *s,
+                             wf_unix_ms at, wf_unix_ms *rises)
+{
+    Wf__Urgency urgency = wf_service_urgency(&op->s->db, op->arena, service, s, at, rises);
+
+    if (*rises == INT64_MAX || !wf_alone_doubts_time(op))
+        return urgency;
+    *rises = INT64_MAX;
+    return WF__URGENCY__HIGH;
 }
 
 // An entry has the steps of four alerts that need them all.

@@ -30,6 +30,9 @@ Wf__Hold *wf_hold_new(struct wf_case *c, Wf__HoldKind kind, const char *name, in
 
 // Returns what holds a service's alert back now, or NULL. A new cause goes on the record.
 Wf__Hold *wf_holds_find(struct wf_op *op, const struct wf_alert *a);
+// As wf_service_urgency(), but no support hours count if the time is in doubt.
+Wf__Urgency wf_holds_urgency(struct wf_op *op, const Wf__Service *service, const Wf__Signal *s,
+                             wf_unix_ms at, wf_unix_ms *rises);
 
 // Counts steps of matching as work of this entry.
 void wf_holds_count(struct wf_op *op, int64_t steps);

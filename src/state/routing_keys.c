@@ -6,6 +6,7 @@
 
 #include "pager/signal.h"
 #include "proto/names.h"
+#include "proto/time.h"
 #include "state/access.h"
 #include "state/escalation.h"
 #include "state/grants.h"
@@ -260,21 +261,30 @@ static void goes_on(struct wf_op *op, int64_t alert, const Wf__IntakeItem *item)
 
     if (wf_episode_begins(op, alert, item) && wf_alert_load(op, alert, &a))
         wf_alert_fire_anew(op, &a, MIN(item->began_ms, wf_when(op)));
-    wf_lease_renew(op, alert, item->lease_seconds);
+    int64_t left = item->ends_ms > op->time ? (item->ends_ms - op->time) / 1000 : 0;
+    wf_lease_renew(op, alert, MAX(item->lease_seconds, (uint32_t)MIN(left, WF_LEASE_MAX_S)));
 }
 
-// It opens the alert as a firing would, and the next firing pages as after a resolve.
+// It opens the alert as a firing would, and the next firing pages as after a resolve. Either way the alert has
+// fired until about the item's end, so an older resolve does not end it.
 static void fire_in_doubt(struct wf_op *op, const Wf__Actor *by, const Wf__Service *service,
                           const Wf__IntakeItem *item)
 {
     int64_t alert = wf_route_alert(op, service->name, item->signal->key);
+    wf_unix_ms fired = MIN(wf_when(op), MAX(item->ends_ms, 0) - WF_SPOOL_UNSURE_MS);
     struct wf_alert a;
 
     if (alert == 0)
         alert = wf_alert_number(wf_route_signal(op, by, service, item->signal)->id);
+    wf_spooled_names(op, alert);
     goes_on(op, alert, item);
-    if (wf_alert_load(op, alert, &a))
-        wf_episode_over(op, a.m, wf_when(op), wf_when(op));
+    if (!wf_alert_load(op, alert, &a))
+        return;
+    wf_episode_may_be_over(op, &a);
+    if (fired > wf_timestamp_ms(a.m->repeated_at)) {
+        a.m->repeated_at = wf_arena_time(op->arena, fired);
+        wf_alert_go_on(op, &a);
+    }
 }
 
 static void take_in(struct wf_op *op, const Wf__Actor *by, const Wf__Service *service,
@@ -285,7 +295,8 @@ static void take_in(struct wf_op *op, const Wf__Actor *by, const Wf__Service *se
     const Wf__Heartbeat *h;
     struct wf_alert a;
 
-    if (item->action == WF__INTAKE_ACTION__TRIGGER && item->may_be_over)
+    if (item->action == WF__INTAKE_ACTION__TRIGGER && item->may_be_over &&
+        item->ends_ms <= op->time)
         fire_in_doubt(op, by, service, item);
     else if (item->action == WF__INTAKE_ACTION__TRIGGER)
         goes_on(op, wf_alert_number(wf_route_signal(op, by, service, s)->id), item);

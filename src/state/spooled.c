@@ -27,7 +27,6 @@
 #include "state/heartbeat.h"
 
 enum { LOOKED_BACK = 200 }; // alerts of a service among which a resolved one is looked for
-enum { UNSURE_MS = 1000 };  // two nodes' times that are closer say nothing of what came first
 
 bool wf_spooled_takes(int request_case)
 {
@@ -120,7 +119,7 @@ bool wf_spooled_outdated(const struct wf_op *op, const Wf__Alert *m, const Wf__A
 
 bool wf_spooled_before(const struct wf_op *op, const Wf__Alert *m)
 {
-    wf_unix_ms later = wf_when(op) + UNSURE_MS;
+    wf_unix_ms later = wf_when(op) + WF_SPOOL_UNSURE_MS;
 
     if (!op->spooled || wf_timestamp_ms(m->repeated_at) <= later)
         return false;
@@ -205,7 +204,7 @@ static bool is_over(struct wf_op *op, const Wf__Command *c)
         "sib", service, (int64_t)LOOKED_BACK, s->key, strlen(s->key));
     const Wf__Alert *m = wf_alert_read(db, op->arena, number);
     if (!m || strcmp(m->signal->key, s->key) != 0 ||
-        wf_timestamp_ms(m->resolved_at) <= wf_when(op) + UNSURE_MS)
+        wf_timestamp_ms(m->resolved_at) <= wf_when(op) + WF_SPOOL_UNSURE_MS)
         return false;
     if (wf_timestamp_ms(m->resolved_at) > op->time ||
         wf_timestamp_ms(m->resolved_at) <= wf_mark(db, WF_MARK_LATEST, "", ""))
@@ -382,12 +381,8 @@ static void watch_for_firing(struct wf_op *op, const Wf__Command *c)
 {
     struct wf_alert a;
 
-    if (!wf_alert_load(op, resolved_by(op, c), &a) || a.m->state == WF__ALERT_STATE__RESOLVED)
-        return;
-    if (wf_timestamp_ms(a.m->repeated_at) > wf_when(op))
-        wf_alert_fire_anew(op, &a, wf_timestamp_ms(a.m->repeated_at));
-    else
-        wf_episode_over(op, a.m, wf_when(op), wf_when(op));
+    if (wf_alert_load(op, resolved_by(op, c), &a) && a.m->state != WF__ALERT_STATE__RESOLVED)
+        wf_episode_may_be_over(op, &a);
 }
 
 // The sender has heard that the command was taken, and does not try again. A thief's words reach no

@@ -39,17 +39,16 @@ static bool is_by_ousted(struct wf_state_reader *r, const Wf__Ousting *o)
     return wf_state_ousts_giver(r, &word);
 }
 
-bool wf_told_forget(struct wf_told_oustings *t, uint64_t index, struct wf_state_reader *r)
+bool wf_told_forget(struct wf_told_oustings *t, uint64_t index, uint64_t incarnation,
+                    struct wf_state_reader *r)
 {
     size_t before = t->n;
 
     t->n = 0;
-    for (Wf__Ousting *o = t->all; o < t->all + before; o++) {
-        if (o->teller_good_at > index) // a restore has taken the state back
-            o->teller_good_at = index;
-        if (o->index > index && !(r && is_by_ousted(r, o)))
+    for (const Wf__Ousting *o = t->all; o < t->all + before; o++)
+        if (o->index > index && (incarnation == 0 || o->incarnation == incarnation) &&
+            !(r && is_by_ousted(r, o)))
             t->all[t->n++] = *o;
-    }
     t->distinct = t->n > 0 ? t->distinct : 0;
     return t->n < before;
 }

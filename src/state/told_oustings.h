@@ -15,9 +15,10 @@ struct wf_told_oustings {
 
 // Returns false if its teller has told it before, or has told WF_OUSTINGS_TOLD others.
 bool wf_told_add(struct wf_told_oustings *t, const Wf__Ousting *o);
-// Forgets those up to that index, and those whose teller the reader's state has ousted; r may be NULL. Returns
-// true if there were any.
-bool wf_told_forget(struct wf_told_oustings *t, uint64_t index, struct wf_state_reader *r);
+// Forgets those up to that index, those from another incarnation, and those whose teller the reader's state has
+// ousted; r may be NULL. Returns true if there were any.
+bool wf_told_forget(struct wf_told_oustings *t, uint64_t index, uint64_t incarnation,
+                    struct wf_state_reader *r);
 
 // True if one may be that of one of the givers, whose oldest certificate was issued then.
 bool wf_told_names(const struct wf_told_oustings *t, uint64_t givers, wf_unix_ms issued);

@@ -110,6 +110,7 @@ void tell(int from, int to, int ousted)
     Wf__Ousting o = WF__OUSTING__INIT, *list = &o;
     o.bits = wf_giver_bits((struct wf_giver){names[ousted], names[ousted], 0});
     o.index = 1000;
+    o.incarnation = rig.w.s->meta.incarnation;
     o.at_ms = rig.began + ousted_at * 1000;
     o.teller = wf_giver_bits(giver(&nodes[from]));
     c.oustings = &list;
@@ -145,7 +146,9 @@ static void work(struct node *n)
         .left = true, .status = 200, .body = {body, sizeof body - 1}};
     Wf__SpoolCommand *part;
     size_t before = n_sent;
-    wf_gasp_beat(n->g, &(struct wf_gasp_moment){.now = rig.w.now, .quorum = n->quorum});
+    wf_gasp_beat(n->g, &(struct wf_gasp_moment){.now = rig.w.now,
+                                                .quorum = n->quorum,
+                                                .time_in_doubt = n->time_in_doubt});
     for (wf_gasp_turn(n->g); before < n_sent; wf_gasp_turn(n->g), before++)
         sent[before].done(sent[before].ctx, &taken);
     for (int k = 0; k < NODES; k++)

@@ -19,7 +19,7 @@ extern struct node {
     struct wf_buf disk[RECORDS];
     size_t records;
     enum wf_caution caution;
-    bool dead, cut, quorum, mute;
+    bool dead, cut, quorum, mute, time_in_doubt;
     bool swallows;     // it says that its cluster has committed what it was given
     uint64_t behind;   // the index at which it takes items from others; 0: the newest
     wf_unix_ms issued; // of its certificate

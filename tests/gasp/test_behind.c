@@ -251,6 +251,48 @@ static void also_one_that_comes_after_it(void **state)
     assert_false(wf_gasp_is_behind(nodes[FRA].g));
 }
 
+static void or_with_a_restore(void **state)
+{
+    (void)state;
+    rig.w.s->meta.incarnation++; // the state has another now
+    tell(SYD, FRA, IAD);
+    rig.w.s->meta.incarnation--;
+    assert_true(wf_gasp_is_behind(nodes[FRA].g));
+    run(2);
+    assert_false(wf_gasp_is_behind(nodes[FRA].g));
+}
+
+static void pages_only_when_the_time_is_in_doubt(void)
+{
+    nodes[IAD].dead = true;
+    tell(IAD, FRA, SYD);
+    fire_at(FRA, "a");
+    run(60);
+    assert_int_equal(n_sent, 0);
+    nodes[FRA].time_in_doubt = true;
+    run(65);
+    gasped(61, FRA, "sam");
+}
+
+static void no_silence_holds_while_the_time_is_in_doubt(void **state)
+{
+    char ends[WF_RFC3339_SIZE];
+    (void)state;
+    ok("sam", "create_silence", "'silence':{'name':'s','service':'web','ends_at':'%s'}",
+       wf_rfc3339(rig.began + 3600000, ends));
+    pages_only_when_the_time_is_in_doubt();
+}
+
+static void nor_do_the_support_hours(void **state)
+{
+    (void)state;
+    ok("ada", "update_service",
+       "'service':{'name':'web','always_urgent_from':1,'time_zone':'UTC','support_hours':"
+       "[{'starts':'09:00','ends':'17:00'}]}},"
+       "'clock':{'name':'UTC','time_zones':'2012b','starts':[0],'offsets':[0]");
+    pages_only_when_the_time_is_in_doubt();
+}
+
 // iad knows of the revocation. It has the thief's items from a node that does not.
 static void iad_knows_better(void)
 {
@@ -319,6 +361,9 @@ int main(void)
         TEST(nor_is_it_at_the_merge),
         TEST(a_lie_ends_with_its_tellers_ousting),
         TEST(also_one_that_comes_after_it),
+        TEST(or_with_a_restore),
+        TEST(no_silence_holds_while_the_time_is_in_doubt),
+        TEST(nor_do_the_support_hours),
         TEST(the_thiefs_twin_makes_no_alert_a_duplicate),
         TEST(his_junk_leaves_room_for_answers),
     };

@@ -5,6 +5,7 @@
 
 #include "gasp_rig.h"
 #include "state/paging.h"
+#include "state/spooled.h"
 
 // As Prometheus says it: the alert has begun in that second.
 static void repeat(int began)
@@ -201,6 +202,130 @@ static void so_it_does_after_what_may_have_been_a_resolve(void **state)
     got("100 sam NTFY ALT-1");
 }
 
+// A node with two times has got it. By the source's clock the alert fires until that second.
+static void in_doubt(int ends)
+{
+    ok(NULL, "intake",
+       "'key_hash':" KEY ",'items':[{'action':1,'may_be_over':true,'lease_seconds':300,"
+       "'ends_ms':%" PRId64 ",'signal':{'key':'a'}}]",
+       rig.began + ends * 1000);
+}
+
+// Each of two nodes then has a spool of its own.
+static void sam_acknowledges_and_two_are_cut_off(void)
+{
+    heal();
+    fire("a");
+    got("0 sam NTFY ALT-1");
+    act("sam", "acknowledge", 1);
+    cut_fra_off();
+    nodes[IAD].cut = true;
+    nodes[IAD].quorum = false;
+    nodes[FRA].dead = nodes[IAD].dead = true; // neither pages by itself
+    run(10);
+}
+
+static void merge_spool_of(int node)
+{
+    struct wf_gasp_way way = {.well = true};
+    nodes[node].cut = false;
+    wf_gasp_set_time(nodes[node].g, rig.w.now);
+    assert_int_equal(carry(&nodes[node], &nodes[SYD], wf_gasp_offer(nodes[node].g, &way)),
+                     WF_GASP_WELL);
+    run((int)((rig.w.now - rig.began) / 1000) + 5);
+    ok(NULL, "tick", " ");
+}
+
+static void at_now(int node)
+{
+    wf_gasp_set_time(nodes[node].g, rig.w.now);
+    AT(node);
+}
+
+static void also_if_the_firing_is_merged_first(void **state)
+{
+    (void)state;
+    sam_acknowledges_and_two_are_cut_off();
+    at_now(FRA);
+    in_doubt(10);
+    run(20);
+    at_now(IAD);
+    fire("a");
+    run(30);
+    merge_spool_of(IAD);
+    merge_spool_of(FRA);
+    assert_int_equal(alert(1)->state, WF__ALERT_STATE__TRIGGERED);
+    run(100);
+    got("60 sam NTFY ALT-1"); // a minute after his last page
+}
+
+static void an_older_resolve_does_not_end_what_may_have_fired_since(void **state)
+{
+    (void)state;
+    sam_acknowledges_and_two_are_cut_off();
+    at_now(FRA);
+    intake("RESOLVE", "a");
+    run(20);
+    at_now(IAD);
+    in_doubt(25);
+    run(30);
+    merge_spool_of(IAD);
+    merge_spool_of(FRA);
+    run(100);
+    got("60 sam NTFY ALT-1"); // a minute after his last page
+}
+
+static void but_the_same_resolve_does(void **state)
+{
+    (void)state;
+    sam_acknowledges_and_two_are_cut_off();
+    at_now(FRA);
+    intake("RESOLVE", "a");
+    run(20);
+    at_now(IAD);
+    in_doubt(10);
+    run(30);
+    merge_spool_of(IAD);
+    merge_spool_of(FRA);
+    assert_int_equal(alert(1)->state, WF__ALERT_STATE__RESOLVED);
+}
+
+static void a_doubt_names_the_open_alert(void **state)
+{
+    (void)state;
+    cut_fra_off();
+    AT(FRA);
+    in_doubt(0);
+    sam_acknowledges_at_fra();
+    nodes[FRA].dead = true;
+    uint64_t id = 0;
+    for (size_t i = nodes[FRA].records; i-- > 0;) {
+        Wf__SpoolItem *item =
+            wf__spool_item__unpack(NULL, nodes[FRA].disk[i].len, nodes[FRA].disk[i].data);
+        id = item->id;
+        wf__spool_item__free_unpacked(item, NULL);
+    }
+    fire("a");
+    got("50 sam NTFY ALT-1");
+    merge_spool_of(FRA);
+    assert_int_equal(wf_spooled_alert(&rig.w.s->db, (int64_t)id), 1);
+}
+
+static void the_clusters_time_ends_a_doubt(void **state)
+{
+    (void)state;
+    heal();
+    in_doubt(1500);
+    got("0 sam NTFY ALT-1");
+    act("sam", "acknowledge", 1);
+    run(70);
+    in_doubt(1500);
+    run(80);
+    fire("a");
+    run(1400);
+    assert_int_equal(alert(1)->state, WF__ALERT_STATE__ACKNOWLEDGED);
+}
+
 static void but_not_where_no_spool_had_a_part(void **state)
 {
     (void)state;
@@ -245,6 +370,11 @@ int main(void)
         CASE(and_after_the_heal),
         CASE(a_resolve_from_when_the_clocks_were_ahead_drops_no_alert),
         CASE(so_it_does_after_what_may_have_been_a_resolve),
+        CASE(also_if_the_firing_is_merged_first),
+        CASE(an_older_resolve_does_not_end_what_may_have_fired_since),
+        CASE(but_the_same_resolve_does),
+        CASE(a_doubt_names_the_open_alert),
+        CASE(the_clusters_time_ends_a_doubt),
         CASE(but_not_where_no_spool_had_a_part),
     };
     return cmocka_run_group_tests(tests, NULL, NULL);
