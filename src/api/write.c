@@ -184,6 +184,7 @@ void wf_write_caller(const struct wf_api *api, const struct wf_principal *who,
         out->kind = (Wf__ActorKind)who->kind;
         out->good_at = api->certified;
         out->serial = peer ? peer->serial : "";
+        out->issued_ms = peer ? peer->begins : 0;
     }
 }
 

@@ -21,6 +21,7 @@
 #include "state/tokens.h"
 #include "state/vital.h"
 #include "state/episodes.h"
+#include "state/grants.h"
 #include "state/allowance.h"
 
 void wf_cluster_event(struct wf_op *op, int action, const char *node, const char *detail,
@@ -166,6 +167,7 @@ void wf_cluster_set_back(struct wf_op *op, wf_unix_ms before)
     wf_db_run(db, "UPDATE requests SET at = at - ? WHERE at > ?", "ii", by, op->time);
     wf_requests_load(op->s);
     wf_revoked_set_back(op, before);
+    wf_grants_set_back(op);
     wf_shifts_set_back(op);
     wf_vitals_set_back(op, by);
     wf_alerts_set_back(op, by);

@@ -260,6 +260,11 @@ bool wf_need_trusted_contact(struct wf_op *op, const Wf__Contact *c)
                      c->id);
 }
 
+void wf_grants_set_back(struct wf_op *op)
+{
+    wf_db_run(&op->s->db, "UPDATE grants SET void_until = ?1 WHERE void_until > ?1", "i", op->time);
+}
+
 bool wf_provider_trusted(struct wf_op *op, const char *name, wf_unix_ms at)
 {
     return !wf_db_int(&op->s->db, 0,

@@ -61,6 +61,8 @@ bool wf_need_trusted_contact(struct wf_op *op, const Wf__Contact *c);
 bool wf_need_trusted_provider(struct wf_op *op, const char *name, wf_unix_ms at);
 // The same as a question, and as the refusal alone.
 bool wf_provider_trusted(struct wf_op *op, const char *name, wf_unix_ms at);
+// The cluster's time was set back. A provider that was mended later than now is trusted from now on.
+void wf_grants_set_back(struct wf_op *op);
 bool wf_refuse_provider(struct wf_op *op, const char *name);
 // True if a node without a quorum has sent by settings that were an orphan, and are replaced since.
 // Its index tells what the node knew; its time does not.

@@ -75,11 +75,22 @@ wf_unix_ms wf_state_read_shut_out_at(struct wf_state_reader *r, const char *node
     return wf_reader_finish(r, WF_OK, NULL) == WF_OK ? at : 1;
 }
 
+static bool is_revoked(struct wf_db *db, const Wf__Caller *c)
+{
+    return wf_db_int(
+        db, 0,
+        "SELECT 1 FROM revoked WHERE serial = ?1 AND kind IN (0, ?2) AND name IN ('', ?3)"
+        " UNION ALL SELECT 1 FROM revoked"
+        " WHERE serial = '' AND kind = ?2 AND name = ?3 AND at >= ?4",
+        "sisi", c->serial, (int64_t)c->kind, c->name, c->issued_ms);
+}
+
 bool wf_need_certificate(struct wf_op *op)
 {
-    uint64_t good_at = op->cmd->caller->good_at;
+    const Wf__Caller *c = op->cmd->caller;
 
-    return good_at == 0 || good_at >= op->s->meta.revoked_at ||
+    return c->good_at == 0 || c->good_at >= op->s->meta.revoked_at ||
+           (*c->serial && !is_revoked(&op->s->db, c)) ||
            wf_refuse(op, WF_UNAVAILABLE, WF_WHY_ACCESS_CHANGED,
                      "certificates were revoked since the node looked at yours: nothing was done, "
                      "try again");

@@ -19,9 +19,9 @@
 // Returns the current row of a query of WF_REVOKED_COLUMNS, in the arena.
 Wf__RevokedCertificate *wf_revoked_row(struct wf_arena *a, sqlite3_stmt *q);
 
-// Checks that the caller's certificate was compared with the newest list. Otherwise refuses with
-// ACCESS_CHANGED: the node that accepted the request was behind, and asks again once it has caught
-// up.
+// Checks that the caller's certificate was compared with the newest list, or has a serial and is not on it.
+// Otherwise refuses with ACCESS_CHANGED: the node that accepted the request was behind, and asks again once it
+// has caught up.
 bool wf_need_certificate(struct wf_op *op);
 
 // Call when the cluster's time was set back from before.

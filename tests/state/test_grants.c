@@ -340,6 +340,27 @@ static void a_thiefs_provider_sends_and_takes_no_answers(void **state)
     owners_were_told();
 }
 
+static void one_that_was_mended_in_the_future_takes_answers(void **state)
+{
+    (void)state;
+    contact("sam", "NTFY", "");
+    steps(STEP("sam", 600));
+    fire("a");
+    unsigned seen = got("0 sam NTFY ALT-1")->page;
+    act("sam", "resolve", 1);
+    int stolen = token("ada", "ada", "");
+    ok(with(stolen), "set_provider_secret", "'name':'push','sealed':'AQID'");
+    world_pass(&rig.w, 43200);
+    ok("ada", "revoke_token", "'id':'tok-%d'", stolen);
+    ok("ada", "set_provider_secret", "'name':'push','sealed':'AQIE'");
+    world_pass(&rig.w, -43000);
+    ok(NULL, "tick", " ");
+    assert_int_equal(acknowledge(seen), WF_FAILED_PRECONDITION);
+    fire("b");
+    assert_int_equal(acknowledge(next_message()->page), WF_OK);
+    owners_were_told();
+}
+
 // tia has set the secret of a provider that was deleted since. The new one has none.
 static void deleted_secret(bool removed_first)
 {
@@ -495,6 +516,7 @@ int main(void)
         PAGING_TEST(what_is_adopted_before_a_removal_never_stops),
         PAGING_TEST(a_certificate_takes_only_its_own_along),
         PAGING_TEST(a_thiefs_provider_sends_and_takes_no_answers),
+        PAGING_TEST(one_that_was_mended_in_the_future_takes_answers),
         PAGING_TEST(a_new_provider_does_not_rest_on_a_deleted_secret),
         PAGING_TEST(nor_on_one_that_was_an_orphan),
         PAGING_TEST(an_orphan_that_was_revoked_is_not_adopted_along),

@@ -165,7 +165,7 @@ static void what_has_ended_stays_while_there_is_room(void **state)
 }
 
 // A note by somebody whose certificate was looked at as of that index.
-static int note_at(struct world *w, uint64_t good_at)
+static int note_with(struct world *w, uint64_t good_at, const char *serial, wf_unix_ms issued)
 {
     Wf__AddNoteRequest r = WF__ADD_NOTE_REQUEST__INIT;
     size_t len;
@@ -176,14 +176,43 @@ static int note_at(struct world *w, uint64_t good_at)
     Wf__Command *c = wf__command__unpack(NULL, len, packed);
     free(packed);
     assert_non_null(c);
+    const char *none = c->caller->serial;
     c->caller->good_at = good_at;
+    c->caller->serial = serial;
+    c->caller->issued_ms = issued;
     packed = malloc(wf__command__get_packed_size(c));
     assert_non_null(packed);
     len = wf__command__pack(c, packed);
+    c->caller->serial = none;
     wf__command__free_unpacked(c, NULL);
     int code = world_apply(w, packed, len);
     free(packed);
     return code;
+}
+
+#define note_at(w, good_at) note_with(w, good_at, "", 0)
+
+// Else a thief who revokes without a pause could not be revoked.
+static void a_caller_with_a_serial_waits_for_no_others_revocation(void **state)
+{
+    struct world w;
+
+    (void)state;
+    world_open(&w);
+    declare(&w, "ricardo", "EU is down");
+    uint64_t before = wf_state_applied(w.s);
+    wf_unix_ms issued = w.now;
+    assert_int_equal(revoke_certificate(&w, "ada", "17", 0, ""), WF_OK);
+    assert_int_equal(revoke_certificate(&w, "ada", "18", WF__ACTOR_KIND__USER, "sam"), WF_OK);
+    assert_int_equal(revoke_certificate(&w, "ada", "19", WF__ACTOR_KIND__USER, "nobody"), WF_OK);
+    assert_int_equal(revoke_certificate(&w, "ada", "", WF__ACTOR_KIND__SERVICE, "sam"), WF_OK);
+    assert_int_equal(note_with(&w, before, "17", issued), WF_UNAVAILABLE);
+    assert_int_equal(note_with(&w, before, "18", issued), WF_UNAVAILABLE);
+    assert_int_equal(note_with(&w, before, "19", issued), WF_OK);
+    assert_int_equal(revoke_certificate(&w, "ada", "", WF__ACTOR_KIND__USER, "sam"), WF_OK);
+    assert_int_equal(note_with(&w, before, "19", issued), WF_UNAVAILABLE);
+    assert_int_equal(note_with(&w, before, "1a", w.now + 1000), WF_OK);
+    world_close(&w);
 }
 
 static void what_was_let_in_before_a_revocation_is_looked_at_again(void **state)
@@ -232,6 +261,7 @@ int main(void)
         cmocka_unit_test(all_of_a_name_again_moves_the_time),
         cmocka_unit_test(what_has_ended_stays_while_there_is_room),
         cmocka_unit_test(what_has_ended_leaves_a_full_list_only),
+        cmocka_unit_test(a_caller_with_a_serial_waits_for_no_others_revocation),
         cmocka_unit_test(what_was_let_in_before_a_revocation_is_looked_at_again),
         cmocka_unit_test(nonsense_is_refused),
     };
