@@ -46,8 +46,10 @@ static void take_notes(struct pilot_look *l, unsigned i)
     const struct wf_gossip_seen *g = l->seen[i];
 
     if (!g || n->id != m->member.id)
-        *n = (struct wf_pilot_notes){
-            .id = m->member.id, .skewed_at = p->now_ms, .differs_at = p->now_ms};
+        *n = (struct wf_pilot_notes){.id = m->member.id,
+                                     .skewed_at = p->now_ms,
+                                     .differs_at = p->now_ms,
+                                     .disk_low_at = p->now_ms};
     if (!g)
         return;
     enum wf_fitness fitness = fitness_of(m, g, m->member.id == l->s->self.id);
@@ -59,6 +61,9 @@ static void take_notes(struct pilot_look *l, unsigned i)
         n->skewed_at = p->now_ms;
     if (differs != n->differs)
         n->differs_at = p->now_ms;
+    if (m->disk_low != n->disk_low || !(m->connected || m->member.id == l->s->self.id))
+        n->disk_low_at = p->now_ms; // of a node that is away nothing is known
+    n->disk_low = m->disk_low;
     n->fitness = fitness;
     n->skewed = skewed;
     n->differs = differs;
@@ -107,8 +112,10 @@ static bool judge(const struct pilot_look *l, unsigned i, Wf__MemberVerdict *v)
         v->skew_ms = n->skewed ? g->clock_ahead_ms : 0;
     if (n->differs || (g->digest == WF_AGREEMENT_SAME && l->p->now_ms - n->differs_at >= STEADY_MS))
         v->digest_differs = n->differs;
+    if (l->p->now_ms - n->disk_low_at >= STEADY_MS)
+        v->disk_low = n->disk_low;
     return v->health != was.health || (v->skew_ms != 0) != (was.skew_ms != 0) ||
-           v->digest_differs != was.digest_differs;
+           v->digest_differs != was.digest_differs || v->disk_low != was.disk_low;
 }
 
 // True if the record lacked something.

@@ -15,8 +15,8 @@ struct wf_pilot_notes {
     uint64_t id;
     enum wf_fitness fitness;
     uint64_t fitness_at;
-    bool skewed, differs;
-    uint64_t skewed_at, differs_at; // when they last changed
+    bool skewed, differs, disk_low;
+    uint64_t skewed_at, differs_at, disk_low_at; // when they last changed
 };
 
 // The owner sets state, and leaves the rest zero. It outlives the node.

@@ -36,6 +36,7 @@ Wf__MemberVerdict wf_liveness_of(struct wf_state *s, const char *name)
         health > UP && health <= WF__MEMBER_HEALTH__ASYMMETRIC ? (Wf__MemberHealth)health : UP;
     v.skew_ms = wf_mark(&s->db, WF_MARK_MEMBER, name, "skew");
     v.digest_differs = wf_mark(&s->db, WF_MARK_MEMBER, name, "digest") != 0;
+    v.disk_low = wf_mark(&s->db, WF_MARK_MEMBER, name, "disk") != 0;
     return v;
 }
 
@@ -183,6 +184,32 @@ static void tell_digest(struct wf_op *op, const Wf__MemberVerdict *v)
         wf_owners_alert(op, SAY("digest/%s", v->name), false, words);
 }
 
+// True if no majority of the voters has room. The leader then refuses writes.
+static bool too_few_have_room(struct wf_op *op)
+{
+    return wf_db_int(&op->s->db, 0,
+                     "SELECT 2 * count(n) >= count(*) AND count(n) FROM members m LEFT JOIN marks k"
+                     " ON k.kind = ? AND k.name = m.name AND k.part = 'disk' WHERE m.role = ?",
+                     "ii", (int64_t)WF_MARK_MEMBER, (int64_t)WF__MEMBER_ROLE__VOTER);
+}
+
+static void end_disk_alerts(struct wf_op *op, const char *name, const char *why)
+{
+    wf_owners_resolve(op, SAY("disk/%s", name), why);
+    if (!too_few_have_room(op))
+        wf_owners_resolve(op, "disks", "most voters have room");
+}
+
+static void raise_disk_alerts(struct wf_op *op, const char *name)
+{
+    wf_owners_alert(op, SAY("disk/%s", name), false,
+                    SAY("Node %s is short of disk: make room in its data directory", name));
+    if (too_few_have_room(op))
+        wf_owners_alert(op, "disks", true,
+                        "Watchfire refuses writes, as too few voters have room on their disks: see "
+                        "watchfire cluster status");
+}
+
 void wf_liveness_note(struct wf_op *op, const Wf__LivenessCommand *c)
 {
     struct wf_db *db = &op->s->db;
@@ -208,6 +235,7 @@ void wf_liveness_note(struct wf_op *op, const Wf__LivenessCommand *c)
         wf_mark_set(db, WF_MARK_MEMBER, v->name, "health", v->health == UP ? 0 : v->health);
         wf_mark_set(db, WF_MARK_MEMBER, v->name, "skew", v->skew_ms);
         wf_mark_set(db, WF_MARK_MEMBER, v->name, "digest", v->digest_differs);
+        wf_mark_set(db, WF_MARK_MEMBER, v->name, "disk", v->disk_low);
     }
     for (m = all; m < end; m++) {
         follow_region(op, m->region);
@@ -217,7 +245,11 @@ void wf_liveness_note(struct wf_op *op, const Wf__LivenessCommand *c)
             tell_clock(op, m->is);
         if (m->is->digest_differs != m->was.digest_differs)
             tell_digest(op, m->is);
-        if (m->is->health == UP && m->is->skew_ms == 0)
+        if (m->is->disk_low && !m->was.disk_low)
+            wf_due_by(op, WF_DUE_MEMBER, m->is->name, op->time + WF_UNWELL_MS);
+        if (!m->is->disk_low && m->was.disk_low)
+            end_disk_alerts(op, m->is->name, "the node has room");
+        if (m->is->health == UP && m->is->skew_ms == 0 && !m->is->disk_low)
             wf_due_set(op, WF_DUE_MEMBER, m->is->name, 0);
     }
 }
@@ -237,6 +269,8 @@ void wf_liveness_fall_due(struct wf_op *op, const char *name)
         wf_owners_alert(op, SAY("network/%s", name), false, health_words(op, &v));
     if (v.skew_ms != 0)
         wf_owners_alert(op, SAY("clock/%s", name), false, clock_words(op, &v));
+    if (v.disk_low)
+        raise_disk_alerts(op, name);
     wf_due_set(op, WF_DUE_MEMBER, name, op->time + AGAIN_MS);
 }
 
@@ -248,5 +282,6 @@ void wf_liveness_forget(struct wf_op *op, const char *name)
     wf_due_set(op, WF_DUE_MEMBER, name, 0);
     for (size_t i = 0; i < sizeof kinds / sizeof kinds[0]; i++)
         wf_owners_resolve(op, SAY("%s/%s", kinds[i], name), "the node was removed");
+    end_disk_alerts(op, name, "the node was removed");
     follow_region(op, region_of(op, name));
 }

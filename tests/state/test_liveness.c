@@ -122,6 +122,29 @@ static void clocks_digests_and_networks_raise_alerts(void **state)
     drain();
 }
 
+#define LOW(name) "{'name':'" name "','health':'MEMBER_HEALTH_UP','disk_low':true}"
+
+static void short_disks_wake_the_owners_once_writes_are_refused(void **state)
+{
+    (void)state;
+    members("3332");
+    contact("ada", "NTFY", "{'urgency':'URGENCY_LOW'}," AFTER(0));
+    find(LOW("fra") "," LOW("syd-2"));
+    until(100);
+    assert_string_equal(alert(1)->signal->key, "disk/fra");
+    assert_int_equal(alert(2)->urgency, WF__URGENCY__LOW);
+    assert_int_equal(recorded("refuses writes"), 0);
+    find(LOW("iad"));
+    until(130);
+    assert_string_equal(alert(4)->signal->key, "disks");
+    assert_int_equal(alert(4)->urgency, WF__URGENCY__HIGH);
+    find(IS("syd-2", UP));
+    assert_true(!is_open(2) && is_open(4));
+    find(IS("fra", UP));
+    assert_true(!is_open(1) && is_open(3) && !is_open(4));
+    drain();
+}
+
 static void only_the_leader_gives_verdicts(void **state)
 {
     (void)state;
@@ -193,6 +216,7 @@ int main(void)
         PAGING_TEST(the_service_watchfire_gets_the_alerts_each_day),
         PAGING_TEST(admins_are_woken_if_the_service_watchfire_can_wake_nobody),
         PAGING_TEST(clocks_digests_and_networks_raise_alerts),
+        PAGING_TEST(short_disks_wake_the_owners_once_writes_are_refused),
         PAGING_TEST(only_the_leader_gives_verdicts),
         PAGING_TEST(a_stand_in_of_a_stand_in_gives_way_to_the_first_voter),
         PAGING_TEST(admins_have_the_last_word),
