@@ -83,6 +83,10 @@
 // Requests younger than WF_DEDUP_KEPT_MS are never deleted. If they take this many bytes, new
 // request ids of the caller are refused: six million notes, or 10,000 a second.
 #define WF_DEDUP_BYTES (1024LL * 1024 * 1024)
+// Two nodes' times that are closer say nothing of what came first.
+#define WF_UNSURE_MS 1000
+// From a user's request to its entry. By then the user may have given up, and have done the opposite.
+#define WF_COMMAND_AGE_MS 10000
 // The newest ids are remembered at any age. If a leader's clock is wrong, a day can seem to pass in
 // a moment, and a retry of a recent request must still not be carried out twice.
 #define WF_DEDUP_KEPT        1000
@@ -744,7 +748,6 @@
 #define WF_SPOOL_OUSTED_BYTES (1024 * 1024) // of one giver: from ousted nodes, kept for the record
 #define WF_OUSTINGS_TOLD      64            // the newest, in a header of each hand-over
 #define WF_SPOOL_SYNC_MS      2000          // then a caller hears that only memory has it
-#define WF_SPOOL_UNSURE_MS    1000 // two times that are closer say nothing of what came first
 #define WF_SPOOL_SKEW_MS      2000 // a node that is further behind cannot say what came first
 #define WF_SPOOL_OFFER_MS     4000 // to dial another region, and for its commit
 #define WF_SPOOL_KEPT_MS      (30LL * 24 * 3600 * 1000) // merged items are known: longer than a repair

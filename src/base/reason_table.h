@@ -233,6 +233,9 @@
     X(TOKEN_REVOKED, "UNAUTHENTICATED", \
       "the token or session, or what it was made with, was revoked, or its owner removed", \
       "ask for a new one") \
+    X(TOO_LATE, "UNAVAILABLE", \
+      "the request has waited for so long that its sender may have said something newer since; nothing was done", \
+      "try again; `watchfire` and the client library do so by themselves") \
     X(TOO_LONG, "INVALID_ARGUMENT", \
       "more bytes than `limit`", \
       "shorten it; more belongs behind a link") \

@@ -53,9 +53,9 @@ bool wf_policy_cut_off(const char *reason)
 // soon passes.
 static bool not_yet(const char *reason)
 {
-    static const enum wf_reason reasons[] = {WF_WHY_NOT_BEGUN,      WF_WHY_NOT_ESTABLISHED,
-                                             WF_WHY_ACCESS_CHANGED, WF_WHY_TRANSFER_PENDING,
-                                             WF_WHY_NO_MAJORITY,    WF_WHY_NOT_ANSWERING};
+    static const enum wf_reason reasons[] = {
+        WF_WHY_NOT_BEGUN,   WF_WHY_NOT_ESTABLISHED, WF_WHY_ACCESS_CHANGED, WF_WHY_TRANSFER_PENDING,
+        WF_WHY_NO_MAJORITY, WF_WHY_NOT_ANSWERING,   WF_WHY_TOO_LATE};
     for (size_t i = 0; i < sizeof reasons / sizeof reasons[0]; i++)
         if (wf_reason_is(reason, reasons[i]))
             return true;

@@ -1,6 +1,8 @@
 // SPDX-License-Identifier: Apache-2.0
 #include "state/alerts.h"
 
+#include <string.h>
+
 #include "proto/names.h"
 #include "proto/time.h"
 #include "state/alone.h"
@@ -204,6 +206,19 @@ void wf_alerts_give_way(struct wf_op *op, const char *owner)
               " AND id IN (SELECT CAST(id AS TEXT) FROM open_alerts WHERE owner = ?3)",
               "iis", op->time, (int64_t)WF_DUE_ALERT, owner);
     wf_due_count_rows(op);
+}
+
+Wf__Alert *wf_alert_last(struct wf_db *db, struct wf_arena *a, const char *service, const char *key)
+{
+    enum { LOOKED_BACK = 200 };
+    int64_t number = wf_db_int(
+        db, 0,
+        "SELECT max(id) FROM alerts WHERE id IN (SELECT id FROM " WF_ALERTS_OF WF_NEWEST_FIRST
+        " LIMIT ?) AND instr(doc, ?)",
+        "sib", service, (int64_t)LOOKED_BACK, key, strlen(key));
+    Wf__Alert *m = wf_alert_read(db, a, number);
+
+    return m && strcmp(m->signal->key, key) == 0 ? m : NULL;
 }
 
 void wf_alerts_set_back(struct wf_op *op, int64_t by)

@@ -67,6 +67,9 @@ void wf_alerts_set_back(struct wf_op *op, int64_t by);
 
 // Returns an alert for reading, or NULL. wf_alert_get() returns NOT_FOUND then.
 Wf__Alert *wf_alert_read(struct wf_db *db, struct wf_arena *a, int64_t number);
+// Returns the newest alert with that key among the service's last 200, or NULL.
+Wf__Alert *wf_alert_last(struct wf_db *db, struct wf_arena *a, const char *service,
+                         const char *key);
 int wf_alert_get(struct wf_state_reader *r, const char *id, Wf__Alert **out, struct wf_err *err);
 
 // True if the person's pages for the alert are over, no provider took one, and no other waits.

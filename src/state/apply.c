@@ -28,6 +28,7 @@
 #include "state/grants.h"
 #include "state/handoff.h"
 #include "state/incident.h"
+#include "state/late.h"
 #include "state/lifecycle.h"
 #include "state/liveness.h"
 #include "state/loop.h"
@@ -334,7 +335,8 @@ static int answer(struct wf_op *op, size_t *kept, struct wf_err *err)
     op->dry = wf_field_flag(request_of(op), "dry_run");
     if (wf_requests_recall(op, &known))
         return known.data ? put_known(s, known, err) : put_result(op, err);
-    (op->dry ? run_dry : run)(op, rule);
+    if (rule->role == BY_NODE || wf_need_in_time(op))
+        (op->dry ? run_dry : run)(op, rule);
     if (op->changes_work > 0)
         wf_changes_charge(op);
     if (op->result.code != WF_OK)

@@ -48,6 +48,11 @@ void wf_episode_resolved(struct wf_op *op, const char *key)
     wf_mark_set(db, WF_MARK_RESOLVED, bucket, "", MAX(last, at));
 }
 
+wf_unix_ms wf_episode_last_resolve(struct wf_op *op, const char *key)
+{
+    return wf_mark(&op->s->db, WF_MARK_RESOLVED, bucket_of(op, key), "");
+}
+
 void wf_episode_opened(struct wf_op *op, const Wf__Alert *m)
 {
     if (!*m->signal->key)

@@ -9,6 +9,8 @@
 
 // The command resolves what has this key, whether an alert is open or not.
 void wf_episode_resolved(struct wf_op *op, const char *key);
+// Returns a time after which no source or person has resolved that key.
+wf_unix_ms wf_episode_last_resolve(struct wf_op *op, const char *key);
 // The command is an item's, and has opened the alert.
 void wf_episode_opened(struct wf_op *op, const Wf__Alert *m);
 // The open alert may have been over at some time between these.

@@ -15,6 +15,7 @@
 #include "state/due.h"
 #include "state/episodes.h"
 #include "state/figures.h"
+#include "state/late.h"
 #include "state/leaders.h"
 #include "state/ledger.h"
 #include "state/merging.h"
@@ -536,7 +537,7 @@ static void finish(struct wf_op *op, struct wf_alert *a, const Wf__Actor *by, co
 
     m->state = WF__ALERT_STATE__RESOLVED;
     m->resolved_by = by->name;
-    m->resolved_at = wf_arena_time(op->arena, wf_when(op));
+    m->resolved_at = wf_arena_time(op->arena, wf_resolved_at(op, m));
     m->escalates_at = m->ack_ends_at = NULL;
     need_nobody(m);
     quieten(op, a);

@@ -90,7 +90,7 @@ bool wf_need_certificate(struct wf_op *op)
     const Wf__Caller *c = op->cmd->caller;
 
     return c->good_at == 0 || c->good_at >= op->s->meta.revoked_at ||
-           (*c->serial && !is_revoked(&op->s->db, c)) ||
+           (*c->serial && c->issued_ms != 0 && !is_revoked(&op->s->db, c)) ||
            wf_refuse(op, WF_UNAVAILABLE, WF_WHY_ACCESS_CHANGED,
                      "certificates were revoked since the node looked at yours: nothing was done, "
                      "try again");

@@ -11,6 +11,7 @@
 #include "state/escalation.h"
 #include "state/grants.h"
 #include "state/heartbeat.h"
+#include "state/late.h"
 #include "state/lease.h"
 #include "state/ledger.h"
 #include "state/near.h"
@@ -271,7 +272,7 @@ static void fire_in_doubt(struct wf_op *op, const Wf__Actor *by, const Wf__Servi
                           const Wf__IntakeItem *item)
 {
     int64_t alert = wf_route_alert(op, service->name, item->signal->key);
-    wf_unix_ms fired = MIN(wf_when(op), MAX(item->ends_ms, 0) - WF_SPOOL_UNSURE_MS);
+    wf_unix_ms fired = MIN(wf_when(op), MAX(item->ends_ms, 0) - WF_UNSURE_MS);
     struct wf_alert a;
 
     if (alert == 0)
@@ -335,7 +336,7 @@ void wf_routing_key_intake(struct wf_op *op, const Wf__IntakeCommand *c)
     const void *service = wf_memo_service(op, key.service);
     if (!service)
         service = wf_need_thing(op, &wf_kind_service, "service", key.service); // refuses
-    if (!service || !need_items(op, service, c))
+    if (!service || !need_items(op, service, c) || !wf_need_not_overtaken(op, key.service, c))
         return;
     by.name = id_of(op->arena, key.number);
     by.kind = WF__ACTOR_KIND__SERVICE;

@@ -13,6 +13,7 @@
 #include "state/apply.h"
 #include "state/covers.h"
 #include "state/escalation.h"
+#include "state/late.h"
 #include "state/ledger.h"
 #include "state/lost_time.h"
 #include "state/notices.h"
@@ -25,8 +26,6 @@
 #include "state/things.h"
 #include "state/episodes.h"
 #include "state/heartbeat.h"
-
-enum { LOOKED_BACK = 200 }; // alerts of a service among which a resolved one is looked for
 
 bool wf_spooled_takes(int request_case)
 {
@@ -114,12 +113,12 @@ bool wf_spooled_outdated(const struct wf_op *op, const Wf__Alert *m, const Wf__A
                          Wf__Answer answer)
 {
     return op->spooled && (answer == WF__ANSWER__RESOLVE || by->role == WF__ROLE__INGEST) &&
-           wf_timestamp_ms(m->repeated_at) > wf_when(op);
+           wf_timestamp_ms(m->repeated_at) > wf_said(op);
 }
 
 bool wf_spooled_before(const struct wf_op *op, const Wf__Alert *m)
 {
-    wf_unix_ms later = wf_when(op) + WF_SPOOL_UNSURE_MS;
+    wf_unix_ms later = wf_said(op) + WF_UNSURE_MS;
 
     if (!op->spooled || wf_timestamp_ms(m->repeated_at) <= later)
         return false;
@@ -197,14 +196,8 @@ static bool is_over(struct wf_op *op, const Wf__Command *c)
 
     if (!s || !*s->key || op->spooled->own_clock || wf_route_alert(op, service, s->key) != 0)
         return false;
-    int64_t number = wf_db_int(
-        db, 0,
-        "SELECT max(id) FROM alerts WHERE id IN (SELECT id FROM " WF_ALERTS_OF WF_NEWEST_FIRST
-        " LIMIT ?) AND instr(doc, ?)",
-        "sib", service, (int64_t)LOOKED_BACK, s->key, strlen(s->key));
-    const Wf__Alert *m = wf_alert_read(db, op->arena, number);
-    if (!m || strcmp(m->signal->key, s->key) != 0 ||
-        wf_timestamp_ms(m->resolved_at) <= wf_when(op) + WF_SPOOL_UNSURE_MS)
+    const Wf__Alert *m = wf_alert_last(db, op->arena, service, s->key);
+    if (!m || wf_timestamp_ms(m->resolved_at) <= wf_when(op) + WF_UNSURE_MS)
         return false;
     if (wf_timestamp_ms(m->resolved_at) > op->time ||
         wf_timestamp_ms(m->resolved_at) <= wf_mark(db, WF_MARK_LATEST, "", ""))
@@ -213,6 +206,7 @@ static bool is_over(struct wf_op *op, const Wf__Command *c)
         (strcmp(m->resolved_by, wf_the_pager.name) == 0 ||
          wf_signal_fit(op->arena, s)->severity < m->signal->severity))
         return false;
+    int64_t number = wf_alert_number(m->id);
     wf_spooled_names(op, number);
     wf_ledger_put(op, &wf_the_pager, number, wf_ledger_record(op, WF__PAGER_ACTION__SUPPRESSED, 0),
                   wf_arena_printf(op->arena,

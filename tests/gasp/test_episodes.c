@@ -290,6 +290,39 @@ static void but_the_same_resolve_does(void **state)
     assert_int_equal(alert(1)->state, WF__ALERT_STATE__RESOLVED);
 }
 
+// The node has forwarded the resolve, and has spooled it when no answer came. TCP brings the first one after all.
+static void a_late_twin_of_a_resolve_drops_no_spooled_firing(void **state)
+{
+    (void)state;
+    sam_acknowledges_and_two_are_cut_off();
+    at_now(FRA);
+    intake("RESOLVE", "a");
+    run(13);
+    at_now(FRA);
+    fire("a");
+    run(16);
+    rig.said = rig.began + 9000;
+    intake("RESOLVE", "a");
+    merge_spool_of(FRA);
+    run(100);
+    got("60 sam NTFY ALT-2");
+}
+
+// It has waited in the socket of a node that stood still.
+static void a_spooled_resolve_can_be_late_too(void **state)
+{
+    (void)state;
+    sam_acknowledges_and_two_are_cut_off();
+    fire("a");
+    run(20);
+    at_now(FRA);
+    rig.said = rig.began + 5000;
+    intake("RESOLVE", "a");
+    merge_spool_of(FRA);
+    run(100);
+    got("60 sam NTFY ALT-1");
+}
+
 static void a_doubt_names_the_open_alert(void **state)
 {
     (void)state;
@@ -372,6 +405,8 @@ int main(void)
         CASE(so_it_does_after_what_may_have_been_a_resolve),
         CASE(also_if_the_firing_is_merged_first),
         CASE(an_older_resolve_does_not_end_what_may_have_fired_since),
+        CASE(a_late_twin_of_a_resolve_drops_no_spooled_firing),
+        CASE(a_spooled_resolve_can_be_late_too),
         CASE(but_the_same_resolve_does),
         CASE(a_doubt_names_the_open_alert),
         CASE(the_clusters_time_ends_a_doubt),

@@ -27,6 +27,7 @@ struct rig {
     const char *(*outcome)(const char *node, const char *provider);
     const char *leader;
     const char *request_id;                    // of the next command, which is then remembered
+    wf_unix_ms said;                           // of the next command
     int (*elsewhere)(struct wf_bytes command); // takes the next command in place of the state
 };
 extern struct rig rig;

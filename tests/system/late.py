@@ -1,0 +1,72 @@
+#!/usr/bin/python3
+# SPDX-License-Identifier: Apache-2.0
+"""A node stands still with requests that their senders give up. When it goes on, they undo nothing newer."""
+import json
+import signal
+import time
+
+from lib import Cli, Cluster, check, flag, planted, step
+from harness.pages import Pager
+
+STALL_S = 12  # longer than a call may be under way
+
+
+class Planted(Cluster):
+    def start_node(self, node, prefix=()):
+        super().start_node(node, planted(node))
+
+
+def event(action, key):
+    return dict(routing_key="%032d" % 0, event_action=action, dedup_key=key, payload=dict(summary=key))
+
+
+def open_keys():
+    return sorted(alert["signal"]["key"] for alert in pager.all("AlertService/ListAlerts", "alerts")
+                  if alert["state"] != "ALERT_STATE_RESOLVED" and alert.get("service") == "s0")
+
+
+def stall(how, begin, end):
+    def say(action, key):
+        pager.post("/v2/enqueue", event(action, how + key), pager.connect(leader))
+
+    step("%s: three requests wait at a follower, and their senders go elsewhere" % how)
+    c.lead(leader)
+    say("trigger", "-db")
+    lost = [("/v2/enqueue", event("resolve", how + "-db")), ("/v2/enqueue", event("trigger", how + "-web")),
+            ("/watchfire.v1.AccessService/GrantRole", dict(name="eve", kind="ACTOR_KIND_USER", role="ROLE_ADMIN"))]
+    lines = [pager.connect(follower) for _ in lost]
+    for line in lines:
+        pager.post("/watchfire.v1.AlertService/ListAlerts", {}, line)
+    begin()
+    for line, (path, body) in zip(lines, lost):
+        line.request("POST", path, json.dumps(body), {"Content-Type": "application/json"})
+    time.sleep(2)
+    for line in lines:
+        line.close()
+    for action, key in ("resolve", "-db"), ("trigger", "-db"), ("trigger", "-web"), ("resolve", "-web"):
+        say(action, key)
+    time.sleep(STALL_S)
+
+    step("it goes on, and carries none of them out")
+    end()
+    c.settle()
+    time.sleep(2)  # what it has spooled
+    pager.post("/v2/enqueue", event("resolve", "nothing"), pager.connect(follower))
+    check([key for key in open_keys() if key.startswith(how)] == [how + "-db"], "open: %s" % open_keys())
+    check("eve" not in cli.ok("user", "list"), "eve has a role")
+
+
+def hold_consensus():
+    flag(follower, "stuck").touch()
+    c.written(leader, "the follower's disk takes this")
+    time.sleep(0.5)
+
+
+with Planted() as c:
+    c.start()
+    pager, cli = Pager(c), Cli(c)
+    pager.person("ada")
+    pager.service(0, ("ada", 3600))
+    leader, _, follower = c.nodes
+    stall("stuck", hold_consensus, flag(follower, "stuck").unlink)
+    stall("paused", lambda: follower.process.send(signal.SIGSTOP), lambda: follower.process.send(signal.SIGCONT))
