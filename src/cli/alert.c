@@ -184,9 +184,7 @@ static int show_ack(struct wf_cli *cli, const ProtobufCMessage *response)
                 &a->base);
     if (a->ack_ends_at)
         wf_cli_line(cli, "It pages again {ack_ends_at}", &a->base);
-    if (*a->no_quorum)
-        wf_cli_line(cli, "There is no quorum: regions other than {no_quorum} may not know it",
-                    &a->base);
+    wf_cli_tell_no_quorum(cli, response);
     wf_cli_hint(cli,
                 *a->service       ? "when it is over: watchfire alert resolve {id}\n"
                                     "if it takes more than five minutes: watchfire alert ic {id}"

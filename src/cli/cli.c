@@ -266,6 +266,18 @@ static void tell_incomplete(struct wf_cli *cli, const ProtobufCMessage *response
     wf_cli_say(cli, "", text);
 }
 
+void wf_cli_tell_no_quorum(struct wf_cli *cli, const ProtobufCMessage *response)
+{
+    const ProtobufCFieldDescriptor *f =
+        protobuf_c_message_descriptor_get_field_by_name(response->descriptor, "alert");
+    const ProtobufCMessage *alert =
+        f && f->type == PROTOBUF_C_TYPE_MESSAGE ? wf_field_message(response, "alert") : NULL;
+    const char *region = alert ? text_of(alert, "no_quorum") : NULL;
+    if (region && *region)
+        wf_cli_line(cli, "There is no quorum: regions other than {alert.no_quorum} may not know it",
+                    response);
+}
+
 int wf_cli_show(struct wf_cli *cli, const ProtobufCMessage *response)
 {
     const struct wf_cli_command *c = cli->args.command;
@@ -276,6 +288,7 @@ int wf_cli_show(struct wf_cli *cli, const ProtobufCMessage *response)
     }
     if (cli->printer.format == WF_PRINT_HUMAN && c->done) {
         wf_cli_line(cli, c->done, response);
+        wf_cli_tell_no_quorum(cli, response);
     } else {
         struct wf_err err;
         if (wf_print(&cli->printer, response, c->view, &err) != WF_OK)

@@ -97,6 +97,8 @@ int wf_cli_download(struct wf_cli *cli, const char *what, bool bytes, wf_cli_tak
 
 // Show a response: as JSON or YAML, as the id alone, as the success line, or as the view.
 int wf_cli_show(struct wf_cli *cli, const ProtobufCMessage *response);
+// Prints a line if the response has an alert that only a spool knows.
+void wf_cli_tell_no_quorum(struct wf_cli *cli, const ProtobufCMessage *response);
 
 // Fill in a template and print it. wf_cli_line() prints a success line on out. wf_cli_hint() prints
 // a hint on err, unless -q is given.

@@ -15,6 +15,9 @@ static const char NEXT[] = "Next: ", SELF[] = "watchfire: ";
 #define NOBODY_THERE                                                                               \
     "does watchfired run there? Which nodes are asked is said by --endpoint,\n"                    \
     "WATCHFIRE_ENDPOINTS or the configuration file"
+#define PARKED                                                                                     \
+    "that node runs and pages by itself; its log says what it needs.\n"                            \
+    "See \"When Watchfire itself is the fault\" in docs/no-quorum.md"
 #define ANOTHER_TOKEN "make another, with a certificate or as an admin: watchfire token create NAME"
 
 #define NEW_CERTIFICATE                                                                            \
@@ -96,8 +99,8 @@ void wf_cli_advise(struct wf_cli *cli, const struct wf_client_error *err)
 {
     const char *advice = advice_for(err);
     const struct wf_cli_command *c = cli->args.command;
-    if (advice == SEE_STATUS && c && c->run == wf_cli_run_status)
-        advice = NOBODY_THERE; // this was the command
+    if (advice == SEE_STATUS && c && c->run == wf_cli_run_status) // this was the command
+        advice = wf_reason_is(err->reason, WF_WHY_NO_LEADER) ? PARKED : NOBODY_THERE;
     if (advice == SEE_STATUS && cli->repeatable)
         advice = NULL; // a repetition helps more
     if (advice == SEE_STATUS &&

@@ -54,8 +54,8 @@ static bool is_alone(const struct wf_node *n)
     return n->peers->roll.n == 1 && wf_raft_configuration(node_raft(n))->n == 1;
 }
 
-// A recovery's number is its time. One from the future says nothing of which came later, and neither does it
-// once that time has come.
+// A recovery's number is its time. One from the future says nothing of which came later. Its node stays a rival
+// when that time has come, but only while it is heard, and until we restart.
 static bool is_later(const struct wf_node *n, const struct wf_msg_hello *by, uint64_t own)
 {
     return by->incarnation > own && strcmp(n->peers->rival, by->name) != 0 &&

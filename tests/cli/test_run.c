@@ -247,6 +247,8 @@ static void fill_gru(Wf__Member *m)
     m->applied_index = gru.applied;
 }
 
+static _Atomic bool parked;
+
 static void get_status(struct wf_call *call)
 {
     Wf__GetClusterStatusResponse a = WF__GET_CLUSTER_STATUS_RESPONSE__INIT;
@@ -323,7 +325,7 @@ static void on_call(void *ctx, struct wf_call *call)
 {
     (void)ctx;
     const char *name = wf_call_method(call)->name;
-    if (strcmp(name, "GetClusterStatus") == 0) {
+    if (strcmp(name, "GetClusterStatus") == 0 && !parked) {
         get_status(call);
         return;
     }
@@ -410,6 +412,10 @@ static void refusals_have_their_exit_codes(void **state)
     assert_non_null(strstr(errors, "watchfire ic who"));
     assert_int_equal(RUN(NULL, "user", "list", "--timeout", "1s"), WF_CLI_EXIT_UNREACHABLE);
     assert_non_null(strstr(errors, "(NO_LEADER)"));
+    parked = true;
+    assert_int_equal(RUN(NULL, "cluster", "status", "--timeout", "1s"), WF_CLI_EXIT_UNREACHABLE);
+    parked = false;
+    assert_non_null(strstr(errors, "runs and pages by itself"));
     assert_int_equal(RUN(NULL, "incident", "frob"), WF_CLI_EXIT_USAGE);
     assert_int_equal(RUN(NULL, "incident", "list", "--ca", "/nonexistent"), WF_CLI_EXIT_USAGE);
 }

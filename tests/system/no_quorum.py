@@ -107,6 +107,8 @@ with Planted() as c:
     check(answer[:2] == (200, "node") and "is acknowledged. There is no quorum" in answer[2], str(answer))
     shown = cli.ok("page", "bob", "come and look")
     shown += cli.ok("alert", "ack", page_to("bob")["alert"]["id"])
+    shown += cli.ok("alert", "trigger", "s5", "as usual", "--dedup", "as usual")
+    check(shown.count("There is no quorum") == 2, shown)
     shown += cli.ok("alert", "list", "--stale")
     print(shown)
     check("db is down" in shown, "a stale read lacks what is spooled")
