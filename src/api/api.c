@@ -42,23 +42,14 @@ wf_unix_ms wf_api_time(const struct wf_api *api)
     return wf_board_time(api->o.port->board);
 }
 
-// Notes that the loop runs, and whether it has stood still.
-static void note_turn(struct wf_api *api)
+// The time is read first: a stall in between then only makes the request older.
+void wf_api_date(const struct wf_api *api, const struct wf_request *r, Wf__Command *c)
 {
-    enum { STALL_NS = WF_UNSURE_MS * 1000000LL, READING_NS = STALL_NS / 2 };
-    wf_mono_ns now = wf_api_now(api);
-    if (api->turned_at != 0 && now - api->turned_at > STALL_NS) {
-        api->stalled_at = api->turned_at < api->read_up_at ? api->stalled_at : api->turned_at;
-        api->read_up_at = now + READING_NS;
-    }
-    api->turned_at = now;
-}
-
-wf_unix_ms wf_api_said(struct wf_api *api)
-{
-    note_turn(api);
-    wf_mono_ns waited = api->turned_at < api->read_up_at ? api->turned_at - api->stalled_at : 0;
-    return api->o.port->board->time_unknown ? 0 : wf_api_time(api) - (int64_t)(waited / 1000000);
+    wf_unix_ms now = wf_api_time(api);
+    if (api->o.port->board->time_unknown)
+        return;
+    c->waited_ms = r->ex ? wf_exchange_unread_ms(r->ex) : 0;
+    c->said_ms = now - c->waited_ms;
 }
 
 wf_unix_ms wf_api_other_time(const struct wf_api *api)
@@ -428,7 +419,6 @@ void wf_api_turn_again(struct wf_api *api)
 // together.
 static void go_on(struct wf_api *api)
 {
-    note_turn(api);
     bool done = serve(api, api->local);
     done = serve(api, api->turns) && done;
     done = wf_exports_go_on(api) && done;

@@ -44,8 +44,6 @@ struct wf_api {
     uint64_t certified;                                    // see wf_api_certified()
     struct wf_rpc_server *rpc;                             // the server of the calls
     struct wf_routes pages;                                // pages.c
-    // The loop's last turn; when its last stall began; until when it reads what came meanwhile.
-    wf_mono_ns turned_at, stalled_at, read_up_at;
     wf_unix_ms review_at; // when the first token of an open stream expires
     uint64_t reviewed;    // the board's access value at the last check of streams
     uint64_t judged;      // the access value before the newest call was checked
@@ -118,7 +116,7 @@ wf_unix_ms wf_api_time(const struct wf_api *api);
 // Returns another time that may be the true one. A node that has started alone goes on from its last entry: it is
 // its machine's then.
 wf_unix_ms wf_api_other_time(const struct wf_api *api);
-// Returns a command's said_ms for a request that is read now. After a stall it may have waited in its socket.
-wf_unix_ms wf_api_said(struct wf_api *api);
+// Says in the command when its request came (state/late.h).
+void wf_api_date(const struct wf_api *api, const struct wf_request *r, Wf__Command *c);
 
 #endif

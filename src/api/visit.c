@@ -195,7 +195,7 @@ static void read_result(struct wf_visit *v, struct wf_bytes packed)
 {
     const Wf__Result *r =
         wf_arena_unpack(&v->http->arena, &wf__result__descriptor, packed.len, packed.data);
-    if (!r || r->code >= WF_CODE_MAX_) {
+    if (!r || r->code >= WF_CODE_MAX_ || r->overtaken) {
         unavailable(&v->err);
         return;
     }
@@ -256,7 +256,7 @@ int wf_visit_add(struct wf_visit *v, int request_case, const void *request, unsi
     if (v->caller)
         c.caller = *v->caller;
     c.m.signer = v->signer;
-    c.m.said_ms = v->said;
+    wf_api_date(v->api, v->http, &c.m);
     c.m.sender = *view.leader ? view.leader : v->api->o.node;
     if (!s || !(s->ask = wf_ask_command(&c, on_result, s))) {
         free(s);
@@ -391,7 +391,6 @@ void wf_visit_run(struct wf_api *api, struct wf_request *r, const char *const *p
     v->parts = parts;
     v->arena = &api->visits->arena;
     v->kind = kind;
-    v->said = wf_api_said(api);
     STAILQ_INIT(&v->steps);
     begin(v);
 }

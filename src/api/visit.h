@@ -45,7 +45,6 @@ struct wf_visit {
     struct wf_visit_lane *lane;
     size_t bytes; // counted for the lane
     STAILQ_HEAD(, wf_visit_step) steps;
-    wf_unix_ms said;
     unsigned under_way;
     Wf__Signer *signer; // during begin()
     bool begun;

@@ -139,6 +139,14 @@ const struct wf_identity *wf_exchange_peer(const struct wf_exchange *ex)
     return ex->session->transport.peer;
 }
 
+uint32_t wf_exchange_unread_ms(const struct wf_exchange *ex)
+{
+    const struct wf_transport *t = &ex->session->transport;
+    wf_mono_ns ms =
+        t->ops->read_up_to ? (wf_clock_mono_ns() - t->ops->read_up_to(t->ctx)) / 1000000 : 0;
+    return ms < UINT32_MAX ? (uint32_t)ms : UINT32_MAX;
+}
+
 struct wf_holdings *wf_exchange_holdings(const struct wf_exchange *ex)
 {
     return ex->session->transport.holdings;

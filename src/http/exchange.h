@@ -64,6 +64,8 @@ const char *wf_exchange_header(const struct wf_exchange *ex, const char *name);
 // Returns the request's header number i, or NULL past the last.
 const struct wf_header *wf_exchange_header_at(const struct wf_exchange *ex, size_t i);
 const struct wf_identity *wf_exchange_peer(const struct wf_exchange *ex);
+// Returns for how long bytes of the client may have waited unread. It may have given up so long ago.
+uint32_t wf_exchange_unread_ms(const struct wf_exchange *ex);
 // Returns what the client's address holds of the shared budgets. Valid until closed.
 struct wf_holdings *wf_exchange_holdings(const struct wf_exchange *ex);
 uv_loop_t *wf_exchange_loop(const struct wf_exchange *ex);

@@ -105,6 +105,11 @@ static uint64_t conn_now(void *ctx)
     return uv_now(wf_conn_loop(ctx));
 }
 
+static wf_mono_ns conn_read_up_to(void *ctx)
+{
+    return wf_conn_read_up_to(ctx);
+}
+
 static const struct wf_transport_ops on_conn = {
     .write = conn_write,
     .may_write = conn_may_write,
@@ -115,6 +120,7 @@ static const struct wf_transport_ops on_conn = {
     .pause = conn_pause,
     .close = conn_close,
     .now_ms = conn_now,
+    .read_up_to = conn_read_up_to,
 };
 
 // Limits the connection's age to the end of the client's certificate.

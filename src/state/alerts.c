@@ -3,6 +3,7 @@
 
 #include <string.h>
 
+#include "pager/signal.h"
 #include "proto/names.h"
 #include "proto/time.h"
 #include "state/alone.h"
@@ -10,6 +11,7 @@
 #include "state/chat.h"
 #include "state/due.h"
 #include "state/holds.h"
+#include "state/ledger.h"
 #include "state/near.h"
 #include "state/service.h"
 #include "state/outbox.h"
@@ -219,6 +221,12 @@ Wf__Alert *wf_alert_last(struct wf_db *db, struct wf_arena *a, const char *servi
     Wf__Alert *m = wf_alert_read(db, a, number);
 
     return m && strcmp(m->signal->key, key) == 0 ? m : NULL;
+}
+
+bool wf_alert_settles(struct wf_op *op, const Wf__Alert *resolved, const Wf__Signal *s)
+{
+    return strcmp(resolved->resolved_by, wf_the_pager.name) != 0 &&
+           wf_signal_fit(op->arena, s)->severity >= resolved->signal->severity;
 }
 
 void wf_alerts_set_back(struct wf_op *op, int64_t by)

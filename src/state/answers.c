@@ -13,6 +13,7 @@
 #include "state/due.h"
 #include "state/escalation.h"
 #include "state/grants.h"
+#include "state/late.h"
 #include "state/ledger.h"
 #include "state/notices.h"
 #include "state/outbox.h"
@@ -310,8 +311,8 @@ void wf_answer_button(struct wf_op *op, const Wf__ButtonCommand *c)
 
 // --- SMS ----------------------------------------------------------------------------------------
 
-// Returns the newest page of the last day that the phone may have; 0: there is none.
-static int64_t last_page(struct wf_op *op, int64_t contact)
+// Returns the newest page of the last day that the phone may have had then; 0: there is none.
+static int64_t last_page(struct wf_op *op, int64_t contact, wf_unix_ms at)
 {
     struct wf_db *db = &op->s->db;
     const Wf__Page *p;
@@ -322,7 +323,7 @@ static int64_t last_page(struct wf_op *op, int64_t contact)
 
     while (page == 0 && wf_db_next(db, q) && sqlite3_column_int64(q, 1) > op->time - WF_ANSWER_MS)
         if ((p = wf_row_doc(db, op->arena, &wf__page__descriptor, q)) && !wf_way_lost(p) &&
-            sqlite3_column_int64(q, 1) <= wf_when(op))
+            sqlite3_column_int64(q, 1) <= at)
             page = (int64_t)p->number;
     wf_db_done(q);
     return page;
@@ -335,7 +336,7 @@ static Wf__Page *page_meant(struct wf_op *op, int64_t contact, int64_t code)
     int64_t page =
         code != 0 ? wf_db_int(db, 0, "SELECT page FROM reply_codes WHERE contact = ? AND code = ?",
                               "ii", contact, code)
-                  : last_page(op, contact);
+                  : last_page(op, contact, wf_said(op));
     Wf__Page *p = wf_outbox_read(db, op->arena, page);
     wf_unix_ms left = p ? wf_outbox_answerable(db, p) - wf_when(op) : 0;
 
@@ -349,6 +350,10 @@ static const char *obey(struct wf_op *op, int64_t contact, const Wf__Actor *by,
 {
     Wf__Page *p = r.named ? NULL : page_meant(op, contact, r.number);
 
+    if (r.number == 0 && wf_said(op) != wf_taken(op) &&
+        last_page(op, contact, wf_said(op)) != last_page(op, contact, wf_taken(op)))
+        return "Nothing was done: a new page has crossed your reply. Send it again, with the "
+               "alert's number";
     r.number = wf_spooled_alert(&op->s->db, r.number);
     if (!r.code &&
         wf_db_int(&op->s->db, 0, "SELECT 1 FROM told WHERE alert = ?1 AND contact = ?2 AND at > ?3",
@@ -367,6 +372,18 @@ static bool may_idle(struct wf_op *op, int64_t contact)
     wf_db_run(&op->s->db, "UPDATE contacts SET misses = misses + 1 WHERE id = ? AND misses < ?",
               "ii", contact, (int64_t)WF_IDLE_REPLIES_MAX);
     return sqlite3_changes(op->s->db.conn) > 0;
+}
+
+// Notes a START among the replies. True for a STOP that one has overtaken.
+static bool is_undone(struct wf_op *op, int64_t contact, bool stop)
+{
+    struct wf_db *db = &op->s->db;
+    wf_unix_ms started =
+        wf_db_int(db, 0, "SELECT at FROM replies WHERE contact = ? AND id = ''", "i", contact);
+
+    if (!stop && wf_taken(op) > started)
+        wf_db_run(db, "REPLACE INTO replies VALUES(?, '', ?)", "ii", contact, wf_taken(op));
+    return stop && started > wf_said(op) && started <= op->time;
 }
 
 void wf_answer_sms(struct wf_op *op, const Wf__ReplyCommand *cmd)
@@ -390,7 +407,7 @@ void wf_answer_sms(struct wf_op *op, const Wf__ReplyCommand *cmd)
     if (r.kind == WF_REPLY_STOP || r.kind == WF_REPLY_START) { // the carrier confirms these
         bool stop = r.kind == WF_REPLY_STOP;
         if (stop ? genuine : trusted)
-            wf_contact_switch(op, c, stop);
+            wf_contact_switch(op, c, is_undone(op, contact, stop) ? c->disabled : stop);
         else if (!c->disabled == stop && may_idle(op, contact))
             tell_of_orphan(op, c->user, stop ? "STOP by SMS" : "START by SMS");
         return;

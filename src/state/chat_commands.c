@@ -18,6 +18,7 @@
 #include "state/escalation.h"
 #include "state/grants.h"
 #include "state/incident.h"
+#include "state/late.h"
 #include "state/loop.h"
 #include "state/principal.h"
 #include "state/refuse.h"
@@ -284,7 +285,7 @@ static const char *only_alert(struct typed *t)
         const Wf__PagedPerson *p = m ? wf_alert_person(m, op->actor->name) : NULL;
         if (!p || !p->rules_done_at)
             continue;
-        several = found != NULL;
+        several = found || (wf_said(op) < op->time && wf_timestamp_ms(p->paged_at) > wf_said(op));
         found = m->id;
     }
     if (found && !several)
@@ -460,7 +461,7 @@ void wf_chat_obey(struct wf_op *op, const Wf__ChatCommand *c)
     const Wf__Provider *p = (void *)wf_need_thing(op, &wf_kind_provider, "provider", c->provider);
     struct typed t = {.op = op, .reply = ""};
 
-    if (!p || !wf_need_line(op, "id", c->id, 1, WF_ACCOUNT_MAX) ||
+    if (!p || !wf_need_in_time(op) || !wf_need_line(op, "id", c->id, 1, WF_ACCOUNT_MAX) ||
         !wf_need_text(op, "text", c->text, 0, WF_BODY_MAX))
         return;
     if (!wf_is_chat(p->channel) || p->disabled || p->one_way) {

@@ -116,6 +116,14 @@ wf_unix_ms wf_episode_start(const Wf__IntakeItem *item, wf_unix_ms now)
     return item->began_ms > 0 && item->began_ms <= now + AHEAD_MS ? item->began_ms : 0;
 }
 
+bool wf_episode_has_moved(struct wf_op *op, int64_t alert, const Wf__IntakeItem *item)
+{
+    wf_unix_ms start = alert ? wf_episode_start(item, wf_when(op)) : 0;
+
+    return start > 0 &&
+           start > wf_mark(&op->s->db, WF_MARK_UNENDED, wf_alert_id(op->arena, alert), START);
+}
+
 // A Prometheus that restarts says that its alerts begin anew. So that counts only where a spool had a part.
 bool wf_episode_begins(struct wf_op *op, int64_t alert, const Wf__IntakeItem *item)
 {

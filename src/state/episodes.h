@@ -26,6 +26,8 @@ void wf_episode_forget(struct wf_op *op, const Wf__Alert *m);
 wf_unix_ms wf_episode_take(struct wf_op *op, const Wf__Alert *m);
 // Returns since when the source says that its alert fires; 0: it does not, or its clock is far ahead.
 wf_unix_ms wf_episode_start(const Wf__IntakeItem *item, wf_unix_ms now);
+// True if that start is later than any that was noted for the open alert.
+bool wf_episode_has_moved(struct wf_op *op, int64_t alert, const Wf__IntakeItem *item);
 // Notes that start for the open alert. True if it is later than any before, and a resolve may be lost.
 bool wf_episode_begins(struct wf_op *op, int64_t alert, const Wf__IntakeItem *item);
 // Says what a trigger of that open alert may be. A start that has moved must be noted before a spool brings it.

@@ -486,8 +486,9 @@ Wf__Alert *wf_alert_signal_to(struct wf_op *op, const Wf__Actor *by, const Wf__S
         wf_alert_new(op, service->name, service, s, &a);
     a.service = service;
     a.m->count += known;
-    if (!op->spooled || wf_when(op) > wf_timestamp_ms(a.m->repeated_at))
-        a.m->repeated_at = wf_arena_time(op->arena, wf_when(op));
+    wf_unix_ms fired = op->spooled ? wf_when(op) : wf_taken(op);
+    if (!known || (!op->spooled && fired == op->time) || fired > wf_timestamp_ms(a.m->repeated_at))
+        a.m->repeated_at = wf_arena_time(op->arena, fired);
     wf_spooled_names(op, a.number);
     // Whatever is no ticket is worse than any ticket, so that none can be planted to keep a page back.
     bool worse =
@@ -625,7 +626,8 @@ bool wf_alert_answer(struct wf_op *op, struct wf_alert *a, const Wf__Actor *by, 
             wf_alert_fire_anew(op, a, wf_timestamp_ms(m->repeated_at));
         return false;
     }
-    if (a->service && answer != WF__ANSWER__ESCALATE && wf_spooled_before(op, m)) {
+    if (a->service && answer != WF__ANSWER__ESCALATE && (person || op->spooled) &&
+        wf_spooled_before(op, m)) {
         note_by(op, a, by, WF__PAGER_ACTION__ACKNOWLEDGED, "acknowledged an earlier firing of");
         return false;
     }

@@ -2,20 +2,41 @@
 #include "state/late.h"
 
 #include "proto/time.h"
-#include "state/alerts.h"
 #include "state/episodes.h"
+#include "state/escalation.h"
 #include "state/heartbeat.h"
 #include "state/refuse.h"
 #include "state/route.h"
+#include "state/rows.h"
 #include "state/spooled.h"
+
+static bool is_dated(const struct wf_op *op)
+{
+    return op->cmd->said_ms > 0 && !(op->spooled && op->spooled->own_clock);
+}
+
+static wf_unix_ms if_late(const struct wf_op *op, wf_unix_ms at)
+{
+    return at < wf_when(op) - WF_UNSURE_MS ? at : wf_when(op);
+}
 
 wf_unix_ms wf_said(const struct wf_op *op)
 {
-    wf_unix_ms said = op->cmd->said_ms, when = wf_when(op);
+    wf_unix_ms said = op->cmd->said_ms;
 
-    if (op->spooled && op->spooled->own_clock)
-        return when;
-    return said > 0 && said < when - WF_UNSURE_MS ? said : when;
+    if (!is_dated(op))
+        return wf_when(op);
+    if (!op->spooled && said > op->time + WF_CLOCK_SKEW_MS &&
+        said <= wf_mark(&op->s->db, WF_MARK_LATEST, "", ""))
+        return 1; // it is from before the cluster's time was set back, and may have any age
+    return if_late(op, said);
+}
+
+wf_unix_ms wf_taken(const struct wf_op *op)
+{
+    return is_dated(op) && op->cmd->said_ms < op->time
+               ? if_late(op, op->cmd->said_ms + op->cmd->waited_ms)
+               : wf_when(op);
 }
 
 wf_unix_ms wf_resolved_at(const struct wf_op *op, const Wf__Alert *m)
@@ -23,63 +44,87 @@ wf_unix_ms wf_resolved_at(const struct wf_op *op, const Wf__Alert *m)
     return wf_said(op) < wf_timestamp_ms(m->triggered_at) ? wf_when(op) : wf_said(op);
 }
 
+// A time that is to come is from before the cluster's was set back.
+static bool is_after(const struct wf_op *op, const Google__Protobuf__Timestamp *t, wf_unix_ms at)
+{
+    return wf_timestamp_ms(t) > at && wf_timestamp_ms(t) <= op->time;
+}
+
+static const Wf__Alert *read_alert(struct wf_op *op, int64_t number)
+{
+    return number ? wf_alert_read(&op->s->db, op->arena, number) : NULL;
+}
+
+// --- users --------------------------------------------------------------------------------------
+
+static bool answers_an_earlier_firing(struct wf_op *op)
+{
+    const Wf__Command *c = op->cmd;
+    bool resolves = c->request_case == WF__COMMAND__REQUEST_RESOLVE_ALERT;
+    const char *id =
+        resolves                                                    ? c->resolve_alert->alert_id
+        : c->request_case == WF__COMMAND__REQUEST_ACKNOWLEDGE_ALERT ? c->acknowledge_alert->alert_id
+        : c->request_case == WF__COMMAND__REQUEST_SNOOZE_ALERT      ? c->snooze_alert->alert_id
+                                                                    : "";
+    const Wf__Alert *m = read_alert(op, wf_spooled_alert(&op->s->db, wf_alert_number(id)));
+
+    return m && (resolves ? is_after(op, m->repeated_at, wf_said(op)) : wf_spooled_before(op, m));
+}
+
 bool wf_need_in_time(struct wf_op *op)
 {
-    return op->spooled || wf_said(op) >= op->time - WF_COMMAND_AGE_MS ||
-           wf_refuse(op, WF_UNAVAILABLE, WF_WHY_TOO_LATE,
-                     "the request was under way for over %d s: nothing was done, try again",
-                     WF_COMMAND_AGE_MS / 1000);
-}
-
-// A time that is to come is from before the cluster's was set back.
-static bool is_newer(const struct wf_op *op, const Google__Protobuf__Timestamp *t)
-{
-    return wf_timestamp_ms(t) > wf_said(op) && wf_timestamp_ms(t) <= op->time;
-}
-
-static bool has_fired_since(struct wf_op *op, int64_t alert)
-{
-    const Wf__Alert *m = alert ? wf_alert_read(&op->s->db, op->arena, alert) : NULL;
-
-    return m && is_newer(op, m->repeated_at);
-}
-
-static bool was_resolved_since(struct wf_op *op, const char *service, const char *key)
-{
-    if (wf_episode_last_resolve(op, key) <= wf_said(op) || wf_route_alert(op, service, key) != 0)
-        return false;
-    const Wf__Alert *m = wf_alert_last(&op->s->db, op->arena, service, key);
-
-    return m && is_newer(op, m->resolved_at);
-}
-
-static bool is_overtaken(struct wf_op *op, const char *service, const Wf__IntakeItem *item)
-{
-    switch (item->action) {
-    case WF__INTAKE_ACTION__TRIGGER:
-        return was_resolved_since(op, service, item->signal->key);
-    case WF__INTAKE_ACTION__ACKNOWLEDGE:
-    case WF__INTAKE_ACTION__RESOLVE:
-        return has_fired_since(op, wf_route_alert(op, service, item->signal->key));
-    case WF__INTAKE_ACTION__PING:
-        return has_fired_since(op, wf_heartbeat_alert(op, item->signal->key));
-    default:
-        return false;
-    }
-}
-
-bool wf_need_not_overtaken(struct wf_op *op, const char *service, const Wf__IntakeCommand *c)
-{
-    struct wf_arena_mark mark = wf_arena_here(op->arena);
-    bool overtaken = false;
-
     if (op->spooled || wf_said(op) == op->time)
         return true;
-    for (size_t i = 0; !overtaken && i < c->n_items; i++) {
-        overtaken = is_overtaken(op, service, c->items[i]);
-        wf_arena_back(op->arena, mark);
-    }
-    return !overtaken ||
-           wf_refuse(op, WF_UNAVAILABLE, WF_WHY_TOO_LATE,
-                     "a newer word about the alert has overtaken the request: nothing was done");
+    if (wf_said(op) < op->time - WF_COMMAND_AGE_MS)
+        return wf_refuse(op, WF_UNAVAILABLE, WF_WHY_TOO_LATE,
+                         "the request was under way for over %d s: nothing was done, try again",
+                         WF_COMMAND_AGE_MS / 1000);
+    return !answers_an_earlier_firing(op) ||
+           wf_refuse(
+               op, WF_UNAVAILABLE, WF_WHY_TOO_LATE,
+               "the alert has fired while the request was under way: nothing was done, try again");
+}
+
+// --- sources ------------------------------------------------------------------------------------
+
+static bool was_resolved_since(struct wf_op *op, const char *service, const Wf__Signal *s)
+{
+    if (wf_episode_last_resolve(op, s->key) <= wf_taken(op) ||
+        wf_route_alert(op, service, s->key) != 0)
+        return false;
+    const Wf__Alert *m = wf_alert_last(&op->s->db, op->arena, service, s->key);
+
+    return m && is_after(op, m->resolved_at, wf_taken(op)) && wf_alert_settles(op, m, s);
+}
+
+// Returns the open alert that the item would end or quiet, or 0.
+static int64_t quieted_by(struct wf_op *op, const char *service, const Wf__IntakeItem *item)
+{
+    if (item->action == WF__INTAKE_ACTION__PING)
+        return wf_heartbeat_alert(op, item->signal->key);
+    return item->action == WF__INTAKE_ACTION__RESOLVE ||
+                   item->action == WF__INTAKE_ACTION__ACKNOWLEDGE
+               ? wf_route_alert(op, service, item->signal->key)
+               : 0;
+}
+
+bool wf_overtaken(struct wf_op *op, const char *service, const Wf__IntakeItem *item)
+{
+    if (op->spooled || wf_said(op) == op->time)
+        return false;
+    if (item->action == WF__INTAKE_ACTION__TRIGGER)
+        return was_resolved_since(op, service, item->signal);
+    const Wf__Alert *m = read_alert(op, quieted_by(op, service, item));
+
+    return m && is_after(op, m->repeated_at, wf_said(op));
+}
+
+void wf_leave_out(struct wf_op *op, const char *service, const Wf__IntakeItem *item)
+{
+    struct wf_alert a;
+
+    op->result.overtaken = true;
+    if (item->action != WF__INTAKE_ACTION__ACKNOWLEDGE &&
+        wf_alert_load(op, quieted_by(op, service, item), &a))
+        wf_alert_fire_anew(op, &a, wf_timestamp_ms(a.m->repeated_at));
 }

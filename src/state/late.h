@@ -1,9 +1,9 @@
 // SPDX-License-Identifier: Apache-2.0
 // Commands that have lain in a queue or a socket. Their senders may have given up, and have said something newer at
-// another node (decision 0146). A command was said between its said_ms and its entry's time. The rules:
+// another node (decision 0146). A command was said between wf_said() and wf_taken(). The rules:
 //
 // - What ends or quiets an alert counts as early as may be, and what pages as late as may be.
-// - A source's command is refused if a newer word about one of its alerts has overtaken it.
+// - A source's item is left out if a newer word about its alert has overtaken it.
 // - A user's command is refused if it is older than WF_COMMAND_AGE_MS.
 //
 // A spooled command is not refused, since its sender has heard that it was taken.
@@ -12,13 +12,18 @@
 
 #include "state/machine.h"
 
-// Returns the earliest time at which the command was said. It is wf_when() unless the command is late.
+// Both are wf_when() unless that is over WF_UNSURE_MS later.
 wf_unix_ms wf_said(const struct wf_op *op);
+wf_unix_ms wf_taken(const struct wf_op *op);
 // Returns when the command has resolved the alert.
 wf_unix_ms wf_resolved_at(const struct wf_op *op, const Wf__Alert *m);
 
-// These refuse with TOO_LATE.
+// Refuses a user's command with TOO_LATE if it is too old, or answers an alert that has fired anew.
 bool wf_need_in_time(struct wf_op *op);
-bool wf_need_not_overtaken(struct wf_op *op, const char *service, const Wf__IntakeCommand *c);
+
+// True if the item is to be left out. Ask before any item of the command is carried out.
+bool wf_overtaken(struct wf_op *op, const char *service, const Wf__IntakeItem *item);
+// The item is left out. A firing after such a resolve was no repeat.
+void wf_leave_out(struct wf_op *op, const char *service, const Wf__IntakeItem *item);
 
 #endif

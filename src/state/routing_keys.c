@@ -266,8 +266,26 @@ static void goes_on(struct wf_op *op, int64_t alert, const Wf__IntakeItem *item)
     wf_lease_renew(op, alert, MAX(item->lease_seconds, (uint32_t)MIN(left, WF_LEASE_MAX_S)));
 }
 
+// An older resolve then does not end the alert.
+static void note_firing(struct wf_op *op, struct wf_alert *a, wf_unix_ms at)
+{
+    if (at <= wf_timestamp_ms(a->m->repeated_at))
+        return;
+    a->m->repeated_at = wf_arena_time(op->arena, at);
+    wf_alert_go_on(op, a);
+}
+
+static void renew(struct wf_op *op, int64_t alert, const Wf__IntakeItem *item)
+{
+    struct wf_alert a;
+
+    if (wf_episode_has_moved(op, alert, item) && wf_alert_load(op, alert, &a))
+        note_firing(op, &a, wf_taken(op));
+    goes_on(op, alert, item);
+}
+
 // It opens the alert as a firing would, and the next firing pages as after a resolve. Either way the alert has
-// fired until about the item's end, so an older resolve does not end it.
+// fired until about the item's end.
 static void fire_in_doubt(struct wf_op *op, const Wf__Actor *by, const Wf__Service *service,
                           const Wf__IntakeItem *item)
 {
@@ -282,10 +300,7 @@ static void fire_in_doubt(struct wf_op *op, const Wf__Actor *by, const Wf__Servi
     if (!wf_alert_load(op, alert, &a))
         return;
     wf_episode_may_be_over(op, &a);
-    if (fired > wf_timestamp_ms(a.m->repeated_at)) {
-        a.m->repeated_at = wf_arena_time(op->arena, fired);
-        wf_alert_go_on(op, &a);
-    }
+    note_firing(op, &a, fired);
 }
 
 static void take_in(struct wf_op *op, const Wf__Actor *by, const Wf__Service *service,
@@ -302,7 +317,7 @@ static void take_in(struct wf_op *op, const Wf__Actor *by, const Wf__Service *se
     else if (item->action == WF__INTAKE_ACTION__TRIGGER)
         goes_on(op, wf_alert_number(wf_route_signal(op, by, service, s)->id), item);
     else if (item->action == WF__INTAKE_ACTION__RENEW)
-        goes_on(op, wf_route_alert(op, service->name, s->key), item);
+        renew(op, wf_route_alert(op, service->name, s->key), item);
     else if (item->action == WF__INTAKE_ACTION__CHANGE)
         note_change(op, by, service->name, s);
     else if (is_ping(item) && (h = heartbeat_of(op, service->name, s->key)))
@@ -336,14 +351,22 @@ void wf_routing_key_intake(struct wf_op *op, const Wf__IntakeCommand *c)
     const void *service = wf_memo_service(op, key.service);
     if (!service)
         service = wf_need_thing(op, &wf_kind_service, "service", key.service); // refuses
-    if (!service || !need_items(op, service, c) || !wf_need_not_overtaken(op, key.service, c))
+    if (!service || !need_items(op, service, c))
         return;
     by.name = id_of(op->arena, key.number);
     by.kind = WF__ACTOR_KIND__SERVICE;
     by.role = WF__ROLE__INGEST;
     struct wf_arena_mark mark = wf_arena_here(op->arena);
+    bool overtaken[WF_INTAKE_MAX];
     for (size_t i = 0; i < c->n_items; i++) {
-        take_in(op, &by, service, c->items[i]);
+        overtaken[i] = wf_overtaken(op, key.service, c->items[i]);
+        wf_arena_back(op->arena, mark);
+    }
+    for (size_t i = 0; i < c->n_items; i++) {
+        if (overtaken[i])
+            wf_leave_out(op, key.service, c->items[i]);
+        else
+            take_in(op, &by, service, c->items[i]);
         wf_arena_back(op->arena, mark);
     }
 }

@@ -112,7 +112,9 @@ void wf_spooled_promise(const struct wf_state *copy, Wf__SpoolItem *item)
 bool wf_spooled_outdated(const struct wf_op *op, const Wf__Alert *m, const Wf__Actor *by,
                          Wf__Answer answer)
 {
-    return op->spooled && (answer == WF__ANSWER__RESOLVE || by->role == WF__ROLE__INGEST) &&
+    bool old = op->spooled || (by->kind == WF__ACTOR_KIND__USER && wf_said(op) < op->time);
+
+    return old && (answer == WF__ANSWER__RESOLVE || by->role == WF__ROLE__INGEST) &&
            wf_timestamp_ms(m->repeated_at) > wf_said(op);
 }
 
@@ -120,7 +122,7 @@ bool wf_spooled_before(const struct wf_op *op, const Wf__Alert *m)
 {
     wf_unix_ms later = wf_said(op) + WF_UNSURE_MS;
 
-    if (!op->spooled || wf_timestamp_ms(m->repeated_at) <= later)
+    if ((!op->spooled && wf_said(op) == op->time) || wf_timestamp_ms(m->repeated_at) <= later)
         return false;
     bool anew = m->step == 0 && wf_timestamp_ms(m->escalates_at) > later;
     for (size_t i = 0; m->step == 1 && i < m->n_people; i++)
@@ -186,8 +188,7 @@ static const Wf__Signal *trigger_of(struct wf_op *op, const Wf__Command *c, cons
     return c->intake->items[0]->signal;
 }
 
-// True if the command would open an alert that somebody has resolved since. A time-out has only not
-// heard of it, and who resolves a milder alert says nothing of this one.
+// True if the command would open an alert that somebody has resolved since.
 static bool is_over(struct wf_op *op, const Wf__Command *c)
 {
     struct wf_db *db = &op->s->db;
@@ -202,9 +203,7 @@ static bool is_over(struct wf_op *op, const Wf__Command *c)
     if (wf_timestamp_ms(m->resolved_at) > op->time ||
         wf_timestamp_ms(m->resolved_at) <= wf_mark(db, WF_MARK_LATEST, "", ""))
         return false; // that may be a time from before the cluster's was set back
-    if (c->request_case == WF__COMMAND__REQUEST_INTAKE &&
-        (strcmp(m->resolved_by, wf_the_pager.name) == 0 ||
-         wf_signal_fit(op->arena, s)->severity < m->signal->severity))
+    if (c->request_case == WF__COMMAND__REQUEST_INTAKE && !wf_alert_settles(op, m, s))
         return false;
     int64_t number = wf_alert_number(m->id);
     wf_spooled_names(op, number);

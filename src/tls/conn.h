@@ -13,6 +13,7 @@
 #include <uv.h>
 
 #include "base/budget.h"
+#include "base/clock.h"
 #include "base/hash.h"
 #include "base/result.h"
 #include "base/tcp_stats.h"
@@ -82,6 +83,10 @@ bool wf_conn_connected(const struct wf_conn *conn);
 bool wf_conn_may_write(const struct wf_conn *conn);
 // Encrypts and sends now, without waiting for the end of the turn.
 void wf_conn_flush(struct wf_conn *conn);
+
+// Returns a time until which the protocol has had all that a client has sent, its goodbye included. What it
+// works on now has come later. The loop must turn often.
+wf_mono_ns wf_conn_read_up_to(const struct wf_conn *conn);
 
 // Stop and resume reading from the socket.
 void wf_conn_pause(struct wf_conn *conn);

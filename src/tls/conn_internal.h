@@ -64,7 +64,14 @@ struct wf_conn {
     struct wf_err err;     // why the connection ends; code WF_OK while it does not
     unsigned idle_ms;
     uint64_t last_read; // uv_now()
-    uint64_t deadline;  // end of dialling and its handshake, in uv_now() time
+    struct conn_backlog {
+        bool there;       // bytes wait in the socket, or are being worked on
+        wf_mono_ns since; // none of them is older
+        wf_mono_ns
+            looked; // when the socket had `left` more bytes than were read by now; 0: not looked
+        size_t left;
+    } backlog;
+    uint64_t deadline; // end of dialling and its handshake, in uv_now() time
     struct conn_dial *dial;
     struct conn_owner *owner;    // NULL: dialled or adopted
     LIST_ENTRY(wf_conn) others;  // in the owner's list
@@ -101,6 +108,9 @@ void conn_read_now(struct wf_conn *c);
 // conn_turns.c
 bool conn_must_wait(const struct wf_conn *c);
 void conn_wait_to_read(struct wf_conn *c);
+// The socket is readable; n bytes of it were read and worked on, 0 if it had none.
+void conn_note_readable(struct wf_conn *c);
+void conn_note_read(struct wf_conn *c, size_t n);
 void conn_leave_line(struct wf_conn *c);
 
 // conn_dial.c

@@ -154,8 +154,11 @@ static void socket_ended(struct wf_conn *c, int status)
 static void on_read(uv_stream_t *stream, ssize_t nread, const uv_buf_t *buf)
 {
     struct wf_conn *c = stream->data;
+    if (nread == 0)
+        conn_note_read(c, 0);
     if (nread == 0 || c->state == CONN_CLOSED)
         return;
+    conn_note_readable(c);
     if (nread == UV_ENOBUFS) {
         if (!c->rests)
             conn_wait_to_read(c);
@@ -175,6 +178,7 @@ static void on_read(uv_stream_t *stream, ssize_t nread, const uv_buf_t *buf)
     c->rests = !c->guest && nread == WF_TURN_READ_SIZE && plain < WF_TURN_READ_SIZE / 2;
     if (!c->session)
         return; // the session has moved to a parcel, with its bytes
+    conn_note_read(c, (size_t)nread);
     if (wf_session_keep(c->session) != WF_OK) {
         struct wf_err err = {0};
         wf_fail(&err, WF_RESOURCE_EXHAUSTED, "out of memory for what %s sent", c->address);
@@ -201,8 +205,10 @@ void conn_read_now(struct wf_conn *c)
     if (!c->reading || uv_fileno((uv_handle_t *)&c->tcp, &fd) != 0)
         return;
     ssize_t n = recv(fd, buf.base, buf.len, 0);
-    if (n < 0 && (errno == EAGAIN || errno == EINTR))
+    if (n < 0 && (errno == EAGAIN || errno == EINTR)) {
+        conn_note_read(c, 0);
         return;
+    }
     on_read((uv_stream_t *)&c->tcp,
             n > 0    ? n
             : n == 0 ? UV_EOF

@@ -26,12 +26,45 @@ bool conn_must_wait(const struct wf_conn *c)
            (c->turn->readers.n > 0 || time_is_up(c->turn));
 }
 
-static bool has_little(const struct wf_conn *c)
+// Returns the bytes in the socket; -1: it is gone.
+static int unread(const struct wf_conn *c)
 {
     uv_os_fd_t fd;
     int n;
-    return uv_fileno((const uv_handle_t *)&c->tcp, &fd) == 0 && ioctl(fd, FIONREAD, &n) == 0 &&
-           n < WF_READING_FEW;
+    return uv_fileno((const uv_handle_t *)&c->tcp, &fd) == 0 && ioctl(fd, FIONREAD, &n) == 0 ? n
+                                                                                             : -1;
+}
+
+static bool has_little(const struct wf_conn *c)
+{
+    int n = unread(c);
+    return n >= 0 && n < WF_READING_FEW;
+}
+
+void conn_note_readable(struct wf_conn *c)
+{
+    if (!c->backlog.there && !c->eof)
+        c->backlog = (struct conn_backlog){.there = true, .since = c->turn->polled};
+}
+
+// A busy client's socket may never be empty. Its time moves on when all is read that it had at the last look.
+void conn_note_read(struct wf_conn *c, size_t n)
+{
+    struct conn_backlog *b = &c->backlog;
+    b->there = n == WF_TURN_READ_SIZE;
+    b->left -= n < b->left ? n : b->left;
+    if (!b->there || b->left > 0 || c->eof || !c->guest)
+        return;
+    b->since = b->looked ? b->looked : b->since;
+    b->looked = wf_clock_mono_ns();
+    int left = unread(c);
+    b->left = left > 0 ? (size_t)left : 0;
+    b->there = left > 0;
+}
+
+wf_mono_ns wf_conn_read_up_to(const struct wf_conn *c)
+{
+    return c->backlog.there || c->paused || c->eof ? c->backlog.since : c->turn->polled;
 }
 
 static struct wf_conn *conn_of(struct wf_line_place *p)

@@ -46,6 +46,8 @@ static void on_prepare(uv_prepare_t *prepare)
     struct wf_turn *t = prepare->data;
     struct wf_turn_entry now = {.prev = t->head.prev, .next = t->head.next};
     t->read_until = 0;
+    t->polled = t->polling;
+    t->polling = wf_clock_mono_ns();
     if (t->head.next == &t->head) {
         uv_idle_stop(&t->idle); // the listed entries were removed meanwhile
         return;
@@ -78,6 +80,7 @@ static struct wf_turn *new_turn(uv_loop_t *loop)
         return NULL;
     ignore_sigpipe();
     t->loop = loop;
+    t->polled = t->polling = wf_clock_mono_ns();
     t->head.prev = t->head.next = &t->head;
     wf_line_init(&t->readers);
     uv_prepare_init(loop, &t->prepare);

@@ -11,6 +11,7 @@
 #include <stdint.h>
 #include <uv.h>
 
+#include "base/clock.h"
 #include "base/line.h"
 
 enum { WF_TURN_READ_SIZE = 64 * 1024, WF_TURN_PLAIN_SIZE = 64 * 1024 };
@@ -33,6 +34,8 @@ struct wf_turn {
     struct wf_line readers;       // clients whose sockets wait to be read (conn_turns.c)
     struct wf_turn_entry reading; // listed while readers is not empty
     uint64_t read_until; // uv_hrtime() at which reading stops; 0: nothing was read in this turn
+    // When the loop last began to poll its sockets, and the time before. That poll has shown all that had come.
+    wf_mono_ns polling, polled;
     uint8_t cipher_in[WF_TURN_READ_SIZE]; // ciphertext from one read of a socket
     uint8_t plain_in[WF_TURN_PLAIN_SIZE]; // plaintext of that ciphertext
 };

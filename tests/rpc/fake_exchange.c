@@ -176,6 +176,12 @@ const struct wf_identity *wf_exchange_peer(const struct wf_exchange *ex)
     return &peer;
 }
 
+uint32_t wf_exchange_unread_ms(const struct wf_exchange *ex)
+{
+    (void)ex;
+    return 0;
+}
+
 uv_loop_t *wf_exchange_loop(const struct wf_exchange *ex)
 {
     (void)ex;

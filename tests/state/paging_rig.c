@@ -45,7 +45,8 @@ static int apply(const char *who, const char *command, const char *body)
     if (wf_json_read(schema, &wf__command__descriptor, json, strlen(json), &a, &m, &err) != WF_OK)
         fail_msg("%s in %s", err.msg, json);
     ((Wf__Command *)m)->said_ms = rig.said;
-    rig.said = 0;
+    ((Wf__Command *)m)->waited_ms = rig.waited;
+    rig.said = rig.waited = 0;
     size_t len = protobuf_c_message_pack(m, packed);
     int code = rig.elsewhere ? rig.elsewhere((struct wf_bytes){packed, len})
                              : world_apply(&rig.w, packed, len);

@@ -1,9 +1,11 @@
 // SPDX-License-Identifier: Apache-2.0
 // Commands that reach the log after newer ones.
+#include <stdio.h>
 #include <string.h>
 
 #include "paging_rig.h"
 #include "proto/time.h"
+#include "state/contacts.h"
 
 #define SAID(s)  (rig.said = rig.began + (wf_unix_ms)((s)*1000))
 #define is(n, s) assert_int_equal(alert(n)->state, WF__ALERT_STATE__##s)
@@ -12,6 +14,12 @@ static void too_late(int code)
 {
     assert_int_equal(code, WF_UNAVAILABLE);
     refused(&rig.w, "TOO_LATE", "nothing was done");
+}
+
+static void left_out(int code)
+{
+    assert_int_equal(code, WF_OK);
+    assert_true(rig.w.result->overtaken);
 }
 
 static int begin(void **state)
@@ -30,8 +38,8 @@ static void an_old_word_quiets_no_newer_firing(void **state)
     until(5);
     fire("a");
     until(6);
-    too_late((SAID(3), intake("RESOLVE", "a")));
-    too_late((SAID(3), intake("ACKNOWLEDGE", "a")));
+    left_out((SAID(3), intake("RESOLVE", "a")));
+    left_out((SAID(3), intake("ACKNOWLEDGE", "a")));
     is(1, TRIGGERED);
 }
 
@@ -67,7 +75,165 @@ static void an_old_firing_opens_nothing_that_is_over(void **state)
     fire("a");
     until(5);
     intake("RESOLVE", "a");
-    too_late((SAID(3), intake("TRIGGER", "a")));
+    left_out((SAID(3), intake("TRIGGER", "a")));
+}
+
+static void unless_it_is_worse_or_may_be_new(void **state)
+{
+    (void)state;
+    fire("a");
+    fire("b");
+    until(5);
+    intake("RESOLVE", "a");
+    intake("RESOLVE", "b");
+    until(9);
+    rig.waited = 3000;
+    SAID(3);
+    fire("a");
+    is(3, TRIGGERED);
+    SAID(3);
+    ok(NULL, "intake",
+       "'key_hash':" KEY ",'items':[{'action':1,'signal':{'key':'b','severity':1}}]");
+    is(4, TRIGGERED);
+}
+
+static void the_other_items_count(void **state)
+{
+    (void)state;
+    until(5);
+    fire("a");
+    SAID(3);
+    left_out(ask(NULL, "intake",
+                 "'key_hash':" KEY ",'items':[{'action':3,'signal':{'key':'a'}},"
+                 "{'action':1,'signal':{'key':'b'}},{'action':1,'signal':{'key':'c'}},"
+                 "{'action':3,'signal':{'key':'c'}}]"));
+    is(1, TRIGGERED);
+    is(2, TRIGGERED);
+    is(3, RESOLVED);
+}
+
+static void a_firing_after_an_overtaken_resolve_is_no_repeat(void **state)
+{
+    (void)state;
+    fire("a");
+    act("sam", "acknowledge", 1);
+    until(5);
+    fire("a");
+    left_out((SAID(3), intake("RESOLVE", "a")));
+    is(1, TRIGGERED);
+}
+
+static void a_late_firing_keeps_no_later_resolve_from_counting(void **state)
+{
+    (void)state;
+    until(6);
+    SAID(1);
+    fire("a");
+    assert_int_equal((SAID(3), intake("RESOLVE", "a")), WF_OK);
+    is(1, RESOLVED);
+}
+
+static void a_renewal_with_a_new_start_is_a_firing(void **state)
+{
+    (void)state;
+    for (int i = 0; i < 2; i++) {
+        until(5 * i);
+        ok(NULL, "intake",
+           "'key_hash':" KEY
+           ",'items':[{'action':'INTAKE_ACTION_%s','began_ms':%lld,'signal':{'key':'a'}}]",
+           i ? "RENEW" : "TRIGGER", (long long)rig.w.now);
+    }
+    left_out((SAID(3), intake("RESOLVE", "a")));
+}
+
+static void a_word_from_before_a_set_back_may_have_any_age(void **state)
+{
+    (void)state;
+    until(100);
+    ok(NULL, "tick", " ");
+    world_pass(&rig.w, -60);
+    fire("a");
+    left_out((SAID(99), intake("RESOLVE", "a")));
+}
+
+// ada gets an SMS for ALT-1 in second 0, and one for ALT-2 in second 70.
+static void two_pages(void)
+{
+    contact("ada", "SMS", AFTER(0));
+    steps(STEP("ada", 86400));
+    fire("a");
+    got("0 ada SMS ALT-1");
+    until(70);
+    fire("b");
+    got("70 ada SMS ALT-2");
+    until(72);
+}
+
+static void a_bare_reply_answers_the_page_of_its_time(void **state)
+{
+    (void)state;
+    two_pages();
+    SAID(68);
+    sms_from("ada", "close");
+    got("72 ada SMS ALT-1 is resolved");
+    is(2, TRIGGERED);
+}
+
+static void or_nothing_if_that_is_not_known(void **state)
+{
+    (void)state;
+    two_pages();
+    rig.waited = 4000;
+    SAID(68);
+    sms_from("ada", "close");
+    assert_non_null(strstr(next_message()->line, "has crossed your reply"));
+    is(1, TRIGGERED);
+    is(2, TRIGGERED);
+}
+
+static void an_old_stop_undoes_no_start(void **state)
+{
+    (void)state;
+    two_pages();
+    until(200);
+    sms_from("ada", "START");
+    SAID(195);
+    sms_from("ada", "STOP");
+    fire("c");
+    got("200 ada SMS ALT-3");
+}
+
+static void a_person_ends_no_newer_firing(void **state)
+{
+    (void)state;
+    two_pages();
+    fire("a");
+    too_late((SAID(69), ask("ada", "resolve_alert", "'alert_id':'ALT-1'")));
+    SAID(69);
+    sms_from("ada", "close 1");
+    next_message();
+    is(1, TRIGGERED);
+}
+
+static void a_chat_command_has_an_age(void **state)
+{
+    (void)state;
+    ok("ada", "create_provider", "'provider':{'name':'slack','channel':'CHANNEL_SLACK'}");
+    contact("sam", "SLACK", "{'urgency':'URGENCY_HIGH','after':'3000s'}");
+    const Wf__Contact *c =
+        wf_contact_read(&rig.w.s->db, &rig.w.s->arena,
+                        wf_db_int(&rig.w.s->db, 0, "SELECT max(id) FROM contacts", ""));
+    char member[80];
+    snprintf(member, sizeof member, "%s", c->address);
+    until(20);
+    fire("a");
+#define ACK(id)                                                                                    \
+    ask(NULL, "chat", "'provider':'slack','member':'%s','id':'" id "','text':'ack'", member)
+    too_late((SAID(5), ACK("1")));
+    assert_int_equal((SAID(17), ACK("2")), WF_INVALID_ARGUMENT);
+    is(1, TRIGGERED);
+    assert_int_equal(ACK("3"), WF_OK);
+    is(1, ACKNOWLEDGED);
 }
 
 static void an_old_ping_ends_no_newer_failure(void **state)
@@ -76,7 +242,7 @@ static void an_old_ping_ends_no_newer_failure(void **state)
     ok("ada", "create_heartbeat", "'heartbeat':{'name':'job','service':'web','every':'3600s'}");
     until(5);
     intake("PING_FAILED", "job");
-    too_late((SAID(3), intake("PING", "job")));
+    left_out((SAID(3), intake("PING", "job")));
     is(1, TRIGGERED);
 }
 
@@ -101,6 +267,17 @@ int main(void)
         TEST(one_that_nothing_has_overtaken_counts_at_its_time),
         TEST(nodes_times_may_differ_a_little),
         TEST(an_old_firing_opens_nothing_that_is_over),
+        TEST(unless_it_is_worse_or_may_be_new),
+        TEST(the_other_items_count),
+        TEST(a_firing_after_an_overtaken_resolve_is_no_repeat),
+        TEST(a_late_firing_keeps_no_later_resolve_from_counting),
+        TEST(a_renewal_with_a_new_start_is_a_firing),
+        TEST(a_word_from_before_a_set_back_may_have_any_age),
+        TEST(a_bare_reply_answers_the_page_of_its_time),
+        TEST(or_nothing_if_that_is_not_known),
+        TEST(an_old_stop_undoes_no_start),
+        TEST(a_person_ends_no_newer_firing),
+        TEST(a_chat_command_has_an_age),
         TEST(an_old_ping_ends_no_newer_failure),
         TEST(a_call_has_ten_seconds),
     };

@@ -25,7 +25,7 @@ def open_keys():
                   if alert["state"] != "ALERT_STATE_RESOLVED" and alert.get("service") == "s0")
 
 
-def stall(how, begin, end):
+def stall(how, begin, end, may_open=()):
     def say(action, key):
         pager.post("/v2/enqueue", event(action, how + key), pager.connect(leader))
 
@@ -52,7 +52,8 @@ def stall(how, begin, end):
     c.settle()
     time.sleep(2)  # what it has spooled
     pager.post("/v2/enqueue", event("resolve", "nothing"), pager.connect(follower))
-    check([key for key in open_keys() if key.startswith(how)] == [how + "-db"], "open: %s" % open_keys())
+    check([key for key in open_keys() if key.startswith(how) and key not in may_open] == [how + "-db"],
+          "open: %s" % open_keys())
     check("eve" not in cli.ok("user", "list"), "eve has a role")
 
 
@@ -69,4 +70,5 @@ with Planted() as c:
     pager.service(0, ("ada", 3600))
     leader, _, follower = c.nodes
     stall("stuck", hold_consensus, flag(follower, "stuck").unlink)
-    stall("paused", lambda: follower.process.send(signal.SIGSTOP), lambda: follower.process.send(signal.SIGCONT))
+    stall("paused", lambda: follower.process.send(signal.SIGSTOP), lambda: follower.process.send(signal.SIGCONT),
+          may_open=["paused-web"])  # a trigger in a socket may be new

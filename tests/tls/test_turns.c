@@ -21,6 +21,8 @@ static uv_loop_t loop;
 static unsigned opened, read_of_crowd, before_one;
 static bool one_was_read;
 static uint64_t clock_ns = 1;
+static wf_mono_ns newest_date; // of the bytes that were read
+static size_t bytes_read;
 
 // In the place of libuv's.
 __attribute__((visibility("default"))) uint64_t uv_hrtime(void)
@@ -47,7 +49,9 @@ static int server_open(void *ctx, struct wf_conn *conn)
 
 static void server_read(struct wf_conn *conn, void *user, const uint8_t *data, size_t len)
 {
-    (void)conn, (void)user, (void)len;
+    (void)user;
+    newest_date = wf_conn_read_up_to(conn) > newest_date ? wf_conn_read_up_to(conn) : newest_date;
+    bytes_read += len;
     clock_ns += 1000000;
     if (data[0] == 'c') {
         read_of_crowd++;
@@ -104,6 +108,8 @@ static void send_behind_a_crowd(in_addr_t ip, size_t len)
         continue;
     read_of_crowd = 0;
     one_was_read = false;
+    wf_mono_ns before = wf_clock_mono_ns();
+    newest_date = 0;
     for (int i = 0; i < CROWD; i++) {
         if (i == CROWD / 2) // whichever end the kernel begins at
             say(one, '1', len);
@@ -111,6 +117,13 @@ static void send_behind_a_crowd(in_addr_t ip, size_t len)
     }
     while (read_of_crowd < CROWD || !one_was_read)
         uv_run(&loop, UV_RUN_ONCE);
+    assert_true(newest_date <= before); // however many turns they have waited
+    for (int i = 0; i < 3; i++)
+        uv_run(&loop, UV_RUN_NOWAIT);
+    size_t had = bytes_read;
+    for (say(one, '1', len); bytes_read == had;)
+        uv_run(&loop, UV_RUN_ONCE);
+    assert_true(newest_date > before);
     wf_listener_close(l, NULL, NULL);
     uv_run(&loop, UV_RUN_DEFAULT); // ends only if nothing was left behind
     wf_tls_unref(server);
