@@ -155,7 +155,8 @@ static void finish(struct wf_visit *v)
 {
     drop_steps(v);
     release(v);
-    if (v->err.code == WF_INTERNAL || v->err.code == WF_DATA_LOSS || v->err.code == WF_UNAVAILABLE)
+    if (v->err.code == WF_INTERNAL || v->err.code == WF_DATA_LOSS ||
+        (v->err.code == WF_UNAVAILABLE && !wf_reason_is(v->err.reason, WF_WHY_TOO_LATE)))
         unavailable(&v->err);
     wf_buf_reset(&v->api->scratch);
     if (!v->http->over)
@@ -195,8 +196,14 @@ static void read_result(struct wf_visit *v, struct wf_bytes packed)
 {
     const Wf__Result *r =
         wf_arena_unpack(&v->http->arena, &wf__result__descriptor, packed.len, packed.data);
-    if (!r || r->code >= WF_CODE_MAX_ || r->overtaken) {
+    if (!r || r->code >= WF_CODE_MAX_) {
         unavailable(&v->err);
+        return;
+    }
+    if (r->overtaken) {
+        wf_fail_reason(&v->err, WF_UNAVAILABLE, WF_WHY_TOO_LATE,
+                       "a newer word about an alert has overtaken the request: send it again if it "
+                       "is still true");
         return;
     }
     v->response = (struct wf_bytes){r->response.data, r->response.len};

@@ -57,8 +57,8 @@ static void server_read(struct wf_conn *conn, void *user, const uint8_t *data, s
         read_of_crowd++;
         return;
     }
+    before_one = one_was_read ? before_one : read_of_crowd;
     one_was_read = true;
-    before_one = read_of_crowd;
 }
 
 static void ignore(struct wf_conn *conn, void *user, const uint8_t *data, size_t len)
