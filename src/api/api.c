@@ -5,6 +5,7 @@
 #include <stdio.h>
 #include <stdlib.h>
 #include <string.h>
+#include <sys/param.h>
 
 #include "api/authorize.h"
 #include "api/clocks.h"
@@ -43,13 +44,14 @@ wf_unix_ms wf_api_time(const struct wf_api *api)
 }
 
 // The time is read first: a stall in between then only makes the request older.
-void wf_api_date(const struct wf_api *api, const struct wf_request *r, Wf__Command *c)
+struct wf_date wf_api_date(const struct wf_api *api, const struct wf_request *r, bool by_head)
 {
-    wf_unix_ms now = wf_api_time(api);
-    if (api->o.port->board->time_unknown)
-        return;
-    c->waited_ms = r->ex ? wf_exchange_unread_ms(r->ex) : 0;
-    c->said_ms = now - c->waited_ms;
+    wf_unix_ms now = wf_api_time(api) + api->o.port->board->time_lag;
+    if (api->o.port->board->time_unknown || !r->ex)
+        return (struct wf_date){0, 0};
+    struct wf_exchange_age age = wf_exchange_age(r->ex);
+    uint32_t ms = (uint32_t)MIN((by_head ? age.whole : age.unread) / 1000000, UINT32_MAX);
+    return (struct wf_date){now - ms, ms};
 }
 
 wf_unix_ms wf_api_other_time(const struct wf_api *api)

@@ -45,6 +45,7 @@ struct wf_visit {
     struct wf_visit_lane *lane;
     size_t bytes; // counted for the lane
     STAILQ_HEAD(, wf_visit_step) steps;
+    struct wf_date date;
     unsigned under_way;
     Wf__Signer *signer; // during begin()
     bool begun;

@@ -239,7 +239,9 @@ static struct wf_ask *build(struct wf_api *api, struct wf_call *call, const stru
     bool sets_nothing_up =
         wf_rule_is_of(rule, "IncidentService") || wf_rule_is_of(rule, "AlertService");
     wf_write_caller(api, who, sets_nothing_up ? NULL : wf_call_peer(call), &c.caller);
-    wf_api_date(api, wf_call_http(call), &c.m);
+    struct wf_date date = wf_api_date(api, wf_call_http(call), false);
+    c.m.said_ms = date.said;
+    c.m.waited_ms = date.waited;
     struct wf_zone_clock clock;
     c.m.clock = wf_clock_for(api, x->body, &clock);
     c.m.request_id = wf_field_text(wf_call_request(call), "request_id");

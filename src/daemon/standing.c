@@ -74,6 +74,22 @@ void wf_standing_park(struct wf_standing *st, const char *why, const char *dir, 
     wf_log_store_sqlite_leave(store);
 }
 
+// After a pause of the machine, its clock and what it remembers of a dead voter's can hold its time back. Its
+// requests would all look late.
+static int64_t time_lag(struct wf_standing *st, wf_unix_ms time)
+{
+    enum { RECENT_MS = 600000 }; // monotonic clocks drift apart
+    uint8_t hash[WF_HASH_SIZE];
+    int64_t now = (int64_t)(wf_clock_mono_ns() / 1000000);
+    wf_unix_ms newest = wf_state_head(st->state, hash);
+    if (newest != st->entry_time) {
+        st->entry_time = newest;
+        st->entry_seen = now;
+    }
+    int64_t since = now - st->entry_seen;
+    return since < RECENT_MS && newest + since > time ? newest + since - time : 0;
+}
+
 void wf_standing_look(struct wf_standing *st)
 {
     struct wf_view v = {0};
@@ -82,6 +98,7 @@ void wf_standing_look(struct wf_standing *st)
         atomic_store(&st->board->current_at, wf_clock_mono_ns() - (uint64_t)age * 1000000);
     wf_unix_ms time = wf_node_time(st->node);
     atomic_store(&st->board->time_base, time - (int64_t)(wf_clock_mono_ns() / 1000000));
+    st->board->time_lag = time_lag(st, time);
     st->board->time_unknown = !wf_node_knows_time(st->node);
     wf_revoked_set_doubt(st->revoked, wf_node_other_time(st->node) - time);
     wf_revoked_set_time(st->revoked, wf_node_knows_time(st->node) ? time : 0);

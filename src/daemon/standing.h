@@ -27,6 +27,8 @@ struct wf_standing {
     char was[128];                // the state that was last logged
     bool was_fenced;              // as last logged
     struct wf_lag lag;
+    wf_unix_ms entry_time; // of the newest entry
+    int64_t entry_seen;    // when that was first seen, by the monotonic clock in ms
 };
 
 // Ask the node for its status, and show it. Requires that the node runs.

@@ -4,6 +4,7 @@
 #include <nghttp2/nghttp2.h>
 #include <stdio.h>
 #include <string.h>
+#include <sys/param.h>
 
 #include "base/assert.h"
 #include "base/limits.h"
@@ -18,6 +19,12 @@ static const struct wf_http_handler *handler(const struct wf_exchange *ex)
     return ex->handler ? ex->handler : ex->session->shared->handler;
 }
 
+static wf_mono_ns read_up_to(const struct wf_exchange *ex)
+{
+    const struct wf_transport *t = &ex->session->transport;
+    return t->ops->read_up_to ? t->ops->read_up_to(t->ctx) : wf_clock_mono_ns();
+}
+
 void wf_exchange_begin(struct wf_exchange *ex)
 {
     WF_ASSERT(!ex->responded && !ex->finished && !ex->over);
@@ -25,6 +32,8 @@ void wf_exchange_begin(struct wf_exchange *ex)
     int v = ex->version == 20 ? 2 : ex->version - 10;
     wf_metric_add(ex->session->shared->version[v].requests, 1);
     ex->begun = true;
+    ex->came_after = read_up_to(ex);
+    ex->head_unread = wf_clock_mono_ns() - ex->came_after;
     ex->no_body = strcmp(ex->method, "HEAD") == 0;
     handler(ex)->begin(handler(ex)->ctx, ex);
 }
@@ -139,12 +148,11 @@ const struct wf_identity *wf_exchange_peer(const struct wf_exchange *ex)
     return ex->session->transport.peer;
 }
 
-uint32_t wf_exchange_unread_ms(const struct wf_exchange *ex)
+struct wf_exchange_age wf_exchange_age(const struct wf_exchange *ex)
 {
-    const struct wf_transport *t = &ex->session->transport;
-    wf_mono_ns ms =
-        t->ops->read_up_to ? (wf_clock_mono_ns() - t->ops->read_up_to(t->ctx)) / 1000000 : 0;
-    return ms < UINT32_MAX ? (uint32_t)ms : UINT32_MAX;
+    wf_mono_ns read = read_up_to(ex), now = wf_clock_mono_ns();
+    return (struct wf_exchange_age){.whole = now - ex->came_after,
+                                    .unread = MAX(now - read, ex->head_unread)};
 }
 
 struct wf_holdings *wf_exchange_holdings(const struct wf_exchange *ex)

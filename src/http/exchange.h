@@ -12,6 +12,7 @@
 #include <stdint.h>
 #include <uv.h>
 
+#include "base/clock.h"
 #include "base/budget.h"
 #include "base/result.h"
 #include "tls/identity.h"
@@ -64,8 +65,13 @@ const char *wf_exchange_header(const struct wf_exchange *ex, const char *name);
 // Returns the request's header number i, or NULL past the last.
 const struct wf_header *wf_exchange_header_at(const struct wf_exchange *ex, size_t i);
 const struct wf_identity *wf_exchange_peer(const struct wf_exchange *ex);
-// Returns for how long bytes of the client may have waited unread. It may have given up so long ago.
-uint32_t wf_exchange_unread_ms(const struct wf_exchange *ex);
+// Upper bounds. Bytes wait in the socket of a node that stands still, and the rest of a long body at the client.
+struct wf_exchange_age {
+    wf_mono_ns whole; // since the request's head came
+    wf_mono_ns
+        unread; // for how long that head has waited unread, or the client's newest bytes have
+};
+struct wf_exchange_age wf_exchange_age(const struct wf_exchange *ex);
 // Returns what the client's address holds of the shared budgets. Valid until closed.
 struct wf_holdings *wf_exchange_holdings(const struct wf_exchange *ex);
 uv_loop_t *wf_exchange_loop(const struct wf_exchange *ex);

@@ -25,11 +25,12 @@ struct wf_exchange {
     int version;
     struct wf_header *headers;
     size_t n_headers;
-    bool begun;     // the handler knows the exchange
-    bool responded; // the status was written
-    bool no_body;   // HEAD, 204, 304: the body is dropped
-    bool finished;  // the response is complete
-    bool over;      // we have reset it
+    wf_mono_ns came_after, head_unread; // see wf_exchange_age()
+    bool begun;                         // the handler knows the exchange
+    bool responded;                     // the status was written
+    bool no_body;                       // HEAD, 204, 304: the body is dropped
+    bool finished;                      // the response is complete
+    bool over;                          // we have reset it
 };
 
 // Called by the sessions to inform the handler.

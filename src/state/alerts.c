@@ -11,6 +11,7 @@
 #include "state/chat.h"
 #include "state/due.h"
 #include "state/holds.h"
+#include "state/late.h"
 #include "state/ledger.h"
 #include "state/near.h"
 #include "state/service.h"
@@ -75,7 +76,7 @@ void wf_alert_new(struct wf_op *op, const char *owner, const Wf__Service *servic
     m->state = WF__ALERT_STATE__TRIGGERED;
     m->urgency = WF__URGENCY__HIGH;
     m->count = 1;
-    m->triggered_at = m->repeated_at = wf_arena_time(op->arena, wf_when(op));
+    m->triggered_at = m->repeated_at = wf_arena_time(op->arena, wf_taken(op));
     wf_db_run(db, "INSERT INTO open_alerts VALUES(?, ?, ?, 0)", "iss", out->number, owner, s->key);
     wf_mark_add(db, WF_MARK_OPEN, owner, "", 1);
 }

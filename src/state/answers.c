@@ -139,7 +139,12 @@ static bool answer_all(struct wf_op *op, Wf__Page *p, const Wf__Actor *by, Wf__A
     p->answers |= 1u << answer;
     p->answering = answer;
     p->answered_up_to = 0;
-    return answer_some(op, p, by, left);
+    bool changed = answer_some(op, p, by, left);
+    if (!changed && wf_said(op) < op->time) { // it may have been overtaken, and can be given again
+        p->answers &= ~(1u << answer);
+        wf_outbox_store(op, p);
+    }
+    return changed;
 }
 
 // True if the alert has just come to somebody who can be paged, or needs no next step.
@@ -173,6 +178,9 @@ static const char *tell(struct wf_op *op, int64_t alert, uint32_t n, Wf__Answer 
     if (m->state == WF__ALERT_STATE__ACKNOWLEDGED)
         return wf_arena_printf(op->arena, "%s is already acknowledged by %s", m->id,
                                wf_display_name(op, m->acknowledged_by));
+    if (!op->spooled && wf_said(op) < op->time)
+        return wf_arena_printf(
+            op->arena, "Nothing was done: %s has changed since you answered. Answer again", m->id);
     return wf_arena_printf(
         op->arena, "%s is NOT acknowledged. This page has had its answer: use a newer one", m->id);
 }
@@ -336,7 +344,7 @@ static Wf__Page *page_meant(struct wf_op *op, int64_t contact, int64_t code)
     int64_t page =
         code != 0 ? wf_db_int(db, 0, "SELECT page FROM reply_codes WHERE contact = ? AND code = ?",
                               "ii", contact, code)
-                  : last_page(op, contact, wf_said(op));
+                  : last_page(op, contact, wf_when(op));
     Wf__Page *p = wf_outbox_read(db, op->arena, page);
     wf_unix_ms left = p ? wf_outbox_answerable(db, p) - wf_when(op) : 0;
 
@@ -350,8 +358,8 @@ static const char *obey(struct wf_op *op, int64_t contact, const Wf__Actor *by,
 {
     Wf__Page *p = r.named ? NULL : page_meant(op, contact, r.number);
 
-    if (r.number == 0 && wf_said(op) != wf_taken(op) &&
-        last_page(op, contact, wf_said(op)) != last_page(op, contact, wf_taken(op)))
+    if (r.number == 0 && wf_said(op) != wf_when(op) &&
+        last_page(op, contact, wf_said(op)) != last_page(op, contact, wf_when(op)))
         return "Nothing was done: a new page has crossed your reply. Send it again, with the "
                "alert's number";
     r.number = wf_spooled_alert(&op->s->db, r.number);

@@ -486,8 +486,8 @@ Wf__Alert *wf_alert_signal_to(struct wf_op *op, const Wf__Actor *by, const Wf__S
         wf_alert_new(op, service->name, service, s, &a);
     a.service = service;
     a.m->count += known;
-    wf_unix_ms fired = op->spooled ? wf_when(op) : wf_taken(op);
-    if (!known || (!op->spooled && fired == op->time) || fired > wf_timestamp_ms(a.m->repeated_at))
+    wf_unix_ms fired = wf_taken(op);
+    if ((!op->spooled && fired == op->time) || fired > wf_timestamp_ms(a.m->repeated_at))
         a.m->repeated_at = wf_arena_time(op->arena, fired);
     wf_spooled_names(op, a.number);
     // Whatever is no ticket is worse than any ticket, so that none can be planted to keep a page back.
@@ -631,11 +631,16 @@ bool wf_alert_answer(struct wf_op *op, struct wf_alert *a, const Wf__Actor *by, 
         note_by(op, a, by, WF__PAGER_ACTION__ACKNOWLEDGED, "acknowledged an earlier firing of");
         return false;
     }
+    if (answer != WF__ANSWER__ESCALATE && answer != WF__ANSWER__RESOLVE &&
+        wf_answer_overtaken(op, m, by->name)) {
+        note_by(op, a, by, WF__PAGER_ACTION__ACKNOWLEDGED, "came too late to acknowledge");
+        return false;
+    }
     if (person && !p && m->n_people < WF_PAGED_MAX)
         p = add_person(op, m, by->name);
     if (p) {
         p->answer = answer;
-        p->answered_at = wf_arena_time(op->arena, wf_when(op));
+        p->answered_at = wf_arena_time(op->arena, wf_taken(op));
         p->needed = p->relieved = false;
     }
     if (answer == WF__ANSWER__RESOLVE) {

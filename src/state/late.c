@@ -1,13 +1,15 @@
 // SPDX-License-Identifier: Apache-2.0
 #include "state/late.h"
 
+#include <string.h>
+#include <sys/param.h>
+
 #include "proto/time.h"
 #include "state/episodes.h"
 #include "state/escalation.h"
 #include "state/heartbeat.h"
 #include "state/refuse.h"
 #include "state/route.h"
-#include "state/rows.h"
 #include "state/spooled.h"
 
 static bool is_dated(const struct wf_op *op)
@@ -26,9 +28,8 @@ wf_unix_ms wf_said(const struct wf_op *op)
 
     if (!is_dated(op))
         return wf_when(op);
-    if (!op->spooled && said > op->time + WF_CLOCK_SKEW_MS &&
-        said <= wf_mark(&op->s->db, WF_MARK_LATEST, "", ""))
-        return 1; // it is from before the cluster's time was set back, and may have any age
+    if (!op->spooled && said > op->time + WF_CLOCK_SKEW_MS)
+        return 1; // it is from before the clocks were set back, and may have any age
     return if_late(op, said);
 }
 
@@ -41,7 +42,7 @@ wf_unix_ms wf_taken(const struct wf_op *op)
 
 wf_unix_ms wf_resolved_at(const struct wf_op *op, const Wf__Alert *m)
 {
-    return wf_said(op) < wf_timestamp_ms(m->triggered_at) ? wf_when(op) : wf_said(op);
+    return MIN(wf_when(op), MAX(wf_said(op), wf_timestamp_ms(m->triggered_at)));
 }
 
 // A time that is to come is from before the cluster's was set back.
@@ -57,7 +58,24 @@ static const Wf__Alert *read_alert(struct wf_op *op, int64_t number)
 
 // --- users --------------------------------------------------------------------------------------
 
-static bool answers_an_earlier_firing(struct wf_op *op)
+bool wf_answer_overtaken(const struct wf_op *op, const Wf__Alert *m, const char *user)
+{
+    wf_unix_ms later = wf_said(op) + WF_UNSURE_MS;
+    bool relieved = false, paged = false;
+
+    for (size_t i = 0; later < op->time && i < m->n_people; i++) {
+        const Wf__PagedPerson *p = m->people[i];
+        bool own = strcmp(p->user, user) == 0;
+        if ((own || (*m->service && p->answer == WF__ANSWER__ESCALATE)) &&
+            is_after(op, p->answered_at, later))
+            return true;
+        relieved |= p->relieved;
+        paged |= is_after(op, p->paged_at, later);
+    }
+    return relieved && paged;
+}
+
+static bool answers_what_has_changed(struct wf_op *op)
 {
     const Wf__Command *c = op->cmd;
     bool resolves = c->request_case == WF__COMMAND__REQUEST_RESOLVE_ALERT;
@@ -68,7 +86,9 @@ static bool answers_an_earlier_firing(struct wf_op *op)
                                                                     : "";
     const Wf__Alert *m = read_alert(op, wf_spooled_alert(&op->s->db, wf_alert_number(id)));
 
-    return m && (resolves ? is_after(op, m->repeated_at, wf_said(op)) : wf_spooled_before(op, m));
+    return m &&
+           (resolves ? is_after(op, m->repeated_at, wf_said(op))
+                     : wf_spooled_before(op, m) || wf_answer_overtaken(op, m, op->actor->name));
 }
 
 bool wf_need_in_time(struct wf_op *op)
@@ -79,10 +99,9 @@ bool wf_need_in_time(struct wf_op *op)
         return wf_refuse(op, WF_UNAVAILABLE, WF_WHY_TOO_LATE,
                          "the request was under way for over %d s: nothing was done, try again",
                          WF_COMMAND_AGE_MS / 1000);
-    return !answers_an_earlier_firing(op) ||
-           wf_refuse(
-               op, WF_UNAVAILABLE, WF_WHY_TOO_LATE,
-               "the alert has fired while the request was under way: nothing was done, try again");
+    return !answers_what_has_changed(op) || wf_refuse(op, WF_UNAVAILABLE, WF_WHY_TOO_LATE,
+                                                      "the alert has changed while the request was "
+                                                      "under way: nothing was done, try again");
 }
 
 // --- sources ------------------------------------------------------------------------------------

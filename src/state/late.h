@@ -18,7 +18,9 @@ wf_unix_ms wf_taken(const struct wf_op *op);
 // Returns when the command has resolved the alert.
 wf_unix_ms wf_resolved_at(const struct wf_op *op, const Wf__Alert *m);
 
-// Refuses a user's command with TOO_LATE if it is too old, or answers an alert that has fired anew.
+// True if the user has answered the alert since this command was said, or anybody has escalated or reassigned it.
+bool wf_answer_overtaken(const struct wf_op *op, const Wf__Alert *m, const char *user);
+// Refuses a user's command with TOO_LATE if it is too old, or answers an alert that has changed since.
 bool wf_need_in_time(struct wf_op *op);
 
 // True if the item is to be left out. Ask before any item of the command is carried out.

@@ -72,6 +72,18 @@ static void at_work(struct world *w, bool on)
         w->at_work(on);
 }
 
+// A test on a slow machine may hold a command for longer than a cluster would take it.
+static void apply_undated(struct world *w, struct wf_ask *a)
+{
+    Wf__Command *c = wf__command__unpack(NULL, a->command.len, a->command.data);
+    uint8_t *packed = malloc(a->command.len + 1);
+    WF_ASSERT(c && packed);
+    c->said_ms = 0;
+    apply(w, (struct wf_bytes){packed, wf__command__pack(c, packed)}, a);
+    wf__command__free_unpacked(c, NULL);
+    free(packed);
+}
+
 // Answers one at a time, so that a test can look after each.
 static void take(void *ctx, struct wf_ask *a)
 {
@@ -90,7 +102,7 @@ static void take(void *ctx, struct wf_ask *a)
         wf_ask_set_err(a, &err);
     } else if (a->kind == WF_ASK_COMMAND) {
         w->proposed++;
-        apply(w, a->command, a);
+        apply_undated(w, a);
     } else {
         w->reads++;
         strcpy(w->view->leader, "iad-1");

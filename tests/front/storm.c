@@ -187,9 +187,9 @@ static uint64_t line_now(void *ctx)
     return clock_ms;
 }
 
-static const struct wf_transport_ops on_line = {line_write,  line_may_write, line_queued,
-                                                line_queued, line_take_turn, line_wake,
-                                                line_pause,  line_close,     line_now};
+static const struct wf_transport_ops on_line = {
+    line_write, line_may_write, line_queued, line_queued, line_take_turn,
+    line_wake,  line_pause,     line_close,  line_now,    NULL};
 
 // --- the front, as the daemon has it ---
 

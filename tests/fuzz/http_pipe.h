@@ -118,9 +118,9 @@ static inline void fuzz_session(struct wf_http_session *(*make)(struct wf_http_s
                                 const struct wf_http_handler *instead, const uint8_t *prefix,
                                 size_t prefix_len, const uint8_t *data, size_t size)
 {
-    static const struct wf_transport_ops ops = {fuzz_write,  fuzz_may_write, fuzz_queued,
-                                                fuzz_queued, fuzz_take_turn, fuzz_wake,
-                                                fuzz_pause,  fuzz_close,     fuzz_now};
+    static const struct wf_transport_ops ops = {
+        fuzz_write, fuzz_may_write, fuzz_queued, fuzz_queued, fuzz_take_turn,
+        fuzz_wake,  fuzz_pause,     fuzz_close,  fuzz_now,    NULL};
     struct fuzz_pipe p = {.now = 1};
     struct wf_identity nobody = {0};
     struct wf_http_shared shared;

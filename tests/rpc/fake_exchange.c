@@ -176,10 +176,10 @@ const struct wf_identity *wf_exchange_peer(const struct wf_exchange *ex)
     return &peer;
 }
 
-uint32_t wf_exchange_unread_ms(const struct wf_exchange *ex)
+struct wf_exchange_age wf_exchange_age(const struct wf_exchange *ex)
 {
     (void)ex;
-    return 0;
+    return (struct wf_exchange_age){0, 0};
 }
 
 uv_loop_t *wf_exchange_loop(const struct wf_exchange *ex)

@@ -64,7 +64,7 @@ static void nodes_times_may_differ_a_little(void **state)
     assert_int_equal((SAID(4.5), intake("RESOLVE", "a")), WF_OK);
     is(1, RESOLVED);
     assert_int_equal((SAID(4.5), intake("TRIGGER", "a")), WF_OK);
-    assert_int_equal((SAID(900), intake("RESOLVE", "a")), WF_OK);
+    assert_int_equal((SAID(9), intake("RESOLVE", "a")), WF_OK);
     assert_int_equal(wf_timestamp_ms(alert(2)->resolved_at), rig.began + 5000);
 }
 
@@ -156,34 +156,25 @@ static void a_word_from_before_a_set_back_may_have_any_age(void **state)
     left_out((SAID(99), intake("RESOLVE", "a")));
 }
 
+static unsigned first_page;
+
 // ada gets an SMS for ALT-1 in second 0, and one for ALT-2 in second 70.
 static void two_pages(void)
 {
     contact("ada", "SMS", AFTER(0));
     steps(STEP("ada", 86400));
     fire("a");
-    got("0 ada SMS ALT-1");
+    first_page = got("0 ada SMS ALT-1")->page;
     until(70);
     fire("b");
     got("70 ada SMS ALT-2");
     until(72);
 }
 
-static void a_bare_reply_answers_the_page_of_its_time(void **state)
+static void a_bare_reply_that_a_page_has_crossed_does_nothing(void **state)
 {
     (void)state;
     two_pages();
-    SAID(68);
-    sms_from("ada", "close");
-    got("72 ada SMS ALT-1 is resolved");
-    is(2, TRIGGERED);
-}
-
-static void or_nothing_if_that_is_not_known(void **state)
-{
-    (void)state;
-    two_pages();
-    rig.waited = 4000;
     SAID(68);
     sms_from("ada", "close");
     assert_non_null(strstr(next_message()->line, "has crossed your reply"));
@@ -211,8 +202,34 @@ static void a_person_ends_no_newer_firing(void **state)
     too_late((SAID(69), ask("ada", "resolve_alert", "'alert_id':'ALT-1'")));
     SAID(69);
     sms_from("ada", "close 1");
-    next_message();
+    assert_non_null(strstr(next_message()->line, "ALT-1 has changed since"));
     is(1, TRIGGERED);
+    ok(NULL, "answer", "'page':%u,'answer':'ANSWER_RESOLVE'", first_page);
+    is(1, RESOLVED);
+}
+
+static void nor_undoes_an_escalation(void **state)
+{
+    (void)state;
+    two_pages();
+    act("sam", "escalate", 1);
+    recorded("nobody came");
+    too_late((SAID(69), ask("ada", "acknowledge_alert", "'alert_id':'ALT-1'")));
+    SAID(69);
+    ok(NULL, "answer", "'page':%u,'answer':'ANSWER_ACKNOWLEDGE'", first_page);
+    is(1, TRIGGERED);
+}
+
+static void late_words_keep_their_order(void **state)
+{
+    (void)state;
+    until(6);
+    for (int i = 0; i < 3; i++) {
+        SAID(1 + i * 0.5);
+        assert_int_equal(intake(i == 1 ? "RESOLVE" : "TRIGGER", "a"), WF_OK);
+    }
+    is(1, RESOLVED);
+    is(2, TRIGGERED);
 }
 
 static void a_chat_command_has_an_age(void **state)
@@ -273,10 +290,11 @@ int main(void)
         TEST(a_late_firing_keeps_no_later_resolve_from_counting),
         TEST(a_renewal_with_a_new_start_is_a_firing),
         TEST(a_word_from_before_a_set_back_may_have_any_age),
-        TEST(a_bare_reply_answers_the_page_of_its_time),
-        TEST(or_nothing_if_that_is_not_known),
+        TEST(a_bare_reply_that_a_page_has_crossed_does_nothing),
         TEST(an_old_stop_undoes_no_start),
         TEST(a_person_ends_no_newer_firing),
+        TEST(nor_undoes_an_escalation),
+        TEST(late_words_keep_their_order),
         TEST(a_chat_command_has_an_age),
         TEST(an_old_ping_ends_no_newer_failure),
         TEST(a_call_has_ten_seconds),
