@@ -22,7 +22,7 @@
 
 typedef Wf__Member member;
 
-enum { WARNINGS_MAX = 14 + WF_MEMBERS_MAX, WARNING_SIZE = 2 * WF_NODE_NAME_MAX + 130 };
+enum { WARNINGS_MAX = 15 + WF_MEMBERS_MAX, WARNING_SIZE = 2 * WF_NODE_NAME_MAX + 130 };
 
 enum {
     DARK_MS = 2000
@@ -296,7 +296,12 @@ static bool warn_of_other(const struct wf_api *api, const struct wf_member_statu
     else if (m->accuses)
         snprintf(text, WARNING_SIZE, "%s says that this node was misled; ask the others" SEE_MISLED,
                  name);
-    return m->misled || m->accuses;
+    else if (m->stands_still)
+        snprintf(
+            text, WARNING_SIZE,
+            "%s applies nothing: unless it takes in a state image, see to its disk and its log",
+            name);
+    return m->misled || m->accuses || m->stands_still;
 }
 
 // Lists warnings for people, the most important first. Those that name a member are written to text.
@@ -314,6 +319,9 @@ static unsigned warn(const struct wf_api *api, const struct wf_node_ask *answer,
     }
     if (s->leader_id == 0)
         out[n++] = "no leader is known: writes and linearizable reads wait";
+    else if (s->stalled)
+        out[n++] = "nothing is committed: too few voters store entries; start those that are down, "
+                   "and see to the others' disks";
     if (*s->rival)
         out[n++] =
             "quorum was recovered twice, and two clusters go on: the log names the other one; "

@@ -404,6 +404,11 @@
 // The disk counts as hung if one write of the log thread takes this long. This is ten times a slow
 // fsync of a good disk, and short enough to have a new leader within three seconds.
 #define WF_DISK_HUNG_MS 1000
+// If entries wait for so long and none is committed, their callers are told, and the node is not ready. A follower
+// waits about as long for what it has forwarded.
+#define WF_COMMIT_STALL_MS 6000
+// A member stands still if it is behind and has applied nothing for so long.
+#define WF_STANDS_STILL_MS 10000
 // After a leader hands over because of its disk, it does not do so again for the same reason before
 // this time.
 #define WF_DISK_REST_MS 60000

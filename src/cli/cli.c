@@ -192,7 +192,7 @@ int wf_cli_look(struct wf_cli *cli, const char *method, ProtobufCMessage *reques
     *read = &stale;
     rc = wf_client_call(cli->client, method, request, response, &soon, err);
     *read = asked;
-    return rc;
+    return rc == WF_CLIENT_NOT_FOUND ? WF_CLIENT_UNAVAILABLE : rc; // that node may be behind
 }
 
 int wf_cli_download(struct wf_cli *cli, const char *what, bool bytes, wf_cli_take_fn take,

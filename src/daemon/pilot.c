@@ -32,7 +32,7 @@ static enum wf_fitness fitness_of(const struct wf_member_status *m, const struct
     if (g->health == WF_HEALTH_DOWN)
         return WF_GONE;
     bool heard = g->health == WF_HEALTH_UP || g->health == WF_HEALTH_UDP_IMPAIRED;
-    return heard && (self || m->connected) && !m->disk_low && !m->clock_off &&
+    return heard && (self || m->connected) && !m->disk_low && !m->stands_still && !m->clock_off &&
                    g->digest != WF_AGREEMENT_DIFFERS
                ? WF_FIT
                : WF_UNFIT;
@@ -114,8 +114,10 @@ static bool judge(const struct pilot_look *l, unsigned i, Wf__MemberVerdict *v)
         v->digest_differs = n->differs;
     if (l->p->now_ms - n->disk_low_at >= STEADY_MS)
         v->disk_low = n->disk_low;
+    v->stands_still = l->s->members[i].stands_still;
     return v->health != was.health || (v->skew_ms != 0) != (was.skew_ms != 0) ||
-           v->digest_differs != was.digest_differs || v->disk_low != was.disk_low;
+           v->digest_differs != was.digest_differs || v->disk_low != was.disk_low ||
+           v->stands_still != was.stands_still;
 }
 
 // True if the record lacked something.

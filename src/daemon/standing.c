@@ -32,6 +32,8 @@ void wf_standing_judge(const struct wf_standing *st, int64_t age, bool begun, st
                  s->missing);
     else if (!*v->leader)
         snprintf(v->reason, sizeof v->reason, "no leader is known");
+    else if (s->stalled)
+        snprintf(v->reason, sizeof v->reason, "nothing is committed: too few voters store entries");
     else if (!v->begun)
         snprintf(v->reason, sizeof v->reason, "the cluster has not begun yet");
     else if (age < 0)

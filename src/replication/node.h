@@ -47,6 +47,7 @@ struct wf_member_status {
     // Leader only: how much of a state image the member has received; -1: no image is being sent.
     int image_percent;
     bool disk_low;                    // the member last said that it is short of disk
+    bool stands_still;                // for WF_STANDS_STILL_MS, although its link is up
     uint32_t backup_age_s;            // age of the member's backup, see wf_node_set_backup_age()
     uint32_t pager_key;               // see wf_node_set_pager_key()
     char version[WF_VERSION_MAX + 1]; // version of the member's program; "": not known
@@ -67,6 +68,7 @@ struct wf_node_status {
     uint64_t configuration; // index of the committed membership; 0: a change is in progress
     bool change_pending;
     bool disk_low; // new writes are refused (DISK_LOW); on a follower an estimate
+    bool stalled;  // entries wait, and none was committed for WF_COMMIT_STALL_MS
     bool serving;  // false: fenced (unreadable log, different digest), see fence_reason
     char fence_reason[200];
     // A node of another cluster that was recovered from ours; "": none.

@@ -555,6 +555,15 @@ void peers_turn(struct wf_node *n)
     }
 }
 
+// A member that takes in a state image applies nothing meanwhile. Only the leader knows that.
+static void note_progress(struct wf_node *n, struct peer *p, uint64_t now)
+{
+    if (!p->up || !p->has_status || p->status.fenced || p->status.applied != p->applied ||
+        p->applied >= wf_raft_commit(node_raft(n)) || ship_percent(&p->images) >= 0)
+        p->moved_ms = now;
+    p->applied = p->status.applied;
+}
+
 void peers_tick(struct wf_node *n)
 {
     uint64_t now = node_now_ms(n);
@@ -563,6 +572,8 @@ void peers_tick(struct wf_node *n)
         return;
     n->peers->status_ms = now;
     peers_tell_status(n);
+    for (unsigned i = 0; i < n->peers->n; i++)
+        note_progress(n, &n->peers->all[i], now);
     // A fenced leader hands leadership over. The new leader then sends it a seed.
     if (n->fenced && node_leads(n))
         node_hand_over(n); // tried again at the next tick

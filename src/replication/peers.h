@@ -81,6 +81,7 @@ struct peer {
     bool has_status;
     struct wf_msg_status status;
     uint64_t status_ms;         // when the status arrived
+    uint64_t applied, moved_ms; // at the last look; when that last changed, or was enough
     struct wf_roll_index claim; // the newest roll that the peer claimed to know, if newer than ours
     uint64_t claimed_ms;        // time of its last such claim; 0: never
     uint8_t told[WF_HASH_SIZE]; // hash of the news in its last MEMBERS message

@@ -18,7 +18,7 @@ struct entry {
     LIST_ENTRY(entry) others;
     uint64_t index;
     wf_mono_ns since;
-    struct proposal_queue proposals;
+    struct proposal_queue proposals; // empty once they were given up
 };
 
 void propose_begin(struct wf_node *n, uint64_t first, uint64_t origin)
@@ -196,7 +196,8 @@ static void on_entry(struct raft_apply *req, int status, void *result)
     entry_unlink(n, e);
     if (status == 0 && n->result_index == 0)
         status = RAFT_LEADERSHIPLOST; // the state is being replaced: no results
-    WF_ASSERT(status != 0 || (n->result_index == e->index && n->n_results == e->proposals.n));
+    WF_ASSERT(status != 0 || (n->result_index == e->index &&
+                              (e->proposals.n == 0 || n->n_results == e->proposals.n)));
     while ((p = proposal_pop(&e->proposals))) {
         if (status == 0)
             proposal_finish_with(n, p, e->index, n->results[i++]);
@@ -268,7 +269,7 @@ static bool submit(struct wf_node *n, struct entry *e, size_t size)
 static void flush_leader(struct wf_node *n)
 {
     while (n->proposals->waiting.n > 0 && n->proposals->n_entries < WF_ENTRIES_IN_FLIGHT &&
-           node_leads(n) && !node_holds_back(n)) {
+           node_leads(n) && !node_holds_back(n) && !propose_stalled(n)) {
         struct entry *e = calloc(1, sizeof *e);
         size_t size;
 
@@ -305,10 +306,36 @@ void propose_flush(struct wf_node *n)
     }
 }
 
+bool propose_stalled(const struct wf_node *n)
+{
+    const struct proposals *p = n->proposals;
+
+    return p->committed_ms != 0 && wf_raft_commit(node_raft(n)) == p->commit &&
+           node_now_ms(n) - p->committed_ms >= WF_COMMIT_STALL_MS;
+}
+
+// A follower whose disk hangs still answers heartbeats, so a leader may keep its majority and commit nothing.
+static bool give_up_if_stalled(struct wf_node *n)
+{
+    struct proposals *all = n->proposals;
+    uint64_t commit = wf_raft_commit(node_raft(n));
+    struct proposal *p;
+
+    if (commit != all->commit || commit >= wf_raft_last(node_raft(n)) || all->committed_ms == 0)
+        all->committed_ms = node_now_ms(n);
+    all->commit = commit;
+    if (!propose_stalled(n))
+        return false;
+    for (struct entry *e = LIST_FIRST(&all->entries); e; e = LIST_NEXT(e, others))
+        while ((p = proposal_pop(&e->proposals)))
+            proposal_finish(n, p, WF_UNAVAILABLE, WF_WHY_UNKNOWN_OUTCOME);
+    return true;
+}
+
 void propose_expire(struct wf_node *n)
 {
     uint64_t now = node_now_ms(n);
-    bool leads = node_leads(n);
+    bool leads = !give_up_if_stalled(n) && node_leads(n);
 
     // With a busy leader the length limits the queue. Without a leader the client must get an
     // error.

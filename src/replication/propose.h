@@ -42,6 +42,8 @@ struct proposals {
     unsigned n_entries;
     wf_unix_ms stamped; // the time last given to an entry, in stamped_term
     uint64_t stamped_term;
+    // The commit index at the last tick, and when it last moved or nothing waited for it.
+    uint64_t commit, committed_ms;
     bool due_pending; // our tick command is waiting or in flight
     struct proposal *forwarded[FORWARD_BUCKETS];
     unsigned n_forwarded;
@@ -64,6 +66,8 @@ struct peer_forwards *peer_forwards(const struct wf_node *n, uint64_t id); // NU
 void propose_begin(struct wf_node *n, uint64_t first, uint64_t origin);
 unsigned propose_waiting(const struct wf_node *n); // how many wait, here or at the leader
 void propose_flush(struct wf_node *n);
+// True if the log has entries that wait, and none was committed for WF_COMMIT_STALL_MS.
+bool propose_stalled(const struct wf_node *n);
 void propose_expire(struct wf_node *n);
 void propose_due(struct wf_node *n); // proposes the state machine's tick command when one is due
 void propose_nothing(struct wf_node *n); // see node_nudge()

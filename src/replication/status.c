@@ -68,6 +68,8 @@ static void member_status(const struct wf_node *n, const struct raft_server *s,
     }
     if (p) {
         out->connected = p->up;
+        out->stands_still = s->role != RAFT_SPARE && p->moved_ms != 0 &&
+                            n->peers->status_ms - p->moved_ms >= WF_STANDS_STILL_MS;
         out->issued = sources_issued(n, out->member.name);
         out->misled = p->sources.misled;
         out->proven = p->sources.proven;
@@ -121,6 +123,7 @@ void wf_node_status(const struct wf_node *n, struct wf_node_status *out)
         out->configuration = wf_raft_configuration_index(r);
     out->change_pending = wf_node_changing(n) || wf_raft_configuration_uncommitted(r) != 0;
     out->disk_low = node_leads(n) ? n->refusing : disk_low_too_few(n);
+    out->stalled = propose_stalled(n);
     out->serving = !n->fenced && !n->dead;
     snprintf(out->fence_reason, sizeof out->fence_reason, "%s", n->fence.why);
     strcpy(out->rival, n->peers->rival);

@@ -37,6 +37,7 @@ Wf__MemberVerdict wf_liveness_of(struct wf_state *s, const char *name)
     v.skew_ms = wf_mark(&s->db, WF_MARK_MEMBER, name, "skew");
     v.digest_differs = wf_mark(&s->db, WF_MARK_MEMBER, name, "digest") != 0;
     v.disk_low = wf_mark(&s->db, WF_MARK_MEMBER, name, "disk") != 0;
+    v.stands_still = wf_mark(&s->db, WF_MARK_MEMBER, name, "still") != 0;
     return v;
 }
 
@@ -236,6 +237,7 @@ void wf_liveness_note(struct wf_op *op, const Wf__LivenessCommand *c)
         wf_mark_set(db, WF_MARK_MEMBER, v->name, "skew", v->skew_ms);
         wf_mark_set(db, WF_MARK_MEMBER, v->name, "digest", v->digest_differs);
         wf_mark_set(db, WF_MARK_MEMBER, v->name, "disk", v->disk_low);
+        wf_mark_set(db, WF_MARK_MEMBER, v->name, "still", v->stands_still);
     }
     for (m = all; m < end; m++) {
         follow_region(op, m->region);
@@ -245,11 +247,13 @@ void wf_liveness_note(struct wf_op *op, const Wf__LivenessCommand *c)
             tell_clock(op, m->is);
         if (m->is->digest_differs != m->was.digest_differs)
             tell_digest(op, m->is);
-        if (m->is->disk_low && !m->was.disk_low)
+        if (m->is->disk_low > m->was.disk_low || m->is->stands_still > m->was.stands_still)
             wf_due_by(op, WF_DUE_MEMBER, m->is->name, op->time + WF_UNWELL_MS);
         if (!m->is->disk_low && m->was.disk_low)
             end_disk_alerts(op, m->is->name, "the node has room");
-        if (m->is->health == UP && m->is->skew_ms == 0 && !m->is->disk_low)
+        if (!m->is->stands_still && m->was.stands_still)
+            wf_owners_resolve(op, SAY("still/%s", m->is->name), "the node goes on, or is down");
+        if (m->is->health == UP && m->is->skew_ms == 0 && !m->is->disk_low && !m->is->stands_still)
             wf_due_set(op, WF_DUE_MEMBER, m->is->name, 0);
     }
 }
@@ -269,6 +273,9 @@ void wf_liveness_fall_due(struct wf_op *op, const char *name)
         wf_owners_alert(op, SAY("network/%s", name), false, health_words(op, &v));
     if (v.skew_ms != 0)
         wf_owners_alert(op, SAY("clock/%s", name), false, clock_words(op, &v));
+    if (v.stands_still && v.health != DOWN)
+        wf_owners_alert(op, SAY("still/%s", name), role_of(op, name) == WF__MEMBER_ROLE__VOTER,
+                        SAY("Node %s stands still: see to its disk and its log", name));
     if (v.disk_low)
         raise_disk_alerts(op, name);
     wf_due_set(op, WF_DUE_MEMBER, name, op->time + AGAIN_MS);
@@ -276,7 +283,7 @@ void wf_liveness_fall_due(struct wf_op *op, const char *name)
 
 void wf_liveness_forget(struct wf_op *op, const char *name)
 {
-    static const char *const kinds[] = {"node", "network", "clock"};
+    static const char *const kinds[] = {"node", "network", "clock", "still"};
 
     wf_marks_drop(&op->s->db, WF_MARK_MEMBER, name);
     wf_due_set(op, WF_DUE_MEMBER, name, 0);

@@ -45,6 +45,11 @@ static void on_call(void *ctx, struct wf_call *call)
         wf_call_fail(call, &err, NULL);
         return;
     }
+    if (!leads && strcmp(r->incident_id, "INC-8") == 0) {
+        wf_call_refuse(call, WF_NOT_FOUND, WF_WHY_UNKNOWN_INCIDENT, "there is no incident INC-8");
+        leads = true;
+        return;
+    }
     Wf__GetBriefResponse a = WF__GET_BRIEF_RESPONSE__INIT;
     Wf__Incident i = WF__INCIDENT__INIT;
     Wf__ReadInfo info = WF__READ_INFO__INIT;
@@ -100,6 +105,14 @@ static void what_was_written_since_is_shown_then(void **state)
     assert_int_equal(count("(stale"), 1);
 }
 
+static void a_node_that_is_behind_denies_nothing(void **state)
+{
+    (void)state;
+    leads = false;
+    assert_int_equal(brief("8"), WF_CLI_EXIT_OK);
+    assert_int_equal(count("there is no"), 0);
+}
+
 static void the_only_open_incident_needs_no_name(void **state)
 {
     (void)state;
@@ -124,6 +137,7 @@ int main(void)
     const struct CMUnitTest tests[] = {
         cmocka_unit_test(what_a_node_has_is_shown_while_nobody_leads),
         cmocka_unit_test(what_was_written_since_is_shown_then),
+        cmocka_unit_test(a_node_that_is_behind_denies_nothing),
         cmocka_unit_test(the_only_open_incident_needs_no_name),
     };
     run_cli_begin(on_call);

@@ -5,15 +5,10 @@ import json
 import signal
 import time
 
-from lib import Cli, Cluster, check, flag, planted, step
+from lib import Cli, PlantedCluster, check, flag, step
 from harness.pages import Pager
 
 STALL_S = 12  # longer than a call may be under way
-
-
-class Planted(Cluster):
-    def start_node(self, node, prefix=()):
-        super().start_node(node, planted(node))
 
 
 def event(action, key):
@@ -63,7 +58,7 @@ def hold_consensus():
     time.sleep(0.5)
 
 
-with Planted() as c:
+with PlantedCluster() as c:
     c.start()
     pager, cli = Pager(c), Cli(c)
     pager.person("ada")

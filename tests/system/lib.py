@@ -206,6 +206,13 @@ class Cluster(watchfire.Cluster):
                 return texts
 
 
+class PlantedCluster(Cluster):
+    """Its nodes have the faults of planted.c."""
+
+    def start_node(self, node, prefix=()):
+        super().start_node(node, planted(node))
+
+
 class InitCluster(Cluster):
     """Made by watchfire init in the folder .made, as an operator would."""
 

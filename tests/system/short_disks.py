@@ -1,13 +1,8 @@
 #!/usr/bin/python3
 # SPDX-License-Identifier: Apache-2.0
 """The owners are woken when too few voters have room on their disks, and the alert ends with its cause."""
-from lib import Cluster, flag, planted, step, wait_for
+from lib import PlantedCluster, flag, step, wait_for
 from harness.pages import Pager
-
-
-class Planted(Cluster):
-    def start_node(self, node, prefix=()):
-        super().start_node(node, planted(node))
 
 
 def open_keys():
@@ -15,7 +10,7 @@ def open_keys():
             if alert["state"] != "ALERT_STATE_RESOLVED" and alert["signal"]["key"].startswith("disk")}
 
 
-with Planted() as c:
+with PlantedCluster() as c:
     c.start()
     pager = Pager(c)
     pager.person("ada")
