@@ -763,6 +763,8 @@
 // --- the node's own record ---------------------------------------------------------------------
 #define WF_LOG_FIELDS_MAX 24
 #define WF_LOG_LINE_MAX   4096 // a single write(2) of at most PIPE_BUF is not split
-#define WF_METRICS_MAX    4096 // members as regions see them are up to a thousand
+#define WF_LOG_WAIT_MS    1000 // for stderr to take a line; then the node goes on without it
+#define WF_LOG_KEPT_BYTES (256 * 1024) // of lines that wait meanwhile: the beginning of an outage
+#define WF_METRICS_MAX    4096         // members as regions see them are up to a thousand
 
 #endif

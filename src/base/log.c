@@ -4,11 +4,11 @@
 #include <stdarg.h>
 #include <stdio.h>
 #include <string.h>
-#include <unistd.h>
 
 #include "base/assert.h"
 #include "base/clock.h"
 #include "base/limits.h"
+#include "base/stderr.h"
 #include "base/utf8.h"
 
 static struct {
@@ -144,10 +144,10 @@ void wf_log(enum wf_log_level level, const char *msg, ...)
     int len = wf_log_line(line, sizeof line - 1, setup.format, level,
                           wf_rfc3339(wf_clock_unix_ms(), time), setup.node, msg, fields);
     line[len++] = '\n';
-    // One write per line keeps the lines of different threads apart. A failed write cannot be
-    // reported anywhere.
-    ssize_t ignored = write(STDERR_FILENO, line, (size_t)len);
-    (void)ignored;
+    unsigned long dropped = wf_stderr_put(line, (size_t)len);
+    if (dropped > 0)
+        wf_log(WF_LOG_ERROR, "lines of this log were dropped: stderr took none", "lines",
+               wf_log_u(dropped), NULL);
 }
 
 static char *ring(void)

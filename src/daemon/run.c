@@ -14,6 +14,7 @@
 #include <uv.h>
 
 #include "base/assert.h"
+#include "base/stderr.h"
 #include "daemon/backup.h"
 #include "daemon/begin.h"
 #include "daemon/boot.h"
@@ -570,6 +571,8 @@ int wf_run(const struct wf_config *config, const char *path, bool bootstrap, str
         rc = take_port(r, config->public->listen, r->bound_public, err);
     if (rc == WF_OK)
         rc = wf_privileges_drop(config->user, err);
+    if (rc == WF_OK && !wf_stderr_start())
+        rc = wf_fail(err, WF_RESOURCE_EXHAUSTED, "out of memory, or of threads");
     if (rc == WF_OK)
         rc = prepare(r, bootstrap, err);
     if (rc == WF_OK)
