@@ -286,6 +286,7 @@ static bool warn_of_other(const struct wf_api *api, const struct wf_member_statu
                           char text[WARNING_SIZE])
 {
     const char *name = m->member.name;
+    bool still = m->stands_still && m->connected; // a missing link has its own warning
     if (m->proven)
         snprintf(text, WARNING_SIZE,
                  "%s" WF_WAS_MISLED "it has believed a removed or revoked machine", name);
@@ -296,12 +297,12 @@ static bool warn_of_other(const struct wf_api *api, const struct wf_member_statu
     else if (m->accuses)
         snprintf(text, WARNING_SIZE, "%s says that this node was misled; ask the others" SEE_MISLED,
                  name);
-    else if (m->stands_still)
+    else if (still)
         snprintf(
             text, WARNING_SIZE,
             "%s applies nothing: unless it takes in a state image, see to its disk and its log",
             name);
-    return m->misled || m->accuses || m->stands_still;
+    return m->misled || m->accuses || still;
 }
 
 // Lists warnings for people, the most important first. Those that name a member are written to text.
@@ -320,8 +321,9 @@ static unsigned warn(const struct wf_api *api, const struct wf_node_ask *answer,
     if (s->leader_id == 0)
         out[n++] = "no leader is known: writes and linearizable reads wait";
     else if (s->stalled)
-        out[n++] = "nothing is committed: too few voters store entries; start those that are down, "
-                   "and see to the others' disks";
+        out[n++] = "this node sees nothing committed, so what it shows may be old: its disk hangs, "
+                   "or too few "
+                   "voters store entries; /readyz of each says whether its disk hangs";
     if (*s->rival)
         out[n++] =
             "quorum was recovered twice, and two clusters go on: the log names the other one; "

@@ -49,7 +49,8 @@ static void take_notes(struct pilot_look *l, unsigned i)
         *n = (struct wf_pilot_notes){.id = m->member.id,
                                      .skewed_at = p->now_ms,
                                      .differs_at = p->now_ms,
-                                     .disk_low_at = p->now_ms};
+                                     .disk_low_at = p->now_ms,
+                                     .made_at = p->now_ms};
     if (!g)
         return;
     enum wf_fitness fitness = fitness_of(m, g, m->member.id == l->s->self.id);
@@ -114,7 +115,8 @@ static bool judge(const struct pilot_look *l, unsigned i, Wf__MemberVerdict *v)
         v->digest_differs = n->differs;
     if (l->p->now_ms - n->disk_low_at >= STEADY_MS)
         v->disk_low = n->disk_low;
-    v->stands_still = l->s->members[i].stands_still;
+    if (l->p->now_ms - n->made_at >= WF_STANDS_STILL_MS + STEADY_MS)
+        v->stands_still = l->s->members[i].stands_still && v->health != WF__MEMBER_HEALTH__DOWN;
     return v->health != was.health || (v->skew_ms != 0) != (was.skew_ms != 0) ||
            v->digest_differs != was.digest_differs || v->disk_low != was.disk_low ||
            v->stands_still != was.stands_still;

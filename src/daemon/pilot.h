@@ -14,7 +14,7 @@
 struct wf_pilot_notes {
     uint64_t id;
     enum wf_fitness fitness;
-    uint64_t fitness_at;
+    uint64_t made_at, fitness_at;
     bool skewed, differs, disk_low;
     uint64_t skewed_at, differs_at, disk_low_at; // when they last changed
 };

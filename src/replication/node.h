@@ -46,10 +46,10 @@ struct wf_member_status {
     int64_t lag_bytes;    // leader only
     // Leader only: how much of a state image the member has received; -1: no image is being sent.
     int image_percent;
-    bool disk_low;                    // the member last said that it is short of disk
-    bool stands_still;                // for WF_STANDS_STILL_MS, although its link is up
-    uint32_t backup_age_s;            // age of the member's backup, see wf_node_set_backup_age()
-    uint32_t pager_key;               // see wf_node_set_pager_key()
+    bool disk_low;         // the member last said that it is short of disk
+    bool stands_still;     // it is behind, and has told of no progress for WF_STANDS_STILL_MS
+    uint32_t backup_age_s; // age of the member's backup, see wf_node_set_backup_age()
+    uint32_t pager_key;    // see wf_node_set_pager_key()
     char version[WF_VERSION_MAX + 1]; // version of the member's program; "": not known
     int64_t clock_ahead_ms; // how far its clock is ahead of the cluster's time; 0 also if not known
     wf_unix_ms issued;      // "not before" of its newest certificate that was believed; 0: none

@@ -558,7 +558,7 @@ void peers_turn(struct wf_node *n)
 // A member that takes in a state image applies nothing meanwhile. Only the leader knows that.
 static void note_progress(struct wf_node *n, struct peer *p, uint64_t now)
 {
-    if (!p->up || !p->has_status || p->status.fenced || p->status.applied != p->applied ||
+    if (p->moved_ms == 0 || p->status.fenced || p->status.applied != p->applied ||
         p->applied >= wf_raft_commit(node_raft(n)) || ship_percent(&p->images) >= 0)
         p->moved_ms = now;
     p->applied = p->status.applied;

@@ -273,7 +273,7 @@ void wf_liveness_fall_due(struct wf_op *op, const char *name)
         wf_owners_alert(op, SAY("network/%s", name), false, health_words(op, &v));
     if (v.skew_ms != 0)
         wf_owners_alert(op, SAY("clock/%s", name), false, clock_words(op, &v));
-    if (v.stands_still && v.health != DOWN)
+    if (v.stands_still && (v.health == UP || v.health == WF__MEMBER_HEALTH__UDP_IMPAIRED))
         wf_owners_alert(op, SAY("still/%s", name), role_of(op, name) == WF__MEMBER_ROLE__VOTER,
                         SAY("Node %s stands still: see to its disk and its log", name));
     if (v.disk_low)

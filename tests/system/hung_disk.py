@@ -40,6 +40,12 @@ with PlantedCluster() as c:
     wait_for("ada's page", lambda: pager.pages("ada"), 90)
     check(not c.ready(leader), "the leader says that it is ready")
 
+    step("no disk answers: the command line does not call an alert taken")
+    flag(leader, "hung").touch()
+    code, _, said = cli("alert", "trigger", "s0", "db is down", "--dedup", "db", "--timeout", "20s")
+    check(code == 3, "%d %s" % (code, said))
+    flag(leader, "hung").unlink()
+
     step("the disk answers again: the alert is on the record once, and the owners' alert ends")
     flag(hung, "hung").unlink()
     c.start_node(other)
