@@ -44,14 +44,21 @@ wf_unix_ms wf_api_time(const struct wf_api *api)
 }
 
 // The time is read first: a stall in between then only makes the request older.
-struct wf_date wf_api_date(const struct wf_api *api, const struct wf_request *r, bool by_head)
+struct wf_date wf_api_date(const struct wf_api *api, const struct wf_request *r)
 {
     wf_unix_ms now = wf_api_time(api) + api->o.port->board->time_lag;
     if (api->o.port->board->time_unknown || !r->ex)
-        return (struct wf_date){0, 0};
+        return (struct wf_date){0, 0, 0};
     struct wf_exchange_age age = wf_exchange_age(r->ex);
-    uint32_t ms = (uint32_t)MIN((by_head ? age.whole : age.unread) / 1000000, UINT32_MAX);
-    return (struct wf_date){now - ms, ms};
+    uint32_t ms = (uint32_t)MIN(age.whole / 1000000, UINT32_MAX);
+    return (struct wf_date){now - ms, ms, ms - (uint32_t)MIN(age.unread / 1000000, ms)};
+}
+
+void wf_date_command(Wf__Command *c, struct wf_date date)
+{
+    c->said_ms = date.said;
+    c->waited_ms = date.waited;
+    c->queued_ms = date.queued;
 }
 
 wf_unix_ms wf_api_other_time(const struct wf_api *api)

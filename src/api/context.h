@@ -116,12 +116,12 @@ wf_unix_ms wf_api_time(const struct wf_api *api);
 // Returns another time that may be the true one. A node that has started alone goes on from its last entry: it is
 // its machine's then.
 wf_unix_ms wf_api_other_time(const struct wf_api *api);
-// Returns a command's said_ms and waited_ms (state/late.h). Unless by_head, the time that the request has spent in
-// this node or on a slow line does not count: a call that has waited for its turn is not to be refused for that.
+// When a request came: see Command.said_ms and the two fields behind it.
 struct wf_date {
     wf_unix_ms said;
-    uint32_t waited;
+    uint32_t waited, queued;
 };
-struct wf_date wf_api_date(const struct wf_api *api, const struct wf_request *r, bool by_head);
+struct wf_date wf_api_date(const struct wf_api *api, const struct wf_request *r);
+void wf_date_command(Wf__Command *c, struct wf_date date);
 
 #endif

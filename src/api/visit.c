@@ -263,8 +263,7 @@ int wf_visit_add(struct wf_visit *v, int request_case, const void *request, unsi
     if (v->caller)
         c.caller = *v->caller;
     c.m.signer = v->signer;
-    c.m.said_ms = v->date.said;
-    c.m.waited_ms = v->date.waited;
+    wf_date_command(&c.m, v->date);
     c.m.sender = *view.leader ? view.leader : v->api->o.node;
     if (!s || !(s->ask = wf_ask_command(&c, on_result, s))) {
         free(s);
@@ -399,7 +398,7 @@ void wf_visit_run(struct wf_api *api, struct wf_request *r, const char *const *p
     v->parts = parts;
     v->arena = &api->visits->arena;
     v->kind = kind;
-    v->date = wf_api_date(api, r, true);
+    v->date = wf_api_date(api, r);
     STAILQ_INIT(&v->steps);
     begin(v);
 }

@@ -28,6 +28,7 @@ struct write {
     struct wf_write_extra x;
     unsigned cost;         // as counted by api->turns
     bool settle;           // wait until this node has applied the command, too
+    bool wakes;            // it is an alert or a call of people
     struct wf_ask *result; // kept until then
 };
 
@@ -109,6 +110,12 @@ static void answer(struct wf_api *api, const struct write *w, const struct wf_as
     bool repeated = false;
     if (ask->err) {
         wf_api_fail(api, w->call, ask->err);
+        return;
+    }
+    if (ask->unsynced && w->wakes) {
+        wf_call_refuse(
+            w->call, WF_UNAVAILABLE, WF_WHY_UNKNOWN_OUTCOME,
+            "no disk has taken the alert: this node pages for it, unless it restarts before");
         return;
     }
     if (ask->port == api->o.spool)
@@ -239,9 +246,7 @@ static struct wf_ask *build(struct wf_api *api, struct wf_call *call, const stru
     bool sets_nothing_up =
         wf_rule_is_of(rule, "IncidentService") || wf_rule_is_of(rule, "AlertService");
     wf_write_caller(api, who, sets_nothing_up ? NULL : wf_call_peer(call), &c.caller);
-    struct wf_date date = wf_api_date(api, wf_call_http(call), false);
-    c.m.said_ms = date.said;
-    c.m.waited_ms = date.waited;
+    wf_date_command(&c.m, wf_api_date(api, wf_call_http(call)));
     struct wf_zone_clock clock;
     c.m.clock = wf_clock_for(api, x->body, &clock);
     c.m.request_id = wf_field_text(wf_call_request(call), "request_id");
@@ -300,6 +305,8 @@ void wf_write_with(struct wf_api *api, struct wf_call *call, const struct wf_rul
                         .call = wf_call_ref(call),
                         .x = *x,
                         .cost = wf_turns_cost(call),
+                        .wakes = rule->command_case == WF__COMMAND__REQUEST_TRIGGER_ALERT ||
+                                 rule->command_case == WF__COMMAND__REQUEST_CALL_PEOPLE,
                         .settle = wf_rule_is_of(rule, "AccessService") ||
                                   wf_rule_is_of(rule, "SessionService")};
     wf_turns_begin(api->turns, w->cost);

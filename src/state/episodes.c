@@ -17,6 +17,7 @@ enum { AHEAD_MS = 60000 };
 enum { NO_END = 1 };    // as WF_MARK_UNENDED: a resolve may be lost, but none is known
 #define FROM   "from"   // as its part: the earliest time at which it may have been over
 #define BEFORE "before" // as part of WF_MARK_RESOLVED: the last resolve but one
+#define WANTED "wanted" // as its part: see wf_episode_wants()
 #define START  "start"  // as its part: the latest that the source has named
 
 static const char *bucket_of(struct wf_op *op, const char *key)
@@ -82,6 +83,17 @@ void wf_episode_may_be_over(struct wf_op *op, struct wf_alert *a)
         wf_alert_fire_anew(op, a, wf_timestamp_ms(a->m->repeated_at));
     else
         wf_episode_over(op, a->m, wf_when(op), wf_when(op));
+}
+
+void wf_episode_wants(struct wf_op *op, const Wf__Alert *m, wf_unix_ms at)
+{
+    if (m->service[0] != '\0' && at > wf_episode_wanted_at(op, m))
+        wf_mark_set(&op->s->db, WF_MARK_UNENDED, m->id, WANTED, at);
+}
+
+wf_unix_ms wf_episode_wanted_at(struct wf_op *op, const Wf__Alert *m)
+{
+    return wf_mark(&op->s->db, WF_MARK_UNENDED, m->id, WANTED);
 }
 
 void wf_episodes_set_back(struct wf_op *op)

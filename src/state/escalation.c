@@ -375,6 +375,7 @@ static wf_unix_ms follow_holds(struct wf_op *op, struct wf_alert *a)
 static void overrule_holds(struct wf_op *op, Wf__Alert *m)
 {
     m->escalated_seq = op->s->meta.last_seq;
+    wf_episode_wants(op, m, wf_taken(op));
     if (m->hold)
         m->held_at = wf_arena_time(op->arena, op->time);
     m->hold = NULL;
@@ -442,23 +443,18 @@ static void go_on(struct wf_op *op, struct wf_alert *a)
     wf_alert_store(op, a, sooner(due, end_of(a)));
 }
 
-// An answer keeps its time when the cluster's is set back.
-static bool is_since(const struct wf_op *op, const Google__Protobuf__Timestamp *t, wf_unix_ms at)
-{
-    return wf_timestamp_ms(t) > at && wf_timestamp_ms(t) <= op->time;
-}
-
 // True if it pages.
 static bool fire_anew(struct wf_op *op, struct wf_alert *a, wf_unix_ms at)
 {
     Wf__Alert *m = a->m;
     bool acknowledged = m->state == WF__ALERT_STATE__ACKNOWLEDGED;
 
+    wf_episode_wants(op, m, sooner(at, wf_timestamp_ms(m->repeated_at)));
     if (!a->service || m->escalates_at || (m->hold && !acknowledged) || m->merged_into[0] != '\0' ||
-        is_since(op, m->acknowledged_at, at))
+        wf_is_since(op, m->acknowledged_at, at))
         return false;
     for (size_t i = 0; i < m->n_people; i++)
-        if (is_since(op, acknowledged ? m->people[i]->answered_at : m->people[i]->paged_at, at))
+        if (wf_is_since(op, acknowledged ? m->people[i]->answered_at : m->people[i]->paged_at, at))
             return false;
     m->no_action = false;
     m->held_at = wf_arena_time(op->arena, op->time);
@@ -538,7 +534,7 @@ static void finish(struct wf_op *op, struct wf_alert *a, const Wf__Actor *by, co
 
     m->state = WF__ALERT_STATE__RESOLVED;
     m->resolved_by = by->name;
-    m->resolved_at = wf_arena_time(op->arena, wf_resolved_at(op, m));
+    m->resolved_at = wf_arena_time(op->arena, wf_quieted_at(op, m));
     m->escalates_at = m->ack_ends_at = NULL;
     need_nobody(m);
     quieten(op, a);
@@ -583,7 +579,7 @@ static void acknowledge(struct wf_op *op, struct wf_alert *a, const Wf__Actor *b
     m->state = WF__ALERT_STATE__ACKNOWLEDGED;
     m->acknowledged_by = by->name;
     if (!m->acknowledged_at)
-        m->acknowledged_at = wf_arena_time(op->arena, wf_when(op));
+        m->acknowledged_at = wf_arena_time(op->arena, wf_quieted_at(op, m));
     if (quieten(op, a))
         m->escalates_at = NULL;
     if (m->drill)
@@ -640,7 +636,7 @@ bool wf_alert_answer(struct wf_op *op, struct wf_alert *a, const Wf__Actor *by, 
         p = add_person(op, m, by->name);
     if (p) {
         p->answer = answer;
-        p->answered_at = wf_arena_time(op->arena, wf_taken(op));
+        p->answered_at = wf_arena_time(op->arena, wf_quieted_at(op, m));
         p->needed = p->relieved = false;
     }
     if (answer == WF__ANSWER__RESOLVE) {

@@ -1,7 +1,6 @@
 // SPDX-License-Identifier: Apache-2.0
 #include "state/late.h"
 
-#include <string.h>
 #include <sys/param.h>
 
 #include "proto/time.h"
@@ -40,13 +39,12 @@ wf_unix_ms wf_taken(const struct wf_op *op)
                : wf_when(op);
 }
 
-wf_unix_ms wf_resolved_at(const struct wf_op *op, const Wf__Alert *m)
+wf_unix_ms wf_quieted_at(const struct wf_op *op, const Wf__Alert *m)
 {
     return MIN(wf_when(op), MAX(wf_said(op), wf_timestamp_ms(m->triggered_at)));
 }
 
-// A time that is to come is from before the cluster's was set back.
-static bool is_after(const struct wf_op *op, const Google__Protobuf__Timestamp *t, wf_unix_ms at)
+bool wf_is_since(const struct wf_op *op, const Google__Protobuf__Timestamp *t, wf_unix_ms at)
 {
     return wf_timestamp_ms(t) > at && wf_timestamp_ms(t) <= op->time;
 }
@@ -58,21 +56,13 @@ static const Wf__Alert *read_alert(struct wf_op *op, int64_t number)
 
 // --- users --------------------------------------------------------------------------------------
 
-bool wf_answer_overtaken(const struct wf_op *op, const Wf__Alert *m, const char *user)
+bool wf_answer_overtaken(struct wf_op *op, const Wf__Alert *m, const char *user)
 {
-    wf_unix_ms later = wf_said(op) + WF_UNSURE_MS;
-    bool relieved = false, paged = false;
+    const Wf__PagedPerson *p = wf_alert_person(m, user);
 
-    for (size_t i = 0; later < op->time && i < m->n_people; i++) {
-        const Wf__PagedPerson *p = m->people[i];
-        bool own = strcmp(p->user, user) == 0;
-        if ((own || (*m->service && p->answer == WF__ANSWER__ESCALATE)) &&
-            is_after(op, p->answered_at, later))
-            return true;
-        relieved |= p->relieved;
-        paged |= is_after(op, p->paged_at, later);
-    }
-    return relieved && paged;
+    return wf_said(op) < op->time &&
+           (wf_episode_wanted_at(op, m) > wf_said(op) ||
+            (p && wf_is_since(op, p->answered_at, wf_said(op) + WF_UNSURE_MS)));
 }
 
 static bool answers_what_has_changed(struct wf_op *op)
@@ -87,7 +77,7 @@ static bool answers_what_has_changed(struct wf_op *op)
     const Wf__Alert *m = read_alert(op, wf_spooled_alert(&op->s->db, wf_alert_number(id)));
 
     return m &&
-           (resolves ? is_after(op, m->repeated_at, wf_said(op))
+           (resolves ? wf_is_since(op, m->repeated_at, wf_said(op))
                      : wf_spooled_before(op, m) || wf_answer_overtaken(op, m, op->actor->name));
 }
 
@@ -95,7 +85,7 @@ bool wf_need_in_time(struct wf_op *op)
 {
     if (op->spooled || wf_said(op) == op->time)
         return true;
-    if (wf_said(op) < op->time - WF_COMMAND_AGE_MS)
+    if (wf_said(op) + op->cmd->queued_ms < op->time - WF_COMMAND_AGE_MS)
         return wf_refuse(op, WF_UNAVAILABLE, WF_WHY_TOO_LATE,
                          "the request was under way for over %d s: nothing was done, try again",
                          WF_COMMAND_AGE_MS / 1000);
@@ -113,7 +103,7 @@ static bool was_resolved_since(struct wf_op *op, const char *service, const Wf__
         return false;
     const Wf__Alert *m = wf_alert_last(&op->s->db, op->arena, service, s->key);
 
-    return m && is_after(op, m->resolved_at, wf_taken(op)) && wf_alert_settles(op, m, s);
+    return m && wf_is_since(op, m->resolved_at, wf_taken(op)) && wf_alert_settles(op, m, s);
 }
 
 // Returns the open alert that the item would end or quiet, or 0.
@@ -135,7 +125,7 @@ bool wf_overtaken(struct wf_op *op, const char *service, const Wf__IntakeItem *i
         return was_resolved_since(op, service, item->signal);
     const Wf__Alert *m = read_alert(op, quieted_by(op, service, item));
 
-    return m && is_after(op, m->repeated_at, wf_said(op));
+    return m && wf_is_since(op, m->repeated_at, wf_said(op));
 }
 
 void wf_leave_out(struct wf_op *op, const char *service, const Wf__IntakeItem *item)

@@ -4,7 +4,7 @@
 //
 // - What ends or quiets an alert counts as early as may be, and what pages as late as may be.
 // - A source's item is left out if a newer word about its alert has overtaken it.
-// - A user's command is refused if it is older than WF_COMMAND_AGE_MS.
+// - A user's command is refused if it is older than WF_COMMAND_AGE_MS. The time in which it waited for its turn does not count.
 //
 // A spooled command is not refused, since its sender has heard that it was taken.
 #ifndef WF_STATE_LATE_H
@@ -15,11 +15,13 @@
 // Both are wf_when() unless that is over WF_UNSURE_MS later.
 wf_unix_ms wf_said(const struct wf_op *op);
 wf_unix_ms wf_taken(const struct wf_op *op);
-// Returns when the command has resolved the alert.
-wf_unix_ms wf_resolved_at(const struct wf_op *op, const Wf__Alert *m);
+// True if t is after at. A time that is to come is from before the cluster's was set back, and does not count.
+bool wf_is_since(const struct wf_op *op, const Google__Protobuf__Timestamp *t, wf_unix_ms at);
+// Returns when the command has resolved or acknowledged the alert.
+wf_unix_ms wf_quieted_at(const struct wf_op *op, const Wf__Alert *m);
 
-// True if the user has answered the alert since this command was said, or anybody has escalated or reassigned it.
-bool wf_answer_overtaken(const struct wf_op *op, const Wf__Alert *m, const char *user);
+// True if the user has answered the alert since this command was said, or it has wanted an answer anew.
+bool wf_answer_overtaken(struct wf_op *op, const Wf__Alert *m, const char *user);
 // Refuses a user's command with TOO_LATE if it is too old, or answers an alert that has changed since.
 bool wf_need_in_time(struct wf_op *op);
 

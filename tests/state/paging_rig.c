@@ -46,7 +46,8 @@ static int apply(const char *who, const char *command, const char *body)
         fail_msg("%s in %s", err.msg, json);
     ((Wf__Command *)m)->said_ms = rig.said;
     ((Wf__Command *)m)->waited_ms = rig.waited;
-    rig.said = rig.waited = 0;
+    ((Wf__Command *)m)->queued_ms = rig.queued;
+    rig.said = rig.waited = rig.queued = 0;
     size_t len = protobuf_c_message_pack(m, packed);
     int code = rig.elsewhere ? rig.elsewhere((struct wf_bytes){packed, len})
                              : world_apply(&rig.w, packed, len);

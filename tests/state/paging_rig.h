@@ -28,7 +28,7 @@ struct rig {
     const char *leader;
     const char *request_id;                    // of the next command, which is then remembered
     wf_unix_ms said;                           // of the next command
-    uint32_t waited;                           // likewise
+    uint32_t waited, queued;                   // likewise
     int (*elsewhere)(struct wf_bytes command); // takes the next command in place of the state
 };
 extern struct rig rig;

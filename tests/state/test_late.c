@@ -220,6 +220,50 @@ static void nor_undoes_an_escalation(void **state)
     is(1, TRIGGERED);
 }
 
+static void also_if_the_next_step_has_her_again(void **state)
+{
+    (void)state;
+    steps(STEP("sam", 86400) "," STEP("sam", 86400));
+    fire("a");
+    until(5);
+    act("sam", "escalate", 1);
+    until(7);
+    too_late((SAID(3), ask("sam", "acknowledge_alert", "'alert_id':'ALT-1'")));
+}
+
+static void a_late_acknowledgement_hides_no_new_firing(void **state)
+{
+    (void)state;
+    steps(STEP("sam", 86400) "," STEP("sam", 86400));
+    fire("a");
+    fire("b");
+    until(4);
+    fire("a");
+    fire("b");
+    until(6);
+    SAID(1);
+    act("sam", "acknowledge", 1);
+    left_out((SAID(2), intake("RESOLVE", "a")));
+    is(1, TRIGGERED);
+    left_out((SAID(2), intake("RESOLVE", "b")));
+    too_late((SAID(1), ask("sam", "acknowledge_alert", "'alert_id':'ALT-2'")));
+}
+
+static void a_call_that_has_waited_for_its_turn_is_old_but_not_too_old(void **state)
+{
+    (void)state;
+    fire("a");
+    fire("b");
+    until(5);
+    fire("a");
+    until(20);
+    rig.waited = rig.queued = 19000;
+    too_late((SAID(1), ask("sam", "resolve_alert", "'alert_id':'ALT-1'")));
+    rig.waited = rig.queued = 19000;
+    SAID(1);
+    act("sam", "resolve", 2);
+}
+
 static void late_words_keep_their_order(void **state)
 {
     (void)state;
@@ -294,6 +338,9 @@ int main(void)
         TEST(an_old_stop_undoes_no_start),
         TEST(a_person_ends_no_newer_firing),
         TEST(nor_undoes_an_escalation),
+        TEST(also_if_the_next_step_has_her_again),
+        TEST(a_late_acknowledgement_hides_no_new_firing),
+        TEST(a_call_that_has_waited_for_its_turn_is_old_but_not_too_old),
         TEST(late_words_keep_their_order),
         TEST(a_chat_command_has_an_age),
         TEST(an_old_ping_ends_no_newer_failure),
