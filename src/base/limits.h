@@ -83,6 +83,9 @@
 // Requests younger than WF_DEDUP_KEPT_MS are never deleted. If they take this many bytes, new
 // request ids of the caller are refused: six million notes, or 10,000 a second.
 #define WF_DEDUP_BYTES (1024LL * 1024 * 1024)
+// So long before a node's certificate ends the owners are told, and woken. The second is a long weekend.
+#define WF_CERTIFICATE_SOON_MS   (14LL * 24 * 3600 * 1000)
+#define WF_CERTIFICATE_URGENT_MS (3LL * 24 * 3600 * 1000)
 // Two nodes' times that are closer say nothing of what came first.
 #define WF_UNSURE_MS 1000
 // From a user's request to its entry. By then the user may have given up, and have done the opposite.

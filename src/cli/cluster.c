@@ -166,13 +166,15 @@ int wf_cli_run_restore(struct wf_cli *cli)
     if (code != WF_CLI_EXIT_OK)
         return code;
     find_daemon(program, sizeof program);
-    const char *argv[11] = {program, "restore", "--config",
+    const char *argv[12] = {program, "restore", "--config",
                             config ? config : "/etc/watchfire/watchfired.yaml"};
     int n = 4;
     if (inspect)
         argv[n++] = "--inspect";
     if (wf_cli_args_get(&cli->args, "bootstrap"))
         argv[n++] = "--bootstrap";
+    if (wf_cli_args_get(&cli->args, "expired"))
+        argv[n++] = "--expired";
     if (backup) {
         argv[n++] = "--from";
         argv[n++] = backup;

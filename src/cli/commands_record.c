@@ -205,6 +205,7 @@ static const struct wf_cli_command commands[] = {
          FLAG("config", 0, NULL, STRING,
               "the node's configuration (/etc/watchfire/watchfired.yaml)"),
          FLAG("inspect", 0, NULL, BOOL, "only say how new the folder's backups are"),
+         FLAG("expired", 0, NULL, BOOL, "also take backups whose signer's certificate has ended"),
          FLAG("without", 0, NULL, STRING, "NAME,...: voters that are lost; say it on every node"),
          FLAG("bootstrap", 0, NULL, BOOL,
               "begin with the members of the configuration, not of the backup")),

@@ -153,6 +153,8 @@ static void look_at_backups(struct wf_consensus *c)
         wf_log(WF_LOG_WARN,
                "a backup is under way for a minute: does its folder or program answer?", NULL);
     wf_node_set_pager_key(c->standing.node, c->o.pager_key);
+    wf_node_set_certificate_end(c->standing.node,
+                                wf_tls_end(c->dialer.tls, wf_node_time(c->standing.node)));
     wf_node_set_backup_age(c->standing.node,
                            c->o.backups ? wf_backup_feed_age(c->o.backups) : WF_NO_BACKUP);
 }

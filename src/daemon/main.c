@@ -46,7 +46,8 @@ static const char usage[] =
     "file,\n"
     "                                         or a folder of a node's own; else the "
     "configuration's.\n"
-    "                                         --inspect only says how new these are\n"
+    "                                         --inspect only says how new these are;\n"
+    "                                         --expired takes those of ended certificates\n"
     "  watchfired verify --config FILE        check the log and the state of a stopped node\n"
     "  watchfired --version | --help\n"
     "\n"
@@ -55,7 +56,7 @@ static const char usage[] =
 struct args {
     const char *command; // "run" and the others
     const char *config, *check, *from, *without;
-    int bootstrap, inspect, force, leave_behind, help, version, sample;
+    int bootstrap, expired, inspect, force, leave_behind, help, version, sample;
 };
 
 // After a permission error, say how to fix it. Files that root has copied to a machine belong to
@@ -104,6 +105,7 @@ static int parse(int argc, char **argv, struct args *a)
                                      {"from", required_argument, NULL, 3},
                                      {"without", required_argument, NULL, 4},
                                      {"bootstrap", no_argument, &a->bootstrap, 1},
+                                     {"expired", no_argument, &a->expired, 1},
                                      {"inspect", no_argument, &a->inspect, 1},
                                      {"force", no_argument, &a->force, 1},
                                      {"leave-behind", no_argument, &a->leave_behind, 1},
@@ -137,6 +139,8 @@ static bool fits(const struct args *a)
         return false;
     if (a->without && (!is(a, "restore") || a->bootstrap))
         return false;
+    if (a->expired && !is(a, "restore"))
+        return false;
     if (is(a, "run"))
         return (a->config || a->check) && !a->from && !a->inspect && !a->force;
     if (!a->config || a->check || (a->bootstrap && !is(a, "restore")))
@@ -160,7 +164,7 @@ static int dispatch(const struct args *a, const struct wf_config *c, struct wf_e
                                   err);
     if (is(a, "restore"))
         return a->inspect ? wf_restore_inspect(c, a->from, err)
-                          : wf_restore(c, a->from, a->without, a->bootstrap, err);
+                          : wf_restore(c, a->from, a->without, a->bootstrap, a->expired, err);
     if (is(a, "verify"))
         return wf_offline_verify(c, err);
     return wf_run(c, a->config, a->bootstrap, err);
@@ -192,7 +196,7 @@ int main(int argc, char **argv)
             "  watchfired recover --config FILE --inspect | --force [--leave-behind]\n"
             "  watchfired restore --config FILE [--from BACKUP] [--without NAME,... | --bootstrap "
             "|\n"
-            "                                                    --inspect]\n"
+            "                                                    --inspect] [--expired]\n"
             "  watchfired verify --config FILE\n",
             stderr);
         return WF_EXIT_USAGE;

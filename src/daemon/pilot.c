@@ -113,13 +113,15 @@ static bool judge(const struct pilot_look *l, unsigned i, Wf__MemberVerdict *v)
         v->skew_ms = n->skewed ? g->clock_ahead_ms : 0;
     if (n->differs || (g->digest == WF_AGREEMENT_SAME && l->p->now_ms - n->differs_at >= STEADY_MS))
         v->digest_differs = n->differs;
-    if (l->p->now_ms - n->disk_low_at >= STEADY_MS)
+    if (l->p->now_ms - n->disk_low_at >= STEADY_MS) { // so it has been heard for so long
         v->disk_low = n->disk_low;
+        v->certificate_end = l->s->members[i].certificate_end;
+    }
     if (l->p->now_ms - n->made_at >= WF_STANDS_STILL_MS + STEADY_MS)
         v->stands_still = l->s->members[i].stands_still && v->health != WF__MEMBER_HEALTH__DOWN;
     return v->health != was.health || (v->skew_ms != 0) != (was.skew_ms != 0) ||
            v->digest_differs != was.digest_differs || v->disk_low != was.disk_low ||
-           v->stands_still != was.stands_still;
+           v->stands_still != was.stands_still || v->certificate_end != was.certificate_end;
 }
 
 // True if the record lacked something.

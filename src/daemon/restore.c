@@ -740,13 +740,15 @@ static int prepare(struct restore *r, bool configured, struct wf_err *err)
 }
 
 int wf_restore(const struct wf_config *config, const char *from, const char *without,
-               bool configured, struct wf_err *err)
+               bool configured, bool expired, struct wf_err *err)
 {
     struct restore *r = calloc(1, sizeof *r);
     if (!r)
         return wf_fail(err, WF_RESOURCE_EXHAUSTED, "out of memory");
     r->config = config;
     int rc = prepare(r, configured, err);
+    if (rc == WF_OK && expired)
+        wf_tls_take_expired_signers(r->tls);
     if (rc == WF_OK)
         rc = take(r, from, err);
     if (rc == WF_OK)

@@ -12,8 +12,9 @@
 // The cluster starts with the voters that the backup lists, except those in without (see
 // wf_founders_find()). If configured is true, it starts with the members of config->bootstrap
 // instead.
+// expired: a signature counts although its certificate has ended.
 int wf_restore(const struct wf_config *config, const char *from, const char *without,
-               bool configured, struct wf_err *err);
+               bool configured, bool expired, struct wf_err *err);
 
 // Print how new the backups in the folder are. Changes nothing and needs no key.
 int wf_restore_inspect(const struct wf_config *config, const char *folder, struct wf_err *err);

@@ -382,6 +382,7 @@ static void tell_status(struct wf_node *n, const struct peer *only)
     m.status.disk_low = n->disk_low;
     m.status.backup_age_s = n->backup_age_s;
     m.status.pager_key = n->pager_key;
+    m.status.certificate_end = n->certificate_end;
     strcpy(m.status.version, WF_VERSION);
     n->fsm.digest(n->fsm.ctx, m.status.digest);
     m.status.mark = wf_node_mark(n, m.status.mark_digest);

@@ -63,6 +63,7 @@ static void member_status(const struct wf_node *n, const struct raft_server *s,
         out->applied = apply_index(n);
         out->backup_age_s = n->backup_age_s;
         out->pager_key = n->pager_key;
+        out->certificate_end = n->certificate_end;
         strcpy(out->version, WF_VERSION);
         return;
     }
@@ -78,6 +79,7 @@ static void member_status(const struct wf_node *n, const struct raft_server *s,
             out->applied = p->status.applied;
             out->backup_age_s = p->status.backup_age_s;
             out->pager_key = p->status.pager_key;
+            out->certificate_end = p->status.certificate_end;
             strcpy(out->version, p->status.version);
         }
     }
@@ -143,6 +145,11 @@ void wf_node_status(const struct wf_node *n, struct wf_node_status *out)
 void wf_node_set_backup_age(struct wf_node *n, uint32_t seconds)
 {
     n->backup_age_s = seconds;
+}
+
+void wf_node_set_certificate_end(struct wf_node *n, uint32_t end)
+{
+    n->certificate_end = end;
 }
 
 void wf_node_set_pager_key(struct wf_node *n, uint32_t fingerprint)

@@ -98,6 +98,7 @@ static const struct field status[] = {
     FLAG(status.disk_low),
     NUMBER(status.backup_age_s),
     NUMBER(status.pager_key),
+    NUMBER(status.certificate_end),
     TEXT(status.version),
     PLACE(status.clock.time),
     PLACE(status.clock.stamp),

@@ -185,6 +185,7 @@ struct wf_msg_status {
     bool disk_low;                    // the sender is short of disk (WF_DISK_LOW)
     uint32_t backup_age_s;            // see wf_node_set_backup_age()
     uint32_t pager_key;               // see wf_node_set_pager_key()
+    uint32_t certificate_end;         // see wf_node_set_certificate_end()
     char version[WF_VERSION_MAX + 1]; // version of the sender's program
     struct wf_msg_clock clock;
     struct wf_msg_step step;

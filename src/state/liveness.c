@@ -38,6 +38,7 @@ Wf__MemberVerdict wf_liveness_of(struct wf_state *s, const char *name)
     v.digest_differs = wf_mark(&s->db, WF_MARK_MEMBER, name, "digest") != 0;
     v.disk_low = wf_mark(&s->db, WF_MARK_MEMBER, name, "disk") != 0;
     v.stands_still = wf_mark(&s->db, WF_MARK_MEMBER, name, "still") != 0;
+    v.certificate_end = (uint32_t)wf_mark(&s->db, WF_MARK_MEMBER, name, "certificate");
     return v;
 }
 
@@ -211,6 +212,27 @@ static void raise_disk_alerts(struct wf_op *op, const char *name)
                         "watchfire cluster status");
 }
 
+// These have alerts, and no events of their own.
+static void follow_troubles(struct wf_op *op, const Wf__MemberVerdict *is,
+                            const Wf__MemberVerdict *was)
+{
+    bool certificate = is->certificate_end != was->certificate_end;
+
+    if (is->disk_low < was->disk_low)
+        end_disk_alerts(op, is->name, "the node has room");
+    if (is->stands_still < was->stands_still)
+        wf_owners_resolve(op, SAY("still/%s", is->name), "the node goes on, or is down");
+    if (certificate)
+        wf_owners_resolve(op, SAY("certificate/%s", is->name),
+                          is->certificate_end > was->certificate_end ? "it is urgent now"
+                                                                     : "it is renewed");
+    if (is->disk_low > was->disk_low || is->stands_still > was->stands_still || certificate)
+        wf_due_by(op, WF_DUE_MEMBER, is->name, op->time + WF_UNWELL_MS);
+    if (is->health == UP && is->skew_ms == 0 && !is->disk_low && !is->stands_still &&
+        !is->certificate_end)
+        wf_due_set(op, WF_DUE_MEMBER, is->name, 0);
+}
+
 void wf_liveness_note(struct wf_op *op, const Wf__LivenessCommand *c)
 {
     struct wf_db *db = &op->s->db;
@@ -238,6 +260,7 @@ void wf_liveness_note(struct wf_op *op, const Wf__LivenessCommand *c)
         wf_mark_set(db, WF_MARK_MEMBER, v->name, "digest", v->digest_differs);
         wf_mark_set(db, WF_MARK_MEMBER, v->name, "disk", v->disk_low);
         wf_mark_set(db, WF_MARK_MEMBER, v->name, "still", v->stands_still);
+        wf_mark_set(db, WF_MARK_MEMBER, v->name, "certificate", v->certificate_end);
     }
     for (m = all; m < end; m++) {
         follow_region(op, m->region);
@@ -247,14 +270,7 @@ void wf_liveness_note(struct wf_op *op, const Wf__LivenessCommand *c)
             tell_clock(op, m->is);
         if (m->is->digest_differs != m->was.digest_differs)
             tell_digest(op, m->is);
-        if (m->is->disk_low > m->was.disk_low || m->is->stands_still > m->was.stands_still)
-            wf_due_by(op, WF_DUE_MEMBER, m->is->name, op->time + WF_UNWELL_MS);
-        if (!m->is->disk_low && m->was.disk_low)
-            end_disk_alerts(op, m->is->name, "the node has room");
-        if (!m->is->stands_still && m->was.stands_still)
-            wf_owners_resolve(op, SAY("still/%s", m->is->name), "the node goes on, or is down");
-        if (m->is->health == UP && m->is->skew_ms == 0 && !m->is->disk_low && !m->is->stands_still)
-            wf_due_set(op, WF_DUE_MEMBER, m->is->name, 0);
+        follow_troubles(op, m->is, &m->was);
     }
 }
 
@@ -276,6 +292,12 @@ void wf_liveness_fall_due(struct wf_op *op, const char *name)
     if (v.stands_still && (v.health == UP || v.health == WF__MEMBER_HEALTH__UDP_IMPAIRED))
         wf_owners_alert(op, SAY("still/%s", name), role_of(op, name) == WF__MEMBER_ROLE__VOTER,
                         SAY("Node %s stands still: see to its disk and its log", name));
+    if (v.certificate_end)
+        wf_owners_alert(
+            op, SAY("certificate/%s", name), v.certificate_end > 1,
+            SAY("The certificate of node %s ends soon, and senders then cannot reach it: "
+                "watchfire init --ca DIR --renew %s",
+                name, name));
     if (v.disk_low)
         raise_disk_alerts(op, name);
     wf_due_set(op, WF_DUE_MEMBER, name, op->time + AGAIN_MS);
@@ -283,7 +305,7 @@ void wf_liveness_fall_due(struct wf_op *op, const char *name)
 
 void wf_liveness_forget(struct wf_op *op, const char *name)
 {
-    static const char *const kinds[] = {"node", "network", "clock", "still"};
+    static const char *const kinds[] = {"node", "network", "clock", "still", "certificate"};
 
     wf_marks_drop(&op->s->db, WF_MARK_MEMBER, name);
     wf_due_set(op, WF_DUE_MEMBER, name, 0);

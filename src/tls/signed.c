@@ -151,13 +151,18 @@ static bool is_signed(struct signing *s, const struct letter *l, const uint8_t *
     return good;
 }
 
-static bool is_valid(const struct wf_tls *t, const struct signing *s, STACK_OF(X509) *all)
+static bool is_valid(const struct wf_tls *t, const struct signing *s, STACK_OF(X509) *all,
+                     bool by_dates)
 {
     X509_STORE_CTX *x = X509_STORE_CTX_new();
     X509_STORE *store = SSL_CTX_get_cert_store(SSL_get_SSL_CTX(s->ssl));
     bool good = x && X509_STORE_CTX_init(x, store, sk_X509_value(all, 0), all) == 1;
     if (good) {
-        X509_STORE_CTX_set_time(x, 0, (time_t)(wf_revoked_time(wf_tls_revoked(t), false) / 1000));
+        if (by_dates)
+            X509_STORE_CTX_set_time(x, 0,
+                                    (time_t)(wf_revoked_time(wf_tls_revoked(t), false) / 1000));
+        else
+            X509_STORE_CTX_set_flags(x, X509_V_FLAG_NO_CHECK_TIME);
         good = X509_verify_cert(x) == 1;
     }
     X509_STORE_CTX_free(x);
@@ -175,8 +180,8 @@ static const char *judge(struct wf_tls *t, struct signing *s, const struct lette
     if (!leaf || wf_certificate_identity(leaf, by, NULL) != WF_OK || by->kind != WF_ID_NODE ||
         strcmp(by->cluster, wf_tls_cluster(t)) != 0)
         wrong = "their certificate is no node's of this cluster";
-    else if (!is_valid(t, s, all))
-        wrong = "their certificate is not valid";
+    else if (!is_valid(t, s, all, !wf_tls_takes_expired_signers(t)))
+        wrong = is_valid(t, s, all, false) ? WF_SIGNER_EXPIRED : "their certificate is not valid";
     else if (wf_tls_revoked(t) && wf_revoked_has(wf_tls_revoked(t), leaf, by))
         wrong = "their certificate was revoked";
     else if (!is_signed(s, l, data, len, leaf))

@@ -14,6 +14,9 @@
 #include "base/buf.h"
 #include "tls/tls.h"
 
+// In the message of a refusal, if only the dates are wrong.
+#define WF_SIGNER_EXPIRED "their certificate has expired, or is not valid yet"
+
 // Appends the words, signed with t's key. t must have a certificate.
 int wf_signed_make(struct wf_tls *t, const uint8_t *words, size_t len, struct wf_buf *out,
                    struct wf_err *err);

@@ -28,10 +28,10 @@ struct wf_tls {
     struct wf_ticket_keys *tickets;
     struct wf_identity identity;
     char cluster[WF_NODE_NAME_MAX + 1];
-    wf_unix_ms expires;
+    wf_unix_ms begins, expires;
     struct wf_revoked *revoked;
     struct wf_tls *public; // or NULL
-    bool doubts_told;
+    bool doubts_told, takes_expired;
     char public_name[WF_ADDRESS_MAX + 1];
 };
 
@@ -171,6 +171,7 @@ static int check_own(struct wf_tls *t, const struct wf_tls_options *o, struct wf
 {
     X509 *leaf = SSL_CTX_get0_certificate(t->side[0]);
     WF_ASSERT(leaf);
+    t->begins = wf_certificate_time(X509_get0_notBefore(leaf));
     t->expires = wf_certificate_time(X509_get0_notAfter(leaf));
     int rc = check_chain(t->side[0], leaf, o, err);
     if (rc != WF_OK)
@@ -286,6 +287,7 @@ static int load_public(struct wf_tls *t, const char *name, const struct wf_tls_o
     if (X509_check_host(leaf, name, 0, 0, NULL) != 1)
         return wf_fail(err, WF_FAILED_PRECONDITION, "the certificate %s is not for the name %s",
                        o->cert_file, name);
+    t->begins = wf_certificate_time(X509_get0_notBefore(leaf));
     t->expires = wf_certificate_time(X509_get0_notAfter(leaf));
     return set_up_server(t, NULL, err);
 }
@@ -355,6 +357,7 @@ struct wf_tls *wf_tls_doubting_told(const struct wf_tls *t)
     SSL_CTX_up_ref(d->side[0] = t->side[0]);
     d->identity = t->identity;
     strcpy(d->cluster, t->cluster);
+    d->begins = t->begins;
     d->expires = t->expires;
     d->revoked = t->revoked;
     d->doubts_told = true;
@@ -401,4 +404,22 @@ SSL *wf_tls_new_dtls(struct wf_tls *t)
 wf_unix_ms wf_tls_expires(const struct wf_tls *t)
 {
     return t->expires;
+}
+
+enum wf_certificate_end wf_tls_end(const struct wf_tls *t, wf_unix_ms now)
+{
+    int64_t left = t->expires - now, life = t->expires - t->begins;
+    if (left < WF_CERTIFICATE_URGENT_MS && left < life / 12)
+        return WF_ENDS_NOW;
+    return left < WF_CERTIFICATE_SOON_MS && left < life / 4 ? WF_ENDS_SOON : WF_ENDS_LATER;
+}
+
+void wf_tls_take_expired_signers(struct wf_tls *t)
+{
+    t->takes_expired = true;
+}
+
+bool wf_tls_takes_expired_signers(const struct wf_tls *t)
+{
+    return t->takes_expired;
 }

@@ -65,5 +65,12 @@ SSL *wf_tls_new_dtls(struct wf_tls *t);
 
 // Returns when the leaf certificate expires; INT64_MAX if there is none.
 wf_unix_ms wf_tls_expires(const struct wf_tls *t);
+// Says how near that is. A certificate with a short life gets the last quarter and the last twelfth of it.
+enum wf_certificate_end { WF_ENDS_LATER, WF_ENDS_SOON, WF_ENDS_NOW };
+enum wf_certificate_end wf_tls_end(const struct wf_tls *t, wf_unix_ms now);
+
+// Makes signed messages (tls/signed.h) count whatever their certificate's dates are. Call it before t is shared.
+void wf_tls_take_expired_signers(struct wf_tls *t);
+bool wf_tls_takes_expired_signers(const struct wf_tls *t);
 
 #endif

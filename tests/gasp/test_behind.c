@@ -262,6 +262,19 @@ static void or_with_a_restore(void **state)
     assert_false(wf_gasp_is_behind(nodes[FRA].g));
 }
 
+static void a_thiefs_time_dates_no_alert(void **state)
+{
+    (void)state;
+    nodes[IAD].dead = true;
+    tell(IAD, FRA, SYD);
+    rig.said = rig.began - 7200000;
+    fire_at(FRA, "a");
+    heal();
+    run(5);
+    got("1 sam NTFY ALT-1");
+    assert_int_equal(alert(1)->triggered_at->seconds, rig.began / 1000);
+}
+
 static void pages_only_when_the_time_is_in_doubt(void)
 {
     nodes[IAD].dead = true;
@@ -362,6 +375,7 @@ int main(void)
         TEST(a_lie_ends_with_its_tellers_ousting),
         TEST(also_one_that_comes_after_it),
         TEST(or_with_a_restore),
+        TEST(a_thiefs_time_dates_no_alert),
         TEST(no_silence_holds_while_the_time_is_in_doubt),
         TEST(nor_do_the_support_hours),
         TEST(the_thiefs_twin_makes_no_alert_a_duplicate),

@@ -145,6 +145,22 @@ static void short_disks_wake_the_owners_once_writes_are_refused(void **state)
     drain();
 }
 
+static void the_end_of_a_certificate_is_told_and_then_wakes(void **state)
+{
+    (void)state;
+    contact("ada", "NTFY", "{'urgency':'URGENCY_LOW'}," AFTER(0));
+    find("{'name':'iad','health':'MEMBER_HEALTH_UP','certificate_end':1}");
+    until(100);
+    assert_string_equal(alert(1)->signal->key, "certificate/iad");
+    assert_int_equal(alert(1)->urgency, WF__URGENCY__LOW);
+    find("{'name':'iad','health':'MEMBER_HEALTH_UP','certificate_end':2}");
+    until(200);
+    assert_true(!is_open(1) && alert(2)->urgency == WF__URGENCY__HIGH);
+    find(IS("iad", UP));
+    assert_false(is_open(2));
+    drain();
+}
+
 static void only_the_leader_gives_verdicts(void **state)
 {
     (void)state;
@@ -217,6 +233,7 @@ int main(void)
         PAGING_TEST(admins_are_woken_if_the_service_watchfire_can_wake_nobody),
         PAGING_TEST(clocks_digests_and_networks_raise_alerts),
         PAGING_TEST(short_disks_wake_the_owners_once_writes_are_refused),
+        PAGING_TEST(the_end_of_a_certificate_is_told_and_then_wakes),
         PAGING_TEST(only_the_leader_gives_verdicts),
         PAGING_TEST(a_stand_in_of_a_stand_in_gives_way_to_the_first_voter),
         PAGING_TEST(admins_have_the_last_word),

@@ -99,15 +99,27 @@ static void an_expired_certificate_signs_nothing(void **state)
         testcert_leaf(&dir, "ca", "old", "spiffe://prod/node/fra-1", -3600, s);
         const struct wf_tls_options o = {.ca_file = testcert_file(&dir, "ca", ".pem"),
                                          .cert_file = testcert_file(&dir, "old", ".pem"),
-                                         .key_file = testcert_file(&dir, "old", ".key")};
+                                         .key_file = testcert_file(&dir, "old", ".key"),
+                                         .cluster = "prod"};
         (void)wf_tls_load(&t, &o, NULL);
     }
     wf_buf_init(&b, WF_SIGNED_MAX);
     assert_int_equal(wf_signed_make(t, (const uint8_t *)"I go on", 7, &b, NULL), WF_OK);
+    assert_int_equal(wf_tls_end(t, wf_tls_expires(t) - 1800000), WF_ENDS_LATER);
+    assert_int_equal(wf_tls_end(t, wf_tls_expires(t) - 600000), WF_ENDS_SOON);
+    assert_int_equal(wf_tls_end(t, wf_tls_expires(t) + 1), WF_ENDS_NOW);
     while (wf_clock_unix_ms() <= wf_tls_expires(t))
         usleep(10000);
     assert_int_equal(read_back(b.data, b.len, &err), WF_PERMISSION_DENIED);
-    assert_non_null(strstr(err.msg, "is not valid"));
+    assert_non_null(strstr(err.msg, WF_SIGNER_EXPIRED));
+    const uint8_t *words;
+    size_t len;
+    struct wf_identity by;
+    wf_tls_take_expired_signers(t);
+    assert_int_equal(wf_signed_read(t, b.data, b.len, &words, &len, &by, &err), WF_OK);
+    b.data[4] ^= 1;
+    assert_int_equal(wf_signed_read(t, b.data, b.len, &words, &len, &by, &err),
+                     WF_PERMISSION_DENIED);
     wf_tls_unref(t);
     wf_buf_free(&b);
 }
