@@ -8,6 +8,7 @@
 #include "notify/courier.h"
 #include "notify/newsletter.h"
 #include "notify/reports.h"
+#include "pager/way.h"
 #include "state/paging.h"
 
 enum {
@@ -220,9 +221,9 @@ static void send_or_wait(struct job *j)
     if (j->sender->draining)
         give_back(j, WF__OUTCOME__UNREACHABLE, "the node is stopping");
     else if (ms < LEAST_MS && !j->queued)
-        give_back(j, WF__OUTCOME__UNREACHABLE, "the node has learned of it too late");
+        give_back(j, WF__OUTCOME__UNREACHABLE, WF_LEARNED_TOO_LATE);
     else if (ms >= LEAST_MS && j->lane->flying < WF_PROVIDER_FLIGHTS)
-        send_page(j, ms);
+        send_page(j, ms < WF_ATTEMPT_MS - WF_OUTCOME_MS ? ms : WF_ATTEMPT_MS - WF_OUTCOME_MS);
     else if (ms < LEAST_MS || ++j->lane->waiting > WF_PROVIDER_QUEUE)
         give_back(j, WF__OUTCOME__BUSY, "too many pages wait for the provider");
     else

@@ -109,3 +109,11 @@ bool wf_way_lost(const Wf__Page *page)
     }
     return !wf_way_may_repeat(page);
 }
+
+int64_t wf_way_attempt_ms(const Wf__Page *p)
+{
+    for (size_t i = 0; i < p->n_attempts; i++)
+        if (strcmp(p->attempts[i]->detail, WF_LEARNED_TOO_LATE) == 0)
+            return WF_SLOW_ATTEMPT_MS;
+    return WF_ATTEMPT_MS;
+}

@@ -218,7 +218,7 @@ static void attempt(struct wf_op *op, Wf__Page *p, const Wf__Provider *provider,
     t->node = op->s->alone ? op->s->alone->node : choose_node(op, p, provider);
     t->no_quorum = op->s->alone ? op->s->alone->region : "";
     t->index = op->s->meta.applied;
-    t->ends_ms = op->time + WF_ATTEMPT_MS;
+    t->ends_ms = op->time + wf_way_attempt_ms(p);
     t->repeat = wf_way_may_repeat(p) || wf_lost_time_had(op, p, meant) || wf_covers_doubt(op, p);
     p->attempts = wf_arena_grow(op->arena, p->attempts, p->n_attempts++, t);
     note(op, p, p->n_attempts, WF__PAGER_ACTION__ATTEMPT, meant,
