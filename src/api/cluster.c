@@ -322,8 +322,7 @@ static unsigned warn(const struct wf_api *api, const struct wf_node_ask *answer,
         out[n++] = "no leader is known: writes and linearizable reads wait";
     else if (s->stalled)
         out[n++] = "this node sees nothing committed, so what it shows may be old: its disk hangs, "
-                   "or too few "
-                   "voters store entries; /readyz of each says whether its disk hangs";
+                   "or too few voters store entries; /readyz of each says whether its disk hangs";
     if (*s->rival)
         out[n++] =
             "quorum was recovered twice, and two clusters go on: the log names the other one; "

@@ -4,7 +4,8 @@
 //
 // - What ends or quiets an alert counts as early as may be, and what pages as late as may be.
 // - A source's item is left out if a newer word about its alert has overtaken it.
-// - A user's command is refused if it is older than WF_COMMAND_AGE_MS. The time in which it waited for its turn does not count.
+// - A user's command is refused if it is older than WF_COMMAND_AGE_MS.
+//   The time in which it waited for its turn does not count.
 //
 // A spooled command is not refused, since its sender has heard that it was taken.
 #ifndef WF_STATE_LATE_H

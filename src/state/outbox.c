@@ -404,6 +404,11 @@ void wf_outbox_outcome(struct wf_op *op, const Wf__OutcomeCommand *c)
     bool sent = c->outcome == WF__OUTCOME__SENT, delivered = c->outcome == WF__OUTCOME__DELIVERED;
     bool done = delivered || (sent && (c->receipt[0] == '\0' || c->receipt_seconds == 0));
 
+    if (t && t->outcome == WF__OUTCOME__UNKNOWN && strcmp(c->detail, WF_LEARNED_TOO_LATE) == 0) {
+        t->detail =
+            WF_LEARNED_TOO_LATE; // the page has gone on, but its next attempt needs more time
+        wf_outbox_store(op, p);
+    }
     if (!t || !is_news(t->outcome, c->outcome))
         return;
     bool gone =
