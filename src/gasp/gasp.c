@@ -460,8 +460,8 @@ int wf_gasp_take(struct wf_gasp *g, struct wf_bytes command, struct wf_bytes *re
     Wf__Command *c =
         wf_backlog_unpack(&g->arena, &wf__command__descriptor, command.data, command.len);
     *result = (struct wf_bytes){command.data, 0};
-    if (c && wf_gasp_is_behind(g))
-        c->said_ms = 0; // it is by the cluster's time, in which a thief may have had a say
+    if (c && c->said_ms && wf_gasp_is_behind(g)) // a thief may have had a say in the cluster's time
+        c->said_ms = g->now - c->waited_ms;
     int rc = g->pulse.rank == 0                         ? WF_NOT_FOUND
              : c && wf_gasp_takes((int)c->request_case) ? take(g, c, result)
                                                         : WF_INVALID_ARGUMENT;

@@ -275,6 +275,25 @@ static void a_thiefs_time_dates_no_alert(void **state)
     assert_int_equal(alert(1)->triggered_at->seconds, rig.began / 1000);
 }
 
+static void but_a_resolve_keeps_its_age(void **state)
+{
+    (void)state;
+    nodes[IAD].dead = true;
+    tell(IAD, FRA, SYD);
+    heal();
+    run(5);
+    fire("a");
+    got("5 sam NTFY ALT-1");
+    run(9);
+    rig.said = rig.began + 1000;
+    rig.waited = 8000;
+    AT(FRA);
+    intake("RESOLVE", "a");
+    run(15);
+    assert_false(wf_gasp_holds(nodes[FRA].g));
+    assert_int_equal(alert(1)->state, WF__ALERT_STATE__TRIGGERED);
+}
+
 static void pages_only_when_the_time_is_in_doubt(void)
 {
     nodes[IAD].dead = true;
@@ -376,6 +395,7 @@ int main(void)
         TEST(also_one_that_comes_after_it),
         TEST(or_with_a_restore),
         TEST(a_thiefs_time_dates_no_alert),
+        TEST(but_a_resolve_keeps_its_age),
         TEST(no_silence_holds_while_the_time_is_in_doubt),
         TEST(nor_do_the_support_hours),
         TEST(the_thiefs_twin_makes_no_alert_a_duplicate),
