@@ -279,7 +279,7 @@
 // a second or two.
 #define WF_ATTEMPT_MS 10000
 // The same once a node has learned of an attempt too late. Commits may take longer than an attempt lasts.
-#define WF_SLOW_ATTEMPT_MS 40000
+#define WF_SLOW_ATTEMPT_MS 20000
 // Attempts of one page. With their pauses they last minutes, and the policy goes on meanwhile.
 #define WF_ATTEMPTS_MAX 24
 // A code, test, update or reply gets no new round of providers after more attempts than this.

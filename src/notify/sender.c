@@ -215,15 +215,17 @@ static void send_page(struct job *j, int64_t ms)
     OPENSSL_cleanse(secret, sizeof secret);
 }
 
+// A slow commit takes nothing off the provider's time. The next attempt may then repeat the page, and says so.
 static void send_or_wait(struct job *j)
 {
+    enum { REQUEST_MS = WF_ATTEMPT_MS - WF_OUTCOME_MS };
     int64_t ms = j->ends - WF_OUTCOME_MS - wf_board_time(j->sender->o.port->board);
     if (j->sender->draining)
         give_back(j, WF__OUTCOME__UNREACHABLE, "the node is stopping");
     else if (ms < LEAST_MS && !j->queued)
         give_back(j, WF__OUTCOME__UNREACHABLE, WF_LEARNED_TOO_LATE);
     else if (ms >= LEAST_MS && j->lane->flying < WF_PROVIDER_FLIGHTS)
-        send_page(j, ms < WF_ATTEMPT_MS - WF_OUTCOME_MS ? ms : WF_ATTEMPT_MS - WF_OUTCOME_MS);
+        send_page(j, j->queued && ms < REQUEST_MS ? ms : REQUEST_MS);
     else if (ms < LEAST_MS || ++j->lane->waiting > WF_PROVIDER_QUEUE)
         give_back(j, WF__OUTCOME__BUSY, "too many pages wait for the provider");
     else

@@ -285,7 +285,7 @@ static void a_slow_cluster_gives_its_attempts_more_time(void **state)
     ok(NULL, "outcome",
        "'page':%u,'attempt':1,'outcome':'OUTCOME_UNREACHABLE','detail':'" WF_LEARNED_TOO_LATE "'",
        page);
-    until(55);
+    until(41);
     got("22 ada SMS ALT-1");
     got("nothing");
     recorded("no word");
