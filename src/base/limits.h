@@ -278,8 +278,9 @@
 // An attempt without an outcome is followed by another one after this time. Providers answer within
 // a second or two.
 #define WF_ATTEMPT_MS 10000
-// The same once a node has learned of an attempt too late. Commits may take longer than an attempt lasts.
-#define WF_SLOW_ATTEMPT_MS 20000
+// A page's second or later attempt is still sent so long after its end. If commits take longer, the entries in flight
+// fill up, the leader stalls, and last gasp pages.
+#define WF_LATE_ATTEMPT_MS (WF_ENTRIES_IN_FLIGHT * WF_COMMIT_STALL_MS)
 // Attempts of one page. With their pauses they last minutes, and the policy goes on meanwhile.
 #define WF_ATTEMPTS_MAX 24
 // A code, test, update or reply gets no new round of providers after more attempts than this.

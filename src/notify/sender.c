@@ -14,6 +14,7 @@
 enum {
     LEAST_MS = 1000,      // a request with less time would only end as "may have been sent"
     FIRST_POLL_MS = 1000, // most SMS have arrived by then
+    CATCH_UP_MS = 1000,   // a node that was away has applied what it missed by then
     STOP_TRIES = 3,
 };
 
@@ -46,10 +47,11 @@ struct job {
     struct lane *lane;
     struct wf_trip *trip; // NULL: none is under way
     bool queued;
+    bool late;   // it was all but over when the node learned of it
     bool news;   // to a subscriber of the status site
     bool deputy; // another node has sent it, and may die before the receipt comes
     wf_unix_ms ends;
-    uint64_t next; // the loop's time for the next poll or stop
+    uint64_t next; // the loop's time for the next poll or stop, or to send what is late
     unsigned stops;
     char receipt[WF_ACCOUNT_MAX + 1];
     TAILQ_ENTRY(job) others;
@@ -200,6 +202,7 @@ static void send_page(struct job *j, int64_t ms)
     if (!a)
         return;
     struct wf_bytes sealed = {d->sealed_secret.data, d->sealed_secret.len};
+    d->page->attempts[j->attempt - 1]->repeat |= j->late; // its successor may have left
     if (a->outcome || j->attempt != d->page->n_attempts)
         j->phase = OVER;
     else if (!*d->address)
@@ -215,18 +218,27 @@ static void send_page(struct job *j, int64_t ms)
     OPENSSL_cleanse(secret, sizeof secret);
 }
 
+static int64_t time_left(const struct job *j)
+{
+    return j->ends - WF_OUTCOME_MS - wf_board_time(j->sender->o.port->board);
+}
+
 // A slow commit takes nothing off the provider's time. The next attempt may then repeat the page, and says so.
+// Where all commits are slow each attempt is late, so only a page's first one is given back for that.
 static void send_or_wait(struct job *j)
 {
     enum { REQUEST_MS = WF_ATTEMPT_MS - WF_OUTCOME_MS };
-    int64_t ms = j->ends - WF_OUTCOME_MS - wf_board_time(j->sender->o.port->board);
+    int64_t ms = time_left(j);
+    bool in_time = j->late || ms >= LEAST_MS;
     if (j->sender->draining)
         give_back(j, WF__OUTCOME__UNREACHABLE, "the node is stopping");
-    else if (ms < LEAST_MS && !j->queued)
-        give_back(j, WF__OUTCOME__UNREACHABLE, WF_LEARNED_TOO_LATE);
-    else if (ms >= LEAST_MS && j->lane->flying < WF_PROVIDER_FLIGHTS)
-        send_page(j, j->queued && ms < REQUEST_MS ? ms : REQUEST_MS);
-    else if (ms < LEAST_MS || ++j->lane->waiting > WF_PROVIDER_QUEUE)
+    else if (j->late && (j->attempt == 1 || ms < -WF_LATE_ATTEMPT_MS))
+        give_back(j, WF__OUTCOME__UNREACHABLE, "the node has learned of it too late");
+    else if (j->late && uv_now(j->sender->o.loop) < j->next)
+        return;
+    else if (in_time && j->lane->flying < WF_PROVIDER_FLIGHTS)
+        send_page(j, j->queued && !j->late && ms < REQUEST_MS ? ms : REQUEST_MS);
+    else if (!in_time || ++j->lane->waiting > WF_PROVIDER_QUEUE)
         give_back(j, WF__OUTCOME__BUSY, "too many pages wait for the provider");
     else
         j->queued = true;
@@ -287,6 +299,8 @@ static void take(struct job *j, uint64_t floor)
     o->floor = a->index > o->floor ? a->index : o->floor;
     j->carrier = wf_carrier_of(d->page->channel);
     j->ends = a->ends_ms;
+    j->late = time_left(j) < LEAST_MS;
+    j->next = uv_now(o->o.loop) + CATCH_UP_MS;
     j->news = d->page->news != NULL;
     j->deputy = a->outcome && strcmp(a->node, o->o.node) != 0;
     if (!j->carrier)

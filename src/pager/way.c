@@ -76,7 +76,7 @@ const char *wf_way_node(const Wf__Page *page, const Wf__Provider *provider,
     int least = INT32_MAX;
 
     for (size_t i = 0; i < n; i++) {
-        int doubt = faults(page, all[i].name) + 4 * all[i].silent;
+        int doubt = faults(page, all[i].name) + 4 * all[i].silent + OUT * all[i].down;
         for (size_t k = 0; k < n; k++) // what hits a node may have hit its whole region
             if (strcmp(all[k].region, all[i].region) == 0)
                 doubt += faults(page, all[k].name);
@@ -108,12 +108,4 @@ bool wf_way_lost(const Wf__Page *page)
             return false;
     }
     return !wf_way_may_repeat(page);
-}
-
-int64_t wf_way_attempt_ms(const Wf__Page *p)
-{
-    for (size_t i = 0; i < p->n_attempts; i++)
-        if (strcmp(p->attempts[i]->detail, WF_LEARNED_TOO_LATE) == 0)
-            return WF_SLOW_ATTEMPT_MS;
-    return WF_ATTEMPT_MS;
 }

@@ -19,6 +19,7 @@ struct wf_way_provider {
 
 struct wf_way_node {
     const char *name, *region;
+    bool down;   // so the record says
     bool silent; // lately it has not said what became of an attempt
     bool failed; // lately it has not reached this provider
 };
@@ -40,10 +41,5 @@ bool wf_way_may_repeat(const Wf__Page *page);
 
 // True if the person cannot have the page: it has no attempt, or each is known to have failed.
 bool wf_way_lost(const Wf__Page *page);
-
-// The detail of an attempt that its node has given back for this reason.
-#define WF_LEARNED_TOO_LATE "the node has learned of it too late"
-// Returns how long the page's next attempt lasts.
-int64_t wf_way_attempt_ms(const Wf__Page *p);
 
 #endif

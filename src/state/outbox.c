@@ -199,8 +199,8 @@ static const char *choose_node(struct wf_op *op, const Wf__Page *p, const Wf__Pr
     for (; n < WF_MEMBERS_MAX && wf_db_next(db, q); n++) {
         const char *name = nodes[n].name = wf_arena_text(op->arena, wf_db_text(q, 0));
         nodes[n].region = wf_arena_text(op->arena, wf_db_text(q, 1));
-        nodes[n].silent = wf_failed_lately(op, wf_mark(db, WF_MARK_SILENT, name, "")) ||
-                          wf_liveness_is_down(db, name);
+        nodes[n].silent = wf_failed_lately(op, wf_mark(db, WF_MARK_SILENT, name, ""));
+        nodes[n].down = wf_liveness_is_down(db, name);
         nodes[n].failed = wf_failed_lately(op, wf_mark(db, WF_MARK_FAILED, provider->name, name));
     }
     wf_db_done(q);
@@ -218,7 +218,7 @@ static void attempt(struct wf_op *op, Wf__Page *p, const Wf__Provider *provider,
     t->node = op->s->alone ? op->s->alone->node : choose_node(op, p, provider);
     t->no_quorum = op->s->alone ? op->s->alone->region : "";
     t->index = op->s->meta.applied;
-    t->ends_ms = op->time + wf_way_attempt_ms(p);
+    t->ends_ms = op->time + WF_ATTEMPT_MS;
     t->repeat = wf_way_may_repeat(p) || wf_lost_time_had(op, p, meant) || wf_covers_doubt(op, p);
     p->attempts = wf_arena_grow(op->arena, p->attempts, p->n_attempts++, t);
     note(op, p, p->n_attempts, WF__PAGER_ACTION__ATTEMPT, meant,
@@ -404,11 +404,6 @@ void wf_outbox_outcome(struct wf_op *op, const Wf__OutcomeCommand *c)
     bool sent = c->outcome == WF__OUTCOME__SENT, delivered = c->outcome == WF__OUTCOME__DELIVERED;
     bool done = delivered || (sent && (c->receipt[0] == '\0' || c->receipt_seconds == 0));
 
-    if (t && t->outcome == WF__OUTCOME__UNKNOWN && strcmp(c->detail, WF_LEARNED_TOO_LATE) == 0) {
-        t->detail =
-            WF_LEARNED_TOO_LATE; // the page has gone on, but its next attempt needs more time
-        wf_outbox_store(op, p);
-    }
     if (!t || !is_news(t->outcome, c->outcome))
         return;
     bool gone =

@@ -16,7 +16,8 @@ struct wf_trip {
     wf_trip_fn *done;
     void *ctx;
     char url[128];
-    bool called_off;
+    unsigned ms;
+    bool called_off, says_repeat;
 };
 
 static struct {
@@ -40,7 +41,7 @@ int wf_state_outbox(struct wf_state_reader *r, const char *node, wf_attempt_fn *
     w.lists++;
     for (unsigned i = 0; i < w.n_pages; i++)
         if (w.listed[i])
-            each(ctx, i, 1, w.pages[i].attempt.outcome != 0);
+            each(ctx, i, (uint32_t)w.pages[i].page.n_attempts, w.pages[i].attempt.outcome != 0);
     return WF_OK;
 }
 
@@ -78,7 +79,8 @@ struct wf_trip *wf_courier_send(struct wf_courier *c, const struct wf_dispatch *
     struct wf_trip *t = &w.trips[w.n_trips++];
     (void)c;
     assert_true(ms > 0 && ms <= WF_ATTEMPT_MS - WF_OUTCOME_MS);
-    *t = (struct wf_trip){.done = done, .ctx = ctx};
+    *t = (struct wf_trip){.done = done, .ctx = ctx, .ms = ms};
+    t->says_repeat = e->body && strstr(e->body, "may be a repeat");
     snprintf(t->url, sizeof t->url, "%s", e->url);
     return t;
 }
@@ -215,6 +217,34 @@ static void what_is_old_late_or_locked_is_given_back(void **state)
         assert_int_equal(w.outcomes[i], i ? WF__OUTCOME__UNREACHABLE : WF__OUTCOME__UNKNOWN);
 }
 
+// A page with a second attempt, which has ended so long ago.
+static void add_late(int64_t ms)
+{
+    static Wf__Attempt *both[PAGES][2];
+    struct sample *s = add(WF__CHANNEL__WEBHOOK);
+    s->page.attempts = both[w.n_pages - 1];
+    s->page.attempts[0] = s->page.attempts[1] = &s->attempt;
+    s->page.n_attempts = 2;
+    s->attempt.ends_ms = wf_clock_unix_ms() - ms;
+}
+
+static void slow_commits_keep_no_page_back(void **state)
+{
+    (void)state;
+    add_late(30000);
+    add_late(30000);
+    add_late(WF_LATE_ATTEMPT_MS);
+    run();
+    list(1, false); // the node was only behind
+    later();
+    assert_int_equal(w.n_trips, 1);
+    assert_true(w.trips[0].says_repeat);
+    assert_int_equal(w.trips[0].ms, WF_ATTEMPT_MS - WF_OUTCOME_MS);
+    assert_int_equal(w.outcomes[2], WF__OUTCOME__UNREACHABLE);
+    answer(0, 200, "");
+    assert_int_equal(w.outcomes[0], WF__OUTCOME__SENT);
+}
+
 static void a_fenced_node_sends_nothing(void **state)
 {
     (void)state;
@@ -310,6 +340,7 @@ int main(void)
         cmocka_unit_test_setup_teardown(it_sends_once_and_reports_until_committed, begin, end),
         cmocka_unit_test_setup_teardown(what_is_old_late_or_locked_is_given_back, begin, end),
         cmocka_unit_test_setup_teardown(a_fenced_node_sends_nothing, begin, end),
+        cmocka_unit_test_setup_teardown(slow_commits_keep_no_page_back, begin, end),
         cmocka_unit_test_setup_teardown(a_provider_that_hangs_fills_only_its_lane, begin, end),
         cmocka_unit_test_setup_teardown(what_is_cancelled_on_its_way_is_stopped, begin, end),
         cmocka_unit_test_setup_teardown(polls_go_on_after_a_restart_and_bring_the_answer, begin,

@@ -265,33 +265,6 @@ static void a_call_that_has_waited_for_its_turn_is_old_but_not_too_old(void **st
     act("sam", "resolve", 2);
 }
 
-static const char *no_word(const char *node, const char *provider)
-{
-    (void)node, (void)provider;
-    return NULL;
-}
-
-// Each attempt of ten seconds would be over when its entry is committed.
-static void a_slow_cluster_gives_its_attempts_more_time(void **state)
-{
-    (void)state;
-    contact("ada", "SMS", AFTER(0));
-    steps(STEP("ada", 86400));
-    rig.outcome = no_word;
-    fire("a");
-    unsigned page = got("0 ada SMS ALT-1")->page;
-    until(15);
-    got("10 ada SMS ALT-1");
-    ok(NULL, "outcome",
-       "'page':%u,'attempt':1,'outcome':'OUTCOME_UNREACHABLE','detail':'" WF_LEARNED_TOO_LATE "'",
-       page);
-    until(41);
-    got("22 ada SMS ALT-1");
-    got("nothing");
-    recorded("no word");
-    recorded("too late");
-}
-
 static void late_words_keep_their_order(void **state)
 {
     (void)state;
@@ -369,7 +342,6 @@ int main(void)
         TEST(also_if_the_next_step_has_her_again),
         TEST(a_late_acknowledgement_hides_no_new_firing),
         TEST(a_call_that_has_waited_for_its_turn_is_old_but_not_too_old),
-        TEST(a_slow_cluster_gives_its_attempts_more_time),
         TEST(late_words_keep_their_order),
         TEST(a_chat_command_has_an_age),
         TEST(an_old_ping_ends_no_newer_failure),
