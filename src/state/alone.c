@@ -26,14 +26,15 @@ static const struct {
     {"pages", "id IN (SELECT page FROM told WHERE alert IN (" OPEN ") UNION " NEWEST("pages") ")"},
     {"events", "seq = (SELECT max(seq) FROM events)"},
     {"incidents", "state <> 4 OR id > (SELECT max(id) FROM incidents) - 100"},
+    // A command whose answer was lost with the quorum comes again.
+    {"requests", "caller IN (SELECT id FROM request_callers)"
+                 " AND n > (SELECT requests FROM meta) - 1000 AND bytes < 32768"},
     {"audit", "0"},
     {"bulletins", "0"},
     {"chat_queue", "0"},
     {"corrections", "0"},
     {"ledger", "0"},
     {"plans", "0"},
-    {"request_callers", "0"},
-    {"requests", "0"},
     {"sitreps", "0"},
     {"staged", "0"},
     {"status_posts", "0"},
@@ -106,6 +107,10 @@ int wf_state_copy(struct wf_state **out, struct wf_state_reader *r, struct wf_al
             rc = wf_fail(err, WF_UNAVAILABLE, "the table %s cannot be copied", wf_db_text(q, 0));
     wf_db_done(q);
     rc = wf_reader_end(r, begun, rc, err);
+    wf_db_run(db,
+              "UPDATE request_callers SET bytes = (SELECT coalesce(sum(bytes), 0) FROM requests "
+              "WHERE caller = id)",
+              "");
     take_over(db);
     if (bare)
         wf_db_run(db, "DELETE FROM due", "");

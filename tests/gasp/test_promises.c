@@ -52,6 +52,22 @@ static void is_refused(const char *to, const char *reason)
     assert_non_null(strstr(alert(2)->signal->summary, reason));
 }
 
+static void a_request_that_was_committed_counts_once_in_last_gasp(void **state)
+{
+    (void)state;
+    steps(STEP("sam", 100) "," STEP("tia", 3600) "," STEP("ada", 3600));
+    page_sam();
+    rig.request_id = "pass-it-on";
+    act("sam", "escalate", 1);
+    got("0 tia NTFY ALT-1");
+    rig.request_id = "pass-it-on";
+    AT(SYD);
+    act("sam", "escalate", 1);
+    run(200);
+    for (; n_seen < n_sent; n_seen++)
+        assert_null(strstr(sent[n_seen].text, "ALT-1"));
+}
+
 static void other_changes_of_providers_drop_no_answer(void **state)
 {
     (void)state;
@@ -215,6 +231,7 @@ int main(void)
 {
     const struct CMUnitTest tests[] = {
         CASE(other_changes_of_providers_drop_no_answer),
+        CASE(a_request_that_was_committed_counts_once_in_last_gasp),
         CASE(a_replaced_secret_answers_nothing),
         CASE(nor_does_a_deleted_provider),
         CASE(nor_a_disabled_one),
