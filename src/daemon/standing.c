@@ -78,11 +78,10 @@ void wf_standing_park(struct wf_standing *st, const char *why, const char *dir, 
 
 // After a pause of the machine, its clock and what it remembers of a dead voter's can hold its time back. Its
 // requests would all look late.
-static int64_t time_lag(struct wf_standing *st, wf_unix_ms time)
+static int64_t time_lag(struct wf_standing *st, wf_unix_ms time, int64_t now)
 {
     enum { RECENT_MS = 600000 }; // monotonic clocks drift apart
     uint8_t hash[WF_HASH_SIZE];
-    int64_t now = (int64_t)(wf_clock_mono_ns() / 1000000);
     wf_unix_ms newest = wf_state_head(st->state, hash);
     if (newest != st->entry_time) {
         st->entry_time = newest;
@@ -99,8 +98,10 @@ void wf_standing_look(struct wf_standing *st)
     if (age >= 0)
         atomic_store(&st->board->current_at, wf_clock_mono_ns() - (uint64_t)age * 1000000);
     wf_unix_ms time = wf_node_time(st->node);
-    atomic_store(&st->board->time_base, time - (int64_t)(wf_clock_mono_ns() / 1000000));
-    st->board->time_lag = time_lag(st, time);
+    int64_t mono =
+        (int64_t)(wf_clock_mono_ns() / 1000000); // once: the machine may be paused in between
+    atomic_store(&st->board->time_base, time - mono);
+    st->board->time_lag = time_lag(st, time, mono);
     st->board->time_unknown = !wf_node_knows_time(st->node);
     wf_revoked_set_doubt(st->revoked, wf_node_other_time(st->node) - time);
     wf_revoked_set_time(st->revoked, wf_node_knows_time(st->node) ? time : 0);

@@ -5,7 +5,7 @@ import json
 import signal
 import time
 
-from lib import Cli, PlantedCluster, check, flag, step
+from lib import Cli, PlantedCluster, check, flag, step, wait_for
 from harness.pages import Pager
 
 STALL_S = 12  # longer than a call may be under way
@@ -55,7 +55,7 @@ def stall(how, begin, end, may_open=()):
 def hold_consensus():
     flag(follower, "stuck").touch()
     c.written(leader, "the follower's disk takes this")
-    time.sleep(0.5)
+    wait_for("it to stand still", lambda: flag(follower, "stuck").stat().st_size, 60)
 
 
 with PlantedCluster() as c:
@@ -65,5 +65,5 @@ with PlantedCluster() as c:
     pager.service(0, ("ada", 3600))
     leader, _, follower = c.nodes
     stall("stuck", hold_consensus, flag(follower, "stuck").unlink)
-    stall("paused", lambda: follower.process.send(signal.SIGSTOP), lambda: follower.process.send(signal.SIGCONT),
+    stall("paused", follower.process.freeze, lambda: follower.process.send(signal.SIGCONT),
           may_open=["paused-web"])  # a trigger in a socket may be new

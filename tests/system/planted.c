@@ -2,7 +2,7 @@
 // For LD_PRELOAD: gives a node the bugs that the shipped program must not have.
 //
 // - It aborts when it writes a record of the pager that has the word in WF_POISON.
-// - Its consensus thread stands still in an entry for as long as the file WF_STUCK is there.
+// - Its consensus thread stands still in an entry for as long as the file WF_STUCK is there, which then has a byte.
 //   Meanwhile it reaches nobody at 127.0.0.1, but everybody by the public address 127.0.0.2.
 // - Its disk has no room for as long as the file WF_FULL is there: the state's files are
 //   not made, and do not grow. With the file WF_SHORT it only says that it has none.
@@ -39,7 +39,8 @@ static void look(sqlite3_stmt *q, const void *data, size_t len)
     if (word && memmem(data, len, word, strlen(word)))
         abort();
     prctl(PR_GET_NAME, thread);
-    while (strcmp(thread, "wf-consensus") == 0 && is_there("WF_STUCK"))
+    while (strcmp(thread, "wf-consensus") == 0 && is_there("WF_STUCK") &&
+           truncate(getenv("WF_STUCK"), 1) == 0)
         usleep(10000);
 }
 

@@ -160,7 +160,7 @@ with LowPort(n=1) as c:
         2 * REQUESTS, c.counts(before)))
 
     step("the loops stand still, and the watchdog is not fed")
-    node.process.send(signal.SIGSTOP)
+    node.process.freeze()
     time.sleep(0.5)
     fed = manager.count("WATCHDOG=1")
     time.sleep(1.5)
