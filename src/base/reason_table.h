@@ -546,6 +546,9 @@
     X(BACKUP_OTHER_VERSION, "FAILED_PRECONDITION", \
       "the logs of two nodes' backups come to another state here than they did", \
       "restore with the version of `watchfired` that the cluster ran, or a state without its log") \
+    X(BACKUP_EXPIRED, "PERMISSION_DENIED", \
+      "the certificate that has signed this backup has ended", \
+      "add `--expired`, if no holder of an old key could write to the folder") \
     X(BACKUP_UNSIGNED, "PERMISSION_DENIED", \
       "no node of this cluster has made this backup", \
       "add the CA that there was then to `tls.ca`, or use another file") \

@@ -220,12 +220,16 @@ static int read_label(struct wf_backup_file *f, struct wf_tls *tls, struct wf_er
     if (!letter)
         return wf_fail(err, WF_DATA_LOSS, "it is no backup");
     struct wf_err why;
-    if (wf_signed_read(tls, letter, n, &words, &len, &f->by, &why) != WF_OK)
+    rc = wf_signed_read(tls, letter, n, &words, &len, &f->by, &why);
+    if (rc != WF_OK && wf_reason_is(why.reason, WF_WHY_CERTIFICATE_EXPIRED))
+        return wf_fail_reason(
+            err, WF_PERMISSION_DENIED, WF_WHY_BACKUP_EXPIRED,
+            "its node's certificate has ended, or is not valid yet. Add --expired "
+            "to take it, if no holder of an old key could write to the folder");
+    if (rc != WF_OK)
         return wf_fail_reason(
             err, WF_PERMISSION_DENIED, WF_WHY_BACKUP_UNSIGNED,
-            "no node of this cluster has signed it, by tls.ca of the "
-            "configuration: %s%s",
-            why.msg, strstr(why.msg, WF_SIGNER_EXPIRED) ? "; add --expired to take it" : "");
+            "no node of this cluster has signed it, by tls.ca of the configuration: %s", why.msg);
     f->at = 4 + n;
     return wf_backup_label_read(words, len, &f->label) == WF_OK
                ? WF_OK

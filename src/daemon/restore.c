@@ -356,6 +356,8 @@ static int check_newer(struct restore *r, struct wf_err *err)
             continue;
         if (open_named(r, file, &f, err) == WF_OK)
             wf_backup_file_close(f);
+        else if (wf_reason_is(err->reason, WF_WHY_BACKUP_EXPIRED))
+            return wf_wrap(err, WF_PERMISSION_DENIED, "a newer backup would be lost");
         else if (wf_reason_is(err->reason, WF_WHY_BACKUP_UNSIGNED))
             return wf_wrap(err, WF_PERMISSION_DENIED,
                            "a newer backup would be lost. Add each CA that the cluster has had to "
@@ -577,9 +579,10 @@ static int take(struct restore *r, const char *from, struct wf_err *err)
     if (rc == WF_OK && source == FOLDER)
         rc = follow_log(r, err);
     if (rc == WF_OK && source == FOLDER)
-        rc = check_rivals(r, err);
-    if (rc == WF_OK && source == FOLDER)
         rc = check_newer(r, err);
+    wf_tls_take_expired_signers(r->tls); // the rest are witnesses, which can only refuse
+    if (rc == WF_OK && source == FOLDER)
+        rc = check_rivals(r, err);
     if (rc == WF_OK)
         rc = check_stories(r, &r->shelf, err);
     return rc == WF_OK ? check_own_stories(r, err) : rc;

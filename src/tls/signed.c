@@ -169,6 +169,8 @@ static bool is_valid(const struct wf_tls *t, const struct signing *s, STACK_OF(X
     return good;
 }
 
+static const char expired[] = "their certificate has expired, or is not valid yet";
+
 // Returns the reason why the message is not valid, or NULL. Checks the certificate before the
 // signature: a stranger could choose a key that is slow to check.
 static const char *judge(struct wf_tls *t, struct signing *s, const struct letter *l,
@@ -180,12 +182,14 @@ static const char *judge(struct wf_tls *t, struct signing *s, const struct lette
     if (!leaf || wf_certificate_identity(leaf, by, NULL) != WF_OK || by->kind != WF_ID_NODE ||
         strcmp(by->cluster, wf_tls_cluster(t)) != 0)
         wrong = "their certificate is no node's of this cluster";
-    else if (!is_valid(t, s, all, !wf_tls_takes_expired_signers(t)))
-        wrong = is_valid(t, s, all, false) ? WF_SIGNER_EXPIRED : "their certificate is not valid";
+    else if (!is_valid(t, s, all, false))
+        wrong = "their certificate is not valid";
     else if (wf_tls_revoked(t) && wf_revoked_has(wf_tls_revoked(t), leaf, by))
         wrong = "their certificate was revoked";
     else if (!is_signed(s, l, data, len, leaf))
         wrong = "their signature is wrong";
+    else if (!wf_tls_takes_expired_signers(t) && !is_valid(t, s, all, true))
+        wrong = expired;
     sk_X509_pop_free(all, X509_free);
     return wrong;
 }
@@ -199,7 +203,10 @@ int wf_signed_read(struct wf_tls *t, const uint8_t *data, size_t len, const uint
     if (rc == WF_OK) {
         const char *wrong =
             parse(data, len, &l) ? judge(t, &s, &l, data, len, by) : "they are malformed";
-        if (wrong)
+        if (wrong == expired)
+            rc = wf_fail_reason(err, WF_UNAUTHENTICATED, WF_WHY_CERTIFICATE_EXPIRED,
+                                "signed words do not count: %s", wrong);
+        else if (wrong)
             rc = wf_fail(err, WF_PERMISSION_DENIED, "signed words do not count: %s", wrong);
     }
     end(&s);

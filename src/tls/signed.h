@@ -14,16 +14,14 @@
 #include "base/buf.h"
 #include "tls/tls.h"
 
-// In the message of a refusal, if only the dates are wrong.
-#define WF_SIGNER_EXPIRED "their certificate has expired, or is not valid yet"
-
 // Appends the words, signed with t's key. t must have a certificate.
 int wf_signed_make(struct wf_tls *t, const uint8_t *words, size_t len, struct wf_buf *out,
                    struct wf_err *err);
 
 // Checks a signed message. Sets *words to its content, which points into data, and by to the
 // signer. Returns WF_PERMISSION_DENIED unless the signature is right and the certificate belongs to
-// a node of t's cluster, is valid now and is not revoked.
+// a node of t's cluster, is valid now and is not revoked. If only the dates are wrong it returns
+// WF_UNAUTHENTICATED with the reason CERTIFICATE_EXPIRED.
 int wf_signed_read(struct wf_tls *t, const uint8_t *data, size_t len, const uint8_t **words,
                    size_t *words_len, struct wf_identity *by, struct wf_err *err);
 

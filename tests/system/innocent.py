@@ -2,18 +2,15 @@
 # SPDX-License-Identifier: Apache-2.0
 """Keys are revoked and nodes removed, and nobody lies. No node is taken for misled (decision 0130)."""
 import contextlib
-import glob
 import os
 import shutil
 import signal
 import subprocess
 import time
 
-from lib import STANDBY, VOTER, Cli, Cluster, check, flag, lose, pb, planted, restore, rpc, step, wait_for, watchfire
+from lib import (STANDBY, VOTER, Cli, Cluster, check, clock_ahead, flag, lose, pb, planted, restore, rpc, step, wait_for,
+                 watchfire)
 from liar import HARMLESS_S, change, join, revoke, says
-
-AN_HOUR_AHEAD = ["env", "LD_PRELOAD=" + glob.glob("/usr/lib/*/faketime/libfaketimeMT.so.1")[0], "FAKETIME=+3600",
-                 "FAKETIME_DONT_FAKE_MONOTONIC=1", "FAKETIME_FORCE_MONOTONIC_FIX=0"]
 
 
 def renew(node):
@@ -32,7 +29,7 @@ def all_are_innocent():
 with Cluster() as c:
     step("a follower whose clock is ahead gets the revocation of the leader's old certificate last, and is innocent")
     ahead, start = c.nodes[2], c.start_node
-    c.start_node = lambda node: start(node, AN_HOUR_AHEAD if node is ahead else ())
+    c.start_node = lambda node: start(node, clock_ahead(3600) if node is ahead else ())
     c.start()
     leader = c.nodes[0]
     c.lead(leader)

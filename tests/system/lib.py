@@ -2,6 +2,7 @@
 """What the system tests share: a cluster, steps that are told, and checks that say what they saw."""
 import contextlib
 import json
+import glob
 import os
 import pathlib
 import pty
@@ -81,9 +82,16 @@ def life(folder):
     return max([incarnation for incarnation, _, kind in backups(folder) if kind == "state"] + [0])
 
 
-def restore(node, secret, *args):
+def clock_ahead(seconds):
+    """What to put before a command, so that its clock is ahead."""
+    return ["env", "LD_PRELOAD=" + glob.glob("/usr/lib/*/faketime/libfaketimeMT.so.1")[0], "FAKETIME=+%d" % seconds,
+            "FAKETIME_DONT_FAKE_MONOTONIC=1", "FAKETIME_FORCE_MONOTONIC_FIX=0"]
+
+
+def restore(node, secret, *args, days_later=0):
     """watchfire cluster restore, with the key on its standard input: (exit code, output)."""
-    done = subprocess.run([watchfire.binary("watchfire"), "cluster", "restore", "--config", node.config, *args],
+    done = subprocess.run([*(clock_ahead(days_later * 86400) if days_later else []),
+                           watchfire.binary("watchfire"), "cluster", "restore", "--config", node.config, *args],
                           input=secret + "\n", capture_output=True, text=True, timeout=60)
     return done.returncode, done.stdout + done.stderr
 

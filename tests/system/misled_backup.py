@@ -18,15 +18,21 @@ def refused(node, folder):
     return text
 
 
-with Cluster() as c:
+class LastingCluster(Cluster):
+    def make_authority(self):
+        return certs.Authority(self.folder, "spiffe://" + watchfire.NAME, days=30)
+
+
+with LastingCluster() as c:
     public, secret = make_keys(os.path.join(c.home, "keys"))
     folders = {node: os.path.join(c.home, "folder-" + node.name) for node in c.nodes}
     for node in c.nodes:
         with open(node.config, "a") as out:
             out.write("backup: {key: %s, folder: %s}\n" % (public, folders[node]))
+    leader, away, sold = c.nodes
+    c.authority.issue(leader.name, "spiffe://bench/node/" + leader.name, days=1)
     c.start()
-    leader = c.leader()
-    away, sold = c.others(leader)
+    c.lead(leader)
     status, ids = members_of(leader)
     c.settle()
     wait_for("the first states", lambda: all(os.path.isdir(f) and covered(f)[1] for f in folders.values()), 60)
@@ -54,7 +60,19 @@ with Cluster() as c:
     step("its folder is the newest, but another machine's own backups speak against it")
     print(refused(leader, folders[away]))
 
-    step("so they do in one folder, on any machine")
+    step("also when their certificate has ended, and the misled node's has not")
+    c.authority.issue(leader.name, "spiffe://bench/node/" + leader.name)
+    code, text = restore(leader, secret, folders[away], days_later=2)
+    check(code != 0 and "tell another story" in " ".join(text.split()), "%d %s" % (code, text))
+
+    step("backups of an ended certificate count only with --expired")
+    code, text = restore(leader, secret, folders[leader], days_later=2)
+    check(code != 0 and "Add --expired" in " ".join(text.split()), "%d %s" % (code, text))
+    code, text = restore(leader, secret, folders[leader], "--expired", days_later=2)
+    check(code == 0, text)
+    lose([leader])
+
+    step("two stories are noticed in one folder, on any machine")
     together = os.path.join(c.home, "together")
     for node in (leader, away):
         shutil.copytree(folders[node], together, dirs_exist_ok=True)
