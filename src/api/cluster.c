@@ -356,7 +356,8 @@ static unsigned warn(const struct wf_api *api, const struct wf_node_ask *answer,
     if (total > 1 && total % 2 == 0)
         out[n++] = "an even number of voters survives no more losses than one voter less would";
     if (days < 14)
-        out[n++] = "the node's certificate ends within 14 days: renew it and send SIGHUP";
+        out[n++] =
+            "the node's certificate ends within 14 days, or its CA does: renew it and send SIGHUP";
     // A leader records a new address of another member when it connects to it. Its own new address
     // is recorded by the next leader.
     if (s->state != WF_STATE_LEADER && *s->self.address &&

@@ -14,6 +14,7 @@
 
 #include "base/hash.h"
 #include "cli/files.h"
+#include "tls/session.h"
 
 enum { CA_DAYS = 3650, PATH_SIZE = 4096, FILE_MAX = 256 * 1024 };
 
@@ -78,10 +79,18 @@ static int put_identity(struct wf_cluster_dir *d, const char *sub, enum wf_ident
     snprintf(cert, sizeof cert, "%s.pem", words[kind]);
     snprintf(key, sizeof key, "%s.key", words[kind]);
     struct wf_pki_pair leaf;
+    const ASN1_TIME *end = X509_get0_notAfter(d->ca.cert);
+    if (X509_cmp_current_time(end) < 0)
+        return wf_fail(d->err, WF_FAILED_PRECONDITION,
+                       "the CA has ended. Make another, as \"Another CA\" in docs/operations.md "
+                       "says: watchfire init --ca %s --new-ca",
+                       d->path);
     int rc = wf_pki_issue(&d->ca, &id, host, d->days, &leaf, d->err);
     if (rc != WF_OK)
         return rc;
     d->issued = true;
+    if (ASN1_TIME_compare(X509_get0_notAfter(leaf.cert), end) == 0)
+        d->cut_at = wf_certificate_time(end);
     rc = put_key(d, sub, key, leaf.key);
     if (rc == WF_OK)
         rc = put_cert(d, sub, cert, leaf.cert);

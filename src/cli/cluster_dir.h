@@ -32,7 +32,8 @@ struct wf_cluster_dir {
     const struct wf_cli_args *admins; // has --admin, for a new cluster; NULL: an earlier one
     bool force;                       // overwrite existing files
     bool issued;                      // at least one certificate was issued
-    struct wf_err *err;               // why a function below failed
+    wf_unix_ms cut_at;  // one ends then, with the CA, and before its days are over; 0: none
+    struct wf_err *err; // why a function below failed
 };
 
 void wf_cluster_dir_init(struct wf_cluster_dir *d, const char *path, int days, struct wf_err *err);

@@ -516,6 +516,19 @@ static void wait_until_valid(void)
         nanosleep(&pause, NULL);
 }
 
+static void finish(struct init *in)
+{
+    char when[WF_RFC3339_SIZE];
+    if (in->d.cut_at)
+        fprintf(in->cli->err,
+                "Warning: the CA ends on %.10s, and the new certificates with it.\n"
+                "      See \"Another CA\" in docs/operations.md.\n",
+                wf_rfc3339(in->d.cut_at, when));
+    wf_cluster_dir_free(&in->d);
+    if (in->d.issued)
+        wait_until_valid();
+}
+
 // Make the directory of a node that replaces another one. cluster.yaml is written last, so that
 // each node in it has its directory.
 static int take_place(struct init *in, const char *leaving, const struct wf_cluster_member *m)
@@ -550,9 +563,7 @@ int wf_cli_init_replace(struct wf_cli *cli, const char *dir, const char *leaving
     int rc = wf_cluster_dir_load(&in.d);
     if (rc == WF_OK)
         rc = take_place(&in, leaving, m);
-    wf_cluster_dir_free(&in.d);
-    if (in.d.issued)
-        wait_until_valid();
+    finish(&in);
     return rc;
 }
 
@@ -567,8 +578,6 @@ int wf_cli_run_init(struct wf_cli *cli)
     int rc = check_flags(&in);
     if (rc == WF_OK)
         rc = earlier ? init_change(&in) : init_fresh(&in);
-    wf_cluster_dir_free(&in.d);
-    if (in.d.issued)
-        wait_until_valid();
+    finish(&in);
     return rc == WF_OK ? WF_CLI_EXIT_OK : wf_cli_report_local(cli, &err);
 }

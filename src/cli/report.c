@@ -24,8 +24,12 @@ static const char NEXT[] = "Next: ", SELF[] = "watchfire: ";
     "have a new certificate made, where the CA is:\n"                                              \
     "watchfire init --ca DIR --add-user NAME --force"
 #define NEW_NODE_CERTIFICATE                                                                       \
-    "the node needs a new certificate, for the address it has now; where the CA is:\n"             \
+    "dial the node by its name; if DNS is down, put that into /etc/hosts. If the\n"                \
+    "node has moved it needs a new certificate; where the CA is:\n"                                \
     "watchfire init --ca DIR --add-node NAME@REGION=HOST:PORT --force"
+#define RENEWAL                                                                                    \
+    "renew the node's certificate, copy it there, and reload; where the CA is:\n"                  \
+    "watchfire init --ca DIR --renew NAME"
 
 #define STATUS_TELLS "watchfire cluster status tells what a node sees"
 static const char SEE_STATUS[] = STATUS_TELLS "; reads work with --stale";
@@ -70,7 +74,7 @@ static const char *advice_for(const struct wf_client_error *err)
         return err->code == WF_CLIENT_UNAUTHENTICATED ? ANOTHER_TOKEN
                                                       : "watchfire token list shows them";
     if (wf_reason_is(err->reason, WF_WHY_CERTIFICATE_EXPIRED)) // of the node, or else of the caller
-        return err->code == WF_CLIENT_UNAUTHENTICATED ? NEW_NODE_CERTIFICATE : NEW_CERTIFICATE;
+        return err->code == WF_CLIENT_UNAUTHENTICATED ? RENEWAL : NEW_CERTIFICATE;
     if (err->code == WF_CLIENT_UNAUTHENTICATED)
         return "show a certificate (--cert, --key) or a token (--token)";
     if (err->code == WF_CLIENT_UNAVAILABLE || err->code == WF_CLIENT_DEADLINE_EXCEEDED)

@@ -104,7 +104,8 @@ static bool judge(const struct pilot_look *l, unsigned i, Wf__MemberVerdict *v)
 {
     const struct wf_pilot_notes *n = &l->p->notes[i];
     const struct wf_gossip_seen *g = l->seen[i];
-    const Wf__MemberVerdict was = wf_liveness_of(l->p->state, l->s->members[i].member.name);
+    const struct wf_member_status *m = &l->s->members[i];
+    const Wf__MemberVerdict was = wf_liveness_of(l->p->state, m->member.name);
 
     *v = was;
     if (is_certain(g, was.health))
@@ -115,13 +116,17 @@ static bool judge(const struct pilot_look *l, unsigned i, Wf__MemberVerdict *v)
         v->digest_differs = n->differs;
     if (l->p->now_ms - n->disk_low_at >= STEADY_MS) { // so it has been heard for so long
         v->disk_low = n->disk_low;
-        v->certificate_end = l->s->members[i].certificate_end;
+        v->certificate_end = m->certificate_end.nearness;
+        v->certificate = m->certificate_end.which;
+        v->backups_fail =
+            m->backup_age_s != WF_NO_BACKUP && m->backup_age_s > WF_BACKUP_LATE_MS / 1000;
     }
     if (l->p->now_ms - n->made_at >= WF_STANDS_STILL_MS + STEADY_MS)
-        v->stands_still = l->s->members[i].stands_still && v->health != WF__MEMBER_HEALTH__DOWN;
+        v->stands_still = m->stands_still && v->health != WF__MEMBER_HEALTH__DOWN;
     return v->health != was.health || (v->skew_ms != 0) != (was.skew_ms != 0) ||
            v->digest_differs != was.digest_differs || v->disk_low != was.disk_low ||
-           v->stands_still != was.stands_still || v->certificate_end != was.certificate_end;
+           v->stands_still != was.stands_still || v->certificate_end != was.certificate_end ||
+           v->certificate != was.certificate || v->backups_fail != was.backups_fail;
 }
 
 // True if the record lacked something.

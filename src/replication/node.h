@@ -11,6 +11,7 @@
 #include <stdbool.h>
 #include <stdint.h>
 
+#include "base/certificate_end.h"
 #include "base/clock.h"
 #include "base/hash.h"
 #include "base/limits.h"
@@ -46,11 +47,11 @@ struct wf_member_status {
     int64_t lag_bytes;    // leader only
     // Leader only: how much of a state image the member has received; -1: no image is being sent.
     int image_percent;
-    bool disk_low;            // the member last said that it is short of disk
-    bool stands_still;        // it is behind, and has told of no progress for WF_STANDS_STILL_MS
-    uint32_t backup_age_s;    // age of the member's backup, see wf_node_set_backup_age()
-    uint32_t pager_key;       // see wf_node_set_pager_key()
-    uint32_t certificate_end; // see wf_node_set_certificate_end()
+    bool disk_low;         // the member last said that it is short of disk
+    bool stands_still;     // it is behind, and has told of no progress for WF_STANDS_STILL_MS
+    uint32_t backup_age_s; // age of the member's backup, see wf_node_set_backup_age()
+    uint32_t pager_key;    // see wf_node_set_pager_key()
+    struct wf_certificate_end certificate_end;
     char version[WF_VERSION_MAX + 1]; // version of the member's program; "": not known
     int64_t clock_ahead_ms; // how far its clock is ahead of the cluster's time; 0 also if not known
     wf_unix_ms issued;      // "not before" of its newest certificate that was believed; 0: none
@@ -171,8 +172,8 @@ void wf_node_set_disk_low(struct wf_node *node, bool low);
 void wf_node_set_backup_age(struct wf_node *node, uint32_t seconds);
 // The same for the fingerprint of the pager's key; 0: the node has none.
 void wf_node_set_pager_key(struct wf_node *node, uint32_t fingerprint);
-// The same for how near the end of its certificate is: an enum wf_certificate_end.
-void wf_node_set_certificate_end(struct wf_node *node, uint32_t end);
+// The same for the end of its certificates.
+void wf_node_set_certificate_end(struct wf_node *node, struct wf_certificate_end end);
 
 // The outcome of a linearizable read. This node has applied the index that cb gets, and every write
 // that any node acknowledged before the read was requested is at or below that index. All reads of

@@ -55,7 +55,7 @@ struct wf_node {
     bool refusing;         // it leads and refuses new writes
     uint32_t backup_age_s; // age of its backup
     uint32_t pager_key;    // its fingerprint
-    uint32_t certificate_end;
+    struct wf_certificate_end certificate_end;
     bool changed;          // on_change must be called
     unsigned jobs_pending; // work on the pool that must end before the node may
 

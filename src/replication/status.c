@@ -147,7 +147,7 @@ void wf_node_set_backup_age(struct wf_node *n, uint32_t seconds)
     n->backup_age_s = seconds;
 }
 
-void wf_node_set_certificate_end(struct wf_node *n, uint32_t end)
+void wf_node_set_certificate_end(struct wf_node *n, struct wf_certificate_end end)
 {
     n->certificate_end = end;
 }

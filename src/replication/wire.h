@@ -15,6 +15,7 @@
 #include <stdbool.h>
 #include <stdint.h>
 
+#include "base/certificate_end.h"
 #include "base/buf.h"
 #include "base/hash.h"
 #include "base/limits.h"
@@ -181,11 +182,11 @@ struct wf_msg_status {
     bool fenced;
     uint32_t knows; // the sender's wf_fsm.knows
     struct wf_roll_index roll;
-    bool vouches;                     // the sender has its roll from its own log, not from others
-    bool disk_low;                    // the sender is short of disk (WF_DISK_LOW)
-    uint32_t backup_age_s;            // see wf_node_set_backup_age()
-    uint32_t pager_key;               // see wf_node_set_pager_key()
-    uint32_t certificate_end;         // see wf_node_set_certificate_end()
+    bool vouches;          // the sender has its roll from its own log, not from others
+    bool disk_low;         // the sender is short of disk (WF_DISK_LOW)
+    uint32_t backup_age_s; // see wf_node_set_backup_age()
+    uint32_t pager_key;    // see wf_node_set_pager_key()
+    struct wf_certificate_end certificate_end;
     char version[WF_VERSION_MAX + 1]; // version of the sender's program
     struct wf_msg_clock clock;
     struct wf_msg_step step;

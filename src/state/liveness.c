@@ -4,6 +4,7 @@
 #include <inttypes.h>
 #include <string.h>
 
+#include "base/certificate_end.h"
 #include "state/cluster.h"
 #include "state/due.h"
 #include "state/owners.h"
@@ -39,6 +40,8 @@ Wf__MemberVerdict wf_liveness_of(struct wf_state *s, const char *name)
     v.disk_low = wf_mark(&s->db, WF_MARK_MEMBER, name, "disk") != 0;
     v.stands_still = wf_mark(&s->db, WF_MARK_MEMBER, name, "still") != 0;
     v.certificate_end = (uint32_t)wf_mark(&s->db, WF_MARK_MEMBER, name, "certificate");
+    v.certificate = (uint32_t)wf_mark(&s->db, WF_MARK_MEMBER, name, "which");
+    v.backups_fail = wf_mark(&s->db, WF_MARK_MEMBER, name, "backup") != 0;
     return v;
 }
 
@@ -212,24 +215,44 @@ static void raise_disk_alerts(struct wf_op *op, const char *name)
                         "watchfire cluster status");
 }
 
+static const char *end_words(struct wf_op *op, const Wf__MemberVerdict *v)
+{
+    if (v->certificate == WF_CA_CERTIFICATE)
+        return SAY("The CA of node %s ends soon, and senders then cannot reach it: see \"Another "
+                   "CA\" in docs/operations.md",
+                   v->name);
+    if (v->certificate == WF_PUBLIC_CERTIFICATE)
+        return SAY("The public certificate of node %s ends soon, and phones and senders then "
+                   "cannot reach it: renew public.cert, and reload",
+                   v->name);
+    return SAY("The certificate of node %s ends soon, and senders then cannot reach it: watchfire "
+               "init --ca DIR --renew %s",
+               v->name, v->name);
+}
+
 // These have alerts, and no events of their own.
 static void follow_troubles(struct wf_op *op, const Wf__MemberVerdict *is,
                             const Wf__MemberVerdict *was)
 {
-    bool certificate = is->certificate_end != was->certificate_end;
+    bool certificate =
+        is->certificate_end != was->certificate_end || is->certificate != was->certificate;
 
     if (is->disk_low < was->disk_low)
         end_disk_alerts(op, is->name, "the node has room");
     if (is->stands_still < was->stands_still)
         wf_owners_resolve(op, SAY("still/%s", is->name), "the node goes on, or is down");
+    if (is->backups_fail < was->backups_fail)
+        wf_owners_resolve(op, SAY("backup/%s", is->name),
+                          "the node has stored one, or has started again");
     if (certificate)
         wf_owners_resolve(op, SAY("certificate/%s", is->name),
                           is->certificate_end > was->certificate_end ? "it is urgent now"
                                                                      : "it is renewed");
-    if (is->disk_low > was->disk_low || is->stands_still > was->stands_still || certificate)
+    if (is->disk_low > was->disk_low || is->stands_still > was->stands_still ||
+        is->backups_fail > was->backups_fail || certificate)
         wf_due_by(op, WF_DUE_MEMBER, is->name, op->time + WF_UNWELL_MS);
     if (is->health == UP && is->skew_ms == 0 && !is->disk_low && !is->stands_still &&
-        !is->certificate_end)
+        !is->certificate_end && !is->backups_fail)
         wf_due_set(op, WF_DUE_MEMBER, is->name, 0);
 }
 
@@ -261,6 +284,8 @@ void wf_liveness_note(struct wf_op *op, const Wf__LivenessCommand *c)
         wf_mark_set(db, WF_MARK_MEMBER, v->name, "disk", v->disk_low);
         wf_mark_set(db, WF_MARK_MEMBER, v->name, "still", v->stands_still);
         wf_mark_set(db, WF_MARK_MEMBER, v->name, "certificate", v->certificate_end);
+        wf_mark_set(db, WF_MARK_MEMBER, v->name, "which", v->certificate);
+        wf_mark_set(db, WF_MARK_MEMBER, v->name, "backup", v->backups_fail);
     }
     for (m = all; m < end; m++) {
         follow_region(op, m->region);
@@ -293,11 +318,11 @@ void wf_liveness_fall_due(struct wf_op *op, const char *name)
         wf_owners_alert(op, SAY("still/%s", name), role_of(op, name) == WF__MEMBER_ROLE__VOTER,
                         SAY("Node %s stands still: see to its disk and its log", name));
     if (v.certificate_end)
-        wf_owners_alert(
-            op, SAY("certificate/%s", name), v.certificate_end > 1,
-            SAY("The certificate of node %s ends soon, and senders then cannot reach it: "
-                "watchfire init --ca DIR --renew %s",
-                name, name));
+        wf_owners_alert(op, SAY("certificate/%s", name), v.certificate_end >= WF_ENDS_NOW,
+                        end_words(op, &v));
+    if (v.backups_fail)
+        wf_owners_alert(op, SAY("backup/%s", name), false,
+                        SAY("The backups of node %s fail: its log says why", name));
     if (v.disk_low)
         raise_disk_alerts(op, name);
     wf_due_set(op, WF_DUE_MEMBER, name, op->time + AGAIN_MS);
@@ -305,7 +330,8 @@ void wf_liveness_fall_due(struct wf_op *op, const char *name)
 
 void wf_liveness_forget(struct wf_op *op, const char *name)
 {
-    static const char *const kinds[] = {"node", "network", "clock", "still", "certificate"};
+    static const char *const kinds[] = {"node",  "network",     "clock",
+                                        "still", "certificate", "backup"};
 
     wf_marks_drop(&op->s->db, WF_MARK_MEMBER, name);
     wf_due_set(op, WF_DUE_MEMBER, name, 0);

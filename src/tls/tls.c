@@ -29,6 +29,7 @@ struct wf_tls {
     struct wf_identity identity;
     char cluster[WF_NODE_NAME_MAX + 1];
     wf_unix_ms begins, expires;
+    bool ca_ends_first; // so those are its dates
     struct wf_revoked *revoked;
     struct wf_tls *public; // or NULL
     bool doubts_told, takes_expired;
@@ -147,8 +148,23 @@ static int load_files(SSL_CTX *ctx, const struct wf_tls_options *o, struct wf_er
     return WF_OK;
 }
 
-static int check_chain(SSL_CTX *ctx, X509 *leaf, const struct wf_tls_options *o, struct wf_err *err)
+// Notes the dates of the chain's certificate that ends first. A leaf that was cut to its CA's end has the CA's.
+static void note_end(struct wf_tls *t, STACK_OF(X509) *chain)
 {
+    for (int i = 0; i < sk_X509_num(chain); i++) {
+        const X509 *x = sk_X509_value(chain, i);
+        if (wf_certificate_time(X509_get0_notAfter(x)) > t->expires)
+            continue;
+        t->begins = wf_certificate_time(X509_get0_notBefore(x));
+        t->expires = wf_certificate_time(X509_get0_notAfter(x));
+        t->ca_ends_first = i > 0;
+    }
+}
+
+static int check_chain(struct wf_tls *t, X509 *leaf, const struct wf_tls_options *o,
+                       struct wf_err *err)
+{
+    SSL_CTX *ctx = t->side[0];
     STACK_OF(X509) *chain = NULL;
     SSL_CTX_get0_chain_certs(ctx, &chain);
     X509_STORE_CTX *x = X509_STORE_CTX_new();
@@ -162,6 +178,8 @@ static int check_chain(SSL_CTX *ctx, X509 *leaf, const struct wf_tls_options *o,
                                                              : WF_WHY_CERTIFICATE_INVALID,
                             "the certificate %s is not good against %s: %s", o->cert_file,
                             o->ca_file, X509_verify_cert_error_string(e));
+    } else {
+        note_end(t, X509_STORE_CTX_get0_chain(x));
     }
     X509_STORE_CTX_free(x);
     return rc;
@@ -171,9 +189,7 @@ static int check_own(struct wf_tls *t, const struct wf_tls_options *o, struct wf
 {
     X509 *leaf = SSL_CTX_get0_certificate(t->side[0]);
     WF_ASSERT(leaf);
-    t->begins = wf_certificate_time(X509_get0_notBefore(leaf));
-    t->expires = wf_certificate_time(X509_get0_notAfter(leaf));
-    int rc = check_chain(t->side[0], leaf, o, err);
+    int rc = check_chain(t, leaf, o, err);
     if (rc != WF_OK)
         return rc;
     if (EVP_PKEY_get_security_bits(X509_get0_pubkey(leaf)) < OWN_KEY_BITS)
@@ -406,12 +422,21 @@ wf_unix_ms wf_tls_expires(const struct wf_tls *t)
     return t->expires;
 }
 
-enum wf_certificate_end wf_tls_end(const struct wf_tls *t, wf_unix_ms now)
+static enum wf_nearness nearness(const struct wf_tls *t, wf_unix_ms now)
 {
     int64_t left = t->expires - now, life = t->expires - t->begins;
     if (left < WF_CERTIFICATE_URGENT_MS && left < life / 12)
         return WF_ENDS_NOW;
     return left < WF_CERTIFICATE_SOON_MS && left < life / 4 ? WF_ENDS_SOON : WF_ENDS_LATER;
+}
+
+struct wf_certificate_end wf_tls_end(const struct wf_tls *t, wf_unix_ms now)
+{
+    enum wf_nearness own = nearness(t, now);
+    if (t->public && nearness(t->public, now) > own)
+        return (struct wf_certificate_end){nearness(t->public, now), WF_PUBLIC_CERTIFICATE};
+    return (struct wf_certificate_end){own, own && t->ca_ends_first ? WF_CA_CERTIFICATE
+                                                                    : WF_NODE_CERTIFICATE};
 }
 
 void wf_tls_take_expired_signers(struct wf_tls *t)

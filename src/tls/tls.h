@@ -9,6 +9,7 @@
 #include <stdbool.h>
 
 #include "base/clock.h"
+#include "base/certificate_end.h"
 #include "base/result.h"
 #include "tls/identity.h"
 
@@ -63,11 +64,11 @@ SSL *wf_tls_new_ssl(struct wf_tls *t, bool server);
 // The same for either side of DTLS. Requires a node's certificate.
 SSL *wf_tls_new_dtls(struct wf_tls *t);
 
-// Returns when the leaf certificate expires; INT64_MAX if there is none.
+// Returns when the certificate expires, or its CA if that is sooner; INT64_MAX if there is none.
 wf_unix_ms wf_tls_expires(const struct wf_tls *t);
-// Says how near that is. A certificate with a short life gets the last quarter and the last twelfth of it.
-enum wf_certificate_end { WF_ENDS_LATER, WF_ENDS_SOON, WF_ENDS_NOW };
-enum wf_certificate_end wf_tls_end(const struct wf_tls *t, wf_unix_ms now);
+// Says how near that is, or the end of the public certificate if that is more urgent. A certificate with a short life
+// gets the last quarter and the last twelfth of it.
+struct wf_certificate_end wf_tls_end(const struct wf_tls *t, wf_unix_ms now);
 
 // Makes signed messages (tls/signed.h) count whatever their certificate's dates are. Call it before t is shared.
 void wf_tls_take_expired_signers(struct wf_tls *t);

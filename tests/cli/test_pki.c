@@ -254,6 +254,16 @@ static void a_certificate_is_renewed_and_nothing_else(void **state)
     assert_int_equal(run_in("init --ca %s --renew nobody"), WF_CLI_EXIT_LOCAL);
 }
 
+static void the_end_of_the_ca_is_named(void **state)
+{
+    (void)state;
+    char line[512], *errors;
+    snprintf(line, sizeof line, "init --ca %s --renew syd-1 --days 3650", dir);
+    assert_int_equal(run(line, NULL, &errors), 0);
+    assert_non_null(strstr(errors, "Warning: the CA ends on 20"));
+    free(errors);
+}
+
 static void nobody_new_is_sent_to_a_removed_node(void **state)
 {
     (void)state;
@@ -419,6 +429,7 @@ int main(void)
         cmocka_unit_test(an_interrupted_init_is_told_from_a_cluster),
         cmocka_unit_test(additions_are_signed_by_the_same_ca),
         cmocka_unit_test(a_certificate_is_renewed_and_nothing_else),
+        cmocka_unit_test(the_end_of_the_ca_is_named),
         cmocka_unit_test(nobody_new_is_sent_to_a_removed_node),
         cmocka_unit_test(a_new_node_gets_the_settings_of_the_others),
         cmocka_unit_test(a_node_that_moves_gets_a_certificate_for_its_new_address),

@@ -87,7 +87,7 @@ def status(members=0, revoked=0, sources=b"", misled=False, ahead_s=None):
     now = int(time.monotonic() * 1000)
     clock = bytes(4 * 8) if ahead_s is None else struct.pack("<QQQQ", int((time.time() + ahead_s) * 1000), now, now - 200, 0)
     return (struct.pack("<B", STATUS) + bytes(4 * 8 + 32 + 8 + 32 + 1 + 4) +
-            struct.pack("<QQB", members, revoked, members > 0) + bytes(1 + 4 + 4 + 4) + data(b"") + clock +
+            struct.pack("<QQB", members, revoked, members > 0) + bytes(1 + 4 * 4) + data(b"") + clock +
             struct.pack("<Q", 1 << 62) + bytes(3 * 8 + 32 + 8) +
             version(sources) + bytes(8) + struct.pack("<B", misled) + data(sources))
 

@@ -34,6 +34,9 @@ static void another_region_and_then_another_provider(void **state)
         assert_string_equal(way, expected[page.n_attempts]);
     }
     assert_false(wf_way_may_repeat(&page));
+    struct wf_way_node two[] = {nodes[0], {.name = "d1", .region = "d", .down = true}};
+    two[0].silent = true;
+    assert_string_equal(wf_way_node(&page, &first, two, 2, "a1"), "a1");
     page.n_attempts = 0;
     all[1].failed = true;
     assert_ptr_equal(wf_way_provider(&page, all, 2, &pause), &second);

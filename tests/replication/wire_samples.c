@@ -86,7 +86,7 @@ static void fill_status(struct wf_msg_status *m)
                                 .disk_low = true,
                                 .backup_age_s = 8,
                                 .pager_key = 9,
-                                .certificate_end = 2,
+                                .certificate_end = {2, 1},
                                 .version = "0.1.0",
                                 .clock = {1700000000000, 5000, 4000, 30},
                                 .step = {90, 91, 43, {70, {9}, 1699999999000}},

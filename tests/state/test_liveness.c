@@ -156,8 +156,24 @@ static void the_end_of_a_certificate_is_told_and_then_wakes(void **state)
     find("{'name':'iad','health':'MEMBER_HEALTH_UP','certificate_end':2}");
     until(200);
     assert_true(!is_open(1) && alert(2)->urgency == WF__URGENCY__HIGH);
+    find("{'name':'iad','health':'MEMBER_HEALTH_UP','certificate_end':2,'certificate':2}");
+    until(300);
+    assert_true(!is_open(2) && strstr(alert(3)->signal->summary, "public certificate"));
     find(IS("iad", UP));
-    assert_false(is_open(2));
+    assert_false(is_open(3));
+    drain();
+}
+
+static void backups_that_fail_are_told(void **state)
+{
+    (void)state;
+    contact("ada", "NTFY", "{'urgency':'URGENCY_LOW'}," AFTER(0));
+    find("{'name':'iad','health':'MEMBER_HEALTH_UP','backups_fail':true}");
+    until(100);
+    assert_string_equal(alert(1)->signal->key, "backup/iad");
+    assert_int_equal(alert(1)->urgency, WF__URGENCY__LOW);
+    find(IS("iad", UP));
+    assert_false(is_open(1));
     drain();
 }
 
@@ -234,6 +250,7 @@ int main(void)
         PAGING_TEST(clocks_digests_and_networks_raise_alerts),
         PAGING_TEST(short_disks_wake_the_owners_once_writes_are_refused),
         PAGING_TEST(the_end_of_a_certificate_is_told_and_then_wakes),
+        PAGING_TEST(backups_that_fail_are_told),
         PAGING_TEST(only_the_leader_gives_verdicts),
         PAGING_TEST(a_stand_in_of_a_stand_in_gives_way_to_the_first_voter),
         PAGING_TEST(admins_have_the_last_word),

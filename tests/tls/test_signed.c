@@ -105,13 +105,13 @@ static void an_expired_certificate_signs_nothing(void **state)
     }
     wf_buf_init(&b, WF_SIGNED_MAX);
     assert_int_equal(wf_signed_make(t, (const uint8_t *)"I go on", 7, &b, NULL), WF_OK);
-    assert_int_equal(wf_tls_end(t, wf_tls_expires(t) - 1800000), WF_ENDS_LATER);
-    assert_int_equal(wf_tls_end(t, wf_tls_expires(t) - 600000), WF_ENDS_SOON);
-    assert_int_equal(wf_tls_end(t, wf_tls_expires(t) + 1), WF_ENDS_NOW);
+    assert_int_equal(wf_tls_end(t, wf_tls_expires(t) - 1800000).nearness, WF_ENDS_LATER);
+    assert_int_equal(wf_tls_end(t, wf_tls_expires(t) - 600000).nearness, WF_ENDS_SOON);
+    assert_int_equal(wf_tls_end(t, wf_tls_expires(t) + 1).nearness, WF_ENDS_NOW);
     while (wf_clock_unix_ms() <= wf_tls_expires(t))
         usleep(10000);
-    assert_int_equal(read_back(b.data, b.len, &err), WF_PERMISSION_DENIED);
-    assert_non_null(strstr(err.msg, WF_SIGNER_EXPIRED));
+    assert_int_equal(read_back(b.data, b.len, &err), WF_UNAUTHENTICATED);
+    assert_string_equal(err.reason, "CERTIFICATE_EXPIRED");
     const uint8_t *words;
     size_t len;
     struct wf_identity by;
@@ -122,6 +122,25 @@ static void an_expired_certificate_signs_nothing(void **state)
                      WF_PERMISSION_DENIED);
     wf_tls_unref(t);
     wf_buf_free(&b);
+}
+
+static void the_first_end_counts(void **state)
+{
+    enum { DAY_S = 86400, HOUR_MS = 3600000 };
+    (void)state;
+    testcert_leaf(&dir, "ca", "long", "spiffe://prod/node/fra-1", -DAY_S, 365 * DAY_S);
+    testcert_leaf(&dir, "ca", "public", NULL, -DAY_S, 600);
+    struct wf_tls *t = testcert_load(&dir, "ca", "long", "prod");
+    wf_unix_ms now = wf_clock_unix_ms();
+    assert_true(wf_tls_expires(t) <= now + 24 * HOUR_MS); // with the CA
+    assert_int_equal(wf_tls_end(t, now).nearness, WF_ENDS_LATER);
+    assert_int_equal(wf_tls_end(t, now + 23 * HOUR_MS).which, WF_CA_CERTIFICATE);
+    assert_int_equal(wf_tls_add_public(t, "localhost", testcert_file(&dir, "public", ".pem"),
+                                       testcert_file(&dir, "public", ".key"), NULL),
+                     WF_OK);
+    assert_int_equal(wf_tls_end(t, now).nearness, WF_ENDS_NOW);
+    assert_int_equal(wf_tls_end(t, now).which, WF_PUBLIC_CERTIFICATE);
+    wf_tls_unref(t);
 }
 
 static void a_revoked_certificate_signs_nothing(void **state)
@@ -155,6 +174,7 @@ int main(void)
     const struct CMUnitTest tests[] = {
         cmocka_unit_test(a_nodes_words_count_if_its_certificate_is_the_cluster_s),
         cmocka_unit_test(an_expired_certificate_signs_nothing),
+        cmocka_unit_test(the_first_end_counts),
         cmocka_unit_test(a_revoked_certificate_signs_nothing),
         cmocka_unit_test(no_byte_can_be_changed_and_none_left_out),
     };
