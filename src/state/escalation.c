@@ -617,13 +617,13 @@ bool wf_alert_answer(struct wf_op *op, struct wf_alert *a, const Wf__Actor *by, 
 
     if (m->state == WF__ALERT_STATE__RESOLVED || said)
         return false;
-    if (wf_spooled_outdated(op, m, by, answer)) {
+    if (wf_answer_outdated(op, m, by, answer)) {
         if (answer == WF__ANSWER__RESOLVE)
             wf_alert_fire_anew(op, a, wf_timestamp_ms(m->repeated_at));
         return false;
     }
     if (a->service && answer != WF__ANSWER__ESCALATE && (person || op->spooled) &&
-        wf_spooled_before(op, m)) {
+        wf_said_before(op, m)) {
         note_by(op, a, by, WF__PAGER_ACTION__ACKNOWLEDGED, "acknowledged an earlier firing of");
         return false;
     }

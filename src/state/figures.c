@@ -2,14 +2,15 @@
 #include "state/figures.h"
 
 #include "proto/time.h"
+#include "state/late.h"
 #include "state/spooled.h"
 
 void wf_figures_of_alert(struct wf_op *op, const Wf__Alert *m, Wf__PagerRecord *r)
 {
     int64_t took = wf_when(op) - wf_timestamp_ms(m->triggered_at);
-    bool answer = r->action == WF__PAGER_ACTION__RESOLVED ||
-                  (r->action == WF__PAGER_ACTION__ACKNOWLEDGED && !m->acknowledged_at &&
-                   !wf_spooled_before(op, m));
+    bool answer =
+        r->action == WF__PAGER_ACTION__RESOLVED || (r->action == WF__PAGER_ACTION__ACKNOWLEDGED &&
+                                                    !m->acknowledged_at && !wf_said_before(op, m));
     bool opening = r->action == WF__PAGER_ACTION__TRIGGERED && m->count == 1;
 
     r->shadow = m->shadow;

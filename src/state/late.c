@@ -56,6 +56,30 @@ static const Wf__Alert *read_alert(struct wf_op *op, int64_t number)
 
 // --- users --------------------------------------------------------------------------------------
 
+bool wf_answer_outdated(const struct wf_op *op, const Wf__Alert *m, const Wf__Actor *by,
+                        Wf__Answer answer)
+{
+    bool old = op->spooled || (by->kind == WF__ACTOR_KIND__USER && wf_said(op) < op->time);
+
+    return old && (answer == WF__ANSWER__RESOLVE || by->role == WF__ROLE__INGEST) &&
+           wf_timestamp_ms(m->repeated_at) > wf_said(op);
+}
+
+bool wf_said_before(const struct wf_op *op, const Wf__Alert *m)
+{
+    wf_unix_ms later = wf_said(op) + WF_UNSURE_MS;
+
+    if ((!op->spooled && wf_said(op) == op->time) || wf_timestamp_ms(m->repeated_at) <= later)
+        return false;
+    bool anew = m->step == 0 && wf_timestamp_ms(m->escalates_at) > later;
+    for (size_t i = 0; m->step == 1 && i < m->n_people; i++)
+        anew |= wf_timestamp_ms(m->people[i]->paged_at) > later;
+    // triggered_at stays as it is when the cluster's time is set back.
+    return (wf_timestamp_ms(m->triggered_at) > later &&
+            wf_timestamp_ms(m->triggered_at) <= op->time) ||
+           (anew && m->round == 0 && !m->acknowledged_at);
+}
+
 bool wf_answer_overtaken(struct wf_op *op, const Wf__Alert *m, const char *user)
 {
     const Wf__PagedPerson *p = wf_alert_person(m, user);
@@ -76,9 +100,8 @@ static bool answers_what_has_changed(struct wf_op *op)
                                                                     : "";
     const Wf__Alert *m = read_alert(op, wf_spooled_alert(&op->s->db, wf_alert_number(id)));
 
-    return m &&
-           (resolves ? wf_is_since(op, m->repeated_at, wf_said(op))
-                     : wf_spooled_before(op, m) || wf_answer_overtaken(op, m, op->actor->name));
+    return m && (resolves ? wf_is_since(op, m->repeated_at, wf_said(op))
+                          : wf_said_before(op, m) || wf_answer_overtaken(op, m, op->actor->name));
 }
 
 bool wf_need_in_time(struct wf_op *op)

@@ -21,6 +21,11 @@ bool wf_is_since(const struct wf_op *op, const Google__Protobuf__Timestamp *t, w
 // Returns when the command has resolved or acknowledged the alert.
 wf_unix_ms wf_quieted_at(const struct wf_op *op, const Wf__Alert *m);
 
+// True if the answer is spooled, or a person's late one, and the alert's source has said something newer.
+bool wf_answer_outdated(const struct wf_op *op, const Wf__Alert *m, const Wf__Actor *by,
+                        Wf__Answer answer);
+// True if the command is spooled or late, and the alert has opened or become urgent only since.
+bool wf_said_before(const struct wf_op *op, const Wf__Alert *m);
 // True if the user has answered the alert since this command was said, or it has wanted an answer anew.
 bool wf_answer_overtaken(struct wf_op *op, const Wf__Alert *m, const char *user);
 // Refuses a user's command with TOO_LATE if it is too old, or answers an alert that has changed since.

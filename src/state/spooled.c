@@ -109,30 +109,6 @@ void wf_spooled_promise(const struct wf_state *copy, Wf__SpoolItem *item)
     item->alert = (uint64_t)copy->heeded.alert;
 }
 
-bool wf_spooled_outdated(const struct wf_op *op, const Wf__Alert *m, const Wf__Actor *by,
-                         Wf__Answer answer)
-{
-    bool old = op->spooled || (by->kind == WF__ACTOR_KIND__USER && wf_said(op) < op->time);
-
-    return old && (answer == WF__ANSWER__RESOLVE || by->role == WF__ROLE__INGEST) &&
-           wf_timestamp_ms(m->repeated_at) > wf_said(op);
-}
-
-bool wf_spooled_before(const struct wf_op *op, const Wf__Alert *m)
-{
-    wf_unix_ms later = wf_said(op) + WF_UNSURE_MS;
-
-    if ((!op->spooled && wf_said(op) == op->time) || wf_timestamp_ms(m->repeated_at) <= later)
-        return false;
-    bool anew = m->step == 0 && wf_timestamp_ms(m->escalates_at) > later;
-    for (size_t i = 0; m->step == 1 && i < m->n_people; i++)
-        anew |= wf_timestamp_ms(m->people[i]->paged_at) > later;
-    // triggered_at stays as it is when the cluster's time is set back.
-    return (wf_timestamp_ms(m->triggered_at) > later &&
-            wf_timestamp_ms(m->triggered_at) <= op->time) ||
-           (anew && m->round == 0 && !m->acknowledged_at);
-}
-
 const char *wf_spooled_mark(struct wf_op *op, Wf__PagerRecord *r, const char *sentence)
 {
     char when[WF_RFC3339_SIZE];

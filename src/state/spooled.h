@@ -52,11 +52,6 @@ static inline wf_unix_ms wf_when(const struct wf_op *op)
 void wf_spooled_names(struct wf_op *op, int64_t alert);
 // The command, if it is an item's, counts as that person's word on that alert; 0: on none, or several.
 void wf_spooled_heed(struct wf_op *op, const char *person, int64_t alert);
-// True if the answer is an item's or a person's late one, and the alert's source has said something newer.
-bool wf_spooled_outdated(const struct wf_op *op, const Wf__Alert *m, const Wf__Actor *by,
-                         Wf__Answer answer);
-// True if the command is an item's or late, and the alert has opened or become urgent only since.
-bool wf_spooled_before(const struct wf_op *op, const Wf__Alert *m);
 // Adds an item's region and time to a record, and returns the sentence with them.
 const char *wf_spooled_mark(struct wf_op *op, Wf__PagerRecord *r, const char *sentence);
 
