@@ -173,6 +173,7 @@ static void follow_time(struct wf_lifeboat *b, struct wf_gasp_moment *m)
                                             .behind = wf_gasp_is_behind(b->gasp)};
     wf_spool_time_follow(&b->time, &sources);
     m->now = time_of(b);
+    m->skew_ms = sources.cluster - b->time.base;
     m->time_in_doubt = b->time.in_doubt;
 }
 

@@ -3,6 +3,7 @@
 
 #include <stdlib.h>
 #include <string.h>
+#include <sys/param.h>
 
 #include "base/log.h"
 #include "gasp/backlog.h"
@@ -39,6 +40,7 @@ struct wf_gasp {
     bool told_anew;       // since the last beat; the teller may be ousted by now
     struct wf_pulse pulse;
     wf_unix_ms now;
+    int64_t skew_ms;
     bool quorum, had_quorum, handing, poison_told;
     bool on_disk;    // the disk has records
     size_t appended; // bytes of them since it was cleared
@@ -460,8 +462,11 @@ int wf_gasp_take(struct wf_gasp *g, struct wf_bytes command, struct wf_bytes *re
     Wf__Command *c =
         wf_backlog_unpack(&g->arena, &wf__command__descriptor, command.data, command.len);
     *result = (struct wf_bytes){command.data, 0};
-    if (c && c->said_ms && wf_gasp_is_behind(g)) // a thief may have had a say in the cluster's time
+    if (c && c->said_ms && wf_gasp_is_behind(g)) { // a thief may have had a say in its date
+        c->waited_ms =
+            (uint32_t)MIN(MAX(g->now + g->skew_ms - c->said_ms, c->waited_ms), UINT32_MAX);
         c->said_ms = g->now - c->waited_ms;
+    }
     int rc = g->pulse.rank == 0                         ? WF_NOT_FOUND
              : c && wf_gasp_takes((int)c->request_case) ? take(g, c, result)
                                                         : WF_INVALID_ARGUMENT;
@@ -578,6 +583,7 @@ static void look(struct wf_gasp *g, const struct wf_gasp_moment *m)
     struct wf_err err; // what was seen last stands
     wf_gasp_set_time(g, m->now);
     g->misjudged |= m->time_in_doubt != g->alone.time_in_doubt;
+    g->skew_ms = m->skew_ms;
     g->alone.time_in_doubt = m->time_in_doubt;
     (void)wf_state_pulse(g->o.sender.reader, g->o.sender.node, &g->pulse, &err);
     if (m->parked && g->backlog.unmerged && g->pulse.rank == 0)

@@ -46,6 +46,7 @@ int wf_gasp_take(struct wf_gasp *g, struct wf_bytes command, struct wf_bytes *re
 
 struct wf_gasp_moment {
     wf_unix_ms now;     // the cluster's time; it must go on without a quorum
+    int64_t skew_ms;    // how far the time that dates commands is ahead of that
     bool time_in_doubt; // see struct wf_alone
     bool quorum;        // the node is ready, and has heard of its leader lately
     const char *parked; // why the node takes no part in the cluster; NULL: it does

@@ -286,7 +286,6 @@ static void but_a_resolve_keeps_its_age(void **state)
     got("5 sam NTFY ALT-1");
     run(9);
     rig.said = rig.began + 1000;
-    rig.waited = 8000;
     AT(FRA);
     intake("RESOLVE", "a");
     run(15);
