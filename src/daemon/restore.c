@@ -125,6 +125,19 @@ static int open_named(struct restore *r, const struct wf_backup_name *file,
     return wf_fail(err, WF_DATA_LOSS, "%s: somebody has renamed it: it was %s", path, real);
 }
 
+// The same, whatever the dates of its certificate are. One that has ended may only speak against a restore.
+static int open_witness(struct restore *r, const struct wf_backup_name *file,
+                        struct wf_backup_file **out, bool *ended, struct wf_err *err)
+{
+    int rc = open_named(r, file, out, err);
+    if (!(*ended = rc != WF_OK && wf_reason_is(err->reason, WF_WHY_BACKUP_EXPIRED)))
+        return rc;
+    wf_tls_take_expired_signers(r->tls, true);
+    rc = open_named(r, file, out, err);
+    wf_tls_take_expired_signers(r->tls, false);
+    return rc;
+}
+
 // Returns true if another file may be good: this one is damaged, cannot be read, or was put there
 // by somebody else. Returns false if this machine has failed or is short of something, the key
 // cannot be used, or the version is different.
@@ -328,7 +341,7 @@ static int check_rivals(struct restore *r, struct wf_err *err)
     const struct wf_backup_name *rival = NULL;
     struct wf_backup_file *f;
     while ((rival = wf_backup_shelf_rival(&r->shelf, r->incarnation, latest_time(), rival))) {
-        if (open_named(r, rival, &f, &(struct wf_err){0}) != WF_OK)
+        if (open_witness(r, rival, &f, &(bool){false}, &(struct wf_err){0}) != WF_OK)
             continue;
         wf_backup_file_close(f);
         return wf_fail_reason(
@@ -395,16 +408,17 @@ static enum story story_of(struct restore *r, const struct wf_backup_name *file)
     uint64_t applied = wf_state_applied(r->state);
     struct wf_backup_file *f;
     struct wf_err err;
+    bool ended;
     if (file->incarnation != r->incarnation || file->from > applied)
         return UNTOLD;
-    if (open_named(r, file, &f, &err) != WF_OK)
+    if (open_witness(r, file, &f, &ended, &err) != WF_OK)
         return wf_reason_is(err.reason, WF_WHY_WRONG_KEY) ? SEALED_AWAY : UNTOLD;
     const struct wf_backup_event *last = &wf_backup_file_label(f)->last;
     enum story story = file->to > applied                                    ? story_within(r, f)
                        : wf_state_has_event(r->state, last->seq, last->hash) ? SAME
                                                                              : OTHER;
     wf_backup_file_close(f);
-    return story;
+    return ended && story == SAME ? UNTOLD : story;
 }
 
 // Refuse if a node's newest file tells another story than the restored state. A misled node signs
@@ -579,10 +593,9 @@ static int take(struct restore *r, const char *from, struct wf_err *err)
     if (rc == WF_OK && source == FOLDER)
         rc = follow_log(r, err);
     if (rc == WF_OK && source == FOLDER)
-        rc = check_newer(r, err);
-    wf_tls_take_expired_signers(r->tls); // the rest are witnesses, which can only refuse
-    if (rc == WF_OK && source == FOLDER)
         rc = check_rivals(r, err);
+    if (rc == WF_OK && source == FOLDER)
+        rc = check_newer(r, err);
     if (rc == WF_OK)
         rc = check_stories(r, &r->shelf, err);
     return rc == WF_OK ? check_own_stories(r, err) : rc;
@@ -750,8 +763,8 @@ int wf_restore(const struct wf_config *config, const char *from, const char *wit
         return wf_fail(err, WF_RESOURCE_EXHAUSTED, "out of memory");
     r->config = config;
     int rc = prepare(r, configured, err);
-    if (rc == WF_OK && expired)
-        wf_tls_take_expired_signers(r->tls);
+    if (rc == WF_OK)
+        wf_tls_take_expired_signers(r->tls, expired);
     if (rc == WF_OK)
         rc = take(r, from, err);
     if (rc == WF_OK)

@@ -439,9 +439,9 @@ struct wf_certificate_end wf_tls_end(const struct wf_tls *t, wf_unix_ms now)
                                                                     : WF_NODE_CERTIFICATE};
 }
 
-void wf_tls_take_expired_signers(struct wf_tls *t)
+void wf_tls_take_expired_signers(struct wf_tls *t, bool take)
 {
-    t->takes_expired = true;
+    t->takes_expired = take;
 }
 
 bool wf_tls_takes_expired_signers(const struct wf_tls *t)

@@ -70,8 +70,8 @@ wf_unix_ms wf_tls_expires(const struct wf_tls *t);
 // gets the last quarter and the last twelfth of it.
 struct wf_certificate_end wf_tls_end(const struct wf_tls *t, wf_unix_ms now);
 
-// Makes signed messages (tls/signed.h) count whatever their certificate's dates are. Call it before t is shared.
-void wf_tls_take_expired_signers(struct wf_tls *t);
+// Makes signed messages (tls/signed.h) count whatever their certificate's dates are. Requires that t is not shared.
+void wf_tls_take_expired_signers(struct wf_tls *t, bool take);
 bool wf_tls_takes_expired_signers(const struct wf_tls *t);
 
 #endif

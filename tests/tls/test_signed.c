@@ -115,7 +115,7 @@ static void an_expired_certificate_signs_nothing(void **state)
     const uint8_t *words;
     size_t len;
     struct wf_identity by;
-    wf_tls_take_expired_signers(t);
+    wf_tls_take_expired_signers(t, true);
     assert_int_equal(wf_signed_read(t, b.data, b.len, &words, &len, &by, &err), WF_OK);
     b.data[4] ^= 1;
     assert_int_equal(wf_signed_read(t, b.data, b.len, &words, &len, &by, &err),
