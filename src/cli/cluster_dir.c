@@ -66,6 +66,16 @@ static int put_key(struct wf_cluster_dir *d, const char *sub, const char *name, 
     return rc;
 }
 
+static int need_ca(struct wf_cluster_dir *d)
+{
+    if (X509_cmp_current_time(X509_get0_notAfter(d->ca.cert)) < 0)
+        return wf_fail(d->err, WF_FAILED_PRECONDITION,
+                       "the CA has ended. Make another, as \"Another CA\" in docs/operations.md "
+                       "says: watchfire init --ca %s --new-ca",
+                       d->path);
+    return WF_OK;
+}
+
 // Write a certificate of that kind, its key and the CA: "user.pem", "user.key", "ca.pem".
 static int put_identity(struct wf_cluster_dir *d, const char *sub, enum wf_identity_kind kind,
                         const char *name, const char *host)
@@ -80,12 +90,9 @@ static int put_identity(struct wf_cluster_dir *d, const char *sub, enum wf_ident
     snprintf(key, sizeof key, "%s.key", words[kind]);
     struct wf_pki_pair leaf;
     const ASN1_TIME *end = X509_get0_notAfter(d->ca.cert);
-    if (X509_cmp_current_time(end) < 0)
-        return wf_fail(d->err, WF_FAILED_PRECONDITION,
-                       "the CA has ended. Make another, as \"Another CA\" in docs/operations.md "
-                       "says: watchfire init --ca %s --new-ca",
-                       d->path);
-    int rc = wf_pki_issue(&d->ca, &id, host, d->days, &leaf, d->err);
+    int rc = need_ca(d);
+    if (rc == WF_OK)
+        rc = wf_pki_issue(&d->ca, &id, host, d->days, &leaf, d->err);
     if (rc != WF_OK)
         return rc;
     d->issued = true;
@@ -251,6 +258,8 @@ int wf_cluster_dir_node(struct wf_cluster_dir *d, const struct wf_cluster_member
     char sub[PATH_SIZE], host[WF_ADDRESS_MAX + 1];
     snprintf(sub, sizeof sub, "nodes/%s", m->name);
     int rc = wf_cluster_host(m->address, host, d->err);
+    if (rc == WF_OK)
+        rc = need_ca(d); // before any file is written
     if (rc == WF_OK)
         rc = copy_pager_key(d, sub);
     if (rc == WF_OK)
