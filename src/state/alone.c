@@ -27,8 +27,10 @@ static const struct {
     {"events", "seq = (SELECT max(seq) FROM events)"},
     {"incidents", "state <> 4 OR id > (SELECT max(id) FROM incidents) - 100"},
     // A command whose answer was lost with the quorum comes again.
-    {"requests", "caller IN (SELECT id FROM request_callers)"
-                 " AND n > (SELECT requests FROM meta) - 1000 AND bytes < 32768"},
+    {"requests", "(caller, n) IN (SELECT c.id, r.n FROM request_callers c CROSS JOIN requests r"
+                 " ON r.caller = c.id AND r.n IN (SELECT n FROM requests WHERE caller = c.id"
+                 " ORDER BY n DESC LIMIT 1000)) AND at > (SELECT time FROM meta) - 600000"
+                 " AND bytes < 32768"},
     {"audit", "0"},
     {"bulletins", "0"},
     {"chat_queue", "0"},
