@@ -314,13 +314,20 @@ static void take(struct job *j, uint64_t floor)
         j->phase = UNSENT;
 }
 
-static bool may_ring(const struct job *j)
+enum ringing { SILENT, WANTED, UNWANTED };
+
+// An attempt also leaves the list if "sent" is committed only after its end. That call must ring on.
+static enum ringing ringing(const struct job *j)
 {
     const Wf__Delivery *d;
-    if (j->phase != AWAITED || !j->carrier->stop)
-        return false;
+    if (j->phase != AWAITED)
+        return SILENT;
     const Wf__Attempt *a = read_attempt(j, &d);
-    return !a || a->outcome != WF__OUTCOME__DELIVERED;
+    if (a && d->under_way && !j->deputy &&
+        (a->outcome == WF__OUTCOME__UNKNOWN ||
+         (a->outcome == WF__OUTCOME__SENT && a->ends_ms > wf_board_time(j->sender->o.port->board))))
+        return WANTED;
+    return j->carrier->stop && (!a || a->outcome != WF__OUTCOME__DELIVERED) ? UNWANTED : SILENT;
 }
 
 // A request that has left goes on: only its answer names the call that has to be stopped.
@@ -331,11 +338,12 @@ static void drop(struct job *j)
             wf_trip_call_off(j->trip);
         return;
     }
-    if (may_ring(j)) {
+    enum ringing r = ringing(j);
+    if (r == UNWANTED) {
         j->phase = STOPPING;
         j->next = 0;
     }
-    if (j->phase == STOPPING && j->stops < STOP_TRIES)
+    if (r == WANTED || (j->phase == STOPPING && j->stops < STOP_TRIES))
         follow_up(j);
     else
         free_job(j);

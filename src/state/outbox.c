@@ -261,6 +261,20 @@ static void finish(struct wf_op *op, const Wf__Page *p, const Wf__Attempt *t, co
         wf_synthetic_over(op, p->provider, t ? NULL : result_of(op->arena, last_attempt(p)));
 }
 
+// Returns until when a receipt may still come for an attempt that was reported too late to be awaited.
+static wf_unix_ms late_receipt(const struct wf_op *op, const Wf__Page *p)
+{
+    wf_unix_ms until = 0;
+
+    for (size_t i = 0; i < p->n_attempts; i++) {
+        const Wf__Attempt *t = p->attempts[i];
+        if (t->outcome == WF__OUTCOME__SENT && *t->receipt && !*t->no_quorum &&
+            t->ends_ms > until && t->ends_ms <= op->time + RECEIPT_MAX_S * 1000)
+            until = t->ends_ms;
+    }
+    return until;
+}
+
 // Makes the next attempt, or pauses, or gives up. rested: a pause has just ended.
 static void go_on(struct wf_op *op, Wf__Page *p, wf_unix_ms meant, bool rested)
 {
@@ -273,9 +287,11 @@ static void go_on(struct wf_op *op, Wf__Page *p, wf_unix_ms meant, bool rested)
     }
     if (!p->post && !p->news && !keep(op, p))
         return;
-    wf_unix_ms merged = wf_covers_wait_again(op, p);
-    if (merged > op->time) {
-        wait_for(op, p, WF_AWAITS_PAUSE, merged);
+    wf_unix_ms until = wf_covers_wait_again(op, p);
+    if (until <= op->time && !rested)
+        until = late_receipt(op, p);
+    if (until > op->time) {
+        wait_for(op, p, WF_AWAITS_PAUSE, until);
         return;
     }
     const Wf__Provider *provider = wf_way_provider(p, all, providers_for(op, p, all), &pause);
@@ -336,6 +352,7 @@ void wf_outbox_fall_due(struct wf_op *op, const char *page)
     }
     Wf__Attempt *t = last_attempt(p);
     t->detail = "no receipt came";
+    t->ends_ms = 0;
     if (what == WF_AWAITS_OUTCOME) {
         t->outcome = WF__OUTCOME__UNKNOWN;
         bool excused = op->time - op->due_at >= WF_ATTEMPT_MS && !strcmp(t->node, op->cmd->sender);
@@ -409,8 +426,13 @@ void wf_outbox_outcome(struct wf_op *op, const Wf__OutcomeCommand *c)
     bool gone =
         c->gone && c->outcome == WF__OUTCOME__REFUSED && p->channel == WF__CHANNEL__WEB_PUSH;
     bool present = t == last_attempt(p) && awaits(op, (int64_t)p->number) != WF_AWAITS_NOTHING;
+    bool of_receipt = sent || t->outcome == WF__OUTCOME__SENT;
     t->outcome = c->outcome;
     t->detail = wf_signal_line(op->arena, c->detail, WF_ACCOUNT_MAX);
+    if (sent && !done) {
+        t->receipt = c->receipt;
+        t->ends_ms = op->time + c->receipt_seconds * 1000;
+    }
     note_outcome(op, p, c->attempt);
     wf_mark_set(&op->s->db, WF_MARK_SILENT, op->actor->name, "", 0);
     if (done) {
@@ -420,11 +442,11 @@ void wf_outbox_outcome(struct wf_op *op, const Wf__OutcomeCommand *c)
         finish(op, p, t, c->message);
         if (delivered && p->channel == WF__CHANNEL__PUSHOVER) // only a tap is a delivery there
             wf_answer_tap(op, p);
+    } else if (of_receipt && awaits(op, (int64_t)p->number) == WF_AWAITS_PAUSE && !present) {
+        go_on(op, p, op->time, false);
     } else if (!present) {
         wf_outbox_store(op, p);
     } else if (sent) {
-        t->receipt = c->receipt;
-        t->ends_ms = op->time + c->receipt_seconds * 1000;
         wait_for(op, p, WF_AWAITS_RECEIPT, t->ends_ms);
     } else if (gone) { // the provider is not to blame
         go_on(op, p, op->time, false);

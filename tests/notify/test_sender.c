@@ -287,6 +287,27 @@ static void what_is_cancelled_on_its_way_is_stopped(void **state)
     assert_int_equal(w.n_trips, 3);
 }
 
+static void a_call_rings_on_although_its_report_is_late(void **state)
+{
+    (void)state;
+    struct sample *s = add(WF__CHANNEL__PUSHOVER);
+    s->d.under_way = true;
+    run();
+    answer(0, 200, "{\"status\":1,\"receipt\":\"r1\"}");
+    s->attempt.outcome = WF__OUTCOME__UNKNOWN;
+    list(0, false);
+    for (unsigned i = 1; i <= 2; i++) {
+        later();
+        assert_null(strstr(w.trips[i].url, "cancel"));
+        answer(i, 200, "{\"acknowledged\":0}");
+        s->attempt.outcome = WF__OUTCOME__SENT;
+    }
+    s->d.under_way = false;
+    run();
+    assert_non_null(strstr(w.trips[3].url, "cancel"));
+    answer(3, 200, "");
+}
+
 static void polls_go_on_after_a_restart_and_bring_the_answer(void **state)
 {
     (void)state;
@@ -343,6 +364,7 @@ int main(void)
         cmocka_unit_test_setup_teardown(slow_commits_keep_no_page_back, begin, end),
         cmocka_unit_test_setup_teardown(a_provider_that_hangs_fills_only_its_lane, begin, end),
         cmocka_unit_test_setup_teardown(what_is_cancelled_on_its_way_is_stopped, begin, end),
+        cmocka_unit_test_setup_teardown(a_call_rings_on_although_its_report_is_late, begin, end),
         cmocka_unit_test_setup_teardown(polls_go_on_after_a_restart_and_bring_the_answer, begin,
                                         end),
     };

@@ -265,6 +265,38 @@ static void a_call_that_has_waited_for_its_turn_is_old_but_not_too_old(void **st
     act("sam", "resolve", 2);
 }
 
+static const char *no_word(const char *node, const char *provider)
+{
+    (void)node, (void)provider;
+    return NULL;
+}
+
+// Each "sent" is committed only after its attempt's end.
+static void a_page_waits_for_the_receipt_of_a_late_report(void **state)
+{
+    static const char report[] =
+        "'page':%u,'attempt':%d,'outcome':'OUTCOME_%s','receipt':'r','receipt_seconds':120";
+    (void)state;
+    contact("ada", "VOICE", AFTER(0));
+    steps(STEP("ada", 86400));
+    rig.outcome = no_word;
+    fire("a");
+    unsigned page = got("0 ada VOICE ALT-1")->page;
+    until(12);
+    ok(NULL, "outcome", report, page, 1, "SENT");
+    until(21);
+    got("10 ada VOICE ALT-1");
+    ok(NULL, "outcome", report, page, 2, "SENT");
+    until(60);
+    assert_int_equal(recorded("no provider is left"), 0);
+    ok(NULL, "outcome", report, page, 1, "BUSY");
+    ok(NULL, "outcome", report, page, 2, "BUSY");
+    until(65);
+    got("64 ada VOICE ALT-1");
+    assert_int_equal(recorded("no word"), 2);
+    assert_int_equal(recorded("cannot take it now"), 2);
+}
+
 static void late_words_keep_their_order(void **state)
 {
     (void)state;
@@ -343,6 +375,7 @@ int main(void)
         TEST(a_late_acknowledgement_hides_no_new_firing),
         TEST(a_call_that_has_waited_for_its_turn_is_old_but_not_too_old),
         TEST(late_words_keep_their_order),
+        TEST(a_page_waits_for_the_receipt_of_a_late_report),
         TEST(a_chat_command_has_an_age),
         TEST(an_old_ping_ends_no_newer_failure),
         TEST(a_call_has_ten_seconds),
