@@ -47,11 +47,12 @@ Wf__MemberRole wf_member_role(enum wf_role role);
 
 // The ages of the backups that a node makes. The backup threads write them; any thread may read.
 struct wf_backup_ages {
-    wf_unix_ms since;                    // start of the backups
-    _Atomic wf_unix_ms state;            // time of the newest good backup of the state; 0: none
-    _Atomic wf_unix_ms log;              // everything applied by then is in good files
-    _Atomic bool state_fails, log_fails; // the last try
-    _Atomic bool own_disk;               // the backups are on the disk that they should protect
+    wf_unix_ms since;               // start of the backups
+    _Atomic wf_unix_ms state;       // time of the newest good backup of the state; 0: none
+    _Atomic wf_unix_ms log;         // everything applied by then is in good files
+    _Atomic wf_unix_ms state_fails; // since then each try has; 0: the last one has not
+    _Atomic bool log_fails;         // the last try
+    _Atomic bool own_disk;          // the backups are on the disk that they should protect
 };
 
 #endif

@@ -25,13 +25,16 @@ struct wf_backup {
     const char *scratch_dir;
     struct wf_backup_feed feed;
     char list[PATH_SIZE]; // path of the file that contains own
-    pthread_mutex_t lock; // guards tls and own
+    pthread_mutex_t lock; // guards tls, own and newest
     struct wf_tls *tls;
-    struct wf_backup_shelf own; // states that the node has stored in the folder and not removed
+    struct wf_backup_shelf own;   // states that the node has stored in the folder and not removed
+    struct wf_backup_name newest; // the last of them in this life
     pthread_t state_thread, log_thread;
     bool started;
-    wf_unix_ms pinned;           // when the pinned state was the newest, by the local clock
-    _Atomic uint64_t state_size; // of the newest state
+    wf_unix_ms pinned;              // when the pinned state was the newest, by the local clock
+    _Atomic uint64_t state_size;    // of the newest state
+    struct wf_backup_name last_log; // the log thread's, as is look_at
+    wf_mono_ns look_at;
     struct wf_backup_metrics metric;
 };
 
@@ -307,6 +310,7 @@ static int trim(struct wf_backup *b, const struct wf_backup_name *stored, struct
 static int note_own(struct wf_backup *b, const struct wf_backup_name *stored, struct wf_err *err)
 {
     pthread_mutex_lock(&b->lock);
+    b->newest = *stored;
     wf_backup_shelf_remove(&b->own, stored);
     int rc = wf_backup_shelf_add(&b->own, stored);
     wf_backup_shelf_sort(&b->own);
@@ -404,7 +408,8 @@ static void *make_states(void *arg)
         rc = store_state(b, &err);
         if (rc == WF_CANCELLED)
             break;
-        b->feed.ages.state_fails = rc != WF_OK;
+        if (rc == WF_OK || !b->feed.ages.state_fails)
+            b->feed.ages.state_fails = rc == WF_OK ? 0 : wf_clock_unix_ms();
         pause =
             rc == WF_OK ? (int64_t)b->config->backup->every_minutes * 60000 : WF_BACKUP_AGAIN_MS;
         if (rc != WF_OK) {
@@ -419,8 +424,32 @@ static void *make_states(void *arg)
 
 // --- the log -------------------------------------------------------------------------------------
 
+static bool is_gone(const struct wf_backup *b, const struct wf_backup_name *file)
+{
+    char path[PATH_SIZE];
+    find_path(b, file, path);
+    return access(path, F_OK) != 0 && errno == ENOENT;
+}
+
+// Logs are of no use without the state and the logs before them. A disk may have been replaced, or unmounted for a while.
+static void look_for_holes(struct wf_backup *b)
+{
+    pthread_mutex_lock(&b->lock);
+    const struct wf_backup_name state = b->newest;
+    pthread_mutex_unlock(&b->lock);
+    wf_mono_ns now = wf_clock_mono_ns();
+    if (!*state.node || now < b->look_at ||
+        !(is_gone(b, &state) || (b->last_log.to > state.to && is_gone(b, &b->last_log))))
+        return;
+    wf_log(WF_LOG_WARN, "backups are gone from their folder: the state is stored anew", "folder",
+           b->config->backup->folder, NULL);
+    b->look_at = now + WF_BACKUP_AGAIN_MS * 1000000ULL;
+    wf_backup_feed_want_state(&b->feed);
+}
+
 static int store_log(struct wf_backup *b, const struct wf_backup_run *run, struct wf_err *err)
 {
+    char name[WF_BACKUP_NAME_MAX];
     struct wf_backup_label label = {.kind = WF_BACKUP_LOG,
                                     .time = run->at.time,
                                     .incarnation = run->at.incarnation,
@@ -432,7 +461,9 @@ static int store_log(struct wf_backup *b, const struct wf_backup_run *run, struc
     if (rc != WF_OK)
         return rc;
     wf_hash_pair(run->records.data, run->records.len, NULL, 0, label.hash);
-    return store(b, &label, NULL, run->records.data, err);
+    rc = store(b, &label, NULL, run->records.data, err);
+    wf_backup_label_name(&label, b->config->node.name, name);
+    return rc == WF_OK ? wf_backup_name_read(name, &b->last_log) : rc;
 }
 
 // Stores the log. A run that could not be stored is tried again, while the node collects the next
@@ -455,6 +486,7 @@ static void *make_logs(void *arg)
             wf_backup_feed_take(&b->feed, &run);
         }
         b->feed.log_since = wf_clock_mono_ns();
+        look_for_holes(b);
         int rc = run.records.len == 0 ? WF_OK : store_log(b, &run, &err);
         b->feed.log_since = 0;
         if (rc != WF_OK && !b->feed.ages.log_fails)

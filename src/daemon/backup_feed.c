@@ -109,8 +109,14 @@ bool wf_backup_feed_is_slow(struct wf_backup_feed *f, wf_mono_ns now)
 uint32_t wf_backup_feed_age(const struct wf_backup_feed *f)
 {
     wf_unix_ms state = f->ages.state, log = f->ages.log;
-    wf_unix_ms age = wf_clock_unix_ms() - (log > state ? log : state);
-    return state == 0 ? WF_NO_BACKUP : age < 0 ? 0 : (uint32_t)(age / 1000);
+    wf_unix_ms whole = state == 0    ? f->ages.since
+                       : log > state ? log
+                                     : state,
+               fails = f->ages.state_fails;
+    wf_unix_ms age = wf_clock_unix_ms() - (fails != 0 && fails < whole ? fails : whole);
+    if (state == 0 && age <= WF_BACKUP_LATE_MS)
+        return WF_NO_BACKUP;
+    return age < 0 ? 0 : (uint32_t)(age / 1000);
 }
 
 // --- backup threads ------------------------------------------------------------------------------
@@ -129,6 +135,14 @@ bool wf_backup_feed_wait(struct wf_backup_feed *f, int64_t ms, size_t records, b
     bool on = !f->stop;
     pthread_mutex_unlock(&f->lock);
     return on;
+}
+
+void wf_backup_feed_want_state(struct wf_backup_feed *f)
+{
+    pthread_mutex_lock(&f->lock);
+    f->gap = true;
+    pthread_cond_broadcast(&f->change);
+    pthread_mutex_unlock(&f->lock);
 }
 
 void wf_backup_feed_take(struct wf_backup_feed *f, struct wf_backup_run *out)

@@ -63,7 +63,8 @@ void wf_backup_feed_look(struct wf_backup_feed *f, struct wf_state *state,
 bool wf_backup_feed_is_slow(struct wf_backup_feed *f, wf_mono_ns now);
 
 // Returns the age of the backups in seconds: everything that was applied before then is in a
-// backup. Returns WF_NO_BACKUP if there is none.
+// backup. Returns WF_NO_BACKUP if there is none yet. Once that is late it counts from the start.
+// While states fail it counts from the first of them.
 uint32_t wf_backup_feed_age(const struct wf_backup_feed *f);
 
 // --- backup threads ------------------------------------------------------------------------------
@@ -71,6 +72,8 @@ uint32_t wf_backup_feed_age(const struct wf_backup_feed *f);
 // Wait until ms milliseconds have passed, more than that many bytes of records are collected, there
 // is a gap (if gap is set), or the end has come. Returns false at the end.
 bool wf_backup_feed_wait(struct wf_backup_feed *f, int64_t ms, size_t records, bool gap);
+// Note a gap in what was stored.
+void wf_backup_feed_want_state(struct wf_backup_feed *f);
 // Take the collected records, possibly none. The caller frees out->records.
 void wf_backup_feed_take(struct wf_backup_feed *f, struct wf_backup_run *out);
 // Wait for a pinned state. *at is the moment when it was pinned. Returns NULL at the end. A pinned

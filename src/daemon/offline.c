@@ -196,7 +196,7 @@ static void tell_of_backups(const struct offline *o, const struct wf_recover_rep
     struct wf_backup_shelf shelf = {.n = 0};
     if (folder)
         wf_backup_shelf_glance(&shelf, folder);
-    const struct wf_backup_name *last = shelf.n > 0 ? &shelf.files[shelf.n - 1] : NULL;
+    const struct wf_backup_name *last = wf_backup_shelf_reach(&shelf);
     if (last && last->incarnation >= report->identity.incarnation && last->to > report->last_index)
         printf("Warning: the backups of %s reach index %" PRIu64 ", and this node only %" PRIu64
                ".\nA restore loses less than a recovery: see docs/backups.md.\n",

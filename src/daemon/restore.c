@@ -485,18 +485,21 @@ static int look(struct wf_backup_shelf *shelf, const struct wf_config *config, c
     if (rc != WF_OK)
         return rc;
     const struct wf_backup_name *s = wf_backup_shelf_newest(shelf, WF_BACKUP_STATE, NULL, NULL);
-    const struct wf_backup_name *l = wf_backup_shelf_newest(shelf, WF_BACKUP_LOG, NULL, NULL);
+    const struct wf_backup_name *l = wf_backup_shelf_reach(shelf);
     if (!s)
         return wf_fail_reason(err, WF_NOT_FOUND, WF_WHY_NO_BACKUP,
                               "%s has no backup: copy those of another region there, or name "
                               "another folder",
                               *folder);
-    l = l && l > s ? l : s; // the shelf is sorted
     printf(
         "%s has\n  the cluster's state of %s, made by %s,\n  and its log until %s\n  (incarnation "
         "%" PRIu64 ", index %" PRIu64 ").\n",
         *folder, wf_rfc3339(s->time, state), s->node, wf_rfc3339(l->time, log), l->incarnation,
         l->to);
+    if (shelf->files[shelf->n - 1].to > l->to)
+        printf("Its log goes on to index %" PRIu64 ", but behind a hole. Files of other regions\n"
+               "may fill that: copy them into one folder.\n",
+               shelf->files[shelf->n - 1].to);
     const struct wf_backup_name *rival =
         wf_backup_shelf_rival(shelf, l->incarnation, latest_time(), NULL);
     if (rival)

@@ -158,6 +158,28 @@ static void the_state_and_what_is_left_of_the_log_are_stored(void **state)
     teardown(&w);
 }
 
+static void a_folder_that_was_emptied_gets_a_new_state(void **state)
+{
+    static struct world w;
+    struct wf_backup_shelf shelf = {.n = 0};
+    char command[200];
+    (void)state;
+    setup(&w, "backups", NULL);
+    start(&w);
+    struct wf_backup_ages *ages = &wf_backup_feed_of(w.backup)->ages;
+    apply(&w);
+    look_until(&w, &ages->state);
+    ages->state = 0;
+    snprintf(command, sizeof command, "rm '%s'/*.state.age", w.folder);
+    assert_int_equal(system(command), 0);
+    look_until(&w, &ages->state);
+    assert_true(wf_backup_stop(w.backup));
+    assert_int_equal(wf_backup_shelf_read(&shelf, w.folder, NULL), WF_OK);
+    assert_int_equal(count(&shelf, WF_BACKUP_STATE), 1);
+    wf_backup_shelf_free(&shelf);
+    teardown(&w);
+}
+
 // Empty, and named as if the node had stored them later.
 static void files_of_others_do_not_count(void **state)
 {
@@ -248,6 +270,7 @@ int main(void)
         cmocka_unit_test(the_oldest_gives_way_where_the_disk_is_full),
         cmocka_unit_test(the_state_and_what_is_left_of_the_log_are_stored),
         cmocka_unit_test(files_of_others_do_not_count),
+        cmocka_unit_test(a_folder_that_was_emptied_gets_a_new_state),
         cmocka_unit_test(a_folder_that_cannot_be_made_is_told),
     };
     return cmocka_run_group_tests(tests, NULL, NULL);

@@ -91,6 +91,9 @@ static void logs_count_behind_a_state(void **state)
     wf_unix_ms now = wf_clock_unix_ms();
     (void)state;
     wf_backup_feed_init(&f);
+    f.ages.since = now - 86400 * 1000;
+    assert_true(wf_backup_feed_age(&f) >= 86400 && wf_backup_feed_age(&f) != WF_NO_BACKUP);
+    f.ages.since = now;
     assert_int_equal(wf_backup_feed_age(&f), WF_NO_BACKUP);
     f.ages.log = now - 3600 * 1000;
     assert_int_equal(wf_backup_feed_age(&f), WF_NO_BACKUP);
@@ -100,6 +103,8 @@ static void logs_count_behind_a_state(void **state)
     assert_in_range(wf_backup_feed_age(&f), 7200, 86400);
     f.ages.log = now + 3600 * 1000; // the clock was set back
     assert_int_equal(wf_backup_feed_age(&f), 0);
+    f.ages.state_fails = now - 600 * 1000;
+    assert_in_range(wf_backup_feed_age(&f), 600, 3599);
     wf_backup_feed_destroy(&f);
 }
 
