@@ -2,6 +2,7 @@
 #include <sqlite3.h>
 #include <stdio.h>
 #include <string.h>
+#include <unistd.h>
 
 #include "check.h"
 #include "world_call.h"
@@ -26,19 +27,24 @@ static void finish(struct wf_exchange *ex, struct world *w, int status, const ch
     fake_close(ex, WF_OK);
 }
 
-// As long as somebody else writes to the index, a search that has events to take in waits on the
-// pool.
-static sqlite3 *hold_index(struct world *w)
+static sqlite3 *lock_index(struct world *w)
 {
     char path[128];
     sqlite3 *db;
-    note(w);
-    finish(world_call(w, SEARCH, NULL, MAIL), w, 200, "«mail»");
-    note(w);
     snprintf(path, sizeof path, "%s/search.db", w->dir);
     assert_int_equal(sqlite3_open(path, &db), SQLITE_OK);
     assert_int_equal(sqlite3_exec(db, "BEGIN IMMEDIATE", NULL, NULL, NULL), SQLITE_OK);
     return db;
+}
+
+// As long as somebody else writes to the index, a search that has events to take in waits on the
+// pool.
+static sqlite3 *hold_index(struct world *w)
+{
+    note(w);
+    finish(world_call(w, SEARCH, NULL, MAIL), w, 200, "«mail»");
+    note(w);
+    return lock_index(w);
 }
 
 static void the_front_turns_while_a_search_is_under_way(void **state)
@@ -52,6 +58,32 @@ static void the_front_turns_while_a_search_is_under_way(void **state)
     assert_false(ex->finished);
     sqlite3_close(db);
     finish(ex, w, 200, "\"indexedSeq\"");
+}
+
+// The pool may begin late, and then has its time. So this tries again.
+static void a_search_has_a_time_limit_and_the_index_goes_on(void **state)
+{
+    struct world *w = *state;
+    bool incomplete = false;
+    for (int tries = 0; !incomplete; tries++) {
+        assert_true(tries < 10);
+        sqlite3 *db = hold_index(w);
+        for (int i = 0; i < WF_SEARCH_STEP + 1; i++)
+            note(w);
+        struct wf_exchange *ex = world_call(w, SEARCH, NULL, MAIL);
+        world_step(w);
+        usleep(WF_SEARCH_MS * 1500);
+        sqlite3_close(db);
+        while (!ex->finished)
+            world_turn(w);
+        incomplete = strstr(fake_text(ex), "\"incomplete\":true");
+        fake_close(ex, WF_OK);
+    }
+    while (!wf_api_idle(w->api))
+        world_turn(w);
+    sqlite3 *db = lock_index(w); // nothing is left to take in
+    finish(world_call(w, SEARCH, NULL, MAIL), w, 200, "«mail»");
+    sqlite3_close(db);
 }
 
 static void searches_wait_in_a_queue_that_nobody_fills(void **state)
@@ -167,6 +199,7 @@ int main(void)
 {
     const struct CMUnitTest tests[] = {
         TEST(the_front_turns_while_a_search_is_under_way),
+        TEST(a_search_has_a_time_limit_and_the_index_goes_on),
         TEST(searches_wait_in_a_queue_that_nobody_fills),
         TEST(a_large_search_takes_several_places),
         TEST(nobody_waits_for_all_of_somebody_elses_searches),
