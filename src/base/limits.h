@@ -27,6 +27,8 @@
 // A request id is a UUID or a client's own key; PagerDuty's dedup_key has the same length.
 #define WF_REQUEST_ID_MAX   255
 #define WF_SEARCH_QUERY_MAX 500
+// Words of a search that end with *. Each holds in memory all places of all words that begin so.
+#define WF_SEARCH_PREFIXES_MAX 4
 
 // --- counts (state/) ---------------------------------------------------------------------------
 // Names in one list of an incident (services, groups, tasks ...). People lose track of more.
@@ -667,6 +669,8 @@
 // Timeout of a search for the index, and again for its hits, because a person waits at a screen. A
 // search for words that occur in millions of events takes a tenth of this.
 #define WF_SEARCH_MS 1000
+// Of the state's write-ahead log, before searches, reports and checks of the chain give way. Without them it stays near 64 MiB.
+#define WF_WAL_BYTES (80 * 1024 * 1024)
 // A node that has received nothing new from the cluster for this long ends its watches, so that
 // clients continue at another node. So they see a hand-off within seconds, whichever region is
 // down. An election takes less time; if it takes more, the clients only open their watches again.

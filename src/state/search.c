@@ -41,10 +41,13 @@ static void begin_anew(struct wf_db *db)
 
 static void make_tables(struct wf_db *db)
 {
+    char set_version[40];
+
+    snprintf(set_version, sizeof set_version, "PRAGMA user_version = %d", SEARCH_VERSION);
     wf_db_exec(db, "BEGIN IMMEDIATE"); // another reader may have created them meanwhile
     if (wf_db_int(db, 0, "PRAGMA user_version", "") != SEARCH_VERSION) {
         begin_anew(db);
-        wf_db_exec(db, "PRAGMA user_version = 2");
+        wf_db_exec(db, set_version);
     }
     wf_db_exec(db, "COMMIT");
 }
@@ -318,7 +321,8 @@ static char *put_term(char *out, const char *s, size_t n, bool beginning)
 
 // Converts a person's query to an FTS5 expression: words, "phrases", prefixes*. All must occur, in
 // the given incident or (0) in any. NULL if the query has no words. In the arena.
-static const char *search_expression(struct wf_arena *a, const char *query, uint64_t incident)
+static const char *search_expression(struct wf_arena *a, const char *query, uint64_t incident,
+                                     unsigned *prefixes)
 {
     static const char before[] = "text : (";
     char *text = wf_arena_alloc(a, sizeof before + 4 * strlen(query) + 8), *out = text;
@@ -332,6 +336,7 @@ static const char *search_expression(struct wf_arena *a, const char *query, uint
             end++;
         size_t n = (size_t)(end - start);
         bool beginning = !phrase && n > 1 && start[n - 1] == '*';
+        *prefixes += beginning;
         if (n > 0)
             out = put_term(out, start, n - beginning, beginning);
         p = phrase && *end == '"' ? end + 1 : end;
@@ -359,7 +364,7 @@ static sqlite3_stmt *search_find(struct wf_search *x, const char *expression, in
 {
     sqlite3_progress_handler(x->db.conn, PROGRESS_OPS, is_over, (void *)limit);
     return wf_db_query(&x->db,
-                       "SELECT rowid, snippet(words, 0, '\xc2\xab', '\xc2\xbb', '\xe2\x80\xa6', 24)"
+                       "SELECT rowid, excerpt(words)"
                        " FROM words WHERE words MATCH ? AND rowid < ?"
                        " ORDER BY rowid DESC LIMIT ?",
                        "sii", expression, before, (int64_t)max);
@@ -382,6 +387,7 @@ static int need_expression(struct wf_state_reader *r, const Wf__SearchEventsRequ
                            const char **expression, struct wf_err *err)
 {
     uint64_t incident = 0;
+    unsigned prefixes = 0;
     int rc = WF_OK;
 
     if (strlen(q->query) > WF_SEARCH_QUERY_MAX)
@@ -392,7 +398,11 @@ static int need_expression(struct wf_state_reader *r, const Wf__SearchEventsRequ
         rc = wf_reader_need_incident(r, q->incident_id, &incident, err);
     if (rc != WF_OK)
         return rc;
-    *expression = search_expression(&r->arena, q->query, incident);
+    *expression = search_expression(&r->arena, q->query, incident, &prefixes);
+    if (prefixes > WF_SEARCH_PREFIXES_MAX)
+        return wf_fail_reason(err, WF_INVALID_ARGUMENT, WF_WHY_TOO_LONG,
+                              "query: %u words end with *, at most %d may", prefixes,
+                              WF_SEARCH_PREFIXES_MAX);
     return *expression ? WF_OK
                        : wf_fail_reason(err, WF_INVALID_ARGUMENT, WF_WHY_REQUIRED,
                                         "query: no word to look for");

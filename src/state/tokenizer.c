@@ -7,6 +7,7 @@
 #include <string.h>
 
 #include "base/utf8.h"
+#include "state/excerpt.h"
 
 typedef int on_token(void *ctx, int flags, const char *token, int len, int start, int end);
 
@@ -184,5 +185,6 @@ int wf_tokenizer_register(sqlite3 *conn)
     rc = sqlite3_finalize(q);
     if (rc != SQLITE_OK || !api)
         return rc != SQLITE_OK ? rc : SQLITE_ERROR;
-    return api->xCreateTokenizer(api, WF_TOKENIZER, api, &tokenizer, NULL);
+    rc = api->xCreateTokenizer(api, WF_TOKENIZER, api, &tokenizer, NULL);
+    return rc == SQLITE_OK ? api->xCreateFunction(api, "excerpt", NULL, wf_excerpt, NULL) : rc;
 }

@@ -8,7 +8,8 @@
 
 #include <sqlite3.h>
 
-// Registers the tokenizer with a connection as WF_TOKENIZER. Returns SQLite's result code.
+// Registers the tokenizer with a connection as WF_TOKENIZER, and the function excerpt() of
+// state/excerpt.h. Returns SQLite's result code.
 #define WF_TOKENIZER "watchfire"
 int wf_tokenizer_register(sqlite3 *conn);
 

@@ -377,6 +377,59 @@ static void a_plural_is_found_by_its_singular(void **state)
     world_close(&w);
 }
 
+// With snippet() this would take hours.
+static void a_word_that_is_everywhere_is_found_in_time(void **state)
+{
+    static char text[8001], query[WF_SEARCH_QUERY_MAX];
+    Wf__SearchEventsRequest r = WF__SEARCH_EVENTS_REQUEST__INIT;
+    struct world w;
+
+    (void)state;
+    for (size_t i = 0; i < sizeof text - 1; i++)
+        text[i] = "0 "[i % 2];
+    memcpy(query, text, sizeof query - 1);
+    world_open_dir(&w);
+    declare(&w, "ricardo", "x");
+    assert_int_equal(note(&w, "sam", text), WF_OK);
+    assert_int_equal(hits(&w, query), 1);
+    r.query = "a* b* c* d* e*";
+    assert_null(search(&w, &r, &no_limit));
+    world_close(&w);
+}
+
+static void an_excerpt_has_the_words_around_the_first(void **state)
+{
+    struct world w;
+
+    (void)state;
+    world_open_dir(&w);
+    declare(&w, "ricardo", "x");
+    note(&w, "sam",
+         "(1 2 3 4 5 6 7 8 9 10 11 12 13 14 15 16 17 18 19 20 21 22 23 24 25 26 27 28 29 30)");
+    assert_string_equal(find(&w, "11 \"25 26 27\"", "")->hits[0]->snippet,
+                        "…3 4 5 6 7 8 9 10 «11» 12 13 14 15 16 17 18 19 20 21 22 23 24 «25 26»…");
+    assert_string_equal(
+        find(&w, "30", "INC-1")->hits[0]->snippet,
+        "…7 8 9 10 11 12 13 14 15 16 17 18 19 20 21 22 23 24 25 26 27 28 29 «30»)\n");
+    assert_non_null(strstr(find(&w, "- 3", "")->hits[0]->snippet, "(1 2 «3» 4"));
+    world_close(&w);
+}
+
+static void the_index_outlasts_a_restart(void **state)
+{
+    Wf__SearchEventsRequest r = WF__SEARCH_EVENTS_REQUEST__INIT;
+    struct world w;
+
+    (void)state;
+    world_open_dir(&w);
+    fill(&w);
+    fill_index(&w);
+    world_reopen(&w);
+    r.query = "replica";
+    assert_int_equal(search(&w, &r, &no_limit)->n_hits, 1);
+    world_close(&w);
+}
+
 int main(void)
 {
     const struct CMUnitTest tests[] = {
@@ -391,6 +444,9 @@ int main(void)
         cmocka_unit_test(hits_come_newest_first_in_pages),
         cmocka_unit_test(a_search_whose_time_is_up_gives_what_it_found),
         cmocka_unit_test(every_script_is_searched),
+        cmocka_unit_test(the_index_outlasts_a_restart),
+        cmocka_unit_test(an_excerpt_has_the_words_around_the_first),
+        cmocka_unit_test(a_word_that_is_everywhere_is_found_in_time),
     };
     return cmocka_run_group_tests(tests, NULL, NULL);
 }
