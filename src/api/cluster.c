@@ -113,7 +113,7 @@ static void fill_member(const struct wf_node_status *s, const struct wf_member_s
     out->image = progress(&x->image, m->image_percent);
     out->disk_low = m->disk_low;
     out->version = m->version;
-    if (m->backup_age_s != WF_NO_BACKUP)
+    if (m->backup_age_s != WF_NO_BACKUP && m->member.role != WF_SPARE)
         out->backup_age = duration(&x->backup, (int64_t)m->backup_age_s * 1000);
     if (m->clock_known)
         out->clock_ahead = duration(&x->ahead, m->clock_ahead_ms);
@@ -606,15 +606,23 @@ struct member_change {
     char by[WF_USER_NAME_MAX + 1];
 };
 
+// True if a repeated request must not go on: somebody may have undone its change.
+static bool was_made(struct wf_api *api, const struct member_change *c, struct wf_bytes response)
+{
+    if (c->kind == WF_ASK_ADD)
+        return wf_state_knows_member(api->reader, c->member.name);
+    return c->kind == WF_ASK_ASSIGN &&
+           wf_state_role_was_left(api->reader, c->member.name, wf_member_role(c->member.role),
+                                  response);
+}
+
 static void on_written_down(struct wf_api *api, struct wf_call *call, struct wf_bytes response,
                             bool repeated, void *extra)
 {
     const struct member_change *c = extra;
-    (void)response;
     if (wf_call_over(call)) // the client left before the change began
         return;
-    // Do not add a member again that was added and has been removed since.
-    if (repeated && c->kind == WF_ASK_ADD && wf_state_knows_member(api->reader, c->member.name)) {
+    if (repeated && was_made(api, c, response)) {
         ask_status(api, call, c->member.name, on_member_status);
         return;
     }

@@ -63,8 +63,10 @@ void wf_member_assign(struct wf_op *op, const Wf__AssignMemberRequest *r)
     if (r->role != WF__MEMBER_ROLE__STANDBY && r->role != WF__MEMBER_ROLE__VOTER)
         wf_refuse_field(op, WF_WHY_BAD_ROLE, "role", 0,
                         "a member can be made STANDBY or VOTER; to make it less, remove it");
-    if (wf_fits(op))
-        plan(op, r->name);
+    if (!wf_fits(op))
+        return;
+    plan(op, r->name);
+    WF_ANSWER(op, Wf__RolePlanned, wf__role_planned__init)->index = op->s->meta.applied;
 }
 
 void wf_member_remove(struct wf_op *op, const Wf__RemoveMemberRequest *r)
@@ -246,6 +248,18 @@ bool wf_state_knows_member(struct wf_state_reader *r, const char *name)
     return known;
 }
 
+bool wf_state_role_was_left(struct wf_state_reader *r, const char *name, int role,
+                            struct wf_bytes planned)
+{
+    struct wf_err ignored; // a damaged state is reported by the next query
+    Wf__RolePlanned *p = wf__role_planned__unpack(NULL, planned.len, planned.data);
+    bool left = p && (uint64_t)wf_mark(r->db, WF_MARK_MEMBER, name, role_word(role)) > p->index;
+
+    wf__role_planned__free_unpacked(p, NULL);
+    (void)wf_reader_finish(r, WF_OK, &ignored);
+    return left;
+}
+
 bool wf_state_had_member(struct wf_state *s, const char *name)
 {
     return wf_db_int(&s->db, 0, "SELECT 1 FROM members WHERE name = ?", "s", name) != 0;
@@ -295,6 +309,9 @@ static void note(struct wf_op *op, const char *by, const Wf__Member *m, bool sil
     wf_db_run(&op->s->db, "DELETE FROM left_behind WHERE name = ?", "s", m->name);
     wf_marks_drop(&op->s->db, WF_MARK_REMOVED, m->name);
     op->s->moves += moved;
+    if (role != REMOVED && role != (int64_t)m->role)
+        wf_mark_set(&op->s->db, WF_MARK_MEMBER, m->name, role_word((int)role),
+                    (int64_t)op->s->meta.applied);
     if (!silent && moved && role != REMOVED)
         move_event(op, m->name, m->address);
     if (silent || role == (int64_t)m->role || wf_stand_ins_tell(op, m))

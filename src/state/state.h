@@ -71,6 +71,9 @@ bool wf_state_recovery(struct wf_state *s, unsigned turn, struct wf_buf *out);
 
 // True if a member has or had that name. For the reader's thread.
 bool wf_state_knows_member(struct wf_state_reader *r, const char *name);
+// True if the member has left that role (a MemberRole) since the request for it, whose answer is planned.
+bool wf_state_role_was_left(struct wf_state_reader *r, const char *name, int role,
+                            struct wf_bytes planned);
 
 // Calls each for every node that an admin has removed.
 int wf_state_each_removed(struct wf_state *s, void (*each)(void *ctx, const char *name), void *ctx,
@@ -279,6 +282,10 @@ int wf_state_events(struct wf_state_reader *r, const char *incident_id, uint64_t
                     bool (*each)(void *ctx, uint64_t seq, const uint8_t *canonical, size_t len,
                                  const uint8_t hash[WF_HASH_SIZE]),
                     void *ctx, struct wf_err *err);
+
+// Call on a pool thread before a read that may take long. The WAL begins anew only between such reads, so ones that follow each
+// other would fill the disk. Beyond WF_WAL_BYTES this waits a moment for the others, and else returns RESOURCE_EXHAUSTED.
+int wf_state_give_way(const struct wf_state_reader *r, struct wf_err *err);
 
 // Checks the chain from the first event on. *broken_seq is 0 if it is intact.
 int wf_state_verify(struct wf_state_reader *r, uint64_t *events, uint64_t *broken_seq,

@@ -70,8 +70,13 @@ with Cluster() as c:
     step("standby, then voter")
     for role in (STANDBY, VOTER):
         wait_for("it to answer the leader", lambda: accepted(
-            leader.client, "AssignMember", pb.encode({2: new.name, 3: role})))
+            leader.client, "AssignMember", pb.encode({1: "as-%d" % role, 2: new.name, 3: role})))
         check(c.members(leader)[new.name][0] == role, "it has not become %d" % role)
+
+    step("the first request comes again, and undoes nothing")
+    wait_for("the record", lambda: c.changes(leader).count(("promoted", new.name, "root")) == 2)
+    leader.client.call(CLUSTER + "AssignMember", pb.encode({1: "as-%d" % STANDBY, 2: new.name, 3: STANDBY}), 40)
+    check(c.members(leader)[new.name][0] == VOTER, "it is a standby again")
     c.nodes.append(new)
     c.wait()
     c.settle()
