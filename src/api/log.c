@@ -168,7 +168,9 @@ struct verify {
 static void verify_run(uv_work_t *work)
 {
     struct verify *v = work->data;
-    v->rc = wf_state_verify(v->reader, &v->events, &v->broken, v->head, &v->err);
+    v->rc = wf_state_give_way(v->reader, &v->err);
+    if (v->rc == WF_OK)
+        v->rc = wf_state_verify(v->reader, &v->events, &v->broken, v->head, &v->err);
 }
 
 static void verify_done(uv_work_t *work, int status)

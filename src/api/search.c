@@ -81,6 +81,8 @@ static void run(uv_work_t *work)
     struct wf_searches *s = work->data;
     const struct wf_state_limit limit = {over, s};
     s->rc = s->reader ? WF_OK : wf_state_reader_open(&s->reader, s->api->o.state, &s->err);
+    if (s->rc == WF_OK)
+        s->rc = wf_state_give_way(s->reader, &s->err);
     if (s->rc == WF_OK && s == s->api->reports) {
         const struct wf_report_ask ask = {s->now->who, s->now->asked_at, limit, wf_zone_read};
         s->until = wf_clock_mono_ns() + WF_REPORT_MS * 1000000ull;

@@ -5,6 +5,7 @@
 #include <stdio.h>
 #include <stdlib.h>
 #include <string.h>
+#include <sys/stat.h>
 
 #include "base/assert.h"
 #include "base/limits.h"
@@ -18,6 +19,7 @@
 #include "state/events.h"
 #include "state/holds.h"
 #include "state/machine.h"
+#include "state/reader.h"
 #include "state/requests.h"
 #include "state/schema.h"
 #include "state/tokens.h"
@@ -48,9 +50,13 @@ void wf_state_set_node(struct wf_state *s, const char *name)
 // wf_state_checkpoint().
 static void configure(struct wf_db *db)
 {
+    char shrink[60];
+
+    snprintf(shrink, sizeof shrink, "PRAGMA journal_size_limit = %d", WF_WAL_BYTES);
     wf_db_exec(db, "PRAGMA journal_mode = WAL");
     wf_db_exec(db, "PRAGMA synchronous = NORMAL");
     wf_db_exec(db, "PRAGMA wal_autocheckpoint = 16384");
+    wf_db_exec(db, shrink);
     wf_db_exec(db, "PRAGMA cache_size = -8192");
     wf_db_exec(db, "PRAGMA temp_store = MEMORY");
     wf_db_exec(db, "PRAGMA foreign_keys = OFF");
@@ -416,7 +422,8 @@ unsigned wf_state_pages_written(struct wf_state *s)
     return (unsigned)pages;
 }
 
-int wf_state_checkpoint(const char *dir, struct wf_err *err)
+// *frames are in the WAL, and *moved of them in the database, too; both are -1 while another checkpoint runs.
+static int checkpoint(const char *dir, int *frames, int *moved, struct wf_err *err)
 {
     struct wf_db db;
     char path[4096];
@@ -429,10 +436,37 @@ int wf_state_checkpoint(const char *dir, struct wf_err *err)
     // A connection learns of the WAL only by a read, and would otherwise do nothing.
     wf_db_exec(&db, "PRAGMA schema_version");
     // PASSIVE does not wait: pages that a reader still needs are written next time.
-    sqlite3_wal_checkpoint_v2(db.conn, NULL, SQLITE_CHECKPOINT_PASSIVE, NULL, NULL);
+    sqlite3_wal_checkpoint_v2(db.conn, NULL, SQLITE_CHECKPOINT_PASSIVE, frames, moved);
     int failed = sqlite3_errcode(db.conn) & 0xff;
     if (failed != SQLITE_OK && failed != SQLITE_BUSY && failed != SQLITE_LOCKED)
         rc = wf_fail(err, WF_INTERNAL, "checkpoint of %s: %s", path, sqlite3_errmsg(db.conn));
     wf_db_close(&db);
     return rc;
+}
+
+int wf_state_checkpoint(const char *dir, struct wf_err *err)
+{
+    return checkpoint(dir, NULL, NULL, err);
+}
+
+int wf_state_give_way(const struct wf_state_reader *r, struct wf_err *err)
+{
+    enum { PAUSE_MS = 50, FRAME_BYTES = 4096 };
+    char path[4096];
+    struct stat st;
+    int frames, moved;
+
+    snprintf(path, sizeof path, "%s/state.db-wal", r->dir ? r->dir : "");
+    if (!r->dir || stat(path, &st) != 0 || st.st_size <= WF_WAL_BYTES)
+        return WF_OK;
+    for (int waited = 0; waited < WF_SEARCH_MS; waited += PAUSE_MS) {
+        int rc = checkpoint(r->dir, &frames, &moved, err);
+        if (rc != WF_OK ||
+            (frames >= 0 && (frames == moved || frames < WF_WAL_BYTES / FRAME_BYTES)))
+            return rc;
+        sqlite3_sleep(PAUSE_MS);
+    }
+    return wf_fail_reason(err, WF_RESOURCE_EXHAUSTED, WF_WHY_QUEUE_FULL,
+                          "a long read at this node keeps much on its disk, and must end first: "
+                          "try again in a minute, or at another node");
 }

@@ -6,6 +6,9 @@
 #include <stdatomic.h>
 #include <stdio.h>
 #include <stdlib.h>
+#include <sys/stat.h>
+
+#include "state/reader.h"
 
 enum { READERS = 3, BATCHES = 150, PER_BATCH = 20 };
 
@@ -126,10 +129,44 @@ static void readers_go_along(void **state)
     world_close(&w);
 }
 
+static off_t wal_bytes(const struct world *w)
+{
+    char path[300];
+    struct stat st;
+
+    snprintf(path, sizeof path, "%s/state.db-wal", w->dir);
+    assert_int_equal(stat(path, &st), 0);
+    return st.st_size;
+}
+
+static void long_reads_give_way_to_the_wal(void **state)
+{
+    struct wf_state_reader *other;
+    struct world w;
+
+    (void)state;
+    world_open_dir(&w);
+    declare(&w, "ricardo", "x");
+    assert_int_equal(wf_state_reader_open(&other, w.s, NULL), WF_OK);
+    bool begun = wf_reader_begin(other);
+    assert_true(wf_db_int(other->db, 0, "SELECT count(*) FROM events", "") > 0);
+    assert_int_equal(wf_state_give_way(w.r, &w.err), WF_OK);
+    while (wal_bytes(&w) < WF_WAL_BYTES / 100 * 101)
+        assert_int_equal(note(&w, "sam", "more"), WF_OK);
+    assert_int_equal(wf_state_give_way(w.r, &w.err), WF_RESOURCE_EXHAUSTED);
+    assert_int_equal(wf_reader_end(other, begun, WF_OK, &w.err), WF_OK);
+    assert_int_equal(wf_state_give_way(w.r, &w.err), WF_OK);
+    note(&w, "sam", "more");
+    assert_true(wal_bytes(&w) <= WF_WAL_BYTES);
+    wf_state_reader_close(other);
+    world_close(&w);
+}
+
 int main(void)
 {
     const struct CMUnitTest tests[] = {
         cmocka_unit_test(readers_go_along),
+        cmocka_unit_test(long_reads_give_way_to_the_wal),
     };
     return cmocka_run_group_tests(tests, NULL, NULL);
 }
