@@ -14,7 +14,7 @@
 #include "base/utf8.h"
 #include "proto/time.h"
 
-enum { KEPT = WF_AUDIT_REFUSALS_KEPT, TOKENS = 64 };
+enum { KEPT = WF_AUDIT_REFUSALS_KEPT, SHARE = KEPT / 4, TOKENS = 64 };
 static const wf_unix_ms HOUR_MS = 3600 * 1000;
 
 // Equal refusals: same caller, method, target and message.
@@ -89,10 +89,14 @@ static struct refusal *least(struct wf_refusals *r)
 
 // Returns the entry with which to count a refusal: an equal one, or a new one. If there is no room,
 // or if the caller has WF_AUDIT_REFUSALS_OF_ONE, returns a similar one. The first refusal of a
-// method gets an entry of its own in any case: harmless refusals must not hide another kind. NULL
-// if there is no entry.
+// method gets an entry of its own, up to the caller's SHARE: harmless refusals must not hide another
+// kind, nor one caller's those of others. NULL if there is no entry.
 static struct refusal *remember(struct wf_refusals *r, const struct refusal *it)
 {
+    static const struct refusal further = {
+        .method = "(further methods)",
+        .code = WF_PERMISSION_DENIED,
+        .message = "refused, too, at more methods than this node remembers"};
     struct refusal *like = NULL, *own = NULL, *place;
     unsigned n = 0;
     for (struct refusal *x = r->items; x < r->items + KEPT; x++) {
@@ -105,6 +109,13 @@ static struct refusal *remember(struct wf_refusals *r, const struct refusal *it)
         n++;
         own = x;
         like = alike(x, it) ? x : like;
+    }
+    if (!like && n >= SHARE && strcmp(it->method, further.method) != 0) {
+        struct refusal rest = further;
+        strcpy(rest.name, it->name);
+        rest.kind = it->kind;
+        rest.role = it->role;
+        return remember(r, &rest);
     }
     place = !like || n < WF_AUDIT_REFUSALS_OF_ONE ? least(r) : NULL;
     if (!place)

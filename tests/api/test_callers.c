@@ -104,6 +104,26 @@ static void what_one_caller_is_refused_has_a_bound(void **state)
     assert_int_equal(times_said(t, "/AddNote"), WF_AUDIT_REFUSALS_OF_ONE + 1);
 }
 
+static void a_flood_at_all_methods_hides_nobody(void **state)
+{
+    struct world *w = *state;
+    struct wf_principal eve = {
+        .name = "eve", .kind = WF__ACTOR_KIND__USER, .role = WF__ROLE__VIEWER};
+    struct wf_err err;
+    char method[16];
+    unsigned before = w->proposed;
+    wf_fail(&err, WF_PERMISSION_DENIED, "no");
+    for (int i = 0; i < 2 * WF_AUDIT_REFUSALS_KEPT; i++) {
+        snprintf(method, sizeof method, "/%d", i);
+        wf_refused(w->api, NULL, method, "", &err);
+    }
+    wf_refused(w->api, &eve, "/GrantRole", "", &err);
+    wait_for_proposal(w, before);
+    const char *t = world_text(w, ACCESS "ListAuditEntries", NULL, "{\"refusalsOnly\":true}", NULL);
+    assert_int_equal(times_said(t, "/GrantRole"), 1);
+    assert_int_equal(times_said(t, "(further methods)"), 1);
+}
+
 // Refusals for which there is no room are not counted as somebody else's.
 static void nobody_is_accused_of_what_others_were_refused(void **state)
 {
@@ -435,6 +455,7 @@ int main(void)
         TEST(a_revoked_token_is_refused_in_its_owners_name),
         TEST(a_refusal_that_repeats_is_recorded_once),
         TEST(what_one_caller_is_refused_has_a_bound),
+        TEST(a_flood_at_all_methods_hides_nobody),
         TEST(nobody_is_accused_of_what_others_were_refused),
         TEST(a_refusal_is_recorded_whatever_it_is_about),
         TEST(a_scoped_token_makes_none_beyond_its_scopes),
