@@ -6,6 +6,8 @@
 #include <stdbool.h>
 #include <string.h>
 
+#include "base/utf8.h"
+
 static void put_value(const json_t *v, FILE *out, int indent, bool in_list);
 
 // Returns true if every reader takes s for a string, so that it needs no quotes. Other strings are
@@ -24,12 +26,25 @@ static bool is_plain(const char *s)
     return s[strlen(s) - 1] != ' ';
 }
 
+// True if a character beyond ASCII could drive a terminal. jansson escapes the others itself.
+static bool has_control(const json_t *v)
+{
+    const char *s = json_string_value(v);
+    uint32_t c;
+    for (size_t i = 0, n = json_string_length(v); i < n;) {
+        i += wf_utf8_next(s + i, n - i, &c);
+        if (c > 0x7f && wf_utf8_is_control(c))
+            return true;
+    }
+    return false;
+}
+
 static void put_scalar(const json_t *v, FILE *out)
 {
     if (json_is_string(v) && is_plain(json_string_value(v)))
         fputs(json_string_value(v), out);
     else
-        json_dumpf(v, out, JSON_ENCODE_ANY);
+        json_dumpf(v, out, JSON_ENCODE_ANY | (has_control(v) ? JSON_ENSURE_ASCII : 0));
 }
 
 static bool is_block(const json_t *v)

@@ -271,6 +271,9 @@ static void yaml_never_misleads(void **state)
     expect(&s, "a: \"no\"\nb: \"1e3\"\nc: \"x: y\"\nd: []\ne: {}\nf:\n- g: 1\n  h:\n  - true\n"
                "i: \"two\\nlines\"\nj: \"\"\nk: \"- x\"\nl: null\n");
     open_screen(&s);
+    assert_int_equal(wf_yaml_from_json("\"\\u202e\"", 8, s.f, &err), WF_OK);
+    expect(&s, "\"\\u202E\"\n");
+    open_screen(&s);
     assert_int_equal(wf_yaml_from_json("{", 1, s.f, &err), WF_INVALID_ARGUMENT);
     expect(&s, "");
 }
