@@ -31,9 +31,9 @@ struct wf_backup {
     struct wf_backup_name newest; // the last of them in this life
     pthread_t state_thread, log_thread;
     bool started;
-    wf_unix_ms pinned;              // when the pinned state was the newest, by the local clock
-    _Atomic uint64_t state_size;    // of the newest state
-    struct wf_backup_name last_log; // the log thread's, as is look_at
+    wf_unix_ms pinned;           // when the pinned state was the newest, by the local clock
+    _Atomic uint64_t state_size; // of the newest state
+    uint64_t logged;             // the last stored index; the log thread's, as is look_at
     wf_mono_ns look_at;
     struct wf_backup_metrics metric;
 };
@@ -424,11 +424,15 @@ static void *make_states(void *arg)
 
 // --- the log -------------------------------------------------------------------------------------
 
-static bool is_gone(const struct wf_backup *b, const struct wf_backup_name *file)
+static bool has_hole(const struct wf_backup *b, const struct wf_backup_name *state)
 {
-    char path[PATH_SIZE];
-    find_path(b, file, path);
-    return access(path, F_OK) != 0 && errno == ENOENT;
+    struct wf_backup_shelf shelf = {.n = 0};
+    (void)wf_backup_shelf_read(&shelf, b->config->backup->folder, &(struct wf_err){0});
+    const struct wf_backup_name *end =
+        wf_backup_shelf_reach(&shelf, wf_backup_shelf_find(&shelf, state));
+    bool hole = !end || end->to < b->logged;
+    wf_backup_shelf_free(&shelf);
+    return hole;
 }
 
 // Logs are of no use without the state and the logs before them. A disk may have been replaced, or unmounted for a while.
@@ -438,10 +442,9 @@ static void look_for_holes(struct wf_backup *b)
     const struct wf_backup_name state = b->newest;
     pthread_mutex_unlock(&b->lock);
     wf_mono_ns now = wf_clock_mono_ns();
-    if (!*state.node || now < b->look_at ||
-        !(is_gone(b, &state) || (b->last_log.to > state.to && is_gone(b, &b->last_log))))
+    if (!*state.node || now < b->look_at || b->feed.state_since || !has_hole(b, &state))
         return;
-    wf_log(WF_LOG_WARN, "backups are gone from their folder: the state is stored anew", "folder",
+    wf_log(WF_LOG_WARN, "the backups in the folder have a hole: the state is stored anew", "folder",
            b->config->backup->folder, NULL);
     b->look_at = now + WF_BACKUP_AGAIN_MS * 1000000ULL;
     wf_backup_feed_want_state(&b->feed);
@@ -449,7 +452,6 @@ static void look_for_holes(struct wf_backup *b)
 
 static int store_log(struct wf_backup *b, const struct wf_backup_run *run, struct wf_err *err)
 {
-    char name[WF_BACKUP_NAME_MAX];
     struct wf_backup_label label = {.kind = WF_BACKUP_LOG,
                                     .time = run->at.time,
                                     .incarnation = run->at.incarnation,
@@ -462,8 +464,8 @@ static int store_log(struct wf_backup *b, const struct wf_backup_run *run, struc
         return rc;
     wf_hash_pair(run->records.data, run->records.len, NULL, 0, label.hash);
     rc = store(b, &label, NULL, run->records.data, err);
-    wf_backup_label_name(&label, b->config->node.name, name);
-    return rc == WF_OK ? wf_backup_name_read(name, &b->last_log) : rc;
+    b->logged = rc == WF_OK ? run->to.index : b->logged;
+    return rc;
 }
 
 // Stores the log. A run that could not be stored is tried again, while the node collects the next

@@ -101,9 +101,10 @@ const struct wf_backup_name *wf_backup_shelf_newest(const struct wf_backup_shelf
     return NULL;
 }
 
-const struct wf_backup_name *wf_backup_shelf_reach(const struct wf_backup_shelf *s)
+const struct wf_backup_name *wf_backup_shelf_reach(const struct wf_backup_shelf *s,
+                                                   const struct wf_backup_name *state)
 {
-    const struct wf_backup_name *at = wf_backup_shelf_newest(s, WF_BACKUP_STATE, NULL, NULL);
+    const struct wf_backup_name *at = state;
     for (const struct wf_backup_name *f = at; at && f < s->files + s->n; f++)
         if (f->from <= at->to && f->to > at->to)
             at = f;

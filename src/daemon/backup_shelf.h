@@ -33,8 +33,9 @@ const struct wf_backup_name *wf_backup_shelf_newest(const struct wf_backup_shelf
                                                     enum wf_backup_kind kind, const char *node,
                                                     const struct wf_backup_name *before);
 
-// Returns the last file that a restore reaches from the newest state, without a hole in the log. NULL: there is no state.
-const struct wf_backup_name *wf_backup_shelf_reach(const struct wf_backup_shelf *s);
+// Returns the last file that a restore reaches from a state of the shelf, without a hole in the log. NULL if state is.
+const struct wf_backup_name *wf_backup_shelf_reach(const struct wf_backup_shelf *s,
+                                                   const struct wf_backup_name *state);
 
 // Returns a file of a lower incarnation whose time is later than that of the first file of this
 // incarnation: the two may have lived side by side. It is the newest that comes before the given file

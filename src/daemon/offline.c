@@ -196,7 +196,8 @@ static void tell_of_backups(const struct offline *o, const struct wf_recover_rep
     struct wf_backup_shelf shelf = {.n = 0};
     if (folder)
         wf_backup_shelf_glance(&shelf, folder);
-    const struct wf_backup_name *last = wf_backup_shelf_reach(&shelf);
+    const struct wf_backup_name *last =
+        wf_backup_shelf_reach(&shelf, wf_backup_shelf_newest(&shelf, WF_BACKUP_STATE, NULL, NULL));
     if (last && last->incarnation >= report->identity.incarnation && last->to > report->last_index)
         printf("Warning: the backups of %s reach index %" PRIu64 ", and this node only %" PRIu64
                ".\nA restore loses less than a recovery: see docs/backups.md.\n",

@@ -485,7 +485,7 @@ static int look(struct wf_backup_shelf *shelf, const struct wf_config *config, c
     if (rc != WF_OK)
         return rc;
     const struct wf_backup_name *s = wf_backup_shelf_newest(shelf, WF_BACKUP_STATE, NULL, NULL);
-    const struct wf_backup_name *l = wf_backup_shelf_reach(shelf);
+    const struct wf_backup_name *l = wf_backup_shelf_reach(shelf, s);
     if (!s)
         return wf_fail_reason(err, WF_NOT_FOUND, WF_WHY_NO_BACKUP,
                               "%s has no backup: copy those of another region there, or name "
@@ -631,7 +631,8 @@ static uint64_t last_incarnation(struct restore *r)
     last = last > r->incarnation ? last : r->incarnation;
     last = last > 0 ? last : 1;
     for (size_t i = r->shelf.n; i-- > 0 && r->shelf.files[i].incarnation > last;)
-        if (open_named(r, &r->shelf.files[i], &f, &err) == WF_OK) {
+        if (r->shelf.files[i].incarnation >> 52 == 0 && // no cluster comes so far
+            open_named(r, &r->shelf.files[i], &f, &err) == WF_OK) {
             last = r->shelf.files[i].incarnation;
             wf_backup_file_close(f);
         }
@@ -696,12 +697,12 @@ static int found(struct restore *r, const char *without, bool configured, struct
 {
     struct wf_image_info info = {.index = wf_state_applied(r->state)};
     wf_state_digest(r->state, info.digest);
-    r->begins = last_incarnation(r) + 1;
     int rc = configured ? WF_OK : wf_founders_find(&r->founders, r->config, r->state, without, err);
     if (!configured)
         r->config = &r->founders.config;
     if (rc == WF_OK)
         rc = wf_access_shut_out(r->state, r->revoked, err);
+    r->begins = last_incarnation(r) + 1; // only now: a revoked key has no say in it
     if (rc == WF_OK)
         rc = wf_begin_check_founders(r->config, r->tls, info.digest, r->begins, err);
     if (rc == WF_OK)

@@ -184,10 +184,10 @@ static void the_newest_is_found(void **state)
     assert_int_equal(wf_backup_shelf_newest(&s, WF_BACKUP_LOG, NULL, NULL)->to, 12);
     assert_null(wf_backup_shelf_newest(&s, WF_BACKUP_LOG, "a", NULL));
     add(&s, WF_BACKUP_LOG, "b", 5 * HOUR, 14, 20);
-    assert_int_equal(wf_backup_shelf_reach(&s)->to, 12);
+    assert_int_equal(wf_backup_shelf_reach(&s, &s.files[1])->to, 12);
     add(&s, WF_BACKUP_LOG, "a", 5 * HOUR, 11, 15);
     wf_backup_shelf_sort(&s);
-    assert_int_equal(wf_backup_shelf_reach(&s)->to, 20);
+    assert_int_equal(wf_backup_shelf_reach(&s, &s.files[1])->to, 20);
     wf_backup_shelf_free(&s);
 }
 
