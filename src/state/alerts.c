@@ -239,7 +239,7 @@ void wf_alerts_set_back(struct wf_op *op, int64_t by)
     wf_db_run(db, "UPDATE told SET since = since - ?1, at = at - ?1 WHERE live", "i", by);
     wf_db_run(db, "UPDATE pages SET made_at = made_at - ? WHERE made_at > ?", "ii", by, op->time);
     wf_db_run(db, "DELETE FROM marks WHERE kind = ?", "i", (int64_t)WF_MARK_RESTS);
-    // Silences, maintenance and hours go by the calendar.
+    // Hours, and silences that are to come, go by the calendar.
     wf_db_run(db, "UPDATE due SET at = ? WHERE kind = ?", "ii", op->time, (int64_t)WF_DUE_SILENCE);
     if (wf_db_int(db, 0, "SELECT 1 FROM open_alerts", ""))
         wf_holds_look(op, "");

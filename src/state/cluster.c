@@ -12,6 +12,7 @@
 #include "state/audit.h"
 #include "state/due.h"
 #include "state/events.h"
+#include "state/holds.h"
 #include "state/incident.h"
 #include "state/refuse.h"
 #include "state/requests.h"
@@ -170,6 +171,7 @@ void wf_cluster_set_back(struct wf_op *op, wf_unix_ms before)
     wf_grants_set_back(op);
     wf_shifts_set_back(op);
     wf_vitals_set_back(op, by);
+    wf_holds_set_back(op, before);
     wf_alerts_set_back(op, by);
     wf_episodes_set_back(op);
     op->s->access++;

@@ -14,6 +14,7 @@
 #include "state/rows.h"
 #include "state/service.h"
 #include "state/silence.h"
+#include "state/things.h"
 
 const void *wf_case_next(struct wf_case *c, const ProtobufCMessageDescriptor *d, sqlite3_stmt *q)
 {
@@ -128,6 +129,59 @@ void wf_holds_store(struct wf_op *op, const struct wf_alert *a)
         wf_db_run(&op->s->db, "DELETE FROM routed WHERE alert = ?", "i", a->number);
     if (a->m->leased)
         wf_lease_drop(op, a->number);
+}
+
+// True if *ends has changed. It is NULL if the hold is over.
+static bool cut_short(struct wf_op *op, const Google__Protobuf__Timestamp *starts,
+                      Google__Protobuf__Timestamp **ends, wf_unix_ms before)
+{
+    wf_unix_ms end = wf_timestamp_ms(*ends);
+
+    if (end <= op->time || wf_timestamp_ms(starts) > before)
+        return false;
+    end -= before - op->time;
+    *ends = end > op->time && end > wf_timestamp_ms(starts) ? wf_arena_time(op->arena, end) : NULL;
+    return true;
+}
+
+static void set_maintenance_back(struct wf_op *op, ProtobufCMessage *thing, wf_unix_ms before)
+{
+    Wf__Service *s = (Wf__Service *)thing;
+
+    if (!cut_short(op, s->maintenance_starts_at, &s->maintenance_ends_at, before))
+        return;
+    if (!s->maintenance_ends_at)
+        s->maintenance_starts_at = NULL;
+    wf_thing_replace(op, &wf_kind_service, thing,
+                     wf_arena_printf(op->arena,
+                                     "The maintenance of %s %s, as the cluster's time was set back",
+                                     s->name, s->maintenance_ends_at ? "ends earlier" : "is over"));
+}
+
+static void set_silence_back(struct wf_op *op, ProtobufCMessage *thing, wf_unix_ms before)
+{
+    Wf__Silence *s = (Wf__Silence *)thing;
+    Google__Protobuf__Timestamp *ends = s->ends_at;
+
+    if (!cut_short(op, s->starts_at, &ends, before))
+        return;
+    if (!ends) {
+        wf_thing_drop(op, &wf_kind_silence, thing,
+                      wf_arena_printf(
+                          op->arena,
+                          "The silence %s is over and deleted, as the cluster's time was set back",
+                          s->name));
+        return;
+    }
+    s->ends_at = ends;
+    wf_thing_amend(op, &wf_kind_silence,
+                   thing); // with a new revision it would hold what was escalated
+}
+
+void wf_holds_set_back(struct wf_op *op, wf_unix_ms before)
+{
+    wf_things_each(op, &wf_kind_service, set_maintenance_back, before);
+    wf_things_each(op, &wf_kind_silence, set_silence_back, before);
 }
 
 void wf_holds_load(struct wf_state *s)

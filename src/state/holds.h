@@ -43,6 +43,10 @@ void wf_holds_look(struct wf_op *op, const char *service);
 // Brings the tables of the rules in line with an alert that is about to be stored.
 void wf_holds_store(struct wf_op *op, const struct wf_alert *a);
 
+// The cluster's time was set back. Each maintenance and silence that had begun keeps the time that it had left, and one that
+// had ended stays over. Nobody knows which of the two times is right, and neither may keep a page back.
+void wf_holds_set_back(struct wf_op *op, wf_unix_ms before);
+
 // Looks s->may_have up.
 void wf_holds_load(struct wf_state *s);
 

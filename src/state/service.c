@@ -7,6 +7,7 @@
 #include "proto/time.h"
 #include "state/alerts.h"
 #include "state/clocks.h"
+#include "state/due.h"
 #include "state/grants.h"
 #include "state/leaders.h"
 #include "state/lifecycle.h"
@@ -64,8 +65,11 @@ static void change_rules(struct wf_op *op, const Wf__Service *old, const Wf__Ser
 
 static void changed(struct wf_op *op, const void *before, const void *after)
 {
-    const Wf__Service *old = before;
+    const Wf__Service *old = before, *s = after;
+    wf_unix_ms resumes = s ? wf_timestamp_ms(s->maintenance_ends_at) : 0;
 
+    if (resumes > op->time || (old && old->maintenance_ends_at))
+        wf_due_set(op, WF_DUE_RESUME, (s ? s : old)->name, resumes > op->time ? resumes : 0);
     change_rules(op, old, after);
     wf_lifecycle_changed(op, old, after);
     if (!after) {

@@ -405,6 +405,33 @@ void wf_thing_replace(struct wf_op *op, const struct wf_kind *k, ProtobufCMessag
     store(op, k, old, thing);
 }
 
+void wf_thing_amend(struct wf_op *op, const struct wf_kind *k, const ProtobufCMessage *thing)
+{
+    struct wf_bytes doc = wf_row_pack(op->arena, thing);
+
+    wf_db_run(&op->s->db, "UPDATE things SET doc = ? WHERE kind = ? AND name = ?", "bis", doc.data,
+              doc.len, number_of(k), wf_field_text(thing, "name"));
+}
+
+void wf_things_each(struct wf_op *op, const struct wf_kind *k,
+                    void (*each)(struct wf_op *op, ProtobufCMessage *thing, int64_t n), int64_t n)
+{
+    struct wf_arena_mark mark = wf_arena_here(op->arena);
+    struct wf_db *db = &op->s->db;
+    char name[WF_USER_NAME_MAX + 1] = "";
+    ProtobufCMessage *thing;
+
+    while ((thing = wf_rows_doc(
+                db, op->arena, k->type,
+                wf_db_query(
+                    db, "SELECT doc FROM things WHERE kind = ? AND name > ? ORDER BY name LIMIT 1",
+                    "is", number_of(k), name)))) {
+        snprintf(name, sizeof name, "%s", wf_field_text(thing, "name"));
+        each(op, thing, n);
+        wf_arena_back(op->arena, mark);
+    }
+}
+
 void wf_thing_update(struct wf_op *op, const void *request)
 {
     const char *fields[FIELDS_MAX + 1];

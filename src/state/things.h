@@ -81,6 +81,13 @@ void wf_thing_delete(struct wf_op *op, const void *request);
 void wf_thing_replace(struct wf_op *op, const struct wf_kind *k, ProtobufCMessage *thing,
                       const char *sentence);
 
+// Stores a thing under its old revision, without an event. Nothing follows from the change.
+void wf_thing_amend(struct wf_op *op, const struct wf_kind *k, const ProtobufCMessage *thing);
+
+// Calls each with every thing of the kind, which it may change or delete. The arena is taken back after each.
+void wf_things_each(struct wf_op *op, const struct wf_kind *k,
+                    void (*each)(struct wf_op *op, ProtobufCMessage *thing, int64_t n), int64_t n);
+
 // Deletes a thing that nothing names, without any check.
 void wf_thing_drop(struct wf_op *op, const struct wf_kind *k, ProtobufCMessage *thing,
                    const char *sentence);

@@ -149,6 +149,48 @@ static void a_hold_ends_when_time_is_set_back_before_it(void **state)
     got("160 sam NTFY ALT-1");
 }
 
+static void hold_web(bool silence, int until_s)
+{
+    char ends[WF_RFC3339_SIZE];
+
+    wf_rfc3339(rig.began + until_s * 1000LL, ends);
+    if (silence)
+        ok("sam", "create_silence", "'silence':{'name':'s%d','service':'web','ends_at':'%s'}",
+           until_s, ends);
+    else
+        ok("ada", "update_service", "'service':{'name':'web','maintenance_ends_at':'%s'}", ends);
+}
+
+static void holds_outlast_no_set_back(bool silence)
+{
+    two_services();
+    until(7000);
+    hold_web(silence, 7100);
+    until(7200);
+    world_pass(&rig.w, -7000); // it had ended
+    fire("a");
+    got("200 sam NTFY ALT-1");
+    act("sam", "resolve", 1);
+    until(7000);
+    hold_web(silence, 7200);
+    world_pass(&rig.w, -6000); // it had 200 s left
+    fire("b");
+    until(1300);
+    got("1200 sam NTFY ALT-2");
+}
+
+static void a_maintenance_outlasts_no_set_back(void **state)
+{
+    (void)state;
+    holds_outlast_no_set_back(false);
+}
+
+static void nor_does_a_silence(void **state)
+{
+    (void)state;
+    holds_outlast_no_set_back(true);
+}
+
 static void pausing_a_heartbeat_resolves_no_other_alert(void **state)
 {
     (void)state;
@@ -419,6 +461,8 @@ int main(int argc, char **argv)
         PAGING_TEST(a_dependency_that_is_cut_further_down_inhibits_nothing),
         PAGING_TEST(an_alert_that_somebody_opens_for_an_incident_is_not_held_back),
         PAGING_TEST(a_hold_ends_when_time_is_set_back_before_it),
+        PAGING_TEST(a_maintenance_outlasts_no_set_back),
+        PAGING_TEST(nor_does_a_silence),
         PAGING_TEST(pausing_a_heartbeat_resolves_no_other_alert),
         PAGING_TEST(a_live_alert_waits_for_none_in_shadow),
         PAGING_TEST(a_tap_in_pushover_is_one_command),
