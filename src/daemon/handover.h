@@ -31,7 +31,7 @@ struct wf_handover_peer {
 // The owner embeds it as zeros, and sets the first six.
 struct wf_handover {
     uv_loop_t *loop;
-    struct wf_tls *tls; // from wf_tls_doubting_told()
+    struct wf_tls *tls; // from wf_tls_lenient()
     struct wf_gasp *gasp;
     struct wf_state_reader *reader;
     struct wf_board *board;

@@ -79,7 +79,7 @@ void wf_herald_start(struct wf_herald *h, struct wf_env *env, struct wf_raft_dia
     *h = (struct wf_herald){.state = state, .store = store, .node = node};
     wf_buf_init(&h->letter, WF_SIGNED_MAX);
     wf_frames_init(&h->frames);
-    wf_scout_start(&h->scout, env, &dialer->dialer, next, found, heard, h);
+    wf_scout_start(&h->scout, env, &dialer->teller, next, found, heard, h);
 }
 
 void wf_herald_stop(struct wf_herald *h)

@@ -3,7 +3,7 @@
 // again and form a second cluster, because they do not know where the others are now. Every member
 // therefore looks for them at their last addresses, as long as the cluster lives. It shows them a
 // proof that they accept: the HELLO that the recovered node has signed (replication/hello.h). The
-// state contains this HELLO.
+// state contains this HELLO. It is no secret, so a node whose certificate was revoked gets it, too.
 //
 // A node that was left behind may have been recovered, too. It then answers with a HELLO that it
 // has signed itself (replication/recovered.c).

@@ -232,7 +232,7 @@ static void set_tls(void *ctx, struct wf_tls *tls)
 {
     struct wf_lifeboat *b = ctx;
     wf_tls_unref(b->handover.tls);
-    b->handover.tls = wf_tls_doubting_told(tls);
+    b->handover.tls = wf_tls_lenient(tls, WF_TAKES_TOLD_REVOKED);
 }
 
 static const struct wf_thread_work work = {.name = "lifeboat",
@@ -280,7 +280,7 @@ static bool open_gasp(struct wf_lifeboat *b, const struct wf_state_view *state)
     o.ctx = b;
     wf_spool_time_init(&b->time, now - mono_ms(), state->index);
     b->handover.loop = &b->thread.loop;
-    b->handover.tls = wf_tls_doubting_told(b->o.tls);
+    b->handover.tls = wf_tls_lenient(b->o.tls, WF_TAKES_TOLD_REVOKED);
     b->handover.reader = b->reader;
     b->handover.board = b->port.board;
     b->handover.again_ms = (uint64_t)o.late_ms / 30;

@@ -18,6 +18,7 @@ struct raft_link {
     struct wf_raft_dialer *dialer;
     struct wf_conn *conn;
     char dialled[WF_USER_NAME_MAX + 1]; // the peer that we have dialled and verified; else ""
+    bool tells;                         // the teller has dialled it
     bool closed;                        // by the user, or the user was told
     LIST_ENTRY(raft_link) others;       // the dialer's list
 };
@@ -81,10 +82,17 @@ static int on_open(void *ctx, struct wf_conn *conn)
     return WF_OK;
 }
 
+static bool is_unheard(const struct raft_link *l, const struct wf_conn *conn)
+{
+    struct wf_revoked *list = l->tells ? wf_tls_revoked(wf_conn_tls(conn)) : NULL;
+    return list && wf_revoked_by(list, wf_conn_peer(conn)) != WF_REVOKED_NOT;
+}
+
 static void on_read(struct wf_conn *conn, void *user, const uint8_t *data, size_t len)
 {
     struct raft_link *l = user;
-    (void)conn;
+    if (is_unheard(l, conn))
+        return;
     if (*l->dialer->refused_by && strcmp(l->dialer->refused_by, l->dialled) == 0)
         *l->dialer->refused_by = '\0';
     if (!l->closed)
@@ -147,10 +155,10 @@ static struct raft_link *link_new(struct wf_raft_dialer *d)
     return l;
 }
 
-static struct wf_link *dial(void *ctx, const char *address, const char *expect_peer,
-                            const struct wf_link_events *events, void *events_ctx)
+static struct wf_link *dial_with(struct wf_raft_dialer *d, struct wf_tls *tls, const char *address,
+                                 const char *expect_peer, const struct wf_link_events *events,
+                                 void *events_ctx)
 {
-    struct wf_raft_dialer *d = ctx;
     struct raft_link *l = link_new(d);
     if (!l)
         return NULL;
@@ -162,13 +170,31 @@ static struct wf_link *dial(void *ctx, const char *address, const char *expect_p
         strcpy(expect.name, expect_peer);
     l->link.events = events;
     l->link.ctx = events_ctx;
-    l->conn = wf_conn_dial(d->loop, d->tls, address, named ? &expect : NULL, &proto);
+    l->tells = tls != d->tls;
+    l->conn = wf_conn_dial(d->loop, tls, address, named ? &expect : NULL, &proto);
     if (!l->conn) {
         link_drop(l);
         return NULL;
     }
     wf_conn_set_user(l->conn, l);
     return &l->link;
+}
+
+static struct wf_link *dial(void *ctx, const char *address, const char *expect_peer,
+                            const struct wf_link_events *events, void *events_ctx)
+{
+    struct wf_raft_dialer *d = ctx;
+    return dial_with(d, d->tls, address, expect_peer, events, events_ctx);
+}
+
+static struct wf_link *dial_to_tell(void *ctx, const char *address, const char *expect_peer,
+                                    const struct wf_link_events *events, void *events_ctx)
+{
+    struct wf_raft_dialer *d = ctx;
+    struct wf_tls *tls = wf_tls_lenient(d->tls, WF_TAKES_ALL_REVOKED);
+    struct wf_link *link = dial_with(d, tls, address, expect_peer, events, events_ctx);
+    wf_tls_unref(tls);
+    return link;
 }
 
 static int read_signed(void *ctx, const uint8_t *data, size_t len, const uint8_t **words,
@@ -210,6 +236,8 @@ void wf_raft_dialer_init(struct wf_raft_dialer *d, uv_loop_t *loop, struct wf_tl
                                  .tls = wf_tls_ref(tls),
                                  .state = state};
     d->dialer.ctx = d;
+    d->teller = d->dialer;
+    d->teller.dial = dial_to_tell;
 }
 
 void wf_raft_dialer_set_tls(struct wf_raft_dialer *d, struct wf_tls *tls)

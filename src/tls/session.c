@@ -314,8 +314,9 @@ int wf_certificate_identity(X509 *cert, struct wf_identity *out, struct wf_err *
 static bool is_revoked(const struct wf_session *s, const X509 *leaf, const struct wf_identity *id)
 {
     struct wf_revoked *list = wf_tls_revoked(s->tls);
-    return list && wf_revoked_has(list, leaf, id) &&
-           !(wf_tls_doubts_told(s->tls) && wf_revoked_by(list, id) == WF_REVOKED_TOLD);
+    enum wf_leniency leniency = wf_tls_leniency(s->tls);
+    return list && leniency != WF_TAKES_ALL_REVOKED && wf_revoked_has(list, leaf, id) &&
+           !(leniency == WF_TAKES_TOLD_REVOKED && wf_revoked_by(list, id) == WF_REVOKED_TOLD);
 }
 
 static bool must_be_node(const struct wf_session *s)

@@ -32,7 +32,8 @@ struct wf_tls {
     bool ca_ends_first; // so those are its dates
     struct wf_revoked *revoked;
     struct wf_tls *public; // or NULL
-    bool doubts_told, takes_expired;
+    enum wf_leniency leniency;
+    bool takes_expired;
     char public_name[WF_ADDRESS_MAX + 1];
 };
 
@@ -366,7 +367,7 @@ void wf_tls_unref(struct wf_tls *t)
     free(t);
 }
 
-struct wf_tls *wf_tls_doubting_told(const struct wf_tls *t)
+struct wf_tls *wf_tls_lenient(const struct wf_tls *t, enum wf_leniency leniency)
 {
     struct wf_tls *d = wf_need(calloc(1, sizeof *d), "credentials");
     atomic_init(&d->refs, 1);
@@ -376,13 +377,13 @@ struct wf_tls *wf_tls_doubting_told(const struct wf_tls *t)
     d->begins = t->begins;
     d->expires = t->expires;
     d->revoked = t->revoked;
-    d->doubts_told = true;
+    d->leniency = leniency;
     return d;
 }
 
-bool wf_tls_doubts_told(const struct wf_tls *t)
+enum wf_leniency wf_tls_leniency(const struct wf_tls *t)
 {
-    return t->doubts_told;
+    return t->leniency;
 }
 
 const struct wf_identity *wf_tls_identity(const struct wf_tls *t)

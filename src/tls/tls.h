@@ -43,10 +43,11 @@ struct wf_tls *wf_tls_public(const struct wf_tls *t);
 // Changes to the public certificate if the client's greeting names its host. Only for tls/session.h.
 void wf_tls_choose(const struct wf_tls *t, SSL *ssl);
 
-// Returns new credentials, only for dialling, that accept a peer whom only other nodes call revoked. Their
-// user must look for that: wf_revoked_by().
-struct wf_tls *wf_tls_doubting_told(const struct wf_tls *t);
-bool wf_tls_doubts_told(const struct wf_tls *t);
+// Returns new credentials, only for dialling, that accept a peer whom only other nodes call revoked, or any revoked
+// peer. Their user must look for that: wf_revoked_by().
+enum wf_leniency { WF_TAKES_NO_REVOKED, WF_TAKES_TOLD_REVOKED, WF_TAKES_ALL_REVOKED };
+struct wf_tls *wf_tls_lenient(const struct wf_tls *t, enum wf_leniency leniency);
+enum wf_leniency wf_tls_leniency(const struct wf_tls *t);
 
 // Returns the identity in the leaf certificate; kind WF_ID_NONE if there is none.
 const struct wf_identity *wf_tls_identity(const struct wf_tls *t);

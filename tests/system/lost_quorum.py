@@ -97,6 +97,7 @@ with Cluster() as c:
 
     step("a lost one comes back, cannot find it, and is found: it is no second cluster, and ends")
     early, late = lost
+    Cli(c).ok("cluster", "revoke", "--node", early.name, "--reason", "lost", "--yes")  # that keeps nothing from it
     c.start_node(early)
     ends(early)
 
