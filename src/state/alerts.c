@@ -235,6 +235,7 @@ void wf_alerts_set_back(struct wf_op *op, int64_t by)
     struct wf_db *db = &op->s->db;
 
     wf_db_run(db, "UPDATE open_alerts SET ahead = ahead + ?", "i", by);
+    wf_db_run(db, "UPDATE leaders SET at = at - ?", "i", by);
     wf_db_run(db, "UPDATE waiting SET since = since - ?1, meant_at = meant_at - ?1", "i", by);
     wf_db_run(db, "UPDATE told SET since = since - ?1, at = at - ?1 WHERE live", "i", by);
     wf_db_run(db, "UPDATE pages SET made_at = made_at - ? WHERE made_at > ?", "ii", by, op->time);

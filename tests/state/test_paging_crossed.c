@@ -191,6 +191,26 @@ static void nor_does_a_silence(void **state)
     holds_outlast_no_set_back(true);
 }
 
+static void a_groups_window_opens_only_once(void **state)
+{
+    (void)state;
+    two_services();
+    set("web", "'group_by':['service']");
+    until(7000);
+    fire("a");
+    got("7000 sam NTFY ALT-1");
+    world_pass(&rig.w, -6000);
+    act("sam", "acknowledge", 1);
+    until(7000);
+    while (next_message())
+        continue;
+    fire("b");
+    assert_int_equal(alert(2)->state, WF__ALERT_STATE__TRIGGERED);
+    until(7100);
+    while (next_message())
+        continue;
+}
+
 static void pausing_a_heartbeat_resolves_no_other_alert(void **state)
 {
     (void)state;
@@ -463,6 +483,7 @@ int main(int argc, char **argv)
         PAGING_TEST(a_hold_ends_when_time_is_set_back_before_it),
         PAGING_TEST(a_maintenance_outlasts_no_set_back),
         PAGING_TEST(nor_does_a_silence),
+        PAGING_TEST(a_groups_window_opens_only_once),
         PAGING_TEST(pausing_a_heartbeat_resolves_no_other_alert),
         PAGING_TEST(a_live_alert_waits_for_none_in_shadow),
         PAGING_TEST(a_tap_in_pushover_is_one_command),
