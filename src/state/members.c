@@ -57,6 +57,21 @@ void wf_member_add(struct wf_op *op, const Wf__AddMemberRequest *r)
     plan(op, r->name);
 }
 
+static const char *role_word(int role)
+{
+    return role == WF__MEMBER_ROLE__VOTER     ? "voter"
+           : role == WF__MEMBER_ROLE__STANDBY ? "standby"
+                                              : "spare";
+}
+
+static void leave_role(struct wf_op *op, const char *name, int role)
+{
+    if (wf_db_int(&op->s->db, REMOVED, "SELECT role FROM members WHERE name = ?", "s", name) !=
+        REMOVED)
+        wf_mark_set(&op->s->db, WF_MARK_MEMBER, name, role_word(role),
+                    (int64_t)op->s->meta.applied);
+}
+
 void wf_member_assign(struct wf_op *op, const Wf__AssignMemberRequest *r)
 {
     wf_need_user_name(op, "name", r->name);
@@ -66,6 +81,10 @@ void wf_member_assign(struct wf_op *op, const Wf__AssignMemberRequest *r)
     if (!wf_fits(op))
         return;
     plan(op, r->name);
+    // A repeat of an earlier request must not meet this change while it is under way.
+    leave_role(op, r->name,
+               r->role == WF__MEMBER_ROLE__VOTER ? WF__MEMBER_ROLE__STANDBY
+                                                 : WF__MEMBER_ROLE__VOTER);
     WF_ANSWER(op, Wf__RolePlanned, wf__role_planned__init)->index = op->s->meta.applied;
 }
 
@@ -114,13 +133,6 @@ static void tell(struct wf_op *op, const char *by, const char *node, int action,
                      wf_arena_printf(op->arena, "Node %s was %s%s%s", node, word(action),
                                      detail[0] != '\0' ? ": " : "", detail));
     op->actor = reporter;
-}
-
-static const char *role_word(int role)
-{
-    return role == WF__MEMBER_ROLE__VOTER     ? "voter"
-           : role == WF__MEMBER_ROLE__STANDBY ? "standby"
-                                              : "spare";
 }
 
 static void move_event(struct wf_op *op, const char *name, const char *address)
@@ -310,8 +322,7 @@ static void note(struct wf_op *op, const char *by, const Wf__Member *m, bool sil
     wf_marks_drop(&op->s->db, WF_MARK_REMOVED, m->name);
     op->s->moves += moved;
     if (role != REMOVED && role != (int64_t)m->role)
-        wf_mark_set(&op->s->db, WF_MARK_MEMBER, m->name, role_word((int)role),
-                    (int64_t)op->s->meta.applied);
+        leave_role(op, m->name, (int)role);
     if (!silent && moved && role != REMOVED)
         move_event(op, m->name, m->address);
     if (silent || role == (int64_t)m->role || wf_stand_ins_tell(op, m))

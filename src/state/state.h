@@ -71,7 +71,7 @@ bool wf_state_recovery(struct wf_state *s, unsigned turn, struct wf_buf *out);
 
 // True if a member has or had that name. For the reader's thread.
 bool wf_state_knows_member(struct wf_state_reader *r, const char *name);
-// True if the member has left that role (a MemberRole) since the request for it, whose answer is planned.
+// True if the member has left that role (a MemberRole), or was asked to, since the request for it, whose answer is planned.
 bool wf_state_role_was_left(struct wf_state_reader *r, const char *name, int role,
                             struct wf_bytes planned);
 

@@ -74,7 +74,6 @@ with Cluster() as c:
         check(c.members(leader)[new.name][0] == role, "it has not become %d" % role)
 
     step("the first request comes again, and undoes nothing")
-    wait_for("the record", lambda: c.changes(leader).count(("promoted", new.name, "root")) == 2)
     leader.client.call(CLUSTER + "AssignMember", pb.encode({1: "as-%d" % STANDBY, 2: new.name, 3: STANDBY}), 40)
     check(c.members(leader)[new.name][0] == VOTER, "it is a standby again")
     c.nodes.append(new)
