@@ -178,13 +178,25 @@ bool clock_unheard(const struct wf_node *n)
     return heard <= wf_configuration_voters(c) / 2;
 }
 
+static bool is_far_ahead(const struct wf_node *n, wf_unix_ms last)
+{
+    wf_unix_ms most = bounds(n).most;
+
+    return most < last && last - most > WF_CLOCK_SKEW_MS;
+}
+
+bool clock_goes_back(const struct wf_node *n)
+{
+    return is_far_ahead(n, n->clock->newest);
+}
+
 wf_unix_ms clock_stamp(const struct wf_node *n, wf_unix_ms last)
 {
-    wf_unix_ms now = clock_now(n), most = bounds(n).most;
+    wf_unix_ms now = clock_now(n);
 
     // If a majority of the clocks says that the log is ahead by more than WF_CLOCK_SKEW_MS, go back
     // to their time. For a smaller difference, wait until the clocks have caught up.
-    if (most < last && last - most > WF_CLOCK_SKEW_MS)
+    if (is_far_ahead(n, last))
         return now;
     return now > last ? now : last;
 }

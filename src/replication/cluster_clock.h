@@ -37,6 +37,8 @@ wf_unix_ms clock_last(const struct wf_node *n); // time of the last entry in our
 // `last`, with one exception: if a majority of the clocks is behind `last` by more than
 // WF_CLOCK_SKEW_MS, the log's time is set back.
 wf_unix_ms clock_stamp(const struct wf_node *n, wf_unix_ms last);
+// True if the next entry would set the log's time back.
+bool clock_goes_back(const struct wf_node *n);
 // Returns true if the clock of that member is wrong. *by_ms is how far it is ahead of the cluster's
 // time, in either case.
 bool clock_off(const struct wf_node *n, uint64_t id, int64_t *by_ms);

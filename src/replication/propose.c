@@ -360,6 +360,8 @@ void propose_due(struct wf_node *n)
 
     if (n->proposals->due_pending || !wf_guard_established(n->guard) || n->fenced)
         return;
+    if (n->proposals->n_entries == 0 && clock_goes_back(n))
+        propose_nothing(n); // until an entry has the earlier time, nothing falls due
     if (n->fsm.all_know)
         n->fsm.all_know(n->fsm.ctx, peers_all_know(n));
     if (n->fsm.next_due(n->fsm.ctx) > clock_now(n))

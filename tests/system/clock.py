@@ -87,8 +87,8 @@ with Clocked() as c:
     wait_for("time to move", lambda: c.write() > AHEAD_S - 600)
     c.set_clock(first, 0)
     c.set_clock(second, 0)
-    wait_for("time to go back", lambda: c.write() < 600)
-    check("clock set back" in [action for action, *_ in c.changes(right)], "the record does not tell")
+    wait_for("time to go back without a write", lambda: "clock set back" in [action for action, *_ in c.changes(right)])
+    check(c.write() < 600, "the cluster's time is still ahead")
 
     step("a revocation reaches as far as the time had been, until an admin says that it is right now")
     cli = Cli(c)
