@@ -175,7 +175,7 @@
       "an admin gives it with `watchfire user set`") \
     X(REQUEST_ID_REUSED, "ALREADY_EXISTS", \
       "the request id was used for another request", \
-      "choose a new id for a new request") \
+      "if this was a repetition, it is done; choose a new id only for a new request") \
     X(REQUEST_IDS_FULL, "RESOURCE_EXHAUSTED", \
       "the request ids that one caller used within ten minutes take a gigabyte, and none of them may be forgotten yet; nothing was done, and others are not held back", \
       "write more slowly, or spread the work over several users") \

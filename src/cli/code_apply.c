@@ -201,6 +201,8 @@ static int send_changes(struct wf_cli *cli, const struct wf_diff *d, bool dry_ru
     r.name = name;
     r.staged = d->changes->len;
     r.dry_run = dry_run;
+    if (!dry_run && wf_cli_args_get(&cli->args, "request-id"))
+        r.request_id = wf_cli_args_get(&cli->args, "request-id");
     bool large = d->made + d->changed + d->deleted > WF_THINGS_MAX / 2;
     if (staged && large && !cli->quiet)
         wf_cli_say(cli, "", "Pages wait while the cluster works through so many changes.");

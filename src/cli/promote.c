@@ -12,6 +12,7 @@
 #include <time.h>
 #include <unistd.h>
 
+#include "base/limits.h"
 #include "base/progress.h"
 #include "cli/cli.h"
 #include "cli/runs.h"
@@ -229,10 +230,18 @@ static void assign(struct promotion *p, int role)
 {
     Wf__AssignMemberRequest r = WF__ASSIGN_MEMBER_REQUEST__INIT;
     ProtobufCMessage *response = NULL;
+    const char *given = wf_cli_args_get(&p->cli->args, "request-id");
+    char id[WF_REQUEST_ID_MAX + 20];
+    snprintf(id, sizeof id, "%s/%s", given ? given : "", role == VOTER ? "voter" : "standby");
+    r.request_id = given ? id : "";
     r.name = p->name;
     r.role = (Wf__MemberRole)role;
     bool taken = take_step(p, "AssignMember", &r.base, &response);
-    if (taken && role == VOTER && !p->is->leaving)
+    const member *m = taken ? ((Wf__AssignMemberResponse *)response)->member : NULL;
+    if (m && (int)m->role < role) {
+        tell(p, "was demoted after the request with that id, and stays so");
+        p->code = WF_CLI_EXIT_OK;
+    } else if (taken && role == VOTER && !p->is->leaving)
         succeed(p, response);
     else if (taken)
         tell(p, role == VOTER ? "has caught up and votes" : "is a standby and catches up");

@@ -90,9 +90,11 @@ static void compare(struct wf_op *op, sqlite3_stmt *q, int at, struct wf_bytes *
     size_t n = (size_t)sqlite3_column_bytes(q, at);
 
     if (n != print->len || (n > 0 && memcmp(sqlite3_column_blob(q, at), print->data, n) != 0)) {
-        wf_refuse_at(op, WF_ALREADY_EXISTS, WF_WHY_REQUEST_ID_REUSED, "request_id", 0,
-                     "request id \"%s\" was used for another request: choose a new one",
-                     wf_arena_cut(op->arena, op->cmd->request_id, WF_REQUEST_ID_MAX));
+        wf_refuse_at(
+            op, WF_ALREADY_EXISTS, WF_WHY_REQUEST_ID_REUSED, "request_id", 0,
+            "request id \"%s\" was used for another request, and that one was carried out. If this "
+            "is meant to repeat it, it is done: look before you choose a new id",
+            wf_arena_cut(op->arena, op->cmd->request_id, WF_REQUEST_ID_MAX));
         return;
     }
     uint64_t incident = (uint64_t)sqlite3_column_int64(q, at + 1);

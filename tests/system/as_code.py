@@ -102,7 +102,11 @@ with Cluster() as c, Cluster(1) as other:
     folder = os.path.join(c.home, "export")
     print(cli.ok("export", folder))
     check(cli("export", folder)[0] != 0, "files were replaced without --force")
-    Cli(other).ok("apply", folder, "-y")
+    again = "apply", folder, "-y", "--prune", "--request-id", "deploy-1"
+    Cli(other).ok(*again)
+    Cli(other).ok("service", "create", "later")
+    check("was carried out" in Cli(other)(*again)[2], "the same id has pruned twice")
+    Cli(other).ok("service", "delete", "later", "-y")
     text = cli.ok("export")
     check("moved: 1" in text and "s199" in text and Cli(other).ok("export") == text, "the exports differ")
     check(on_call(Cli(other)) == on_call(cli), "somebody else is on call there")

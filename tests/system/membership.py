@@ -6,8 +6,9 @@ import shutil
 import signal
 import threading
 
-from lib import ADMIN, SPARE, STANDBY, VOTER, Cluster, check, pb, procs, refusal, rpc, step, wait_for
+from lib import ADMIN, SPARE, STANDBY, VOTER, Cli, Cluster, check, pb, procs, refusal, rpc, step, wait_for
 from lib import watchfire
+from liar import join
 
 CLUSTER = watchfire.CLUSTER
 REMOVED = 79
@@ -137,6 +138,15 @@ with Cluster() as c:
     changes = c.changes(new)
     check([a for a, node, who in changes if node == new.name and who == "root"] ==
           ["added", "promoted", "promoted"] and ("removed", gone.name, "root") in changes, str(changes))
+
+    step("the command line's request id counts for a promotion")
+    cli = Cli(c)
+    spare = join(c, "nrt-1")
+    cli.ok("cluster", "promote", spare.name, "--request-id", "once")
+    cli.ok("cluster", "demote", spare.name, "--yes")
+    cli.ok("cluster", "promote", spare.name, "--request-id", "once")
+    check(c.members(c.leader())[spare.name][0] == STANDBY, "it was promoted twice")
+    cli.ok("cluster", "remove", spare.name, "--yes")
 
     step("on an empty disk a voter does not come back under its name, even to who never heard it")
     for node in c.nodes:
