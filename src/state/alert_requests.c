@@ -8,6 +8,7 @@
 #include "state/contacts.h"
 #include "state/drill.h"
 #include "state/escalation.h"
+#include "state/grants.h"
 #include "state/incident.h"
 #include "state/muster.h"
 #include "state/refuse.h"
@@ -202,7 +203,8 @@ static Wf__Alert *answer(struct wf_op *op, const char *id, Wf__Answer what, int6
 
     if (!need_open(op, id, &a))
         return NULL;
-    wf_alert_answer(op, &a, op->actor, what, snooze_ms);
+    if (wf_alert_answer(op, &a, op->actor, what, snooze_ms) && what != WF__ANSWER__ESCALATE)
+        wf_grant_quiet(op, a.m);
     return a.m;
 }
 

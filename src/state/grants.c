@@ -5,7 +5,9 @@
 
 #include "state/access.h"
 #include "state/contacts.h"
+#include "state/escalation.h"
 #include "state/incident.h"
+#include "state/ledger.h"
 #include "state/methods.h"
 #include "state/notices.h"
 #include "state/owners.h"
@@ -32,12 +34,13 @@ static const struct {
     [WF_GRANT_ROLE] = {"role/", "GOES ON", "user remove "},
     [WF_GRANT_KEY] = {"", "GOES ON", "key delete "},
     [WF_GRANT_SILENCE] = {"silence/", "GOES ON", "silence delete "},
+    [WF_GRANT_QUIET] = {"", "", ""},
 };
 
 #define COLUMNS "n, id, kind, what, maker, parent, orphan, owner, role FROM grants g"
-// True for a grant g that people can adopt at the time ?1: no session, and nothing that has ended.
+// True for a grant g that people can adopt at the time ?1: no session or acknowledgement, and nothing that has ended.
 #define LISTED                                                                                     \
-    "g.gone = 0 AND g.kind <> 1 AND (g.kind <> 5 OR EXISTS (SELECT 1 FROM tokens t"                \
+    "g.gone = 0 AND g.kind NOT IN (1, 11) AND (g.kind <> 5 OR EXISTS (SELECT 1 FROM tokens t"      \
     " WHERE t.id = CAST(substr(g.id, 5) AS INTEGER) AND t.revoked <> 1 AND t.expires_at > ?1))"
 // Selects, as "tree", the grants that fit and all that rest on them through grants c that fit, too.
 #define TREE(roots, through)                                                                       \
@@ -222,6 +225,17 @@ void wf_grant_put(struct wf_op *op, const struct wf_new_grant *g)
     }
 }
 
+void wf_grant_quiet(struct wf_op *op, const Wf__Alert *m)
+{
+    if (m->state == WF__ALERT_STATE__ACKNOWLEDGED && *m->service)
+        wf_grant_put(op, &(struct wf_new_grant){.kind = WF_GRANT_QUIET,
+                                                .name = m->id,
+                                                .what = "",
+                                                .role = op->actor->role == WF__ROLE__INGEST
+                                                            ? 0
+                                                            : WF__ROLE__RESPONDER});
+}
+
 static void forget(struct wf_op *op, const char *id)
 {
     wf_db_run(&op->s->db, "UPDATE grants SET gone = 1 WHERE id = ?", "s", id);
@@ -345,6 +359,37 @@ static void tell_of_orphans(struct wf_op *op)
         wf_notices_warn(op, told.user[i], told.why[i]);
 }
 
+// Else a thief's snooze would swallow the true alert for a week.
+static void end_quiet_orphans(struct wf_op *op)
+{
+    struct wf_arena_mark mark = wf_arena_here(op->arena);
+    struct wf_db *db = &op->s->db;
+    struct wf_alert a;
+    sqlite3_stmt *q;
+
+    while (wf_db_next(
+        db,
+        q = wf_db_query(
+            db, "SELECT id, maker FROM grants WHERE orphan <> 0 AND kind = 11 ORDER BY n", ""))) {
+        const char *id = wf_arena_text(op->arena, wf_db_text(q, 0));
+        const char *maker = wf_arena_text(op->arena, wf_db_text(q, 1));
+        wf_db_done(q);
+        if (wf_alert_load(op, wf_alert_number(id), &a) &&
+            a.m->state == WF__ALERT_STATE__ACKNOWLEDGED &&
+            strcmp(a.m->acknowledged_by, maker) == 0) {
+            wf_alert_say(op, &a, &wf_the_pager, WF__PAGER_ACTION__REOPENED,
+                         wf_arena_printf(op->arena,
+                                         "%s was acknowledged with an access of %s that is revoked",
+                                         id, maker));
+            a.m->ack_ends_at = wf_arena_time(op->arena, op->time);
+            wf_alert_store(op, &a, op->time);
+        }
+        forget(op, id);
+        prune(op, id);
+        wf_arena_back(op->arena, mark);
+    }
+}
+
 static Wf__Orphans *settle(struct wf_op *op)
 {
     Wf__Orphans *o = WF_NEW(op->arena, Wf__Orphans, wf__orphans__init);
@@ -368,6 +413,7 @@ static Wf__Orphans *settle(struct wf_op *op)
     if (pages)
         tell_of_orphans(op);
     wf_db_run(db, "UPDATE grants SET orphan = 1 WHERE " FRESH, "");
+    end_quiet_orphans(op);
     return o->n_grants > 0 ? o : NULL;
 }
 

@@ -11,6 +11,7 @@
 // - No revocation loses a page: an orphaned contact is paged, an orphaned provider sends. Both take
 //   no answers. The cluster's owners get an alert, and a contact's person a notice.
 // - Routing keys, silences and roles act in nobody else's name. As orphans they go on, and are listed.
+// - An acknowledgement, snooze or merge keeps pages back. As an orphan it ends, and its alert pages again.
 #ifndef WF_STATE_GRANTS_H
 #define WF_STATE_GRANTS_H
 
@@ -28,6 +29,7 @@ enum wf_grant_kind {
     WF_GRANT_ROLE,
     WF_GRANT_KEY,
     WF_GRANT_SILENCE,
+    WF_GRANT_QUIET, // of an alert; is never listed or adopted
 };
 
 struct wf_new_grant {
@@ -49,6 +51,8 @@ bool wf_need_all_scopes(struct wf_op *op, const char *what);
 
 // Stores a grant, in place of one with its id. Call it after the event: it may resolve an alert.
 void wf_grant_put(struct wf_op *op, const struct wf_new_grant *g);
+// The caller has acknowledged, snoozed or merged the alert.
+void wf_grant_quiet(struct wf_op *op, const Wf__Alert *m);
 // Call these when the things are deleted. q finds ids, and is ended.
 void wf_grant_forget(struct wf_op *op, enum wf_grant_kind kind, const char *name);
 void wf_grants_forget(struct wf_op *op, sqlite3_stmt *q);

@@ -8,6 +8,7 @@
 #include "state/alone.h"
 #include "state/due.h"
 #include "state/escalation.h"
+#include "state/grants.h"
 #include "state/leaders.h"
 #include "state/lease.h"
 #include "state/route.h"
@@ -127,6 +128,8 @@ void wf_holds_store(struct wf_op *op, const struct wf_alert *a)
         return;
     if (op->s->may_have.routes)
         wf_db_run(&op->s->db, "DELETE FROM routed WHERE alert = ?", "i", a->number);
+    if (a->m->acknowledged_at)
+        wf_grant_forget(op, WF_GRANT_QUIET, a->m->id);
     if (a->m->leased)
         wf_lease_drop(op, a->number);
 }

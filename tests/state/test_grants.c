@@ -140,6 +140,30 @@ static void a_former_admins_chat_account_commands_nothing(void **state)
     owners_were_told();
 }
 
+static void a_thiefs_snooze_ends_with_his_token(void **state)
+{
+    (void)state;
+    contact("sam", "NTFY", AFTER(0));
+    steps(STEP("sam", 86400));
+    int stolen = token("sam", "sam", "");
+    fire("a");
+    until(100);
+    fire("b");
+    got("0 sam NTFY ALT-1");
+    got("100 sam NTFY ALT-2");
+    ok(with(stolen), "snooze_alert", "'alert_id':'ALT-1','duration':'604800s'");
+    act("sam", "acknowledge", 2);
+    until(200);
+    ok("sam", "revoke_token", "'id':'tok-%d'", stolen);
+    until(210);
+    got("200 sam NTFY ALT-1");
+    assert_int_equal(alert(2)->state, WF__ALERT_STATE__ACKNOWLEDGED);
+    assert_string_equal(listed("", ""), "");
+    act("sam", "resolve", 2);
+    assert_int_equal(wf_db_int(&rig.w.s->db, -1, "SELECT count(*) FROM grants WHERE kind = 11", ""),
+                     0);
+}
+
 static void a_chat_has_no_admins_override(void **state)
 {
     (void)state;
@@ -508,6 +532,7 @@ int main(void)
     const struct CMUnitTest tests[] = {
         PAGING_TEST(a_former_admins_chat_account_commands_nothing),
         PAGING_TEST(a_chat_has_no_admins_override),
+        PAGING_TEST(a_thiefs_snooze_ends_with_his_token),
         PAGING_TEST(an_orphaned_phone_is_paged_and_cannot_answer),
         PAGING_TEST(an_admin_without_a_rule_for_low_urgency_is_told),
         PAGING_TEST(a_tap_or_a_start_that_does_not_count_is_told),
