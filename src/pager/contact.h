@@ -17,7 +17,7 @@ enum { WF_PUSH_KEY_SIZE = 65, WF_PUSH_AUTH_SIZE = 16 }; // of a PushSubscription
 size_t wf_push_origin(const char *endpoint);
 
 // Returns the first time later than after at which a rule fires for an alert that came to the
-// contact's owner at paged_at; INT64_MAX: none does.
+// contact's owner at paged_at; INT64_MAX: none does. A rule that was added after its time, and until now, is left out.
 wf_unix_ms wf_contact_next(const Wf__Contact *c, Wf__Urgency urgency, wf_unix_ms paged_at,
                            wf_unix_ms after, wf_unix_ms now);
 

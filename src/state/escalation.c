@@ -181,7 +181,8 @@ static wf_unix_ms follow_rules(struct wf_op *op, const struct wf_alert *a, Wf__P
 
     for (size_t i = 0; i < own->n; i++) {
         const Wf__Contact *c = own->all[i];
-        wf_unix_ms at = wf_contact_next(c, a->m->urgency, paged, done, op->time);
+        // At the first look every rule counts, however late the step is taken.
+        wf_unix_ms at = wf_contact_next(c, a->m->urgency, paged, done, done < paged ? 0 : op->time);
         if (at <= op->time) {
             wf_waiting_add(op, c, a, p->why, at);
             p->unreachable = false;

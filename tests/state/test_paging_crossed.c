@@ -211,6 +211,20 @@ static void a_groups_window_opens_only_once(void **state)
         continue;
 }
 
+static void a_step_pages_after_the_clocks_were_behind_for_a_moment(void **state)
+{
+    (void)state;
+    two_services();
+    steps(STEP("sam", 600) "," STEP("tia", 86400));
+    fire("a");
+    got("0 sam NTFY ALT-1");
+    world_pass(&rig.w, -86400);
+    world_tick(&rig.w);
+    world_pass(&rig.w, 86410);
+    until(20);
+    got("10 tia SMS ALT-1");
+}
+
 static void pausing_a_heartbeat_resolves_no_other_alert(void **state)
 {
     (void)state;
@@ -483,6 +497,7 @@ int main(int argc, char **argv)
         PAGING_TEST(a_hold_ends_when_time_is_set_back_before_it),
         PAGING_TEST(a_maintenance_outlasts_no_set_back),
         PAGING_TEST(nor_does_a_silence),
+        PAGING_TEST(a_step_pages_after_the_clocks_were_behind_for_a_moment),
         PAGING_TEST(a_groups_window_opens_only_once),
         PAGING_TEST(pausing_a_heartbeat_resolves_no_other_alert),
         PAGING_TEST(a_live_alert_waits_for_none_in_shadow),
