@@ -118,7 +118,7 @@ static void on_closed(struct wf_conn *conn, void *user, const struct wf_err *err
     struct raft_link *l = user;
     struct wf_raft_dialer *d = l->dialer;
     (void)conn;
-    if (*l->dialled && err && wf_reason_is(err->reason, WF_WHY_CERTIFICATE_REFUSED) &&
+    if (*l->dialled && !l->tells && err && wf_reason_is(err->reason, WF_WHY_CERTIFICATE_REFUSED) &&
         strstr(err->msg, WF_ALERT_REVOKED)) {
         strcpy(d->refused_by, l->dialled);
         d->refused_at = wf_clock_mono_ns();

@@ -98,8 +98,8 @@ void wf_standing_look(struct wf_standing *st)
     if (age >= 0)
         atomic_store(&st->board->current_at, wf_clock_mono_ns() - (uint64_t)age * 1000000);
     wf_unix_ms time = wf_node_time(st->node);
-    int64_t mono =
-        (int64_t)(wf_clock_mono_ns() / 1000000); // once: the machine may be paused in between
+    // Read once: the machine may be paused between two readings.
+    int64_t mono = (int64_t)(wf_clock_mono_ns() / 1000000);
     atomic_store(&st->board->time_base, time - mono);
     st->board->time_lag = time_lag(st, time, mono);
     st->board->time_unknown = !wf_node_knows_time(st->node);
