@@ -50,7 +50,7 @@ struct wf_backup_ages {
     wf_unix_ms since;               // start of the backups
     _Atomic wf_unix_ms state;       // time of the newest good backup of the state; 0: none
     _Atomic wf_unix_ms log;         // everything applied by then is in good files
-    _Atomic wf_unix_ms state_fails; // since then each try has; 0: the last one has not
+    _Atomic wf_unix_ms state_fails; // since then each state has failed; 0: the last one is good
     _Atomic bool log_fails;         // the last try
     _Atomic bool own_disk;          // the backups are on the disk that they should protect
 };

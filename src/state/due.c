@@ -14,6 +14,7 @@
 #include "state/contacts.h"
 #include "state/drill.h"
 #include "state/escalation.h"
+#include "state/grants.h"
 #include "state/heartbeat.h"
 #include "state/leaders.h"
 #include "state/lease.h"
@@ -55,7 +56,7 @@ static void (*const settle[])(struct wf_op *op, const char *id) = {
     [WF_DUE_AUTO_POST] = wf_auto_post_fall_due, [WF_DUE_WORKS] = wf_maintenance_fall_due,
     [WF_DUE_PUBLISH] = wf_site_fall_due,        [WF_DUE_NEWS] = wf_news_fall_due,
     [WF_DUE_CONFIRM] = wf_subscribers_fall_due, [WF_DUE_SOUNDING] = wf_sounding_fall_due,
-    [WF_DUE_RESUME] = wf_alerts_look,
+    [WF_DUE_RESUME] = wf_alerts_look,           [WF_DUE_QUIET] = wf_grant_quiet_falls_due,
 };
 
 void wf_due_set(struct wf_op *op, enum wf_due kind, const char *id, wf_unix_ms at)
@@ -108,6 +109,7 @@ int64_t wf_due_count_rows(struct wf_op *op)
     int64_t n = sqlite3_changes(op->s->db.conn);
 
     op->work += (unsigned)(n / ROWS);
+    op->s->due_changed = true;
     return n;
 }
 

@@ -32,6 +32,7 @@ enum wf_due {
     WF_DUE_FOLLOWERS = 23, // an alert leads others no longer
     WF_DUE_RESUME =
         24, // a service's maintenance ends; that entry keeps it over if the clocks go back
+    WF_DUE_QUIET = 25,     // an alert was acknowledged with an access that is revoked now
     WF_DUE_SUMMONS = 30,   // an incident has changed, or its sitrep or next commander is due
     WF_DUE_REMINDER = 31,  // an alert was acknowledged five minutes ago
     WF_DUE_MERGED = 32,    // what an alert was merged into is resolved
@@ -72,7 +73,7 @@ bool wf_due_is_late(const struct wf_op *op, int64_t waited_ms);
 const char *wf_due_id(struct wf_op *op, int64_t number);
 int64_t wf_due_number(const char *id);
 
-// Counts the rows that the last statement changed as work of this tick, and returns their number.
+// Call after a statement that writes the table. Counts its rows as work of this tick, and returns their number.
 int64_t wf_due_count_rows(struct wf_op *op);
 
 // Settle what is due at op->time, as above.

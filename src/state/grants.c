@@ -5,9 +5,9 @@
 
 #include "state/access.h"
 #include "state/contacts.h"
+#include "state/due.h"
 #include "state/escalation.h"
 #include "state/incident.h"
-#include "state/ledger.h"
 #include "state/methods.h"
 #include "state/notices.h"
 #include "state/owners.h"
@@ -225,15 +225,17 @@ void wf_grant_put(struct wf_op *op, const struct wf_new_grant *g)
     }
 }
 
-void wf_grant_quiet(struct wf_op *op, const Wf__Alert *m)
+void wf_grant_quiet(struct wf_op *op, const Wf__Alert *m, const char *key)
 {
+    const struct wf_new_grant g = {
+        .kind = WF_GRANT_QUIET,
+        .name = m->id,
+        .what = m->acknowledged_by,
+        .on = key,
+        .role = key || op->actor->role == WF__ROLE__INGEST ? 0 : WF__ROLE__RESPONDER};
+
     if (m->state == WF__ALERT_STATE__ACKNOWLEDGED && *m->service)
-        wf_grant_put(op, &(struct wf_new_grant){.kind = WF_GRANT_QUIET,
-                                                .name = m->id,
-                                                .what = "",
-                                                .role = op->actor->role == WF__ROLE__INGEST
-                                                            ? 0
-                                                            : WF__ROLE__RESPONDER});
+        store(op, m->id, &g, true);
 }
 
 static void forget(struct wf_op *op, const char *id)
@@ -241,12 +243,24 @@ static void forget(struct wf_op *op, const char *id)
     wf_db_run(&op->s->db, "UPDATE grants SET gone = 1 WHERE id = ?", "s", id);
 }
 
+// A stolen key is deleted, not revoked. Only acknowledgements rest on it.
+static void cut_off_key(struct wf_op *op, const char *id)
+{
+    wf_db_run(&op->s->db, "UPDATE grants SET cut = 1, orphan = 1 WHERE parent = ?", "s", id);
+    wf_db_run(&op->s->db,
+              "INSERT INTO due SELECT ?, id, ? FROM grants WHERE parent = ?" WF_DUE_SOONER, "iis",
+              (int64_t)WF_DUE_QUIET, op->time, id);
+    wf_due_count_rows(op);
+}
+
 void wf_grant_forget(struct wf_op *op, enum wf_grant_kind kind, const char *name)
 {
     const char *id = wf_grant_id(op->arena, kind, name);
-    bool orphan = wf_orphaned(&op->s->db, id);
+    bool orphan = kind != WF_GRANT_QUIET && wf_orphaned(&op->s->db, id);
 
     forget(op, id);
+    if (kind == WF_GRANT_KEY)
+        cut_off_key(op, id);
     if (kind != WF_GRANT_PROVIDER && kind != WF_GRANT_SECRET) // their pages can still be answered
         prune(op, id);
     if (orphan) {
@@ -360,34 +374,22 @@ static void tell_of_orphans(struct wf_op *op)
 }
 
 // Else a thief's snooze would swallow the true alert for a week.
-static void end_quiet_orphans(struct wf_op *op)
+void wf_grant_quiet_falls_due(struct wf_op *op, const char *id)
 {
-    struct wf_arena_mark mark = wf_arena_here(op->arena);
     struct wf_db *db = &op->s->db;
+    const char *by = wf_rows_text(
+        db, op->arena, wf_db_query(db, "SELECT what FROM grants WHERE id = ? AND orphan", "s", id));
     struct wf_alert a;
-    sqlite3_stmt *q;
 
-    while (wf_db_next(
-        db,
-        q = wf_db_query(
-            db, "SELECT id, maker FROM grants WHERE orphan <> 0 AND kind = 11 ORDER BY n", ""))) {
-        const char *id = wf_arena_text(op->arena, wf_db_text(q, 0));
-        const char *maker = wf_arena_text(op->arena, wf_db_text(q, 1));
-        wf_db_done(q);
-        if (wf_alert_load(op, wf_alert_number(id), &a) &&
-            a.m->state == WF__ALERT_STATE__ACKNOWLEDGED &&
-            strcmp(a.m->acknowledged_by, maker) == 0) {
-            wf_alert_say(op, &a, &wf_the_pager, WF__PAGER_ACTION__REOPENED,
-                         wf_arena_printf(op->arena,
-                                         "%s was acknowledged with an access of %s that is revoked",
-                                         id, maker));
-            a.m->ack_ends_at = wf_arena_time(op->arena, op->time);
-            wf_alert_store(op, &a, op->time);
-        }
-        forget(op, id);
-        prune(op, id);
-        wf_arena_back(op->arena, mark);
-    }
+    if (!by)
+        return;
+    wf_grant_forget(op, WF_GRANT_QUIET, id);
+    if (wf_alert_load(op, wf_alert_number(id), &a) && a.m->state == WF__ALERT_STATE__ACKNOWLEDGED &&
+        strcmp(a.m->acknowledged_by, by) == 0)
+        wf_alert_begin_again(
+            op, &a,
+            wf_arena_printf(op->arena, "%s had acknowledged it with an access that is revoked",
+                            by));
 }
 
 static Wf__Orphans *settle(struct wf_op *op)
@@ -412,8 +414,12 @@ static Wf__Orphans *settle(struct wf_op *op)
     }
     if (pages)
         tell_of_orphans(op);
+    wf_db_run(db,
+              "INSERT INTO due SELECT ?, id, ? FROM grants WHERE " FRESH
+              " AND kind = ?" WF_DUE_SOONER,
+              "iii", (int64_t)WF_DUE_QUIET, op->time, (int64_t)WF_GRANT_QUIET);
+    wf_due_count_rows(op);
     wf_db_run(db, "UPDATE grants SET orphan = 1 WHERE " FRESH, "");
-    end_quiet_orphans(op);
     return o->n_grants > 0 ? o : NULL;
 }
 

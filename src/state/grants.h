@@ -51,8 +51,10 @@ bool wf_need_all_scopes(struct wf_op *op, const char *what);
 
 // Stores a grant, in place of one with its id. Call it after the event: it may resolve an alert.
 void wf_grant_put(struct wf_op *op, const struct wf_new_grant *g);
-// The caller has acknowledged, snoozed or merged the alert.
-void wf_grant_quiet(struct wf_op *op, const Wf__Alert *m);
+// The alert was acknowledged, snoozed or merged: with that routing key, or for NULL by the caller.
+void wf_grant_quiet(struct wf_op *op, const Wf__Alert *m, const char *key);
+// That has become an orphan. There may be very many, so ticks end them.
+void wf_grant_quiet_falls_due(struct wf_op *op, const char *alert);
 // Call these when the things are deleted. q finds ids, and is ended.
 void wf_grant_forget(struct wf_op *op, enum wf_grant_kind kind, const char *name);
 void wf_grants_forget(struct wf_op *op, sqlite3_stmt *q);

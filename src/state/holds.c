@@ -177,8 +177,8 @@ static void set_silence_back(struct wf_op *op, ProtobufCMessage *thing, wf_unix_
         return;
     }
     s->ends_at = ends;
-    wf_thing_amend(op, &wf_kind_silence,
-                   thing); // with a new revision it would hold what was escalated
+    // With a new revision it would hold what was escalated.
+    wf_thing_amend(op, &wf_kind_silence, thing);
 }
 
 void wf_holds_set_back(struct wf_op *op, wf_unix_ms before)

@@ -303,6 +303,12 @@ static void fire_in_doubt(struct wf_op *op, const Wf__Actor *by, const Wf__Servi
     note_firing(op, &a, fired);
 }
 
+static void answer(struct wf_op *op, struct wf_alert *a, const Wf__Actor *key, bool resolves)
+{
+    if (wf_alert_answer(op, a, key, resolves ? WF__ANSWER__RESOLVE : WF__ANSWER__ACKNOWLEDGE, 0))
+        wf_grant_quiet(op, a->m, key->name);
+}
+
 static void take_in(struct wf_op *op, const Wf__Actor *by, const Wf__Service *service,
                     const Wf__IntakeItem *item)
 {
@@ -324,7 +330,7 @@ static void take_in(struct wf_op *op, const Wf__Actor *by, const Wf__Service *se
         wf_heartbeat_ping(op, by, h, item->action == WF__INTAKE_ACTION__PING_FAILED, s);
     else if ((resolves || item->action == WF__INTAKE_ACTION__ACKNOWLEDGE) &&
              wf_alert_load(op, wf_route_alert(op, service->name, s->key), &a))
-        wf_alert_answer(op, &a, by, resolves ? WF__ANSWER__RESOLVE : WF__ANSWER__ACKNOWLEDGE, 0);
+        answer(op, &a, by, resolves);
     else if (resolves)
         wf_episode_resolved(op, s->key);
 }

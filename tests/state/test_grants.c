@@ -157,11 +157,28 @@ static void a_thiefs_snooze_ends_with_his_token(void **state)
     ok("sam", "revoke_token", "'id':'tok-%d'", stolen);
     until(210);
     got("200 sam NTFY ALT-1");
+    assert_int_equal(recorded("an access that is revoked"), 1);
     assert_int_equal(alert(2)->state, WF__ALERT_STATE__ACKNOWLEDGED);
     assert_string_equal(listed("", ""), "");
     act("sam", "resolve", 2);
     assert_int_equal(wf_db_int(&rig.w.s->db, -1, "SELECT count(*) FROM grants WHERE kind = 11", ""),
                      0);
+}
+
+static void so_does_an_acknowledgement_with_its_routing_key(void **state)
+{
+    (void)state;
+    contact("sam", "NTFY", AFTER(0));
+    steps(STEP("sam", 86400));
+    fire("a");
+    got("0 sam NTFY ALT-1");
+    intake("ACKNOWLEDGE", "a");
+    until(200);
+    ok("ada", "delete_routing_key", "'id':'%s'", alert(1)->acknowledged_by);
+    until(210);
+    got("200 sam NTFY ALT-1");
+    assert_int_equal(
+        wf_db_int(&rig.w.s->db, -1, "SELECT count(*) FROM grants WHERE kind IN (9, 11)", ""), 0);
 }
 
 static void a_chat_has_no_admins_override(void **state)
@@ -533,6 +550,7 @@ int main(void)
         PAGING_TEST(a_former_admins_chat_account_commands_nothing),
         PAGING_TEST(a_chat_has_no_admins_override),
         PAGING_TEST(a_thiefs_snooze_ends_with_his_token),
+        PAGING_TEST(so_does_an_acknowledgement_with_its_routing_key),
         PAGING_TEST(an_orphaned_phone_is_paged_and_cannot_answer),
         PAGING_TEST(an_admin_without_a_rule_for_low_urgency_is_told),
         PAGING_TEST(a_tap_or_a_start_that_does_not_count_is_told),
