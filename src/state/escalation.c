@@ -323,7 +323,8 @@ static wf_unix_ms follow_hours(struct wf_op *op, struct wf_alert *a)
     Wf__Alert *m = a->m;
     wf_unix_ms rises;
 
-    if (m->state == WF__ALERT_STATE__ACKNOWLEDGED || (m->urgency == WF__URGENCY__HIGH && !m->hold))
+    if ((m->state == WF__ALERT_STATE__ACKNOWLEDGED && time_or_never(m->escalates_at) > op->time) ||
+        (m->urgency == WF__URGENCY__HIGH && !m->hold))
         return INT64_MAX;
     Wf__Urgency was = m->urgency;
     m->urgency = wf_holds_urgency(op, a->service, m->signal, op->time, &rises);

@@ -335,6 +335,25 @@ static void a_silenced_alert_inhibits_nothing(void **state)
     got("100 sam NTFY ALT-2");
 }
 
+static void an_alert_that_was_escalated_becomes_urgent_with_the_hours(void **state)
+{
+    (void)state;
+    two_services();
+    contact("sam", "SMS", "{'urgency':'URGENCY_LOW'}");
+    steps(STEP("sam", 86400) "," STEP("sam", 86400));
+    ok("ada", "update_service",
+       "'service':{'name':'web','support_hours':[{'starts':'09:00','ends':'17:00'}]," IN_PRAGUE);
+    fire("a");
+    act("sam", "acknowledge", 1);
+    until(600);
+    act("sam", "escalate", 1);
+    assert_int_equal(alert(1)->urgency, WF__URGENCY__LOW);
+    until(20000);
+    assert_int_equal(alert(1)->urgency, WF__URGENCY__HIGH);
+    while (next_message())
+        continue;
+}
+
 static void an_alert_waits_for_the_support_hours(void **state)
 {
     (void)state;
@@ -500,6 +519,7 @@ int main(int argc, char **argv)
         PAGING_TEST(what_only_a_key_has_acknowledged_inhibits_nothing),
         PAGING_TEST(a_silenced_alert_inhibits_nothing),
         PAGING_TEST(an_alert_waits_for_the_support_hours),
+        PAGING_TEST(an_alert_that_was_escalated_becomes_urgent_with_the_hours),
         PAGING_TEST(a_lease_is_renewed_before_half_of_it_is_gone),
         PAGING_TEST(a_lease_outlasts_a_lost_quorum),
         PAGING_TEST(b35_a_ping_that_nobody_could_hear_is_not_missing),
