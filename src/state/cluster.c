@@ -10,6 +10,7 @@
 #include "state/access.h"
 #include "state/alerts.h"
 #include "state/audit.h"
+#include "state/contacts.h"
 #include "state/due.h"
 #include "state/events.h"
 #include "state/holds.h"
@@ -172,6 +173,7 @@ void wf_cluster_set_back(struct wf_op *op, wf_unix_ms before)
     wf_shifts_set_back(op);
     wf_vitals_set_back(op, by);
     wf_holds_set_back(op, before);
+    wf_contacts_set_back(op);
     wf_alerts_set_back(op, by);
     wf_episodes_set_back(op);
     op->s->access++;

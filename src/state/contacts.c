@@ -627,3 +627,25 @@ int wf_query_contacts(struct wf_state_reader *r, const Wf__ListContactsRequest *
     *out = &answer->base;
     return WF_OK;
 }
+
+void wf_contacts_set_back(struct wf_op *op)
+{
+    struct wf_arena_mark mark = wf_arena_here(op->arena);
+    struct wf_db *db = &op->s->db;
+    int64_t id = 0;
+    Wf__Contact *c;
+
+    while ((id = wf_db_int(db, 0, "SELECT min(id) FROM contacts WHERE id > ?", "i", id)) != 0 &&
+           (c = wf_contact_read(db, op->arena, id))) {
+        bool ahead = false;
+        for (size_t i = 0; i < c->n_rules; i++)
+            if (wf_timestamp_ms(c->rules[i]->added_at) > op->time) {
+                c->rules[i]->added_at = wf_arena_time(op->arena, op->time);
+                ahead = true;
+            }
+        struct wf_bytes doc = wf_row_pack(op->arena, &c->base);
+        if (ahead)
+            wf_db_run(db, "UPDATE contacts SET doc = ? WHERE id = ?", "bi", doc.data, doc.len, id);
+        wf_arena_back(op->arena, mark);
+    }
+}

@@ -37,6 +37,9 @@ void wf_contact_switch(struct wf_op *op, Wf__Contact *c, bool disabled);
 // Disables a contact whose subscription has ended (state/devices.h). If it was the first to be paged, the next one is from now on.
 void wf_contact_gone(struct wf_op *op, int64_t number);
 
+// The cluster's time was set back, and with it when people were paged. Rules must not look newer than that.
+void wf_contacts_set_back(struct wf_op *op);
+
 // Refuses what does not fit in a user's default_rules.
 void wf_contacts_check_defaults(struct wf_op *op, const Wf__User *u);
 // Gives the user's default_rules to their contacts that have no own_rules.

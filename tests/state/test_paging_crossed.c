@@ -215,6 +215,7 @@ static void a_step_pages_after_the_clocks_were_behind_for_a_moment(void **state)
 {
     (void)state;
     two_services();
+    contact("sam", "VOICE", AFTER(300));
     steps(STEP("sam", 600) "," STEP("tia", 86400));
     fire("a");
     got("0 sam NTFY ALT-1");
@@ -223,6 +224,7 @@ static void a_step_pages_after_the_clocks_were_behind_for_a_moment(void **state)
     world_pass(&rig.w, 86410);
     until(20);
     got("10 tia SMS ALT-1");
+    got("10 sam VOICE ALT-1");
 }
 
 static void pausing_a_heartbeat_resolves_no_other_alert(void **state)
