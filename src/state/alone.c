@@ -226,6 +226,7 @@ bool wf_alone_settles(int due_kind)
     case WF_DUE_PAGE:
     case WF_DUE_SILENCE:
     case WF_DUE_FOLLOWERS:
+    case WF_DUE_QUIET:
     case WF_DUE_MERGED:
     case WF_DUE_UNREACHED:
     case WF_DUE_CONTACT:

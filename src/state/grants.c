@@ -8,6 +8,7 @@
 #include "state/due.h"
 #include "state/escalation.h"
 #include "state/incident.h"
+#include "state/ledger.h"
 #include "state/methods.h"
 #include "state/notices.h"
 #include "state/owners.h"
@@ -384,12 +385,15 @@ void wf_grant_quiet_falls_due(struct wf_op *op, const char *id)
     if (!by)
         return;
     wf_grant_forget(op, WF_GRANT_QUIET, id);
-    if (wf_alert_load(op, wf_alert_number(id), &a) && a.m->state == WF__ALERT_STATE__ACKNOWLEDGED &&
-        strcmp(a.m->acknowledged_by, by) == 0)
-        wf_alert_begin_again(
-            op, &a,
-            wf_arena_printf(op->arena, "%s had acknowledged it with an access that is revoked",
-                            by));
+    if (!wf_alert_load(op, wf_alert_number(id), &a) ||
+        a.m->state != WF__ALERT_STATE__ACKNOWLEDGED || strcmp(a.m->acknowledged_by, by) != 0)
+        return;
+    wf_alert_say(op, &a, &wf_the_pager, WF__PAGER_ACTION__REOPENED,
+                 wf_arena_printf(op->arena, "%s had acknowledged %s with an access that is revoked",
+                                 by, id));
+    // Its own row takes the first step: those rows give way to other services.
+    a.m->ack_ends_at = wf_arena_time(op->arena, op->time);
+    wf_alert_store(op, &a, op->time);
 }
 
 static Wf__Orphans *settle(struct wf_op *op)
