@@ -378,9 +378,20 @@ static void fill_io(struct wf_guard *g)
     };
 }
 
+static void close_at_once(struct raft_io *io, raft_io_close_cb cb)
+{
+    cb(io);
+}
+
+// A sole voter leads and applies its log inside raft_start(). If that fails, libraft has a whole log to release.
 static void abort_start(struct wf_guard *g)
 {
-    raft_free(g->raft.address);
+    if (wf_raft_state(&g->raft) == RAFT_LEADER && TAILQ_EMPTY(&g->disk)) {
+        g->io.close = close_at_once;
+        raft_close(&g->raft, NULL);
+    } else {
+        raft_free(g->raft.address);
+    }
     guard_drop_piece(g);
     wf_manifest_free(&g->manifest);
     free(g);
