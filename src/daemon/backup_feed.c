@@ -4,6 +4,7 @@
 #include <stdatomic.h>
 #include <string.h>
 #include <time.h>
+#include <sys/param.h>
 
 #include "base/assert.h"
 #include "base/limits.h"
@@ -109,11 +110,8 @@ bool wf_backup_feed_is_slow(struct wf_backup_feed *f, wf_mono_ns now)
 uint32_t wf_backup_feed_age(const struct wf_backup_feed *f)
 {
     wf_unix_ms state = f->ages.state, log = f->ages.log;
-    wf_unix_ms whole = state == 0    ? f->ages.since
-                       : log > state ? log
-                                     : state,
-               fails = f->ages.state_fails;
-    wf_unix_ms age = wf_clock_unix_ms() - (fails != 0 && fails < whole ? fails : whole);
+    wf_unix_ms fails = f->ages.state_fails, whole = state == 0 ? f->ages.since : MAX(log, state);
+    wf_unix_ms age = wf_clock_unix_ms() - (fails != 0 ? MIN(fails, whole) : whole);
     if (state == 0 && age <= WF_BACKUP_LATE_MS)
         return WF_NO_BACKUP;
     return age < 0 ? 0 : (uint32_t)(age / 1000);

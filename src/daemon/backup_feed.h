@@ -72,7 +72,7 @@ uint32_t wf_backup_feed_age(const struct wf_backup_feed *f);
 // Wait until ms milliseconds have passed, more than that many bytes of records are collected, there
 // is a gap (if gap is set), or the end has come. Returns false at the end.
 bool wf_backup_feed_wait(struct wf_backup_feed *f, int64_t ms, size_t records, bool gap);
-// Note a gap in what was stored.
+// Have a new state stored, because the stored files have a hole.
 void wf_backup_feed_want_state(struct wf_backup_feed *f);
 // Take the collected records, possibly none. The caller frees out->records.
 void wf_backup_feed_take(struct wf_backup_feed *f, struct wf_backup_run *out);

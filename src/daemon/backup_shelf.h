@@ -33,7 +33,8 @@ const struct wf_backup_name *wf_backup_shelf_newest(const struct wf_backup_shelf
                                                     enum wf_backup_kind kind, const char *node,
                                                     const struct wf_backup_name *before);
 
-// Returns the last file that a restore reaches from a state of the shelf, without a hole in the log. NULL if state is.
+// Returns the last file that a restore reaches from this state before a hole in the log. state is a file
+// of the shelf. If it is NULL, so is the result.
 const struct wf_backup_name *wf_backup_shelf_reach(const struct wf_backup_shelf *s,
                                                    const struct wf_backup_name *state);
 

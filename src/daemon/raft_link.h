@@ -18,8 +18,8 @@ struct raft_link;
 // Dials other nodes of the cluster. The owner embeds it. It must outlive its links.
 struct wf_raft_dialer {
     struct wf_dialer dialer; // pass &dialer to others
-    struct wf_dialer
-        teller; // the same, but it reaches revoked nodes, too; what they say is dropped
+    // The same, but it reaches revoked nodes, too. What they say is dropped.
+    struct wf_dialer teller;
     uv_loop_t *loop;
     struct wf_tls *tls; // a reference, used by the next dial
     struct wf_state *state;

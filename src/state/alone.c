@@ -26,7 +26,8 @@ static const struct {
     {"pages", "id IN (SELECT page FROM told WHERE alert IN (" OPEN ") UNION " NEWEST("pages") ")"},
     {"events", "seq = (SELECT max(seq) FROM events)"},
     {"incidents", "state <> 4 OR id > (SELECT max(id) FROM incidents) - 100"},
-    // A command whose answer was lost with the quorum comes again.
+    // A command whose answer was lost with the quorum comes again. Each caller's newest of the last ten
+    // minutes are enough, and the few large answers would make the copy slow.
     {"requests", "(caller, n) IN (SELECT c.id, r.n FROM request_callers c CROSS JOIN requests r"
                  " ON r.caller = c.id AND r.n IN (SELECT n FROM requests WHERE caller = c.id"
                  " ORDER BY n DESC LIMIT 1000)) AND at > (SELECT time FROM meta) - 600000"

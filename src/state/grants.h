@@ -53,7 +53,7 @@ bool wf_need_all_scopes(struct wf_op *op, const char *what);
 void wf_grant_put(struct wf_op *op, const struct wf_new_grant *g);
 // The alert was acknowledged, snoozed or merged: with that routing key, or for NULL by the caller.
 void wf_grant_quiet(struct wf_op *op, const Wf__Alert *m, const char *key);
-// That has become an orphan. There may be very many, so ticks end them.
+// Ends an acknowledgement that has become an orphan. One revocation may leave very many, so ticks do this.
 void wf_grant_quiet_falls_due(struct wf_op *op, const char *alert);
 // Call these when the things are deleted. q finds ids, and is ended.
 void wf_grant_forget(struct wf_op *op, enum wf_grant_kind kind, const char *name);

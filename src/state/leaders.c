@@ -212,9 +212,9 @@ void wf_leaders_store(struct wf_op *op, const struct wf_alert *a)
         likeness(a->service, m->signal, like);
         // Its time moves when the cluster's is set back, and triggered_at does not.
         wf_db_run(db,
-                  "INSERT INTO leaders VALUES(?, ?, ?, ?, min(?, ?)) ON CONFLICT DO UPDATE SET "
-                  "service = excluded.service,"
-                  " urgency = excluded.urgency, likeness = excluded.likeness",
+                  "INSERT INTO leaders VALUES(?, ?, ?, ?, min(?, ?)) ON CONFLICT DO UPDATE SET"
+                  " service = excluded.service, urgency = excluded.urgency,"
+                  " likeness = excluded.likeness",
                   "isibii", a->number, m->service, urgency_key(m->urgency, m->shadow), like,
                   sizeof like, wf_timestamp_ms(m->triggered_at), op->time);
         return;

@@ -26,12 +26,11 @@ struct wf_bytes wf_row_pack(struct wf_arena *a, const ProtobufCMessage *m);
 // Marks are numbers that the pager keeps by name. A mark that is 0 takes no row. The values stand in
 // the table.
 enum wf_pager_mark {
-    WF_MARK_OPEN = 1,   // a service's open alerts
-    WF_MARK_TURN = 2,   // how often a policy's step has gone round; of: the step
-    WF_MARK_FAILED = 3, // when a provider failed last; of: from which node, or ""
-    WF_MARK_SILENT = 4, // when a node last left an attempt without an outcome
-    WF_MARK_MEMBER =
-        10, // a part of the verdict on a member; or of a role: the index at which it has left that
+    WF_MARK_OPEN = 1,        // a service's open alerts
+    WF_MARK_TURN = 2,        // how often a policy's step has gone round; of: the step
+    WF_MARK_FAILED = 3,      // when a provider failed last; of: from which node, or ""
+    WF_MARK_SILENT = 4,      // when a node last left an attempt without an outcome
+    WF_MARK_MEMBER = 10,     // of: a part of its verdict; or a role, and when it left that
     WF_MARK_REGION = 11,     // 1 for a region that is lost
     WF_MARK_GROUNDED = 12,   // 1 if the autopilot is off
     WF_MARK_BEAT = 20,       // a heartbeat's condition; of: "state", "pinged" or "spared"
