@@ -30,8 +30,7 @@ static Wf__Postmortem *read_row(struct wf_db *db, struct wf_arena *a, uint64_t i
         wf_db_query(db, "SELECT doc FROM postmortems WHERE incident = ?", "i", (int64_t)incident));
 }
 
-// Returns the post-mortem with the facts that its incident has now, or NULL.
-static Wf__Postmortem *read_for(struct wf_db *db, struct wf_arena *a, const Wf__Incident *inc)
+Wf__Postmortem *wf_postmortem_read(struct wf_db *db, struct wf_arena *a, const Wf__Incident *inc)
 {
     Wf__Postmortem *p = inc ? read_row(db, a, wf_incident_number(inc->id)) : NULL;
 
@@ -67,7 +66,7 @@ static Wf__Postmortem *first_draft(struct wf_op *op, const Wf__Incident *inc)
 
 void wf_postmortem_begin(struct wf_op *op, const Wf__Incident *inc)
 {
-    Wf__Postmortem *p = read_for(&op->s->db, op->arena, inc);
+    Wf__Postmortem *p = wf_postmortem_read(&op->s->db, op->arena, inc);
 
     p = p ? p : first_draft(op, inc);
     p->waived_because = inc->drill ? "it was a drill"
@@ -86,7 +85,7 @@ void wf_postmortem_fall_due(struct wf_op *op, const char *id)
 {
     const Wf__Incident *inc =
         wf_incident_read(&op->s->db, op->arena, wf_incident_number(id), false);
-    const Wf__Postmortem *p = read_for(&op->s->db, op->arena, inc);
+    const Wf__Postmortem *p = wf_postmortem_read(&op->s->db, op->arena, inc);
 
     if (!p || !inc->resolved_at || p->state != WF__POSTMORTEM_STATE__DRAFT)
         return;
@@ -107,7 +106,7 @@ void wf_postmortem_fall_due(struct wf_op *op, const char *id)
 Wf__Postmortem *wf_postmortem_load(struct wf_op *op, const char *field, const char *id)
 {
     const Wf__Incident *inc = wf_need_incident_at(op, field, id) ? wf_incident_load(op, id) : NULL;
-    Wf__Postmortem *p = read_for(&op->s->db, op->arena, inc);
+    Wf__Postmortem *p = wf_postmortem_read(&op->s->db, op->arena, inc);
 
     if (inc && !p)
         wf_refuse_at(op, WF_NOT_FOUND, WF_WHY_NO_POSTMORTEM, field, 0, NONE_YET, id);
@@ -363,7 +362,7 @@ int wf_query_postmortem(struct wf_state_reader *r, const Wf__GetPostmortemReques
 
     if (rc != WF_OK)
         return rc;
-    Wf__Postmortem *p = read_for(r->db, a, wf_incident_read(r->db, a, number, false));
+    Wf__Postmortem *p = wf_postmortem_read(r->db, a, wf_incident_read(r->db, a, number, false));
     if (!p)
         return wf_fail_reason(err, WF_NOT_FOUND, WF_WHY_NO_POSTMORTEM, NONE_YET, q->incident_id);
     p->timeline = wf_reader_rows(r, p->n_timeline_seqs + 1);
@@ -399,7 +398,8 @@ int wf_query_postmortems(struct wf_state_reader *r, const Wf__ListPostmortemsReq
                                   "i", page.below);
     while (wf_db_next(r->db, q)) {
         int64_t id = sqlite3_column_int64(q, 0);
-        Wf__Postmortem *p = read_for(r->db, a, wf_incident_read(r->db, a, (uint64_t)id, false));
+        Wf__Postmortem *p =
+            wf_postmortem_read(r->db, a, wf_incident_read(r->db, a, (uint64_t)id, false));
         // Counted with its parts, which have been read.
         if (!p || !wf_page_take(&page, &p->base, id))
             break;

@@ -13,6 +13,9 @@
 
 #include "state/machine.h"
 
+// Returns the post-mortem with the facts that its incident has now, or NULL. inc may be NULL.
+Wf__Postmortem *wf_postmortem_read(struct wf_db *db, struct wf_arena *a, const Wf__Incident *inc);
+
 // The incident has just been resolved, by the newest event.
 void wf_postmortem_begin(struct wf_op *op, const Wf__Incident *inc);
 

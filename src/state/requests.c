@@ -5,9 +5,11 @@
 
 #include "base/assert.h"
 #include "base/limits.h"
-#include "state/incident.h"
-#include "state/refuse.h"
 #include "state/access.h"
+#include "state/alerts.h"
+#include "state/incident.h"
+#include "state/postmortem.h"
+#include "state/refuse.h"
 
 static const wf_unix_ms hour = 3600 * 1000;
 // The most rows deleted to make room for a new one. More than one, so that a full memory shrinks.
@@ -24,7 +26,6 @@ static bool memorable(const struct wf_op *op)
 // secret.
 static bool secret_is_gone(struct wf_op *op, struct wf_bytes known)
 {
-
     if (op->cmd->request_case != WF__COMMAND__REQUEST_CREATE_TOKEN)
         return false;
     const Wf__Result *r =
@@ -45,22 +46,31 @@ static bool secret_is_gone(struct wf_op *op, struct wf_bytes known)
 
 // --- answers ------------------------------------------------------------------------------------
 
-// Returns the number of the incident if the answer is only an incident as it stands; 0 for other
-// answers.
-static uint64_t incident_shown(const struct wf_op *op)
-{
-    const ProtobufCMessageDescriptor *d = op->response ? op->response->descriptor : NULL;
+// An answer that only shows one of these is stored without it: it may take 64 KiB for a request of
+// 50 bytes. The column "shown" has its number * KINDS + its kind, or 0.
+enum { INCIDENT, ALERT, POSTMORTEM, KINDS };
 
-    if (!d || d->n_fields != 1 || d->fields[0].descriptor != &wf__incident__descriptor)
+static int64_t shown_by(const ProtobufCMessage *response)
+{
+    const ProtobufCMessageDescriptor *d = response ? response->descriptor : NULL;
+
+    if (!d || d->n_fields != 1 || d->fields[0].id != 1 ||
+        d->fields[0].type != PROTOBUF_C_TYPE_MESSAGE ||
+        d->fields[0].label == PROTOBUF_C_LABEL_REPEATED)
         return 0;
-    WF_ASSERT(d->fields[0].id == 1);
-    return wf_incident_number(
-        ((const Wf__ChangeIncidentStateResponse *)op->response)->incident->id);
+    const ProtobufCMessage *m =
+        *(ProtobufCMessage *const *)((const char *)response + d->fields[0].offset);
+    if (m && m->descriptor == &wf__incident__descriptor)
+        return (int64_t)wf_incident_number(((const Wf__Incident *)m)->id) * KINDS + INCIDENT;
+    if (m && m->descriptor == &wf__alert__descriptor)
+        return wf_alert_number(((const Wf__Alert *)m)->id) * KINDS + ALERT;
+    if (m && m->descriptor == &wf__postmortem__descriptor)
+        return (int64_t)wf_incident_number(((const Wf__Postmortem *)m)->incident_id) * KINDS +
+               POSTMORTEM;
+    return 0;
 }
 
-// Returns the result to store, without the incident, which may take 64 KiB for a request of 50
-// bytes.
-static struct wf_bytes without_incident(struct wf_op *op)
+static struct wf_bytes without_response(struct wf_op *op)
 {
     Wf__Result r = op->result;
 
@@ -68,21 +78,51 @@ static struct wf_bytes without_incident(struct wf_op *op)
     return wf_arena_pack(op->arena, &r.base);
 }
 
-static struct wf_bytes with_incident(struct wf_op *op, struct wf_bytes kept, uint64_t incident)
+// Only the id is left of an alert that was deleted for its age.
+static Wf__Alert *alert_now(struct wf_op *op, int64_t number)
 {
-    Wf__ChangeIncidentStateResponse answer = WF__CHANGE_INCIDENT_STATE_RESPONSE__INIT;
-    struct wf_arena *a = op->arena;
-    Wf__Result *r = wf_arena_unpack(a, &wf__result__descriptor, kept.len, kept.data);
+    Wf__Alert *m = wf_alert_read(&op->s->db, op->arena, number);
 
-    answer.incident = wf_incident_read(&op->s->db, a, incident, true);
-    if (!r || !answer.incident)
-        return kept; // the database has failed, which the end of the batch reports
-    struct wf_bytes response = wf_arena_pack(a, &answer.base);
-    r->response = (ProtobufCBinaryData){response.len, (uint8_t *)response.data};
-    return wf_arena_pack(a, &r->base);
+    if (m)
+        return m;
+    m = WF_NEW(op->arena, Wf__Alert, wf__alert__init);
+    m->id = wf_alert_id(op->arena, number);
+    m->state = WF__ALERT_STATE__RESOLVED;
+    m->signal = WF_NEW(op->arena, Wf__Signal, wf__signal__init);
+    return m;
 }
 
-// Compares the command with the stored request of the same id (fingerprint, incident, result):
+// All responses that show one kind have the same bytes, so any of them serves.
+static struct wf_bytes response_now(struct wf_op *op, int64_t shown)
+{
+    Wf__ChangeIncidentStateResponse incident = WF__CHANGE_INCIDENT_STATE_RESPONSE__INIT;
+    Wf__ResolveAlertResponse alert = WF__RESOLVE_ALERT_RESPONSE__INIT;
+    Wf__WaivePostmortemResponse postmortem = WF__WAIVE_POSTMORTEM_RESPONSE__INIT;
+    struct wf_arena *a = op->arena;
+
+    if (shown % KINDS == ALERT) {
+        alert.alert = alert_now(op, shown / KINDS);
+        return wf_arena_pack(a, &alert.base);
+    }
+    incident.incident = wf_incident_read(&op->s->db, a, (uint64_t)(shown / KINDS), true);
+    if (shown % KINDS == INCIDENT)
+        return wf_arena_pack(a, &incident.base);
+    postmortem.postmortem = wf_postmortem_read(&op->s->db, a, incident.incident);
+    return wf_arena_pack(a, &postmortem.base);
+}
+
+static struct wf_bytes with_response(struct wf_op *op, struct wf_bytes kept, int64_t shown)
+{
+    Wf__Result *r = wf_arena_unpack(op->arena, &wf__result__descriptor, kept.len, kept.data);
+
+    if (!r)
+        return kept; // the database has failed, which the end of the batch reports
+    struct wf_bytes response = response_now(op, shown);
+    r->response = (ProtobufCBinaryData){response.len, (uint8_t *)response.data};
+    return wf_arena_pack(op->arena, &r->base);
+}
+
+// Compares the command with the stored request of the same id (fingerprint, shown, result):
 // either a retry or a different request.
 static void compare(struct wf_op *op, sqlite3_stmt *q, int at, struct wf_bytes *known)
 {
@@ -97,11 +137,11 @@ static void compare(struct wf_op *op, sqlite3_stmt *q, int at, struct wf_bytes *
             wf_arena_cut(op->arena, op->cmd->request_id, WF_REQUEST_ID_MAX));
         return;
     }
-    uint64_t incident = (uint64_t)sqlite3_column_int64(q, at + 1);
+    int64_t shown = sqlite3_column_int64(q, at + 1);
     known->len = (size_t)sqlite3_column_bytes(q, at + 2);
     known->data = wf_arena_copy(op->arena, sqlite3_column_blob(q, at + 2), known->len);
-    if (incident != 0)
-        *known = with_incident(op, *known, incident);
+    if (shown != 0)
+        *known = with_response(op, *known, shown);
     if (secret_is_gone(op, *known))
         *known = (struct wf_bytes){NULL, 0};
 }
@@ -203,7 +243,7 @@ bool wf_requests_recall(struct wf_op *op, struct wf_bytes *known)
     if (!memorable(op))
         return false;
     sqlite3_stmt *q = wf_db_query(&op->s->db,
-                                  "SELECT c.id, c.bytes, r.fingerprint, r.incident, r.result"
+                                  "SELECT c.id, c.bytes, r.fingerprint, r.shown, r.result"
                                   " FROM request_callers c LEFT JOIN requests r"
                                   " ON r.caller = c.id AND r.request_id = ? WHERE c.name = ?",
                                   "bs", c->request_id, strlen(c->request_id), op->actor->name);
@@ -235,9 +275,9 @@ size_t wf_requests_remember(struct wf_op *op, const uint8_t *result, size_t len)
 
     if (!memorable(op) || op->result.code != WF_OK)
         return 0;
-    uint64_t incident = incident_shown(op);
-    if (incident != 0)
-        kept = without_incident(op);
+    int64_t shown = shown_by(op->response);
+    if (shown != 0)
+        kept = without_response(op);
     if (op->request_caller == 0)
         add_caller(op);
     size_t id_len = strlen(c->request_id);
@@ -245,7 +285,7 @@ size_t wf_requests_remember(struct wf_op *op, const uint8_t *result, size_t len)
     wf_db_run(&s->db, "INSERT INTO requests VALUES(?, ?, ?, ?, ?, ?, ?, ?)", "iibbiiib",
               op->request_caller, (int64_t)++s->meta.requests, c->request_id, id_len,
               c->fingerprint.data ? c->fingerprint.data : (uint8_t *)"", c->fingerprint.len,
-              op->time, bytes, (int64_t)incident, kept.data, kept.len);
+              op->time, bytes, shown, kept.data, kept.len);
     wf_db_run(&s->db, "UPDATE request_callers SET bytes = bytes + ? WHERE id = ?", "ii", bytes,
               op->request_caller);
     if (s->oldest_request == 0 && last_to_expire(s) > 0)

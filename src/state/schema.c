@@ -278,7 +278,7 @@ static const char *const steps[WF_SCHEMA_VERSION][STATEMENTS_MAX] = {
         " bytes INTEGER NOT NULL) STRICT",
         "CREATE TABLE requests(caller INTEGER NOT NULL, n INTEGER NOT NULL,"
         " request_id BLOB NOT NULL, fingerprint BLOB NOT NULL, at INTEGER NOT NULL,"
-        " bytes INTEGER NOT NULL, incident INTEGER NOT NULL, result BLOB NOT NULL,"
+        " bytes INTEGER NOT NULL, shown INTEGER NOT NULL, result BLOB NOT NULL,"
         " PRIMARY KEY(caller, n)) STRICT, WITHOUT ROWID",
         "CREATE UNIQUE INDEX requests_of ON requests(caller, request_id)",
         "INSERT INTO meta VALUES(1, 0, 0, 0, zeroblob(32), 0, zeroblob(32), 0, 0, 0, 0, 0, 0, x'',"
