@@ -163,6 +163,14 @@ void wf_alert_store(struct wf_op *op, const struct wf_alert *a, wf_unix_ms due)
     wf_mark_add(db, WF_MARK_OPEN, a->owner, "", -1);
 }
 
+Wf__PagedPerson *wf_alert_person(const Wf__Alert *m, const char *user)
+{
+    for (size_t i = 0; i < m->n_people; i++)
+        if (strcmp(m->people[i]->user, user) == 0)
+            return m->people[i];
+    return NULL;
+}
+
 void wf_alert_follows(struct wf_op *op, const struct wf_alert *a, const char *user)
 {
     wf_db_run(&op->s->db, "INSERT OR IGNORE INTO paged VALUES(?, ?)", "is", a->number, user);

@@ -50,6 +50,8 @@ bool wf_need_alert(struct wf_op *op, const char *id, struct wf_alert *out);
 // due: when to look at it again; INT64_MAX: never. Store a resolved alert only once.
 void wf_alert_store(struct wf_op *op, const struct wf_alert *a, wf_unix_ms due);
 
+// Returns the user's place in the alert, or NULL.
+Wf__PagedPerson *wf_alert_person(const Wf__Alert *m, const char *user);
 // Notes that the user's rules count for the alert.
 void wf_alert_follows(struct wf_op *op, const struct wf_alert *a, const char *user);
 

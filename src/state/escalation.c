@@ -92,14 +92,6 @@ static void note_trigger(struct wf_op *op, const struct wf_alert *a, const Wf__A
 
 // --- people -------------------------------------------------------------------------------------
 
-Wf__PagedPerson *wf_alert_person(const Wf__Alert *m, const char *user)
-{
-    for (size_t i = 0; i < m->n_people; i++)
-        if (strcmp(m->people[i]->user, user) == 0)
-            return m->people[i];
-    return NULL;
-}
-
 // Gives the user a new place at the end. If the list is full, its first person leaves it.
 static Wf__PagedPerson *add_person(struct wf_op *op, Wf__Alert *m, const char *user)
 {
@@ -785,6 +777,10 @@ void wf_alert_fall_due(struct wf_op *op, const char *number)
     if (!wf_alert_load(op, wf_due_number(number), &a) || a.m->state == WF__ALERT_STATE__RESOLVED)
         return;
     unsigned work = op->work;
+    wf_unix_ms end = end_of(&a);
+    // A late time-out counts anew: no source was heard meanwhile, or the clocks have jumped.
+    if (a.service && end <= op->time && op->time - sooner(end, op->due_at) > WF_LATE_MS)
+        a.m->held_at = wf_arena_time(op->arena, op->time);
     const Wf__Alert *leader = wf_leaders_resolved(op, a.m);
     if (leader)
         resolve_with(op, &a, leader);

@@ -59,9 +59,6 @@ void wf_alert_insist(struct wf_op *op, struct wf_alert *a);
 // A page of the alert was given up. If all of its step were, that has reached nobody.
 void wf_alert_unreached(struct wf_op *op, const char *number);
 
-// Returns the user's place in the alert, or NULL.
-Wf__PagedPerson *wf_alert_person(const Wf__Alert *m, const char *user);
-
 void wf_alert_fall_due(struct wf_op *op, const char *number);
 
 #endif

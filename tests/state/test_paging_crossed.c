@@ -227,6 +227,44 @@ static void a_step_pages_after_the_clocks_were_behind_for_a_moment(void **state)
     got("10 sam VOICE ALT-1");
 }
 
+static void no_alert_times_out_in_that_moment(void **state)
+{
+    (void)state;
+    two_services();
+    set("web", "'idle_timeout':'3600s'");
+    steps(STEP("sam", 600) "," STEP("tia", 86400) "," STEP("ricardo", 86400));
+    fire("a");
+    got("0 sam NTFY ALT-1");
+    world_pass(&rig.w, -86400);
+    world_tick(&rig.w);
+    world_pass(&rig.w, 86410);
+    until(4000);
+    recorded("ricardo"); // who has no contact
+    recorded("manager");
+    got("10 tia SMS ALT-1");
+    assert_int_equal(wf_timestamp_ms(alert(1)->resolved_at), rig.began + 3610000);
+}
+
+static void a_remembered_answer_is_kept_without_its_alert(void **state)
+{
+    static const char kept[] = "SELECT max(bytes) FROM requests";
+
+    (void)state;
+    two_services();
+    fire("a");
+    got("0 sam NTFY ALT-1");
+    rig.request_id = "r1";
+    act("sam", "acknowledge", 1);
+    assert_in_range(wf_db_int(&rig.w.s->db, 0, kept, ""), 1, 120);
+    act("sam", "resolve", 1);
+    rig.request_id = "r1";
+    act("sam", "acknowledge", 1);
+    Wf__AcknowledgeAlertResponse *r = wf__acknowledge_alert_response__unpack(
+        NULL, rig.w.result->response.len, rig.w.result->response.data);
+    assert_int_equal(r->alert->state, WF__ALERT_STATE__RESOLVED); // as it stands now
+    wf__acknowledge_alert_response__free_unpacked(r, NULL);
+}
+
 static void pausing_a_heartbeat_resolves_no_other_alert(void **state)
 {
     (void)state;
@@ -501,6 +539,8 @@ int main(int argc, char **argv)
         PAGING_TEST(nor_does_a_silence),
         PAGING_TEST(a_step_pages_after_the_clocks_were_behind_for_a_moment),
         PAGING_TEST(a_groups_window_opens_only_once),
+        PAGING_TEST(no_alert_times_out_in_that_moment),
+        PAGING_TEST(a_remembered_answer_is_kept_without_its_alert),
         PAGING_TEST(pausing_a_heartbeat_resolves_no_other_alert),
         PAGING_TEST(a_live_alert_waits_for_none_in_shadow),
         PAGING_TEST(a_tap_in_pushover_is_one_command),
