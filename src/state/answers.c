@@ -72,8 +72,8 @@ static bool may_pass_on(const struct wf_alert *a, const char *user)
 }
 
 // With left, an alert that was reassigned to others is only counted there.
-static bool answer_one(struct wf_op *op, int64_t alert, const Wf__Actor *by, Wf__Answer answer,
-                       bool no_action, uint32_t *left)
+static bool answer_one(struct wf_op *op, int64_t alert, const Wf__Actor *by, int64_t contact,
+                       Wf__Answer answer, bool no_action, uint32_t *left)
 {
     struct wf_arena_mark mark = wf_arena_here(op->arena);
     struct wf_alert a;
@@ -90,6 +90,8 @@ static bool answer_one(struct wf_op *op, int64_t alert, const Wf__Actor *by, Wf_
     bool changed = there && (answer != WF__ANSWER__ESCALATE || may_pass_on(&a, by->name)) &&
                    wf_alert_answer(op, &a, by, answer, 0);
 
+    if (changed && answer != WF__ANSWER__ESCALATE)
+        wf_grant_quiet(op, a.m, by, wf_contact_id(op->arena, contact));
     wf_arena_back(op->arena, mark);
     return changed;
 }
@@ -109,9 +111,9 @@ static bool answer_some(struct wf_op *op, Wf__Page *p, const Wf__Actor *by, uint
     size_t done = 0;
 
     while (done < n && (done == 0 || op->s->people < WF_ENTRY_PEOPLE))
-        changed =
-            answer_one(op, alerts[done++], by, answer, p->no_action, p->alerts > 1 ? left : NULL) ||
-            changed;
+        changed = answer_one(op, alerts[done++], by, (int64_t)p->contact, answer, p->no_action,
+                             p->alerts > 1 ? left : NULL) ||
+                  changed;
     bool more = done < n || n == WF_DUE_STEP;
     p->answering = more ? answer : WF__ANSWER__UNSPECIFIED;
     p->answered_up_to = more ? (uint64_t)alerts[done - 1] : 0;
@@ -124,9 +126,10 @@ static bool answer_some(struct wf_op *op, Wf__Page *p, const Wf__Actor *by, uint
 void wf_answer_fall_due(struct wf_op *op, const char *page)
 {
     Wf__Page *p = wf_outbox_read(&op->s->db, op->arena, wf_due_number(page));
-    const Wf__Actor *by = p ? actor_of(op, p->user) : NULL;
+    const Wf__Contact *c = p ? wf_contact_read(&op->s->db, op->arena, (int64_t)p->contact) : NULL;
+    const Wf__Actor *by = c ? actor_of(op, p->user) : NULL;
 
-    if (by && p->answering)
+    if (by && p->answering && !wf_orphaned(&op->s->db, c->id) && !leak_of(op, p, made_at(op, p)))
         answer_some(op, p, by, &(uint32_t){0});
 }
 
@@ -311,7 +314,8 @@ void wf_answer_button(struct wf_op *op, const Wf__ButtonCommand *c)
     if (by && wf_answer_came_before(op, wf_contact_number(contact->id), c->id)) {
         text = "Nothing was done: this press has had its answer";
     } else if (by) {
-        bool changed = answer_one(op, (int64_t)p->alert, by, c->answer, false, NULL);
+        bool changed = answer_one(op, (int64_t)p->alert, by, wf_contact_number(contact->id),
+                                  c->answer, false, NULL);
         text = tell(op, (int64_t)p->alert, 1, c->answer, changed);
     }
     WF_ANSWER(op, Wf__AnswerResult, wf__answer_result__init)->text = text;
@@ -366,7 +370,7 @@ static const char *obey(struct wf_op *op, int64_t contact, const Wf__Actor *by,
     if (!r.code &&
         wf_db_int(&op->s->db, 0, "SELECT 1 FROM told WHERE alert = ?1 AND contact = ?2 AND at > ?3",
                   "iii", r.number, contact, (int64_t)(op->time - WF_ANSWER_MS))) {
-        *changed = answer_one(op, r.number, by, r.answer, false, NULL);
+        *changed = answer_one(op, r.number, by, contact, r.answer, false, NULL);
         return tell(op, r.number, 1, r.answer, *changed);
     }
     if (!p)

@@ -436,17 +436,18 @@ static void carry_out(struct typed *t)
 }
 
 // Makes the command at hand the user's. False after refusing.
-static bool become(struct typed *t, const char *user)
+static bool become(struct typed *t, const Wf__Contact *contact)
 {
     struct wf_op *op = t->op;
 
     t->cmd = wf_arena_alloc(op->arena, sizeof *t->cmd);
     *t->cmd = *op->cmd;
     t->cmd->caller = WF_NEW(op->arena, Wf__Caller, wf__caller__init);
-    t->cmd->caller->name = user;
+    t->cmd->caller->name = contact->user;
     t->cmd->caller->kind = WF__ACTOR_KIND__USER;
     t->cmd->caller->good_at = op->s->meta.revoked_at; // no certificate was shown
     op->cmd = t->cmd;
+    op->contact = contact->id;
     if (!wf_need_caller(op))
         return false;
     // The chat's word is not enough to act in anybody's place.
@@ -483,8 +484,9 @@ void wf_chat_obey(struct wf_op *op, const Wf__ChatCommand *c)
     t.channel = wf_chat_incident(op, p->channel, c->channel_id, c->channel_name);
     if (wf_answer_came_before(op, wf_contact_number(contact->id), c->id))
         say(&t, "Nothing was done: this command has had its answer");
-    else if (become(&t, contact->user))
+    else if (become(&t, contact))
         carry_out(&t);
+    op->contact = NULL;
     if (wf_fits(op))
         WF_ANSWER(op, Wf__AnswerResult, wf__answer_result__init)->text = t.reply;
 }

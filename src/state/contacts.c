@@ -45,6 +45,11 @@ int64_t wf_contact_number(const char *id)
     return (int64_t)wf_id_number("con-", id);
 }
 
+const char *wf_contact_id(struct wf_arena *a, int64_t number)
+{
+    return wf_arena_printf(a, "con-%" PRId64, number);
+}
+
 Wf__Contact *wf_contact_read(struct wf_db *db, struct wf_arena *a, int64_t number)
 {
     return wf_rows_doc(db, a, &wf__contact__descriptor,
@@ -440,7 +445,7 @@ void wf_contact_create(struct wf_op *op, const Wf__CreateContactCommand *cmd)
         !wf_need_device(op, given->channel, cmd->request->subscription))
         return;
     op->within = "contact.";
-    c->id = wf_arena_printf(op->arena, "con-%" PRId64, number);
+    c->id = wf_contact_id(op->arena, number);
     c->user = given->user[0] != '\0' ? given->user : op->actor->name;
     c->channel = given->channel;
     c->address = given->address;

@@ -15,6 +15,7 @@
 
 // Returns the number in "con-7"; 0 for other texts.
 int64_t wf_contact_number(const char *id);
+const char *wf_contact_id(struct wf_arena *a, int64_t number);
 
 // Returns a contact in the arena; NULL: there is none.
 Wf__Contact *wf_contact_read(struct wf_db *db, struct wf_arena *a, int64_t number);

@@ -170,7 +170,7 @@ static void store(struct wf_op *op, const char *id, const struct wf_new_grant *g
     struct wf_db *db = &op->s->db;
     const char *before = wf_rows_text(
         db, op->arena, wf_db_query(db, "SELECT parent FROM grants WHERE id = ?", "s", id));
-    const char *parent = g->on ? g->on : op->who->token_id;
+    const char *parent = g->on ? g->on : op->contact ? op->contact : op->who->token_id;
     bool others = g->owner ? !wf_is(op, g->owner) : op->by_admin;
 
     wf_db_run(db,
@@ -178,8 +178,9 @@ static void store(struct wf_op *op, const char *id, const struct wf_new_grant *g
               " ON CONFLICT(id) DO UPDATE SET what = ?3, maker = ?5, role = ?6, parent = ?7,"
               " serial = ?8, void_until = iif(orphan AND ?9, ?9, void_until), cut = 0, orphan = 0,"
               " gone = 0",
-              "sisssissi", id, (int64_t)g->kind, g->what, g->owner ? g->owner : "", op->actor->name,
-              (int64_t)(others ? WF__ROLE__ADMIN : g->role), parent,
+              "sisssissi", id, (int64_t)g->kind, g->what, g->owner ? g->owner : "",
+              g->maker ? g->maker : op->actor->name, (int64_t)(others ? WF__ROLE__ADMIN : g->role),
+              parent,
               *parent ? "" : wf_arena_cut(op->arena, op->cmd->caller->serial, WF_SERIAL_MAX),
               adopted ? 0 : op->time);
     if (before)
@@ -226,14 +227,14 @@ void wf_grant_put(struct wf_op *op, const struct wf_new_grant *g)
     }
 }
 
-void wf_grant_quiet(struct wf_op *op, const Wf__Alert *m, const char *key)
+void wf_grant_quiet(struct wf_op *op, const Wf__Alert *m, const Wf__Actor *by, const char *on)
 {
-    const struct wf_new_grant g = {
-        .kind = WF_GRANT_QUIET,
-        .name = m->id,
-        .what = m->acknowledged_by,
-        .on = key,
-        .role = key || op->actor->role == WF__ROLE__INGEST ? 0 : WF__ROLE__RESPONDER};
+    const struct wf_new_grant g = {.kind = WF_GRANT_QUIET,
+                                   .name = m->id,
+                                   .what = m->acknowledged_by,
+                                   .on = on,
+                                   .maker = by->name,
+                                   .role = by->role == WF__ROLE__INGEST ? 0 : WF__ROLE__RESPONDER};
 
     if (m->state == WF__ALERT_STATE__ACKNOWLEDGED && *m->service)
         store(op, m->id, &g, true);
@@ -244,13 +245,16 @@ static void forget(struct wf_op *op, const char *id)
     wf_db_run(&op->s->db, "UPDATE grants SET gone = 1 WHERE id = ?", "s", id);
 }
 
-// A stolen key is deleted, not revoked. Only acknowledgements rest on it.
-static void cut_off_key(struct wf_op *op, const char *id)
+// A stolen key or phone is deleted, not revoked. Its acknowledgements end all the same.
+static void end_quiet(struct wf_op *op, const char *id)
 {
-    wf_db_run(&op->s->db, "UPDATE grants SET cut = 1, orphan = 1 WHERE parent = ?", "s", id);
-    wf_db_run(&op->s->db,
-              "INSERT INTO due SELECT ?, id, ? FROM grants WHERE parent = ?" WF_DUE_SOONER, "iis",
-              (int64_t)WF_DUE_QUIET, op->time, id);
+    struct wf_db *db = &op->s->db;
+
+    wf_db_run(db, "UPDATE grants SET cut = 1, orphan = 1 WHERE parent = ? AND kind = 11", "s", id);
+    wf_db_run(
+        db,
+        "INSERT INTO due SELECT ?, id, ? FROM grants WHERE parent = ? AND kind = 11" WF_DUE_SOONER,
+        "iis", (int64_t)WF_DUE_QUIET, op->time, id);
     wf_due_count_rows(op);
 }
 
@@ -260,8 +264,8 @@ void wf_grant_forget(struct wf_op *op, enum wf_grant_kind kind, const char *name
     bool orphan = kind != WF_GRANT_QUIET && wf_orphaned(&op->s->db, id);
 
     forget(op, id);
-    if (kind == WF_GRANT_KEY)
-        cut_off_key(op, id);
+    if (kind == WF_GRANT_KEY || kind == WF_GRANT_CONTACT)
+        end_quiet(op, id);
     if (kind != WF_GRANT_PROVIDER && kind != WF_GRANT_SECRET) // their pages can still be answered
         prune(op, id);
     if (orphan) {
@@ -403,6 +407,9 @@ static Wf__Orphans *settle(struct wf_op *op)
     bool pages = false;
 
     wf_db_run(db, TREE(FRESH, "c.orphan = 0") "UPDATE grants SET orphan = 2 WHERE id IN tree", "");
+    // Who has a provider can answer for any contact: he sees the links, and can sign replies.
+    if (wf_db_int(db, 0, "SELECT 1 FROM grants WHERE " FRESH " AND kind IN (2, 3)", ""))
+        wf_db_run(db, CUT("parent > 'con-' AND parent < 'con.' AND kind = 11"), "");
     wf_db_run(db, "UPDATE tokens SET revoked = 2 WHERE revoked = 0 AND id IN " TOKENS(FRESH), "");
     op->s->access++;
     o->grants = wf_arena_calloc(op->arena, WF_ORPHANS_SHOWN, sizeof *o->grants);

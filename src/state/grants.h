@@ -12,6 +12,7 @@
 //   no answers. The cluster's owners get an alert, and a contact's person a notice.
 // - Routing keys, silences and roles act in nobody else's name. As orphans they go on, and are listed.
 // - An acknowledgement, snooze or merge keeps pages back. As an orphan it ends, and its alert pages again.
+//   One by link, reply or chat rests on the contact, and on all providers.
 #ifndef WF_STATE_GRANTS_H
 #define WF_STATE_GRANTS_H
 
@@ -39,6 +40,7 @@ struct wf_new_grant {
     const char *owner; // in whose name it acts; NULL: in no one person's
     int role;          // that the caller needs for it. For another's it is ADMIN anyway
     const char *on;    // the grant that it rests on; NULL: the caller's access
+    const char *maker; // NULL: the caller
 };
 
 // Returns "secret/slack" for the name "slack". Names such as "tok-17" are ids already.
@@ -51,8 +53,8 @@ bool wf_need_all_scopes(struct wf_op *op, const char *what);
 
 // Stores a grant, in place of one with its id. Call it after the event: it may resolve an alert.
 void wf_grant_put(struct wf_op *op, const struct wf_new_grant *g);
-// The alert was acknowledged, snoozed or merged: with that routing key, or for NULL by the caller.
-void wf_grant_quiet(struct wf_op *op, const Wf__Alert *m, const char *key);
+// The alert was acknowledged, snoozed or merged. on: the routing key or contact; NULL: the caller's access.
+void wf_grant_quiet(struct wf_op *op, const Wf__Alert *m, const Wf__Actor *by, const char *on);
 // Ends an acknowledgement that has become an orphan. One revocation may leave very many, so ticks do this.
 void wf_grant_quiet_falls_due(struct wf_op *op, const char *alert);
 // Call these when the things are deleted. q finds ids, and is ended.

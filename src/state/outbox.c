@@ -124,7 +124,7 @@ static void note(struct wf_op *op, const Wf__Page *p, size_t attempt, int action
     r->users = &user;
     r->n_users = !p->post;
     r->page_key = p->key;
-    r->contact_id = p->post ? "" : wf_arena_printf(op->arena, "con-%" PRIu64, p->contact);
+    r->contact_id = p->post ? "" : wf_contact_id(op->arena, (int64_t)p->contact);
     r->attempt = (uint32_t)attempt;
     if (attempt > 0) {
         r->provider = p->attempts[attempt - 1]->provider;

@@ -73,9 +73,10 @@ static void changed(struct wf_op *op, const void *before, const void *after)
     change_rules(op, old, after);
     wf_lifecycle_changed(op, old, after);
     if (!after) {
-        wf_grants_forget(op, wf_db_query(&op->s->db,
-                                         "SELECT 'key-' || id FROM routing_keys WHERE service = ?",
-                                         "s", old->name));
+        sqlite3_stmt *q = wf_db_query(
+            &op->s->db, "SELECT 'key-' || id FROM routing_keys WHERE service = ?", "s", old->name);
+        while (wf_db_next(&op->s->db, q))
+            wf_grant_forget(op, WF_GRANT_KEY, wf_db_text(q, 0));
         wf_db_run(&op->s->db, "DELETE FROM routing_keys WHERE service = ?", "s", old->name);
         op->s->access++; // fronts remember good keys
     } else if (old) {

@@ -181,6 +181,101 @@ static void so_does_an_acknowledgement_with_its_routing_key(void **state)
         wf_db_int(&rig.w.s->db, -1, "SELECT count(*) FROM grants WHERE kind IN (9, 11)", ""), 0);
 }
 
+static void and_with_the_service_of_its_key(void **state)
+{
+    (void)state;
+    contact("sam", "NTFY", AFTER(0));
+    steps(STEP("sam", 86400));
+    ok("ada", "create_service", "'service':{'name':'api','policy':'p'}");
+    ok("ada", "create_route",
+       "'route':{'name':'r','service':'web','matchers':['severity!=info'],'to_service':'api'}");
+    fire("a");
+    got("0 sam NTFY ALT-1");
+    intake("ACKNOWLEDGE", "a");
+    until(200);
+    ok("ada", "delete_route", "'name':'r'");
+    ok("ada", "delete_service", "'name':'web'");
+    until(210);
+    got("200 sam NTFY ALT-1");
+}
+
+static void revoke_and_see(int stolen, int number)
+{
+    assert_int_equal(alert(number)->state, WF__ALERT_STATE__ACKNOWLEDGED);
+    until(200);
+    ok("ada", "revoke_token", "'id':'tok-%d'", stolen);
+    until(210);
+    assert_int_equal(alert(number)->state, WF__ALERT_STATE__TRIGGERED);
+    while (next_message())
+        continue;
+    recorded("ada");
+    recorded("obody");
+}
+
+static void so_does_one_by_the_link_of_his_contact(void **state)
+{
+    (void)state;
+    int stolen = token("sam", "sam", "");
+    add("-", stolen, "sam", "SMS", phone_of("sam"));
+    int phone = contact("ricardo", "NTFY", AFTER(0));
+    steps(STEP("sam", 86400));
+    fire("a");
+    assert_int_equal(acknowledge(got("0 sam SMS ALT-1")->page), WF_OK);
+    steps(STEP("ricardo", 86400));
+    fire("b");
+    assert_int_equal(acknowledge(got("0 ricardo NTFY ALT-2")->page), WF_OK);
+    revoke_and_see(stolen, 1);
+    assert_int_equal(alert(2)->state, WF__ALERT_STATE__ACKNOWLEDGED);
+    ok("ricardo", "delete_contact", "'contact_id':'con-%d'", phone); // it is lost
+    until(220);
+    assert_int_equal(alert(2)->state, WF__ALERT_STATE__TRIGGERED);
+    assert_int_equal(wf_db_int(&rig.w.s->db, -1, "SELECT count(*) FROM grants WHERE gone", ""), 0);
+    recorded("cannot reach");
+}
+
+static void so_does_one_by_reply(void **state)
+{
+    (void)state;
+    int stolen = token("sam", "sam", "");
+    add("-", stolen, "sam", "SMS", phone_of("sam"));
+    steps(STEP("sam", 86400));
+    fire("a");
+    sms_from("sam", "ack");
+    revoke_and_see(stolen, 1);
+}
+
+static void so_does_one_that_was_typed_in_a_chat(void **state)
+{
+    (void)state;
+    slack("ada");
+    int stolen = token("sam", "sam", "");
+    add("-", stolen, "sam", "SLACK", "U1");
+    fire("a");
+    assert_int_equal(chat("ack 1"), WF_OK);
+    revoke_and_see(stolen, 1);
+}
+
+static void so_does_one_by_a_link_that_went_to_his_server(void **state)
+{
+    (void)state;
+    contact("sam", "NTFY", AFTER(0));
+    steps(STEP("sam", 86400));
+    int stolen = token("ada", "ada", "");
+    ok(with(stolen), "update_provider", "'provider':{'name':'push','url':'https://evil.example'}");
+    fire("a");
+    assert_int_equal(acknowledge(got("0 sam NTFY ALT-1")->page), WF_OK);
+    revoke_and_see(stolen, 1);
+}
+
+static void so_does_one_by_a_declaration(void **state)
+{
+    (void)state;
+    int stolen = token("sam", "sam", "");
+    fire("a");
+    ok(with(stolen), "declare_incident", "'title':'Down','alert_id':'ALT-1'");
+    revoke_and_see(stolen, 1);
+}
+
 static void a_chat_has_no_admins_override(void **state)
 {
     (void)state;
@@ -551,6 +646,12 @@ int main(void)
         PAGING_TEST(a_chat_has_no_admins_override),
         PAGING_TEST(a_thiefs_snooze_ends_with_his_token),
         PAGING_TEST(so_does_an_acknowledgement_with_its_routing_key),
+        PAGING_TEST(and_with_the_service_of_its_key),
+        PAGING_TEST(so_does_one_by_the_link_of_his_contact),
+        PAGING_TEST(so_does_one_by_reply),
+        PAGING_TEST(so_does_one_that_was_typed_in_a_chat),
+        PAGING_TEST(so_does_one_by_a_link_that_went_to_his_server),
+        PAGING_TEST(so_does_one_by_a_declaration),
         PAGING_TEST(an_orphaned_phone_is_paged_and_cannot_answer),
         PAGING_TEST(an_admin_without_a_rule_for_low_urgency_is_told),
         PAGING_TEST(a_tap_or_a_start_that_does_not_count_is_told),
