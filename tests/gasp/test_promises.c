@@ -52,6 +52,18 @@ static void is_refused(const char *to, const char *reason)
     assert_non_null(strstr(alert(2)->signal->summary, reason));
 }
 
+static void a_revoked_snooze_ends_although_the_quorum_goes_at_once(void **state)
+{
+    (void)state;
+    page_sam();
+    act("tia", "snooze", 1);
+    ok("ada", "revoke_role", "'name':'tia'");
+    run(150);
+    gasped(45, SYD, "it has no quorum");
+    gasped(sent[1].at, SYD, "\"topic\":\"sam\"");
+    n_seen = n_sent;
+}
+
 static void a_request_that_was_committed_counts_once_in_last_gasp(void **state)
 {
     (void)state;
@@ -232,6 +244,7 @@ int main(void)
     const struct CMUnitTest tests[] = {
         CASE(other_changes_of_providers_drop_no_answer),
         CASE(a_request_that_was_committed_counts_once_in_last_gasp),
+        CASE(a_revoked_snooze_ends_although_the_quorum_goes_at_once),
         CASE(a_replaced_secret_answers_nothing),
         CASE(nor_does_a_deleted_provider),
         CASE(nor_a_disabled_one),

@@ -276,6 +276,39 @@ static void so_does_one_by_a_declaration(void **state)
     revoke_and_see(stolen, 1);
 }
 
+// Each tick takes 100 ms here. The step of db is due after 12 s, and the alerts of web take 20 s.
+static void the_alerts_of_a_revocation_give_way_to_other_services(void **state)
+{
+    enum { ALERTS = 1000, PEOPLE = 50 };
+    char users[PEOPLE * 8] = "'sam'";
+
+    (void)state;
+    contact("sam", "NTFY", AFTER(9000));
+    for (int i = 1; i < PEOPLE; i++) {
+        ok("ada", "grant_role", "'name':'u%d','role':'ROLE_RESPONDER'", i);
+        sprintf(users + strlen(users), ",'u%d'", i);
+    }
+    ok("ada", "create_team", "'team':{'name':'all','members':[%s]}", users);
+    steps("{'teams':['all'],'wait':'9000s'}");
+    ok("ada", "create_policy",
+       "'policy':{'name':'q','steps':[" STEP("sam", 12) "," STEP("sam", 9000) "]}");
+    ok("ada", "create_service", "'service':{'name':'db','policy':'q'}");
+    int stolen = token("tia", "tia", "");
+    for (int i = 1; i <= ALERTS; i++) {
+        fire("");
+        ok(with(stolen), "snooze_alert", "'alert_id':'ALT-%d'", i);
+    }
+    ok("ada", "trigger_alert", "'service':'db','signal':{'summary':'Down'}");
+    ok("ada", "revoke_token", "'id':'tok-%d'", stolen);
+    for (int tick = 0; tick < 140; tick++) {
+        rig.w.now += 100;
+        assert_int_equal(world_tick(&rig.w), WF_OK);
+    }
+    assert_int_equal(alert(ALERTS + 1)->step, 2);
+    assert_true(wf_state_next_due(rig.w.s) <= rig.w.now); // web's are not done
+    recorded("cannot reach");
+}
+
 static void a_chat_has_no_admins_override(void **state)
 {
     (void)state;
@@ -652,6 +685,7 @@ int main(void)
         PAGING_TEST(so_does_one_that_was_typed_in_a_chat),
         PAGING_TEST(so_does_one_by_a_link_that_went_to_his_server),
         PAGING_TEST(so_does_one_by_a_declaration),
+        PAGING_TEST(the_alerts_of_a_revocation_give_way_to_other_services),
         PAGING_TEST(an_orphaned_phone_is_paged_and_cannot_answer),
         PAGING_TEST(an_admin_without_a_rule_for_low_urgency_is_told),
         PAGING_TEST(a_tap_or_a_start_that_does_not_count_is_told),
