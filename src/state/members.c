@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 #include "state/members.h"
 
+#include <stdio.h>
 #include <string.h>
 
 #include "base/address.h"
@@ -26,8 +27,9 @@ static void plan(struct wf_op *op, const char *name)
     struct wf_db *db = &op->s->db;
     int64_t id = 1 + wf_db_int(db, 0, "SELECT max(id) FROM member_plans", "");
 
-    wf_db_run(db, "INSERT OR REPLACE INTO member_plans VALUES(?, ?, ?, ?, ?)", "issii", id, name,
-              op->actor->name, (int64_t)op->actor->kind, (int64_t)op->actor->role);
+    wf_db_run(db, "INSERT OR REPLACE INTO member_plans VALUES(?, ?, ?, ?, ?, ?)", "issiis", id,
+              name, op->actor->name, (int64_t)op->actor->kind, (int64_t)op->actor->role,
+              op->who ? op->who->token_id : "");
     wf_db_run(db, "DELETE FROM member_plans WHERE id <= ?", "i", id - WF_MEMBER_PLANS_MAX);
     wf_stand_ins_forget(op, name);
 }
@@ -116,8 +118,10 @@ static const char *word(int action)
 static void tell(struct wf_op *op, const char *by, const char *node, int action, const char *detail)
 {
     const Wf__Actor *reporter = op->actor;
+    const struct wf_principal *caller = op->who;
+    struct wf_principal asker = {0};
     sqlite3_stmt *q = wf_db_query(&op->s->db,
-                                  "SELECT actor, kind, role FROM member_plans WHERE node = ?"
+                                  "SELECT actor, kind, role, token FROM member_plans WHERE node = ?"
                                   " ORDER BY actor = ? DESC, id DESC LIMIT 1",
                                   "ss", node, by);
 
@@ -126,13 +130,16 @@ static void tell(struct wf_op *op, const char *by, const char *node, int action,
         admin->name = wf_arena_text(op->arena, wf_db_text(q, 0));
         admin->kind = (Wf__ActorKind)sqlite3_column_int64(q, 1);
         admin->role = (Wf__Role)sqlite3_column_int64(q, 2);
+        snprintf(asker.token_id, sizeof asker.token_id, "%s", wf_db_text(q, 3));
         op->actor = admin;
+        op->who = &asker;
         wf_db_done(q);
     }
     wf_cluster_event(op, action, node, detail,
                      wf_arena_printf(op->arena, "Node %s was %s%s%s", node, word(action),
                                      detail[0] != '\0' ? ": " : "", detail));
     op->actor = reporter;
+    op->who = caller;
 }
 
 static void move_event(struct wf_op *op, const char *name, const char *address)

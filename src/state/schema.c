@@ -266,7 +266,7 @@ static const char *const steps[WF_SCHEMA_VERSION][STATEMENTS_MAX] = {
         // Who asked for a change of that member; the highest id is the newest.
         "CREATE TABLE member_plans(id INTEGER PRIMARY KEY, node TEXT NOT NULL,"
         " actor TEXT NOT NULL, kind INTEGER NOT NULL, role INTEGER NOT NULL,"
-        " UNIQUE(node, actor)) STRICT",
+        " token TEXT NOT NULL, UNIQUE(node, actor)) STRICT",
         "CREATE TABLE audit(id INTEGER PRIMARY KEY, at INTEGER NOT NULL, actor TEXT NOT NULL,"
         " kind INTEGER NOT NULL, role INTEGER NOT NULL, method TEXT NOT NULL,"
         " target TEXT NOT NULL, code INTEGER NOT NULL, message TEXT NOT NULL, node TEXT NOT NULL,"

@@ -86,6 +86,25 @@ static int take_away(const char *name)
     return world_do(&w, "ada", &r.base);
 }
 
+static void the_audit_names_the_token_that_asked(void **state)
+{
+    Wf__CreateTokenCommand c = WF__CREATE_TOKEN_COMMAND__INIT;
+    Wf__CreateTokenRequest r = WF__CREATE_TOKEN_REQUEST__INIT;
+    uint8_t hash[WF_HASH_SIZE] = {1};
+
+    (void)state;
+    assert_int_equal(report(1, 1, "fra-1:V"), WF_OK);
+    r.name = "laptop";
+    c.request = &r;
+    c.secret_hash = (ProtobufCBinaryData){sizeof hash, hash};
+    assert_int_equal(world_do(&w, "ada", &c.base), WF_OK);
+    w.token = 1;
+    assert_int_equal(add("gru-1"), WF_OK);
+    assert_int_equal(report(1, 9, "fra-1:V gru-1:S"), WF_OK);
+    assert_true(wf_db_int(
+        &w.s->db, 0, "SELECT 1 FROM audit WHERE message LIKE 'Node gru-1 was added%[tok-1]'", ""));
+}
+
 static void a_change_is_told_in_the_name_of_who_asked(void **state)
 {
     uint64_t before = count_events(&w);
@@ -331,6 +350,7 @@ int main(void)
 #define TEST(name) cmocka_unit_test_setup_teardown(name, set_up, tear_down)
     const struct CMUnitTest tests[] = {
         TEST(a_change_is_told_in_the_name_of_who_asked),
+        TEST(the_audit_names_the_token_that_asked),
         TEST(who_was_refused_is_not_named),
         TEST(plans_that_come_to_nothing_are_forgotten),
         TEST(two_changes_at_once_are_both_told),
