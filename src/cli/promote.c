@@ -40,6 +40,7 @@ struct promotion {
     const char *name;         // of the new member
     bool begun;               // a step was taken: success if the member is a voter
     bool doubted;             // the person was told that the member does not answer
+    bool no_vote;             // the member that leaves has none
     bool patient;             // no time limit: the machine may still have to be prepared
     uint64_t applied, needed; // as last seen
     int percent, role;        // the same
@@ -105,7 +106,7 @@ static void show_progress(struct promotion *p, const member *m)
 
 // --- looking -------------------------------------------------------------------------------------
 
-static const member *find(const status *s, const char *name)
+const member *wf_cli_member(const status *s, const char *name)
 {
     for (size_t i = 0; i < s->n_members; i++)
         if (strcmp(s->members[i]->name, name) == 0)
@@ -132,7 +133,8 @@ static status *look(struct promotion *p)
     status *s = ask(p, NULL, &err), *better = NULL;
     if (!s)
         p->code = wf_cli_report_call(p->cli, &err, NULL);
-    const member *leader = s && strcmp(s->leader, s->node) != 0 ? find(s, s->leader) : NULL;
+    const member *leader =
+        s && strcmp(s->leader, s->node) != 0 ? wf_cli_member(s, s->leader) : NULL;
     if (leader)
         better = ask(p,
                      &(struct wf_client_call_options){.size = sizeof(struct wf_client_call_options),
@@ -295,7 +297,7 @@ static void give_up(struct promotion *p, const member *m)
     p->code = wf_cli_report_call(p->cli, &err, NULL);
 }
 
-static void doubt(struct promotion *p)
+static void doubt(struct promotion *p, const status *s)
 {
     p->doubted = true;
     if (!p->is->prepare) {
@@ -303,14 +305,14 @@ static void doubt(struct promotion *p)
         return;
     }
     wf_progress_end(&p->bar);
-    int code = p->is->prepare(p->is->ctx);
+    int code = p->is->prepare(p->is->ctx, s);
     if (code != WF_CLI_EXIT_OK)
         p->code = code;
 }
 
 // Wait before the next look. m is NULL if the cluster has no such member and its leader did not
 // answer the last step.
-static void wait_for(struct promotion *p, const member *m)
+static void wait_for(struct promotion *p, const status *s, const member *m)
 {
     wf_mono_ns still = wf_clock_mono_ns() - p->moved;
     if (!p->patient && still >= p->cli->config.timeout_ms * UINT64_C(1000000)) {
@@ -318,7 +320,7 @@ static void wait_for(struct promotion *p, const member *m)
         return;
     }
     if (m && !m->connected && !p->doubted && still >= DOUBT_NS)
-        doubt(p);
+        doubt(p, s);
     if (m && m->connected)
         show_progress(p, m);
     struct timespec pause = {.tv_nsec = LOOK_EVERY_MS * 1000000};
@@ -333,23 +335,28 @@ static bool nearly_level(const status *s, const member *m)
 
 static void turn(struct promotion *p, const status *s)
 {
-    const member *m = find(s, p->name);
+    const member *m = wf_cli_member(s, p->name);
+    const member *old = p->is->leaving ? wf_cli_member(s, p->is->leaving) : NULL;
+    if (old) // one more voter would change which regions may fail
+        p->no_vote = old->role != VOTER;
+    bool arrived =
+        m && (m->role == VOTER || (p->no_vote && m->role == STANDBY && nearly_level(s, m)));
     if (m)
         note(p, s, m);
     if (!m && p->is->leaving)
         add(p);
     else if (!m || (m->role == VOTER && !p->begun))
         assign(p, VOTER); // the leader says what is wrong
-    else if (m->role == VOTER && p->is->leaving && find(s, p->is->leaving))
+    else if (arrived && old)
         let_go(p, s);
-    else if (m->role == VOTER)
+    else if (arrived)
         finish_found(p, m);
     else if (m->role == SPARE)
         assign(p, STANDBY);
     else if (nearly_level(s, m))
         assign(p, VOTER);
     if (p->code < 0)
-        wait_for(p, m);
+        wait_for(p, s, m);
 }
 
 int wf_cli_promote(struct wf_cli *cli, const struct wf_cli_arrival *is)

@@ -4,17 +4,22 @@
 #define WF_CLI_PROMOTE_H
 
 #include "cli/cli.h"
+#include "watchfire/v1/cluster.pb-c.h"
 
 struct wf_cli_arrival {
     const char *name;
     const char *again; // the command that continues after an interruption
 
     // For a node that replaces another one:
-    const char *leaving;          // removed when the new one votes; NULL: no node is replaced
+    const char *leaving; // removed when the new one has its role; NULL: no node is replaced
     const char *region, *address; // for adding the node if it is not a member
-    int (*prepare)(void *ctx);    // called once if the node does not answer; returns an exit code
+    // Is called once if the node does not answer. Returns an exit code.
+    int (*prepare)(void *ctx, const Wf__GetClusterStatusResponse *s);
     void *ctx;
 };
+
+// Returns the member with that name, or NULL.
+const Wf__Member *wf_cli_member(const Wf__GetClusterStatusResponse *s, const char *name);
 
 // Returns an exit code, after showing the response of the last step or reporting the failure.
 int wf_cli_promote(struct wf_cli *cli, const struct wf_cli_arrival *is);

@@ -21,20 +21,37 @@ struct replacement {
     struct wf_cli *cli;
     const char *old, *dir; // dir may be NULL
     struct wf_cluster_member is;
+    bool done;                      // nothing is left to do
     struct wf_cluster_file staying; // the other members, where the cluster knows them to be
 };
 
 static bool take_member(struct replacement *r, const status *s, const char *name)
 {
-    for (size_t i = 0; i < s->n_members; i++) {
-        const Wf__Member *m = s->members[i];
-        if (strcmp(m->name, name) != 0)
-            continue;
+    const Wf__Member *m = wf_cli_member(s, name);
+    if (m) {
         snprintf(r->is.region, sizeof r->is.region, "%s", m->region);
         snprintf(r->is.address, sizeof r->is.address, "%s", m->address);
-        return true;
     }
-    return false;
+    return m != NULL;
+}
+
+// The old one is stopped and wiped for the new one, and may have the only copy of the record.
+static int check_old(const struct replacement *r, const status *s, struct wf_err *err)
+{
+    const Wf__Member *old = wf_cli_member(s, r->old);
+    size_t voters = 0, others = 0;
+    for (size_t i = 0; i < s->n_members; i++) {
+        const Wf__Member *m = s->members[i];
+        voters += m->role == WF__MEMBER_ROLE__VOTER;
+        others += m->role == WF__MEMBER_ROLE__VOTER && m->connected && m != old;
+    }
+    if (!old || old->role != WF__MEMBER_ROLE__VOTER || !old->connected || others > voters / 2)
+        return WF_OK;
+    return wf_fail(err, WF_FAILED_PRECONDITION,
+                   "the cluster has no majority without %s: leave it running. First start or "
+                   "replace the other "
+                   "voters, or add voters until there are three (watchfire cluster add --help)",
+                   r->old);
 }
 
 static void take_staying(struct replacement *r, const status *s)
@@ -86,15 +103,17 @@ static int find_place(struct replacement *r, const status *s, struct wf_err *err
     if (rc == WF_OK && (!wf_name_ok(r->is.region) || !wf_address_ok(r->is.address, 1)))
         return wf_fail(err, WF_INVALID_ARGUMENT, "%s can be no region, or this no address: %s",
                        r->is.region, r->is.address);
-    return rc;
+    return rc == WF_OK ? check_old(r, s, err) : rc;
 }
 
 // Make the directory of the new node, and say what to do on its machine.
-static int prepare(void *ctx)
+static int prepare(void *ctx, const status *s)
 {
     struct replacement *r = ctx;
     struct wf_cli *cli = r->cli;
     struct wf_err err;
+    if (check_old(r, s, &err) != WF_OK) // anew: this may have waited long for a quorum
+        return wf_cli_report_local(cli, &err);
     if (r->dir && wf_cli_init_replace(cli, r->dir, r->old, &r->is, &r->staying, &err) != WF_OK)
         return wf_cli_report_local(cli, &err);
     if (!r->dir)
@@ -113,6 +132,26 @@ static int prepare(void *ctx)
     return WF_CLI_EXIT_OK;
 }
 
+// True if an earlier run has done it all, or the names are wrong. The voters of a recovered cluster
+// are filled up to an odd number: there the old one is no member from the start.
+static bool nothing_is_left(const struct replacement *r, const status *s)
+{
+    const Wf__Member *m = wf_cli_member(s, r->is.name);
+    size_t voters = 0;
+    for (size_t i = 0; i < s->n_members; i++)
+        voters += s->members[i]->role == WF__MEMBER_ROLE__VOTER;
+    bool votes = m && m->role == WF__MEMBER_ROLE__VOTER;
+    bool stands_by =
+        m && m->role == WF__MEMBER_ROLE__STANDBY && m->connected && voters >= 3 && voters % 2 == 1;
+    if (wf_cli_member(s, r->old) || !(votes || stands_by))
+        return false;
+    fprintf(r->cli->err, "Nothing was changed: %s is no member, and %s is a %s.\n", r->old, m->name,
+            votes ? "voter" : "standby");
+    if (stands_by)
+        fprintf(r->cli->err, "If it shall vote: watchfire cluster promote %s\n", m->name);
+    return true;
+}
+
 static int look(struct replacement *r)
 {
     Wf__GetClusterStatusRequest request = WF__GET_CLUSTER_STATUS_REQUEST__INIT;
@@ -122,7 +161,8 @@ static int look(struct replacement *r)
                                   &request.base, &response, WF_WHY_NONE);
     if (code == WF_CLI_EXIT_OK && find_place(r, (const status *)response, &err) != WF_OK)
         code = wf_cli_report_local(r->cli, &err);
-    if (code == WF_CLI_EXIT_OK && !((const status *)response)->quorum)
+    r->done = code == WF_CLI_EXIT_OK && nothing_is_left(r, (const status *)response);
+    if (code == WF_CLI_EXIT_OK && !r->done && !((const status *)response)->quorum)
         wf_cli_say(r->cli, "Warning: ",
                    "the node that answered sees no quorum. No node can be replaced without one, so "
                    "this waits for it. What brings it back:\nwatchfire cluster status");
@@ -154,9 +194,9 @@ int wf_cli_run_replace(struct wf_cli *cli)
     }
     snprintf(r.is.name, sizeof r.is.name, "%s", name);
     int code = look(&r);
-    if (code == WF_CLI_EXIT_OK)
+    if (code == WF_CLI_EXIT_OK && !r.done)
         code = wf_cli_confirm(cli);
-    if (code != WF_CLI_EXIT_OK)
+    if (code != WF_CLI_EXIT_OK || r.done)
         return code;
     WF_SCOPED_BUF(again, PATH_SIZE);
     put_again(&r, &again);
@@ -167,6 +207,5 @@ int wf_cli_run_replace(struct wf_cli *cli)
                                 .address = r.is.address,
                                 .prepare = prepare,
                                 .ctx = &r};
-    code = wf_cli_promote(cli, &is);
-    return code;
+    return wf_cli_promote(cli, &is);
 }

@@ -54,7 +54,7 @@ with InitCluster() as c:
                                                if " tls " in line])
     check(len(audited) == 1, "\n".join(audited))
 
-    check(cli.ok(*replace) == "syd-2 has taken the place of syd-1\n", "the last word")
+    cli.ok(*replace)
     check(voters(c, fra) == ["fra-1", "iad-1", "syd-2"], str(c.members(fra)))
     c.nodes = [fra, iad, new]
     c.wait()
@@ -62,12 +62,29 @@ with InitCluster() as c:
     check(c.notes(new) == ["kept"], "it has another record")
 
     step("what is done is done, and nothing else is touched")
-    cli.ok(*replace)
+    for words in replace, ("cluster", "replace", "nobody", "iad-1", "-y"):
+        code, out, err = cli(*words)
+        check(code == 0 and not out and "Nothing was changed" in err, "%d %s%s" % (code, out, err))
     code, _, err = cli("cluster", "replace", "nobody", "syd-3", "-y")
     check(code != 0 and "no member is named nobody" in err, "%d %s" % (code, err))
     code, _, err = cli("cluster", "replace", "iad-1", "syd-1", "--dir", c.made, "-y")
     check(code == CONFLICT and "NAME_USED" in err, "%d %s" % (code, err))
     check(not os.path.exists(os.path.join(c.made, "nodes", "syd-1", "data")), "a folder was made")
+
+    step("a standby's place has no vote")
+    port = procs.free_ports(1)[0]
+    cli.ok("cluster", "add", "fra-7", "fra", "127.0.0.1:%d" % port)
+    cli.ok("cluster", "promote", "fra-7", "standby")
+    replace = ("cluster", "replace", "fra-7", "fra-8", "--dir", c.made, "-y")
+    cli.interrupted(*replace, after="Waiting for it")
+    standby = c.node_at("fra-8", port)
+    standby.joining = True
+    c.start_node(standby)
+    check(cli.ok(*replace) == "fra-8 has taken the place of fra-7\n", "the last word")
+    cli.ok(*replace)
+    check(voters(c, fra) == ["fra-1", "iad-1", "syd-2"], str(c.members(fra)))
+    cli.ok("cluster", "remove", "fra-8", "-y")
+    standby.process.kill()
 
     step("one that lives and leads hands over first; its folder may be made elsewhere")
     old = c.leader()
@@ -98,6 +115,9 @@ with InitCluster() as c:
     c.nodes = [alone]
     c.wait()
     cli = Cli(c)
+    code, _, err = cli("cluster", "replace", alone.name, "fra-11", "--dir", c.made, "-y")
+    check(code != 0 and "no majority without" in err and "empty" not in err, "%d %s" % (code, err))
+    check(list(c.members(alone)) == [alone.name], str(c.members(alone)))
     gone = lost[0]
     shutil.rmtree(gone.data)
     replace = ("cluster", "replace", gone.name, gone.region + "-10", "--dir", c.made, "-y")
