@@ -3,6 +3,7 @@
 
 #include <dirent.h>
 #include <errno.h>
+#include <inttypes.h>
 #include <signal.h>
 #include <stdio.h>
 #include <stdlib.h>
@@ -67,6 +68,43 @@ int wf_backup_shelf_read(struct wf_backup_shelf *s, const char *folder, struct w
         wf_backup_shelf_free(s);
     wf_backup_shelf_sort(s);
     return rc;
+}
+
+int wf_backup_shelf_tell(struct wf_backup_shelf *shelf, const char *folder, struct wf_err *err)
+{
+    char state[WF_RFC3339_SIZE], log[WF_RFC3339_SIZE];
+    int rc = wf_backup_shelf_read(shelf, folder, err);
+    if (rc != WF_OK)
+        return rc;
+    const struct wf_backup_name *s = wf_backup_shelf_newest(shelf, WF_BACKUP_STATE, NULL, NULL);
+    const struct wf_backup_name *l = wf_backup_shelf_reach(shelf, s);
+    if (!s)
+        return wf_fail_reason(err, WF_NOT_FOUND, WF_WHY_NO_BACKUP,
+                              "%s has no backup: copy those of another region there, or name "
+                              "another folder",
+                              folder);
+    printf(
+        "%s has\n  the cluster's state of %s, made by %s,\n  and its log until %s\n  (incarnation "
+        "%" PRIu64 ", index %" PRIu64 ").\n",
+        folder, wf_rfc3339(s->time, state), s->node, wf_rfc3339(l->time, log), l->incarnation,
+        l->to);
+    if (shelf->files[shelf->n - 1].to > l->to)
+        printf("Its log goes on to index %" PRIu64 ", but behind a hole. Files of other regions\n"
+               "may fill that: copy them into one folder.\n",
+               shelf->files[shelf->n - 1].to);
+    const struct wf_backup_name *rival =
+        wf_backup_shelf_rival(shelf, l->incarnation, wf_clock_unix_ms() + WF_CLOCK_SKEW_MS, NULL);
+    if (rival)
+        printf("Warning: %s stored incarnation %" PRIu64 "\nuntil %s (index %" PRIu64
+               "), after that one had begun.\n"
+               "Two clusters may have lived side by side, or a clock was wrong.\n",
+               rival->node, rival->incarnation, wf_rfc3339(rival->time, log), rival->to);
+    else if ((rival = wf_backup_shelf_rival(shelf, l->incarnation, INT64_MAX, NULL)))
+        printf("A file of incarnation %" PRIu64 " is dated %s, in the future.\n"
+               "It counts as older. If this machine's clock is behind, set it first.\n",
+               rival->incarnation, wf_rfc3339(rival->time, log));
+    fflush(stdout);
+    return WF_OK;
 }
 
 void wf_backup_shelf_glance(struct wf_backup_shelf *s, const char *folder)

@@ -19,7 +19,10 @@ void wf_backup_shelf_free(struct wf_backup_shelf *s);
 // frees it, also after a failure.
 int wf_backup_shelf_read(struct wf_backup_shelf *s, const char *folder, struct wf_err *err);
 
-// The same for a folder that a command can do without. It may be on a machine that is lost, so a child
+// The same, and print on stdout how far a restore from it would reach. NO_BACKUP if it has no state.
+int wf_backup_shelf_tell(struct wf_backup_shelf *s, const char *folder, struct wf_err *err);
+
+// Read a folder that a command can do without. It may be on a machine that is lost, so a child
 // process tries it first. If that hangs, this says so on stdout. The shelf stays empty after any failure.
 void wf_backup_shelf_glance(struct wf_backup_shelf *s, const char *folder);
 

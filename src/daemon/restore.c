@@ -328,19 +328,14 @@ static int follow_log(struct restore *r, struct wf_err *err)
     return rc;
 }
 
-// Returns the latest time that a node with a good clock can have given to a backup.
-static wf_unix_ms latest_time(void)
-{
-    return wf_clock_unix_ms() + WF_CLOCK_SKEW_MS;
-}
-
 // Refuse if a lower incarnation went on after ours had begun. Ours may be of a node that was started
 // alone to be read, or of a trial restore, and the other the real cluster. Only a person knows.
 static int check_rivals(struct restore *r, struct wf_err *err)
 {
     const struct wf_backup_name *rival = NULL;
+    wf_unix_ms latest = wf_clock_unix_ms() + WF_CLOCK_SKEW_MS; // that a good clock can have given
     struct wf_backup_file *f;
-    while ((rival = wf_backup_shelf_rival(&r->shelf, r->incarnation, latest_time(), rival))) {
+    while ((rival = wf_backup_shelf_rival(&r->shelf, r->incarnation, latest, rival))) {
         if (open_witness(r, rival, &f, &(bool){false}, &(struct wf_err){0}) != WF_OK)
             continue;
         wf_backup_file_close(f);
@@ -355,7 +350,20 @@ static int check_rivals(struct restore *r, struct wf_err *err)
     return WF_OK;
 }
 
-// Refuse if a newer file is not signed by a CA that this machine trusts. The CA may have been changed.
+// The state of an older incarnation may have what was given up on purpose.
+static int refuse_older_life(const struct restore *r, const struct wf_backup_name *newer,
+                             struct wf_err *err)
+{
+    return wf_fail_reason(err, WF_FAILED_PRECONDITION, WF_WHY_NO_BACKUP,
+                          "the cluster went on as incarnation %" PRIu64
+                          ", and no state of it can be read. Add the folders of "
+                          "the other regions. To restore the older incarnation %" PRIu64
+                          " all the same, move *.%" PRIu64
+                          ".*-*.age out of the folder on all machines",
+                          newer->incarnation, r->incarnation, newer->incarnation);
+}
+
+// Refuse if a newer file is of another incarnation, or not signed by a CA that this machine trusts. The CA may have been changed.
 static int check_newer(struct restore *r, struct wf_err *err)
 {
     struct wf_backup_file *f;
@@ -367,9 +375,11 @@ static int check_newer(struct restore *r, struct wf_err *err)
             break;
         if (wf_revoked_has_node(r->revoked, file->node, &until))
             continue;
-        if (open_named(r, file, &f, err) == WF_OK)
+        if (open_named(r, file, &f, err) == WF_OK) {
             wf_backup_file_close(f);
-        else if (wf_reason_is(err->reason, WF_WHY_BACKUP_EXPIRED))
+            if (file->incarnation > r->incarnation)
+                return refuse_older_life(r, file, err);
+        } else if (wf_reason_is(err->reason, WF_WHY_BACKUP_EXPIRED))
             return wf_wrap(err, WF_PERMISSION_DENIED, "a newer backup would be lost");
         else if (wf_reason_is(err->reason, WF_WHY_BACKUP_UNSIGNED))
             return wf_wrap(err, WF_PERMISSION_DENIED,
@@ -473,7 +483,6 @@ static int check_own_stories(struct restore *r, struct wf_err *err)
 static int look(struct wf_backup_shelf *shelf, const struct wf_config *config, const char **folder,
                 struct wf_err *err)
 {
-    char state[WF_RFC3339_SIZE], log[WF_RFC3339_SIZE];
     if (!*folder)
         *folder = config->backup ? config->backup->folder : NULL;
     if (!*folder)
@@ -481,38 +490,7 @@ static int look(struct wf_backup_shelf *shelf, const struct wf_config *config, c
             err, WF_INVALID_ARGUMENT, WF_WHY_CONFIG,
             "where are the backups? The configuration names no folder: add --from "
             "FOLDER, or --from FILE for one of watchfire cluster backup");
-    int rc = wf_backup_shelf_read(shelf, *folder, err);
-    if (rc != WF_OK)
-        return rc;
-    const struct wf_backup_name *s = wf_backup_shelf_newest(shelf, WF_BACKUP_STATE, NULL, NULL);
-    const struct wf_backup_name *l = wf_backup_shelf_reach(shelf, s);
-    if (!s)
-        return wf_fail_reason(err, WF_NOT_FOUND, WF_WHY_NO_BACKUP,
-                              "%s has no backup: copy those of another region there, or name "
-                              "another folder",
-                              *folder);
-    printf(
-        "%s has\n  the cluster's state of %s, made by %s,\n  and its log until %s\n  (incarnation "
-        "%" PRIu64 ", index %" PRIu64 ").\n",
-        *folder, wf_rfc3339(s->time, state), s->node, wf_rfc3339(l->time, log), l->incarnation,
-        l->to);
-    if (shelf->files[shelf->n - 1].to > l->to)
-        printf("Its log goes on to index %" PRIu64 ", but behind a hole. Files of other regions\n"
-               "may fill that: copy them into one folder.\n",
-               shelf->files[shelf->n - 1].to);
-    const struct wf_backup_name *rival =
-        wf_backup_shelf_rival(shelf, l->incarnation, latest_time(), NULL);
-    if (rival)
-        printf("Warning: %s stored incarnation %" PRIu64 "\nuntil %s (index %" PRIu64
-               "), after that one had begun.\n"
-               "Two clusters may have lived side by side, or a clock was wrong.\n",
-               rival->node, rival->incarnation, wf_rfc3339(rival->time, log), rival->to);
-    else if ((rival = wf_backup_shelf_rival(shelf, l->incarnation, INT64_MAX, NULL)))
-        printf("A file of incarnation %" PRIu64 " is dated %s, in the future.\n"
-               "It counts as older. If this machine's clock is behind, set it first.\n",
-               rival->incarnation, wf_rfc3339(rival->time, log));
-    fflush(stdout);
-    return WF_OK;
+    return wf_backup_shelf_tell(shelf, *folder, err);
 }
 
 int wf_restore_inspect(const struct wf_config *config, const char *folder, struct wf_err *err)

@@ -30,6 +30,15 @@ def live_again(c, name, notes):
     wait_for_backups(c, old)
 
 
+def flip_last_byte(paths):
+    for path in paths:
+        with open(path, "r+b") as f:
+            f.seek(-1, os.SEEK_END)
+            last = f.read(1)[0]
+            f.seek(-1, os.SEEK_END)
+            f.write(bytes([last ^ 1]))
+
+
 def start_again(c):
     c.nodes[0].stop()
     old = os.listdir(folder)
@@ -60,6 +69,8 @@ with Cluster(1) as c:
     step("restored twice from one file: the longer life is not taken for the later one")
     live_again(c, "second", 40)
     start_again(c)
+    lose(c.nodes)
+    before_third = set(os.listdir(folder))
     live_again(c, "third", 3)
     lose(c.nodes)
     # One write that fails on this machine's disk is no reason to take an older backup.
@@ -69,6 +80,13 @@ with Cluster(1) as c:
                               input=secret + "\n", capture_output=True, text=True, timeout=60)
         check(done.returncode != 0 and "Passed over" not in done.stdout and "this machine" in done.stderr,
               "%d %s%s" % (done.returncode, done.stdout, done.stderr))
+    # Nor is the longer life taken when the later one's states are damaged.
+    third = sorted(set(os.listdir(folder)) - before_third)
+    states = [os.path.join(folder, name) for name in third if name.endswith(".state.age")]
+    flip_last_byte(states)
+    code, text = restore(node, secret, folder)
+    check(code == REFUSED and "no state of it can be read" in text, "%d %s" % (code, text))
+    flip_last_byte(states)
     code, text = restore(node, secret, folder)
     check(code == 0, text)
     c.start_node(node)
