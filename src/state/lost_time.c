@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 #include "state/lost_time.h"
 
+#include "state/episodes.h"
 #include "state/rows.h"
 
 // A code lasts a day at most, and a phone hardly has a block of them in use (pager/throttle.h).
@@ -30,6 +31,7 @@ int wf_state_lose_time(struct wf_state *s, uint64_t incarnation, struct wf_err *
 void wf_lost_time_end(struct wf_op *op)
 {
     mark(&op->s->db, op->s->meta.incarnation, op->time);
+    wf_episodes_doubt_all(op);
 }
 
 // Returns when the lost time has ended; 0 if that is more than a day from now, or there was none.

@@ -84,11 +84,32 @@ static void a_spooled_answer_does_not_go_to_the_heir_of_a_number(void **state)
         continue;
 }
 
+static void a_resolve_of_the_lost_time_hides_no_next_firing(void **state)
+{
+    (void)state;
+    contact("sam", "NTFY", AFTER(0));
+    steps(STEP("sam", 86400));
+    fire("a");
+    got("0 sam NTFY ALT-1");
+    ok("sam", "snooze_alert", "'alert_id':'ALT-1','duration':'86400s'");
+    assert_int_equal(wf_state_lose_time(rig.w.s, 2, NULL), WF_OK);
+    stall_until(1000);
+    recorded_as(2);
+    until(2000);
+    fire("a");
+    got("2000 sam NTFY ALT-1");
+    act("sam", "acknowledge", 1);
+    until(2100);
+    fire("a"); // only a repeat
+    until(2500);
+}
+
 int main(void)
 {
     const struct CMUnitTest tests[] = {
         PAGING_TEST(what_was_due_meanwhile_may_be_a_repeat),
         PAGING_TEST(a_spooled_answer_does_not_go_to_the_heir_of_a_number),
+        PAGING_TEST(a_resolve_of_the_lost_time_hides_no_next_firing),
         PAGING_TEST(a_code_of_the_lost_time_answers_nothing),
     };
     return cmocka_run_group_tests(tests, NULL, NULL);
