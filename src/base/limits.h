@@ -296,6 +296,8 @@
 #define WF_ANSWER_MS (24LL * 3600 * 1000)
 // Who was paged hears of the alert's end for this long.
 #define WF_UPDATES_MS (7LL * 24 * 3600 * 1000)
+// Costly work that is overdue goes on so long. Then all else that is due has its turn.
+#define WF_TURN_MS 1000
 // A step counts as late after this time, in which a new leader is elected also on slow lines.
 #define WF_LATE_MS 10000
 

@@ -8,9 +8,9 @@
 #include "state/contacts.h"
 #include "state/drill.h"
 #include "state/escalation.h"
-#include "state/grants.h"
 #include "state/incident.h"
 #include "state/muster.h"
+#include "state/quiet.h"
 #include "state/refuse.h"
 #include "state/route.h"
 #include "state/service.h"
@@ -204,7 +204,7 @@ static Wf__Alert *answer(struct wf_op *op, const char *id, Wf__Answer what, int6
     if (!need_open(op, id, &a))
         return NULL;
     if (wf_alert_answer(op, &a, op->actor, what, snooze_ms) && what != WF__ANSWER__ESCALATE)
-        wf_grant_quiet(op, a.m, op->actor, NULL);
+        wf_quiet_put(op, &a, op->actor, NULL);
     return a.m;
 }
 

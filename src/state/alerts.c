@@ -208,9 +208,7 @@ void wf_alerts_fall_due(struct wf_op *op, const char *whose)
 
 void wf_alerts_give_way(struct wf_op *op, const char *owner)
 {
-    enum { TURN_MS = 1000 };
-
-    if (op->time - op->due_at < TURN_MS)
+    if (op->time - op->due_at < WF_TURN_MS)
         return;
     wf_db_run(&op->s->db,
               "UPDATE due SET at = ?1 WHERE kind = ?2 AND +at < ?1"

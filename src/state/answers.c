@@ -17,6 +17,7 @@
 #include "state/ledger.h"
 #include "state/notices.h"
 #include "state/outbox.h"
+#include "state/quiet.h"
 #include "state/refuse.h"
 #include "state/rows.h"
 #include "state/spooled.h"
@@ -91,7 +92,7 @@ static bool answer_one(struct wf_op *op, int64_t alert, const Wf__Actor *by, int
                    wf_alert_answer(op, &a, by, answer, 0);
 
     if (changed && answer != WF__ANSWER__ESCALATE)
-        wf_grant_quiet(op, a.m, by, wf_contact_id(op->arena, contact));
+        wf_quiet_put(op, &a, by, wf_contact_id(op->arena, contact));
     wf_arena_back(op->arena, mark);
     return changed;
 }

@@ -14,7 +14,6 @@
 #include "state/contacts.h"
 #include "state/drill.h"
 #include "state/escalation.h"
-#include "state/grants.h"
 #include "state/heartbeat.h"
 #include "state/leaders.h"
 #include "state/lease.h"
@@ -26,6 +25,7 @@
 #include "state/notices.h"
 #include "state/outbox.h"
 #include "state/postmortem.h"
+#include "state/quiet.h"
 #include "state/retention.h"
 #include "state/roles.h"
 #include "state/schedule.h"
@@ -56,7 +56,7 @@ static void (*const settle[])(struct wf_op *op, const char *id) = {
     [WF_DUE_AUTO_POST] = wf_auto_post_fall_due, [WF_DUE_WORKS] = wf_maintenance_fall_due,
     [WF_DUE_PUBLISH] = wf_site_fall_due,        [WF_DUE_NEWS] = wf_news_fall_due,
     [WF_DUE_CONFIRM] = wf_subscribers_fall_due, [WF_DUE_SOUNDING] = wf_sounding_fall_due,
-    [WF_DUE_RESUME] = wf_alerts_look,           [WF_DUE_QUIET] = wf_grant_quiet_falls_due,
+    [WF_DUE_RESUME] = wf_alerts_look,           [WF_DUE_QUIET] = wf_quiet_fall_due,
 };
 
 void wf_due_set(struct wf_op *op, enum wf_due kind, const char *id, wf_unix_ms at)

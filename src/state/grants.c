@@ -6,9 +6,7 @@
 #include "state/access.h"
 #include "state/contacts.h"
 #include "state/due.h"
-#include "state/escalation.h"
 #include "state/incident.h"
-#include "state/ledger.h"
 #include "state/methods.h"
 #include "state/notices.h"
 #include "state/owners.h"
@@ -164,13 +162,24 @@ static void prune(struct wf_op *op, const char *id)
     }
 }
 
+// Returns the grant that a new one rests on; "": the caller's certificate.
+static const char *parent_of(const struct wf_op *op, const char *on)
+{
+    return on ? on : op->contact ? op->contact : op->who->token_id;
+}
+
+static const char *serial_of(const struct wf_op *op)
+{
+    return wf_arena_cut(op->arena, op->cmd->caller->serial, WF_SERIAL_MAX);
+}
+
 // void_until: an orphan is replaced, not adopted, and what went through it before stays suspect.
 static void store(struct wf_op *op, const char *id, const struct wf_new_grant *g, bool adopted)
 {
     struct wf_db *db = &op->s->db;
     const char *before = wf_rows_text(
         db, op->arena, wf_db_query(db, "SELECT parent FROM grants WHERE id = ?", "s", id));
-    const char *parent = g->on ? g->on : op->contact ? op->contact : op->who->token_id;
+    const char *parent = parent_of(op, g->on);
     bool others = g->owner ? !wf_is(op, g->owner) : op->by_admin;
 
     wf_db_run(db,
@@ -180,9 +189,7 @@ static void store(struct wf_op *op, const char *id, const struct wf_new_grant *g
               " gone = 0",
               "sisssissi", id, (int64_t)g->kind, g->what, g->owner ? g->owner : "",
               g->maker ? g->maker : op->actor->name, (int64_t)(others ? WF__ROLE__ADMIN : g->role),
-              parent,
-              *parent ? "" : wf_arena_cut(op->arena, op->cmd->caller->serial, WF_SERIAL_MAX),
-              adopted ? 0 : op->time);
+              parent, *parent ? "" : serial_of(op), adopted ? 0 : op->time);
     if (before)
         prune(op, before);
 }
@@ -227,19 +234,6 @@ void wf_grant_put(struct wf_op *op, const struct wf_new_grant *g)
     }
 }
 
-void wf_grant_quiet(struct wf_op *op, const Wf__Alert *m, const Wf__Actor *by, const char *on)
-{
-    const struct wf_new_grant g = {.kind = WF_GRANT_QUIET,
-                                   .name = m->id,
-                                   .what = m->acknowledged_by,
-                                   .on = on,
-                                   .maker = by->name,
-                                   .role = by->role == WF__ROLE__INGEST ? 0 : WF__ROLE__RESPONDER};
-
-    if (m->state == WF__ALERT_STATE__ACKNOWLEDGED && *m->service)
-        store(op, m->id, &g, true);
-}
-
 static void forget(struct wf_op *op, const char *id)
 {
     wf_db_run(&op->s->db, "UPDATE grants SET gone = 1 WHERE id = ?", "s", id);
@@ -253,7 +247,7 @@ static void end_quiet(struct wf_op *op, const char *id)
     wf_db_run(db, "UPDATE grants SET cut = 1, orphan = 1 WHERE parent = ? AND kind = 11", "s", id);
     wf_db_run(
         db,
-        "INSERT INTO due SELECT ?, id, ? FROM grants WHERE parent = ? AND kind = 11" WF_DUE_SOONER,
+        "INSERT INTO due SELECT ?, n, ? FROM grants WHERE parent = ? AND kind = 11" WF_DUE_SOONER,
         "iis", (int64_t)WF_DUE_QUIET, op->time, id);
     wf_due_count_rows(op);
 }
@@ -261,7 +255,7 @@ static void end_quiet(struct wf_op *op, const char *id)
 void wf_grant_forget(struct wf_op *op, enum wf_grant_kind kind, const char *name)
 {
     const char *id = wf_grant_id(op->arena, kind, name);
-    bool orphan = kind != WF_GRANT_QUIET && wf_orphaned(&op->s->db, id);
+    bool orphan = wf_orphaned(&op->s->db, id);
 
     forget(op, id);
     if (kind == WF_GRANT_KEY || kind == WF_GRANT_CONTACT)
@@ -277,9 +271,45 @@ void wf_grant_forget(struct wf_op *op, enum wf_grant_kind kind, const char *name
 void wf_grants_forget(struct wf_op *op, sqlite3_stmt *q)
 {
     while (wf_db_next(&op->s->db, q)) {
-        forget(op, wf_db_text(q, 0));
-        prune(op, wf_db_text(q, 0));
+        const char *id = wf_arena_text(op->arena, wf_db_text(q, 0));
+        forget(op, id);
+        prune(op, id);
     }
+}
+
+int64_t wf_grant_for_quiet(struct wf_op *op, const Wf__Actor *by, const char *on)
+{
+    static const char find[] = "SELECT n FROM grants WHERE id = ? AND NOT orphan";
+    struct wf_db *db = &op->s->db;
+    const char *parent = parent_of(op, on);
+    const char *id =
+        wf_arena_printf(op->arena, "quiet/%s/%s", by->name, *parent ? parent : serial_of(op));
+    int64_t n = wf_db_int(db, 0, find, "s", id);
+
+    if (n != 0)
+        return n;
+    // An orphan makes room, and goes on by its number until its last alert pages.
+    wf_db_run(db, "UPDATE grants SET id = 'quiet/' || n WHERE id = ?", "s", id);
+    store(op, id,
+          &(struct wf_new_grant){.kind = WF_GRANT_QUIET,
+                                 .what = "",
+                                 .on = on,
+                                 .maker = by->name,
+                                 .role = by->role == WF__ROLE__INGEST ? 0 : WF__ROLE__RESPONDER},
+          true);
+    return wf_db_int(db, 0, find, "s", id);
+}
+
+const char *wf_grant_orphaned_quiet(struct wf_op *op, int64_t number)
+{
+    return wf_rows_text(
+        &op->s->db, op->arena,
+        wf_db_query(&op->s->db, "SELECT maker FROM grants WHERE n = ? AND orphan", "i", number));
+}
+
+void wf_grant_forget_quiet(struct wf_op *op, int64_t number)
+{
+    wf_grants_forget(op, wf_db_query(&op->s->db, "SELECT id FROM grants WHERE n = ?", "i", number));
 }
 
 // --- acting -------------------------------------------------------------------------------------
@@ -378,28 +408,6 @@ static void tell_of_orphans(struct wf_op *op)
         wf_notices_warn(op, told.user[i], told.why[i]);
 }
 
-// Else a thief's snooze would swallow the true alert for a week.
-void wf_grant_quiet_falls_due(struct wf_op *op, const char *id)
-{
-    struct wf_db *db = &op->s->db;
-    const char *by = wf_rows_text(
-        db, op->arena, wf_db_query(db, "SELECT what FROM grants WHERE id = ? AND orphan", "s", id));
-    struct wf_alert a;
-
-    if (!by)
-        return;
-    wf_grant_forget(op, WF_GRANT_QUIET, id);
-    if (!wf_alert_load(op, wf_alert_number(id), &a) ||
-        a.m->state != WF__ALERT_STATE__ACKNOWLEDGED || strcmp(a.m->acknowledged_by, by) != 0)
-        return;
-    wf_alert_say(op, &a, &wf_the_pager, WF__PAGER_ACTION__REOPENED,
-                 wf_arena_printf(op->arena, "%s had acknowledged %s with an access that is revoked",
-                                 by, id));
-    // Its own row takes the first step: those rows give way to other services.
-    a.m->ack_ends_at = wf_arena_time(op->arena, op->time);
-    wf_alert_store(op, &a, op->time);
-}
-
 static Wf__Orphans *settle(struct wf_op *op)
 {
     Wf__Orphans *o = WF_NEW(op->arena, Wf__Orphans, wf__orphans__init);
@@ -425,10 +433,9 @@ static Wf__Orphans *settle(struct wf_op *op)
     }
     if (pages)
         tell_of_orphans(op);
-    wf_db_run(db,
-              "INSERT INTO due SELECT ?, id, ? FROM grants WHERE " FRESH
-              " AND kind = ?" WF_DUE_SOONER,
-              "iii", (int64_t)WF_DUE_QUIET, op->time, (int64_t)WF_GRANT_QUIET);
+    wf_db_run(
+        db, "INSERT INTO due SELECT ?, n, ? FROM grants WHERE " FRESH " AND kind = ?" WF_DUE_SOONER,
+        "iii", (int64_t)WF_DUE_QUIET, op->time, (int64_t)WF_GRANT_QUIET);
     wf_due_count_rows(op);
     wf_db_run(db, "UPDATE grants SET orphan = 1 WHERE " FRESH, "");
     return o->n_grants > 0 ? o : NULL;
@@ -486,6 +493,18 @@ static bool may_adopt(struct wf_op *op, const struct grant *g)
     return true;
 }
 
+// Mends the orphans that rest on the grant, and that one.
+static void mend_tree(struct wf_db *db, const char *id)
+{
+#define ORPHANS TREE("id = ?", "c.orphan AND NOT c.cut")
+    // A session ends: nobody could see or revoke it while it was an orphan.
+    wf_db_run(db,
+              ORPHANS "UPDATE tokens SET revoked = method <> 0 WHERE revoked = 2 AND id IN " TOKENS(
+                  "id IN tree"),
+              "s", id);
+    wf_db_run(db, ORPHANS "UPDATE grants SET orphan = 0 WHERE id IN tree", "s", id);
+}
+
 static void adopt(struct wf_op *op, const struct grant *g)
 {
     struct wf_db *db = &op->s->db;
@@ -498,14 +517,8 @@ static void adopt(struct wf_op *op, const struct grant *g)
                                  .role = *g->owner ? 0 : g->role},
           true);
     wf_db_run(db, "DELETE FROM token_makers WHERE id = ?", "i", (int64_t)wf_token_number(id));
-    wf_db_run(db, TREE("id = ?", "NOT c.cut") "UPDATE grants SET orphan = 0 WHERE id IN tree", "s",
-              id);
-    // A session ends: nobody could see or revoke it while it was an orphan.
-    wf_db_run(
-        db,
-        TREE("id = ?", "NOT c.cut") "UPDATE tokens SET revoked = method <> 0 WHERE revoked = 2"
-                                    " AND id IN " TOKENS("id IN tree"),
-        "s", id);
+    if (g->m->orphaned)
+        mend_tree(db, id);
     wf_access_event(op, WF__ACCESS_OBJECT__GRANT, id, WF__ACCESS_ACTION__ADOPTED,
                     WF__ROLE__UNSPECIFIED,
                     wf_arena_printf(op->arena, "%s adopted %s (%s) from %s", op->display, id,

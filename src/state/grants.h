@@ -30,7 +30,7 @@ enum wf_grant_kind {
     WF_GRANT_ROLE,
     WF_GRANT_KEY,
     WF_GRANT_SILENCE,
-    WF_GRANT_QUIET, // of an alert; is never listed or adopted
+    WF_GRANT_QUIET, // of state/quiet.h; is never listed or adopted
 };
 
 struct wf_new_grant {
@@ -53,13 +53,16 @@ bool wf_need_all_scopes(struct wf_op *op, const char *what);
 
 // Stores a grant, in place of one with its id. Call it after the event: it may resolve an alert.
 void wf_grant_put(struct wf_op *op, const struct wf_new_grant *g);
-// The alert was acknowledged, snoozed or merged. on: the routing key or contact; NULL: the caller's access.
-void wf_grant_quiet(struct wf_op *op, const Wf__Alert *m, const Wf__Actor *by, const char *on);
-// Ends an acknowledgement that has become an orphan. One revocation may leave very many, so ticks do this.
-void wf_grant_quiet_falls_due(struct wf_op *op, const char *alert);
 // Call these when the things are deleted. q finds ids, and is ended.
 void wf_grant_forget(struct wf_op *op, enum wf_grant_kind kind, const char *name);
 void wf_grants_forget(struct wf_op *op, sqlite3_stmt *q);
+
+// For state/quiet.h. Returns the number of the grant for all that this actor makes quiet with that routing key or
+// contact, or for NULL with the caller's access. When it becomes an orphan, WF_DUE_QUIET is due with that number.
+int64_t wf_grant_for_quiet(struct wf_op *op, const Wf__Actor *by, const char *on);
+// Returns that actor's name if the grant is an orphan, else NULL.
+const char *wf_grant_orphaned_quiet(struct wf_op *op, int64_t number);
+void wf_grant_forget_quiet(struct wf_op *op, int64_t number);
 
 // True if the grant with that id is an orphan.
 bool wf_orphaned(struct wf_db *db, const char *id);

@@ -8,9 +8,9 @@
 #include "state/alone.h"
 #include "state/due.h"
 #include "state/escalation.h"
-#include "state/grants.h"
 #include "state/leaders.h"
 #include "state/lease.h"
+#include "state/quiet.h"
 #include "state/route.h"
 #include "state/rows.h"
 #include "state/service.h"
@@ -129,7 +129,7 @@ void wf_holds_store(struct wf_op *op, const struct wf_alert *a)
     if (op->s->may_have.routes)
         wf_db_run(&op->s->db, "DELETE FROM routed WHERE alert = ?", "i", a->number);
     if (a->m->acknowledged_at)
-        wf_grant_forget(op, WF_GRANT_QUIET, a->m->id);
+        wf_quiet_forget(op, a->number);
     if (a->m->leased)
         wf_lease_drop(op, a->number);
 }

@@ -7,7 +7,7 @@
 #include "state/alert_requests.h"
 #include "state/due.h"
 #include "state/escalation.h"
-#include "state/grants.h"
+#include "state/quiet.h"
 #include "state/refuse.h"
 #include "state/service.h"
 
@@ -67,7 +67,7 @@ void wf_alert_merge(struct wf_op *op, const Wf__MergeAlertRequest *r)
     if (!a.m->acknowledged_at)
         a.m->acknowledged_at = wf_arena_time(op->arena, op->time);
     wf_alert_go_on(op, &a);
-    wf_grant_quiet(op, a.m, op->actor, NULL);
+    wf_quiet_put(op, &a, op->actor, NULL);
     if (i == into.m->n_merged)
         into.m->merged = wf_arena_grow(op->arena, into.m->merged, into.m->n_merged++,
                                        wf_arena_text(op->arena, a.m->id));

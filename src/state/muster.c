@@ -8,11 +8,11 @@
 #include "state/access.h"
 #include "state/alert_requests.h"
 #include "state/drill.h"
-#include "state/grants.h"
 #include "state/incident.h"
 #include "state/ledger.h"
 #include "state/methods.h"
 #include "state/notes.h"
+#include "state/quiet.h"
 #include "state/refuse.h"
 #include "state/rows.h"
 
@@ -169,7 +169,7 @@ bool wf_muster_declaring(struct wf_op *op, const char *alert, Wf__Incident *inc,
 void wf_muster_declared(struct wf_op *op, const Wf__Incident *inc, struct wf_alert *a)
 {
     if (wf_is(op, inc->commander) && wf_alert_answer(op, a, op->actor, WF__ANSWER__ACKNOWLEDGE, 0))
-        wf_grant_quiet(op, a->m, op->actor, NULL);
+        wf_quiet_put(op, a, op->actor, NULL);
     wf_muster_tie(op, a, inc);
 }
 

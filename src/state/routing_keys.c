@@ -17,6 +17,7 @@
 #include "state/near.h"
 #include "state/page.h"
 #include "state/paging.h"
+#include "state/quiet.h"
 #include "state/reader.h"
 #include "state/refuse.h"
 #include "state/route.h"
@@ -306,7 +307,7 @@ static void fire_in_doubt(struct wf_op *op, const Wf__Actor *by, const Wf__Servi
 static void answer(struct wf_op *op, struct wf_alert *a, const Wf__Actor *key, bool resolves)
 {
     if (wf_alert_answer(op, a, key, resolves ? WF__ANSWER__RESOLVE : WF__ANSWER__ACKNOWLEDGE, 0))
-        wf_grant_quiet(op, a->m, key, key->name);
+        wf_quiet_put(op, a, key, key->name);
 }
 
 static void take_in(struct wf_op *op, const Wf__Actor *by, const Wf__Service *service,

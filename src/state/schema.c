@@ -249,6 +249,9 @@ static const char *const steps[WF_SCHEMA_VERSION][STATEMENTS_MAX] = {
         "CREATE INDEX grants_on ON grants(parent)", "CREATE INDEX grants_by ON grants(maker)",
         "CREATE INDEX grants_of ON grants(owner)",
         "CREATE INDEX grants_orphaned ON grants(orphan) WHERE orphan <> 0",
+        // state/quiet.h. rests_on: n of a grant.
+        "CREATE TABLE quiet(alert INTEGER PRIMARY KEY, rests_on INTEGER NOT NULL) STRICT",
+        "CREATE INDEX quiet_on ON quiet(rests_on)",
         // serial '': all of that name issued until at.
         "CREATE TABLE revoked(id INTEGER PRIMARY KEY, serial TEXT NOT NULL, kind INTEGER NOT NULL,"
         " name TEXT NOT NULL, reason TEXT NOT NULL, at INTEGER NOT NULL, revoked_by TEXT NOT NULL,"

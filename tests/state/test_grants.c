@@ -276,6 +276,45 @@ static void so_does_one_by_a_declaration(void **state)
     revoke_and_see(stolen, 1);
 }
 
+static int count_step(void *steps)
+{
+    ++*(int *)steps;
+    return 0;
+}
+
+// Returns the steps that SQLite takes to adopt a key and to revoke a token, below which so many alerts are quiet.
+static int steps_above(int alerts)
+{
+    int stolen = token("sam", "sam", ""), n = 0;
+
+    for (int i = 0; i < alerts; i++) {
+        char key[16];
+        sprintf(key, "%d-%d", alerts, i);
+        fire(key);
+        intake("ACKNOWLEDGE", key);
+        fire("");
+        ok(with(stolen), "snooze_alert", "'alert_id':'ALT-%d'",
+           (int)wf_db_int(&rig.w.s->db, 0, "SELECT max(id) FROM alerts", ""));
+    }
+    const char *key = alert(1)->acknowledged_by;
+    sqlite3_progress_handler(rig.w.s->db.conn, 1, count_step, &n);
+    ok("ada", "adopt_grants", "'ids':['%s','%s']", key, key);
+    ok("ada", "revoke_token", "'id':'tok-%d'", stolen);
+    sqlite3_progress_handler(rig.w.s->db.conn, 0, NULL, NULL);
+    until(0);
+    return n;
+}
+
+// Else one command of a responder keeps every node busy until its watchdog ends it.
+static void many_acknowledgements_make_no_command_slow(void **state)
+{
+    (void)state;
+    int few = steps_above(2);
+    assert_in_range(steps_above(300), 1, few + few / 2);
+    assert_int_equal(recorded("an access that is revoked"), 302);
+    recorded("obody");
+}
+
 // Each tick takes 100 ms here. The step of db is due after 12 s, and the alerts of web take 20 s.
 static void the_alerts_of_a_revocation_give_way_to_other_services(void **state)
 {
@@ -685,6 +724,7 @@ int main(void)
         PAGING_TEST(so_does_one_that_was_typed_in_a_chat),
         PAGING_TEST(so_does_one_by_a_link_that_went_to_his_server),
         PAGING_TEST(so_does_one_by_a_declaration),
+        PAGING_TEST(many_acknowledgements_make_no_command_slow),
         PAGING_TEST(the_alerts_of_a_revocation_give_way_to_other_services),
         PAGING_TEST(an_orphaned_phone_is_paged_and_cannot_answer),
         PAGING_TEST(an_admin_without_a_rule_for_low_urgency_is_told),
