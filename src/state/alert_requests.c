@@ -203,7 +203,7 @@ static Wf__Alert *answer(struct wf_op *op, const char *id, Wf__Answer what, int6
 
     if (!need_open(op, id, &a))
         return NULL;
-    if (wf_alert_answer(op, &a, op->actor, what, snooze_ms) && what != WF__ANSWER__ESCALATE)
+    if (wf_alert_answer(op, &a, op->actor, what, snooze_ms))
         wf_quiet_put(op, &a, op->actor, NULL);
     return a.m;
 }

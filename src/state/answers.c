@@ -91,7 +91,7 @@ static bool answer_one(struct wf_op *op, int64_t alert, const Wf__Actor *by, int
     bool changed = there && (answer != WF__ANSWER__ESCALATE || may_pass_on(&a, by->name)) &&
                    wf_alert_answer(op, &a, by, answer, 0);
 
-    if (changed && answer != WF__ANSWER__ESCALATE)
+    if (changed)
         wf_quiet_put(op, &a, by, wf_contact_id(op->arena, contact));
     wf_arena_back(op->arena, mark);
     return changed;

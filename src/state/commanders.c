@@ -170,6 +170,12 @@ void wf_commanders_call(struct wf_op *op, const Wf__CallCommanderRequest *r)
         WF_ANSWER(op, Wf__CallCommanderResponse, wf__call_commander_response__init)->alert = m;
 }
 
+void wf_commander_call_resume(struct wf_op *op, Wf__Alert *call)
+{
+    if (!call->escalates_at && !*call->commander_call_id)
+        call->escalates_at = wf_arena_time(op->arena, op->time + FIVE_MINUTES_MS);
+}
+
 bool wf_commander_next(struct wf_op *op, struct wf_alert *call, struct wf_chosen *next)
 {
     const char *caller = call->owner + 1;

@@ -30,6 +30,8 @@ bool wf_commander_callable(struct wf_db *db, struct wf_arena *a, const Wf__Alert
 // Returns the call of the alert's commander, or NULL after refusing.
 Wf__Alert *wf_commander_call(struct wf_op *op, const char *alert, const Wf__Actor *by);
 void wf_commanders_call(struct wf_op *op, const Wf__CallCommanderRequest *r);
+// Nobody comes for such a call after all. It goes on, unless it has been round.
+void wf_commander_call_resume(struct wf_op *op, Wf__Alert *call);
 // Chooses whom such a call goes to next, and sets its escalates_at. False: nobody is left.
 bool wf_commander_next(struct wf_op *op, struct wf_alert *call, struct wf_chosen *next);
 

@@ -11,7 +11,7 @@
 // - No revocation loses a page: an orphaned contact is paged, an orphaned provider sends. Both take
 //   no answers. The cluster's owners get an alert, and a contact's person a notice.
 // - Routing keys, silences and roles act in nobody else's name. As orphans they go on, and are listed.
-// - An acknowledgement, snooze or merge keeps pages back. As an orphan it ends, and its alert pages again.
+// - An answer to an alert or a call keeps pages back. As an orphan it ends, and its alert pages again.
 //   One by link, reply or chat rests on the contact, and on all providers.
 #ifndef WF_STATE_GRANTS_H
 #define WF_STATE_GRANTS_H

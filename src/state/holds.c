@@ -128,8 +128,7 @@ void wf_holds_store(struct wf_op *op, const struct wf_alert *a)
         return;
     if (op->s->may_have.routes)
         wf_db_run(&op->s->db, "DELETE FROM routed WHERE alert = ?", "i", a->number);
-    if (a->m->acknowledged_at)
-        wf_quiet_forget(op, a->number);
+    wf_quiet_forget(op, a);
     if (a->m->leased)
         wf_lease_drop(op, a->number);
 }

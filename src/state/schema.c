@@ -249,8 +249,10 @@ static const char *const steps[WF_SCHEMA_VERSION][STATEMENTS_MAX] = {
         "CREATE INDEX grants_on ON grants(parent)", "CREATE INDEX grants_by ON grants(maker)",
         "CREATE INDEX grants_of ON grants(owner)",
         "CREATE INDEX grants_orphaned ON grants(orphan) WHERE orphan <> 0",
-        // state/quiet.h. rests_on: n of a grant.
-        "CREATE TABLE quiet(alert INTEGER PRIMARY KEY, rests_on INTEGER NOT NULL) STRICT",
+        // state/quiet.h. person: who has answered a call; else ''. rests_on: n of a grant.
+        "CREATE TABLE quiet(alert INTEGER NOT NULL, person TEXT NOT NULL, rests_on INTEGER NOT "
+        "NULL,"
+        " PRIMARY KEY(alert, person)) STRICT, WITHOUT ROWID",
         "CREATE INDEX quiet_on ON quiet(rests_on)",
         // serial '': all of that name issued until at.
         "CREATE TABLE revoked(id INTEGER PRIMARY KEY, serial TEXT NOT NULL, kind INTEGER NOT NULL,"

@@ -276,6 +276,31 @@ static void so_does_one_by_a_declaration(void **state)
     revoke_and_see(stolen, 1);
 }
 
+static void who_seemed_to_answer_a_call_is_called_again(void **state)
+{
+    static const char *const verbs[] = {"acknowledge", "snooze", "escalate"};
+
+    (void)state;
+    contact("sam", "NTFY", AFTER(20));
+    contact("tia", "NTFY", AFTER(20));
+    for (int i = 0; i < 3; i++) {
+        char verb[32], line[40];
+        int stolen = token("sam", "sam", "");
+        ok("ada", "call_people", "'targets':['sam','tia'],'why':'come'");
+        sprintf(verb, "%s_alert", verbs[i]);
+        ok(with(stolen), verb, "'alert_id':'ALT-%d'", i + 1);
+        act("tia", "acknowledge", i + 1);
+        until(i * 1000 + 100);
+        ok("ada", "revoke_token", "'id':'tok-%d'", stolen);
+        until(i * 1000 + 1000);
+        sprintf(line, "%d sam NTFY ALT-%d", i * 1000 + 120, i + 1);
+        got(line);
+        act("sam", "resolve", i + 1);
+    }
+    assert_int_equal(wf_db_int(&rig.w.s->db, -1, "SELECT count(*) FROM grants WHERE kind = 11", ""),
+                     0);
+}
+
 static int count_step(void *steps)
 {
     ++*(int *)steps;
@@ -724,6 +749,7 @@ int main(void)
         PAGING_TEST(so_does_one_that_was_typed_in_a_chat),
         PAGING_TEST(so_does_one_by_a_link_that_went_to_his_server),
         PAGING_TEST(so_does_one_by_a_declaration),
+        PAGING_TEST(who_seemed_to_answer_a_call_is_called_again),
         PAGING_TEST(many_acknowledgements_make_no_command_slow),
         PAGING_TEST(the_alerts_of_a_revocation_give_way_to_other_services),
         PAGING_TEST(an_orphaned_phone_is_paged_and_cannot_answer),

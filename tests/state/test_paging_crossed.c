@@ -369,6 +369,33 @@ static void a_commanders_call_passes_a_dead_phone_and_stops_at_who_comes(void **
     until(3000);
 }
 
+static void it_goes_on_when_a_thiefs_answer_is_revoked(void **state)
+{
+    (void)state;
+    sam_calls();
+    ok("ada", "create_token", "'secret_hash':" KEY ",'request':{'name':'t'}");
+    rig.w.token = 1;
+    act("-", "acknowledge", 2);
+    until(1000);
+    ok("ada", "revoke_token", "'id':'tok-1'");
+    until(1400);
+    got("1000 chris NTFY ALT-2");
+    got("1300 tia SMS ALT-2");
+    assert_int_equal(alert(2)->state, WF__ALERT_STATE__TRIGGERED);
+}
+
+static void but_not_if_somebody_else_comes(void **state)
+{
+    (void)state;
+    sam_calls();
+    act("chris", "acknowledge", 2);
+    act("tia", "acknowledge", 2);
+    ok("ada", "grant_role", "'name':'tia','role':'ROLE_VIEWER'");
+    until(2000);
+    assert_string_equal(alert(2)->acknowledged_by, "chris");
+    assert_int_equal(recorded("an access that is revoked"), 1);
+}
+
 // --- everything at random -----------------------------------------------------------------------
 
 static unsigned seed;
@@ -545,6 +572,8 @@ int main(int argc, char **argv)
         PAGING_TEST(a_live_alert_waits_for_none_in_shadow),
         PAGING_TEST(a_tap_in_pushover_is_one_command),
         PAGING_TEST(a_commanders_call_goes_round_and_comes_back),
+        PAGING_TEST(it_goes_on_when_a_thiefs_answer_is_revoked),
+        PAGING_TEST(but_not_if_somebody_else_comes),
         PAGING_TEST(a_commanders_call_passes_a_dead_phone_and_stops_at_who_comes),
         cmocka_unit_test(random_rules_lose_no_alert_and_restarts_change_nothing),
     };
