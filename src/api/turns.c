@@ -50,13 +50,20 @@ static unsigned cost_of_memory(const struct wf_call *call)
     return 1 + (unsigned)(wf_call_memory(call) / WF_CALL_COST);
 }
 
-// Returns how many such changes may be under way, if each can take milliseconds to apply. Else 0.
+// Returns how many such changes may be under way; 0: they count as a note does. That is only for those that
+// come in thousands, and whose work is the same whatever the tables hold.
 static unsigned few_at_work(const struct wf_method *m)
 {
     static const struct {
         const char *begins;
         unsigned n;
-    } costly[] = {
+    } listed[] = {
+        {"IncidentService/AddNote", 0},
+        {"AlertService/TriggerAlert", 0},
+        {"AlertService/AcknowledgeAlert", 0},
+        {"AlertService/SnoozeAlert", 0},
+        {"AlertService/ResolveAlert", 0},
+        {"VitalService/PushVital", 0},
         {"ScheduleService/", WF_SHIFT_CHANGES_AT_WORK},
         {"ConfigService/", WF_SHIFT_CHANGES_AT_WORK},
         {"AlertService/CallPeople", WF_SHIFT_CHANGES_AT_WORK}, // reads the shifts of many policies
@@ -66,13 +73,16 @@ static unsigned few_at_work(const struct wf_method *m)
         {"ServiceService/", WF_RULE_CHANGES_AT_WORK},
         {"SilenceService/", WF_RULE_CHANGES_AT_WORK},
         {"RouteService/", WF_RULE_CHANGES_AT_WORK},
+        {"ContactService/", WF_RULE_CHANGES_AT_WORK},
     };
     const char *name = strrchr(m->path, '.') + 1;
-    for (size_t i = 0; !m->no_side_effects && i < sizeof costly / sizeof *costly; i++)
-        if (*name == *costly[i].begins &&
-            strncmp(name, costly[i].begins, strlen(costly[i].begins)) == 0)
-            return costly[i].n;
-    return 0;
+    if (m->no_side_effects)
+        return 0;
+    for (size_t i = 0; i < sizeof listed / sizeof *listed; i++)
+        if (*name == *listed[i].begins &&
+            strncmp(name, listed[i].begins, strlen(listed[i].begins)) == 0)
+            return listed[i].n;
+    return WF_CHANGES_AT_WORK;
 }
 
 unsigned wf_turns_cost(const struct wf_call *call)

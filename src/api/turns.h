@@ -7,7 +7,7 @@
 
 #include "api/authorize.h"
 
-// Changes of policies, services, silences and routes that are under way. Each may read many
+// Changes of policies, services, silences, routes and contacts that are under way. Each may read many
 // schedules or services, or compile patterns, and all of them may become one entry.
 enum { WF_RULE_CHANGES_AT_WORK = 8 };
 

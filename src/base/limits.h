@@ -296,8 +296,11 @@
 #define WF_ANSWER_MS (24LL * 3600 * 1000)
 // Who was paged hears of the alert's end for this long.
 #define WF_UPDATES_MS (7LL * 24 * 3600 * 1000)
-// Costly work that is overdue goes on so long. Then all else that is due has its turn.
-#define WF_TURN_MS 1000
+// Rows go into the backlog when they are so late and would take so many ticks; so many in one tick.
+// Fewer stay in their order, so that a contact gets one page for all of them.
+#define WF_BACKLOG_MS    1000
+#define WF_BACKLOG_TICKS 10
+#define WF_BACKLOG_STEP  10000
 // A step counts as late after this time, in which a new leader is elected also on slow lines.
 #define WF_LATE_MS 10000
 
@@ -662,6 +665,8 @@
 // Of these, changes of schedules. Each works out up to WF_HANDOVERS_MAX shifts on the consensus
 // thread of every node, and people make a few in a day.
 #define WF_SHIFT_CHANGES_AT_WORK 2
+// Of all changes but notes, alerts and answers to them. A thousand that take 30 ms each would be one entry.
+#define WF_CHANGES_AT_WORK 32
 // Calls that wait for their turn. One caller may have at most as many as are left for the others. A
 // request that takes much memory counts as several, one for each WF_CALL_COST.
 #define WF_CALLS_WAITING 65536

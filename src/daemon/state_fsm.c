@@ -21,7 +21,8 @@ static int apply(void *ctx, const struct wf_batch *b, struct wf_bytes *results, 
                                          .time = b->time,
                                          .commands = b->commands,
                                          .via = b->via,
-                                         .n = b->n};
+                                         .n = b->n,
+                                         .commands_done = f->commands_done};
     wf_crashes_applying(b->index);
     int rc = wf_state_apply(f->state, &batch, results, err);
     if (rc == WF_INTERNAL && !*err->reason) // a statement has failed, and not for the disk

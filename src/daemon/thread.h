@@ -51,6 +51,7 @@ struct wf_thread {
     struct wf_mailbox *mail;
     struct wf_tls *_Atomic new_tls;
     _Atomic uint64_t beats; // grows while the loop turns
+    _Atomic uint64_t steps; // grows while one long turn gets on: that is slow, not stuck
     atomic_bool stuck;      // says the watchdog
     _Atomic enum wf_ending asked, reached;
     enum wf_ending begun;

@@ -33,7 +33,7 @@ struct wf_watchdog {
 
 static bool look_at(struct loop *l, wf_mono_ns now, wf_mono_ns stuck_ns)
 {
-    uint64_t beat = l->thread->beats;
+    uint64_t beat = l->thread->beats + l->thread->steps;
     if (beat != l->last) {
         if (l->thread->stuck)
             wf_log(WF_LOG_WARN, "the loop turns again", "loop", l->thread->work->name, "after_ms",

@@ -186,34 +186,49 @@ void wf_alerts_look(struct wf_op *op, const char *service)
 
 void wf_alerts_look_for(struct wf_op *op, const char *user)
 {
+    wf_mark_set(&op->s->db, WF_MARK_ERA, user, "", 0);
     wf_due_by(op, WF_DUE_ALERTS, wf_arena_printf(op->arena, "@%s", user), op->time);
+}
+
+// A person may have the alerts of all services, so this goes era by era. True if it has come to the end.
+static bool look_for(struct wf_op *op, const char *user)
+{
+    struct wf_db *db = &op->s->db;
+    int64_t era = wf_mark(db, WF_MARK_ERA, user, "");
+
+    while ((era = wf_db_int(db, -1, "SELECT min(alert) >> 12 FROM paged WHERE alert >= ? << 12",
+                            "i", era)) >= 0) {
+        wf_db_run(db,
+                  WF_DUE_INSERT
+                  "SELECT ?, alert, ? FROM paged WHERE alert >> 12 = ? AND user = ?" WF_DUE_SOONER,
+                  "iiis", (int64_t)WF_DUE_ALERT, op->time, era++, user);
+        wf_due_count_rows(op);
+        if (op->work++ >= WF_DUE_STEP)
+            break;
+    }
+    wf_mark_set(db, WF_MARK_ERA, user, "", era < 0 ? 0 : era);
+    return era < 0;
 }
 
 void wf_alerts_fall_due(struct wf_op *op, const char *whose)
 {
     struct wf_db *db = &op->s->db;
 
+    if (whose[0] == '@') {
+        if (!look_for(op, whose + 1))
+            wf_due_by(op, WF_DUE_ALERTS, whose, op->time);
+        return;
+    }
     if (whose[0] == '*')
-        wf_db_run(db, "INSERT INTO due SELECT ?, name, ? FROM marks WHERE kind = ?" WF_DUE_SOONER,
-                  "iii", (int64_t)WF_DUE_ALERTS, op->time, (int64_t)WF_MARK_OPEN);
-    else if (whose[0] == '@')
-        wf_db_run(db, "INSERT INTO due SELECT ?, alert, ? FROM " WF_PAGED_TO WF_DUE_SOONER, "iis",
-                  (int64_t)WF_DUE_ALERT, op->time, whose + 1);
+        wf_db_run(
+            db,
+            WF_DUE_INSERT
+            "SELECT ?, name, ? FROM marks WHERE kind = ? AND name NOT GLOB '@*'" WF_DUE_SOONER,
+            "iii", (int64_t)WF_DUE_ALERTS, op->time, (int64_t)WF_MARK_OPEN);
     else
         wf_db_run(db,
-                  "INSERT INTO due SELECT ?, id, ? FROM open_alerts WHERE owner = ?" WF_DUE_SOONER,
+                  WF_DUE_INSERT "SELECT ?, id, ? FROM open_alerts WHERE owner = ?" WF_DUE_SOONER,
                   "iis", (int64_t)WF_DUE_ALERT, op->time, whose);
-    wf_due_count_rows(op);
-}
-
-void wf_alerts_give_way(struct wf_op *op, const char *owner)
-{
-    if (op->time - op->due_at < WF_TURN_MS)
-        return;
-    wf_db_run(&op->s->db,
-              "UPDATE due SET at = ?1 WHERE kind = ?2 AND +at < ?1"
-              " AND id IN (SELECT CAST(id AS TEXT) FROM open_alerts WHERE owner = ?3)",
-              "iis", op->time, (int64_t)WF_DUE_ALERT, owner);
     wf_due_count_rows(op);
 }
 

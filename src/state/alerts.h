@@ -60,9 +60,6 @@ void wf_alert_follows(struct wf_op *op, const struct wf_alert *a, const char *us
 void wf_alerts_look(struct wf_op *op, const char *service);
 void wf_alerts_look_for(struct wf_op *op, const char *user);
 void wf_alerts_fall_due(struct wf_op *op, const char *whose);
-// For a tick that has worked on a costly alert. If that was late, the owner's other overdue alerts
-// go behind everything else that is overdue.
-void wf_alerts_give_way(struct wf_op *op, const char *owner);
 
 // The cluster's time was set back by so much. Alerts and pages keep the time that they had left.
 void wf_alerts_set_back(struct wf_op *op, int64_t by);

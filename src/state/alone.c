@@ -82,8 +82,9 @@ static void take_over(struct wf_db *db)
               " WHERE live AND NOT EXISTS(SELECT 1 FROM covers c WHERE c.alert = t.alert"
               " AND c.contact = t.contact AND c.at >= since)",
               "");
-    wf_db_run(db, "REPLACE INTO due SELECT DISTINCT ?, contact, time FROM waiting, meta", "i",
-              (int64_t)WF_DUE_CONTACT);
+    wf_db_run(db,
+              "REPLACE INTO due(kind, id, at) SELECT DISTINCT ?, contact, time FROM waiting, meta",
+              "i", (int64_t)WF_DUE_CONTACT);
     wf_db_run(db,
               "UPDATE pages SET made_at = made_at - ? WHERE kind = 1"
               " AND id IN (SELECT page FROM outbox)",
@@ -172,7 +173,7 @@ int wf_state_pulse(struct wf_state_reader *r, const char *node, struct wf_pulse 
         " FROM members WHERE role AND name <= (SELECT name FROM members WHERE name = ? AND role)),"
         " coalesce(at, ?), d.name, incarnation, (SELECT max(n) FROM marks WHERE kind = ?)"
         " FROM meta LEFT JOIN (SELECT at,"
-        " at || kind || id AS name FROM due ORDER BY at, kind, id LIMIT 1) d",
+        " at || kind || id AS name FROM " WF_DUE_FIRST ") d",
         "sii", node, INT64_MAX, (int64_t)WF_MARK_OUSTED);
 
     while (wf_db_next(r->db, q)) {

@@ -12,7 +12,7 @@ static void tasks(struct wf_db *db, struct wf_arena *a, int64_t incident, Wf__Ge
 {
     b->tasks = wf_arena_alloc(a, WF_TASKS_MAX * sizeof(void *));
     sqlite3_stmt *q = wf_db_query(db,
-                                  "SELECT number, title, owner, at FROM tasks"
+                                  "SELECT number, title, owner, at FROM tasks INDEXED BY tasks_open"
                                   " WHERE incident = ? AND closed = 0 ORDER BY number",
                                   "i", incident);
     while (b->n_tasks < WF_TASKS_MAX && wf_db_next(db, q)) {

@@ -68,15 +68,15 @@ void wf_due_set(struct wf_op *op, enum wf_due kind, const char *id, wf_unix_ms a
         wf_db_run(db, "DELETE FROM due WHERE kind = ? AND id = ?", "is", (int64_t)kind, id);
     else
         wf_db_run(db,
-                  "INSERT INTO due VALUES(?, ?, ?) ON CONFLICT DO UPDATE SET at = excluded.at"
-                  " WHERE at <> excluded.at",
+                  WF_DUE_INSERT "VALUES(?, ?, ?) ON CONFLICT DO UPDATE SET at = excluded.at,"
+                                " turn = 0 WHERE at <> excluded.at",
                   "isi", (int64_t)kind, id, at);
 }
 
 void wf_due_by(struct wf_op *op, enum wf_due kind, const char *id, wf_unix_ms at)
 {
     op->s->due_changed = true;
-    wf_db_run(&op->s->db, "INSERT INTO due VALUES(?, ?, ?)" WF_DUE_SOONER, "isi", (int64_t)kind, id,
+    wf_db_run(&op->s->db, WF_DUE_INSERT "VALUES(?, ?, ?)" WF_DUE_SOONER, "isi", (int64_t)kind, id,
               at);
 }
 
@@ -139,12 +139,36 @@ static bool settle_first(struct wf_op *op, sqlite3_stmt *q)
     return true;
 }
 
+// Moves overdue rows into the backlog. The alerts of an owner are numbered there, and the rows of each other kind.
+// The calls of all incidents count as one owner's: anybody can declare thousands.
+static void put_behind(struct wf_op *op)
+{
+    wf_db_run(
+        &op->s->db,
+        "UPDATE due SET turn = t.n FROM (SELECT kind, d.id, row_number() OVER (PARTITION BY kind,"
+        " iif(owner GLOB '@INC-*', '@', owner) ORDER BY at, d.id) AS n FROM"
+        " (SELECT kind, id, at FROM due WHERE turn = 0 AND at <= ? ORDER BY at, kind, id LIMIT ?) d"
+        " LEFT JOIN open_alerts o ON kind = ? AND o.id = CAST(d.id AS INTEGER)) t"
+        " WHERE due.kind = t.kind AND due.id = t.id",
+        "iii", op->time, (int64_t)WF_BACKLOG_STEP, (int64_t)WF_DUE_ALERT);
+}
+
 void wf_due_settle(struct wf_op *op)
 {
-    static const char first[] = "SELECT kind, id, at FROM due WHERE at <= ? ORDER BY at, kind, id";
+    static const char first[] =
+        "SELECT kind, id, at FROM due WHERE turn = 0 AND at <= ? ORDER BY at, kind, id";
+    static const char behind[] =
+        "SELECT kind, id, at FROM due WHERE turn > 0 ORDER BY turn, at, kind, id";
+    struct wf_db *db = &op->s->db;
+    int64_t settled = 0;
 
-    while (op->work++ < WF_DUE_STEP &&
-           settle_first(op, wf_db_query(&op->s->db, first, "i", op->time)))
+    while (op->work++ < WF_DUE_STEP && settle_first(op, wf_db_query(db, first, "i", op->time)))
+        settled++;
+    if (op->work > WF_DUE_STEP &&
+        wf_db_int(db, 0, "SELECT 1 FROM due WHERE turn = 0 AND at <= ? LIMIT 1 OFFSET ?", "ii",
+                  op->time - WF_BACKLOG_MS, settled * WF_BACKLOG_TICKS))
+        put_behind(op);
+    for (op->work = 0; op->work++ < WF_DUE_STEP && settle_first(op, wf_db_query(db, behind, ""));)
         continue;
     op->pages = false; // they have their place among the other rows
 }
@@ -152,7 +176,7 @@ void wf_due_settle(struct wf_op *op)
 void wf_due_settle_pages(struct wf_op *op)
 {
     static const char first[] =
-        "SELECT kind, id, at FROM due WHERE at = ? AND kind = ? ORDER BY id";
+        "SELECT kind, id, at FROM due WHERE turn = 0 AND at = ? AND kind = ? ORDER BY id";
 
     for (op->work = 0; op->pages && op->work < WF_DUE_STEP; op->work++)
         op->pages = settle_first(
@@ -170,7 +194,7 @@ void wf_due_look(struct wf_state *s)
 {
     if (!s->due_changed)
         return;
-    s->due = wf_db_int(&s->db, INT64_MAX, "SELECT min(at) FROM due", "");
+    s->due = wf_db_int(&s->db, INT64_MAX, "SELECT at FROM " WF_DUE_FIRST, "");
     s->contested =
         wf_db_int(&s->db, 0, "SELECT id FROM incidents WHERE contested <> 0 LIMIT 1", "") != 0;
     s->due_changed = false;

@@ -6,6 +6,8 @@
 // - A tick settles what is due at its time, in the order of times, kinds and ids, WF_DUE_STEP rows
 //   at most. A row that takes long counts as several (op->work).
 //   What is left is due still, and the next tick goes on.
+// - Rows that have piled up go into a backlog, where services and kinds take turns. A tick settles as many of
+//   these again. So one service's storm holds up no other's step (decision 0148).
 // - A row is gone when its function is called. Where more is to come, the function sets a new one.
 // - Time that is set back leaves each row as much time as it had.
 #ifndef WF_STATE_DUE_H
@@ -57,9 +59,16 @@ enum wf_due {
 
 // A thing of that kind falls due then, and at no other time; 0: never.
 void wf_due_set(struct wf_op *op, enum wf_due kind, const char *id, wf_unix_ms at);
-// It falls due then at the latest. WF_DUE_SOONER ends a statement that says so of many.
+// It falls due then at the latest. WF_DUE_INSERT begins a statement that says so of many, and WF_DUE_SOONER ends it.
 void wf_due_by(struct wf_op *op, enum wf_due kind, const char *id, wf_unix_ms at);
+#define WF_DUE_INSERT "INSERT INTO due(kind, id, at) "
 #define WF_DUE_SOONER " ON CONFLICT DO UPDATE SET at = excluded.at WHERE at > excluded.at"
+
+// For FROM: kind, id and at of the next row, or of the backlog's next row if that is earlier.
+#define WF_DUE_FIRST                                                                               \
+    "(SELECT * FROM (SELECT kind, id, at FROM due WHERE turn = 0 ORDER BY at, kind, id LIMIT 1)"   \
+    " UNION ALL SELECT * FROM (SELECT kind, id, at FROM due WHERE turn > 0"                        \
+    " ORDER BY turn, at, kind, id LIMIT 1) ORDER BY at, kind, id LIMIT 1)"
 
 // Returns when it falls due, or 0.
 wf_unix_ms wf_due_at(struct wf_db *db, enum wf_due kind, const char *id);

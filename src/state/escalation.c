@@ -776,7 +776,6 @@ void wf_alert_fall_due(struct wf_op *op, const char *number)
 
     if (!wf_alert_load(op, wf_due_number(number), &a) || a.m->state == WF__ALERT_STATE__RESOLVED)
         return;
-    unsigned work = op->work;
     wf_unix_ms end = end_of(&a);
     // A late time-out counts anew: no source was heard meanwhile, or the clocks have jumped.
     if (a.service && end <= op->time && op->time - sooner(end, op->due_at) > WF_LATE_MS)
@@ -788,6 +787,4 @@ void wf_alert_fall_due(struct wf_op *op, const char *number)
         resolve(op, &a, &wf_the_pager);
     else
         go_on(op, &a);
-    if (op->work > work)
-        wf_alerts_give_way(op, a.owner);
 }

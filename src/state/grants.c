@@ -246,8 +246,7 @@ static void end_quiet(struct wf_op *op, const char *id)
 
     wf_db_run(db, "UPDATE grants SET cut = 1, orphan = 1 WHERE parent = ? AND kind = 11", "s", id);
     wf_db_run(
-        db,
-        "INSERT INTO due SELECT ?, n, ? FROM grants WHERE parent = ? AND kind = 11" WF_DUE_SOONER,
+        db, WF_DUE_INSERT "SELECT ?, n, ? FROM grants WHERE parent = ? AND kind = 11" WF_DUE_SOONER,
         "iis", (int64_t)WF_DUE_QUIET, op->time, id);
     wf_due_count_rows(op);
 }
@@ -433,9 +432,9 @@ static Wf__Orphans *settle(struct wf_op *op)
     }
     if (pages)
         tell_of_orphans(op);
-    wf_db_run(
-        db, "INSERT INTO due SELECT ?, n, ? FROM grants WHERE " FRESH " AND kind = ?" WF_DUE_SOONER,
-        "iii", (int64_t)WF_DUE_QUIET, op->time, (int64_t)WF_GRANT_QUIET);
+    wf_db_run(db,
+              WF_DUE_INSERT "SELECT ?, n, ? FROM grants WHERE " FRESH " AND kind = ?" WF_DUE_SOONER,
+              "iii", (int64_t)WF_DUE_QUIET, op->time, (int64_t)WF_GRANT_QUIET);
     wf_due_count_rows(op);
     wf_db_run(db, "UPDATE grants SET orphan = 1 WHERE " FRESH, "");
     return o->n_grants > 0 ? o : NULL;

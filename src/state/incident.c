@@ -93,9 +93,9 @@ void wf_incident_derive(struct wf_db *db, struct wf_arena *a, Wf__Incident *inc)
     wf_event_newest(db, number, &seq, &at);
     inc->last_seq = seq;
     inc->updated_at = wf_arena_time(a, at);
-    inc->open_tasks =
-        (uint32_t)wf_db_int(db, 0, "SELECT count(*) FROM tasks WHERE incident = ? AND closed = 0",
-                            "i", (int64_t)number);
+    inc->open_tasks = (uint32_t)wf_db_int(
+        db, 0, "SELECT count(*) FROM tasks INDEXED BY tasks_open WHERE incident = ? AND closed = 0",
+        "i", (int64_t)number);
 }
 
 static bool contested(const Wf__Incident *inc)

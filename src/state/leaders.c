@@ -235,8 +235,8 @@ void wf_leaders_fall_due(struct wf_op *op, const char *number)
                   "ii", leader, (int64_t)AT_ONCE);
 
     wf_db_run(db,
-              "INSERT INTO due SELECT ?, alert, ? FROM followers"
-              " WHERE leader = ? AND alert < ?" WF_DUE_SOONER,
+              WF_DUE_INSERT "SELECT ?, alert, ? FROM followers"
+                            " WHERE leader = ? AND alert < ?" WF_DUE_SOONER,
               "iiii", (int64_t)WF_DUE_ALERT, op->time, leader, last);
     wf_db_run(db, "DELETE FROM followers WHERE leader = ? AND alert < ?", "ii", leader, last);
     wf_due_count_rows(op);

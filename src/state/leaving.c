@@ -97,7 +97,8 @@ void wf_leaving_tell(struct wf_op *op, const char *user, Wf__RevokeRoleResponse 
     say_roles(op, user, answer);
     say_rows(op, "has open tasks in",
              wf_db_query(db,
-                         "SELECT 'INC-' || incident FROM tasks WHERE closed = 0 AND owner = ?"
+                         "SELECT 'INC-' || incident FROM tasks INDEXED BY tasks_open WHERE closed "
+                         "= 0 AND owner = ?"
                          " GROUP BY incident ORDER BY incident",
                          "s", user),
              answer);

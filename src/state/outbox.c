@@ -310,10 +310,10 @@ static void go_on(struct wf_op *op, Wf__Page *p, wf_unix_ms meant, bool rested)
     if (!provider || (spent && !major && p->n_attempts > WF_ATTEMPTS_MINOR)) {
         note(op, p, 0, WF__PAGER_ACTION__GIVEN_UP, 0, "no provider is left to try");
         finish(op, p, NULL, "");
-        wf_db_run(
-            &op->s->db,
-            "INSERT INTO due SELECT ?, alert, ? FROM told WHERE page = ? AND live" WF_DUE_SOONER,
-            "iii", (int64_t)WF_DUE_UNREACHED, op->time, (int64_t)p->number);
+        wf_db_run(&op->s->db,
+                  WF_DUE_INSERT
+                  "SELECT ?, alert, ? FROM told WHERE page = ? AND live" WF_DUE_SOONER,
+                  "iii", (int64_t)WF_DUE_UNREACHED, op->time, (int64_t)p->number);
         wf_due_count_rows(op);
     } else if (pause > 0 && !rested) {
         wait_for(op, p, WF_AWAITS_PAUSE, op->time + pause);

@@ -9,6 +9,7 @@
 #include "state/commanders.h"
 #include "state/contacts.h"
 #include "state/devices.h"
+#include "state/due.h"
 #include "state/news.h"
 #include "state/outbox.h"
 #include "state/policy.h"
@@ -161,7 +162,7 @@ int wf_state_provider(struct wf_state_reader *r, const char *name, const Wf__Pro
 bool wf_state_settled(struct wf_state_reader *r, wf_unix_ms before)
 {
     struct wf_err err;
-    bool late = wf_db_int(r->db, 0, "SELECT 1 FROM due WHERE at < ? LIMIT 1", "i", before);
+    bool late = wf_db_int(r->db, 0, "SELECT 1 FROM " WF_DUE_FIRST " WHERE at < ?", "i", before);
 
     return wf_reader_finish(r, WF_OK, &err) == WF_OK && !late;
 }

@@ -126,15 +126,16 @@ static int query_sitreps(struct wf_state_reader *r, const Wf__ListSitrepsRequest
     if (rc != WF_OK)
         return rc;
     answer->sitreps = wf_reader_rows(r, page.size);
-    sqlite3_stmt *q = wf_db_query(
-        r->db,
-        "SELECT seq, number << 32 | version FROM sitreps s WHERE incident = ?1"
-        " AND (?2 OR version ="
-        " (SELECT max(version) FROM sitreps WHERE incident = ?1 AND number = s.number))"
-        " AND (?3 = 0 OR number = ?3) AND number <= ?4 >> 32 AND (number << 32 | version) < ?4"
-        " ORDER BY number DESC, version DESC LIMIT ?5",
-        "iiiii", (int64_t)number, (int64_t)req->all_versions, (int64_t)req->number, page.below,
-        (int64_t)page.size + 1);
+    sqlite3_stmt *q =
+        wf_db_query(r->db,
+                    "SELECT seq, number << 32 | version FROM sitreps s WHERE incident = ?1"
+                    " AND (?2 OR version ="
+                    " (SELECT max(version) FROM sitreps WHERE incident = ?1 AND number = s.number))"
+                    " AND number BETWEEN ?3 AND min(iif(?3, ?3, ?4), ?4 >> 32) AND (number << 32 | "
+                    "version) < ?4"
+                    " ORDER BY number DESC, version DESC LIMIT ?5",
+                    "iiiii", (int64_t)number, (int64_t)req->all_versions, (int64_t)req->number,
+                    page.below, (int64_t)page.size + 1);
     for (Wf__Event *e; (e = next_on_page(r, q, &page));)
         if (e->what_case == WF__EVENT__WHAT_SITREP)
             answer->sitreps[answer->n_sitreps++] = e->sitrep;

@@ -68,7 +68,7 @@ static void end_acknowledgement(struct wf_op *op, struct wf_alert *a, const char
     if (a->m->state != WF__ALERT_STATE__ACKNOWLEDGED || strcmp(a->m->acknowledged_by, by) != 0)
         return;
     say_why(op, a, by);
-    // Its own row takes the first step: those rows give way to other services.
+    // Its own row takes the first step: those rows take turns with other services.
     a->m->ack_ends_at = wf_arena_time(op->arena, op->time);
     wf_alert_store(op, a, op->time);
 }
@@ -120,7 +120,6 @@ void wf_quiet_fall_due(struct wf_op *op, const char *number)
             (*a.m->service ? end_acknowledgement : end_answer)(op, &a, by);
         wf_arena_back(op->arena, mark);
     } while ((alert = first_of(op, grant)) != 0 && op->work++ < WF_DUE_STEP);
-    if (alert != 0) // the rest keeps its place for one turn, and then goes behind all that is due
-        wf_due_set(op, WF_DUE_QUIET, number,
-                   op->time - op->due_at < WF_TURN_MS ? op->due_at : op->time);
+    if (alert != 0) // the rest keeps its place
+        wf_due_set(op, WF_DUE_QUIET, number, op->due_at);
 }

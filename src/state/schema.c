@@ -32,9 +32,10 @@ static const char *const steps[WF_SCHEMA_VERSION][STATEMENTS_MAX] = {
         "CREATE INDEX incidents_contested ON incidents(id) WHERE contested <> 0",
         "CREATE INDEX incidents_open ON incidents(id) WHERE state <> 4",
         "CREATE INDEX incidents_resolved ON incidents(resolved_at) WHERE resolved_at IS NOT NULL",
+        // state/due.h. turn: its place in the backlog; 0: it is not there.
         "CREATE TABLE due(kind INTEGER NOT NULL, id TEXT NOT NULL, at INTEGER NOT NULL,"
-        " PRIMARY KEY(kind, id)) STRICT, WITHOUT ROWID",
-        "CREATE INDEX due_at ON due(at, kind, id)",
+        " turn INTEGER NOT NULL DEFAULT 0, PRIMARY KEY(kind, id)) STRICT, WITHOUT ROWID",
+        "CREATE INDEX due_at ON due(turn, at, kind, id)",
         "CREATE TABLE lapsed(incident INTEGER NOT NULL, role INTEGER NOT NULL,"
         " ops_group TEXT NOT NULL, recipient TEXT NOT NULL, at INTEGER NOT NULL,"
         " PRIMARY KEY(incident, role, ops_group, recipient)) STRICT, WITHOUT ROWID",
@@ -81,6 +82,7 @@ static const char *const steps[WF_SCHEMA_VERSION][STATEMENTS_MAX] = {
         // director '': it has ended.
         "CREATE TABLE drills(incident INTEGER PRIMARY KEY, director TEXT NOT NULL,"
         " doc BLOB NOT NULL) STRICT",
+        "CREATE INDEX drills_by ON drills(director)",
         "CREATE TABLE cues(incident INTEGER NOT NULL, number INTEGER NOT NULL, doc BLOB NOT NULL,"
         " PRIMARY KEY(incident, number)) STRICT, WITHOUT ROWID",
         // defaults: a User that has only default_rules.

@@ -432,7 +432,8 @@ bool wf_shifts_catch_up_next(struct wf_op *op, wf_unix_ms rest_at)
 
 void wf_shifts_set_back(struct wf_op *op)
 {
-    wf_db_run(&op->s->db, "INSERT OR REPLACE INTO due SELECT ?, schedule, ? FROM plans", "ii",
+    wf_db_run(&op->s->db,
+              "INSERT OR REPLACE INTO due(kind, id, at) SELECT ?, schedule, ? FROM plans", "ii",
               (int64_t)WF_DUE_ROSTER, op->time);
     op->s->due_changed = true;
 }

@@ -12,11 +12,11 @@
 
 Wf__Sitrep *wf_sitrep_read(struct wf_db *db, struct wf_arena *a, uint64_t incident, uint32_t number)
 {
-    int64_t seq =
-        wf_db_int(db, 0,
-                  "SELECT seq FROM sitreps WHERE incident = ?1 AND (?2 = 0 OR number = ?2)"
-                  " ORDER BY number DESC, version DESC LIMIT 1",
-                  "ii", (int64_t)incident, (int64_t)number);
+    int64_t seq = wf_db_int(
+        db, 0,
+        "SELECT seq FROM sitreps WHERE incident = ?1 AND number BETWEEN ?2 AND ?3"
+        " ORDER BY number DESC, version DESC LIMIT 1",
+        "iii", (int64_t)incident, (int64_t)number, number != 0 ? (int64_t)number : INT64_MAX);
     Wf__Event *e = seq != 0 ? wf_event_read(db, a, (uint64_t)seq) : NULL;
 
     return e && e->what_case == WF__EVENT__WHAT_SITREP ? e->sitrep : NULL;

@@ -299,6 +299,8 @@ static int apply_all(struct wf_state *s, const struct wf_state_batch *b, struct 
     for (unsigned i = 0; i < n && rc == WF_OK; i++) {
         rc = wf_apply_command(s, b->commands[i], b->via ? b->via[i] : 0, err);
         s->ends[i] = s->results.len;
+        if (b->commands_done)
+            atomic_fetch_add_explicit(b->commands_done, 1, memory_order_relaxed);
     }
     for (unsigned i = 0; i < n && rc == WF_OK; i++) {
         size_t start = i > 0 ? s->ends[i - 1] : 0;

@@ -92,6 +92,7 @@ struct wf_state_batch {
     const uint64_t *via;             // ids of the members through which they came; NULL: no members
     unsigned n;
     const uint8_t *digest; // what the state's is to be after it; NULL: whatever it comes to
+    _Atomic uint64_t *commands_done; // grows with each command, for a watchdog; may be NULL
 };
 
 // Applies a batch as one SQLite transaction, which is committed before this returns. results[i] is

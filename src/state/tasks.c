@@ -33,13 +33,14 @@ void wf_task_add(struct wf_op *op, const Wf__AddTaskRequest *r)
     check_owner(op, r->owner);
     if (!wf_fits(op))
         return;
-    int64_t open =
-        wf_db_int(&op->s->db, 0, "SELECT count(*) FROM tasks WHERE incident = ? AND closed = 0",
-                  "i", (int64_t)incident);
-    int64_t own =
-        wf_db_int(&op->s->db, 0,
-                  "SELECT count(*) FROM tasks WHERE incident = ? AND closed = 0 AND added_by = ?",
-                  "is", (int64_t)incident, op->actor->name);
+    int64_t open = wf_db_int(
+        &op->s->db, 0,
+        "SELECT count(*) FROM tasks INDEXED BY tasks_open WHERE incident = ? AND closed = 0", "i",
+        (int64_t)incident);
+    int64_t own = wf_db_int(&op->s->db, 0,
+                            "SELECT count(*) FROM tasks INDEXED BY tasks_open WHERE incident = ? "
+                            "AND closed = 0 AND added_by = ?",
+                            "is", (int64_t)incident, op->actor->name);
     if (!wf_need_room(op, "title", open, own, WF_TASKS_MAX))
         return;
     int64_t n = wf_db_int(&op->s->db, 0, "SELECT max(number) FROM tasks WHERE incident = ?", "i",

@@ -163,7 +163,7 @@ void wf_waiting_pass_on_held(struct wf_op *op, const Wf__Contact *c)
     int64_t contact = wf_contact_number(c->id), next[WF_CONTACTS_MAX];
     size_t n = next_contacts(op, c->user, contact, next);
 
-    if (n == 0)
+    if (n == 0 || op->dry) // a dry run could repeat this work without end
         return;
     for (size_t i = 0; i < n; i++) {
         wf_db_run(

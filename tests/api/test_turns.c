@@ -274,6 +274,18 @@ static void few_changes_of_shifts_are_under_way(void **state)
     assert_int_equal(w->proposed - before, WF_SHIFT_CHANGES_AT_WORK);
 }
 
+// Nobody has shown that they are cheap, whatever is in the tables.
+static void few_ordinary_changes_are_under_way(void **state)
+{
+    struct world *w = *state;
+    unsigned before = w->proposed;
+    ask_all(w, "IncidentService/AmendSitrep", "{}");
+    for (int i = 0; i < CROWD; i++)
+        fake_close(crowd[i], WF_CANCELLED);
+    world_turn(w);
+    assert_in_range(w->proposed - before, 1, 32);
+}
+
 static int make(void **state)
 {
     *state = world_new();
@@ -299,6 +311,7 @@ int main(void)
         cmocka_unit_test_setup_teardown(reads_with_long_answers_take_turns, make, end),
         cmocka_unit_test_setup_teardown(what_the_front_refuses_takes_turns, make, end),
         cmocka_unit_test_setup_teardown(few_changes_of_rules_are_under_way, make, end),
+        cmocka_unit_test_setup_teardown(few_ordinary_changes_are_under_way, make, end),
         cmocka_unit_test_setup_teardown(few_changes_of_shifts_are_under_way, make, end),
     };
     return cmocka_run_group_tests(tests, NULL, NULL);

@@ -108,7 +108,7 @@ static void what_is_of_no_kind_is_damage(void **state)
 
     (void)state;
     world_open(&w);
-    wf_db_exec(&w.s->db, "INSERT INTO due VALUES(98, 'x', 1)");
+    wf_db_exec(&w.s->db, "INSERT INTO due(kind, id, at) VALUES(98, 'x', 1)");
     struct wf_bytes tick = wf_state_tick(w.s), result;
     assert_int_equal(world_batch(&w, &tick, 1, &result), WF_DATA_LOSS);
     world_close(&w);
