@@ -40,7 +40,7 @@ struct promotion {
     const char *name;         // of the new member
     bool begun;               // a step was taken: success if the member is a voter
     bool doubted;             // the person was told that the member does not answer
-    bool no_vote;             // the member that leaves has none
+    bool no_vote;             // the new member stays a standby
     bool patient;             // no time limit: the machine may still have to be prepared
     uint64_t applied, needed; // as last seen
     int percent, role;        // the same
@@ -269,6 +269,9 @@ static void finish_found(struct promotion *p, const member *m)
     Wf__AssignMemberResponse promoted = WF__ASSIGN_MEMBER_RESPONSE__INIT;
     Wf__RemoveMemberResponse removed = WF__REMOVE_MEMBER_RESPONSE__INIT;
     promoted.member = (member *)m;
+    if (m->role == STANDBY)
+        tell(p, "stays a standby, as the cluster has an odd number of voters. If it shall vote, "
+                "promote it");
     succeed(p, p->is->leaving ? &removed.base : &promoted.base);
 }
 
@@ -319,7 +322,8 @@ static void wait_for(struct promotion *p, const status *s, const member *m)
         give_up(p, m);
         return;
     }
-    if (m && !m->connected && !p->doubted && still >= DOUBT_NS)
+    // Without a quorum the member that leaves may be what brings it back: nobody must touch its data.
+    if (m && !m->connected && !p->doubted && still >= DOUBT_NS && (s->quorum || !p->is->leaving))
         doubt(p, s);
     if (m && m->connected)
         show_progress(p, m);
@@ -339,8 +343,8 @@ static void turn(struct promotion *p, const status *s)
     const member *old = p->is->leaving ? wf_cli_member(s, p->is->leaving) : NULL;
     if (old) // one more voter would change which regions may fail
         p->no_vote = old->role != VOTER;
-    bool arrived =
-        m && (m->role == VOTER || (p->no_vote && m->role == STANDBY && nearly_level(s, m)));
+    bool arrived = m && (m->role == VOTER ? m->connected || !old
+                                          : p->no_vote && m->role == STANDBY && nearly_level(s, m));
     if (m)
         note(p, s, m);
     if (!m && p->is->leaving)
@@ -365,6 +369,7 @@ int wf_cli_promote(struct wf_cli *cli, const struct wf_cli_arrival *is)
                           .is = is,
                           .name = is->name,
                           .begun = is->leaving,
+                          .no_vote = is->no_vote,
                           .patient = is->leaving && !wf_cli_args_get(&cli->args, "timeout"),
                           .percent = -1,
                           .moved = wf_clock_mono_ns(),

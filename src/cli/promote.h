@@ -12,6 +12,7 @@ struct wf_cli_arrival {
 
     // For a node that replaces another one:
     const char *leaving; // removed when the new one has its role; NULL: no node is replaced
+    bool no_vote;        // if that is no member, the new one stays a standby
     const char *region, *address; // for adding the node if it is not a member
     // Is called once if the node does not answer. Returns an exit code.
     int (*prepare)(void *ctx, const Wf__GetClusterStatusResponse *s);

@@ -21,6 +21,7 @@ struct replacement {
     struct wf_cli *cli;
     const char *old, *dir; // dir may be NULL
     struct wf_cluster_member is;
+    bool no_vote;                   // see struct wf_cli_arrival
     bool done;                      // nothing is left to do
     struct wf_cluster_file staying; // the other members, where the cluster knows them to be
 };
@@ -35,22 +36,41 @@ static bool take_member(struct replacement *r, const status *s, const char *name
     return m != NULL;
 }
 
-// The old one is stopped and wiped for the new one, and may have the only copy of the record.
+// Returns a member that waits to take that one's address, or NULL.
+static const Wf__Member *heir_of(const status *s, const Wf__Member *m)
+{
+    for (size_t i = 0; i < s->n_members; i++)
+        if (s->members[i] != m && strcmp(s->members[i]->address, m->address) == 0 &&
+            !s->members[i]->connected && s->members[i]->role != WF__MEMBER_ROLE__VOTER)
+            return s->members[i];
+    return NULL;
+}
+
+// The old one is stopped for the new one. The others must be a majority then, and stay.
 static int check_old(const struct replacement *r, const status *s, struct wf_err *err)
 {
-    const Wf__Member *old = wf_cli_member(s, r->old);
+    const Wf__Member *old = wf_cli_member(s, r->old), *heir;
     size_t voters = 0, others = 0;
+    if (!old || old->role != WF__MEMBER_ROLE__VOTER || !old->connected)
+        return WF_OK;
     for (size_t i = 0; i < s->n_members; i++) {
         const Wf__Member *m = s->members[i];
         voters += m->role == WF__MEMBER_ROLE__VOTER;
-        others += m->role == WF__MEMBER_ROLE__VOTER && m->connected && m != old;
+        if (m->role != WF__MEMBER_ROLE__VOTER || !m->connected || m == old)
+            continue;
+        if ((heir = heir_of(s, m)))
+            return wf_fail(err, WF_FAILED_PRECONDITION,
+                           "%s waits for the place of %s. Replace one voter at a time: finish that "
+                           "first, or take it back with watchfire cluster remove %s",
+                           heir->name, m->name, heir->name);
+        others++;
     }
-    if (!old || old->role != WF__MEMBER_ROLE__VOTER || !old->connected || others > voters / 2)
+    if (others > voters / 2)
         return WF_OK;
     return wf_fail(err, WF_FAILED_PRECONDITION,
                    "the cluster has no majority without %s: leave it running. First start or "
-                   "replace the other "
-                   "voters, or add voters until there are three (watchfire cluster add --help)",
+                   "replace the other voters, or add voters until there are three (watchfire "
+                   "cluster add --help)",
                    r->old);
 }
 
@@ -124,7 +144,9 @@ static int prepare(void *ctx, const status *s)
     fprintf(cli->err,
             "Next: copy %s/nodes/%s to its machine (%s)\n"
             "      as /etc/watchfire, in the place of what is there.\n"
-            "      If %s runs there, stop it first, and empty /var/lib/watchfire.\n"
+            "      If %s runs there, stop it, once its watchfire_spool_items is 0.\n"
+            "      Put its data aside, and keep that until this command has ended:\n"
+            "      cd /var/lib/watchfire && mv * $(mktemp -d .old.XXXX)\n"
             "      Then, there, as root:\n"
             "      " WF_INIT_OWNER "\n      " WF_INIT_START "\n"
             "Waiting for it. Ctrl-C does no harm: the same command goes on from here.\n",
@@ -132,17 +154,22 @@ static int prepare(void *ctx, const status *s)
     return WF_CLI_EXIT_OK;
 }
 
-// True if an earlier run has done it all, or the names are wrong. The voters of a recovered cluster
-// are filled up to an odd number: there the old one is no member from the start.
-static bool nothing_is_left(const struct replacement *r, const status *s)
+// The lost members of a recovered cluster have no role any more. Their heirs vote until this is true.
+static bool has_enough_voters(const status *s)
 {
-    const Wf__Member *m = wf_cli_member(s, r->is.name);
     size_t voters = 0;
     for (size_t i = 0; i < s->n_members; i++)
         voters += s->members[i]->role == WF__MEMBER_ROLE__VOTER;
+    return voters >= 3 && voters % 2 == 1;
+}
+
+// True if an earlier run has done it all, or the names are wrong.
+static bool nothing_is_left(const struct replacement *r, const status *s)
+{
+    const Wf__Member *m = wf_cli_member(s, r->is.name);
     bool votes = m && m->role == WF__MEMBER_ROLE__VOTER;
     bool stands_by =
-        m && m->role == WF__MEMBER_ROLE__STANDBY && m->connected && voters >= 3 && voters % 2 == 1;
+        m && m->role == WF__MEMBER_ROLE__STANDBY && m->connected && has_enough_voters(s);
     if (wf_cli_member(s, r->old) || !(votes || stands_by))
         return false;
     fprintf(r->cli->err, "Nothing was changed: %s is no member, and %s is a %s.\n", r->old, m->name,
@@ -161,6 +188,7 @@ static int look(struct replacement *r)
                                   &request.base, &response, WF_WHY_NONE);
     if (code == WF_CLI_EXIT_OK && find_place(r, (const status *)response, &err) != WF_OK)
         code = wf_cli_report_local(r->cli, &err);
+    r->no_vote = code == WF_CLI_EXIT_OK && has_enough_voters((const status *)response);
     r->done = code == WF_CLI_EXIT_OK && nothing_is_left(r, (const status *)response);
     if (code == WF_CLI_EXIT_OK && !r->done && !((const status *)response)->quorum)
         wf_cli_say(r->cli, "Warning: ",
@@ -203,6 +231,7 @@ int wf_cli_run_replace(struct wf_cli *cli)
     struct wf_cli_arrival is = {.name = r.is.name,
                                 .again = wf_buf_cstr(&again),
                                 .leaving = r.old,
+                                .no_vote = r.no_vote,
                                 .region = r.is.region,
                                 .address = r.is.address,
                                 .prepare = prepare,

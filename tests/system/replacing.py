@@ -86,6 +86,12 @@ with InitCluster() as c:
     cli.ok("cluster", "remove", "fra-8", "-y")
     standby.process.kill()
 
+    step("two that run are not replaced at once")
+    cli.interrupted("cluster", "replace", "fra-1", "fra-5", "-y", after="Waiting for it")
+    code, _, err = cli("cluster", "replace", "iad-1", "iad-5", "-y", "--timeout", "5s")
+    check(code != 0 and "fra-5 waits for the place of fra-1" in " ".join(err.split()), "%d %s" % (code, err))
+    cli.ok("cluster", "remove", "fra-5", "-y")
+
     step("one that lives and leads hands over first; its folder may be made elsewhere")
     old = c.leader()
     name, port = old.region + "-9", procs.free_ports(1)[0]
@@ -93,7 +99,7 @@ with InitCluster() as c:
     replace = ("cluster", "replace", old.name, name, "--address", place, "-y")
     _, shown = cli.interrupted(*replace, after="Waiting for it")
     line = "--remove-node %s --add-node %s@%s=%s" % (old.name, name, old.region, place)
-    check("watchfire init --ca DIR " + line in shown, shown)
+    check("watchfire init --ca DIR " + line in shown and "mv * $(mktemp -d .old.XXXX)" in shown, shown)
     c.init("--ca", c.made, *line.split())
     new = c.node_at(name, port)
     new.joining = True
@@ -116,7 +122,7 @@ with InitCluster() as c:
     c.wait()
     cli = Cli(c)
     code, _, err = cli("cluster", "replace", alone.name, "fra-11", "--dir", c.made, "-y")
-    check(code != 0 and "no majority without" in err and "empty" not in err, "%d %s" % (code, err))
+    check(code != 0 and "no majority without" in err and "stop it" not in err, "%d %s" % (code, err))
     check(list(c.members(alone)) == [alone.name], str(c.members(alone)))
     gone = lost[0]
     shutil.rmtree(gone.data)
