@@ -354,13 +354,13 @@ static int check_rivals(struct restore *r, struct wf_err *err)
 static int refuse_older_life(const struct restore *r, const struct wf_backup_name *newer,
                              struct wf_err *err)
 {
-    return wf_fail_reason(err, WF_FAILED_PRECONDITION, WF_WHY_NO_BACKUP,
-                          "the cluster went on as incarnation %" PRIu64
-                          ", and no state of it can be read. Add the folders of "
-                          "the other regions. To restore the older incarnation %" PRIu64
-                          " all the same, move *.%" PRIu64
-                          ".*-*.age out of the folder on all machines",
-                          newer->incarnation, r->incarnation, newer->incarnation);
+    return wf_fail_reason(
+        err, WF_FAILED_PRECONDITION, WF_WHY_NO_BACKUP,
+        "the cluster went on as incarnation %" PRIu64
+        ", and no state of it can be read. Add the folders of "
+        "the other regions, or see docs/backups.md. To restore the older incarnation %" PRIu64
+        " all the same, move *.%" PRIu64 ".*-*.age out of the folder on all machines",
+        newer->incarnation, r->incarnation, newer->incarnation);
 }
 
 // Refuse if a newer file is of another incarnation, or not signed by a CA that this machine trusts. The CA may have been changed.

@@ -96,16 +96,14 @@ wf_unix_ms wf_episode_wanted_at(struct wf_op *op, const Wf__Alert *m)
     return wf_mark(&op->s->db, WF_MARK_UNENDED, m->id, WANTED);
 }
 
-void wf_episodes_doubt_all(struct wf_op *op)
+void wf_episodes_doubt_all(struct wf_state *s)
 {
-    static const char sql[] = "REPLACE INTO marks SELECT ?1, 'ALT-' || id, ?2, ?3 FROM open_alerts "
-                              "WHERE key <> '' AND NOT"
-                              " EXISTS (SELECT 1 FROM marks WHERE kind = ?1 AND name = 'ALT-' || "
-                              "id AND part = '' AND n > ?4)";
-
-    wf_db_run(&op->s->db, sql, "isii", (int64_t)WF_MARK_UNENDED, FROM, op->time, (int64_t)NO_END);
-    wf_db_run(&op->s->db, sql, "isii", (int64_t)WF_MARK_UNENDED, "", op->time, (int64_t)NO_END);
-    op->s->may_have.unended = true;
+    wf_db_run(&s->db, "DELETE FROM marks WHERE kind = ? AND part = ?", "is",
+              (int64_t)WF_MARK_UNENDED, FROM);
+    wf_db_run(&s->db,
+              "REPLACE INTO marks SELECT ?, 'ALT-' || id, '', ? FROM open_alerts WHERE key <> ''",
+              "ii", (int64_t)WF_MARK_UNENDED, s->meta.time);
+    s->may_have.unended = true;
 }
 
 void wf_episodes_set_back(struct wf_op *op)

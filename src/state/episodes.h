@@ -20,8 +20,8 @@ void wf_episode_may_be_over(struct wf_op *op, struct wf_alert *a);
 // The alert has fired anew at that time, or a person has escalated or reassigned it. No earlier word acknowledges it.
 void wf_episode_wants(struct wf_op *op, const Wf__Alert *m, wf_unix_ms at);
 wf_unix_ms wf_episode_wanted_at(struct wf_op *op, const Wf__Alert *m); // 0: never
-// A restore or a recovery may have lost the resolve of any open alert.
-void wf_episodes_doubt_all(struct wf_op *op);
+// A restore or a recovery may have lost the resolve of any open alert, at any time until the state's.
+void wf_episodes_doubt_all(struct wf_state *s);
 // The cluster's time was set back.
 void wf_episodes_set_back(struct wf_op *op);
 // The alert is resolved.

@@ -778,8 +778,11 @@ void wf_alert_fall_due(struct wf_op *op, const char *number)
         return;
     wf_unix_ms end = end_of(&a);
     // A late time-out counts anew: no source was heard meanwhile, or the clocks have jumped.
-    if (a.service && end <= op->time && op->time - sooner(end, op->due_at) > WF_LATE_MS)
+    if (a.service && end <= op->time && op->time - sooner(end, op->due_at) > WF_LATE_MS) {
         a.m->held_at = wf_arena_time(op->arena, op->time);
+        wf_episode_over(op, a.m, end,
+                        op->time); // if it was over after all, the next firing must page
+    }
     const Wf__Alert *leader = wf_leaders_resolved(op, a.m);
     if (leader)
         resolve_with(op, &a, leader);

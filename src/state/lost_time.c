@@ -25,13 +25,14 @@ static void mark(struct wf_db *db, uint64_t incarnation, wf_unix_ms end)
 int wf_state_lose_time(struct wf_state *s, uint64_t incarnation, struct wf_err *err)
 {
     mark(&s->db, incarnation, NOT_YET);
+    wf_episodes_doubt_all(s); // a spool may be merged before the record says "restored"
     return wf_db_fault(&s->db, err);
 }
 
 void wf_lost_time_end(struct wf_op *op)
 {
     mark(&op->s->db, op->s->meta.incarnation, op->time);
-    wf_episodes_doubt_all(op);
+    wf_episodes_doubt_all(op->s);
 }
 
 // Returns when the lost time has ended; 0 if that is more than a day from now, or there was none.

@@ -340,7 +340,7 @@ static void many_acknowledgements_make_no_command_slow(void **state)
     recorded("obody");
 }
 
-// Each tick takes 100 ms here. The step of db is due after 12 s, and the alerts of web take 20 s.
+// Each tick takes 100 ms here. The step of db is due after 3 s, and the alerts of web take far longer.
 static void the_alerts_of_a_revocation_give_way_to_other_services(void **state)
 {
     enum { ALERTS = 1000, PEOPLE = 50 };
@@ -355,7 +355,7 @@ static void the_alerts_of_a_revocation_give_way_to_other_services(void **state)
     ok("ada", "create_team", "'team':{'name':'all','members':[%s]}", users);
     steps("{'teams':['all'],'wait':'9000s'}");
     ok("ada", "create_policy",
-       "'policy':{'name':'q','steps':[" STEP("sam", 12) "," STEP("sam", 9000) "]}");
+       "'policy':{'name':'q','steps':[" STEP("sam", 3) "," STEP("sam", 9000) "]}");
     ok("ada", "create_service", "'service':{'name':'db','policy':'q'}");
     int stolen = token("tia", "tia", "");
     for (int i = 1; i <= ALERTS; i++) {
@@ -364,7 +364,7 @@ static void the_alerts_of_a_revocation_give_way_to_other_services(void **state)
     }
     ok("ada", "trigger_alert", "'service':'db','signal':{'summary':'Down'}");
     ok("ada", "revoke_token", "'id':'tok-%d'", stolen);
-    for (int tick = 0; tick < 140; tick++) {
+    for (int tick = 0; tick < 45; tick++) {
         rig.w.now += 100;
         assert_int_equal(world_tick(&rig.w), WF_OK);
     }

@@ -4,6 +4,7 @@
 
 #include <openssl/evp.h>
 #include <stdlib.h>
+#include <string.h>
 
 #include "paging_rig.h"
 
@@ -104,12 +105,40 @@ static void a_resolve_of_the_lost_time_hides_no_next_firing(void **state)
     until(2500);
 }
 
+static int spool_at_500(struct wf_bytes command)
+{
+    unsigned char text[400];
+
+    rig.elsewhere = NULL;
+    EVP_EncodeBlock(text, command.data, (int)command.len);
+    return ask(NULL, "spool",
+               "'items':[{'id':12345678901,'at_ms':%lld,'region':'fra','command':'%s'}]",
+               (long long)rig.began + 500000, text);
+}
+
+static void nor_one_that_was_spooled_before_the_recovery(void **state)
+{
+    (void)state;
+    contact("sam", "NTFY", AFTER(0));
+    steps(STEP("sam", 86400));
+    fire("a");
+    got("0 sam NTFY ALT-1");
+    ok("sam", "snooze_alert", "'alert_id':'ALT-1','duration':'86400s'");
+    stall_until(1000);
+    recorded_as(2);
+    rig.elsewhere = spool_at_500;
+    fire("a");
+    until(1100);
+    assert_non_null(strstr(next_message()->line, "sam NTFY ALT-1"));
+}
+
 int main(void)
 {
     const struct CMUnitTest tests[] = {
         PAGING_TEST(what_was_due_meanwhile_may_be_a_repeat),
         PAGING_TEST(a_spooled_answer_does_not_go_to_the_heir_of_a_number),
         PAGING_TEST(a_resolve_of_the_lost_time_hides_no_next_firing),
+        PAGING_TEST(nor_one_that_was_spooled_before_the_recovery),
         PAGING_TEST(a_code_of_the_lost_time_answers_nothing),
     };
     return cmocka_run_group_tests(tests, NULL, NULL);

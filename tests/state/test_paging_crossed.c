@@ -245,6 +245,20 @@ static void no_alert_times_out_in_that_moment(void **state)
     assert_int_equal(wf_timestamp_ms(alert(1)->resolved_at), rig.began + 3610000);
 }
 
+static void a_time_out_that_came_late_hides_no_next_firing(void **state)
+{
+    (void)state;
+    two_services();
+    set("web", "'idle_timeout':'600s'");
+    fire("a");
+    got("0 sam NTFY ALT-1");
+    ok("sam", "snooze_alert", "'alert_id':'ALT-1','duration':'86400s'");
+    stall_until(620);
+    until(900);
+    fire("a");
+    got("900 sam NTFY ALT-1");
+}
+
 static void a_remembered_answer_is_kept_without_its_alert(void **state)
 {
     static const char kept[] = "SELECT max(bytes) FROM requests";
@@ -567,6 +581,7 @@ int main(int argc, char **argv)
         PAGING_TEST(a_step_pages_after_the_clocks_were_behind_for_a_moment),
         PAGING_TEST(a_groups_window_opens_only_once),
         PAGING_TEST(no_alert_times_out_in_that_moment),
+        PAGING_TEST(a_time_out_that_came_late_hides_no_next_firing),
         PAGING_TEST(a_remembered_answer_is_kept_without_its_alert),
         PAGING_TEST(pausing_a_heartbeat_resolves_no_other_alert),
         PAGING_TEST(a_live_alert_waits_for_none_in_shadow),

@@ -137,7 +137,7 @@ static void costly_alerts_let_other_services_go_first(void **state)
     two_services();
     steps(STEP("sam", 1) "," STEP("tia", 86400));
     fire("a");
-    costly_alerts(12);
+    costly_alerts(60);
     world_tick(&rig.w);
     rig.w.now += 2000;
     world_tick(&rig.w);
@@ -145,7 +145,7 @@ static void costly_alerts_let_other_services_go_first(void **state)
     until(2);
     got("0 sam NTFY ALT-1");
     got("2 tia NTFY ALT-1");
-    assert_int_equal(recorded("take too long to match"), 12);
+    assert_int_equal(recorded("take too long to match"), 60);
 }
 
 static void one_entry_matches_few_of_the_alerts_that_it_attaches(void **state)
