@@ -313,7 +313,7 @@ static int steps_above(int alerts)
     int stolen = token("sam", "sam", ""), n = 0;
 
     for (int i = 0; i < alerts; i++) {
-        char key[16];
+        char key[24];
         sprintf(key, "%d-%d", alerts, i);
         fire(key);
         intake("ACKNOWLEDGE", key);
