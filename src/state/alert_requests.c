@@ -176,6 +176,7 @@ void wf_alert_reassign(struct wf_op *op, const Wf__ReassignAlertRequest *r)
         !wf_need_somebody(op, &c, a.m->urgency))
         return;
     wf_alert_give(op, &a, &c);
+    wf_quiet_put(op, &a, op->actor, NULL);
     WF_ANSWER(op, Wf__ReassignAlertResponse, wf__reassign_alert_response__init)->alert = a.m;
 }
 

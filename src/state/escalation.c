@@ -20,6 +20,7 @@
 #include "state/ledger.h"
 #include "state/merging.h"
 #include "state/muster.h"
+#include "state/quiet.h"
 #include "state/service.h"
 #include "state/spooled.h"
 #include "state/waiting.h"
@@ -483,9 +484,12 @@ Wf__Alert *wf_alert_signal_to(struct wf_op *op, const Wf__Actor *by, const Wf__S
     // Whatever is no ticket is worse than any ticket, so that none can be planted to keep a page back.
     bool worse =
         s->ticket == a.m->signal->ticket ? s->severity < a.m->signal->severity : !s->ticket;
-    bool begins = !known || (urgency < a.m->urgency && worse);
+    if (strcmp(s->summary, a.m->signal->summary) != 0)
+        a.m->other_summary = s->summary;
+    bool begins = !known || a.m->doubted || (urgency < a.m->urgency && worse);
     if (begins) {
-        a.m->urgency = urgency;
+        a.m->urgency = known && a.m->urgency < urgency ? a.m->urgency : urgency;
+        wf_quiet_opened(op, &a, by);
         begin(op, &a, wf_when(op));
         if (op->spooled) // it has not been idle there
             a.m->held_at = wf_arena_time(op->arena, op->time);
@@ -670,9 +674,14 @@ void wf_alert_go_on(struct wf_op *op, struct wf_alert *a)
         wf_alert_store(op, a, op->time);
 }
 
-void wf_alert_begin_again(struct wf_op *op, struct wf_alert *a, const char *why)
+void wf_alert_rewind(struct wf_op *op, struct wf_alert *a, const char *why)
 {
     begin_again(op, a, op->time, why);
+}
+
+void wf_alert_begin_again(struct wf_op *op, struct wf_alert *a, const char *why)
+{
+    wf_alert_rewind(op, a, why);
     go_on(op, a);
 }
 
@@ -759,17 +768,6 @@ void wf_alert_unreached(struct wf_op *op, const char *number)
     go_on(op, &a);
 }
 
-// Who has resolved the leader of a group has resolved all of it.
-static void resolve_with(struct wf_op *op, struct wf_alert *a, const Wf__Alert *leader)
-{
-    Wf__Actor by = WF__ACTOR__INIT;
-
-    by.name = leader->resolved_by;
-    by.kind = WF__ACTOR_KIND__USER;
-    a->m->no_action = leader->no_action;
-    wf_alert_end(op, a, &by, wf_arena_printf(op->arena, "%s of its group is resolved", leader->id));
-}
-
 void wf_alert_fall_due(struct wf_op *op, const char *number)
 {
     struct wf_alert a;
@@ -783,10 +781,10 @@ void wf_alert_fall_due(struct wf_op *op, const char *number)
         wf_episode_over(op, a.m, end,
                         op->time); // if it was over after all, the next firing must page
     }
-    const Wf__Alert *leader = wf_leaders_resolved(op, a.m);
-    if (leader)
-        resolve_with(op, &a, leader);
-    else if (end_of(&a) <= op->time)
+    if (wf_leaders_resolve_along(op, &a))
+        return;
+    wf_quiet_check_key(op, &a);
+    if (end_of(&a) <= op->time)
         resolve(op, &a, &wf_the_pager);
     else
         go_on(op, &a);

@@ -43,6 +43,8 @@ void wf_alert_note(struct wf_op *op, const struct wf_alert *a, int action, const
 // Puts a sentence on the alert's record. action is WF__PAGER_ACTION__....
 void wf_alert_say(struct wf_op *op, const struct wf_alert *a, const Wf__Actor *by, int action,
                   const char *sentence);
+// Makes the first step due now. why is for the record.
+void wf_alert_rewind(struct wf_op *op, struct wf_alert *a, const char *why);
 // Stops the steps and everybody's pages.
 void wf_alert_hush(struct wf_op *op, struct wf_alert *a);
 

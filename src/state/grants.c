@@ -4,6 +4,7 @@
 #include <string.h>
 
 #include "state/access.h"
+#include "state/alerts.h"
 #include "state/contacts.h"
 #include "state/due.h"
 #include "state/incident.h"
@@ -259,6 +260,8 @@ void wf_grant_forget(struct wf_op *op, enum wf_grant_kind kind, const char *name
     forget(op, id);
     if (kind == WF_GRANT_KEY || kind == WF_GRANT_CONTACT)
         end_quiet(op, id);
+    if (kind == WF_GRANT_KEY) // routes may have led its alerts to any service
+        wf_alerts_look(op, "*");
     if (kind != WF_GRANT_PROVIDER && kind != WF_GRANT_SECRET) // their pages can still be answered
         prune(op, id);
     if (orphan) {

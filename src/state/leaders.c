@@ -189,7 +189,7 @@ static bool is_attended(const Wf__Alert *m)
 
 static bool leads(struct wf_op *op, const struct wf_alert *a)
 {
-    return is_attended(a->m) &&
+    return is_attended(a->m) && !a->m->doubted &&
            (has_group(a->service, a->m->signal) ||
             wf_thing_named_by(op, &wf_kind_service, a->service->name, &wf_kind_service, ""));
 }
@@ -244,12 +244,21 @@ void wf_leaders_fall_due(struct wf_op *op, const char *number)
         wf_due_by(op, WF_DUE_FOLLOWERS, number, op->time);
 }
 
-const Wf__Alert *wf_leaders_resolved(struct wf_op *op, const Wf__Alert *m)
+bool wf_leaders_resolve_along(struct wf_op *op, struct wf_alert *a)
 {
+    Wf__Actor by = WF__ACTOR__INIT;
+    Wf__Alert *m = a->m;
+
     if (!m->hold || m->hold->kind != WF__HOLD_KIND__GROUP)
-        return NULL;
+        return false;
     const Wf__Alert *leader =
         wf_alert_read(&op->s->db, op->arena, wf_alert_number(m->hold->alert_id));
     const Wf__PagedPerson *p = leader ? wf_alert_person(leader, leader->resolved_by) : NULL;
-    return p && p->answer == WF__ANSWER__RESOLVE ? leader : NULL;
+    if (!p || p->answer != WF__ANSWER__RESOLVE || leader->doubted)
+        return false;
+    by.name = leader->resolved_by;
+    by.kind = WF__ACTOR_KIND__USER;
+    m->no_action = leader->no_action;
+    wf_alert_end(op, a, &by, wf_arena_printf(op->arena, "%s of its group is resolved", leader->id));
+    return true;
 }

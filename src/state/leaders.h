@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 // Alerts that page in place of others: of their group, or of services that depend on theirs. An
 // alert leads while it is acknowledged, or has reached somebody and still escalates. One that is held
-// back or merged leads nobody, so alerts never wait for each other.
+// back or merged leads nobody, so alerts never wait for each other. Nor does one that is doubted.
 #ifndef WF_STATE_LEADERS_H
 #define WF_STATE_LEADERS_H
 
@@ -19,7 +19,7 @@ Wf__Hold *wf_leaders_hold(struct wf_case *c, int64_t alert, wf_unix_ms since, Wf
 void wf_leaders_store(struct wf_op *op, const struct wf_alert *a);
 void wf_leaders_fall_due(struct wf_op *op, const char *number);
 
-// Returns the leader of the alert's group if a person has resolved it, or NULL.
-const Wf__Alert *wf_leaders_resolved(struct wf_op *op, const Wf__Alert *m);
+// Resolves the alert if a person has resolved the leader of its group. True if it did.
+bool wf_leaders_resolve_along(struct wf_op *op, struct wf_alert *a);
 
 #endif

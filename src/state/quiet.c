@@ -3,11 +3,18 @@
 
 #include <string.h>
 
+#include "proto/names.h"
 #include "state/commanders.h"
 #include "state/due.h"
+#include "state/episodes.h"
 #include "state/escalation.h"
 #include "state/grants.h"
 #include "state/ledger.h"
+
+// The rows of a service's alert. A call has one for each person who has answered.
+#define ACKNOWLEDGED ""
+#define OPENED       " opened"
+#define STEERED      " steered"
 
 // Returns 0 if the grant has no alert.
 static int64_t first_of(struct wf_op *op, int64_t grant)
@@ -28,48 +35,108 @@ static void drop(struct wf_op *op, int64_t alert, int64_t grant)
     release(op, grant);
 }
 
-void wf_quiet_put(struct wf_op *op, const struct wf_alert *a, const Wf__Actor *by, const char *on)
+static int64_t grant_of(struct wf_op *op, const struct wf_alert *a, const char *part)
 {
-    struct wf_db *db = &op->s->db;
-    const Wf__Alert *m = a->m;
-    const char *person = *m->service ? "" : by->name;
+    return wf_db_int(&op->s->db, 0, "SELECT rests_on FROM quiet WHERE alert = ? AND person = ?",
+                     "is", a->number, part);
+}
 
-    if (*m->service
-            ? m->state != WF__ALERT_STATE__ACKNOWLEDGED || strcmp(m->acknowledged_by, by->name) != 0
-            : m->state == WF__ALERT_STATE__RESOLVED || !wf_alert_person(m, by->name))
-        return;
-    int64_t before = wf_db_int(db, 0, "SELECT rests_on FROM quiet WHERE alert = ? AND person = ?",
-                               "is", a->number, person);
-    wf_db_run(db, "REPLACE INTO quiet VALUES(?, ?, ?)", "isi", a->number, person,
+static void put(struct wf_op *op, const struct wf_alert *a, const char *part, const Wf__Actor *by,
+                const char *on)
+{
+    int64_t before = grant_of(op, a, part);
+
+    wf_db_run(&op->s->db, "REPLACE INTO quiet VALUES(?, ?, ?)", "isi", a->number, part,
               wf_grant_for_quiet(op, by, on));
     release(op, before);
+}
+
+void wf_quiet_put(struct wf_op *op, const struct wf_alert *a, const Wf__Actor *by, const char *on)
+{
+    const Wf__Alert *m = a->m;
+
+    if (m->state == WF__ALERT_STATE__RESOLVED)
+        return;
+    if (!*m->service && wf_alert_person(m, by->name))
+        put(op, a, by->name, by, on);
+    else if (*m->service && m->state != WF__ALERT_STATE__ACKNOWLEDGED)
+        put(op, a, STEERED, by, on);
+    else if (*m->service && strcmp(m->acknowledged_by, by->name) == 0)
+        put(op, a, ACKNOWLEDGED, by, on);
+}
+
+void wf_quiet_opened(struct wf_op *op, struct wf_alert *a, const Wf__Actor *by)
+{
+    a->m->doubted = false;
+    a->m->other_summary = a->m->routing_key_id = "";
+    if (by->kind == WF__ACTOR_KIND__NODE)
+        return;
+    if (by == op->actor)
+        put(op, a, OPENED, by, NULL);
+    else if (wf_id_number("key-", by->name) != 0)
+        a->m->routing_key_id = by->name;
 }
 
 void wf_quiet_forget(struct wf_op *op, const struct wf_alert *a)
 {
     int64_t grant;
 
-    if (*a->m->service && !a->m->acknowledged_at)
-        return;
     while ((grant = wf_db_int(&op->s->db, 0, "SELECT rests_on FROM quiet WHERE alert = ?", "i",
                               a->number)) != 0)
         drop(op, a->number, grant);
 }
 
-static void say_why(struct wf_op *op, const struct wf_alert *a, const char *by)
+static void say_why(struct wf_op *op, const struct wf_alert *a, const char *by, const char *did)
 {
     wf_alert_say(op, a, &wf_the_pager, WF__PAGER_ACTION__REOPENED,
-                 wf_arena_printf(op->arena, "%s had %s %s with an access that is revoked", by,
-                                 a->service ? "acknowledged" : "answered", a->m->id));
+                 wf_arena_printf(op->arena, "%s had %s %s with an access that is revoked", by, did,
+                                 a->m->id));
 }
 
-static void end_acknowledgement(struct wf_op *op, struct wf_alert *a, const char *by)
+static void doubt(struct wf_op *op, struct wf_alert *a, const char *by)
 {
-    if (a->m->state != WF__ALERT_STATE__ACKNOWLEDGED || strcmp(a->m->acknowledged_by, by) != 0)
+    Wf__Alert *m = a->m;
+
+    wf_alert_note(
+        op, a, WF__PAGER_ACTION__DOUBTED,
+        wf_arena_printf(op->arena,
+                        "was opened by %s with an access that is revoked: its next firing pages",
+                        by));
+    m->doubted = true;
+    wf_episode_over(op, m, op->time, op->time); // fronts leave no repeat out
+    if (!*m->other_summary)
         return;
-    say_why(op, a, by);
+    m->signal->summary = m->other_summary;
+    m->other_summary = "";
+    wf_alert_rewind(op, a, "it was sent in other words, too");
+}
+
+void wf_quiet_check_key(struct wf_op *op, struct wf_alert *a)
+{
+    const char *key = a->m->routing_key_id;
+
+    if (*key && !a->m->doubted &&
+        !wf_db_int(&op->s->db, 0, "SELECT 1 FROM routing_keys WHERE id = ?", "i",
+                   (int64_t)wf_id_number("key-", key)))
+        doubt(op, a, key);
+}
+
+static void end_for_service(struct wf_op *op, struct wf_alert *a, int64_t grant, const char *by)
+{
+    Wf__Alert *m = a->m;
+
+    if (m->state == WF__ALERT_STATE__ACKNOWLEDGED && strcmp(m->acknowledged_by, by) == 0 &&
+        grant_of(op, a, ACKNOWLEDGED) == grant) {
+        say_why(op, a, by, "acknowledged");
+        m->ack_ends_at = wf_arena_time(op->arena, op->time);
+    } else if (m->state == WF__ALERT_STATE__TRIGGERED && grant_of(op, a, STEERED) == grant) {
+        wf_alert_rewind(
+            op, a,
+            wf_arena_printf(op->arena, "%s had passed it on with an access that is revoked", by));
+    }
+    if (grant_of(op, a, OPENED) == grant)
+        doubt(op, a, by);
     // Its own row takes the first step: those rows take turns with other services.
-    a->m->ack_ends_at = wf_arena_time(op->arena, op->time);
     wf_alert_store(op, a, op->time);
 }
 
@@ -82,7 +149,7 @@ static void end_answer(struct wf_op *op, struct wf_alert *a, const char *by)
 
     if (!p || !p->answer)
         return;
-    say_why(op, a, by);
+    say_why(op, a, by, "answered");
     p->answer = WF__ANSWER__UNSPECIFIED;
     p->answered_at = NULL;
     m->acknowledged_by = "";
@@ -115,9 +182,12 @@ void wf_quiet_fall_due(struct wf_op *op, const char *number)
     if (!by || alert == 0)
         return;
     do {
+        bool there = wf_alert_load(op, alert, &a);
+        if (there && *a.m->service)
+            end_for_service(op, &a, grant, by);
+        else if (there)
+            end_answer(op, &a, by);
         drop(op, alert, grant);
-        if (wf_alert_load(op, alert, &a))
-            (*a.m->service ? end_acknowledgement : end_answer)(op, &a, by);
         wf_arena_back(op->arena, mark);
     } while ((alert = first_of(op, grant)) != 0 && op->work++ < WF_DUE_STEP);
     if (alert != 0) // the rest keeps its place

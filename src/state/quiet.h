@@ -1,6 +1,10 @@
 // SPDX-License-Identifier: Apache-2.0
-// With which access an alert was acknowledged, snoozed or merged, or a call was answered. When that access
-// is revoked, it pages again: else a thief's snooze would swallow the true alert for a week.
+// Which access can have kept an alert's pages back. When that access is revoked:
+//
+// - What it has acknowledged, snoozed or merged pages again, and so does a call that it has answered.
+// - What it has escalated or reassigned begins at the first step, unless somebody has acknowledged it.
+// - What it has opened is doubted: it may be a decoy with a true alert's key or group. It leads nobody,
+//   and its next firing pages. If it was sent in other words before, it pages at once with those.
 //
 // All that one actor has made quiet with one access shares one grant (state/grants.h). So a revocation or
 // an adoption costs the same however many alerts there are, and ticks do the rest.
@@ -9,9 +13,14 @@
 
 #include "state/alerts.h"
 
-// Call it after an answer. It does nothing if that keeps no page back.
+// Call it after an answer or a reassignment. It does nothing if that keeps no page back.
 // on: the routing key or contact; NULL: the caller's access.
 void wf_quiet_put(struct wf_op *op, const struct wf_alert *a, const Wf__Actor *by, const char *on);
+// Call it when a firing begins the alert's steps, before the alert is stored.
+void wf_quiet_opened(struct wf_op *op, struct wf_alert *a, const Wf__Actor *by);
+// Doubts the alert if its routing key is deleted. The caller stores it. Storms come by keys,
+// so these alerts have no rows here: a deletion has all alerts looked at.
+void wf_quiet_check_key(struct wf_op *op, struct wf_alert *a);
 // The alert is resolved.
 void wf_quiet_forget(struct wf_op *op, const struct wf_alert *a);
 

@@ -251,7 +251,7 @@ static const char *const steps[WF_SCHEMA_VERSION][STATEMENTS_MAX] = {
         "CREATE INDEX grants_on ON grants(parent)", "CREATE INDEX grants_by ON grants(maker)",
         "CREATE INDEX grants_of ON grants(owner)",
         "CREATE INDEX grants_orphaned ON grants(orphan) WHERE orphan <> 0",
-        // state/quiet.h. person: who has answered a call; else ''. rests_on: n of a grant.
+        // state/quiet.h. person: who has answered a call; else the deed. rests_on: n of a grant.
         "CREATE TABLE quiet(alert INTEGER NOT NULL, person TEXT NOT NULL, rests_on INTEGER NOT "
         "NULL,"
         " PRIMARY KEY(alert, person)) STRICT, WITHOUT ROWID",
