@@ -69,16 +69,6 @@ static void assert_refused(struct trio *c, unsigned i)
     assert_string_equal(c->err.reason, "DISK_LOW");
 }
 
-static void assert_reads(struct trio *c, unsigned i)
-{
-    trio_deadline(c);
-    c->waiting++;
-    wf_node_read(c->s[i].node, trio_on_read, c);
-    while (c->waiting > 0)
-        trio_turn(c);
-    assert_true(c->read_index >= c->highest);
-}
-
 // --- the tests -----------------------------------------------------------------------------------
 
 static void a_leader_short_of_disk_hands_over_and_writes_go_on(void **state)
@@ -144,7 +134,7 @@ static void with_a_majority_short_reads_go_on_and_writes_wait_for_room(void **st
     uint64_t before = c->s[l].fsm.now.commands;
     for (unsigned i = 0; i < TRIO; i++) {
         assert_refused(c, i);
-        assert_reads(c, i);
+        trio_read_surely(c, i);
     }
     assert_int_equal(c->s[l].fsm.now.commands, before);
     await_all_say(c, true);
@@ -176,7 +166,7 @@ static void where_nobody_better_can_lead_the_leader_stays_and_refuses(void **sta
     await_refusal(c, true);
     assert_refused(c, l);
     assert_int_equal(trio_leader(c), l);
-    assert_reads(c, (l + 1) % TRIO);
+    trio_read_surely(c, (l + 1) % TRIO);
 }
 
 static bool serves(struct trio *c, unsigned i)

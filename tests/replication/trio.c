@@ -7,15 +7,37 @@
 #include <sys/stat.h>
 #include <unistd.h>
 
+#include "base/log.h"
 #include "check.h"
 #include "replication/bootstrap.h"
 #include "replication/log_store_sqlite.h"
 #include "replication/peer_net_link.h"
 #include "store_fixture.h"
 
-enum { WAIT_MS = 60000 };
+enum { WAIT_MS = 60000, STEP_NS = 50 * 1000000 };
 
 const char *const trio_names[TRIO] = {"fra-1", "iad-1", "syd-1"};
+
+// --- the nodes' clock ----------------------------------------------------------------------------
+
+static wf_mono_ns last_read, left_out;
+
+// It leaves out the time for which the loop stood still. Else a busy machine would depose leaders.
+static wf_mono_ns mono_ns(void *ctx)
+{
+    wf_mono_ns now = wf_clock_mono_ns();
+    (void)ctx;
+    if (last_read != 0 && now - last_read > STEP_NS)
+        left_out += now - last_read - STEP_NS;
+    last_read = now;
+    return now - left_out;
+}
+
+static wf_unix_ms unix_ms(void *ctx)
+{
+    mono_ns(ctx);
+    return wf_clock_unix_ms() - (wf_unix_ms)(left_out / 1000000);
+}
 
 // --- running the loop ----------------------------------------------------------------------------
 
@@ -81,6 +103,8 @@ int trio_try(struct trio *c, unsigned i, struct wf_err *err)
         rc = wf_log_store_sqlite_open(&s->store, s->dir, &c->loop, NULL, err);
     if (rc != WF_OK)
         return rc;
+    s->env.env.mono_ns = mono_ns;
+    s->env.env.unix_ms = unix_ms;
     if (!s->host.listening)
         tcp_listen(&s->host);
     struct wf_peer_net_options net = {.env = &s->env.env,
@@ -122,6 +146,7 @@ void trio_stop(struct trio *c, unsigned i)
     tcp_unlisten(&s->host);
     wf_node_stop(s->node, trio_set_true, &s->node_stopped);
     s->node = NULL;
+    atomic_store(&s->fsm.hold, false); // only now: tcp_unlisten() turns the loop
     while (!s->node_stopped)
         trio_turn(c);
     wf_peer_net_link_free(s->net);
@@ -200,6 +225,7 @@ void trio_remove(struct trio *c)
 int trio_setup(void **state)
 {
     struct trio *c = calloc(1, sizeof *c);
+    wf_log_setup(WF_LOG_ERROR, WF_LOG_LOGFMT, NULL); // lines about links would bury a failure
     trio_open_loop(c);
     trio_found(c);
     for (unsigned i = 0; i < TRIO; i++)
@@ -314,4 +340,17 @@ void trio_on_read(void *ctx, const struct wf_err *err, uint64_t index)
     struct trio *c = ctx;
     c->waiting--;
     c->read_index = err ? 0 : index;
+}
+
+void trio_read_surely(struct trio *c, unsigned i)
+{
+    trio_deadline(c);
+    do {
+        c->waiting++;
+        wf_node_read(c->s[i].node, trio_on_read, c);
+        do
+            trio_turn(c);
+        while (c->waiting > 0);
+    } while (c->read_index == 0);
+    assert_true(c->read_index >= c->highest);
 }

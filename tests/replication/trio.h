@@ -62,8 +62,8 @@ void trio_remove(struct trio *c);
 void trio_start(struct trio *c, unsigned i);
 // Returns its failure, and tidies nothing up after it.
 int trio_try(struct trio *c, unsigned i, struct wf_err *err);
-void trio_stop(struct trio *c, unsigned i);
-void trio_set_true(void *arg); // *(bool *)arg
+void trio_stop(struct trio *c, unsigned i); // an image that is held is not installed
+void trio_set_true(void *arg);              // *(bool *)arg
 
 void trio_deadline(struct trio *c); // what is waited for from now on comes in a minute
 void trio_turn(struct trio *c);     // of the loop
@@ -81,5 +81,7 @@ void trio_await_even(struct trio *c);
 
 // For wf_node_read: one answer less is waited for, and read_index is it, or 0 when it failed.
 void trio_on_read(void *ctx, const struct wf_err *err, uint64_t index);
+// Reads through node i until a read succeeds: one times out on a slow disk. It must see all that was acknowledged.
+void trio_read_surely(struct trio *c, unsigned i);
 
 #endif
