@@ -243,9 +243,9 @@ static struct wf_ask *build(struct wf_api *api, struct wf_call *call, const stru
     char id[WF_ASSIGNED_ID_SIZE];
     uint8_t hash[WF_HASH_SIZE];
     wf_command_init(&c, rule->command_case, x->body);
-    bool sets_nothing_up =
-        wf_rule_is_of(rule, "IncidentService") || wf_rule_is_of(rule, "AlertService");
-    wf_write_caller(api, who, sets_nothing_up ? NULL : wf_call_peer(call), &c.caller);
+    // Grants rest on the certificate's serial. Notes come in thousands, and make none.
+    bool note = rule->command_case == WF__COMMAND__REQUEST_ADD_NOTE;
+    wf_write_caller(api, who, note ? NULL : wf_call_peer(call), &c.caller);
     wf_date_command(&c.m, wf_api_date(api, wf_call_http(call)));
     struct wf_zone_clock clock;
     c.m.clock = wf_clock_for(api, x->body, &clock);
