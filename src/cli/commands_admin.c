@@ -54,9 +54,8 @@ static const struct wf_cli_command commands[] = {
      .verb = "adopt",
      .summary = "Vouch for it: it works, and rests on your access from now on",
      ACCESS_CALL("AdoptGrants"),
-     .params =
-         PARAMS(OPT_ARG("GRANTS", "ids", LIST, "\"con-7,tok-17\""),
-                FLAG("of", 0, "of", STRING, "all that this user, whom you trust, has set up")),
+     .params = PARAMS(OPT_ARG("GRANTS", "ids", LIST, "\"con-7,tok-17\""),
+                      FLAG("of", 0, "of", STRING, "all that this user has set up, but no orphans")),
      .id = "adopted",
      .done = "Adopted: {adopted}",
      .run = wf_cli_run_adopt},

@@ -149,8 +149,15 @@ int wf_cli_run_adopt(struct wf_cli *cli)
         const Wf__AdoptGrantsResponse *r = (const void *)response;
         more = r && r->more;
         all.adopted += r ? r->adopted : 0;
+        all.orphans_left = r ? r->orphans_left : 0;
         protobuf_c_message_free_unpacked(response, NULL);
     }
+    if (all.orphans_left > 0 && !cli->quiet)
+        fprintf(cli->err,
+                "Orphans left out: %u. A thief may have set them up. Adopt those that you know:\n"
+                "  watchfire grant list --of %s\n"
+                "  watchfire grant adopt ID,ID\n",
+                all.orphans_left, next.of);
     protobuf_c_message_free_unpacked(request, NULL);
     return code == WF_CLI_EXIT_OK ? wf_cli_show(cli, &all.base) : code;
 }

@@ -186,7 +186,8 @@ bool wf_commander_next(struct wf_op *op, struct wf_alert *call, struct wf_chosen
     wf_commanders_at(db, op->arena, op->time, &all);
     wf_commanders_all(db, op->arena, &all);
     for (size_t i = 0; i < all.n && m->n_people < WF_PAGED_MAX; i++, op->work++) {
-        if (strcmp(all.user[i], caller) == 0 || wf_alert_person(m, all.user[i]) ||
+        const Wf__PagedPerson *p = wf_alert_person(m, all.user[i]);
+        if (strcmp(all.user[i], caller) == 0 || (p && (p->paged_at || p->answer)) ||
             !wf_contacts_reach(db, op->arena, all.user[i], WF__URGENCY__HIGH))
             continue;
         wf_choose(op->arena, next, &all.user[i], 1, "a commander, and no other comes");

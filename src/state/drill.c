@@ -10,6 +10,7 @@
 #include "state/chat.h"
 #include "state/due.h"
 #include "state/events.h"
+#include "state/grants.h"
 #include "state/incident.h"
 #include "state/ledger.h"
 #include "state/methods.h"
@@ -152,6 +153,8 @@ static void count_state(struct wf_op *op, Wf__Drill *d, uint64_t incident, Wf__I
     d->missed_sitreps += sitrep_is_late(op, incident);
     wf_db_run(&op->s->db, "DELETE FROM cues WHERE incident = ?", "i", (int64_t)incident);
     wf_due_set(op, WF_DUE_CUE, d->incident_id, 0);
+    wf_grants_forget(op, wf_db_query(&op->s->db, "SELECT ?", "s",
+                                     wf_grant_id(op->arena, WF_GRANT_DRILL, d->incident_id)));
 }
 
 void wf_drill_mark(struct wf_op *op, uint64_t incident, Wf__Event *e)
@@ -239,6 +242,7 @@ static void play(struct wf_op *op, const Wf__Drill *d, const Wf__Incident *inc, 
 // no later cue late.
 void wf_drill_fall_due(struct wf_op *op, const char *id)
 {
+    enum { ORPHAN_MS = 60000 }; // somebody may have adopted it by then
     const Wf__Incident *inc =
         wf_incident_read(&op->s->db, op->arena, wf_incident_number(id), false);
     const Wf__Drill *d = drill_of(op, id);
@@ -248,6 +252,10 @@ void wf_drill_fall_due(struct wf_op *op, const char *id)
     if (!cue || !wf_user_find(&op->s->db, d->director, &director) ||
         !wf_role_suffices(director.role, WF__ROLE__RESPONDER))
         return;
+    if (wf_orphaned(&op->s->db, wf_grant_id(op->arena, WF_GRANT_DRILL, id))) {
+        wf_due_set(op, WF_DUE_CUE, id, op->time + ORPHAN_MS);
+        return;
+    }
     if (op->s->people >= WF_ENTRY_PEOPLE) { // real alerts have had this entry's share
         wf_due_set(op, WF_DUE_CUE, id, op->due_at);
         op->work = WF_DUE_STEP;
@@ -355,6 +363,10 @@ void wf_drill_start(struct wf_op *op, const Wf__StartDrillRequest *r)
     inc->n_component_groups = s->n_component_groups;
     inc->call_url = r->call_url;
     wf_incident_open(op, inc, d->director);
+    wf_grant_put(op, &(struct wf_new_grant){.kind = WF_GRANT_DRILL,
+                                            .name = d->incident_id,
+                                            .what = wf_arena_printf(op->arena, "drill %s", s->name),
+                                            .role = WF__ROLE__RESPONDER});
     // The pager will write the cues, an alert's three times, and the director has asked for it.
     wf_allowance_spend(op, 3 * protobuf_c_message_get_packed_size(&s->base));
     WF_ANSWER(op, Wf__StartDrillResponse, wf__start_drill_response__init)->drill = d;

@@ -35,6 +35,7 @@ static const struct {
     [WF_GRANT_KEY] = {"", "GOES ON", "key delete "},
     [WF_GRANT_SILENCE] = {"silence/", "GOES ON", "silence delete "},
     [WF_GRANT_QUIET] = {"", "", ""},
+    [WF_GRANT_DRILL] = {"drill/", "plays no cues", "drill stop "},
 };
 
 #define COLUMNS "n, id, kind, what, maker, parent, orphan, owner, role FROM grants g"
@@ -72,7 +73,7 @@ static struct grant row(struct wf_arena *a, sqlite3_stmt *q)
     int kind = sqlite3_column_int(q, 2);
     const char *slash = strchr(wf_db_text(q, 1), '/');
 
-    kind = kind >= WF_GRANT_SESSION && kind <= WF_GRANT_SILENCE ? kind : WF_GRANT_SESSION;
+    kind = kind >= WF_GRANT_SESSION && kind <= WF_GRANT_DRILL ? kind : WF_GRANT_SESSION;
     m->id = wf_arena_text(a, wf_db_text(q, 1));
     m->what = wf_arena_text(a, wf_db_text(q, 3));
     m->made_by = wf_arena_text(a, wf_db_text(q, 4));
@@ -544,6 +545,7 @@ static size_t find_named(struct wf_op *op, const Wf__AdoptGrantsRequest *r, stru
     return n;
 }
 
+// Orphans are left out: who trusts the user need not trust the thief of a revoked access.
 static size_t find_of(struct wf_op *op, const char *user, struct grant *out, bool *more)
 {
     size_t n = 0;
@@ -555,7 +557,8 @@ static size_t find_of(struct wf_op *op, const char *user, struct grant *out, boo
                                "your own access rests on %s: another admin has to adopt, with a "
                                "certificate",
                                user);
-    sqlite3_stmt *q = wf_db_query(&op->s->db, OF_USER " ORDER BY n", "is", op->time, user);
+    sqlite3_stmt *q =
+        wf_db_query(&op->s->db, OF_USER " AND NOT orphan ORDER BY n", "is", op->time, user);
     while (wf_db_next(&op->s->db, q) && !(*more = n == WF_ADOPTED_MAX)) {
         out[n] = row(op->arena, q);
         n += !is_own_role(op, &out[n]);
@@ -597,6 +600,9 @@ void wf_grants_adopt(struct wf_op *op, const Wf__AdoptGrantsRequest *r)
         WF_ANSWER(op, Wf__AdoptGrantsResponse, wf__adopt_grants_response__init);
     answer->adopted = adopted;
     answer->more = more;
+    if (*r->of)
+        answer->orphans_left = (uint32_t)wf_db_int(
+            &op->s->db, 0, "SELECT count(*) FROM (" OF_USER " AND orphan)", "is", op->time, r->of);
 }
 
 // --- reading ------------------------------------------------------------------------------------

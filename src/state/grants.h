@@ -31,6 +31,7 @@ enum wf_grant_kind {
     WF_GRANT_KEY,
     WF_GRANT_SILENCE,
     WF_GRANT_QUIET, // of state/quiet.h; is never listed or adopted
+    WF_GRANT_DRILL,
 };
 
 struct wf_new_grant {

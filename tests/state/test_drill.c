@@ -215,6 +215,22 @@ static void a_real_incident_takes_a_drills_channel(void **state)
     got("11 #a @all: IC -> Chris Stolt (INC-2)");
 }
 
+static void a_thiefs_drill_plays_no_more_cues(void **state)
+{
+    (void)state;
+    ok("ricardo", "create_token", "'secret_hash':" KEY ",'request':{'name':'t'}");
+    rig.w.token = 1;
+    assert_int_equal(start("{'at':'600s','fact':'A lie'}"), WF_OK);
+    ok("ada", "revoke_token", "'id':'tok-1'");
+    until(100);
+    assert_int_equal(drill()->played, 0);
+    ok("ricardo", "adopt_grants", "'ids':['drill/INC-1']");
+    until(170);
+    assert_int_equal(drill()->played, 1);
+    ok("ricardo", "stop_drill", ONE);
+    assert_int_equal(ask("ada", "adopt_grants", "'ids':['drill/INC-1']"), WF_NOT_FOUND);
+}
+
 int main(void)
 {
     const struct CMUnitTest tests[] = {
@@ -228,6 +244,7 @@ int main(void)
         PAGING_TEST(drills_make_no_storm_for_a_real_alert),
         PAGING_TEST(a_scenario_is_checked),
         PAGING_TEST(a_real_incident_takes_a_drills_channel),
+        PAGING_TEST(a_thiefs_drill_plays_no_more_cues),
     };
     return cmocka_run_group_tests(tests, NULL, NULL);
 }

@@ -492,6 +492,8 @@ static void a_demoted_admin_does_not_come_back_by_a_token(void **state)
     assert_false(works(other));
     ok("ada", "revoke_token", "'id':'tok-%d'", browser);
     assert_int_equal(ask("ada", "adopt_grants", "'ids':['tok-%d']", browser), WF_NOT_FOUND);
+    ok("ada", "adopt_grants", "'of':'tia'"); // who trusts her need not trust her thief
+    assert_false(works(other));
     ok("ada", "adopt_grants", "'ids':['tok-%d','tok-%d']", other, child);
     assert_true(works(other) && works(child));
     ok("ada", "revoke_token", "'id':'tok-%d'", other);

@@ -387,7 +387,8 @@ static void it_goes_on_when_a_thiefs_answer_is_revoked(void **state)
 {
     (void)state;
     sam_calls();
-    ok("ada", "create_token", "'secret_hash':" KEY ",'request':{'name':'t'}");
+    ok("tia", "create_token",
+       "'secret_hash':" KEY ",'request':{'name':'t'}"); // she is called later
     rig.w.token = 1;
     act("-", "acknowledge", 2);
     until(1000);
