@@ -77,6 +77,18 @@ void wf_episode_over(struct wf_op *op, const Wf__Alert *m, wf_unix_ms from, wf_u
     op->s->may_have.unended = true;
 }
 
+void wf_episode_unheard(struct wf_op *op, const Wf__Alert *m)
+{
+    wf_episode_over(op, m, 0, NO_END);
+}
+
+wf_unix_ms wf_episode_doubted_until(struct wf_db *db, const Wf__Alert *m)
+{
+    wf_unix_ms end = wf_mark(db, WF_MARK_UNENDED, m->id, "");
+
+    return end > NO_END ? end : 0;
+}
+
 void wf_episode_may_be_over(struct wf_op *op, struct wf_alert *a)
 {
     if (wf_timestamp_ms(a->m->repeated_at) > wf_when(op))
@@ -101,7 +113,8 @@ void wf_episodes_doubt_all(struct wf_state *s)
     wf_db_run(&s->db, "DELETE FROM marks WHERE kind = ? AND part = ?", "is",
               (int64_t)WF_MARK_UNENDED, FROM);
     wf_db_run(&s->db,
-              "REPLACE INTO marks SELECT ?, 'ALT-' || id, '', ? FROM open_alerts WHERE key <> ''",
+              "REPLACE INTO marks SELECT ?, 'ALT-' || id, '', ? FROM open_alerts"
+              " WHERE owner NOT GLOB '@*'",
               "ii", (int64_t)WF_MARK_UNENDED, s->meta.time);
     s->may_have.unended = true;
 }

@@ -15,6 +15,10 @@ wf_unix_ms wf_episode_last_resolve(struct wf_op *op, const char *key);
 void wf_episode_opened(struct wf_op *op, const Wf__Alert *m);
 // The open alert may have been over at some time between these.
 void wf_episode_over(struct wf_op *op, const Wf__Alert *m, wf_unix_ms from, wf_unix_ms until);
+// The open alert's source was not heard for a while. If it names a later start, that is a new firing.
+void wf_episode_unheard(struct wf_op *op, const Wf__Alert *m);
+// Returns the last time at which the open alert may have been over; 0: none, or it has fired since.
+wf_unix_ms wf_episode_doubted_until(struct wf_db *db, const Wf__Alert *m);
 // The command may be a true resolve of the open alert, and does not count. A firing after it is no repeat.
 void wf_episode_may_be_over(struct wf_op *op, struct wf_alert *a);
 // The alert has fired anew at that time, or a person has escalated or reassigned it. No earlier word acknowledges it.

@@ -445,7 +445,7 @@ static bool fire_anew(struct wf_op *op, struct wf_alert *a, wf_unix_ms at)
     bool acknowledged = m->state == WF__ALERT_STATE__ACKNOWLEDGED;
 
     wf_episode_wants(op, m, sooner(at, wf_timestamp_ms(m->repeated_at)));
-    if (!a->service || m->escalates_at || (m->hold && !acknowledged) || m->merged_into[0] != '\0' ||
+    if (!a->service || m->escalates_at || (m->hold && !acknowledged) ||
         wf_is_since(op, m->acknowledged_at, at))
         return false;
     for (size_t i = 0; i < m->n_people; i++)
@@ -478,6 +478,8 @@ Wf__Alert *wf_alert_signal_to(struct wf_op *op, const Wf__Actor *by, const Wf__S
     a.service = service;
     a.m->count += known;
     wf_unix_ms fired = wf_taken(op);
+    if (known && end_of(&a) <= fired) // the tick of its time-out is still to come
+        wf_episode_over(op, a.m, end_of(&a), end_of(&a));
     if ((!op->spooled && fired == op->time) || fired > wf_timestamp_ms(a.m->repeated_at))
         a.m->repeated_at = wf_arena_time(op->arena, fired);
     wf_spooled_names(op, a.number);
@@ -778,8 +780,8 @@ void wf_alert_fall_due(struct wf_op *op, const char *number)
     // A late time-out counts anew: no source was heard meanwhile, or the clocks have jumped.
     if (a.service && end <= op->time && op->time - sooner(end, op->due_at) > WF_LATE_MS) {
         a.m->held_at = wf_arena_time(op->arena, op->time);
-        wf_episode_over(op, a.m, end,
-                        op->time); // if it was over after all, the next firing must page
+        // If it was over after all, the next firing must page.
+        wf_episode_over(op, a.m, end, op->time);
     }
     if (wf_leaders_resolve_along(op, &a))
         return;

@@ -6,6 +6,7 @@
 #include "pager/matcher.h"
 #include "proto/time.h"
 #include "state/due.h"
+#include "state/episodes.h"
 #include "state/escalation.h"
 #include "state/refuse.h"
 #include "state/things.h"
@@ -187,9 +188,18 @@ static bool is_attended(const Wf__Alert *m)
             (m->escalates_at || m->urgency == WF__URGENCY__LOW));
 }
 
+// True if the alert may have been over since its acknowledgement. Then nobody may be at work on it.
+static bool is_stale(struct wf_op *op, const Wf__Alert *m)
+{
+    const Wf__PagedPerson *p = wf_alert_person(m, m->acknowledged_by);
+
+    return m->state == WF__ALERT_STATE__ACKNOWLEDGED && p &&
+           wf_timestamp_ms(p->answered_at) < wf_episode_doubted_until(&op->s->db, m);
+}
+
 static bool leads(struct wf_op *op, const struct wf_alert *a)
 {
-    return is_attended(a->m) && !a->m->doubted &&
+    return is_attended(a->m) && !a->m->doubted && !is_stale(op, a->m) &&
            (has_group(a->service, a->m->signal) ||
             wf_thing_named_by(op, &wf_kind_service, a->service->name, &wf_kind_service, ""));
 }

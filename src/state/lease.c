@@ -53,12 +53,16 @@ void wf_lease_fall_due(struct wf_op *op, const char *number)
     int64_t mark = wf_mark(&op->s->db, WF_MARK_LEASE, number, ""), ms = mark < 0 ? -mark : mark;
     struct wf_alert a;
 
-    if (ms > 0 && wf_due_is_late(op, ms))
+    if (!wf_alert_load(op, wf_due_number(number), &a))
+        return;
+    if (ms > 0 && wf_due_is_late(op, ms)) {
         set(op, number, ms, op->time + ms + half_reserve(ms));
-    else if (mark > 0)
+        wf_episode_unheard(op, a.m);
+    } else if (mark > 0) {
         set(op, number, -ms, op->time + half_reserve(ms));
-    else if (wf_alert_load(op, wf_due_number(number), &a))
+    } else {
         wf_alert_answer(op, &a, &wf_the_pager, WF__ANSWER__RESOLVE, 0);
+    }
 }
 
 // True if the item must go into the log. A repeat becomes a renewal, which has only the key.

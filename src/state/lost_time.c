@@ -33,6 +33,8 @@ void wf_lost_time_end(struct wf_op *op)
 {
     mark(&op->s->db, op->s->meta.incarnation, op->time);
     wf_episodes_doubt_all(op->s);
+    if (wf_db_int(&op->s->db, 0, "SELECT 1 FROM leaders", ""))
+        wf_alerts_look(op, "*");
 }
 
 // Returns when the lost time has ended; 0 if that is more than a day from now, or there was none.

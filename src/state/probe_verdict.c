@@ -5,6 +5,7 @@
 
 #include "pager/signal.h"
 #include "state/covers.h"
+#include "state/episodes.h"
 #include "state/events.h"
 #include "state/ledger.h"
 #include "state/owners.h"
@@ -140,16 +141,26 @@ static int64_t alert_of(struct wf_db *db, struct wf_arena *a, const Wf__Probe *p
     return wf_route_open(db, p->service, key_of(a, p));
 }
 
-static Wf__ProbeAction open_action(struct wf_db *db, struct wf_arena *a, const Wf__Probe *p)
+static const Wf__Alert *open_alert(struct wf_db *db, struct wf_arena *a, const Wf__Probe *p)
 {
     int64_t number = alert_of(db, a, p);
-    const Wf__Alert *m = number != 0 ? wf_alert_read(db, a, number) : NULL;
 
+    return number != 0 ? wf_alert_read(db, a, number) : NULL;
+}
+
+static Wf__ProbeAction open_action(const Wf__Alert *m)
+{
     if (!m)
         return WF__PROBE_ACTION__NOTE;
     return m->signal->severity == WF__ALERT_SEVERITY__CRITICAL && !m->signal->ticket
                ? WF__PROBE_ACTION__PAGE
                : WF__PROBE_ACTION__TICKET;
+}
+
+// An alert that may have been over counts for less, so the verdict is told once more.
+static Wf__ProbeAction told_action(struct wf_db *db, const Wf__Alert *m)
+{
+    return open_action(m) - (m && wf_episode_doubted_until(db, m) != 0);
 }
 
 static void end_alert(struct wf_op *op, const Wf__Probe *p, const char *why)
@@ -163,10 +174,11 @@ static void end_alert(struct wf_op *op, const Wf__Probe *p, const char *why)
 static void follow(struct wf_op *op, const Wf__Probe *p, const Wf__ProbeCondition *c, bool late)
 {
     const void *service = wf_thing_find(&op->s->db, op->arena, &wf_kind_service, p->service);
-    Wf__ProbeAction wanted = wf_probe_action(p, c), open = open_action(&op->s->db, op->arena, p);
+    const Wf__Alert *m = open_alert(&op->s->db, op->arena, p);
+    Wf__ProbeAction wanted = wf_probe_action(p, c), open = told_action(&op->s->db, m);
     const Wf__Signal *s = wf_probe_signal(op->arena, p, c);
 
-    if (open > wanted && wf_probe_is_sure(c->verdict)) {
+    if (open_action(m) > wanted && wf_probe_is_sure(c->verdict)) {
         end_alert(op, p, s->summary);
         open = WF__PROBE_ACTION__NOTE;
     }
@@ -370,9 +382,10 @@ int wf_state_probes(struct wf_state_reader *r, struct wf_probe_records *out, str
         const Wf__Probe *p =
             (void *)wf_thing_find(r->db, &r->arena, &wf_kind_probe, wf_db_text(q, 1));
         if (c && p && !p->paused)
-            out->records[out->n++] = (struct wf_probe_record){
-                p, c, (uint64_t)sqlite3_column_int64(q, 2), open_action(r->db, &r->arena, p),
-                wf_arena_text(&r->arena, wf_db_text(q, 3))};
+            out->records[out->n++] =
+                (struct wf_probe_record){p, c, (uint64_t)sqlite3_column_int64(q, 2),
+                                         told_action(r->db, open_alert(r->db, &r->arena, p)),
+                                         wf_arena_text(&r->arena, wf_db_text(q, 3))};
     }
     qsort(out->records, out->n, sizeof *out->records, by_revision);
     out->impaired = impaired_regions(r, &out->n_impaired);

@@ -132,6 +132,98 @@ static void nor_one_that_was_spooled_before_the_recovery(void **state)
     assert_non_null(strstr(next_message()->line, "sam NTFY ALT-1"));
 }
 
+static void sam_snoozes(const char *command, const char *json)
+{
+    contact("sam", "NTFY", AFTER(0));
+    steps(STEP("sam", 86400));
+    ok("ada", "create_service", "'service':{'name':'zoo','policy':'p'}");
+    ok("ada", command, "%s", json);
+    fire("a");
+    got("0 sam NTFY ALT-1");
+    ok("sam", "snooze_alert", "'alert_id':'ALT-1','duration':'86400s'");
+}
+
+static void recover_at_1000(void)
+{
+    stall_until(1000);
+    recorded_as(2);
+    until(1100);
+}
+
+static void nor_one_that_was_routed(void **state)
+{
+    (void)state;
+    sam_snoozes(
+        "create_route",
+        "'route':{'name':'r','service':'web','matchers':['severity!=info'],'to_service':'zoo'}");
+    recover_at_1000();
+    fire("a");
+    got("1100 sam NTFY ALT-1");
+}
+
+static void nor_one_that_was_merged(void **state)
+{
+    (void)state;
+    sam_snoozes("update_service", "'service':{'name':'web','display_name':'Web'}");
+    fire("b");
+    ok("sam", "merge_alert", "'alert_id':'ALT-2','into':'ALT-1'");
+    recover_at_1000();
+    fire("b");
+    got("1100 sam NTFY ALT-2");
+}
+
+static void an_old_acknowledgement_holds_no_group_back(void **state)
+{
+    (void)state;
+    sam_snoozes("update_service", "'service':{'name':'web','group_by':['service']}");
+    fire("b");
+    recover_at_1000();
+    got("1000 sam NTFY ALT-2");
+}
+
+static void nor_what_depends_on_it_until_somebody_answers_anew(void **state)
+{
+    (void)state;
+    sam_snoozes("update_service", "'service':{'name':'zoo','depends_on':['web']}");
+    recover_at_1000();
+    ok("tia", "trigger_alert", "'service':'zoo'");
+    got("1100 sam NTFY ALT-2");
+    act("sam", "snooze", 1);
+    ok("tia", "trigger_alert", "'service':'zoo'");
+    assert_int_equal(alert(3)->state, WF__ALERT_STATE__SILENCED);
+}
+
+static void a_firing_pages_that_comes_before_the_tick_of_its_time_out(void **state)
+{
+    (void)state;
+    sam_snoozes("update_service", "'service':{'name':'web','idle_timeout':'400s'}");
+    rig.w.now += 520000;
+    rig.elsewhere = spool_at_500;
+    fire("a");
+    until(600);
+    got("520 sam NTFY ALT-1");
+}
+
+static void fires_since(int s)
+{
+    ok(NULL, "intake",
+       "'key_hash':" KEY ",'items':[{'action':'INTAKE_ACTION_TRIGGER','lease_seconds':240,"
+       "'began_ms':%lld,'signal':{'key':'a'}}]",
+       (long long)rig.began + s * 1000);
+}
+
+static void so_does_a_new_start_after_a_lease_that_came_late(void **state)
+{
+    (void)state;
+    sam_snoozes("update_service", "'service':{'name':'web','display_name':'Web'}");
+    fires_since(0);
+    stall_until(1000);
+    fires_since(0);
+    until(1100);
+    fires_since(1050);
+    got("1100 sam NTFY ALT-1");
+}
+
 int main(void)
 {
     const struct CMUnitTest tests[] = {
@@ -140,6 +232,12 @@ int main(void)
         PAGING_TEST(a_resolve_of_the_lost_time_hides_no_next_firing),
         PAGING_TEST(nor_one_that_was_spooled_before_the_recovery),
         PAGING_TEST(a_code_of_the_lost_time_answers_nothing),
+        PAGING_TEST(nor_one_that_was_routed),
+        PAGING_TEST(nor_one_that_was_merged),
+        PAGING_TEST(an_old_acknowledgement_holds_no_group_back),
+        PAGING_TEST(nor_what_depends_on_it_until_somebody_answers_anew),
+        PAGING_TEST(a_firing_pages_that_comes_before_the_tick_of_its_time_out),
+        PAGING_TEST(so_does_a_new_start_after_a_lease_that_came_late),
     };
     return cmocka_run_group_tests(tests, NULL, NULL);
 }

@@ -3,6 +3,9 @@
 
 #include <string.h>
 
+#include "state/lost_time.h"
+#include "state/probe.h"
+
 #define is(n, s)  assert_int_equal(alert(n)->state, WF__ALERT_STATE__##s)
 #define set(json) ok("sam", "update_probe", "'probe':{'name':'shop'," json "}")
 
@@ -136,6 +139,25 @@ static void what_cannot_work_is_refused(void **state)
                      WF_PERMISSION_DENIED);
 }
 
+static void an_alert_that_may_have_ended_in_a_lost_time_pages_again(void **state)
+{
+    struct wf_probe_records all;
+
+    (void)state;
+    shop();
+    verdict("DOWN", "FAILS");
+    got("0 sam SMS ALT-1");
+    act("sam", "snooze", 1);
+    assert_int_equal(wf_state_lose_time(rig.w.s, 2, NULL), WF_OK);
+    until(100);
+    assert_int_equal(wf_state_probes(rig.w.r, &all, NULL), WF_OK);
+    assert_true(all.records[0].open < WF__PROBE_ACTION__PAGE); // so the lookout speaks again
+    verdict("DOWN", "FAILS");
+    got("100 sam SMS ALT-1");
+    assert_int_equal(wf_state_probes(rig.w.r, &all, NULL), WF_OK);
+    assert_int_equal(all.records[0].open, WF__PROBE_ACTION__PAGE);
+}
+
 int main(void)
 {
     const struct CMUnitTest tests[] = {
@@ -144,6 +166,7 @@ int main(void)
         PAGING_TEST(a_planted_ticket_keeps_no_page_back),
         PAGING_TEST(a_verdict_after_a_lost_quorum_may_be_a_repeat),
         PAGING_TEST(what_cannot_work_is_refused),
+        PAGING_TEST(an_alert_that_may_have_ended_in_a_lost_time_pages_again),
     };
     return cmocka_run_group_tests(tests, NULL, NULL);
 }
