@@ -22,7 +22,7 @@
 
 typedef Wf__Member member;
 
-enum { WARNINGS_MAX = 15 + WF_MEMBERS_MAX, WARNING_SIZE = 2 * WF_NODE_NAME_MAX + 130 };
+enum { WARNINGS_MAX = 16 + WF_MEMBERS_MAX, WARNING_SIZE = 2 * WF_NODE_NAME_MAX + 130 };
 
 enum {
     DARK_MS = 2000
@@ -305,9 +305,18 @@ static bool warn_of_other(const struct wf_api *api, const struct wf_member_statu
     return m->misled || m->accuses || still;
 }
 
+static bool warn_of_foreign(const struct wf_node_status *s, char text[WARNING_SIZE])
+{
+    snprintf(text, WARNING_SIZE,
+             "%s is of another cluster, and clients cannot tell the two apart: stop the wrong one "
+             "(docs/backups.md, Old nodes come back)",
+             s->foreign);
+    return *s->foreign;
+}
+
 // Lists warnings for people, the most important first. Those that name a member are written to text.
 static unsigned warn(const struct wf_api *api, const struct wf_node_ask *answer,
-                     char text[2 + WF_MEMBERS_MAX][WARNING_SIZE], const char *out[WARNINGS_MAX])
+                     char text[3 + WF_MEMBERS_MAX][WARNING_SIZE], const char *out[WARNINGS_MAX])
 {
     const struct wf_node_status *s = &answer->status;
     unsigned regions, in_touch, n = 0;
@@ -327,10 +336,12 @@ static unsigned warn(const struct wf_api *api, const struct wf_node_ask *answer,
         out[n++] =
             "quorum was recovered twice, and two clusters go on: the log names the other one; "
             "stop one of them (docs/operations.md, Lost quorum)";
+    if (warn_of_foreign(s, text[2]))
+        out[n++] = text[2];
     for (unsigned i = 0; i < s->n; i++)
-        if (s->members[i].member.id == s->self.id ? warn_of_self(api, answer, text[2 + i])
-                                                  : warn_of_other(api, &s->members[i], text[2 + i]))
-            out[n++] = text[2 + i];
+        if (s->members[i].member.id == s->self.id ? warn_of_self(api, answer, text[3 + i])
+                                                  : warn_of_other(api, &s->members[i], text[3 + i]))
+            out[n++] = text[3 + i];
     if (api->o.cas && api->o.cas() > 1)
         out[n++] = "this node trusts more than one CA, and each can make admins: take the old one "
                    "out (docs/operations.md, Another CA)";
@@ -450,7 +461,7 @@ static void on_status(struct wf_ask *ask)
         struct shown members[WF_MEMBERS_MAX];
         member *pointers[WF_MEMBERS_MAX];
         const char *warnings[WARNINGS_MAX];
-        char text[2 + WF_MEMBERS_MAX][WARNING_SIZE];
+        char text[3 + WF_MEMBERS_MAX][WARNING_SIZE];
         char id[33], origin[33], digest[WF_HASH_HEX_SIZE];
         struct parts parts;
         for (unsigned i = 0; i < s->n; i++) {

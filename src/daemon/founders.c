@@ -75,3 +75,28 @@ int wf_founders_find(struct wf_founders *f, const struct wf_config *config, stru
                           "and add --bootstrap",
                           config->node.name, text[0] ? text : "the backup names no voters");
 }
+
+struct rest {
+    const struct wf_config_bootstrap *founders;
+    bool any;
+};
+
+static void tell_of(void *ctx, const Wf__Member *m)
+{
+    struct rest *r = ctx;
+    for (unsigned i = 0; i < r->founders->members_count; i++)
+        if (strcmp(r->founders->members[i].name, m->name) == 0)
+            return;
+    printf("No member any more: %s at %s\n", m->name, m->address);
+    r->any = true;
+}
+
+void wf_founders_tell_of_rest(const struct wf_config_bootstrap *b, struct wf_state *backup)
+{
+    struct rest r = {b, false};
+    (void)wf_state_each_member(backup, tell_of, &r, &(struct wf_err){0}); // it was read before
+    if (r.any)
+        printf("Old nodes that come back can go on as a second cluster. So take them out of\n"
+               "clients' endpoints, monitoring, DNS and load balancers now. Later, for each:\n"
+               "  watchfire cluster replace OLD NEW\n");
+}

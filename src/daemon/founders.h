@@ -27,4 +27,7 @@ int wf_founders_find(struct wf_founders *f, const struct wf_config *config, stru
 enum { WF_FOUNDERS_TEXT = WF_MEMBERS_MAX * (WF_NODE_NAME_MAX + 3) };
 void wf_founders_text(const struct wf_config_bootstrap *b, char out[WF_FOUNDERS_TEXT]);
 
+// Prints the backup's members that are no founders, and what to do about them.
+void wf_founders_tell_of_rest(const struct wf_config_bootstrap *b, struct wf_state *backup);
+
 #endif

@@ -754,6 +754,7 @@ int wf_restore(const struct wf_config *config, const char *from, const char *wit
     if (rc == WF_OK) {
         say(r);
         warn_of_revoked(r);
+        wf_founders_tell_of_rest(r->config->bootstrap, r->state);
     }
     if (r->state)
         wf_state_close(r->state);

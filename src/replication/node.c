@@ -543,7 +543,8 @@ static struct wf_node *make_node(const struct wf_node_options *opts, struct wf_e
     n->net = net;
     n->fsm = *fsm;
     whole(n)->events = *events;
-    whole(n)->net_events = (struct wf_peer_net_events){n, on_message, on_peer, on_recovered};
+    whole(n)->net_events =
+        (struct wf_peer_net_events){n, on_message, on_peer, on_recovered, recovered_foreign};
     whole(n)->soon = (struct wf_timer){.fire = on_soon, .arg = n};
     whole(n)->tick = (struct wf_timer){.fire = on_tick, .arg = n};
     whole(n)->hasten = (struct wf_timer){.fire = on_hasten, .arg = n};

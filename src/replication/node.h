@@ -75,6 +75,8 @@ struct wf_node_status {
     char fence_reason[200];
     // A node of another cluster that was recovered from ours; "": none.
     char rival[WF_NODE_NAME_MAX + 1];
+    // A node of another cluster that has met us in the last minute, as after a restore; "": none.
+    char foreign[WF_NODE_NAME_MAX + 1];
     // A first member that is missing, so that the cluster has not begun; "": none.
     char missing[WF_NODE_NAME_MAX + 1];
     uint8_t digest[WF_HASH_SIZE];

@@ -44,6 +44,8 @@ struct wf_peer_net_events {
     // incarnation than this node. left_behind: this node has itself recovered quorum without the
     // signer.
     void (*on_recovered)(void *ctx, const struct wf_msg_hello *by, bool left_behind);
+    // A node with a certificate of ours was refused, since its cluster has another id or beginning. May be NULL.
+    void (*on_foreign)(void *ctx, const char *name);
 };
 
 struct wf_peer_net {

@@ -82,6 +82,10 @@ int net_check_hello(struct net *n, struct wf_bytes message, const char *certific
         n->events->on_recovered(n->events->ctx, &out->hello,
                                 d->was_left_behind && d->was_left_behind(d->ctx, out->hello.name));
     }
+    if (rc != WF_OK && n->events->on_foreign &&
+        (wf_reason_is(err->reason, WF_WHY_OTHER_CLUSTER) ||
+         wf_reason_is(err->reason, WF_WHY_OTHER_ORIGIN)))
+        n->events->on_foreign(n->events->ctx, certificate);
     return rc;
 }
 

@@ -153,8 +153,10 @@ struct peers {
     struct wf_msg_hello recovery;
     uint64_t recovery_revoked; // index of the revocation list in force when that HELLO was read
     struct wf_seldom forgeries_said;
-    char rival[WF_NODE_NAME_MAX + 1]; // see struct wf_node_status
-    uint64_t rival_ms;                // when the rival was last heard of
+    char rival[WF_NODE_NAME_MAX + 1];   // see struct wf_node_status
+    uint64_t rival_ms;                  // when the rival was last heard of
+    char foreign[WF_NODE_NAME_MAX + 1]; // likewise
+    uint64_t foreign_ms;
 
     // meeting.c
     uint64_t started_ms;
@@ -242,6 +244,7 @@ void revoking_free(struct wf_node *n);
 
 // recovered.c
 void recovered_tick(struct wf_node *n);
+void recovered_foreign(void *node, const char *name); // see on_foreign in peer_net.h
 
 // meeting.c
 //

@@ -109,8 +109,19 @@ void wf_node_recovered(struct wf_node *n, const struct wf_msg_hello *by, bool le
         note_rival(n, by);
 }
 
+// A restore ends no old node: it may only be a rehearsal. So a person is told.
+void recovered_foreign(void *node, const char *name)
+{
+    struct wf_node *n = node;
+
+    snprintf(n->peers->foreign, sizeof n->peers->foreign, "%s", name);
+    n->peers->foreign_ms = node_now_ms(n);
+}
+
 void recovered_tick(struct wf_node *n)
 {
+    if (node_now_ms(n) - n->peers->foreign_ms > RIVAL_MS)
+        n->peers->foreign[0] = '\0';
     if (n->peers->rival[0] != '\0' && node_now_ms(n) - n->peers->rival_ms > RIVAL_MS) {
         n->peers->rival[0] = '\0';
         n->changed = true;

@@ -129,6 +129,7 @@ void wf_node_status(const struct wf_node *n, struct wf_node_status *out)
     out->serving = !n->fenced && !n->dead;
     snprintf(out->fence_reason, sizeof out->fence_reason, "%s", n->fence.why);
     strcpy(out->rival, n->peers->rival);
+    strcpy(out->foreign, n->peers->foreign);
     (void)meeting_waits(n, out->missing);
     n->fsm.digest(n->fsm.ctx, out->digest);
     out->proposals_waiting = propose_waiting(n);

@@ -63,7 +63,7 @@ void nets_start(struct world *w, unsigned i)
                                        .metrics = n->metrics,
                                        .address = nets_addresses[i]};
     assert_int_equal(wf_peer_net_link_new(&n->net, &opts, NULL), WF_OK);
-    n->events = (struct wf_peer_net_events){n, on_message, on_peer, on_recovered};
+    n->events = (struct wf_peer_net_events){n, on_message, on_peer, on_recovered, NULL};
     n->stopped = false;
     memset(n->up, 0, sizeof n->up);
     assert_int_equal(n->net->start(n->net->ctx, &n->events, NULL), WF_OK);

@@ -180,11 +180,17 @@ with Cluster() as c:
             shutil.rmtree(node.data)
             os.mkdir(node.data, 0o700)
         code, text = c.run("restore", "--config", node.config, "--from", path, "--without", lost.name)
-        check(code == 0 and "on each of fra-1, gru-1." in text, text)
+        check(code == 0 and "on each of fra-1, gru-1." in text and "No member any more: syd-1" in text, text)
     for node in c.nodes:
         c.start_node(node)
     c.wait()
     check(c.notes(new) == notes, "notes are missing")
+
+    step("if that one comes back, the status says that clients may reach another cluster")
+    c.start_node(lost)
+    wait_for("the warning", lambda: b"syd-1 is of another cluster" in new.client.call(
+        watchfire.CLUSTER + "GetClusterStatus", b"", 20), 60)
+    lost.stop()
 
     step("a stopped node can be checked")
     new.stop()
