@@ -97,6 +97,10 @@
 #define WF_DEDUP_KEPT        1000
 #define WF_PAGE_SIZE_MAX     1000 // rows of one list answer
 #define WF_PAGE_SIZE_DEFAULT 100
+// Short rows, and documents, that one call looks through where a responder can make any number: some
+// milliseconds, and years of honest use.
+#define WF_SCAN_ROWS 10000
+#define WF_SCAN_DOCS 500
 // Bytes of the rows of one page. A page with long rows ends early. This is a quarter of
 // WF_RESPONSE_MAX, because the same data as JSON may take twice as much, or more with many
 // quotation marks and line ends.
@@ -104,6 +108,9 @@
 // Valid access tokens (not revoked, not expired) of one owner: one for each machine of a service.
 // Each owner has a separate limit.
 #define WF_TOKENS_OF_ONE_MAX 100
+// Tokens and sessions of one owner that have ended, and on which something still rests, such as an open alert.
+// One revocation walks through all of them.
+#define WF_TOKENS_ENDED_MAX 1000
 // Revoked tokens of one owner that are still listed. Older ones are deleted before they expire.
 #define WF_TOKENS_REVOKED_KEPT   100
 #define WF_TOKEN_SECONDS_MAX     (10LL * 365 * 24 * 3600)
@@ -257,6 +264,8 @@
 // People of all alerts that one entry works on. Further alerts wait for the next ticks, since no entry
 // may block the consensus thread for long.
 #define WF_ENTRY_PEOPLE 512
+// Beyond that, an answer leaves its contacts to the ticks if the alert has more people than a team on call.
+#define WF_WIDE_PEOPLE 16
 // Alerts merged into one, and alerts and calls that an incident shows. One entry or query has them all.
 #define WF_LINKED_MAX 100
 // Schedules of the commander rotation: one for each continent that has an office.
@@ -665,7 +674,7 @@
 // Of these, changes of schedules. Each works out up to WF_HANDOVERS_MAX shifts on the consensus
 // thread of every node, and people make a few in a day.
 #define WF_SHIFT_CHANGES_AT_WORK 2
-// Of all changes but notes, alerts and answers to them. A thousand that take 30 ms each would be one entry.
+// Of all changes but notes, new alerts and vitals. A thousand that take 30 ms each would be one entry.
 #define WF_CHANGES_AT_WORK 32
 // Calls that wait for their turn. One caller may have at most as many as are left for the others. A
 // request that takes much memory counts as several, one for each WF_CALL_COST.
@@ -762,6 +771,10 @@
 #define WF_GASP_MS           30000
 #define WF_GASP_PAGES_MINUTE 120 // of a node that pages by itself: nobody can silence it
 #define WF_DISTRESS_MS       (30 * 60 * 1000) // the owners are paged again, as after an acknowledgement
+// Open alerts and incidents that a node takes into memory to page by itself: some 50,000 usual alerts, and
+// 15,000 incidents.
+#define WF_COPY_ALERT_BYTES    (64 * 1024 * 1024)
+#define WF_COPY_INCIDENT_BYTES (8 * 1024 * 1024)
 // A node's spool. It is in memory, too, and each new item is compared with all.
 #define WF_SPOOL_BYTES        (16 * 1024 * 1024)
 #define WF_SPOOL_ITEM_BYTES   256           // an item counts for so many more than it has
