@@ -119,7 +119,9 @@ static int begin_command(struct wf_visit *v, struct wf_err *err)
     rc = wf_slash_read(&c, v->arena, p->channel, body, err);
     if (strncasecmp(c.text + strspn(c.text, " "), STATUS, strlen(STATUS)) == 0)
         v->note = STATUS;
-    return rc == WF_OK ? wf_visit_add(v, WF__COMMAND__REQUEST_CHAT, &c, 1, err) : rc;
+    return rc == WF_OK ? wf_visit_add(v, WF__COMMAND__REQUEST_CHAT, &c,
+                                      WF_VISITS_AT_WORK / WF_CHANGES_AT_WORK, err)
+                       : rc;
 }
 
 // The state does not know the product's health: that is worked out here, when somebody asks.

@@ -60,9 +60,6 @@ static unsigned few_at_work(const struct wf_method *m)
     } listed[] = {
         {"IncidentService/AddNote", 0},
         {"AlertService/TriggerAlert", 0},
-        {"AlertService/AcknowledgeAlert", 0},
-        {"AlertService/SnoozeAlert", 0},
-        {"AlertService/ResolveAlert", 0},
         {"VitalService/PushVital", 0},
         {"ScheduleService/", WF_SHIFT_CHANGES_AT_WORK},
         {"ConfigService/", WF_SHIFT_CHANGES_AT_WORK},

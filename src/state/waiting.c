@@ -71,7 +71,7 @@ void wf_waiting_add(struct wf_op *op, const Wf__Contact *c, const struct wf_aler
 
 #define OF_USER " AND (?2 IS NULL OR contact IN (SELECT id FROM contacts WHERE user = ?2))"
 
-void wf_waiting_drop(struct wf_op *op, const struct wf_alert *a, const char *user)
+static void drop(struct wf_op *op, const struct wf_alert *a, const char *user)
 {
     struct wf_db *db = &op->s->db;
     int64_t page = 0;
@@ -89,27 +89,85 @@ void wf_waiting_drop(struct wf_op *op, const struct wf_alert *a, const char *use
     }
 }
 
-void wf_waiting_update(struct wf_op *op, const struct wf_alert *a, const Wf__Actor *by,
-                       const char *sentence)
+// Returns the number of contacts that are to hear the text.
+static size_t update(struct wf_op *op, const struct wf_alert *a, const char *but, const char *text)
 {
     struct wf_db *db = &op->s->db;
     int64_t told[TOLD_MAX];
-    const char *text =
-        wf_arena_printf(op->arena, "%s: %s%s", sentence,
-                        wf_arena_cut(op->arena, a->m->signal->summary, SUMMARY_SHOWN),
-                        strlen(a->m->signal->summary) > SUMMARY_SHOWN ? "..." : "");
     size_t n = wf_rows_numbers(
         db,
         wf_db_query(db,
                     "SELECT DISTINCT contact FROM told JOIN contacts c ON c.id = contact"
                     " WHERE alert = ? AND at > ? AND user <> ? AND channel <> ? ORDER BY contact",
-                    "iisi", a->number, (int64_t)(op->time - WF_UPDATES_MS),
-                    by->kind == WF__ACTOR_KIND__USER ? by->name : "", (int64_t)WF__CHANNEL__VOICE),
+                    "iisi", a->number, (int64_t)(op->time - WF_UPDATES_MS), but,
+                    (int64_t)WF__CHANNEL__VOICE),
         told, TOLD_MAX);
 
     wf_waiting_drop_updates(op, a);
     for (size_t i = 0; i < n; i++)
         add(op, told[i], WF__PAGE_KIND__UPDATE, a, text, op->time);
+    return n;
+}
+
+// True if the alert's contacts are left to a tick.
+static bool put_off(struct wf_op *op, const struct wf_alert *a)
+{
+    if (a->m->n_people <= WF_WIDE_PEOPLE || op->s->people < WF_ENTRY_PEOPLE)
+        return false;
+    wf_due_by(op, WF_DUE_WIDE, wf_due_id(op, a->number), op->time);
+    return true;
+}
+
+void wf_waiting_drop(struct wf_op *op, const struct wf_alert *a, const char *user)
+{
+    if (!put_off(op, a))
+        drop(op, a, user);
+}
+
+void wf_waiting_update(struct wf_op *op, const struct wf_alert *a, const Wf__Actor *by,
+                       const char *sentence)
+{
+    if (op->s->alone) // it sends none
+        return;
+    const char *but = by->kind == WF__ACTOR_KIND__USER ? by->name : "";
+    const char *text =
+        wf_arena_printf(op->arena, "%s: %s%s", sentence,
+                        wf_arena_cut(op->arena, a->m->signal->summary, SUMMARY_SHOWN),
+                        strlen(a->m->signal->summary) > SUMMARY_SHOWN ? "..." : "");
+    if (put_off(op, a)) // one row for contact 0 stands for all; its owner is who need not hear
+        wf_db_run(&op->s->db, "REPLACE INTO waiting VALUES(0, 2, 0, ?, ?, 0, 0, 0, ?)", "sis", but,
+                  a->number, text);
+    else
+        update(op, a, but, text);
+}
+
+void wf_waiting_catch_up(struct wf_op *op, const char *alert)
+{
+    struct wf_db *db = &op->s->db;
+    struct wf_alert a;
+    bool pages = false;
+
+    if (!wf_alert_load(op, wf_due_number(alert), &a))
+        return;
+    size_t n = a.m->n_people;
+    for (size_t i = 0; i < n; i++) // it may have come to somebody again
+        pages |= a.m->people[i]->rules_done_at != NULL;
+    for (size_t i = 0; pages && i < n; i++)
+        if (!a.m->people[i]->rules_done_at)
+            drop(op, &a, a.m->people[i]->user);
+    if (!pages)
+        drop(op, &a, NULL);
+    sqlite3_stmt *q = wf_db_query(
+        db,
+        "SELECT owner, text FROM waiting INDEXED BY waiting_alert WHERE alert = ? AND contact = 0",
+        "i", a.number);
+    if (wf_db_next(db, q)) {
+        const char *but = wf_arena_text(op->arena, wf_db_text(q, 0));
+        const char *text = wf_arena_text(op->arena, wf_db_text(q, 1));
+        wf_db_done(q);
+        n = (n + update(op, &a, but, text)) / 2;
+    }
+    op->work += (unsigned)(n * WF_DUE_STEP / WF_ENTRY_PEOPLE);
 }
 
 void wf_waiting_drop_updates(struct wf_op *op, const struct wf_alert *a)

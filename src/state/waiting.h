@@ -9,6 +9,8 @@
 // - An urgent alert that is held back for more than a minute, or whose page has failed, goes to the
 //   person's next contact, too, unless that has had it since.
 // - Who was paged hears who acknowledged and who resolved, but not by a phone call.
+// - An entry that has had its share of people leaves the contacts of a wide alert to the ticks. Until then a
+//   page may still leave for it.
 #ifndef WF_STATE_WAITING_H
 #define WF_STATE_WAITING_H
 
@@ -19,7 +21,7 @@ void wf_waiting_add(struct wf_op *op, const Wf__Contact *c, const struct wf_aler
                     const char *why, wf_unix_ms meant);
 
 // The user is not to be paged for the alert any more; NULL: nobody is. Pages that have no other
-// alert are cancelled.
+// alert are cancelled. Requires that their rules_done_at is NULL.
 void wf_waiting_drop(struct wf_op *op, const struct wf_alert *a, const char *user);
 
 // Those who were paged are to hear the sentence, but not who did it. It replaces one that waits.
@@ -34,6 +36,9 @@ void wf_waiting_pass_on_held(struct wf_op *op, const Wf__Contact *c);
 
 // Returns an alert's place among those of a page: the least is the worst.
 int64_t wf_waiting_rank(const Wf__Alert *m);
+
+// Does what wf_waiting_drop() and wf_waiting_update() have left to a tick.
+void wf_waiting_catch_up(struct wf_op *op, const char *alert);
 
 // Makes the pages of a contact that may leave now.
 void wf_waiting_fall_due(struct wf_op *op, const char *contact);

@@ -286,6 +286,18 @@ static void few_ordinary_changes_are_under_way(void **state)
     assert_in_range(w->proposed - before, 1, 32);
 }
 
+// Each may change a row for a thousand contacts.
+static void few_answers_to_alerts_are_under_way(void **state)
+{
+    struct world *w = *state;
+    unsigned before = w->proposed;
+    ask_all(w, "AlertService/SnoozeAlert", "{}");
+    for (int i = 0; i < CROWD; i++)
+        fake_close(crowd[i], WF_CANCELLED);
+    world_turn(w);
+    assert_in_range(w->proposed - before, 1, WF_CHANGES_AT_WORK);
+}
+
 static int make(void **state)
 {
     *state = world_new();
@@ -312,6 +324,7 @@ int main(void)
         cmocka_unit_test_setup_teardown(what_the_front_refuses_takes_turns, make, end),
         cmocka_unit_test_setup_teardown(few_changes_of_rules_are_under_way, make, end),
         cmocka_unit_test_setup_teardown(few_ordinary_changes_are_under_way, make, end),
+        cmocka_unit_test_setup_teardown(few_answers_to_alerts_are_under_way, make, end),
         cmocka_unit_test_setup_teardown(few_changes_of_shifts_are_under_way, make, end),
     };
     return cmocka_run_group_tests(tests, NULL, NULL);
