@@ -175,7 +175,7 @@ size_t wf_actions_of(struct wf_db *db, struct wf_arena *a, uint64_t incident, Wf
     return n;
 }
 
-// A page's token is the id of the last action before it.
+// A page's token is the id of the last action before it. A page ends early if few actions fit the filter.
 int wf_query_actions(struct wf_state_reader *r, const Wf__ListActionsRequest *req,
                      ProtobufCMessage **out, struct wf_err *err)
 {
@@ -192,10 +192,14 @@ int wf_query_actions(struct wf_state_reader *r, const Wf__ListActionsRequest *re
     answer->actions = wf_reader_rows(r, page.size);
     int64_t after = wf_db_int(r->db, 0, "SELECT due_at FROM actions WHERE id = ?", "i", page.below);
     sqlite3_stmt *q = wf_db_query(r->db,
-                                  "SELECT doc, id FROM actions WHERE (due_at, id) > (?1, ?2)"
-                                  " AND state <= ?3 AND ?4 IN ('', owner) ORDER BY due_at, id",
+                                  "SELECT doc, id, state <= ?3 AND ?4 IN ('', owner) FROM actions"
+                                  " WHERE (due_at, id) > (?1, ?2) ORDER BY due_at, id",
                                   "iiis", after, page.below, states, req->owner);
-    while (wf_db_next(r->db, q)) {
+    for (int seen = 0; wf_db_next(r->db, q) && !(page.more = seen == WF_SCAN_ROWS); seen++) {
+        if (!sqlite3_column_int(q, 2)) {
+            page.last = sqlite3_column_int64(q, 1);
+            continue;
+        }
         Wf__Action *x = wf_row_doc(r->db, &r->arena, &wf__action__descriptor, q);
         if (!x || !wf_page_take(&page, &x->base, sqlite3_column_int64(q, 1)))
             break;

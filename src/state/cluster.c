@@ -163,6 +163,8 @@ void wf_cluster_set_back(struct wf_op *op, wf_unix_ms before)
         }
         wf_incident_store(op, inc);
         wf_arena_back(op->arena, mark);
+        if (op->s->on_busy) // there may be any number
+            op->s->on_busy(op->s->busy_ctx);
     }
     wf_tokens_set_back(op, by);
     wf_allowance_set_back(op, by);

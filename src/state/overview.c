@@ -55,9 +55,10 @@ void wf_overview_fill(struct wf_db *db, struct wf_arena *a, Wf__GetOverviewRespo
     static const char resolved[] = "SELECT id FROM incidents WHERE resolved_at IS NOT NULL"
                                    " ORDER BY resolved_at DESC, id DESC LIMIT ?";
     static const char still_public[] =
-        "SELECT DISTINCT i.id FROM stories s CROSS JOIN incidents i"
+        "SELECT DISTINCT i.id FROM (SELECT owner FROM stories WHERE level >= ?"
+        " ORDER BY level DESC, id DESC LIMIT ?) s CROSS JOIN incidents i"
         " ON i.id = CAST(substr(s.owner, length('INC-') + 1) AS INTEGER)"
-        " WHERE s.level >= ? AND i.state = 4 ORDER BY i.id DESC LIMIT ?";
+        " WHERE i.state = 4 ORDER BY i.id DESC LIMIT ?";
 
     open_ones(db, a, o);
     o->n_resolved =
@@ -65,8 +66,8 @@ void wf_overview_fill(struct wf_db *db, struct wf_arena *a, Wf__GetOverviewRespo
     if (wf_site_read(db, a))
         o->n_still_public =
             read_all(db, a,
-                     wf_db_query(db, still_public, "ii", (int64_t)WF__STORY_LEVEL__INVESTIGATING,
-                                 (int64_t)RESOLVED),
+                     wf_db_query(db, still_public, "iii", (int64_t)WF__STORY_LEVEL__INVESTIGATING,
+                                 (int64_t)WF_SCAN_ROWS, (int64_t)RESOLVED),
                      &o->still_public);
     wf_near_overview(db, a, o);
     wf_postmortem_overview(db, o);
