@@ -16,6 +16,15 @@
 #include "state/service.h"
 #include "state/things.h"
 
+// A private copy may lack the incident (state/cargo.h). It pages without it then.
+static bool names_incident(struct wf_op *op, const char *id)
+{
+    uint64_t n = wf_incident_number(id);
+
+    return id[0] != '\0' && (!op->s->alone || n == 0 || n > op->s->meta.incidents ||
+                             wf_incident_read(&op->s->db, op->arena, n, false));
+}
+
 void wf_alert_trigger(struct wf_op *op, const Wf__TriggerAlertRequest *r)
 {
     static const Wf__Signal nothing = WF__SIGNAL__INIT;
@@ -29,7 +38,7 @@ void wf_alert_trigger(struct wf_op *op, const Wf__TriggerAlertRequest *r)
                                             wf_alert_open(&op->s->db, r->service, s->key) == 0 &&
                                                 !wf_route_spares(op, service, s, false, 0)))
         return;
-    if (r->incident_id[0] != '\0' && !(inc = wf_need_open_incident(op, r->incident_id)))
+    if (names_incident(op, r->incident_id) && !(inc = wf_need_open_incident(op, r->incident_id)))
         return;
     if (inc && s->summary[0] == '\0')
         s->summary = wf_arena_printf(op->arena, "%s: %s", inc->id, inc->title);
@@ -157,7 +166,8 @@ void wf_people_call(struct wf_op *op, const Wf__CallPeopleRequest *r)
     wf_need_url(op, "url", r->url, 0);
     choose_all(op, r->targets, r->n_targets, "calls", &c);
     if (!wf_fits(op) ||
-        (r->incident_id[0] != '\0' && !(call.incident = wf_incident_load(op, r->incident_id))) ||
+        (names_incident(op, r->incident_id) &&
+         !(call.incident = wf_incident_load(op, r->incident_id))) ||
         !wf_drill_choose(op, call.incident, &c) ||
         !wf_need_alert_room(op, wf_arena_printf(op->arena, "@%s", call.whose), 1) ||
         !wf_need_somebody(op, &c, WF__URGENCY__HIGH))

@@ -5,6 +5,7 @@
 
 #include "pager/signal.h"
 #include "pager/throttle.h"
+#include "state/cargo.h"
 #include "state/due.h"
 #include "state/outbox.h"
 #include "state/reader.h"
@@ -13,65 +14,6 @@
 #include "state/spooled.h"
 
 // --- the copy -----------------------------------------------------------------------------------
-
-#define OPEN          "SELECT id FROM open_alerts"
-#define NEWEST(table) "SELECT id FROM " table " WHERE id > (SELECT max(id) FROM " table ") - 2000"
-
-// Tables that grow with the cluster's age, and which of their rows are copied. Others are whole.
-static const struct {
-    const char *table, *rows;
-} parts[] = {
-    {"alerts", "id IN (" OPEN " UNION " NEWEST("alerts") ")"},
-    {"told", "alert IN (" OPEN ")"},
-    {"pages", "id IN (SELECT page FROM told WHERE alert IN (" OPEN ") UNION " NEWEST("pages") ")"},
-    {"events", "seq = (SELECT max(seq) FROM events)"},
-    {"incidents", "state <> 4 OR id > (SELECT max(id) FROM incidents) - 100"},
-    // A command whose answer was lost with the quorum comes again. Each caller's newest of the last ten
-    // minutes are enough, and the few large answers would make the copy slow.
-    {"requests", "(caller, n) IN (SELECT c.id, r.n FROM request_callers c CROSS JOIN requests r"
-                 " ON r.caller = c.id AND r.n IN (SELECT n FROM requests WHERE caller = c.id"
-                 " ORDER BY n DESC LIMIT 1000)) AND at > (SELECT time FROM meta) - 600000"
-                 " AND bytes < 32768"},
-    {"audit", "0"},
-    {"bulletins", "0"},
-    {"chat_queue", "0"},
-    {"corrections", "0"},
-    {"ledger", "0"},
-    {"plans", "0"},
-    {"sitreps", "0"},
-    {"staged", "0"},
-    {"status_posts", "0"},
-    {"stories", "0"},
-    {"story_groups", "0"},
-    {"subscribers", "0"},
-};
-
-static bool copy_table(sqlite3 *to, sqlite3 *from, struct wf_arena *a, const char *table)
-{
-    const char *rows = "1", *values = "?";
-    sqlite3_stmt *get = NULL, *put = NULL;
-
-    for (size_t i = 0; i < sizeof parts / sizeof *parts; i++)
-        if (strcmp(parts[i].table, table) == 0)
-            rows = parts[i].rows;
-    int rc = sqlite3_prepare_v2(from, wf_arena_printf(a, "SELECT * FROM %s WHERE %s", table, rows),
-                                -1, &get, NULL);
-    int n = sqlite3_column_count(get);
-    for (int i = 1; i < n; i++)
-        values = wf_arena_printf(a, "%s,?", values);
-    if (rc == SQLITE_OK)
-        rc = sqlite3_prepare_v2(to, wf_arena_printf(a, "REPLACE INTO %s VALUES(%s)", table, values),
-                                -1, &put, NULL);
-    while (rc == SQLITE_OK && (rc = sqlite3_step(get)) == SQLITE_ROW) {
-        for (int i = 0; i < n; i++)
-            sqlite3_bind_value(put, i + 1, sqlite3_column_value(get, i));
-        sqlite3_step(put);
-        rc = sqlite3_reset(put);
-    }
-    sqlite3_finalize(get);
-    sqlite3_finalize(put);
-    return rc == SQLITE_DONE;
-}
 
 // Nobody knows what has become of the pages that were under way. Their alerts wait again.
 static void take_over(struct wf_db *db)
@@ -105,11 +47,7 @@ int wf_state_copy(struct wf_state **out, struct wf_state_reader *r, struct wf_al
     if (wf_schema_version(r->db) > s->schema)
         wf_schema_raise(db, wf_schema_version(r->db));
     wf_db_run(db, "BEGIN", "");
-    sqlite3_stmt *q = wf_db_query(r->db, "SELECT name FROM sqlite_schema WHERE type = 'table'", "");
-    while (rc == WF_OK && wf_db_next(r->db, q))
-        if (!copy_table(db->conn, r->db->conn, &r->arena, wf_db_text(q, 0)))
-            rc = wf_fail(err, WF_UNAVAILABLE, "the table %s cannot be copied", wf_db_text(q, 0));
-    wf_db_done(q);
+    rc = wf_cargo_copy(db, r->db, &r->arena, err);
     rc = wf_reader_end(r, begun, rc, err);
     wf_db_run(db,
               "UPDATE request_callers SET bytes = (SELECT coalesce(sum(bytes), 0) FROM requests "
@@ -229,6 +167,7 @@ bool wf_alone_settles(int due_kind)
     case WF_DUE_SILENCE:
     case WF_DUE_FOLLOWERS:
     case WF_DUE_QUIET:
+    case WF_DUE_WIDE:
     case WF_DUE_MERGED:
     case WF_DUE_UNREACHED:
     case WF_DUE_CONTACT:
