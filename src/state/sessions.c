@@ -122,7 +122,8 @@ static void begin(struct wf_op *op, const struct wf_new_token *t)
 {
     int64_t pushed_out;
 
-    if (!wf_need_secret(op, t->secret_hash) || !need_room(op, t->owner, &pushed_out))
+    if (!wf_need_secret(op, t->secret_hash) || !wf_need_few_ended(op, t->owner) ||
+        !need_room(op, t->owner, &pushed_out))
         return;
     if (pushed_out != 0)
         revoke(op, pushed_out);

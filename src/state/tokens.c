@@ -177,6 +177,20 @@ bool wf_need_secret(struct wf_op *op, const ProtobufCBinaryData *hash)
     return true;
 }
 
+bool wf_need_few_ended(struct wf_op *op, const char *owner)
+{
+    int64_t most = wf_places(op, WF_TOKENS_ENDED_MAX);
+
+    return op->actor->role == WF__ROLE__ADMIN ||
+           wf_db_int(&op->s->db, 0, "SELECT count(*) FROM grants WHERE owner = ? AND gone", "s",
+                     owner) < most ||
+           wf_refuse_at(
+               op, WF_RESOURCE_EXHAUSTED, WF_WHY_TOO_MANY, "owner", WF_TOKENS_ENDED_MAX,
+               "open alerts or grants rest on %d tokens and sessions of %s that have ended: "
+               "resolve those alerts, or ask an admin for a token",
+               (int)most, owner);
+}
+
 static bool need_room(struct wf_op *op, const char *owner)
 {
     if (wf_db_int(&op->s->db, 0,
@@ -325,7 +339,7 @@ void wf_token_create(struct wf_op *op, const Wf__CreateTokenCommand *c)
         return;
     int role = wf_need_token_role(op, name, (int)r->role);
     if (role == WF__ROLE__UNSPECIFIED || !wf_need_secret(op, &c->secret_hash) ||
-        !need_room(op, name))
+        !need_room(op, name) || !wf_need_few_ended(op, name))
         return;
     wf_token_insert(op, &(struct wf_new_token){.secret_hash = &c->secret_hash,
                                                .name = r->name,

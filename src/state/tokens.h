@@ -69,6 +69,9 @@ void wf_tokens_set_back(struct wf_op *op, int64_t by);
 // first end back: the clocks had been behind.
 void wf_tokens_after_step(struct wf_state *s, int64_t step);
 
+// Checks that the owner has fewer than WF_TOKENS_ENDED_MAX. An admin can still let them in.
+bool wf_need_few_ended(struct wf_op *op, const char *owner);
+
 // Checks that the hash is one, and that no token has it.
 bool wf_need_secret(struct wf_op *op, const ProtobufCBinaryData *hash);
 // Checks that the caller may make a token for this owner. Returns its role: the one asked for, or
