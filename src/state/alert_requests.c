@@ -214,6 +214,11 @@ static Wf__Alert *answer(struct wf_op *op, const char *id, Wf__Answer what, int6
 
     if (!need_open(op, id, &a))
         return NULL;
+    if (!a.service && op->actor->kind != WF__ACTOR_KIND__USER) {
+        wf_refuse(op, WF_FAILED_PRECONDITION, WF_WHY_IS_A_CALL,
+                  "%s is a call, and only a person answers one", id);
+        return NULL;
+    }
     if (wf_alert_answer(op, &a, op->actor, what, snooze_ms))
         wf_quiet_put(op, &a, op->actor, NULL);
     return a.m;

@@ -486,12 +486,10 @@ Wf__Alert *wf_alert_signal_to(struct wf_op *op, const Wf__Actor *by, const Wf__S
     // Whatever is no ticket is worse than any ticket, so that none can be planted to keep a page back.
     bool worse =
         s->ticket == a.m->signal->ticket ? s->severity < a.m->signal->severity : !s->ticket;
-    if (strcmp(s->summary, a.m->signal->summary) != 0)
-        a.m->other_summary = s->summary;
     bool begins = !known || a.m->doubted || (urgency < a.m->urgency && worse);
+    wf_quiet_fired(op, &a, by, s, begins || worse);
     if (begins) {
         a.m->urgency = known && a.m->urgency < urgency ? a.m->urgency : urgency;
-        wf_quiet_opened(op, &a, by);
         begin(op, &a, wf_when(op));
         if (op->spooled) // it has not been idle there
             a.m->held_at = wf_arena_time(op->arena, op->time);
@@ -785,7 +783,7 @@ void wf_alert_fall_due(struct wf_op *op, const char *number)
     }
     if (wf_leaders_resolve_along(op, &a))
         return;
-    wf_quiet_check_key(op, &a);
+    wf_quiet_check_keys(op, &a);
     if (end_of(&a) <= op->time)
         resolve(op, &a, &wf_the_pager);
     else

@@ -5,6 +5,7 @@
 #include "state/escalation.h"
 #include "state/ledger.h"
 #include "state/paging.h"
+#include "state/quiet.h"
 #include "state/reader.h"
 #include "state/route.h"
 #include "state/routing_keys.h"
@@ -24,7 +25,7 @@ static void set(struct wf_op *op, const char *id, int64_t mark, wf_unix_ms due)
     wf_due_set(op, WF_DUE_LEASE, id, due);
 }
 
-void wf_lease_renew(struct wf_op *op, int64_t alert, uint32_t seconds)
+void wf_lease_renew(struct wf_op *op, const Wf__Actor *by, int64_t alert, uint32_t seconds)
 {
     int64_t ms = (int64_t)(seconds < WF_LEASE_MAX_S ? seconds : WF_LEASE_MAX_S) * 1000;
     struct wf_alert a;
@@ -37,6 +38,7 @@ void wf_lease_renew(struct wf_op *op, int64_t alert, uint32_t seconds)
     if (was == 0 && wf_alert_load(op, alert, &a)) {
         wf_unix_ms next = wf_due_at(&op->s->db, WF_DUE_ALERT, id);
         a.m->leased = true;
+        wf_quiet_shaped(op, &a, by);
         wf_alert_store(op, &a, next != 0 ? next : INT64_MAX);
     }
     if (due > was)

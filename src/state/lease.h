@@ -10,7 +10,7 @@
 #include "state/machine.h"
 
 // Gives an open alert a lease, or renews it. Never shortens it. Does nothing if a number is 0.
-void wf_lease_renew(struct wf_op *op, int64_t alert, uint32_t seconds);
+void wf_lease_renew(struct wf_op *op, const Wf__Actor *by, int64_t alert, uint32_t seconds);
 void wf_lease_drop(struct wf_op *op, int64_t alert);
 void wf_lease_fall_due(struct wf_op *op, const char *number);
 

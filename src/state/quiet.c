@@ -9,11 +9,13 @@
 #include "state/episodes.h"
 #include "state/escalation.h"
 #include "state/grants.h"
+#include "state/lease.h"
 #include "state/ledger.h"
+#include "state/owners.h"
 
 // The rows of a service's alert. A call has one for each person who has answered.
 #define ACKNOWLEDGED ""
-#define OPENED       " opened"
+#define SHAPED       " shaped %lld" // one for each grant
 #define STEERED      " steered"
 
 // Returns 0 if the grant has no alert.
@@ -65,16 +67,54 @@ void wf_quiet_put(struct wf_op *op, const struct wf_alert *a, const Wf__Actor *b
         put(op, a, ACKNOWLEDGED, by, on);
 }
 
-void wf_quiet_opened(struct wf_op *op, struct wf_alert *a, const Wf__Actor *by)
+static const char *shaped(struct wf_op *op, int64_t grant)
 {
-    a->m->doubted = false;
-    a->m->other_summary = a->m->routing_key_id = "";
+    return wf_arena_printf(op->arena, SHAPED, (long long)grant);
+}
+
+void wf_quiet_shaped(struct wf_op *op, struct wf_alert *a, const Wf__Actor *by)
+{
+    Wf__Alert *m = a->m;
+
     if (by->kind == WF__ACTOR_KIND__NODE)
         return;
-    if (by == op->actor)
-        put(op, a, OPENED, by, NULL);
-    else if (wf_id_number("key-", by->name) != 0)
-        a->m->routing_key_id = by->name;
+    if (by == op->actor) {
+        int64_t grant = wf_grant_for_quiet(op, by, NULL);
+        wf_db_run(&op->s->db, "REPLACE INTO quiet VALUES(?, ?, ?)", "isi", a->number,
+                  shaped(op, grant), grant);
+        return;
+    }
+    for (size_t i = 0; i < m->n_routing_key_ids; i++)
+        if (strcmp(m->routing_key_ids[i], by->name) == 0)
+            return;
+    m->routing_key_ids = wf_arena_grow(op->arena, m->routing_key_ids, m->n_routing_key_ids,
+                                       wf_arena_text(op->arena, by->name));
+    m->n_routing_key_ids++;
+}
+
+static bool says_the_same(const Wf__Signal *a, const Wf__Signal *b)
+{
+    bool same = a->n_labels == b->n_labels && strcmp(a->summary, b->summary) == 0 &&
+                strcmp(a->source, b->source) == 0;
+
+    for (size_t i = 0; same && i < a->n_labels; i++)
+        same = strcmp(a->labels[i]->name, b->labels[i]->name) == 0 &&
+               strcmp(a->labels[i]->value, b->labels[i]->value) == 0;
+    return same;
+}
+
+void wf_quiet_fired(struct wf_op *op, struct wf_alert *a, const Wf__Actor *by, const Wf__Signal *s,
+                    bool replaces)
+{
+    Wf__Alert *m = a->m;
+
+    if (m->doubted)
+        m->n_routing_key_ids = 0;
+    else if (s != m->signal && !says_the_same(s, m->signal))
+        m->other_summary = (replaces ? m->signal : s)->summary;
+    m->doubted = false;
+    if (replaces)
+        wf_quiet_shaped(op, a, by);
 }
 
 void wf_quiet_forget(struct wf_op *op, const struct wf_alert *a)
@@ -93,32 +133,54 @@ static void say_why(struct wf_op *op, const struct wf_alert *a, const char *by, 
                                  a->m->id));
 }
 
+// A true firing may have been only counted. The alert's labels stay, and they may keep it from paging.
+static void page_in_other_words(struct wf_op *op, struct wf_alert *a)
+{
+    enum { HALF = WF_SUMMARY_MAX / 2 - 2 };
+    Wf__Alert *m = a->m;
+
+    if ((m->hold && m->hold->kind == WF__HOLD_KIND__SILENCE) ||
+        wf_db_int(&op->s->db, 0, "SELECT 1 FROM routed WHERE alert = ?", "i", a->number))
+        wf_owners_alert(op, "access/doubted", true,
+                        wf_arena_printf(op->arena,
+                                        "%s came from an access that is revoked, and may hide a "
+                                        "true alert. So may others: see watchfire alert list",
+                                        m->id));
+    if (strcmp(m->other_summary, m->signal->summary) != 0) // nobody knows which is true
+        m->signal->summary =
+            wf_arena_printf(op->arena, "%s / %s", wf_arena_cut(op->arena, m->other_summary, HALF),
+                            wf_arena_cut(op->arena, m->signal->summary, HALF));
+    m->other_summary = "";
+    wf_alert_rewind(op, a, "it was sent in other words, too");
+}
+
 static void doubt(struct wf_op *op, struct wf_alert *a, const char *by)
 {
     Wf__Alert *m = a->m;
 
     wf_alert_note(
         op, a, WF__PAGER_ACTION__DOUBTED,
-        wf_arena_printf(op->arena,
-                        "was opened by %s with an access that is revoked: its next firing pages",
-                        by));
+        wf_arena_printf(
+            op->arena, "was sent by %s with an access that is revoked: its next firing pages", by));
     m->doubted = true;
     wf_episode_over(op, m, op->time, op->time); // fronts leave no repeat out
-    if (!*m->other_summary)
-        return;
-    m->signal->summary = m->other_summary;
-    m->other_summary = "";
-    wf_alert_rewind(op, a, "it was sent in other words, too");
+    if (m->leased) {
+        wf_lease_drop(op, a->number);
+        m->leased = false;
+        m->held_at = wf_arena_time(op->arena, op->time); // it has not been idle
+    }
+    if (*m->other_summary)
+        page_in_other_words(op, a);
 }
 
-void wf_quiet_check_key(struct wf_op *op, struct wf_alert *a)
+void wf_quiet_check_keys(struct wf_op *op, struct wf_alert *a)
 {
-    const char *key = a->m->routing_key_id;
-
-    if (*key && !a->m->doubted &&
-        !wf_db_int(&op->s->db, 0, "SELECT 1 FROM routing_keys WHERE id = ?", "i",
-                   (int64_t)wf_id_number("key-", key)))
-        doubt(op, a, key);
+    for (size_t i = 0; i < a->m->n_routing_key_ids && !a->m->doubted; i++) {
+        const char *key = a->m->routing_key_ids[i];
+        if (!wf_db_int(&op->s->db, 0, "SELECT 1 FROM routing_keys WHERE id = ?", "i",
+                       (int64_t)wf_id_number("key-", key)))
+            doubt(op, a, key);
+    }
 }
 
 static void end_for_service(struct wf_op *op, struct wf_alert *a, int64_t grant, const char *by)
@@ -134,7 +196,7 @@ static void end_for_service(struct wf_op *op, struct wf_alert *a, int64_t grant,
             op, a,
             wf_arena_printf(op->arena, "%s had passed it on with an access that is revoked", by));
     }
-    if (grant_of(op, a, OPENED) == grant)
+    if (grant_of(op, a, shaped(op, grant)) == grant)
         doubt(op, a, by);
     // Its own row takes the first step: those rows take turns with other services.
     wf_alert_store(op, a, op->time);

@@ -3,8 +3,9 @@
 //
 // - What it has acknowledged, snoozed or merged pages again, and so does a call that it has answered.
 // - What it has escalated or reassigned begins at the first step, unless somebody has acknowledged it.
-// - What it has opened is doubted: it may be a decoy with a true alert's key or group. It leads nobody,
-//   and its next firing pages. If it was sent in other words before, it pages at once with those.
+// - What it has shaped (opened, made more severe, or leased) is doubted: it may be a decoy with a true
+//   alert's key or group. It leads nobody and loses its lease. Its next firing is routed anew, and pages.
+//   If it was sent in other words before, it begins again with those at once.
 //
 // All that one actor has made quiet with one access shares one grant (state/grants.h). So a revocation or
 // an adoption costs the same however many alerts there are, and ticks do the rest.
@@ -16,11 +17,14 @@
 // Call it after an answer or a reassignment. It does nothing if that keeps no page back.
 // on: the routing key or contact; NULL: the caller's access.
 void wf_quiet_put(struct wf_op *op, const struct wf_alert *a, const Wf__Actor *by, const char *on);
-// Call it when a firing begins the alert's steps, before the alert is stored.
-void wf_quiet_opened(struct wf_op *op, struct wf_alert *a, const Wf__Actor *by);
-// Doubts the alert if its routing key is deleted. The caller stores it. Storms come by keys,
+// Call it for each firing, before that replaces the alert's signal or is only counted. It ends a doubt.
+void wf_quiet_fired(struct wf_op *op, struct wf_alert *a, const Wf__Actor *by, const Wf__Signal *s,
+                    bool replaces);
+// by is the caller, a routing key or the pager. The alert must be stored afterwards.
+void wf_quiet_shaped(struct wf_op *op, struct wf_alert *a, const Wf__Actor *by);
+// Doubts the alert if one of its routing keys is deleted. The caller stores it. Storms come by keys,
 // so these alerts have no rows here: a deletion has all alerts looked at.
-void wf_quiet_check_key(struct wf_op *op, struct wf_alert *a);
+void wf_quiet_check_keys(struct wf_op *op, struct wf_alert *a);
 // The alert is resolved.
 void wf_quiet_forget(struct wf_op *op, const struct wf_alert *a);
 

@@ -140,7 +140,8 @@ Wf__Alert *wf_route_signal(struct wf_op *op, const Wf__Actor *by, const Wf__Serv
     struct wf_case c = {db,       op->arena,     service, wf_signal_fit(op->arena, s),
                         op->time, WF_ROUTE_STEPS};
     bool open = wf_alert_load(op, wf_route_open(db, service->name, s->key), &a) && a.service;
-    if (open && c.signal->severity >= a.m->signal->severity && (s->ticket || !a.m->signal->ticket))
+    if (open && !a.m->doubted && c.signal->severity >= a.m->signal->severity &&
+        (s->ticket || !a.m->signal->ticket))
         return wf_alert_signal_to(op, by, a.service, s, a.number);
     const Wf__Route *r = wf_route_find(&c);
     bool leaves = r && strcmp(c.service->name, service->name) != 0;
@@ -149,9 +150,10 @@ Wf__Alert *wf_route_signal(struct wf_op *op, const Wf__Actor *by, const Wf__Serv
     if (open && (full || !takes_over(&c, a.m)))
         return wf_alert_signal_to(op, by, a.service, s, a.number);
     if (open)
-        wf_alert_end(
-            op, &a, &wf_the_pager,
-            wf_arena_printf(op->arena, "it is worse now, and goes to %s", c.service->name));
+        wf_alert_end(op, &a, &wf_the_pager,
+                     wf_arena_printf(op->arena, "it %s, and goes to %s",
+                                     a.m->doubted ? "has fired anew" : "is worse now",
+                                     c.service->name));
     a.m = wf_alert_signal_to(op, by, full ? service : c.service, s, 0);
     a.number = wf_alert_number(a.m->id);
     if (full || c.steps < 0) {

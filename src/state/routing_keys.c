@@ -257,14 +257,15 @@ static void note_change(struct wf_op *op, const Wf__Actor *by, const char *servi
 }
 
 // The source says that the alert fires.
-static void goes_on(struct wf_op *op, int64_t alert, const Wf__IntakeItem *item)
+static void goes_on(struct wf_op *op, const Wf__Actor *by, int64_t alert,
+                    const Wf__IntakeItem *item)
 {
     struct wf_alert a;
 
     if (wf_episode_begins(op, alert, item) && wf_alert_load(op, alert, &a))
         wf_alert_fire_anew(op, &a, MIN(item->began_ms, wf_when(op)));
     int64_t left = item->ends_ms > op->time ? (item->ends_ms - op->time) / 1000 : 0;
-    wf_lease_renew(op, alert, MAX(item->lease_seconds, (uint32_t)MIN(left, WF_LEASE_MAX_S)));
+    wf_lease_renew(op, by, alert, MAX(item->lease_seconds, (uint32_t)MIN(left, WF_LEASE_MAX_S)));
 }
 
 // An older resolve then does not end the alert.
@@ -276,13 +277,13 @@ static void note_firing(struct wf_op *op, struct wf_alert *a, wf_unix_ms at)
     wf_alert_go_on(op, a);
 }
 
-static void renew(struct wf_op *op, int64_t alert, const Wf__IntakeItem *item)
+static void renew(struct wf_op *op, const Wf__Actor *by, int64_t alert, const Wf__IntakeItem *item)
 {
     struct wf_alert a;
 
     if (wf_episode_has_moved(op, alert, item) && wf_alert_load(op, alert, &a))
         note_firing(op, &a, wf_taken(op));
-    goes_on(op, alert, item);
+    goes_on(op, by, alert, item);
 }
 
 // It opens the alert as a firing would, and the next firing pages as after a resolve. Either way the alert has
@@ -297,7 +298,7 @@ static void fire_in_doubt(struct wf_op *op, const Wf__Actor *by, const Wf__Servi
     if (alert == 0)
         alert = wf_alert_number(wf_route_signal(op, by, service, item->signal)->id);
     wf_spooled_names(op, alert);
-    goes_on(op, alert, item);
+    goes_on(op, by, alert, item);
     if (!wf_alert_load(op, alert, &a))
         return;
     wf_episode_may_be_over(op, &a);
@@ -322,9 +323,9 @@ static void take_in(struct wf_op *op, const Wf__Actor *by, const Wf__Service *se
         item->ends_ms <= op->time)
         fire_in_doubt(op, by, service, item);
     else if (item->action == WF__INTAKE_ACTION__TRIGGER)
-        goes_on(op, wf_alert_number(wf_route_signal(op, by, service, s)->id), item);
+        goes_on(op, by, wf_alert_number(wf_route_signal(op, by, service, s)->id), item);
     else if (item->action == WF__INTAKE_ACTION__RENEW)
-        renew(op, wf_route_alert(op, service->name, s->key), item);
+        renew(op, by, wf_route_alert(op, service->name, s->key), item);
     else if (item->action == WF__INTAKE_ACTION__CHANGE)
         note_change(op, by, service->name, s);
     else if (is_ping(item) && (h = heartbeat_of(op, service->name, s->key)))

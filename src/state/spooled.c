@@ -202,10 +202,6 @@ static Wf__Command *command_of(struct wf_op *op)
         (c->request_case == WF__COMMAND__REQUEST_INTAKE && c->intake->n_items != 1))
         return NULL;
     c->sender = op->cmd->sender;
-    // After a revocation nobody can be asked for their certificate again. What pages still counts.
-    if (c->request_case == WF__COMMAND__REQUEST_TRIGGER_ALERT ||
-        c->request_case == WF__COMMAND__REQUEST_CALL_PEOPLE)
-        c->caller->good_at = 0;
     return c;
 }
 
@@ -442,11 +438,12 @@ static void name_twin(struct wf_op *op, const Wf__Command *c, ProtobufCBinaryDat
         wf_spooled_names(op, wf_spooled_alert(&op->s->db, wf_alert_number(m->id)));
 }
 
-// True if the command's key, token or role is gone. It may have been taken from a thief.
+// True if the command's key, token, certificate or role is gone. It may have been taken from a thief.
 static bool lacks_access(const Wf__Result *r)
 {
     return r->code == WF_UNAUTHENTICATED || r->code == WF_PERMISSION_DENIED ||
-           (r->detail && wf_reason_is(r->detail->reason, WF_WHY_UNKNOWN_KEY));
+           (r->detail && (wf_reason_is(r->detail->reason, WF_WHY_UNKNOWN_KEY) ||
+                          wf_reason_is(r->detail->reason, WF_WHY_ACCESS_CHANGED)));
 }
 
 static const Wf__Result *merge_command(struct wf_op *op)

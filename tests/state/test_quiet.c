@@ -3,6 +3,8 @@
 // acknowledgements.
 #include "paging_rig.h"
 
+#include <openssl/evp.h>
+
 #include "state/machine.h"
 
 #define OTHER   "'AgEBAQEBAQEBAQEBAQEBAQEBAQEBAQEBAQEBAQEBAQE='"
@@ -22,6 +24,12 @@ static void revoke_at(int64_t s)
     until(s);
     ok("ada", "revoke_token", "'id':'tok-1'");
     until(s);
+}
+
+static void delete_key(void)
+{
+    ok("ada", "delete_routing_key", "'id':'key-%d'",
+       (int)wf_db_int(&rig.w.s->db, 0, "SELECT id FROM routing_keys", ""));
 }
 
 static void sam_snoozes(void)
@@ -61,7 +69,7 @@ static void a_firing_that_was_only_counted_pages_with_the_revocation(void **stat
     ok("ada", "trigger_alert", SIGNAL, "disk", "Disk full");
     revoke_at(100);
     got("100 sam NTFY ALT-1");
-    assert_string_equal(alert(1)->signal->summary, "Disk full");
+    assert_string_equal(alert(1)->signal->summary, "Disk full / Only a test");
 }
 
 static void its_group_waits_no_longer(void **state)
@@ -84,8 +92,7 @@ static void a_routing_key_is_revoked_by_deleting_it(void **state)
     steal();
     fire("disk");
     sam_snoozes();
-    ok("ada", "delete_routing_key", "'id':'key-%d'",
-       (int)wf_db_int(&rig.w.s->db, 0, "SELECT id FROM routing_keys", ""));
+    delete_key();
     until(200);
     ok("ada", "trigger_alert", SIGNAL, "disk", "Disk full");
     got("200 sam NTFY ALT-1");
@@ -132,6 +139,114 @@ static void so_does_what_he_has_reassigned_unless_somebody_has_come(void **state
     assert_int_equal(alert(2)->state, WF__ALERT_STATE__ACKNOWLEDGED);
 }
 
+#define DEV                                                                                        \
+    "'service':'web','signal':{'key':'disk','severity':1,'labels':[{'name':'env','value':'dev'}]}"
+
+static void silence_dev(void)
+{
+    ok("ada", "create_silence",
+       "'silence':{'name':'dev','matchers':['env=dev'],'ends_at':'2012-12-01T00:00:00Z'}");
+}
+
+static void the_next_firing_is_routed_anew(void **state)
+{
+    (void)state;
+    steal();
+    ok("ada", "create_service", "'service':{'name':'dev'}");
+    ok("ada", "create_route",
+       "'route':{'name':'r','service':'web','matchers':['env=dev'],'to_service':'dev'}");
+    ok(THIEF, "trigger_alert", DEV);
+    revoke_at(100);
+    fire("disk");
+    got("100 sam NTFY ALT-2");
+    recorded("pages nobody");
+}
+
+static void the_owners_hear_of_a_firing_that_his_labels_keep_silent(void **state)
+{
+    (void)state;
+    steal();
+    contact("ada", "NTFY", AFTER(0));
+    silence_dev();
+    ok(THIEF, "trigger_alert", DEV);
+    ok("ada", "trigger_alert", "'service':'web','signal':{'key':'disk'}");
+    revoke_at(100);
+    got("100 ada NTFY ALT-2");
+}
+
+static void a_true_alert_that_he_has_given_other_labels_is_doubted(void **state)
+{
+    (void)state;
+    steal();
+    silence_dev();
+    fire("disk");
+    got("0 sam NTFY ALT-1");
+    ok(THIEF, "trigger_alert", DEV);
+    assert_int_equal(alert(1)->state, WF__ALERT_STATE__SILENCED);
+    revoke_at(100);
+    fire("disk");
+    got("100 sam NTFY ALT-1");
+    recorded("cannot reach");
+}
+
+static void a_lease_ends_with_its_key_and_resolves_nothing(void **state)
+{
+    (void)state;
+    steal();
+    ok("ada", "trigger_alert", SIGNAL, "disk", "Disk full");
+    got("0 sam NTFY ALT-1");
+    ok(NULL, "intake",
+       "'key_hash':" KEY
+       ",'items':[{'action':'INTAKE_ACTION_RENEW','lease_seconds':60,'signal':{'key':'disk'}}]");
+    delete_key();
+    until(1000);
+    assert_int_equal(alert(1)->state, WF__ALERT_STATE__TRIGGERED);
+}
+
+static int spool(struct wf_bytes command)
+{
+    Wf__Command *c = wf__command__unpack(NULL, command.len, command.data);
+    unsigned char packed[400], text[600];
+
+    rig.elsewhere = NULL;
+    c->caller->good_at = 1;
+    c->caller->issued_ms = 1;
+    EVP_EncodeBlock(text, packed, (int)wf__command__pack(c, packed));
+    wf__command__free_unpacked(c, NULL);
+    return ask(NULL, "spool", "'items':[{'id':%lld,'at_ms':%lld,'region':'fra','command':'%s'}]",
+               (long long)rig.w.now % 1000000 + 20000000000, (long long)rig.w.now, text);
+}
+
+static void a_revoked_certificate_plants_none_through_a_spool(void **state)
+{
+    (void)state;
+    steal();
+    silence_dev();
+    ok("ada", "revoke_certificate", "'serial':'a1'");
+    rig.elsewhere = spool;
+    rig.w.serial = "a1";
+    ok("tia", "trigger_alert", DEV);
+    until(10);
+    rig.elsewhere = spool;
+    rig.w.serial = "b2";
+    ok("tia", "trigger_alert", SIGNAL, "disk", "Disk full");
+    until(20);
+    got("10 sam NTFY ALT-2"); // the owners have the first in its place
+    assert_int_equal(recorded("A spooled command is refused"), 1);
+    recorded("cannot reach");
+}
+
+static void no_program_answers_a_call(void **state)
+{
+    (void)state;
+    contact("sam", "NTFY", AFTER(900));
+    ok("ada", "grant_role", "'name':'ci','kind':'ACTOR_KIND_SERVICE','role':'ROLE_RESPONDER'");
+    ok("ada", "create_token", "'secret_hash':" OTHER ",'request':{'name':'t','owner':'ci'}");
+    ok("ada", "call_people", "'targets':['sam'],'why':'come'");
+    ask(THIEF, "acknowledge_alert", "'alert_id':'ALT-1'");
+    refused(&rig.w, "IS_A_CALL", "only a person");
+}
+
 int main(void)
 {
     const struct CMUnitTest tests[] = {
@@ -142,6 +257,12 @@ int main(void)
         PAGING_TEST(the_alerts_of_others_stay_quiet),
         PAGING_TEST(what_he_has_escalated_to_its_end_begins_again),
         PAGING_TEST(so_does_what_he_has_reassigned_unless_somebody_has_come),
+        PAGING_TEST(the_next_firing_is_routed_anew),
+        PAGING_TEST(the_owners_hear_of_a_firing_that_his_labels_keep_silent),
+        PAGING_TEST(a_true_alert_that_he_has_given_other_labels_is_doubted),
+        PAGING_TEST(a_lease_ends_with_its_key_and_resolves_nothing),
+        PAGING_TEST(a_revoked_certificate_plants_none_through_a_spool),
+        PAGING_TEST(no_program_answers_a_call),
     };
     return cmocka_run_group_tests(tests, NULL, NULL);
 }
