@@ -45,6 +45,13 @@ void wf_lease_renew(struct wf_op *op, const Wf__Actor *by, int64_t alert, uint32
         set(op, id, ms, due);
 }
 
+bool wf_lease_is_overdue(struct wf_op *op, int64_t alert)
+{
+    wf_unix_ms due = wf_due_at(&op->s->db, WF_DUE_LEASE, wf_due_id(op, alert));
+
+    return due != 0 && due <= op->time;
+}
+
 void wf_lease_drop(struct wf_op *op, int64_t alert)
 {
     set(op, wf_due_id(op, alert), 0, 0);

@@ -262,6 +262,8 @@ static void goes_on(struct wf_op *op, const Wf__Actor *by, int64_t alert,
 {
     struct wf_alert a;
 
+    if (item->began_ms > 0 && wf_lease_is_overdue(op, alert) && wf_alert_load(op, alert, &a))
+        wf_episode_unheard(op, a.m);
     if (wf_episode_begins(op, alert, item) && wf_alert_load(op, alert, &a))
         wf_alert_fire_anew(op, &a, MIN(item->began_ms, wf_when(op)));
     int64_t left = item->ends_ms > op->time ? (item->ends_ms - op->time) / 1000 : 0;

@@ -224,6 +224,16 @@ static void so_does_a_new_start_after_a_lease_that_came_late(void **state)
     got("1100 sam NTFY ALT-1");
 }
 
+static void also_if_it_comes_before_the_tick(void **state)
+{
+    (void)state;
+    sam_snoozes("update_service", "'service':{'name':'web','display_name':'Web'}");
+    fires_since(0);
+    rig.w.now += 1000000;
+    fires_since(900);
+    got("1000 sam NTFY ALT-1");
+}
+
 int main(void)
 {
     const struct CMUnitTest tests[] = {
@@ -238,6 +248,7 @@ int main(void)
         PAGING_TEST(nor_what_depends_on_it_until_somebody_answers_anew),
         PAGING_TEST(a_firing_pages_that_comes_before_the_tick_of_its_time_out),
         PAGING_TEST(so_does_a_new_start_after_a_lease_that_came_late),
+        PAGING_TEST(also_if_it_comes_before_the_tick),
     };
     return cmocka_run_group_tests(tests, NULL, NULL);
 }
