@@ -14,6 +14,7 @@
 #include "state/rows.h"
 #include "state/things.h"
 #include "state/soundings.h"
+#include "state/waiting.h"
 
 enum { SEAL_BYTES = 64 }; // nonce, tag and the key's fingerprint
 
@@ -105,6 +106,8 @@ static void changed(struct wf_op *op, const void *before, const void *after)
         wf_db_run(db, "DELETE FROM providers WHERE name = ?", "s", p->name);
     op->s->chat = op->s->chat || wf_is_chat(p->channel);
     wf_condition_changed(op, before, after);
+    if (before && (!after || is_moved(before, p)))
+        wf_waiting_again(op, before);
     if (!after) {
         wf_grant_forget(op, WF_GRANT_PROVIDER, p->name);
         wf_grant_forget(op, WF_GRANT_SECRET, p->name);

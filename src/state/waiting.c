@@ -69,6 +69,25 @@ void wf_waiting_add(struct wf_op *op, const Wf__Contact *c, const struct wf_aler
         add(op, wf_contact_number(c->id), WF__PAGE_KIND__ALERT, a, why, meant);
 }
 
+void wf_waiting_again(struct wf_op *op, const Wf__Provider *p)
+{
+    struct wf_db *db = &op->s->db;
+
+    // A page that only has the name among its words is one too many.
+    wf_db_run(
+        db,
+        "INSERT OR IGNORE INTO waiting SELECT t.contact, 1, rank < ?1, owner, alert, rank, ?2, ?2,"
+        " 'its provider has changed' FROM told t INDEXED BY told_live"
+        " CROSS JOIN contacts c ON c.id = t.contact CROSS JOIN pages p ON p.id = page"
+        " WHERE live AND channel = ?3 AND instr(p.doc, ?4) ORDER BY page DESC",
+        "iiib", (int64_t)LOW, op->time, (int64_t)p->channel, p->name, strlen(p->name));
+    if (wf_due_count_rows(op) > 0)
+        wf_db_run(db,
+                  WF_DUE_INSERT
+                  "SELECT DISTINCT ?, contact, ?2 FROM waiting WHERE since = ?2" WF_DUE_SOONER,
+                  "ii", (int64_t)WF_DUE_CONTACT, op->time);
+}
+
 #define OF_USER " AND (?2 IS NULL OR contact IN (SELECT id FROM contacts WHERE user = ?2))"
 
 static void drop(struct wf_op *op, const struct wf_alert *a, const char *user)

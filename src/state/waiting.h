@@ -20,6 +20,9 @@
 void wf_waiting_add(struct wf_op *op, const Wf__Contact *c, const struct wf_alert *a,
                     const char *why, wf_unix_ms meant);
 
+// Who is still to be paged, and was through that provider, is paged again: its server may have been a thief's.
+void wf_waiting_again(struct wf_op *op, const Wf__Provider *p);
+
 // The user is not to be paged for the alert any more; NULL: nobody is. Pages that have no other
 // alert are cancelled. Requires that their rules_done_at is NULL.
 void wf_waiting_drop(struct wf_op *op, const struct wf_alert *a, const char *user);

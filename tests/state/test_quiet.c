@@ -247,6 +247,43 @@ static void no_program_answers_a_call(void **state)
     refused(&rig.w, "IS_A_CALL", "only a person");
 }
 
+static void send_to_his_server(void)
+{
+    contact("sam", "NTFY", AFTER(0));
+    steps(STEP("sam", 86400));
+    ok("ada", "create_token", "'secret_hash':" OTHER ",'request':{'name':'t'}");
+    ok(THIEF, "update_provider", "'provider':{'name':'push','url':'https://evil.example'}");
+    fire("disk");
+    got("0 sam NTFY ALT-1");
+    until(100);
+    fire("load");
+    got("100 sam NTFY ALT-2");
+    act("sam", "acknowledge", 2);
+    until(200);
+}
+
+static void pages_that_went_to_his_server_are_sent_to_the_next(void **state)
+{
+    (void)state;
+    send_to_his_server();
+    ok("ada", "update_provider", "'provider':{'name':'push','url':'https://ntfy.example'}");
+    until(400);
+    got("200 sam NTFY ALT-1");
+}
+
+static void or_through_another_provider(void **state)
+{
+    (void)state;
+    send_to_his_server();
+    revoke_at(200);
+    ok("ada", "create_provider",
+       "'provider':{'name':'other','channel':'CHANNEL_NTFY','url':'https://ntfy.example'}");
+    ok("ada", "delete_provider", "'name':'push'");
+    until(400);
+    got("200 sam NTFY ALT-1");
+    recorded("cannot reach");
+}
+
 int main(void)
 {
     const struct CMUnitTest tests[] = {
@@ -263,6 +300,8 @@ int main(void)
         PAGING_TEST(a_lease_ends_with_its_key_and_resolves_nothing),
         PAGING_TEST(a_revoked_certificate_plants_none_through_a_spool),
         PAGING_TEST(no_program_answers_a_call),
+        PAGING_TEST(pages_that_went_to_his_server_are_sent_to_the_next),
+        PAGING_TEST(or_through_another_provider),
     };
     return cmocka_run_group_tests(tests, NULL, NULL);
 }
