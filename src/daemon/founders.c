@@ -97,6 +97,7 @@ void wf_founders_tell_of_rest(const struct wf_config_bootstrap *b, struct wf_sta
     (void)wf_state_each_member(backup, tell_of, &r, &(struct wf_err){0}); // it was read before
     if (r.any)
         printf("Old nodes that come back can go on as a second cluster. So take them out of\n"
-               "clients' endpoints, monitoring, DNS and load balancers now. Later, for each:\n"
-               "  watchfire cluster replace OLD NEW\n");
+               "clients' endpoints, monitoring, DNS and load balancers now. For each:\n"
+               "  watchfire init --ca DIR --remove-node OLD   # now, where the CA is\n"
+               "  watchfire cluster replace OLD NEW           # later, for another in its place\n");
 }

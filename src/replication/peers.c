@@ -413,7 +413,8 @@ bool peers_link(struct wf_node *n, uint64_t id, bool up)
     p->met |= up;
     if (!up)
         return true;
-    p->sources.echo = 0; // it may be another process
+    n->peers->foreign[0] = '\0'; // it may be this one, set right; any other dials again
+    p->sources.echo = 0;         // it may be another process
     tell_status(n, p);
     if (p->has_status) // its roll could not be answered while the link was down
         roll_compare(n, id, &p->status.roll);
