@@ -59,7 +59,7 @@ static unsigned few_at_work(const struct wf_method *m)
         unsigned n;
     } listed[] = {
         {"IncidentService/AddNote", 0},
-        {"AlertService/TriggerAlert", 0},
+        {"AlertService/TriggerAlert", WF_FIRINGS_AT_WORK},
         {"VitalService/PushVital", 0},
         {"ScheduleService/", WF_SHIFT_CHANGES_AT_WORK},
         {"ConfigService/", WF_SHIFT_CHANGES_AT_WORK},

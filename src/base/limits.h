@@ -676,6 +676,8 @@
 #define WF_SHIFT_CHANGES_AT_WORK 2
 // Of all changes but notes, new alerts and vitals. A thousand that take 30 ms each would be one entry.
 #define WF_CHANGES_AT_WORK 32
+// Of firings by TriggerAlert. Each reads, writes and answers with an alert, which may have 64 KiB.
+#define WF_FIRINGS_AT_WORK 128
 // Calls that wait for their turn. One caller may have at most as many as are left for the others. A
 // request that takes much memory counts as several, one for each WF_CALL_COST.
 #define WF_CALLS_WAITING 65536
