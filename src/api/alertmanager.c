@@ -31,7 +31,7 @@ static int identify(struct wf_visit *v, const struct wf_principal **who, struct 
     int rc = wf_credential_read(&shown, v->http, err);
     if (rc != WF_OK || (rc = wf_identify(v->api, &shown, who, err)) != WF_OK)
         return rc;
-    v->sender = g_str_hash((*who)->name);
+    v->sender = g_str_hash((*who)->share);
     if (v->parts[0] && !wf_name_ok(v->parts[0]))
         return wf_fail(err, WF_NOT_FOUND, "there is no such silence");
     return wf_check_role((*who)->name, (*who)->role, wf_request_route(v->http)->role, err);
@@ -128,17 +128,17 @@ static int begin_reading(struct wf_visit *v, struct wf_err *err)
     return rc == WF_OK && !v->current ? wf_fail(err, WF_NOT_FOUND, "the node must catch up") : rc;
 }
 
-// A list may be long, and visits take no turns: lists get half of the front's time at most.
+// A list may be long, and visits take no turns: each caller's lists get a share of the front's time.
 static void end_list(struct wf_visit *v, const struct wf_err *err, page_fn *put_page)
 {
-    static const wf_mono_ns BURST_NS = 200000000;
-    wf_mono_ns began = uv_hrtime(), *until = &v->api->listing;
+    static const wf_mono_ns BURST_NS = (wf_mono_ns)WF_LISTING_SHARE * WF_LISTING_BURST_MS * 1000000;
+    wf_mono_ns began = uv_hrtime(), *until = &v->api->listing[v->sender % WF_LISTING_BUCKETS];
     struct wf_err why;
     if (!err && (*until > began + BURST_NS ? wf_fail(&why, WF_RESOURCE_EXHAUSTED,
-                                                     "the node is busy with lists: try again")
+                                                     "the node is busy with your lists: try again")
                                            : put_list(v, put_page, &why)) != WF_OK)
         err = &why;
-    *until = (*until > began ? *until : began) + 2 * (uv_hrtime() - began);
+    *until = (*until > began ? *until : began) + WF_LISTING_SHARE * (uv_hrtime() - began);
     reply(v, err);
 }
 

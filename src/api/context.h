@@ -49,14 +49,16 @@ struct wf_api {
     uint64_t judged;      // the access value before the newest call was checked
     bool current;         // this node has caught up with a leader since its start
     bool draining;
-    bool verifying;               // a check of the chain is running; one at a time
+    struct wf_verify *verifying;  // log.c: the check of the chain that runs, then those that wait
     bool backing_up;              // one at a time: each needs a pool thread, as images do
     unsigned jobs;                // running checks, backups and searches on the pool
     struct wf_planning *planning; // schedule.c
     struct wf_planning clocks;    // clocks.c
     wf_mono_ns began;             // when this front was made
-    wf_mono_ns listing;           // alertmanager.c: its lists have used up the time until then
     struct wf_ratelimit looks;    // second lookups of unknown callers in this second
+
+    // alertmanager.c: a caller's lists have used up its time until then.
+    wf_mono_ns listing[WF_LISTING_BUCKETS];
 
     struct wf_line exports; // those that may send; log.c
     struct wf_streams exporters;

@@ -153,7 +153,10 @@ void wf_export_log(struct wf_api *api, struct wf_call *call, const struct wf_pri
 // --- VerifyLog -----------------------------------------------------------------------------------
 
 // A check of the whole chain. It takes seconds, so it runs on the thread pool with its own reader.
-struct verify {
+// One runs at a time, and each caller has one place in the line.
+struct wf_verify {
+    struct wf_verify *next;
+    char share[sizeof((struct wf_principal *)0)->share];
     uv_work_t work;
     struct wf_api *api;
     struct wf_call *call;
@@ -167,18 +170,23 @@ struct verify {
 
 static void verify_run(uv_work_t *work)
 {
-    struct verify *v = work->data;
-    v->rc = wf_state_give_way(v->reader, &v->err);
+    struct wf_verify *v = work->data;
+    if (v->rc == WF_OK)
+        v->rc = wf_state_give_way(v->reader, &v->err);
     if (v->rc == WF_OK)
         v->rc = wf_state_verify(v->reader, &v->events, &v->broken, v->head, &v->err);
 }
 
+static void verify_first(struct wf_api *api);
+
 static void verify_done(uv_work_t *work, int status)
 {
-    struct verify *v = work->data;
+    struct wf_verify *v = work->data;
     struct wf_api *api = v->api;
     (void)status; // the work is never cancelled
-    api->verifying = false;
+    api->verifying = v->next;
+    if (api->verifying)
+        verify_first(api);
     api->jobs--;
     if (v->rc != WF_OK) {
         wf_api_fail(api, v->call, &v->err);
@@ -192,36 +200,48 @@ static void verify_done(uv_work_t *work, int status)
         r.read = &v->info.m;
         wf_call_reply(v->call, &r.base);
     }
-    wf_state_reader_close(v->reader);
+    if (v->reader)
+        wf_state_reader_close(v->reader);
     wf_call_unref(v->call);
     free(v);
+}
+
+static void verify_first(struct wf_api *api)
+{
+    struct wf_verify *v = api->verifying;
+    v->rc = wf_call_over(v->call) ? wf_fail(&v->err, WF_CANCELLED, "nobody waits for it")
+                                  : wf_state_reader_open(&v->reader, api->o.state, &v->err);
+    if (v->rc != WF_OK)
+        v->reader = NULL;
+    int rc = uv_queue_work(api->o.loop, &v->work, verify_run, verify_done);
+    WF_ASSERT(rc == 0);
 }
 
 void wf_verify_log(struct wf_api *api, struct wf_call *call, const struct wf_principal *who,
                    const Wf__ReadInfo *info)
 {
+    struct wf_verify **place = &api->verifying;
     struct wf_err err;
-    (void)who;
-    if (api->verifying) {
+    while (*place && strcmp((*place)->share, who->share) != 0)
+        place = &(*place)->next;
+    if (*place) {
         wf_fail_reason(&err, WF_RESOURCE_EXHAUSTED, WF_WHY_VERIFY_RUNNING,
-                       "this node is checking its log already: try again when it is done");
+                       "this node is checking its log for you already: try again when it is done");
         wf_api_fail(api, call, &err);
         return;
     }
-    struct verify *v = calloc(1, sizeof *v);
-    int rc = v ? wf_state_reader_open(&v->reader, api->o.state, &err)
-               : wf_fail(&err, WF_RESOURCE_EXHAUSTED, "out of memory");
-    if (rc != WF_OK) {
+    struct wf_verify *v = *place = calloc(1, sizeof *v);
+    if (!v) {
+        wf_fail(&err, WF_RESOURCE_EXHAUSTED, "out of memory");
         wf_api_fail(api, call, &err);
-        free(v);
         return;
     }
+    strcpy(v->share, who->share);
     v->work.data = v;
     v->api = api;
     v->call = wf_call_ref(call);
     wf_read_info_keep(&v->info, info);
-    api->verifying = true;
     api->jobs++;
-    rc = uv_queue_work(api->o.loop, &v->work, verify_run, verify_done);
-    WF_ASSERT(rc == 0);
+    if (v == api->verifying)
+        verify_first(api);
 }

@@ -480,7 +480,7 @@
       "it may have been done, or not", \
       "repeat it with the same request id") \
     X(VERIFY_RUNNING, "RESOURCE_EXHAUSTED", \
-      "the node is checking its log already", \
+      "the node is checking its log for this caller already", \
       "try again when it is done") \
     X(BACKUP_RUNNING, "RESOURCE_EXHAUSTED", \
       "the node is making a backup already", \

@@ -1,0 +1,64 @@
+#!/usr/bin/python3
+# SPDX-License-Identifier: Apache-2.0
+"""A viewer who asks without a pause takes neither amtool's lists nor the check of the chain from others."""
+import http.client
+import json
+import ssl
+import threading
+from concurrent.futures import ThreadPoolExecutor
+
+from lib import VIEWER, Cluster, check, step
+from harness.pages import Pager
+
+OTHERS = ["u%d" % i for i in range(8)]
+
+
+def connect(user):
+    context = ssl.create_default_context(cafile=c.ca)
+    context.load_cert_chain(*pairs[user])
+    return http.client.HTTPSConnection(c.nodes[0].address, context=context, timeout=120)
+
+
+def ask(connection, path, body=None, **headers):
+    connection.request("POST" if body else "GET", path, body, {"Content-Type": "application/json", **headers})
+    answer = connection.getresponse()
+    answer.read()
+    return answer.status
+
+
+def others_are_served(path, body=None):
+    refused, done = threading.Event(), threading.Event()
+
+    def flood():
+        connection = connect("mallory")
+        while not done.is_set():
+            if ask(connection, path, body) == 429:
+                refused.set()
+
+    with ThreadPoolExecutor(3) as pool:
+        try:
+            for _ in range(3):
+                pool.submit(flood)
+            check(refused.wait(120), "she is never refused")
+            codes = [ask(connect(user), path, body) for user in OTHERS]
+        finally:
+            done.set()
+    check(set(codes) == {200}, "the others got %s" % codes)
+
+
+with Cluster(1) as c:
+    c.start()
+    pager = Pager(c)
+    pager.person("ada")
+    pager.service(1, ("ada", 3600))
+    pairs = {user: c.user(user) for user in ["mallory", *OTHERS]}
+    for user in pairs:
+        c.grant_role(user, VIEWER)
+    for i in range(0, 3000, 100):
+        alerts = json.dumps([{"labels": {"alertname": str(i + k)}} for k in range(100)])
+        check(ask(connect("u0"), "/api/v2/alerts", alerts, Authorization="Bearer %032d" % 1) == 200, "no alerts")
+    step("lists")
+    others_are_served("/api/v2/alerts?filter=a%3Db")
+    step("checks of the chain")
+    others_are_served("/watchfire.v1.LogService/VerifyLog", "{}")
+print("ok")
