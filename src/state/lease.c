@@ -37,8 +37,14 @@ void wf_lease_renew(struct wf_op *op, const Wf__Actor *by, int64_t alert, uint32
                due = op->time + ms + half_reserve(ms);
     if (was == 0 && wf_alert_load(op, alert, &a)) {
         wf_unix_ms next = wf_due_at(&op->s->db, WF_DUE_ALERT, id);
+        size_t keys = a.m->n_routing_key_ids;
         a.m->leased = true;
         wf_quiet_shaped(op, &a, by);
+        if (a.m->n_routing_key_ids > keys) // else only "the time-out" would be named for its end
+            wf_alert_say(op, &a, by, WF__PAGER_ACTION__LINKED,
+                         wf_arena_printf(op->arena,
+                                         "%s will be resolved when %s stops repeating it", a.m->id,
+                                         by->name));
         wf_alert_store(op, &a, next != 0 ? next : INT64_MAX);
     }
     if (due > was)

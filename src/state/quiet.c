@@ -94,8 +94,8 @@ void wf_quiet_shaped(struct wf_op *op, struct wf_alert *a, const Wf__Actor *by)
 
 static bool says_the_same(const Wf__Signal *a, const Wf__Signal *b)
 {
-    bool same = a->n_labels == b->n_labels && strcmp(a->summary, b->summary) == 0 &&
-                strcmp(a->source, b->source) == 0;
+    bool same = a->severity == b->severity && a->n_labels == b->n_labels &&
+                strcmp(a->summary, b->summary) == 0 && strcmp(a->source, b->source) == 0;
 
     for (size_t i = 0; same && i < a->n_labels; i++)
         same = strcmp(a->labels[i]->name, b->labels[i]->name) == 0 &&
@@ -133,14 +133,18 @@ static void say_why(struct wf_op *op, const struct wf_alert *a, const char *by, 
                                  a->m->id));
 }
 
-// A true firing may have been only counted. The alert's labels stay, and they may keep it from paging.
+// A true firing may have been only counted. The alert's labels stay, and a silence or a route
+// may go by them.
 static void page_in_other_words(struct wf_op *op, struct wf_alert *a)
 {
     enum { HALF = WF_SUMMARY_MAX / 2 - 2 };
     Wf__Alert *m = a->m;
 
-    if ((m->hold && m->hold->kind == WF__HOLD_KIND__SILENCE) ||
-        wf_db_int(&op->s->db, 0, "SELECT 1 FROM routed WHERE alert = ?", "i", a->number))
+    if (wf_db_int(&op->s->db, 0,
+                  "SELECT 1 FROM silences WHERE service IN ('', ?1) UNION ALL"
+                  " SELECT 1 FROM routes WHERE service = ?1 UNION ALL SELECT 1 FROM routed WHERE "
+                  "alert = ?2",
+                  "si", m->service, a->number))
         wf_owners_alert(op, "access/doubted", true,
                         wf_arena_printf(op->arena,
                                         "%s came from an access that is revoked, and may hide a "

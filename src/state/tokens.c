@@ -187,7 +187,7 @@ bool wf_need_few_ended(struct wf_op *op, const char *owner)
            wf_refuse_at(
                op, WF_RESOURCE_EXHAUSTED, WF_WHY_TOO_MANY, "owner", WF_TOKENS_ENDED_MAX,
                "open alerts or grants rest on %d tokens and sessions of %s that have ended: "
-               "resolve those alerts, or ask an admin for a token",
+               "end these (watchfire grant list), or ask an admin for a token",
                (int)most, owner);
 }
 

@@ -169,6 +169,7 @@ static void the_owners_hear_of_a_firing_that_his_labels_keep_silent(void **state
     contact("ada", "NTFY", AFTER(0));
     silence_dev();
     ok(THIEF, "trigger_alert", DEV);
+    act(THIEF, "snooze", 1); // so no hold is to be seen
     ok("ada", "trigger_alert", "'service':'web','signal':{'key':'disk'}");
     revoke_at(100);
     got("100 ada NTFY ALT-2");
@@ -198,6 +199,7 @@ static void a_lease_ends_with_its_key_and_resolves_nothing(void **state)
     ok(NULL, "intake",
        "'key_hash':" KEY
        ",'items':[{'action':'INTAKE_ACTION_RENEW','lease_seconds':60,'signal':{'key':'disk'}}]");
+    assert_int_equal(recorded("stops repeating it"), 1);
     delete_key();
     until(1000);
     assert_int_equal(alert(1)->state, WF__ALERT_STATE__TRIGGERED);
@@ -284,6 +286,22 @@ static void or_through_another_provider(void **state)
     recorded("cannot reach");
 }
 
+static void the_owners_hear_of_a_firing_that_has_missed_its_route(void **state)
+{
+    (void)state;
+    steal();
+    steps(STEP("tia", 86400));
+    contact("ada", "NTFY", AFTER(0));
+    ok("ada", "create_service", "'service':{'name':'dev'}");
+    ok("ada", "create_route",
+       "'route':{'name':'r','service':'web','matchers':['env=dev'],'to_service':'dev'}");
+    ok(THIEF, "trigger_alert", "'service':'web','signal':{'key':'disk','severity':1}");
+    ok("ada", "trigger_alert", DEV);
+    revoke_at(100);
+    got("100 ada NTFY ALT-2");
+    recorded("cannot reach");
+}
+
 int main(void)
 {
     const struct CMUnitTest tests[] = {
@@ -302,6 +320,7 @@ int main(void)
         PAGING_TEST(no_program_answers_a_call),
         PAGING_TEST(pages_that_went_to_his_server_are_sent_to_the_next),
         PAGING_TEST(or_through_another_provider),
+        PAGING_TEST(the_owners_hear_of_a_firing_that_has_missed_its_route),
     };
     return cmocka_run_group_tests(tests, NULL, NULL);
 }
