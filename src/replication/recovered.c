@@ -107,6 +107,8 @@ void wf_node_recovered(struct wf_node *n, const struct wf_msg_hello *by, bool le
         note_recovery(n, by);
     else if (left_behind)
         note_rival(n, by);
+    else if (by->incarnation > self.incarnation)
+        recovered_foreign(n, by->name);
 }
 
 // A restore ends no old node: it may only be a rehearsal. So a person is told.
