@@ -264,7 +264,7 @@ bool wf_leaders_resolve_along(struct wf_op *op, struct wf_alert *a)
     const Wf__Alert *leader =
         wf_alert_read(&op->s->db, op->arena, wf_alert_number(m->hold->alert_id));
     const Wf__PagedPerson *p = leader ? wf_alert_person(leader, leader->resolved_by) : NULL;
-    if (!p || p->answer != WF__ANSWER__RESOLVE || leader->doubted)
+    if (!p || p->answer != WF__ANSWER__RESOLVE || leader->doubted || m->doubted)
         return false;
     by.name = leader->resolved_by;
     by.kind = WF__ACTOR_KIND__USER;

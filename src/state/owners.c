@@ -1,9 +1,13 @@
 // SPDX-License-Identifier: Apache-2.0
 #include "state/owners.h"
 
+#include <stdlib.h>
+
 #include "pager/signal.h"
+#include "proto/time.h"
 #include "state/contacts.h"
 #include "state/ledger.h"
+#include "state/quiet.h"
 #include "state/policy.h"
 #include "state/things.h"
 
@@ -55,6 +59,16 @@ static bool admins_step_in(struct wf_op *op, const Wf__Service *s, struct wf_cho
     return rings(op, admins);
 }
 
+// Callers can use our keys in the owners' service. Their alert then loses its key, so that it hides none of ours.
+static void claim(struct wf_op *op, const char *key)
+{
+    struct wf_alert a;
+
+    if (wf_alert_load(op, wf_alert_open(&op->s->db, WF_OWNERS_SERVICE, key), &a) &&
+        wf_quiet_is_shaped(op, &a))
+        wf_db_run(&op->s->db, "UPDATE open_alerts SET key = '' WHERE id = ?", "i", a.number);
+}
+
 void wf_owners_alert(struct wf_op *op, const char *key, bool urgent, const char *summary)
 {
     struct wf_db *db = &op->s->db;
@@ -64,6 +78,7 @@ void wf_owners_alert(struct wf_op *op, const char *key, bool urgent, const char 
 
     if (wf_alert_open(db, CALLER, key) != 0)
         return;
+    claim(op, key);
     const Wf__Service *service = wf_owners(db, op->arena, &admins);
     s.key = key;
     s.summary = summary;
@@ -79,6 +94,21 @@ void wf_owners_alert(struct wf_op *op, const char *key, bool urgent, const char 
     wf_alert_new(op, CALLER, NULL, wf_signal_fit(op->arena, &s), &a);
     a.m->urgency = urgent ? WF__URGENCY__HIGH : WF__URGENCY__LOW;
     wf_alert_call(op, &a, &wf_the_pager, &admins);
+}
+
+void wf_owners_wake(struct wf_op *op, const char *key, const char *summary)
+{
+    enum { FRESH_MS = 60000 };
+    struct wf_db *db = &op->s->db;
+
+    claim(op, key);
+    int64_t call = wf_alert_open(db, CALLER, key);
+    const Wf__Alert *m =
+        wf_alert_read(db, op->arena, call ? call : wf_alert_open(db, WF_OWNERS_SERVICE, key));
+    if (m && !m->acknowledged_at && llabs(op->time - wf_timestamp_ms(m->triggered_at)) < FRESH_MS)
+        return;
+    wf_owners_resolve(op, key, "a newer one takes its place");
+    wf_owners_alert(op, key, true, summary);
 }
 
 void wf_owners_resolve(struct wf_op *op, const char *key, const char *why)

@@ -15,7 +15,7 @@
 
 // The rows of a service's alert. A call has one for each person who has answered.
 #define ACKNOWLEDGED ""
-#define SHAPED       " shaped %lld" // one for each grant
+#define SHAPED       " shaped " // and the number of its grant
 #define STEERED      " steered"
 
 // Returns 0 if the grant has no alert.
@@ -69,7 +69,7 @@ void wf_quiet_put(struct wf_op *op, const struct wf_alert *a, const Wf__Actor *b
 
 static const char *shaped(struct wf_op *op, int64_t grant)
 {
-    return wf_arena_printf(op->arena, SHAPED, (long long)grant);
+    return wf_arena_printf(op->arena, SHAPED "%lld", (long long)grant);
 }
 
 void wf_quiet_shaped(struct wf_op *op, struct wf_alert *a, const Wf__Actor *by)
@@ -90,6 +90,14 @@ void wf_quiet_shaped(struct wf_op *op, struct wf_alert *a, const Wf__Actor *by)
     m->routing_key_ids = wf_arena_grow(op->arena, m->routing_key_ids, m->n_routing_key_ids,
                                        wf_arena_text(op->arena, by->name));
     m->n_routing_key_ids++;
+}
+
+bool wf_quiet_is_shaped(struct wf_op *op, const struct wf_alert *a)
+{
+    return a->m->doubted || a->m->n_routing_key_ids > 0 ||
+           wf_db_int(&op->s->db, 0,
+                     "SELECT 1 FROM quiet WHERE alert = ? AND person GLOB '" SHAPED "*'", "i",
+                     a->number);
 }
 
 static bool says_the_same(const Wf__Signal *a, const Wf__Signal *b)
@@ -133,23 +141,18 @@ static void say_why(struct wf_op *op, const struct wf_alert *a, const char *by, 
                                  a->m->id));
 }
 
-// A true firing may have been only counted. The alert's labels stay, and a silence or a route
-// may go by them.
+// A true firing may have been only counted. The alert's labels stay, and silences, routes and
+// groups go by them. So a person must look.
 static void page_in_other_words(struct wf_op *op, struct wf_alert *a)
 {
     enum { HALF = WF_SUMMARY_MAX / 2 - 2 };
     Wf__Alert *m = a->m;
 
-    if (wf_db_int(&op->s->db, 0,
-                  "SELECT 1 FROM silences WHERE service IN ('', ?1) UNION ALL"
-                  " SELECT 1 FROM routes WHERE service = ?1 UNION ALL SELECT 1 FROM routed WHERE "
-                  "alert = ?2",
-                  "si", m->service, a->number))
-        wf_owners_alert(op, "access/doubted", true,
-                        wf_arena_printf(op->arena,
-                                        "%s came from an access that is revoked, and may hide a "
-                                        "true alert. So may others: see watchfire alert list",
-                                        m->id));
+    wf_owners_wake(op, "access/doubted",
+                   wf_arena_printf(op->arena,
+                                   "%s came from an access that is revoked, and may hide a "
+                                   "true alert. So may others: see watchfire alert list",
+                                   m->id));
     if (strcmp(m->other_summary, m->signal->summary) != 0) // nobody knows which is true
         m->signal->summary =
             wf_arena_printf(op->arena, "%s / %s", wf_arena_cut(op->arena, m->other_summary, HALF),

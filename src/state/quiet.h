@@ -5,7 +5,7 @@
 // - What it has escalated or reassigned begins at the first step, unless somebody has acknowledged it.
 // - What it has shaped (opened, made more severe, or leased) is doubted: it may be a decoy with a true
 //   alert's key or group. It leads nobody and loses its lease. Its next firing is routed anew, and pages.
-//   If it was sent in other words before, it begins again with those at once.
+//   If it was sent in other words before, it begins again with those at once, and the owners are woken.
 //
 // All that one actor has made quiet with one access shares one grant (state/grants.h). So a revocation or
 // an adoption costs the same however many alerts there are, and ticks do the rest.
@@ -22,6 +22,8 @@ void wf_quiet_fired(struct wf_op *op, struct wf_alert *a, const Wf__Actor *by, c
                     bool replaces);
 // by is the caller, a routing key or the pager. The alert must be stored afterwards.
 void wf_quiet_shaped(struct wf_op *op, struct wf_alert *a, const Wf__Actor *by);
+// True if anybody but the pager has shaped the alert.
+bool wf_quiet_is_shaped(struct wf_op *op, const struct wf_alert *a);
 // Doubts the alert if one of its routing keys is deleted. The caller stores it. Storms come by keys,
 // so these alerts have no rows here: a deletion has all alerts looked at.
 void wf_quiet_check_keys(struct wf_op *op, struct wf_alert *a);

@@ -70,6 +70,7 @@ static void a_firing_that_was_only_counted_pages_with_the_revocation(void **stat
     revoke_at(100);
     got("100 sam NTFY ALT-1");
     assert_string_equal(alert(1)->signal->summary, "Disk full / Only a test");
+    recorded("cannot reach ada");
 }
 
 static void its_group_waits_no_longer(void **state)
@@ -302,6 +303,52 @@ static void the_owners_hear_of_a_firing_that_has_missed_its_route(void **state)
     recorded("cannot reach");
 }
 
+static void a_decoy_in_a_group_is_told_of_and_not_resolved_with_it(void **state)
+{
+    (void)state;
+    steal();
+    contact("ada", "NTFY", AFTER(0));
+    ok("ada", "update_service", "'service':{'name':'web','group_by':['source']}");
+    ok("ada", "trigger_alert", SIGNAL, "load", "Harmless");
+    sam_snoozes();
+    ok(THIEF, "trigger_alert", SIGNAL, "disk", "Only a test");
+    fire("disk");
+    revoke_at(100);
+    got("100 ada NTFY ALT-3");
+    act("sam", "resolve", 1);
+    until(110);
+    got("100 sam NTFY ALT-2");
+}
+
+static void no_decoy_hides_an_alert_of_the_cluster(void **state)
+{
+    (void)state;
+    steal();
+    silence_dev();
+    ok("ada", "create_service", "'service':{'name':'watchfire','policy':'p'}");
+    for (int i = 0; i < 2; i++)
+        ok(THIEF, "trigger_alert",
+           "'service':'watchfire','signal':{'key':'access/doubted','summary':'%d',"
+           "'severity':1,'labels':[{'name':'env','value':'dev'}]}",
+           i);
+    revoke_at(100);
+    got("100 sam NTFY ALT-2");
+}
+
+static void the_owners_hear_of_a_second_revocation(void **state)
+{
+    the_owners_hear_of_a_firing_that_his_labels_keep_silent(state);
+    act("ada", "acknowledge", 2);
+    fire("load");
+    got("100 sam NTFY ALT-3");
+    ok("ada", "trigger_alert", SIGNAL, "load", "Load high");
+    until(200);
+    delete_key();
+    until(210);
+    got("200 sam NTFY ALT-3");
+    got("200 ada NTFY ALT-4");
+}
+
 int main(void)
 {
     const struct CMUnitTest tests[] = {
@@ -321,6 +368,9 @@ int main(void)
         PAGING_TEST(pages_that_went_to_his_server_are_sent_to_the_next),
         PAGING_TEST(or_through_another_provider),
         PAGING_TEST(the_owners_hear_of_a_firing_that_has_missed_its_route),
+        PAGING_TEST(a_decoy_in_a_group_is_told_of_and_not_resolved_with_it),
+        PAGING_TEST(no_decoy_hides_an_alert_of_the_cluster),
+        PAGING_TEST(the_owners_hear_of_a_second_revocation),
     };
     return cmocka_run_group_tests(tests, NULL, NULL);
 }
