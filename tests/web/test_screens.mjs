@@ -178,7 +178,7 @@ await withCluster(async (cluster) => {
   await admin.getByRole('link', { name: 'Ricardo' }).click();
   await admin.getByRole('button', { name: 'Log out', exact: true }).click();
   await until('the login page', () => admin.url().includes('/login')); // the ended stream may lead there first
-  await admin.close();
+  // The page stays open: it may still be navigating, and close() has no time limit.
 
   step('a viewer sees the screens, and none of their changes');
   await cli('user', 'set', 'chris', 'viewer');
