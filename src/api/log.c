@@ -188,7 +188,7 @@ static void verify_done(uv_work_t *work, int status)
     if (api->verifying)
         verify_first(api);
     api->jobs--;
-    if (v->rc != WF_OK) {
+    if (v->rc != WF_OK || (!wf_call_over(v->call) && !wf_api_may_still(api, v->call, &v->err))) {
         wf_api_fail(api, v->call, &v->err);
     } else {
         Wf__VerifyLogResponse r = WF__VERIFY_LOG_RESPONSE__INIT;
