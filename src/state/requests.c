@@ -10,6 +10,7 @@
 #include "state/incident.h"
 #include "state/postmortem.h"
 #include "state/refuse.h"
+#include "state/rows.h"
 
 static const wf_unix_ms hour = 3600 * 1000;
 // The most rows deleted to make room for a new one. More than one, so that a full memory shrinks.
@@ -54,8 +55,9 @@ static int64_t shown_by(const ProtobufCMessage *response)
 {
     const ProtobufCMessageDescriptor *d = response ? response->descriptor : NULL;
 
-    if (!d || d->n_fields != 1 || d->fields[0].id != 1 ||
-        d->fields[0].type != PROTOBUF_C_TYPE_MESSAGE ||
+    // A retry does without the warning of a limit that a trigger's answer may have.
+    if (!d || (d->n_fields != 1 && d != &wf__trigger_alert_response__descriptor) ||
+        d->fields[0].id != 1 || d->fields[0].type != PROTOBUF_C_TYPE_MESSAGE ||
         d->fields[0].label == PROTOBUF_C_LABEL_REPEATED)
         return 0;
     const ProtobufCMessage *m =
@@ -180,18 +182,33 @@ static int forget(struct wf_state *s, int64_t caller, wf_unix_ms until, int64_t 
     return n;
 }
 
+// Returns the time from which the next id's day counts; 0: none may expire.
 static wf_unix_ms oldest(struct wf_state *s)
 {
-    return wf_db_int(&s->db, 0,
-                     "SELECT min(r.at) FROM request_callers c JOIN requests r ON r.caller = c.id"
-                     " AND r.n = (SELECT min(n) FROM requests WHERE caller = c.id) WHERE r.n <= ?",
-                     "i", last_to_expire(s));
+    wf_unix_ms spared = wf_mark(&s->db, WF_MARK_SPARED, "", "") - WF_DEDUP_MS;
+    wf_unix_ms at =
+        wf_db_int(&s->db, 0,
+                  "SELECT min(r.at) FROM request_callers c JOIN requests r ON r.caller = c.id"
+                  " AND r.n = (SELECT min(n) FROM requests WHERE caller = c.id) WHERE r.n <= ?",
+                  "i", last_to_expire(s));
+
+    return at != 0 && at < spared ? spared : at;
+}
+
+void wf_requests_after_step(struct wf_state *s, int64_t step)
+{
+    if (s->meta.requests == 0 || (step >= 0 && step < WF_DEDUP_MS - WF_DEDUP_KEPT_MS))
+        return;
+    wf_mark_set(&s->db, WF_MARK_SPARED, "", "", s->meta.time + WF_DEDUP_KEPT_MS);
+    s->oldest_request = oldest(s);
 }
 
 void wf_requests_expire(struct wf_state *s, wf_unix_ms now)
 {
     int64_t caller = 0;
 
+    if (now < wf_mark(&s->db, WF_MARK_SPARED, "", ""))
+        return;
     for (int left = WF_EXPIRE_STEP; left > 0;) {
         caller =
             wf_db_int(&s->db, 0, "SELECT min(id) FROM request_callers WHERE id > ?", "i", caller);

@@ -269,6 +269,8 @@ static void a_remembered_answer_is_kept_without_its_alert(void **state)
     got("0 sam NTFY ALT-1");
     rig.request_id = "r1";
     act("sam", "acknowledge", 1);
+    rig.request_id = "r2";
+    ok("sam", "trigger_alert", "'service':'web','signal':{'key':'a'}");
     assert_in_range(wf_db_int(&rig.w.s->db, 0, kept, ""), 1, 120);
     act("sam", "resolve", 1);
     rig.request_id = "r1";

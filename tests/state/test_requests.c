@@ -138,7 +138,9 @@ static void ids_expire_after_a_day(void **state)
     uint64_t events = count_events(&w);
     wf_unix_ms due = wf_state_next_due(w.s);
     assert_true(due >= w.now + WF_DEDUP_MS && due < w.now + WF_DEDUP_MS + 3600000);
-    world_pass(&w, 24 * 3600 - 1);
+    world_pass(&w, 12 * 3600);
+    assert_int_equal(world_tick(&w), WF_OK);
+    world_pass(&w, 12 * 3600 - 1);
     assert_int_equal(world_tick(&w), WF_OK);
     w.request_id = "first";
     note(&w, "sam", "hello");
@@ -151,6 +153,25 @@ static void ids_expire_after_a_day(void **state)
     w.request_id = "first";
     note(&w, "sam", "another body");
     assert_int_equal(count_events(&w), events + 1);
+    world_close(&w);
+}
+
+static void a_day_that_passes_at_once_expires_nothing_for_ten_minutes(void **state)
+{
+    struct world w;
+
+    (void)state;
+    setup(&w);
+    w.request_id = "first";
+    note(&w, "sam", "hello");
+    many_notes(&w, "tia", 0, WF_DEDUP_KEPT);
+    world_pass(&w, 26 * 3600);
+    assert_int_equal(world_tick(&w), WF_OK);
+    assert_true(remembered_bytes(&w, "sam") > 0);
+    assert_true(wf_state_next_due(w.s) > w.now);
+    world_pass(&w, 600);
+    assert_int_equal(world_tick(&w), WF_OK);
+    assert_int_equal(remembered_bytes(&w, "sam"), 0);
     world_close(&w);
 }
 
@@ -277,6 +298,7 @@ int main(void)
         cmocka_unit_test(an_answer_is_kept_without_its_incident),
         cmocka_unit_test(assigned_ids_are_not_remembered),
         cmocka_unit_test(ids_expire_after_a_day),
+        cmocka_unit_test(a_day_that_passes_at_once_expires_nothing_for_ten_minutes),
         cmocka_unit_test(the_newest_ids_outlive_a_clock_that_was_wrong),
         cmocka_unit_test(a_long_id_is_refused),
         cmocka_unit_test(no_number_of_others_pushes_out_an_id_of_just_now),
