@@ -10,6 +10,7 @@
 #include "cli/init.h"
 #include "cli/promote.h"
 #include "cli/runs.h"
+#include "cli/status.h"
 #include "cli/text.h"
 #include "watchfire/v1/cluster.pb-c.h"
 
@@ -186,6 +187,8 @@ static int look(struct replacement *r)
     struct wf_err err;
     int code = wf_cli_call_unless(r->cli, "/watchfire.v1.ClusterService/GetClusterStatus",
                                   &request.base, &response, WF_WHY_NONE);
+    if (code == WF_CLI_EXIT_OK)
+        response = wf_cli_best_status(r->cli, response);
     if (code == WF_CLI_EXIT_OK && find_place(r, (const status *)response, &err) != WF_OK)
         code = wf_cli_report_local(r->cli, &err);
     r->no_vote = code == WF_CLI_EXIT_OK && has_enough_voters((const status *)response);

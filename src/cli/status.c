@@ -1,6 +1,8 @@
 // SPDX-License-Identifier: Apache-2.0
 // watchfire cluster status. A node that is cut off does not know the state of the others. If the
 // first node has no leader, all nodes are asked, and the answer of a node with a leader is used.
+#include "cli/status.h"
+
 #include <stdlib.h>
 #include <string.h>
 
@@ -311,6 +313,19 @@ static int show(const struct answers *a, bool all)
     else if (s->leader[0] && s->quorum)
         put_replacement(cli, s);
     return WF_CLI_EXIT_OK;
+}
+
+ProtobufCMessage *wf_cli_best_status(struct wf_cli *cli, ProtobufCMessage *first)
+{
+    struct answers a = {.cli = cli, .list = {first}, .n = 1};
+    ask_others(&a);
+    const status *s = best(&a);
+    for (size_t i = 0; i < a.n; i++)
+        if (answer(&a, i) == s)
+            first = a.list[i];
+        else
+            protobuf_c_message_free_unpacked(a.list[i], NULL);
+    return first;
 }
 
 int wf_cli_run_status(struct wf_cli *cli)

@@ -111,6 +111,23 @@ with InitCluster() as c:
     c.wait()
     c.settle()
 
+    step("a revoked machine that still answers first does not decide whether it can be replaced")
+    sold = c.nodes[0]
+    cli = Cli(c)
+    cli.ok("cluster", "revoke", "--node", sold.name, "-y")
+    wait_for("it to be cut off", lambda: "NO LEADER" in cli("cluster", "status", "--node", sold.address)[1], 60)
+    new = c.node_at(sold.region + "-20", procs.free_ports(1)[0])
+    new.joining = True
+    replace = ("cluster", "replace", sold.name, new.name, "--dir", c.made, "--address", new.address, "-y")
+    _, shown = cli.interrupted(*replace, after="Waiting for it")
+    check("Waiting for it" in shown, shown)
+    c.start_node(new)
+    cli.ok(*replace)
+    sold.process.kill()
+    c.nodes[0] = new
+    c.wait()
+    c.settle()
+
     step("after a recovery from lost quorum it knows where the lost ones were")
     alone, lost = c.nodes[1], [c.nodes[0], c.nodes[2]]
     for node in c.nodes:

@@ -1,0 +1,12 @@
+// SPDX-License-Identifier: Apache-2.0
+// The cluster's status for commands that decide by it. One thread.
+#ifndef WF_CLI_STATUS_H
+#define WF_CLI_STATUS_H
+
+#include "cli/cli.h"
+
+// If the node that gave this status has no leader, asks the others, and returns the status that
+// `cluster status` would show. Takes first over; the caller frees what is returned.
+ProtobufCMessage *wf_cli_best_status(struct wf_cli *cli, ProtobufCMessage *first);
+
+#endif
