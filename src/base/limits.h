@@ -75,8 +75,7 @@
 // dozens of offers, and no entry may block the consensus thread for longer than a heartbeat.
 #define WF_DUE_STEP    100
 #define WF_SEARCH_STEP 2000 // events added to the search index in one transaction
-// Request ids are remembered for a day, because somebody woken at night may repeat a command much
-// later.
+// Request ids are remembered for a day, because somebody woken at night may repeat a command much later.
 #define WF_DEDUP_MS (24LL * 3600 * 1000)
 // Bytes of one caller's remembered requests in the state: 400,000 notes. Beyond this, requests
 // older than WF_DEDUP_KEPT_MS are deleted to make room.
@@ -211,8 +210,7 @@
 #define WF_ZONE_PARTS_MAX 32
 #define WF_CHANNEL_MAX    200 // address of a team's chat channel
 // Bytes that one user may add to the record in a day: fourteen million notes. The record is kept
-// for ever, and a 50 GB disk must survive a week of a faulty script. Viewers write only their
-// tokens.
+// for ever, and a 50 GB disk must survive a week of a faulty script. Viewers write only their tokens.
 #define WF_DAY_BYTES          (4LL * 1024 * 1024 * 1024)
 #define WF_DAY_BYTES_VIEWER   (1024 * 1024)
 #define WF_REFUSALS_BATCH_MAX 100    // refusals that a node reports in one command
@@ -396,11 +394,9 @@
 // heartbeat by only a few milliseconds on a slow link.
 #define WF_ENTRY_MAX          (256 * 1024)
 #define WF_ENTRY_COMMANDS_MAX 2048
-// Entries proposed but not yet committed. On a WAN, this bounds the data in flight during one round
-// trip.
+// Entries proposed but not yet committed. On a WAN, this bounds the data in flight during one round trip.
 #define WF_ENTRIES_IN_FLIGHT 16
-// Commands waiting for an entry: two seconds of full load. Further ones get RESOURCE_EXHAUSTED at
-// once.
+// Commands waiting for an entry: two seconds of full load. Further ones get RESOURCE_EXHAUSTED at once.
 #define WF_PROPOSALS_MAX 65536
 #define WF_READS_MAX     65536 // reads waiting for a read index
 #define WF_MEMBERS_MAX   31    // servers of one cluster, standbys and spares included
@@ -587,8 +583,7 @@
 // Extra connections beyond the two limits above, for links from other nodes only.
 #define WF_CONNECTIONS_RESERVED 64
 #define WF_DIAL_MS              5000 // resolve, connect, handshake: many round trips of a long link
-// If an address of a name has not connected after this time, the next one is tried in parallel (RFC
-// 8305).
+// If an address of a name has not connected after this time, the next one is tried in parallel (RFC 8305).
 #define WF_DIAL_NEXT_MS 250
 // If a node has not connected after this time, a client dials the next one in parallel: two round
 // trips of the farthest caller, and the handshake of a busy node.
@@ -605,8 +600,7 @@
 #define WF_CERTIFICATE_AHEAD_S 2
 #define WF_TICKET_MS           (3600 * 1000LL) // a session ticket lives this long, its key twice
 #define WF_TLS_QUEUE_HIGH      (256 * 1024) // queued on one connection before producers must wait
-// Bytes queued on one connection at most: more than WF_PEER_QUEUE_MAX and one connection's answers
-// together.
+// Bytes queued on one connection at most: more than WF_PEER_QUEUE_MAX and one connection's answers together.
 #define WF_TLS_QUEUE_MAX (16 * 1024 * 1024)
 #define WF_STREAMS_MAX   128           // concurrent HTTP/2 streams of one connection
 #define WF_STREAM_WINDOW (256 * 1024)  // request bytes in flight on one HTTP/2 stream
@@ -618,8 +612,7 @@
 // hold at most as much as is left for the others (base/budget.h). Those that hold little share half as
 // much again.
 #define WF_RESPONSE_BYTES_MAX (128 * 1024 * 1024)
-// Memory of a stream, counted in addition to its bytes while an HTTP/2 client has not read the
-// answer.
+// Memory of a stream, counted in addition to its bytes while an HTTP/2 client has not read the answer.
 #define WF_ANSWER_COST    (4 * 1024)
 #define WF_RESPONSE_SMALL 1024 // errors up to this size are sent regardless of the limits
 // Bytes per millisecond that a client must send or read once the base time below has passed: a
