@@ -33,6 +33,8 @@ static const char *loss_by(const char *command)
         {"watchfire provider secret ", "reads the new secret"},
         {"watchfire contact delete ", "it gets no pages then"},
         {"watchfire key delete ", "its alerts are refused then"},
+        {"watchfire probe delete ", "it pages nobody then"},
+        {"watchfire heartbeat delete ", "it pages nobody then"},
     };
     for (size_t i = 0; i < sizeof losses / sizeof *losses; i++)
         if (strncmp(command, losses[i][0], strlen(losses[i][0])) == 0)
@@ -48,7 +50,7 @@ static void show_choices(struct wf_cli *cli, const Wf__Orphans *o)
     bool roles = false;
     fputs("Keep each one that you know and trust:\n"
           "  watchfire grant adopt ID\n"
-          "End or replace the rest:\n",
+          "End or replace the rest, before you resolve any alert of theirs:\n",
           cli->err);
     for (size_t i = 0; i < o->n_grants; i++) {
         const Wf__Grant *g = o->grants[i];

@@ -36,6 +36,8 @@ static const struct {
     [WF_GRANT_SILENCE] = {"silence/", "GOES ON", "silence delete "},
     [WF_GRANT_QUIET] = {"", "", ""},
     [WF_GRANT_DRILL] = {"drill/", "plays no cues", "drill stop "},
+    [WF_GRANT_PROBE] = {"probe/", "GOES ON", "probe delete "},
+    [WF_GRANT_HEARTBEAT] = {"heartbeat/", "GOES ON", "heartbeat delete "},
 };
 
 #define COLUMNS "n, id, kind, what, maker, parent, orphan, owner, role FROM grants g"
@@ -73,7 +75,7 @@ static struct grant row(struct wf_arena *a, sqlite3_stmt *q)
     int kind = sqlite3_column_int(q, 2);
     const char *slash = strchr(wf_db_text(q, 1), '/');
 
-    kind = kind >= WF_GRANT_SESSION && kind <= WF_GRANT_DRILL ? kind : WF_GRANT_SESSION;
+    kind = kind >= WF_GRANT_SESSION && kind <= WF_GRANT_HEARTBEAT ? kind : WF_GRANT_SESSION;
     m->id = wf_arena_text(a, wf_db_text(q, 1));
     m->what = wf_arena_text(a, wf_db_text(q, 3));
     m->made_by = wf_arena_text(a, wf_db_text(q, 4));
@@ -271,6 +273,19 @@ void wf_grant_forget(struct wf_op *op, enum wf_grant_kind kind, const char *name
     }
 }
 
+void wf_grant_source(struct wf_op *op, enum wf_grant_kind kind, const char *name,
+                     const char *service)
+{
+    if (!service || !*service)
+        wf_grant_forget(op, kind, name);
+    else
+        wf_grant_put(op,
+                     &(struct wf_new_grant){.kind = kind,
+                                            .name = name,
+                                            .what = wf_arena_printf(op->arena, "pages %s", service),
+                                            .role = WF__ROLE__RESPONDER});
+}
+
 void wf_grants_forget(struct wf_op *op, sqlite3_stmt *q)
 {
     while (wf_db_next(&op->s->db, q)) {
@@ -415,7 +430,7 @@ static Wf__Orphans *settle(struct wf_op *op)
 {
     Wf__Orphans *o = WF_NEW(op->arena, Wf__Orphans, wf__orphans__init);
     struct wf_db *db = &op->s->db;
-    bool pages = false;
+    bool pages = false, sources = false;
 
     wf_db_run(db, TREE(FRESH, "c.orphan = 0") "UPDATE grants SET orphan = 2 WHERE id IN tree", "");
     // Who has a provider can answer for any contact: he sees the links, and can sign replies.
@@ -429,11 +444,14 @@ static Wf__Orphans *settle(struct wf_op *op)
     while (wf_db_next(db, q)) {
         int kind = sqlite3_column_int(q, 2);
         pages |= kind == WF_GRANT_CONTACT || kind == WF_GRANT_PROVIDER || kind == WF_GRANT_SECRET;
+        sources |= kind == WF_GRANT_KEY || kind == WF_GRANT_PROBE || kind == WF_GRANT_HEARTBEAT;
         if (o->n_grants < WF_ORPHANS_SHOWN)
             o->grants[o->n_grants++] = row(op->arena, q).m;
         else
             o->more++;
     }
+    if (sources)
+        wf_alerts_look(op, "*");
     if (pages)
         tell_of_orphans(op);
     wf_db_run(db,

@@ -10,7 +10,8 @@
 //   it, so a thief hides nothing by them.
 // - No revocation loses a page: an orphaned contact is paged, an orphaned provider sends. Both take
 //   no answers. The cluster's owners get an alert, and a contact's person a notice.
-// - Routing keys, silences and roles act in nobody else's name. As orphans they go on, and are listed.
+// - Routing keys, probes, heartbeats, silences and roles act in nobody else's name. As orphans they go on,
+//   and are listed. Their alerts hold no others back.
 // - An answer to an alert or a call keeps pages back. As an orphan it ends, and its alert pages again.
 //   One by link, reply or chat rests on the contact, and on all providers.
 #ifndef WF_STATE_GRANTS_H
@@ -32,6 +33,8 @@ enum wf_grant_kind {
     WF_GRANT_SILENCE,
     WF_GRANT_QUIET, // of state/quiet.h; is never listed or adopted
     WF_GRANT_DRILL,
+    WF_GRANT_PROBE, // the id of these two is the key of their alert
+    WF_GRANT_HEARTBEAT,
 };
 
 struct wf_new_grant {
@@ -54,6 +57,9 @@ bool wf_need_all_scopes(struct wf_op *op, const char *what);
 
 // Stores a grant, in place of one with its id. Call it after the event: it may resolve an alert.
 void wf_grant_put(struct wf_op *op, const struct wf_new_grant *g);
+// Puts the grant of a probe or heartbeat. service NULL: it is deleted.
+void wf_grant_source(struct wf_op *op, enum wf_grant_kind kind, const char *name,
+                     const char *service);
 // Call these when the things are deleted. q finds ids, and is ended.
 void wf_grant_forget(struct wf_op *op, enum wf_grant_kind kind, const char *name);
 void wf_grants_forget(struct wf_op *op, sqlite3_stmt *q);

@@ -6,6 +6,7 @@
 #include "proto/time.h"
 #include "state/due.h"
 #include "state/escalation.h"
+#include "state/grants.h"
 #include "state/ledger.h"
 #include "state/reader.h"
 #include "state/refuse.h"
@@ -152,6 +153,7 @@ static void changed(struct wf_op *op, const void *before, const void *after)
     bool runs = h && !h->paused;
     struct wf_alert a;
 
+    wf_grant_source(op, WF_GRANT_HEARTBEAT, (h ? h : old)->name, h ? h->service : NULL);
     // A person's answer would resolve the alert's group and its merged alerts, too.
     if (old && (!runs || strcmp(old->service, h->service) != 0) &&
         wf_alert_load(op, wf_alert_open(&op->s->db, old->service, key_of(op, old)), &a))

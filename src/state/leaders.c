@@ -8,6 +8,7 @@
 #include "state/due.h"
 #include "state/episodes.h"
 #include "state/escalation.h"
+#include "state/quiet.h"
 #include "state/refuse.h"
 #include "state/things.h"
 
@@ -199,9 +200,10 @@ static bool is_stale(struct wf_op *op, const Wf__Alert *m)
 
 static bool leads(struct wf_op *op, const struct wf_alert *a)
 {
-    return is_attended(a->m) && !a->m->doubted && !is_stale(op, a->m) &&
+    return is_attended(a->m) && !is_stale(op, a->m) &&
            (has_group(a->service, a->m->signal) ||
-            wf_thing_named_by(op, &wf_kind_service, a->service->name, &wf_kind_service, ""));
+            wf_thing_named_by(op, &wf_kind_service, a->service->name, &wf_kind_service, "")) &&
+           !wf_quiet_may_be_decoy(op, a->m);
 }
 
 void wf_leaders_store(struct wf_op *op, const struct wf_alert *a)
@@ -264,7 +266,8 @@ bool wf_leaders_resolve_along(struct wf_op *op, struct wf_alert *a)
     const Wf__Alert *leader =
         wf_alert_read(&op->s->db, op->arena, wf_alert_number(m->hold->alert_id));
     const Wf__PagedPerson *p = leader ? wf_alert_person(leader, leader->resolved_by) : NULL;
-    if (!p || p->answer != WF__ANSWER__RESOLVE || leader->doubted || m->doubted)
+    if (!p || p->answer != WF__ANSWER__RESOLVE || wf_quiet_may_be_decoy(op, leader) ||
+        wf_quiet_may_be_decoy(op, m))
         return false;
     by.name = leader->resolved_by;
     by.kind = WF__ACTOR_KIND__USER;

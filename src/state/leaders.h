@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 // Alerts that page in place of others: of their group, or of services that depend on theirs. An
 // alert leads while it is acknowledged, or has reached somebody and still escalates. One that is held
-// back or merged leads nobody, so alerts never wait for each other. Nor does one that is doubted, or
+// back or merged leads nobody, so alerts never wait for each other. Nor does one that may be a decoy (state/quiet.h), or
 // that may have been over since its acknowledgement (state/episodes.h).
 #ifndef WF_STATE_LEADERS_H
 #define WF_STATE_LEADERS_H

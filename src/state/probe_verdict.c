@@ -7,6 +7,7 @@
 #include "state/covers.h"
 #include "state/episodes.h"
 #include "state/events.h"
+#include "state/grants.h"
 #include "state/ledger.h"
 #include "state/owners.h"
 #include "state/probe.h"
@@ -194,6 +195,7 @@ void wf_probe_changed(struct wf_op *op, const void *before, const void *after)
     Wf__ProbeCondition c = WF__PROBE_CONDITION__INIT;
     bool ends = old && (!p || p->paused || strcmp(old->service, p->service) != 0);
 
+    wf_grant_source(op, WF_GRANT_PROBE, (p ? p : old)->name, p ? p->service : NULL);
     if (ends)
         end_alert(
             op, old,

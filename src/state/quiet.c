@@ -92,6 +92,14 @@ void wf_quiet_shaped(struct wf_op *op, struct wf_alert *a, const Wf__Actor *by)
     m->n_routing_key_ids++;
 }
 
+bool wf_quiet_may_be_decoy(struct wf_op *op, const Wf__Alert *m)
+{
+    for (size_t i = 0; i < m->n_routing_key_ids; i++)
+        if (wf_orphaned(&op->s->db, m->routing_key_ids[i]))
+            return true;
+    return m->doubted || wf_orphaned(&op->s->db, m->signal->key);
+}
+
 bool wf_quiet_is_shaped(struct wf_op *op, const struct wf_alert *a)
 {
     return a->m->doubted || a->m->n_routing_key_ids > 0 ||

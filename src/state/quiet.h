@@ -22,6 +22,8 @@ void wf_quiet_fired(struct wf_op *op, struct wf_alert *a, const Wf__Actor *by, c
                     bool replaces);
 // by is the caller, a routing key or the pager. The alert must be stored afterwards.
 void wf_quiet_shaped(struct wf_op *op, struct wf_alert *a, const Wf__Actor *by);
+// True if the alert is doubted, or its routing key, probe or heartbeat is an orphan.
+bool wf_quiet_may_be_decoy(struct wf_op *op, const Wf__Alert *m);
 // True if anybody but the pager has shaped the alert.
 bool wf_quiet_is_shaped(struct wf_op *op, const struct wf_alert *a);
 // Doubts the alert if one of its routing keys is deleted. The caller stores it. Storms come by keys,

@@ -478,11 +478,12 @@ static void orphans_are_told_of_before_and_after(void **state)
     assert_int_equal(RUN(NULL, "user", "remove", "blake"), WF_CLI_EXIT_USAGE);
     assert_non_null(strstr(errors, "first: watchfire grant adopt --of blake\n"));
     assert_int_equal(RUN(NULL, "user", "remove", "blake", "-y"), 0);
-    assert_non_null(strstr(errors, "  watchfire grant adopt ID\n"
-                                   "End or replace the rest:\n"
-                                   "  watchfire token revoke tok-1\n"
-                                   "  watchfire user set dana ROLE\n"
-                                   "  # watchfire key delete key-1   (its alerts are refused"));
+    assert_non_null(strstr(errors,
+                           "  watchfire grant adopt ID\n"
+                           "End or replace the rest, before you resolve any alert of theirs:\n"
+                           "  watchfire token revoke tok-1\n"
+                           "  watchfire user set dana ROLE\n"
+                           "  # watchfire key delete key-1   (its alerts are refused"));
 }
 
 static void a_sitrep_is_read_in_sections(void **state)

@@ -349,6 +349,55 @@ static void the_owners_hear_of_a_second_revocation(void **state)
     got("200 ada NTFY ALT-4");
 }
 
+static void steal_from_the_manager(void)
+{
+    contact("sam", "NTFY", AFTER(0));
+    steps(STEP("sam", 86400));
+    ok("ada", "update_service", "'service':{'name':'web','group_by':['service']}");
+    ok("ada", "create_token", "'secret_hash':" OTHER ",'request':{'name':'t'}");
+}
+
+static void see_that_it_leads_until_the_revocation(void)
+{
+    until(50);
+    assert_non_null(next_message());
+    ok("ada", "trigger_alert", "'service':'web','signal':{'severity':%d}",
+       (int)alert(1)->signal->severity);
+    assert_int_equal(alert(2)->state, WF__ALERT_STATE__SILENCED);
+    revoke_at(100);
+    got("100 sam NTFY ALT-2");
+}
+
+static void the_alert_of_his_key_leads_nobody(void **state)
+{
+    (void)state;
+    steal_from_the_manager();
+    delete_key();
+    ok(THIEF, "create_routing_key", "'service':'web','secret_hash':" KEY);
+    fire("decoy");
+    see_that_it_leads_until_the_revocation();
+}
+
+static void nor_does_that_of_his_heartbeat(void **state)
+{
+    (void)state;
+    steal_from_the_manager();
+    ok(THIEF, "create_heartbeat",
+       "'heartbeat':{'name':'x','service':'web','every':'1s','grace':'1s'}");
+    see_that_it_leads_until_the_revocation();
+}
+
+static void nor_that_of_his_probe(void **state)
+{
+    (void)state;
+    steal_from_the_manager();
+    ok(THIEF, "create_probe", "'probe':{'name':'x','url':'https://x/','service':'web'}");
+    ok(NULL, "probe_verdict",
+       "'revision':%d,'changed':{'probe':'x','condition':{'verdict':'PROBE_VERDICT_DOWN'}}",
+       (int)wf_db_int(&rig.w.s->db, 0, "SELECT made FROM probes", ""));
+    see_that_it_leads_until_the_revocation();
+}
+
 int main(void)
 {
     const struct CMUnitTest tests[] = {
@@ -371,6 +420,9 @@ int main(void)
         PAGING_TEST(a_decoy_in_a_group_is_told_of_and_not_resolved_with_it),
         PAGING_TEST(no_decoy_hides_an_alert_of_the_cluster),
         PAGING_TEST(the_owners_hear_of_a_second_revocation),
+        PAGING_TEST(the_alert_of_his_key_leads_nobody),
+        PAGING_TEST(nor_does_that_of_his_heartbeat),
+        PAGING_TEST(nor_that_of_his_probe),
     };
     return cmocka_run_group_tests(tests, NULL, NULL);
 }
