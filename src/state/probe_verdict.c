@@ -11,6 +11,7 @@
 #include "state/ledger.h"
 #include "state/owners.h"
 #include "state/probe.h"
+#include "state/quiet.h"
 #include "state/reader.h"
 #include "state/refuse.h"
 #include "state/route.h"
@@ -200,6 +201,8 @@ void wf_probe_changed(struct wf_op *op, const void *before, const void *after)
         end_alert(
             op, old,
             wf_arena_printf(op->arena, "%s has paused, moved or deleted its probe", op->display));
+    else if (old)
+        wf_quiet_source_changed(op, alert_of(&op->s->db, op->arena, old));
     if (!p) {
         wf_db_run(&op->s->db, "DELETE FROM probes WHERE name = ?", "s", old->name);
     } else if (!old || ends || old->paused || strcmp(old->url, p->url) != 0) {

@@ -169,14 +169,12 @@ static void page_in_other_words(struct wf_op *op, struct wf_alert *a)
     wf_alert_rewind(op, a, "it was sent in other words, too");
 }
 
-static void doubt(struct wf_op *op, struct wf_alert *a, const char *by)
+static void doubt(struct wf_op *op, struct wf_alert *a, const char *why)
 {
     Wf__Alert *m = a->m;
 
-    wf_alert_note(
-        op, a, WF__PAGER_ACTION__DOUBTED,
-        wf_arena_printf(
-            op->arena, "was sent by %s with an access that is revoked: its next firing pages", by));
+    wf_alert_note(op, a, WF__PAGER_ACTION__DOUBTED,
+                  wf_arena_printf(op->arena, "%s: its next firing pages", why));
     m->doubted = true;
     wf_episode_over(op, m, op->time, op->time); // fronts leave no repeat out
     if (m->leased) {
@@ -184,8 +182,23 @@ static void doubt(struct wf_op *op, struct wf_alert *a, const char *by)
         m->leased = false;
         m->held_at = wf_arena_time(op->arena, op->time); // it has not been idle
     }
-    if (*m->other_summary)
+}
+
+static void doubt_revoked(struct wf_op *op, struct wf_alert *a, const char *by)
+{
+    doubt(op, a, wf_arena_printf(op->arena, "was sent by %s with an access that is revoked", by));
+    if (*a->m->other_summary)
         page_in_other_words(op, a);
+}
+
+void wf_quiet_source_changed(struct wf_op *op, int64_t alert)
+{
+    struct wf_alert a;
+
+    if (!wf_alert_load(op, alert, &a) || a.m->doubted)
+        return;
+    doubt(op, &a, "came from settings that have changed");
+    wf_alert_store(op, &a, op->time);
 }
 
 void wf_quiet_check_keys(struct wf_op *op, struct wf_alert *a)
@@ -194,7 +207,7 @@ void wf_quiet_check_keys(struct wf_op *op, struct wf_alert *a)
         const char *key = a->m->routing_key_ids[i];
         if (!wf_db_int(&op->s->db, 0, "SELECT 1 FROM routing_keys WHERE id = ?", "i",
                        (int64_t)wf_id_number("key-", key)))
-            doubt(op, a, key);
+            doubt_revoked(op, a, key);
     }
 }
 
@@ -212,7 +225,7 @@ static void end_for_service(struct wf_op *op, struct wf_alert *a, int64_t grant,
             wf_arena_printf(op->arena, "%s had passed it on with an access that is revoked", by));
     }
     if (grant_of(op, a, shaped(op, grant)) == grant)
-        doubt(op, a, by);
+        doubt_revoked(op, a, by);
     // Its own row takes the first step: those rows take turns with other services.
     wf_alert_store(op, a, op->time);
 }

@@ -22,6 +22,9 @@ void wf_quiet_fired(struct wf_op *op, struct wf_alert *a, const Wf__Actor *by, c
                     bool replaces);
 // by is the caller, a routing key or the pager. The alert must be stored afterwards.
 void wf_quiet_shaped(struct wf_op *op, struct wf_alert *a, const Wf__Actor *by);
+// Doubts and stores the open alert of a probe or heartbeat that is changed: a thief may have made the old
+// settings, revoked or not yet. Does nothing for 0.
+void wf_quiet_source_changed(struct wf_op *op, int64_t alert);
 // True if the alert is doubted, or its routing key, probe or heartbeat is an orphan.
 bool wf_quiet_may_be_decoy(struct wf_op *op, const Wf__Alert *m);
 // True if anybody but the pager has shaped the alert.

@@ -398,6 +398,31 @@ static void nor_that_of_his_probe(void **state)
     see_that_it_leads_until_the_revocation();
 }
 
+static void also_not_when_the_heartbeat_is_set_right(void **state)
+{
+    nor_does_that_of_his_heartbeat(state);
+    act("sam", "resolve", 2);
+    ok("ada", "update_heartbeat", "'heartbeat':{'name':'x','every':'86400s'}");
+    act("sam", "acknowledge", 1);
+    until(200);
+    ok("ada", "trigger_alert", "'service':'web','signal':{'severity':1}");
+    got("200 sam NTFY ALT-3");
+}
+
+static void a_probe_with_another_target_pages_anew(void **state)
+{
+    nor_that_of_his_probe(state);
+    act("sam", "resolve", 2);
+    act("sam", "acknowledge", 1);
+    until(200);
+    int revision = (int)wf_state_last_seq(rig.w.s) + 1;
+    ok("ada", "update_probe", "'probe':{'name':'x','url':'https://shop/'}");
+    ok(NULL, "probe_verdict",
+       "'revision':%d,'changed':{'probe':'x','condition':{'verdict':'PROBE_VERDICT_DOWN'}}",
+       revision);
+    got("200 sam NTFY ALT-1");
+}
+
 int main(void)
 {
     const struct CMUnitTest tests[] = {
@@ -423,6 +448,8 @@ int main(void)
         PAGING_TEST(the_alert_of_his_key_leads_nobody),
         PAGING_TEST(nor_does_that_of_his_heartbeat),
         PAGING_TEST(nor_that_of_his_probe),
+        PAGING_TEST(also_not_when_the_heartbeat_is_set_right),
+        PAGING_TEST(a_probe_with_another_target_pages_anew),
     };
     return cmocka_run_group_tests(tests, NULL, NULL);
 }
