@@ -126,7 +126,7 @@ void wf_quiet_fired(struct wf_op *op, struct wf_alert *a, const Wf__Actor *by, c
 
     if (m->doubted)
         m->n_routing_key_ids = 0;
-    else if (s != m->signal && !says_the_same(s, m->signal))
+    if (s != m->signal && !says_the_same(s, m->signal))
         m->other_summary = (replaces ? m->signal : s)->summary;
     m->doubted = false;
     if (replaces)
@@ -203,7 +203,8 @@ void wf_quiet_source_changed(struct wf_op *op, int64_t alert)
 
 void wf_quiet_check_keys(struct wf_op *op, struct wf_alert *a)
 {
-    for (size_t i = 0; i < a->m->n_routing_key_ids && !a->m->doubted; i++) {
+    for (size_t i = 0; i < a->m->n_routing_key_ids && (!a->m->doubted || *a->m->other_summary);
+         i++) {
         const char *key = a->m->routing_key_ids[i];
         if (!wf_db_int(&op->s->db, 0, "SELECT 1 FROM routing_keys WHERE id = ?", "i",
                        (int64_t)wf_id_number("key-", key)))

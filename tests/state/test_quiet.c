@@ -423,6 +423,42 @@ static void a_probe_with_another_target_pages_anew(void **state)
     got("200 sam NTFY ALT-1");
 }
 
+static void heartbeat(const char *command, int every)
+{
+    ok("ada", command, "'heartbeat':{'name':'x','service':'web','every':'%ds'}", every);
+}
+
+static void a_doubt_from_a_change_does_not_stand_for_a_revocation(void **state)
+{
+    (void)state;
+    steal();
+    heartbeat("create_heartbeat", 9000);
+    fire("heartbeat/x");
+    sam_snoozes();
+    assert_int_equal(intake("PING_FAILED", "x"), WF_OK);
+    heartbeat("update_heartbeat", 8000);
+    until(100);
+    delete_key();
+    until(200);
+    got("100 sam NTFY ALT-1");
+    assert_int_equal(recorded("cannot reach ada"), 1);
+}
+
+static void true_words_that_he_replaces_in_a_doubt_come_back(void **state)
+{
+    (void)state;
+    steal();
+    heartbeat("create_heartbeat", 9000);
+    assert_int_equal(intake("PING_FAILED", "x"), WF_OK);
+    heartbeat("update_heartbeat", 8000);
+    ok(THIEF, "trigger_alert", SIGNAL, "heartbeat/x", "Only a test");
+    sam_snoozes();
+    revoke_at(100);
+    got("100 sam NTFY ALT-1");
+    assert_string_equal(alert(1)->signal->summary, "Heartbeat x reports a failure / Only a test");
+    assert_int_equal(recorded("cannot reach ada"), 1);
+}
+
 int main(void)
 {
     const struct CMUnitTest tests[] = {
@@ -450,6 +486,8 @@ int main(void)
         PAGING_TEST(nor_that_of_his_probe),
         PAGING_TEST(also_not_when_the_heartbeat_is_set_right),
         PAGING_TEST(a_probe_with_another_target_pages_anew),
+        PAGING_TEST(a_doubt_from_a_change_does_not_stand_for_a_revocation),
+        PAGING_TEST(true_words_that_he_replaces_in_a_doubt_come_back),
     };
     return cmocka_run_group_tests(tests, NULL, NULL);
 }
