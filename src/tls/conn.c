@@ -180,6 +180,8 @@ static void note(struct wf_conn *c, const struct wf_err *err)
     WF_ASSERT(err->code != WF_OK); // every end has a reason
     if (c->err.code == WF_OK)
         c->err = *err;
+    if (c->state == CONN_HANDSHAKE)
+        conn_dial_avoid(c);
 }
 
 void conn_fail(struct wf_conn *c, const struct wf_err *err)

@@ -2,10 +2,12 @@
 // Dials: resolves the name, connects, and starts the handshake. The addresses of a name are tried
 // as RFC 8305 says: the next attempt starts when the one before has failed or has not connected
 // within WF_DIAL_NEXT_MS. IPv6 and IPv4 alternate. The first attempt that connects is used.
+// If its handshake does not succeed, the next dial of that name begins with the address behind it.
 #include <errno.h>
 #include <fcntl.h>
 #include <netinet/in.h>
 #include <netinet/tcp.h>
+#include <stdatomic.h>
 #include <stdio.h>
 #include <stdlib.h>
 #include <string.h>
@@ -13,6 +15,7 @@
 #include <unistd.h>
 
 #include "base/assert.h"
+#include "base/hash.h"
 #include "base/limits.h"
 #include "tls/conn_internal.h"
 
@@ -31,8 +34,10 @@ struct conn_dial {
     const struct addrinfo *order[ADDRESSES_MAX]; // points into found
     struct attempt *attempts[ADDRESSES_MAX];     // one for each address; NULL: not in progress
     unsigned n, next;                            // number of addresses, and the next one to try
-    unsigned pending;                            // attempts in progress
-    int status;                                  // why the last attempt failed
+    unsigned first,
+        used;         // attempt i goes to order[(first + i) % n]; the attempt that has connected
+    unsigned pending; // attempts in progress
+    int status;       // why the last attempt failed
     char host[WF_ADDRESS_MAX + 1];
     char port[8];
 };
@@ -61,6 +66,22 @@ static bool split(const char *host_port, struct conn_dial *d)
     d->host[n] = 0;
     snprintf(d->port, sizeof d->port, "%s", colon + 1);
     return true;
+}
+
+// Returns where dials of this name begin. Names may share a place, which only changes their order.
+static atomic_uchar *first_of(const struct wf_conn *c)
+{
+    static atomic_uchar first[256];
+    uint8_t hash[WF_HASH_SIZE];
+    wf_hash_pair(c->address, strlen(c->address), "", 0, hash);
+    return &first[hash[0]];
+}
+
+void conn_dial_avoid(const struct wf_conn *c)
+{
+    const struct conn_dial *d = c->dial;
+    if (d && d->n > 1)
+        *first_of(c) = (unsigned char)((d->first + d->used + 1) % d->n);
 }
 
 // --- the race ---
@@ -131,6 +152,7 @@ static void on_connect(uv_connect_t *req, int status)
         conn_dial_next(c);
         return;
     }
+    c->dial->used = i;
     conn_dial_stop(c->dial);
     uint64_t now = uv_now(c->turn->loop);
     unsigned left = c->deadline > now ? (unsigned)(c->deadline - now) : 1;
@@ -154,7 +176,7 @@ static int try_address(struct wf_conn *c, unsigned i)
     a->c = c;
     d->attempts[i] = a;
     d->pending++;
-    rc = uv_tcp_connect(&a->req, &a->tcp, d->order[i]->ai_addr, on_connect);
+    rc = uv_tcp_connect(&a->req, &a->tcp, d->order[(d->first + i) % d->n]->ai_addr, on_connect);
     if (rc != 0)
         give_up(d, i);
     return rc;
@@ -218,6 +240,7 @@ static void resolved(struct wf_conn *c, struct addrinfo *found)
 {
     c->dial->found = found;
     put_in_order(c->dial);
+    c->dial->first = *first_of(c);
     conn_dial_next(c);
 }
 

@@ -118,6 +118,8 @@ void conn_dial_free(struct conn_dial *d);
 void conn_dial_next(struct wf_conn *c); // tries the next address; fails c if none is left
 // Fills err with the step that took too long.
 void conn_dial_late(const struct wf_conn *c, struct wf_err *err);
+// The handshake has not succeeded: the next dial begins with another address.
+void conn_dial_avoid(const struct wf_conn *c);
 void conn_dial_stop(struct conn_dial *d); // NULL: does nothing
 
 #endif

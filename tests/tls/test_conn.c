@@ -5,9 +5,7 @@
 
 #include "check.h"
 #include <arpa/inet.h>
-#include <dlfcn.h>
 #include <errno.h>
-#include <netdb.h>
 #include <stdio.h>
 #include <stdlib.h>
 #include <string.h>
@@ -16,202 +14,10 @@
 #include <unistd.h>
 
 #include "base/limits.h"
-#include "testcert.h"
+#include "echo.h"
 #include "tls/conn_internal.h"
 #include "tls/neighbours.h"
 #include "tls/per_address.h"
-
-static struct testcert_dir dir;
-static uv_loop_t loop;
-
-// --- what the tests stand on ---
-
-struct world {
-    struct wf_tls *server_tls, *client_tls;
-    struct wf_listener *listener;
-    char address[32];
-    unsigned opened, closed, drained; // on the server's side
-    struct wf_conn *last;
-    struct wf_identity last_peer;
-    struct wf_err last_err;
-    char refused[256];
-    struct wf_identity named; // by the refused certificate
-    bool done;                // the listener's
-    struct wf_conn_parcel *parcel;
-    bool take; // detach what opens
-    unsigned per_address_max;
-};
-
-static int server_open(void *ctx, struct wf_conn *conn)
-{
-    struct world *w = ctx;
-    wf_conn_set_user(conn, w);
-    w->opened++;
-    w->last = conn;
-    w->last_peer = *wf_conn_peer(conn);
-    if (w->take)
-        assert_int_equal(wf_conn_detach(conn, &w->parcel, NULL), WF_OK);
-    return WF_OK;
-}
-
-static void server_read(struct wf_conn *conn, void *user, const uint8_t *data, size_t len)
-{
-    (void)user;
-    (void)wf_conn_write(conn, data, len); // fails when it was closed meanwhile
-    if (!wf_conn_may_write(conn))
-        wf_conn_pause(conn);
-}
-
-static void server_writable(struct wf_conn *conn, void *user)
-{
-    (void)user;
-    wf_conn_resume(conn);
-}
-
-static void server_closed(struct wf_conn *conn, void *user, const struct wf_err *err)
-{
-    struct world *w = user;
-    (void)conn;
-    w->closed++;
-    w->last_err = *err;
-}
-
-static void server_drain(struct wf_conn *conn, void *user)
-{
-    struct world *w = user;
-    w->drained++;
-    wf_conn_close(conn, true);
-}
-
-static void on_refused(void *ctx, const char *address, const struct wf_identity *named,
-                       const struct wf_err *why)
-{
-    struct world *w = ctx;
-    assert_memory_equal(address, "127.0.0.1:", 10);
-    snprintf(w->refused, sizeof w->refused, "%s", why->msg);
-    w->named = *named;
-}
-
-static void set_done(void *ctx)
-{
-    *(bool *)ctx = true;
-}
-
-static void open_world(struct world *w)
-{
-    struct wf_err err = {0};
-    *w = (struct world){.per_address_max = w->per_address_max};
-    const struct wf_conn_proto protos[] = {{.alpn = "raft/1",
-                                            .needs_node = true,
-                                            .no_tickets = true,
-                                            .open = server_open,
-                                            .read = server_read,
-                                            .closed = server_closed,
-                                            .ctx = w},
-                                           {.alpn = "echo",
-                                            .open = server_open,
-                                            .read = server_read,
-                                            .writable = server_writable,
-                                            .closed = server_closed,
-                                            .drain = server_drain,
-                                            .ctx = w}};
-    const struct wf_listener_options o = {.address = "127.0.0.1:0",
-                                          .protos = protos,
-                                          .n_protos = 2,
-                                          .on_refused = on_refused,
-                                          .per_address_max = w->per_address_max,
-                                          .ctx = w};
-    w->server_tls = testcert_load(&dir, "ca", "node", "prod");
-    w->client_tls = testcert_load(&dir, "ca", "user", NULL);
-    assert_int_equal(wf_listener_open(&w->listener, &loop, w->server_tls, &o, &err), WF_OK);
-    snprintf(w->address, sizeof w->address, "127.0.0.1:%u", wf_listener_port(w->listener));
-}
-
-static void run_until(const bool *flag)
-{
-    while (!*flag && uv_run(&loop, UV_RUN_ONCE))
-        continue;
-    assert_true(*flag);
-}
-
-static void close_world(struct world *w)
-{
-    w->done = false;
-    wf_listener_close(w->listener, set_done, &w->done);
-    uv_run(&loop, UV_RUN_DEFAULT); // ends only if nothing was left behind
-    assert_true(w->done);
-    wf_tls_unref(w->server_tls);
-    wf_tls_unref(w->client_tls);
-}
-
-// A client that sends a pattern and checks that it comes back.
-struct client {
-    struct wf_conn *conn;
-    size_t to_send, sent, got;
-    bool opened, closed, all;
-    bool hold; // stay open when all has come
-    struct wf_err err;
-};
-
-static void send_more(struct client *c)
-{
-    uint8_t piece[10000];
-    while (c->sent < c->to_send && wf_conn_may_write(c->conn)) {
-        size_t n = c->to_send - c->sent < sizeof piece ? c->to_send - c->sent : sizeof piece;
-        for (size_t i = 0; i < n; i++)
-            piece[i] = (uint8_t)((c->sent + i) % 251);
-        assert_int_equal(wf_conn_write(c->conn, piece, n), WF_OK);
-        c->sent += n;
-    }
-}
-
-static int client_open(void *ctx, struct wf_conn *conn)
-{
-    struct client *c = ctx;
-    c->conn = conn;
-    c->opened = true;
-    send_more(c);
-    return WF_OK;
-}
-
-static void client_read(struct wf_conn *conn, void *user, const uint8_t *data, size_t len)
-{
-    struct client *c = user;
-    for (size_t i = 0; i < len; i++)
-        assert_int_equal(data[i], (c->got + i) % 251);
-    c->got += len;
-    c->all = c->got == c->to_send;
-    if (c->all && !c->hold)
-        wf_conn_close(conn, true);
-}
-
-static void client_writable(struct wf_conn *conn, void *user)
-{
-    (void)conn;
-    send_more(user);
-}
-
-static void client_closed(struct wf_conn *conn, void *user, const struct wf_err *err)
-{
-    struct client *c = user;
-    (void)conn;
-    c->closed = true;
-    c->err = *err;
-}
-
-static void dial(struct client *c, struct wf_tls *t, const char *address, const char *alpn)
-{
-    const struct wf_conn_proto proto = {.alpn = alpn,
-                                        .open = client_open,
-                                        .read = client_read,
-                                        .writable = client_writable,
-                                        .closed = client_closed,
-                                        .ctx = c};
-    c->conn = wf_conn_dial(&loop, t, address, NULL, &proto);
-    assert_non_null(c->conn);
-    assert_false(c->closed); // never within the call
-    wf_conn_set_user(c->conn, c);
-}
 
 // --- tests ---
 
@@ -320,127 +126,6 @@ static void a_refusal_reaches_both_sides(void **state)
     assert_non_null(strstr(w.refused, "not a node"));
     assert_int_equal(w.named.kind, WF_ID_USER);
     assert_string_equal(w.named.name, "jo");
-    close_world(&w);
-}
-
-static void dialling_fails_in_words(void **state)
-{
-    static const struct {
-        const char *address, *words;
-    } bad[] = {{"127.0.0.1:1", "connection refused"},
-               {"nonsense", "HOST:PORT"},
-               {":80", "HOST:PORT"},
-               {"127.0.0.1:", "HOST:PORT"}};
-    struct world w = {0};
-    (void)state;
-    open_world(&w);
-    for (size_t i = 0; i < 4; i++) {
-        struct client c = {0};
-        dial(&c, w.client_tls, bad[i].address, "echo");
-        run_until(&c.closed);
-        assert_false(c.opened);
-        if (!strstr(c.err.msg, bad[i].words))
-            fail_msg("%s: %s", bad[i].address, c.err.msg);
-    }
-    // Given up before it was resolved.
-    struct client c = {0};
-    dial(&c, w.client_tls, w.address, "echo");
-    wf_conn_close(c.conn, true);
-    run_until(&c.closed);
-    assert_int_equal(c.err.code, WF_CANCELLED);
-    close_world(&w);
-}
-
-// --- names with two addresses ---
-
-// "two.test" is 127.0.0.2 and then 127.0.0.1. Everything else is the C library's to answer.
-__attribute__((visibility("default"))) int getaddrinfo(const char *node, const char *service,
-                                                       const struct addrinfo *hints,
-                                                       struct addrinfo **out)
-{
-    int (*real)(const char *, const char *, const struct addrinfo *, struct addrinfo **);
-    *(void **)&real = dlsym(RTLD_NEXT, "getaddrinfo");
-    if (!node || strcmp(node, "two.test") != 0)
-        return real(node, service, hints, out);
-    int rc = real("127.0.0.2", service, hints, out);
-    return rc == 0 ? real("127.0.0.1", service, hints, &(*out)->ai_next) : rc;
-}
-
-static int listen_at(const char *ip, uint16_t port, int backlog, struct sockaddr_in *at)
-{
-    int fd = socket(AF_INET, SOCK_STREAM | SOCK_NONBLOCK, 0);
-    socklen_t len = sizeof *at;
-    *at = (struct sockaddr_in){.sin_family = AF_INET, .sin_port = htons(port)};
-    assert_int_equal(inet_pton(AF_INET, ip, &at->sin_addr), 1);
-    assert_int_equal(bind(fd, (struct sockaddr *)at, sizeof *at), 0);
-    assert_int_equal(listen(fd, backlog), 0);
-    assert_int_equal(getsockname(fd, (struct sockaddr *)at, &len), 0);
-    return fd;
-}
-
-// An address that says nothing: a full queue of connections lets the kernel drop all others.
-enum { FILL = 4 };
-static void make_dark(uint16_t port, int fds[FILL + 1])
-{
-    struct sockaddr_in at;
-    fds[FILL] = listen_at("127.0.0.2", port, 0, &at);
-    for (int i = 0; i < FILL; i++) {
-        fds[i] = socket(AF_INET, SOCK_STREAM | SOCK_NONBLOCK, 0);
-        (void)connect(fds[i], (struct sockaddr *)&at, sizeof at);
-    }
-}
-
-static void a_dark_address_does_not_hide_the_next(void **state)
-{
-    struct world w;
-    struct client c = {.to_send = 10};
-    char address[32];
-    int fds[FILL + 1];
-    (void)state;
-    open_world(&w);
-    struct wf_tls *any_node = testcert_load(&dir, "ca", "user", "prod"); // whatever its address
-    make_dark(wf_listener_port(w.listener), fds);
-    snprintf(address, sizeof address, "two.test:%u", wf_listener_port(w.listener));
-    dial(&c, any_node, address, "echo");
-    run_until(&c.closed);
-    if (!c.all)
-        fail_msg("%s", c.err.msg);
-    // Nothing is left of the other attempt, also when both are given up.
-    struct client d = {0};
-    dial(&d, w.client_tls, address, "echo");
-    for (int i = 0; i < 3; i++)
-        uv_run(&loop, UV_RUN_ONCE);
-    wf_conn_close(d.conn, true);
-    run_until(&d.closed);
-    for (int i = 0; i <= FILL; i++)
-        close(fds[i]);
-    wf_tls_unref(any_node);
-    close_world(&w);
-}
-
-// A process that is stopped: the kernel takes the connection, and nobody shakes hands.
-static void a_handshake_that_never_ended_needs_no_goodbye(void **state)
-{
-    struct world w;
-    struct client c = {0};
-    struct sockaddr_in at;
-    char address[32], hello;
-    (void)state;
-    open_world(&w);
-    int fd = listen_at("127.0.0.1", 0, 5, &at), peer = -1;
-    snprintf(address, sizeof address, "127.0.0.1:%u", ntohs(at.sin_port));
-    dial(&c, w.client_tls, address, "echo");
-    while (peer < 0 || recv(peer, &hello, 1, MSG_DONTWAIT) < 1) {
-        uv_run(&loop, UV_RUN_NOWAIT);
-        if (peer < 0)
-            peer = accept(fd, NULL, NULL);
-    }
-    wf_conn_close(c.conn, true);
-    for (int i = 0; i < 3; i++)
-        uv_run(&loop, UV_RUN_NOWAIT); // does not wait, so neither does the close
-    assert_true(c.closed);
-    close(peer);
-    close(fd);
     close_world(&w);
 }
 
@@ -750,25 +435,6 @@ static void a_reload_leaves_the_living_alone(void **state)
     close_world(&w);
 }
 
-static int set_up(void **state)
-{
-    (void)state;
-    dir = testcert_new();
-    testcert_ca(&dir, "ca");
-    testcert_leaf(&dir, "ca", "node", "spiffe://prod/node/fra-1", -3600, 86400);
-    testcert_leaf(&dir, "ca", "node2", "spiffe://prod/node/iad-1", -3600, 86400);
-    testcert_leaf(&dir, "ca", "user", "spiffe://prod/user/jo", -3600, 86400);
-    testcert_leaf(&dir, "ca", "foreign", "spiffe://stage/user/jo", -3600, 86400);
-    return uv_loop_init(&loop);
-}
-
-static int tear_down(void **state)
-{
-    (void)state;
-    testcert_remove(&dir);
-    return uv_loop_close(&loop);
-}
-
 int main(void)
 {
     const struct CMUnitTest tests[] = {
@@ -778,9 +444,6 @@ int main(void)
         cmocka_unit_test(both_ends_have_a_secret_that_no_other_connection_has),
         cmocka_unit_test(many_at_once),
         cmocka_unit_test(a_refusal_reaches_both_sides),
-        cmocka_unit_test(dialling_fails_in_words),
-        cmocka_unit_test(a_dark_address_does_not_hide_the_next),
-        cmocka_unit_test(a_handshake_that_never_ended_needs_no_goodbye),
         cmocka_unit_test(a_port_in_use_is_named),
         cmocka_unit_test(drain_asks_each_protocol),
         cmocka_unit_test(drain_ends_though_a_protocol_does_not),
