@@ -195,9 +195,10 @@ static wf_unix_ms oldest(struct wf_state *s)
     return at != 0 && at < spared ? spared : at;
 }
 
+// The tick that comes for spared ids is at most 70 minutes later, so it does not spare them again.
 void wf_requests_after_step(struct wf_state *s, int64_t step)
 {
-    if (s->meta.requests == 0 || (step >= 0 && step < WF_DEDUP_MS - WF_DEDUP_KEPT_MS))
+    if (s->meta.requests == 0 || (step >= 0 && step < 2 * hour))
         return;
     wf_mark_set(&s->db, WF_MARK_SPARED, "", "", s->meta.time + WF_DEDUP_KEPT_MS);
     s->oldest_request = oldest(s);

@@ -25,7 +25,7 @@ bool wf_requests_recall(struct wf_op *op, struct wf_bytes *known);
 // Stores the packed result of the current command, if it must be remembered. Returns the bytes that this takes.
 size_t wf_requests_remember(struct wf_op *op, const uint8_t *result, size_t len);
 
-// The state's time has moved by so much. If it went back, or a day ahead, no id expires for ten minutes:
+// The state's time has moved by so much. If it went back, or two hours ahead, no id expires for ten minutes:
 // the clocks may be wrong.
 void wf_requests_after_step(struct wf_state *s, int64_t step);
 

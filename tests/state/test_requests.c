@@ -138,10 +138,10 @@ static void ids_expire_after_a_day(void **state)
     uint64_t events = count_events(&w);
     wf_unix_ms due = wf_state_next_due(w.s);
     assert_true(due >= w.now + WF_DEDUP_MS && due < w.now + WF_DEDUP_MS + 3600000);
-    world_pass(&w, 12 * 3600);
-    assert_int_equal(world_tick(&w), WF_OK);
-    world_pass(&w, 12 * 3600 - 1);
-    assert_int_equal(world_tick(&w), WF_OK);
+    for (int hour = 0; hour < 24; hour++) {
+        world_pass(&w, 3600 - (hour == 0));
+        assert_int_equal(world_tick(&w), WF_OK);
+    }
     w.request_id = "first";
     note(&w, "sam", "hello");
     assert_int_equal(count_events(&w), events);
@@ -165,9 +165,11 @@ static void a_day_that_passes_at_once_expires_nothing_for_ten_minutes(void **sta
     w.request_id = "first";
     note(&w, "sam", "hello");
     many_notes(&w, "tia", 0, WF_DEDUP_KEPT);
-    world_pass(&w, 26 * 3600);
-    assert_int_equal(world_tick(&w), WF_OK);
-    assert_true(remembered_bytes(&w, "sam") > 0);
+    for (int jump = 0; jump < 3; jump++) {
+        world_pass(&w, (jump < 2 ? 13 : 26) * 3600);
+        assert_int_equal(world_tick(&w), WF_OK);
+        assert_true(remembered_bytes(&w, "sam") > 0);
+    }
     assert_true(wf_state_next_due(w.s) > w.now);
     world_pass(&w, 600);
     assert_int_equal(world_tick(&w), WF_OK);
