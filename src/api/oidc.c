@@ -143,14 +143,19 @@ static void make_known(struct wf_visit *v, const char *user)
                             wf_page_token(key, g_str_hash(user) + 1ull, KNOWN, token), KNOWN_S));
 }
 
+// Strangers that wait for the provider are one sender, apart from other strangers.
+static uint64_t sender_of(const struct flow *f)
+{
+    return f && f->known ? f->known : g_str_hash(COOKIE);
+}
+
 // Returns NULL if out of memory.
 static struct flow *flow_of(struct wf_visit *v)
 {
     struct flow *f = v->kept;
     if (!f && (v->kept = f = wf_arena_alloc(&v->http->arena, sizeof *f)))
         *f = (struct flow){.next = "/", .known = known_user(v)};
-    // Strangers that wait for the provider are one sender, apart from other strangers.
-    v->sender = f && f->known ? f->known : g_str_hash(COOKIE);
+    v->sender = sender_of(f);
     return f;
 }
 
@@ -229,22 +234,30 @@ static int check_state(struct step *s, struct wf_err *err)
                    "this login has not begun in this browser, or has taken too long");
 }
 
+static bool take_code(struct wf_api *api, bool known, uint64_t who)
+{
+    struct wf_ratelimit *rate = &api->codes_of[known][who % WF_OIDC_BUCKETS];
+    wf_ratelimit_refill(rate, wf_api_now(api) / 1000000, WF_OIDC_CODES_RATE);
+    return wf_ratelimit_take(rate, 1, WF_OIDC_CODES_BURST);
+}
+
 static int check_callback(struct step *s, struct wf_err *err)
 {
     struct wf_request *r = s->v->http;
-    uint64_t known = s->flow->known, who = known ? known : r->holdings->address;
-    struct wf_ratelimit *rate = &s->v->api->codes_of[known != 0][who % WF_OIDC_BUCKETS];
     const char *issuer = wf_login_param(r, "iss"); // RFC 9207
     if (*issuer && strcmp(issuer, s->o->issuer) != 0)
         return wf_fail(err, WF_PERMISSION_DENIED, "the answer is of another provider");
     if (!*wf_login_param(r, "code"))
         return wf_fail(err, WF_PERMISSION_DENIED, "the provider has answered with %s",
                        wf_oidc_error(wf_login_param(r, "error")));
-    wf_ratelimit_refill(rate, wf_api_now(s->v->api) / 1000000, WF_OIDC_CODES_RATE);
-    if (!wf_ratelimit_take(rate, 1, WF_OIDC_CODES_BURST))
+    // A thief may have kept the user's cookie. It must not leave the user worse off than a stranger.
+    if (s->flow->known && !take_code(s->v->api, true, s->flow->known)) {
+        s->flow->known = 0;
+        s->v->sender = sender_of(s->flow);
+    }
+    if (!s->flow->known && !take_code(s->v->api, false, r->holdings->address))
         return wf_fail(err, WF_RESOURCE_EXHAUSTED,
-                       "too many logins come from your %s; try again in a moment",
-                       known ? "browsers" : "address");
+                       "too many logins come from your address; try again in a moment");
     s->flow->counted = true;
     s->flow->revision = s->o->revision;
     return WF_OK;

@@ -146,6 +146,22 @@ def crowd(known):
             return full() and browser.page(path).status == 303 and full()
     wait_for("a login while all places of strangers are taken", gets_in, 120, 0)
 
+    step("nor does a thief who has kept such a cookie")
+
+    def used_up():
+        with contextlib.closing(http.client.HTTPSConnection(stranger.address, context=stranger.tls, timeout=60,
+                                                            source_address=("127.0.2.1", 0))) as one:
+            one.request("GET", re.sub(r"code=[^&]*", "code=no%d" % next(codes), back),
+                        headers=dict(cookie="%s; %s=%s" % (cookie, KNOWN, known[KNOWN])))
+            return b"too many logins come" in one.getresponse().read()
+
+    for _ in range(3):
+        browser = Browser(c, c.nodes[1])
+        browser.cookies = dict(known)
+        path = provider.visit(browser, "root@example.com")
+        wait_for("the thief's limit", used_up, 120, 0)
+        check("too many logins come" not in browser.page(path).text, "he has used up the user's logins")
+
 
 def changes(root):
     step("new keys of the provider are fetched; a wrong secret or issuer is named")
