@@ -760,9 +760,25 @@ static void on_image(struct wf_ask *ask)
     question_end(q, ask);
 }
 
+// The read was answered, so this node knows of every revocation before the call.
+static void on_current_for_image(struct wf_ask *ask)
+{
+    struct question *q = ask->user;
+    struct wf_err err;
+    if (wf_call_over(q->call)) {
+        question_end(q, ask);
+    } else if (ask->err || !wf_api_may_still(q->api, q->call, &err)) {
+        wf_api_fail(q->api, q->call, ask->err ? ask->err : &err);
+        question_end(q, ask);
+    } else {
+        wf_ask_free(ask);
+        submit(q->api, q->call, q, wf_node_ask_new(WF_ASK_IMAGE, NULL, on_image, q));
+    }
+}
+
 void wf_take_snapshot(struct wf_api *api, struct wf_call *call, const struct wf_principal *who)
 {
     struct question *q = question_new(api, call, "");
     (void)who;
-    submit(api, call, q, wf_node_ask_new(WF_ASK_IMAGE, NULL, on_image, q));
+    submit(api, call, q, wf_ask_read(on_current_for_image, q));
 }

@@ -387,6 +387,22 @@ static void a_call_cancelled_at_the_second_look_is_nobodys(void **state)
     }
 }
 
+static void a_revocation_counts_that_the_node_has_not_applied_yet(void **state)
+{
+    struct world *w = *state;
+    static const char *const methods[] = {LOG "VerifyLog", "ClusterService/TakeSnapshot"};
+    char secret[64], id[32], body[64];
+    for (size_t i = 0; i < sizeof methods / sizeof *methods; i++) {
+        world_token(w, "ROLE_ADMIN", secret, id);
+        snprintf(body, sizeof body, "{\"id\":\"%s\"}", id);
+        struct wf_exchange *revocation = world_send(w, ACCESS "RevokeToken", NULL, body);
+        struct wf_exchange *ex = world_call(w, methods[i], secret, "{}");
+        assert_has(fake_text(ex), "the token was revoked");
+        fake_close(ex, WF_OK);
+        fake_close(revocation, WF_OK);
+    }
+}
+
 static void who_is_unknown_before_the_beginning_is_told_to_wait(void **state)
 {
     struct world *w = *state;
@@ -467,6 +483,7 @@ int main(void)
         TEST(a_token_made_with_a_token_is_revoked_with_it),
         TEST(a_follower_looks_twice_before_it_turns_somebody_away),
         TEST(a_call_cancelled_at_the_second_look_is_nobodys),
+        TEST(a_revocation_counts_that_the_node_has_not_applied_yet),
         TEST(who_is_unknown_before_the_beginning_is_told_to_wait),
         TEST(a_flood_of_unknown_tokens_is_not_looked_up),
         TEST(few_large_requests_of_strangers_are_kept),

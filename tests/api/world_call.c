@@ -7,7 +7,7 @@
 #include "base/assert.h"
 #include "check.h"
 
-struct wf_exchange *world_call(struct world *w, const char *method, const char *token,
+struct wf_exchange *world_send(struct world *w, const char *method, const char *token,
                                const char *body)
 {
     char path[128], bearer[128];
@@ -20,6 +20,13 @@ struct wf_exchange *world_call(struct world *w, const char *method, const char *
     }
     bool ours = fake_run(w->rpc, ex, body, strlen(body));
     WF_ASSERT(ours);
+    return ex;
+}
+
+struct wf_exchange *world_call(struct world *w, const char *method, const char *token,
+                               const char *body)
+{
+    struct wf_exchange *ex = world_send(w, method, token, body);
     world_turn(w);
     return ex;
 }

@@ -10,7 +10,10 @@
 // be closed with fake_close(ex, WF_OK).
 struct wf_exchange *world_call(struct world *w, const char *method, const char *token,
                                const char *body);
-// The same, of which only the answer's text matters; valid until the next. *status may be NULL.
+// The same without the turn.
+struct wf_exchange *world_send(struct world *w, const char *method, const char *token,
+                               const char *body);
+// A call of which only the answer's text matters; valid until the next. *status may be NULL.
 const char *world_text(struct world *w, const char *method, const char *token, const char *body,
                        int *status);
 // The value of "key":"..." in an answer, copied.
