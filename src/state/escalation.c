@@ -11,6 +11,7 @@
 #include "state/chat.h"
 #include "state/commanders.h"
 #include "state/contacts.h"
+#include "state/decoys.h"
 #include "state/drill.h"
 #include "state/due.h"
 #include "state/episodes.h"
@@ -20,7 +21,6 @@
 #include "state/ledger.h"
 #include "state/merging.h"
 #include "state/muster.h"
-#include "state/quiet.h"
 #include "state/service.h"
 #include "state/spooled.h"
 #include "state/waiting.h"
@@ -487,7 +487,7 @@ Wf__Alert *wf_alert_signal_to(struct wf_op *op, const Wf__Actor *by, const Wf__S
     bool worse =
         s->ticket == a.m->signal->ticket ? s->severity < a.m->signal->severity : !s->ticket;
     bool begins = !known || a.m->doubted || (urgency < a.m->urgency && worse);
-    wf_quiet_fired(op, &a, by, s, begins || worse);
+    wf_decoy_fired(op, &a, by, s, begins || worse);
     if (begins) {
         a.m->urgency = known && a.m->urgency < urgency ? a.m->urgency : urgency;
         begin(op, &a, wf_when(op));
@@ -783,7 +783,7 @@ void wf_alert_fall_due(struct wf_op *op, const char *number)
     }
     if (wf_leaders_resolve_along(op, &a))
         return;
-    wf_quiet_check_keys(op, &a);
+    wf_decoy_check_keys(op, &a);
     if (end_of(&a) <= op->time)
         resolve(op, &a, &wf_the_pager);
     else

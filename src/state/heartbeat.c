@@ -4,11 +4,11 @@
 #include <string.h>
 
 #include "proto/time.h"
+#include "state/decoys.h"
 #include "state/due.h"
 #include "state/escalation.h"
 #include "state/grants.h"
 #include "state/ledger.h"
-#include "state/quiet.h"
 #include "state/reader.h"
 #include "state/refuse.h"
 #include "state/rows.h"
@@ -162,7 +162,7 @@ static void changed(struct wf_op *op, const void *before, const void *after)
                      wf_arena_printf(op->arena, "%s has paused, moved or deleted its heartbeat",
                                      op->display));
     if (old)
-        wf_quiet_source_changed(op, wf_alert_open(&op->s->db, old->service, key_of(op, old)));
+        wf_decoy_source_changed(op, wf_alert_open(&op->s->db, old->service, key_of(op, old)));
     if (!runs) {
         wf_due_set(op, WF_DUE_PING, (h ? h : old)->name, 0);
         wf_due_set(op, WF_DUE_HEARTBEAT, (h ? h : old)->name, 0);

@@ -5,10 +5,10 @@
 
 #include "pager/matcher.h"
 #include "proto/time.h"
+#include "state/decoys.h"
 #include "state/due.h"
 #include "state/episodes.h"
 #include "state/escalation.h"
-#include "state/quiet.h"
 #include "state/refuse.h"
 #include "state/things.h"
 
@@ -203,7 +203,7 @@ static bool leads(struct wf_op *op, const struct wf_alert *a)
     return is_attended(a->m) && !is_stale(op, a->m) &&
            (has_group(a->service, a->m->signal) ||
             wf_thing_named_by(op, &wf_kind_service, a->service->name, &wf_kind_service, "")) &&
-           !wf_quiet_may_be_decoy(op, a->m);
+           !wf_may_be_decoy(op, a->m);
 }
 
 void wf_leaders_store(struct wf_op *op, const struct wf_alert *a)
@@ -266,8 +266,8 @@ bool wf_leaders_resolve_along(struct wf_op *op, struct wf_alert *a)
     const Wf__Alert *leader =
         wf_alert_read(&op->s->db, op->arena, wf_alert_number(m->hold->alert_id));
     const Wf__PagedPerson *p = leader ? wf_alert_person(leader, leader->resolved_by) : NULL;
-    if (!p || p->answer != WF__ANSWER__RESOLVE || wf_quiet_may_be_decoy(op, leader) ||
-        wf_quiet_may_be_decoy(op, m))
+    if (!p || p->answer != WF__ANSWER__RESOLVE || wf_may_be_decoy(op, leader) ||
+        wf_may_be_decoy(op, m))
         return false;
     by.name = leader->resolved_by;
     by.kind = WF__ACTOR_KIND__USER;

@@ -1,11 +1,11 @@
 // SPDX-License-Identifier: Apache-2.0
 #include "state/lease.h"
 
+#include "state/decoys.h"
 #include "state/due.h"
 #include "state/escalation.h"
 #include "state/ledger.h"
 #include "state/paging.h"
-#include "state/quiet.h"
 #include "state/reader.h"
 #include "state/route.h"
 #include "state/routing_keys.h"
@@ -36,10 +36,12 @@ void wf_lease_renew(struct wf_op *op, const Wf__Actor *by, int64_t alert, uint32
     wf_unix_ms was = wf_due_at(&op->s->db, WF_DUE_LEASE, id),
                due = op->time + ms + half_reserve(ms);
     if (was == 0 && wf_alert_load(op, alert, &a)) {
+        if (a.m->doubted)
+            return;
         wf_unix_ms next = wf_due_at(&op->s->db, WF_DUE_ALERT, id);
         size_t keys = a.m->n_routing_key_ids;
         a.m->leased = true;
-        wf_quiet_shaped(op, &a, by);
+        wf_decoy_shaped(op, &a, by);
         if (a.m->n_routing_key_ids > keys) // else only "the time-out" would be named for its end
             wf_alert_say(op, &a, by, WF__PAGER_ACTION__LINKED,
                          wf_arena_printf(op->arena,
@@ -91,14 +93,15 @@ static bool is_news(struct wf_state_reader *r, const char *service, wf_unix_ms n
     if (alert == 0 || !fires)
         return fires == (alert == 0);
     enum wf_episode_news news = wf_episode_news(r, alert, item, now);
-    if (news == WF_FIRES_ANEW || item->may_be_over)
+    wf_unix_ms due =
+        wf_due_at(r->db, WF_DUE_LEASE, wf_arena_printf(&r->arena, "%lld", (long long)alert));
+    // An alert without a lease is doubted, or another source has opened it.
+    if (due == 0 || news == WF_FIRES_ANEW || item->may_be_over)
         return true;
     item->action = WF__INTAKE_ACTION__RENEW;
     wf__signal__init(item->signal);
     item->signal->key = key;
-    return news == WF_START_MOVED ||
-           wf_due_at(r->db, WF_DUE_LEASE, wf_arena_printf(&r->arena, "%lld", (long long)alert)) <
-               now + (int64_t)item->lease_seconds * 1000;
+    return news == WF_START_MOVED || due < now + (int64_t)item->lease_seconds * 1000;
 }
 
 int wf_state_news(struct wf_state_reader *r, const uint8_t hash[WF_HASH_SIZE], wf_unix_ms now,

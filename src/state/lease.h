@@ -9,7 +9,8 @@
 
 #include "state/machine.h"
 
-// Gives an open alert a lease, or renews it. Never shortens it. Does nothing if a number is 0.
+// Gives an open alert a lease, or renews it. Never shortens it. Does nothing if a number is 0,
+// or the alert is doubted.
 void wf_lease_renew(struct wf_op *op, const Wf__Actor *by, int64_t alert, uint32_t seconds);
 // True if the alert has a lease whose tick should have come.
 bool wf_lease_is_overdue(struct wf_op *op, int64_t alert);

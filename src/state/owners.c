@@ -6,8 +6,8 @@
 #include "pager/signal.h"
 #include "proto/time.h"
 #include "state/contacts.h"
+#include "state/decoys.h"
 #include "state/ledger.h"
-#include "state/quiet.h"
 #include "state/policy.h"
 #include "state/things.h"
 
@@ -65,7 +65,7 @@ static void claim(struct wf_op *op, const char *key)
     struct wf_alert a;
 
     if (wf_alert_load(op, wf_alert_open(&op->s->db, WF_OWNERS_SERVICE, key), &a) &&
-        wf_quiet_is_shaped(op, &a))
+        wf_decoy_is_shaped(op, &a))
         wf_db_run(&op->s->db, "UPDATE open_alerts SET key = '' WHERE id = ?", "i", a.number);
 }
 

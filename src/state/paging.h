@@ -43,7 +43,7 @@ int wf_state_calendar(struct wf_state_reader *r, const uint8_t hash[WF_HASH_SIZE
                       const char **owner, struct wf_ical *out, struct wf_err *err);
 
 // Leaves of a key's triggers with leases, and its resolves, those that change something. Triggers of
-// open alerts become renewals.
+// leased alerts become renewals.
 int wf_state_news(struct wf_state_reader *r, const uint8_t hash[WF_HASH_SIZE], wf_unix_ms now,
                   Wf__IntakeItem **items, size_t *n, struct wf_err *err);
 

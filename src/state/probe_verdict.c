@@ -5,13 +5,13 @@
 
 #include "pager/signal.h"
 #include "state/covers.h"
+#include "state/decoys.h"
 #include "state/episodes.h"
 #include "state/events.h"
 #include "state/grants.h"
 #include "state/ledger.h"
 #include "state/owners.h"
 #include "state/probe.h"
-#include "state/quiet.h"
 #include "state/reader.h"
 #include "state/refuse.h"
 #include "state/route.h"
@@ -159,10 +159,10 @@ static Wf__ProbeAction open_action(const Wf__Alert *m)
                : WF__PROBE_ACTION__TICKET;
 }
 
-// An alert that may have been over counts for less, so the verdict is told once more.
+// An alert that is doubted or may have been over counts for less, so the verdict is told once more.
 static Wf__ProbeAction told_action(struct wf_db *db, const Wf__Alert *m)
 {
-    return open_action(m) - (m && wf_episode_doubted_until(db, m) != 0);
+    return open_action(m) - (m && (m->doubted || wf_episode_doubted_until(db, m) != 0));
 }
 
 static void end_alert(struct wf_op *op, const Wf__Probe *p, const char *why)
@@ -202,7 +202,7 @@ void wf_probe_changed(struct wf_op *op, const void *before, const void *after)
             op, old,
             wf_arena_printf(op->arena, "%s has paused, moved or deleted its probe", op->display));
     else if (old)
-        wf_quiet_source_changed(op, alert_of(&op->s->db, op->arena, old));
+        wf_decoy_source_changed(op, alert_of(&op->s->db, op->arena, old));
     if (!p) {
         wf_db_run(&op->s->db, "DELETE FROM probes WHERE name = ?", "s", old->name);
     } else if (!old || ends || old->paused || strcmp(old->url, p->url) != 0) {

@@ -5,6 +5,7 @@
 
 #include "pager/matcher.h"
 #include "pager/signal.h"
+#include "state/decoys.h"
 #include "state/escalation.h"
 #include "state/ledger.h"
 #include "state/near.h"
@@ -149,13 +150,16 @@ Wf__Alert *wf_route_signal(struct wf_op *op, const Wf__Actor *by, const Wf__Serv
     wf_holds_count(op, WF_ROUTE_STEPS - c.steps);
     if (open && (full || !takes_over(&c, a.m)))
         return wf_alert_signal_to(op, by, a.service, s, a.number);
-    if (open)
+    const Wf__Alert *old = open ? a.m : NULL;
+    if (old)
         wf_alert_end(op, &a, &wf_the_pager,
                      wf_arena_printf(op->arena, "it %s, and goes to %s",
                                      a.m->doubted ? "has fired anew" : "is worse now",
                                      c.service->name));
     a.m = wf_alert_signal_to(op, by, full ? service : c.service, s, 0);
     a.number = wf_alert_number(a.m->id);
+    if (old)
+        wf_decoy_took_over(op, a.number, old);
     if (full || c.steps < 0) {
         wf_alert_note(op, &a, WF__PAGER_ACTION__UNMATCHED,
                       full

@@ -297,7 +297,7 @@ static void fire_in_doubt(struct wf_op *op, const Wf__Actor *by, const Wf__Servi
     wf_unix_ms fired = MIN(wf_when(op), MAX(item->ends_ms, 0) - WF_UNSURE_MS);
     struct wf_alert a;
 
-    if (alert == 0)
+    if (!wf_alert_load(op, alert, &a) || a.m->doubted)
         alert = wf_alert_number(wf_route_signal(op, by, service, item->signal)->id);
     wf_spooled_names(op, alert);
     goes_on(op, by, alert, item);
