@@ -251,51 +251,27 @@ static void what_the_front_refuses_takes_turns(void **state)
                   "{\"schedule\":{\"timeZone\":\"UTC\",\"layers\":[" HOURLY "," HOURLY "]}}", "");
 }
 
+static unsigned under_way(struct world *w, const char *method)
+{
+    unsigned before = w->proposed;
+    ask_all(w, method, "{}");
+    for (int i = 0; i < CROWD; i++)
+        fake_close(crowd[i], WF_CANCELLED);
+    world_turn(w);
+    return w->proposed - before;
+}
+
 // All that is under way may become one entry, which every node applies without a pause.
-static void few_changes_of_rules_are_under_way(void **state)
+static void few_changes_are_under_way(void **state)
 {
     struct world *w = *state;
-    unsigned before = w->proposed;
-    ask_all(w, "PolicyService/UpdatePolicy", "{}");
-    for (int i = 0; i < CROWD; i++)
-        fake_close(crowd[i], WF_CANCELLED);
-    world_turn(w);
-    assert_int_equal(w->proposed - before, 8);
-}
-
-static void few_changes_of_shifts_are_under_way(void **state)
-{
-    struct world *w = *state;
-    unsigned before = w->proposed;
-    ask_all(w, "ScheduleService/TakePager", "{}");
-    for (int i = 0; i < CROWD; i++)
-        fake_close(crowd[i], WF_CANCELLED);
-    world_turn(w);
-    assert_int_equal(w->proposed - before, WF_SHIFT_CHANGES_AT_WORK);
-}
-
-// Nobody has shown that they are cheap, whatever is in the tables.
-static void few_ordinary_changes_are_under_way(void **state)
-{
-    struct world *w = *state;
-    unsigned before = w->proposed;
-    ask_all(w, "IncidentService/AmendSitrep", "{}");
-    for (int i = 0; i < CROWD; i++)
-        fake_close(crowd[i], WF_CANCELLED);
-    world_turn(w);
-    assert_in_range(w->proposed - before, 1, 32);
-}
-
-// Each may change a row for a thousand contacts.
-static void few_answers_to_alerts_are_under_way(void **state)
-{
-    struct world *w = *state;
-    unsigned before = w->proposed;
-    ask_all(w, "AlertService/SnoozeAlert", "{}");
-    for (int i = 0; i < CROWD; i++)
-        fake_close(crowd[i], WF_CANCELLED);
-    world_turn(w);
-    assert_in_range(w->proposed - before, 1, WF_CHANGES_AT_WORK);
+    assert_int_equal(under_way(w, "PolicyService/UpdatePolicy"), 8);
+    assert_int_equal(under_way(w, "ScheduleService/TakePager"), WF_SHIFT_CHANGES_AT_WORK);
+    assert_in_range(under_way(w, "AlertService/TriggerAlert"), 1, WF_FIRINGS_AT_WORK);
+    // Nobody has shown that ordinary changes are cheap, whatever is in the tables.
+    assert_in_range(under_way(w, "IncidentService/AmendSitrep"), 1, 32);
+    // An answer may change a row for a thousand contacts.
+    assert_in_range(under_way(w, "AlertService/SnoozeAlert"), 1, WF_CHANGES_AT_WORK);
 }
 
 static int make(void **state)
@@ -322,10 +298,7 @@ int main(void)
         cmocka_unit_test_setup_teardown(stale_reads_take_turns, make, end),
         cmocka_unit_test_setup_teardown(reads_with_long_answers_take_turns, make, end),
         cmocka_unit_test_setup_teardown(what_the_front_refuses_takes_turns, make, end),
-        cmocka_unit_test_setup_teardown(few_changes_of_rules_are_under_way, make, end),
-        cmocka_unit_test_setup_teardown(few_ordinary_changes_are_under_way, make, end),
-        cmocka_unit_test_setup_teardown(few_answers_to_alerts_are_under_way, make, end),
-        cmocka_unit_test_setup_teardown(few_changes_of_shifts_are_under_way, make, end),
+        cmocka_unit_test_setup_teardown(few_changes_are_under_way, make, end),
     };
     return cmocka_run_group_tests(tests, NULL, NULL);
 }
