@@ -195,7 +195,7 @@ static const struct wf_cli_command commands[] = {
      .params = PARAMS(ARG("KEY", "id", STRING, "\"key-3\"")),
      .traits = WF_CLI_CONFIRM,
      .warning = "{KEY} will stop working at once: alerts that come with it page nobody. "
-                "The open ones that it has sent page once more, even if acknowledged",
+                "The open ones that it has sent page at their next firing, even if acknowledged",
      .done = "{KEY} is deleted"},
     {0},
 };
