@@ -79,6 +79,8 @@ void wf_alert_new(struct wf_op *op, const char *owner, const Wf__Service *servic
     m->triggered_at = m->repeated_at = wf_arena_time(op->arena, wf_taken(op));
     wf_db_run(db, "INSERT INTO open_alerts VALUES(?, ?, ?, 0)", "iss", out->number, owner, s->key);
     wf_mark_add(db, WF_MARK_OPEN, owner, "", 1);
+    if (service)
+        wf_near_opened(op, owner);
 }
 
 static void move_back(Google__Protobuf__Timestamp *t, int64_t by)

@@ -9,6 +9,7 @@
 #include "state/grants.h"
 #include "state/late.h"
 #include "state/lease.h"
+#include "state/merging.h"
 #include "state/owners.h"
 #include "state/quiet.h"
 
@@ -113,6 +114,7 @@ static void doubt(struct wf_op *op, struct wf_alert *a, const char *why)
     wf_alert_note(op, a, WF__PAGER_ACTION__DOUBTED,
                   wf_arena_printf(op->arena, "%s: its next firing pages", why));
     m->doubted = true;
+    wf_merging_end(op, m);
     if (m->leased) {
         wf_lease_drop(op, a->number);
         m->leased = false;

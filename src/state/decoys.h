@@ -4,7 +4,7 @@
 // An access *shapes* an alert when it opens it, makes it more severe, or gives it its lease. When that access is
 // revoked, the alert is *doubted*:
 //
-// - It holds no other alert back.
+// - No alert waits for it: in a group, as a dependant, or merged. It keeps its place among its service's open alerts.
 // - It has no lease and gets none, so fronts leave none of its firings out.
 // - Only a firing ends the doubt. That one is routed anew, and begins at the first step in its own words.
 // - If it was sent in other words before, it begins again with those at once, and the owners are woken.

@@ -21,6 +21,7 @@
 #include "state/loop.h"
 #include "state/maintenance.h"
 #include "state/merging.h"
+#include "state/near.h"
 #include "state/news.h"
 #include "state/notices.h"
 #include "state/outbox.h"
@@ -57,7 +58,7 @@ static void (*const settle[])(struct wf_op *op, const char *id) = {
     [WF_DUE_PUBLISH] = wf_site_fall_due,        [WF_DUE_NEWS] = wf_news_fall_due,
     [WF_DUE_CONFIRM] = wf_subscribers_fall_due, [WF_DUE_SOUNDING] = wf_sounding_fall_due,
     [WF_DUE_RESUME] = wf_alerts_look,           [WF_DUE_QUIET] = wf_quiet_fall_due,
-    [WF_DUE_WIDE] = wf_waiting_catch_up,
+    [WF_DUE_WIDE] = wf_waiting_catch_up,        [WF_DUE_FULL] = wf_near_fall_due,
 };
 
 void wf_due_set(struct wf_op *op, enum wf_due kind, const char *id, wf_unix_ms at)

@@ -5,6 +5,7 @@
 
 #include "state/access.h"
 #include "state/alert_requests.h"
+#include "state/decoys.h"
 #include "state/due.h"
 #include "state/escalation.h"
 #include "state/quiet.h"
@@ -18,6 +19,8 @@ static const char *muted(const Wf__Alert *m, const Wf__Alert *other)
 {
     if (other->state == WF__ALERT_STATE__SILENCED)
         return "is silenced";
+    if (other->doubted)
+        return "is doubted until it fires again";
     return other->shadow && !m->shadow ? "is in shadow mode" : NULL;
 }
 
@@ -98,7 +101,7 @@ void wf_merging_fall_due(struct wf_op *op, const char *alert)
             wf_alert_begin_again(op, &a, wf_arena_printf(op->arena, "%s %s", other->id, why));
         return;
     }
-    if (!other || !wf_user_find(&op->s->db, other->resolved_by, &u) ||
+    if (!other || wf_may_be_decoy(op, other) || !wf_user_find(&op->s->db, other->resolved_by, &u) ||
         u.kind != WF__ACTOR_KIND__USER) {
         wf_alert_begin_again(op, &a, why);
         return;

@@ -5,11 +5,13 @@
 #include <stdio.h>
 
 #include "proto/fields.h"
+#include "state/due.h"
 #include "state/ledger.h"
+#include "state/owners.h"
 #include "state/rows.h"
 
 #define WARNING "%s has %" PRId64 " of at most %" PRId64 " %s"
-enum { SHOWN = 10 };
+enum { SHOWN = 10, LOOK_MS = 60000 };
 
 static int64_t near_from(int64_t max)
 {
@@ -37,6 +39,36 @@ void wf_near_tell(struct wf_op *op)
     if (op->newly_near)
         wf_ledger_put(op, &wf_the_pager, 0, wf_ledger_record(op, WF__PAGER_ACTION__NEAR_LIMIT, 0),
                       wf_arena_printf(op->arena, "A limit is near: %s", op->near_limit));
+}
+
+static bool is_full(struct wf_db *db, const char *service)
+{
+    return wf_mark(db, WF_MARK_OPEN, service, "") > WF_ALERTS_OPEN_MAX - WF_INTAKE_MAX;
+}
+
+void wf_near_opened(struct wf_op *op, const char *service)
+{
+    if (is_full(&op->s->db, service) && wf_due_at(&op->s->db, WF_DUE_FULL, service) == 0)
+        wf_due_set(op, WF_DUE_FULL, service, op->time);
+}
+
+void wf_near_fall_due(struct wf_op *op, const char *service)
+{
+    const char *key = wf_arena_printf(op->arena, "full/%s", service);
+    const Wf__Service *s = wf_memo_service(op, service);
+
+    if (!s || !is_full(&op->s->db, service)) {
+        wf_owners_resolve(op, key, wf_arena_printf(op->arena, "%s has room again", service));
+        return;
+    }
+    wf_due_set(op, WF_DUE_FULL, service, op->time + LOOK_MS);
+    if (!s->shadow)
+        wf_owners_alert(op, key, true,
+                        wf_arena_printf(op->arena,
+                                        "Service %s is full: beyond %d open alerts it refuses new "
+                                        "ones, which page nobody. Resolve some: see watchfire "
+                                        "alert list --open",
+                                        service, WF_ALERTS_OPEN_MAX));
 }
 
 static void list(struct wf_db *db, struct wf_arena *a, Wf__GetOverviewResponse *o, int64_t max,

@@ -9,6 +9,7 @@
 #include "state/machine.h"
 #include "state/paging.h"
 #include "state/route.h"
+#include "state/rows.h"
 
 #define SIGNAL  "'service':'web','signal':{'key':'%s','summary':'%s','source':'db1'}"
 #define NO_ROWS "SELECT 1 FROM quiet UNION SELECT 1 FROM grants WHERE kind = 11"
@@ -447,6 +448,36 @@ static void the_owners_hear_of_a_true_alert_that_he_has_routed_away(void **state
     assert_non_null(strstr(alert(2)->signal->summary, "Disk full"));
 }
 
+static void what_was_merged_into_it_pages_again(void **state)
+{
+    (void)state;
+    plant();
+    until(100);
+    fire("load");
+    got("100 sam NTFY ALT-2");
+    ok("sam", "merge_alert", "'alert_id':'ALT-2','into':'ALT-1'");
+    revoke_at(200);
+    got("200 sam NTFY ALT-2");
+}
+
+static void the_owners_hear_of_a_service_that_he_has_filled(void **state)
+{
+    (void)state;
+    steal();
+    contact("ada", "NTFY", AFTER(0));
+    silence_dev();
+    wf_mark_set(&rig.w.s->db, WF_MARK_OPEN, "web", "", WF_ALERTS_OPEN_MAX - WF_INTAKE_MAX);
+    ok(THIEF, "trigger_alert", DEV);
+    until(1);
+    got("0 ada NTFY ALT-2");
+    act("ada", "resolve", 2);
+    until(100);
+    got("60 ada NTFY ALT-3");
+    act("ada", "resolve", 1);
+    until(130);
+    assert_int_equal(alert(3)->state, WF__ALERT_STATE__RESOLVED);
+}
+
 // --- any decoy ----------------------------------------------------------------------------------
 
 static unsigned dice;
@@ -573,6 +604,8 @@ int main(void)
         PAGING_TEST(a_renewal_that_was_under_way_leaves_the_doubt),
         PAGING_TEST(the_next_firing_joins_no_group_of_the_decoys_time),
         PAGING_TEST(the_owners_hear_of_a_true_alert_that_he_has_routed_away),
+        PAGING_TEST(what_was_merged_into_it_pages_again),
+        PAGING_TEST(the_owners_hear_of_a_service_that_he_has_filled),
         PAGING_TEST(the_next_firing_pages_whatever_he_has_done),
     };
     return cmocka_run_group_tests(tests, NULL, NULL);
