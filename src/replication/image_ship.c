@@ -286,6 +286,9 @@ void ship_request(struct wf_node *n, uint64_t from, const struct wf_msg_image *m
 
     if (!node_leads(n) || n->fenced || wf_raft_role(node_raft(n), from) < 0)
         return;
+    // Ours may be the wrong state. There is no dispute if the peer has none, or one of entries that we lack.
+    if (m->fence != 0 && m->fence <= wf_raft_last(node_raft(n)) && !peers_confirm(n, m->fence))
+        return;
     if (have->index != 0 && have->index >= m->info.index &&
         !was_no_help(peer_images(n, from), have))
         ship_start(n, from, have, false);

@@ -233,6 +233,7 @@ void take_ask(struct wf_node *n)
     if (taking(n) || leader == 0 || leader == n->opts.id)
         return;
     m.image.info.index = lowest_useful(n);
+    m.image.fence = n->fence.index;
     (void)node_send(n, leader, &m);
 }
 

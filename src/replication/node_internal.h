@@ -130,6 +130,8 @@ bool peer_disk_low(const struct wf_node *n, uint64_t id);
 // True if the member has shown that it has not missed our last removal or revocation (in_step.c).
 bool peer_in_step(const struct wf_node *n, uint64_t id);
 bool peer_fenced(const struct wf_node *n, uint64_t id);
+// True if half of the voters have this node's state at that index or later, so that no majority has another.
+bool peers_confirm(const struct wf_node *n, uint64_t since);
 uint32_t peers_all_know(const struct wf_node *n); // see all_know in struct wf_fsm
 
 // --- node_metrics.c ----------------------------------------------------------------------------

@@ -476,8 +476,13 @@ static unsigned count(const struct wf_node *n, int verdict, uint64_t since)
     return k;
 }
 
+bool peers_confirm(const struct wf_node *n, uint64_t since)
+{
+    return 2 * count(n, 1, since) >= wf_configuration_voters(wf_raft_configuration(node_raft(n)));
+}
+
 // Two states differ at the same index. This node stops serving if its state differs from that of a
-// majority. If no majority is known to differ, it stops serving if its state differs from that of a
+// majority. If no majority is known either way, it stops serving if its state differs from that of a
 // leader that is not fenced.
 static void judge(struct wf_node *n, uint64_t from, const struct wf_msg_status *m)
 {
@@ -485,10 +490,11 @@ static void judge(struct wf_node *n, uint64_t from, const struct wf_msg_status *
     bool majority = count(n, 0, 0) > voters / 2;
     char why[200];
 
-    if (!majority && (from != node_leader(n) || m->fenced))
+    if (!majority && (from != node_leader(n) || m->fenced || count(n, 1, m->applied) > voters / 2))
         return;
     snprintf(why, sizeof why,
-             "state differs from %s at index %llu; it is being replaced from the leader",
+             "state differs from %s at index %llu; it is replaced when other voters confirm the "
+             "leader's",
              majority ? "the majority's" : "the leader's", (unsigned long long)apply_index(n));
     node_fence(n, apply_index(n), why);
 }

@@ -128,6 +128,7 @@ static const struct field image[] = {
     FIXED(image.info.hash),  FIXED(image.info.digest),
     NUMBER(image.offset),    BYTES(image.data, WF_IMAGE_CHUNK),
     FIXED(image.sum),        FLAG(image.complete),
+    NUMBER(image.fence),
 };
 static const struct field gossip[] = {BYTES(gossip, WF_DATAGRAM_PLAIN_MAX)};
 

@@ -212,6 +212,7 @@ struct wf_msg_image { // OFFER, ACK, CHUNK and REQUEST
     struct wf_bytes data;      // CHUNK: at most WF_IMAGE_CHUNK bytes; others: empty
     uint8_t sum[WF_HASH_SIZE]; // CHUNK: SHA-256 of data; others: zero
     bool complete;             // ACK: the image is whole, verified and durable
+    uint64_t fence;            // REQUEST: the index of the sender's fence; 0: it has no state
 };
 
 // A message owns only its arrays. Its bytes point into the decoded input, or belong to the sender.

@@ -314,6 +314,28 @@ static void a_fence_outlasts_a_restart(void **state)
     assert_false(fenced(c, wrong));
 }
 
+// Two states differ, and only the third voter can tell which is right.
+static void a_leaders_wrong_state_replaces_no_other(void **state)
+{
+    struct trio *c = *state;
+    unsigned wrong = trio_await_leader(c), right = (wrong + 1) % TRIO, away = (wrong + 2) % TRIO;
+    trio_propose_surely(c, wrong, 5);
+    trio_await_even(c);
+    trio_stop(c, away);
+    c->s[wrong].fsm.now.hash[0] ^= 1;
+    trio_propose_surely(c, wrong, 1);
+    while (!fenced(c, right) && !fenced(c, wrong))
+        trio_turn(c);
+    for (uint64_t end = uv_now(&c->loop) + 8 * c->opts.election_timeout_ms; uv_now(&c->loop) < end;)
+        trio_turn(c); // it asks for a seed four times
+    trio_start(c, away);
+    trio_deadline(c);
+    while (c->s[wrong].fsm.installed + c->s[right].fsm.installed == 0)
+        trio_turn(c);
+    trio_await_even(c);
+    assert_int_equal(c->s[right].fsm.installed, 0);
+}
+
 static void on_changed(void *ctx, const struct wf_err *err)
 {
     struct trio *c = ctx;
@@ -714,6 +736,7 @@ int main(void)
         TEST(a_state_that_differs_is_replaced_while_others_write),
         TEST(what_differs_after_an_image_is_found),
         TEST(a_fence_outlasts_a_restart),
+        TEST(a_leaders_wrong_state_replaces_no_other),
         TEST(a_leader_that_says_it_stepped_down_is_believed),
         TEST(leadership_is_handed_over),
         TEST(everybody_knows_whose_program_is_which),

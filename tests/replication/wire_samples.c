@@ -59,8 +59,10 @@ static void fill_append(struct wf_msg_append *m)
 
 static void fill_image(enum wf_msg_kind kind, struct wf_msg_image *m)
 {
-    if (kind == WF_MSG_IMAGE_REQUEST)
+    if (kind == WF_MSG_IMAGE_REQUEST) {
+        m->fence = 950;
         return;
+    }
     m->info = (struct wf_image_info){.index = 900, .size = 70000};
     memset(m->info.hash, 1, sizeof m->info.hash);
     memset(m->info.digest, 2, sizeof m->info.digest);

@@ -244,6 +244,7 @@ struct sim {
     struct sim_pager *pager; // with --pager
     uint64_t *digest_at;     // by index; 0: not applied anywhere yet
     uint64_t *tainted_at;    // likewise, of a state that was damaged on purpose
+    bool spread;             // a second node has taken the damaged state
     uint64_t *leader_of;     // by term
     uint64_t led_at;         // when the newest leader began, ns
     unsigned leaders_after;  // that began after the heal

@@ -7,6 +7,8 @@
 #include "files.h"
 #include "heap.h"
 #include "model.h"
+#include "replication/images.h"
+#include "replication/node_internal.h"
 #include "sim.h"
 #include "state/machine.h"
 #include "vfs/vfs.h"
@@ -450,6 +452,18 @@ static int image_take(void *ctx, const char *path, const struct wf_image_info *i
     return l->glue.fsm.image_take(&l->glue, path, info, err);
 }
 
+// A wrong state has replaced a right one. It may reach a node that lacks entries or has no state, and win from
+// there on. By itself it wins no dispute among three voters or more.
+static void check_spread(struct life *l)
+{
+    struct sim *s = l->sim;
+    const struct wf_node *n = l->node;
+
+    if (!s->spread && !s->profile.membership && n && n->images->take.seed && n->fence.index != 0)
+        sim_fail(s, "%s gives up its right state for the only wrong one", l->server->name);
+    s->spread = true;
+}
+
 static int image_adopt(void *ctx, const char *path, const struct wf_image_info *info,
                        struct wf_err *err)
 {
@@ -458,8 +472,11 @@ static int image_adopt(void *ctx, const char *path, const struct wf_image_info *
 
     if (rc != WF_OK || l->dead)
         return rc;
+    bool was_right = !l->tainted;
     l->sim->installs++;
     recognise(l);
+    if (was_right && l->tainted)
+        check_spread(l);
     return WF_OK;
 }
 
