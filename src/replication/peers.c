@@ -370,6 +370,7 @@ static void tell_status(struct wf_node *n, const struct peer *only)
     struct raft *r = node_raft(n);
     struct wf_msg m = {.kind = WF_MSG_STATUS};
     uint64_t applied = apply_index(n);
+    const struct mark *mark = apply_mark(n, applied);
 
     m.status.term = wf_raft_term(r);
     m.status.commit = wf_raft_commit(r);
@@ -384,7 +385,10 @@ static void tell_status(struct wf_node *n, const struct peer *only)
     m.status.pager_key = n->pager_key;
     m.status.certificate_end = n->certificate_end;
     strcpy(m.status.version, WF_VERSION);
-    n->fsm.digest(n->fsm.ctx, m.status.digest);
+    if (mark) // peers get the digest that we compare theirs with
+        memcpy(m.status.digest, mark->digest, WF_HASH_SIZE);
+    else
+        n->fsm.digest(n->fsm.ctx, m.status.digest);
     m.status.mark = wf_node_mark(n, m.status.mark_digest);
     for (unsigned i = 0; i < n->peers->n; i++) {
         const struct peer *p = &n->peers->all[i];
