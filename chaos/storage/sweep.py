@@ -26,7 +26,7 @@ import time
 sys.path.insert(0, os.path.join(os.path.dirname(os.path.abspath(__file__)), "..", "..", "tests"))
 from harness import pb, procs, rpc, watchfire  # noqa: E402
 
-FILES = ("log.db", "log.db-wal", "log.mark", "image", "state.db", "state.db-wal")
+FILES = ("log.db", "log.db-wal", "log.mark", "image", "state.db", "state.db-wal", "state.db-sums")
 KINDS = ("flip", "cut", "zero", "stale", "old")
 BLOCK = 4096
 NOTES = 30          # enough for several pages of every table, few enough for a small log

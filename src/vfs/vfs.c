@@ -7,12 +7,13 @@
 #include <string.h>
 
 #include "base/assert.h"
+#include "vfs/last_sums.h"
 #include "vfs/wal_buffer.h"
 
 enum {
     PAGE_MIN = 512,
     PAGE_MAX = 65536,
-    SUM = 8,
+    SUM = WF_PAGE_SUM,
     HEADER = 100,
     VERSIONS_AT = 18,
     RESERVED_AT = 20,
@@ -31,6 +32,7 @@ struct file {
     // A database and its write-ahead log point to each other while both are open.
     struct file *partner;
     struct wf_wal_buffer frames; // or pages
+    struct wf_last_sums *last;   // of a database, once it has had a write-ahead log
 };
 
 static sqlite3_vfs *under, sums, rewrite, plain;
@@ -102,7 +104,9 @@ static int sums_read(sqlite3_file *f, void *to, int n, sqlite3_int64 at)
     if (!file->summed || !is_page(file, n, at))
         return SQLITE_OK;
     sum_of(to, n, at, sum);
-    return memcmp(sum, (uint8_t *)to + n - SUM, SUM) == 0 ? SQLITE_OK : SQLITE_IOERR_DATA;
+    return memcmp(sum, (uint8_t *)to + n - SUM, SUM) == 0
+               ? wf_last_sums_check(file->last, at / n, sum)
+               : SQLITE_IOERR_DATA;
 }
 
 // Pages of the raft log go out in runs. They may wait only where SQLite asks for a sync before it
@@ -132,7 +136,8 @@ static int sums_write(sqlite3_file *f, const void *from, int n, sqlite3_int64 at
         return put(file, from, n, at);
     memcpy(page, from, (size_t)n - SUM);
     sum_of(page, n, at, page + n - SUM);
-    return put(file, page, n, at);
+    int rc = put(file, page, n, at);
+    return rc == SQLITE_OK ? wf_last_sums_put(file->last, at / n, page + n - SUM) : rc;
 }
 
 // All other methods are passed on. Files are not memory-mapped.
@@ -147,6 +152,7 @@ static int file_close(sqlite3_file *f)
     if (file->partner)
         file->partner->partner = NULL;
     wf_wal_buffer_free(&file->frames);
+    wf_last_sums_close(file->last);
     return PASS(f, xClose);
 }
 
@@ -161,6 +167,8 @@ static int file_sync(sqlite3_file *f, int flags)
 {
     int rc = wf_wal_buffer_flush(&((struct file *)f)->frames);
 
+    if (rc == SQLITE_OK)
+        rc = wf_last_sums_sync(((struct file *)f)->last, flags);
     return rc == SQLITE_OK ? PASS_(f, xSync, flags) : rc;
 }
 
@@ -269,6 +277,9 @@ static int vfs_open(sqlite3_vfs *v, const char *name, sqlite3_file *f, int flags
     if (rc == SQLITE_OK && (flags & SQLITE_OPEN_WAL)) {
         file->partner = (struct file *)sqlite3_database_file_object(name);
         file->partner->partner = file;
+        if (v == &sums && !file->partner->last)
+            rc =
+                wf_last_sums_open(&file->partner->last, by, sqlite3_filename_database(name), flags);
     }
     return rc;
 }

@@ -3,7 +3,8 @@
 // flipped bit, a wrong or missing block, or a truncated page gives an error (SQLITE_IOERR_DATA),
 // never wrong data. The checksum covers the page's position. It is in the last eight bytes of each
 // page, which SQLite leaves free on request; other SQLite programs ignore it and can read the file.
-// (The write-ahead log has its own checksums, which SQLite checks when it recovers.)
+// A page that is an older version of itself gives the error, too (last_sums.h). The write-ahead log has its own
+// checksums, which SQLite checks only when it recovers.
 //
 // A commit goes to the write-ahead log in one piece (wal_buffer.h).
 //

@@ -59,7 +59,8 @@ static void recognise(struct life *l)
 
 static void drop_files(struct life *l)
 {
-    static const char *const names[] = {"state.db", "state.db-wal", "state.db-journal"};
+    static const char *const names[] = {"state.db", "state.db-wal", "state.db-sums",
+                                        "state.db-journal"};
     char path[64];
 
     for (unsigned i = 0; i < sizeof names / sizeof names[0]; i++) {

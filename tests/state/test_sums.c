@@ -132,6 +132,36 @@ static void no_block_of_elsewhere_becomes_an_answer(void **state)
     world_close(&w);
 }
 
+// The disk has lost one write, and the page is as it was before.
+static void no_older_page_becomes_an_answer(void **state)
+{
+    struct world w;
+    char path[100];
+    uint8_t right[WF_HASH_SIZE], seen[WF_HASH_SIZE], newer[PAGE];
+    unsigned refused = 0;
+    (void)state;
+    fill(&w);
+    path_of(&w, path);
+    off_t size = size_of(path);
+    uint8_t *older = test_malloc((size_t)size);
+    get(path, 0, older, (size_t)size);
+    set_user(&w, "ada", "sam", WF__ACTOR_KIND__USER, WF__ROLE__VIEWER);
+    world_reopen(&w);
+    assert_true(read_all(path, right));
+    for (off_t at = 0; at < size; at += PAGE) {
+        get(path, at, newer, PAGE);
+        put(path, at, older + at, PAGE);
+        if (!read_all(path, seen))
+            refused++;
+        else
+            assert_memory_equal(seen, right, sizeof seen);
+        put(path, at, newer, PAGE);
+    }
+    assert_true(refused >= 3);
+    test_free(older);
+    world_close(&w);
+}
+
 // SQLite takes zeros for what a page lacks at the end of its file.
 static void no_page_that_was_cut_becomes_an_answer(void **state)
 {
@@ -185,6 +215,7 @@ int main(void)
     const struct CMUnitTest tests[] = {
         cmocka_unit_test(no_flipped_bit_becomes_an_answer),
         cmocka_unit_test(no_block_of_elsewhere_becomes_an_answer),
+        cmocka_unit_test(no_older_page_becomes_an_answer),
         cmocka_unit_test(no_page_that_was_cut_becomes_an_answer),
         cmocka_unit_test(a_reader_that_finds_damage_tells_the_state),
     };

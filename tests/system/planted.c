@@ -7,6 +7,7 @@
 // - Its disk has no room for as long as the file WF_FULL is there: the state's files are
 //   not made, and do not grow. With the file WF_SHORT it only says that it has none.
 // - Its syncs, and its looks into a folder "backups", hang for as long as the file WF_HUNG is there.
+// - The syncs of its state fail for as long as the file WF_FAILING is there.
 #include <dirent.h>
 #include <dlfcn.h>
 #include <errno.h>
@@ -79,8 +80,23 @@ int fsync(int fd)
     return REAL(fsync)(fd);
 }
 
+// Empty if it is not known.
+static const char *path_of(int fd, char path[4096])
+{
+    char link[32];
+    snprintf(link, sizeof link, "/proc/self/fd/%d", fd);
+    ssize_t n = readlink(link, path, 4095);
+    path[n > 0 ? n : 0] = '\0';
+    return path;
+}
+
 int fdatasync(int fd)
 {
+    char path[4096];
+    if (is_there("WF_FAILING") && strstr(path_of(fd, path), "/state.db")) {
+        errno = EIO;
+        return -1;
+    }
     while (is_there("WF_HUNG"))
         usleep(10000);
     return REAL(fdatasync)(fd);
@@ -114,9 +130,8 @@ int open64(const char *path, int flags, ...)
 
 ssize_t pwrite64(int fd, const void *data, size_t n, off64_t at)
 {
-    char link[32], path[4096] = "";
-    snprintf(link, sizeof link, "/proc/self/fd/%d", fd);
-    if (readlink(link, path, sizeof path - 1) > 0 && is_refused(path, at + (off64_t)n))
+    char path[4096];
+    if (is_refused(path_of(fd, path), at + (off64_t)n))
         return -1;
     return REAL(pwrite64)(fd, data, n, at);
 }

@@ -22,6 +22,7 @@ def change_digest(node):
     with contextlib.closing(sqlite3.connect(path, isolation_level=None)) as db:
         db.execute("UPDATE meta SET digest = randomblob(32)")
         size = db.execute("PRAGMA page_size").fetchone()[0]
+    open(path + "-sums", "w").close()
     with open(path, "r+b") as file:
         while page := bytearray(file.read(size - 8)):
             a, b = file.tell() - len(page), 0x57464d53
