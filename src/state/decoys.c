@@ -31,12 +31,29 @@ void wf_decoy_shaped(struct wf_op *op, struct wf_alert *a, const Wf__Actor *by)
     m->n_routing_key_ids++;
 }
 
+static const char *deleted_key(struct wf_op *op, const Wf__Alert *m)
+{
+    for (size_t i = 0; i < m->n_routing_key_ids; i++)
+        if (!wf_db_int(&op->s->db, 0, "SELECT 1 FROM routing_keys WHERE id = ?", "i",
+                       (int64_t)wf_id_number("key-", m->routing_key_ids[i])))
+            return m->routing_key_ids[i];
+    return NULL;
+}
+
+// Ticks doubt the alerts of a revoked access, and a thief can give them much to do. This does not wait for them.
+static const char *revoked_shaper(struct wf_op *op, const Wf__Alert *m)
+{
+    const char *key = deleted_key(op, m);
+
+    return key ? key : wf_quiet_revoked_shaper(op, wf_alert_number(m->id));
+}
+
 bool wf_may_be_decoy(struct wf_op *op, const Wf__Alert *m)
 {
     for (size_t i = 0; i < m->n_routing_key_ids; i++)
         if (wf_orphaned(&op->s->db, m->routing_key_ids[i]))
             return true;
-    return m->doubted || wf_orphaned(&op->s->db, m->signal->key);
+    return m->doubted || wf_orphaned(&op->s->db, m->signal->key) || revoked_shaper(op, m);
 }
 
 bool wf_decoy_is_shaped(struct wf_op *op, const struct wf_alert *a)
@@ -114,7 +131,6 @@ static void doubt(struct wf_op *op, struct wf_alert *a, const char *why)
     wf_alert_note(op, a, WF__PAGER_ACTION__DOUBTED,
                   wf_arena_printf(op->arena, "%s: its next firing pages", why));
     m->doubted = true;
-    wf_merging_end(op, m);
     if (m->leased) {
         wf_lease_drop(op, a->number);
         m->leased = false;
@@ -139,13 +155,20 @@ void wf_decoy_source_changed(struct wf_op *op, int64_t alert)
     wf_alert_store(op, &a, op->time);
 }
 
-void wf_decoy_check_keys(struct wf_op *op, struct wf_alert *a)
+static void settle(struct wf_op *op, struct wf_alert *a, const char *revoked)
 {
-    for (size_t i = 0; i < a->m->n_routing_key_ids && (!a->m->doubted || *a->m->other_summary);
-         i++) {
-        const char *key = a->m->routing_key_ids[i];
-        if (!wf_db_int(&op->s->db, 0, "SELECT 1 FROM routing_keys WHERE id = ?", "i",
-                       (int64_t)wf_id_number("key-", key)))
-            wf_decoy_revoked(op, a, key);
-    }
+    if (revoked && (!a->m->doubted || *a->m->other_summary))
+        wf_decoy_revoked(op, a, revoked);
+}
+
+void wf_decoy_look(struct wf_op *op, struct wf_alert *a)
+{
+    settle(op, a, deleted_key(op, a->m));
+    if (a->m->n_merged > 0 && wf_may_be_decoy(op, a->m))
+        wf_merging_end(op, a->m);
+}
+
+void wf_decoy_resolving(struct wf_op *op, struct wf_alert *a)
+{
+    settle(op, a, revoked_shaper(op, a->m));
 }

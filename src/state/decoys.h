@@ -25,14 +25,16 @@ void wf_decoy_took_over(struct wf_op *op, int64_t alert, const Wf__Alert *old);
 
 // Doubts the alert. by has shaped it with an access that is revoked.
 void wf_decoy_revoked(struct wf_op *op, struct wf_alert *a, const char *by);
-// Doubts the alert if one of its routing keys is deleted. Storms come by keys, so no table leads from
-// a key to its alerts: a deletion has all alerts looked at.
-void wf_decoy_check_keys(struct wf_op *op, struct wf_alert *a);
+// Call it when the alert is due. Doubts it if one of its routing keys is deleted, and ends a decoy's merges.
+// Storms come by keys, so no table leads from a key to its alerts: a deletion has all alerts looked at.
+void wf_decoy_look(struct wf_op *op, struct wf_alert *a);
+// A person resolves the alert. Doubts it first, if a tick would have.
+void wf_decoy_resolving(struct wf_op *op, struct wf_alert *a);
 // Doubts the open alert of a probe or heartbeat that is changed: a thief may have made the old
 // settings, revoked or not yet. Does nothing for 0.
 void wf_decoy_source_changed(struct wf_op *op, int64_t alert);
 
-// True if the alert is doubted, or its routing key, probe or heartbeat is an orphan.
+// True if the alert is doubted or about to be, or its routing key, probe or heartbeat is an orphan.
 bool wf_may_be_decoy(struct wf_op *op, const Wf__Alert *m);
 // True if anybody but the pager has shaped the alert.
 bool wf_decoy_is_shaped(struct wf_op *op, const struct wf_alert *a);

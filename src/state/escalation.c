@@ -547,6 +547,8 @@ static void finish(struct wf_op *op, struct wf_alert *a, const Wf__Actor *by, co
 
 static void resolve(struct wf_op *op, struct wf_alert *a, const Wf__Actor *by)
 {
+    if (by->kind == WF__ACTOR_KIND__USER)
+        wf_decoy_resolving(op, a);
     if (a->service && by != &wf_the_pager)
         wf_episode_resolved(op, a->m->signal->key);
     finish(op, a, by, note_by(op, a, by, WF__PAGER_ACTION__RESOLVED, "resolved"));
@@ -783,7 +785,7 @@ void wf_alert_fall_due(struct wf_op *op, const char *number)
     }
     if (wf_leaders_resolve_along(op, &a))
         return;
-    wf_decoy_check_keys(op, &a);
+    wf_decoy_look(op, &a);
     if (end_of(&a) <= op->time)
         resolve(op, &a, &wf_the_pager);
     else

@@ -15,23 +15,23 @@
 enum { QUIET_MS = 24 * 3600 * 1000 }; // the other one may be forgotten
 
 // Returns an obstacle that also ends a merge when it comes later, or NULL.
-static const char *muted(const Wf__Alert *m, const Wf__Alert *other)
+static const char *muted(struct wf_op *op, const Wf__Alert *m, const Wf__Alert *other)
 {
     if (other->state == WF__ALERT_STATE__SILENCED)
         return "is silenced";
-    if (other->doubted)
-        return "is doubted until it fires again";
+    if (wf_may_be_decoy(op, other))
+        return "came from a revoked access or from old settings";
     return other->shadow && !m->shadow ? "is in shadow mode" : NULL;
 }
 
 // Returns why the other one cannot page in this one's place, or NULL.
-static const char *obstacle(struct wf_arena *a, const Wf__Alert *m, const Wf__Alert *other)
+static const char *obstacle(struct wf_op *op, const Wf__Alert *m, const Wf__Alert *other)
 {
     if (strcmp(m->id, other->id) == 0)
         return "is the same alert";
     if (other->merged_into[0] != '\0')
-        return wf_arena_printf(a, "is a part of %s", other->merged_into);
-    return other->urgency > m->urgency ? "has low urgency" : muted(m, other);
+        return wf_arena_printf(op->arena, "is a part of %s", other->merged_into);
+    return other->urgency > m->urgency ? "has low urgency" : muted(op, m, other);
 }
 
 void wf_alert_merge(struct wf_op *op, const Wf__MergeAlertRequest *r)
@@ -41,7 +41,7 @@ void wf_alert_merge(struct wf_op *op, const Wf__MergeAlertRequest *r)
 
     if (!wf_need_live_alert(op, r->alert_id, &a) || !wf_need_live_alert(op, r->into, &into))
         return;
-    const char *why = obstacle(op->arena, a.m, into.m);
+    const char *why = obstacle(op, a.m, into.m);
     while (i < into.m->n_merged && strcmp(into.m->merged[i], a.m->id) != 0)
         i++;
     if (why)
@@ -97,11 +97,12 @@ void wf_merging_fall_due(struct wf_op *op, const char *alert)
         wf_alert_read(&op->s->db, op->arena, wf_alert_number(a.m->merged_into));
     const char *why = wf_arena_printf(op->arena, "%s is resolved", a.m->merged_into);
     if (other && !other->resolved_at) {
-        if ((why = muted(a.m, other)))
+        if ((why = muted(op, a.m, other)))
             wf_alert_begin_again(op, &a, wf_arena_printf(op->arena, "%s %s", other->id, why));
         return;
     }
-    if (!other || wf_may_be_decoy(op, other) || !wf_user_find(&op->s->db, other->resolved_by, &u) ||
+    if (!other || wf_may_be_decoy(op, other) || wf_may_be_decoy(op, a.m) ||
+        wf_quiet_is_ending(op, &a) || !wf_user_find(&op->s->db, other->resolved_by, &u) ||
         u.kind != WF__ACTOR_KIND__USER) {
         wf_alert_begin_again(op, &a, why);
         return;

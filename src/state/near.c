@@ -52,23 +52,52 @@ void wf_near_opened(struct wf_op *op, const char *service)
         wf_due_set(op, WF_DUE_FULL, service, op->time);
 }
 
-void wf_near_fall_due(struct wf_op *op, const char *service)
+// A service in shadow mode pages only by its routes.
+static bool pages(struct wf_op *op, const char *service)
 {
-    const char *key = wf_arena_printf(op->arena, "full/%s", service);
     const Wf__Service *s = wf_memo_service(op, service);
 
-    if (!s || !is_full(&op->s->db, service)) {
-        wf_owners_resolve(op, key, wf_arena_printf(op->arena, "%s has room again", service));
+    return s && (!s->shadow ||
+                 wf_db_int(&op->s->db, 0, "SELECT 1 FROM routes WHERE service = ?", "s", service));
+}
+
+// summary NULL: all is well.
+static void tell_owners(struct wf_op *op, const char *kind, const char *service,
+                        const char *summary)
+{
+    const char *key = wf_arena_printf(op->arena, "%s/%s", kind, service);
+
+    if (!summary) {
+        wf_owners_resolve(op, key, wf_arena_printf(op->arena, "%s is within its limit", service));
         return;
     }
     wf_due_set(op, WF_DUE_FULL, service, op->time + LOOK_MS);
-    if (!s->shadow)
-        wf_owners_alert(op, key, true,
-                        wf_arena_printf(op->arena,
-                                        "Service %s is full: beyond %d open alerts it refuses new "
-                                        "ones, which page nobody. Resolve some: see watchfire "
-                                        "alert list --open",
-                                        service, WF_ALERTS_OPEN_MAX));
+    if (pages(op, service))
+        wf_owners_alert(op, key, true, summary);
+}
+
+void wf_near_fall_due(struct wf_op *op, const char *service)
+{
+    struct wf_db *db = &op->s->db;
+    const char *full = NULL, *spent = NULL;
+    int64_t key = wf_db_int(db, 0,
+                            "SELECT id FROM routing_keys WHERE service = ? AND written >= ?"
+                            " AND used_at / 86400000 = ? / 86400000 ORDER BY id",
+                            "sii", service, (int64_t)WF_KEY_DAY_BYTES, op->time);
+
+    if (is_full(db, service))
+        full = wf_arena_printf(op->arena,
+                               "Service %s is full: beyond %d open alerts it refuses new ones, "
+                               "which page nobody. Resolve some: see watchfire alert list --open",
+                               service, WF_ALERTS_OPEN_MAX);
+    if (key != 0)
+        spent = wf_arena_printf(op->arena,
+                                "Routing key key-%" PRId64
+                                " has sent too much today, and its alerts page nobody. Give the "
+                                "senders a new one: watchfire key create %s",
+                                key, service);
+    tell_owners(op, "full", service, full);
+    tell_owners(op, "spent", service, spent);
 }
 
 static void list(struct wf_db *db, struct wf_arena *a, Wf__GetOverviewResponse *o, int64_t max,

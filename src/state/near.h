@@ -13,9 +13,10 @@ void wf_near(struct wf_op *op, const char *whose, int64_t before, int64_t after,
 // Gives the warning, if there is one. Call it after the rule.
 void wf_near_tell(struct wf_op *op);
 
-// The service has one more open alert. The owners have an alert while it lacks room for a whole command:
-// only a machine would see the refusal.
+// The service has one more open alert.
 void wf_near_opened(struct wf_op *op, const char *service);
+// The owners have an alert while the service lacks room for a whole command, or one of its keys has used up
+// its day. Only a machine would see these refusals.
 void wf_near_fall_due(struct wf_op *op, const char *service);
 
 void wf_near_overview(struct wf_db *db, struct wf_arena *a, Wf__GetOverviewResponse *o);

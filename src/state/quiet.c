@@ -9,6 +9,7 @@
 #include "state/escalation.h"
 #include "state/grants.h"
 #include "state/ledger.h"
+#include "state/rows.h"
 
 // The rows of a service's alert. A call has one for each person who has answered.
 #define ACKNOWLEDGED ""
@@ -82,6 +83,21 @@ bool wf_quiet_is_shaped(struct wf_op *op, const struct wf_alert *a)
     return wf_db_int(&op->s->db, 0,
                      "SELECT 1 FROM quiet WHERE alert = ? AND person GLOB '" SHAPED "*'", "i",
                      a->number);
+}
+
+const char *wf_quiet_revoked_shaper(struct wf_op *op, int64_t alert)
+{
+    return wf_rows_text(&op->s->db, op->arena,
+                        wf_db_query(&op->s->db,
+                                    "SELECT maker FROM quiet CROSS JOIN grants ON n = rests_on"
+                                    " WHERE alert = ? AND person GLOB '" SHAPED
+                                    "*' AND orphan ORDER BY person",
+                                    "i", alert));
+}
+
+bool wf_quiet_is_ending(struct wf_op *op, const struct wf_alert *a)
+{
+    return wf_grant_orphaned_quiet(op, grant_of(op, a, ACKNOWLEDGED)) != NULL;
 }
 
 void wf_quiet_forget(struct wf_op *op, const struct wf_alert *a)

@@ -8,6 +8,7 @@
 #include "proto/names.h"
 #include "proto/time.h"
 #include "state/access.h"
+#include "state/due.h"
 #include "state/escalation.h"
 #include "state/grants.h"
 #include "state/heartbeat.h"
@@ -358,6 +359,8 @@ void wf_routing_key_intake(struct wf_op *op, const Wf__IntakeCommand *c)
         key.written += c->items[i]->action == WF__INTAKE_ACTION__RENEW ? 0 : ITEM_BYTES;
     wf_db_run(db, "UPDATE routing_keys SET used_at = ?, written = ? WHERE id = ?", "iii", op->time,
               key.written, key.number);
+    if (!key.spent && key.written >= WF_KEY_DAY_BYTES)
+        wf_due_by(op, WF_DUE_FULL, key.service, op->time);
     const void *service = wf_memo_service(op, key.service);
     if (!service)
         service = wf_need_thing(op, &wf_kind_service, "service", key.service); // refuses

@@ -478,6 +478,71 @@ static void the_owners_hear_of_a_service_that_he_has_filled(void **state)
     assert_int_equal(alert(3)->state, WF__ALERT_STATE__RESOLVED);
 }
 
+static void group_behind(bool by_key)
+{
+    ok("ada", "update_service", "'service':{'name':'web','group_by':['service']}");
+    steal();
+    if (by_key)
+        fire("disk");
+    else
+        ok(THIEF, "trigger_alert", SIGNAL, "disk", "Only a test");
+    sam_snoozes();
+    ok("ada", "trigger_alert", SIGNAL, "load", "Load high");
+    until(100);
+}
+
+// No tick comes between the revocation and this.
+static void resolve_the_first_at_once(void)
+{
+    act("sam", "resolve", 1);
+    until(300);
+    while (next_message())
+        continue;
+    assert_non_null(alert(2));
+    assert_int_equal(alert(2)->state, WF__ALERT_STATE__TRIGGERED);
+}
+
+static void its_group_outlives_a_resolve_right_after_the_revocation(void **state)
+{
+    (void)state;
+    group_behind(false);
+    ok("ada", "revoke_token", "'id':'tok-1'");
+    resolve_the_first_at_once();
+}
+
+static void or_right_after_the_deletion_of_its_key(void **state)
+{
+    (void)state;
+    group_behind(true);
+    delete_key();
+    resolve_the_first_at_once();
+}
+
+static void so_does_the_word_to_the_owners(void **state)
+{
+    (void)state;
+    plant();
+    contact("ada", "NTFY", AFTER(0));
+    ok("ada", "revoke_token", "'id':'tok-1'");
+    ok("ada", "trigger_alert", SIGNAL, "disk", "Disk full");
+    resolve_the_first_at_once();
+}
+
+static void the_owners_hear_of_a_key_whose_day_he_has_used_up(void **state)
+{
+    (void)state;
+    contact("ada", "NTFY", AFTER(0));
+    intake("RESOLVE", "none");
+    wf_db_run(&rig.w.s->db, "UPDATE routing_keys SET written = ?", "i",
+              (int64_t)WF_KEY_DAY_BYTES - 1);
+    intake("RESOLVE", "none");
+    until(1);
+    got("0 ada NTFY ALT-1");
+    delete_key();
+    until(70);
+    assert_int_equal(alert(1)->state, WF__ALERT_STATE__RESOLVED);
+}
+
 // --- any decoy ----------------------------------------------------------------------------------
 
 static unsigned dice;
@@ -606,6 +671,10 @@ int main(void)
         PAGING_TEST(the_owners_hear_of_a_true_alert_that_he_has_routed_away),
         PAGING_TEST(what_was_merged_into_it_pages_again),
         PAGING_TEST(the_owners_hear_of_a_service_that_he_has_filled),
+        PAGING_TEST(its_group_outlives_a_resolve_right_after_the_revocation),
+        PAGING_TEST(or_right_after_the_deletion_of_its_key),
+        PAGING_TEST(so_does_the_word_to_the_owners),
+        PAGING_TEST(the_owners_hear_of_a_key_whose_day_he_has_used_up),
         PAGING_TEST(the_next_firing_pages_whatever_he_has_done),
     };
     return cmocka_run_group_tests(tests, NULL, NULL);
