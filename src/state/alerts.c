@@ -9,7 +9,9 @@
 #include "state/alone.h"
 #include "state/auto_post.h"
 #include "state/chat.h"
+#include "state/decoys.h"
 #include "state/due.h"
+#include "state/grants.h"
 #include "state/holds.h"
 #include "state/late.h"
 #include "state/ledger.h"
@@ -19,6 +21,7 @@
 #include "state/page.h"
 #include "state/reader.h"
 #include "state/refuse.h"
+#include "state/routing_keys.h"
 #include "state/rows.h"
 #include "state/spooled.h"
 #include "state/things.h"
@@ -247,10 +250,18 @@ Wf__Alert *wf_alert_last(struct wf_db *db, struct wf_arena *a, const char *servi
     return m && strcmp(m->signal->key, key) == 0 ? m : NULL;
 }
 
+static bool is_source(struct wf_op *op, const char *name)
+{
+    return wf_routing_key_exists(&op->s->db, name) && !wf_orphaned(&op->s->db, name);
+}
+
 bool wf_alert_settles(struct wf_op *op, const Wf__Alert *resolved, const Wf__Signal *s)
 {
+    s = wf_signal_fit(op->arena, s);
     return strcmp(resolved->resolved_by, wf_the_pager.name) != 0 &&
-           wf_signal_fit(op->arena, s)->severity >= resolved->signal->severity;
+           s->severity >= resolved->signal->severity && !wf_may_be_decoy(op, resolved) &&
+           (strcmp(s->summary, resolved->signal->summary) == 0 ||
+            is_source(op, resolved->resolved_by));
 }
 
 void wf_alerts_set_back(struct wf_op *op, int64_t by)

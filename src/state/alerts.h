@@ -70,7 +70,7 @@ Wf__Alert *wf_alert_read(struct wf_db *db, struct wf_arena *a, int64_t number);
 Wf__Alert *wf_alert_last(struct wf_db *db, struct wf_arena *a, const char *service,
                          const char *key);
 // True if the alert's resolve also ends an earlier firing with that signal. A time-out has only not heard of it,
-// and who resolves a milder alert says nothing of it.
+// and who resolves a milder alert or a decoy says nothing of it. Only its source speaks for a firing in other words.
 bool wf_alert_settles(struct wf_op *op, const Wf__Alert *resolved, const Wf__Signal *s);
 int wf_alert_get(struct wf_state_reader *r, const char *id, Wf__Alert **out, struct wf_err *err);
 

@@ -169,6 +169,7 @@ bool wf_alone_settles(int due_kind)
     case WF_DUE_QUIET:
     case WF_DUE_WIDE:
     case WF_DUE_FULL:
+    case WF_DUE_SPENT:
     case WF_DUE_MERGED:
     case WF_DUE_UNREACHED:
     case WF_DUE_CONTACT:

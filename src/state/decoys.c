@@ -3,7 +3,6 @@
 
 #include <string.h>
 
-#include "proto/names.h"
 #include "state/episodes.h"
 #include "state/escalation.h"
 #include "state/grants.h"
@@ -12,6 +11,7 @@
 #include "state/merging.h"
 #include "state/owners.h"
 #include "state/quiet.h"
+#include "state/routing_keys.h"
 
 void wf_decoy_shaped(struct wf_op *op, struct wf_alert *a, const Wf__Actor *by)
 {
@@ -34,8 +34,7 @@ void wf_decoy_shaped(struct wf_op *op, struct wf_alert *a, const Wf__Actor *by)
 static const char *deleted_key(struct wf_op *op, const Wf__Alert *m)
 {
     for (size_t i = 0; i < m->n_routing_key_ids; i++)
-        if (!wf_db_int(&op->s->db, 0, "SELECT 1 FROM routing_keys WHERE id = ?", "i",
-                       (int64_t)wf_id_number("key-", m->routing_key_ids[i])))
+        if (!wf_routing_key_exists(&op->s->db, m->routing_key_ids[i]))
             return m->routing_key_ids[i];
     return NULL;
 }

@@ -35,7 +35,8 @@ enum wf_due {
     WF_DUE_RESUME = 24,    // a maintenance ends: it stays over if the clocks go back
     WF_DUE_QUIET = 25,     // alerts were acknowledged with an access that is revoked now
     WF_DUE_WIDE = 26,      // an entry had no time for the contacts of an alert
-    WF_DUE_FULL = 27,      // a service or one of its keys may be at its limit
+    WF_DUE_FULL = 27,      // a service may have no room for more alerts
+    WF_DUE_SPENT = 28,     // a routing key may have used up its day
     WF_DUE_SUMMONS = 30,   // an incident has changed, or its sitrep or next commander is due
     WF_DUE_REMINDER = 31,  // an alert was acknowledged five minutes ago
     WF_DUE_MERGED = 32,    // what an alert was merged into is resolved

@@ -61,43 +61,47 @@ static bool pages(struct wf_op *op, const char *service)
                  wf_db_int(&op->s->db, 0, "SELECT 1 FROM routes WHERE service = ?", "s", service));
 }
 
-// summary NULL: all is well.
-static void tell_owners(struct wf_op *op, const char *kind, const char *service,
-                        const char *summary)
+void wf_near_full(struct wf_op *op, const char *service)
 {
-    const char *key = wf_arena_printf(op->arena, "%s/%s", kind, service);
+    const char *key = wf_arena_printf(op->arena, "full/%s", service);
 
-    if (!summary) {
-        wf_owners_resolve(op, key, wf_arena_printf(op->arena, "%s is within its limit", service));
+    if (!is_full(&op->s->db, service)) {
+        wf_owners_resolve(op, key, wf_arena_printf(op->arena, "%s has room again", service));
         return;
     }
     wf_due_set(op, WF_DUE_FULL, service, op->time + LOOK_MS);
     if (pages(op, service))
-        wf_owners_alert(op, key, true, summary);
+        wf_owners_alert(
+            op, key, true,
+            wf_arena_printf(op->arena,
+                            "Service %s is full: beyond %d open alerts it refuses new ones, which "
+                            "page nobody. Resolve some: see watchfire alert list --open",
+                            service, WF_ALERTS_OPEN_MAX));
 }
 
-void wf_near_fall_due(struct wf_op *op, const char *service)
+void wf_near_spent(struct wf_op *op, const char *number)
 {
     struct wf_db *db = &op->s->db;
-    const char *full = NULL, *spent = NULL;
-    int64_t key = wf_db_int(db, 0,
-                            "SELECT id FROM routing_keys WHERE service = ? AND written >= ?"
-                            " AND used_at / 86400000 = ? / 86400000 ORDER BY id",
-                            "sii", service, (int64_t)WF_KEY_DAY_BYTES, op->time);
+    const char *key = wf_arena_printf(op->arena, "spent/key-%s", number);
+    const char *service = wf_rows_text(
+        db, op->arena,
+        wf_db_query(db,
+                    "SELECT service FROM routing_keys WHERE id = ? AND written >= ?"
+                    " AND used_at / 86400000 = ? / 86400000",
+                    "iii", wf_due_number(number), (int64_t)WF_KEY_DAY_BYTES, op->time));
 
-    if (is_full(db, service))
-        full = wf_arena_printf(op->arena,
-                               "Service %s is full: beyond %d open alerts it refuses new ones, "
-                               "which page nobody. Resolve some: see watchfire alert list --open",
-                               service, WF_ALERTS_OPEN_MAX);
-    if (key != 0)
-        spent = wf_arena_printf(op->arena,
-                                "Routing key key-%" PRId64
-                                " has sent too much today, and its alerts page nobody. Give the "
-                                "senders a new one: watchfire key create %s",
-                                key, service);
-    tell_owners(op, "full", service, full);
-    tell_owners(op, "spent", service, spent);
+    if (!service) {
+        wf_owners_resolve(op, key, "the key is deleted, or has a new day");
+        return;
+    }
+    wf_due_set(op, WF_DUE_SPENT, number, op->time + LOOK_MS);
+    if (pages(op, service))
+        wf_owners_alert(
+            op, key, true,
+            wf_arena_printf(op->arena,
+                            "Routing key key-%s has sent too much today, and its alerts page "
+                            "nobody. Give the senders a new one: watchfire key create %s",
+                            number, service));
 }
 
 static void list(struct wf_db *db, struct wf_arena *a, Wf__GetOverviewResponse *o, int64_t max,

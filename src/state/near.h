@@ -15,9 +15,10 @@ void wf_near_tell(struct wf_op *op);
 
 // The service has one more open alert.
 void wf_near_opened(struct wf_op *op, const char *service);
-// The owners have an alert while the service lacks room for a whole command, or one of its keys has used up
+// These fall due. The owners have an alert while a service lacks room for a whole command, or a key has used up
 // its day. Only a machine would see these refusals.
-void wf_near_fall_due(struct wf_op *op, const char *service);
+void wf_near_full(struct wf_op *op, const char *service);
+void wf_near_spent(struct wf_op *op, const char *number);
 
 void wf_near_overview(struct wf_db *db, struct wf_arena *a, Wf__GetOverviewResponse *o);
 

@@ -111,6 +111,12 @@ void wf_routing_key_delete(struct wf_op *op, const Wf__DeleteRoutingKeyRequest *
                                     r->id, service));
 }
 
+bool wf_routing_key_exists(struct wf_db *db, const char *id)
+{
+    return wf_db_int(db, 0, "SELECT 1 FROM routing_keys WHERE id = ?", "i",
+                     (int64_t)wf_id_number("key-", id));
+}
+
 static int day_written(struct wf_err *err, const char *key)
 {
     return wf_fail_reason(err, WF_RESOURCE_EXHAUSTED, WF_WHY_DAY_WRITTEN,
@@ -360,7 +366,7 @@ void wf_routing_key_intake(struct wf_op *op, const Wf__IntakeCommand *c)
     wf_db_run(db, "UPDATE routing_keys SET used_at = ?, written = ? WHERE id = ?", "iii", op->time,
               key.written, key.number);
     if (!key.spent && key.written >= WF_KEY_DAY_BYTES)
-        wf_due_by(op, WF_DUE_FULL, key.service, op->time);
+        wf_due_by(op, WF_DUE_SPENT, wf_due_id(op, key.number), op->time);
     const void *service = wf_memo_service(op, key.service);
     if (!service)
         service = wf_need_thing(op, &wf_kind_service, "service", key.service); // refuses

@@ -30,4 +30,7 @@ int wf_routing_key_find(struct wf_db *db, struct wf_arena *a, struct wf_bytes ha
 int wf_query_routing_keys(struct wf_state_reader *r, const Wf__ListRoutingKeysRequest *q,
                           ProtobufCMessage **out, struct wf_err *err);
 
+// id: "key-17".
+bool wf_routing_key_exists(struct wf_db *db, const char *id);
+
 #endif

@@ -12,6 +12,7 @@
 #include "state/alone.h"
 #include "state/apply.h"
 #include "state/covers.h"
+#include "state/decoys.h"
 #include "state/escalation.h"
 #include "state/late.h"
 #include "state/ledger.h"
@@ -179,13 +180,16 @@ static bool is_over(struct wf_op *op, const Wf__Command *c)
     if (wf_timestamp_ms(m->resolved_at) > op->time ||
         wf_timestamp_ms(m->resolved_at) <= wf_mark(db, WF_MARK_LATEST, "", ""))
         return false; // that may be a time from before the cluster's was set back
-    if (c->request_case == WF__COMMAND__REQUEST_INTAKE && !wf_alert_settles(op, m, s))
+    if (c->request_case == WF__COMMAND__REQUEST_INTAKE ? !wf_alert_settles(op, m, s)
+                                                       : wf_may_be_decoy(op, m))
         return false;
     int64_t number = wf_alert_number(m->id);
     wf_spooled_names(op, number);
-    wf_ledger_put(op, &wf_the_pager, number, wf_ledger_record(op, WF__PAGER_ACTION__SUPPRESSED, 0),
-                  wf_arena_printf(op->arena,
-                                  "A spooled alert pages nobody: %s was resolved after it", m->id));
+    wf_ledger_put(
+        op, &wf_the_pager, number, wf_ledger_record(op, WF__PAGER_ACTION__SUPPRESSED, 0),
+        wf_arena_printf(op->arena,
+                        "A spooled alert pages nobody: %s was resolved after it. It said: %s",
+                        m->id, wf_signal_fit(op->arena, s)->summary));
     return true;
 }
 

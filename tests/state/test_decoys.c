@@ -165,6 +165,8 @@ static void a_lease_ends_with_its_key_and_resolves_nothing(void **state)
     assert_int_equal(alert(1)->state, WF__ALERT_STATE__TRIGGERED);
 }
 
+static wf_unix_ms spooled_for;
+
 static int spool(struct wf_bytes command)
 {
     Wf__Command *c = wf__command__unpack(NULL, command.len, command.data);
@@ -176,7 +178,8 @@ static int spool(struct wf_bytes command)
     EVP_EncodeBlock(text, packed, (int)wf__command__pack(c, packed));
     wf__command__free_unpacked(c, NULL);
     return ask(NULL, "spool", "'items':[{'id':%lld,'at_ms':%lld,'region':'fra','command':'%s'}]",
-               (long long)rig.w.now % 1000000 + 20000000000, (long long)rig.w.now, text);
+               (long long)rig.w.now % 1000000 + 20000000000, (long long)(rig.w.now - spooled_for),
+               text);
 }
 
 static void a_revoked_certificate_plants_none_through_a_spool(void **state)
@@ -543,6 +546,38 @@ static void the_owners_hear_of_a_key_whose_day_he_has_used_up(void **state)
     assert_int_equal(alert(1)->state, WF__ALERT_STATE__RESOLVED);
 }
 
+static void see_that_a_firing_from_before_the_resolve_pages(const char *summary)
+{
+    until(200);
+    act("sam", "resolve", 1);
+    until(300);
+    rig.elsewhere = spool;
+    spooled_for = 150000;
+    ok(NULL, "intake",
+       "'key_hash':" KEY
+       ",'items':[{'action':1,'signal':{'key':'disk','summary':'%s','source':'db1'}}]",
+       summary);
+    spooled_for = 0;
+    until(400);
+    assert_non_null(alert(2));
+    assert_non_null(next_message());
+}
+
+static void its_resolve_ends_no_firing_that_a_spool_brings(void **state)
+{
+    (void)state;
+    plant();
+    revoke_at(100);
+    see_that_a_firing_from_before_the_resolve_pages("Only a test");
+}
+
+static void before_the_revocation_it_ends_none_in_other_words(void **state)
+{
+    (void)state;
+    plant();
+    see_that_a_firing_from_before_the_resolve_pages("Disk full");
+}
+
 // --- any decoy ----------------------------------------------------------------------------------
 
 static unsigned dice;
@@ -675,6 +710,8 @@ int main(void)
         PAGING_TEST(or_right_after_the_deletion_of_its_key),
         PAGING_TEST(so_does_the_word_to_the_owners),
         PAGING_TEST(the_owners_hear_of_a_key_whose_day_he_has_used_up),
+        PAGING_TEST(its_resolve_ends_no_firing_that_a_spool_brings),
+        PAGING_TEST(before_the_revocation_it_ends_none_in_other_words),
         PAGING_TEST(the_next_firing_pages_whatever_he_has_done),
     };
     return cmocka_run_group_tests(tests, NULL, NULL);
