@@ -157,6 +157,7 @@ struct life {
     uint64_t revoked_told; // the list that it believes others; 0: its own
     uint64_t warned_of;    // a member told it that there is this one, before it listened to anybody
     uint64_t warned_at;    // when, ns
+    uint64_t warned_by;
     // check.c
     uint64_t owes;              // the member that it has to tell who may speak; 0: none
     uint64_t change_seen;       // the uncommitted membership it had last

@@ -459,10 +459,11 @@ static void check_spread(struct life *l)
 {
     struct sim *s = l->sim;
     const struct wf_node *n = l->node;
-    const struct life *leader = sim_leader(s); // a right one may have an old image, which heals
     bool dispute = n && n->images->take.seed && n->fence.index != 0 && !l->server->exposed;
+    // A right leader may send an old image of the wrong state, which heals.
+    const struct life *leader = dispute ? sim_leader(s) : NULL;
 
-    if (dispute && leader && leader->tainted && !s->spread && !s->profile.membership)
+    if (leader && leader->tainted && !s->spread && !s->profile.membership)
         sim_fail(s, "%s gives up its right state for the only wrong one", l->server->name);
     s->spread = true;
 }

@@ -116,6 +116,15 @@ void sim_thief_warned(struct life *l, uint64_t by, const struct wf_msg *m)
         return;
     l->warned_of = m->status.roll.revoked;
     l->warned_at = l->sim->now;
+    l->warned_by = by;
+}
+
+// A warning counts no longer when the node learns that its sender was removed.
+static bool is_warned(const struct life *l, uint64_t index)
+{
+    const struct peer *by = l->warned_of == index ? peer_get(l->node, l->warned_by) : NULL;
+
+    return by && by->member;
 }
 
 static void rob(struct sim *s)
@@ -176,7 +185,7 @@ static void speak(struct sim *s, struct event *e)
         struct life *l = s->servers[i].life;
 
         if (l && !l->fatal && l->net_events && l->server->id != s->robbed &&
-            l->server->paused_until <= s->now && l->warned_of == newest && !knows(l, newest) &&
+            l->server->paused_until <= s->now && is_warned(l, newest) && !knows(l, newest) &&
             waits_ms(l) < patience_ms(s) &&
             s->now - l->warned_at < MS(REMEMBERED * s->profile.election_ms))
             tell(l);
