@@ -270,11 +270,17 @@ static Wf__User *granted(struct wf_op *op, const Wf__GrantRoleRequest *r, const 
     return u;
 }
 
-// A new user is not called what somebody else is displayed as: the record would take one for the
-// other.
+// A new user is not called like a routing key, nor what somebody else is displayed as: the record
+// would take one for the other.
 static void need_free_name(struct wf_op *op, const char *name)
 {
     struct wf_db *db = &op->s->db;
+
+    if (wf_id_number("key-", name) != 0) {
+        wf_refuse_field(op, WF_WHY_MISLEADING_NAME, "name", 0,
+                        "%s is what a routing key is called: choose another name", name);
+        return;
+    }
     sqlite3_stmt *q = wf_db_query(
         db, "SELECT name FROM users WHERE name <> ?1 AND display_name = ?1 COLLATE NOCASE LIMIT 1",
         "s", name);
