@@ -151,6 +151,9 @@ static int begin_like(struct wf_db *to, struct wf_db *from, struct wf_err *err)
     } else if (!to->broken && reserved(to) != n) {
         return wf_fail(err, WF_FAILED_PRECONDITION, "the older image has other pages");
     }
+    // Whatever is wrong with the target, the state is not damaged.
+    if (to->broken && to->fault.code == WF_DATA_LOSS)
+        return wf_fail(err, WF_INTERNAL, "%s", to->fault.msg);
     return wf_db_fault(to, err);
 }
 

@@ -3,6 +3,7 @@
 #include "whole_file.h"
 
 #include <errno.h>
+#include <fcntl.h>
 #include <sqlite3.h>
 #include <stdio.h>
 #include <stdlib.h>
@@ -100,6 +101,39 @@ static void an_image_that_the_disk_did_not_take_is_none(void **state)
         wf_state_image_end(image);
         take(&w, path);
     }
+    world_close(&w);
+}
+
+// SQLite then opens the file for reading, and calls that a database that cannot be written.
+static int open_for_reading_only(const char *path, int flags, int mode)
+{
+    if ((flags & O_ACCMODE) == O_RDONLY)
+        return open(path, flags, mode);
+    errno = ENFILE;
+    return -1;
+}
+
+static void a_file_that_cannot_be_opened_is_no_damage_to_the_state(void **state)
+{
+    sqlite3_vfs *vfs = sqlite3_vfs_find(NULL);
+    struct world w;
+    struct wf_state_image *image;
+    char path[128];
+    uint8_t hash[WF_HASH_SIZE];
+    uint64_t size;
+
+    (void)state;
+    world_open_dir(&w);
+    declare(&w, "ricardo", "x");
+    image_path(&w, path);
+    assert_int_equal(wf_state_image_begin(w.s, &image, &w.err), WF_OK);
+    vfs->xSetSystemCall(vfs, "open", (sqlite3_syscall_ptr)open_for_reading_only);
+    int rc = wf_state_image_write(image, path, &size, hash, &w.err);
+    vfs->xSetSystemCall(vfs, "open", NULL);
+    assert_int_not_equal(rc, WF_OK);
+    assert_false(wf_state_damaged(w.s));
+    wf_state_image_end(image);
+    take(&w, path);
     world_close(&w);
 }
 
@@ -578,6 +612,7 @@ int main(void)
         cmocka_unit_test(what_is_no_image_is_written_over),
         cmocka_unit_test(an_image_without_room_is_not_begun),
         cmocka_unit_test(an_image_that_the_disk_did_not_take_is_none),
+        cmocka_unit_test(a_file_that_cannot_be_opened_is_no_damage_to_the_state),
         cmocka_unit_test(bad_images_are_refused),
         cmocka_unit_test(a_damaged_image_becomes_no_other_state),
         cmocka_unit_test(checkpoints_go_along),
