@@ -21,11 +21,9 @@ static void run(uv_work_t *work)
     struct wf_err err;
     uint64_t before;
     wf_mono_ns start = wf_clock_mono_ns();
-    int rc = wf_state_checkpoint(c->dir, &err);
-    if (rc == WF_DATA_LOSS)
-        c->loss = err;
-    else if (rc != WF_OK && // the checkpoint is only late
-             wf_seldom(&c->failures, start / 1000000, &before))
+    // The writer meets the same problem and then stops the node. Here the checkpoint is only late.
+    if (wf_state_checkpoint(c->dir, &err) != WF_OK &&
+        wf_seldom(&c->failures, start / 1000000, &before))
         wf_log(WF_LOG_WARN, "the state's checkpoint failed", "why", err.msg, "times_not_logged",
                wf_log_u(before), NULL);
     wf_metric_observe(c->metric.seconds, (double)(wf_clock_mono_ns() - start) / 1e9);
@@ -47,11 +45,6 @@ void wf_checkpoint_init(struct wf_checkpoint *c, uv_loop_t *loop, const char *di
     wf_checkpoint_metrics_init(&c->metric, metrics, NULL);
 }
 
-const struct wf_err *wf_checkpoint_loss(const struct wf_checkpoint *c)
-{
-    return !c->running && c->loss.code != WF_OK ? &c->loss : NULL;
-}
-
 void wf_checkpoint_look(struct wf_checkpoint *c, struct wf_state *state)
 {
     struct stat st;
@@ -60,8 +53,7 @@ void wf_checkpoint_look(struct wf_checkpoint *c, struct wf_state *state)
     if (stat(c->wal, &st) == 0)
         wf_metric_set(c->metric.wal_bytes, (double)st.st_size);
     uint64_t access = wf_state_access(state), wait = access != c->access ? ACCESS_MS : SOME_TIME_MS;
-    if (c->running || wf_checkpoint_loss(c) || c->pages == 0 ||
-        (c->pages < WORTH_IT && now - c->done_ms < wait))
+    if (c->running || c->pages == 0 || (c->pages < WORTH_IT && now - c->done_ms < wait))
         return;
     c->access = access;
     c->running = true;

@@ -24,15 +24,11 @@ struct wf_checkpoint {
     uint64_t access;  // wf_state_access() then
     uv_work_t work;
     struct wf_seldom failures; // used by the pool thread during a checkpoint
-    struct wf_err loss;        // likewise
     struct wf_checkpoint_metrics metric;
 };
 
 void wf_checkpoint_init(struct wf_checkpoint *c, uv_loop_t *loop, const char *dir,
                         struct wf_metrics *metrics);
-
-// Returns why the node must stop, if a checkpoint could not sync. Else NULL.
-const struct wf_err *wf_checkpoint_loss(const struct wf_checkpoint *c);
 
 // Start a checkpoint if it is worth it and none is running. Call this a few times per second.
 void wf_checkpoint_look(struct wf_checkpoint *c, struct wf_state *state);

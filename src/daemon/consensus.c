@@ -127,10 +127,7 @@ static void look_at_disk(struct wf_consensus *c)
 // the thread pool have found the damage.
 static void look_at_state(struct wf_consensus *c)
 {
-    const struct wf_err *loss = wf_checkpoint_loss(&c->checkpoint);
     struct wf_err err;
-    if (loss)
-        c->o.fatal(c->o.ctx, loss);
     if (!wf_state_damaged(c->o.state))
         return;
     wf_fail_reason(&err, WF_DATA_LOSS, WF_WHY_STATE_DAMAGED,

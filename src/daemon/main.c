@@ -23,6 +23,7 @@
 #include "daemon/privileges.h"
 #include "daemon/restore.h"
 #include "daemon/run.h"
+#include "vfs/vfs.h"
 
 static const char usage[] =
     "watchfired " WF_VERSION ": one node of a Watchfire cluster\n"
@@ -88,6 +89,12 @@ _Noreturn static void fail(const struct wf_err *err, bool node)
     fflush(stdout);
     // After a start that failed half-way, the kernel closes what is open.
     _exit((int)wf_exit_of(err));
+}
+
+static void on_failed_sync(void *ctx, const struct wf_err *why)
+{
+    (void)ctx;
+    fail(why, false);
 }
 
 static void print_usage(FILE *out)
@@ -213,6 +220,7 @@ int main(int argc, char **argv)
         return WF_EXIT_OK;
     }
     signal(SIGPIPE, SIG_IGN);
+    wf_sums_on_failed_sync(on_failed_sync, NULL); // a node has its own
     uv_replace_allocator(malloc, grow, calloc, free);
     // Entries of a few hundred kilobytes are allocated and freed in every round. With the usual
     // limits, each one would be mapped and faulted in again.

@@ -112,6 +112,9 @@ int wf_node_dir_drop_state(const struct wf_node_dir *d, struct wf_err *err)
     WF_ASSERT(d->dir.lock >= 0);
     if (!dir)
         return wf_fail_errno(err, errno, "cannot read %s", d->state);
+    // The database goes first. After a crash in between it would be believed without its sums.
+    if (unlinkat(dirfd(dir), "state.db", 0) != 0 && errno != ENOENT)
+        rc = wf_fail_errno(err, errno, "cannot remove %s/state.db", d->state);
     while (rc == WF_OK && (e = readdir(dir)))
         if (strcmp(e->d_name, ".") != 0 && strcmp(e->d_name, "..") != 0 &&
             unlinkat(dirfd(dir), e->d_name, 0) != 0)

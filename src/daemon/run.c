@@ -172,14 +172,25 @@ static void on_hup(uv_signal_t *s, int number)
 
 // --- the way out ---------------------------------------------------------------------------------
 
-// End the process. A damaged state is removed first, so that the next start builds it again.
+static void drop_state(const struct run *r)
+{
+    struct wf_err err;
+    if (wf_node_dir_drop_state(&r->dir, &err) == WF_OK)
+        wf_log(WF_LOG_WARN, "the state is removed: the next start makes it anew from the log",
+               NULL);
+    else
+        wf_log(WF_LOG_ERROR, "the damaged state cannot be removed: remove it before the next start",
+               "folder", r->dir.state, "why", err.msg, NULL);
+}
+
+// End the process. A damaged state is removed first. Any thread; a second one waits for the end.
 static void on_fatal(void *ctx, const struct wf_err *why)
 {
+    static pthread_mutex_t first = PTHREAD_MUTEX_INITIALIZER;
     struct run *r = ctx;
-    struct wf_err err;
-    if (wf_reason_is(why->reason, WF_WHY_STATE_DAMAGED) &&
-        wf_node_dir_drop_state(&r->dir, &err) != WF_OK)
-        wf_log(WF_LOG_ERROR, "the damaged state cannot be removed", "why", err.msg, NULL);
+    pthread_mutex_lock(&first);
+    if (wf_reason_is(why->reason, WF_WHY_STATE_DAMAGED))
+        drop_state(r);
     wf_log(WF_LOG_ERROR, "cannot go on", "why", why->msg, "reason", why->reason, NULL);
     if (wf_exit_of(why) == WF_EXIT_REMOVED && wf_lifeboat_seal(&r->lifeboat))
         wf_parking_leave(r->path, false); // for its farewell, which needs no port
@@ -559,6 +570,7 @@ int wf_run(const struct wf_config *config, const char *path, bool bootstrap, str
         return wf_fail(err, WF_RESOURCE_EXHAUSTED, "out of memory");
     r->config = config;
     r->path = path;
+    wf_sums_on_failed_sync(on_fatal, r);
     allow_more_files();
     refuse_nodes(r, config);
     r->dir.dir.lock = r->udp = -1;
@@ -602,6 +614,7 @@ int wf_run(const struct wf_config *config, const char *path, bool bootstrap, str
     rc = uv_loop_close(&r->loop);
     WF_ASSERT(rc == 0);
     discard(r);
+    wf_sums_on_failed_sync(NULL, NULL);
     free(r);
     wf_log(WF_LOG_INFO, "stopped", NULL);
     return WF_OK;

@@ -441,13 +441,7 @@ static int checkpoint(const char *dir, int *frames, int *moved, struct wf_err *e
     // PASSIVE does not wait: pages that a reader still needs are written next time.
     sqlite3_wal_checkpoint_v2(db.conn, NULL, SQLITE_CHECKPOINT_PASSIVE, frames, moved);
     int failed = sqlite3_errcode(db.conn) & 0xff;
-    if (sqlite3_extended_errcode(db.conn) ==
-        SQLITE_IOERR_FSYNC) // the kernel may have dropped pages
-        rc = wf_fail_reason(err, WF_DATA_LOSS, WF_WHY_STATE_DAMAGED,
-                            "%s cannot be synced: the disk has failed; the state is made anew from "
-                            "the log at the next start",
-                            path);
-    else if (failed != SQLITE_OK && failed != SQLITE_BUSY && failed != SQLITE_LOCKED)
+    if (failed != SQLITE_OK && failed != SQLITE_BUSY && failed != SQLITE_LOCKED)
         rc = wf_fail(err, WF_INTERNAL, "checkpoint of %s: %s", path, sqlite3_errmsg(db.conn));
     wf_db_close(&db);
     return rc;
@@ -470,8 +464,6 @@ int wf_state_give_way(const struct wf_state_reader *r, struct wf_err *err)
         return WF_OK;
     for (int waited = 0; waited < WF_SEARCH_MS; waited += PAUSE_MS) {
         int rc = checkpoint(r->dir, &frames, &moved, err);
-        if (rc == WF_DATA_LOSS)
-            atomic_store(&r->state->damaged, true);
         if (rc != WF_OK ||
             (frames >= 0 && (frames == moved || frames < WF_WAL_BYTES / FRAME_BYTES)))
             return rc;

@@ -205,7 +205,7 @@ int wf_state_adopt(struct wf_state *s, struct wf_err *err);
 unsigned wf_state_pages_written(struct wf_state *s);
 
 // Writes the WAL back to the database as far as possible. Call on a pool thread; it opens its own
-// connection. DATA_LOSS if a sync has failed: the state must then be made anew.
+// connection.
 int wf_state_checkpoint(const char *dir, struct wf_err *err);
 
 // --- reading ------------------------------------------------------------------------------------

@@ -21,7 +21,10 @@ int wf_last_sums_open(struct wf_last_sums **out, sqlite3_vfs *vfs, const char *d
 
 // The others do nothing for NULL. Pages count from 0.
 void wf_last_sums_close(struct wf_last_sums *s);
+// The sum may wait for those of its neighbours. Flush before a check, a sync or the close, and before another
+// connection may put. A flush that fails drops what has waited.
 int wf_last_sums_put(struct wf_last_sums *s, sqlite3_int64 page, const uint8_t sum[WF_PAGE_SUM]);
+int wf_last_sums_flush(struct wf_last_sums *s);
 // Returns SQLITE_IOERR_DATA if the page was last written with another checksum. A page without an entry passes.
 int wf_last_sums_check(struct wf_last_sums *s, sqlite3_int64 page, const uint8_t sum[WF_PAGE_SUM]);
 int wf_last_sums_sync(struct wf_last_sums *s, int flags);

@@ -24,21 +24,28 @@ enum {
 struct file {
     sqlite3_file base;
     sqlite3_file *real;
-    int flags;     // with which it was opened
-    bool summed;   // the pages have checksums
-    bool rewrites; // opened by wf_rewrite_vfs()
-    bool plain;    // opened by wf_plain_vfs()
-    bool shared;   // it has a write-ahead log whose index other connections can see
+    const char *name; // SQLite keeps it while the file is open; NULL: a temporary file
+    int flags;        // with which it was opened
+    bool summed;      // the pages have checksums
+    bool rewrites;    // opened by wf_rewrite_vfs()
+    bool plain;       // opened by wf_plain_vfs()
+    bool shared;      // it has a write-ahead log whose index other connections can see
     // A database and its write-ahead log point to each other while both are open.
     struct file *partner;
     struct wf_wal_buffer frames; // or pages
     struct wf_last_sums *last;   // of a database, once it has had a write-ahead log
+    bool checkpoints;            // a checkpoint is writing its pages
+    int last_unwritten;          // why that checkpoint's last sums were not written
 };
 
 static sqlite3_vfs *under, sums, rewrite, plain;
 static sqlite3_vfs *exclusive;           // opens files in place of under; NULL: not asked for
 static sqlite3_io_methods methods_alone; // for files without shared memory
 static bool registered;
+static struct {
+    void (*fn)(void *ctx, const struct wf_err *why);
+    void *ctx;
+} failed_sync;
 
 // Computes a page's checksum: two running sums, the second over the first, as in SQLite's
 // write-ahead log, so that every bit and its position count. It starts with the page's position in
@@ -137,7 +144,9 @@ static int sums_write(sqlite3_file *f, const void *from, int n, sqlite3_int64 at
     memcpy(page, from, (size_t)n - SUM);
     sum_of(page, n, at, page + n - SUM);
     int rc = put(file, page, n, at);
-    return rc == SQLITE_OK ? wf_last_sums_put(file->last, at / n, page + n - SUM) : rc;
+    if (rc == SQLITE_OK)
+        rc = wf_last_sums_put(file->last, at / n, page + n - SUM);
+    return rc == SQLITE_OK && !file->checkpoints ? wf_last_sums_flush(file->last) : rc;
 }
 
 // All other methods are passed on. Files are not memory-mapped.
@@ -165,11 +174,21 @@ static int file_truncate(sqlite3_file *f, sqlite3_int64 size)
 
 static int file_sync(sqlite3_file *f, int flags)
 {
-    int rc = wf_wal_buffer_flush(&((struct file *)f)->frames);
+    struct file *file = (struct file *)f;
+    struct wf_err err;
+    int rc = file->last_unwritten ? file->last_unwritten : wf_wal_buffer_flush(&file->frames);
 
+    if (rc != SQLITE_OK)
+        return rc;
+    rc = wf_last_sums_sync(file->last, flags);
     if (rc == SQLITE_OK)
-        rc = wf_last_sums_sync(((struct file *)f)->last, flags);
-    return rc == SQLITE_OK ? PASS_(f, xSync, flags) : rc;
+        rc = PASS_(f, xSync, flags);
+    if (rc != SQLITE_OK && failed_sync.fn && file->name && !file->plain && !file->rewrites) {
+        wf_fail_reason(&err, WF_DATA_LOSS, WF_WHY_STATE_DAMAGED,
+                       "%s cannot be synced: see to the disk", file->name);
+        failed_sync.fn(failed_sync.ctx, &err);
+    }
+    return rc;
 }
 
 static int file_size(sqlite3_file *f, sqlite3_int64 *size)
@@ -201,6 +220,12 @@ static int file_control(sqlite3_file *f, int op, void *arg)
     // SQLite sends this at each commit, also with synchronous = OFF.
     int rc = op == SQLITE_FCNTL_SYNC ? wf_wal_buffer_flush(&file->frames) : SQLITE_OK;
 
+    // SQLite ignores the result of these two. It hears of a failure if it syncs. If it does not, the
+    // pages of those sums count as damaged, and the state is made anew.
+    if (op == SQLITE_FCNTL_CKPT_START || op == SQLITE_FCNTL_CKPT_DONE) {
+        file->checkpoints = op == SQLITE_FCNTL_CKPT_START;
+        file->last_unwritten = wf_last_sums_flush(file->last);
+    }
     return rc == SQLITE_OK ? PASS_(f, xFileControl, op, arg) : rc;
 }
 
@@ -265,6 +290,7 @@ static int vfs_open(sqlite3_vfs *v, const char *name, sqlite3_file *f, int flags
     sqlite3_vfs *by = exclusive ? exclusive : under;
 
     *file = (struct file){.real = (sqlite3_file *)(file + 1),
+                          .name = name,
                           .flags = flags,
                           .rewrites = v == &rewrite,
                           .plain = v == &plain};
@@ -325,6 +351,12 @@ void wf_sums_do_without_room(void)
 {
     exclusive = sqlite3_vfs_find("unix-excl");
     WF_ASSERT(exclusive && exclusive->szOsFile == sqlite3_vfs_find(NULL)->szOsFile);
+}
+
+void wf_sums_on_failed_sync(void (*fn)(void *ctx, const struct wf_err *why), void *ctx)
+{
+    failed_sync.fn = fn;
+    failed_sync.ctx = ctx;
 }
 
 bool wf_sums_has(sqlite3 *conn)

@@ -15,6 +15,8 @@
 #include <sqlite3.h>
 #include <stdbool.h>
 
+#include "base/result.h"
+
 // Returns the VFS's name for sqlite3_open_v2(), and registers it at the first call. NULL if SQLite
 // is out of memory.
 const char *wf_sums_vfs(void);
@@ -32,6 +34,12 @@ const char *wf_plain_vfs(void);
 // and not in a file. No other process can open them meanwhile. Holds until the process ends. Call
 // before a database is open, and before other threads run.
 void wf_sums_do_without_room(void);
+
+// Sets what happens when a file of wf_sums_vfs() cannot be synced. The kernel may have dropped its
+// pages, and the next sync would succeed. SQLite keeps some of these failures to itself, such as
+// that of an automatic checkpoint. So fn is called on the thread that syncs, with STATE_DAMAGED, and
+// should end the process. Call before other threads run.
+void wf_sums_on_failed_sync(void (*fn)(void *ctx, const struct wf_err *why), void *ctx);
 
 // Reserves room for checksums in a new database. Call before anything is written. Has no effect on
 // an existing database.

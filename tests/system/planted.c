@@ -7,12 +7,13 @@
 // - Its disk has no room for as long as the file WF_FULL is there: the state's files are
 //   not made, and do not grow. With the file WF_SHORT it only says that it has none.
 // - Its syncs, and its looks into a folder "backups", hang for as long as the file WF_HUNG is there.
-// - The syncs of its state fail for as long as the file WF_FAILING is there.
+// - One sync fails: the next of a file whose path ends with what the file WF_FAILING holds.
 #include <dirent.h>
 #include <dlfcn.h>
 #include <errno.h>
 #include <fcntl.h>
 #include <stdarg.h>
+#include <stdbool.h>
 #include <stdio.h>
 #include <netinet/in.h>
 #include <sqlite3.h>
@@ -90,10 +91,22 @@ static const char *path_of(int fd, char path[4096])
     return path;
 }
 
+// The kernel, too, tells of a lost write only once.
+static bool fails(int fd)
+{
+    char path[4096], end[64];
+    FILE *flag = is_there("WF_FAILING") ? fopen(getenv("WF_FAILING"), "r") : NULL;
+    if (!flag)
+        return false;
+    size_t n = fread(end, 1, sizeof end, flag), len = strlen(path_of(fd, path));
+    fclose(flag);
+    return n > 0 && n <= len && memcmp(path + len - n, end, n) == 0 &&
+           unlink(getenv("WF_FAILING")) == 0;
+}
+
 int fdatasync(int fd)
 {
-    char path[4096];
-    if (is_there("WF_FAILING") && strstr(path_of(fd, path), "/state.db")) {
+    if (fails(fd)) {
         errno = EIO;
         return -1;
     }
