@@ -107,10 +107,16 @@ static bool rests_on(struct wf_op *op, const char *id, const char *user)
                      "ss", id, user);
 }
 
+// Unlike wf_is(), this is also true for a service.
+static bool is_caller(const struct wf_op *op, const char *user)
+{
+    return op->actor->kind != WF__ACTOR_KIND__NODE && strcmp(op->actor->name, user) == 0;
+}
+
 // True if the caller is that user, or has a token that rests on their access.
 static bool speaks_for(struct wf_op *op, const char *user)
 {
-    return wf_is(op, user) || rests_on(op, op->who->token_id, user);
+    return is_caller(op, user) || rests_on(op, op->who->token_id, user);
 }
 
 // True if the contacts or providers have an orphan. wf_owners_alert() stands for these.
@@ -184,7 +190,7 @@ static void store(struct wf_op *op, const char *id, const struct wf_new_grant *g
     const char *before = wf_rows_text(
         db, op->arena, wf_db_query(db, "SELECT parent FROM grants WHERE id = ?", "s", id));
     const char *parent = parent_of(op, g->on);
-    bool others = g->owner ? !wf_is(op, g->owner) : op->by_admin;
+    bool others = g->owner ? !is_caller(op, g->owner) : op->by_admin;
 
     wf_db_run(db,
               "INSERT INTO grants VALUES(NULL, ?1, ?2, ?3, ?4, ?5, ?6, ?7, ?8, 0, 0, 0, 0)"
@@ -500,8 +506,8 @@ static bool is_own_role(struct wf_op *op, const struct grant *g)
 
 static bool may_adopt(struct wf_op *op, const struct grant *g)
 {
-    bool own = *g->owner ? wf_is(op, g->owner)
-                         : wf_is(op, g->m->made_by) && wf_role_suffices(op->who->role, g->role);
+    bool own = *g->owner ? is_caller(op, g->owner)
+                         : is_caller(op, g->m->made_by) && wf_role_suffices(op->who->role, g->role);
 
     if (is_own_role(op, g) || (!own && op->actor->role != WF__ROLE__ADMIN))
         return wf_refuse(op, WF_PERMISSION_DENIED, WF_WHY_NOT_OWNER,

@@ -22,6 +22,13 @@ static char sentence[1024];
 
 // --- commands -----------------------------------------------------------------------------------
 
+static int kind_of(const char *who)
+{
+    if (!who)
+        return WF__ACTOR_KIND__NODE;
+    return strcmp(who, "bot") == 0 ? WF__ACTOR_KIND__SERVICE : WF__ACTOR_KIND__USER;
+}
+
 static int apply(const char *who, const char *command, const char *body)
 {
     static uint8_t packed[WF_COMMAND_MAX];
@@ -36,8 +43,8 @@ static int apply(const char *who, const char *command, const char *body)
         "'token':%d,'serial':'%s'}"
         ",'%s':{%s}}",
         rig.request_id ? rig.request_id : "", rig.request_id ? "false" : "true", rig.leader,
-        who ? who : rig.leader, who ? WF__ACTOR_KIND__USER : WF__ACTOR_KIND__NODE, (int)rig.w.token,
-        rig.w.serial ? rig.w.serial : "", command, body);
+        who ? who : rig.leader, kind_of(who), (int)rig.w.token, rig.w.serial ? rig.w.serial : "",
+        command, body);
     rig.w.token = 0;
     rig.w.serial = NULL;
     for (char *p = json; (p = strchr(p, '\''));)

@@ -673,6 +673,26 @@ static void nobody_vouches_for_their_role_in_anothers_name(void **state)
     assert_string_equal(listed("", ""), "role/tia ");
 }
 
+static void nor_does_a_service(void **state)
+{
+    (void)state;
+    int stolen = token("ada", "ada", "");
+    ok(with(stolen), "grant_role", "'name':'bot','role':'ROLE_ADMIN'");
+    ok("bot", "grant_role", "'name':'bot','role':'ROLE_ADMIN'");
+    ok("ada", "revoke_token", "'id':'tok-%d'", stolen);
+    assert_string_equal(listed("", ""), "role/bot ");
+    ask("bot", "adopt_grants", "'ids':['role/bot']");
+    refused(&rig.w, "NOT_OWNER", "another admin");
+}
+
+static void a_services_own_token_outlasts_its_promotion(void **state)
+{
+    (void)state;
+    int own = token("bot", "bot", "");
+    ok("ada", "grant_role", "'name':'bot','role':'ROLE_COMMANDER'");
+    assert_true(works(own));
+}
+
 static int log_in(void)
 {
     return ask(NULL, "oidc_session", SECRET ",'browser':'Firefox','user':'ada','revision':%d",
@@ -768,6 +788,8 @@ int main(void)
         PAGING_TEST(an_orphan_that_was_revoked_is_not_adopted_along),
         PAGING_TEST(an_adoption_brings_no_session_back),
         PAGING_TEST(nobody_vouches_for_their_role_in_anothers_name),
+        PAGING_TEST(nor_does_a_service),
+        PAGING_TEST(a_services_own_token_outlasts_its_promotion),
         PAGING_TEST(a_former_admins_login_lets_nobody_in),
         PAGING_TEST(a_narrow_token_sets_up_nothing_wider),
         PAGING_TEST(a_removal_names_what_goes_on_and_what_is_owed),
