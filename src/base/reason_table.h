@@ -81,7 +81,7 @@
       "not a message of that type", \
       "regenerate the client from the protocol") \
     X(MISLEADING_NAME, "INVALID_ARGUMENT", \
-      "a display name with parentheses, which the record puts around rights, with characters that nobody sees, or one that another user is called by; or a new user's name that another is displayed as, or that is a routing key's", \
+      "a display name with parentheses, which the record puts around rights, with characters that nobody sees, or one that another user is called by; or a new user's name that another is displayed as; or a name of the pager or a routing key", \
       "choose another name") \
     X(NODES_ONLY, "PERMISSION_DENIED", \
       "a command of the cluster itself", \

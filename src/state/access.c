@@ -14,6 +14,7 @@
 #include "state/grants.h"
 #include "state/incident.h"
 #include "state/leaving.h"
+#include "state/ledger.h"
 #include "state/methods.h"
 #include "state/near.h"
 #include "state/refuse.h"
@@ -72,9 +73,21 @@ static bool is_plain(const char *s)
     return true;
 }
 
+// Routing keys and the pager act under these names, and an alert keeps only the name of who resolved it.
+static bool need_own_name(struct wf_op *op, const char *field, const char *name)
+{
+    const char *whose = wf_id_number("key-", name) != 0        ? "a routing key"
+                        : strcmp(name, wf_the_pager.name) == 0 ? "the pager"
+                                                               : NULL;
+
+    return !whose || wf_refuse_field(op, WF_WHY_MISLEADING_NAME, field, 0,
+                                     "%s is what %s is called: choose another name", name, whose);
+}
+
 bool wf_need_display_name(struct wf_op *op, const char *field, const char *user, const char *s)
 {
-    if (!wf_need_line(op, field, s, 0, WF_NAME_MAX))
+    if (!wf_need_line(op, field, s, 0, WF_NAME_MAX) ||
+        (strcmp(s, user) != 0 && !need_own_name(op, field, s)))
         return false;
     if (!is_plain(s))
         return wf_refuse_field(op, WF_WHY_MISLEADING_NAME, field, 0,
@@ -270,17 +283,14 @@ static Wf__User *granted(struct wf_op *op, const Wf__GrantRoleRequest *r, const 
     return u;
 }
 
-// A new user is not called like a routing key, nor what somebody else is displayed as: the record
-// would take one for the other.
+// A new user is not called what somebody else is displayed as: the record would take one for the
+// other.
 static void need_free_name(struct wf_op *op, const char *name)
 {
     struct wf_db *db = &op->s->db;
 
-    if (wf_id_number("key-", name) != 0) {
-        wf_refuse_field(op, WF_WHY_MISLEADING_NAME, "name", 0,
-                        "%s is what a routing key is called: choose another name", name);
+    if (!need_own_name(op, "name", name))
         return;
-    }
     sqlite3_stmt *q = wf_db_query(
         db, "SELECT name FROM users WHERE name <> ?1 AND display_name = ?1 COLLATE NOCASE LIMIT 1",
         "s", name);

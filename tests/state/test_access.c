@@ -97,6 +97,9 @@ static void users_are_set_by_admins(void **state)
     assert_int_equal(set_user(&w, "ada", "key-1", WF__ACTOR_KIND__USER, WF__ROLE__VIEWER),
                      WF_INVALID_ARGUMENT);
     refused(&w, "MISLEADING_NAME", "routing key");
+    assert_int_equal(set_user(&w, "ada", "watchfire", WF__ACTOR_KIND__USER, WF__ROLE__VIEWER),
+                     WF_INVALID_ARGUMENT);
+    refused(&w, "MISLEADING_NAME", "the pager");
     assert_int_equal(set_user(&w, "ada", "zoe", WF__ACTOR_KIND__SERVICE, WF__ROLE__VIEWER),
                      WF_INVALID_ARGUMENT);
     refused(&w, "KIND_CHANGED", "zoe");
