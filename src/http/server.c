@@ -18,12 +18,15 @@ struct wf_http_server {
 
 // --- time, for all sessions ---
 
+static void review(struct wf_http_session *x, uint64_t now);
+
 static void on_tick(uv_timer_t *timer)
 {
     struct wf_http_server *s = timer->data;
     uint64_t now = uv_now(timer->loop);
     for (struct wf_http_session *x = LIST_FIRST(&s->sessions), *next; x; x = next) {
         next = LIST_NEXT(x, others);
+        review(x, now);
         x->ops->tick(x, now);
     }
     if (LIST_EMPTY(&s->sessions))
@@ -130,6 +133,13 @@ static void end_with_certificate(struct wf_http_session *x, const struct wf_conn
     uint64_t left = ms > 0 ? (uint64_t)ms : 1;
     if (x->max_age == 0 || left < x->max_age)
         x->max_age = left;
+}
+
+// An old connection only drains, and can bring requests meanwhile. An ended certificate has no rights in them.
+static void review(struct wf_http_session *x, uint64_t now)
+{
+    if (x->transport.ops == &on_conn && x->max_age > 0 && now - x->born >= x->max_age)
+        (void)wf_conn_review(x->transport.ctx);
 }
 
 static int attach(struct wf_http_server *s, struct wf_conn *conn,

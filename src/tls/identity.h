@@ -13,7 +13,7 @@ enum wf_identity_kind {
     WF_ID_NODE,
     WF_ID_USER,
     WF_ID_SERVICE,
-    WF_ID_REVOKED, // the certificate of an open connection was revoked: it has no rights any more
+    WF_ID_REVOKED, // the certificate of an open connection was revoked or has ended: it has no rights
 };
 
 struct wf_identity {

@@ -23,12 +23,12 @@ class Authority:
         self._openssl("req", "-x509", "-new", "-key", self.ca_key, "-days", str(days + 1),
                       "-subj", "/CN=test CA", *extra, "-out", self.ca)
 
-    def _openssl(self, *args):
-        subprocess.run(["openssl", *args], check=True, capture_output=True)
+    def _openssl(self, *args, clock=()):
+        subprocess.run([*clock, "openssl", *args], check=True, capture_output=True)
 
-    def issue(self, name, uri=None, days=None, addresses=(), hosts=()):
+    def issue(self, name, uri=None, days=None, addresses=(), hosts=(), clock=()):
         """Valid for loopback and these IPv4 addresses, for servers and clients. Returns (certificate,
-        key)."""
+        key). clock stands before the command that signs it."""
         base = os.path.join(self.folder, name)
         _key(base + "-key.pem")
         self._openssl("req", "-new", "-key", base + "-key.pem", "-subj", "/CN=" + name,
@@ -41,6 +41,6 @@ class Authority:
                           ",URI:" + uri if uri else ""))
         self._openssl("x509", "-req", "-in", base + ".csr", "-CA", self.ca, "-CAkey", self.ca_key,
                       "-CAcreateserial", "-days", str(days or self.days), "-extfile", base + ".ext",
-                      "-out", base + ".pem")
+                      "-out", base + ".pem", clock=clock)
         os.chmod(base + "-key.pem", 0o600)
         return base + ".pem", base + "-key.pem"

@@ -1,17 +1,39 @@
 #!/usr/bin/python3
 # SPDX-License-Identifier: Apache-2.0
 """Who may do what, and that refusals and changes are on the record."""
+import contextlib
+import http.client
 import os
 import shutil
 import signal
+import ssl
 import threading
 import time
 
 from lib import ADMIN, COMMANDER, RESPONDER, VIEWER, Cli, Cluster, certs, check, pb, refusal, rpc, step, wait_for
-from lib import watchfire
+from lib import clock_ahead, watchfire
 
 ACCESS, LOG = watchfire.ACCESS, watchfire.LOG
 CERTIFICATE = 1  # a kind of credential
+
+
+def who_am_i(connection):
+    connection.request("POST", ACCESS + "WhoAmI", "{}", {"content-type": "application/json"})
+    answer = connection.getresponse()
+    return answer.status, answer.read().decode()
+
+
+def connect_before_the_end(cluster, node):
+    """An idle connection with a certificate that ends in some seconds, and that end."""
+    for seconds in (3, 10, 30):
+        tls = ssl.create_default_context(cafile=cluster.ca)
+        tls.load_cert_chain(*cluster.authority.issue(
+            "brief", "spiffe://%s/user/root" % watchfire.NAME, days=1, clock=clock_ahead(seconds - 86400)))
+        ends, connection = time.time() + seconds, http.client.HTTPSConnection(node.address, context=tls, timeout=30)
+        with contextlib.suppress(OSError):
+            if who_am_i(connection)[0] == 200 and connection.sock:
+                return connection, ends
+    check(False, "no connection with a certificate of 30 s")
 
 
 def audit(cluster, **only):
@@ -85,6 +107,13 @@ with Cluster() as c:
         code, text, reason = refusal(client.call, ACCESS + "WhoAmI", b"", wait=False)
         check(code == rpc.Code.UNAVAILABLE, text)
     wait_for("them in the audit", lambda: [e for e in audit(c, refusals=True) if e[1] == "tls"])
+
+    step("a certificate ends for a connection that is open, too")
+    held, ends = connect_before_the_end(c, node)
+    time.sleep(max(ends + 3 - time.time(), 0))  # the node looks each second
+    node.client.call(ACCESS + "WhoAmI", b"", 10)
+    status, text = who_am_i(held)
+    check(status == 401 and "has expired" in text, "%d %s" % (status, text))
 
     step("SIGHUP takes a new certificate, and keeps the old one when the new is bad")
     name = "spiffe://%s/node/%s" % (watchfire.NAME, node.name)

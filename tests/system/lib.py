@@ -84,7 +84,7 @@ def life(folder):
 
 def clock_ahead(seconds):
     """What to put before a command, so that its clock is ahead."""
-    return ["env", "LD_PRELOAD=" + glob.glob("/usr/lib/*/faketime/libfaketimeMT.so.1")[0], "FAKETIME=+%d" % seconds,
+    return ["env", "LD_PRELOAD=" + glob.glob("/usr/lib/*/faketime/libfaketimeMT.so.1")[0], "FAKETIME=%+d" % seconds,
             "FAKETIME_DONT_FAKE_MONOTONIC=1", "FAKETIME_FORCE_MONOTONIC_FIX=0"]
 
 
