@@ -91,7 +91,7 @@ _Noreturn static void fail(const struct wf_err *err, bool node)
     _exit((int)wf_exit_of(err));
 }
 
-static void on_failed_sync(void *ctx, const struct wf_err *why)
+static void on_disk_failure(void *ctx, const struct wf_err *why)
 {
     (void)ctx;
     fail(why, false);
@@ -220,7 +220,7 @@ int main(int argc, char **argv)
         return WF_EXIT_OK;
     }
     signal(SIGPIPE, SIG_IGN);
-    wf_sums_on_failed_sync(on_failed_sync, NULL); // a node has its own
+    wf_sums_on_failure(on_disk_failure, NULL); // a node has its own
     uv_replace_allocator(malloc, grow, calloc, free);
     // Entries of a few hundred kilobytes are allocated and freed in every round. With the usual
     // limits, each one would be mapped and faulted in again.

@@ -570,7 +570,7 @@ int wf_run(const struct wf_config *config, const char *path, bool bootstrap, str
         return wf_fail(err, WF_RESOURCE_EXHAUSTED, "out of memory");
     r->config = config;
     r->path = path;
-    wf_sums_on_failed_sync(on_fatal, r);
+    wf_sums_on_failure(on_fatal, r);
     allow_more_files();
     refuse_nodes(r, config);
     r->dir.dir.lock = r->udp = -1;
@@ -614,7 +614,7 @@ int wf_run(const struct wf_config *config, const char *path, bool bootstrap, str
     rc = uv_loop_close(&r->loop);
     WF_ASSERT(rc == 0);
     discard(r);
-    wf_sums_on_failed_sync(NULL, NULL);
+    wf_sums_on_failure(NULL, NULL);
     free(r);
     wf_log(WF_LOG_INFO, "stopped", NULL);
     return WF_OK;

@@ -2,6 +2,7 @@
 #include "vfs/vfs.h"
 
 #include <endian.h>
+#include <errno.h>
 #include <pthread.h>
 #include <stdint.h>
 #include <string.h>
@@ -35,7 +36,6 @@ struct file {
     struct wf_wal_buffer frames; // or pages
     struct wf_last_sums *last;   // of a database, once it has had a write-ahead log
     bool checkpoints;            // a checkpoint is writing its pages
-    int last_unwritten;          // why that checkpoint's last sums were not written
 };
 
 static sqlite3_vfs *under, sums, rewrite, plain;
@@ -45,7 +45,7 @@ static bool registered;
 static struct {
     void (*fn)(void *ctx, const struct wf_err *why);
     void *ctx;
-} failed_sync;
+} failure;
 
 // Computes a page's checksum: two running sums, the second over the first, as in SQLite's
 // write-ahead log, so that every bit and its position count. It starts with the page's position in
@@ -176,17 +176,17 @@ static int file_sync(sqlite3_file *f, int flags)
 {
     struct file *file = (struct file *)f;
     struct wf_err err;
-    int rc = file->last_unwritten ? file->last_unwritten : wf_wal_buffer_flush(&file->frames);
+    int rc = wf_wal_buffer_flush(&file->frames);
 
     if (rc != SQLITE_OK)
         return rc;
     rc = wf_last_sums_sync(file->last, flags);
     if (rc == SQLITE_OK)
         rc = PASS_(f, xSync, flags);
-    if (rc != SQLITE_OK && failed_sync.fn && file->name && !file->plain && !file->rewrites) {
+    if (rc != SQLITE_OK && failure.fn && file->name && !file->plain && !file->rewrites) {
         wf_fail_reason(&err, WF_DATA_LOSS, WF_WHY_STATE_DAMAGED,
                        "%s cannot be synced: see to the disk", file->name);
-        failed_sync.fn(failed_sync.ctx, &err);
+        failure.fn(failure.ctx, &err);
     }
     return rc;
 }
@@ -214,18 +214,29 @@ static int file_check_lock(sqlite3_file *f, int *out)
     return PASS_(f, xCheckReservedLock, out);
 }
 
+// SQLite hears of no failure here, and would go on to read pages whose sums are old.
+static void end_checkpoint(struct file *file)
+{
+    struct wf_err err;
+    int rc = wf_last_sums_flush(file->last);
+
+    file->checkpoints = false;
+    if (rc == SQLITE_OK || !failure.fn)
+        return;
+    wf_fail_errno(&err, rc == SQLITE_FULL ? ENOSPC : EIO, "cannot write %s-sums", file->name);
+    failure.fn(failure.ctx, &err);
+}
+
 static int file_control(sqlite3_file *f, int op, void *arg)
 {
     struct file *file = (struct file *)f;
     // SQLite sends this at each commit, also with synchronous = OFF.
     int rc = op == SQLITE_FCNTL_SYNC ? wf_wal_buffer_flush(&file->frames) : SQLITE_OK;
 
-    // SQLite ignores the result of these two. It hears of a failure if it syncs. If it does not, the
-    // pages of those sums count as damaged, and the state is made anew.
-    if (op == SQLITE_FCNTL_CKPT_START || op == SQLITE_FCNTL_CKPT_DONE) {
-        file->checkpoints = op == SQLITE_FCNTL_CKPT_START;
-        file->last_unwritten = wf_last_sums_flush(file->last);
-    }
+    if (op == SQLITE_FCNTL_CKPT_START)
+        file->checkpoints = true;
+    if (op == SQLITE_FCNTL_CKPT_DONE)
+        end_checkpoint(file);
     return rc == SQLITE_OK ? PASS_(f, xFileControl, op, arg) : rc;
 }
 
@@ -353,10 +364,10 @@ void wf_sums_do_without_room(void)
     WF_ASSERT(exclusive && exclusive->szOsFile == sqlite3_vfs_find(NULL)->szOsFile);
 }
 
-void wf_sums_on_failed_sync(void (*fn)(void *ctx, const struct wf_err *why), void *ctx)
+void wf_sums_on_failure(void (*fn)(void *ctx, const struct wf_err *why), void *ctx)
 {
-    failed_sync.fn = fn;
-    failed_sync.ctx = ctx;
+    failure.fn = fn;
+    failure.ctx = ctx;
 }
 
 bool wf_sums_has(sqlite3 *conn)

@@ -35,11 +35,14 @@ const char *wf_plain_vfs(void);
 // before a database is open, and before other threads run.
 void wf_sums_do_without_room(void);
 
-// Sets what happens when a file of wf_sums_vfs() cannot be synced. The kernel may have dropped its
-// pages, and the next sync would succeed. SQLite keeps some of these failures to itself, such as
-// that of an automatic checkpoint. So fn is called on the thread that syncs, with STATE_DAMAGED, and
-// should end the process. Call before other threads run.
-void wf_sums_on_failed_sync(void (*fn)(void *ctx, const struct wf_err *why), void *ctx);
+// Sets who hears of the failures of wf_sums_vfs() after which the process must end. SQLite keeps
+// some of them to itself. fn is called on the thread that meets one, and should not return.
+//
+// - A sync: STATE_DAMAGED. The kernel may have dropped pages, and the next sync would succeed.
+// - The last write of a checkpoint: DISK_FULL or DISK_FAILED. The next start repeats that checkpoint.
+//
+// Call before other threads run.
+void wf_sums_on_failure(void (*fn)(void *ctx, const struct wf_err *why), void *ctx);
 
 // Reserves room for checksums in a new database. Call before anything is written. Has no effect on
 // an existing database.

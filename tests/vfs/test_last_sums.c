@@ -7,6 +7,7 @@
 #include <stdlib.h>
 #include <string.h>
 #include <sys/syscall.h>
+#include <sys/wait.h>
 #include <unistd.h>
 
 #include "vfs/vfs.h"
@@ -131,10 +132,10 @@ static void a_checkpoint_without_a_sync_writes_them_too(void **state)
     sqlite3_close(reader);
 }
 
-static void a_checkpoint_fails_with_any_write_and_the_next_one_mends_it(void **state)
+static void a_checkpoint_fails_with_a_write_and_the_next_one_mends_it(void **state)
 {
     (void)state;
-    for (int i = 1; i <= 3; i++) {
+    for (int i = 1; i <= 2; i++) {
         run(db, "UPDATE t SET n = n + 1");
         fail_at = writes + (unsigned)i;
         assert_int_equal(checkpoint(), SQLITE_FULL);
@@ -144,15 +145,32 @@ static void a_checkpoint_fails_with_any_write_and_the_next_one_mends_it(void **s
     }
 }
 
-static void a_failure_that_sqlite_does_not_hear_of_shows_as_damage(void **state)
+static void end_process(void *ctx, const struct wf_err *why)
 {
-    sqlite3 *reader = change_beside_a_reader();
+    (void)ctx;
+    _exit(strcmp(why->reason, "DISK_FULL") == 0 ? 68 : 1);
+}
+
+static void a_failure_of_its_last_write_ends_the_process_and_damages_nothing(void **state)
+{
+    int status;
     (void)state;
 
-    fail_at = 3;
-    assert_int_equal(checkpoint(), SQLITE_OK);
-    assert_int_equal(total(), -SQLITE_IOERR_DATA);
-    sqlite3_close(reader);
+    sqlite3_close(db);
+    pid_t child = fork();
+    if (child == 0) {
+        db = open_db();
+        run(db, "PRAGMA wal_autocheckpoint = 0");
+        change_beside_a_reader();
+        wf_sums_on_failure(end_process, NULL);
+        fail_at = 3;
+        _exit(checkpoint());
+    }
+    assert_int_equal(waitpid(child, &status, 0), child);
+    db = open_db();
+    assert_int_equal(WEXITSTATUS(status), 68);
+    assert_int_equal(total(), ROWS);
+    assert_int_equal(total(), ROWS); // the first one has made a checkpoint at its close
 }
 
 static void count_failure(void *ctx, const struct wf_err *why)
@@ -168,7 +186,7 @@ static void each_sync_that_fails_is_told(void **state)
     int told = 0;
     (void)state;
 
-    wf_sums_on_failed_sync(count_failure, &told);
+    wf_sums_on_failure(count_failure, &told);
     run(db, "PRAGMA wal_autocheckpoint = 1");
     for (int i = 1; i <= 4; i++) {
         sync_fails_at = syncs + (unsigned)i;
@@ -177,7 +195,7 @@ static void each_sync_that_fails_is_told(void **state)
         assert_int_equal(told, i);
         run(db, "INSERT INTO other VALUES(1)");
     }
-    wf_sums_on_failed_sync(NULL, NULL);
+    wf_sums_on_failure(NULL, NULL);
 }
 
 static int set_up(void **state)
@@ -223,8 +241,8 @@ int main(void)
         TEST(neighbours_go_in_one_write),
         TEST(those_between_them_stay),
         TEST(a_checkpoint_without_a_sync_writes_them_too),
-        TEST(a_checkpoint_fails_with_any_write_and_the_next_one_mends_it),
-        TEST(a_failure_that_sqlite_does_not_hear_of_shows_as_damage),
+        TEST(a_checkpoint_fails_with_a_write_and_the_next_one_mends_it),
+        TEST(a_failure_of_its_last_write_ends_the_process_and_damages_nothing),
         TEST(each_sync_that_fails_is_told),
     };
     return cmocka_run_group_tests(tests, NULL, NULL);
