@@ -142,17 +142,17 @@ static int verify_events(struct offline *o, struct wf_err *err)
     return rc;
 }
 
-// Check that there is a state. Opening a missing state would make an empty one, which would pass
-// the check.
-static int need_state(const struct offline *o, struct wf_err *err)
+// Opens the state, and makes none. An empty one would pass the check.
+static int need_state(struct offline *o, struct wf_err *err)
 {
     char path[WF_DIR_PATH_MAX + 16];
     snprintf(path, sizeof path, "%s/state.db", o->dir.state);
-    if (access(path, F_OK) == 0)
-        return WF_OK;
+    int rc = access(path, F_OK) == 0 ? wf_state_open(&o->state, o->dir.state, err) : WF_OK;
+    if (rc != WF_OK || (o->state && wf_state_applied(o->state) > 0))
+        return rc;
     return wf_fail_reason(
         err, WF_DATA_LOSS, WF_WHY_NO_STATE,
-        "%s is missing, so the events were not checked. The log is whole: %" PRIu64
+        "%s is missing or empty, so the events were not checked. The log is whole: %" PRIu64
         " records up to index %" PRIu64 ". The node makes its state anew when it "
         "starts",
         path, o->records, o->last_index);
@@ -168,8 +168,6 @@ int wf_offline_verify(const struct wf_config *config, struct wf_err *err)
         rc = load(&o, err);
     if (rc == WF_OK)
         rc = need_state(&o, err);
-    if (rc == WF_OK)
-        rc = wf_state_open(&o.state, o.dir.state, err);
     if (rc == WF_OK) {
         print_state(&o);
         rc = verify_events(&o, err);

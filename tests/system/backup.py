@@ -198,8 +198,10 @@ with Cluster() as c:
     check(code == 0 and "the chain holds" in text, text)
     state = os.path.join(new.data, "state")
     os.rename(state, state + ".away")
-    code, text = c.run("verify", "--config", new.config)
-    check(code == LOG_UNREADABLE and "the events were not checked" in text, "%d %s" % (code, text))
+    for _ in ("missing", "empty"):
+        code, text = c.run("verify", "--config", new.config)
+        check(code == LOG_UNREADABLE and "the events were not checked" in text, "%d %s" % (code, text))
+        open(os.path.join(state, "state.db"), "w").close()
     shutil.rmtree(state)
     os.rename(state + ".away", state)
 print("ok")
