@@ -110,7 +110,7 @@ int wf_credential_of_peer(struct wf_credential *out, const struct wf_identity *p
         return wf_fail_reason(err, WF_UNAUTHENTICATED, WF_WHY_NO_CREDENTIALS,
                               "show a client certificate of this cluster or a bearer token");
     if (peer->kind == WF_ID_REVOKED && peer->ends != 0 && peer->ends <= wf_clock_unix_ms())
-        return wf_fail_reason(err, WF_UNAUTHENTICATED, WF_WHY_CERTIFICATE_EXPIRED,
+        return wf_fail_reason(err, WF_UNAUTHENTICATED, WF_WHY_CERTIFICATE_REFUSED,
                               "the certificate of %s has expired: have a new one made", peer->name);
     if (peer->kind == WF_ID_REVOKED)
         return wf_fail_reason(err, WF_UNAUTHENTICATED, WF_WHY_CERTIFICATE_REVOKED,

@@ -50,9 +50,13 @@ static void stick(struct wf_db *db, int rc, const char *doing)
 {
     if (db->broken)
         return;
+    const char *what = rc == SQLITE_IOERR_DATA ? "a page is not as it was written"
+                       : db->conn              ? sqlite3_errmsg(db->conn)
+                                               : sqlite3_errstr(rc);
+
     db->broken = true;
-    wf_fail_reason(&db->fault, code_of(rc), reason_of(rc), "SQLite: %s (%d), in: %.80s",
-                   db->conn ? sqlite3_errmsg(db->conn) : sqlite3_errstr(rc), rc, doing);
+    wf_fail_reason(&db->fault, code_of(rc), reason_of(rc), "SQLite: %s (%d), in: %.80s", what, rc,
+                   doing);
 }
 
 int wf_db_open(struct wf_db *db, const char *path, int flags, struct wf_err *err)
