@@ -16,16 +16,15 @@ enum { BUCKETS = 4096 };
 enum { AHEAD_MS = 60000 };
 enum { NO_END = 1 };    // as WF_MARK_UNENDED: a resolve may be lost, but none is known
 #define FROM   "from"   // as its part: the earliest time at which it may have been over
-#define BEFORE "before" // as part of WF_MARK_RESOLVED: the last resolve but one
 #define WANTED "wanted" // as its part: see wf_episode_wants()
 #define START  "start"  // as its part: the latest that the source has named
 
-static const char *bucket_of(struct wf_op *op, const char *key)
+static int64_t bucket_of(const char *key)
 {
     uint8_t hash[WF_HASH_SIZE];
 
     wf_hash_pair(key, strlen(key), "", 0, hash);
-    return wf_arena_printf(op->arena, "%x", (hash[0] << 8 | hash[1]) % BUCKETS);
+    return (hash[0] << 8 | hash[1]) % BUCKETS;
 }
 
 static wf_unix_ms end_of(struct wf_op *op, const Wf__Alert *m)
@@ -35,32 +34,26 @@ static wf_unix_ms end_of(struct wf_op *op, const Wf__Alert *m)
 
 void wf_episode_resolved(struct wf_op *op, const char *key)
 {
-    struct wf_db *db = &op->s->db;
-
-    if (!*key)
-        return;
-    const char *bucket = bucket_of(op, key);
-    wf_unix_ms last = wf_mark(db, WF_MARK_RESOLVED, bucket, ""), at = wf_when(op);
-
-    if (last != 0)
-        wf_mark_set(
-            db, WF_MARK_RESOLVED, bucket, BEFORE,
-            MAX(MIN(last, at), at < last ? wf_mark(db, WF_MARK_RESOLVED, bucket, BEFORE) : 0));
-    wf_mark_set(db, WF_MARK_RESOLVED, bucket, "", MAX(last, at));
+    if (*key)
+        wf_db_run(&op->s->db,
+                  "INSERT INTO resolves VALUES(?1, ?2, 0) ON CONFLICT DO UPDATE"
+                  " SET latest = max(latest, ?2), previous = max(previous, min(latest, ?2))",
+                  "ii", bucket_of(key), wf_when(op));
 }
 
 wf_unix_ms wf_episode_last_resolve(struct wf_op *op, const char *key)
 {
-    return wf_mark(&op->s->db, WF_MARK_RESOLVED, bucket_of(op, key), "");
+    return wf_db_int(&op->s->db, 0, "SELECT latest FROM resolves WHERE bucket = ?", "i",
+                     bucket_of(key));
 }
 
 void wf_episode_opened(struct wf_op *op, const Wf__Alert *m)
 {
     if (!*m->signal->key)
         return;
-    const char *bucket = bucket_of(op, m->signal->key);
-    wf_unix_ms last = wf_mark(&op->s->db, WF_MARK_RESOLVED, bucket, ""), opened = wf_when(op);
-    bool several = wf_mark(&op->s->db, WF_MARK_RESOLVED, bucket, BEFORE) > opened;
+    wf_unix_ms last = wf_episode_last_resolve(op, m->signal->key), opened = wf_when(op);
+    bool several = wf_db_int(&op->s->db, 0, "SELECT previous FROM resolves WHERE bucket = ?", "i",
+                             bucket_of(m->signal->key)) > opened;
 
     wf_episode_over(op, m, several ? opened : last, last > opened ? last : NO_END);
 }
@@ -122,10 +115,11 @@ void wf_episodes_doubt_all(struct wf_state *s)
 void wf_episodes_set_back(struct wf_op *op)
 {
     wf_db_run(&op->s->db,
-              "UPDATE marks SET n = ?1 WHERE n > ?1 AND (kind IN (?2, ?3) OR kind = ?4 AND part = "
-              "'well')",
-              "iiii", op->time, (int64_t)WF_MARK_UNENDED, (int64_t)WF_MARK_RESOLVED,
-              (int64_t)WF_MARK_BEAT);
+              "UPDATE marks SET n = ?1 WHERE n > ?1 AND (kind = ?2 OR kind = ?3 AND part = 'well')",
+              "iii", op->time, (int64_t)WF_MARK_UNENDED, (int64_t)WF_MARK_BEAT);
+    wf_db_run(&op->s->db,
+              "UPDATE resolves SET latest = ?1, previous = min(previous, ?1) WHERE latest > ?1",
+              "i", op->time);
 }
 
 void wf_episode_forget(struct wf_op *op, const Wf__Alert *m)

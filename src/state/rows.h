@@ -61,13 +61,12 @@ enum wf_pager_mark {
     WF_MARK_OUSTED = 142,  // the index at which a node's name, or a serial, was removed or revoked
     WF_MARK_MENDED = 143,  // the index at which an orphaned provider was last replaced or deleted
     // When a node's key was shut out. These times are never set back: decision 0130.
-    WF_MARK_REMOVED = 144,  // by the node's removal
-    WF_MARK_REVOKED = 145,  // with all others of the node; of: the index of each such revocation
-    WF_MARK_SERIAL = 146,   // by its serial; of: the node, or "" for any
-    WF_MARK_UNENDED = 147,  // when an open alert may have been over: see state/episodes.c
-    WF_MARK_RESOLVED = 148, // when a key with this hash was last resolved
-    WF_MARK_WRITTEN = 149,  // by a user's tokens with fewer rights: see state/allowance.c
-    WF_MARK_STALE = 150,    // a schedule whose shifts the running change set has yet to work out
+    WF_MARK_REMOVED = 144, // by the node's removal
+    WF_MARK_REVOKED = 145, // with all others of the node; of: the index of each such revocation
+    WF_MARK_SERIAL = 146,  // by its serial; of: the node, or "" for any
+    WF_MARK_UNENDED = 147, // when an open alert may have been over: see state/episodes.c
+    WF_MARK_WRITTEN = 149, // by a user's tokens with fewer rights: see state/allowance.c
+    WF_MARK_STALE = 150,   // a schedule whose shifts the running change set has yet to work out
     WF_MARK_CHANGES = 151, // until when a user's change sets have used their share; "": everybody's
     WF_MARK_SPARED = 152,  // no request id expires until then
     WF_MARK_OLD = 60,      // how long alerts are kept, and how far the sweep is

@@ -224,6 +224,9 @@ static const char *const steps[WF_SCHEMA_VERSION][STATEMENTS_MAX] = {
         "CREATE TABLE covers(alert INTEGER NOT NULL, contact INTEGER NOT NULL, at INTEGER NOT NULL,"
         " PRIMARY KEY(alert, contact)) STRICT, WITHOUT ROWID",
         "CREATE INDEX covers_at ON covers(at)",
+        // state/episodes.h: the times of the last two resolves, by a hash of the key.
+        "CREATE TABLE resolves(bucket INTEGER PRIMARY KEY, latest INTEGER NOT NULL,"
+        " previous INTEGER NOT NULL) STRICT",
         // state/ledger.h
         "CREATE TABLE ledger(subject INTEGER NOT NULL, seq INTEGER NOT NULL,"
         " PRIMARY KEY(subject, seq)) STRICT, WITHOUT ROWID",
