@@ -51,7 +51,7 @@ static const char usage[] =
     "      --inspect             only say how new the backups are\n"
     "      --expired             take those of ended certificates, too\n"
     "  watchfired verify --config FILE\n"
-    "      check the log and the state of a stopped node\n"
+    "      check the log, the state and the image of a stopped node\n"
     "  watchfired --version | --help\n"
     "\n"
     "Exit codes:\n";
@@ -198,16 +198,14 @@ int main(int argc, char **argv)
     // SQLite would count its memory under one lock for all threads, and nobody reads the count.
     (void)sqlite3_config(SQLITE_CONFIG_MEMSTATUS, 0);
     if (parse(argc, argv, &a) != WF_EXIT_OK || !fits(&a)) {
-        fputs(
-            "watchfired: this is not how it is called; it is one of these, and --help says more:\n"
-            "  watchfired --config FILE [--bootstrap]\n"
-            "  watchfired --check-config FILE | --sample-config\n"
-            "  watchfired recover --config FILE --inspect | --force [--leave-behind]\n"
-            "  watchfired restore --config FILE [--from BACKUP] [--without NAME,... | --bootstrap "
-            "|\n"
-            "                                                    --inspect] [--expired]\n"
-            "  watchfired verify --config FILE\n",
-            stderr);
+        fputs("watchfired: call it in one of these ways; --help says more:\n"
+              "  watchfired --config FILE [--bootstrap]\n"
+              "  watchfired --check-config FILE | --sample-config\n"
+              "  watchfired recover --config FILE --inspect | --force [--leave-behind]\n"
+              "  watchfired restore --config FILE [--from BACKUP] [--expired]\n"
+              "                     [--without NAME,... | --bootstrap | --inspect]\n"
+              "  watchfired verify --config FILE\n",
+              stderr);
         return WF_EXIT_USAGE;
     }
     if (a.help || a.version || a.sample) {

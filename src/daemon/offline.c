@@ -17,6 +17,7 @@
 #include "daemon/thread.h"
 #include "replication/bootstrap.h"
 #include "replication/log_store_sqlite.h"
+#include "replication/manifest.h"
 #include "replication/recover.h"
 #include "state/state.h"
 
@@ -121,6 +122,34 @@ static void print_state(const struct offline *o)
            wf_hex(digest, sizeof digest, hex));
 }
 
+static bool has_state_file(const struct offline *o)
+{
+    char path[WF_DIR_PATH_MAX + 16];
+    snprintf(path, sizeof path, "%s/state.db", o->dir.state);
+    return access(path, F_OK) == 0;
+}
+
+// Checks the image that the loaded log begins with, if there is one. advice ends the error.
+static int check_image(const struct offline *o, const char *advice, struct wf_err *err)
+{
+    char path[WF_IMAGE_PATH_MAX];
+    struct wf_image_info info;
+    wf_unix_ms time;
+    if (o->log.manifest.index == 0)
+        return WF_OK;
+    if (wf_manifest_decode(o->log.manifest.data, &time, &info) != WF_OK ||
+        wf_image_path(path, o->dir.images, &info, ".image") != WF_OK)
+        return wf_fail(err, WF_DATA_LOSS, "the log names no usable state image");
+    int rc = wf_image_check(&wf_files_posix, path, &info, NULL);
+    if (rc == WF_RESOURCE_EXHAUSTED)
+        return wf_fail(err, WF_RESOURCE_EXHAUSTED, "out of memory");
+    if (rc != WF_OK)
+        return wf_fail_reason(err, WF_DATA_LOSS, WF_WHY_IMAGE_DAMAGED,
+                              "the state image in %s is damaged or gone. %s", o->dir.images,
+                              advice);
+    return WF_OK;
+}
+
 // --- verify --------------------------------------------------------------------------------------
 
 static int verify_events(struct offline *o, struct wf_err *err)
@@ -142,20 +171,34 @@ static int verify_events(struct offline *o, struct wf_err *err)
     return rc;
 }
 
+static int verify_image(const struct offline *o, struct wf_err *err)
+{
+    char advice[sizeof err->msg];
+    snprintf(advice, sizeof advice,
+             "Start the node, and have it make another:\n  watchfire cluster snapshot --node %s",
+             o->config->advertise);
+    int rc = check_image(o, advice, err);
+    if (rc == WF_OK && o->log.manifest.index != 0)
+        printf("image: whole\n");
+    return rc;
+}
+
 // Opens the state, and makes none. An empty one would pass the check.
 static int need_state(struct offline *o, struct wf_err *err)
 {
-    char path[WF_DIR_PATH_MAX + 16];
-    snprintf(path, sizeof path, "%s/state.db", o->dir.state);
-    int rc = access(path, F_OK) == 0 ? wf_state_open(&o->state, o->dir.state, err) : WF_OK;
+    int rc = has_state_file(o) ? wf_state_open(&o->state, o->dir.state, err) : WF_OK;
     if (rc != WF_OK || (o->state && wf_state_applied(o->state) > 0))
         return rc;
-    return wf_fail_reason(
-        err, WF_DATA_LOSS, WF_WHY_NO_STATE,
-        "%s is missing or empty, so the events were not checked. The log is whole: %" PRIu64
-        " records up to index %" PRIu64 ". The node makes its state anew when it "
-        "starts",
-        path, o->records, o->last_index);
+    rc = check_image(o, "The state is missing, too: only a leader or a backup can bring it back",
+                     err);
+    if (rc != WF_OK)
+        return rc;
+    return wf_fail_reason(err, WF_DATA_LOSS, WF_WHY_NO_STATE,
+                          "%s/state.db is missing or empty, so the events were not checked. The "
+                          "log is whole: %" PRIu64 " records up to index %" PRIu64
+                          ". The node makes its state anew when it "
+                          "starts",
+                          o->dir.state, o->records, o->last_index);
 }
 
 int wf_offline_verify(const struct wf_config *config, struct wf_err *err)
@@ -172,6 +215,8 @@ int wf_offline_verify(const struct wf_config *config, struct wf_err *err)
         print_state(&o);
         rc = verify_events(&o, err);
     }
+    if (rc == WF_OK)
+        rc = verify_image(&o, err);
     close_all(&o);
     return rc;
 }
@@ -277,10 +322,8 @@ static int check_clock(const struct wf_state *state, struct wf_err *err)
 static int check_alone(struct offline *o, const struct wf_recover_report *report,
                        struct wf_err *err)
 {
-    char path[WF_DIR_PATH_MAX + 16];
     struct wf_err damaged; // then no moved members are known
-    snprintf(path, sizeof path, "%s/state.db", o->dir.state);
-    if (access(path, F_OK) == 0 && wf_state_open(&o->state, o->dir.state, &damaged) != WF_OK)
+    if (has_state_file(o) && wf_state_open(&o->state, o->dir.state, &damaged) != WF_OK)
         o->state = NULL;
     int rc = wf_living_check(o->config, report, o->state, err);
     if (rc == WF_OK)
@@ -288,6 +331,25 @@ static int check_alone(struct offline *o, const struct wf_recover_report *report
     if (o->state)
         wf_state_close(o->state);
     o->state = NULL;
+    return rc;
+}
+
+// A state that is fenced or missing is made anew from the image. After a recovery no other node can help.
+static int check_rebuild(struct offline *o, struct wf_err *err)
+{
+    struct wf_fence fence;
+    o->store->fence(o->store->ctx, &fence);
+    if (fence.why[0] == '\0' && has_state_file(o))
+        return WF_OK;
+    close_store(o); // a store is loaded only once
+    int rc = open_store(o, err);
+    if (rc == WF_OK)
+        rc = load(o, err);
+    if (rc == WF_OK)
+        rc = check_image(o,
+                         "This node needs it to make its state anew. Recover another survivor, or "
+                         "restore a backup: see docs/backups.md",
+                         err);
     return rc;
 }
 
@@ -306,6 +368,8 @@ int wf_offline_recover(const struct wf_config *config, enum wf_recovery how, str
         rc = print_report(&report, err);
     if (rc == WF_OK)
         tell_of_backups(&o, &report);
+    if (rc == WF_OK)
+        rc = check_rebuild(&o, err);
     if (rc == WF_OK && how == WF_ALONE)
         rc = wf_check_not_ended(o.store, err);
     if (rc == WF_OK && how == WF_ALONE)

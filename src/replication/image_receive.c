@@ -41,28 +41,6 @@ static bool same(const struct image_in *in, const struct wf_image_info *info)
 
 // --- verifying ---------------------------------------------------------------------------------
 
-int image_hash(const struct wf_files *files, const char *path, uint64_t size,
-               uint8_t hash[WF_HASH_SIZE], struct wf_err *err)
-{
-    uint8_t *buf = malloc(WF_IMAGE_CHUNK);
-    struct wf_hash h;
-    int rc = WF_OK;
-
-    if (!buf)
-        return WF_RESOURCE_EXHAUSTED; // err stays empty: this is not a fault of the disk
-    wf_hash_init(&h);
-    for (uint64_t at = 0; at < size && rc == WF_OK; at += WF_IMAGE_CHUNK) {
-        size_t len = size - at < WF_IMAGE_CHUNK ? (size_t)(size - at) : WF_IMAGE_CHUNK;
-
-        rc = files->read(files->ctx, path, at, buf, len, err);
-        if (rc == WF_OK)
-            wf_hash_update(&h, buf, len);
-    }
-    wf_hash_final(&h, hash);
-    free(buf);
-    return rc;
-}
-
 struct verify_job {
     struct wf_env_work work;
     struct wf_node *node;
@@ -77,13 +55,10 @@ static void verify_run(void *arg)
 {
     struct verify_job *job = arg;
     const struct wf_files *files = job->files;
-    uint8_t hash[WF_HASH_SIZE];
 
-    job->rc = image_hash(files, job->part, job->info.size, hash, &job->err);
+    job->rc = wf_image_check(files, job->part, &job->info, &job->err);
     if (job->rc == WF_RESOURCE_EXHAUSTED && job->err.code == WF_OK)
         return; // out of memory: the image is verified again later
-    if (job->rc == WF_OK && memcmp(hash, job->info.hash, WF_HASH_SIZE) != 0)
-        job->rc = WF_DATA_LOSS;
     if (job->rc == WF_OK)
         job->rc = files->publish(files->ctx, job->part, job->whole, &job->err);
     else

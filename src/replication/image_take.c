@@ -3,8 +3,6 @@
 // switches to it, so that a large image does not delay heartbeats. libraft installs a snapshot in
 // this way. A fenced node replaces its state in this way and then replays its own log, which is not
 // in doubt.
-#include <string.h>
-
 #include "base/assert.h"
 #include "base/log.h"
 #include "replication/images.h"
@@ -33,7 +31,6 @@ bool take_replays(const struct wf_node *n)
 static bool file_damaged(const struct wf_node *n, const struct image_take *t)
 {
     const struct wf_files *files = n->env->files;
-    uint8_t hash[WF_HASH_SIZE];
     uint64_t size;
 
     if (files->size(files->ctx, t->path, &size, NULL) != WF_OK)
@@ -41,22 +38,26 @@ static bool file_damaged(const struct wf_node *n, const struct image_take *t)
     if (wf_reason_is(t->err.reason, WF_WHY_IMAGE_DAMAGED))
         return true;
     // Check the hash after any error: a damaged header can cause any of them.
-    int rc = image_hash(files, t->path, t->info.size, hash, NULL);
-    if (rc == WF_RESOURCE_EXHAUSTED)
-        return false; // without memory the damage cannot be proved
-    return rc != WF_OK || memcmp(hash, t->info.hash, WF_HASH_SIZE) != 0;
+    int rc = wf_image_check(files, t->path, &t->info, NULL);
+    return rc != WF_OK && rc != WF_RESOURCE_EXHAUSTED; // without memory nothing is proved
 }
 
-// Removes a damaged file, so that it is not taken for the image that the leader offers.
-static void take_run(void *arg)
+static void load(struct wf_node *n)
 {
-    struct wf_node *n = arg;
     struct image_take *t = &n->images->take;
 
     t->rc = n->fsm.image_take(n->fsm.ctx, t->path, &t->info, &t->err);
     t->damaged = t->rc != WF_OK && file_damaged(n, t);
-    if (t->damaged)
-        (void)n->env->files->remove(n->env->files->ctx, t->path, NULL);
+}
+
+// Loads an image that the leader has, too. A damaged file goes, so that the leader can send it again.
+static void take_run(void *arg)
+{
+    struct wf_node *n = arg;
+
+    load(n);
+    if (n->images->take.damaged)
+        (void)n->env->files->remove(n->env->files->ctx, n->images->take.path, NULL);
 }
 
 static void finish(struct wf_node *n);
@@ -179,9 +180,11 @@ bool take_at_start(struct wf_node *n, const struct wf_image_info *info)
     if (t->wanting)
         return true; // after an install whose image was damaged
     WF_ASSERT(!n->started);
-    if (!prepare(n, info, false))
+    if (n->fence.index == 0)
+        node_unfence(n); // want() has set it, and does so again if the image is still damaged
+    if (n->dead || !prepare(n, info, false))
         return false;
-    take_run(n);
+    load(n); // a damaged file stays: it may be the only copy, and readable at the next start
     if (t->damaged) {
         want(n);
         return true;

@@ -153,10 +153,6 @@ void take_turn(struct wf_node *n); // replays the next piece of the log
 void image_make_now(struct wf_node *n);
 // Returns false if the path is too long.
 bool image_draft_path(const struct wf_node *n, char out[WF_IMAGE_PATH_MAX]);
-// Computes SHA-256 over the first `size` bytes of the file. Any thread. Returns
-// WF_RESOURCE_EXHAUSTED and leaves err untouched if memory runs out; otherwise the file's error.
-int image_hash(const struct wf_files *files, const char *path, uint64_t size,
-               uint8_t hash[WF_HASH_SIZE], struct wf_err *err);
 // Returns the lowest index behind which peers need the log; 0: none does.
 uint64_t ship_lowest(const struct wf_node *n);
 void take_seed(struct wf_node *n, const struct wf_image_info *info);
