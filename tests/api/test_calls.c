@@ -214,6 +214,20 @@ static void a_fenced_node_answers_nothing_from_its_state(void **state)
     }
 }
 
+// Only the front stands between these calls and the node.
+static void a_fenced_node_vouches_for_nobody(void **state)
+{
+    struct world *w = *state;
+    static const char *const methods[] = {
+        "ClusterService/TakeSnapshot", "ClusterService/TransferLeadership", "AccessService/WhoAmI"};
+    w->view->fenced = true;
+    for (size_t i = 0; i < sizeof methods / sizeof *methods; i++) {
+        int status;
+        assert_has(world_text(w, methods[i], NULL, "{}", &status), "FENCED");
+        assert_int_equal(status, 503);
+    }
+}
+
 static void break_table(struct world *w)
 {
     char path[128];
@@ -678,6 +692,7 @@ int main(void)
         TEST(reads_of_one_turn_share_one_fence),
         TEST(a_stale_read_asks_nobody_and_tells_its_age),
         TEST(a_fenced_node_answers_nothing_from_its_state),
+        TEST(a_fenced_node_vouches_for_nobody),
         TEST(an_answer_is_not_remembered_beyond_its_state),
         TEST(a_watch_whose_events_cannot_be_read_ends),
         TEST(a_watch_ends_with_its_connection_and_says_where_to_go_on),

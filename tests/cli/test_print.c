@@ -134,7 +134,7 @@ static void a_list_is_a_table(void **state)
     tell(&t);
     Wf__Incident second = WF__INCIDENT__INIT;
     second.id = "INC-7";
-    second.title = "Line\nbreak \033[31mred\302\233";
+    second.title = "Line\nbreak \033[31mred\302\233 \342\200\256";
     second.declared_at = &t.declared;
     second.declared_by = &t.actor;
     Wf__Incident *list[] = {&t.incident, &second};
@@ -145,7 +145,7 @@ static void a_list_is_a_table(void **state)
     assert_int_equal(wf_print(&p, &r.base, "incidents", &err), WF_OK);
     expect(&s, "ID      STATE  SEVERITY  IC       DECLARED   TITLE\n"
                "INC-42  major  sev1      ricardo  3 min ago  Routing is down\n"
-               "INC-7                             3 min ago  Line / break ?[31mred?\n");
+               "INC-7                             3 min ago  Line / break ?[31mred? ?\n");
 
     second.duplicate_of = "INC-42";
     second.title = "Merged";

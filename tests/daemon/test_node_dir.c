@@ -89,6 +89,22 @@ static void a_directory_that_is_moved_is_noticed(void **state)
     wf_node_dir_close(&d);
 }
 
+static void an_interrupted_backup_leaves_no_file(void **state)
+{
+    struct wf_node_dir d;
+    char path[200];
+    open_it(&d, *state);
+    write_file(*state, "images/backup-1.tmp");
+    write_file(*state, "images/ba.image");
+    wf_node_dir_close(&d);
+    open_it(&d, *state);
+    snprintf(path, sizeof path, "%s/images/backup-1.tmp", (char *)*state);
+    assert_int_equal(access(path, F_OK), -1);
+    snprintf(path, sizeof path, "%s/images/ba.image", (char *)*state);
+    assert_int_equal(access(path, F_OK), 0);
+    wf_node_dir_close(&d);
+}
+
 #define TEST(f) cmocka_unit_test_setup_teardown(f, setup, teardown)
 
 int main(void)
@@ -96,6 +112,7 @@ int main(void)
     const struct CMUnitTest tests[] = {
         TEST(a_file_that_is_removed_or_replaced_is_noticed),
         TEST(a_directory_that_is_moved_is_noticed),
+        TEST(an_interrupted_backup_leaves_no_file),
     };
     return cmocka_run_group_tests(tests, NULL, NULL);
 }

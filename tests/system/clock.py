@@ -75,6 +75,7 @@ with Clocked() as c:
     check(c.commander() == "root", "a claim holds ten minutes early")
     c.client(first, token=secret).call(watchfire.ACCESS + "WhoAmI", b"", 5)
     wait_for("the status to tell", lambda: c.told_of(first))
+    wait_for("the command line to tell", lambda: "CLOCK" in Cli(c)("cluster", "status")[1])
     wait_for("the metrics to tell", lambda: "watchfire_clock_ahead_seconds 43" in c.get(first, "/metrics")[1])
 
     step("leadership is not given to it, since it would hand it back")

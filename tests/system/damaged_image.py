@@ -6,7 +6,7 @@ import shutil
 
 from lib import Cluster, check, step, wait_for, watchfire
 
-with Cluster(1) as c:
+with Cluster(1, prefix="wf-#%41?-") as c:  # SQLite must not take the path for a URI
     c.start()
     node = c.nodes[0]
     node.client.call(watchfire.ADD_NOTE, c.note("in the image"), 30)

@@ -60,6 +60,10 @@ with Cluster() as c:
     for node in c.nodes:
         write(c, [node], "by-" + node.name)
     leader = c.leader()
+    members = pb.decode(leader.client.call(watchfire.CLUSTER + "GetClusterStatus", b"", 30)).messages(9)
+    events = pb.decode(leader.client.call(watchfire.LOG + "ListEvents", pb.encode({1: c.incident}), 30)).messages(1)
+    via = {e.message(26).str(1): e.int(8) for e in events if 26 in e}
+    check(via == {"by-" + m.str(2): m.int(1) for m in members}, "the record names other nodes: %r" % via)
     step("kill -9 the leader, %s" % leader.name)
     leader.process.kill()
     rest = c.others(leader)

@@ -106,6 +106,7 @@ with Cluster(n=1) as c:
     other.settimeout(60)
     check(b" 200 " in other.recv(4096), "the node is not ready")
     check(len(select.select(crowd, [], [], 0)[0]) < len(crowd), "the whole crowd came first")
+    wait_for("the whole crowd", lambda: len(select.select(crowd, [], [], 0)[0]) == len(crowd), 60)
     check(open(node.log).read().count("level=warn") < len(crowd) / 4, "each failed handshake is a warning")
 
     step("long chains, curves without a name and relative CRLs are refused early")

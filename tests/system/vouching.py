@@ -26,11 +26,12 @@ with Cluster() as c:
     step("a spare that was removed before it got anything ends")
     spare, leader = join(c, "nrt-1"), c.leader()
     wait_for("the link to it", lambda: c.members(leader)[spare.name][1])
+    lag = 'watchfire_peer_lag_bytes{peer="%s"}' % spare.name
+    wait_for("its lag to be a metric", lambda: lag in c.get(leader, "/metrics")[1])
     change(leader, "RemoveMember", {2: spare.name})
     wait_for("it to end", lambda: not spare.process.alive())
     check(spare.process.child.returncode == REMOVED, "exit code %d" % spare.process.child.returncode)
-    wait_for("its lag to be no metric", lambda: 'watchfire_peer_lag_bytes{peer="%s"}' % spare.name
-             not in c.get(leader, "/metrics")[1])
+    wait_for("its lag to be no metric", lambda: lag not in c.get(leader, "/metrics")[1])
 
     step("one is away while another takes the place of a third")
     away, gone = c.others(leader)[0], leader

@@ -157,6 +157,7 @@ static void client_closed(struct wf_conn *conn, void *user, const struct wf_err 
 void dial(struct client *c, struct wf_tls *t, const char *address, const char *alpn)
 {
     const struct wf_conn_proto proto = {.alpn = alpn,
+                                        .needs_node = c->to_member,
                                         .open = client_open,
                                         .read = client_read,
                                         .writable = client_writable,

@@ -31,7 +31,8 @@ struct client {
     struct wf_conn *conn;
     size_t to_send, sent, got;
     bool opened, closed, all;
-    bool hold; // stay open when all has come
+    bool hold;      // stay open when all has come
+    bool to_member; // dial as a node dials a member
     struct wf_err err;
 };
 

@@ -16,8 +16,6 @@
 #include "base/limits.h"
 #include "echo.h"
 #include "tls/conn_internal.h"
-#include "tls/neighbours.h"
-#include "tls/per_address.h"
 
 // --- tests ---
 
@@ -267,8 +265,6 @@ static void links_between_nodes_have_room(void **state)
 {
     struct world w = {.per_address_max = 1};
     struct client held = {.to_send = 10, .hold = true}, c = {.to_send = 10};
-    struct in_addr here = {htonl(INADDR_LOOPBACK)};
-    struct sockaddr_in from = {.sin_family = AF_INET, .sin_addr = here};
     (void)state;
     open_world(&w);
     struct wf_tls *node = testcert_load(&dir, "ca", "node", "prod");
@@ -283,7 +279,9 @@ static void links_between_nodes_have_room(void **state)
     dial(&c, node, w.address, "raft/1");
     run_until(&c.closed);
     assert_false(c.opened);
-    wf_neighbours_add(wf_per_address_key((struct sockaddr *)&from));
+    c = (struct client){.to_send = 10, .to_member = true}; // so a member is at this address
+    dial(&c, node, w.address, "raft/1");
+    run_until(&c.closed);
     c = (struct client){.to_send = 10};
     dial(&c, w.client_tls, w.address, "echo");
     run_until(&c.closed);
@@ -293,6 +291,34 @@ static void links_between_nodes_have_room(void **state)
     run_until(&c.closed);
     assert_true(c.all);
     wf_conn_close(held.conn, true);
+    wf_tls_unref(node);
+    close_world(&w);
+}
+
+static void a_member_passes_a_crowd_from_its_address(void **state)
+{
+    enum { CROWD = 20 * WF_HANDSHAKES_TURN };
+    static struct client crowd[CROWD];
+    struct client member = {.to_send = 10, .to_member = true};
+    struct world w = {0};
+    unsigned before = 0;
+    (void)state;
+    open_world(&w);
+    struct wf_tls *node = testcert_load(&dir, "ca", "node", "prod");
+    for (size_t i = 0; i < CROWD; i++) {
+        crowd[i].to_send = 10;
+        dial(&crowd[i], w.client_tls, w.address, "echo");
+    }
+    dial(&member, node, w.address, "raft/1");
+    while (!member.opened && !member.closed)
+        uv_run(&loop, UV_RUN_ONCE);
+    for (size_t i = 0; i < CROWD; i++)
+        before += crowd[i].opened;
+    assert_true(member.opened);
+    assert_in_range(before, 0, CROWD - WF_HANDSHAKES_TURN);
+    for (size_t i = 0; i < CROWD; i++)
+        run_until(&crowd[i].closed);
+    run_until(&member.closed);
     wf_tls_unref(node);
     close_world(&w);
 }
@@ -439,6 +465,7 @@ int main(void)
 {
     const struct CMUnitTest tests[] = {
         cmocka_unit_test(links_between_nodes_have_room), // first: no node is known
+        cmocka_unit_test(a_member_passes_a_crowd_from_its_address),
         cmocka_unit_test(tiny_records_get_one_read_in_a_turn),
         cmocka_unit_test(echoes_much_and_little),
         cmocka_unit_test(both_ends_have_a_secret_that_no_other_connection_has),
