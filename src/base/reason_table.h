@@ -429,8 +429,8 @@
       "a member of that name was removed; a name is not given to another disk", \
       "choose a new name") \
     X(NOTHING_NEW, "UNAVAILABLE", \
-      "nothing was written since the last state image", \
-      "use that one") \
+      "a state image begins with the next entry, and none was committed", \
+      "look at `watchfire cluster status`, and try again") \
     X(NOT_ANSWERING, "FAILED_PRECONDITION", \
       "the member does not answer", \
       "start it, or look at its log") \

@@ -63,8 +63,6 @@ static const char *advice_for(const struct wf_client_error *err)
         {WF_WHY_CERTIFICATE_REVOKED, NEW_CERTIFICATE},
         {WF_WHY_CERTIFICATE_OTHER_NAME, NEW_NODE_CERTIFICATE},
         {WF_WHY_CERTIFICATE_UNKNOWN_CA, "is it the cluster's CA (--ca), and the right address?"},
-        {WF_WHY_NOTHING_NEW, "watchfire cluster status names the leader; to ask it:\n"
-                             "watchfire cluster snapshot --node HOST:PORT"},
         {WF_WHY_TOO_FEW_VOTERS, "to replace a member: watchfire cluster replace OLD NEW"},
     };
     for (size_t i = 0; i < sizeof known / sizeof known[0]; i++)

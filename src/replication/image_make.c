@@ -11,8 +11,8 @@
 
 // B28: time until a failed image is tried again.
 enum { IMAGE_RETRY_MS = 5000 };
-// Time until a caller who asked for an image hears that none was begun. A follower begins an image
-// when it applies an entry, and there may be none to apply.
+// Time until a caller who asked for an image hears that none was begun. A node begins an image
+// when it applies an entry, and the leader may commit none.
 enum { IMAGE_PATIENCE_MS = 10000 };
 
 void image_check(const struct wf_node *n)
@@ -228,8 +228,8 @@ static void lose_patience(struct wf_node *n)
         node_now_ms(n) - n->images->wanted_ms < IMAGE_PATIENCE_MS)
         return;
     wf_fail_reason(&err, WF_UNAVAILABLE, WF_WHY_NOTHING_NEW,
-                   "no image was begun, since nothing was written for %d s: the newest one is of "
-                   "index %llu; ask the leader for a newer one",
+                   "no image was begun, since nothing was committed for %d s: the newest one is of "
+                   "index %llu; try again",
                    IMAGE_PATIENCE_MS / 1000,
                    (unsigned long long)wf_guard_manifest(n->guard)->index);
     answer(n, &err);

@@ -72,7 +72,7 @@ static void want(struct wf_node *n)
     wf_log(WF_LOG_ERROR, "a state image is damaged or gone; another one is asked for", "path",
            t->path, "why", t->err.msg, NULL);
     t->wanting = true;
-    node_fence(n, 0, "its state image was damaged; the leader is asked for another one");
+    node_fence(n, 0, "its state image is damaged, and it waits for one from another node");
 }
 
 // Switches to the loaded state. Returns false if the node is dead (B26: libraft has dropped its
@@ -258,4 +258,6 @@ void take_turn(struct wf_node *n)
     if (n->time == 0) // the replayed log had only entries without a time
         n->time = t->time;
     node_replaced(n);
+    if (!n->dead)
+        image_make_now(n); // its own image is damaged, or may hold the state that was wrong
 }

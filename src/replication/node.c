@@ -132,7 +132,12 @@ void node_hand_over(struct wf_node *n)
 
 void node_nudge(struct wf_node *n)
 {
-    propose_nothing(n);
+    uint64_t leader = node_leader(n);
+
+    if (leader != 0 && leader != n->opts.id)
+        (void)node_send(n, leader, &(struct wf_msg){.kind = WF_MSG_NUDGE});
+    else
+        propose_nothing(n);
 }
 
 struct answer *node_answer_new(wf_change_cb cb, void *ctx)
@@ -336,6 +341,9 @@ static void dispatch_own(struct wf_node *n, uint64_t from, const struct wf_msg *
         break;
     case WF_MSG_FORWARD_RESULT:
         forward_result(n, from, &m->result);
+        break;
+    case WF_MSG_NUDGE:
+        propose_nothing(n);
         break;
     case WF_MSG_STATUS:
         peers_status(n, from, &m->status);

@@ -220,7 +220,7 @@ bool wf_node_changing(const struct wf_node *node);
 // Transfers leadership to the named voter, or to the best one if name is "".
 int wf_node_transfer(struct wf_node *node, const char *name, wf_change_cb cb, void *ctx);
 // Makes a state image now. cb is called when the image is stored, or after some seconds with an
-// error: a follower of an idle cluster does not begin an image (NOTHING_NEW).
+// error: an image begins only when an entry is committed (NOTHING_NEW).
 int wf_node_image(struct wf_node *node, wf_change_cb cb, void *ctx);
 
 // Sets the current addresses of members that have moved since they were added (copied; at most

@@ -94,6 +94,7 @@ bool node_holds_back(const struct wf_node *n);
 // Gives leadership to another voter, unless a change or a transfer is under way.
 void node_hand_over(struct wf_node *n);
 // Lets libraft apply an empty entry: it looks for some things to do only when it applies one.
+// A follower asks the leader for it.
 void node_nudge(struct wf_node *n);
 void node_show_sources(struct wf_node *n, struct wf_bytes list); // see on_sources in node.h
 

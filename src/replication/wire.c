@@ -156,6 +156,7 @@ static const struct kind {
     [WF_MSG_READ_INDEX_RESULT] = {"read_index_result", WF_LANE_URGENT, ALL(result)},
     [WF_MSG_FORWARD] = {"forward", WF_LANE_NORMAL, ALL(forward)},
     [WF_MSG_FORWARD_RESULT] = {"forward_result", WF_LANE_NORMAL, ALL(result)},
+    [WF_MSG_NUDGE] = {"nudge", WF_LANE_NORMAL, NULL, 0},
     [WF_MSG_STATUS] = {"status", WF_LANE_URGENT, ALL(status)},
     [WF_MSG_MEMBERS] = {"members", WF_LANE_URGENT, ALL(members)},
     [WF_MSG_REMOVED] = {"removed", WF_LANE_URGENT, ALL(removed)},

@@ -48,6 +48,7 @@ enum wf_msg_kind {
     // a follower forwards a proposal
     WF_MSG_FORWARD = 30,
     WF_MSG_FORWARD_RESULT,
+    WF_MSG_NUDGE, // it asks for an empty entry; no fields
     // each node sends its status to all members, about twice a second
     WF_MSG_STATUS = 40,
     // Answers to the status of a node whose roll is older. A member receives the members and the

@@ -28,6 +28,7 @@ static const enum wf_msg_kind kinds[WIRE_SAMPLES] = {
     WF_MSG_GOSSIP,
     WF_MSG_TWIN,
     WF_MSG_COPY,
+    WF_MSG_NUDGE,
 };
 
 static struct wf_bytes text(const char *s)
@@ -120,6 +121,8 @@ static void fill_rest(struct wf_msg *m)
     case WF_MSG_MEMBERS:
         m->members = (struct wf_msg_members){
             {42, text("configuration at 42")}, 41, text("revoked until 41")};
+        break;
+    case WF_MSG_NUDGE:
         break;
     case WF_MSG_GOSSIP:
         m->gossip = text("a packet");

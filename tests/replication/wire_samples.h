@@ -6,7 +6,7 @@
 
 #include "replication/wire.h"
 
-enum { WIRE_SAMPLES = 24, WIRE_SAMPLES_OF_TWINS = 2 }; // the last ones are for a second connection
+enum { WIRE_SAMPLES = 25, WIRE_SAMPLES_OF_TWINS = 2 }; // the last ones are for a second connection
 
 // The i-th message, 0 <= i < WIRE_SAMPLES. Its bytes and arrays are static.
 void wire_sample(unsigned i, struct wf_msg *out);
