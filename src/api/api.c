@@ -256,6 +256,8 @@ static bool look_again(struct wf_api *api, struct wf_call *call, const struct wf
         !wf_reason_is(err->reason, WF_WHY_NO_ROLE))
         return false;
     wf_board_view(api->o.port->board, &view);
+    if (!view.begun && wf_api_fenced(api, err))
+        return false; // it has lost its state
     if (!view.begun) {
         wf_fail_reason(err, WF_UNAVAILABLE, WF_WHY_NOT_BEGUN,
                        "this node knows nobody yet: its cluster has just begun, or it has just "

@@ -15,7 +15,7 @@
     X(NO_DATA,        66, "the data directory is empty and nothing says what to do about it") \
     X(REFUSED,        67, "beginning, joining, restoring or an older program was refused") \
     X(DISK_FULL,      68, "the disk is full") \
-    X(DISK_FAILED,    69, "a write or fsync failed") \
+    X(DISK_FAILED,    69, "a write or fsync failed, or the state or its image is damaged") \
     X(INTERNAL,       70, "something else failed") \
     X(DIR_LOCKED,     71, "another process has the data directory") \
     X(PORT_IN_USE,    73, "the port is in use") \

@@ -95,13 +95,18 @@ static void close_store(struct offline *o)
     o->loaded = false;
 }
 
+static void close_state(struct offline *o)
+{
+    wf_state_close(o->state);
+    o->state = NULL;
+}
+
 static void close_all(struct offline *o)
 {
     if (!o->looped)
         return;
     close_store(o);
-    if (o->state)
-        wf_state_close(o->state);
+    close_state(o);
     int rc = uv_loop_close(&o->loop);
     WF_ASSERT(rc == 0);
     wf_node_dir_close(&o->dir);
@@ -122,11 +127,20 @@ static void print_state(const struct offline *o)
            wf_hex(digest, sizeof digest, hex));
 }
 
-static bool has_state_file(const struct offline *o)
+// Opens the state, reads all its pages, and makes none. o->state stays NULL after an error.
+// NO_STATE: it is missing or empty. Any other DATA_LOSS: it is damaged.
+static int open_state(struct offline *o, struct wf_err *err)
 {
     char path[WF_DIR_PATH_MAX + 16];
     snprintf(path, sizeof path, "%s/state.db", o->dir.state);
-    return access(path, F_OK) == 0;
+    int rc = access(path, F_OK) == 0 ? wf_state_open(&o->state, o->dir.state, err) : WF_OK;
+    if (rc == WF_OK && (!o->state || wf_state_applied(o->state) == 0))
+        rc = wf_fail_reason(err, WF_DATA_LOSS, WF_WHY_NO_STATE, "%s is missing or empty", path);
+    if (rc == WF_OK)
+        rc = wf_state_check_pages(o->state, err);
+    if (rc != WF_OK)
+        close_state(o);
+    return rc;
 }
 
 // Checks the image that the loaded log begins with, if there is one. advice ends the error.
@@ -183,22 +197,24 @@ static int verify_image(const struct offline *o, struct wf_err *err)
     return rc;
 }
 
-// Opens the state, and makes none. An empty one would pass the check.
 static int need_state(struct offline *o, struct wf_err *err)
 {
-    int rc = has_state_file(o) ? wf_state_open(&o->state, o->dir.state, err) : WF_OK;
-    if (rc != WF_OK || (o->state && wf_state_applied(o->state) > 0))
+    int rc = open_state(o, err);
+    if (rc != WF_DATA_LOSS)
         return rc;
-    rc = check_image(o, "The state is missing, too: only a leader or a backup can bring it back",
-                     err);
+    bool missing = wf_reason_is(err->reason, WF_WHY_NO_STATE);
+    rc = check_image(o, "So is the state: only a leader or a backup can bring it back", err);
     if (rc != WF_OK)
         return rc;
-    return wf_fail_reason(err, WF_DATA_LOSS, WF_WHY_NO_STATE,
-                          "%s/state.db is missing or empty, so the events were not checked. The "
-                          "log is whole: %" PRIu64 " records up to index %" PRIu64
-                          ". The node makes its state anew when it "
-                          "starts",
-                          o->dir.state, o->records, o->last_index);
+    if (missing)
+        return wf_fail_reason(err, WF_DATA_LOSS, WF_WHY_NO_STATE,
+                              "%s/state.db is missing or empty, so the events were not checked. "
+                              "The log is whole: %" PRIu64 " records up to index %" PRIu64
+                              ". The node makes its state anew when it starts",
+                              o->dir.state, o->records, o->last_index);
+    return wf_fail_reason(
+        err, WF_DATA_LOSS, WF_WHY_STATE_DAMAGED,
+        "the state is damaged. Remove it, and the node makes it anew:\n  rm -r %s", o->dir.state);
 }
 
 int wf_offline_verify(const struct wf_config *config, struct wf_err *err)
@@ -280,6 +296,7 @@ static int drop_fenced_state(struct offline *o, struct wf_err *err)
 static int recover(struct offline *o, const struct wf_recover_report *report, struct wf_err *err)
 {
     unsigned random;
+    close_state(o);
     close_store(o); // the store was loaded, but a recovery must come before that
     int rc = open_store(o, err);
     if (rc == WF_OK && getrandom(&random, sizeof random, 0) != sizeof random)
@@ -318,28 +335,22 @@ static int check_clock(const struct wf_state *state, struct wf_err *err)
         wf_rfc3339(wf_clock_unix_ms(), now), wf_rfc3339(view.time, last));
 }
 
-// Refuse to split a cluster that is still alive.
+// Refuse to split a cluster that is still alive. Without a state no moved members are known.
 static int check_alone(struct offline *o, const struct wf_recover_report *report,
                        struct wf_err *err)
 {
-    struct wf_err damaged; // then no moved members are known
-    if (has_state_file(o) && wf_state_open(&o->state, o->dir.state, &damaged) != WF_OK)
-        o->state = NULL;
     int rc = wf_living_check(o->config, report, o->state, err);
-    if (rc == WF_OK)
-        rc = check_clock(o->state, err);
-    if (o->state)
-        wf_state_close(o->state);
-    o->state = NULL;
-    return rc;
+    return rc == WF_OK ? check_clock(o->state, err) : rc;
 }
 
-// A state that is fenced or missing is made anew from the image. After a recovery no other node can help.
+// A state that is fenced, damaged or missing is made anew from the image. After a recovery no other node can help.
 static int check_rebuild(struct offline *o, struct wf_err *err)
 {
     struct wf_fence fence;
     o->store->fence(o->store->ctx, &fence);
-    if (fence.why[0] == '\0' && has_state_file(o))
+    if (fence.ended[0] != '\0')
+        printf("Warning: this node has ended for good: %s.\n", fence.why);
+    if (open_state(o, err) == WF_OK && fence.why[0] == '\0')
         return WF_OK;
     close_store(o); // a store is loaded only once
     int rc = open_store(o, err);

@@ -259,6 +259,11 @@ static int check_pages(struct wf_db *db, struct wf_err *err)
     return rc == WF_OK ? wf_db_fault(db, err) : rc;
 }
 
+int wf_state_check_pages(struct wf_state *s, struct wf_err *err)
+{
+    return check_pages(&s->db, err);
+}
+
 // Checks that the image is an undamaged state. It may be older than the present state: a state that
 // differs from the others' is replaced by an image and the log after it.
 static int check(struct wf_db *db, struct wf_err *err)

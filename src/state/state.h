@@ -288,6 +288,9 @@ int wf_state_events(struct wf_state_reader *r, const char *incident_id, uint64_t
 // other would fill the disk. Beyond WF_WAL_BYTES this waits a moment for the others, and else returns RESOURCE_EXHAUSTED.
 int wf_state_give_way(const struct wf_state_reader *r, struct wf_err *err);
 
+// Reads every page that is in use. DATA_LOSS: one is damaged. For a node that does not run.
+int wf_state_check_pages(struct wf_state *s, struct wf_err *err);
+
 // Checks the chain from the first event on. *broken_seq is 0 if it is intact.
 int wf_state_verify(struct wf_state_reader *r, uint64_t *events, uint64_t *broken_seq,
                     uint8_t head[WF_HASH_SIZE], struct wf_err *err);
