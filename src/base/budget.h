@@ -8,6 +8,7 @@
 #include <stdbool.h>
 #include <stddef.h>
 #include <stdint.h>
+#include <sys/param.h>
 
 struct wf_budget {
     size_t max, used;
@@ -17,7 +18,8 @@ struct wf_budget {
 // The parts of a front's budgets that one address holds.
 struct wf_holdings {
     size_t request_bytes, response_bytes, health_watches;
-    uint64_t address; // the same whenever that address comes back
+    size_t response_counted; // see wf_budget_count()
+    uint64_t address;        // the same whenever that address comes back
 };
 
 // True if a holder that has held may take more on top.
@@ -29,10 +31,11 @@ static inline bool wf_budget_room(const struct wf_budget *b, size_t held, size_t
 
 // The same for addresses, of which a stranger may have many. Thirteen use up a budget, each with half
 // of what is left. So half as much again is given out in small shares, which last for hundreds.
+enum { WF_BUDGET_SHARES = 64 };
 static inline bool wf_budget_room_for_address(const struct wf_budget *b, size_t held, size_t more)
 {
-    enum { SHARES = 64 };
-    return wf_budget_room(b, held, more) || b->used + (held + more) * SHARES <= b->max + b->max / 2;
+    return wf_budget_room(b, held, more) ||
+           b->used + (held + more) * WF_BUDGET_SHARES <= b->max + b->max / 2;
 }
 
 // Records that one part of a holder's share changed from one size to another.
@@ -42,6 +45,16 @@ static inline void wf_budget_move(struct wf_budget *b, size_t *held, size_t from
     *held = *held - from + to;
     if (b->used > b->peak)
         b->peak = b->used;
+}
+
+// Records what an address holds now, where it can come to hold more than it has room for. Only its
+// share is counted. So the excess takes its own room, and nobody else's.
+static inline void wf_budget_count(struct wf_budget *b, size_t *counted, size_t held)
+{
+    size_t others = b->used - *counted, all = b->max + b->max / 2;
+    size_t share =
+        MAX((b->max - MIN(others, b->max)) / 2, (all - MIN(others, all)) / (WF_BUDGET_SHARES + 1));
+    wf_budget_move(b, counted, *counted, MIN(held, MAX(*counted, share)));
 }
 
 #endif

@@ -11,6 +11,7 @@
 enum {
     HEADER_OVERHEAD = 32, // RFC 9113 6.5.2
     HEADER_BOMB = 8,      // times WF_HEADERS_MAX; HPACK can expand a few bytes to this
+    FRAME_MAX = 16384,    // RFC 9113 4.2; our settings allow no more
     UPDATES = 4,          // window updates that a client may send for one frame of an answer
     DRIBBLE = 1024,       // bytes; a window smaller than this earns no window updates
 };
@@ -32,6 +33,10 @@ static int on_begin_frame(nghttp2_session *ng, const nghttp2_frame_hd *hd, void 
 {
     struct h2 *h2 = user;
     (void)ng;
+    if (hd->length > FRAME_MAX) { // nghttp2 checks that for all frames but CONTINUATION
+        wf_h2_abort(h2, NGHTTP2_FRAME_SIZE_ERROR, "frame_too_large");
+        return 0;
+    }
     // nghttp2 collects a header field before we see it. Huffman's code nearly doubles it.
     h2->continued = hd->type == NGHTTP2_CONTINUATION ? h2->continued + 2 * hd->length : 0;
     switch (hd->type) {

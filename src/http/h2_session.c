@@ -175,7 +175,8 @@ static void h2_writable(struct wf_http_session *s)
     pump(h2);
     wf_h2_count_unread(h2);
     // Small answers are queued without room, and a client may open all streams before the first.
-    if (h2->buffered > WF_RESPONSE_QUEUE_LOW && !s->closing && !wf_http_may_ask(s))
+    // Headers that go on count, too: their sender may say no more.
+    if (h2->buffered + h2->continued > WF_RESPONSE_QUEUE_LOW && !s->closing && !wf_http_may_ask(s))
         return;
     if (h2->stuck && !s->closing && !is_stuck(h2) &&
         s->transport.ops->take_turn(s->transport.ctx)) {

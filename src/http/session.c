@@ -74,7 +74,9 @@ void wf_http_session_close(struct wf_http_session *s, bool graceful)
 
 static void set_unread(struct wf_http_session *s, size_t bytes)
 {
-    wf_budget_move(&s->shared->responses, &s->transport.holdings->response_bytes, s->unread, bytes);
+    struct wf_holdings *h = s->transport.holdings;
+    h->response_bytes = h->response_bytes - s->unread + bytes;
+    wf_budget_count(&s->shared->responses, &h->response_counted, h->response_bytes);
     s->unread = bytes;
 }
 
