@@ -85,6 +85,11 @@ void wf_log_db_lose(struct wf_log_db *db, const char *why)
     db->lost = true;
 }
 
+static int refuse_lost(const struct wf_log_db *db, struct wf_err *err)
+{
+    return wf_fail(err, WF_DATA_LOSS, "%s/log.db: %s", db->dir, db->lost_why);
+}
+
 // --- statements ----------------------------------------------------------------------------------
 
 sqlite3_stmt *wf_log_db_use(struct wf_log_db *db, enum wf_log_stmt which)
@@ -110,6 +115,8 @@ int wf_log_db_exec(struct wf_log_db *db, const char *sql, const char *what, stru
 
 int wf_log_db_begin(struct wf_log_db *db, struct wf_err *err)
 {
+    if (db->lost) // a write could hide the damage from the next start
+        return refuse_lost(db, err);
     return wf_log_db_run(db, wf_log_db_use(db, WF_SQL_BEGIN), "cannot write", err);
 }
 
@@ -266,7 +273,7 @@ int wf_log_db_load(struct wf_log_db *db, each_fn each, void *arg, struct wf_err 
 {
     db->loaded = false;
     if (db->lost)
-        return wf_fail(err, WF_DATA_LOSS, "%s/log.db: %s", db->dir, db->lost_why);
+        return refuse_lost(db, err);
     struct wf_err why = {.code = WF_OK};
     db->last_index = db->base.index;
     memcpy(db->last_hash, db->base.hash, WF_HASH_SIZE);
@@ -437,11 +444,8 @@ static int keep_none(struct wf_log_db *db, const struct wf_manifest *m, struct w
         rc = drop_from(db, m->index + 1, err);
     if (rc == WF_OK)
         rc = wf_log_db_set_base(db, &base, err);
-    if (rc == WF_OK && db->lost)
-        rc = wf_log_db_exec(db, "DELETE FROM meta WHERE key = 'lost'", "cannot write", err);
     if (rc != WF_OK)
         return rc;
-    db->lost = false;
     db->loaded = true;
     db->last_index = base.index;
     memcpy(db->last_hash, base.hash, WF_HASH_SIZE);

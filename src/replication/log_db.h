@@ -55,7 +55,7 @@ struct wf_log_db {
     struct wf_log_base base;
     struct wf_manifest manifest; // its bytes are in manifest_bytes
     struct wf_buf manifest_bytes;
-    bool lost;   // the log cannot be trusted, see wf_log_db_load()
+    bool lost;   // the log cannot be trusted, and takes no write: see wf_log_db_load()
     bool broken; // set by the caller after a failed write: closing then writes nothing more
     char lost_why[400];
     bool loaded;
@@ -105,11 +105,6 @@ int wf_log_db_snapshot(struct wf_log_db *db, const struct wf_manifest *manifest,
 int wf_log_db_set_vote(struct wf_log_db *db, uint64_t term, uint64_t vote, struct wf_err *err);
 int wf_log_db_set_identity(struct wf_log_db *db, const struct wf_node_identity *id,
                            struct wf_err *err);
-
-// Moves a lost log aside as log.db.unreadable and continues with a new file. The new file keeps
-// identity, term and vote, and records that the earlier log is lost. A wf_log_db_snapshot() with
-// WF_KEEP_NONE ends that state.
-int wf_log_db_set_aside(struct wf_log_db *db, struct wf_err *err);
 
 // Reads a value of the store above by its key. *found is false if there is none.
 int wf_log_db_get(struct wf_log_db *db, const char *key, struct wf_buf *out, bool *found,

@@ -128,9 +128,6 @@ static int look_first(struct wf_log_db *db, bool *have_mark, struct wf_err *err)
         wf_log_db_lose(db, why.msg);
     else if (rc != WF_OK)
         return wf_fail(err, why.code, "%s", why.msg);
-    snprintf(path, sizeof path, "%s/log.db.new", db->dir);
-    if (access(path, F_OK) == 0)
-        wf_log_db_lose(db, "setting the damaged log aside was interrupted");
     snprintf(path, sizeof path, "%s/log.mark", db->dir);
     rc = wf_mark_open(&db->mark, path, err);
     if (rc == WF_OK)
@@ -156,6 +153,7 @@ int wf_log_db_open(struct wf_log_db *db, const char *dir, struct wf_err *err)
         rc = open_file(db, err);
     if (rc == WF_OK)
         rc = wf_log_db_read_meta(db, have_mark, err);
+    db->broken = rc != WF_OK;
     if (rc != WF_OK)
         wf_log_db_close(db);
     return rc;
@@ -181,9 +179,9 @@ static int set_told(struct wf_log_db *db, const struct wf_membership *told, stru
                     : wf_log_db_set(db, "told", (struct wf_bytes){b.data, b.len}, err);
 }
 
-// Writes the first content. told and lost may be NULL.
-static int fill(struct wf_log_db *db, const struct wf_log_db *from,
-                const struct wf_membership *told, const char *lost, struct wf_err *err)
+// Writes the first content. told may be NULL.
+static int fill(struct wf_log_db *db, const struct wf_node_identity *id,
+                const struct wf_membership *told, struct wf_err *err)
 {
     static const struct wf_manifest none;
     char sql[sizeof schema + 100];
@@ -195,30 +193,27 @@ static int fill(struct wf_log_db *db, const struct wf_log_db *from,
     if (rc == WF_OK)
         rc = wf_log_db_begin(db, err);
     if (rc == WF_OK)
-        rc = wf_log_db_set_identity(db, &from->identity, err);
+        rc = wf_log_db_set_identity(db, id, err);
     if (rc == WF_OK)
-        rc = wf_log_db_set_vote(db, from->term, from->vote, err);
+        rc = wf_log_db_set_vote(db, 0, 0, err);
     if (rc == WF_OK)
-        rc = wf_log_db_set_base(db, &from->base, err);
+        rc = wf_log_db_set_base(db, &(struct wf_log_base){0}, err);
     if (rc == WF_OK)
         rc = wf_log_db_set_manifest(db, &none, err);
     if (rc == WF_OK && told)
         rc = set_told(db, told, err);
-    if (rc == WF_OK && lost)
-        rc = wf_log_db_set(db, "lost", (struct wf_bytes){(const uint8_t *)lost, strlen(lost)}, err);
     if (rc == WF_OK)
         rc = wf_log_db_run(db, wf_log_db_use(db, WF_SQL_COMMIT), "cannot write", err);
     return rc;
 }
 
-// Writes dir/log.db.new completely, then syncs and closes it.
-static int write_new(const char *dir, const struct wf_log_db *from,
-                     const struct wf_membership *told, const char *lost, struct wf_err *err)
+// Writes the file completely, then syncs and closes it.
+static int write_new(const char *dir, const char *path, const struct wf_node_identity *id,
+                     const struct wf_membership *told, struct wf_err *err)
 {
     struct wf_log_db db = {.mark = {-1}};
-    char path[PATH_SIZE], wal[PATH_SIZE + 8];
+    char wal[PATH_SIZE + 8];
     snprintf(db.dir, sizeof db.dir, "%s", dir);
-    snprintf(path, sizeof path, "%s/log.db.new", dir);
     snprintf(wal, sizeof wal, "%s-wal", path);
     unlink(path); // left by a crash
     unlink(wal);
@@ -226,7 +221,7 @@ static int write_new(const char *dir, const struct wf_log_db *from,
     if (rc == WF_OK)
         rc = configure(&db, err);
     if (rc == WF_OK)
-        rc = fill(&db, from, told, lost, err);
+        rc = fill(&db, id, told, err);
     if (rc == WF_OK)
         rc = wf_log_db_checkpoint(&db, err);
     if (db.sql)
@@ -236,63 +231,16 @@ static int write_new(const char *dir, const struct wf_log_db *from,
     return rc == WF_OK ? wf_file_sync(path, err) : rc;
 }
 
-static int move(const char *dir, const char *from, const char *to, bool must, struct wf_err *err)
-{
-    char a[PATH_SIZE], b[PATH_SIZE];
-    snprintf(a, sizeof a, "%s/%s", dir, from);
-    snprintf(b, sizeof b, "%s/%s", dir, to);
-    if (rename(a, b) == 0 || (!must && errno == ENOENT))
-        return WF_OK;
-    return wf_fail_errno(err, errno, "cannot rename %s to %s", a, b);
-}
-
 int wf_log_db_create(const char *dir, const struct wf_node_identity *id,
                      const struct wf_membership *told, struct wf_err *err)
 {
-    struct wf_log_db from = {.identity = *id};
-    char path[PATH_SIZE];
+    char path[PATH_SIZE], draft[PATH_SIZE];
+    snprintf(draft, sizeof draft, "%s/log.db.new", dir);
     snprintf(path, sizeof path, "%s/log.db", dir);
     if (access(path, F_OK) == 0)
         return wf_fail(err, WF_ALREADY_EXISTS, "%s exists: this node has been set up before", path);
-    int rc = write_new(dir, &from, told, NULL, err);
-    if (rc == WF_OK)
-        rc = move(dir, "log.db.new", "log.db", true, err);
+    int rc = write_new(dir, draft, id, told, err);
+    if (rc == WF_OK && rename(draft, path) != 0)
+        rc = wf_fail_errno(err, errno, "cannot rename %s to %s", draft, path);
     return rc == WF_OK ? wf_file_sync(dir, err) : rc;
-}
-
-// Moves the old files aside and the new one in place. The order matters: SQLite would use the old
-// write-ahead log for the new file. As long as log.db.new exists, log.db counts as lost.
-static int swap(const char *dir, struct wf_err *err)
-{
-    char old[PATH_SIZE], aside[PATH_SIZE];
-    snprintf(old, sizeof old, "%s/log.db", dir);
-    snprintf(aside, sizeof aside, "%s/log.db.unreadable", dir);
-    unlink(aside);
-    if (link(old, aside) != 0)
-        return wf_fail_errno(err, errno, "cannot link %s to %s", old, aside);
-    int rc = move(dir, "log.db-wal", "log.db.unreadable-wal", false, err);
-    if (rc == WF_OK)
-        rc = wf_file_sync(dir, err);
-    if (rc == WF_OK)
-        rc = move(dir, "log.db.new", "log.db", true, err);
-    return rc == WF_OK ? wf_file_sync(dir, err) : rc;
-}
-
-int wf_log_db_set_aside(struct wf_log_db *db, struct wf_err *err)
-{
-    WF_ASSERT(db->lost);
-    struct wf_log_db from = {.identity = db->identity, .term = db->term, .vote = db->vote};
-    from.base.generation = db->marked.generation + 1;
-    int rc = write_new(db->dir, &from, NULL, db->lost_why, err);
-    close_sql(db);
-    if (rc == WF_OK)
-        rc = swap(db->dir, err);
-    if (rc == WF_OK)
-        rc = open_file(db, err);
-    if (rc != WF_OK)
-        return rc;
-    db->base = from.base;
-    memset(&db->manifest, 0, sizeof db->manifest);
-    db->loaded = false;
-    return WF_OK;
 }

@@ -188,11 +188,6 @@ int wf_log_db_read_meta(struct wf_log_db *db, bool have_mark, struct wf_err *err
         rc = have_mark && why.code == WF_DATA_LOSS ? WF_OK : wf_fail(err, why.code, "%s", why.msg);
         wf_log_db_lose(db, why.msg);
     }
-    bool lost = false;
-    if (rc == WF_OK)
-        rc = wf_log_db_get(db, "lost", &b, &lost, err);
-    if (rc == WF_OK && lost)
-        wf_log_db_lose(db, wf_buf_cstr(&b));
     if (rc == WF_OK && (read_value(db, "base", &b, parse_base, &why) != WF_OK ||
                         read_value(db, "manifest", &db->manifest_bytes, parse_manifest, &why))) {
         rc = why.code == WF_DATA_LOSS ? WF_OK : wf_fail(err, why.code, "%s", why.msg);

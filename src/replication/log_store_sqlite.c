@@ -56,18 +56,6 @@ static int save(struct store *s, const char *key, const struct wf_buf *value, st
     return wf_log_writer_wait(&s->writer, op, err);
 }
 
-// Replaces an unreadable log by an empty one, and stores the known peers again.
-static int set_aside(struct store *s, const struct wf_err *unreadable, struct wf_err *err)
-{
-    struct wf_err why;
-    int rc = wf_log_db_set_aside(&s->writer.db, &why);
-    if (rc == WF_OK && s->peers.len > 0)
-        rc = save(s, "peers", &s->peers, &why);
-    return rc == WF_OK ? WF_OK
-                       : wf_fail(err, WF_INTERNAL, "%s; and it cannot be put aside: %s",
-                                 unreadable->msg, why.msg);
-}
-
 static int store_load(void *ctx, struct wf_log_state *out,
                       int (*each)(void *arg, uint64_t index, const struct wf_record *record),
                       void *arg, struct wf_err *err)
@@ -81,25 +69,18 @@ static int store_load(void *ctx, struct wf_log_state *out,
         out->first_index = db->base.index + 1;
     }
     struct wf_err why = {.msg = "out of memory for the log's records"};
-    int rc = wf_log_db_load(db, each, arg, &why), more = WF_OK;
-    if (rc == WF_DATA_LOSS) {
-        out->manifest = (struct wf_manifest){.index = 0};
-        out->first_index = 1;
-        more = set_aside(s, &why, err);
-    } else if (rc != WF_OK) {
+    int rc = wf_log_db_load(db, each, arg, &why);
+    if (rc == WF_DATA_LOSS)
+        return wf_fail_reason(
+            err, WF_DATA_LOSS, WF_WHY_UNREADABLE_LOG,
+            "%s. The log is left as it is. Try once more, and else replace the node", why.msg);
+    if (rc != WF_OK)
         return wf_fail(err, (enum wf_code)rc, "%s", why.msg);
-    } else {
-        // If the previous process ended after a failed fsync, the data just read may exist only in
-        // the kernel's memory. The checkpoint writes and syncs it again, which makes it durable.
-        more = wf_log_db_checkpoint(db, err);
-        db->broken = more != WF_OK;
-    }
-    if (more == WF_OK)
-        more = wf_log_writer_start(&s->writer, err);
-    if (more != WF_OK)
-        return more;
-    return rc == WF_OK ? WF_OK
-                       : wf_fail_reason(err, WF_DATA_LOSS, WF_WHY_UNREADABLE_LOG, "%s", why.msg);
+    // If the previous process ended after a failed fsync, the data just read may exist only in
+    // the kernel's memory. The checkpoint writes and syncs it again, which makes it durable.
+    rc = wf_log_db_checkpoint(db, err);
+    db->broken = rc != WF_OK;
+    return rc == WF_OK ? wf_log_writer_start(&s->writer, err) : rc;
 }
 
 static int store_set_vote(void *ctx, uint64_t term, uint64_t vote, struct wf_err *err)

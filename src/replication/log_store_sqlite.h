@@ -6,10 +6,8 @@
 // removes dropped records, a little at a time, so that no append waits long.
 //
 // If a durable log cannot be read (damaged, misplaced or missing records), load returns
-// WF_DATA_LOSS with reason UNREADABLE_LOG, at this start and every later one. The node does not
-// start and must be replaced by a new member (docs/libraft.md). The damaged file is kept as
-// log.db.unreadable. A new file takes its place; it holds identity, term and vote, and the note
-// that the log is lost.
+// WF_DATA_LOSS with reason UNREADABLE_LOG, and the node does not start (docs/libraft.md). The files
+// stay as they are: the disk may read them the next time, and they may be the only copy.
 #ifndef WF_REPLICATION_LOG_STORE_SQLITE_H
 #define WF_REPLICATION_LOG_STORE_SQLITE_H
 

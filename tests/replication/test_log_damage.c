@@ -4,6 +4,7 @@
 // again as it was, or the log is called unreadable; it is never silently gone.
 #include "check.h"
 
+#include <errno.h>
 #include <sqlite3.h>
 #include <stdio.h>
 #include <stdlib.h>
@@ -91,6 +92,10 @@ static enum outcome try_open(struct world *w)
             fail_msg("%s", f->err.msg);
         assert_string_equal(f->err.reason, "UNREADABLE_LOG");
         assert_int_equal(f->state.first_index, 1);
+        // Nothing is written over the damage, so the next start finds it, too.
+        assert_int_equal(f->store->set_vote(f->store->ctx, 9, 0, NULL), WF_DATA_LOSS);
+        fixture_close(f);
+        assert_int_equal(fixture_open(f), WF_DATA_LOSS);
     }
     assert_int_equal(f->state.term, 2);
     fixture_close(f);
@@ -289,47 +294,33 @@ static void an_older_mark_after_a_power_cut_does_no_harm(void **state)
     }
 }
 
-static void an_unreadable_log_stays_so_until_it_is_seeded_anew(void **state)
+static int reads_left;
+
+static ssize_t fail_one_read(int fd, void *to, size_t n, off_t at)
 {
+    errno = EIO;
+    return reads_left-- == 0 ? -1 : pread(fd, to, n, at);
+}
+
+static void a_read_that_fails_once_costs_no_log(void **state)
+{
+    sqlite3_vfs *vfs = sqlite3_vfs_find(NULL);
+    const char *call = vfs->xGetSystemCall(vfs, "pread") ? "pread" : "pread64";
     struct world *w = *state;
-    struct fixture *f = &w->f;
-    uint8_t disk[WF_UUID_SIZE] = {9}, other[WF_UUID_SIZE] = {8};
-    char path[200];
-    size_t n;
-    make(w, false);
-    assert_int_equal(fixture_open(f), WF_OK);
-    assert_int_equal(f->store->check_peer(f->store->ctx, 5, disk, NULL), WF_OK);
-    fixture_close(f);
-    path_in(f->dir, "log.db", path);
-    sqlite3 *db;
-    assert_int_equal(sqlite3_open(path, &db), SQLITE_OK);
-    assert_int_equal(sqlite3_exec(db, "DELETE FROM log WHERE idx = 9", NULL, NULL, NULL),
-                     SQLITE_OK);
-    assert_int_equal(sqlite3_close(db), SQLITE_OK);
-    for (int i = 0; i < 3; i++) {
-        assert_int_equal(fixture_open(f), WF_DATA_LOSS);
-        assert_non_null(strstr(f->err.msg, "record 9"));
-        assert_int_equal(f->state.term, 2 + (uint64_t)i);
-        // Terms go on being kept meanwhile.
-        assert_int_equal(f->store->set_vote(f->store->ctx, 3 + (uint64_t)i, 0, NULL), WF_OK);
-        fixture_close(f);
-    }
-    path_in(f->dir, "log.db.unreadable", path); // nothing was thrown away
-    uint8_t *kept = read_whole(path, &n);
-    assert_non_null(kept);
-    free(kept);
-    assert_int_equal(fixture_open(f), WF_DATA_LOSS);
-    fixture_snapshot(f, 500, WF_KEEP_NONE);
-    fixture_append(f, 7, 3, 100);
-    fixture_wait(f);
-    assert_int_equal(f->failures, 0);
-    fixture_close(f);
-    assert_int_equal(fixture_open(f), WF_OK);
-    assert_int_equal(f->state.first_index, 501);
-    assert_int_equal(f->loaded, 3);
-    assert_int_equal(f->state.term, 5);
-    assert_int_equal(f->store->check_peer(f->store->ctx, 5, other, NULL), WF_FAILED_PRECONDITION);
-    fixture_close(f);
+    int i = 0;
+    make(w, true);
+    do {
+        remove_files(w->f.dir);
+        copy_dir(w->before, w->f.dir);
+        reads_left = i++;
+        vfs->xSetSystemCall(vfs, call, (sqlite3_syscall_ptr)fail_one_read);
+        (void)fixture_open(&w->f);
+        if (w->f.store)
+            fixture_close(&w->f);
+        vfs->xSetSystemCall(vfs, call, NULL);
+        assert_int_equal(try_open(w), INTACT);
+    } while (reads_left < 0);
+    assert_true(i > RECORDS);
 }
 
 #define TEST(f) cmocka_unit_test_setup_teardown(f, setup, teardown)
@@ -345,7 +336,7 @@ int main(void)
         TEST(a_page_in_another_s_place_is_seen),
         TEST(a_torn_end_is_dropped_and_a_lost_one_is_told),
         TEST(an_older_mark_after_a_power_cut_does_no_harm),
-        TEST(an_unreadable_log_stays_so_until_it_is_seeded_anew),
+        TEST(a_read_that_fails_once_costs_no_log),
     };
     return cmocka_run_group_tests(tests, NULL, NULL);
 }
