@@ -594,6 +594,9 @@
     X(NO_SUMS, "FAILED_PRECONDITION", \
       "the image is from before pages had sums", \
       "replace the node: a new name and an empty data directory") \
+    X(OTHER_TABLES, "FAILED_PRECONDITION", \
+      "the state is of a build with other tables", \
+      "run the program that made it") \
     X(OTHER_STATE, "DATA_LOSS", \
       "an entry of the log in a backup comes to another state than it did at that node", \
       "nothing: a restore goes on with the logs of others, if it has them") \
@@ -611,7 +614,7 @@
       "take out those of the node that was away when a node was removed or revoked: see \"After a node was misled\" in docs/backups.md") \
     X(UNREADABLE_LOG, "DATA_LOSS", \
       "the raft log cannot be read", \
-      "replace the node") \
+      "start once more, and else replace the node") \
     X(WRONG_KEY, "PERMISSION_DENIED, INVALID_ARGUMENT, CANCELLED", \
       "the backup key was not given, is misread, or is another one", \
       "[backups](backups.md)") \

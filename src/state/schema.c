@@ -318,6 +318,17 @@ void wf_schema_raise(struct wf_db *db, int version)
     wf_db_exec(db, pragma);
 }
 
+// Before the first release, tables change without a new version. Such a state is not damaged, and stays.
+static int need_our_tables(struct wf_db *db, struct wf_err *err)
+{
+    int rc = wf_schema_check(db, err);
+
+    if (rc == WF_OK || db->broken)
+        return rc;
+    return wf_fail_reason(err, WF_FAILED_PRECONDITION, WF_WHY_OTHER_TABLES,
+                          "its tables are not this program's: run the watchfired that made it");
+}
+
 int wf_schema_prepare(struct wf_db *db, struct wf_err *err)
 {
     int version = wf_schema_version(db);
@@ -330,7 +341,7 @@ int wf_schema_prepare(struct wf_db *db, struct wf_err *err)
                               "newer watchfired",
                               version, WF_SCHEMA_VERSION);
     if (version > 0)
-        return WF_OK;
+        return need_our_tables(db, err);
     wf_db_exec(db, "BEGIN IMMEDIATE");
     wf_schema_raise(db, 1);
     wf_db_exec(db, "COMMIT");

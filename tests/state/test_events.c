@@ -280,6 +280,9 @@ static void missing_events_are_found(void **state)
     wf_state_close(w.s);
     assert_int_equal(wf_state_open(&w.s, w.dir, &w.err), WF_DATA_LOSS);
     assert_non_null(strstr(w.err.msg, "newest event"));
+    sql(&w, "DROP TABLE resolves");
+    assert_int_equal(wf_state_open(&w.s, w.dir, &w.err), WF_FAILED_PRECONDITION);
+    assert_string_equal(w.err.reason, "OTHER_TABLES");
     sql(&w, "PRAGMA user_version = 99");
     assert_int_equal(wf_state_open(&w.s, w.dir, &w.err), WF_FAILED_PRECONDITION);
     assert_string_equal(w.err.reason, "SCHEMA_NEWER");
