@@ -154,10 +154,7 @@ static int check_image(const struct offline *o, const char *advice, struct wf_er
     if (wf_manifest_decode(o->log.manifest.data, &time, &info) != WF_OK ||
         wf_image_path(path, o->dir.images, &info, ".image") != WF_OK)
         return wf_fail(err, WF_DATA_LOSS, "the log names no usable state image");
-    int rc = wf_image_check(&wf_files_posix, path, &info, NULL);
-    if (rc == WF_RESOURCE_EXHAUSTED)
-        return wf_fail(err, WF_RESOURCE_EXHAUSTED, "out of memory");
-    if (rc != WF_OK)
+    if (wf_image_check(&wf_files_posix, path, &info, NULL) != WF_OK)
         return wf_fail_reason(err, WF_DATA_LOSS, WF_WHY_IMAGE_DAMAGED,
                               "the state image in %s is damaged or gone. %s", o->dir.images,
                               advice);
@@ -343,14 +340,16 @@ static int check_alone(struct offline *o, const struct wf_recover_report *report
     return rc == WF_OK ? check_clock(o->state, err) : rc;
 }
 
-// A state that is fenced, damaged or missing is made anew from the image. After a recovery no other node can help.
-static int check_rebuild(struct offline *o, struct wf_err *err)
+// A state that is fenced, damaged, missing or older than the image is made anew from that.
+// After a recovery no other node can help.
+static int check_rebuild(struct offline *o, uint64_t image_index, struct wf_err *err)
 {
     struct wf_fence fence;
     o->store->fence(o->store->ctx, &fence);
     if (fence.ended[0] != '\0')
         printf("Warning: this node has ended for good: %s.\n", fence.why);
-    if (open_state(o, err) == WF_OK && fence.why[0] == '\0')
+    if (open_state(o, err) == WF_OK && fence.why[0] == '\0' &&
+        wf_state_applied(o->state) >= image_index)
         return WF_OK;
     close_store(o); // a store is loaded only once
     int rc = open_store(o, err);
@@ -380,7 +379,7 @@ int wf_offline_recover(const struct wf_config *config, enum wf_recovery how, str
     if (rc == WF_OK)
         tell_of_backups(&o, &report);
     if (rc == WF_OK)
-        rc = check_rebuild(&o, err);
+        rc = check_rebuild(&o, report.image_index, err);
     if (rc == WF_OK && how == WF_ALONE)
         rc = wf_check_not_ended(o.store, err);
     if (rc == WF_OK && how == WF_ALONE)

@@ -119,7 +119,7 @@ static int image_take(void *ctx, const char *path, const struct wf_image_info *i
                       struct wf_err *err)
 {
     struct wf_state_fsm *f = ctx;
-    (void)info; // the hash was checked when the file got its name
+    (void)info; // the caller has checked the hash
     return wf_state_take(f->state, path, err);
 }
 

@@ -15,7 +15,9 @@ static void set_fence(struct wf_node *n, const struct wf_fence *fence)
     n->fence = *fence;
     n->fenced = fence->why[0] != '\0';
     n->changed = true;
-    if (n->store->set_fence(n->store->ctx, fence, &err) != WF_OK)
+    // A node that only lacks its state finds that out again at each start, or has the state by then.
+    bool lasts = !n->fenced || fence->index != 0 || fence->ended[0] != '\0';
+    if (lasts && n->store->set_fence(n->store->ctx, fence, &err) != WF_OK)
         node_fatal(n, &err);
     node_wake(n);
 }

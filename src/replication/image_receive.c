@@ -57,8 +57,6 @@ static void verify_run(void *arg)
     const struct wf_files *files = job->files;
 
     job->rc = wf_image_check(files, job->part, &job->info, &job->err);
-    if (job->rc == WF_RESOURCE_EXHAUSTED && job->err.code == WF_OK)
-        return; // out of memory: the image is verified again later
     if (job->rc == WF_OK)
         job->rc = files->publish(files->ctx, job->part, job->whole, &job->err);
     else

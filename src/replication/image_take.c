@@ -26,28 +26,23 @@ bool take_replays(const struct wf_node *n)
     return n->images->take.replaying;
 }
 
-// True if the image file is missing or no longer matches its hash; false if writing the state
-// failed.
-static bool file_damaged(const struct wf_node *n, const struct image_take *t)
-{
-    const struct wf_files *files = n->env->files;
-    uint64_t size;
-
-    if (files->size(files->ctx, t->path, &size, NULL) != WF_OK)
-        return true;
-    if (wf_reason_is(t->err.reason, WF_WHY_IMAGE_DAMAGED))
-        return true;
-    // Check the hash after any error: a damaged header can cause any of them.
-    int rc = wf_image_check(files, t->path, &t->info, NULL);
-    return rc != WF_OK && rc != WF_RESOURCE_EXHAUSTED; // without memory nothing is proved
-}
-
+// The hash comes first: a page of an older image, whose overwriting the disk has lost, passes all
+// other checks. It comes again after any error, to tell a damaged image from a state that cannot be
+// written.
 static void load(struct wf_node *n)
 {
     struct image_take *t = &n->images->take;
 
+    wf_fail_reason(&t->err, WF_DATA_LOSS, WF_WHY_IMAGE_DAMAGED, "it is not as it was written");
+    t->rc = wf_image_check(n->env->files, t->path, &t->info, &t->err);
+    t->damaged = t->rc != WF_OK;
+    if (t->damaged)
+        return;
+    t->err = (struct wf_err){0};
     t->rc = n->fsm.image_take(n->fsm.ctx, t->path, &t->info, &t->err);
-    t->damaged = t->rc != WF_OK && file_damaged(n, t);
+    t->damaged =
+        t->rc != WF_OK && (wf_reason_is(t->err.reason, WF_WHY_IMAGE_DAMAGED) ||
+                           wf_image_check(n->env->files, t->path, &t->info, NULL) != WF_OK);
 }
 
 // Loads an image that the leader has, too. A damaged file goes, so that the leader can send it again.
@@ -180,9 +175,7 @@ bool take_at_start(struct wf_node *n, const struct wf_image_info *info)
     if (t->wanting)
         return true; // after an install whose image was damaged
     WF_ASSERT(!n->started);
-    if (n->fence.index == 0)
-        node_unfence(n); // want() has set it, and does so again if the image is still damaged
-    if (n->dead || !prepare(n, info, false))
+    if (!prepare(n, info, false))
         return false;
     load(n); // a damaged file stays: it may be the only copy, and readable at the next start
     if (t->damaged) {

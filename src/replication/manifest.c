@@ -81,13 +81,11 @@ int wf_image_path(char out[WF_IMAGE_PATH_MAX], const char *dir, const struct wf_
 int wf_image_check(const struct wf_files *files, const char *path, const struct wf_image_info *info,
                    struct wf_err *err)
 {
-    uint8_t *buf = malloc(WF_IMAGE_CHUNK), hash[WF_HASH_SIZE];
+    uint8_t buf[WF_IMAGE_CHUNK], hash[WF_HASH_SIZE];
     uint64_t size = info->size;
     struct wf_hash h;
     int rc = WF_OK;
 
-    if (!buf)
-        return WF_RESOURCE_EXHAUSTED; // err stays empty: this is not a fault of the disk
     wf_hash_init(&h);
     for (uint64_t at = 0; at < size && rc == WF_OK; at += WF_IMAGE_CHUNK) {
         size_t len = size - at < WF_IMAGE_CHUNK ? (size_t)(size - at) : WF_IMAGE_CHUNK;
@@ -97,6 +95,5 @@ int wf_image_check(const struct wf_files *files, const char *path, const struct 
             wf_hash_update(&h, buf, len);
     }
     wf_hash_final(&h, hash);
-    free(buf);
     return rc == WF_OK && memcmp(hash, info->hash, WF_HASH_SIZE) != 0 ? WF_DATA_LOSS : rc;
 }

@@ -31,8 +31,8 @@ enum { WF_IMAGE_PATH_MAX = 512 };
 int wf_image_path(char out[WF_IMAGE_PATH_MAX], const char *dir, const struct wf_image_info *info,
                   const char *suffix);
 
-// Checks that the file holds that image. Any thread. Returns WF_DATA_LOSS for other bytes, and
-// WF_RESOURCE_EXHAUSTED without memory. Only an error of the file itself is written to err.
+// Checks that the file holds that image. Any thread. Returns WF_DATA_LOSS for other bytes.
+// Only an error of the file itself is written to err.
 int wf_image_check(const struct wf_files *files, const char *path, const struct wf_image_info *info,
                    struct wf_err *err);
 

@@ -22,6 +22,7 @@ struct wf_state_image {
     struct wf_state *state; // only its field damaged is used
     uint64_t index;
     uint8_t digest[WF_HASH_SIZE];
+    uint64_t tally; // wf_rewrite_tally() of the file that was last written
 };
 
 // Sizes of one piece of work, for which a commit may have to wait.
@@ -108,9 +109,14 @@ int wf_state_image_begin(struct wf_state *s, struct wf_state_image **out, struct
     return WF_OK;
 }
 
-static int hash_fd(int fd, uint64_t *size, uint8_t hash[WF_HASH_SIZE])
+// Hashes the file, and checks that it has the pages that were written. After a lost write it would
+// have one of the older image, which fits its own checksum.
+static int read_back(struct wf_state_image *image, int fd, uint64_t *size,
+                     uint8_t hash[WF_HASH_SIZE], struct wf_err *err)
 {
     static _Thread_local uint8_t chunk[65536];
+    size_t page = (size_t)wf_db_int(&image->db, sizeof chunk, "PRAGMA page_size", "");
+    uint64_t tally = 0;
     struct wf_hash h;
     ssize_t n;
 
@@ -121,14 +127,19 @@ static int hash_fd(int fd, uint64_t *size, uint8_t hash[WF_HASH_SIZE])
         if (n < 0)
             continue;
         wf_hash_update(&h, chunk, (size_t)n);
+        for (size_t at = 0; at + page <= (size_t)n; at += page)
+            tally += wf_page_end(chunk + at, page);
         *size += (uint64_t)n;
         if (*size % HASH_PIECE == 0) {
             wf_disk_rest(begin);
             begin = wf_clock_mono_ns();
         }
     }
+    int rc = n == 0 ? WF_OK : wf_fail_errno(err, errno, "cannot read it back");
     wf_hash_final(&h, hash);
-    return n == 0 ? 0 : -1;
+    if (rc == WF_OK && tally != image->tally)
+        rc = wf_fail_errno(err, EIO, "the disk has lost a write");
+    return rc;
 }
 
 static int reserved(struct wf_db *db)
@@ -174,6 +185,7 @@ static int fill(struct wf_state_image *image, const char *path, int fd, struct w
     if (rc != WF_OK)
         return rc;
     rc = wf_state_image_copy(&to, &image->db, fd, err);
+    image->tally = wf_rewrite_tally(to.conn);
     wf_db_close(&to);
     // Set the read and write version in the file's header to "no WAL", so that any sqlite3 can open
     // the file alone.
@@ -219,8 +231,10 @@ int wf_state_image_write(struct wf_state_image *image, const char *path, uint64_
     if (rc == WF_OK && (rc = fill(image, path, fd, err)) != WF_OK && before.st_size > 0 &&
         ftruncate(fd, 0) == 0)
         rc = fill(image, path, fd, err); // the old file was damaged or no image
-    if (rc == WF_OK && (fsync(fd) != 0 || hash_fd(fd, size, hash) != 0))
+    if (rc == WF_OK && fsync(fd) != 0)
         rc = wf_fail_errno(err, errno, "%s", path);
+    if (rc == WF_OK)
+        rc = read_back(image, fd, size, hash, err);
     close(fd);
     // Set only if the state is damaged, not if the image could not be written.
     if (rc == WF_DATA_LOSS && wf_reason_is(err->reason, WF_WHY_STATE_DAMAGED))

@@ -33,9 +33,10 @@ struct file {
     bool shared;      // it has a write-ahead log whose index other connections can see
     // A database and its write-ahead log point to each other while both are open.
     struct file *partner;
-    struct wf_wal_buffer frames; // or pages
-    struct wf_last_sums *last;   // of a database, once it has had a write-ahead log
-    bool checkpoints;            // a checkpoint is writing its pages
+    struct wf_wal_buffer frames;    // or pages
+    struct wf_last_sums *last;      // of a database, once it has had a write-ahead log
+    bool checkpoints;               // a checkpoint is writing its pages
+    uint64_t first_end, other_ends; // see wf_rewrite_tally()
 };
 
 static sqlite3_vfs *under, sums, rewrite, plain;
@@ -127,6 +128,16 @@ static int put(struct file *file, const void *from, int n, sqlite3_int64 at)
     return rc == SQLITE_OK ? file->real->pMethods->xWrite(file->real, from, n, at) : rc;
 }
 
+static void tally(struct file *file, const uint8_t *page, int n, sqlite3_int64 at)
+{
+    if (!file->rewrites || !is_page(file, n, at))
+        return;
+    if (at == 0)
+        file->first_end = wf_page_end(page, (size_t)n);
+    else
+        file->other_ends += wf_page_end(page, (size_t)n);
+}
+
 static int sums_write(sqlite3_file *f, const void *from, int n, sqlite3_int64 at)
 {
     static _Thread_local uint8_t page[PAGE_MAX];
@@ -136,13 +147,18 @@ static int sums_write(sqlite3_file *f, const void *from, int n, sqlite3_int64 at
         return wf_wal_buffer_write(&file->frames, from, n, at);
     // If this read fails or is short (past the end), write the page.
     if (file->rewrites && n <= PAGE_MAX && sums_read(f, page, n, at) == SQLITE_OK &&
-        memcmp(page, from, (size_t)(file->summed && is_page(file, n, at) ? n - SUM : n)) == 0)
+        memcmp(page, from, (size_t)(file->summed && is_page(file, n, at) ? n - SUM : n)) == 0) {
+        tally(file, page, n, at);
         return SQLITE_OK;
+    }
     note_header(file, from, n, at);
-    if (!file->summed || !is_page(file, n, at))
+    if (!file->summed || !is_page(file, n, at)) {
+        tally(file, from, n, at);
         return put(file, from, n, at);
+    }
     memcpy(page, from, (size_t)n - SUM);
     sum_of(page, n, at, page + n - SUM);
+    tally(file, page, n, at);
     int rc = put(file, page, n, at);
     if (rc == SQLITE_OK)
         rc = wf_last_sums_put(file->last, at / n, page + n - SUM);
@@ -351,6 +367,23 @@ const char *wf_sums_vfs(void)
 const char *wf_rewrite_vfs(void)
 {
     return wf_sums_vfs() ? rewrite.zName : NULL;
+}
+
+uint64_t wf_page_end(const uint8_t *page, size_t size)
+{
+    uint64_t end;
+
+    memcpy(&end, page + size - SUM, SUM);
+    return end;
+}
+
+uint64_t wf_rewrite_tally(sqlite3 *conn)
+{
+    struct file *file = NULL;
+
+    (void)sqlite3_file_control(conn, "main", SQLITE_FCNTL_FILE_POINTER, &file);
+    WF_ASSERT(file && file->rewrites);
+    return file->first_end + file->other_ends;
 }
 
 const char *wf_plain_vfs(void)

@@ -14,6 +14,8 @@
 
 #include <sqlite3.h>
 #include <stdbool.h>
+#include <stddef.h>
+#include <stdint.h>
 
 #include "base/result.h"
 
@@ -25,6 +27,10 @@ const char *wf_sums_vfs(void);
 // not changed. A state image differs little from the one before the last. A page that is not
 // written is not copied by the kernel, not synced, and does not delay the raft log.
 const char *wf_rewrite_vfs(void);
+// Adds up wf_page_end() of the pages as they were meant to be, after one whole copy into conn. A copy
+// writes only its first page more than once. A file whose pages add up otherwise has lost a write.
+uint64_t wf_rewrite_tally(sqlite3 *conn);
+uint64_t wf_page_end(const uint8_t *page, size_t size); // its checksum, as a number
 
 // The same for a VFS without checksums. The raft log has its own. With exclusive locking it
 // writes neighbouring pages at once.

@@ -26,9 +26,9 @@ static const enum wf_msg_kind kinds[WIRE_SAMPLES] = {
     WF_MSG_IMAGE_REQUEST,
     WF_MSG_SIGNED_HELLO,
     WF_MSG_GOSSIP,
+    WF_MSG_NUDGE,
     WF_MSG_TWIN,
     WF_MSG_COPY,
-    WF_MSG_NUDGE,
 };
 
 static struct wf_bytes text(const char *s)

@@ -104,6 +104,44 @@ static void an_image_that_the_disk_did_not_take_is_none(void **state)
     world_close(&w);
 }
 
+static int writes_left;
+
+static ssize_t lose_one_write(int fd, const void *from, size_t n, off_t at)
+{
+    return writes_left-- == 0 ? (ssize_t)n : pwrite(fd, from, n, at);
+}
+
+// The older image's page stays, and fits its own sum.
+static void an_image_with_a_lost_write_is_none(void **state)
+{
+    sqlite3_vfs *vfs = sqlite3_vfs_find(NULL);
+    const char *call = vfs->xGetSystemCall(vfs, "pwrite") ? "pwrite" : "pwrite64";
+    struct world w;
+    struct wf_state_image *image;
+    char path[128];
+    uint8_t hash[WF_HASH_SIZE];
+    uint64_t size;
+    int i = 0;
+
+    (void)state;
+    world_open_dir(&w);
+    image_path(&w, path);
+    do {
+        take(&w, path);
+        declare(&w, "ricardo", "x");
+        assert_int_equal(wf_state_image_begin(w.s, &image, &w.err), WF_OK);
+        writes_left = i++;
+        vfs->xSetSystemCall(vfs, call, (sqlite3_syscall_ptr)lose_one_write);
+        int rc = wf_state_image_write(image, path, &size, hash, &w.err);
+        vfs->xSetSystemCall(vfs, call, NULL);
+        assert_int_equal(rc != WF_OK, writes_left < 0);
+        wf_state_image_end(image);
+    } while (writes_left < 0);
+    assert_true(i > 3);
+    assert_false(wf_state_damaged(w.s));
+    world_close(&w);
+}
+
 // SQLite then opens the file for reading, and calls that a database that cannot be written.
 static int open_for_reading_only(const char *path, int flags, int mode)
 {
@@ -612,6 +650,7 @@ int main(void)
         cmocka_unit_test(what_is_no_image_is_written_over),
         cmocka_unit_test(an_image_without_room_is_not_begun),
         cmocka_unit_test(an_image_that_the_disk_did_not_take_is_none),
+        cmocka_unit_test(an_image_with_a_lost_write_is_none),
         cmocka_unit_test(a_file_that_cannot_be_opened_is_no_damage_to_the_state),
         cmocka_unit_test(bad_images_are_refused),
         cmocka_unit_test(a_damaged_image_becomes_no_other_state),

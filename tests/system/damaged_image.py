@@ -5,11 +5,10 @@ node that has lost its image makes another."""
 import pathlib
 import shutil
 import sqlite3
-import urllib.parse
 
 from lib import Cli, Cluster, check, step, wait_for
 
-DISK_FAILED = 69
+DISK_FAILED, PAGE = 69, 4096
 
 
 def flipped(data, at=-100):
@@ -29,6 +28,20 @@ def stop_with_image():
     node.stop()
     image, = pathlib.Path(node.data).glob("images/*.image")
     return pathlib.Path(node.data, "state", "state.db"), image
+
+
+def root_of(table):
+    """Where the first page of that table is, in the state and in its image."""
+    db = sqlite3.connect(":memory:")
+    db.deserialize(whole)
+    return (db.execute("SELECT rootpage FROM sqlite_schema WHERE name = ?", [table]).fetchone()[0] - 1) * PAGE
+
+
+def waits_fenced():
+    c.start_node(node)
+    wait_for("its word", lambda: "FENCED" in Cli(c)("cluster", "status", "--timeout", "2s")[2], 60)
+    node.stop()
+    check(image.exists(), "the only copy is gone")
 
 
 def nothing_is_recovered():
@@ -51,24 +64,34 @@ with Cluster(1, prefix="wf-#%41?-") as c:  # SQLite must not take the path for a
 
     step("it finds damage in a page that has no events")
     pages = state.read_bytes()
-    root, = sqlite3.connect("file:%s?immutable=1" % urllib.parse.quote(str(state)), uri=True).execute(
-        "SELECT rootpage * page_size FROM sqlite_schema, pragma_page_size WHERE name = 'users'").fetchone()
-    state.write_bytes(flipped(pages, root - 20))
+    state.write_bytes(flipped(pages, root_of("users") + PAGE - 20))
     says(DISK_FAILED, "rm -r " + str(state.parent), "verify")
 
     step("no cluster is recovered from a node that has lost both")
     image.write_bytes(flipped(whole))
     nothing_is_recovered()
 
-    step("a node without a state cannot read its image, says so, and keeps it")
+    step("a node without a state does not load a damaged image, says so, and keeps it")
     shutil.rmtree(state.parent)
-    c.start_node(node)
-    wait_for("its word", lambda: "FENCED" in Cli(c)("cluster", "status", "--timeout", "2s")[2], 60)
-    node.stop()
-    check(image.exists(), "the only copy is gone")
+    waits_fenced()
     nothing_is_recovered()
 
-    step("the disk reads it again, and the node has all")
+    step("it serves when its state is put back")
+    shutil.rmtree(state.parent)
+    state.parent.mkdir()
+    state.write_bytes(pages)
+    c.start_node(node)
+    c.wait()
+    node.stop()
+
+    step("a page of another time fits its own sum, and is damage all the same")
+    shutil.rmtree(state.parent)
+    at = root_of("request_callers")
+    check(pages[at:at + PAGE] != whole[at:at + PAGE], "that page has not changed")
+    image.write_bytes(whole[:at] + pages[at:at + PAGE] + whole[at + PAGE:])
+    waits_fenced()
+
+    step("the disk reads the image again, and the node has all")
     image.write_bytes(whole)
     c.start_node(node)
     c.wait()
