@@ -93,12 +93,6 @@ const struct wf_http_route *wf_request_route(const struct wf_request *r)
     return ((const struct visit *)r)->row;
 }
 
-static void on_whole(struct wf_request *r)
-{
-    struct visit *v = (struct visit *)r;
-    v->row->fn(v->routes->ctx, r, v->parts);
-}
-
 static void on_fail(struct wf_request *r, const struct wf_err *err)
 {
     const struct wf_routes *t = ((struct visit *)r)->routes;
@@ -113,6 +107,17 @@ static void on_fail(struct wf_request *r, const struct wf_err *err)
     else if (err->code == WF_UNAUTHENTICATED)
         wf_request_set_header(r, "www-authenticate", "Bearer");
     wf_request_reply_text(r, status, text ? text : "");
+}
+
+// The caller may have lost the right since the request's head.
+static void on_whole(struct wf_request *r)
+{
+    struct visit *v = (struct visit *)r;
+    struct wf_err err;
+    if (v->row->role != 0 && v->routes->permit(v->routes->ctx, r, v->row, &err) != WF_OK)
+        on_fail(r, &err);
+    else
+        v->row->fn(v->routes->ctx, r, v->parts);
 }
 
 static const struct wf_request_kind kind = {.whole = on_whole, .fail = on_fail};

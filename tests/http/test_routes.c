@@ -52,12 +52,14 @@ static void later(void *ctx, struct wf_request *r, const char *const *parts)
     kept = wf_request_ref(r);
 }
 
+static bool revoked;
+
 static int permit(void *ctx, const struct wf_request *r, const struct wf_http_route *row,
                   struct wf_err *err)
 {
     const char *shown = wf_request_header(r, "authorization");
     (void)ctx;
-    if (!shown)
+    if (!shown || revoked)
         return wf_fail(err, WF_UNAUTHENTICATED, "show a token");
     return atoi(shown) >= row->role ? WF_OK : wf_fail(err, WF_PERMISSION_DENIED, "not you");
 }
@@ -97,6 +99,19 @@ static struct pipe *open_pipe(void)
     struct pipe *p = pipe_new(wf_h1_new);
     p->handler = (struct wf_http_handler){.ctx = &routes, .begin = wf_routes_begin};
     return p;
+}
+
+static void a_right_that_ends_during_the_request_is_none(void **state)
+{
+    struct pipe *p = open_pipe();
+    (void)state;
+    pipe_puts(p,
+              "POST /admin HTTP/1.1\r\nHost: x\r\nAuthorization: 3\r\nContent-Length: 1\r\n\r\n");
+    revoked = true;
+    pipe_puts(p, "x");
+    revoked = false;
+    assert_non_null(strstr(wf_buf_cstr(&p->out), "401 Unauthorized"));
+    pipe_free(p);
 }
 
 static void the_table_answers(void **state)
@@ -291,6 +306,7 @@ int main(void)
 {
     const struct CMUnitTest tests[] = {
         cmocka_unit_test(the_table_answers),
+        cmocka_unit_test(a_right_that_ends_during_the_request_is_none),
         cmocka_unit_test(a_body_is_cut_off_at_its_limit),
         cmocka_unit_test(an_answer_may_come_later_or_never),
         cmocka_unit_test(a_listener_of_its_own_takes_a_post),
