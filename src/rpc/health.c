@@ -152,7 +152,7 @@ static void on_over(struct wf_call *call, void *user)
 static void watch(struct wf_health_service *h, struct wf_call *call, const char *service)
 {
     struct wf_holdings *holdings = wf_call_holdings(call);
-    bool room = wf_budget_room(&h->watches, holdings->health_watches, 1);
+    bool room = wf_budget_room_for_address(&h->watches, holdings->health_watches, 1);
     struct watcher *w = room ? calloc(1, sizeof *w) : NULL;
 
     if (!w) {

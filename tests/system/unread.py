@@ -15,8 +15,8 @@ NOTES = ["%d" % i * 4000 for i in range(5)]
 resource.setrlimit(resource.RLIMIT_NOFILE, (resource.getrlimit(resource.RLIMIT_NOFILE)[1],) * 2)
 
 
-def checks(n):
-    return b"".join(frame(wire.HEADERS, END_HEADERS, i, wire.request_headers("/grpc.health.v1.Health/Check"))
+def checks(n, method="Check"):
+    return b"".join(frame(wire.HEADERS, END_HEADERS, i, wire.request_headers("/grpc.health.v1.Health/" + method))
                     + frame(wire.DATA, END_STREAM, i, bytes(5)) for i in range(1, 2 * n, 2))
 
 
@@ -48,4 +48,21 @@ with Cluster(1) as c:
 
     step("a few small answers on each of many connections")
     crowd(["127.0.5.%d" % i for i in range(1, 6)], [checks(60)] * 60 + [checks(3)] * 1400)
+
+with Cluster(1) as c:
+    c.start()
+    node, held = c.nodes[0], []
+
+    def watches(source, n):
+        """Begins n on one connection. True if the last gets a message."""
+        h2 = wire.H2(c, node, source=source)
+        held.append(h2)
+        h2.send(checks(n, "Watch"))
+        return next(kind == wire.DATA for kind, flags, stream, _ in iter(lambda: h2.receive(60), None)
+                    if stream == 2 * n - 1 and (kind == wire.DATA or flags & END_STREAM))
+
+    step("twenty addresses watch the health as often as they may")
+    for i in range(1, 21):
+        check(not all(watches("127.0.6.%d" % i, 100) for _ in range(100)), "an address has no limit")
+    check(watches("127.0.7.1", 1), "nothing is left")
 print("ok")
