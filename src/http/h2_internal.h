@@ -41,6 +41,13 @@ struct h2_stream {
 
 enum h2_drain { H2_SERVING, H2_NOTICED, H2_GOING };
 
+// Where the input is in its frames. nghttp2 does not tell, and cannot pause after each kind of frame.
+struct h2_frames {
+    uint8_t head[9]; // u24 length, type, flags, stream
+    size_t have;     // bytes of the head
+    size_t left;     // bytes of the payload that are to come
+};
+
 struct h2 {
     struct wf_http_session base; // must be first
     nghttp2_session *ng;
@@ -51,8 +58,9 @@ struct h2 {
     // client, and the cost of answered streams.
     size_t buffered;
     size_t continued;    // memory of a header block that goes on over several frames
-    struct wf_buf stash; // input not parsed yet, because the output is stuck
+    struct wf_buf stash; // input not parsed yet, because the output is stuck or the turn is over
     bool stuck;          // reading is paused because of this
+    struct h2_frames frames;
     uint64_t ended_at;
     bool ended; // close once the output is sent
     bool got_settings;

@@ -2,6 +2,7 @@
 // The lifetime of an HTTP/2 server session: input, output, timeouts, drain.
 #include <stdlib.h>
 #include <string.h>
+#include <sys/param.h>
 
 #include "base/assert.h"
 #include "base/limits.h"
@@ -125,20 +126,44 @@ static void receive_failed(struct h2 *h2, int rc)
     wf_http_session_close(&h2->base, rc == NGHTTP2_ERR_BAD_CLIENT_MAGIC);
 }
 
-// Parses input and returns the number of bytes taken: all, unless the output is stuck or the
-// session has ended.
+// Returns how many of the bytes to parse at once: up to the end of the first frame that can complete
+// a request or a message. Nine bytes may do that, and cost milliseconds.
+static size_t slice(struct h2_frames *f, const uint8_t *data, size_t len)
+{
+    for (size_t at = 0; at < len;) {
+        if (f->have < sizeof f->head) {
+            f->head[f->have++] = data[at++];
+            if (f->have < sizeof f->head)
+                continue;
+            f->left = (size_t)f->head[0] << 16 | (size_t)f->head[1] << 8 | f->head[2];
+        }
+        size_t n = MIN(f->left, len - at);
+        at += n;
+        f->left -= n;
+        if (f->left > 0)
+            break;
+        f->have = 0;
+        if (f->head[3] != NGHTTP2_HEADERS || (f->head[4] & NGHTTP2_FLAG_END_STREAM))
+            return at;
+    }
+    return len;
+}
+
+// Parses input and returns the number of bytes taken: all, unless the output is stuck or the turn
+// is over.
 static size_t feed(struct h2 *h2, const uint8_t *data, size_t len)
 {
+    const struct wf_transport *t = &h2->base.transport;
     size_t done = 0;
     while (done < len && !h2->base.closing && !h2->ended && !is_stuck(h2)) {
-        size_t n = len - done < FEED_SLICE ? len - done : FEED_SLICE;
+        size_t n = slice(&h2->frames, data + done, MIN(len - done, FEED_SLICE));
         ssize_t rc = nghttp2_session_mem_recv(h2->ng, data + done, n);
         if (rc < 0) {
             receive_failed(h2, (int)rc);
             break;
         }
         done += n;
-        if (!nghttp2_session_want_read(h2->ng))
+        if (!nghttp2_session_want_read(h2->ng) || (done < len && t->ops->time_is_up(t->ctx)))
             break;
     }
     bool over = h2->base.closing || h2->ended || !nghttp2_session_want_read(h2->ng);
@@ -393,6 +418,8 @@ struct wf_http_session *wf_h2_new(struct wf_http_shared *shared, const struct wf
         return NULL;
     wf_http_session_init(&h2->base, &ops, shared, t);
     wf_buf_init(&h2->stash, STASH_MAX);
+    h2->frames =
+        (struct h2_frames){.have = sizeof h2->frames.head, .left = NGHTTP2_CLIENT_MAGIC_LEN};
     h2->idle_since = h2->control.refilled_ms = h2->base.born;
     if (new_nghttp2(h2) != WF_OK || say_hello(h2) != WF_OK) {
         nghttp2_session_del(h2->ng);

@@ -80,6 +80,11 @@ static size_t conn_held(void *ctx)
     return wf_conn_held(ctx);
 }
 
+static bool conn_time_is_up(void *ctx)
+{
+    return wf_conn_time_is_up(ctx);
+}
+
 static bool conn_take_turn(void *ctx)
 {
     return wf_conn_take_turn(ctx);
@@ -119,6 +124,7 @@ static const struct wf_transport_ops on_conn = {
     .queued = conn_queued,
     .held = conn_held,
     .take_turn = conn_take_turn,
+    .time_is_up = conn_time_is_up,
     .wake = conn_wake,
     .pause = conn_pause,
     .close = conn_close,

@@ -25,6 +25,7 @@ struct wf_transport_ops {
     void (*close)(void *ctx, bool graceful); // the session's lost callback follows later
     uint64_t (*now_ms)(void *ctx);
     wf_mono_ns (*read_up_to)(void *ctx); // as wf_conn_read_up_to(); NULL: bytes never wait
+    bool (*time_is_up)(void *ctx);       // as wf_conn_time_is_up()
 };
 
 struct wf_transport {

@@ -73,6 +73,8 @@ void wf_conn_limit_unsent(struct wf_conn *conn);
 // True if the protocol may work on input that it has put aside. If not, the connection waits like
 // one that is to be read, and writable is called in its turn.
 bool wf_conn_take_turn(struct wf_conn *conn);
+// True if this turn of the loop has read for long enough. The protocol then puts its input aside.
+bool wf_conn_time_is_up(struct wf_conn *conn);
 // Makes writable be called at the end of this turn, before the queue is sent. A protocol can then
 // write everything it has to send at once.
 void wf_conn_wake(struct wf_conn *conn);

@@ -119,6 +119,11 @@ bool wf_conn_take_turn(struct wf_conn *c)
     return false;
 }
 
+bool wf_conn_time_is_up(struct wf_conn *c)
+{
+    return time_is_up(c->turn);
+}
+
 void conn_leave_line(struct wf_conn *c)
 {
     wf_line_leave(&c->turn->readers, &c->reader);

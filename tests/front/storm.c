@@ -157,6 +157,13 @@ static size_t line_queued(void *ctx)
     return ((const struct line *)ctx)->choked ? CHOKED : 0;
 }
 
+static bool line_time_is_up(void *ctx)
+{
+    static unsigned asked;
+    (void)ctx;
+    return ++asked % 7 == 0;
+}
+
 static bool line_take_turn(void *ctx)
 {
     (void)ctx;
@@ -188,8 +195,8 @@ static uint64_t line_now(void *ctx)
 }
 
 static const struct wf_transport_ops on_line = {
-    line_write, line_may_write, line_queued, line_queued, line_take_turn,
-    line_wake,  line_pause,     line_close,  line_now,    NULL};
+    line_write, line_may_write, line_queued, line_queued, line_take_turn, line_wake,
+    line_pause, line_close,     line_now,    NULL,        line_time_is_up};
 
 // --- the front, as the daemon has it ---
 

@@ -36,6 +36,12 @@ static inline size_t fuzz_queued(void *ctx)
     return ((struct fuzz_pipe *)ctx)->choked ? 1000000 : 0;
 }
 
+static inline bool fuzz_time_is_up(void *ctx)
+{
+    (void)ctx;
+    return false;
+}
+
 static inline bool fuzz_take_turn(void *ctx)
 {
     (void)ctx;
@@ -119,8 +125,8 @@ static inline void fuzz_session(struct wf_http_session *(*make)(struct wf_http_s
                                 size_t prefix_len, const uint8_t *data, size_t size)
 {
     static const struct wf_transport_ops ops = {
-        fuzz_write, fuzz_may_write, fuzz_queued, fuzz_queued, fuzz_take_turn,
-        fuzz_wake,  fuzz_pause,     fuzz_close,  fuzz_now,    NULL};
+        fuzz_write, fuzz_may_write, fuzz_queued, fuzz_queued, fuzz_take_turn, fuzz_wake,
+        fuzz_pause, fuzz_close,     fuzz_now,    NULL,        fuzz_time_is_up};
     struct fuzz_pipe p = {.now = 1};
     struct wf_identity nobody = {0};
     struct wf_http_shared shared;

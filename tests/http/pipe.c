@@ -29,6 +29,11 @@ static size_t pipe_queued(void *ctx)
                : 0;
 }
 
+static bool pipe_time_is_up(void *ctx)
+{
+    return ((struct pipe *)ctx)->time_is_up;
+}
+
 static bool pipe_take_turn(void *ctx)
 {
     return !((struct pipe *)ctx)->others_first;
@@ -63,6 +68,7 @@ static const struct wf_transport_ops transport_ops = {
     .queued = pipe_queued,
     .held = pipe_queued,
     .take_turn = pipe_take_turn,
+    .time_is_up = pipe_time_is_up,
     .wake = pipe_wake,
     .pause = pipe_pause,
     .close = pipe_close,

@@ -9,6 +9,7 @@
 
 struct pipe {
     bool others_first; // the session gets no turn for input that it has put aside
+    bool time_is_up;   // each turn ends with its first request
     struct wf_http_handler handler;
     struct wf_http_shared shared;
     struct wf_http_session *session;

@@ -678,6 +678,36 @@ static void long_headers_count_while_their_stream_is_open(void **state)
     client_free(&c);
 }
 
+// One read may hold a thousand requests. Those behind the end of the turn wait for the next ones.
+static void a_read_ends_with_its_turn(void **state)
+{
+    enum { N = 50 };
+    WF_SCOPED_BUF(all, 65536);
+    const uint8_t *data;
+    struct client c;
+    (void)state;
+    client_init(&c);
+    talk(&c);
+    for (int i = 0; i < N; i++)
+        ask(&c, "GET", "/hello");
+    for (ssize_t n; (n = nghttp2_session_mem_send(c.ng, &data)) > 0;)
+        wf_buf_append(&all, data, (size_t)n);
+    c.p->time_is_up = c.p->others_first = true;
+    pipe_feed(c.p, all.data, 5, 0); // a frame's head may come in pieces
+    pipe_feed(c.p, all.data + 5, all.len - 5, 0);
+    c.p->others_first = false;
+    for (unsigned served = 1; served < N; served++) {
+        assert_int_equal(c.p->ended, served);
+        assert_true(c.p->paused);
+        c.p->session->ops->writable(c.p->session);
+    }
+    assert_false(c.p->paused);
+    pipe_run(c.p);
+    talk(&c);
+    assert_int_equal(c.body.len, N * strlen("hello"));
+    client_free(&c);
+}
+
 int main(void)
 {
     const struct CMUnitTest tests[] = {
@@ -702,6 +732,7 @@ int main(void)
         cmocka_unit_test(nonsense_ends_the_connection),
         cmocka_unit_test(too_much_buffered_is_refused_retryably),
         cmocka_unit_test(unread_answers_are_given_up),
+        cmocka_unit_test(a_read_ends_with_its_turn),
         cmocka_unit_test(a_stream_keeps_only_what_is_unread),
     };
     return cmocka_run_group_tests(tests, NULL, NULL);
