@@ -23,7 +23,7 @@ later=(libllhttp-dev debian-archive-keyring)
 run=(curl jq openssl procps ca-certificates tzdata)
 test=(clang libclang-rt-dev universal-ctags python3 python3-grpcio python3-protobuf python3-aiosmtpd
   clang-format nghttp2-client rsync etcd-server etcd-client sqlite3 util-linux strace e2fsprogs iproute2
-  nftables libfaketime systemd zsh fish patch chromium)
+  nftables libfaketime systemd zsh fish patch chromium haproxy)
 
 die() { printf '%s\n' "$*" >&2; exit 1; }
 # quietly COMMAND...: show the end of its output only when it fails.

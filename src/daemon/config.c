@@ -12,10 +12,10 @@
 #include "base/buf.h"
 #include "base/file.h"
 #include "base/hash.h"
+#include "base/networks.h"
 #include "base/name.h"
 #include "base/seal.h"
 #include "pager/signal.h"
-#include "probe/reach.h"
 
 enum { FILE_MAX = 1024 * 1024, TEXT_MAX = 4096 };
 
@@ -112,7 +112,7 @@ static const char *bad_public_key(const char *value)
 
 static const char *bad_networks(const char *value)
 {
-    return wf_reach_list_ok(value) ? NULL : "is no list of networks like \"10.0.0.0/8, ::1\"";
+    return wf_networks_ok(value) ? NULL : "is no list of networks like \"10.0.0.0/8, ::1\"";
 }
 
 static const char *bad_web_url(const char *value)

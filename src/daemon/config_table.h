@@ -111,8 +111,12 @@
       .low = 32, .high = 1000000, .standard = WF_MEMORY_MIB) \
     X(front, number, connections_per_address, OPTIONAL, \
       "Connections that one address (IPv6: one /64) may have at each front thread. The default is a quarter of all, and " \
-      "there are never more than are left for other addresses. Raise it where a proxy stands before the node.", \
-      .low = 1, .high = 1000000, .standard = WF_CONNECTIONS_PER_ADDRESS)
+      "there are never more than are left for other addresses.", \
+      .low = 1, .high = 1000000, .standard = WF_CONNECTIONS_PER_ADDRESS) \
+    X(front, text, proxies, OPTIONAL, \
+      "Networks of [load balancers](operations.md#a-public-name) that name their clients by the PROXY protocol, with " \
+      "commas. Without that all clients of a balancer share the limits of one address.", \
+      .rule = bad_networks, .value = "\"10.0.1.5, 10.0.2.0/28\"")
 
 #define WF_CONFIG_BACKUP(X) \
     X(backup, text, key, NEEDED, \

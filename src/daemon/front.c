@@ -410,6 +410,7 @@ static int open_listener(struct wf_front *f, struct wf_err *err)
                                     .siblings = listeners(f->o.config) - 1,
                                     .reuse_port = f->o.share_port,
                                     .bound = f->o.bound,
+                                    .proxies = f->o.config->front.proxies,
                                     .per_address_max = f->o.config->front.connections_per_address,
                                     .on_refused = on_refused,
                                     .ctx = f};
@@ -435,6 +436,7 @@ static int open_public(struct wf_front *f, struct wf_err *err)
                                     .siblings = listeners(f->o.config) - 1,
                                     .reuse_port = f->o.share_port,
                                     .bound = f->o.bound_public,
+                                    .proxies = f->o.config->front.proxies,
                                     .per_address_max = f->o.config->front.connections_per_address};
     return wf_listener_open(&f->public.listener, loop, wf_tls_public(f->o.tls), &o, err);
 }

@@ -9,9 +9,6 @@
 
 #include "probe/check.h"
 
-// True for NULL and for a list such as "10.0.0.0/8, ::1".
-bool wf_reach_list_ok(const char *networks);
-
 bool wf_reach_allows(const struct wf_checker_options *o, const struct sockaddr *address);
 
 #endif

@@ -64,7 +64,7 @@ int conn_init_handles(struct wf_conn *c)
     return WF_OK;
 }
 
-static void format_address(const struct sockaddr_storage *from, char *out, size_t size)
+void conn_format_address(const struct sockaddr_storage *from, char *out, size_t size)
 {
     char ip[INET6_ADDRSTRLEN] = "?";
     if (from->ss_family == AF_INET6) {
@@ -90,7 +90,7 @@ void wf_conn_ip(const struct wf_conn *c, char out[WF_IP_PORT_SIZE])
     int len = sizeof from;
     *out = 0;
     if (uv_tcp_getpeername(&c->tcp, (struct sockaddr *)&from, &len) == 0)
-        format_address(&from, out, WF_IP_PORT_SIZE);
+        conn_format_address(&from, out, WF_IP_PORT_SIZE);
 }
 
 void wf_conn_stats(const struct wf_conn *c, struct wf_tcp_stats *out)

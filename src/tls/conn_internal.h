@@ -23,6 +23,8 @@ enum conn_state {
 
 // The functions of the listener that its connections call.
 struct conn_owner {
+    // The first bytes of a proxy have come. Returns how many of them are its header. May end c.
+    size_t (*proxied)(struct conn_owner *o, struct wf_conn *c, struct wf_bytes first);
     // The client's greeting is complete. conn_shake() starts the expensive part of the handshake.
     void (*greeted)(struct conn_owner *o, struct wf_conn *c, enum wf_greeting who);
     // The handshake is done. Returns the protocol to run, never NULL.
@@ -50,6 +52,7 @@ struct wf_conn {
     bool reading;        // reads from the socket
     bool paused;         // the user has paused reading
     bool waits_to_shake; // the greeting is complete, and the owner has not called conn_shake() yet
+    bool by_proxy;       // it is from a proxy, and nothing is read yet
     bool shakes;         // it has called it
     bool rests;          // the next read is left to the next turn
     bool writing;        // write_req is in progress
@@ -86,6 +89,7 @@ struct wf_conn {
 struct wf_conn *conn_new(uv_loop_t *loop);
 void conn_free_unused(struct wf_conn *c); // for a connection whose handles were not initialised
 int conn_init_handles(struct wf_conn *c);
+void conn_format_address(const struct sockaddr_storage *from, char *out, size_t size);
 void conn_set_address(struct wf_conn *c);
 void conn_start_handshake(struct wf_conn *c, unsigned ms);
 // Ends the connection with err as the reason, and sends a TLS goodbye if the socket still works.

@@ -172,7 +172,12 @@ static void on_read(uv_stream_t *stream, ssize_t nread, const uv_buf_t *buf)
     c->last_read = uv_now(c->turn->loop);
     if (c->state == CONN_CLOSING || c->eof)
         return; // drops what the peer still sends
-    wf_session_lend(c->session, (const uint8_t *)buf->base, (size_t)nread);
+    const struct wf_bytes in = {(const uint8_t *)buf->base, (size_t)nread};
+    size_t header = c->by_proxy ? c->owner->proxied(c->owner, c, in) : 0;
+    c->by_proxy = false;
+    if (c->state == CONN_CLOSED)
+        return;
+    wf_session_lend(c->session, in.data + header, in.len - header);
     size_t plain = take_in(c);
     // libuv repeats a full read 32 times, and links stand in no line. Tiny records are much work.
     c->rests = !c->guest && nread == WF_TURN_READ_SIZE && plain < WF_TURN_READ_SIZE / 2;

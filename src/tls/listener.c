@@ -15,10 +15,12 @@
 #include "base/assert.h"
 #include "base/limits.h"
 #include "base/log.h"
+#include "base/networks.h"
 #include "base/repeats.h"
 #include "tls/conn_internal.h"
 #include "tls/neighbours.h"
 #include "tls/per_address.h"
+#include "tls/proxy_header.h"
 
 enum {
     PROTOS_MAX = 8,
@@ -38,6 +40,7 @@ struct wf_listener {
     struct wf_alpn alpns[PROTOS_MAX];
     unsigned n_protos;
     unsigned port;
+    const char *proxies;
     void (*on_refused)(void *ctx, const char *address, const struct wf_identity *named,
                        const struct wf_err *why);
     void *ctx;
@@ -175,8 +178,8 @@ static void complain(struct wf_listener *l, const struct wf_conn *c, uint64_t ke
                "times_not_logged", wf_log_u(left_out), NULL);
 }
 
-// Returns true if the address may have one more connection. Addresses of nodes have reserved places
-// for their links.
+// Returns true if the address may have one more connection, and else ends it. Addresses of nodes
+// have reserved places for their links.
 static bool admit(struct wf_listener *l, struct wf_conn *c, uint64_t key, bool neighbour)
 {
     c->guest = wf_per_address_enter(l->guests, key, 0);
@@ -184,7 +187,10 @@ static bool admit(struct wf_listener *l, struct wf_conn *c, uint64_t key, bool n
     if (!c->guest && neighbour)
         c->guest = wf_per_address_enter(l->guests, key, WF_CONNECTIONS_RESERVED);
     if (!c->guest) {
+        struct wf_err err = {0};
         complain(l, c, key);
+        wf_fail(&err, WF_RESOURCE_EXHAUSTED, "its address has too many connections");
+        conn_destroy(c, &err);
         return false;
     }
     return true;
@@ -204,19 +210,32 @@ static void greet(struct wf_listener *l, int fd, const struct sockaddr *from)
     }
     wf_metric_add(l->metric.accepted, 1);
     int rc = uv_tcp_open(&c->tcp, fd);
-    struct wf_err err = {0};
-    if (rc == 0) {
-        conn_set_address(c);
-        if (admit(l, c, key, neighbour)) {
-            conn_start_handshake(c, WF_HANDSHAKE_MS);
-            return;
-        }
-        wf_fail(&err, WF_RESOURCE_EXHAUSTED, "its address has too many connections");
-    } else {
+    if (rc != 0) {
+        struct wf_err err = {0};
         close(fd);
         wf_fail(&err, WF_UNAVAILABLE, "accept: %s", uv_strerror(rc));
+        conn_destroy(c, &err);
+        return;
     }
-    conn_destroy(c, &err);
+    conn_set_address(c);
+    c->by_proxy = wf_networks_longest(l->proxies, from) >= 0;
+    if (admit(l, c, key, neighbour))
+        conn_start_handshake(c, WF_HANDSHAKE_MS);
+}
+
+// The connection has counted for the proxy's address so far. Now it counts for the client's.
+static size_t proxied(struct conn_owner *o, struct wf_conn *c, struct wf_bytes first)
+{
+    struct wf_listener *l = listener_of(o);
+    struct sockaddr_storage client;
+    size_t header = wf_proxy_header_read(first, &client);
+    if (client.ss_family == AF_UNSPEC)
+        return header;
+    uint64_t key = wf_per_address_key((struct sockaddr *)&client);
+    conn_format_address(&client, c->address, sizeof c->address);
+    wf_per_address_leave(l->guests, c->guest);
+    (void)admit(l, c, key, wf_neighbours_has(key));
+    return header;
 }
 
 static void on_ready(uv_poll_t *ready, int status, int events);
@@ -416,7 +435,7 @@ int wf_listener_open(struct wf_listener **out, uv_loop_t *loop, struct wf_tls *t
     l->guests = guests;
     l->conns_max = all;
     l->per_address_max = l->per_address_usual = per_address;
-    l->owner = (struct conn_owner){greeted, shaken, failed, gone};
+    l->owner = (struct conn_owner){proxied, greeted, shaken, failed, gone};
     l->turn = turn;
     l->entry.run = take_turns;
     wf_line_init(&l->line);
@@ -431,6 +450,7 @@ int wf_listener_open(struct wf_listener **out, uv_loop_t *loop, struct wf_tls *t
     }
     l->on_refused = o->on_refused;
     l->ctx = o->ctx;
+    l->proxies = o->proxies;
     wf_listener_metrics_init(&l->metric, o->metrics, NULL);
     if (o->public)
         l->metric.open = l->metric.open_public;

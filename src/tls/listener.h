@@ -20,6 +20,8 @@ struct wf_listener_options {
     // Most connections of one address; 0: WF_CONNECTIONS_PER_ADDRESS. It never gets more than are
     // left for other addresses.
     unsigned per_address_max;
+    // Networks whose connections may name their client (tls/proxy_header.h), or NULL. Not copied.
+    const char *proxies;
     unsigned siblings; // other listeners of the process; all get equal parts of its descriptors
     bool public;       // its open connections are counted apart
     bool reuse_port;   // several front threads share the port

@@ -2,6 +2,7 @@
 #include <uv.h>
 
 #include "check.h"
+#include "base/networks.h"
 #include "probe/reach.h"
 
 static bool allows(const char *allow, const char *deny, const char *ip)
@@ -45,8 +46,8 @@ static void a_wrong_list_closes_everything(void **state)
     const char *wrong[] = {"10.0.0.0/33", "10.0.0.0/", "::/-1", "::1 example.com"};
     (void)state;
     for (size_t i = 0; i < sizeof wrong / sizeof *wrong; i++)
-        assert_false(wf_reach_list_ok(wrong[i]) || allows(NULL, wrong[i], "192.0.2.1"));
-    assert_true(wf_reach_list_ok(NULL) && wf_reach_list_ok("10.0.0.0/8, ::1"));
+        assert_false(wf_networks_ok(wrong[i]) || allows(NULL, wrong[i], "192.0.2.1"));
+    assert_true(wf_networks_ok(NULL) && wf_networks_ok("10.0.0.0/8, ::1"));
 }
 
 int main(void)
