@@ -369,10 +369,8 @@ static unsigned warn(const struct wf_api *api, const struct wf_node_ask *answer,
     if (days < 14)
         out[n++] =
             "the node's certificate ends within 14 days, or its CA does: renew it and send SIGHUP";
-    // A leader records a new address of another member when it connects to it. Its own new address
-    // is recorded by the next leader.
-    if (s->state != WF_STATE_LEADER && *s->self.address &&
-        strcmp(s->self.address, api->o.advertise) != 0)
+    // This passes by itself when a leader reaches the node there, unless no other one can lead.
+    if (*s->self.address && strcmp(s->self.address, api->o.advertise) != 0)
         out[n++] =
             "this node's \"advertise\" is not its address in the membership: correct it in the "
             "configuration, or with watchfire cluster set-address";

@@ -165,6 +165,19 @@ static void hand_over_if_moved(struct wf_reporter *r, struct wf_node *node,
         r->handing_over = false;
 }
 
+// A member that is alone has no next leader, and nobody to be cut off from. Returns true if it has moved.
+static bool follow_own_move(const struct wf_reporter *r, struct wf_node *node,
+                            const struct wf_node_status *s)
+{
+    struct wf_place here;
+    if (s->n != 1 || strcmp(s->self.address, r->config->advertise) == 0)
+        return false;
+    snprintf(here.name, sizeof here.name, "%s", s->self.name);
+    snprintf(here.address, sizeof here.address, "%s", r->config->advertise);
+    wf_node_set_places(node, &here, 1);
+    return true;
+}
+
 struct places {
     struct wf_place items[WF_MEMBERS_MAX];
     unsigned n;
@@ -205,7 +218,7 @@ void wf_reporter_look(struct wf_reporter *r, struct wf_node *node, const struct 
         r->asked_by[0] = '\0';
     } else if (wf_state_last_seq(r->state) == 0) {
         begin(r, node, s);
-    } else {
+    } else if (!follow_own_move(r, node, s)) {
         record(r, node, s);
         hand_over_if_moved(r, node, s);
     }

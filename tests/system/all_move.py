@@ -3,9 +3,8 @@
 """All nodes move at once. Every new address goes on record by itself, also the first leader's."""
 from lib import Cli, Cluster, procs, step, wait_for
 
-with Cluster() as c:
-    c.start()
-    step("all come back at other ports, and are told where the others are")
+
+def move_all():
     for node in c.nodes:
         node.stop()
     moved = ["127.0.0.1:%d" % port for port in procs.free_ports(len(c.nodes))]
@@ -20,3 +19,14 @@ with Cluster() as c:
     c.wait()
     cli = Cli(c)
     wait_for("all addresses on record", lambda: all(address in cli("log", "show")[1] for address in moved), 90)
+
+
+with Cluster() as c:
+    c.start()
+    step("all come back at other ports, and are told where the others are")
+    move_all()
+
+with Cluster(1) as c:
+    c.start()
+    step("a node that is alone has no next leader")
+    move_all()
