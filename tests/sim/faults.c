@@ -348,6 +348,8 @@ static void flip_a_bit(struct sim *s)
 {
     struct server *v = any_server(s);
 
+    if (sim_leader(s) && sim_aside(s, 0, 1)) // a leader's wrong state can spread
+        v = sim_leader(s)->server;
     // One in a run: a majority must be right for the wrong one to be told, and a wrong image may be
     // lying about.
     if (s->flips > 0 || lost(s) > 0)
