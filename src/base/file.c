@@ -8,6 +8,8 @@
 #include <string.h>
 #include <unistd.h>
 
+#include "base/limits.h"
+
 static int cannot_read(const char *name, struct wf_err *err)
 {
     int e = errno;
@@ -24,13 +26,24 @@ int wf_file_load_open(FILE *f, const char *name, struct wf_buf *out, struct wf_e
     return ferror(f) ? cannot_read(name, err) : WF_OK;
 }
 
-int wf_file_load(const char *path, struct wf_buf *out, struct wf_err *err)
+static int load_once(const char *path, struct wf_buf *out, struct wf_err *err)
 {
     FILE *f = fopen(path, "re");
     if (!f)
         return cannot_read(path, err);
     int rc = wf_file_load_open(f, path, out, err);
     fclose(f);
+    return rc;
+}
+
+int wf_file_load(const char *path, struct wf_buf *out, struct wf_err *err)
+{
+    size_t had = out->len;
+    int rc = WF_DATA_LOSS;
+    for (int i = 0; i < WF_READ_TRIES && (rc == WF_DATA_LOSS || rc == WF_RESOURCE_EXHAUSTED); i++) {
+        out->len = had;
+        rc = load_once(path, out, err);
+    }
     return rc;
 }
 

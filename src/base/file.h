@@ -9,6 +9,7 @@
 #include "base/result.h"
 
 // Reads the whole file into out. The caller initialises out; its maximum size is the limit.
+// An error that may pass is tried again.
 int wf_file_load(const char *path, struct wf_buf *out, struct wf_err *err);
 
 // Like wf_file_load(), for an open file, which stays open. name is used in error messages.

@@ -497,6 +497,7 @@
 // statuses. A leader that joined while this node was away may send more; it is disconnected and
 // connects again.
 #define WF_STRANGER_BYTES_MAX (256 * 1024)
+#define WF_READ_TRIES         3 // of a file: a network disk fails now and then, and has the data
 #define WF_IMAGE_CHUNK        (64 * 1024)  // one image chunk, the most a heartbeat waits for
 #define WF_APPEND_MAX         (512 * 1024) // entries of one append message; more need several
 // A message that a node has signed, with its certificates: two of RSA 4096 and an authority's.

@@ -34,9 +34,10 @@ static int write_all(int fd, const uint8_t *data, size_t n, struct wf_err *err)
 // Read up to n bytes. *got is the number of bytes read.
 static int read_up_to(int fd, uint8_t *out, size_t n, size_t *got, struct wf_err *err)
 {
+    int tries = WF_READ_TRIES;
     for (*got = 0; *got < n;) {
         ssize_t r = read(fd, out + *got, n - *got);
-        if (r < 0 && errno != EINTR)
+        if (r < 0 && errno != EINTR && --tries == 0)
             return wf_fail_errno(err, errno, "cannot read");
         if (r == 0)
             break;

@@ -52,6 +52,11 @@ int wf_node_dir_open(struct wf_node_dir *d, const char *path, struct wf_err *err
     }
     snprintf(log, sizeof log, "%s/log.db", path);
     d->has_log = access(log, F_OK) == 0;
+    if (!d->has_log && errno != ENOENT) {
+        rc = wf_fail_errno(err, errno, "cannot look at %s", log);
+        wf_node_dir_close(d);
+        return rc;
+    }
     snprintf(log, sizeof log, "%s/crashes", path);
     if (!d->has_log) // they were at an index of another log
         (void)unlink(log);

@@ -10,10 +10,12 @@
 
 #include "base/assert.h"
 #include "base/clock.h"
+#include "base/file.h"
 #include "base/hash.h"
 #include "daemon/backup_shelf.h"
 #include "daemon/living.h"
 #include "daemon/node_dir.h"
+#include "daemon/spool_file.h"
 #include "daemon/thread.h"
 #include "replication/bootstrap.h"
 #include "replication/log_store_sqlite.h"
@@ -47,7 +49,8 @@ static int open_dir(struct offline *o, const struct wf_config *config, struct wf
 static int open_store(struct offline *o, struct wf_err *err)
 {
     if (!o->dir.has_log)
-        return wf_fail_reason(err, WF_NOT_FOUND, WF_WHY_NO_DATA, "%s holds no node", o->dir.path);
+        return wf_fail_reason(err, WF_NOT_FOUND, WF_WHY_NO_DATA,
+                              "%s has no log.db, and so holds no node", o->dir.path);
     int rc = wf_log_store_sqlite_open(&o->store, o->dir.path, &o->loop, NULL, err);
     if (rc != WF_OK)
         return rc;
@@ -127,7 +130,7 @@ static void print_state(const struct offline *o)
            wf_hex(digest, sizeof digest, hex));
 }
 
-// Opens the state, reads all its pages, and makes none. o->state stays NULL after an error.
+// Opens the state, reads all pages that are in use, and makes none. o->state stays NULL after an error.
 // NO_STATE: it is missing or empty. Any other DATA_LOSS: it is damaged.
 static int open_state(struct offline *o, struct wf_err *err)
 {
@@ -200,7 +203,10 @@ static int need_state(struct offline *o, struct wf_err *err)
     if (rc != WF_DATA_LOSS)
         return rc;
     bool missing = wf_reason_is(err->reason, WF_WHY_NO_STATE);
-    rc = check_image(o, "So is the state: only a leader or a backup can bring it back", err);
+    rc = check_image(o,
+                     "So is the state. Start the node, and the leader sends both. Without a "
+                     "leader, restore a backup",
+                     err);
     if (rc != WF_OK)
         return rc;
     if (missing)
@@ -263,6 +269,26 @@ static void tell_of_backups(const struct offline *o, const struct wf_recover_rep
                "  watchfire cluster restore --inspect FOLDER\n",
                report->last_index);
     wf_backup_shelf_free(&shelf);
+}
+
+static void count_spooled(void *n, struct wf_bytes record)
+{
+    (void)record;
+    ++*(unsigned *)n;
+}
+
+static void tell_of_spool(const struct offline *o)
+{
+    char path[WF_DIR_PATH_MAX + 16];
+    unsigned n = 0;
+    WF_SCOPED_BUF(file, SIZE_MAX / 2);
+    snprintf(path, sizeof path, "%s/spool", o->dir.path);
+    if (wf_file_load(path, &file, NULL) == WF_OK)
+        wf_spool_file_read((struct wf_bytes){file.data, file.len}, count_spooled, &n);
+    if (n > 0)
+        printf("Warning: its spool has alerts or answers that the cluster may lack. They are\n"
+               "lost if you recover another node. To see them:\n  strings %s\n",
+               path);
 }
 
 // Remove the state if it was fenced. No other node will be left to replace a wrong state, so this
@@ -378,6 +404,8 @@ int wf_offline_recover(const struct wf_config *config, enum wf_recovery how, str
         rc = print_report(&report, err);
     if (rc == WF_OK)
         tell_of_backups(&o, &report);
+    if (rc == WF_OK && how == WF_INSPECT)
+        tell_of_spool(&o);
     if (rc == WF_OK)
         rc = check_rebuild(&o, report.image_index, err);
     if (rc == WF_OK && how == WF_ALONE)

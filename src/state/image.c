@@ -116,10 +116,12 @@ static int read_back(struct wf_state_image *image, int fd, uint64_t *size,
 {
     static _Thread_local uint8_t chunk[65536];
     size_t page = (size_t)wf_db_int(&image->db, sizeof chunk, "PRAGMA page_size", "");
+    bool summed = wf_sums_has(image->db.conn);
     uint64_t tally = 0;
     struct wf_hash h;
     ssize_t n;
 
+    (void)posix_fadvise(fd, 0, 0, POSIX_FADV_DONTNEED); // the page cache loses no write
     *size = 0;
     wf_hash_init(&h);
     wf_mono_ns begin = wf_clock_mono_ns();
@@ -128,7 +130,8 @@ static int read_back(struct wf_state_image *image, int fd, uint64_t *size,
             continue;
         wf_hash_update(&h, chunk, (size_t)n);
         for (size_t at = 0; at + page <= (size_t)n; at += page)
-            tally += wf_page_end(chunk + at, page);
+            if (!summed || wf_page_fits(chunk + at, page, *size + at)) // a torn one is missing
+                tally += wf_page_end(chunk + at, page);
         *size += (uint64_t)n;
         if (*size % HASH_PIECE == 0) {
             wf_disk_rest(begin);

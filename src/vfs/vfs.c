@@ -8,6 +8,7 @@
 #include <string.h>
 
 #include "base/assert.h"
+#include "base/limits.h"
 #include "vfs/last_sums.h"
 #include "vfs/wal_buffer.h"
 
@@ -96,10 +97,9 @@ static int short_page(struct file *file, sqlite3_int64 at)
     return at < size ? SQLITE_IOERR_DATA : SQLITE_IOERR_SHORT_READ;
 }
 
-static int sums_read(sqlite3_file *f, void *to, int n, sqlite3_int64 at)
+static int read_once(sqlite3_file *f, void *to, int n, sqlite3_int64 at)
 {
     struct file *file = (struct file *)f;
-    uint8_t sum[SUM];
     int rc = wf_wal_buffer_read(&file->frames, to, n, at);
 
     if (file->flags & SQLITE_OPEN_WAL)
@@ -111,10 +111,20 @@ static int sums_read(sqlite3_file *f, void *to, int n, sqlite3_int64 at)
     note_header(file, to, n, at);
     if (!file->summed || !is_page(file, n, at))
         return SQLITE_OK;
-    sum_of(to, n, at, sum);
-    return memcmp(sum, (uint8_t *)to + n - SUM, SUM) == 0
-               ? wf_last_sums_check(file->last, at / n, sum)
+    return wf_page_fits(to, (size_t)n, (uint64_t)at)
+               ? wf_last_sums_check(file->last, at / n, (uint8_t *)to + n - SUM)
                : SQLITE_IOERR_DATA;
+}
+
+// SQLite takes a failed read for damage, and damage costs the state.
+static int sums_read(sqlite3_file *f, void *to, int n, sqlite3_int64 at)
+{
+    int rc = SQLITE_IOERR_READ;
+
+    for (int i = 0; i < WF_READ_TRIES && (rc == SQLITE_IOERR_READ || rc == SQLITE_IOERR_CORRUPTFS);
+         i++)
+        rc = read_once(f, to, n, at);
+    return rc;
 }
 
 // Pages of the raft log go out in runs. They may wait only where SQLite asks for a sync before it
@@ -375,6 +385,14 @@ uint64_t wf_page_end(const uint8_t *page, size_t size)
 
     memcpy(&end, page + size - SUM, SUM);
     return end;
+}
+
+bool wf_page_fits(const uint8_t *page, size_t size, uint64_t at)
+{
+    uint8_t sum[SUM];
+
+    sum_of(page, (int)size, (sqlite3_int64)at, sum);
+    return memcmp(sum, page + size - SUM, SUM) == 0;
 }
 
 uint64_t wf_rewrite_tally(sqlite3 *conn)

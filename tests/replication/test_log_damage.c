@@ -299,10 +299,11 @@ static int reads_left;
 static ssize_t fail_one_read(int fd, void *to, size_t n, off_t at)
 {
     errno = EIO;
-    return reads_left-- == 0 ? -1 : pread(fd, to, n, at);
+    reads_left--;
+    return reads_left < 0 && reads_left >= -WF_READ_TRIES ? -1 : pread(fd, to, n, at);
 }
 
-static void a_read_that_fails_once_costs_no_log(void **state)
+static void a_read_that_fails_for_a_while_costs_no_log(void **state)
 {
     sqlite3_vfs *vfs = sqlite3_vfs_find(NULL);
     const char *call = vfs->xGetSystemCall(vfs, "pread") ? "pread" : "pread64";
@@ -336,7 +337,7 @@ int main(void)
         TEST(a_page_in_another_s_place_is_seen),
         TEST(a_torn_end_is_dropped_and_a_lost_one_is_told),
         TEST(an_older_mark_after_a_power_cut_does_no_harm),
-        TEST(a_read_that_fails_once_costs_no_log),
+        TEST(a_read_that_fails_for_a_while_costs_no_log),
     };
     return cmocka_run_group_tests(tests, NULL, NULL);
 }

@@ -105,13 +105,16 @@ static void an_image_that_the_disk_did_not_take_is_none(void **state)
 }
 
 static int writes_left;
+static size_t end_written; // bytes of the lost write that do reach the disk
 
 static ssize_t lose_one_write(int fd, const void *from, size_t n, off_t at)
 {
-    return writes_left-- == 0 ? (ssize_t)n : pwrite(fd, from, n, at);
+    size_t lost = writes_left-- == 0 ? n - end_written : 0;
+
+    return (ssize_t)lost + pwrite(fd, (const char *)from + lost, n - lost, at + (off_t)lost);
 }
 
-// The older image's page stays, and fits its own sum.
+// The older image's page stays, and fits its own sum. Or it gets only the new one.
 static void an_image_with_a_lost_write_is_none(void **state)
 {
     sqlite3_vfs *vfs = sqlite3_vfs_find(NULL);
@@ -130,14 +133,15 @@ static void an_image_with_a_lost_write_is_none(void **state)
         take(&w, path);
         declare(&w, "ricardo", "x");
         assert_int_equal(wf_state_image_begin(w.s, &image, &w.err), WF_OK);
-        writes_left = i++;
+        writes_left = i / 2;
+        end_written = i++ % 2 ? 8 : 0;
         vfs->xSetSystemCall(vfs, call, (sqlite3_syscall_ptr)lose_one_write);
         int rc = wf_state_image_write(image, path, &size, hash, &w.err);
         vfs->xSetSystemCall(vfs, call, NULL);
         assert_int_equal(rc != WF_OK, writes_left < 0);
         wf_state_image_end(image);
     } while (writes_left < 0);
-    assert_true(i > 3);
+    assert_true(i > 6);
     assert_false(wf_state_damaged(w.s));
     world_close(&w);
 }
