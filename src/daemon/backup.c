@@ -112,7 +112,11 @@ static bool drop_oldest(struct wf_backup *b)
     if (found)
         oldest = b->own.files[0];
     pthread_mutex_unlock(&b->lock);
-    return found && drop(b, &oldest);
+    if (!found || !drop(b, &oldest))
+        return false;
+    wf_log(WF_LOG_WARN, "the oldest backup is removed, since its disk has too little room", "index",
+           wf_log_u(oldest.to), NULL);
+    return true;
 }
 
 // Create the folder, and check whether it is on the disk of the data directory. If that disk fails,

@@ -474,7 +474,8 @@ int wf_begin(const struct wf_config *config, const struct wf_node_dir *dir, stru
     if (config->join)
         return join(config, dir, tls, err);
     return wf_fail_reason(err, WF_FAILED_PRECONDITION, WF_WHY_NO_DATA,
-                          "%s is empty: to begin a new cluster start every founder once with "
+                          "%s has no log.db. If a node has run here, replace it: watchfire cluster "
+                          "replace OLD NEW. To begin a new cluster start every founder once with "
                           "--bootstrap; to join one, add \"join: {endpoints: [...]}\" to the "
                           "configuration; to restore one, see \"watchfired restore\"",
                           dir->path);

@@ -13,7 +13,7 @@
 enum wf_recovery { WF_INSPECT, WF_ALONE, WF_LEAVE_BEHIND };
 int wf_offline_recover(const struct wf_config *config, enum wf_recovery how, struct wf_err *err);
 
-// Check every record of the log, every page of the state, the chain of events, and the image.
+// Check every record of the log, the pages of the state, the chain of events, and the image.
 int wf_offline_verify(const struct wf_config *config, struct wf_err *err);
 
 #endif

@@ -324,7 +324,9 @@ static int follow_log(struct restore *r, struct wf_err *err)
     }
     wf_progress_end(&bar);
     if (rc == WF_OK && wf_state_applied(r->state) < end)
-        printf("The log in %s goes on, but what is between is missing or damaged.\n", r->folder);
+        printf("The log in %s goes on, but what is between is missing or damaged.\n"
+               "Copy that folder now: the restored node will remove its old logs.\n",
+               r->folder);
     return rc;
 }
 

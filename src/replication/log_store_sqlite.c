@@ -56,6 +56,13 @@ static int save(struct store *s, const char *key, const struct wf_buf *value, st
     return wf_log_writer_wait(&s->writer, op, err);
 }
 
+static int unreadable(struct wf_err why, struct wf_err *err)
+{
+    return wf_fail_reason(err, WF_DATA_LOSS, WF_WHY_UNREADABLE_LOG,
+                          "%s. The log is left as it is. Try once more, and else replace the node",
+                          why.msg);
+}
+
 static int store_load(void *ctx, struct wf_log_state *out,
                       int (*each)(void *arg, uint64_t index, const struct wf_record *record),
                       void *arg, struct wf_err *err)
@@ -71,9 +78,7 @@ static int store_load(void *ctx, struct wf_log_state *out,
     struct wf_err why = {.msg = "out of memory for the log's records"};
     int rc = wf_log_db_load(db, each, arg, &why);
     if (rc == WF_DATA_LOSS)
-        return wf_fail_reason(
-            err, WF_DATA_LOSS, WF_WHY_UNREADABLE_LOG,
-            "%s. The log is left as it is. Try once more, and else replace the node", why.msg);
+        return unreadable(why, err);
     if (rc != WF_OK)
         return wf_fail(err, (enum wf_code)rc, "%s", why.msg);
     // If the previous process ended after a failed fsync, the data just read may exist only in
@@ -398,7 +403,7 @@ int wf_log_store_sqlite_open(struct wf_log_store **out, const char *dir, uv_loop
         *out = &s->iface;
     else
         wf_log_store_sqlite_free(&s->iface);
-    return rc;
+    return rc == WF_DATA_LOSS && err && !*err->reason ? unreadable(*err, err) : rc;
 }
 
 wf_mono_ns wf_log_store_sqlite_busy_ns(const struct wf_log_store *store)
