@@ -7,6 +7,7 @@
 #include "base/log.h"
 #include "replication/images.h"
 #include "replication/node_internal.h"
+#include "replication/peers.h"
 
 // Bytes of log replayed in one turn of the loop: about 500 notes, which take a few milliseconds.
 enum { REPLAY_BYTES = 128 * 1024 };
@@ -208,9 +209,13 @@ void take_install(struct wf_node *n, const struct wf_manifest *m)
 
 // --- re-seeding --------------------------------------------------------------------------------
 
+// The log must go on from the image. And the image must have the last revocation: else that key would
+// be good again until the log is replayed. One beyond the log is of entries that were forgotten.
 static uint64_t lowest_useful(const struct wf_node *n)
 {
-    return wf_raft_first(node_raft(n)) - 1;
+    uint64_t base = wf_raft_first(node_raft(n)) - 1, revoked = roll_revoked(n);
+
+    return revoked > base && revoked <= wf_raft_applied(node_raft(n)) ? revoked : base;
 }
 
 void take_seed(struct wf_node *n, const struct wf_image_info *info)

@@ -69,8 +69,7 @@ bool roll_votes(const struct wf_node *n, uint64_t id)
 
 // --- how new it is ------------------------------------------------------------------------------
 
-// Returns how new our own state's list of revoked certificates is.
-static uint64_t revoked_own(const struct wf_node *n)
+uint64_t roll_revoked(const struct wf_node *n)
 {
     const struct wf_revocations *r = n->opts.revocations;
 
@@ -80,7 +79,7 @@ static uint64_t revoked_own(const struct wf_node *n)
 struct wf_roll_index roll_index(const struct wf_node *n)
 {
     return (struct wf_roll_index){n->peers->roll.index,
-                                  n->peers->revoked != 0 ? n->peers->revoked : revoked_own(n)};
+                                  n->peers->revoked != 0 ? n->peers->revoked : roll_revoked(n)};
 }
 
 bool roll_vouches(const struct wf_node *n)
@@ -372,7 +371,7 @@ static void note_story(struct wf_node *n, struct peer *by, const struct wf_msg_m
         for (unsigned i = 0; i < all->n; i++)
             all->all[i].accused |=
                 find(&all->roll, all->all[i].id) && !find(&theirs, all->all[i].id);
-    if (m->revoked_at <= revoked_own(n) || m->revoked.len == 0 || is_noted(all, m->revoked))
+    if (m->revoked_at <= roll_revoked(n) || m->revoked.len == 0 || is_noted(all, m->revoked))
         return;
     if (by->lists == LISTS_EACH || all->n_lists == sizeof all->lists / sizeof *all->lists) {
         by->accused = true;
@@ -666,7 +665,7 @@ void roll_tick(struct wf_node *n)
         n->peers->was_wary = false;
         n->peers->wary_ms = 0;
     }
-    if (n->peers->revoked == 0 || (revoked_own(n) < n->peers->revoked && !caught_up(n) &&
+    if (n->peers->revoked == 0 || (roll_revoked(n) < n->peers->revoked && !caught_up(n) &&
                                    !in_vain && !since(n, n->peers->heard_ms, SILENCE)))
         return;
     n->peers->revoked = 0;
