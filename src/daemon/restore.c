@@ -138,11 +138,16 @@ static int open_witness(struct restore *r, const struct wf_backup_name *file,
     return rc;
 }
 
-// Returns true if another file may be good: this one is damaged, cannot be read, or was put there
-// by somebody else. Returns false if this machine has failed or is short of something, the key
-// cannot be used, or the version is different.
-static bool pass_over(const struct restore *r, int rc, const struct wf_err *err)
+// Returns true if another file may be good: this one is damaged, or was put there by somebody else.
+// Returns false if a disk has failed, this machine is short of something, the key cannot be used, or
+// the version is different.
+static bool pass_over(const struct restore *r, int rc, struct wf_err *err)
 {
+    if (!r->own_fault && wf_reason_is(err->reason, WF_WHY_DISK_FAILED)) {
+        wf_wrap(err, rc,
+                "a backup cannot be read. Try again, or move it away to restore without it");
+        return false;
+    }
     if (r->own_fault || rc == WF_RESOURCE_EXHAUSTED || rc == WF_INVALID_ARGUMENT ||
         rc == WF_FAILED_PRECONDITION)
         return false;

@@ -10,9 +10,9 @@ from lib import Cli, Cluster, check, covered, lose, make_keys, step, wait_for, w
 from harness.pages import Pager
 
 
-def failing(path, call, when=1, error="EIO"):
+def failing(path, call, when=1):
     """What to put before a command, so that one such call on that file fails."""
-    return ["strace", "-D", "-o", str(trace), "-P", str(path), "-e", "inject=%s:error=%s:when=%d" % (call, error, when)]
+    return ["strace", "-D", "-o", str(trace), "-P", str(path), "-e", "inject=%s:error=EIO:when=%d" % (call, when)]
 
 
 def run(prefix, *args, **more):
@@ -80,6 +80,9 @@ with Cluster(1) as c:
     index = c.status(node).applied
     wait_for("its backup", lambda: covered(shelf)[0] >= index, 60)
     lose([node])
-    code, text = run(failing(max(shelf.glob("*.log.age")), "read"), "restore", input=secret + "\n")
+    newest = max(shelf.glob("*.log.age"))
+    code, text = run(failing(newest, "openat"), "restore", input=secret + "\n")
+    check(code != 0 and "Try again" in text and newest.name in text, text)
+    code, text = run(failing(newest, "read"), "restore", input=secret + "\n")
     check(code == 0 and "Passed over" not in text, text)
 print("ok")
