@@ -23,7 +23,7 @@ enum conn_state {
 
 // The functions of the listener that its connections call.
 struct conn_owner {
-    // The first bytes of a proxy have come. Returns how many of them are its header. May end c.
+    // The first bytes have come. Returns how many of them are a proxy's header. May end c.
     size_t (*proxied)(struct conn_owner *o, struct wf_conn *c, struct wf_bytes first);
     // The client's greeting is complete. conn_shake() starts the expensive part of the handshake.
     void (*greeted)(struct conn_owner *o, struct wf_conn *c, enum wf_greeting who);
@@ -52,8 +52,8 @@ struct wf_conn {
     bool reading;        // reads from the socket
     bool paused;         // the user has paused reading
     bool waits_to_shake; // the greeting is complete, and the owner has not called conn_shake() yet
-    bool by_proxy;       // it is from a proxy, and nothing is read yet
     bool shakes;         // it has called it
+    bool heard;          // bytes have come
     bool rests;          // the next read is left to the next turn
     bool writing;        // write_req is in progress
     bool wake;
@@ -74,14 +74,18 @@ struct wf_conn {
             looked; // when the socket had `left` more bytes than were read by now; 0: not looked
         size_t left;
     } backlog;
-    uint64_t deadline; // end of dialling and its handshake, in uv_now() time
+    wf_mono_ns read_at;      // the socket was last read at this time, or later
+    wf_mono_ns paused_since; // nothing that the protocol has put aside is older
+    uint64_t deadline;       // end of dialling and its handshake, in uv_now() time
     struct conn_dial *dial;
-    struct conn_owner *owner;    // NULL: dialled or adopted
-    LIST_ENTRY(wf_conn) others;  // in the owner's list
-    struct wf_line_place place;  // for the owner: place in the line for handshakes
-    struct wf_line_place reader; // place in turn->readers while the connection waits to be read
-    struct wf_guest *guest;      // for the owner: all connections of this address
-    bool reserved;               // for the owner: only a link between nodes may use this connection
+    struct conn_owner *owner;      // NULL: dialled or adopted
+    LIST_ENTRY(wf_conn) others;    // in the owner's list
+    TAILQ_ENTRY(wf_conn) nameless; // see by_proxy
+    struct wf_line_place place;    // for the owner: place in the line for handshakes
+    struct wf_line_place reader;   // place in turn->readers while the connection waits to be read
+    struct wf_guest *guest;        // for the owner: all connections of this address
+    bool by_proxy; // for the owner: it is in the list of those that may yet name their client
+    bool reserved; // for the owner: only a link between nodes may use this connection
     char address[80];
 };
 
@@ -115,6 +119,7 @@ void conn_wait_to_read(struct wf_conn *c);
 // The socket is readable; n bytes of it were read and worked on, 0 if it had none.
 void conn_note_readable(struct wf_conn *c);
 void conn_note_read(struct wf_conn *c, size_t n);
+void conn_note_resumed(struct wf_conn *c);
 void conn_leave_line(struct wf_conn *c);
 
 // conn_dial.c

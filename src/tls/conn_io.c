@@ -173,8 +173,8 @@ static void on_read(uv_stream_t *stream, ssize_t nread, const uv_buf_t *buf)
     if (c->state == CONN_CLOSING || c->eof)
         return; // drops what the peer still sends
     const struct wf_bytes in = {(const uint8_t *)buf->base, (size_t)nread};
-    size_t header = c->by_proxy ? c->owner->proxied(c->owner, c, in) : 0;
-    c->by_proxy = false;
+    size_t header = c->owner && !c->heard ? c->owner->proxied(c->owner, c, in) : 0;
+    c->heard = true;
     if (c->state == CONN_CLOSED)
         return;
     wf_session_lend(c->session, in.data + header, in.len - header);
@@ -236,6 +236,8 @@ void conn_shake(struct wf_conn *c)
 
 void wf_conn_pause(struct wf_conn *c)
 {
+    if (!c->paused)
+        c->paused_since = c->backlog.since;
     c->paused = true;
     if (c->reading && c->state == CONN_OPEN) {
         (void)uv_read_stop((uv_stream_t *)&c->tcp);
@@ -250,6 +252,7 @@ void wf_conn_resume(struct wf_conn *c)
     c->paused = false;
     if (c->state != CONN_OPEN)
         return;
+    conn_note_resumed(c);
     conn_read_start(c);
     conn_schedule(c); // the session may have bytes to read
 }

@@ -51,6 +51,7 @@ void conn_note_readable(struct wf_conn *c)
 void conn_note_read(struct wf_conn *c, size_t n)
 {
     struct conn_backlog *b = &c->backlog;
+    c->read_at = c->turn->polled;
     b->there = n == WF_TURN_READ_SIZE;
     b->left -= n < b->left ? n : b->left;
     if (!b->there || b->left > 0 || c->eof || !c->guest)
@@ -62,9 +63,18 @@ void conn_note_read(struct wf_conn *c, size_t n)
     b->there = left > 0;
 }
 
+// Nobody has looked at the socket during the pause. What it has may have come right after the last read.
+void conn_note_resumed(struct wf_conn *c)
+{
+    if (!c->backlog.there && !c->eof && unread(c) > 0)
+        c->backlog = (struct conn_backlog){.there = true, .since = c->read_at};
+}
+
 wf_mono_ns wf_conn_read_up_to(const struct wf_conn *c)
 {
-    return c->backlog.there || c->paused || c->eof ? c->backlog.since : c->turn->polled;
+    if (c->paused)
+        return c->paused_since;
+    return c->backlog.there || c->eof ? c->backlog.since : c->turn->polled;
 }
 
 static struct wf_conn *conn_of(struct wf_line_place *p)

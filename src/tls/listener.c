@@ -44,12 +44,13 @@ struct wf_listener {
     void (*on_refused)(void *ctx, const char *address, const struct wf_identity *named,
                        const struct wf_err *why);
     void *ctx;
-    LIST_HEAD(, wf_conn) conns; // all connections
+    LIST_HEAD(, wf_conn) conns;     // all connections
+    TAILQ_HEAD(, wf_conn) nameless; // those of proxies that have sent nothing yet, oldest first
     unsigned n_conns, conns_max;
     struct wf_per_address *guests;
     unsigned per_address_max, per_address_usual; // they differ while memory is short
     struct wf_repeats crowds; // limits how often an address with too many connections is logged
-    struct wf_seldom failures;
+    struct wf_seldom failures, unlisted;
     struct wf_turn *turn;
     struct wf_turn_entry entry; // listed while the line is not empty
     struct wf_line line;        // clients that wait for the expensive part of the handshake
@@ -129,14 +130,31 @@ static void failed(struct conn_owner *o, struct wf_conn *c, const struct wf_err 
 
 static void listener_settle(struct wf_listener *l);
 
+// The connection counts for no address any more.
+static void dismiss(struct wf_listener *l, struct wf_conn *c)
+{
+    if (c->guest)
+        wf_per_address_leave(l->guests, c->guest);
+    c->guest = NULL;
+}
+
+// Returns true if the connection was in that list.
+static bool leave_nameless(struct wf_listener *l, struct wf_conn *c)
+{
+    bool was = c->by_proxy;
+    if (was)
+        TAILQ_REMOVE(&l->nameless, c, nameless);
+    c->by_proxy = false;
+    return was;
+}
+
 static void gone(struct conn_owner *o, struct wf_conn *c)
 {
     struct wf_listener *l = listener_of(o);
     wf_line_leave(&l->line, &c->place);
     LIST_REMOVE(c, others);
-    if (c->guest)
-        wf_per_address_leave(l->guests, c->guest);
-    c->guest = NULL;
+    (void)leave_nameless(l, c);
+    dismiss(l, c);
     WF_ASSERT(l->n_conns > 0);
     l->n_conns--;
     wf_metric_set(l->metric.open, l->n_conns);
@@ -196,6 +214,25 @@ static bool admit(struct wf_listener *l, struct wf_conn *c, uint64_t key, bool n
     return true;
 }
 
+// Some proxies name a client only when it speaks, so silent clients could use up the proxy's own share.
+// The oldest gives way: to its client's share if it has spoken by now, and else for good.
+static void make_way(struct wf_listener *l, uint64_t key)
+{
+    struct wf_conn *c = TAILQ_FIRST(&l->nameless), *next;
+    struct wf_err err = {0};
+    for (; c && wf_per_address_is_full(l->guests, key); c = next) {
+        next = TAILQ_NEXT(c, nameless);
+        if (c->guest->key != key)
+            continue;
+        conn_read_now(c);
+        if (!leave_nameless(l, c))
+            continue;
+        wf_fail(&err, WF_RESOURCE_EXHAUSTED, "its proxy has too many silent connections");
+        conn_destroy(c, &err);
+        dismiss(l, c);
+    }
+}
+
 static void greet(struct wf_listener *l, int fd, const struct sockaddr *from)
 {
     struct wf_conn *c = NULL;
@@ -218,9 +255,15 @@ static void greet(struct wf_listener *l, int fd, const struct sockaddr *from)
         return;
     }
     conn_set_address(c);
-    c->by_proxy = wf_networks_longest(l->proxies, from) >= 0;
-    if (admit(l, c, key, neighbour))
-        conn_start_handshake(c, WF_HANDSHAKE_MS);
+    bool proxy = wf_networks_longest(l->proxies, from) >= 0;
+    if (proxy)
+        make_way(l, key);
+    if (!admit(l, c, key, neighbour))
+        return;
+    c->by_proxy = proxy;
+    if (proxy)
+        TAILQ_INSERT_TAIL(&l->nameless, c, nameless);
+    conn_start_handshake(c, WF_HANDSHAKE_MS);
 }
 
 // The connection has counted for the proxy's address so far. Now it counts for the client's.
@@ -229,11 +272,19 @@ static size_t proxied(struct conn_owner *o, struct wf_conn *c, struct wf_bytes f
     struct wf_listener *l = listener_of(o);
     struct sockaddr_storage client;
     size_t header = wf_proxy_header_read(first, &client);
+    uint64_t left_out;
+    if (header > 0 && !c->by_proxy && wf_seldom(&l->unlisted, uv_now(l->loop), &left_out))
+        wf_log(
+            WF_LOG_WARN,
+            "the PROXY protocol is refused: if this is your load balancer, add it to front.proxies",
+            "peer", c->address, "times_not_logged", wf_log_u(left_out), NULL);
+    if (!leave_nameless(l, c))
+        return 0;
     if (client.ss_family == AF_UNSPEC)
         return header;
     uint64_t key = wf_per_address_key((struct sockaddr *)&client);
     conn_format_address(&client, c->address, sizeof c->address);
-    wf_per_address_leave(l->guests, c->guest);
+    dismiss(l, c);
     (void)admit(l, c, key, wf_neighbours_has(key));
     return header;
 }
@@ -439,6 +490,7 @@ int wf_listener_open(struct wf_listener **out, uv_loop_t *loop, struct wf_tls *t
     l->turn = turn;
     l->entry.run = take_turns;
     wf_line_init(&l->line);
+    TAILQ_INIT(&l->nameless);
     l->tls = wf_tls_ref(t);
     l->loop = loop;
     l->fd = -1;

@@ -58,6 +58,11 @@ uint64_t wf_per_address_key(const struct sockaddr *from)
     return mapped ? v4 | key : key;
 }
 
+static struct guests *bucket_of(struct wf_per_address *p, uint64_t key)
+{
+    return &p->buckets[(key * p->seed) >> 54];
+}
+
 static struct wf_guest *find(struct guests *bucket, uint64_t key)
 {
     struct wf_guest *g = LIST_FIRST(bucket);
@@ -78,7 +83,7 @@ static unsigned share(const struct wf_per_address *p)
 
 struct wf_guest *wf_per_address_enter(struct wf_per_address *p, uint64_t key, unsigned extra)
 {
-    struct guests *bucket = &p->buckets[(key * p->seed) >> 54];
+    struct guests *bucket = bucket_of(p, key);
     struct wf_guest *g = find(bucket, key);
     unsigned may = share(p) + extra;
     if (may == 0)
@@ -99,6 +104,12 @@ struct wf_guest *wf_per_address_enter(struct wf_per_address *p, uint64_t key, un
     g->n++;
     p->n++;
     return g;
+}
+
+bool wf_per_address_is_full(struct wf_per_address *p, uint64_t key)
+{
+    const struct wf_guest *g = find(bucket_of(p, key), key);
+    return (g ? g->n : 0) >= share(p);
 }
 
 void wf_per_address_leave(struct wf_per_address *p, struct wf_guest *g)

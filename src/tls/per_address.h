@@ -42,6 +42,7 @@ uint64_t wf_per_address_key(const struct sockaddr *from);
 // Counts one more connection for this key. Returns NULL if the address has reached its limit plus
 // extra, or if memory runs out. The guest lives until its last connection has left.
 struct wf_guest *wf_per_address_enter(struct wf_per_address *p, uint64_t key, unsigned extra);
+bool wf_per_address_is_full(struct wf_per_address *p, uint64_t key); // it has reached its limit
 void wf_per_address_leave(struct wf_per_address *p, struct wf_guest *g);
 
 #endif

@@ -4,6 +4,7 @@
 import contextlib
 import pathlib
 import re
+import resource
 import types
 
 from lib import Cluster, check, procs, step, wait_for, watchfire
@@ -12,6 +13,7 @@ from hostile import wire
 
 BALANCER, STRANGER, OTHER = "127.0.7.7", "127.0.6.6", "127.0.1.1"
 HEADS = b"".join(wire.frame(wire.HEADERS, 4, i, wire.request_headers("/v2/enqueue", (), "application/json")) for i in range(1, 256, 2))
+resource.setrlimit(resource.RLIMIT_NOFILE, (resource.getrlimit(resource.RLIMIT_NOFILE)[1],) * 2)
 
 
 def start_haproxy(version, public, console):
@@ -21,7 +23,7 @@ def start_haproxy(version, public, console):
     text = text.replace("bind :8443", "bind " + public.admin).replace("bind :7411", "bind " + console.admin)
     text = re.sub(r"\S+\.org:8443", node.public.replace("localhost", "127.0.0.1"), re.sub(r"\S+\.org:7411", node.address, text))
     config = pathlib.Path(c.folder, version + ".cfg")
-    config.write_text("global\n  maxconn 400\n" + text)
+    config.write_text("global\n  maxconn 600\n" + text)
     return procs.Process(["/usr/sbin/haproxy", "-db", "-f", str(config)], str(config) + ".log")
 
 
@@ -40,12 +42,22 @@ def is_full(port, held):
     return status(port, STRANGER) == 429
 
 
+@contextlib.contextmanager
+def silent(port, source):
+    """More connections than the balancer has in all, and than a node gives one address."""
+    with contextlib.ExitStack() as held:
+        for _ in range(700):
+            with contextlib.suppress(ConnectionError):
+                held.enter_context(wire.tcp(port, 60, source))
+        yield
+
+
 with Cluster(1) as c:
     node, outside, h1, h2 = c.nodes[0], Outside(c), wire.context(c), wire.context(c, "h2")
     for context in h1, h2:
         context.load_verify_locations(outside.ca)
     with open(node.config, "a") as out:
-        out.write("front: {proxies: %s}\n" % BALANCER)
+        out.write("front: {proxies: %s, connections_per_address: 300}\n" % BALANCER)
     c.start()
 
     for version in "send-proxy-v2", "send-proxy":
@@ -57,11 +69,18 @@ with Cluster(1) as c:
             with contextlib.ExitStack() as held:
                 check(any(is_full(port, held) for _ in range(300)), "he has no limit")
                 check(status(port, OTHER) == 200, "another address is refused, too")
+        with silent(ports[0], STRANGER):
+            check(status(ports[0], OTHER) == 200, "silent connections fill the balancer")
         haproxy.stop()
 
     step("only a balancer is believed, and it need not say who the client is")
     header = b"PROXY TCP4 127.0.2.1 127.0.0.1 4711 443\r\n"
     check(status(node, STRANGER, header) == 0, "a stranger has named an address")
+    wait_for("the log to say why", lambda: "front.proxies" in node.process.tail(), 60)
     check(status(node, BALANCER, header * 2) == 0, "a client has named one through the balancer")
     check(status(node, BALANCER, header) == status(node, BALANCER) == 200, "the balancer is refused")
+
+    step("a balancer may name a client only when that speaks")
+    with silent(node, BALANCER):
+        check(status(node, BALANCER, header) == 200, "silent connections use up the balancer's share")
 print("ok")

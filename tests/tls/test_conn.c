@@ -6,6 +6,7 @@
 #include "check.h"
 #include <arpa/inet.h>
 #include <errno.h>
+#include <poll.h>
 #include <stdio.h>
 #include <stdlib.h>
 #include <string.h>
@@ -323,6 +324,35 @@ static void a_member_passes_a_crowd_from_its_address(void **state)
     close_world(&w);
 }
 
+// A request is as old as its bytes may be. Else an old resolve would end a newer firing.
+static void what_came_during_a_pause_is_not_new(void **state)
+{
+    struct world w = {0};
+    struct client c = {.to_send = 10, .hold = true};
+    (void)state;
+    open_world(&w);
+    dial(&c, w.client_tls, w.address, "echo");
+    run_until(&c.all);
+    struct pollfd in = {.events = POLLIN};
+    assert_int_equal(uv_fileno((uv_handle_t *)&w.last->tcp, &in.fd), 0);
+    wf_mono_ns before = 0;
+    for (int round = 0; round < 3; round++) {
+        wf_conn_pause(w.last);
+        wf_mono_ns sent = wf_clock_mono_ns();
+        c.sent = c.got = 0;
+        c.all = false;
+        send_more(&c);
+        for (int i = 0; i < 3 || poll(&in, 1, 1) == 0; i++)
+            uv_run(&loop, UV_RUN_NOWAIT);
+        wf_conn_resume(w.last);
+        assert_in_range(wf_conn_read_up_to(w.last), before, sent); // and its time does move on
+        run_until(&c.all);
+        before = sent;
+    }
+    wf_conn_close(c.conn, true);
+    close_world(&w);
+}
+
 // A connection that came when there was no descriptor for it waits, and those there are go on.
 static void no_descriptors_keep_a_connection_waiting(void **state)
 {
@@ -466,6 +496,7 @@ int main(void)
     const struct CMUnitTest tests[] = {
         cmocka_unit_test(links_between_nodes_have_room), // first: no node is known
         cmocka_unit_test(a_member_passes_a_crowd_from_its_address),
+        cmocka_unit_test(what_came_during_a_pause_is_not_new),
         cmocka_unit_test(tiny_records_get_one_read_in_a_turn),
         cmocka_unit_test(echoes_much_and_little),
         cmocka_unit_test(both_ends_have_a_secret_that_no_other_connection_has),
