@@ -121,7 +121,6 @@ static int read_back(struct wf_state_image *image, int fd, uint64_t *size,
     struct wf_hash h;
     ssize_t n;
 
-    (void)posix_fadvise(fd, 0, 0, POSIX_FADV_DONTNEED); // the page cache loses no write
     *size = 0;
     wf_hash_init(&h);
     wf_mono_ns begin = wf_clock_mono_ns();
