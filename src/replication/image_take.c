@@ -7,7 +7,6 @@
 #include "base/log.h"
 #include "replication/images.h"
 #include "replication/node_internal.h"
-#include "replication/peers.h"
 
 // Bytes of log replayed in one turn of the loop: about 500 notes, which take a few milliseconds.
 enum { REPLAY_BYTES = 128 * 1024 };

@@ -134,6 +134,8 @@ bool peer_fenced(const struct wf_node *n, uint64_t id);
 // True if half of the voters have this node's state at that index or later, so that no majority has another.
 bool peers_confirm(const struct wf_node *n, uint64_t since);
 uint32_t peers_all_know(const struct wf_node *n); // see all_know in struct wf_fsm
+// Returns how new our own state's list of revoked certificates is.
+uint64_t roll_revoked(const struct wf_node *n);
 
 // --- node_metrics.c ----------------------------------------------------------------------------
 

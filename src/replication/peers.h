@@ -186,8 +186,6 @@ void peers_note_answer(struct wf_node *n, struct peer *p, const struct wf_msg_ap
 void peers_note_applied(struct wf_node *n);
 
 // roll.c
-// Returns how new our own state's list of revoked certificates is.
-uint64_t roll_revoked(const struct wf_node *n);
 void roll_follow(struct wf_node *n); // call after our log's membership may have changed
 // Lists the peers whose messages count, without this node. Returns how many.
 unsigned roll_list(const struct wf_node *n, struct wf_peer out[WF_MEMBERS_MAX]);
