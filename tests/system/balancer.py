@@ -18,12 +18,12 @@ resource.setrlimit(resource.RLIMIT_NOFILE, (resource.getrlimit(resource.RLIMIT_N
 
 def start_haproxy(version, public, console):
     guide = pathlib.Path(watchfire.ROOT, "docs", "operations.md").read_text()
-    text = re.search(r"```\n(defaults watchfire\n.*?)```", guide, re.S)[1]
+    text = re.search(r"```\n(global\n.*?)```", guide, re.S)[1]
     text = text.replace("send-proxy-v2", "%s source %s" % (version, BALANCER))
     text = text.replace("bind :8443", "bind " + public.admin).replace("bind :7411", "bind " + console.admin)
     text = re.sub(r"\S+\.org:8443", node.public.replace("localhost", "127.0.0.1"), re.sub(r"\S+\.org:7411", node.address, text))
     config = pathlib.Path(c.folder, version + ".cfg")
-    config.write_text("global\n  maxconn 600\n" + text)
+    config.write_text(re.sub(r"((maxconn|fe_conn gt) \d+)0", r"\1", text))  # a tenth is filled sooner
     return procs.Process(["/usr/sbin/haproxy", "-db", "-f", str(config)], str(config) + ".log")
 
 
@@ -43,10 +43,10 @@ def is_full(port, held):
 
 
 @contextlib.contextmanager
-def silent(port, source):
-    """More connections than the balancer has in all, and than a node gives one address."""
+def silent(port, *sources):
+    """More connections than the balancer or a node gives one address. Those of three are more than the balancer has."""
     with contextlib.ExitStack() as held:
-        for _ in range(700):
+        for source in sources * 700:
             with contextlib.suppress(ConnectionError):
                 held.enter_context(wire.tcp(port, 60, source))
         yield
@@ -69,8 +69,9 @@ with Cluster(1) as c:
             with contextlib.ExitStack() as held:
                 check(any(is_full(port, held) for _ in range(300)), "he has no limit")
                 check(status(port, OTHER) == 200, "another address is refused, too")
-        with silent(ports[0], STRANGER):
-            check(status(ports[0], OTHER) == 200, "silent connections fill the balancer")
+        for crowded in ports:
+            with silent(crowded, STRANGER, "127.0.6.7", "127.0.6.8"):
+                check(all(status(port, OTHER) == 200 for port in ports), "silent connections fill the balancer")
         haproxy.stop()
 
     step("only a balancer is believed, and it need not say who the client is")
