@@ -644,8 +644,7 @@
 #define WF_H1_IDLE_MS          75000 // what browsers expect between two HTTP/1.1 requests
 #define WF_REQUEST_HEAD_MS     10000 // from a request's first byte to the end of its header fields
 #define WF_REQUEST_BODY_MS     30000 // base time for a body; WF_SLOWEST adds time for long ones
-#define WF_PIPELINE_MAX        (64 * 1024) // HTTP/1.1 input kept while a response is being sent
-#define WF_HEADERS_MAX         (16 * 1024) // one header list, counted as in RFC 9113 6.5.2
+#define WF_HEADERS_MAX         (16 * 1024)          // one header list, counted as in RFC 9113 6.5.2
 #define WF_HEADERS_MEMORY      (8 * WF_HEADERS_MAX) // of a list, its index, and trailers
 #define WF_MESSAGE_MAX         (1024 * 1024)        // one request message
 #define WF_JSON_MAX            (256 * 1024) // a JSON body; parsing takes 16 to 71 times its size

@@ -249,10 +249,11 @@ static bool read_trailers(struct h1 *h1)
 }
 
 // Pauses reading while the handler holds too many bytes, or while too many pipelined bytes wait.
+// Nothing is read while pipelined requests wait. The pause also keeps their age: see wf_conn_read_up_to().
 static void set_pause(struct h1 *h1)
 {
-    bool on = h1->phase != H1_OVER && (h1->unconsumed >= WF_STREAM_WINDOW ||
-                                       (h1->phase == H1_ANSWER && in_left(h1) >= WF_PIPELINE_MAX));
+    bool on = h1->phase != H1_OVER &&
+              (h1->unconsumed >= WF_STREAM_WINDOW || (h1->phase == H1_ANSWER && in_left(h1) > 0));
     if (on == h1->paused || h1->base.closing)
         return;
     h1->paused = on;

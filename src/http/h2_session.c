@@ -126,8 +126,8 @@ static void receive_failed(struct h2 *h2, int rc)
     wf_http_session_close(&h2->base, rc == NGHTTP2_ERR_BAD_CLIENT_MAGIC);
 }
 
-// Returns how many of the bytes to parse at once: up to the end of the first frame that can complete
-// a request or a message. Nine bytes may do that, and cost milliseconds.
+// Returns how many of the bytes to parse at once: one frame, since nine bytes may complete a request that
+// costs milliseconds. HEADERS that leave their stream open go with the frame behind them.
 static size_t slice(struct h2_frames *f, const uint8_t *data, size_t len)
 {
     for (size_t at = 0; at < len;) {

@@ -14,7 +14,11 @@
 #include "base/clock.h"
 #include "base/line.h"
 
-enum { WF_TURN_READ_SIZE = 64 * 1024, WF_TURN_PLAIN_SIZE = 64 * 1024 };
+enum {
+    WF_TURN_READ_SIZE = 64 * 1024,
+    // A read and the record that it completes. So no whole record stays in a paused session, and loses its age.
+    WF_TURN_PLAIN_SIZE = WF_TURN_READ_SIZE + 16 * 1024,
+};
 
 // An entry of the list, embedded in its connection. Not a TAILQ: an entry leaves without knowing
 // whether the list of this turn or of the next holds it.

@@ -38,8 +38,7 @@ static inline size_t fuzz_queued(void *ctx)
 
 static inline bool fuzz_time_is_up(void *ctx)
 {
-    (void)ctx;
-    return false;
+    return ((struct fuzz_pipe *)ctx)->now % 2 == 0; // each tick changes that
 }
 
 static inline bool fuzz_take_turn(void *ctx)

@@ -52,6 +52,30 @@ def stall(how, begin, end, may_open=()):
     check("eve" not in cli.ok("user", "list"), "eve has a role")
 
 
+def pipelined():
+    step("a resolve that waits behind other requests is as old as they are")
+
+    def request(action, key):
+        body = json.dumps(event(action, key))
+        return ("POST /v2/enqueue HTTP/1.1\r\nHost: x\r\nContent-Type: application/json\r\nContent-Length: %d\r\n\r\n%s" % (len(body), body)).encode()
+
+    c.lead(leader)
+    line = pager.connect(follower)
+    pager.post("/v2/enqueue", event("trigger", "piped"), line)
+    follower.process.freeze()
+    line.sock.sendall(request("resolve", "nothing") * 5 + request("resolve", "piped"))
+    time.sleep(2)
+    pager.post("/v2/enqueue", event("trigger", "piped"), pager.connect(leader))
+    time.sleep(2)
+    follower.process.send(signal.SIGCONT)
+    answers = b""
+    while answers.count(b"HTTP/1.1 ") < 6:
+        more = line.sock.recv(4096)
+        check(more, "the node has closed the connection after %r" % answers)
+        answers += more
+    check("piped" in open_keys(), "it has ended a newer firing")
+
+
 def hold_consensus():
     flag(follower, "stuck").touch()
     c.written(leader, "the follower's disk takes this")
@@ -64,6 +88,7 @@ with PlantedCluster() as c:
     pager.person("ada")
     pager.service(0, ("ada", 3600))
     leader, _, follower = c.nodes
+    pipelined()
     stall("stuck", hold_consensus, flag(follower, "stuck").unlink)
     stall("paused", follower.process.freeze, lambda: follower.process.send(signal.SIGCONT),
           may_open=["paused-web"])  # a trigger in a socket may be new
