@@ -47,6 +47,21 @@ int wf_file_load(const char *path, struct wf_buf *out, struct wf_err *err)
     return rc;
 }
 
+ssize_t wf_read_fully(int fd, void *out, size_t n)
+{
+    size_t got = 0;
+    for (int tries = WF_READ_TRIES; got < n;) {
+        ssize_t r = read(fd, (char *)out + got, n - got);
+        if (r == 0)
+            break;
+        if (r > 0)
+            got += (size_t)r;
+        else if (errno != EINTR && --tries == 0)
+            return -1;
+    }
+    return (ssize_t)got;
+}
+
 int wf_file_sync(const char *path, struct wf_err *err)
 {
     int fd = open(path, O_RDONLY | O_CLOEXEC);

@@ -9,6 +9,7 @@
 #include <unistd.h>
 
 #include "base/disk.h"
+#include "base/file.h"
 #include "tls/signed.h"
 
 static int no_memory(struct wf_err *err)
@@ -34,17 +35,9 @@ static int write_all(int fd, const uint8_t *data, size_t n, struct wf_err *err)
 // Read up to n bytes. *got is the number of bytes read.
 static int read_up_to(int fd, uint8_t *out, size_t n, size_t *got, struct wf_err *err)
 {
-    int tries = WF_READ_TRIES;
-    for (*got = 0; *got < n;) {
-        ssize_t r = read(fd, out + *got, n - *got);
-        if (r < 0 && errno != EINTR && --tries == 0)
-            return wf_fail_errno(err, errno, "cannot read");
-        if (r == 0)
-            break;
-        if (r > 0)
-            *got += (size_t)r;
-    }
-    return WF_OK;
+    ssize_t r = wf_read_fully(fd, out, n);
+    *got = r > 0 ? (size_t)r : 0;
+    return r < 0 ? wf_fail_errno(err, errno, "cannot read") : WF_OK;
 }
 
 // Large files go to disk in pieces of this size.

@@ -42,17 +42,11 @@ static int files_read(void *ctx, const char *path, uint64_t offset, void *out, s
     int fd = open(path, O_RDONLY | O_CLOEXEC);
     if (fd < 0)
         return fail(err, "open", path);
-    int rc = WF_OK;
-    for (size_t got = 0; got < n && rc == WF_OK;) {
-        ssize_t r = pread(fd, (char *)out + got, n - got, (off_t)(offset + got));
-        if (r > 0)
-            got += (size_t)r;
-        else if (r == 0)
-            rc = wf_fail(err, WF_OUT_OF_RANGE, "%s ends before byte %llu", path,
-                         (unsigned long long)(offset + n));
-        else if (errno != EINTR)
-            rc = fail(err, "read", path);
-    }
+    ssize_t got = lseek(fd, (off_t)offset, SEEK_SET) < 0 ? -1 : wf_read_fully(fd, out, n);
+    int rc = got < 0 ? fail(err, "read", path) : WF_OK;
+    if (rc == WF_OK && (size_t)got < n)
+        rc = wf_fail(err, WF_OUT_OF_RANGE, "%s ends before byte %llu", path,
+                     (unsigned long long)(offset + n));
     close(fd);
     return rc;
 }

@@ -12,6 +12,7 @@
 #include <unistd.h>
 
 #include "base/disk.h"
+#include "base/file.h"
 #include "base/limits.h"
 #include "state/machine.h"
 #include "state/schema.h"
@@ -124,9 +125,7 @@ static int read_back(struct wf_state_image *image, int fd, uint64_t *size,
     *size = 0;
     wf_hash_init(&h);
     wf_mono_ns begin = wf_clock_mono_ns();
-    while ((n = read(fd, chunk, sizeof chunk)) > 0 || (n < 0 && errno == EINTR)) {
-        if (n < 0)
-            continue;
+    while ((n = wf_read_fully(fd, chunk, sizeof chunk)) > 0) {
         wf_hash_update(&h, chunk, (size_t)n);
         for (size_t at = 0; at + page <= (size_t)n; at += page)
             if (!summed || wf_page_fits(chunk + at, page, *size + at)) // a torn one is missing

@@ -5,6 +5,7 @@ node that has lost its image makes another."""
 import pathlib
 import shutil
 import sqlite3
+import subprocess
 
 from lib import Cli, Cluster, check, step, wait_for
 
@@ -57,6 +58,9 @@ with Cluster(1, prefix="wf-#%41?-") as c:  # SQLite must not take the path for a
 
     step("verify finds an image that is damaged, cut short or gone")
     says(0, "image: whole", "verify")
+    done = subprocess.run(["strace", "-P", str(image), "-e", "inject=read,pread64:error=EIO:when=1", c.program, "verify", "--config", node.config],
+                          capture_output=True, text=True, timeout=120)
+    check("INJECTED" in done.stderr and done.returncode == 0, "one failed read counts as damage: " + done.stderr[-400:])
     for content in (flipped(whole), whole[:-1], None):
         image.write_bytes(content) if content else image.unlink()
         says(DISK_FAILED, "watchfire cluster snapshot --node " + node.address, "verify")
