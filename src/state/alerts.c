@@ -81,9 +81,8 @@ void wf_alert_new(struct wf_op *op, const char *owner, const Wf__Service *servic
     m->count = 1;
     m->triggered_at = m->repeated_at = wf_arena_time(op->arena, wf_taken(op));
     wf_db_run(db, "INSERT INTO open_alerts VALUES(?, ?, ?, 0)", "iss", out->number, owner, s->key);
-    wf_mark_add(db, WF_MARK_OPEN, owner, "", 1);
-    if (service)
-        wf_near_opened(op, owner);
+    if (wf_near_count(db, owner, 1) && service && wf_due_at(db, WF_DUE_FULL, owner) == 0)
+        wf_due_set(op, WF_DUE_FULL, owner, op->time);
 }
 
 static void move_back(Google__Protobuf__Timestamp *t, int64_t by)
@@ -165,7 +164,7 @@ void wf_alert_store(struct wf_op *op, const struct wf_alert *a, wf_unix_ms due)
     }
     wf_db_run(db, "DELETE FROM open_alerts WHERE id = ?", "i", a->number);
     wf_db_run(db, "DELETE FROM paged WHERE alert = ?", "i", a->number);
-    wf_mark_add(db, WF_MARK_OPEN, a->owner, "", -1);
+    (void)wf_near_count(db, a->owner, -1);
 }
 
 Wf__PagedPerson *wf_alert_person(const Wf__Alert *m, const char *user)

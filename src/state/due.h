@@ -67,11 +67,13 @@ void wf_due_by(struct wf_op *op, enum wf_due kind, const char *id, wf_unix_ms at
 #define WF_DUE_INSERT "INSERT INTO due(kind, id, at) "
 #define WF_DUE_SOONER " ON CONFLICT DO UPDATE SET at = excluded.at WHERE at > excluded.at"
 
-// For FROM: kind, id and at of the next row, or of the backlog's next row if that is earlier.
+// For FROM: kind, id and at of the next row, or of the backlog's next row if that is earlier. They are
+// NULL if the table is empty. min() chooses the row: ORDER BY would open temporary tables each time.
 #define WF_DUE_FIRST                                                                               \
-    "(SELECT * FROM (SELECT kind, id, at FROM due WHERE turn = 0 ORDER BY at, kind, id LIMIT 1)"   \
+    "(SELECT kind, id, min(at) AS at FROM"                                                         \
+    " (SELECT * FROM (SELECT kind, id, at FROM due WHERE turn = 0 ORDER BY at, kind, id LIMIT 1)"  \
     " UNION ALL SELECT * FROM (SELECT kind, id, at FROM due WHERE turn > 0"                        \
-    " ORDER BY turn, at, kind, id LIMIT 1) ORDER BY at, kind, id LIMIT 1)"
+    " ORDER BY turn, at, kind, id LIMIT 1)))"
 
 // Returns when it falls due, or 0.
 wf_unix_ms wf_due_at(struct wf_db *db, enum wf_due kind, const char *id);

@@ -12,6 +12,7 @@
 
 #define WARNING "%s has %" PRId64 " of at most %" PRId64 " %s"
 enum { SHOWN = 10, LOOK_MS = 60000 };
+enum { ROOMY = WF_ALERTS_OPEN_MAX - WF_INTAKE_MAX }; // so many open alerts leave room for a command
 
 static int64_t near_from(int64_t max)
 {
@@ -41,15 +42,18 @@ void wf_near_tell(struct wf_op *op)
                       wf_arena_printf(op->arena, "A limit is near: %s", op->near_limit));
 }
 
-static bool is_full(struct wf_db *db, const char *service)
+bool wf_near_count(struct wf_db *db, const char *owner, int64_t more)
 {
-    return wf_mark(db, WF_MARK_OPEN, service, "") > WF_ALERTS_OPEN_MAX - WF_INTAKE_MAX;
-}
+    wf_db_run(db,
+              "UPDATE marks SET n = n + ?3 WHERE kind = ?1 AND name = ?2 AND part = ''"
+              " AND n + ?3 BETWEEN 1 AND ?4",
+              "isii", (int64_t)WF_MARK_OPEN, owner, more, (int64_t)ROOMY);
+    if (sqlite3_changes(db->conn) > 0)
+        return false; // nearly all alerts take only that one statement
+    int64_t open = wf_mark(db, WF_MARK_OPEN, owner, "") + more;
 
-void wf_near_opened(struct wf_op *op, const char *service)
-{
-    if (is_full(&op->s->db, service) && wf_due_at(&op->s->db, WF_DUE_FULL, service) == 0)
-        wf_due_set(op, WF_DUE_FULL, service, op->time);
+    wf_mark_set(db, WF_MARK_OPEN, owner, "", open);
+    return open > ROOMY;
 }
 
 // A service in shadow mode pages only by its routes.
@@ -65,7 +69,7 @@ void wf_near_full(struct wf_op *op, const char *service)
 {
     const char *key = wf_arena_printf(op->arena, "full/%s", service);
 
-    if (!is_full(&op->s->db, service)) {
+    if (wf_mark(&op->s->db, WF_MARK_OPEN, service, "") <= ROOMY) {
         wf_owners_resolve(op, key, wf_arena_printf(op->arena, "%s has room again", service));
         return;
     }

@@ -13,8 +13,8 @@ void wf_near(struct wf_op *op, const char *whose, int64_t before, int64_t after,
 // Gives the warning, if there is one. Call it after the rule.
 void wf_near_tell(struct wf_op *op);
 
-// The service has one more open alert.
-void wf_near_opened(struct wf_op *op, const char *service);
+// Adds to the owner's count of open alerts. True if it then lacks room for a whole command.
+bool wf_near_count(struct wf_db *db, const char *owner, int64_t more);
 // These fall due. The owners have an alert while a service lacks room for a whole command, or a key has used up
 // its day. Only a machine would see these refusals.
 void wf_near_full(struct wf_op *op, const char *service);

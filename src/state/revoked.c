@@ -46,6 +46,7 @@ int wf_state_each_revoked(struct wf_state *s,
     return wf_db_fault(&s->db, err);
 }
 
+// Each tick asks this for each member. With OR, or an index for IN, SQLite would open temporary tables.
 static wf_unix_ms shut_out_at(struct wf_db *db, const char *node, const char *serial,
                               wf_unix_ms issued)
 {
@@ -55,8 +56,9 @@ static wf_unix_ms shut_out_at(struct wf_db *db, const char *node, const char *se
                          (int64_t)WF_MARK_SERIAL);
     return wf_db_int(
         db, 0,
-        "SELECT min(n) FROM marks WHERE kind = ?4 AND name = ?1"
-        " OR kind = ?5 AND name = ?1 AND n >= ?3 OR kind = ?6 AND name = ?2 AND part IN ('', ?1)",
+        "SELECT min(n) FROM (SELECT n FROM marks WHERE kind = ?4 AND name = ?1"
+        " UNION ALL SELECT n FROM marks WHERE kind = ?5 AND name = ?1 AND n >= ?3"
+        " UNION ALL SELECT n FROM marks WHERE kind = ?6 AND name = ?2 AND +part IN ('', ?1))",
         "ssiiii", node, serial, issued, (int64_t)WF_MARK_REMOVED, (int64_t)WF_MARK_REVOKED,
         (int64_t)WF_MARK_SERIAL);
 }

@@ -61,16 +61,6 @@ void wf_mark_set(struct wf_db *db, enum wf_pager_mark kind, const char *name, co
         wf_db_run(db, "REPLACE INTO marks VALUES(?, ?, ?, ?)", "issi", (int64_t)kind, name, of, n);
 }
 
-void wf_mark_add(struct wf_db *db, enum wf_pager_mark kind, const char *name, const char *of,
-                 int64_t more)
-{
-    wf_db_run(
-        db, "UPDATE marks SET n = n + ?4 WHERE kind = ?1 AND name = ?2 AND part = ?3 AND n <> -?4",
-        "issi", (int64_t)kind, name, of, more);
-    if (sqlite3_changes(db->conn) == 0) // the row comes or goes
-        wf_mark_set(db, kind, name, of, wf_mark(db, kind, name, of) + more);
-}
-
 void wf_marks_drop(struct wf_db *db, enum wf_pager_mark kind, const char *name)
 {
     wf_db_run(db, "DELETE FROM marks WHERE kind = ? AND name = ?", "is", (int64_t)kind, name);

@@ -77,8 +77,6 @@ enum wf_pager_mark {
 int64_t wf_mark(struct wf_db *db, enum wf_pager_mark kind, const char *name, const char *of);
 void wf_mark_set(struct wf_db *db, enum wf_pager_mark kind, const char *name, const char *of,
                  int64_t n);
-void wf_mark_add(struct wf_db *db, enum wf_pager_mark kind, const char *name, const char *of,
-                 int64_t more);
 void wf_marks_drop(struct wf_db *db, enum wf_pager_mark kind, const char *name);
 
 #endif
