@@ -32,7 +32,7 @@ struct wf_spool_file {
     int fd;
     struct wf_buf unwritten;
     size_t end, stale; // of the records, and of what is behind them and must become zeros
-    bool failed;
+    bool failed, was_read;
 };
 
 size_t wf_spool_file_read(struct wf_bytes file, wf_spool_record_fn *each, void *ctx)
@@ -53,9 +53,10 @@ size_t wf_spool_file_read(struct wf_bytes file, wf_spool_record_fn *each, void *
     return end;
 }
 
-static bool make(struct wf_spool_file *f)
+// A file that could not be read is not written over.
+static bool open_file(struct wf_spool_file *f)
 {
-    f->fd = open(f->path, O_RDWR | O_CREAT | O_EXCL | O_CLOEXEC, 0600);
+    f->fd = open(f->path, O_RDWR | O_CLOEXEC | (f->was_read ? 0 : O_CREAT | O_EXCL), 0600);
     return f->fd >= 0;
 }
 
@@ -73,7 +74,7 @@ static bool flush(struct wf_spool_file *f)
     static const uint8_t zeros[4096];
     struct wf_err err;
     size_t end = f->end + f->unwritten.len;
-    bool ok = (f->fd >= 0 || make(f)) && !f->unwritten.failed && end < FILE_MAX;
+    bool ok = (f->fd >= 0 || open_file(f)) && !f->unwritten.failed && end < FILE_MAX;
     for (size_t at = f->end, n; ok && at < f->stale; at += n) {
         n = f->stale - at < sizeof zeros ? f->stale - at : sizeof zeros;
         ok = put(f->fd, zeros, n, at);
@@ -120,19 +121,38 @@ static void *run(void *file)
     return NULL;
 }
 
-// A file that cannot be read is not written over.
+struct loading {
+    wf_spool_record_fn *each;
+    void *ctx;
+    size_t intact; // bytes
+};
+
+static void load_record(void *loading, struct wf_bytes record)
+{
+    struct loading *l = loading;
+    l->intact += sizeof(uint32_t) + SUM + record.len;
+    l->each(l->ctx, record);
+}
+
 static void load(struct wf_spool_file *f, wf_spool_record_fn *each)
 {
     WF_SCOPED_BUF(all, 2 * FILE_MAX);
     struct wf_err err;
-    if (make(f))
+    if (open_file(f))
         return;
     if (wf_file_load(f->path, &all, &err) != WF_OK) {
         wf_log(WF_LOG_ERROR, "the spool cannot be read", "why", err.msg, NULL);
         return;
     }
-    f->fd = open(f->path, O_RDWR | O_CLOEXEC);
-    f->end = wf_spool_file_read((struct wf_bytes){all.data, all.len}, each, f->ctx);
+    struct loading l = {each, f->ctx, 0};
+    f->was_read = true;
+    (void)open_file(f); // else each record tries again
+    f->end = wf_spool_file_read((struct wf_bytes){all.data, all.len}, load_record, &l);
+    if (l.intact < f->end)
+        wf_log(WF_LOG_ERROR, "the spool has damaged records: their alerts and answers are lost",
+               "file", f->path, "bytes", wf_log_u(f->end - l.intact), "hint",
+               "see to the disk, and compare watchfire alert list --open with your monitoring",
+               NULL);
     for (f->stale = all.len; f->stale > f->end && all.data[f->stale - 1] == 0;)
         f->stale--;
     if (f->stale > f->end)

@@ -22,14 +22,14 @@ def run(prefix, *args, **more):
 
 
 def has_failed():
-    wait_for("the call to fail", lambda: "INJECTED" in trace.read_text(), 60)
+    wait_for("the call to fail", lambda: trace.exists() and "INJECTED" in trace.read_text(), 60)
     trace.unlink()
 
 
-def is_spooled():
+def is_spooled(summary="in the spool"):
     connection = pager.connect(node, 60)
     connection.request("POST", "/v2/enqueue", json.dumps(dict(
-        routing_key="%032d" % 1, event_action="trigger", dedup_key="k", payload=dict(summary="in the spool"))))
+        routing_key="%032d" % 1, event_action="trigger", dedup_key=summary, payload=dict(summary=summary))))
     return connection.getresponse().status == 202
 
 
@@ -58,13 +58,24 @@ with Cluster() as c:
     code, text = run(failing(data / "log.db", "/access"), "verify")
     check("Input/output error" in text, text)
 
-    step("the spool is merged")
+    step("a spool that could not be opened at the start takes alerts")
+    c.start_node(node, failing(data / "spool", "openat", 3))  # to make it, to read it, to write it
+    has_failed()
+    wait_for("its port", lambda: Cli(c)("cluster", "status", "--timeout", "2s")[1], 60)
+    for summary in "to be damaged", "the last":
+        wait_for("another alert", lambda: is_spooled(summary), 60)
+    node.stop()
+    records = (data / "spool").read_bytes()
+    (data / "spool").write_bytes(records.replace(b"to be damaged", b"TO BE DAMAGED"))
+
+    step("the spool is merged, and the log tells of its damage")
     c.start_node(node, failing(data / "spool", "read"))
     for other in c.others(node):
         c.start_node(other)
     c.wait()
     has_failed()
     wait_for("the alert", lambda: "in the spool" in Cli(c)("alert", "list")[1], 60)
+    check("the spool has damaged records" in pathlib.Path(node.log).read_text(), "it does not")
     lose(c.nodes)
 
 with Cluster(1) as c:
