@@ -260,6 +260,16 @@ static void set_pause(struct h1 *h1)
     h1->base.transport.ops->pause(h1->base.transport.ctx, on);
 }
 
+// A stream may last for hours, and a pause would hide that its client has left. So input behind it is
+// dropped, and the connection ends with it. The client then asks again (RFC 9112 9.3.2).
+static void drop_behind_stream(struct h1 *h1)
+{
+    if (in_left(h1) == 0 || h1->ex.finished || !(h1->chunked || h1->close_after))
+        return;
+    h1->close_after = true;
+    take(h1, in_left(h1));
+}
+
 static bool step(struct h1 *h1)
 {
     switch (h1->phase) {
@@ -274,6 +284,7 @@ static bool step(struct h1 *h1)
         take(h1, in_left(h1));
         return false;
     default:
+        drop_behind_stream(h1);
         return false;
     }
 }

@@ -336,6 +336,24 @@ static void pipelined_requests_wait_in_bounds(void **state)
     pipe_free(p);
 }
 
+// A paused connection would not see its client leave.
+static void nothing_waits_behind_a_stream(void **state)
+{
+    struct pipe *p = pipe_new(wf_h1_new);
+    (void)state;
+    pipe_puts(p, "GET /silent HTTP/1.1\r\nHost: x\r\n\r\nG");
+    assert_int_equal(wf_exchange_respond(p->last, 200, NULL, 0, false), WF_OK);
+    pipe_run(p);
+    assert_false(p->paused);
+    pipe_puts(p, "GET /hello HTTP/1.1\r\nHost: x\r\n\r\n");
+    assert_false(p->paused || p->closed);
+    wf_exchange_finish(p->last, NULL, 0);
+    pipe_run(p);
+    assert_true(p->closed);
+    assert_int_equal(p->begun, 1);
+    pipe_free(p);
+}
+
 static void pipelined_requests_wait_for_their_turn(void **state)
 {
     struct pipe *p = pipe_new(wf_h1_new);
@@ -458,6 +476,7 @@ int main(void)
         cmocka_unit_test(a_reader_that_reads_nothing_is_dropped),
         cmocka_unit_test(flow_control_pauses_the_reading),
         cmocka_unit_test(pipelined_requests_wait_in_bounds),
+        cmocka_unit_test(nothing_waits_behind_a_stream),
         cmocka_unit_test(pipelined_requests_wait_for_their_turn),
         cmocka_unit_test(a_request_that_was_read_holds_no_input),
         cmocka_unit_test(an_answer_without_a_body_has_its_time),
