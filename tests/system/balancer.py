@@ -16,12 +16,14 @@ HEADS = b"".join(wire.frame(wire.HEADERS, 4, i, wire.request_headers("/v2/enqueu
 resource.setrlimit(resource.RLIMIT_NOFILE, (resource.getrlimit(resource.RLIMIT_NOFILE)[1],) * 2)
 
 
-def start_haproxy(version, public, console):
+def start_haproxy(version, public, console, busy=10**6):
+    """busy: from so many new connections a second on, a port limits each address's rate."""
     guide = pathlib.Path(watchfire.ROOT, "docs", "operations.md").read_text()
     text = re.search(r"```\n(global\n.*?)```", guide, re.S)[1]
     text = text.replace("send-proxy-v2", "%s source %s" % (version, BALANCER))
     text = text.replace("bind :8443", "bind " + public.admin).replace("bind :7411", "bind " + console.admin)
     text = re.sub(r"\S+\.org:8443", node.public.replace("localhost", "127.0.0.1"), re.sub(r"\S+\.org:7411", node.address, text))
+    text = re.sub(r"(?<=fe_sess_rate gt )\d+", str(busy), text)
     config = pathlib.Path(c.folder, version + ".cfg")
     config.write_text(re.sub(r"((maxconn|fe_conn gt) \d+)0", r"\1", text))  # a tenth is filled sooner
     return procs.Process(["/usr/sbin/haproxy", "-db", "-f", str(config)], str(config) + ".log")
@@ -40,6 +42,13 @@ def status(port, source, before=b""):
 def is_full(port, held):
     held.enter_context(wire.tls(c, port, made=h2, source=STRANGER)).sendall(wire.PREFACE + wire.frame(wire.SETTINGS, 0, 0, b"") + HEADS)
     return status(port, STRANGER) == 429
+
+
+def churns_in_vain(port):
+    for _ in range(20):
+        with contextlib.suppress(ConnectionError):
+            wire.tcp(port, 60, STRANGER).close()
+    return status(port, STRANGER) == 0
 
 
 @contextlib.contextmanager
@@ -73,6 +82,14 @@ with Cluster(1) as c:
             with silent(crowded, STRANGER, "127.0.6.7", "127.0.6.8"):
                 check(all(status(port, OTHER) == 200 for port in ports), "silent connections fill the balancer")
         haproxy.stop()
+
+    step("a stranger connects and leaves, to use up the balancer's source ports")
+    haproxy = start_haproxy("send-proxy-v2", *ports, busy=1)
+    for port in ports:
+        wait_for("the balancer", lambda: status(port, OTHER) == 200, 60)
+        wait_for("him to be refused", lambda: churns_in_vain(port), 60)
+        check(status(port, OTHER) == 200, "another address is refused, too")
+    haproxy.stop()
 
     step("only a balancer is believed, and it need not say who the client is")
     header = b"PROXY TCP4 127.0.2.1 127.0.0.1 4711 443\r\n"
