@@ -520,14 +520,18 @@ static bool may_adopt(struct wf_op *op, const struct grant *g)
     return true;
 }
 
-// Mends the orphans that rest on the grant, and that one.
+// Mends the grant, and the orphans that rest on it. Their sessions end instead: nobody could see or revoke
+// these while they were orphans. So they may be a thief's, and what was set up in them stays an orphan.
 static void mend_tree(struct wf_db *db, const char *id)
 {
-#define ORPHANS TREE("id = ?", "c.orphan AND NOT c.cut")
-    // A session ends: nobody could see or revoke it while it was an orphan.
+#define ORPHANS TREE("id = ?", "c.orphan AND NOT c.cut AND c.kind <> 1")
     wf_db_run(db,
-              ORPHANS "UPDATE tokens SET revoked = method <> 0 WHERE revoked = 2 AND id IN " TOKENS(
-                  "id IN tree"),
+              ORPHANS
+              "UPDATE tokens SET revoked = 0 WHERE revoked = 2 AND id IN " TOKENS("id IN tree"),
+              "s", id);
+    wf_db_run(db,
+              ORPHANS "UPDATE tokens SET revoked = 1 WHERE revoked = 2 AND id IN " TOKENS(
+                  "kind = 1 AND parent IN tree"),
               "s", id);
     wf_db_run(db, ORPHANS "UPDATE grants SET orphan = 0 WHERE id IN tree", "s", id);
 }

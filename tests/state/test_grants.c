@@ -652,12 +652,15 @@ static void an_adoption_brings_no_session_back(void **state)
     (void)state;
     admin("tia");
     int good = token("tia", "sam", ""), browser = session(with(good), "sam");
-    int made = token(with(browser), "sam", "");
+    int made = token(with(browser), "sam", ""), kept = token(with(browser), "sam", "");
     ok("ada", "revoke_role", "'name':'tia'");
     ok("ada", "adopt_grants", "'ids':['tok-%d']", good);
-    assert_true(works(good) && works(made) && !works(browser));
+    assert_true(works(good) && !works(browser));
+    assert_true(!works(made) && !works(kept)); // the session may have been a thief's
+    ok("ada", "adopt_grants", "'ids':['tok-%d']", kept);
     ok("ada", "revoke_sessions", "'id':'tok-%d'", browser);
-    assert_false(works(made));
+    assert_true(works(kept));
+    assert_int_equal(ask("ada", "adopt_grants", "'ids':['tok-%d']", made), WF_NOT_FOUND);
 }
 
 static void nobody_vouches_for_their_role_in_anothers_name(void **state)
