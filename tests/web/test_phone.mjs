@@ -110,4 +110,13 @@ await withCluster(async (cluster) => {
   const postmortem = await read();
   assert.deepEqual([postmortem.apology, postmortem.remedy, postmortem.actions[0].owner, postmortem.edited],
     ['We are sorry.', 'We run in three regions.', 'blake', undefined]);
+
+  step('an offer of command hides no alert');
+  const { incident } = await cluster.call('ricardo', 'IncidentService/DeclareIncident', { title: 'Another' });
+  await cluster.call('ricardo', 'IncidentService/OfferRole', { incidentId: incident.id, role: 'INCIDENT_ROLE_COMMANDER', to: 'blake' });
+  await cluster.call('ricardo', 'AlertService/TriggerAlert', { service: 'router', signal: { summary: 'All requests fail', severity: 'ALERT_SEVERITY_CRITICAL' } });
+  await byKeys(page, 'link', 'Now');
+  await sees(page, 'offers you command');
+  await page.getByRole('button', { name: 'Acknowledge' }).click({ trial: true });
+  await look(page, 'now-paged-and-offered');
 });

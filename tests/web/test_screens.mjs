@@ -203,6 +203,7 @@ await withCluster(async (cluster) => {
   await visit('/reports', 'Show all', 'reports-full');
 
   step('without a quorum each screen shows what its node has, and an alert can be acknowledged');
+  const { service } = (await cluster.call('blake', 'AlertService/GetAlert', { alertId: `ALT-${long}` })).alert;
   await Promise.all(cluster.nodes.slice(1).map((node) => cluster.kill(node)));
   await sees(page, 'No quorum, as of');
   await visit('/cluster', '1 of 3 regions is up', 'cluster-no-quorum');
@@ -217,4 +218,9 @@ await withCluster(async (cluster) => {
   await page.keyboard.press('a');
   await sees(page, 'You have it since');
   await look(page, 'alert-no-quorum');
+
+  step('a screen that is open tells of a new alert, though no event comes');
+  await visit('/me', 'blakes-phone');
+  await cluster.call('ricardo', 'AlertService/TriggerAlert', { service, signal: { summary: 'Came to the last node' } });
+  await sees(page, 'Came to the last node');
 }, withPublicUrl);

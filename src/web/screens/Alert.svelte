@@ -4,6 +4,7 @@
   import { Urgency } from '$proto/contact_pb';
   import { PolicyService } from '$proto/policy_pb';
   import { ServiceService } from '$proto/service_pb';
+  import { ALONE_MS } from '../api/alert';
   import { client, reasonOf } from '../api/client';
   import { numberOf } from '../api/incident';
   import { query } from '../api/live';
@@ -22,7 +23,7 @@
   import { offer } from '../shell/actions.svelte';
   import { me } from '../shell/who.svelte';
   import '../style/sheets.css';
-  import { alerts, ALONE_MS, burns, shapeOf, standing, waitsForMe } from './alerts/alerts';
+  import { alerts, burns, shapeOf, standing, waitsForMe } from './alerts/alerts';
   import Steps from './alerts/Steps.svelte';
   import { declaration } from './room/declare';
 

@@ -2,6 +2,7 @@
 <script lang="ts">
   import { AlertState, type Alert } from '$proto/alert_pb';
   import { Urgency } from '$proto/contact_pb';
+  import { ALONE_MS } from '../api/alert';
   import { numberOf } from '../api/incident';
   import { query } from '../api/live';
   import { now } from '../api/time';
@@ -13,7 +14,7 @@
   import { offer } from '../shell/actions.svelte';
   import { me } from '../shell/who.svelte';
   import '../style/sheets.css';
-  import { alerts, ALONE_MS, concernsAlerts, standing, waitsForMe } from './alerts/alerts';
+  import { alerts, concernsAlerts, standing, waitsForMe } from './alerts/alerts';
   import Rows from './alerts/Rows.svelte';
 
   const answer = query(async () => {

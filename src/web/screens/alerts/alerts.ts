@@ -14,9 +14,6 @@ export const alerts = client(AlertService);
 
 export const concernsAlerts = ({ what }: Event) => what.case === 'pager';
 
-// Without a quorum alerts come and go without an event.
-export const ALONE_MS = 10_000;
-
 export const shapeOf = (alert: Alert): Shape =>
   alert.state === AlertState.RESOLVED ? 'tick'
   : (({ [AlertSeverity.CRITICAL]: 'diamond', [AlertSeverity.WARNING]: 'half', [AlertSeverity.INFO]: 'open' }) as Record<number, Shape>)[alert.signal?.severity ?? 0] ?? 'triangle';
