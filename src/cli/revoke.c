@@ -373,7 +373,8 @@ static int show_and_advise(struct wf_cli *cli, const ProtobufCMessage *response)
                       "watchfire cluster replace {certificate.name} NEW --dir DIR\n"
                       "or, if the machine is still yours, give it a new certificate:\n"
                       "watchfire init --ca DIR --renew {certificate.name}\n"
-                      "What came through it stays: see \"A stolen node key\" in operations.md"
+                      "What came through it stays. Its thief gets the sessions, tokens and keys\n"
+                      "that clients send there: see \"A stolen node key\" in operations.md"
         : all       ? "if they stay, a new certificate, where the CA is:\n"
                       "watchfire init --ca DIR --add-{certificate.kind} {certificate.name} --force"
                     : "watchfire cluster revoked",

@@ -335,7 +335,8 @@ static int recover(struct offline *o, const struct wf_recover_report *report, st
                "  watchfire cluster replace OLD NEW --dir DIR   # where watchfire init made DIR\n"
                "What was revoked or removed while this node was cut off is good again.\n"
                "Look, and revoke it anew:\n"
-               "  watchfire cluster revoked; watchfire token list; watchfire user list\n",
+               "  watchfire cluster revoked; watchfire token list; watchfire user list\n"
+               "  watchfire session list --all\n",
                o->config->node.name);
     return rc;
 }
