@@ -32,12 +32,21 @@ static int write_all(int fd, const uint8_t *data, size_t n, struct wf_err *err)
     return WF_OK;
 }
 
+// A file that is there may be whole, whatever the error is: network disks have many.
+static int unreadable(struct wf_err *err, const char *what)
+{
+    if (errno == ENOENT || errno == ELOOP || errno == ENXIO) // gone, a loop of links, a socket
+        return wf_fail_errno(err, errno, "%s", what);
+    return wf_fail_reason(err, wf_code_from_errno(errno), WF_WHY_DISK_FAILED, "%s: %s", what,
+                          strerror(errno));
+}
+
 // Read up to n bytes. *got is the number of bytes read.
 static int read_up_to(int fd, uint8_t *out, size_t n, size_t *got, struct wf_err *err)
 {
     ssize_t r = wf_read_fully(fd, out, n);
     *got = r > 0 ? (size_t)r : 0;
-    return r < 0 ? wf_fail_errno(err, errno, "cannot read") : WF_OK;
+    return r < 0 ? unreadable(err, "cannot read") : WF_OK;
 }
 
 // Large files go to disk in pieces of this size.
@@ -235,7 +244,7 @@ static int read_head(struct wf_backup_file *f, uint8_t head[WF_SEAL_HEAD], struc
     struct stat st;
     size_t got;
     if (f->fd < 0 || fstat(f->fd, &st) != 0)
-        return wf_fail_errno(err, errno, "cannot open it");
+        return unreadable(err, "cannot open it");
     if (!S_ISREG(st.st_mode))
         return wf_fail(err, WF_DATA_LOSS, "it is no file");
     int rc = read_up_to(f->fd, head, WF_SEAL_HEAD, &got, err);

@@ -110,13 +110,13 @@ int wf_backup_shelf_tell(struct wf_backup_shelf *shelf, const char *folder, stru
 void wf_backup_shelf_glance(struct wf_backup_shelf *s, const char *folder)
 {
     enum { PATIENCE_MS = 5000, PAUSE_MS = 10 };
-    struct wf_err ignored;
+    struct wf_err err;
     pid_t child = fork();
     if (child < 0)
         return;
     if (child == 0) {
         (void)close_range(0, ~0U, 0); // it may hang for good, and must not hold the data directory
-        _exit(wf_backup_shelf_read(s, folder, &ignored) != WF_OK);
+        _exit(wf_backup_shelf_read(s, folder, &err) != WF_OK);
     }
     for (int waited = 0; waitpid(child, NULL, WNOHANG) == 0; waited += PAUSE_MS) {
         if (waited >= PATIENCE_MS) {
@@ -126,7 +126,8 @@ void wf_backup_shelf_glance(struct wf_backup_shelf *s, const char *folder)
         }
         usleep(PAUSE_MS * 1000);
     }
-    (void)wf_backup_shelf_read(s, folder, &ignored);
+    if (wf_backup_shelf_read(s, folder, &err) != WF_OK && err.code != WF_NOT_FOUND)
+        printf("Warning: %s.\nThey are not compared.\n", err.msg);
 }
 
 const struct wf_backup_name *wf_backup_shelf_newest(const struct wf_backup_shelf *s,

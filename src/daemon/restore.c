@@ -11,6 +11,7 @@
 #include <sys/stat.h>
 #include <unistd.h>
 
+#include "base/file.h"
 #include "base/progress.h"
 #include "daemon/access_watch.h"
 #include "daemon/backup_file.h"
@@ -37,7 +38,8 @@ struct restore {
     struct wf_tls *tls;
     struct wf_state *state;
     struct wf_backup_shelf shelf;
-    bool own_fault; // this machine has failed, and not a backup
+    bool own_fault;       // this machine has failed, and not a backup
+    struct wf_err unread; // a backup could not be read; see note_unread()
     char key[256];
     char scratch[PATH_SIZE];
     uint64_t incarnation;          // of the state's file, or of the last log; 0: not known
@@ -107,6 +109,24 @@ static int open_state(struct restore *r, const char *path, struct wf_err *err)
     return rc;
 }
 
+// A backup that cannot be read may be the newest, or the only witness against a false one. So the
+// restore founds nothing then, whichever step has met it.
+static int note_unread(struct restore *r, int rc, const struct wf_err *err)
+{
+    if (rc != WF_OK && !r->own_fault && wf_reason_is(err->reason, WF_WHY_DISK_FAILED))
+        r->unread = *err;
+    return rc;
+}
+
+static int check_all_read(const struct restore *r, struct wf_err *err)
+{
+    if (r->unread.code == WF_OK)
+        return WF_OK;
+    *err = r->unread;
+    return wf_wrap(err, (int)err->code,
+                   "a backup cannot be read. Try again, or move it away to restore without it");
+}
+
 // Open a file of the folder. Anybody may have renamed it, so its name must match the label that the
 // node has signed.
 static int open_named(struct restore *r, const struct wf_backup_name *file,
@@ -117,7 +137,7 @@ static int open_named(struct restore *r, const struct wf_backup_name *file,
     snprintf(path, sizeof path, "%s/%s", r->folder, name);
     int rc = wf_backup_file_open(out, path, r->key, r->tls, err);
     if (rc != WF_OK)
-        return rc;
+        return note_unread(r, rc, err);
     wf_backup_label_name(wf_backup_file_label(*out), wf_backup_file_by(*out), real);
     if (strcmp(name, real) == 0)
         return WF_OK;
@@ -141,13 +161,11 @@ static int open_witness(struct restore *r, const struct wf_backup_name *file,
 // Returns true if another file may be good: this one is damaged, or was put there by somebody else.
 // Returns false if a disk has failed, this machine is short of something, the key cannot be used, or
 // the version is different.
-static bool pass_over(const struct restore *r, int rc, struct wf_err *err)
+static bool pass_over(struct restore *r, int rc, struct wf_err *err)
 {
-    if (!r->own_fault && wf_reason_is(err->reason, WF_WHY_DISK_FAILED)) {
-        wf_wrap(err, rc,
-                "a backup cannot be read. Try again, or move it away to restore without it");
+    note_unread(r, rc, err);
+    if (check_all_read(r, err) != WF_OK)
         return false;
-    }
     if (r->own_fault || rc == WF_RESOURCE_EXHAUSTED || rc == WF_INVALID_ARGUMENT ||
         rc == WF_FAILED_PRECONDITION)
         return false;
@@ -406,7 +424,8 @@ static enum story story_within(struct restore *r, struct wf_backup_file *f)
     struct wf_backup_place at = wf_backup_file_label(f)->from;
     struct wf_backup_record record;
     WF_SCOPED_BUF(body, WF_BACKUP_LOG_MAX);
-    if (wf_backup_file_body(f, -1, &body, &(struct wf_err){0}) != WF_OK)
+    struct wf_err err;
+    if (note_unread(r, wf_backup_file_body(f, -1, &body, &err), &err) != WF_OK)
         return UNTOLD;
     struct wf_reader records = wf_reader_of(body.data, body.len);
     while (at.index < wf_state_applied(r->state)) {
@@ -541,7 +560,8 @@ static int find_source(const char *from, enum source *out, struct wf_err *err)
     if (fd < 0 || fstat(fd, &st) != 0)
         return wf_fail_errno(err, errno, "cannot open %s", from);
     if (!S_ISDIR(st.st_mode))
-        *out = read(fd, head, sizeof head) == sizeof head && memcmp(head, sealed, sizeof head) == 0
+        *out = wf_read_fully(fd, head, sizeof head) == sizeof head &&
+                       memcmp(head, sealed, sizeof head) == 0
                    ? SEALED
                    : PLAIN;
     close(fd);
@@ -688,6 +708,8 @@ static int found(struct restore *r, const char *without, bool configured, struct
     if (rc == WF_OK)
         rc = wf_access_shut_out(r->state, r->revoked, err);
     r->begins = last_incarnation(r) + 1; // only now: a revoked key has no say in it
+    if (rc == WF_OK)
+        rc = check_all_read(r, err);
     if (rc == WF_OK)
         rc = wf_begin_check_founders(r->config, r->tls, info.digest, r->begins, err);
     if (rc == WF_OK)

@@ -10,9 +10,9 @@ from lib import Cli, Cluster, check, covered, lose, make_keys, step, wait_for, w
 from harness.pages import Pager
 
 
-def failing(path, call, when=1):
+def failing(path, call, when=1, error="EIO"):
     """What to put before a command, so that one such call on that file fails."""
-    return ["strace", "-D", "-o", str(trace), "-P", str(path), "-e", "inject=%s:error=EIO:when=%d" % (call, when)]
+    return ["strace", "-D", "-o", str(trace), "-P", str(path), "-e", "inject=%s:error=%s:when=%d" % (call, error, when)]
 
 
 def run(prefix, *args, **more):
@@ -92,8 +92,9 @@ with Cluster(1) as c:
     wait_for("its backup", lambda: covered(shelf)[0] >= index, 60)
     lose([node])
     newest = max(shelf.glob("*.log.age"))
-    code, text = run(failing(newest, "openat"), "restore", input=secret + "\n")
-    check(code != 0 and "Try again" in text and newest.name in text, text)
+    for error, when in ("EIO", 1), ("ESTALE", 1), ("EACCES", 1), ("EIO", 2):  # the second time it is a witness
+        code, text = run(failing(newest, "openat", when, error), "restore", input=secret + "\n")
+        check(code != 0 and "Try again" in text and newest.name in text, text)
     code, text = run(failing(newest, "read"), "restore", input=secret + "\n")
     check(code == 0 and "Passed over" not in text, text)
 print("ok")
