@@ -57,13 +57,18 @@ static bool ends_something(int command_case)
            (f && strncmp(f->name, "delete_", 7) == 0);
 }
 
+int64_t wf_allowance_grace(int command_case)
+{
+    return ends_something(command_case) ? GRACE : 0;
+}
+
 int wf_check_allowance(const struct wf_principal *who, int command_case, wf_unix_ms now,
                        struct wf_err *err)
 {
     wf_unix_ms wait = who->held_until - now;
 
     if (wait <= 0 || who->role == WF__ROLE__ADMIN ||
-        (wait < GRACE * day / of_a_day(who->role) && ends_something(command_case)))
+        wait < wf_allowance_grace(command_case) * day / of_a_day(who->role))
         return WF_OK;
     return wf_fail_reason(
         err, WF_RESOURCE_EXHAUSTED, WF_WHY_DAY_WRITTEN,

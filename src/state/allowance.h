@@ -23,6 +23,9 @@ wf_unix_ms wf_allowance_back(const struct wf_user_row *u);
 // Returns the role and what is written of a token with fewer rights than its owner.
 struct wf_user_row wf_allowance_of_lesser(struct wf_db *db, const char *owner, int role);
 
+// Returns by how many bytes a command of that case may exceed a limit, because it ends something.
+int64_t wf_allowance_grace(int command_case);
+
 // Checks that somebody may write a command of that case (of Command.request) now. DAY_WRITTEN if not.
 // Fronts ask, too, so that what is refused for this reason is not even in the log.
 int wf_check_allowance(const struct wf_principal *who, int command_case, wf_unix_ms now,

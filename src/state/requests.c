@@ -7,6 +7,7 @@
 #include "base/limits.h"
 #include "state/access.h"
 #include "state/alerts.h"
+#include "state/allowance.h"
 #include "state/incident.h"
 #include "state/postmortem.h"
 #include "state/refuse.h"
@@ -15,6 +16,7 @@
 static const wf_unix_ms hour = 3600 * 1000;
 // The most rows deleted to make room for a new one. More than one, so that a full memory shrinks.
 enum { ROOM_STEP = 4 };
+enum { STEP_BYTES = 1024 * 1024 }; // of one caller, deleted at once: a row may have 32 KiB
 // Size of a row without its id (which is also in the index) and its result.
 enum { ROW_BYTES = 80 };
 
@@ -162,18 +164,18 @@ static int forget(struct wf_state *s, int64_t caller, wf_unix_ms until, int64_t 
 {
     int64_t last = 0, bytes = 0;
     int n = 0;
-    sqlite3_stmt *q =
-        wf_db_query(&s->db,
-                    "SELECT count(*), max(n), sum(bytes) FROM (SELECT n, at, bytes"
-                    " FROM requests WHERE caller = ? ORDER BY n LIMIT ?) WHERE at <= ? AND n <= ?",
-                    "iiii", caller, most, until, last_to_expire(s));
+    sqlite3_stmt *q = wf_db_query(
+        &s->db, "SELECT n, at, bytes FROM requests WHERE caller = ? AND n <= ? ORDER BY n", "ii",
+        caller, last_to_expire(s));
 
-    if (wf_db_next(&s->db, q)) {
-        n = sqlite3_column_int(q, 0);
-        last = sqlite3_column_int64(q, 1);
-        bytes = sqlite3_column_int64(q, 2);
-        wf_db_done(q);
+    // Each tick comes here for each caller, so the first row that stays is the last that is read.
+    while (n < most && bytes < STEP_BYTES && wf_db_next(&s->db, q) &&
+           sqlite3_column_int64(q, 1) <= until) {
+        n++;
+        last = sqlite3_column_int64(q, 0);
+        bytes += sqlite3_column_int64(q, 2);
     }
+    wf_db_done(q);
     if (n == 0)
         return 0;
     wf_db_run(&s->db, "DELETE FROM requests WHERE caller = ? AND n <= ?", "ii", caller, last);
@@ -188,8 +190,9 @@ static wf_unix_ms oldest(struct wf_state *s)
     wf_unix_ms spared = wf_mark(&s->db, WF_MARK_SPARED, "", "") - WF_DEDUP_MS;
     wf_unix_ms at =
         wf_db_int(&s->db, 0,
-                  "SELECT min(r.at) FROM request_callers c JOIN requests r ON r.caller = c.id"
-                  " AND r.n = (SELECT min(n) FROM requests WHERE caller = c.id) WHERE r.n <= ?",
+                  "SELECT min(r.at) FROM request_callers c CROSS JOIN requests r"
+                  " ON r.caller = c.id AND r.n = (SELECT min(n) FROM requests WHERE caller = c.id)"
+                  " WHERE r.n <= ?",
                   "i", last_to_expire(s));
 
     return at != 0 && at < spared ? spared : at;
@@ -242,6 +245,8 @@ static bool need_room(struct wf_op *op, int64_t bytes)
 
     if (bytes < d->day_bytes ||
         forget(op->s, op->request_caller, op->time - d->kept_ms, ROOM_STEP) > 0 || bytes < most)
+        return true;
+    if (bytes < most + wf_allowance_grace((int)op->cmd->request_case))
         return true;
     return wf_refuse_at(
         op, WF_RESOURCE_EXHAUSTED, WF_WHY_REQUEST_IDS_FULL, "request_id", most,

@@ -7,7 +7,7 @@
 //   a caller's ids take more than WF_DEDUP_DAY_BYTES, the oldest are deleted to make room, but none
 //   younger than WF_DEDUP_KEPT_MS. If those alone take WF_DEDUP_BYTES, the caller's new ids are
 //   refused (REQUEST_IDS_FULL). No caller's ids push out those of another. A token with fewer rights leaves
-//   a quarter to its owner.
+//   a quarter to its owner. What ends something, such as an acknowledgement, has a little more room.
 // - An answer that shows an incident is not stored: a retry gets the incident as it is then.
 // - Ids created by the front are not remembered, because nobody can repeat them.
 // - The retry of a request that created a token is refused (SECRET_GONE), because the secret is not

@@ -17,13 +17,13 @@ static int count_step(void *n)
     return 0;
 }
 
-// Returns the steps that SQLite takes for a command of ricardo.
+// Returns the steps that SQLite takes for a command of ricardo, or for a tick.
 static int cost_of(const char *command, const char *json)
 {
     int n = 0;
 
     sqlite3_progress_handler(rig.w.s->db.conn, 1, count_step, &n);
-    ask("ricardo", command, "%s", json);
+    ask(strcmp(command, "tick") == 0 ? NULL : "ricardo", command, "%s", json);
     sqlite3_progress_handler(rig.w.s->db.conn, 0, NULL, NULL);
     return n;
 }
@@ -49,6 +49,39 @@ static void many_sitreps_make_no_amendment_slow(void **state)
     (void)state;
     declare(&rig.w, "ricardo", "Down");
     stays_cheap(post_sitrep, "amend_sitrep", ONE ",'sitrep':{'number':999}");
+}
+
+static void use_request_id(int i)
+{
+    static char id[16];
+
+    snprintf(id, sizeof id, "r%d", i);
+    rig.w.request_id = id;
+    assert_int_equal(note(&rig.w, "sam", "x"), WF_OK);
+}
+
+static void remembered_ids_make_no_tick_slow(void **state)
+{
+    (void)state;
+    declare(&rig.w, "ricardo", "Down");
+    rig.w.s->dedup.kept = 0;
+    stays_cheap(use_request_id, "tick", "");
+}
+
+static void who_has_used_up_their_ids_can_still_acknowledge(void **state)
+{
+    (void)state;
+    declare(&rig.w, "ricardo", "Down");
+    use_request_id(1);
+    rig.w.s->dedup.day_bytes = rig.w.s->dedup.bytes = 1;
+    rig.w.request_id = "r2";
+    assert_int_equal(note(&rig.w, "sam", "x"), WF_RESOURCE_EXHAUSTED);
+    contact("sam", "NTFY", AFTER(0));
+    steps(STEP("sam", 9000));
+    fire("");
+    got("0 sam NTFY ALT-1");
+    rig.request_id = "r2";
+    ok("sam", "acknowledge_alert", "'alert_id':'ALT-1'");
 }
 
 static void close_task(int i)
@@ -367,6 +400,8 @@ int main(void)
 {
     const struct CMUnitTest tests[] = {
         PAGING_TEST(many_sitreps_make_no_amendment_slow),
+        PAGING_TEST(remembered_ids_make_no_tick_slow),
+        PAGING_TEST(who_has_used_up_their_ids_can_still_acknowledge),
         PAGING_TEST(closed_tasks_make_no_new_one_slow),
         PAGING_TEST(a_dry_run_passes_no_alerts_on),
         PAGING_TEST(a_backlog_holds_up_no_other_service),
