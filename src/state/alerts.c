@@ -302,7 +302,8 @@ bool wf_alert_pages_failed(struct wf_db *db, struct wf_arena *a, int64_t alert,
     int64_t page = 0, next;
 
     while ((next = wf_db_int(db, 0,
-                             "SELECT page FROM told CROSS JOIN contacts c ON c.id = contact"
+                             "SELECT page FROM told INDEXED BY told_alive"
+                             " CROSS JOIN contacts c ON c.id = contact"
                              " WHERE alert = ? AND page > ? AND live AND user = ? AND at >= ?"
                              " ORDER BY page",
                              "iisi", alert, page, who->user, wf_timestamp_ms(who->paged_at))) !=

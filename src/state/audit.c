@@ -17,7 +17,8 @@ static bool counted(struct wf_op *op, const char *actor, const Wf__AuditEntry *e
 {
     struct wf_db *db = &op->s->db;
     sqlite3_stmt *q = wf_db_query(db,
-                                  "SELECT id, at FROM audit WHERE actor = ? AND code <> 0"
+                                  "SELECT id, at FROM audit INDEXED BY audit_refusals_of"
+                                  " WHERE actor = ? AND code <> 0"
                                   " ORDER BY id DESC LIMIT 1 OFFSET ?",
                                   "si", actor, (int64_t)WF_AUDIT_REFUSALS_HOURLY - 1);
 
@@ -30,6 +31,7 @@ static bool counted(struct wf_op *op, const char *actor, const Wf__AuditEntry *e
         return false;
     wf_db_run(db,
               "UPDATE audit SET count = count + ? WHERE id = (SELECT max(id) FROM audit"
+              " INDEXED BY audit_refusals_of"
               " WHERE actor = ? AND code <> 0 AND id >= ? AND method = ? AND code = ?)",
               "isisi", (int64_t)e->count, actor, id, e->method, (int64_t)e->code);
     return sqlite3_changes(db->conn) > 0;

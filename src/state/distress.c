@@ -17,9 +17,10 @@ static bool is_urgent(const Wf__Contact *c)
 static void tell(struct wf_op *op, const Wf__Contact *to, const Wf__DistressCommand *c)
 {
     const char *subject = c->poison ? "a poison entry" : "the cluster"; // no service is called so
-    wf_unix_ms last = wf_db_int(
-        &op->s->db, 0, "SELECT max(made_at) FROM pages WHERE subject = ? AND contact = ? AND kind",
-        "si", subject, wf_contact_number(to->id));
+    wf_unix_ms last = wf_db_int(&op->s->db, 0,
+                                "SELECT max(made_at) FROM pages INDEXED BY pages_about"
+                                " WHERE subject = ? AND contact = ? AND kind",
+                                "si", subject, wf_contact_number(to->id));
 
     if (last > op->time - WF_DISTRESS_MS && (last > c->since_ms || !op->s->alone || op->spooled))
         return;

@@ -87,8 +87,9 @@ int wf_query_proof(struct wf_state_reader *r, const Wf__ProveAlertRequest *req,
     answer->lines = wf_reader_rows(r, page.size);
     sqlite3_stmt *q = wf_db_query(
         r->db,
-        "SELECT seq FROM ledger WHERE subject IN (SELECT ?1 UNION ALL SELECT -page FROM told"
-        " WHERE alert = ?1) AND seq > ?2 UNION " WF_HELD_EVENTS " AND n > ?2 ORDER BY 1 LIMIT ?3",
+        "SELECT seq FROM (SELECT seq FROM ledger WHERE subject IN"
+        " (SELECT ?1 UNION ALL SELECT -page FROM told WHERE alert = ?1) AND seq > ?2"
+        " ORDER BY seq LIMIT ?3) UNION " WF_HELD_EVENTS " AND n > ?2 ORDER BY 1 LIMIT ?3",
         "iii", number, page.below == INT64_MAX ? 0 : page.below, (int64_t)page.size + 1);
     while (wf_db_next(r->db, q)) {
         int64_t seq = sqlite3_column_int64(q, 0);

@@ -113,6 +113,28 @@ static Wf__Event *next_on_page(struct wf_state_reader *r, sqlite3_stmt *q, struc
     return NULL;
 }
 
+// Each row is looked up by itself: any number of older versions may lie between two.
+static Wf__Event *next_sitrep(struct wf_state_reader *r, const Wf__ListSitrepsRequest *req,
+                              uint64_t incident, struct wf_page *page)
+{
+    int64_t below = page->n > 0 ? page->last : page->below;
+    int64_t number = below >> 32, version = req->all_versions ? below & UINT32_MAX : 0;
+
+    if (req->number != 0 && number > req->number) {
+        number = req->number;
+        version = INT64_MAX;
+    }
+    sqlite3_stmt *q = wf_db_query(
+        r->db,
+        "SELECT seq, number << 32 | version FROM sitreps WHERE incident = ? AND number >= ?"
+        " AND (number, version) < (?, ?) ORDER BY number DESC, version DESC",
+        "iiii", (int64_t)incident, (int64_t)req->number, number, version);
+    Wf__Event *e = next_on_page(r, q, page);
+
+    wf_db_done(q);
+    return e;
+}
+
 static int query_sitreps(struct wf_state_reader *r, const Wf__ListSitrepsRequest *req,
                          ProtobufCMessage **out, struct wf_err *err)
 {
@@ -126,17 +148,7 @@ static int query_sitreps(struct wf_state_reader *r, const Wf__ListSitrepsRequest
     if (rc != WF_OK)
         return rc;
     answer->sitreps = wf_reader_rows(r, page.size);
-    sqlite3_stmt *q =
-        wf_db_query(r->db,
-                    "SELECT seq, number << 32 | version FROM sitreps s WHERE incident = ?1"
-                    " AND (?2 OR version ="
-                    " (SELECT max(version) FROM sitreps WHERE incident = ?1 AND number = s.number))"
-                    " AND number BETWEEN ?3 AND min(iif(?3, ?3, ?4), ?4 >> 32) AND (number << 32 | "
-                    "version) < ?4"
-                    " ORDER BY number DESC, version DESC LIMIT ?5",
-                    "iiiii", (int64_t)number, (int64_t)req->all_versions, (int64_t)req->number,
-                    page.below, (int64_t)page.size + 1);
-    for (Wf__Event *e; (e = next_on_page(r, q, &page));)
+    for (Wf__Event *e; (e = next_sitrep(r, req, number, &page));)
         if (e->what_case == WF__EVENT__WHAT_SITREP)
             answer->sitreps[answer->n_sitreps++] = e->sitrep;
     answer->next_page_token = wf_page_next(&page, &r->arena);

@@ -178,11 +178,15 @@ static const char *const steps[WF_SCHEMA_VERSION][STATEMENTS_MAX] = {
         " owner TEXT NOT NULL, rank INTEGER NOT NULL, since INTEGER NOT NULL,"
         " PRIMARY KEY(alert, page)) STRICT, WITHOUT ROWID",
         "CREATE INDEX told_page ON told(page)", "CREATE INDEX told_live ON told(page) WHERE live",
+        // An alert that stays open for weeks has thousands of pages, and each answer asks these.
+        "CREATE INDEX told_alive ON told(alert, page) WHERE live",
+        "CREATE INDEX told_to ON told(alert, contact, at)",
         "CREATE TABLE pages(id INTEGER PRIMARY KEY, contact INTEGER NOT NULL,"
         " kind INTEGER NOT NULL, subject TEXT NOT NULL, made_at INTEGER NOT NULL,"
         " doc BLOB NOT NULL) STRICT",
         "CREATE INDEX pages_to ON pages(contact, kind)",
         "CREATE INDEX pages_about ON pages(subject, contact)",
+        "CREATE INDEX pages_since ON pages(subject, made_at)",
         // Pages that are not over. awaits: enum wf_awaits.
         "CREATE TABLE outbox(page INTEGER PRIMARY KEY, contact INTEGER NOT NULL,"
         " node TEXT NOT NULL, attempt INTEGER NOT NULL, awaits INTEGER NOT NULL) STRICT",

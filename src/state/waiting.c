@@ -99,8 +99,8 @@ static void drop(struct wf_op *op, const struct wf_alert *a, const char *user)
     wf_db_run(db, "DELETE FROM waiting WHERE alert = ?1 AND kind = 1" OF_USER, "is", a->number,
               user);
     while ((page = wf_db_int(db, 0,
-                             "SELECT page FROM told WHERE alert = ?1 AND page > ?3 AND live" OF_USER
-                             " ORDER BY page",
+                             "SELECT page FROM told INDEXED BY told_alive"
+                             " WHERE alert = ?1 AND page > ?3 AND live" OF_USER " ORDER BY page",
                              "isi", a->number, user, page)) != 0) {
         wf_db_run(db, "UPDATE told SET live = 0 WHERE alert = ? AND page = ?", "ii", a->number,
                   page);
@@ -116,8 +116,11 @@ static size_t update(struct wf_op *op, const struct wf_alert *a, const char *but
     size_t n = wf_rows_numbers(
         db,
         wf_db_query(db,
-                    "SELECT DISTINCT contact FROM told JOIN contacts c ON c.id = contact"
-                    " WHERE alert = ? AND at > ? AND user <> ? AND channel <> ? ORDER BY contact",
+                    "WITH RECURSIVE k(n) AS (SELECT 0 UNION ALL SELECT (SELECT min(contact)"
+                    " FROM told WHERE alert = ?1 AND contact > n) FROM k WHERE n NOT NULL)"
+                    " SELECT n FROM k CROSS JOIN contacts ON id = n WHERE user <> ?3"
+                    " AND channel <> ?4 AND EXISTS(SELECT 1 FROM told WHERE alert = ?1"
+                    " AND contact = n AND at > ?2) ORDER BY n",
                     "iisi", a->number, (int64_t)(op->time - WF_UPDATES_MS), but,
                     (int64_t)WF__CHANNEL__VOICE),
         told, TOLD_MAX);
@@ -402,8 +405,8 @@ static void send_alerts(struct wf_op *op, const Wf__Contact *c, const char *serv
     p->services = (uint32_t)wf_db_int(
         db, 0, "SELECT count(DISTINCT owner) FROM told WHERE page = ?", "i", page);
     wf_db_run(db,
-              "DELETE FROM waiting AS w WHERE contact = ? AND kind = 1"
-              " AND EXISTS(SELECT 1 FROM told WHERE alert = w.alert AND page = ?)",
+              "DELETE FROM waiting INDEXED BY waiting_alert WHERE contact = ? AND kind = 1"
+              " AND alert IN (SELECT alert FROM told WHERE page = ?)",
               "ii", contact, page);
     if (c->channel == WF__CHANNEL__SMS && !op->s->alone) // other nodes would give the same codes
         p->reply_code = reply_code(op, p);

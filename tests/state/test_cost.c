@@ -38,6 +38,20 @@ static void stays_cheap(void (*pile_up)(int i), const char *command, const char 
     assert_in_range(cost_of(command, json), 1, few + 200);
 }
 
+static int cost_of_read(ProtobufCMessage *request)
+{
+    int n = 0;
+
+    assert_non_null(query(&rig.w, request)); // prepares its statements
+    sqlite3_progress_handler(rig.w.r->db->conn, 1, count_step, &n);
+    assert_non_null(query(&rig.w, request));
+    sqlite3_progress_handler(rig.w.r->db->conn, 0, NULL, NULL);
+    return n;
+}
+
+// Begins a statement that adds a row for each i of n.
+#define ROWS(count) "WITH RECURSIVE n(i) AS (SELECT 1 UNION SELECT i + 1 FROM n LIMIT " #count ") "
+
 static void post_sitrep(int i)
 {
     (void)i;
@@ -117,6 +131,63 @@ static void a_dry_run_passes_no_alerts_on(void **state)
     fire("");
     got("0 ricardo NTFY ALT-1");
     stays_cheap(fire_one, "update_contact", json);
+}
+
+static void many_versions_make_no_list_of_sitreps_slow(void **state)
+{
+    Wf__ListSitrepsRequest q = WF__LIST_SITREPS_REQUEST__INIT;
+
+    (void)state;
+    declare(&rig.w, "ricardo", "Down");
+    post_sitrep(1);
+    wf_db_exec(&rig.w.s->db,
+               ROWS(5000) "INSERT INTO sitreps SELECT 1, 1, i + 1, seq FROM n, sitreps");
+    q.incident_id = "INC-1";
+    assert_in_range(cost_of_read(&q.base), 1, 1000);
+}
+
+static void a_callers_changes_make_no_refusal_slow(void **state)
+{
+    static const char json[] = "'name':'ada'";
+
+    (void)state;
+    for (int i = 0; i <= WF_AUDIT_REFUSALS_HOURLY; i++)
+        assert_int_equal(ask("ricardo", "revoke_role", json), WF_PERMISSION_DENIED);
+    int few = cost_of("revoke_role", json);
+    wf_db_exec(&rig.w.s->db, ROWS(5000) "INSERT INTO audit SELECT 1000 + i, 0, 'ricardo', 1, 1, "
+                                        "'', '', 0, '', '', 1, 0, 0 FROM n");
+    assert_in_range(cost_of("revoke_role", json), 1, few + 200);
+}
+
+static void an_alerts_long_life_makes_no_answer_or_proof_slow(void **state)
+{
+    Wf__ProveAlertRequest q = WF__PROVE_ALERT_REQUEST__INIT;
+
+    (void)state;
+    contact("ricardo", "NTFY", AFTER(0));
+    steps(STEP("ricardo", 9000));
+    fire("");
+    got("0 ricardo NTFY ALT-1");
+    wf_db_exec(&rig.w.s->db, ROWS(5000) "INSERT INTO ledger SELECT 1, 1000 + i FROM n");
+    q.alert_id = "ALT-1";
+    q.page_size = 1;
+    assert_in_range(cost_of_read(&q.base), 1, 4000);
+    wf_db_exec(&rig.w.s->db, ROWS(5000) "INSERT INTO told SELECT 1, 1000 + i, contact, at, 0, "
+                                        "owner, rank, since FROM n, told");
+    assert_in_range(cost_of("acknowledge_alert", "'alert_id':'ALT-1'"), 1, 4000);
+    assert_int_equal(rig.w.result->code, WF_OK);
+}
+
+static void old_tests_make_no_new_one_slow(void **state)
+{
+    char json[40];
+
+    (void)state;
+    snprintf(json, sizeof json, "'contact_id':'con-%d'", contact("ricardo", "NTFY", AFTER(0)));
+    wf_db_exec(&rig.w.s->db,
+               ROWS(5000) "INSERT INTO pages SELECT NULL, 0, 0, 'tests of ricardo', i, x'' FROM n");
+    assert_in_range(cost_of("test_contact", json), 1, 4000);
+    assert_non_null(next_message());
 }
 
 // Ticks come each 100 ms, as a leader's do. db's second step is due after 2 s.
@@ -266,9 +337,9 @@ static void a_page_of_actions_reads_only_so_many(void **state)
     char token[64];
 
     (void)state;
-    wf_db_exec(&rig.w.s->db,
-               "WITH RECURSIVE n(i) AS (SELECT 1 UNION SELECT i + 1 FROM n LIMIT 10001)"
-               " INSERT INTO actions SELECT i, 1, iif(i > 10000, 'tia', 'sam'), i, x'' FROM n");
+    wf_db_exec(
+        &rig.w.s->db,
+        ROWS(10001) "INSERT INTO actions SELECT i, 1, iif(i > 10000, 'tia', 'sam'), i, x'' FROM n");
     q.owner = "tia";
     const Wf__ListActionsResponse *r = query(&rig.w, &q.base);
     assert_int_equal(r->n_actions, 0);
@@ -283,16 +354,10 @@ static void a_page_of_actions_reads_only_so_many(void **state)
 static int overview_after_more_stories(void)
 {
     Wf__GetOverviewRequest q = WF__GET_OVERVIEW_REQUEST__INIT;
-    int n = 0;
 
-    wf_db_run(&rig.w.s->db,
-              "WITH RECURSIVE n(i) AS (SELECT 1 UNION SELECT i + 1 FROM n LIMIT 11000)"
-              " INSERT INTO stories SELECT NULL, 'INC-' || i, ?, 0 FROM n",
+    wf_db_run(&rig.w.s->db, ROWS(11000) "INSERT INTO stories SELECT NULL, 'INC-' || i, ?, 0 FROM n",
               "i", (int64_t)WF__STORY_LEVEL__CONFIRMED);
-    sqlite3_progress_handler(rig.w.r->db->conn, 1, count_step, &n);
-    assert_non_null(query(&rig.w, &q.base));
-    sqlite3_progress_handler(rig.w.r->db->conn, 0, NULL, NULL);
-    return n;
+    return cost_of_read(&q.base);
 }
 
 static void many_stories_make_no_overview_slow(void **state)
@@ -404,6 +469,10 @@ int main(void)
         PAGING_TEST(who_has_used_up_their_ids_can_still_acknowledge),
         PAGING_TEST(closed_tasks_make_no_new_one_slow),
         PAGING_TEST(a_dry_run_passes_no_alerts_on),
+        PAGING_TEST(many_versions_make_no_list_of_sitreps_slow),
+        PAGING_TEST(a_callers_changes_make_no_refusal_slow),
+        PAGING_TEST(an_alerts_long_life_makes_no_answer_or_proof_slow),
+        PAGING_TEST(old_tests_make_no_new_one_slow),
         PAGING_TEST(a_backlog_holds_up_no_other_service),
         PAGING_TEST(an_entry_leaves_the_contacts_of_wide_alerts_to_ticks),
         PAGING_TEST(a_wide_alert_that_pages_again_before_the_tick_loses_no_page),
