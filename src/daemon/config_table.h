@@ -110,7 +110,7 @@
       "connections lose half of them, again and again.", \
       .low = 32, .high = 1000000, .standard = WF_MEMORY_MIB) \
     X(front, number, connections_per_address, OPTIONAL, \
-      "Connections that one address (IPv6: one /64) may have at each front thread. The default is a quarter of all, and " \
+      "Connections that one address (IPv6: one /48) may have at each front thread. The default is a quarter of all, and " \
       "there are never more than are left for other addresses.", \
       .low = 1, .high = 1000000, .standard = WF_CONNECTIONS_PER_ADDRESS) \
     X(front, text, proxies, OPTIONAL, \

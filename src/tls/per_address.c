@@ -45,7 +45,7 @@ void wf_per_address_free(struct wf_per_address *p)
 
 uint64_t wf_per_address_key(const struct sockaddr *from)
 {
-    // IPv4 addresses use ::ffff:0:0/32, which is in no /64 that a client can have.
+    // IPv4 addresses use ::ffff:0:0/32, which is in no /48 that a client can have.
     const uint64_t v4 = 0x0000ffff00000000;
     uint64_t key = 0;
     if (from->sa_family == AF_INET)
@@ -55,7 +55,7 @@ uint64_t wf_per_address_key(const struct sockaddr *from)
     bool mapped = IN6_IS_ADDR_V4MAPPED(&((const struct sockaddr_in6 *)from)->sin6_addr);
     for (int i = mapped ? 12 : 0; i < (mapped ? 16 : 8); i++)
         key = key << 8 | a[i];
-    return mapped ? v4 | key : key;
+    return mapped ? v4 | key : key & ~(uint64_t)0xffff;
 }
 
 static struct guests *bucket_of(struct wf_per_address *p, uint64_t key)

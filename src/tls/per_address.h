@@ -1,6 +1,6 @@
 // SPDX-License-Identifier: Apache-2.0
 // Counts the connections of each address, so that one client cannot take them all. An IPv4 address
-// counts by itself. An IPv6 address counts with its whole /64, because one client may own all of
+// counts by itself. An IPv6 address counts with its whole /48, because one client may own all of
 // that. One thread.
 #ifndef WF_TLS_PER_ADDRESS_H
 #define WF_TLS_PER_ADDRESS_H

@@ -22,7 +22,8 @@ static void who_is_one_client(void **state)
     assert_true(key("192.0.2.1") != key("192.0.2.2"));
     assert_true(key("192.0.2.1") == key("::ffff:192.0.2.1"));
     assert_true(key("2001:db8:1:2::1") == key("2001:db8:1:2:ffff::9"));
-    assert_true(key("2001:db8:1:2::1") != key("2001:db8:1:3::1"));
+    assert_true(key("2001:db8:1:2::1") == key("2001:db8:1:ffff::1"));
+    assert_true(key("2001:db8:1:2::1") != key("2001:db8:2:2::1"));
     assert_true(key("::1") != key("0.0.0.0"));
 }
 
