@@ -391,7 +391,8 @@ int wf_consensus_open(struct wf_consensus **out, const struct wf_consensus_optio
     uv_timer_init(&c->thread.loop, &c->patience);
     c->patience.data = c;
     wf_raft_dialer_init(&c->dialer, &c->thread.loop, opts->tls, opts->state);
-    wf_access_watch_init(&c->access, opts->state, opts->revoked, &c->dialer, &c->hub.board);
+    wf_access_watch_init(&c->access, opts->state, opts->revoked, &c->dialer, &c->hub.board,
+                         opts->log_dir);
     wf_state_fsm_init(&c->fsm, opts->state, opts->metrics);
     c->fsm.commands_done = &c->thread.steps;
     c->fsm.feed = opts->backups;

@@ -57,9 +57,11 @@ int wf_node_dir_open(struct wf_node_dir *d, const char *path, struct wf_err *err
         wf_node_dir_close(d);
         return rc;
     }
-    snprintf(log, sizeof log, "%s/crashes", path);
-    if (!d->has_log) // they were at an index of another log
+    static const char *const of_a_log[] = {"crashes", "revoked"}; // they name its indexes
+    for (size_t i = 0; !d->has_log && i < sizeof of_a_log / sizeof *of_a_log; i++) {
+        snprintf(log, sizeof log, "%s/%s", path, of_a_log[i]);
         (void)unlink(log);
+    }
     remove_leftovers(d);
     return WF_OK;
 }
