@@ -119,7 +119,12 @@ static int find_place(struct replacement *r, const status *s, struct wf_err *err
                        r->dir ? ": watchfire cluster status shows them"
                               : ". If quorum was recovered without it, add --dir DIR, the "
                                 "directory of watchfire init, which knows where it was");
-    if (rc == WF_OK && address && !there)
+    if (rc == WF_OK && address && there && strcmp(address, r->is.address) != 0)
+        return wf_fail(err, WF_FAILED_PRECONDITION,
+                       "%s is a member at %s already. For another address take it back with "
+                       "watchfire cluster remove %s, and begin again with a new name",
+                       r->is.name, r->is.address, r->is.name);
+    if (rc == WF_OK && address)
         snprintf(r->is.address, sizeof r->is.address, "%s", address);
     if (rc == WF_OK && (!wf_name_ok(r->is.region) || !wf_address_ok(r->is.address, 1)))
         return wf_fail(err, WF_INVALID_ARGUMENT, "%s can be no region, or this no address: %s",

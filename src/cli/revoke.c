@@ -368,16 +368,17 @@ static int show_and_advise(struct wf_cli *cli, const ProtobufCMessage *response)
     bool node = r->certificate->kind == WF__ACTOR_KIND__NODE;
     wf_cli_hint(
         cli,
-        all && node ? "take that node out of your load balancer, and stop it a minute later.\n"
-                      "Put another node in its place, where the CA is:\n"
-                      "watchfire cluster replace {certificate.name} NEW --dir DIR\n"
-                      "or, if the machine is still yours, give it a new certificate:\n"
-                      "watchfire init --ca DIR --renew {certificate.name}\n"
-                      "What came through it stays. Its thief gets the sessions, tokens and keys\n"
-                      "that clients send there: see \"A stolen node key\" in operations.md"
-        : all       ? "if they stay, a new certificate, where the CA is:\n"
-                      "watchfire init --ca DIR --add-{certificate.kind} {certificate.name} --force"
-                    : "watchfire cluster revoked",
+        all && node
+            ? "take that node out of your load balancer, and stop it a minute later.\n"
+              "Put another node in its place, where the CA is:\n"
+              "watchfire cluster replace {certificate.name} NEW --dir DIR --address HOST:PORT\n"
+              "or, if the machine is still yours, give it a new certificate:\n"
+              "watchfire init --ca DIR --renew {certificate.name}\n"
+              "What came through it stays. Its thief gets the sessions, tokens and keys\n"
+              "that clients send there: see \"A stolen node key\" in operations.md"
+        : all ? "if they stay, a new certificate, where the CA is:\n"
+                "watchfire init --ca DIR --add-{certificate.kind} {certificate.name} --force"
+              : "watchfire cluster revoked",
         response);
     return WF_CLI_EXIT_OK;
 }

@@ -104,7 +104,7 @@ with Cluster(1) as c:
     cli.ok("cluster", "revoke", "0A:FF", "-y")
     shown = cli.ok("cluster", "revoke", "--node", "sold-1", "-y")
     check(shown.startswith("All certificates of node sold-1 issued until now are revoked"), shown)
-    check("watchfire cluster replace sold-1 NEW --dir DIR" in cli("cluster", "revoke", "--node", "sold-1", "-y")[2],
+    check("watchfire cluster replace sold-1 NEW --dir DIR --address" in cli("cluster", "revoke", "--node", "sold-1", "-y")[2],
           "the hint")
     listed = cli.ok("cluster", "revoked").splitlines()
     check(len(listed) == 5 and "sold-1" in listed[1] and "aff" in listed[2] and "quinn" in listed[3] and

@@ -121,6 +121,8 @@ with InitCluster() as c:
     replace = ("cluster", "replace", sold.name, new.name, "--dir", c.made, "--address", new.address, "-y")
     _, shown = cli.interrupted(*replace, after="Waiting for it")
     check("Waiting for it" in shown, shown)
+    code, _, err = cli(*replace[:-2], "127.0.0.9:7411", "-y")
+    check(code != 0 and "is a member at " + new.address in " ".join(err.split()), "%d %s" % (code, err))
     c.start_node(new)
     cli.ok(*replace)
     sold.process.kill()
