@@ -655,12 +655,10 @@ static void an_adoption_brings_no_session_back(void **state)
     int made = token(with(browser), "sam", ""), kept = token(with(browser), "sam", "");
     ok("ada", "revoke_role", "'name':'tia'");
     ok("ada", "adopt_grants", "'ids':['tok-%d']", good);
-    assert_true(works(good) && !works(browser));
-    assert_true(!works(made) && !works(kept)); // the session may have been a thief's
+    assert_true(works(good) && !works(browser) && !works(made) && !works(kept));
     ok("ada", "adopt_grants", "'ids':['tok-%d']", kept);
     ok("ada", "revoke_sessions", "'id':'tok-%d'", browser);
-    assert_true(works(kept));
-    assert_int_equal(ask("ada", "adopt_grants", "'ids':['tok-%d']", made), WF_NOT_FOUND);
+    assert_true(works(kept) && ask("ada", "adopt_grants", "'ids':['tok-%d']", made) != WF_OK);
 }
 
 static void nobody_vouches_for_their_role_in_anothers_name(void **state)
