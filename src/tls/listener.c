@@ -236,7 +236,8 @@ static void make_way(struct wf_listener *l, uint64_t key)
 static void greet(struct wf_listener *l, int fd, const struct sockaddr *from)
 {
     struct wf_conn *c = NULL;
-    uint64_t key = wf_per_address_key(from);
+    bool proxy = wf_networks_longest(l->proxies, from) >= 0;
+    uint64_t key = proxy ? wf_per_address_subnet(from) : wf_per_address_key(from);
     bool neighbour = wf_neighbours_has(key);
     if (l->n_conns < l->conns_max + (neighbour ? WF_CONNECTIONS_RESERVED : 0))
         c = new_server_conn(l);
@@ -255,7 +256,6 @@ static void greet(struct wf_listener *l, int fd, const struct sockaddr *from)
         return;
     }
     conn_set_address(c);
-    bool proxy = wf_networks_longest(l->proxies, from) >= 0;
     if (proxy)
         make_way(l, key);
     if (!admit(l, c, key, neighbour))

@@ -7,6 +7,7 @@
 #include <sys/random.h>
 
 #include "base/assert.h"
+#include "tls/neighbours.h"
 
 enum { BUCKETS = 1024 }; // about 20 addresses each if every connection has its own address
 
@@ -43,10 +44,11 @@ void wf_per_address_free(struct wf_per_address *p)
     free(p);
 }
 
-uint64_t wf_per_address_key(const struct sockaddr *from)
+// The keys of IPv4 addresses and of /48s begin so. No client can have such a /64.
+static const uint64_t v4 = 0x0000ffff00000000, site = 0xffff000000000000;
+
+uint64_t wf_per_address_subnet(const struct sockaddr *from)
 {
-    // IPv4 addresses use ::ffff:0:0/32, which is in no /48 that a client can have.
-    const uint64_t v4 = 0x0000ffff00000000;
     uint64_t key = 0;
     if (from->sa_family == AF_INET)
         return v4 | ntohl(((const struct sockaddr_in *)from)->sin_addr.s_addr);
@@ -55,7 +57,13 @@ uint64_t wf_per_address_key(const struct sockaddr *from)
     bool mapped = IN6_IS_ADDR_V4MAPPED(&((const struct sockaddr_in6 *)from)->sin6_addr);
     for (int i = mapped ? 12 : 0; i < (mapped ? 16 : 8); i++)
         key = key << 8 | a[i];
-    return mapped ? v4 | key : key & ~(uint64_t)0xffff;
+    return mapped ? v4 | key : key;
+}
+
+uint64_t wf_per_address_key(const struct sockaddr *from)
+{
+    uint64_t subnet = wf_per_address_subnet(from);
+    return subnet >> 32 == v4 >> 32 || wf_neighbours_has(subnet) ? subnet : site | subnet >> 16;
 }
 
 static struct guests *bucket_of(struct wf_per_address *p, uint64_t key)

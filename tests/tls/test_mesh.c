@@ -283,7 +283,7 @@ static void strangers_get_little_and_keep_no_member_out(void **state)
     const struct sockaddr_in6 home = sides[B].at;
     (void)state;
     for (unsigned i = 0; i < 4 * WF_MESH_STRANGERS_MAX; i++) {
-        sides[B].at.sin6_addr.s6_addr[7] = (uint8_t)(1 + i / 4);
+        sides[B].at.sin6_addr.s6_addr[5] = (uint8_t)(1 + i / 4);
         introduce(B, PACT + 1 + i, true);
         wf_mesh_tick(sides[B].mesh, now);
         carry();

@@ -5,6 +5,7 @@
 #include <string.h>
 
 #include "check.h"
+#include "tls/neighbours.h"
 
 static uint64_t key(const char *text)
 {
@@ -25,6 +26,10 @@ static void who_is_one_client(void **state)
     assert_true(key("2001:db8:1:2::1") == key("2001:db8:1:ffff::1"));
     assert_true(key("2001:db8:1:2::1") != key("2001:db8:2:2::1"));
     assert_true(key("::1") != key("0.0.0.0"));
+
+    wf_neighbours_add(0x20010db800010000); // a member is in the first /64 of that /48
+    assert_true(wf_neighbours_has(key("2001:db8:1::1")));
+    assert_false(wf_neighbours_has(key("2001:db8:1:2::1")));
 }
 
 static void one_address_fills_up_and_others_do_not(void **state)
