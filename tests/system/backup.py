@@ -87,7 +87,9 @@ with Cluster() as c:
     leader = c.leader()
 
     step("restored into three empty directories it is the same record")
-    before, notes = c.settle(), c.notes(leader)
+    c.settle()
+    notes = c.notes(leader)
+    before, = sqlite3.connect(path).execute("SELECT max(seq) FROM events").fetchone()  # the stops since may have added verdicts
     leader.client.call(watchfire.ADD_NOTE, c.note("lost by the restore"), 5)
     lost = newest(leader)
     first = c.nodes[0]

@@ -169,6 +169,7 @@ with Cluster() as c:
     for node in (voter, leader):
         node.process.kill()
     shutil.rmtree(voter.data + "/state")
+    os.remove(voter.data + "/revoked")
     for node in (voter, revoked):
         c.start_node(node)
     wait_for("a vote", lambda: says(voter, "a vote does not count") or says(voter, "link closed: the peer's certificate"), 60)
