@@ -511,7 +511,7 @@ static bool quorum_needs(const struct wf_api *api, const struct wf_node_status *
                       !wf_revoked_has_node(api->o.revoked, m->member.name, &until) ||
                       !is_to_come(api, until);
     }
-    return among && total > 1 && others <= total / 2;
+    return among && others <= total / 2;
 }
 
 static void on_voters_known(struct wf_ask *ask)
@@ -532,7 +532,7 @@ static void on_voters_known(struct wf_ask *ask)
     question_end(q, ask);
 }
 
-// Only a quorum can end a revocation that reaches into the future, so such a one must leave a quorum
+// A node that is revoked into the future must be replaced, so such a revocation must leave a quorum
 // (decision 0140). The state cannot see to that: it does not know who is in touch.
 void wf_revoke_certificate(struct wf_api *api, struct wf_call *call, const struct wf_principal *who)
 {

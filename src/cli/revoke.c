@@ -265,9 +265,12 @@ static void doubt_time(struct wf_cli *cli, const Wf__RevokedCertificate *c)
              wf_rfc3339(at, until),
              at < began ? "This machine's clock is later than that. If it is right, newer "
                           "certificates are NOT revoked: mend the nodes' clocks, and revoke again."
-                        : "This machine's clock is earlier than that, so a new certificate may be "
-                          "refused, too. If the nodes' clocks had been ahead and are right now, "
-                          "revoke again with --time-is-right.");
+             : c->kind == WF__ACTOR_KIND__NODE
+                 ? "This machine's clock is earlier than that, so a new certificate may be "
+                   "refused, too. Nothing shortens a node's revocation: replace the node."
+                 : "This machine's clock is earlier than that, so a new certificate may be "
+                   "refused, too. If the nodes' clocks had been ahead and are right now, "
+                   "revoke again with --time-is-right.");
     wf_cli_say(cli, "Warning: ", text);
 }
 

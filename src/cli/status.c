@@ -207,14 +207,15 @@ static void put_way_in(struct wf_cli *cli, const char *name, const char *warning
     WF_SCOPED_BUF(hint, HINT_MAX);
     if (strstr(warning, WF_NEW_ONES_TOO))
         wf_buf_printf(&hint,
-                      "if the clocks are right, let the revocation end now; that needs a quorum:\n"
-                      "watchfire cluster revoke --node %s --time-is-right\n",
-                      name);
-    wf_buf_printf(&hint,
-                  "only if the machine of %s is still yours, start it; it needs\n"
-                  "a later certificate, and no node's refuse_nodes may name it:\n"
-                  "watchfire init --ca DIR --renew %s",
-                  name, name);
+                      "a new certificate does not help %s; with a quorum:\n"
+                      "watchfire cluster replace %s NEW --dir DIR --address HOST:PORT",
+                      name, name);
+    else
+        wf_buf_printf(&hint,
+                      "only if the machine of %s is still yours, start it; it needs\n"
+                      "a later certificate, and no node's refuse_nodes may name it:\n"
+                      "watchfire init --ca DIR --renew %s",
+                      name, name);
     wf_cli_hint(cli, wf_buf_text(&hint), NULL);
 }
 

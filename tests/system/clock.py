@@ -141,9 +141,11 @@ with Clocked() as c:
     check(code != 0 and "QUORUM_NEEDS_IT" in text and "--time-is-right" in text, text)
     wait_for("a write", c.try_to_write)
 
-    step("one that leaves the quorum is made, and the status says how to end it")
+    step("one that leaves the quorum is made, and the flag does not shorten it")
     cli.ok("cluster", "revoke", "--node", lost.name, "-y")
-    wait_for("the advice", lambda: "revoke --node %s --time-is-right" % lost.name in status())
+    text = cli("cluster", "revoke", "--node", lost.name, "-y", "--time-is-right")[2]
+    check("replace the node" in " ".join(text.split()), text)
+    wait_for("the advice", lambda: "a new certificate does not help " + lost.name in status())
 
     step("with the flag the quorum goes; the revoked node says why")
     cli("cluster", "revoke", "--node", stolen.name, "-y", "--time-is-right", "--timeout", "3s")
