@@ -60,6 +60,20 @@ struct wf_consensus {
 
 // --- the node's events ---------------------------------------------------------------------------
 
+static void on_access_stored(void *ctx, const struct wf_err *err)
+{
+    struct wf_consensus *c = ctx;
+    if (err && !c->clerk.stopping)
+        c->o.fatal(c->o.ctx, err);
+}
+
+// Not called for each entry: a list may have a megabyte.
+static void store_access(struct wf_consensus *c)
+{
+    wf_access_watch_look(&c->access); // the state may have been replaced
+    wf_access_watch_store(&c->access, c->store, on_access_stored, c);
+}
+
 static void on_applied(void *ctx, uint64_t index)
 {
     struct wf_consensus *c = ctx;
@@ -175,9 +189,9 @@ static void beat(void *ctx, uint64_t n)
     atomic_store(&c->hub.board.turned_at, wf_clock_mono_ns());
     if (c->clerk.stopping || c->o.parked)
         return;
+    store_access(c);
     look_at_disk(c);
     look_at_state(c);
-    wf_access_watch_look(&c->access); // the state may have been replaced
     wf_hub_pages(&c->hub, wf_state_pages(c->o.state));
     wf_standing_look(&c->standing);
     wf_raft_dialer_look(&c->dialer, c->standing.status.state == WF_STATE_LEADER,
@@ -247,6 +261,7 @@ static void on_stopped(void *ctx)
 
 static void stop(struct wf_consensus *c)
 {
+    store_access(c);
     c->clerk.stopping = true;
     uv_timer_stop(&c->patience);
     wf_herald_stop(&c->herald);
@@ -391,8 +406,7 @@ int wf_consensus_open(struct wf_consensus **out, const struct wf_consensus_optio
     uv_timer_init(&c->thread.loop, &c->patience);
     c->patience.data = c;
     wf_raft_dialer_init(&c->dialer, &c->thread.loop, opts->tls, opts->state);
-    wf_access_watch_init(&c->access, opts->state, opts->revoked, &c->dialer, &c->hub.board,
-                         opts->log_dir);
+    wf_access_watch_init(&c->access, opts->state, opts->revoked, &c->dialer, &c->hub.board);
     wf_state_fsm_init(&c->fsm, opts->state, opts->metrics);
     c->fsm.commands_done = &c->thread.steps;
     c->fsm.feed = opts->backups;
@@ -406,6 +420,8 @@ int wf_consensus_open(struct wf_consensus **out, const struct wf_consensus_optio
     if (!opts->parked)
         rc =
             wf_log_store_sqlite_open(&c->store, opts->log_dir, &c->thread.loop, opts->metrics, err);
+    if (c->store)
+        rc = wf_access_watch_recall(&c->access, c->store, err);
     if (rc != WF_OK) {
         wf_consensus_free(c);
         return rc;
@@ -468,6 +484,24 @@ static unsigned find_endpoints(struct wf_consensus *c)
     return n;
 }
 
+// Reads log.db, and writes nothing.
+static void park(struct wf_consensus *c)
+{
+    struct wf_log_store *store = NULL;
+    struct wf_err err;
+    if (wf_log_store_sqlite_open(&store, c->o.log_dir, &c->thread.loop, NULL, &err) != WF_OK)
+        wf_log(WF_LOG_WARN,
+               "this node cannot read whom it has believed. It hands no spool over and takes none, "
+               "and pages by itself",
+               "why", err.msg, NULL);
+    else if (wf_access_watch_recall(&c->access, store, &err) != WF_OK)
+        wf_log(WF_LOG_WARN, "this node knows only the revocations of its state", "why", err.msg,
+               NULL);
+    wf_standing_park(&c->standing, c->o.parked, store);
+    if (store)
+        wf_log_store_sqlite_leave(store);
+}
+
 int wf_consensus_start(struct wf_consensus *c, struct wf_err *err)
 {
     struct wf_peer_net_options net = {.env = &c->env.env,
@@ -481,7 +515,7 @@ int wf_consensus_start(struct wf_consensus *c, struct wf_err *err)
                                     on_gossip, on_busy,    on_sources};
     struct wf_node_options options;
     if (c->o.parked) {
-        wf_standing_park(&c->standing, c->o.parked, c->o.log_dir, &c->thread.loop);
+        park(c);
         return WF_OK;
     }
     int rc = wf_peer_net_link_new(&c->net, &net, err);

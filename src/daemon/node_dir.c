@@ -57,9 +57,8 @@ int wf_node_dir_open(struct wf_node_dir *d, const char *path, struct wf_err *err
         wf_node_dir_close(d);
         return rc;
     }
-    static const char *const of_a_log[] = {"crashes", "revoked"}; // they name its indexes
-    for (size_t i = 0; !d->has_log && i < sizeof of_a_log / sizeof *of_a_log; i++) {
-        snprintf(log, sizeof log, "%s/%s", path, of_a_log[i]);
+    if (!d->has_log) {
+        snprintf(log, sizeof log, "%s/crashes", path); // it names indexes of a log
         (void)unlink(log);
     }
     remove_leftovers(d);

@@ -318,15 +318,34 @@ static struct wf_bytes store_sources(void *ctx)
 
 static void store_set_sources(void *ctx, struct wf_bytes list, wf_store_cb cb, void *arg)
 {
+    wf_log_store_sqlite_put(&store_of(ctx)->iface, "sources", list, cb, arg);
+}
+
+// --- values --------------------------------------------------------------------------------------
+
+int wf_log_store_sqlite_get(struct wf_log_store *store, const char *key, struct wf_buf *out,
+                            struct wf_err *err)
+{
+    struct wf_log_writer *w = &store_of(store->ctx)->writer;
+    bool found;
+    WF_ASSERT(!w->running);
+    int rc = wf_log_db_get(&w->db, key, out, &found, err);
+    return rc == WF_DATA_LOSS ? unreadable(*err, err) : rc;
+}
+
+void wf_log_store_sqlite_put(struct wf_log_store *store, const char *key, struct wf_bytes value,
+                             wf_store_cb cb, void *arg)
+{
+    struct wf_log_writer *w = &store_of(store->ctx)->writer;
     struct wf_log_op *op = wf_log_op_new(WF_LOG_VALUE, 0, cb, arg);
-    if (!op || !(op->owned = malloc(list.len + 1))) {
+    if (!op || !(op->owned = malloc(value.len + 1))) {
         wf_log_op_free(op);
-        wf_log_writer_no_memory(&store_of(ctx)->writer, cb, arg);
+        wf_log_writer_no_memory(w, cb, arg);
         return;
     }
-    op->key = "sources";
-    op->value = (struct wf_bytes){memcpy(op->owned, list.data, list.len), list.len};
-    wf_log_writer_ask(&store_of(ctx)->writer, op);
+    op->key = key;
+    op->value = (struct wf_bytes){memcpy(op->owned, value.data, value.len), value.len};
+    wf_log_writer_ask(w, op);
 }
 
 // --- life ----------------------------------------------------------------------------------------

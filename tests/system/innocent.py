@@ -5,6 +5,7 @@ import contextlib
 import os
 import shutil
 import signal
+import sqlite3
 import subprocess
 import time
 
@@ -169,7 +170,8 @@ with Cluster() as c:
     for node in (voter, leader):
         node.process.kill()
     shutil.rmtree(voter.data + "/state")
-    os.remove(voter.data + "/revoked")
+    with contextlib.closing(sqlite3.connect(voter.data + "/log.db", isolation_level=None)) as log:
+        log.execute("DELETE FROM meta WHERE key = 'revoked'")
     for node in (voter, revoked):
         c.start_node(node)
     wait_for("a vote", lambda: says(voter, "a vote does not count") or says(voter, "link closed: the peer's certificate"), 60)
