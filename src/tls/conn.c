@@ -298,7 +298,7 @@ void wf_conn_is_member(const struct wf_conn *c)
     struct sockaddr_storage from = {0};
     int len = sizeof from;
     if (uv_tcp_getpeername(&c->tcp, (struct sockaddr *)&from, &len) == 0)
-        wf_neighbours_add(wf_per_address_subnet((struct sockaddr *)&from));
+        wf_neighbours_add(wf_per_address_host((struct sockaddr *)&from));
 }
 
 bool wf_conn_connected(const struct wf_conn *c)
