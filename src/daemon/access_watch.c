@@ -6,7 +6,6 @@
 #include <string.h>
 
 #include "base/log.h"
-#include "replication/log_store_sqlite.h"
 #include "watchfire/v1/common.pb-c.h"
 
 struct list {
@@ -79,6 +78,21 @@ static void warn_of_own(const struct wf_access_watch *w)
                NULL);
 }
 
+static int read_own(struct wf_access_watch *w, struct list *l)
+{
+    struct wf_err err;
+    if (wf_state_each_revoked(w->state, take, l, &err) == WF_OK && !l->failed)
+        return WF_OK;
+    free(l->entries);
+    return WF_RESOURCE_EXHAUSTED; // a damaged state stops the node elsewhere
+}
+
+static void review_links(struct wf_access_watch *w)
+{
+    w->reviewed = wf_revoked_version(w->revoked);
+    wf_raft_dialer_review(w->dialer);
+}
+
 static bool append(struct list *l, const struct wf_revoked_entry *entries, size_t n)
 {
     void *grown = realloc(l->entries, (l->n + n + 1) * sizeof *l->entries);
@@ -89,23 +103,6 @@ static bool append(struct list *l, const struct wf_revoked_entry *entries, size_
         memcpy(l->entries + l->n, entries, n * sizeof *entries);
     l->room = l->n += n;
     return true;
-}
-
-// Reads the newest list that this node has applied.
-static int read_own(struct wf_access_watch *w, struct list *l)
-{
-    struct wf_err err;
-    if (w->recalled ? append(l, w->recalled, w->n_recalled)
-                    : wf_state_each_revoked(w->state, take, l, &err) == WF_OK && !l->failed)
-        return WF_OK;
-    free(l->entries);
-    return WF_RESOURCE_EXHAUSTED; // a damaged state stops the node elsewhere
-}
-
-static void review_links(struct wf_access_watch *w)
-{
-    w->reviewed = wf_revoked_version(w->revoked);
-    wf_raft_dialer_review(w->dialer);
 }
 
 // Gives TLS our own list and these entries of others. Nobody's word takes a revocation back. If memory
@@ -121,7 +118,7 @@ static bool give_to_tls(struct wf_access_watch *w, const struct wf_revoked_entry
         return false;
     }
     w->seen = now;
-    w->index = w->recalled ? w->stored_index : wf_state_revoked_at(w->state);
+    w->index = wf_state_revoked_at(w->state);
     wf_revoked_set(w->revoked, l.entries, l.n);
     review_links(w);
     warn_of_own(w);
@@ -130,19 +127,11 @@ static bool give_to_tls(struct wf_access_watch *w, const struct wf_revoked_entry
 
 void wf_access_watch_look(struct wf_access_watch *w)
 {
-    uint64_t applied = wf_state_applied(w->state);
-    if (w->recalled && applied >= w->stored_index) {
-        free(w->recalled);
-        w->recalled = NULL;
-        w->seen = 0; // TLS has a different list
-    }
     if (wf_state_revocations(w->state) != w->seen)
         (void)give_to_tls(w, w->told, w->n_told); // else the next look tries again
     if (wf_revoked_version(w->revoked) != w->reviewed)
         review_links(w); // the configuration refuses other nodes now
     atomic_store_explicit(&w->board->access, wf_state_access(w->state), memory_order_release);
-    atomic_store_explicit(&w->board->forgot, applied < w->stored_withdrawn_at,
-                          memory_order_release);
 }
 
 // --- what nodes tell each other ------------------------------------------------------------------
@@ -179,7 +168,7 @@ static bool believe(void *ctx, const struct wf_bytes *lists, unsigned count)
         free(told.entries);
         return false;
     }
-    free(w->told);
+    wf_access_watch_free(w);
     w->told = told.entries;
     w->n_told = told.n;
     return true;
@@ -188,15 +177,14 @@ static bool believe(void *ctx, const struct wf_bytes *lists, unsigned count)
 void wf_access_watch_free(struct wf_access_watch *w)
 {
     free(w->told);
-    free(w->recalled);
+    w->told = NULL;
+    w->n_told = 0;
 }
 
 static void believe_own(void *ctx)
 {
     struct wf_access_watch *w = ctx;
-    free(w->told);
-    w->told = NULL;
-    w->n_told = 0;
+    wf_access_watch_free(w);
     w->seen = 0; // TLS has a different list
     wf_access_watch_look(w);
 }
@@ -239,57 +227,4 @@ void wf_access_watch_init(struct wf_access_watch *w, struct wf_state *state,
         .board = board,
     };
     wf_access_watch_look(w);
-}
-
-// --- in log.db -----------------------------------------------------------------------------------
-
-// Each value begins with an index. "revoked" goes on with the list.
-enum { VALUE_MAX = sizeof(uint64_t) + WF_REVOKED_BYTES_MAX };
-
-int wf_access_watch_recall(struct wf_access_watch *w, struct wf_log_store *store,
-                           struct wf_err *err)
-{
-    WF_SCOPED_BUF(value, VALUE_MAX);
-    int rc = wf_log_store_sqlite_get(store, "withdrawn", &value, err);
-    struct wf_reader r = wf_reader_of(value.data, value.len);
-    w->stored_withdrawn_at = wf_get_u64(&r);
-    if (rc != WF_OK || (rc = wf_log_store_sqlite_get(store, "revoked", &value, err)) != WF_OK)
-        return rc;
-    r = wf_reader_of(value.data, value.len);
-    w->stored_index = wf_get_u64(&r);
-    if (w->stored_index > wf_state_applied(w->state)) {
-        rc = wf_revoked_unpack(r.p, r.left, &w->recalled, &w->n_recalled);
-        if (rc != WF_OK)
-            return wf_fail(err, (enum wf_code)rc, "log.db: cannot read the revoked certificates");
-        for (size_t i = 0; i < w->n_recalled; i++)
-            w->recalled[i].told = false;
-        w->seen = 0; // TLS has a different list
-    }
-    wf_access_watch_look(w);
-    return WF_OK;
-}
-
-// If memory is short, the next call tries again.
-void wf_access_watch_store(struct wf_access_watch *w, struct wf_log_store *store, wf_store_cb cb,
-                           void *arg)
-{
-    uint64_t withdrawn_at = wf_state_withdrawn_at(w->state);
-    if (w->index != w->stored_index && w->seen == wf_state_revocations(w->state)) {
-        WF_SCOPED_BUF(value, VALUE_MAX);
-        wf_buf_put_u64(&value, w->index);
-        if (own_list(w, &value) != WF_OK)
-            return;
-        wf_log_store_sqlite_put(store, "revoked", (struct wf_bytes){value.data, value.len}, cb,
-                                arg);
-        w->stored_index = w->index;
-    }
-    if (withdrawn_at > w->stored_withdrawn_at) {
-        WF_SCOPED_BUF(value, VALUE_MAX);
-        wf_buf_put_u64(&value, withdrawn_at);
-        if (value.failed)
-            return;
-        wf_log_store_sqlite_put(store, "withdrawn", (struct wf_bytes){value.data, value.len}, cb,
-                                arg);
-        w->stored_withdrawn_at = withdrawn_at;
-    }
 }

@@ -2,16 +2,11 @@
 // Applies revoked access in the rest of the node. TLS gets the revoked certificates, the links to
 // nodes that used such a certificate are closed, and the board shows the fronts a new number. While
 // the log is behind, TLS uses the list that other nodes have sent. Consensus thread.
-//
-// A state that is made anew from an older image lacks revocations until a leader is heard, and a revoked
-// key must not be that leader. So log.db keeps the newest list, and the index at which any access was last
-// withdrawn.
 #ifndef WF_DAEMON_ACCESS_WATCH_H
 #define WF_DAEMON_ACCESS_WATCH_H
 
 #include "daemon/raft_link.h"
 #include "port/board.h"
-#include "replication/log_store.h"
 #include "replication/revocations.h"
 #include "state/state.h"
 #include "tls/revoked.h"
@@ -26,22 +21,12 @@ struct wf_access_watch {
     uint64_t index;                // wf_state_revoked_at() of that list
     struct wf_revoked_entry *told; // what other nodes have told; TLS has that, too
     size_t n_told;
-    uint64_t stored_index, stored_withdrawn_at; // what log.db has, or is about to have
-    struct wf_revoked_entry *recalled; // its list, until the state reaches stored_index; else NULL
-    size_t n_recalled;
     uint64_t reviewed; // wf_revoked_version() when the links were last checked
 };
 
 void wf_access_watch_init(struct wf_access_watch *w, struct wf_state *state,
                           struct wf_revoked *revoked, struct wf_raft_dialer *dialer,
                           struct wf_board *board);
-
-// Puts in force what log.db has. Call before the store is loaded.
-int wf_access_watch_recall(struct wf_access_watch *w, struct wf_log_store *store,
-                           struct wf_err *err);
-// Writes to log.db what is new since the last call. cb gets the result of each write.
-void wf_access_watch_store(struct wf_access_watch *w, struct wf_log_store *store, wf_store_cb cb,
-                           void *arg);
 
 // For a node that does not run, and asks others whether the cluster lives. Puts on the list all that
 // the state has revoked, and the nodes that it has removed. Main thread.

@@ -54,25 +54,12 @@ struct wf_consensus {
     struct wf_reporter reporter;
     struct wf_pilot pilot;
     const char *endpoints[ENDPOINTS_MAX]; // from the configuration
+    uint64_t noted_access, noted_members; // the state's, when note_committed() last wrote
     bool stopped, closing;
     struct wf_seldom kept; // limits the log lines about failed hand-overs
 };
 
 // --- the node's events ---------------------------------------------------------------------------
-
-static void on_access_stored(void *ctx, const struct wf_err *err)
-{
-    struct wf_consensus *c = ctx;
-    if (err && !c->clerk.stopping)
-        c->o.fatal(c->o.ctx, err);
-}
-
-// Not called for each entry: a list may have a megabyte.
-static void store_access(struct wf_consensus *c)
-{
-    wf_access_watch_look(&c->access); // the state may have been replaced
-    wf_access_watch_store(&c->access, c->store, on_access_stored, c);
-}
 
 static void on_applied(void *ctx, uint64_t index)
 {
@@ -151,6 +138,29 @@ static void look_at_state(struct wf_consensus *c)
     c->o.fatal(c->o.ctx, &err);
 }
 
+static void on_noted(void *ctx, const struct wf_err *err)
+{
+    struct wf_consensus *c = ctx;
+    if (err && !c->clerk.stopping)
+        on_fatal(c, err);
+}
+
+// A node that loses its state must not forget whom it has shut out (decision 0151).
+static void note_committed(struct wf_consensus *c)
+{
+    uint64_t access = wf_state_access(c->o.state), incarnation, members;
+    wf_state_membership(c->o.state, &incarnation, &members);
+    if ((access == c->noted_access && members == c->noted_members) ||
+        wf_node_age_ms(c->standing.node) < 0)
+        return;
+    struct wf_entry_id entry = wf_node_committed(c->standing.node);
+    if (entry.index < wf_state_applied(c->o.state))
+        return; // a new leader does not know yet that all this is committed
+    c->noted_access = access;
+    c->noted_members = members;
+    wf_log_store_sqlite_set_committed(c->store, entry, on_noted, c);
+}
+
 static void look_at_backups(struct wf_consensus *c)
 {
     struct wf_node_identity self; // a node that joined learns the incarnation late
@@ -189,9 +199,10 @@ static void beat(void *ctx, uint64_t n)
     atomic_store(&c->hub.board.turned_at, wf_clock_mono_ns());
     if (c->clerk.stopping || c->o.parked)
         return;
-    store_access(c);
+    note_committed(c);
     look_at_disk(c);
     look_at_state(c);
+    wf_access_watch_look(&c->access); // the state may have been replaced
     wf_hub_pages(&c->hub, wf_state_pages(c->o.state));
     wf_standing_look(&c->standing);
     wf_raft_dialer_look(&c->dialer, c->standing.status.state == WF_STATE_LEADER,
@@ -261,7 +272,7 @@ static void on_stopped(void *ctx)
 
 static void stop(struct wf_consensus *c)
 {
-    store_access(c);
+    note_committed(c);
     c->clerk.stopping = true;
     uv_timer_stop(&c->patience);
     wf_herald_stop(&c->herald);
@@ -420,8 +431,6 @@ int wf_consensus_open(struct wf_consensus **out, const struct wf_consensus_optio
     if (!opts->parked)
         rc =
             wf_log_store_sqlite_open(&c->store, opts->log_dir, &c->thread.loop, opts->metrics, err);
-    if (c->store)
-        rc = wf_access_watch_recall(&c->access, c->store, err);
     if (rc != WF_OK) {
         wf_consensus_free(c);
         return rc;
@@ -464,6 +473,7 @@ static void fill_options(const struct wf_consensus *c, struct wf_node_options *o
                                   .image_dir = c->o.image_dir,
                                   .metrics = c->o.metrics,
                                   .revocations = &c->access.revocations,
+                                  .committed = wf_log_store_sqlite_committed(c->store),
                                   .election_timeout_ms = config->raft.election_timeout_ms,
                                   .heartbeat_timeout_ms = config->raft.heartbeat_ms};
     memcpy(o->name, c->identity.name, sizeof o->name);
@@ -484,24 +494,6 @@ static unsigned find_endpoints(struct wf_consensus *c)
     return n;
 }
 
-// Reads log.db, and writes nothing.
-static void park(struct wf_consensus *c)
-{
-    struct wf_log_store *store = NULL;
-    struct wf_err err;
-    if (wf_log_store_sqlite_open(&store, c->o.log_dir, &c->thread.loop, NULL, &err) != WF_OK)
-        wf_log(WF_LOG_WARN,
-               "this node cannot read whom it has believed. It hands no spool over and takes none, "
-               "and pages by itself",
-               "why", err.msg, NULL);
-    else if (wf_access_watch_recall(&c->access, store, &err) != WF_OK)
-        wf_log(WF_LOG_WARN, "this node knows only the revocations of its state", "why", err.msg,
-               NULL);
-    wf_standing_park(&c->standing, c->o.parked, store);
-    if (store)
-        wf_log_store_sqlite_leave(store);
-}
-
 int wf_consensus_start(struct wf_consensus *c, struct wf_err *err)
 {
     struct wf_peer_net_options net = {.env = &c->env.env,
@@ -515,7 +507,7 @@ int wf_consensus_start(struct wf_consensus *c, struct wf_err *err)
                                     on_gossip, on_busy,    on_sources};
     struct wf_node_options options;
     if (c->o.parked) {
-        park(c);
+        wf_standing_park(&c->standing, c->o.parked, c->o.log_dir, &c->thread.loop);
         return WF_OK;
     }
     int rc = wf_peer_net_link_new(&c->net, &net, err);
@@ -526,6 +518,7 @@ int wf_consensus_start(struct wf_consensus *c, struct wf_err *err)
                        &events, err);
     if (rc != WF_OK)
         return rc;
+    wf_access_watch_look(&c->access); // the state may have been made anew
     wf_state_on_busy(c->o.state, on_busy, c);
     wf_herald_start(&c->herald, &c->env.env, &c->dialer, c->o.state, c->store, c->standing.node);
     wf_standing_look(&c->standing);

@@ -57,15 +57,23 @@ static void show_acquaintance(const struct wf_standing *st, struct wf_log_store 
     wf_board_set_acquaintance(st->board, &r);
 }
 
-void wf_standing_park(struct wf_standing *st, const char *why, struct wf_log_store *store)
+void wf_standing_park(struct wf_standing *st, const char *why, const char *dir, uv_loop_t *loop)
 {
     struct wf_view v = {.begun = wf_state_last_seq(st->state) > 0};
+    struct wf_log_store *store;
+    struct wf_err err;
     snprintf(v.reason, sizeof v.reason, "last-gasp mode: %s", why);
     wf_board_set_view(st->board, &v);
-    if (!store)
+    if (wf_log_store_sqlite_open(&store, dir, loop, NULL, &err) != WF_OK) {
+        wf_log(WF_LOG_WARN,
+               "this node cannot read whom it has believed. It hands no spool over and takes none, "
+               "and pages by itself",
+               "why", err.msg, NULL);
         return;
+    }
     wf_board_set_believed(st->board, store->sources(store->ctx));
     show_acquaintance(st, store);
+    wf_log_store_sqlite_leave(store);
 }
 
 // After a pause of the machine, its clock and what it remembers of a dead voter's can hold its time back. Its

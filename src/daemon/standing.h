@@ -34,8 +34,8 @@ struct wf_standing {
 // Ask the node for its status, and show it. Requires that the node runs.
 void wf_standing_look(struct wf_standing *st);
 
-// Show once what there is to show of a parked node. store is NULL if it cannot be read.
-void wf_standing_park(struct wf_standing *st, const char *why, struct wf_log_store *store);
+// Show once what there is to show of a parked node. Reads log.db in dir, and writes nothing.
+void wf_standing_park(struct wf_standing *st, const char *why, const char *dir, uv_loop_t *loop);
 
 // Summarise the status for callers of this node. age is the age of the state in ms, negative if not
 // known. begun is true if the state has the beginning of the cluster. Pure.

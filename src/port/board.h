@@ -40,7 +40,6 @@ struct wf_believed {
 struct wf_board {
     _Atomic uint64_t applied;    // newest index applied on this node
     _Atomic uint64_t access;     // changes with anybody's access: wf_state_access()
-    _Atomic bool forgot;         // the state lacks a revocation that this node had applied
     _Atomic uint64_t pages;      // changes when a page does: wf_state_pages()
     _Atomic uint64_t current_at; // wf_mono_ns at which the state was last current; 0: never
     // The cluster's time in ms when the local monotonic clock was 0. 0: not known.

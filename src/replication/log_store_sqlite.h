@@ -39,12 +39,11 @@ void wf_log_store_sqlite_free(struct wf_log_store *store);
 // Frees a store that was only opened and read, and writes nothing: the disk may be full, or hang.
 void wf_log_store_sqlite_leave(struct wf_log_store *store);
 
-// The store keeps values of its owner, too. get reads one into out, before load; empty: none. put stores
-// a copy, after load, in order with all other operations. key is a literal.
-int wf_log_store_sqlite_get(struct wf_log_store *store, const char *key, struct wf_buf *out,
-                            struct wf_err *err);
-void wf_log_store_sqlite_put(struct wf_log_store *store, const char *key, struct wf_bytes value,
-                             wf_store_cb cb, void *arg);
+// committed returns the entry that was noted last before the store was opened; index 0: none.
+// set_committed notes another, after load and in order with the other operations.
+struct wf_entry_id wf_log_store_sqlite_committed(const struct wf_log_store *store);
+void wf_log_store_sqlite_set_committed(struct wf_log_store *store, struct wf_entry_id entry,
+                                       wf_store_cb cb, void *arg);
 
 // Looks up the disk and the last IP address of a peer, in memory. False if it was never met.
 struct wf_met;

@@ -251,6 +251,8 @@ static void on_settled(void *ctx)
 
     if (n->dead || n->stopping)
         return;
+    if (!n->started)
+        apply_again(n);
     apply_catch_up(n);
     peers_follow_configuration(n);
     peers_note_applied(n);

@@ -187,8 +187,6 @@ uint64_t wf_access_event(struct wf_op *op, int object, const char *name, int act
     Wf__Event *e = wf_event_new(op, WF__EVENT__WHAT_ACCESS, "%s", sentence);
 
     op->s->access++;
-    if (action == WF__ACCESS_ACTION__REVOKED || action == WF__ACCESS_ACTION__ROLE_CHANGED)
-        op->s->withdrawn_at = op->s->meta.applied;
     c->object = (Wf__AccessObject)object;
     c->name = wf_arena_text(op->arena, name);
     c->action = (Wf__AccessAction)action;

@@ -86,7 +86,6 @@ struct wf_state {
     bool due_changed;          // due and contested must be looked up again
     bool chat;                 // there may be a provider of a chat; false only saves looking
     uint64_t access;           // see wf_state_access(): when it grows, callers are looked up again
-    uint64_t withdrawn_at;     // see wf_state_withdrawn_at()
     uint64_t revocations;      // see wf_state_revocations()
     size_t people;             // of the alerts that this batch has worked on: see WF_ENTRY_PEOPLE
     uint64_t pages;            // see wf_state_pages()

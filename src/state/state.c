@@ -229,11 +229,6 @@ uint64_t wf_state_revoked_at(const struct wf_state *s)
     return s->meta.revoked_at;
 }
 
-uint64_t wf_state_withdrawn_at(const struct wf_state *s)
-{
-    return s->withdrawn_at;
-}
-
 bool wf_state_damaged(const struct wf_state *s)
 {
     return atomic_load(&s->damaged);

@@ -119,8 +119,6 @@ uint64_t wf_state_revocations(const struct wf_state *s);
 uint64_t wf_state_pages(const struct wf_state *s);
 // Returns the index of the last change to the list of revoked certificates; 0: the list is empty.
 uint64_t wf_state_revoked_at(const struct wf_state *s);
-// Returns the index at which this process last applied a revocation or a change of role; 0: never.
-uint64_t wf_state_withdrawn_at(const struct wf_state *s);
 
 // Returns when a node's certificate was first shut out, by a revocation or by the node's removal; 0: it was
 // not. issued is its "not before". node NULL: any node's.

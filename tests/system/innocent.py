@@ -171,7 +171,7 @@ with Cluster() as c:
         node.process.kill()
     shutil.rmtree(voter.data + "/state")
     with contextlib.closing(sqlite3.connect(voter.data + "/log.db", isolation_level=None)) as log:
-        log.execute("DELETE FROM meta WHERE key = 'revoked'")
+        log.execute("DELETE FROM meta WHERE key = 'committed'")
     for node in (voter, revoked):
         c.start_node(node)
     wait_for("a vote", lambda: says(voter, "a vote does not count") or says(voter, "link closed: the peer's certificate"), 60)
