@@ -375,7 +375,8 @@ static unsigned warn(const struct wf_api *api, const struct wf_node_ask *answer,
             "this node's \"advertise\" is not its address in the membership: correct it in the "
             "configuration, or with watchfire cluster set-address";
     n += warn_of_backups(s, api->o.backups, text[1], out + n);
-    if (s->change_pending)
+    if (s->change_pending &&
+        s->leader_id != 0) // after a start, only a leader tells that it is over
         out[n++] = "a change of members is under way";
     WF_ASSERT(n <= WARNINGS_MAX);
     return n;
@@ -462,6 +463,7 @@ static void on_status(struct wf_ask *ask)
         char text[3 + WF_MEMBERS_MAX][WARNING_SIZE];
         char id[33], origin[33], digest[WF_HASH_HEX_SIZE];
         struct parts parts;
+        Google__Protobuf__Timestamp time;
         for (unsigned i = 0; i < s->n; i++) {
             fill_member(s, &s->members[i], &members[i]);
             wf_member_health_fill(&members[i].m, &answer->gossip, &members[i].sights);
@@ -471,6 +473,8 @@ static void on_status(struct wf_ask *ask)
         r.members = pointers;
         fill_status(q->api, answer, &r, id, origin, digest);
         fill_parts(q->api, s, &r, &parts);
+        wf_timestamp_init(&time, wf_api_time(q->api));
+        r.time = q->api->o.port->board->time_unknown ? NULL : &time;
         r.n_warnings = warn(q->api, answer, text, warnings);
         r.warnings = warnings;
         wf_call_reply(q->call, &r.base);
