@@ -45,9 +45,10 @@ void wf_per_address_free(struct wf_per_address *p)
     free(p);
 }
 
-// The keys of IPv4 addresses, of /48s and of whole IPv6 addresses begin so.
+// The keys of IPv4 addresses, of /48s and of longer IPv6 prefixes begin so.
 static const uint64_t v4 = 0x0000ffff00000000, site = 0x0001000000000000,
-                      whole = 0x8000000000000000;
+                      hashed = 0x8000000000000000;
+enum { SITE = 6, SUBNET = 8, HOST = 16 }; // bytes of a prefix
 
 static uint64_t number(const uint8_t *bytes, int n)
 {
@@ -57,7 +58,8 @@ static uint64_t number(const uint8_t *bytes, int n)
     return value;
 }
 
-uint64_t wf_per_address_host(const struct sockaddr *from)
+// Returns the key of an IPv4 address, or of so many bytes of an IPv6 address.
+static uint64_t key_of(const struct sockaddr *from, size_t bytes)
 {
     uint8_t hash[WF_HASH_SIZE];
     if (from->sa_family == AF_INET)
@@ -66,16 +68,30 @@ uint64_t wf_per_address_host(const struct sockaddr *from)
     const struct in6_addr *a = &((const struct sockaddr_in6 *)from)->sin6_addr;
     if (IN6_IS_ADDR_V4MAPPED(a))
         return v4 | number(a->s6_addr + 12, 4);
-    wf_hash_pair(a, sizeof *a, "", 0, hash);
-    return whole | number(hash, 8);
+    if (bytes == SITE)
+        return site | number(a->s6_addr, SITE);
+    wf_hash_pair(a, bytes, "", 0, hash);
+    return hashed | number(hash, 8);
+}
+
+uint64_t wf_per_address_host(const struct sockaddr *from)
+{
+    return key_of(from, HOST);
+}
+
+void wf_per_address_meet(const struct sockaddr *member)
+{
+    wf_neighbours_add(key_of(member, HOST));
+    wf_neighbours_add(key_of(member, SUBNET));
 }
 
 uint64_t wf_per_address_key(const struct sockaddr *from)
 {
-    uint64_t host = wf_per_address_host(from);
-    if (!(host & whole) || wf_neighbours_has(host))
-        return host;
-    return site | number(((const struct sockaddr_in6 *)from)->sin6_addr.s6_addr, 6);
+    uint64_t key = key_of(from, HOST);
+    if (!(key & hashed) || wf_neighbours_has(key))
+        return key;
+    key = key_of(from, SUBNET);
+    return wf_neighbours_has(key) ? key : key_of(from, SITE);
 }
 
 static struct guests *bucket_of(struct wf_per_address *p, uint64_t key)

@@ -29,8 +29,9 @@ static void who_is_one_client(void **state)
 
     struct sockaddr_in6 member = {.sin6_family = AF_INET6};
     inet_pton(AF_INET6, "2001:db8:1::1", &member.sin6_addr);
-    wf_neighbours_add(wf_per_address_host((struct sockaddr *)&member));
-    assert_false(wf_neighbours_has(key("2001:db8:1::2")));
+    wf_per_address_meet((struct sockaddr *)&member);
+    assert_true(key("2001:db8:1::2") != key("2001:db8:1::1")); // a stranger next door
+    assert_true(wf_neighbours_has(key("2001:db8:1::2")));      // or its next temporary address
     assert_true(wf_neighbours_has(key("2001:db8:1::1")));
     assert_false(wf_neighbours_has(key("2001:db8:1:2::1")));
 }
