@@ -428,7 +428,7 @@ static void fill_status(const struct wf_api *api, const struct wf_node_ask *answ
 
 // The messages to which the status points.
 struct parts {
-    Google__Protobuf__Timestamp expires, state, log;
+    Google__Protobuf__Timestamp expires, state, log, time, set_back_from;
     Wf__Progress catch_up;
 };
 
@@ -446,6 +446,8 @@ static void fill_parts(const struct wf_api *api, const struct wf_node_status *s,
     out->catch_up = progress(&p->catch_up, s->catch_up_percent);
     out->state_backed_up_at = moment(&p->state, b ? b->state : 0);
     out->log_backed_up_at = moment(&p->log, b ? b->log : 0);
+    out->time = moment(&p->time, api->o.port->board->time_unknown ? 0 : wf_api_time(api));
+    out->set_back_from = moment(&p->set_back_from, wf_state_reach(api->reader, ""));
 }
 
 static void on_status(struct wf_ask *ask)
@@ -463,7 +465,6 @@ static void on_status(struct wf_ask *ask)
         char text[3 + WF_MEMBERS_MAX][WARNING_SIZE];
         char id[33], origin[33], digest[WF_HASH_HEX_SIZE];
         struct parts parts;
-        Google__Protobuf__Timestamp time;
         for (unsigned i = 0; i < s->n; i++) {
             fill_member(s, &s->members[i], &members[i]);
             wf_member_health_fill(&members[i].m, &answer->gossip, &members[i].sights);
@@ -473,8 +474,6 @@ static void on_status(struct wf_ask *ask)
         r.members = pointers;
         fill_status(q->api, answer, &r, id, origin, digest);
         fill_parts(q->api, s, &r, &parts);
-        wf_timestamp_init(&time, wf_api_time(q->api));
-        r.time = q->api->o.port->board->time_unknown ? NULL : &time;
         r.n_warnings = warn(q->api, answer, text, warnings);
         r.warnings = warnings;
         wf_call_reply(q->call, &r.base);

@@ -3,6 +3,7 @@
 #include <openssl/bn.h>
 #include <openssl/err.h>
 #include <openssl/pem.h>
+#include <openssl/x509v3.h>
 #include <stdlib.h>
 #include <string.h>
 #include <unistd.h>
@@ -57,11 +58,18 @@ static int take_certificate(X509 *cert, request *r, struct wf_err *err)
 
 static int take_file(struct wf_cli *cli, const char *path, request *r, struct wf_err *err)
 {
+    struct wf_identity id;
     WF_SCOPED_BUF(pem, PEM_MAX);
     int rc = wf_file_read(path, cli->in, &pem, err);
     BIO *bio = rc == WF_OK ? BIO_new_mem_buf(pem.data, (int)pem.len) : NULL;
     X509 *cert = bio ? PEM_read_bio_X509(bio, NULL, NULL, NULL) : NULL;
-    if (cert)
+    if (cert && (X509_get_extension_flags(cert) & EXFLAG_CA) &&
+        wf_certificate_identity(cert, &id, NULL) != WF_OK)
+        rc = wf_fail(err, WF_INVALID_ARGUMENT,
+                     "%s is a CA's certificate, and its revocation would shut nobody out: see "
+                     "\"Another CA\" in docs/operations.md",
+                     path);
+    else if (cert)
         rc = take_certificate(cert, r, err);
     else if (rc == WF_OK)
         rc = wf_fail(err, WF_INVALID_ARGUMENT, "%s is no certificate in PEM", path);
@@ -246,11 +254,18 @@ static bool is_unknown_user(struct wf_cli *cli, const request *r)
 
 static void warn_of_clocks(struct wf_cli *cli, const ProtobufCMessage *status, const request *r)
 {
-    if (wf_cli_compare_clock(cli, ((const Wf__GetClusterStatusResponse *)status)->time) > 0)
+    const Wf__GetClusterStatusResponse *s = (const void *)status;
+    if (wf_cli_compare_clock(cli, s->time) > 0)
         wf_cli_say(cli, "Warning: ",
                    "the cluster's time is ahead of this machine's. If the nodes' clocks are wrong, "
                    "this also revokes certificates that are yet to be made. Set the clocks first, "
-                   "or revoke by the certificate's file.");
+                   "or revoke each stolen certificate by its file.");
+    else if (r->kind == WF__ACTOR_KIND__NODE && !r->time_is_right &&
+             wf_cli_compare_clock(cli, s->set_back_from) > 0)
+        wf_cli_say(cli, "Warning: ",
+                   "the nodes' clocks had been ahead, so this also revokes certificates that are "
+                   "yet to be made. That cannot be undone. If the node is to get a new one, add "
+                   "--time-is-right.");
     if (r->time_is_right)
         wf_cli_say(cli, "Note: ",
                    "a certificate that was made while the CA's clock was ahead is NOT covered, by "

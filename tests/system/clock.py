@@ -144,6 +144,8 @@ with Clocked() as c:
     wait_for("a write", c.try_to_write)
 
     step("one that leaves the quorum is made, and the flag does not shorten it")
+    code, _, text = cli("cluster", "revoke", "--node", lost.name)
+    check(code != 0 and "undone" in text, "no warning before the question: " + text)
     cli.ok("cluster", "revoke", "--node", lost.name, "-y")
     text = cli("cluster", "revoke", "--node", lost.name, "-y", "--time-is-right")[2]
     check("replace the node" in " ".join(text.split()) and "--renew" not in text, text)
