@@ -27,6 +27,7 @@
 
 enum {
     STEP_DOWN_MS = 3000,
+    NOTE_MS = 10000, // what a state that is made anew may lack; each note is a sync
     ENDPOINTS_MAX = 2 * WF_MEMBERS_MAX,
 };
 
@@ -54,7 +55,9 @@ struct wf_consensus {
     struct wf_reporter reporter;
     struct wf_pilot pilot;
     const char *endpoints[ENDPOINTS_MAX]; // from the configuration
-    uint64_t noted_access, noted_members; // the state's, when note_committed() last wrote
+    struct {
+        uint64_t index, access, members, ms;
+    } noted; // as they were when note_committed() last wrote
     bool stopped, closing;
     struct wf_seldom kept; // limits the log lines about failed hand-overs
 };
@@ -145,19 +148,21 @@ static void on_noted(void *ctx, const struct wf_err *err)
         on_fatal(c, err);
 }
 
-// A node that loses its state must not forget whom it has shut out (decision 0151).
-static void note_committed(struct wf_consensus *c)
+// A node that loses its state must not forget whom it has shut out, nor what it pages for (decision 0151).
+static void note_committed(struct wf_consensus *c, bool at_once)
 {
-    uint64_t access = wf_state_access(c->o.state), incarnation, members;
-    wf_state_membership(c->o.state, &incarnation, &members);
-    if ((access == c->noted_access && members == c->noted_members) ||
+    uint64_t access = wf_state_access(c->o.state), now = uv_now(&c->thread.loop), incarnation,
+             members;
+    struct wf_entry_id entry = wf_node_committed(c->standing.node);
+    // After a start the node does not know at first that all of its state is committed.
+    if (entry.index == c->noted.index || entry.index < wf_state_applied(c->o.state) ||
         wf_node_age_ms(c->standing.node) < 0)
         return;
-    struct wf_entry_id entry = wf_node_committed(c->standing.node);
-    if (entry.index < wf_state_applied(c->o.state))
-        return; // a new leader does not know yet that all this is committed
-    c->noted_access = access;
-    c->noted_members = members;
+    wf_state_membership(c->o.state, &incarnation, &members);
+    if (!at_once && access == c->noted.access && members == c->noted.members &&
+        now - c->noted.ms < NOTE_MS)
+        return;
+    c->noted = (typeof(c->noted)){entry.index, access, members, now};
     wf_log_store_sqlite_set_committed(c->store, entry, on_noted, c);
 }
 
@@ -199,7 +204,7 @@ static void beat(void *ctx, uint64_t n)
     atomic_store(&c->hub.board.turned_at, wf_clock_mono_ns());
     if (c->clerk.stopping || c->o.parked)
         return;
-    note_committed(c);
+    note_committed(c, false);
     look_at_disk(c);
     look_at_state(c);
     wf_access_watch_look(&c->access); // the state may have been replaced
@@ -272,7 +277,7 @@ static void on_stopped(void *ctx)
 
 static void stop(struct wf_consensus *c)
 {
-    note_committed(c);
+    note_committed(c, true);
     c->clerk.stopping = true;
     uv_timer_stop(&c->patience);
     wf_herald_stop(&c->herald);
