@@ -76,5 +76,6 @@ with Cluster() as c:
     fall_back(lambda: cli.ok("user", "remove", "eve", "-y"))
     flag(node, "full").touch()
     c.start_node(node, planted(node))
-    wait_for("its refusal", lambda: "BEHIND" in cli("user", "list", "--stale", "--node", node.address, "--timeout", "3s")[2], 60)
+    cli.argv[2] = node.address  # its only endpoint
+    wait_for("its refusal", lambda: "BEHIND" in cli("user", "list", "--stale", "--timeout", "3s")[2], 60)
 print("ok")
