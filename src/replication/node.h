@@ -103,6 +103,7 @@ struct wf_node_options {
     struct wf_metrics *metrics;  // may be NULL
     const struct wf_revocations *revocations; // NULL: certificates are never revoked
     // What wf_node_committed() returned in an earlier process, or 0. The start applies the log up to there.
+    // If that fails, on_fatal is called before wf_node_start() returns.
     struct wf_entry_id committed;
 };
 
