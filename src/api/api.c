@@ -159,7 +159,7 @@ static bool look_again(struct wf_api *api, struct wf_call *call, const struct wf
 
 // Checks that this node may decide about callers. A node that was away does not know recent
 // revocations, and a fenced node has a wrong state. Stale reads are decided by the same state that
-// they show, and the status must always be available to show what is wrong.
+// they show, unless the node once knew better. The status must always be available to show what is wrong.
 static int vouch(struct wf_api *api, const struct wf_rule *rule, const ProtobufCMessage *request,
                  struct wf_err *err)
 {
@@ -173,7 +173,7 @@ static int vouch(struct wf_api *api, const struct wf_rule *rule, const ProtobufC
         wf_board_view(api->o.port->board, &view);
         api->current = view.current;
     }
-    if (api->current || wf_read_at_once(api, request) ||
+    if (api->current || (!view.fell_back && wf_read_at_once(api, request)) ||
         wf_spools_call(api, rule->command_case, NULL))
         return WF_OK;
     return wf_fail_reason(err, WF_UNAVAILABLE, WF_WHY_BEHIND,

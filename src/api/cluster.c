@@ -375,7 +375,8 @@ static unsigned warn(const struct wf_api *api, const struct wf_node_ask *answer,
             "this node's \"advertise\" is not its address in the membership: correct it in the "
             "configuration, or with watchfire cluster set-address";
     n += warn_of_backups(s, api->o.backups, text[1], out + n);
-    if (s->change_pending)
+    if (s->change_pending &&
+        s->leader_id != 0) // after a start, only a leader tells that it is over
         out[n++] = "a change of members is under way";
     WF_ASSERT(n <= WARNINGS_MAX);
     return n;
@@ -427,7 +428,7 @@ static void fill_status(const struct wf_api *api, const struct wf_node_ask *answ
 
 // The messages to which the status points.
 struct parts {
-    Google__Protobuf__Timestamp expires, state, log;
+    Google__Protobuf__Timestamp expires, state, log, time, set_back_from;
     Wf__Progress catch_up;
 };
 
@@ -445,6 +446,8 @@ static void fill_parts(const struct wf_api *api, const struct wf_node_status *s,
     out->catch_up = progress(&p->catch_up, s->catch_up_percent);
     out->state_backed_up_at = moment(&p->state, b ? b->state : 0);
     out->log_backed_up_at = moment(&p->log, b ? b->log : 0);
+    out->time = moment(&p->time, api->o.port->board->time_unknown ? 0 : wf_api_time(api));
+    out->set_back_from = moment(&p->set_back_from, wf_state_reach(api->reader, ""));
 }
 
 static void on_status(struct wf_ask *ask)
@@ -511,7 +514,7 @@ static bool quorum_needs(const struct wf_api *api, const struct wf_node_status *
                       !wf_revoked_has_node(api->o.revoked, m->member.name, &until) ||
                       !is_to_come(api, until);
     }
-    return among && total > 1 && others <= total / 2;
+    return among && others <= total / 2;
 }
 
 static void on_voters_known(struct wf_ask *ask)
@@ -532,7 +535,7 @@ static void on_voters_known(struct wf_ask *ask)
     question_end(q, ask);
 }
 
-// Only a quorum can end a revocation that reaches into the future, so such a one must leave a quorum
+// A node that is revoked into the future must be replaced, so such a revocation must leave a quorum
 // (decision 0140). The state cannot see to that: it does not know who is in touch.
 void wf_revoke_certificate(struct wf_api *api, struct wf_call *call, const struct wf_principal *who)
 {

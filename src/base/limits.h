@@ -579,8 +579,8 @@
 // calls with a token.
 #define WF_READING_FEW 2048
 // Addresses of other nodes that are remembered, so that links between nodes do not wait behind
-// unknown clients: two for each member.
-#define WF_NEIGHBOURS_MAX 64
+// unknown clients: two for each member, and their /64s.
+#define WF_NEIGHBOURS_MAX 128
 // Extra connections beyond the two limits above, for links from other nodes only.
 #define WF_CONNECTIONS_RESERVED 64
 #define WF_DIAL_MS              5000 // resolve, connect, handshake: many round trips of a long link

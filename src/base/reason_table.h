@@ -75,7 +75,7 @@
       "nobody could administer the cluster any more", \
       "make somebody else admin first") \
     X(QUORUM_NEEDS_IT, "FAILED_PRECONDITION", \
-      "a node's revocation would reach into the future and take the quorum, so nobody could end it", \
+      "a node's revocation would reach into the future and take the quorum, so nobody could replace the node", \
       "if the nodes' clocks are right, add `--time-is-right`; else set them first") \
     X(MALFORMED, "INVALID_ARGUMENT", \
       "not a message of that type", \

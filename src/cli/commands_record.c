@@ -160,7 +160,7 @@ static const struct wf_cli_command commands[] = {
          FLAG("node", 0, NULL, STRING, "likewise, to this node"),
          FLAG("reason", 0, "reason", STRING, "why, for the record"),
          FLAG("time-is-right", 0, "time_is_right", BOOL,
-              "clocks had been ahead: let the name's revocation end now")),
+              "clocks had been ahead: revoke only what was issued until now")),
      .traits = WF_CLI_CONFIRM,
      .warning = "every node will refuse it at once and end what is open with it",
      .view = "certificate",

@@ -59,7 +59,8 @@ static const char *advice_for(const struct wf_client_error *err)
         {WF_WHY_TOKEN_EXPIRED, ANOTHER_TOKEN},
         {WF_WHY_TOKEN_REVOKED, ANOTHER_TOKEN},
         {WF_WHY_CERTIFICATE_REFUSED,
-         "if the certificate is new, check the clocks of the nodes first; else\n" NEW_CERTIFICATE},
+         "if the certificate is new, check the clocks of the nodes first, and let an\n"
+         "admin see how far `watchfire cluster revoked` reaches; else\n" NEW_CERTIFICATE},
         {WF_WHY_CERTIFICATE_REVOKED, NEW_CERTIFICATE},
         {WF_WHY_CERTIFICATE_OTHER_NAME, NEW_NODE_CERTIFICATE},
         {WF_WHY_CERTIFICATE_UNKNOWN_CA, "is it the cluster's CA (--ca), and the right address?"},

@@ -3,6 +3,7 @@
 #include <openssl/bn.h>
 #include <openssl/err.h>
 #include <openssl/pem.h>
+#include <openssl/x509v3.h>
 #include <stdlib.h>
 #include <string.h>
 #include <unistd.h>
@@ -12,6 +13,7 @@
 #include "cli/cli.h"
 #include "cli/files.h"
 #include "cli/runs.h"
+#include "cli/status.h"
 #include "proto/time.h"
 #include "tls/session.h"
 #include "watchfire/v1/access.pb-c.h"
@@ -56,11 +58,18 @@ static int take_certificate(X509 *cert, request *r, struct wf_err *err)
 
 static int take_file(struct wf_cli *cli, const char *path, request *r, struct wf_err *err)
 {
+    struct wf_identity id;
     WF_SCOPED_BUF(pem, PEM_MAX);
     int rc = wf_file_read(path, cli->in, &pem, err);
     BIO *bio = rc == WF_OK ? BIO_new_mem_buf(pem.data, (int)pem.len) : NULL;
     X509 *cert = bio ? PEM_read_bio_X509(bio, NULL, NULL, NULL) : NULL;
-    if (cert)
+    if (cert && (X509_get_extension_flags(cert) & EXFLAG_CA) &&
+        wf_certificate_identity(cert, &id, NULL) != WF_OK)
+        rc = wf_fail(err, WF_INVALID_ARGUMENT,
+                     "%s is a CA's certificate, and its revocation would shut nobody out: see "
+                     "\"Another CA\" in docs/operations.md",
+                     path);
+    else if (cert)
         rc = take_certificate(cert, r, err);
     else if (rc == WF_OK)
         rc = wf_fail(err, WF_INVALID_ARGUMENT, "%s is no certificate in PEM", path);
@@ -218,56 +227,90 @@ enum finding {
     UNKNOWN, // the cluster has no such user or service
 };
 
+// Returns NULL if there is no answer at once. The revocation then fails, too, and reports the reason.
+static ProtobufCMessage *glance(struct wf_cli *cli, const char *method,
+                                const ProtobufCMessage *asked)
+{
+    const struct wf_client_call_options o = {.size = sizeof o, .timeout_ms = LOOK_MS};
+    struct wf_client_error failure = WF_CLIENT_ERROR_INIT;
+    ProtobufCMessage *response = NULL;
+    int rc = wf_client_call(cli->client, method, asked, &response, &o, &failure);
+    wf_client_error_clear(&failure);
+    return rc == WF_CLIENT_OK ? response : NULL;
+}
+
+static bool is_unknown_user(struct wf_cli *cli, const request *r)
+{
+    Wf__ListUsersRequest asked = WF__LIST_USERS_REQUEST__INIT;
+    Wf__ReadOptions anyhow = WF__READ_OPTIONS__INIT;
+    asked.page_size = 1000;
+    anyhow.stale = true;
+    asked.read = &anyhow;
+    ProtobufCMessage *users = glance(cli, "/watchfire.v1.UserService/ListUsers", &asked.base);
+    bool unknown = users && doubt_user(cli, users, r);
+    protobuf_c_message_free_unpacked(users, NULL);
+    return unknown;
+}
+
+static void warn_of_clocks(struct wf_cli *cli, const ProtobufCMessage *status, const request *r)
+{
+    const Wf__GetClusterStatusResponse *s = (const void *)status;
+    if (wf_cli_compare_clock(cli, s->time) > 0)
+        wf_cli_say(cli, "Warning: ",
+                   "the cluster's time is ahead of this machine's. If the nodes' clocks are wrong, "
+                   "this also revokes certificates that are yet to be made. Set the clocks first, "
+                   "or revoke each stolen certificate by its file.");
+    else if (r->kind == WF__ACTOR_KIND__NODE && !r->time_is_right &&
+             wf_cli_compare_clock(cli, s->set_back_from) > 0)
+        wf_cli_say(cli, "Warning: ",
+                   "the nodes' clocks had been ahead, so this also revokes certificates that are "
+                   "yet to be made. That cannot be undone. If the node is to get a new one, add "
+                   "--time-is-right.");
+    if (r->time_is_right)
+        wf_cli_say(cli, "Note: ",
+                   "a certificate that was made while the CA's clock was ahead is NOT covered, by "
+                   "this or by later revocations of any name. It works when its date has come. "
+                   "Revoke it by its file, or remove its owner.");
+}
+
 // Warn about an unknown name, but refuse nothing. A misspelt name is revoked without an error, and
 // a thief can still use the certificate of the right name. A user or node that was removed is
 // unknown, too, but may be revoked.
 static enum finding look_first(struct wf_cli *cli, const request *r)
 {
-    Wf__GetClusterStatusRequest status = WF__GET_CLUSTER_STATUS_REQUEST__INIT;
-    Wf__ListUsersRequest users = WF__LIST_USERS_REQUEST__INIT;
-    Wf__ReadOptions anyhow = WF__READ_OPTIONS__INIT;
-    const struct wf_client_call_options o = {.size = sizeof o, .timeout_ms = LOOK_MS};
-    struct wf_client_error failure = WF_CLIENT_ERROR_INIT;
-    ProtobufCMessage *response = NULL;
-    bool node = r->kind == WF__ACTOR_KIND__NODE;
+    Wf__GetClusterStatusRequest asked = WF__GET_CLUSTER_STATUS_REQUEST__INIT;
+    bool node = r->kind == WF__ACTOR_KIND__NODE, all = !r->serial[0];
     int code = WF_CLI_EXIT_OK;
-    users.page_size = 1000;
-    anyhow.stale = true;
-    users.read = &anyhow;
-    if ((r->serial[0] && !node) || !wf_cli_client(cli, &code))
+    if ((!all && !node) || !wf_cli_client(cli, &code))
         return USUAL;
-    // If this fails, the next call fails, too, and reports the reason.
-    bool told =
-        wf_client_call(cli->client,
-                       node ? "/watchfire.v1.ClusterService/GetClusterStatus"
-                            : "/watchfire.v1.UserService/ListUsers",
-                       node ? &status.base : &users.base, &response, &o, &failure) == WF_CLIENT_OK;
-    bool needed = told && node && warn_of_quorum(cli, response, r);
-    bool unknown = told && !node && doubt_user(cli, response, r);
-    if (told && node && !r->serial[0] && !is_member(response, r->name))
+    ProtobufCMessage *status =
+        glance(cli, "/watchfire.v1.ClusterService/GetClusterStatus", &asked.base);
+    bool needed = status && node && warn_of_quorum(cli, status, r);
+    if (status && all)
+        warn_of_clocks(cli, status, r);
+    if (status && all && node && !is_member(status, r->name))
         wf_cli_aside(cli, "there is no member %s now: misspelt, or removed before?", r->name);
-    protobuf_c_message_free_unpacked(response, NULL);
-    wf_client_error_clear(&failure);
-    return unknown ? UNKNOWN : needed && !r->serial[0] ? NEEDED : USUAL;
+    protobuf_c_message_free_unpacked(status, NULL);
+    return !node && is_unknown_user(cli, r) ? UNKNOWN : needed && all ? NEEDED : USUAL;
 }
 
 // A revocation by name goes by the cluster's time. This machine's clock is a second opinion.
 static void doubt_time(struct wf_cli *cli, const Wf__RevokedCertificate *c)
 {
     char until[WF_RFC3339_SIZE], text[400];
-    if (!c || c->serial[0] || !c->revoked_at)
-        return;
-    wf_unix_ms at = wf_timestamp_ms(c->revoked_at), now = wf_clock_unix_ms();
-    wf_unix_ms began = now - (wf_unix_ms)((wf_clock_mono_ns() - cli->began) / 1000000);
-    if (at >= began - WF_CLOCK_SKEW_MS && at <= now + WF_CLOCK_SKEW_MS)
+    int side = c && !c->serial[0] ? wf_cli_compare_clock(cli, c->revoked_at) : 0;
+    if (side == 0)
         return;
     snprintf(text, sizeof text, "this covers certificates issued until %s. %s",
-             wf_rfc3339(at, until),
-             at < began ? "This machine's clock is later than that. If it is right, newer "
-                          "certificates are NOT revoked: mend the nodes' clocks, and revoke again."
-                        : "This machine's clock is earlier than that, so a new certificate may be "
-                          "refused, too. If the nodes' clocks had been ahead and are right now, "
-                          "revoke again with --time-is-right.");
+             wf_rfc3339(wf_timestamp_ms(c->revoked_at), until),
+             side < 0 ? "This machine's clock is later than that. If it is right, newer "
+                        "certificates are NOT revoked: mend the nodes' clocks, and revoke again."
+             : c->kind == WF__ACTOR_KIND__NODE
+                 ? "This machine's clock is earlier than that, so a new certificate may be "
+                   "refused, too. Nothing shortens a node's revocation: replace the node."
+                 : "This machine's clock is earlier than that, so a new certificate may be "
+                   "refused, too. If the nodes' clocks had been ahead and are right now, "
+                   "revoke again with --time-is-right.");
     wf_cli_say(cli, "Warning: ", text);
 }
 
@@ -366,20 +409,24 @@ static int show_and_advise(struct wf_cli *cli, const ProtobufCMessage *response)
         return code;
     bool all = !r->certificate->serial[0];
     bool node = r->certificate->kind == WF__ACTOR_KIND__NODE;
-    wf_cli_hint(
-        cli,
-        all && node
-            ? "take that node out of your load balancer, and stop it a minute later.\n"
-              "Put another node in its place, where the CA is:\n"
-              "watchfire cluster replace {certificate.name} NEW --dir DIR --address HOST:PORT\n"
-              "or, if the machine is still yours, give it a new certificate:\n"
-              "watchfire init --ca DIR --renew {certificate.name}\n"
-              "What came through it stays. Its thief gets the sessions, tokens and keys\n"
-              "that clients send there: see \"A stolen node key\" in operations.md"
-        : all ? "if they stay, a new certificate, where the CA is:\n"
-                "watchfire init --ca DIR --add-{certificate.kind} {certificate.name} --force"
-              : "watchfire cluster revoked",
-        response);
+    char of_node[600];
+    snprintf(of_node, sizeof of_node,
+             "take that node out of your load balancer, and stop it a minute later.\n"
+             "Put another node in its place, where the CA is:\n"
+             "watchfire cluster replace {certificate.name} NEW --dir DIR --address HOST:PORT\n"
+             "%sWhat came through it stays. Its thief gets the sessions, tokens and keys\n"
+             "that clients send there: see \"A stolen node key\" in operations.md",
+             wf_cli_compare_clock(cli, r->certificate->revoked_at) > 0
+                 ? ""
+                 : "or, if the machine is still yours, give it a new certificate:\n"
+                   "watchfire init --ca DIR --renew {certificate.name}\n");
+    wf_cli_hint(cli,
+                all && node ? of_node
+                : all
+                    ? "if they stay, a new certificate, where the CA is:\n"
+                      "watchfire init --ca DIR --add-{certificate.kind} {certificate.name} --force"
+                    : "watchfire cluster revoked",
+                response);
     return WF_CLI_EXIT_OK;
 }
 

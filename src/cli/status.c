@@ -207,14 +207,15 @@ static void put_way_in(struct wf_cli *cli, const char *name, const char *warning
     WF_SCOPED_BUF(hint, HINT_MAX);
     if (strstr(warning, WF_NEW_ONES_TOO))
         wf_buf_printf(&hint,
-                      "if the clocks are right, let the revocation end now; that needs a quorum:\n"
-                      "watchfire cluster revoke --node %s --time-is-right\n",
-                      name);
-    wf_buf_printf(&hint,
-                  "only if the machine of %s is still yours, start it; it needs\n"
-                  "a later certificate, and no node's refuse_nodes may name it:\n"
-                  "watchfire init --ca DIR --renew %s",
-                  name, name);
+                      "a new certificate does not help %s; with a quorum:\n"
+                      "watchfire cluster replace %s NEW --dir DIR --address HOST:PORT",
+                      name, name);
+    else
+        wf_buf_printf(&hint,
+                      "only if the machine of %s is still yours, start it; it needs\n"
+                      "a later certificate, and no node's refuse_nodes may name it:\n"
+                      "watchfire init --ca DIR --renew %s",
+                      name, name);
     wf_cli_hint(cli, wf_buf_text(&hint), NULL);
 }
 
@@ -277,17 +278,38 @@ static void put_replacement(struct wf_cli *cli, const status *s)
 {
     for (size_t i = 0; i < s->n_members; i++) {
         const Wf__Member *m = s->members[i];
-        char hint[2 * WF_NODE_NAME_MAX + 128];
+        char hint[2 * WF_NODE_NAME_MAX + 256];
+        const char *shut_out = warning_of(s, m->name, WF_SHUT_OUT);
         // A standby, too: the autopilot makes one of a lost voter.
-        if (!is_silent(m) || warning_of(s, m->name, WF_WAS_MISLED))
+        if (!is_silent(m) || warning_of(s, m->name, WF_WAS_MISLED) ||
+            (shut_out && strstr(shut_out, WF_NEW_ONES_TOO)))
             continue;
         snprintf(hint, sizeof hint,
                  "if %s is gone for good, where the folder DIR of `watchfire init` is:\n"
-                 "watchfire cluster replace %s NEW --dir DIR",
-                 m->name, m->name);
+                 "watchfire cluster replace %s NEW --dir DIR%s",
+                 m->name, m->name, shut_out ? " --address HOST:PORT" : "");
         wf_cli_hint(cli, hint, NULL);
         return;
     }
+}
+
+int wf_cli_compare_clock(const struct wf_cli *cli, const Google__Protobuf__Timestamp *time)
+{
+    wf_unix_ms now = wf_clock_unix_ms(), at = time ? wf_timestamp_ms(time) : now;
+    wf_unix_ms began = now - (wf_unix_ms)((wf_clock_mono_ns() - cli->began) / 1000000);
+    return (at > now + WF_CLOCK_SKEW_MS) - (at < began - WF_CLOCK_SKEW_MS);
+}
+
+// The nodes compare their clocks only with each other.
+static void put_other_time(struct wf_cli *cli, const status *s)
+{
+    char time[WF_RFC3339_SIZE], text[200];
+    if (wf_cli_compare_clock(cli, s->time) == 0)
+        return;
+    snprintf(text, sizeof text,
+             "the cluster's time is %s, which is not this machine's: set the clocks that are wrong",
+             wf_rfc3339(wf_timestamp_ms(s->time), time));
+    put_warning(cli, text);
 }
 
 static int show(const struct answers *a, bool all)
@@ -306,6 +328,7 @@ static int show(const struct answers *a, bool all)
         snprintf(text, sizeof text, "%s is cut off from the others", first->node);
         put_warning(cli, text);
     }
+    put_other_time(cli, s);
     put_warnings_of_others(a, s);
     bool left_out = put_left_out(a, s);
     if (lost)

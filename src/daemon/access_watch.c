@@ -113,15 +113,12 @@ static bool give_to_tls(struct wf_access_watch *w, const struct wf_revoked_entry
     uint64_t now = wf_state_revocations(w->state);
     if (read_own(w, &l) != WF_OK)
         return false;
-    const struct wf_revoked_file own = {wf_state_revoked_at(w->state), l.entries, l.n};
-    if (!w->stored.entries && own.index != w->stored.index && wf_revoked_file_store(w->dir, &own))
-        w->stored.index = own.index;
-    if (!append(&l, w->stored.entries, w->stored.n) || !append(&l, told, n)) {
+    if (!append(&l, told, n)) {
         free(l.entries);
         return false;
     }
     w->seen = now;
-    w->index = own.index;
+    w->index = wf_state_revoked_at(w->state);
     wf_revoked_set(w->revoked, l.entries, l.n);
     review_links(w);
     warn_of_own(w);
@@ -130,11 +127,6 @@ static bool give_to_tls(struct wf_access_watch *w, const struct wf_revoked_entry
 
 void wf_access_watch_look(struct wf_access_watch *w)
 {
-    if (w->stored.entries && wf_state_applied(w->state) >= w->stored.index) {
-        free(w->stored.entries);
-        w->stored = (struct wf_revoked_file){.index = w->stored.index};
-        w->seen = 0; // TLS has a different list
-    }
     if (wf_state_revocations(w->state) != w->seen)
         (void)give_to_tls(w, w->told, w->n_told); // else the next look tries again
     if (wf_revoked_version(w->revoked) != w->reviewed)
@@ -176,7 +168,7 @@ static bool believe(void *ctx, const struct wf_bytes *lists, unsigned count)
         free(told.entries);
         return false;
     }
-    free(w->told);
+    wf_access_watch_free(w);
     w->told = told.entries;
     w->n_told = told.n;
     return true;
@@ -185,15 +177,14 @@ static bool believe(void *ctx, const struct wf_bytes *lists, unsigned count)
 void wf_access_watch_free(struct wf_access_watch *w)
 {
     free(w->told);
-    free(w->stored.entries);
+    w->told = NULL;
+    w->n_told = 0;
 }
 
 static void believe_own(void *ctx)
 {
     struct wf_access_watch *w = ctx;
-    free(w->told);
-    w->told = NULL;
-    w->n_told = 0;
+    wf_access_watch_free(w);
     w->seen = 0; // TLS has a different list
     wf_access_watch_look(w);
 }
@@ -225,7 +216,7 @@ static void own_key(void *ctx, struct wf_node_key *out)
 
 void wf_access_watch_init(struct wf_access_watch *w, struct wf_state *state,
                           struct wf_revoked *revoked, struct wf_raft_dialer *dialer,
-                          struct wf_board *board, const char *dir)
+                          struct wf_board *board)
 {
     *w = (struct wf_access_watch){
         .revocations = {w, own_index, own_list, believe, believe_own, shut_out_at, was_member,
@@ -234,8 +225,6 @@ void wf_access_watch_init(struct wf_access_watch *w, struct wf_state *state,
         .revoked = revoked,
         .dialer = dialer,
         .board = board,
-        .dir = dir,
-        .stored = wf_revoked_file_load(dir),
     };
     wf_access_watch_look(w);
 }

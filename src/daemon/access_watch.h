@@ -6,7 +6,6 @@
 #define WF_DAEMON_ACCESS_WATCH_H
 
 #include "daemon/raft_link.h"
-#include "daemon/revoked_file.h"
 #include "port/board.h"
 #include "replication/revocations.h"
 #include "state/state.h"
@@ -22,15 +21,12 @@ struct wf_access_watch {
     uint64_t index;                // wf_state_revoked_at() of that list
     struct wf_revoked_entry *told; // what other nodes have told; TLS has that, too
     size_t n_told;
-    const char *dir;
-    struct wf_revoked_file
-        stored;        // has entries only until the state reaches its index; TLS has them, too
     uint64_t reviewed; // wf_revoked_version() when the links were last checked
 };
 
 void wf_access_watch_init(struct wf_access_watch *w, struct wf_state *state,
                           struct wf_revoked *revoked, struct wf_raft_dialer *dialer,
-                          struct wf_board *board, const char *dir);
+                          struct wf_board *board);
 
 // For a node that does not run, and asks others whether the cluster lives. Puts on the list all that
 // the state has revoked, and the nodes that it has removed. Main thread.

@@ -27,6 +27,7 @@
 
 enum {
     STEP_DOWN_MS = 3000,
+    NOTE_MS = 10000, // what a state that is made anew may lack; each note is a sync
     ENDPOINTS_MAX = 2 * WF_MEMBERS_MAX,
 };
 
@@ -54,6 +55,9 @@ struct wf_consensus {
     struct wf_reporter reporter;
     struct wf_pilot pilot;
     const char *endpoints[ENDPOINTS_MAX]; // from the configuration
+    struct {
+        uint64_t index, access, members, ms;
+    } noted; // as they were when note_committed() last wrote
     bool stopped, closing;
     struct wf_seldom kept; // limits the log lines about failed hand-overs
 };
@@ -137,6 +141,31 @@ static void look_at_state(struct wf_consensus *c)
     c->o.fatal(c->o.ctx, &err);
 }
 
+static void on_noted(void *ctx, const struct wf_err *err)
+{
+    struct wf_consensus *c = ctx;
+    if (err && !c->clerk.stopping)
+        on_fatal(c, err);
+}
+
+// A node that loses its state must not forget whom it has shut out, nor what it pages for (decision 0151).
+static void note_committed(struct wf_consensus *c, bool at_once)
+{
+    uint64_t access = wf_state_access(c->o.state), now = uv_now(&c->thread.loop), incarnation,
+             members;
+    struct wf_entry_id entry = wf_node_committed(c->standing.node);
+    // After a start the node does not know at first that all of its state is committed.
+    if (entry.index == c->noted.index || entry.index < wf_state_applied(c->o.state) ||
+        wf_node_age_ms(c->standing.node) < 0)
+        return;
+    wf_state_membership(c->o.state, &incarnation, &members);
+    if (!at_once && access == c->noted.access && members == c->noted.members &&
+        now - c->noted.ms < NOTE_MS)
+        return;
+    c->noted = (typeof(c->noted)){entry.index, access, members, now};
+    wf_log_store_sqlite_set_committed(c->store, entry, on_noted, c);
+}
+
 static void look_at_backups(struct wf_consensus *c)
 {
     struct wf_node_identity self; // a node that joined learns the incarnation late
@@ -175,6 +204,7 @@ static void beat(void *ctx, uint64_t n)
     atomic_store(&c->hub.board.turned_at, wf_clock_mono_ns());
     if (c->clerk.stopping || c->o.parked)
         return;
+    note_committed(c, false);
     look_at_disk(c);
     look_at_state(c);
     wf_access_watch_look(&c->access); // the state may have been replaced
@@ -247,6 +277,7 @@ static void on_stopped(void *ctx)
 
 static void stop(struct wf_consensus *c)
 {
+    note_committed(c, true);
     c->clerk.stopping = true;
     uv_timer_stop(&c->patience);
     wf_herald_stop(&c->herald);
@@ -391,8 +422,7 @@ int wf_consensus_open(struct wf_consensus **out, const struct wf_consensus_optio
     uv_timer_init(&c->thread.loop, &c->patience);
     c->patience.data = c;
     wf_raft_dialer_init(&c->dialer, &c->thread.loop, opts->tls, opts->state);
-    wf_access_watch_init(&c->access, opts->state, opts->revoked, &c->dialer, &c->hub.board,
-                         opts->log_dir);
+    wf_access_watch_init(&c->access, opts->state, opts->revoked, &c->dialer, &c->hub.board);
     wf_state_fsm_init(&c->fsm, opts->state, opts->metrics);
     c->fsm.commands_done = &c->thread.steps;
     c->fsm.feed = opts->backups;
@@ -448,6 +478,7 @@ static void fill_options(const struct wf_consensus *c, struct wf_node_options *o
                                   .image_dir = c->o.image_dir,
                                   .metrics = c->o.metrics,
                                   .revocations = &c->access.revocations,
+                                  .committed = wf_log_store_sqlite_committed(c->store),
                                   .election_timeout_ms = config->raft.election_timeout_ms,
                                   .heartbeat_timeout_ms = config->raft.heartbeat_ms};
     memcpy(o->name, c->identity.name, sizeof o->name);
@@ -492,6 +523,7 @@ int wf_consensus_start(struct wf_consensus *c, struct wf_err *err)
                        &events, err);
     if (rc != WF_OK)
         return rc;
+    wf_access_watch_look(&c->access); // the state may have been made anew
     wf_state_on_busy(c->o.state, on_busy, c);
     wf_herald_start(&c->herald, &c->env.env, &c->dialer, c->o.state, c->store, c->standing.node);
     wf_standing_look(&c->standing);

@@ -10,6 +10,8 @@
 #include <unistd.h>
 
 #include "base/assert.h"
+#include "replication/wal_check.h"
+#include "state/state.h"
 
 static int make(const char *path, struct wf_err *err)
 {
@@ -57,9 +59,8 @@ int wf_node_dir_open(struct wf_node_dir *d, const char *path, struct wf_err *err
         wf_node_dir_close(d);
         return rc;
     }
-    static const char *const of_a_log[] = {"crashes", "revoked"}; // they name its indexes
-    for (size_t i = 0; !d->has_log && i < sizeof of_a_log / sizeof *of_a_log; i++) {
-        snprintf(log, sizeof log, "%s/%s", path, of_a_log[i]);
+    if (!d->has_log) {
+        snprintf(log, sizeof log, "%s/crashes", path); // it names indexes of a log
         (void)unlink(log);
     }
     remove_leftovers(d);
@@ -109,6 +110,17 @@ void wf_node_dir_keep_wal(const struct wf_node_dir *d)
     int fd = open(path, O_WRONLY | O_CREAT | O_CLOEXEC, 0600);
     if (fd >= 0)
         close(fd);
+}
+
+int wf_node_dir_open_state(const struct wf_node_dir *d, struct wf_state **out, struct wf_err *err)
+{
+    char wal[WF_DIR_PATH_MAX + 16];
+    struct wf_err why;
+    snprintf(wal, sizeof wal, "%s/state.db-wal", d->state);
+    // A failed read costs no state. If it lasts, SQLite reports it.
+    if (wf_wal_check(wal, &why) == WF_DATA_LOSS && !wf_reason_is(why.reason, WF_WHY_DISK_FAILED))
+        return wf_fail_reason(err, WF_DATA_LOSS, WF_WHY_STATE_DAMAGED, "%s", why.msg);
+    return wf_state_reopen(out, d->state, err);
 }
 
 int wf_node_dir_drop_state(const struct wf_node_dir *d, struct wf_err *err)

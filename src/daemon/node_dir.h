@@ -37,6 +37,10 @@ void wf_node_dir_close(struct wf_node_dir *d);
 // time after the log and the state are open.
 int wf_node_dir_look(struct wf_node_dir *d, struct wf_err *err);
 
+// Open the state, or make an empty one. Returns DATA_LOSS if it is damaged, or its WAL (decision 0016).
+struct wf_state;
+int wf_node_dir_open_state(const struct wf_node_dir *d, struct wf_state **out, struct wf_err *err);
+
 // Remove the state. The log or an image replaces it.
 int wf_node_dir_drop_state(const struct wf_node_dir *d, struct wf_err *err);
 

@@ -136,7 +136,7 @@ static int open_state(struct offline *o, struct wf_err *err)
 {
     char path[WF_DIR_PATH_MAX + 16];
     snprintf(path, sizeof path, "%s/state.db", o->dir.state);
-    int rc = access(path, F_OK) == 0 ? wf_state_open(&o->state, o->dir.state, err) : WF_OK;
+    int rc = access(path, F_OK) == 0 ? wf_node_dir_open_state(&o->dir, &o->state, err) : WF_OK;
     if (rc == WF_OK && (!o->state || wf_state_applied(o->state) == 0))
         rc = wf_fail_reason(err, WF_DATA_LOSS, WF_WHY_NO_STATE, "%s is missing or empty", path);
     if (rc == WF_OK)

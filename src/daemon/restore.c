@@ -689,9 +689,12 @@ static void warn_of_revoked(struct restore *r)
     wf_unix_ms until;
     for (unsigned i = 0; i < b->members_count; i++)
         if (wf_revoked_has_node(r->revoked, b->members[i].name, &until))
-            printf("Certificates of %s were revoked. Unless it has a newer one, the others\n"
+            printf("Certificates of %s were revoked. %s the others\n"
                    "wait for it for ever: then restore again with --without %s.\n",
-                   b->members[i].name, b->members[i].name);
+                   b->members[i].name,
+                   until > wf_clock_unix_ms() ? "A new one does not help, so"
+                                              : "Unless it has a newer one,",
+                   b->members[i].name);
 }
 
 // Create the new cluster with a new incarnation. The incarnation separates its nodes from those of

@@ -226,14 +226,14 @@ static void on_end_signal(uv_signal_t *s, int number)
     on_word(&r->word);
 }
 
-// A node applies its log only as far as a leader says that it is committed. So last-gasp paging has
-// nothing to go by if the state was dropped. Says so after two seconds, and then each minute.
+// A node applies its log only as far as it knows that as committed, and only from a sound image. So last-gasp
+// paging may have nothing to go by. Says so after two seconds, and then each minute.
 static void look_for_state(struct run *r, const struct wf_view *v)
 {
     if (r->had_log && !r->parking.parked && !v->begun && !v->leader[0] &&
         r->looks_without_state++ % 120 == 3)
         wf_log(WF_LOG_ERROR, "this node has no state: it takes no alert, and pages nobody", "why",
-               "it builds the state from its log only when it has a leader", "to_do",
+               "it needs a leader, for an image or to learn what is committed", "to_do",
                "unless it is a spare: bring a majority of the voters back, or see \"Lost quorum\" "
                "in docs/operations.md",
                NULL);
@@ -297,13 +297,13 @@ static void start_loop(struct run *r)
 // image.
 static int open_state(struct run *r, struct wf_err *err)
 {
-    int rc = wf_state_open(&r->state, r->dir.state, err);
+    int rc = wf_node_dir_open_state(&r->dir, &r->state, err);
     if (rc != WF_DATA_LOSS)
         return rc;
     wf_log(WF_LOG_WARN, "the state is not intact and is made anew from the log", "why", err->msg,
            NULL);
     rc = wf_node_dir_drop_state(&r->dir, err);
-    return rc == WF_OK ? wf_state_open(&r->state, r->dir.state, err) : rc;
+    return rc == WF_OK ? wf_node_dir_open_state(&r->dir, &r->state, err) : rc;
 }
 
 // A node without the key runs: its vote counts, and other nodes send what it cannot.
@@ -482,7 +482,7 @@ static int open_data(struct run *r, bool bootstrap, struct wf_err *err)
     r->had_log = r->dir.has_log;
     if (r->had_log && !bootstrap && wf_disk_space_is_full(r->dir.path)) {
         wf_sums_do_without_room();
-        if (wf_state_open(&r->state, r->dir.state, err) == WF_OK)
+        if (wf_node_dir_open_state(&r->dir, &r->state, err) == WF_OK)
             return WF_OK;
         wf_log(WF_LOG_ERROR, "the node pages nobody until there is room", "why", err->msg, NULL);
     }
@@ -587,6 +587,8 @@ int wf_run(const struct wf_config *config, const char *path, bool bootstrap, str
         rc = wf_fail(err, WF_RESOURCE_EXHAUSTED, "out of memory, or of threads");
     if (rc == WF_OK)
         rc = prepare(r, bootstrap, err);
+    if (rc != WF_OK && r->state && wf_reason_is(err->reason, WF_WHY_STATE_DAMAGED))
+        drop_state(r);
     if (rc == WF_OK)
         rc = wf_loop_open(&r->loop, err);
     if (rc != WF_OK)

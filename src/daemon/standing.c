@@ -71,6 +71,8 @@ void wf_standing_park(struct wf_standing *st, const char *why, const char *dir, 
                "why", err.msg, NULL);
         return;
     }
+    v.fell_back = wf_state_applied(st->state) < wf_log_store_sqlite_committed(store).index;
+    wf_board_set_view(st->board, &v);
     wf_board_set_believed(st->board, store->sources(store->ctx));
     show_acquaintance(st, store);
     wf_log_store_sqlite_leave(store);

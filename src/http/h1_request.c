@@ -248,8 +248,8 @@ static bool read_trailers(struct h1 *h1)
     return true;
 }
 
-// Pauses reading while the handler holds too many bytes, or while too many pipelined bytes wait.
-// Nothing is read while pipelined requests wait. The pause also keeps their age: see wf_conn_read_up_to().
+// Pauses reading while the handler holds too many bytes, or while pipelined requests wait.
+// The pause also keeps their age: see wf_conn_read_up_to().
 static void set_pause(struct h1 *h1)
 {
     bool on = h1->phase != H1_OVER &&

@@ -2,6 +2,7 @@
 #include "replication/apply.h"
 
 #include <string.h>
+#include <sys/param.h>
 
 #include "base/assert.h"
 #include "replication/batch.h"
@@ -242,6 +243,37 @@ bool apply_replay(struct wf_node *n, size_t max_bytes)
     if (!n->dead)
         (void)fill_to(n, wf_raft_applied(r));
     return false;
+}
+
+struct wf_entry_id wf_node_committed(const struct wf_node *n)
+{
+    uint64_t index = MIN(apply_index(n), wf_raft_applied(node_raft(n)));
+
+    return (struct wf_entry_id){index, wf_raft_term_of(node_raft(n), index)};
+}
+
+// libraft hands the entries out once more when it has a leader, as after any start (decision 0151).
+void apply_again(struct wf_node *n)
+{
+    const struct wf_entry_id to = n->opts.committed;
+    struct wf_record record;
+
+    if (to.index <= apply_index(n) || to.term == 0 || take_busy(n) ||
+        wf_raft_term_of(node_raft(n), to.index) != to.term)
+        return;
+    for (uint64_t i = apply_index(n) + 1; i <= to.index && !n->dead; i++) {
+        struct wf_batch batch = {.index = i};
+
+        if (!wf_guard_entry(n->guard, i, &record) ||
+            (record.type == WF_RECORD_COMMAND &&
+             wf_batch_decode(record.data, n->commands, n->via, &batch) != WF_OK) ||
+            batch.index != i) {
+            misplaced(n, i);
+            return;
+        }
+        batch.term = wf_raft_term_of(node_raft(n), i);
+        (void)apply_batch(n, &batch);
+    }
 }
 
 void apply_init(struct wf_node *n)

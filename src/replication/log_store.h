@@ -29,6 +29,11 @@ struct wf_record {
     struct wf_bytes data; // opaque; never NULL, but may be empty
 };
 
+// Two logs that both have this entry are the same up to it.
+struct wf_entry_id {
+    uint64_t index, term;
+};
+
 // Records that follow each other in the log. The reader sets first and n, and gives size bytes of room
 // for their data. The store fills in the records.
 struct wf_log_piece {

@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 #include "replication/log_store_sqlite.h"
 
+#include <endian.h>
 #include <stdlib.h>
 #include <string.h>
 #include <sys/random.h>
@@ -22,7 +23,8 @@ struct store {
     struct wf_buf peers;      // met.h
     struct wf_buf membership; // the told membership: u64 index, then the configuration; empty: none
     struct wf_fence fence;
-    struct wf_buf sources; // as they were when the store was opened
+    struct wf_buf sources;        // as they were when the store was opened
+    struct wf_entry_id committed; // the same
 };
 
 static struct store *store_of(void *ctx)
@@ -54,6 +56,21 @@ static int save(struct store *s, const char *key, const struct wf_buf *value, st
         op->value = (struct wf_bytes){value->data, value->len};
     }
     return wf_log_writer_wait(&s->writer, op, err);
+}
+
+// Stores a copy of a value, in order with the other operations.
+static void save_soon(struct store *s, const char *key, struct wf_bytes value, wf_store_cb cb,
+                      void *arg)
+{
+    struct wf_log_op *op = wf_log_op_new(WF_LOG_VALUE, 0, cb, arg);
+    if (!op || !(op->owned = malloc(value.len + 1))) {
+        wf_log_op_free(op);
+        wf_log_writer_no_memory(&s->writer, cb, arg);
+        return;
+    }
+    op->key = key;
+    op->value = (struct wf_bytes){memcpy(op->owned, value.data, value.len), value.len};
+    wf_log_writer_ask(&s->writer, op);
 }
 
 static int unreadable(struct wf_err why, struct wf_err *err)
@@ -318,15 +335,33 @@ static struct wf_bytes store_sources(void *ctx)
 
 static void store_set_sources(void *ctx, struct wf_bytes list, wf_store_cb cb, void *arg)
 {
-    struct wf_log_op *op = wf_log_op_new(WF_LOG_VALUE, 0, cb, arg);
-    if (!op || !(op->owned = malloc(list.len + 1))) {
-        wf_log_op_free(op);
-        wf_log_writer_no_memory(&store_of(ctx)->writer, cb, arg);
-        return;
-    }
-    op->key = "sources";
-    op->value = (struct wf_bytes){memcpy(op->owned, list.data, list.len), list.len};
-    wf_log_writer_ask(&store_of(ctx)->writer, op);
+    save_soon(store_of(ctx), "sources", list, cb, arg);
+}
+
+// --- what is committed ---------------------------------------------------------------------------
+
+struct wf_entry_id wf_log_store_sqlite_committed(const struct wf_log_store *store)
+{
+    return store_of(store->ctx)->committed;
+}
+
+void wf_log_store_sqlite_set_committed(struct wf_log_store *store, struct wf_entry_id entry,
+                                       wf_store_cb cb, void *arg)
+{
+    const uint64_t value[] = {htole64(entry.index), htole64(entry.term)};
+    save_soon(store_of(store->ctx), "committed",
+              (struct wf_bytes){(const uint8_t *)value, sizeof value}, cb, arg);
+}
+
+static int read_committed(struct store *s, struct wf_err *err)
+{
+    bool found;
+    WF_SCOPED_BUF(b, sizeof s->committed);
+    int rc = wf_log_db_get(&s->writer.db, "committed", &b, &found, err);
+    struct wf_reader r = wf_reader_of(b.data, b.len);
+    s->committed.index = wf_get_u64(&r);
+    s->committed.term = wf_get_u64(&r);
+    return rc;
 }
 
 // --- life ----------------------------------------------------------------------------------------
@@ -381,6 +416,8 @@ static int read_values(struct store *s, struct wf_err *err)
         rc = wf_log_db_get(&s->writer.db, "told", &s->membership, &found, err);
     if (rc == WF_OK)
         rc = wf_log_db_get(&s->writer.db, "sources", &s->sources, &found, err);
+    if (rc == WF_OK)
+        rc = read_committed(s, err);
     return rc == WF_OK ? read_fence(s, err) : rc;
 }
 

@@ -39,6 +39,12 @@ void wf_log_store_sqlite_free(struct wf_log_store *store);
 // Frees a store that was only opened and read, and writes nothing: the disk may be full, or hang.
 void wf_log_store_sqlite_leave(struct wf_log_store *store);
 
+// committed returns the entry that was noted last before the store was opened; index 0: none.
+// set_committed notes another, after load and in order with the other operations.
+struct wf_entry_id wf_log_store_sqlite_committed(const struct wf_log_store *store);
+void wf_log_store_sqlite_set_committed(struct wf_log_store *store, struct wf_entry_id entry,
+                                       wf_store_cb cb, void *arg);
+
 // Looks up the disk and the last IP address of a peer, in memory. False if it was never met.
 struct wf_met;
 bool wf_log_store_sqlite_met(struct wf_log_store *store, uint64_t peer, struct wf_met *out);

@@ -251,6 +251,8 @@ static void on_settled(void *ctx)
 
     if (n->dead || n->stopping)
         return;
+    if (!n->started)
+        apply_again(n);
     apply_catch_up(n);
     peers_follow_configuration(n);
     peers_note_applied(n);
@@ -613,7 +615,7 @@ int wf_node_start(struct wf_node **out, const struct wf_node_options *opts, stru
         rc = net->start(net->ctx, &whole(n)->net_events, err);
     if (rc == WF_OK) {
         rc = start_guard(n, &local);
-        if (n->dead) { // the error arose inside libraft, whose own error says less
+        if (rc != WF_OK && n->dead) { // the error arose inside libraft, whose own error says less
             local = whole(n)->start_err;
             rc = (int)local.code;
         }
@@ -630,6 +632,8 @@ int wf_node_start(struct wf_node **out, const struct wf_node_options *opts, stru
     receive_collect_soon(n);
     n->started = true;
     *out = n;
+    if (n->dead) // an entry has failed; libraft runs by now, and only wf_node_stop() frees it
+        events->on_fatal(events->ctx, &whole(n)->start_err);
     return WF_OK;
 }
 

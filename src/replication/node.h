@@ -18,9 +18,9 @@
 #include "base/metrics.h"
 #include "base/result.h"
 #include "replication/fsm.h"
+#include "replication/log_store.h"
 
 struct wf_node;
-struct wf_log_store;   // replication/log_store.h
 struct wf_peer_net;    // replication/peer_net.h
 struct wf_revocations; // replication/revocations.h
 struct wf_env;         // replication/env.h: clocks, random numbers, work off the loop
@@ -102,6 +102,9 @@ struct wf_node_options {
     bool stock;                  // tests: run libraft without any guard
     struct wf_metrics *metrics;  // may be NULL
     const struct wf_revocations *revocations; // NULL: certificates are never revoked
+    // What wf_node_committed() returned in an earlier process, or 0. The start applies the log up to there.
+    // If that fails, on_fatal is called before wf_node_start() returns.
+    struct wf_entry_id committed;
 };
 
 // Events that the node reports to its owner. on_change is called when leadership, membership or
@@ -183,6 +186,9 @@ void wf_node_set_certificate_end(struct wf_node *node, struct wf_certificate_end
 // NO_LEADER, BEHIND (this node does not catch up), FENCED or STOPPING (all UNAVAILABLE).
 typedef void (*wf_read_cb)(void *ctx, const struct wf_err *err, uint64_t index);
 int wf_node_read(struct wf_node *node, wf_read_cb cb, void *ctx);
+
+// Returns the last entry that this process knows as committed, and that the state has.
+struct wf_entry_id wf_node_committed(const struct wf_node *node);
 
 // Returns the age of a stale read: the milliseconds since this node last knew that its state was
 // current (it heard a leader and had applied all that the leader had committed). -1: never.

@@ -114,6 +114,8 @@ void node_end(struct wf_node *n, const struct wf_err *why);
 uint64_t apply_index(const struct wf_node *n);
 // Gives the state machine an empty batch for each entry that has no commands.
 void apply_catch_up(struct wf_node *n);
+// Brings a state that has fallen back up to opts.committed. Call at the start, before anybody is heard.
+void apply_again(struct wf_node *n);
 // Replays about max_bytes of the log after the applied index, to re-seed the state. Returns false
 // when nothing is left to replay.
 bool apply_replay(struct wf_node *n, size_t max_bytes);

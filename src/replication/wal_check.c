@@ -124,16 +124,17 @@ int wf_wal_check(const char *path, struct wf_err *err)
     if (!w->f) {
         int errnum = errno;
         free(w);
-        return errnum == ENOENT ? WF_OK
-                                : wf_fail(err, wf_code_from_errno(errnum), "cannot read %s: %s",
-                                          path, strerror(errnum));
+        return errnum == ENOENT
+                   ? WF_OK
+                   : wf_fail_reason(err, wf_code_from_errno(errnum), WF_WHY_DISK_FAILED,
+                                    "cannot read %s: %s", path, strerror(errnum));
     }
     bool empty = false;
     int rc = read_header(w, &empty, err);
     if (rc == WF_OK && !empty)
         rc = check_frames(w, err);
-    if (rc == WF_OK && ferror(w->f))
-        rc = wf_fail(err, WF_DATA_LOSS, "cannot read %s", path);
+    if (ferror(w->f))
+        rc = wf_fail_reason(err, WF_DATA_LOSS, WF_WHY_DISK_FAILED, "cannot read %s", path);
     fclose(w->f);
     free(w);
     return rc;

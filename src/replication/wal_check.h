@@ -11,7 +11,8 @@
 #include "base/result.h"
 
 // Returns WF_OK if there is no such file or if it ends as a crash may leave it. Returns
-// WF_DATA_LOSS if a synced part is damaged. Only reads. Any thread.
+// WF_DATA_LOSS if a synced part is damaged. The reason DISK_FAILED says that the file could not be read.
+// Only reads. Any thread.
 int wf_wal_check(const char *path, struct wf_err *err);
 
 #endif

@@ -360,6 +360,43 @@ static char *uri_of(const char *path)
     return sqlite3_str_finish(uri);
 }
 
+// Returns the index that state.db has without its WAL; 0: not known, as in the middle of a checkpoint.
+static uint64_t written_back(const char *dir)
+{
+    char path[4096];
+    sqlite3 *db = NULL;
+    sqlite3_stmt *q = NULL;
+    uint64_t index = 0;
+
+    snprintf(path, sizeof path, "%s/state.db", dir);
+    char *uri = uri_of(path);
+    if (uri &&
+        sqlite3_open_v2(uri, &db, SQLITE_OPEN_READONLY | SQLITE_OPEN_URI, NULL) == SQLITE_OK &&
+        sqlite3_prepare_v2(db, "SELECT applied FROM meta", -1, &q, NULL) == SQLITE_OK &&
+        sqlite3_step(q) == SQLITE_ROW)
+        index = (uint64_t)sqlite3_column_int64(q, 0);
+    sqlite3_finalize(q);
+    sqlite3_close(db);
+    sqlite3_free(uri);
+    return index;
+}
+
+int wf_state_reopen(struct wf_state **out, const char *dir, struct wf_err *err)
+{
+    uint64_t least = written_back(dir);
+    int rc = wf_state_open(out, dir, err);
+
+    if (rc != WF_OK || wf_state_applied(*out) >= least)
+        return rc;
+    // A checkpoint would mix the two for good, and hide that.
+    sqlite3_db_config((*out)->db.conn, SQLITE_DBCONFIG_NO_CKPT_ON_CLOSE, 1, NULL);
+    wf_state_close(*out);
+    *out = NULL;
+    return wf_fail_reason(err, WF_DATA_LOSS, WF_WHY_STATE_DAMAGED,
+                          "%s/state.db-wal has lost its end, and hides newer pages of state.db",
+                          dir);
+}
+
 uint64_t wf_state_take_room(const struct wf_state *s, uint64_t size)
 {
     char path[4096];

@@ -4,6 +4,7 @@
 #include <ctype.h>
 #include <stdio.h>
 #include <string.h>
+#include <sys/param.h>
 
 #include "base/limits.h"
 #include "proto/time.h"
@@ -208,18 +209,29 @@ void wf_revoked_set_back(struct wf_op *op, wf_unix_ms before)
         wf_mark_set(&op->s->db, WF_MARK_LATEST, "", "", before);
 }
 
+// Returns the latest "not before" that is revoked by that name; 0: none.
+static wf_unix_ms reached(struct wf_db *db, int kind, const char *name)
+{
+    return wf_db_int(db, 0, "SELECT at FROM revoked WHERE serial = '' AND kind = ? AND name = ?",
+                     "is", (int64_t)kind, name);
+}
+
 // Returns the latest "not before" that a revocation of all certificates of a name covers at that time.
 static wf_unix_ms reach_at(struct wf_db *db, wf_unix_ms time, int kind, const char *name)
 {
-    return wf_db_int(db, time,
-                     "SELECT max(?, ?, ifnull(max(at), 0)) FROM revoked"
-                     " WHERE serial = '' AND kind = ? AND name = ?",
-                     "iiis", time, wf_mark(db, WF_MARK_LATEST, "", ""), (int64_t)kind, name);
+    wf_unix_ms latest = wf_mark(db, WF_MARK_LATEST, "", ""), before = reached(db, kind, name);
+
+    return MAX(time, MAX(latest, before));
 }
 
 static wf_unix_ms reach(struct wf_op *op, const Wf__RevokeCertificateRequest *r)
 {
-    return r->time_is_right ? op->time : reach_at(&op->s->db, op->time, (int)r->kind, r->name);
+    if (!r->time_is_right)
+        return reach_at(&op->s->db, op->time, (int)r->kind, r->name);
+    wf_unix_ms kept =
+        r->kind == WF__ACTOR_KIND__NODE ? reached(&op->s->db, (int)r->kind, r->name) : 0;
+
+    return MAX(op->time, kept);
 }
 
 wf_unix_ms wf_state_reach(struct wf_state_reader *r, const char *node)
@@ -260,8 +272,6 @@ static void shut_out(struct wf_op *op, const char *serial, const char *node, wf_
         wf_mark_set(db, WF_MARK_SERIAL, serial, node, at);
         return;
     }
-    wf_db_run(db, "DELETE FROM marks WHERE kind = ? AND name = ? AND n > ?", "isi",
-              (int64_t)WF_MARK_REVOKED, node, at); // an admin has said that the time is right
     wf_mark_set(db, WF_MARK_REVOKED, node,
                 wf_arena_printf(op->arena, "%llu", (unsigned long long)op->s->meta.applied), at);
 }
@@ -282,7 +292,7 @@ static void put(struct wf_op *op, const char *serial, const Wf__RevokeCertificat
     op->s->meta.revoked_at = op->s->meta.applied; // nodes compare the versions of their lists
     op->s->revocations++;
     if (r->kind != WF__ACTOR_KIND__USER && r->kind != WF__ACTOR_KIND__SERVICE)
-        shut_out(op, serial, r->name, at);
+        shut_out(op, serial, r->name, r->time_is_right ? op->time : at);
 }
 
 bool wf_revocation_names(struct wf_op *op, const Wf__RevokeCertificateRequest *r,

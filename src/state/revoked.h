@@ -6,6 +6,8 @@
 //   new certificate at once.
 // - That time is the latest that the cluster ever had, and it is never set back: the clocks may be
 //   behind now. Only an admin can say that they had been ahead instead (decision 0135).
+// - A node's revocation is never shortened, not even by an admin. Members judge each other by states
+//   of different age, so a key that any of them shuts out must stay out.
 // - An entry is deleted only when its certificate has expired and the list is full. Earlier would
 //   be unsafe: time may have been ahead, and another node's clock may be behind.
 // - What was set up with a certificate is orphaned (state/grants.h).

@@ -32,6 +32,9 @@ struct wf_state_reader;
 // Errors: FAILED_PRECONDITION for a newer schema; DATA_LOSS for a damaged file, which the caller
 // deletes before it installs an image or replays the log.
 int wf_state_open(struct wf_state **out, const char *dir, struct wf_err *err);
+// The same for files that an earlier process has left, and that nobody has open. Returns STATE_DAMAGED also if
+// the WAL is older than the database.
+int wf_state_reopen(struct wf_state **out, const char *dir, struct wf_err *err);
 void wf_state_close(struct wf_state *s);
 
 uint64_t wf_state_applied(const struct wf_state *s);

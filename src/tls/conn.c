@@ -11,7 +11,6 @@
 #include "base/assert.h"
 #include "base/limits.h"
 #include "tls/conn_internal.h"
-#include "tls/neighbours.h"
 
 struct wf_conn *conn_new(uv_loop_t *loop)
 {
@@ -298,7 +297,7 @@ void wf_conn_is_member(const struct wf_conn *c)
     struct sockaddr_storage from = {0};
     int len = sizeof from;
     if (uv_tcp_getpeername(&c->tcp, (struct sockaddr *)&from, &len) == 0)
-        wf_neighbours_add(wf_per_address_subnet((struct sockaddr *)&from));
+        wf_per_address_meet((struct sockaddr *)&from);
 }
 
 bool wf_conn_connected(const struct wf_conn *c)

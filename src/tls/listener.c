@@ -237,7 +237,7 @@ static void greet(struct wf_listener *l, int fd, const struct sockaddr *from)
 {
     struct wf_conn *c = NULL;
     bool proxy = wf_networks_longest(l->proxies, from) >= 0;
-    uint64_t key = proxy ? wf_per_address_subnet(from) : wf_per_address_key(from);
+    uint64_t key = proxy ? wf_per_address_host(from) : wf_per_address_key(from);
     bool neighbour = wf_neighbours_has(key);
     if (l->n_conns < l->conns_max + (neighbour ? WF_CONNECTIONS_RESERVED : 0))
         c = new_server_conn(l);

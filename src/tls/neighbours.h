@@ -10,7 +10,7 @@
 #include <stdbool.h>
 #include <stdint.h>
 
-// key is from wf_per_address_subnet(). Above WF_NEIGHBOURS_MAX the oldest address is forgotten.
+// For wf_per_address_meet(). Above WF_NEIGHBOURS_MAX the oldest address is forgotten.
 void wf_neighbours_add(uint64_t key);
 bool wf_neighbours_has(uint64_t key);
 

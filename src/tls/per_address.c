@@ -7,6 +7,7 @@
 #include <sys/random.h>
 
 #include "base/assert.h"
+#include "base/hash.h"
 #include "tls/neighbours.h"
 
 enum { BUCKETS = 1024 }; // about 20 addresses each if every connection has its own address
@@ -44,26 +45,53 @@ void wf_per_address_free(struct wf_per_address *p)
     free(p);
 }
 
-// The keys of IPv4 addresses and of /48s begin so. No client can have such a /64.
-static const uint64_t v4 = 0x0000ffff00000000, site = 0xffff000000000000;
+// The keys of IPv4 addresses, of /48s and of longer IPv6 prefixes begin so.
+static const uint64_t v4 = 0x0000ffff00000000, site = 0x0001000000000000,
+                      hashed = 0x8000000000000000;
+enum { SITE = 6, SUBNET = 8, HOST = 16 }; // bytes of a prefix
 
-uint64_t wf_per_address_subnet(const struct sockaddr *from)
+static uint64_t number(const uint8_t *bytes, int n)
 {
-    uint64_t key = 0;
+    uint64_t value = 0;
+    for (int i = 0; i < n; i++)
+        value = value << 8 | bytes[i];
+    return value;
+}
+
+// Returns the key of an IPv4 address, or of so many bytes of an IPv6 address.
+static uint64_t key_of(const struct sockaddr *from, size_t bytes)
+{
+    uint8_t hash[WF_HASH_SIZE];
     if (from->sa_family == AF_INET)
         return v4 | ntohl(((const struct sockaddr_in *)from)->sin_addr.s_addr);
     WF_ASSERT(from->sa_family == AF_INET6);
-    const uint8_t *a = ((const struct sockaddr_in6 *)from)->sin6_addr.s6_addr;
-    bool mapped = IN6_IS_ADDR_V4MAPPED(&((const struct sockaddr_in6 *)from)->sin6_addr);
-    for (int i = mapped ? 12 : 0; i < (mapped ? 16 : 8); i++)
-        key = key << 8 | a[i];
-    return mapped ? v4 | key : key;
+    const struct in6_addr *a = &((const struct sockaddr_in6 *)from)->sin6_addr;
+    if (IN6_IS_ADDR_V4MAPPED(a))
+        return v4 | number(a->s6_addr + 12, 4);
+    if (bytes == SITE)
+        return site | number(a->s6_addr, SITE);
+    wf_hash_pair(a, bytes, "", 0, hash);
+    return hashed | number(hash, 8);
+}
+
+uint64_t wf_per_address_host(const struct sockaddr *from)
+{
+    return key_of(from, HOST);
+}
+
+void wf_per_address_meet(const struct sockaddr *member)
+{
+    wf_neighbours_add(key_of(member, HOST));
+    wf_neighbours_add(key_of(member, SUBNET));
 }
 
 uint64_t wf_per_address_key(const struct sockaddr *from)
 {
-    uint64_t subnet = wf_per_address_subnet(from);
-    return subnet >> 32 == v4 >> 32 || wf_neighbours_has(subnet) ? subnet : site | subnet >> 16;
+    uint64_t key = key_of(from, HOST);
+    if (!(key & hashed) || wf_neighbours_has(key))
+        return key;
+    key = key_of(from, SUBNET);
+    return wf_neighbours_has(key) ? key : key_of(from, SITE);
 }
 
 static struct guests *bucket_of(struct wf_per_address *p, uint64_t key)

@@ -36,10 +36,13 @@ void wf_per_address_set_max(struct wf_per_address *p, unsigned max);
 void wf_per_address_free(struct wf_per_address *p);
 
 // Returns the key under which an address is counted. An IPv4 address inside IPv6 counts as the IPv4
-// address. A member's /64 counts by itself (neighbours.h): strangers may have the rest of its /48.
+// address. A member's address counts by itself (neighbours.h): strangers may have the next one. So does
+// the rest of its /64, from which it may dial next: strangers may have the rest of the /48.
 uint64_t wf_per_address_key(const struct sockaddr *from);
-// Returns the key of the IPv4 address or the /64 alone. Pure.
-uint64_t wf_per_address_subnet(const struct sockaddr *from);
+// Returns the key of this one address. Pure.
+uint64_t wf_per_address_host(const struct sockaddr *from);
+// Notes that a member is at this address. Any thread.
+void wf_per_address_meet(const struct sockaddr *member);
 
 // Counts one more connection for this key. Returns NULL if the address has reached its limit plus
 // extra, or if memory runs out. The guest lives until its last connection has left.

@@ -174,9 +174,10 @@ static void a_revoked_node_is_told_how_it_gets_in(void **state)
     (void)state;
     assert_non_null(strstr(advice_after("fra-1" WF_SHUT_OUT "its certificate is revoked"),
                            "watchfire init --ca DIR --renew fra-1\n"));
-    assert_null(strstr(errors, "--time-is-right"));
+    assert_null(strstr(errors, "does not help"));
     assert_non_null(strstr(advice_after("syd-1" WF_SHUT_OUT "revoked" WF_NEW_ONES_TOO),
-                           "watchfire cluster revoke --node syd-1 --time-is-right\n"));
+                           "watchfire cluster replace syd-1 NEW"));
+    assert_null(strstr(errors, "--renew syd-1"));
 }
 
 static void a_misled_member_is_to_be_replaced_and_not_started(void **state)

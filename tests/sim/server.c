@@ -46,8 +46,12 @@ void sim_server_tell(struct server *v, const struct wf_node_status *st)
 
 static void on_applied(void *ctx, uint64_t index)
 {
-    (void)index;
-    sim_sender_applied(ctx);
+    struct life *l = ctx;
+
+    // The daemon notes it at changes of access, which come at any time.
+    if (index % 8 == 0 && !l->dead)
+        l->server->disk.committed = wf_node_committed(l->node);
+    sim_sender_applied(l);
 }
 
 static void on_change(void *ctx)
@@ -95,6 +99,8 @@ static void fill_options(struct server *v, struct wf_node_options *o, char *imag
                                   .guards = v->sim->opts.guards,
                                   .stock = v->sim->opts.stock};
     snprintf(o->name, sizeof o->name, "%s", v->name);
+    if (v->life->number % 3 == 0) // the other starts leave the state where it has fallen
+        o->committed = v->disk.committed;
     o->log_memory_bytes = p->log_memory;
     o->log_piece_bytes = p->log_piece;
     o->image_every_bytes = UINT64_MAX / 2;

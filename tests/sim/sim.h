@@ -81,6 +81,7 @@ struct disk {
     struct wf_manifest manifest;  // its bytes are ours
     struct wf_fence fence;
     struct wf_bytes sources; // ours
+    struct wf_entry_id committed;
 };
 
 struct server {

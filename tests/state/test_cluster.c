@@ -89,6 +89,31 @@ static void an_admin_ends_a_revocation_that_was_ahead(void **state)
     world_close(&w);
 }
 
+// A member whose state stands between the two would take all who follow the renewed node for misled.
+static void a_nodes_revocation_is_never_shortened(void **state)
+{
+    struct world w;
+    Wf__RevokeCertificateRequest r = WF__REVOKE_CERTIFICATE_REQUEST__INIT;
+
+    (void)state;
+    r.kind = WF__ACTOR_KIND__NODE;
+    r.name = "syd-1";
+    world_open(&w);
+    world_pass(&w, AHEAD_S);
+    assert_int_equal(world_do(&w, "ada", &r.base), WF_OK);
+    wf_unix_ms ahead = w.now;
+    set_back(&w);
+    r.time_is_right = true;
+    assert_int_equal(world_do(&w, "ada", &r.base), WF_OK);
+    assert_true(wf_db_int(&w.s->db, 0, "SELECT at FROM revoked", "") == ahead);
+    assert_true(wf_state_shut_out_at(w.s, "syd-1", "1f", w.now + 1000) == ahead);
+    assert_true(wf_state_shut_out_at(w.s, "syd-1", "1e", w.now - 1000) == w.now);
+    r.name = "iad-1";
+    assert_int_equal(world_do(&w, "ada", &r.base), WF_OK);
+    assert_true(wf_state_shut_out_at(w.s, "iad-1", "2f", w.now + 1000) == 0);
+    world_close(&w);
+}
+
 static void a_revocation_that_reaches_ahead_leaves_an_admin(void **state)
 {
     struct world w;
@@ -223,6 +248,7 @@ int main(void)
         cmocka_unit_test(a_time_that_is_behind_brings_no_certificate_back),
         cmocka_unit_test(a_revocation_that_reaches_ahead_leaves_an_admin),
         cmocka_unit_test(an_admin_ends_a_revocation_that_was_ahead),
+        cmocka_unit_test(a_nodes_revocation_is_never_shortened),
         cmocka_unit_test(who_had_written_too_much_waits_no_longer_for_it),
         cmocka_unit_test(a_token_is_shortened_once),
         cmocka_unit_test(a_token_outlives_clocks_that_were_behind),

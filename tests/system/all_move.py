@@ -1,10 +1,20 @@
 #!/usr/bin/python3
 # SPDX-License-Identifier: Apache-2.0
 """All nodes move at once. Every new address goes on record by itself, also the first leader's."""
+import contextlib
+import sqlite3
+
 from lib import Cli, Cluster, procs, step, wait_for
 
 
+def has_members(node):
+    with contextlib.closing(sqlite3.connect("file:%s/state/state.db?mode=ro" % node.data, uri=True)) as state:
+        return state.execute("SELECT count(*) FROM members").fetchone()[0] > 0
+
+
 def move_all():
+    # The first record of the members makes no event, whatever addresses it has.
+    wait_for("the first addresses on record", lambda: has_members(c.nodes[0]))
     for node in c.nodes:
         node.stop()
     moved = ["127.0.0.1:%d" % port for port in procs.free_ports(len(c.nodes))]
@@ -30,3 +40,4 @@ with Cluster(1) as c:
     c.start()
     step("a node that is alone has no next leader")
     move_all()
+print("ok")

@@ -102,6 +102,8 @@ with Cluster(1) as c:
     code, _, err = cli("cluster", "revoke", "--user", "quinn", "-y")
     check(code == 0 and "--add-user quinn --force" in err, "%d %s" % (code, err))
     cli.ok("cluster", "revoke", "0A:FF", "-y")
+    code, _, err = cli("cluster", "revoke", c.ca, "-y")
+    check(code != 0 and "Another CA" in err, "%d %s" % (code, err))
     shown = cli.ok("cluster", "revoke", "--node", "sold-1", "-y")
     check(shown.startswith("All certificates of node sold-1 issued until now are revoked"), shown)
     check("watchfire cluster replace sold-1 NEW --dir DIR --address" in cli("cluster", "revoke", "--node", "sold-1", "-y")[2],

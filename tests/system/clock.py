@@ -86,6 +86,8 @@ with Clocked() as c:
     step("two clocks of three are ahead: so is the cluster's time, until they are right again")
     c.set_clock(second, AHEAD_S)
     wait_for("time to move", lambda: c.write() > AHEAD_S - 600)
+    wait_for("the status to tell", lambda: "the cluster's time is" in Cli(c)("cluster", "status")[1])
+    wait_for("a warning before the question", lambda: "time is ahead" in Cli(c)("cluster", "revoke", "--user", "root")[2])
     c.set_clock(first, 0)
     c.set_clock(second, 0)
     wait_for("time to go back without a write", lambda: "clock set back" in [action for action, *_ in c.changes(right)])
@@ -96,7 +98,7 @@ with Clocked() as c:
     code, _, text = cli("cluster", "revoke", "--user", "chris", "-y")
     check(code == 0 and "--time-is-right" in text, text)
     code, _, text = cli("cluster", "revoke", "--user", "chris", "-y", "--time-is-right")
-    check(code == 0 and "Warning" not in text, text)
+    check(code == 0 and "Warning" not in text and "NOT" in text, text)
 
     step("a node that starts with its clock an hour behind takes certificates made a moment ago")
     second.stop()
@@ -141,9 +143,13 @@ with Clocked() as c:
     check(code != 0 and "QUORUM_NEEDS_IT" in text and "--time-is-right" in text, text)
     wait_for("a write", c.try_to_write)
 
-    step("one that leaves the quorum is made, and the status says how to end it")
+    step("one that leaves the quorum is made, and the flag does not shorten it")
+    code, _, text = cli("cluster", "revoke", "--node", lost.name)
+    check(code != 0 and "undone" in text, "no warning before the question: " + text)
     cli.ok("cluster", "revoke", "--node", lost.name, "-y")
-    wait_for("the advice", lambda: "revoke --node %s --time-is-right" % lost.name in status())
+    text = cli("cluster", "revoke", "--node", lost.name, "-y", "--time-is-right")[2]
+    check("replace the node" in " ".join(text.split()) and "--renew" not in text, text)
+    wait_for("the advice", lambda: "a new certificate does not help " + lost.name in status())
 
     step("with the flag the quorum goes; the revoked node says why")
     cli("cluster", "revoke", "--node", stolen.name, "-y", "--time-is-right", "--timeout", "3s")

@@ -3,12 +3,11 @@
 """Keys are revoked and nodes removed, and nobody lies. No node is taken for misled (decision 0130)."""
 import contextlib
 import os
-import shutil
 import signal
 import subprocess
 import time
 
-from lib import (STANDBY, VOTER, Cli, Cluster, check, clock_ahead, flag, lose, pb, planted, restore, rpc, step, wait_for,
+from lib import (STANDBY, VOTER, Cli, Cluster, check, clock_ahead, flag, forget_state, lose, pb, planted, restore, rpc, step, wait_for,
                  watchfire)
 from liar import HARMLESS_S, change, join, revoke, says
 
@@ -168,8 +167,7 @@ with Cluster() as c:
     time.sleep(HARMLESS_S)
     for node in (voter, leader):
         node.process.kill()
-    shutil.rmtree(voter.data + "/state")
-    os.remove(voter.data + "/revoked")
+    forget_state(voter)
     for node in (voter, revoked):
         c.start_node(node)
     wait_for("a vote", lambda: says(voter, "a vote does not count") or says(voter, "link closed: the peer's certificate"), 60)

@@ -10,6 +10,7 @@ import re
 import select
 import shutil
 import signal
+import sqlite3
 import subprocess
 import sys
 import time
@@ -94,6 +95,13 @@ def restore(node, secret, *args, days_later=0):
                            watchfire.binary("watchfire"), "cluster", "restore", "--config", node.config, *args],
                           input=secret + "\n", capture_output=True, text=True, timeout=60)
     return done.returncode, done.stdout + done.stderr
+
+
+def forget_state(node):
+    """The stopped node loses its state, and cannot make it anew before it has a leader."""
+    shutil.rmtree(node.data + "/state")
+    with contextlib.closing(sqlite3.connect(node.data + "/log.db", isolation_level=None)) as log:
+        log.execute("DELETE FROM meta WHERE key = 'committed'")
 
 
 def lose(nodes):

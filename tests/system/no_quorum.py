@@ -6,10 +6,9 @@ import json
 import os
 import pathlib
 import re
-import shutil
 import signal
 
-from lib import ADMIN, Cli, InitCluster, check, flag, planted, step, wait_for
+from lib import ADMIN, Cli, InitCluster, check, flag, forget_state, planted, step, wait_for
 from harness.pages import Pager
 
 PUBLIC = "https://page.example.org"
@@ -204,8 +203,8 @@ with Planted() as c:
     healed()
     check([node.stop() for node in c.nodes] == [0, 0, 0], "the exit codes")
 
-    step("a node that has lost its state and has no quorum says that it pages nobody")
+    step("a node that has no state, no quorum and no note of what is committed says that it pages nobody")
     check("has no state" not in fra.process.tail(10000), "it has said so with a state")
-    shutil.rmtree(os.path.join(fra.data, "state"))
+    forget_state(fra)
     c.start_node(fra)
     wait_for("its log to say so", lambda: "has no state: it takes no alert" in fra.process.tail(10))

@@ -27,7 +27,11 @@ static void who_is_one_client(void **state)
     assert_true(key("2001:db8:1:2::1") != key("2001:db8:2:2::1"));
     assert_true(key("::1") != key("0.0.0.0"));
 
-    wf_neighbours_add(0x20010db800010000); // a member is in the first /64 of that /48
+    struct sockaddr_in6 member = {.sin6_family = AF_INET6};
+    inet_pton(AF_INET6, "2001:db8:1::1", &member.sin6_addr);
+    wf_per_address_meet((struct sockaddr *)&member);
+    assert_true(key("2001:db8:1::2") != key("2001:db8:1::1")); // a stranger next door
+    assert_true(wf_neighbours_has(key("2001:db8:1::2")));      // or its next temporary address
     assert_true(wf_neighbours_has(key("2001:db8:1::1")));
     assert_false(wf_neighbours_has(key("2001:db8:1:2::1")));
 }
