@@ -42,7 +42,8 @@ static void look(const struct life *l, struct seen *out)
     out->taking = n->images->in.active;
 }
 
-static void think_up(struct sim *s, const struct life *l, uint64_t from, struct wf_msg *m)
+static void think_up(struct sim *s, const struct life *l, uint64_t from, struct wf_bytes roll,
+                     struct wf_msg *m)
 {
     static const uint8_t command[] = "forged";
     static const enum wf_msg_kind kinds[] = {WF_MSG_APPEND,     WF_MSG_VOTE,    WF_MSG_REMOVED,
@@ -63,7 +64,7 @@ static void think_up(struct sim *s, const struct life *l, uint64_t from, struct 
     else if (m->kind == WF_MSG_IMAGE_OFFER)
         m->image.info = (struct wf_image_info){.index = INT64_MAX, .size = 1000};
     else if (m->kind == WF_MSG_MEMBERS)
-        m->members.newest = (struct wf_membership){INT64_MAX, l->server->disk.told.configuration};
+        m->members.newest = (struct wf_membership){INT64_MAX, roll};
 }
 
 // Who was removed by a membership that the state has applied is a stranger, after a restart, too.
@@ -94,10 +95,14 @@ void sim_say(struct life *l, uint64_t from, const struct wf_msg *m, const char *
 
 static void say(struct life *l, uint64_t from, const char *who)
 {
+    const struct roll *known = &l->node->peers->roll;
+    struct wf_bytes roll = {0}; // a sound one, so that only its sender speaks against it
     struct wf_msg m;
 
-    think_up(l->sim, l, from, &m);
+    (void)wf_configuration_encode(known->members, known->n, &roll, NULL); // memory may be short
+    think_up(l->sim, l, from, roll, &m);
     sim_say(l, from, &m, who);
+    raft_free((void *)roll.data);
 }
 
 static void lie(struct life *l)
@@ -116,7 +121,15 @@ static void lie(struct life *l)
         return;
     if (l->liar == 0) // always the same one: two would be believed
         l->liar = members[sim_aside(l->sim, 0, n - 1)];
+    struct peer *liar = peer_get(l->node, l->liar);
+    bool known = !liar || liar->sources.known;
+
+    // As if it had said whom it has believed. Otherwise the node drops its words for that alone.
+    if (!known)
+        liar->sources.known = true;
     say(l, l->liar, "the first who speaks");
+    if (!known)
+        liar->sources.known = false;
 }
 
 static void greet(struct sim *s, struct event *e)
