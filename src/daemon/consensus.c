@@ -403,6 +403,19 @@ static void hire(struct wf_consensus *c)
     wf_consensus_metrics_init(&c->clerk.metric, c->o.metrics, NULL);
 }
 
+// A parked node only reads its log, and can page without it.
+static int open_store(struct wf_consensus *c, struct wf_err *err)
+{
+    int rc = wf_log_store_sqlite_open(&c->store, c->o.log_dir, &c->thread.loop, c->o.metrics, err);
+    if (rc == WF_OK || !c->o.parked)
+        return rc;
+    wf_log(WF_LOG_WARN,
+           "this node cannot read whom it has believed. It gives no stale read, hands no spool "
+           "over and takes none, and pages by itself",
+           "why", err->msg, NULL);
+    return WF_OK;
+}
+
 int wf_consensus_open(struct wf_consensus **out, const struct wf_consensus_options *opts,
                       struct wf_err *err)
 {
@@ -433,9 +446,7 @@ int wf_consensus_open(struct wf_consensus **out, const struct wf_consensus_optio
     hire(c);
     rc = wf_env_uv_init(&c->env, &c->thread.loop, err);
     WF_ASSERT(rc == WF_OK);
-    if (!opts->parked)
-        rc =
-            wf_log_store_sqlite_open(&c->store, opts->log_dir, &c->thread.loop, opts->metrics, err);
+    rc = open_store(c, err);
     if (rc != WF_OK) {
         wf_consensus_free(c);
         return rc;
@@ -512,7 +523,7 @@ int wf_consensus_start(struct wf_consensus *c, struct wf_err *err)
                                     on_gossip, on_busy,    on_sources};
     struct wf_node_options options;
     if (c->o.parked) {
-        wf_standing_park(&c->standing, c->o.parked, c->o.log_dir, &c->thread.loop);
+        wf_standing_park(&c->standing, c->o.parked);
         return WF_OK;
     }
     int rc = wf_peer_net_link_new(&c->net, &net, err);
@@ -546,7 +557,10 @@ void wf_consensus_free(struct wf_consensus *c)
     }
     if (c->net)
         wf_peer_net_link_free(c->net);
-    wf_log_store_sqlite_free(c->store);
+    if (c->o.parked && c->store)
+        wf_log_store_sqlite_leave(c->store);
+    else
+        wf_log_store_sqlite_free(c->store);
     wf_access_watch_free(&c->access);
     wf_liaison_destroy(&c->liaison);
     wf_thread_close(&c->thread);

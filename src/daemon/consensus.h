@@ -28,7 +28,7 @@ struct wf_consensus_options {
     const char *log_dir;            // directory of the log store
     const char *image_dir;          // state images
     const char *state_dir;
-    const char *parked; // why it opens no log and refuses every ask; NULL: it takes part
+    const char *parked; // why it writes no log and refuses every ask; NULL: it takes part
     // Called on the consensus thread. The node cannot continue.
     void (*fatal)(void *ctx, const struct wf_err *why);
     void *ctx;

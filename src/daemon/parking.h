@@ -1,6 +1,6 @@
 // SPDX-License-Identifier: Apache-2.0
 // Keeps a node out of its cluster that would only end again: its next entry crashes it, or its disk
-// is full. A parked node opens no log. It takes alerts, and pages by the state that it has.
+// is full. A parked node writes no log. It takes alerts, and pages by the state that it has.
 #ifndef WF_DAEMON_PARKING_H
 #define WF_DAEMON_PARKING_H
 

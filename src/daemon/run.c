@@ -444,6 +444,8 @@ static int check_identity(const struct run *r, struct wf_err *err)
     static const uint8_t none[WF_UUID_SIZE];
     const struct wf_node_identity *id = wf_consensus_identity(r->consensus);
     char has[33], wants[33];
+    if (r->parking.parked && id->node_id == 0) // it cannot read its log
+        return WF_OK;
     if (strcmp(id->name, r->config->node.name) != 0)
         return wf_fail_reason(err, WF_FAILED_PRECONDITION, WF_WHY_WRONG_IDENTITY,
                               "%s belongs to node %s, not to %s", r->dir.path, id->name,
@@ -516,7 +518,7 @@ static int prepare(struct run *r, bool bootstrap, struct wf_err *err)
         rc = wf_backup_new(&r->backup, r->config, r->dir.images, r->tls, r->metrics, err);
     if (rc == WF_OK)
         rc = open_consensus(r, err);
-    if (rc == WF_OK && !r->parking.parked)
+    if (rc == WF_OK)
         rc = check_identity(r, err);
     if (rc == WF_OK)
         rc = open_lifeboat(r, err);

@@ -57,25 +57,28 @@ static void show_acquaintance(const struct wf_standing *st, struct wf_log_store 
     wf_board_set_acquaintance(st->board, &r);
 }
 
-void wf_standing_park(struct wf_standing *st, const char *why, const char *dir, uv_loop_t *loop)
+static void log_fence(struct wf_standing *st, bool fenced, const char *why)
 {
-    struct wf_view v = {.begun = wf_state_last_seq(st->state) > 0};
-    struct wf_log_store *store;
-    struct wf_err err;
+    if (fenced && !st->was_fenced)
+        wf_log(WF_LOG_ERROR, "this node has fenced itself and serves nothing", "why", why, NULL);
+    st->was_fenced = fenced;
+}
+
+void wf_standing_park(struct wf_standing *st, const char *why)
+{
+    struct wf_log_store *store = st->store;
+    struct wf_view v = {.begun = wf_state_last_seq(st->state) > 0, .fell_back = true};
+    struct wf_fence fence = {0};
     snprintf(v.reason, sizeof v.reason, "last-gasp mode: %s", why);
-    wf_board_set_view(st->board, &v);
-    if (wf_log_store_sqlite_open(&store, dir, loop, NULL, &err) != WF_OK) {
-        wf_log(WF_LOG_WARN,
-               "this node cannot read whom it has believed. It hands no spool over and takes none, "
-               "and pages by itself",
-               "why", err.msg, NULL);
-        return;
+    if (store) {
+        store->fence(store->ctx, &fence);
+        v.fenced = fence.why[0] != '\0';
+        v.fell_back = wf_state_applied(st->state) < wf_log_store_sqlite_committed(store).index;
+        wf_board_set_believed(st->board, store->sources(store->ctx));
+        show_acquaintance(st, store);
     }
-    v.fell_back = wf_state_applied(st->state) < wf_log_store_sqlite_committed(store).index;
+    log_fence(st, v.fenced, fence.why);
     wf_board_set_view(st->board, &v);
-    wf_board_set_believed(st->board, store->sources(store->ctx));
-    show_acquaintance(st, store);
-    wf_log_store_sqlite_leave(store);
 }
 
 // After a pause of the machine, its clock and what it remembers of a dead voter's can hold its time back. Its
@@ -117,8 +120,5 @@ void wf_standing_look(struct wf_standing *st)
         wf_log(WF_LOG_INFO, "raft", "state", wf_node_state_name(&st->status), "leader", v.leader,
                "term", wf_log_u(st->status.term), NULL);
     strcpy(st->was, now);
-    if (!st->status.serving && !st->was_fenced)
-        wf_log(WF_LOG_ERROR, "this node has fenced itself and serves nothing", "why",
-               st->status.fence_reason, NULL);
-    st->was_fenced = !st->status.serving;
+    log_fence(st, v.fenced, st->status.fence_reason);
 }

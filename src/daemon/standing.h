@@ -4,8 +4,6 @@
 #ifndef WF_DAEMON_STANDING_H
 #define WF_DAEMON_STANDING_H
 
-#include <uv.h>
-
 #include "base/metrics.h"
 #include "daemon/disk_watch.h"
 #include "daemon/lag.h"
@@ -34,8 +32,8 @@ struct wf_standing {
 // Ask the node for its status, and show it. Requires that the node runs.
 void wf_standing_look(struct wf_standing *st);
 
-// Show once what there is to show of a parked node. Reads log.db in dir, and writes nothing.
-void wf_standing_park(struct wf_standing *st, const char *why, const char *dir, uv_loop_t *loop);
+// Show once what there is to show of a parked node. Its store may be NULL.
+void wf_standing_park(struct wf_standing *st, const char *why);
 
 // Summarise the status for callers of this node. age is the age of the state in ms, negative if not
 // known. begun is true if the state has the beginning of the cluster. Pure.

@@ -18,7 +18,7 @@ struct wf_view {
     bool fenced;      // the local state is wrong and must not be used for answers
     bool current;     // the node has caught up with a leader since its start
     bool begun;       // the state has the cluster's first entry, which names its first admins
-    bool fell_back;   // the node is parked, and its state lacks entries that it had applied
+    bool fell_back;   // the node is parked, and its state may lack entries that it had applied
     bool leading;
     char leader[WF_NODE_NAME_MAX + 1]; // "" if unknown
     char leader_address[WF_ADDRESS_MAX + 1];
