@@ -7,8 +7,9 @@
 #include "daemon/node_dir.h"
 #include "daemon/spool_file.h"
 #include "gasp/backlog.h"
-#include "pager/signal.h"
+#include "state/alerts.h"
 #include "state/alone.h"
+#include "state/spooled.h"
 
 enum {
     BEAT_MS = 50,
@@ -36,18 +37,15 @@ static void ignore(void *ctx)
     (void)ctx;
 }
 
-// Returns what the command is to wake somebody for, or NULL.
-static const char *alarm_of(const Wf__Command *c)
+// Returns what the item is to wake somebody for, or NULL.
+static const char *alarm_of(struct wf_arena *a, const Wf__SpoolItem *item, const Wf__Command *c)
 {
-    const Wf__Signal *s = NULL;
-    if (c->request_case == WF__COMMAND__REQUEST_CALL_PEOPLE)
-        return c->call_people->why;
-    if (c->request_case == WF__COMMAND__REQUEST_TRIGGER_ALERT)
-        s = c->trigger_alert->signal;
-    if (c->request_case == WF__COMMAND__REQUEST_INTAKE && c->intake->n_items > 0 &&
-        c->intake->items[0]->action == WF__INTAKE_ACTION__TRIGGER)
-        s = c->intake->items[0]->signal;
-    return s ? s->summary : NULL;
+    if (wf_spooled_answer(c) != WF__ANSWER__ESCALATE || !*item->person ||
+        item->alert >= WF_PROVISIONAL)
+        return wf_spooled_alarm(a, c);
+    return wf_arena_printf(a, "%s has escalated %s", item->person,
+                           item->alert ? wf_alert_id(a, (int64_t)item->alert)
+                                       : "the alerts of a page");
 }
 
 static void load(void *ctx, struct wf_bytes record)
@@ -66,13 +64,12 @@ static void load(void *ctx, struct wf_bytes record)
     wf_gasp_load(f->gasp, record);
     if (!wf_gasp_holds(f->gasp)) // all so far were handed over
         f->alerts = 0;
-    const char *alarm = c ? alarm_of(c) : NULL;
+    const char *alarm = c ? alarm_of(&f->arena, item, c) : NULL;
     if (!alarm || wf_state_has_item(f->reader, item->id, item->at_ms))
         return;
     f->alerts++;
     wf_log(WF_LOG_ERROR, "the spool has an alert that the cluster may lack", "accepted",
-           wf_rfc3339(item->at_ms, when), "summary",
-           wf_signal_line(&f->arena, alarm, WF_SUMMARY_MAX), NULL);
+           wf_rfc3339(item->at_ms, when), "summary", alarm, NULL);
 }
 
 // An attempt that is under way is due, too: at its time-out.

@@ -209,25 +209,27 @@ static Wf__Command *command_of(struct wf_op *op)
     return c;
 }
 
-// Returns what the command was to wake somebody for, or NULL.
-static const char *alarm_of(struct wf_op *op, const Wf__Command *c)
+const char *wf_spooled_alarm(struct wf_arena *a, const Wf__Command *c)
 {
-    const char *service;
-    const Wf__Signal *s = c->request_case == WF__COMMAND__REQUEST_TRIGGER_ALERT
-                              ? c->trigger_alert->signal
-                              : trigger_of(op, c, &service);
+    const Wf__IntakeItem *item =
+        c->request_case == WF__COMMAND__REQUEST_INTAKE && c->intake->n_items > 0
+            ? c->intake->items[0]
+            : NULL;
+    const Wf__Signal *s = item && item->action == WF__INTAKE_ACTION__TRIGGER ? item->signal : NULL;
 
+    if (c->request_case == WF__COMMAND__REQUEST_TRIGGER_ALERT)
+        s = c->trigger_alert->signal;
+    if (c->request_case == WF__COMMAND__REQUEST_SIGNAL && !c->signal->resolve)
+        s = c->signal->signal;
     if (c->request_case == WF__COMMAND__REQUEST_CALL_PEOPLE)
-        return wf_signal_line(op->arena, c->call_people->why, WF_SUMMARY_MAX);
+        return wf_signal_line(a, c->call_people->why, WF_SUMMARY_MAX);
     if (c->request_case == WF__COMMAND__REQUEST_ANSWER && c->answer->call_commander &&
         !c->answer->stop)
         return "A call of the incident commander";
-    if (c->request_case == WF__COMMAND__REQUEST_INTAKE && c->intake->items[0]->signal &&
-        c->intake->items[0]->action == WF__INTAKE_ACTION__PING_FAILED)
-        return wf_arena_printf(
-            op->arena, "Heartbeat %s reports a failure",
-            wf_signal_line(op->arena, c->intake->items[0]->signal->key, WF_USER_NAME_MAX));
-    return s ? wf_signal_fit(op->arena, s)->summary : NULL;
+    if (item && item->signal && item->action == WF__INTAKE_ACTION__PING_FAILED)
+        return wf_arena_printf(a, "Heartbeat %s reports a failure",
+                               wf_signal_line(a, item->signal->key, WF_USER_NAME_MAX));
+    return s ? wf_signal_fit(a, s)->summary : NULL;
 }
 
 // True if the item's maker had taken others' items, and did not know of an ousting. The thief may have made
@@ -242,7 +244,7 @@ static bool rests_on_hearsay(struct wf_op *op)
         return false;
     const Wf__Command *c = item->page ? NULL : command_of(op);
 
-    return !c || !alarm_of(op, c);
+    return !c || !wf_spooled_alarm(op->arena, c);
 }
 
 // False if the item was passed on to a node that did not know of an ousting, and either a giver may be the
@@ -268,7 +270,8 @@ static bool is_trusted(struct wf_op *op)
     // The node that made the item has seen the routing key's secret. A giver before it needed only the hash.
     if (c && c->request_case == WF__COMMAND__REQUEST_INTAKE && wf_givers_are_one(item))
         return true;
-    return c && (c->request_case == WF__COMMAND__REQUEST_DISTRESS || alarm_of(op, c));
+    return c &&
+           (c->request_case == WF__COMMAND__REQUEST_DISTRESS || wf_spooled_alarm(op->arena, c));
 }
 
 static bool is_lost(struct wf_op *op, const char *what, uint64_t number)
@@ -313,17 +316,23 @@ static void tell_owners(struct wf_op *op, bool alarm, const char *reason, const 
             quote ? ". The first: " : "", quote ? quote : ""));
 }
 
-static bool is_persons_resolve(const Wf__Command *c)
+Wf__Answer wf_spooled_answer(const Wf__Command *c)
 {
     switch (c->request_case) {
     case WF__COMMAND__REQUEST_ANSWER:
-        return c->answer->answer == WF__ANSWER__RESOLVE;
+        return c->answer->answer;
     case WF__COMMAND__REQUEST_BUTTON:
-        return c->button->answer == WF__ANSWER__RESOLVE;
+        return c->button->answer;
     case WF__COMMAND__REQUEST_REPLY:
-        return wf_reply_parse(c->reply->text).answer == WF__ANSWER__RESOLVE;
+        return wf_reply_parse(c->reply->text).answer;
+    case WF__COMMAND__REQUEST_ACKNOWLEDGE_ALERT:
+        return WF__ANSWER__ACKNOWLEDGE;
+    case WF__COMMAND__REQUEST_ESCALATE_ALERT:
+        return WF__ANSWER__ESCALATE;
+    case WF__COMMAND__REQUEST_RESOLVE_ALERT:
+        return WF__ANSWER__RESOLVE;
     default:
-        return c->request_case == WF__COMMAND__REQUEST_RESOLVE_ALERT;
+        return WF__ANSWER__UNSPECIFIED;
     }
 }
 
@@ -339,7 +348,7 @@ static int64_t resolved_by(struct wf_op *op, const Wf__Command *c)
         return wf_heartbeat_alert(op, item->signal->key);
     if (c->request_case == WF__COMMAND__REQUEST_SIGNAL && c->signal->resolve && c->signal->signal)
         return wf_route_alert(op, c->signal->service, c->signal->signal->key);
-    if (!is_persons_resolve(c) || is_lost(op, "alert", op->spooled->alert))
+    if (wf_spooled_answer(c) != WF__ANSWER__RESOLVE || is_lost(op, "alert", op->spooled->alert))
         return 0;
     return wf_spooled_alert(&op->s->db, (int64_t)op->spooled->alert);
 }
@@ -359,7 +368,8 @@ static void watch_for_firing(struct wf_op *op, const Wf__Command *c)
 static void tell_of_refusal(struct wf_op *op, const Wf__Command *c, const char *reason,
                             bool quotable)
 {
-    const char *alarm = c ? alarm_of(op, c) : NULL, *word = word_of(op, alarm != NULL);
+    const char *alarm = c ? wf_spooled_alarm(op->arena, c) : NULL,
+               *word = word_of(op, alarm != NULL);
     const char *person = op->spooled->person, *what = alarm;
     bool owed = is_owed(op);
     char when[WF_RFC3339_SIZE];

@@ -24,6 +24,10 @@
 
 // True if an item may have such a command.
 bool wf_spooled_takes(int request_case);
+// Returns what the command is to wake somebody for, in one line, or NULL.
+const char *wf_spooled_alarm(struct wf_arena *a, const Wf__Command *c);
+// Returns what a person answers with the command, or UNSPECIFIED.
+Wf__Answer wf_spooled_answer(const Wf__Command *c);
 // Returns an item's share of the WF_INTAKE_MAX of a command; more than that if it is malformed.
 size_t wf_spooled_cost(const Wf__SpoolItem *item);
 
