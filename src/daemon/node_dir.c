@@ -114,11 +114,13 @@ void wf_node_dir_keep_wal(const struct wf_node_dir *d)
 
 int wf_node_dir_open_state(const struct wf_node_dir *d, struct wf_state **out, struct wf_err *err)
 {
-    char wal[WF_DIR_PATH_MAX + 16];
+    char wal[WF_DIR_PATH_MAX + 16], db[sizeof wal];
     struct wf_err why;
     snprintf(wal, sizeof wal, "%s/state.db-wal", d->state);
+    snprintf(db, sizeof db, "%s/state.db", d->state);
     // A failed read costs no state. If it lasts, SQLite reports it.
-    if (wf_wal_check(wal, &why) == WF_DATA_LOSS && !wf_reason_is(why.reason, WF_WHY_DISK_FAILED))
+    if (wf_wal_check(wal, db, &why) == WF_DATA_LOSS &&
+        !wf_reason_is(why.reason, WF_WHY_DISK_FAILED))
         return wf_fail_reason(err, WF_DATA_LOSS, WF_WHY_STATE_DAMAGED, "%s", why.msg);
     return wf_state_reopen(out, d->state, err);
 }

@@ -123,7 +123,7 @@ static int look_first(struct wf_log_db *db, bool *have_mark, struct wf_err *err)
     char path[PATH_SIZE];
     struct wf_err why;
     snprintf(path, sizeof path, "%s/log.db-wal", db->dir);
-    int rc = wf_wal_check(path, &why);
+    int rc = wf_wal_check(path, NULL, &why);
     if (rc == WF_DATA_LOSS)
         wf_log_db_lose(db, why.msg);
     else if (rc != WF_OK)

@@ -2,11 +2,13 @@
 #include "replication/wal_check.h"
 
 #include <errno.h>
+#include <fcntl.h>
 #include <stdbool.h>
 #include <stdint.h>
 #include <stdio.h>
 #include <stdlib.h>
 #include <string.h>
+#include <unistd.h>
 
 #include "base/assert.h"
 
@@ -15,6 +17,7 @@ enum { WAL_HEADER = 32, FRAME_HEADER = 24, PAGE_MIN = 512, PAGE_MAX = 65536 };
 struct wal {
     FILE *f;
     const char *path;
+    const char *db; // NULL: each transaction was synced
     uint32_t page;
     bool big_endian; // byte order of the checksummed words
     uint32_t salt[2];
@@ -90,9 +93,28 @@ static bool frame_good(struct wal *w)
            sum[0] == w->sum[0] && sum[1] == w->sum[1];
 }
 
+// Returns true if the database has the page of a frame behind the first `kept`, or cannot be read. sum is the
+// checksum up to there. A checksum finds the page of a damaged frame, too.
+static bool any_written_back(struct wal *w, uint64_t kept, const uint32_t sum[2])
+{
+    size_t size = FRAME_HEADER + w->page;
+    int db = open(w->db, O_RDONLY | O_CLOEXEC);
+    bool found = db < 0 || fseeko(w->f, (off_t)(WAL_HEADER + kept * size), SEEK_SET) != 0;
+    memcpy(w->sum, sum, sizeof w->sum);
+    while (!found && fread(w->frame, 1, size, w->f) == size) {
+        ssize_t got =
+            pread(db, w->frame + FRAME_HEADER, w->page, (off_t)(be32(w->frame) - 1) * w->page);
+        found = (frame_good(w) && got == w->page) || got < 0;
+    }
+    if (db >= 0)
+        close(db);
+    return found;
+}
+
 static int check_frames(struct wal *w, struct wf_err *err)
 {
-    uint64_t n = 0, bad = 0;
+    uint64_t n = 0, bad = 0, kept = 0; // SQLite keeps the whole transactions before the bad frame
+    uint32_t kept_sum[2] = {w->sum[0], w->sum[1]};
     bool closed = false; // the last frame of a transaction came after the damaged one
     size_t size = FRAME_HEADER + w->page;
     while (fread(w->frame, 1, size, w->f) == size) {
@@ -100,13 +122,19 @@ static int check_frames(struct wal *w, struct wf_err *err)
         bool good = frame_good(w);
         if (!good && bad == 0)
             bad = n;
+        if (bad == 0 && be32(w->frame + 4) != 0) {
+            kept = n;
+            memcpy(kept_sum, w->sum, sizeof kept_sum);
+        }
         // One good frame after the damaged one may belong to a transaction that a crash cut short,
         // because its pages reach the disk in any order. A good frame of a later transaction proves
-        // damage.
+        // damage, if the one before was synced.
         if (good && bad > 0 && closed)
-            return wf_fail(err, WF_DATA_LOSS,
-                           "%s: frame %llu is damaged, and later transactions follow it", w->path,
-                           (unsigned long long)bad);
+            return w->db && !any_written_back(w, kept, kept_sum)
+                       ? WF_OK
+                       : wf_fail(err, WF_DATA_LOSS,
+                                 "%s: frame %llu is damaged, and later transactions follow it",
+                                 w->path, (unsigned long long)bad);
         bool live = be32(w->frame + 8) == w->salt[0] && be32(w->frame + 12) == w->salt[1];
         if (bad > 0 && live && be32(w->frame + 4) != 0)
             closed = true;
@@ -114,12 +142,13 @@ static int check_frames(struct wal *w, struct wf_err *err)
     return WF_OK;
 }
 
-int wf_wal_check(const char *path, struct wf_err *err)
+int wf_wal_check(const char *path, const char *unsynced_db, struct wf_err *err)
 {
     struct wal *w = calloc(1, sizeof *w);
     if (!w)
         return wf_fail(err, WF_RESOURCE_EXHAUSTED, "out of memory");
     w->path = path;
+    w->db = unsynced_db;
     w->f = fopen(path, "rbe");
     if (!w->f) {
         int errnum = errno;

@@ -13,6 +13,9 @@
 // Returns WF_OK if there is no such file or if it ends as a crash may leave it. Returns
 // WF_DATA_LOSS if a synced part is damaged. The reason DISK_FAILED says that the file could not be read.
 // Only reads. Any thread.
-int wf_wal_check(const char *path, struct wf_err *err);
+//
+// unsynced_db is the database's path if its WAL is synced only for a checkpoint, else NULL. A power cut leaves
+// holes in such a WAL. They are damage only if a checkpoint has passed them. Nobody may have that database open.
+int wf_wal_check(const char *path, const char *unsynced_db, struct wf_err *err);
 
 #endif

@@ -59,6 +59,21 @@ with Cluster(1) as c:
         start()
         check(c.notes(node) == notes, "notes are gone")
 
+    step("a power cut leaves a hole in frames that are not written back: the state stays")
+    with contextlib.closing(sqlite3.connect("file:%s/state.db?mode=ro" % state, uri=True)) as reader:
+        reader.executescript("BEGIN; SELECT * FROM meta")  # no checkpoint passes it
+        for i in range(5):
+            wait_for("a note", lambda: c.written(node, "unsynced-%d" % i))
+        notes = c.notes(node)
+        node.process.kill()
+    frames = wal.read_bytes()
+    at = frames.index(b"unsynced-1") // 4096 * 4096
+    wal.write_bytes(frames[:at] + bytes(4096) + frames[at + 4096:])
+    dropped = node.process.tail(10000).count("not intact")
+    start()
+    check(node.process.tail(10000).count("not intact") == dropped > 0, "the state was dropped")
+    check(c.notes(node) == notes, "notes are gone")
+
 with Cluster() as c:
     c.start()
     node, cli = c.nodes[0], Cli(c)
