@@ -218,6 +218,21 @@ static void on_recorded(struct wf_api *api, struct wf_call *call, struct wf_byte
     pin(b);
 }
 
+// A stale backup needs no quorum. Without one, only the node's own log can mention it.
+static void pin_unrecorded(struct backup *b)
+{
+    wf_log(WF_LOG_WARN, "a stale backup is taken, which is not on the cluster's record", "by",
+           b->who.name, NULL);
+    pin(b);
+}
+
+static void on_unrecorded(void *extra)
+{
+    struct backup *b = *(struct backup **)extra;
+    wf_call_ref(b->call);
+    pin_unrecorded(b);
+}
+
 // Records who takes the backup, before the first byte is sent.
 static void record(struct backup *b)
 {
@@ -226,9 +241,11 @@ static void record(struct backup *b)
     c.node = b->api->o.node;
     if (extra) {
         *extra = b;
-        wf_write_with(
-            b->api, b->call, wf_rule_find(wf_call_method(b->call)->path), &b->who,
-            &(struct wf_write_extra){.body = &c.base, .finish = on_recorded, .extra = extra});
+        wf_write_with(b->api, b->call, wf_rule_find(wf_call_method(b->call)->path), &b->who,
+                      &(struct wf_write_extra){.body = &c.base,
+                                               .finish = on_recorded,
+                                               .no_result = b->stale ? on_unrecorded : NULL,
+                                               .extra = extra});
     } else {
         wf_call_refuse(b->call, WF_RESOURCE_EXHAUSTED, WF_WHY_NONE, "out of memory");
     }
@@ -246,13 +263,15 @@ static void look_at_disk(uv_work_t *work)
 static void on_looked(uv_work_t *work, int status)
 {
     struct backup *b = work->data;
+    struct wf_view view;
     (void)status; // the work is never cancelled
+    wf_board_view(b->api->o.port->board, &view);
     if (b->rc != WF_OK)
         wf_api_fail(b->api, b->call, &b->err);
     if (b->rc != WF_OK || wf_call_over(b->call))
         wf_call_unref(b->call);
-    else if (b->stale)
-        pin(b);
+    else if (b->stale && !view.ready)
+        pin_unrecorded(b);
     else
         record(b);
 }
@@ -287,14 +306,10 @@ static void on_fence(struct wf_ask *ask)
     wf_ask_free(ask);
 }
 
-// Begins a backup of this node's own state, for a cluster without quorum. It cannot be recorded in
-// the cluster's log, so only the node's own log mentions it.
 static void begin_stale(struct backup *b)
 {
     b->stale = true;
     b->age_ms = wf_board_age_ms(b->api->o.port->board);
-    wf_log(WF_LOG_WARN, "a stale backup is taken, which is not on the cluster's record", "by",
-           b->who.name, NULL);
     need_room(b);
 }
 

@@ -109,7 +109,10 @@ static void answer(struct wf_api *api, const struct write *w, const struct wf_as
     struct wf_bytes response;
     bool repeated = false;
     if (ask->err) {
-        wf_api_fail(api, w->call, ask->err);
+        if (w->x.no_result)
+            w->x.no_result(w->x.extra);
+        else
+            wf_api_fail(api, w->call, ask->err);
         return;
     }
     if (ask->unsynced && w->wakes) {

@@ -23,6 +23,8 @@ struct wf_write_extra {
     // repeated is true if the response is that of an earlier request with the same id.
     void (*finish)(struct wf_api *api, struct wf_call *call, struct wf_bytes response,
                    bool repeated, void *extra);
+    // Called instead if the cluster gives no result. NULL: the call fails.
+    void (*no_result)(void *extra);
     void *extra;
 };
 void wf_write_with(struct wf_api *api, struct wf_call *call, const struct wf_rule *rule,

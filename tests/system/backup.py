@@ -70,6 +70,13 @@ with Cluster() as c:
     check(not [f for n in c.nodes for f in os.listdir(os.path.join(n.data, "images"))
                if f.startswith("backup")], "it left a file behind")
 
+    step("a stale one is on the record, too, while there is a quorum")
+    follower, there = c.others(leader)[0], Cli(c)
+    there.argv[2] = follower.address
+    c.wait()
+    there.ok("cluster", "backup", "--stale", path + ".stale")
+    wait_for("its trace", lambda: ("backed up", follower.name, "root") in c.changes(leader))
+
     step("a snapshot on request")
     answer = leader.client.call(watchfire.CLUSTER + "TakeSnapshot", b"", 30)
     check(pb.decode(answer).int(1) > 0, "no index")
