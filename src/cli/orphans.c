@@ -100,7 +100,8 @@ static void foretell(struct wf_cli *cli, const char *user)
         show_grants(cli, response);
         if (*((Wf__ListGrantsResponse *)response)->next_page_token)
             fprintf(cli->err, "  and more: watchfire grant list --of %s\n", user);
-        fprintf(cli->err, "If you trust it, first: watchfire grant adopt --of %s\n", user);
+        fprintf(cli->err, "Replace each token, key and secret: %s has seen them.\n", user);
+        fprintf(cli->err, "If you trust the rest, first: watchfire grant adopt --of %s\n", user);
     }
     protobuf_c_message_free_unpacked(response, NULL);
     wf_client_error_clear(&failure);
@@ -137,6 +138,16 @@ int wf_cli_run_user_remove(struct wf_cli *cli)
 
 // --- grant adopt ---------------------------------------------------------------------------------
 
+static bool may_have_secret(const Wf__AdoptGrantsRequest *r)
+{
+    static const char *const kinds[] = {"tok-", "key-", "cal-", "secret/", "oidc/"};
+    for (size_t i = 0; i < r->n_ids; i++)
+        for (size_t k = 0; k < sizeof kinds / sizeof *kinds; k++)
+            if (strncmp(r->ids[i], kinds[k], strlen(kinds[k])) == 0)
+                return true;
+    return *r->of;
+}
+
 int wf_cli_run_adopt(struct wf_cli *cli)
 {
     Wf__AdoptGrantsResponse all = WF__ADOPT_GRANTS_RESPONSE__INIT;
@@ -154,6 +165,11 @@ int wf_cli_run_adopt(struct wf_cli *cli)
         all.orphans_left = r ? r->orphans_left : 0;
         protobuf_c_message_free_unpacked(response, NULL);
     }
+    if (all.adopted > 0 && may_have_secret(&next))
+        fputs("Warning: whoever made an adopted token, key or secret has seen it, and can use\n"
+              "it also after their removal. To shut them out, replace it: see \"Somebody\n"
+              "leaves\" in docs/operations.md\n",
+              cli->err);
     if (all.orphans_left > 0 && !cli->quiet)
         fprintf(cli->err,
                 "Orphans left out: %u. A thief may have set them up. Adopt those that you know:\n"

@@ -109,7 +109,8 @@ static void put_status(struct wf_cli *cli, const status *s)
     warn_of_health(cli, s, WF__MEMBER_HEALTH__UDP_IMPAIRED,
                    "heard over TLS only; if that lasts, open the port for UDP");
     warn_of_health(cli, s, WF__MEMBER_HEALTH__ASYMMETRIC,
-                   "cut from some nodes, or one way; check routes and firewalls");
+                   "cut from some nodes, or one way; check routes and firewalls. If one has moved: "
+                   "watchfire cluster set-address NAME HOST:PORT");
     for (size_t i = 0; i < s->n_warnings; i++)
         put_warning(cli, s->warnings[i]);
 }

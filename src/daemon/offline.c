@@ -336,7 +336,8 @@ static int recover(struct offline *o, const struct wf_recover_report *report, st
                "What was revoked or removed while this node was cut off is good again.\n"
                "Look, and revoke it anew:\n"
                "  watchfire cluster revoked; watchfire token list; watchfire user list\n"
-               "  watchfire session list --all\n",
+               "  watchfire session list --all; watchfire key list\n"
+               "  watchfire calendar list; watchfire contact list\n",
                o->config->node.name);
     return rc;
 }
