@@ -66,6 +66,13 @@ wf_unix_ms wf_api_other_time(const struct wf_api *api)
     return api->o.port->board->time_unknown ? wf_clock_unix_ms() : wf_api_time(api);
 }
 
+wf_unix_ms wf_api_expiry_time(const struct wf_api *api)
+{
+    wf_unix_ms now = wf_api_time(api);
+    wf_unix_ms other = api->o.port->board->current_at == 0 ? wf_api_other_time(api) : now;
+    return MAX(now, other);
+}
+
 void wf_api_fail(struct wf_api *api, struct wf_call *call, const struct wf_err *err)
 {
     Wf__ErrorDetail detail = WF__ERROR_DETAIL__INIT;
@@ -361,7 +368,7 @@ void wf_api_certified(struct wf_api *api, uint64_t index)
 void wf_api_review(struct wf_api *api, bool certificates)
 {
     uint64_t access = api->o.port->board->access;
-    if (!certificates && access == api->reviewed && wf_api_time(api) < api->review_at)
+    if (!certificates && access == api->reviewed && wf_api_expiry_time(api) < api->review_at)
         return;
     api->reviewed = access;
     api->review_at = INT64_MAX;

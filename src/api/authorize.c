@@ -81,13 +81,13 @@ static bool fresh(const struct wf_api *api, const struct slot *s, const struct w
 {
     return same(&s->shown, shown) && s->access == api->o.port->board->access &&
            wf_api_now(api) < s->until &&
-           (s->who.expires_at == 0 || wf_api_time(api) < s->who.expires_at);
+           (s->who.expires_at == 0 || wf_api_expiry_time(api) < s->who.expires_at);
 }
 
 static int look_up_token(struct wf_api *api, const struct wf_credential *shown,
                          struct wf_principal *out, struct wf_err *err)
 {
-    int rc = wf_state_token(api->reader, shown->token, wf_api_time(api), out, err);
+    int rc = wf_state_token(api->reader, shown->token, wf_api_expiry_time(api), out, err);
     if (rc == WF_NOT_FOUND)
         return wf_fail_reason(err, WF_UNAUTHENTICATED, WF_WHY_UNKNOWN_TOKEN,
                               "this cluster does not know the token");

@@ -113,11 +113,13 @@ bool wf_api_may_still(struct wf_api *api, struct wf_call *call, struct wf_err *e
 
 // Returns the loop's monotonic time.
 wf_mono_ns wf_api_now(const struct wf_api *api);
-// Returns the cluster's time, by which tokens expire.
+// Returns the cluster's time.
 wf_unix_ms wf_api_time(const struct wf_api *api);
 // Returns another time that may be the true one. A node that has started alone goes on from its last entry: it is
 // its machine's then.
 wf_unix_ms wf_api_other_time(const struct wf_api *api);
+// Returns the time by which tokens expire. It is the later of the two until the node has caught up once.
+wf_unix_ms wf_api_expiry_time(const struct wf_api *api);
 // When a request came: see Command.said_ms and the two fields behind it.
 struct wf_date {
     wf_unix_ms said;

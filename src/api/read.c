@@ -206,8 +206,10 @@ static void answer(struct wf_api *api, struct wf_call *call, const Wf__ReadInfo 
         return;
     own.stale = options_of(request)->stale;
     int rc = wf_read_check(api, request, &err);
-    if (rc == WF_OK && !(own.stale && query_copy(api, request)))
+    if (rc == WF_OK && !(own.stale && query_copy(api, request))) {
+        own.lacks_spool = own.stale && wf_spool_adds_to(api, request);
         rc = query_at(api, request, digest, &err);
+    }
     if (rc == WF_OK)
         rc = wf_vitals_append(api, request, &err);
     wf_read_reply(api, call, rc, &own, &err);

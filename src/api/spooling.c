@@ -9,6 +9,7 @@
 #include "proto/fields.h"
 #include "state/alerts.h"
 #include "state/alone.h"
+#include "state/page.h"
 #include "state/spooled.h"
 
 bool wf_spool_jammed(const struct wf_api *api)
@@ -42,13 +43,13 @@ bool wf_spool_passed_by(int command_case, const void *request)
 bool wf_spools_call(const struct wf_api *api, int command_case, const ProtobufCMessage *request)
 {
     return api->o.spool && wf_gasp_takes(command_case) && wf_gasp_stranded(api->o.gasp) &&
-           !api->o.port->board->shut_out &&
+           !api->o.port->board->shut_out && !wf_api_fenced(api, NULL) &&
            !(request && wf_spool_jammed(api) && wf_spool_passed_by(command_case, request));
 }
 
 bool wf_spools_after(const struct wf_api *api, const struct wf_err *err)
 {
-    return api->o.spool &&
+    return api->o.spool && !wf_api_fenced(api, NULL) &&
            (err->code == WF_UNAVAILABLE || wf_reason_is(err->reason, WF_WHY_DISK_LOW));
 }
 
@@ -66,13 +67,27 @@ void wf_spool_unview(struct wf_api *api, struct wf_state_reader *real)
     api->reader = real;
 }
 
+bool wf_spool_adds_to(const struct wf_api *api, const ProtobufCMessage *request)
+{
+    return request->descriptor == &wf__list_alerts_request__descriptor && api->o.spool &&
+           wf_gasp_holds(api->o.gasp);
+}
+
+// The copy lacks old resolved alerts. Its own have the highest numbers, and come first.
+static bool copy_has_page(const Wf__ListAlertsRequest *list)
+{
+    struct wf_page page;
+    return list->open ||
+           (!*list->service && wf_page_begin(&page, 0, list->page_token, NULL) == WF_OK &&
+            page.below >= WF_PROVISIONAL);
+}
+
 bool wf_spool_answers(const struct wf_api *api, const ProtobufCMessage *request)
 {
-    const Wf__ListAlertsRequest *list = (const void *)request; // the copy lacks old resolved alerts
     return api->o.spool && wf_gasp_stranded(api->o.gasp) &&
            (request->descriptor == &wf__get_alert_request__descriptor ||
             (request->descriptor == &wf__list_alerts_request__descriptor &&
-             (list->open || (!*list->page_token && !*list->service))));
+             copy_has_page((const void *)request)));
 }
 
 static int refuse_doubted(struct wf_api *api, const char *member, unsigned rank, const char *why,
@@ -137,11 +152,12 @@ static int begin(struct wf_visit *v, struct wf_err *err)
 static void end(struct wf_visit *v, const struct wf_err *err)
 {
     int status = v->alone || v->spooled ? 202 : 200;
-    char shown[WF_TRUST_SHOWN_SIZE];
+    char shown[WF_TRUST_SHOWN_SIZE], now[WF_RFC3339_SIZE];
     if (wf_request_peer(v->http)->kind == WF_ID_NODE) {
         wf_request_set_header(v->http, WF_TRUST_HEADER,
                               wf_trust_show(v->api->o.port->board, shown));
         wf_request_set_header(v->http, WF_OUSTED_HEADER, wf_trust_tell(v->api->reader, v->arena));
+        wf_request_set_header(v->http, WF_TIME_HEADER, wf_rfc3339(wf_api_time(v->api), now));
     }
     wf_request_reply_text(v->http, err ? wf_http_status((int)err->code) : status,
                           err ? err->msg : "ok\n");

@@ -26,6 +26,8 @@ struct wf_state_reader *wf_spool_view(struct wf_api *api, bool wanted);
 void wf_spool_unview(struct wf_api *api, struct wf_state_reader *real);
 // True if the copy knows the better answer to a stale read.
 bool wf_spool_answers(const struct wf_api *api, const ProtobufCMessage *request);
+// True if the request is for a list that may have more rows with the spool.
+bool wf_spool_adds_to(const struct wf_api *api, const ProtobufCMessage *request);
 
 // Takes a SpoolCommand of another node. 200 means WF_GASP_WELL, and 202 WF_GASP_KEPT.
 void wf_on_spool(void *api, struct wf_request *r, const char *const *parts);

@@ -15,6 +15,8 @@
 #define WF_TRUST_HEADER "watchfire-shown"
 // Its value is base64 of a SpoolCommand that has only oustings.
 #define WF_OUSTED_HEADER "watchfire-ousted"
+// In an answer: the cluster's time, by RFC 3339.
+#define WF_TIME_HEADER "watchfire-time"
 
 enum { WF_TRUST_SHOWN_SIZE = (4 * (WF_UUID_SIZE + WF_SOURCE_LIST_BYTES) + 2) / 3 + 1 };
 

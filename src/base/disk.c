@@ -6,13 +6,27 @@
 #include <inttypes.h>
 #include <sys/statvfs.h>
 #include <time.h>
+#include <unistd.h>
+
+// Some file systems have no limit, and say that no inode is free.
+static bool lacks_inodes(const char *dir, const struct statvfs *fs)
+{
+    enum { INODES_MIN = 16 }; // the files that a start makes
+    if (fs->f_files == 0 || fs->f_favail > 0)
+        return fs->f_files > 0 && fs->f_favail < INODES_MIN;
+    int fd = open(dir, O_TMPFILE | O_WRONLY | O_CLOEXEC, 0600);
+    if (fd < 0)
+        return errno == ENOSPC;
+    close(fd);
+    return false;
+}
 
 int wf_disk_free(const char *dir, uint64_t *bytes, struct wf_err *err)
 {
     struct statvfs fs;
     if (statvfs(dir, &fs) != 0)
         return wf_fail_errno(err, errno, "cannot look at the disk of %s", dir);
-    *bytes = (uint64_t)fs.f_bavail * fs.f_frsize;
+    *bytes = lacks_inodes(dir, &fs) ? 0 : (uint64_t)fs.f_bavail * fs.f_frsize;
     return WF_OK;
 }
 

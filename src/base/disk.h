@@ -9,7 +9,8 @@
 #include "base/clock.h"
 #include "base/result.h"
 
-// Sets *bytes to the free space that this process may use on the file system of dir.
+// Sets *bytes to the free space that this process may use on the file system of dir. That is 0
+// if it has no inodes left.
 int wf_disk_free(const char *dir, uint64_t *bytes, struct wf_err *err);
 
 // Checks that the file system of path has room for bytes more and still keeps the reserve that the

@@ -237,7 +237,8 @@ static void put_again(struct wf_cli *cli, const char *token)
     wf_buf_printf(&line, "watchfire %s%s%s", c->noun, c->verb ? " " : "", c->verb ? c->verb : "");
     for (size_t i = 0; i < cli->args.n; i++) {
         const struct wf_cli_param *p = cli->args.values[i].param;
-        if (!p->field || strcmp(p->name, "page") == 0)
+        bool same_node = strcmp(p->name, "endpoint") == 0 && wf_cli_args_get(&cli->args, "stale");
+        if ((!p->field && !same_node) || strcmp(p->name, "page") == 0)
             continue;
         wf_buf_puts(&line, " ");
         if (p->flag)

@@ -162,8 +162,12 @@ void wf_print_stale(const struct wf_printer *p, const Wf__ReadInfo *read,
 void wf_print_staleness(const struct wf_printer *p, const ProtobufCMessage *msg)
 {
     char line[WF_PRINT_STALE_MAX];
-    wf_print_stale(p, (const Wf__ReadInfo *)wf_field_message(msg, "read"), line);
+    const Wf__ReadInfo *read = (const void *)wf_field_message(msg, "read");
+    wf_print_stale(p, read, line);
     fputs(line, p->out);
+    if (read && read->lacks_spool)
+        fputs("(spooled alerts may be missing: ask with --open, or again in ten seconds)\n",
+              p->out);
 }
 
 static void put_human(const struct wf_printer *p, const ProtobufCMessage *msg, const char *view)

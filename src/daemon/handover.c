@@ -2,6 +2,7 @@
 #include "daemon/handover.h"
 
 #include <string.h>
+#include <sys/param.h>
 
 #include "api/spooling.h"
 #include "api/trust.h"
@@ -19,6 +20,17 @@ static const char *value_of(const struct wf_header *h, size_t n, const char *nam
     return NULL;
 }
 
+// A parked node hears no other clocks. Its time goes on as far as a member and its own clock both say.
+static void hear_time(struct wf_board *board, const char *text)
+{
+    wf_unix_ms told, own = wf_clock_unix_ms();
+    if (!text || wf_rfc3339_parse(text, &told) != WF_OK)
+        return;
+    int64_t base = MIN(told, own) - (int64_t)(wf_clock_mono_ns() / 1000000);
+    if (base > board->time_base)
+        board->time_base = base;
+}
+
 static void on_headers(void *peer, int status, const struct wf_header *h, size_t n, bool end)
 {
     struct wf_handover_peer *p = peer;
@@ -28,6 +40,8 @@ static void on_headers(void *peer, int status, const struct wf_header *h, size_t
     (void)end;
     p->status = status;
     p->doubt = status == 200 ? wf_trust_doubt(all->board, all->reader, p->who.name, shown) : NULL;
+    if (all->parked && status == 200 && !p->doubt)
+        hear_time(all->board, value_of(h, n, WF_TIME_HEADER));
     wf_arena_init_sure(&arena);
     const Wf__SpoolCommand *news =
         wf_trust_hear(all->board, all->reader, &arena, wf_giver_of(&p->who), shown,

@@ -28,7 +28,7 @@ struct wf_handover_peer {
     uint64_t since;    // the loop's time of the last dial or request
 };
 
-// The owner embeds it as zeros, and sets the first six.
+// The owner embeds it as zeros, and sets the first seven.
 struct wf_handover {
     uv_loop_t *loop;
     struct wf_tls *tls; // from wf_tls_lenient()
@@ -36,6 +36,7 @@ struct wf_handover {
     struct wf_state_reader *reader;
     struct wf_board *board;
     uint64_t again_ms; // between two dials
+    bool parked;       // nobody else sets the board's time
     unsigned clients;  // that are not closed yet
     struct wf_handover_peer peers[WF_HANDOVER_PEERS];
 };

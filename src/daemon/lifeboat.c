@@ -283,6 +283,7 @@ static bool open_gasp(struct wf_lifeboat *b, const struct wf_state_view *state)
     b->handover.tls = wf_tls_lenient(b->o.tls, WF_TAKES_TOLD_REVOKED);
     b->handover.reader = b->reader;
     b->handover.board = b->port.board;
+    b->handover.parked = b->o.parking->parked;
     b->handover.again_ms = (uint64_t)o.late_ms / 30;
     return RAND_bytes((uint8_t *)&o.random, sizeof o.random) == 1 &&
            (b->handover.gasp = b->gasp = wf_gasp_new(&o, now));

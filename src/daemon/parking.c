@@ -44,7 +44,7 @@ bool wf_parking_is_over(struct wf_parking *p)
                "data_dir", p->dir, "to_do",
                hung ? "a watchdog has ended it: check its disk; it tries again after ten minutes"
                : p->poisoned ? "start a mended watchfired; or remove the file crashes, and start it"
-                             : "make room, and the node goes on by itself",
+                             : "make room, and the node goes on by itself: see df -h and df -i",
                NULL);
     return false;
 }

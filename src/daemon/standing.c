@@ -69,6 +69,10 @@ void wf_standing_park(struct wf_standing *st, const char *why)
     struct wf_log_store *store = st->store;
     struct wf_view v = {.begun = wf_state_last_seq(st->state) > 0, .fell_back = true};
     struct wf_fence fence = {0};
+    uint8_t hash[WF_HASH_SIZE];
+    wf_unix_ms last = wf_state_head(st->state, hash);
+    st->board->time_unknown = true;
+    st->board->time_base = last != 0 ? last - (int64_t)(wf_clock_mono_ns() / 1000000) : 0;
     snprintf(v.reason, sizeof v.reason, "last-gasp mode: %s", why);
     if (store) {
         store->fence(store->ctx, &fence);

@@ -111,6 +111,13 @@ with Planted() as c:
     shown += cli.ok("alert", "list", "--stale")
     print(shown)
     check("db is down" in shown, "a stale read lacks what is spooled")
+    one = Cli(c)
+    one.argv[2] = fra.address
+    hint = one("alert", "list", "--stale", "-n", "1")[2]
+    check("--endpoint " + fra.address in hint, "the next page may be another node's: " + hint)
+    second = json.loads(one.ok("alert", "list", "--stale", "--json", "--page", hint.split()[-1]))
+    check(any(len(a["id"]) > 14 for a in second.get("alerts", [])), "the second page lacks what is spooled")
+    check("may be missing" in one.ok("alert", "list", "--stale", "--service", "s5"), "a list hides what it lacks")
 
     step("after the heal the record has it all, and links and numbers still work")
     c.start_node(iad)

@@ -1,20 +1,23 @@
 #!/usr/bin/python3
 # SPDX-License-Identifier: Apache-2.0
-"""A node that starts on a full disk knows who it is, that it is fenced, and that it has ended."""
+"""A node that starts on a full disk knows who it is, that it is fenced, that it has ended, and the time."""
 import contextlib
-import hashlib
+import datetime
+import json
 import pathlib
-import sqlite3
-import struct
+import time
 
-from lib import Cli, Cluster, check, flag, planted, step, wait_for
+from lib import VIEWER, Cli, Cluster, check, clock_ahead, flag, planted, step, wait_for
+from harness.pages import Pager
 
 REMOVED = 79
 
 
-def park(node):
+def park(node, ahead=0):
     flag(node, "full").touch()
-    c.start_node(node, planted(node))
+    prefix = planted(node) + (clock_ahead(ahead)[1:] if ahead else [])
+    libraries = [word.removeprefix("LD_PRELOAD=") for word in prefix if word.startswith("LD_PRELOAD=")]
+    c.start_node(node, prefix + ["LD_PRELOAD=" + ":".join(libraries)])
 
 
 def end_of(node):
@@ -22,41 +25,96 @@ def end_of(node):
     return node.process.child.returncode
 
 
-def stale_read(node):
-    """Returns what the node has against it."""
+def ask(node, *args):
     there = Cli(c)
     there.argv[2] = node.address  # its only endpoint
-    return there("user", "list", "--stale", "--timeout", "2s")[2]
+    return there(*args, "--timeout", "2s")
 
 
-with Cluster(5) as c:
+def stale_read(node, *args):
+    """Returns what the node has against it."""
+    return ask(node, "user", "list", "--stale", *args)[2]
+
+
+def prometheus(node, name, ends_in):
+    """True if the node takes the alert."""
+    ends = datetime.datetime.now(datetime.timezone.utc) + datetime.timedelta(seconds=ends_in)
+    body = json.dumps([dict(labels=dict(alertname=name), endsAt=ends.isoformat())])
+    with contextlib.suppress(OSError), contextlib.closing(pager.connect(node)) as connection:
+        connection.request("POST", "/api/v2/alerts", body, {"Authorization": "Bearer " + "0" * 32})
+        return connection.getresponse().status == 200
+
+
+def is_open(name):
+    return name in ask(leader, "alert", "list", "--open", "--json")[1]
+
+
+with Cluster(4) as c:
     c.start()
-    removed, fenced = c.others(c.leader())[:2]
-    log = pathlib.Path(fenced.data, "log.db")
+    pager = Pager(c)
+    pager.person("ada")
+    pager.service(0, ("ada", 3600))
+    leader = c.leader()
+    removed, node, third = c.others(leader)
+    log = pathlib.Path(node.data, "log.db")
 
     step("a removed node ends again")
     Cli(c).ok("cluster", "remove", removed.name, "-y")
     end_of(removed)
     park(removed)
     check(end_of(removed) == REMOVED, removed.process.tail(5))
+    c.nodes.remove(removed)
 
-    step("a fenced node serves nothing")
-    fence = struct.pack("<Q40s200s", c.status(fenced).applied, b"", b"its state differs")
-    fenced.stop()
-    with contextlib.closing(sqlite3.connect(log, isolation_level=None)) as db:
-        db.execute("REPLACE INTO meta VALUES('fence', ?, ?)", (fence, hashlib.sha256(b"fence\0" + fence).digest()))
-    park(fenced)
-    wait_for("its refusal", lambda: "FENCED" in stale_read(fenced), 60)
-    fenced.stop()
+    step("a clock that is ahead turns no firing into a resolve")
+    secret = pager.call("AccessService/CreateToken", name="short", expiresIn="3600s")["secret"]
+    c.settle()
+    node.stop()
+    time.sleep(3)  # its last entry ages
+    park(node, ahead=7200)
+    wait_for("its answer", lambda: prometheus(node, "Burning", 240), 60)
+    wait_for("the alert", lambda: is_open("Burning"), 60)
+
+    step("it has the time from a member, and a resolve counts")
+    wait_for("its answer", lambda: prometheus(node, "Burning", 0), 60)
+    wait_for("the alert's end", lambda: not is_open("Burning"), 60)
+
+    step("a token that may have expired is refused")
+    wait_for("its refusal", lambda: "TOKEN_EXPIRED" in stale_read(node, "--token", secret), 60)
+    node.stop()
+
+    step("a disk without inodes is full")
+    flag(node, "full").rename(flag(node, "inodes"))
+    c.start_node(node, planted(node))
+    wait_for("its word", lambda: "the disk is full" in ask(node, "cluster", "status")[2], 60)
+    node.stop()
+    flag(node, "inodes").unlink()
+
+    step("a node that fences itself spools no call")
+    flag(node, "wrong").touch()
+    c.start_node(node, planted(node))
+    wait_for("a call", lambda: ask(node, "whoami")[0] == 0, 60)
+    third.stop()  # of two that differ, neither gives the other its state
+    c.grant_role("eve", VIEWER)
+    wait_for("the fence", lambda: "FENCED" in stale_read(node), 60)
+    leader.stop()
+    end = time.monotonic() + 15  # a sound node would spool by then
+    while time.monotonic() < end:
+        check(ask(node, "page", "ada", "wake up")[0] != 0, "a fenced node has taken a call")
+    node.stop()
+
+    step("it serves nothing when it is parked, either")
+    park(node)
+    wait_for("its refusal", lambda: "FENCED" in stale_read(node), 60)
+    node.stop()
 
     step("the data directory of another node is refused")
     log.write_bytes(pathlib.Path(removed.data, "log.db").read_bytes())
-    park(fenced)
-    end_of(fenced)
-    check("belongs to node " + removed.name in fenced.process.tail(5), fenced.process.tail(5))
+    park(node)
+    end_of(node)
+    check("belongs to node " + removed.name in node.process.tail(5), node.process.tail(5))
 
     step("a node that cannot read its log may be fenced, and gives no stale read")
     log.write_bytes(b"x" * 8192)
-    park(fenced)
-    wait_for("its refusal", lambda: "BEHIND" in stale_read(fenced), 60)
+    park(node)
+    wait_for("its refusal", lambda: "BEHIND" in stale_read(node), 60)
 print("ok")

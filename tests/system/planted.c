@@ -5,9 +5,11 @@
 // - Its consensus thread stands still in an entry for as long as the file WF_STUCK is there, which then has a byte.
 //   Meanwhile it reaches nobody at 127.0.0.1, but everybody by the public address 127.0.0.2.
 // - Its disk has no room for as long as the file WF_FULL is there: the state's files are
-//   not made, and do not grow. With the file WF_SHORT it only says that it has none.
+//   not made, and do not grow. With the file WF_SHORT it only says that it has none, and with
+//   WF_INODES that its inodes are used up.
 // - Its syncs, and its looks into a folder "backups", hang for as long as the file WF_HUNG is there.
 // - One sync fails: the next of a file whose path ends with what the file WF_FAILING holds.
+// - It stores a viewer as an admin for as long as the file WF_WRONG is there.
 #include <dirent.h>
 #include <dlfcn.h>
 #include <errno.h>
@@ -53,6 +55,18 @@ int sqlite3_bind_blob64(sqlite3_stmt *q, int i, const void *data, sqlite3_uint64
     return REAL(sqlite3_bind_blob64)(q, i, data, len, drop);
 }
 
+int sqlite3_bind_int64(sqlite3_stmt *q, int i, sqlite3_int64 value)
+{
+    enum { ROLE = 3, VIEWER = 1, ADMIN = 4 };
+    static _Thread_local __typeof__(&sqlite3_bind_int64) real;
+    if (!real)
+        real = REAL(sqlite3_bind_int64);
+    if (i == ROLE && value == VIEWER && strstr(REAL(sqlite3_sql)(q), "INTO users") &&
+        is_there("WF_WRONG"))
+        value = ADMIN;
+    return real(q, i, value);
+}
+
 int connect(int fd, __CONST_SOCKADDR_ARG address, socklen_t len)
 {
     if (address.__sockaddr__->sa_family != AF_INET || !is_there("WF_STUCK"))
@@ -71,6 +85,8 @@ int statvfs(const char *path, struct statvfs *out)
     int rc = REAL(statvfs)(path, out);
     if (is_there("WF_FULL") || is_there("WF_SHORT"))
         out->f_bavail = out->f_bfree = 0;
+    if (is_there("WF_INODES"))
+        out->f_files = out->f_favail = 1;
     return rc;
 }
 
