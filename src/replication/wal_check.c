@@ -23,6 +23,7 @@ struct wal {
     uint32_t salt[2];
     uint32_t sum[2]; // running checksum
     uint8_t frame[FRAME_HEADER + PAGE_MAX];
+    char buffer[128 * 1024]; // of f
 };
 
 static uint32_t be32(const uint8_t *p)
@@ -36,7 +37,7 @@ static uint32_t word(const struct wal *w, const uint8_t *p)
                          : (uint32_t)p[3] << 24 | (uint32_t)p[2] << 16 | (uint32_t)p[1] << 8 | p[0];
 }
 
-static void add(const struct wal *w, uint32_t sum[2], const uint8_t *p, size_t n)
+static void add(const struct wal *w, uint32_t sum[restrict 2], const uint8_t *p, size_t n)
 {
     WF_ASSERT(n % 8 == 0);
     for (; n > 0; n -= 8, p += 8) {
@@ -78,6 +79,12 @@ static int read_header(struct wal *w, bool *empty, struct wf_err *err)
     return WF_OK;
 }
 
+// Returns false if the frame just read is from before the WAL began anew. Most of the file may be.
+static bool frame_live(const struct wal *w)
+{
+    return be32(w->frame + 8) == w->salt[0] && be32(w->frame + 12) == w->salt[1];
+}
+
 // Returns true if the checksum of the frame just read is right, continuing from w->sum. Then sets
 // w->sum to the checksum that the frame claims. After a damaged frame the next one is checked from
 // that claim.
@@ -85,12 +92,13 @@ static bool frame_good(struct wal *w)
 {
     const uint8_t *h = w->frame;
     uint32_t sum[2] = {w->sum[0], w->sum[1]};
-    add(w, sum, h, 8);
-    add(w, sum, h + FRAME_HEADER, w->page);
     w->sum[0] = be32(h + 16);
     w->sum[1] = be32(h + 20);
-    return be32(h) != 0 && be32(h + 8) == w->salt[0] && be32(h + 12) == w->salt[1] &&
-           sum[0] == w->sum[0] && sum[1] == w->sum[1];
+    if (be32(h) == 0 || !frame_live(w))
+        return false;
+    add(w, sum, h, 8);
+    add(w, sum, h + FRAME_HEADER, w->page);
+    return sum[0] == w->sum[0] && sum[1] == w->sum[1];
 }
 
 // Returns true if the database has the page of a frame behind the first `kept`, or cannot be read. sum is the
@@ -135,8 +143,7 @@ static int check_frames(struct wal *w, struct wf_err *err)
                        : wf_fail(err, WF_DATA_LOSS,
                                  "%s: frame %llu is damaged, and later transactions follow it",
                                  w->path, (unsigned long long)bad);
-        bool live = be32(w->frame + 8) == w->salt[0] && be32(w->frame + 12) == w->salt[1];
-        if (bad > 0 && live && be32(w->frame + 4) != 0)
+        if (bad > 0 && frame_live(w) && be32(w->frame + 4) != 0)
             closed = true;
     }
     return WF_OK;
@@ -158,6 +165,7 @@ int wf_wal_check(const char *path, const char *unsynced_db, struct wf_err *err)
                    : wf_fail_reason(err, wf_code_from_errno(errnum), WF_WHY_DISK_FAILED,
                                     "cannot read %s: %s", path, strerror(errnum));
     }
+    setvbuf(w->f, w->buffer, _IOFBF, sizeof w->buffer);
     bool empty = false;
     int rc = read_header(w, &empty, err);
     if (rc == WF_OK && !empty)
