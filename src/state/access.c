@@ -1,4 +1,5 @@
 // SPDX-License-Identifier: Apache-2.0
+#include "state/alerts.h"
 #include "state/access.h"
 
 #include <string.h>
@@ -243,6 +244,9 @@ void wf_user_put(struct wf_op *op, const Wf__User *u)
               "siisii", u->name, (int64_t)u->kind, (int64_t)u->role, u->display_name,
               (int64_t)op->s->meta.last_seq + 1, op->time);
     wf_marks_drop(&op->s->db, WF_MARK_WRITTEN, u->name);
+    if (known && wf_role_suffices(old.role, WF__ROLE__RESPONDER) !=
+                     wf_role_suffices(u->role, WF__ROLE__RESPONDER))
+        wf_alerts_look_for(op, u->name); // only responders are paged
     wf_access_event(op, WF__ACCESS_OBJECT__USER, u->name,
                     known ? WF__ACCESS_ACTION__ROLE_CHANGED : WF__ACCESS_ACTION__CREATED,
                     (int)u->role,

@@ -164,6 +164,8 @@ static void erase(struct wf_op *op, const Wf__Contact *c)
     wf_due_set(op, WF_DUE_CODE, wf_due_id(op, number), 0);
     wf_due_set(op, WF_DUE_TEST, wf_due_id(op, number), 0);
     wf_outbox_look_at_contact(op, number);
+    if (c->verified)
+        wf_alerts_look_for(op, c->user);
     wf_grant_forget(op, WF_GRANT_CONTACT, c->id);
 }
 

@@ -12,6 +12,7 @@
 #include "state/commanders.h"
 #include "state/condition.h"
 #include "state/contacts.h"
+#include "state/deserted.h"
 #include "state/drill.h"
 #include "state/escalation.h"
 #include "state/heartbeat.h"
@@ -60,7 +61,8 @@ static void (*const settle[])(struct wf_op *op, const char *id) = {
     [WF_DUE_ACTION] = wf_action_fall_due,
     [WF_DUE_CUE] = wf_drill_fall_due,
     [WF_DUE_MERGED] = wf_merging_fall_due,
-    [WF_DUE_UNREACHED] = wf_alert_unreached,
+    [WF_DUE_UNREACHED] = wf_deserted_unreached,
+    [WF_DUE_DESERTED] = wf_deserted_fall_due,
     [WF_DUE_PING] = wf_heartbeat_expect,
     [WF_DUE_LEASE] = wf_lease_fall_due,
     [WF_DUE_SILENCE] = wf_silence_fall_due,

@@ -12,6 +12,7 @@
 #include "state/commanders.h"
 #include "state/contacts.h"
 #include "state/decoys.h"
+#include "state/deserted.h"
 #include "state/drill.h"
 #include "state/due.h"
 #include "state/episodes.h"
@@ -172,6 +173,10 @@ static wf_unix_ms follow_rules(struct wf_op *op, const struct wf_alert *a, Wf__P
     const struct wf_memo_contacts *own = wf_memo_contacts(op, p->user);
     wf_unix_ms next = INT64_MAX;
 
+    if (!p->unreachable && !wf_contacts_have_rule(own->all, own->n, a->m->urgency)) {
+        p->unreachable = true;
+        wf_due_by(op, WF_DUE_UNREACHED, wf_due_id(op, a->number), op->time);
+    }
     for (size_t i = 0; i < own->n; i++) {
         const Wf__Contact *c = own->all[i];
         // At the first look every rule counts, however late the step is taken.
@@ -184,6 +189,16 @@ static wf_unix_ms follow_rules(struct wf_op *op, const struct wf_alert *a, Wf__P
     }
     wf_arena_back(op->arena, mark);
     p->rules_done_at = wf_arena_time(op->arena, op->time);
+    return next;
+}
+
+static wf_unix_ms follow_people(struct wf_op *op, const struct wf_alert *a)
+{
+    wf_unix_ms next = INT64_MAX;
+
+    for (size_t i = 0; i < a->m->n_people; i++)
+        if (a->m->people[i]->rules_done_at)
+            next = sooner(next, follow_rules(op, a, a->m->people[i]));
     return next;
 }
 
@@ -227,15 +242,6 @@ static void tell_manager(struct wf_op *op, struct wf_alert *a, wf_unix_ms meant)
     come_to(op, a, &c, false, meant);
 }
 
-// Reading a schedule takes about as long as paging a person.
-static void count_idle_step(struct wf_op *op, const Wf__PolicyStep *s)
-{
-    size_t read = s->n_schedules + (s->commanders ? WF_COMMANDER_SCHEDULES_MAX : 0);
-
-    op->s->people += read;
-    op->work += (unsigned)read * WF_DUE_STEP / WF_ENTRY_PEOPLE;
-}
-
 // Takes the step that is due, and those behind it until one reaches somebody.
 static void take_step(struct wf_op *op, struct wf_alert *a, const Wf__Policy *policy)
 {
@@ -271,7 +277,7 @@ static void take_step(struct wf_op *op, struct wf_alert *a, const Wf__Policy *po
             wf_policy_people(&op->s->db, op->arena, policy, i, op->time, m->urgency, &c));
         reached = come_to(op, a, &c, policy->steps[i]->everybody, meant);
         if (reached == 0)
-            count_idle_step(op, policy->steps[i]);
+            wf_step_count(op, policy->steps[i], 0);
     }
     if (m->urgency == WF__URGENCY__HIGH)
         m->escalates_at =
@@ -412,6 +418,19 @@ static void follow_commanders(struct wf_op *op, struct wf_alert *a)
         come_to(op, a, &c, false, meant);
 }
 
+// Pages those whom a deserted alert can reach by now. Returns when to look again.
+static wf_unix_ms follow_deserted(struct wf_op *op, struct wf_alert *a)
+{
+    const Wf__Policy *policy = wf_memo_policy(op, a->service)->m;
+    struct wf_chosen c = {0};
+    wf_unix_ms again = wf_deserted_look(op, a, &c);
+
+    if (c.n == 0)
+        return again;
+    come_to(op, a, &c, policy->steps[a->m->step - 1]->everybody, op->time);
+    return follow_people(op, a);
+}
+
 // Returns when the alert is resolved because nothing has been heard of it.
 static wf_unix_ms end_of(const struct wf_alert *a)
 {
@@ -431,10 +450,10 @@ static void go_on(struct wf_op *op, struct wf_alert *a)
 
     if (!a->service)
         follow_commanders(op, a);
+    due = sooner(due, follow_people(op, a));
+    if (wf_deserted(op, a))
+        due = sooner(due, follow_deserted(op, a));
     due = sooner(due, sooner(time_or_never(m->escalates_at), time_or_never(m->ack_ends_at)));
-    for (size_t i = 0; i < m->n_people; i++)
-        if (m->people[i]->rules_done_at)
-            due = sooner(due, follow_rules(op, a, m->people[i]));
     wf_alert_store(op, a, sooner(due, end_of(a)));
 }
 
@@ -726,49 +745,6 @@ void wf_alert_give(struct wf_op *op, struct wf_alert *a, const struct wf_chosen 
 }
 
 // --- what falls due -----------------------------------------------------------------------------
-
-// True if no page can arrive any more for those to whom the alert came last.
-static bool step_failed(struct wf_op *op, const struct wf_alert *a)
-{
-    wf_unix_ms last = 0;
-
-    for (size_t i = a->m->n_people; i-- > 0;) {
-        const Wf__PagedPerson *p = a->m->people[i];
-        if (!p->rules_done_at || wf_timestamp_ms(p->paged_at) < last)
-            continue;
-        last = wf_timestamp_ms(p->paged_at);
-        op->work++;
-        if (!p->unreachable && !wf_alert_pages_failed(&op->s->db, op->arena, a->number, p))
-            return false;
-    }
-    return last != 0;
-}
-
-// The last step waits, but no other alert must wait for people whom no page has reached.
-static void give_up_on_people(struct wf_op *op, struct wf_alert *a)
-{
-    for (size_t i = 0; i < a->m->n_people; i++, op->work++)
-        if (wf_alert_pages_failed(&op->s->db, op->arena, a->number, a->m->people[i]))
-            a->m->people[i]->unreachable = true;
-    go_on(op, a);
-}
-
-void wf_alert_unreached(struct wf_op *op, const char *number)
-{
-    struct wf_alert a;
-
-    if (!wf_alert_load(op, wf_due_number(number), &a) || a.m->state != WF__ALERT_STATE__TRIGGERED ||
-        wf_timestamp_ms(a.m->escalates_at) <= op->time || !step_failed(op, &a))
-        return;
-    if (a.service && a.m->step >= wf_memo_policy(op, a.service)->m->n_steps) {
-        give_up_on_people(op, &a);
-        return;
-    }
-    note(op, &a, WF__PAGER_ACTION__NOBODY, 0,
-         "does not wait: no provider is left for the people of its step");
-    a.m->escalates_at = wf_arena_time(op->arena, op->time);
-    go_on(op, &a);
-}
 
 void wf_alert_fall_due(struct wf_op *op, const char *number)
 {

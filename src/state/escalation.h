@@ -4,6 +4,7 @@
 // - An alert comes to the people of its policy's steps, one step after the other. Times count from
 //   when a step was meant, so a late step makes no later one late. A step that reaches nobody does not
 //   wait, unless it is the last. After the last repeat the service's manager is paged.
+// - An urgent alert that reaches nobody goes on looking for somebody (state/deserted.h).
 // - From then on each person's own rules say which contact is paged when (state/waiting.h).
 // - An acknowledgement stops the steps and everybody's rules. On a step that wants everybody it stops
 //   only the rules of who gave it, until all have answered. When it ends, the steps begin again.
@@ -57,9 +58,6 @@ void wf_alert_end(struct wf_op *op, struct wf_alert *a, const Wf__Actor *by, con
 void wf_alert_give(struct wf_op *op, struct wf_alert *a, const struct wf_chosen *c);
 // Lets the alert page for its incident whatever holds it back, and stores it.
 void wf_alert_insist(struct wf_op *op, struct wf_alert *a);
-
-// A page of the alert was given up. If all of its step were, that has reached nobody.
-void wf_alert_unreached(struct wf_op *op, const char *number);
 
 void wf_alert_fall_due(struct wf_op *op, const char *number);
 

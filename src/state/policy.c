@@ -173,6 +173,15 @@ void wf_step_people(struct wf_db *db, struct wf_arena *a, const Wf__PolicyStep *
         c->lacks = "it names nobody";
 }
 
+// Reading a schedule takes about as long as paging a person.
+void wf_step_count(struct wf_op *op, const Wf__PolicyStep *s, size_t people)
+{
+    size_t read = people + s->n_schedules + (s->commanders ? WF_COMMANDER_SCHEDULES_MAX : 0);
+
+    op->s->people += read;
+    op->work += (unsigned)read * WF_DUE_STEP / WF_ENTRY_PEOPLE;
+}
+
 int64_t wf_policy_people(struct wf_db *db, struct wf_arena *a, const Wf__Policy *p, size_t i,
                          wf_unix_ms at, Wf__Urgency urgency, struct wf_chosen *c)
 {

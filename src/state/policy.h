@@ -26,6 +26,9 @@ int64_t wf_policy_people(struct wf_db *db, struct wf_arena *a, const Wf__Policy 
                          wf_unix_ms at, Wf__Urgency urgency, struct wf_chosen *c);
 void wf_policy_turned(struct wf_op *op, const Wf__Policy *p, size_t i, int64_t turn);
 
+// Counts the look-up of a step as work. people is the number of those who were looked at, and not paged.
+void wf_step_count(struct wf_op *op, const Wf__PolicyStep *step, size_t people);
+
 int64_t wf_step_wait_ms(const Wf__PolicyStep *step);
 
 // Returns the service's policy; an empty one if it has none, or service is NULL.

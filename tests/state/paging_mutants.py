@@ -44,7 +44,7 @@ BUGS = (
     (23, "state/answers.c", "wf_outbox_answerable(db, p) <= wf_when(op)", "0"),
     (24, "state/contacts.c", "misses = misses + 1", "misses = misses"),
     (25, "state/outbox.c", "wf_waiting_pass_on(op, p);", ";"),
-    (25, "state/escalation.c", "return last != 0;", "return 0;"),
+    (25, "state/deserted.c", "return last != 0;", "return 0;"),
     (26, "state/waiting.c", 'WF__ACTOR_KIND__USER ? by->name : ""', '0 ? "" : ""'),
     (27, "state/chat.c", "aim(op, room, p);", ";"),
     (28, "pager/zone.c", "local - z->parts[i].offset", "local - z->parts[0].offset"),

@@ -45,10 +45,12 @@ static void each_change_counts_for_the_next_alert(void **state)
     fire("b");
     got("60 tia NTFY ALT-2");
     until(120);
+    got("120 tia NTFY ALT-1"); // its step does not wait for sam any more
     ok("ada", "revoke_role", "'name':'tia'");
     fire("c");
     assert_int_equal(recorded("ALT-3 cannot reach tia"), 1);
     assert_true(recorded("cannot reach sam") >= 2);
+    assert_int_equal(recorded("ALT-1 does not wait"), 1);
 }
 
 static void what_is_taken_back_is_forgotten(void **state)

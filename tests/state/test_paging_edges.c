@@ -219,11 +219,13 @@ static void attempts_end_with_the_acknowledgement_or_their_limit(void **state)
     until(80000);
     got("0 sam SMS ALT-1");
     got("2 sam SMS ALT-1");
-    got("1805 sam SMS ALT-1");
+    unsigned page = got("1805 sam SMS ALT-1")->page;
     for (int i = 1; i < WF_ATTEMPTS_MAX; i++)
-        assert_non_null(next_message());
-    assert_int_equal(recorded("cannot take it now"), 2 + WF_ATTEMPTS_MAX);
-    assert_int_equal(recorded("no provider is left"), 1);
+        assert_int_equal(next_message()->page, page);
+    for (const struct message *m; (m = next_message());) // it has reached nobody, and tries anew
+        assert_int_not_equal(m->page, page);
+    assert_true(recorded("cannot take it now") > 2 + WF_ATTEMPTS_MAX);
+    assert_true(recorded("no provider is left") > 1);
 }
 
 // --- a random night -----------------------------------------------------------------------------

@@ -1,0 +1,250 @@
+// SPDX-License-Identifier: Apache-2.0
+// Each deserted alert has a mark. It holds a print of who could be woken when the alert last looked.
+// The service compares these prints with the present, and deletes the marks that are obsolete. So an
+// alert that reaches somebody costs no statement here.
+#include "state/deserted.h"
+
+#include <string.h>
+
+#include "proto/time.h"
+#include "state/alone.h"
+#include "state/contacts.h"
+#include "state/due.h"
+#include "state/owners.h"
+#include "state/rows.h"
+
+enum {
+    LOOK_MS = 30 * 1000,
+    LOOKED_MS = 5 * 1000,      // the alerts have had their turn by then
+    RETRY_MS = 30 * 60 * 1000, // as long as an acknowledgement keeps quiet
+    RETRIES_MS = 24 * 3600 * 1000,
+    ENDED = 1, // in a mark: the policy is over
+};
+
+bool wf_deserted(struct wf_op *op, const struct wf_alert *a)
+{
+    const Wf__Alert *m = a->m;
+
+    if (!a->service || m->state != WF__ALERT_STATE__TRIGGERED || m->urgency != WF__URGENCY__HIGH ||
+        m->shadow)
+        return false;
+    for (size_t i = 0; i < m->n_people; i++)
+        if (m->people[i]->rules_done_at && !m->people[i]->unreachable)
+            return false;
+    size_t steps = wf_memo_policy(op, a->service)->m->n_steps;
+    return steps > 0 && m->step >= steps;
+}
+
+// --- who can be woken ---------------------------------------------------------------------------
+
+// Lists who can be woken on step i now, and adds them to *print. The manager stands behind the last step.
+static void wakes(struct wf_op *op, const Wf__Service *s, size_t i, struct wf_chosen *c,
+                  uint32_t *print)
+{
+    const Wf__Policy *policy = wf_memo_policy(op, s)->m;
+    size_t n = 0;
+
+    *c = (struct wf_chosen){.n = i == policy->n_steps, .user = {s->manager}};
+    if (i < policy->n_steps) {
+        wf_step_people(&op->s->db, op->arena, policy->steps[i], op->time, c);
+        wf_step_count(op, policy->steps[i], c->n);
+    }
+    for (size_t k = 0; k < c->n; k++) {
+        const struct wf_memo_contacts *own = wf_memo_contacts(op, c->user[k]);
+        if (!wf_contacts_have_rule(own->all, own->n, WF__URGENCY__HIGH))
+            continue;
+        for (size_t at = 0, len = strlen(c->user[k]); at <= len; at++)
+            *print = *print * 16777619 + (uint8_t)c->user[k][at] + 1;
+        c->user[n] = c->user[k];
+        c->why[n++] = c->why[k];
+    }
+    c->n = n;
+}
+
+// Returns from when on the alert may come to the user.
+static wf_unix_ms turn_of(struct wf_op *op, const struct wf_alert *a, const char *user)
+{
+    const Wf__Alert *m = a->m;
+    const Wf__PagedPerson *p = wf_alert_person(m, user);
+
+    if (p && p->answer != WF__ANSWER__ESCALATE &&
+        !wf_alert_pages_failed(&op->s->db, op->arena, a->number, p))
+        return 0;
+    if (!p && m->n_people < WF_PAGED_MAX)
+        return 0;
+    if (!p) // a full list may have lost them, before its first one came
+        p = m->people[0];
+    wf_unix_ms last = wf_timestamp_ms(p->paged_at), answered = wf_timestamp_ms(p->answered_at);
+    if (answered > last && answered <= op->time) // it stays ahead if the time is set back
+        last = answered;
+    return last < wf_timestamp_ms(m->repeated_at) + RETRIES_MS ? last + RETRY_MS : INT64_MAX;
+}
+
+// Keeps those whose turn has come. Returns the next turn of the others, if that is before next.
+static wf_unix_ms keep_due(struct wf_op *op, const struct wf_alert *a, struct wf_chosen *c,
+                           wf_unix_ms next)
+{
+    size_t n = 0;
+
+    for (size_t k = 0; k < c->n; k++) {
+        wf_unix_ms turn = turn_of(op, a, c->user[k]);
+        if (turn <= op->time) {
+            c->user[n] = c->user[k];
+            c->why[n++] = c->why[k];
+        } else if (turn < next) {
+            next = turn;
+        }
+    }
+    c->n = n;
+    return next;
+}
+
+static void go_to_step(struct wf_op *op, Wf__Alert *m, const Wf__Policy *policy, size_t i,
+                       struct wf_chosen *c)
+{
+    if (policy->steps[i]->round_robin)
+        c->n = 1;
+    for (size_t k = 0; k < c->n; k++)
+        c->why[k] = wf_arena_printf(op->arena, "step %zu, %s", i + 1, c->why[k]);
+    m->step = (uint32_t)i + 1;
+    m->escalates_at = wf_arena_time(op->arena, op->time + wf_step_wait_ms(policy->steps[i]));
+}
+
+wf_unix_ms wf_deserted_look(struct wf_op *op, struct wf_alert *a, struct wf_chosen *next)
+{
+    const Wf__Policy *policy = wf_memo_policy(op, a->service)->m;
+    Wf__Alert *m = a->m;
+    wf_unix_ms again = INT64_MAX;
+    uint32_t print = 0;
+
+    for (size_t i = 0; i < policy->n_steps; i++) {
+        wakes(op, a->service, i, next, &print);
+        again = keep_due(op, a, next, again);
+        if (next->n > 0) {
+            go_to_step(op, m, policy, i, next);
+            return INT64_MAX;
+        }
+    }
+    wakes(op, a->service, policy->n_steps, next, &print);
+    if (!m->escalates_at) {
+        again = keep_due(op, a, next, again);
+        if (next->n > 0) // the end of the policy pages the manager
+            m->escalates_at = wf_arena_time(op->arena, op->time);
+    }
+    next->n = 0;
+    wf_mark_set(&op->s->db, WF_MARK_DESERTED, a->service->name, wf_due_id(op, a->number),
+                ((int64_t)print + 1) << 1 | (m->escalates_at ? 0 : ENDED));
+    wf_due_by(op, WF_DUE_DESERTED, a->service->name, op->time + LOOK_MS);
+    return again;
+}
+
+// --- a step that fails --------------------------------------------------------------------------
+
+// True if no page can arrive any more for those to whom the alert came last.
+static bool step_failed(const Wf__Alert *m)
+{
+    wf_unix_ms last = 0;
+
+    for (size_t i = m->n_people; i-- > 0;) {
+        const Wf__PagedPerson *p = m->people[i];
+        if (!p->rules_done_at || wf_timestamp_ms(p->paged_at) < last)
+            continue;
+        last = wf_timestamp_ms(p->paged_at);
+        if (!p->unreachable)
+            return false;
+    }
+    return last != 0;
+}
+
+void wf_deserted_unreached(struct wf_op *op, const char *number)
+{
+    struct wf_alert a;
+    bool changed = false;
+
+    if (!wf_alert_load(op, wf_due_number(number), &a) || a.m->state != WF__ALERT_STATE__TRIGGERED ||
+        (!a.service && !a.m->escalates_at))
+        return;
+    for (size_t i = 0; i < a.m->n_people; i++, op->work++) {
+        Wf__PagedPerson *p = a.m->people[i];
+        if (!p->unreachable && wf_alert_pages_failed(&op->s->db, op->arena, a.number, p)) {
+            p->unreachable = true;
+            changed = true;
+        }
+    }
+    if (wf_timestamp_ms(a.m->escalates_at) > op->time && step_failed(a.m) &&
+        (!a.service || a.m->step < wf_memo_policy(op, a.service)->m->n_steps)) {
+        wf_alert_note(op, &a, WF__PAGER_ACTION__NOBODY,
+                      changed ? "does not wait: no provider is left for the people of its step"
+                              : "does not wait: the people of its step cannot be paged any more");
+        a.m->escalates_at = wf_arena_time(op->arena, op->time);
+        changed = true;
+    }
+    if (changed)
+        wf_alert_go_on(op, &a);
+}
+
+// --- the service --------------------------------------------------------------------------------
+
+#define MARKS " FROM marks WHERE kind = ?1 AND name = ?2"
+
+// Has those alerts look again that have seen other people. True if there are any.
+static bool look_again(struct wf_op *op, const Wf__Service *s)
+{
+    struct wf_db *db = &op->s->db;
+    struct wf_chosen c;
+    uint32_t print = 0;
+
+    for (size_t i = 0; i <= wf_memo_policy(op, s)->m->n_steps; i++)
+        wakes(op, s, i, &c, &print);
+    wf_db_run(db, WF_DUE_INSERT "SELECT ?4, part, ?5" MARKS " AND n >> 1 <> ?3" WF_DUE_SOONER,
+              "isiii", (int64_t)WF_MARK_DESERTED, s->name, (int64_t)print + 1,
+              (int64_t)WF_DUE_ALERT, op->time);
+    wf_db_run(db, "DELETE" MARKS " AND n >> 1 <> ?3", "isi", (int64_t)WF_MARK_DESERTED, s->name,
+              (int64_t)print + 1);
+    return wf_due_count_rows(op) > 0;
+}
+
+// Returns an alert that is still deserted, and whose mark has these bits. 0: there is none.
+// -1: the tick has no time left.
+static int64_t first(struct wf_op *op, const char *service, int64_t bits)
+{
+    struct wf_db *db = &op->s->db;
+    struct wf_alert a;
+    int64_t number;
+
+    while ((number = wf_db_int(db, 0, "SELECT part" MARKS " AND n & ?3 = ?3 ORDER BY part", "isi",
+                               (int64_t)WF_MARK_DESERTED, service, bits)) != 0) {
+        if (wf_alert_load(op, number, &a) && wf_deserted(op, &a))
+            return number;
+        wf_mark_set(db, WF_MARK_DESERTED, service, wf_due_id(op, number), 0);
+        if (op->work++ >= WF_DUE_STEP)
+            return -1;
+    }
+    return 0;
+}
+
+void wf_deserted_fall_due(struct wf_op *op, const char *service)
+{
+    const Wf__Service *s = wf_memo_service(op, service);
+    const char *key = wf_arena_printf(op->arena, "deserted/%s", service);
+
+    if (s && look_again(op, s)) {
+        wf_due_by(op, WF_DUE_DESERTED, service, op->time + LOOKED_MS);
+        return;
+    }
+    int64_t ended = first(op, service, ENDED), any = ended != 0 ? ended : first(op, service, 0);
+    if (any != 0)
+        wf_due_by(op, WF_DUE_DESERTED, service, op->time + (any > 0 ? LOOK_MS : 1));
+    if (op->s->alone) // the owners are paged about the quorum
+        return;
+    if (any == 0)
+        wf_owners_resolve(op, key,
+                          wf_arena_printf(op->arena, "no alert of %s is left alone", service));
+    if (ended > 0)
+        wf_owners_alert(op, key, true,
+                        wf_arena_printf(op->arena,
+                                        "%s of %s is urgent and reaches nobody. See watchfire "
+                                        "alert show %s, and watchfire oncall check",
+                                        wf_alert_id(op->arena, ended), service,
+                                        wf_alert_id(op->arena, ended)));
+}

@@ -1,0 +1,28 @@
+// SPDX-License-Identifier: Apache-2.0
+// Urgent alerts that reach nobody (decision 0152). The rules:
+//
+// - A step does not wait once no page can arrive for any of its people, unless it is the last.
+// - An alert is deserted if its last step is taken, and nobody is being paged for it.
+// - It comes to whoever can be woken on one of its steps later, and goes on from that step.
+// - Somebody who has passed it on, or whose pages have failed, is tried again each half hour. That ends
+//   a day after its last firing.
+// - The owners have an alert from when the policy of a deserted alert ends, until the service has none.
+#ifndef WF_STATE_DESERTED_H
+#define WF_STATE_DESERTED_H
+
+#include "state/alerts.h"
+#include "state/policy.h"
+
+bool wf_deserted(struct wf_op *op, const struct wf_alert *a);
+
+// Looks for people for a deserted alert, and adds them to an empty next. The alert is then at their
+// step, and the caller pages them. Returns when to look again.
+wf_unix_ms wf_deserted_look(struct wf_op *op, struct wf_alert *a, struct wf_chosen *next);
+
+// A page of the alert was given up, or one of its people has no contact any more.
+void wf_deserted_unreached(struct wf_op *op, const char *number);
+
+// The service's policy may wake other people by now.
+void wf_deserted_fall_due(struct wf_op *op, const char *service);
+
+#endif

@@ -1,0 +1,220 @@
+// SPDX-License-Identifier: Apache-2.0
+#include "check.h"
+#include "paging_rig.h"
+
+#define TEAM_STEP(s) "{'teams':['t'],'wait':'" #s "s'}"
+
+static void team(const char *verb, const char *members)
+{
+    ok("ada", verb, "'team':{'name':'t','members':[%s]}", members);
+}
+
+// sam is the team, and has left. The manager ada has no contact.
+static void sam_has_left(const char *policy)
+{
+    contact("sam", "SMS", "");
+    contact("tia", "SMS", "");
+    team("create_team", "'sam'");
+    steps(policy);
+    ok("ada", "revoke_role", "'name':'sam'");
+}
+
+static void an_owner(void)
+{
+    ok("ada", "grant_role", "'name':'chris','role':'ROLE_ADMIN'");
+    contact("chris", "SMS", "");
+}
+
+static void name_failures(void)
+{
+    recorded("cannot reach");
+    recorded("does not wait");
+    recorded("no provider is left");
+}
+
+static void who_joins_after_the_last_step_is_paged(void **state)
+{
+    (void)state;
+    sam_has_left(TEAM_STEP(60));
+    fire("a");
+    until(1000);
+    team("update_team", "'tia'");
+    until(100000);
+    got("1020 tia SMS ALT-1");
+    assert_int_equal(recorded("comes to tia (step 1, in team t)"), 1);
+    name_failures();
+}
+
+static void the_last_step_does_not_wait_once_it_has_somebody(void **state)
+{
+    (void)state;
+    sam_has_left(TEAM_STEP(86400));
+    fire("a");
+    until(40);
+    team("update_team", "'tia'");
+    until(1000);
+    got("60 tia SMS ALT-1");
+    name_failures();
+}
+
+static void a_first_contact_is_paged_at_once(void **state)
+{
+    (void)state;
+    steps(STEP("sam", 86400));
+    fire("a");
+    until(100);
+    contact("sam", "SMS", "");
+    until(1000);
+    got("100 sam SMS ALT-1");
+    name_failures();
+}
+
+static void who_was_paged_and_has_left_counts_no_more(void **state)
+{
+    (void)state;
+    contact("sam", "SMS", "");
+    contact("tia", "SMS", "");
+    team("create_team", "'sam'");
+    steps(TEAM_STEP(60));
+    fire("a");
+    until(1000);
+    team("update_team", "'sam','tia'");
+    until(2000); // sam has heard, so the policy is over
+    ok("ada", "grant_role", "'name':'sam','role':'ROLE_VIEWER'");
+    until(3000);
+    got("0 sam SMS ALT-1");
+    got("2000 tia SMS ALT-1");
+    name_failures();
+}
+
+static void a_new_manager_is_paged(void **state)
+{
+    (void)state;
+    sam_has_left(TEAM_STEP(60));
+    fire("a");
+    until(70);
+    ok("ada", "update_service", "'service':{'name':'web','manager':'tia'}");
+    until(1000);
+    got("70 tia SMS ALT-1");
+    name_failures();
+}
+
+static void a_step_does_not_wait_for_a_deleted_contact(void **state)
+{
+    (void)state;
+    int c = contact("sam", "SMS", AFTER(100));
+    contact("tia", "SMS", "");
+    steps(STEP("sam", 3600) "," STEP("tia", 86400));
+    fire("a");
+    until(50);
+    ok("sam", "delete_contact", "'contact_id':'con-%d'", c);
+    until(1000);
+    got("50 tia SMS ALT-1");
+    assert_int_equal(recorded("does not wait"), 1);
+}
+
+static void the_owners_are_woken_until_somebody_is_reached(void **state)
+{
+    (void)state;
+    an_owner();
+    sam_has_left(TEAM_STEP(60));
+    fire("a");
+    fire("b");
+    until(200);
+    got("60 chris SMS ALT-3");
+    assert_string_equal(alert(3)->signal->key, "deserted/web");
+    act("ada", "acknowledge", 1);
+    until(400);
+    assert_null(alert(3)->resolved_at);
+    act("ada", "resolve", 2);
+    until(500);
+    assert_non_null(alert(3)->resolved_at);
+    name_failures();
+}
+
+static const char *refuse_all(const char *node, const char *provider)
+{
+    (void)node, (void)provider;
+    return "REFUSED";
+}
+
+static void pages_that_failed_are_tried_again(void **state)
+{
+    (void)state;
+    contact("sam", "SMS", "");
+    steps(STEP("sam", 60));
+    rig.outcome = refuse_all;
+    fire("a");
+    until(2000);
+    rig.outcome = NULL;
+    until(100000);
+    got("0 sam SMS ALT-1");
+    got("1800 sam SMS ALT-1");
+    got("3600 sam SMS ALT-1");
+    recorded("sms has failed");
+    name_failures();
+}
+
+static void tries_end_a_day_after_the_last_firing(void **state)
+{
+    unsigned n = 0;
+
+    (void)state;
+    contact("sam", "SMS", "");
+    steps(STEP("sam", 60));
+    rig.outcome = refuse_all;
+    fire("a");
+    until(2 * 86400);
+    while (next_message())
+        n++;
+    assert_int_equal(n, 1 + 48);
+    rig.outcome = NULL;
+    fire("a");
+    got("172800 sam SMS ALT-1");
+    recorded("sms has failed");
+    name_failures();
+}
+
+static void who_has_passed_it_on_to_nobody_is_asked_again(void **state)
+{
+    (void)state;
+    contact("sam", "SMS", "");
+    steps(STEP("sam", 86400));
+    fire("a");
+    until(2000);
+    act("sam", "escalate", 1);
+    until(4000);
+    got("0 sam SMS ALT-1");
+    got("3800 sam SMS ALT-1");
+    name_failures();
+}
+
+static void an_alert_of_low_urgency_is_left_alone(void **state)
+{
+    (void)state;
+    an_owner();
+    ok("ada", "update_service", "'service':{'name':'web','urgent_from':'ALERT_SEVERITY_CRITICAL'}");
+    steps(STEP("sam", 60));
+    ok("ada", "trigger_alert",
+       "'service':'web','signal':{'summary':'slow','severity':'ALERT_SEVERITY_WARNING'}");
+    until(4000);
+    name_failures();
+}
+
+int main(void)
+{
+    const struct CMUnitTest tests[] = {
+        PAGING_TEST(who_joins_after_the_last_step_is_paged),
+        PAGING_TEST(the_last_step_does_not_wait_once_it_has_somebody),
+        PAGING_TEST(a_first_contact_is_paged_at_once),
+        PAGING_TEST(who_was_paged_and_has_left_counts_no_more),
+        PAGING_TEST(a_new_manager_is_paged),
+        PAGING_TEST(a_step_does_not_wait_for_a_deleted_contact),
+        PAGING_TEST(the_owners_are_woken_until_somebody_is_reached),
+        PAGING_TEST(pages_that_failed_are_tried_again),
+        PAGING_TEST(tries_end_a_day_after_the_last_firing),
+        PAGING_TEST(who_has_passed_it_on_to_nobody_is_asked_again),
+        PAGING_TEST(an_alert_of_low_urgency_is_left_alone),
+    };
+    return cmocka_run_group_tests(tests, NULL, NULL);
+}
