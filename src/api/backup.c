@@ -21,7 +21,9 @@
 #include "watchfire/internal/v1/command.pb-c.h"
 #include "watchfire/v1/cluster.pb-c.h"
 
-enum { CHUNK = 64 * 1024 };
+enum { CHUNK = 64 * 1024, RECORD_AGAIN_MS = 250 };
+// A stale backup tries to get on the record for so long: an election is over by then.
+#define RECORD_NS (10 * 1000000000ull)
 
 // The data of a backup. It is freed with its call, and each running step holds a reference to the
 // call.
@@ -35,6 +37,8 @@ struct backup {
     int64_t age_ms;
     char path[512];
     int fd;
+    uv_timer_t pause;    // between two tries to record a stale backup
+    wf_mono_ns gives_up; // when these tries end
 
     uv_work_t work;
     int rc;
@@ -187,6 +191,7 @@ static void on_pinned(struct wf_ask *ask)
     }
     b->ask = wf_node_ask_of(ask);
     b->index = ask->index;
+    b->age_ms = wf_board_age_ms(b->api->o.port->board);
     b->work.data = b;
     if (wf_call_over(b->call)) { // the client has left
         unpin(b);
@@ -218,19 +223,25 @@ static void on_recorded(struct wf_api *api, struct wf_call *call, struct wf_byte
     pin(b);
 }
 
-// A stale backup needs no quorum. Without one, only the node's own log can mention it.
-static void pin_unrecorded(struct backup *b)
+static void go_on(struct backup *b);
+
+static void on_pause_closed(uv_handle_t *h)
 {
-    wf_log(WF_LOG_WARN, "a stale backup is taken, which is not on the cluster's record", "by",
-           b->who.name, NULL);
-    pin(b);
+    go_on(h->data);
+}
+
+static void on_paused(uv_timer_t *t)
+{
+    uv_close((uv_handle_t *)t, on_pause_closed);
 }
 
 static void on_unrecorded(void *extra)
 {
     struct backup *b = *(struct backup **)extra;
     wf_call_ref(b->call);
-    pin_unrecorded(b);
+    uv_timer_init(b->api->o.loop, &b->pause);
+    b->pause.data = b;
+    uv_timer_start(&b->pause, on_paused, RECORD_AGAIN_MS, 0);
 }
 
 // Records who takes the backup, before the first byte is sent.
@@ -252,6 +263,21 @@ static void record(struct backup *b)
     wf_call_unref(b->call);
 }
 
+// A stale backup needs no quorum, and only the node's own log mentions it then. But it waits for one
+// first: during an election or after a start the node may not know that the caller's access has ended.
+static void go_on(struct backup *b)
+{
+    if (wf_call_over(b->call)) {
+        wf_call_unref(b->call);
+    } else if (b->stale && wf_api_now(b->api) >= b->gives_up) {
+        wf_log(WF_LOG_WARN, "a stale backup is taken, which is not on the cluster's record", "by",
+               b->who.name, NULL);
+        pin(b);
+    } else {
+        record(b);
+    }
+}
+
 // --- room for it ---------------------------------------------------------------------------------
 
 static void look_at_disk(uv_work_t *work)
@@ -263,17 +289,10 @@ static void look_at_disk(uv_work_t *work)
 static void on_looked(uv_work_t *work, int status)
 {
     struct backup *b = work->data;
-    struct wf_view view;
     (void)status; // the work is never cancelled
-    wf_board_view(b->api->o.port->board, &view);
     if (b->rc != WF_OK)
         wf_api_fail(b->api, b->call, &b->err);
-    if (b->rc != WF_OK || wf_call_over(b->call))
-        wf_call_unref(b->call);
-    else if (b->stale && !view.ready)
-        pin_unrecorded(b);
-    else
-        record(b);
+    go_on(b);
 }
 
 // Checks the free space. The copy is on the same disk as the node's log and state, and a full disk
@@ -309,7 +328,7 @@ static void on_fence(struct wf_ask *ask)
 static void begin_stale(struct backup *b)
 {
     b->stale = true;
-    b->age_ms = wf_board_age_ms(b->api->o.port->board);
+    b->gives_up = wf_api_now(b->api) + RECORD_NS;
     need_room(b);
 }
 

@@ -7,11 +7,13 @@ import shutil
 import signal
 import sqlite3
 import subprocess
+import time
 from concurrent.futures import ThreadPoolExecutor
 
 from lib import Cli, Cluster, check, pb, procs, refusal, rpc, step, wait_for, watchfire
 
 LOG_UNREADABLE, REFUSED = 65, 67
+SEARCH_S = 10  # a stale backup waits for a quorum for so long
 
 
 def newest(node):
@@ -20,12 +22,16 @@ def newest(node):
     return pb.decode(node.client.call(watchfire.LOG + "ListEvents", request, 10)).message(1)
 
 
+def readiness(c, node):
+    try:
+        return c.get(node, "/readyz")[1]
+    except OSError:  # it does not listen yet
+        return ""
+
+
 def waits_for(c, node, missing):
     """Whether it says so."""
-    try:
-        return missing.name + " is missing" in c.get(node, "/readyz")[1]
-    except OSError:  # it does not listen yet
-        return False
+    return missing.name + " is missing" in readiness(c, node)
 
 
 def restore_killed(c, node, path, first, step):
@@ -53,9 +59,27 @@ with Cluster() as c:
     for i in range(300):
         c.nodes[i % 3].client.call(watchfire.ADD_NOTE, c.note("kept-%d" % i + "x" * 1000), 5)
     c.settle()
+    step("a stale backup at a node that has no leader yet waits for one, and is on the record")
+    late, there = c.nodes[0], Cli(c)
+    there.argv[2] = late.address
+    for node in c.nodes:
+        node.stop()
+    c.start_node(late)
+    wait_for("its port", lambda: readiness(c, late))
+    began = time.monotonic()
+    with ThreadPoolExecutor() as pool:
+        taken = pool.submit(there.ok, "cluster", "backup", "--stale", os.path.join(c.home, "early.db"))
+        time.sleep(1)
+        for node in c.others(late):
+            c.start_node(node)
+        taken.result()
+    gave_up = time.monotonic() - began >= SEARCH_S
+    c.wait()
     leader = c.leader()
+    check(gave_up or ("backed up", late.name, "root") in c.changes(leader), "it has left no trace")
+
     step("a backup is an SQLite file, whole and as told")
-    path = os.path.join(c.home, "backup.db")
+    path, traces = os.path.join(c.home, "backup.db"), len(c.changes(leader))
     total = index = 0
     sha = b""
     with open(path, "wb") as out:
@@ -64,7 +88,7 @@ with Cluster() as c:
             out.write(m.bytes(1))
             total, sha, index = m.int(2), m.bytes(3), m.int(4)
     data = open(path, "rb").read()
-    wait_for("its trace", lambda: c.changes(leader)[-1] == ("backed up", leader.name, "root"))
+    wait_for("its trace", lambda: c.changes(leader)[traces:] == [("backed up", leader.name, "root")])
     check(len(data) == total and hashlib.sha256(data).digest() == sha and index > 0, "it is not")
     check(sqlite3.connect(path).execute("PRAGMA integrity_check").fetchone() == ("ok",), "integrity")
     check(not [f for n in c.nodes for f in os.listdir(os.path.join(n.data, "images"))
@@ -75,7 +99,7 @@ with Cluster() as c:
     there.argv[2] = follower.address
     c.wait()
     there.ok("cluster", "backup", "--stale", path + ".stale")
-    wait_for("its trace", lambda: ("backed up", follower.name, "root") in c.changes(leader))
+    wait_for("its trace", lambda: c.changes(leader)[traces + 1:] == [("backed up", follower.name, "root")])
 
     step("a snapshot on request")
     answer = leader.client.call(watchfire.CLUSTER + "TakeSnapshot", b"", 30)

@@ -121,7 +121,7 @@ with Cluster() as c:
         code, text, reason = refusal(lambda: next(last.client.stream(watchfire.LOG + method, request, 1)))
         check(code in (rpc.Code.UNAVAILABLE, rpc.Code.DEADLINE_EXCEEDED), "%s: %s" % (method, text))
     for path in (watchfire.LOG + "ExportLog", watchfire.CLUSTER + "TakeBackup"):
-        info = pb.decode(next(last.client.stream(path, stale, 10))).message(15)
+        info = pb.decode(next(last.client.stream(path, stale, 60))).message(15)  # a backup first looks for a quorum
         check(info.int(3) == 1 and 4 in info, "%s does not say that it is stale" % path)
     code, text, reason = refusal(last.client.call, watchfire.ADD_NOTE, c.note("lonely"), 1)
     check(code in (rpc.Code.UNAVAILABLE, rpc.Code.DEADLINE_EXCEEDED), "a write: %s" % text)
