@@ -63,7 +63,12 @@ void wf_date_command(Wf__Command *c, struct wf_date date)
 
 wf_unix_ms wf_api_other_time(const struct wf_api *api)
 {
-    return api->o.port->board->time_unknown ? wf_clock_unix_ms() : wf_api_time(api);
+    const struct wf_board *board = api->o.port->board;
+    if (!board->time_unknown)
+        return wf_api_time(api);
+    int64_t base = board->told_base;
+    wf_unix_ms own = wf_clock_unix_ms(), told = base + (int64_t)(wf_clock_mono_ns() / 1000000);
+    return base != 0 && told > own ? told : own;
 }
 
 wf_unix_ms wf_api_expiry_time(const struct wf_api *api)

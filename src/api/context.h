@@ -116,7 +116,7 @@ wf_mono_ns wf_api_now(const struct wf_api *api);
 // Returns the cluster's time.
 wf_unix_ms wf_api_time(const struct wf_api *api);
 // Returns another time that may be the true one. A node that has started alone goes on from its last entry: it is
-// its machine's then.
+// its machine's then. For a parked node it is a member's, if that is later.
 wf_unix_ms wf_api_other_time(const struct wf_api *api);
 // Returns the time by which tokens expire. It is the later of the two until the node has caught up once.
 wf_unix_ms wf_api_expiry_time(const struct wf_api *api);

@@ -58,7 +58,7 @@ static int look_up(struct wf_visit *v, const Wf__Delivery **out, struct wf_err *
     int rc = wf_link_delivery(v, out, err);
     if (rc != WF_OK)
         return rc;
-    if (wf_api_time(v->api) >= (*out)->answerable_ms)
+    if (wf_api_expiry_time(v->api) >= (*out)->answerable_ms)
         return expired(err);
     rc = check_person(v->api, wf_arena_text(v->arena, (*out)->page->user), err);
     return rc == WF_OK ? wf_link_delivery(v, out, err) : rc; // the reader was used meanwhile

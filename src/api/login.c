@@ -255,7 +255,7 @@ static int begin_with_link(struct wf_visit *v, struct wf_err *err)
     int rc = posts(v->http) ? wf_browser_check(v->http->ex, true, err) : WF_OK;
     wf_secret_hash("link", v->parts[0], strlen(v->parts[0]), hash);
     if (rc == WF_OK)
-        rc = wf_state_token(v->api->reader, hash, wf_api_time(v->api), &who, err);
+        rc = wf_state_token(v->api->reader, hash, wf_api_expiry_time(v->api), &who, err);
     if (rc == WF_NOT_FOUND || rc == WF_UNAUTHENTICATED)
         return wf_fail_reason(err, WF_NOT_FOUND, WF_WHY_UNKNOWN_TOKEN,
                               "the link was used, or has expired");

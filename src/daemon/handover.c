@@ -26,7 +26,8 @@ static void hear_time(struct wf_board *board, const char *text)
     wf_unix_ms told, own = wf_clock_unix_ms();
     if (!text || wf_rfc3339_parse(text, &told) != WF_OK)
         return;
-    int64_t base = MIN(told, own) - (int64_t)(wf_clock_mono_ns() / 1000000);
+    int64_t mono = (int64_t)(wf_clock_mono_ns() / 1000000), base = MIN(told, own) - mono;
+    board->told_base = told - mono;
     if (base > board->time_base)
         board->time_base = base;
 }

@@ -49,6 +49,8 @@ struct wf_board {
         time_unknown; // no majority's clocks were heard: time_base goes on from the last entry
     _Atomic int64_t
         time_lag; // by how much a recent entry shows that time to be behind the leader's
+    _Atomic int64_t
+        told_base; // like time_base: what a member told the parked node last; 0: nothing
     _Atomic uint64_t turned_at; // wf_mono_ns of the last turn of the consensus loop; 0: none yet
     atomic_bool shut_out;       // it has no leader, and its certificate is revoked or refused
     pthread_mutex_t lock;       // guards the rest
