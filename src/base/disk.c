@@ -4,9 +4,16 @@
 #include <errno.h>
 #include <fcntl.h>
 #include <inttypes.h>
+#include <limits.h>
+#include <stdio.h>
 #include <sys/statvfs.h>
 #include <time.h>
 #include <unistd.h>
+
+bool wf_disk_is_full(int errnum)
+{
+    return errnum == ENOSPC || errnum == EDQUOT;
+}
 
 // Some file systems have no limit, and say that no inode is free.
 static bool lacks_inodes(const char *dir, const struct statvfs *fs)
@@ -16,7 +23,7 @@ static bool lacks_inodes(const char *dir, const struct statvfs *fs)
         return fs->f_files > 0 && fs->f_favail < INODES_MIN;
     int fd = open(dir, O_TMPFILE | O_WRONLY | O_CLOEXEC, 0600);
     if (fd < 0)
-        return errno == ENOSPC;
+        return wf_disk_is_full(errno);
     close(fd);
     return false;
 }
@@ -28,6 +35,19 @@ int wf_disk_free(const char *dir, uint64_t *bytes, struct wf_err *err)
         return wf_fail_errno(err, errno, "cannot look at the disk of %s", dir);
     *bytes = lacks_inodes(dir, &fs) ? 0 : (uint64_t)fs.f_bavail * fs.f_frsize;
     return WF_OK;
+}
+
+bool wf_disk_refuses(const char *dir, uint64_t bytes)
+{
+    char path[PATH_MAX];
+    if (snprintf(path, sizeof path, "%s/room.tmp", dir) >= (int)sizeof path)
+        return false;
+    int fd = open(path, O_WRONLY | O_CREAT | O_NOFOLLOW | O_CLOEXEC, 0600);
+    if (fd < 0)
+        return wf_disk_is_full(errno);
+    (void)unlink(path); // else the next try does
+    bool refused = wf_disk_is_full(posix_fallocate(fd, 0, (off_t)bytes));
+    return (close(fd) != 0 && wf_disk_is_full(errno)) || refused; // NFS tells at the close
 }
 
 int wf_disk_need(const char *path, uint64_t bytes, uint64_t reserve, const char *something,

@@ -4,6 +4,7 @@
 #ifndef WF_BASE_DISK_H
 #define WF_BASE_DISK_H
 
+#include <stdbool.h>
 #include <stdint.h>
 
 #include "base/clock.h"
@@ -12,6 +13,13 @@
 // Sets *bytes to the free space that this process may use on the file system of dir. That is 0
 // if it has no inodes left.
 int wf_disk_free(const char *dir, uint64_t *bytes, struct wf_err *err);
+
+// True if errnum says that the disk is full, or a quota is used up.
+bool wf_disk_is_full(int errnum);
+
+// True if a file of that size is refused in dir for want of room. It tries one, since the free space
+// does not show a user's quota. Leaves nothing behind.
+bool wf_disk_refuses(const char *dir, uint64_t bytes);
 
 // Checks that the file system of path has room for bytes more and still keeps the reserve that the
 // node needs to run. Otherwise returns RESOURCE_EXHAUSTED with reason NO_ROOM. Zero bytes always

@@ -142,7 +142,7 @@ static int write_beginning(const struct wf_config *config, const char *dir,
 // The log of a founder is made in a separate folder, and moved into place when it has its first
 // entry. After a crash in between, the data directory can be used for a new start, and does not
 // have a log without members.
-static const char *const founding_files[] = {"log.mark", "log.db"}; // log.db must go last
+static const char *const founding_files[] = {"log.db-wal", "log.mark", "log.db"}; // log.db last
 
 static int complain(const char *path, struct wf_err *err)
 {
@@ -167,8 +167,9 @@ static int begin_founding(const struct wf_node_dir *dir, const char *founding, s
 static int end_founding(const struct wf_node_dir *dir, const char *founding, struct wf_err *err)
 {
     char from[WF_DIR_PATH_MAX + 32], to[WF_DIR_PATH_MAX + 32];
+    struct stat wal;
     snprintf(from, sizeof from, "%s/log.db-wal", founding);
-    if (access(from, F_OK) == 0) // SQLite removes this file when the log has all of it
+    if (stat(from, &wal) == 0 && wal.st_size > 0) // SQLite empties it when the log has all of it
         return wf_fail(err, WF_INTERNAL, "%s was not taken into the log: start again", from);
     for (size_t i = 0; i < sizeof founding_files / sizeof founding_files[0]; i++) {
         snprintf(from, sizeof from, "%s/%s", founding, founding_files[i]);

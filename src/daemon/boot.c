@@ -7,6 +7,7 @@
 #include <string.h>
 #include <unistd.h>
 
+#include "base/disk.h"
 #include "base/file.h"
 #include "daemon/node_dir.h"
 
@@ -31,8 +32,8 @@ int wf_boot_count(const char *dir, uint32_t *boot, struct wf_err *err)
     if (error == 0)
         return *boot == 1 ? wf_file_sync_parent(path, err) : WF_OK;
     return wf_fail_reason(err, wf_code_from_errno(error),
-                          error == ENOSPC   ? WF_WHY_DISK_FULL
-                          : error == EACCES ? WF_WHY_PERMISSIONS
-                                            : WF_WHY_DISK_FAILED,
+                          wf_disk_is_full(error) ? WF_WHY_DISK_FULL
+                          : error == EACCES      ? WF_WHY_PERMISSIONS
+                                                 : WF_WHY_DISK_FAILED,
                           "cannot count this start in %s: %s", path, strerror(error));
 }

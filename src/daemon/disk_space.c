@@ -15,11 +15,19 @@ bool wf_disk_space_is_low(bool was_low, uint64_t bytes)
     return bytes < (was_low ? WF_DISK_LOW_END : WF_DISK_LOW);
 }
 
+static int room_to_start(const char *dir, uint64_t *bytes, struct wf_err *err)
+{
+    int rc = wf_disk_free(dir, bytes, err);
+    if (rc == WF_OK && *bytes >= WF_DISK_START_MIN && wf_disk_refuses(dir, WF_DISK_START_MIN))
+        *bytes = 0;
+    return rc;
+}
+
 bool wf_disk_space_is_full(const char *dir)
 {
     struct wf_err err; // whoever uses the disk finds that, too
     uint64_t bytes;
-    return wf_disk_free(dir, &bytes, &err) == WF_OK && bytes < WF_DISK_START_MIN;
+    return room_to_start(dir, &bytes, &err) == WF_OK && bytes < WF_DISK_START_MIN;
 }
 
 static void say(const char *dir, uint64_t bytes)
@@ -32,7 +40,7 @@ int wf_disk_space_await(const char *dir, struct wf_err *err)
 {
     uint64_t bytes = 0;
     for (unsigned seconds = 0;; seconds++) {
-        int rc = wf_disk_free(dir, &bytes, err);
+        int rc = room_to_start(dir, &bytes, err);
         if (rc != WF_OK)
             return rc;
         if (bytes >= WF_DISK_START_MIN) {

@@ -13,7 +13,7 @@
 // WF_DISK_LOW_END is free again. Pure.
 bool wf_disk_space_is_low(bool was_low, uint64_t bytes);
 
-// True if dir has less than WF_DISK_START_MIN free.
+// True if dir has less than WF_DISK_START_MIN free, or a quota allows less.
 bool wf_disk_space_is_full(const char *dir);
 
 // Wait until the file system of dir has WF_DISK_START_MIN free. A node with a full disk would stop

@@ -103,15 +103,6 @@ int wf_node_dir_look(struct wf_node_dir *d, struct wf_err *err)
     return WF_OK;
 }
 
-void wf_node_dir_keep_wal(const struct wf_node_dir *d)
-{
-    char path[WF_DIR_PATH_MAX + 16];
-    snprintf(path, sizeof path, "%s/state.db-wal", d->state);
-    int fd = open(path, O_WRONLY | O_CREAT | O_CLOEXEC, 0600);
-    if (fd >= 0)
-        close(fd);
-}
-
 int wf_node_dir_open_state(const struct wf_node_dir *d, struct wf_state **out, struct wf_err *err)
 {
     char wal[WF_DIR_PATH_MAX + 16], db[sizeof wal];

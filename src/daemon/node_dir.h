@@ -44,8 +44,4 @@ int wf_node_dir_open_state(const struct wf_node_dir *d, struct wf_state **out, s
 // Remove the state. The log or an image replaces it.
 int wf_node_dir_drop_state(const struct wf_node_dir *d, struct wf_err *err);
 
-// Leave an empty write-ahead log beside the closed state, if that is possible. SQLite has removed
-// its own, and needs one to open the state. On a full disk the next start may get no new file.
-void wf_node_dir_keep_wal(const struct wf_node_dir *d);
-
 #endif

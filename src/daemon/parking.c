@@ -43,8 +43,9 @@ bool wf_parking_is_over(struct wf_parking *p)
         wf_log(WF_LOG_ERROR, "this node is in last-gasp mode, and applies nothing", "why", p->why,
                "data_dir", p->dir, "to_do",
                hung ? "a watchdog has ended it: check its disk; it tries again after ten minutes"
-               : p->poisoned ? "start a mended watchfired; or remove the file crashes, and start it"
-                             : "make room, and the node goes on by itself: see df -h and df -i",
+               : p->poisoned
+                   ? "start a mended watchfired; or remove the file crashes, and start it"
+                   : "make room, and the node goes on by itself: see df -h, df -i and quota",
                NULL);
     return false;
 }

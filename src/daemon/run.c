@@ -547,7 +547,6 @@ static void discard(struct run *r)
     wf_consensus_free(r->consensus);
     wf_backup_free(r->backup);
     wf_state_close(r->state);
-    wf_node_dir_keep_wal(&r->dir);
     wf_method_table_free(r->methods);
     wf_schema_free(r->schema);
     wf_tls_unref(r->tls);

@@ -9,6 +9,8 @@
 #include <sys/stat.h>
 #include <unistd.h>
 
+#include "base/disk.h"
+
 static int fail(struct wf_err *err, const char *what, const char *path)
 {
     return wf_fail_errno(err, errno, "cannot %s the data directory %s", what, path);
@@ -60,7 +62,7 @@ static int write_pid(int fd)
         ssize_t w = pwrite(fd, text + put, (size_t)(n - put), put);
         if (w >= 0)
             put += (int)w;
-        else if (errno == ENOSPC)
+        else if (wf_disk_is_full(errno))
             return ftruncate(fd, 0);
         else if (errno != EINTR)
             return -1;

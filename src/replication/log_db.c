@@ -7,6 +7,7 @@
 #include <string.h>
 
 #include "base/assert.h"
+#include "base/disk.h"
 #include "replication/log_chain.h"
 
 static const char *const statements[WF_SQL_COUNT_] = {
@@ -64,7 +65,7 @@ int wf_log_db_fail(const struct wf_log_db *db, struct wf_err *err, const char *w
     int rc = sqlite3_extended_errcode(db->sql);
     enum wf_code code = code_of(rc);
     int os = sqlite3_system_errno(db->sql);
-    if ((rc & 0xff) == SQLITE_FULL || ((rc & 0xff) == SQLITE_IOERR && os == ENOSPC))
+    if ((rc & 0xff) == SQLITE_FULL || ((rc & 0xff) == SQLITE_IOERR && wf_disk_is_full(os)))
         return wf_fail_reason(err, WF_RESOURCE_EXHAUSTED, WF_WHY_DISK_FULL,
                               "%s %s/log.db: the disk is full; free some space and start again",
                               what, db->dir);

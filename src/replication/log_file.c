@@ -110,8 +110,10 @@ static int open_file(struct wf_log_db *db, struct wf_err *err)
     int rc = open_sql(db, path, false, err);
     if (rc == WF_OK)
         rc = configure(db, err);
-    if (rc == WF_OK)
+    if (rc == WF_OK) {
+        wf_keep_wal(db->sql);
         rc = check_format(db, err);
+    }
     if (rc == WF_OK)
         rc = wf_log_db_prepare(db, err);
     return rc;

@@ -57,6 +57,7 @@ static void configure(struct wf_db *db)
     wf_db_exec(db, "PRAGMA synchronous = NORMAL");
     wf_db_exec(db, "PRAGMA wal_autocheckpoint = 16384");
     wf_db_exec(db, shrink);
+    wf_keep_wal(db->conn);
     wf_db_exec(db, "PRAGMA cache_size = -8192");
     wf_db_exec(db, "PRAGMA temp_store = MEMORY");
     wf_db_exec(db, "PRAGMA foreign_keys = OFF");

@@ -7,6 +7,7 @@
 #include <sys/param.h>
 
 #include "base/assert.h"
+#include "vfs/wal_buffer.h"
 
 #define SUFFIX "-sums"
 
@@ -51,8 +52,7 @@ int wf_last_sums_flush(struct wf_last_sums *s)
 {
     if (!s || !s->block)
         return SQLITE_OK;
-    int rc =
-        s->file.pMethods->xWrite(&s->file, s->block + s->from, s->to - s->from, s->at + s->from);
+    int rc = wf_vfs_write(&s->file, s->block + s->from, s->to - s->from, s->at + s->from);
     free(s->block);
     s->block = NULL;
     return rc;

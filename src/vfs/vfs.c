@@ -135,7 +135,7 @@ static int put(struct file *file, const void *from, int n, sqlite3_int64 at)
         return wf_wal_buffer_write_page(&file->frames, from, n, at);
     int rc = wf_wal_buffer_flush(&file->frames);
 
-    return rc == SQLITE_OK ? file->real->pMethods->xWrite(file->real, from, n, at) : rc;
+    return rc == SQLITE_OK ? wf_vfs_write(file->real, from, n, at) : rc;
 }
 
 static void tally(struct file *file, const uint8_t *page, int n, sqlite3_int64 at)
@@ -413,6 +413,11 @@ void wf_sums_do_without_room(void)
 {
     exclusive = sqlite3_vfs_find("unix-excl");
     WF_ASSERT(exclusive && exclusive->szOsFile == sqlite3_vfs_find(NULL)->szOsFile);
+}
+
+void wf_keep_wal(sqlite3 *conn)
+{
+    (void)sqlite3_file_control(conn, "main", SQLITE_FCNTL_PERSIST_WAL, &(int){1});
 }
 
 void wf_sums_on_failure(void (*fn)(void *ctx, const struct wf_err *why), void *ctx)

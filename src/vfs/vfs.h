@@ -43,6 +43,10 @@ const char *wf_plain_vfs(void);
 // before a database is open, and before other threads run.
 void wf_sums_do_without_room(void);
 
+// Leaves the write-ahead log in place, empty, when conn is closed. SQLite needs that file to open the
+// database, and a full disk may give no new one. Requires a journal_size_limit.
+void wf_keep_wal(sqlite3 *conn);
+
 // Sets who hears of the failures of wf_sums_vfs() after which the process must end. SQLite keeps
 // some of them to itself. fn is called on the thread that meets one, and should not return.
 //

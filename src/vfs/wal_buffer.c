@@ -2,6 +2,7 @@
 // The format is in https://sqlite.org/fileformat2.html#the_write_ahead_log.
 #include "vfs/wal_buffer.h"
 
+#include <errno.h>
 #include <stdlib.h>
 #include <string.h>
 
@@ -16,10 +17,17 @@ enum {
     RUN = 64 * 1024,           // of pages, and aligned, which the kernel keeps as one piece
 };
 
+int wf_vfs_write(sqlite3_file *f, const void *from, int n, sqlite3_int64 at)
+{
+    int rc = f->pMethods->xWrite(f, from, n, at);
+
+    return rc == SQLITE_IOERR_WRITE && errno == EDQUOT ? SQLITE_FULL : rc;
+}
+
 int wf_wal_buffer_flush(struct wf_wal_buffer *f)
 {
     // After a failure the frames stay: SQLite believes that they are written, and may go on.
-    int rc = f->n > 0 ? f->file->pMethods->xWrite(f->file, f->held, f->n, f->at) : SQLITE_OK;
+    int rc = f->n > 0 ? wf_vfs_write(f->file, f->held, f->n, f->at) : SQLITE_OK;
 
     if (rc == SQLITE_OK)
         wf_wal_buffer_forget(f);
@@ -53,7 +61,7 @@ int wf_wal_buffer_write(struct wf_wal_buffer *f, const void *from, int n, sqlite
     if (header && !f->held)
         f->held = malloc(HELD_MAX);
     if (!f->held || (f->n == 0 && !header))
-        return f->file->pMethods->xWrite(f->file, from, n, at);
+        return wf_vfs_write(f->file, from, n, at);
     bool waits = header || (f->wants_page && n == f->page);
 
     if (f->n == 0)
@@ -73,7 +81,7 @@ int wf_wal_buffer_write_page(struct wf_wal_buffer *f, const void *from, int n, s
     if (rc != SQLITE_OK)
         return rc;
     if (!f->held && !(f->held = malloc(HELD_MAX)))
-        return f->file->pMethods->xWrite(f->file, from, n, at);
+        return wf_vfs_write(f->file, from, n, at);
     if (f->n == 0)
         f->at = at;
     WF_ASSERT(n <= HELD_MAX - f->n);

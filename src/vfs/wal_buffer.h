@@ -13,6 +13,9 @@
 #include <stdbool.h>
 #include <stdint.h>
 
+// Writes to a file of SQLite's own VFS. A quota that is used up is a full disk.
+int wf_vfs_write(sqlite3_file *f, const void *from, int n, sqlite3_int64 at);
+
 // Zero, with file set, is empty.
 struct wf_wal_buffer {
     sqlite3_file *file;

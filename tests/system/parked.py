@@ -10,7 +10,7 @@ import time
 from lib import VIEWER, Cli, Cluster, check, clock_ahead, flag, planted, step, wait_for
 from harness.pages import Pager
 
-REMOVED = 79
+DISK_FULL, REMOVED = 68, 79
 
 
 def park(node, ahead=0):
@@ -82,12 +82,35 @@ with Cluster(4) as c:
     wait_for("its refusal", lambda: "TOKEN_EXPIRED" in stale_read(node, "--token", secret), 60)
     node.stop()
 
-    step("a disk without inodes is full")
-    flag(node, "full").rename(flag(node, "inodes"))
+    step("so is one that has expired by a member's time, if the node's clock is behind")
+    flag(node, "full").unlink()
+    c.start_node(node)
+    c.wait()
+    secret = pager.call("AccessService/CreateToken", name="shorter", expiresIn="10s")["secret"]
+    c.settle()
+    node.stop()
+    wait_for("its end", lambda: "TOKEN_EXPIRED" in stale_read(leader, "--token", secret), 60)
+    park(node, ahead=-120)
+    for name in ("First", "Second"):  # the second hand-over follows the answer to the first
+        wait_for("its answer", lambda: prometheus(node, name, 240), 60)
+        wait_for("the alert", lambda: is_open(name), 60)
+    check("TOKEN_EXPIRED" in stale_read(node, "--token", secret), "it takes the token")
+    node.stop()
+    flag(node, "full").unlink()
+
+    step("a quota that df does not show is a full disk")
+    c.start_node(node, planted(node))
+    c.wait()
+    flag(node, "quota").touch()
+    wait_for("its end", lambda: ask(leader, "incident", "declare", "x" * 100) and not node.process.alive(), 60)
+    check(end_of(node) == DISK_FULL, node.process.tail(5))
     c.start_node(node, planted(node))
     wait_for("its word", lambda: "the disk is full" in ask(node, "cluster", "status")[2], 60)
+    wait_for("its answer", lambda: prometheus(node, "Quota", 240), 60)
+    wait_for("the alert", lambda: is_open("Quota"), 60)
+    flag(node, "quota").unlink()
+    c.wait()
     node.stop()
-    flag(node, "inodes").unlink()
 
     step("a node that fences itself spools no call")
     flag(node, "wrong").touch()
@@ -106,6 +129,16 @@ with Cluster(4) as c:
     park(node)
     wait_for("its refusal", lambda: "FENCED" in stale_read(node), 60)
     node.stop()
+
+    step("nor when the inodes have run out after a check")
+    flag(node, "full").unlink()
+    c.run("verify", "--config", node.config)
+    flag(node, "inodes").touch()
+    c.start_node(node, planted(node))
+    wait_for("its refusal", lambda: "FENCED" in stale_read(node), 60)
+    check("the disk is full" in node.process.tail(30), node.process.tail(30))
+    node.stop()
+    flag(node, "inodes").unlink()
 
     step("the data directory of another node is refused")
     log.write_bytes(pathlib.Path(removed.data, "log.db").read_bytes())

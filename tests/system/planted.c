@@ -5,8 +5,9 @@
 // - Its consensus thread stands still in an entry for as long as the file WF_STUCK is there, which then has a byte.
 //   Meanwhile it reaches nobody at 127.0.0.1, but everybody by the public address 127.0.0.2.
 // - Its disk has no room for as long as the file WF_FULL is there: the state's files are
-//   not made, and do not grow. With the file WF_SHORT it only says that it has none, and with
-//   WF_INODES that its inodes are used up.
+//   not made, and do not grow. With the file WF_SHORT it only says that it has none.
+//   With WF_INODES it has no inodes, and no database gets a new file. With WF_QUOTA it says that it
+//   has room, but nothing is allocated, and no database grows.
 // - Its syncs, and its looks into a folder "backups", hang for as long as the file WF_HUNG is there.
 // - One sync fails: the next of a file whose path ends with what the file WF_FAILING holds.
 // - It stores a viewer as an admin for as long as the file WF_WRONG is there.
@@ -141,11 +142,18 @@ DIR *opendir(const char *path)
 static int is_refused(const char *path, off64_t size)
 {
     struct stat now;
-    if (!strstr(path, "/state.db") || !is_there("WF_FULL") ||
+    bool state = strstr(path, "/state.db"), database = state || strstr(path, "/log.db");
+    bool full = (state && is_there("WF_FULL")) || (database && size == 0 && is_there("WF_INODES"));
+    if (!(full || (database && is_there("WF_QUOTA"))) ||
         (stat(path, &now) == 0 && now.st_size >= size))
         return 0;
-    errno = ENOSPC;
+    errno = full ? ENOSPC : EDQUOT;
     return 1;
+}
+
+int posix_fallocate(int fd, off_t at, off_t size)
+{
+    return is_there("WF_QUOTA") ? EDQUOT : REAL(posix_fallocate)(fd, at, size);
 }
 
 int open64(const char *path, int flags, ...)
