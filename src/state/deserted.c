@@ -25,30 +25,24 @@ bool wf_deserted(struct wf_op *op, const struct wf_alert *a)
 {
     const Wf__Alert *m = a->m;
 
-    if (!a->service || m->state != WF__ALERT_STATE__TRIGGERED || m->urgency != WF__URGENCY__HIGH ||
-        m->shadow)
+    if (m->state != WF__ALERT_STATE__TRIGGERED || m->urgency != WF__URGENCY__HIGH || m->shadow)
         return false;
     for (size_t i = 0; i < m->n_people; i++)
         if (m->people[i]->rules_done_at && !m->people[i]->unreachable)
             return false;
+    if (!a->service)
+        return wf_owners_call(a);
     size_t steps = wf_memo_policy(op, a->service)->m->n_steps;
     return steps > 0 && m->step >= steps;
 }
 
 // --- who can be woken ---------------------------------------------------------------------------
 
-// Lists who can be woken on step i now, and adds them to *print. The manager stands behind the last step.
-static void wakes(struct wf_op *op, const Wf__Service *s, size_t i, struct wf_chosen *c,
-                  uint32_t *print)
+// Keeps those who can be woken, and adds them to *print.
+static void keep_wakeable(struct wf_op *op, struct wf_chosen *c, uint32_t *print)
 {
-    const Wf__Policy *policy = wf_memo_policy(op, s)->m;
     size_t n = 0;
 
-    *c = (struct wf_chosen){.n = i == policy->n_steps, .user = {s->manager}};
-    if (i < policy->n_steps) {
-        wf_step_people(&op->s->db, op->arena, policy->steps[i], op->time, c);
-        wf_step_count(op, policy->steps[i], c->n);
-    }
     for (size_t k = 0; k < c->n; k++) {
         const struct wf_memo_contacts *own = wf_memo_contacts(op, c->user[k]);
         if (!wf_contacts_have_rule(own->all, own->n, WF__URGENCY__HIGH))
@@ -59,6 +53,20 @@ static void wakes(struct wf_op *op, const Wf__Service *s, size_t i, struct wf_ch
         c->why[n++] = c->why[k];
     }
     c->n = n;
+}
+
+// Lists who can be woken on step i now. The manager stands behind the last step.
+static void wakes(struct wf_op *op, const Wf__Service *s, size_t i, struct wf_chosen *c,
+                  uint32_t *print)
+{
+    const Wf__Policy *policy = wf_memo_policy(op, s)->m;
+
+    *c = (struct wf_chosen){.n = i == policy->n_steps, .user = {s->manager}};
+    if (i < policy->n_steps) {
+        wf_step_people(&op->s->db, op->arena, policy->steps[i], op->time, c);
+        wf_step_count(op, policy->steps[i], c->n);
+    }
+    keep_wakeable(op, c, print);
 }
 
 // Returns from when on the alert may come to the user.
@@ -110,8 +118,20 @@ static void go_to_step(struct wf_op *op, Wf__Alert *m, const Wf__Policy *policy,
     m->escalates_at = wf_arena_time(op->arena, op->time + wf_step_wait_ms(policy->steps[i]));
 }
 
+// A call ends after a day, so it can look by itself for admins that are new.
+static wf_unix_ms look_for_admins(struct wf_op *op, const struct wf_alert *a,
+                                  struct wf_chosen *next)
+{
+    wf_owners_admins(&op->s->db, op->arena, next);
+    op->work++;
+    keep_wakeable(op, next, &(uint32_t){0});
+    return keep_due(op, a, next, op->time + RETRY_MS);
+}
+
 wf_unix_ms wf_deserted_look(struct wf_op *op, struct wf_alert *a, struct wf_chosen *next)
 {
+    if (!a->service)
+        return look_for_admins(op, a, next);
     const Wf__Policy *policy = wf_memo_policy(op, a->service)->m;
     Wf__Alert *m = a->m;
     wf_unix_ms again = INT64_MAX;
@@ -162,7 +182,7 @@ void wf_deserted_unreached(struct wf_op *op, const char *number)
     bool changed = false;
 
     if (!wf_alert_load(op, wf_due_number(number), &a) || a.m->state != WF__ALERT_STATE__TRIGGERED ||
-        (!a.service && !a.m->escalates_at))
+        (!a.service && !a.m->escalates_at && !wf_owners_call(&a)))
         return;
     for (size_t i = 0; i < a.m->n_people; i++, op->work++) {
         Wf__PagedPerson *p = a.m->people[i];
@@ -185,7 +205,8 @@ void wf_deserted_unreached(struct wf_op *op, const char *number)
 
 // --- the service --------------------------------------------------------------------------------
 
-#define MARKS " FROM marks WHERE kind = ?1 AND name = ?2"
+#define OF_SERVICE " WHERE kind = ?1 AND name = ?2"
+#define MARKS      " FROM marks" OF_SERVICE
 
 // Has those alerts look again that have seen other people. True if there are any.
 static bool look_again(struct wf_op *op, const Wf__Service *s)
@@ -199,8 +220,8 @@ static bool look_again(struct wf_op *op, const Wf__Service *s)
     wf_db_run(db, WF_DUE_INSERT "SELECT ?4, part, ?5" MARKS " AND n >> 1 <> ?3" WF_DUE_SOONER,
               "isiii", (int64_t)WF_MARK_DESERTED, s->name, (int64_t)print + 1,
               (int64_t)WF_DUE_ALERT, op->time);
-    wf_db_run(db, "DELETE" MARKS " AND n >> 1 <> ?3", "isi", (int64_t)WF_MARK_DESERTED, s->name,
-              (int64_t)print + 1);
+    wf_db_run(db, "UPDATE marks SET n = ?3 << 1 | (n & 1)" OF_SERVICE " AND n >> 1 <> ?3", "isi",
+              (int64_t)WF_MARK_DESERTED, s->name, (int64_t)print + 1);
     return wf_due_count_rows(op) > 0;
 }
 
@@ -223,13 +244,16 @@ static int64_t first(struct wf_op *op, const char *service, int64_t bits)
     return 0;
 }
 
-void wf_deserted_fall_due(struct wf_op *op, const char *service)
+// "!web" follows "web" once the alerts have looked again, so that no run of changes puts the owners off.
+void wf_deserted_fall_due(struct wf_op *op, const char *id)
 {
+    const char *service = id + (id[0] == '!');
     const Wf__Service *s = wf_memo_service(op, service);
-    const char *key = wf_arena_printf(op->arena, "deserted/%s", service);
+    const char *key = wf_arena_printf(op->arena, WF_OWNERS_DESERTED "%s", service);
 
-    if (s && look_again(op, s)) {
-        wf_due_by(op, WF_DUE_DESERTED, service, op->time + LOOKED_MS);
+    if (s && id[0] != '!' && look_again(op, s)) {
+        wf_due_by(op, WF_DUE_DESERTED, wf_arena_printf(op->arena, "!%s", service),
+                  op->time + LOOKED_MS);
         return;
     }
     int64_t ended = first(op, service, ENDED), any = ended != 0 ? ended : first(op, service, 0);

@@ -2,7 +2,8 @@
 // Urgent alerts that reach nobody (decision 0152). The rules:
 //
 // - A step does not wait once no page can arrive for any of its people, unless it is the last.
-// - An alert is deserted if its last step is taken, and nobody is being paged for it.
+// - An alert is deserted if its last step is taken, and nobody is being paged for it. So is an urgent
+//   call to the owners, whose one step has the admins.
 // - It comes to whoever can be woken on one of its steps later, and goes on from that step.
 // - Somebody who has passed it on, or whose pages have failed, is tried again each half hour. That ends
 //   a day after its last firing.
@@ -23,6 +24,6 @@ wf_unix_ms wf_deserted_look(struct wf_op *op, struct wf_alert *a, struct wf_chos
 void wf_deserted_unreached(struct wf_op *op, const char *number);
 
 // The service's policy may wake other people by now.
-void wf_deserted_fall_due(struct wf_op *op, const char *service);
+void wf_deserted_fall_due(struct wf_op *op, const char *id);
 
 #endif

@@ -421,13 +421,14 @@ static void follow_commanders(struct wf_op *op, struct wf_alert *a)
 // Pages those whom a deserted alert can reach by now. Returns when to look again.
 static wf_unix_ms follow_deserted(struct wf_op *op, struct wf_alert *a)
 {
-    const Wf__Policy *policy = wf_memo_policy(op, a->service)->m;
     struct wf_chosen c = {0};
     wf_unix_ms again = wf_deserted_look(op, a, &c);
 
     if (c.n == 0)
         return again;
-    come_to(op, a, &c, policy->steps[a->m->step - 1]->everybody, op->time);
+    come_to(op, a, &c,
+            !a->service || wf_memo_policy(op, a->service)->m->steps[a->m->step - 1]->everybody,
+            op->time);
     return follow_people(op, a);
 }
 

@@ -2,6 +2,7 @@
 #include "state/owners.h"
 
 #include <stdlib.h>
+#include <string.h>
 
 #include "pager/signal.h"
 #include "proto/time.h"
@@ -13,6 +14,11 @@
 
 // Whose the calls are. No user can have this name.
 #define CALLER "@the cluster"
+
+bool wf_owners_call(const struct wf_alert *a)
+{
+    return !a->service && strcmp(a->owner, CALLER) == 0;
+}
 
 void wf_owners_admins(struct wf_db *db, struct wf_arena *a, struct wf_chosen *admins)
 {
@@ -80,6 +86,10 @@ void wf_owners_alert(struct wf_op *op, const char *key, bool urgent, const char 
         return;
     claim(op, key);
     const Wf__Service *service = wf_owners(db, op->arena, &admins);
+    if (strcmp(key, WF_OWNERS_DESERTED WF_OWNERS_SERVICE) == 0 && service) {
+        service = NULL;
+        wf_owners_admins(db, op->arena, &admins);
+    }
     s.key = key;
     s.summary = summary;
     s.source = "Watchfire";

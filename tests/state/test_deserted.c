@@ -1,4 +1,6 @@
 // SPDX-License-Identifier: Apache-2.0
+#include <string.h>
+
 #include "check.h"
 #include "paging_rig.h"
 
@@ -189,6 +191,91 @@ static void who_has_passed_it_on_to_nobody_is_asked_again(void **state)
     name_failures();
 }
 
+static void the_owners_are_called_again_if_their_page_has_failed(void **state)
+{
+    (void)state;
+    an_owner();
+    sam_has_left(TEAM_STEP(60));
+    rig.outcome = refuse_all;
+    fire("a");
+    until(100);
+    rig.outcome = NULL;
+    until(10000);
+    got("60 chris SMS ALT-2");
+    got("1860 chris SMS ALT-2");
+    recorded("sms has failed");
+    name_failures();
+}
+
+static void an_owner_who_gets_a_contact_is_called(void **state)
+{
+    (void)state;
+    ok("ada", "grant_role", "'name':'chris','role':'ROLE_ADMIN'");
+    sam_has_left(TEAM_STEP(60));
+    fire("a");
+    until(100);
+    contact("chris", "NTFY", "");
+    until(200);
+    got("100 chris NTFY ALT-2");
+    name_failures();
+}
+
+static const char *only_push_works(const char *node, const char *provider)
+{
+    (void)node;
+    return strcmp(provider, "push") == 0 ? "SENT" : "REFUSED";
+}
+
+static void the_admins_stand_behind_the_owners_service(void **state)
+{
+    const struct message *m;
+
+    (void)state;
+    ok("ada", "grant_role", "'name':'chris','role':'ROLE_ADMIN'");
+    contact("chris", "NTFY", "");
+    contact("sam", "SMS", "");
+    steps(STEP("sam", 60));
+    ok("ada", "create_service", "'service':{'name':'watchfire','policy':'p'}");
+    rig.outcome = only_push_works;
+    fire("a");
+    until(300);
+    while ((m = next_message()) && strstr(m->line, " sam SMS "))
+        continue;
+    assert_non_null(m);
+    assert_non_null(strstr(m->line, " chris NTFY ALT-3"));
+    act("ada", "resolve", 1);
+    until(400);
+    assert_non_null(alert(2)->resolved_at);
+    assert_non_null(alert(3)->resolved_at);
+    recorded("sms has failed");
+    name_failures();
+}
+
+static void changes_of_a_team_do_not_put_the_owners_off(void **state)
+{
+    const struct message *m;
+
+    (void)state;
+    ok("ada", "grant_role", "'name':'chris','role':'ROLE_ADMIN'");
+    contact("chris", "NTFY", "");
+    contact("sam", "SMS", "");
+    contact("tia", "SMS", "");
+    team("create_team", "'sam','tia'");
+    steps(TEAM_STEP(10));
+    rig.outcome = only_push_works;
+    fire("a");
+    for (int s = 1; s < 90; s++) {
+        until(s);
+        team("update_team", (const char *[]){"'sam'", "'tia'", "'sam','tia'"}[s % 3]);
+    }
+    while ((m = next_message()) && strstr(m->line, " SMS "))
+        continue;
+    assert_non_null(m);
+    assert_non_null(strstr(m->line, " chris NTFY ALT-2"));
+    recorded("sms has failed");
+    name_failures();
+}
+
 static void an_alert_of_low_urgency_is_left_alone(void **state)
 {
     (void)state;
@@ -214,6 +301,10 @@ int main(void)
         PAGING_TEST(pages_that_failed_are_tried_again),
         PAGING_TEST(tries_end_a_day_after_the_last_firing),
         PAGING_TEST(who_has_passed_it_on_to_nobody_is_asked_again),
+        PAGING_TEST(the_owners_are_called_again_if_their_page_has_failed),
+        PAGING_TEST(an_owner_who_gets_a_contact_is_called),
+        PAGING_TEST(the_admins_stand_behind_the_owners_service),
+        PAGING_TEST(changes_of_a_team_do_not_put_the_owners_off),
         PAGING_TEST(an_alert_of_low_urgency_is_left_alone),
     };
     return cmocka_run_group_tests(tests, NULL, NULL);
