@@ -101,6 +101,12 @@ static int look_up_name(struct wf_api *api, const struct wf_credential *shown,
     return wf_state_certificate(api->reader, shown->name, kind, out, err);
 }
 
+static int refuse_expired(const char *name, struct wf_err *err)
+{
+    return wf_fail_reason(err, WF_UNAUTHENTICATED, WF_WHY_CERTIFICATE_REFUSED,
+                          "the certificate of %s has expired: have a new one made", name);
+}
+
 int wf_credential_of_peer(struct wf_credential *out, const struct wf_identity *peer,
                           struct wf_err *err)
 {
@@ -110,12 +116,12 @@ int wf_credential_of_peer(struct wf_credential *out, const struct wf_identity *p
         return wf_fail_reason(err, WF_UNAUTHENTICATED, WF_WHY_NO_CREDENTIALS,
                               "show a client certificate of this cluster or a bearer token");
     if (peer->kind == WF_ID_REVOKED && peer->ends != 0 && peer->ends <= wf_clock_unix_ms())
-        return wf_fail_reason(err, WF_UNAUTHENTICATED, WF_WHY_CERTIFICATE_REFUSED,
-                              "the certificate of %s has expired: have a new one made", peer->name);
+        return refuse_expired(peer->name, err);
     if (peer->kind == WF_ID_REVOKED)
         return wf_fail_reason(err, WF_UNAUTHENTICATED, WF_WHY_CERTIFICATE_REVOKED,
                               "the certificate of %s was revoked: have a new one made", peer->name);
     out->kind = kinds[peer->kind];
+    out->ends = peer->ends;
     memcpy(out->name, peer->name, sizeof out->name);
     return WF_OK;
 }
@@ -156,6 +162,12 @@ int wf_identify(struct wf_api *api, const struct wf_credential *shown,
         node->kind = WF__ACTOR_KIND__NODE;
         *out = node;
         return WF_OK;
+    }
+    // TLS has only the machine's clock then.
+    if (shown->ends != 0 && api->o.port->board->time_unknown &&
+        shown->ends <= wf_api_expiry_time(api)) {
+        *out = NULL;
+        return refuse_expired(shown->name, err);
     }
     struct slot *s = slot_of(api->identities, shown);
     if (!fresh(api, s, shown)) {

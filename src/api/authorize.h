@@ -18,6 +18,7 @@ struct wf_credential {
     char kind; // 't'oken, 'u'ser, 's'ervice, 'n'ode; 0: empty
     uint8_t token[WF_HASH_SIZE];
     char name[WF_USER_NAME_MAX + 1];
+    wf_unix_ms ends; // of a certificate
 };
 
 struct wf_identities;

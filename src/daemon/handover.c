@@ -32,6 +32,12 @@ static void hear_time(struct wf_board *board, const char *text)
         board->time_base = base;
 }
 
+// Over Raft's links a thief can tell this node that the honest members are revoked. It must still hear who he is.
+static enum wf_revoked_by revoked_by(const struct wf_handover_peer *p)
+{
+    return wf_revoked_by(wf_tls_revoked(p->all->tls), &p->who);
+}
+
 static void on_headers(void *peer, int status, const struct wf_header *h, size_t n, bool end)
 {
     struct wf_handover_peer *p = peer;
@@ -41,7 +47,8 @@ static void on_headers(void *peer, int status, const struct wf_header *h, size_t
     (void)end;
     p->status = status;
     p->doubt = status == 200 ? wf_trust_doubt(all->board, all->reader, p->who.name, shown) : NULL;
-    if (all->parked && status == 200 && !p->doubt)
+    if (all->parked && status == 200 && !p->doubt && !p->only_heard &&
+        revoked_by(p) == WF_REVOKED_NOT)
         hear_time(all->board, value_of(h, n, WF_TIME_HEADER));
     wf_arena_init_sure(&arena);
     const Wf__SpoolCommand *news =
@@ -73,12 +80,6 @@ static enum wf_gasp_answer answer_of(const struct wf_handover_peer *p)
     if (p->status == 200 && !p->doubt)
         return WF_GASP_WELL;
     return p->status == 202 ? WF_GASP_KEPT : WF_GASP_FAILED;
-}
-
-// Over Raft's links a thief can tell this node that the honest members are revoked. It must still hear who he is.
-static enum wf_revoked_by revoked_by(const struct wf_handover_peer *p)
-{
-    return wf_revoked_by(wf_tls_revoked(p->all->tls), &p->who);
 }
 
 static void on_answer(void *peer, const struct wf_err *err, bool processed)

@@ -7,7 +7,7 @@ import json
 import pathlib
 import time
 
-from lib import VIEWER, Cli, Cluster, check, clock_ahead, flag, planted, step, wait_for
+from lib import VIEWER, Cli, Cluster, check, clock_ahead, flag, planted, step, wait_for, watchfire
 from harness.pages import Pager
 
 DISK_FULL, REMOVED = 68, 79
@@ -89,12 +89,14 @@ with Cluster(4) as c:
     secret = pager.call("AccessService/CreateToken", name="shorter", expiresIn="10s")["secret"]
     c.settle()
     node.stop()
+    expired = c.authority.issue("expired", "spiffe://%s/user/root" % watchfire.NAME, 1, clock=clock_ahead(-86400))
     wait_for("its end", lambda: "TOKEN_EXPIRED" in stale_read(leader, "--token", secret), 60)
     park(node, ahead=-120)
     for name in ("First", "Second"):  # the second hand-over follows the answer to the first
         wait_for("its answer", lambda: prometheus(node, name, 240), 60)
         wait_for("the alert", lambda: is_open(name), 60)
     check("TOKEN_EXPIRED" in stale_read(node, "--token", secret), "it takes the token")
+    check("has expired" in stale_read(node, "--cert", expired[0], "--key", expired[1]), "it takes the certificate")
     node.stop()
     flag(node, "full").unlink()
 
