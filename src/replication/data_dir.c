@@ -63,11 +63,11 @@ static int write_pid(int fd)
         if (w >= 0)
             put += (int)w;
         else if (wf_disk_is_full(errno))
-            return ftruncate(fd, 0);
+            n = 0;
         else if (errno != EINTR)
             return -1;
     }
-    return ftruncate(fd, n);
+    return ftruncate(fd, n) == 0 || wf_disk_is_full(errno) ? 0 : -1;
 }
 
 static int lock(struct wf_data_dir *d, const char *path, struct wf_err *err)

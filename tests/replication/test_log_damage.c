@@ -9,6 +9,7 @@
 #include <stdio.h>
 #include <stdlib.h>
 #include <string.h>
+#include <sys/stat.h>
 #include <unistd.h>
 
 #include "store_fixture.h"
@@ -48,8 +49,10 @@ static void make(struct world *w, bool killed)
     if (!killed)
         copy_dir(f->dir, w->before);
     char wal[200];
+    struct stat st;
     path_in(w->before, "log.db-wal", wal);
-    w->has_wal = access(wal, F_OK) == 0;
+    assert_int_equal(stat(wal, &st), 0); // a full disk may give no new one
+    w->has_wal = st.st_size > 0;
     assert_int_equal(w->has_wal, killed);
 }
 

@@ -151,6 +151,15 @@ static int is_refused(const char *path, off64_t size)
     return 1;
 }
 
+// As on btrfs, where each change needs room.
+int ftruncate(int fd, off_t size)
+{
+    if (!is_there("WF_QUOTA"))
+        return REAL(ftruncate)(fd, size);
+    errno = EDQUOT;
+    return -1;
+}
+
 int posix_fallocate(int fd, off_t at, off_t size)
 {
     return is_there("WF_QUOTA") ? EDQUOT : REAL(posix_fallocate)(fd, at, size);
