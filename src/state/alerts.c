@@ -175,6 +175,11 @@ Wf__PagedPerson *wf_alert_person(const Wf__Alert *m, const char *user)
     return NULL;
 }
 
+bool wf_person_reached(const Wf__PagedPerson *p)
+{
+    return p->rules_done_at && !p->unreachable && !p->earlier;
+}
+
 void wf_alert_follows(struct wf_op *op, const struct wf_alert *a, const char *user)
 {
     wf_db_run(&op->s->db, "INSERT OR IGNORE INTO paged VALUES(?, ?)", "is", a->number, user);

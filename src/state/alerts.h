@@ -52,6 +52,8 @@ void wf_alert_store(struct wf_op *op, const struct wf_alert *a, wf_unix_ms due);
 
 // Returns the user's place in the alert, or NULL.
 Wf__PagedPerson *wf_alert_person(const Wf__Alert *m, const char *user);
+// True if the alert has reached the person, or will.
+bool wf_person_reached(const Wf__PagedPerson *p);
 // Notes that the user's rules count for the alert.
 void wf_alert_follows(struct wf_op *op, const struct wf_alert *a, const char *user);
 

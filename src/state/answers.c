@@ -155,8 +155,7 @@ static bool answer_all(struct wf_op *op, Wf__Page *p, const Wf__Actor *by, Wf__A
 static bool goes_on(const struct wf_op *op, const Wf__Alert *m)
 {
     for (size_t i = 0; i < m->n_people; i++)
-        if (m->people[i]->rules_done_at && !m->people[i]->unreachable &&
-            wf_timestamp_ms(m->people[i]->paged_at) == op->time)
+        if (wf_person_reached(m->people[i]) && wf_timestamp_ms(m->people[i]->paged_at) == op->time)
             return true;
     return m->state != WF__ALERT_STATE__TRIGGERED || m->service[0] == '\0';
 }

@@ -28,7 +28,7 @@ bool wf_deserted(struct wf_op *op, const struct wf_alert *a)
     if (m->state != WF__ALERT_STATE__TRIGGERED || m->urgency != WF__URGENCY__HIGH || m->shadow)
         return false;
     for (size_t i = 0; i < m->n_people; i++)
-        if (m->people[i]->rules_done_at && !m->people[i]->unreachable)
+        if (wf_person_reached(m->people[i]))
             return false;
     if (!a->service)
         return wf_owners_call(a);
@@ -69,14 +69,26 @@ static void wakes(struct wf_op *op, const Wf__Service *s, size_t i, struct wf_ch
     keep_wakeable(op, c, print);
 }
 
+// True if the person's pages have failed, and no contact of theirs was added or changed since.
+static bool has_failed(struct wf_op *op, const struct wf_alert *a, const Wf__PagedPerson *p)
+{
+    const struct wf_memo_contacts *own = wf_memo_contacts(op, p->user);
+
+    for (size_t i = 0; i < own->n; i++) {
+        wf_unix_ms changed = wf_timestamp_ms(own->all[i]->updated_at);
+        if (changed > wf_timestamp_ms(p->paged_at) && changed <= op->time)
+            return false;
+    }
+    return wf_alert_pages_failed(&op->s->db, op->arena, a->number, p);
+}
+
 // Returns from when on the alert may come to the user.
 static wf_unix_ms turn_of(struct wf_op *op, const struct wf_alert *a, const char *user)
 {
     const Wf__Alert *m = a->m;
     const Wf__PagedPerson *p = wf_alert_person(m, user);
 
-    if (p && p->answer != WF__ANSWER__ESCALATE &&
-        !wf_alert_pages_failed(&op->s->db, op->arena, a->number, p))
+    if (p && (p->earlier || (p->answer != WF__ANSWER__ESCALATE && !has_failed(op, a, p))))
         return 0;
     if (!p && m->n_people < WF_PAGED_MAX)
         return 0;

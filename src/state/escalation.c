@@ -153,6 +153,7 @@ static size_t come_to(struct wf_op *op, struct wf_alert *a, const struct wf_chos
         p->rules_done_at = a->m->shadow ? NULL : wf_arena_time(op->arena, meant - 1);
         p->unreachable = !wf_contacts_have_rule(own->all, own->n, a->m->urgency);
         p->needed = needed && !p->unreachable;
+        p->pending = !a->m->shadow && !p->unreachable;
         wf_alert_follows(op, a, p->user);
     }
     if (c->lacks)
@@ -163,6 +164,17 @@ static size_t come_to(struct wf_op *op, struct wf_alert *a, const struct wf_chos
         wf_chat_paged(op, a, c);
     note_people(op, a, c->n, false, meant);
     return note_people(op, a, c->n, true, meant);
+}
+
+// True if a change of rules or contacts has taken away all that were to page the person first.
+static bool lost_first_page(struct wf_op *op, const struct wf_alert *a, const Wf__PagedPerson *p,
+                            const struct wf_memo_contacts *own)
+{
+    for (size_t i = 0; p->pending && i < own->n; i++)
+        if (wf_contact_next(own->all[i], a->m->urgency, wf_timestamp_ms(p->paged_at),
+                            wf_timestamp_ms(p->rules_done_at), op->time) != INT64_MAX)
+            return false;
+    return p->pending && !p->unreachable && !p->earlier;
 }
 
 // Fires the person's rules that are due. Returns when the next one is.
@@ -177,13 +189,15 @@ static wf_unix_ms follow_rules(struct wf_op *op, const struct wf_alert *a, Wf__P
         p->unreachable = true;
         wf_due_by(op, WF_DUE_UNREACHED, wf_due_id(op, a->number), op->time);
     }
+    if (lost_first_page(op, a, p, own))
+        done = paged - 1;
     for (size_t i = 0; i < own->n; i++) {
         const Wf__Contact *c = own->all[i];
         // At the first look every rule counts, however late the step is taken.
         wf_unix_ms at = wf_contact_next(c, a->m->urgency, paged, done, done < paged ? 0 : op->time);
         if (at <= op->time) {
             wf_waiting_add(op, c, a, p->why, at);
-            p->unreachable = false;
+            p->unreachable = p->earlier = p->pending = false;
         }
         next = sooner(next, wf_contact_next(c, a->m->urgency, paged, op->time, op->time));
     }
@@ -294,6 +308,8 @@ static void begin(struct wf_op *op, struct wf_alert *a, wf_unix_ms at)
     m->ack_ends_at = NULL;
     m->merged_into = "";
     m->step = m->round = 0;
+    for (size_t i = 0; i < m->n_people; i++)
+        m->people[i]->earlier = true;
 }
 
 static void begin_again(struct wf_op *op, struct wf_alert *a, wf_unix_ms at, const char *why)

@@ -182,7 +182,7 @@ static bool is_attended(const Wf__Alert *m)
 
     for (size_t i = 0; i < m->n_people; i++)
         reached =
-            reached || ((m->people[i]->rules_done_at || m->shadow) && !m->people[i]->unreachable);
+            reached || wf_person_reached(m->people[i]) || (m->shadow && !m->people[i]->unreachable);
     return (m->state == WF__ALERT_STATE__ACKNOWLEDGED && m->merged_into[0] == '\0' &&
             wf_alert_person(m, m->acknowledged_by)) ||
            (m->state == WF__ALERT_STATE__TRIGGERED && reached &&

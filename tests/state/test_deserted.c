@@ -5,6 +5,8 @@
 #include "paging_rig.h"
 
 #define TEAM_STEP(s) "{'teams':['t'],'wait':'" #s "s'}"
+#define TRIGGER(severity)                                                                          \
+    "'service':'web','signal':{'key':'k','summary':'slow','severity':'ALERT_SEVERITY_" severity "'}"
 
 static void team(const char *verb, const char *members)
 {
@@ -276,14 +278,85 @@ static void changes_of_a_team_do_not_put_the_owners_off(void **state)
     name_failures();
 }
 
+static void who_heard_of_a_warning_does_not_count_when_it_is_urgent(void **state)
+{
+    (void)state;
+    contact("sam", "SMS", AFTER(0) ",{'urgency':'URGENCY_LOW'}");
+    contact("tia", "SMS", "");
+    team("create_team", "'sam'");
+    steps(TEAM_STEP(86400));
+    ok("ada", "update_service", "'service':{'name':'web','urgent_from':'ALERT_SEVERITY_CRITICAL'}");
+    ok("ada", "trigger_alert", TRIGGER("WARNING"));
+    until(100);
+    team("update_team", "'ricardo'");
+    ok("ada", "trigger_alert", TRIGGER("CRITICAL"));
+    until(110);
+    team("update_team", "'tia'");
+    until(1000);
+    got("0 sam SMS ALT-1");
+    got("130 tia SMS ALT-1");
+    name_failures();
+}
+
+static void nor_do_the_people_of_an_earlier_policy(void **state)
+{
+    (void)state;
+    contact("sam", "SMS", "");
+    contact("tia", "SMS", "");
+    team("create_team", "'ricardo'");
+    steps(STEP("sam", 86400));
+    fire("a");
+    until(100);
+    steps(TEAM_STEP(86400));
+    until(110);
+    team("update_team", "'tia'");
+    until(1000);
+    got("0 sam SMS ALT-1");
+    got("130 tia SMS ALT-1");
+    name_failures();
+}
+
+static void a_change_of_rules_does_not_cancel_the_first_page(void **state)
+{
+    (void)state;
+    int c = contact("sam", "SMS", AFTER(60));
+    int old = contact("tia", "SMS", AFTER(60));
+    steps("{'users':['sam','tia'],'wait':'86400s'}");
+    fire("a");
+    until(10);
+    ok("sam", "update_contact", "'contact':{'id':'con-%d','rules':[%s]}", c, AFTER(0));
+    contact("tia", "NTFY", AFTER(0));
+    until(20);
+    ok("tia", "delete_contact", "'contact_id':'con-%d'", old);
+    until(1000);
+    got("10 sam SMS ALT-1");
+    got("20 tia NTFY ALT-1");
+}
+
+static void a_new_contact_is_tried_at_once_after_a_failure(void **state)
+{
+    (void)state;
+    contact("sam", "SMS", "");
+    steps(STEP("sam", 86400));
+    rig.outcome = only_push_works;
+    fire("a");
+    until(100);
+    got("0 sam SMS ALT-1");
+    contact("sam", "NTFY", AFTER(0));
+    until(101);
+    got("100 sam SMS ALT-1");
+    got("100 sam NTFY ALT-1");
+    recorded("sms has failed");
+    name_failures();
+}
+
 static void an_alert_of_low_urgency_is_left_alone(void **state)
 {
     (void)state;
     an_owner();
     ok("ada", "update_service", "'service':{'name':'web','urgent_from':'ALERT_SEVERITY_CRITICAL'}");
     steps(STEP("sam", 60));
-    ok("ada", "trigger_alert",
-       "'service':'web','signal':{'summary':'slow','severity':'ALERT_SEVERITY_WARNING'}");
+    ok("ada", "trigger_alert", TRIGGER("WARNING"));
     until(4000);
     name_failures();
 }
@@ -305,6 +378,10 @@ int main(void)
         PAGING_TEST(an_owner_who_gets_a_contact_is_called),
         PAGING_TEST(the_admins_stand_behind_the_owners_service),
         PAGING_TEST(changes_of_a_team_do_not_put_the_owners_off),
+        PAGING_TEST(who_heard_of_a_warning_does_not_count_when_it_is_urgent),
+        PAGING_TEST(nor_do_the_people_of_an_earlier_policy),
+        PAGING_TEST(a_change_of_rules_does_not_cancel_the_first_page),
+        PAGING_TEST(a_new_contact_is_tried_at_once_after_a_failure),
         PAGING_TEST(an_alert_of_low_urgency_is_left_alone),
     };
     return cmocka_run_group_tests(tests, NULL, NULL);
