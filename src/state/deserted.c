@@ -15,10 +15,11 @@
 
 enum {
     LOOK_MS = 30 * 1000,
-    LOOKED_MS = 5 * 1000,      // the alerts have had their turn by then
+    LOOKED_MS = 5 * 1000, // the alerts have had their turn by then
+    FIRST_RETRY_MS = 5 * 60 * 1000,
     RETRY_MS = 30 * 60 * 1000, // as long as an acknowledgement keeps quiet
     RETRIES_MS = 24 * 3600 * 1000,
-    ENDED = 1, // in a mark: the policy is over
+    NEWS = 1, // in a mark: the owners have not heard of it
 };
 
 bool wf_deserted(struct wf_op *op, const struct wf_alert *a)
@@ -97,7 +98,10 @@ static wf_unix_ms turn_of(struct wf_op *op, const struct wf_alert *a, const char
     wf_unix_ms last = wf_timestamp_ms(p->paged_at), answered = wf_timestamp_ms(p->answered_at);
     if (answered > last && answered <= op->time) // it stays ahead if the time is set back
         last = answered;
-    return last < wf_timestamp_ms(m->repeated_at) + RETRIES_MS ? last + RETRY_MS : INT64_MAX;
+    int64_t age = last - wf_timestamp_ms(m->triggered_at), pause = RETRY_MS;
+    if (p->answer != WF__ANSWER__ESCALATE && age >= 0 && age < RETRY_MS)
+        pause = age > FIRST_RETRY_MS ? age : FIRST_RETRY_MS;
+    return last < wf_timestamp_ms(m->repeated_at) + RETRIES_MS ? last + pause : INT64_MAX;
 }
 
 // Keeps those whose turn has come. Returns the next turn of the others, if that is before next.
@@ -164,10 +168,17 @@ wf_unix_ms wf_deserted_look(struct wf_op *op, struct wf_alert *a, struct wf_chos
             m->escalates_at = wf_arena_time(op->arena, op->time);
     }
     next->n = 0;
-    wf_mark_set(&op->s->db, WF_MARK_DESERTED, a->service->name, wf_due_id(op, a->number),
-                ((int64_t)print + 1) << 1 | (m->escalates_at ? 0 : ENDED));
+    const char *id = wf_due_id(op, a->number);
+    int64_t was = wf_mark(&op->s->db, WF_MARK_DESERTED, a->service->name, id);
+    wf_mark_set(&op->s->db, WF_MARK_DESERTED, a->service->name, id,
+                ((int64_t)print + 1) << 1 | (was != 0 ? was & NEWS : NEWS));
     wf_due_by(op, WF_DUE_DESERTED, a->service->name, op->time + LOOK_MS);
     return again;
+}
+
+void wf_deserted_forget(struct wf_op *op, const struct wf_alert *a)
+{
+    wf_mark_set(&op->s->db, WF_MARK_DESERTED, a->owner, wf_due_id(op, a->number), 0);
 }
 
 // --- a step that fails --------------------------------------------------------------------------
@@ -256,6 +267,24 @@ static int64_t first(struct wf_op *op, const char *service, int64_t bits)
     return 0;
 }
 
+static void tell_owners(struct wf_op *op, const char *key, const char *service, int64_t number,
+                        bool news)
+{
+    const char *id = wf_alert_id(op->arena, number);
+    const char *summary = wf_arena_printf(op->arena,
+                                          "%s of %s is urgent and reaches nobody. See watchfire "
+                                          "alert show %s, and watchfire oncall check",
+                                          id, service, id);
+
+    if (news && wf_owners_are_quiet(op, key))
+        wf_owners_wake(op, key, summary);
+    else
+        wf_owners_alert(op, key, true, summary);
+    wf_db_run(&op->s->db, "UPDATE marks SET n = n - ?3" OF_SERVICE " AND n & ?3", "isi",
+              (int64_t)WF_MARK_DESERTED, service, (int64_t)NEWS);
+    wf_due_count_rows(op);
+}
+
 // "!web" follows "web" once the alerts have looked again, so that no run of changes puts the owners off.
 void wf_deserted_fall_due(struct wf_op *op, const char *id)
 {
@@ -268,19 +297,14 @@ void wf_deserted_fall_due(struct wf_op *op, const char *id)
                   op->time + LOOKED_MS);
         return;
     }
-    int64_t ended = first(op, service, ENDED), any = ended != 0 ? ended : first(op, service, 0);
+    int64_t news = first(op, service, NEWS), any = news != 0 ? news : first(op, service, 0);
     if (any != 0)
         wf_due_by(op, WF_DUE_DESERTED, service, op->time + (any > 0 ? LOOK_MS : 1));
     if (op->s->alone) // the owners are paged about the quorum
         return;
     if (any == 0)
-        wf_owners_resolve(op, key,
-                          wf_arena_printf(op->arena, "no alert of %s is left alone", service));
-    if (ended > 0)
-        wf_owners_alert(op, key, true,
-                        wf_arena_printf(op->arena,
-                                        "%s of %s is urgent and reaches nobody. See watchfire "
-                                        "alert show %s, and watchfire oncall check",
-                                        wf_alert_id(op->arena, ended), service,
-                                        wf_alert_id(op->arena, ended)));
+        wf_owners_resolve(
+            op, key, wf_arena_printf(op->arena, "no alert of %s reaches nobody any more", service));
+    if (any > 0)
+        tell_owners(op, key, service, any, news > 0);
 }

@@ -5,9 +5,10 @@
 // - An alert is deserted if its last step is taken, and nobody is being paged for it. So is an urgent
 //   call to the owners, whose one step has the admins.
 // - It comes to whoever can be woken on one of its steps later, and goes on from that step.
-// - Somebody who has passed it on, or whose pages have failed, is tried again each half hour. That ends
-//   a day after its last firing.
-// - The owners have an alert from when the policy of a deserted alert ends, until the service has none.
+// - Somebody who has passed it on is asked again after half an hour. After pages that failed, the pause
+//   grows from five minutes to that. The tries end a day after its last firing.
+// - The owners have an alert while a service has a deserted one. Each further one wakes them again,
+//   unless theirs still escalates.
 #ifndef WF_STATE_DESERTED_H
 #define WF_STATE_DESERTED_H
 
@@ -19,6 +20,9 @@ bool wf_deserted(struct wf_op *op, const struct wf_alert *a);
 // Looks for people for a deserted alert, and adds them to an empty next. The alert is then at their
 // step, and the caller pages them. Returns when to look again.
 wf_unix_ms wf_deserted_look(struct wf_op *op, struct wf_alert *a, struct wf_chosen *next);
+
+// The alert begins again. If it is deserted then, that is news.
+void wf_deserted_forget(struct wf_op *op, const struct wf_alert *a);
 
 // A page of the alert was given up, or one of its people has no contact any more.
 void wf_deserted_unreached(struct wf_op *op, const char *number);

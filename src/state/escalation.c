@@ -315,6 +315,7 @@ static void begin(struct wf_op *op, struct wf_alert *a, wf_unix_ms at)
 static void begin_again(struct wf_op *op, struct wf_alert *a, wf_unix_ms at, const char *why)
 {
     begin(op, a, at);
+    wf_deserted_forget(op, a);
     note(op, a, WF__PAGER_ACTION__REOPENED, at,
          wf_arena_printf(op->arena, "is at its first step: %s", why));
 }

@@ -106,15 +106,28 @@ void wf_owners_alert(struct wf_op *op, const char *key, bool urgent, const char 
     wf_alert_call(op, &a, &wf_the_pager, &admins);
 }
 
+// Returns the open alert with that key, or NULL.
+static const Wf__Alert *open_alert(struct wf_op *op, const char *key)
+{
+    struct wf_db *db = &op->s->db;
+    int64_t call = wf_alert_open(db, CALLER, key);
+
+    return wf_alert_read(db, op->arena, call ? call : wf_alert_open(db, WF_OWNERS_SERVICE, key));
+}
+
+bool wf_owners_are_quiet(struct wf_op *op, const char *key)
+{
+    const Wf__Alert *m = open_alert(op, key);
+
+    return m && !m->hold && (m->state == WF__ALERT_STATE__ACKNOWLEDGED || !m->escalates_at);
+}
+
 void wf_owners_wake(struct wf_op *op, const char *key, const char *summary)
 {
     enum { FRESH_MS = 60000 };
-    struct wf_db *db = &op->s->db;
 
     claim(op, key);
-    int64_t call = wf_alert_open(db, CALLER, key);
-    const Wf__Alert *m =
-        wf_alert_read(db, op->arena, call ? call : wf_alert_open(db, WF_OWNERS_SERVICE, key));
+    const Wf__Alert *m = open_alert(op, key);
     if (m && !m->acknowledged_at && llabs(op->time - wf_timestamp_ms(m->triggered_at)) < FRESH_MS)
         return;
     wf_owners_resolve(op, key, "a newer one takes its place");

@@ -25,6 +25,8 @@ bool wf_owners_call(const struct wf_alert *a);
 // Returns the service that gets the alerts. If that is NULL, the admins are added to *admins.
 const Wf__Service *wf_owners(struct wf_db *db, struct wf_arena *a, struct wf_chosen *admins);
 void wf_owners_admins(struct wf_db *db, struct wf_arena *a, struct wf_chosen *admins);
+// True if the alert with that key is acknowledged, or has no step to come.
+bool wf_owners_are_quiet(struct wf_op *op, const char *key);
 // An urgent alert for news. It replaces an open one with that key, unless that has just begun to page.
 void wf_owners_wake(struct wf_op *op, const char *key, const char *summary);
 

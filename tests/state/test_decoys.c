@@ -213,7 +213,8 @@ static void the_owners_hear_of_a_firing_that_has_missed_its_route(void **state)
     ok(THIEF, "trigger_alert", "'service':'web','signal':{'key':'disk','severity':1}");
     ok("ada", "trigger_alert", DEV);
     revoke_at(100);
-    got("100 ada NTFY ALT-2");
+    got("30 ada NTFY ALT-2"); // tia has no contact
+    got("100 ada NTFY ALT-3");
     recorded("cannot reach");
 }
 

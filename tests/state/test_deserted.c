@@ -121,11 +121,11 @@ static void the_owners_are_woken_until_somebody_is_reached(void **state)
 {
     (void)state;
     an_owner();
-    sam_has_left(TEAM_STEP(60));
+    sam_has_left(TEAM_STEP(86400));
     fire("a");
     fire("b");
     until(200);
-    got("60 chris SMS ALT-3");
+    got("30 chris SMS ALT-3");
     assert_string_equal(alert(3)->signal->key, "deserted/web");
     act("ada", "acknowledge", 1);
     until(400);
@@ -149,12 +149,13 @@ static void pages_that_failed_are_tried_again(void **state)
     steps(STEP("sam", 60));
     rig.outcome = refuse_all;
     fire("a");
-    until(2000);
+    until(1000);
     rig.outcome = NULL;
     until(100000);
     got("0 sam SMS ALT-1");
-    got("1800 sam SMS ALT-1");
-    got("3600 sam SMS ALT-1");
+    got("300 sam SMS ALT-1");
+    got("600 sam SMS ALT-1");
+    got("1200 sam SMS ALT-1");
     recorded("sms has failed");
     name_failures();
 }
@@ -171,7 +172,7 @@ static void tries_end_a_day_after_the_last_firing(void **state)
     until(2 * 86400);
     while (next_message())
         n++;
-    assert_int_equal(n, 1 + 48);
+    assert_int_equal(n, 5 + 47);
     rig.outcome = NULL;
     fire("a");
     got("172800 sam SMS ALT-1");
@@ -203,8 +204,8 @@ static void the_owners_are_called_again_if_their_page_has_failed(void **state)
     until(100);
     rig.outcome = NULL;
     until(10000);
-    got("60 chris SMS ALT-2");
-    got("1860 chris SMS ALT-2");
+    got("30 chris SMS ALT-2");
+    got("330 chris SMS ALT-2");
     recorded("sms has failed");
     name_failures();
 }
@@ -240,13 +241,13 @@ static void the_admins_stand_behind_the_owners_service(void **state)
     ok("ada", "create_service", "'service':{'name':'watchfire','policy':'p'}");
     rig.outcome = only_push_works;
     fire("a");
-    until(300);
+    until(200);
     while ((m = next_message()) && strstr(m->line, " sam SMS "))
         continue;
     assert_non_null(m);
     assert_non_null(strstr(m->line, " chris NTFY ALT-3"));
     act("ada", "resolve", 1);
-    until(400);
+    until(290);
     assert_non_null(alert(2)->resolved_at);
     assert_non_null(alert(3)->resolved_at);
     recorded("sms has failed");
@@ -350,6 +351,40 @@ static void a_new_contact_is_tried_at_once_after_a_failure(void **state)
     name_failures();
 }
 
+static void a_further_alert_wakes_an_owner_who_has_answered(void **state)
+{
+    (void)state;
+    an_owner();
+    sam_has_left(TEAM_STEP(60));
+    fire("a");
+    until(100);
+    act("chris", "acknowledge", 2);
+    until(1000);
+    fire("b");
+    until(5000);
+    got("30 chris SMS ALT-2");
+    got("1020 chris SMS ALT-4");
+    assert_non_null(strstr(alert(4)->signal->summary, "ALT-3 of web"));
+    name_failures();
+}
+
+static void further_alerts_let_the_owners_steps_go_on(void **state)
+{
+    (void)state;
+    contact("chris", "SMS", "");
+    sam_has_left(TEAM_STEP(60));
+    ok("ada", "create_policy", "'policy':{'name':'q','steps':[%s,%s]}", STEP("tia", 300),
+       STEP("chris", 86400));
+    ok("ada", "create_service", "'service':{'name':'watchfire','policy':'q'}");
+    for (int s = 0; s < 400; s += 40) {
+        until(s);
+        fire("");
+    }
+    got("30 tia SMS ALT-2");
+    got("330 chris SMS ALT-2");
+    name_failures();
+}
+
 static void an_alert_of_low_urgency_is_left_alone(void **state)
 {
     (void)state;
@@ -382,6 +417,8 @@ int main(void)
         PAGING_TEST(nor_do_the_people_of_an_earlier_policy),
         PAGING_TEST(a_change_of_rules_does_not_cancel_the_first_page),
         PAGING_TEST(a_new_contact_is_tried_at_once_after_a_failure),
+        PAGING_TEST(a_further_alert_wakes_an_owner_who_has_answered),
+        PAGING_TEST(further_alerts_let_the_owners_steps_go_on),
         PAGING_TEST(an_alert_of_low_urgency_is_left_alone),
     };
     return cmocka_run_group_tests(tests, NULL, NULL);

@@ -105,6 +105,7 @@ static void an_alert_whose_pages_have_failed_inhibits_nothing(void **state)
     assert_int_equal(recorded("sms has failed") + recorded("no provider is left"), 2);
     got("0 tia SMS ALT-1");
     got("0 sam NTFY ALT-2");
+    assert_int_equal(recorded("ALT-3 cannot reach ada"), 1); // the owners' alert
 }
 
 static void a_dependency_that_is_cut_further_down_inhibits_nothing(void **state)

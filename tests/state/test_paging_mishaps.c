@@ -152,6 +152,7 @@ static void pages_that_never_left_use_up_no_limit(void **state)
     ok("ada", "update_provider", "'provider':{'name':'sms','disabled':true}");
     for (int i = 1; i <= 5; i++) {
         fire("");
+        act("ada", "resolve", i); // or it would be tried again
         until(i * 60);
     }
     assert_int_equal(recorded("no provider is left"), 5);
