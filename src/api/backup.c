@@ -33,7 +33,8 @@ struct backup {
     struct wf_principal who;
     struct wf_node_ask *ask; // delivered the pin, and returns it
     uint64_t index;
-    bool stale; // the client wants this node's state as it is
+    bool running; // it is the one backup that this front makes at a time
+    bool stale;   // the client wants this node's state as it is
     int64_t age_ms;
     char path[512];
     int fd;
@@ -59,7 +60,8 @@ static void release(void *user)
     if (b->fd >= 0)
         close(b->fd);
     b->api->jobs--;
-    b->api->backing_up = false;
+    if (b->running)
+        b->api->backing_up = false;
     free(b);
 }
 
@@ -295,12 +297,24 @@ static void on_looked(uv_work_t *work, int status)
     go_on(b);
 }
 
+// A call that still waits for a quorum has no turn, so it keeps no stale backup away.
+static bool take_turn(struct backup *b, struct wf_err *err)
+{
+    b->running = !b->api->backing_up;
+    b->api->backing_up = true;
+    if (!b->running)
+        wf_fail_reason(err, WF_RESOURCE_EXHAUSTED, WF_WHY_BACKUP_RUNNING,
+                       "this node is making a backup already: try again when it is done, or ask "
+                       "another node");
+    return b->running;
+}
+
 // Checks the free space. The copy is on the same disk as the node's log and state, and a full disk
 // would end the node.
 static void need_room(struct backup *b)
 {
     struct wf_err err;
-    if (wf_api_fenced(b->api, &err) ||
+    if (!take_turn(b, &err) || wf_api_fenced(b->api, &err) ||
         wf_state_reader_size(b->api->reader, &b->size, &err) != WF_OK) {
         wf_api_fail(b->api, b->call, &err);
         wf_call_unref(b->call);
@@ -334,12 +348,6 @@ static void begin_stale(struct backup *b)
 
 void wf_backup(struct wf_api *api, struct wf_call *call, const struct wf_principal *who)
 {
-    if (api->backing_up) {
-        wf_call_refuse(call, WF_RESOURCE_EXHAUSTED, WF_WHY_BACKUP_RUNNING,
-                       "this node is making a backup already: try again when it is done, or ask "
-                       "another node");
-        return;
-    }
     struct backup *b = calloc(1, sizeof *b);
     if (!b) {
         wf_call_refuse(call, WF_RESOURCE_EXHAUSTED, WF_WHY_NONE, "out of memory");
@@ -347,7 +355,6 @@ void wf_backup(struct wf_api *api, struct wf_call *call, const struct wf_princip
     }
     b->api = api;
     api->jobs++;
-    api->backing_up = true;
     b->fd = -1;
     b->who = *who;
     b->call = wf_call_ref(call);

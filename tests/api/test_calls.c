@@ -128,13 +128,13 @@ static void one_backup_at_a_time(void **state)
     struct world *w = *state;
     world_declare(w);
     struct wf_exchange *first = begin_stream(w, "ClusterService/TakeBackup");
-    struct wf_exchange *second = begin_stream(w, "ClusterService/TakeBackup");
+    struct wf_exchange *second = stream(w, "ClusterService/TakeBackup");
     assert_true(says(second, "BACKUP_RUNNING"));
     assert_false(says(first, "BACKUP_RUNNING"));
     fake_close(second, WF_OK);
     fake_close(first, WF_CANCELLED);
     wait_idle(w);
-    struct wf_exchange *third = begin_stream(w, "ClusterService/TakeBackup");
+    struct wf_exchange *third = stream(w, "ClusterService/TakeBackup");
     assert_false(says(third, "BACKUP_RUNNING"));
     fake_close(third, WF_CANCELLED);
     wait_idle(w);

@@ -120,6 +120,7 @@ with Cluster() as c:
     for method, request in (("ExportLog", b""), ("WatchEvents", b"")):
         code, text, reason = refusal(lambda: next(last.client.stream(watchfire.LOG + method, request, 1)))
         check(code in (rpc.Code.UNAVAILABLE, rpc.Code.DEADLINE_EXCEEDED), "%s: %s" % (method, text))
+    refusal(lambda: next(last.client.stream(watchfire.CLUSTER + "TakeBackup", b"", 0.2)))  # it keeps no other away
     for path in (watchfire.LOG + "ExportLog", watchfire.CLUSTER + "TakeBackup"):
         info = pb.decode(next(last.client.stream(path, stale, 60))).message(15)  # a backup first looks for a quorum
         check(info.int(3) == 1 and 4 in info, "%s does not say that it is stale" % path)
