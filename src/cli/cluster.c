@@ -81,6 +81,10 @@ static void report_backup(struct wf_cli *cli, const struct backup *b)
                       "\", \"sha256\": \"%s\", \"stale\": %s}\n"
                     : "bytes: \"%" PRIu64 "\"\nindex: \"%" PRIu64 "\"\nsha256: %s\nstale: %s\n",
                 b->total, b->index, hex, *b->stale ? "true" : "false");
+    if (*b->stale && cli->printer.format == WF_PRINT_HUMAN && !cli->quiet)
+        fputs("It lacks alerts that were taken without a quorum. For a restore, keep the file\n"
+              "spool in each data directory.\n",
+              cli->out);
     wf_cli_hint(cli,
                 "keep it on another machine; each founder begins anew from it with:\n"
                 "watchfire cluster restore {FILE}",
