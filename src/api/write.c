@@ -195,6 +195,7 @@ void wf_write_caller(const struct wf_api *api, const struct wf_principal *who,
         out->good_at = api->certified;
         out->serial = peer ? peer->serial : "";
         out->issued_ms = peer ? peer->begins : 0;
+        out->ends_ms = peer ? peer->ends : 0;
     }
 }
 

@@ -178,6 +178,9 @@ bool wf_need_caller(struct wf_op *op)
         op->display = c->name;
         return true;
     }
+    if (op->spooled && c->ends_ms != 0 && c->ends_ms <= op->time)
+        return wf_refuse(op, WF_UNAUTHENTICATED, WF_WHY_CERTIFICATE_REFUSED,
+                         "the certificate of %s has expired: have a new one made", c->name);
     struct wf_caller *slot = slot_of(op->s, c);
     int rc =
         holds(op->s, slot, c) ? check_end(&slot->who, op->time, &err) : look_up(op, c, slot, &err);

@@ -1,8 +1,9 @@
 # SPDX-License-Identifier: Apache-2.0
 """What the system tests share: a cluster, steps that are told, and checks that say what they saw."""
 import contextlib
-import json
 import glob
+import http.client
+import json
 import os
 import pathlib
 import pty
@@ -11,6 +12,7 @@ import select
 import shutil
 import signal
 import sqlite3
+import ssl
 import subprocess
 import sys
 import time
@@ -124,6 +126,17 @@ def planted(node, poison="no such word"):
     return ["prlimit", "--core=0", "env", "LD_PRELOAD=" + library, "WF_POISON=" + poison,
             "ASAN_OPTIONS=verify_asan_link_order=0:" + os.environ.get("ASAN_OPTIONS", ""),
             *["WF_%s=%s" % (name.upper(), flag(node, name)) for name in ("stuck", "full", "short", "hung", "failing", "wrong", "inodes", "quota")]]
+
+
+def answer_to(cluster, node, cert, method, **request):
+    """The body of the answer to a call with that certificate; "" if none comes. The command line would not show one that has expired."""
+    tls = ssl.create_default_context(cafile=cluster.ca)
+    tls.load_cert_chain(*cert)
+    with contextlib.suppress(OSError), contextlib.closing(
+            http.client.HTTPSConnection(node.admin, context=tls, timeout=5)) as connection:
+        connection.request("POST", "/watchfire.v1." + method, json.dumps(request), {"Content-Type": "application/json"})
+        return connection.getresponse().read().decode()
+    return ""
 
 
 def refusal(call, *args, **kw):

@@ -7,7 +7,7 @@ import json
 import pathlib
 import time
 
-from lib import VIEWER, Cli, Cluster, check, clock_ahead, flag, planted, step, wait_for, watchfire
+from lib import VIEWER, Cli, Cluster, answer_to, check, clock_ahead, flag, planted, step, wait_for, watchfire
 from harness.pages import Pager
 
 DISK_FULL, REMOVED = 68, 79
@@ -96,7 +96,8 @@ with Cluster(4) as c:
         wait_for("its answer", lambda: prometheus(node, name, 240), 60)
         wait_for("the alert", lambda: is_open(name), 60)
     check("TOKEN_EXPIRED" in stale_read(node, "--token", secret), "it takes the token")
-    check("has expired" in stale_read(node, "--cert", expired[0], "--key", expired[1]), "it takes the certificate")
+    answer = answer_to(c, node, expired, "AlertService/ListAlerts", read=dict(stale=True))
+    check("has expired" in answer, "the certificate gets: " + answer)
     node.stop()
     flag(node, "full").unlink()
 

@@ -1,0 +1,28 @@
+#!/usr/bin/python3
+# SPDX-License-Identifier: Apache-2.0
+"""A lone node whose clock is behind takes no answer from a certificate that has expired since its last entry."""
+import time
+
+from lib import Cluster, answer_to, clock_ahead, step, wait_for, watchfire
+from harness.pages import Pager
+
+LIFE_S = 8
+
+with Cluster() as c:
+    c.start()
+    pager = Pager(c)
+    pager.person("ada")
+    pager.service(0, ("ada", 3600))
+    pager.fire(0)
+    c.settle()
+    for node in c.nodes:
+        node.stop()
+    cert = c.authority.issue("ada", "spiffe://%s/user/ada" % watchfire.NAME, 1, clock=clock_ahead(LIFE_S - 86400))
+    time.sleep(LIFE_S)
+
+    step("its spool refuses the answer")
+    node = c.nodes[0]
+    c.start_node(node, clock_ahead(-120))
+    wait_for("its refusal", lambda: "has expired" in answer_to(
+        c, node, cert, "AlertService/AcknowledgeAlert", alertId="ALT-1"), 60)
+print("ok")
