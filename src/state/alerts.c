@@ -177,7 +177,7 @@ Wf__PagedPerson *wf_alert_person(const Wf__Alert *m, const char *user)
 
 bool wf_person_reached(const Wf__PagedPerson *p)
 {
-    return p->rules_done_at && !p->unreachable && !p->earlier;
+    return p->rules_done_at && !p->unreachable && !p->failing && !p->earlier;
 }
 
 void wf_alert_follows(struct wf_op *op, const struct wf_alert *a, const char *user)
@@ -301,9 +301,10 @@ int wf_alert_get(struct wf_state_reader *r, const char *id, Wf__Alert **out, str
                                  wf_arena_cut(&r->arena, id, WF_USER_NAME_MAX));
 }
 
-bool wf_alert_pages_failed(struct wf_db *db, struct wf_arena *a, int64_t alert,
+enum wf_fate wf_alert_fate(struct wf_db *db, struct wf_arena *a, int64_t alert,
                            const Wf__PagedPerson *who)
 {
+    enum wf_fate fate = WF_FATE_FAILED;
     int64_t page = 0, next;
 
     while ((next = wf_db_int(db, 0,
@@ -315,17 +316,19 @@ bool wf_alert_pages_failed(struct wf_db *db, struct wf_arena *a, int64_t alert,
            0) {
         page = next;
         const Wf__Page *p = wf_outbox_read(db, a, page);
-        if (!p || wf_db_int(db, 0, "SELECT 1 FROM outbox WHERE page = ?", "i", page))
-            return false;
-        for (size_t i = 0; i < p->n_attempts; i++)
+        for (size_t i = 0; p && i < p->n_attempts; i++)
             if (p->attempts[i]->outcome == WF__OUTCOME__SENT ||
                 p->attempts[i]->outcome == WF__OUTCOME__DELIVERED)
-                return false;
+                return WF_FATE_ARRIVED;
+        if (!p || wf_db_int(db, 0, "SELECT 1 FROM outbox WHERE page = ?", "i", page))
+            fate = p && p->passed_on && fate != WF_FATE_OPEN ? WF_FATE_FAILING : WF_FATE_OPEN;
     }
-    return page != 0 && !wf_db_int(db, 0,
-                                   "SELECT 1 FROM waiting CROSS JOIN contacts c ON c.id = contact"
-                                   " WHERE alert = ? AND user = ?",
-                                   "is", alert, who->user);
+    return page == 0 || wf_db_int(db, 0,
+                                  "SELECT 1 FROM waiting CROSS JOIN contacts c ON c.id = contact"
+                                  " WHERE alert = ? AND user = ?",
+                                  "is", alert, who->user)
+               ? WF_FATE_OPEN
+               : fate;
 }
 
 // Adds what the alert's service and its pages know.
@@ -336,7 +339,7 @@ static void complete(struct wf_state_reader *r, Wf__Alert *a)
     if (s && a->signal && !*a->signal->runbook_url)
         a->signal->runbook_url = s->runbook_url;
     for (size_t i = 0; i < a->n_people; i++)
-        if (wf_alert_pages_failed(r->db, &r->arena, wf_alert_number(a->id), a->people[i]))
+        if (wf_alert_fate(r->db, &r->arena, wf_alert_number(a->id), a->people[i]) == WF_FATE_FAILED)
             a->people[i]->unreachable = true;
 }
 

@@ -76,8 +76,14 @@ Wf__Alert *wf_alert_last(struct wf_db *db, struct wf_arena *a, const char *servi
 bool wf_alert_settles(struct wf_op *op, const Wf__Alert *resolved, const Wf__Signal *s);
 int wf_alert_get(struct wf_state_reader *r, const char *id, Wf__Alert **out, struct wf_err *err);
 
-// True if the person's pages for the alert are over, no provider took one, and no other waits.
-bool wf_alert_pages_failed(struct wf_db *db, struct wf_arena *a, int64_t alert,
+// What has become of a person's pages since the alert came to them last.
+enum wf_fate {
+    WF_FATE_OPEN,    // there is none yet, or one has not been to every provider
+    WF_FATE_ARRIVED, // a provider has taken one
+    WF_FATE_FAILING, // every provider has failed on each, and some are still tried
+    WF_FATE_FAILED,  // all are over
+};
+enum wf_fate wf_alert_fate(struct wf_db *db, struct wf_arena *a, int64_t alert,
                            const Wf__PagedPerson *who);
 
 int wf_query_alert(struct wf_state_reader *r, const Wf__GetAlertRequest *q, ProtobufCMessage **out,

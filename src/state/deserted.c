@@ -22,25 +22,58 @@ enum {
     NEWS = 1, // in a mark: the owners have not heard of it
 };
 
-bool wf_deserted(struct wf_op *op, const struct wf_alert *a)
+void wf_deserted_lose(struct wf_op *op, const struct wf_alert *a, Wf__PagedPerson *p)
 {
-    const Wf__Alert *m = a->m;
+    p->unreachable = true;
+    wf_due_by(op, WF_DUE_UNREACHED, wf_due_id(op, a->number), op->time);
+    if (!p->earlier)
+        wf_alert_note(
+            op, a, WF__PAGER_ACTION__NOBODY,
+            wf_arena_printf(op->arena,
+                            "cannot reach %s any more: their contacts or their role are gone",
+                            p->user));
+}
 
+bool wf_deserted_recover(struct wf_op *op, struct wf_alert *a)
+{
+    bool any = false;
+
+    for (size_t i = 0; i < a->m->n_people; i++) {
+        Wf__PagedPerson *p = a->m->people[i];
+        if (!p->failing)
+            continue;
+        op->work++;
+        if (wf_alert_fate(&op->s->db, op->arena, a->number, p) == WF_FATE_ARRIVED) {
+            p->failing = p->unreachable = false;
+            any = true;
+        }
+    }
+    return any;
+}
+
+static bool reaches_nobody(const Wf__Alert *m)
+{
     if (m->state != WF__ALERT_STATE__TRIGGERED || m->urgency != WF__URGENCY__HIGH || m->shadow)
         return false;
     for (size_t i = 0; i < m->n_people; i++)
         if (wf_person_reached(m->people[i]))
             return false;
+    return true;
+}
+
+bool wf_deserted(struct wf_op *op, const struct wf_alert *a)
+{
+    if (!reaches_nobody(a->m))
+        return false;
     if (!a->service)
         return wf_owners_call(a);
     size_t steps = wf_memo_policy(op, a->service)->m->n_steps;
-    return steps > 0 && m->step >= steps;
+    return steps > 0 && a->m->step >= steps;
 }
 
 // --- who can be woken ---------------------------------------------------------------------------
 
-// Keeps those who can be woken, and adds them to *print.
-static void keep_wakeable(struct wf_op *op, struct wf_chosen *c, uint32_t *print)
+static void keep_wakeable(struct wf_op *op, struct wf_chosen *c)
 {
     size_t n = 0;
 
@@ -48,8 +81,6 @@ static void keep_wakeable(struct wf_op *op, struct wf_chosen *c, uint32_t *print
         const struct wf_memo_contacts *own = wf_memo_contacts(op, c->user[k]);
         if (!wf_contacts_have_rule(own->all, own->n, WF__URGENCY__HIGH))
             continue;
-        for (size_t at = 0, len = strlen(c->user[k]); at <= len; at++)
-            *print = *print * 16777619 + (uint8_t)c->user[k][at] + 1;
         c->user[n] = c->user[k];
         c->why[n++] = c->why[k];
     }
@@ -57,8 +88,7 @@ static void keep_wakeable(struct wf_op *op, struct wf_chosen *c, uint32_t *print
 }
 
 // Lists who can be woken on step i now. The manager stands behind the last step.
-static void wakes(struct wf_op *op, const Wf__Service *s, size_t i, struct wf_chosen *c,
-                  uint32_t *print)
+static void wakes(struct wf_op *op, const Wf__Service *s, size_t i, struct wf_chosen *c)
 {
     const Wf__Policy *policy = wf_memo_policy(op, s)->m;
 
@@ -67,20 +97,20 @@ static void wakes(struct wf_op *op, const Wf__Service *s, size_t i, struct wf_ch
         wf_step_people(&op->s->db, op->arena, policy->steps[i], op->time, c);
         wf_step_count(op, policy->steps[i], c->n);
     }
-    keep_wakeable(op, c, print);
+    keep_wakeable(op, c);
 }
 
-// True if the person's pages have failed, and no contact of theirs was added or changed since.
-static bool has_failed(struct wf_op *op, const struct wf_alert *a, const Wf__PagedPerson *p)
+// True if a contact of the person was added or changed since the alert came to them.
+static bool has_new_contact(struct wf_op *op, const Wf__PagedPerson *p)
 {
     const struct wf_memo_contacts *own = wf_memo_contacts(op, p->user);
 
     for (size_t i = 0; i < own->n; i++) {
         wf_unix_ms changed = wf_timestamp_ms(own->all[i]->updated_at);
         if (changed > wf_timestamp_ms(p->paged_at) && changed <= op->time)
-            return false;
+            return true;
     }
-    return wf_alert_pages_failed(&op->s->db, op->arena, a->number, p);
+    return false;
 }
 
 // Returns from when on the alert may come to the user.
@@ -89,8 +119,11 @@ static wf_unix_ms turn_of(struct wf_op *op, const struct wf_alert *a, const char
     const Wf__Alert *m = a->m;
     const Wf__PagedPerson *p = wf_alert_person(m, user);
 
-    if (p && (p->earlier || (p->answer != WF__ANSWER__ESCALATE && !has_failed(op, a, p))))
+    if (p && (p->earlier ||
+              (p->answer != WF__ANSWER__ESCALATE && (!p->failing || has_new_contact(op, p)))))
         return 0;
+    if (p && p->rules_done_at && !p->unreachable) // a page is still tried
+        return INT64_MAX;
     if (!p && m->n_people < WF_PAGED_MAX)
         return 0;
     if (!p) // a full list may have lost them, before its first one came
@@ -140,8 +173,32 @@ static wf_unix_ms look_for_admins(struct wf_op *op, const struct wf_alert *a,
 {
     wf_owners_admins(&op->s->db, op->arena, next);
     op->work++;
-    keep_wakeable(op, next, &(uint32_t){0});
+    keep_wakeable(op, next);
     return keep_due(op, a, next, op->time + RETRY_MS);
+}
+
+static uint32_t print_of(struct wf_op *op, const Wf__Service *s)
+{
+    struct wf_chosen c;
+    uint32_t print = 0;
+
+    for (size_t i = 0; i <= wf_memo_policy(op, s)->m->n_steps; i++) {
+        wakes(op, s, i, &c);
+        for (size_t k = 0; k < c.n; k++)
+            for (size_t at = 0, len = strlen(c.user[k]); at <= len; at++)
+                print = print * 16777619 + (uint8_t)c.user[k][at] + 1;
+    }
+    return print;
+}
+
+static void mark(struct wf_op *op, const struct wf_alert *a)
+{
+    const char *id = wf_due_id(op, a->number);
+    int64_t was = wf_mark(&op->s->db, WF_MARK_DESERTED, a->owner, id);
+
+    wf_mark_set(&op->s->db, WF_MARK_DESERTED, a->owner, id,
+                ((int64_t)print_of(op, a->service) + 1) << 1 | (was != 0 ? was & NEWS : NEWS));
+    wf_due_by(op, WF_DUE_DESERTED, a->owner, op->time + LOOK_MS);
 }
 
 wf_unix_ms wf_deserted_look(struct wf_op *op, struct wf_alert *a, struct wf_chosen *next)
@@ -151,28 +208,23 @@ wf_unix_ms wf_deserted_look(struct wf_op *op, struct wf_alert *a, struct wf_chos
     const Wf__Policy *policy = wf_memo_policy(op, a->service)->m;
     Wf__Alert *m = a->m;
     wf_unix_ms again = INT64_MAX;
-    uint32_t print = 0;
 
+    mark(op, a);
     for (size_t i = 0; i < policy->n_steps; i++) {
-        wakes(op, a->service, i, next, &print);
+        wakes(op, a->service, i, next);
         again = keep_due(op, a, next, again);
         if (next->n > 0) {
             go_to_step(op, m, policy, i, next);
-            return INT64_MAX;
+            return again;
         }
     }
-    wakes(op, a->service, policy->n_steps, next, &print);
     if (!m->escalates_at) {
+        wakes(op, a->service, policy->n_steps, next);
         again = keep_due(op, a, next, again);
         if (next->n > 0) // the end of the policy pages the manager
             m->escalates_at = wf_arena_time(op->arena, op->time);
     }
     next->n = 0;
-    const char *id = wf_due_id(op, a->number);
-    int64_t was = wf_mark(&op->s->db, WF_MARK_DESERTED, a->service->name, id);
-    wf_mark_set(&op->s->db, WF_MARK_DESERTED, a->service->name, id,
-                ((int64_t)print + 1) << 1 | (was != 0 ? was & NEWS : NEWS));
-    wf_due_by(op, WF_DUE_DESERTED, a->service->name, op->time + LOOK_MS);
     return again;
 }
 
@@ -209,8 +261,11 @@ void wf_deserted_unreached(struct wf_op *op, const char *number)
         return;
     for (size_t i = 0; i < a.m->n_people; i++, op->work++) {
         Wf__PagedPerson *p = a.m->people[i];
-        if (!p->unreachable && wf_alert_pages_failed(&op->s->db, op->arena, a.number, p)) {
-            p->unreachable = true;
+        enum wf_fate fate =
+            p->unreachable ? WF_FATE_OPEN : wf_alert_fate(&op->s->db, op->arena, a.number, p);
+        if (fate == WF_FATE_FAILED || (fate == WF_FATE_FAILING && !p->failing)) {
+            p->failing = true;
+            p->unreachable = fate == WF_FATE_FAILED;
             changed = true;
         }
     }
@@ -235,11 +290,8 @@ void wf_deserted_unreached(struct wf_op *op, const char *number)
 static bool look_again(struct wf_op *op, const Wf__Service *s)
 {
     struct wf_db *db = &op->s->db;
-    struct wf_chosen c;
-    uint32_t print = 0;
+    uint32_t print = print_of(op, s);
 
-    for (size_t i = 0; i <= wf_memo_policy(op, s)->m->n_steps; i++)
-        wakes(op, s, i, &c, &print);
     wf_db_run(db, WF_DUE_INSERT "SELECT ?4, part, ?5" MARKS " AND n >> 1 <> ?3" WF_DUE_SOONER,
               "isiii", (int64_t)WF_MARK_DESERTED, s->name, (int64_t)print + 1,
               (int64_t)WF_DUE_ALERT, op->time);
@@ -248,7 +300,7 @@ static bool look_again(struct wf_op *op, const Wf__Service *s)
     return wf_due_count_rows(op) > 0;
 }
 
-// Returns an alert that is still deserted, and whose mark has these bits. 0: there is none.
+// Returns an alert that still reaches nobody, and whose mark has these bits. 0: there is none.
 // -1: the tick has no time left.
 static int64_t first(struct wf_op *op, const char *service, int64_t bits)
 {
@@ -258,7 +310,10 @@ static int64_t first(struct wf_op *op, const char *service, int64_t bits)
 
     while ((number = wf_db_int(db, 0, "SELECT part" MARKS " AND n & ?3 = ?3 ORDER BY part", "isi",
                                (int64_t)WF_MARK_DESERTED, service, bits)) != 0) {
-        if (wf_alert_load(op, number, &a) && wf_deserted(op, &a))
+        bool known = wf_alert_load(op, number, &a);
+        if (known && a.m->state == WF__ALERT_STATE__TRIGGERED && wf_deserted_recover(op, &a))
+            wf_due_by(op, WF_DUE_ALERT, wf_due_id(op, number), op->time); // that stores it
+        if (known && reaches_nobody(a.m))
             return number;
         wf_mark_set(db, WF_MARK_DESERTED, service, wf_due_id(op, number), 0);
         if (op->work++ >= WF_DUE_STEP)
@@ -303,8 +358,10 @@ void wf_deserted_fall_due(struct wf_op *op, const char *id)
     if (op->s->alone) // the owners are paged about the quorum
         return;
     if (any == 0)
-        wf_owners_resolve(
-            op, key, wf_arena_printf(op->arena, "no alert of %s reaches nobody any more", service));
+        wf_owners_resolve(op, key,
+                          wf_arena_printf(op->arena,
+                                          "each alert of %s has reached somebody, or is answered",
+                                          service));
     if (any > 0)
         tell_owners(op, key, service, any, news > 0);
 }

@@ -40,7 +40,7 @@ enum wf_due {
     WF_DUE_SUMMONS = 30,   // an incident has changed, or its sitrep or next commander is due
     WF_DUE_REMINDER = 31,  // an alert was acknowledged five minutes ago
     WF_DUE_MERGED = 32,    // what an alert was merged into is resolved
-    WF_DUE_UNREACHED = 33, // a page of an alert was given up, or a contact is gone
+    WF_DUE_UNREACHED = 33, // pages of an alert fail, or a contact is gone
     WF_DUE_DESERTED = 34,  // a service has urgent alerts that reach nobody
     WF_DUE_ON_CALL = 40,   // who is on call in a schedule may have changed
     WF_DUE_SYNTHETIC = 41, // a provider is tested

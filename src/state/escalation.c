@@ -105,6 +105,7 @@ static Wf__PagedPerson *add_person(struct wf_op *op, Wf__Alert *m, const char *u
         if (m->people[i] != old)
             m->people[n++] = m->people[i];
     p->user = user;
+    p->failing = old && old->failing && !old->earlier;
     m->people = wf_arena_grow(op->arena, m->people, n, p);
     m->n_people = n + 1;
     return p;
@@ -185,10 +186,8 @@ static wf_unix_ms follow_rules(struct wf_op *op, const struct wf_alert *a, Wf__P
     const struct wf_memo_contacts *own = wf_memo_contacts(op, p->user);
     wf_unix_ms next = INT64_MAX;
 
-    if (!p->unreachable && !wf_contacts_have_rule(own->all, own->n, a->m->urgency)) {
-        p->unreachable = true;
-        wf_due_by(op, WF_DUE_UNREACHED, wf_due_id(op, a->number), op->time);
-    }
+    if (!p->unreachable && !wf_contacts_have_rule(own->all, own->n, a->m->urgency))
+        wf_deserted_lose(op, a, p);
     if (lost_first_page(op, a, p, own))
         done = paged - 1;
     for (size_t i = 0; i < own->n; i++) {
@@ -446,7 +445,7 @@ static wf_unix_ms follow_deserted(struct wf_op *op, struct wf_alert *a)
     come_to(op, a, &c,
             !a->service || wf_memo_policy(op, a->service)->m->steps[a->m->step - 1]->everybody,
             op->time);
-    return follow_people(op, a);
+    return sooner(again, follow_people(op, a));
 }
 
 // Returns when the alert is resolved because nothing has been heard of it.
@@ -464,8 +463,9 @@ static wf_unix_ms end_of(const struct wf_alert *a)
 static void go_on(struct wf_op *op, struct wf_alert *a)
 {
     Wf__Alert *m = a->m;
-    wf_unix_ms due = a->service ? follow_policy(op, a) : INT64_MAX;
 
+    wf_deserted_recover(op, a);
+    wf_unix_ms due = a->service ? follow_policy(op, a) : INT64_MAX;
     if (!a->service)
         follow_commanders(op, a);
     due = sooner(due, follow_people(op, a));

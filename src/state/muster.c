@@ -192,7 +192,7 @@ static void add_called(struct wf_db *db, struct wf_arena *a, const Wf__Alert *ca
             continue;
         p->why = why;
         p->unreachable =
-            p->unreachable || wf_alert_pages_failed(db, a, wf_alert_number(call->id), p);
+            p->unreachable || wf_alert_fate(db, a, wf_alert_number(call->id), p) == WF_FATE_FAILED;
         b->called[b->n_called++] = p;
     }
 }

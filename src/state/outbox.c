@@ -161,6 +161,17 @@ const char *wf_outbox_last_result(struct wf_db *db, struct wf_arena *a, int64_t 
 
 // --- attempts -----------------------------------------------------------------------------------
 
+enum { FAILING_MS = 2 * 60 * 1000 };
+
+// Has the page's alerts look at what has become of their people's pages, then at the latest.
+static void tell_alerts(struct wf_op *op, const Wf__Page *p, wf_unix_ms at)
+{
+    wf_db_run(&op->s->db,
+              WF_DUE_INSERT "SELECT ?, alert, ? FROM told WHERE page = ? AND live" WF_DUE_SOONER,
+              "iii", (int64_t)WF_DUE_UNREACHED, at, (int64_t)p->number);
+    wf_due_count_rows(op);
+}
+
 // Cancels the page unless it is still needed. True if it is.
 static bool keep(struct wf_op *op, const Wf__Page *p)
 {
@@ -174,8 +185,10 @@ static bool keep(struct wf_op *op, const Wf__Page *p)
                            "i", (int64_t)p->number);
     if (needed)
         return true;
-    if (!there && p->kind == WF__PAGE_KIND__ALERT)
+    if (!there && p->kind == WF__PAGE_KIND__ALERT) {
         wf_waiting_pass_on(op, p);
+        tell_alerts(op, p, op->time);
+    }
     note(op, p, 0, WF__PAGER_ACTION__CANCELLED, 0,
          there ? "not needed any more" : "dropped, the contact is disabled or gone");
     wait_for(op, p, WF_AWAITS_NOTHING, 0);
@@ -310,12 +323,10 @@ static void go_on(struct wf_op *op, Wf__Page *p, wf_unix_ms meant, bool rested)
     if (!provider || (spent && !major && p->n_attempts > WF_ATTEMPTS_MINOR)) {
         note(op, p, 0, WF__PAGER_ACTION__GIVEN_UP, 0, "no provider is left to try");
         finish(op, p, NULL, "");
-        wf_db_run(&op->s->db,
-                  WF_DUE_INSERT
-                  "SELECT ?, alert, ? FROM told WHERE page = ? AND live" WF_DUE_SOONER,
-                  "iii", (int64_t)WF_DUE_UNREACHED, op->time, (int64_t)p->number);
-        wf_due_count_rows(op);
+        tell_alerts(op, p, op->time);
     } else if (pause > 0 && !rested) {
+        if (alert) // a short outage of a provider changes nothing for them
+            tell_alerts(op, p, op->time + FAILING_MS);
         wait_for(op, p, WF_AWAITS_PAUSE, op->time + pause);
     } else {
         attempt(op, p, provider, meant);

@@ -500,6 +500,10 @@ void wf_waiting_fall_due(struct wf_op *op, const char *id)
 
     if (!c) {
         wf_held_end(op, contact, 0);
+        wf_db_run(db,
+                  WF_DUE_INSERT
+                  "SELECT ?, alert, ? FROM waiting WHERE contact = ? AND kind = 1" WF_DUE_SOONER,
+                  "iii", (int64_t)WF_DUE_UNREACHED, op->time, contact);
         wf_db_run(db, "DELETE FROM waiting WHERE contact = ?", "i", contact);
         wf_due_count_rows(op);
         return;

@@ -141,7 +141,7 @@ static void the_owners_hear_of_the_answer_of_somebody_who_was_removed(void **sta
     ok("ada", "revoke_role", "'name':'sam'");
     merge();
     next_has("tia NTFY", "ALT-1"); // his step does not wait for him
-    assert_int_equal(recorded("ALT-1 does not wait"), 1);
+    assert_int_equal(recorded("cannot reach sam any more") + recorded("ALT-1 does not wait"), 2);
     is_refused(NULL, "answers are refused");
 }
 

@@ -114,6 +114,7 @@ static void a_step_does_not_wait_for_a_deleted_contact(void **state)
     ok("sam", "delete_contact", "'contact_id':'con-%d'", c);
     until(1000);
     got("50 tia SMS ALT-1");
+    assert_int_equal(recorded("cannot reach sam any more"), 1);
     assert_int_equal(recorded("does not wait"), 1);
 }
 
@@ -385,6 +386,106 @@ static void further_alerts_let_the_owners_steps_go_on(void **state)
     name_failures();
 }
 
+static const char *sms_is_busy(const char *node, const char *provider)
+{
+    (void)node;
+    return strcmp(provider, "sms") == 0    ? "BUSY"
+           : strcmp(provider, "push") == 0 ? "SENT"
+                                           : "REFUSED";
+}
+
+// Returns the next message that does not go to sam.
+static const char *next_but_sams(void)
+{
+    const struct message *m;
+
+    while ((m = next_message()) && strstr(m->line, " sam "))
+        continue;
+    return m ? m->line : "nothing";
+}
+
+static void name_failed_attempts(void)
+{
+    recorded("cannot take it now");
+    recorded("has failed");
+    recorded("dropped");
+    name_failures();
+}
+
+static void a_provider_that_stays_busy_has_reached_nobody(void **state)
+{
+    (void)state;
+    ok("ada", "grant_role", "'name':'chris','role':'ROLE_ADMIN'");
+    contact("chris", "NTFY", "");
+    contact("sam", "SMS", "");
+    contact("tia", "NTFY", "");
+    team("create_team", "'sam'");
+    steps(TEAM_STEP(86400));
+    rig.outcome = sms_is_busy;
+    fire("a");
+    until(10000); // its page is given up, and made anew, several times
+    assert_string_equal(next_but_sams(), "150 chris NTFY ALT-2");
+    assert_string_equal(next_but_sams(), "nothing");
+    assert_null(alert(2)->resolved_at);
+    team("update_team", "'sam','tia'");
+    until(10040);
+    assert_non_null(strstr(next_but_sams(), " tia NTFY ALT-1"));
+    assert_non_null(alert(2)->resolved_at);
+    act("tia", "resolve", 1);
+    while (next_message())
+        continue;
+    name_failed_attempts();
+}
+
+static void a_short_outage_of_a_provider_wakes_no_owner(void **state)
+{
+    (void)state;
+    an_owner();
+    contact("sam", "SMS", "");
+    steps(STEP("sam", 86400));
+    rig.outcome = sms_is_busy;
+    fire("a");
+    until(20);
+    rig.outcome = NULL;
+    until(4000);
+    assert_string_equal(next_but_sams(), "nothing");
+    name_failed_attempts();
+}
+
+static void a_page_that_arrives_at_last_ends_the_search(void **state)
+{
+    (void)state;
+    contact("sam", "SMS", "");
+    steps(STEP("sam", 86400));
+    rig.outcome = refuse_all;
+    fire("a");
+    until(100);
+    rig.outcome = NULL;
+    ok("ada", "update_provider", "'provider':{'name':'sms','url':'https://other.example.org'}");
+    until(10000);
+    got("0 sam SMS ALT-1");
+    got("100 sam SMS ALT-1");
+    assert_false(alert(1)->people[0]->unreachable);
+    assert_non_null(alert(2)->resolved_at);
+    name_failed_attempts();
+}
+
+static void the_last_page_is_cancelled_with_its_contact(void **state)
+{
+    (void)state;
+    contact("sam", "VOICE", AFTER(0));
+    int c = contact("sam", "SMS", AFTER(0));
+    contact("tia", "NTFY", "");
+    steps(STEP("sam", 3600) "," STEP("tia", 86400));
+    rig.outcome = sms_is_busy;
+    fire("a");
+    until(50);
+    ok("sam", "delete_contact", "'contact_id':'con-%d'", c);
+    until(1000);
+    assert_string_equal(next_but_sams(), "50 tia NTFY ALT-1");
+    name_failed_attempts();
+}
+
 static void an_alert_of_low_urgency_is_left_alone(void **state)
 {
     (void)state;
@@ -419,6 +520,10 @@ int main(void)
         PAGING_TEST(a_new_contact_is_tried_at_once_after_a_failure),
         PAGING_TEST(a_further_alert_wakes_an_owner_who_has_answered),
         PAGING_TEST(further_alerts_let_the_owners_steps_go_on),
+        PAGING_TEST(a_provider_that_stays_busy_has_reached_nobody),
+        PAGING_TEST(a_short_outage_of_a_provider_wakes_no_owner),
+        PAGING_TEST(a_page_that_arrives_at_last_ends_the_search),
+        PAGING_TEST(the_last_page_is_cancelled_with_its_contact),
         PAGING_TEST(an_alert_of_low_urgency_is_left_alone),
     };
     return cmocka_run_group_tests(tests, NULL, NULL);

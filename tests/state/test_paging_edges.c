@@ -226,6 +226,7 @@ static void attempts_end_with_the_acknowledgement_or_their_limit(void **state)
         assert_int_not_equal(m->page, page);
     assert_true(recorded("cannot take it now") > 2 + WF_ATTEMPTS_MAX);
     assert_true(recorded("no provider is left") > 1);
+    assert_int_equal(recorded("ALT-2 cannot reach ada"), 1); // the owners' alert
 }
 
 // --- a random night -----------------------------------------------------------------------------
