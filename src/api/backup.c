@@ -294,6 +294,7 @@ static void on_looked(uv_work_t *work, int status)
     (void)status; // the work is never cancelled
     if (b->rc != WF_OK)
         wf_api_fail(b->api, b->call, &b->err);
+    b->gives_up = wf_api_now(b->api) + RECORD_NS;
     go_on(b);
 }
 
@@ -342,7 +343,6 @@ static void on_fence(struct wf_ask *ask)
 static void begin_stale(struct backup *b)
 {
     b->stale = true;
-    b->gives_up = wf_api_now(b->api) + RECORD_NS;
     need_room(b);
 }
 

@@ -74,8 +74,7 @@
     FLAG("epoch", 0, "command_epoch", NUMBER,                                                      \
          "the command's epoch you believe in; another is refused (default: not checked)")
 #define STALE_FLAG                                                                                 \
-    FLAG("stale", 0, "read.stale", BOOL,                                                           \
-         "answer at once from one node's state, maybe not the newest")
+    FLAG("stale", 0, "read.stale", BOOL, "answer from one node's state, maybe not the newest")
 #define FILE_FLAG FLAG("file", 'f', NULL, STRING, "read the text from FILE (\"-\": standard input)")
 #define PAGE_FLAGS                                                                                 \
     LIMIT_FLAG, FLAG("page", 0, "page_token", STRING, "continue where a page ended"), STALE_FLAG
