@@ -98,6 +98,9 @@ void wf_founders_tell_of_rest(const struct wf_config_bootstrap *b, struct wf_sta
     if (r.any)
         printf("Old nodes that come back can go on as a second cluster. So take them out of\n"
                "clients' endpoints, monitoring, DNS and load balancers now. For each:\n"
-               "  watchfire init --ca DIR --remove-node OLD   # now, where the CA is\n"
-               "  watchfire cluster replace OLD NEW           # later, for another in its place\n");
+               "  watchfire init --ca DIR --remove-node OLD   # where the CA is\n"
+               "Later, add others in their place:\n"
+               "  watchfire init --ca DIR --add-node NEW@REGION=HOST:PORT\n"
+               "  watchfire cluster add NEW REGION HOST:PORT   # then start it\n"
+               "  watchfire cluster promote NEW\n");
 }
