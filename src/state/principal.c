@@ -10,6 +10,7 @@
 #include "state/access.h"
 #include "state/allowance.h"
 #include "state/refuse.h"
+#include "state/spooled.h"
 #include "state/tokens.h"
 
 static void copy_text(char *to, size_t size, const char *from)
@@ -130,7 +131,7 @@ static bool holds(const struct wf_state *s, const struct wf_caller *slot, const 
             (slot->who.kind == (int)c->kind && strcmp(slot->who.name, c->name) == 0));
 }
 
-static int look_up(struct wf_op *op, const Wf__Caller *c, struct wf_caller *slot,
+static int look_up(struct wf_op *op, const Wf__Caller *c, wf_unix_ms now, struct wf_caller *slot,
                    struct wf_err *err)
 {
     struct wf_db *db = &op->s->db;
@@ -143,7 +144,7 @@ static int look_up(struct wf_op *op, const Wf__Caller *c, struct wf_caller *slot
         rc = wf_principal_token(
             db, op->arena,
             wf_db_query(db, "SELECT " WF_TOKEN_COLUMNS " WHERE t.id = ?", "i", (int64_t)c->token),
-            op->time, &slot->who, err);
+            now, &slot->who, err);
     if (rc == WF_NOT_FOUND) // expired tokens are deleted
         return refuse_token(err, WF_WHY_TOKEN_EXPIRED, &slot->who, " has expired");
     if (rc == WF_OK) {
@@ -178,12 +179,14 @@ bool wf_need_caller(struct wf_op *op)
         op->display = c->name;
         return true;
     }
-    if (op->spooled && c->ends_ms != 0 && c->ends_ms <= op->time)
+    // A spooled alert was taken, and must not be lost because its access has run out since.
+    wf_unix_ms now = op->spooled && wf_spooled_alarm(op->arena, op->cmd) ? wf_when(op) : op->time;
+    if (op->spooled && c->ends_ms != 0 && c->ends_ms <= now)
         return wf_refuse(op, WF_UNAUTHENTICATED, WF_WHY_CERTIFICATE_REFUSED,
                          "the certificate of %s has expired: have a new one made", c->name);
     struct wf_caller *slot = slot_of(op->s, c);
     int rc =
-        holds(op->s, slot, c) ? check_end(&slot->who, op->time, &err) : look_up(op, c, slot, &err);
+        holds(op->s, slot, c) ? check_end(&slot->who, now, &err) : look_up(op, c, now, slot, &err);
     if (rc != WF_OK)
         return wf_refuse_err(op, &err);
     wf_act_as(op, &slot->who);

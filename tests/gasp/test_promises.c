@@ -80,6 +80,22 @@ static void a_request_that_was_committed_counts_once_in_last_gasp(void **state)
         assert_null(strstr(sent[n_seen].text, "ALT-1"));
 }
 
+static void an_alert_outlasts_the_token_that_it_came_with(void **state)
+{
+    (void)state;
+    page_sam();
+    ok("tia", "create_token", "'secret_hash':" KEY ",'request':{'name':'t','expires_in':'10s'}");
+    AT(SYD);
+    rig.w.token = 1;
+    ok("-", "trigger_alert", "'service':'web','signal':{'key':'b','summary':'Burning'}");
+    run(15);
+    heal();
+    run(40);
+    n_seen = n_sent;
+    assert_int_equal(recorded("A spooled command is refused"), 0);
+    assert_string_equal(alert(2)->signal->summary, "Burning");
+}
+
 static void other_changes_of_providers_drop_no_answer(void **state)
 {
     (void)state;
@@ -245,6 +261,7 @@ static void that_of_a_node_that_knows_the_mend_counts(void **state)
 int main(void)
 {
     const struct CMUnitTest tests[] = {
+        CASE(an_alert_outlasts_the_token_that_it_came_with),
         CASE(other_changes_of_providers_drop_no_answer),
         CASE(a_request_that_was_committed_counts_once_in_last_gasp),
         CASE(a_revoked_snooze_ends_although_the_quorum_goes_at_once),
