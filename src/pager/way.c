@@ -99,6 +99,19 @@ bool wf_way_may_repeat(const Wf__Page *page)
     return false;
 }
 
+// Pushover's receipt is a tap, and it rings without one.
+bool wf_way_arrived(const Wf__Page *page)
+{
+    for (size_t i = 0; i < page->n_attempts; i++) {
+        const Wf__Attempt *a = page->attempts[i];
+        if (a->outcome == WF__OUTCOME__DELIVERED ||
+            (a->outcome == WF__OUTCOME__SENT &&
+             (a->receipt[0] == '\0' || page->channel == WF__CHANNEL__PUSHOVER)))
+            return true;
+    }
+    return false;
+}
+
 bool wf_way_lost(const Wf__Page *page)
 {
     for (size_t i = 0; i < page->n_attempts; i++) {

@@ -4,6 +4,7 @@
 #include <string.h>
 
 #include "pager/signal.h"
+#include "pager/way.h"
 #include "proto/names.h"
 #include "proto/time.h"
 #include "state/alone.h"
@@ -302,7 +303,7 @@ int wf_alert_get(struct wf_state_reader *r, const char *id, Wf__Alert **out, str
 }
 
 enum wf_fate wf_alert_fate(struct wf_db *db, struct wf_arena *a, int64_t alert,
-                           const Wf__PagedPerson *who)
+                           const Wf__PagedPerson *who, wf_unix_ms now)
 {
     enum wf_fate fate = WF_FATE_FAILED;
     int64_t page = 0, next;
@@ -316,12 +317,14 @@ enum wf_fate wf_alert_fate(struct wf_db *db, struct wf_arena *a, int64_t alert,
            0) {
         page = next;
         const Wf__Page *p = wf_outbox_read(db, a, page);
-        for (size_t i = 0; p && i < p->n_attempts; i++)
-            if (p->attempts[i]->outcome == WF__OUTCOME__SENT ||
-                p->attempts[i]->outcome == WF__OUTCOME__DELIVERED)
-                return WF_FATE_ARRIVED;
-        if (!p || wf_db_int(db, 0, "SELECT 1 FROM outbox WHERE page = ?", "i", page))
-            fate = p && p->passed_on && fate != WF_FATE_OPEN ? WF_FATE_FAILING : WF_FATE_OPEN;
+        if (p && wf_way_arrived(p))
+            return WF_FATE_ARRIVED;
+        if (p && !wf_db_int(db, 0, "SELECT 1 FROM outbox WHERE page = ?", "i", page))
+            continue;
+        bool failing = p && p->passed_on &&
+                       wf_db_int(db, 0, "SELECT made_at FROM pages WHERE id = ?", "i", page) <=
+                           now - WF_FAILING_MS;
+        fate = failing && fate != WF_FATE_OPEN ? WF_FATE_FAILING : WF_FATE_OPEN;
     }
     return page == 0 || wf_db_int(db, 0,
                                   "SELECT 1 FROM waiting CROSS JOIN contacts c ON c.id = contact"
@@ -339,7 +342,8 @@ static void complete(struct wf_state_reader *r, Wf__Alert *a)
     if (s && a->signal && !*a->signal->runbook_url)
         a->signal->runbook_url = s->runbook_url;
     for (size_t i = 0; i < a->n_people; i++)
-        if (wf_alert_fate(r->db, &r->arena, wf_alert_number(a->id), a->people[i]) == WF_FATE_FAILED)
+        if (wf_alert_fate(r->db, &r->arena, wf_alert_number(a->id), a->people[i], 0) ==
+            WF_FATE_FAILED)
             a->people[i]->unreachable = true;
 }
 

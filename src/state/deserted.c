@@ -43,7 +43,7 @@ bool wf_deserted_recover(struct wf_op *op, struct wf_alert *a)
         if (!p->failing)
             continue;
         op->work++;
-        if (wf_alert_fate(&op->s->db, op->arena, a->number, p) == WF_FATE_ARRIVED) {
+        if (wf_alert_fate(&op->s->db, op->arena, a->number, p, op->time) == WF_FATE_ARRIVED) {
             p->failing = p->unreachable = false;
             any = true;
         }
@@ -235,9 +235,10 @@ void wf_deserted_forget(struct wf_op *op, const struct wf_alert *a)
 
 // --- a step that fails --------------------------------------------------------------------------
 
-// True if no page can arrive any more for those to whom the alert came last.
-static bool step_failed(const Wf__Alert *m)
+// True if no page arrives for those to whom the alert came last.
+static bool step_failed(struct wf_op *op, const struct wf_alert *a)
 {
+    const Wf__Alert *m = a->m;
     wf_unix_ms last = 0;
 
     for (size_t i = m->n_people; i-- > 0;) {
@@ -245,7 +246,8 @@ static bool step_failed(const Wf__Alert *m)
         if (!p->rules_done_at || wf_timestamp_ms(p->paged_at) < last)
             continue;
         last = wf_timestamp_ms(p->paged_at);
-        if (!p->unreachable)
+        if (!p->unreachable && !(p->failing && wf_alert_fate(&op->s->db, op->arena, a->number, p,
+                                                             op->time) == WF_FATE_FAILING))
             return false;
     }
     return last != 0;
@@ -261,15 +263,16 @@ void wf_deserted_unreached(struct wf_op *op, const char *number)
         return;
     for (size_t i = 0; i < a.m->n_people; i++, op->work++) {
         Wf__PagedPerson *p = a.m->people[i];
-        enum wf_fate fate =
-            p->unreachable ? WF_FATE_OPEN : wf_alert_fate(&op->s->db, op->arena, a.number, p);
+        enum wf_fate fate = p->unreachable
+                                ? WF_FATE_OPEN
+                                : wf_alert_fate(&op->s->db, op->arena, a.number, p, op->time);
         if (fate == WF_FATE_FAILED || (fate == WF_FATE_FAILING && !p->failing)) {
             p->failing = true;
             p->unreachable = fate == WF_FATE_FAILED;
             changed = true;
         }
     }
-    if (wf_timestamp_ms(a.m->escalates_at) > op->time && step_failed(a.m) &&
+    if (wf_timestamp_ms(a.m->escalates_at) > op->time && step_failed(op, &a) &&
         (!a.service || a.m->step < wf_memo_policy(op, a.service)->m->n_steps)) {
         wf_alert_note(op, &a, WF__PAGER_ACTION__NOBODY,
                       changed ? "does not wait: no provider is left for the people of its step"

@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 // Urgent alerts that reach nobody (decision 0152). The rules:
 //
-// - A step does not wait once no page can arrive for any of its people, unless it is the last.
+// - A step does not wait once none of its people can be reached, unless it is the last.
 // - An alert is deserted if its last step is taken, and nobody is being paged for it. So is an urgent
 //   call to the owners, whose one step has the admins.
 // - People do not count from two minutes after every provider has failed on their pages, until one arrives.

@@ -191,8 +191,8 @@ static void add_called(struct wf_db *db, struct wf_arena *a, const Wf__Alert *ca
             (call->resolved_at && !p->answer))
             continue;
         p->why = why;
-        p->unreachable =
-            p->unreachable || wf_alert_fate(db, a, wf_alert_number(call->id), p) == WF_FATE_FAILED;
+        p->unreachable = p->unreachable ||
+                         wf_alert_fate(db, a, wf_alert_number(call->id), p, 0) == WF_FATE_FAILED;
         b->called[b->n_called++] = p;
     }
 }

@@ -161,8 +161,6 @@ const char *wf_outbox_last_result(struct wf_db *db, struct wf_arena *a, int64_t 
 
 // --- attempts -----------------------------------------------------------------------------------
 
-enum { FAILING_MS = 2 * 60 * 1000 };
-
 // Has the page's alerts look at what has become of their people's pages, then at the latest.
 static void tell_alerts(struct wf_op *op, const Wf__Page *p, wf_unix_ms at)
 {
@@ -325,8 +323,8 @@ static void go_on(struct wf_op *op, Wf__Page *p, wf_unix_ms meant, bool rested)
         finish(op, p, NULL, "");
         tell_alerts(op, p, op->time);
     } else if (pause > 0 && !rested) {
-        if (alert) // a short outage of a provider changes nothing for them
-            tell_alerts(op, p, op->time + FAILING_MS);
+        if (alert)
+            tell_alerts(op, p, op->time + WF_FAILING_MS);
         wait_for(op, p, WF_AWAITS_PAUSE, op->time + pause);
     } else {
         attempt(op, p, provider, meant);

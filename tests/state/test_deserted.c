@@ -437,6 +437,45 @@ static void a_provider_that_stays_busy_has_reached_nobody(void **state)
     name_failed_attempts();
 }
 
+static void a_step_does_not_wait_for_a_provider_that_stays_busy(void **state)
+{
+    (void)state;
+    contact("sam", "SMS", "");
+    contact("tia", "NTFY", "");
+    steps(STEP("sam", 3600) "," STEP("tia", 86400));
+    rig.outcome = sms_is_busy;
+    fire("a");
+    until(1000);
+    assert_string_equal(next_but_sams(), "120 tia NTFY ALT-1");
+    assert_string_equal(next_but_sams(), "nothing");
+    name_failed_attempts();
+}
+
+static const char *phone_is_off(const char *node, const char *provider)
+{
+    (void)node;
+    return strcmp(provider, "sms") == 0 ? "RECEIPT" : "SENT";
+}
+
+static void an_sms_that_is_never_delivered_has_reached_nobody(void **state)
+{
+    (void)state;
+    ok("ada", "grant_role", "'name':'chris','role':'ROLE_ADMIN'");
+    contact("chris", "NTFY", "");
+    contact("sam", "SMS", "");
+    steps(STEP("sam", 86400));
+    rig.outcome = phone_is_off;
+    fire("a");
+    until(1000);
+    got("0 sam SMS ALT-1");
+    got("120 chris NTFY ALT-2");
+    got("300 sam SMS ALT-1");
+    got("600 sam SMS ALT-1");
+    assert_null(alert(2)->resolved_at); // nor does a new try end the owners' alert
+    recorded("no receipt came");
+    name_failed_attempts();
+}
+
 static void a_short_outage_of_a_provider_wakes_no_owner(void **state)
 {
     (void)state;
@@ -521,6 +560,8 @@ int main(void)
         PAGING_TEST(a_further_alert_wakes_an_owner_who_has_answered),
         PAGING_TEST(further_alerts_let_the_owners_steps_go_on),
         PAGING_TEST(a_provider_that_stays_busy_has_reached_nobody),
+        PAGING_TEST(a_step_does_not_wait_for_a_provider_that_stays_busy),
+        PAGING_TEST(an_sms_that_is_never_delivered_has_reached_nobody),
         PAGING_TEST(a_short_outage_of_a_provider_wakes_no_owner),
         PAGING_TEST(a_page_that_arrives_at_last_ends_the_search),
         PAGING_TEST(the_last_page_is_cancelled_with_its_contact),
