@@ -110,7 +110,7 @@
 // Tokens and sessions of one owner that have ended, and on which something still rests, such as an open alert.
 // One revocation walks through all of them.
 #define WF_TOKENS_ENDED_MAX 1000
-// Revoked tokens of one owner that are still listed. Older ones are deleted before they expire.
+// Revoked tokens of one owner that are still listed, and expired ones. Older ones are deleted.
 #define WF_TOKENS_REVOKED_KEPT   100
 #define WF_TOKEN_SECONDS_MAX     (10LL * 365 * 24 * 3600)
 #define WF_TOKEN_SECONDS_DEFAULT (90LL * 24 * 3600)

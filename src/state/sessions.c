@@ -208,7 +208,7 @@ static void open_link(struct wf_op *op, const Wf__OpenSessionCommand *c)
     if (!wf_need_line(op, "browser", c->browser, 1, WF_NAME_MAX) ||
         !wf_need_secret(op, &c->secret_hash) || !act_for(op, owner.name, owner.kind))
         return;
-    wf_tokens_drop_expired(op);
+    wf_tokens_drop_expired(op, owner.name, &c->secret_hash);
     wf_db_run(db,
               "UPDATE tokens SET secret_hash = ?, name = ?, expires_at = opened_ends,"
               " opened_ends = 0 WHERE id = ?",

@@ -225,16 +225,21 @@ static int64_t need_life(struct wf_op *op, const Google__Protobuf__Duration *ask
     return 0;
 }
 
-void wf_tokens_drop_expired(struct wf_op *op)
+void wf_tokens_drop_expired(struct wf_op *op, const char *owner, const ProtobufCBinaryData *hash)
 {
+#define OVER                                                                                       \
+    "SELECT id FROM tokens WHERE expires_at <= ?2 UNION SELECT id FROM tokens WHERE secret_hash "  \
+    "= ?3"                                                                                         \
+    " AND expires_at <= ?1 UNION SELECT id FROM (SELECT id FROM tokens WHERE owner = ?4"           \
+    " AND expires_at <= ?1 ORDER BY expires_at DESC, id DESC LIMIT -1 OFFSET ?5)"
+#define OVER_WITH                                                                                  \
+    "iibsi", op->time, op->time - WF_SPOOL_KEPT_MS, hash->data, hash->len, owner,                  \
+        (int64_t)WF_TOKENS_REVOKED_KEPT
     struct wf_db *db = &op->s->db;
 
-    wf_grants_forget(op, wf_db_query(db, "SELECT 'tok-' || id FROM tokens WHERE expires_at <= ?",
-                                     "i", op->time));
-    wf_db_run(db,
-              "DELETE FROM token_makers WHERE id IN (SELECT id FROM tokens WHERE expires_at <= ?)",
-              "i", op->time);
-    wf_db_run(db, "DELETE FROM tokens WHERE expires_at <= ?", "i", op->time);
+    wf_grants_forget(op, wf_db_query(db, "SELECT 'tok-' || id FROM (" OVER ")", OVER_WITH));
+    wf_db_run(db, "DELETE FROM token_makers WHERE id IN (" OVER ")", OVER_WITH);
+    wf_db_run(db, "DELETE FROM tokens WHERE id IN (" OVER ")", OVER_WITH);
 }
 
 void wf_tokens_set_back(struct wf_op *op, int64_t by)
@@ -293,7 +298,7 @@ int64_t wf_token_insert(struct wf_op *op, const struct wf_new_token *t)
 {
     int64_t number = (int64_t)++op->s->meta.tokens;
 
-    wf_tokens_drop_expired(op);
+    wf_tokens_drop_expired(op, t->owner, t->secret_hash);
     drop_revoked(op, t->owner, t->method != 0);
     wf_db_run(&op->s->db, "INSERT INTO tokens VALUES(?, ?, ?, ?, ?, ?, ?, ?, ?, 0, 0, ?, ?)",
               "ibssisisiii", number, t->secret_hash->data, t->secret_hash->len, t->name, t->owner,

@@ -5,8 +5,9 @@
 //   so a token cannot make a stronger one. Admins may make tokens for others, with at most the
 //   owner's role. INGEST is less than any role; everybody who may take part in incidents may make
 //   such a token.
-// - Every token expires: after 90 days by default, after at most 10 years. Expired tokens are
-//   deleted when a new one is made.
+// - Every token expires: after 90 days by default, after at most 10 years. A spool may still bring an
+//   alert of an expired one. So an owner's newest WF_TOKENS_REVOKED_KEPT stay for WF_SPOOL_KEPT_MS.
+//   The others are deleted when a new one is made.
 // - An owner has at most WF_TOKENS_OF_ONE_MAX usable tokens. The newest WF_TOKENS_REVOKED_KEPT
 //   revoked ones stay in the list until they expire.
 // - A token made with another token expires no later than that one, and is revoked with it
@@ -61,7 +62,8 @@ struct wf_new_token {
 
 // Stores a token as made by the caller, and returns its number.
 int64_t wf_token_insert(struct wf_op *op, const struct wf_new_token *t);
-void wf_tokens_drop_expired(struct wf_op *op);
+// Makes room for the owner's token with that hash.
+void wf_tokens_drop_expired(struct wf_op *op, const char *owner, const ProtobufCBinaryData *hash);
 
 // Call after time was set back. Tokens that were made after the new time end earlier by as much.
 void wf_tokens_set_back(struct wf_op *op, int64_t by);

@@ -89,6 +89,9 @@ static void an_alert_outlasts_the_token_that_it_came_with(void **state)
     rig.w.token = 1;
     ok("-", "trigger_alert", "'service':'web','signal':{'key':'b','summary':'Burning'}");
     run(15);
+    rig.w.token = 0;
+    ok("sam", "create_token",
+       "'secret_hash':'AgICAgICAgICAgICAgICAgICAgICAgICAgICAgICAgI=','request':{'name':'u'}");
     heal();
     run(40);
     n_seen = n_sent;

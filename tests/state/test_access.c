@@ -215,13 +215,33 @@ static void tokens_end(void **state)
     world_pass(&w, 90 * 24 * 3600);
     assert_int_equal(token(&w, 2, &p), WF_UNAUTHENTICATED);
     assert_string_equal(w.err.reason, "TOKEN_EXPIRED");
-    make_token(&w, "sam", "", 0, 3); // drops what has ended
+    world_pass(&w, WF_SPOOL_KEPT_MS / 1000);
+    make_token(&w, "sam", "", 0, 3); // drops what has ended long ago
     Wf__ListTokensRequest r = WF__LIST_TOKENS_REQUEST__INIT;
     Wf__ListTokensResponse *list = query(&w, &r.base);
     assert_int_equal(list->n_tokens, 1);
     assert_string_equal(list->tokens[0]->id, "tok-3");
     remove_user(&w, "ada", "sam");
     assert_int_equal(token(&w, 3, &p), WF_UNAUTHENTICATED);
+    world_close(&w);
+}
+
+static void few_expired_tokens_are_kept(void **state)
+{
+    Wf__ListTokensRequest r = WF__LIST_TOKENS_REQUEST__INIT;
+    struct world w;
+
+    (void)state;
+    world_open(&w);
+    for (int i = 1; i <= WF_TOKENS_REVOKED_KEPT + 20; i++) {
+        assert_int_equal(make_token_with(&w, "sam", 0, 1, i), WF_OK);
+        world_pass(&w, 2);
+    }
+    // The hash of an expired token is free again.
+    assert_int_equal(make_token_with(&w, "sam", 0, 60, WF_TOKENS_REVOKED_KEPT), WF_OK);
+    r.page_size = 1000;
+    Wf__ListTokensResponse *list = query(&w, &r.base);
+    assert_int_equal(list->n_tokens, WF_TOKENS_REVOKED_KEPT);
     world_close(&w);
 }
 
@@ -246,6 +266,7 @@ static void a_token_does_not_outlive_the_one_it_was_made_with(void **state)
     assert_int_equal(token(&w, 3, &p), WF_UNAUTHENTICATED);
     assert_int_equal(make_token_with(&w, "sam", 1, 60, 4), WF_UNAUTHENTICATED);
     refused(&w, "TOKEN_EXPIRED", "the token has expired");
+    world_pass(&w, WF_SPOOL_KEPT_MS / 1000);
     assert_int_equal(make_token_with(&w, "sam", 0, 60, 4), WF_OK);
     Wf__ListTokensRequest r = WF__LIST_TOKENS_REQUEST__INIT;
     Wf__ListTokensResponse *list = query(&w, &r.base);
@@ -650,6 +671,7 @@ int main(void)
         cmocka_unit_test(tokens_never_exceed_their_owner),
         cmocka_unit_test(a_token_cut_down_takes_no_command),
         cmocka_unit_test(tokens_end),
+        cmocka_unit_test(few_expired_tokens_are_kept),
         cmocka_unit_test(a_token_does_not_outlive_the_one_it_was_made_with),
         cmocka_unit_test(revoking_a_token_revokes_what_was_made_with_it),
         cmocka_unit_test(a_removed_user_takes_along_what_their_tokens_made),
