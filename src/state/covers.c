@@ -253,5 +253,9 @@ void wf_covers_merge(struct wf_op *op, const Wf__SpooledPage *s)
             cover(op, p, alert, made);
         else
             uncover(op, p, c, alert, made);
+        // Its node may have died before the receipt. One that has come is merged by then.
+        if (arrived && !wf_way_arrived(p))
+            wf_due_by(op, WF_DUE_UNREACHED, wf_due_id(op, alert),
+                      op->time + WF_FAILING_MS + WF_LATE_MS);
     }
 }

@@ -476,6 +476,25 @@ static void an_sms_that_is_never_delivered_has_reached_nobody(void **state)
     name_failed_attempts();
 }
 
+static void nor_has_one_whose_lone_node_died_before_the_receipt(void **state)
+{
+    (void)state;
+    int c = contact("sam", "SMS", AFTER(10));
+    steps(STEP("sam", 86400));
+    fire("a");
+    long long sent = rig.began + 45000;
+    rig.w.now = rig.began + 200000;
+    ok(NULL, "spool",
+       "'items':[{'id':20000000001,'at_ms':%lld,'region':'fra','page':{'made_ms':%lld,'alerts':[1],"
+       "'page':{'key':'k','alerts':1,'kind':1,'contact':%d,'user':'sam','alert':1,"
+       "'alias':30000000000,'attempts':[{'provider':'sms','node':'fra','outcome':1,'receipt':'r',"
+       "'ends_ms':%lld}]}}}]",
+       sent, sent, c, sent + 90000);
+    until(1000);
+    got("340 sam SMS ALT-1");
+    name_failed_attempts();
+}
+
 static void a_short_outage_of_a_provider_wakes_no_owner(void **state)
 {
     (void)state;
@@ -562,6 +581,7 @@ int main(void)
         PAGING_TEST(a_provider_that_stays_busy_has_reached_nobody),
         PAGING_TEST(a_step_does_not_wait_for_a_provider_that_stays_busy),
         PAGING_TEST(an_sms_that_is_never_delivered_has_reached_nobody),
+        PAGING_TEST(nor_has_one_whose_lone_node_died_before_the_receipt),
         PAGING_TEST(a_short_outage_of_a_provider_wakes_no_owner),
         PAGING_TEST(a_page_that_arrives_at_last_ends_the_search),
         PAGING_TEST(the_last_page_is_cancelled_with_its_contact),
