@@ -302,10 +302,10 @@ int wf_alert_get(struct wf_state_reader *r, const char *id, Wf__Alert **out, str
                                  wf_arena_cut(&r->arena, id, WF_USER_NAME_MAX));
 }
 
-enum wf_fate wf_alert_fate(struct wf_db *db, struct wf_arena *a, int64_t alert,
-                           const Wf__PagedPerson *who, wf_unix_ms now)
+enum wf_pages_fate wf_alert_fate(struct wf_db *db, struct wf_arena *a, int64_t alert,
+                                 const Wf__PagedPerson *who, wf_unix_ms now)
 {
-    enum wf_fate fate = WF_FATE_FAILED;
+    enum wf_pages_fate fate = WF_FATE_FAILED;
     int64_t page = 0, next;
 
     while ((next = wf_db_int(db, 0,

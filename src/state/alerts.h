@@ -77,7 +77,7 @@ bool wf_alert_settles(struct wf_op *op, const Wf__Alert *resolved, const Wf__Sig
 int wf_alert_get(struct wf_state_reader *r, const char *id, Wf__Alert **out, struct wf_err *err);
 
 // What has become of a person's pages since the alert came to them last.
-enum wf_fate {
+enum wf_pages_fate {
     WF_FATE_OPEN,    // there is none yet, or one has not been to every provider
     WF_FATE_ARRIVED, // one is on their phone
     WF_FATE_FAILING, // every provider has failed on each, and some are still tried after WF_FAILING_MS
@@ -85,8 +85,8 @@ enum wf_fate {
 };
 enum { WF_FAILING_MS = 2 * 60 * 1000 }; // a shorter outage of a provider changes nothing
 // now may be 0: then none is FAILING.
-enum wf_fate wf_alert_fate(struct wf_db *db, struct wf_arena *a, int64_t alert,
-                           const Wf__PagedPerson *who, wf_unix_ms now);
+enum wf_pages_fate wf_alert_fate(struct wf_db *db, struct wf_arena *a, int64_t alert,
+                                 const Wf__PagedPerson *who, wf_unix_ms now);
 
 int wf_query_alert(struct wf_state_reader *r, const Wf__GetAlertRequest *q, ProtobufCMessage **out,
                    struct wf_err *err);

@@ -263,9 +263,9 @@ void wf_deserted_unreached(struct wf_op *op, const char *number)
         return;
     for (size_t i = 0; i < a.m->n_people; i++, op->work++) {
         Wf__PagedPerson *p = a.m->people[i];
-        enum wf_fate fate = p->unreachable
-                                ? WF_FATE_OPEN
-                                : wf_alert_fate(&op->s->db, op->arena, a.number, p, op->time);
+        enum wf_pages_fate fate = p->unreachable
+                                      ? WF_FATE_OPEN
+                                      : wf_alert_fate(&op->s->db, op->arena, a.number, p, op->time);
         if (fate == WF_FATE_FAILED || (fate == WF_FATE_FAILING && !p->failing)) {
             p->failing = true;
             p->unreachable = fate == WF_FATE_FAILED;
