@@ -1,5 +1,4 @@
 // SPDX-License-Identifier: Apache-2.0
-#include "state/alerts.h"
 #include "state/access.h"
 
 #include <string.h>
@@ -8,6 +7,7 @@
 #include "base/name.h"
 #include "base/utf8.h"
 #include "proto/names.h"
+#include "state/alerts.h"
 #include "state/audit.h"
 #include "state/calendars.h"
 #include "state/contacts.h"
