@@ -22,8 +22,9 @@
 #include "watchfire/v1/cluster.pb-c.h"
 
 enum { CHUNK = 64 * 1024, RECORD_AGAIN_MS = 250 };
-// A stale backup tries to get on the record for so long: an election is over by then.
-#define RECORD_NS (10 * 1000000000ull)
+// A stale backup tries to get on the record until the state is RECORD_MS old: an election is over by then.
+// It tries for RECORD_MIN_MS in any case, since the node may just have woken.
+enum { RECORD_MS = 10000, RECORD_MIN_MS = 3000 };
 
 // The data of a backup. It is freed with its call, and each running step holds a reference to the
 // call.
@@ -294,7 +295,9 @@ static void on_looked(uv_work_t *work, int status)
     (void)status; // the work is never cancelled
     if (b->rc != WF_OK)
         wf_api_fail(b->api, b->call, &b->err);
-    b->gives_up = wf_api_now(b->api) + RECORD_NS;
+    int64_t age = wf_board_age_ms(b->api->o.port->board), left = RECORD_MS - (age > 0 ? age : 0);
+    b->gives_up =
+        wf_api_now(b->api) + (uint64_t)(left > RECORD_MIN_MS ? left : RECORD_MIN_MS) * 1000000;
     go_on(b);
 }
 

@@ -122,7 +122,7 @@ with Cluster() as c:
         check(code in (rpc.Code.UNAVAILABLE, rpc.Code.DEADLINE_EXCEEDED), "%s: %s" % (method, text))
     refusal(lambda: next(last.client.stream(watchfire.CLUSTER + "TakeBackup", b"", 0.2)))  # it keeps no other away
     for path in (watchfire.LOG + "ExportLog", watchfire.CLUSTER + "TakeBackup"):
-        info = pb.decode(next(last.client.stream(path, stale, 60))).message(15)  # a backup first looks for a quorum
+        info = pb.decode(next(last.client.stream(path, stale, 10))).message(15)
         check(info.int(3) == 1 and 4 in info, "%s does not say that it is stale" % path)
     code, text, reason = refusal(last.client.call, watchfire.ADD_NOTE, c.note("lonely"), 1)
     check(code in (rpc.Code.UNAVAILABLE, rpc.Code.DEADLINE_EXCEEDED), "a write: %s" % text)
