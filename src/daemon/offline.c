@@ -130,6 +130,19 @@ static void print_state(const struct offline *o)
            wf_hex(digest, sizeof digest, hex));
 }
 
+// Warns if the node is fenced or has ended, and returns true then. Its files may be whole all the same.
+static bool tell_fence(const struct offline *o)
+{
+    struct wf_fence fence;
+    o->store->fence(o->store->ctx, &fence);
+    if (fence.ended[0] != '\0')
+        printf("Warning: this node has ended for good: %s.\n", fence.why);
+    else if (fence.why[0] != '\0')
+        printf("Warning: this node has fenced itself, and does not use this state:\n  %s\n",
+               fence.why);
+    return fence.why[0] != '\0';
+}
+
 // Opens the state, reads all pages that are in use, and makes none. o->state stays NULL after an error.
 // NO_STATE: it is missing or empty. Any other DATA_LOSS: it is damaged.
 static int open_state(struct offline *o, struct wf_err *err)
@@ -228,8 +241,10 @@ int wf_offline_verify(const struct wf_config *config, struct wf_err *err)
         rc = open_store(&o, err);
     if (rc == WF_OK)
         rc = load(&o, err);
-    if (rc == WF_OK)
+    if (rc == WF_OK) {
+        tell_fence(&o);
         rc = need_state(&o, err);
+    }
     if (rc == WF_OK) {
         print_state(&o);
         rc = verify_events(&o, err);
@@ -372,12 +387,8 @@ static int check_alone(struct offline *o, const struct wf_recover_report *report
 // After a recovery no other node can help.
 static int check_rebuild(struct offline *o, uint64_t image_index, struct wf_err *err)
 {
-    struct wf_fence fence;
-    o->store->fence(o->store->ctx, &fence);
-    if (fence.ended[0] != '\0')
-        printf("Warning: this node has ended for good: %s.\n", fence.why);
-    if (open_state(o, err) == WF_OK && fence.why[0] == '\0' &&
-        wf_state_applied(o->state) >= image_index)
+    bool fenced = tell_fence(o);
+    if (open_state(o, err) == WF_OK && !fenced && wf_state_applied(o->state) >= image_index)
         return WF_OK;
     close_store(o); // a store is loaded only once
     int rc = open_store(o, err);

@@ -135,7 +135,9 @@ with Cluster(4) as c:
 
     step("nor when the inodes have run out after a check")
     flag(node, "full").unlink()
-    c.run("verify", "--config", node.config)
+    for command in (["verify"], ["recover", "--inspect"]):
+        said = c.run(*command, "--config", node.config)[1]
+        check("has fenced itself" in said, "%s hides the fence: %s" % (command[0], said))
     flag(node, "inodes").touch()
     c.start_node(node, planted(node))
     wait_for("its refusal", lambda: "FENCED" in stale_read(node), 60)
