@@ -67,7 +67,7 @@ Wf__Contact *wf_contact_at(struct wf_op *op, Wf__Channel channel, const char *ad
                                    "si", address, (int64_t)channel));
 }
 
-static bool responds(struct wf_db *db, const char *user)
+bool wf_user_responds(struct wf_db *db, const char *user)
 {
     struct wf_user_row u;
 
@@ -76,7 +76,7 @@ static bool responds(struct wf_db *db, const char *user)
 
 bool wf_contact_usable(struct wf_db *db, const Wf__Contact *c)
 {
-    return c && c->verified && !c->disabled && responds(db, c->user);
+    return c && c->verified && !c->disabled && wf_user_responds(db, c->user);
 }
 
 static size_t all_of(struct wf_db *db, struct wf_arena *a, const char *user,
@@ -96,7 +96,7 @@ static size_t all_of(struct wf_db *db, struct wf_arena *a, const char *user,
 size_t wf_contacts_of(struct wf_db *db, struct wf_arena *a, const char *user,
                       Wf__Contact *out[WF_CONTACTS_MAX])
 {
-    size_t all = responds(db, user) ? all_of(db, a, user, out) : 0, n = 0;
+    size_t all = wf_user_responds(db, user) ? all_of(db, a, user, out) : 0, n = 0;
 
     for (size_t i = 0; i < all; i++)
         if (out[i]->verified && !out[i]->disabled)

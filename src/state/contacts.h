@@ -62,4 +62,7 @@ void wf_contact_fall_due(struct wf_op *op, const char *number);
 int wf_query_contacts(struct wf_state_reader *r, const Wf__ListContactsRequest *q,
                       ProtobufCMessage **out, struct wf_err *err);
 
+// True if the user has a role with which one is paged.
+bool wf_user_responds(struct wf_db *db, const char *user);
+
 #endif

@@ -76,7 +76,9 @@ static void of_user(struct survey *s, const char *user, Google__Protobuf__Timest
     s->work++;
     if (!wf_contacts_reach(s->db, s->a, user, WF__URGENCY__HIGH)) {
         add(s, WF__RISK_KIND__UNREACHABLE, user, at,
-            wf_arena_printf(s->a, "%s has no contact for urgent pages", user));
+            wf_arena_printf(s->a, "%s %s", user,
+                            wf_user_responds(s->db, user) ? "has no contact for urgent pages"
+                                                          : "has left, or is no responder"));
         return;
     }
     int64_t channels = channels_of(s, user);

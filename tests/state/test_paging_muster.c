@@ -324,6 +324,13 @@ static void a_change_says_who_is_hard_to_reach(void **state)
     assert_true(says("no provider sends to the contacts of sam"));
     ok("tia", "take_pager", "'schedule':'ops'");
     assert_true(says("tia has no contact"));
+    ok("ada", "grant_role", "'name':'sam','role':'ROLE_VIEWER'");
+    Wf__ListRisksRequest q = WF__LIST_RISKS_REQUEST__INIT;
+    const Wf__ListRisksResponse *r = query(&rig.w, &q.base);
+    bool told = false;
+    for (size_t i = 0; i < r->n_risks; i++)
+        told |= strcmp(r->risks[i]->text, "sam has left, or is no responder") == 0;
+    assert_true(told);
 }
 
 static void shifts_that_end_soon_call_the_manager_and_are_listed(void **state)
