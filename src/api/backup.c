@@ -39,8 +39,9 @@ struct backup {
     int64_t age_ms;
     char path[512];
     int fd;
-    uv_timer_t pause;    // between two tries to record a stale backup
-    wf_mono_ns gives_up; // when these tries end
+    uv_timer_t pause;             // between two tries to record a stale backup
+    wf_mono_ns gives_up;          // when these tries end
+    char id[WF_ASSIGNED_ID_SIZE]; // their request id: one that has timed out may yet be committed
 
     uv_work_t work;
     int rc;
@@ -218,7 +219,7 @@ static void pin(struct backup *b)
 static void on_recorded(struct wf_api *api, struct wf_call *call, struct wf_bytes response,
                         bool repeated, void *extra)
 {
-    (void)repeated;                              // this command has no request id
+    (void)repeated;
     struct backup *b = *(struct backup **)extra; // belongs to the call, which holds it
     (void)api;
     (void)response;
@@ -257,6 +258,7 @@ static void record(struct backup *b)
         *extra = b;
         wf_write_with(b->api, b->call, wf_rule_find(wf_call_method(b->call)->path), &b->who,
                       &(struct wf_write_extra){.body = &c.base,
+                                               .request_id = b->id,
                                                .finish = on_recorded,
                                                .no_result = b->stale ? on_unrecorded : NULL,
                                                .extra = extra});
@@ -345,7 +347,9 @@ static void on_fence(struct wf_ask *ask)
 
 static void begin_stale(struct backup *b)
 {
+    char id[WF_ASSIGNED_ID_SIZE];
     b->stale = true;
+    strcpy(b->id, wf_assign_id(b->api, id));
     need_room(b);
 }
 

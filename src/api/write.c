@@ -253,7 +253,8 @@ static struct wf_ask *build(struct wf_api *api, struct wf_call *call, const stru
     wf_date_command(&c.m, wf_api_date(api, wf_call_http(call)));
     struct wf_zone_clock clock;
     c.m.clock = wf_clock_for(api, x->body, &clock);
-    c.m.request_id = wf_field_text(wf_call_request(call), "request_id");
+    c.m.request_id =
+        x->request_id ? x->request_id : wf_field_text(wf_call_request(call), "request_id");
     if (!*c.m.request_id) {
         c.m.request_id = wf_assign_id(api, id);
         c.m.request_id_assigned = true;

@@ -17,6 +17,7 @@ void wf_write(struct wf_api *api, struct wf_call *call, const struct wf_rule *ru
 struct wf_write_extra {
     const ProtobufCMessage *body;
     const Wf__SchedulePlan *plan; // see Command.plan; NULL: none
+    const char *request_id;       // for a command that the front may repeat; NULL: the request's
     // The request has a secret that its hash would let others guess. The fingerprint is that of
     // body, which must be the same on a retry.
     bool secret;

@@ -78,6 +78,21 @@ with Cluster() as c:
     leader = c.leader()
     check(gave_up or ("backed up", late.name, "root") in c.changes(leader), "it has left no trace")
 
+    step("one that has tried several times is on the record once")
+    there.argv[2], traces = leader.address, len(c.changes(leader))
+    for node in c.others(leader):
+        node.process.freeze()
+    with ThreadPoolExecutor() as pool:
+        taken = pool.submit(there.ok, "cluster", "backup", "--stale", os.path.join(c.home, "once.db"))
+        time.sleep(7)
+        for node in c.others(leader):
+            node.process.send(signal.SIGCONT)
+        taken.result()
+    c.wait()
+    c.settle()
+    leader = c.leader()
+    check(len(c.changes(leader)) <= traces + 1, "the record has %s" % c.changes(leader)[traces:])
+
     step("a backup is an SQLite file, whole and as told")
     path, traces = os.path.join(c.home, "backup.db"), len(c.changes(leader))
     total = index = 0
@@ -181,6 +196,8 @@ with Cluster() as c:
     c.wait()
 
     step("who had seen more of the old record is told, also when the new one is as long")
+    for seq in range(newest(c.nodes[0]).int(1), lost.int(1)):  # the old one has a varying number of verdicts
+        wait_for("a note", lambda: c.written(c.nodes[0], "filler-%d" % seq))
     check(newest(c.nodes[0]).int(1) >= lost.int(1), "it is shorter")
     for node in c.nodes:
         place = pb.encode({2: lost.int(1), 4: lost.bytes(60)})
