@@ -777,14 +777,15 @@
 // A node's spool. It is in memory, too, and each new item is compared with all.
 #define WF_SPOOL_BYTES        (16 * 1024 * 1024)
 #define WF_SPOOL_ITEM_BYTES   256           // an item counts for so many more than it has
-#define WF_SPOOL_RESERVED     (1024 * 1024) // on the disk from the start: thousands of usual alerts
 #define WF_SPOOL_LENT_BYTES   (1024 * 1024) // handed over, and kept until the own log has them
 #define WF_SPOOL_OUSTED_BYTES (1024 * 1024) // of one giver: from ousted nodes, kept for the record
 #define WF_OUSTINGS_TOLD      64            // the newest, in a header of each hand-over
 #define WF_SPOOL_SYNC_MS      2000          // then a caller hears that only memory has it
-#define WF_SPOOL_SKEW_MS      2000 // a node that is further behind cannot say what came first
-#define WF_SPOOL_OFFER_MS     4000 // to dial another region, and for its commit
-#define WF_SPOOL_KEPT_MS      (30LL * 24 * 3600 * 1000) // merged items are known: longer than a repair
+// On the disk from the start. What is lent takes up to twice its size there; the rest holds thousands of usual alerts.
+#define WF_SPOOL_RESERVED (2 * WF_SPOOL_LENT_BYTES + 1024 * 1024)
+#define WF_SPOOL_SKEW_MS  2000 // a node that is further behind cannot say what came first
+#define WF_SPOOL_OFFER_MS 4000 // to dial another region, and for its commit
+#define WF_SPOOL_KEPT_MS  (30LL * 24 * 3600 * 1000) // merged items are known: longer than a repair
 // Old pages wait for spools after a stall: for the next part, and for all of them.
 #define WF_MERGE_WAIT_MS 4000
 #define WF_MERGE_MS      120000
