@@ -138,7 +138,7 @@ static unsigned voters(const struct wf_node_status *s, unsigned *in_touch)
         if (m->member.role != WF_VOTER)
             continue;
         n++;
-        *in_touch += (m->connected && !m->misled) || m->member.id == s->self.id;
+        *in_touch += (m->connected && !m->misled && !m->spurns) || m->member.id == s->self.id;
     }
     return n;
 }
@@ -272,12 +272,14 @@ static bool warn_of_self(const struct wf_api *api, const struct wf_node_ask *ans
                          char text[WARNING_SIZE])
 {
     const char *name = answer->status.self.name;
+    // A node with a leader would know it from the log.
+    bool refused = *answer->refused_by && answer->status.leader_id == 0;
     if (answer->revoked && !warn_of_name(api, name, 0, text))
         snprintf(text, WARNING_SIZE, "%s" WF_SHUT_OUT "its certificate is revoked", name);
-    else if (!answer->revoked && *answer->refused_by)
+    else if (!answer->revoked && refused)
         snprintf(text, WARNING_SIZE, "%s" WF_SHUT_OUT "%s refuses its certificate as revoked", name,
                  answer->refused_by);
-    return answer->revoked || *answer->refused_by;
+    return answer->revoked || refused;
 }
 
 // Writes a warning if this node and another member take nothing from each other. Only a handshake would
@@ -294,6 +296,11 @@ static bool warn_of_other(const struct wf_api *api, const struct wf_member_statu
         return true;
     else if (m->misled)
         snprintf(text, WARNING_SIZE, "%s may have been misled, and is not heeded" SEE_MISLED, name);
+    else if (m->spurns)
+        snprintf(text, WARNING_SIZE,
+                 "%s" WF_RUNS_APART "it takes %s for no member, and may be a second cluster "
+                 "(docs/operations.md, A member that runs apart)",
+                 name, api->o.node);
     else if (m->accuses)
         snprintf(text, WARNING_SIZE, "%s says that this node was misled; ask the others" SEE_MISLED,
                  name);
@@ -302,7 +309,7 @@ static bool warn_of_other(const struct wf_api *api, const struct wf_member_statu
             text, WARNING_SIZE,
             "%s applies nothing: unless it takes in a state image, see to its disk and its log",
             name);
-    return m->misled || m->accuses || still;
+    return m->misled || m->spurns || m->accuses || still;
 }
 
 static bool warn_of_foreign(const struct wf_node_status *s, char text[WARNING_SIZE])
@@ -509,7 +516,7 @@ static bool quorum_needs(const struct wf_api *api, const struct wf_node_status *
         total++;
         if (strcmp(m->member.name, name) == 0)
             among = true;
-        else if (m->connected && !m->misled && m->heard_ms_ago < DARK_MS)
+        else if (m->connected && !m->misled && !m->spurns && m->heard_ms_ago < DARK_MS)
             others += !api->o.revoked ||
                       !wf_revoked_has_node(api->o.revoked, m->member.name, &until) ||
                       !is_to_come(api, until);

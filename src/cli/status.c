@@ -58,7 +58,8 @@ static void warn_of_silent(struct wf_cli *cli, const status *s)
     WF_SCOPED_BUF(text, HINT_MAX);
     for (size_t i = 0; i < s->n_members; i++)
         if (is_silent(s->members[i]) && !warning_of(s, s->members[i]->name, WF_SHUT_OUT) &&
-            !warning_of(s, s->members[i]->name, WF_WAS_MISLED))
+            !warning_of(s, s->members[i]->name, WF_WAS_MISLED) &&
+            !warning_of(s, s->members[i]->name, WF_RUNS_APART))
             wf_buf_printf(&text, "%s%s", text.len > 0 ? ", " : "no link to ", s->members[i]->name);
     wf_buf_printf(&text, " from %s: start what is down, or mend the network", s->node);
     const char *warning = wf_buf_cstr(&text);
@@ -71,7 +72,7 @@ static void warn_of_health(struct wf_cli *cli, const status *s, Wf__MemberHealth
 {
     WF_SCOPED_BUF(text, HINT_MAX);
     for (size_t i = 0; i < s->n_members; i++)
-        if (s->members[i]->health == health)
+        if (s->members[i]->health == health && !warning_of(s, s->members[i]->name, WF_RUNS_APART))
             wf_buf_printf(&text, "%s%s", text.len > 0 ? ", " : "", s->members[i]->name);
     if (text.len == 0)
         return;
@@ -328,6 +329,9 @@ static int show(const struct answers *a, bool all)
         char text[WF_NODE_NAME_MAX + 64];
         snprintf(text, sizeof text, "%s is cut off from the others", first->node);
         put_warning(cli, text);
+        const char *apart = warning_of(first, s->node, WF_RUNS_APART);
+        if (apart && !warning_of(s, first->node, WF_SHUT_OUT))
+            put_warning(cli, apart);
     }
     put_other_time(cli, s);
     put_warnings_of_others(a, s);

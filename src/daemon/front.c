@@ -404,8 +404,8 @@ static int open_listener(struct wf_front *f, struct wf_err *err)
     f->protos[1] = wf_http_server_h2(f->http);
     f->protos[2] = wf_http_server_h1(f->http);
     struct wf_listener_options o = {.address = f->o.listen,
-                                    .protos = f->protos,
-                                    .n_protos = 3,
+                                    .protos = f->protos + (f->o.parked ? 1 : 0),
+                                    .n_protos = f->o.parked ? 2 : 3,
                                     .metrics = f->o.metrics,
                                     .siblings = listeners(f->o.config) - 1,
                                     .reuse_port = f->o.share_port,

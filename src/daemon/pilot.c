@@ -121,12 +121,15 @@ static bool judge(const struct pilot_look *l, unsigned i, Wf__MemberVerdict *v)
         v->backups_fail =
             m->backup_age_s != WF_NO_BACKUP && m->backup_age_s > WF_BACKUP_LATE_MS / 1000;
     }
-    if (l->p->now_ms - n->made_at >= WF_STANDS_STILL_MS + STEADY_MS)
-        v->stands_still = m->stands_still && v->health != WF__MEMBER_HEALTH__DOWN;
+    if (l->p->now_ms - n->made_at >= WF_STANDS_STILL_MS + STEADY_MS) {
+        v->apart = m->spurns || (m->misled && m->connected);
+        v->stands_still = m->stands_still && !v->apart && v->health != WF__MEMBER_HEALTH__DOWN;
+    }
     return v->health != was.health || (v->skew_ms != 0) != (was.skew_ms != 0) ||
            v->digest_differs != was.digest_differs || v->disk_low != was.disk_low ||
            v->stands_still != was.stands_still || v->certificate_end != was.certificate_end ||
-           v->certificate != was.certificate || v->backups_fail != was.backups_fail;
+           v->certificate != was.certificate || v->backups_fail != was.backups_fail ||
+           v->apart != was.apart;
 }
 
 // True if the record lacked something.

@@ -398,6 +398,7 @@ static int open_fronts(struct run *r, struct wf_err *err)
     struct wf_front_options o = {.config = r->config,
                                  .listen = listen,
                                  .share_port = n > 1,
+                                 .parked = r->parking.parked,
                                  .consensus = r->consensus,
                                  .lifeboat = &r->lifeboat,
                                  .state = r->state,

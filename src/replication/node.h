@@ -57,6 +57,7 @@ struct wf_member_status {
     wf_unix_ms issued;      // "not before" of its newest certificate that was believed; 0: none
     bool misled;            // this node has found that the member was misled, and does not heed it
     bool proven;            // it has not merely believed a key that this node does not know
+    bool spurns;            // it runs, and takes this node for no member (decision 0153)
     bool accuses;           // the member has found this node misled
     bool clock_known;
     bool clock_off; // the clock is so wrong that it is not used

@@ -76,6 +76,10 @@ struct wf_peer_net {
 
     bool (*connected)(void *ctx, uint64_t to);
 
+    // True if the peer answers at its address, and has long refused this node or told it no status.
+    // May be NULL.
+    bool (*spurns)(void *ctx, uint64_t to);
+
     // Returns the address that the peer gives for itself, if our link leads there; else NULL. Valid
     // until the next call. The function may be NULL: peers then never move.
     const char *(*address)(void *ctx, uint64_t to);

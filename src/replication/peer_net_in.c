@@ -230,6 +230,8 @@ static int on_frame(void *arg, struct wf_bytes message)
     if (in->peer) {
         wf_metric_add(in->peer->count.received, 1);
         wf_metric_add(in->peer->count.received_bytes, message.len);
+        if (msg.kind == WF_MSG_STATUS)
+            in->peer->mute_since = 0;
     }
     deliver(in, &msg);
     wf_msg_free(&msg);

@@ -63,6 +63,8 @@ struct net_peer {
     struct in *in;     // the peer's link to us
     unsigned contests; // links in a row that took the place of one that was alive
     wf_mono_ns contested_at;
+    wf_mono_ns mute_since; // we have reached the peer then, and have no status since; else 0
+    wf_mono_ns hung_up_at; // when it last ended a link after the handshake
     char first_at[WF_IP_PORT_SIZE]; // where the peer was before these
     struct wf_peer_metrics count;
 };
@@ -129,8 +131,9 @@ void net_out_update(struct net_peer *p, const struct wf_peer *is);
 void net_out_drop(struct net_peer *p, bool tell);
 // Dials the peer there, unless our link is up.
 void net_out_found(struct net_peer *p, const char *address);
-void net_out_push(struct net_peer *p);  // writes what waits, without any event
-void net_out_hurry(struct net_peer *p); // the peer is up: dial without further delay
+void net_out_push(struct net_peer *p);         // writes what waits, without any event
+bool net_out_spurns(const struct net_peer *p); // see spurns in peer_net.h
+void net_out_hurry(struct net_peer *p);        // the peer is up: dial without further delay
 void net_out_fail(struct net_peer *p, const char *why); // gives up the link; may free the peer
 
 // peer_net_twin.c

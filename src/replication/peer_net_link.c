@@ -213,6 +213,12 @@ static bool net_connected(void *ctx, uint64_t to)
     return p && p->state == OUT_UP;
 }
 
+static bool net_spurns(void *ctx, uint64_t to)
+{
+    struct net_peer *p = net_find(net_of(ctx), to);
+    return p && net_out_spurns(p);
+}
+
 static const char *net_address(void *ctx, uint64_t to)
 {
     struct net_peer *p = net_find(net_of(ctx), to);
@@ -262,6 +268,7 @@ int wf_peer_net_link_new(struct wf_peer_net **out, const struct wf_peer_net_opti
         .push = net_push,
         .queued = net_queued,
         .connected = net_connected,
+        .spurns = net_spurns,
         .address = net_address,
         .accept = net_in_accept,
         .stop = net_stop,

@@ -16,6 +16,7 @@ enum {
     REFUSED_MAX_MS = 15000,
     HELD_MS = 10000,  // a link that breaks sooner does not reset the delay between dials
     STALL_MS = 15000, // a link that takes no bytes for this long is closed
+    MUTE_MS = 10000,  // a node that was away has been told by then who has joined
 };
 
 static void dial(void *arg);
@@ -103,6 +104,8 @@ static int on_word(struct net_peer *p, struct wf_bytes message)
     strcpy(key.name, p->is.name);
     if (p->link->ops->key)
         p->link->ops->key(p->link, &key);
+    if (msg.kind == WF_MSG_STATUS)
+        p->mute_since = 0;
     n->speaker = &key;
     if (net_is_word(msg.kind))
         n->events->on_message(n->events->ctx, p->is.id, &msg);
@@ -161,6 +164,19 @@ static int on_answer(void *arg, struct wf_bytes message)
 
 // --- the link -----------------------------------------------------------------------------------
 
+// True if the peer has ended one of our last links, and has told no status on it.
+static bool hangs_up(const struct net_peer *p)
+{
+    return p->mute_since != 0 && p->hung_up_at >= p->mute_since &&
+           net_now(p->net) - p->hung_up_at < 2 * REFUSED_MAX_MS * 1000000ull;
+}
+
+bool net_out_spurns(const struct net_peer *p)
+{
+    wf_mono_ns until = p->state == OUT_UP ? net_now(p->net) : hangs_up(p) ? p->hung_up_at : 0;
+    return p->mute_since != 0 && until >= p->mute_since + MUTE_MS * 1000000ull;
+}
+
 static void out_open(void *ctx, struct wf_link *link, const char *peer)
 {
     struct net_peer *p = ctx;
@@ -173,6 +189,8 @@ static void out_open(void *ctx, struct wf_link *link, const char *peer)
         out_failed(p, "cannot write");
     if (p->state != OUT_HELLO)
         return;
+    if (!hangs_up(p))
+        p->mute_since = net_now(p->net);
     net_twin_written(p, &p->net->scratch); // the HELLO
     p->retry.fire = hello_timed_out;
     net_timer_start(p->net, &p->retry, NET_HELLO_MS);
@@ -222,12 +240,15 @@ static void out_close(void *ctx, struct wf_link *link, const struct wf_err *why)
     struct net_peer *p = ctx;
     struct wf_err said;
     bool certificate = why->code == WF_UNAUTHENTICATED; // one side refused the other's certificate
+    bool parked = wf_reason_is(why->reason, WF_WHY_NO_APPLICATION_PROTOCOL);
     WF_ASSERT(p->link == link);
     p->link = NULL;
-    p->refused = certificate || p->state == OUT_HELLO;
+    p->refused = certificate || parked || p->state == OUT_HELLO;
+    if (p->state != OUT_DIALLING)
+        p->hung_up_at = net_now(p->net);
     if (certificate || wf_reason_is(why->reason, WF_WHY_RESOLVE_FAILED))
         complain(p, why);
-    else if (is_turned_away(p)) {
+    else if (parked || is_turned_away(p)) {
         wf_fail_reason(&said, WF_PERMISSION_DENIED, WF_WHY_TURNED_AWAY,
                        "it hangs up on this node; its log says why");
         complain(p, &said);

@@ -39,6 +39,7 @@ Wf__MemberVerdict wf_liveness_of(struct wf_state *s, const char *name)
     v.digest_differs = wf_mark(&s->db, WF_MARK_MEMBER, name, "digest") != 0;
     v.disk_low = wf_mark(&s->db, WF_MARK_MEMBER, name, "disk") != 0;
     v.stands_still = wf_mark(&s->db, WF_MARK_MEMBER, name, "still") != 0;
+    v.apart = wf_mark(&s->db, WF_MARK_MEMBER, name, "apart") != 0;
     v.certificate_end = (uint32_t)wf_mark(&s->db, WF_MARK_MEMBER, name, "certificate");
     v.certificate = (uint32_t)wf_mark(&s->db, WF_MARK_MEMBER, name, "which");
     v.backups_fail = wf_mark(&s->db, WF_MARK_MEMBER, name, "backup") != 0;
@@ -241,6 +242,8 @@ static void follow_troubles(struct wf_op *op, const Wf__MemberVerdict *is,
         end_disk_alerts(op, is->name, "the node has room");
     if (is->stands_still < was->stands_still)
         wf_owners_resolve(op, SAY("still/%s", is->name), "the node goes on, or is down");
+    if (is->apart < was->apart)
+        wf_owners_resolve(op, SAY("apart/%s", is->name), "the node is back, or answers no more");
     if (is->backups_fail < was->backups_fail)
         wf_owners_resolve(op, SAY("backup/%s", is->name),
                           "the node has stored one, or has started again");
@@ -249,10 +252,10 @@ static void follow_troubles(struct wf_op *op, const Wf__MemberVerdict *is,
                           is->certificate_end > was->certificate_end ? "it is urgent now"
                                                                      : "it is renewed");
     if (is->disk_low > was->disk_low || is->stands_still > was->stands_still ||
-        is->backups_fail > was->backups_fail || certificate)
+        is->backups_fail > was->backups_fail || is->apart > was->apart || certificate)
         wf_due_by(op, WF_DUE_MEMBER, is->name, op->time + WF_UNWELL_MS);
     if (is->health == UP && is->skew_ms == 0 && !is->disk_low && !is->stands_still &&
-        !is->certificate_end && !is->backups_fail)
+        !is->certificate_end && !is->backups_fail && !is->apart)
         wf_due_set(op, WF_DUE_MEMBER, is->name, 0);
 }
 
@@ -283,6 +286,7 @@ void wf_liveness_note(struct wf_op *op, const Wf__LivenessCommand *c)
         wf_mark_set(db, WF_MARK_MEMBER, v->name, "digest", v->digest_differs);
         wf_mark_set(db, WF_MARK_MEMBER, v->name, "disk", v->disk_low);
         wf_mark_set(db, WF_MARK_MEMBER, v->name, "still", v->stands_still);
+        wf_mark_set(db, WF_MARK_MEMBER, v->name, "apart", v->apart);
         wf_mark_set(db, WF_MARK_MEMBER, v->name, "certificate", v->certificate_end);
         wf_mark_set(db, WF_MARK_MEMBER, v->name, "which", v->certificate);
         wf_mark_set(db, WF_MARK_MEMBER, v->name, "backup", v->backups_fail);
@@ -305,12 +309,18 @@ void wf_liveness_fall_due(struct wf_op *op, const char *name)
     const char *region = region_of(op, name);
 
     follow_region(op, region); // it may have a new member
+    if (v.apart)
+        wf_owners_alert(
+            op, SAY("apart/%s", name), true,
+            SAY("Node %s runs apart from the cluster, and what it takes may be lost: stop it. "
+                "See \"A member that runs apart\" in docs/operations.md",
+                name));
     if (is_lost(op, region))
         wf_owners_alert(op, SAY("region/%s", region), true, loss_words(op, region));
     else if (v.health == DOWN)
         wf_owners_alert(op, SAY("node/%s", name), role_of(op, name) == WF__MEMBER_ROLE__VOTER,
                         health_words(op, &v));
-    else if (v.health != UP)
+    else if (v.health != UP && !v.apart)
         wf_owners_alert(op, SAY("network/%s", name), false, health_words(op, &v));
     if (v.skew_ms != 0)
         wf_owners_alert(op, SAY("clock/%s", name), false, clock_words(op, &v));
@@ -330,8 +340,8 @@ void wf_liveness_fall_due(struct wf_op *op, const char *name)
 
 void wf_liveness_forget(struct wf_op *op, const char *name)
 {
-    static const char *const kinds[] = {"node",  "network",     "clock",
-                                        "still", "certificate", "backup"};
+    static const char *const kinds[] = {"node",        "network", "clock", "still",
+                                        "certificate", "backup",  "apart"};
 
     wf_marks_drop(&op->s->db, WF_MARK_MEMBER, name);
     wf_due_set(op, WF_DUE_MEMBER, name, 0);

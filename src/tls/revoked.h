@@ -64,6 +64,8 @@ bool wf_revoked_has_node(struct wf_revoked *r, const char *name, wf_unix_ms *unt
 #define WF_NEW_ONES_TOO ", new ones too"
 // Such a machine has misled a member (decision 0130): these words follow that member's name.
 #define WF_WAS_MISLED " was misled: "
+// A member takes this node for none (decision 0153): these words follow that member's name.
+#define WF_RUNS_APART " runs apart: "
 
 // An error with the reason CERTIFICATE_REFUSED has these words if the peer has our certificate on its list.
 #define WF_ALERT_REVOKED "certificate revoked"

@@ -1,6 +1,6 @@
 # Real nodes on loopback. Most tests take less than a minute; the time-out is only for those that hang.
 if(TARGET watchfired)
-  foreach(name late short_disks hung_disk failed_sync failed_read damaged_image no_quorum no_quorum_ways forged_spool providers health chat practice reports failover refusals access login oidc membership strangers vouching misled misled_backup innocent stolen_key backup every_disk two_lives shut_out odd_node cli
+  foreach(name late short_disks hung_disk failed_sync failed_read damaged_image no_quorum no_quorum_ways forged_spool providers health chat practice reports failover refusals access login oidc membership strangers vouching misled apart misled_backup innocent stolen_key backup every_disk two_lives shut_out odd_node cli
     service probes lost_directory lost_folder all_move moving importing as_code full_cluster clock lost_quorum second_recovery forged_recovery replacing another_ca bad_member forged_gossip
     status_site autopilot farewell unwell member_key set_back term_twice rules intake first_page ntfy handshakes memory revoked_answers shares unread balancer plans remade_state fallen_back parked deserted expired)
     add_test(NAME system.${name} COMMAND /usr/bin/python3 ${CMAKE_CURRENT_SOURCE_DIR}/${name}.py)
