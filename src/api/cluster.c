@@ -267,13 +267,18 @@ static bool warn_of_name(const struct wf_api *api, const char *name, wf_unix_ms 
     return true;
 }
 
+// True if a member calls this node's certificate revoked. A node with a leader would know it from the log.
+static bool is_refused(const struct wf_node_ask *answer)
+{
+    return *answer->refused_by && answer->status.leader_id == 0;
+}
+
 // Writes a warning if this node knows that its own certificate is revoked, or another one says so.
 static bool warn_of_self(const struct wf_api *api, const struct wf_node_ask *answer,
                          char text[WARNING_SIZE])
 {
     const char *name = answer->status.self.name;
-    // A node with a leader would know it from the log.
-    bool refused = *answer->refused_by && answer->status.leader_id == 0;
+    bool refused = is_refused(answer);
     if (answer->revoked && !warn_of_name(api, name, 0, text))
         snprintf(text, WARNING_SIZE, "%s" WF_SHUT_OUT "its certificate is revoked", name);
     else if (!answer->revoked && refused)
@@ -284,11 +289,12 @@ static bool warn_of_self(const struct wf_api *api, const struct wf_node_ask *ans
 
 // Writes a warning if this node and another member take nothing from each other. Only a handshake would
 // show whether a member without a link has a later certificate.
-static bool warn_of_other(const struct wf_api *api, const struct wf_member_status *m,
-                          char text[WARNING_SIZE])
+static bool warn_of_other(const struct wf_api *api, const struct wf_node_ask *answer,
+                          const struct wf_member_status *m, char text[WARNING_SIZE])
 {
     const char *name = m->member.name;
     bool still = m->stands_still && m->connected; // a missing link has its own warning
+    bool apart = m->spurns && !answer->revoked && !is_refused(answer);
     if (m->proven)
         snprintf(text, WARNING_SIZE,
                  "%s" WF_WAS_MISLED "it has believed a removed or revoked machine", name);
@@ -296,7 +302,7 @@ static bool warn_of_other(const struct wf_api *api, const struct wf_member_statu
         return true;
     else if (m->misled)
         snprintf(text, WARNING_SIZE, "%s may have been misled, and is not heeded" SEE_MISLED, name);
-    else if (m->spurns)
+    else if (apart)
         snprintf(text, WARNING_SIZE,
                  "%s" WF_RUNS_APART "it takes %s for no member, and may be a second cluster "
                  "(docs/operations.md, A member that runs apart)",
@@ -309,7 +315,7 @@ static bool warn_of_other(const struct wf_api *api, const struct wf_member_statu
             text, WARNING_SIZE,
             "%s applies nothing: unless it takes in a state image, see to its disk and its log",
             name);
-    return m->misled || m->spurns || m->accuses || still;
+    return m->misled || apart || m->accuses || still;
 }
 
 static bool warn_of_foreign(const struct wf_node_status *s, char text[WARNING_SIZE])
@@ -346,8 +352,9 @@ static unsigned warn(const struct wf_api *api, const struct wf_node_ask *answer,
     if (warn_of_foreign(s, text[2]))
         out[n++] = text[2];
     for (unsigned i = 0; i < s->n; i++)
-        if (s->members[i].member.id == s->self.id ? warn_of_self(api, answer, text[3 + i])
-                                                  : warn_of_other(api, &s->members[i], text[3 + i]))
+        if (s->members[i].member.id == s->self.id
+                ? warn_of_self(api, answer, text[3 + i])
+                : warn_of_other(api, answer, &s->members[i], text[3 + i]))
             out[n++] = text[3 + i];
     if (api->o.cas && api->o.cas() > 1)
         out[n++] = "this node trusts more than one CA, and each can make admins: take the old one "

@@ -26,6 +26,11 @@ struct pilot_look {
 
 // --- notes --------------------------------------------------------------------------------------
 
+static bool is_apart(const struct wf_member_status *m)
+{
+    return m->spurns || (m->misled && m->connected);
+}
+
 static enum wf_fitness fitness_of(const struct wf_member_status *m, const struct wf_gossip_seen *g,
                                   bool self)
 {
@@ -33,7 +38,7 @@ static enum wf_fitness fitness_of(const struct wf_member_status *m, const struct
         return WF_GONE;
     bool heard = g->health == WF_HEALTH_UP || g->health == WF_HEALTH_UDP_IMPAIRED;
     return heard && (self || m->connected) && !m->disk_low && !m->stands_still && !m->clock_off &&
-                   g->digest != WF_AGREEMENT_DIFFERS
+                   !is_apart(m) && g->digest != WF_AGREEMENT_DIFFERS
                ? WF_FIT
                : WF_UNFIT;
 }
@@ -108,6 +113,10 @@ static bool judge(const struct pilot_look *l, unsigned i, Wf__MemberVerdict *v)
     const Wf__MemberVerdict was = wf_liveness_of(l->p->state, m->member.name);
 
     *v = was;
+    if (!g) { // a spare may be down, but must not be a cluster of its own
+        v->apart = is_apart(m);
+        return v->apart != was.apart;
+    }
     if (is_certain(g, was.health))
         v->health = (Wf__MemberHealth)g->health;
     if (g->clock_known && l->p->now_ms - n->skewed_at >= STEADY_MS)
@@ -122,7 +131,7 @@ static bool judge(const struct pilot_look *l, unsigned i, Wf__MemberVerdict *v)
             m->backup_age_s != WF_NO_BACKUP && m->backup_age_s > WF_BACKUP_LATE_MS / 1000;
     }
     if (l->p->now_ms - n->made_at >= WF_STANDS_STILL_MS + STEADY_MS) {
-        v->apart = m->spurns || (m->misled && m->connected);
+        v->apart = is_apart(m);
         v->stands_still = m->stands_still && !v->apart && v->health != WF__MEMBER_HEALTH__DOWN;
     }
     return v->health != was.health || (v->skew_ms != 0) != (was.skew_ms != 0) ||
@@ -140,7 +149,7 @@ static bool commit_verdicts(const struct pilot_look *l)
 
     c.members = news;
     for (unsigned i = 0; i < l->s->n; i++)
-        if (l->seen[i] && judge(l, i, &verdicts[i]))
+        if (judge(l, i, &verdicts[i]))
             news[c.n_members++] = &verdicts[i];
     if (c.n_members > 0)
         propose(l, WF__COMMAND__REQUEST_LIVENESS, &c);

@@ -76,7 +76,7 @@ struct wf_peer_net {
 
     bool (*connected)(void *ctx, uint64_t to);
 
-    // True if the peer answers at its address, and has long refused this node or told it no status.
+    // True if the peer answers at its address, but keeps hanging up without telling its status.
     // May be NULL.
     bool (*spurns)(void *ctx, uint64_t to);
 

@@ -19,6 +19,8 @@ enum {
     // before at most. After that the place belongs to the machine that had it first.
     CONTESTS_MAX = 2,
     CONTEST_MS = 60000,
+    // A stranger's link lasts so long. A true member learns from that what it is taken for (decision 0153).
+    STRANGER_MS = 12000,
 };
 
 static void in_release(struct in *in)
@@ -63,6 +65,7 @@ static void in_bind(struct in *in, struct net_peer *p)
     struct in *before = p->in;
     p->in = in;
     in->peer = p;
+    net_timer_stop(in->net, &in->patience);
     wf_repeats_forget(&in->net->repeats, in->key.name);
     if (before && before != in) { // the peer gave up its old link before we noticed
         before->peer = NULL;
@@ -142,8 +145,10 @@ static int on_hello(struct in *in, struct wf_bytes message)
     if (member) {
         net_out_found(net_find(n, in->id), msg.hello.address);
         in_bind(in, net_find(n, in->id));
-    } else // not refused: the node may learn that it was removed, or may soon be a member
+    } else { // not refused: the node may learn that it was removed, or may soon be a member
         net_refuse(n, in->key.name, wf_hello_stranger(&err, in->key.name, msg.hello.address));
+        net_timer_start(n, &in->patience, STRANGER_MS);
+    }
     return net_write_hello(n, in->link, in->id);
 }
 
@@ -336,7 +341,7 @@ static void patience_ended(void *arg)
     struct in *in = arg;
     struct wf_err err;
     wf_fail(&err, WF_DEADLINE_EXCEEDED, "it opened a link and did not say HELLO");
-    if (!in->refused)
+    if (!in->refused && in->id == 0)
         net_refuse(in->net, in->key.name, &err);
     in_close(in);
 }
@@ -416,6 +421,7 @@ void net_in_disown(struct net_peer *p)
         return;
     if (p->in->twin)
         in_close(p->in->twin);
+    net_timer_start(p->net, &p->in->patience, STRANGER_MS);
     p->in->peer = NULL;
     p->in = NULL;
 }

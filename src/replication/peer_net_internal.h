@@ -63,7 +63,7 @@ struct net_peer {
     struct in *in;     // the peer's link to us
     unsigned contests; // links in a row that took the place of one that was alive
     wf_mono_ns contested_at;
-    wf_mono_ns mute_since; // we have reached the peer then, and have no status since; else 0
+    wf_mono_ns mute_since; // the peer has hung up then, and has told no status since; else 0
     wf_mono_ns hung_up_at; // when it last ended a link after the handshake
     char first_at[WF_IP_PORT_SIZE]; // where the peer was before these
     struct wf_peer_metrics count;

@@ -164,17 +164,22 @@ static int on_answer(void *arg, struct wf_bytes message)
 
 // --- the link -----------------------------------------------------------------------------------
 
-// True if the peer has ended one of our last links, and has told no status on it.
+// True if the peer has ended one of our last links, and has told no status since.
 static bool hangs_up(const struct net_peer *p)
 {
-    return p->mute_since != 0 && p->hung_up_at >= p->mute_since &&
-           net_now(p->net) - p->hung_up_at < 2 * REFUSED_MAX_MS * 1000000ull;
+    return p->mute_since != 0 && net_now(p->net) - p->hung_up_at < 2 * REFUSED_MAX_MS * 1000000ull;
+}
+
+static void note_hang_up(struct net_peer *p)
+{
+    if (!hangs_up(p))
+        p->mute_since = net_now(p->net);
+    p->hung_up_at = net_now(p->net);
 }
 
 bool net_out_spurns(const struct net_peer *p)
 {
-    wf_mono_ns until = p->state == OUT_UP ? net_now(p->net) : hangs_up(p) ? p->hung_up_at : 0;
-    return p->mute_since != 0 && until >= p->mute_since + MUTE_MS * 1000000ull;
+    return hangs_up(p) && p->hung_up_at - p->mute_since >= MUTE_MS * 1000000ull;
 }
 
 static void out_open(void *ctx, struct wf_link *link, const char *peer)
@@ -189,8 +194,6 @@ static void out_open(void *ctx, struct wf_link *link, const char *peer)
         out_failed(p, "cannot write");
     if (p->state != OUT_HELLO)
         return;
-    if (!hangs_up(p))
-        p->mute_since = net_now(p->net);
     net_twin_written(p, &p->net->scratch); // the HELLO
     p->retry.fire = hello_timed_out;
     net_timer_start(p->net, &p->retry, NET_HELLO_MS);
@@ -245,7 +248,7 @@ static void out_close(void *ctx, struct wf_link *link, const struct wf_err *why)
     p->link = NULL;
     p->refused = certificate || parked || p->state == OUT_HELLO;
     if (p->state != OUT_DIALLING)
-        p->hung_up_at = net_now(p->net);
+        note_hang_up(p);
     if (certificate || wf_reason_is(why->reason, WF_WHY_RESOLVE_FAILED))
         complain(p, why);
     else if (parked || is_turned_away(p)) {

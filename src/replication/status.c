@@ -73,7 +73,7 @@ static void member_status(const struct wf_node *n, const struct raft_server *s,
                             n->peers->status_ms - p->moved_ms >= WF_STANDS_STILL_MS;
         out->issued = sources_issued(n, out->member.name);
         out->misled = p->sources.misled;
-        out->spurns = s->role != RAFT_SPARE && n->net->spurns && n->net->spurns(n->net->ctx, s->id);
+        out->spurns = n->net->spurns && n->net->spurns(n->net->ctx, s->id);
         out->proven = p->sources.proven;
         if (p->has_status) {
             out->accuses = p->status.sources.misled;

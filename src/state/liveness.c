@@ -259,6 +259,16 @@ static void follow_troubles(struct wf_op *op, const Wf__MemberVerdict *is,
         wf_due_set(op, WF_DUE_MEMBER, is->name, 0);
 }
 
+// A spare has no other trouble than running apart.
+static void note_spare(struct wf_op *op, const Wf__MemberVerdict *v)
+{
+    Wf__MemberVerdict was = wf_liveness_of(op->s, v->name), is = was;
+
+    is.apart = v->apart;
+    wf_mark_set(&op->s->db, WF_MARK_MEMBER, v->name, "apart", is.apart);
+    follow_troubles(op, &is, &was);
+}
+
 void wf_liveness_note(struct wf_op *op, const Wf__LivenessCommand *c)
 {
     struct wf_db *db = &op->s->db;
@@ -273,6 +283,8 @@ void wf_liveness_note(struct wf_op *op, const Wf__LivenessCommand *c)
         return;
     for (size_t i = 0; i < c->n_members; i++) {
         const Wf__MemberVerdict *v = c->members[i];
+        if (role_of(op, v->name) == WF__MEMBER_ROLE__SPARE)
+            note_spare(op, v);
         if (role_of(op, v->name) <= WF__MEMBER_ROLE__SPARE || v->health < UP ||
             v->health > WF__MEMBER_HEALTH__ASYMMETRIC)
             continue;
@@ -312,8 +324,8 @@ void wf_liveness_fall_due(struct wf_op *op, const char *name)
     if (v.apart)
         wf_owners_alert(
             op, SAY("apart/%s", name), true,
-            SAY("Node %s runs apart from the cluster, and what it takes may be lost: stop it. "
-                "See \"A member that runs apart\" in docs/operations.md",
+            SAY("Node %s runs apart, and there may be two clusters. Compare the nodes before you "
+                "stop one: see \"A member that runs apart\" in docs/operations.md",
                 name));
     if (is_lost(op, region))
         wf_owners_alert(op, SAY("region/%s", region), true, loss_words(op, region));

@@ -445,6 +445,25 @@ static void a_stranger_who_says_much_is_cut_off(void **state)
     assert_true(w->nodes[1].up[1]);
 }
 
+static void a_peer_that_disowns_us_is_noticed_and_a_silent_one_is_not(void **state)
+{
+    struct world *w = *state;
+    nets_start(w, 0);
+    nets_start(w, 1);
+    nets_meet(w, 0);
+    nets_meet(w, 1);
+    const struct wf_peer_net *theirs = w->nodes[0].net, *ours = w->nodes[1].net;
+    board_turn(w->board, 60000);
+    assert_false(ours->spurns(ours->ctx, 1));
+    theirs->set_peers(theirs->ctx, NULL, 0);
+    w->nodes[0].up[2] = false; // no event tells of that
+    board_turn(w->board, 30000);
+    assert_true(ours->spurns(ours->ctx, 1));
+    nets_meet(w, 0);
+    board_turn(w->board, 40000);
+    assert_false(ours->spurns(ours->ctx, 1));
+}
+
 static void frames_may_come_byte_by_byte(void **state)
 {
     struct world *w = *state;
@@ -567,6 +586,7 @@ int main(void)
         TEST(a_stranger_is_a_peer_once_it_is_one),
         TEST(silence_and_nonsense_are_closed),
         TEST(a_stranger_who_says_much_is_cut_off),
+        TEST(a_peer_that_disowns_us_is_noticed_and_a_silent_one_is_not),
         TEST(frames_may_come_byte_by_byte),
         TEST(the_newer_link_of_a_peer_replaces_the_older),
         TEST(who_dials_more_often_does_not_win_the_place),

@@ -73,6 +73,19 @@ static void a_restart_wakes_nobody_and_a_spare_is_not_missed(void **state)
     assert_int_equal(recorded("Node syd is up"), 1);
 }
 
+static void a_spare_that_runs_apart_wakes_the_owners(void **state)
+{
+    (void)state;
+    members("33321");
+    contact("ada", "SMS", AFTER(0));
+    find("{'name':'gru','health':'MEMBER_HEALTH_UP','apart':true}");
+    until(40);
+    got("30 ada SMS ALT-1");
+    find(IS("gru", UP));
+    assert_false(is_open(1));
+    drain();
+}
+
 static void the_service_watchfire_gets_the_alerts_each_day(void **state)
 {
     (void)state;
@@ -245,6 +258,7 @@ int main(void)
     const struct CMUnitTest tests[] = {
         PAGING_TEST(a_lost_region_is_one_event_and_one_page),
         PAGING_TEST(a_restart_wakes_nobody_and_a_spare_is_not_missed),
+        PAGING_TEST(a_spare_that_runs_apart_wakes_the_owners),
         PAGING_TEST(the_service_watchfire_gets_the_alerts_each_day),
         PAGING_TEST(admins_are_woken_if_the_service_watchfire_can_wake_nobody),
         PAGING_TEST(clocks_digests_and_networks_raise_alerts),
