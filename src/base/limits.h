@@ -4,6 +4,13 @@
 #ifndef WF_BASE_LIMITS_H
 #define WF_BASE_LIMITS_H
 
+#include "base/limits/alerts.h"
+#include "base/limits/delivery.h"
+#include "base/limits/intake.h"
+#include "base/limits/probes.h"
+#include "base/limits/schedules.h"
+#include "base/limits/spool.h"
+
 // --- names -------------------------------------------------------------------------------------
 // The length of a DNS label. Names of clusters, nodes, regions and users appear in certificates and
 // metrics.
@@ -185,30 +192,7 @@
 // Values in YAML files, with aliases written out, beyond one for each byte of the files.
 #define WF_CODE_VALUES_MAX 1000000
 
-// --- on-call schedules (pager/, state/) ---------------------------------------------------------
-// Days ahead for which shifts are known: people look at Christmas, and at next year's holidays.
-#define WF_SHIFTS_DAYS 400
-// Less than this is an alarm: nobody has looked after the schedule for a year.
-#define WF_SHIFTS_DAYS_LOW 30
-// Layers of a schedule, and hours of a layer. More cannot be understood at three in the morning.
-#define WF_LAYERS_MAX 8
-#define WF_HOURS_MAX  8
-// Units of a turn: a year of days.
-#define WF_TURN_MAX 366
-// Hand-overs of all layers in that time: hours by turns have 9600. They fit in a command.
-#define WF_HANDOVERS_MAX 10000
-// Overrides to come of one schedule. Beyond that its rules are wrong.
-#define WF_OVERRIDES_MAX 64
-// Those that have ended and are kept: what was changed last month can be explained.
-#define WF_OVERRIDES_KEPT 200
-// Schedules from which a command takes who has lost access. Somebody who is in more leaves the others
-// with the ticks that follow, since no entry may block the consensus thread for long.
-#define WF_SHIFTS_STEP 20
-// Shifts in one answer: three weeks of hours by turns, twenty years of weeks.
-#define WF_SHIFTS_SHOWN_MAX 1000
-// Changes of a place's clock in that time. Morocco has four a year.
-#define WF_ZONE_PARTS_MAX 32
-#define WF_CHANNEL_MAX    200 // address of a team's chat channel
+#define WF_CHANNEL_MAX 200 // address of a team's chat channel
 // Bytes that one user may add to the record in a day: fourteen million notes. The record is kept
 // for ever, and a 50 GB disk must survive a week of a faulty script. Viewers write only their tokens.
 #define WF_DAY_BYTES          (4LL * 1024 * 1024 * 1024)
@@ -223,139 +207,6 @@
 // Different refusals that a node remembers, to report each once and count its repetitions.
 #define WF_AUDIT_REFUSALS_KEPT   256
 #define WF_AUDIT_REFUSALS_OF_ONE 16 // of these, of one caller: no flood hides another's refusal
-
-// --- alerts and pages (pager/, state/) ----------------------------------------------------------
-#define WF_SUMMARY_MAX     1024 // an alert's summary, as PagerDuty has it
-#define WF_ALERT_KEY_MAX   512  // Opsgenie's alias, the longest of the protocols that we speak
-#define WF_LABELS_MAX      32   // with the next one: two alerts of any size fit in a command
-#define WF_LABEL_VALUE_MAX 255
-#define WF_INTAKE_MAX      100 // alerts in one command: a few milliseconds of the consensus thread
-// Open alerts of one service, and open calls of one person. Each has a limit of its own, so that no
-// storm keeps the alerts of others out.
-#define WF_ALERTS_OPEN_MAX 10000
-// Bytes that one routing key may send in a day: millions of alerts. See WF_DAY_BYTES.
-#define WF_KEY_DAY_BYTES (1024LL * 1024 * 1024)
-#define WF_KEYS_MAX      20 // routing keys of a service: one for each system that watches it
-// Matchers of a silence or a route, and their bytes together: all labels of a usual alert.
-#define WF_MATCHERS_MAX   16
-#define WF_MATCHERS_BYTES 2048
-// Instructions of a regular expression, about one for each character, and its nested groups. Both
-// are on the stack.
-#define WF_PATTERN_MAX   1024
-#define WF_PATTERN_DEPTH 16
-// Steps of matching for one alert, about one for each byte that is looked at. Routes have fewer,
-// since they cannot wait for the next tick.
-#define WF_SILENCE_STEPS (512 * 1024)
-#define WF_ROUTE_STEPS   (32 * 1024)
-#define WF_ROUTES_MAX    64 // of one service; one route by a label's value serves many services
-// Services that one depends on directly, and in all. Each new alert looks at them.
-#define WF_DEPENDS_MAX     16
-#define WF_DEPENDS_ALL_MAX 100
-#define WF_SILENCE_DAYS    366         // a silence that is forgotten still ends
-#define WF_LEASE_MAX_S     (7 * 86400) // as the longest acknowledgement
-// A heartbeat that was due while the cluster stood still gets at most so much more time, so often.
-#define WF_SPARED_MS  (3600 * 1000)
-#define WF_SPARED_MAX 3
-// Pages of a list that one answer of Alertmanager's API reads. That API has no pages.
-#define WF_WHOLE_LIST_PAGES 5
-// Steps of a policy, targets of a step, and repeats. More cannot be understood at night.
-#define WF_STEPS_MAX   16
-#define WF_TARGETS_MAX 10
-#define WF_REPEATS_MAX 9
-#define WF_PAGED_MAX   100 // people of one alert, which stays below 64 KiB
-// People of all alerts that one entry works on. Further alerts wait for the next ticks, since no entry
-// may block the consensus thread for long.
-#define WF_ENTRY_PEOPLE 512
-// Beyond that, an answer leaves its contacts to the ticks if the alert has more people than a team on call.
-#define WF_WIDE_PEOPLE 16
-// Alerts merged into one, and alerts and calls that an incident shows. One entry or query has them all.
-#define WF_LINKED_MAX 100
-// Schedules of the commander rotation: one for each continent that has an office.
-#define WF_COMMANDER_SCHEDULES_MAX 4
-// Schedules and policies in one page of risks. Each may read the contacts of WF_PAGED_MAX people.
-#define WF_RISKS_STEP 10
-// Contacts of a person, and rules of a contact: one for each channel, and to spare.
-#define WF_CONTACTS_MAX        10
-#define WF_RULES_MAX           10
-#define WF_CONTACT_ADDRESS_MAX 254        // a mail address (RFC 5321)
-#define WF_ACCOUNT_MAX         200        // names and ids that a provider gives
-#define WF_SECRET_MAX          WF_URL_MAX // a provider's secret may be an address
-// A code of six digits is good for this long, and for so many guesses.
-#define WF_CODE_MS    (3600 * 1000)
-#define WF_CODE_TRIES 5
-// Codes and tests for one person in an hour. They cost money, and may go to a stranger's phone.
-#define WF_TESTS_HOURLY 20
-// Answers to SMS that changed nothing, until the next alert: two machines must not talk for ever.
-#define WF_IDLE_REPLIES_MAX 5
-#define WF_REPLY_CODE_MAX   999 // can be typed half asleep
-// An attempt without an outcome is followed by another one after this time. Providers answer within
-// a second or two.
-#define WF_ATTEMPT_MS 10000
-// A page's second or later attempt is still sent so long after its end. If commits take longer, the entries in flight
-// fill up, the leader stalls, and last gasp pages.
-#define WF_LATE_ATTEMPT_MS (WF_ENTRIES_IN_FLIGHT * WF_COMMIT_STALL_MS)
-// Attempts of one page. With their pauses they last minutes, and the policy goes on meanwhile.
-#define WF_ATTEMPTS_MAX 24
-// A code, test, update or reply gets no new round of providers after more attempts than this.
-#define WF_ATTEMPTS_MINOR 3
-#define WF_PROVIDERS_MAX  8 // of one channel: each gets its turn within those attempts
-// A provider or node that has failed comes last for this long.
-#define WF_FAILED_MS (5 * 60 * 1000)
-// Alerts in one page: some ten milliseconds of the consensus thread. The rest is in the next page.
-#define WF_BUNDLE_MAX 20000
-// A page's link works this long: for a shift.
-#define WF_ANSWER_MS (24LL * 3600 * 1000)
-// Who was paged hears of the alert's end for this long.
-#define WF_UPDATES_MS (7LL * 24 * 3600 * 1000)
-// Rows go into the backlog when they are so late and would take so many ticks; so many in one tick.
-// Fewer stay in their order, so that a contact gets one page for all of them.
-#define WF_BACKLOG_MS    1000
-#define WF_BACKLOG_TICKS 10
-#define WF_BACKLOG_STEP  10000
-// A step counts as late after this time, in which a new leader is elected also on slow lines.
-#define WF_LATE_MS 10000
-
-// --- chat, notices and calendars (state/, api/) -------------------------------------------------
-#define WF_CHAT_PAUSE_MS 1000 // between two messages to a channel: Slack allows no more
-// Pages that wait for a channel, and other lines. More are only counted: nobody reads a storm.
-#define WF_CHAT_PAGES_MAX        10
-#define WF_CHAT_LINES_MAX        200
-#define WF_INCIDENT_CHANNELS_MAX 16          // more incidents at once are one incident
-#define WF_BUTTON_BYTES_MAX      (64 * 1024) // Slack sends the whole message back, escaped twice
-// Notices, and synthetic pages, to one contact in an hour. They cost money, and others cause them.
-#define WF_NOTICES_HOURLY 20
-#define WF_TEST_AHEAD_MS  (7LL * 24 * 3600 * 1000) // a later test is forgotten when it rings
-#define WF_CALENDARS_MAX  20                       // feeds of one user: one for each schedule
-// Schedules in a person's feed, and days that a feed looks back: the front thread writes it.
-#define WF_CALENDAR_SCHEDULES 20
-#define WF_CALENDAR_PAST_DAYS 14
-// Bytes of feeds that a node writes at once, and in a second. Calendars ask some times a day.
-#define WF_CALENDAR_BURST (4 * 1024 * 1024)
-#define WF_CALENDAR_RATE  (512 * 1024)
-// One owner's feeds get one of so many parts of both. Owners share buckets by their names' hashes.
-#define WF_CALENDAR_PARTS   8
-#define WF_CALENDAR_BUCKETS 251
-
-// --- sending pages (notify/) --------------------------------------------------------------------
-#define WF_SMS_SEPTETS 160 // one SMS: the parts of a longer one arrive late, or not all
-// A request ends so long before its attempt, so that its outcome is committed in time.
-#define WF_OUTCOME_MS 2000
-// To resolve a name, connect and shake hands, with one lost packet. Then another node tries.
-#define WF_PROVIDER_CONNECT_MS 4000
-// Requests or programs under way for one provider, and attempts that wait for them: what a provider
-// that answers in 250 ms gets done within WF_ATTEMPT_MS.
-#define WF_PROVIDER_FLIGHTS 16
-#define WF_PROVIDER_QUEUE   512
-// An answer of a provider. Those that we read repeat the message, which has 4 KiB.
-#define WF_PROVIDER_ANSWER_MAX (64 * 1024)
-#define WF_RECEIPT_POLL_MS     5000 // Pushover allows no more
-// The other nodes ask, too, since the sender may be dead: before a policy takes its next step.
-#define WF_RECEIPT_DEPUTY_MS 20000
-// Seconds until a message without a receipt has failed. An SMS takes seconds, a call rings for one
-// minute, and Pushover rings each minute.
-#define WF_SMS_RECEIPT_S      90
-#define WF_VOICE_RECEIPT_S    120
-#define WF_PUSHOVER_RECEIPT_S 600
 
 // --- reports and old alerts (state/) ------------------------------------------------------------
 #define WF_REPORT_WEEKS_MAX 53 // a year
@@ -373,17 +224,6 @@
 #define WF_RETENTION_DAYS_MAX 3650
 // Percent of a limit from which there is a warning: early enough to act, and seldom in daily use.
 #define WF_NEAR_PERCENT 80
-
-// --- watchfire event (cli/) ---------------------------------------------------------------------
-// Events that wait in a spool: one every ten seconds, through a day without a cluster.
-#define WF_SPOOL_MAX 10000
-// The part of a mail that is parsed. Its text comes before its attachments.
-#define WF_MAIL_BYTES_MAX (256 * 1024)
-// One of them. Its texts are cut so that they fit also if JSON escapes every byte.
-#define WF_SPOOL_EVENT_MAX (64 * 1024)
-// One node gets this long, and all together that long: Nagios kills a command after 30 seconds.
-#define WF_EVENT_TRY_MS 5000
-#define WF_EVENT_MS     20000
 
 // --- commands and replication ------------------------------------------------------------------
 // Depth of nested messages. Our deepest, an event with a role with an offer with a time, has 5.
@@ -504,18 +344,6 @@
 #define WF_SIGNED_MAX   (16 * 1024)
 #define WF_DIGEST_EVERY 256 // indexes between the digests that nodes keep and compare
 #define WF_IMAGE_MAX    (16LL * 1024 * 1024 * 1024)
-
-// --- votes on probes (docs/probes.md) -----------------------------------------------------------
-// What a probe sends or expects, and each of its headers: a request line, not a payload.
-#define WF_PROBE_TEXT_MAX    1024
-#define WF_PROBE_HEADERS_MAX 8
-// Each node repeats its votes so often. One counts until three of these in a row were lost.
-#define WF_VOTE_SUMMARY_MS 10000
-#define WF_VOTE_LIFE_MS    35000
-// Verdicts that a leader has under way, so that an outage of all targets leaves room in each entry.
-#define WF_VERDICTS_AT_WORK 16
-// Figures are kept for a quarter of a year.
-#define WF_PROBE_DAYS 90
 
 // --- datagrams and notes between nodes (tls/mesh.h, port/grapevine.h) ---------------------------
 // The payload of UDP. With its headers it fits the least MTU of IPv6.
@@ -699,56 +527,6 @@
 #define WF_SECOND_LOOKS 200
 #define WF_DRAIN_MS     10000 // time for running calls to finish when a node stops
 
-// --- checks of targets and providers, and vitals (probe/check.h, state/vital.h) ------------------
-// Checks under way on a node. Each has a few sockets, and a thread while it looks up a name.
-#define WF_CHECKS_MAX 256
-// The beginning of an answer that is kept and searched: 32 MiB for all checks together.
-#define WF_CHECK_MATCH_MAX (128 * 1024)
-#define WF_CHECK_BODY_MAX  (4 * 1024 * 1024) // more than a page for people has: it counts as endless
-#define WF_CHECK_WIRE_MAX  (2 * WF_CHECK_BODY_MAX) // with all that frames it
-#define WF_CHECK_HEAD_MAX  (64 * 1024) // headers of all redirects together; proxies allow less
-#define WF_CHECK_STEPS     (16 * WF_CHECK_MATCH_MAX) // of a pattern: other checks wait meanwhile
-// A time-out that is noticed this late says that the node stood still, and nothing of the target.
-#define WF_CHECK_LATE_MS 2000
-// A node repeats what it knows of a provider this often. The state believes it for three times as
-// long, so one report may be lost.
-#define WF_SOUNDING_MS      (10 * 60 * 1000)
-#define WF_SOUNDING_WAIT_MS 5000 // for a provider's answer, or a watcher's: half of an attempt
-// A node whose state or due rows are this late sends no heartbeat. An election takes far less.
-#define WF_PULSE_LATE_MS    30000
-#define WF_VITALS_MAX       3  // more numbers than these say less at a glance
-#define WF_VITAL_PROBES_MAX 32 // of one vital: each overview reads their figures
-#define WF_VITAL_UNIT_MAX   16 // a word
-
-// --- what outsiders send (intake/, api/visit.h) ------------------------------------------------
-#define WF_EVENT_BYTES_MAX (512 * 1024) // a body with one alert, as PagerDuty has it
-#define WF_DEDUP_KEY_MAX   255          // characters, as PagerDuty has it
-// A webhook's body has a whole group of alerts, some thousands at most, and a ping's a job's output.
-// Only those of a known routing key are parsed, one at a time.
-#define WF_HOOK_BYTES_MAX  (2 * 1024 * 1024)
-#define WF_HOOK_MEMORY_MAX (16 * WF_HOOK_BYTES_MAX)
-// A longer event is parsed only when its routing key is known. Parsing costs far more than receiving.
-#define WF_STRANGER_JSON_MAX 2048
-// Addresses of SNS that a front asks or remembers: a certificate for each of Amazon's regions.
-#define WF_FETCHES_MAX    64
-#define WF_FETCHES_OF_ONE 16 // of these, for one routing key: it must not push out the others
-// The time for one of them. SNS waits 15 seconds for us, and a subscription takes two.
-#define WF_FETCH_MS 5000
-// A form: Twilio's have about thirty fields, and an SMS of 1600 characters with escapes.
-#define WF_FORM_BYTES_MAX  (32 * 1024)
-#define WF_FORM_FIELDS_MAX 128
-#define WF_LINK_PAGE_MAX   20000 // the page behind a link: five seconds at WF_SLOWEST
-// Alerts and answers that one front has under way in the cluster, beside WF_CALLS_AT_WORK. A
-// responder's call waits for no more of them.
-#define WF_VISITS_AT_WORK 512
-// Memory of those that wait. One sender may hold at most as much as is left for the others: several
-// of the largest bodies.
-#define WF_VISIT_BYTES_MAX (32 * 1024 * 1024)
-// Bytes of them that a front gets into the log while disks are short, at once and each second.
-// People are still paged, and no flood takes the room that the cluster itself needs.
-#define WF_VISIT_RESERVE      (128 * 1024)
-#define WF_VISIT_RESERVE_RATE 256
-
 // --- the status site ---------------------------------------------------------------------------
 // The site is in memory, and is made anew with each update. Older stories than these leave it.
 #define WF_SITE_STORIES  1000
@@ -764,31 +542,6 @@
     600 // requests for confirmation, which go to people who may not want them
 #define WF_SUBSCRIBE_HOURLY_ONE 10 // of them from one IP address, at one front
 #define WF_NEWS_FLIGHTS         8 // mails under way, and as many webhooks: pages never queue behind them
-
-// --- without a quorum --------------------------------------------------------------------------
-// What is due may be this late until a node pages by itself: many elections, and half of a minute.
-#define WF_GASP_MS           30000
-#define WF_GASP_PAGES_MINUTE 120 // of a node that pages by itself: nobody can silence it
-#define WF_DISTRESS_MS       (30 * 60 * 1000) // the owners are paged again, as after an acknowledgement
-// Open alerts and incidents that a node takes into memory to page by itself: some 50,000 usual alerts, and
-// 15,000 incidents.
-#define WF_COPY_ALERT_BYTES    (64 * 1024 * 1024)
-#define WF_COPY_INCIDENT_BYTES (8 * 1024 * 1024)
-// A node's spool. It is in memory, too, and each new item is compared with all.
-#define WF_SPOOL_BYTES        (16 * 1024 * 1024)
-#define WF_SPOOL_ITEM_BYTES   256           // an item counts for so many more than it has
-#define WF_SPOOL_LENT_BYTES   (1024 * 1024) // handed over, and kept until the own log has them
-#define WF_SPOOL_OUSTED_BYTES (1024 * 1024) // of one giver: from ousted nodes, kept for the record
-#define WF_OUSTINGS_TOLD      64            // the newest, in a header of each hand-over
-#define WF_SPOOL_SYNC_MS      2000          // then a caller hears that only memory has it
-// On the disk from the start. What is lent takes up to twice its size there; the rest holds thousands of usual alerts.
-#define WF_SPOOL_RESERVED (2 * WF_SPOOL_LENT_BYTES + 1024 * 1024)
-#define WF_SPOOL_SKEW_MS  2000 // a node that is further behind cannot say what came first
-#define WF_SPOOL_OFFER_MS 4000 // to dial another region, and for its commit
-#define WF_SPOOL_KEPT_MS  (30LL * 24 * 3600 * 1000) // merged items are known: longer than a repair
-// Old pages wait for spools after a stall: for the next part, and for all of them.
-#define WF_MERGE_WAIT_MS 4000
-#define WF_MERGE_MS      120000
 
 // --- the node's own record ---------------------------------------------------------------------
 #define WF_LOG_FIELDS_MAX 24

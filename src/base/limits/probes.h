@@ -1,0 +1,39 @@
+// SPDX-License-Identifier: Apache-2.0
+// Limits of probes and health checks. Include base/limits.h.
+#ifndef WF_BASE_LIMITS_PROBES_H
+#define WF_BASE_LIMITS_PROBES_H
+
+// --- votes on probes (docs/probes.md) -----------------------------------------------------------
+// What a probe sends or expects, and each of its headers: a request line, not a payload.
+#define WF_PROBE_TEXT_MAX    1024
+#define WF_PROBE_HEADERS_MAX 8
+// Each node repeats its votes so often. One counts until three of these in a row were lost.
+#define WF_VOTE_SUMMARY_MS 10000
+#define WF_VOTE_LIFE_MS    35000
+// Verdicts that a leader has under way, so that an outage of all targets leaves room in each entry.
+#define WF_VERDICTS_AT_WORK 16
+// Figures are kept for a quarter of a year.
+#define WF_PROBE_DAYS 90
+
+// --- checks of targets and providers, and vitals (probe/check.h, state/vital.h) ------------------
+// Checks under way on a node. Each has a few sockets, and a thread while it looks up a name.
+#define WF_CHECKS_MAX 256
+// The beginning of an answer that is kept and searched: 32 MiB for all checks together.
+#define WF_CHECK_MATCH_MAX (128 * 1024)
+#define WF_CHECK_BODY_MAX  (4 * 1024 * 1024) // more than a page for people has: it counts as endless
+#define WF_CHECK_WIRE_MAX  (2 * WF_CHECK_BODY_MAX) // with all that frames it
+#define WF_CHECK_HEAD_MAX  (64 * 1024) // headers of all redirects together; proxies allow less
+#define WF_CHECK_STEPS     (16 * WF_CHECK_MATCH_MAX) // of a pattern: other checks wait meanwhile
+// A time-out that is noticed this late says that the node stood still, and nothing of the target.
+#define WF_CHECK_LATE_MS 2000
+// A node repeats what it knows of a provider this often. The state believes it for three times as
+// long, so one report may be lost.
+#define WF_SOUNDING_MS      (10 * 60 * 1000)
+#define WF_SOUNDING_WAIT_MS 5000 // for a provider's answer, or a watcher's: half of an attempt
+// A node whose state or due rows are this late sends no heartbeat. An election takes far less.
+#define WF_PULSE_LATE_MS    30000
+#define WF_VITALS_MAX       3  // more numbers than these say less at a glance
+#define WF_VITAL_PROBES_MAX 32 // of one vital: each overview reads their figures
+#define WF_VITAL_UNIT_MAX   16 // a word
+
+#endif
