@@ -17,13 +17,14 @@ what=${1:-build}
 build=(gcc libc6-dev cmake ninja-build pkg-config protobuf-compiler protobuf-c-compiler libprotobuf-dev
   libprotobuf-c-dev libuv1-dev libssl-dev libsqlite3-dev libnghttp2-dev libjansson-dev libcjose-dev libcyaml-dev
   libyaml-dev libedit-dev libsystemd-dev libglib2.0-dev libcurl4-openssl-dev libcmocka-dev dpkg-dev file
-  libgmime-3.0-dev)
+  libgmime-3.0-dev libgumbo-dev zlib1g-dev libc-ares-dev)
 debian12=(libraft-dev grpc-proto node-llhttp)
 later=(libllhttp-dev debian-archive-keyring)
 run=(curl jq openssl procps ca-certificates tzdata)
 test=(clang libclang-rt-dev universal-ctags python3 python3-grpcio python3-protobuf python3-aiosmtpd
   clang-format nghttp2-client rsync etcd-server etcd-client sqlite3 util-linux strace e2fsprogs iproute2
-  nftables libfaketime systemd zsh fish patch chromium haproxy)
+  nftables libfaketime systemd zsh fish patch chromium haproxy ccache mold git xz-utils
+  abigail-tools clang-tidy shellcheck flake8 mypy)
 
 die() { printf '%s\n' "$*" >&2; exit 1; }
 # quietly COMMAND...: show the end of its output only when it fails.

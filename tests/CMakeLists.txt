@@ -1,8 +1,8 @@
-# Hundreds of programs are linked here, which gold does faster.
+# Hundreds of programs are linked here, which mold does much faster.
 include(CheckLinkerFlag)
-check_linker_flag(C -fuse-ld=gold WF_HAS_GOLD)
-if(WF_HAS_GOLD AND NOT WF_SANITIZE)
-  add_link_options(-fuse-ld=gold)
+check_linker_flag(C -fuse-ld=mold WF_HAS_MOLD)
+if(WF_HAS_MOLD)
+  add_link_options(-fuse-ld=mold)
 endif()
 
 # Certificates made when a test runs, for all that speak TLS.
@@ -162,7 +162,7 @@ set_tests_properties(lint.format PROPERTIES SKIP_RETURN_CODE 77)
 
 # Folders with tests of another kind bring their own CMakeLists.txt. The label "real" marks those with
 # real processes: tests/run.sh gives them a second try, and names each that needed it.
-foreach(folder sim fuzz system interop examples crash hostile web)
+foreach(folder sim fuzz system interop examples crash hostile web compat baseline convert)
   if(EXISTS ${CMAKE_CURRENT_SOURCE_DIR}/${folder}/CMakeLists.txt)
     add_subdirectory(${folder})
   endif()

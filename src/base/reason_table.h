@@ -200,6 +200,9 @@
     X(IMAGE_DAMAGED, "DATA_LOSS", \
       "a state image is not as it was written", \
       "fetch it again") \
+    X(UPGRADE_PENDING, "FAILED_PRECONDITION", \
+      "the request uses a feature that needs every node to run the new version", \
+      "finish the upgrade first: `watchfire cluster status` shows each node's version") \
     X(SCHEMA_REACHED, "ALREADY_EXISTS", \
       "a command of the cluster itself: the state has that version already", \
       "nothing") \

@@ -131,6 +131,7 @@ void wf_access_watch_look(struct wf_access_watch *w)
         (void)give_to_tls(w, w->told, w->n_told); // else the next look tries again
     if (wf_revoked_version(w->revoked) != w->reviewed)
         review_links(w); // the configuration refuses other nodes now
+    w->board->schema = wf_state_schema(w->state);
     atomic_store_explicit(&w->board->access, wf_state_access(w->state), memory_order_release);
 }
 

@@ -458,6 +458,7 @@ int wf_consensus_open(struct wf_consensus **out, const struct wf_consensus_optio
     c->reporter = (struct wf_reporter){
         .config = opts->config, .state = opts->state, .store = c->store, .dialer = &c->dialer};
     atomic_store(&c->hub.board.applied, wf_state_applied(opts->state));
+    c->hub.board.schema = wf_state_schema(opts->state);
     *out = c;
     return WF_OK;
 }

@@ -12,6 +12,7 @@ void wf_board_init(struct wf_board *b)
     *b = (struct wf_board){.view = {.reason = "the node is starting"}};
     int rc = pthread_mutex_init(&b->lock, NULL);
     WF_ASSERT(rc == 0);
+    b->schema = WF_SCHEMA_VERSION;
 }
 
 void wf_board_destroy(struct wf_board *b)

@@ -11,6 +11,7 @@
 #include "base/buf.h"
 #include "base/clock.h"
 #include "base/limits.h"
+#include "base/version.h"
 
 struct wf_view {
     bool ready;       // state applied, in touch with a leader, not fenced, not draining
@@ -40,6 +41,7 @@ struct wf_believed {
 
 struct wf_board {
     _Atomic uint64_t applied;    // newest index applied on this node
+    _Atomic int schema;          // version of the local state; it only grows once threads run
     _Atomic uint64_t access;     // changes with anybody's access: wf_state_access()
     _Atomic uint64_t pages;      // changes when a page does: wf_state_pages()
     _Atomic uint64_t current_at; // wf_mono_ns at which the state was last current; 0: never

@@ -12,6 +12,7 @@
 #include "base/buf.h"
 #include "base/clock.h"
 #include "base/hash.h"
+#include "base/version.h"
 #include "proto/arena.h"
 #include "state/db.h"
 #include "state/memo.h"
@@ -150,6 +151,13 @@ struct wf_op {
     char near_limit[200];             // state/near.h; "": none
     bool newly_near;                  // this command has come near it
 };
+
+// True once the cluster has migrated to that schema version. Until then a rule must do exactly what
+// the previous release does, because both apply the same log.
+static inline bool wf_has_schema(const struct wf_op *op, int version)
+{
+    return op->s->schema >= version;
+}
 
 // Reads all cached data from the file again, after opening, installing or a failure.
 void wf_state_load(struct wf_state *s);

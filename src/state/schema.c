@@ -302,6 +302,9 @@ static const char *const steps[WF_SCHEMA_VERSION][STATEMENTS_MAX] = {
         // What was made with a token is looked for when that is revoked.
         "CREATE INDEX token_makers_of ON token_makers(maker)",
     },
+    {
+        NULL, // version 3 changes behaviour: see the callers of wf_has_schema()
+    },
 };
 
 int wf_schema_version(struct wf_db *db)

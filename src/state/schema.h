@@ -12,9 +12,8 @@
 #define WF_STATE_SCHEMA_H
 
 #include "base/result.h"
+#include "base/version.h"
 #include "state/db.h"
-
-enum { WF_SCHEMA_VERSION = 2 };
 
 // Creates the tables of the first version in an empty file. Refuses a file newer than this program
 // (FAILED_PRECONDITION).

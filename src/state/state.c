@@ -393,6 +393,11 @@ void wf_state_all_know(struct wf_state *s, uint32_t schema)
     s->all_know = schema;
 }
 
+int wf_state_schema(const struct wf_state *s)
+{
+    return s->schema;
+}
+
 // Returns the newest schema to which the state may now be raised.
 static int may_have(const struct wf_state *s)
 {

@@ -170,6 +170,9 @@ struct wf_bytes wf_state_tick(struct wf_state *s);
 // Names this node in its ticks, so that it is the first to send the pages that they make.
 void wf_state_set_node(struct wf_state *s, const char *name);
 
+// Returns the schema version of the state.
+int wf_state_schema(const struct wf_state *s);
+
 // The newest schema known to the programs of all members, including this node, as far as the leader
 // knows; 0: not all have reported.
 uint32_t wf_state_knows(const struct wf_state *s); // this program's

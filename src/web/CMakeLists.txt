@@ -1,4 +1,10 @@
 # The console as a table of files (api/console.h). All presets share one bundle: see build.sh.
+set(WF_CONSOLE_BUNDLE "" CACHE FILEPATH "A C file from build.sh, to embed instead of building the console")
+if(WF_CONSOLE_BUNDLE)
+  add_library(wf_web STATIC ${WF_CONSOLE_BUNDLE})
+  target_include_directories(wf_web PRIVATE ${PROJECT_SOURCE_DIR}/src)
+  return()
+endif()
 find_program(NPM npm)
 if(NOT NPM)
   wf_missing("npm is missing")

@@ -161,6 +161,7 @@ static void begin_cluster(struct world *w)
     user.role = WF__ROLE__ADMIN;
     g.cluster_id = (ProtobufCBinaryData){sizeof id, id};
     g.cluster_name = "test";
+    g.schema = WF_SCHEMA_VERSION;
     g.n_users = 1;
     g.users = users;
     wf_command_by_node(&c, "fra-1", "genesis", WF__COMMAND__REQUEST_GENESIS, &g);

@@ -13,10 +13,11 @@ grep -rnE '^[[:space:]]*#[[:space:]]*include[[:space:]]+"[a-z]+/' . --include='*
     may["intake"] = "base proto pager http rpc"
     may["site"] = "base proto pager rpc intake"
     may["api"] = "base proto pager state replication tls http port notify probe gossip rpc intake site"
-    may["client"] = "base proto tls http rpc"; may["cli"] = "base proto tls http rpc client code"
+    may["client"] = "base proto tls http rpc"; may["cli"] = "base proto tls http rpc client code pager"
     may["code"] = "base proto pager rpc"
     may["gasp"] = "base proto pager state port notify"; may["api"] = may["api"] " gasp"
-    may["daemon"] = may["api"] " vfs api"
+    may["convert"] = "base proto pager vfs state replication"
+    may["daemon"] = may["api"] " vfs api convert"
   }
   {
     split($1, path, "/"); folder = path[2]

@@ -103,5 +103,6 @@ int main(void)
         cmocka_unit_test(an_unknown_schema_stops_the_node),
         cmocka_unit_test(it_is_due_when_all_members_know_it),
     };
+    world_schema = 1;
     return cmocka_run_group_tests(tests, NULL, NULL);
 }

@@ -23,6 +23,8 @@ static const struct {
 };
 enum { PEOPLE = sizeof people / sizeof people[0] };
 
+int world_schema = WF_SCHEMA_VERSION;
+
 static void genesis(struct world *w)
 {
     Wf__GenesisCommand g = WF__GENESIS_COMMAND__INIT;
@@ -40,6 +42,7 @@ static void genesis(struct world *w)
     g.cluster_id.data = id;
     g.cluster_id.len = sizeof id;
     g.cluster_name = "test";
+    g.schema = (uint32_t)world_schema;
     g.users = list;
     g.n_users = PEOPLE;
     assert_int_equal(world_node(w, &g.base), WF_OK);

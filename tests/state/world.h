@@ -95,4 +95,7 @@ uint64_t count_events(struct world *w);
 
 #define INC "INC-1"
 
+// The schema version with which worlds begin. A test of an older version sets it, and sets it back.
+extern int world_schema;
+
 #endif

@@ -1,8 +1,13 @@
 # Real nodes on loopback. Most tests take less than a minute; the time-out is only for those that hang.
 if(TARGET watchfired)
-  foreach(name late short_disks hung_disk failed_sync failed_read damaged_image no_quorum no_quorum_ways forged_spool providers health chat practice reports failover refusals access login oidc membership strangers vouching misled apart misled_backup innocent stolen_key backup every_disk two_lives shut_out odd_node cli
-    service probes lost_directory lost_folder all_move moving importing as_code full_cluster clock lost_quorum second_recovery forged_recovery replacing another_ca bad_member forged_gossip
-    status_site autopilot farewell unwell member_key set_back term_twice rules intake first_page ntfy handshakes memory revoked_answers shares unread balancer plans remade_state fallen_back parked deserted expired)
+  # Every Python file that begins with "#!" is a test; the others are libraries.
+  file(GLOB scripts CONFIGURE_DEPENDS *.py)
+  foreach(script ${scripts})
+    file(STRINGS ${script} first_line LIMIT_COUNT 1)
+    if(NOT first_line MATCHES "^#!")
+      continue()
+    endif()
+    get_filename_component(name ${script} NAME_WE)
     add_test(NAME system.${name} COMMAND /usr/bin/python3 ${CMAKE_CURRENT_SOURCE_DIR}/${name}.py)
     set_tests_properties(system.${name} PROPERTIES LABELS "system;real" TIMEOUT 600
       ENVIRONMENT "WF_BUILD=${CMAKE_BINARY_DIR};PYTHONDONTWRITEBYTECODE=1")
