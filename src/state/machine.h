@@ -141,6 +141,7 @@ struct wf_op {
     size_t spent;                   // bytes of its events: see state/allowance.h
     size_t shifts;                  // worked out so far
     struct wf_bulk *bulk;           // not NULL in a change set, where nobody reads the response
+    struct wf_impacts *impacts;     // state/shift_report.h; NULL: the response has no shift report
     int64_t changes_work;           // see wf_changes_charge()
     wf_unix_ms due_at;              // when the thing that is being settled was due
     Wf__Incident *incident;         // loaded by the rule, or NULL
