@@ -67,7 +67,16 @@
 #define WF_CALENDAR_BUCKETS 251
 
 // --- sending pages (notify/) --------------------------------------------------------------------
-#define WF_SMS_SEPTETS 160 // one SMS: the parts of a longer one arrive late, or not all
+#define WF_SMS_SEPTETS    160 // one SMS: the parts of a longer one arrive late, or not all
+#define WF_SMS_UCS2_UNITS 201 // three segments of 67: a single one has no room for a link
+#define WF_SMS_VALIDITY_S 600 // in Twilio's queue; other contact methods were paged long before
+// Until a mail server has greeted and accepted the login (postscreen pauses for 6 seconds), and for
+// the whole email (Exchange delays its final reply by up to 30 seconds).
+#define WF_SMTP_LOGIN_MS     30000
+#define WF_SMTP_TOTAL_MS     120000
+#define WF_RETRY_AFTER_MAX_S 3600 // a longer Retry-After is shortened to this
+#define WF_REFUSED_NODES_MAX 3    // nodes that try a relay which refuses them: one for each region
+#define WF_ACCESS_TOKEN_MAX  8192 // OAuth2; Microsoft's tokens have about 2 KiB
 // A request ends so long before its attempt, so that its outcome is committed in time.
 #define WF_OUTCOME_MS 2000
 // To resolve a name, connect and shake hands, with one lost packet. Then another node tries.
