@@ -87,3 +87,13 @@ struct wf_sms_reply wf_reply_parse(const char *p)
     }
     return r.kind == WF_REPLY_ANSWER || r.number == 0 ? r : nonsense;
 }
+
+bool wf_reply_is_yes(const char *p)
+{
+    static const char ignored[] = " \t\r\n.!";
+    char word[WORD_MAX + 3];
+
+    p += strspn(p, ignored);
+    read_word(&p, word);
+    return strcmp(word, " yes ") == 0 && p[strspn(p, ignored)] == '\0';
+}

@@ -18,4 +18,7 @@ struct wf_sms_reply {
 // Understands "1a", "1 a", "'1c'", "ack198", "close ALT-4", "Ack", "STOP" and the like.
 struct wf_sms_reply wf_reply_parse(const char *text);
 
+// True for "YES", with which carriers let a number opt in again after STOP.
+bool wf_reply_is_yes(const char *text);
+
 #endif
