@@ -14,6 +14,7 @@
 #include <uv.h>
 
 #include "base/assert.h"
+#include "base/dns.h"
 #include "base/stderr.h"
 #include "daemon/backup.h"
 #include "daemon/begin.h"
@@ -31,6 +32,7 @@
 #include "daemon/press.h"
 #include "daemon/privileges.h"
 #include "daemon/prober.h"
+#include "notify/resolver_cache.h"
 #include "rpc/schema.h"
 #include "vfs/vfs.h"
 #include "tls/listener.h"
@@ -511,6 +513,7 @@ static int prepare(struct run *r, bool bootstrap, struct wf_err *err)
         return rc;
     note_ends(r, r->tls);
     load_pager_key(r);
+    wf_resolver_cache_load(r->dir.path);
     wf_parking_open(&r->parking, r->dir.path, wf_state_applied(r->state));
     r->methods = wf_method_table_new(r->schema);
     if (!r->methods)
@@ -574,6 +577,7 @@ int wf_run(const struct wf_config *config, const char *path, bool bootstrap, str
     r->path = path;
     wf_sums_on_failure(on_fatal, r);
     allow_more_files();
+    wf_dns_fail_over_quickly();
     refuse_nodes(r, config);
     r->dir.dir.lock = r->udp = -1;
     wf_certificate_metrics_init(&r->metric, r->metrics, NULL);
