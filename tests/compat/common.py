@@ -1,0 +1,30 @@
+# SPDX-License-Identifier: Apache-2.0
+"""Where the releases and their fixtures are. Importing this module also makes tests/system/lib.py importable."""
+import functools
+import pathlib
+import re
+import subprocess
+import sys
+
+HERE = pathlib.Path(__file__).resolve().parent
+ROOT = HERE.parents[1]
+RELEASES = [HERE / name for name in (HERE / "releases.txt").read_text().split()]
+sys.path.append(str(ROOT / "tests" / "system"))
+
+
+@functools.cache
+def release_build():
+    """The build folder of the latest release."""
+    return pathlib.Path(subprocess.check_output([HERE / "release.sh"], text=True).strip())
+
+
+def release_sources():
+    cache = (release_build() / "CMakeCache.txt").read_text()
+    return pathlib.Path(re.search(r"^CMAKE_HOME_DIRECTORY:INTERNAL=(.*)", cache, re.M)[1])
+
+
+def schema_version(sources):
+    """The newest schema version that a source tree knows."""
+    headers = [sources / "src/base/version.h", sources / "src/state/schema.h"]
+    text = "".join(path.read_text() for path in headers if path.exists())
+    return int(re.search(r"WF_SCHEMA_VERSION = (?:WF_SCHEMA_)?(\d+)", text)[1])
