@@ -1,14 +1,14 @@
 // SPDX-License-Identifier: Apache-2.0
 #include "state/schema.h"
 
+#include <pthread.h>
 #include <string.h>
 
 #include "base/assert.h"
-
-enum { STATEMENTS_MAX = 160 }; // of a step
+#include "state/migration.h"
 
 // Step i brings a file of version i to version i + 1. A step that was released is never edited.
-static const char *const steps[WF_SCHEMA_VERSION][STATEMENTS_MAX] = {
+static wf_migration_step steps[WF_SCHEMA_VERSION] = {
     {
         "CREATE TABLE meta(id INTEGER PRIMARY KEY CHECK(id = 1), applied INTEGER NOT NULL,"
         " term INTEGER NOT NULL, time INTEGER NOT NULL, digest BLOB NOT NULL,"
@@ -318,9 +318,7 @@ void wf_schema_raise(struct wf_db *db, int version)
     int from = wf_schema_version(db);
 
     WF_ASSERT(version <= WF_SCHEMA_VERSION && (from < version || db->broken));
-    for (int v = from; v < version; v++)
-        for (int i = 0; i < STATEMENTS_MAX && steps[v][i]; i++)
-            wf_db_exec(db, steps[v][i]);
+    wf_migration_run(db, steps, from, version);
     sqlite3_snprintf(sizeof pragma, pragma, "PRAGMA user_version = %d", version);
     wf_db_exec(db, pragma);
 }
@@ -355,33 +353,37 @@ int wf_schema_prepare(struct wf_db *db, struct wf_err *err)
     return wf_db_fault(db, err);
 }
 
-static bool is_step(const char *sql, int version)
+// Building the reference database takes milliseconds, so each version's result is kept. Failures are
+// kept in db.
+static void expected_fingerprint(struct wf_db *db, int version, uint8_t out[WF_HASH_SIZE])
 {
-    for (int v = 0; v < version; v++)
-        for (int i = 0; i < STATEMENTS_MAX && steps[v][i]; i++)
-            if (strcmp(steps[v][i], sql) == 0)
-                return true;
-    return false;
+    static pthread_mutex_t lock = PTHREAD_MUTEX_INITIALIZER;
+    static uint8_t fingerprints[WF_SCHEMA_VERSION + 1][WF_HASH_SIZE];
+    static bool known[WF_SCHEMA_VERSION + 1];
+
+    pthread_mutex_lock(&lock);
+    if (!known[version])
+        known[version] =
+            wf_migration_expected(steps, version, fingerprints[version], &db->fault) == WF_OK;
+    db->broken |= !known[version];
+    memcpy(out, fingerprints[version], WF_HASH_SIZE);
+    pthread_mutex_unlock(&lock);
 }
 
 int wf_schema_check(struct wf_db *db, struct wf_err *err)
 {
-    int version = wf_schema_version(db), found = 0, wanted = 0;
-    bool foreign = false;
+    uint8_t found[WF_HASH_SIZE], expected[WF_HASH_SIZE];
+    int version = wf_schema_version(db);
 
-    if (!db->broken && (version < 1 || version > WF_SCHEMA_VERSION))
+    if (db->broken)
+        return wf_db_fault(db, err);
+    if (version < 1 || version > WF_SCHEMA_VERSION)
         return wf_fail_reason(
             err, version > WF_SCHEMA_VERSION ? WF_FAILED_PRECONDITION : WF_DATA_LOSS, WF_WHY_SCHEMA,
             "schema version %d, this program knows 1 to %d", version, WF_SCHEMA_VERSION);
-    sqlite3_stmt *q = wf_db_query(db, "SELECT sql FROM sqlite_schema WHERE sql IS NOT NULL", "");
-    while (wf_db_next(db, q)) {
-        found++;
-        foreign = foreign || !is_step(wf_db_text(q, 0), version);
-    }
-    for (int v = 0; v < version && !db->broken; v++)
-        for (int i = 0; i < STATEMENTS_MAX && steps[v][i]; i++)
-            wanted += strncmp(steps[v][i], "CREATE ", 7) == 0;
-    if (!db->broken && (foreign || found != wanted))
+    expected_fingerprint(db, version, expected);
+    wf_migration_fingerprint(db, found);
+    if (!db->broken && memcmp(found, expected, sizeof found) != 0)
         return wf_fail_reason(err, WF_DATA_LOSS, WF_WHY_SCHEMA,
                               "not the tables of a watchfire state");
     return wf_db_fault(db, err);
