@@ -1,5 +1,5 @@
 cmake_minimum_required(VERSION 3.25)
-project(watchfire VERSION 0.1.0 LANGUAGES C ASM)
+project(watchfire VERSION 0.2.0 LANGUAGES C ASM)
 
 # The build follows the layout. A folder of src/ is one static library; every tests/<folder>/test_*.c
 # is one ctest linked to that library (and to the other files of its test folder); every
@@ -76,7 +76,7 @@ endif()
 # wf_module(NAME DEPS...): the library of src/NAME.
 function(wf_module name)
   file(GLOB sources CONFIGURE_DEPENDS ${PROJECT_SOURCE_DIR}/src/${name}/*.c)
-  list(FILTER sources EXCLUDE REGEX "/main\\.c$")
+  list(FILTER sources EXCLUDE REGEX "/(main|base/version)\\.c$")
   if(NOT sources)
     add_library(wf_${name} INTERFACE)
     target_link_libraries(wf_${name} INTERFACE ${ARGN})
@@ -88,6 +88,13 @@ function(wf_module name)
 endfunction()
 
 wf_module(base Threads::Threads PkgConfig::OPENSSL)
+# A library of its own, so that a new commit does not link every test again.
+add_custom_target(commit BYPRODUCTS version/commit.h
+  COMMAND ${CMAKE_COMMAND} -DSOURCE=${PROJECT_SOURCE_DIR} -DOUT=${PROJECT_BINARY_DIR}/version/commit.h
+          -P ${PROJECT_SOURCE_DIR}/src/base/commit.cmake)
+add_library(wf_version STATIC src/base/version.c)
+target_include_directories(wf_version PRIVATE src ${PROJECT_BINARY_DIR}/version)
+add_dependencies(wf_version commit)
 add_subdirectory(proto)
 wf_module(proto wf_base wf_messages)
 wf_module(pager wf_proto)
@@ -108,13 +115,13 @@ add_subdirectory(src/web)
 wf_module(api wf_web wf_gasp wf_site wf_intake wf_gossip wf_probe wf_notify wf_rpc wf_state wf_replication PkgConfig::GLIB)
 wf_module(client wf_rpc PkgConfig::CYAML)
 wf_module(code wf_rpc wf_pager PkgConfig::YAML PkgConfig::GLIB)
-wf_module(cli wf_client wf_code PkgConfig::CYAML PkgConfig::YAML PkgConfig::EDIT PkgConfig::JANSSON)
+wf_module(cli wf_version wf_client wf_code PkgConfig::CYAML PkgConfig::YAML PkgConfig::EDIT PkgConfig::JANSSON)
 target_link_libraries(wf_cli PRIVATE PkgConfig::GMIME PkgConfig::GUMBO)
 wf_module(convert wf_state wf_replication PkgConfig::JANSSON)
 wf_module(daemon wf_api wf_convert PkgConfig::CYAML PkgConfig::YAML PkgConfig::SYSTEMD)
 
 add_executable(watchfired src/daemon/main.c)
-target_link_libraries(watchfired PRIVATE wf_daemon)
+target_link_libraries(watchfired PRIVATE wf_daemon wf_version)
 add_executable(watchfire src/cli/main.c)
 target_link_libraries(watchfire PRIVATE wf_cli)
 add_subdirectory(src/client)

@@ -3,6 +3,8 @@
 #ifndef WF_BASE_VERSION_H
 #define WF_BASE_VERSION_H
 
+#include <stdio.h>
+
 // The schema version covers the tables and the behaviour of the state machine. A cluster moves to a
 // new version by a command in the log, once every member's binary knows that version.
 enum {
@@ -10,5 +12,8 @@ enum {
     WF_SCHEMA_3 = 3,
     WF_SCHEMA_VERSION = WF_SCHEMA_3, // the newest that this build knows
 };
+
+// Prints the output of --version: "watchfired 0.2.0 (commit 0123abcd, schema 3)".
+void wf_version_print(FILE *out, const char *program);
 
 #endif

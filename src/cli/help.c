@@ -4,6 +4,7 @@
 #include <ctype.h>
 #include <string.h>
 
+#include "base/version.h"
 #include "base/assert.h"
 #include "base/buf.h"
 #include "cli/cli.h"
@@ -207,6 +208,6 @@ int wf_cli_run_help(struct wf_cli *cli)
 
 int wf_cli_run_version(struct wf_cli *cli)
 {
-    fprintf(cli->out, "watchfire %s\n", wf_client_version());
+    wf_version_print(cli->out, "watchfire");
     return WF_CLI_EXIT_OK;
 }

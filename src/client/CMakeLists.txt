@@ -77,7 +77,7 @@ install(FILES ${CMAKE_CURRENT_BINARY_DIR}/watchfire.pc COMPONENT library
   DESTINATION ${CMAKE_INSTALL_LIBDIR}/pkgconfig)
 include(CMakePackageConfigHelpers)
 write_basic_package_version_file(${CMAKE_CURRENT_BINARY_DIR}/watchfire-config-version.cmake
-  COMPATIBILITY SameMinorVersion)
+  COMPATIBILITY AnyNewerVersion)
 install(EXPORT watchfire FILE watchfire-config.cmake NAMESPACE watchfire:: COMPONENT library
   DESTINATION ${CMAKE_INSTALL_LIBDIR}/cmake/watchfire)
 install(FILES ${CMAKE_CURRENT_BINARY_DIR}/watchfire-config-version.cmake COMPONENT library

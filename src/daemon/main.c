@@ -17,6 +17,7 @@
 #include "base/memory.h"
 #include "base/streams.h"
 #include "base/utf8.h"
+#include "base/version.h"
 #include "daemon/config.h"
 #include "daemon/exit.h"
 #include "daemon/offline.h"
@@ -214,7 +215,7 @@ int main(int argc, char **argv)
         else if (a.sample)
             wf_config_sample(stdout);
         else
-            puts("watchfired " WF_VERSION);
+            wf_version_print(stdout, "watchfired");
         return WF_EXIT_OK;
     }
     signal(SIGPIPE, SIG_IGN);
