@@ -15,6 +15,7 @@
 #include "base/hash.h"
 #include "base/utf8.h"
 #include "http/usual.h"
+#include "proto/downgrade.h"
 #include "proto/fields.h"
 #include "proto/names.h"
 #include "proto/wire.h"
@@ -276,6 +277,28 @@ static struct wf_ask *build(struct wf_api *api, struct wf_call *call, const stru
     return ask;
 }
 
+// Refuses a request that uses a new method, field or enum value before the cluster has migrated.
+static int check_schema(struct wf_api *api, const struct wf_rule *rule,
+                        const ProtobufCMessage *request, struct wf_err *err)
+{
+    int schema = api->o.port->board->schema;
+    if (schema >= WF_SCHEMA_VERSION)
+        return WF_OK;
+    WF_SCOPED_BUF(packed, WF_MESSAGE_MAX);
+    if (wf_wire_pack(&packed, request) != WF_OK)
+        return wf_fail_reason(err, WF_RESOURCE_EXHAUSTED, WF_WHY_NO_MEMORY, "out of memory");
+    const char *newer =
+        wf_proto_is_released(wf__command__descriptor.name, (uint64_t)rule->command_case)
+            ? wf_proto_downgrade(request->descriptor, packed.data, packed.len).newer
+            : rule->path;
+    if (!newer)
+        return WF_OK;
+    return wf_fail_reason(err, WF_FAILED_PRECONDITION, WF_WHY_UPGRADE_PENDING,
+                          "%s needs schema version %d and the cluster is at %d: finish the upgrade "
+                          "first (`watchfire cluster status` shows each node's version)",
+                          newer, WF_SCHEMA_VERSION, schema);
+}
+
 void wf_write_with(struct wf_api *api, struct wf_call *call, const struct wf_rule *rule,
                    const struct wf_principal *who, const struct wf_write_extra *x)
 {
@@ -284,6 +307,7 @@ void wf_write_with(struct wf_api *api, struct wf_call *call, const struct wf_rul
     // The command says that the certificate is good now, and the call may have waited.
     if ((!*who->token_id && wf_call_peer(call)->kind == WF_ID_REVOKED &&
          wf_credential_of_peer(&(struct wf_credential){0}, wf_call_peer(call), &held) != WF_OK) ||
+        check_schema(api, rule, wf_call_request(call), &held) != WF_OK ||
         wf_check_allowance(who, rule->command_case, wf_api_time(api), &held) != WF_OK) {
         wf_api_fail(api, call, &held);
         free(x->extra);

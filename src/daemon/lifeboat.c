@@ -182,6 +182,7 @@ static void beat(void *ctx, uint64_t n)
     struct wf_lifeboat *b = ctx;
     struct wf_board *board = b->port.board;
     struct wf_view view;
+    b->hub.board.schema = board->schema;
     if (b->thread.begun == WF_STEP_CLOSE || (n % 4 != 0 && b->well && !wf_gasp_troubled(b->gasp)))
         return;
     wf_board_view(board, &view);

@@ -153,8 +153,10 @@ struct wf_copy *wf_copy_new(const struct wf_gasp_options *o, struct wf_alone *al
     if (wf_hub_init(&c->hub, 1, wake_nobody, NULL) == WF_OK &&
         wf_state_copy(&c->state, o->sender.reader, alone,
                       bare || o->spool_only || o->caution == WF_CAUTION_NO_ALERTS, err) == WF_OK &&
-        wf_state_reader_open(&c->reader, c->state, err) == WF_OK && add_sender(c, err) == WF_OK)
+        wf_state_reader_open(&c->reader, c->state, err) == WF_OK && add_sender(c, err) == WF_OK) {
+        c->hub.board.schema = wf_state_schema(c->state);
         return c;
+    }
     wf_copy_free(c);
     return NULL;
 }

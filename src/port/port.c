@@ -4,6 +4,7 @@
 #include "base/assert.h"
 #include "base/limits.h"
 #include "port/hub.h"
+#include "proto/downgrade.h"
 
 enum { TAKE = 64 };
 
@@ -29,11 +30,26 @@ void wf_port_close(struct wf_port *p)
     wf_mailbox_free(p->answers);
 }
 
+// Removes from a command what members that still run the previous release do not know.
+static bool fit_to_schema(const struct wf_port *p, struct wf_ask *ask)
+{
+    if (ask->kind != WF_ASK_COMMAND || p->board->schema >= WF_SCHEMA_VERSION)
+        return true;
+    struct wf_downgrade d =
+        wf_proto_downgrade(&wf__command__descriptor, (uint8_t *)(ask + 1), ask->command.len);
+    ask->command.len = d.len;
+    return !d.meaning_lost;
+}
+
 int wf_port_ask(struct wf_port *p, struct wf_ask *ask)
 {
     if (!ask || (p->under_way >= WF_PROPOSALS_MAX && !ask->release)) {
         wf_ask_free(ask);
         return WF_RESOURCE_EXHAUSTED;
+    }
+    if (!fit_to_schema(p, ask)) {
+        wf_ask_free(ask);
+        return WF_FAILED_PRECONDITION;
     }
     p->under_way++;
     ask->port = p;

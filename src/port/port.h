@@ -48,6 +48,9 @@ void wf_port_close(struct wf_port *p);
 
 // Sends an ask. ask->done is called later, never from here. If WF_PROPOSALS_MAX are under way, or
 // ask is NULL (out of memory), the ask is freed and the result is WF_RESOURCE_EXHAUSTED.
+//
+// Until the cluster has migrated, a command loses its new fields (proto/downgrade.h). A new command,
+// or one with a new enum value, is freed and fails with WF_FAILED_PRECONDITION.
 int wf_port_ask(struct wf_port *p, struct wf_ask *ask);
 
 // From now on s->moved is called after entries were applied, once for all of a turn, and sometimes
