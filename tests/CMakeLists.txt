@@ -158,7 +158,11 @@ add_test(NAME lint.pages COMMAND ${CMAKE_CURRENT_SOURCE_DIR}/lint/pages.sh $<TAR
 set_tests_properties(
   lint.layers lint.shape lint.tags lint.raft lint.mutants lint.format lint.reasons lint.retry lint.pages
   PROPERTIES LABELS lint)
-set_tests_properties(lint.format PROPERTIES SKIP_RETURN_CODE 77)
+add_test(NAME lint.new_files COMMAND ${CMAKE_CURRENT_SOURCE_DIR}/lint/new_files.py)
+add_test(NAME lint.linters COMMAND ${CMAKE_CURRENT_SOURCE_DIR}/lint/test_new_files.py)
+set_tests_properties(lint.new_files lint.linters PROPERTIES LABELS lint
+  ENVIRONMENT "WF_BUILD=${CMAKE_BINARY_DIR};PYTHONDONTWRITEBYTECODE=1")
+set_tests_properties(lint.format lint.new_files PROPERTIES SKIP_RETURN_CODE 77)
 
 # Folders with tests of another kind bring their own CMakeLists.txt. The label "real" marks those with
 # real processes: tests/run.sh gives them a second try, and names each that needed it.

@@ -2,6 +2,7 @@
 """The attacks: each a function of (cluster, node) that raises Failed when the node does not defend
 itself, and returns how many connections it held at once, or that and the node's KiB meanwhile."""
 import os
+import pathlib
 import re
 import socket
 import ssl
@@ -25,8 +26,8 @@ class Attack:
         self.kib_per_connection, self.kib = kib_per_connection, kib
 
 
-with open(os.path.join(os.path.dirname(os.path.abspath(__file__)), "../../src/base/limits.h")) as limits:
-    LIMITS = limits.read()
+BASE = pathlib.Path(__file__).resolve().parents[2] / "src/base"
+LIMITS = "".join(header.read_text() for header in [BASE / "limits.h", *BASE.glob("limits/*.h")])
 
 
 def limit(name):

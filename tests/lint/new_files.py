@@ -1,0 +1,88 @@
+#!/usr/bin/python3
+"""new_files.py [FILE...]: lints the files that were added after 8e970c2b, or the given files.
+
+C goes to clang-tidy, shell to shellcheck, JavaScript, TypeScript and Svelte to ESLint, Python to flake8, and
+Python outside tests/ also to mypy. Older files are exempt, also after they have moved. clang-tidy needs a
+finished build: WF_BUILD, or .build/release.
+"""
+import os
+import re
+import subprocess
+import sys
+from pathlib import Path
+
+ROOT = Path(__file__).resolve().parents[2]
+BUILD = os.environ.get("WF_BUILD", ROOT / ".build/release")
+EXEMPT_COMMIT = "8e970c2b"
+SKIPPED = 77
+LANGUAGES = {".c": "c", ".h": "header", ".sh": "shell", ".py": "python",
+             **dict.fromkeys((".js", ".mjs", ".cjs", ".ts", ".svelte"), "javascript")}
+
+
+def git(*args):
+    argv = ["git", "-c", "core.quotePath=false", *args]
+    return subprocess.run(argv, check=True, stdout=subprocess.PIPE, text=True).stdout.splitlines()
+
+
+def added_after(commit):
+    """Follows moves commit by commit, so that later edits do not make a moved file look new."""
+    old = set(git("ls-tree", "-r", "--name-only", commit))
+    changes = ("--name-status", "--find-renames", "-l0", "--diff-filter=DR")
+    for line in git("log", "--reverse", "--format=", *changes, commit + "..HEAD") + git("diff", *changes, "HEAD"):
+        paths = line.split("\t")[1:]
+        if paths and paths[0] in old:
+            old.remove(paths[0])
+            old.update(paths[1:])
+    present = git("ls-files", "--cached", "--others", "--exclude-standard")
+    return sorted(path for path in present if path not in old and os.path.isfile(path))
+
+
+def language(path):
+    if suffix := Path(path).suffix:
+        return LANGUAGES.get(suffix)
+    with open(path, "rb") as file:
+        interpreter = re.match(rb"#!.*(sh\b|python)", file.readline())
+    return interpreter and ("shell" if interpreter[1] == b"sh" else "python")
+
+
+def commands(paths):
+    def written_in(name):
+        return [path for path in paths if language(path) == name]
+
+    for path in written_in("c") + written_in("header"):
+        # The analyzer does not know that a failed cmocka assertion ends the test.
+        checks = ["--checks=-clang-analyzer-core.*,-clang-analyzer-unix.*"] if path.startswith("tests/") else []
+        yield ["clang-tidy", "--quiet", "-p", BUILD, f"--config-file={ROOT}/.clang-tidy", "--extra-arg=-w",
+               *checks], [path]
+    yield ["shellcheck", "--external-sources"], written_in("shell")
+    yield ([ROOT / "tests/tools/run.sh", "eslint", "--max-warnings=0", "-c", ROOT / ".build/tools/eslint.config.js"],
+           written_in("javascript"))
+    # E402: tests extend sys.path before they import the harness.
+    yield [sys.executable, "-m", "flake8", "--max-line-length=120", "--extend-ignore=E402"], written_in("python")
+    for path in written_in("python"):
+        if not path.startswith("tests/"):
+            yield [sys.executable, "-m", "mypy", "--strict", "--follow-imports=silent", "--allow-untyped-calls",
+                   f"--cache-dir={ROOT}/.build/mypy"], [path]
+
+
+def findings(paths):
+    """Returns the output of each linter that fails. Paths are relative to the working directory."""
+    runs = [subprocess.run(argv + files, stdout=subprocess.PIPE, stderr=subprocess.STDOUT, text=True)
+            for argv, files in commands(paths) if files]
+    return [run.stdout for run in runs if run.returncode != 0]
+
+
+def main():
+    paths = [os.path.relpath(path, ROOT) for path in sys.argv[1:]]
+    os.chdir(ROOT)
+    if not paths and subprocess.run(["git", "cat-file", "-e", EXEMPT_COMMIT]).returncode != 0:
+        print(f"cannot tell which files are new: this checkout lacks commit {EXEMPT_COMMIT}")
+        return SKIPPED
+    paths = [path for path in paths or added_after(EXEMPT_COMMIT) if language(path)]
+    found = findings(paths)
+    print(*found, f"{len(paths)} files checked, {len(found)} linter runs failed", sep="\n")
+    return 1 if found else 0
+
+
+if __name__ == "__main__":
+    sys.exit(main())

@@ -1,0 +1,20 @@
+#!/usr/bin/env bash
+# Runs a tool from package.json (eslint, buf), and installs the tools into .build/tools when needed.
+#
+#   tests/tools/run.sh TOOL ARGUMENT...
+set -euo pipefail
+here=$(cd "$(dirname "$0")" && pwd)
+tools=$here/../../.build/tools
+mkdir -p "$tools"
+(
+  cd "$tools"
+  flock 9
+  if ! cmp -s "$here/package-lock.json" installed.json; then
+    cp "$here"/package{,-lock}.json .
+    npm ci --include=dev --ignore-scripts --no-audit --no-fund --no-update-notifier --loglevel=error >&2
+    cp package-lock.json installed.json
+  fi
+  # Node.js looks for the plugins beside the configuration.
+  cmp -s "$here/eslint.config.js" eslint.config.js || cp "$here/eslint.config.js" .
+) 9>"$tools/lock"
+exec "$tools/node_modules/.bin/$1" "${@:2}"
