@@ -15,15 +15,6 @@ cp "$here"/*.mjs .
 buf=$(ls "$cache"/node_modules/@bufbuild/buf-linux-*/bin/buf)
 proto=$(cd "$here/../../proto" && pwd)
 (cd "$proto" && "$buf" lint)
-# What guards the API from its first release on (docs/CONTRIBUTING.md) finds a message that lost a field.
-less=$(mktemp -d)
-trap 'rm -rf "$less"' EXIT
-cp -r "$proto/." "$less"
-sed -i '/^message Actor {/,/^}/{/ name = 1/d}' "$less/watchfire/v1/common.proto"
-(cd "$proto" && "$buf" breaking --against "$proto")
-if (cd "$less" && "$buf" breaking --against "$proto") >"$less/said"; then echo "buf breaking finds nothing"; exit 1; fi
-grep -q 'Previously present field "1" with name "name" on message "Actor" was deleted' "$less/said" || {
-  cat "$less/said"; exit 1; }
 export SERVER=$server PROTO=$here/../rpc/proto GRPC_PROTO=${GRPC_PROTO:-/usr/share/grpc-proto}
 export SET=${SET:?the FileDescriptorSet of the test service}
 /usr/bin/python3 "$here/grpcio.py" "$server"

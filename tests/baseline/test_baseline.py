@@ -1,0 +1,124 @@
+#!/usr/bin/python3
+"""This build keeps every interface of every recorded release (baseline.py), and each check can fail."""
+import gzip
+import operator
+import re
+import shutil
+import subprocess
+import tempfile
+import unittest
+from pathlib import Path
+
+import baseline
+from baseline import BUF, HERE, ROOT
+
+RELEASES = sorted(path.parent for path in HERE.glob("*/interfaces.tsv"))
+assert RELEASES
+
+# Properties that may become more generous. All others must stay as they are.
+MAY_RELAX = {"max": operator.ge, "min": operator.le, "required": operator.le, "confirms": operator.le}
+
+
+def parse(text):
+    rows = (line.split("\t") for line in text.splitlines())
+    return {name: dict(p.split("=", 1) for p in properties) for name, *properties in rows}
+
+
+def is_kept(key, old, new):
+    if key == "values":  # without a list, any value is accepted
+        return new is None or set(old.split(", ")) <= set(new.split(", "))
+    if key in MAY_RELAX and new is not None:
+        return MAY_RELAX[key](int(new), int(old))
+    return new == old
+
+
+def breaks(released, current):
+    for name, properties in released.items():
+        if name not in current:
+            yield f"{name} was removed"
+            continue
+        for key, old in properties.items():
+            if not is_kept(key, old, current[name].get(key)):
+                yield f"{name}: {key} was {old}, and is now {current[name].get(key)}"
+
+
+class Interfaces(unittest.TestCase):
+    maxDiff = None
+
+    def test_nothing_was_removed_or_changed(self):
+        current = parse(baseline.interfaces())
+        for release in RELEASES:
+            self.assertEqual(list(breaks(parse((release / "interfaces.tsv").read_text()), current)), [])
+
+    def test_each_kind_of_break_is_found(self):
+        released = parse((HERE / "8e970c2b/interfaces.tsv").read_text())
+        for name, key, value in (("command alert trigger", "required", "9"),
+                                 ("flag incident declare --severity", "field", "title"),
+                                 ("flag watchfired --bootstrap", "takes", "value"),
+                                 ("config pager.last_gasp_seconds", "default", "1"),
+                                 ("route public POST /v2/enqueue", "max", "1"),
+                                 ("method Alert.TriggerAlert", "role", "ADMIN"),
+                                 ("metric watchfire_certificate_expires_in_seconds{}", "type", "counter"),
+                                 ("reason STALE_EPOCH", "values", "INTERNAL"),
+                                 ("exit watchfired CONFIG", "code", "1"),
+                                 ("exit watchfire NOT_FOUND", "code", "1")):
+            with self.subTest(name):
+                changed = {**released, name: {**released[name], key: value}}
+                self.assertEqual(len(list(breaks(released, changed))), 1)
+                del changed[name]
+                self.assertEqual(list(breaks(released, changed)), [f"{name} was removed"])
+
+
+class Protobuf(unittest.TestCase):
+    def breaking(self, folder, release):
+        run = subprocess.run([*BUF, "breaking", folder, "--against", release / "descriptors.binpb.gz"],
+                             stdout=subprocess.PIPE, text=True)
+        return run.returncode, run.stdout
+
+    def test_nothing_was_removed_or_changed(self):
+        for release in RELEASES:
+            self.assertEqual(self.breaking(ROOT / "proto", release), (0, ""))
+
+    def test_a_deleted_field_is_found(self):
+        with tempfile.TemporaryDirectory() as folder:
+            shutil.copytree(ROOT / "proto", folder, dirs_exist_ok=True)
+            common = Path(folder, "watchfire/v1/common.proto")
+            common.write_text(re.sub(r"(message Actor {[^}]*?)string name = 1;", r"\1", common.read_text()))
+            status, text = self.breaking(folder, RELEASES[0])
+        self.assertNotEqual(status, 0)
+        self.assertIn('field "1" with name "name" on message "Actor" was deleted', text)
+
+    def test_the_upgrade_gate_uses_a_recorded_release(self):
+        table = (ROOT / "src/proto/released_numbers.inc").read_text()
+        self.assertTrue(table in map(baseline.released_numbers, RELEASES), "released_numbers.inc was edited")
+
+
+class Abi(unittest.TestCase):
+    @classmethod
+    def setUpClass(cls):
+        cls.current = baseline.abi()
+
+    def difference(self, release, current):
+        with tempfile.TemporaryDirectory() as folder:
+            old, new = Path(folder, "old"), Path(folder, "new")
+            old.write_bytes(gzip.decompress((release / "libwatchfire.abi.gz").read_bytes()))
+            new.write_text(current)
+            run = subprocess.run(["abidiff", "--no-added-syms", "--suppressions", HERE / "abi.suppressions", old, new],
+                                 stdout=subprocess.PIPE, text=True)
+        return f"exit {run.returncode}\n{run.stdout}" if run.returncode else ""
+
+    def test_nothing_was_removed_or_changed(self):
+        for release in RELEASES:
+            self.assertEqual(self.difference(release, self.current), "")
+
+    def test_a_removed_function_is_found(self):
+        renamed = self.current.replace("wf_client_version", "wf_client_other")
+        self.assertIn("wf_client_version", self.difference(RELEASES[0], renamed))
+
+    def test_a_moved_member_is_found(self):
+        moved = re.sub(r"name='(ca|key)_file'", lambda m: "name='key_file'" if m[1] == "ca" else "name='ca_file'",
+                       self.current)
+        self.assertIn("ca_file", self.difference(RELEASES[0], moved))
+
+
+unittest.main()
