@@ -303,7 +303,9 @@ static wf_migration_step steps[WF_SCHEMA_VERSION] = {
         "CREATE INDEX token_makers_of ON token_makers(maker)",
     },
     {
-        NULL, // version 3 changes behaviour: see the callers of wf_has_schema()
+        // state/early_answers.h
+        "CREATE TABLE early_answers(id INTEGER PRIMARY KEY, subject BLOB NOT NULL UNIQUE,"
+        " at INTEGER NOT NULL, source TEXT NOT NULL, alert INTEGER NOT NULL) STRICT",
     },
 };
 
