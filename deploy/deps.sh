@@ -3,6 +3,7 @@
 #
 #   deploy/deps.sh build     what building needs, packages included
 #   deploy/deps.sh test      also what the tests need
+#   deploy/deps.sh bench     also what the benchmarks need
 #   deploy/deps.sh serf      unpacks Serf into .build/serf, for tests/bench/detection.sh
 #   deploy/deps.sh mirror    says which mirror of Debian apt uses here
 #
@@ -17,7 +18,7 @@ what=${1:-build}
 build=(gcc libc6-dev cmake ninja-build pkg-config protobuf-compiler protobuf-c-compiler libprotobuf-dev
   libprotobuf-c-dev libuv1-dev libssl-dev libsqlite3-dev libnghttp2-dev libjansson-dev libcjose-dev libcyaml-dev
   libyaml-dev libedit-dev libsystemd-dev libglib2.0-dev libcurl4-openssl-dev libcmocka-dev dpkg-dev file
-  libgmime-3.0-dev libgumbo-dev zlib1g-dev libc-ares-dev)
+  libgmime-3.0-dev libgumbo-dev zlib1g-dev)
 debian12=(libraft-dev grpc-proto node-llhttp)
 later=(libllhttp-dev debian-archive-keyring)
 run=(curl jq openssl procps ca-certificates tzdata)
@@ -106,9 +107,10 @@ fetch_ntfy() {
 case $what in
   build) packages=("${build[@]}" "${run[@]}") ;;
   test) packages=("${build[@]}" "${run[@]}" "${test[@]}") ;;
+  bench) packages=("${build[@]}" "${run[@]}" "${test[@]}" wrk) ;;
   serf) unpack_peers serf serf; exit ;;
   mirror) mirror; exit ;;
-  *) sed -n '4,7s/^# *//p' "$0" >&2; exit 2 ;;
+  *) sed -n '4,8s/^# *//p' "$0" >&2; exit 2 ;;
 esac
 # npm comes with Debian's nodejs only as a package of its own; another Node.js brings it along.
 command -v node >/dev/null || packages+=(nodejs)
@@ -119,5 +121,5 @@ else
   install_missing "${packages[@]}" "${later[@]}"
   unpack_debian12
 fi
-[ "$what" != test ] || unpack_peers peers prometheus prometheus-alertmanager
+[ "$what" = build ] || unpack_peers peers prometheus prometheus-alertmanager
 [ "$what" != test ] || fetch_ntfy

@@ -1,6 +1,7 @@
 #!/usr/bin/env bash
 # From an event to pixels, and frames while a long timeline scrolls: see README.md.
 set -euo pipefail
+"$(dirname "${BASH_SOURCE[0]}")/../../deploy/deps.sh" bench || exit
 cd "$(dirname "$0")/../.."
 if [ -z "${WF_BUILD:-}" ]; then
   cmake --preset release >/dev/null

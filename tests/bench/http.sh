@@ -2,6 +2,7 @@
 # What TLS and HTTP cost by themselves: h2load at 512 outstanding small calls against a handler that does
 # nothing. Usage: http.sh HTTP_ECHO [REQUESTS]
 set -euo pipefail
+"$(dirname "${BASH_SOURCE[0]}")/../../deploy/deps.sh" bench || exit
 requests=${2:-300000}
 tmp=$(mktemp -d)
 "$1" >"$tmp/out" &

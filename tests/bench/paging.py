@@ -104,7 +104,7 @@ def start_alertmanager(folder, receiver):
 
 def main():
     if not shutil.which("wrk"):
-        sys.exit("wrk is missing: apt-get install wrk")
+        sys.exit("wrk is missing: run deploy/deps.sh bench")
     socket.setdefaulttimeout(60)
     folder = procs.directory("watchfire-paging.")
     server = http.server.HTTPServer(("127.0.0.1", 0), Receiver)
