@@ -1,29 +1,31 @@
 #!/usr/bin/env bash
-# Installs what is missing, builds everything and runs all tests; ends with ctest's summary.
+# Installs what is missing, builds, and runs the tests.
 #
-# Three builds: release runs everything; asan (ASan + UBSan) runs the unit tests and the simulator once
-# more, and nodes under random calls; tsan runs what has two threads. fuzz builds the libFuzzer targets with
-# clang and runs each for a short while. What takes longer has scripts of its own: tests/sim/run.sh,
-# tests/sim/mutants.sh, tests/crash/run.sh, tests/bench/*.sh, chaos/soak.sh.
-#
-#   tests/run.sh                  everything, about 45 minutes on two cores
+#   tests/run.sh                  the everyday tier: release build, unit tests, lints, compatibility, fixed simulator
+#                                 seeds, and the real-process and browser tests of tests/journeys.txt
+#   tests/run.sh --full           everything: also all other real-process tests, the rolling upgrade, fresh simulator
+#                                 seeds, planted bugs, ASan, UBSan, TSan and fuzzing
+#   tests/run.sh --sanitize       the unit tests under ASan and UBSan
 #   tests/run.sh --quick          unit tests and lints of the release build
 #   tests/run.sh --quick state    only the unit tests of src/state, in seconds
 #
-# Tests with real processes (label "real") mostly wait. They run three at a time, beside all the rest, which gives
-# way to them; what they printed comes last. One that fails is run once more. If it passes then, the run
-# passes, and its last lines name it: "flaky: NAME". Mend it before anything else.
-# .build/passed holds the commit that passed everything, when nothing was uncommitted.
+# Longer runs have their own scripts: tests/sim/run.sh, tests/sim/mutants.sh, tests/crash/run.sh, tests/bench/*.sh
+# and chaos/soak.sh.
+#
+# Tests with real processes (label "real") mostly wait, so they run three at a time beside the others, and their output
+# comes last. A failed one is run once more. If it passes then, the run passes and ends with "flaky: NAME": fix that
+# test first. .build/passed holds the last commit that passed the everyday or the full tier with a clean work tree.
 set -euo pipefail
 cd "$(dirname "$0")/.."
 usage() {
   sed -n '2,/^set /s/^# \{0,1\}//p' "$0"
   exit 2
 }
-quick=0 folder=
+tier=everyday folder=
 case ${1:-} in
 "") ;;
---quick) quick=1 folder=${2:-} ;;
+--full | --sanitize) tier=${1#--} ;;
+--quick) tier=quick folder=${2:-} ;;
 *) usage ;;
 esac
 [ -z "$folder" ] || [ -d "src/$folder" ] || usage
@@ -92,27 +94,14 @@ check() {
   run ctest --preset "$preset" --no-tests=error -j "$jobs" "$@" || failed+=("$name")
 }
 
-if [ $quick = 1 ]; then
-  if [ -n "$folder" ]; then
-    build release "tests_$folder"
-    check "$folder" release -L unit -R "^$folder\\."
-  else
-    build release all
-    check quick release -L 'unit|lint'
-  fi
-else
-  timed "build release" build release all
-  log=.build/real.log
-  tests/retry.sh --preset release --no-tests=error -j 3 -L real </dev/null >"$log" 2>&1 &
+# start_real ARGS...: starts the real-process tests that ctest's ARGS select, in the background.
+start_real() {
+  tests/retry.sh --preset release --no-tests=error -j 3 -L real "$@" </dev/null >.build/real.log 2>&1 &
   real=$!
-  timed "release: units, simulator, lints" check "release: units, simulator, lints" release -LE real
-  timed "build asan" build asan all
-  timed "asan: units, simulator, random calls" check "asan: units, simulator, random calls" asan -L 'unit|sim|calls'
-  timed "build tsan" build tsan tests_threads
-  timed "tsan: threads" check "tsan: threads" tsan -L threads
-  timed "build fuzz" build fuzz fuzz_targets
-  timed "fuzz targets" check "fuzz targets" fuzz -L fuzz
+}
 
+finish_real() {
+  local log=.build/real.log
   echo "== test release: real processes (beside all the others)"
   wait $real || failed+=("release: real processes")
   end_group $real
@@ -123,9 +112,54 @@ else
   printf '%s\n' "${times[@]}"
   printf '%4d s  in all\n' $SECONDS
   grep '^flaky: ' "$log" || true
-fi
+}
+
+timed_check() { timed "$1" check "$@"; }
+
+test_names() { ctest --preset release -N "$@" | sed -n 's/^ *Test *#[0-9]*: //p'; }
+
+case $tier in
+quick)
+  if [ -n "$folder" ]; then
+    build release "tests_$folder"
+    check "$folder" release -L unit -R "^$folder\\."
+  else
+    build release all
+    check quick release -L 'unit|lint'
+  fi
+  ;;
+sanitize)
+  build asan all
+  check "asan: units" asan -L unit
+  ;;
+everyday)
+  timed "build release" build release all
+  journeys=$(grep '^[a-z]' tests/journeys.txt && test_names -L compat -L real)
+  if grep -vxFf <(test_names -L real) <<<"$journeys"; then
+    echo "tests/journeys.txt names the tests above, which do not exist"
+    exit 1
+  fi
+  start_real -R "^($(paste -sd '|' <<<"$journeys"))\$"
+  timed_check "release: units, simulator, lints" release -LE 'real|full|upgrade'
+  finish_real
+  ;;
+full)
+  timed "build release" build release all
+  echo "== build the previous release"
+  timed "build the previous release" run tests/compat/release.sh
+  start_real
+  timed_check "release: units, simulator, lints" release -LE real
+  timed "build asan" build asan all
+  timed_check "asan: units, simulator, random calls" asan -L 'unit|sim|calls'
+  timed "build tsan" build tsan tests_threads
+  timed_check "tsan: threads" tsan -L threads
+  timed "build fuzz" build fuzz fuzz_targets
+  timed_check "fuzz targets" fuzz -L fuzz
+  finish_real
+  ;;
+esac
 if [ ${#failed[@]} -gt 0 ]; then
   printf 'failed: %s\n' "${failed[@]}"
   exit 1
 fi
-if [ $quick = 0 ] && clean; then echo "$commit" >.build/passed; fi
+if [[ $tier =~ everyday|full ]] && clean; then echo "$commit" >.build/passed; fi

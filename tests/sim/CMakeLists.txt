@@ -49,6 +49,7 @@ wf_sim(same ${CMAKE_CURRENT_SOURCE_DIR}/same.sh $<TARGET_FILE:sim>)
 wf_sim(regressions ${CMAKE_CURRENT_SOURCE_DIR}/regressions.sh $<TARGET_FILE:sim>)
 wf_sim(fresh ${CMAKE_CURRENT_SOURCE_DIR}/fresh.sh $<TARGET_FILE:sim> ${fresh_seconds})
 set_tests_properties(sim.fresh PROPERTIES COST ${fresh_seconds}) # begins first, the others run beside it
+set_property(TEST sim.fresh APPEND PROPERTY LABELS full) # only in tests/run.sh --full
 
 # What shows that the simulator finds bugs does so in the fastest build, once: each guard is needed, and ten
 # planted bugs are found. mutants.sh by itself plants all of them, which takes some minutes.
@@ -59,4 +60,5 @@ if(CMAKE_BUILD_TYPE MATCHES "^Rel" AND CMAKE_GENERATOR STREQUAL "Ninja"
     --build ${PROJECT_BINARY_DIR} acknowledge-before-fsync dedup-forgets-early two-commanders
     overlap-passed-twice place-of-the-old-link a-stranger-counts role-believed fence-forgotten clock-far-ahead
     two-founders-lists)
+  set_property(TEST sim.guards sim.mutants APPEND PROPERTY LABELS full)
 endif()
