@@ -599,7 +599,7 @@
       "replace the node: a new name and an empty data directory") \
     X(OTHER_TABLES, "FAILED_PRECONDITION", \
       "the state is of a build with other tables", \
-      "run the program that made it") \
+      "for data of ed3c0644, run [`watchfired convert`](converting.md)") \
     X(OTHER_STATE, "DATA_LOSS", \
       "an entry of the log in a backup comes to another state than it did at that node", \
       "nothing: a restore goes on with the logs of others, if it has them") \

@@ -325,7 +325,7 @@ void wf_schema_raise(struct wf_db *db, int version)
     wf_db_exec(db, pragma);
 }
 
-// Before the first release, tables change without a new version. Such a state is not damaged, and stays.
+// Release ed3c0644 used the same version numbers for other tables. Such a state is not damaged, and stays.
 static int need_our_tables(struct wf_db *db, struct wf_err *err)
 {
     int rc = wf_schema_check(db, err);
@@ -333,7 +333,8 @@ static int need_our_tables(struct wf_db *db, struct wf_err *err)
     if (rc == WF_OK || db->broken)
         return rc;
     return wf_fail_reason(err, WF_FAILED_PRECONDITION, WF_WHY_OTHER_TABLES,
-                          "its tables are not this program's: run the watchfired that made it");
+                          "another release wrote this data. If it was ed3c0644, run `watchfired "
+                          "convert --from DATA_DIR --to FILE` (docs/converting.md)");
 }
 
 int wf_schema_prepare(struct wf_db *db, struct wf_err *err)
@@ -387,6 +388,7 @@ int wf_schema_check(struct wf_db *db, struct wf_err *err)
     wf_migration_fingerprint(db, found);
     if (!db->broken && memcmp(found, expected, sizeof found) != 0)
         return wf_fail_reason(err, WF_DATA_LOSS, WF_WHY_SCHEMA,
-                              "not the tables of a watchfire state");
+                              "not the tables of a watchfire state; a backup of release ed3c0644 "
+                              "needs `watchfired convert`");
     return wf_db_fault(db, err);
 }
