@@ -3,7 +3,9 @@
 
 #include <string.h>
 
+#include "pager/labels.h"
 #include "pager/pattern.h"
+#include "pager/signal.h"
 
 static const char *read_value(const char *s, char *out)
 {
@@ -47,34 +49,103 @@ const char *wf_matcher_fault(const char *text)
     return fault || !m.pattern ? fault : wf_pattern_fault(m.value);
 }
 
-const char *wf_label_of(const char *service, const Wf__Signal *s, const char *name)
+// Returns the alert's field that stands in for a missing label, or NULL.
+static const char *own_field(const char *service, const Wf__Signal *s, const char *name)
 {
     static const char *const severities[] = {"", "critical", "error", "warning", "info"};
 
-    for (size_t i = 0; i < s->n_labels; i++)
-        if (strcmp(s->labels[i]->name, name) == 0)
-            return s->labels[i]->value;
     if (strcmp(name, "severity") == 0 && (unsigned)s->severity <= WF__ALERT_SEVERITY__INFO)
         return severities[s->severity];
     return strcmp(name, "service") == 0   ? service
            : strcmp(name, "source") == 0  ? s->source
            : strcmp(name, "summary") == 0 ? s->summary
-                                          : "";
+                                          : NULL;
 }
 
-bool wf_matchers_match(const char *const *matchers, size_t n, const char *service,
-                       const Wf__Signal *s, int64_t *steps)
+const char *wf_label_of(const char *service, const Wf__Signal *s, const char *name)
 {
+    const Wf__Label *l = wf_label_find(s, name);
+    const char *value = l ? l->value : own_field(service, s, name);
+
+    return value ? value : "";
+}
+
+bool wf_label_is_cut(const Wf__Signal *s, const char *name)
+{
+    const Wf__Label *l = wf_label_find(s, name);
+
+    return l ? l->cut
+             : s->dropped_labels > 0 || (own_field("", s, name) && wf_signal_is_cut(s, name));
+}
+
+// Ignores negation. cut: the value may have been longer.
+static enum wf_match test_value(const struct wf_matcher *m, const char *value, bool cut,
+                                int64_t *steps)
+{
+    bool hit =
+        m->pattern ? wf_pattern_matches(m->value, value, steps) : strcmp(m->value, value) == 0;
+
+    if (!cut)
+        return hit ? WF_MATCH_YES : WF_MATCH_NO;
+    if (!m->pattern)
+        return strncmp(m->value, value, strlen(value)) == 0 ? WF_MATCH_UNKNOWN : WF_MATCH_NO;
+    size_t n = strlen(m->value);
+    bool open_end = n >= 2 && m->value[n - 2] == '.' && strchr("*+", m->value[n - 1]);
+    return hit && open_end ? WF_MATCH_YES : WF_MATCH_UNKNOWN;
+}
+
+// Likewise for a label with several values, of which one must match, or all.
+static enum wf_match test_list(const struct wf_matcher *m, const Wf__Label *l, bool all,
+                               int64_t *steps)
+{
+    enum wf_match decisive = all ? WF_MATCH_NO : WF_MATCH_YES;
+
+    *steps -= (int64_t)l->n_more_values;
+    if (all && wf_recipients_start(l) > 0 && test_value(m, l->value, l->cut, steps) == WF_MATCH_YES)
+        return WF_MATCH_YES; // a matcher for the list's JSON text keeps its meaning
+    for (size_t i = all ? wf_recipients_start(l) : 0; i <= l->n_more_values && *steps >= 0; i++)
+        if (test_value(m, wf_label_value(l, i), false, steps) == decisive)
+            return decisive;
+    return l->cut ? WF_MATCH_UNKNOWN : all ? WF_MATCH_YES : WF_MATCH_NO;
+}
+
+static enum wf_match test_label(const struct wf_matcher *m, const char *service,
+                                const Wf__Signal *s, enum wf_match_mode mode, int64_t *steps)
+{
+    const Wf__Label *l = wf_label_find(s, m->name);
+
+    if (l && l->n_more_values > 0)
+        return test_list(
+            m, l, mode == WF_EVERY_RECIPIENT && !m->negated && l == wf_recipients_label(s), steps);
+    if (l)
+        return test_value(m, l->value, l->cut, steps);
+    const char *own = own_field(service, s, m->name);
+    if (s->dropped_labels > 0 && (!own || m->negated))
+        return WF_MATCH_UNKNOWN;
+    return test_value(m, own ? own : "", own && wf_signal_is_cut(s, m->name), steps);
+}
+
+enum wf_match wf_matchers_test(const char *const *matchers, size_t n, const char *service,
+                               const Wf__Signal *s, enum wf_match_mode mode, int64_t *steps)
+{
+    enum wf_match all = WF_MATCH_YES;
     struct wf_matcher m;
 
     for (size_t i = 0; i < n && *steps >= 0; i++) {
         *steps -= (int64_t)(strlen(matchers[i]) + s->n_labels);
         if (wf_matcher_read(matchers[i], &m))
-            return false;
-        const char *value = wf_label_of(service, s, m.name);
-        if (m.negated ==
-            (m.pattern ? wf_pattern_matches(m.value, value, steps) : strcmp(m.value, value) == 0))
-            return false;
+            return WF_MATCH_NO;
+        enum wf_match one = test_label(&m, service, s, mode, steps);
+        if (one == WF_MATCH_UNKNOWN)
+            all = one;
+        else if (m.negated == (one == WF_MATCH_YES))
+            return WF_MATCH_NO;
     }
-    return *steps >= 0;
+    return *steps >= 0 ? all : WF_MATCH_NO;
+}
+
+bool wf_matchers_match(const char *const *matchers, size_t n, const char *service,
+                       const Wf__Signal *s, int64_t *steps)
+{
+    return wf_matchers_test(matchers, n, service, s, WF_ANY_RECIPIENT, steps) == WF_MATCH_YES;
 }

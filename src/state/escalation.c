@@ -504,7 +504,7 @@ Wf__Alert *wf_alert_signal(struct wf_op *op, const Wf__Actor *by, const Wf__Serv
 Wf__Alert *wf_alert_signal_to(struct wf_op *op, const Wf__Actor *by, const Wf__Service *service,
                               const Wf__Signal *given, int64_t number)
 {
-    Wf__Signal *s = wf_signal_fit(op->arena, given);
+    Wf__Signal *s = wf_signal_fit_v2(op->arena, given);
     wf_unix_ms rises, anew;
     Wf__Urgency urgency = wf_holds_urgency(op, service, s, wf_when(op), &rises);
     struct wf_alert a;

@@ -219,7 +219,7 @@ Wf__Urgency wf_holds_foresee(struct wf_case *c, Wf__SimulateAlertResponse *answe
 
     s = c->signal ? *c->signal : s;
     s.severity = s.severity ? s.severity : WF__ALERT_SEVERITY__CRITICAL;
-    c->signal = wf_signal_fit(c->arena, &s);
+    c->signal = wf_signal_fit_v2(c->arena, &s);
     c->steps = WF_ROUTE_STEPS;
     const Wf__Route *r = wf_route_find(c);
     if (r)

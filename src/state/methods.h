@@ -202,6 +202,7 @@
     READ(Alert, GetAlert, VIEWER, NULL) \
     READ(Alert, ListAlerts, VIEWER, NULL) \
     LOOK(Alert, ProveAlert, VIEWER, wf_read_as_of_now) \
+    READ(Alert, MatchAlerts, VIEWER, NULL) \
     LOOK(Alert, SimulateAlert, VIEWER, wf_read_as_of_now) \
     NODE(INTAKE, intake, wf_routing_key_intake) \
     NODE(OUTCOME, outcome, wf_outbox_outcome) \

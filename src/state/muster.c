@@ -59,7 +59,7 @@ Wf__Alert *wf_muster_call(struct wf_op *op, const struct wf_muster_call *call,
             : call->incident                  ? call->incident->call_url
                                               : "";
     wf_alert_new(op, wf_arena_printf(op->arena, "@%s", call->whose), NULL,
-                 wf_signal_fit(op->arena, &s), &a);
+                 wf_signal_fit_v2(op->arena, &s), &a);
     if ((a.m->for_commander = call->escalates_at != 0))
         a.m->escalates_at = wf_arena_time(op->arena, call->escalates_at);
     if (call->low)

@@ -118,7 +118,7 @@ Wf__Signal *wf_probe_signal(struct wf_arena *a, const Wf__Probe *p, const Wf__Pr
     s.url = p->url;
     s.labels = labels;
     s.n_labels = 1;
-    return wf_signal_fit(a, &s);
+    return wf_signal_fit_v2(a, &s);
 }
 
 // --- changes ------------------------------------------------------------------------------------

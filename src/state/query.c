@@ -24,6 +24,7 @@
 #include "state/lifecycle.h"
 #include "state/oidc.h"
 #include "state/loop.h"
+#include "state/matches.h"
 #include "state/overview.h"
 #include "state/page.h"
 #include "state/policy.h"
@@ -440,6 +441,7 @@ static int query_revoked(struct wf_state_reader *r, const Wf__ListRevokedCertifi
     X(prove_alert_request, wf_query_proof, Wf__ProveAlertRequest)                                  \
     X(get_autopilot_request, wf_query_autopilot, Wf__GetAutopilotRequest)                          \
     X(get_retention_request, wf_query_retention, Wf__GetRetentionRequest)                          \
+    X(match_alerts_request, wf_query_matches, Wf__MatchAlertsRequest)                              \
     X(simulate_alert_request, wf_query_simulation, Wf__SimulateAlertRequest)                       \
     X(list_contacts_request, wf_query_contacts, Wf__ListContactsRequest)                           \
     X(get_contact_card_request, wf_query_contact_card, Wf__GetContactCardRequest)                  \

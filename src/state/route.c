@@ -113,7 +113,7 @@ bool wf_route_spares(struct wf_op *op, const Wf__Service *service, const Wf__Sig
     if (!anew && wf_route_open(db, service->name, s->key) != 0)
         return true;
     struct wf_arena_mark mark = wf_arena_here(op->arena);
-    struct wf_case c = {db,       op->arena,     service, wf_signal_fit(op->arena, s),
+    struct wf_case c = {db,       op->arena,     service, wf_signal_fit_v2(op->arena, s),
                         op->time, WF_ROUTE_STEPS};
     bool leaves = wf_route_find(&c) && strcmp(c.service->name, service->name) != 0 &&
                   room_of(db, c.service) > (int64_t)ahead;
@@ -138,7 +138,7 @@ Wf__Alert *wf_route_signal(struct wf_op *op, const Wf__Actor *by, const Wf__Serv
 
     if (!op->s->may_have.routes)
         return wf_alert_signal(op, by, service, s);
-    struct wf_case c = {db,       op->arena,     service, wf_signal_fit(op->arena, s),
+    struct wf_case c = {db,       op->arena,     service, wf_signal_fit_v2(op->arena, s),
                         op->time, WF_ROUTE_STEPS};
     bool open = wf_alert_load(op, wf_route_open(db, service->name, s->key), &a) && a.service;
     if (open && !a.m->doubted && c.signal->severity >= a.m->signal->severity &&

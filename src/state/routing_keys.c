@@ -255,7 +255,7 @@ static void note_change(struct wf_op *op, const Wf__Actor *by, const char *servi
                         const Wf__Signal *given)
 {
     Wf__PagerRecord *r = wf_ledger_record(op, WF__PAGER_ACTION__CHANGE, 0);
-    const Wf__Signal *s = wf_signal_fit(op->arena, given);
+    const Wf__Signal *s = wf_signal_fit_v2(op->arena, given);
 
     r->service = service;
     wf_ledger_put(op, by, 0, r,

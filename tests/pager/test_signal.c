@@ -22,12 +22,12 @@ static void b34_a_signal_of_any_size_fits(void **state)
     for (s.labels = labels; s.n_labels < 40; s.n_labels++)
         labels[s.n_labels] = &label;
     wf_arena_init_sure(&a);
-    const Wf__Signal *fit = wf_signal_fit(&a, &s);
+    const Wf__Signal *fit = wf_signal_fit_v2(&a, &s);
     assert_true(wf__signal__get_packed_size(fit) + WF_ALERT_KEY_MAX <= 28 * 1024);
     assert_int_equal(strlen(fit->source), 254); // between two characters
     assert_string_equal(fit->url, url);
     s.url = "javascript:alert(1)";
-    assert_string_equal(wf_signal_fit(&a, &s)->url, "");
+    assert_string_equal(wf_signal_fit_v2(&a, &s)->url, "");
     assert_string_equal(wf_signal_line(&a, "\n a\r\nb\x1b", 99), "a  b ");
     wf_arena_free(&a);
 }

@@ -4,11 +4,23 @@
 #define WF_BASE_LIMITS_ALERTS_H
 
 // --- alerts and pages (pager/, state/) ----------------------------------------------------------
-#define WF_SUMMARY_MAX     1024 // an alert's summary, as PagerDuty has it
-#define WF_ALERT_KEY_MAX   512  // Opsgenie's alias, the longest of the protocols that we speak
-#define WF_LABELS_MAX      32   // with the next one: two alerts of any size fit in a command
-#define WF_LABEL_VALUE_MAX 255
-#define WF_INTAKE_MAX      100 // alerts in one command: a few milliseconds of the consensus thread
+#define WF_SUMMARY_MAX   1024 // an alert's summary, as PagerDuty has it
+#define WF_ALERT_KEY_MAX 512  // Opsgenie's alias, the longest of the protocols that we speak
+// Label values of one alert, their packed size together with the names, and the size of one value.
+// With these, a packed signal stays within WF_SIGNAL_BYTES, which fits in a command.
+#define WF_LABELS_MAX      1024
+#define WF_LABELS_BYTES    (40 * 1024)
+#define WF_LABEL_BYTES     4096
+#define WF_SIGNAL_BYTES    (56 * 1024)
+#define WF_LABELS_V2_MAX   32  // labels at schema 2
+#define WF_LABEL_VALUE_MAX 255 // an alert's source, and a label's value at schema 2
+#define WF_RECIPIENTS_MAX  64 // responders or teams of one alert that are routed; Opsgenie allows 50
+// Text updates of one alert that are all logged. A summary with a measurement changes on every repeat.
+#define WF_TEXT_UPDATES_LOGGED 16
+// Open alerts that MatchAlerts checks, and returns: a few milliseconds of an API thread.
+#define WF_MATCH_CHECKED_MAX 2000
+#define WF_MATCH_SHOWN_MAX   10
+#define WF_INTAKE_MAX        100 // alerts in one command: a few milliseconds of the consensus thread
 // Open alerts of one service, and open calls of one person. Each has a limit of its own, so that no
 // storm keeps the alerts of others out.
 #define WF_ALERTS_OPEN_MAX 10000
@@ -41,7 +53,7 @@
 #define WF_STEPS_MAX   16
 #define WF_TARGETS_MAX 10
 #define WF_REPEATS_MAX 9
-#define WF_PAGED_MAX   100 // people of one alert, which stays below 64 KiB
+#define WF_PAGED_MAX   100 // people of one alert, about 32 KiB of its row
 // People of all alerts that one entry works on. Further alerts wait for the next ticks, since no entry
 // may block the consensus thread for long.
 #define WF_ENTRY_PEOPLE 512
