@@ -80,7 +80,7 @@ endif()
 
 # wf_module(NAME DEPS...): the library of src/NAME.
 function(wf_module name)
-  file(GLOB sources CONFIGURE_DEPENDS ${PROJECT_SOURCE_DIR}/src/${name}/*.c)
+  file(GLOB_RECURSE sources CONFIGURE_DEPENDS ${PROJECT_SOURCE_DIR}/src/${name}/*.c)
   list(FILTER sources EXCLUDE REGEX "/(main|base/version)\\.c$")
   if(NOT sources)
     add_library(wf_${name} INTERFACE)

@@ -34,7 +34,7 @@ def added_after(commit):
             old.remove(paths[0])
             old.update(paths[1:])
     present = git("ls-files", "--cached", "--others", "--exclude-standard")
-    return sorted(path for path in present if path not in old and os.path.isfile(path))
+    return sorted(path for path in present if path not in old and os.path.isfile(path) and not os.path.islink(path))
 
 
 def language(path):
