@@ -10,13 +10,19 @@
 #include "state/methods.h"
 #include "state/paging.h"
 #include "api/vitals.h"
+#include "state/spooled.h"
 
 int wf_link_delivery(struct wf_visit *v, const Wf__Delivery **out, struct wf_err *err)
 {
     const struct wf_pager_key *key = v->api->o.pager_key;
     if (!key)
         return wf_fail(err, WF_UNAVAILABLE, "this node does not have the pager's key");
-    int rc = wf_state_delivery(v->api->reader, wf_page_token_number(v->parts[0]), out, err);
+    uint64_t page = wf_page_token_number(v->parts[0]);
+    int rc = wf_state_delivery(v->api->reader, page, out, err);
+    // Even a node that has caught up lacks a page that is still in another node's spool. The
+    // signature cannot be checked without the page.
+    if (rc == WF_NOT_FOUND && v->current && page >= WF_PROVISIONAL && page < 10 * WF_PROVISIONAL)
+        return wf_fail(err, WF_UNAVAILABLE, "this page has not reached the cluster yet");
     if (rc == WF_NOT_FOUND ||
         (rc == WF_OK && !wf_page_token_ok(key, v->parts[0], (*out)->page->key)))
         return wf_fail(err, WF_NOT_FOUND, "no page has this link");
@@ -126,7 +132,8 @@ static int put_failure(struct wf_buf *out, const struct wf_err *err)
         return 404;
     }
     wf_link_page_plain(out, "Try again",
-                       "This node cannot check the link now. Reload the page in a moment.");
+                       "This node cannot check the link yet. Reload the page in a few seconds, or "
+                       "use the console or the command line.");
     return 503;
 }
 
@@ -150,8 +157,11 @@ static int put_page(struct wf_visit *v, const struct wf_err *err, struct wf_buf 
     struct wf_err why;
     if (wf_api_fenced(v->api, &why) || look_up(v, &d, &why) != WF_OK ||
         (d->alert && read_beside(v->api, d, &beside, &why) != WF_OK) ||
-        wf_vitals_read(v->api, v->arena, beside.health, &beside.n_health, &why) != WF_OK)
+        wf_vitals_read(v->api, v->arena, beside.health, &beside.n_health, &why) != WF_OK) {
+        if (why.code == WF_NOT_FOUND) // if begin() found the page, its spool is being merged
+            why.code = WF_UNAVAILABLE;
         return put_failure(out, err ? err : &why);
+    }
     if (err && err->code == WF_UNAVAILABLE && acts(v))
         notice = "Your answer is not confirmed. Try again.";
     else if (err)
@@ -176,8 +186,14 @@ static void end(struct wf_visit *v, const struct wf_err *err)
     wf_request_set_header(v->http, "content-security-policy",
                           policy ? policy : "default-src 'none'");
     wf_request_set_header(v->http, "referrer-policy", "no-referrer");
+    // ntfy's web app reads the response to its button. The link is the only credential.
+    if (acts(v))
+        wf_request_set_header(v->http, "access-control-allow-origin", "*");
     wf_buf_reset(out);
-    wf_visit_reply(v->api, v->http, put_page(v, err, out), "text/html; charset=utf-8");
+    int status = put_page(v, err, out);
+    if (status == 503)
+        wf_request_set_header(v->http, "retry-after", "2");
+    wf_visit_reply(v->api, v->http, status, "text/html; charset=utf-8");
 }
 
 void wf_link_visit(void *api, struct wf_request *r, const char *const *parts)

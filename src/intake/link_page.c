@@ -192,7 +192,9 @@ static void put_links(struct wf_buf *out, const Wf__Delivery *d, const Wf__Signa
         put_link(out, s->url, "Where to come", "Join");
         return;
     }
-    if (!put_link(out, runbook, "What to do", "Runbook"))
+    if (*s->runbook_text)
+        put(out, "<section>Runbook: ", s->runbook_text, LINE, "</section>\n");
+    if (!put_link(out, runbook, "What to do", "Runbook") && !*s->runbook_text)
         wf_buf_puts(out, "<section class=\"dim\">There is no runbook.</section>\n");
     put_link(out, s->url, "Where to look", "Source");
 }
@@ -239,6 +241,27 @@ static void put_others(struct wf_buf *out, const struct wf_beside *b, const char
     wf_buf_puts(out, "</section>\n");
 }
 
+// The list takes the room that the other parts leave: first with summaries, then only with ids.
+static void put_uncovered(struct wf_buf *out, const struct wf_beside *b)
+{
+    enum { END = WF_LINK_PAGE_MAX - DETAILS - 4 * LIST, IDS = 3000 };
+    size_t i;
+    if (b->n_uncovered == 0 && !b->more_uncovered)
+        return;
+    wf_buf_puts(out, "<section><b>Also triggered for you</b>");
+    for (i = 0; i < b->n_uncovered && out->len < END - IDS; i++) {
+        wf_buf_printf(out, "<div><span class=\"dim\">ALT-%lld", (long long)b->uncovered[i].number);
+        put(out, "</span> ", b->uncovered[i].text, NAME, "</div>\n");
+    }
+    wf_buf_puts(out, "<div class=\"dim\">");
+    for (; i < b->n_uncovered && out->len < END; i++)
+        wf_buf_printf(out, "ALT-%lld ", (long long)b->uncovered[i].number);
+    if (b->more_uncovered || i < b->n_uncovered)
+        wf_buf_puts(out, "(list cut short) ");
+    wf_buf_puts(out, "Acknowledge these from their own notifications, or in the console."
+                     "</div></section>\n");
+}
+
 static void put_details(struct wf_buf *out, const Wf__Signal *s)
 {
     if (!*s->details && s->n_labels == 0)
@@ -248,7 +271,10 @@ static void put_details(struct wf_buf *out, const Wf__Signal *s)
     size_t end = out->len + LIST, i;
     for (i = 0; i < s->n_labels && out->len < end; i++) {
         put(out, "", s->labels[i]->name, NAME, ": ");
-        put(out, "", s->labels[i]->value, LINE, "\n");
+        put(out, "", s->labels[i]->value, LINE, "");
+        for (size_t k = 0; k < s->labels[i]->n_more_values && out->len < end; k++)
+            put(out, ", ", s->labels[i]->more_values[k], LINE, "");
+        wf_buf_puts(out, "\n");
     }
     wf_buf_printf(out, "%s</pre></details>\n", i < s->n_labels ? "…" : "");
 }
@@ -347,6 +373,9 @@ static void put_form(struct wf_buf *out, const Wf__Delivery *d, const Wf__PagedP
         return;
     }
     put_next(out, a, you, b, now);
+    if (b->n_uncovered > 0)
+        wf_buf_printf(out, "<p class=\"fire\">Not included: %zu%s other triggered alert%s</p>\n",
+                      b->n_uncovered, b->more_uncovered ? "+" : "", b->n_uncovered > 1 ? "s" : "");
     if (!taken || many || (you && you->needed))
         put_button(out, d->page, "ack", many ? "Acknowledge all" : "Acknowledge");
     if (taken) { // folded: it stands where Acknowledge stood, and people tap twice
@@ -375,6 +404,7 @@ void wf_link_page(struct wf_buf *out, const Wf__Delivery *d, const struct wf_bes
     put_health(out, beside);
     put_links(out, d, s);
     put_others(out, beside, d->page->user);
+    put_uncovered(out, beside);
     put_details(out, s);
     const Wf__PagedPerson *you = put_people(out, d);
     if (beside->time_zone)

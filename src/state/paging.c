@@ -3,6 +3,8 @@
 
 #include <string.h>
 
+#include "base/utf8.h"
+#include "pager/signal.h"
 #include "proto/time.h"
 #include "state/alerts.h"
 #include "state/chat.h"
@@ -55,6 +57,8 @@ static Wf__Delivery *delivery_of(struct wf_db *db, struct wf_arena *a, Wf__Page 
     d->provider = (Wf__Provider *)wf_thing_find(db, a, &wf_kind_provider, provider);
     d->sealed_secret = (ProtobufCBinaryData){sealed.len, (uint8_t *)(uintptr_t)sealed.data};
     d->alert = wf_alert_read(db, a, (int64_t)p->alert);
+    if (d->alert && d->alert->latest) // pages show the source's latest text
+        *d->alert->signal = wf_signal_current(d->alert);
     if (d->alert)
         d->service = (Wf__Service *)wf_thing_find(db, a, &wf_kind_service, d->alert->service);
     d->commander_callable = d->alert && wf_commander_callable(db, a, d->alert, p->user, 0);
@@ -121,6 +125,35 @@ static void find_turn(struct wf_state_reader *r, const char *schedule, const cha
         out->pager_until = wf_timestamp_ms(shifts[0]->starts_at);
 }
 
+static void find_uncovered(struct wf_state_reader *r, const Wf__Page *page, struct wf_beside *out)
+{
+    int64_t alerts[WF_BESIDE_UNCOVERED + 1];
+    size_t n = wf_rows_numbers(
+        r->db,
+        wf_db_query(r->db,
+                    "SELECT alert FROM " WF_PAGED_TO " AND alert <> ? AND NOT EXISTS(SELECT 1"
+                    " FROM told t WHERE t.alert = paged.alert AND t.page = ?)"
+                    " ORDER BY alert >> 12 DESC, alert DESC",
+                    "sii", page->user, (int64_t)page->alert,
+                    wf_spooled_page(r->db, (int64_t)page->number)),
+        alerts, WF_BESIDE_UNCOVERED + 1);
+    struct wf_arena_mark mark = wf_arena_here(&r->arena);
+
+    out->more_uncovered = n > WF_BESIDE_UNCOVERED;
+    for (size_t i = 0; i < n && i < WF_BESIDE_UNCOVERED; i++) {
+        const Wf__Alert *m = wf_alert_read(r->db, &r->arena, alerts[i]);
+        const Wf__PagedPerson *p = m ? wf_alert_person(m, page->user) : NULL;
+        if (p && p->rules_done_at) {
+            struct wf_uncovered_alert *u = &out->uncovered[out->n_uncovered++];
+            u->number = alerts[i];
+            wf_utf8_copy(u->text, sizeof u->text,
+                         wf_arena_printf(&r->arena, "%s%s%s", m->service, *m->service ? ": " : "",
+                                         m->signal->summary));
+        }
+        wf_arena_back(&r->arena, mark);
+    }
+}
+
 int wf_state_beside(struct wf_state_reader *r, const Wf__Delivery *d, wf_unix_ms now,
                     struct wf_beside *out, struct wf_err *err)
 {
@@ -144,6 +177,8 @@ int wf_state_beside(struct wf_state_reader *r, const Wf__Delivery *d, wf_unix_ms
         if (m && !out->more)
             out->others[out->n_others++] = m;
     }
+    if (d->page->kind == WF__PAGE_KIND__ALERT)
+        find_uncovered(r, d->page, out);
     return wf_reader_finish(r, WF_OK, err);
 }
 

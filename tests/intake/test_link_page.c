@@ -60,6 +60,18 @@ static void buttons_follow_the_alert(void **state)
     assert_true(shows("the worst of 4 alerts") && shows(">Acknowledge all<"));
 }
 
+static void alerts_that_the_buttons_leave_out_are_listed(void **state)
+{
+    (void)state;
+    assert_false(shows("Not included") || shows("Also triggered"));
+    for (int i = 1; i <= WF_BESIDE_UNCOVERED; i++)
+        beside.uncovered[beside.n_uncovered++] = (struct wf_uncovered_alert){i, "db: <full>"};
+    assert_true(shows("Not included: 200 other") && shows("ALT-1</span> db: &lt;full"));
+    assert_true(shows("ALT-200 ") && !shows("cut short"));
+    beside.more_uncovered = true;
+    assert_true(shows("200+ other") && shows("cut short"));
+}
+
 static void a_reminder_has_one_button(void **state)
 {
     (void)state;
@@ -99,6 +111,7 @@ static void the_worst_alert_is_escaped_and_fits(void **state)
     says.summary = says.source = says.details = label.name = label.value = person.user = evil;
     alert.id = alert.service = alert.incident_id = alert.acknowledged_by = page.text = evil;
     says.url = says.runbook_url = url;
+    says.runbook_text = evil;
     says.labels = labels;
     says.n_labels = WF_LABELS_MAX;
     alert.people = people;
@@ -106,6 +119,8 @@ static void the_worst_alert_is_escaped_and_fits(void **state)
     alert.state = WF__ALERT_STATE__ACKNOWLEDGED;
     while (beside.n_others < WF_BESIDE_ALERTS)
         beside.others[beside.n_others++] = &alert;
+    while (beside.n_uncovered < WF_BESIDE_UNCOVERED)
+        memcpy(beside.uncovered[beside.n_uncovered++].text, evil, 99);
     beside.pager = beside.next = beside.time_zone = evil;
     beside.zone.n = 1;
     Wf__VitalReading vital = WF__VITAL_READING__INIT;
@@ -115,12 +130,14 @@ static void the_worst_alert_is_escaped_and_fits(void **state)
         beside.health[beside.n_health++] = &vital;
     page.alerts = page.services = WF_BUNDLE_MAX;
     assert_true(shows("&lt;x&quot; ") && !shows("<x") && !shows("\x1b") && shows("Runbook →"));
+    assert_true(shows("Runbook: &lt;x"));
 }
 
 int main(void)
 {
     const struct CMUnitTest tests[] = {
         cmocka_unit_test_setup_teardown(buttons_follow_the_alert, make, end),
+        cmocka_unit_test_setup_teardown(alerts_that_the_buttons_leave_out_are_listed, make, end),
         cmocka_unit_test_setup_teardown(a_reminder_has_one_button, make, end),
         cmocka_unit_test_setup_teardown(a_call_by_hand_has_its_own_answers, make, end),
         cmocka_unit_test_setup_teardown(the_worst_alert_is_escaped_and_fits, make, end),
