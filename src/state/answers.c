@@ -414,6 +414,8 @@ void wf_answer_sms(struct wf_op *op, const Wf__ReplyCommand *cmd)
     const Wf__Actor *by = actor_of(op, c->user);
     if (wf_answer_came_before(op, contact, cmd->id))
         return;
+    if (c->disabled && wf_has_schema(op, WF_SCHEMA_3) && wf_reply_is_yes(cmd->text))
+        r.kind = WF_REPLY_START;
     bool genuine = wf_provider_trusted(op, provider->name, op->time);
     bool trusted = genuine && !wf_orphaned(&op->s->db, c->id);
     if (r.kind == WF_REPLY_STOP || r.kind == WF_REPLY_START) { // the carrier confirms these
