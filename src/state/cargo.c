@@ -112,6 +112,7 @@ static const struct {
      " ELSE kind NOT IN (78, 80) END"},
     {"told", "alert IN (" OPEN ")"},
     {"pages", "id IN (SELECT page FROM told WHERE alert IN (" OPEN ") UNION " NEWEST("pages") ")"},
+    {"early_answers", "id IN (" NEWEST("early_answers") ")"},
     {"events", "seq = (SELECT max(seq) FROM events)"},
     {"incidents", "id IN (" INCIDENTS ") AND fits(?2, id)"},
     {"drills", "incident IN (" INCIDENTS ") AND fits(?2, incident)"},

@@ -6,6 +6,7 @@
 
 #include "proto/time.h"
 #include "state/alerts.h"
+#include "state/early_answers.h"
 #include "state/escalation.h"
 #include "state/reader.h"
 #include "state/rows.h"
@@ -114,6 +115,7 @@ void wf_episodes_doubt_all(struct wf_state *s)
 
 void wf_episodes_set_back(struct wf_op *op)
 {
+    wf_early_answers_set_back(op);
     wf_db_run(&op->s->db,
               "UPDATE marks SET n = ?1 WHERE n > ?1 AND (kind = ?2 OR kind = ?3 AND part = 'well')",
               "iii", op->time, (int64_t)WF_MARK_UNENDED, (int64_t)WF_MARK_BEAT);

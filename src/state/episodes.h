@@ -1,6 +1,6 @@
 // SPDX-License-Identifier: Apache-2.0
 // Tells a new firing from a repeat, for an alert whose resolve a spool has kept from it. That resolve was
-// refused, or it came before the spool brought the alert. The alert stays open, but an old acknowledgement
+// refused, or state/early_answers.h could not apply it. The alert stays open, but an old acknowledgement
 // must not hide its next firing.
 #ifndef WF_STATE_EPISODES_H
 #define WF_STATE_EPISODES_H

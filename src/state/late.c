@@ -32,6 +32,11 @@ wf_unix_ms wf_said(const struct wf_op *op)
     return if_late(op, said);
 }
 
+wf_unix_ms wf_said_earliest(const struct wf_op *op)
+{
+    return is_dated(op) ? MIN(wf_said(op), op->cmd->said_ms) : wf_said(op);
+}
+
 wf_unix_ms wf_taken(const struct wf_op *op)
 {
     return is_dated(op) && op->cmd->said_ms < op->time
@@ -61,6 +66,10 @@ bool wf_answer_outdated(const struct wf_op *op, const Wf__Alert *m, const Wf__Ac
 {
     bool old = op->spooled || (by->kind == WF__ACTOR_KIND__USER && wf_said(op) < op->time);
 
+    // A repeat ends no acknowledgement that came in order, so it does not outdate a spooled one.
+    if (by->role == WF__ROLE__INGEST && answer == WF__ANSWER__ACKNOWLEDGE &&
+        wf_has_schema(op, WF_SCHEMA_3))
+        return old && wf_is_since(op, m->triggered_at, wf_said(op));
     return old && (answer == WF__ANSWER__RESOLVE || by->role == WF__ROLE__INGEST) &&
            wf_timestamp_ms(m->repeated_at) > wf_said(op);
 }

@@ -16,6 +16,8 @@
 // Both are wf_when() unless that is over WF_UNSURE_MS later.
 wf_unix_ms wf_said(const struct wf_op *op);
 wf_unix_ms wf_taken(const struct wf_op *op);
+// Like wf_said(), but a delay of less than WF_UNSURE_MS counts, too.
+wf_unix_ms wf_said_earliest(const struct wf_op *op);
 // True if t is after at. A time that is to come is from before the cluster's was set back, and does not count.
 bool wf_is_since(const struct wf_op *op, const Google__Protobuf__Timestamp *t, wf_unix_ms at);
 // Returns when the command has resolved or acknowledged the alert.

@@ -13,6 +13,7 @@
 #include "state/apply.h"
 #include "state/covers.h"
 #include "state/decoys.h"
+#include "state/early_answers.h"
 #include "state/escalation.h"
 #include "state/late.h"
 #include "state/ledger.h"
@@ -175,6 +176,8 @@ static bool is_over(struct wf_op *op, const Wf__Command *c)
     if (!s || !*s->key || op->spooled->own_clock || wf_route_alert(op, service, s->key) != 0)
         return false;
     const Wf__Alert *m = wf_alert_last(db, op->arena, service, s->key);
+    if (!m)
+        m = wf_alert_read(db, op->arena, wf_early_alert(op, service, s->key));
     if (!m || wf_timestamp_ms(m->resolved_at) <= wf_when(op) + WF_UNSURE_MS)
         return false;
     if (wf_timestamp_ms(m->resolved_at) > op->time ||
@@ -530,10 +533,32 @@ static const Wf__Result *merge(struct wf_op *op, Wf__SpoolItem item)
     return r;
 }
 
+// This follows all items of a command, so that the pages and answers among them find the alert open.
+static void apply_early_answers(struct wf_op *op, Wf__SpoolItem item)
+{
+    const char *service = "";
+
+    item.region = wf_signal_line(op->arena, item.region, WF_NODE_NAME_MAX);
+    op->spooled = &item;
+    const Wf__Command *c = command_of(op);
+    const Wf__Signal *s = c ? trigger_of(op, c, &service) : NULL;
+
+    if (s)
+        wf_early_answers_apply(op, service, s->key);
+    else if (c && c->request_case == WF__COMMAND__REQUEST_TRIGGER_ALERT && c->trigger_alert->signal)
+        wf_early_answers_apply(op, c->trigger_alert->service, c->trigger_alert->signal->key);
+    else if (c && c->request_case == WF__COMMAND__REQUEST_INTAKE &&
+             c->intake->items[0]->action == WF__INTAKE_ACTION__PING_FAILED &&
+             c->intake->items[0]->signal)
+        wf_early_ping_apply(op, c->intake->items[0]->signal->key);
+    op->spooled = NULL;
+}
+
 void wf_spooled_merge(struct wf_op *op, const Wf__SpoolCommand *c)
 {
     struct wf_arena_mark mark = wf_arena_here(op->arena);
     const Wf__Result *last = NULL;
+    bool applied[WF_INTAKE_MAX] = {false};
     size_t cost = 0;
 
     for (size_t i = 0; i < c->n_items; i++)
@@ -549,6 +574,13 @@ void wf_spooled_merge(struct wf_op *op, const Wf__SpoolCommand *c)
     for (size_t i = 0; i < c->n_items; i++) {
         wf_arena_back(op->arena, mark);
         last = merge(op, *c->items[i]);
+        applied[i] = last && last->code == WF_OK;
+    }
+    mark = wf_arena_here(op->arena);
+    for (size_t i = 0; i < c->n_items; i++) {
+        if (applied[i])
+            apply_early_answers(op, *c->items[i]);
+        wf_arena_back(op->arena, mark);
     }
     if (op->s->alone) {
         op->response = last ? &last->base : NULL;

@@ -11,6 +11,7 @@
 //   A private copy also judges others' items by the oustings that its node was told.
 // - An old word does not undo a newer one: it resolves no alert that was repeated since, and opens
 //   none that was resolved since.
+// - A source's answer that reached the log before its alert still counts (state/early_answers.h).
 // - A resolve that is refused ends nothing, but the firing after it pages (state/episodes.h).
 // - A person who was told that a command is done is told if it does not count, and so are the owners.
 // - Provisional numbers of alerts and pages go on naming them for WF_SPOOL_KEPT_MS.

@@ -209,6 +209,14 @@ int set_up(void **state)
     return 0;
 }
 
+int set_up_schema_2(void **state)
+{
+    world_schema = WF_SCHEMA_2;
+    int rc = set_up(state);
+    world_schema = WF_SCHEMA_VERSION;
+    return rc;
+}
+
 int tear_down(void **state)
 {
     for (int i = 0; i < NODES; i++) {

@@ -37,6 +37,8 @@ extern bool ticks, commits; // what the cluster does
 int set_up(void **state);
 int tear_down(void **state);
 #define CASE(name) cmocka_unit_test_setup_teardown(name, set_up, tear_down)
+int set_up_schema_2(void **state);
+#define CASE_SCHEMA_2(name) cmocka_unit_test_setup_teardown(name, set_up_schema_2, tear_down)
 
 void start(int node);
 void end(int node);

@@ -84,6 +84,20 @@ static void but_a_firing_after_a_resolve_that_found_no_alert_does(void **state)
     pages_once_after_the_heal();
 }
 
+static void from_schema_3_on_that_firing_opens_a_new_alert(void **state)
+{
+    (void)state;
+    cut_fra_off();
+    fire_at(FRA, "a");
+    sam_acknowledges_at_fra();
+    intake("RESOLVE", "a");
+    fra_comes_back(100);
+    assert_int_equal(alert(1)->state, WF__ALERT_STATE__RESOLVED);
+    assert_string_equal(alert(1)->acknowledged_by, "sam");
+    fire("a");
+    got("120 sam NTFY ALT-2");
+}
+
 static void also_if_the_resolve_came_before_the_acknowledgement(void **state)
 {
     (void)state;
@@ -395,11 +409,12 @@ int main(void)
     const struct CMUnitTest tests[] = {
         CASE(a_repeat_after_the_heal_pages_nobody),
         CASE(nor_does_one_before_the_resolve),
-        CASE(but_a_firing_after_a_resolve_that_found_no_alert_does),
-        CASE(also_if_the_resolve_came_before_the_acknowledgement),
-        CASE(or_the_firing_is_in_the_spool),
+        CASE_SCHEMA_2(but_a_firing_after_a_resolve_that_found_no_alert_does),
+        CASE_SCHEMA_2(also_if_the_resolve_came_before_the_acknowledgement),
+        CASE_SCHEMA_2(or_the_firing_is_in_the_spool),
+        CASE(from_schema_3_on_that_firing_opens_a_new_alert),
         CASE(a_new_start_pages_without_a_quorum),
-        CASE(so_does_a_failure_after_a_good_ping),
+        CASE_SCHEMA_2(so_does_a_failure_after_a_good_ping),
         CASE(and_after_the_heal),
         CASE(a_resolve_from_when_the_clocks_were_ahead_drops_no_alert),
         CASE(so_it_does_after_what_may_have_been_a_resolve),

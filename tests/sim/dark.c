@@ -8,6 +8,8 @@
 // - Each repeat says so. With three regions dark, pages are marked and the owners hear of it.
 // - After the heal all nodes agree. Each alert is on the record once, with its attempts and its
 //   answer, and repeats are counted. Nobody is paged again.
+// - Sources resolve or acknowledge some alerts at any node, half of them as the quorum returns. Each
+//   such answer that was accepted is on the record in the end, and no resolved alert escalates.
 #include "dark.h"
 
 #include <jansson.h>
@@ -38,6 +40,10 @@ struct alert {
     struct server *by;
     unsigned wait_s, opened;
     bool answered, acknowledged; // says a node; says the record
+    // The source's answer.
+    Wf__IntakeAction action; // 0: there is none
+    uint64_t acts;           // when it is sent; 0: it has been
+    bool accepted_action, resolved;
 };
 
 struct sim_dark {
@@ -139,6 +145,9 @@ void sim_dark_event(struct sim *s, const Wf__Event *e)
         struct alert *a = &s->dark->alerts[atoi(r->service + 1)];
         a->opened += r->action == WF__PAGER_ACTION__TRIGGERED;
         a->acknowledged |= r->action == WF__PAGER_ACTION__ACKNOWLEDGED;
+        a->resolved |= r->action == WF__PAGER_ACTION__RESOLVED;
+        if (r->action == WF__PAGER_ACTION__ESCALATED && a->resolved && !r->no_quorum[0])
+            sim_fail(s, "%s escalates after its source has resolved it", r->service);
     }
 }
 
@@ -163,6 +172,15 @@ static void on_answered(struct life *l, void *alert)
     a->answered = true;
 }
 
+static void on_source_answered(struct life *l, void *alert)
+{
+    struct alert *a = alert;
+
+    sim_trace(l->sim, "%s ACCEPTS the source's answer to s%d", l->server->name,
+              (int)(a - l->sim->dark->alerts));
+    a->accepted_action = true;
+}
+
 static void act(struct sim *s, unsigned i)
 {
     struct alert *a = &s->dark->alerts[i];
@@ -178,6 +196,13 @@ static void act(struct sim *s, unsigned i)
         snprintf(json, sizeof json, SIM_INTAKE, i);
         sim_lifeboat_submit(l, sim_command(l, false, json, packed), on_accepted, a);
     }
+    if (l && a->acts && s->now > a->acts && a->by && s->now > a->accepted + SEC(2)) {
+        a->acts = 0;
+        snprintf(json, sizeof json,
+                 "'intake':{'key_hash':" SIM_KEY ",'items':[{'action':%d,'signal':{'key':'k'}}]}",
+                 i, (int)a->action);
+        sim_lifeboat_submit(l, sim_command(l, false, json, packed), on_source_answered, a);
+    }
     if (m && a->answers && s->now > m->at + a->answers && (l = m->trip.from->server->life)) {
         a->answers = 0;
         snprintf(json, sizeof json, "'acknowledge_alert':{'alert_id':'%s'}", m->alert);
@@ -192,6 +217,8 @@ static bool check_time(struct sim *s, unsigned i)
     const struct alert *a = &d->alerts[i];
     bool owed = false;
 
+    if (a->accepted_action || a->resolved)
+        return false;
     for (unsigned k = 0; a->by && !a->answered && !a->acknowledged && k < STEPS; k++) {
         uint64_t from = a->accepted > d->unable[a->by->at] ? a->accepted : d->unable[a->by->at];
         if (d->people[i * STEPS + k].first)
@@ -340,6 +367,9 @@ static void check_record(struct sim *s)
             sim_fail(s, "s%u has %u alerts on the record", i, a->opened);
         if (a->answered && !a->acknowledged)
             sim_fail(s, "the ack of s%u is lost", i);
+        if (a->accepted_action &&
+            !(a->action == WF__INTAKE_ACTION__RESOLVE ? a->resolved : a->acknowledged))
+            sim_fail(s, "the source's answer to s%u was accepted, and does not count", i);
     }
     for (unsigned i = 0; i <= OWNER; i++) {
         const struct person *p = &s->dark->people[i];
@@ -368,6 +398,11 @@ void sim_dark_try(struct sim *s)
         a->fires[0] = s->now + sim_random(s, 0, a < d->alerts + 2 ? SEC(4) : MS(ms));
         a->fires[1] = sim_chance(s, 400) ? a->fires[0] + sim_random(s, 0, SEC(10)) : 0;
         a->answers = sim_chance(s, 400) ? sim_random(s, 1, SEC(10)) : 0;
+        if (a->fires[1] || a->answers)
+            continue;
+        a->action =
+            sim_chance(s, 600) ? WF__INTAKE_ACTION__RESOLVE : WF__INTAKE_ACTION__ACKNOWLEDGE;
+        a->acts = sim_chance(s, 500) ? a->fires[0] + sim_random(s, 0, SEC(60)) : UINT64_MAX;
     }
     pass(s, 3000);
     d->dusk = s->now;
@@ -380,6 +415,9 @@ void sim_dark_try(struct sim *s)
         pass(s, sim_random(s, 3000, 45000));
     }
     d->dawn = s->now;
+    for (struct alert *a = d->alerts; a < d->alerts + ALERTS; a++)
+        if (a->acts > s->now)
+            a->acts = s->now + sim_random(s, 0, SEC(2));
     heal(s);
     while (pass(s, 20000))
         continue;
