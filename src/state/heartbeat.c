@@ -8,6 +8,7 @@
 #include "state/due.h"
 #include "state/escalation.h"
 #include "state/grants.h"
+#include "state/late.h"
 #include "state/ledger.h"
 #include "state/reader.h"
 #include "state/refuse.h"
@@ -21,6 +22,12 @@ enum { GRACE_S = 60, LONGEST_S = 366 * 86400, AGAIN_MS = 60000 };
 static int64_t patience_ms(const Wf__Heartbeat *h)
 {
     return wf_duration_ms(h->every) + (h->grace ? wf_duration_ms(h->grace) : GRACE_S * 1000);
+}
+
+// The time between a job's start and its end. No job could keep to a grace time of zero.
+static int64_t run_limit_ms(const Wf__Heartbeat *h)
+{
+    return h->grace && wf_duration_ms(h->grace) > 0 ? wf_duration_ms(h->grace) : GRACE_S * 1000;
 }
 
 static const char *key_of(struct wf_op *op, const Wf__Heartbeat *h)
@@ -68,12 +75,15 @@ static void wait_anew(struct wf_op *op, const Wf__Heartbeat *h)
     wf_due_set(op, WF_DUE_PING, h->name, every < patience_ms(h) ? op->time + every : 0);
     wf_due_set(op, WF_DUE_HEARTBEAT, h->name, op->time + patience_ms(h));
     set_mark(op, h, "spared", 0);
+    if (mark(&op->s->db, h, "started"))
+        set_mark(op, h, "started", 0);
 }
 
 // Gives the job more time if the cluster could not hear it. True if so.
 static bool spare(struct wf_op *op, const Wf__Heartbeat *h)
 {
-    int64_t spared = mark(&op->s->db, h, "spared"), ms = patience_ms(h);
+    int64_t spared = mark(&op->s->db, h, "spared");
+    int64_t ms = mark(&op->s->db, h, "started") ? run_limit_ms(h) : patience_ms(h);
     wf_unix_ms until = op->time + (ms < WF_SPARED_MS ? ms : WF_SPARED_MS);
 
     if (!wf_due_is_late(op, ms) || spared >= WF_SPARED_MAX)
@@ -113,6 +123,18 @@ void wf_heartbeat_ping(struct wf_op *op, const Wf__Actor *by, const Wf__Heartbea
         wf_episode_over(op, a.m, wf_timestamp_ms(a.m->triggered_at), well);
 }
 
+void wf_heartbeat_start(struct wf_op *op, const Wf__Heartbeat *h)
+{
+    wf_unix_ms deadline = op->time + run_limit_ms(h);
+
+    // A spooled or delayed start can arrive after the end of its run.
+    if (!wf_has_schema(op, WF_SCHEMA_3) || h->paused || mark(&op->s->db, h, "well") > wf_said(op))
+        return;
+    set_mark(op, h, "started", 1);
+    if (deadline < wf_due_at(&op->s->db, WF_DUE_HEARTBEAT, h->name))
+        wf_due_set(op, WF_DUE_HEARTBEAT, h->name, deadline);
+}
+
 int64_t wf_heartbeat_alert(struct wf_op *op, const char *name)
 {
     const Wf__Heartbeat *h =
@@ -129,7 +151,8 @@ void wf_heartbeat_fall_due(struct wf_op *op, const char *name)
     if (!h || spare(op, h))
         return;
     set_mark(op, h, "state", WF__HEARTBEAT_STATE__MISSING);
-    trigger(op, &wf_the_pager, h, "is missing",
+    trigger(op, &wf_the_pager, h,
+            mark(&op->s->db, h, "started") ? "started but did not finish" : "is missing",
             mark(&op->s->db, h, "spared")
                 ? "The cluster stood still when the ping was due, and may have missed it."
                 : "");

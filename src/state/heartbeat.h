@@ -12,6 +12,10 @@
 void wf_heartbeat_ping(struct wf_op *op, const Wf__Actor *by, const Wf__Heartbeat *h, bool failed,
                        const Wf__Signal *s);
 
+// The job has started: its alert opens unless a ping follows within the grace time. A start never
+// postpones the deadline and resolves nothing. No effect before schema 3.
+void wf_heartbeat_start(struct wf_op *op, const Wf__Heartbeat *h);
+
 // The ping is expected, and its grace is over. If one of these ticks is late, the cluster could not
 // hear the job, which gets more time (decision 0064).
 void wf_heartbeat_expect(struct wf_op *op, const char *name);
