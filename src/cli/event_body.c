@@ -14,7 +14,9 @@
 #include "base/utf8.h"
 
 enum { FIELD_MAX = 255 }; // of a key and a source in PagerDuty's protocol
-enum { DETAILS_MAX = WF_SPOOL_EVENT_MAX / 16 };
+// Texts are sent one character longer than the node keeps them, so that it records the cut.
+enum { EXTRA = 4 };
+enum { ESCAPED_DETAILS_MAX = WF_SPOOL_EVENT_MAX / 16 }; // fits even if JSON escapes every byte
 
 static const char *const ACTIONS[][2] = {{"", "trigger"},
                                          {"trigger", "trigger"},
@@ -26,8 +28,10 @@ static const char *const ACTIONS[][2] = {{"", "trigger"},
                                          {NULL, NULL}};
 // Any other word is an error: an odd state must not cost the page.
 static const char *const SEVERITIES[][2] = {
-    {"critical", "critical"}, {"down", "critical"}, {"warning", "warning"}, {"info", "info"},
-    {"ok", "info"},           {"up", "info"},       {NULL, "error"}};
+    {"critical", "critical"}, {"down", "critical"},  {"warning", "warning"},
+    {"info", "info"},         {"ok", "info"},        {"up", "info"},
+    {"crit", "critical"},     {"fatal", "critical"}, {"emergency", "critical"},
+    {"disaster", "critical"}, {"p1", "critical"},    {NULL, "error"}};
 
 static const char *meaning(const char *const (*table)[2], const char *word)
 {
@@ -113,13 +117,17 @@ int wf_cli_event_body(const struct wf_cli_args *args, char **out, struct wf_err 
         return rc;
     if (gethostname(host, FIELD_MAX) != 0)
         *host = '\0';
-    json_t *event = json_pack(
-        "{s:o, s:s, s:o, s:o*, s:{s:o, s:o, s:s, s:o*}}", "routing_key", cut(key, FIELD_MAX),
-        "event_action", action, "dedup_key", dedup_key(dedup), "client_url",
-        cut(given(args, "url", NULL), WF_URL_MAX), "payload", "summary",
-        cut(summary, WF_SUMMARY_MAX), "source", cut(given(args, "source", host), FIELD_MAX),
-        "severity", meaning(SEVERITIES, given(args, "severity", "")), "custom_details",
-        cut(given(args, "details", NULL), DETAILS_MAX));
+    json_t *event =
+        json_pack("{s:o, s:s, s:o, s:o*, s:{s:o, s:o, s:s, s:o*}}", "routing_key",
+                  cut(key, FIELD_MAX), "event_action", action, "dedup_key", dedup_key(dedup),
+                  "client_url", cut(given(args, "url", NULL), WF_URL_MAX + EXTRA), "payload",
+                  "summary", cut(summary, WF_SUMMARY_MAX + EXTRA), "source",
+                  cut(given(args, "source", host), FIELD_MAX + EXTRA), "severity",
+                  meaning(SEVERITIES, given(args, "severity", "")), "custom_details",
+                  cut(given(args, "details", NULL), WF_BODY_MAX + EXTRA));
+    if (event && json_dumpb(event, NULL, 0, JSON_COMPACT) >= WF_SPOOL_EVENT_MAX - 1)
+        json_object_set_new(json_object_get(event, "payload"), "custom_details",
+                            cut(given(args, "details", NULL), ESCAPED_DETAILS_MAX));
     *out = event ? json_dumps(event, JSON_COMPACT) : NULL;
     json_decref(event);
     return *out ? WF_OK : wf_fail(err, WF_RESOURCE_EXHAUSTED, "out of memory");

@@ -5,6 +5,7 @@
 #include <string.h>
 
 #include "base/utf8.h"
+#include "cli/html_text.h"
 
 static void keep(char *to, size_t size, const char *text, gssize len)
 {
@@ -13,57 +14,49 @@ static void keep(char *to, size_t size, const char *text, gssize len)
     g_free(valid);
 }
 
-static GMimeTextPart *find_text(GMimeObject *o, const char *subtype)
+// Returns the part as UTF-8 plain text, or NULL if it is blank.
+static char *text_of(GMimeTextPart *part, bool html)
 {
-    GMimeTextPart *found = NULL;
+    g_autofree char *raw = g_mime_text_part_get_text(part);
+    if (!raw)
+        return NULL;
+    // Devices often declare no character set.
+    g_autofree char *decoded = g_mime_utils_decode_8bit(NULL, raw, strlen(raw));
+    char *text = html ? wf_html_text(decoded) : g_strdup(decoded), *to = text;
+    for (const char *s = text; *s; s++)
+        if (*s != '\r')
+            *to++ = *s;
+    *to = '\0';
+    if (*g_strstrip(text))
+        return text;
+    g_free(text);
+    return NULL;
+}
+
+// Returns the first text of that subtype that is neither blank nor an attachment, or NULL.
+static char *find_text(GMimeObject *o, const char *subtype)
+{
+    char *found = NULL;
     if (GMIME_IS_TEXT_PART(o) && !g_mime_part_is_attachment(GMIME_PART(o)) &&
         g_mime_part_get_content(GMIME_PART(o)) &&
         g_mime_content_type_is_type(g_mime_object_get_content_type(o), "text", subtype))
-        return GMIME_TEXT_PART(o);
+        return text_of(GMIME_TEXT_PART(o), strcmp(subtype, "html") == 0);
+    GMimeMessage *forwarded =
+        GMIME_IS_MESSAGE_PART(o) ? g_mime_message_part_get_message(GMIME_MESSAGE_PART(o)) : NULL;
+    if (forwarded)
+        return find_text(g_mime_message_get_mime_part(forwarded), subtype);
     int n = GMIME_IS_MULTIPART(o) ? g_mime_multipart_get_count(GMIME_MULTIPART(o)) : 0;
     for (int i = 0; i < n && !found; i++)
         found = find_text(g_mime_multipart_get_part(GMIME_MULTIPART(o), i), subtype);
     return found;
 }
 
-// Takes a character, an entity or a tag off HTML, and returns what it stands for.
-static char next_of_html(const char **s)
-{
-    static const char *const entities[] = {"<&lt;",  ">&gt;",   "&&amp;", "\"&quot;",
-                                           "'&#39;", " &nbsp;", NULL};
-    for (const char *const *e = entities; **s == '&' && *e; e++)
-        if (strncmp(*s, *e + 1, strlen(*e + 1)) == 0) {
-            *s += strlen(*e + 1);
-            return **e;
-        }
-    if (**s != '<')
-        return *(*s)++;
-    if (strncasecmp(*s, "<style", 6) == 0)
-        *s = strchrnul(*s + 1, '<');
-    *s = strchrnul(*s, '>');
-    *s += **s != '\0';
-    return ' ';
-}
-
-static void make_plain(char *text, bool html)
-{
-    char *to = text;
-    for (const char *s = text; *s;) {
-        char c = html ? next_of_html(&s) : *s++;
-        if (c != '\r' && !(html && g_ascii_isspace(c) && to > text && g_ascii_isspace(to[-1])))
-            *to++ = c;
-    }
-    *to = '\0';
-}
-
 static void read_message(GMimeMessage *m, struct wf_mail *out)
 {
     GMimeObject *body = g_mime_message_get_mime_part(m);
-    GMimeTextPart *plain = find_text(body, "plain"),
-                  *part = plain ? plain : find_text(body, "html");
-    char *text = part ? g_mime_text_part_get_text(part) : NULL;
-    if (text)
-        make_plain(text, !plain);
+    char *text = find_text(body, "plain");
+    if (!text)
+        text = find_text(body, "html");
     keep(out->subject, sizeof out->subject, g_mime_message_get_subject(m), -1);
     keep(out->from, sizeof out->from, g_mime_object_get_header(GMIME_OBJECT(m), "From"), -1);
     keep(out->text, sizeof out->text, text, -1);

@@ -6,13 +6,13 @@
 #include "base/buf.h"
 #include "base/limits.h"
 
-// Valid UTF-8, cut to fit.
+// Valid UTF-8, cut to fit. The text can be longer than an alert's, so that the node records the cut.
 struct wf_mail {
-    char subject[WF_SUMMARY_MAX + 1], from[WF_LABEL_VALUE_MAX + 1], text[WF_BODY_MAX + 1];
+    char subject[WF_SUMMARY_MAX + 1], from[256], text[WF_BODY_MAX + 8];
 };
 
-// Takes the first plain text that is no attachment, or else HTML without its tags. Bytes that are no
-// mail become the text: they still page.
+// Takes the first plain text that is neither blank nor an attachment, or else the text of the HTML.
+// Bytes that are no mail become the text: they still page.
 void wf_mail_read(struct wf_bytes bytes, struct wf_mail *out);
 
 #endif

@@ -38,6 +38,29 @@ static void html_loses_its_tags(void **state)
     assert_string_equal(m.text, "load > 9");
 }
 
+#define HTML "Content-Type: text/html\n\n"
+
+static void html_is_readable(void **state)
+{
+    static const char *const mails[][2] = {
+        {HTML "<p>K&uuml;hlung 41&#176;C</p><p>free < 5% on d<b>b1</b>",
+         "Kühlung 41°C\nfree < 5% on db1"},
+        {HTML "<title>x</title><script>a<b</script><!-- a > b -->K\xfchlung", "Kühlung"},
+        {HTML "<table><tr><td>Host<td>db1<tr><td>Load&nbsp;<td>9</table>", "Host db1\nLoad 9"},
+        {HTML "<li><a href='https://a/?b&amp;c'>Graph</a><pre>a  b\nc</pre><img alt=DOWN>",
+         "- Graph (https://a/?b&c)\na  b\nc\nDOWN"},
+        {HTML "down<table><svg><select><foreignObject><select><table>", "down"},
+        {"Content-Type: message/rfc822\n\n" HTML "<p>forwarded", "forwarded"},
+        {"Content-Type: multipart/alternative; boundary=b\n\n--b\n\n \n--b\n" HTML
+         "<p>low\n--b--\n",
+         "low"}};
+    (void)state;
+    for (size_t i = 0; i < sizeof mails / sizeof *mails; i++) {
+        take(mails[i][0]);
+        assert_string_equal(m.text, mails[i][1]);
+    }
+}
+
 static void what_is_no_mail_is_kept(void **state)
 {
     (void)state;
@@ -53,6 +76,8 @@ static void deep_nesting_is_survived(void **state)
         {"To: ", "a:"},
         {"To: ", ":"},
         {"From: ", "("},
+        {HTML, "<div>"},
+        {HTML, "<p><b><a>x"},
         {"", "Content-Type: message/rfc822\n\n"},
         {"", "Content-Type: multipart/mixed; boundary=a\n\n--a\n"}};
     static char text[WF_MAIL_BYTES_MAX];
@@ -72,6 +97,7 @@ int main(void)
     const struct CMUnitTest tests[] = {
         cmocka_unit_test(encodings_and_parts_are_understood),
         cmocka_unit_test(html_loses_its_tags),
+        cmocka_unit_test(html_is_readable),
         cmocka_unit_test(what_is_no_mail_is_kept),
         cmocka_unit_test(deep_nesting_is_survived),
     };
