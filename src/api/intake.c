@@ -131,6 +131,11 @@ static int begin(struct wf_visit *v, struct wf_err *err)
                            .query = wf_exchange_query(v->http->ex),
                            .authorization = wf_request_header(v->http, "authorization"),
                            .body = {v->http->body.data, v->http->body.len},
+                           .content_type = wf_request_header(v->http, "content-type"),
+                           .content_encoding = wf_request_header(v->http, "content-encoding"),
+                           .body_max = wf_request_route(v->http)->body_max,
+                           .body_skipped = wf_request_body_skipped(v->http),
+                           .schema_2 = v->api->o.port->board->schema < WF_SCHEMA_3,
                            .fresh = fresh,
                            .now = MIN(now, other),
                            .doubt_ms = MAX(now, other) - MIN(now, other),
@@ -139,6 +144,11 @@ static int begin(struct wf_visit *v, struct wf_err *err)
                            .fetch = fetch,
                            .ctx = &a};
     int rc = protocol->read(&in, err);
+    if (rc != WF_OK && wf_intake_report_refusal(&in, err) &&
+        (v->kept = wf_arena_alloc(&v->http->arena, sizeof *err))) {
+        *(struct wf_err *)v->kept = *err; // the sender gets it once that alert is stored
+        rc = WF_OK;
+    }
     uint64_t before;
     if (in.skewed && wf_seldom(&v->api->intakes->skewed, wf_api_now(v->api) / 1000000, &before))
         wf_log(
@@ -178,6 +188,13 @@ static void answer(struct wf_api *api, struct wf_request *r, const char *key,
 
 static void end(struct wf_visit *v, const struct wf_err *err)
 {
+    struct wf_err too_long;
+    err = err ? err : v->kept;
+    if (err && wf_request_body_skipped(v->http) && wf_reason_is(err->reason, WF_WHY_UNKNOWN_KEY)) {
+        wf_fail_reason(&too_long, WF_INVALID_ARGUMENT, WF_WHY_TOO_LONG,
+                       "the body is larger than %zu bytes", v->http->body_max);
+        err = &too_long;
+    }
     answer(v->api, v->http, err ? "" : v->note, err);
 }
 
@@ -189,5 +206,9 @@ void wf_take_in(void *api, struct wf_request *r, const char *const *parts)
 
 void wf_intake_refuse(struct wf_api *api, struct wf_request *r, const struct wf_err *err)
 {
-    answer(api, r, "", err);
+    // A ping counts without its body, and an alert that is too large is reported.
+    if (wf_reason_is(err->reason, WF_WHY_TOO_LONG))
+        wf_request_skip_body(r);
+    else
+        answer(api, r, "", err);
 }

@@ -74,17 +74,19 @@ static void metrics(void *ctx, struct wf_request *r, const char *const *parts)
                          api->scratch.data, api->scratch.len);
 }
 
+#define WRITE "POST, PUT, PATCH"
+#define ANY   "GET, HEAD, " WRITE
+
 // clang-format off
 #define OPSGENIE(at) \
     {"POST", at "/v2/alerts", 0, WF_EVENT_BYTES_MAX, wf_take_in, &wf_opsgenie_create}, \
     {"POST", at "/v2/alerts/*/close", 0, WF_EVENT_BYTES_MAX, wf_take_in, &wf_opsgenie_close}, \
     {"POST", at "/v2/alerts/*/acknowledge", 0, WF_EVENT_BYTES_MAX, wf_take_in, \
      &wf_opsgenie_acknowledge}, \
-    {"PUT", at "/v2/alerts/*/message", 0, WF_EVENT_BYTES_MAX, wf_take_in, &wf_opsgenie_update}, \
-    {"PUT", at "/v2/alerts/*/description", 0, WF_EVENT_BYTES_MAX, wf_take_in, &wf_opsgenie_update}, \
+    {WRITE, at "/v2/alerts/*/message", 0, WF_EVENT_BYTES_MAX, wf_take_in, &wf_opsgenie_update}, \
+    {WRITE, at "/v2/alerts/*/description", 0, WF_EVENT_BYTES_MAX, wf_take_in, &wf_opsgenie_update}, \
     {"GET", at "/v2/alerts/requests/*", 0, 0, wf_take_in, &wf_opsgenie_request}, \
-    {"GET", at "/v2/heartbeats/*/ping", 0, 0, wf_take_in, &wf_opsgenie_ping}, \
-    {"POST", at "/v2/heartbeats/*/ping", 0, WF_HOOK_BYTES_MAX, wf_take_in, &wf_opsgenie_ping}
+    {ANY, at "/v2/heartbeats/*/ping", 0, WF_HOOK_BYTES_MAX, wf_take_in, &wf_opsgenie_ping}
 // clang-format on
 
 static const struct wf_http_route rows[] = {
@@ -125,19 +127,15 @@ static const struct wf_http_route rows[] = {
     OPSGENIE(""),
     OPSGENIE("/opsgenie"),
     {"POST", "/api/v2/alerts", 0, WF_HOOK_BYTES_MAX, wf_take_in, &wf_prometheus_alerts},
-    {"POST", "/hooks/alertmanager", 0, WF_HOOK_BYTES_MAX, wf_take_in, &wf_hook_alertmanager},
-    {"POST", "/hooks/alertmanager/*", 0, WF_HOOK_BYTES_MAX, wf_take_in, &wf_hook_alertmanager},
-    {"POST", "/hooks/grafana", 0, WF_HOOK_BYTES_MAX, wf_take_in, &wf_hook_grafana},
-    {"POST", "/hooks/grafana/*", 0, WF_HOOK_BYTES_MAX, wf_take_in, &wf_hook_grafana},
-    {"PUT", "/hooks/grafana", 0, WF_HOOK_BYTES_MAX, wf_take_in, &wf_hook_grafana},
-    {"PUT", "/hooks/grafana/*", 0, WF_HOOK_BYTES_MAX, wf_take_in, &wf_hook_grafana},
-    {"POST", "/hooks/json", 0, WF_HOOK_BYTES_MAX, wf_take_in, &wf_hook_json},
-    {"POST", "/hooks/json/*", 0, WF_HOOK_BYTES_MAX, wf_take_in, &wf_hook_json},
+    {WRITE, "/hooks/alertmanager", 0, WF_HOOK_BYTES_MAX, wf_take_in, &wf_hook_alertmanager},
+    {WRITE, "/hooks/alertmanager/*", 0, WF_HOOK_BYTES_MAX, wf_take_in, &wf_hook_alertmanager},
+    {WRITE, "/hooks/grafana", 0, WF_HOOK_BYTES_MAX, wf_take_in, &wf_hook_grafana},
+    {WRITE, "/hooks/grafana/*", 0, WF_HOOK_BYTES_MAX, wf_take_in, &wf_hook_grafana},
+    {WRITE, "/hooks/json", 0, WF_HOOK_BYTES_MAX, wf_take_in, &wf_hook_json},
+    {WRITE, "/hooks/json/*", 0, WF_HOOK_BYTES_MAX, wf_take_in, &wf_hook_json},
     {"POST", "/hooks/sns/*", 0, WF_HOOK_BYTES_MAX, wf_take_in, &wf_hook_sns},
-    {"GET", "/ping/*/*", 0, 0, wf_take_in, &wf_healthchecks_ping},
-    {"POST", "/ping/*/*", 0, WF_HOOK_BYTES_MAX, wf_take_in, &wf_healthchecks_ping},
-    {"GET", "/ping/*/*/*", 0, 0, wf_take_in, &wf_healthchecks_ping},
-    {"POST", "/ping/*/*/*", 0, WF_HOOK_BYTES_MAX, wf_take_in, &wf_healthchecks_ping},
+    {ANY, "/ping/*/*", 0, WF_HOOK_BYTES_MAX, wf_take_in, &wf_healthchecks_ping},
+    {ANY, "/ping/*/*/*", 0, WF_HOOK_BYTES_MAX, wf_take_in, &wf_healthchecks_ping},
     {"GET", "/a/*", 0, 0, wf_link_visit, NULL},
     {"POST", "/a/*", 0, WF_FORM_BYTES_MAX, wf_link_visit, NULL},
     {"POST", "/a/*/ack", 0, WF_FORM_BYTES_MAX, wf_link_visit, "ack"},
@@ -200,6 +198,12 @@ static bool refuse(void *ctx, struct wf_request *r, const struct wf_err *err)
     return true;
 }
 
+// Vendors' clients join base addresses and paths in many ways.
+static bool lenient(const struct wf_http_route *row)
+{
+    return row->fn == wf_take_in || row->fn == wf_am_visit || row->fn == wf_am_status;
+}
+
 void wf_api_page(struct wf_api *api, struct wf_exchange *ex)
 {
     wf_routes_begin(&api->pages, ex);
@@ -215,6 +219,8 @@ struct wf_routes wf_api_pages(struct wf_api *api)
                               .requests = wf_rpc_server_requests(api->rpc),
                               .permit = permit,
                               .refuse = refuse,
+                              .lenient = lenient,
+                              .json_error = wf_intake_json_error,
                               .ctx = api};
 }
 

@@ -185,7 +185,7 @@ void wf_visit_reply(struct wf_api *api, struct wf_request *r, int status, const 
     wf_request_set_header(r, "cache-control", "no-store");
     wf_request_set_header(r, "x-content-type-options", "nosniff");
     if (b->failed || (r->ex && b->len > WF_RESPONSE_SMALL && !wf_exchange_room(r->ex, b->len)))
-        wf_request_reply_text(r, 503, "the node has no room for the answer: try again\n");
+        wf_request_reply_error(r, 503, "the node has no room for the answer: try again");
     else
         wf_request_reply(r, status, type, b->data, b->len);
 }
@@ -390,7 +390,7 @@ void wf_visit_run(struct wf_api *api, struct wf_request *r, const char *const *p
 {
     struct wf_visit *v = calloc(1, sizeof *v);
     if (!v) {
-        wf_request_reply_text(r, 503, "the node is out of memory: try again\n");
+        wf_request_reply_error(r, 503, "the node is out of memory: try again");
         return;
     }
     v->api = api;

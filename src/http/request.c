@@ -277,6 +277,16 @@ int wf_request_open(struct wf_request *r, size_t body_max, wf_mono_ns due, struc
     return rc == WF_OK ? check_room(r, err) : rc;
 }
 
+int wf_request_discard_body(struct wf_request *r, struct wf_err *err)
+{
+    r->whole = true;
+    r->coming_since = 0;
+    wf_buf_free(&r->body);
+    wf_request_hold(r, WF_CALL_COST);
+    int rc = arm(r, err);
+    return rc == WF_OK ? check_room(r, err) : rc;
+}
+
 int wf_request_expect(struct wf_request *r, bool pending, struct wf_err *err)
 {
     if (!pending)

@@ -81,6 +81,9 @@ void *wf_request_new(struct wf_requests *all, struct wf_exchange *ex,
 // limit. An error is the answer.
 int wf_request_open(struct wf_request *r, size_t body_max, wf_mono_ns due, struct wf_err *err);
 
+// Drops the body, also what is still to come. The request counts as whole, but whole() is not called.
+int wf_request_discard_body(struct wf_request *r, struct wf_err *err);
+
 struct wf_request *wf_request_ref(struct wf_request *r);
 void wf_request_unref(struct wf_request *r);
 

@@ -9,6 +9,8 @@
 #include "http/browser.h"
 #include "http/url.h"
 
+enum { ERROR_BYTES = 8192 };
+
 static const char plain[] = "text/plain; charset=utf-8";
 
 // A request for a row of the table.
@@ -17,59 +19,97 @@ struct visit {
     const struct wf_routes *routes;
     const struct wf_http_route *row;
     const char *parts[WF_ROUTE_PARTS_MAX];
+    bool body_skipped;
 };
 
 // --- the row ---
 
-// True if the path fits the pattern. A star fits one part that is not empty.
-static bool fits(const char *pattern, const char *path)
+static bool is_lenient(const struct wf_routes *t, const struct wf_http_route *row)
 {
-    for (; *pattern != '\0'; pattern++) {
-        size_t n = *pattern == '*' ? strcspn(path, "/") : *path == *pattern;
+    return t->lenient && t->lenient(row);
+}
+
+// Returns how many bytes of the path one character of a pattern matches. A star matches one part.
+static size_t match(char pattern, const char *path, bool lenient)
+{
+    if (pattern == '*')
+        return strcspn(path, "/");
+    return pattern == '/' && lenient ? strspn(path, "/") : *path == pattern;
+}
+
+static bool fits(const struct wf_routes *t, const struct wf_http_route *row, const char *path)
+{
+    bool lenient = is_lenient(t, row);
+    for (const char *p = row->path; *p != '\0'; p++) {
+        size_t n = match(*p, path, lenient);
         if (n == 0)
             return false;
         path += n;
     }
-    return *path == '\0';
+    return path[lenient ? strspn(path, "/") : 0] == '\0';
+}
+
+static const char *methods_of(const struct wf_http_route *row)
+{
+    return strcmp(row->method, "GET") == 0 ? "GET, HEAD" : row->method;
 }
 
 static bool takes(const struct wf_http_route *row, const char *method)
 {
-    return strcmp(row->method, method) == 0 ||
-           (strcmp(method, "HEAD") == 0 && strcmp(row->method, "GET") == 0);
+    size_t n = strlen(method);
+    for (const char *m = methods_of(row); *m; m += strcspn(m, ","), m += strspn(m, ", "))
+        if (strncmp(m, method, n) == 0 && (m[n] == ',' || m[n] == '\0'))
+            return true;
+    return false;
+}
+
+// Writes the body of an error and returns its content type.
+static const char *put_error(const struct wf_routes *t, const char *path, const char *message,
+                             struct wf_buf *out)
+{
+    if (t->json_error)
+        t->json_error(path, message, out);
+    if (out->len > 0)
+        return "application/json";
+    wf_buf_printf(out, "%s\n", message);
+    return plain;
 }
 
 // Answers that there is nothing at this path, or no such method.
 static void refuse(const struct wf_routes *t, struct wf_exchange *ex)
 {
-    char allow[64] = "", text[200];
+    char allow[64] = "", text[200] = "no such page";
     const struct wf_header h = {"allow", allow};
-    for (size_t i = 0, len = 0; i < t->n && len < sizeof allow; i++) {
-        const char *method = t->rows[i].method;
-        if (fits(t->rows[i].path, wf_exchange_path(ex)))
-            len += (size_t)snprintf(allow + len, sizeof allow - len, "%s%s%s", len > 0 ? ", " : "",
-                                    method, strcmp(method, "GET") == 0 ? ", HEAD" : "");
-    }
-    if (allow[0] == '\0')
-        snprintf(text, sizeof text, "no such page\n");
-    else
-        snprintf(text, sizeof text, "use %s here\n", allow);
+    WF_SCOPED_BUF(body, ERROR_BYTES);
+    for (size_t i = 0, len = 0; i < t->n && len < sizeof allow; i++)
+        if (fits(t, &t->rows[i], wf_exchange_path(ex)))
+            len += (size_t)snprintf(allow + len, sizeof allow - len, "%s%s", len > 0 ? ", " : "",
+                                    methods_of(&t->rows[i]));
+    if (allow[0] != '\0')
+        snprintf(text, sizeof text, "use %s here", allow);
+    const char *type = put_error(t, wf_exchange_path(ex), text, &body);
     wf_exchange_ignore(ex);
-    wf_exchange_reply(ex, allow[0] == '\0' ? 404 : 405, plain, text, strlen(text), &h,
+    wf_exchange_reply(ex, allow[0] == '\0' ? 404 : 405, type, body.data, body.len, &h,
                       allow[0] != '\0');
 }
 
 static int read_parts(struct visit *v, const char *path, struct wf_err *err)
 {
-    size_t n = 0, len;
+    bool lenient = is_lenient(v->routes, v->row);
+    size_t n = 0, len = 0;
     for (const char *p = v->row->path; *p != '\0'; p++) {
+        size_t raw = match(*p, path, lenient);
         char *part;
         if (*p != '*') {
-            path++;
+            path += raw;
             continue;
         }
-        size_t raw = strcspn(path, "/");
         int rc = wf_url_decode(path, raw, &v->http.arena, &part, &len, err);
+        if (rc != WF_OK && lenient &&
+            (part = wf_url_decode_lenient(path, raw, false, &v->http.arena))) {
+            len = strlen(part);
+            rc = WF_OK;
+        }
         if (rc != WF_OK)
             return rc;
         if (strlen(part) != len)
@@ -93,12 +133,19 @@ const struct wf_http_route *wf_request_route(const struct wf_request *r)
     return ((const struct visit *)r)->row;
 }
 
+void wf_request_reply_error(struct wf_request *r, int status, const char *message)
+{
+    const struct visit *v = (struct visit *)r;
+    WF_SCOPED_BUF(body, ERROR_BYTES);
+    const char *type = put_error(v->routes, v->row->path, message, &body);
+    wf_request_reply(r, status, type, body.data, body.len);
+}
+
 static void on_fail(struct wf_request *r, const struct wf_err *err)
 {
     const struct wf_routes *t = ((struct visit *)r)->routes;
     if (t->refuse && t->refuse(t->ctx, r, err))
         return;
-    const char *text = wf_arena_printf(&r->arena, "%s\n", err->msg);
     int status = wf_http_status((int)err->code);
     if (wf_reason_is(err->reason, WF_WHY_TOO_LONG))
         status = 413;
@@ -106,7 +153,7 @@ static void on_fail(struct wf_request *r, const struct wf_err *err)
         status = 408;
     else if (err->code == WF_UNAUTHENTICATED)
         wf_request_set_header(r, "www-authenticate", "Bearer");
-    wf_request_reply_text(r, status, text ? text : "");
+    wf_request_reply_error(r, status, err->msg);
 }
 
 // The caller may have lost the right since the request's head.
@@ -118,6 +165,21 @@ static void on_whole(struct wf_request *r)
         on_fail(r, &err);
     else
         v->row->fn(v->routes->ctx, r, v->parts);
+}
+
+void wf_request_skip_body(struct wf_request *r)
+{
+    struct wf_err err;
+    ((struct visit *)r)->body_skipped = true;
+    if (wf_request_discard_body(r, &err) == WF_OK)
+        on_whole(r);
+    else
+        on_fail(r, &err);
+}
+
+bool wf_request_body_skipped(const struct wf_request *r)
+{
+    return ((const struct visit *)r)->body_skipped;
 }
 
 static const struct wf_request_kind kind = {.whole = on_whole, .fail = on_fail};
@@ -143,7 +205,7 @@ void wf_routes_begin(void *routes, struct wf_exchange *ex)
     struct wf_err err;
     for (size_t i = 0; i < t->n && !row; i++)
         if (takes(&t->rows[i], wf_exchange_method(ex)) &&
-            fits(t->rows[i].path, wf_exchange_path(ex)))
+            fits(t, &t->rows[i], wf_exchange_path(ex)))
             row = &t->rows[i];
     if (!row) {
         refuse(t, ex);

@@ -13,7 +13,7 @@
 enum { WF_ROUTE_PARTS_MAX = 4 };
 
 struct wf_http_route {
-    const char *method; // "GET" is for HEAD, too
+    const char *method; // or a list, "POST, PUT". "GET" alone is for HEAD, too
     const char *path;   // "/healthz"; in "/alerts/*/close" the star stands for one part
     int role;           // the least that the caller needs, as permit() knows roles; 0: anybody may
     uint32_t body_max;  // a larger body is refused
@@ -32,6 +32,10 @@ struct wf_routes {
                   struct wf_err *err);
     // May answer an error of a row's request in its own form, and then returns true. May be NULL.
     bool (*refuse)(void *ctx, struct wf_request *r, const struct wf_err *err);
+    // True if the row accepts trailing and repeated slashes, and a stray "%". May be NULL.
+    bool (*lenient)(const struct wf_http_route *row);
+    // Writes the JSON body for an error at that path. Writing nothing means plain text. May be NULL.
+    void (*json_error)(const char *path, const char *message, struct wf_buf *out);
     void *ctx;
 };
 
@@ -39,6 +43,13 @@ void wf_routes_begin(void *routes, struct wf_exchange *ex);
 
 // Returns the row of a request that a table has made.
 const struct wf_http_route *wf_request_route(const struct wf_request *r);
+
+// For refuse(), if the body is too large: discards the body and calls the row's function anyway.
+void wf_request_skip_body(struct wf_request *r);
+bool wf_request_body_skipped(const struct wf_request *r);
+
+// Replies with an error, in the format that the table has for the row's path.
+void wf_request_reply_error(struct wf_request *r, int status, const char *message);
 
 // Replies with a line of text.
 void wf_request_reply_text(struct wf_request *r, int status, const char *text);

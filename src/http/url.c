@@ -29,6 +29,20 @@ int wf_url_decode(const char *s, size_t n, struct wf_arena *a, char **out, size_
     return decode(*out, n, len, err);
 }
 
+char *wf_url_decode_lenient(const char *s, size_t n, bool form, struct wf_arena *a)
+{
+    char *copy = wf_arena_copy(a, s, n), *out = copy;
+    if (!copy)
+        return NULL;
+    for (const char *p = copy; *p;) {
+        int byte = *p == '%' ? wf_hex_byte(p + 1) : -1;
+        *out++ = (char)(byte > 0 ? byte : form && *p == '+' ? ' ' : *p);
+        p += byte > 0 ? 3 : 1;
+    }
+    *out = '\0';
+    return copy;
+}
+
 int wf_url_param(const char *query, const char *name, struct wf_arena *a, char **value, size_t *len,
                  struct wf_err *err)
 {

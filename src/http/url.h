@@ -3,6 +3,8 @@
 #ifndef WF_HTTP_URL_H
 #define WF_HTTP_URL_H
 
+#include <stdbool.h>
+
 #include "base/arena.h"
 #include "base/result.h"
 
@@ -16,5 +18,9 @@ int wf_url_decode(const char *s, size_t n, struct wf_arena *a, char **out, size_
 // a space. If there is none, *value is NULL.
 int wf_url_param(const char *query, const char *name, struct wf_arena *a, char **value, size_t *len,
                  struct wf_err *err);
+
+// Decodes n bytes as browsers do: a "%" that begins no escape stays, and so does "%00". In a form,
+// '+' is a space. NULL if a is full.
+char *wf_url_decode_lenient(const char *s, size_t n, bool form, struct wf_arena *a);
 
 #endif

@@ -6,7 +6,9 @@
 #include "http/url.h"
 #include "intake/reading.h"
 #include "pager/matcher.h"
+#include "pager/matcher_syntax.h"
 #include "pager/pattern.h"
+#include "pager/signal.h"
 #include "proto/arena.h"
 #include "proto/time.h"
 
@@ -68,6 +70,19 @@ int wf_am_read_silence(struct wf_arena *a, struct wf_bytes body, Wf__Silence *ou
 
 // --- filters ---
 
+// One filter may list several matchers. Returns the problem, or NULL.
+static const char *add_filter(struct wf_arena *a, struct wf_am_filter *f, const char *text)
+{
+    const char **list = &text;
+    size_t n = 1;
+    const char *fault = wf_matchers_normalize(a, &list, &n);
+    if (!fault && f->n + n > WF_MATCHERS_MAX)
+        return wf_arena_printf(a, "there are more than %d matchers", WF_MATCHERS_MAX);
+    for (size_t i = 0; !fault && i < n; i++)
+        fault = wf_matcher_fault(f->matchers[f->n++] = list[i]);
+    return fault;
+}
+
 int wf_am_read_filter(struct wf_arena *a, const char *query, struct wf_am_filter *f,
                       struct wf_err *err)
 {
@@ -83,11 +98,8 @@ int wf_am_read_filter(struct wf_arena *a, const char *query, struct wf_am_filter
         f->active = f->active && strcmp(part, "active=false") != 0;
         f->silenced = f->silenced && strcmp(part, "silenced=false") != 0;
         f->inhibited = f->inhibited && strcmp(part, "inhibited=false") != 0;
-        if (matcher && f->n == WF_MATCHERS_MAX)
-            return wf_fail(err, WF_INVALID_ARGUMENT, "there are more than %d filters",
-                           WF_MATCHERS_MAX);
         if (matcher)
-            fault = wf_matcher_fault(f->matchers[f->n++] = matcher);
+            fault = add_filter(a, f, wf_intake_mend(a, matcher, len));
         else if (receiver && *receiver)
             fault = wf_pattern_fault(f->receiver = receiver);
     }
@@ -143,7 +155,8 @@ static void put_times(struct wf_buf *out, wf_unix_ms starts, wf_unix_ms ends, wf
 
 void wf_am_put_alert(struct wf_buf *out, const Wf__Alert *a)
 {
-    const Wf__Signal *s = a->signal;
+    const Wf__Signal current = wf_signal_current(a), *s = &current;
+    const char *runbook = wf_intake_either(s->runbook_url, s->runbook_text);
     put_times(out, wf_timestamp_ms(a->triggered_at), NEVER, wf_timestamp_ms(a->repeated_at));
     wf_intake_quote(out, ",\"fingerprint\":", a->id, "");
     wf_intake_quote(out, ",\"generatorURL\":", s->url, "");
@@ -151,8 +164,8 @@ void wf_am_put_alert(struct wf_buf *out, const Wf__Alert *a)
     wf_intake_quote(out, ",\"annotations\":{\"summary\":", s->summary, "");
     if (*s->details)
         wf_intake_quote(out, ",\"description\":", s->details, "");
-    if (*s->runbook_url)
-        wf_intake_quote(out, ",\"runbook_url\":", s->runbook_url, "");
+    if (*runbook)
+        wf_intake_quote(out, ",\"runbook_url\":", runbook, "");
     wf_buf_puts(out, "},\"labels\":{");
     for (size_t i = 0; i < s->n_labels; i++) {
         wf_intake_quote(out, i > 0 ? "," : "", s->labels[i]->name, ":");

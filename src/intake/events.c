@@ -2,7 +2,7 @@
 // PagerDuty's Events API v2.
 #include <string.h>
 
-#include "base/utf8.h"
+#include "intake/body.h"
 #include "intake/reading.h"
 
 static void read_links(struct wf_intake *in, const json_t *root, Wf__Signal *s)
@@ -17,26 +17,23 @@ static void read_links(struct wf_intake *in, const json_t *root, Wf__Signal *s)
     s->url = wf_intake_either(s->url, wf_intake_member(in, root, "client_url"));
 }
 
-static int read_payload(struct wf_intake *in, const json_t *root, Wf__Signal *s, struct wf_err *err)
+static void read_payload(struct wf_intake *in, const json_t *root, Wf__Signal *s)
 {
     static const char *const labels[] = {"component", "group", "class"};
     const json_t *payload = json_object_get(root, "payload");
+    if (!json_is_object(payload)) { // a flat form, or the fields of Events v1
+        s->summary = WF_INTAKE_FIRST(in, root, "payload", "description");
+        payload = root;
+    }
     json_t *details = json_object_get(payload, "custom_details");
-    const char *severity = wf_intake_member(in, payload, "severity");
-    if (!json_is_object(payload))
-        return wf_fail(err, WF_INVALID_ARGUMENT, "'payload' must be an object");
-    s->severity = wf_intake_severity(severity);
-    if (*severity && !s->severity)
-        return wf_fail(err, WF_INVALID_ARGUMENT,
-                       "'payload.severity' must be critical, error, warning or info");
-    s->summary = wf_intake_member(in, payload, "summary");
+    wf_intake_set_severity(in, s, wf_intake_member(in, payload, "severity"));
+    s->summary = wf_intake_either(wf_intake_member(in, payload, "summary"), s->summary);
     s->source = wf_intake_member(in, payload, "source");
     s->details = wf_intake_lines(in, details);
-    s->runbook_url = wf_intake_member(in, details, "runbook_url");
+    s->runbook_url = WF_INTAKE_FIRST(in, details, "runbook_url", "runbook");
     for (size_t i = 0; i < sizeof labels / sizeof *labels; i++)
-        wf_intake_label(in, s, labels[i], wf_intake_member(in, payload, labels[i]));
+        wf_intake_label_values(in, s, labels[i], json_object_get(payload, labels[i]));
     read_links(in, root, s);
-    return WF_OK;
 }
 
 static int alert_of(struct wf_intake *in, json_t *root, struct wf_err *err)
@@ -49,76 +46,74 @@ static int alert_of(struct wf_intake *in, json_t *root, struct wf_err *err)
         wf_intake_member(in, root, "event_action"), "trigger acknowledge resolve");
     bool trigger = action == WF__INTAKE_ACTION__TRIGGER;
     s.key = wf_intake_either(wf_intake_member(in, root, "dedup_key"), trigger ? in->fresh : "");
-    size_t len = strlen(s.key);
-    if (!action)
+    s.key = wf_intake_key(in, s.key);
+    if (!action) {
+        in->alerting = json_object_size(json_object_get(root, "payload")) > 0;
         return wf_fail(err, WF_INVALID_ARGUMENT,
                        "'event_action' must be trigger, acknowledge or resolve");
-    if (len == 0 || len > WF_ALERT_KEY_MAX || wf_utf8_length(s.key, len) > WF_DEDUP_KEY_MAX)
+    }
+    if (!*s.key)
         return wf_fail(err, WF_INVALID_ARGUMENT,
-                       "'dedup_key' must have 1 to %d characters, in at most %d bytes",
-                       WF_DEDUP_KEY_MAX, WF_ALERT_KEY_MAX);
-    rc = trigger ? read_payload(in, root, &s, err) : WF_OK;
-    if (rc == WF_OK)
-        wf_intake_add(in, action, &s);
-    return rc;
+                       "'dedup_key' is required to acknowledge or resolve");
+    if (trigger)
+        read_payload(in, root, &s);
+    wf_intake_add(in, action, &s);
+    return WF_OK;
 }
 
 static int change_of(struct wf_intake *in, json_t *root, struct wf_err *err)
 {
     Wf__Signal s = WF__SIGNAL__INIT;
     int rc = wf_intake_admit(in, wf_intake_member(in, root, "routing_key"), err);
-    if (rc == WF_OK)
-        rc = read_payload(in, root, &s, err);
-    if (rc == WF_OK)
-        wf_intake_add(in, WF__INTAKE_ACTION__CHANGE, &s);
-    return rc;
+    if (rc != WF_OK)
+        return rc;
+    if (!json_is_object(json_object_get(root, "payload")))
+        return wf_fail(err, WF_INVALID_ARGUMENT, "'payload' must be an object");
+    read_payload(in, root, &s);
+    wf_intake_add(in, WF__INTAKE_ACTION__CHANGE, &s);
+    return WF_OK;
 }
 
-// Returns the end of the JSON string whose text begins at p.
-static const uint8_t *string_end(const uint8_t *p, const uint8_t *end)
-{
-    while (p < end && *p != '"')
-        p += *p == '\\' && p + 1 < end ? 2 : 1;
-    return p;
-}
-
-// Finds the outermost object's routing key in one pass, without a tree. "": there is none.
+// Finds the routing key of JSON or of a form without parsing the body. "": there is none.
 static const char *find_key(struct wf_intake *in)
 {
-    static const char name[] = "routing_key";
-    const uint8_t *end = in->body.data + in->body.len;
-    bool named = false;
-    int depth = 0;
-    for (const uint8_t *p = in->body.data; p < end; p += p < end) {
-        depth += (*p == '{') - (*p == '}');
-        named = named && *p != ',';
-        if (*p != '"')
-            continue;
-        const uint8_t *text = p + 1;
-        p = string_end(text, end);
-        size_t len = (size_t)(p - text);
-        if (named)
-            return wf_arena_copy(in->arena, text, len < WF_NAME_MAX ? len : WF_NAME_MAX);
-        named = depth == 1 && len == strlen(name) && memcmp(text, name, len) == 0;
-    }
-    return "";
+    static const char field[] = "routing_key=";
+    const char *key = wf_body_scan_member(in->arena, in->body, "routing_key");
+    if (*key)
+        return wf_arena_cut(in->arena, key, WF_NAME_MAX);
+    const char *text = wf_intake_mend(in->arena, in->body.data, in->body.len);
+    if (!(text = strstr(text, field)))
+        return "";
+    char *value = wf_arena_cut(in->arena, text + strlen(field), WF_NAME_MAX);
+    value[strcspn(value, "&\r\n")] = '\0';
+    return value;
 }
 
 static int admit_if_long(struct wf_intake *in, struct wf_err *err)
 {
-    return in->body.len > WF_STRANGER_JSON_MAX ? wf_intake_admit(in, find_key(in), err) : WF_OK;
+    int rc = wf_body_decode(in, err);
+    return rc == WF_OK && in->body.len > WF_STRANGER_JSON_MAX
+               ? wf_intake_admit(in, find_key(in), err)
+               : rc;
 }
 
 static int read_alert(struct wf_intake *in, struct wf_err *err)
 {
+    struct wf_err ignored;
     int rc = admit_if_long(in, err);
-    return rc == WF_OK ? wf_intake_json(in, WF_JSON_MEMORY_MAX, alert_of, err) : rc;
+    if (rc != WF_OK)
+        return rc;
+    rc = wf_intake_alert_body(in, WF_JSON_MEMORY_MAX, alert_of, err);
+    if (rc != WF_OK &&
+        (wf_reason_is(err->reason, WF_WHY_MALFORMED) || wf_reason_is(err->reason, WF_WHY_TOO_LONG)))
+        in->alerting = wf_intake_admit(in, find_key(in), &ignored) == WF_OK;
+    return rc;
 }
 
 static int read_change(struct wf_intake *in, struct wf_err *err)
 {
     int rc = admit_if_long(in, err);
-    return rc == WF_OK ? wf_intake_json(in, WF_JSON_MEMORY_MAX, change_of, err) : rc;
+    return rc == WF_OK ? wf_intake_alert_body(in, WF_JSON_MEMORY_MAX, change_of, err) : rc;
 }
 
 static int refuse(const struct wf_err *err, struct wf_buf *out)

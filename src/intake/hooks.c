@@ -4,10 +4,9 @@
 #include <string.h>
 
 #include "base/hash.h"
-#include "http/url.h"
+#include "intake/body.h"
 #include "intake/reading.h"
 
-// These senders know no limit for a key, so a long one is replaced by its hash.
 const char *wf_intake_key(struct wf_intake *in, const char *key)
 {
     uint8_t hash[WF_HASH_SIZE];
@@ -15,16 +14,6 @@ const char *wf_intake_key(struct wf_intake *in, const char *key)
         return key;
     wf_hash_pair(key, strlen(key), "", 0, hash);
     return wf_hex(hash, sizeof hash, wf_arena_alloc(in->arena, WF_HASH_HEX_SIZE));
-}
-
-// Returns the first of these members that is not empty.
-#define FIRST(in, object, ...) first(in, object, (const char *const[]){__VA_ARGS__, NULL})
-static const char *first(struct wf_intake *in, const json_t *object, const char *const *names)
-{
-    const char *text = "";
-    while (*names && !*text)
-        text = wf_intake_member(in, object, *names++);
-    return text;
 }
 
 static void add_resolve(struct wf_intake *in, const char *key)
@@ -36,54 +25,77 @@ static void add_resolve(struct wf_intake *in, const char *key)
 
 // --- Alertmanager and Grafana ---
 
+void wf_intake_grafana_state(struct wf_intake *in, Wf__Signal *s, const char *state)
+{
+    const char *rule = "";
+    for (size_t i = 0; i < s->n_labels; i++) {
+        const Wf__Label *l = s->labels[i];
+        if (wf_intake_among(l->name, "alertname tags") &&
+            wf_intake_among(l->value, "DatasourceNoData DatasourceError alertname:DatasourceNoData "
+                                      "alertname:DatasourceError"))
+            state = l->value;
+        if (strcmp(l->name, "rulename") == 0)
+            rule = l->value;
+    }
+    bool no_data = strcasestr(state, "nodata") || wf_intake_among(state, "no_data");
+    if (!no_data && !strcasestr(state, "error"))
+        return;
+    s->summary = wf_arena_printf(in->arena, "%s: %s", no_data ? "No data" : "Query error",
+                                 *rule && strcmp(s->summary, state) == 0 ? rule : s->summary);
+}
+
 void wf_intake_alert(struct wf_intake *in, const json_t *alert, const char *key, bool resolved)
 {
     json_t *labels = json_object_get(alert, "labels");
     json_t *notes = json_object_get(alert, "annotations");
     Wf__Signal s = WF__SIGNAL__INIT;
+    const char *error = wf_intake_member(in, notes, "Error"); // of Grafana's query
     wf_unix_ms began;
     if (resolved) {
         add_resolve(in, key);
         return;
     }
     s.key = key;
-    s.summary = wf_intake_either(FIRST(in, notes, "summary", "title"),
+    s.summary = wf_intake_either(WF_INTAKE_FIRST(in, notes, "summary", "title"),
                                  wf_intake_member(in, labels, "alertname"));
-    s.severity = wf_intake_severity(FIRST(in, labels, "severity", "priority"));
-    s.source = FIRST(in, labels, "instance", "job");
-    s.details = FIRST(in, notes, "description", "message");
-    s.url = FIRST(in, alert, "panelURL", "dashboardURL", "generatorURL");
-    s.runbook_url = FIRST(in, notes, "runbook_url", "runbook");
+    s.severity = wf_intake_severity(WF_INTAKE_FIRST(in, labels, "severity", "priority"));
+    s.source = WF_INTAKE_FIRST(in, labels, "instance", "job");
+    s.details = WF_INTAKE_FIRST(in, notes, "description", "message");
+    if (*error)
+        s.details = wf_arena_printf(in->arena, "%s%s%s", error, *s.details ? "\n" : "", s.details);
+    s.url = WF_INTAKE_FIRST(in, alert, "panelURL", "dashboardURL", "generatorURL");
+    s.runbook_url = WF_INTAKE_FIRST(in, notes, "runbook_url", "runbook", "runbookURL", "playbook");
+    s.runbook_url =
+        wf_intake_either(s.runbook_url, WF_INTAKE_FIRST(in, labels, "runbook_url", "runbook"));
     wf_intake_labels(in, &s, labels);
+    wf_intake_grafana_state(in, &s, wf_intake_member(in, notes, "grafana_state_reason"));
     wf_intake_add(in, WF__INTAKE_ACTION__TRIGGER, &s);
     if (wf_rfc3339_parse(wf_intake_member(in, alert, "startsAt"), &began) == WF_OK && began > 0)
         in->items[in->n_items - 1]->began_ms = began;
 }
 
-static int add_alert(struct wf_intake *in, const json_t *alert, struct wf_err *err)
+static void add_alert(struct wf_intake *in, const json_t *alert)
 {
-    const char *key = wf_intake_key(in, FIRST(in, alert, "fingerprint", "labels"));
-    if (!*key)
-        return wf_fail(err, WF_INVALID_ARGUMENT, "'alerts[%zu]' needs 'fingerprint' or 'labels'",
-                       in->n_items);
-    wf_intake_alert(in, alert, key,
+    const char *key = WF_INTAKE_FIRST(in, alert, "fingerprint", "labels", "annotations");
+    wf_intake_alert(in, alert, wf_intake_key(in, *key ? key : wf_intake_dump(in->arena, alert)),
                     wf_intake_among(wf_intake_member(in, alert, "status"), "resolved"));
-    return WF_OK;
 }
+
+static int mapped_of(struct wf_intake *in, json_t *root, struct wf_err *err);
 
 static int group_of(struct wf_intake *in, json_t *root, struct wf_err *err)
 {
-    const json_t *alerts = json_object_get(root, "alerts");
-    int rc = WF_OK;
-    if (!json_is_array(alerts))
-        return wf_fail(err, WF_INVALID_ARGUMENT,
-                       "'alerts' must be a list: send a body of your own to /hooks/json");
+    const json_t *alerts = json_is_array(root) ? root : json_object_get(root, "alerts");
+    if (!json_is_array(alerts)) // a custom payload template
+        return mapped_of(in, root, err);
+    if (json_integer_value(json_object_get(root, "truncatedAlerts")) > 0)
+        wf_intake_warn(in, "the sender left out other alerts of this group: raise its max_alerts");
     if (json_array_size(alerts) > WF_ALERTS_OPEN_MAX)
         return wf_fail_reason(err, WF_INVALID_ARGUMENT, WF_WHY_TOO_LONG,
                               "'alerts' has more than %d entries", WF_ALERTS_OPEN_MAX);
-    for (size_t i = 0; i < json_array_size(alerts) && rc == WF_OK; i++)
-        rc = add_alert(in, json_array_get(alerts, i), err);
-    return rc;
+    for (size_t i = 0; i < json_array_size(alerts); i++)
+        add_alert(in, json_array_get(alerts, i));
+    return WF_OK;
 }
 
 // Without "alerts" it is Grafana's legacy alerting, or the formatted webhook of Grafana OnCall.
@@ -91,12 +103,14 @@ static int grafana_of(struct wf_intake *in, json_t *root, struct wf_err *err)
 {
     Wf__Signal s = WF__SIGNAL__INIT;
     const char *state = wf_intake_member(in, root, "state");
-    s.key = wf_intake_key(in, FIRST(in, root, "alert_uid", "ruleId", "title"));
+    s.key = wf_intake_key(in, WF_INTAKE_FIRST(in, root, "alert_uid", "ruleId", "title"));
     if (json_object_get(root, "alerts") || !*s.key)
         return group_of(in, root, err);
     s.summary = wf_intake_member(in, root, "title");
     s.details = wf_intake_member(in, root, "message");
-    s.url = FIRST(in, root, "link_to_upstream_details", "ruleUrl");
+    s.url = WF_INTAKE_FIRST(in, root, "link_to_upstream_details", "ruleUrl");
+    wf_intake_labels(in, &s, json_object_get(root, "tags"));
+    wf_intake_grafana_state(in, &s, wf_intake_among(state, "no_data") ? state : "");
     if (wf_intake_among(state, "ok"))
         add_resolve(in, s.key);
     else if (!wf_intake_among(state, "paused pending"))
@@ -119,59 +133,112 @@ static json_t *follow(json_t *at, const char *path)
     return at;
 }
 
+// Returns where the sender has a field: at the path in the query, or under the field's own name.
+static const char *path_of(struct wf_intake *in, const char *name)
+{
+    const char *path = wf_intake_param(in, name);
+    return path ? path : name;
+}
+
+static json_t *field(struct wf_intake *in, json_t *root, const char *name)
+{
+    return follow(root, path_of(in, name));
+}
+
+static bool is_resolved(struct wf_intake *in, const char *status)
+{
+    const char *word = wf_intake_param(in, "resolved");
+    return word ? *status && strcasecmp(status, word) == 0
+                : wf_intake_among(status,
+                                  "resolved resolve closed close ok up recovery recovered") > 0;
+}
+
+// Adds an entry of a list of labels: {"name": "env", "value": "prod"}, "env=prod" or "env:prod".
+static void add_listed_label(struct wf_intake *in, Wf__Signal *s, const json_t *entry)
+{
+    const char *name = WF_INTAKE_FIRST(in, entry, "name", "key", "tag"),
+               *text = wf_intake_text(in, entry);
+    size_t n = strcspn(text, "=:");
+    if (*name)
+        wf_intake_label_values(in, s, name, json_object_get(entry, "value"));
+    else if (json_is_string(entry) && n > 0 && text[n])
+        wf_intake_label(in, s, wf_arena_copy(in->arena, text, n), text + n + 1);
+    else
+        wf_intake_label(in, s, "tags", text);
+}
+
 static int mapped_of(struct wf_intake *in, json_t *root, struct wf_err *err)
 {
-    enum { KEY, SUMMARY, SEVERITY, SOURCE, DETAILS, URL, RUNBOOK, LABELS, STATUS, FIELDS };
-    static const char *const names[FIELDS] = {"key", "summary",     "severity", "source", "details",
-                                              "url", "runbook_url", "labels",   "status"};
     Wf__Signal s = WF__SIGNAL__INIT;
-    json_t *v[FIELDS];
-    char *path, *resolved;
-    size_t len;
-    for (int i = 0; i < FIELDS; i++) {
-        if (wf_url_param(in->query, names[i], in->arena, &path, &len, err) != WF_OK)
-            return WF_INVALID_ARGUMENT;
-        v[i] = follow(root, path ? path : names[i]);
-    }
-    if (wf_url_param(in->query, "resolved", in->arena, &resolved, &len, err) != WF_OK)
-        return WF_INVALID_ARGUMENT;
-    const char *status = wf_intake_text(in, v[STATUS]);
-    s.summary = wf_intake_text(in, v[SUMMARY]);
-    s.key = wf_intake_either(wf_intake_text(in, v[KEY]), wf_intake_either(s.summary, in->fresh));
-    s.key = wf_intake_key(in, s.key);
-    if (resolved ? *status && strcasecmp(status, resolved) == 0
-                 : wf_intake_among(status, "resolved resolve closed close ok up recovery") > 0) {
+    json_t *details = field(in, root, "details"), *labels = field(in, root, "labels");
+    (void)err;
+    s.summary = wf_intake_text(in, field(in, root, "summary"));
+    s.key = wf_intake_text(in, field(in, root, "key"));
+    s.key = wf_intake_key(in, wf_intake_either(s.key, wf_intake_either(s.summary, in->fresh)));
+    if (is_resolved(in, wf_intake_text(in, field(in, root, "status")))) {
         add_resolve(in, s.key);
         return WF_OK;
     }
-    s.severity = wf_intake_severity(wf_intake_text(in, v[SEVERITY]));
-    s.source = wf_intake_text(in, v[SOURCE]);
-    s.details = wf_intake_lines(in, v[DETAILS] || *s.summary ? v[DETAILS] : root);
-    s.url = wf_intake_text(in, v[URL]);
-    s.runbook_url = wf_intake_text(in, v[RUNBOOK]);
-    wf_intake_labels(in, &s, v[LABELS]);
+    wf_intake_set_severity(in, &s, wf_intake_text(in, field(in, root, "severity")));
+    s.source = wf_intake_text(in, field(in, root, "source"));
+    s.details = wf_intake_lines(in, details || *s.summary ? details : root);
+    if (!*s.summary)
+        s.summary = WF_INTAKE_FIRST(in, root, "title", "subject", "message", "msg", "text");
+    s.url = wf_intake_text(in, field(in, root, "url"));
+    s.runbook_url = wf_intake_text(in, field(in, root, "runbook_url"));
+    wf_intake_labels(in, &s, labels);
+    for (size_t i = 0; i < json_array_size(labels); i++)
+        add_listed_label(in, &s, json_array_get(labels, i));
+    wf_intake_label_values(in, &s, "tags", field(in, root, "tags"));
     wf_intake_add(in, WF__INTAKE_ACTION__TRIGGER, &s);
     return WF_OK;
 }
 
+// A body that cannot be parsed always triggers. With its key, a later resolve still ends the alert.
+static void add_unparsed(struct wf_intake *in)
+{
+    Wf__Signal s = WF__SIGNAL__INIT;
+    s.details = wf_intake_mend(in->arena, in->body.data, in->body.len);
+    s.summary = wf_body_scan_member(in->arena, in->body, path_of(in, "summary"));
+    s.key = wf_body_scan_member(in->arena, in->body, path_of(in, "key"));
+    s.key = wf_intake_key(in, wf_intake_either(s.key, wf_intake_either(s.summary, s.details)));
+    s.summary = wf_intake_either(s.summary, wf_arena_cut(in->arena, s.details, WF_NAME_MAX));
+    wf_intake_set_severity(in, &s,
+                           wf_body_scan_member(in->arena, in->body, path_of(in, "severity")));
+    wf_intake_add(in, WF__INTAKE_ACTION__TRIGGER, &s);
+}
+
 // --- the protocols ---
+
+static int read_hook(struct wf_intake *in,
+                     int (*read)(struct wf_intake *in, json_t *root, struct wf_err *err),
+                     struct wf_err *err)
+{
+    int rc = wf_intake_admit(in, in->parts[0], err);
+    if (rc != WF_OK)
+        return rc;
+    in->alerting = true;
+    rc = wf_intake_alert_body(in, WF_HOOK_MEMORY_MAX, read, err);
+    if (rc == WF_OK || !in->decoded || in->body.len == 0 ||
+        !wf_reason_is(err->reason, WF_WHY_MALFORMED))
+        return rc;
+    add_unparsed(in);
+    return WF_OK;
+}
 
 static int read_alertmanager(struct wf_intake *in, struct wf_err *err)
 {
-    int rc = wf_intake_admit(in, in->parts[0], err);
-    return rc == WF_OK ? wf_intake_json(in, WF_HOOK_MEMORY_MAX, group_of, err) : rc;
+    return read_hook(in, group_of, err);
 }
 
 static int read_grafana(struct wf_intake *in, struct wf_err *err)
 {
-    int rc = wf_intake_admit(in, in->parts[0], err);
-    return rc == WF_OK ? wf_intake_json(in, WF_HOOK_MEMORY_MAX, grafana_of, err) : rc;
+    return read_hook(in, grafana_of, err);
 }
 
 static int read_json(struct wf_intake *in, struct wf_err *err)
 {
-    int rc = wf_intake_admit(in, in->parts[0], err);
-    return rc == WF_OK ? wf_intake_json(in, WF_HOOK_MEMORY_MAX, mapped_of, err) : rc;
+    return read_hook(in, mapped_of, err);
 }
 
 static int answer(const char *key, const struct wf_err *err, struct wf_buf *out)

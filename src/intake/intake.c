@@ -1,7 +1,60 @@
 // SPDX-License-Identifier: Apache-2.0
 #include "intake/intake.h"
 
+#include <glib.h>
+#include <string.h>
+
 #include "base/limits.h"
+#include "intake/reading.h"
+
+// Returns the start of the body without the integration key, which Events v2 has in the body.
+static const char *body_excerpt(struct wf_intake *in)
+{
+    size_t n = strlen(in->routing_key);
+    char *text =
+        wf_intake_mend(in->arena, in->body.data, MIN(in->body.len, 2 * (size_t)WF_BODY_MAX));
+    for (char *p = text; (p = strstr(p, in->routing_key)); p += n)
+        memset(p, '*', n);
+    return text;
+}
+
+bool wf_intake_report_refusal(struct wf_intake *in, const struct wf_err *err)
+{
+    Wf__Signal s = WF__SIGNAL__INIT;
+    if (!in->alerting || err->code != WF_INVALID_ARGUMENT ||
+        (in->body.len == 0 && !in->body_skipped))
+        return false;
+    s.key = "watchfire/unreadable-request";
+    s.summary = wf_arena_printf(in->arena, "An incoming alert could not be read: %s", err->msg);
+    s.details = in->decoded ? body_excerpt(in) : "";
+    in->n_items = 0;
+    in->repeats = false;
+    wf_intake_add(in, WF__INTAKE_ACTION__TRIGGER, &s);
+    return true;
+}
+
+void wf_intake_json_error(const char *path, const char *message, struct wf_buf *out)
+{
+    static const struct {
+        const char *prefix;
+        const struct wf_protocol *protocol;
+    } vendors[] = {{"v2/enqueue", &wf_events_alert},  {"v2/change", &wf_events_alert},
+                   {"generic", &wf_events_alert},     {"integration", &wf_events_alert},
+                   {"v1", &wf_opsgenie_create},       {"v2", &wf_opsgenie_create},
+                   {"v3", &wf_opsgenie_create},       {"opsgenie", &wf_opsgenie_create},
+                   {"api/v2", &wf_prometheus_alerts}, {"api/v1", &wf_hook_json},
+                   {"hooks", &wf_hook_json}};
+    struct wf_err err;
+    wf_fail(&err, WF_INVALID_ARGUMENT, "%s", message);
+    path += strspn(path, "/");
+    for (size_t i = 0; i < G_N_ELEMENTS(vendors); i++) {
+        size_t n = strlen(vendors[i].prefix);
+        if (strncmp(path, vendors[i].prefix, n) == 0 && (path[n] == '/' || path[n] == '\0')) {
+            vendors[i].protocol->answer("", &err, out);
+            return;
+        }
+    }
+}
 
 size_t wf_intake_batch(Wf__IntakeItem *const *items, size_t n)
 {

@@ -27,7 +27,11 @@ struct wf_intake {
     const char *const *parts;  // of the path, decoded; three, NULL for those that it does not have
     const char *query;         // or ""
     const char *authorization; // or NULL
+    const char *content_type, *content_encoding; // or NULL
     struct wf_bytes body;
+    size_t body_max;   // after decompression; 0: WF_HOOK_BYTES_MAX
+    bool body_skipped; // the body was larger than that, and is not here
+    bool schema_2;     // the cluster does not know PING_STARTED and UPDATE yet
     wf_unix_ms now;
     int64_t doubt_ms;               // it may be later by so much
     struct wf_past_ends *past_ends; // kept from one request to the next; may be NULL
@@ -45,6 +49,12 @@ struct wf_intake {
     bool repeats;    // the sender says all of it again and again
     bool skewed;     // it fires for alerts whose end has passed: its clock or ours is wrong
     const char *key; // of the alert that the answer names, or NULL
+
+    // For this folder only.
+    const char *routing_key; // that was admitted
+    bool decoded;            // wf_body_decode() has succeeded
+    bool alerting;           // the request is authenticated, and may be meant to open an alert
+    const char *warning;     // for the details of its alerts, or NULL
 };
 
 struct wf_protocol {
@@ -70,6 +80,13 @@ extern const struct wf_protocol wf_prometheus_alerts;
 extern const struct wf_protocol wf_hook_sns;
 // healthchecks. parts are the routing key, the heartbeat's name and, if any, what the job says.
 extern const struct wf_protocol wf_healthchecks_ping;
+
+// Call after read() has failed. Senders drop what is refused, so if that may lose an alert, this
+// replaces the items by an alert about the refusal and returns true.
+bool wf_intake_report_refusal(struct wf_intake *in, const struct wf_err *err);
+
+// Writes an error in the JSON format of the vendor whose API has that path; nothing for other paths.
+void wf_intake_json_error(const char *path, const char *message, struct wf_buf *out);
 
 // Returns how many of the first items fit in one command: at least one, if n is not 0.
 size_t wf_intake_batch(Wf__IntakeItem *const *items, size_t n);

@@ -5,67 +5,96 @@
 
 #include "base/hash.h"
 #include "base/utf8.h"
-#include "http/url.h"
 #include "intake/reading.h"
+#include "pager/signal.h"
 
-static int check_alias(const char *alias, size_t len, struct wf_err *err)
+static int admit(struct wf_intake *in, struct wf_err *err)
 {
-    if (len <= WF_ALERT_KEY_MAX && wf_utf8_valid(alias, len))
-        return WF_OK;
-    return wf_fail(err, WF_INVALID_ARGUMENT, "'alias' must be UTF-8 of at most %d bytes",
-                   WF_ALERT_KEY_MAX);
+    return wf_intake_admit(in, wf_intake_param(in, "apiKey"), err);
+}
+
+static void add_responder(struct wf_intake *in, Wf__Signal *s, const json_t *who)
+{
+    wf_intake_label(in, s, "responder",
+                    json_is_string(who) ? json_string_value(who)
+                                        : WF_INTAKE_FIRST(in, who, "name", "username", "id"));
+}
+
+// "teams" and "recipients" are the names in older versions of the API.
+static void add_responders(struct wf_intake *in, Wf__Signal *s, const json_t *root)
+{
+    static const char *const names[] = {"responders", "teams", "recipients"};
+    for (size_t k = 0; k < sizeof names / sizeof *names; k++) {
+        const json_t *list = json_object_get(root, names[k]);
+        add_responder(in, s, list); // if it is a single one
+        for (size_t i = 0; i < json_array_size(list); i++)
+            add_responder(in, s, json_array_get(list, i));
+    }
 }
 
 static int alert_of(struct wf_intake *in, json_t *root, struct wf_err *err)
 {
     Wf__Signal s = WF__SIGNAL__INIT;
     json_t *details = json_object_get(root, "details");
-    json_t *responder = json_array_get(json_object_get(root, "responders"), 0);
+    const char *source = wf_intake_member(in, root, "source");
     if (!json_is_object(root))
         return wf_fail(err, WF_INVALID_ARGUMENT, "the body must be an object");
-    s.key = wf_intake_either(wf_intake_member(in, root, "alias"), in->fresh);
-    if (check_alias(s.key, strlen(s.key), err) != WF_OK)
-        return WF_INVALID_ARGUMENT;
-    s.severity = wf_intake_severity(wf_intake_either(wf_intake_member(in, root, "priority"), "P3"));
-    if (!s.severity)
-        return wf_fail(err, WF_INVALID_ARGUMENT, "'priority' must be one of P1 to P5");
+    s.key = wf_intake_key(in, wf_intake_either(wf_intake_member(in, root, "alias"), in->fresh));
+    wf_intake_set_severity(in, &s, wf_intake_either(wf_intake_member(in, root, "priority"), "P3"));
     s.summary = wf_intake_member(in, root, "message");
     s.details = wf_intake_member(in, root, "description");
-    s.url = wf_intake_member(in, root, "source"); // Alertmanager's is an address
-    s.source = wf_intake_either(wf_intake_member(in, root, "entity"), s.url);
-    s.runbook_url = wf_intake_member(in, details, "runbook_url");
-    wf_intake_label(in, &s, "tags", wf_intake_member(in, root, "tags"));
+    s.url = wf_is_web_url(source) ? source : ""; // Alertmanager's is an address
+    s.source = wf_intake_either(wf_intake_member(in, root, "entity"), source);
+    s.runbook_url = WF_INTAKE_FIRST(in, details, "runbook_url", "runbook");
+    add_responders(in, &s, root);
+    wf_intake_label_values(in, &s, "tags", json_object_get(root, "tags"));
     wf_intake_label(in, &s, "note", wf_intake_member(in, root, "note"));
-    const char *who = wf_intake_either(wf_intake_member(in, responder, "name"),
-                                       wf_intake_member(in, responder, "username"));
-    wf_intake_label(in, &s, "responder",
-                    wf_intake_either(who, wf_intake_member(in, responder, "id")));
     wf_intake_labels(in, &s, details);
+    wf_intake_grafana_state(in, &s, "");
     wf_intake_add(in, WF__INTAKE_ACTION__TRIGGER, &s);
     return WF_OK;
 }
 
 static int read_create(struct wf_intake *in, struct wf_err *err)
 {
-    int rc = wf_intake_admit(in, NULL, err);
-    return rc == WF_OK ? wf_intake_json(in, WF_JSON_MEMORY_MAX, alert_of, err) : rc;
+    int rc = admit(in, err);
+    in->alerting = rc == WF_OK;
+    return rc == WF_OK ? wf_intake_alert_body(in, WF_JSON_MEMORY_MAX, alert_of, err) : rc;
 }
 
 // Reads which alert the path names.
 static int read_alias(struct wf_intake *in, struct wf_err *err)
 {
-    char *type = NULL;
-    size_t len;
-    int rc = wf_intake_admit(in, NULL, err);
-    if (rc == WF_OK)
-        rc = wf_url_param(in->query, "identifierType", in->arena, &type, &len, err);
-    if (rc == WF_OK && type && !wf_intake_among(type, "alias id"))
-        rc = wf_fail(err, WF_INVALID_ARGUMENT, "'identifierType' must be alias or id");
-    if (rc == WF_OK)
-        rc = check_alias(in->parts[0], strlen(in->parts[0]), err);
-    if (rc == WF_OK)
-        in->key = in->parts[0];
-    return rc;
+    const char *type = wf_intake_param(in, "identifierType");
+    int rc = admit(in, err);
+    if (rc != WF_OK)
+        return rc;
+    if (type && *type && !wf_intake_among(type, "alias id"))
+        return wf_fail(err, WF_INVALID_ARGUMENT, "'identifierType' must be alias or id");
+    if (!wf_utf8_valid(in->parts[0], strlen(in->parts[0])))
+        return wf_fail(err, WF_INVALID_ARGUMENT, "'alias' must be UTF-8");
+    in->key = wf_intake_key(in, in->parts[0]);
+    return WF_OK;
+}
+
+static int update_of(struct wf_intake *in, json_t *root, struct wf_err *err)
+{
+    Wf__Signal s = WF__SIGNAL__INIT;
+    (void)err;
+    s.key = in->key;
+    s.summary = wf_intake_member(in, root, "message");
+    s.details = wf_intake_member(in, root, "description");
+    if (!in->schema_2 && (*s.summary || *s.details))
+        wf_intake_add(in, WF__INTAKE_ACTION__UPDATE, &s);
+    return WF_OK;
+}
+
+static int read_update(struct wf_intake *in, struct wf_err *err)
+{
+    int rc = read_alias(in, err);
+    return rc == WF_OK && (in->body.len > 0 || in->body_skipped)
+               ? wf_intake_alert_body(in, WF_JSON_MEMORY_MAX, update_of, err)
+               : rc;
 }
 
 static int read_action(struct wf_intake *in, Wf__IntakeAction action, struct wf_err *err)
@@ -92,11 +121,11 @@ static int read_request(struct wf_intake *in, struct wf_err *err)
 {
     size_t len = strlen(in->parts[0]) / 2;
     char *alias = wf_arena_calloc(in->arena, len + 1, 1);
-    int rc = wf_intake_admit(in, NULL, err);
+    int rc = admit(in, err);
     if (rc != WF_OK)
         return rc;
-    if (wf_unhex(in->parts[0], (uint8_t *)alias, len) != WF_OK ||
-        check_alias(alias, len, NULL) != WF_OK)
+    if (wf_unhex(in->parts[0], (uint8_t *)alias, len) != WF_OK || len > WF_ALERT_KEY_MAX ||
+        !wf_utf8_valid(alias, len))
         return wf_fail_reason(err, WF_NOT_FOUND, WF_WHY_UNKNOWN_NAME, "there is no such request");
     in->key = alias;
     return WF_OK;
@@ -104,14 +133,8 @@ static int read_request(struct wf_intake *in, struct wf_err *err)
 
 static int read_ping(struct wf_intake *in, struct wf_err *err)
 {
-    Wf__Signal s = WF__SIGNAL__INIT;
-    char *key;
-    size_t len;
-    int rc = wf_url_param(in->query, "apiKey", in->arena, &key, &len, err);
-    if (rc == WF_OK)
-        rc = wf_intake_admit(in, key, err);
-    s.key = in->parts[0];
-    return rc == WF_OK ? wf_intake_beat(in, WF__INTAKE_ACTION__PING, &s, err) : rc;
+    int rc = admit(in, err);
+    return rc == WF_OK ? wf_intake_ping(in, in->parts[0], NULL, err) : rc;
 }
 
 static void put_end(const char *key, struct wf_buf *out)
@@ -146,7 +169,6 @@ static const char json[] = "application/json";
 const struct wf_protocol wf_opsgenie_create = {read_create, answer, json};
 const struct wf_protocol wf_opsgenie_close = {read_close, answer, json};
 const struct wf_protocol wf_opsgenie_acknowledge = {read_acknowledge, answer, json};
-// An alert keeps the words with which it has paged, so an update has no item.
-const struct wf_protocol wf_opsgenie_update = {read_alias, answer, json};
+const struct wf_protocol wf_opsgenie_update = {read_update, answer, json};
 const struct wf_protocol wf_opsgenie_request = {read_request, answer_request, json};
 const struct wf_protocol wf_opsgenie_ping = {read_ping, answer, json};

@@ -71,15 +71,19 @@ static bool still_fires(struct wf_intake *in, const json_t *alert, const char *k
 
 static int alerts_of(struct wf_intake *in, json_t *root, struct wf_err *err)
 {
-    if (!json_is_array(root))
+    bool single = json_object_get(root, "labels") != NULL;
+    if (!json_is_array(root) && !single)
         return wf_fail(err, WF_INVALID_ARGUMENT, "the body must be a list of alerts");
     if (json_array_size(root) > WF_ALERTS_OPEN_MAX)
         return wf_fail_reason(err, WF_INVALID_ARGUMENT, WF_WHY_TOO_LONG,
                               "the list has more than %d alerts", WF_ALERTS_OPEN_MAX);
-    for (size_t i = 0; i < json_array_size(root); i++) {
-        json_t *alert = json_array_get(root, i), *labels = json_object_get(alert, "labels");
+    for (size_t i = 0; i < json_array_size(root) + single; i++) {
+        json_t *alert = single ? root : json_array_get(root, i);
+        json_t *labels = json_object_get(alert, "labels");
         wf_unix_ms ends;
-        if (json_object_size(labels) == 0)
+        if (json_object_size(labels) == 0) // something must tell such alerts apart
+            labels = json_object_get(alert, "annotations");
+        if (json_object_size(labels) == 0 && json_array_size(root) <= 1) // else the others count
             return wf_fail(err, WF_INVALID_ARGUMENT, "alert %zu needs 'labels'", i);
         wf_unix_ms latest = in->now + in->doubt_ms;
         bool given =
@@ -106,7 +110,8 @@ static int alerts_of(struct wf_intake *in, json_t *root, struct wf_err *err)
 static int read_alerts(struct wf_intake *in, struct wf_err *err)
 {
     int rc = wf_intake_admit(in, NULL, err);
-    return rc == WF_OK ? wf_intake_json(in, WF_HOOK_MEMORY_MAX, alerts_of, err) : rc;
+    in->alerting = rc == WF_OK;
+    return rc == WF_OK ? wf_intake_alert_body(in, WF_HOOK_MEMORY_MAX, alerts_of, err) : rc;
 }
 
 static int answer(const char *key, const struct wf_err *err, struct wf_buf *out)

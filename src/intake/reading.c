@@ -1,12 +1,13 @@
 // SPDX-License-Identifier: Apache-2.0
 #include "intake/reading.h"
 
+#include <glib.h>
 #include <string.h>
 #include <strings.h>
 
 #include "base/assert.h"
-#include "base/name.h"
 #include "base/utf8.h"
+#include "intake/body.h"
 #include "pager/signal.h"
 #include "rpc/base64.h"
 #include "rpc/json.h"
@@ -25,8 +26,11 @@ static const char *key_of(struct wf_arena *a, const char *authorization)
     if (!wf_intake_among(scheme, "basic") ||
         wf_base64_decode(value, strlen(value), (uint8_t *)pair) < 0)
         return "";
-    const char *colon = strchr(pair, ':');
-    return colon ? colon + 1 : "";
+    char *colon = strchr(pair, ':');
+    if (!colon)
+        return "";
+    *colon = '\0';
+    return wf_intake_either(colon + 1, pair);
 }
 
 int wf_intake_admit(struct wf_intake *in, const char *routing_key, struct wf_err *err)
@@ -36,7 +40,17 @@ int wf_intake_admit(struct wf_intake *in, const char *routing_key, struct wf_err
     if (!*routing_key)
         return wf_fail_reason(err, WF_INVALID_ARGUMENT, WF_WHY_UNKNOWN_KEY,
                               "the request has no routing key");
+    in->routing_key = wf_arena_text(in->arena, routing_key);
     return in->admit(in->ctx, routing_key, err);
+}
+
+const char *wf_intake_param(struct wf_intake *in, const char *name)
+{
+    const char *rest = in->query, *found, *value;
+    while (wf_body_next_field(in->arena, &rest, &found, &value))
+        if (strcmp(found, name) == 0)
+            return value;
+    return NULL;
 }
 
 // --- JSON ---
@@ -95,44 +109,54 @@ int wf_intake_json(struct wf_intake *in, size_t memory,
     return rc;
 }
 
-// The beginning of a text, as much as an alert can keep.
-struct excerpt {
-    size_t len;
-    char text[WF_BODY_MAX + 1];
-};
-
-static int put(const char *s, size_t n, void *excerpt)
+static bool is_malformed(int rc, const struct wf_err *err)
 {
-    struct excerpt *x = excerpt;
-    size_t room = WF_BODY_MAX - x->len, fit = n < room ? n : room;
-    memcpy(x->text + x->len, s, fit);
-    x->len += fit;
-    return fit == n ? 0 : -1;
+    return rc != WF_OK && wf_reason_is(err->reason, WF_WHY_MALFORMED);
 }
 
-static void put_value(struct excerpt *x, const json_t *value)
+static struct wf_bytes bytes_of(const char *text)
 {
-    if (json_is_string(value))
-        put(json_string_value(value), json_string_length(value), x);
-    else
-        json_dump_callback(value, put, x, JSON_ENCODE_ANY | JSON_REAL_PRECISION(15));
+    return (struct wf_bytes){(const uint8_t *)text, strlen(text)};
 }
 
-static const char *keep(struct wf_intake *in, const struct excerpt *x)
+int wf_intake_alert_body(struct wf_intake *in, size_t memory,
+                         int (*read)(struct wf_intake *in, json_t *root, struct wf_err *err),
+                         struct wf_err *err)
 {
-    return x->len ? wf_arena_copy(in->arena, x->text, wf_utf8_valid_prefix(x->text, x->len)) : "";
+    int rc = wf_body_decode(in, err);
+    if (rc != WF_OK)
+        return rc;
+    rc = wf_intake_json(in, memory, read, err);
+    if (!is_malformed(rc, err))
+        return rc;
+    struct wf_err original = *err;
+    const char *text = wf_intake_mend(in->arena, in->body.data, in->body.len);
+    const char *form = wf_body_form(in->arena, text, in->content_type);
+    text = form ? form : text;
+    in->body = bytes_of(wf_body_repair_json(in->arena, text));
+    if (!form)
+        wf_intake_warn(in, "the body was not valid JSON");
+    rc = wf_intake_json(in, memory, read, err);
+    in->body = bytes_of(text);
+    if (is_malformed(rc, err))
+        *err = original; // its line and column are those of the sender's text
+    return rc;
+}
+
+char *wf_intake_dump(struct wf_arena *a, const json_t *value)
+{
+    const size_t flags = JSON_ENCODE_ANY | JSON_REAL_PRECISION(15);
+    size_t len = json_dumpb(value, NULL, 0, flags);
+    char *text = wf_arena_calloc(a, len + 1, 1);
+    json_dumpb(value, text, len, flags);
+    return text;
 }
 
 const char *wf_intake_text(struct wf_intake *in, const json_t *value)
 {
-    struct excerpt x;
     if (!value || json_is_null(value))
         return "";
-    if (json_is_string(value))
-        return json_string_value(value);
-    x.len = 0;
-    put_value(&x, value);
-    return keep(in, &x);
+    return json_is_string(value) ? json_string_value(value) : wf_intake_dump(in->arena, value);
 }
 
 const char *wf_intake_member(struct wf_intake *in, const json_t *object, const char *name)
@@ -140,20 +164,28 @@ const char *wf_intake_member(struct wf_intake *in, const json_t *object, const c
     return wf_intake_text(in, json_object_get(object, name));
 }
 
+const char *wf_intake_first(struct wf_intake *in, const json_t *object, const char *const *names)
+{
+    const char *text = "";
+    while (*names && !*text)
+        text = wf_intake_member(in, object, *names++);
+    return text;
+}
+
 const char *wf_intake_lines(struct wf_intake *in, json_t *value)
 {
-    struct excerpt x;
+    char lines[WF_BODY_MAX + 8] = ""; // a character more than fits, so that the cut is recorded
+    size_t len = 0;
     if (!json_is_object(value))
         return wf_intake_text(in, value);
-    x.len = 0;
-    for (void *i = json_object_iter(value); i && x.len < WF_BODY_MAX;
+    for (void *i = json_object_iter(value); i && len < sizeof lines;
          i = json_object_iter_next(value, i)) {
-        put("\n", x.len > 0, &x);
-        put(json_object_iter_key(i), strlen(json_object_iter_key(i)), &x);
-        put(": ", 2, &x);
-        put_value(&x, json_object_iter_value(i));
+        const json_t *v = json_object_iter_value(i);
+        len += (size_t)snprintf(lines + len, sizeof lines - len, "%s%s: %s", len > 0 ? "\n" : "",
+                                json_object_iter_key(i),
+                                json_is_null(v) ? "null" : wf_intake_text(in, v));
     }
-    return keep(in, &x);
+    return wf_arena_copy(in->arena, lines, wf_utf8_valid_prefix(lines, strlen(lines)));
 }
 
 // --- signals ---
@@ -172,34 +204,84 @@ int wf_intake_among(const char *word, const char *words)
 Wf__AlertSeverity wf_intake_severity(const char *word)
 {
     static const char *const words[] = {
-        [WF__ALERT_SEVERITY__CRITICAL] = "critical crit fatal emergency disaster page p1",
-        [WF__ALERT_SEVERITY__ERROR] = "error high major p2",
-        [WF__ALERT_SEVERITY__WARNING] = "warning warn medium minor p3",
-        [WF__ALERT_SEVERITY__INFO] = "info information low none p4 p5"};
+        [WF__ALERT_SEVERITY__CRITICAL] =
+            "critical crit fatal emergency emerg disaster page urgent p0 p1 sev0 sev1",
+        [WF__ALERT_SEVERITY__ERROR] = "error high major err p2 sev2",
+        [WF__ALERT_SEVERITY__WARNING] = "warning warn medium minor p3 sev3",
+        [WF__ALERT_SEVERITY__INFO] = "info information informational low none p4 p5 sev4 sev5"};
     for (int i = WF__ALERT_SEVERITY__CRITICAL; i <= WF__ALERT_SEVERITY__INFO; i++)
         if (wf_intake_among(word, words[i]))
             return (Wf__AlertSeverity)i;
     return WF__ALERT_SEVERITY__UNSPECIFIED;
 }
 
+void wf_intake_warn(struct wf_intake *in, const char *text)
+{
+    in->warning = wf_arena_printf(in->arena, "%s%s[Watchfire: %s]", in->warning ? in->warning : "",
+                                  in->warning ? "\n" : "", text);
+}
+
+void wf_intake_set_severity(struct wf_intake *in, Wf__Signal *s, const char *word)
+{
+    word = g_strstrip(wf_signal_line(in->arena, word, WF_NAME_MAX));
+    s->severity = wf_intake_severity(word);
+    if (*word && !s->severity)
+        wf_intake_warn(
+            in, wf_arena_printf(in->arena, "unknown severity \"%s\", treated as error", word));
+}
+
+// Makes room for one more pointer in a list of n that doubles.
+static void *grow(struct wf_arena *a, void *list, size_t n)
+{
+    enum { FIRST = 8 };
+    if (n == 0)
+        return wf_arena_calloc(a, FIRST, sizeof(void *));
+    if (n < FIRST || (n & (n - 1)) != 0)
+        return list;
+    return memcpy(wf_arena_calloc(a, 2 * n, sizeof(void *)), list, n * sizeof(void *));
+}
+
 void wf_intake_label(struct wf_intake *in, Wf__Signal *s, const char *name, const char *value)
 {
-    if (!*value || s->n_labels == WF_LABELS_MAX)
+    if (!*value)
         return;
-    if (!s->labels)
-        s->labels = wf_arena_calloc(in->arena, WF_LABELS_MAX, sizeof *s->labels);
+    s->labels = grow(in->arena, s->labels, s->n_labels);
     Wf__Label *l = s->labels[s->n_labels++] = wf_arena_alloc(in->arena, sizeof *l);
     wf__label__init(l);
     l->name = name;
     l->value = value;
 }
 
+void wf_intake_label_values(struct wf_intake *in, Wf__Signal *s, const char *name,
+                            const json_t *value)
+{
+    wf_intake_label(in, s, name, wf_intake_text(in, value));
+    for (size_t i = 0; i < json_array_size(value); i++)
+        wf_intake_label(in, s, name, wf_intake_text(in, json_array_get(value, i)));
+}
+
 void wf_intake_labels(struct wf_intake *in, Wf__Signal *s, json_t *object)
 {
-    for (void *i = json_object_iter(object); i && s->n_labels < WF_LABELS_MAX;
-         i = json_object_iter_next(object, i))
-        wf_intake_label(in, s, json_object_iter_key(i),
-                        wf_intake_text(in, json_object_iter_value(i)));
+    for (void *i = json_object_iter(object); i; i = json_object_iter_next(object, i))
+        wf_intake_label_values(in, s, json_object_iter_key(i), json_object_iter_value(i));
+}
+
+// Appends a line to the details, or puts it first if the end will be cut.
+static void add_line(struct wf_arena *a, Wf__Signal *s, const char *line)
+{
+    bool fits = strlen(s->details) + strlen(line) < WF_BODY_MAX;
+    s->details = wf_arena_printf(a, "%s%s%s", fits ? s->details : line, *s->details ? "\n" : "",
+                                 fits ? line : s->details);
+}
+
+static Wf__Signal *fit(struct wf_intake *in, Wf__Signal s)
+{
+    if (in->warning)
+        add_line(in->arena, &s, in->warning);
+    if (*s.url && !wf_is_web_url(s.url)) // it may be no link, but the reader can still use it
+        s.details =
+            wf_arena_printf(in->arena, "%s%sLink: %s", s.details, *s.details ? "\n" : "", s.url);
+    return wf_signal_fit(in->arena, &s);
 }
 
 void wf_intake_add(struct wf_intake *in, Wf__IntakeAction action, const Wf__Signal *s)
@@ -209,25 +291,12 @@ void wf_intake_add(struct wf_intake *in, Wf__IntakeAction action, const Wf__Sign
     WF_ASSERT(strlen(s->key) <= WF_ALERT_KEY_MAX);
     wf__intake_item__init(item);
     item->action = action;
-    item->signal = wf_signal_fit(in->arena, s);
+    item->signal = action == WF__INTAKE_ACTION__TRIGGER ? fit(in, *s) : wf_signal_fit(in->arena, s);
     if (!*s->summary)
         item->signal->summary = ""; // the state has the words for that
-    if ((n & (n - 1)) == 0) {       // the list doubles
-        Wf__IntakeItem **more = wf_arena_calloc(in->arena, n ? 2 * n : 1, sizeof *more);
-        in->items = n ? memcpy(more, in->items, n * sizeof *more) : more;
-    }
+    in->items = grow(in->arena, in->items, n);
     in->items[n] = item;
     in->key = n == 0 ? item->signal->key : NULL;
-}
-
-int wf_intake_beat(struct wf_intake *in, Wf__IntakeAction action, const Wf__Signal *s,
-                   struct wf_err *err)
-{
-    if (!wf_name_ok(s->key))
-        return wf_fail_reason(err, WF_NOT_FOUND, WF_WHY_UNKNOWN_NAME,
-                              "there is no such heartbeat: a name has " WF_NAME_RULE);
-    wf_intake_add(in, action, s);
-    return WF_OK;
 }
 
 // --- answers ---

@@ -9,7 +9,7 @@
 #include "intake/intake.h"
 
 // Admits the routing key. If that is NULL, takes it from the authorization: after "Bearer" or
-// "GenieKey", or the password of "Basic".
+// "GenieKey", or the password of "Basic" (without one, the user).
 int wf_intake_admit(struct wf_intake *in, const char *routing_key, struct wf_err *err);
 
 // Parses the body in at most so much memory, and calls read. The tree is gone afterwards.
@@ -17,10 +17,25 @@ int wf_intake_json(struct wf_intake *in, size_t memory,
                    int (*read)(struct wf_intake *in, json_t *root, struct wf_err *err),
                    struct wf_err *err);
 
-// Returns a string as it is, "" for null and NULL, and the beginning of anything else as JSON.
+// The same for the body of an alert, which may also be compressed, a form, or JSON that can be
+// repaired (intake/body.h). in->body is then the decoded text. Any other body is MALFORMED.
+int wf_intake_alert_body(struct wf_intake *in, size_t memory,
+                         int (*read)(struct wf_intake *in, json_t *root, struct wf_err *err),
+                         struct wf_err *err);
+
+// Returns the first query parameter of that name, or NULL.
+const char *wf_intake_param(struct wf_intake *in, const char *name);
+
+// Returns the value as JSON.
+char *wf_intake_dump(struct wf_arena *a, const json_t *value);
+// Returns a string as it is, "" for null and NULL, and anything else as JSON.
 const char *wf_intake_text(struct wf_intake *in, const json_t *value);
 // The same for a member of an object.
 const char *wf_intake_member(struct wf_intake *in, const json_t *object, const char *name);
+// The same for the first of these members that is not empty.
+#define WF_INTAKE_FIRST(in, object, ...)                                                           \
+    wf_intake_first(in, object, (const char *const[]){__VA_ARGS__, NULL})
+const char *wf_intake_first(struct wf_intake *in, const json_t *object, const char *const *names);
 // The same with a line "name: value" for each member, if value is an object.
 const char *wf_intake_lines(struct wf_intake *in, json_t *value);
 // Copies bytes, with "?" for those that are no text.
@@ -35,10 +50,17 @@ static inline const char *wf_intake_either(const char *text, const char *otherwi
 int wf_intake_among(const char *word, const char *words);
 // Returns the severity that a common word stands for, or UNSPECIFIED.
 Wf__AlertSeverity wf_intake_severity(const char *word);
+// Sets the severity. An unknown word counts as error, and the alert's details say so.
+void wf_intake_set_severity(struct wf_intake *in, Wf__Signal *s, const char *word);
+// Adds a line to the details of the alerts that are added from now on.
+void wf_intake_warn(struct wf_intake *in, const char *text);
 
 // Add a label unless its value is empty, or a label for each member of an object.
 void wf_intake_label(struct wf_intake *in, Wf__Signal *s, const char *name, const char *value);
 void wf_intake_labels(struct wf_intake *in, Wf__Signal *s, json_t *object);
+// Adds a label for a JSON value. A list gives its JSON text, and then one value for each element.
+void wf_intake_label_values(struct wf_intake *in, Wf__Signal *s, const char *name,
+                            const json_t *value);
 
 // Returns the key, or its hash if it is too long.
 const char *wf_intake_key(struct wf_intake *in, const char *key);
@@ -46,9 +68,12 @@ const char *wf_intake_key(struct wf_intake *in, const char *key);
 void wf_intake_add(struct wf_intake *in, Wf__IntakeAction action, const Wf__Signal *s);
 // Adds an item for an alert with labels and annotations, as Prometheus has them.
 void wf_intake_alert(struct wf_intake *in, const json_t *alert, const char *key, bool resolved);
-// Adds an item for a heartbeat. NOT_FOUND if no heartbeat can have that name.
-int wf_intake_beat(struct wf_intake *in, Wf__IntakeAction action, const Wf__Signal *s,
-                   struct wf_err *err);
+// Grafana also sends a rule's own summary when its query has failed or returned no data. Prefixes the
+// summary if the labels say so, or state does: "NoData", "Error".
+void wf_intake_grafana_state(struct wf_intake *in, Wf__Signal *s, const char *state);
+// Adds an item for a heartbeat, by what the path's last word (or NULL), the query and the body say of
+// the job. NOT_FOUND if no heartbeat can have that name.
+int wf_intake_ping(struct wf_intake *in, const char *name, const char *word, struct wf_err *err);
 
 // The statuses in which protocols differ.
 struct wf_intake_statuses {

@@ -4,7 +4,6 @@
 #include <openssl/pem.h>
 #include <string.h>
 
-#include "http/url.h"
 #include "intake/reading.h"
 #include "rpc/base64.h"
 #include "rpc/json_tree.h"
@@ -121,7 +120,7 @@ static Wf__IntakeAction read_alarm(struct wf_intake *in, const json_t *alarm, Wf
     wf_intake_label(in, s, "account", wf_intake_member(in, alarm, "AWSAccountId"));
     wf_intake_label(in, s, "namespace", wf_intake_member(in, trigger, "Namespace"));
     wf_intake_label(in, s, "metric", wf_intake_member(in, trigger, "MetricName"));
-    for (size_t i = 0; i < json_array_size(dimensions) && i < WF_LABELS_MAX; i++)
+    for (size_t i = 0; i < json_array_size(dimensions); i++)
         wf_intake_label(in, s, wf_intake_member(in, json_array_get(dimensions, i), "name"),
                         wf_intake_member(in, json_array_get(dimensions, i), "value"));
     return wf_intake_among(state, "OK") ? WF__INTAKE_ACTION__RESOLVE : WF__INTAKE_ACTION__TRIGGER;
@@ -140,10 +139,8 @@ static int notify(struct wf_intake *in, const json_t *root, bool checked, struct
     struct wf_arena tree;
     json_error_t e;
     json_t *alarm;
-    char *severity;
-    size_t len;
-    if (wf_url_param(in->query, "severity", in->arena, &severity, &len, NULL) == WF_OK && severity)
-        s.severity = wf_intake_severity(severity);
+    const char *severity = wf_intake_param(in, "severity");
+    wf_intake_set_severity(in, &s, severity ? severity : "");
     s.key = wf_intake_member(in, root, "MessageId");
     s.details = wf_intake_member(in, root, "Message");
     s.summary = wf_intake_either(wf_intake_member(in, root, "Subject"), s.details);
@@ -194,6 +191,7 @@ static int message_of(struct wf_intake *in, json_t *root, struct wf_err *err)
                                "Notification SubscriptionConfirmation UnsubscribeConfirmation");
     const char *url = wf_intake_member(in, root, "SigningCertURL");
     struct wf_bytes pem;
+    in->alerting = !type;
     if (!type)
         return wf_fail(err, WF_INVALID_ARGUMENT,
                        "'Type' is none of SNS: turn raw message delivery off");
@@ -212,7 +210,8 @@ static int message_of(struct wf_intake *in, json_t *root, struct wf_err *err)
 static int read_sns(struct wf_intake *in, struct wf_err *err)
 {
     int rc = wf_intake_admit(in, in->parts[0], err);
-    return rc == WF_OK ? wf_intake_json(in, WF_JSON_MEMORY_MAX, message_of, err) : rc;
+    in->alerting = rc == WF_OK;
+    return rc == WF_OK ? wf_intake_alert_body(in, WF_JSON_MEMORY_MAX, message_of, err) : rc;
 }
 
 static int answer(const char *key, const struct wf_err *err, struct wf_buf *out)

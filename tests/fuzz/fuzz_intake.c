@@ -60,6 +60,8 @@ static void take(const struct wf_protocol *p, struct wf_intake *in)
     struct wf_buf out;
     struct wf_err err;
     bool ok = p->read(in, &err) == WF_OK;
+    if (!ok && wf_intake_report_refusal(in, &err))
+        WF_ASSERT(*(bool *)in->ctx);
     wf_buf_init(&out, WF_LINK_PAGE_MAX);
     int status = p->answer(ok && in->key ? in->key : "", ok ? NULL : &err, &out);
     WF_ASSERT(ok ? status / 100 == 2 && *(bool *)in->ctx : status / 100 == 4);

@@ -39,9 +39,14 @@ static const struct wf_http_route rows[] = {
     {"POST", "/*/b", 0, 100, form, NULL},
 };
 
+static bool lenient(const struct wf_http_route *row)
+{
+    return row == &rows[1];
+}
+
 int LLVMFuzzerTestOneInput(const uint8_t *data, size_t size)
 {
-    static struct wf_routes routes = {.rows = rows, .n = 2};
+    static struct wf_routes routes = {.rows = rows, .n = 2, .lenient = lenient};
     const struct wf_http_handler handler = {.ctx = &routes, .begin = wf_routes_begin};
     if (!routes.requests)
         routes.requests = wf_requests_new(uv_default_loop(), NULL);

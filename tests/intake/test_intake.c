@@ -16,7 +16,8 @@ static const Wf__Signal *got; // of the first item
 struct request {
     const struct wf_protocol *protocol;
     const char *body; // with ' for "
-    const char *parts[3], *query, *authorization;
+    const char *parts[3], *query, *authorization, *content_type;
+    bool schema_2;
 };
 
 static int admit(void *ctx, const char *key, struct wf_err *err)
@@ -48,9 +49,13 @@ static int post(struct request r)
                             .query = r.query ? r.query : "",
                             .authorization = r.authorization,
                             .body = {(uint8_t *)body, strlen(body)},
+                            .content_type = r.content_type,
+                            .schema_2 = r.schema_2,
                             .fresh = "fresh",
                             .admit = admit};
     int rc = r.protocol->read(&in, &err);
+    if (rc != WF_OK)
+        wf_intake_report_refusal(&in, &err);
     got = in.n_items ? in.items[0]->signal : NULL;
     return answer(r.protocol, rc == WF_OK ? NULL : &err);
 }
@@ -113,10 +118,7 @@ static void a_refusal_names_the_field(void **state)
     assert_answer(event("ring", "a", "{}"), 400, "'event_action'");
     assert_answer(event("resolve", "", "{}"), 400, "'dedup_key'");
     assert_answer(event("trigger", times(255, "é"), "{}"), 202, "éé");
-    assert_answer(event("trigger", times(256, "k"), "{}"), 400, "'dedup_key'");
-    assert_answer(event("trigger", times(200, "€"), "{}"), 400, "512 bytes");
-    assert_answer(event("trigger", "a", "7"), 400, "'payload'");
-    assert_answer(event("trigger", "a", "{'severity':'bad'}"), 400, "'payload.severity'");
+    assert_answer(SEND(wf_events_change, "{'routing_key':'K','payload':7}"), 400, "'payload'");
     assert_answer(SEND(wf_events_alert, "{'routing_key':'L'}"), 400, "[\"unknown\"]");
     assert_answer(SEND(wf_events_alert, "[]"), 400, "no routing key");
     assert_answer(SEND(wf_events_alert, ""), 400, "JSON parse error");
@@ -161,8 +163,6 @@ static void opsgenie_names_alerts_by_alias(void **state)
         "'identifierType'");
     assert_answer(SEND(wf_opsgenie_close, "", GENIE, .parts = {"\xff"}), 422, "'alias'");
     assert_int_equal(SEND(wf_opsgenie_create, TEXT("{'alias':'%s'}", times(512, "a")), GENIE), 202);
-    assert_int_equal(SEND(wf_opsgenie_create, TEXT("{'alias':'%s'}", times(513, "a")), GENIE), 422);
-    assert_answer(SEND(wf_opsgenie_create, "{'priority':'P6'}", GENIE), 422, "'priority'");
     assert_int_equal(SEND(wf_opsgenie_create, "not read", .authorization = "GenieKey L"), 401);
 }
 
@@ -185,7 +185,9 @@ static void a_group_has_an_item_for_each_alert(void **state)
     assert_item(0, TRIGGER, "7");
     SEND(wf_hook_grafana, "{'alert_uid':'u','state':'ok'}", .parts = {"K"});
     assert_item(0, RESOLVE, "u");
-    assert_answer(SEND(wf_hook_alertmanager, "{'alerts':[{}]}", .parts = {"K"}), 400, "alerts[0]");
+    assert_int_equal(
+        SEND(wf_hook_alertmanager, "{'alerts':[{},{'fingerprint':'f'}]}", .parts = {"K"}), 200);
+    assert_item(1, TRIGGER, "f");
     const char *many = times(WF_ALERTS_OPEN_MAX, "0,");
     assert_int_equal(SEND(wf_hook_alertmanager, TEXT("{'alerts':[%s0]}", many), .parts = {"K"}),
                      413);
@@ -218,8 +220,12 @@ static void a_ping_says_how_a_job_has_ended(void **state)
     assert_item(0, PING_FAILED, "job");
     assert_string_equal(got->details + WF_BODY_MAX - 4, "full");
     assert_int_equal(SEND(wf_healthchecks_ping, "", .parts = {"K", "job", "start"}), 200);
+    assert_item(0, PING_STARTED, "job");
+    assert_int_equal(
+        SEND(wf_healthchecks_ping, "", .parts = {"K", "job", "start"}, .schema_2 = true), 200);
     assert_int_equal(in.n_items, 0);
-    assert_int_equal(SEND(wf_healthchecks_ping, "", .parts = {"K", "job", "256"}), 400);
+    assert_int_equal(SEND(wf_healthchecks_ping, "", .parts = {"K", "job", "256"}), 200);
+    assert_item(0, PING_FAILED, "job");
     assert_int_equal(SEND(wf_healthchecks_ping, "", .parts = {"K", "\xff"}), 404);
     assert_int_equal(SEND(wf_healthchecks_ping, "", .parts = {"L", "job"}), 404);
 }
@@ -249,10 +255,162 @@ static void a_long_event_of_a_stranger_is_not_parsed(void **state)
                   202, "success");
 }
 
+#define HOOK .parts = {"K"}
+
+static void odd_fields_still_open_an_alert(void **state)
+{
+    (void)state;
+    assert_int_equal(event("trigger", "a", "{'severity':'bad'}"), 202);
+    assert_int_equal(got->severity, WF__ALERT_SEVERITY__ERROR);
+    assert_string_equal(got->details, "[Watchfire: unknown severity \"bad\", treated as error]");
+    assert_int_equal(SEND(wf_opsgenie_create, "{'priority':'P6'}", GENIE), 202);
+    assert_non_null(strstr(got->details, "P6"));
+    assert_int_equal(event("trigger", "a", "'down'"), 202);
+    assert_string_equal(got->summary, "down");
+    SEND(wf_hook_json, "{'summary':'down','url':'graphs/7'}", HOOK);
+    assert_string_equal(got->details, "Link: graphs/7");
+    SEND(wf_prometheus_alerts, "[{'annotations':{'summary':'a'}},{'labels':{'b':'c'}}]", GENIE);
+    assert_int_equal(in.n_items, 2);
+}
+
+static void long_keys_stay_apart_and_resolve(void **state)
+{
+    const char *key = times(9000, "k");
+    (void)state;
+    assert_int_equal(event("trigger", key, "{}"), 202);
+    const char *hash = got->key;
+    SEND(wf_opsgenie_create, TEXT("{'alias':'%s'}", key), GENIE);
+    assert_item(0, TRIGGER, hash);
+    SEND(wf_opsgenie_close, "", GENIE, .parts = {key});
+    assert_item(0, RESOLVE, hash);
+    SEND(wf_hook_alertmanager,
+         TEXT("{'alerts':[{'labels':{'a':'%s','z':1}},{'labels':{'a':'%s','z':2}}]}", key, key),
+         HOOK);
+    assert_string_not_equal(got->key, in.items[1]->signal->key);
+}
+
+static void broken_json_and_forms_are_read(void **state)
+{
+    static const char *const bodies[][2] = {
+        {"\xef\xbb\xbf{'key':'k','summary':'down'}", "down"},
+        {"{'key':'k','summary':'a\nb',}", "a b"},
+        {"{'summary':'C:\\Users 'x', full','key':'k'}", "C:\\Users \"x\", full"},
+        {"{'key':'k','status':'ok','summary':'cut o", "cut o"},
+        {"key=k&summary=90%+f%C3%BCll\n", "90% füll"},
+        {"payload=%7B'key':'k','summary':'down'%7D", "down"},
+        {"k", "k"}};
+    (void)state;
+    for (size_t i = 0; i < sizeof bodies / sizeof *bodies; i++) {
+        assert_int_equal(SEND(wf_hook_json, bodies[i][0], HOOK), 200);
+        assert_item(0, TRIGGER, "k");
+        assert_string_equal(got->summary, bodies[i][1]);
+    }
+    SEND(wf_hook_json,
+         "--b\r\nContent-Disposition: form-data; name='labels[env]'\r\n\r\nprod\r\n--b--", HOOK,
+         .content_type = "multipart/form-data; boundary=b");
+    assert_string_equal(got->labels[0]->name, "env");
+    assert_string_equal(got->labels[0]->value, "prod");
+    SEND(wf_events_alert,
+         TEXT("a=%s&routing_key=K&event_action=trigger&payload.summary=down", times(3000, "a")));
+    assert_string_equal(got->summary, "down");
+}
+
+static void a_refused_alert_is_reported_without_its_key(void **state)
+{
+    (void)state;
+    assert_answer(SEND(wf_events_alert, "{'routing_key':'K','payload':{'summary':'dow"), 400,
+                  "JSON parse");
+    assert_item(0, TRIGGER, "watchfire/unreadable-request");
+    assert_non_null(strstr(got->details, "\"routing_key\":\"*\",\"payload\":{\"summary\":\"dow"));
+    assert_int_equal(SEND(wf_events_alert, "{'routing_key':'L','payload':{"), 400);
+    assert_null(got);
+    assert_int_equal(event("resolve", "", "{}"), 400);
+    assert_null(got);
+}
+
+static void every_label_tag_and_responder_is_kept(void **state)
+{
+    const char *labels = "";
+    (void)state;
+    for (int i = 0; i < 300; i++)
+        labels = TEXT("%s'l%d':'v',", labels, i);
+    SEND(wf_opsgenie_create,
+         TEXT("{'responders':[{'name':'a'},{'username':'b'}],'teams':['c'],"
+              "'tags':['x','y'],'details':{%s'env':'prod'}}",
+              labels),
+         GENIE);
+    assert_int_equal(got->n_labels, 303);
+    assert_int_equal(got->labels[0]->n_more_values, 2);
+    assert_string_equal(got->labels[0]->more_values[1], "c");
+    assert_string_equal(got->labels[1]->value, "[\"x\", \"y\"]");
+    assert_string_equal(got->labels[1]->more_values[1], "y");
+    SEND(wf_hook_json, "{'labels':['env=prod',{'name':'team','value':'db'}],'tags':'x'}", HOOK);
+    assert_int_equal(got->n_labels, 3);
+    SEND(wf_hook_grafana, "{'ruleId':7,'tags':{'env':'prod'}}", HOOK);
+    assert_string_equal(got->labels[0]->value, "prod");
+    event("trigger", "a", TEXT("{'custom_details':{'a':'%s'}}", times(9000, "x")));
+    assert_int_equal(got->n_cut_fields, 1);
+}
+
+static void grafana_without_data_says_so(void **state)
+{
+    static const char *const alerts[][2] = {
+        {"'labels':{'alertname':'DatasourceNoData'},'annotations':{'summary':'Slow'}",
+         "No data: Slow"},
+        {"'labels':{'alertname':'DatasourceError','rulename':'Slow'}", "Query error: Slow"},
+        {"'labels':{'alertname':'Slow'},'annotations':{'grafana_state_reason':'NoData'}",
+         "No data: Slow"},
+        {"'labels':{'alertname':'Errors'}", "Errors"}};
+    (void)state;
+    for (size_t i = 0; i < sizeof alerts / sizeof *alerts; i++) {
+        SEND(wf_hook_grafana, TEXT("{'alerts':[{%s}]}", alerts[i][0]), HOOK);
+        assert_string_equal(got->summary, alerts[i][1]);
+    }
+}
+
+static void a_ping_that_reports_trouble_is_a_failure(void **state)
+{
+    // The path's last word, the query, the body.
+    static const char *const failed[][3] = {{"-1", "", ""},
+                                            {"0xC0000005", "", ""},
+                                            {"99999999999999999999", "", ""},
+                                            {"False", "", ""},
+                                            {NULL, "status=up&status=DOWN", ""},
+                                            {"0", "state=fail", ""},
+                                            {NULL, "success=0", ""},
+                                            {NULL, "", "status=down"},
+                                            {NULL, "", "{'status':'failed'}"}};
+    static const char *const healthy[][3] = {{"00", "", "status=down"},
+                                             {NULL, "status=up&msg=OK&ping=", ""},
+                                             {NULL, "success=1", ""},
+                                             {NULL, "", "{'status':'firing','alerts':[]}"},
+                                             {NULL, "rid=7", "0 errors"}};
+    (void)state;
+    for (size_t i = 0; i < sizeof failed / sizeof *failed; i++) {
+        SEND(wf_healthchecks_ping, failed[i][2], .parts = {"K", "job", failed[i][0]},
+             .query = failed[i][1]);
+        assert_item(0, PING_FAILED, "job");
+    }
+    for (size_t i = 0; i < sizeof healthy / sizeof *healthy; i++) {
+        SEND(wf_healthchecks_ping, healthy[i][2], .parts = {"K", "job", healthy[i][0]},
+             .query = healthy[i][1]);
+        assert_item(0, PING, "job");
+    }
+    SEND(wf_opsgenie_ping, "{'status':'resolved','alerts':[]}", GENIE, .parts = {"watchdog"});
+    assert_int_equal(in.n_items, 0);
+}
+
 int main(void)
 {
     const struct CMUnitTest tests[] = {
         cmocka_unit_test(a_long_event_of_a_stranger_is_not_parsed),
+        cmocka_unit_test(odd_fields_still_open_an_alert),
+        cmocka_unit_test(long_keys_stay_apart_and_resolve),
+        cmocka_unit_test(broken_json_and_forms_are_read),
+        cmocka_unit_test(a_refused_alert_is_reported_without_its_key),
+        cmocka_unit_test(every_label_tag_and_responder_is_kept),
+        cmocka_unit_test(grafana_without_data_says_so),
+        cmocka_unit_test(a_ping_that_reports_trouble_is_a_failure),
         cmocka_unit_test(an_event_becomes_a_signal),
         cmocka_unit_test(a_refusal_names_the_field),
         cmocka_unit_test(no_alert_is_refused_for_its_words),

@@ -5,11 +5,11 @@
 
 // --- what outsiders send (intake/, api/visit.h) ------------------------------------------------
 #define WF_EVENT_BYTES_MAX (512 * 1024) // a body with one alert, as PagerDuty has it
-#define WF_DEDUP_KEY_MAX   255          // characters, as PagerDuty has it
 // A webhook's body has a whole group of alerts, some thousands at most, and a ping's a job's output.
 // Only those of a known routing key are parsed, one at a time.
 #define WF_HOOK_BYTES_MAX  (2 * 1024 * 1024)
 #define WF_HOOK_MEMORY_MAX (16 * WF_HOOK_BYTES_MAX)
+#define WF_HOOK_FIELDS_MAX 4096 // of an alert that is sent as a form; more than it can have labels
 // A longer event is parsed only when its routing key is known. Parsing costs far more than receiving.
 #define WF_STRANGER_JSON_MAX 2048
 // Addresses of SNS that a front asks or remembers: a certificate for each of Amazon's regions.

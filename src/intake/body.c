@@ -1,0 +1,281 @@
+// SPDX-License-Identifier: Apache-2.0
+#include "intake/body.h"
+
+#define ZLIB_CONST
+#include <glib.h>
+#include <string.h>
+#include <zlib.h>
+
+#include "base/utf8.h"
+#include "http/url.h"
+#include "intake/reading.h"
+
+#define SPACE " \t\r\n"
+
+static bool starts_with(struct wf_bytes b, const char *prefix)
+{
+    return b.len >= strlen(prefix) && memcmp(b.data, prefix, strlen(prefix)) == 0;
+}
+
+// Returns a header's parameter, such as "charset=", without its quotes; or "".
+static const char *parameter(struct wf_arena *a, const char *header, const char *name)
+{
+    const char *p = header ? strcasestr(header, name) : NULL;
+    if (!p)
+        return "";
+    p += strlen(name);
+    return *p == '"' ? wf_arena_copy(a, p + 1, strcspn(p + 1, "\""))
+                     : wf_arena_copy(a, p, strcspn(p, ";" SPACE));
+}
+
+// --- compression and character sets ---
+
+#define GZIP_MAGIC "\x1f\x8b"
+enum { GZIP_OR_ZLIB = MAX_WBITS + 32, RAW_DEFLATE = -MAX_WBITS };
+
+// Writes at most size bytes and returns their number.
+static size_t decompress(struct wf_bytes from, int format, uint8_t *to, size_t size)
+{
+    z_stream z = {.next_in = from.data, .avail_in = (uInt)from.len, .avail_out = (uInt)size};
+    int rc;
+    z.next_out = to;
+    if (inflateInit2(&z, format) != Z_OK)
+        return 0;
+    while ((rc = inflate(&z, Z_FINISH)) == Z_STREAM_END &&
+           starts_with((struct wf_bytes){z.next_in, z.avail_in}, GZIP_MAGIC))
+        inflateReset(&z); // gzip allows several members
+    inflateEnd(&z);
+    // Raw deflate has no header, so plain text can look like the start of a stream.
+    return format == RAW_DEFLATE && rc != Z_STREAM_END && z.avail_out > 0 ? 0 : size - z.avail_out;
+}
+
+static void convert_charset(struct wf_intake *in)
+{
+    const char *data = (const char *)in->body.data;
+    bool utf16 = starts_with(in->body, "\xff\xfe") || starts_with(in->body, "\xfe\xff");
+    const char *charset = utf16 ? "UTF-16" : parameter(in->arena, in->content_type, "charset=");
+    gsize len;
+    if (!*charset || in->body.len == 0 || wf_utf8_valid(data, in->body.len))
+        return;
+    // An unauthenticated client does not get to load arbitrary converters.
+    if (!in->routing_key &&
+        !wf_intake_among(charset, "utf-16 utf-16le utf-16be iso-8859-1 windows-1252"))
+        return;
+    char *text = g_convert(data, (gssize)in->body.len, "UTF-8", charset, NULL, &len, NULL);
+    if (text)
+        in->body = (struct wf_bytes){wf_arena_copy(in->arena, text, len), len};
+    g_free(text);
+}
+
+int wf_body_decode(struct wf_intake *in, struct wf_err *err)
+{
+    const char *encoding = in->content_encoding ? in->content_encoding : "";
+    size_t max = in->body_max ? in->body_max : WF_HOOK_BYTES_MAX;
+    bool gzip = starts_with(in->body, GZIP_MAGIC);
+    if (in->decoded)
+        return WF_OK;
+    if (in->body_skipped)
+        return wf_fail_reason(err, WF_INVALID_ARGUMENT, WF_WHY_TOO_LONG,
+                              "the body is larger than %zu bytes", max);
+    if (gzip || wf_intake_among(encoding, "gzip x-gzip deflate")) {
+        uint8_t *plain = wf_arena_alloc(in->arena, max + 1);
+        size_t len = decompress(in->body, GZIP_OR_ZLIB, plain, max + 1);
+        if (len == 0 && !gzip)
+            len = decompress(in->body, RAW_DEFLATE, plain, max + 1);
+        if (len > max)
+            return wf_fail_reason(err, WF_INVALID_ARGUMENT, WF_WHY_TOO_LONG,
+                                  "the decompressed body is larger than %zu bytes", max);
+        if (len == 0 && gzip)
+            return wf_fail_reason(err, WF_INVALID_ARGUMENT, WF_WHY_MALFORMED,
+                                  "the gzip body is damaged or empty");
+        if (len > 0) // else a proxy has decompressed it and left the header
+            in->body = (struct wf_bytes){plain, len};
+    } else if (wf_intake_among(encoding, "br zstd snappy compress") &&
+               !wf_utf8_valid((const char *)in->body.data, in->body.len)) {
+        return wf_fail_reason(err, WF_INVALID_ARGUMENT, WF_WHY_MALFORMED,
+                              "the Content-Encoding %s is not supported: use gzip", encoding);
+    }
+    convert_charset(in);
+    if (starts_with(in->body, "\xef\xbb\xbf"))
+        in->body = (struct wf_bytes){in->body.data + 3, in->body.len - 3};
+    in->decoded = true;
+    return WF_OK;
+}
+
+// --- forms ---
+
+struct form {
+    struct wf_arena *arena;
+    json_t *fields;
+    size_t count;
+    size_t parsed;       // bytes of values that were parsed as JSON
+    const char *wrapped; // the value that may be the real body, or NULL
+};
+
+static const char *unescape(struct wf_arena *a, const char *s, size_t n)
+{
+    const char *text = wf_url_decode_lenient(s, n, true, a);
+    return wf_intake_mend(a, text, strlen(text));
+}
+
+bool wf_body_next_field(struct wf_arena *a, const char **rest, const char **name,
+                        const char **value)
+{
+    const char *s = *rest + strspn(*rest, "&");
+    size_t n = strcspn(s, "&"), name_len = strcspn(s, "=&");
+    if (n == 0)
+        return false;
+    *name = unescape(a, s, name_len);
+    *value = name_len < n ? unescape(a, s + name_len + 1, n - name_len - 1) : "";
+    *rest = s + n;
+    return true;
+}
+
+// Takes the reference to value.
+static void set_or_append(json_t *object, const char *name, json_t *value)
+{
+    json_t *old = json_object_get(object, name);
+    if (json_is_array(old))
+        json_array_append_new(old, value);
+    else
+        json_object_set_new(object, name, old ? json_pack("[Oo]", old, value) : value);
+}
+
+static void add_field(struct form *f, const char *name, const char *text)
+{
+    json_t *value = NULL, *parent = f->fields;
+    size_t n = strcspn(name, ".[");
+    const char *outer = wf_arena_copy(f->arena, name, n), *rest = name + n + (name[n] != '\0');
+    const char *inner = wf_arena_copy(f->arena, rest, strcspn(rest, "]"));
+    char first = text[strspn(text, SPACE)];
+    f->count++;
+    if (first == '{' && wf_intake_among(name, "payload json data body alert"))
+        f->wrapped = text;
+    if ((first == '{' || first == '[') && (f->parsed += strlen(text)) <= WF_FORM_BYTES_MAX)
+        value = json_loads(text, 0, NULL);
+    if (*inner && !json_object_get(parent, outer))
+        json_object_set_new(parent, outer, json_object());
+    if (*inner && json_is_object(json_object_get(parent, outer))) {
+        parent = json_object_get(parent, outer);
+        name = inner;
+    }
+    set_or_append(parent, *inner ? name : outer, value ? value : json_string(text));
+}
+
+static void read_multipart(struct form *f, const char *text, const char *boundary)
+{
+    const char *line = wf_arena_printf(f->arena, "\r\n--%s", boundary), *end, *value;
+    for (const char *part = strstr(text, line + 2);
+         part && f->count <= WF_HOOK_FIELDS_MAX && (value = strstr(part, "\r\n\r\n")) &&
+         (end = strstr(value + 4, line));
+         part = end) {
+        const char *head = wf_arena_copy(f->arena, part, (size_t)(value - part));
+        add_field(f, parameter(f->arena, head, "name="),
+                  wf_arena_copy(f->arena, value + 4, (size_t)(end - value - 4)));
+    }
+}
+
+// curl labels every body as a form, and some senders label none, so the text decides too.
+static bool is_urlencoded(const char *text, const char *content_type)
+{
+    size_t n = strcspn(text, "={\"<" SPACE);
+    return n > 0 && text[n] == '=' &&
+           (!strchr(text, ' ') || (content_type && strcasestr(content_type, "urlencoded")));
+}
+
+char *wf_body_form(struct wf_arena *a, const char *text, const char *content_type)
+{
+    const char *boundary = parameter(a, content_type, "boundary="), *name, *value;
+    if (!*boundary && !is_urlencoded(text, content_type))
+        return NULL;
+    struct form f = {.arena = a, .fields = json_object()};
+    const char *rest = *boundary ? "" : g_strchomp(wf_arena_text(a, text));
+    char *json = NULL;
+    if (*boundary)
+        read_multipart(&f, text, boundary);
+    while (f.count <= WF_HOOK_FIELDS_MAX && wf_body_next_field(a, &rest, &name, &value))
+        add_field(&f, name, value);
+    if (f.wrapped && !json_object_get(f.fields, "routing_key") &&
+        !json_object_get(f.fields, "summary") && !json_object_get(f.fields, "message"))
+        json = wf_arena_text(a, f.wrapped);
+    else if (f.count > 0 && f.count <= WF_HOOK_FIELDS_MAX)
+        json = wf_intake_dump(a, f.fields);
+    json_decref(f.fields);
+    return json;
+}
+
+// --- broken JSON ---
+
+static bool is_escape(const char *s)
+{
+    if (s[1] == 'u')
+        return g_ascii_isxdigit(s[2]) && g_ascii_isxdigit(s[3]) && g_ascii_isxdigit(s[4]) &&
+               g_ascii_isxdigit(s[5]);
+    return s[1] && strchr("\"\\/bfnrt", s[1]);
+}
+
+// True if the text after a quote continues as JSON does after a string.
+static bool ends_string(const char *s)
+{
+    s += strspn(s, SPACE);
+    if (*s != ',' && *s != ':')
+        return *s == '}' || *s == ']' || *s == '\0';
+    s += 1 + strspn(s + 1, SPACE);
+    return strchr("\"{}[]-0123456789", *s) || strncmp(s, "true", 4) == 0 ||
+           strncmp(s, "false", 5) == 0 || strncmp(s, "null", 4) == 0;
+}
+
+char *wf_body_repair_json(struct wf_arena *a, const char *text)
+{
+    static const char controls[] = "\n\r\t\"\\", escapes[] = "nrt\"\\";
+    char *json = wf_arena_alloc(a, 2 * strlen(text) + 1), *to = json;
+    bool in_string = false;
+    for (const char *s = text; *s; s++) {
+        const char *control = strchr(controls, *s);
+        if (*s == '"' && (!in_string || ends_string(s + 1))) {
+            in_string = !in_string;
+            *to++ = *s;
+        } else if (!in_string) {
+            if (*s != ',' || !strchr("}]", s[1 + strspn(s + 1, SPACE)]))
+                *to++ = *s;
+        } else if (*s == '\\' && is_escape(s)) {
+            *to++ = *s++;
+            *to++ = *s;
+        } else if (control) {
+            *to++ = '\\';
+            *to++ = escapes[control - controls];
+        } else {
+            *to++ = (char)((unsigned char)*s < ' ' ? ' ' : *s);
+        }
+    }
+    *to = '\0';
+    return json;
+}
+
+// Returns the end of the JSON string whose text begins at p.
+static const uint8_t *string_end(const uint8_t *p, const uint8_t *end)
+{
+    while (p < end && *p != '"')
+        p += *p == '\\' && p + 1 < end ? 2 : 1;
+    return p;
+}
+
+const char *wf_body_scan_member(struct wf_arena *a, struct wf_bytes json, const char *name)
+{
+    const uint8_t *end = json.len ? json.data + json.len : json.data;
+    bool named = false;
+    int depth = 0;
+    for (const uint8_t *p = json.data; p != end; p += p < end) {
+        depth += (*p == '{') - (*p == '}');
+        named = named && *p != ',' && *p != '{';
+        if (*p != '"')
+            continue;
+        const uint8_t *text = p + 1;
+        p = string_end(text, end);
+        size_t len = (size_t)(p - text);
+        if (named)
+            return wf_intake_mend(a, text, len);
+        named = depth == 1 && len == strlen(name) && memcmp(text, name, len) == 0;
+    }
+    return "";
+}
