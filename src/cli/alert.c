@@ -8,6 +8,7 @@
 #include "cli/runs.h"
 #include "cli/table.h"
 #include "cli/text.h"
+#include "pager/signal.h"
 #include "proto/fields.h"
 #include "proto/time.h"
 #include "watchfire/v1/alert.pb-c.h"
@@ -44,11 +45,17 @@ static void put_table(struct wf_cli *cli, struct wf_table *t, unsigned indent)
 
 static void put_title(struct wf_cli *cli, const Wf__Alert *a)
 {
+    Wf__Alert shown = *a;
+    Wf__Signal current;
+    if (a->signal) {
+        current = wf_signal_current(a);
+        shown.signal = &current;
+    }
     wf_cli_line(cli,
                 a->shadow     ? "{id} {service} (SHADOW), {signal.severity}: {signal.summary}"
                 : *a->service ? "{id} {service}, {signal.severity}: {signal.summary}"
                               : "{id}, a call: {signal.summary}",
-                &a->base);
+                &shown.base);
 }
 
 // --- one screen ----------------------------------------------------------------------------------
@@ -125,9 +132,14 @@ static void put_facts(struct wf_cli *cli, const Wf__Alert *a)
         {true, "IC called in", "{commander_call_id}"},
         {true, *a->service ? "Source" : "Called by", "{signal.source}"},
         {true, "Runbook", "{signal.runbook_url}"},
+        {true, "Runbook", "{signal.runbook_text}"},
         {true, "Link", "{signal.url}"},
         {true, "Labels", "{signal.labels}"},
-        {true, "Details", "{signal.details}"},
+        {true, "First sent as",
+         a->latest && a->signal && strcmp(a->latest->summary, a->signal->summary) != 0
+             ? "{signal.summary}"
+             : ""},
+        {true, "Details", a->latest ? "{latest.details}" : "{signal.details}"},
     };
     for (size_t i = 0; i < sizeof facts / sizeof facts[0]; i++) {
         struct wf_buf text;
@@ -140,6 +152,16 @@ static void put_facts(struct wf_cli *cli, const Wf__Alert *a)
     }
 }
 
+static void put_cuts(struct wf_cli *cli, const Wf__Signal *s)
+{
+    struct wf_arena arena;
+    wf_arena_init_sure(&arena);
+    const char *cuts = s ? wf_signal_cuts(&arena, s) : "";
+    if (*cuts)
+        wf_print_section(&cli->printer, "Cut to fit", cuts);
+    wf_arena_free(&arena);
+}
+
 static int show(struct wf_cli *cli, const ProtobufCMessage *response)
 {
     const Wf__Alert *a = (const void *)wf_field_message(response, "alert");
@@ -147,6 +169,7 @@ static int show(struct wf_cli *cli, const ProtobufCMessage *response)
         return wf_cli_show(cli, response);
     put_title(cli, a);
     put_facts(cli, a);
+    put_cuts(cli, a->signal);
     put_people(cli, a, 0);
     wf_print_staleness(&cli->printer, response);
     if (cli->args.command->next)

@@ -205,7 +205,7 @@ const struct wf_cli_part wf_cli_alert = {
          COLUMNS(TEXT("ID", "id"), {.header = "SERVICE", .path = "service", .empty = "(call)"},
                  TEXT("SHADOW", "shadow"), TEXT("STATE", "state"),
                  TEXT("SEVERITY", "signal.severity"), AGO("OPENED", "triggered_at"),
-                 TEXT("SUMMARY", "signal.summary"))},
+                 {.header = "SUMMARY", .path = "latest.summary", .otherwise = {"signal.summary"}})},
         {&wf__paged_person__descriptor,
          COLUMNS(UTC("WHEN", "paged_at"), TEXT("WHO", "user"), TEXT("UNREACHABLE", "unreachable"),
                  TEXT("WHY", "why"))},

@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 // The table: routes.
 #include "cli/command_params.h"
+#include "cli/matchers.h"
 #include "watchfire/v1/route.pb-c.h"
 
 #define ROUTE_CALL(m) .service = &wf__route_service__descriptor, .method = m
@@ -35,6 +36,7 @@ static const struct wf_cli_command commands[] = {
      .alias = "new add",
      .summary = "Make a route",
      ROUTE_CALL("CreateRoute"),
+     .run = wf_cli_run_with_matchers,
      .params = PARAMS(
          ARG("ROUTE", "route.name", STRING, "its name, which stays: \"databases\""),
          NEED_FLAG("service", 's', "route.service", STRING, "the service that the alerts come to"),
@@ -48,6 +50,7 @@ static const struct wf_cli_command commands[] = {
      .alias = "set edit",
      .summary = "Change a route",
      ROUTE_CALL("UpdateRoute"),
+     .run = wf_cli_run_with_matchers,
      .params = PARAMS(
          KEY_ARG("ROUTE", "route.name", STRING, "its name"),
          FLAG("service", 's', "route.service", STRING, "the service that the alerts come to"),

@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 // The table: silences.
 #include "cli/command_params.h"
+#include "cli/matchers.h"
 #include "watchfire/v1/silence.pb-c.h"
 
 #define SILENCE_CALL(m) .service = &wf__silence_service__descriptor, .method = m
@@ -40,6 +41,7 @@ static const struct wf_cli_command commands[] = {
      .alias = "new add",
      .summary = "Make a silence",
      SILENCE_CALL("CreateSilence"),
+     .run = wf_cli_run_with_matchers,
      .params =
          PARAMS(ARG("SILENCE", "silence.name", STRING, "its name, which stays: \"db-upgrade\""),
                 SILENCE_FLAGS),
@@ -52,6 +54,7 @@ static const struct wf_cli_command commands[] = {
      .alias = "set edit",
      .summary = "Change a silence",
      SILENCE_CALL("UpdateSilence"),
+     .run = wf_cli_run_with_matchers,
      .params = PARAMS(KEY_ARG("SILENCE", "silence.name", STRING, "its name"), SILENCE_FLAGS),
      .view = "silence",
      .id = "silence.name"},

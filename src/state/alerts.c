@@ -339,7 +339,7 @@ static void complete(struct wf_state_reader *r, Wf__Alert *a)
 {
     const Wf__Service *s = (void *)wf_thing_find(r->db, &r->arena, &wf_kind_service, a->service);
 
-    if (s && a->signal && !*a->signal->runbook_url)
+    if (s && a->signal && !*a->signal->runbook_url && !*a->signal->runbook_text)
         a->signal->runbook_url = s->runbook_url;
     for (size_t i = 0; i < a->n_people; i++)
         if (wf_alert_fate(r->db, &r->arena, wf_alert_number(a->id), a->people[i], 0) ==

@@ -3,6 +3,7 @@
 
 #include <string.h>
 
+#include "pager/labels.h"
 #include "state/episodes.h"
 #include "state/escalation.h"
 #include "state/grants.h"
@@ -62,13 +63,8 @@ bool wf_decoy_is_shaped(struct wf_op *op, const struct wf_alert *a)
 
 static bool says_the_same(const Wf__Signal *a, const Wf__Signal *b)
 {
-    bool same = a->severity == b->severity && a->n_labels == b->n_labels &&
-                strcmp(a->summary, b->summary) == 0 && strcmp(a->source, b->source) == 0;
-
-    for (size_t i = 0; same && i < a->n_labels; i++)
-        same = strcmp(a->labels[i]->name, b->labels[i]->name) == 0 &&
-               strcmp(a->labels[i]->value, b->labels[i]->value) == 0;
-    return same;
+    return a->severity == b->severity && strcmp(a->summary, b->summary) == 0 &&
+           strcmp(a->source, b->source) == 0 && wf_labels_equal(a, b);
 }
 
 static void end_doubt(struct wf_op *op, Wf__Alert *m)
@@ -130,6 +126,7 @@ static void doubt(struct wf_op *op, struct wf_alert *a, const char *why)
     wf_alert_note(op, a, WF__PAGER_ACTION__DOUBTED,
                   wf_arena_printf(op->arena, "%s: its next firing pages", why));
     m->doubted = true;
+    m->latest = NULL;
     if (m->leased) {
         wf_lease_drop(op, a->number);
         m->leased = false;

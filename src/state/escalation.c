@@ -4,10 +4,10 @@
 #include <string.h>
 
 #include "pager/contact.h"
-#include "pager/signal.h"
 #include "proto/names.h"
 #include "proto/time.h"
 #include "state/access.h"
+#include "state/alert_text.h"
 #include "state/chat.h"
 #include "state/commanders.h"
 #include "state/contacts.h"
@@ -23,6 +23,7 @@
 #include "state/merging.h"
 #include "state/muster.h"
 #include "state/service.h"
+#include "state/silence.h"
 #include "state/spooled.h"
 #include "state/waiting.h"
 
@@ -504,7 +505,7 @@ Wf__Alert *wf_alert_signal(struct wf_op *op, const Wf__Actor *by, const Wf__Serv
 Wf__Alert *wf_alert_signal_to(struct wf_op *op, const Wf__Actor *by, const Wf__Service *service,
                               const Wf__Signal *given, int64_t number)
 {
-    Wf__Signal *s = wf_signal_fit_v2(op->arena, given);
+    Wf__Signal *s = wf_alert_fit(op, given);
     wf_unix_ms rises, anew;
     Wf__Urgency urgency = wf_holds_urgency(op, service, s, wf_when(op), &rises);
     struct wf_alert a;
@@ -524,16 +525,21 @@ Wf__Alert *wf_alert_signal_to(struct wf_op *op, const Wf__Actor *by, const Wf__S
     bool worse =
         s->ticket == a.m->signal->ticket ? s->severity < a.m->signal->severity : !s->ticket;
     bool begins = !known || a.m->doubted || (urgency < a.m->urgency && worse);
-    wf_decoy_fired(op, &a, by, s, begins || worse);
+    bool replaces = begins || worse || wf_silence_misses(op, &a, s);
+    wf_decoy_fired(op, &a, by, s, replaces);
     if (begins) {
         a.m->urgency = known && a.m->urgency < urgency ? a.m->urgency : urgency;
         begin(op, &a, wf_when(op));
         if (op->spooled) // it has not been idle there
             a.m->held_at = wf_arena_time(op->arena, op->time);
     }
-    if (begins || worse) {
+    if (replaces) {
         a.m->signal = s;
+        a.m->latest = NULL;
         note_trigger(op, &a, by);
+        wf_alert_log_cuts(op, &a);
+    } else {
+        wf_alert_text_update(op, &a, by, given);
     }
     if (!known && rises != INT64_MAX)
         note(op, &a, WF__PAGER_ACTION__SUPPRESSED, 0, wf_service_why_low(op->arena, rises));

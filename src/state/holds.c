@@ -8,11 +8,13 @@
 #include "state/alone.h"
 #include "state/due.h"
 #include "state/escalation.h"
+#include "state/fan_out.h"
 #include "state/leaders.h"
 #include "state/lease.h"
 #include "state/quiet.h"
 #include "state/route.h"
 #include "state/rows.h"
+#include "state/schema.h"
 #include "state/service.h"
 #include "state/silence.h"
 #include "state/things.h"
@@ -211,6 +213,25 @@ static void say(struct wf_case *c, Wf__SimulateAlertResponse *answer, const char
     answer->n_notes++;
 }
 
+// Follows the first recipient, names the services of the others, and returns the first route.
+static const Wf__Route *foresee_branches(struct wf_case *c, Wf__SimulateAlertResponse *answer)
+{
+    struct wf_branches plan;
+
+    wf_fan_out_plan(c, &plan);
+    for (size_t i = 1; i < plan.n; i++)
+        say(c, answer,
+            wf_arena_printf(c->arena, "opens a separate alert in %s for %s=%s (not shown here)",
+                            plan.all[i].service->name, plan.all[i].recipients.name,
+                            plan.all[i].recipients.value));
+    if (plan.doubt)
+        say(c, answer,
+            wf_arena_printf(c->arena, "is not routed to every recipient: %s", plan.doubt));
+    c->signal = wf_branch_signal(c, &plan.all[0]);
+    c->service = plan.all[0].service;
+    return plan.all[0].route;
+}
+
 Wf__Urgency wf_holds_foresee(struct wf_case *c, Wf__SimulateAlertResponse *answer)
 {
     enum { HOLDS_SHOWN = 8 };
@@ -219,9 +240,14 @@ Wf__Urgency wf_holds_foresee(struct wf_case *c, Wf__SimulateAlertResponse *answe
 
     s = c->signal ? *c->signal : s;
     s.severity = s.severity ? s.severity : WF__ALERT_SEVERITY__CRITICAL;
-    c->signal = wf_signal_fit_v2(c->arena, &s);
-    c->steps = WF_ROUTE_STEPS;
-    const Wf__Route *r = wf_route_find(c);
+    c->signal =
+        (wf_schema_version(c->db) >= WF_SCHEMA_3 ? wf_signal_fit : wf_signal_fit_v2)(c->arena, &s);
+    c->steps = wf_route_steps(c->signal);
+    const char *cuts = wf_signal_cuts(c->arena, c->signal);
+    if (*cuts)
+        say(c, answer, wf_arena_printf(c->arena, "is cut to fit: %s", cuts));
+    const Wf__Route *r =
+        wf_fans_out(c->signal, NULL) ? foresee_branches(c, answer) : wf_route_find(c);
     if (r)
         say(c, answer,
             wf_arena_printf(c->arena, "goes to %s by the route %s", c->service->name, r->name));

@@ -3,6 +3,7 @@
 
 #include <string.h>
 
+#include "pager/labels.h"
 #include "pager/matcher.h"
 #include "proto/time.h"
 #include "state/decoys.h"
@@ -140,13 +141,19 @@ static void likeness(const Wf__Service *s, const Wf__Signal *signal, uint8_t out
         const char *value = wf_label_of(s->name, signal, s->group_by[i]);
         wf_hash_update(&h, s->group_by[i], strlen(s->group_by[i]) + 1);
         wf_hash_update(&h, value, strlen(value) + 1);
+        const Wf__Label *l = wf_label_find(signal, s->group_by[i]);
+        for (size_t k = 0; l && k < l->n_more_values; k++)
+            wf_hash_update(&h, l->more_values[k], strlen(l->more_values[k]) + 1);
     }
     wf_hash_final(&h, out);
 }
 
-// Alerts that have none of the labels have nothing in common.
+// Alerts that have none of the labels have nothing in common. Alerts may also differ in what was cut.
 static bool has_group(const Wf__Service *s, const Wf__Signal *signal)
 {
+    for (size_t i = 0; i < s->n_group_by; i++)
+        if (wf_label_is_cut(signal, s->group_by[i]))
+            return false;
     for (size_t i = 0; i < s->n_group_by; i++)
         if (wf_label_of(s->name, signal, s->group_by[i])[0] != '\0')
             return true;

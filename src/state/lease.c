@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 #include "state/lease.h"
 
+#include "state/alert_text.h"
 #include "state/decoys.h"
 #include "state/due.h"
 #include "state/escalation.h"
@@ -11,6 +12,7 @@
 #include "state/routing_keys.h"
 #include "state/rows.h"
 #include "state/episodes.h"
+#include "state/schema.h"
 
 enum { RESERVE_MS = 300000 };
 
@@ -82,8 +84,9 @@ void wf_lease_fall_due(struct wf_op *op, const char *number)
     }
 }
 
-// True if the item must go into the log. A repeat becomes a renewal, which has only the key.
-static bool is_news(struct wf_state_reader *r, const char *service, wf_unix_ms now,
+// True if the item must go into the log. A repeat becomes a renewal, which has only the key
+// and changed text. Text that changes often waits for a renewal that is due anyway.
+static bool is_news(struct wf_state_reader *r, const char *service, wf_unix_ms now, bool takes_text,
                     Wf__IntakeItem *item)
 {
     const char *key = item->signal->key;
@@ -98,10 +101,18 @@ static bool is_news(struct wf_state_reader *r, const char *service, wf_unix_ms n
     // An alert without a lease is doubted, or another source has opened it.
     if (due == 0 || news == WF_FIRES_ANEW || item->may_be_over)
         return true;
+    struct wf_arena_mark mark = wf_arena_here(&r->arena);
+    const Wf__Signal sent = *item->signal;
+    const Wf__Alert *m = takes_text ? wf_alert_read(r->db, &r->arena, alert) : NULL;
+    bool changed = m && wf_alert_text_differs(m, &sent);
+    bool at_once = changed && m->text_updates < WF_TEXT_UPDATES_LOGGED;
+    wf_arena_back(&r->arena, mark);
     item->action = WF__INTAKE_ACTION__RENEW;
     wf__signal__init(item->signal);
     item->signal->key = key;
-    return news == WF_START_MOVED || due < now + (int64_t)item->lease_seconds * 1000;
+    item->signal->summary = changed ? sent.summary : item->signal->summary;
+    item->signal->details = changed ? sent.details : item->signal->details;
+    return at_once || news == WF_START_MOVED || due < now + (int64_t)item->lease_seconds * 1000;
 }
 
 int wf_state_news(struct wf_state_reader *r, const uint8_t hash[WF_HASH_SIZE], wf_unix_ms now,
@@ -110,6 +121,7 @@ int wf_state_news(struct wf_state_reader *r, const uint8_t hash[WF_HASH_SIZE], w
     bool begun = wf_reader_begin(r);
     struct wf_routing_key key;
     bool opens = false, closes = false; // an item that is kept, which a later one may undo
+    bool takes_text = wf_schema_version(r->db) >= WF_SCHEMA_3;
     size_t kept = 0;
     int rc = wf_routing_key_find(r->db, &r->arena, (struct wf_bytes){hash, WF_HASH_SIZE}, now, &key,
                                  err);
@@ -117,7 +129,7 @@ int wf_state_news(struct wf_state_reader *r, const uint8_t hash[WF_HASH_SIZE], w
     for (size_t i = 0; rc == WF_OK && i < *n; i++) {
         Wf__IntakeItem *item = items[i];
         if (!(item->action == WF__INTAKE_ACTION__TRIGGER ? closes : opens) &&
-            !is_news(r, key.service, now, item))
+            !is_news(r, key.service, now, takes_text, item))
             continue;
         opens = opens || item->action == WF__INTAKE_ACTION__TRIGGER;
         closes = closes || item->action == WF__INTAKE_ACTION__RESOLVE;

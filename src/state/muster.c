@@ -7,6 +7,7 @@
 #include "proto/time.h"
 #include "state/access.h"
 #include "state/alert_requests.h"
+#include "state/alert_text.h"
 #include "state/drill.h"
 #include "state/incident.h"
 #include "state/ledger.h"
@@ -58,8 +59,8 @@ Wf__Alert *wf_muster_call(struct wf_op *op, const struct wf_muster_call *call,
     s.url = call->url && call->url[0] != '\0' ? call->url
             : call->incident                  ? call->incident->call_url
                                               : "";
-    wf_alert_new(op, wf_arena_printf(op->arena, "@%s", call->whose), NULL,
-                 wf_signal_fit_v2(op->arena, &s), &a);
+    wf_alert_new(op, wf_arena_printf(op->arena, "@%s", call->whose), NULL, wf_alert_fit(op, &s),
+                 &a);
     if ((a.m->for_commander = call->escalates_at != 0))
         a.m->escalates_at = wf_arena_time(op->arena, call->escalates_at);
     if (call->low)
@@ -216,6 +217,8 @@ void wf_muster_brief(struct wf_db *db, struct wf_arena *a, uint64_t incident,
             continue;
         m->n_people = m->signal->n_labels = 0;
         m->signal->details = "";
+        if (m->latest)
+            m->latest->details = "";
         b->alerts[b->n_alerts++] = m;
     }
 }

@@ -6,6 +6,7 @@
 
 #include "pager/signal.h"
 #include "proto/time.h"
+#include "state/alert_text.h"
 #include "state/contacts.h"
 #include "state/decoys.h"
 #include "state/ledger.h"
@@ -101,7 +102,7 @@ void wf_owners_alert(struct wf_op *op, const char *key, bool urgent, const char 
         wf_alert_signal(op, &wf_the_pager, service, &s);
         return;
     }
-    wf_alert_new(op, CALLER, NULL, wf_signal_fit_v2(op->arena, &s), &a);
+    wf_alert_new(op, CALLER, NULL, wf_alert_fit(op, &s), &a);
     a.m->urgency = urgent ? WF__URGENCY__HIGH : WF__URGENCY__LOW;
     wf_alert_call(op, &a, &wf_the_pager, &admins);
 }

@@ -3,6 +3,7 @@
 
 #include <string.h>
 
+#include "pager/matcher_syntax.h"
 #include "proto/fields.h"
 #include "proto/time.h"
 #include "state/contacts.h"
@@ -255,6 +256,54 @@ static const char *next_thing(struct survey *s, bool policy, const char *after)
                     "is", kind, after));
 }
 
+static void of_matchers(struct survey *s, const char *const *matchers, size_t n)
+{
+    for (size_t i = 0; i < n; i++) {
+        const char *warning = wf_matcher_warning(s->a, matchers[i]);
+        if (warning)
+            add(s, WF__RISK_KIND__MATCHER, "", NULL, wf_arena_cut(s->a, warning, WF_SUMMARY_MAX));
+    }
+}
+
+// Checks the routes, the silences that have not ended, and the status page, after the token
+// "matchers/KIND/NAME" or from the start. Returns the next token, or "".
+static const char *of_rules(struct survey *s, const char *token, wf_unix_ms at)
+{
+    enum { RULES_STEP = 200, RISKS_STEP = 100 };
+    static const struct {
+        int64_t kind;
+        const char *word;
+        const ProtobufCMessageDescriptor *type;
+    } kinds[] = {{WF__CONFIG_CHANGED__THING_ROUTE, "route", &wf__route__descriptor},
+                 {WF__CONFIG_CHANGED__THING_SILENCE, "silence", &wf__silence__descriptor},
+                 {WF__CONFIG_CHANGED__THING_SITE, "site", &wf__site__descriptor}};
+    const char *after = *token ? strrchr(token, '/') + 1 : "";
+    size_t k = strstr(token, "/site/") ? 2 : strstr(token, "/silence/") ? 1 : 0;
+
+    for (int read = 0; k < sizeof kinds / sizeof *kinds; read++) {
+        if (read == RULES_STEP || (read > 0 && s->n >= RISKS_STEP))
+            return wf_arena_printf(s->a, "matchers/%s/%s", kinds[k].word, after);
+        const void *rule = wf_rows_doc(
+            s->db, s->a, kinds[k].type,
+            wf_db_query(s->db, "SELECT doc FROM things WHERE kind = ? AND name > ? ORDER BY name",
+                        "is", kinds[k].kind, after));
+        const Wf__Route *route = rule;
+        const Wf__Silence *silence = rule;
+        const Wf__Site *site = rule;
+        after = rule ? wf_field_text(rule, "name") : "";
+        s->where = wf_arena_printf(s->a, "%s %s", kinds[k].word, after);
+        if (!rule)
+            k++;
+        else if (kinds[k].type == &wf__route__descriptor)
+            of_matchers(s, route->matchers, route->n_matchers);
+        else if (kinds[k].type == &wf__site__descriptor)
+            of_matchers(s, site->auto_post, site->n_auto_post);
+        else if (!silence->ends_at || wf_timestamp_ms(silence->ends_at) > at)
+            of_matchers(s, silence->matchers, silence->n_matchers);
+    }
+    return "";
+}
+
 // A page's token is the last thing that it has looked at: "schedule/ops".
 int wf_query_risks(struct wf_state_reader *r, const Wf__ListRisksRequest *q, ProtobufCMessage **out,
                    struct wf_err *err)
@@ -263,12 +312,13 @@ int wf_query_risks(struct wf_state_reader *r, const Wf__ListRisksRequest *q, Pro
         WF_NEW(&r->arena, Wf__ListRisksResponse, wf__list_risks_response__init);
     struct survey s = {.db = r->db, .a = &r->arena};
     const char *slash = strchr(q->page_token, '/'), *name = slash ? slash + 1 : "";
-    bool policy = q->page_token[0] == 'p';
+    bool policy = q->page_token[0] == 'p', rules = q->page_token[0] == 'm';
     struct wf_page page;
     int rc = wf_page_begin(&page, q->page_size, slash ? "" : q->page_token, err);
 
     for (uint32_t i = 0;
-         rc == WF_OK && i < page.size && i < WF_RISKS_STEP && s.work < WF_PAGED_MAX / 2; i++) {
+         rc == WF_OK && !rules && i < page.size && i < WF_RISKS_STEP && s.work < WF_PAGED_MAX / 2;
+         i++) {
         if (!(name = next_thing(&s, policy, name)) && !policy) {
             policy = true;
             name = next_thing(&s, policy, "");
@@ -285,6 +335,8 @@ int wf_query_risks(struct wf_state_reader *r, const Wf__ListRisksRequest *q, Pro
         else
             of_schedule(&s, name, wf_timestamp_ms(q->at));
     }
+    if (rc == WF_OK && (rules || !name))
+        answer->next_page_token = of_rules(&s, rules ? q->page_token : "", wf_timestamp_ms(q->at));
     answer->risks = s.risks;
     answer->n_risks = s.n;
     *out = &answer->base;

@@ -3,10 +3,12 @@
 
 #include <string.h>
 
+#include "pager/labels.h"
 #include "pager/matcher.h"
-#include "pager/signal.h"
+#include "state/alert_text.h"
 #include "state/decoys.h"
 #include "state/escalation.h"
+#include "state/fan_out.h"
 #include "state/ledger.h"
 #include "state/near.h"
 #include "state/refuse.h"
@@ -16,10 +18,13 @@
 
 static void check(struct wf_op *op, ProtobufCMessage *thing)
 {
-    const Wf__Route *r = (Wf__Route *)thing;
+    Wf__Route *r = (Wf__Route *)thing;
+    const Wf__Route *old = (void *)wf_thing_find(&op->s->db, op->arena, &wf_kind_route, r->name);
 
     wf_need_line(op, "service", r->service, 1, WF_USER_NAME_MAX);
     wf_need_line(op, "to_label", r->to_label, 0, WF_NAME_MAX);
+    wf_take_matchers(op, &r->matchers, &r->n_matchers, old ? old->matchers : NULL,
+                     old ? old->n_matchers : 0);
     wf_need_matchers(op, r->matchers, r->n_matchers);
     if ((r->to_service[0] == '\0') == (r->to_label[0] == '\0'))
         wf_refuse_field(op, WF_WHY_REQUIRED, "to_service", 0,
@@ -60,10 +65,38 @@ const struct wf_kind wf_kind_route = {
     .changed = changed,
 };
 
+int64_t wf_route_steps(const Wf__Signal *s)
+{
+    bool large = s->n_labels > WF_LABELS_V2_MAX;
+
+    for (size_t i = 0; !large && i < s->n_labels; i++)
+        large = s->labels[i]->n_more_values > 0 || strlen(s->labels[i]->value) > WF_LABEL_VALUE_MAX;
+    return large ? WF_SILENCE_STEPS : WF_ROUTE_STEPS;
+}
+
+bool wf_route_can_page(const struct wf_case *c, const Wf__Service *service)
+{
+    return !service->shadow && wf_policy_of(c->db, c->arena, service)->n_steps > 0;
+}
+
+// Returns the route's service, or NULL. Of a label's values, the first that names a service counts.
+static const Wf__Service *target_of(struct wf_case *c, const Wf__Route *r)
+{
+    const Wf__Label *l = *r->to_label ? wf_label_find(c->signal, r->to_label) : NULL;
+    const char *name = *r->to_label ? wf_label_of("", c->signal, r->to_label) : r->to_service;
+    const void *to = wf_thing_find(c->db, c->arena, &wf_kind_service, name);
+
+    for (size_t i = 0; !to && l && i < l->n_more_values && (c->steps -= WF_ROW_STEPS) >= 0; i++)
+        to = wf_thing_find(c->db, c->arena, &wf_kind_service, l->more_values[i]);
+    return to;
+}
+
 const Wf__Route *wf_route_find(struct wf_case *c)
 {
     const char *from = c->service->name;
-    const Wf__Route *r;
+    const Wf__Route *r, *fallback = NULL;
+    const Wf__Service *fallback_to = NULL;
+    bool doubt = false;
     sqlite3_stmt *q =
         wf_db_query(c->db,
                     "SELECT doc FROM routes r CROSS JOIN things t ON kind = ? AND t.name = r.name"
@@ -71,26 +104,58 @@ const Wf__Route *wf_route_find(struct wf_case *c)
                     "is", (int64_t)WF__CONFIG_CHANGED__THING_ROUTE, from);
 
     while ((r = wf_case_next(c, &wf__route__descriptor, q))) {
-        if (!wf_matchers_match(r->matchers, r->n_matchers, from, c->signal, &c->steps))
+        enum wf_match match = wf_matchers_test(r->matchers, r->n_matchers, from, c->signal,
+                                               WF_ANY_RECIPIENT, &c->steps);
+        if (match == WF_MATCH_NO)
             continue;
-        const char *name =
-            r->to_label[0] != '\0' ? wf_label_of("", c->signal, r->to_label) : r->to_service;
-        const void *to = wf_thing_find(c->db, c->arena, &wf_kind_service, name);
-        if (to) {
+        const Wf__Service *to = target_of(c, r);
+        doubt =
+            doubt || match == WF_MATCH_UNKNOWN || (!to && wf_label_is_cut(c->signal, r->to_label));
+        if (!to || (doubt && !wf_route_can_page(c, to)))
+            continue;
+        if (match == WF_MATCH_YES) {
             c->service = to;
             wf_db_done(q);
-            break;
+            return r;
+        }
+        if (!fallback) {
+            fallback = r;
+            fallback_to = to;
         }
     }
-    return r;
+    if (!fallback || c->steps < 0 || wf_route_can_page(c, c->service))
+        return NULL;
+    c->service = fallback_to;
+    return fallback;
 }
+
+#define KEYED_ALERTS                                                                               \
+    "SELECT alert FROM routed WHERE service = ?1 AND key = ?2"                                     \
+    " UNION ALL SELECT id FROM open_alerts WHERE owner = ?1 AND key = ?2"                          \
+    " UNION ALL SELECT alert FROM routed WHERE service = ?1 || '/' || ?2"
 
 int64_t wf_route_open(struct wf_db *db, const char *service, const char *key)
 {
-    int64_t number = wf_db_int(db, 0, "SELECT alert FROM routed WHERE service = ? AND key = ?",
-                               "ss", service, key);
+    return *key ? wf_db_int(db, 0, KEYED_ALERTS, "ss", service, key) : 0;
+}
 
-    return number != 0 ? number : wf_alert_open(db, service, key);
+void wf_route_open_all(struct wf_db *db, const char *service, const char *key,
+                       struct wf_keyed_alerts *out)
+{
+    out->n = *key ? wf_rows_numbers(db, wf_db_query(db, KEYED_ALERTS, "ss", service, key),
+                                    out->number, sizeof out->number / sizeof *out->number)
+                  : 0;
+}
+
+void wf_route_alerts(struct wf_op *op, const char *service, const char *key,
+                     struct wf_keyed_alerts *out)
+{
+    if (op->s->may_have.routes && wf_has_schema(op, WF_SCHEMA_3)) {
+        wf_route_open_all(&op->s->db, service, key, out);
+        return;
+    }
+    out->number[0] = wf_route_alert(op, service, key);
+    out->n = out->number[0] != 0;
 }
 
 int64_t wf_route_alert(struct wf_op *op, const char *service, const char *key)
@@ -113,11 +178,12 @@ bool wf_route_spares(struct wf_op *op, const Wf__Service *service, const Wf__Sig
     if (!anew && wf_route_open(db, service->name, s->key) != 0)
         return true;
     struct wf_arena_mark mark = wf_arena_here(op->arena);
-    struct wf_case c = {db,       op->arena,     service, wf_signal_fit_v2(op->arena, s),
-                        op->time, WF_ROUTE_STEPS};
+    const Wf__Signal *fit = wf_alert_fit(op, s);
+    int64_t steps = wf_route_steps(fit);
+    struct wf_case c = {db, op->arena, service, fit, op->time, steps};
     bool leaves = wf_route_find(&c) && strcmp(c.service->name, service->name) != 0 &&
                   room_of(db, c.service) > (int64_t)ahead;
-    wf_holds_count(op, WF_ROUTE_STEPS - c.steps);
+    wf_holds_count(op, steps - c.steps);
     wf_arena_back(op->arena, mark);
     return leaves;
 }
@@ -138,16 +204,21 @@ Wf__Alert *wf_route_signal(struct wf_op *op, const Wf__Actor *by, const Wf__Serv
 
     if (!op->s->may_have.routes)
         return wf_alert_signal(op, by, service, s);
-    struct wf_case c = {db,       op->arena,     service, wf_signal_fit_v2(op->arena, s),
-                        op->time, WF_ROUTE_STEPS};
-    bool open = wf_alert_load(op, wf_route_open(db, service->name, s->key), &a) && a.service;
+    const Wf__Signal *fit = wf_alert_fit(op, s);
+    int64_t steps = wf_route_steps(fit);
+    struct wf_case c = {db, op->arena, service, fit, op->time, steps};
+    struct wf_keyed_alerts keyed;
+    wf_route_open_all(db, service->name, s->key, &keyed);
+    bool open = keyed.n > 0 && wf_alert_load(op, keyed.number[0], &a) && a.service;
+    if (wf_has_schema(op, WF_SCHEMA_3) && (keyed.n > 1 || wf_fans_out(fit, open ? a.m : NULL)))
+        return wf_fan_out(op, by, &c, &keyed);
     if (open && !a.m->doubted && c.signal->severity >= a.m->signal->severity &&
         (s->ticket || !a.m->signal->ticket))
         return wf_alert_signal_to(op, by, a.service, s, a.number);
     const Wf__Route *r = wf_route_find(&c);
     bool leaves = r && strcmp(c.service->name, service->name) != 0;
     bool full = (leaves || open) && room_of(db, c.service) <= 0;
-    wf_holds_count(op, WF_ROUTE_STEPS - c.steps);
+    wf_holds_count(op, steps - c.steps);
     if (open && (full || !takes_over(&c, a.m)))
         return wf_alert_signal_to(op, by, a.service, s, a.number);
     const Wf__Alert *old = open ? a.m : NULL;

@@ -8,13 +8,30 @@
 
 #include "state/holds.h"
 
+// Returns the steps that matching routes may take. A large signal gets more.
+int64_t wf_route_steps(const Wf__Signal *s);
+// True if the service has a policy with steps, and is not in shadow mode.
+bool wf_route_can_page(const struct wf_case *c, const Wf__Service *service);
+
 // Returns the first route that matches, and makes c->service its target. NULL: none does.
+// A route that depends on something that was cut is the last resort of a service that cannot page.
 const Wf__Route *wf_route_find(struct wf_case *c);
 
 // Like wf_alert_open(), also for an alert that was routed away from the service. The second one is
 // for a command.
 int64_t wf_route_open(struct wf_db *db, const char *service, const char *key);
 int64_t wf_route_alert(struct wf_op *op, const char *service, const char *key);
+
+// The open alerts with one key: several if the alert has several recipients (state/fan_out.h).
+// The functions above return the first.
+struct wf_keyed_alerts {
+    size_t n;
+    int64_t number[WF_RECIPIENTS_MAX + 1];
+};
+void wf_route_open_all(struct wf_db *db, const char *service, const char *key,
+                       struct wf_keyed_alerts *out);
+void wf_route_alerts(struct wf_op *op, const char *service, const char *key,
+                     struct wf_keyed_alerts *out);
 
 // True if the service is nearly full, and a signal needs no room there since it goes to another one.
 // anew: its open alert, if any, is resolved before. ahead: signals of the command that come before it.

@@ -8,6 +8,7 @@
 #include "proto/names.h"
 #include "proto/time.h"
 #include "state/access.h"
+#include "state/alert_text.h"
 #include "state/due.h"
 #include "state/escalation.h"
 #include "state/grants.h"
@@ -255,7 +256,7 @@ static void note_change(struct wf_op *op, const Wf__Actor *by, const char *servi
                         const Wf__Signal *given)
 {
     Wf__PagerRecord *r = wf_ledger_record(op, WF__PAGER_ACTION__CHANGE, 0);
-    const Wf__Signal *s = wf_signal_fit_v2(op->arena, given);
+    const Wf__Signal *s = wf_alert_fit(op, given);
 
     r->service = service;
     wf_ledger_put(op, by, 0, r,
@@ -292,7 +293,26 @@ static void renew(struct wf_op *op, const Wf__Actor *by, int64_t alert, const Wf
 
     if (wf_episode_has_moved(op, alert, item) && wf_alert_load(op, alert, &a))
         note_firing(op, &a, wf_taken(op));
+    if ((*item->signal->summary || *item->signal->details) && wf_alert_load(op, alert, &a) &&
+        wf_alert_text_update(op, &a, by, item->signal))
+        wf_alert_go_on(op, &a);
     goes_on(op, by, alert, item);
+}
+
+// Calls goes_on() for the alert, and for those that its other recipients have.
+static void all_go_on(struct wf_op *op, const Wf__Actor *by, const Wf__Service *service,
+                      int64_t alert, const Wf__IntakeItem *item)
+{
+    struct wf_keyed_alerts keyed;
+
+    goes_on(op, by, alert, item);
+    if (!op->s->may_have.routes || !wf_has_schema(op, WF_SCHEMA_3) ||
+        (item->lease_seconds == 0 && item->began_ms == 0))
+        return;
+    wf_route_alerts(op, service->name, item->signal->key, &keyed);
+    for (size_t i = 0; i < keyed.n; i++)
+        if (keyed.number[i] != alert)
+            goes_on(op, by, keyed.number[i], item);
 }
 
 // It opens the alert as a firing would, and the next firing pages as after a resolve. Either way the alert has
@@ -307,7 +327,7 @@ static void fire_in_doubt(struct wf_op *op, const Wf__Actor *by, const Wf__Servi
     if (!wf_alert_load(op, alert, &a) || a.m->doubted)
         alert = wf_alert_number(wf_route_signal(op, by, service, item->signal)->id);
     wf_spooled_names(op, alert);
-    goes_on(op, by, alert, item);
+    all_go_on(op, by, service, alert, item);
     if (!wf_alert_load(op, alert, &a))
         return;
     wf_episode_may_be_over(op, &a);
@@ -320,30 +340,46 @@ static void answer(struct wf_op *op, struct wf_alert *a, const Wf__Actor *key, b
         wf_quiet_put(op, a, key, key->name);
 }
 
+// Applies an item that opens nothing to each open alert with its key.
+static void apply_to_open(struct wf_op *op, const Wf__Actor *by, const Wf__Service *service,
+                          const Wf__IntakeItem *item)
+{
+    bool resolves = item->action == WF__INTAKE_ACTION__RESOLVE;
+    struct wf_keyed_alerts keyed;
+    struct wf_alert a;
+
+    wf_route_alerts(op, service->name, item->signal->key, &keyed);
+    if (resolves && keyed.n == 0)
+        wf_episode_resolved(op, item->signal->key);
+    for (size_t i = 0; i < keyed.n; i++) {
+        if (item->action == WF__INTAKE_ACTION__RENEW)
+            renew(op, by, keyed.number[i], item);
+        else if (!wf_alert_load(op, keyed.number[i], &a))
+            continue;
+        else if (item->action == WF__INTAKE_ACTION__UPDATE)
+            wf_alert_text_edit(op, &a, by, item->signal);
+        else if (resolves || item->action == WF__INTAKE_ACTION__ACKNOWLEDGE)
+            answer(op, &a, by, resolves);
+    }
+}
+
 static void take_in(struct wf_op *op, const Wf__Actor *by, const Wf__Service *service,
                     const Wf__IntakeItem *item)
 {
-    bool resolves = item->action == WF__INTAKE_ACTION__RESOLVE;
     const Wf__Signal *s = item->signal;
     const Wf__Heartbeat *h;
-    struct wf_alert a;
 
     if (item->action == WF__INTAKE_ACTION__TRIGGER && item->may_be_over &&
         item->ends_ms <= op->time)
         fire_in_doubt(op, by, service, item);
     else if (item->action == WF__INTAKE_ACTION__TRIGGER)
-        goes_on(op, by, wf_alert_number(wf_route_signal(op, by, service, s)->id), item);
-    else if (item->action == WF__INTAKE_ACTION__RENEW)
-        renew(op, by, wf_route_alert(op, service->name, s->key), item);
+        all_go_on(op, by, service, wf_alert_number(wf_route_signal(op, by, service, s)->id), item);
     else if (item->action == WF__INTAKE_ACTION__CHANGE)
         note_change(op, by, service->name, s);
     else if (is_ping(item) && (h = heartbeat_of(op, service->name, s->key)))
         wf_heartbeat_ping(op, by, h, item->action == WF__INTAKE_ACTION__PING_FAILED, s);
-    else if ((resolves || item->action == WF__INTAKE_ACTION__ACKNOWLEDGE) &&
-             wf_alert_load(op, wf_route_alert(op, service->name, s->key), &a))
-        answer(op, &a, by, resolves);
-    else if (resolves)
-        wf_episode_resolved(op, s->key);
+    else
+        apply_to_open(op, by, service, item);
 }
 
 void wf_routing_key_intake(struct wf_op *op, const Wf__IntakeCommand *c)

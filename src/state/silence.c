@@ -4,7 +4,9 @@
 #include <string.h>
 
 #include "pager/hours.h"
+#include "pager/labels.h"
 #include "pager/matcher.h"
+#include "pager/matcher_syntax.h"
 #include "proto/time.h"
 #include "state/clocks.h"
 #include "state/due.h"
@@ -19,6 +21,20 @@
 static const int64_t DAY = 24 * 3600000;
 
 // --- the kind -----------------------------------------------------------------------------------
+
+void wf_take_matchers(struct wf_op *op, const char ***matchers, size_t *n,
+                      const char *const *stored, size_t n_stored)
+{
+    size_t bytes = 0;
+
+    for (size_t i = 0; i < *n; i++)
+        bytes += strlen((*matchers)[i]);
+    if (!wf_has_schema(op, WF_SCHEMA_3) || *n > WF_MATCHERS_MAX || bytes > WF_MATCHERS_BYTES)
+        return; // wf_need_matchers() refuses what is too large
+    const char *problem = wf_matchers_normalize_new(op->arena, matchers, n, stored, n_stored);
+    if (problem)
+        wf_refuse_field(op, WF_WHY_BAD_MATCHER, "matchers", 0, "%s", problem);
+}
 
 bool wf_need_matchers(struct wf_op *op, const char **matchers, size_t n)
 {
@@ -56,7 +72,9 @@ static wf_unix_ms end_of(const Wf__Silence *s)
 static void check(struct wf_op *op, ProtobufCMessage *thing)
 {
     static const Wf__Signal nothing = WF__SIGNAL__INIT;
-    const Wf__Silence *s = (Wf__Silence *)thing;
+    Wf__Silence *s = (Wf__Silence *)thing;
+    const Wf__Silence *old =
+        (void *)wf_thing_find(&op->s->db, op->arena, &wf_kind_silence, s->name);
     int64_t steps = WF_SILENCE_STEPS;
 
     wf_need_text(op, "comment", s->comment, 0, WF_SUMMARY_MAX);
@@ -69,6 +87,8 @@ static void check(struct wf_op *op, ProtobufCMessage *thing)
         wf_refuse_field(op, WF_WHY_OUT_OF_RANGE, "ends_at", WF_SILENCE_DAYS,
                         "a silence must end after its beginning, and within %d days from now",
                         WF_SILENCE_DAYS);
+    wf_take_matchers(op, &s->matchers, &s->n_matchers, old ? old->matchers : NULL,
+                     old ? old->n_matchers : 0);
     if (wf_need_matchers(op, s->matchers, s->n_matchers) && s->service[0] == '\0' &&
         wf_matchers_match(s->matchers, s->n_matchers, "", &nothing, &steps))
         wf_refuse_field(
@@ -173,7 +193,8 @@ Wf__Hold *wf_silence_hold(struct wf_case *c, uint64_t after_seq)
 
     for (; (s = wf_case_next(c, &wf__silence__descriptor, q)); wf_arena_back(c->arena, mark)) {
         if (s->revision <= after_seq ||
-            !wf_matchers_match(s->matchers, s->n_matchers, c->service->name, c->signal, &c->steps))
+            wf_matchers_test(s->matchers, s->n_matchers, c->service->name, c->signal,
+                             WF_EVERY_RECIPIENT, &c->steps) != WF_MATCH_YES)
             continue;
         c->steps -= (int64_t)s->n_hours * 4 * WF_ROW_STEPS;
         if (counts(c->db, c->arena, s, c->at, &until)) {
@@ -182,4 +203,21 @@ Wf__Hold *wf_silence_hold(struct wf_case *c, uint64_t after_seq)
         }
     }
     return NULL;
+}
+
+bool wf_silence_misses(struct wf_op *op, const struct wf_alert *a, const Wf__Signal *repeat)
+{
+    const Wf__Signal *first = a->m->signal;
+
+    if (!a->m->hold || a->m->hold->kind != WF__HOLD_KIND__SILENCE ||
+        !wf_has_schema(op, WF_SCHEMA_3) || repeat->severity != first->severity ||
+        repeat->ticket != first->ticket)
+        return false;
+    if (wf_labels_equal(repeat, first) && strcmp(repeat->summary, first->summary) == 0 &&
+        strcmp(repeat->source, first->source) == 0)
+        return false;
+    struct wf_case c = {&op->s->db, op->arena, a->service, repeat, op->time, WF_SILENCE_STEPS};
+    bool misses = !wf_silence_hold(&c, a->m->escalated_seq);
+    wf_holds_count(op, WF_SILENCE_STEPS - c.steps);
+    return misses;
 }

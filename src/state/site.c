@@ -77,7 +77,8 @@ static bool is_origin(const char *url)
 
 static void check(struct wf_op *op, ProtobufCMessage *thing)
 {
-    const Wf__Site *s = (Wf__Site *)thing, *there = wf_site_read(&op->s->db, op->arena);
+    Wf__Site *s = (Wf__Site *)thing;
+    const Wf__Site *there = wf_site_read(&op->s->db, op->arena);
     const Wf__Provider *mail =
         (void *)wf_thing_find(&op->s->db, op->arena, &wf_kind_provider, s->mail_provider);
     int64_t ms;
@@ -90,6 +91,8 @@ static void check(struct wf_op *op, ProtobufCMessage *thing)
                         "url must be like https://status.example.net: lower case, and no path");
     wf_need_names(op, "groups", s->groups, s->n_groups);
     wf_need_groups(op, s, "auto_groups", s->auto_groups, s->n_auto_groups);
+    wf_take_matchers(op, &s->auto_post, &s->n_auto_post, there ? there->auto_post : NULL,
+                     there ? there->n_auto_post : 0);
     wf_need_matchers(op, s->auto_post, s->n_auto_post);
     wf_need_duration(op, "auto_after", s->auto_after, 0, 0, HOUR_S, &ms);
     wf_need_duration(op, "publish_within", s->publish_within, WITHIN_S, WITHIN_MIN_S, DAY_S, &ms);

@@ -19,7 +19,7 @@
           <Mark shape={shapeOf(alert)} /> {alert.service ? word(AlertSeverity[alert.signal?.severity ?? 0]) : 'Call'}
         </span>
         <p>
-          <a href="/alerts/{numberOf(alert.id)}" data-row><bdi>{alert.signal?.summary}</bdi></a>
+          <a href="/alerts/{numberOf(alert.id)}" data-row><bdi>{(alert.latest ?? alert.signal)?.summary}</bdi></a>
           <small class="under">{[alert.id, alert.service, age($now - moment(alert.triggeredAt)), alert.count > 1n && `${alert.count} times`].filter(Boolean).join(' · ')}</small>
         </p>
         <span class={waitsForMe(alert) ? 'you' : burns(alert) && !askedOf(alert).length ? 'fire' : 'dim'}>{standing(alert, $now)}</span>
