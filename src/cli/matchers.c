@@ -73,8 +73,18 @@ static int show(struct wf_cli *cli, const ProtobufCMessage *response)
     return code;
 }
 
+// Reports a matcher as the cluster would, with the same exit code.
+static int refuse(struct wf_cli *cli, const char *problem)
+{
+    struct wf_client_error err = {
+        .size = sizeof err, .code = WF_CLIENT_INVALID_ARGUMENT, .reason = "BAD_MATCHER"};
+
+    snprintf(err.message, sizeof err.message, "%s", problem);
+    return wf_cli_report_call(cli, &err, NULL);
+}
+
 // The cluster normalizes, too, but not during an upgrade, and not a matcher that it has stored.
-static int normalize(struct wf_arena *a, ProtobufCMessage **request, struct wf_err *err)
+static int normalize(struct wf_cli *cli, struct wf_arena *a, ProtobufCMessage **request)
 {
     ProtobufCMessage *copy = wf_arena_clone(a, *request);
     Wf__Route *route = (void *)(uintptr_t)wf_field_message(copy, "route");
@@ -86,23 +96,24 @@ static int normalize(struct wf_arena *a, ProtobufCMessage **request, struct wf_e
 
     protobuf_c_message_free_unpacked(*request, NULL);
     if (problem)
-        return wf_fail_reason(err, WF_INVALID_ARGUMENT, WF_WHY_BAD_MATCHER, "%s", problem);
+        return refuse(cli, problem);
     struct wf_bytes packed = wf_arena_pack(a, copy);
     *request = protobuf_c_message_unpack(copy->descriptor, NULL, packed.len, packed.data);
-    return *request ? WF_OK : wf_fail(err, WF_RESOURCE_EXHAUSTED, "out of memory");
+    if (!*request)
+        wf_cli_say(cli, "watchfire: ", "out of memory");
+    return *request ? WF_CLI_EXIT_OK : WF_CLI_EXIT_LOCAL;
 }
 
 int wf_cli_run_with_matchers(struct wf_cli *cli)
 {
     ProtobufCMessage *request;
     struct wf_arena a;
-    struct wf_err err;
     int code = wf_cli_request(cli, &request);
 
     if (code != WF_CLI_EXIT_OK)
         return code;
     wf_arena_init_sure(&a);
-    int rc = normalize(&a, &request, &err);
+    code = normalize(cli, &a, &request);
     wf_arena_free(&a);
-    return rc == WF_OK ? wf_cli_run_request(cli, request, show) : wf_cli_report_local(cli, &err);
+    return code == WF_CLI_EXIT_OK ? wf_cli_run_request(cli, request, show) : code;
 }

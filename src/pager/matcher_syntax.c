@@ -60,7 +60,8 @@ static const char *read_name(struct parser *p)
 
     if (quoted && name[n] != *p->at)
         return "put only the value in quotes; a label's name cannot have spaces or operators";
-    if (n == 0 || name[n - 1] == ':' || strchr("([", *name) || is_typographic_quote(name))
+    if (n == 0 || skip_space(name) != name || name[n - 1] == ':' || strchr("([", *name) ||
+        is_typographic_quote(name))
         return SYNTAX;
     if (n > WF_NAME_MAX)
         return "it is too long";

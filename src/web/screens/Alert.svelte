@@ -82,7 +82,7 @@
   {:else}
     {const { proof, service, policy } = $derived($answer.data)}
     {const signal = $derived(alert.signal!)}
-    {const said = $derived(alert.latest ?? signal)}
+    {const latest = $derived(alert.latest ?? signal)}
     {const cuts = $derived([...signal.cutFields, ...signal.labels.filter((l) => l.cut).map((l) => `label ${l.name}`), ...(signal.droppedLabels ? [`${signal.droppedLabels} dropped: ${signal.droppedNames}`] : [])])}
     {const runbook = $derived(signal.runbookUrl || service?.runbookUrl)}
     {const mine = $derived(alert.people.find((p) => p.user === me.name))}
@@ -92,7 +92,7 @@
           <b><Mark shape={shapeOf(alert)} /> {alert.state === AlertState.RESOLVED ? 'Resolved' : call ? 'Call' : word(AlertSeverity[signal.severity])}</b>
           {#if alert.state === AlertState.RESOLVED}after {duration(moment(alert.resolvedAt) - moment(alert.triggeredAt))}{:else}since {stamp(moment(alert.triggeredAt))}{/if}{alert.urgency === Urgency.LOW ? ', low urgency' : ''}
         </p>
-        <h1><bdi>{said.summary}</bdi></h1>
+        <h1><bdi>{latest.summary}</bdi></h1>
         {#if mine}<p class="dim">It came to you: {mine.why}</p>{/if}
         {#if !acts}<p>{standing(alert, $now)}</p>{/if}
       </div>
@@ -127,15 +127,15 @@
           {#each [['A part of', [alert.mergedInto]], ['Its parts', alert.merged], ['Commander', [alert.commanderCallId]]] as const as [title, ids] (title)}
             {#if ids[0]}<div><dt>{title}</dt><dd>{#each ids as id (id)}<a href="/alerts/{numberOf(id)}">{id}</a>{' '}{/each}</dd></div>{/if}
           {/each}
-          {#if said.summary !== signal.summary}<div><dt>First sent as</dt><dd><bdi>{signal.summary}</bdi></dd></div>{/if}
+          {#if latest.summary !== signal.summary}<div><dt>First sent as</dt><dd><bdi>{signal.summary}</bdi></dd></div>{/if}
           {#if cuts.length}<div><dt>Cut to fit</dt><dd><bdi>{cuts.join('; ')}</bdi></dd></div>{/if}
           {#if signal.labels.length}<div><dt>Labels</dt><dd>{#each signal.labels as label, i (i)}<code><bdi>{label.name}={[label.value, ...label.moreValues].join(', ')}</bdi></code>{' '}{/each}</dd></div>{/if}
-          {#if said.details}
+          {#if latest.details}
             <div>
               <dt>Details</dt>
               <dd>
-                <p class="details" dir="auto">{whole ? said.details : said.details.slice(0, DETAILS)}</p>
-                {#if !whole && said.details.length > DETAILS}<button class="link" onclick={() => (whole = true)}>Show the rest</button>{/if}
+                <p class="details" dir="auto">{whole ? latest.details : latest.details.slice(0, DETAILS)}</p>
+                {#if !whole && latest.details.length > DETAILS}<button class="link" onclick={() => (whole = true)}>Show the rest</button>{/if}
               </dd>
             </div>
           {/if}
