@@ -16,6 +16,7 @@
 #include "base/utf8.h"
 #include "http/usual.h"
 #include "proto/downgrade.h"
+#include "pager/signal.h"
 #include "proto/fields.h"
 #include "proto/names.h"
 #include "proto/wire.h"
@@ -341,8 +342,27 @@ void wf_write_with(struct wf_api *api, struct wf_call *call, const struct wf_rul
     wf_turns_begin(api->turns, w->cost);
 }
 
+// An alert is never refused for its size. The state machine would cut it in the same way.
+static void write_large_alert(struct wf_api *api, struct wf_call *call, const struct wf_rule *rule,
+                              const struct wf_principal *who)
+{
+    Wf__TriggerAlertRequest r = *(const Wf__TriggerAlertRequest *)wf_call_request(call);
+    struct wf_arena a;
+    wf_arena_init_sure(&a);
+    if (r.signal)
+        r.signal = (api->o.port->board->schema >= WF_SCHEMA_3 ? wf_signal_fit
+                                                              : wf_signal_fit_v2)(&a, r.signal);
+    wf_write_with(api, call, rule, who, &(struct wf_write_extra){.body = &r.base});
+    wf_arena_free(&a);
+}
+
 void wf_write(struct wf_api *api, struct wf_call *call, const struct wf_rule *rule,
               const struct wf_principal *who)
 {
-    wf_write_with(api, call, rule, who, &(struct wf_write_extra){.body = wf_call_request(call)});
+    const ProtobufCMessage *request = wf_call_request(call);
+    if (rule->command_case == WF__COMMAND__REQUEST_TRIGGER_ALERT &&
+        protobuf_c_message_get_packed_size(request) > WF_SIGNAL_BYTES)
+        write_large_alert(api, call, rule, who);
+    else
+        wf_write_with(api, call, rule, who, &(struct wf_write_extra){.body = request});
 }

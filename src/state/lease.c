@@ -4,6 +4,7 @@
 #include "state/alert_text.h"
 #include "state/decoys.h"
 #include "state/due.h"
+#include "state/early_answers.h"
 #include "state/escalation.h"
 #include "state/ledger.h"
 #include "state/paging.h"
@@ -94,7 +95,7 @@ static bool is_news(struct wf_state_reader *r, const char *service, wf_unix_ms n
     bool fires = item->action == WF__INTAKE_ACTION__TRIGGER;
 
     if (alert == 0 || !fires)
-        return fires == (alert == 0);
+        return fires || alert != 0 || wf_early_resolve_is_news(r->db, service, key, now);
     enum wf_episode_news news = wf_episode_news(r, alert, item, now);
     wf_unix_ms due =
         wf_due_at(r->db, WF_DUE_LEASE, wf_arena_printf(&r->arena, "%lld", (long long)alert));

@@ -10,6 +10,7 @@
 #include "state/access.h"
 #include "state/alert_text.h"
 #include "state/due.h"
+#include "state/early_answers.h"
 #include "state/escalation.h"
 #include "state/grants.h"
 #include "state/heartbeat.h"
@@ -369,6 +370,7 @@ static void take_in(struct wf_op *op, const Wf__Actor *by, const Wf__Service *se
     const Wf__Signal *s = item->signal;
     const Wf__Heartbeat *h;
 
+    wf_early_answer_note(op, by, service->name, item);
     if (item->action == WF__INTAKE_ACTION__TRIGGER && item->may_be_over &&
         item->ends_ms <= op->time)
         fire_in_doubt(op, by, service, item);
@@ -376,6 +378,9 @@ static void take_in(struct wf_op *op, const Wf__Actor *by, const Wf__Service *se
         all_go_on(op, by, service, wf_alert_number(wf_route_signal(op, by, service, s)->id), item);
     else if (item->action == WF__INTAKE_ACTION__CHANGE)
         note_change(op, by, service->name, s);
+    else if (item->action == WF__INTAKE_ACTION__PING_STARTED &&
+             (h = heartbeat_of(op, service->name, s->key)))
+        wf_heartbeat_start(op, h);
     else if (is_ping(item) && (h = heartbeat_of(op, service->name, s->key)))
         wf_heartbeat_ping(op, by, h, item->action == WF__INTAKE_ACTION__PING_FAILED, s);
     else

@@ -53,7 +53,7 @@ BUGS = (
     (31, "state/notices.c", "come.n_users + go.n_users > 0", "1"),
     (29, "state/shifts.c", "if (o->taken &&", "if (0 &&"),
     (32, "state/alerts.c", "WHERE owner = ? AND key", "WHERE ? <> '' AND key"),
-    (32, "state/route.c", "return number != 0 ?", "return 0 ?"),
+    (32, "state/route.c", "WHERE service = ?1 AND key", "WHERE 0 AND key"),
     (33, "state/routing_keys.c", "if (item->action == WF__INTAKE_ACTION__TRIGGER)", "if (1)"),
     (34, "pager/signal.c", "WF_SUMMARY_MAX", "2 * WF_SUMMARY_MAX"),
     (35, "state/heartbeat.c", "!wf_due_is_late(op, ms)", "1"),
