@@ -49,7 +49,7 @@ static bool can_plan(Wf__Layer *const *layers, size_t n)
 }
 
 struct horizon {
-    const struct wf_zone *zone;
+    const struct wf_zone *zone, *zone_before;
     wf_unix_ms now, from, until;
     const Wf__TemporaryRules *temporary;
 };
@@ -76,7 +76,8 @@ static int plan_layer(struct planned *p, const struct horizon *h, const Wf__Laye
     struct wf_timeline t = {0};
     Wf__Layer l = *layer;
     wf__planned_layer__init(out);
-    l.moved = out->moved = before ? wf_rota_moved(before, layer, h->zone, h->now) : 0;
+    l.moved = out->moved =
+        before ? wf_rota_moved(before, h->zone_before, layer, h->zone, h->now) : 0;
     wf_rota_turns(&l, h->zone, h->from, h->until, &t);
     if (h->temporary)
         clip(h, temporary, &t);
@@ -101,18 +102,17 @@ static int plan_layer(struct planned *p, const struct horizon *h, const Wf__Laye
                                 WF_HANDOVERS_MAX, WF_SHIFTS_DAYS);
 }
 
-enum { SAME_PLACE = 1, SAME_USERS = 2, SAME_NAME = 4 };
+enum { SAME_PLACE = 1, SAME_START = 2, SAME_USERS = 4, SAME_NAME = 8 };
 
 // How much speaks for two layers being one, before and after a change. 0: nothing.
 static int likeness(const Wf__Layer *a, const Wf__Layer *b, bool same_place)
 {
     const ProtobufCFieldDescriptor *users =
         protobuf_c_message_descriptor_get_field_by_name(&wf__layer__descriptor, "users");
-    if (strcmp(a->first_handover, b->first_handover) != 0)
-        return 0; // the turns begin anew
-    return (*a->name && strcmp(a->name, b->name) == 0 ? SAME_NAME : 0) |
-           (wf_field_equal(users, &a->base, &b->base) ? SAME_USERS : 0) |
-           (same_place ? SAME_PLACE : 0);
+    int like = (*a->name && strcmp(a->name, b->name) == 0 ? SAME_NAME : 0) |
+               (wf_field_equal(users, &a->base, &b->base) ? SAME_USERS : 0) |
+               (same_place ? SAME_PLACE : 0);
+    return like && strcmp(a->first_handover, b->first_handover) == 0 ? like | SAME_START : like;
 }
 
 // Find what each layer was before, the most alike first. Places change when a layer comes or goes.
@@ -120,7 +120,7 @@ static void pair_layers(Wf__Layer *const *layers, size_t n, Wf__Layer *const *be
                         size_t n_before, const Wf__Layer *was[WF_LAYERS_MAX])
 {
     bool taken[WF_LAYERS_MAX] = {false};
-    for (int like = SAME_NAME | SAME_USERS | SAME_PLACE; like > 0; like--)
+    for (int like = SAME_NAME | SAME_USERS | SAME_START | SAME_PLACE; like > 0; like--)
         for (size_t i = 0; i < n; i++)
             for (size_t k = 0; k < n_before && !was[i]; k++)
                 if (!taken[k] && likeness(layers[i], before[k], i == k) == like) {
@@ -147,8 +147,8 @@ static int plan(const Wf__Schedule *s, const Wf__Schedule *before, wf_unix_ms no
                 wf_unix_ms until, struct planned *p, struct wf_err *err)
 {
     const Wf__TemporaryRules *t = s->temporary, *was = before ? before->temporary : NULL;
-    struct wf_zone zone;
-    struct horizon h = {&zone, now, from, until, t};
+    struct wf_zone zone, zone_before;
+    struct horizon h = {&zone, &zone, now, from, until, t};
     wf__schedule_plan__init(&p->m);
     p->m.revision = before ? before->revision : 0;
     p->m.starts = (uint32_t)(from / WF_MINUTE_MS);
@@ -158,6 +158,9 @@ static int plan(const Wf__Schedule *s, const Wf__Schedule *before, wf_unix_ms no
     int rc = wf_zones_version(p->time_zones, err);
     if (rc == WF_OK)
         rc = wf_zone_read(s->time_zone, from - DAY, until + DAY, &zone, err);
+    if (rc == WF_OK && before && strcmp(before->time_zone, s->time_zone) != 0 &&
+        wf_zone_read(before->time_zone, now - DAY, now + DAY, &zone_before, NULL) == WF_OK)
+        h.zone_before = &zone_before;
     if (rc == WF_OK)
         rc = plan_layers(p, &h, s->layers, s->n_layers, before ? before->layers : NULL,
                          before ? before->n_layers : 0, false, err);

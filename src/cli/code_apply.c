@@ -8,6 +8,7 @@
 #include "cli/code.h"
 #include "cli/files.h"
 #include "cli/risks.h"
+#include "cli/shift_report.h"
 #include "cli/text.h"
 #include "code/diff.h"
 #include "proto/fields.h"
@@ -277,11 +278,15 @@ static int carry_out(struct wf_cli *cli, const struct wf_diff *d)
     int code = WF_CLI_EXIT_OK;
     if (!cli->quiet || asks)
         put_diff(cli, d, human ? cli->out : cli->err);
-    if (asks && (code = send_changes(cli, d, true, &checked)) == WF_CLI_EXIT_OK)
+    if (asks && (code = send_changes(cli, d, true, &checked)) == WF_CLI_EXIT_OK) {
+        wf_cli_print_shift_report(cli, checked);
         code = wf_cli_confirm(cli);
+    }
     // It is staged again after the question: a hand-over may have passed meanwhile.
     if (any && code == WF_CLI_EXIT_OK)
         code = send_changes(cli, d, dry_run, &response);
+    if (response)
+        wf_cli_print_shift_report(cli, response);
     if (code == WF_CLI_EXIT_OK && !human)
         code = wf_cli_show(cli, response ? response : &nothing.base);
     else if (response && !cli->quiet)

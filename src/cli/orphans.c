@@ -4,6 +4,7 @@
 #include <string.h>
 
 #include "cli/risks.h"
+#include "cli/shift_report.h"
 #include "cli/runs.h"
 #include "proto/fields.h"
 #include "watchfire/v1/access.pb-c.h"
@@ -72,7 +73,7 @@ static void show_choices(struct wf_cli *cli, const Wf__Orphans *o)
 void wf_cli_tell_of_orphans(struct wf_cli *cli, const ProtobufCMessage *response)
 {
     const Wf__Orphans *o = (const void *)wf_field_message(response, "orphans");
-    if (!o || o->n_grants == 0 || cli->quiet)
+    if (!o || o->n_grants == 0 || cli->quiet || wf_cli_is_dry_run(cli))
         return;
     fflush(cli->out);
     fputs("What was set up with this access is orphaned:\n", cli->err);
@@ -110,14 +111,14 @@ static void foretell(struct wf_cli *cli, const char *user)
 static int show_removed(struct wf_cli *cli, const ProtobufCMessage *response)
 {
     const Wf__RevokeRoleResponse *r = (const void *)response;
-    int code = wf_cli_show(cli, response);
+    int code = wf_cli_show_with_shift_report(cli, response);
     fflush(cli->out);
     for (size_t i = 0; i < r->n_left && !cli->quiet; i++) {
         fprintf(cli->err, "%s still ", wf_cli_args_get(&cli->args, "NAME"));
         put_plain(cli, r->left[i]);
         fputc('\n', cli->err);
     }
-    if (code == WF_CLI_EXIT_OK)
+    if (code == WF_CLI_EXIT_OK && !wf_cli_is_dry_run(cli))
         wf_cli_warn_of_gaps(cli);
     return code;
 }
@@ -130,6 +131,7 @@ int wf_cli_run_user_remove(struct wf_cli *cli)
         return code;
     if (!cli->yes && !cli->quiet && wf_cli_client(cli, &code))
         foretell(cli, ((Wf__RevokeRoleRequest *)request)->name);
+    cli->yes |= wf_cli_is_dry_run(cli);
     if (code == WF_CLI_EXIT_OK)
         return wf_cli_run_request(cli, request, show_removed);
     protobuf_c_message_free_unpacked(request, NULL);

@@ -6,6 +6,7 @@
 #include "base/limits.h"
 #include "cli/cli.h"
 #include "cli/risks.h"
+#include "cli/shift_report.h"
 #include "cli/runs.h"
 #include "cli/text.h"
 #include "proto/fields.h"
@@ -15,8 +16,9 @@ static int show(struct wf_cli *cli, const ProtobufCMessage *response)
 {
     const ProtobufCFieldDescriptor *gaps =
         protobuf_c_message_descriptor_get_field_by_name(response->descriptor, "gaps");
-    int code = wf_cli_show(cli, response);
-    if (cli->quiet || cli->printer.format != WF_PRINT_HUMAN || !wf_field_is_set(gaps, response))
+    int code = wf_cli_show_with_shift_report(cli, response);
+    if (cli->quiet || cli->printer.format != WF_PRINT_HUMAN || !gaps ||
+        !wf_field_is_set(gaps, response))
         return code;
     struct wf_printer p = cli->printer;
     p.out = cli->err;
@@ -28,6 +30,7 @@ static int show(struct wf_cli *cli, const ProtobufCMessage *response)
 
 int wf_cli_run_schedule(struct wf_cli *cli)
 {
+    cli->yes |= wf_cli_is_dry_run(cli);
     return wf_cli_run_shown(cli, show);
 }
 

@@ -5,6 +5,7 @@
 #include "cli/orphans.h"
 #include "cli/cli.h"
 #include "cli/risks.h"
+#include "cli/shift_report.h"
 #include "cli/runs.h"
 #include "watchfire/v1/access.pb-c.h"
 #include "watchfire/v1/incident.pb-c.h"
@@ -60,7 +61,7 @@ int wf_cli_run_user_set(struct wf_cli *cli)
     const char *shown = grant->display_name;
     code = wf_cli_call_unless(cli, "/watchfire.v1.AccessService/GrantRole", request, &response,
                               *shown ? WF_WHY_NOT_CHANGEABLE : WF_WHY_NONE);
-    if (code == WF_CLI_EXIT_OK && !response)
+    if (code == WF_CLI_EXIT_OK && !response && !grant->dry_run)
         code = rename_user(cli, grant);
     if (code == WF_CLI_EXIT_OK && !response) {
         grant->display_name = "";
@@ -68,10 +69,11 @@ int wf_cli_run_user_set(struct wf_cli *cli)
         grant->display_name = shown;
     }
     if (code == WF_CLI_EXIT_OK)
-        code = wf_cli_show(cli, response);
+        code = wf_cli_show_with_shift_report(cli, response);
     if (code == WF_CLI_EXIT_OK)
         wf_cli_tell_of_orphans(cli, response);
-    if (code == WF_CLI_EXIT_OK && grant->role == WF__ROLE__VIEWER) // who is not paged
+    if (code == WF_CLI_EXIT_OK && !grant->dry_run &&
+        grant->role == WF__ROLE__VIEWER) // who is not paged
         wf_cli_warn_of_gaps(cli);
     protobuf_c_message_free_unpacked(request, NULL);
     protobuf_c_message_free_unpacked(response, NULL);

@@ -2,6 +2,7 @@
 #include "pager/rota.h"
 
 #include <stdio.h>
+#include <stdlib.h>
 #include <string.h>
 
 #include "base/assert.h"
@@ -189,13 +190,38 @@ static int64_t same_place(const Wf__Layer *before, size_t place, const Wf__Layer
     return best;
 }
 
-uint32_t wf_rota_moved(const Wf__Layer *before, const Wf__Layer *after, const struct wf_zone *zone,
-                       wf_unix_ms now)
+static bool same_users(const Wf__Layer *a, const Wf__Layer *b)
 {
-    struct turns was = turns_of(before, zone), is = turns_of(after, zone);
+    bool same = a->n_users == b->n_users;
+
+    for (size_t i = 0; same && i < a->n_users; i++)
+        same = strcmp(a->users[i], b->users[i]) == 0;
+    return same;
+}
+
+// True if a new first handoff restarts the rotation, false if it only moves the handoffs.
+static bool restarts(const struct turns *was, wf_local_ms first, bool users_change)
+{
+    int day;
+
+    if (first == was->first)
+        return false;
+    if (was->months == 0)
+        return (first - was->first) % was->ms == 0 ||
+               (users_change && llabs(first - was->first) >= was->ms);
+    int64_t months = month_of(first, &day);
+    months -= month_of(was->first, &day);
+    return (months % was->months == 0 && months_later(was->first, months) == first) ||
+           (users_change && llabs(first - was->first) >= was->months * 28 * DAY);
+}
+
+uint32_t wf_rota_moved(const Wf__Layer *before, const struct wf_zone *zone_before,
+                       const Wf__Layer *after, const struct wf_zone *zone, wf_unix_ms now)
+{
+    struct turns was = turns_of(before, zone_before), is = turns_of(after, zone);
     int64_t old = turn_at(&was, now), turn = turn_at(&is, now), n = (int64_t)after->n_users;
 
-    if (was.first != is.first || turn < 0)
+    if (old < 0 || turn < 0 || restarts(&was, is.first, !same_users(before, after)))
         return 0;
     for (size_t i = 0; i < before->n_users; i++) {
         int64_t at = same_place(before, user_of(before, old + (int64_t)i), after);

@@ -22,11 +22,14 @@ bool wf_rota_has_people(const Wf__Layer *layer);
 void wf_rota_turns(const Wf__Layer *layer, const struct wf_zone *zone, wf_unix_ms from,
                    wf_unix_ms until, struct wf_timeline *out);
 
-// What "moved" has to be after a change, so that who has the turn now keeps it. If they are not in
-// the list any more, it is who would have come after them. 0 if there is another first hand-over: then
-// the first user begins there, as the rules say. Of several turns of one person it is the one that is
-// followed by most of the same people.
-uint32_t wf_rota_moved(const Wf__Layer *before, const Wf__Layer *after, const struct wf_zone *zone,
-                       wf_unix_ms now);
+// The value of "moved" with which the user who is on call now stays on call after a change. If that
+// user is no longer listed, their successor takes over. For a user who is listed several times, the
+// place with the most similar successors counts.
+//
+// Returns 0, so that the first user starts at the first handoff, if the change restarts the rotation.
+// A new first handoff does that if it is in the future, if it is a handoff of the old rotation, or
+// if it moves by a shift or more and comes with a different list of users.
+uint32_t wf_rota_moved(const Wf__Layer *before, const struct wf_zone *zone_before,
+                       const Wf__Layer *after, const struct wf_zone *zone, wf_unix_ms now);
 
 #endif

@@ -51,6 +51,7 @@
 #include "state/retention.h"
 #include "state/revoked.h"
 #include "state/risks.h"
+#include "state/shift_report.h"
 #include "state/roles.h"
 #include "state/rotation.h"
 #include "state/routing_keys.h"
@@ -140,8 +141,11 @@ static void run(struct wf_op *op, const struct rule *rule)
 {
     uint64_t seq = op->s->meta.last_seq;
 
-    if (wf_need_allowance(op))
+    if (wf_need_allowance(op)) {
+        wf_shift_report_prepare(op);
         rule->run(op);
+        wf_shift_report_finish(op);
+    }
     if (op->response && wf_fits(op))
         wf_risks_answer(op);
     wf_near_tell(op);
@@ -189,8 +193,11 @@ void wf_apply_part(struct wf_op *op)
 {
     const struct rule *rule = find_rule(op->cmd);
 
-    if (may_ask(op, rule))
+    if (may_ask(op, rule)) {
+        if (op->impacts)
+            wf_shift_report_prepare(op);
         rule->run(op);
+    }
     wf_near_tell(op);
     op->newly_near = false;
 }

@@ -2,6 +2,7 @@
 #include "state/shifts.h"
 
 #include <string.h>
+#include <sys/param.h>
 
 #include "base/assert.h"
 #include "base/limits.h"
@@ -81,6 +82,8 @@ static size_t stack_layers(struct wf_op *op, const Wf__Schedule *s, const Wf__Sc
         wf_timeline_free(t);
         *t = both;
     }
+    if (t->n > 0 && t->steps[0].at > op->time)
+        t->steps[0].at = op->time; // the cluster's time was set back: the turn had begun then, too
     return most;
 }
 
@@ -104,16 +107,31 @@ static void in_hours_of(const Wf__Override *o, struct wf_timeline *t, wf_people 
                          comes);
 }
 
-static void put_overrides(struct wf_op *op, const char *schedule, struct roster *r,
-                          struct wf_timeline *t)
+// For how much of an override's remaining time one of these people is on call.
+static int64_t time_on_call(const struct wf_timeline *t, wf_people who, const Wf__Override *o,
+                            wf_unix_ms now)
 {
-    Wf__Override **list;
-    size_t n = wf_overrides_between(&op->s->db, op->arena, schedule, op->time, INT64_MAX, &list);
+    wf_unix_ms from = MAX(now, wf_timestamp_ms(o->starts_at)), until = wf_timestamp_ms(o->ends_at);
+    const struct wf_step *first = wf_timeline_at(t, from);
+    int64_t ms = 0;
 
+    for (size_t i = first ? (size_t)(first - t->steps) : 0; i < t->n && t->steps[i].at < until; i++)
+        if (t->steps[i].who & who)
+            ms +=
+                (i + 1 < t->n ? MIN(t->steps[i + 1].at, until) : until) - MAX(t->steps[i].at, from);
+    return ms;
+}
+
+// replaced, unless NULL, receives for how long each override finds the user whom it replaces.
+static void put_overrides(struct wf_op *op, Wf__Override *const *list, size_t n, struct roster *r,
+                          struct wf_timeline *t, int64_t *replaced)
+{
     // The roster has room for WF_OVERRIDES_MAX. There are more only after time was set back.
     for (size_t i = 0; i < n && r->n < WF_PEOPLE_MAX; i++) {
         const Wf__Override *o = list[i];
         wf_people goes = set_of(r, o->instead_of);
+        if (replaced)
+            replaced[i] = time_on_call(t, goes, o, op->time);
         if (o->taken && wf_may_hold(op, o->user, WF__INCIDENT_ROLE__UNSPECIFIED)) {
             wf_people taker = WF_PERSON(person(r, o->user));
             in_hours_of(o, t, 0, taker);
@@ -329,11 +347,11 @@ static void refresh(struct wf_op *op, const Wf__Schedule *s, const Wf__ScheduleP
 {
     struct wf_timeline t = {0};
     struct roster r = {.n = 0};
+    Wf__Override **list;
 
     size_t most = stack_layers(op, s, plan, &r, &t);
-    if (t.n > 0 && t.steps[0].at > op->time)
-        t.steps[0].at = op->time; // the cluster's time was set back: the turn had begun then, too
-    put_overrides(op, s->name, &r, &t);
+    size_t n = wf_overrides_between(&op->s->db, op->arena, s->name, op->time, INT64_MAX, &list);
+    put_overrides(op, list, n, &r, &t, NULL);
     WF_ASSERT(!t.failed); // out of memory: a state that cannot apply must stop
     op->shifts += most > t.n ? most : t.n;
     wf_timeline_keep(&t, with_access(op, &r));
@@ -447,6 +465,101 @@ void wf_shifts_drop(struct wf_op *op, const char *schedule)
     wf_db_run(db, "DELETE FROM overrides WHERE schedule = ?", "s", schedule);
 }
 
+// --- evaluating without storing -----------------------------------------------------------------
+
+// The users in a schedule's layers. Temporary layers that have ended do not count.
+static wf_people listed_users(struct wf_op *op, const Wf__Schedule *s, const struct roster *r)
+{
+    Wf__Layer **layers;
+    size_t n = wf_schedule_layers(op->arena, s, &layers);
+    wf_people listed = 0;
+
+    if (s->temporary && wf_timestamp_ms(s->temporary->ends_at) <= op->time)
+        n = s->n_layers;
+    for (size_t i = 0; i < n; i++)
+        for (size_t u = 0; u < layers[i]->n_users; u++)
+            listed |= set_of(r, layers[i]->users[u]);
+    return listed;
+}
+
+static wf_people on_call_after(const struct wf_timeline *t, wf_unix_ms at)
+{
+    wf_people who = 0;
+
+    for (size_t i = 0; i < t->n; i++)
+        if (i + 1 == t->n || t->steps[i + 1].at > at)
+            who |= t->steps[i].who;
+    return who;
+}
+
+// For how long an override applies in the final timeline t. replaced: see put_overrides().
+static int64_t effect_of(const Wf__Override *o, int64_t replaced, const struct roster *r,
+                         const struct wf_timeline *t, wf_unix_ms now)
+{
+    if (o->offered)
+        return time_on_call(t, set_of(r, o->instead_of), o, now);
+    if (!*o->user)
+        return replaced;
+    int64_t on_call = time_on_call(t, set_of(r, o->user), o, now);
+    return *o->instead_of && !o->taken ? MIN(replaced, on_call) : on_call;
+}
+
+// Copies the timeline and its names to c, and merges consecutive shifts of the same people.
+static void keep_shifts(struct wf_arena *keep, struct wf_coverage *c, const struct wf_timeline *t,
+                        const struct roster *r)
+{
+    c->shifts.steps = wf_arena_calloc(keep, t->n + 1, sizeof *t->steps);
+    for (size_t i = 0; i < t->n; i++)
+        if (i == 0 || t->steps[i].who != t->steps[i - 1].who)
+            c->shifts.steps[c->shifts.n++] = t->steps[i];
+    c->names = wf_arena_calloc(keep, r->n + 1, sizeof *c->names);
+    for (; c->n_names < r->n; c->n_names++)
+        c->names[c->n_names] = wf_arena_text(keep, r->names[c->n_names]);
+}
+
+static void evaluate(struct wf_op *op, struct wf_arena *keep, const Wf__Schedule *s,
+                     const Wf__SchedulePlan *plan, struct wf_coverage *c)
+{
+    enum { LOOKUP = 8 }; // reading a user or an override costs about as much as this many shifts
+    struct wf_timeline t = {0};
+    struct roster r = {.n = 0};
+    Wf__Override **list;
+    size_t n = wf_overrides_between(&op->s->db, keep, s->name, op->time, INT64_MAX, &list);
+    int64_t *replaced = wf_arena_calloc(op->arena, n + 1, sizeof *replaced);
+
+    c->work = stack_layers(op, s, plan, &r, &t);
+    wf_people listed = listed_users(op, s, &r), scheduled = on_call_after(&t, op->time);
+    put_overrides(op, list, n, &r, &t, replaced);
+    WF_ASSERT(!t.failed); // out of memory: a state that cannot apply must stop
+    wf_people eligible = with_access(op, &r);
+    wf_timeline_keep(&t, eligible);
+    c->work += LOOKUP * (1 + r.n + n);
+    c->never_on_call = listed & ~(scheduled & eligible);
+    c->n_overrides = n;
+    c->overrides = wf_arena_calloc(keep, n + 1, sizeof *c->overrides);
+    for (size_t i = 0; i < n; i++)
+        c->overrides[i] =
+            (struct wf_override_effect){list[i], effect_of(list[i], replaced[i], &r, &t, op->time)};
+    keep_shifts(keep, c, &t, &r);
+    wf_timeline_free(&t);
+}
+
+const struct wf_coverage *wf_shifts_evaluate(struct wf_op *op, struct wf_arena *keep,
+                                             const char *schedule)
+{
+    struct wf_arena_mark mark = wf_arena_here(op->arena);
+    struct wf_coverage *c = wf_arena_calloc(keep, 1, sizeof *c);
+    const ProtobufCMessage *s = wf_thing_find(&op->s->db, op->arena, &wf_kind_schedule, schedule);
+    const Wf__SchedulePlan *plan = s ? wf_shifts_plan_of(&op->s->db, op->arena, schedule) : NULL;
+
+    c->exists = plan != NULL;
+    c->ends = plan ? (wf_unix_ms)plan->ends * WF_MINUTE_MS : INT64_MAX;
+    if (plan)
+        evaluate(op, keep, (const Wf__Schedule *)s, plan, c);
+    wf_arena_back(op->arena, mark);
+    return c;
+}
+
 // --- reading ------------------------------------------------------------------------------------
 
 static bool is_meant(const Wf__Crew *c, const struct wf_shifts_asked *q)
@@ -541,12 +654,10 @@ static bool lose(struct wf_op *op, const char *schedule, const char *user, wf_un
     return lost;
 }
 
-const char *wf_shifts_without(struct wf_op *op, const char *user)
+size_t wf_shifts_schedules_of(struct wf_op *op, const char *user, const char ***out)
 {
-    const char *said = "", **schedules = NULL;
-    char a[WF_RFC3339_SIZE], b[WF_RFC3339_SIZE];
-    wf_unix_ms from = 0, until = 0;
-    size_t n = 0, gaps = 0;
+    const char **schedules = NULL;
+    size_t n = 0;
     sqlite3_stmt *q = wf_db_query(
         &op->s->db,
         "SELECT p.schedule FROM plans p JOIN named n ON n.thing = p.schedule"
@@ -557,6 +668,17 @@ const char *wf_shifts_without(struct wf_op *op, const char *user)
     while (wf_db_next(&op->s->db, q))
         schedules =
             wf_arena_grow(op->arena, schedules, n++, wf_arena_text(op->arena, wf_db_text(q, 0)));
+    *out = schedules;
+    return n;
+}
+
+const char *wf_shifts_without(struct wf_op *op, const char *user)
+{
+    const char *said = "", **schedules;
+    char a[WF_RFC3339_SIZE], b[WF_RFC3339_SIZE];
+    wf_unix_ms from = 0, until = 0;
+    size_t n = wf_shifts_schedules_of(op, user, &schedules), gaps = 0;
+
     while (op->bulk && n > 0)
         wf_shifts_refresh(op, schedules[--n]);
     for (size_t i = WF_SHIFTS_STEP; i < n; i++)

@@ -7,6 +7,7 @@
 #ifndef WF_STATE_SHIFTS_H
 #define WF_STATE_SHIFTS_H
 
+#include "pager/timeline.h"
 #include "state/machine.h"
 
 // Times without anybody that an answer shows.
@@ -37,6 +38,32 @@ void wf_shifts_drop(struct wf_op *op, const char *schedule);
 // Call after that user has got, changed or lost their access. They leave WF_SHIFTS_STEP schedules at
 // once, and the others with the next ticks. Returns what it leaves without anybody, to be put behind a sentence: "; nobody is on call in ops from ... until ..."; or "".
 const char *wf_shifts_without(struct wf_op *op, const char *user);
+
+// Lists the schedules that name the user, or have an override for the user, in op's arena.
+size_t wf_shifts_schedules_of(struct wf_op *op, const char *user, const char ***out);
+
+struct wf_override_effect {
+    Wf__Override *m;
+    int64_t ms; // for how long it applies from now on; of an offer: would apply
+};
+
+// Who is on call in a schedule from now on.
+struct wf_coverage {
+    bool exists;               // false: no such schedule, so nobody is on call
+    wf_unix_ms ends;           // later shifts are unknown
+    struct wf_timeline shifts; // read only; person i is names[i]
+    const char **names;
+    unsigned n_names;
+    wf_people never_on_call; // listed in a layer, but without a shift from the layers
+    struct wf_override_effect *overrides;
+    size_t n_overrides;
+    size_t work; // the cost of the evaluation, counted in shifts
+};
+
+// Evaluates a schedule's current plan, overrides and users, and stores nothing. The result is in
+// keep, which must not be op's arena.
+const struct wf_coverage *wf_shifts_evaluate(struct wf_op *op, struct wf_arena *keep,
+                                             const char *schedule);
 
 // Which shifts are meant: those that have a part between two times.
 struct wf_shifts_asked {

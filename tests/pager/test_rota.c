@@ -125,10 +125,10 @@ static void a_person_has_several_turns_and_nobody_has_one(void **state)
     (void)state;
     before.users = users + 1;
     before.n_users = 4;
-    assert_int_equal(wf_rota_moved(&before, &before, &prague, now), 0);
+    assert_int_equal(wf_rota_moved(&before, &prague, &before, &prague, now), 0);
     after.users = users;
     after.n_users = 5;
-    after.moved = wf_rota_moved(&before, &after, &prague, now);
+    after.moved = wf_rota_moved(&before, &prague, &after, &prague, now);
     turns(&after, "2026-02-04T12:00:00Z", "2026-02-07T00:00:00Z",
           "2026-02-04T12:00 3, 2026-02-05T08:00 -, 2026-02-06T08:00 0");
 }
@@ -142,21 +142,52 @@ static void who_is_on_call_stays_when_somebody_leaves(void **state)
     (void)state;
     after.n_users = 2;
     after.users = without_ada;
-    after.moved = wf_rota_moved(&before, &after, &prague, now);
+    after.moved = wf_rota_moved(&before, &prague, &after, &prague, now);
     turns(&after, "2026-02-11T00:00:00Z", "2026-02-28T00:00:00Z",
           "2026-02-11T00:00 0, 2026-02-16T08:00 1, 2026-02-23T08:00 0");
     after.users = without_chris; // sam would have been next
-    after.moved = wf_rota_moved(&before, &after, &prague, now);
+    after.moved = wf_rota_moved(&before, &prague, &after, &prague, now);
     turns(&after, "2026-02-11T00:00:00Z", "2026-02-20T00:00:00Z",
           "2026-02-11T00:00 1, 2026-02-16T08:00 0");
-    assert_int_equal(wf_rota_moved(&before, &before, &prague, now), 0);
+    assert_int_equal(wf_rota_moved(&before, &prague, &before, &prague, now), 0);
     after = before;
     after.unit = WF__TURN_UNIT__DAY; // chris still, until the morning
-    after.moved = wf_rota_moved(&before, &after, &prague, now);
+    after.moved = wf_rota_moved(&before, &prague, &after, &prague, now);
     turns(&after, "2026-02-11T00:00:00Z", "2026-02-12T00:00:00Z",
           "2026-02-11T00:00 1, 2026-02-11T08:00 2");
     after.first_handover = "2026-02-09T09:00"; // ada begins, as the rules say
-    assert_int_equal(wf_rota_moved(&before, &after, &prague, now), 0);
+    assert_int_equal(wf_rota_moved(&before, &prague, &after, &prague, now), 0);
+}
+
+static wf_people on_call(const Wf__Layer *l, const struct wf_zone *zone, wf_unix_ms now)
+{
+    struct wf_timeline t = {0};
+
+    wf_rota_turns(l, zone, now, now + 1, &t);
+    wf_people who = t.steps[0].who;
+    wf_timeline_free(&t);
+    return who;
+}
+
+static void moving_the_handoff_or_the_zone_keeps_who_is_on_call(void **state)
+{
+    static const char *const moves[] = {"2025-02-03T10:00", "2025-02-03T08:00", "2025-02-06T12:00",
+                                        "2026-01-26T10:00", "2025-02-03T09:00"};
+    static const struct wf_zone tokyo = {.n = 1, .parts = {{0, HOURS(9)}}};
+
+    (void)state;
+    for (int unit = WF__TURN_UNIT__DAY; unit <= WF__TURN_UNIT__MONTH; unit++)
+        for (size_t i = 0; i < sizeof moves / sizeof *moves; i++)
+            for (int hour = 0; hour < 7 * 24; hour++) {
+                Wf__Layer before = layer("2025-02-03T09:00", unit, 1),
+                          after = layer(moves[i], unit, 1);
+                wf_unix_ms now = at("2026-02-01T00:30:00Z") + HOURS(hour);
+                before.moved = 2;
+                after.moved = wf_rota_moved(&before, &prague, &after, &prague, now);
+                assert_true(on_call(&after, &prague, now) == on_call(&before, &prague, now));
+                after.moved = wf_rota_moved(&before, &prague, &after, &tokyo, now);
+                assert_true(on_call(&after, &tokyo, now) == on_call(&before, &prague, now));
+            }
 }
 
 static void what_is_wrong_with_a_layer(void **state)
@@ -192,6 +223,7 @@ int main(void)
         cmocka_unit_test(hours_of_the_day_and_the_week),
         cmocka_unit_test(a_person_has_several_turns_and_nobody_has_one),
         cmocka_unit_test(who_is_on_call_stays_when_somebody_leaves),
+        cmocka_unit_test(moving_the_handoff_or_the_zone_keeps_who_is_on_call),
         cmocka_unit_test(what_is_wrong_with_a_layer),
     };
     return cmocka_run_group_tests(tests, NULL, NULL);
