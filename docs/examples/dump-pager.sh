@@ -10,45 +10,68 @@ case ${1:-} in
 esac
 url=${API_URL:-https://api.$1.com}
 
-# get PATH [QUERY]: prints each page, and leaves the ids of its items in $ids. The import names what has failed.
+# A failed run marks its output, so that `watchfire import` refuses the partial dump.
+trap '[ $? = 0 ] || echo "{\"path\": \"/failed\", \"answer\": {}}"' EXIT
+
+# refused PATH STATUS: returns if the account's plan may simply lack PATH, and otherwise exits.
+refused() {
+  case ${required:-no}:$2 in
+    no:40[02-5] | no:410 | no:422) echo "left out: $1 (HTTP $2)" >&2; return ;;
+    *:40[13] | *:422) echo "$url refused $1 (HTTP $2): check API_KEY, its permissions, and API_URL" >&2 ;;
+    *) echo "cannot read $url$1 (HTTP $2): the dump is incomplete" >&2 ;;
+  esac
+  exit 1
+}
+
+# need PATH [QUERY]: like get, for what every account has.
+need() { required=yes get "$@"; }
+
+# get PATH [QUERY]: prints each page, and leaves the ids of its items in $ids.
 get() {
-  local offset=0 more=true page found out
+  local offset=0 more=true separator='?' page found out
   ids=
+  [[ $1 != *\?* ]] || separator='&'
   while [ "$more" = true ]; do
-    page=$(curl -fsSg --retry 6 -H @- "$url$1?limit=100&offset=$offset&${2:-}" <<<"$headers") ||
-      { echo "left out: $1${2:+?$2}" >&2; return; }
+    page=$(curl -fsSg --retry 6 -w '\n%{http_code}' -H @- \
+      "$url$1${separator}limit=100&offset=$offset&${2:-}" <<<"$headers") || { refused "$1" "${page: -3}"; return; }
     out=$(jq -cr --arg path "$1" '"\(.more or .paging.next) \([.[] | arrays[] | .id?] | join(" "))",
-      {$path, answer: .}' <<<"$page")
+      {$path, answer: .}' <<<"${page:0:-3}")
     { read -r more found; cat; } <<<"$out"
     ids+=" $found" offset=$((offset + 100))
   done
 }
 
 opsgenie() {
-  get /v2/users
-  get /v2/teams
+  need /v2/users
+  need /v2/teams
   for id in $ids; do
     get "/v2/teams/$id"
     get "/v2/teams/$id/routing-rules"
+    get "/v2/policies/alert?teamId=$id"
+    get "/v2/policies/notification?teamId=$id"
   done
-  get /v2/schedules expand=rotation
+  need /v2/schedules expand=rotation
   for id in $ids; do
     get "/v2/schedules/$id/overrides"
     get "/v2/schedules/$id/timeline" 'interval=12&intervalUnit=months'
   done
-  get /v2/integrations
-  for id in $ids; do get "/v2/integrations/$id"; done
+  need /v2/integrations
+  for id in $ids; do
+    get "/v2/integrations/$id"
+    get "/v2/integrations/$id/actions"
+  done
+  need /v2/escalations
   get /v1/maintenance type=non-expired
-  for path in /v2/escalations /v1/services /v2/heartbeats /v2/forwarding-rules /v2/policies/alert; do get $path; done
+  for path in /v1/services /v2/heartbeats /v2/forwarding-rules /v2/policies/alert; do get $path; done
 }
 
 pagerduty() {
   local quarters
   quarters=$(jq -nr '(now | floor) as $now | range(4) | $now + . * 7776000 | "since=\(todate)&until=\(. + 7776000 | todate)"')
-  get /users
+  need /users
   get /teams
   for id in $ids; do get "/teams/$id/members"; done
-  get /schedules
+  need /schedules
   for id in $ids; do
     for quarter in $quarters; do
       get "/schedules/$id" "$quarter"
@@ -56,15 +79,20 @@ pagerduty() {
     done
   done
   get /escalation_policies 'include[]=escalation_rule_assignment_strategies'
-  [ -n "$ids" ] || get /escalation_policies # a plan without round-robin refuses the line above
+  [ -n "$ids" ] || need /escalation_policies # a plan without round-robin refuses the line above
   get /v3/schedules
   for id in $ids; do
     for quarter in $quarters; do get "/v3/schedules/$id" "$quarter&include[]=final_schedule"; done
   done
-  get /services 'include[]=integrations'
+  get /services 'include[]=integrations&include[]=auto_pause_notifications_parameters'
+  [ -n "$ids" ] || need /services 'include[]=integrations' # in case the plan has no auto-pause
+  for id in $ids; do
+    get "/services/$id/rules"
+    get "/event_orchestrations/services/$id"
+  done
   get /maintenance_windows filter=open
   get /event_orchestrations
-  get /extensions
+  for path in /rulesets /alert_grouping_settings /incident_workflows /extensions /webhook_subscriptions; do get $path; done
 }
 
 "$1"

@@ -29,13 +29,21 @@ const char *wf_dump_text(json_t *v, const char *key)
 
 bool wf_dump_is(json_t *v, const char *key, const char *text)
 {
+    if (json_is_boolean(wf_dump_at(v, key)))
+        return strcmp(json_is_true(wf_dump_at(v, key)) ? "true" : "false", text) == 0;
     return g_ascii_strcasecmp(wf_dump_text(v, key), text) == 0;
+}
+
+int64_t wf_dump_integer(json_t *v)
+{
+    double n = json_is_string(v) ? (double)g_ascii_strtoll(json_string_value(v), NULL, 10)
+                                 : json_number_value(v);
+    return (int64_t)CLAMP(n, 0, INT32_MAX);
 }
 
 int64_t wf_dump_number(json_t *v, const char *key)
 {
-    double n = json_number_value(wf_dump_at(v, key));
-    return (int64_t)CLAMP(n, 0, INT32_MAX);
+    return wf_dump_integer(wf_dump_at(v, key));
 }
 
 wf_unix_ms wf_dump_time(json_t *v, const char *key)
@@ -53,8 +61,11 @@ json_t *wf_dump_all(struct wf_importer *im, const char *key, const char *path, .
     va_end(ap);
     json_t *pages = json_object_get(im->answers, whole);
     json_t *last = json_array_get(pages, json_array_size(pages) - 1);
-    if (!wf_dump_at(last, key) || json_is_true(wf_dump_at(last, "more")) ||
-        *wf_dump_text(last, "paging.next"))
+    bool incomplete =
+        !last || json_is_true(wf_dump_at(last, "more")) || *wf_dump_text(last, "paging.next");
+    WF_DUMP_EACH (page, pages)
+        incomplete |= !wf_dump_at(page, key);
+    if (incomplete && g_hash_table_add(im->things, wf_arena_printf(im->a, "incomplete/%s", whole)))
         g_ptr_array_add(im->s->remarks,
                         g_strdup_printf("%s: the dump lacks it, or its last pages", whole));
     WF_DUMP_EACH (page, pages) {
@@ -88,6 +99,38 @@ static int load(struct wf_importer *im, struct wf_bytes dump, struct wf_err *err
     return WF_OK;
 }
 
+// Refuses a dump that would import as an account without users, schedules or policies.
+static int check_dump(struct wf_importer *im, const char *pager, const struct wf_dump_kind *kinds,
+                      struct wf_err *err)
+{
+    if (json_object_get(im->answers, "/failed"))
+        return wf_fail(err, WF_INVALID_ARGUMENT,
+                       "the dump is incomplete because dump-pager.sh failed: run it again");
+    if (!json_object_get(im->answers, kinds->path))
+        return wf_fail(err, WF_INVALID_ARGUMENT, "this is no dump of %s: it lacks %s", pager,
+                       kinds->path);
+    for (const struct wf_dump_kind *k = kinds; k->path; k++)
+        WF_DUMP_EACH (page, k->essential ? json_object_get(im->answers, k->path) : NULL)
+            if (!wf_dump_at(page, k->key) && (k == kinds || json_object_size(page) > 0))
+                return wf_fail(err, WF_INVALID_ARGUMENT,
+                               "the response for %s has no \"%s\": check the API key and create "
+                               "the dump again",
+                               k->path, k->key);
+    return WF_OK;
+}
+
+static void add_grouped_remarks(struct wf_importer *im)
+{
+    for (void *i = json_object_iter(im->grouped); i; i = json_object_iter_next(im->grouped, i)) {
+        json_t *subjects = json_object_iter_value(i);
+        GString *line = g_string_new("");
+        for (void *k = json_object_iter(subjects); k; k = json_object_iter_next(subjects, k))
+            g_string_append_printf(line, "%s%s", line->len ? ", " : "", json_object_iter_key(k));
+        g_string_append_printf(line, ": %s", json_object_iter_key(i));
+        g_ptr_array_add(im->s->remarks, g_string_free(line, false));
+    }
+}
+
 int wf_import(struct wf_setup *s, const char *pager, struct wf_bytes dump, wf_unix_ms now,
               unsigned *agreeing, struct wf_err *err)
 {
@@ -97,23 +140,35 @@ int wf_import(struct wf_setup *s, const char *pager, struct wf_bytes dump, wf_un
                              .answers = json_object(),
                              .lists = json_array(),
                              .things = g_hash_table_new(g_str_hash, g_str_equal),
+                             .grouped = json_object(),
+                             .with_gaps = g_hash_table_new(g_str_hash, g_str_equal),
                              .about = "everybody"};
     bool opsgenie = strcmp(pager, "opsgenie") == 0;
-    const char *users = opsgenie ? "/v2/users" : "/users";
+    const struct wf_dump_kind *kinds = opsgenie ? wf_opsgenie_kinds : wf_pagerduty_kinds;
     int rc = load(&im, dump, err);
-    if (rc == WF_OK && !json_object_get(im.answers, users))
-        rc = wf_fail(err, WF_INVALID_ARGUMENT, "this is no dump of %s: it lacks %s", pager, users);
+    if (rc == WF_OK)
+        rc = check_dump(&im, pager, kinds, err);
     if (rc == WF_OK) {
-        wf_import_remark(&im, "contacts and their rules are left out, since each needs its owner's "
-                              "code: watchfire contact add");
+        wf_import_remark(&im,
+                         "contact methods and notification rules, with their quiet hours and "
+                         "priority filters, are left out: each user runs watchfire contact add");
+        im.about = "every service";
+        wf_import_remark(&im,
+                         "its manager is paged when nobody has acknowledged after the last step. "
+                         "If services.yaml names no manager, that is the user who applies it");
         im.about = "everything";
         wf_import_remark(&im, "descriptions, tags, past alerts, and the filters and templates of "
                               "integrations are left out");
         (opsgenie ? wf_import_opsgenie : wf_import_pagerduty)(&im);
+        wf_import_review(&im, opsgenie);
+        wf_import_audit(&im, kinds);
+        add_grouped_remarks(&im);
     }
     *agreeing = im.agreeing;
     json_decref(im.answers);
     json_decref(im.lists);
+    json_decref(im.grouped);
+    g_hash_table_unref(im.with_gaps);
     g_hash_table_unref(im.things);
     return rc;
 }
@@ -132,14 +187,17 @@ void wf_import_remark(struct wf_importer *im, const char *fmt, ...)
         g_ptr_array_remove_index(all, all->len - 1);
 }
 
-void wf_import_skip(struct wf_importer *im, const char *word, json_t *list, const char *name,
-                    const char *advice)
+void wf_import_grouped(struct wf_importer *im, const char *fmt, ...)
 {
-    WF_DUMP_EACH (v, list) {
-        im->about = wf_arena_printf(im->a, "%s \"%s\"", word,
-                                    wf_dump_text(v, *wf_dump_text(v, name) ? name : "id"));
-        wf_import_remark(im, "left out: %s", advice);
-    }
+    va_list ap;
+    va_start(ap, fmt);
+    g_autofree char *text = g_strdup_vprintf(fmt, ap);
+    va_end(ap);
+    if (!json_object_get(im->grouped, text))
+        json_object_set_new_nocheck(im->grouped, text, json_object());
+    if (json_object_set_new_nocheck(json_object_get(im->grouped, text), im->about, json_true()) !=
+        0)
+        g_error("out of memory");
 }
 
 // Returns one line with single blanks, without those characters.
@@ -257,6 +315,15 @@ const char *wf_import_name(struct wf_importer *im, const ProtobufCMessageDescrip
         wf_import_remark(im, "the %s with the id \"%s\" is left out, since it was not imported",
                          wf_setup_section(im->s, type)->word, id);
     return m ? wf_field_text(m, "name") : "";
+}
+
+const char *wf_import_responder(struct wf_importer *im, const char *id)
+{
+    const Wf__User *u = wf_import_find(im, &wf__user__descriptor, id);
+    if (!u || u->role != WF__ROLE__VIEWER)
+        return wf_import_name(im, &wf__user__descriptor, id);
+    wf_import_grouped(im, "%s is left out: a read-only user cannot be paged", u->name);
+    return "";
 }
 
 bool wf_import_list(struct wf_importer *im, const char ***list, size_t *n, const char *name)

@@ -136,6 +136,9 @@ static bool add_hours(struct wf_arena *a, Wf__Layer *l, int from, int until)
 // Cuts each run of minutes into pieces of at most a day.
 static void put_hours(struct wf_importer *im, const struct wf_old_layer *l)
 {
+    if (l->minutes && !memchr(l->minutes, true, WF_WEEK_MINUTES))
+        wf_import_remark(im, "layer \"%s\" counts at all hours: its restrictions cover no time",
+                         l->m->name);
     bool fits = true;
     for (int from = 0; l->minutes && from < WF_WEEK_MINUTES; from++) {
         if (l->minutes[(from + WF_WEEK_MINUTES - 1) % WF_WEEK_MINUTES])
@@ -184,10 +187,16 @@ static bool put_turns(struct moving *m, const struct wf_old_layer *l)
 
 static void add_layer(struct wf_importer *im, Wf__Layer ***list, size_t *n, Wf__Layer *l)
 {
-    if (*n < WF_LAYERS_MAX)
-        *list = wf_arena_grow(im->a, *list, (*n)++, l);
-    else
-        wf_import_remark(im, "layer \"%s\" is left out: there are too many", l->name);
+    if (*n == WF_LAYERS_MAX) {
+        // Where layers replace each other, the lowest one matters least.
+        wf_import_remark(im, "layer \"%s\" is left out: there are too many",
+                         l->joins ? l->name : (*list)[0]->name);
+        if (l->joins)
+            return;
+        ++*list;
+        --*n;
+    }
+    *list = wf_arena_grow(im->a, *list, (*n)++, l);
 }
 
 // Our layers have no end, and start with a turn. Temporary rules last until the first such change.
@@ -342,8 +351,15 @@ static void work_out(struct moving *m, struct wf_timeline *rules, struct wf_time
         wf_timeline_set(rules, at, ruled);
         wf_timeline_set(wanted, at, overridden(m, NULL, all, at, &until));
     }
-    for (size_t i = 0; i < m->s->n_layers; i++)
+    size_t handoffs = 0;
+    for (size_t i = 0; i < m->s->n_layers; i++) {
+        handoffs += turns[i].n;
         wf_timeline_free(&turns[i]);
+    }
+    if (handoffs > WF_HANDOVERS_MAX)
+        wf_import_remark(m->im,
+                         "its layers have %zu handoffs in %d days, and the limit is %d: split it",
+                         handoffs, WF_SHIFTS_DAYS, WF_HANDOVERS_MAX);
 }
 
 // False: the schedule has as many as it can.
@@ -430,6 +446,13 @@ void wf_old_finish(struct wf_importer *im, struct wf_old_schedule *s)
     read_zone(&m);
     put_layers(&m);
     work_out(&m, &rules, &wanted);
+    wf_unix_ms gap_starts = im->now, gap_ends;
+    if (wf_timeline_gap(&wanted, m.until, &gap_starts, &gap_ends))
+        g_hash_table_add(im->with_gaps, wf_arena_text(im->a, s->m->name));
+    if (m.n_people > WF_LIST_MAX)
+        wf_import_remark(
+            im, "it has more than %d users, which is the limit for a schedule's layers: split it",
+            WF_LIST_MAX);
     bool whole = put_overrides(&m, &rules, &wanted);
     im->agreeing += agrees(&m, &wanted) && whole;
     wf_timeline_free(&rules);

@@ -14,10 +14,12 @@ struct wf_importer {
     struct wf_setup *s;
     struct wf_arena *a;
     wf_unix_ms now;
-    json_t *answers;    // by path, a list of pages
-    json_t *lists;      // owns what wf_dump_all() returns
-    GHashTable *things; // by type and the old pager's id
-    const char *about;  // begins each remark: "schedule ops"
+    json_t *answers;       // by path, a list of pages
+    json_t *lists;         // owns what wf_dump_all() returns
+    GHashTable *things;    // by type and the old pager's id
+    const char *about;     // begins each remark: "schedule ops"
+    json_t *grouped;       // by text, the subjects of wf_import_grouped() as keys
+    GHashTable *with_gaps; // names of the schedules in which at times nobody is on call
     unsigned agreeing;
 };
 
@@ -35,8 +37,9 @@ json_t *wf_dump_all(struct wf_importer *im, const char *key, const char *path, .
 // A key may have dots.
 json_t *wf_dump_at(json_t *v, const char *key);
 const char *wf_dump_text(json_t *v, const char *key);
-bool wf_dump_is(json_t *v, const char *key, const char *text); // in either case
+bool wf_dump_is(json_t *v, const char *key, const char *text); // in either case; also booleans
 int64_t wf_dump_number(json_t *v, const char *key);            // 0 to INT32_MAX
+int64_t wf_dump_integer(json_t *v); // the same of a value, which may be text
 wf_unix_ms wf_dump_time(json_t *v, const char *key);
 
 // A loop over a list, which is evaluated once.
@@ -44,13 +47,35 @@ wf_unix_ms wf_dump_time(json_t *v, const char *key);
     for (json_t * v, *v##_all = (list); v##_all; v##_all = NULL)                                   \
         for (size_t v##_i = 0; (v = json_array_get(v##_all, v##_i)); v##_i++)
 
+// What one path of a vendor's API returns.
+struct wf_dump_kind {
+    const char *path; // a star stands for an id
+    const char *key;  // of the items in a response; NULL: the reader reports all that matters
+    const char *word; // what the report calls an item
+    const ProtobufCMessageDescriptor *owner; // what the id in the path refers to, or NULL
+    // The known fields, separated by spaces. "a.b" accepts any value, "a#" a whole number, "a@" a
+    // time, and "a=x|y" these values. "a[].b:" is the parent of the fields that follow it.
+    const char *fields;
+    const char *advice; // instead of fields: each item is reported as left out, with this text
+    bool essential;     // a response that has other keys instead of key fails the import
+};
+
+// Each ends with a NULL path, and begins with the users.
+extern const struct wf_dump_kind wf_opsgenie_kinds[], wf_pagerduty_kinds[];
+
+// Reports each path, field and value of the dump that kinds does not list.
+void wf_import_audit(struct wf_importer *im, const struct wf_dump_kind *kinds);
+// Reports differences in behaviour, and exceeded limits. empty_steps_waited: the old pager kept the
+// delay of a step in which nobody was on call.
+void wf_import_review(struct wf_importer *im, bool empty_steps_waited);
+
 // --- the setup -------------------------------------------------------------------------------------
 
 void wf_import_remark(struct wf_importer *im, const char *fmt, ...)
     __attribute__((format(printf, 2, 3)));
-// Remarks on each item of a list that it is left out. name is the key of its name.
-void wf_import_skip(struct wf_importer *im, const char *word, json_t *list, const char *name,
-                    const char *advice);
+// Like wf_import_remark(), but all subjects with the same text share one line at the report's end.
+void wf_import_grouped(struct wf_importer *im, const char *fmt, ...)
+    __attribute__((format(printf, 2, 3)));
 
 // Adds a thing with a free name that is made of its title. Remarks are about it from now on.
 void *wf_import_new(struct wf_importer *im, const ProtobufCMessageDescriptor *type, const char *id,
@@ -67,6 +92,9 @@ void *wf_import_find(struct wf_importer *im, const ProtobufCMessageDescriptor *t
                      const char *id);
 const char *wf_import_name(struct wf_importer *im, const ProtobufCMessageDescriptor *type,
                            const char *id);
+
+// Like wf_import_name() for a user who is to be paged: also "" for a read-only user.
+const char *wf_import_responder(struct wf_importer *im, const char *id);
 
 // Adds a name to a list. False for "", for one that it has, and with a remark if it is full.
 bool wf_import_list(struct wf_importer *im, const char ***list, size_t *n, const char *name);

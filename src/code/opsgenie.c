@@ -3,6 +3,7 @@
 #include <string.h>
 
 #include "code/importer.h"
+#include "proto/time.h"
 
 enum { DAY_S = 86400 };
 
@@ -14,7 +15,7 @@ static const char *manager_of(struct wf_importer *im, json_t *v)
 
 static bool is_off(json_t *v)
 {
-    return json_is_false(wf_dump_at(v, "enabled"));
+    return wf_dump_is(v, "enabled", "false");
 }
 
 static int64_t seconds_of(json_t *v, const char *amount, const char *unit)
@@ -27,7 +28,7 @@ static int64_t seconds_of(json_t *v, const char *amount, const char *unit)
 
 static void read_user(struct wf_importer *im, json_t *v)
 {
-    if (json_is_true(wf_dump_at(v, "blocked"))) {
+    if (wf_dump_is(v, "blocked", "true")) {
         im->about = wf_arena_printf(im->a, "user \"%s\"", wf_dump_text(v, "username"));
         wf_import_remark(im, "left out: they are blocked");
         return;
@@ -58,7 +59,7 @@ static void read_team(struct wf_importer *im, json_t *v)
 static const char *person_of(struct wf_importer *im, json_t *v)
 {
     if (wf_dump_is(v, "type", "user"))
-        return wf_import_name(im, &wf__user__descriptor, wf_dump_text(v, "id"));
+        return wf_import_responder(im, wf_dump_text(v, "id"));
     if (*wf_dump_text(v, "id"))
         wf_import_remark(im, "the %s \"%s\" is left out: only people are on call",
                          wf_dump_text(v, "type"), wf_dump_text(v, "name"));
@@ -94,14 +95,19 @@ static void read_participant(struct wf_importer *im, struct wf_old_layer *l, jso
         return;
     }
     wf_import_remark(im, "the members of %s take turns in place of their team", t->name);
-    for (size_t i = 0; i < t->n_members; i++)
-        wf_old_turn(im, l, t->members[i]);
+    GHashTable *users = wf_setup_section(im->s, &wf__user__descriptor)->named;
+    for (size_t i = 0; i < t->n_members; i++) {
+        const struct wf_item *member = g_hash_table_lookup(users, t->members[i]);
+        if (((const Wf__User *)member->m)->role != WF__ROLE__VIEWER)
+            wf_old_turn(im, l, t->members[i]);
+    }
 }
 
 static void read_rotation(struct wf_importer *im, struct wf_old_schedule *s, json_t *v)
 {
     struct wf_old_layer *l = wf_old_layer(im, s, v, wf_dump_time(v, "endDate"));
     json_t *daily = wf_dump_at(v, "timeRestriction.restriction");
+    json_t *days = wf_dump_at(v, "timeRestriction.restrictions");
     if (!l)
         return;
     l->m->joins = s->n_layers > 1; // rotations are on call side by side
@@ -112,9 +118,13 @@ static void read_rotation(struct wf_importer *im, struct wf_old_schedule *s, jso
                                                                                 : 7 * DAY_S);
     WF_DUMP_EACH (p, wf_dump_at(v, "participants"))
         read_participant(im, l, p);
-    if (json_object_size(daily) > 0)
+    bool weekly =
+        json_array_size(days) > 0 && !wf_dump_is(v, "timeRestriction.type", "time-of-day");
+    if (json_object_size(daily) > 0 && !weekly) {
         read_hours(im, l, daily);
-    WF_DUMP_EACH (r, wf_dump_at(v, "timeRestriction.restrictions"))
+        return;
+    }
+    WF_DUMP_EACH (r, days)
         read_hours(im, l, r);
 }
 
@@ -182,6 +192,8 @@ static const char *neighbour_of(struct wf_importer *im, const Wf__Schedule *of, 
     copy->name = s->name;
     copy->display_name = s->display_name;
     *s = *copy;
+    if (g_hash_table_contains(im->with_gaps, of->name))
+        g_hash_table_add(im->with_gaps, wf_arena_text(im->a, s->name));
     move_turns(im->a, s->layers, s->n_layers, ahead);
     if (s->temporary)
         move_turns(im->a, s->temporary->layers, s->temporary->n_layers, ahead);
@@ -198,7 +210,7 @@ static void read_target(struct wf_importer *im, Wf__PolicyStep *s, json_t *rule)
     if (wf_dump_is(rule, "condition", "if-not-closed"))
         wf_import_remark(im, "if-not-closed is left out: an acknowledgement stops all steps");
     if (wf_dump_is(rule, "recipient.type", "user")) {
-        wf_import_list(im, &s->users, &s->n_users, wf_import_name(im, &wf__user__descriptor, id));
+        wf_import_list(im, &s->users, &s->n_users, wf_import_responder(im, id));
     } else if (wf_dump_is(rule, "recipient.type", "schedule")) {
         const char *name = wf_import_name(im, &wf__schedule__descriptor, id);
         if (*name && (strcmp(how, "next") == 0 || strcmp(how, "previous") == 0))
@@ -207,8 +219,10 @@ static void read_target(struct wf_importer *im, Wf__PolicyStep *s, json_t *rule)
             wf_import_remark(im, "a step pages who is on call in %s, instead of \"%s\"", name, how);
         wf_import_list(im, &s->schedules, &s->n_schedules, name);
     } else if (strcmp(how, "admins") == 0) {
-        wf_import_list(im, &s->managers_of, &s->n_managers_of,
-                       wf_import_name(im, &wf__team__descriptor, id));
+        const char *name = wf_import_name(im, &wf__team__descriptor, id);
+        if (wf_import_list(im, &s->managers_of, &s->n_managers_of, name))
+            wf_import_remark(im, "a step pages the one manager of %s instead of the team's admins",
+                             name);
     } else {
         const char *name = wf_import_name(im, &wf__team__descriptor, id);
         wf_import_list(im, &s->teams, &s->n_teams, name);
@@ -232,6 +246,24 @@ static int64_t next_delay(json_t *rules, int64_t after)
     return next;
 }
 
+static char *ack_timeout_key(struct wf_importer *im, const char *policy)
+{
+    return wf_arena_printf(im->a, "ack_timeout/%s", policy);
+}
+
+// With resetRecipientStates each repeat cancels the acknowledgement. The nearest equivalent is an
+// acknowledgement that expires after one round of the policy.
+static void read_ack_reset(struct wf_importer *im, const Wf__Policy *p)
+{
+    int64_t round = 0;
+    for (size_t i = 0; i < p->n_steps; i++)
+        round += p->steps[i]->wait ? wf_duration_ms(p->steps[i]->wait) / 1000 : 0;
+    g_hash_table_insert(im->things, ack_timeout_key(im, p->name),
+                        wf_import_seconds(im, "ack_timeout", round, 1, 7 * DAY_S));
+    wf_import_remark(im, "resetRecipientStates becomes the ack_timeout of its services, which "
+                         "counts from each acknowledgement and also applies after the last repeat");
+}
+
 // Delays count from the alert on. Rules with the same delay are one step.
 static void read_escalation(struct wf_importer *im, json_t *v)
 {
@@ -244,9 +276,13 @@ static void read_escalation(struct wf_importer *im, json_t *v)
     if (again)
         p->repeats = (uint32_t)wf_import_within(im, "repeats", wf_dump_number(v, "repeat.count"), 0,
                                                 WF_REPEATS_MAX);
+    else if (wf_dump_number(v, "repeat.count") > 0)
+        wf_import_remark(im, "it does not repeat: repeat.count comes without a waitInterval");
+    if (again && p->repeats == 0)
+        wf_import_remark(im, "it does not repeat: repeat.waitInterval comes without a count");
     if (delay > 0)
         wf_import_remark(im, "the first step pages at once, not after %lld s", (long long)delay);
-    if (json_is_true(wf_dump_at(v, "repeat.closeAlertAfterAll")))
+    if (wf_dump_is(v, "repeat.closeAlertAfterAll", "true"))
         wf_import_remark(im, "alerts stay open after the last repeat");
     for (int64_t at = 0; delay >= 0 && (step = wf_import_step(im, p)); at = delay) {
         WF_DUMP_EACH (rule, rules)
@@ -256,6 +292,8 @@ static void read_escalation(struct wf_importer *im, json_t *v)
         if (delay >= 0 || again)
             step->wait = wf_import_seconds(im, "wait", delay >= 0 ? delay - at : again, 1, DAY_S);
     }
+    if (p->repeats > 0 && wf_dump_is(v, "repeat.resetRecipientStates", "true"))
+        read_ack_reset(im, p);
 }
 
 // --- services --------------------------------------------------------------------------------------
@@ -286,14 +324,18 @@ static void read_routing(struct wf_importer *im, json_t *team)
     Wf__Service *s = wf_import_service(im, id, wf_dump_text(team, "name"));
     s->team = t->name;
     s->manager = t->manager;
-    s->ack_timeout = wf_import_seconds(im, "ack_timeout", 7 * DAY_S, 1, 7 * DAY_S);
     WF_DUMP_EACH (rule, wf_dump_all(im, "data", "/v2/teams/%s/routing-rules", id)) {
-        if (json_is_true(wf_dump_at(rule, "isDefault")))
+        if (wf_dump_is(rule, "isDefault", "true"))
             s->policy = policy_of(im, s, rule);
         else
-            wf_import_remark(im, "the routing rule \"%s\" is left out: write a route",
+            wf_import_remark(im,
+                             "the routing rule \"%s\" is left out, so its alerts follow the "
+                             "default rule: write a route",
                              wf_dump_text(rule, "name"));
     }
+    s->ack_timeout = g_hash_table_lookup(im->things, ack_timeout_key(im, s->policy));
+    if (!s->ack_timeout)
+        s->ack_timeout = wf_import_seconds(im, "ack_timeout", 7 * DAY_S, 1, 7 * DAY_S);
     if (!*s->policy)
         wf_import_remark(im, "it has no policy, since its default routing rule pages nobody");
 }
@@ -327,14 +369,13 @@ static json_t *given_keys(struct wf_importer *im)
 }
 
 // Takes an integration's key from those that were given: the API shows it only to who makes it.
-static const char *key_of(struct wf_importer *im, json_t *v)
+static const char *key_of(struct wf_importer *im, json_t *v, json_t *details)
 {
     const char *id = wf_dump_text(v, "id");
     const char *by = json_object_get(given_keys(im), id) ? id : wf_dump_text(v, "name");
     const char *key = json_string_value(json_object_get(given_keys(im), by));
     if (!key)
-        return wf_dump_text(json_array_get(wf_dump_all(im, "data", "/v2/integrations/%s", id), 0),
-                            "apiKey");
+        return wf_dump_text(details, "apiKey");
     key = wf_arena_text(im->a, key);
     json_object_del(given_keys(im), by);
     return key;
@@ -349,6 +390,24 @@ static void remark_on_keys_left(struct wf_importer *im)
                          wf_arena_cut(im->a, json_object_iter_key(i), 20)); // it may be a key
 }
 
+// An integration with suppressNotifications records alerts and notifies nobody, as a service without
+// a policy does.
+static const Wf__Service *suppressed_service(struct wf_importer *im, const Wf__Service *owner)
+{
+    const char *id = wf_arena_printf(im->a, "%s-suppressed", owner->name), *about = im->about;
+    Wf__Service *s = wf_import_find(im, &wf__service__descriptor, id);
+    if (!s)
+        s = wf_import_service(im, id, id);
+    s->team = owner->team;
+    s->manager = owner->manager;
+    im->about = about;
+    wf_import_remark(im,
+                     "it has suppressNotifications, so its key belongs to the service %s, which "
+                     "has no policy and pages nobody",
+                     s->name);
+    return s;
+}
+
 static void read_integration(struct wf_importer *im, json_t *v)
 {
     const Wf__Service *owner = owner_of(im, "integration", v, "teamId");
@@ -356,7 +415,12 @@ static void read_integration(struct wf_importer *im, json_t *v)
         wf_import_remark(im, "left out: it is disabled");
     if (!owner || is_off(v))
         return;
-    const char *key = key_of(im, v);
+    json_t *details =
+        json_array_get(wf_dump_all(im, "data", "/v2/integrations/%s", wf_dump_text(v, "id")), 0);
+    if (wf_dump_is(details, "suppressNotifications", "true") ||
+        wf_dump_is(v, "suppressNotifications", "true"))
+        owner = suppressed_service(im, owner);
+    const char *key = key_of(im, v, details);
     if (*key)
         wf_import_key(im, owner->name, wf_dump_text(v, "name"), key);
     else
@@ -386,6 +450,9 @@ void wf_import_opsgenie(struct wf_importer *im)
     json_t *teams = wf_dump_all(im, "data", "/v2/teams");
     wf_import_remark(im, "alert and notification policies of teams are left out, and an "
                          "acknowledgement lasts at most 7 days");
+    im->about = "every service";
+    wf_import_remark(im, "alerts of all priorities, P1 to P5, are urgent unless you set "
+                         "urgent_from, and the responders that an alert names need routes");
     WF_DUMP_EACH (v, wf_dump_all(im, "data", "/v2/users"))
         read_user(im, v);
     WF_DUMP_EACH (v, teams)
@@ -403,10 +470,9 @@ void wf_import_opsgenie(struct wf_importer *im)
     remark_on_keys_left(im);
     WF_DUMP_EACH (v, wf_dump_all(im, "data.heartbeats", "/v2/heartbeats"))
         read_heartbeat(im, v);
-    wf_import_skip(im, "forwarding of", wf_dump_all(im, "data", "/v2/forwarding-rules"),
-                   "fromUser.username", "make an override");
-    wf_import_skip(im, "maintenance", wf_dump_all(im, "data", "/v1/maintenance"), "description",
-                   "use watchfire service maintenance");
-    wf_import_skip(im, "alert policy", wf_dump_all(im, "data", "/v2/policies/alert"), "name",
-                   "write routes and silences");
+    WF_DUMP_EACH (v, wf_dump_all(im, "data", "/v2/forwarding-rules")) {
+        im->about =
+            wf_arena_printf(im->a, "forwarding of \"%s\"", wf_dump_text(v, "fromUser.username"));
+        wf_import_remark(im, "left out: create an override");
+    }
 }

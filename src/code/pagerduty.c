@@ -9,7 +9,7 @@ enum { DAY_S = 86400 };
 
 static const char *user_of(struct wf_importer *im, json_t *v)
 {
-    return wf_import_name(im, &wf__user__descriptor, wf_dump_text(v, "user.id"));
+    return wf_import_responder(im, wf_dump_text(v, "user.id"));
 }
 
 // The first team of a thing; an empty one if it has none.
@@ -96,11 +96,24 @@ static void read_schedule(struct wf_importer *im, json_t *listed)
     wf_old_finish(im, &s);
 }
 
+// The strategy is a string, or an object with a type.
+static bool is_round_robin(struct wf_importer *im, json_t *rule)
+{
+    json_t *v = wf_dump_at(rule, "escalation_rule_assignment_strategy");
+    const char *type = json_is_string(v) ? json_string_value(v) : wf_dump_text(v, "type");
+    bool round_robin = strcmp(type, "round_robin") == 0;
+    if (*type && !round_robin && strcmp(type, "assign_to_everyone") != 0)
+        wf_import_remark(
+            im, "a step pages all its targets: the assignment strategy \"%s\" is not imported",
+            type);
+    return round_robin;
+}
+
 static void read_step(struct wf_importer *im, Wf__PolicyStep *s, json_t *v)
 {
     s->wait = wf_import_seconds(im, "wait", 60 * wf_dump_number(v, "escalation_delay_in_minutes"),
                                 1, DAY_S);
-    s->round_robin = wf_dump_is(v, "escalation_rule_assignment_strategy.type", "round_robin");
+    s->round_robin = is_round_robin(im, v);
     WF_DUMP_EACH (target, wf_dump_at(v, "targets")) {
         const char *id = wf_dump_text(target, "id");
         if (!wf_import_has_room(im, s))
@@ -109,8 +122,7 @@ static void read_step(struct wf_importer *im, Wf__PolicyStep *s, json_t *v)
             wf_import_list(im, &s->schedules, &s->n_schedules,
                            wf_import_name(im, &wf__schedule__descriptor, id));
         else
-            wf_import_list(im, &s->users, &s->n_users,
-                           wf_import_name(im, &wf__user__descriptor, id));
+            wf_import_list(im, &s->users, &s->n_users, wf_import_responder(im, id));
     }
 }
 
@@ -135,8 +147,10 @@ static void read_support_hours(struct wf_importer *im, Wf__Service *s, json_t *v
     h->ends = clock_of(im, v, "support_hours.end_time");
     h->weekdays = wf_arena_calloc(im->a, 7, sizeof *h->weekdays);
     WF_DUMP_EACH (day, wf_dump_at(v, "support_hours.days_of_week"))
-        if (json_integer_value(day) >= 1 && json_integer_value(day) <= 7 && h->n_weekdays < 7)
-            h->weekdays[h->n_weekdays++] = (Wf__Weekday)json_integer_value(day);
+        if (wf_dump_integer(day) >= 1 && wf_dump_integer(day) <= 7 && h->n_weekdays < 7)
+            h->weekdays[h->n_weekdays++] = (Wf__Weekday)wf_dump_integer(day);
+    if (h->n_weekdays == 0)
+        wf_import_remark(im, "its support hours name no days, so they apply every day");
     s->support_hours = wf_arena_grow(im->a, NULL, s->n_support_hours++, h);
     s->time_zone = wf_import_zone(im, wf_dump_text(v, "support_hours.time_zone"));
     if (wf_dump_is(v, "incident_urgency_rule.outside_support_hours.urgency", "severity_based"))
@@ -179,6 +193,12 @@ static void read_service(struct wf_importer *im, json_t *v)
         wf_import_remark(im, "idle_timeout counts from an alert's last repetition, not its first");
     }
     read_urgency(im, s, v);
+    if (json_array_size(wf_dump_at(v, "teams")) > 1)
+        wf_import_grouped(im, "only the first of its teams is imported");
+    if (wf_dump_is(v, "auto_pause_notifications_parameters.enabled", "true"))
+        wf_import_grouped(
+            im,
+            "auto_pause_notifications_parameters is not imported: transient alerts page at once");
     if (wf_dump_is(v, "status", "disabled"))
         wf_import_remark(im, "it was disabled: leave it in shadow mode, or take it out");
     if (*wf_dump_text(v, "alert_grouping") || *wf_dump_text(v, "alert_grouping_parameters.type"))
@@ -211,11 +231,4 @@ void wf_import_pagerduty(struct wf_importer *im)
         read_policy(im, v);
     WF_DUMP_EACH (v, wf_dump_all(im, "services", "/services"))
         read_service(im, v);
-    wf_import_skip(im, "maintenance",
-                   wf_dump_all(im, "maintenance_windows", "/maintenance_windows"), "description",
-                   "use watchfire service maintenance");
-    wf_import_skip(im, "orchestration", wf_dump_all(im, "orchestrations", "/event_orchestrations"),
-                   "name", "write routes and silences");
-    wf_import_skip(im, "extension", wf_dump_all(im, "extensions", "/extensions"), "name",
-                   "see docs/providers.md");
 }

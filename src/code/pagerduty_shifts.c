@@ -17,7 +17,7 @@ struct event {
 static const char *member_of(struct wf_importer *im, json_t *v)
 {
     const char *id = wf_dump_text(v, "user_id");
-    return *id ? wf_import_name(im, &wf__user__descriptor, id) : "";
+    return *id ? wf_import_responder(im, id) : "";
 }
 
 static bool read_days(struct event *e, const char *text)
@@ -65,6 +65,10 @@ static bool read_times(struct wf_importer *im, struct event *e, const char *zone
 {
     g_autoptr(GTimeZone) tz = g_time_zone_new_identifier(zone);
     const char *rule = "", *name = wf_dump_text(e->v, "name");
+    if (*wf_dump_text(e->v, "start_time.time_zone") &&
+        !wf_dump_is(e->v, "start_time.time_zone", zone))
+        wf_import_remark(im, "\"%s\" follows the clock changes of %s instead of %s", name, zone,
+                         wf_dump_text(e->v, "start_time.time_zone"));
     e->starts = wf_dump_time(e->v, "start_time.date_time");
     int64_t local = local_minutes(tz, e->starts);
     e->lasts = local_minutes(tz, wf_dump_time(e->v, "end_time.date_time")) - local;

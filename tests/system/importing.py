@@ -18,9 +18,11 @@ from old_pagers import DAY, END, NOW, iso
 
 SCRIPT = pathlib.Path(__file__).resolve().parents[2] / "docs/examples/dump-pager.sh"
 SAID = {"pagerduty": ["ann: the role admin", "Pdeleted", 'orchestration "Global"', "/extensions: the dump lacks",
-                      "has turns of nobody"],
+                      "has turns of nobody", 'ruleset "Legacy"', 'webhook "Tickets"',
+                      "orchestration of checkout: the field sets[].rules"],
         "opsgenie": ["dee is only a member", "repeats is 9 instead of 20", "the next person of og-sydney", 'rule "Databases"',
-                     '"hidden": Opsgenie does not show', '"typo" is left out', 'forwarding of "bob', 'not by "Nightly Backup"']}
+                     '"hidden": Opsgenie does not show', '"typo" is left out', 'forwarding of "bob', 'not by "Nightly Backup"',
+                     'notification policy "Nights" of ops', 'actions "cron": the field ignore']}
 MADE = {"pagerduty": ["- schedules: [pd-europe, shifts] wait: 10m - users: [ann, bob] wait: 30m round_robin: true repeats: 2",
                       "manager: bob team: shop-team policy: shop ack_timeout: 10m", "[monday, tuesday, sunday] time_zone: America/Lima"],
         "opsgenie": ["[og-europe] wait: 5m - users: [fay] schedules: [og-sydney-next] wait: 10m - teams: [ops] wait: 20m",
@@ -34,7 +36,7 @@ class Api(http.server.BaseHTTPRequestHandler):
             answer = None
         if isinstance(answer, list):
             answer = answer[int(re.search(r"offset=(\d+)", self.path)[1]) // 100]
-        self.send_response(200 if answer else 403)
+        self.send_response(200 if answer else 401 if self.headers["authorization"].endswith("wrong") else 403)
         self.end_headers()
         self.wfile.write(json.dumps(answer).encode())
 
@@ -116,3 +118,12 @@ with Cluster(1) as c:
         dump.write_text(dump.read_text().replace("Australia/Sydney", "Australia/Brisbane"))
         said = cli.ok("import", pager, str(dump), folder, "--force")
         check("sydney: DIFFERS" in said and "%d of %d schedules" % (n - 1, n) in said, said)
+
+        step("a wrong key, or one without permissions, fails the dump and its import")
+        for key in "wrong", "restricted":
+            run = subprocess.run(["bash", SCRIPT, pager], capture_output=True, text=True, env={
+                "PATH": os.environ["PATH"], "API_KEY": key, "API_URL": "http://127.0.0.1:%d" % server.server_port})
+            check(run.returncode == 1 and "check API_KEY" in run.stderr, str(run))
+            dump.write_text(run.stdout)
+            code, _, said = cli("import", pager, str(dump), folder, "--force")
+            check(code != 0 and "incomplete" in said, said)

@@ -130,6 +130,9 @@ def pagerduty():
             "integrations": [{"type": "events_api_v2_inbound_integration", "summary": "Prometheus",
                               "integration_key": KEYS["pagerduty"]}]}]},
         "/v3/schedules": {"schedules": [{"id": "V", "type": "schedule_v3_reference", "summary": "Shifts"}]},
+        "/rulesets": {"rulesets": [{"id": "R", "name": "Legacy"}]},
+        "/webhook_subscriptions": {"webhook_subscriptions": [{"id": "W", "description": "Tickets"}]},
+        "/event_orchestrations/services/S": {"orchestration_path": {"sets": [{"id": "start", "rules": [{"id": "r"}]}]}},
         "/maintenance_windows": {"maintenance_windows": []},
         "/event_orchestrations": {"orchestrations": [{"id": "O", "name": "Global"}]}}
 
@@ -177,6 +180,8 @@ def opsgenie():
         "/v1/services": [{"id": "s", "name": "Search", "teamId": "t"}],
         "/v2/integrations": [{"id": i, "name": i, "type": "API", "enabled": True, "teamId": "t"} for i in ("cron", "hidden")],
         "/v2/integrations/cron": {}, "/v2/integrations/hidden": {},
+        "/v2/integrations/cron/actions": {"_parent": {"name": "cron"}, "ignore": [{"name": "Staging"}]},
+        "/v2/policies/notification": [{"id": "p", "name": "Nights"}],
         "/v2/heartbeats": {"heartbeats": [{"name": "Nightly Backup", "interval": 25, "intervalUnit": "hours",
                                            "enabled": True, "ownerTeam": {"id": "t"}}]},
         "/v2/forwarding-rules": [{"fromUser": user("bob")}], "/v1/maintenance": [], "/v2/policies/alert": []}).items()}

@@ -1,0 +1,152 @@
+// SPDX-License-Identifier: Apache-2.0
+// What affects paging is imported or reported. The dumps here use ' for ".
+#include "check.h"
+
+#include <string.h>
+
+#include "code/import.h"
+
+#define LINE(path, key, items) "{'path':'" path "','answer':{'" key "':" items "}}\n"
+#define PD(kind, fields)       LINE("/" kind, kind, "[{'id':'x','name':'x'," fields "}]")
+#define OG(path, fields)       LINE("/v2/" path, "data", "[{'id':'x','name':'x'," fields "}]")
+#define PD_USER                PD("users", "'email':'ann@example.org','time_zone':'UTC'")
+#define OG_TEAM                                                                                    \
+    OG("users", "'username':'ann@example.org'")                                                    \
+    OG("teams", "'members':[]")                                                                    \
+        OG("teams/x/routing-rules", "'isDefault':true,'notify':{'type':'escalation','id':'x'}")
+#define OG_SCHEDULE(fields)                                                                        \
+    OG("schedules",                                                                                \
+       "'timezone':'UTC','rotations':[{'participants':[{'type':'user','id':'x'}]," fields "}]")
+#define OG_POLICY(fields)                                                                          \
+    OG("escalations",                                                                              \
+       fields "'rules':[{'recipient':{'type':'schedule','id':'x'}},"                               \
+              "{'recipient':{'type':'schedule','id':'x'},'delay':{'timeAmount':5}}]")
+
+static struct wf_setup *model;
+static GString *result;
+
+static void assert_has(const char *text, const char *part)
+{
+    if (!strstr(text, part))
+        fail_msg("no \"%s\" in:\n%s", part, text);
+}
+
+// Returns the report followed by the YAML, or the error. Valid until the next call.
+static const char *imported(const char *text)
+{
+    g_autofree char *dump = g_strdelimit(g_strdup(text), "'", '"');
+    struct wf_setup *s = wf_setup_like(model);
+    struct wf_err err;
+    unsigned agreeing;
+    g_string_truncate(result, 0);
+    if (wf_import(s, strstr(dump, "/v2/") ? "opsgenie" : "pagerduty",
+                  (struct wf_bytes){(const uint8_t *)dump, strlen(dump)}, 1798178400000, &agreeing,
+                  &err) != WF_OK)
+        g_string_printf(result, "error: %s", err.msg);
+    for (unsigned i = 0; i < s->remarks->len; i++)
+        g_string_append_printf(result, "%s\n", (const char *)s->remarks->pdata[i]);
+    for (size_t i = 0; i < s->n; i++)
+        wf_setup_write(s, &s->sections[i], result);
+    wf_setup_free(s);
+    return g_strdelimit(result->str, "\"", '\'');
+}
+
+static void unknown_fields_values_and_paths_are_named(void **state)
+{
+    static const char *const cases[][2] = {
+        {PD_USER PD("services", "'notify':false"), "service 'x': the field notify is not"},
+        {PD_USER PD("services", "'response_play':{'id':'p'}"), "the field response_play"},
+        {PD_USER PD("services", "'status':'maintenance'"), "status is 'maintenance'"},
+        {PD_USER PD("services", "'auto_pause_notifications_parameters':{'enabled':true}"),
+         "transient"},
+        {PD_USER PD("services", "'scheduled_actions':[{'at':{'name':'noon'}}]"),
+         "at.name is 'noon'"},
+        {PD_USER PD("escalation_policies", "'escalation_rules':[{'a':0}]"),
+         "escalation_rules[].a is"},
+        {PD_USER PD("escalation_policies", "'num_loops':1.5"),
+         "'1.5', which is not a valid number"},
+        {PD_USER PD("novelties", "'a':1"), "path /novelties: left out"},
+        {OG("users", "'mutedUntil':'2030-01-01T00:00:00Z'"), "the field mutedUntil"},
+        {OG_TEAM OG_SCHEDULE("'type':'monthly'"), "rotations[].type is 'monthly'"},
+        {OG_TEAM OG_SCHEDULE("'endDate':'soon'"), "'soon', which is not a valid time"},
+        {OG_TEAM OG("integrations/x", "'responders':[{'id':'x'}]"), "the field responders"},
+        {OG_TEAM OG("teams/x/routing-rules", "'isDefault':true,'timeRestriction':{'type':'a'}"),
+         "rule 'x' of x: the field timeRestriction"},
+    };
+    (void)state;
+    for (size_t i = 0; i < G_N_ELEMENTS(cases); i++)
+        assert_has(imported(cases[i][0]), cases[i][1]);
+    assert_null(strstr(imported(PD_USER PD("services", "'token':'sesame'")), "sesame"));
+    assert_null(
+        strstr(imported(PD_USER PD("services", "'a':null,'b':[],'c':{'d':''}")), "the field"));
+}
+
+static void settings_are_carried_over(void **state)
+{
+    (void)state;
+    const char *text = imported(
+        PD_USER PD("escalation_policies", "'escalation_rules':[{'escalation_delay_in_minutes':'10',"
+                                          "'escalation_rule_assignment_strategy':'round_robin'}]"));
+    assert_has(text, "wait: 10m");
+    assert_has(text, "round_robin: true");
+    text = imported(
+        OG_TEAM OG_POLICY("'repeat':{'waitInterval':10,'count':3,'resetRecipientStates':true},"));
+    assert_has(text, "ack_timeout: 15m");
+    text = imported(OG_TEAM OG("integrations", "'teamId':'x'") OG(
+        "integrations/x",
+        "'suppressNotifications':true,'apiKey':'0123456789abcdef0123456789abcdef'"));
+    assert_has(text, "service: x-suppressed");
+}
+
+static void policies_with_gaps_are_named(void **state)
+{
+    (void)state;
+    assert_null(
+        strstr(imported(OG_TEAM OG_SCHEDULE("'type':'daily'") OG_POLICY("")), "policy x: when"));
+    const char *text = imported(OG_TEAM OG_POLICY("") OG_SCHEDULE(
+        "'timeRestriction':{'restriction':{'startHour':9,'endHour':17}}"));
+    assert_has(text, "policy x: when step 1 has nobody on call, step 2 pages at once");
+    assert_has(text, "policy x: when no step has anybody on call");
+}
+
+static void what_apply_would_refuse_is_named(void **state)
+{
+    g_autoptr(GString) dump = g_string_new(PD_USER);
+    (void)state;
+    for (int i = 0; i < 1001; i++)
+        g_string_append_printf(dump, LINE("/services", "services", "[{'name':'s%d'}]"), i);
+    assert_has(imported(dump->str), "1001 services, but a cluster holds at most 1000");
+    assert_has(imported(OG("users", "'username':'ann','role':{'name':'Stakeholder'}")
+                            OG_SCHEDULE("'type':'daily'")),
+               "ann is left out: a read-only user");
+}
+
+static void a_dump_of_error_responses_fails(void **state)
+{
+    (void)state;
+    assert_has(imported(LINE("/v2/users", "message", "'no'")), "error: the response for /v2/users");
+    assert_has(imported(PD_USER LINE("/services", "error", "{}")),
+               "error: the response for /services");
+}
+
+int main(void)
+{
+    const struct CMUnitTest tests[] = {
+        cmocka_unit_test(unknown_fields_values_and_paths_are_named),
+        cmocka_unit_test(settings_are_carried_over),
+        cmocka_unit_test(policies_with_gaps_are_named),
+        cmocka_unit_test(what_apply_would_refuse_is_named),
+        cmocka_unit_test(a_dump_of_error_responses_fails),
+    };
+    struct wf_schema_source source = wf_schema_embedded();
+    struct wf_schema *schema;
+    if (wf_schema_new(&source, &schema, NULL) != WF_OK)
+        return 1;
+    model = wf_setup_new(schema);
+    result = g_string_new("");
+    int failed = cmocka_run_group_tests(tests, NULL, NULL);
+    g_string_free(result, true);
+    wf_setup_free(model);
+    wf_schema_free(schema);
+    return failed;
+}
