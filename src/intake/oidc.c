@@ -208,14 +208,42 @@ static bool by_email(const Wf__Oidc *o)
     return is(o->claim, "email");
 }
 
-// Amazon Cognito writes the truth as a text.
+// Some providers, such as Amazon Cognito, send booleans as strings.
+static bool is_true(const json_t *claims, const char *name)
+{
+    const char *text = text_of(claims, name);
+    return json_is_true(json_object_get(claims, name)) || is(text, "true") || is(text, "True") ||
+           is(text, "1");
+}
+
+// An address and its verification must come from the same document. Entra ID has no email_verified;
+// its xms_edov says that the owner of the address's domain is verified.
 static void take_claim(const json_t *claims, const Wf__Oidc *o, struct wf_arena *a,
                        struct wf_oidc_person *p)
 {
     const char *value = text_of(claims, o->claim);
-    p->claim = value ? wf_arena_text(a, value) : NULL;
-    p->verified = json_is_true(json_object_get(claims, "email_verified")) ||
-                  is(text_of(claims, "email_verified"), "true");
+    if (!value)
+        return;
+    p->claim = wf_arena_text(a, value);
+    p->verified =
+        is_true(claims, json_object_get(claims, "email_verified") ? "email_verified" : "xms_edov");
+}
+
+static bool needs_verification(const Wf__Oidc *o, const struct wf_oidc_person *p)
+{
+    return by_email(o) && !p->verified && !o->trust_unverified_email;
+}
+
+// A personal Google account keeps a verified company address after its owner has left the company.
+// Only managed accounts have hd. It need not equal the suffix: an organization can have several domains.
+static bool is_in_hosted_domain(const json_t *claims, const Wf__Oidc *o)
+{
+    const char *domain = text_of(claims, "hd");
+    if (*o->hosted_domain)
+        return is(o->hosted_domain, "*") || (domain && strcasecmp(domain, o->hosted_domain) == 0);
+    return (domain && *domain) || !is(o->issuer, "https://accounts.google.com") || !by_email(o) ||
+           strcasecmp(o->suffix, "@gmail.com") == 0 ||
+           strcasecmp(o->suffix, "@googlemail.com") == 0;
 }
 
 static bool is_for(const json_t *claims, const char *client)
@@ -246,16 +274,19 @@ int wf_oidc_read_claims(struct wf_bytes claims, const Wf__Oidc *o, const char *n
         wrong = "is not good yet, or a clock is wrong";
     else if (!subject || !*subject)
         wrong = "names nobody";
+    else if (!is_in_hosted_domain(root, o))
+        wrong = "is not from your organization's Google Workspace: use your work account, or ask "
+                "an admin to check --hosted-domain";
     if (wrong)
         return wf_fail(err, WF_PERMISSION_DENIED, "the ID token %s", wrong);
-    out->subject = wf_arena_text(a, subject);
+    *out = (struct wf_oidc_person){.subject = wf_arena_text(a, subject)};
     take_claim(root, o, a, out);
     return WF_OK;
 }
 
 bool wf_oidc_lacks(const Wf__Oidc *o, const struct wf_oidc_person *p)
 {
-    return !p->claim || (by_email(o) && !p->verified);
+    return !p->claim || needs_verification(o, p);
 }
 
 int wf_oidc_read_userinfo(struct wf_bytes body, const Wf__Oidc *o, struct wf_arena *a,
@@ -276,13 +307,16 @@ int wf_oidc_user(const Wf__Oidc *o, const struct wf_oidc_person *p, struct wf_ar
         return wf_fail(err, WF_PERMISSION_DENIED,
                        "the provider has sent no claim %s; an admin must check claim and scopes",
                        o->claim);
-    if (by_email(o) && !p->verified)
-        return wf_fail(err, WF_PERMISSION_DENIED, "the provider has not verified your address");
+    if (needs_verification(o, p))
+        return wf_fail(err, WF_PERMISSION_DENIED,
+                       "the provider has not verified your address; verify it there, or ask an "
+                       "admin to have the provider send email_verified (Entra ID: xms_edov)");
+    bool fold = by_email(o) || o->suffix[0] == '@' || o->ignore_case;
     char *text = wf_arena_text(a, p->claim);
     size_t len = strlen(text), tail = strlen(o->suffix);
-    for (char *c = text; by_email(o) && *c; c++)
+    for (char *c = text; fold && *c; c++)
         *c = *c >= 'A' && *c <= 'Z' ? (char)(*c - 'A' + 'a') : *c;
-    if (len < tail || (by_email(o) ? strcasecmp : strcmp)(text + len - tail, o->suffix) != 0)
+    if (len < tail || (fold ? strcasecmp : strcmp)(text + len - tail, o->suffix) != 0)
         return wf_fail(err, WF_PERMISSION_DENIED, "your %s does not end with %s", o->claim,
                        o->suffix);
     text[len - tail] = '\0';

@@ -34,7 +34,7 @@ int wf_oidc_read_tokens(int status, struct wf_bytes body, struct wf_arena *a,
 struct wf_oidc_person {
     const char *subject;
     const char *claim; // the value of the one that the settings name; NULL: it is missing
-    bool verified;     // email_verified
+    bool verified;     // email_verified, or xms_edov
 };
 
 // Checks an ID token's signature by the provider's keys, a JWK set. *claims is its JSON then.

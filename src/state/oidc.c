@@ -64,6 +64,7 @@ static void check(struct wf_op *op, const Wf__Oidc *o)
         o->suffix[0] != '@')
         wf_refuse_field(op, WF_WHY_REQUIRED, "suffix", 0,
                         "suffix must name the domain whose addresses count: \"@example.com\"");
+    wf_need_line(op, "hosted_domain", o->hosted_domain, 0, WF_NAME_MAX);
     check_scopes(op, o);
     if (o->role == WF__ROLE__INGEST)
         wf_refuse_field(op, WF_WHY_OUT_OF_RANGE, "role", 0, "a browser needs VIEWER or more");
@@ -75,7 +76,8 @@ static bool admits_the_same(const Wf__Oidc *a, const Wf__Oidc *b)
 {
     return strcmp(a->issuer, b->issuer) == 0 && strcmp(a->client_id, b->client_id) == 0 &&
            strcmp(a->claim, b->claim) == 0 && strcmp(a->suffix, b->suffix) == 0 &&
-           a->role == b->role;
+           a->role == b->role && a->trust_unverified_email == b->trust_unverified_email &&
+           a->ignore_case == b->ignore_case && strcmp(a->hosted_domain, b->hosted_domain) == 0;
 }
 
 static void put(struct wf_op *op, Wf__Oidc *o, const ProtobufCBinaryData *sealed)
@@ -87,10 +89,11 @@ static void put(struct wf_op *op, Wf__Oidc *o, const ProtobufCBinaryData *sealed
     wf__oidc__pack(o, doc);
     wf_db_run(&op->s->db, "INSERT OR REPLACE INTO oidc VALUES(1, ?, coalesce(?, x''))", "bb", doc,
               len, sealed->data, sealed->len);
-    wf_access_event(op, WF__ACCESS_OBJECT__OIDC, o->issuer, WF__ACCESS_ACTION__CREATED,
-                    (int)o->role,
-                    wf_arena_printf(op->arena, "%s let users log in at %s, by the claim %s: NAME%s",
-                                    op->display, o->issuer, o->claim, o->suffix));
+    wf_access_event(
+        op, WF__ACCESS_OBJECT__OIDC, o->issuer, WF__ACCESS_ACTION__CREATED, (int)o->role,
+        wf_arena_printf(op->arena, "%s let users log in at %s, by the claim %s: NAME%s%s",
+                        op->display, o->issuer, o->claim, o->suffix,
+                        o->trust_unverified_email ? ", verified or not" : ""));
     wf_grant_put(op, &(struct wf_new_grant){.kind = WF_GRANT_OIDC,
                                             .name = wf_oidc_name(op->arena, o),
                                             .what = o->issuer,

@@ -131,6 +131,66 @@ static void an_address_names_one_user(void **state)
         user_of("{\"sub\":\"8\",\"email_verified\":true,\"email\":\"dana@example.com\"}"), "");
 }
 
+// Returns the user whom an ID token with these claims logs in, or "".
+static const char *login(const Wf__Oidc *o, const char *claims)
+{
+    const char *name,
+        *token = wf_arena_printf(
+            &arena, "{\"iss\":\"%s\",\"aud\":\"us\",\"sub\":\"7\",\"nonce\":\"N\",\"exp\":1000,%s}",
+            o->issuer, claims);
+    struct wf_oidc_person p;
+    return wf_oidc_read_claims(bytes(token), o, "N", 1000000, &arena, &p, &err) == WF_OK &&
+                   wf_oidc_user(o, &p, &arena, &name, &err) == WF_OK
+               ? name
+               : "";
+}
+
+#define ADA      "\"email\":\"ada@example.com\""
+#define VERIFIED ADA ",\"email_verified\":true"
+
+static void unverified_addresses_need_an_option(void **state)
+{
+    Wf__Oidc o = settings;
+    (void)state;
+    assert_string_equal(login(&o, ADA ",\"xms_edov\":true"), "ada");
+    assert_string_equal(login(&o, ADA ",\"xms_edov\":\"1\""), "ada");
+    assert_string_equal(login(&o, ADA ",\"xms_edov\":false"), "");
+    assert_string_equal(login(&o, ADA ",\"xms_edov\":true,\"email_verified\":false"), "");
+    assert_string_equal(login(&o, ADA), "");
+    o.trust_unverified_email = true;
+    assert_string_equal(login(&o, ADA ",\"email_verified\":false"), "ada");
+    assert_string_equal(login(&o, "\"email\":\"ada@example.org\""), "");
+}
+
+static void case_is_ignored_in_addresses_or_by_option(void **state)
+{
+    Wf__Oidc o = settings;
+    (void)state;
+    o.claim = "upn";
+    assert_string_equal(login(&o, "\"upn\":\"Ada@Example.com\""), "ada");
+    o.suffix = "";
+    assert_string_equal(login(&o, "\"upn\":\"Ada\""), "");
+    o.ignore_case = true;
+    assert_string_equal(login(&o, "\"upn\":\"Ada\""), "ada");
+}
+
+static void google_accounts_must_be_managed(void **state)
+{
+    Wf__Oidc o = settings;
+    (void)state;
+    o.issuer = "https://accounts.google.com";
+    assert_string_equal(login(&o, VERIFIED), "");
+    assert_string_equal(login(&o, VERIFIED ",\"hd\":\"example.org\""), "ada");
+    o.hosted_domain = "Example.com";
+    assert_string_equal(login(&o, VERIFIED ",\"hd\":\"example.org\""), "");
+    assert_string_equal(login(&o, VERIFIED ",\"hd\":\"example.com\""), "ada");
+    o.hosted_domain = "*";
+    assert_string_equal(login(&o, VERIFIED), "ada");
+    o.hosted_domain = "";
+    o.suffix = "@gmail.com";
+    assert_string_equal(login(&o, "\"email\":\"ada@gmail.com\",\"email_verified\":true"), "ada");
+}
+
 static int discover(const char *token_endpoint, struct wf_oidc_provider *p)
 {
     const char *text = wf_arena_printf(
@@ -165,6 +225,9 @@ int main(void)
         cmocka_unit_test(only_the_providers_key_signs),
         cmocka_unit_test(claims_are_for_this_client_login_and_time),
         cmocka_unit_test(an_address_names_one_user),
+        cmocka_unit_test(unverified_addresses_need_an_option),
+        cmocka_unit_test(case_is_ignored_in_addresses_or_by_option),
+        cmocka_unit_test(google_accounts_must_be_managed),
         cmocka_unit_test(nothing_of_a_provider_breaks_a_header),
     };
     settings.issuer = "https://id";
