@@ -25,6 +25,7 @@
 #include "api/write.h"
 #include "base/assert.h"
 #include "base/hash.h"
+#include "pager/normalize.h"
 #include "state/methods.h"
 #include "watchfire/v1/log.pb-c.h"
 
@@ -122,9 +123,18 @@ bool wf_api_fenced(const struct wf_api *api, struct wf_err *err)
 
 // --- calls ---------------------------------------------------------------------------------------
 
+// Normalizes a write before anything is derived from it. All later code sees a constant request.
+static void normalize_request(struct wf_call *call)
+{
+    wf_normalize((ProtobufCMessage *)(uintptr_t)wf_call_request(call),
+                 (struct wf_arena *)(uintptr_t)&wf_call_http(call)->arena);
+}
+
 static void dispatch(struct wf_api *api, struct wf_call *call, const struct wf_rule *rule,
                      const struct wf_principal *who)
 {
+    if (rule->command_case != 0)
+        normalize_request(call);
     switch (rule->kind) {
     case WF_RULE_WRITE:
         wf_write(api, call, rule, who);

@@ -8,17 +8,12 @@
 #include <string.h>
 #include <sys/stat.h>
 
-// Where GLib looks.
-static const char *folder(void)
-{
-    const char *dir = getenv("TZDIR");
-    return dir ? dir : "/usr/share/zoneinfo";
-}
+#include "base/zone_name.h"
 
 int wf_zones_version(char out[WF_ZONES_VERSION_SIZE], struct wf_err *err)
 {
     char path[512];
-    snprintf(path, sizeof path, "%s/tzdata.zi", folder());
+    snprintf(path, sizeof path, "%s/tzdata.zi", wf_zone_directory());
     FILE *f = fopen(path, "re"); // begins with "# version 2026a"
     bool found = f && fscanf(f, "# version %15s", out) == 1;
     if (f)
@@ -39,7 +34,7 @@ static bool is_place(const char *name)
         (!strchr(name, '/') && strcmp(name, "UTC") != 0) || *name == '/' ||
         strncmp(name, "right/", 6) == 0 || strncmp(name, "posix/", 6) == 0)
         return false;
-    int n = snprintf(path, sizeof path, "%s/%s", folder(), name);
+    int n = snprintf(path, sizeof path, "%s/%s", wf_zone_directory(), name);
     return n < (int)sizeof path && stat(path, &st) == 0 && S_ISREG(st.st_mode);
 }
 

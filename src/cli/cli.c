@@ -16,6 +16,7 @@
 #include "cli/findings.h"
 #include "cli/guess.h"
 #include "cli/help.h"
+#include "cli/input_checks.h"
 #include "cli/open_incident.h"
 #include "cli/orphans.h"
 #include "cli/request.h"
@@ -399,6 +400,9 @@ int wf_cli_run_request(struct wf_cli *cli, ProtobufCMessage *request, wf_cli_sho
         code = may_show_meanwhile(cli, request)
                    ? call_and_show_meanwhile(cli, request, &response, show)
                    : wf_cli_call(cli, request, &response);
+    if (code == WF_CLI_EXIT_OK && response &&
+        (code = wf_cli_check_user_filter(cli, request, response)) != WF_CLI_EXIT_OK)
+        protobuf_c_message_free_unpacked(response, NULL);
     protobuf_c_message_free_unpacked(request, NULL);
     if (code != WF_CLI_EXIT_OK || !response)
         return code;
@@ -494,6 +498,7 @@ static int run_command(struct wf_cli *cli)
         return wf_cli_report_local(cli, &err);
     set_up(cli);
     warn_of_token(cli);
+    wf_cli_warn_of_bare_numbers(cli);
     int code;
     if ((c->traits & WF_CLI_OPEN_INCIDENT) && !wf_cli_args_get(&cli->args, c->params->name) &&
         !wf_cli_choose_incident(cli, &code))

@@ -14,6 +14,7 @@
 
 #include "base/hash.h"
 #include "cli/files.h"
+#include "code/yaml_limits.h"
 #include "tls/session.h"
 
 enum { CA_DAYS = 3650, PATH_SIZE = 4096, FILE_MAX = 256 * 1024 };
@@ -350,6 +351,10 @@ static int load_config(const char *folder, yaml_document_t *doc, struct wf_err *
     int rc = wf_file_read(path, NULL, &text, err);
     if (rc != WF_OK)
         return rc;
+    unsigned line;
+    const char *problem = wf_yaml_check_limits(text.data, text.len, &line);
+    if (problem)
+        return wf_fail(err, WF_INVALID_ARGUMENT, "%s:%u: %s", path, line, problem);
     bool good = text.len > 0 && yaml_parser_initialize(&parser);
     if (good) {
         yaml_parser_set_input_string(&parser, text.data, text.len);

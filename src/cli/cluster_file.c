@@ -44,6 +44,8 @@ int wf_cluster_file_load(struct wf_cluster_file *out, const char *path, struct w
             rc = wf_fail(err, WF_INVALID_ARGUMENT, "%s is no cluster.yaml of `watchfire init`: %s",
                          path, cyaml_strerror(bad));
     }
+    if (rc == WF_OK && !loaded) // only comments
+        return wf_fail(err, WF_INVALID_ARGUMENT, "%s is empty", path);
     if (rc == WF_OK) {
         *out = *loaded;
         cyaml_free(&settings, &schema, loaded, 0);

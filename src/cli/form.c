@@ -7,6 +7,7 @@
 #include <string.h>
 
 #include "base/assert.h"
+#include "base/value.h"
 #include "cli/request.h"
 #include "cli/text.h"
 #include "proto/names.h"
@@ -60,29 +61,56 @@ static int read_option(Wf__PolicyStep *step, const char *word, struct wf_err *er
     return WF_OK;
 }
 
+size_t wf_cli_form_word(const char *text)
+{
+    char words[WF_VALUE_SIZE];
+    size_t len = strcspn(text, " ");
+    int64_t ms;
+    for (size_t n = len; text[n];) {
+        n += 1 + strcspn(text + n + 1, " ");
+        if (n >= sizeof words)
+            break;
+        snprintf(words, sizeof words, "%.*s", (int)n, text);
+        if (wf_parse_duration(words, &ms))
+            len = n;
+    }
+    return len;
+}
+
 static int read_step(Wf__PolicyStep *step, char *text, struct wf_err *err)
 {
     int rc = WF_OK;
+    wf_value_tidy(text);
     for (bool more = true; rc == WF_OK && more;) {
-        text += strspn(text, " ");
-        more = text[strcspn(text, ", ")] == ',';
-        rc = read_target(step, strsep(&text, ", "), err);
+        char *target = text + strspn(text, " "), *end = target + strcspn(target, ", ");
+        text = end + strspn(end, " ");
+        more = *text == ',';
+        text += more;
+        *end = '\0';
+        rc = read_target(step, target, err);
     }
-    for (const char *word; rc == WF_OK && (word = strsep(&text, " "));)
-        if (*word)
-            rc = read_option(step, word, err);
+    while (rc == WF_OK && *text) {
+        char *word = text, *end = word + wf_cli_form_word(word);
+        text = end + (*end != '\0');
+        *end = '\0';
+        rc = read_option(step, word, err);
+    }
     return rc;
 }
 
 static int read_rule(ProtobufCMessage *rule, char *text, struct wf_err *err)
 {
+    int64_t ms;
+    wf_value_tidy(text);
     int rc = wf_cli_request_set(rule, "urgency", WF_PARAM_ENUM, strsep(&text, " "), err);
-    return rc == WF_OK && text ? wf_cli_request_set(rule, "after", WF_PARAM_MINUTES, text, err)
-                               : rc;
+    if (rc != WF_OK || !text || strcmp(text, "0") == 0 || (wf_parse_duration(text, &ms) && ms == 0))
+        return rc;
+    return wf_cli_request_set(rule, "after", WF_PARAM_MINUTES, text, err);
 }
 
 static int read_default(ProtobufCMessage *rule, char *text, struct wf_err *err)
 {
+    wf_value_tidy(text);
     if (!strchr(text, ' '))
         return wf_fail(err, WF_INVALID_ARGUMENT,
                        "write a rule like \"sms high\" or \"voice high 5m\"");
@@ -96,36 +124,6 @@ static int read_label(ProtobufCMessage *label, char *text, struct wf_err *err)
         return wf_fail(err, WF_INVALID_ARGUMENT, "\"%s\" is not NAME=VALUE", text);
     int rc = wf_cli_request_set(label, "name", WF_PARAM_STRING, strsep(&text, "="), err);
     return rc == WF_OK ? wf_cli_request_set(label, "value", WF_PARAM_STRING, text, err) : rc;
-}
-
-// Returns WEEK for what is no day.
-static int day_of(const char *word)
-{
-    int d = strlen(word) < 3 ? WEEK : 0;
-    while (d < WEEK && strncasecmp(word, days[d], strlen(word)) != 0)
-        d++;
-    return d;
-}
-
-static int read_hours(Wf__Hours *h, char *text, struct wf_err *err)
-{
-    int rc = WF_OK;
-    for (char *to; rc == WF_OK && (to = strsep(&text, ", "));) {
-        const char *from = strsep(&to, "-");
-        int first = day_of(from), last = to ? day_of(to) : first;
-        text = text ? text + strspn(text, " ") : NULL;
-        if (isdigit((unsigned char)*from) && to && !*h->starts) {
-            rc = wf_cli_request_set(&h->base, "starts", WF_PARAM_STRING, from, err);
-            rc = rc == WF_OK ? wf_cli_request_set(&h->base, "ends", WF_PARAM_STRING, to, err) : rc;
-        } else if (first == WEEK || last == WEEK) {
-            rc = wf_fail(err, WF_INVALID_ARGUMENT, "write hours like \"mon-fri 09:00-17:00\"");
-        } else {
-            for (int i = 0; rc == WF_OK && i <= (last - first + WEEK) % WEEK; i++)
-                rc = wf_cli_request_set(&h->base, "weekdays", WF_PARAM_LIST,
-                                        days[(first + i) % WEEK], err);
-        }
-    }
-    return rc;
 }
 
 static int read_point(ProtobufCMessage *point, char *text, struct wf_err *err)
@@ -150,8 +148,6 @@ int wf_cli_form_read(ProtobufCMessage *msg, const char *text, struct wf_err *err
         rc = read_rule(msg, copy, err);
     } else if (msg->descriptor == &wf__default_rule__descriptor) {
         rc = read_default(msg, copy, err);
-    } else if (msg->descriptor == &wf__hours__descriptor) {
-        rc = read_hours((Wf__Hours *)msg, copy, err);
     } else if (msg->descriptor == &wf__checklist_point__descriptor) {
         rc = read_point(msg, copy, err);
     } else {
@@ -247,5 +243,9 @@ void wf_cli_form_write(struct wf_buf *out, const ProtobufCMessage *msg)
         wf_text_clean(out, label->name, strlen(label->name), true);
         wf_buf_putc(out, '=');
         wf_text_clean(out, label->value, strlen(label->value), true);
+        for (size_t i = 0; i < label->n_more_values; i++) {
+            wf_buf_putc(out, '|');
+            wf_text_clean(out, label->more_values[i], strlen(label->more_values[i]), true);
+        }
     }
 }

@@ -7,6 +7,7 @@
 #include <unistd.h>
 
 #include "base/limits.h"
+#include "base/value.h"
 #include "cli/cli.h"
 #include "cli/cluster_dir.h"
 #include "cli/init.h"
@@ -500,9 +501,13 @@ static int check_flags(struct init *in)
                        "nothing to do: --add-user, --add-node, --add-service, --remove-node, "
                        "--renew, --new-ca, --drop-old-ca or --new-backup-key");
     const char *days = wf_cli_args_get(a, "days");
-    in->d.days = days ? atoi(days) : LEAF_DAYS;
-    if (in->d.days < 1 || in->d.days > DAYS_MAX)
+    uint64_t n = LEAF_DAYS;
+    int64_t ms;
+    if (days && !wf_parse_uint(days, DAYS_MAX, &n))
+        n = wf_parse_duration(days, &ms) ? (uint64_t)ms / 86400000 : 0;
+    if (n < 1 || n > DAYS_MAX)
         return wf_fail(in->d.err, WF_INVALID_ARGUMENT, "--days is from 1 to %d", DAYS_MAX);
+    in->d.days = (int)n;
     return WF_OK;
 }
 

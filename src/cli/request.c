@@ -2,24 +2,27 @@
 #include "cli/request.h"
 
 #include <ctype.h>
-#include <errno.h>
 #include <inttypes.h>
 #include <stdlib.h>
 #include <string.h>
-#include <time.h>
 
 #include "base/assert.h"
 #include "base/buf.h"
 #include "base/limits.h"
 #include "base/utf8.h"
+#include "base/value.h"
+#include "base/weekly.h"
 #include "cli/files.h"
 #include "cli/form.h"
+#include "cli/moment.h"
 #include "google/protobuf/duration.pb-c.h"
 #include "google/protobuf/field_mask.pb-c.h"
 #include "google/protobuf/timestamp.pb-c.h"
+#include "pager/normalize.h"
 #include "proto/fields.h"
 #include "proto/names.h"
 #include "proto/time.h"
+#include "watchfire/v1/schedule.pb-c.h"
 
 static void *member(ProtobufCMessage *msg, const ProtobufCFieldDescriptor *f)
 {
@@ -38,11 +41,9 @@ static int set_number(void *at, const ProtobufCFieldDescriptor *f, const char *t
 {
     bool wide = wf_field_width(f) == 8;
     bool has_sign = f->type == PROTOBUF_C_TYPE_INT32 || f->type == PROTOBUF_C_TYPE_INT64;
-    char *end;
     WF_ASSERT(has_sign || f->type == PROTOBUF_C_TYPE_UINT32 || f->type == PROTOBUF_C_TYPE_UINT64);
-    errno = 0;
-    uint64_t n = strtoull(text, &end, 10), max = (wide ? UINT64_MAX : UINT32_MAX) >> has_sign;
-    if (!isdigit((unsigned char)text[0]) || *end || errno || n > max)
+    uint64_t n, max = (wide ? UINT64_MAX : UINT32_MAX) >> has_sign;
+    if (!wf_parse_uint(text, max, &n))
         return wf_fail(err, WF_INVALID_ARGUMENT, "\"%s\" is no number from 0 to %" PRIu64, text,
                        max);
     if (wide)
@@ -55,32 +56,27 @@ static int set_number(void *at, const ProtobufCFieldDescriptor *f, const char *t
 int wf_cli_duration(const char *text, uint64_t bare, uint64_t max, uint64_t *out,
                     struct wf_err *err)
 {
-    static const char letters[] = "smhd";
-    const uint64_t seconds[] = {1, 60, 3600, 86400, bare}; // the last is for no letter
-    char *end;
-    uint64_t n = strtoull(text, &end, 10);
-    const char *unit = strlen(end) <= 1 ? strchr(letters, *end) : NULL;
-    uint64_t factor = unit ? seconds[unit - letters] : 0;
-    if (isdigit((unsigned char)*text) && factor && n <= max / factor) {
-        *out = n * factor;
-        return n > 0 ? WF_OK
-                     : wf_fail(err, WF_INVALID_ARGUMENT,
-                               "\"%s\" is no time at all: give more, or leave it out", text);
-    }
-    return wf_fail(err, WF_INVALID_ARGUMENT, "\"%s\" is no time such as %s", text,
-                   bare == 60 ? "45m, 2h or 1d" : "90s, 10m, 8h or 30d");
-}
-
-static bool ends_with(const char *name, const char *end)
-{
-    size_t n = strlen(name), len = strlen(end);
-    return n >= len && strcmp(name + n - len, end) == 0;
+    uint64_t count;
+    int64_t ms;
+    if (wf_parse_uint(text, UINT32_MAX, &count))
+        ms = (int64_t)(count * bare * 1000);
+    else if (!wf_parse_duration(text, &ms))
+        return wf_fail(err, WF_INVALID_ARGUMENT, "\"%s\" is no time such as %s", text,
+                       bare == 60 ? "45m, 2h or 1d" : "90s, 10m, 8h or 30d");
+    if (ms == 0)
+        return wf_fail(err, WF_INVALID_ARGUMENT,
+                       "\"%s\" is no time at all: give more, or leave it out", text);
+    if (ms % 1000 != 0 || (uint64_t)ms / 1000 > max)
+        return wf_fail(err, WF_INVALID_ARGUMENT,
+                       "\"%s\" must be a whole number of seconds, from 1 to %" PRIu64, text, max);
+    *out = (uint64_t)ms / 1000;
+    return WF_OK;
 }
 
 static int enum_value(const ProtobufCEnumDescriptor *e, const char *text, int *out,
                       struct wf_err *err)
 {
-    *out = wf_enum_value(e, text);
+    *out = wf_parse_enum(e, text);
     if (*out > 0)
         return WF_OK;
     char known[200] = "";
@@ -88,10 +84,6 @@ static int enum_value(const ProtobufCEnumDescriptor *e, const char *text, int *o
         size_t used = strlen(known);
         if (e->values[i].value == 0)
             continue; // UNSPECIFIED
-        if (isdigit((unsigned char)text[0]) && ends_with(e->values[i].name, text)) {
-            *out = e->values[i].value; // "1" is sev1
-            return WF_OK;
-        }
         snprintf(known + used, sizeof known - used, "%s%s", used ? ", " : "",
                  wf_enum_name(e, e->values[i].value));
     }
@@ -146,48 +138,13 @@ static int set_duration(ProtobufCMessage **at, enum wf_cli_kind kind, const char
     return rc;
 }
 
-// The next time at which the clock here shows "18:00", or the time "2026-12-24T18:00" here.
-static bool here(const char *text, wf_unix_ms now, wf_unix_ms *out)
-{
-    time_t t = (time_t)(now / 1000);
-    struct tm tm;
-    localtime_r(&t, &tm);
-    tm.tm_sec = 0;
-    tm.tm_isdst = -1;
-    const char *end = strptime(text, "%H:%M", &tm);
-    bool today = end && !*end;
-    if (!today) {
-        end = strptime(text, "%Y-%m-%dT%H:%M", &tm);
-        if (!end || *end)
-            return false;
-    }
-    struct tm tomorrow = tm;
-    tomorrow.tm_mday++;
-    *out = (wf_unix_ms)mktime(&tm) * 1000;
-    if (today && *out <= now)
-        *out = (wf_unix_ms)mktime(&tomorrow) * 1000;
-    return true;
-}
-
-// RFC 3339, also without seconds: "2026-12-24T18:00Z".
-static bool utc(const char *text, wf_unix_ms *out)
-{
-    char full[64];
-    size_t n = strlen(text);
-    snprintf(full, sizeof full, "%.*s:00Z", n > 0 && text[n - 1] == 'Z' ? (int)n - 1 : 0, text);
-    return wf_rfc3339_parse(text, out) == WF_OK || wf_rfc3339_parse(full, out) == WF_OK;
-}
-
 static int set_time(ProtobufCMessage **at, const char *text, struct wf_err *err)
 {
-    wf_unix_ms now = wf_clock_unix_ms(), t;
-    uint64_t seconds;
-    if (!utc(text, &t) && !here(text, now, &t)) {
-        if (wf_cli_duration(text, 0, UINT32_MAX, &seconds, NULL) != WF_OK)
-            return wf_fail(err, WF_INVALID_ARGUMENT,
-                           "\"%s\" is no time such as 18:00, 8h or 2026-12-24T18:00Z", text);
-        t = (now / 1000 + (wf_unix_ms)seconds) * 1000;
-    }
+    wf_unix_ms t;
+    if (!wf_cli_parse_moment(text, wf_clock_unix_ms(), &t))
+        return wf_fail(err, WF_INVALID_ARGUMENT,
+                       "\"%s\" is no time such as 18:00, 8h or 2026-12-24T18:00Z%s", text,
+                       strpbrk(text, "-/") ? "; the date must exist, and begin with the year" : "");
     if (!*at && !(*at = new_message(&google__protobuf__timestamp__descriptor)))
         return no_memory(err);
     wf_timestamp_init((Google__Protobuf__Timestamp *)*at, t);
@@ -259,13 +216,71 @@ static ProtobufCMessage **first(ProtobufCMessage *msg, const ProtobufCFieldDescr
     return wf_field_is_set(f, msg) ? *(void **)member(msg, f) : append(msg, f);
 }
 
+static int append_days(ProtobufCMessage *hours, const struct wf_daily_window *w, struct wf_err *err)
+{
+    const ProtobufCFieldDescriptor *f =
+        protobuf_c_message_descriptor_get_field_by_name(hours->descriptor, "weekdays");
+    for (size_t i = 0; i < w->n_days; i++) {
+        int *day = append(hours, f);
+        if (!day)
+            return no_memory(err);
+        *day = w->days[i];
+    }
+    return WF_OK;
+}
+
+// A span of several days becomes several items.
+static int append_hours(ProtobufCMessage *msg, const ProtobufCFieldDescriptor *f, const char *text,
+                        struct wf_err *err)
+{
+    struct wf_daily_window windows[WF_WINDOWS_MAX];
+    size_t n = wf_parse_weekly(text, windows);
+    if (n == 0)
+        return wf_fail(err, WF_INVALID_ARGUMENT,
+                       "\"%s\" is invalid or ambiguous: write hours like " WF_WEEKLY_EXAMPLES,
+                       text);
+    for (const struct wf_daily_window *w = windows; w < windows + n; w++) {
+        ProtobufCMessage **at = append(msg, f);
+        if (!at || !(*at = new_message(f->descriptor)) || append_days(*at, w, err) != WF_OK ||
+            set_string(wf_field_at(*at, "starts"), w->starts, err) != WF_OK ||
+            set_string(wf_field_at(*at, "ends"), w->ends, err) != WF_OK)
+            return no_memory(err);
+    }
+    return WF_OK;
+}
+
+// Sets a rotation's unit and length from "2 weeks" or "12h".
+static int set_shift_length(Wf__Layer *layer, const char *text, struct wf_err *err)
+{
+    char *word;
+    unsigned long length = strtoul(text, &word, 10);
+    int unit = wf_parse_enum(&wf__turn_unit__descriptor, word);
+    if (unit <= 0 || length == 0 || length > UINT32_MAX)
+        return wf_fail(err, WF_INVALID_ARGUMENT,
+                       "\"%s\" must be a whole number of hours, days, weeks or months", text);
+    layer->unit = (Wf__TurnUnit)unit;
+    layer->length = (uint32_t)length;
+    return WF_OK;
+}
+
+static char *trim(char *text)
+{
+    for (size_t n = strlen(text); n > 0 && isspace((unsigned char)text[n - 1]);)
+        text[--n] = '\0';
+    return text + strspn(text, " \t");
+}
+
 // Append one value, or several with commas between them.
 static int append_list(ProtobufCMessage *msg, const ProtobufCFieldDescriptor *f, const char *text,
                        struct wf_err *err)
 {
+    struct wf_daily_window days;
+    if (msg->descriptor == &wf__hours__descriptor && wf_parse_weekdays(text, &days))
+        return append_days(msg, &days, err);
     char *copy = strdup(text), *rest = copy;
     int rc = copy ? WF_OK : no_memory(err);
-    for (const char *item; rc == WF_OK && (item = strsep(&rest, ","));) {
+    for (char *item; rc == WF_OK && (item = strsep(&rest, ","));) {
+        item = trim(item);
         if (!*item)
             continue;
         void *at = append(msg, f);
@@ -278,6 +293,8 @@ static int append_list(ProtobufCMessage *msg, const ProtobufCFieldDescriptor *f,
 static int append_form(ProtobufCMessage *msg, const ProtobufCFieldDescriptor *f, const char *text,
                        struct wf_err *err)
 {
+    if (f->descriptor == &wf__hours__descriptor)
+        return append_hours(msg, f, text, err);
     ProtobufCMessage **at = append(msg, f);
     if (at && f->type == PROTOBUF_C_TYPE_STRING) // as it is, with its commas
         return set_string((char **)at, text, err);
@@ -308,6 +325,9 @@ int wf_cli_request_set(ProtobufCMessage *msg, const char *path, enum wf_cli_kind
         return wf_fail(err, WF_INVALID_ARGUMENT, "the text is not UTF-8");
     if (f->label == PROTOBUF_C_LABEL_REPEATED)
         return (kind == WF_PARAM_FORM ? append_form : append_list)(msg, f, text, err);
+    if (msg->descriptor == &wf__layer__descriptor && f->descriptor == &wf__turn_unit__descriptor &&
+        isdigit((unsigned char)*text))
+        return set_shift_length((Wf__Layer *)msg, text, err);
     return kind == WF_PARAM_ROLE ? set_role(msg, f, text, err)
                                  : set_scalar(member(msg, f), f, kind, text, err);
 }
@@ -435,6 +455,9 @@ static int check_change(const ProtobufCMessage *msg, const struct wf_cli_args *a
 int wf_cli_request_build(const struct wf_cli_args *args, FILE *in, ProtobufCMessage **out,
                          struct wf_err *err)
 {
+    const char *every = wf_cli_args_get(args, "every");
+    if (every && isdigit((unsigned char)*every) && wf_cli_args_get(args, "turn"))
+        return wf_fail(err, WF_INVALID_ARGUMENT, "--every already has a number: leave out --turn");
     ProtobufCMessage *msg = new_message(wf_cli_request_type(args->command));
     if (!msg)
         return no_memory(err);

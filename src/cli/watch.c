@@ -4,6 +4,7 @@
 #include <stdlib.h>
 #include <string.h>
 
+#include "base/value.h"
 #include "cli/cli.h"
 #include "cli/runs.h"
 #include "cli/text.h"
@@ -134,10 +135,11 @@ int wf_cli_run_watch(struct wf_cli *cli)
         return code;
     const Wf__WatchEventsRequest *asked = (const void *)request;
     const char *count = wf_cli_args_get(&cli->args, "count");
-    struct watching w = {.cli = cli,
-                         .bounded = count != NULL,
-                         .left = count ? strtoull(count, NULL, 10) : 0,
-                         .code = WF_CLI_EXIT_OK};
+    uint64_t left = 0;
+    if (count && !wf_parse_uint(count, UINT64_MAX, &left))
+        left = 0; // refused below
+    struct watching w = {
+        .cli = cli, .bounded = count != NULL, .left = left, .code = WF_CLI_EXIT_OK};
     struct wf_client_watch_options o = {.size = sizeof o,
                                         .incident_id = asked->incident_id,
                                         .after_seq = asked->after_seq,

@@ -10,6 +10,7 @@
 #include "base/address.h"
 #include "base/buf.h"
 #include "base/file.h"
+#include "base/yaml_error.h"
 
 enum { TEXT_MAX = 4096, ENDPOINTS_MAX = 64 };
 
@@ -38,11 +39,8 @@ static const cyaml_schema_value_t file_schema = {
 
 static void first_complaint(cyaml_log_t level, void *ctx, const char *fmt, va_list args)
 {
-    char *line = ctx;
-    if (level >= CYAML_LOG_ERROR && !line[0])
-        vsnprintf(line, 300, fmt, args);
-    for (char *p = line; *p; p++)
-        *p = *p == '\n' ? ' ' : *p;
+    if (level >= CYAML_LOG_ERROR)
+        wf_yaml_error_add(ctx, fmt, args);
 }
 
 // Sets *to, unless a source of higher rank has. A relative path starts at the folder of file, if
@@ -92,17 +90,19 @@ static int read_file(struct wf_client_config *c, const char *path, struct wf_err
     WF_SCOPED_BUF(text, 64 * 1024);
     int rc = wf_file_load(path, &text, err);
     struct wf_client_config *f = NULL;
-    char complaint[300] = "";
+    char hint[WF_YAML_HINT_SIZE];
+    struct wf_yaml_error complaint = {0};
     const cyaml_config_t settings = {.log_fn = first_complaint,
-                                     .log_ctx = complaint,
+                                     .log_ctx = &complaint,
                                      .log_level = CYAML_LOG_ERROR,
                                      .mem_fn = cyaml_mem};
     if (rc == WF_OK && text.len > 0) {
         cyaml_err_t bad = cyaml_load_data(text.data, text.len, &settings, &file_schema,
                                           (cyaml_data_t **)&f, NULL);
         if (bad != CYAML_OK)
-            rc = wf_fail(err, WF_INVALID_ARGUMENT, "%s: %s", path,
-                         complaint[0] ? complaint : cyaml_strerror(bad));
+            rc = wf_fail(err, WF_INVALID_ARGUMENT, "%s: %s%s%s", path,
+                         *complaint.what ? complaint.what : cyaml_strerror(bad), complaint.where,
+                         wf_yaml_hint(text.data, text.len, hint));
     }
     if (rc == WF_OK && f && !take_file(c, f, path))
         rc = wf_fail(err, WF_RESOURCE_EXHAUSTED, "out of memory");
@@ -174,6 +174,8 @@ static int resolve_token(struct wf_client_config *c, struct wf_err *err)
     WF_SCOPED_BUF(text, 4096);
     int rc = wf_file_load(c->token + 1, &text, err);
     const char *s = rc == WF_OK ? wf_buf_cstr(&text) : NULL;
+    if (s && strncmp(s, "\uFEFF", 3) == 0) // a byte order mark
+        s += 3;
     char *token = s ? strndup(s, strcspn(s, " \r\n")) : NULL;
     if (rc == WF_OK && !token)
         rc = wf_fail(err, WF_RESOURCE_EXHAUSTED, "out of memory");

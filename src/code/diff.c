@@ -4,6 +4,8 @@
 #include <string.h>
 
 #include "base/limits.h"
+#include "pager/matcher_syntax.h"
+#include "pager/normalize.h"
 #include "proto/fields.h"
 #include "proto/time.h"
 #include "watchfire/v1/site.pb-c.h"
@@ -72,13 +74,28 @@ static void add(struct wf_diff *d, struct wf_arena *a, struct wf_item *item,
     *(ProtobufCMessage **)wf_field_at(&c->config->base, item->section->word) = m;
 }
 
+// Rewrites new matchers as the cluster stores them. The cluster refuses those that cannot be read.
+static void normalize_matchers(struct wf_arena *a, ProtobufCMessage *m, const ProtobufCMessage *now)
+{
+    const ProtobufCFieldDescriptor *f = protobuf_c_message_descriptor_get_field_by_name(
+        m->descriptor, m->descriptor == &wf__site__descriptor ? "auto_post" : "matchers");
+    if (f)
+        (void)wf_matchers_normalize_new(
+            a, G_STRUCT_MEMBER_P(m, f->offset), G_STRUCT_MEMBER_P(m, f->quantifier_offset),
+            now ? *(const char *const *const *)((const char *)now + f->offset) : NULL,
+            now ? *(const size_t *)((const char *)now + f->quantifier_offset) : 0);
+}
+
 // One of the two may be NULL.
 static void compare(struct wf_diff *d, struct wf_setup *s, struct wf_item *now,
                     struct wf_item *wanted)
 {
     struct wf_item *item = wanted ? wanted : now;
-    if (wanted)
+    if (wanted) {
+        wf_normalize(wanted->m, &s->arena); // as the cluster will, or "utc" would always differ
+        normalize_matchers(&s->arena, wanted->m, now ? now->m : NULL);
         complete(wanted->m, now ? now->m : NULL);
+    }
     g_autofree char *before = wf_setup_text(s, now ? now->m : NULL);
     g_autofree char *after = wf_setup_text(s, wanted ? wanted->m : NULL);
     if (strcmp(before, after) == 0) {

@@ -6,7 +6,12 @@
 #include "base/hash.h"
 #include "base/limits.h"
 #include "base/utf8.h"
+#include "base/value.h"
+#include "base/weekly.h"
+#include "base/yaml_error.h"
 #include "code/setup.h"
+#include "code/yaml_limits.h"
+#include "pager/normalize.h"
 #include "proto/fields.h"
 #include "proto/names.h"
 #include "proto/time.h"
@@ -76,13 +81,7 @@ static const char *read_duration(struct wf_arena *a, const char *text, void **at
 {
     Google__Protobuf__Duration *d = *at =
         wf_arena_message(a, &google__protobuf__duration__descriptor);
-    size_t digits = strspn(text, "0123456789");
-    const char *unit = text + digits;
-    int64_t seconds = *unit == 'm' ? 60 : *unit == 'h' ? 3600 : *unit == 'd' ? 86400 : 0;
     struct wf_json_time t;
-    if (seconds && digits > 0 && digits <= 12 && !unit[1])
-        text =
-            wf_arena_printf(a, "%" G_GINT64_FORMAT "s", g_ascii_strtoll(text, NULL, 10) * seconds);
     if (wf_json_duration_parse(text, &t) != WF_OK)
         return "a time such as 90s, 10m, 8h or 30d";
     d->seconds = t.seconds;
@@ -92,10 +91,12 @@ static const char *read_duration(struct wf_arena *a, const char *text, void **at
 
 static const char *read_time(struct wf_arena *a, const char *text, void **at)
 {
-    wf_unix_ms t;
-    if (wf_rfc3339_parse(text, &t) != WF_OK)
-        return "a time such as 2026-12-24T18:00:00Z";
-    *at = wf_arena_time(a, t);
+    struct wf_datetime t;
+    if (!wf_parse_datetime(text, &t))
+        return "a time such as 2026-12-24T18:00:00Z, on a date that exists";
+    if (!t.has_offset) // a file must mean the same on every machine
+        return "a time with Z or a UTC offset, such as 2026-12-24T18:00+01:00";
+    *at = wf_arena_time(a, t.local_ms - t.offset_ms);
     return NULL;
 }
 
@@ -103,7 +104,7 @@ static const char *read_enum(struct wf_arena *a, const ProtobufCEnumDescriptor *
                              int *at)
 {
     const char *all = "one of";
-    if ((*at = wf_enum_value(e, text)) >= 0)
+    if ((*at = wf_parse_enum(e, text)) >= 0)
         return NULL;
     for (unsigned i = 1; i < e->n_values; i++) {
         g_autofree char *name = g_ascii_strdown(wf_enum_name(e, e->values[i].value), -1);
@@ -115,16 +116,11 @@ static const char *read_enum(struct wf_arena *a, const ProtobufCEnumDescriptor *
 static const char *read_number(const ProtobufCFieldDescriptor *f, const char *text, void *at)
 {
     bool wide = wf_field_width(f) == 8;
-    guint64 u;
-    gint64 n;
-    if (f->type <= PROTOBUF_C_TYPE_SFIXED64) { // the signed types
-        if (!g_ascii_string_to_signed(text, 10, wide ? INT64_MIN : INT32_MIN,
-                                      wide ? INT64_MAX : INT32_MAX, &n, NULL))
-            return "a whole number";
-        u = (guint64)n;
-    } else if (!g_ascii_string_to_unsigned(text, 10, 0, wide ? UINT64_MAX : UINT32_MAX, &u, NULL)) {
-        return "a whole number from 0 on";
-    }
+    bool is_signed = f->type <= PROTOBUF_C_TYPE_SFIXED64, negative = is_signed && *text == '-';
+    uint64_t u, max = ((wide ? UINT64_MAX : UINT32_MAX) >> is_signed) + negative;
+    if (!wf_parse_uint(text + (negative || *text == '+'), max, &u))
+        return is_signed ? "a whole number" : "a whole number from 0 on";
+    u = negative ? 0 - u : u;
     if (wide)
         *(uint64_t *)at = u;
     else
@@ -136,13 +132,16 @@ static const char *read_scalar(struct wf_arena *a, const ProtobufCFieldDescripto
                                const char *text, void *at)
 {
     ProtobufCBinaryData *bytes;
+    bool flag;
     switch (f->type) {
     case PROTOBUF_C_TYPE_STRING:
         *(const char **)at = wf_arena_text(a, text);
         return NULL;
     case PROTOBUF_C_TYPE_BOOL:
-        *(protobuf_c_boolean *)at = strcmp(text, "true") == 0;
-        return *(protobuf_c_boolean *)at || strcmp(text, "false") == 0 ? NULL : "true or false";
+        if (!wf_parse_bool(text, &flag))
+            return "true or false";
+        *(protobuf_c_boolean *)at = flag;
+        return NULL;
     case PROTOBUF_C_TYPE_ENUM:
         return read_enum(a, f->descriptor, text, at);
     case PROTOBUF_C_TYPE_BYTES:
@@ -180,20 +179,76 @@ static void read_value(struct reading *r, const ProtobufCFieldDescriptor *f, yam
         fault(r, line_of(n), "%s is \"%.60s\", and must be %s", path, text_of(n), wanted);
 }
 
+static Wf__Hours *new_hours(struct wf_arena *a, const struct wf_daily_window *w)
+{
+    Wf__Hours *h = wf_arena_message(a, &wf__hours__descriptor);
+    h->starts = wf_arena_text(a, w->starts);
+    h->ends = wf_arena_text(a, w->ends);
+    h->weekdays = wf_arena_calloc(a, WF_WEEK_DAYS, sizeof *h->weekdays);
+    for (; h->n_weekdays < w->n_days; h->n_weekdays++)
+        h->weekdays[h->n_weekdays] = (Wf__Weekday)w->days[h->n_weekdays];
+    return h;
+}
+
+// True if one text such as "mon-fri" can stand for several items of the list, at most WF_WEEK_DAYS.
+static bool has_ranges(const ProtobufCFieldDescriptor *f)
+{
+    return f->descriptor == &wf__hours__descriptor || f->descriptor == &wf__weekday__descriptor;
+}
+
+// Returns the number of items that it has stored.
+static size_t read_list_item(struct reading *r, const ProtobufCFieldDescriptor *f, yaml_node_t *n,
+                             const char *path, void *at)
+{
+    struct wf_daily_window w[WF_WINDOWS_MAX];
+    if (f->descriptor == &wf__weekday__descriptor && wf_parse_weekdays(text_of(n), w)) {
+        memcpy(at, w->days, w->n_days * sizeof *w->days);
+        return w->n_days;
+    }
+    if (f->descriptor != &wf__hours__descriptor || n->type != YAML_SCALAR_NODE) {
+        read_value(r, f, n, path, at);
+        return 1;
+    }
+    size_t count = wf_parse_weekly(text_of(n), w);
+    if (count == 0)
+        fault(r, line_of(n), "%s is \"%.60s\", and must be hours such as " WF_WEEKLY_EXAMPLES, path,
+              text_of(n));
+    for (size_t i = 0; i < count; i++)
+        ((Wf__Hours **)at)[i] = new_hours(r->a, &w[i]);
+    return count;
+}
+
+// YAML splits [sat,sun 09:00-17:00] at the comma, which would make Saturday a whole day.
+static bool is_split_hours(const yaml_node_t *list, const yaml_node_t *item)
+{
+    struct wf_daily_window days;
+    return list->data.sequence.style == YAML_FLOW_SEQUENCE_STYLE &&
+           wf_parse_weekdays(text_of(item), &days) &&
+           item->data.scalar.style == YAML_PLAIN_SCALAR_STYLE;
+}
+
 static void read_list(struct reading *r, const ProtobufCFieldDescriptor *f, yaml_node_t *n,
                       const char *path, char *m)
 {
-    if (n->type != YAML_SEQUENCE_NODE) {
+    bool single = has_ranges(f) && n->type == YAML_SCALAR_NODE;
+    if (n->type != YAML_SEQUENCE_NODE && !single) {
         fault(r, line_of(n), "%s takes a list: [a, b]", path);
         return;
     }
-    yaml_node_item_t *items = n->data.sequence.items.start;
-    size_t count = (size_t)(n->data.sequence.items.top - items), width = wf_field_width(f);
-    char *list = *(char **)(m + f->offset) = wf_arena_calloc(r->a, count + 1, width);
-    *(size_t *)(m + f->quantifier_offset) = count;
+    size_t count = single ? 1 : (size_t)(n->data.sequence.items.top - n->data.sequence.items.start);
+    size_t width = wf_field_width(f), *used = (size_t *)(m + f->quantifier_offset);
+    char *list = *(char **)(m + f->offset) =
+        wf_arena_calloc(r->a, count * (has_ranges(f) ? WF_WEEK_DAYS : 1) + 1, width);
     note_spot(r, path, n);
-    for (size_t i = 0; i < count && (n = node_at(r, items[i])); i++)
-        read_value(r, f, n, wf_arena_printf(r->a, "%s[%zu]", path, i), list + i * width);
+    for (size_t i = 0; i < count; i++) {
+        yaml_node_t *item = single ? n : node_at(r, n->data.sequence.items.start[i]);
+        if (!item)
+            break;
+        if (f->descriptor == &wf__hours__descriptor && i + 1 < count && is_split_hours(n, item))
+            fault(r, line_of(item), "%s is ambiguous at a comma: put each item in quotes", path);
+        *used += read_list_item(r, f, item, wf_arena_printf(r->a, "%s[%zu]", path, *used),
+                                list + *used * width);
+    }
 }
 
 static void read_field(struct reading *r, const ProtobufCFieldDescriptor *f, yaml_node_t *n,
@@ -320,6 +375,12 @@ void *wf_setup_read_one(struct wf_setup *s, const char *file, const uint8_t *tex
         .s = s, .a = &s->arena, .file = wf_arena_text(&s->arena, file), .type = type};
     struct wf_spot *spots;
     r.spots = &spots;
+    unsigned line;
+    const char *problem = wf_yaml_check_limits(text, len, &line);
+    if (problem) {
+        fault(&r, line, "%s", problem);
+        return NULL;
+    }
     yaml_parser_t p;
     bool more = yaml_parser_initialize(&p) && len > 0;
     s->bytes += len;
@@ -329,11 +390,13 @@ void *wf_setup_read_one(struct wf_setup *s, const char *file, const uint8_t *tex
         more = read_document(&r);
         yaml_document_delete(&r.doc);
     }
-    unsigned line = (unsigned)p.problem_mark.line + 1;
+    line = (unsigned)p.problem_mark.line + 1;
     for (size_t i = 0; p.error == YAML_READER_ERROR && i < p.problem_offset && i < len; i++)
         line += text[i] == '\n';
+    char hint[WF_YAML_HINT_SIZE];
     if (p.error != YAML_NO_ERROR)
-        fault(&r, line, "this is no YAML: %s", p.problem ? p.problem : "out of memory");
+        fault(&r, line, "this is no YAML: %s%s", p.problem ? p.problem : "out of memory",
+              wf_yaml_hint(text, len, hint));
     yaml_parser_delete(&p);
     return r.message;
 }

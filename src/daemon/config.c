@@ -15,6 +15,8 @@
 #include "base/networks.h"
 #include "base/name.h"
 #include "base/seal.h"
+#include "base/value.h"
+#include "base/yaml_error.h"
 #include "pager/signal.h"
 
 enum { FILE_MAX = 1024 * 1024, TEXT_MAX = 4096 };
@@ -31,8 +33,11 @@ static const cyaml_schema_field_t member_fields[] = {MEMBER_TEXT(name), MEMBER_T
 static const cyaml_schema_value_t member_value = {
     CYAML_VALUE_MAPPING(CYAML_FLAG_DEFAULT, struct wf_config_member, member_fields)};
 
-static const cyaml_strval_t levels[] = {
-    {"debug", WF_LOG_DEBUG}, {"info", WF_LOG_INFO}, {"warn", WF_LOG_WARN}, {"error", WF_LOG_ERROR}};
+static const cyaml_strval_t levels[] = {{"debug", WF_LOG_DEBUG},
+                                        {"info", WF_LOG_INFO},
+                                        {"warn", WF_LOG_WARN},
+                                        {"warning", WF_LOG_WARN},
+                                        {"error", WF_LOG_ERROR}};
 static const cyaml_strval_t formats[] = {{"logfmt", WF_LOG_LOGFMT}, {"json", WF_LOG_JSON}};
 
 enum { NEEDED = CYAML_FLAG_DEFAULT, OPTIONAL = CYAML_FLAG_OPTIONAL };
@@ -44,11 +49,11 @@ enum { NEEDED = CYAML_FLAG_DEFAULT, OPTIONAL = CYAML_FLAG_OPTIONAL };
     CYAML_FIELD_SEQUENCE(#key, CYAML_FLAG_POINTER | (flags), struct s, key, &text_value, (flags) == NEEDED, WF_LIST_MAX),
 #define FIELD_members(s, key, flags) \
     CYAML_FIELD_SEQUENCE(#key, CYAML_FLAG_POINTER | (flags), struct s, key, &member_value, 1, WF_MEMBERS_MAX),
-#define FIELD_number(s, key, flags) CYAML_FIELD_UINT(#key, flags, struct s, key),
+#define FIELD_number(s, key, flags) CYAML_FIELD_STRING(#key, flags, struct s, key##_text, 1),
 #define FIELD_level(s, key, flags) \
-    CYAML_FIELD_ENUM(#key, CYAML_FLAG_STRICT | (flags), struct s, key, levels, CYAML_ARRAY_LEN(levels)),
+    CYAML_FIELD_ENUM(#key, CYAML_FLAG_STRICT | CYAML_FLAG_CASE_INSENSITIVE | (flags), struct s, key, levels, CYAML_ARRAY_LEN(levels)),
 #define FIELD_format(s, key, flags) \
-    CYAML_FIELD_ENUM(#key, CYAML_FLAG_STRICT | (flags), struct s, key, formats, CYAML_ARRAY_LEN(formats)),
+    CYAML_FIELD_ENUM(#key, CYAML_FLAG_STRICT | CYAML_FLAG_CASE_INSENSITIVE | (flags), struct s, key, formats, CYAML_ARRAY_LEN(formats)),
 #define FIELD(section, type, key, needed, ...) FIELD_##type(wf_config_##section, key, needed)
 
 #define FIELDS(section, rows, needed) \
@@ -158,26 +163,10 @@ static void *value_of(struct wf_config *c, const struct wf_config_key *key)
 
 // --- loading -------------------------------------------------------------------------------------
 
-// What libcyaml reports about a bad file: the first error and the innermost position.
-struct complaint {
-    char what[300];
-    char where[200];
-};
-
 static void listen_to_cyaml(cyaml_log_t level, void *ctx, const char *fmt, va_list args)
 {
-    struct complaint *c = ctx;
-    char line[300];
-    if (level < CYAML_LOG_ERROR)
-        return;
-    vsnprintf(line, sizeof line, fmt, args);
-    line[strcspn(line, "\n")] = 0;
-    const char *text = strncmp(line, "Load: ", 6) == 0 ? line + 6 : line;
-    const char *place = strstr(text, "(line: ");
-    if (place && strstr(text, "in ") && !*c->where)
-        snprintf(c->where, sizeof c->where, "%s", text + strspn(text, " "));
-    else if (!*c->what && strncmp(text, "Backtrace", 9) != 0)
-        snprintf(c->what, sizeof c->what, "%s", text);
+    if (level >= CYAML_LOG_ERROR)
+        wf_yaml_error_add(ctx, fmt, args);
 }
 
 // Returns the line (from 1) of the nth "key:" at or after the first "section:", for messages. 0:
@@ -233,14 +222,49 @@ static int check_text(const struct check *k, const struct wf_config_key *key, co
     return why ? complain(k, key->section, key->key, 0, value, why) : WF_OK;
 }
 
-static int check_number(const struct check *k, const struct wf_config_key *key, unsigned n)
+static bool parse_mib(const char *text, uint64_t *mib)
 {
-    char value[16], rule[64];
-    if (n >= key->low && n <= key->high)
+    char folded[WF_VALUE_SIZE];
+    char *unit = wf_value_fold(text, folded) ? strpbrk(folded, "mg") : NULL;
+    if (!unit || !strstr("ib", unit + 1)) // M, Mi, MB or MiB
+        return false;
+    uint64_t factor = *unit == 'g' ? 1024 : 1;
+    *unit = '\0';
+    if (!wf_parse_uint(folded, UINT32_MAX, mib))
+        return false;
+    *mib *= factor;
+    return true;
+}
+
+// Converts a value to the unit at the end of the key's name: "every_minutes: 2h" is 120.
+static bool parse_number(const char *key, const char *text, uint64_t *n)
+{
+    int64_t ms, unit = strstr(key, "_minutes") ? 60000 : strstr(key, "_seconds") ? 1000 : 1;
+    if (wf_parse_uint(text + (*text == '+'), UINT64_MAX, n))
+        return true;
+    if (strstr(key, "_mib"))
+        return parse_mib(text, n);
+    if ((unit == 1 && !strstr(key, "_ms")) || !wf_parse_duration(text, &ms))
+        return false;
+    *n = (uint64_t)(ms / unit);
+    return ms % unit == 0;
+}
+
+// Numbers are loaded as text because libcyaml ignores whatever follows their first digits.
+static int read_number(const struct check *k, const struct wf_config_key *key, void *value)
+{
+    const char *text = (const char *)value + sizeof(unsigned); // see WF_CONFIG_number_
+    char rule[64];
+    uint64_t n = 0;
+    bool valid = !*text || parse_number(key->key, text, &n);
+    n = n == 0 ? key->standard : n;
+    if (valid && n >= key->low && n <= key->high) {
+        *(unsigned *)value = (unsigned)n;
         return WF_OK;
-    snprintf(value, sizeof value, "%u", n);
-    snprintf(rule, sizeof rule, "is out of range: %u to %u", key->low, key->high);
-    return complain(k, key->section, key->key, 0, value, rule);
+    }
+    snprintf(rule, sizeof rule, "is %s %u to %u",
+             valid ? "out of range:" : "not a whole number from", key->low, key->high);
+    return complain(k, key->section, key->key, 0, text, rule);
 }
 
 static int check_key(const struct check *k, const struct wf_config_key *key)
@@ -250,7 +274,7 @@ static int check_key(const struct check *k, const struct wf_config_key *key)
     if (!value)
         return WF_OK;
     if (key->type == WF_CONFIG_NUMBER)
-        return check_number(k, key, *(unsigned *)value);
+        return read_number(k, key, value);
     if (key->type == WF_CONFIG_TEXT)
         return check_text(k, key, *(char **)value);
     if (key->type != WF_CONFIG_TEXTS)
@@ -341,8 +365,6 @@ static int fill_in(struct wf_config *c, const char *path)
 {
     for (const struct wf_config_key *key = wf_config_keys; key->key; key++) {
         void *value = value_of(c, key);
-        if (value && key->type == WF_CONFIG_NUMBER && *(unsigned *)value == 0)
-            *(unsigned *)value = key->standard;
         if (value && key->path && *(char **)value && resolve(value, path) != WF_OK)
             return WF_RESOURCE_EXHAUSTED;
     }
@@ -359,17 +381,23 @@ static int fill_in(struct wf_config *c, const char *path)
 static int parse(struct wf_config **out, const char *path, const struct wf_buf *text,
                  struct wf_err *err)
 {
-    struct complaint c = {0};
+    char hint[WF_YAML_HINT_SIZE];
+    struct wf_yaml_error c = {0};
     const cyaml_config_t config = {.log_fn = listen_to_cyaml,
                                    .log_ctx = &c,
                                    .mem_fn = cyaml_mem,
                                    .log_level = CYAML_LOG_ERROR};
     cyaml_err_t rc =
         cyaml_load_data(text->data, text->len, &config, &schema, (cyaml_data_t **)out, NULL);
-    if (rc == CYAML_OK)
+    if (rc == CYAML_OK && *out)
         return WF_OK;
+    if (rc == CYAML_OK)
+        return wf_fail_reason(err, WF_INVALID_ARGUMENT, WF_WHY_CONFIG,
+                              "%s has no settings: `watchfired --sample-config` prints an example",
+                              path);
     return wf_fail_reason(err, WF_INVALID_ARGUMENT, WF_WHY_CONFIG, "%s: %s%s%s", path,
-                          *c.what ? c.what : cyaml_strerror(rc), *c.where ? ", " : "", c.where);
+                          *c.what ? c.what : cyaml_strerror(rc), c.where,
+                          wf_yaml_hint(text->data, text->len, hint));
 }
 
 int wf_config_load(struct wf_config **out, const char *path, struct wf_err *err)

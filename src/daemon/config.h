@@ -27,7 +27,9 @@ struct wf_config_member {
 #define WF_CONFIG_members_(key)                                                                    \
     struct wf_config_member *key;                                                                  \
     unsigned key##_count;
-#define WF_CONFIG_number_(key) unsigned key;
+#define WF_CONFIG_number_(key)                                                                     \
+    unsigned key;                                                                                  \
+    char key##_text[40]; /* as in the file */
 #define WF_CONFIG_level_(key)  enum wf_log_level key;
 #define WF_CONFIG_format_(key) enum wf_log_format key;
 

@@ -230,13 +230,19 @@ void wf_report_text(struct wf_buf *out, const ProtobufCMessage *report, size_t r
 
 // --- CSV ----------------------------------------------------------------------------------------
 
-// Texts are names, dates and zones, which need no quotes.
+// Texts are names, dates and zones, which need no quotes. An apostrophe keeps a spreadsheet from
+// evaluating a name such as "-1-2".
+static void put_csv_text(struct wf_buf *out, const char *text)
+{
+    wf_buf_printf(out, "%s%s", strspn(text, "=+-@") > 0 ? "'" : "", text);
+}
+
 static void put_value(struct wf_buf *out, const Wf__PagerFigures *f,
                       const ProtobufCFieldDescriptor *field)
 {
     const void *at = (const char *)f + field->offset;
     if (field->type == PROTOBUF_C_TYPE_STRING)
-        wf_buf_puts(out, *(const char *const *)at);
+        put_csv_text(out, *(const char *const *)at);
     else if (field->type != PROTOBUF_C_TYPE_MESSAGE)
         wf_buf_printf(out, "%u", *(const uint32_t *)at);
     else if (*(const void *const *)at)

@@ -371,7 +371,7 @@ static int read_time(struct reader *r, const struct wf_type *t, const json_t *j,
     if (!s || (stamp ? wf_json_timestamp_parse(s, &v) : wf_json_duration_parse(s, &v)) != WF_OK)
         return expected(r, at,
                         stamp ? "a time such as \"2012-06-30T03:18:00Z\""
-                              : "a duration such as \"1.5s\"");
+                              : "a duration such as \"1.5s\" or \"1h30m\"");
     *(int64_t *)(msg + t->fields[0].c->offset) = v.seconds;
     *(int32_t *)(msg + t->fields[1].c->offset) = v.nanos;
     return WF_OK;

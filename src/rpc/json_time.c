@@ -8,6 +8,7 @@
 #include "base/assert.h"
 #include "base/clock.h"
 #include "base/result.h"
+#include "base/value.h"
 
 // 0001-01-01T00:00:00Z, 9999-12-31T23:59:59Z, and the limit in duration.proto.
 #define FIRST    (-62135596800LL)
@@ -96,7 +97,7 @@ int wf_json_timestamp_parse(const char *s, struct wf_json_time *out)
     return out->seconds >= FIRST && out->seconds <= LAST ? WF_OK : WF_INVALID_ARGUMENT;
 }
 
-int wf_json_duration_parse(const char *s, struct wf_json_time *out)
+static int parse_seconds(const char *s, struct wf_json_time *out)
 {
     bool negative = literal(&s, '-');
     int64_t seconds = 0;
@@ -109,5 +110,19 @@ int wf_json_duration_parse(const char *s, struct wf_json_time *out)
         return WF_INVALID_ARGUMENT;
     out->seconds = negative ? -seconds : seconds;
     out->nanos = negative ? -out->nanos : out->nanos;
+    return WF_OK;
+}
+
+// Accepts the forms of base/value.h in addition to ProtoJSON's, which has a sign and nanoseconds.
+int wf_json_duration_parse(const char *s, struct wf_json_time *out)
+{
+    int64_t ms;
+
+    if (parse_seconds(s, out) == WF_OK)
+        return WF_OK;
+    if (!wf_parse_duration(s, &ms))
+        return WF_INVALID_ARGUMENT;
+    out->seconds = ms / 1000;
+    out->nanos = (int32_t)(ms % 1000 * 1000000);
     return WF_OK;
 }

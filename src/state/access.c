@@ -6,6 +6,7 @@
 #include "base/limits.h"
 #include "base/name.h"
 #include "base/utf8.h"
+#include "base/value.h"
 #include "proto/names.h"
 #include "state/alerts.h"
 #include "state/audit.h"
@@ -54,12 +55,12 @@ const char *wf_display_name(struct wf_op *op, const char *name)
 
 // True if the name looks like what it is: no parentheses of any width, nothing that nobody sees, and
 // blanks only between words.
-static bool is_plain(const char *s)
+static bool is_plain(const char *s, bool allow_joiners)
 {
     static const char *const parentheses[] = {"(",      ")",      "\uFF08", "\uFF09", "\uFE59",
                                               "\uFE5A", "\u207D", "\u207E", "\u208D", "\u208E"};
     size_t n = strlen(s);
-    uint32_t code;
+    uint32_t code, previous = 0;
 
     if (s[0] == ' ' || (n > 0 && s[n - 1] == ' ') || strstr(s, "  "))
         return false;
@@ -68,8 +69,9 @@ static bool is_plain(const char *s)
             return false;
     for (size_t i = 0; i < n;) {
         i += wf_utf8_next(s + i, n - i, &code);
-        if (wf_utf8_is_hidden(code))
+        if (wf_utf8_is_hidden(code) && !(allow_joiners && wf_is_spelling_joiner(previous, code)))
             return false;
+        previous = code;
     }
     return true;
 }
@@ -85,22 +87,37 @@ static bool need_own_name(struct wf_op *op, const char *field, const char *name)
                                      "%s is what %s is called: choose another name", name, whose);
 }
 
+// A joiner can be invisible, so it does not distinguish two names.
+#define WITHOUT_JOINERS(text) "replace(replace(" text ", char(8204), ''), char(8205), '')"
+
+// Returns the prefix of a name that ends where a joiner could first appear, for an index search.
+static const char *before_joiners(struct wf_arena *a, const char *s)
+{
+    size_t n = strlen(s), i = 0;
+
+    for (uint32_t code = 0; i < n && !wf_is_spelling_joiner(code, 0x200C);)
+        i += wf_utf8_next(s + i, n - i, &code);
+    return wf_arena_copy(a, s, i);
+}
+
 bool wf_need_display_name(struct wf_op *op, const char *field, const char *user, const char *s)
 {
     if (!wf_need_line(op, field, s, 0, WF_NAME_MAX) ||
         (strcmp(s, user) != 0 && !need_own_name(op, field, s)))
         return false;
-    if (!is_plain(s))
+    if (!is_plain(s, wf_has_schema(op, WF_SCHEMA_3)))
         return wf_refuse_field(op, WF_WHY_MISLEADING_NAME, field, 0,
                                "%s has no parentheses, since the record puts a person's rights in "
                                "them, no characters that nobody sees, and single blanks between "
                                "words",
                                field);
-    sqlite3_stmt *q =
-        wf_db_query(&op->s->db,
-                    "SELECT name FROM users WHERE name <> ?1 AND ?2 <> ''"
-                    " AND (name = lower(?2) OR display_name = ?2 COLLATE NOCASE) LIMIT 1",
-                    "ss", user, s);
+    sqlite3_stmt *q = wf_db_query(
+        &op->s->db,
+        "SELECT name FROM users WHERE name <> ?1 AND ?2 <> ''"
+        " AND (name = lower(?2) OR display_name COLLATE NOCASE BETWEEN ?3 AND ?3 || char(1114111)"
+        " AND " WITHOUT_JOINERS("display_name") " = " WITHOUT_JOINERS(
+            "?2") " COLLATE NOCASE) LIMIT 1",
+        "sss", user, s, before_joiners(op->arena, s));
     if (!wf_db_next(&op->s->db, q))
         return true;
     wf_refuse_field(op, WF_WHY_MISLEADING_NAME, field, 0, "%s is what %s is called", s,

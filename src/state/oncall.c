@@ -5,6 +5,7 @@
 #include "base/limits.h"
 #include "pager/plan.h"
 #include "proto/time.h"
+#include "state/access.h"
 #include "state/overrides.h"
 #include "state/page.h"
 #include "state/reader.h"
@@ -87,6 +88,9 @@ int wf_query_on_call(struct wf_state_reader *r, const Wf__GetOnCallRequest *q,
         rc = need_schedule(r, q->schedule, &s, err);
     if (rc != WF_OK)
         return rc;
+    if (*q->ahead_for && !wf_user_read(r->db, &r->arena, q->ahead_for))
+        return wf_fail_reason(err, WF_NOT_FOUND, WF_WHY_UNKNOWN_USER, "there is no user \"%s\"",
+                              wf_arena_cut(&r->arena, q->ahead_for, WF_USER_NAME_MAX));
     if (*q->ahead_for && page.size > AHEAD_PAGE_MAX)
         page.size = AHEAD_PAGE_MAX;
     *out = &answer->base;

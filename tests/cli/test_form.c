@@ -36,6 +36,8 @@ static void what_is_shown_can_be_typed(void **state)
     assert_string_equal(again(STEP, " user:ada, schedule:ops  120 "), "schedule:ops,ada 2h");
     assert_string_equal(again(STEP, "ada"), "ada");
     assert_string_equal(again(RULE, "high 5"), "high 5m");
+    assert_string_equal(again(STEP, "ada , bo 1 h 30 min everybody"), "ada,bo 90m everybody");
+    assert_string_equal(again(RULE, "high 0 min"), "high");
     assert_string_equal(again(RULE, "low"), "low");
     assert_string_equal(again(&wf__label__descriptor, "q=a=b,c"), "q=a=b,c");
 }

@@ -8,6 +8,7 @@
 #include <unistd.h>
 
 #include "base/clock.h"
+#include "cli/moment.h"
 #include "cli/request.h"
 #include "google/protobuf/field_mask.pb-c.h"
 #include "proto/time.h"
@@ -168,6 +169,13 @@ static void a_moment_is_said_as_people_do(void **state)
     assert_true(t > now && t <= now + day + 60000 && t % day == 12 * 3600000 + 1800000);
     t = until("8h");
     assert_true(t >= now + 8 * 3600000 - 1000 && t < now + 9 * 3600000);
+    assert_int_equal(until("2026-12-24 11:30 pm"), 1798135200000);
+    assert_int_equal(until("2027-02-30T09:00"), 0);
+    const wf_unix_ms thursday = 1798135200000; // 23:30 local time
+    assert_true(wf_cli_parse_moment("tomorrow 0:30", thursday, &t) && t == thursday + 3600000);
+    assert_true(wf_cli_parse_moment("Sun 23:30", thursday, &t) && t == thursday + 3 * day);
+    assert_true(wf_cli_parse_moment("thu 23:30", thursday, &t) && t == thursday + 7 * day);
+    assert_true(wf_cli_parse_moment("in 1 week", thursday, &t) && t == thursday + 7 * day);
     assert_int_equal(until("18"), 0); // of what?
     assert_non_null(strstr(err.msg, "no time such as 18:00, 8h"));
     unsetenv("TZ");
@@ -204,13 +212,15 @@ static void times_have_units(void **state)
     static const struct {
         const char *text;
         uint64_t unit, is;
-    } good[] = {{"90", 1, 90},       {"90s", 1, 90},   {"10m", 1, 600},  {"8h", 1, 28800},
-                {"30d", 1, 2592000}, {"45", 60, 2700}, {"2h", 60, 7200}, {"90s", 60, 90}};
+    } good[] = {{"90", 1, 90},    {"90s", 1, 90},      {"10m", 1, 600},
+                {"8h", 1, 28800}, {"30d", 1, 2592000}, {"45", 60, 2700},
+                {"2h", 60, 7200}, {"90s", 60, 90},     {"3 m", 1, 180}};
     for (size_t i = 0; i < sizeof good / sizeof good[0]; i++) {
         assert_int_equal(wf_cli_duration(good[i].text, good[i].unit, UINT32_MAX, &n, &err), WF_OK);
         assert_int_equal(n, good[i].is);
     }
-    static const char *const bad[] = {"", "m", "-3s", "3x", "3 m", "10mm", "99999999999999999999d"};
+    static const char *const bad[] = {"",      "m",    "-3s",  "3x",
+                                      "3 m s", "1.5s", "10mm", "99999999999999999999d"};
     for (size_t i = 0; i < sizeof bad / sizeof bad[0]; i++)
         assert_int_equal(wf_cli_duration(bad[i], 1, UINT32_MAX, &n, &err), WF_INVALID_ARGUMENT);
     assert_int_equal(wf_cli_duration("5000000000", 1, UINT32_MAX, &n, &err), WF_INVALID_ARGUMENT);

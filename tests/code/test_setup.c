@@ -40,6 +40,10 @@ static void a_fault_names_file_and_line(void **state)
         {"teams:\n\n- name: \xff", "f:3: this is no YAML"},
         {"teams: &a [*a]", "f:1: fields belong here"},
         {"policies:\n- steps:\n  - wait: 5", "f:3: steps[0].wait is \"5\", and must be a time"},
+        {"silences:\n- ends_at: 2027-02-30 09:00Z", "f:2: ends_at is \"2027-02-30"},
+        {"silences:\n- ends_at: 2027-02-03 09:00", "f:2: ends_at is \"2027-02-03"},
+        {"silences:\n- hours: [sat,sun 9:00-17:00]", "f:2: hours is ambiguous"},
+        {"silences:\n- hours: 9-5", "f:2: hours[0] is \"9-5\""},
         {"policies:\n- repeats: -1", "f:2: repeats is \"-1\""},
         {"users:\n- role: boss", "f:2: role is \"boss\", and must be one of viewer, "},
     };

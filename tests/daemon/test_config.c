@@ -226,7 +226,10 @@ static void mistakes_are_named_with_key_and_line(void **state)
         {"[ricardo, chris]", "[Ricardo]", {"bootstrap.admins", "Ricardo", ""}},
         {"heartbeat_ms: 40", "heartbeat_ms: 300", {"config.yaml:15", "heartbeat_ms", "half"}},
         {"election_timeout_ms: 400", "election_timeout_ms: 40", {"config.yaml:15", "40", "50 to"}},
-        {"heartbeat_ms: 40", "heartbeat_ms: soon", {"soon", "line: 15", ""}},
+        {"heartbeat_ms: 40", "heartbeat_ms: soon", {"soon", "config.yaml:15", ""}},
+        {"heartbeat_ms: 40", "heartbeat_ms: 4O", {"4O", "config.yaml:15", "whole number"}},
+        {"heartbeat_ms: 40", "heartbeat_ms: 1s", {"1000", "heartbeat_ms", "half"}},
+        {"heartbeat_ms: 40", "heartbeat_ms: 1_000", {"1000", "heartbeat_ms", "half"}},
         {"level: warn", "level: loud", {"loud", "line: 16", ""}},
         {"node: {", "node: [", {"line", "", ""}},
     };

@@ -212,6 +212,25 @@ static void nobody_is_called_like_somebody_else(void **state)
     world_close(&w);
 }
 
+static void joiners_are_allowed_from_schema_3(void **state)
+{
+    const char *with = "\u06CC\u200C\u0631", *without = "\u06CC\u0631";
+    struct world w;
+
+    (void)state;
+    world_schema = 2;
+    world_open(&w);
+    assert_int_equal(update(&w, "sam", "sam", with, false), WF_INVALID_ARGUMENT);
+    world_close(&w);
+    world_schema = 3;
+    world_open(&w);
+    assert_int_equal(update(&w, "sam", "sam", "S\u200Cam", false), WF_INVALID_ARGUMENT);
+    assert_int_equal(update(&w, "sam", "sam", with, false), WF_OK);
+    assert_int_equal(update(&w, "ada", "ada", without, false), WF_INVALID_ARGUMENT);
+    refused(&w, "MISLEADING_NAME", "what sam is called");
+    world_close(&w);
+}
+
 // A dashboard's, for example, which may be stolen.
 static void a_token_that_only_reads_renames_nobody(void **state)
 {
@@ -259,6 +278,7 @@ int main(void)
         cmocka_unit_test(nothing_is_kept_of_a_dry_run),
         cmocka_unit_test(a_dry_run_is_refused_like_any_other),
         cmocka_unit_test(nobody_is_called_like_somebody_else),
+        cmocka_unit_test(joiners_are_allowed_from_schema_3),
         cmocka_unit_test(a_token_that_only_reads_renames_nobody),
     };
     return cmocka_run_group_tests(tests, NULL, NULL);

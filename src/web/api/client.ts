@@ -10,9 +10,9 @@ import { ErrorDetailSchema, ReadOptionsSchema, type ReadInfo, type ReadOptions }
 import { backOff, link, report } from './link';
 import { clock, span } from './time';
 
-const TRY_MS = 8_000; // a node that hangs looks like a slow one
+export const TRY_MS = 8_000; // a node that hangs looks like a slow one
 const FRESH_MS = 3_000; // longer than an election
-const REPEAT_MS = 9 * 60_000; // the cluster remembers a request id for ten minutes at least
+export const REPEAT_MS = 9 * 60_000; // the cluster remembers a request id for ten minutes at least
 
 export const reasonOf = (error: unknown) => ConnectError.from(error).findDetails(ErrorDetailSchema)[0]?.reason ?? '';
 

@@ -54,7 +54,10 @@
   function exportCsv() {
     const { total, teams, services, people } = data!.week;
     const fields = PagerFiguresSchema.fields.filter((f) => f.fieldKind !== 'list');
-    const cell = (value: unknown) => (typeof value === 'object' ? (value as Duration).seconds : typeof value === 'boolean' ? +value : value);
+    const cell = (value: unknown) => {
+      if (typeof value === 'string') return value.replace(/^[=+@-]/, "'$&"); // not a formula
+      return typeof value === 'object' ? (value as Duration).seconds : typeof value === 'boolean' ? +value : value;
+    };
     const rows = Object.entries({ team: teams, service: services, person: people, total: [total!] }).flatMap(([by, all]) =>
       all.map((figures) => [by, ...fields.map((f) => cell(figures[f.localName as keyof typeof figures]))]));
     download(`pages-${monday}.csv`, 'text/csv', [['by', ...fields.map((f) => f.name)], ...rows].map((row) => `${row.join(',')}\n`).join(''));

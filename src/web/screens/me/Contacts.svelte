@@ -24,7 +24,8 @@
 <script lang="ts">
   import { AccessService } from '$proto/access_pb';
   import { Urgency, type Contact } from '$proto/contact_pb';
-  import { duration, MINUTE, span, wire } from '../../api/time';
+  import { writeJson } from '../../api/json';
+  import { duration, MINUTE, span } from '../../api/time';
   import Dialog from '../../parts/Dialog.svelte';
   import Fault from '../../parts/Fault.svelte';
   import When from '../../parts/When.svelte';
@@ -65,11 +66,11 @@
     made = undefined;
   }
   function saveRules() {
-    const parse = (text: string, urgency: Urgency) => (text.match(/[\d.]+/g) ?? []).map((n) => ({ urgency, after: wire(Math.round(+n * 60) * 1000) }));
+    const withUnit = (delay: string) => (isNaN(+delay) ? delay : `${Math.round(+delay * 60)}s`);
+    const parse = (text: string, urgency: Urgency) => text.split(',').filter((delay) => delay.trim()).map((delay) => ({ urgency, after: withUnit(delay) }));
     const rules = own ? [...parse(high, Urgency.HIGH), ...parse(low, Urgency.LOW)] : [];
-    return contacts.updateContact({ contact: { id: chosen!.id, rules, ownRules: own }, updateMask: { paths: own ? ['rules', 'own_rules'] : ['own_rules'] } });
+    return writeJson('ContactService/UpdateContact', { contact: { id: chosen!.id, rules, ownRules: own }, updateMask: own ? 'rules,ownRules' : 'ownRules' });
   }
-  const numbers = String.raw`\s*(\d+(\.\d+)?(\s*,\s*|\s*$))*`;
 </script>
 
 <section>
@@ -117,8 +118,8 @@
   <Dialog title="When {chosen!.address} is paged" verb="Save the rules" submit={saveRules} onclose={close}>
     <label class="tick"><input type="checkbox" bind:checked={own} /> By its own rules, not by your defaults</label>
     {#if own}
-      <label>Minutes after an urgent alert comes to you: “0, 5” is twice <input pattern={numbers} bind:value={high} /></label>
-      <label>Minutes after one of low urgency. Empty: never <input pattern={numbers} bind:value={low} /></label>
+      <label>Minutes after an urgent alert comes to you: “0, 5, 1h30m” is three times <input bind:value={high} /></label>
+      <label>Minutes after one of low urgency. Empty: never <input bind:value={low} /></label>
     {:else}
       <p class="dim">Set your defaults with <code>watchfire user profile {chosen!.user} --rule "sms high 2m"</code></p>
     {/if}

@@ -1,0 +1,14 @@
+// SPDX-License-Identifier: Apache-2.0
+// Points in time on the command line, where they can be relative to now. One thread.
+#ifndef WF_CLI_MOMENT_H
+#define WF_CLI_MOMENT_H
+
+#include <stdbool.h>
+
+#include "base/clock.h"
+
+// Parses a date and time, "now", a duration from now ("8h", "in 8h"), or the next "18:00", "fri 18:00"
+// or "tomorrow 9am". Without an offset, the process's time zone applies.
+bool wf_cli_parse_moment(const char *text, wf_unix_ms now, wf_unix_ms *out);
+
+#endif
