@@ -8,7 +8,7 @@
 #include "api/link.h"
 #include "intake/callback.h"
 #include "intake/markup.h"
-#include "notify/message.h"
+#include "notify/twilio.h"
 #include "state/paging.h"
 
 static const char xml[] = "text/xml; charset=utf-8";
@@ -46,7 +46,8 @@ static int check(struct wf_visit *v, const struct wf_callback *c, const char *pr
         return wf_fail(err, WF_UNAUTHENTICATED, "Twilio has not signed this");
     if (wf_pager_key_unseal(v->api->o.pager_key, provider, sealed, token, err) != WF_OK)
         rc = WF_UNAVAILABLE;
-    else if (!wf_callback_signed(c, address(v, wf_exchange_query(v->http->ex)), token, signature))
+    else if (!wf_callback_signed(c, address(v, wf_exchange_query(v->http->ex)),
+                                 wf_twilio_auth_token(p, token), signature))
         rc = wf_fail(err, WF_UNAUTHENTICATED, "Twilio has not signed this");
     else
         wf_visit_signed(v, provider, sealed);
@@ -115,7 +116,6 @@ void wf_on_twilio_status(void *api, struct wf_request *r, const char *const *par
 
 static int begin_sms(struct wf_visit *v, struct wf_err *err)
 {
-    enum { ONE_SMS = 160 };
     Wf__ReplyCommand reply = WF__REPLY_COMMAND__INIT;
     struct wf_callback c;
     int rc = read_form(v, &c, err);
@@ -126,7 +126,7 @@ static int begin_sms(struct wf_visit *v, struct wf_err *err)
     v->sender = UINT64_MAX; // all texts share a lane
     reply.provider = v->parts[0];
     reply.from = wf_callback_field(&c, "From", WF_CONTACT_ADDRESS_MAX);
-    reply.text = wf_callback_field(&c, "Body", ONE_SMS);
+    reply.text = wf_callback_reply(&c);
     reply.id = wf_callback_field(&c, "MessageSid", WF_ACCOUNT_MAX);
     return wf_visit_add(v, WF__COMMAND__REQUEST_REPLY, &reply, 1, err);
 }
@@ -141,8 +141,8 @@ void wf_on_twilio_sms(void *api, struct wf_request *r, const char *const *parts)
 
 // What follows a key. The visit's note is one of these, once the signature is checked.
 static const char done[] = "Goodbye.", again[] = "",
-                  leaving[] = "To get no more calls at this number, press 3. "
-                              "To go back, press any other key.";
+                  leaving[] = "<Say>To get no more calls at this number, press 3. "
+                              "To go back, press any other key.</Say>";
 static const char leave_menu[] = "menu=leave"; // the query of keys that answer that question
 
 static int begin_key(struct wf_visit *v, struct wf_err *err)
@@ -178,13 +178,13 @@ static void say(struct wf_buf *out, const char *text)
     wf_buf_puts(out, "</Say>");
 }
 
-static void gather(struct wf_visit *v, const char *query, const char *text)
+static void gather(struct wf_visit *v, const char *query, const char *twiml)
 {
     struct wf_buf *out = &v->api->scratch;
     wf_buf_puts(out, "<Gather numDigits=\"1\" timeout=\"10\" action=\"");
     wf_markup_text(out, address(v, query), SIZE_MAX);
     wf_buf_puts(out, "\">");
-    say(out, text);
+    wf_buf_puts(out, twiml);
     wf_buf_puts(out, "</Gather>");
 }
 
@@ -201,7 +201,7 @@ static void end_key(struct wf_visit *v, const struct wf_err *err)
     wf_buf_puts(out, "<Response>");
     if (err && (err->code == WF_UNAVAILABLE || err->code == WF_RESOURCE_EXHAUSTED))
         gather(v, wf_exchange_query(v->http->ex),
-               "Your answer is not confirmed. Press the key again.");
+               "<Say>Your answer is not confirmed. Press the key again.</Say>");
     else if (err)
         say(out, wf_arena_printf(v->arena, "Nothing was done: %s", err->msg));
     else if (v->note == done)
@@ -209,7 +209,7 @@ static void end_key(struct wf_visit *v, const struct wf_err *err)
     else if (v->note == leaving)
         gather(v, leave_menu, leaving);
     else if (wf_link_delivery(v, &d, &why) == WF_OK)
-        gather(v, "", wf_message_speech(v->arena, d, true));
+        gather(v, "", wf_twilio_say(v->arena, d, true));
     say(out, done);
     wf_buf_puts(out, "</Response>\n");
     wf_visit_reply(v->api, v->http, 200, xml);

@@ -25,6 +25,23 @@
                        "who comes on call in it gets a synthetic page; or none"),                  \
         CLEARABLE_FLAG("test-service", "provider.test_service", STRING, "none",                    \
                        "gets an alert when that page fails"),                                      \
+        FLAG("max-concurrency", 0, "provider.max_concurrency", NUMBER,                             \
+             "requests that a node sends at once (0: the service's limit, or 16)"),                \
+        CLEARABLE_FLAG("language", "provider.language", STRING, "auto",                            \
+                       "voice: the language of alerts, such as de-DE; or auto"),                   \
+        CLEARABLE_FLAG("voice", "provider.voice", STRING, "default",                               \
+                       "voice: a Twilio voice, such as Polly.Vicki; or default"),                  \
+        CLEARABLE_FLAG("api-key", "provider.api_key", STRING, "none",                              \
+                       "sms, voice: the SID of a Twilio API key (SK...), or none"),                \
+        FLAG("no-receipts", 0, "provider.no_receipts", BOOL,                                       \
+             "sms: the carriers send no delivery receipts"),                                       \
+        FLAG("no-tls", 0, "provider.no_tls", BOOL, "email: the relay has no TLS"),                 \
+        CLEARABLE_FLAG("oauth-token-url", "provider.oauth_token_url", STRING, "none",              \
+                       "email: the OAuth2 token endpoint, or none"),                               \
+        CLEARABLE_FLAG("oauth-client-id", "provider.oauth_client_id", STRING, "none",              \
+                       "email: the OAuth2 client ID, or none"),                                    \
+        CLEARABLE_FLAG("oauth-scope", "provider.oauth_scope", STRING, "default",                   \
+                       "email: the OAuth2 scope, or default"),                                     \
         FLAG("display", 'd', "provider.display_name", STRING, "its name for people")
 
 static const struct wf_cli_command commands[] = {
@@ -71,9 +88,12 @@ static const struct wf_cli_command commands[] = {
      .alias = "set edit",
      .summary = "Change a provider",
      PROVIDER_CALL("UpdateProvider"),
-     .params = PARAMS(KEY_ARG("PROVIDER", "provider.name", STRING, "its name"),
-                      OFF_FLAG("two-way", "provider.one_way", "replies come back"),
-                      OFF_FLAG("probed", "provider.unprobed", "nodes probe it"), PROVIDER_FLAGS),
+     .params =
+         PARAMS(KEY_ARG("PROVIDER", "provider.name", STRING, "its name"),
+                OFF_FLAG("two-way", "provider.one_way", "replies come back"),
+                OFF_FLAG("probed", "provider.unprobed", "nodes probe it"),
+                OFF_FLAG("receipts", "provider.no_receipts", "sms: wait for delivery receipts"),
+                OFF_FLAG("tls", "provider.no_tls", "email: require TLS"), PROVIDER_FLAGS),
      .view = "provider",
      .id = "provider.name"},
     {.noun = "provider",

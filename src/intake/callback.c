@@ -9,6 +9,8 @@
 
 #include "http/url.h"
 #include "intake/reading.h"
+#include "pager/reply.h"
+#include "pager/twilio_status.h"
 
 static int by_name(const void *a, const void *b)
 {
@@ -90,15 +92,23 @@ bool wf_callback_outcome(const struct wf_callback *c, Wf__OutcomeCommand *out)
     enum { WORD = 20, CODE = 6 };
     const char *status = wf_intake_either(wf_callback_field(c, "MessageStatus", WORD),
                                           wf_callback_field(c, "CallStatus", WORD));
-    unsigned long code = strtoul(wf_callback_field(c, "ErrorCode", CODE), NULL, 10);
-    if (wf_intake_among(status, "delivered read in-progress completed"))
-        out->outcome = WF__OUTCOME__DELIVERED;
-    else if (wf_intake_among(status, "undelivered failed canceled busy no-answer"))
-        out->outcome = WF__OUTCOME__REFUSED;
-    else
-        return false;
-    out->detail = wf_arena_printf(c->arena, "the provider says %s", status);
-    if (code)
-        out->detail = wf_arena_printf(c->arena, "%s (Twilio's error %lu)", out->detail, code);
-    return true;
+    long code = strtol(wf_callback_field(c, "ErrorCode", CODE), NULL, 10);
+    struct wf_twilio_status s =
+        wf_twilio_status_of(status, wf_callback_field(c, "AnsweredBy", WORD), code);
+    out->outcome = s.outcome;
+    out->detail = wf_arena_text(c->arena, s.detail);
+    out->recipient_specific = s.recipient_specific;
+    // Only calls that accept keys have a callback.
+    out->key_expected = s.outcome == WF__OUTCOME__DELIVERED && strcmp(status, "completed") == 0;
+    return s.outcome != WF__OUTCOME__UNSPECIFIED;
+}
+
+const char *wf_callback_reply(const struct wf_callback *c)
+{
+    const char *text = wf_callback_field(c, "Body", WF_SMS_SEPTETS);
+    const char *type = wf_callback_field(c, "OptOutType", WF_SMS_SEPTETS);
+    if (strcmp(type, "STOP") == 0 || !strcasecmp(text, "revoke") || !strcasecmp(text, "optout"))
+        return "STOP";
+    // Whoever answers a page with "yes" has to learn that this acknowledges nothing.
+    return strcmp(type, "START") == 0 && !wf_reply_is_yes(text) ? "START" : text;
 }

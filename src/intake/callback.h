@@ -30,5 +30,7 @@ const char *wf_callback_field(const struct wf_callback *c, const char *name, siz
 
 // Fills in outcome and detail of a message or a call. False while it is still under way.
 bool wf_callback_outcome(const struct wf_callback *c, Wf__OutcomeCommand *out);
+// Returns the text of an incoming SMS. Twilio's other opt-out and opt-in keywords become STOP and START.
+const char *wf_callback_reply(const struct wf_callback *c);
 
 #endif

@@ -3,9 +3,12 @@
 
 #include <pthread.h>
 #include <stdlib.h>
+#include <string.h>
 #include <sys/queue.h>
 
+#include "notify/access_tokens.h"
 #include "notify/flight.h"
+#include "notify/resolver.h"
 #include "notify/transfers.h"
 
 struct wf_trip {
@@ -13,7 +16,12 @@ struct wf_trip {
     struct wf_courier *courier;
     wf_trip_fn *done;
     void *ctx;
+    struct wf_lookup *lookup;
+    const char *url;  // kept while the access token is fetched
     pthread_t thread; // unless it is HTTP
+    bool has_thread;
+    bool cached_token; // it logs in with an earlier trip's access token
+    uint8_t token_id[WF_HASH_SIZE];
     atomic_bool back; // the thread is done
     LIST_ENTRY(wf_trip) others;
 };
@@ -22,19 +30,33 @@ struct wf_courier {
     struct wf_transfers *transfers;
     const char *ca;
     uv_async_t back;
+    struct wf_access_tokens tokens;
     LIST_HEAD(, wf_trip) trips;
 };
+
+static void report(struct wf_trip *t)
+{
+    struct wf_flight *f = &t->flight;
+    if (f->oauth && f->login_refused)
+        wf_access_tokens_drop(&t->courier->tokens, t->token_id);
+    if (t->cached_token && f->login_refused) // the next attempt gets a new one
+        f->end.failure = "the mail server no longer accepts the OAuth2 access token";
+    f->end.timed_out =
+        f->end.failure && (wf_clock_mono_ns() - f->began) / 1000000 >= WF_PROVIDER_CONNECT_MS / 2;
+    t->done(t->ctx, &f->end);
+}
 
 static void end_trip(struct wf_trip *t, bool tell)
 {
     LIST_REMOVE(t, others);
     if (t->flight.kind == WF_DISPATCH_HTTP)
         wf_transfers_remove(t->courier->transfers, t->flight.curl);
-    else
+    else if (t->has_thread)
         pthread_join(t->thread, NULL);
     if (tell)
-        t->done(t->ctx, &t->flight.end);
+        report(t);
     wf_flight_free(&t->flight);
+    wf_lookup_close(t->lookup);
     free(t);
 }
 
@@ -68,11 +90,66 @@ static void on_back(uv_async_t *h)
 
 // --- life ----------------------------------------------------------------------------------------
 
+// Ends a trip that has not started, in a later turn of the loop.
+static void fail_later(struct wf_trip *t, const char *failure)
+{
+    t->flight.end.failure = failure;
+    t->back = true;
+    uv_async_send(&t->courier->back);
+}
+
 static bool start(struct wf_trip *t)
 {
-    if (t->flight.kind != WF_DISPATCH_HTTP)
-        return pthread_create(&t->thread, NULL, run_aside, t) == 0;
-    return wf_transfers_add(t->courier->transfers, t->flight.curl, t);
+    if (t->flight.kind == WF_DISPATCH_HTTP)
+        return wf_transfers_add(t->courier->transfers, t->flight.curl, t);
+    t->has_thread = pthread_create(&t->thread, NULL, run_aside, t) == 0;
+    return t->has_thread;
+}
+
+static void on_resolved(void *trip, struct curl_slist *addresses)
+{
+    struct wf_trip *t = trip;
+    long left_ms = ((int64_t)t->flight.deadline - (int64_t)wf_clock_mono_ns()) / 1000000;
+    curl_easy_setopt(t->flight.curl, CURLOPT_RESOLVE, addresses);
+    curl_easy_setopt(t->flight.curl, CURLOPT_TIMEOUT_MS, left_ms > 0 ? left_ms : 1);
+    if (!start(t))
+        fail_later(t, "the node is out of memory, or of threads");
+}
+
+static bool resolve_and_start(struct wf_trip *t, const char *url)
+{
+    t->lookup = wf_lookup_start(t->courier->back.loop, url, on_resolved, t);
+    return t->lookup || start(t);
+}
+
+static const char *token_of(const struct wf_trip *t)
+{
+    return wf_access_tokens_get(&t->courier->tokens, t->token_id, uv_now(t->courier->back.loop));
+}
+
+static void on_token(void *trip, const struct wf_dispatch_end *end)
+{
+    struct wf_trip *t = trip;
+    struct wf_courier *c = t->courier;
+    const char *failure = wf_access_tokens_put(&c->tokens, t->token_id, end, uv_now(c->back.loop));
+    if (failure)
+        fail_later(t, failure);
+    else if (!wf_flight_set_token(&t->flight, token_of(t)) || !resolve_and_start(t, t->url))
+        fail_later(t, "the node is out of memory, or of threads");
+}
+
+// Unless the access token is cached, a trip of its own fetches it first.
+static bool start_with_token(struct wf_trip *t, const struct wf_dispatch *e)
+{
+    const struct wf_dispatch request = {.url = e->token_url, .body = e->token_form};
+    wf_hash_pair(request.url, strlen(request.url) + 1, request.body, strlen(request.body),
+                 t->token_id);
+    t->cached_token = token_of(t) != NULL;
+    if (t->cached_token)
+        return wf_flight_set_token(&t->flight, token_of(t)) && resolve_and_start(t, e->url);
+    t->url = wf_arena_text(&t->flight.arena, e->url);
+    return t->url && wf_courier_send(t->courier, &request, WF_ATTEMPT_MS - WF_OUTCOME_MS, on_token,
+                                     t) != NULL;
 }
 
 struct wf_trip *wf_courier_send(struct wf_courier *c, const struct wf_dispatch *e, unsigned ms,
@@ -84,7 +161,8 @@ struct wf_trip *wf_courier_send(struct wf_courier *c, const struct wf_dispatch *
     t->courier = c;
     t->done = done;
     t->ctx = ctx;
-    if (!wf_flight_init(&t->flight, e, ms, c->ca) || !start(t)) {
+    if (!wf_flight_init(&t->flight, e, ms, c->ca) ||
+        !(e->token_url ? start_with_token(t, e) : resolve_and_start(t, e->url))) {
         wf_flight_free(&t->flight);
         free(t);
         return NULL;
@@ -124,6 +202,7 @@ void wf_courier_close(struct wf_courier *c)
         next = LIST_NEXT(t, others);
         end_trip(t, false);
     }
+    wf_access_tokens_drop(&c->tokens, NULL);
     wf_transfers_close(c->transfers);
     uv_close((uv_handle_t *)&c->back, on_closed);
 }

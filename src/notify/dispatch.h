@@ -6,7 +6,7 @@
 #include "base/buf.h"
 
 enum wf_dispatch_kind { WF_DISPATCH_HTTP, WF_DISPATCH_MAIL, WF_DISPATCH_PROGRAM };
-enum { WF_DISPATCH_LIST = 8 };
+enum { WF_DISPATCH_LIST = 10 };
 
 // What is not needed is NULL, and NULL ends each list.
 struct wf_dispatch {
@@ -20,13 +20,18 @@ struct wf_dispatch {
     const char *argv[WF_DISPATCH_LIST], *env[WF_DISPATCH_LIST]; // of a program
     bool knock;        // only connect, or look whether the program is there
     bool outside_only; // HTTP to a stranger's url: only addresses of notify/outside.h, and no proxy
+    bool no_tls;       // send a mail without STARTTLS
+    // For a mail, instead of a password: where to get an OAuth2 access token, and the form to post.
+    const char *token_url, *token_form;
 };
 
 struct wf_dispatch_end {
-    bool left;            // the message may have got there
-    const char *failure;  // a constant text; NULL: there is a status
-    int status;           // of HTTP or SMTP, or an exit code
-    struct wf_bytes body; // the beginning of an HTTP answer
+    bool left;                    // the message may have got there
+    const char *failure;          // a constant text; NULL: there is a status
+    int status;                   // of HTTP or SMTP, or an exit code
+    struct wf_bytes body;         // the beginning of an HTTP answer, or of an SMTP error
+    bool timed_out;               // the failure took seconds to show
+    unsigned retry_after_seconds; // at most WF_RETRY_AFTER_MAX_S
 };
 
 #endif

@@ -3,6 +3,7 @@
 
 #include <string.h>
 #include <sys/socket.h>
+#include <unistd.h>
 
 #include "base/limits.h"
 #include "base/result.h"
@@ -82,10 +83,28 @@ static size_t on_mail(char *out, size_t size, size_t n, void *flight)
     return n;
 }
 
+static size_t on_smtp_reply(char *line, size_t size, size_t n, void *flight)
+{
+    struct wf_flight *f = flight;
+    size_t len = size * n < sizeof f->smtp_error ? size * n : sizeof f->smtp_error;
+    f->connect_deadline = f->deadline;
+    if (len > 0 && *line >= '4') {
+        memcpy(f->smtp_error, line, len);
+        f->end.body = (struct wf_bytes){(const uint8_t *)f->smtp_error, len};
+    }
+    return n;
+}
+
+// libcurl's connect timeout includes the greeting and the login, which may be slow. A server that
+// accepts no connection is given up much sooner.
 static int on_progress(void *flight, curl_off_t a, curl_off_t b, curl_off_t c, curl_off_t d)
 {
+    struct wf_flight *f = flight;
+    curl_off_t connected = 0;
     (void)a, (void)b, (void)c, (void)d;
-    return is_over(flight);
+    curl_easy_getinfo(f->curl, CURLINFO_CONNECT_TIME_T, &connected);
+    return is_over(f) || (f->called_off && !f->end.left) ||
+           (connected == 0 && wf_clock_mono_ns() > f->connect_deadline);
 }
 
 static bool is_this_machine(const char *url)
@@ -101,15 +120,37 @@ static bool is_this_machine(const char *url)
     return is;
 }
 
+// libcurl sends the URL's path in EHLO, or else the short host name, which many servers reject.
+static bool set_ehlo_name(struct wf_flight *f, const struct wf_dispatch *e)
+{
+    const char *server = strstr(e->url, "//"), *path = server ? strchr(server + 2, '/') : NULL;
+    const char *at = e->from ? strrchr(e->from, '@') : NULL;
+    char host[256] = "";
+    if (path && path[1])
+        return true;
+    bool qualified = gethostname(host, sizeof host - 1) == 0 && strchr(host, '.') &&
+                     strncmp(host, "localhost", 9) != 0;
+    const char *name = qualified ? host : at && strchr(at, '.') ? at + 1 : "watchfire.localdomain";
+    const char *url = wf_arena_printf(&f->arena, "%s%s%s", e->url, path ? "" : "/", name);
+    return url && SET(URL, url);
+}
+
+// Left to itself, libcurl prefers mechanisms such as GSSAPI, and does not fall back when they fail.
 static bool init_mail(struct wf_flight *f, const struct wf_dispatch *e, unsigned ms)
 {
-    long tls = !e->user && is_this_machine(e->url) ? CURLUSESSL_NONE : CURLUSESSL_ALL;
+    f->oauth = e->token_url != NULL;
+    long tls =
+        !e->user && (e->no_tls || is_this_machine(e->url)) ? CURLUSESSL_NONE : CURLUSESSL_ALL;
     wf_buf_init(&f->bytes, strlen(e->body) + 1);
     return wf_buf_puts(&f->bytes, e->body) == WF_OK && add_to_list(f, e->to) &&
-           SET(PROTOCOLS_STR, "smtp,smtps") && SET(USE_SSL, tls) && SET(MAIL_FROM, e->from) &&
-           SET(MAIL_RCPT, f->list) && SET(UPLOAD, 1L) && SET(READFUNCTION, on_mail) &&
-           SET(READDATA, f) && SET(SERVER_RESPONSE_TIMEOUT, (long)ms / 1000 + 1) &&
-           SET(NOPROGRESS, 0L) && SET(XFERINFOFUNCTION, on_progress) && SET(XFERINFODATA, f);
+           set_ehlo_name(f, e) &&
+           SET(LOGIN_OPTIONS, f->oauth ? "AUTH=XOAUTH2" : "AUTH=PLAIN;AUTH=LOGIN") &&
+           SET(CONNECTTIMEOUT_MS, (long)WF_SMTP_LOGIN_MS) && SET(HEADERFUNCTION, on_smtp_reply) &&
+           SET(HEADERDATA, f) && SET(PROTOCOLS_STR, "smtp,smtps") && SET(USE_SSL, tls) &&
+           SET(MAIL_FROM, e->from) && SET(MAIL_RCPT, f->list) && SET(UPLOAD, 1L) &&
+           SET(READFUNCTION, on_mail) && SET(READDATA, f) &&
+           SET(SERVER_RESPONSE_TIMEOUT, (long)ms / 1000 + 1) && SET(NOPROGRESS, 0L) &&
+           SET(XFERINFOFUNCTION, on_progress) && SET(XFERINFODATA, f);
 }
 
 static bool copy(struct wf_flight *f, char **to, const char *const *from)
@@ -124,7 +165,8 @@ bool wf_flight_init(struct wf_flight *f, const struct wf_dispatch *e, unsigned m
 {
     f->kind = e->kind;
     f->knock = e->knock;
-    f->deadline = wf_clock_mono_ns() + (wf_mono_ns)ms * 1000000;
+    f->began = wf_clock_mono_ns();
+    f->deadline = f->began + (wf_mono_ns)ms * 1000000;
     wf_arena_init(&f->arena, 4 * WF_COMMAND_MAX);
     if (e->kind == WF_DISPATCH_PROGRAM)
         return copy(f, f->argv, e->argv) && copy(f, f->env, e->env);
@@ -135,6 +177,11 @@ bool wf_flight_init(struct wf_flight *f, const struct wf_dispatch *e, unsigned m
            (e->kind == WF_DISPATCH_MAIL ? init_mail(f, e, ms) : init_http(f, e));
 }
 
+bool wf_flight_set_token(struct wf_flight *f, const char *token)
+{
+    return SET(XOAUTH2_BEARER, token);
+}
+
 void wf_flight_free(struct wf_flight *f)
 {
     curl_easy_cleanup(f->curl);
@@ -143,26 +190,68 @@ void wf_flight_free(struct wf_flight *f)
     wf_arena_free(&f->arena);
 }
 
-// A status counts also if the rest of the answer is too long, or never comes. libcurl's own message
-// may quote the address, so only the name of its code is passed on.
-void wf_flight_land(struct wf_flight *f, CURLcode code)
+// libcurl's own message may quote the address, so only the name of its code is passed on.
+static const char *describe_failure(const struct wf_flight *f, CURLcode code)
+{
+    switch (code) {
+    case CURLE_OPERATION_TIMEDOUT:
+    case CURLE_ABORTED_BY_CALLBACK:
+        return f->end.left ? "the provider has not answered in time"
+                           : "the provider was not reached in time";
+    case CURLE_USE_SSL_FAILED:
+        return "the mail server offers no STARTTLS: enable it there, or use --no-tls for a relay";
+    case CURLE_LOGIN_DENIED:
+        return "the mail server offers no login method for this kind of secret: see "
+               "docs/providers.md";
+    case CURLE_PEER_FAILED_VERIFICATION:
+        return "the provider's certificate is not believed: see pager.provider_ca";
+    default:
+        return curl_easy_strerror(code);
+    }
+}
+
+static long last_status(const struct wf_flight *f)
 {
     long status = 0;
-    bool http = f->kind == WF_DISPATCH_HTTP;
     curl_easy_getinfo(f->curl, CURLINFO_RESPONSE_CODE, &status);
+    return status;
+}
+
+// A status counts also if the rest of the answer is too long, or never comes.
+void wf_flight_land(struct wf_flight *f, CURLcode code)
+{
+    long status = last_status(f), proxy = 0;
+    curl_off_t delay = 0;
+    bool http = f->kind == WF_DISPATCH_HTTP;
+    curl_easy_getinfo(f->curl, CURLINFO_HTTP_CONNECTCODE, &proxy);
+    curl_easy_getinfo(f->curl, CURLINFO_RETRY_AFTER, &delay);
+    if (delay > 0)
+        f->end.retry_after_seconds =
+            delay < WF_RETRY_AFTER_MAX_S ? (unsigned)delay : WF_RETRY_AFTER_MAX_S;
     if (http)
         f->end.body = (struct wf_bytes){f->bytes.data, f->bytes.len};
-    if (code == CURLE_OK || (http ? f->end.left && status >= 200 : status >= 400))
+    f->login_refused = code == CURLE_LOGIN_DENIED;
+    if (f->login_refused && status == 334) // Gmail rejects a token with a challenge
+        status = 535;
+    if (proxy == 407 || (http && status == 407)) {
+        f->end.left = false;
+        f->end.failure = "the proxy requires authentication (HTTP 407): check the user and "
+                         "password in the node's https_proxy or http_proxy";
+    } else if (proxy >= 300) {
+        f->end.failure = proxy < 500
+                             ? "the proxy refuses to connect to the provider: check its allowlist"
+                             : "the proxy cannot reach the provider";
+    } else if (code == CURLE_OK || (http ? f->end.left && status >= 200 : status >= 400)) {
         f->end.status = (int)status;
-    else if (code == CURLE_OPERATION_TIMEDOUT || code == CURLE_ABORTED_BY_CALLBACK)
-        f->end.failure = f->end.left ? "the provider has not answered in time"
-                                     : "the provider was not reached in time";
-    else if (code == CURLE_USE_SSL_FAILED)
-        f->end.failure = "the mail server offers no STARTTLS";
-    else if (code == CURLE_PEER_FAILED_VERIFICATION)
-        f->end.failure = "the provider's certificate is not believed: see pager.provider_ca";
-    else
-        f->end.failure = curl_easy_strerror(code);
+    } else {
+        f->end.failure = describe_failure(f, code);
+    }
+}
+
+static CURLcode talk_smtp(struct wf_flight *f)
+{
+    f->connect_deadline = wf_clock_mono_ns() + (wf_mono_ns)WF_PROVIDER_CONNECT_MS * 1000000;
+    return curl_easy_perform(f->curl);
 }
 
 void wf_flight_run(struct wf_flight *f)
@@ -172,7 +261,12 @@ void wf_flight_run(struct wf_flight *f)
         f->end = f->knock ? wf_exec_look(f->argv[0]) : wf_exec_run(f->argv, f->env, is_over, f);
         return;
     }
-    wf_flight_land(f, curl_easy_perform(f->curl));
+    CURLcode code = talk_smtp(f);
+    bool no_mechanism = code == CURLE_LOGIN_DENIED && last_status(f) == 250; // the reply to EHLO
+    if (no_mechanism && SET(LOGIN_OPTIONS, f->oauth ? "AUTH=OAUTHBEARER"
+                                                    : "AUTH=CRAM-MD5;AUTH=DIGEST-MD5;AUTH=NTLM"))
+        code = talk_smtp(f);
+    wf_flight_land(f, code);
     curl_easy_getinfo(f->curl, CURLINFO_ACTIVESOCKET, &fd);
     if (fd != CURL_SOCKET_BAD)
         shutdown(fd, SHUT_RD); // QUIT is sent, and the outcome does not wait for its answer

@@ -19,7 +19,11 @@ struct wf_flight {
     atomic_bool aborted;    // end at once
     struct wf_dispatch_end end;
 
-    wf_mono_ns deadline;
+    bool oauth;                  // a mail logs in with an access token
+    bool login_refused;          // by the mail server
+    char smtp_error[16];         // the start of its last error reply
+    wf_mono_ns connect_deadline; // for its TCP connection
+    wf_mono_ns began, deadline;
     struct curl_slist *list; // headers, or the recipient
     struct wf_buf bytes;     // the answer, or the mail
     struct wf_arena arena;
@@ -31,6 +35,8 @@ struct wf_flight {
 bool wf_flight_init(struct wf_flight *f, const struct wf_dispatch *e, unsigned ms, const char *ca);
 void wf_flight_free(struct wf_flight *f);
 
+// Sets the access token of a mail whose dispatch has a token_url. False: out of memory.
+bool wf_flight_set_token(struct wf_flight *f, const char *token);
 // Sends a mail or runs a program, and fills f->end. Blocks.
 void wf_flight_run(struct wf_flight *f);
 // Fills f->end when libcurl is done.

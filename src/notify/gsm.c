@@ -46,3 +46,33 @@ char *wf_gsm_text(struct wf_arena *a, const char *s, size_t septets)
     *to = 0;
     return out;
 }
+
+// Without their marks Vietnamese words are ambiguous, and "not equal" becomes "equal".
+static bool loses_meaning(uint32_t c)
+{
+    return similar(c) == '?' || (c >= 0x1ea0 && c <= 0x1ef9) || among("≠≮≯¼½¾℃℉", c);
+}
+
+bool wf_gsm_readable(const char *s, size_t septets)
+{
+    uint32_t c;
+    for (size_t n, left = strlen(s); left > 0 && septets > 0; s += n, left -= n, septets--) {
+        n = wf_utf8_next(s, left, &c);
+        if (!cost(c) && loses_meaning(c))
+            return false;
+    }
+    return true;
+}
+
+char *wf_ucs2_text(struct wf_arena *a, const char *s, size_t units)
+{
+    size_t end = 0;
+    uint32_t c;
+    for (size_t n, used = 0, len = strlen(s); end < len; end += n) {
+        n = wf_utf8_next(s + end, len - end, &c);
+        used += c > 0xffff ? 2 : 1;
+        if (used > units)
+            break;
+    }
+    return wf_arena_copy(a, s, end);
+}

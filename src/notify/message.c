@@ -91,7 +91,8 @@ static const char *title(struct wf_arena *a, const Wf__Delivery *d)
 
 static const char *runbook(const Wf__Delivery *d)
 {
-    const char *own = d->alert->signal->runbook_url;
+    const Wf__Signal *s = d->alert->signal;
+    const char *own = *s->runbook_url ? s->runbook_url : s->runbook_text;
     return *own ? own : d->service && *d->service->runbook_url ? d->service->runbook_url : "none";
 }
 
@@ -182,34 +183,54 @@ struct wf_wording wf_message_words(struct wf_arena *a, const Wf__Delivery *d, co
     return w;
 }
 
+// An SMS that is being composed.
+struct sms {
+    struct wf_arena *arena;
+    char *(*encode)(struct wf_arena *a, const char *s, size_t units);
+    size_t capacity; // in the encoding's units
+    const char *text;
+};
+
 // Adds more to the text if it is still one SMS then. An address that the alphabet changes is none.
-static bool fit(struct wf_arena *a, const char **text, const char *name, const char *more)
+static bool fit(struct sms *m, const char *name, const char *more)
 {
-    const char *both = wf_arena_printf(a, "%s\n%s%s", *text, name, more);
-    bool fits = strcmp(wf_gsm_text(a, both, WF_SMS_SEPTETS), both) == 0;
+    const char *both = wf_arena_printf(m->arena, "%s\n%s%s", m->text, name, more);
+    bool fits = strcmp(m->encode(m->arena, both, m->capacity), both) == 0;
     if (fits)
-        *text = both;
+        m->text = both;
     return fits;
 }
 
-// Returns s in so many septets. Dots show a cut.
-static const char *shorten(struct wf_arena *a, const char *s, size_t septets)
+// Cuts the text to so many units. Dots show a cut.
+static void shorten(struct sms *m, size_t units)
 {
-    const char *cut = wf_gsm_text(a, s, septets);
-    bool whole = strcmp(cut, wf_gsm_text(a, s, septets + 2)) == 0; // a character has at most two
-    return whole ? cut : wf_arena_printf(a, "%s...", wf_gsm_text(a, s, septets - 3));
+    struct wf_arena *a = m->arena;
+    const char *cut = m->encode(a, m->text, units);
+    bool whole = strcmp(cut, m->encode(a, m->text, units + 2)) == 0; // a character has at most two
+    m->text = whole ? cut : wf_arena_printf(a, "%s...", m->encode(a, m->text, units - 3));
 }
 
 // Like fit(), but cuts the text for it, as long as that still says what is wrong.
-static bool squeeze(struct wf_arena *a, const char **text, const char *more)
+static bool squeeze(struct sms *m, const char *more)
 {
-    if (strlen(more) >= WF_SMS_SEPTETS - SMS_TITLE_MIN)
-        return fit(a, text, "", more);
-    const char *cut = shorten(a, *text, WF_SMS_SEPTETS - 1 - strlen(more));
-    bool fits = fit(a, &cut, "", more);
+    struct sms cut = *m;
+    if (strlen(more) < m->capacity - SMS_TITLE_MIN)
+        shorten(&cut, m->capacity - 1 - strlen(more));
+    bool fits = fit(&cut, "", more);
     if (fits)
-        *text = cut;
+        *m = cut;
     return fits;
+}
+
+static struct sms begin_sms(struct wf_arena *a, const Wf__Delivery *d)
+{
+    struct sms m = {a, wf_gsm_text, WF_SMS_SEPTETS, title(a, d)};
+    if (!wf_gsm_readable(wf_arena_printf(a, "%s %s", m.text, line(a, d->page->text)), m.capacity)) {
+        m.encode = wf_ucs2_text;
+        m.capacity = WF_SMS_UCS2_UNITS;
+    }
+    shorten(&m, m.capacity);
+    return m;
 }
 
 const char *wf_message_sms(struct wf_arena *a, const Wf__Delivery *d, const char *link)
@@ -218,29 +239,29 @@ const char *wf_message_sms(struct wf_arena *a, const Wf__Delivery *d, const char
     bool links = strncmp(d->address, "+86", 3) != 0;
     bool replies =
         links && strncmp(d->address, "+91", 3) != 0 && !(d->provider && d->provider->one_way);
-    const char *text = shorten(a, title(a, d), WF_SMS_SEPTETS);
+    struct sms m = begin_sms(a, d);
     unsigned n = d->page->reply_code;
-    if (d->page->reminder && !fit(a, &text, "", way_to_commander(a, d, links ? link : "")))
-        fit(a, &text, "", way_to_commander(a, d, ""));
+    if (d->page->reminder && !fit(&m, "", way_to_commander(a, d, links ? link : "")))
+        fit(&m, "", way_to_commander(a, d, ""));
     if (!is_alert(d))
-        return text;
+        return m.text;
     const char *codes = by_hand(d)
                             ? wf_arena_printf(a, "Reply %ua coming, %ue no", n, n)
                             : wf_arena_printf(a, "Reply %ua ack, %uc close, %ue escalate", n, n, n);
-    bool linked = links && *link && squeeze(a, &text, link);
+    bool linked = links && *link && squeeze(&m, link);
     if (replies && n && linked)
-        fit(a, &text, "", codes);
+        fit(&m, "", codes);
     else if (replies && n)
-        squeeze(a, &text, codes);
+        squeeze(&m, codes);
     else if (replies && d->page->alias)
-        (void)(linked ? fit(a, &text, "", "Reply ack") : squeeze(a, &text, "Reply ack"));
+        (void)(linked ? fit(&m, "", "Reply ack") : squeeze(&m, "Reply ack"));
     if (links && by_hand(d) && *d->alert->signal->url)
-        fit(a, &text, "Join: ", d->alert->signal->url);
+        fit(&m, "Join: ", d->alert->signal->url);
     if (*d->page->text)
-        fit(a, &text, "", wf_gsm_text(a, line(a, d->page->text), WF_SMS_SEPTETS));
+        fit(&m, "", m.encode(a, line(a, d->page->text), m.capacity));
     if (links && !by_hand(d))
-        fit(a, &text, "Runbook: ", runbook(d));
-    return text;
+        fit(&m, "Runbook: ", runbook(d));
+    return m.text;
 }
 
 // A voice would read a code as one large number. What follows it is for typing.
@@ -254,18 +275,26 @@ static const char *digit_by_digit(struct wf_arena *a, const char *s)
     return s;
 }
 
+const char *wf_message_spoken_title(struct wf_arena *a, const Wf__Delivery *d)
+{
+    const char *what = wf_arena_cut(a, title(a, d), SPOKEN_MAX);
+    return d->page->kind == WF__PAGE_KIND__CODE ? digit_by_digit(a, what) : what;
+}
+
+const char *wf_message_spoken_help(struct wf_arena *a, const Wf__Delivery *d, bool keys)
+{
+    const char *more = keys ? " For other choices, press 1." : "";
+    if (!is_alert(d))
+        return more;
+    const char *how = !keys        ? "Answer in Watchfire: this call takes no keys."
+                      : by_hand(d) ? "Press 4 if you are coming, 5 if not."
+                                   : "Press 4 to acknowledge, 5 to escalate, 6 to close.";
+    return wf_arena_printf(a, " Why you: %s. %s%s",
+                           line(a, wf_arena_cut(a, d->page->text, SPOKEN_MAX)), how, more);
+}
+
 const char *wf_message_speech(struct wf_arena *a, const Wf__Delivery *d, bool keys)
 {
-    const char *what = wf_arena_cut(a, title(a, d), SPOKEN_MAX), *how = "";
-    if (d->page->kind == WF__PAGE_KIND__CODE)
-        what = digit_by_digit(a, what);
-    if (is_alert(d)) {
-        what = wf_arena_printf(a, "%s. Why you: %s", what,
-                               line(a, wf_arena_cut(a, d->page->text, SPOKEN_MAX)));
-        how = !keys        ? " Answer in Watchfire: this call takes no keys."
-              : by_hand(d) ? " Press 4 if you are coming, 5 if not."
-                           : " Press 4 to acknowledge, 5 to escalate, 6 to close.";
-    }
-    return wf_arena_printf(a, "This is Watchfire. %s.%s%s", what, how,
-                           keys ? " For other choices, press 1." : "");
+    return wf_arena_printf(a, "This is Watchfire. %s.%s", wf_message_spoken_title(a, d),
+                           wf_message_spoken_help(a, d, keys));
 }

@@ -22,10 +22,14 @@ struct wf_wording {
 struct wf_wording wf_message_words(struct wf_arena *a, const Wf__Delivery *d, const char *link);
 // True if the page shows an alert in a chat channel.
 bool wf_message_is_card(const Wf__Delivery *d);
-// Returns one SMS in the GSM alphabet, with link and reply codes where the country allows them.
+// Returns one SMS, with link and reply codes where the country allows them. It is in the GSM
+// alphabet if that keeps it readable, and else fits three UCS-2 segments.
 const char *wf_message_sms(struct wf_arena *a, const Wf__Delivery *d, const char *link);
 // Returns what a call says. keys is true if the keys that the person presses reach us.
 const char *wf_message_speech(struct wf_arena *a, const Wf__Delivery *d, bool keys);
+// Its two parts: what has happened; and why this person is called, and which keys to press.
+const char *wf_message_spoken_title(struct wf_arena *a, const Wf__Delivery *d);
+const char *wf_message_spoken_help(struct wf_arena *a, const Wf__Delivery *d, bool keys);
 
 const char *wf_message_severity(Wf__AlertSeverity s); // "critical"
 

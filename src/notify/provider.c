@@ -24,6 +24,16 @@ const struct wf_carrier *wf_carrier_of(Wf__Channel channel)
     return (size_t)channel < sizeof all / sizeof *all ? all[channel] : NULL;
 }
 
+// Pushover allows two connections, and Microsoft 365 three for a mailbox.
+unsigned wf_provider_concurrency(const Wf__Provider *p)
+{
+    if (p && p->max_concurrency > 0)
+        return p->max_concurrency;
+    if (p && p->channel == WF__CHANNEL__PUSHOVER)
+        return 2;
+    return p && strcasestr(p->url, "://smtp.office365.com") ? 3 : WF_PROVIDER_FLIGHTS;
+}
+
 // --- what is sent --------------------------------------------------------------------------------
 
 bool wf_provider_has(const char *value, const char *name, struct wf_fate *f)
@@ -90,6 +100,19 @@ const char *wf_letter_kind(const struct wf_letter *l)
     return names[kind < sizeof names / sizeof *names ? kind : 0];
 }
 
+static const char white_space[] = " \t\r\n";
+
+const char *wf_secret_first(const struct wf_letter *l)
+{
+    return wf_arena_copy(l->arena, l->secret, strcspn(l->secret, white_space));
+}
+
+const char *wf_secret_second(const char *secret)
+{
+    secret += strcspn(secret, white_space);
+    return secret + strspn(secret, white_space);
+}
+
 void wf_dispatch_header(const struct wf_letter *l, struct wf_dispatch *e, const char *start,
                         const char *value)
 {
@@ -140,11 +163,21 @@ void wf_carrier_judge(const struct wf_carrier *c, const struct wf_dispatch_end *
                     end->failure);
     else
         c->sent(end, f);
+    f->timed_out = end->timed_out;
+    if ((f->outcome == WF__OUTCOME__BUSY || f->outcome == WF__OUTCOME__UNKNOWN) &&
+        end->retry_after_seconds > f->retry_after_seconds)
+        f->retry_after_seconds = end->retry_after_seconds;
 }
 
 json_t *wf_dispatch_end_json(const struct wf_dispatch_end *end)
 {
     return end->body.len ? json_loadb((const char *)end->body.data, end->body.len, 0, NULL) : NULL;
+}
+
+const char *wf_provider_text(const json_t *j, const char *name)
+{
+    const char *s = json_string_value(json_object_get(j, name));
+    return s ? s : "";
 }
 
 const char *wf_provider_word(const char *s, const char *const *list)
@@ -162,6 +195,8 @@ void wf_fate_by_status(const struct wf_dispatch_end *end, struct wf_fate *f)
                           : s == 408 || s == 429 || s == 503 ? WF__OUTCOME__BUSY
                           : s >= 500                         ? WF__OUTCOME__UNKNOWN
                                                              : WF__OUTCOME__REFUSED;
+    f->node_specific =
+        s == 403 || s == 429 || s == 451; // allowlists, rate limits, blocked countries
     wf_fate_set(f, outcome, "HTTP %d%s", s,
                 s / 100 == 3 ? ": redirects are not followed; correct the provider's url"
                 : s == 401   ? ": check the provider's secret"

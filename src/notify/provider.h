@@ -9,6 +9,7 @@
 #include "notify/dispatch.h"
 #include "notify/key.h"
 #include "notify/message.h"
+#include "notify/web_push.h"
 
 // What a dispatch is made of.
 struct wf_letter {
@@ -19,9 +20,10 @@ struct wf_letter {
     // To send:
     const Wf__Delivery *delivery;
     struct wf_wording words;
-    const char *public_url, *token; // token NULL: the page has no link
-    const char *programs;           // the folder, or NULL
-    const struct wf_pager_key *key; // or NULL
+    const char *public_url, *token;     // token NULL: the page has no link
+    const char *programs;               // the folder, or NULL
+    const struct wf_pager_key *key;     // or NULL
+    struct wf_push_tokens *push_tokens; // or NULL
     wf_unix_ms now;
 };
 
@@ -34,6 +36,10 @@ struct wf_fate {
     char message[WF_ACCOUNT_MAX + 1]; // its id in a chat
     bool news;                        // to a subscriber of the status site
     bool gone;                        // the subscription to web push has ended
+    bool at_carrier;                  // a poll found an SMS handed to the carrier
+    // As in OutcomeCommand:
+    bool node_specific, recipient_specific, rang, key_expected, timed_out, renew;
+    unsigned retry_after_seconds;
 };
 
 // All results must be zero before a call.
@@ -55,10 +61,17 @@ const struct wf_carrier *wf_carrier_of(Wf__Channel channel);
 void wf_carrier_judge(const struct wf_carrier *c, const struct wf_dispatch_end *end,
                       struct wf_fate *f);
 
+// Returns how many requests a node may send to the provider at once. p may be NULL.
+unsigned wf_provider_concurrency(const Wf__Provider *p);
+
 // Describes a probe of the letter's provider, which reaches no person; or gives f an outcome.
 void wf_provider_sound(const struct wf_letter *l, struct wf_dispatch *e, struct wf_fate *f);
 // Says what its end means. SENT: all is well.
 void wf_provider_sounded(bool knock, const struct wf_dispatch_end *end, struct wf_fate *f);
+// Describes a second health check, for providers whose first does not test the credential. False if
+// none is needed.
+bool wf_provider_check_login(const struct wf_letter *l, struct wf_dispatch *e);
+void wf_provider_login_checked(bool knock, const struct wf_dispatch_end *end, struct wf_fate *f);
 
 void wf_fate_set(struct wf_fate *f, Wf__Outcome outcome, const char *fmt, ...)
     __attribute__((format(printf, 3, 4)));

@@ -88,8 +88,8 @@ static void web_push_send(const struct wf_letter *l, struct wf_dispatch *e, stru
         return;
     }
     const char *origin = wf_arena_copy(l->arena, to->endpoint, n);
-    const char *signature =
-        wf_push_authorization(l->arena, l->key->push, origin, l->provider->sender, l->now);
+    const char *signature = wf_push_cached_authorization(l->push_tokens, l->arena, l->key->push,
+                                                         origin, l->provider->sender, l->now);
     if (!signature) {
         wf_fate_set(f, WF__OUTCOME__UNREACHABLE, "the node is out of memory");
         return;
@@ -109,6 +109,8 @@ static void web_push_sent(const struct wf_dispatch_end *end, struct wf_fate *f)
     int s = end->status;
 
     wf_fate_by_status(end, f);
+    f->node_specific &= s != 403; // here it is about the signature
+    f->recipient_specific = f->outcome == WF__OUTCOME__REFUSED; // each device has its own endpoint
     f->gone = s == 404 || s == 410;
     if (f->outcome == WF__OUTCOME__REFUSED)
         wf_fate_set(f, WF__OUTCOME__REFUSED, "HTTP %d%s", s,

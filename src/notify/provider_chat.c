@@ -13,10 +13,35 @@ static bool is_slack(const struct wf_letter *l)
     return l->delivery->page->channel == WF__CHANNEL__SLACK;
 }
 
+// Returns the part of the first URL in s that follows its host, or the end of s.
+static const char *find_url_path(const char *s)
+{
+    for (const char *p = s; (p = strstr(p, "http")); p++)
+        if (strncmp(p, "http://", 7) == 0 || strncmp(p, "https://", 8) == 0) {
+            const char *host = strchr(p, '/') + 2;
+            return host + strcspn(host, "/?# \n");
+        }
+    return s + strlen(s);
+}
+
+// Markdown escapes would break a URL, so the same characters are percent-encoded there.
 static const char *escape(const struct wf_letter *l, const char *s)
 {
+    static const char signs[] = "\\`*[]|@<";
     static const char *const by[] = {"\\\\", "\\`", "\\*", "\\[", "\\]", "\\|", ("@" GAP), "‹"};
-    return is_slack(l) ? wf_letter_xml(l, s) : wf_letter_escape(l, s, "\\`*[]|@<", by);
+    static const char *const in_url[] = {"%5C", "%60", "%2A", "%5B", "%5D", "%7C", "%40", "%3C"};
+    if (is_slack(l))
+        return wf_letter_xml(l, s);
+    char *out = wf_arena_calloc(l->arena, strlen(s) + 1, strlen("@" GAP)), *to = out;
+    while (*s) {
+        const char *path = find_url_path(s);
+        size_t n = strcspn(path, " \n");
+        to = stpcpy(to,
+                    wf_letter_escape(l, wf_arena_copy(l->arena, s, (size_t)(path - s)), signs, by));
+        to = stpcpy(to, wf_letter_escape(l, wf_arena_copy(l->arena, path, n), signs, in_url));
+        s = path + n;
+    }
+    return out;
 }
 
 // Only an incident's announcement line begins with a mention. A card has the rest in its attachment.
@@ -141,36 +166,36 @@ static const char *id_in(const json_t *j, const char *name)
     return n > 0 && n < WF_ACCOUNT_MAX / 2 && !s[n] ? s : NULL;
 }
 
+// True for a code such as "token_expired". Other text may quote an address or a secret.
+static bool is_error_code(const char *s)
+{
+    enum { CODE_MAX = 60 };
+    size_t n = strspn(s, "abcdefghijklmnopqrstuvwxyz_");
+    return n <= CODE_MAX && !s[n] && strchr(s, '_');
+}
+
 // A hook says "ok". Slack's API says HTTP 200 to nearly everything, and the truth in JSON.
 static void sent(const struct wf_dispatch_end *end, struct wf_fate *f)
 {
-    static const char *const known[] = {"channel_not_found",
-                                        "not_in_channel",
-                                        "is_archived",
-                                        "invalid_auth",
-                                        "token_revoked",
-                                        "account_inactive",
-                                        "missing_scope",
-                                        "message_not_found",
-                                        "no_such_subteam",
-                                        "invalid_users",
-                                        "failed_for_some_users",
-                                        "permission_denied",
-                                        NULL};
-    static const char *const passing[] = {"ratelimited", "internal_error", "fatal_error",
-                                          "service_unavailable", NULL};
+    static const char *const limited[] = {"ratelimited", "rate_limited", NULL};
+    static const char *const passing[] = {"internal_error",      "fatal_error",
+                                          "service_unavailable", "request_timeout",
+                                          "team_added_to_org",   NULL};
     wf_fate_by_status(end, f);
     if (f->outcome != WF__OUTCOME__SENT ||
         (end->body.len == 2 && memcmp(end->body.data, "ok", 2) == 0))
         return;
     json_t *j = wf_dispatch_end_json(end), *ok = json_object_get(j, "ok");
-    const char *error = json_string_value(json_object_get(j, "error"));
+    const char *error = wf_provider_text(j, "error");
     const char *post = id_in(j, "id"), *channel = id_in(j, "channel"), *ts = id_in(j, "ts");
-    if (wf_provider_word(error, passing))
+    f->node_specific = strcmp(error, "accesslimited") == 0; // the workspace has an IP allowlist
+    if (wf_provider_word(error, limited))
+        wf_fate_set(f, WF__OUTCOME__BUSY, "the provider says %s", error);
+    else if (wf_provider_word(error, passing))
         wf_fate_set(f, WF__OUTCOME__UNKNOWN, "the provider says %s", error);
     else if (json_is_false(ok))
         wf_fate_set(f, WF__OUTCOME__REFUSED, "the provider says %s",
-                    wf_provider_word(error, known) ? error : "no");
+                    is_error_code(error) || f->node_specific ? error : "no");
     else if (post && id_in(j, "channel_id")) // Mattermost's API
         snprintf(f->message, sizeof f->message, "%s", post);
     else if (!json_is_true(ok))

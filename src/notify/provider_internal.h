@@ -31,6 +31,17 @@ const char *wf_letter_percent(const struct wf_letter *l, const char *s);
 const char *wf_letter_xml(const struct wf_letter *l, const char *s);
 const char *wf_letter_kind(const struct wf_letter *l); // "alert"
 
+// A secret may have two parts, separated by white space. The second is "" if there is none.
+const char *wf_secret_first(const struct wf_letter *l);
+const char *wf_secret_second(const char *secret);
+
+// Add the provider's credentials to a dispatch.
+void wf_twilio_login(const struct wf_letter *l, struct wf_dispatch *e);
+void wf_ntfy_login(const struct wf_letter *l, struct wf_dispatch *e);
+void wf_smtp_login(const struct wf_letter *l, struct wf_dispatch *e);
+// Returns a dispatch that only connects to the provider's mail server.
+struct wf_dispatch wf_smtp_connection(const struct wf_letter *l);
+
 // Add a header, and a field of a form.
 void wf_dispatch_header(const struct wf_letter *l, struct wf_dispatch *e, const char *start,
                         const char *value);
@@ -42,6 +53,8 @@ void wf_dispatch_json(const struct wf_letter *l, struct wf_dispatch *e, json_t *
 
 // Returns the answer's JSON, which the caller frees, or NULL.
 json_t *wf_dispatch_end_json(const struct wf_dispatch_end *end);
+// Returns a string member of j, which may be NULL; or "".
+const char *wf_provider_text(const json_t *j, const char *name);
 // Returns the entry of a list, which ends with NULL, that equals s; or NULL. s may be NULL.
 const char *wf_provider_word(const char *s, const char *const *list);
 // Judges by the HTTP status alone.

@@ -7,6 +7,7 @@
 #include "notify/newsletter.h"
 #include "notify/provider_internal.h"
 #include "pager/bulletin.h"
+#include "pager/mail_address.h"
 
 // Bytes that fit a line of 76 as base64: in the body, and as a word of the subject (RFC 2047).
 enum { LINE = 57, WORD = 39, SUBJECT_MAX = 200 };
@@ -16,11 +17,6 @@ static bool is_ascii(const char *s)
     while (*s >= ' ' && *s <= '~')
         s++;
     return !*s;
-}
-
-static bool is_address(const char *s)
-{
-    return is_ascii(s) && strchr(s, '@') && !strpbrk(s, " <>(),;:\"\\");
 }
 
 // Returns a text for a header. It is encoded if it has one of these signs.
@@ -79,38 +75,94 @@ static const char *way_out(const struct wf_letter *l)
                  : "";
 }
 
+struct wf_dispatch wf_smtp_connection(const struct wf_letter *l)
+{
+    const Wf__Provider *p = l->provider;
+    return (struct wf_dispatch){.kind = WF_DISPATCH_MAIL,
+                                .knock = true,
+                                .url = p->url,
+                                .body = "",
+                                .from = wf_mail_address_parse(l->arena, p->sender).address,
+                                .to = "",
+                                .no_tls = p->no_tls};
+}
+
+// Returns the form that asks for an access token (RFC 6749, sections 4.4 and 6).
+static const char *token_form(const struct wf_letter *l)
+{
+    const char *refresh_token = wf_secret_second(l->secret), *scope = l->provider->oauth_scope;
+    struct wf_dispatch form = {0};
+    wf_dispatch_field(l, &form, "grant_type",
+                      *refresh_token ? "refresh_token" : "client_credentials");
+    wf_dispatch_field(l, &form, "client_id", l->provider->oauth_client_id);
+    wf_dispatch_field(l, &form, "client_secret", wf_secret_first(l));
+    if (*refresh_token)
+        wf_dispatch_field(l, &form, "refresh_token", refresh_token);
+    else if (!*scope)
+        scope = "https://outlook.office365.com/.default";
+    if (*scope)
+        wf_dispatch_field(l, &form, "scope", scope);
+    return form.body;
+}
+
+void wf_smtp_login(const struct wf_letter *l, struct wf_dispatch *e)
+{
+    const Wf__Provider *p = l->provider;
+    if (!*p->account)
+        return;
+    e->user = p->account;
+    if (*p->oauth_token_url) {
+        e->token_url = p->oauth_token_url;
+        e->token_form = token_form(l);
+    } else {
+        e->password = l->secret;
+    }
+}
+
 static void mail_send(const struct wf_letter *l, struct wf_dispatch *e, struct wf_fate *f)
 {
     const Wf__Provider *p = l->provider;
     const Wf__Newsletter *news = l->delivery->newsletter;
-    const char *to = l->delivery->address, *domain = strrchr(p->sender, '@');
+    struct wf_mail_address from = wf_mail_address_parse(l->arena, p->sender);
+    const char *name = news         ? wf_bulletin_plain(l->arena, news->site)
+                       : *from.name ? from.name
+                                    : "Watchfire";
+    const char *to = l->delivery->address, *domain = strrchr(from.address, '@');
     char date[64];
     struct tm tm = {0};
     if (!wf_provider_has(p->url, "url", f))
         return;
-    if (!is_address(p->sender) || !is_address(to)) {
+    if (!wf_mail_address_ok(from.address) || !wf_mail_address_ok(to)) {
         wf_fate_set(f, WF__OUTCOME__REFUSED, "the %s is no plain mail address",
-                    is_address(to) ? "provider's sender" : "contact's address");
+                    wf_mail_address_ok(to) ? "provider's sender" : "contact's address");
         return;
     }
     gmtime_r(&(time_t){l->now / 1000}, &tm);
     strftime(date, sizeof date, "%a, %d %b %Y %H:%M:%S +0000", &tm);
-    *e = (struct wf_dispatch){.kind = WF_DISPATCH_MAIL, .url = p->url, .from = p->sender, .to = to};
-    if (*p->account) {
-        e->user = p->account;
-        e->password = l->secret;
-    }
+    *e = wf_smtp_connection(l);
+    e->knock = false;
+    e->to = to;
+    wf_smtp_login(l, e);
     e->body = wf_arena_printf(
         l->arena,
         "Date: %s\r\nFrom: %s <%s>\r\nTo: <%s>\r\nSubject: %s\r\nMessage-ID: <%s%s>\r\n%s"
         "Auto-Submitted: auto-generated\r\nMIME-Version: 1.0\r\n"
         "Content-Type: text/plain; charset=utf-8\r\nContent-Transfer-Encoding: base64\r\n\r\n%s",
-        date,
-        news ? header_text(l, wf_bulletin_plain(l->arena, news->site), "()<>[]:;@\\,.\"")
-             : "Watchfire",
-        p->sender, to, header_text(l, l->words.title, ""),
-        wf_letter_percent(l, l->delivery->page->key), domain, news ? way_out(l) : thread(l, domain),
-        body(l));
+        date, header_text(l, name, "()<>[]:;@\\,.\""), from.address, to,
+        header_text(l, l->words.title, ""), wf_letter_percent(l, l->delivery->page->key), domain,
+        news ? way_out(l) : thread(l, domain), body(l));
+}
+
+// True if the reply's enhanced status code (RFC 3463) says: unknown, disabled or full mailbox.
+static bool is_mailbox_error(struct wf_bytes reply)
+{
+    static const char *const codes[] = {"5.1.1 ",  "5.1.2 ", "5.1.3 ", "5.1.6 ",
+                                        "5.1.10 ", "5.2.1 ", "5.2.2 "};
+    for (size_t i = 0; i < sizeof codes / sizeof *codes; i++)
+        if (reply.len >= 4 + strlen(codes[i]) &&
+            memcmp(reply.data + 4, codes[i], strlen(codes[i])) == 0)
+            return true;
+    return false;
 }
 
 static void mail_sent(const struct wf_dispatch_end *end, struct wf_fate *f)
@@ -118,8 +170,13 @@ static void mail_sent(const struct wf_dispatch_end *end, struct wf_fate *f)
     Wf__Outcome outcome = end->status < 400   ? WF__OUTCOME__SENT
                           : end->status < 500 ? WF__OUTCOME__BUSY
                                               : WF__OUTCOME__REFUSED;
+    bool login = end->status == 534 || end->status == 535;
+    f->recipient_specific = is_mailbox_error(end->body);
+    f->node_specific = end->status >= 400 && !login && !f->recipient_specific;
     wf_fate_set(f, outcome, "SMTP %d%s", end->status,
-                end->status == 535 ? ": check the provider's account and secret" : "");
+                login                   ? ": check the provider's account and secret"
+                : f->recipient_specific ? ": the mailbox is unknown, disabled or full"
+                                        : "");
 }
 
 const struct wf_carrier wf_carrier_mail = {.send = mail_send, .sent = mail_sent};

@@ -75,7 +75,7 @@ static void exec_send(const struct wf_letter *l, struct wf_dispatch *e, struct w
             .kind = WF_DISPATCH_PROGRAM,
             .argv = {wf_arena_printf(a, "%s/%s", l->programs, name), l->delivery->address,
                      title + strspn(title, "-")},
-            .env = {"PATH=/usr/local/bin:/usr/bin:/bin",
+            .env = {"PATH=/usr/local/bin:/usr/bin:/bin", "RES_OPTIONS=timeout:1 attempts:5",
                     wf_arena_printf(a, "WATCHFIRE_PAGE_KEY=%s", l->delivery->page->key),
                     wf_arena_printf(a, "WATCHFIRE_PAGE_KIND=%s", wf_letter_kind(l)),
                     wf_arena_printf(a, "WATCHFIRE_PAGE_TEXT=%s", wf_letter_text(l)),

@@ -1,9 +1,12 @@
 // SPDX-License-Identifier: Apache-2.0
 // Apps on a phone: ntfy and Pushover.
+#include <string.h>
+
 #include "notify/provider_internal.h"
 
 // Their limits. ntfy's leaves room for the title and the button in its 4096 bytes.
 enum { TITLE_MAX = 250, NTFY_TEXT_MAX = 2048, PUSHOVER_TEXT_MAX = 1024 };
+enum { PUSHOVER_RETRY_S = 5 }; // the delay that its API asks for after a server error
 
 static const char *title(const struct wf_letter *l)
 {
@@ -28,6 +31,11 @@ static void ntfy_send(const struct wf_letter *l, struct wf_dispatch *e, struct w
                   *w->link ? w->link : NULL, "actions", actions);
     e->url = wf_letter_url(l, WF_NTFY_URL, "/");
     wf_dispatch_json(l, e, body, f);
+    wf_ntfy_login(l, e);
+}
+
+void wf_ntfy_login(const struct wf_letter *l, struct wf_dispatch *e)
+{
     if (*l->provider->account) {
         e->user = l->provider->account;
         e->password = l->secret;
@@ -78,6 +86,11 @@ static void pushover_sent(const struct wf_dispatch_end *end, struct wf_fate *f)
     wf_fate_by_status(end, f);
     if (!is_one(j, "status"))
         wf_fate_doubt(f);
+    bool no_devices = strstr(wf_provider_text(j, "info"), "no active devices") != NULL;
+    if (no_devices)
+        wf_fate_set(f, WF__OUTCOME__REFUSED, "the user has no active devices");
+    f->recipient_specific = no_devices || strcmp(wf_provider_text(j, "user"), "invalid") == 0;
+    f->retry_after_seconds = end->status >= 500 ? PUSHOVER_RETRY_S : 0;
     if (receipt)
         wf_fate_receipt(f, receipt, WF_PUSHOVER_RECEIPT_S);
     json_decref(j);
@@ -100,6 +113,7 @@ static void pushover_polled(const struct wf_dispatch_end *end, struct wf_fate *f
         wf_fate_set(f, WF__OUTCOME__DELIVERED, "acknowledged in the app");
     else if (is_one(j, "expired"))
         wf_fate_set(f, WF__OUTCOME__REFUSED, "it rang, and was not acknowledged");
+    f->rang = f->recipient_specific = f->outcome == WF__OUTCOME__REFUSED;
     json_decref(j);
 }
 

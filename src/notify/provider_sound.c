@@ -27,11 +27,14 @@ void wf_provider_sound(const struct wf_letter *l, struct wf_dispatch *e, struct 
     case WF__CHANNEL__SMS:
     case WF__CHANNEL__VOICE:
         wf_provider_has(l->secret, "secret", f);
+        // A standard API key may not read the account itself.
         e->url = wf_letter_url(
             l, WF_TWILIO_URL,
-            wf_arena_printf(a, "/2010-04-01/Accounts/%s.json", wf_letter_percent(l, p->account)));
-        e->user = p->account;
-        e->password = l->secret;
+            wf_arena_printf(a, "/2010-04-01/Accounts/%s%s", wf_letter_percent(l, p->account),
+                            !*p->api_key                     ? ".json"
+                            : p->channel == WF__CHANNEL__SMS ? "/Messages.json?PageSize=1"
+                                                             : "/Calls.json?PageSize=1"));
+        wf_twilio_login(l, e);
         break;
     case WF__CHANNEL__PUSHOVER:
         wf_provider_has(l->secret, "secret", f);
@@ -46,9 +49,8 @@ void wf_provider_sound(const struct wf_letter *l, struct wf_dispatch *e, struct 
     case WF__CHANNEL__MATTERMOST:
         sound_chat(l, e, f);
         break;
-    case WF__CHANNEL__EMAIL: // servers lock an account that logs in all the time
-        *e = (struct wf_dispatch){
-            .kind = WF_DISPATCH_MAIL, .knock = true, .url = p->url, .body = "", .to = ""};
+    case WF__CHANNEL__EMAIL:
+        *e = wf_smtp_connection(l);
         break;
     case WF__CHANNEL__EXEC:
         if (l->programs)
@@ -95,4 +97,25 @@ void wf_provider_sounded(bool knock, const struct wf_dispatch_end *end, struct w
         wf_fate_by_status(end, f);
     if (!knock && f->outcome == WF__OUTCOME__SENT)
         read_body(end, f);
+}
+
+bool wf_provider_check_login(const struct wf_letter *l, struct wf_dispatch *e)
+{
+    if (l->provider->channel == WF__CHANNEL__EMAIL && *l->provider->account) {
+        *e = wf_smtp_connection(l);
+        wf_smtp_login(l, e);
+    } else if (l->provider->channel == WF__CHANNEL__NTFY && (*l->secret || *l->provider->account)) {
+        e->url = wf_letter_url(l, WF_NTFY_URL, "/v1/account");
+        wf_ntfy_login(l, e);
+    }
+    return e->url != NULL;
+}
+
+// Older ntfy servers lack /v1/account, and proxies may block it, so only a 401 counts there.
+void wf_provider_login_checked(bool knock, const struct wf_dispatch_end *end, struct wf_fate *f)
+{
+    if (knock || end->status == 401)
+        wf_provider_sounded(knock, end, f);
+    else
+        f->outcome = WF__OUTCOME__SENT;
 }

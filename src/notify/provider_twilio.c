@@ -2,7 +2,22 @@
 // SMS and calls through Twilio's API, on any host.
 #include <string.h>
 
+#include "notify/language.h"
 #include "notify/provider_internal.h"
+#include "notify/twilio.h"
+#include "pager/twilio_status.h"
+
+const char *wf_twilio_auth_token(const Wf__Provider *p, const char *secret)
+{
+    return *p->api_key ? wf_secret_second(secret) : secret;
+}
+
+void wf_twilio_login(const struct wf_letter *l, struct wf_dispatch *e)
+{
+    const Wf__Provider *p = l->provider;
+    e->user = *p->api_key ? p->api_key : p->account;
+    e->password = *p->api_key ? wf_secret_first(l) : l->secret;
+}
 
 // Addresses "Messages" or "Calls", or the one of them that has the letter's receipt.
 static void address(const struct wf_letter *l, struct wf_dispatch *e, const char *what)
@@ -11,13 +26,18 @@ static void address(const struct wf_letter *l, struct wf_dispatch *e, const char
                                        wf_letter_percent(l, l->provider->account), what,
                                        *l->receipt ? "/" : "", wf_letter_percent(l, l->receipt));
     e->url = wf_letter_url(l, WF_TWILIO_URL, path);
-    e->user = l->provider->account;
-    e->password = l->secret;
+    wf_twilio_login(l, e);
 }
 
 static bool hears_back(const struct wf_letter *l)
 {
-    return l->token && !l->provider->one_way;
+    return l->token && !l->provider->one_way && *wf_twilio_auth_token(l->provider, l->secret);
+}
+
+static const char *status_url(const struct wf_letter *l)
+{
+    return wf_arena_printf(l->arena, "%s/twilio/status/%s/%zu", l->public_url, l->token,
+                           l->delivery->page->n_attempts);
 }
 
 static bool begin(const struct wf_letter *l, struct wf_dispatch *e, const char *what,
@@ -32,9 +52,7 @@ static bool begin(const struct wf_letter *l, struct wf_dispatch *e, const char *
     wf_dispatch_field(l, e, "To", l->delivery->address);
     wf_dispatch_field(l, e, service ? "MessagingServiceSid" : "From", from);
     if (hears_back(l))
-        wf_dispatch_field(l, e, "StatusCallback",
-                          wf_arena_printf(l->arena, "%s/twilio/status/%s/%zu", l->public_url,
-                                          l->token, l->delivery->page->n_attempts));
+        wf_dispatch_field(l, e, "StatusCallback", status_url(l));
     return true;
 }
 
@@ -43,6 +61,7 @@ static void add_code(struct wf_fate *f, const json_t *number)
 {
     size_t n = strlen(f->detail);
     long long code = json_integer_value(number);
+    f->recipient_specific = wf_twilio_recipient_error(code);
     if (code > 0 && code <= 99999)
         snprintf(f->detail + n, sizeof f->detail - n, " (Twilio's error %lld)", code);
 }
@@ -58,23 +77,23 @@ static void sent(const struct wf_dispatch_end *end, struct wf_fate *f, unsigned 
 
 static void polled(const struct wf_dispatch_end *end, struct wf_fate *f)
 {
-    static const char *const good[] = {"delivered", "read", "in-progress", "completed", NULL};
-    static const char *const bad[] = {"undelivered", "failed",    "canceled",
-                                      "busy",        "no-answer", NULL};
     json_t *j = end->status == 200 ? wf_dispatch_end_json(end) : NULL;
-    const char *status = json_string_value(json_object_get(j, "status"));
-    if (wf_provider_word(status, good))
-        wf_fate_set(f, WF__OUTCOME__DELIVERED, "the provider says %s", status);
-    else if (wf_provider_word(status, bad))
-        wf_fate_set(f, WF__OUTCOME__REFUSED, "the provider says %s", status);
-    add_code(f, json_object_get(j, "error_code"));
+    const char *status = wf_provider_text(j, "status");
+    struct wf_twilio_status s =
+        wf_twilio_status_of(status, wf_provider_text(j, "answered_by"),
+                            json_integer_value(json_object_get(j, "error_code")));
+    wf_fate_set(f, s.outcome, "%s", s.detail);
+    f->recipient_specific = s.recipient_specific;
+    f->at_carrier = strcmp(status, "sent") == 0;
     json_decref(j);
 }
 
 static void sms_send(const struct wf_letter *l, struct wf_dispatch *e, struct wf_fate *f)
 {
-    if (begin(l, e, "Messages", f))
-        wf_dispatch_field(l, e, "Body", wf_message_sms(l->arena, l->delivery, l->words.link));
+    if (!begin(l, e, "Messages", f))
+        return;
+    wf_dispatch_field(l, e, "ValidityPeriod", wf_arena_printf(l->arena, "%d", WF_SMS_VALIDITY_S));
+    wf_dispatch_field(l, e, "Body", wf_message_sms(l->arena, l->delivery, l->words.link));
 }
 
 static void sms_sent(const struct wf_dispatch_end *end, struct wf_fate *f)
@@ -89,14 +108,45 @@ static void sms_poll(const struct wf_letter *l, struct wf_dispatch *e)
 
 const struct wf_carrier wf_carrier_sms = {sms_send, sms_sent, sms_poll, polled, NULL};
 
+// The instructions are in English, which a voice for another language would garble.
+const char *wf_twilio_say(struct wf_arena *a, const Wf__Delivery *d, bool keys)
+{
+    const struct wf_letter l = {.arena = a};
+    const Wf__Provider *p = d->provider;
+    const char *subject = wf_message_spoken_title(a, d);
+    const char *language = p && *p->language ? p->language : wf_language_of(subject);
+    const char *voice = p && *p->voice ? wf_arena_printf(a, " voice=\"%s\"", p->voice) : "";
+    if (strncmp(language, "en", 2) == 0)
+        return wf_arena_printf(a, "<Say loop=\"3\" language=\"%s\"%s>%s</Say>", language, voice,
+                               wf_letter_xml(&l, wf_message_speech(a, d, keys)));
+    return wf_arena_printf(a,
+                           "<Say loop=\"3\" language=\"%s\"%s>Watchfire. %s.</Say>"
+                           "<Say loop=\"2\" language=\"en-US\">This is Watchfire.%s</Say>",
+                           language, voice, wf_letter_xml(&l, subject),
+                           wf_letter_xml(&l, wf_message_spoken_help(a, d, keys)));
+}
+
+// Detection in the background needs a callback. Without one it delays the first word, by at most
+// five seconds.
+static void detect_voicemail(const struct wf_letter *l, struct wf_dispatch *e)
+{
+    wf_dispatch_field(l, e, "MachineDetection", "Enable");
+    if (hears_back(l)) {
+        wf_dispatch_field(l, e, "AsyncAmd", "true");
+        wf_dispatch_field(l, e, "AsyncAmdStatusCallback", status_url(l));
+    } else {
+        wf_dispatch_field(l, e, "MachineDetectionTimeout", "5");
+    }
+}
+
 // The words go with the request, so the phone rings also while Twilio cannot reach us.
 static void voice_send(const struct wf_letter *l, struct wf_dispatch *e, struct wf_fate *f)
 {
     if (!begin(l, e, "Calls", f))
         return;
-    const char *speech = wf_message_speech(l->arena, l->delivery, hears_back(l));
-    const char *xml =
-        wf_arena_printf(l->arena, "<Say loop=\"3\">%s</Say>", wf_letter_xml(l, speech));
+    if (l->words.urgent || l->words.button)
+        detect_voicemail(l, e);
+    const char *xml = wf_twilio_say(l->arena, l->delivery, hears_back(l));
     if (hears_back(l))
         xml = wf_arena_printf(l->arena,
                               "<Gather numDigits=\"1\" action=\"%s/twilio/key/%s\">%s</Gather>",

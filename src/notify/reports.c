@@ -22,7 +22,7 @@ static void on_done(struct wf_ask *ask)
 {
     struct wf_fate_report *r = ask->user;
     r->asked = false;
-    if (!ask->err) {
+    if (!ask->err || r->fate.renew) { // the sender repeats renewals itself
         TAILQ_REMOVE(&r->all->open, r, others);
         free(r);
     }
@@ -42,6 +42,13 @@ static void propose(struct wf_fate_report *r)
     outcome.message = r->fate.message;
     outcome.receipt_seconds = r->fate.receipt_seconds;
     outcome.gone = r->fate.gone;
+    outcome.node_specific = r->fate.node_specific;
+    outcome.recipient_specific = r->fate.recipient_specific;
+    outcome.rang = r->fate.rang;
+    outcome.key_expected = r->fate.key_expected;
+    outcome.timed_out = r->fate.timed_out;
+    outcome.retry_after_seconds = r->fate.retry_after_seconds;
+    outcome.renew = r->fate.renew;
     wf_command_by_node(&c, r->all->node, "", WF__COMMAND__REQUEST_OUTCOME, &outcome);
     wf_board_view(r->all->port->board, &view);
     c.m.sender = *view.leader ? view.leader : r->all->node;
@@ -49,6 +56,16 @@ static void propose(struct wf_fate_report *r)
     if (ask)
         ask->own = true;
     r->asked = wf_port_ask(r->all->port, ask) == WF_OK;
+}
+
+static void submit(struct wf_reports *all, uint64_t page, uint32_t attempt, const struct wf_fate *f)
+{
+    struct wf_fate_report *r = malloc(sizeof *r);
+    if (!r)
+        return;
+    *r = (struct wf_fate_report){.all = all, .page = page, .attempt = attempt, .fate = *f};
+    TAILQ_INSERT_TAIL(&all->open, r, others);
+    propose(r);
 }
 
 void wf_reports_add(struct wf_reports *all, uint64_t page, uint32_t attempt,
@@ -60,12 +77,12 @@ void wf_reports_add(struct wf_reports *all, uint64_t page, uint32_t attempt,
     wf_log(f->outcome > WF__OUTCOME__DELIVERED ? failed : WF_LOG_DEBUG,
            f->news ? "update to a subscriber" : "attempt to page", "page", wf_log_u(page),
            "attempt", wf_log_u(attempt), "outcome", names[f->outcome], "why", f->detail, NULL);
-    struct wf_fate_report *r = malloc(sizeof *r);
-    if (!r)
-        return;
-    *r = (struct wf_fate_report){.all = all, .page = page, .attempt = attempt, .fate = *f};
-    TAILQ_INSERT_TAIL(&all->open, r, others);
-    propose(r);
+    submit(all, page, attempt, f);
+}
+
+void wf_reports_renew(struct wf_reports *all, uint64_t page, uint32_t attempt)
+{
+    submit(all, page, attempt, &(struct wf_fate){.renew = true});
 }
 
 void wf_reports_retry(struct wf_reports *all)

@@ -23,6 +23,8 @@ void wf_reports_free(struct wf_reports *r);
 
 // Reports the outcome. If memory runs out nothing is reported, and the attempt runs out.
 void wf_reports_add(struct wf_reports *r, uint64_t page, uint32_t attempt, const struct wf_fate *f);
+// Asks for more time for a renewable attempt.
+void wf_reports_renew(struct wf_reports *r, uint64_t page, uint32_t attempt);
 // Proposes again what has failed.
 void wf_reports_retry(struct wf_reports *r);
 

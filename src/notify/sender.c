@@ -8,6 +8,7 @@
 #include "notify/courier.h"
 #include "notify/newsletter.h"
 #include "notify/reports.h"
+#include "notify/twilio.h"
 #include "pager/way.h"
 #include "state/paging.h"
 
@@ -16,15 +17,20 @@ enum {
     FIRST_POLL_MS = 1000, // most SMS have arrived by then
     CATCH_UP_MS = 1000,   // a node that was away has applied what it missed by then
     STOP_TRIES = 3,
+    RENEW_MS = WF_ATTEMPT_MS / 3, // one renewal may be lost
 };
 
 // What one provider has under way. A provider that hangs fills only its own lane. Chat channels
-// and subscribers have one apart, so that no page to a person waits for them.
+// and subscribers have one apart, so that no page to a person waits for them. Web push has a lane for
+// each push service.
 struct lane {
     char provider[WF_NAME_MAX + 1];
+    char origin[128]; // of the push service, or empty
     bool channels;
     unsigned jobs, flying;
-    unsigned waiting; // counted anew in each round
+    unsigned limit;      // of flying
+    uint64_t first_poll; // when its most overdue poll was due
+    unsigned waiting;    // counted anew in each round
     LIST_ENTRY(lane) others;
 };
 
@@ -50,8 +56,9 @@ struct job {
     bool late;   // it was all but over when the node learned of it
     bool news;   // to a subscriber of the status site
     bool deputy; // another node has sent it, and may die before the receipt comes
+    bool renewable, takes_keys, no_receipts;
     wf_unix_ms ends;
-    uint64_t next; // the loop's time for the next poll or stop, or to send what is late
+    uint64_t next; // the loop's time for the next poll, stop or renewal, or to send what is late
     unsigned stops;
     char receipt[WF_ACCOUNT_MAX + 1];
     TAILQ_ENTRY(job) others;
@@ -61,6 +68,7 @@ struct wf_sender {
     struct wf_sender_options o;
     struct wf_courier *courier;
     struct wf_reports reports;
+    struct wf_push_tokens push_tokens;
     struct wf_arena arena;  // of one dispatch
     TAILQ_HEAD(, job) jobs; // by page
     LIST_HEAD(, lane) lanes;
@@ -74,19 +82,41 @@ struct wf_sender {
     struct wf_outbox_metrics metric;
 };
 
-static struct lane *join_lane(struct wf_sender *o, const char *provider, bool channels)
+static struct lane *find_lane(struct wf_sender *o, const struct lane *like, bool channels)
 {
     struct lane *l = LIST_FIRST(&o->lanes);
-    while (l && (l->channels != channels || strcmp(l->provider, provider) != 0))
+    while (l && (l->channels != channels || strcmp(l->provider, like->provider) != 0 ||
+                 strcmp(l->origin, like->origin) != 0))
         l = LIST_NEXT(l, others);
-    if (!l && (l = calloc(1, sizeof *l))) {
-        snprintf(l->provider, sizeof l->provider, "%s", provider);
-        l->channels = channels;
+    return l;
+}
+
+static struct lane *join_lane(struct wf_sender *o, const char *provider, const Wf__Delivery *d)
+{
+    struct lane wanted = {.channels = d->page->post || d->page->news};
+    const char *endpoint = d->subscription ? d->subscription->endpoint : "";
+    snprintf(wanted.provider, sizeof wanted.provider, "%s", provider);
+    snprintf(wanted.origin, sizeof wanted.origin, "%.*s", (int)wf_push_origin(endpoint), endpoint);
+    struct lane *l = find_lane(o, &wanted, wanted.channels);
+    if (!l && (l = malloc(sizeof *l))) {
+        *l = wanted;
         LIST_INSERT_HEAD(&o->lanes, l, others);
     }
-    if (l)
+    if (l) {
         l->jobs++;
+        l->limit = wf_provider_concurrency(d->provider);
+    }
     return l;
+}
+
+// A provider's own limit covers both of its lanes, and its last slot is reserved for people.
+static bool has_room(const struct job *j)
+{
+    const struct lane *l = j->lane;
+    if (l->limit >= WF_PROVIDER_FLIGHTS)
+        return l->flying < WF_PROVIDER_FLIGHTS;
+    const struct lane *other = find_lane(j->sender, l, !l->channels);
+    return l->flying + (other ? other->flying : 0) + (l->channels && l->limit > 1) < l->limit;
 }
 
 static void free_job(struct job *j)
@@ -125,12 +155,22 @@ static void settle(struct job *j, const struct wf_fate *f)
 
 static void give_back(struct job *j, Wf__Outcome outcome, const char *why)
 {
-    struct wf_fate f = {0};
+    struct wf_fate f = {.node_specific = outcome == WF__OUTCOME__BUSY}; // this node's queue is full
     wf_fate_set(&f, outcome, "%s", why);
     settle(j, &f);
 }
 
 // --- dispatches ----------------------------------------------------------------------------------
+
+static void read_poll(struct job *j, const struct wf_dispatch_end *end, struct wf_fate *f)
+{
+    uint64_t allowed = uv_now(j->sender->o.loop) + end->retry_after_seconds * UINT64_C(1000);
+    j->next = allowed > j->next ? allowed : j->next;
+    j->carrier->polled(end, f);
+    if (f->at_carrier && j->no_receipts)
+        wf_fate_set(f, WF__OUTCOME__DELIVERED, "to the carrier, which sends no receipts");
+    f->key_expected = j->takes_keys && f->outcome == WF__OUTCOME__DELIVERED;
+}
 
 static void on_back(void *job, const struct wf_dispatch_end *end)
 {
@@ -140,7 +180,7 @@ static void on_back(void *job, const struct wf_dispatch_end *end)
     j->lane->flying--;
     j->sender->stirred = true;
     if (j->phase == AWAITED)
-        j->carrier->polled(end, &f);
+        read_poll(j, end, &f);
     else if (j->phase == STOPPING)
         j->phase = end->failure || end->status == 429 || end->status >= 500 ? STOPPING : OVER;
     else if (end->left || j->listed == j->sender->lists)
@@ -154,8 +194,16 @@ static void on_back(void *job, const struct wf_dispatch_end *end)
 static bool fly(struct job *j, const struct wf_dispatch *e, int64_t ms)
 {
     enum { MOST_MS = WF_ATTEMPT_MS - WF_OUTCOME_MS };
-    j->trip =
-        wf_courier_send(j->sender->courier, e, ms < MOST_MS ? (unsigned)ms : MOST_MS, on_back, j);
+    ms = ms < MOST_MS ? ms : MOST_MS;
+    if (j->renewable) {
+        ms = WF_SMTP_TOTAL_MS;
+        // An attempt that has waited has less time left before it needs its first renewal.
+        int64_t spare = j->ends - wf_board_time(j->sender->o.port->board) - 2 * RENEW_MS;
+        j->next = uv_now(j->sender->o.loop) + (uint64_t)(spare < 0          ? 0
+                                                         : spare < RENEW_MS ? spare
+                                                                            : RENEW_MS);
+    }
+    j->trip = wf_courier_send(j->sender->courier, e, (unsigned)ms, on_back, j);
     j->lane->flying += j->trip != NULL;
     return j->trip != NULL;
 }
@@ -174,6 +222,7 @@ static void compose(struct job *j, const Wf__Delivery *d, const char *secret, in
                           .public_url = o->o.public_url,
                           .programs = o->o.programs,
                           .key = o->o.key,
+                          .push_tokens = &o->push_tokens,
                           .now = wf_board_time(o->o.port->board)};
     if (d->newsletter) {
         l.token = wf_page_token(o->o.key, d->page->news->subscriber, d->newsletter->key, token);
@@ -236,7 +285,7 @@ static void send_or_wait(struct job *j)
         give_back(j, WF__OUTCOME__UNREACHABLE, "the node has learned of it too late");
     else if (j->late && uv_now(j->sender->o.loop) < j->next)
         return;
-    else if (in_time && j->lane->flying < WF_PROVIDER_FLIGHTS)
+    else if (in_time && has_room(j))
         send_page(j, j->queued && !j->late && ms < REQUEST_MS ? ms : REQUEST_MS);
     else if (!in_time || ++j->lane->waiting > WF_PROVIDER_QUEUE)
         give_back(j, WF__OUTCOME__BUSY, "too many pages wait for the provider");
@@ -244,7 +293,25 @@ static void send_or_wait(struct job *j)
         j->queued = true;
 }
 
-// Polls or stops, when it is time. Half of the lane stays free for pages.
+// Keeps the cluster from repeating an email while its server is merely slow.
+static void renew(struct job *j)
+{
+    uint64_t now = uv_now(j->sender->o.loop);
+    if (now < j->next)
+        return;
+    j->next = now + RENEW_MS;
+    wf_reports_renew(&j->sender->reports, j->page, j->attempt);
+}
+
+// Half of the lane stays free for pages. Overdue polls go first, so that a narrow lane starves none.
+static bool may_follow_up(const struct job *j)
+{
+    const struct lane *l = j->lane;
+    return j->next <= uv_now(j->sender->o.loop) && j->next < l->first_poll + WF_RECEIPT_POLL_MS &&
+           l->flying < (l->limit + 1) / 2;
+}
+
+// Polls or stops, when it is time.
 static void follow_up(struct job *j)
 {
     struct wf_sender *o = j->sender;
@@ -253,7 +320,7 @@ static void follow_up(struct job *j)
     struct wf_dispatch e = {0};
     struct wf_bytes sealed;
     struct wf_err err;
-    if (uv_now(o->o.loop) < j->next || j->lane->flying >= WF_PROVIDER_FLIGHTS / 2)
+    if (!may_follow_up(j))
         return;
     j->next = uv_now(o->o.loop) + (j->deputy ? WF_RECEIPT_DEPUTY_MS : WF_RECEIPT_POLL_MS);
     j->stops += j->phase == STOPPING;
@@ -261,6 +328,9 @@ static void follow_up(struct job *j)
         wf_carrier_of(l.provider->channel) != j->carrier ||
         wf_pager_key_unseal(o->o.key, j->lane->provider, sealed, secret, &err) != WF_OK)
         return;
+    j->no_receipts = l.provider->no_receipts;
+    j->takes_keys = l.provider->channel == WF__CHANNEL__VOICE && !l.provider->one_way &&
+                    o->o.public_url && *wf_twilio_auth_token(l.provider, secret);
     (j->phase == STOPPING ? j->carrier->stop : j->carrier->poll)(&l, &e);
     fly(j, &e, WF_RECEIPT_POLL_MS);
     OPENSSL_cleanse(secret, sizeof secret);
@@ -294,11 +364,12 @@ static void take(struct job *j, uint64_t floor)
     struct wf_sender *o = j->sender;
     const Wf__Delivery *d;
     const Wf__Attempt *a = read_attempt(j, &d);
-    if (!a || !(j->lane = join_lane(o, a->provider, d->page->post || d->page->news)))
+    if (!a || !(j->lane = join_lane(o, a->provider, d)))
         return;
     o->floor = a->index > o->floor ? a->index : o->floor;
     j->carrier = wf_carrier_of(d->page->channel);
     j->ends = a->ends_ms;
+    j->renewable = a->renewable;
     j->late = time_left(j) < LEAST_MS;
     j->next = uv_now(o->o.loop) + CATCH_UP_MS;
     j->news = d->page->news != NULL;
@@ -353,8 +424,13 @@ static void go_round(struct wf_sender *o)
 {
     uint64_t floor = o->floor; // attempts of one entry turn up together
     unsigned held = 0;
-    for (struct lane *l = LIST_FIRST(&o->lanes); l; l = LIST_NEXT(l, others))
+    for (struct lane *l = LIST_FIRST(&o->lanes); l; l = LIST_NEXT(l, others)) {
         l->waiting = 0;
+        l->first_poll = uv_now(o->o.loop);
+    }
+    for (struct job *j = TAILQ_FIRST(&o->jobs); j; j = TAILQ_NEXT(j, others))
+        if (j->phase == AWAITED && !j->trip && j->next < j->lane->first_poll)
+            j->lane->first_poll = j->next;
     for (struct job *j = TAILQ_FIRST(&o->jobs), *next; j; j = next) {
         next = TAILQ_NEXT(j, others);
         if (j->listed != o->lists) {
@@ -368,6 +444,8 @@ static void go_round(struct wf_sender *o)
             send_or_wait(j);
         else if (!j->trip && j->phase == AWAITED && !o->draining)
             follow_up(j);
+        else if (j->trip && j->renewable)
+            renew(j);
     }
     wf_metric_set(o->metric.held, held);
 }

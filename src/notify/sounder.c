@@ -13,6 +13,7 @@
 #include "state/soundings.h"
 
 enum { TRIES = 2, REFUSED_ROUNDS = 10 };
+enum { SMTP_LOGIN_ROUNDS = 4 }; // mail servers throttle an account that logs in all the time
 
 struct trial {
     struct wf_sounder *sounder;
@@ -20,6 +21,8 @@ struct trial {
     Wf__SoundingState known; // in the table
     bool old;                // that has to be repeated
     bool knock;
+    bool reached;          // the first check has passed, and the credential is next
+    uint32_t milliseconds; // of the first check
     unsigned tries;
     uint64_t began;
     LIST_ENTRY(trial) others;
@@ -30,6 +33,7 @@ struct wf_sounder {
     struct wf_courier *courier;
     struct wf_arena arena;
     int64_t every_ms;
+    unsigned rounds;
     uint64_t next_round;         // the loop's time
     char after[WF_NAME_MAX + 1]; // the provider that had its turn last; "": between rounds
     LIST_HEAD(, trial) trials;
@@ -58,7 +62,7 @@ static void conclude(struct trial *t, const struct wf_fate *f)
                   : refused ? WF__SOUNDING_STATE__REFUSED
                             : WF__SOUNDING_STATE__FAILING;
     found.failure = good ? "" : f->detail;
-    found.milliseconds = good ? (uint32_t)(uv_now(s->o.loop) - t->began) + 1 : 0;
+    found.milliseconds = good ? t->milliseconds : 0;
     wf_metric_add(s->metric.probes, 1);
     wf_metric_add(s->metric.failures, !good);
     if (!good && found.state != t->known)
@@ -77,11 +81,22 @@ static void on_back(void *trial, const struct wf_dispatch_end *end)
 {
     struct trial *t = trial;
     struct wf_fate f = {0};
-    wf_provider_sounded(t->knock, end, &f);
-    if (f.outcome == WF__OUTCOME__SENT || f.outcome == WF__OUTCOME__REFUSED || ++t->tries == TRIES)
+    (t->reached ? wf_provider_login_checked : wf_provider_sounded)(t->knock, end, &f);
+    if (f.outcome == WF__OUTCOME__SENT && !t->reached) {
+        t->reached = true;
+        t->milliseconds = (uint32_t)(uv_now(t->sounder->o.loop) - t->began) + 1;
+    } else if (f.outcome == WF__OUTCOME__SENT || f.outcome == WF__OUTCOME__REFUSED ||
+               ++t->tries >= TRIES) {
         conclude(t, &f);
-    else
-        attempt(t);
+        return;
+    }
+    attempt(t);
+}
+
+static bool is_login_due(const struct trial *t, const Wf__Provider *p)
+{
+    return p->channel != WF__CHANNEL__EMAIL || t->known != WF__SOUNDING_STATE__GOOD || t->old ||
+           t->tries > 0 || t->sounder->rounds % SMTP_LOGIN_ROUNDS == 0;
 }
 
 static void attempt(struct trial *t)
@@ -99,15 +114,18 @@ static void attempt(struct trial *t)
         free_trial(t);
         return;
     }
-    if (wf_pager_key_unseal(s->o.key, t->provider, sealed, secret, &err) == WF_OK)
-        wf_provider_sound(&l, &e, &f);
-    else
+    if (wf_pager_key_unseal(s->o.key, t->provider, sealed, secret, &err) != WF_OK)
         wf_fate_set(&f, WF__OUTCOME__UNREACHABLE, "%s", err.msg);
+    else if (!t->reached)
+        wf_provider_sound(&l, &e, &f);
+    else if (!is_login_due(t, l.provider) || !wf_provider_check_login(&l, &e))
+        f.outcome = WF__OUTCOME__SENT;
+    unsigned ms = e.kind == WF_DISPATCH_MAIL ? WF_SMTP_LOGIN_MS : WF_SOUNDING_WAIT_MS;
     t->knock = e.knock;
     t->began = uv_now(s->o.loop);
     if (f.outcome)
         conclude(t, &f);
-    else if (!wf_courier_send(s->courier, &e, WF_SOUNDING_WAIT_MS, on_back, t))
+    else if (!wf_courier_send(s->courier, &e, ms, on_back, t))
         free_trial(t);
     OPENSSL_cleanse(secret, sizeof secret);
     wf_arena_reset(&s->arena);
@@ -141,6 +159,7 @@ void wf_sounder_beat(struct wf_sounder *s)
         return;
     if (!*s->after)
         s->next_round = uv_now(s->o.loop) + (uint64_t)s->every_ms;
+    s->rounds += !*s->after;
     const Wf__Sounding *known = wf_state_next_sounding(s->o.reader, s->o.node, s->after);
     snprintf(s->after, sizeof s->after, "%s", known ? known->provider : "");
     if (known)

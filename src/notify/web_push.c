@@ -194,3 +194,24 @@ const char *wf_push_authorization(struct wf_arena *a,
                                 base64url(a, public_key, sizeof public_key))
               : NULL;
 }
+
+const char *wf_push_cached_authorization(struct wf_push_tokens *cache, struct wf_arena *a,
+                                         const uint8_t private_key[WF_PUSH_PRIVATE_SIZE],
+                                         const char *origin, const char *mail, wf_unix_ms now)
+{
+    struct wf_push_token fresh = {.made = now}, *oldest = NULL;
+    wf_hash_pair(origin, strlen(origin) + 1, mail, strlen(mail), fresh.id);
+    for (size_t i = 0; cache && i < sizeof cache->slots / sizeof *cache->slots; i++) {
+        struct wf_push_token *t = &cache->slots[i];
+        if (memcmp(t->id, fresh.id, sizeof t->id) == 0 &&
+            llabs(now - t->made) < SIGNATURE_S * 1000 / 2)
+            return wf_arena_text(a, t->header);
+        if (!oldest || t->made < oldest->made)
+            oldest = t;
+    }
+    const char *header = wf_push_authorization(a, private_key, origin, mail, now);
+    if (header && oldest &&
+        g_strlcpy(fresh.header, header, sizeof fresh.header) < sizeof fresh.header)
+        *oldest = fresh;
+    return header;
+}

@@ -7,6 +7,7 @@
 #include "base/arena.h"
 #include "base/buf.h"
 #include "base/clock.h"
+#include "base/hash.h"
 #include "pager/contact.h"
 
 enum {
@@ -36,5 +37,20 @@ size_t wf_push_encrypt(const Wf__PushSubscription *to, const struct wf_push_draw
 const char *wf_push_authorization(struct wf_arena *a,
                                   const uint8_t private_key[WF_PUSH_PRIVATE_SIZE],
                                   const char *origin, const char *mail, wf_unix_ms now);
+
+// Recent results of wf_push_authorization() for one private key: Apple asks for at most one new token
+// an hour. All zeros is an empty cache. One thread at a time.
+struct wf_push_tokens {
+    struct wf_push_token {
+        uint8_t id[WF_HASH_SIZE];
+        wf_unix_ms made;
+        char header[1024];
+    } slots[16];
+};
+
+// Like wf_push_authorization(), but reuses a recent result. cache may be NULL.
+const char *wf_push_cached_authorization(struct wf_push_tokens *cache, struct wf_arena *a,
+                                         const uint8_t private_key[WF_PUSH_PRIVATE_SIZE],
+                                         const char *origin, const char *mail, wf_unix_ms now);
 
 #endif

@@ -10,7 +10,8 @@ enum { TURN = 2, OUT = 1000, PAUSE_MAX_S = 180 };
 // True if the fault may be the node's, and not the provider's.
 static bool blames_node(const Wf__Attempt *a)
 {
-    return a->outcome == WF__OUTCOME__UNREACHABLE || a->outcome == WF__OUTCOME__UNKNOWN;
+    return a->outcome == WF__OUTCOME__UNREACHABLE || a->outcome == WF__OUTCOME__UNKNOWN ||
+           a->node_specific;
 }
 
 // Counts what the provider has used of its turns: TURN for each. OUT or more: it gets no other.
@@ -20,8 +21,15 @@ static int strikes(const Wf__Page *page, const char *provider)
 
     for (size_t i = 0; i < page->n_attempts; i++) {
         const Wf__Attempt *a = page->attempts[i];
-        if (strcmp(a->provider, provider) == 0)
-            n += blames_node(a) ? 1 : a->outcome == WF__OUTCOME__BUSY ? TURN - n % TURN : OUT;
+        if (strcmp(a->provider, provider) != 0)
+            continue;
+        if (blames_node(a) && !a->ends_turn)
+            n++;
+        else if (a->outcome == WF__OUTCOME__BUSY ||
+                 (blames_node(a) && a->outcome != WF__OUTCOME__REFUSED))
+            n += TURN - n % TURN;
+        else
+            n += OUT;
     }
     return n;
 }
@@ -29,6 +37,17 @@ static int strikes(const Wf__Page *page, const char *provider)
 bool wf_way_spent(const Wf__Page *page, const char *provider)
 {
     return strikes(page, provider) >= TURN;
+}
+
+int64_t wf_way_wait(const Wf__Page *page, const char *provider, int64_t now)
+{
+    for (size_t i = page->n_attempts; i-- > 0;) {
+        int64_t at = page->attempts[i]->retry_at_ms;
+        if (strcmp(page->attempts[i]->provider, provider) ==
+            0) // beyond the limit: the clock was set back
+            return at > now && at - now <= WF_RETRY_AFTER_MAX_S * 1000 ? at - now : 0;
+    }
+    return 0;
 }
 
 const Wf__Provider *wf_way_provider(const Wf__Page *page, const struct wf_way_provider *all,
@@ -42,12 +61,15 @@ const Wf__Provider *wf_way_provider(const Wf__Page *page, const struct wf_way_pr
         int64_t used = strikes(page, all[i].m->name), round = used / TURN;
         bool begins = used % TURN == 0;
         int64_t cost = (round * 4 + begins * 2 + all[i].failed) << 32 | all[i].m->rank;
+        cost += (all[i].wait_ms + 999) / 1000 << 50; // outweighs everything else
         if (used >= OUT || cost >= least)
             continue;
         least = cost;
         best = all[i].m;
         int64_t s = round > 0 && begins ? INT64_C(1) << round : 0;
         *pause_ms = 1000 * (s < PAUSE_MAX_S ? s : PAUSE_MAX_S);
+        if (all[i].wait_ms > *pause_ms)
+            *pause_ms = all[i].wait_ms;
     }
     return best;
 }
@@ -104,7 +126,7 @@ bool wf_way_arrived(const Wf__Page *page)
 {
     for (size_t i = 0; i < page->n_attempts; i++) {
         const Wf__Attempt *a = page->attempts[i];
-        if (a->outcome == WF__OUTCOME__DELIVERED ||
+        if (a->outcome == WF__OUTCOME__DELIVERED || a->rang ||
             (a->outcome == WF__OUTCOME__SENT &&
              (a->receipt[0] == '\0' || page->channel == WF__CHANNEL__PUSHOVER)))
             return true;

@@ -4,7 +4,8 @@
 //
 // A provider that was not reached, or did not answer, gets a second attempt from another region.
 // Then the next provider has its turn. When all have had theirs, a new round begins after a pause.
-// A provider that has refused the page, or taken it and not delivered it, is not asked again.
+// A provider that has refused the page, or taken it and not delivered it, is not asked again,
+// unless its answer was node-specific. Attempt.ends_turn skips the attempt from another region.
 #ifndef WF_PAGER_WAY_H
 #define WF_PAGER_WAY_H
 
@@ -14,7 +15,8 @@
 
 struct wf_way_provider {
     const Wf__Provider *m;
-    bool failed; // lately, with any page
+    bool failed;     // lately, with any page
+    int64_t wait_ms; // see wf_way_wait()
 };
 
 struct wf_way_node {
@@ -23,6 +25,9 @@ struct wf_way_node {
     bool silent; // lately it has not said what became of an attempt
     bool failed; // lately it has not reached this provider
 };
+
+// Returns what is left of the delay that the provider asked for with Retry-After, or 0.
+int64_t wf_way_wait(const Wf__Page *page, const char *provider, int64_t now);
 
 // Returns the provider, or NULL if none is left. *pause_ms is 0 within the first round.
 const Wf__Provider *wf_way_provider(const Wf__Page *page, const struct wf_way_provider *all,

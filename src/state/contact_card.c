@@ -5,6 +5,7 @@
 
 #include "pager/contact.h"
 #include "pager/ical.h"
+#include "pager/mail_address.h"
 #include "state/reader.h"
 #include "state/things.h"
 
@@ -30,11 +31,12 @@ static size_t senders(struct wf_state_reader *r, Wf__Channel channel, const char
     while (wf_db_next(r->db, q)) {
         const Wf__Provider *p =
             (void *)wf_thing_find(r->db, &r->arena, &wf_kind_provider, wf_db_text(q, 0));
-        bool fresh = p && !wf_contact_fault(channel, p->sender);
+        const char *sender = p ? wf_mail_address_parse(&r->arena, p->sender).address : "";
+        bool fresh = !wf_contact_fault(channel, sender);
         for (size_t i = 0; fresh && i < n; i++)
-            fresh = strcmp((*out)[i], p->sender) != 0;
+            fresh = strcmp((*out)[i], sender) != 0;
         if (fresh)
-            *out = wf_arena_grow(&r->arena, *out, n++, wf_arena_text(&r->arena, p->sender));
+            *out = wf_arena_grow(&r->arena, *out, n++, wf_arena_text(&r->arena, sender));
     }
     return n;
 }

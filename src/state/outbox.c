@@ -230,6 +230,7 @@ static void attempt(struct wf_op *op, Wf__Page *p, const Wf__Provider *provider,
     t->no_quorum = op->s->alone ? op->s->alone->region : "";
     t->index = op->s->meta.applied;
     t->ends_ms = op->time + WF_ATTEMPT_MS;
+    t->renewable = p->channel == WF__CHANNEL__EMAIL && wf_has_schema(op, WF_SCHEMA_3);
     t->repeat = wf_way_may_repeat(p) || wf_lost_time_had(op, p, meant) || wf_covers_doubt(op, p);
     p->attempts = wf_arena_grow(op->arena, p->attempts, p->n_attempts++, t);
     note(op, p, p->n_attempts, WF__PAGER_ACTION__ATTEMPT, meant,
@@ -249,6 +250,8 @@ static size_t providers_for(struct wf_op *op, const Wf__Page *p,
         out[0] = (struct wf_way_provider){.m = &wf_news_webhook};
         return 1;
     }
+    for (size_t i = 0; i < all; i++)
+        out[i].wait_ms = wf_way_wait(p, out[i].m->name, op->time);
     for (size_t i = 0; i < all && op->s->alone; i++)
         out[i].failed |= wf_alone_is_far(op, out[i].m);
     for (size_t i = 0; i < all; i++)
@@ -286,6 +289,15 @@ static wf_unix_ms late_receipt(const struct wf_op *op, const Wf__Page *p)
     return until;
 }
 
+// Gives the page's alerts to the person's next contact method, once. The caller stores the page.
+static void pass_on(struct wf_op *op, Wf__Page *p)
+{
+    if (p->kind != WF__PAGE_KIND__ALERT || p->passed_on)
+        return;
+    p->passed_on = true;
+    wf_waiting_pass_on(op, p);
+}
+
 // Makes the next attempt, or pauses, or gives up. rested: a pause has just ended.
 static void go_on(struct wf_op *op, Wf__Page *p, wf_unix_ms meant, bool rested)
 {
@@ -312,17 +324,15 @@ static void go_on(struct wf_op *op, Wf__Page *p, wf_unix_ms meant, bool rested)
         return;
     }
     bool alert = p->kind == WF__PAGE_KIND__ALERT, spent = !provider || pause > 0;
-    if (spent && alert && !p->passed_on) {
-        p->passed_on = true;
-        wf_waiting_pass_on(op, p);
-    }
+    if (spent)
+        pass_on(op, p);
     // Only these are worth coming late, or again and again.
     bool major = alert || p->post || p->kind == WF__PAGE_KIND__CLUSTER;
     if (!provider || (spent && !major && p->n_attempts > WF_ATTEMPTS_MINOR)) {
         note(op, p, 0, WF__PAGER_ACTION__GIVEN_UP, 0, "no provider is left to try");
         finish(op, p, NULL, "");
         tell_alerts(op, p, op->time);
-    } else if (pause > 0 && !rested) {
+    } else if (pause > 0 && (!rested || wf_way_wait(p, provider->name, op->time) > 0)) {
         if (alert)
             tell_alerts(op, p, op->time + WF_FAILING_MS);
         wait_for(op, p, WF_AWAITS_PAUSE, op->time + pause);
@@ -343,7 +353,8 @@ static void failed(struct wf_op *op, Wf__Page *p, wf_unix_ms meant)
     wf_condition_note(op, t->provider, t->detail);
     if (wf_way_spent(p, t->provider))
         wf_mark_set(&op->s->db, WF_MARK_FAILED, t->provider, "", op->time);
-    if (t->outcome == WF__OUTCOME__UNREACHABLE || t->outcome == WF__OUTCOME__UNKNOWN)
+    if (t->outcome == WF__OUTCOME__UNREACHABLE || t->outcome == WF__OUTCOME__UNKNOWN ||
+        t->node_specific)
         wf_mark_set(&op->s->db, WF_MARK_FAILED, t->provider, t->node, op->time);
     go_on(op, p, meant, false);
 }
@@ -371,7 +382,9 @@ void wf_outbox_fall_due(struct wf_op *op, const char *page)
             wf_mark_set(&op->s->db, WF_MARK_SILENT, t->node, "", op->time);
     }
     note(op, p, p->n_attempts, WF__PAGER_ACTION__FAILED, 0, result_of(op->arena, t));
-    if (strstr(t->detail, stalled))
+    bool untapped = what == WF_AWAITS_RECEIPT && p->channel == WF__CHANNEL__PUSHOVER &&
+                    wf_has_schema(op, WF_SCHEMA_3);
+    if (untapped || strstr(t->detail, stalled))
         go_on(op, p, op->due_at, false);
     else
         failed(op, p, op->due_at);
@@ -407,6 +420,11 @@ static void note_outcome(struct wf_op *op, const Wf__Page *p, size_t attempt)
          0, result_of(op->arena, t));
 }
 
+static bool is_renewal(const struct wf_op *op, const Wf__OutcomeCommand *c)
+{
+    return c->renew && wf_has_schema(op, WF_SCHEMA_3);
+}
+
 static Wf__Page *need_attempt(struct wf_op *op, const Wf__OutcomeCommand *c)
 {
     Wf__Page *p = wf_outbox_read(&op->s->db, op->arena, (int64_t)c->page);
@@ -416,11 +434,81 @@ static Wf__Page *need_attempt(struct wf_op *op, const Wf__OutcomeCommand *c)
         return NULL;
     }
     wf_need_range(op, "attempt", c->attempt, 1, p->n_attempts);
-    wf_need_range(op, "outcome", c->outcome, WF__OUTCOME__SENT, WF__OUTCOME__REFUSED);
+    if (!is_renewal(op, c))
+        wf_need_range(op, "outcome", c->outcome, WF__OUTCOME__SENT, WF__OUTCOME__REFUSED);
     wf_need_line(op, "receipt", c->receipt, 0, WF_ACCOUNT_MAX);
     wf_need_line(op, "message", c->message, 0, WF_ACCOUNT_MAX);
     wf_need_range(op, "receipt_seconds", c->receipt_seconds, 0, RECEIPT_MAX_S);
     return wf_fits(op) ? p : NULL;
+}
+
+// Extends an attempt whose node is still talking to a slow server. The next contact method waits no
+// longer than it would for two attempts that time out.
+static void renew(struct wf_op *op, Wf__Page *p, Wf__Attempt *t)
+{
+    if (!t->renewable || t != last_attempt(p) ||
+        awaits(op, (int64_t)p->number) != WF_AWAITS_OUTCOME)
+        return;
+    t->ends_ms = op->time + WF_ATTEMPT_MS;
+    wf_unix_ms made = wf_outbox_answerable(&op->s->db, p) - WF_ANSWER_MS;
+    if (op->time - made >= 2 * (WF_ATTEMPT_MS - WF_OUTCOME_MS))
+        pass_on(op, p);
+    wait_for(op, p, WF_AWAITS_OUTCOME, t->ends_ms);
+}
+
+// Counts the nodes that could make an attempt.
+static size_t count_senders(struct wf_op *op)
+{
+    struct wf_db *db = &op->s->db;
+    size_t n = 0;
+
+    if (op->s->alone)
+        return 1;
+    sqlite3_stmt *q =
+        wf_db_query(db, "SELECT name, region FROM members WHERE role > ? ORDER BY name", "i",
+                    (int64_t)WF__MEMBER_ROLE__SPARE);
+    while (wf_db_next(db, q))
+        n += !wf_liveness_is_down(db, wf_db_text(q, 0));
+    return n;
+}
+
+// Records in a failed attempt when, and from where, its provider is worth another try.
+static void plan_retry(struct wf_op *op, const Wf__Page *p, Wf__Attempt *t,
+                       const Wf__OutcomeCommand *c)
+{
+    size_t senders = count_senders(op), refusals = 0;
+    int64_t seconds = c->retry_after_seconds < WF_RETRY_AFTER_MAX_S ? c->retry_after_seconds
+                                                                    : WF_RETRY_AFTER_MAX_S;
+
+    for (size_t i = 0; i < p->n_attempts; i++)
+        refusals += p->attempts[i]->outcome == WF__OUTCOME__REFUSED &&
+                    strcmp(p->attempts[i]->provider, t->provider) == 0;
+    t->node_specific = c->node_specific;
+    t->retry_at_ms = seconds > 0 ? op->time + seconds * 1000 : 0;
+    if (c->outcome == WF__OUTCOME__REFUSED)
+        t->ends_turn = refusals >= senders || refusals >= WF_REFUSED_NODES_MAX;
+    else
+        t->ends_turn = seconds > 0 || (senders <= 1 && (c->timed_out || c->node_specific));
+}
+
+// Applies the details that outcomes have since schema 3. True if the provider is not to blame.
+static bool apply_details(struct wf_op *op, Wf__Page *p, Wf__Attempt *t,
+                          const Wf__OutcomeCommand *c)
+{
+    bool recipient = c->recipient_specific && c->outcome == WF__OUTCOME__REFUSED;
+
+    if (!wf_has_schema(op, WF_SCHEMA_3) || p->news)
+        return false;
+    t->rang = c->rang;
+    if (c->outcome > WF__OUTCOME__DELIVERED)
+        plan_retry(op, p, t, c);
+    if (c->key_expected && p->kind == WF__PAGE_KIND__ALERT && p->answers == 0) {
+        t->detail = wf_arena_printf(op->arena, "%s; not acknowledged in the call", t->detail);
+        pass_on(op, p);
+    }
+    if (recipient && p->channel == WF__CHANNEL__VOICE) // a second call would take another minute
+        pass_on(op, p);
+    return recipient;
 }
 
 void wf_outbox_outcome(struct wf_op *op, const Wf__OutcomeCommand *c)
@@ -430,6 +518,10 @@ void wf_outbox_outcome(struct wf_op *op, const Wf__OutcomeCommand *c)
     bool sent = c->outcome == WF__OUTCOME__SENT, delivered = c->outcome == WF__OUTCOME__DELIVERED;
     bool done = delivered || (sent && (c->receipt[0] == '\0' || c->receipt_seconds == 0));
 
+    if (t && is_renewal(op, c)) {
+        renew(op, p, t);
+        return;
+    }
     if (!t || !is_news(t->outcome, c->outcome))
         return;
     bool gone =
@@ -442,6 +534,7 @@ void wf_outbox_outcome(struct wf_op *op, const Wf__OutcomeCommand *c)
         t->receipt = c->receipt;
         t->ends_ms = op->time + c->receipt_seconds * 1000;
     }
+    bool blameless = apply_details(op, p, t, c) || gone;
     note_outcome(op, p, c->attempt);
     wf_mark_set(&op->s->db, WF_MARK_SILENT, op->actor->name, "", 0);
     if (done) {
@@ -457,7 +550,7 @@ void wf_outbox_outcome(struct wf_op *op, const Wf__OutcomeCommand *c)
         wf_outbox_store(op, p);
     } else if (sent) {
         wait_for(op, p, WF_AWAITS_RECEIPT, t->ends_ms);
-    } else if (gone) { // the provider is not to blame
+    } else if (blameless) {
         go_on(op, p, op->time, false);
     } else {
         failed(op, p, op->time);
@@ -490,6 +583,7 @@ static bool learn(struct wf_op *op, Wf__Page *p, size_t i, const Wf__Attempt *to
         told->outcome > WF__OUTCOME__REFUSED || !is_news(t->outcome, told->outcome))
         return made;
     t->outcome = told->outcome;
+    t->rang = told->rang && wf_has_schema(op, WF_SCHEMA_3);
     t->detail = wf_signal_line(op->arena, told->detail, WF_ACCOUNT_MAX);
     t->receipt = wf_signal_line(op->arena, told->receipt, WF_ACCOUNT_MAX);
     t->ends_ms = told->ends_ms <= op->time + RECEIPT_MAX_S * 1000 ? told->ends_ms : 0;

@@ -4,6 +4,7 @@
 #include <string.h>
 
 #include "pager/contact.h"
+#include "pager/mail_address.h"
 #include "proto/names.h"
 #include "state/access.h"
 #include "state/chat.h"
@@ -18,6 +19,13 @@
 
 enum { SEAL_BYTES = 64 }; // nonce, tag and the key's fingerprint
 
+static bool has_userinfo(const char *url)
+{
+    const char *host = strstr(url, "://");
+
+    return host && host[3 + strcspn(host + 3, "/@")] == '@';
+}
+
 static void check_url(struct wf_op *op, const Wf__Provider *p)
 {
     if (p->channel != WF__CHANNEL__EMAIL)
@@ -25,8 +33,7 @@ static void check_url(struct wf_op *op, const Wf__Provider *p)
     else if (wf_need_line(op, "url", p->url, 1, WF_URL_MAX) && strncmp(p->url, "smtp://", 7) != 0 &&
              strncmp(p->url, "smtps://", 8) != 0)
         wf_refuse_field(op, WF_WHY_BAD_URL, "url", 0, "url must begin with smtp:// or smtps://");
-    const char *host = strstr(p->url, "://");
-    if (host && host[3 + strcspn(host + 3, "/@")] == '@')
+    if (has_userinfo(p->url))
         wf_refuse_field(op, WF_WHY_BAD_URL, "url", 0,
                         "url is on the record for ever, and must have no user or password: give "
                         "them as account, and with watchfire provider secret");
@@ -45,16 +52,101 @@ static void check_chat(struct wf_op *op, const Wf__Provider *p)
 // True if pages and the secret go to another place than before. Whoever has it can answer them.
 static bool is_moved(const Wf__Provider *before, const Wf__Provider *p)
 {
-    return !before || strcmp(before->url, p->url) != 0 || strcmp(before->program, p->program) != 0;
+    return !before || strcmp(before->url, p->url) != 0 ||
+           strcmp(before->program, p->program) != 0 ||
+           strcmp(before->oauth_token_url, p->oauth_token_url) != 0 ||
+           (p->no_tls && !before->no_tls);
+}
+
+static void check_channel_of(struct wf_op *op, const char *field, bool misplaced,
+                             const char *channel)
+{
+    if (misplaced)
+        wf_refuse_field(op, WF_WHY_OUT_OF_RANGE, field, 0, "%s applies only to %s providers", field,
+                        channel);
+}
+
+static void check_identifier(struct wf_op *op, const char *field, const char *s,
+                             const char *example)
+{
+    static const char allowed[] =
+        "0123456789ABCDEFGHIJKLMNOPQRSTUVWXYZabcdefghijklmnopqrstuvwxyz-.";
+
+    if (wf_need_line(op, field, s, 0, WF_NAME_MAX) && s[strspn(s, allowed)] != '\0')
+        wf_refuse_field(op, WF_WHY_OUT_OF_RANGE, field, 0, "%s must look like %s", field, example);
+}
+
+static void check_twilio(struct wf_op *op, const Wf__Provider *p)
+{
+    bool sms = p->channel == WF__CHANNEL__SMS, voice = p->channel == WF__CHANNEL__VOICE;
+    size_t primary = strcspn(p->language, "-");
+
+    check_channel_of(op, "language", *p->language && !voice, "voice");
+    check_channel_of(op, "voice", *p->voice && !voice, "voice");
+    check_channel_of(op, "api_key", *p->api_key && !sms && !voice, "SMS and voice");
+    check_channel_of(op, "no_receipts", p->no_receipts && !sms, "SMS");
+    check_identifier(op, "language", p->language, "de-DE");
+    check_identifier(op, "voice", p->voice, "Polly.Vicki");
+    check_identifier(op, "api_key", p->api_key, "SK0123abcd");
+    if (*p->language && primary != 2 && primary != 3)
+        wf_refuse_field(op, WF_WHY_OUT_OF_RANGE, "language", 0, "language must look like de-DE");
+    if (*p->voice && !*p->language)
+        wf_refuse_field(op, WF_WHY_REQUIRED, "language", 0,
+                        "language is missing: name the language of the voice, such as de-DE");
+}
+
+static void check_smtp(struct wf_op *op, const Wf__Provider *p)
+{
+    bool email = p->channel == WF__CHANNEL__EMAIL;
+    bool oauth = *p->oauth_token_url || *p->oauth_client_id || *p->oauth_scope;
+
+    check_channel_of(op, "no_tls", p->no_tls && !email, "email");
+    check_channel_of(op, "oauth_token_url", oauth && !email, "email");
+    if (p->no_tls && (*p->account || strncmp(p->url, "smtps:", 6) == 0))
+        wf_refuse_field(
+            op, WF_WHY_OUT_OF_RANGE, "no_tls", 0,
+            "no_tls needs an smtp:// url and no account: passwords are only sent over TLS");
+    if (!oauth)
+        return;
+    wf_need_url(op, "oauth_token_url", p->oauth_token_url, 1);
+    if (has_userinfo(p->oauth_token_url))
+        wf_refuse_field(
+            op, WF_WHY_BAD_URL, "oauth_token_url", 0,
+            "oauth_token_url must have no user or password: use watchfire provider secret");
+    wf_need_line(op, "oauth_client_id", p->oauth_client_id, 1, WF_ACCOUNT_MAX);
+    wf_need_line(op, "oauth_scope", p->oauth_scope, 0, WF_ACCOUNT_MAX);
+    wf_need_line(op, "account", p->account, 1, WF_ACCOUNT_MAX);
+}
+
+// Refuses an account or sender that cannot work. Stored values pass, so that such a provider can
+// still be disabled.
+static void check_identity(struct wf_op *op, const Wf__Provider *before, const Wf__Provider *p)
+{
+    bool voice = p->channel == WF__CHANNEL__VOICE;
+
+    if (before && !strcmp(before->account, p->account) && !strcmp(before->sender, p->sender))
+        return;
+    if ((voice || p->channel == WF__CHANNEL__SMS) && strncmp(p->account, "SK", 2) == 0)
+        wf_refuse_field(
+            op, WF_WHY_OUT_OF_RANGE, "account", 0,
+            "account must be the account SID (AC...): give an API key's SID with --api-key");
+    if (voice && strncmp(p->sender, "MG", 2) == 0)
+        wf_refuse_field(op, WF_WHY_BAD_CONTACT, "sender", 0,
+                        "sender must be a phone number: a messaging service (MG...) cannot call");
+    if (p->channel == WF__CHANNEL__EMAIL &&
+        !wf_mail_address_ok(wf_mail_address_parse(op->arena, p->sender).address))
+        wf_refuse_field(op, WF_WHY_BAD_CONTACT, "sender", 0,
+                        "sender must look like pager@example.com or \"Pager <pager@example.com>\"");
 }
 
 static void check(struct wf_op *op, ProtobufCMessage *thing)
 {
     const Wf__Provider *p = (Wf__Provider *)thing;
     bool phone = p->channel == WF__CHANNEL__SMS || p->channel == WF__CHANNEL__VOICE;
+    const Wf__Provider *before =
+        (void *)wf_thing_find(&op->s->db, op->arena, &wf_kind_provider, p->name);
 
-    if (is_moved((void *)wf_thing_find(&op->s->db, op->arena, &wf_kind_provider, p->name), p) &&
-        !wf_need_all_scopes(op, "a provider's server"))
+    if (is_moved(before, p) && !wf_need_all_scopes(op, "a provider's server"))
         return;
     if (p->channel == WF__CHANNEL__UNSPECIFIED)
         wf_refuse_field(op, WF_WHY_REQUIRED, "channel", 0, "channel is missing");
@@ -70,6 +162,12 @@ static void check(struct wf_op *op, ProtobufCMessage *thing)
         wf_need_user_name(op, "program", p->program);
     wf_need_names(op, "regions", p->regions, p->n_regions);
     check_chat(op, p);
+    if (wf_has_schema(op, WF_SCHEMA_3)) {
+        wf_need_range(op, "max_concurrency", p->max_concurrency, 0, WF_PROVIDER_FLIGHTS);
+        check_twilio(op, p);
+        check_smtp(op, p);
+        check_identity(op, before, p);
+    }
     if (p->test_schedule[0] != '\0' && p->test_service[0] == '\0')
         wf_refuse_field(op, WF_WHY_REQUIRED, "test_service", 0,
                         "test_service is missing: a test that fails has to tell somebody");
@@ -196,6 +294,7 @@ size_t wf_providers_of(struct wf_op *op, Wf__Channel channel,
         out[n].m = (Wf__Provider *)wf_thing_find(db, op->arena, &wf_kind_provider, name);
         out[n].failed = wf_failed_lately(op, wf_mark(db, WF_MARK_FAILED, name, "")) ||
                         wf_soundings_doubt(op, name);
+        out[n].wait_ms = 0;
         n += out[n].m != NULL;
     }
     wf_db_done(q);

@@ -6,7 +6,9 @@
 #include "../notify/sample.h"
 #include "base/assert.h"
 #include "base/utf8.h"
+#include "notify/access_tokens.h"
 #include "notify/key.h"
+#include "pager/mail_address.h"
 
 int LLVMFuzzerTestOneInput(const uint8_t *data, size_t size);
 
@@ -52,7 +54,7 @@ static void compose(struct wf_arena *a, Wf__Channel channel, const char *text)
 
 int LLVMFuzzerTestOneInput(const uint8_t *data, size_t size)
 {
-    const struct wf_dispatch_end end = {true, NULL, 200, {data, size}};
+    const struct wf_dispatch_end end = {true, NULL, 200, .body = {data, size}};
     const struct wf_pager_key key = {.fingerprint = "17-01234"};
     char secret[WF_SECRET_MAX + 1];
     struct wf_arena a;
@@ -63,6 +65,13 @@ int LLVMFuzzerTestOneInput(const uint8_t *data, size_t size)
     struct wf_fate sounded = {0};
     wf_provider_sounded(false, &end, &sounded);
     WF_ASSERT(sounded.outcome);
+    struct wf_access_tokens tokens = {0};
+    const uint8_t id[WF_HASH_SIZE] = {1};
+    if (!wf_access_tokens_put(&tokens, id, &end, 1))
+        WF_ASSERT(!strpbrk(wf_access_tokens_get(&tokens, id, 1), "\1\r\n"));
+    wf_access_tokens_drop(&tokens, NULL);
+    const char *address = wf_mail_address_parse(&a, text).address;
+    WF_ASSERT(!wf_mail_address_ok(address) || !strpbrk(address, "<>\r\n"));
     wf_utf8_mend(text);
     for (Wf__Channel channel = WF__CHANNEL__EMAIL; wf_carrier_of(channel); channel++) {
         const struct wf_carrier *c = wf_carrier_of(channel);

@@ -82,6 +82,7 @@ class _Handler(http.server.BaseHTTPRequestHandler):
             "1/apps/limits.json": (200 if right else 400, {"status": 1, "remaining": 7496}),
             "api/auth.test": (200, {"ok": True} if right else {"ok": False, "error": "invalid_auth"}),
             "api/v4/users/me": (200 if right else 401, {"id": "bot"}),
+            "v1/account": (200 if right else 401, {"username": "pager"}),
             "v1/health": (200, {"healthy": True})}
         return self.rest in answers and self.world.probe_faults.get(self.provider, answers[self.rest])
 

@@ -74,6 +74,30 @@ static void slacks_own_example_is_signed(void **state)
                          age == 300);
 }
 
+static void calls_report_voicemail_and_expect_a_key(void **state)
+{
+    Wf__OutcomeCommand o = WF__OUTCOME_COMMAND__INIT;
+    (void)state;
+    form("AnsweredBy=human");
+    assert_false(wf_callback_outcome(&c, &o));
+    form("AnsweredBy=machine_start");
+    assert_true(wf_callback_outcome(&c, &o) && o.outcome == WF__OUTCOME__REFUSED &&
+                o.recipient_specific);
+    form("CallStatus=completed");
+    assert_true(wf_callback_outcome(&c, &o) && o.key_expected);
+}
+
+static void opt_out_keywords_are_normalised(void **state)
+{
+    (void)state;
+    form("Body=Arret&OptOutType=STOP");
+    assert_string_equal(wf_callback_reply(&c), "STOP");
+    form("Body=Oui&OptOutType=START");
+    assert_string_equal(wf_callback_reply(&c), "START");
+    form("Body=Yes&OptOutType=START");
+    assert_string_equal(wf_callback_reply(&c), "Yes");
+}
+
 int main(void)
 {
     const struct CMUnitTest tests[] = {
@@ -81,6 +105,8 @@ int main(void)
         cmocka_unit_test(a_form_has_limits),
         cmocka_unit_test(only_an_end_is_an_outcome),
         cmocka_unit_test(slacks_own_example_is_signed),
+        cmocka_unit_test(calls_report_voicemail_and_expect_a_key),
+        cmocka_unit_test(opt_out_keywords_are_normalised),
     };
     wf_arena_init_sure(&arena);
     int failed = cmocka_run_group_tests(tests, NULL, NULL);

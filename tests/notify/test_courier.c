@@ -189,6 +189,26 @@ static void a_program_gets_nothing_of_ours_and_is_ended(void **state)
     readable(server);
 }
 
+static void retry_after_and_a_proxys_407_are_read(void **state)
+{
+    (void)state;
+    int fd = serve("HTTP/1.1 429 Slow\r\nRetry-After: 10\r\nContent-Length: 0\r\n\r\n");
+    finish();
+    close(fd);
+    assert_int_equal(last.retry_after_seconds, 10);
+    setenv("https_proxy", http, 1);
+    setenv("no_proxy", "none.test", 1);
+    char https[sizeof http + 1];
+    snprintf(https, sizeof https, "https%s", http + 4);
+    start((struct wf_dispatch){.url = https}, LONG_MS);
+    fd = accept(readable(server), NULL, NULL);
+    answer(fd, "HTTP/1.1 407 Who\r\nContent-Length: 0\r\n\r\n");
+    finish();
+    close(fd);
+    unsetenv("https_proxy");
+    assert_true(!last.left && strstr(last.failure, "407"));
+}
+
 int main(void)
 {
     const struct CMUnitTest tests[] = {
@@ -198,6 +218,7 @@ int main(void)
         cmocka_unit_test_setup_teardown(no_password_goes_without_tls, begin, end),
         cmocka_unit_test_setup_teardown(a_mail_server_that_hangs_holds_up_nothing, begin, end),
         cmocka_unit_test_setup_teardown(a_program_gets_nothing_of_ours_and_is_ended, begin, end),
+        cmocka_unit_test_setup_teardown(retry_after_and_a_proxys_407_are_read, begin, end),
     };
     return cmocka_run_group_tests(tests, NULL, NULL);
 }

@@ -135,6 +135,20 @@ static void a_voice_names_keys_that_work_and_spells_codes(void **state)
     assert_string_equal(words().link, "");
 }
 
+static void other_scripts_are_sent_as_ucs2(void **state)
+{
+    static const char *const texts[] = {"База недоступна", "数据库宕机", "قاعدة البيانات",
+                                        "Lỗi ổ",           "41 °C",      "a ≠ b"};
+    (void)state;
+    for (size_t i = 0; i < sizeof texts / sizeof *texts; i++) {
+        s.signal.summary = texts[i];
+        assert_true(strstr(sms(), texts[i]) && strstr(sms(), LINK) && strstr(sms(), "Reply 3a"));
+    }
+    s.signal.summary = wf_arena_printf(&a, "🔥%0500d", 1);
+    assert_int_equal(strlen(sms()), WF_SMS_UCS2_UNITS + 2); // four bytes are two units
+    assert_non_null(strstr(sms(), "0...\n" LINK));
+}
+
 int main(void)
 {
     const struct CMUnitTest tests[] = {
@@ -147,6 +161,7 @@ int main(void)
         cmocka_unit_test_setup_teardown(bundles_count, begin, end),
         cmocka_unit_test_setup_teardown(a_call_by_hand_asks_who_comes, begin, end),
         cmocka_unit_test_setup_teardown(a_voice_names_keys_that_work_and_spells_codes, begin, end),
+        cmocka_unit_test_setup_teardown(other_scripts_are_sent_as_ucs2, begin, end),
     };
     return cmocka_run_group_tests(tests, NULL, NULL);
 }

@@ -4,6 +4,7 @@
 #include <string.h>
 
 #include "check.h"
+#include "notify/twilio.h"
 #include "sample.h"
 
 static struct wf_arena a;
@@ -93,6 +94,9 @@ static void answers_are_judged_and_not_quoted(void **state)
         ROW(SLACK, 200, "ok", SENT),
         ROW(SLACK, 200, "{\"ok\":true}", SENT),
         ROW(SLACK, 200, "{\"ok\":false,\"error\":\"ada\"}", REFUSED),
+        ROW(SLACK, 200, "{\"ok\":false,\"error\":\"rate_limited\"}", BUSY),
+        ROW(PUSHOVER, 200,
+            "{\"status\":1,\"receipt\":\"r\",\"info\":\"no active devices to send to\"}", REFUSED),
         ROW(MATTERMOST, 200, "<html>", UNKNOWN),
         ROW(NTFY, 200, "<html>", UNKNOWN),
         ROW(PUSHOVER, 200, "{\"status\":0}", UNKNOWN),
@@ -106,7 +110,8 @@ static void answers_are_judged_and_not_quoted(void **state)
     };
     for (size_t i = 0; i < sizeof rows / sizeof *rows; i++) {
         struct wf_dispatch_end answer = {
-            true, NULL, rows[i].status, {(const uint8_t *)rows[i].body, strlen(rows[i].body)}};
+            true, NULL, rows[i].status,
+            .body = {(const uint8_t *)rows[i].body, strlen(rows[i].body)}};
         struct wf_fate f = {0};
         wf_carrier_judge(wf_carrier_of(rows[i].channel), &answer, &f);
         assert_int_equal(f.outcome, rows[i].outcome);
@@ -141,6 +146,86 @@ static void a_card_says_why_its_alert_pages_no_more(void **state)
     assert_true(!compose() && strstr(e.body, "Merged into: ALT-2"));
 }
 
+static struct wf_fate judge(Wf__Channel channel, int status, const char *text)
+{
+    struct wf_dispatch_end answer = {.status = status,
+                                     .body = {(const uint8_t *)text, strlen(text)}};
+    struct wf_fate f = {0};
+    wf_carrier_judge(wf_carrier_of(channel), &answer, &f);
+    return f;
+}
+
+static struct wf_fate receipt(Wf__Channel channel, const char *text)
+{
+    struct wf_dispatch_end answer = {.status = 200, .body = {(const uint8_t *)text, strlen(text)}};
+    struct wf_fate f = {0};
+    wf_carrier_of(channel)->polled(&answer, &f);
+    return f;
+}
+
+static void failures_say_whose_they_are(void **state)
+{
+    (void)state;
+    assert_true(judge(WF__CHANNEL__NTFY, 429, "").node_specific);
+    assert_true(judge(WF__CHANNEL__EMAIL, 550, "550 5.7.1 Relay").node_specific);
+    assert_false(judge(WF__CHANNEL__EMAIL, 535, "535 5.7.8 No").node_specific);
+    assert_true(judge(WF__CHANNEL__EMAIL, 550, "550 5.1.1 Who?").recipient_specific);
+    assert_true(judge(WF__CHANNEL__SMS, 400, "{\"code\":21610}").recipient_specific);
+    assert_false(judge(WF__CHANNEL__SMS, 401, "{\"code\":20003}").recipient_specific);
+    assert_int_equal(judge(WF__CHANNEL__PUSHOVER, 500, "").retry_after_seconds, 5);
+    struct wf_fate f = judge(WF__CHANNEL__SLACK, 200, "{\"ok\":false,\"error\":\"token_expired\"}");
+    assert_string_equal(f.detail, "the provider says token_expired");
+    assert_true(receipt(WF__CHANNEL__VOICE, "{\"status\":\"no-answer\"}").recipient_specific);
+    assert_true(receipt(WF__CHANNEL__PUSHOVER, "{\"expired\":1}").rang);
+}
+
+static void voicemail_is_no_delivery(void **state)
+{
+    (void)state;
+    assert_non_null(strstr(body(WF__CHANNEL__VOICE, "disk full"), "MachineDetection=Enable"));
+    assert_false(receipt(WF__CHANNEL__VOICE, "{\"status\":\"in-progress\"}").outcome);
+    struct wf_fate f =
+        receipt(WF__CHANNEL__VOICE, "{\"status\":\"completed\",\"answered_by\":\"machine_start\"}");
+    assert_true(f.outcome == WF__OUTCOME__REFUSED && f.recipient_specific);
+    s.page.kind = WF__PAGE_KIND__SYNTHETIC;
+    assert_true(!compose() && !strstr(e.body, "MachineDetection"));
+}
+
+static void calls_have_a_language(void **state)
+{
+    (void)state;
+    s.signal.summary = "latency 900 μs";
+    assert_non_null(strstr(wf_twilio_say(&a, &s.d, true), "\"en-US\">This is Watchfire. ALT-4"));
+    s.signal.summary = "応答がありません";
+    assert_non_null(strstr(wf_twilio_say(&a, &s.d, true), "\"ja-JP\">Watchfire. ALT-4"));
+    s.provider.language = "de-DE";
+    s.provider.voice = "Polly.Vicki";
+    const char *xml = wf_twilio_say(&a, &s.d, true);
+    assert_non_null(strstr(xml, "language=\"de-DE\" voice=\"Polly.Vicki\""));
+    assert_non_null(strstr(strstr(xml, "en-US"), "Press 4"));
+}
+
+static void twilio_takes_an_api_key(void **state)
+{
+    (void)state;
+    s.provider.api_key = "SK1";
+    assert_int_equal(compose(), 0);
+    assert_true(strstr(e.url, "/Accounts/AC1/") && strstr(e.body, "ValidityPeriod=600"));
+    assert_string_equal(e.user, "SK1");
+    assert_string_equal(e.password, "token");
+    assert_string_equal(wf_twilio_auth_token(&s.provider, "key auth"), "auth");
+    assert_string_equal(wf_twilio_auth_token(&s.provider, "key"), "");
+}
+
+static void mattermost_links_survive(void **state)
+{
+    (void)state;
+    assert_non_null(
+        strstr(body(WF__CHANNEL__MATTERMOST, "https://l/?s=@time&q[]=* @all http://@all"),
+               "https://l/?s=%40time&q%5B%5D=%2A "));
+    assert_null(strstr(e.body, "@all"));
+}
+
 int main(void)
 {
     const struct CMUnitTest tests[] = {
@@ -149,6 +234,11 @@ int main(void)
         cmocka_unit_test_setup_teardown(texts_stay_texts, begin, end),
         cmocka_unit_test_setup_teardown(names_stay_names, begin, end),
         cmocka_unit_test_setup_teardown(answers_are_judged_and_not_quoted, begin, end),
+        cmocka_unit_test_setup_teardown(failures_say_whose_they_are, begin, end),
+        cmocka_unit_test_setup_teardown(voicemail_is_no_delivery, begin, end),
+        cmocka_unit_test_setup_teardown(calls_have_a_language, begin, end),
+        cmocka_unit_test_setup_teardown(twilio_takes_an_api_key, begin, end),
+        cmocka_unit_test_setup_teardown(mattermost_links_survive, begin, end),
     };
     return cmocka_run_group_tests(tests, NULL, NULL);
 }

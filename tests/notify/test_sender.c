@@ -80,7 +80,7 @@ struct wf_trip *wf_courier_send(struct wf_courier *c, const struct wf_dispatch *
     (void)c;
     assert_true(ms > 0 && ms <= WF_ATTEMPT_MS - WF_OUTCOME_MS);
     *t = (struct wf_trip){.done = done, .ctx = ctx, .ms = ms};
-    t->says_repeat = e->body && strstr(e->body, "may be a repeat");
+    t->says_repeat = e->body && !e->body_len && strstr(e->body, "may be a repeat");
     snprintf(t->url, sizeof t->url, "%s", e->url);
     return t;
 }
@@ -145,9 +145,9 @@ static struct sample *add(Wf__Channel channel)
 static void answer(unsigned trip, int status, const char *body)
 {
     assert_true(trip < w.n_trips);
-    w.trips[trip].done(
-        w.trips[trip].ctx,
-        &(struct wf_dispatch_end){true, NULL, status, {(const uint8_t *)body, strlen(body)}});
+    w.trips[trip].done(w.trips[trip].ctx,
+                       &(struct wf_dispatch_end){true, NULL, status,
+                                                 .body = {(const uint8_t *)body, strlen(body)}});
     run();
 }
 
@@ -353,6 +353,57 @@ static void chat_channels_keep_no_page_waiting(void **state)
     assert_int_equal(w.n_trips, WF_PROVIDER_FLIGHTS + 1);
 }
 
+static void pushover_gets_two_requests_at_once_and_every_poll_a_turn(void **state)
+{
+    (void)state;
+    for (int i = 0; i < 3; i++)
+        add(WF__CHANNEL__PUSHOVER);
+    run();
+    assert_int_equal(w.n_trips, 2);
+    answer(0, 200, "{\"status\":1,\"receipt\":\"r1\"}");
+    answer(1, 200, "{\"status\":1,\"receipt\":\"r2\"}");
+    answer(2, 200, "{\"status\":1,\"receipt\":\"r3\"}");
+    for (unsigned i = 3; i < 6; i++) {
+        later();
+        later();
+        answer(i, 200, "{}");
+    }
+    assert_non_null(strstr(w.trips[5].url, "r3"));
+}
+
+static void a_push_service_that_hangs_delays_no_other(void **state)
+{
+    Wf__PushSubscription slow = WF__PUSH_SUBSCRIPTION__INIT;
+    uint8_t point[WF_PUSH_KEY_SIZE];
+    (void)state;
+    assert_true(wf_push_public_key(w.key.push, point));
+    slow.p256dh = (ProtobufCBinaryData){sizeof point, point};
+    slow.auth = (ProtobufCBinaryData){WF_PUSH_AUTH_SIZE, point};
+    Wf__PushSubscription fast = slow;
+    slow.endpoint = "https://slow.test/1";
+    fast.endpoint = "https://fast.test/1";
+    for (int i = 0; i <= WF_PROVIDER_FLIGHTS; i++)
+        add(WF__CHANNEL__WEB_PUSH)->d.subscription = &slow;
+    add(WF__CHANNEL__WEB_PUSH)->d.subscription = &fast;
+    run();
+    assert_string_equal(w.trips[WF_PROVIDER_FLIGHTS].url, fast.endpoint);
+}
+
+static void sent_is_final_only_for_carriers_without_receipts(void **state)
+{
+    (void)state;
+    struct sample *s = add(WF__CHANNEL__SMS);
+    run();
+    answer(0, 201, "{\"sid\":\"SM1\"}");
+    later();
+    answer(1, 200, "{\"status\":\"sent\"}");
+    assert_int_equal(w.outcomes[0], WF__OUTCOME__SENT);
+    s->provider.no_receipts = true;
+    later();
+    answer(2, 200, "{\"status\":\"sent\"}");
+    assert_int_equal(w.outcomes[0], WF__OUTCOME__DELIVERED);
+}
+
 int main(void)
 {
     const struct CMUnitTest tests[] = {
@@ -366,6 +417,11 @@ int main(void)
         cmocka_unit_test_setup_teardown(what_is_cancelled_on_its_way_is_stopped, begin, end),
         cmocka_unit_test_setup_teardown(a_call_rings_on_although_its_report_is_late, begin, end),
         cmocka_unit_test_setup_teardown(polls_go_on_after_a_restart_and_bring_the_answer, begin,
+                                        end),
+        cmocka_unit_test_setup_teardown(pushover_gets_two_requests_at_once_and_every_poll_a_turn,
+                                        begin, end),
+        cmocka_unit_test_setup_teardown(a_push_service_that_hangs_delays_no_other, begin, end),
+        cmocka_unit_test_setup_teardown(sent_is_final_only_for_carriers_without_receipts, begin,
                                         end),
     };
     return cmocka_run_group_tests(tests, NULL, NULL);

@@ -131,6 +131,18 @@ static void only_404_and_410_end_a_subscription(void **state)
     }
 }
 
+static void a_token_is_reused_for_hours(void **state)
+{
+    static struct wf_push_tokens cache;
+    (void)state;
+#define TOKEN(origin, hour)                                                                        \
+    wf_push_cached_authorization(&cache, &a, key.push, origin, "a@b", (hour)*3600000)
+    const char *first = TOKEN("https://a.test", 1);
+    assert_string_not_equal(TOKEN("https://b.test", 1), first);
+    assert_string_equal(TOKEN("https://a.test", 3), first);
+    assert_string_not_equal(TOKEN("https://a.test", 12), first);
+}
+
 int main(void)
 {
     const struct CMUnitTest tests[] = {
@@ -140,6 +152,7 @@ int main(void)
         cmocka_unit_test_setup_teardown(the_longest_page_fits, begin, end),
         cmocka_unit_test_setup_teardown(only_the_providers_own_server_may_be_inside, begin, end),
         cmocka_unit_test_setup_teardown(only_404_and_410_end_a_subscription, begin, end),
+        cmocka_unit_test_setup_teardown(a_token_is_reused_for_hours, begin, end),
     };
     return cmocka_run_group_tests(tests, NULL, NULL);
 }

@@ -27,6 +27,7 @@ static void another_region_and_then_another_provider(void **state)
     for (page.attempts = list; page.n_attempts < 5; page.n_attempts++) {
         const Wf__Provider *p = wf_way_provider(&page, all, 2, &pause);
         Wf__Attempt *a = list[page.n_attempts] = &attempts[page.n_attempts];
+        wf__attempt__init(a);
         a->node = wf_way_node(&page, p, nodes, 4, "a2");
         a->provider = p->name;
         a->outcome = WF__OUTCOME__UNREACHABLE;

@@ -1,0 +1,15 @@
+// SPDX-License-Identifier: Apache-2.0
+// What sending through Twilio has in common with its callbacks. Pure functions, any thread.
+#ifndef WF_NOTIFY_TWILIO_H
+#define WF_NOTIFY_TWILIO_H
+
+#include "notify/message.h"
+
+// Returns the part of the provider's secret with which Twilio signs callbacks, or "".
+const char *wf_twilio_auth_token(const Wf__Provider *p, const char *secret);
+
+// Returns the TwiML <Say> elements that read a page. keys is as for wf_message_speech(). The arena
+// must not fail.
+const char *wf_twilio_say(struct wf_arena *a, const Wf__Delivery *d, bool keys);
+
+#endif

@@ -1,0 +1,24 @@
+// SPDX-License-Identifier: Apache-2.0
+// Interprets the status of a Twilio message or call, whether polled or posted to a callback. Pure
+// functions, any thread.
+#ifndef WF_PAGER_TWILIO_STATUS_H
+#define WF_PAGER_TWILIO_STATUS_H
+
+#include <stdbool.h>
+
+#include "watchfire/internal/v1/pager.pb-c.h"
+
+struct wf_twilio_status {
+    Wf__Outcome outcome; // UNSPECIFIED: still in progress
+    bool recipient_specific;
+    char detail[80];
+};
+
+// answered_by is the result of answering machine detection, or "". error is Twilio's code, or 0.
+struct wf_twilio_status wf_twilio_status_of(const char *status, const char *answered_by,
+                                            long long error);
+
+// True if the error code is about one phone number, and not about the account or the service.
+bool wf_twilio_recipient_error(long long error);
+
+#endif
