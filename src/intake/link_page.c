@@ -374,7 +374,7 @@ static void put_form(struct wf_buf *out, const Wf__Delivery *d, const Wf__PagedP
     }
     put_next(out, a, you, b, now);
     if (b->n_uncovered > 0)
-        wf_buf_printf(out, "<p class=\"fire\">Not included: %zu%s other triggered alert%s</p>\n",
+        wf_buf_printf(out, "<p class=\"fire\">Not included: %zu%s other alert%s</p>\n",
                       b->n_uncovered, b->more_uncovered ? "+" : "", b->n_uncovered > 1 ? "s" : "");
     if (!taken || many || (you && you->needed))
         put_button(out, d->page, "ack", many ? "Acknowledge all" : "Acknowledge");

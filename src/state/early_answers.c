@@ -162,19 +162,25 @@ static bool replay(struct wf_op *op, struct wf_alert *a, const struct early_row 
 void wf_early_answers_apply(struct wf_op *op, const char *service, const char *key)
 {
     struct wf_db *db = &op->s->db;
+    struct wf_keyed_alerts open;
+    bool acknowledged = false;
     struct wf_alert a;
 
-    if (!wf_has_schema(op, WF_SCHEMA_3) || !wf_alert_load(op, wf_route_alert(op, service, key), &a))
+    if (!wf_has_schema(op, WF_SCHEMA_3))
         return;
     struct early_row opened = read_row(db, OPENED, service, key);
     struct early_row resolve = read_row(db, RESOLVE, service, key);
     struct early_row ack = read_row(db, ACKNOWLEDGE, service, key);
 
-    if (opened.alert != a.number && wf_timestamp_ms(a.m->triggered_at) == wf_when(op))
-        replace_row(db, &opened, wf_when(op), "", a.number);
-    // An acknowledgement does not outlast a resolve, and counts once.
-    if (!replay(op, &a, &resolve, WF__ANSWER__RESOLVE) && ack.at > resolve.at &&
-        replay(op, &a, &ack, WF__ANSWER__ACKNOWLEDGE))
+    wf_route_alerts(op, service, key, &open);
+    for (size_t i = 0; i < open.n && wf_alert_load(op, open.number[i], &a); i++) {
+        if (i == 0 && opened.alert != a.number && wf_timestamp_ms(a.m->triggered_at) == wf_when(op))
+            replace_row(db, &opened, wf_when(op), "", a.number);
+        // An acknowledgement does not outlast a resolve.
+        if (!replay(op, &a, &resolve, WF__ANSWER__RESOLVE) && ack.at > resolve.at)
+            acknowledged |= replay(op, &a, &ack, WF__ANSWER__ACKNOWLEDGE);
+    }
+    if (acknowledged) // it counts once
         wf_db_run(db, "DELETE FROM early_answers WHERE subject = ?", "b", ack.subject,
                   sizeof ack.subject);
 }

@@ -72,7 +72,7 @@ with Pager("  last_gasp_seconds: 6\n") as c:
 
     step("the link works, and lists the alert that it does not cover")
     text = ask(other, link)[2]
-    check("Not included: 1 other triggered alert<" in text and "web: unseen" in text, text)
+    check("Not included: 1 other alert<" in text and "web: unseen" in text, text)
     status, headers, _ = ask(other, link + "/ack", "")
     check(status == 200 and headers["Access-Control-Allow-Origin"] == "*", "%d %s" % (status, headers))
     wait_for("the acknowledgement", lambda: states() == dict(wanted, paged="ACKNOWLEDGED"), 60)
