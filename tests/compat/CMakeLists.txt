@@ -10,6 +10,8 @@ function(wf_compat_test name labels timeout)
 endfunction()
 
 wf_compat_test(replay "compat" 600)
+wf_compat_test(stored_data "compat;real" 600)
 
 # These need the release's binaries. The timeout includes building them once.
 wf_compat_test(differential "upgrade" 2400)
+wf_compat_test(rolling_upgrade "upgrade;real" 2400)

@@ -1,8 +1,10 @@
 # SPDX-License-Identifier: Apache-2.0
 """Where the releases and their fixtures are. Importing this module also makes tests/system/lib.py importable."""
+import contextlib
 import functools
 import pathlib
 import re
+import sqlite3
 import subprocess
 import sys
 
@@ -28,3 +30,12 @@ def schema_version(sources):
     headers = [sources / "src/base/version.h", sources / "src/state/schema.h"]
     text = "".join(path.read_text() for path in headers if path.exists())
     return int(re.search(r"WF_SCHEMA_VERSION = (?:WF_SCHEMA_)?(\d+)", text)[1])
+
+
+def query_state(data_dir, sql):
+    with contextlib.closing(sqlite3.connect(f"file:{data_dir}/state/state.db?mode=ro", uri=True)) as state:
+        return state.execute(sql).fetchall()
+
+
+def stored_schema(data_dir):
+    return query_state(data_dir, "PRAGMA user_version")[0][0]

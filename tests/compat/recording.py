@@ -24,13 +24,19 @@ UNCOMPARED = {"events.canonical", "events.hash", "audit.message"}
 
 
 @functools.cache
-def message_types(sources):
-    """The protobuf classes of a source tree: Command, Result and Event."""
+def descriptors(sources):
     packed = subprocess.check_output(["protoc", "-I", sources / "proto", "--include_imports", "-o", "/dev/stdout",
-                                      "watchfire/internal/v1/command.proto", "watchfire/v1/log.proto"])
+                                      *sources.glob("proto/watchfire/**/*.proto")])
     pool = descriptor_pool.DescriptorPool()
     for file in descriptor_pb2.FileDescriptorSet.FromString(packed).file:
         pool.Add(file)
+    return pool
+
+
+@functools.cache
+def message_types(sources):
+    """The protobuf classes of a source tree: Command, Result and Event."""
+    pool = descriptors(sources)
     make = getattr(message_factory, "GetMessageClass", None) or message_factory.MessageFactory(pool).GetPrototype
     return [make(pool.FindMessageTypeByName("watchfire." + name))
             for name in ("internal.v1.Command", "internal.v1.Result", "v1.Event")]

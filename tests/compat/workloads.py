@@ -162,7 +162,8 @@ class Paging:
                 channel=self.pick("CHANNEL_SMS", "CHANNEL_EMAIL", "CHANNEL_PUSHOVER", "CHANNEL_NTFY"),
                 address=self.pick("+44 7700 900123", "+447700900123", "A <a@example.org>", "ü@example.org"))))),
             dict(create_probe=dict(dry_run=True, probe=dict(
-                name="home", url="https://example.org", service="web", pattern=self.pick("ok", "(?i)ok", r"\d+", "(")))),
+                name="home", url="https://example.org", service="web",
+                pattern=self.pick("ok", "(?i)ok", r"\d+", "(")))),
             dict(clock=dict(name="UTC", time_zones="2026a", starts=[START_MS // 60000 - 1440], offsets=[0]),
                  create_silence=dict(dry_run=True, silence=dict(
                      name="night", service="web", matchers=["a=b"], time_zone="UTC",
@@ -229,9 +230,10 @@ class Paging:
                 dict(action="INTAKE_ACTION_" + action, signal=dict(key=key, summary="spooled", severity=1))]))
 
         items = [self.spool_item(began, command=encoded(self.pack(**event("TRIGGER")))),
-                 self.spool_item(began, page=dict(made_ms=began, since_ms=began, subject="web", alerts=[alert], page=dict(
-                     alias=page, key=f"p{page}", kind=1, contact=contact, user=user, channel=channel, alert=alert,
-                     alerts=1, attempts=[dict(provider="sms0", node="iad-1", outcome=self.pick(0, 1, 2, 6))])))]
+                 self.spool_item(began, page=dict(
+                     made_ms=began, since_ms=began, subject="web", alerts=[alert], page=dict(
+                         alias=page, key=f"p{page}", kind=1, contact=contact, user=user, channel=channel, alert=alert,
+                         alerts=1, attempts=[dict(provider="sms0", node="iad-1", outcome=self.pick(0, 1, 2, 6))])))]
         later = [event("RESOLVE"), event("RESOLVE"), event("ACKNOWLEDGE"), event("TRIGGER"), self.event(),
                  self.response(), dict(answer=dict(page=page, answer=self.pick(1, 2)))]
         for position, fields in enumerate(self.some(later, 3), 1):

@@ -1,0 +1,167 @@
+# SPDX-License-Identifier: Apache-2.0
+"""The cluster of the fixtures: three nodes, the CLI and a webhook receiver.
+
+Stored data contains addresses and times. So the cluster runs on fixed ports in a private network namespace, and
+libfaketime sets the clock of its binaries.
+"""
+import contextlib
+import hmac
+import http.client
+import http.server
+import json
+import os
+import pathlib
+import ssl
+import subprocess
+import sys
+import threading
+import types
+import uuid
+
+import common  # noqa: F401
+from lib import check, clock_ahead, procs, wait_for
+
+NODES = {"fra-1": "127.0.0.1:7411", "iad-1": "127.0.0.1:7412", "syd-1": "127.0.0.1:7413"}
+PUBLIC_URL = "https://page.example.org"
+WEBHOOK_PORT, WEBHOOK_SECRET = 7400, "fixture-webhook-secret"
+X509_V_FLAG_NO_CHECK_TIME = 0x200000
+PATIENCE_S = 90
+
+
+def enter_private_network():
+    """Starts the script again in a network namespace that has only loopback."""
+    if not os.environ.pop("WF_PRIVATE_NETWORK", None):
+        os.execvpe("unshare", ["unshare", "--net", *(["--map-root-user"] if os.geteuid() else []),
+                               sys.executable, *sys.argv], dict(os.environ, WF_PRIVATE_NETWORK="1"))
+    subprocess.run(["ip", "link", "set", "lo", "up"], check=True)
+
+
+def real_time():
+    """The time to which libfaketime adds its offset, also when this script itself runs under faketime."""
+    return int(subprocess.check_output(["date", "+%s"], env={}))
+
+
+class Webhook(http.server.BaseHTTPRequestHandler):
+    """Keeps the pages that are signed with the provider's secret."""
+
+    def do_POST(self):
+        body = self.rfile.read(int(self.headers["Content-Length"]))
+        signed = dict(part.split("=") for part in self.headers.get("Watchfire-Signature", "t=,v1=").split(","))
+        if signed["v1"] == hmac.new(WEBHOOK_SECRET.encode(), signed["t"].encode() + b"." + body, "sha256").hexdigest():
+            self.server.pages.append(json.loads(body))
+        self.send_response(204)
+        self.end_headers()
+
+    def log_message(self, *args):
+        pass
+
+
+class Deployment:
+    def __init__(self, build, now):
+        self.build, self.offset = pathlib.Path(build), now - real_time()
+        self.home = pathlib.Path(procs.directory("wf-compat-"))
+        self.folder = self.home / "acme"
+        self.processes = {}
+        self.webhook = http.server.ThreadingHTTPServer(("127.0.0.1", WEBHOOK_PORT), Webhook)
+        self.webhook.pages = []
+        threading.Thread(target=self.webhook.serve_forever, args=[0.05], daemon=True).start()
+
+    def __enter__(self):
+        return self
+
+    def __exit__(self, failure, *rest):
+        for name, process in self.processes.items():
+            process.kill()
+            if failure:
+                print(f"--- log of {name}\n{process.tail()}")
+        self.webhook.shutdown()
+        self.webhook.server_close()
+
+    def now(self):
+        return real_time() + self.offset
+
+    def config(self, node):
+        return self.folder / "nodes" / node / "watchfired.yaml"
+
+    def data(self, node):
+        return self.folder / "nodes" / node / "data"
+
+    def argv(self, program, *args):
+        return [*clock_ahead(self.offset), f"WATCHFIRE_CONFIG={self.folder}/users/root/config.yaml", "no_proxy=*",
+                "ASAN_OPTIONS=verify_asan_link_order=0:" + os.environ.get("ASAN_OPTIONS", ""),
+                self.build / program, *args]
+
+    def run(self, program, *args, stdin="", codes=(0,)):
+        done = subprocess.run(self.argv(program, *args), input=stdin, capture_output=True, encoding="utf-8",
+                              cwd=self.home, timeout=PATIENCE_S)
+        check(done.returncode in codes, f"{program} {args} exited with {done.returncode}: {done.stdout}{done.stderr}")
+        return done
+
+    def cli(self, *args, **options):
+        return self.run("watchfire", *args, **options).stdout
+
+    def start(self, *flags):
+        for node in NODES:
+            self.processes[node] = procs.Process(self.argv("watchfired", "--config", self.config(node), *flags),
+                                                 self.home / f"{node}.log")
+        for node, process in self.processes.items():
+            wait_for(node + " to be ready",
+                     lambda: not process.alive() or self.http("/readyz", node=node).status == 200, PATIENCE_S)
+            check(process.alive(), f"{node} exited with {process.child.returncode}")
+
+    def http(self, path, body=None, node="fra-1", user=None, **headers):
+        """The status is 503 if the node does not answer. user names a client certificate."""
+        tls = ssl.create_default_context(cafile=self.folder / "ca/ca.pem")
+        tls.verify_flags = X509_V_FLAG_NO_CHECK_TIME
+        if user:
+            tls.load_cert_chain(self.folder / "users" / user / "user.pem", self.folder / "users" / user / "user.key")
+        is_json = isinstance(body, dict)
+        headers["content-type"] = "application/json" if is_json else "application/x-www-form-urlencoded"
+        try:
+            with contextlib.closing(http.client.HTTPSConnection(NODES[node], context=tls, timeout=30)) as connection:
+                connection.request("GET" if body is None else "POST", path, json.dumps(body) if is_json else body,
+                                   headers)
+                answer = connection.getresponse()
+                return types.SimpleNamespace(status=answer.status, text=answer.read().decode(), headers=answer.headers)
+        except (OSError, http.client.HTTPException) as error:
+            return types.SimpleNamespace(status=503, text=str(error), headers={})
+
+    def request(self, path, body=None, **options):
+        """Like http(), and repeats the request while the node is unavailable."""
+        return wait_for("an answer from " + path, lambda: (
+            (answer := self.http(path, body, **options)).status not in (429, 503, 504) and answer), PATIENCE_S)
+
+    def call(self, method, request, node="fra-1", user="root"):
+        """method is like "Alert/GetAlert"."""
+        answer = self.request("/watchfire.v1." + method.replace("/", "Service/"), request, node=node, user=user)
+        check(answer.status == 200, f"{method} {request}: {answer.text}")
+        return json.loads(answer.text)
+
+    def write(self, method, by="root", **request):
+        return self.call(method, dict(request, requestId=uuid.uuid4().hex), user=by)
+
+    def event(self, key, name, action="trigger", **payload):
+        answer = self.request("/v2/enqueue", dict(routing_key=key, event_action=action, dedup_key=name,
+                                                  payload=dict(dict(summary=name), **payload)))
+        check(answer.status == 202, f"{action} of {name}: {answer.text}")
+        return answer
+
+    def pages(self, user, words):
+        return [page for page in self.webhook.pages if page["to"] == user and words in page["title"]]
+
+    def page(self, user, words):
+        return wait_for(f'a page to {user} with "{words}"', lambda: self.pages(user, words), PATIENCE_S)[0]
+
+    def alert(self, key):
+        """The newest alert with that deduplication key, or {}."""
+        alerts = self.call("Alert/ListAlerts", {})["alerts"]
+        return next((alert for alert in alerts if alert["signal"].get("key") == key), {})
+
+    def settle(self):
+        """Waits until all nodes have applied the same entries, and returns (index, digest)."""
+        def level():
+            seen = [self.call("Cluster/GetClusterStatus", {}, node) for node in NODES]
+            return len({status["appliedIndex"] for status in seen}) == 1 and seen
+        seen = wait_for("all nodes to reach one index", level, PATIENCE_S)
+        check(len({status["digest"] for status in seen}) == 1, f"the digests differ: {seen}")
+        return int(seen[0]["appliedIndex"]), seen[0]["digest"]

@@ -1,0 +1,82 @@
+# Every section of `watchfire apply`. make_fixtures.py copies this file into the fixtures.
+users:
+  - {name: ada, display_name: Ada Lovelace, role: commander, time_zone: Europe/London, no_reports: true}
+  - {name: bob, display_name: Bob Müller, default_rules: [{channel: voice, urgency: high, after: 2m}]}
+  - {name: cat}
+  - {name: dan}
+  - {name: eve}
+  - {name: deploy, kind: service, role: viewer}
+teams:
+  - {name: runtime, display_name: Runtime, manager: ada, members: &all [ada, bob, cat], chat_channel: "#runtime"}
+schedules:
+  - name: primary
+    time_zone: Europe/Prague
+    layers:
+      - {users: *all, unit: week, first_handover: "2016-01-04T09:00"}
+      - name: nights
+        users: [bob, "", cat]
+        unit: day
+        length: 2
+        first_handover: "2016-01-04T22:00"
+        hours: [{starts: "22:00", ends: "06:00", weekdays: [monday, friday]}]
+policies:
+  - {name: two-steps, steps: [{users: [ada], wait: 30m}, {users: [bob], wait: 1h}]}
+  - {name: cat, steps: [{users: [cat], wait: 1h}]}
+  - {name: dan, steps: [{users: [dan], wait: 1h}]}
+  - {name: eve, steps: [{users: [eve], wait: 3600s}]}
+  - name: runtime
+    repeats: 2
+    steps: [{schedules: [primary], wait: 5m}, {teams: [runtime], round_robin: true}, {managers_of: [runtime]}]
+checklists:
+  - {name: sunset, points: [{name: data, text: Its data is archived}]}
+services:
+  - {name: web, team: runtime, policy: two-steps, runbook_url: "https://wiki.example.org/web"}
+  - {name: db, policy: cat, urgent_from: error, ack_timeout: 8h}
+  - {name: queue, policy: dan}
+  - {name: mail, policy: eve}
+  - name: shop
+    policy: runtime
+    shadow: true
+    depends_on: [db]
+    group_by: [env]
+    time_zone: America/Lima
+    support_hours: [{starts: "09:00", ends: "17:00"}]
+  - {name: old-router, stage: deactivated, board_group: kernel, checks: [{point: data, owner: ada, evidence: archived}]}
+routes:
+  - {name: shop, service: db, matchers: [app=shop], to_service: shop}
+  - {name: by-label, service: db, matchers: ['owner=~".+"'], to_label: owner, position: 5}
+silences:
+  - {name: staging, service: db, matchers: [env=staging], ends_at: "2016-06-20T00:00:00Z", comment: Load test}
+  - name: reindexing
+    matchers: ['job=~"index.*"']
+    time_zone: Asia/Tokyo
+    hours: [{starts: "02:00", ends: "03:00", weekdays: [sunday]}]
+heartbeats:
+  - {name: backup, service: db, every: 25h, grace: 10m}
+probes:
+  - {name: home, url: "https://www.example.org/", service: web, every: 1m, expect: Welcome, paused: true}
+vitals:
+  - {name: orders, source: pushed, warn_below: 100, bad_below: 70, unit: /min, fresh_for: 1h}
+providers:
+  - {name: hook, channel: webhook, url: "http://127.0.0.1:7400/", unprobed: true}
+  - {name: smtp, channel: email, url: "smtp://127.0.0.1:7425", sender: pager@example.org, disabled: true}
+  - {name: sms, channel: sms, url: &closed "https://127.0.0.1:7443", account: AC1, sender: "+15550000000", disabled: true}
+  - {name: voice, channel: voice, url: *closed, account: AC1, sender: "+15550000000", regions: [iad], disabled: true}
+  - {name: ntfy, channel: ntfy, url: *closed, rank: 2, disabled: true}
+  - {name: pushover, channel: pushover, url: *closed, disabled: true}
+  - {name: slack, channel: slack, url: *closed, chat_channel: "#alerts", disabled: true}
+  - {name: mattermost, channel: mattermost, url: *closed, disabled: true}
+  - {name: script, channel: exec, program: ring, disabled: true}
+sites:
+  - {name: status, display_name: Acme Status, url: "https://status.example.org", groups: [Shop, API], webhooks: true}
+maintenances:
+  - name: upgrade
+    display_name: Database upgrade
+    body: The shop is read-only.
+    groups: [Shop]
+    starts_at: "2016-06-18T02:00:00Z"
+    ends_at: "2016-06-18T04:00:00Z"
+overrides:
+  - {schedule: primary, user: dan, starts_at: "2016-06-16T08:00:00Z", ends_at: "2016-06-17T08:00:00Z", reason: Dentist}
+keys:
+  - {service: shop, name: imported, sha256: "5f54227b74fbba7743c47cd286b4873f2e17331518d56facfc03e34cde4a0950"}

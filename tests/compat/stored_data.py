@@ -1,0 +1,187 @@
+#!/usr/bin/python3
+# SPDX-License-Identifier: Apache-2.0
+"""This build opens, migrates and goes on using everything that each release has written."""
+import contextlib
+import os
+import shutil
+import subprocess
+
+import common
+import recording
+from deployment import NODES, PATIENCE_S, Deployment, enter_private_network
+from lib import check, step, wait_for, watchfire
+
+BUILD = os.path.abspath(os.path.dirname(watchfire.binary("watchfired")))
+SCHEMA = common.schema_version(common.ROOT)
+# These fields describe the moment of the read or the running cluster, not stored contents.
+UNCOMPARED = {"read", "indexedSeq"}
+# A restore sets these times of open alerts to the present, as the release does.
+SET_BY_RESTORE = {"heldAt", "rulesDoneAt"}
+
+
+def differences(old, new, path, ignored):
+    """Fields that the release does not have are the only tolerated difference."""
+    if isinstance(old, dict) and isinstance(new, dict):
+        for field in old.keys() - ignored:
+            yield from differences(old[field], new.get(field), f"{path}.{field}", ignored)
+    elif isinstance(old, list) and isinstance(new, list) and len(old) == len(new):
+        for position, pair in enumerate(zip(old, new)):
+            yield from differences(*pair, f"{path}[{position}]", ignored)
+    elif old != new:
+        yield f"{path} was {old!r:.300} and is {new!r:.300}"
+
+
+def compare_contents(d, facts, node, ignored=UNCOMPARED):
+    last = int(d.call("Cluster/GetClusterStatus", {}, node)["lastSeq"])
+    wait_for("the search index", lambda: int(d.call("Log/SearchEvents", dict(query="any"), node).get("indexedSeq", 0))
+             >= last, PATIENCE_S)
+    found = []
+    for method, request, old in facts["contents"]:
+        new = d.call(method, request, node)
+        if method == "Access/ListAuditEntries":  # it has grown since, and lists the newest first
+            new["entries"] = new["entries"][-len(old["entries"]):]
+        found += differences(old, new, f"{method}({request})", ignored)
+    check(not found, f"the contents at {node} have changed:\n" + "\n".join(found))
+
+
+@contextlib.contextmanager
+def unpacked(release, now):
+    with Deployment(BUILD, now) as d:
+        subprocess.run(["tar", "-x", "--no-same-owner", "-f", release / "cluster.tar.xz", "-C", d.home], check=True)
+        yield d
+
+
+def start_and_migrate(d):
+    d.start()
+    wait_for("the migration", lambda: all(common.stored_schema(d.data(node)) == SCHEMA for node in NODES), PATIENCE_S)
+
+
+def check_credentials(d, facts):
+    def status(**credential):
+        return d.request("/watchfire.v1.AccessService/WhoAmI", {}, origin=origin, **credential).status
+
+    origin = "https://" + NODES["fra-1"]
+    check(status(authorization="Bearer " + facts["token"]) == 200, "the token is refused")
+    check(status(authorization="Bearer " + facts["revoked_token"]) == 401, "the revoked token works")
+    check(status(cookie=facts["cookie"]) == 200, "the browser session is refused")
+    check(status(user="ada") == 200, "the user certificate is refused")
+    check(d.http("/watchfire.v1.AccessService/WhoAmI", {}, user="bob").status != 200, "the revoked certificate works")
+    check("set-cookie" in d.request(facts["login_link"], "", origin=origin).headers, "the login link is refused")
+    check("BEGIN:VEVENT" in d.request(facts["calendar"]).text, "the calendar link shows no shifts")
+    check(d.request(f"/ping/{facts['keys']['db']}/backup").status == 200, "the heartbeat URL is refused")
+
+
+def check_stored_matchers(d):
+    """8e970c2b took everything after the operator as the value. Its silences must not begin to hide other alerts."""
+    cases = [(dict(stage="'test'"), "SILENCED"), (dict(a="b,c=d"), "SILENCED"), (dict(team="=db"), "SILENCED"),
+             (dict(env="staging"), "SILENCED"), (dict(stage="test", a="b", c="d", team="db"), "TRIGGERED")]
+    for labels, state in cases:
+        alert = d.write("Alert/TriggerAlert", service="db", signal=dict(key=str(labels), summary="matchers", labels=[
+            dict(name=name, value=value) for name, value in labels.items()]))["alert"]
+        check(alert["state"] == "ALERT_STATE_" + state, f"an alert with {labels} is {alert['state']}")
+
+
+def test_contents(release, facts):
+    with unpacked(release, facts["stopped_at"] + 10) as d:
+        step("the configuration and the data directories verify")
+        for node in NODES:
+            d.run("watchfired", "--check-config", d.config(node))
+            d.run("watchfired", "verify", "--config", d.config(node))
+
+        step("all contents survive the migration, also on a node that has only its snapshot and log")
+        (d.data("fra-1") / "spool").unlink()  # it would add alerts: see test_spools()
+        shutil.rmtree(d.data("syd-1") / "state")
+        start_and_migrate(d)
+        d.settle()
+        for node in NODES:
+            compare_contents(d, facts, node)
+
+        step("the log export verifies, and today's export has the same events")
+        d.cli("log", "verify", d.folder / "log-export")
+        d.cli("log", "verify")
+        d.cli("log", "export", "today")
+        check((d.home / "today").read_bytes().startswith((d.folder / "log-export").read_bytes()), "the exports differ")
+
+        step("the YAML files still describe the cluster")
+        for path in "resources.yaml", "export":
+            done = d.run("watchfire", "apply", d.folder / path, "--dry-run")
+            check("Nothing to change" in done.stdout + done.stderr, f"{path}: {done.stdout}{done.stderr}")
+
+        step("credentials and stored matchers keep their meaning")
+        check_credentials(d, facts)
+        if release.name == "8e970c2b":
+            check_stored_matchers(d)
+
+        step("the migrated data directories open again")
+        for node, process in d.processes.items():
+            check(process.stop(PATIENCE_S) == 0, node + " did not stop cleanly")
+            d.run("watchfired", "verify", "--config", d.config(node))
+        d.offset += 1800
+        d.start()
+
+        step("half an hour later the alert escalates; its old link acknowledges, and its old key resolves")
+        d.page("bob", "escalating")
+        check(not d.pages("ada", "escalating"), "the first step was paged again")
+        acknowledge_by_link(d, facts["page_link"], "escalating", "ada")
+        d.event(facts["keys"]["web"], "escalating", "resolve")
+        wait_for("the resolve", lambda: d.alert("escalating")["state"] == "ALERT_STATE_RESOLVED", PATIENCE_S)
+        d.settle()
+
+
+def acknowledge_by_link(d, link, key, user):
+    check(key in d.request(link, node="iad-1").text, f"the link does not show {key}")
+    answer = d.request(link, "do=ack", node="iad-1")
+    check(answer.status == 200, answer.text)
+    wait_for("the acknowledgement", lambda: d.alert(key).get("acknowledgedBy") == user, PATIENCE_S)
+
+
+def test_spools(release, facts):
+    with unpacked(release, facts["stopped_at"] + 10) as d:
+        step("the node's spool is merged, and the link that was sent without a quorum works")
+        start_and_migrate(d)
+        wait_for("the spool", lambda: d.alert("spooled and resolved").get("resolvedAt"), PATIENCE_S)
+        proof = d.call("Alert/ProveAlert", dict(alertId=d.alert("spooled")["id"]))
+        spooled = {line["record"]["action"] for line in proof["lines"] if line["record"].get("noQuorum") == "fra"}
+        check({"PAGER_ACTION_TRIGGERED", "PAGER_ACTION_ATTEMPT"} <= spooled, f"the notification log is {proof}")
+        d.settle()
+        acknowledge_by_link(d, facts["spooled_link"], "spooled", "dan")
+
+        step("the CLI sends the event in its spool")
+        d.cli("event", "--flush", "--spool", d.folder / "event-spool")
+        d.page("eve", "from cron")
+
+
+def test_restore(release, facts, backup):
+    with unpacked(release, facts["stopped_at"] + 10) as d:
+        step(f"a cluster that is restored from {backup} has all contents, and pages")
+        source = shutil.move(d.folder / backup, d.home)
+        for node in NODES:
+            shutil.rmtree(d.data(node))
+            d.data(node).mkdir(0o700)
+            d.cli("cluster", "restore", source, "-y", "--config", d.config(node), stdin=facts["backup_key"] + "\n")
+        start_and_migrate(d)
+        compare_contents(d, facts, "fra-1", UNCOMPARED | SET_BY_RESTORE)
+        d.event(facts["keys"]["mail"], "after the restore")
+        d.page("eve", "after the restore")
+
+
+def test_yaml(release, facts):
+    with unpacked(release, facts["stopped_at"] + 10) as d:
+        step("the configuration starts a new cluster, and the YAML creates the same resources there")
+        for node in NODES:
+            shutil.rmtree(d.data(node))
+        d.start("--bootstrap")
+        d.cli("apply", d.folder / "resources.yaml", "-y")
+        (d.folder / "export/silences.yaml").unlink()  # it also has the silences that were created by the API
+        done = d.run("watchfire", "apply", d.folder / "export", "--dry-run", "--prune")
+        check("Nothing to change" in done.stdout + done.stderr, done.stdout + done.stderr)
+
+
+enter_private_network()
+for folder in common.RELEASES:
+    expected = recording.load(folder / "expected.json.xz")
+    test_contents(folder, expected)
+    test_spools(folder, expected)
+    test_restore(folder, expected, "backup.db")
+    test_restore(folder, expected, "nodes/fra-1/data/backups")
+    test_yaml(folder, expected)
