@@ -21,16 +21,17 @@ class Scenario:
     about: str
     prepare: object  # a function of the world too, or None: what is to be done before the nodes start
     downs: object = None  # the most events that may call a member down or a region lost; None: any number
+    build: object = None  # a function that runs before the namespaces are entered, where it has the network
 
 
 _found = {}
 
 
 def scenario(name, rows, nodes=5, topology="flat:80:5", storage="plain", seconds=30, settle_s=60,
-             prepare=None, downs=None):
+             prepare=None, downs=None, build=None):
     def register(function):
         _found[name] = Scenario(name, rows, function, nodes, topology, storage, seconds, settle_s,
-                                " ".join((function.__doc__ or "").split()), prepare, downs)
+                                " ".join((function.__doc__ or "").split()), prepare, downs, build)
         return function
     return register
 

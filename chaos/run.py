@@ -47,6 +47,8 @@ def main():
     options.seconds = options.seconds or chosen.seconds
     print("chaos: %s, %d s, seed %d, topology %s" % (
         chosen.name, options.seconds, options.seed, options.topology), flush=True)
+    if chosen.build:
+        chosen.build()
 
     def work(folder):
         import judge  # gRPC must not be loaded before the fork

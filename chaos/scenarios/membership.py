@@ -1,6 +1,7 @@
 # SPDX-License-Identifier: Apache-2.0
 """Members that come and go while things fail, and versions that differ: rows 42 and 43 of the matrix."""
 import os
+import subprocess
 import time
 
 import nemesis
@@ -128,19 +129,25 @@ def crash_during(w, method, fields):
     w.wait_for("%s to be back" % leader.name, lambda: w.serves(leader), 60)
 
 
+def older_build():
+    """WF_OTHER_BUILD, or the cached build of WF_OTHER_COMMIT, or that of the latest release."""
+    script = os.path.join(watchfire.ROOT, "tests", "compat", "release.sh")
+    return os.environ.get("WF_OTHER_BUILD") or subprocess.check_output(
+        [script, os.environ.get("WF_OTHER_COMMIT", "")], text=True).strip()
+
+
 def begin_older(w):
-    w.other_program = other_program(w)
+    w.other_program = os.path.join(older_build(), "watchfired")
     for node in w.nodes:
         node.program = w.other_program
 
 
-@scenario("upgrade", rows=[43], seconds=20, settle_s=90, prepare=begin_older)
+@scenario("upgrade", rows=[43], seconds=20, settle_s=90, prepare=begin_older, build=older_build)
 def upgrade(w):
     """A cluster that began with an older build goes to this one under load, node by node: all but the
     leader up, two of them back, all up, two back. These serve, or the state has gone on to a version that
     the older program does not know, and they say so. WF_OTHER_BUILD names the older build, or
-    WF_OTHER_COMMIT its commit; without both the same sources are built with another version's name, which
-    shows that nothing hangs on it, and nothing about changed formats."""
+    WF_OTHER_COMMIT its commit; the default is the latest release."""
     *most, last = w.others(w.leader()) + [w.leader()]
     back = most[:2]
     for node in most:
@@ -202,21 +209,13 @@ def mix_programs(w, other):
 
 
 def other_program(w):
-    """watchfired of WF_OTHER_BUILD, or of the commit WF_OTHER_COMMIT, or of the same sources."""
-    folder, commit = os.environ.get("WF_OTHER_BUILD"), os.environ.get("WF_OTHER_COMMIT")
-    if not folder:
-        folder = os.path.join(os.path.dirname(w.cluster.program), "other-" + (commit or "version"))
-        build_other(w, unpacked(commit, folder + "-sources") if commit else watchfire.ROOT, folder)
+    """For the soak, which needs one schema version: watchfired of WF_OTHER_BUILD, or of the commit WF_OTHER_COMMIT, or
+    of the same sources."""
+    if os.environ.get("WF_OTHER_BUILD") or os.environ.get("WF_OTHER_COMMIT"):
+        return os.path.join(older_build(), "watchfired")
+    folder = os.path.join(os.path.dirname(w.cluster.program), "other-version")
+    build_other(w, watchfire.ROOT, folder)
     return os.path.join(folder, "watchfired")
-
-
-def unpacked(commit, folder):
-    """The sources of a commit."""
-    os.makedirs(folder, exist_ok=True)
-    tar = os.path.join(folder, "sources.tar")
-    run("git", "-C", watchfire.ROOT, "archive", "--output", tar, commit)
-    run("tar", "-x", "-f", tar, "-C", folder)
-    return folder
 
 
 def build_other(w, sources, folder):
