@@ -196,6 +196,14 @@ static bool takes_over(const struct wf_case *c, const Wf__Alert *m)
            wf_policy_of(c->db, c->arena, c->service)->n_steps > 0;
 }
 
+// Asks the table, because may_have.routes differs between nodes once the last route is deleted.
+static bool needs_fan_out(const struct wf_case *c, const Wf__Alert *open)
+{
+    return wf_fans_out(c->signal, open) &&
+           ((open && strcmp(open->service, c->service->name) != 0) ||
+            wf_db_int(c->db, 0, "SELECT 1 FROM routes WHERE service = ?", "s", c->service->name));
+}
+
 Wf__Alert *wf_route_signal(struct wf_op *op, const Wf__Actor *by, const Wf__Service *service,
                            const Wf__Signal *s)
 {
@@ -204,14 +212,16 @@ Wf__Alert *wf_route_signal(struct wf_op *op, const Wf__Actor *by, const Wf__Serv
 
     if (!op->s->may_have.routes)
         return wf_alert_signal(op, by, service, s);
-    const Wf__Signal *fit = wf_alert_fit(op, s);
+    Wf__Signal *fit = wf_alert_fit(op, s);
     int64_t steps = wf_route_steps(fit);
     struct wf_case c = {db, op->arena, service, fit, op->time, steps};
     struct wf_keyed_alerts keyed;
     wf_route_open_all(db, service->name, s->key, &keyed);
     bool open = keyed.n > 0 && wf_alert_load(op, keyed.number[0], &a) && a.service;
-    if (wf_has_schema(op, WF_SCHEMA_3) && (keyed.n > 1 || wf_fans_out(fit, open ? a.m : NULL)))
+    if (wf_has_schema(op, WF_SCHEMA_3) && (keyed.n > 1 || needs_fan_out(&c, open ? a.m : NULL))) {
+        fit->summary = *s->summary ? fit->summary : ""; // a missing summary is no update
         return wf_fan_out(op, by, &c, &keyed);
+    }
     if (open && !a.m->doubted && c.signal->severity >= a.m->signal->severity &&
         (s->ticket || !a.m->signal->ticket))
         return wf_alert_signal_to(op, by, a.service, s, a.number);

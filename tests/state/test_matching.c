@@ -170,6 +170,27 @@ static void new_matchers_are_normalized_or_refused(void **state)
     assert_string_equal(r->alerts[0]->id, "ALT-1");
 }
 
+// Otherwise a node that has restarted since would log other events.
+static void a_deleted_route_leaves_no_trace(void **state)
+{
+    (void)state;
+    char json[2000];
+    char *p = stpcpy(json, "'labels':[{'name':'responder','value':'x','more_values':['y'");
+
+    for (int i = 0; i < WF_RECIPIENTS_MAX; i++)
+        p += snprintf(p, 20, ",'%d'", i);
+    stpcpy(p, "]}]");
+    two_services();
+    route("r", "'responder=DB'", "db");
+    item("TRIGGER", "a", json);
+    got("0 sam NTFY ALT-1");
+    ok("ada", "delete_route", "'name':'r'");
+    until(400);
+    item("TRIGGER", "b", json);
+    got("400 sam NTFY ALT-2");
+    assert_int_equal(recorded("too many recipients"), 1);
+}
+
 static int open_at_schema_2(void **state)
 {
     world_schema = WF_SCHEMA_2;
@@ -229,6 +250,7 @@ int main(void)
         PAGING_TEST(new_matchers_are_normalized_or_refused),
         cmocka_unit_test_setup_teardown(stored_matchers_keep_their_meaning_and_are_reported,
                                         open_at_schema_2, rig_close),
+        PAGING_TEST(a_deleted_route_leaves_no_trace),
         PAGING_TEST(updated_text_is_kept_and_pages_nobody),
     };
     return cmocka_run_group_tests(tests, NULL, NULL);
