@@ -28,6 +28,8 @@ static int read_file(struct wf_cli *cli, struct wf_setup *s, const char *path, s
     int rc = wf_file_read(path, cli->in, &text, err);
     if (rc == WF_OK)
         wf_setup_read(s, path, text.data, text.len);
+    if (rc == WF_OK && text.len == 0)
+        wf_cli_aside(cli, "warning: %s is empty", path);
     wf_buf_free(&text);
     return rc;
 }
