@@ -9,6 +9,7 @@
 
 #include "base/arena.h"
 #include "base/limits.h"
+#include "base/utf8.h"
 
 // Parsing takes quadratic time in the nesting depth, and misnested tags multiply the nodes.
 enum { TAGS_MAX = 8000, TREE_BYTES_MAX = 64 * 1024 * 1024 };
@@ -81,8 +82,9 @@ static void separate(GString *text, char with)
 
 static void put_text(struct writer *w, const char *s)
 {
-    for (; *s; s = g_utf8_next_char(s)) {
-        gunichar c = g_utf8_get_char(s);
+    for (const char *end = s + strlen(s); s < end;) {
+        uint32_t c;
+        s += wf_utf8_next(s, (size_t)(end - s), &c); // an entity out of range can give any byte
         if (g_unichar_isspace(c) && !w->preformatted)
             separate(w->text, ' ');
         else
