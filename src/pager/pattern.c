@@ -2,6 +2,7 @@
 // Thompson's construction: all ways through the program are followed side by side.
 #include "pager/pattern.h"
 
+#include <stdlib.h>
 #include <string.h>
 
 #include "base/limits.h"
@@ -302,4 +303,112 @@ bool wf_pattern_matches(const char *pattern, const char *text, int64_t *steps)
     }
     *steps -= p.work;
     return matches && *steps >= 0;
+}
+
+// --- searching a stream -------------------------------------------------------------------------
+
+// A lazy DFA. A state is a set of reached instructions, and remembers which state each character
+// has led to. Only new transitions cost steps, so the length of a text hardly matters.
+enum { STATES = 64, CLASSES = 256, ASCII = 128, START = 0 };
+
+struct search_state {
+    uint64_t set[WF_PATTERN_MAX / 64 + 1];
+    uint8_t next[CLASSES]; // START: not yet known
+};
+
+struct wf_pattern_search {
+    struct program program;
+    struct reached now, next;
+    int64_t steps;
+    bool found;
+    int current, n_states, n_wide;
+    struct search_state states[STATES];
+    int wide[]; // the pattern's characters beyond ASCII
+};
+
+struct wf_pattern_search *wf_pattern_search_new(const char *pattern, int64_t steps)
+{
+    struct wf_pattern_search *s = calloc(1, sizeof *s + strlen(pattern) * sizeof *s->wide);
+
+    if (!s)
+        return NULL;
+    compile(&s->program, pattern);
+    s->steps = s->program.fault ? -1 : steps;
+    s->n_states = START + 1;
+    while (*pattern) {
+        int c = take_character(&pattern);
+        if (c >= ASCII)
+            s->wide[s->n_wide++] = c;
+    }
+    return s;
+}
+
+// Characters that compare alike with all of the pattern's characters share their transitions.
+static int class_of(const struct wf_pattern_search *s, int c)
+{
+    int class = c < ASCII ? c : ASCII;
+
+    for (int i = 0; c >= ASCII && i < s->n_wide; i++)
+        class += (s->wide[i] < c) + (s->wide[i] <= c);
+    return class;
+}
+
+// Runs the program over one character or the end (-1), and leaves the result in s->next.
+static void search_step(struct wf_pattern_search *s, int c)
+{
+    reach(&s->now, 0); // a match may begin anywhere
+    for (int word = 0; word <= s->program.n / 64; word++)
+        for (uint64_t bits = s->states[s->current].set[word]; bits; bits &= bits - 1)
+            reach(&s->now, word * 64 + __builtin_ctzll(bits));
+    s->found = advance(&s->program, &s->now, &s->next, s->current == START, c);
+}
+
+// Moves to the state for s->next, which it empties. A full cache starts over.
+static void enter_state(struct wf_pattern_search *s, int class)
+{
+    struct search_state state = {.set = {0}};
+    int to = START + 1;
+
+    while (s->next.n > 0) {
+        int i = s->next.list[--s->next.n];
+        s->next.has[i] = false;
+        state.set[i / 64] |= UINT64_C(1) << i % 64;
+    }
+    while (to < s->n_states && memcmp(s->states[to].set, state.set, sizeof state.set) != 0)
+        to++;
+    if (to == STATES)
+        to = s->n_states = START + 1;
+    else if (class < CLASSES)
+        s->states[s->current].next[class] = (uint8_t)to;
+    if (to == s->n_states)
+        s->states[s->n_states++] = state;
+    s->current = to;
+}
+
+void wf_pattern_search_feed(struct wf_pattern_search *s, const char *text, size_t len)
+{
+    for (const char *end = text + len; text < end && !s->found && s->program.work <= s->steps;) {
+        int c = take_character(&text), class = class_of(s, c);
+        int to = class < CLASSES ? s->states[s->current].next[class] : START;
+        if (to != START) {
+            s->current = to;
+        } else {
+            search_step(s, c);
+            enter_state(s, class);
+        }
+    }
+}
+
+bool wf_pattern_search_end(struct wf_pattern_search *s)
+{
+    bool complete = s->found || s->program.work <= s->steps;
+
+    if (complete && !s->found)
+        search_step(s, -1);
+    return complete;
+}
+
+bool wf_pattern_search_found(const struct wf_pattern_search *s)
+{
+    return s->found;
 }

@@ -7,10 +7,7 @@
 #include <stdio.h>
 #include <string.h>
 
-#include "base/limits.h"
 #include "base/result.h"
-#include "base/utf8.h"
-#include "pager/pattern.h"
 #include "proto/wire.h"
 
 const char *wf_check_class_name(unsigned error)
@@ -38,40 +35,13 @@ void wf_check_fail(struct wf_check_result *r, enum wf_check_class error, const c
 
 // --- HTTP and gRPC -------------------------------------------------------------------------------
 
-static void search(const char *pattern, struct wf_bytes body, struct wf_check_result *r)
-{
-    WF_SCOPED_BUF(whole, strlen(pattern) + 16);
-    WF_SCOPED_BUF(text, body.len + 1);
-    int flags = strncmp(pattern, "(?i)", 4) == 0 ? 4 : 0;
-    int64_t steps = WF_CHECK_STEPS;
-
-    wf_buf_printf(&whole, "%.*s.*(%s).*", flags, pattern, pattern + flags);
-    for (size_t i = 0, n; i < body.len; i += n + 1) { // without what is no text
-        n = wf_utf8_valid_prefix((const char *)body.data + i, body.len - i);
-        wf_buf_append(&text, body.data + i, n);
-    }
-    if (!wf_buf_cstr(&whole) || !wf_buf_cstr(&text))
-        wf_check_fail(r, WF_CHECK_LOCAL, "the node is out of memory");
-    else if (wf_pattern_fault(wf_buf_text(&whole)))
-        wf_check_fail(r, WF_CHECK_INVALID, "the pattern is wrong, or too long");
-    else if (!wf_pattern_matches(wf_buf_text(&whole), wf_buf_text(&text), &steps))
-        wf_check_fail(r, WF_CHECK_MISMATCH,
-                      steps < 0 ? "the pattern takes too long on this body: simplify it"
-                                : "the body does not match the pattern");
-}
-
-void wf_check_judge_http(const struct wf_check_spec *s, struct wf_bytes body,
-                         struct wf_check_result *r)
+void wf_check_judge_status(const struct wf_check_spec *s, struct wf_check_result *r)
 {
     bool good = s->n_statuses == 0 && r->status / 100 == 2;
     for (size_t i = 0; i < s->n_statuses; i++)
         good = good || s->statuses[i] == r->status || s->statuses[i] == r->status / 100;
     if (!good)
         wf_check_fail(r, WF_CHECK_STATUS, "HTTP status %u", r->status);
-    else if (*s->expect && !(body.len && memmem(body.data, body.len, s->expect, strlen(s->expect))))
-        wf_check_fail(r, WF_CHECK_MISMATCH, "the body lacks the expected text");
-    else if (*s->pattern)
-        search(s->pattern, body, r);
 }
 
 // Returns the status in a framed HealthCheckResponse, or -1.

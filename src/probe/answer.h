@@ -11,9 +11,8 @@
 void wf_check_fail(struct wf_check_result *r, enum wf_check_class error, const char *fmt, ...)
     __attribute__((format(printf, 3, 4)));
 
-// Judges r->status and the body's beginning.
-void wf_check_judge_http(const struct wf_check_spec *s, struct wf_bytes body,
-                         struct wf_check_result *r);
+// Judges the HTTP status in r->status. probe/body.h judges the body.
+void wf_check_judge_status(const struct wf_check_spec *s, struct wf_check_result *r);
 // Judges a call of Health/Check, whose HTTP status is r->status. grpc_status -1: there was none.
 void wf_check_judge_grpc(int grpc_status, struct wf_bytes body, struct wf_check_result *r);
 

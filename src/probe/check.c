@@ -17,6 +17,7 @@ static void on_closed(uv_handle_t *h)
     struct wf_check *k = h->data;
     curl_slist_free_all(k->headers);
     curl_slist_free_all(k->connect_to);
+    wf_body_search_free(k->search);
     wf_buf_free(&k->out);
     wf_buf_free(&k->in);
     wf_arena_free(&k->arena);
@@ -119,7 +120,9 @@ static void on_transferred(void *check, CURLcode code)
     }
     if (k->result.total_us)
         return;
-    if (code != CURLE_OK)
+    if (code == CURLE_BAD_CONTENT_ENCODING && !k->undecoded)
+        wf_check_request_undecoded(k);
+    else if (code != CURLE_OK)
         wf_check_broken(k, code);
     else if (is_http(k))
         wf_check_answered(k);

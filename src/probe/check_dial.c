@@ -108,10 +108,13 @@ static long on_tls_bytes(BIO *b, int op, const char *data, size_t n, int i, long
 
 static void on_tls_step(const SSL *ssl, int step, int result)
 {
-    uintptr_t most = step == SSL_CB_HANDSHAKE_DONE ? 2 * WF_CHECK_WIRE_MAX : WF_CHECK_MATCH_MAX;
     (void)result;
     if (step != SSL_CB_HANDSHAKE_START && step != SSL_CB_HANDSHAKE_DONE)
         return;
+    // A server may renegotiate at any point of its answer. wf_chain_guard() limits how often.
+    uintptr_t most = step == SSL_CB_HANDSHAKE_DONE
+                         ? WF_CHECK_WIRE_MAX + WF_CHECK_BODY_MAX
+                         : BIO_number_read(SSL_get_rbio(ssl)) + WF_CHECK_MATCH_MAX;
     BIO_set_callback_arg(SSL_get_rbio(ssl), (char *)most);
     BIO_set_callback_ex(SSL_get_rbio(ssl), on_tls_bytes);
 }
@@ -125,7 +128,6 @@ static CURLcode on_handshake(CURL *curl, void *ssl_ctx, void *check)
     wf_chain_guard(ssl_ctx);
     SSL_CTX_set_cert_verify_callback(ssl_ctx, on_chain, k);
     SSL_CTX_set_info_callback(ssl_ctx, on_tls_step);
-    SSL_CTX_set_options(ssl_ctx, SSL_OP_NO_RENEGOTIATION);
     return CURLE_OK;
 }
 

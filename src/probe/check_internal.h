@@ -9,6 +9,7 @@
 #include "base/limits.h"
 #include "notify/transfers.h"
 #include "probe/answer.h"
+#include "probe/body.h"
 
 #define SET(option, value) (curl_easy_setopt(k->curl, CURLOPT_##option, value) == CURLE_OK)
 
@@ -45,7 +46,11 @@ struct wf_check {
     int chain_error;              // X509_V_...
 
     struct wf_buf out, in;
-    size_t sent, head_bytes;
+    size_t sent, head_bytes, body_bytes;
+    struct wf_body_search *search; // of an HTTP body, from its first byte on
+    const char *cookies;           // the probe's Cookie header, if the cookie jar sends it
+    bool no_jar;                   // the probe's Cookie header is sent as it is
+    bool undecoded;                // Content-Encoding is ignored
     int grpc_status;
     uv_poll_t *poll; // of the kinds that talk by themselves
     int fd;          // its copy of the socket
@@ -69,6 +74,8 @@ uint32_t wf_check_elapsed_us(const struct wf_check *k);
 
 // check_http.c: HTTP and gRPC.
 bool wf_check_request(struct wf_check *k);
+// Repeats the request, and ignores the Content-Encoding of the answer.
+void wf_check_request_undecoded(struct wf_check *k);
 void wf_check_answered(struct wf_check *k);
 
 // check_talk.c: TCP, TLS, DNS and ICMP.

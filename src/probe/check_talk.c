@@ -99,17 +99,19 @@ static void exchange_datagrams(struct wf_check *k)
 // Looks only where the new bytes count: a target may send them one by one.
 static void hear_stream(struct wf_check *k, size_t fresh)
 {
-    const struct wf_buf *in = &k->in;
+    struct wf_buf *in = &k->in;
     size_t n = strlen(k->spec.expect), tail = fresh + n < in->len ? fresh + n : in->len;
+    k->body_bytes += fresh;
     if (k->spec.kind == WF_CHECK_DNS) {
         if (in->len >= LENGTH && in->len - LENGTH >= ns_get16(in->data))
             hear_dns(k, (struct wf_bytes){in->data + LENGTH, ns_get16(in->data)});
     } else if (memmem(in->data + in->len - tail, tail, k->spec.expect, n)) {
         wf_check_end(k);
-    } else if (in->len == in->max) {
+    } else if (k->body_bytes > WF_CHECK_BODY_MAX) {
         wf_check_stop(k, WF_CHECK_TOO_LARGE, "the answer goes on without the expected text");
     } else {
         k->waiting = WF_CHECK_MISMATCH;
+        wf_buf_consume(in, in->len > n ? in->len - n : 0);
     }
 }
 

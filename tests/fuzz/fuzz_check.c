@@ -7,6 +7,7 @@
 #include "base/assert.h"
 #include "pager/gauge.h"
 #include "probe/answer.h"
+#include "probe/body.h"
 
 int LLVMFuzzerTestOneInput(const uint8_t *data, size_t size);
 
@@ -22,10 +23,15 @@ int LLVMFuzzerTestOneInput(const uint8_t *data, size_t size)
 {
     static const char *const records[][2] = {{"A", "192.0.2.1"}, {"AAAA", "::1"}, {"MX", "a."},
                                              {"NS", "."},        {"SOA", "7"},    {"TXT", "ok"}};
-    struct wf_check_spec s = {.expect = "", .pattern = "(?i)o+k\\d"};
+    struct wf_check_spec s = {.expect = "k", .pattern = "(?i)o+k\\d"};
     struct wf_check_result r = {.status = 200};
     struct wf_bytes answer = {data, size};
-    wf_check_judge_http(&s, answer, &r);
+    char *text = strndup(size ? (const char *)data : "", size);
+    struct wf_body_search *search = wf_body_search_new(&s, size % 2 ? text : "");
+    wf_body_search_feed(search, answer);
+    wf_body_search_feed(search, answer);
+    wf_body_search_finish(search, &r);
+    wf_body_search_free(search);
     look(&r);
     wf_check_judge_grpc(0, answer, &r);
     look(&r);
@@ -35,7 +41,6 @@ int LLVMFuzzerTestOneInput(const uint8_t *data, size_t size)
         wf_check_judge_dns(&s, answer, &r);
         look(&r);
     }
-    char *text = strndup(size ? (const char *)data : "", size);
     int64_t n;
     WF_ASSERT(!wf_gauge_parse(text, &n) || n >= 0 || *text == '-');
     free(text);

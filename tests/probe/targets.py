@@ -1,6 +1,8 @@
 # SPDX-License-Identifier: Apache-2.0
 """Honest and lying servers for test_check.c, which gives them a network and certificates. They end when it does."""
 import contextlib
+import ctypes
+import gzip
 import itertools
 import os
 import select
@@ -9,6 +11,7 @@ import ssl
 import struct
 import threading
 import time
+import zlib
 from concurrent.futures import ThreadPoolExecutor
 from pathlib import Path
 
@@ -64,9 +67,45 @@ def web(s):
         first = b"HTTP/1.1 302 Found\r\nLocation: %s\r\n" % path.removeprefix(b"/to/")
     elif path.startswith(b"/status/"):
         first = b"HTTP/1.1 %s secret\r\n" % path[8:]
+    elif path.startswith(b"/cookie/"):
+        first = b"HTTP/1.1 302 Found\r\nSet-Cookie: seen=1; Path=/\r\nLocation: %s\r\n" % path[8:]
+    elif path.startswith(b"/encoded/"):
+        first += b"Content-Encoding: %s\r\n" % path[9:]
+        body = {b"gzip": gzip.compress, b"deflate": zlib.compress}.get(path[9:], bytes)(body * 10)
+    elif path == b"/expands":
+        first, body = OK + b"Content-Encoding: gzip\r\n", gzip.compress(b"x" * (17 << 20))
+    elif path == b"/cyrillic":
+        first, body = OK + b"Content-Type: text/plain; charset=windows-1251\r\n", "работает".encode("cp1251")
+    elif path == b"/until-close":  # over TLS it ends without close_notify
+        s.sendall(OK + b"\r\n" + b"x" * (5 << 20) + b"the end")
+        return
     elif path == b"/long":
         body = b"\0\xff" + b"x" * 100000 + b"well 7" + b"x" * 100000 + b"the end"
     s.sendall(first + b"Content-Length: %d\r\n\r\n" % len(body) + (b"" if head[0].startswith(b"HEAD") else body))
+
+
+def renegotiate(s):
+    """GET /N renegotiates after N bytes of the body. Python's ssl module cannot do that, so this calls OpenSSL."""
+    lib, pointer = ctypes.CDLL("libssl.so.3"), ctypes.c_void_p
+    lib.TLSv1_2_server_method.restype = lib.SSL_CTX_new.restype = lib.SSL_new.restype = pointer
+    tls = pointer(lib.SSL_new(pointer(lib.SSL_CTX_new(pointer(lib.TLSv1_2_server_method())))))
+    lib.SSL_use_certificate_chain_file(tls, b"good.pem")
+    lib.SSL_use_PrivateKey_file(tls, b"good.key", 1)
+    lib.SSL_set_fd(tls, s.fileno())
+    lib.SSL_accept(tls)
+    request = ctypes.create_string_buffer(4096)
+    lib.SSL_read(tls, request, 4095)
+    n, end = int(request.value.split()[1][1:]), b"renegotiated"
+    start = OK + b"Content-Length: %d\r\n\r\n" % (n + len(end)) + b"x" * n
+    lib.SSL_write(tls, start, len(start))
+    lib.SSL_renegotiate(tls)
+    lib.SSL_do_handshake(tls)
+    s.setblocking(False)
+    while lib.SSL_renegotiate_pending(tls):
+        select.select([s], [], [], 1)
+        if lib.SSL_get_error(tls, lib.SSL_read(tls, request, 1)) != ssl.SSL_ERROR_WANT_READ:
+            return
+    lib.SSL_write(tls, end, len(end))
 
 
 def banner(s):
@@ -131,6 +170,7 @@ for address in "127.0.0.1", "::1", "169.254.169.254":
     serve(80, web, address)
 serve(443, web, cert="good")
 serve(444, web, cert="strange")
+serve(445, renegotiate)
 serve(25, banner)
 serve(11, socket.socket.close)
 serve(12, lambda s: flood(s, b"", b"\x16\3\3\x10\0" + bytes(4096)))  # TLS: HelloRequests

@@ -77,11 +77,56 @@ static void http_judges_status_and_body(void **state)
        .n_headers = 1, .pattern = "(?i)^put.*x-a: b.*hi$");
     IS(MISMATCH, HTTP, WEB, .pattern = "PUT|POST");
     IS(OK, HTTP, WEB "/long", .pattern = "well \\d+");
-    IS(MISMATCH, HTTP, WEB "/long", .expect = "the end");
+    IS(OK, HTTP, WEB "/long", .expect = "the end");
+    IS(MISMATCH, HTTP, WEB "/long", .expect = "the ending");
     IS(STATUS, HTTP, WEB "/to//");
     IS(OK, HTTP, WEB "/to/https://localhost/", .redirects = 1);
     IS(REFUSED, HTTP, WEB ":1");
     IS(UNREACHABLE, HTTP, "http://192.0.2.1");
+}
+
+static void compressed_and_encoded_bodies_are_searched(void **state)
+{
+    (void)state;
+    IS(OK, HTTP, WEB "/encoded/gzip", .expect = "Accept-Encoding: gzip\r\n",
+       .headers = (const char *[]){"Accept-Encoding: gzip"}, .n_headers = 1);
+    IS(OK, HTTP, WEB "/encoded/deflate", .pattern = "^GET /encoded");
+    IS(OK, HTTP, WEB "/encoded/UTF-8", .expect = "GET /encoded");
+    IS(MISMATCH, HTTP, WEB "/encoded/gzip", .expect = "Accept-Encoding");
+    IS(TOO_LARGE, HTTP, WEB "/expands", .expect = "x");
+    IS(OK, HTTP, WEB "/cyrillic", .expect = "работает");
+    IS(MISMATCH, HTTP, WEB, .method = "HEAD", .expect = "HEAD");
+}
+
+static void long_answers_are_searched_to_the_end(void **state)
+{
+    (void)state;
+    IS(OK, HTTP, WEB "/until-close", .pattern = "the end$");
+    IS(OK, HTTP, "https://localhost/until-close", .expect = "the end");
+    IS(OK, TCP, "127.0.0.1:80", .send = "GET /long HTTP/1.0\r\n\r\n", .expect = "the end");
+}
+
+static void cookies_last_for_the_redirects_of_one_check(void **state)
+{
+    const char *own[] = {"Cookie: a=b=c; d=e"}, *unusual[] = {"Cookie: just text"};
+    (void)state;
+    IS(OK, HTTP, WEB "/cookie//", .redirects = 1, .expect = "Cookie: seen=1\r\n");
+    IS(MISMATCH, HTTP, WEB, .redirects = 1, .expect = "Cookie");
+    IS(OK, HTTP, "https://localhost/cookie//", .redirects = 1, .headers = own, .n_headers = 1,
+       .pattern = "Cookie:( (seen=1|a=b=c|d=e);?){3}");
+    IS(OK, HTTP, WEB ":80/cookie//", .redirects = 1, .headers = own, .n_headers = 1,
+       .expect = "d=e");
+    IS(OK, HTTP, WEB "/cookie//", .redirects = 1, .headers = unusual, .n_headers = 1,
+       .expect = *unusual);
+    IS(MISMATCH, HTTP, WEB "/cookie/http://four.test/", .redirects = 1, .headers = own,
+       .n_headers = 1, .expect = "Cookie");
+}
+
+static void a_server_may_renegotiate_tls(void **state)
+{
+    (void)state;
+    IS(OK, HTTP, "https://localhost:445/0", .expect = "renegotiated");
+    IS(OK, HTTP, "https://localhost:445/200000", .expect = "renegotiated");
 }
 
 static void families_are_apart(void **state)
@@ -321,6 +366,10 @@ int main(void)
         cmocka_unit_test_teardown(a_node_without_threads_blames_no_target, allow_threads),
         cmocka_unit_test(a_look_up_keeps_its_place_until_it_ends),
         cmocka_unit_test(http_judges_status_and_body),
+        cmocka_unit_test(compressed_and_encoded_bodies_are_searched),
+        cmocka_unit_test(long_answers_are_searched_to_the_end),
+        cmocka_unit_test(cookies_last_for_the_redirects_of_one_check),
+        cmocka_unit_test(a_server_may_renegotiate_tls),
         cmocka_unit_test(families_are_apart),
         cmocka_unit_test(liars_get_their_classes),
         cmocka_unit_test(metadata_and_files_stay_closed),

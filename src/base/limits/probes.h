@@ -18,9 +18,9 @@
 // --- checks of targets and providers, and vitals (probe/check.h, state/vital.h) ------------------
 // Checks under way on a node. Each has a few sockets, and a thread while it looks up a name.
 #define WF_CHECKS_MAX 256
-// The beginning of an answer that is kept and searched: 32 MiB for all checks together.
+// Most bytes of an answer that are in memory at once: 32 MiB for all checks together.
 #define WF_CHECK_MATCH_MAX (128 * 1024)
-#define WF_CHECK_BODY_MAX  (4 * 1024 * 1024) // more than a page for people has: it counts as endless
+#define WF_CHECK_BODY_MAX  (16 * 1024 * 1024) // after decompression; a larger one counts as endless
 #define WF_CHECK_WIRE_MAX  (2 * WF_CHECK_BODY_MAX) // with all that frames it
 #define WF_CHECK_HEAD_MAX  (64 * 1024) // headers of all redirects together; proxies allow less
 #define WF_CHECK_STEPS     (16 * WF_CHECK_MATCH_MAX) // of a pattern: other checks wait meanwhile
