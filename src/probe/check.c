@@ -105,8 +105,17 @@ static void on_timeout(uv_timer_t *t)
     struct wf_check *k = t->data;
     if (wf_check_elapsed_us(k) / 1000 > k->spec.timeout_ms + WF_CHECK_LATE_MS)
         wf_check_fail(&k->result, WF_CHECK_LOCAL, "the node stood still");
+    else if (wf_check_next_server(k))
+        return;
     wf_check_fail(&k->result, k->waiting, "%s within %u ms", words[k->waiting], k->spec.timeout_ms);
     wf_check_end(k);
+}
+
+void wf_check_share_time(struct wf_check *k)
+{
+    uint32_t spent = wf_check_elapsed_us(k) / 1000;
+    uint32_t left = k->spec.timeout_ms > spent ? k->spec.timeout_ms - spent : 0;
+    uv_timer_start(&k->timer, on_timeout, left / (k->servers - k->server), 0);
 }
 
 static void on_transferred(void *check, CURLcode code)
@@ -118,7 +127,7 @@ static void on_transferred(void *check, CURLcode code)
         release(k);
         return;
     }
-    if (k->result.total_us)
+    if (k->result.total_us || (code != CURLE_OK && wf_check_next_server(k)))
         return;
     if (code == CURLE_BAD_CONTENT_ENCODING && !k->undecoded)
         wf_check_request_undecoded(k);

@@ -49,7 +49,7 @@ struct wf_check_spec {
 
     const char *service; // GRPC; otherwise the whole server
     const char *record;  // DNS: A, AAAA, CNAME, MX, NS, SOA or TXT; otherwise A
-    const char *server;  // DNS: host or host:port; otherwise the machine's first name server
+    const char *server;  // DNS: host or host:port; otherwise the machine's name servers in turn
 };
 
 // The numbers go between nodes: add at the end.

@@ -38,6 +38,7 @@ struct wf_check {
     bool lost;      // libcurl has given that thread up, and will not tell of its end
     bool abandoned; // the check has ended, and is among the checker's lookups
     bool datagrams;
+    unsigned server, servers;     // which of the machine's name servers is asked, and their number
     bool own_server;              // the machine has named the address, and no user
     enum wf_check_class waiting;  // what a time-out would be now
     struct wf_check_result unmet; // why an address of this host was not tried
@@ -57,6 +58,8 @@ struct wf_check {
     struct wf_arena arena;
 };
 
+// Starts the timer for the current name server's share of the remaining time.
+void wf_check_share_time(struct wf_check *k);
 // Ends the check with the result as it is. done is called later.
 void wf_check_end(struct wf_check *k);
 // The same with a failure. Returns false.
@@ -80,6 +83,8 @@ void wf_check_answered(struct wf_check *k);
 
 // check_talk.c: TCP, TLS, DNS and ICMP.
 bool wf_check_connect(struct wf_check *k);
+// Asks the machine's next name server, if the check has one left. Else returns false.
+bool wf_check_next_server(struct wf_check *k);
 void wf_check_connected(struct wf_check *k);
 
 #endif

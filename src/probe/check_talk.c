@@ -41,10 +41,14 @@ static bool ask_dns(struct wf_check *k)
         return false;
     int n = res_nmkquery(&resolver, ns_o_query, k->spec.target, ns_c_in, type, NULL, 0, NULL,
                          query + LENGTH, NS_PACKETSZ);
-    if (resolver.nsaddr_list[0].sin_family == AF_INET)
-        uv_ip4_name(&resolver.nsaddr_list[0], own, sizeof own);
-    else if (resolver._u._ext.nsaddrs[0])
-        uv_ip6_name(resolver._u._ext.nsaddrs[0], own, sizeof own);
+    if (resolver.nsaddr_list[k->server].sin_family == AF_INET)
+        uv_ip4_name(&resolver.nsaddr_list[k->server], own, sizeof own);
+    else if (resolver._u._ext.nsaddrs[k->server])
+        uv_ip6_name(resolver._u._ext.nsaddrs[k->server], own, sizeof own);
+    if (!*k->spec.server && k->servers == 0)
+        k->servers = (unsigned)resolver.nscount;
+    if (k->servers > 1)
+        wf_check_share_time(k);
     res_nclose(&resolver);
     if (n < 0 || type == 0)
         return wf_check_stop(k, WF_CHECK_INVALID, "the name or the record's type is wrong");
@@ -57,16 +61,31 @@ static bool ask_dns(struct wf_check *k)
     return dial(k, with_port(k, k->own_server ? own : k->spec.server, NS_DEFAULTPORT));
 }
 
+static void ask_again(struct wf_check *k, bool datagrams)
+{
+    k->datagrams = datagrams;
+    wf_buf_reset(&k->in);
+    if (ask_dns(k))
+        return;
+    wf_check_hang_up(k);
+    wf_check_stop(k, WF_CHECK_LOCAL, "the node is out of memory");
+}
+
+bool wf_check_next_server(struct wf_check *k)
+{
+    if (k->server + 1 >= k->servers)
+        return false;
+    k->server++;
+    ask_again(k, true);
+    return true;
+}
+
 static void hear_dns(struct wf_check *k, struct wf_bytes m)
 {
     if (m.len < NS_HFIXEDSZ || memcmp(m.data, k->out.data + LENGTH, 2) != 0) {
         wf_check_stop(k, WF_CHECK_PROTOCOL, "the answer is not for the question");
     } else if (k->datagrams && m.data[2] & TRUNCATED) {
-        k->datagrams = false;
-        if (ask_dns(k))
-            return;
-        wf_check_hang_up(k);
-        wf_check_stop(k, WF_CHECK_LOCAL, "the node is out of memory");
+        ask_again(k, false);
     } else {
         wf_check_judge_dns(&k->spec, m, &k->result);
         wf_check_end(k);
@@ -82,7 +101,7 @@ static void exchange_datagrams(struct wf_check *k)
     bool sends = k->sent < k->out.len;
     ssize_t n = sends ? send(k->fd, k->out.data + k->sent, k->out.len - k->sent, 0)
                       : recv(k->fd, data, sizeof data, 0);
-    if (n < 0 && errno == EAGAIN)
+    if (n < 0 && (errno == EAGAIN || wf_check_next_server(k)))
         return;
     if (n < 0 && errno == ECONNREFUSED)
         wf_check_stop(k, WF_CHECK_REFUSED, "nothing listens on the port");
