@@ -7,13 +7,26 @@
 #include <string.h>
 
 #include "base/limits.h"
-#include "watchfire/v1/log.pb-c.h"
+#include "proto/wire.h"
 
 static const uint8_t MAGIC[8] = {'W', 'F', 'L', 'O', 'G', 0, 0, 1};
 
 void wf_record_begin(struct wf_record_chain *chain)
 {
     *chain = (struct wf_record_chain){0};
+}
+
+// Returns an event's number, or 0 for malformed bytes. Decodes no other field, so that exports of
+// release ed3c0644 verify although some of their fields have other types.
+static uint64_t event_seq(const uint8_t *canonical, size_t len)
+{
+    struct wf_wire w = wf_wire_of(canonical, len);
+    struct wf_wire_field f;
+    uint64_t seq = 0;
+    while (wf_wire_next(&w, &f))
+        if (f.number == 1)
+            seq = f.data ? 0 : f.value;
+    return w.p == w.end ? seq : 0;
 }
 
 int wf_record_next(struct wf_record_chain *chain, const uint8_t *canonical, size_t len,
@@ -27,13 +40,11 @@ int wf_record_next(struct wf_record_chain *chain, const uint8_t *canonical, size
                               "the chain breaks at event %" PRIu64
                               ": its hash does not follow from its bytes and the event before",
                               expected);
-    Wf__Event *e = wf__event__unpack(NULL, len, canonical);
-    uint64_t seq = e ? e->seq : 0;
-    wf__event__free_unpacked(e, NULL);
+    uint64_t seq = event_seq(canonical, len);
     if (seq != expected)
         return wf_fail_reason(err, WF_DATA_LOSS, WF_WHY_BROKEN_CHAIN,
                               "where event %" PRIu64 " should be stands %s %" PRIu64, expected,
-                              e ? "event" : "no event:", seq);
+                              seq ? "event" : "no event:", seq);
     chain->seq = seq;
     memcpy(chain->head, is, sizeof is);
     return WF_OK;

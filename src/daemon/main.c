@@ -53,13 +53,16 @@ static const char usage[] =
     "      --expired             take those of ended certificates, too\n"
     "  watchfired verify --config FILE\n"
     "      check the log, the state and the image of a stopped node\n"
+    "  watchfired convert --from OLD --to FILE [--force]\n"
+    "      convert a data directory or backup of release ed3c0644 into a backup for\n"
+    "      restore; see docs/converting.md. --force drops unapplied log entries\n"
     "  watchfired --version | --help\n"
     "\n"
     "Exit codes:\n";
 
 struct args {
     const char *command; // "run" and the others
-    const char *config, *check, *from, *without;
+    const char *config, *check, *from, *without, *to;
     int bootstrap, expired, inspect, force, leave_behind, help, version, sample;
 };
 
@@ -109,11 +112,12 @@ static void print_usage(FILE *out)
 static int parse(int argc, char **argv, struct args *a)
 {
     // getopt_long() sets the flags. For an option with a value it returns its place in values.
-    const char **const values[] = {NULL, &a->config, &a->check, &a->from, &a->without};
+    const char **const values[] = {NULL, &a->config, &a->check, &a->from, &a->without, &a->to};
     const struct option options[] = {{"config", required_argument, NULL, 1},
                                      {"check-config", required_argument, NULL, 2},
                                      {"from", required_argument, NULL, 3},
                                      {"without", required_argument, NULL, 4},
+                                     {"to", required_argument, NULL, 5},
                                      {"bootstrap", no_argument, &a->bootstrap, 1},
                                      {"expired", no_argument, &a->expired, 1},
                                      {"inspect", no_argument, &a->inspect, 1},
@@ -150,6 +154,10 @@ static bool fits(const struct args *a)
     if (a->without && (!is(a, "restore") || a->bootstrap))
         return false;
     if (a->expired && !is(a, "restore"))
+        return false;
+    if (is(a, "convert"))
+        return a->from && a->to && !a->config && !a->check && !a->bootstrap && !a->inspect;
+    if (a->to)
         return false;
     if (is(a, "run"))
         return (a->config || a->check) && !a->from && !a->inspect && !a->force;
@@ -205,7 +213,8 @@ int main(int argc, char **argv)
               "  watchfired recover --config FILE --inspect | --force [--leave-behind]\n"
               "  watchfired restore --config FILE [--from BACKUP] [--expired]\n"
               "                     [--without NAME,... | --bootstrap | --inspect]\n"
-              "  watchfired verify --config FILE\n",
+              "  watchfired verify --config FILE\n"
+              "  watchfired convert --from OLD --to FILE [--force]\n",
               stderr);
         return WF_EXIT_USAGE;
     }
@@ -225,6 +234,11 @@ int main(int argc, char **argv)
     // limits, each one would be mapped and faulted in again.
     mallopt(M_MMAP_THRESHOLD, 4 * 1024 * 1024);
     mallopt(M_TRIM_THRESHOLD, 4 * 1024 * 1024);
+    if (is(&a, "convert")) { // needs no configuration
+        if (wf_offline_convert(a.from, a.to, a.force, &err) != WF_OK)
+            fail(&err, false);
+        return WF_EXIT_OK;
+    }
     int rc = wf_config_load(&c, a.check ? a.check : a.config, &err);
     if (rc == WF_OK) {
         wf_log_setup(c->log.level, c->log.format, c->node.name);

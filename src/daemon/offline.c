@@ -12,6 +12,7 @@
 #include "base/clock.h"
 #include "base/file.h"
 #include "base/hash.h"
+#include "convert/convert.h"
 #include "daemon/backup_shelf.h"
 #include "daemon/living.h"
 #include "daemon/node_dir.h"
@@ -253,6 +254,29 @@ int wf_offline_verify(const struct wf_config *config, struct wf_err *err)
         rc = verify_image(&o, err);
     close_all(&o);
     return rc;
+}
+
+// --- convert -------------------------------------------------------------------------------------
+
+int wf_offline_convert(const char *from, const char *to, bool force, struct wf_err *err)
+{
+    struct wf_convert_report r;
+    char hex[WF_HASH_HEX_SIZE];
+    int rc = wf_convert(from, to, force, &r, err);
+    if (rc != WF_OK)
+        return rc;
+    printf("Converted %s to %s.\n"
+           "incidents: %" PRIu64 ", users: %" PRIu64 ", tokens: %" PRIu64 ", events: %" PRIu64 "\n"
+           "original head: %s\n",
+           from, to, r.incidents, r.users, r.tokens, r.events,
+           wf_hex(r.old_head, sizeof r.old_head, hex));
+    if (r.dropped > 0)
+        printf("Warning: dropped %" PRIu64 " of the Raft log entries, which were not applied.\n",
+               r.dropped);
+    printf("Copy the file to each node in bootstrap.members. There, with an empty data_dir:\n"
+           "  watchfired restore --config FILE --bootstrap --from %s\n",
+           to);
+    return WF_OK;
 }
 
 // --- recover -------------------------------------------------------------------------------------

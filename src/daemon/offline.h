@@ -16,4 +16,7 @@ int wf_offline_recover(const struct wf_config *config, enum wf_recovery how, str
 // Check every record of the log, the pages of the state, the chain of events, and the image.
 int wf_offline_verify(const struct wf_config *config, struct wf_err *err);
 
+// Convert data of release ed3c0644 into a backup file: see wf_convert().
+int wf_offline_convert(const char *from, const char *to, bool force, struct wf_err *err);
+
 #endif
