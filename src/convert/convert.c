@@ -38,11 +38,18 @@ static const char *join(struct job *j, const char *directory, const char *name)
 
 // --- copying the old files -----------------------------------------------------------------------
 
+static bool is_missing(const char *path)
+{
+    return access(path, F_OK) != 0 && errno == ENOENT;
+}
+
 static int check_paths(struct job *j, struct wf_err *err)
 {
     char from[PATH_MAX], parent[PATH_MAX];
     struct stat st;
 
+    if (is_missing(j->from))
+        return wf_fail_reason(err, WF_NOT_FOUND, WF_WHY_NO_DATA, "no such file or directory");
     if (!realpath(j->from, from) || stat(from, &st) != 0)
         return wf_fail_errno(err, errno, "cannot open it");
     j->is_directory = S_ISDIR(st.st_mode);
@@ -72,11 +79,6 @@ static int copy_file(const char *from, const char *to, struct wf_err *err)
         rc = wf_fail_errno(err, errno, "cannot write %s", to);
     close(in);
     return rc;
-}
-
-static bool is_missing(const char *path)
-{
-    return access(path, F_OK) != 0 && errno == ENOENT;
 }
 
 // Copies a database, and its write-ahead log if it has one.

@@ -93,6 +93,7 @@ def check_refusals(d):
     refused("old/fra", 67, "outside the old data directory", to="old/fra/state/new.db")
     refused("killed.db", 67, "needs no conversion")
     refused("acme", 66, "state.db is missing")
+    refused("typo", 66, "no such file")
     with open("old/fra/lock") as lock:
         fcntl.flock(lock, fcntl.LOCK_EX)
         refused("old/fra", 71, "Stop the node")
