@@ -125,7 +125,7 @@ with Cluster() as c:
     wf("route create teams --service shop --to-label team")
     wf("simulate --service shop -l team=db -l team=inbox", "separate alert in inbox.*goes to db")
     rules = write("routes.yaml", {"routes": [dict(name="r", service="shop", to_service="db", matchers=["a=='b'"])]})
-    wf("apply -y " + rules, 'a="b"')
+    wf("apply -y " + rules, r'a=\\?"b')
     check("~ route" not in wf("apply -y " + rules), "the same file is a change")
     many = " ".join("-l l%d=%s" % (i, "x" * 80) for i in range(1100))
     cli.ok("alert", "trigger", "shop", "Large", "--runbook", "wiki/large", *many.split(), "-l", "stage=prod")
