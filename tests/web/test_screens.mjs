@@ -59,9 +59,9 @@ await withCluster(async (cluster) => {
   await until('the test page', () => pushes.length > 1);
   await button('Rules').click();
   await page.getByLabel('By its own rules').check();
-  await page.getByLabel('urgent alert').fill('0, 5');
+  await page.getByLabel('urgent alert').fill('0, 5, 1h30m');
   await button('Save the rules').click();
-  await sees(page, 'Urgent: at once, after 5 min');
+  await sees(page, 'Urgent: at once, after 5 min, after 1 h 30');
   await button('Rules of').click();
   await page.getByLabel('By its own rules').uncheck();
   await button('Save the rules').click();
