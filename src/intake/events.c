@@ -36,19 +36,30 @@ static void read_payload(struct wf_intake *in, const json_t *root, Wf__Signal *s
     read_links(in, root, s);
 }
 
+// Templates often fill in the sender's own word for the action.
+static Wf__IntakeAction action_of(const char *word)
+{
+    if (wf_intake_among(word, "trigger triggered firing alerting problem"))
+        return WF__INTAKE_ACTION__TRIGGER;
+    if (wf_intake_among(word, "acknowledge acknowledged acknowledgement"))
+        return WF__INTAKE_ACTION__ACKNOWLEDGE;
+    return wf_intake_among(word, "resolve resolved recovery") ? WF__INTAKE_ACTION__RESOLVE
+                                                              : WF__INTAKE_ACTION__UNSPECIFIED;
+}
+
 static int alert_of(struct wf_intake *in, json_t *root, struct wf_err *err)
 {
     Wf__Signal s = WF__SIGNAL__INIT;
     int rc = wf_intake_admit(in, wf_intake_member(in, root, "routing_key"), err);
     if (rc != WF_OK)
         return rc;
-    Wf__IntakeAction action = (Wf__IntakeAction)wf_intake_among(
-        wf_intake_member(in, root, "event_action"), "trigger acknowledge resolve");
+    const char *word = wf_intake_member(in, root, "event_action");
+    Wf__IntakeAction action = action_of(word);
     bool trigger = action == WF__INTAKE_ACTION__TRIGGER;
     s.key = wf_intake_either(wf_intake_member(in, root, "dedup_key"), trigger ? in->fresh : "");
     s.key = wf_intake_key(in, s.key);
     if (!action) {
-        in->alerting = json_object_size(json_object_get(root, "payload")) > 0;
+        in->alerting = !*word && json_object_size(json_object_get(root, "payload")) > 0;
         return wf_fail(err, WF_INVALID_ARGUMENT,
                        "'event_action' must be trigger, acknowledge or resolve");
     }

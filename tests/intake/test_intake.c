@@ -265,7 +265,8 @@ static void odd_fields_still_open_an_alert(void **state)
     assert_string_equal(got->details, "[Watchfire: unknown severity \"bad\", treated as error]");
     assert_int_equal(SEND(wf_opsgenie_create, "{'priority':'P6'}", GENIE), 202);
     assert_non_null(strstr(got->details, "P6"));
-    assert_int_equal(event("trigger", "a", "'down'"), 202);
+    assert_int_equal(event("firing", "a", "'down'"), 202);
+    assert_item(0, TRIGGER, "a");
     assert_string_equal(got->summary, "down");
     SEND(wf_hook_json, "{'summary':'down','url':'graphs/7'}", HOOK);
     assert_string_equal(got->details, "Link: graphs/7");
