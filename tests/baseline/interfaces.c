@@ -107,9 +107,12 @@ struct wf_requests *no_requests(struct wf_rpc_server *s)
 
 static void print_routes(const char *listener, struct wf_routes table)
 {
-    for (const struct wf_http_route *r = table.rows; r < table.rows + table.n; r++)
-        printf("route %s %s %s\trole=%d\tmax=%u\n", listener, r->method, r->path, r->role,
-               r->body_max);
+    for (const struct wf_http_route *r = table.rows; r < table.rows + table.n; r++) {
+        char methods[64];
+        snprintf(methods, sizeof methods, "%s", r->method);
+        for (char *rest, *m = strtok_r(methods, ", ", &rest); m; m = strtok_r(NULL, ", ", &rest))
+            printf("route %s %s %s\trole=%d\tmax=%u\n", listener, m, r->path, r->role, r->body_max);
+    }
 }
 
 static void print_reason(const char *name, const char *codes)
