@@ -10,6 +10,7 @@
 #include "cli/cli.h"
 #include "cli/runs.h"
 #include "cli/wrap.h"
+#include "pager/channel.h"
 #include "proto/names.h"
 
 enum { NAME_WIDTH = 26, LINE_WIDTH = 80, NAMES_MAX = 4096 };
@@ -45,6 +46,12 @@ static void flag_name(const struct wf_cli_param *p, char out[64])
              p->kind == WF_PARAM_BOOL ? "" : value_name(p));
 }
 
+static void put_enum_value(struct wf_buf *text, const ProtobufCEnumDescriptor *e, unsigned i)
+{
+    for (const char *s = wf_enum_name(e, e->values[i].value); *s; s++)
+        wf_buf_putc(text, *s == '_' ? '-' : (char)tolower((unsigned char)*s));
+}
+
 void wf_cli_put_values(struct wf_buf *text, const struct wf_cli_command *c,
                        const struct wf_cli_param *p, const char *between)
 {
@@ -75,8 +82,7 @@ void wf_cli_put_values(struct wf_buf *text, const struct wf_cli_command *c,
         if (e->values[i].value == 0)
             continue;
         wf_buf_puts(text, separator);
-        for (const char *s = wf_enum_name(e, e->values[i].value); *s; s++)
-            wf_buf_putc(text, *s == '_' ? '-' : (char)tolower((unsigned char)*s));
+        put_enum_value(text, e, i);
         separator = between;
     }
 }
@@ -116,22 +122,57 @@ static void help_usage(FILE *out, const struct wf_cli_command *c)
     wf_wrap_print(out, wf_buf_text(&line), sizeof "Usage: " - 1, LINE_WIDTH);
 }
 
+// Describes a channel's address, or the flags and the secret of its providers.
+static void describe_channel(struct wf_buf *text, const struct wf_cli_command *c,
+                             Wf__Channel channel)
+{
+    const struct wf_channel *row = wf_channel_of(channel);
+    if (strcmp(c->noun, "provider") != 0) {
+        wf_buf_puts(text, row->address);
+        return;
+    }
+    for (const struct wf_cli_param *p = c->params; p->name; p++) {
+        const char *dot = p->field ? strchr(p->field, '.') : NULL;
+        if (dot && wf_channel_accepts(channel, dot + 1))
+            wf_buf_printf(text, wf_channel_requires(channel, dot + 1) ? "%s--%s" : "%s[--%s]",
+                          text->len ? " " : "", p->name);
+    }
+    if (row->secret)
+        wf_buf_printf(text, "%ssecret: %s", text->len ? "; " : "", row->secret);
+}
+
+static void help_channels(FILE *out, const struct wf_cli_command *c)
+{
+    const ProtobufCEnumDescriptor *e = &wf__channel__descriptor;
+    fputs("\nChannels:\n", out);
+    for (unsigned i = 1; i < e->n_values; i++) {
+        WF_SCOPED_BUF(name, NAMES_MAX);
+        WF_SCOPED_BUF(text, NAMES_MAX);
+        put_enum_value(&name, e, i);
+        describe_channel(&text, c, (Wf__Channel)e->values[i].value);
+        put_entry(out, wf_buf_text(&name), wf_buf_text(&text));
+    }
+}
+
 static void help_command(FILE *out, const struct wf_cli_command *c)
 {
     fprintf(out, "%s.\n\nUsage: ", c->summary);
     help_usage(out, c);
     if (c->alias)
         fprintf(out, "Also:  %s\n", c->alias);
-    bool flags = false, texts = false;
+    bool flags = false, texts = false, channels = false;
     for (const struct wf_cli_param *p = c->params; p->name; p++)
         if (!p->flag) {
             put_param(out, c, p);
             texts = texts || p->kind == WF_PARAM_TEXT;
+            channels = channels || (p->kind == WF_PARAM_ENUM && strcmp(p->name, "CHANNEL") == 0);
         } else {
             flags = true;
         }
     if (texts)
         fputs("  A text may also be \"-\" (standard input) or --file FILE.\n", out);
+    if (channels)
+        help_channels(out, c);
     if (flags)
         fputs("\nFlags:\n", out);
     for (const struct wf_cli_param *p = c->params; p->name; p++)

@@ -5,32 +5,24 @@
 #include "base/assert.h"
 #include "base/utf8.h"
 #include "notify/provider_internal.h"
+#include "pager/channel.h"
 
 static const char plain[] = "0123456789ABCDEFGHIJKLMNOPQRSTUVWXYZabcdefghijklmnopqrstuvwxyz-_";
 
 const struct wf_carrier *wf_carrier_of(Wf__Channel channel)
 {
-    static const struct wf_carrier *const all[] = {[WF__CHANNEL__EMAIL] = &wf_carrier_mail,
-                                                   [WF__CHANNEL__SMS] = &wf_carrier_sms,
-                                                   [WF__CHANNEL__VOICE] = &wf_carrier_voice,
-                                                   [WF__CHANNEL__NTFY] = &wf_carrier_ntfy,
-                                                   [WF__CHANNEL__PUSHOVER] = &wf_carrier_pushover,
-                                                   [WF__CHANNEL__SLACK] = &wf_carrier_slack,
-                                                   [WF__CHANNEL__MATTERMOST] =
-                                                       &wf_carrier_mattermost,
-                                                   [WF__CHANNEL__WEBHOOK] = &wf_carrier_webhook,
-                                                   [WF__CHANNEL__EXEC] = &wf_carrier_exec,
-                                                   [WF__CHANNEL__WEB_PUSH] = &wf_carrier_web_push};
+#define ROW(value, driver, ...) [WF__CHANNEL__##value] = &wf_carrier_##driver,
+    static const struct wf_carrier *const all[] = {WF_CHANNELS(ROW)};
     return (size_t)channel < sizeof all / sizeof *all ? all[channel] : NULL;
 }
 
-// Pushover allows two connections, and Microsoft 365 three for a mailbox.
+// Microsoft 365 allows three connections for a mailbox.
 unsigned wf_provider_concurrency(const Wf__Provider *p)
 {
     if (p && p->max_concurrency > 0)
         return p->max_concurrency;
-    if (p && p->channel == WF__CHANNEL__PUSHOVER)
-        return 2;
+    if (p && wf_channel_of(p->channel)->concurrency > 0)
+        return wf_channel_of(p->channel)->concurrency;
     return p && strcasestr(p->url, "://smtp.office365.com") ? 3 : WF_PROVIDER_FLIGHTS;
 }
 
@@ -54,6 +46,16 @@ const char *wf_letter_text(const struct wf_letter *l)
 {
     return wf_arena_printf(l->arena, "%s%s%s", l->words.title, *l->words.text ? "\n" : "",
                            l->words.text);
+}
+
+const char *wf_letter_title(const struct wf_letter *l, size_t max)
+{
+    return *l->words.text ? wf_arena_cut(l->arena, l->words.title, max) : "Watchfire";
+}
+
+const char *wf_letter_body(const struct wf_letter *l, size_t max)
+{
+    return wf_arena_cut(l->arena, *l->words.text ? l->words.text : l->words.title, max);
 }
 
 const char *wf_letter_escape(const struct wf_letter *l, const char *s, const char *signs,
@@ -219,4 +221,33 @@ void wf_fate_receipt(struct wf_fate *f, const json_t *id, unsigned seconds)
         return;
     memcpy(f->receipt, json_string_value(id), n + 1);
     f->receipt_seconds = seconds;
+}
+
+// --- health checks -------------------------------------------------------------------------------
+
+// A hook may take any request for a message, so it gets only a connection.
+void wf_provider_sound(const struct wf_letter *l, struct wf_dispatch *e, struct wf_fate *f)
+{
+    const struct wf_carrier *c = wf_carrier_of(l->provider->channel);
+    if (c->check)
+        c->check(l, e, f);
+    else if (wf_provider_has(l->provider->url, "url", f))
+        *e = (struct wf_dispatch){.knock = true, .url = l->provider->url};
+}
+
+void wf_provider_sounded(const struct wf_carrier *c, bool knock, const struct wf_dispatch_end *end,
+                         struct wf_fate *f)
+{
+    f->outcome = WF__OUTCOME__SENT;
+    if (end->failure) {
+        wf_fate_set(f, WF__OUTCOME__UNREACHABLE, "%s", end->failure);
+    } else if (!knock) {
+        json_t *j = wf_dispatch_end_json(end);
+        wf_fate_by_status(end, f);
+        if (!json_is_object(j))
+            wf_fate_doubt(f);
+        json_decref(j);
+    }
+    if (f->outcome == WF__OUTCOME__SENT && end->status != 0 && c->checked)
+        c->checked(end, f);
 }

@@ -53,6 +53,13 @@ struct wf_carrier {
     void (*polled)(const struct wf_dispatch_end *end, struct wf_fate *f);
     // Ends the ringing. NULL: nothing rings on.
     void (*stop)(const struct wf_letter *l, struct wf_dispatch *e);
+    // Describes a health check, which reaches no person; or gives f an outcome. NULL: connect to the url.
+    void (*check)(const struct wf_letter *l, struct wf_dispatch *e, struct wf_fate *f);
+    // Reads the check's status, or an HTTP check's successful JSON answer. f is SENT. May be NULL.
+    void (*checked)(const struct wf_dispatch_end *end, struct wf_fate *f);
+    // Describes a second check if the first does not test the credential. False or NULL: none is needed.
+    bool (*check_login)(const struct wf_letter *l, struct wf_dispatch *e);
+    unsigned login_pause; // rounds without that check, while the provider is healthy
 };
 
 // Returns NULL for a channel that this program does not know.
@@ -67,11 +74,8 @@ unsigned wf_provider_concurrency(const Wf__Provider *p);
 // Describes a probe of the letter's provider, which reaches no person; or gives f an outcome.
 void wf_provider_sound(const struct wf_letter *l, struct wf_dispatch *e, struct wf_fate *f);
 // Says what its end means. SENT: all is well.
-void wf_provider_sounded(bool knock, const struct wf_dispatch_end *end, struct wf_fate *f);
-// Describes a second health check, for providers whose first does not test the credential. False if
-// none is needed.
-bool wf_provider_check_login(const struct wf_letter *l, struct wf_dispatch *e);
-void wf_provider_login_checked(bool knock, const struct wf_dispatch_end *end, struct wf_fate *f);
+void wf_provider_sounded(const struct wf_carrier *c, bool knock, const struct wf_dispatch_end *end,
+                         struct wf_fate *f);
 
 void wf_fate_set(struct wf_fate *f, Wf__Outcome outcome, const char *fmt, ...)
     __attribute__((format(printf, 3, 4)));

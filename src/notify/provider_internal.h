@@ -1,21 +1,15 @@
 // SPDX-License-Identifier: Apache-2.0
-// What the files provider_*.c share.
+// What the drivers in notify/drivers share.
 #ifndef WF_NOTIFY_PROVIDER_INTERNAL_H
 #define WF_NOTIFY_PROVIDER_INTERNAL_H
 
 #include <jansson.h>
 
 #include "notify/provider.h"
+#include "pager/channel_table.h"
 
-extern const struct wf_carrier wf_carrier_mail, wf_carrier_sms, wf_carrier_voice, wf_carrier_ntfy,
-    wf_carrier_pushover, wf_carrier_slack, wf_carrier_mattermost, wf_carrier_webhook,
-    wf_carrier_exec, wf_carrier_web_push;
-
-// The usual servers.
-#define WF_TWILIO_URL   "https://api.twilio.com"
-#define WF_NTFY_URL     "https://ntfy.sh"
-#define WF_PUSHOVER_URL "https://api.pushover.net"
-#define WF_SLACK_URL    "https://slack.com"
+#define WF_CARRIER_(value, driver, ...) extern const struct wf_carrier wf_carrier_##driver;
+WF_CHANNELS(WF_CARRIER_)
 
 // True if value is not empty. Otherwise f says that the provider lacks it.
 bool wf_provider_has(const char *value, const char *name, struct wf_fate *f);
@@ -23,6 +17,9 @@ bool wf_provider_has(const char *value, const char *name, struct wf_fate *f);
 const char *wf_letter_url(const struct wf_letter *l, const char *usual, const char *path);
 // Returns title and text.
 const char *wf_letter_text(const struct wf_letter *l);
+// Return them apart and cut to max bytes, for apps that need both.
+const char *wf_letter_title(const struct wf_letter *l, size_t max);
+const char *wf_letter_body(const struct wf_letter *l, size_t max);
 // Returns s with by[i] in place of each signs[i].
 const char *wf_letter_escape(const struct wf_letter *l, const char *s, const char *signs,
                              const char *const *by);
@@ -34,13 +31,6 @@ const char *wf_letter_kind(const struct wf_letter *l); // "alert"
 // A secret may have two parts, separated by white space. The second is "" if there is none.
 const char *wf_secret_first(const struct wf_letter *l);
 const char *wf_secret_second(const char *secret);
-
-// Add the provider's credentials to a dispatch.
-void wf_twilio_login(const struct wf_letter *l, struct wf_dispatch *e);
-void wf_ntfy_login(const struct wf_letter *l, struct wf_dispatch *e);
-void wf_smtp_login(const struct wf_letter *l, struct wf_dispatch *e);
-// Returns a dispatch that only connects to the provider's mail server.
-struct wf_dispatch wf_smtp_connection(const struct wf_letter *l);
 
 // Add a header, and a field of a form.
 void wf_dispatch_header(const struct wf_letter *l, struct wf_dispatch *e, const char *start,

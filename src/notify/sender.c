@@ -9,6 +9,7 @@
 #include "notify/newsletter.h"
 #include "notify/reports.h"
 #include "notify/twilio.h"
+#include "pager/channel.h"
 #include "pager/way.h"
 #include "state/paging.h"
 
@@ -329,8 +330,9 @@ static void follow_up(struct job *j)
         wf_pager_key_unseal(o->o.key, j->lane->provider, sealed, secret, &err) != WF_OK)
         return;
     j->no_receipts = l.provider->no_receipts;
-    j->takes_keys = l.provider->channel == WF__CHANNEL__VOICE && !l.provider->one_way &&
-                    o->o.public_url && *wf_twilio_auth_token(l.provider, secret);
+    j->takes_keys = wf_channel_of(l.provider->channel)->receipt == WF_RECEIPT_PICKUP &&
+                    !l.provider->one_way && o->o.public_url &&
+                    *wf_twilio_auth_token(l.provider, secret);
     (j->phase == STOPPING ? j->carrier->stop : j->carrier->poll)(&l, &e);
     fly(j, &e, WF_RECEIPT_POLL_MS);
     OPENSSL_cleanse(secret, sizeof secret);

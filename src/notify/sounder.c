@@ -13,13 +13,13 @@
 #include "state/soundings.h"
 
 enum { TRIES = 2, REFUSED_ROUNDS = 10 };
-enum { SMTP_LOGIN_ROUNDS = 4 }; // mail servers throttle an account that logs in all the time
 
 struct trial {
     struct wf_sounder *sounder;
     char provider[WF_NAME_MAX + 1];
     Wf__SoundingState known; // in the table
     bool old;                // that has to be repeated
+    const struct wf_carrier *carrier;
     bool knock;
     bool reached;          // the first check has passed, and the credential is next
     uint32_t milliseconds; // of the first check
@@ -81,7 +81,11 @@ static void on_back(void *trial, const struct wf_dispatch_end *end)
 {
     struct trial *t = trial;
     struct wf_fate f = {0};
-    (t->reached ? wf_provider_login_checked : wf_provider_sounded)(t->knock, end, &f);
+    // An older server may lack the path that tests a credential, so only a 401 counts there.
+    if (t->reached && !t->knock && end->status != 401)
+        f.outcome = WF__OUTCOME__SENT;
+    else
+        wf_provider_sounded(t->carrier, t->knock, end, &f);
     if (f.outcome == WF__OUTCOME__SENT && !t->reached) {
         t->reached = true;
         t->milliseconds = (uint32_t)(uv_now(t->sounder->o.loop) - t->began) + 1;
@@ -93,10 +97,11 @@ static void on_back(void *trial, const struct wf_dispatch_end *end)
     attempt(t);
 }
 
-static bool is_login_due(const struct trial *t, const Wf__Provider *p)
+static bool is_login_due(const struct trial *t)
 {
-    return p->channel != WF__CHANNEL__EMAIL || t->known != WF__SOUNDING_STATE__GOOD || t->old ||
-           t->tries > 0 || t->sounder->rounds % SMTP_LOGIN_ROUNDS == 0;
+    bool healthy = t->known == WF__SOUNDING_STATE__GOOD && !t->old && t->tries == 0;
+    return t->carrier->check_login &&
+           (!healthy || t->sounder->rounds % (t->carrier->login_pause + 1) == 0);
 }
 
 static void attempt(struct trial *t)
@@ -110,7 +115,7 @@ static void attempt(struct trial *t)
     struct wf_err err;
 
     if (wf_state_provider(s->o.reader, t->provider, &l.provider, &sealed, &err) != WF_OK ||
-        !wf_is_probed(l.provider)) {
+        !wf_is_probed(l.provider) || !(t->carrier = wf_carrier_of(l.provider->channel))) {
         free_trial(t);
         return;
     }
@@ -118,7 +123,7 @@ static void attempt(struct trial *t)
         wf_fate_set(&f, WF__OUTCOME__UNREACHABLE, "%s", err.msg);
     else if (!t->reached)
         wf_provider_sound(&l, &e, &f);
-    else if (!is_login_due(t, l.provider) || !wf_provider_check_login(&l, &e))
+    else if (!is_login_due(t) || !t->carrier->check_login(&l, &e))
         f.outcome = WF__OUTCOME__SENT;
     unsigned ms = e.kind == WF_DISPATCH_MAIL ? WF_SMTP_LOGIN_MS : WF_SOUNDING_WAIT_MS;
     t->knock = e.knock;

@@ -4,38 +4,16 @@
 #include <stdbool.h>
 #include <string.h>
 
+#include "pager/channel.h"
 #include "proto/time.h"
 
-#define DIGITS "0123456789"
-#define PLAIN  DIGITS "abcdefghijklmnopqrstuvwxyzABCDEFGHIJKLMNOPQRSTUVWXYZ_-"
-
-static bool made_of(const char *s, const char *characters)
-{
-    return s[0] != '\0' && s[0] != '-' && s[strspn(s, characters)] == '\0';
-}
+#define PLAIN "0123456789abcdefghijklmnopqrstuvwxyzABCDEFGHIJKLMNOPQRSTUVWXYZ_-"
 
 const char *wf_contact_fault(Wf__Channel channel, const char *s)
 {
-    size_t n = strlen(s), local = strspn(s, PLAIN ".+'=");
+    const struct wf_channel *c = wf_channel_of(channel);
 
-    switch (channel) {
-    case WF__CHANNEL__SMS:
-    case WF__CHANNEL__VOICE: // E.164
-        return n >= 8 && n <= 16 && s[0] == '+' && s[1] != '0' && made_of(s + 1, DIGITS)
-                   ? NULL
-                   : "+15551230100";
-    case WF__CHANNEL__EMAIL:
-        return local > 0 && s[local] == '@' && made_of(s + local + 1, PLAIN ".")
-                   ? NULL
-                   : "ada@example.com";
-    case WF__CHANNEL__NTFY:
-    case WF__CHANNEL__PUSHOVER:
-        return made_of(s, PLAIN) ? NULL : "letters-digits_123";
-    case WF__CHANNEL__WEB_PUSH:
-        return made_of(s, PLAIN " ") ? NULL : "Work phone";
-    default:
-        return made_of(s, PLAIN ".@#+:") ? NULL : "ada, @ada or #ops";
-    }
+    return c->valid(s) ? NULL : c->example;
 }
 
 size_t wf_push_origin(const char *endpoint)
@@ -47,7 +25,8 @@ size_t wf_push_origin(const char *endpoint)
         return 0;
     size_t host = strspn(endpoint + n, PLAIN ".:[]");
     const char *path = endpoint + n + host;
-    return host > 0 && *path == '/' && made_of(path, PLAIN ".~/?%:@!$&'()*+,;=") ? n + host : 0;
+    return host > 0 && *path == '/' && !path[strspn(path, PLAIN ".~/?%:@!$&'()*+,;=")] ? n + host
+                                                                                       : 0;
 }
 
 wf_unix_ms wf_contact_next(const Wf__Contact *c, Wf__Urgency urgency, wf_unix_ms paged_at,

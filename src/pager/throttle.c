@@ -3,7 +3,9 @@
 
 #include <string.h>
 
-enum { WINDOWS = 3, MINUTE = 60000 };
+#include "pager/channel.h"
+
+enum { WINDOWS = WF_THROTTLE_WINDOWS, MINUTE = 60000 };
 
 // Moves *t so that at most n messages are in any window of ms.
 static void allow(wf_unix_ms *t, struct wf_sent sent, size_t n, int64_t ms)
@@ -15,10 +17,7 @@ static void allow(wf_unix_ms *t, struct wf_sent sent, size_t n, int64_t ms)
 wf_unix_ms wf_throttle(Wf__PageKind kind, Wf__Channel channel, bool storm, struct wf_sent sent)
 {
     static const int64_t ms[WINDOWS] = {15 * MINUTE, 60 * MINUTE, WF_THROTTLE_LONGEST_MS};
-    static const int voice[WINDOWS] = {3, 7, 15}, sms[WINDOWS] = {5, 11, WF_THROTTLE_KEPT};
-    const int *most = channel == WF__CHANNEL__VOICE ? voice
-                      : channel == WF__CHANNEL__SMS ? sms
-                                                    : NULL;
+    const int *most = wf_channel_of(channel)->throttle;
     wf_unix_ms t = 0;
 
     if (kind == WF__PAGE_KIND__UPDATE) {
@@ -28,7 +27,7 @@ wf_unix_ms wf_throttle(Wf__PageKind kind, Wf__Channel channel, bool storm, struc
     allow(&t, sent, 1, WF_THROTTLE_MS);
     if (storm)
         allow(&t, sent, 3, 10 * MINUTE);
-    for (int w = 1; most && w < WINDOWS; w++)
+    for (int w = 1; most[0] > 0 && w < WINDOWS; w++)
         for (int n = most[w - 1]; n <= most[w]; n++)
             allow(&t, sent, (size_t)n,
                   ms[w - 1] + (ms[w] - ms[w - 1]) * (n - most[w - 1]) / (most[w] - most[w - 1]));

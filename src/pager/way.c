@@ -4,6 +4,7 @@
 #include <string.h>
 
 #include "base/limits.h"
+#include "pager/channel.h"
 
 enum { TURN = 2, OUT = 1000, PAUSE_MAX_S = 180 };
 
@@ -128,7 +129,7 @@ bool wf_way_arrived(const Wf__Page *page)
         const Wf__Attempt *a = page->attempts[i];
         if (a->outcome == WF__OUTCOME__DELIVERED || a->rang ||
             (a->outcome == WF__OUTCOME__SENT &&
-             (a->receipt[0] == '\0' || page->channel == WF__CHANNEL__PUSHOVER)))
+             (a->receipt[0] == '\0' || wf_channel_of(page->channel)->receipt == WF_RECEIPT_ACK)))
             return true;
     }
     return false;
@@ -139,7 +140,8 @@ bool wf_way_lost(const Wf__Page *page)
     for (size_t i = 0; i < page->n_attempts; i++) {
         const Wf__Attempt *a = page->attempts[i];
         if (a->outcome == WF__OUTCOME__UNSPECIFIED || a->outcome == WF__OUTCOME__DELIVERED ||
-            (page->channel != WF__CHANNEL__SMS && a->receipt[0] != '\0')) // it may have rung
+            (wf_channel_of(page->channel)->receipt != WF_RECEIPT_DELIVERY &&
+             a->receipt[0] != '\0')) // it may have rung
             return false;
     }
     return !wf_way_may_repeat(page);

@@ -3,6 +3,7 @@
 
 #include <string.h>
 
+#include "pager/channel.h"
 #include "state/contacts.h"
 #include "state/due.h"
 #include "state/incident.h"
@@ -33,7 +34,7 @@ struct rooms {
 
 bool wf_is_chat(Wf__Channel channel)
 {
-    return channel == WF__CHANNEL__SLACK || channel == WF__CHANNEL__MATTERMOST;
+    return wf_channel_of(channel)->chat;
 }
 
 static bool is_served(struct wf_db *db, const struct chat *c)

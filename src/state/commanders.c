@@ -3,6 +3,7 @@
 
 #include <string.h>
 
+#include "pager/channel.h"
 #include "proto/time.h"
 #include "state/access.h"
 #include "state/alert_requests.h"
@@ -221,8 +222,8 @@ static const Wf__Contact *contact_for(struct wf_op *op, const char *user)
     Wf__Contact *all[WF_CONTACTS_MAX], *best = NULL;
 
     for (size_t i = 0, n = wf_contacts_of(&op->s->db, op->arena, user, all); i < n; i++)
-        if (!all[i]->no_updates && all[i]->channel != WF__CHANNEL__VOICE &&
-            (!best || best->channel == WF__CHANNEL__EMAIL))
+        if (!all[i]->no_updates && !wf_channel_of(all[i]->channel)->spoken &&
+            (!best || wf_channel_of(best->channel)->quiet))
             best = all[i];
     return best;
 }

@@ -4,6 +4,7 @@
 #include <inttypes.h>
 #include <string.h>
 
+#include "pager/channel.h"
 #include "pager/contact.h"
 #include "proto/fields.h"
 #include "proto/names.h"
@@ -406,7 +407,7 @@ static bool follow_defaults(struct wf_op *op, Wf__Contact *c)
             add_rule(op, c, u->default_rules[i]->urgency, u->default_rules[i]->after);
     if (c->n_rules == 0) {
         add_rule(op, c, WF__URGENCY__HIGH, NULL);
-        if (c->channel == WF__CHANNEL__EMAIL)
+        if (wf_channel_of(c->channel)->quiet)
             add_rule(op, c, WF__URGENCY__LOW, NULL);
     }
     check_rules(op, c, &old);

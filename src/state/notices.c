@@ -3,6 +3,7 @@
 
 #include <string.h>
 
+#include "pager/channel.h"
 #include "proto/time.h"
 #include "state/chat.h"
 #include "state/contacts.h"
@@ -86,7 +87,7 @@ void wf_notices_tell(struct wf_op *op, const char *user, Wf__PageKind kind, cons
     Wf__Contact *all[WF_CONTACTS_MAX];
     size_t n = wf_contacts_of(&op->s->db, op->arena, user, all), i = 0;
 
-    while (i < n && (all[i]->no_updates || all[i]->channel == WF__CHANNEL__VOICE))
+    while (i < n && (all[i]->no_updates || wf_channel_of(all[i]->channel)->spoken))
         i++;
     if (i < n)
         wf_outbox_notice(op, all[i], kind, "", text);
@@ -99,7 +100,7 @@ void wf_notices_warn(struct wf_op *op, const char *user, const char *text)
     size_t n = wf_contacts_of(&op->s->db, op->arena, user, all), calls = 0;
 
     for (size_t i = 0; i < n; i++)
-        if (all[i]->channel != WF__CHANNEL__VOICE || ++calls == n)
+        if (!wf_channel_of(all[i]->channel)->spoken || ++calls == n)
             wf_outbox_notice(op, all[i], WF__PAGE_KIND__REMINDER, "", text);
 }
 

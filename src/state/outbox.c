@@ -4,6 +4,7 @@
 #include <inttypes.h>
 #include <string.h>
 
+#include "pager/channel.h"
 #include "pager/signal.h"
 #include "pager/way.h"
 #include "proto/names.h"
@@ -230,7 +231,7 @@ static void attempt(struct wf_op *op, Wf__Page *p, const Wf__Provider *provider,
     t->no_quorum = op->s->alone ? op->s->alone->region : "";
     t->index = op->s->meta.applied;
     t->ends_ms = op->time + WF_ATTEMPT_MS;
-    t->renewable = p->channel == WF__CHANNEL__EMAIL && wf_has_schema(op, WF_SCHEMA_3);
+    t->renewable = wf_channel_of(p->channel)->slow && wf_has_schema(op, WF_SCHEMA_3);
     t->repeat = wf_way_may_repeat(p) || wf_lost_time_had(op, p, meant) || wf_covers_doubt(op, p);
     p->attempts = wf_arena_grow(op->arena, p->attempts, p->n_attempts++, t);
     note(op, p, p->n_attempts, WF__PAGER_ACTION__ATTEMPT, meant,
@@ -382,7 +383,8 @@ void wf_outbox_fall_due(struct wf_op *op, const char *page)
             wf_mark_set(&op->s->db, WF_MARK_SILENT, t->node, "", op->time);
     }
     note(op, p, p->n_attempts, WF__PAGER_ACTION__FAILED, 0, result_of(op->arena, t));
-    bool untapped = what == WF_AWAITS_RECEIPT && p->channel == WF__CHANNEL__PUSHOVER &&
+    bool untapped = what == WF_AWAITS_RECEIPT &&
+                    wf_channel_of(p->channel)->receipt == WF_RECEIPT_ACK &&
                     wf_has_schema(op, WF_SCHEMA_3);
     if (untapped || strstr(t->detail, stalled))
         go_on(op, p, op->due_at, false);
@@ -506,7 +508,8 @@ static bool apply_details(struct wf_op *op, Wf__Page *p, Wf__Attempt *t,
         t->detail = wf_arena_printf(op->arena, "%s; not acknowledged in the call", t->detail);
         pass_on(op, p);
     }
-    if (recipient && p->channel == WF__CHANNEL__VOICE) // a second call would take another minute
+    // A call through the next provider would take another minute.
+    if (recipient && wf_channel_of(p->channel)->receipt == WF_RECEIPT_PICKUP)
         pass_on(op, p);
     return recipient;
 }
@@ -542,7 +545,7 @@ void wf_outbox_outcome(struct wf_op *op, const Wf__OutcomeCommand *c)
         wf_mark_set(&op->s->db, WF_MARK_FAILED, t->provider, t->node, 0);
         wf_sounding_disprove(op, t->provider, t->node);
         finish(op, p, t, c->message);
-        if (delivered && p->channel == WF__CHANNEL__PUSHOVER) // only a tap is a delivery there
+        if (delivered && wf_channel_of(p->channel)->receipt == WF_RECEIPT_ACK)
             wf_answer_tap(op, p);
     } else if (of_receipt && awaits(op, (int64_t)p->number) == WF_AWAITS_PAUSE && !present) {
         go_on(op, p, op->time, false);
@@ -604,7 +607,8 @@ void wf_outbox_learn(struct wf_op *op, Wf__Page *p, const Wf__Page *told, bool r
         wait_for(op, p, awaited ? WF_AWAITS_RECEIPT : WF_AWAITS_NOTHING, awaited ? t->ends_ms : 0);
     else
         wf_outbox_store(op, p);
-    if (news && t->outcome == WF__OUTCOME__DELIVERED && p->channel == WF__CHANNEL__PUSHOVER)
+    if (news && t->outcome == WF__OUTCOME__DELIVERED &&
+        wf_channel_of(p->channel)->receipt == WF_RECEIPT_ACK)
         wf_answer_tap(op, p);
 }
 

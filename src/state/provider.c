@@ -3,6 +3,7 @@
 
 #include <string.h>
 
+#include "pager/channel.h"
 #include "pager/contact.h"
 #include "pager/mail_address.h"
 #include "proto/names.h"
@@ -29,7 +30,7 @@ static bool has_userinfo(const char *url)
 static void check_url(struct wf_op *op, const Wf__Provider *p)
 {
     if (p->channel != WF__CHANNEL__EMAIL)
-        wf_need_url(op, "url", p->url, 0);
+        wf_need_url(op, "url", p->url, wf_channel_requires(p->channel, "url"));
     else if (wf_need_line(op, "url", p->url, 1, WF_URL_MAX) && strncmp(p->url, "smtp://", 7) != 0 &&
              strncmp(p->url, "smtps://", 8) != 0)
         wf_refuse_field(op, WF_WHY_BAD_URL, "url", 0, "url must begin with smtp:// or smtps://");
@@ -58,12 +59,12 @@ static bool is_moved(const Wf__Provider *before, const Wf__Provider *p)
            (p->no_tls && !before->no_tls);
 }
 
-static void check_channel_of(struct wf_op *op, const char *field, bool misplaced,
-                             const char *channel)
+static void check_accepted(struct wf_op *op, const Wf__Provider *p, const char *field, bool set)
 {
-    if (misplaced)
-        wf_refuse_field(op, WF_WHY_OUT_OF_RANGE, field, 0, "%s applies only to %s providers", field,
-                        channel);
+    if (set && !wf_channel_accepts(p->channel, field))
+        wf_refuse_field(op, WF_WHY_OUT_OF_RANGE, field, 0,
+                        "%s does not apply to %s providers: see watchfire help provider create",
+                        field, wf_enum_name(&wf__channel__descriptor, p->channel));
 }
 
 static void check_identifier(struct wf_op *op, const char *field, const char *s,
@@ -78,13 +79,12 @@ static void check_identifier(struct wf_op *op, const char *field, const char *s,
 
 static void check_twilio(struct wf_op *op, const Wf__Provider *p)
 {
-    bool sms = p->channel == WF__CHANNEL__SMS, voice = p->channel == WF__CHANNEL__VOICE;
     size_t primary = strcspn(p->language, "-");
 
-    check_channel_of(op, "language", *p->language && !voice, "voice");
-    check_channel_of(op, "voice", *p->voice && !voice, "voice");
-    check_channel_of(op, "api_key", *p->api_key && !sms && !voice, "SMS and voice");
-    check_channel_of(op, "no_receipts", p->no_receipts && !sms, "SMS");
+    check_accepted(op, p, "language", *p->language);
+    check_accepted(op, p, "voice", *p->voice);
+    check_accepted(op, p, "api_key", *p->api_key);
+    check_accepted(op, p, "no_receipts", p->no_receipts);
     check_identifier(op, "language", p->language, "de-DE");
     check_identifier(op, "voice", p->voice, "Polly.Vicki");
     check_identifier(op, "api_key", p->api_key, "SK0123abcd");
@@ -97,11 +97,10 @@ static void check_twilio(struct wf_op *op, const Wf__Provider *p)
 
 static void check_smtp(struct wf_op *op, const Wf__Provider *p)
 {
-    bool email = p->channel == WF__CHANNEL__EMAIL;
     bool oauth = *p->oauth_token_url || *p->oauth_client_id || *p->oauth_scope;
 
-    check_channel_of(op, "no_tls", p->no_tls && !email, "email");
-    check_channel_of(op, "oauth_token_url", oauth && !email, "email");
+    check_accepted(op, p, "no_tls", p->no_tls);
+    check_accepted(op, p, "oauth_token_url", oauth);
     if (p->no_tls && (*p->account || strncmp(p->url, "smtps:", 6) == 0))
         wf_refuse_field(
             op, WF_WHY_OUT_OF_RANGE, "no_tls", 0,
@@ -142,7 +141,7 @@ static void check_identity(struct wf_op *op, const Wf__Provider *before, const W
 static void check(struct wf_op *op, ProtobufCMessage *thing)
 {
     const Wf__Provider *p = (Wf__Provider *)thing;
-    bool phone = p->channel == WF__CHANNEL__SMS || p->channel == WF__CHANNEL__VOICE;
+    bool web_push = p->channel == WF__CHANNEL__WEB_PUSH; // has a stricter check of its sender
     const Wf__Provider *before =
         (void *)wf_thing_find(&op->s->db, op->arena, &wf_kind_provider, p->name);
 
@@ -151,14 +150,15 @@ static void check(struct wf_op *op, ProtobufCMessage *thing)
     if (p->channel == WF__CHANNEL__UNSPECIFIED)
         wf_refuse_field(op, WF_WHY_REQUIRED, "channel", 0, "channel is missing");
     check_url(op, p);
-    wf_need_line(op, "account", p->account, phone, WF_ACCOUNT_MAX);
-    wf_need_line(op, "sender", p->sender, phone || p->channel == WF__CHANNEL__EMAIL,
+    wf_need_line(op, "account", p->account, wf_channel_requires(p->channel, "account"),
                  WF_ACCOUNT_MAX);
-    if (p->channel == WF__CHANNEL__WEB_PUSH && wf_contact_fault(WF__CHANNEL__EMAIL, p->sender))
+    wf_need_line(op, "sender", p->sender, !web_push && wf_channel_requires(p->channel, "sender"),
+                 WF_ACCOUNT_MAX);
+    if (web_push && wf_contact_fault(WF__CHANNEL__EMAIL, p->sender))
         wf_refuse_field(op, WF_WHY_BAD_CONTACT, "sender", 0,
                         "push services want a mail address at which they reach you: --sender "
                         "ops@example.com");
-    if (p->channel == WF__CHANNEL__EXEC || p->program[0] != '\0')
+    if (wf_channel_requires(p->channel, "program") || p->program[0] != '\0')
         wf_need_user_name(op, "program", p->program);
     wf_need_names(op, "regions", p->regions, p->n_regions);
     check_chat(op, p);

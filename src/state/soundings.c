@@ -3,6 +3,7 @@
 
 #include <string.h>
 
+#include "pager/channel.h"
 #include "pager/signal.h"
 #include "state/alone.h"
 #include "state/due.h"
@@ -22,7 +23,8 @@ static const int64_t spare = WF__MEMBER_ROLE__SPARE, good = WF__SOUNDING_STATE__
 
 bool wf_is_probed(const Wf__Provider *p)
 {
-    return p && !p->disabled && !p->unprobed && (p->channel != WF__CHANNEL__WEB_PUSH || *p->url);
+    return p && !p->disabled && !p->unprobed &&
+           (!wf_channel_of(p->channel)->check_needs_url || *p->url);
 }
 
 void wf_sounding_note(struct wf_op *op, const Wf__SoundingCommand *c)

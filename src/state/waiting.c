@@ -3,6 +3,7 @@
 
 #include <string.h>
 
+#include "pager/channel.h"
 #include "pager/throttle.h"
 #include "pager/way.h"
 #include "state/alone.h"
@@ -119,10 +120,10 @@ static size_t update(struct wf_op *op, const struct wf_alert *a, const char *but
                     "WITH RECURSIVE k(n) AS (SELECT 0 UNION ALL SELECT (SELECT min(contact)"
                     " FROM told WHERE alert = ?1 AND contact > n) FROM k WHERE n NOT NULL)"
                     " SELECT n FROM k CROSS JOIN contacts ON id = n WHERE user <> ?3"
-                    " AND channel <> ?4 AND EXISTS(SELECT 1 FROM told WHERE alert = ?1"
+                    " AND NOT ?4 >> channel & 1 AND EXISTS(SELECT 1 FROM told WHERE alert = ?1"
                     " AND contact = n AND at > ?2) ORDER BY n",
                     "iisi", a->number, (int64_t)(op->time - WF_UPDATES_MS), but,
-                    (int64_t)WF__CHANNEL__VOICE),
+                    wf_channels_spoken()),
         told, TOLD_MAX);
 
     wf_waiting_drop_updates(op, a);
@@ -211,7 +212,7 @@ static size_t next_contacts(struct wf_op *op, const char *user, int64_t contact,
         i++;
     for (; found < n && wf_contact_number(all[i % n]->id) != contact; i++) {
         out[found++] = wf_contact_number(all[i % n]->id);
-        if (all[i % n]->channel != WF__CHANNEL__EMAIL)
+        if (!wf_channel_of(all[i % n]->channel)->quiet)
             break;
     }
     return found;
@@ -408,7 +409,8 @@ static void send_alerts(struct wf_op *op, const Wf__Contact *c, const char *serv
               "DELETE FROM waiting INDEXED BY waiting_alert WHERE contact = ? AND kind = 1"
               " AND alert IN (SELECT alert FROM told WHERE page = ?)",
               "ii", contact, page);
-    if (c->channel == WF__CHANNEL__SMS && !op->s->alone) // other nodes would give the same codes
+    if (wf_channel_of(c->channel)->reply_codes &&
+        !op->s->alone) // other nodes would give the same codes
         p->reply_code = reply_code(op, p);
     wf_held_end(op, contact, page);
     wf_outbox_send(op, p, service, meant);

@@ -62,9 +62,6 @@ int LLVMFuzzerTestOneInput(const uint8_t *data, size_t size)
     char *text = wf_arena_copy(&a, data, size);
     WF_ASSERT(!wf_page_token_ok(&key, text, text));
     WF_ASSERT(size == 0 || wf_pager_key_unseal(&key, "p", end.body, secret, NULL) != WF_OK);
-    struct wf_fate sounded = {0};
-    wf_provider_sounded(false, &end, &sounded);
-    WF_ASSERT(sounded.outcome);
     struct wf_access_tokens tokens = {0};
     const uint8_t id[WF_HASH_SIZE] = {1};
     if (!wf_access_tokens_put(&tokens, id, &end, 1))
@@ -75,7 +72,9 @@ int LLVMFuzzerTestOneInput(const uint8_t *data, size_t size)
     wf_utf8_mend(text);
     for (Wf__Channel channel = WF__CHANNEL__EMAIL; wf_carrier_of(channel); channel++) {
         const struct wf_carrier *c = wf_carrier_of(channel);
-        struct wf_fate sent = {0}, polled = {0};
+        struct wf_fate sent = {0}, polled = {0}, sounded = {0};
+        wf_provider_sounded(c, false, &end, &sounded);
+        WF_ASSERT(sounded.outcome);
         wf_carrier_judge(c, &end, &sent);
         WF_ASSERT(sent.outcome && !strpbrk(sent.receipt, "/?."));
         if (c->polled)

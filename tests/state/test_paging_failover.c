@@ -168,7 +168,7 @@ static void settings_that_cannot_work_are_refused(void **state)
         {VOICE "'account':'AC1','sender':'+1','language':'de-<'", "de-DE"},
         {EMAIL ",'no_tls':true,'account':'a'", "only sent over TLS"},
         {EMAIL ",'account':'a','oauth_token_url':'https://t'", "oauth_client_id"},
-        {EMAIL ",'no_receipts':true", "only to SMS"},
+        {EMAIL ",'no_receipts':true", "not apply to EMAIL"},
         {EMAIL ",'max_concurrency':17", "max_concurrency"},
     };
     (void)state;

@@ -1,61 +1,13 @@
 // SPDX-License-Identifier: Apache-2.0
-// Apps on a phone: ntfy and Pushover.
+// Pushover. Urgent pages ring until they are acknowledged.
 #include <string.h>
 
 #include "notify/provider_internal.h"
 
-// Their limits. ntfy's leaves room for the title and the button in its 4096 bytes.
-enum { TITLE_MAX = 250, NTFY_TEXT_MAX = 2048, PUSHOVER_TEXT_MAX = 1024 };
+enum { TITLE_MAX = 250, PUSHOVER_TEXT_MAX = 1024 };
 enum { PUSHOVER_RETRY_S = 5 }; // the delay that its API asks for after a server error
 
-static const char *title(const struct wf_letter *l)
-{
-    return *l->words.text ? wf_arena_cut(l->arena, l->words.title, TITLE_MAX) : "Watchfire";
-}
-
-static const char *text(const struct wf_letter *l, size_t max)
-{
-    return wf_arena_cut(l->arena, *l->words.text ? l->words.text : l->words.title, max);
-}
-
-static void ntfy_send(const struct wf_letter *l, struct wf_dispatch *e, struct wf_fate *f)
-{
-    const struct wf_wording *w = &l->words;
-    json_t *actions = NULL;
-    if (*w->link && w->button)
-        actions = json_pack("[{ss ss ss+ ss sb}]", "action", "http", "label", w->button, "url",
-                            w->link, "/ack", "method", "POST", "clear", true);
-    json_t *body =
-        json_pack("{ss ss ss si ss* so*}", "topic", l->delivery->address, "title", title(l),
-                  "message", text(l, NTFY_TEXT_MAX), "priority", w->urgent ? 5 : 3, "click",
-                  *w->link ? w->link : NULL, "actions", actions);
-    e->url = wf_letter_url(l, WF_NTFY_URL, "/");
-    wf_dispatch_json(l, e, body, f);
-    wf_ntfy_login(l, e);
-}
-
-void wf_ntfy_login(const struct wf_letter *l, struct wf_dispatch *e)
-{
-    if (*l->provider->account) {
-        e->user = l->provider->account;
-        e->password = l->secret;
-    } else if (*l->secret) {
-        wf_dispatch_header(l, e, "Authorization: Bearer", l->secret);
-    }
-}
-
-static void ntfy_sent(const struct wf_dispatch_end *end, struct wf_fate *f)
-{
-    json_t *j = wf_dispatch_end_json(end);
-    wf_fate_by_status(end, f);
-    if (!json_object_get(j, "id"))
-        wf_fate_doubt(f);
-    json_decref(j);
-}
-
-const struct wf_carrier wf_carrier_ntfy = {.send = ntfy_send, .sent = ntfy_sent};
-
-static const char pushover[] = WF_PUSHOVER_URL;
+static const char pushover[] = "https://api.pushover.net";
 
 static void pushover_send(const struct wf_letter *l, struct wf_dispatch *e, struct wf_fate *f)
 {
@@ -64,8 +16,8 @@ static void pushover_send(const struct wf_letter *l, struct wf_dispatch *e, stru
     e->url = wf_letter_url(l, pushover, "/1/messages.json");
     wf_dispatch_field(l, e, "token", l->secret);
     wf_dispatch_field(l, e, "user", l->delivery->address);
-    wf_dispatch_field(l, e, "title", title(l));
-    wf_dispatch_field(l, e, "message", text(l, PUSHOVER_TEXT_MAX));
+    wf_dispatch_field(l, e, "title", wf_letter_title(l, TITLE_MAX));
+    wf_dispatch_field(l, e, "message", wf_letter_body(l, PUSHOVER_TEXT_MAX));
     if (*l->words.link)
         wf_dispatch_field(l, e, "url", l->words.link);
     if (!l->words.urgent)
@@ -125,5 +77,29 @@ static void pushover_stop(const struct wf_letter *l, struct wf_dispatch *e)
     wf_dispatch_field(l, e, "token", l->secret);
 }
 
-const struct wf_carrier wf_carrier_pushover = {pushover_send, pushover_sent, pushover_poll,
-                                               pushover_polled, pushover_stop};
+static void check(const struct wf_letter *l, struct wf_dispatch *e, struct wf_fate *f)
+{
+    wf_provider_has(l->secret, "secret", f);
+    e->url = wf_letter_url(
+        l, pushover,
+        wf_arena_printf(l->arena, "/1/apps/limits.json?token=%s", wf_letter_percent(l, l->secret)));
+}
+
+static void checked(const struct wf_dispatch_end *end, struct wf_fate *f)
+{
+    json_t *j = wf_dispatch_end_json(end);
+    const json_t *left = json_object_get(j, "remaining");
+    if (json_is_integer(left) && json_integer_value(left) <= 0)
+        wf_fate_set(f, WF__OUTCOME__REFUSED, "the month's messages are used up");
+    json_decref(j);
+}
+
+const struct wf_carrier wf_carrier_pushover = {
+    .send = pushover_send,
+    .sent = pushover_sent,
+    .poll = pushover_poll,
+    .polled = pushover_polled,
+    .stop = pushover_stop,
+    .check = check,
+    .checked = checked,
+};

@@ -7,12 +7,14 @@
 #include "notify/twilio.h"
 #include "pager/twilio_status.h"
 
+static const char twilio[] = "https://api.twilio.com";
+
 const char *wf_twilio_auth_token(const Wf__Provider *p, const char *secret)
 {
     return *p->api_key ? wf_secret_second(secret) : secret;
 }
 
-void wf_twilio_login(const struct wf_letter *l, struct wf_dispatch *e)
+static void log_in(const struct wf_letter *l, struct wf_dispatch *e)
 {
     const Wf__Provider *p = l->provider;
     e->user = *p->api_key ? p->api_key : p->account;
@@ -25,8 +27,8 @@ static void address(const struct wf_letter *l, struct wf_dispatch *e, const char
     const char *path = wf_arena_printf(l->arena, "/2010-04-01/Accounts/%s/%s%s%s.json",
                                        wf_letter_percent(l, l->provider->account), what,
                                        *l->receipt ? "/" : "", wf_letter_percent(l, l->receipt));
-    e->url = wf_letter_url(l, WF_TWILIO_URL, path);
-    wf_twilio_login(l, e);
+    e->url = wf_letter_url(l, twilio, path);
+    log_in(l, e);
 }
 
 static bool hears_back(const struct wf_letter *l)
@@ -88,6 +90,29 @@ static void polled(const struct wf_dispatch_end *end, struct wf_fate *f)
     json_decref(j);
 }
 
+// A standard API key may not read the account itself.
+static void check(const struct wf_letter *l, struct wf_dispatch *e, struct wf_fate *f)
+{
+    const Wf__Provider *p = l->provider;
+    const char *list =
+        p->channel == WF__CHANNEL__SMS ? "/Messages.json?PageSize=1" : "/Calls.json?PageSize=1";
+    const char *path =
+        wf_arena_printf(l->arena, "/2010-04-01/Accounts/%s%s", wf_letter_percent(l, p->account),
+                        *p->api_key ? list : ".json");
+    wf_provider_has(l->secret, "secret", f);
+    e->url = wf_letter_url(l, twilio, path);
+    log_in(l, e);
+}
+
+static void checked(const struct wf_dispatch_end *end, struct wf_fate *f)
+{
+    json_t *j = wf_dispatch_end_json(end);
+    const char *status = wf_provider_text(j, "status");
+    if (strcmp(status, "suspended") == 0 || strcmp(status, "closed") == 0)
+        wf_fate_set(f, WF__OUTCOME__REFUSED, "the account is %s", status);
+    json_decref(j);
+}
+
 static void sms_send(const struct wf_letter *l, struct wf_dispatch *e, struct wf_fate *f)
 {
     if (!begin(l, e, "Messages", f))
@@ -106,7 +131,14 @@ static void sms_poll(const struct wf_letter *l, struct wf_dispatch *e)
     address(l, e, "Messages");
 }
 
-const struct wf_carrier wf_carrier_sms = {sms_send, sms_sent, sms_poll, polled, NULL};
+const struct wf_carrier wf_carrier_sms = {
+    .send = sms_send,
+    .sent = sms_sent,
+    .poll = sms_poll,
+    .polled = polled,
+    .check = check,
+    .checked = checked,
+};
 
 // The instructions are in English, which a voice for another language would garble.
 const char *wf_twilio_say(struct wf_arena *a, const Wf__Delivery *d, bool keys)
@@ -171,4 +203,12 @@ static void voice_stop(const struct wf_letter *l, struct wf_dispatch *e)
     wf_dispatch_field(l, e, "Status", "canceled");
 }
 
-const struct wf_carrier wf_carrier_voice = {voice_send, voice_sent, voice_poll, polled, voice_stop};
+const struct wf_carrier wf_carrier_voice = {
+    .send = voice_send,
+    .sent = voice_sent,
+    .poll = voice_poll,
+    .polled = polled,
+    .stop = voice_stop,
+    .check = check,
+    .checked = checked,
+};

@@ -75,7 +75,7 @@ static const char *way_out(const struct wf_letter *l)
                  : "";
 }
 
-struct wf_dispatch wf_smtp_connection(const struct wf_letter *l)
+static struct wf_dispatch connection(const struct wf_letter *l)
 {
     const Wf__Provider *p = l->provider;
     return (struct wf_dispatch){.kind = WF_DISPATCH_MAIL,
@@ -105,7 +105,7 @@ static const char *token_form(const struct wf_letter *l)
     return form.body;
 }
 
-void wf_smtp_login(const struct wf_letter *l, struct wf_dispatch *e)
+static void log_in(const struct wf_letter *l, struct wf_dispatch *e)
 {
     const Wf__Provider *p = l->provider;
     if (!*p->account)
@@ -139,10 +139,10 @@ static void mail_send(const struct wf_letter *l, struct wf_dispatch *e, struct w
     }
     gmtime_r(&(time_t){l->now / 1000}, &tm);
     strftime(date, sizeof date, "%a, %d %b %Y %H:%M:%S +0000", &tm);
-    *e = wf_smtp_connection(l);
+    *e = connection(l);
     e->knock = false;
     e->to = to;
-    wf_smtp_login(l, e);
+    log_in(l, e);
     e->body = wf_arena_printf(
         l->arena,
         "Date: %s\r\nFrom: %s <%s>\r\nTo: <%s>\r\nSubject: %s\r\nMessage-ID: <%s%s>\r\n%s"
@@ -179,4 +179,25 @@ static void mail_sent(const struct wf_dispatch_end *end, struct wf_fate *f)
                                         : "");
 }
 
-const struct wf_carrier wf_carrier_mail = {.send = mail_send, .sent = mail_sent};
+static void check(const struct wf_letter *l, struct wf_dispatch *e, struct wf_fate *f)
+{
+    (void)f;
+    *e = connection(l);
+}
+
+static bool check_login(const struct wf_letter *l, struct wf_dispatch *e)
+{
+    *e = connection(l);
+    log_in(l, e);
+    return e->user != NULL;
+}
+
+// Mail servers throttle an account that logs in all the time.
+const struct wf_carrier wf_carrier_email = {
+    .send = mail_send,
+    .sent = mail_sent,
+    .check = check,
+    .checked = mail_sent,
+    .check_login = check_login,
+    .login_pause = 3,
+};

@@ -8,6 +8,8 @@
 #define GAP "\u200b" // a space without width
 #define ALL "@all:"
 
+static const char slack_url[] = "https://slack.com";
+
 static bool is_slack(const struct wf_letter *l)
 {
     return l->delivery->page->channel == WF__CHANNEL__SLACK;
@@ -107,7 +109,7 @@ static void slack_send(const struct wf_letter *l, struct wf_dispatch *e, struct 
         return;
     e->url = secret;
     if (!hook) {
-        e->url = wf_letter_url(l, WF_SLACK_URL,
+        e->url = wf_letter_url(l, slack_url,
                                group   ? "/api/usergroups.users.update"
                                : edits ? "/api/chat.update"
                                        : "/api/chat.postMessage");
@@ -205,5 +207,37 @@ static void sent(const struct wf_dispatch_end *end, struct wf_fate *f)
     json_decref(j);
 }
 
-const struct wf_carrier wf_carrier_slack = {.send = slack_send, .sent = sent};
-const struct wf_carrier wf_carrier_mattermost = {.send = mattermost_send, .sent = sent};
+static void check(const struct wf_letter *l, struct wf_dispatch *e, struct wf_fate *f)
+{
+    const char *secret = wf_arena_copy(l->arena, l->secret, strcspn(l->secret, " "));
+    bool slack = l->provider->channel == WF__CHANNEL__SLACK;
+    if (wf_is_web_url(secret)) {
+        *e = (struct wf_dispatch){.knock = true, .url = secret};
+    } else if (wf_provider_has(secret, "secret", f) &&
+               (slack || wf_provider_has(l->provider->url, "url", f))) {
+        e->url = wf_letter_url(l, slack_url, slack ? "/api/auth.test" : "/api/v4/users/me");
+        e->body = slack ? "" : NULL;
+        wf_dispatch_header(l, e, "Authorization: Bearer", secret);
+    }
+}
+
+static void checked(const struct wf_dispatch_end *end, struct wf_fate *f)
+{
+    json_t *j = wf_dispatch_end_json(end);
+    if (json_object_get(j, "ok"))
+        sent(end, f);
+    json_decref(j);
+}
+
+const struct wf_carrier wf_carrier_slack = {
+    .send = slack_send,
+    .sent = sent,
+    .check = check,
+    .checked = checked,
+};
+
+const struct wf_carrier wf_carrier_mattermost = {
+    .send = mattermost_send,
+    .sent = sent,
+    .check = check,
+};

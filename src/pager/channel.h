@@ -1,0 +1,53 @@
+// SPDX-License-Identifier: Apache-2.0
+// The properties of the notification channels in pager/channel_table.h. Constant; any thread.
+#ifndef WF_PAGER_CHANNEL_H
+#define WF_PAGER_CHANNEL_H
+
+#include <stdbool.h>
+
+#include "watchfire/v1/contact.pb-c.h"
+
+// What a provider's receipt confirms.
+enum wf_receipt_kind {
+    WF_RECEIPT_NONE,
+    WF_RECEIPT_DELIVERY, // the message has reached the phone
+    WF_RECEIPT_PICKUP,   // somebody has answered; a call may ring without it
+    WF_RECEIPT_ACK,      // the person has acknowledged; the message arrives without it
+};
+
+enum { WF_THROTTLE_WINDOWS = 3 };
+
+struct wf_channel {
+    // A contact method's address.
+    bool (*valid)(const char *address);
+    const char *address; // what it is, for help
+    const char *example; // for the error about an invalid address
+
+    // A provider's settings: fields of Provider, separated by spaces. Each may be NULL.
+    const char *required, *optional;
+    const char *secret; // what it is, for help
+
+    enum wf_receipt_kind receipt;
+    int throttle[WF_THROTTLE_WINDOWS]; // pages in each window of pager/throttle.h; 0: no such limit
+    unsigned concurrency;              // requests at once; 0: WF_PROVIDER_FLIGHTS
+
+    bool chat;            // has chat channels, cards and commands
+    bool quiet;           // wakes nobody
+    bool spoken;          // gets no updates
+    bool reply_codes;     // pages are answered by text
+    bool slow;            // attempts may be renewed
+    bool check_needs_url; // without a url there is no server for a health check
+};
+
+// Never returns NULL. An unknown channel has no special properties.
+const struct wf_channel *wf_channel_of(Wf__Channel channel);
+
+// Return the channels that have the property, as a set with the bit 1 << channel for each.
+int64_t wf_channels_quiet(void);
+int64_t wf_channels_spoken(void);
+
+// True if providers of the channel must have that field of Provider; or must or may have it.
+bool wf_channel_requires(Wf__Channel channel, const char *field);
+bool wf_channel_accepts(Wf__Channel channel, const char *field);
+
+#endif
