@@ -126,7 +126,7 @@ static void help_usage(FILE *out, const struct wf_cli_command *c)
 static void describe_channel(struct wf_buf *text, const struct wf_cli_command *c,
                              Wf__Channel channel)
 {
-    const struct wf_channel *row = wf_channel_of(channel);
+    const struct wf_channel_info *row = wf_channel_of(channel);
     if (strcmp(c->noun, "provider") != 0) {
         wf_buf_puts(text, row->address);
         return;

@@ -48,13 +48,13 @@ static bool is_name(const char *s)
 }
 
 #define ROW(value, driver, ...) [WF__CHANNEL__##value] = {__VA_ARGS__},
-static const struct wf_channel all[] = {WF_CHANNELS(ROW)};
+static const struct wf_channel_info all[] = {WF_CHANNELS(ROW)};
 enum { COUNT = sizeof all / sizeof *all };
 _Static_assert(COUNT < 64, "sets of channels are bit masks");
 
-const struct wf_channel *wf_channel_of(Wf__Channel channel)
+const struct wf_channel_info *wf_channel_of(Wf__Channel channel)
 {
-    static const struct wf_channel unknown = {
+    static const struct wf_channel_info unknown = {
         .valid = is_name, .address = "", .example = NAME_EXAMPLE};
 
     return (size_t)channel < COUNT && all[channel].valid ? &all[channel] : &unknown;

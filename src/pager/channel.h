@@ -17,7 +17,7 @@ enum wf_receipt_kind {
 
 enum { WF_THROTTLE_WINDOWS = 3 };
 
-struct wf_channel {
+struct wf_channel_info {
     // A contact method's address.
     bool (*valid)(const char *address);
     const char *address; // what it is, for help
@@ -40,7 +40,7 @@ struct wf_channel {
 };
 
 // Never returns NULL. An unknown channel has no special properties.
-const struct wf_channel *wf_channel_of(Wf__Channel channel);
+const struct wf_channel_info *wf_channel_of(Wf__Channel channel);
 
 // Return the channels that have the property, as a set with the bit 1 << channel for each.
 int64_t wf_channels_quiet(void);

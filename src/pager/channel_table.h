@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 // One row for each notification channel (docs/adding-a-channel.md):
 //
-//     X(value of enum Channel, NAME of its driver wf_carrier_NAME, members of struct wf_channel)
+//     X(value of enum Channel, NAME of its driver wf_carrier_NAME, members of struct wf_channel_info)
 //
 // The state machine reads these rows, so a change to a released one may need a new schema version.
 #ifndef WF_PAGER_CHANNEL_TABLE_H

@@ -11,7 +11,7 @@
 
 const char *wf_contact_fault(Wf__Channel channel, const char *s)
 {
-    const struct wf_channel *c = wf_channel_of(channel);
+    const struct wf_channel_info *c = wf_channel_of(channel);
 
     return c->valid(s) ? NULL : c->example;
 }

@@ -20,7 +20,7 @@ static void every_channel_has_a_row_and_a_driver(void **state)
     (void)state;
     for (unsigned i = 1; i < wf__channel__descriptor.n_values; i++) {
         Wf__Channel channel = (Wf__Channel)wf__channel__descriptor.values[i].value;
-        const struct wf_channel *row = wf_channel_of(channel);
+        const struct wf_channel_info *row = wf_channel_of(channel);
         const struct wf_carrier *driver = wf_carrier_of(channel);
         unsigned fields = 0;
         assert_true(driver && driver->send && driver->sent &&
