@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 #include "daemon/handover.h"
 
+#include <glib.h>
 #include <string.h>
 #include <sys/param.h>
 
@@ -8,6 +9,7 @@
 #include "api/trust.h"
 #include "base/log.h"
 #include "http/client.h"
+#include "notify/resolver_cache.h"
 #include "proto/wire.h"
 #include "state/alone.h"
 #include "tls/revoked.h"
@@ -175,6 +177,37 @@ static void offer(struct wf_handover_peer *p)
     wf_arena_free(&arena);
 }
 
+// Copies the host of "HOST:PORT". False if it needs no DNS.
+static bool host_of(const char *address, char out[WF_HOST_SIZE])
+{
+    g_snprintf(out, WF_HOST_SIZE, "%.*s", (int)strcspn(address, ":"), address);
+    return *out && *out != '[' && strchr(address, ':') && !g_hostname_is_ip_address(out) &&
+           strcmp(out, "localhost") != 0;
+}
+
+void wf_handover_look_up(struct wf_handover *h, const char *const *addresses, size_t n)
+{
+    char host[WF_HOST_SIZE];
+    for (size_t i = 0; i < n; i++)
+        if (host_of(addresses[i], host))
+            wf_resolver_cache_refresh(host);
+    h->look_up_at = uv_now(h->loop) + h->again_ms * (n > 0 ? 60 : 1);
+}
+
+// Dials alternate between the name and one of its cached addresses. TLS requires a node's
+// certificate either way.
+static const char *next_address(struct wf_handover_peer *p, char out[WF_HOST_SIZE])
+{
+    char cached[WF_HOST_ADDRESSES_SIZE];
+    if (p->dials++ % 2 == 0 || !host_of(p->address, out) || !wf_resolver_cache_get(out, cached))
+        return p->address;
+    char **ips = g_strsplit(cached, ",", 0);
+    g_snprintf(out, WF_HOST_SIZE, "%s%s", ips[(p->dials / 2 - 1) % g_strv_length(ips)],
+               strchr(p->address, ':'));
+    g_strfreev(ips);
+    return out;
+}
+
 static void go_on(struct wf_handover *h, struct wf_handover_peer *p)
 {
     static const struct wf_http_client_events events = {on_open, on_closed};
@@ -188,7 +221,8 @@ static void go_on(struct wf_handover *h, struct wf_handover_peer *p)
         *p->address = 0;
     } else if (!p->client && waited >= h->again_ms) {
         p->since = uv_now(h->loop);
-        p->client = wf_http_client_dial(h->loop, h->tls, p->address, &events, p);
+        char address[WF_HOST_SIZE];
+        p->client = wf_http_client_dial(h->loop, h->tls, next_address(p, address), &events, p);
         h->clients += p->client != NULL;
     }
 }

@@ -23,6 +23,7 @@ struct wf_handover_peer {
     struct wf_seldom stranger, refused, doubted;
     bool open, asking, closing, listed;
     bool only_heard; // the offer under way has no items
+    unsigned dials;
     int status;
     const char *doubt; // why the answer is not believed; NULL: it is
     uint64_t since;    // the loop's time of the last dial or request
@@ -35,14 +36,17 @@ struct wf_handover {
     struct wf_gasp *gasp;
     struct wf_state_reader *reader;
     struct wf_board *board;
-    uint64_t again_ms; // between two dials
-    bool parked;       // nobody else sets the board's time
-    unsigned clients;  // that are not closed yet
+    uint64_t again_ms;   // between two dials
+    bool parked;         // nobody else sets the board's time
+    unsigned clients;    // that are not closed yet
+    uint64_t look_up_at; // when wf_handover_look_up() is due, in the loop's time
     struct wf_handover_peer peers[WF_HANDOVER_PEERS];
 };
 
 // From now on it talks to these addresses. None closes all connections.
 void wf_handover_list(struct wf_handover *h, const char *const *addresses, size_t n);
+// Caches the IP addresses of these hosts, to dial them while DNS is down. Sets look_up_at.
+void wf_handover_look_up(struct wf_handover *h, const char *const *addresses, size_t n);
 // Call in each turn of the loop.
 void wf_handover_turn(struct wf_handover *h);
 

@@ -153,11 +153,15 @@ static void list_others(struct wf_lifeboat *b)
 {
     const struct wf_config *config = b->o.config;
     const char *all[WF_HANDOVER_PEERS] = {0};
-    size_t n = wf_gasp_troubled(b->gasp) ? wf_state_others(b->reader, config->node.name, all) : 0;
+    bool troubled = wf_gasp_troubled(b->gasp);
+    bool looks_up = uv_now(b->handover.loop) >= b->handover.look_up_at;
+    size_t n = troubled || looks_up ? wf_state_others(b->reader, config->node.name, all) : 0;
     for (unsigned i = 0; n > 0 && n < WF_HANDOVER_PEERS && i < config->pager.public_addresses_count;
          i++)
         all[n++] = config->pager.public_addresses[i];
-    wf_handover_list(&b->handover, all, n);
+    if (looks_up)
+        wf_handover_look_up(&b->handover, all, n);
+    wf_handover_list(&b->handover, all, troubled ? n : 0);
 }
 
 // --- the thread ----------------------------------------------------------------------------------

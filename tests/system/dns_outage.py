@@ -67,7 +67,8 @@ if sys.argv[1:] != ["inside"]:
 check(not pathlib.Path("/proc/net/route").read_text().splitlines()[1:], "run this test without arguments")
 subprocess.run(["ip", "link", "set", "lo", "up"], check=True)
 
-with NamedPager("  provider_probe_seconds: 2\n  last_gasp_seconds: 6\n  heartbeat_url: https://%s/\n" % HOST) as c:
+with NamedPager("  provider_probe_seconds: 2\n  last_gasp_seconds: 6\n  heartbeat_url: https://%s/\n"
+                "  public_addresses: ['member.test:444']\n" % HOST) as c:
     for name, text in (("resolv.conf", "nameserver 127.0.0.2\nnameserver 127.0.0.3\n"),
                        ("nsswitch.conf", "hosts: files dns\n"), ("hosts", "127.0.0.1 localhost\n")):
         pathlib.Path(c.home, name).write_text(text)
@@ -97,8 +98,9 @@ with NamedPager("  provider_probe_seconds: 2\n  last_gasp_seconds: 6\n  heartbea
     code, _, error = named("cluster", "status")
     check(code == 0 or "certificate" in error, error)
     c.provider("webhook", "a-wrong-name", url="https://wrong.test/")
+    names = {HOST, "proxy.test", "wrong.test", "member.test"}
     wait_for("every node to save the addresses", lambda: all(
-        f.exists() and {HOST, "proxy.test", "wrong.test"} <= set(f.read_text().split()) for f in caches()), 60)
+        f.exists() and names <= set(f.read_text().split()) for f in caches()), 60)
 
     step("DNS is down and every node restarts: pages and the heartbeat use the saved addresses")
     answering.clear()
@@ -117,7 +119,10 @@ with NamedPager("  provider_probe_seconds: 2\n  last_gasp_seconds: 6\n  heartbea
     step("so does a node without a quorum")
     for node in c.nodes[1:]:
         node.process.kill()
+    member = socket.create_server(("127.0.0.1", 444))
+    member.settimeout(60)
     call = dict(targets=["bob"], why="come", requestId="without-quorum")
     wait_for("the spool", lambda: c.post(c.nodes[0], "AlertService/CallPeople", call)[0] == 200, 60)
     check("no quorum" in c.take("bob").text, "the page has no mark")
+    check(member.accept()[0].recv(1) == b"\x16", "the node does not dial other members to share its spool")
     check(all(m.provider != "wrong.test" for m in c.world.messages()), "a certificate for another name was accepted")
