@@ -3,6 +3,7 @@
 
 #include <string.h>
 
+#include "pager/channel.h"
 #include "pager/matcher_syntax.h"
 #include "proto/fields.h"
 #include "proto/time.h"
@@ -83,7 +84,7 @@ static void of_user(struct survey *s, const char *user, Google__Protobuf__Timest
         return;
     }
     int64_t channels = channels_of(s, user);
-    int n = count_providers(s, channels & ~(INT64_C(1) << WF__CHANNEL__EMAIL), &only);
+    int n = count_providers(s, channels & ~wf_channels_quiet(), &only);
     if (n == 0)
         n = count_providers(s, channels, &only);
     if (n == 0)

@@ -18,7 +18,7 @@
     [Channel.WEBHOOK]: ['Webhook', 'A name that the receiver knows'],
     [Channel.EXEC]: ['Program', 'A name that the program knows'],
   };
-  export const channelName = (channel: Channel) => channels[channel]?.[0] ?? 'Other';
+  export const channelName = (channel: Channel) => channels[channel]?.[0] ?? Channel[channel]?.toLowerCase() ?? 'Other';
 </script>
 
 <script lang="ts">
@@ -108,7 +108,7 @@
 {:else if doing === 'add'}
   <Dialog title="Add a contact" verb="Send a code" submit={create} onclose={close}>
     <label>How <select bind:value={channel}>{#each typed as c (c)}<option value={c}>{channelName(c)}</option>{/each}</select></label>
-    <label>{channels[channel]?.[1]} <input required autocapitalize="off" spellcheck="false" bind:value={address} /></label>
+    <label>{channels[channel]?.[1] ?? 'Address'} <input required autocapitalize="off" spellcheck="false" bind:value={address} /></label>
   </Dialog>
 {:else if doing === 'verify'}
   <Dialog title="Enter the code" verb="Verify" submit={() => contacts.verifyContact({ contactId: chosen!.id, code })} onclose={close}>
