@@ -245,7 +245,7 @@ def main(d, out):
     step("record the logs")
     recording.save(out / "logs.json.xz", {
         "cluster": record_raft_log(d.data("iad-1") / "log.db", index, digest),
-        "any-commands": workloads.any_commands(1),
+        "any-commands": workloads.any_commands(1), "edge-cases": workloads.edge_cases(1),
         **{f"paging-{seed}": workloads.paging(seed) for seed in range(1, 7)}})
 
 

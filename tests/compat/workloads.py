@@ -4,6 +4,7 @@ days of timers, every provider outcome, spool merges, limits and refusals."""
 import base64
 import datetime
 import hashlib
+import itertools
 import random
 
 from google.protobuf import json_format, message
@@ -26,6 +27,19 @@ LABELS = dict(env=["prod", "dev", "", "x" * 700], stage=["prod", "'prod'"], team
 TEXTS = ["disk is full", "disk is 97% full", "Диск заполнен 磁盘", "", "two\nlines\u00a0<b>", "long " * 300]
 URLS = ["https://example.org/a", "", "", "wiki/runbook", "HTTP://example.org/a b", "obsidian://open?x"]
 FAILURES = ["", "HTTP 429", "no-answer", "busy", "voicemail", "554 relay access denied", "no active devices", "timeout"]
+REPLIES = ["1a", "2c", "a", "ACK", "ok", "Ack 1.", "1\u00a0a", "yes", "cancel", "stop", "start", "unstop", "?"]
+ODD_VALUES = [
+    ("provider", "email0", "sender", ["Pager <pager@example.org>", "pager@example.org", "pager"]),
+    ("provider", "email0", "url", ["smtp://relay:25", "smtps://relay", "smtp+plain://relay", "http://relay"]),
+    ("provider", "sms0", "sender", ["+1 555 000 0000", "MG0123", "Pager"]),
+    ("service", "web", "runbook_url", URLS),
+    ("service", "db", "group_by", [["env"], ["l035"], [f"l{i:03}" for i in range(40)]]),
+    ("heartbeat", "web-job", "paused", [True, False]),
+    ("heartbeat", "db-job", "grace", ["0s", "1s", "600s"]),
+    ("user", "bob", "display_name", ["Bob\u00a0B", "\u3000Bob", "Bob\u202fB", " Bob ", "\u0639\u200c\u0631", "CAT"]),
+    ("user", "bob", "time_zone", ["utc", "UTC", "europe/prague"]),
+    ("team", "ops", "members", [PEOPLE, ["bob", "nobody"]]),
+    ("team", "ops", "manager", ["ada", "nobody"])]
 
 
 def encoded(data):
@@ -34,6 +48,14 @@ def encoded(data):
 
 def key_hash(service):
     return encoded(hashlib.sha256(service.encode()).digest())
+
+
+def sms_reply(user, text):
+    return dict(reply={"provider": "sms0", "from": ADDRESSES["SMS"] % PEOPLE.index(user), "text": text})
+
+
+def web_event(action, **signal):
+    return dict(intake=dict(key_hash=key_hash("web"), items=[dict(action="INTAKE_ACTION_" + action, signal=signal)]))
 
 
 class Paging:
@@ -144,18 +166,7 @@ class Paging:
 
     def odd_value(self):
         """Values at the edge of what the release accepts."""
-        kind, name, field, values = self.pick(
-            ("provider", "email0", "sender", ["Pager <pager@example.org>", "pager@example.org", "pager"]),
-            ("provider", "email0", "url", ["smtp://relay:25", "smtps://relay", "smtp+plain://relay", "http://relay"]),
-            ("provider", "sms0", "sender", ["+1 555 000 0000", "MG0123", "Pager"]),
-            ("service", "web", "runbook_url", URLS),
-            ("service", "db", "group_by", [["env"], ["l035"], [f"l{i:03}" for i in range(40)]]),
-            ("heartbeat", "web-job", "paused", [True, False]),
-            ("heartbeat", "db-job", "grace", ["0s", "1s", "600s"]),
-            ("user", "bob", "display_name", ["Bob\u00a0B", "\u3000Bob", "Bob\u202fB", " Bob "]),
-            ("user", "bob", "time_zone", ["utc", "UTC", "europe/prague"]),
-            ("team", "ops", "members", [PEOPLE, ["bob", "nobody"]]),
-            ("team", "ops", "manager", ["ada", "nobody"]))
+        kind, name, field, values = self.pick(*ODD_VALUES)
         self.update(kind, name, **{field: self.pick(*values)})
         self.send("ada", **self.pick(
             dict(create_contact=dict(code=123456, dry_run=True, request=dict(contact=dict(
@@ -196,8 +207,7 @@ class Paging:
             *[{"who": user, verb + "_alert": dict(alert_id=f"ALT-{alert}")}] * 3,
             *[dict(answer=dict(page=page, answer="ANSWER_" + verb.upper()))] * 3,
             dict(who=user, trigger_alert=dict(service=self.pick(*SERVICES), signal=self.signal())),
-            dict(reply={"provider": "sms0", "from": ADDRESSES["SMS"] % PEOPLE.index(user), "text": self.pick(
-                "1a", "2c", "a", "ACK", "ok", "Ack 1.", "1\u00a0a", "yes", "cancel", "stop", "start", "unstop", "?")}))
+            sms_reply(user, self.pick(*REPLIES)))
 
     def outcomes(self):
         commands = [self.pack(node, outcome=dict(
@@ -226,8 +236,7 @@ class Paging:
         contact, user, channel = self.row("id, user, channel", "contacts", [1, "ada", 1])
 
         def event(action):
-            return dict(intake=dict(key_hash=key_hash("web"), items=[
-                dict(action="INTAKE_ACTION_" + action, signal=dict(key=key, summary="spooled", severity=1))]))
+            return web_event(action, key=key, summary="spooled", severity=1)
 
         items = [self.spool_item(began, command=encoded(self.pack(**event("TRIGGER")))),
                  self.spool_item(began, page=dict(
@@ -273,6 +282,63 @@ def paging(seed):
         workload.set_up()
         while recorder.index < 800:
             workload.step()
+        return recorder.finish()
+
+
+class EdgeCases(Paging):
+    """Goes through combinations that random commands rarely reach."""
+
+    def rules(self):
+        """Each matcher meets an alert that is then repeated with other labels."""
+        label_sets = [[("env", "prod"), ("stage", "prod"), ("team", "db"), ("team", "batch"), ("a", "b"), ("c", "d"),
+                       ("responder", "db"), ("responder", "batch")],
+                      [(f"l{i:03}", "v") for i in range(40)] + [("env", "prod"), ("team", "db")],
+                      [("env", "dev"), ("stage", "'prod'"), ("team", "db,batch"), ("a", "b,c=d"), ("responder", "web")]]
+        for matcher, kind in itertools.product(MATCHERS, ["silence", "route"]):
+            fields = dict(ends_at=self.timestamp(900)) if kind == "silence" else dict(
+                to_label=self.pick("team", "responder"))
+            self.create(kind, name="rule", service="web", matchers=[matcher], **fields)
+            for first in range(len(label_sets)):
+                for labels in label_sets[first], label_sets[first - 1]:
+                    self.send(**web_event("TRIGGER", key="k", labels=[dict(name=n, value=v) for n, v in labels]))
+                self.send(**web_event("RESOLVE", key="k"))
+            self.send("ada", **{"delete_" + kind: dict(name="rule")})
+            self.now += 60000
+
+    def late_events(self):
+        """Of three events ten seconds apart, one arrives last, from a spool."""
+        for key, actions in ("k", ["TRIGGER", "ACKNOWLEDGE", "RESOLVE"]), ("web-job", ["PING_FAILED", "PING"]):
+            for sequence, late in itertools.product(itertools.product(actions, repeat=3), range(3)):
+                for position, action in enumerate(sequence):
+                    self.now += 10000
+                    if position == late:
+                        item = self.spool_item(self.now, command=encoded(self.pack(**web_event(action, key=key))))
+                    else:
+                        self.send(**web_event(action, key=key))
+                self.send(spool=dict(items=[item]))
+                self.send(**web_event(actions[-1], key=key))
+                self.outcomes()
+
+    def values(self):
+        for kind, name, field, values in ODD_VALUES:
+            for value in values:
+                self.update(kind, name, **{field: value})
+        for text in REPLIES:
+            self.now += 3600000
+            for user, reply in itertools.product(PEOPLE, ["stop", text, "start"]):
+                self.send(**sms_reply(user, reply))
+
+    def clock_set_back(self):
+        self.send(**web_event("TRIGGER", key="k"))
+        self.now -= 3600000
+        self.wait()
+
+
+def edge_cases(seed):
+    with recording.Recorder() as recorder:
+        workload = EdgeCases(recorder, seed)
+        for part in workload.set_up, workload.late_events, workload.rules, workload.values, workload.clock_set_back:
+            part()
         return recorder.finish()
 
 
