@@ -8,10 +8,10 @@
 
 #include "api/fetches.h"
 #include "api/visit.h"
+#include "base/log_limit.h"
 #include "intake/intake.h"
 #include "state/paging.h"
 #include "base/log.h"
-#include "base/seldom.h"
 
 enum { KEYS = 1024, FRESH_BYTES = 16 };
 static const wf_mono_ns KEY_NS = 1000000000;

@@ -10,7 +10,7 @@
 #include "base/assert.h"
 #include "base/clock.h"
 #include "base/log.h"
-#include "base/seldom.h"
+#include "base/log_limit.h"
 #include "base/utf8.h"
 #include "proto/time.h"
 

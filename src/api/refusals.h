@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 // Reports to the log which calls this node refused and which tokens were used. Collected on the
 // front thread and proposed once a second. A repeated refusal is reported once, then its count when
-// it stops or after an hour (base/seldom.h). Beyond WF_AUDIT_REFUSALS_OF_ONE different refusals of
+// it stops or after an hour (base/log_limit.h). Beyond WF_AUDIT_REFUSALS_OF_ONE different refusals of
 // one caller, a further one is added to the count of one with the same method and code, if any.
 #ifndef WF_API_REFUSALS_H
 #define WF_API_REFUSALS_H

@@ -4,13 +4,14 @@
 #include <errno.h>
 #include <fcntl.h>
 #include <signal.h>
-#include <spawn.h>
 #include <stdio.h>
 #include <stdlib.h>
 #include <string.h>
 #include <sys/wait.h>
 #include <time.h>
 #include <unistd.h>
+
+#include "base/spawn.h"
 
 enum { LOOK_MS = 20 };
 
@@ -35,22 +36,10 @@ static int spawn(const char *program, const char *path, char **env, pid_t *pid)
 {
     char *argv[] = {(char *)"sh", (char *)"-c", (char *)program, NULL};
     posix_spawn_file_actions_t files;
-    posix_spawnattr_t attr;
-    sigset_t none, ours;
-    sigemptyset(&none);
-    sigemptyset(&ours);
-    sigaddset(&ours, SIGPIPE); // the node ignores it
     posix_spawn_file_actions_init(&files);
-    posix_spawnattr_init(&attr);
     posix_spawn_file_actions_addopen(&files, STDIN_FILENO, path, O_RDONLY, 0);
     posix_spawn_file_actions_adddup2(&files, STDERR_FILENO, STDOUT_FILENO);
-    posix_spawnattr_setflags(&attr, POSIX_SPAWN_SETPGROUP | POSIX_SPAWN_SETSIGDEF |
-                                        POSIX_SPAWN_SETSIGMASK);
-    posix_spawnattr_setpgroup(&attr, 0);
-    posix_spawnattr_setsigdefault(&attr, &ours);
-    posix_spawnattr_setsigmask(&attr, &none);
-    int rc = posix_spawn(pid, "/bin/sh", &files, &attr, argv, env);
-    posix_spawnattr_destroy(&attr);
+    int rc = wf_spawn(pid, "/bin/sh", &files, argv, env);
     posix_spawn_file_actions_destroy(&files);
     return rc;
 }

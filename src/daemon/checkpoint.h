@@ -9,8 +9,8 @@
 #include <stdint.h>
 #include <uv.h>
 
+#include "base/log_limit.h"
 #include "base/metrics.h"
-#include "base/seldom.h"
 #include "state/state.h"
 
 // The owner embeds it and keeps it until no checkpoint is running.

@@ -7,7 +7,7 @@
 
 #include "base/assert.h"
 #include "base/log.h"
-#include "base/seldom.h"
+#include "base/log_limit.h"
 #include "daemon/access_watch.h"
 #include "daemon/checkpoint.h"
 #include "daemon/clerk.h"

@@ -5,7 +5,7 @@
 #ifndef WF_DAEMON_HANDOVER_H
 #define WF_DAEMON_HANDOVER_H
 
-#include "base/seldom.h"
+#include "base/log_limit.h"
 #include "gasp/gasp.h"
 #include "port/board.h"
 #include "state/state.h"

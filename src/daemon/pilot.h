@@ -4,7 +4,7 @@
 #ifndef WF_DAEMON_PILOT_H
 #define WF_DAEMON_PILOT_H
 
-#include "base/seldom.h"
+#include "base/log_limit.h"
 #include "gossip/autopilot.h"
 #include "gossip/view.h"
 #include "replication/node.h"

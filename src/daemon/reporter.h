@@ -5,7 +5,7 @@
 #ifndef WF_DAEMON_REPORTER_H
 #define WF_DAEMON_REPORTER_H
 
-#include "base/repeats.h"
+#include "base/log_limit.h"
 #include "daemon/config.h"
 #include "daemon/raft_link.h"
 #include "replication/log_store.h"

@@ -4,10 +4,11 @@
 #include <errno.h>
 #include <fcntl.h>
 #include <signal.h>
-#include <spawn.h>
 #include <sys/wait.h>
 #include <time.h>
 #include <unistd.h>
+
+#include "base/spawn.h"
 
 enum { LOOK_MS = 10 };
 
@@ -15,24 +16,14 @@ enum { LOOK_MS = 10 };
 static int spawn(char *const *argv, char *const *env, pid_t *pid)
 {
     posix_spawn_file_actions_t files;
-    posix_spawnattr_t attr;
-    sigset_t none, all;
     int rc = 0;
-    sigemptyset(&none);
-    sigfillset(&all);
     posix_spawn_file_actions_init(&files);
-    posix_spawnattr_init(&attr);
-    posix_spawnattr_setflags(&attr, POSIX_SPAWN_SETPGROUP | POSIX_SPAWN_SETSIGDEF |
-                                        POSIX_SPAWN_SETSIGMASK);
-    posix_spawnattr_setsigdefault(&attr, &all);
-    posix_spawnattr_setsigmask(&attr, &none);
     for (int fd = 0; rc == 0 && fd < 3; fd++)
         rc = posix_spawn_file_actions_addopen(&files, fd, "/dev/null", O_RDWR, 0);
     if (rc == 0)
         rc = posix_spawn_file_actions_addclosefrom_np(&files, 3);
     if (rc == 0)
-        rc = posix_spawn(pid, argv[0], &files, &attr, argv, env);
-    posix_spawnattr_destroy(&attr);
+        rc = wf_spawn(pid, argv[0], &files, argv, env);
     posix_spawn_file_actions_destroy(&files);
     return rc;
 }

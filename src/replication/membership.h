@@ -4,7 +4,7 @@
 #ifndef WF_REPLICATION_MEMBERSHIP_H
 #define WF_REPLICATION_MEMBERSHIP_H
 
-#include "base/seldom.h"
+#include "base/log_limit.h"
 #include "replication/node.h"
 #include "replication/raft_access.h"
 #include "replication/wire.h"

@@ -7,8 +7,8 @@
 
 #include <sys/queue.h>
 
+#include "base/log_limit.h"
 #include "base/metrics.h"
-#include "base/repeats.h"
 #include "replication/frame.h"
 #include "replication/lanes.h"
 #include "replication/merge.h"

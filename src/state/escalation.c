@@ -16,7 +16,6 @@
 #include "state/drill.h"
 #include "state/due.h"
 #include "state/episodes.h"
-#include "state/figures.h"
 #include "state/late.h"
 #include "state/leaders.h"
 #include "state/ledger.h"

@@ -16,7 +16,6 @@
 #include "state/contacts.h"
 #include "state/covers.h"
 #include "state/due.h"
-#include "state/figures.h"
 #include "state/ledger.h"
 #include "state/liveness.h"
 #include "state/lost_time.h"

@@ -7,7 +7,7 @@
 #include "proto/fields.h"
 #include "proto/time.h"
 #include "state/access.h"
-#include "state/figures.h"
+#include "state/ledger.h"
 #include "state/rows.h"
 #include "state/users.h"
 

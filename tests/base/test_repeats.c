@@ -1,9 +1,9 @@
 // SPDX-License-Identifier: Apache-2.0
-#include "base/repeats.h"
 
 #include <stdio.h>
 #include <string.h>
 
+#include "base/log_limit.h"
 #include "check.h"
 
 static uint64_t left_out;

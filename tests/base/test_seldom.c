@@ -1,6 +1,6 @@
 // SPDX-License-Identifier: Apache-2.0
-#include "base/seldom.h"
 
+#include "base/log_limit.h"
 #include "check.h"
 
 static void once_an_hour_with_what_was_left_out(void **state)

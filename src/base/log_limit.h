@@ -2,11 +2,14 @@
 // Limits log messages about events that repeat. An event is reported the first time, again each
 // hour while it continues, and when it returns after a pause. Each report has the number of events
 // left out since the last one. The owner embeds one for each message; one thread.
-#ifndef WF_BASE_SELDOM_H
-#define WF_BASE_SELDOM_H
+#ifndef WF_BASE_LOG_LIMIT_H
+#define WF_BASE_LOG_LIMIT_H
 
 #include <stdbool.h>
 #include <stdint.h>
+
+#include "base/limits.h"
+#include "base/result.h"
 
 enum {
     WF_SELDOM_AGAIN_MS = 60 * 60 * 1000,
@@ -43,5 +46,26 @@ static inline bool wf_seldom(struct wf_seldom *s, uint64_t now_ms, uint64_t *lef
     s->left_out = 0;
     return true;
 }
+
+// Limits repeated messages separately for each party. A new party, or a new message
+// about the same party, is reported at once. Beyond WF_REPEATS parties, the one that has been quiet
+// for longest is forgotten. Initialise with zeros; one thread.
+enum { WF_REPEATS = 64 };
+
+struct wf_repeats {
+    struct {
+        char who[WF_NODE_NAME_MAX + 1];
+        char what[sizeof((struct wf_err *)0)->reason];
+        struct wf_seldom seldom;
+    } all[WF_REPEATS];
+};
+
+// Records that what happened with who. Returns true if it should be reported, as wf_seldom() does.
+// Longer names are cut.
+bool wf_repeats_say(struct wf_repeats *r, const char *who, const char *what, uint64_t now_ms,
+                    uint64_t *left_out);
+
+// Forgets who, because all is well again. The next event is reported at once.
+void wf_repeats_forget(struct wf_repeats *r, const char *who);
 
 #endif

@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: Apache-2.0
-#include "base/repeats.h"
+#include "base/log_limit.h"
 
 #include <stdio.h>
 #include <string.h>
