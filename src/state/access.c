@@ -8,50 +8,17 @@
 #include "base/utf8.h"
 #include "base/value.h"
 #include "proto/names.h"
-#include "state/alerts.h"
 #include "state/audit.h"
-#include "state/calendars.h"
-#include "state/contacts.h"
 #include "state/events.h"
 #include "state/grants.h"
-#include "state/incident.h"
+#include "state/hooks.h"
 #include "state/leaving.h"
-#include "state/ledger.h"
 #include "state/methods.h"
 #include "state/near.h"
 #include "state/refuse.h"
-#include "state/roles.h"
-#include "state/shifts.h"
 #include "state/things.h"
 #include "state/tokens.h"
 #include "state/rows.h"
-
-bool wf_user_find(struct wf_db *db, const char *name, struct wf_user_row *out)
-{
-    memset(out, 0, sizeof *out);
-    sqlite3_stmt *q = wf_db_query(
-        db, "SELECT name, kind, role, display_name, written, written_at FROM users WHERE name = ?",
-        "s", name);
-    if (!wf_db_next(db, q))
-        return false;
-    strncpy(out->name, wf_db_text(q, 0), sizeof out->name - 1);
-    out->kind = sqlite3_column_int(q, 1);
-    out->role = sqlite3_column_int(q, 2);
-    strncpy(out->display_name, wf_db_text(q, 3), sizeof out->display_name - 1);
-    out->written = sqlite3_column_int64(q, 4);
-    out->written_at = sqlite3_column_int64(q, 5);
-    wf_db_done(q);
-    return true;
-}
-
-const char *wf_display_name(struct wf_op *op, const char *name)
-{
-    struct wf_user_row u;
-
-    if (name[0] == '\0' || !wf_user_find(&op->s->db, name, &u) || u.display_name[0] == '\0')
-        return name;
-    return wf_arena_text(op->arena, u.display_name);
-}
 
 // True if the name looks like what it is: no parentheses of any width, nothing that nobody sees, and
 // blanks only between words.
@@ -126,21 +93,6 @@ bool wf_need_display_name(struct wf_op *op, const char *field, const char *user,
     return false;
 }
 
-int wf_role_to_hold(const struct wf_op *op, int incident_role)
-{
-    return incident_role == WF__INCIDENT_ROLE__COMMANDER ? op->s->meta.command_role
-                                                         : WF__ROLE__RESPONDER;
-}
-
-bool wf_as_admin(struct wf_op *op)
-{
-    if (op->actor->kind == WF__ACTOR_KIND__NODE || op->actor->role != WF__ROLE__ADMIN)
-        return false;
-    op->display = wf_arena_printf(op->arena, "%s (admin)", op->display);
-    op->by_admin = true;
-    return true;
-}
-
 bool wf_may_hold(struct wf_op *op, const char *name, int incident_role)
 {
     struct wf_user_row u;
@@ -149,53 +101,10 @@ bool wf_may_hold(struct wf_op *op, const char *name, int incident_role)
            wf_role_suffices(u.role, wf_role_to_hold(op, incident_role));
 }
 
-static bool need_person(struct wf_op *op, const char *field, const char *name,
-                        struct wf_user_row *u)
-{
-    if (!wf_user_find(&op->s->db, name, u))
-        return wf_refuse_at(op, WF_NOT_FOUND, WF_WHY_UNKNOWN_USER, field, 0,
-                            "there is no user \"%s\": an admin adds one with watchfire user set",
-                            wf_arena_cut(op->arena, name, WF_USER_NAME_MAX));
-    return u->kind == WF__ACTOR_KIND__USER ||
-           wf_refuse_field(op, WF_WHY_NOT_A_PERSON, field, 0, "%s is a program: name a person",
-                           name);
-}
-
-bool wf_need_person(struct wf_op *op, const char *field, const char *name)
-{
-    struct wf_user_row u;
-
-    return need_person(op, field, name, &u);
-}
-
-bool wf_need_recipient(struct wf_op *op, const char *field, const char *name, int incident_role)
-{
-    struct wf_user_row u;
-
-    if (!need_person(op, field, name, &u))
-        return false;
-    int least = wf_role_to_hold(op, incident_role);
-    if (wf_role_suffices(u.role, least))
-        return true;
-    return wf_refuse_at(op, WF_FAILED_PRECONDITION, WF_WHY_RECIPIENT_ROLE, field, 0,
-                        "%s has role %s, holding this needs %s: an admin gives it with watchfire "
-                        "user set",
-                        name, wf_enum_name(&wf__role__descriptor, u.role),
-                        wf_enum_name(&wf__role__descriptor, least));
-}
-
 bool wf_need_taker(struct wf_op *op, int incident_role)
 {
     return wf_need_role(op, wf_role_to_hold(op, incident_role)) &&
            wf_need_recipient(op, "", op->actor->name, incident_role);
-}
-
-bool wf_need_user_name(struct wf_op *op, const char *field, const char *name)
-{
-    if (!wf_need_text(op, field, name, 1, WF_USER_NAME_MAX))
-        return false;
-    return wf_name_ok(name) ||
-           wf_refuse_field(op, WF_WHY_BAD_NAME, field, 0, "%s is no name: " WF_NAME_RULE, field);
 }
 
 uint64_t wf_access_event(struct wf_op *op, int object, const char *name, int action, int role,
@@ -263,12 +172,12 @@ void wf_user_put(struct wf_op *op, const Wf__User *u)
     wf_marks_drop(&op->s->db, WF_MARK_WRITTEN, u->name);
     if (known && wf_role_suffices(old.role, WF__ROLE__RESPONDER) !=
                      wf_role_suffices(u->role, WF__ROLE__RESPONDER))
-        wf_alerts_look_for(op, u->name); // only responders are paged
-    wf_access_event(op, WF__ACCESS_OBJECT__USER, u->name,
-                    known ? WF__ACCESS_ACTION__ROLE_CHANGED : WF__ACCESS_ACTION__CREATED,
-                    (int)u->role,
-                    wf_arena_printf(op->arena, known ? "%s made %s %s%s" : "%s added %s as %s%s",
-                                    op->display, u->name, role, wf_shifts_without(op, u->name)));
+        op->s->hooks->alerts_look_for(op, u->name); // only responders are paged
+    wf_access_event(
+        op, WF__ACCESS_OBJECT__USER, u->name,
+        known ? WF__ACCESS_ACTION__ROLE_CHANGED : WF__ACCESS_ACTION__CREATED, (int)u->role,
+        wf_arena_printf(op->arena, known ? "%s made %s %s%s" : "%s added %s as %s%s", op->display,
+                        u->name, role, op->s->hooks->shifts_without(op, u->name)));
 }
 
 // An admin whose revocation reaches into the future does not count: no certificate lets them in.
@@ -360,7 +269,7 @@ void wf_role_grant(struct wf_op *op, const Wf__GrantRoleRequest *r)
         return;
     }
     wf_user_put(op, granted(op, r, old));
-    wf_roles_access_changed(op);
+    op->s->hooks->roles_access_changed(op);
     Wf__GrantRoleResponse *answer =
         WF_ANSWER(op, Wf__GrantRoleResponse, wf__grant_role_response__init);
     answer->user = wf_user_read(db, op->arena, r->name);
@@ -389,15 +298,15 @@ void wf_role_revoke(struct wf_op *op, const Wf__RevokeRoleRequest *r)
     wf_db_run(&op->s->db, "DELETE FROM users WHERE name = ?", "s", r->name);
     wf_marks_drop(&op->s->db, WF_MARK_WRITTEN, r->name);
     wf_tokens_revoke_of(op, r->name);
-    wf_contacts_drop(op, r->name);
-    wf_calendars_drop_owner(op, r->name);
+    op->s->hooks->contacts_drop(op, r->name);
+    op->s->hooks->calendars_drop_owner(op, r->name);
     const char *naming = wf_things_naming(op, r->name);
     wf_access_event(
         op, WF__ACCESS_OBJECT__USER, r->name, WF__ACCESS_ACTION__REVOKED, WF__ROLE__UNSPECIFIED,
         wf_arena_printf(op->arena, "%s removed %s and revoked their tokens%s%s%s", op->display,
                         r->name, naming[0] != '\0' ? "; still named by " : "", naming,
-                        wf_shifts_without(op, r->name)));
-    wf_roles_access_changed(op);
+                        op->s->hooks->shifts_without(op, r->name)));
+    op->s->hooks->roles_access_changed(op);
     wf_grant_forget(op, WF_GRANT_ROLE, r->name);
     Wf__RevokeRoleResponse *answer =
         WF_ANSWER(op, Wf__RevokeRoleResponse, wf__revoke_role_response__init);
@@ -421,6 +330,6 @@ void wf_command_role_set(struct wf_op *op, const Wf__SetCommandRoleRequest *r)
                     (int)r->role,
                     wf_arena_printf(op->arena, "%s let %s and above command incidents", op->display,
                                     wf_enum_name(&wf__role__descriptor, (int)r->role)));
-    wf_roles_access_changed(op);
+    op->s->hooks->roles_access_changed(op);
     WF_ANSWER(op, Wf__SetCommandRoleResponse, wf__set_command_role_response__init)->role = r->role;
 }

@@ -12,34 +12,12 @@
 #ifndef WF_STATE_ACCESS_H
 #define WF_STATE_ACCESS_H
 
+#include "state/actors.h"
 #include "state/machine.h"
-
-struct wf_user_row {
-    char name[64];
-    char display_name[121];
-    int kind;
-    int role;
-    int64_t written; // bytes of events counted at written_at: state/allowance.h
-    wf_unix_ms written_at;
-};
-
-// Finds the user with that name. False if there is none.
-bool wf_user_find(struct wf_db *db, const char *name, struct wf_user_row *out);
-
-// Returns a user's name for announcements: the display name if set, else the name; "" for "". In
-// the arena.
-const char *wf_display_name(struct wf_op *op, const char *name);
 
 // Checks a user's display name: one line, not what another user is called, and without parentheses:
 // "root (admin)" on the record says that an admin acted.
 bool wf_need_display_name(struct wf_op *op, const char *field, const char *user, const char *s);
-
-// Returns the least role that a user needs to hold a role of an incident.
-int wf_role_to_hold(const struct wf_op *op, int incident_role);
-
-// True if the caller is an admin, who may act for anybody. Marks the record accordingly
-// (op->by_admin and op->display), so call it last, when the caller has no right of their own.
-bool wf_as_admin(struct wf_op *op);
 
 // True if somebody else than that user can administer the cluster.
 bool wf_other_admins(struct wf_op *op, const char *name);
@@ -47,20 +25,10 @@ bool wf_other_admins(struct wf_op *op, const char *name);
 // True if that user may hold a role of an incident.
 bool wf_may_hold(struct wf_op *op, const char *name, int incident_role);
 
-// Checks that a user with that name exists and is a person. Refuses: UNKNOWN_USER, NOT_A_PERSON.
-bool wf_need_person(struct wf_op *op, const char *field, const char *name);
-
-// Like wf_may_hold(), but refuses: UNKNOWN_USER, NOT_A_PERSON, RECIPIENT_ROLE.
-bool wf_need_recipient(struct wf_op *op, const char *field, const char *name, int incident_role);
-
 // Checks that the caller may take a role of an incident, both as a user and with the credential
 // shown, since a token may have a lesser role than its owner. Refuses like wf_need_role() and
 // wf_need_recipient().
 bool wf_need_taker(struct wf_op *op, int incident_role);
-
-// Checks a user name as in certificates, such as "ricardo": 1 to 63 lower-case letters, digits,
-// "-", "_", ".".
-bool wf_need_user_name(struct wf_op *op, const char *field, const char *name);
 
 // Return a user as a message: from a row of WF_USER_COLUMNS, whose first column is 0, or by name
 // (NULL if there is none).

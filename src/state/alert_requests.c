@@ -6,13 +6,14 @@
 #include "state/access.h"
 #include "state/commanders.h"
 #include "state/contacts.h"
-#include "state/drill.h"
 #include "state/escalation.h"
+#include "state/hooks.h"
 #include "state/incident.h"
 #include "state/muster.h"
 #include "state/quiet.h"
 #include "state/refuse.h"
 #include "state/route.h"
+#include "state/rows.h"
 #include "state/service.h"
 #include "state/things.h"
 
@@ -168,7 +169,7 @@ void wf_people_call(struct wf_op *op, const Wf__CallPeopleRequest *r)
     if (!wf_fits(op) ||
         (names_incident(op, r->incident_id) &&
          !(call.incident = wf_incident_load(op, r->incident_id))) ||
-        !wf_drill_choose(op, call.incident, &c) ||
+        !op->s->hooks->drill_choose(op, call.incident, &c) ||
         !wf_need_alert_room(op, wf_arena_printf(op->arena, "@%s", call.whose), 1) ||
         !wf_need_somebody(op, &c, WF__URGENCY__HIGH))
         return;

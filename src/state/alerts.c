@@ -8,14 +8,15 @@
 #include "proto/names.h"
 #include "proto/time.h"
 #include "state/alone.h"
-#include "state/auto_post.h"
 #include "state/chat.h"
 #include "state/decoys.h"
 #include "state/due.h"
 #include "state/grants.h"
 #include "state/holds.h"
+#include "state/hooks.h"
 #include "state/late.h"
 #include "state/ledger.h"
+#include "state/memo.h"
 #include "state/near.h"
 #include "state/service.h"
 #include "state/outbox.h"
@@ -154,7 +155,7 @@ void wf_alert_store(struct wf_op *op, const struct wf_alert *a, wf_unix_ms due)
               " doc = ?4",
               "isib", a->number, a->owner, a->print, doc.data, doc.len);
     wf_chat_follow(op, a);
-    wf_auto_post_follow(op, a);
+    op->s->hooks->auto_post_follow(op, a);
     op->s->people += a->m->n_people;
     op->work += (unsigned)(a->m->n_people * WF_DUE_STEP / WF_ENTRY_PEOPLE);
     wf_due_set(op, WF_DUE_ALERT, wf_due_id(op, a->number), due == INT64_MAX ? 0 : due);

@@ -7,17 +7,8 @@
 #ifndef WF_STATE_ALERTS_H
 #define WF_STATE_ALERTS_H
 
+#include "state/alert_row.h"
 #include "state/machine.h"
-
-// An alert that a command works on. Everything is in the command's arena.
-struct wf_alert {
-    int64_t number;
-    Wf__Alert *m;
-    const char *owner;          // the service's name; "@ada" for a call that ada made
-    int64_t print;              // of the steps that it follows: wf_policy_print()
-    const Wf__Service *service; // NULL for a call
-    bool moved;                 // its times differ from the stored ones, since time was set back
-};
 
 // Two indexes begin with the era: 4,096 alerts in a row. So the alerts of a storm share a few pages
 // of them, where each would change a page of its own (decision 0118). A query asks era by era.

@@ -15,7 +15,7 @@
 #ifndef WF_STATE_ALLOWANCE_H
 #define WF_STATE_ALLOWANCE_H
 
-#include "state/access.h"
+#include "state/actors.h"
 #include "state/machine.h"
 
 // Returns the time at which the user may write again; 0: now.

@@ -5,70 +5,13 @@
 
 #include "pager/signal.h"
 #include "pager/throttle.h"
-#include "state/cargo.h"
 #include "state/due.h"
 #include "state/outbox.h"
 #include "state/reader.h"
 #include "state/rows.h"
-#include "state/schema.h"
 #include "state/spooled.h"
 
 // --- the copy -----------------------------------------------------------------------------------
-
-// Nobody knows what has become of the pages that were under way. Their alerts wait again.
-static void take_over(struct wf_db *db)
-{
-    wf_db_run(db,
-              "INSERT OR IGNORE INTO waiting SELECT t.contact, 1, 0, owner, alert, rank, since,"
-              " since, 'its page was under way' FROM outbox CROSS JOIN told t USING(page)"
-              " WHERE live AND NOT EXISTS(SELECT 1 FROM covers c WHERE c.alert = t.alert"
-              " AND c.contact = t.contact AND c.at >= since)",
-              "");
-    wf_db_run(db,
-              "REPLACE INTO due(kind, id, at) SELECT DISTINCT ?, contact, time FROM waiting, meta",
-              "i", (int64_t)WF_DUE_CONTACT);
-    wf_db_run(db,
-              "UPDATE pages SET made_at = made_at - ? WHERE kind = 1"
-              " AND id IN (SELECT page FROM outbox)",
-              "i", (int64_t)WF_THROTTLE_MS);
-    wf_db_run(db, "DELETE FROM outbox", "");
-}
-
-int wf_state_copy(struct wf_state **out, struct wf_state_reader *r, struct wf_alone *alone,
-                  bool bare, struct wf_err *err)
-{
-    struct wf_state *s;
-    int rc = wf_state_open(&s, NULL, err);
-
-    if (rc != WF_OK)
-        return rc;
-    struct wf_db *db = &s->db;
-    bool begun = wf_reader_begin(r);
-    if (wf_schema_version(r->db) > s->schema)
-        wf_schema_raise(db, wf_schema_version(r->db));
-    wf_db_run(db, "BEGIN", "");
-    rc = wf_cargo_copy(db, r->db, &r->arena, err);
-    rc = wf_reader_end(r, begun, rc, err);
-    wf_db_run(db,
-              "UPDATE request_callers SET bytes = (SELECT coalesce(sum(bytes), 0) FROM requests "
-              "WHERE caller = id)",
-              "");
-    take_over(db);
-    if (bare)
-        wf_db_run(db, "DELETE FROM due", "");
-    wf_db_run(db, "COMMIT", "");
-    wf_state_load(s);
-    if (rc != WF_OK || (rc = wf_db_fault(db, err)) != WF_OK) {
-        wf_state_close(s);
-        return rc;
-    }
-    alone->last_alert = wf_db_int(db, 0, "SELECT max(id) FROM alerts", "");
-    alone->known = s->meta.applied;
-    s->alone = alone;
-    s->chat = false;
-    *out = s;
-    return WF_OK;
-}
 
 Wf__SpooledPage *wf_state_changed_page(struct wf_state *copy, struct wf_arena *a)
 {

@@ -5,7 +5,8 @@
 
 #include "base/limits.h"
 #include "proto/time.h"
-#include "state/apply.h"
+#include "state/events.h"
+#include "state/hooks.h"
 #include "state/refuse.h"
 
 static const wf_unix_ms hour = 3600 * 1000;
@@ -67,7 +68,7 @@ static void put_own(struct wf_op *op, const char *target, uint32_t code, const c
     wf_timestamp_init(&at, op->time);
     e.at = &at;
     e.actor = (Wf__Actor *)op->actor;
-    e.method = wf_method_of(op->cmd);
+    e.method = op->s->hooks->method_of(op->cmd);
     e.target = wf_arena_cut(op->arena, target, WF_REQUEST_ID_MAX);
     e.code = code;
     e.message = message;
@@ -156,4 +157,17 @@ sqlite3_stmt *wf_audit_select(struct wf_db *db, const Wf__ListAuditEntriesReques
         return wf_db_query(db, AUDIT " WHERE code <> 0 AND id < ? ORDER BY id DESC LIMIT ?", "ii",
                            below, limit);
     return wf_db_query(db, AUDIT " WHERE id < ? ORDER BY id DESC LIMIT ?", "ii", below, limit);
+}
+
+void wf_cluster_event(struct wf_op *op, int action, const char *node, const char *detail,
+                      const char *sentence)
+{
+    Wf__ClusterChanged *c = WF_NEW(op->arena, Wf__ClusterChanged, wf__cluster_changed__init);
+    Wf__Event *e = wf_event_new(op, WF__EVENT__WHAT_CLUSTER, "%s", sentence);
+
+    c->action = (Wf__ClusterAction)action;
+    c->node = node;
+    c->detail = detail;
+    e->cluster = c;
+    wf_audit_change(op, node, sentence, wf_event_append(op, 0, e));
 }

@@ -29,4 +29,8 @@ sqlite3_stmt *wf_audit_select(struct wf_db *db, const Wf__ListAuditEntriesReques
                               int64_t below, int64_t limit);
 Wf__AuditEntry *wf_audit_row(struct wf_arena *a, sqlite3_stmt *q);
 
+// Appends an event about the cluster and its audit entry.
+void wf_cluster_event(struct wf_op *op, int action, const char *node, const char *detail,
+                      const char *sentence);
+
 #endif

@@ -6,7 +6,6 @@
 #include "proto/names.h"
 #include "state/access.h"
 #include "state/grants.h"
-#include "state/incident.h"
 #include "state/page.h"
 #include "state/paging.h"
 #include "state/reader.h"

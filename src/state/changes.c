@@ -153,7 +153,7 @@ static void begin(struct part *p, const struct wf_op *op, const Wf__StagedChange
     p->action = c->action;
     p->thing = (ProtobufCMessage *)c->team; // any member of the oneof
     p->word = protobuf_c_message_descriptor_get_field(c->base.descriptor, c->thing_case)->name;
-    p->kind = wf_kind_of_type(p->thing->descriptor);
+    p->kind = wf_kind_of_type(op->s, p->thing->descriptor);
 }
 
 // Returns the empty request that the part's command has from now on.

@@ -26,19 +26,6 @@
 #include "state/grants.h"
 #include "state/allowance.h"
 
-void wf_cluster_event(struct wf_op *op, int action, const char *node, const char *detail,
-                      const char *sentence)
-{
-    Wf__ClusterChanged *c = WF_NEW(op->arena, Wf__ClusterChanged, wf__cluster_changed__init);
-    Wf__Event *e = wf_event_new(op, WF__EVENT__WHAT_CLUSTER, "%s", sentence);
-
-    c->action = (Wf__ClusterAction)action;
-    c->node = node;
-    c->detail = detail;
-    e->cluster = c;
-    wf_audit_change(op, node, sentence, wf_event_append(op, 0, e));
-}
-
 static void check_admins(struct wf_op *op, const Wf__GenesisCommand *c)
 {
     bool admin = false;

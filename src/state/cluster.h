@@ -16,10 +16,6 @@
 
 #include "state/machine.h"
 
-// Appends an event about the cluster and its audit entry.
-void wf_cluster_event(struct wf_op *op, int action, const char *node, const char *detail,
-                      const char *sentence);
-
 void wf_cluster_genesis(struct wf_op *op, const Wf__GenesisCommand *c);
 // Records who takes a backup, before its first byte is sent, because a backup contains everything.
 void wf_cluster_backup(struct wf_op *op, const Wf__TakeBackupCommand *c);

@@ -10,6 +10,7 @@
 #include "state/alone.h"
 #include "state/contacts.h"
 #include "state/due.h"
+#include "state/memo.h"
 #include "state/owners.h"
 #include "state/rows.h"
 

@@ -51,13 +51,6 @@ void wf_drills_load(struct wf_state *s)
     s->may_have.drills = wf_db_int(&s->db, 0, "SELECT 1 FROM drills", "");
 }
 
-const char *wf_drill_marked(struct wf_arena *a, const char *text)
-{
-    return strncmp(text, WF_DRILL_MARK, strlen(WF_DRILL_MARK)) == 0
-               ? text
-               : wf_arena_printf(a, WF_DRILL_MARK "%s", text);
-}
-
 // --- what keeps it apart ------------------------------------------------------------------------
 
 static bool takes_part(const Wf__Drill *d, const char *user)
@@ -91,12 +84,6 @@ bool wf_drill_choose(struct wf_op *op, const Wf__Incident *inc, struct wf_chosen
     }
     return c->n > 0 || wf_refuse(op, WF_FAILED_PRECONDITION, WF_WHY_IS_A_DRILL,
                                  "nobody was paged: %s %s", c->lacks, inc->id);
-}
-
-bool wf_need_real(struct wf_op *op, const Wf__Incident *inc, const char *cannot)
-{
-    return !inc->drill || wf_refuse(op, WF_FAILED_PRECONDITION, WF_WHY_IS_A_DRILL,
-                                    "%s is a drill, and cannot %s", inc->id, cannot);
 }
 
 int64_t wf_drill_sitrep_s(struct wf_op *op, const Wf__Incident *inc)

@@ -26,15 +26,10 @@ void wf_drill_mark(struct wf_op *op, uint64_t incident, Wf__Event *e);
 // Somebody is coming for a call of a drill.
 void wf_drill_acknowledged(struct wf_op *op, const struct wf_alert *call);
 
-// Returns the text with WF_DRILL_MARK before it, once.
-const char *wf_drill_marked(struct wf_arena *a, const char *text);
-
 // True if the incident may call the user: it is real, or they take part.
 bool wf_drill_may_call(struct wf_op *op, const Wf__Incident *inc, const char *user);
 // Leaves those whom the incident may call. False after refusing, if that is nobody.
 bool wf_drill_choose(struct wf_op *op, const Wf__Incident *inc, struct wf_chosen *c);
-// Checks that the incident is no drill (IS_A_DRILL). cannot: "be merged".
-bool wf_need_real(struct wf_op *op, const Wf__Incident *inc, const char *cannot);
 
 // Returns the seconds from one sitrep to the next, unless its poster says otherwise.
 int64_t wf_drill_sitrep_s(struct wf_op *op, const Wf__Incident *inc);

@@ -3,86 +3,7 @@
 
 #include "base/limits.h"
 #include "proto/names.h"
-#include "state/actions.h"
-#include "state/alone.h"
-#include "state/answers.h"
-#include "state/auto_post.h"
-#include "state/changes.h"
-#include "state/chat.h"
-#include "state/commanders.h"
-#include "state/condition.h"
-#include "state/contacts.h"
-#include "state/deserted.h"
-#include "state/drill.h"
-#include "state/escalation.h"
-#include "state/heartbeat.h"
-#include "state/leaders.h"
-#include "state/lease.h"
-#include "state/liveness.h"
-#include "state/loop.h"
-#include "state/maintenance.h"
-#include "state/merging.h"
-#include "state/near.h"
-#include "state/news.h"
-#include "state/notices.h"
-#include "state/outbox.h"
-#include "state/postmortem.h"
-#include "state/quiet.h"
-#include "state/retention.h"
-#include "state/roles.h"
-#include "state/schedule.h"
-#include "state/shifts.h"
-#include "state/silence.h"
-#include "state/site.h"
-#include "state/subscribers.h"
-#include "state/summons.h"
-#include "state/waiting.h"
-#include "state/soundings.h"
-
-static void (*const settle[])(struct wf_op *op, const char *id) = {
-    [WF_DUE_ROLES] = wf_roles_fall_due,
-    [WF_DUE_ACCESS] = wf_roles_without_access,
-    [WF_DUE_SHIFTS] = wf_schedule_fall_due,
-    [WF_DUE_ROSTER] = wf_shifts_refresh,
-    [WF_DUE_HEARTBEAT] = wf_heartbeat_fall_due,
-    [WF_DUE_CODE] = wf_contact_fall_due,
-    [WF_DUE_ANSWER] = wf_answer_fall_due,
-    [WF_DUE_ALERTS] = wf_alerts_fall_due,
-    [WF_DUE_ALERT] = wf_alert_fall_due,
-    [WF_DUE_PAGE] = wf_outbox_fall_due,
-    [WF_DUE_ON_CALL] = wf_notices_fall_due,
-    [WF_DUE_SYNTHETIC] = wf_synthetic_fall_due,
-    [WF_DUE_TEST] = wf_contact_test_due,
-    [WF_DUE_CHAT] = wf_chat_fall_due,
-    [WF_DUE_SUMMONS] = wf_summons_fall_due,
-    [WF_DUE_REMINDER] = wf_five_minutes_fall_due,
-    [WF_DUE_PROMPT] = wf_loop_fall_due,
-    [WF_DUE_OWED] = wf_postmortem_fall_due,
-    [WF_DUE_ACTION] = wf_action_fall_due,
-    [WF_DUE_CUE] = wf_drill_fall_due,
-    [WF_DUE_MERGED] = wf_merging_fall_due,
-    [WF_DUE_UNREACHED] = wf_deserted_unreached,
-    [WF_DUE_DESERTED] = wf_deserted_fall_due,
-    [WF_DUE_PING] = wf_heartbeat_expect,
-    [WF_DUE_LEASE] = wf_lease_fall_due,
-    [WF_DUE_SILENCE] = wf_silence_fall_due,
-    [WF_DUE_FOLLOWERS] = wf_leaders_fall_due,
-    [WF_DUE_OLD] = wf_retention_fall_due,
-    [WF_DUE_STAGED] = wf_changes_fall_due,
-    [WF_DUE_CONTACT] = wf_waiting_fall_due,
-    [WF_DUE_MEMBER] = wf_liveness_fall_due,
-    [WF_DUE_AUTO_POST] = wf_auto_post_fall_due,
-    [WF_DUE_WORKS] = wf_maintenance_fall_due,
-    [WF_DUE_PUBLISH] = wf_site_fall_due,
-    [WF_DUE_NEWS] = wf_news_fall_due,
-    [WF_DUE_CONFIRM] = wf_subscribers_fall_due,
-    [WF_DUE_SOUNDING] = wf_sounding_fall_due,
-    [WF_DUE_RESUME] = wf_alerts_look,
-    [WF_DUE_QUIET] = wf_quiet_fall_due,
-    [WF_DUE_WIDE] = wf_waiting_catch_up,
-    [WF_DUE_FULL] = wf_near_full,
-    [WF_DUE_SPENT] = wf_near_spent,
-};
+#include "state/hooks.h"
 
 void wf_due_set(struct wf_op *op, enum wf_due kind, const char *id, wf_unix_ms at)
 {
@@ -150,14 +71,14 @@ static bool settle_first(struct wf_op *op, sqlite3_stmt *q)
     const char *id = wf_arena_text(op->arena, wf_db_text(q, 1));
     op->due_at = sqlite3_column_int64(q, 2);
     wf_db_done(q);
-    if (kind < WF_DUE_ROLES || kind >= (int64_t)(sizeof settle / sizeof *settle) || !settle[kind]) {
+    if (kind < WF_DUE_ROLES || kind >= op->s->hooks->n_timers || !op->s->hooks->timers[kind]) {
         db->broken = true;
         wf_fail(&db->fault, WF_DATA_LOSS, "%s is due, and is of no kind there is", id);
         return false;
     }
     wf_due_set(op, (enum wf_due)kind, id, 0);
-    if (!op->s->alone || wf_alone_settles((int)kind))
-        settle[kind](op, id);
+    if (!op->s->alone || op->s->hooks->alone_settles((int)kind))
+        op->s->hooks->timers[kind](op, id);
     if (kind == WF_DUE_ROSTER) // much work: a tick does WF_SHIFTS_STEP of these
         op->work += WF_DUE_STEP / WF_SHIFTS_STEP - 1;
     wf_arena_back(op->arena, mark);

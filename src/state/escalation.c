@@ -13,12 +13,13 @@
 #include "state/contacts.h"
 #include "state/decoys.h"
 #include "state/deserted.h"
-#include "state/drill.h"
 #include "state/due.h"
 #include "state/episodes.h"
+#include "state/hooks.h"
 #include "state/late.h"
 #include "state/leaders.h"
 #include "state/ledger.h"
+#include "state/memo.h"
 #include "state/merging.h"
 #include "state/muster.h"
 #include "state/service.h"
@@ -625,7 +626,7 @@ static void acknowledge(struct wf_op *op, struct wf_alert *a, const Wf__Actor *b
     if (quieten(op, a))
         m->escalates_at = NULL;
     if (m->drill)
-        wf_drill_acknowledged(op, a);
+        op->s->hooks->drill_acknowledged(op, a);
     if (!a->service)
         return;
     if (!m->shadow)

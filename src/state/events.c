@@ -14,8 +14,7 @@
 #include "proto/validate.h"
 #include "proto/wire.h"
 #include "state/allowance.h"
-#include "state/chat.h"
-#include "state/drill.h"
+#include "state/hooks.h"
 
 Wf__Event *wf_event_new(struct wf_op *op, int what, const char *fmt, ...)
 {
@@ -104,10 +103,10 @@ uint64_t wf_event_append(struct wf_op *op, uint64_t incident, Wf__Event *e)
     e->request_id = op->cmd->request_id;
     e->via = op->via;
     if (incident != 0)
-        wf_drill_mark(op, incident, e);
+        op->s->hooks->drill_mark(op, incident, e);
     chain(op, incident, e);
     if (incident != 0)
-        wf_chat_announce(op, incident, e);
+        op->s->hooks->chat_announce(op, incident, e);
     op->result.seq = e->seq;
     return e->seq;
 }

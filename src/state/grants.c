@@ -4,13 +4,9 @@
 #include <string.h>
 
 #include "state/access.h"
-#include "state/alerts.h"
-#include "state/contacts.h"
 #include "state/due.h"
-#include "state/incident.h"
+#include "state/hooks.h"
 #include "state/methods.h"
-#include "state/notices.h"
-#include "state/owners.h"
 #include "state/page.h"
 #include "state/reader.h"
 #include "state/refuse.h"
@@ -130,7 +126,7 @@ static bool paging_has_orphans(struct wf_op *op)
 static void orphan_left(struct wf_op *op)
 {
     if (!paging_has_orphans(op))
-        wf_owners_resolve(op, ALERT_KEY, "no contact or provider is an orphan any more");
+        op->s->hooks->owners_resolve(op, ALERT_KEY, "no contact or provider is an orphan any more");
 }
 
 // --- setting up, and deleting -------------------------------------------------------------------
@@ -270,7 +266,7 @@ void wf_grant_forget(struct wf_op *op, enum wf_grant_kind kind, const char *name
     if (kind == WF_GRANT_KEY || kind == WF_GRANT_CONTACT)
         end_quiet(op, id);
     if (kind == WF_GRANT_KEY) // routes may have led its alerts to any service
-        wf_alerts_look(op, "*");
+        op->s->hooks->alerts_look(op, "*");
     if (kind != WF_GRANT_PROVIDER && kind != WF_GRANT_SECRET) // their pages can still be answered
         prune(op, id);
     if (orphan) {
@@ -413,13 +409,14 @@ static void tell_of_orphans(struct wf_op *op)
         "that is revoked. Answer in the console, and see watchfire grant list";
     struct wf_chosen admins = {0}, told = {0};
     struct wf_db *db = &op->s->db;
-    bool service = wf_owners(db, op->arena, &admins) != NULL;
+    bool service = op->s->hooks->owners(db, op->arena, &admins) != NULL;
 
-    wf_owners_alert(op, ALERT_KEY, false, summary);
+    op->s->hooks->owners_alert(op, ALERT_KEY, false, summary);
     if (service)
-        wf_owners_admins(db, op->arena, &admins);
+        op->s->hooks->owners_admins(db, op->arena, &admins);
     for (size_t i = 0; i < admins.n; i++)
-        if (service || !wf_contacts_reach(db, op->arena, admins.user[i], WF__URGENCY__LOW))
+        if (service ||
+            !op->s->hooks->contacts_reach(db, op->arena, admins.user[i], WF__URGENCY__LOW))
             wf_choose(op->arena, &told, &admins.user[i], 1, summary);
     sqlite3_stmt *q = wf_db_query(
         db, "SELECT owner FROM grants WHERE " FRESH " AND kind = 6 AND gone = 0 ORDER BY n", "");
@@ -429,7 +426,7 @@ static void tell_of_orphans(struct wf_op *op)
     }
     wf_db_done(q);
     for (size_t i = 0; i < told.n; i++)
-        wf_notices_warn(op, told.user[i], told.why[i]);
+        op->s->hooks->notices_warn(op, told.user[i], told.why[i]);
 }
 
 static Wf__Orphans *settle(struct wf_op *op)
@@ -457,7 +454,7 @@ static Wf__Orphans *settle(struct wf_op *op)
             o->more++;
     }
     if (sources)
-        wf_alerts_look(op, "*");
+        op->s->hooks->alerts_look(op, "*");
     if (pages)
         tell_of_orphans(op);
     wf_db_run(db,

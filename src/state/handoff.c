@@ -11,6 +11,7 @@
 #include "state/incident.h"
 #include "state/refuse.h"
 #include "state/roles.h"
+#include "state/rows.h"
 
 // Checks that the role named by a request can exist.
 static void check_role_name(struct wf_op *op, int role, const char *group)

@@ -10,23 +10,15 @@
 #include "proto/names.h"
 #include "proto/time.h"
 #include "state/access.h"
-#include "state/drill.h"
+#include "state/alert_row.h"
 #include "state/due.h"
 #include "state/events.h"
-#include "state/loop.h"
-#include "state/muster.h"
+#include "state/hooks.h"
 #include "state/notes.h"
-#include "state/postmortem.h"
 #include "state/refuse.h"
 #include "state/roles.h"
-#include "state/stories.h"
-#include "state/summons.h"
+#include "state/rows.h"
 #include "state/update.h"
-
-uint64_t wf_incident_number(const char *id)
-{
-    return wf_id_number("INC-", id);
-}
 
 uint64_t wf_need_incident_at(struct wf_op *op, const char *field, const char *id)
 {
@@ -125,14 +117,8 @@ void wf_incident_store(struct wf_op *op, const Wf__Incident *inc)
               (int64_t)wf_timestamp_ms(inc->declared_at),
               (int64_t)wf_timestamp_ms(inc->resolved_at), (int64_t)contested(inc), bytes, len);
     wf_due_set(op, WF_DUE_ROLES, inc->id, wf_roles_due(inc));
-    wf_summons_look(op, inc);
-    wf_loop_look(op, inc);
-}
-
-bool wf_is(const struct wf_op *op, const char *user)
-{
-    return op->actor->kind == WF__ACTOR_KIND__USER && user[0] != '\0' &&
-           strcmp(op->actor->name, user) == 0;
+    op->s->hooks->summons_look(op, inc);
+    op->s->hooks->loop_look(op, inc);
 }
 
 bool wf_need_open(struct wf_op *op, const Wf__Incident *inc, const char *doing)
@@ -212,7 +198,7 @@ void wf_incident_open(struct wf_op *op, Wf__Incident *inc, const char *commander
     inc->declared_at = wf_arena_time(op->arena, op->time);
     inc->declared_by = (Wf__Actor *)op->actor;
     inc->next_sitrep_due_at =
-        wf_arena_time(op->arena, op->time + wf_drill_sitrep_s(op, inc) * 1000);
+        wf_arena_time(op->arena, op->time + op->s->hooks->drill_sitrep_s(op, inc) * 1000);
     wf_role_give(op, inc, wf_role_add(op, inc, WF__INCIDENT_ROLE__COMMANDER, ""), commander);
     inc->roles[0]->awaited = inc->drill || !wf_is(op, commander);
     uint64_t number = op->s->meta.incidents;
@@ -233,7 +219,7 @@ void wf_incident_declare(struct wf_op *op, const Wf__DeclareIncidentRequest *r)
         return;
     Wf__Incident *inc = facts_of(op, r);
     struct wf_alert from = {0};
-    if (r->alert_id[0] != '\0' && !wf_muster_declaring(op, r->alert_id, inc, &from))
+    if (r->alert_id[0] != '\0' && !op->s->hooks->muster_declaring(op, r->alert_id, inc, &from))
         return;
     if (inc->severity == 0)
         inc->severity = WF__SEVERITY__SEV3;
@@ -247,7 +233,7 @@ void wf_incident_declare(struct wf_op *op, const Wf__DeclareIncidentRequest *r)
         return;
     wf_incident_open(op, inc, commander);
     if (from.m)
-        wf_muster_declared(op, inc, &from);
+        op->s->hooks->muster_declared(op, inc, &from);
     WF_ANSWER_INCIDENT(op, inc, Wf__DeclareIncidentResponse, wf__declare_incident_response__init);
 }
 
@@ -317,14 +303,14 @@ static void enter(struct wf_op *op, Wf__Incident *inc, int to)
         inc->resolved_at = wf_arena_time(op->arena, op->time);
         inc->next_sitrep_due_at = NULL;
         inc->rotation = NULL;
-        wf_postmortem_begin(op, inc);
+        op->s->hooks->postmortem_begin(op, inc);
         wf_roles_settle(op, inc, "the incident was resolved");
     } else if (was_over) {
         inc->resolved_at = NULL;
         inc->duplicate_of = "";
         inc->reopened_at = wf_arena_time(op->arena, op->time);
         inc->next_sitrep_due_at =
-            wf_arena_time(op->arena, op->time + wf_drill_sitrep_s(op, inc) * 1000);
+            wf_arena_time(op->arena, op->time + op->s->hooks->drill_sitrep_s(op, inc) * 1000);
     }
 }
 
@@ -429,7 +415,7 @@ void wf_incident_merge(struct wf_op *op, const Wf__MergeIncidentRequest *r)
        wf_arena_printf(op->arena, "@all: %s Is a Duplicate of %s", inc->id, other->id),
        wf_arena_printf(op->arena, "merged %s into %s", inc->id, other->id), r->reason);
     wf_incident_store(op, inc);
-    wf_story_merge(op, inc->id, other->id);
+    op->s->hooks->story_merge(op, inc->id, other->id);
     wf_note_append(op, wf_incident_number(other->id),
                    wf_arena_printf(op->arena, "%s was the same as this: %s", inc->id, inc->title));
     WF_ANSWER_INCIDENT(op, inc, Wf__MergeIncidentResponse, wf__merge_incident_response__init);
@@ -484,4 +470,17 @@ void wf_incident_update(struct wf_op *op, const Wf__UpdateIncidentRequest *r)
     wf_event_append(op, wf_incident_number(inc->id), e);
     wf_incident_store(op, inc);
     WF_ANSWER_INCIDENT(op, inc, Wf__UpdateIncidentResponse, wf__update_incident_response__init);
+}
+
+const char *wf_drill_marked(struct wf_arena *a, const char *text)
+{
+    return strncmp(text, WF_DRILL_MARK, strlen(WF_DRILL_MARK)) == 0
+               ? text
+               : wf_arena_printf(a, WF_DRILL_MARK "%s", text);
+}
+
+bool wf_need_real(struct wf_op *op, const Wf__Incident *inc, const char *cannot)
+{
+    return !inc->drill || wf_refuse(op, WF_FAILED_PRECONDITION, WF_WHY_IS_A_DRILL,
+                                    "%s is a drill, and cannot %s", inc->id, cannot);
 }

@@ -20,13 +20,11 @@
 #ifndef WF_STATE_INCIDENT_H
 #define WF_STATE_INCIDENT_H
 
+#include "state/actors.h"
 #include "state/machine.h"
 
 // What the title, the announcements and the calls of a drill begin with (state/drill.h).
 #define WF_DRILL_MARK "[DRILL] "
-
-// Returns the number in "INC-42"; 0 for other texts.
-uint64_t wf_incident_number(const char *id);
 
 // Return the number of an existing incident, or 0 after refusing (UNKNOWN_INCIDENT). The first is
 // for an id in the field incident_id.
@@ -73,9 +71,6 @@ bool wf_need_command_access(struct wf_op *op, const Wf__Incident *inc);
 // Checks that the caller commands the incident or is an admin, and that the epoch is right.
 bool wf_need_command(struct wf_op *op, const Wf__Incident *inc, uint64_t epoch);
 
-// True if the caller is that user.
-bool wf_is(const struct wf_op *op, const char *user);
-
 // Gives an incident whose facts fit its number, its commander and its first events, and stores it.
 void wf_incident_open(struct wf_op *op, Wf__Incident *inc, const char *commander);
 // Resolves an open incident, and stores it. done: what the caller did, "stopped the drill INC-4".
@@ -85,5 +80,11 @@ void wf_incident_declare(struct wf_op *op, const Wf__DeclareIncidentRequest *r);
 void wf_incident_change_state(struct wf_op *op, const Wf__ChangeIncidentStateRequest *r);
 void wf_incident_merge(struct wf_op *op, const Wf__MergeIncidentRequest *r);
 void wf_incident_update(struct wf_op *op, const Wf__UpdateIncidentRequest *r);
+
+// Returns the text with WF_DRILL_MARK before it, once.
+const char *wf_drill_marked(struct wf_arena *a, const char *text);
+
+// Checks that the incident is no drill (IS_A_DRILL). cannot: "be merged".
+bool wf_need_real(struct wf_op *op, const Wf__Incident *inc, const char *cannot);
 
 #endif

@@ -12,10 +12,6 @@
 #include "state/spooled.h"
 #include "state/waiting.h"
 
-const Wf__Actor wf_the_pager = {.base = PROTOBUF_C_MESSAGE_INIT(&wf__actor__descriptor),
-                                .name = "watchfire",
-                                .kind = WF__ACTOR_KIND__NODE};
-
 Wf__PagerRecord *wf_ledger_record(struct wf_op *op, int action, wf_unix_ms meant)
 {
     Wf__PagerRecord *r = WF_NEW(op->arena, Wf__PagerRecord, wf__pager_record__init);

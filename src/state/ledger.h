@@ -4,10 +4,8 @@
 #ifndef WF_STATE_LEDGER_H
 #define WF_STATE_LEDGER_H
 
+#include "state/actors.h"
 #include "state/machine.h"
-
-// The actor of what the pager does by itself.
-extern const Wf__Actor wf_the_pager;
 
 // Creates a record in the arena. action is WF__PAGER_ACTION__..., meant when it was due, or 0.
 Wf__PagerRecord *wf_ledger_record(struct wf_op *op, int action, wf_unix_ms meant);

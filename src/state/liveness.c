@@ -5,7 +5,7 @@
 #include <string.h>
 
 #include "base/certificate_end.h"
-#include "state/cluster.h"
+#include "state/audit.h"
 #include "state/due.h"
 #include "state/owners.h"
 #include "state/refuse.h"
@@ -44,11 +44,6 @@ Wf__MemberVerdict wf_liveness_of(struct wf_state *s, const char *name)
     v.certificate = (uint32_t)wf_mark(&s->db, WF_MARK_MEMBER, name, "which");
     v.backups_fail = wf_mark(&s->db, WF_MARK_MEMBER, name, "backup") != 0;
     return v;
-}
-
-bool wf_liveness_is_down(struct wf_db *db, const char *name)
-{
-    return wf_mark(db, WF_MARK_MEMBER, name, "health") == DOWN;
 }
 
 static int64_t role_of(struct wf_op *op, const char *name)

@@ -21,7 +21,6 @@ void wf_liveness_forget(struct wf_op *op, const char *name);
 
 // Returns the verdict on record, which points to name. The writer's thread.
 Wf__MemberVerdict wf_liveness_of(struct wf_state *s, const char *name);
-bool wf_liveness_is_down(struct wf_db *db, const char *name);
 // Returns "region fra is lost", "node fra-1 is up", and so on.
 const char *wf_liveness_words(struct wf_op *op, const char *name);
 

@@ -12,10 +12,10 @@
 #include "base/buf.h"
 #include "base/clock.h"
 #include "base/hash.h"
+#include "base/limits.h"
 #include "base/version.h"
 #include "proto/arena.h"
 #include "state/db.h"
-#include "state/memo.h"
 #include "state/state.h"
 #include "watchfire/internal/v1/command.pb-c.h"
 #include "watchfire/v1/log.pb-c.h"
@@ -68,7 +68,18 @@ struct wf_dedup {
     int64_t kept;
 };
 
+enum { WF_MEMO_SLOTS = 1024 };
+
+// The cache of state/memo.h.
+struct wf_memo {
+    struct wf_arena arena;
+    uint64_t edits; // of the database, when the slots were last emptied
+    bool wasted;    // the arena has entries that are in no slot
+    struct wf_memo_entry *slots[WF_MEMO_SLOTS];
+};
+
 struct wf_state {
+    const struct wf_hooks *hooks; // state/hooks.h
     struct wf_db db;
     struct wf_meta meta;
     struct wf_memo memo;
@@ -158,6 +169,12 @@ struct wf_op {
 static inline bool wf_has_schema(const struct wf_op *op, int version)
 {
     return op->s->schema >= version;
+}
+
+// Returns when the command was given.
+static inline wf_unix_ms wf_when(const struct wf_op *op)
+{
+    return op->spooled && op->spooled->at_ms < op->time ? op->spooled->at_ms : op->time;
 }
 
 // Reads all cached data from the file again, after opening, installing or a failure.

@@ -7,7 +7,7 @@
 #include "base/address.h"
 #include "base/limits.h"
 #include "state/access.h"
-#include "state/cluster.h"
+#include "state/audit.h"
 #include "state/liveness.h"
 #include "state/reader.h"
 #include "state/lost_time.h"

@@ -11,19 +11,8 @@
 
 #include "base/limits.h"
 #include "proto/arena.h"
-#include "state/db.h"
+#include "state/machine.h"
 #include "watchfire/v1/log.pb-c.h"
-
-struct wf_op;
-
-enum { WF_MEMO_SLOTS = 1024 };
-
-struct wf_memo {
-    struct wf_arena arena;
-    uint64_t edits; // of the database, when the slots were last emptied
-    bool wasted;    // the arena has entries that are in no slot
-    struct wf_memo_entry *slots[WF_MEMO_SLOTS];
-};
 
 // Call wf_memo_watch() once db is open, and before its first statement.
 void wf_memo_init(struct wf_memo *m);

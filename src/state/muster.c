@@ -8,7 +8,6 @@
 #include "state/access.h"
 #include "state/alert_requests.h"
 #include "state/alert_text.h"
-#include "state/drill.h"
 #include "state/incident.h"
 #include "state/ledger.h"
 #include "state/methods.h"

@@ -5,9 +5,9 @@
 #include <stdio.h>
 
 #include "proto/fields.h"
+#include "state/actors.h"
 #include "state/due.h"
-#include "state/ledger.h"
-#include "state/owners.h"
+#include "state/hooks.h"
 #include "state/rows.h"
 
 #define WARNING "%s has %" PRId64 " of at most %" PRId64 " %s"
@@ -38,8 +38,9 @@ void wf_near_tell(struct wf_op *op)
         protobuf_c_message_descriptor_get_field_by_name(response->descriptor, "near_limit"))
         *(const char **)wf_field_at(response, "near_limit") = op->near_limit;
     if (op->newly_near)
-        wf_ledger_put(op, &wf_the_pager, 0, wf_ledger_record(op, WF__PAGER_ACTION__NEAR_LIMIT, 0),
-                      wf_arena_printf(op->arena, "A limit is near: %s", op->near_limit));
+        op->s->hooks->ledger_put(op, &wf_the_pager, 0,
+                                 op->s->hooks->ledger_record(op, WF__PAGER_ACTION__NEAR_LIMIT, 0),
+                                 wf_arena_printf(op->arena, "A limit is near: %s", op->near_limit));
 }
 
 bool wf_near_count(struct wf_db *db, const char *owner, int64_t more)
@@ -59,7 +60,7 @@ bool wf_near_count(struct wf_db *db, const char *owner, int64_t more)
 // A service in shadow mode pages only by its routes.
 static bool pages(struct wf_op *op, const char *service)
 {
-    const Wf__Service *s = wf_memo_service(op, service);
+    const Wf__Service *s = op->s->hooks->memo_service(op, service);
 
     return s && (!s->shadow ||
                  wf_db_int(&op->s->db, 0, "SELECT 1 FROM routes WHERE service = ?", "s", service));
@@ -70,12 +71,13 @@ void wf_near_full(struct wf_op *op, const char *service)
     const char *key = wf_arena_printf(op->arena, "full/%s", service);
 
     if (wf_mark(&op->s->db, WF_MARK_OPEN, service, "") <= ROOMY) {
-        wf_owners_resolve(op, key, wf_arena_printf(op->arena, "%s has room again", service));
+        op->s->hooks->owners_resolve(op, key,
+                                     wf_arena_printf(op->arena, "%s has room again", service));
         return;
     }
     wf_due_set(op, WF_DUE_FULL, service, op->time + LOOK_MS);
     if (pages(op, service))
-        wf_owners_alert(
+        op->s->hooks->owners_alert(
             op, key, true,
             wf_arena_printf(op->arena,
                             "Service %s is full: beyond %d open alerts it refuses new ones, which "
@@ -95,12 +97,12 @@ void wf_near_spent(struct wf_op *op, const char *number)
                     "iii", wf_due_number(number), (int64_t)WF_KEY_DAY_BYTES, op->time));
 
     if (!service) {
-        wf_owners_resolve(op, key, "the key is deleted, or has a new day");
+        op->s->hooks->owners_resolve(op, key, "the key is deleted, or has a new day");
         return;
     }
     wf_due_set(op, WF_DUE_SPENT, number, op->time + LOOK_MS);
     if (pages(op, service))
-        wf_owners_alert(
+        op->s->hooks->owners_alert(
             op, key, true,
             wf_arena_printf(op->arena,
                             "Routing key key-%s has sent too much today, and its alerts page "

@@ -28,10 +28,6 @@ enum {
     UNMAILED_URGENT = 3,
 };
 
-const Wf__Provider wf_news_webhook = {.base = PROTOBUF_C_MESSAGE_INIT(&wf__provider__descriptor),
-                                      .name = "@subscribers",
-                                      .channel = WF__CHANNEL__WEBHOOK};
-
 void wf_news_look(struct wf_op *op)
 {
     if (wf_db_int(&op->s->db, 0, "SELECT 1 FROM subscribers", ""))

@@ -22,9 +22,6 @@
 // In place of a bulletin's number: the subscriber is yet to be asked for the confirmation.
 enum { WF_NEWS_UNASKED = -1 };
 
-// What pages to webhooks have in place of a provider.
-extern const Wf__Provider wf_news_webhook;
-
 // A subscriber may have something to get.
 void wf_news_look(struct wf_op *op);
 // Ends the alert about mail that fails, or the wait for it.

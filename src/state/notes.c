@@ -9,6 +9,7 @@
 #include "state/events.h"
 #include "state/incident.h"
 #include "state/refuse.h"
+#include "state/rows.h"
 #include "state/update.h"
 
 uint64_t wf_note_append(struct wf_op *op, uint64_t incident, const char *text)

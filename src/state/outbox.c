@@ -16,16 +16,19 @@
 #include "state/contacts.h"
 #include "state/covers.h"
 #include "state/due.h"
+#include "state/hooks.h"
 #include "state/ledger.h"
-#include "state/liveness.h"
 #include "state/lost_time.h"
-#include "state/news.h"
 #include "state/provider.h"
 #include "state/refuse.h"
 #include "state/rows.h"
 #include "state/spooled.h"
 #include "state/waiting.h"
 #include "state/soundings.h"
+
+const Wf__Provider wf_news_webhook = {.base = PROTOBUF_C_MESSAGE_INIT(&wf__provider__descriptor),
+                                      .name = "@subscribers",
+                                      .channel = WF__CHANNEL__WEBHOOK};
 
 enum { RECEIPT_MAX_S = 3600, KEY_BYTES = 12 };
 
@@ -266,7 +269,7 @@ static void finish(struct wf_op *op, const Wf__Page *p, const Wf__Attempt *t, co
 {
     wait_for(op, p, WF_AWAITS_NOTHING, 0);
     if (p->news)
-        wf_news_over(op, p, t != NULL);
+        op->s->hooks->news_over(op, p, t != NULL);
     else if (t)
         wf_condition_note(op, t->provider, NULL);
     if (p->post)
@@ -304,7 +307,7 @@ static void go_on(struct wf_op *op, Wf__Page *p, wf_unix_ms meant, bool rested)
     struct wf_way_provider all[WF_PROVIDERS_MAX];
     int64_t pause;
 
-    if (p->news && !wf_news_wanted(op, p)) {
+    if (p->news && !op->s->hooks->news_wanted(op, p)) {
         finish(op, p, NULL, "");
         return;
     }
@@ -319,7 +322,7 @@ static void go_on(struct wf_op *op, Wf__Page *p, wf_unix_ms meant, bool rested)
     }
     const Wf__Provider *provider = wf_way_provider(p, all, providers_for(op, p, all), &pause);
     if (p->news && (pause > 0 || (!provider && p->n_attempts == 0))) { // or it is disabled
-        wf_news_put_off(op, p);
+        op->s->hooks->news_put_off(op, p);
         finish(op, p, NULL, "");
         return;
     }

@@ -49,4 +49,7 @@ void wf_outbox_fall_due(struct wf_op *op, const char *page);
 // What a page in the table outbox waits for. Pages that are over have no row there.
 enum wf_awaits { WF_AWAITS_NOTHING, WF_AWAITS_OUTCOME, WF_AWAITS_RECEIPT, WF_AWAITS_PAUSE };
 
+// What pages to webhooks have in place of a provider.
+extern const Wf__Provider wf_news_webhook;
+
 #endif

@@ -10,10 +10,9 @@
 #include "proto/arena.h"
 #include "proto/time.h"
 #include "state/access.h"
-#include "state/incident.h"
+#include "state/hooks.h"
 #include "state/near.h"
 #include "state/refuse.h"
-#include "state/risks.h"
 #include "state/shifts.h"
 #include "state/things.h"
 
@@ -285,7 +284,7 @@ void wf_override_create(struct wf_op *op, const Wf__CreateOverrideRequest *r)
         return;
     Wf__CreateOverrideResponse *answer =
         WF_NEW(op->arena, Wf__CreateOverrideResponse, wf__create_override_response__init);
-    answer->n_risks = wf_risks_of_override(op, o, &answer->risks);
+    answer->n_risks = op->s->hooks->risks_of_override(op, o, &answer->risks);
     answer->override = o;
     answer->n_gaps = gaps_of(op, o, &answer->gaps);
     if (op->dry)
@@ -313,7 +312,7 @@ void wf_override_delete(struct wf_op *op, const Wf__DeleteOverrideRequest *r)
     wf_shifts_refresh(op, o->schedule);
     Wf__DeleteOverrideResponse *answer =
         WF_NEW(op->arena, Wf__DeleteOverrideResponse, wf__delete_override_response__init);
-    answer->n_risks = wf_risks_of_override(op, o, &answer->risks);
+    answer->n_risks = op->s->hooks->risks_of_override(op, o, &answer->risks);
     answer->n_gaps = gaps_of(op, o, &answer->gaps);
     op->response = &answer->base;
 }
@@ -410,7 +409,7 @@ void wf_shift_accept(struct wf_op *op, const Wf__AcceptShiftRequest *r)
     wf_shifts_refresh(op, o->schedule);
     Wf__AcceptShiftResponse *answer =
         WF_NEW(op->arena, Wf__AcceptShiftResponse, wf__accept_shift_response__init);
-    answer->n_risks = wf_risks_of_override(op, o, &answer->risks);
+    answer->n_risks = op->s->hooks->risks_of_override(op, o, &answer->risks);
     answer->override = o;
     op->response = &answer->base;
 }
@@ -506,6 +505,6 @@ void wf_pager_take(struct wf_op *op, const Wf__TakePagerRequest *r)
     Wf__Override *o = take_from(op, schedule, k == 1 ? from[0] : "", until);
     answer->overrides = wf_arena_grow(op->arena, NULL, answer->n_overrides++, o);
     wf_shifts_refresh(op, schedule);
-    answer->n_risks = wf_risks_of_override(op, o, &answer->risks);
+    answer->n_risks = op->s->hooks->risks_of_override(op, o, &answer->risks);
     op->response = &answer->base;
 }

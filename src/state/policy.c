@@ -126,26 +126,6 @@ int64_t wf_step_wait_ms(const Wf__PolicyStep *step)
 
 // --- people -------------------------------------------------------------------------------------
 
-void wf_choose(struct wf_arena *a, struct wf_chosen *c, const char *const *users, size_t n,
-               const char *why)
-{
-    if (n == 0 && !c->lacks)
-        c->lacks = wf_arena_printf(a, "nobody is %s", why);
-    for (size_t i = 0; i < n; i++) {
-        size_t k = 0;
-        while (k < c->n && strcmp(c->user[k], users[i]) != 0)
-            k++;
-        if (k == WF_PAGED_MAX) {
-            c->lacks = wf_arena_printf(a, "only the first %d people are paged", WF_PAGED_MAX);
-            return;
-        }
-        if (k == c->n) {
-            c->user[k] = users[i];
-            c->why[c->n++] = why;
-        }
-    }
-}
-
 void wf_step_people(struct wf_db *db, struct wf_arena *a, const Wf__PolicyStep *s, wf_unix_ms at,
                     struct wf_chosen *c)
 {

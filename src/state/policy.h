@@ -3,18 +3,8 @@
 #ifndef WF_STATE_POLICY_H
 #define WF_STATE_POLICY_H
 
+#include "state/actors.h"
 #include "state/machine.h"
-
-// People, each once, with the reason why they are meant. Begins as {0}.
-struct wf_chosen {
-    size_t n;
-    const char *user[WF_PAGED_MAX], *why[WF_PAGED_MAX];
-    const char *lacks; // the first reason why somebody is missing, or NULL
-};
-
-// Adds people who are meant for one reason, such as "in team runtime".
-void wf_choose(struct wf_arena *a, struct wf_chosen *c, const char *const *users, size_t n,
-               const char *why);
 
 // Adds the people of a step's targets at that time. Round-robin does not count here.
 void wf_step_people(struct wf_db *db, struct wf_arena *a, const Wf__PolicyStep *step, wf_unix_ms at,

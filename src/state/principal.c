@@ -9,8 +9,9 @@
 #include "proto/time.h"
 #include "state/access.h"
 #include "state/allowance.h"
+#include "state/hooks.h"
+#include "state/reader.h"
 #include "state/refuse.h"
-#include "state/spooled.h"
 #include "state/tokens.h"
 
 static void copy_text(char *to, size_t size, const char *from)
@@ -180,7 +181,8 @@ bool wf_need_caller(struct wf_op *op)
         return true;
     }
     // A spooled alert was taken, and must not be lost because its access has run out since.
-    wf_unix_ms now = op->spooled && wf_spooled_alarm(op->arena, op->cmd) ? wf_when(op) : op->time;
+    wf_unix_ms now =
+        op->spooled && op->s->hooks->spooled_alarm(op->arena, op->cmd) ? wf_when(op) : op->time;
     if (op->spooled && c->ends_ms != 0 && c->ends_ms <= now)
         return wf_refuse(op, WF_UNAUTHENTICATED, WF_WHY_CERTIFICATE_REFUSED,
                          "the certificate of %s has expired: have a new one made", c->name);
@@ -191,4 +193,28 @@ bool wf_need_caller(struct wf_op *op)
         return wf_refuse_err(op, &err);
     wf_act_as(op, &slot->who);
     return true;
+}
+
+// --- who a caller is ----------------------------------------------------------------------------
+
+int wf_state_certificate(struct wf_state_reader *r, const char *name, int kind,
+                         struct wf_principal *out, struct wf_err *err)
+{
+    wf_principal_certificate(r->db, name, kind, out);
+    return wf_reader_finish(r, WF_OK, err);
+}
+
+int wf_state_token(struct wf_state_reader *r, const uint8_t secret_hash[WF_HASH_SIZE],
+                   wf_unix_ms now, struct wf_principal *out, struct wf_err *err)
+{
+    // A clock that is behind the log's time is wrong.
+    wf_unix_ms least = wf_db_int(r->db, 0, "SELECT time FROM meta", "");
+
+    wf_arena_reset(&r->arena);
+    int rc =
+        wf_principal_token(r->db, &r->arena,
+                           wf_db_query(r->db, "SELECT " WF_TOKEN_COLUMNS " WHERE t.secret_hash = ?",
+                                       "b", secret_hash, (size_t)WF_HASH_SIZE),
+                           now > least ? now : least, out, err);
+    return wf_reader_finish(r, rc, err);
 }

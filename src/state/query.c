@@ -32,6 +32,7 @@
 #include "state/probe.h"
 #include "state/reader.h"
 #include "state/retention.h"
+#include "state/rows.h"
 #include "state/sessions.h"
 #include "state/stand_ins.h"
 #include "state/revoked.h"

@@ -9,59 +9,7 @@
 
 #include "base/assert.h"
 #include "state/events.h"
-#include "state/incident.h"
-#include "state/principal.h"
-#include "state/tokens.h"
-
-static int connect(struct wf_state_reader *r, const struct wf_state *s, struct wf_err *err)
-{
-    char path[4096];
-
-    if (!s->dir) {
-        r->db = (struct wf_db *)&s->db;
-        return WF_OK;
-    }
-    r->dir = strdup(s->dir);
-    if (!r->dir)
-        return wf_fail(err, WF_RESOURCE_EXHAUSTED, "out of memory opening a reader");
-    snprintf(path, sizeof path, "%s/state.db", s->dir);
-    r->db = &r->own;
-    int rc = wf_db_open_state(r->db, path, SQLITE_OPEN_READONLY, err);
-    if (rc != WF_OK)
-        return rc;
-    wf_db_exec(r->db, "PRAGMA query_only = ON");
-    wf_db_exec(r->db, "PRAGMA trusted_schema = OFF");
-    return wf_db_fault(r->db, err);
-}
-
-int wf_state_reader_open(struct wf_state_reader **out, const struct wf_state *s, struct wf_err *err)
-{
-    struct wf_state_reader *r = calloc(1, sizeof *r);
-
-    if (!r)
-        return wf_fail(err, WF_RESOURCE_EXHAUSTED, "out of memory opening a reader");
-    wf_arena_init_sure(&r->arena);
-    r->state = (struct wf_state *)s;
-    int rc = connect(r, s, err);
-    if (rc != WF_OK) {
-        wf_state_reader_close(r);
-        return wf_wrap(err, rc, "open a reader of the state");
-    }
-    *out = r;
-    return WF_OK;
-}
-
-void wf_state_reader_close(struct wf_state_reader *r)
-{
-    if (!r)
-        return;
-    wf_search_close(&r->search);
-    if (r->db == &r->own)
-        wf_db_close(&r->own);
-    wf_arena_free(&r->arena);
-    free(r->dir);
-    free(r);
-}
+#include "state/rows.h"
 
 int wf_reader_finish(struct wf_state_reader *r, int rc, struct wf_err *err)
 {
@@ -239,28 +187,4 @@ int wf_state_verify(struct wf_state_reader *r, uint64_t *events, uint64_t *broke
 
     wf_events_verify(r->db, &r->arena, events, broken_seq, head);
     return wf_reader_end(r, begun, WF_OK, err);
-}
-
-// --- who a caller is ----------------------------------------------------------------------------
-
-int wf_state_certificate(struct wf_state_reader *r, const char *name, int kind,
-                         struct wf_principal *out, struct wf_err *err)
-{
-    wf_principal_certificate(r->db, name, kind, out);
-    return wf_reader_finish(r, WF_OK, err);
-}
-
-int wf_state_token(struct wf_state_reader *r, const uint8_t secret_hash[WF_HASH_SIZE],
-                   wf_unix_ms now, struct wf_principal *out, struct wf_err *err)
-{
-    // A clock that is behind the log's time is wrong.
-    wf_unix_ms least = wf_db_int(r->db, 0, "SELECT time FROM meta", "");
-
-    wf_arena_reset(&r->arena);
-    int rc =
-        wf_principal_token(r->db, &r->arena,
-                           wf_db_query(r->db, "SELECT " WF_TOKEN_COLUMNS " WHERE t.secret_hash = ?",
-                                       "b", secret_hash, (size_t)WF_HASH_SIZE),
-                           now > least ? now : least, out, err);
-    return wf_reader_finish(r, rc, err);
 }

@@ -4,7 +4,12 @@
 #define WF_STATE_READER_H
 
 #include "state/machine.h"
-#include "state/search.h"
+
+// The connection of state/search.h.
+struct wf_search {
+    struct wf_db db;
+    bool open;
+};
 
 struct wf_state_reader {
     struct wf_db own;        // its own connection, unless the state is in memory
@@ -12,7 +17,7 @@ struct wf_state_reader {
     struct wf_arena arena;   // of the current query
     struct wf_search search; // opened by the first search
     char *dir;               // NULL: in memory
-    struct wf_state *state;  // only its field damaged is used; it must outlive the reader
+    struct wf_state *state;  // only damaged and hooks are used; it must outlive the reader
 };
 
 // Ends a query that returned rc. A failure of the connection takes precedence. The reader stays

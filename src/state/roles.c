@@ -9,9 +9,10 @@
 #include "state/access.h"
 #include "state/due.h"
 #include "state/events.h"
+#include "state/hooks.h"
 #include "state/incident.h"
 #include "state/methods.h"
-#include "state/rotation.h"
+#include "state/rows.h"
 
 const char *wf_role_label(struct wf_arena *a, int role, const char *group)
 {
@@ -76,7 +77,7 @@ void wf_role_give(struct wf_op *op, Wf__Incident *inc, Wf__RoleAssignment *role,
         inc->commander = role->holder;
         inc->command_epoch = role->epoch;
         if (inc->rotation)
-            wf_rotation_turned(op, inc);
+            op->s->hooks->rotation_turned(op, inc);
     }
     wf_db_run(&op->s->db, "DELETE FROM lapsed WHERE incident = ? AND role = ? AND ops_group = ?",
               "iis", (int64_t)wf_incident_number(inc->id), (int64_t)role->role, role->group);

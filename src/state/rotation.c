@@ -11,6 +11,7 @@
 #include "state/notes.h"
 #include "state/refuse.h"
 #include "state/roles.h"
+#include "state/rows.h"
 #include "state/update.h"
 
 enum { TURN_MIN_S = 60, TURN_MAX_S = 86400 };

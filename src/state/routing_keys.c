@@ -17,6 +17,7 @@
 #include "state/late.h"
 #include "state/lease.h"
 #include "state/ledger.h"
+#include "state/memo.h"
 #include "state/near.h"
 #include "state/page.h"
 #include "state/paging.h"

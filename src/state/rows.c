@@ -1,6 +1,9 @@
 // SPDX-License-Identifier: Apache-2.0
 #include "state/rows.h"
 
+#include "proto/names.h"
+#include "watchfire/v1/cluster.pb-c.h"
+
 void *wf_row_doc(struct wf_db *db, struct wf_arena *a, const ProtobufCMessageDescriptor *d,
                  sqlite3_stmt *q)
 {
@@ -64,4 +67,14 @@ void wf_mark_set(struct wf_db *db, enum wf_pager_mark kind, const char *name, co
 void wf_marks_drop(struct wf_db *db, enum wf_pager_mark kind, const char *name)
 {
     wf_db_run(db, "DELETE FROM marks WHERE kind = ? AND name = ?", "is", (int64_t)kind, name);
+}
+
+uint64_t wf_incident_number(const char *id)
+{
+    return wf_id_number("INC-", id);
+}
+
+bool wf_liveness_is_down(struct wf_db *db, const char *name)
+{
+    return wf_mark(db, WF_MARK_MEMBER, name, "health") == WF__MEMBER_HEALTH__DOWN;
 }

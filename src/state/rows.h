@@ -80,4 +80,9 @@ void wf_mark_set(struct wf_db *db, enum wf_pager_mark kind, const char *name, co
                  int64_t n);
 void wf_marks_drop(struct wf_db *db, enum wf_pager_mark kind, const char *name);
 
+// Returns the number in "INC-42"; 0 for other texts.
+uint64_t wf_incident_number(const char *id);
+
+bool wf_liveness_is_down(struct wf_db *db, const char *name);
+
 #endif

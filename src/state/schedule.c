@@ -9,13 +9,11 @@
 #include "proto/fields.h"
 #include "proto/time.h"
 #include "state/access.h"
+#include "state/audit.h"
 #include "state/calendars.h"
-#include "state/cluster.h"
-#include "state/commanders.h"
 #include "state/due.h"
-#include "state/notices.h"
+#include "state/hooks.h"
 #include "state/refuse.h"
-#include "state/risks.h"
 #include "state/shifts.h"
 #include "state/things.h"
 #include "state/update.h"
@@ -153,8 +151,8 @@ static void check(struct wf_op *op, ProtobufCMessage *thing)
         s->revision == 0 ? NULL : wf_thing_find(&op->s->db, op->arena, &wf_kind_schedule, s->name);
     Wf__Layer **layers;
 
-    wf_notices_check(op, (const Wf__Schedule *)old, s);
-    wf_commanders_check(op, (const Wf__Schedule *)old, s);
+    op->s->hooks->notices_check(op, (const Wf__Schedule *)old, s);
+    op->s->hooks->commanders_check(op, (const Wf__Schedule *)old, s);
     if (old && same_rules(old, thing))
         return;
     if (wf_need_line(op, "time_zone", s->time_zone, 1, WF_USER_NAME_MAX) && plan &&
@@ -177,10 +175,10 @@ static void check(struct wf_op *op, ProtobufCMessage *thing)
 
 static void changed(struct wf_op *op, const void *before, const void *after)
 {
-    wf_notices_changed(op, before, after);
+    op->s->hooks->notices_changed(op, before, after);
     if (!after)
         wf_calendars_drop_schedule(op, ((const Wf__Schedule *)before)->name);
-    wf_commanders_changed(op, before, after);
+    op->s->hooks->commanders_changed(op, before, after);
 }
 
 const struct wf_kind wf_kind_schedule = {
@@ -256,7 +254,7 @@ void wf_schedule_fall_due(struct wf_op *op, const char *name)
         op->arena, "The shifts of %s are known until %s only: is tzdata installed on the nodes?",
         name, wf_rfc3339(ends, text));
     wf_cluster_event(op, WF__CLUSTER_ACTION__SHIFTS_END, "", name, sentence);
-    wf_risks_alarm(op, name, sentence);
+    op->s->hooks->risks_alarm(op, name, sentence);
 }
 
 // One layer of the plan as it stands, from that minute on, and what is new behind it.

@@ -8,13 +8,8 @@
 #define WF_STATE_SEARCH_H
 
 #include "proto/arena.h"
-#include "state/db.h"
+#include "state/reader.h"
 #include "state/state.h"
-
-struct wf_search {
-    struct wf_db db;
-    bool open;
-};
 
 void wf_search_close(struct wf_search *x);
 

@@ -12,7 +12,7 @@
 #include "state/access.h"
 #include "state/calendars.h"
 #include "state/due.h"
-#include "state/notices.h"
+#include "state/hooks.h"
 #include "state/overrides.h"
 #include "state/rows.h"
 #include "state/schedule.h"
@@ -357,7 +357,7 @@ static void refresh(struct wf_op *op, const Wf__Schedule *s, const Wf__ScheduleP
     wf_timeline_keep(&t, with_access(op, &r));
     store(op, s->name, &t, &r, (wf_unix_ms)plan->ends * WF_MINUTE_MS);
     wf_timeline_free(&t);
-    wf_notices_look(op, s);
+    op->s->hooks->notices_look(op, s);
     wf_calendars_revise(op, s->name);
 }
 

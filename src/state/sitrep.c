@@ -3,11 +3,12 @@
 
 #include "base/limits.h"
 #include "state/access.h"
-#include "state/drill.h"
 #include "state/events.h"
+#include "state/hooks.h"
 #include "state/incident.h"
 #include "state/refuse.h"
 #include "state/roles.h"
+#include "state/rows.h"
 #include "state/update.h"
 
 Wf__Sitrep *wf_sitrep_read(struct wf_db *db, struct wf_arena *a, uint64_t incident, uint32_t number)
@@ -71,7 +72,7 @@ void wf_sitrep_post(struct wf_op *op, const Wf__PostSitrepRequest *r)
     s->being_done = r->being_done;
     s->who = r->who;
     check_sections(op, s);
-    wf_need_duration(op, "next_due_in", r->next_due_in, wf_drill_sitrep_s(op, inc),
+    wf_need_duration(op, "next_due_in", r->next_due_in, op->s->hooks->drill_sitrep_s(op, inc),
                      WF_SITREP_MIN_MIN * 60, WF_SITREP_MIN_MAX * 60, &due);
     if (!wf_fits(op) || !may_report(op, inc, r->command_epoch) ||
         !wf_need_open(op, inc, "post a sitrep"))

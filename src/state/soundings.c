@@ -7,10 +7,10 @@
 #include "pager/signal.h"
 #include "state/alone.h"
 #include "state/due.h"
-#include "state/liveness.h"
 #include "state/paging.h"
 #include "state/reader.h"
 #include "state/refuse.h"
+#include "state/rows.h"
 #include "state/things.h"
 
 // Each enabled provider with each member above the role ?1.

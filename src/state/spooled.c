@@ -10,11 +10,11 @@
 #include "proto/time.h"
 #include "proto/validate.h"
 #include "state/alone.h"
-#include "state/apply.h"
 #include "state/covers.h"
 #include "state/decoys.h"
 #include "state/early_answers.h"
 #include "state/escalation.h"
+#include "state/hooks.h"
 #include "state/late.h"
 #include "state/ledger.h"
 #include "state/lost_time.h"
@@ -382,8 +382,8 @@ static void tell_of_refusal(struct wf_op *op, const Wf__Command *c, const char *
         what = wf_arena_printf(op->arena, "%s's %s", person, word);
     wf_ledger_put(op, &wf_the_pager, 0, wf_ledger_record(op, WF__PAGER_ACTION__NOBODY, 0),
                   wf_arena_printf(op->arena, "A spooled command is refused: %s (%s)%s%s",
-                                  c ? wf_method_of(c) : "it is not known", reason, what ? ": " : "",
-                                  what ? what : ""));
+                                  c ? op->s->hooks->method_of(c) : "it is not known", reason,
+                                  what ? ": " : "", what ? what : ""));
     if (c)
         watch_for_firing(op, c);
     op->spooled = NULL; // what follows is the cluster's own doing
@@ -473,7 +473,7 @@ static const Wf__Result *merge_command(struct wf_op *op)
         tell_of_refusal(op, c, "a restore or a recovery has lost what it answers", false);
         return NULL;
     }
-    const Wf__Result *r = c ? wf_apply_spooled(op, c) : NULL;
+    const Wf__Result *r = c ? op->s->hooks->apply_spooled(op, c) : NULL;
     if (!r || r->code != WF_OK)
         tell_of_refusal(op, c, r && r->detail ? r->detail->reason : "malformed",
                         r && !lacks_access(r));

@@ -48,11 +48,6 @@ void wf_spooled_signal(struct wf_op *op, const Wf__SignalCommand *c);
 int64_t wf_spooled_alert(struct wf_db *db, int64_t number);
 int64_t wf_spooled_page(struct wf_db *db, int64_t number);
 
-// For the rules of alerts. Returns when the command was given.
-static inline wf_unix_ms wf_when(const struct wf_op *op)
-{
-    return op->spooled && op->spooled->at_ms < op->time ? op->spooled->at_ms : op->time;
-}
 // The command, if it is an item's, has opened or repeated that alert.
 void wf_spooled_names(struct wf_op *op, int64_t alert);
 // The command, if it is an item's, counts as that person's word on that alert; 0: on none, or several.

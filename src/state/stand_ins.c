@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 #include "state/stand_ins.h"
 
-#include "state/cluster.h"
+#include "state/audit.h"
 #include "state/liveness.h"
 #include "state/reader.h"
 #include "state/rows.h"

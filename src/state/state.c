@@ -19,7 +19,9 @@
 #include "state/events.h"
 #include "state/holds.h"
 #include "state/machine.h"
+#include "state/memo.h"
 #include "state/reader.h"
+#include "state/registry.h"
 #include "state/requests.h"
 #include "state/schema.h"
 #include "state/tokens.h"
@@ -118,6 +120,7 @@ int wf_state_open(struct wf_state **out, const char *dir, struct wf_err *err)
     wf_buf_init(&s->results, WF_RESULTS_MAX);
     snprintf(path, sizeof path, "%s/state.db", dir ? dir : "");
     s->dir = dir ? strdup(dir) : NULL;
+    s->hooks = &wf_state_hooks;
     s->knows = WF_SCHEMA_VERSION;
     s->gasp_ms = WF_GASP_MS;
     s->dedup =

@@ -9,6 +9,7 @@
 #include "state/incident.h"
 #include "state/refuse.h"
 #include "state/roles.h"
+#include "state/rows.h"
 #include "state/site.h"
 #include "state/stories.h"
 

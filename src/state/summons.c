@@ -6,13 +6,12 @@
 #include "proto/time.h"
 #include "state/access.h"
 #include "state/contacts.h"
-#include "state/drill.h"
 #include "state/due.h"
+#include "state/hooks.h"
 #include "state/incident.h"
 #include "state/ledger.h"
 #include "state/muster.h"
 #include "state/roles.h"
-#include "state/rotation.h"
 #include "state/rows.h"
 
 // The causes that an incident has now, each by a key that no other cause has had.
@@ -40,7 +39,7 @@ static void summon(struct causes *c, const char *user, const char *why, int64_t 
 
     c->keys = wf_arena_grow(op->arena, c->keys, c->n++, key);
     if (wf_mark(db, WF_MARK_SUMMONS, c->inc->id, key) != 0 ||
-        !wf_drill_may_call(op, c->inc, user) ||
+        !op->s->hooks->drill_may_call(op, c->inc, user) ||
         !wf_contacts_reach(db, op->arena, user, WF__URGENCY__HIGH))
         return;
     const struct wf_muster_call call = {
@@ -119,7 +118,8 @@ void wf_summons_fall_due(struct wf_op *op, const char *id)
 
     if (!inc)
         return;
-    wf_unix_ms due = wf_rotation_go_on(op, inc), sitrep = wf_timestamp_ms(inc->next_sitrep_due_at);
+    wf_unix_ms due = op->s->hooks->rotation_go_on(op, inc),
+               sitrep = wf_timestamp_ms(inc->next_sitrep_due_at);
     for (size_t i = 0; i < inc->n_roles; i++)
         for_role(&c, inc->roles[i]);
     if (inc->rotation && inc->rotation->missed > 0)

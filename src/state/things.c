@@ -7,10 +7,10 @@
 #include "base/assert.h"
 #include "base/limits.h"
 #include "proto/fields.h"
-#include "state/access.h"
+#include "state/actors.h"
 #include "state/audit.h"
 #include "state/events.h"
-#include "state/incident.h"
+#include "state/hooks.h"
 #include "state/near.h"
 #include "state/page.h"
 #include "state/reader.h"
@@ -20,10 +20,6 @@
 
 enum { CREATE, UPDATE, DELETE, GET, LIST, METHODS }; // in each service's order
 enum { FIELDS_MAX = 32, NAMING_SHOWN = 3 };
-
-#define KIND(Kind, Kinds, kind, ...) &wf_kind_##kind,
-static const struct wf_kind *const kinds[] = {WF_KINDS(KIND, )};
-enum { N_KINDS = sizeof kinds / sizeof *kinds };
 
 // --- by descriptor ------------------------------------------------------------------------------
 
@@ -50,21 +46,23 @@ static const char *word_of(const struct wf_kind *k)
     return kind_field(k->type)->name;
 }
 
-const struct wf_kind *wf_kind_of_type(const ProtobufCMessageDescriptor *type)
+const struct wf_kind *wf_kind_of_type(const struct wf_state *s,
+                                      const ProtobufCMessageDescriptor *type)
 {
-    for (int i = 0; i < N_KINDS; i++)
-        if (kinds[i]->type == type)
-            return kinds[i];
+    for (int i = 0; i < s->hooks->n_kinds; i++)
+        if (s->hooks->kinds[i]->type == type)
+            return s->hooks->kinds[i];
     return NULL;
 }
 
 // Whose method takes that request, and which; NULL: no kind's.
-static const struct wf_kind *kind_of(const ProtobufCMessage *request, int *method)
+static const struct wf_kind *kind_of(const struct wf_state *s, const ProtobufCMessage *request,
+                                     int *method)
 {
-    for (int i = 0; i < N_KINDS; i++)
+    for (int i = 0; i < s->hooks->n_kinds; i++)
         for (*method = 0; *method < METHODS; ++*method)
-            if (kinds[i]->service->methods[*method].input == request->descriptor)
-                return kinds[i];
+            if (s->hooks->kinds[i]->service->methods[*method].input == request->descriptor)
+                return s->hooks->kinds[i];
     return NULL;
 }
 
@@ -368,7 +366,7 @@ void wf_thing_create(struct wf_op *op, const void *request)
 {
     const char *fields[FIELDS_MAX + 1];
     int method;
-    const struct wf_kind *k = kind_of(request, &method);
+    const struct wf_kind *k = kind_of(op->s, request, &method);
     const ProtobufCMessage *given = wf_field_message(request, word_of(k));
 
     if (!wf_need_message(op, word_of(k), given))
@@ -436,7 +434,7 @@ void wf_thing_update(struct wf_op *op, const void *request)
 {
     const char *fields[FIELDS_MAX + 1];
     int method;
-    const struct wf_kind *k = kind_of(request, &method);
+    const struct wf_kind *k = kind_of(op->s, request, &method);
     const ProtobufCMessage *given = wf_field_message(request, word_of(k));
     const void *mask = wf_field_message(request, "update_mask");
 
@@ -485,7 +483,7 @@ void wf_thing_drop(struct wf_op *op, const struct wf_kind *k, ProtobufCMessage *
 void wf_thing_delete(struct wf_op *op, const void *request)
 {
     int method;
-    const struct wf_kind *k = kind_of(request, &method);
+    const struct wf_kind *k = kind_of(op->s, request, &method);
     const char *name = wf_field_text(request, "name");
     ProtobufCMessage *thing = wf_need_own_thing(op, k, "name", name);
 
@@ -551,7 +549,7 @@ int wf_things_query(struct wf_state_reader *r, const ProtobufCMessage *request,
                     ProtobufCMessage **out, struct wf_err *err)
 {
     int method;
-    const struct wf_kind *k = kind_of(request, &method);
+    const struct wf_kind *k = kind_of(r->state, request, &method);
 
     if (k && method == GET) {
         *out = answer_of(&r->arena, k, GET, NULL);

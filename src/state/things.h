@@ -47,7 +47,8 @@ struct wf_kind {
 WF_KINDS(WF_KIND_DECLARE, )
 
 // Returns the kind whose things have that type, or NULL.
-const struct wf_kind *wf_kind_of_type(const ProtobufCMessageDescriptor *type);
+const struct wf_kind *wf_kind_of_type(const struct wf_state *s,
+                                      const ProtobufCMessageDescriptor *type);
 
 // False for a thing's name, and for the fields that the cluster sets.
 bool wf_thing_field_changes(const char *name);

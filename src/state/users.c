@@ -5,7 +5,7 @@
 
 #include "base/limits.h"
 #include "state/access.h"
-#include "state/contacts.h"
+#include "state/hooks.h"
 #include "state/refuse.h"
 #include "state/rows.h"
 #include "state/things.h"
@@ -58,12 +58,12 @@ void wf_user_update(struct wf_op *op, const Wf__UpdateUserRequest *r)
     op->within = "user.";
     wf_need_display_name(op, "display_name", u->name, u->display_name);
     wf_need_line(op, "time_zone", u->time_zone, 0, WF_NAME_MAX);
-    wf_contacts_check_defaults(op, u);
+    op->s->hooks->contacts_check_defaults(op, u);
     if (!wf_fits(op) || !wf_need_revision(op, r->user->revision, u->revision) ||
         !wf_need_change(op, changed != 0, u->name))
         return;
     put(op, u);
-    wf_contacts_follow_defaults(op, u->name);
+    op->s->hooks->contacts_follow_defaults(op, u->name);
     WF_ANSWER(op, Wf__UpdateUserResponse, wf__update_user_response__init)->user = u;
 }
 

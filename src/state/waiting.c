@@ -13,6 +13,7 @@
 #include "state/due.h"
 #include "state/ledger.h"
 #include "state/lost_time.h"
+#include "state/memo.h"
 #include "state/outbox.h"
 #include "state/rows.h"
 

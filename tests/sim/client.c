@@ -13,6 +13,7 @@
 #include "sim.h"
 #include "proto/time.h"
 #include "state/incident.h"
+#include "state/rows.h"
 
 enum { TRY_MS = 2000, PATIENCE_MS = 12000, PAUSE_MS = 20, PAUSE_MAX_MS = 500 };
 enum { TEXT_MAX = 120, BURST_MAX = 20, LATE_MS = 10 };

@@ -11,6 +11,7 @@
 #include "proto/time.h"
 #include "sim.h"
 #include "state/incident.h"
+#include "state/rows.h"
 
 static void *more(void *items, unsigned n, unsigned *cap, size_t size)
 {

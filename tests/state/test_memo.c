@@ -5,6 +5,7 @@
 #include "paging_rig.h"
 #include "state/apply.h"
 #include "state/machine.h"
+#include "state/memo.h"
 
 static struct wf_op op(void)
 {

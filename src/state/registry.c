@@ -1,0 +1,153 @@
+// SPDX-License-Identifier: Apache-2.0
+#include "state/registry.h"
+
+#include "state/actions.h"
+#include "state/alerts.h"
+#include "state/alone.h"
+#include "state/answers.h"
+#include "state/apply.h"
+#include "state/auto_post.h"
+#include "state/calendars.h"
+#include "state/changes.h"
+#include "state/chat.h"
+#include "state/commanders.h"
+#include "state/condition.h"
+#include "state/contacts.h"
+#include "state/deserted.h"
+#include "state/drill.h"
+#include "state/due.h"
+#include "state/escalation.h"
+#include "state/heartbeat.h"
+#include "state/leaders.h"
+#include "state/lease.h"
+#include "state/ledger.h"
+#include "state/liveness.h"
+#include "state/loop.h"
+#include "state/maintenance.h"
+#include "state/memo.h"
+#include "state/merging.h"
+#include "state/methods.h"
+#include "state/muster.h"
+#include "state/near.h"
+#include "state/news.h"
+#include "state/notices.h"
+#include "state/outbox.h"
+#include "state/owners.h"
+#include "state/postmortem.h"
+#include "state/quiet.h"
+#include "state/retention.h"
+#include "state/risks.h"
+#include "state/roles.h"
+#include "state/rotation.h"
+#include "state/schedule.h"
+#include "state/shifts.h"
+#include "state/silence.h"
+#include "state/site.h"
+#include "state/soundings.h"
+#include "state/spooled.h"
+#include "state/stories.h"
+#include "state/subscribers.h"
+#include "state/summons.h"
+#include "state/things.h"
+#include "state/waiting.h"
+
+static void (*const timers[])(struct wf_op *op, const char *id) = {
+    [WF_DUE_ROLES] = wf_roles_fall_due,
+    [WF_DUE_ACCESS] = wf_roles_without_access,
+    [WF_DUE_SHIFTS] = wf_schedule_fall_due,
+    [WF_DUE_ROSTER] = wf_shifts_refresh,
+    [WF_DUE_HEARTBEAT] = wf_heartbeat_fall_due,
+    [WF_DUE_CODE] = wf_contact_fall_due,
+    [WF_DUE_ANSWER] = wf_answer_fall_due,
+    [WF_DUE_ALERTS] = wf_alerts_fall_due,
+    [WF_DUE_ALERT] = wf_alert_fall_due,
+    [WF_DUE_PAGE] = wf_outbox_fall_due,
+    [WF_DUE_ON_CALL] = wf_notices_fall_due,
+    [WF_DUE_SYNTHETIC] = wf_synthetic_fall_due,
+    [WF_DUE_TEST] = wf_contact_test_due,
+    [WF_DUE_CHAT] = wf_chat_fall_due,
+    [WF_DUE_SUMMONS] = wf_summons_fall_due,
+    [WF_DUE_REMINDER] = wf_five_minutes_fall_due,
+    [WF_DUE_PROMPT] = wf_loop_fall_due,
+    [WF_DUE_OWED] = wf_postmortem_fall_due,
+    [WF_DUE_ACTION] = wf_action_fall_due,
+    [WF_DUE_CUE] = wf_drill_fall_due,
+    [WF_DUE_MERGED] = wf_merging_fall_due,
+    [WF_DUE_UNREACHED] = wf_deserted_unreached,
+    [WF_DUE_DESERTED] = wf_deserted_fall_due,
+    [WF_DUE_PING] = wf_heartbeat_expect,
+    [WF_DUE_LEASE] = wf_lease_fall_due,
+    [WF_DUE_SILENCE] = wf_silence_fall_due,
+    [WF_DUE_FOLLOWERS] = wf_leaders_fall_due,
+    [WF_DUE_OLD] = wf_retention_fall_due,
+    [WF_DUE_STAGED] = wf_changes_fall_due,
+    [WF_DUE_CONTACT] = wf_waiting_fall_due,
+    [WF_DUE_MEMBER] = wf_liveness_fall_due,
+    [WF_DUE_AUTO_POST] = wf_auto_post_fall_due,
+    [WF_DUE_WORKS] = wf_maintenance_fall_due,
+    [WF_DUE_PUBLISH] = wf_site_fall_due,
+    [WF_DUE_NEWS] = wf_news_fall_due,
+    [WF_DUE_CONFIRM] = wf_subscribers_fall_due,
+    [WF_DUE_SOUNDING] = wf_sounding_fall_due,
+    [WF_DUE_RESUME] = wf_alerts_look,
+    [WF_DUE_QUIET] = wf_quiet_fall_due,
+    [WF_DUE_WIDE] = wf_waiting_catch_up,
+    [WF_DUE_FULL] = wf_near_full,
+    [WF_DUE_SPENT] = wf_near_spent,
+};
+
+#define KIND(Kind, Kinds, kind, ...) &wf_kind_##kind,
+static const struct wf_kind *const kinds[] = {WF_KINDS(KIND, )};
+
+const struct wf_hooks wf_state_hooks = {
+    .timers = timers,
+    .n_timers = sizeof timers / sizeof *timers,
+    .kinds = kinds,
+    .n_kinds = sizeof kinds / sizeof *kinds,
+    .calendars_drop_owner = wf_calendars_drop_owner,
+    .shifts_without = wf_shifts_without,
+    .roles_access_changed = wf_roles_access_changed,
+    .memo_service = wf_memo_service,
+    .risks_alarm = wf_risks_alarm,
+    .risks_of_override = wf_risks_of_override,
+    .alerts_look = wf_alerts_look,
+    .alerts_look_for = wf_alerts_look_for,
+    .commanders_changed = wf_commanders_changed,
+    .commanders_check = wf_commanders_check,
+    .ledger_put = wf_ledger_put,
+    .ledger_record = wf_ledger_record,
+    .muster_declared = wf_muster_declared,
+    .muster_declaring = wf_muster_declaring,
+    .owners = wf_owners,
+    .owners_admins = wf_owners_admins,
+    .owners_alert = wf_owners_alert,
+    .owners_resolve = wf_owners_resolve,
+    .summons_look = wf_summons_look,
+    .chat_announce = wf_chat_announce,
+    .contacts_check_defaults = wf_contacts_check_defaults,
+    .contacts_drop = wf_contacts_drop,
+    .contacts_follow_defaults = wf_contacts_follow_defaults,
+    .contacts_reach = wf_contacts_reach,
+    .notices_changed = wf_notices_changed,
+    .notices_check = wf_notices_check,
+    .notices_look = wf_notices_look,
+    .notices_warn = wf_notices_warn,
+    .alone_settles = wf_alone_settles,
+    .spooled_alarm = wf_spooled_alarm,
+    .auto_post_follow = wf_auto_post_follow,
+    .news_over = wf_news_over,
+    .news_put_off = wf_news_put_off,
+    .news_wanted = wf_news_wanted,
+    .story_merge = wf_story_merge,
+    .drill_acknowledged = wf_drill_acknowledged,
+    .drill_choose = wf_drill_choose,
+    .drill_mark = wf_drill_mark,
+    .drill_may_call = wf_drill_may_call,
+    .drill_sitrep_s = wf_drill_sitrep_s,
+    .loop_look = wf_loop_look,
+    .postmortem_begin = wf_postmortem_begin,
+    .rotation_go_on = wf_rotation_go_on,
+    .rotation_turned = wf_rotation_turned,
+    .apply_spooled = wf_apply_spooled,
+    .method_of = wf_method_of,
+};
