@@ -5,7 +5,7 @@
 #include "base/limits.h"
 #include "cli/alert.h"
 #include "cli/cli.h"
-#include "cli/runs.h"
+#include "cli/paging/runs.h"
 #include "cli/table.h"
 #include "cli/text.h"
 #include "pager/signal.h"

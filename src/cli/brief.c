@@ -5,7 +5,7 @@
 #include "base/assert.h"
 #include "cli/alert.h"
 #include "cli/cli.h"
-#include "cli/runs.h"
+#include "cli/incident/runs.h"
 #include "cli/text.h"
 #include "proto/time.h"
 #include "watchfire/v1/incident.pb-c.h"

@@ -21,7 +21,6 @@
 #include "cli/orphans.h"
 #include "cli/request.h"
 #include "cli/risks.h"
-#include "cli/runs.h"
 #include "cli/text.h"
 #include "cli/wrap.h"
 #include "proto/fields.h"

@@ -11,9 +11,9 @@
 #include "base/clock.h"
 #include "base/hash.h"
 #include "cli/cli.h"
+#include "cli/cluster/runs.h"
 #include "cli/files.h"
 #include "base/progress.h"
-#include "cli/runs.h"
 #include "watchfire/v1/cluster.pb-c.h"
 
 // --- backup --------------------------------------------------------------------------------------

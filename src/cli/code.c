@@ -12,17 +12,6 @@
 #include "code/import.h"
 #include "proto/fields.h"
 
-void wf_cli_put_clean(FILE *out, const char *begin, const char *text, unsigned width)
-{
-    struct wf_buf clean;
-    wf_buf_init(&clean, WF_CODE_FILE_MAX);
-    wf_text_clean(&clean, text, strlen(text), true);
-    const char *line = wf_buf_cstr(&clean);
-    fputs(begin, out);
-    wf_wrap_print(out, line ? line : "", (unsigned)strlen(begin), width);
-    wf_buf_free(&clean);
-}
-
 int wf_cli_fetch(struct wf_cli *cli, struct wf_setup *s, const struct wf_section *section)
 {
     ProtobufCMessage *request = wf_arena_message(&s->arena, section->list_request), *all = NULL;

@@ -16,7 +16,4 @@ int wf_cli_run_import(struct wf_cli *cli);
 // Adds the cluster's things of a section that has a list_method.
 int wf_cli_fetch(struct wf_cli *cli, struct wf_setup *s, const struct wf_section *section);
 
-// Prints a text from files or nodes without control characters, wrapped, behind begin.
-void wf_cli_put_clean(FILE *out, const char *begin, const char *text, unsigned width);
-
 #endif

@@ -10,6 +10,7 @@
 #include "cli/risks.h"
 #include "cli/shift_report.h"
 #include "cli/text.h"
+#include "cli/wrap.h"
 #include "code/diff.h"
 #include "proto/fields.h"
 #include "proto/time.h"

@@ -6,10 +6,6 @@
 #include "base/assert.h"
 #include "cli/command_params.h"
 
-#define PART(part) &wf_cli_##part,
-static const struct wf_cli_part *const PARTS[] = {WF_CLI_PARTS(PART)};
-enum { PART_COUNT = sizeof PARTS / sizeof PARTS[0] };
-
 const struct wf_cli_param wf_cli_global_flags[] = {
     FLAG("json", 'j', NULL, BOOL, "print the answer as JSON"),
     FLAG("yaml", 0, NULL, BOOL, "print the answer as YAML"),
@@ -29,8 +25,8 @@ const struct wf_cli_param wf_cli_global_flags[] = {
 
 const struct wf_cli_command *wf_cli_command_at(size_t i)
 {
-    for (int p = 0; p < PART_COUNT; p++)
-        for (const struct wf_cli_command *c = PARTS[p]->commands; c->noun; c++)
+    for (int p = 0; wf_cli_parts[p]; p++)
+        for (const struct wf_cli_command *c = wf_cli_parts[p]->commands; c->noun; c++)
             if (i-- == 0)
                 return c;
     return NULL;
@@ -38,8 +34,8 @@ const struct wf_cli_command *wf_cli_command_at(size_t i)
 
 const struct wf_column *wf_columns_of(const ProtobufCMessageDescriptor *type)
 {
-    for (int p = 0; p < PART_COUNT; p++)
-        for (const struct wf_cli_table *t = PARTS[p]->tables; t->type; t++)
+    for (int p = 0; wf_cli_parts[p]; p++)
+        for (const struct wf_cli_table *t = wf_cli_parts[p]->tables; t->type; t++)
             if (t->type == type)
                 return t->columns;
     return NULL;
@@ -47,8 +43,8 @@ const struct wf_column *wf_columns_of(const ProtobufCMessageDescriptor *type)
 
 static const struct wf_cli_noun *find_noun(const char *name)
 {
-    for (int p = 0; p < PART_COUNT; p++)
-        for (const struct wf_cli_noun *n = PARTS[p]->nouns; n->name; n++)
+    for (int p = 0; wf_cli_parts[p]; p++)
+        for (const struct wf_cli_noun *n = wf_cli_parts[p]->nouns; n->name; n++)
             if (strcmp(n->name, name) == 0 || (n->alias && strcmp(n->alias, name) == 0))
                 return n;
     return NULL;

@@ -57,6 +57,7 @@ enum wf_cli_trait {
     WF_CLI_OPEN_INCIDENT = 8, // default of the first parameter: the only open incident
     WF_CLI_ALONE = 16,        // the noun without a verb does this
     WF_CLI_IMPLIED = 32,      // the verb may be left out before the parameters
+    WF_CLI_SHOWS_STATUS = 64, // is `cluster status`, so its errors do not advise running that
 };
 
 struct wf_cli_command {
@@ -112,15 +113,7 @@ struct wf_cli_part {
     const struct wf_cli_table *tables;
 };
 
-// All parts, wf_cli_NAME in cli/commands_NAME.c, in the order of the help.
-// clang-format off
-#define WF_CLI_PARTS(X) \
-    X(incident) X(vital) X(role) X(writing) X(site) X(postmortem) X(drill) \
-    X(record) X(autopilot) X(team) X(schedule) \
-    X(alert) X(contact) X(me) X(service) X(checklist) X(policy) X(silence) X(route) \
-    X(probe) X(heartbeat) X(provider) X(report) X(code) X(session) X(admin)
-// clang-format on
-#define WF_CLI_PART_(name) extern const struct wf_cli_part wf_cli_##name;
-WF_CLI_PARTS(WF_CLI_PART_)
+// All parts, in the order of the help; ends with NULL. cli/registry.c lists them.
+extern const struct wf_cli_part *const wf_cli_parts[];
 
 #endif

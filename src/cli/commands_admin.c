@@ -1,7 +1,10 @@
 // SPDX-License-Identifier: Apache-2.0
 // Command table: access, and the command line itself.
+#include "cli/admin/runs.h"
+#include "cli/cluster/runs.h"
 #include "cli/command_params.h"
-#include "cli/runs.h"
+#include "cli/core/runs.h"
+#include "cli/incident/runs.h"
 #include "watchfire/v1/access.pb-c.h"
 #include "watchfire/v1/user.pb-c.h"
 

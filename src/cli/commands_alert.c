@@ -1,7 +1,8 @@
 // SPDX-License-Identifier: Apache-2.0
 // The table: alerts, and pages by hand.
 #include "cli/command_params.h"
-#include "cli/runs.h"
+#include "cli/event/runs.h"
+#include "cli/paging/runs.h"
 #include "watchfire/v1/alert.pb-c.h"
 #include "watchfire/v1/incident.pb-c.h"
 

@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 // Command table: drills.
 #include "cli/command_params.h"
-#include "cli/runs.h"
+#include "cli/incident/runs.h"
 #include "watchfire/v1/drill.pb-c.h"
 
 #define CALL(m) .service = &wf__drill_service__descriptor, .method = m

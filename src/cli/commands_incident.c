@@ -1,7 +1,8 @@
 // SPDX-License-Identifier: Apache-2.0
 // Command table: incidents and their state.
 #include "cli/command_params.h"
-#include "cli/runs.h"
+#include "cli/incident/runs.h"
+#include "cli/paging/runs.h"
 #include "watchfire/v1/incident.pb-c.h"
 
 #define REASON_ARG    OPT_ARG("REASON", "reason", TEXT, "why, for the record")

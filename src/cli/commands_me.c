@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 // The table: what people set up for themselves.
 #include "cli/command_params.h"
-#include "cli/runs.h"
+#include "cli/paging/runs.h"
 #include "watchfire/v1/calendar.pb-c.h"
 #include "watchfire/v1/contact.pb-c.h"
 

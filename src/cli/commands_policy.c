@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 // The table: escalation policies.
 #include "cli/command_params.h"
-#include "cli/runs.h"
+#include "cli/paging/runs.h"
 #include "watchfire/v1/policy.pb-c.h"
 
 #define POLICY_CALL(m) .service = &wf__policy_service__descriptor, .method = m

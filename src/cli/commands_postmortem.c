@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 // Command table: post-mortems and their actions.
 #include "cli/command_params.h"
-#include "cli/runs.h"
+#include "cli/incident/runs.h"
 #include "watchfire/v1/postmortem.pb-c.h"
 
 #define CALL(m) .service = &wf__postmortem_service__descriptor, .method = m

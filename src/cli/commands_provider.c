@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 // The table: providers.
 #include "cli/command_params.h"
-#include "cli/runs.h"
+#include "cli/paging/runs.h"
 #include "watchfire/v1/provider.pb-c.h"
 
 #define PROVIDER_CALL(m) .service = &wf__provider_service__descriptor, .method = m

@@ -1,7 +1,8 @@
 // SPDX-License-Identifier: Apache-2.0
 // Command table: the record and the cluster.
+#include "cli/cluster/runs.h"
 #include "cli/command_params.h"
-#include "cli/runs.h"
+#include "cli/core/runs.h"
 #include "watchfire/v1/access.pb-c.h"
 #include "watchfire/v1/cluster.pb-c.h"
 #include "watchfire/v1/log.pb-c.h"
@@ -74,7 +75,7 @@ static const struct wf_cli_command commands[] = {
      .summary = "The cluster as a node sees it",
      CLUSTER_CALL("GetClusterStatus"),
      .params = PARAMS(FLAG("node", 0, NULL, STRING, "ask this endpoint, host:port")),
-     .traits = WF_CLI_AT_NODE,
+     .traits = WF_CLI_AT_NODE | WF_CLI_SHOWS_STATUS,
      .id = "leader",
      .run = wf_cli_run_status},
     {.noun = "cluster",

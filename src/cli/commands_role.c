@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 // Command table: who has which role, and hand-offs.
 #include "cli/command_params.h"
-#include "cli/runs.h"
+#include "cli/incident/runs.h"
 #include "watchfire/v1/incident.pb-c.h"
 
 #define IC           PRESETS({"role", "COMMANDER"})

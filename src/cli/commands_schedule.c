@@ -1,7 +1,8 @@
 // SPDX-License-Identifier: Apache-2.0
 // The table: on-call schedules.
 #include "cli/command_params.h"
-#include "cli/runs.h"
+#include "cli/core/runs.h"
+#include "cli/paging/runs.h"
 #include "watchfire/v1/schedule.pb-c.h"
 
 #define SCHEDULE_CALL(m) .service = &wf__schedule_service__descriptor, .method = m

@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 // The table: services and their routing keys.
 #include "cli/command_params.h"
-#include "cli/runs.h"
+#include "cli/paging/runs.h"
 #include "watchfire/v1/service.pb-c.h"
 
 #define SERVICE_CALL(m) .service = &wf__service_service__descriptor, .method = m

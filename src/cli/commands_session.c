@@ -1,7 +1,8 @@
 // SPDX-License-Identifier: Apache-2.0
 // Command table: how browsers get in.
+#include "cli/admin/runs.h"
 #include "cli/command_params.h"
-#include "cli/runs.h"
+#include "cli/paging/runs.h"
 #include "watchfire/v1/session.pb-c.h"
 
 #define SESSION_CALL(m) .service = &wf__session_service__descriptor, .method = m

@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 // Command table: what people write down during an incident.
 #include "cli/command_params.h"
-#include "cli/runs.h"
+#include "cli/incident/runs.h"
 #include "watchfire/v1/incident.pb-c.h"
 #include "watchfire/v1/status.pb-c.h"
 

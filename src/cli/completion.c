@@ -4,8 +4,8 @@
 
 #include "base/buf.h"
 #include "cli/cli.h"
+#include "cli/core/runs.h"
 #include "cli/help.h"
-#include "cli/runs.h"
 
 // Print the verbs of a noun, without aliases.
 static void put_verbs(FILE *out, const char *noun)

@@ -3,10 +3,11 @@
 #include <string.h>
 
 #include "base/limits.h"
-#include "cli/code.h"
+#include "cli/cli.h"
 #include "cli/files.h"
-#include "cli/runs.h"
+#include "cli/incident/runs.h"
 #include "cli/scenarios.h"
+#include "cli/wrap.h"
 #include "code/setup.h"
 #include "proto/time.h"
 #include "watchfire/v1/drill.pb-c.h"

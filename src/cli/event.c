@@ -8,10 +8,10 @@
 
 #include "base/limits.h"
 #include "cli/cli.h"
+#include "cli/event/runs.h"
 #include "cli/event_body.h"
 #include "cli/event_mail.h"
 #include "cli/post.h"
-#include "cli/runs.h"
 #include "cli/spool.h"
 #include "cli/text.h"
 

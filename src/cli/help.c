@@ -8,7 +8,7 @@
 #include "base/assert.h"
 #include "base/buf.h"
 #include "cli/cli.h"
-#include "cli/runs.h"
+#include "cli/core/runs.h"
 #include "cli/wrap.h"
 #include "pager/channel.h"
 #include "proto/names.h"

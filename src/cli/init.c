@@ -9,9 +9,9 @@
 #include "base/limits.h"
 #include "base/value.h"
 #include "cli/cli.h"
+#include "cli/cluster/runs.h"
 #include "cli/cluster_dir.h"
 #include "cli/init.h"
-#include "cli/runs.h"
 #include "cli/text.h"
 
 enum { LEAF_DAYS = 365, DAYS_MAX = 36500, TEXT_MAX = 64 * 1024, PATH_SIZE = 4096 };

@@ -3,7 +3,7 @@
 #include <string.h>
 
 #include "cli/cli.h"
-#include "cli/runs.h"
+#include "cli/paging/runs.h"
 #include "cli/table.h"
 #include "cli/text.h"
 #include "watchfire/v1/service.pb-c.h"

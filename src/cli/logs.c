@@ -8,10 +8,10 @@
 
 #include "base/clock.h"
 #include "cli/cli.h"
+#include "cli/cluster/runs.h"
 #include "cli/files.h"
 #include "base/progress.h"
 #include "cli/record.h"
-#include "cli/runs.h"
 #include "watchfire/v1/log.pb-c.h"
 
 // A chain that was read, and how old it is.

@@ -8,8 +8,8 @@
 
 #include "base/limits.h"
 #include "cli/cli.h"
+#include "cli/incident/runs.h"
 #include "cli/prompt.h"
-#include "cli/runs.h"
 #include "cli/text.h"
 #include "proto/time.h"
 #include "watchfire/v1/incident.pb-c.h"

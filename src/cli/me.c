@@ -3,7 +3,7 @@
 #include <string.h>
 
 #include "cli/cli.h"
-#include "cli/runs.h"
+#include "cli/paging/runs.h"
 #include "proto/fields.h"
 #include "watchfire/v1/access.pb-c.h"
 #include "watchfire/v1/provider.pb-c.h"

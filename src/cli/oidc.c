@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 // watchfire oidc show, which also says that there is nothing to show.
+#include "cli/admin/runs.h"
 #include "cli/cli.h"
-#include "cli/runs.h"
 #include "watchfire/v1/session.pb-c.h"
 
 static int show(struct wf_cli *cli, const ProtobufCMessage *response)

@@ -3,9 +3,9 @@
 
 #include <string.h>
 
+#include "cli/core/runs.h"
 #include "cli/risks.h"
 #include "cli/shift_report.h"
-#include "cli/runs.h"
 #include "proto/fields.h"
 #include "watchfire/v1/access.pb-c.h"
 

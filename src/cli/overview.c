@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 // Shows the open incidents with their newest updates, and the open alerts.
 #include "cli/cli.h"
-#include "cli/runs.h"
+#include "cli/incident/runs.h"
 #include "proto/time.h"
 #include "watchfire/v1/alert.pb-c.h"
 #include "watchfire/v1/incident.pb-c.h"

@@ -5,8 +5,8 @@
 
 #include "base/assert.h"
 #include "cli/cli.h"
+#include "cli/core/runs.h"
 #include "cli/request.h"
-#include "cli/runs.h"
 #include "proto/fields.h"
 #include "proto/time.h"
 #include "watchfire/v1/log.pb-c.h"

@@ -3,7 +3,7 @@
 #include "cli/cli.h"
 #include "base/limits.h"
 #include "cli/form.h"
-#include "cli/runs.h"
+#include "cli/paging/runs.h"
 #include "proto/fields.h"
 #include "watchfire/v1/policy.pb-c.h"
 

@@ -15,7 +15,7 @@
 #include "base/limits.h"
 #include "base/progress.h"
 #include "cli/cli.h"
-#include "cli/runs.h"
+#include "cli/cluster/runs.h"
 #include "watchfire/v1/cluster.pb-c.h"
 
 enum {

@@ -7,9 +7,9 @@
 
 #include "base/address.h"
 #include "base/name.h"
+#include "cli/cluster/runs.h"
 #include "cli/init.h"
 #include "cli/promote.h"
-#include "cli/runs.h"
 #include "cli/status.h"
 #include "cli/text.h"
 #include "watchfire/v1/cluster.pb-c.h"

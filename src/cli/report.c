@@ -5,7 +5,6 @@
 
 #include "cli/cli.h"
 #include "cli/findings.h"
-#include "cli/runs.h"
 #include "cli/text.h"
 #include "cli/wrap.h"
 
@@ -102,7 +101,7 @@ void wf_cli_advise(struct wf_cli *cli, const struct wf_client_error *err)
 {
     const char *advice = advice_for(err);
     const struct wf_cli_command *c = cli->args.command;
-    if (advice == SEE_STATUS && c && c->run == wf_cli_run_status) // this was the command
+    if (advice == SEE_STATUS && c && (c->traits & WF_CLI_SHOWS_STATUS))
         advice = wf_reason_is(err->reason, WF_WHY_NO_LEADER) ? PARKED : NOBODY_THERE;
     if (advice == SEE_STATUS && cli->repeatable)
         advice = NULL; // a repetition helps more

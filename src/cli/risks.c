@@ -4,7 +4,7 @@
 #include <string.h>
 
 #include "base/limits.h"
-#include "cli/runs.h"
+#include "cli/core/runs.h"
 #include "cli/text.h"
 #include "watchfire/v1/schedule.pb-c.h"
 

@@ -5,9 +5,9 @@
 
 #include "base/limits.h"
 #include "cli/cli.h"
+#include "cli/paging/runs.h"
 #include "cli/risks.h"
 #include "cli/shift_report.h"
-#include "cli/runs.h"
 #include "cli/text.h"
 #include "proto/fields.h"
 #include "watchfire/v1/schedule.pb-c.h"

@@ -8,8 +8,8 @@
 
 #include "base/limits.h"
 #include "cli/cli.h"
+#include "cli/paging/runs.h"
 #include "cli/request.h"
-#include "cli/runs.h"
 #include "cli/text.h"
 
 // Read a line without echo, and return its length. Ctrl-C ends the line and gives 0: as a signal it

@@ -2,8 +2,9 @@
 #include "cli/shift_report.h"
 
 #include "base/limits.h"
-#include "cli/code.h"
+#include "cli/cli.h"
 #include "cli/text.h"
+#include "cli/wrap.h"
 #include "proto/fields.h"
 #include "proto/time.h"
 #include "watchfire/v1/schedule.pb-c.h"

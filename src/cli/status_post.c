@@ -2,7 +2,7 @@
 // watchfire status post: says where customers read it, and warns of groups that it does not mark.
 #include "base/buf.h"
 #include "cli/cli.h"
-#include "cli/runs.h"
+#include "cli/incident/runs.h"
 #include "watchfire/v1/status.pb-c.h"
 
 static int show(struct wf_cli *cli, const ProtobufCMessage *response)

@@ -2,11 +2,11 @@
 // The "set" commands. A person says what is true, and the command finds out whether this is new to
 // the cluster.
 #include "base/limits.h"
+#include "cli/incident/runs.h"
 #include "cli/orphans.h"
 #include "cli/cli.h"
 #include "cli/risks.h"
 #include "cli/shift_report.h"
-#include "cli/runs.h"
 #include "watchfire/v1/access.pb-c.h"
 #include "watchfire/v1/incident.pb-c.h"
 #include "watchfire/v1/user.pb-c.h"

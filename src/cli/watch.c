@@ -6,7 +6,7 @@
 
 #include "base/value.h"
 #include "cli/cli.h"
-#include "cli/runs.h"
+#include "cli/cluster/runs.h"
 #include "cli/text.h"
 #include "cli/wrap.h"
 #include "proto/time.h"

@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 // watchfire whoami: shows who the caller is.
+#include "cli/admin/runs.h"
 #include "cli/cli.h"
-#include "cli/runs.h"
 #include "watchfire/v1/access.pb-c.h"
 
 static int show(struct wf_cli *cli, const ProtobufCMessage *response)

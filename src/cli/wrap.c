@@ -6,6 +6,9 @@
 #include <string.h>
 #include <wchar.h>
 
+#include "base/limits.h"
+#include "cli/text.h"
+
 enum { LINE_MIN = 16 }; // narrower lines are harder to read than the terminal's own wrapping
 
 // Returns the number of bytes of the character at text. *columns is its width.
@@ -85,4 +88,15 @@ void wf_wrap_print(FILE *out, const char *text, unsigned indent, unsigned width)
             fprintf(out, "%*s", (int)indent, "");
     } while (*text);
     leave(utf8, before);
+}
+
+void wf_cli_put_clean(FILE *out, const char *begin, const char *text, unsigned width)
+{
+    struct wf_buf clean;
+    wf_buf_init(&clean, WF_CODE_FILE_MAX);
+    wf_text_clean(&clean, text, strlen(text), true);
+    const char *line = wf_buf_cstr(&clean);
+    fputs(begin, out);
+    wf_wrap_print(out, line ? line : "", (unsigned)strlen(begin), width);
+    wf_buf_free(&clean);
 }

@@ -17,4 +17,7 @@ unsigned wf_wrap_width(const char *text, size_t len);
 // columns.
 void wf_wrap_print(FILE *out, const char *text, unsigned indent, unsigned width);
 
+// Prints a text from files or nodes without control characters, wrapped, behind begin.
+void wf_cli_put_clean(FILE *out, const char *begin, const char *text, unsigned width);
+
 #endif

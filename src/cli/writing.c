@@ -2,7 +2,7 @@
 // Claims and draft checks: calls whose request or response needs special treatment.
 #include "cli/cli.h"
 #include "cli/findings.h"
-#include "cli/runs.h"
+#include "cli/incident/runs.h"
 #include "watchfire/v1/incident.pb-c.h"
 #include "watchfire/v1/status.pb-c.h"
 

@@ -7,7 +7,7 @@
 #include <raft.h>
 
 #include "replication/fsm.h"
-#include "replication/node.h"
+#include "replication/member.h"
 
 enum { WF_MEMBER_ADDRESS_MAX = 2 * WF_NODE_NAME_MAX + WF_ADDRESS_MAX + 3 };
 

@@ -19,24 +19,14 @@
 #include "base/result.h"
 #include "replication/fsm.h"
 #include "replication/log_store.h"
+#include "replication/member.h"
 
 struct wf_node;
 struct wf_peer_net;    // replication/peer_net.h
 struct wf_revocations; // replication/revocations.h
 struct wf_env;         // replication/env.h: clocks, random numbers, work off the loop
 
-enum wf_role { WF_STANDBY = 0, WF_VOTER = 1, WF_SPARE = 2 }; // libraft's numbers
 enum wf_raft_state { WF_STATE_UNAVAILABLE, WF_STATE_FOLLOWER, WF_STATE_CANDIDATE, WF_STATE_LEADER };
-
-// A member in the replicated raft configuration. The configuration's address string holds name,
-// region and address together, so that there is one record of the membership.
-struct wf_member {
-    uint64_t id;                     // never used twice; a new machine or a lost disk gets a new id
-    char name[WF_NODE_NAME_MAX + 1]; // as in its certificate
-    char region[WF_NODE_NAME_MAX + 1];
-    char address[WF_ADDRESS_MAX + 1]; // host:port at which the member was added
-    enum wf_role role;
-};
 
 struct wf_member_status {
     struct wf_member member;

@@ -1,0 +1,12 @@
+// SPDX-License-Identifier: Apache-2.0
+// This folder's commands that do more than make one call and print its response. Each function
+// returns an exit code (cli/exit.h).
+#ifndef WF_CLI_ADMIN_RUNS_H
+#define WF_CLI_ADMIN_RUNS_H
+
+struct wf_cli;
+
+int wf_cli_run_oidc_show(struct wf_cli *cli);
+int wf_cli_run_whoami(struct wf_cli *cli);
+
+#endif

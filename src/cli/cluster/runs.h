@@ -1,0 +1,20 @@
+// SPDX-License-Identifier: Apache-2.0
+// This folder's commands that do more than make one call and print its response. Each function
+// returns an exit code (cli/exit.h).
+#ifndef WF_CLI_CLUSTER_RUNS_H
+#define WF_CLI_CLUSTER_RUNS_H
+
+struct wf_cli;
+
+int wf_cli_run_watch(struct wf_cli *cli);
+int wf_cli_run_verify(struct wf_cli *cli);
+int wf_cli_run_export(struct wf_cli *cli);
+int wf_cli_run_status(struct wf_cli *cli);
+int wf_cli_run_promote(struct wf_cli *cli);
+int wf_cli_run_replace(struct wf_cli *cli);
+int wf_cli_run_backup(struct wf_cli *cli);
+int wf_cli_run_revoke(struct wf_cli *cli);
+int wf_cli_run_restore(struct wf_cli *cli);
+int wf_cli_run_init(struct wf_cli *cli);
+
+#endif

@@ -1,0 +1,27 @@
+// SPDX-License-Identifier: Apache-2.0
+// This folder's commands that do more than make one call and print its response. Each function
+// returns an exit code (cli/exit.h).
+#ifndef WF_CLI_INCIDENT_RUNS_H
+#define WF_CLI_INCIDENT_RUNS_H
+
+struct wf_cli;
+
+int wf_cli_run_overview(struct wf_cli *cli);
+int wf_cli_run_brief(struct wf_cli *cli);
+int wf_cli_run_claim(struct wf_cli *cli);
+int wf_cli_run_loop(struct wf_cli *cli);
+int wf_cli_run_postmortem(struct wf_cli *cli);
+int wf_cli_run_postmortem_write(struct wf_cli *cli);
+int wf_cli_run_postmortem_pick(struct wf_cli *cli);
+int wf_cli_run_postmortem_export(struct wf_cli *cli);
+int wf_cli_run_drill_start(struct wf_cli *cli);
+int wf_cli_run_drill_report(struct wf_cli *cli);
+int wf_cli_run_drill_scenario(struct wf_cli *cli);
+int wf_cli_run_sitrep(struct wf_cli *cli);
+int wf_cli_run_sitrep_show(struct wf_cli *cli);
+int wf_cli_run_status_post(struct wf_cli *cli);
+int wf_cli_run_vendor(struct wf_cli *cli);
+int wf_cli_run_user_set(struct wf_cli *cli);
+int wf_cli_run_check(struct wf_cli *cli);
+
+#endif
