@@ -99,7 +99,7 @@ int wf_am_read_filter(struct wf_arena *a, const char *query, struct wf_am_filter
         f->silenced = f->silenced && strcmp(part, "silenced=false") != 0;
         f->inhibited = f->inhibited && strcmp(part, "inhibited=false") != 0;
         if (matcher)
-            fault = add_filter(a, f, wf_intake_mend(a, matcher, len));
+            fault = add_filter(a, f, wf_text_of_bytes(a, matcher, len));
         else if (receiver && *receiver)
             fault = wf_pattern_fault(f->receiver = receiver);
     }
@@ -156,7 +156,7 @@ static void put_times(struct wf_buf *out, wf_unix_ms starts, wf_unix_ms ends, wf
 void wf_am_put_alert(struct wf_buf *out, const Wf__Alert *a)
 {
     const Wf__Signal current = wf_signal_current(a), *s = &current;
-    const char *runbook = wf_intake_either(s->runbook_url, s->runbook_text);
+    const char *runbook = wf_text_or(s->runbook_url, s->runbook_text);
     put_times(out, wf_timestamp_ms(a->triggered_at), NEVER, wf_timestamp_ms(a->repeated_at));
     wf_intake_quote(out, ",\"fingerprint\":", a->id, "");
     wf_intake_quote(out, ",\"generatorURL\":", s->url, "");

@@ -59,7 +59,7 @@ static void convert_charset(struct wf_intake *in)
         return;
     // An unauthenticated client does not get to load arbitrary converters.
     if (!in->routing_key &&
-        !wf_intake_among(charset, "utf-16 utf-16le utf-16be iso-8859-1 windows-1252"))
+        !wf_word_among(charset, "utf-16 utf-16le utf-16be iso-8859-1 windows-1252"))
         return;
     char *text = g_convert(data, (gssize)in->body.len, "UTF-8", charset, NULL, &len, NULL);
     if (text)
@@ -77,7 +77,7 @@ int wf_body_decode(struct wf_intake *in, struct wf_err *err)
     if (in->body_skipped)
         return wf_fail_reason(err, WF_INVALID_ARGUMENT, WF_WHY_TOO_LONG,
                               "the body is larger than %zu bytes", max);
-    if (gzip || wf_intake_among(encoding, "gzip x-gzip deflate")) {
+    if (gzip || wf_word_among(encoding, "gzip x-gzip deflate")) {
         uint8_t *plain = wf_arena_alloc(in->arena, max + 1);
         size_t len = decompress(in->body, GZIP_OR_ZLIB, plain, max + 1);
         if (len == 0 && !gzip)
@@ -90,7 +90,7 @@ int wf_body_decode(struct wf_intake *in, struct wf_err *err)
                                   "the gzip body is damaged or empty");
         if (len > 0) // else a proxy has decompressed it and left the header
             in->body = (struct wf_bytes){plain, len};
-    } else if (wf_intake_among(encoding, "br zstd snappy compress") &&
+    } else if (wf_word_among(encoding, "br zstd snappy compress") &&
                !wf_utf8_valid((const char *)in->body.data, in->body.len)) {
         return wf_fail_reason(err, WF_INVALID_ARGUMENT, WF_WHY_MALFORMED,
                               "the Content-Encoding %s is not supported: use gzip", encoding);
@@ -115,7 +115,7 @@ struct form {
 static const char *unescape(struct wf_arena *a, const char *s, size_t n)
 {
     const char *text = wf_url_decode_lenient(s, n, true, a);
-    return wf_intake_mend(a, text, strlen(text));
+    return wf_text_of_bytes(a, text, strlen(text));
 }
 
 bool wf_body_next_field(struct wf_arena *a, const char **rest, const char **name,
@@ -149,7 +149,7 @@ static void add_field(struct form *f, const char *name, const char *text)
     const char *inner = wf_arena_copy(f->arena, rest, strcspn(rest, "]"));
     char first = text[strspn(text, SPACE)];
     f->count++;
-    if (first == '{' && wf_intake_among(name, "payload json data body alert"))
+    if (first == '{' && wf_word_among(name, "payload json data body alert"))
         f->wrapped = text;
     if ((first == '{' || first == '[') && (f->parsed += strlen(text)) <= WF_FORM_BYTES_MAX)
         value = json_loads(text, 0, NULL);
@@ -274,7 +274,7 @@ const char *wf_body_scan_member(struct wf_arena *a, struct wf_bytes json, const 
         p = string_end(text, end);
         size_t len = (size_t)(p - text);
         if (named)
-            return wf_intake_mend(a, text, len);
+            return wf_text_of_bytes(a, text, len);
         named = depth == 1 && len == strlen(name) && memcmp(text, name, len) == 0;
     }
     return "";

@@ -7,8 +7,9 @@
 #include <stdlib.h>
 #include <string.h>
 
+#include "base/limits.h"
+#include "base/words.h"
 #include "http/url.h"
-#include "intake/reading.h"
 #include "pager/reply.h"
 #include "pager/twilio_status.h"
 
@@ -28,7 +29,7 @@ static bool decode(struct wf_arena *a, const char *text, char **out)
 int wf_callback_read(struct wf_callback *c, struct wf_arena *a, struct wf_bytes body,
                      struct wf_err *err)
 {
-    char *rest = wf_intake_mend(a, body.data, body.len);
+    char *rest = wf_text_of_bytes(a, body.data, body.len);
     c->arena = a;
     for (char *plus = rest; (plus = strchr(plus, '+'));)
         *plus = ' ';
@@ -82,7 +83,7 @@ const char *wf_callback_field(const struct wf_callback *c, const char *name, siz
 {
     for (const struct wf_callback_field *f = c->fields; f < c->fields + c->n; f++)
         if (strcmp(f->name, name) == 0)
-            return wf_arena_cut(c->arena, wf_intake_mend(c->arena, f->value, strlen(f->value)),
+            return wf_arena_cut(c->arena, wf_text_of_bytes(c->arena, f->value, strlen(f->value)),
                                 max);
     return "";
 }
@@ -90,8 +91,8 @@ const char *wf_callback_field(const struct wf_callback *c, const char *name, siz
 bool wf_callback_outcome(const struct wf_callback *c, Wf__OutcomeCommand *out)
 {
     enum { WORD = 20, CODE = 6 };
-    const char *status = wf_intake_either(wf_callback_field(c, "MessageStatus", WORD),
-                                          wf_callback_field(c, "CallStatus", WORD));
+    const char *status = wf_text_or(wf_callback_field(c, "MessageStatus", WORD),
+                                    wf_callback_field(c, "CallStatus", WORD));
     long code = strtol(wf_callback_field(c, "ErrorCode", CODE), NULL, 10);
     struct wf_twilio_status s =
         wf_twilio_status_of(status, wf_callback_field(c, "AnsweredBy", WORD), code);

@@ -12,9 +12,9 @@ static void read_links(struct wf_intake *in, const json_t *root, Wf__Signal *s)
         const json_t *link = json_array_get(links, i);
         bool runbook = strcasestr(wf_intake_member(in, link, "text"), "runbook") != NULL;
         const char **to = runbook ? &s->runbook_url : &s->url;
-        *to = wf_intake_either(*to, wf_intake_member(in, link, "href"));
+        *to = wf_text_or(*to, wf_intake_member(in, link, "href"));
     }
-    s->url = wf_intake_either(s->url, wf_intake_member(in, root, "client_url"));
+    s->url = wf_text_or(s->url, wf_intake_member(in, root, "client_url"));
 }
 
 static void read_payload(struct wf_intake *in, const json_t *root, Wf__Signal *s)
@@ -27,7 +27,7 @@ static void read_payload(struct wf_intake *in, const json_t *root, Wf__Signal *s
     }
     json_t *details = json_object_get(payload, "custom_details");
     wf_intake_set_severity(in, s, wf_intake_member(in, payload, "severity"));
-    s->summary = wf_intake_either(wf_intake_member(in, payload, "summary"), s->summary);
+    s->summary = wf_text_or(wf_intake_member(in, payload, "summary"), s->summary);
     s->source = wf_intake_member(in, payload, "source");
     s->details = wf_intake_lines(in, details);
     s->runbook_url = WF_INTAKE_FIRST(in, details, "runbook_url", "runbook");
@@ -39,12 +39,12 @@ static void read_payload(struct wf_intake *in, const json_t *root, Wf__Signal *s
 // Templates often fill in the sender's own word for the action.
 static Wf__IntakeAction action_of(const char *word)
 {
-    if (wf_intake_among(word, "trigger triggered firing alerting problem"))
+    if (wf_word_among(word, "trigger triggered firing alerting problem"))
         return WF__INTAKE_ACTION__TRIGGER;
-    if (wf_intake_among(word, "acknowledge acknowledged acknowledgement"))
+    if (wf_word_among(word, "acknowledge acknowledged acknowledgement"))
         return WF__INTAKE_ACTION__ACKNOWLEDGE;
-    return wf_intake_among(word, "resolve resolved recovery") ? WF__INTAKE_ACTION__RESOLVE
-                                                              : WF__INTAKE_ACTION__UNSPECIFIED;
+    return wf_word_among(word, "resolve resolved recovery") ? WF__INTAKE_ACTION__RESOLVE
+                                                            : WF__INTAKE_ACTION__UNSPECIFIED;
 }
 
 static int alert_of(struct wf_intake *in, json_t *root, struct wf_err *err)
@@ -56,7 +56,7 @@ static int alert_of(struct wf_intake *in, json_t *root, struct wf_err *err)
     const char *word = wf_intake_member(in, root, "event_action");
     Wf__IntakeAction action = action_of(word);
     bool trigger = action == WF__INTAKE_ACTION__TRIGGER;
-    s.key = wf_intake_either(wf_intake_member(in, root, "dedup_key"), trigger ? in->fresh : "");
+    s.key = wf_text_or(wf_intake_member(in, root, "dedup_key"), trigger ? in->fresh : "");
     s.key = wf_intake_key(in, s.key);
     if (!action) {
         in->alerting = !*word && json_object_size(json_object_get(root, "payload")) > 0;
@@ -92,7 +92,7 @@ static const char *find_key(struct wf_intake *in)
     const char *key = wf_body_scan_member(in->arena, in->body, "routing_key");
     if (*key)
         return wf_arena_cut(in->arena, key, WF_NAME_MAX);
-    const char *text = wf_intake_mend(in->arena, in->body.data, in->body.len);
+    const char *text = wf_text_of_bytes(in->arena, in->body.data, in->body.len);
     if (!(text = strstr(text, field)))
         return "";
     char *value = wf_arena_cut(in->arena, text + strlen(field), WF_NAME_MAX);

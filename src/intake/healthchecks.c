@@ -23,12 +23,12 @@ static enum outcome outcome_of(const char *word)
 {
     char *end;
     if ((strtoll(word, &end, 0) == 0 && *end == '\0') ||
-        wf_intake_among(word, "up ok success successful succeeded complete completed done finish "
-                              "finished pass passed healthy alive true"))
+        wf_word_among(word, "up ok success successful succeeded complete completed done finish "
+                            "finished pass passed healthy alive true"))
         return SUCCEEDED;
-    if (wf_intake_among(word, "start started run"))
+    if (wf_word_among(word, "start started run"))
         return STARTED;
-    return wf_intake_among(word, "log") ? LOGGED : FAILED;
+    return wf_word_among(word, "log") ? LOGGED : FAILED;
 }
 
 static void read_word(struct wf_intake *in, struct report *r, const char *word)
@@ -36,9 +36,9 @@ static void read_word(struct wf_intake *in, struct report *r, const char *word)
     const char *digits = word + (*word == '-');
     bool number = digits[strspn(digits, "0123456789")] == '\0';
     r->outcome = outcome_of(word);
-    if (r->outcome == FAILED && !wf_intake_among(word, "fail"))
+    if (r->outcome == FAILED && !wf_word_among(word, "fail"))
         r->cause = wf_arena_printf(in->arena, "%s %s\n", number ? "Exit code" : "Status",
-                                   wf_intake_mend(in->arena, word, strnlen(word, WF_NAME_MAX)));
+                                   wf_text_of_bytes(in->arena, word, strnlen(word, WF_NAME_MAX)));
 }
 
 static void read_query(struct wf_intake *in, struct report *r)
@@ -47,11 +47,11 @@ static void read_query(struct wf_intake *in, struct report *r)
     while (wf_body_next_field(in->arena, &rest, &name, &value)) {
         enum outcome said = outcome_of(value);
         value = wf_arena_cut(in->arena, value, WF_SUMMARY_MAX);
-        if (wf_intake_among(name, "msg message error") && *value)
+        if (wf_word_among(name, "msg message error") && *value)
             r->message = wf_arena_printf(in->arena, "%s\n", value);
-        if (wf_intake_among(name, "success") && *value)
-            said = wf_intake_among(value, "true yes 1") ? SUCCEEDED : FAILED;
-        if (wf_intake_among(name, STATUS_FIELDS) && said > r->outcome) {
+        if (wf_word_among(name, "success") && *value)
+            said = wf_word_among(value, "true yes 1") ? SUCCEEDED : FAILED;
+        if (wf_word_among(name, STATUS_FIELDS) && said > r->outcome) {
             r->outcome = said;
             r->cause = wf_arena_printf(in->arena, "%s=%s\n", name, value);
         }
@@ -62,23 +62,23 @@ static void read_query(struct wf_intake *in, struct report *r)
 static enum outcome outcome_of_body(struct wf_intake *in)
 {
     const char *text =
-        wf_intake_mend(in->arena, in->body.data, MIN(in->body.len, (size_t)WF_FORM_BYTES_MAX));
+        wf_text_of_bytes(in->arena, in->body.data, MIN(in->body.len, (size_t)WF_FORM_BYTES_MAX));
     const char *form = wf_body_form(in->arena, text, in->content_type);
     text = form ? form : text + strspn(text, " \t\r\n");
     struct wf_bytes json = {(const uint8_t *)text, *text == '{' ? strlen(text) : 0};
-    const char *status = wf_intake_either(wf_body_scan_member(in->arena, json, "status"),
-                                          wf_body_scan_member(in->arena, json, "state"));
+    const char *status = wf_text_or(wf_body_scan_member(in->arena, json, "status"),
+                                    wf_body_scan_member(in->arena, json, "state"));
     // Alertmanager resolves its Watchdog alert when Prometheus has died.
-    if (wf_intake_among(status, "resolved") && strstr(text, "\"alerts\""))
+    if (wf_word_among(status, "resolved") && strstr(text, "\"alerts\""))
         return LOGGED;
-    return wf_intake_among(status, "down fail failed failure error") ? FAILED : SUCCEEDED;
+    return wf_word_among(status, "down fail failed failure error") ? FAILED : SUCCEEDED;
 }
 
 // The end of a job's output says why it failed.
 static const char *details_of(struct wf_intake *in, const struct report *r)
 {
     size_t n = MIN(in->body.len, WF_BODY_MAX - strlen(r->cause) - strlen(r->message));
-    const char *tail = n ? wf_intake_mend(in->arena, in->body.data + in->body.len - n, n) : "";
+    const char *tail = n ? wf_text_of_bytes(in->arena, in->body.data + in->body.len - n, n) : "";
     return wf_arena_printf(in->arena, "%s%s%s", r->cause, r->message, tail);
 }
 

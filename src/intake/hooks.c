@@ -30,14 +30,14 @@ void wf_intake_grafana_state(struct wf_intake *in, Wf__Signal *s, const char *st
     const char *rule = "";
     for (size_t i = 0; i < s->n_labels; i++) {
         const Wf__Label *l = s->labels[i];
-        if (wf_intake_among(l->name, "alertname tags") &&
-            wf_intake_among(l->value, "DatasourceNoData DatasourceError alertname:DatasourceNoData "
-                                      "alertname:DatasourceError"))
+        if (wf_word_among(l->name, "alertname tags") &&
+            wf_word_among(l->value, "DatasourceNoData DatasourceError alertname:DatasourceNoData "
+                                    "alertname:DatasourceError"))
             state = l->value;
         if (strcmp(l->name, "rulename") == 0)
             rule = l->value;
     }
-    bool no_data = strcasestr(state, "nodata") || wf_intake_among(state, "no_data");
+    bool no_data = strcasestr(state, "nodata") || wf_word_among(state, "no_data");
     if (!no_data && !strcasestr(state, "error"))
         return;
     s->summary = wf_arena_printf(in->arena, "%s: %s", no_data ? "No data" : "Query error",
@@ -56,8 +56,8 @@ void wf_intake_alert(struct wf_intake *in, const json_t *alert, const char *key,
         return;
     }
     s.key = key;
-    s.summary = wf_intake_either(WF_INTAKE_FIRST(in, notes, "summary", "title"),
-                                 wf_intake_member(in, labels, "alertname"));
+    s.summary = wf_text_or(WF_INTAKE_FIRST(in, notes, "summary", "title"),
+                           wf_intake_member(in, labels, "alertname"));
     s.severity = wf_intake_severity(WF_INTAKE_FIRST(in, labels, "severity", "priority"));
     s.source = WF_INTAKE_FIRST(in, labels, "instance", "job");
     s.details = WF_INTAKE_FIRST(in, notes, "description", "message");
@@ -66,7 +66,7 @@ void wf_intake_alert(struct wf_intake *in, const json_t *alert, const char *key,
     s.url = WF_INTAKE_FIRST(in, alert, "panelURL", "dashboardURL", "generatorURL");
     s.runbook_url = WF_INTAKE_FIRST(in, notes, "runbook_url", "runbook", "runbookURL", "playbook");
     s.runbook_url =
-        wf_intake_either(s.runbook_url, WF_INTAKE_FIRST(in, labels, "runbook_url", "runbook"));
+        wf_text_or(s.runbook_url, WF_INTAKE_FIRST(in, labels, "runbook_url", "runbook"));
     wf_intake_labels(in, &s, labels);
     wf_intake_grafana_state(in, &s, wf_intake_member(in, notes, "grafana_state_reason"));
     wf_intake_add(in, WF__INTAKE_ACTION__TRIGGER, &s);
@@ -78,7 +78,7 @@ static void add_alert(struct wf_intake *in, const json_t *alert)
 {
     const char *key = WF_INTAKE_FIRST(in, alert, "fingerprint", "labels", "annotations");
     wf_intake_alert(in, alert, wf_intake_key(in, *key ? key : wf_intake_dump(in->arena, alert)),
-                    wf_intake_among(wf_intake_member(in, alert, "status"), "resolved"));
+                    wf_word_among(wf_intake_member(in, alert, "status"), "resolved"));
 }
 
 static int mapped_of(struct wf_intake *in, json_t *root, struct wf_err *err);
@@ -110,10 +110,10 @@ static int grafana_of(struct wf_intake *in, json_t *root, struct wf_err *err)
     s.details = wf_intake_member(in, root, "message");
     s.url = WF_INTAKE_FIRST(in, root, "link_to_upstream_details", "ruleUrl");
     wf_intake_labels(in, &s, json_object_get(root, "tags"));
-    wf_intake_grafana_state(in, &s, wf_intake_among(state, "no_data") ? state : "");
-    if (wf_intake_among(state, "ok"))
+    wf_intake_grafana_state(in, &s, wf_word_among(state, "no_data") ? state : "");
+    if (wf_word_among(state, "ok"))
         add_resolve(in, s.key);
-    else if (!wf_intake_among(state, "paused pending"))
+    else if (!wf_word_among(state, "paused pending"))
         wf_intake_add(in, WF__INTAKE_ACTION__TRIGGER, &s);
     return WF_OK;
 }
@@ -149,8 +149,8 @@ static bool is_resolved(struct wf_intake *in, const char *status)
 {
     const char *word = wf_intake_param(in, "resolved");
     return word ? *status && strcasecmp(status, word) == 0
-                : wf_intake_among(status,
-                                  "resolved resolve closed close ok up recovery recovered") > 0;
+                : wf_word_among(status, "resolved resolve closed close ok up recovery recovered") >
+                      0;
 }
 
 // Adds an entry of a list of labels: {"name": "env", "value": "prod"}, "env=prod" or "env:prod".
@@ -174,7 +174,7 @@ static int mapped_of(struct wf_intake *in, json_t *root, struct wf_err *err)
     (void)err;
     s.summary = wf_intake_text(in, field(in, root, "summary"));
     s.key = wf_intake_text(in, field(in, root, "key"));
-    s.key = wf_intake_key(in, wf_intake_either(s.key, wf_intake_either(s.summary, in->fresh)));
+    s.key = wf_intake_key(in, wf_text_or(s.key, wf_text_or(s.summary, in->fresh)));
     if (is_resolved(in, wf_intake_text(in, field(in, root, "status")))) {
         add_resolve(in, s.key);
         return WF_OK;
@@ -198,11 +198,11 @@ static int mapped_of(struct wf_intake *in, json_t *root, struct wf_err *err)
 static void add_unparsed(struct wf_intake *in)
 {
     Wf__Signal s = WF__SIGNAL__INIT;
-    s.details = wf_intake_mend(in->arena, in->body.data, in->body.len);
+    s.details = wf_text_of_bytes(in->arena, in->body.data, in->body.len);
     s.summary = wf_body_scan_member(in->arena, in->body, path_of(in, "summary"));
     s.key = wf_body_scan_member(in->arena, in->body, path_of(in, "key"));
-    s.key = wf_intake_key(in, wf_intake_either(s.key, wf_intake_either(s.summary, s.details)));
-    s.summary = wf_intake_either(s.summary, wf_arena_cut(in->arena, s.details, WF_NAME_MAX));
+    s.key = wf_intake_key(in, wf_text_or(s.key, wf_text_or(s.summary, s.details)));
+    s.summary = wf_text_or(s.summary, wf_arena_cut(in->arena, s.details, WF_NAME_MAX));
     wf_intake_set_severity(in, &s,
                            wf_body_scan_member(in->arena, in->body, path_of(in, "severity")));
     wf_intake_add(in, WF__INTAKE_ACTION__TRIGGER, &s);

@@ -12,7 +12,7 @@ static const char *body_excerpt(struct wf_intake *in)
 {
     size_t n = strlen(in->routing_key);
     char *text =
-        wf_intake_mend(in->arena, in->body.data, MIN(in->body.len, 2 * (size_t)WF_BODY_MAX));
+        wf_text_of_bytes(in->arena, in->body.data, MIN(in->body.len, 2 * (size_t)WF_BODY_MAX));
     for (char *p = text; (p = strstr(p, in->routing_key)); p += n)
         memset(p, '*', n);
     return text;

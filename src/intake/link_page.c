@@ -4,8 +4,9 @@
 #include <string.h>
 #include <time.h>
 
+#include "base/limits.h"
+#include "base/words.h"
 #include "intake/markup.h"
-#include "intake/reading.h"
 #include "pager/signal.h"
 #include "proto/time.h"
 
@@ -55,7 +56,7 @@ Wf__Answer wf_link_page_answer(const char *word)
 {
     if (strcmp(word, WF_LINK_NO_ACTION) == 0)
         return WF__ANSWER__RESOLVE;
-    return (Wf__Answer)wf_intake_among(word, "ack resolve escalate snooze");
+    return (Wf__Answer)wf_word_among(word, "ack resolve escalate snooze");
 }
 
 // --- pieces ---
@@ -136,7 +137,7 @@ static bool is_reassigned(const Wf__Alert *a, const char *from)
 static void put_what(struct wf_buf *out, const Wf__Delivery *d, const Wf__Signal *s)
 {
     const Wf__Alert *a = d->alert;
-    const char *service = wf_intake_either(d->service ? d->service->display_name : "", a->service);
+    const char *service = wf_text_or(d->service ? d->service->display_name : "", a->service);
     const char *facts[] = {service, a->incident_id, s->source};
     put(out, strlen(s->summary) > HEADLINE ? "<h1 class=\"long\">" : "<h1>", s->summary, SUMMARY,
         "</h1>\n");
@@ -186,8 +187,7 @@ static bool put_link(struct wf_buf *out, const char *url, const char *what, cons
 
 static void put_links(struct wf_buf *out, const Wf__Delivery *d, const Wf__Signal *s)
 {
-    const char *runbook =
-        wf_intake_either(s->runbook_url, d->service ? d->service->runbook_url : "");
+    const char *runbook = wf_text_or(s->runbook_url, d->service ? d->service->runbook_url : "");
     if (is_call(d->alert)) {
         put_link(out, s->url, "Where to come", "Join");
         return;

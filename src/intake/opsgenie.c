@@ -39,12 +39,12 @@ static int alert_of(struct wf_intake *in, json_t *root, struct wf_err *err)
     const char *source = wf_intake_member(in, root, "source");
     if (!json_is_object(root))
         return wf_fail(err, WF_INVALID_ARGUMENT, "the body must be an object");
-    s.key = wf_intake_key(in, wf_intake_either(wf_intake_member(in, root, "alias"), in->fresh));
-    wf_intake_set_severity(in, &s, wf_intake_either(wf_intake_member(in, root, "priority"), "P3"));
+    s.key = wf_intake_key(in, wf_text_or(wf_intake_member(in, root, "alias"), in->fresh));
+    wf_intake_set_severity(in, &s, wf_text_or(wf_intake_member(in, root, "priority"), "P3"));
     s.summary = wf_intake_member(in, root, "message");
     s.details = wf_intake_member(in, root, "description");
     s.url = wf_is_web_url(source) ? source : ""; // Alertmanager's is an address
-    s.source = wf_intake_either(wf_intake_member(in, root, "entity"), source);
+    s.source = wf_text_or(wf_intake_member(in, root, "entity"), source);
     s.runbook_url = WF_INTAKE_FIRST(in, details, "runbook_url", "runbook");
     add_responders(in, &s, root);
     wf_intake_label_values(in, &s, "tags", json_object_get(root, "tags"));
@@ -69,7 +69,7 @@ static int read_alias(struct wf_intake *in, struct wf_err *err)
     int rc = admit(in, err);
     if (rc != WF_OK)
         return rc;
-    if (type && *type && !wf_intake_among(type, "alias id"))
+    if (type && *type && !wf_word_among(type, "alias id"))
         return wf_fail(err, WF_INVALID_ARGUMENT, "'identifierType' must be alias or id");
     if (!wf_utf8_valid(in->parts[0], strlen(in->parts[0])))
         return wf_fail(err, WF_INVALID_ARGUMENT, "'alias' must be UTF-8");

@@ -20,17 +20,17 @@ static const char *key_of(struct wf_arena *a, const char *authorization)
     size_t n = strcspn(authorization, " ");
     const char *scheme = wf_arena_copy(a, authorization, n);
     const char *value = authorization + n + strspn(authorization + n, " ");
-    if (wf_intake_among(scheme, "bearer geniekey"))
+    if (wf_word_among(scheme, "bearer geniekey"))
         return value;
     char *pair = wf_arena_calloc(a, WF_BASE64_DECODED_MAX(strlen(value)) + 1, 1);
-    if (!wf_intake_among(scheme, "basic") ||
+    if (!wf_word_among(scheme, "basic") ||
         wf_base64_decode(value, strlen(value), (uint8_t *)pair) < 0)
         return "";
     char *colon = strchr(pair, ':');
     if (!colon)
         return "";
     *colon = '\0';
-    return wf_intake_either(colon + 1, pair);
+    return wf_text_or(colon + 1, pair);
 }
 
 int wf_intake_admit(struct wf_intake *in, const char *routing_key, struct wf_err *err)
@@ -55,14 +55,6 @@ const char *wf_intake_param(struct wf_intake *in, const char *name)
 
 // --- JSON ---
 
-char *wf_intake_mend(struct wf_arena *a, const void *data, size_t len)
-{
-    char *s = wf_arena_copy(a, len ? data : "", len);
-    for (size_t i = 0; (i += wf_utf8_valid_prefix(s + i, len - i)) < len;)
-        s[i] = '?';
-    return s;
-}
-
 // True for "\ud" and one of these digits, with two more bytes.
 static bool is_surrogate(const char *s, const char *digits)
 {
@@ -85,7 +77,7 @@ int wf_intake_json(struct wf_intake *in, size_t memory,
                    int (*read)(struct wf_intake *in, json_t *root, struct wf_err *err),
                    struct wf_err *err)
 {
-    char *text = wf_intake_mend(in->arena, in->body.data, in->body.len);
+    char *text = wf_text_of_bytes(in->arena, in->body.data, in->body.len);
     struct wf_arena tree;
     json_error_t e;
     json_t *root;
@@ -130,7 +122,7 @@ int wf_intake_alert_body(struct wf_intake *in, size_t memory,
     if (!is_malformed(rc, err))
         return rc;
     struct wf_err original = *err;
-    const char *text = wf_intake_mend(in->arena, in->body.data, in->body.len);
+    const char *text = wf_text_of_bytes(in->arena, in->body.data, in->body.len);
     const char *form = wf_body_form(in->arena, text, in->content_type);
     text = form ? form : text;
     in->body = bytes_of(wf_body_repair_json(in->arena, text));
@@ -190,17 +182,6 @@ const char *wf_intake_lines(struct wf_intake *in, json_t *value)
 
 // --- signals ---
 
-int wf_intake_among(const char *word, const char *words)
-{
-    size_t len = strlen(word), n;
-    for (int place = 1; *words; place++, words += n + (words[n] == ' ')) {
-        n = strcspn(words, " ");
-        if (n == len && strncasecmp(word, words, n) == 0)
-            return place;
-    }
-    return 0;
-}
-
 Wf__AlertSeverity wf_intake_severity(const char *word)
 {
     static const char *const words[] = {
@@ -210,7 +191,7 @@ Wf__AlertSeverity wf_intake_severity(const char *word)
         [WF__ALERT_SEVERITY__WARNING] = "warning warn medium minor p3 sev3",
         [WF__ALERT_SEVERITY__INFO] = "info information informational low none p4 p5 sev4 sev5"};
     for (int i = WF__ALERT_SEVERITY__CRITICAL; i <= WF__ALERT_SEVERITY__INFO; i++)
-        if (wf_intake_among(word, words[i]))
+        if (wf_word_among(word, words[i]))
             return (Wf__AlertSeverity)i;
     return WF__ALERT_SEVERITY__UNSPECIFIED;
 }

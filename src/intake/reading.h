@@ -6,6 +6,7 @@
 #include <jansson.h>
 
 #include "base/limits.h"
+#include "base/words.h"
 #include "intake/intake.h"
 
 // Admits the routing key. If that is NULL, takes it from the authorization: after "Bearer" or
@@ -38,16 +39,7 @@ const char *wf_intake_member(struct wf_intake *in, const json_t *object, const c
 const char *wf_intake_first(struct wf_intake *in, const json_t *object, const char *const *names);
 // The same with a line "name: value" for each member, if value is an object.
 const char *wf_intake_lines(struct wf_intake *in, json_t *value);
-// Copies bytes, with "?" for those that are no text.
-char *wf_intake_mend(struct wf_arena *a, const void *data, size_t len);
 
-static inline const char *wf_intake_either(const char *text, const char *otherwise)
-{
-    return *text ? text : otherwise;
-}
-
-// Returns the place of a word among "one two three", from 1 on, whatever its case; 0: none.
-int wf_intake_among(const char *word, const char *words);
 // Returns the severity that a common word stands for, or UNSPECIFIED.
 Wf__AlertSeverity wf_intake_severity(const char *word);
 // Sets the severity. An unknown word counts as error, and the alert's details say so.

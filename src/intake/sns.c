@@ -71,7 +71,7 @@ static bool add_fields(EVP_MD_CTX *md, const json_t *root, int type)
 static bool is_signed(struct wf_intake *in, const json_t *root, int type, struct wf_bytes pem)
 {
     const char *text = wf_intake_member(in, root, "Signature");
-    int version = wf_intake_among(wf_intake_member(in, root, "SignatureVersion"), "1 2");
+    int version = wf_word_among(wf_intake_member(in, root, "SignatureVersion"), "1 2");
     uint8_t *signature = wf_arena_alloc(in->arena, WF_BASE64_DECODED_MAX(strlen(text)) + 1);
     long len = wf_base64_decode(text, strlen(text), signature);
     BIO *bio = BIO_new_mem_buf(pem.data, (int)pem.len);
@@ -107,12 +107,12 @@ static Wf__IntakeAction read_alarm(struct wf_intake *in, const json_t *alarm, Wf
     const char *name = wf_intake_member(in, alarm, "AlarmName");
     const char *about = wf_intake_member(in, alarm, "AlarmDescription");
     const char *state = wf_intake_member(in, alarm, "NewStateValue");
-    s->key = wf_intake_either(wf_intake_member(in, alarm, "AlarmArn"), name);
+    s->key = wf_text_or(wf_intake_member(in, alarm, "AlarmArn"), name);
     s->summary = name;
     s->source = wf_intake_member(in, alarm, "Region");
     s->details = wf_arena_printf(in->arena, "%s%s%s", about, *about ? "\n" : "",
                                  wf_intake_member(in, alarm, "NewStateReason"));
-    if (wf_intake_among(state, "INSUFFICIENT_DATA")) {
+    if (wf_word_among(state, "INSUFFICIENT_DATA")) {
         s->summary = wf_arena_printf(in->arena, "No data: %s", name);
         s->severity =
             s->severity == WF__ALERT_SEVERITY__INFO ? s->severity : WF__ALERT_SEVERITY__WARNING;
@@ -123,7 +123,7 @@ static Wf__IntakeAction read_alarm(struct wf_intake *in, const json_t *alarm, Wf
     for (size_t i = 0; i < json_array_size(dimensions); i++)
         wf_intake_label(in, s, wf_intake_member(in, json_array_get(dimensions, i), "name"),
                         wf_intake_member(in, json_array_get(dimensions, i), "value"));
-    return wf_intake_among(state, "OK") ? WF__INTAKE_ACTION__RESOLVE : WF__INTAKE_ACTION__TRIGGER;
+    return wf_word_among(state, "OK") ? WF__INTAKE_ACTION__RESOLVE : WF__INTAKE_ACTION__TRIGGER;
 }
 
 static int not_reached(struct wf_err *err)
@@ -143,7 +143,7 @@ static int notify(struct wf_intake *in, const json_t *root, bool checked, struct
     wf_intake_set_severity(in, &s, severity ? severity : "");
     s.key = wf_intake_member(in, root, "MessageId");
     s.details = wf_intake_member(in, root, "Message");
-    s.summary = wf_intake_either(wf_intake_member(in, root, "Subject"), s.details);
+    s.summary = wf_text_or(wf_intake_member(in, root, "Subject"), s.details);
     wf_intake_label(in, &s, "signature", checked ? "" : "not checked");
     wf_intake_label(in, &s, "topic", wf_intake_member(in, root, "TopicArn"));
     wf_arena_init(&tree, WF_JSON_MEMORY_MAX);
@@ -187,8 +187,8 @@ static int unsubscribe(struct wf_intake *in, const json_t *root)
 
 static int message_of(struct wf_intake *in, json_t *root, struct wf_err *err)
 {
-    int type = wf_intake_among(wf_intake_member(in, root, "Type"),
-                               "Notification SubscriptionConfirmation UnsubscribeConfirmation");
+    int type = wf_word_among(wf_intake_member(in, root, "Type"),
+                             "Notification SubscriptionConfirmation UnsubscribeConfirmation");
     const char *url = wf_intake_member(in, root, "SigningCertURL");
     struct wf_bytes pem;
     in->alerting = !type;

@@ -13,7 +13,7 @@ int LLVMFuzzerTestOneInput(const uint8_t *data, size_t size);
 
 static void check(const struct wf_intake *in)
 {
-    const char *text = wf_intake_mend(in->arena, in->body.data, in->body.len);
+    const char *text = wf_text_of_bytes(in->arena, in->body.data, in->body.len);
     const char *form = wf_body_form(in->arena, text, in->content_type);
     const char *repaired = wf_body_repair_json(in->arena, text);
     const char *member = wf_body_scan_member(in->arena, in->body, "key");
