@@ -9,7 +9,7 @@
 
 bool model_edge(enum phase from, enum phase to)
 {
-    // src/state/incident.h has them in words.
+    // src/state/incident/incident.h has them in words.
     static const bool edges[PHASES][PHASES] = {
         [PHASE_INVESTIGATING] =
             {[PHASE_CONFIRMED] = true, [PHASE_MAJOR] = true, [PHASE_RESOLVED] = true},

@@ -9,7 +9,7 @@
 
 #include "base/assert.h"
 #include "base/memory.h"
-#include "base/utf8.h"
+#include "base/text/utf8.h"
 
 enum { BLOCK = 4096, KEPT = 128 * 1024, ALIGN = _Alignof(max_align_t) };
 

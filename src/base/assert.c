@@ -4,7 +4,7 @@
 #include <stdio.h>
 #include <stdlib.h>
 
-#include "base/stderr.h"
+#include "base/telemetry/stderr.h"
 
 void wf_assert_failed(const char *expr, const char *file, int line, const char *func)
 {

@@ -3,8 +3,8 @@
 
 #include <unistd.h>
 
-#include "base/log.h"
 #include "base/reason.h"
+#include "base/telemetry/log.h"
 
 void wf_out_of_memory(const char *what)
 {

@@ -7,7 +7,7 @@
 #include <string.h>
 
 #include "base/assert.h"
-#include "base/utf8.h"
+#include "base/text/utf8.h"
 
 static const char *const names[WF_CODE_MAX_] = {
     "OK",

@@ -12,8 +12,8 @@
 #include <stddef.h>
 #include <stdint.h>
 
-#include "base/bech32.h"
 #include "base/result.h"
+#include "base/text/bech32.h"
 
 enum { WF_SEAL_HEAD = 184, WF_SEAL_CHUNK = 64 * 1024, WF_SEAL_TAG = 16 };
 

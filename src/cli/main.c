@@ -4,7 +4,7 @@
 
 #include "base/dns.h"
 #include "base/streams.h"
-#include "cli/cli.h"
+#include "cli/core/cli.h"
 
 int main(int argc, char *argv[])
 {

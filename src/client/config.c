@@ -10,7 +10,7 @@
 #include "base/address.h"
 #include "base/buf.h"
 #include "base/file.h"
-#include "base/yaml_error.h"
+#include "base/text/yaml_error.h"
 
 enum { TEXT_MAX = 4096, ENDPOINTS_MAX = 64 };
 

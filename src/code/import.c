@@ -5,7 +5,7 @@
 #include <string.h>
 
 #include "base/hash.h"
-#include "base/utf8.h"
+#include "base/text/utf8.h"
 #include "code/importer.h"
 #include "proto/fields.h"
 #include "proto/time.h"

@@ -2,7 +2,7 @@
 #include <inttypes.h>
 #include <string.h>
 
-#include "base/utf8.h"
+#include "base/text/utf8.h"
 #include "code/setup.h"
 #include "proto/fields.h"
 #include "proto/names.h"

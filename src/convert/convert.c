@@ -19,8 +19,8 @@
 #include "base/file.h"
 #include "convert/messages.h"
 #include "convert/tables.h"
-#include "replication/log_store.h"
-#include "replication/wal_check.h"
+#include "replication/log/log_store.h"
+#include "replication/log/wal_check.h"
 #include "state/state.h"
 
 struct job {

@@ -7,7 +7,7 @@
 #include "convert/messages.h"
 #include "proto/names.h"
 #include "proto/time.h"
-#include "state/schema.h"
+#include "state/core/schema.h"
 
 // Numbers in the SQL are those of schema version 2.
 static const char *const copies[] = {

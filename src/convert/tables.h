@@ -4,7 +4,7 @@
 #define WF_CONVERT_TABLES_H
 
 #include "convert/convert.h"
-#include "state/db.h"
+#include "state/core/db.h"
 
 // db is a new, empty state with the old state attached as "old". The result has schema version 2,
 // whose tables never change; the cluster migrates further when it starts. Verifies the old hash

@@ -4,12 +4,12 @@
 #include <openssl/rand.h>
 #include <systemd/sd-daemon.h>
 
-#include "daemon/node_dir.h"
-#include "daemon/spool_file.h"
+#include "daemon/runtime/node_dir.h"
+#include "daemon/threads/spool_file.h"
 #include "gasp/backlog.h"
-#include "state/alerts.h"
-#include "state/alone.h"
-#include "state/spooled.h"
+#include "state/paging/alerts/alerts.h"
+#include "state/paging/spool/alone.h"
+#include "state/paging/spool/spooled.h"
 
 enum {
     BEAT_MS = 50,

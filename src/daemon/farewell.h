@@ -4,7 +4,7 @@
 #ifndef WF_DAEMON_FAREWELL_H
 #define WF_DAEMON_FAREWELL_H
 
-#include "daemon/lifeboat.h"
+#include "daemon/threads/lifeboat.h"
 
 // Call in place of starting the threads. Returns when nothing is due soon, and at once if the spool has
 // no alert. The process has to end then.

@@ -13,17 +13,17 @@
 #include <unistd.h>
 #include <uv.h>
 
-#include "base/log.h"
 #include "base/memory.h"
 #include "base/streams.h"
-#include "base/utf8.h"
+#include "base/telemetry/log.h"
+#include "base/text/utf8.h"
 #include "base/version.h"
-#include "daemon/config.h"
-#include "daemon/exit.h"
-#include "daemon/offline.h"
-#include "daemon/privileges.h"
-#include "daemon/restore.h"
+#include "daemon/admin/offline.h"
+#include "daemon/admin/restore.h"
 #include "daemon/run.h"
+#include "daemon/runtime/config.h"
+#include "daemon/runtime/exit.h"
+#include "daemon/runtime/privileges.h"
 #include "vfs/vfs.h"
 
 static const char usage[] =

@@ -5,8 +5,8 @@
 
 #include <stdbool.h>
 
-#include "daemon/config.h"
-#include "daemon/exit.h"
+#include "daemon/runtime/config.h"
+#include "daemon/runtime/exit.h"
 
 // Switch to config->user, and run until asked to stop. path is the file that config came from. After
 // a failure, err has the cause and wf_exit_of(err) is the exit code.

@@ -6,8 +6,8 @@
 
 #include "pager/way.h"
 #include "proto/validate.h"
-#include "state/spooled.h"
-#include "state/episodes.h"
+#include "state/paging/ingest/episodes.h"
+#include "state/paging/spool/spooled.h"
 
 enum { PART_BYTES = WF_COMMAND_MAX - 1024 }; // the rest is for the command around the items
 // A dozen senders could take all, each half of the rest. So one eighth is for those with few alerts.

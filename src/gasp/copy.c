@@ -4,10 +4,10 @@
 #include <stdlib.h>
 #include <string.h>
 
-#include "base/log.h"
+#include "base/telemetry/log.h"
 #include "gasp/backlog.h"
-#include "state/rows.h"
-#include "state/spooled.h"
+#include "state/core/rows.h"
+#include "state/paging/spool/spooled.h"
 
 static struct wf_bytes apply(struct wf_copy *c, struct wf_bytes command)
 {

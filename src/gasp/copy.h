@@ -1,12 +1,12 @@
 // SPDX-License-Identifier: Apache-2.0
-// A private copy of the state (state/alone.h) with a sender of its own, to which it plays the
+// A private copy of the state (state/paging/spool/alone.h) with a sender of its own, to which it plays the
 // cluster. One thread at a time.
 #ifndef WF_GASP_COPY_H
 #define WF_GASP_COPY_H
 
 #include "gasp/gasp.h"
 #include "port/hub.h"
-#include "state/alone.h"
+#include "state/paging/spool/alone.h"
 
 struct wf_copy {
     const struct wf_gasp_options *o;

@@ -5,12 +5,12 @@
 #include <string.h>
 #include <sys/param.h>
 
-#include "base/log.h"
+#include "base/telemetry/log.h"
 #include "gasp/backlog.h"
 #include "gasp/copy.h"
 #include "pager/way.h"
-#include "state/rows.h"
-#include "state/spooled.h"
+#include "state/core/rows.h"
+#include "state/paging/spool/spooled.h"
 
 // In seconds if late_ms is WF_GASP_MS.
 enum {

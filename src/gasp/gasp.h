@@ -6,7 +6,7 @@
 #define WF_GASP_GASP_H
 
 #include "notify/sender.h"
-#include "state/givers.h"
+#include "state/auth/givers.h"
 
 struct wf_gasp;
 

@@ -24,7 +24,7 @@ struct wf_seat {
     bool voter, leads;
     enum wf_fitness fitness;
     uint64_t for_ms;                  // how long it has had this fitness
-    const struct wf_seat *stands_for; // by the record (state/stand_ins.h), or NULL
+    const struct wf_seat *stands_for; // by the record (state/members/stand_ins.h), or NULL
 };
 
 enum wf_move_kind {

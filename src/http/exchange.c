@@ -8,7 +8,7 @@
 
 #include "base/assert.h"
 #include "base/limits.h"
-#include "base/log.h"
+#include "base/telemetry/log.h"
 #include "http/exchange_internal.h"
 #include "http/usual.h"
 

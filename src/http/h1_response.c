@@ -5,7 +5,7 @@
 
 #include "base/assert.h"
 #include "base/limits.h"
-#include "base/log.h"
+#include "base/telemetry/log.h"
 #include "http/h1_internal.h"
 
 enum { HEAD_MAX = 64 * 1024 };

@@ -6,7 +6,7 @@
 
 #include "base/assert.h"
 #include "base/limits.h"
-#include "base/log.h"
+#include "base/telemetry/log.h"
 #include "http/h2_internal.h"
 
 enum {

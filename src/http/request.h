@@ -14,7 +14,7 @@
 #include "base/arena.h"
 #include "base/buf.h"
 #include "base/clock.h"
-#include "base/metrics.h"
+#include "base/telemetry/metrics.h"
 #include "http/deadline.h"
 #include "http/exchange.h"
 

@@ -4,7 +4,7 @@
 #ifndef WF_HTTP_SERVER_H
 #define WF_HTTP_SERVER_H
 
-#include "base/metrics.h"
+#include "base/telemetry/metrics.h"
 #include "http/exchange.h"
 #include "tls/conn.h"
 

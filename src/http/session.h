@@ -9,7 +9,7 @@
 #include <stddef.h>
 #include <stdint.h>
 
-#include "base/metrics.h"
+#include "base/telemetry/metrics.h"
 #include "http/exchange.h"
 #include "http/server.h"
 #include "http/spares.h"

@@ -6,7 +6,7 @@
 #include <string.h>
 #include <zlib.h>
 
-#include "base/utf8.h"
+#include "base/text/utf8.h"
 #include "http/url.h"
 #include "intake/reading.h"
 

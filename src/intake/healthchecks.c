@@ -4,7 +4,7 @@
 #include <stdlib.h>
 #include <string.h>
 
-#include "base/name.h"
+#include "base/text/name.h"
 #include "intake/body.h"
 #include "intake/reading.h"
 

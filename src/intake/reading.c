@@ -6,10 +6,10 @@
 #include <strings.h>
 
 #include "base/assert.h"
-#include "base/utf8.h"
+#include "base/text/base64.h"
+#include "base/text/utf8.h"
 #include "intake/body.h"
 #include "pager/signal.h"
-#include "rpc/base64.h"
 #include "rpc/json.h"
 #include "rpc/json_tree.h"
 

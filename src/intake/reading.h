@@ -6,7 +6,7 @@
 #include <jansson.h>
 
 #include "base/limits.h"
-#include "base/words.h"
+#include "base/text/words.h"
 #include "intake/intake.h"
 
 // Admits the routing key. If that is NULL, takes it from the authorization: after "Bearer" or

@@ -4,8 +4,8 @@
 #include <openssl/pem.h>
 #include <string.h>
 
+#include "base/text/base64.h"
 #include "intake/reading.h"
-#include "rpc/base64.h"
 #include "rpc/json_tree.h"
 
 #define LOWER  "abcdefghijklmnopqrstuvwxyz"

@@ -4,7 +4,7 @@
 #include <glib.h>
 #include <string.h>
 
-#include "base/utf8.h"
+#include "base/text/utf8.h"
 
 static bool among(const char *set, uint32_t c)
 {

@@ -4,7 +4,7 @@
 #include <glib.h>
 #include <string.h>
 
-#include "base/utf8.h"
+#include "base/text/utf8.h"
 
 static size_t count_letters(const char *s, GUnicodeScript script)
 {

@@ -4,7 +4,7 @@
 #include <string.h>
 
 #include "base/limits.h"
-#include "base/utf8.h"
+#include "base/text/utf8.h"
 #include "notify/gsm.h"
 
 enum { SPOKEN_MAX = 300 };   // of a title: twenty seconds until the call names its keys

@@ -3,7 +3,7 @@
 
 #include <stdlib.h>
 
-#include "base/log.h"
+#include "base/telemetry/log.h"
 
 struct wf_fate_report {
     struct wf_reports *all;

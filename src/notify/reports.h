@@ -4,7 +4,7 @@
 #ifndef WF_NOTIFY_REPORTS_H
 #define WF_NOTIFY_REPORTS_H
 
-#include "base/metrics.h"
+#include "base/telemetry/metrics.h"
 #include "notify/provider.h"
 #include "port/port.h"
 

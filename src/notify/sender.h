@@ -7,7 +7,7 @@
 
 #include <uv.h>
 
-#include "base/metrics.h"
+#include "base/telemetry/metrics.h"
 #include "notify/key.h"
 #include "port/port.h"
 #include "state/state.h"

@@ -5,12 +5,12 @@
 #include <stdlib.h>
 #include <string.h>
 
-#include "base/log.h"
+#include "base/telemetry/log.h"
 #include "notify/courier.h"
 #include "notify/provider.h"
 #include "proto/time.h"
 #include "state/paging.h"
-#include "state/soundings.h"
+#include "state/paging/delivery/soundings.h"
 
 enum { TRIES = 2, REFUSED_ROUNDS = 10 };
 

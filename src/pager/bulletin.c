@@ -5,7 +5,7 @@
 #include <strings.h>
 #include <time.h>
 
-#include "base/utf8.h"
+#include "base/text/utf8.h"
 
 const char *wf_site_title(const Wf__Site *site)
 {

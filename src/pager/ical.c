@@ -5,7 +5,7 @@
 #include <string.h>
 #include <time.h>
 
-#include "base/utf8.h"
+#include "base/text/utf8.h"
 #include "proto/time.h"
 
 enum { LINE_BYTES = 75 };

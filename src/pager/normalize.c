@@ -3,11 +3,11 @@
 
 #include <string.h>
 
-#include "base/name.h"
 #include "base/result.h"
-#include "base/value.h"
-#include "base/weekly.h"
-#include "base/zone_name.h"
+#include "base/text/name.h"
+#include "base/text/value.h"
+#include "base/text/weekly.h"
+#include "base/text/zone_name.h"
 #include "pager/contact.h"
 #include "pager/zone.h"
 #include "proto/names.h"

@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: Apache-2.0
-// Converts values in API messages from what people type (base/value.h) to what the state machine
+// Converts values in API messages from what people type (base/text/value.h) to what the state machine
 // accepts. It runs before a command is proposed, never in the state machine. Any thread.
 #ifndef WF_PAGER_NORMALIZE_H
 #define WF_PAGER_NORMALIZE_H

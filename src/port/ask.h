@@ -14,7 +14,7 @@
 enum wf_ask_kind {
     WF_ASK_COMMAND, // -> index, result
     WF_ASK_READ,    // -> index: a state that has applied it has all that was acknowledged before
-    WF_ASK_NODE,    // about the node itself: part of a struct wf_node_ask (api/node_ask.h)
+    WF_ASK_NODE,    // about the node itself: part of a struct wf_node_ask (api/core/node_ask.h)
 };
 
 enum { WF_ASK_INLINE = 128 }; // larger results need an allocation; a note's result has 20 bytes

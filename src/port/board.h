@@ -25,7 +25,7 @@ struct wf_view {
     char leader_address[WF_ADDRESS_MAX + 1];
 };
 
-// What this node knows of the members. Hand-overs of spools are judged by it (api/trust.h).
+// What this node knows of the members. Hand-overs of spools are judged by it (api/core/trust.h).
 struct wf_acquaintance {
     unsigned election_timeout_ms;
     unsigned n_disks, n_misled; // n_disks 0: the node cannot read its disk id, or its list
@@ -33,7 +33,7 @@ struct wf_acquaintance {
     char misled[WF_MEMBERS_MAX][WF_NODE_NAME_MAX + 1];
 };
 
-// The keys that this node has believed, packed (replication/source_list.h).
+// The keys that this node has believed, packed (replication/log/source_list.h).
 struct wf_believed {
     size_t len;
     uint8_t list[WF_SOURCE_LIST_BYTES];

@@ -10,7 +10,7 @@
 #include <string.h>
 
 #include "base/limits.h"
-#include "base/utf8.h"
+#include "base/text/utf8.h"
 #include "pager/pattern.h"
 #include "probe/answer.h"
 #include "probe/charset.h"

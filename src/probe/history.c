@@ -6,8 +6,8 @@
 #include <string.h>
 #include <unistd.h>
 
-#include "base/log.h"
-#include "state/rows.h"
+#include "base/telemetry/log.h"
+#include "state/core/rows.h"
 
 // Latencies from 64 microseconds to 67 seconds, with eight buckets to each doubling.
 enum { LEAST_BITS = 6, STEP_BITS = 3, STEPS = 1 << STEP_BITS, BUCKETS = 20 * STEPS };

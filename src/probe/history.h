@@ -8,7 +8,7 @@
 
 #include "base/arena.h"
 #include "base/clock.h"
-#include "state/db.h"
+#include "state/core/db.h"
 #include "watchfire/internal/v1/votes.pb-c.h"
 #include "watchfire/v1/probe.pb-c.h"
 

@@ -7,7 +7,7 @@
 #include "port/hub.h"
 #include "probe/note.h"
 #include "probe/ration.h"
-#include "state/probe.h"
+#include "state/probes/probe.h"
 
 enum {
     READ_MS = 500,     // between two looks at the state, and two writes of the history

@@ -5,7 +5,7 @@
 #ifndef WF_PROBE_LOOKOUT_H
 #define WF_PROBE_LOOKOUT_H
 
-#include "base/metrics.h"
+#include "base/telemetry/metrics.h"
 #include "port/port.h"
 #include "probe/check.h"
 #include "probe/glance.h"

@@ -4,7 +4,7 @@
 #ifndef WF_PROBE_RATION_H
 #define WF_PROBE_RATION_H
 
-#include "state/probe.h"
+#include "state/probes/probe.h"
 
 enum {
     WF_RATION = 40,        // verdicts in a row; other votes for the same verdict get only half

@@ -7,7 +7,7 @@
 
 #include "base/assert.h"
 #include "base/limits.h"
-#include "base/utf8.h"
+#include "base/text/utf8.h"
 #include "proto/wire.h"
 
 enum { FIELDS_MAX = 256 }; // of a message; Command has the most

@@ -7,7 +7,7 @@
 
 #include "base/assert.h"
 #include "base/limits.h"
-#include "base/utf8.h"
+#include "base/text/utf8.h"
 
 enum { TOKEN_MAX = 300, DETAIL_MAX = 64 * 1024 };
 

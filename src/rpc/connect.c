@@ -4,8 +4,8 @@
 #include <string.h>
 
 #include "base/assert.h"
+#include "base/text/base64.h"
 #include "http/url.h"
-#include "rpc/base64.h"
 #include "rpc/json.h"
 
 static const char *const codes[WF_CODE_MAX_] = {

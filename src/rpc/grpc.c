@@ -7,9 +7,9 @@
 #include "base/assert.h"
 #include "base/hash.h"
 #include "base/result.h"
-#include "base/utf8.h"
+#include "base/text/base64.h"
+#include "base/text/utf8.h"
 #include "proto/wire.h"
-#include "rpc/base64.h"
 
 static const struct {
     char name;

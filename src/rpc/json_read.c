@@ -12,9 +12,9 @@
 
 #include "base/assert.h"
 #include "base/limits.h"
+#include "base/text/base64.h"
 #include "proto/fields.h"
 #include "proto/validate.h"
-#include "rpc/base64.h"
 #include "rpc/json.h"
 #include "rpc/json_time.h"
 #include "rpc/json_tree.h"

@@ -8,7 +8,7 @@
 #include "base/assert.h"
 #include "base/clock.h"
 #include "base/result.h"
-#include "base/value.h"
+#include "base/text/value.h"
 
 // 0001-01-01T00:00:00Z, 9999-12-31T23:59:59Z, and the limit in duration.proto.
 #define FIRST    (-62135596800LL)
@@ -113,7 +113,7 @@ static int parse_seconds(const char *s, struct wf_json_time *out)
     return WF_OK;
 }
 
-// Accepts the forms of base/value.h in addition to ProtoJSON's, which has a sign and nanoseconds.
+// Accepts the forms of base/text/value.h in addition to ProtoJSON's, which has a sign and nanoseconds.
 int wf_json_duration_parse(const char *s, struct wf_json_time *out)
 {
     int64_t ms;

@@ -7,9 +7,9 @@
 
 #include "base/assert.h"
 #include "base/limits.h"
-#include "base/utf8.h"
+#include "base/text/base64.h"
+#include "base/text/utf8.h"
 #include "proto/fields.h"
-#include "rpc/base64.h"
 #include "rpc/json.h"
 #include "rpc/json_time.h"
 

@@ -5,7 +5,7 @@
 #ifndef WF_RPC_SERVER_H
 #define WF_RPC_SERVER_H
 
-#include "base/metrics.h"
+#include "base/telemetry/metrics.h"
 #include "http/request.h"
 #include "rpc/call.h"
 

@@ -2,7 +2,7 @@
 #include "site/frame.h"
 
 #include "base/hash.h"
-#include "rpc/base64.h"
+#include "base/text/base64.h"
 
 // A page may rest 75 seconds in a cache, after a minute on its way to the second home.
 enum { OLD_MS = 300000 };

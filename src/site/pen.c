@@ -5,7 +5,7 @@
 #include <string.h>
 
 #include "base/assert.h"
-#include "intake/markup.h"
+#include "base/text/markup.h"
 
 void wf_put(const struct wf_pen *p, const char *markup, ...)
 {

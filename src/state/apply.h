@@ -14,7 +14,7 @@
 #ifndef WF_STATE_APPLY_H
 #define WF_STATE_APPLY_H
 
-#include "state/machine.h"
+#include "state/core/machine.h"
 
 // Appends the packed Result of the command to s->results. via is the member through which the
 // command came. Returns WF_OK whatever the command's result is; fails only as wf_state_apply()

@@ -6,14 +6,14 @@
 #include "base/assert.h"
 #include "base/limits.h"
 #include "proto/fields.h"
-#include "state/access.h"
 #include "state/apply.h"
-#include "state/due.h"
-#include "state/refuse.h"
-#include "state/rows.h"
-#include "state/shifts.h"
-#include "state/things.h"
-#include "state/update.h"
+#include "state/auth/access.h"
+#include "state/core/due.h"
+#include "state/core/refuse.h"
+#include "state/core/rows.h"
+#include "state/core/things.h"
+#include "state/core/update.h"
+#include "state/oncall/shifts.h"
 
 enum { ROW_BYTES = 128, ROW_SHIFTS = 16, ROW_COMPARED = 2 }; // take about as long as a changed row
 

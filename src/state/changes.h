@@ -12,7 +12,7 @@
 #ifndef WF_STATE_CHANGES_H
 #define WF_STATE_CHANGES_H
 
-#include "state/machine.h"
+#include "state/core/machine.h"
 
 void wf_changes_stage(struct wf_op *op, const Wf__StageChangesCommand *c);
 void wf_changes_apply(struct wf_op *op, const Wf__ApplyChangesRequest *r);

@@ -9,7 +9,7 @@
 #ifndef WF_STATE_CHAT_COMMANDS_H
 #define WF_STATE_CHAT_COMMANDS_H
 
-#include "state/machine.h"
+#include "state/core/machine.h"
 
 // Answers with an AnswerResult, whose text has lines and no markup.
 void wf_chat_obey(struct wf_op *op, const Wf__ChatCommand *c);

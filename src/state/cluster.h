@@ -2,7 +2,7 @@
 // Commands that nodes make: the birth of the cluster, backups, and ticks of time. The rules:
 //
 // - Genesis happens once, by the first node, and names at least one person as admin.
-// - A tick settles what is due at its time (state/due.h). It has no events if nothing is due. It
+// - A tick settles what is due at its time (state/core/due.h). It has no events if nothing is due. It
 //   deletes at most WF_EXPIRE_STEP remembered ids.
 // - A migration changes the tables within its own transaction. A node whose program does not know
 //   the new schema stops there. A state that already has the schema refuses the command, because
@@ -14,7 +14,7 @@
 #ifndef WF_STATE_CLUSTER_H
 #define WF_STATE_CLUSTER_H
 
-#include "state/machine.h"
+#include "state/core/machine.h"
 
 void wf_cluster_genesis(struct wf_op *op, const Wf__GenesisCommand *c);
 // Records who takes a backup, before its first byte is sent, because a backup contains everything.

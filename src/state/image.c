@@ -14,8 +14,8 @@
 #include "base/disk.h"
 #include "base/file.h"
 #include "base/limits.h"
-#include "state/machine.h"
-#include "state/schema.h"
+#include "state/core/machine.h"
+#include "state/core/schema.h"
 #include "vfs/vfs.h"
 
 struct wf_state_image {

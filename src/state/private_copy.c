@@ -1,11 +1,11 @@
 // SPDX-License-Identifier: Apache-2.0
-// Opens the private copy of the state on which a node pages without a quorum (state/alone.h).
+// Opens the private copy of the state on which a node pages without a quorum (state/paging/spool/alone.h).
 #include "pager/throttle.h"
-#include "state/alone.h"
-#include "state/cargo.h"
-#include "state/due.h"
-#include "state/reader.h"
-#include "state/schema.h"
+#include "state/core/due.h"
+#include "state/core/reader.h"
+#include "state/core/schema.h"
+#include "state/paging/spool/alone.h"
+#include "state/paging/spool/cargo.h"
 
 // Nobody knows what has become of the pages that were under way. Their alerts wait again.
 static void take_over(struct wf_db *db)

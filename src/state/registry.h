@@ -3,7 +3,7 @@
 #ifndef WF_STATE_REGISTRY_H
 #define WF_STATE_REGISTRY_H
 
-#include "state/hooks.h"
+#include "state/core/hooks.h"
 
 extern const struct wf_hooks wf_state_hooks;
 

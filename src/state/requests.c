@@ -5,13 +5,13 @@
 
 #include "base/assert.h"
 #include "base/limits.h"
-#include "state/access.h"
-#include "state/alerts.h"
-#include "state/allowance.h"
-#include "state/incident.h"
-#include "state/postmortem.h"
-#include "state/refuse.h"
-#include "state/rows.h"
+#include "state/auth/access.h"
+#include "state/core/allowance.h"
+#include "state/core/refuse.h"
+#include "state/core/rows.h"
+#include "state/incident/incident.h"
+#include "state/paging/alerts/alerts.h"
+#include "state/practice/postmortem.h"
 
 static const wf_unix_ms hour = 3600 * 1000;
 // The most rows deleted to make room for a new one. More than one, so that a full memory shrinks.

@@ -15,7 +15,7 @@
 #ifndef WF_STATE_REQUESTS_H
 #define WF_STATE_REQUESTS_H
 
-#include "state/machine.h"
+#include "state/core/machine.h"
 
 // Looks up the command's request id. True if the command needs no further work: either *known (in
 // the arena) is the packed first result, or the command was refused (REQUEST_ID_REUSED,

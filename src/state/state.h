@@ -244,7 +244,7 @@ bool wf_state_reader_pinned(const struct wf_state_reader *r);
 
 // Answers a read request such as GetIncidentRequest. *response belongs to the reader and stays until
 // its next call. The caller sets the `read` field, and the caller's name in an overview. Handles
-// every READ method of state/methods.h, GetOverview, GetOnCall and GetShifts (with their times). Does
+// every READ method of state/core/methods.h, GetOverview, GetOnCall and GetShifts (with their times). Does
 // not check permissions.
 int wf_state_query(struct wf_state_reader *r, const ProtobufCMessage *request,
                    ProtobufCMessage **response, struct wf_err *err);

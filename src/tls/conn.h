@@ -16,7 +16,7 @@
 #include "base/clock.h"
 #include "base/hash.h"
 #include "base/result.h"
-#include "base/tcp_stats.h"
+#include "base/telemetry/tcp_stats.h"
 #include "tls/identity.h"
 #include "tls/tls.h"
 

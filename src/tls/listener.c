@@ -14,9 +14,9 @@
 
 #include "base/assert.h"
 #include "base/limits.h"
-#include "base/log.h"
-#include "base/log_limit.h"
 #include "base/networks.h"
+#include "base/telemetry/log.h"
+#include "base/telemetry/log_limit.h"
 #include "tls/conn_internal.h"
 #include "tls/neighbours.h"
 #include "tls/per_address.h"

@@ -7,7 +7,7 @@
 
 #include <uv.h>
 
-#include "base/metrics.h"
+#include "base/telemetry/metrics.h"
 #include "tls/conn.h"
 
 struct wf_listener;
@@ -50,7 +50,7 @@ int wf_listener_bind_udp(int *fd, const char *address, struct wf_err *err);
 // Reading a client's greeting is cheap and is done immediately; the client has WF_HANDSHAKE_MS to
 // send it. The expensive rest of the handshake is done for WF_HANDSHAKES_TURN clients in each turn
 // of the loop. Every second place goes to nodes at addresses of known members, and the addresses
-// take turns (base/line.h). A slow client does not delay others.
+// take turns (base/text/line.h). A slow client does not delay others.
 int wf_listener_open(struct wf_listener **out, uv_loop_t *loop, struct wf_tls *t,
                      const struct wf_listener_options *opts, struct wf_err *err);
 

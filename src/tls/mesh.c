@@ -8,9 +8,9 @@
 #include <string.h>
 
 #include "base/assert.h"
-#include "base/log.h"
-#include "base/log_limit.h"
 #include "base/ratelimit.h"
+#include "base/telemetry/log.h"
+#include "base/telemetry/log_limit.h"
 #include "tls/per_address.h"
 #include "tls/revoked.h"
 #include "tls/session.h"

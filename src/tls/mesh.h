@@ -10,7 +10,7 @@
 
 #include <netinet/in.h>
 
-#include "base/metrics.h"
+#include "base/telemetry/metrics.h"
 #include "tls/tls.h"
 
 enum { WF_MESH_TAG = 4 };

@@ -11,7 +11,7 @@
 #include <sys/socket.h>
 
 #include "base/budget.h"
-#include "base/line.h"
+#include "base/text/line.h"
 
 struct wf_per_address;
 

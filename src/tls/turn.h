@@ -12,7 +12,7 @@
 #include <uv.h>
 
 #include "base/clock.h"
-#include "base/line.h"
+#include "base/text/line.h"
 
 enum {
     WF_TURN_READ_SIZE = 64 * 1024,

@@ -1,4 +1,4 @@
-# The console as a table of files (api/console.h). All presets share one bundle: see build.sh.
+# The console as a table of files (api/http/console.h). All presets share one bundle: see build.sh.
 set(WF_CONSOLE_BUNDLE "" CACHE FILEPATH "A C file from build.sh, to embed instead of building the console")
 if(WF_CONSOLE_BUNDLE)
   add_library(wf_web STATIC ${WF_CONSOLE_BUNDLE})

@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: Apache-2.0
-// Prints the files of a folder as the C table of api/console.h.
+// Prints the files of a folder as the C table of api/http/console.h.
 import { createHash } from 'node:crypto';
 import { readFileSync, readdirSync } from 'node:fs';
 import { extname } from 'node:path';
@@ -20,7 +20,7 @@ function literal(bytes) {
 }
 
 const folder = process.argv[2];
-console.log('#include "api/console.h"\nconst struct wf_console_file wf_console_files[] = {');
+console.log('#include "api/http/console.h"\nconst struct wf_console_file wf_console_files[] = {');
 for (const path of ['index.html', 'worker.js', ...readdirSync(`${folder}/assets`).sort().map((name) => `assets/${name}`)]) {
   const bytes = readFileSync(`${folder}/${path}`);
   const type = types[extname(path)];

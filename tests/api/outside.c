@@ -5,7 +5,7 @@
 #include <stdio.h>
 #include <string.h>
 
-#include "api/context.h"
+#include "api/core/context.h"
 #include "check.h"
 #include "state/paging.h"
 

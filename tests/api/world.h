@@ -6,7 +6,7 @@
 
 #include <stdbool.h>
 
-#include "api/api.h"
+#include "api/core/api.h"
 #include "port/hub.h"
 #include "rpc/server.h"
 

@@ -8,7 +8,7 @@
 #include <sys/wait.h>
 #include <unistd.h>
 
-#include "base/stderr.h"
+#include "base/telemetry/stderr.h"
 #include "check.h"
 
 // Requires that a process with this stderr aborts.

@@ -5,13 +5,13 @@
 #include <stdio.h>
 #include <string.h>
 
-#include "api/context.h"
-#include "base/metrics.h"
-#include "cli/command.h"
-#include "cli/exit.h"
-#include "daemon/config.h"
-#include "daemon/exit.h"
-#include "state/methods.h"
+#include "api/core/context.h"
+#include "base/telemetry/metrics.h"
+#include "cli/core/command.h"
+#include "cli/core/exit.h"
+#include "daemon/runtime/config.h"
+#include "daemon/runtime/exit.h"
+#include "state/core/methods.h"
 
 static const char *or_empty(const char *s)
 {

@@ -13,7 +13,7 @@
 
 #include "base/assert.h"
 #include "base/buf.h"
-#include "base/log.h"
+#include "base/telemetry/log.h"
 #include "http/server.h"
 #include "testcert.h"
 #include "tls/listener.h"

@@ -9,8 +9,8 @@
 #include <unistd.h>
 
 #include "base/hash.h"
-#include "cli/cli.h"
-#include "cli/command.h"
+#include "cli/core/cli.h"
+#include "cli/core/command.h"
 #include "run_cli.h"
 #include "proto/time.h"
 #include "watchfire/v1/access.pb-c.h"

@@ -1,6 +1,6 @@
 // SPDX-License-Identifier: Apache-2.0
 // Who a client is and where its cluster is, as people keep it. What flags do with it, and that the
-// environment goes before the file, is in tests/cli/test_print.c.
+// environment goes before the file, is in tests/cli/core/test_print.c.
 #include "check.h"
 
 #include <stdio.h>

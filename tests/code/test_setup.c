@@ -4,7 +4,7 @@
 #include <string.h>
 
 #include "code/diff.h"
-#include "state/methods.h"
+#include "state/core/methods.h"
 
 static struct wf_setup *model;
 

@@ -15,7 +15,11 @@
 
 #include "generate.h"
 #include "proto/validate.h"
+#if __has_include("state/core/machine.h")
+#include "state/core/machine.h"
+#else // release 8e970c2b
 #include "state/machine.h"
+#endif
 #include "state/state.h"
 
 static _Noreturn void die(const char *what, const char *why)

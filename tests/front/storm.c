@@ -10,9 +10,9 @@
 #include <stdlib.h>
 #include <string.h>
 
-#include "api/context.h"
+#include "api/core/context.h"
 #include "base/assert.h"
-#include "base/log.h"
+#include "base/telemetry/log.h"
 #include "generate.h"
 #include "http/session.h"
 #include "rpc/json.h"

@@ -5,7 +5,7 @@
 #include <string.h>
 
 #include "base/assert.h"
-#include "daemon/backup_format.h"
+#include "daemon/backup/backup_format.h"
 
 int LLVMFuzzerTestOneInput(const uint8_t *data, size_t size);
 

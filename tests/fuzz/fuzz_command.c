@@ -11,7 +11,7 @@
 
 #include "../state/generate.h"
 #include "base/assert.h"
-#include "state/machine.h"
+#include "state/core/machine.h"
 #include "state/state.h"
 #include "watchfire/internal/v1/command.pb-c.h"
 #include "watchfire/v1/log.pb-c.h"

@@ -6,7 +6,7 @@
 #include <string.h>
 
 #include "base/assert.h"
-#include "base/log.h"
+#include "base/telemetry/log.h"
 #include "port/rumor.h"
 #include "testcert.h"
 #include "tls/mesh.h"

@@ -1,16 +1,16 @@
 // SPDX-License-Identifier: Apache-2.0
-// links: wf_intake
+// links: wf_intake wf_replies
 // All that outsiders send. The first byte chooses the protocol, or Twilio's form. Lines follow: three
 // parts of the path, the query, the authorization. The rest is the body.
 #include <jansson.h>
 #include <string.h>
 
 #include "base/assert.h"
-#include "base/utf8.h"
-#include "intake/button.h"
-#include "intake/callback.h"
+#include "base/text/utf8.h"
 #include "intake/intake.h"
-#include "intake/link_page.h"
+#include "replies/button.h"
+#include "replies/callback.h"
+#include "replies/link_page.h"
 
 int LLVMFuzzerTestOneInput(const uint8_t *data, size_t size);
 

@@ -4,8 +4,8 @@
 #include <string.h>
 
 #include "base/assert.h"
-#include "base/utf8.h"
-#include "cli/mail.h"
+#include "base/text/utf8.h"
+#include "cli/event/mail.h"
 
 int LLVMFuzzerTestOneInput(const uint8_t *data, size_t size);
 

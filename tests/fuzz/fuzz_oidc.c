@@ -1,12 +1,12 @@
 // SPDX-License-Identifier: Apache-2.0
-// links: wf_intake
+// links: wf_login
 // The input is each answer of an OpenID Connect provider in turn. For a signature it is the token,
 // a line end, and the keys.
 #include <string.h>
 
 #include "base/assert.h"
-#include "base/name.h"
-#include "intake/oidc.h"
+#include "base/text/name.h"
+#include "login/oidc.h"
 
 int LLVMFuzzerTestOneInput(const uint8_t *data, size_t size);
 

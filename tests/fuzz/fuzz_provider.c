@@ -5,7 +5,7 @@
 
 #include "../notify/sample.h"
 #include "base/assert.h"
-#include "base/utf8.h"
+#include "base/text/utf8.h"
 #include "notify/access_tokens.h"
 #include "notify/key.h"
 #include "pager/mail_address.h"

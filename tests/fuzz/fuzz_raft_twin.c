@@ -4,9 +4,9 @@
 // for any other frame the first connection brings as many bytes as the frame has.
 // links: wf_replication
 #include "base/assert.h"
-#include "replication/frame.h"
-#include "replication/merge.h"
-#include "replication/wire.h"
+#include "replication/transport/frame.h"
+#include "replication/transport/merge.h"
+#include "replication/transport/wire.h"
 
 int LLVMFuzzerTestOneInput(const uint8_t *data, size_t size);
 

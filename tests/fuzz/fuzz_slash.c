@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: Apache-2.0
-// links: wf_intake wf_tests_state
+// links: wf_replies wf_tests_state
 // The bytes as the form of a slash command, and as what a commander has typed. The state does not fail,
 // and each answer is JSON that its text cannot break out of.
 #include <jansson.h>
@@ -8,9 +8,9 @@
 
 #include "../state/world.h"
 #include "base/assert.h"
-#include "base/utf8.h"
-#include "intake/slash.h"
+#include "base/text/utf8.h"
 #include "proto/arena.h"
+#include "replies/slash.h"
 
 int LLVMFuzzerTestOneInput(const uint8_t *data, size_t size);
 

@@ -6,7 +6,7 @@
 #include <string.h>
 
 #include "base/assert.h"
-#include "base/utf8.h"
+#include "base/text/utf8.h"
 #include "intake/intake.h"
 
 int LLVMFuzzerTestOneInput(const uint8_t *data, size_t size);

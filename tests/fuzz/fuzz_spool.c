@@ -6,10 +6,10 @@
 
 #include "../state/paging_rig.h"
 #include "base/assert.h"
-#include "daemon/spool_file.h"
+#include "daemon/threads/spool_file.h"
 #include "gasp/backlog.h"
 #include "proto/command.h"
-#include "state/alone.h"
+#include "state/paging/spool/alone.h"
 
 int LLVMFuzzerTestOneInput(const uint8_t *data, size_t size);
 

@@ -6,9 +6,9 @@
 
 #include "base/assert.h"
 #include "base/result.h"
-#include "base/utf8.h"
-#include "base/value.h"
-#include "base/weekly.h"
+#include "base/text/utf8.h"
+#include "base/text/value.h"
+#include "base/text/weekly.h"
 #include "pager/contact.h"
 #include "pager/zone.h"
 

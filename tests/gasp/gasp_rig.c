@@ -4,7 +4,7 @@
 #include <string.h>
 
 #include "proto/wire.h"
-#include "state/spooled.h"
+#include "state/paging/spool/spooled.h"
 
 static const char *const names[] = {"fra", "iad", "syd"};
 struct node nodes[NODES], *asked;

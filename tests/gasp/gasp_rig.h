@@ -6,7 +6,7 @@
 
 #include "gasp/gasp.h"
 #include "notify/courier.h"
-#include "state/machine.h"
+#include "state/core/machine.h"
 #include "state/paging_rig.h"
 
 enum { FRA, IAD, SYD, NODES, RECORDS = 4000, SENT = 400 };

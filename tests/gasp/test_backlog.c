@@ -5,7 +5,7 @@
 
 #include "check.h"
 #include "proto/command.h"
-#include "state/spooled.h"
+#include "state/paging/spool/spooled.h"
 
 static void lend(struct wf_backlog *b, struct wf_arena *a, uint64_t id, struct wf_bytes command)
 {

@@ -3,7 +3,7 @@
 #include <string.h>
 
 #include "gasp_rig.h"
-#include "state/spooled.h"
+#include "state/paging/spool/spooled.h"
 
 static struct {
     int from, to;

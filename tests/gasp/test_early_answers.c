@@ -2,7 +2,7 @@
 // An alert waits in the spool of a node that is cut off, and the cluster accepts an answer to it.
 // The rig fails a test in which an unexpected page is sent.
 #include "gasp_rig.h"
-#include "state/early_answers.h"
+#include "state/paging/spool/early_answers.h"
 
 #define assert_state(number, name) assert_int_equal(alert(number)->state, WF__ALERT_STATE__##name)
 

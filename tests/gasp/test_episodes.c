@@ -5,7 +5,7 @@
 
 #include "gasp_rig.h"
 #include "state/paging.h"
-#include "state/spooled.h"
+#include "state/paging/spool/spooled.h"
 
 // As Prometheus says it: the alert has begun in that second.
 static void repeat(int began)

@@ -4,7 +4,7 @@
 #include <string.h>
 
 #include "gasp_rig.h"
-#include "state/rows.h"
+#include "state/core/rows.h"
 
 #define MEMBER(name) "{'name':'" name "','region':'" name "','address':'" name ":1','role':3}"
 

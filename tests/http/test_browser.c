@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: Apache-2.0
-// The pure part of http/browser.h. tests/system/login.py sends cookies and origins.
+// The pure part of http/browser.h. tests/system/accounts/login.py sends cookies and origins.
 #include "check.h"
 
 #include "http/browser.h"

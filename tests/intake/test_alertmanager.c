@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: Apache-2.0
-// What Prometheus and amtool do not send in tests/system/rules.py.
+// What Prometheus and amtool do not send in tests/system/paging/rules.py.
 #include "check.h"
 
 #include <string.h>

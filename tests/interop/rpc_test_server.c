@@ -8,7 +8,7 @@
 #include <string.h>
 
 #include "base/assert.h"
-#include "base/log.h"
+#include "base/telemetry/log.h"
 #include "http/server.h"
 #include "rpc/server.h"
 #include "test_service.h"

@@ -3,8 +3,8 @@
 #include <stdio.h>
 #include <string.h>
 
-#include "base/metrics.h"
-#include "daemon/config.h"
+#include "base/telemetry/metrics.h"
+#include "daemon/runtime/config.h"
 
 static void metric(const char *type, const char *name, const char *label, const char *help)
 {

@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: Apache-2.0
-// Rotations in clocks that are written down here; tests/api/test_zones.c has those of the world.
+// Rotations in clocks that are written down here; tests/api/core/test_zones.c has those of the world.
 #include "pager/rota.h"
 
 #include <string.h>

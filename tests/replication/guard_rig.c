@@ -6,7 +6,7 @@
 #include <string.h>
 
 #include "check.h"
-#include "replication/configuration.h"
+#include "replication/raft/configuration.h"
 
 static uint64_t mono(void *ctx)
 {

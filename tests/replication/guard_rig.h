@@ -4,7 +4,7 @@
 #ifndef WF_TESTS_GUARD_RIG_H
 #define WF_TESTS_GUARD_RIG_H
 
-#include "replication/guard_internal.h"
+#include "replication/raft/guard_internal.h"
 
 enum { RIG_LOG_MAX = 64, RIG_SENT_MAX = 256, RIG_ELECTION_MS = 300, RIG_HEARTBEAT_MS = 50 };
 

@@ -7,7 +7,7 @@
 #include <stdatomic.h>
 #include <stdbool.h>
 
-#include "replication/fsm.h"
+#include "replication/io/fsm.h"
 
 // Commands of 8 bytes and more begin with a number; those below this are remembered.
 enum { LIST_SEEN = 1 << 16 };

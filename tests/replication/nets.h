@@ -6,7 +6,7 @@
 
 #include "pair_link.h"
 #include "peer_memory.h"
-#include "replication/peer_net_link.h"
+#include "replication/transport/peer_net_link.h"
 
 enum { NETS = 3, NETS_SEEN_MAX = 4096 };
 

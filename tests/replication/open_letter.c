@@ -3,7 +3,7 @@
 
 #include <string.h>
 
-#include "replication/hello.h"
+#include "replication/transport/hello.h"
 
 int open_letter_read(void *ctx, const uint8_t *data, size_t len, const uint8_t **words,
                      size_t *words_len, char by[WF_NODE_NAME_MAX + 1], struct wf_err *err)

@@ -3,8 +3,8 @@
 #ifndef WF_TESTS_OPEN_LETTER_H
 #define WF_TESTS_OPEN_LETTER_H
 
-#include "replication/link.h"
-#include "replication/log_store.h"
+#include "replication/io/link.h"
+#include "replication/log/log_store.h"
 
 // As struct wf_dialer has it.
 int open_letter_read(void *ctx, const uint8_t *data, size_t len, const uint8_t **words,

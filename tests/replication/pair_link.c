@@ -5,8 +5,8 @@
 #include <string.h>
 
 #include "base/assert.h"
-#include "replication/frame.h"
-#include "replication/wire.h"
+#include "replication/transport/frame.h"
+#include "replication/transport/wire.h"
 
 enum { HOSTS_MAX = 8, TIMERS_MAX = 256, LINKS_MAX = 64, QUEUE_MAX = 64 * 1024 * 1024 };
 

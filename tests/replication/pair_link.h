@@ -5,8 +5,8 @@
 #define WF_TESTS_PAIR_LINK_H
 
 #include "base/buf.h"
-#include "replication/env.h"
-#include "replication/link.h"
+#include "replication/io/env.h"
+#include "replication/io/link.h"
 
 struct board; // where addresses are known, and time passes
 

@@ -5,7 +5,7 @@
 
 #include <string.h>
 
-#include "replication/log_store.h"
+#include "replication/log/log_store.h"
 
 struct peer_memory {                 // by peer id
     uint8_t disks[16][WF_UUID_SIZE]; // all zero: not seen

@@ -6,7 +6,7 @@
 
 #include <uv.h>
 
-#include "replication/log_store_sqlite.h"
+#include "replication/log/log_store_sqlite.h"
 
 struct fixture {
     char dir[64];

@@ -7,7 +7,7 @@
 #include <stdbool.h>
 #include <uv.h>
 
-#include "replication/link.h"
+#include "replication/io/link.h"
 
 struct tcp_host {
     uv_loop_t *loop;

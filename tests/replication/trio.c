@@ -7,11 +7,11 @@
 #include <sys/stat.h>
 #include <unistd.h>
 
-#include "base/log.h"
+#include "base/telemetry/log.h"
 #include "check.h"
-#include "replication/bootstrap.h"
-#include "replication/log_store_sqlite.h"
-#include "replication/peer_net_link.h"
+#include "replication/log/log_store_sqlite.h"
+#include "replication/node/bootstrap.h"
+#include "replication/transport/peer_net_link.h"
 #include "store_fixture.h"
 
 enum { WAIT_MS = 60000, STEP_NS = 50 * 1000000 };

@@ -8,8 +8,8 @@
 #include <stdint.h>
 
 #include "list_fsm.h"
-#include "replication/env_uv.h"
-#include "replication/node.h"
+#include "replication/io/env_uv.h"
+#include "replication/node/node.h"
 #include "tcp_link.h"
 
 enum { TRIO = 3 };

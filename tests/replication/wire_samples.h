@@ -4,7 +4,7 @@
 #ifndef WF_TESTS_WIRE_SAMPLES_H
 #define WF_TESTS_WIRE_SAMPLES_H
 
-#include "replication/wire.h"
+#include "replication/transport/wire.h"
 
 enum { WIRE_SAMPLES = 25, WIRE_SAMPLES_OF_TWINS = 2 }; // the last ones are for a second connection
 

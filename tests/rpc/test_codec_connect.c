@@ -7,7 +7,7 @@
 
 #include "base/limits.h"
 #include "rig.h"
-#include "rpc/base64.h"
+#include "base/text/base64.h"
 #include "rpc/connect.h"
 #include "rpc/frame.h"
 

@@ -9,11 +9,11 @@
 
 #include "client/policy.h"
 #include "model.h"
-#include "replication/node_internal.h"
+#include "replication/node/node_internal.h"
 #include "sim.h"
 #include "proto/time.h"
-#include "state/incident.h"
-#include "state/rows.h"
+#include "state/core/rows.h"
+#include "state/incident/incident.h"
 
 enum { TRY_MS = 2000, PATIENCE_MS = 12000, PAUSE_MS = 20, PAUSE_MAX_MS = 500 };
 enum { TEXT_MAX = 120, BURST_MAX = 20, LATE_MS = 10 };

@@ -6,9 +6,9 @@
 #include <string.h>
 
 #include "gossip.h"
-#include "replication/bootstrap.h"
-#include "replication/hello.h"
-#include "replication/node_internal.h"
+#include "replication/node/bootstrap.h"
+#include "replication/node/node_internal.h"
+#include "replication/transport/hello.h"
 #include "sim.h"
 
 enum { PHASE_MS = 15000 }; // many elections long
@@ -26,7 +26,7 @@ static struct wf_member member(const struct sim *s, unsigned i)
     return m;
 }
 
-// Writes a first entry of n members. Its hash is the origin, as in daemon/begin.c.
+// Writes a first entry of n members. Its hash is the origin, as in daemon/admin/begin.c.
 static void found(struct server *v, unsigned n)
 {
     struct wf_member members[WF_MEMBERS_MAX];

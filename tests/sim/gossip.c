@@ -4,7 +4,7 @@
 #include <stdlib.h>
 #include <string.h>
 
-#include "daemon/commands.h"
+#include "daemon/runtime/commands.h"
 #include "gossip.h"
 
 enum { HASTE = 16, BEAT_MS = 50 };
@@ -110,7 +110,7 @@ static void on_recorded(void *ctx, const struct wf_err *err, uint64_t index, str
     ((struct sim_gossip *)ctx)->recording = false;
 }
 
-// As daemon/reporter.c does.
+// As daemon/consensus/reporter.c does.
 static void record_members(struct life *l, const struct wf_node_status *st)
 {
     uint64_t incarnation, configuration;

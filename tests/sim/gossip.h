@@ -3,7 +3,7 @@
 #ifndef WF_TESTS_SIM_GOSSIP_H
 #define WF_TESTS_SIM_GOSSIP_H
 
-#include "daemon/pilot.h"
+#include "daemon/consensus/pilot.h"
 #include "gossip/detector.h"
 #include "sim.h"
 #include "watchfire/v1/log.pb-c.h"

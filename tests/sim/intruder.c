@@ -4,11 +4,11 @@
 // the first to speak to it after its start or a long silence.
 #include <string.h>
 
-#include "replication/images.h"
-#include "replication/node_internal.h"
-#include "replication/peers.h"
-#include "replication/propose.h"
-#include "replication/read_index.h"
+#include "replication/node/node_internal.h"
+#include "replication/node/peers.h"
+#include "replication/node/propose.h"
+#include "replication/node/read_index.h"
+#include "replication/node/snapshot/images.h"
 #include "sim.h"
 
 enum { SPEAK_MS = 150 };

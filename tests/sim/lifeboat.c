@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: Apache-2.0
-// The real core of last-gasp paging in a life. This file stands for daemon/lifeboat.c, for the spool's
+// The real core of last-gasp paging in a life. This file stands for daemon/threads/lifeboat.c, for the spool's
 // file, and for both ends of POST /spool.
 #include <stdio.h>
 #include <stdlib.h>
@@ -8,7 +8,7 @@
 #include "dark.h"
 #include "gasp/gasp.h"
 #include "gossip.h"
-#include "state/spooled.h"
+#include "state/paging/spool/spooled.h"
 
 enum { BEAT_MS = 100, PATIENCE_MS = 3000 };
 

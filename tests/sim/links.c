@@ -16,9 +16,9 @@
 
 #include "../replication/peer_memory.h"
 #include "base/assert.h"
-#include "replication/frame.h"
-#include "replication/merge.h"
-#include "replication/peer_net_link.h"
+#include "replication/transport/frame.h"
+#include "replication/transport/merge.h"
+#include "replication/transport/peer_net_link.h"
 #include "tcp.h"
 
 enum {

@@ -13,8 +13,8 @@
 #include <time.h>
 #include <unistd.h>
 
-#include "base/log.h"
-#include "replication/guard.h"
+#include "base/telemetry/log.h"
+#include "replication/raft/guard.h"
 #include "sim.h"
 
 enum { JOBS_MAX = 64, SEED_WALL_S = 120, SHOWN_MAX = 20 };

@@ -10,8 +10,8 @@
 #include "probes.h"
 #include "proto/time.h"
 #include "sim.h"
-#include "state/incident.h"
-#include "state/rows.h"
+#include "state/core/rows.h"
+#include "state/incident/incident.h"
 
 static void *more(void *items, unsigned n, unsigned *cap, size_t size)
 {

@@ -8,9 +8,9 @@
 #include <stdlib.h>
 #include <string.h>
 
-#include "daemon/commands.h"
+#include "daemon/runtime/commands.h"
 #include "model.h"
-#include "replication/node_internal.h"
+#include "replication/node/node_internal.h"
 #include "rpc/json.h"
 
 enum { LOOK_MS = 100, STAGES = 3, LONGEST_S = 600 };

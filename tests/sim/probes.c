@@ -10,12 +10,12 @@
 #include <stdlib.h>
 #include <string.h>
 
-#include "daemon/thread.h"
+#include "daemon/runtime/thread.h"
 #include "model.h"
 #include "dark.h"
 #include "port/hub.h"
 #include "probe/lookout.h"
-#include "replication/node_internal.h"
+#include "replication/node/node_internal.h"
 
 enum { SHAKY, DEAD, FAR, MOODY, WELL, TARGETS };
 

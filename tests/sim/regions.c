@@ -8,8 +8,8 @@
 #include <string.h>
 
 #include "gossip.h"
-#include "replication/node_internal.h"
-#include "state/liveness.h"
+#include "replication/node/node_internal.h"
+#include "state/members/liveness.h"
 
 // Each voter has a region. The first standby shares the first one's, and the second has its own.
 unsigned sim_region_of(const struct sim *s, unsigned founder)

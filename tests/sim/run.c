@@ -14,10 +14,10 @@
 #include "model.h"
 #include "dark.h"
 #include "probes.h"
-#include "replication/configuration.h"
-#include "replication/node_internal.h"
+#include "replication/node/node_internal.h"
+#include "replication/raft/configuration.h"
 #include "sim.h"
-#include "state/schema.h"
+#include "state/core/schema.h"
 
 enum { STEPS_MAX = 3000000 };
 

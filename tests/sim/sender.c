@@ -7,7 +7,7 @@
 #include <stdlib.h>
 #include <string.h>
 
-#include "daemon/thread.h"
+#include "daemon/runtime/thread.h"
 #include "dark.h"
 #include "port/hub.h"
 

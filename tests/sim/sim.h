@@ -15,12 +15,12 @@
 #include <stdint.h>
 
 #include "base/buf.h"
-#include "daemon/state_fsm.h"
-#include "replication/env.h"
-#include "replication/log_store.h"
-#include "replication/node.h"
-#include "replication/peer_net.h"
-#include "replication/revocations.h"
+#include "daemon/consensus/state_fsm.h"
+#include "replication/io/env.h"
+#include "replication/io/revocations.h"
+#include "replication/log/log_store.h"
+#include "replication/node/node.h"
+#include "replication/transport/peer_net.h"
 
 #define MS(x)  ((uint64_t)(x)*1000000u)
 #define SEC(x) MS((uint64_t)(x)*1000u)

@@ -7,10 +7,10 @@
 #include "files.h"
 #include "heap.h"
 #include "model.h"
-#include "replication/images.h"
-#include "replication/node_internal.h"
+#include "replication/node/node_internal.h"
+#include "replication/node/snapshot/images.h"
 #include "sim.h"
-#include "state/machine.h"
+#include "state/core/machine.h"
 #include "vfs/vfs.h"
 
 // Longer than anybody repeats a request: a client's patience, a try, and what a paused machine

@@ -7,7 +7,7 @@
 #include "check.h"
 
 #include "base/hash.h"
-#include "rpc/base64.h"
+#include "base/text/base64.h"
 #include "site/affected.h"
 #include "site/render.h"
 

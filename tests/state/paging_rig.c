@@ -8,7 +8,7 @@
 #include "proto/arena.h"
 #include "proto/names.h"
 #include "rpc/json.h"
-#include "state/machine.h"
+#include "state/core/machine.h"
 #include "state/paging.h"
 
 enum { MESSAGES = 8192, NAMED = 16 };

@@ -6,7 +6,7 @@
 #include <string.h>
 
 #include "base/hash.h"
-#include "state/machine.h"
+#include "state/core/machine.h"
 
 static void malformed_commands_are_refused(void **state)
 {

@@ -4,7 +4,7 @@
 
 #include <string.h>
 
-#include "state/machine.h"
+#include "state/core/machine.h"
 
 #define SITREP "broken: the API impact: all\\ndoing: a restart WHO: sam"
 

@@ -5,7 +5,7 @@
 #include <stdio.h>
 #include <string.h>
 
-#include "state/machine.h"
+#include "state/core/machine.h"
 
 enum { AHEAD_S = 12 * 3600 };
 

@@ -5,9 +5,9 @@
 
 #include "pager/bulletin.h"
 #include "paging_rig.h"
-#include "state/alone.h"
 #include "state/apply.h"
-#include "state/reader.h"
+#include "state/core/reader.h"
+#include "state/paging/spool/alone.h"
 
 #define ONE "'incident_id':'INC-1'"
 

@@ -7,7 +7,7 @@
 #include <stdlib.h>
 #include <string.h>
 
-#include "state/machine.h"
+#include "state/core/machine.h"
 
 static void limit_pages(struct world *w, int more)
 {

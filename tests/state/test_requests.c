@@ -5,7 +5,7 @@
 #include <stdlib.h>
 #include <string.h>
 
-#include "state/machine.h"
+#include "state/core/machine.h"
 
 static void setup(struct world *w)
 {

@@ -6,7 +6,7 @@
 #include <string.h>
 #include <unistd.h>
 
-#include "state/machine.h"
+#include "state/core/machine.h"
 
 static const struct {
     const char *name, *display;

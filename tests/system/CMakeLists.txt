@@ -1,14 +1,11 @@
 # Real nodes on loopback. Most tests take less than a minute; the time-out is only for those that hang.
 if(TARGET watchfired)
-  # Every Python file that begins with "#!" is a test; the others are libraries.
-  file(GLOB scripts CONFIGURE_DEPENDS *.py)
+  # Every Python file in a topic's folder is a test. Shared modules are in this folder.
+  file(GLOB scripts CONFIGURE_DEPENDS */*.py)
+  list(FILTER scripts EXCLUDE REGEX "/lib\\.py$")
   foreach(script ${scripts})
-    file(STRINGS ${script} first_line LIMIT_COUNT 1)
-    if(NOT first_line MATCHES "^#!")
-      continue()
-    endif()
     get_filename_component(name ${script} NAME_WE)
-    add_test(NAME system.${name} COMMAND /usr/bin/python3 ${CMAKE_CURRENT_SOURCE_DIR}/${name}.py)
+    add_test(NAME system.${name} COMMAND /usr/bin/python3 ${script})
     set_tests_properties(system.${name} PROPERTIES LABELS "system;real" TIMEOUT 600
       ENVIRONMENT "WF_BUILD=${CMAKE_BINARY_DIR};PYTHONDONTWRITEBYTECODE=1")
   endforeach()

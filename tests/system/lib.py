@@ -18,7 +18,9 @@ import sys
 import time
 import types
 
-sys.path.insert(0, os.path.join(os.path.dirname(os.path.abspath(__file__)), ".."))
+# Each topic's folder has a link to this file, so that a test also runs by itself. Import it before the other shared modules.
+sys.path.insert(0, str(pathlib.Path(__file__).resolve().parents[1]))
+sys.path.append(str(pathlib.Path(__file__).resolve().parent))
 from harness import certs, pb, procs, rpc, watchfire  # noqa: E402,F401
 
 VIEWER, RESPONDER, COMMANDER, ADMIN = 1, 2, 3, 4

@@ -3,7 +3,7 @@
 #ifndef WF_BASE_LIMITS_INTAKE_H
 #define WF_BASE_LIMITS_INTAKE_H
 
-// --- what outsiders send (intake/, api/visit.h) ------------------------------------------------
+// --- what outsiders send (intake/, api/core/visit.h) ------------------------------------------------
 #define WF_EVENT_BYTES_MAX (512 * 1024) // a body with one alert, as PagerDuty has it
 // A webhook's body has a whole group of alerts, some thousands at most, and a ping's a job's output.
 // Only those of a known routing key are parsed, one at a time.

@@ -15,7 +15,7 @@
 // Figures are kept for a quarter of a year.
 #define WF_PROBE_DAYS 90
 
-// --- checks of targets and providers, and vitals (probe/check.h, state/vital.h) ------------------
+// --- checks of targets and providers, and vitals (probe/check.h, state/probes/vital.h) ------------------
 // Checks under way on a node. Each has a few sockets, and a thread while it looks up a name.
 #define WF_CHECKS_MAX 256
 // Most bytes of an answer that are in memory at once: 32 MiB for all checks together.

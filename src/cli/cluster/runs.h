@@ -1,6 +1,6 @@
 // SPDX-License-Identifier: Apache-2.0
 // This folder's commands that do more than make one call and print its response. Each function
-// returns an exit code (cli/exit.h).
+// returns an exit code (cli/core/exit.h).
 #ifndef WF_CLI_CLUSTER_RUNS_H
 #define WF_CLI_CLUSTER_RUNS_H
 

@@ -56,7 +56,7 @@ static const char *text_of(const struct wf_letter *l)
                            escape(l, s + strlen(ALL)));
 }
 
-// intake/button.h reads what comes back.
+// replies/button.h reads what comes back.
 static json_t *button(const struct wf_letter *l, const char *word, const char *label)
 {
     if (is_slack(l))

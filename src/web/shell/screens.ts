@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: Apache-2.0
-// The screens. Each is loaded when it is first shown. Their paths are rows of api/pages.c, too.
+// The screens. Each is loaded when it is first shown. Their paths are rows of api/http/pages.c, too.
 import type { Component } from 'svelte';
 
 export interface Screen {

@@ -1,0 +1,598 @@
+// SPDX-License-Identifier: Apache-2.0
+#include "api/core/api.h"
+
+#include <openssl/rand.h>
+#include <stdio.h>
+#include <stdlib.h>
+#include <string.h>
+#include <sys/param.h>
+
+#include "api/core/authorize.h"
+#include "api/core/context.h"
+#include "api/core/fetches.h"
+#include "api/core/read.h"
+#include "api/core/refusals.h"
+#include "api/core/spooling.h"
+#include "api/core/turns.h"
+#include "api/core/visit.h"
+#include "api/core/write.h"
+#include "api/http/intake.h"
+#include "api/services/clocks.h"
+#include "api/services/mailing.h"
+#include "api/services/rules.h"
+#include "api/services/schedule.h"
+#include "api/services/search.h"
+#include "api/services/watch.h"
+#include "base/assert.h"
+#include "base/hash.h"
+#include "pager/normalize.h"
+#include "state/core/methods.h"
+#include "watchfire/v1/log.pb-c.h"
+
+// The largest answer: a page of events of maximum size.
+enum { SCRATCH_MAX = 64 * 1024 * 1024, SCRATCH_KEEP = 1024 * 1024 };
+
+// --- errors and asks -----------------------------------------------------------------------------
+
+wf_mono_ns wf_api_now(const struct wf_api *api)
+{
+    return uv_now(api->o.loop) * 1000000;
+}
+
+wf_unix_ms wf_api_time(const struct wf_api *api)
+{
+    return wf_board_time(api->o.port->board);
+}
+
+// The time is read first: a stall in between then only makes the request older.
+struct wf_date wf_api_date(const struct wf_api *api, const struct wf_request *r)
+{
+    wf_unix_ms now = wf_api_time(api) + api->o.port->board->time_lag;
+    if (api->o.port->board->time_unknown || !r->ex)
+        return (struct wf_date){0, 0, 0};
+    struct wf_exchange_age age = wf_exchange_age(r->ex);
+    uint32_t ms = (uint32_t)MIN(age.whole / 1000000, UINT32_MAX);
+    return (struct wf_date){now - ms, ms, ms - (uint32_t)MIN(age.unread / 1000000, ms)};
+}
+
+void wf_date_command(Wf__Command *c, struct wf_date date)
+{
+    c->said_ms = date.said;
+    c->waited_ms = date.waited;
+    c->queued_ms = date.queued;
+}
+
+wf_unix_ms wf_api_other_time(const struct wf_api *api)
+{
+    const struct wf_board *board = api->o.port->board;
+    if (!board->time_unknown)
+        return wf_api_time(api);
+    int64_t base = board->told_base;
+    wf_unix_ms own = wf_clock_unix_ms(), told = base + (int64_t)(wf_clock_mono_ns() / 1000000);
+    return base != 0 && told > own ? told : own;
+}
+
+wf_unix_ms wf_api_expiry_time(const struct wf_api *api)
+{
+    wf_unix_ms now = wf_api_time(api);
+    wf_unix_ms other = api->o.port->board->current_at == 0 ? wf_api_other_time(api) : now;
+    return MAX(now, other);
+}
+
+void wf_api_fail(struct wf_api *api, struct wf_call *call, const struct wf_err *err)
+{
+    Wf__ErrorDetail detail = WF__ERROR_DETAIL__INIT;
+    struct wf_view view;
+    if (!wf_reason_is(err->reason, WF_WHY_NOT_LEADER) &&
+        !wf_reason_is(err->reason, WF_WHY_NO_LEADER)) {
+        wf_call_fail(call, err, NULL);
+        return;
+    }
+    wf_board_view(api->o.port->board, &view);
+    detail.reason = err->reason;
+    detail.leader_address = view.leader_address;
+    wf_call_fail(call, err, &detail.base);
+}
+
+int wf_api_ask(struct wf_api *api, struct wf_call *call, struct wf_ask *ask)
+{
+    return wf_api_ask_at(api, api->o.port, call, ask);
+}
+
+int wf_api_ask_at(struct wf_api *api, struct wf_port *port, struct wf_call *call,
+                  struct wf_ask *ask)
+{
+    if (wf_port_ask(port, ask) == WF_OK)
+        return WF_OK;
+    wf_metric_add(api->m.queue_full, 1);
+    wf_call_refuse(call, WF_RESOURCE_EXHAUSTED, WF_WHY_QUEUE_FULL,
+                   "too many requests are under way on this node: nothing happened, try again "
+                   "later");
+    return WF_RESOURCE_EXHAUSTED;
+}
+
+bool wf_api_fenced(const struct wf_api *api, struct wf_err *err)
+{
+    struct wf_view view;
+    wf_board_view(api->o.port->board, &view);
+    if (view.fenced)
+        wf_fail_reason(err, WF_UNAVAILABLE, WF_WHY_FENCED,
+                       "this node has fenced itself off and serves nothing: ask another one");
+    return view.fenced;
+}
+
+// --- calls ---------------------------------------------------------------------------------------
+
+// Normalizes a write before anything is derived from it. All later code sees a constant request.
+static void normalize_request(struct wf_call *call)
+{
+    wf_normalize((ProtobufCMessage *)(uintptr_t)wf_call_request(call),
+                 (struct wf_arena *)(uintptr_t)&wf_call_http(call)->arena);
+}
+
+static void dispatch(struct wf_api *api, struct wf_call *call, const struct wf_rule *rule,
+                     const struct wf_principal *who)
+{
+    if (rule->command_case != 0)
+        normalize_request(call);
+    switch (rule->kind) {
+    case WF_RULE_WRITE:
+        wf_write(api, call, rule, who);
+        return;
+    case WF_RULE_READ:
+    case WF_RULE_LOOK:
+        wf_read(api, call, rule);
+        return;
+    case WF_RULE_HANDLER:
+        rule->handle(api, call, who);
+        return;
+    }
+    WF_UNREACHABLE();
+}
+
+// A token's end also ends the caller's open streams. Plans the check for that time.
+static void note_end(struct wf_api *api, const struct wf_principal *who)
+{
+    if (who->expires_at != 0 && who->expires_at < api->review_at)
+        api->review_at = who->expires_at;
+}
+
+// Refuses a call and records refusals of access in the audit. who may be NULL.
+static void refuse(struct wf_api *api, struct wf_call *call, const struct wf_principal *who,
+                   const struct wf_err *err)
+{
+    if (err->code == WF_UNAUTHENTICATED || err->code == WF_PERMISSION_DENIED)
+        wf_refused(api, who, wf_call_method(call)->path, wf_target_of(wf_call_request(call)), err);
+    wf_api_fail(api, call, err);
+}
+
+// A second lookup of an unknown caller, after this node has caught up with the leader. A token that
+// was created a moment ago through this node must work, even if the node lags behind.
+struct second_look {
+    struct wf_api *api;
+    struct wf_call *call;
+    struct wf_credential shown;
+};
+
+// Starts the second lookup. If it returns false, the call must fail with err, which may have
+// changed.
+static bool look_again(struct wf_api *api, struct wf_call *call, const struct wf_credential *shown,
+                       struct wf_err *err);
+
+// Checks that this node may decide about callers. A node that was away does not know recent
+// revocations, and a fenced node has a wrong state. Stale reads are decided by the same state that
+// they show, unless the node once knew better. The status must always be available to show what is wrong.
+static int vouch(struct wf_api *api, const struct wf_rule *rule, const ProtobufCMessage *request,
+                 struct wf_err *err)
+{
+    struct wf_view view;
+    bool asks_the_node = rule->kind != WF_RULE_HANDLER;
+    if (rule->handle == wf_get_cluster_status || (api->current && asks_the_node))
+        return WF_OK; // a fenced node refuses these calls later
+    if (wf_api_fenced(api, err))
+        return WF_UNAVAILABLE;
+    if (!api->current) {
+        wf_board_view(api->o.port->board, &view);
+        api->current = view.current;
+    }
+    if (api->current || (!view.fell_back && wf_read_at_once(api, request)) ||
+        wf_spools_call(api, rule->command_case, NULL))
+        return WF_OK;
+    return wf_fail_reason(err, WF_UNAVAILABLE, WF_WHY_BEHIND,
+                          "this node has not caught up since it started, and does not know who may "
+                          "do what by now: ask another one, or try again in a moment");
+}
+
+static bool is_long(wf_mono_ns work)
+{
+    return work >= WF_READING_MS * UINT64_C(1000000);
+}
+
+// Returns the queue in which a new call must wait, or NULL. works: the front has work with it at
+// once. Calls that this node answers by itself wait only for the front, never for the cluster.
+static struct wf_turns *queue_for(struct wf_api *api, const struct wf_rule *rule, bool works)
+{
+    bool local =
+        (works && rule->command_case == 0) || wf_spools_call(api, rule->command_case, NULL);
+    struct wf_turns *t = local ? api->local : api->turns;
+    return wf_turns_taken(t) || (works && is_long(api->worked)) ? t : NULL;
+}
+
+enum round { FIRST, BEHIND_THE_FENCE, ITS_TURN };
+
+static void judge(struct wf_api *api, struct wf_call *call, const struct wf_credential *shown,
+                  enum round round)
+{
+    const struct wf_rule *rule = wf_rule_find(wf_call_method(call)->path);
+    const struct wf_principal *who = NULL;
+    struct wf_err err;
+    WF_ASSERT(rule);
+    api->judged = api->o.port->board->access;
+    int rc = vouch(api, rule, wf_call_request(call), &err);
+    if (rc == WF_OK && round != FIRST && shown->kind != 't') // it may be revoked by now
+        rc = wf_credential_of_peer(&(struct wf_credential){0}, wf_call_peer(call), &err);
+    if (rc == WF_OK)
+        rc = wf_identify(api, shown, &who, &err);
+    if (rc == WF_OK)
+        rc = wf_permit(rule, who, wf_call_request(call), &err);
+    bool is_new = rc == WF_OK && round != ITS_TURN;
+    bool works = is_new && rule->kind != WF_RULE_WRITE &&
+                 (rule->kind == WF_RULE_HANDLER || wf_read_at_once(api, wf_call_request(call)));
+    struct wf_turns *queue = is_new ? queue_for(api, rule, works) : NULL;
+    if (queue) {
+        if (wf_turns_wait(queue, call, who->share, shown, &err) == WF_OK)
+            return;
+        wf_metric_add(api->m.queue_full, 1);
+        rc = (int)err.code;
+    }
+    if (rc == WF_OK) {
+        if (wf_call_method(call)->server_streaming) {
+            wf_call_list(call);
+            note_end(api, who);
+        }
+        wf_mono_ns began = works ? uv_hrtime() : 0;
+        dispatch(api, call, rule, who);
+        api->worked += works ? uv_hrtime() - began : 0;
+        return;
+    }
+    if (round != BEHIND_THE_FENCE && look_again(api, call, shown, &err))
+        return;
+    refuse(api, call, who, &err);
+}
+
+static void on_fence(struct wf_ask *ask)
+{
+    struct second_look *l = ask->user;
+    wf_ask_free(ask);           // without a leader, use what is known
+    if (!wf_call_over(l->call)) // the client may have left
+        judge(l->api, l->call, &l->shown, BEHIND_THE_FENCE);
+    wf_call_unref(l->call);
+    free(l);
+}
+
+static bool look_again(struct wf_api *api, struct wf_call *call, const struct wf_credential *shown,
+                       struct wf_err *err)
+{
+    struct wf_view view;
+    if (!wf_reason_is(err->reason, WF_WHY_UNKNOWN_TOKEN) &&
+        !wf_reason_is(err->reason, WF_WHY_NO_ROLE))
+        return false;
+    wf_board_view(api->o.port->board, &view);
+    if (!view.begun && wf_api_fenced(api, err))
+        return false; // it has lost its state
+    if (!view.begun) {
+        wf_fail_reason(err, WF_UNAVAILABLE, WF_WHY_NOT_BEGUN,
+                       "this node knows nobody yet: its cluster has just begun, or it has just "
+                       "joined; try again in a moment");
+        return false;
+    }
+    if (view.leading || !*view.leader)
+        return false;
+    if (!wf_ratelimit_take(&api->looks, 1, WF_SECOND_LOOKS)) {
+        wf_fail_reason(err, WF_UNAVAILABLE, WF_WHY_UNKNOWN_CALLERS,
+                       "this node does not know who is calling and looks up too many unknown "
+                       "callers already: try again in a second, or at %s",
+                       view.leader);
+        return false;
+    }
+    wf_ratelimit_charge(&api->looks, wf_call_memory(call) / WF_CALL_COST); // it is kept meanwhile
+    struct second_look *l = malloc(sizeof *l);
+    if (wf_port_ask(api->o.port, l ? wf_ask_read(on_fence, l) : NULL) != WF_OK) {
+        free(l);
+        return false;
+    }
+    *l = (struct second_look){api, wf_call_ref(call), *shown};
+    return true;
+}
+
+// Returns the identity in a certificate. Used only for the audit; it gives no rights.
+static struct wf_principal named_by(const struct wf_identity *id)
+{
+    static const int kinds[] = {[WF_ID_NODE] = WF__ACTOR_KIND__NODE,
+                                [WF_ID_USER] = WF__ACTOR_KIND__USER,
+                                [WF_ID_SERVICE] = WF__ACTOR_KIND__SERVICE,
+                                [WF_ID_REVOKED] = 0};
+    struct wf_principal who = {.kind = kinds[id->kind]};
+    memcpy(who.name, id->name, sizeof id->name);
+    return who;
+}
+
+static void on_call(void *ctx, struct wf_call *call)
+{
+    struct wf_api *api = ctx;
+    struct wf_credential shown;
+    struct wf_err err;
+    if (wf_credential_read(&shown, wf_call_http(call), &err) == WF_OK)
+        judge(api, call, &shown, FIRST);
+    else {
+        struct wf_principal who = named_by(wf_call_peer(call));
+        refuse(api, call, &who, &err);
+    }
+}
+
+void wf_api_put_back(struct wf_api *api, struct wf_call *call)
+{
+    const struct wf_principal *who;
+    struct wf_credential shown;
+    struct wf_err err;
+    if (wf_call_over(call))
+        return;
+    if (wf_credential_read(&shown, wf_call_http(call), &err) != WF_OK ||
+        wf_identify(api, &shown, &who, &err) != WF_OK ||
+        wf_turns_wait(api->turns, call, who->share, &shown, &err) != WF_OK)
+        wf_api_fail(api, call, &err);
+}
+
+// --- streams of those who lost their access ------------------------------------------------------
+
+int wf_api_judge_again(struct wf_api *api, struct wf_call *call, const struct wf_principal **who,
+                       struct wf_err *err)
+{
+    const struct wf_rule *rule = wf_rule_find(wf_call_method(call)->path);
+    struct wf_credential shown;
+    WF_ASSERT(rule);
+    int rc = wf_credential_read(&shown, wf_call_http(call), err);
+    if (rc == WF_OK)
+        rc = wf_identify(api, &shown, who, err);
+    if (rc == WF_OK)
+        rc = wf_permit(rule, *who, wf_call_request(call), err);
+    if (rc == WF_OK)
+        note_end(api, *who);
+    return rc;
+}
+
+bool wf_api_may_still(struct wf_api *api, struct wf_call *call, struct wf_err *err)
+{
+    const struct wf_principal *who;
+    int rc = wf_api_judge_again(api, call, &who, err);
+    return rc != WF_UNAUTHENTICATED && rc != WF_PERMISSION_DENIED;
+}
+
+static void review(void *ctx, struct wf_call *call)
+{
+    struct wf_err err;
+    if (!wf_api_may_still(ctx, call, &err))
+        wf_api_fail(ctx, call, &err);
+}
+
+void wf_api_certified(struct wf_api *api, uint64_t index)
+{
+    api->certified = index;
+}
+
+void wf_api_review(struct wf_api *api, bool certificates)
+{
+    uint64_t access = api->o.port->board->access;
+    if (!certificates && access == api->reviewed && wf_api_expiry_time(api) < api->review_at)
+        return;
+    api->reviewed = access;
+    api->review_at = INT64_MAX;
+    wf_rpc_server_streams(api->rpc, review, api);
+}
+
+void wf_api_serve(struct wf_api *api, struct wf_rpc_server *rpc)
+{
+    api->rpc = rpc;
+    api->pages = wf_api_pages(api);
+    const struct wf_rule *r;
+    for (size_t i = 0; (r = wf_rule_at(i)); i++) {
+        size_t first = 0;
+        while (strcmp(wf_rule_at(first)->service, r->service) != 0)
+            first++;
+        if (first == i)
+            wf_rpc_server_handle(rpc, r->service, on_call, api);
+    }
+}
+
+// --- the loop ------------------------------------------------------------------------------------
+
+static void on_second(uv_timer_t *t)
+{
+    struct wf_api *api = t->data;
+    wf_ratelimit_reset(&api->looks);
+    wf_visits_tick(api);
+    wf_mailing_tick(api);
+    wf_refusals_flush(api);
+    wf_watches_tick(api);
+    wf_plans_extend(api);
+    wf_clocks_renew(api);
+    if (api->scratch.cap > SCRATCH_KEEP)
+        wf_buf_free(&api->scratch);
+}
+
+// Starts the calls whose turn has come. Returns false if the time for that ran out.
+static bool serve(struct wf_api *api, struct wf_turns *queue)
+{
+    struct wf_credential shown;
+    struct wf_call *call;
+    wf_mono_ns work = 0;
+    while (!is_long(work) && (call = wf_turns_next(queue, &shown))) {
+        if (!wf_call_over(call)) {
+            wf_mono_ns began = uv_hrtime();
+            judge(api, call, &shown, ITS_TURN);
+            work += uv_hrtime() - began;
+        }
+        wf_call_unref(call);
+    }
+    return !is_long(work);
+}
+
+static void on_more(uv_idle_t *h)
+{
+    (void)h; // on_before() follows
+}
+
+void wf_api_turn_again(struct wf_api *api)
+{
+    if (!uv_is_closing((uv_handle_t *)&api->more))
+        uv_idle_start(&api->more, on_more);
+}
+
+// Runs at both ends of a loop turn: starts the calls whose turn has come, and sends their reads
+// together.
+static void go_on(struct wf_api *api)
+{
+    bool done = serve(api, api->local);
+    done = serve(api, api->turns) && done;
+    done = wf_exports_go_on(api) && done;
+    if (wf_watches_go_on(api) && done)
+        uv_idle_stop(&api->more);
+    else
+        wf_api_turn_again(api);
+    api->worked = 0;
+    wf_reads_flush(api);
+    wf_visits_go_on(api);
+}
+
+static void on_before(uv_prepare_t *h)
+{
+    go_on(h->data);
+}
+
+static void on_after(uv_check_t *h)
+{
+    go_on(h->data);
+}
+
+static void start_handles(struct wf_api *api)
+{
+    uv_loop_t *loop = api->o.loop;
+    uv_timer_init(loop, &api->second);
+    uv_prepare_init(loop, &api->before);
+    uv_check_init(loop, &api->after);
+    uv_idle_init(loop, &api->more);
+    api->more.data = api->second.data = api->before.data = api->after.data = api;
+    api->handles = 4;
+    uv_timer_start(&api->second, on_second, 1000, 1000);
+    uv_prepare_start(&api->before, on_before);
+    uv_check_start(&api->after, on_after);
+}
+
+static void discard(struct wf_api *api)
+{
+    wf_state_reader_close(api->reader);
+    wf_identities_free(api->identities);
+    wf_refusals_free(api->refusals);
+    wf_reads_free(api->reads);
+    wf_watches_free(api->watches);
+    wf_searches_free(api->searches);
+    wf_searches_free(api->reports);
+    wf_turns_free(api->turns);
+    wf_visits_free(api->visits);
+    free(api->intakes);
+    wf_turns_free(api->local);
+    free(api->planning);
+    wf_buf_free(&api->scratch);
+    free(api);
+}
+
+int wf_api_open(struct wf_api **out, const struct wf_api_options *opts, struct wf_err *err)
+{
+    struct wf_api *api = calloc(1, sizeof *api);
+    uint8_t random[8];
+    char hex[2 * sizeof random + 1];
+    if (!api)
+        return wf_fail(err, WF_RESOURCE_EXHAUSTED, "out of memory");
+    api->o = *opts;
+    api->review_at = INT64_MAX;
+    wf_buf_init(&api->scratch, SCRATCH_MAX);
+    wf_line_init(&api->exports);
+    api->identities = wf_identities_new();
+    api->refusals = wf_refusals_new();
+    api->reads = wf_reads_new();
+    api->watches = wf_watches_new();
+    api->searches = wf_searches_new(api);
+    api->reports = wf_searches_new(api);
+    api->turns = wf_turns_new();
+    api->began = uv_hrtime();
+    api->visits = wf_visits_new();
+    api->intakes = wf_intakes_new();
+    api->local = wf_turns_new();
+    api->planning = calloc(1, sizeof *api->planning);
+    int rc = WF_OK;
+    if (!api->identities || !api->refusals || !api->reads || !api->watches || !api->searches ||
+        !api->reports || !api->turns || !api->local || !api->visits || !api->intakes ||
+        !api->planning)
+        rc = wf_fail(err, WF_RESOURCE_EXHAUSTED, "out of memory");
+    if (rc == WF_OK && RAND_bytes(random, sizeof random) != 1)
+        rc = wf_fail(err, WF_INTERNAL, "no random numbers from OpenSSL");
+    if (rc == WF_OK)
+        rc = wf_state_reader_open(&api->reader, opts->state, err);
+    if (rc != WF_OK) {
+        discard(api);
+        return rc;
+    }
+    snprintf(api->id_prefix, sizeof api->id_prefix, "auto-%s-", wf_hex(random, sizeof random, hex));
+    wf_api_metrics_init(&api->m, api->o.metrics, NULL);
+    start_handles(api);
+    *out = api;
+    return WF_OK;
+}
+
+void wf_api_refused_peer(struct wf_api *api, const char *address, const struct wf_identity *named,
+                         const struct wf_err *why)
+{
+    struct wf_err err = *why;
+    struct wf_principal who = named_by(named);
+    const char *port = strrchr(address, ':'); // omit the port, which differs each time
+    snprintf(err.msg, sizeof err.msg, "%.*s: %s", port ? (int)(port - address) : 0, address,
+             why->msg);
+    wf_refused(api, &who, "tls", "", &err);
+}
+
+void wf_api_drain(struct wf_api *api)
+{
+    api->draining = true;
+    wf_watches_end(api);
+    wf_searches_interrupt_index(api->searches);
+    wf_mailing_end(api);
+}
+
+bool wf_api_idle(const struct wf_api *api)
+{
+    return api->jobs == 0 && !wf_turns_taken(api->local) && !wf_turns_taken(api->turns) &&
+           wf_visits_idle(api->visits);
+}
+
+static void on_closed(uv_handle_t *h)
+{
+    struct wf_api *api = h->data;
+    if (--api->handles > 0)
+        return;
+    void (*closed)(void *) = api->closed;
+    void *ctx = api->closed_ctx;
+    discard(api);
+    closed(ctx);
+}
+
+void wf_api_close(struct wf_api *api, void (*done)(void *ctx), void *ctx)
+{
+    WF_ASSERT(!api->closed && api->jobs == 0);
+    api->closed = done;
+    api->closed_ctx = ctx;
+    wf_fetches_close(api);
+    uv_close((uv_handle_t *)&api->second, on_closed);
+    uv_close((uv_handle_t *)&api->before, on_closed);
+    uv_close((uv_handle_t *)&api->after, on_closed);
+    uv_close((uv_handle_t *)&api->more, on_closed);
+}

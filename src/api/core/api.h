@@ -1,0 +1,82 @@
+// SPDX-License-Identifier: Apache-2.0
+// The services of watchfire.v1 and the plain pages, on one front thread. Checks permissions, sends
+// writes as commands through the log, answers linearizable reads and serves streams. One object per
+// loop; everything runs on its thread.
+#ifndef WF_API_API_H
+#define WF_API_API_H
+
+#include <uv.h>
+
+#include "api/core/node_ask.h"
+#include "base/clock.h"
+#include "base/telemetry/metrics.h"
+#include "http/routes.h"
+#include "notify/key.h"
+#include "replication/log/log_store.h"
+#include "rpc/server.h"
+#include "state/state.h"
+
+struct wf_api;
+struct wf_revoked;
+
+// All pointers must outlive the api.
+struct wf_api_options {
+    uv_loop_t *loop;
+    struct wf_port *port;         // to the node
+    struct wf_port *spool;        // to its spool; NULL: it has none
+    struct wf_gasp *gasp;         // behind that port
+    const struct wf_state *state; // the api opens its readers on it
+    struct wf_metrics *metrics;
+    const char *node;                        // name
+    const char *advertise;                   // the node's address, as configured
+    const char *cluster_name;                // as in certificates
+    const struct wf_node_identity *identity; // the cluster to which the node belongs
+    struct wf_glance *glance;                // the votes on probes; may be NULL
+    struct wf_stand *stand;                  // has the status site; may be NULL
+    const char *data_dir;                    // has probes.db; may be NULL
+    const char *scratch_dir;                 // for files of running backups
+    wf_unix_ms (*expires)(void);             // end of the node's certificate
+    unsigned (*cas)(void);                   // how many CAs the node trusts; may be NULL
+    struct wf_revoked *revoked;              // whom the node refuses; may be NULL
+    const struct wf_backup_ages *backups;    // NULL: the node makes no backups
+    const struct wf_pager_key *pager_key;    // NULL: the node has none
+    const char *public_url;                  // without a slash at its end; NULL: none
+    const char *public_name; // by which browsers get a certificate they believe, or NULL
+    const char *provider_ca; // a file of more CAs for fetches, or NULL
+};
+
+int wf_api_open(struct wf_api **out, const struct wf_api_options *opts, struct wf_err *err);
+
+// Registers the services of watchfire.v1 with rpc. Call before wf_api_page().
+void wf_api_serve(struct wf_api *api, struct wf_rpc_server *rpc);
+
+// Answers requests that are no calls: the rows of api/http/pages.c, and errors for the rest.
+void wf_api_page(struct wf_api *api, struct wf_exchange *ex);
+
+// Returns the part of these that outsiders may use, for a listener of its own.
+struct wf_routes wf_api_public(struct wf_api *api, struct wf_requests *requests);
+
+// Informs the api that the certificates of all open connections were checked against the revocation
+// list as of that index.
+void wf_api_certified(struct wf_api *api, uint64_t index);
+
+// Ends the streams of callers who have lost access, if any access was taken away. certificates is
+// true if certificates of open connections were revoked, even if the board does not show that yet.
+void wf_api_review(struct wf_api *api, bool certificates);
+
+// Records in the audit that a peer was refused before it could make a call. named is the identity
+// in its certificate, if the cluster's CA signed it.
+void wf_api_refused_peer(struct wf_api *api, const char *address, const struct wf_identity *named,
+                         const struct wf_err *why);
+
+// Ends all streams with UNAVAILABLE and accepts no new ones.
+void wf_api_drain(struct wf_api *api);
+
+// True if no work of a call is left on the thread pool, and no call or outsider's request waits.
+bool wf_api_idle(const struct wf_api *api);
+
+// Closes the api and calls done, after which the api is freed. Requires that the api is idle and
+// that no call and no ask is left.
+void wf_api_close(struct wf_api *api, void (*done)(void *ctx), void *ctx);
+
+#endif

@@ -1,0 +1,61 @@
+// SPDX-License-Identifier: Apache-2.0
+// Identifies callers by certificate, bearer token or cookie, from the state that this node has
+// applied. Belongs to one front thread.
+//
+// Results are cached until the node applies something new, and for at most a second, because tokens
+// expire by the clock. So an applied revocation takes effect at once.
+#ifndef WF_API_AUTHORIZE_H
+#define WF_API_AUTHORIZE_H
+
+#include "api/core/api.h"
+#include "api/services/rules.h"
+#include "state/state.h"
+
+// The identity that a caller has shown: a certificate's name, or the hash of a token, never its
+// secret. Read once when the call arrives and then kept, because a call's headers are freed when
+// its client disconnects.
+struct wf_credential {
+    char kind; // 't'oken, 'u'ser, 's'ervice, 'n'ode; 0: empty
+    uint8_t token[WF_HASH_SIZE];
+    char name[WF_USER_NAME_MAX + 1];
+    wf_unix_ms ends; // of a certificate
+};
+
+struct wf_identities;
+
+struct wf_identities *wf_identities_new(void); // NULL: out of memory
+void wf_identities_free(struct wf_identities *ids);
+
+// The prefix makes browsers keep the cookie to one host, and take it from no other.
+#define WF_SESSION_COOKIE "__Host-watchfire"
+
+// Reads a caller's identity: the bearer token, else the cookie, else the certificate.
+// UNAUTHENTICATED if there is none. A browser sends the last two by itself, so they are
+// PERMISSION_DENIED in a request from another site.
+int wf_credential_read(struct wf_credential *out, const struct wf_request *r, struct wf_err *err);
+// The same for a certificate alone.
+int wf_credential_of_peer(struct wf_credential *out, const struct wf_identity *peer,
+                          struct wf_err *err);
+
+// Looks up a caller in the current state. An unknown caller has the role UNSPECIFIED. Returns
+// UNAUTHENTICATED if the token is unknown, revoked or expired; *out is then its owner (for the
+// audit only) or NULL. *out is valid until the next call.
+int wf_identify(struct wf_api *api, const struct wf_credential *shown,
+                const struct wf_principal **out, struct wf_err *err);
+
+// Checks that the caller may make the request. Returns PERMISSION_DENIED with the required role if
+// not.
+int wf_permit(const struct wf_rule *rule, const struct wf_principal *who,
+              const ProtobufCMessage *request, struct wf_err *err);
+
+// Computes the SHA-256 of a token's secret, which is stored instead of the secret.
+void wf_token_hash(const char *secret, uint8_t out[WF_HASH_SIZE]);
+// The same for a secret with one purpose, such as "cookie". It is good for no other, and is no bearer
+// token.
+void wf_secret_hash(const char *purpose, const void *secret, size_t n, uint8_t out[WF_HASH_SIZE]);
+
+// Draws 256 random bits, as URL-safe base64 without padding. False if OpenSSL has none.
+enum { WF_SECRET_TEXT = 43 };
+bool wf_secret_draw(char out[WF_SECRET_TEXT + 1]);
+
+#endif

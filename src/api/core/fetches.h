@@ -1,0 +1,30 @@
+// SPDX-License-Identifier: Apache-2.0
+// Requests that a visit needs before it can be judged, and their answers for a while. Only for
+// addresses that a protocol has checked: of a sender with a routing key (decision 0075), or of the
+// OpenID Connect provider. Front thread.
+#ifndef WF_API_FETCHES_H
+#define WF_API_FETCHES_H
+
+#include "api/core/visit.h"
+#include "notify/dispatch.h"
+
+// For begin(): as fetch() of struct wf_intake. After WF_FETCH_LATER the visit begins again when the
+// answer is there. *body stays until the next call.
+int wf_fetch(struct wf_visit *v, const char *url, struct wf_bytes *body);
+
+struct wf_fetched {
+    int status; // of HTTP; 0: there is no answer; or WF_FETCH_LATER
+    struct wf_bytes body;
+    const char *failure; // why there is none; NULL: too many requests are under way
+};
+
+// The same for any request of a login. An answer counts for good_s seconds; with 0, only for those
+// who have waited for it. Strangers can begin logins, so these have places of their own, which
+// addresses share. So have the browsers of known users; user is 0 for a stranger.
+struct wf_fetched wf_fetch_for_login(struct wf_visit *v, uint64_t user, const struct wf_dispatch *d,
+                                     unsigned good_s);
+
+// Requires that no visit waits.
+void wf_fetches_close(struct wf_api *api);
+
+#endif

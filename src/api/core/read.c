@@ -1,0 +1,406 @@
+// SPDX-License-Identifier: Apache-2.0
+#include "api/core/read.h"
+
+#include <stdlib.h>
+#include <string.h>
+
+#include "api/core/context.h"
+#include "api/core/spooling.h"
+#include "api/core/turns.h"
+#include "api/services/vitals.h"
+#include "base/assert.h"
+#include "proto/fields.h"
+#include "proto/time.h"
+#include "proto/wire.h"
+
+enum {
+    READ_FIELD = 15,
+    ANSWERS = 64,           // cached answers for the newest index
+    ANSWER_MAX = 32 * 1024, // longer answers are not cached
+    QUESTION_MAX = 256,
+};
+
+// A cached answer. During an incident many people ask the same question, and the answer stays valid
+// until something new is applied.
+struct answered {
+    uint8_t digest[WF_HASH_SIZE];
+    const ProtobufCMessageDescriptor *type;
+    size_t len;
+    uint8_t question[QUESTION_MAX];
+    struct wf_buf answer; // without ReadInfo
+};
+
+struct waiting {
+    struct wf_call *call;
+    const struct wf_rule *rule;
+};
+
+// Reads that wait for the same answer of the node.
+struct batch {
+    struct wf_api *api;
+    unsigned n, cap;
+    struct waiting *waiting;
+    uint64_t access; // the board's access value before the first read was checked
+    unsigned cost;   // as counted by api->turns
+};
+
+struct wf_reads {
+    struct batch *open; // collects new reads; NULL: none since the last flush
+    struct answered answered[ANSWERS];
+};
+
+struct wf_reads *wf_reads_new(void)
+{
+    return calloc(1, sizeof(struct wf_reads));
+}
+
+static void batch_free(struct batch *b)
+{
+    if (!b)
+        return;
+    if (b->n > 0)
+        wf_turns_end(b->api->turns, b->cost);
+    free(b->waiting);
+    free(b);
+}
+
+void wf_reads_free(struct wf_reads *r)
+{
+    if (!r)
+        return;
+    WF_ASSERT(!r->open || r->open->n == 0);
+    batch_free(r->open);
+    for (int i = 0; i < ANSWERS; i++)
+        wf_buf_free(&r->answered[i].answer);
+    free(r);
+}
+
+static const Wf__ReadOptions *options_of(const ProtobufCMessage *request)
+{
+    static const Wf__ReadOptions none = WF__READ_OPTIONS__INIT;
+    const void *options = wf_field_message(request, "read");
+    return options ? options : &none;
+}
+
+int wf_read_check(struct wf_api *api, const ProtobufCMessage *request, struct wf_err *err)
+{
+    return wf_state_check_place(api->reader, options_of(request)->min_seq, NULL, err);
+}
+
+bool wf_read_at_once(struct wf_api *api, const ProtobufCMessage *request)
+{
+    struct wf_err err;
+    return options_of(request)->stale && wf_read_check(api, request, &err) == WF_OK;
+}
+
+void wf_read_info_keep(struct wf_read_info *to, const Wf__ReadInfo *from)
+{
+    to->m = *from;
+    if (from->age) {
+        to->age = *from->age;
+        to->m.age = &to->age;
+    }
+}
+
+void wf_read_info_age(struct wf_read_info *i, int64_t ms)
+{
+    wf_duration_init(&i->age, ms < 0 ? 0 : ms);
+    i->m.age = ms < 0 ? NULL : &i->age;
+}
+
+int wf_read_append_info(struct wf_buf *b, const Wf__ReadInfo *info, struct wf_err *err)
+{
+    return wf_wire_put_message(b, READ_FIELD, &info->base) == WF_OK
+               ? WF_OK
+               : wf_fail(err, WF_RESOURCE_EXHAUSTED, "the answer is too large: ask for fewer rows");
+}
+
+void wf_read_reply(struct wf_api *api, struct wf_call *call, int rc, const Wf__ReadInfo *info,
+                   struct wf_err *err)
+{
+    if (rc == WF_OK && wf_read_append_info(&api->scratch, info, err) == WF_OK)
+        wf_call_reply_packed(call, api->scratch.data, api->scratch.len);
+    else
+        wf_api_fail(api, call, err);
+}
+
+// Returns the cache slot for a request, or NULL if the request is too long. question receives the
+// packed request.
+static struct answered *slot_of(struct wf_reads *r, const ProtobufCMessage *request,
+                                uint8_t question[QUESTION_MAX], size_t *len)
+{
+    uint32_t h = 2166136261u;
+    *len = protobuf_c_message_get_packed_size(request);
+    if (*len > QUESTION_MAX)
+        return NULL;
+    protobuf_c_message_pack(request, question);
+    for (size_t i = 0; i < *len; i++)
+        h = (h ^ question[i]) * 16777619u;
+    h ^= (uint32_t)((uintptr_t)request->descriptor >> 4);
+    return &r->answered[h % ANSWERS];
+}
+
+static void remember(struct answered *a, const uint8_t *digest, const ProtobufCMessage *request,
+                     const uint8_t *question, size_t len, const struct wf_buf *answer)
+{
+    if (a->answer.max == 0)
+        wf_buf_init(&a->answer, ANSWER_MAX);
+    wf_buf_reset(&a->answer);
+    a->type = NULL;
+    if (answer->len > ANSWER_MAX || wf_buf_append(&a->answer, answer->data, answer->len) != WF_OK)
+        return;
+    a->type = request->descriptor;
+    memcpy(a->digest, digest, WF_HASH_SIZE);
+    a->len = len;
+    memcpy(a->question, question, len);
+}
+
+// Queries the state. The packed answer, without ReadInfo, is in the scratch buffer.
+static int query(struct wf_api *api, const ProtobufCMessage *request, struct wf_err *err)
+{
+    ProtobufCMessage *response = NULL;
+    int rc = wf_state_query(api->reader, request, &response, err);
+    if (rc != WF_OK)
+        return rc;
+    wf_buf_reset(&api->scratch);
+    rc = wf_wire_pack(&api->scratch, response);
+    return rc == WF_OK ? WF_OK : wf_fail(err, rc, "the answer is too large: ask for fewer rows");
+}
+
+// Like query(), but uses the cache. The reader is pinned to the state with that digest.
+static int query_at(struct wf_api *api, const ProtobufCMessage *request, const uint8_t *digest,
+                    struct wf_err *err)
+{
+    uint8_t question[QUESTION_MAX];
+    size_t len;
+    struct answered *a = slot_of(api->reads, request, question, &len);
+    if (a && a->type == request->descriptor && a->len == len &&
+        memcmp(a->question, question, len) == 0 && memcmp(a->digest, digest, WF_HASH_SIZE) == 0) {
+        wf_buf_reset(&api->scratch);
+        return wf_buf_append(&api->scratch, a->answer.data, a->answer.len);
+    }
+    int rc = query(api, request, err);
+    if (rc == WF_OK && a)
+        remember(a, digest, request, question, len, &api->scratch);
+    return rc;
+}
+
+// Like query(), with what the node has spooled. False if that gives no answer.
+static bool query_copy(struct wf_api *api, const ProtobufCMessage *request)
+{
+    struct wf_state_reader *real = wf_spool_view(api, wf_spool_answers(api, request));
+    struct wf_err err;
+    bool found = api->reader != real && query(api, request, &err) == WF_OK;
+    wf_spool_unview(api, real);
+    return found;
+}
+
+// Answers a query from the state to which the reader is pinned. digest is that of the state.
+static void answer(struct wf_api *api, struct wf_call *call, const Wf__ReadInfo *info,
+                   const uint8_t *digest)
+{
+    const ProtobufCMessage *request = wf_call_request(call);
+    Wf__ReadInfo own = *info;
+    struct wf_err err;
+    if (wf_call_over(call))
+        return;
+    own.stale = options_of(request)->stale;
+    int rc = wf_read_check(api, request, &err);
+    if (rc == WF_OK && !(own.stale && query_copy(api, request))) {
+        own.lacks_spool = own.stale && wf_spool_adds_to(api, request);
+        rc = query_at(api, request, digest, &err);
+    }
+    if (rc == WF_OK)
+        rc = wf_vitals_append(api, request, &err);
+    wf_read_reply(api, call, rc, &own, &err);
+}
+
+// Passes the call to its rule's own function. The reader is not pinned, because the function may
+// read for longer than this turn.
+static void look(struct wf_api *api, const struct waiting *w, const Wf__ReadInfo *info)
+{
+    const ProtobufCMessage *request = wf_call_request(w->call);
+    Wf__ReadInfo own = *info;
+    const struct wf_principal *who;
+    struct wf_err err;
+    if (wf_call_over(w->call))
+        return;
+    own.stale = options_of(request)->stale;
+    if (wf_api_judge_again(api, w->call, &who, &err) == WF_OK &&
+        wf_read_check(api, request, &err) == WF_OK)
+        w->rule->look(api, w->call, who, &own);
+    else
+        wf_api_fail(api, w->call, &err);
+}
+
+static int pin(struct wf_api *api, struct wf_state_view *seen, Wf__ReadInfo *info,
+               struct wf_err *err)
+{
+    int rc = wf_state_reader_pin(api->reader, seen, err);
+    info->applied_index = seen->index;
+    info->seq = seen->seq;
+    info->node = api->o.node;
+    return rc;
+}
+
+int wf_read_query(struct wf_api *api, const ProtobufCMessage *request, Wf__ReadInfo *info,
+                  struct wf_err *err)
+{
+    struct wf_state_view seen;
+    int rc = pin(api, &seen, info, err);
+    if (rc != WF_OK)
+        return rc;
+    rc = query_at(api, request, seen.digest, err);
+    if (rc == WF_OK)
+        rc = wf_vitals_append(api, request, err);
+    wf_state_reader_unpin(api->reader);
+    return rc;
+}
+
+void wf_read_answer(struct wf_api *api, struct wf_call *call, const ProtobufCMessage *request,
+                    const Wf__ReadInfo *info)
+{
+    Wf__ReadInfo now = *info;
+    struct wf_err err;
+    int rc = wf_read_query(api, request, &now, &err);
+    wf_read_reply(api, call, rc, &now, &err);
+}
+
+static void answer_stale(struct wf_api *api, const struct waiting *w)
+{
+    struct wf_read_info info = {.m = WF__READ_INFO__INIT};
+    struct wf_state_view seen;
+    struct wf_err err;
+    // Read the age before the index, so that the reported age is never too small.
+    wf_read_info_age(&info, wf_board_age_ms(api->o.port->board));
+    if (wf_api_fenced(api, &err) || pin(api, &seen, &info.m, &err) != WF_OK) {
+        wf_api_fail(api, w->call, &err);
+        return;
+    }
+    if (w->rule->kind == WF_RULE_READ)
+        answer(api, w->call, &info.m, seen.digest);
+    wf_state_reader_unpin(api->reader);
+    if (w->rule->kind == WF_RULE_LOOK)
+        look(api, w, &info.m);
+}
+
+// Nobody knows what an answer costs before it is made. Reads of a batch that are left when its time
+// is over take turns again, so that the loop goes on and other callers come in between.
+static bool is_late(wf_mono_ns *first)
+{
+    wf_mono_ns now = uv_hrtime();
+    if (*first == 0)
+        *first = now;
+    return now - *first > WF_ANSWERING_MS * UINT64_C(1000000);
+}
+
+static void answer_queries(struct batch *b, const Wf__ReadInfo *info, const uint8_t *digest)
+{
+    struct wf_err err;
+    // The callers may have been accepted by an outdated state. Check them again if access has
+    // changed.
+    bool changed = b->access != b->api->o.port->board->access;
+    wf_mono_ns first = 0;
+    for (unsigned i = 0; i < b->n; i++) {
+        struct wf_call *call = b->waiting[i].call;
+        if (b->waiting[i].rule->kind != WF_RULE_READ)
+            continue;
+        if (changed && !wf_call_over(call) && !wf_api_may_still(b->api, call, &err))
+            wf_api_fail(b->api, call, &err);
+        else if (is_late(&first))
+            wf_api_put_back(b->api, call);
+        else
+            answer(b->api, call, info, digest);
+    }
+}
+
+static void on_index(struct wf_ask *ask)
+{
+    struct batch *b = ask->user;
+    Wf__ReadInfo info = WF__READ_INFO__INIT;
+    struct wf_err err;
+    struct wf_state_view seen;
+    bool pinned = false;
+    wf_mono_ns first = 0;
+    if (!ask->err && pin(b->api, &seen, &info, &err) != WF_OK)
+        wf_ask_set_err(ask, &err);
+    else
+        pinned = !ask->err;
+    // The state differed from the others' and is being rebuilt from an older image and the log.
+    if (pinned && info.applied_index < ask->index) {
+        wf_fail_reason(&err, WF_UNAVAILABLE, WF_WHY_FENCED,
+                       "this node's state is being replaced: ask another one");
+        wf_ask_set_err(ask, &err);
+    }
+    if (!ask->err)
+        answer_queries(b, &info, seen.digest);
+    if (pinned)
+        wf_state_reader_unpin(b->api->reader);
+    for (unsigned i = 0; i < b->n; i++) {
+        if (ask->err)
+            wf_api_fail(b->api, b->waiting[i].call, ask->err);
+        else if (b->waiting[i].rule->kind == WF_RULE_LOOK && is_late(&first))
+            wf_api_put_back(b->api, b->waiting[i].call);
+        else if (b->waiting[i].rule->kind == WF_RULE_LOOK)
+            look(b->api, &b->waiting[i], &info);
+        wf_call_unref(b->waiting[i].call);
+    }
+    batch_free(b);
+    wf_ask_free(ask);
+}
+
+static int join(struct wf_api *api, struct wf_call *call, const struct wf_rule *rule)
+{
+    struct wf_reads *r = api->reads;
+    if (!r->open && !(r->open = calloc(1, sizeof *r->open)))
+        return WF_RESOURCE_EXHAUSTED;
+    struct batch *b = r->open;
+    b->api = api;
+    if (b->n == 0)
+        b->access = api->judged;
+    if (b->n == b->cap) {
+        unsigned cap = b->cap ? b->cap * 2 : 16;
+        struct waiting *waiting =
+            cap <= WF_READS_MAX ? realloc(b->waiting, cap * sizeof *waiting) : NULL;
+        if (!waiting)
+            return WF_RESOURCE_EXHAUSTED;
+        b->waiting = waiting;
+        b->cap = cap;
+    }
+    b->waiting[b->n++] = (struct waiting){wf_call_ref(call), rule};
+    unsigned cost = wf_turns_cost(call);
+    b->cost += cost;
+    wf_turns_begin(api->turns, cost);
+    return WF_OK;
+}
+
+void wf_read(struct wf_api *api, struct wf_call *call, const struct wf_rule *rule)
+{
+    if (wf_read_at_once(api, wf_call_request(call))) {
+        answer_stale(api, &(struct waiting){call, rule});
+    } else if (join(api, call, rule) != WF_OK) {
+        wf_metric_add(api->m.queue_full, 1);
+        wf_call_refuse(call, WF_RESOURCE_EXHAUSTED, WF_WHY_QUEUE_FULL,
+                       "too many reads are waiting on this node: try again later");
+    }
+}
+
+void wf_reads_flush(struct wf_api *api)
+{
+    struct batch *b = api->reads->open;
+    if (!b || b->n == 0)
+        return;
+    api->reads->open = NULL;
+    wf_metric_add(api->m.reads_shared, b->n - 1);
+    if (wf_port_ask(api->o.port, wf_ask_read(on_index, b)) == WF_OK)
+        return;
+    struct wf_err err;
+    wf_fail_reason(&err, WF_RESOURCE_EXHAUSTED, WF_WHY_QUEUE_FULL,
+                   "too many requests are under way on this node: try again later");
+    wf_metric_add(api->m.queue_full, 1);
+    for (unsigned i = 0; i < b->n; i++) {
+        wf_api_fail(api, b->waiting[i].call, &err);
+        wf_call_unref(b->waiting[i].call);
+    }
+    batch_free(b);
+}

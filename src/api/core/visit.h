@@ -1,0 +1,87 @@
+// SPDX-License-Identifier: Apache-2.0
+// An outsider's request on its way through the cluster: an alert, a tap on a page's link, a
+// provider's callback. Nobody is turned away by a state that may be old, and visits have a share of
+// the cluster beside that of calls, in which senders take turns (decision 0058). Front thread.
+#ifndef WF_API_VISIT_H
+#define WF_API_VISIT_H
+
+#include "api/core/context.h"
+#include "base/text/line.h"
+
+struct wf_visit;
+STAILQ_HEAD(wf_visit_queue, wf_visit);
+
+struct wf_visit_kind {
+    // Checks the request by the local state, sets sender, and adds commands. After NOT_FOUND or
+    // UNAUTHENTICATED it is called once more, when the node has caught up. The client is there.
+    int (*begin)(struct wf_visit *v, struct wf_err *err);
+    // Answers. err is NULL if all commands were carried out, else the first error. It is UNAVAILABLE
+    // for whatever is the cluster's fault.
+    void (*end)(struct wf_visit *v, const struct wf_err *err);
+    bool person; // somebody waits for it, so it has every other turn
+    bool alerts; // it brings alerts. These and a person's go to the spool if the cluster fails
+    bool shows;  // end() reads the state, so the node catches up before if it can
+};
+
+struct wf_visit {
+    struct wf_line_place place; // must be first
+    struct wf_api *api;
+    struct wf_request *http;
+    const char *const *parts;
+    struct wf_arena *arena;   // does not fail; emptied after begin() and end()
+    uint64_t sender;          // tells senders apart; 0: a stranger
+    const Wf__Caller *caller; // during begin(): in whose name commands are; NULL: the node's
+    const char *note;         // from begin() for end(), in memory of http
+    void *kept;               // likewise, and for the next begin()
+    struct wf_bytes response; // of the last command
+    bool current;             // the node has caught up since the request came and was carried out
+    bool alone;               // the cluster is not asked
+    bool spooled, unsynced;   // a command is only in the spool; and not on its disk
+    // Set by a begin() that fails for now: the visit waits there for wf_visits_wake().
+    struct wf_visit_queue *waits;
+
+    // For visit.c only.
+    const struct wf_visit_kind *kind;
+    struct wf_visit_lane *lane;
+    size_t bytes; // counted for the lane
+    STAILQ_HEAD(, wf_visit_step) steps;
+    struct wf_date date;
+    unsigned under_way;
+    Wf__Signer *signer; // during begin()
+    bool begun;
+    bool in_order; // a command must not pass the spool by
+    struct wf_err err;
+    STAILQ_ENTRY(wf_visit) others; // behind the same fence
+};
+
+struct wf_visits *wf_visits_new(void); // NULL: out of memory
+bool wf_visits_idle(const struct wf_visits *all);
+// Requires that they are idle.
+void wf_visits_free(struct wf_visits *all);
+// Call at both ends of a turn of the loop, and once a second.
+void wf_visits_go_on(struct wf_api *api);
+void wf_visits_tick(struct wf_api *api);
+
+// Each of these may write WF_VISIT_RESERVE while disks are short.
+enum wf_reserve { WF_RESERVE_ALERTS, WF_RESERVE_ANSWERS, WF_RESERVE_REVOCATIONS, WF_RESERVES };
+// Takes bytes of a reserve. False if too few are left, of all or for this sender.
+bool wf_visits_reserve(struct wf_visits *all, enum wf_reserve of, uint64_t sender, size_t bytes);
+
+// Takes a whole request of a route over.
+void wf_visit_run(struct wf_api *api, struct wf_request *r, const char *const *parts,
+                  const struct wf_visit_kind *kind);
+
+// For begin(): the commands rest on that provider's word. sealed is the secret that has signed, or
+// empty if the proof was another.
+void wf_visit_signed(struct wf_visit *v, const char *provider, struct wf_bytes sealed);
+// For begin(): adds a command in this node's name, which makes so many changes.
+int wf_visit_add(struct wf_visit *v, int request_case, const void *request, unsigned changes,
+                 struct wf_err *err);
+
+// Begins the visits of a queue again, in their order.
+void wf_visits_wake(struct wf_visit_queue *queue);
+
+// Answers with the api's scratch buffer.
+void wf_visit_reply(struct wf_api *api, struct wf_request *r, int status, const char *type);
+
+#endif

@@ -1,0 +1,368 @@
+// SPDX-License-Identifier: Apache-2.0
+#include "api/core/write.h"
+
+#include <glib.h>
+#include <stdio.h>
+#include <stdlib.h>
+#include <string.h>
+
+#include "api/core/context.h"
+#include "api/core/spooling.h"
+#include "api/core/turns.h"
+#include "api/core/visit.h"
+#include "api/services/clocks.h"
+#include "base/assert.h"
+#include "base/hash.h"
+#include "base/text/utf8.h"
+#include "http/usual.h"
+#include "pager/signal.h"
+#include "proto/downgrade.h"
+#include "proto/fields.h"
+#include "proto/names.h"
+#include "proto/wire.h"
+#include "state/core/allowance.h"
+
+typedef Wf__Result result;
+
+struct write {
+    struct wf_api *api;
+    struct wf_call *call;
+    struct wf_write_extra x;
+    unsigned cost;         // as counted by api->turns
+    bool settle;           // wait until this node has applied the command, too
+    bool wakes;            // it is an alert or a call of people
+    struct wf_ask *result; // kept until then
+};
+
+const char *wf_assign_id(struct wf_api *api, char out[WF_ASSIGNED_ID_SIZE])
+{
+    _Static_assert(WF_ASSIGNED_ID_SIZE >= (int)WF_ID_SIZE, "room for an id");
+    return wf_id_text(api->id_prefix, ++api->id_next, out);
+}
+
+// Computes the SHA-256 of the method and the original request. Data that the front adds, such as
+// the hash of a secret, differs each time and is left out.
+static int fingerprint(struct wf_api *api, const char *path, const ProtobufCMessage *request,
+                       uint8_t out[WF_HASH_SIZE])
+{
+    wf_buf_reset(&api->scratch);
+    int rc = wf_wire_pack(&api->scratch, request);
+    if (rc == WF_OK)
+        wf_hash_pair(path, strlen(path), api->scratch.data, api->scratch.len, out);
+    return rc;
+}
+
+// --- the answer ----------------------------------------------------------------------------------
+
+// Ends the call with a refusal from the state machine.
+static void fail_with(struct wf_api *api, struct wf_call *call, const result *r)
+{
+    struct wf_err err = {.code = r->code < WF_CODE_MAX_ ? (enum wf_code)r->code : WF_UNKNOWN};
+    char text[2 * sizeof err.msg] = "";
+    size_t len = 0;
+    for (size_t i = 0; i < r->n_messages && len < sizeof text; i++)
+        len +=
+            (size_t)snprintf(text + len, sizeof text - len, "%s%s", i ? "; " : "", r->messages[i]);
+    wf_utf8_copy(err.msg, sizeof err.msg, text);
+    // Move each message to its violation, so that it is not freed twice.
+    for (size_t i = 0; r->detail && i < r->detail->n_violations && i < r->n_messages; i++) {
+        r->detail->violations[i]->message = r->messages[i];
+        r->messages[i] = NULL;
+    }
+    if (!r->detail) {
+        wf_api_fail(api, call, &err);
+        return;
+    }
+    snprintf(err.reason, sizeof err.reason, "%s", r->detail->reason);
+    wf_call_fail(call, &err, &r->detail->base);
+}
+
+// Finds the response in a packed Result of a successful command (field 4) without unpacking it,
+// which is enough for nearly every answer. False if the command was refused or the Result has
+// another form.
+static bool done_well(struct wf_bytes packed, struct wf_bytes *response, bool *repeated)
+{
+    enum { RESPONSE = 4, SEQ, REPEATED };
+    struct wf_wire w = wf_wire_of(packed.data, packed.len);
+    struct wf_wire_field f;
+    *response = (struct wf_bytes){packed.data, 0};
+    while (wf_wire_next(&w, &f)) {
+        if (f.number < RESPONSE || f.number > REPEATED)
+            return false;
+        *repeated |= f.number == REPEATED;
+        if (f.number == RESPONSE)
+            *response = (struct wf_bytes){f.data, f.len};
+    }
+    return w.p == w.end;
+}
+
+static void reply(struct wf_api *api, const struct write *w, struct wf_bytes response,
+                  bool repeated)
+{
+    if (w->x.finish)
+        w->x.finish(api, w->call, response, repeated, w->x.extra);
+    else
+        wf_call_reply_packed(w->call, response.data, response.len);
+}
+
+static void answer(struct wf_api *api, const struct write *w, const struct wf_ask *ask)
+{
+    char index[WF_ID_SIZE];
+    struct wf_bytes response;
+    bool repeated = false;
+    if (ask->err) {
+        if (w->x.no_result)
+            w->x.no_result(w->x.extra);
+        else
+            wf_api_fail(api, w->call, ask->err);
+        return;
+    }
+    if (ask->unsynced && w->wakes) {
+        wf_call_refuse(
+            w->call, WF_UNAVAILABLE, WF_WHY_UNKNOWN_OUTCOME,
+            "no disk has taken the alert: this node pages for it, unless it restarts before");
+        return;
+    }
+    if (ask->port == api->o.spool)
+        wf_call_set_metadata(w->call, WF_DURABILITY, ask->unsynced ? "memory" : "node");
+    else
+        wf_call_set_metadata(w->call, wf_usual.index, wf_id_text("", ask->index, index));
+    if (done_well(ask->result, &response, &repeated)) {
+        reply(api, w, response, repeated);
+        return;
+    }
+    result *r = (result *)protobuf_c_message_unpack(&wf__result__descriptor, NULL, ask->result.len,
+                                                    ask->result.data);
+    if (!r) {
+        wf_call_refuse(w->call, WF_INTERNAL, WF_WHY_UNKNOWN_OUTCOME,
+                       "the answer of the state machine cannot be read");
+        return;
+    }
+    if (r->code != WF_OK)
+        fail_with(api, w->call, r);
+    else
+        reply(api, w, (struct wf_bytes){r->response.data, r->response.len}, r->repeated);
+    protobuf_c_message_free_unpacked(&r->base, NULL);
+}
+
+static void finish(struct write *w, struct wf_ask *ask)
+{
+    answer(w->api, w, ask);
+    wf_turns_end(w->api->turns, w->cost);
+    wf_call_unref(w->call);
+    free(w->x.extra);
+    free(w);
+    wf_ask_free(ask);
+}
+
+static void on_settled(struct wf_ask *fence)
+{
+    struct write *w = fence->user;
+    wf_ask_free(fence); // the command was carried out, even if this node has not applied it yet
+    finish(w, w->result);
+}
+
+// Waits until this node has applied the command. This node decides about access by its own state,
+// so a token revoked through this node must no longer work here once the revocation is
+// acknowledged.
+static bool settle(struct write *w, struct wf_ask *ask)
+{
+    struct wf_port *port = w->api->o.port;
+    if (!w->settle || ask->err || port->board->applied >= ask->index)
+        return false;
+    w->result = ask;
+    return wf_port_ask(port, wf_ask_read(on_settled, w)) == WF_OK;
+}
+
+static void on_done(struct wf_ask *ask)
+{
+    struct write *w = ask->user;
+    if (!settle(w, ask))
+        finish(w, ask);
+}
+
+// --- the question --------------------------------------------------------------------------------
+
+void wf_write_caller(const struct wf_api *api, const struct wf_principal *who,
+                     const struct wf_identity *peer, Wf__Caller *out)
+{
+    wf__caller__init(out);
+    if (*who->token_id) {
+        out->token = wf_id_number("tok-", who->token_id);
+        out->payer = who->name;
+        out->lesser = who->lesser ? (Wf__Role)who->role : WF__ROLE__UNSPECIFIED;
+    } else {
+        out->name = who->name;
+        out->kind = (Wf__ActorKind)who->kind;
+        out->good_at = api->certified;
+        out->serial = peer ? peer->serial : "";
+        out->issued_ms = peer ? peer->begins : 0;
+        out->ends_ms = peer ? peer->ends : 0;
+    }
+}
+
+// True if the command can end somebody's access. GrantRole lowers a role, too, and a new secret
+// ends the old one.
+static bool takes_access_away(int command_case)
+{
+    switch (command_case) {
+    case WF__COMMAND__REQUEST_REVOKE_TOKEN:
+    case WF__COMMAND__REQUEST_REVOKE_ROLE:
+    case WF__COMMAND__REQUEST_GRANT_ROLE:
+    case WF__COMMAND__REQUEST_SET_COMMAND_ROLE:
+    case WF__COMMAND__REQUEST_REVOKE_CERTIFICATE:
+    case WF__COMMAND__REQUEST_REVOKE_SESSIONS:
+    case WF__COMMAND__REQUEST_LOG_OUT:
+    case WF__COMMAND__REQUEST_SET_OIDC:
+    case WF__COMMAND__REQUEST_SET_PROVIDER_SECRET:
+    case WF__COMMAND__REQUEST_DELETE_ROUTING_KEY:
+    case WF__COMMAND__REQUEST_DELETE_CONTACT:
+    case WF__COMMAND__REQUEST_REVOKE_CALENDAR:
+        return true;
+    default:
+        return false;
+    }
+}
+
+// True if the command is written even while disks are short. An admin's revocation needs no share
+// of the reserve, so that a thief cannot use it up (decision 0138).
+static bool may_use_reserve(struct wf_api *api, const struct wf_rule *rule,
+                            const struct wf_principal *who, size_t bytes)
+{
+    enum { KEPT_BESIDE = 512 }; // a revocation is tiny: count its record, event and result, too
+    bool alert = rule->command_case == WF__COMMAND__REQUEST_TRIGGER_ALERT;
+    if (takes_access_away(rule->command_case))
+        return who->role == WF__ROLE__ADMIN ||
+               wf_visits_reserve(api->visits, WF_RESERVE_REVOCATIONS, g_str_hash(who->share),
+                                 bytes + KEPT_BESIDE);
+    return wf_rule_is_of(rule, "ClusterService") ||
+           (wf_rule_is_of(rule, "AlertService") &&
+            wf_visits_reserve(api->visits, alert ? WF_RESERVE_ALERTS : WF_RESERVE_ANSWERS,
+                              g_str_hash(who->share), bytes));
+}
+
+static struct wf_ask *build(struct wf_api *api, struct wf_call *call, const struct wf_rule *rule,
+                            const struct wf_principal *who, const struct wf_write_extra *x,
+                            struct write *w)
+{
+    struct wf_command c;
+    char id[WF_ASSIGNED_ID_SIZE];
+    uint8_t hash[WF_HASH_SIZE];
+    wf_command_init(&c, rule->command_case, x->body);
+    // Grants rest on the certificate's serial. Notes come in thousands, and make none.
+    bool note = rule->command_case == WF__COMMAND__REQUEST_ADD_NOTE;
+    wf_write_caller(api, who, note ? NULL : wf_call_peer(call), &c.caller);
+    wf_date_command(&c.m, wf_api_date(api, wf_call_http(call)));
+    struct wf_zone_clock clock;
+    c.m.clock = wf_clock_for(api, x->body, &clock);
+    c.m.request_id =
+        x->request_id ? x->request_id : wf_field_text(wf_call_request(call), "request_id");
+    if (!*c.m.request_id) {
+        c.m.request_id = wf_assign_id(api, id);
+        c.m.request_id_assigned = true;
+    } else {
+        if (fingerprint(api, rule->path, x->secret ? x->body : wf_call_request(call), hash) !=
+            WF_OK)
+            return NULL;
+        c.m.fingerprint = (ProtobufCBinaryData){sizeof hash, hash};
+    }
+    c.m.plan = (Wf__SchedulePlan *)(uintptr_t)x->plan;
+    struct wf_view view;
+    if (wf_rule_is_of(rule, "AlertService") || wf_rule_is_of(rule, "ContactService")) {
+        wf_board_view(api->o.port->board, &view);
+        c.m.sender = *view.leader ? view.leader : api->o.node;
+    }
+    struct wf_ask *ask = wf_ask_command(&c, on_done, w);
+    if (ask)
+        ask->own = may_use_reserve(api, rule, who, ask->command.len);
+    return ask;
+}
+
+// Refuses a request that uses a new method, field or enum value before the cluster has migrated.
+static int check_schema(struct wf_api *api, const struct wf_rule *rule,
+                        const ProtobufCMessage *request, struct wf_err *err)
+{
+    int schema = api->o.port->board->schema;
+    if (schema >= WF_SCHEMA_VERSION)
+        return WF_OK;
+    WF_SCOPED_BUF(packed, WF_MESSAGE_MAX);
+    if (wf_wire_pack(&packed, request) != WF_OK)
+        return wf_fail_reason(err, WF_RESOURCE_EXHAUSTED, WF_WHY_NO_MEMORY, "out of memory");
+    const char *newer =
+        wf_proto_is_released(wf__command__descriptor.name, (uint64_t)rule->command_case)
+            ? wf_proto_downgrade(request->descriptor, packed.data, packed.len).newer
+            : rule->path;
+    if (!newer)
+        return WF_OK;
+    return wf_fail_reason(err, WF_FAILED_PRECONDITION, WF_WHY_UPGRADE_PENDING,
+                          "%s needs schema version %d and the cluster is at %d: finish the upgrade "
+                          "first (`watchfire cluster status` shows each node's version)",
+                          newer, WF_SCHEMA_VERSION, schema);
+}
+
+void wf_write_with(struct wf_api *api, struct wf_call *call, const struct wf_rule *rule,
+                   const struct wf_principal *who, const struct wf_write_extra *x)
+{
+    WF_ASSERT(rule->command_case != 0);
+    struct wf_err held;
+    // The command says that the certificate is good now, and the call may have waited.
+    if ((!*who->token_id && wf_call_peer(call)->kind == WF_ID_REVOKED &&
+         wf_credential_of_peer(&(struct wf_credential){0}, wf_call_peer(call), &held) != WF_OK) ||
+        check_schema(api, rule, wf_call_request(call), &held) != WF_OK ||
+        wf_check_allowance(who, rule->command_case, wf_api_time(api), &held) != WF_OK) {
+        wf_api_fail(api, call, &held);
+        free(x->extra);
+        return;
+    }
+    struct write *w = malloc(sizeof *w);
+    struct wf_ask *ask = w ? build(api, call, rule, who, x, w) : NULL;
+    if (ask && ask->command.len > WF_COMMAND_MAX) {
+        wf_call_refuse(call, WF_INVALID_ARGUMENT, WF_WHY_TOO_LONG,
+                       "the request is longer than a command may be: %d bytes", WF_COMMAND_MAX);
+        wf_ask_free(ask);
+        free(x->extra);
+        free(w);
+        return;
+    }
+    struct wf_port *port =
+        wf_spools_call(api, rule->command_case, wf_call_request(call)) ? api->o.spool : api->o.port;
+    if (wf_api_ask_at(api, port, call, ask) != WF_OK) {
+        free(x->extra);
+        free(w);
+        return;
+    }
+    *w = (struct write){.api = api,
+                        .call = wf_call_ref(call),
+                        .x = *x,
+                        .cost = wf_turns_cost(call),
+                        .wakes = rule->command_case == WF__COMMAND__REQUEST_TRIGGER_ALERT ||
+                                 rule->command_case == WF__COMMAND__REQUEST_CALL_PEOPLE,
+                        .settle = wf_rule_is_of(rule, "AccessService") ||
+                                  wf_rule_is_of(rule, "SessionService")};
+    wf_turns_begin(api->turns, w->cost);
+}
+
+// An alert is never refused for its size. The state machine would cut it in the same way.
+static void write_large_alert(struct wf_api *api, struct wf_call *call, const struct wf_rule *rule,
+                              const struct wf_principal *who)
+{
+    Wf__TriggerAlertRequest r = *(const Wf__TriggerAlertRequest *)wf_call_request(call);
+    struct wf_arena a;
+    wf_arena_init_sure(&a);
+    if (r.signal)
+        r.signal = (api->o.port->board->schema >= WF_SCHEMA_3 ? wf_signal_fit
+                                                              : wf_signal_fit_v2)(&a, r.signal);
+    wf_write_with(api, call, rule, who, &(struct wf_write_extra){.body = &r.base});
+    wf_arena_free(&a);
+}
+
+void wf_write(struct wf_api *api, struct wf_call *call, const struct wf_rule *rule,
+              const struct wf_principal *who)
+{
+    const ProtobufCMessage *request = wf_call_request(call);
+    if (rule->command_case == WF__COMMAND__REQUEST_TRIGGER_ALERT &&
+        protobuf_c_message_get_packed_size(request) > WF_SIGNAL_BYTES)
+        write_large_alert(api, call, rule, who);
+    else
+        wf_write_with(api, call, rule, who, &(struct wf_write_extra){.body = request});
+}

@@ -1,0 +1,214 @@
+// SPDX-License-Identifier: Apache-2.0
+#include "api/http/intake.h"
+
+#include <openssl/rand.h>
+#include <stdlib.h>
+#include <string.h>
+#include <sys/param.h>
+
+#include "api/core/fetches.h"
+#include "api/core/visit.h"
+#include "base/telemetry/log.h"
+#include "base/telemetry/log_limit.h"
+#include "intake/intake.h"
+#include "state/paging.h"
+
+enum { KEYS = 1024, FRESH_BYTES = 16 };
+static const wf_mono_ns KEY_NS = 1000000000;
+
+struct wf_intakes {
+    // Keys that the state has found good. Each holds until anybody's access changes, and for a
+    // second at most. The state machine checks each command anyway.
+    struct good_key {
+        uint8_t hash[WF_HASH_SIZE];
+        uint64_t access; // the board's, before the lookup
+        wf_mono_ns until;
+    } keys[KEYS];
+    // Drawing a few random bytes costs nearly as much as drawing many.
+    uint8_t random[64 * FRESH_BYTES];
+    size_t random_left;
+    struct wf_past_ends past_ends;
+    struct wf_seldom skewed;
+};
+
+struct wf_intakes *wf_intakes_new(void)
+{
+    return calloc(1, sizeof(struct wf_intakes));
+}
+
+// Returns the key's place, or the older one of the two that it may have.
+static struct good_key *place_of(struct wf_intakes *all, const uint8_t hash[WF_HASH_SIZE])
+{
+    struct good_key *k = &all->keys[(hash[0] << 8 | hash[1]) % (KEYS / 2) * 2];
+    for (int i = 0; i < 2; i++)
+        if (memcmp(k[i].hash, hash, WF_HASH_SIZE) == 0)
+            return &k[i];
+    return &k[k[1].until < k[0].until];
+}
+
+// Like wf_state_routing_key(). Each entry empties the reader's cache, so a lookup reads the file.
+static int check_key(struct wf_api *api, const uint8_t hash[WF_HASH_SIZE], bool *spent,
+                     struct wf_err *err)
+{
+    struct good_key *k = place_of(api->intakes, hash);
+    uint64_t access = api->o.port->board->access;
+    *spent = false;
+    if (memcmp(k->hash, hash, WF_HASH_SIZE) == 0 && k->access == access &&
+        wf_api_now(api) < k->until)
+        return WF_OK;
+    int rc = wf_state_routing_key(api->reader, hash, wf_api_time(api), spent, err);
+    if (rc == WF_OK && !*spent) {
+        *k = (struct good_key){.access = access, .until = wf_api_now(api) + KEY_NS};
+        memcpy(k->hash, hash, WF_HASH_SIZE);
+    }
+    return rc;
+}
+
+// Returns a key for an alert that comes without one. NULL: OpenSSL has failed.
+static const char *fresh_key(struct wf_intakes *all, char out[2 * FRESH_BYTES + 1])
+{
+    if (all->random_left == 0) {
+        if (RAND_bytes(all->random, sizeof all->random) != 1)
+            return NULL;
+        all->random_left = sizeof all->random;
+    }
+    all->random_left -= FRESH_BYTES;
+    return wf_hex(all->random + all->random_left, FRESH_BYTES, out);
+}
+
+struct admission {
+    struct wf_visit *visit;
+    uint8_t hash[WF_HASH_SIZE];
+    bool spent;
+};
+
+static int admit(void *ctx, const char *routing_key, struct wf_err *err)
+{
+    struct admission *a = ctx;
+    struct wf_visit *v = a->visit;
+    wf_hash_pair(routing_key, strlen(routing_key), "", 0, a->hash);
+    int rc = check_key(v->api, a->hash, &a->spent, err);
+    if (rc == WF_OK)
+        memcpy(&v->sender, a->hash, sizeof v->sender);
+    else if (!v->note)
+        v->note = wf_arena_text(&v->http->arena, routing_key); // for the second look
+    return rc;
+}
+
+// Leaves out what the cluster knows already. Only a node that has caught up can tell.
+static int keep_news(struct admission *a, struct wf_intake *in, struct wf_err *err)
+{
+    struct wf_api *api = a->visit->api;
+    size_t all = in->n_items;
+    int rc = wf_state_news(api->reader, a->hash, wf_api_time(api), in->items, &in->n_items, err);
+    bool left_out = in->n_items < all;
+    for (size_t i = 0; i < in->n_items; i++)
+        left_out = left_out || in->items[i]->action == WF__INTAKE_ACTION__RENEW;
+    return rc == WF_OK && left_out && !a->visit->current
+               ? wf_fail(err, WF_NOT_FOUND, "the node must catch up")
+               : rc;
+}
+
+static int fetch(void *ctx, const char *url, struct wf_bytes *body)
+{
+    return wf_fetch(((struct admission *)ctx)->visit, url, body);
+}
+
+static int begin(struct wf_visit *v, struct wf_err *err)
+{
+    const struct wf_protocol *protocol = wf_request_route(v->http)->with;
+    Wf__IntakeCommand c = WF__INTAKE_COMMAND__INIT;
+    struct admission a = {.visit = v};
+    char fresh[2 * FRESH_BYTES + 1];
+    // All that have waited for the node to catch up begin again at once: parse no stranger's body.
+    if (v->note && admit(&a, v->note, err) != WF_OK)
+        return (int)err->code;
+    if (!fresh_key(v->api->intakes, fresh))
+        return wf_fail(err, WF_INTERNAL, "no random numbers from OpenSSL");
+    wf_unix_ms now = wf_api_time(v->api), other = wf_api_other_time(v->api);
+    struct wf_intake in = {.arena = v->arena,
+                           .parts = v->parts,
+                           .query = wf_exchange_query(v->http->ex),
+                           .authorization = wf_request_header(v->http, "authorization"),
+                           .body = {v->http->body.data, v->http->body.len},
+                           .content_type = wf_request_header(v->http, "content-type"),
+                           .content_encoding = wf_request_header(v->http, "content-encoding"),
+                           .body_max = wf_request_route(v->http)->body_max,
+                           .body_skipped = wf_request_body_skipped(v->http),
+                           .schema_2 = v->api->o.port->board->schema < WF_SCHEMA_3,
+                           .fresh = fresh,
+                           .now = MIN(now, other),
+                           .doubt_ms = MAX(now, other) - MIN(now, other),
+                           .past_ends = &v->api->intakes->past_ends,
+                           .admit = admit,
+                           .fetch = fetch,
+                           .ctx = &a};
+    int rc = protocol->read(&in, err);
+    if (rc != WF_OK && wf_intake_report_refusal(&in, err) &&
+        (v->kept = wf_arena_alloc(&v->http->arena, sizeof *err))) {
+        *(struct wf_err *)v->kept = *err; // the sender gets it once that alert is stored
+        rc = WF_OK;
+    }
+    uint64_t before;
+    if (in.skewed && wf_seldom(&v->api->intakes->skewed, wf_api_now(v->api) / 1000000, &before))
+        wf_log(
+            WF_LOG_ERROR,
+            "Prometheus fires alerts whose endsAt has passed, so they page two repeats late: its "
+            "clock is behind, or the cluster's time is ahead",
+            "times_not_logged", wf_log_u(before), NULL);
+    if (rc == WF_OK && in.repeats && !v->alone)
+        rc = keep_news(&a, &in, err);
+    if (rc == WF_OK && a.spent)
+        rc = wf_spent_key_takes(in.items, in.n_items, err);
+    if (rc == WF_OK && !(v->note = wf_arena_text(&v->http->arena, in.key ? in.key : "")))
+        rc = wf_fail(err, WF_INTERNAL, "out of memory");
+    c.key_hash = (ProtobufCBinaryData){sizeof a.hash, a.hash};
+    if (rc == WF_OK && v->alone)
+        c.key_maker = wf_state_key_maker(v->api->reader, a.hash, v->arena);
+    for (size_t i = 0; rc == WF_OK && i < in.n_items; i += c.n_items) {
+        c.items = in.items + i;
+        c.n_items = wf_intake_batch(c.items, in.n_items - i);
+        rc = wf_visit_add(v, WF__COMMAND__REQUEST_INTAKE, &c, (unsigned)c.n_items, err);
+    }
+    return rc;
+}
+
+static void answer(struct wf_api *api, struct wf_request *r, const char *key,
+                   const struct wf_err *err)
+{
+    const struct wf_protocol *protocol = wf_request_route(r)->with;
+    wf_buf_reset(&api->scratch);
+    int status = protocol->answer(key, err, &api->scratch);
+    if (status == 429 || status >= 500)
+        wf_metric_add(api->m.intake_put_off, 1);
+    else
+        wf_metric_add(err ? api->m.intake_refused : api->m.intake_accepted, 1);
+    wf_visit_reply(api, r, status, protocol->type);
+}
+
+static void end(struct wf_visit *v, const struct wf_err *err)
+{
+    struct wf_err too_long;
+    err = err ? err : v->kept;
+    if (err && wf_request_body_skipped(v->http) && wf_reason_is(err->reason, WF_WHY_UNKNOWN_KEY)) {
+        wf_fail_reason(&too_long, WF_INVALID_ARGUMENT, WF_WHY_TOO_LONG,
+                       "the body is larger than %zu bytes", v->http->body_max);
+        err = &too_long;
+    }
+    answer(v->api, v->http, err ? "" : v->note, err);
+}
+
+void wf_take_in(void *api, struct wf_request *r, const char *const *parts)
+{
+    static const struct wf_visit_kind kind = {.begin = begin, .end = end, .alerts = true};
+    wf_visit_run(api, r, parts, &kind);
+}
+
+void wf_intake_refuse(struct wf_api *api, struct wf_request *r, const struct wf_err *err)
+{
+    // A ping counts without its body, and an alert that is too large is reported.
+    if (wf_reason_is(err->reason, WF_WHY_TOO_LONG))
+        wf_request_skip_body(r);
+    else
+        answer(api, r, "", err);
+}

@@ -1,0 +1,16 @@
+// SPDX-License-Identifier: Apache-2.0
+// The routes of monitoring systems. A row's `with` is its struct wf_protocol. Front thread.
+#ifndef WF_API_INTAKE_H
+#define WF_API_INTAKE_H
+
+#include "api/core/context.h"
+
+// What a front keeps for these routes; free() it. NULL: out of memory.
+struct wf_intakes *wf_intakes_new(void);
+
+// The function of such a row.
+void wf_take_in(void *api, struct wf_request *r, const char *const *parts);
+// Answers a request for such a row with an error, as its protocol has it.
+void wf_intake_refuse(struct wf_api *api, struct wf_request *r, const struct wf_err *err);
+
+#endif

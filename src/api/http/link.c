@@ -1,0 +1,203 @@
+// SPDX-License-Identifier: Apache-2.0
+#include "api/http/link.h"
+
+#include <string.h>
+
+#include "api/core/zones.h"
+#include "api/services/vitals.h"
+#include "http/url.h"
+#include "proto/arena.h"
+#include "replies/link_page.h"
+#include "state/core/methods.h"
+#include "state/paging.h"
+#include "state/paging/spool/spooled.h"
+
+int wf_link_delivery(struct wf_visit *v, const Wf__Delivery **out, struct wf_err *err)
+{
+    const struct wf_pager_key *key = v->api->o.pager_key;
+    if (!key)
+        return wf_fail(err, WF_UNAVAILABLE, "this node does not have the pager's key");
+    uint64_t page = wf_page_token_number(v->parts[0]);
+    int rc = wf_state_delivery(v->api->reader, page, out, err);
+    // Even a node that has caught up lacks a page that is still in another node's spool. The
+    // signature cannot be checked without the page.
+    if (rc == WF_NOT_FOUND && v->current && page >= WF_PROVISIONAL && page < 10 * WF_PROVISIONAL)
+        return wf_fail(err, WF_UNAVAILABLE, "this page has not reached the cluster yet");
+    if (rc == WF_NOT_FOUND ||
+        (rc == WF_OK && !wf_page_token_ok(key, v->parts[0], (*out)->page->key)))
+        return wf_fail(err, WF_NOT_FOUND, "no page has this link");
+    if (rc == WF_OK)
+        v->sender = (*out)->page->contact;
+    return rc;
+}
+
+const char *wf_link_said(struct wf_visit *v)
+{
+    if (v->response.len == 0)
+        return "";
+    const Wf__AnswerResult *r = wf_arena_unpack(v->arena, &wf__answer_result__descriptor,
+                                                v->response.len, v->response.data);
+    return r ? r->text : "";
+}
+
+static int expired(struct wf_err *err)
+{
+    return wf_fail_reason(err, WF_FAILED_PRECONDITION, WF_WHY_PAGE_EXPIRED, "the link has expired");
+}
+
+// A link ends with its person's access.
+static int check_person(struct wf_api *api, const char *user, struct wf_err *err)
+{
+    static const int kinds[] = {WF__ACTOR_KIND__USER, WF__ACTOR_KIND__SERVICE};
+    struct wf_principal who;
+    for (size_t i = 0; i < sizeof kinds / sizeof *kinds; i++) {
+        int rc = wf_state_certificate(api->reader, user, kinds[i], &who, err);
+        if (rc != WF_OK || wf_role_suffices(who.role, WF__ROLE__RESPONDER))
+            return rc;
+    }
+    return expired(err);
+}
+
+// A link that has expired shows nothing either: messages are kept and passed on.
+static int look_up(struct wf_visit *v, const Wf__Delivery **out, struct wf_err *err)
+{
+    int rc = wf_link_delivery(v, out, err);
+    if (rc != WF_OK)
+        return rc;
+    if (wf_api_expiry_time(v->api) >= (*out)->answerable_ms)
+        return expired(err);
+    rc = check_person(v->api, wf_arena_text(v->arena, (*out)->page->user), err);
+    return rc == WF_OK ? wf_link_delivery(v, out, err) : rc; // the reader was used meanwhile
+}
+
+static const char *word_of(struct wf_visit *v)
+{
+    const char *fixed = wf_request_route(v->http)->with, *form = wf_buf_cstr(&v->http->body);
+    char *word;
+    size_t len;
+    if (fixed)
+        return fixed;
+    if (!form || wf_url_param(form, "do", v->arena, &word, &len, NULL) != WF_OK || !word)
+        return "";
+    return word;
+}
+
+static bool acts(const struct wf_visit *v)
+{
+    return strcmp(wf_request_route(v->http)->method, "POST") == 0;
+}
+
+static int begin(struct wf_visit *v, struct wf_err *err)
+{
+    Wf__AnswerCommand c = WF__ANSWER_COMMAND__INIT;
+    const Wf__Delivery *d = NULL;
+    int rc = look_up(v, &d, err);
+    if (rc != WF_OK || !acts(v))
+        return rc;
+    c.page = d->page->number;
+    const char *word = word_of(v);
+    c.call_commander = strcmp(word, WF_LINK_COMMANDER) == 0;
+    if (c.call_commander && d->commander_callable)
+        return wf_visit_add(v, WF__COMMAND__REQUEST_ANSWER, &c, 1, err);
+    if (c.call_commander) {
+        v->note = "No new call was made.";
+        return WF_OK;
+    }
+    c.answer = wf_link_page_answer(word);
+    c.no_action = strcmp(word, WF_LINK_NO_ACTION) == 0;
+    if (!c.answer)
+        return wf_fail(err, WF_INVALID_ARGUMENT, "'do' must be ack, resolve, escalate or snooze");
+    // What would change nothing stays out of the log, so that a link cannot fill it.
+    if (d->page->kind != WF__PAGE_KIND__ALERT || !d->alert)
+        return WF_OK;
+    if (!(d->page->answers & (1u << c.answer | 1u << WF__ANSWER__RESOLVE)))
+        return wf_visit_add(v, WF__COMMAND__REQUEST_ANSWER, &c, 1, err);
+    // The button of an app shows only the status.
+    if (c.answer == WF__ANSWER__ACKNOWLEDGE && d->alert->state == WF__ALERT_STATE__TRIGGERED)
+        return wf_fail(err, WF_ABORTED, "this link was used before: take that of a newer page");
+    v->note = "This link has had its answer.";
+    return WF_OK;
+}
+
+static int put_failure(struct wf_buf *out, const struct wf_err *err)
+{
+    if (wf_reason_is(err->reason, WF_WHY_PAGE_EXPIRED)) {
+        wf_link_page_plain(out, "This link has expired",
+                           "Use the link of a newer page, or the command line.");
+        return 410;
+    }
+    if (err->code == WF_NOT_FOUND) {
+        wf_link_page_plain(out, "This link is not known",
+                           "A part of it may be missing. Open it from the message again.");
+        return 404;
+    }
+    wf_link_page_plain(out, "Try again",
+                       "This node cannot check the link yet. Reload the page in a few seconds, or "
+                       "use the console or the command line.");
+    return 503;
+}
+
+static int read_beside(struct wf_api *api, const Wf__Delivery *d, struct wf_beside *b,
+                       struct wf_err *err)
+{
+    const int64_t half_year = 183 * 86400000LL;
+    wf_unix_ms now = wf_api_time(api);
+    int rc = wf_state_beside(api->reader, d, now, b, err);
+    if (rc == WF_OK && b->time_zone &&
+        wf_zone_read(b->time_zone, now - half_year, now + half_year, &b->zone, NULL) != WF_OK)
+        b->time_zone = NULL;
+    return rc;
+}
+
+static int put_page(struct wf_visit *v, const struct wf_err *err, struct wf_buf *out)
+{
+    const char *notice = v->note ? v->note : wf_link_said(v);
+    const Wf__Delivery *d = NULL;
+    struct wf_beside beside;
+    struct wf_err why;
+    if (wf_api_fenced(v->api, &why) || look_up(v, &d, &why) != WF_OK ||
+        (d->alert && read_beside(v->api, d, &beside, &why) != WF_OK) ||
+        wf_vitals_read(v->api, v->arena, beside.health, &beside.n_health, &why) != WF_OK) {
+        if (why.code == WF_NOT_FOUND) // if begin() found the page, its spool is being merged
+            why.code = WF_UNAVAILABLE;
+        return put_failure(out, err ? err : &why);
+    }
+    if (err && err->code == WF_UNAVAILABLE && acts(v))
+        notice = "Your answer is not confirmed. Try again.";
+    else if (err)
+        notice = wf_arena_printf(v->arena, "Nothing was done: %s", err->msg);
+    else if (v->spooled)
+        notice = wf_arena_printf(v->arena, "%s. There is no quorum: other regions may not know it.",
+                                 notice);
+    else if (!v->current && !*notice)
+        notice = "This node is out of touch with its cluster. What it shows may be old.";
+    if (d->alert)
+        wf_link_page(out, d, &beside, wf_api_time(v->api), notice);
+    else
+        wf_link_page_plain(out, "The link works", "This message has no alert to answer.");
+    return err ? wf_http_status((int)err->code) : 200;
+}
+
+static void end(struct wf_visit *v, const struct wf_err *err)
+{
+    struct wf_buf *out = &v->api->scratch;
+    wf_link_page_policy(out);
+    const char *policy = wf_buf_cstr(out);
+    wf_request_set_header(v->http, "content-security-policy",
+                          policy ? policy : "default-src 'none'");
+    wf_request_set_header(v->http, "referrer-policy", "no-referrer");
+    // ntfy's web app reads the response to its button. The link is the only credential.
+    if (acts(v))
+        wf_request_set_header(v->http, "access-control-allow-origin", "*");
+    wf_buf_reset(out);
+    int status = put_page(v, err, out);
+    if (status == 503)
+        wf_request_set_header(v->http, "retry-after", "2");
+    wf_visit_reply(v->api, v->http, status, "text/html; charset=utf-8");
+}
+
+void wf_link_visit(void *api, struct wf_request *r, const char *const *parts)
+{
+    static const struct wf_visit_kind kind = {begin, end, .person = true, .shows = true};
+    wf_visit_run(api, r, parts, &kind);
+}

@@ -1,0 +1,295 @@
+// SPDX-License-Identifier: Apache-2.0
+#include "api/http/login.h"
+
+#include <glib.h>
+#include <openssl/crypto.h>
+#include <stdio.h>
+#include <string.h>
+
+#include "api/core/refusals.h"
+#include "api/core/write.h"
+#include "http/browser.h"
+#include "http/url.h"
+#include "login/login_page.h"
+#include "proto/arena.h"
+#include "proto/time.h"
+#include "state/core/allowance.h"
+#include "state/core/methods.h"
+#include "state/login.h"
+
+// --- the request ---
+
+static bool posts(const struct wf_request *r)
+{
+    return strcmp(wf_request_route(r)->method, "POST") == 0;
+}
+
+const char *wf_login_host(const struct wf_request *r)
+{
+    static const char signs[] =
+        "ABCDEFGHIJKLMNOPQRSTUVWXYZabcdefghijklmnopqrstuvwxyz0123456789-._:[]";
+    const char *host = r->ex ? wf_exchange_authority(r->ex) : "";
+    size_t n = strspn(host, signs);
+    return n > 0 && n <= WF_ADDRESS_MAX && host[n] == '\0' ? host : NULL;
+}
+
+const char *wf_login_param(struct wf_request *r, const char *name)
+{
+    const char *all = posts(r) ? wf_buf_cstr(&r->body) : r->ex ? wf_exchange_query(r->ex) : NULL;
+    char *value;
+    size_t len;
+    if (!all || wf_url_param(all, name, &r->arena, &value, &len, NULL) != WF_OK || !value)
+        return "";
+    return strlen(value) == len ? value : "";
+}
+
+const char *wf_login_next(const char *path)
+{
+    return wf_browser_own_path(path) ? path : "/";
+}
+
+static const char *next_of(struct wf_request *r)
+{
+    return wf_login_next(wf_login_param(r, "next"));
+}
+
+struct wf_login *wf_login_draw(struct wf_visit *v, struct wf_err *err)
+{
+    struct wf_login *l = wf_arena_alloc(&v->http->arena, sizeof *l);
+    char *browser = wf_arena_alloc(&v->http->arena, WF_BROWSER_NAME_SIZE);
+    if (!l || !browser || !wf_secret_draw(l->secret)) {
+        wf_fail(err, WF_INTERNAL, "no secret could be drawn");
+        return NULL;
+    }
+    wf_secret_hash("cookie", l->secret, WF_SECRET_TEXT, l->hash);
+    l->browser = wf_browser_name(wf_request_header(v->http, "user-agent"), browser);
+    v->note = l->secret;
+    return l;
+}
+
+// --- the answer ---
+
+// Forms need a policy for referrers under which a browser names its origin.
+static void reply(struct wf_api *api, struct wf_request *r, int status)
+{
+    WF_SCOPED_BUF(policy, 512);
+    wf_login_page_policy(&policy);
+    const char *text = wf_buf_cstr(&policy);
+    wf_request_set_header(r, "content-security-policy", text ? text : "default-src 'none'");
+    wf_request_set_header(r, "referrer-policy", "strict-origin");
+    wf_visit_reply(api, r, status, "text/html; charset=utf-8");
+}
+
+void wf_login_redirect(struct wf_api *api, struct wf_request *r, const char *to)
+{
+    wf_request_set_header(r, "location", to);
+    wf_buf_reset(&api->scratch);
+    wf_buf_putc(&api->scratch, '\n');
+    reply(api, r, 303);
+}
+
+// Returns who has a role by that credential, or NULL.
+static const char *name_by(struct wf_api *api, struct wf_arena *a,
+                           const struct wf_credential *shown, struct wf_err *err)
+{
+    const struct wf_principal *who;
+    if (wf_identify(api, shown, &who, err) != WF_OK ||
+        !wf_role_suffices(who->role, WF__ROLE__VIEWER))
+        return NULL;
+    return wf_arena_text(a, who->display_name);
+}
+
+// Adds what the browser has already. A cookie that has ended goes: it would hide the certificate.
+static void look_at_browser(struct wf_api *api, struct wf_request *r, struct wf_login_view *view)
+{
+    struct wf_bytes cookie = wf_browser_cookie(r->ex, WF_SESSION_COOKIE);
+    struct wf_credential shown = {.kind = 't'};
+    struct wf_err err = {.code = WF_OK};
+    if (cookie.len > 0) {
+        wf_secret_hash("cookie", cookie.data, cookie.len, shown.token);
+        view->session = name_by(api, &r->arena, &shown, &err);
+    }
+    if (wf_reason_is(err.reason, WF_WHY_TOKEN_REVOKED) ||
+        wf_reason_is(err.reason, WF_WHY_TOKEN_EXPIRED))
+        wf_request_set_header(r, "set-cookie", WF_SESSION_COOKIE_GONE);
+    if (wf_credential_of_peer(&shown, wf_request_peer(r), &err) == WF_OK)
+        view->certificate = name_by(api, &r->arena, &shown, &err);
+}
+
+static void show(struct wf_api *api, struct wf_request *r, struct wf_login_view *view, int status)
+{
+    struct wf_view cluster;
+    struct wf_arena a;
+    struct wf_err err;
+    wf_arena_init_sure(&a);
+    wf_board_view(api->o.port->board, &cluster);
+    view->cluster = api->o.cluster_name;
+    view->node = api->o.node;
+    view->no_quorum = !cluster.ready;
+    if (!cluster.fenced && r->ex) {
+        look_at_browser(api, r, view);
+        if (wf_state_oidc(api->reader, &a, &view->oidc, NULL, &err) != WF_OK)
+            view->oidc = NULL;
+    }
+    wf_buf_reset(&api->scratch);
+    wf_login_page(&api->scratch, view);
+    wf_arena_free(&a);
+    reply(api, r, status);
+}
+
+void wf_login_let_in(struct wf_visit *v, const char *next)
+{
+    const Wf__CreateLoginLinkResponse *made = wf_arena_unpack(
+        v->arena, &wf__create_login_link_response__descriptor, v->response.len, v->response.data);
+    char cookie[200];
+    if (!made || !made->session || !made->session->expires_at) {
+        wf_request_reply_text(v->http, 500, "the answer of the cluster cannot be read\n");
+        return;
+    }
+    wf_unix_ms left = wf_timestamp_ms(made->session->expires_at) - wf_api_time(v->api);
+    snprintf(cookie, sizeof cookie, WF_SESSION_COOKIE "=%s; Max-Age=%lld" WF_SESSION_COOKIE_RULES,
+             v->note, (long long)left / 1000);
+    wf_request_set_header(v->http, "set-cookie", cookie);
+    OPENSSL_cleanse(cookie, sizeof cookie);
+    wf_login_redirect(v->api, v->http, next);
+}
+
+void wf_login_turn_away(struct wf_visit *v, const struct wf_err *err, const char *next,
+                        const char *notice)
+{
+    struct wf_login_view view = {.next = next, .notice = notice};
+    struct wf_err why = *err;
+    if (why.code == WF_NOT_FOUND)
+        why.code = WF_UNAUTHENTICATED;
+    bool refused = why.code == WF_UNAUTHENTICATED || why.code == WF_PERMISSION_DENIED;
+    if (refused)
+        wf_refused(v->api, NULL, wf_request_route(v->http)->path, "", &why);
+    if (!notice && why.code == WF_UNAVAILABLE)
+        view.notice = "The cluster has not confirmed your login. Try again, or at another node.";
+    else if (!notice)
+        view.notice = wf_arena_printf(v->arena, "You are not logged in: %s.", why.msg);
+    show(v->api, v->http, &view,
+         refused                  ? 403
+         : why.code == WF_UNKNOWN ? 502
+                                  : wf_http_status((int)why.code));
+}
+
+void wf_on_login_page(void *api, struct wf_request *r, const char *const *parts)
+{
+    (void)parts;
+    show(api, r, &(struct wf_login_view){.next = next_of(r)}, 200);
+}
+
+// --- a token or a certificate ---
+
+static int read_credential(struct wf_request *r, struct wf_credential *shown, struct wf_err *err)
+{
+    if (strcmp(wf_login_param(r, "with"), "certificate") == 0)
+        return wf_credential_of_peer(shown, wf_request_peer(r), err);
+    char *token = wf_arena_text(&r->arena, wf_login_param(r, "token"));
+    if (!token || !*g_strstrip(token))
+        return wf_fail(err, WF_INVALID_ARGUMENT, "the token is missing");
+    *shown = (struct wf_credential){.kind = 't'};
+    wf_token_hash(token, shown->token);
+    return WF_OK;
+}
+
+static int begin_with_credential(struct wf_visit *v, struct wf_err *err)
+{
+    const struct wf_rule *rule = wf_rule_find(WF_METHOD_PATH(Session, CreateLoginLink));
+    Wf__CreateLoginLinkRequest request = WF__CREATE_LOGIN_LINK_REQUEST__INIT;
+    Wf__CreateSessionCommand c = WF__CREATE_SESSION_COMMAND__INIT;
+    const struct wf_principal *who;
+    struct wf_credential shown;
+    struct wf_login *l;
+    Wf__Caller caller;
+    int rc;
+    if ((rc = wf_browser_check(v->http->ex, true, err)) != WF_OK ||
+        (rc = read_credential(v->http, &shown, err)) != WF_OK ||
+        (rc = wf_identify(v->api, &shown, &who, err)) != WF_OK ||
+        (rc = wf_permit(rule, who, &request.base, err)) != WF_OK ||
+        (rc = wf_check_allowance(who, rule->command_case, wf_api_time(v->api), err)) != WF_OK)
+        return rc;
+    if (!(l = wf_login_draw(v, err)))
+        return WF_INTERNAL;
+    c.request = &request;
+    c.secret_hash = (ProtobufCBinaryData){sizeof l->hash, l->hash};
+    c.browser = l->browser;
+    c.certificate_ends = wf_request_peer(v->http)->ends;
+    wf_write_caller(v->api, who, wf_request_peer(v->http), &caller);
+    v->caller = &caller;
+    v->sender = g_str_hash(who->share);
+    rc = wf_visit_add(v, rule->command_case, &c, 1, err);
+    v->caller = NULL;
+    return rc;
+}
+
+static void end_with_credential(struct wf_visit *v, const struct wf_err *err)
+{
+    if (!err)
+        wf_login_let_in(v, next_of(v->http));
+    else
+        wf_login_turn_away(
+            v, err, next_of(v->http),
+            wf_reason_is(err->reason, WF_WHY_UNKNOWN_TOKEN)
+                ? "This cluster does not know that token. Paste all of it: it begins with wf_."
+                : NULL);
+}
+
+void wf_on_login(void *api, struct wf_request *r, const char *const *parts)
+{
+    static const struct wf_visit_kind kind = {begin_with_credential, end_with_credential,
+                                              .shows = true};
+    wf_visit_run(api, r, parts, &kind);
+}
+
+// --- a link ---
+
+// A GET only shows whose the link is: mail scanners and chats open links.
+static int begin_with_link(struct wf_visit *v, struct wf_err *err)
+{
+    Wf__OpenSessionCommand c = WF__OPEN_SESSION_COMMAND__INIT;
+    struct wf_principal who;
+    uint8_t hash[WF_HASH_SIZE];
+    struct wf_login *l;
+    int rc = posts(v->http) ? wf_browser_check(v->http->ex, true, err) : WF_OK;
+    wf_secret_hash("link", v->parts[0], strlen(v->parts[0]), hash);
+    if (rc == WF_OK)
+        rc = wf_state_token(v->api->reader, hash, wf_api_expiry_time(v->api), &who, err);
+    if (rc == WF_NOT_FOUND || rc == WF_UNAUTHENTICATED)
+        return wf_fail_reason(err, WF_NOT_FOUND, WF_WHY_UNKNOWN_TOKEN,
+                              "the link was used, or has expired");
+    if (rc != WF_OK)
+        return rc;
+    v->sender = g_str_hash(who.name);
+    if (!posts(v->http)) {
+        v->note = wf_arena_text(&v->http->arena, who.display_name);
+        return v->note ? WF_OK : wf_fail(err, WF_INTERNAL, "out of memory");
+    }
+    if (!(l = wf_login_draw(v, err)))
+        return WF_INTERNAL;
+    c.link_hash = (ProtobufCBinaryData){sizeof hash, hash};
+    c.secret_hash = (ProtobufCBinaryData){sizeof l->hash, l->hash};
+    c.browser = l->browser;
+    return wf_visit_add(v, WF__COMMAND__REQUEST_OPEN_SESSION, &c, 1, err);
+}
+
+static void end_with_link(struct wf_visit *v, const struct wf_err *err)
+{
+    const char *next = next_of(v->http);
+    if (err)
+        wf_login_turn_away(v, err, next,
+                           err->code == WF_NOT_FOUND
+                               ? "This link was used, or has expired. Each link works once."
+                               : NULL);
+    else if (posts(v->http))
+        wf_login_let_in(v, next);
+    else
+        show(v->api, v->http, &(struct wf_login_view){.next = next, .link = v->note}, 200);
+}
+
+void wf_on_login_link(void *api, struct wf_request *r, const char *const *parts)
+{
+    static const struct wf_visit_kind kind = {begin_with_link, end_with_link, .shows = true};
+    wf_visit_run(api, r, parts, &kind);
+}

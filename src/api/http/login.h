@@ -1,0 +1,47 @@
+// SPDX-License-Identifier: Apache-2.0
+// The pages below /login, where a browser trades a link, a token or its certificate for the cookie
+// of a session (docs/login.md). They are visits, and no rows for outsiders. Front thread.
+#ifndef WF_API_LOGIN_H
+#define WF_API_LOGIN_H
+
+#include "api/core/authorize.h"
+#include "api/core/visit.h"
+
+#define WF_SESSION_COOKIE_RULES "; Path=/; Secure; HttpOnly; SameSite=Strict"
+#define WF_SESSION_COOKIE_GONE  WF_SESSION_COOKIE "=; Max-Age=0" WF_SESSION_COOKIE_RULES
+
+void wf_on_login_page(void *api, struct wf_request *r, const char *const *parts);
+void wf_on_login(void *api, struct wf_request *r, const char *const *parts);
+void wf_on_login_link(void *api, struct wf_request *r, const char *const *parts);
+
+// --- for each way in ---
+
+// Returns host and port as the client has named them. NULL if they are unfit for an address.
+const char *wf_login_host(const struct wf_request *r);
+
+// Returns a parameter of the query, or of the form that was posted; "" if there is none. In memory
+// of the request.
+const char *wf_login_param(struct wf_request *r, const char *name);
+// Returns the path if it is one of our own, else "/".
+const char *wf_login_next(const char *path);
+
+// What a command that opens a session needs. It lasts as long as the request.
+struct wf_login {
+    char secret[WF_SECRET_TEXT + 1]; // for the cookie
+    uint8_t hash[WF_HASH_SIZE];
+    const char *browser;
+};
+// For begin(): draws it. Returns NULL with *err set if that fails.
+struct wf_login *wf_login_draw(struct wf_visit *v, struct wf_err *err);
+
+// For end(): sets the cookie of the session that the visit's command has opened, and sends the
+// browser on.
+void wf_login_let_in(struct wf_visit *v, const char *next);
+// For end(): shows the ways in again, with what went wrong. The audit gets a refusal.
+// WF_UNKNOWN is a provider's fault.
+void wf_login_turn_away(struct wf_visit *v, const struct wf_err *err, const char *next,
+                        const char *notice);
+// Sends the browser to another address.
+void wf_login_redirect(struct wf_api *api, struct wf_request *r, const char *to);
+
+#endif

@@ -1,0 +1,400 @@
+// SPDX-License-Identifier: Apache-2.0
+#include "api/http/oidc.h"
+
+#include <glib.h>
+#include <openssl/crypto.h>
+#include <string.h>
+
+#include "api/core/fetches.h"
+#include "api/http/login.h"
+#include "base/text/base64.h"
+#include "http/browser.h"
+#include "intake/intake.h"
+#include "login/oidc.h"
+#include "state/core/allowance.h"
+#include "state/core/methods.h"
+#include "state/login.h"
+
+// The browser comes back from another site, and would not send a Strict cookie.
+#define COOKIE       "__Host-watchfire-oidc"
+#define COOKIE_RULES "; Path=/; Secure; HttpOnly; SameSite=Lax"
+// A browser that has logged in here keeps its user's number, signed. That opens no session: it only
+// keeps the next login apart from those of strangers.
+#define KNOWN "__Host-watchfire-known"
+
+// Seconds: for a person to log in at the provider; for which its documents count; and after which
+// its keys are fetched again for a token that none of them has signed.
+enum { FLOW_S = 900, GOOD_S = 600, KEYS_AGAIN_S = 2 };
+enum { KNOWN_S = 400 * 86400 }; // as long as browsers allow
+
+// One request of a login. begin() runs anew after each wait, so this lasts as long as the request.
+struct flow {
+    char secret[WF_SECRET_TEXT + 1];
+    const char *next;
+    const char *to;               // the address at the provider
+    uint64_t known;               // the user's number in the cookie KNOWN; 0: a stranger
+    bool counted;                 // against the rate of that user, or of the address
+    struct wf_oidc_tokens tokens; // a code is good once
+    const char *user;
+    uint64_t revision; // of the settings with which the code was redeemed
+};
+
+// What one run of begin() works with.
+struct step {
+    struct wf_visit *v;
+    struct flow *flow;
+    const Wf__Oidc *o;
+    struct wf_bytes sealed;
+    struct wf_oidc_provider provider;
+};
+
+static int no_memory(struct wf_err *err)
+{
+    return wf_fail(err, WF_INTERNAL, "out of memory");
+}
+
+static const char *escaped(struct step *s, const char *text)
+{
+    char *e = g_uri_escape_string(text, NULL, false);
+    const char *copy = wf_arena_text(s->v->arena, e);
+    g_free(e);
+    return copy;
+}
+
+static const char *url_text(struct step *s, const uint8_t hash[WF_HASH_SIZE])
+{
+    return wf_base64_url(hash, WF_HASH_SIZE, wf_arena_alloc(s->v->arena, WF_SECRET_TEXT + 1));
+}
+
+// Returns the login's "state", "nonce" or "verifier". None of them tells the others.
+static const char *derived(struct step *s, const char *purpose)
+{
+    uint8_t hash[WF_HASH_SIZE];
+    wf_secret_hash(purpose, s->flow->secret, WF_SECRET_TEXT, hash);
+    return url_text(s, hash);
+}
+
+// The client names the host. The provider sends codes only to addresses that it was told.
+static const char *callback_of(struct step *s)
+{
+    const char *host = wf_login_host(s->v->http);
+    return escaped(s, wf_arena_printf(s->v->arena, "https://%s" WF_OIDC_CALLBACK,
+                                      host ? host : s->v->api->o.advertise));
+}
+
+// Returns an error also while the answer is awaited.
+static int ask(struct step *s, const struct wf_dispatch *d, unsigned good_s, struct wf_fetched *got,
+               struct wf_err *err)
+{
+    *got = wf_fetch_for_login(s->v, s->flow->known, d, good_s);
+    if (got->status > 0)
+        return WF_OK;
+    return wf_fail(err, WF_UNKNOWN, "%s has no answer from the provider: %s", s->v->api->o.node,
+                   got->failure ? got->failure : "too many logins are under way");
+}
+
+static int get(struct step *s, const struct wf_dispatch *d, unsigned good_s, const char *what,
+               struct wf_bytes *body, struct wf_err *err)
+{
+    struct wf_fetched got;
+    int rc = ask(s, d, good_s, &got, err);
+    *body = got.body;
+    return rc != WF_OK || got.status == 200
+               ? rc
+               : wf_fail(err, WF_UNKNOWN, "the provider has answered %d when asked for %s",
+                         got.status, what);
+}
+
+static int read_settings(struct step *s, struct wf_err *err)
+{
+    int rc = wf_state_oidc(s->v->api->reader, s->v->arena, &s->o, &s->sealed, err);
+    return rc != WF_OK || s->o
+               ? rc
+               : wf_fail(err, WF_NOT_FOUND, "this cluster has no OpenID Connect provider");
+}
+
+static int discover(struct step *s, struct wf_err *err)
+{
+    const char *issuer = s->o->issuer;
+    struct wf_dispatch d = {.kind = WF_DISPATCH_HTTP};
+    struct wf_bytes body;
+    d.url = wf_arena_printf(s->v->arena, "%s%s.well-known/openid-configuration", issuer,
+                            g_str_has_suffix(issuer, "/") ? "" : "/");
+    int rc = get(s, &d, GOOD_S, "its discovery document", &body, err);
+    return rc == WF_OK ? wf_oidc_read_discovery(body, issuer, s->v->arena, &s->provider, err) : rc;
+}
+
+// No page has the key KNOWN, so neither token passes for the other.
+static uint64_t known_user(struct wf_visit *v)
+{
+    struct wf_bytes cookie = wf_browser_cookie(v->http->ex, KNOWN);
+    const char *token = cookie.len ? wf_arena_copy(v->arena, cookie.data, cookie.len) : "";
+    return wf_page_token_ok(v->api->o.pager_key, token, KNOWN) ? wf_page_token_number(token) : 0;
+}
+
+static void make_known(struct wf_visit *v, const char *user)
+{
+    const struct wf_pager_key *key = v->api->o.pager_key;
+    char token[WF_PAGE_TOKEN_SIZE];
+    if (key)
+        wf_request_set_header(
+            v->http, "set-cookie",
+            wf_arena_printf(v->arena, KNOWN "=%s; Max-Age=%d" COOKIE_RULES,
+                            wf_page_token(key, g_str_hash(user) + 1ull, KNOWN, token), KNOWN_S));
+}
+
+// Strangers that wait for the provider are one sender, apart from other strangers.
+static uint64_t sender_of(const struct flow *f)
+{
+    return f && f->known ? f->known : g_str_hash(COOKIE);
+}
+
+// Returns NULL if out of memory.
+static struct flow *flow_of(struct wf_visit *v)
+{
+    struct flow *f = v->kept;
+    if (!f && (v->kept = f = wf_arena_alloc(&v->http->arena, sizeof *f)))
+        *f = (struct flow){.next = "/", .known = known_user(v)};
+    v->sender = sender_of(f);
+    return f;
+}
+
+// --- to the provider ---
+
+static const char *scopes_of(struct step *s)
+{
+    const char *joined = s->o->n_scopes > 0 ? "openid" : "openid email profile";
+    for (size_t i = 0; i < s->o->n_scopes; i++)
+        joined = wf_arena_printf(s->v->arena, "%s %s", joined, s->o->scopes[i]);
+    return escaped(s, joined);
+}
+
+static int begin_leaving(struct wf_visit *v, struct wf_err *err)
+{
+    struct step s = {.v = v, .flow = flow_of(v)};
+    uint8_t challenge[WF_HASH_SIZE];
+    int rc;
+    if (!s.flow || !wf_secret_draw(s.flow->secret))
+        return no_memory(err);
+    s.flow->next = wf_login_next(wf_login_param(v->http, "next"));
+    // The provider may ask nothing, and another site could then open sessions without end.
+    if (wf_browser_origin(v->http->ex) == WF_ORIGIN_FOREIGN)
+        return wf_fail(err, WF_PERMISSION_DENIED, "a login begins on this page");
+    if ((rc = read_settings(&s, err)) != WF_OK || (rc = discover(&s, err)) != WF_OK)
+        return rc;
+    wf_hash_pair(derived(&s, "verifier"), WF_SECRET_TEXT, "", 0, challenge);
+    s.flow->to = wf_arena_printf(
+        &v->http->arena,
+        "%s%cresponse_type=code&client_id=%s&redirect_uri=%s&scope=%s&state=%s&nonce=%s"
+        "&code_challenge=%s&code_challenge_method=S256",
+        s.provider.authorize, strchr(s.provider.authorize, '?') ? '&' : '?',
+        escaped(&s, s.o->client_id), callback_of(&s), scopes_of(&s), derived(&s, "state"),
+        derived(&s, "nonce"), url_text(&s, challenge));
+    return s.flow->to ? WF_OK : no_memory(err);
+}
+
+// The cookie is the secret, and the path behind it.
+static void end_leaving(struct wf_visit *v, const struct wf_err *err)
+{
+    const struct flow *f = v->kept;
+    if (err) {
+        wf_login_turn_away(v, err, f ? f->next : "/", NULL);
+        return;
+    }
+    wf_request_set_header(v->http, "set-cookie",
+                          wf_arena_printf(v->arena, COOKIE "=%s%s; Max-Age=%d" COOKIE_RULES,
+                                          f->secret, f->next, FLOW_S));
+    wf_login_redirect(v->api, v->http, f->to);
+}
+
+void wf_on_oidc(void *api, struct wf_request *r, const char *const *parts)
+{
+    static const struct wf_visit_kind kind = {begin_leaving, end_leaving, .shows = false};
+    wf_visit_run(api, r, parts, &kind);
+}
+
+// --- back from it ---
+
+// Checks that this browser has begun the login.
+static int check_state(struct step *s, struct wf_err *err)
+{
+    struct wf_request *r = s->v->http;
+    struct wf_bytes cookie = wf_browser_cookie(r->ex, COOKIE);
+    const char *state = wf_login_param(r, "state");
+    if (cookie.len > WF_SECRET_TEXT && strlen(state) == WF_SECRET_TEXT) {
+        memcpy(s->flow->secret, cookie.data, WF_SECRET_TEXT);
+        if (CRYPTO_memcmp(state, derived(s, "state"), WF_SECRET_TEXT) == 0) {
+            const char *next = wf_arena_printf(&r->arena, "%.*s", (int)cookie.len - WF_SECRET_TEXT,
+                                               cookie.data + WF_SECRET_TEXT);
+            s->flow->next = wf_login_next(next ? next : "");
+            return WF_OK;
+        }
+    }
+    return wf_fail(err, WF_PERMISSION_DENIED,
+                   "this login has not begun in this browser, or has taken too long");
+}
+
+static bool take_code(struct wf_api *api, bool known, uint64_t who)
+{
+    struct wf_ratelimit *rate = &api->codes_of[known][who % WF_OIDC_BUCKETS];
+    wf_ratelimit_refill(rate, wf_api_now(api) / 1000000, WF_OIDC_CODES_RATE);
+    return wf_ratelimit_take(rate, 1, WF_OIDC_CODES_BURST);
+}
+
+static int check_callback(struct step *s, struct wf_err *err)
+{
+    struct wf_request *r = s->v->http;
+    const char *issuer = wf_login_param(r, "iss"); // RFC 9207
+    if (*issuer && strcmp(issuer, s->o->issuer) != 0)
+        return wf_fail(err, WF_PERMISSION_DENIED, "the answer is of another provider");
+    if (!*wf_login_param(r, "code"))
+        return wf_fail(err, WF_PERMISSION_DENIED, "the provider has answered with %s",
+                       wf_oidc_error(wf_login_param(r, "error")));
+    // A thief may have kept the user's cookie. It must not leave the user worse off than a stranger.
+    if (s->flow->known && !take_code(s->v->api, true, s->flow->known)) {
+        s->flow->known = 0;
+        s->v->sender = sender_of(s->flow);
+    }
+    if (!s->flow->known && !take_code(s->v->api, false, r->holdings->address))
+        return wf_fail(err, WF_RESOURCE_EXHAUSTED,
+                       "too many logins come from your address; try again in a moment");
+    s->flow->counted = true;
+    s->flow->revision = s->o->revision;
+    return WF_OK;
+}
+
+static int redeem(struct step *s, struct wf_err *err)
+{
+    struct wf_dispatch d = {.kind = WF_DISPATCH_HTTP, .url = s->provider.token};
+    struct wf_arena *a = s->v->arena, *kept = &s->v->http->arena;
+    const char *client = escaped(s, s->o->client_id), *proof = "";
+    char secret[WF_SECRET_MAX + 1];
+    struct wf_oidc_tokens tokens;
+    struct wf_fetched got;
+    if (wf_pager_key_unseal(s->v->api->o.pager_key, s->o->issuer, s->sealed, secret, err) != WF_OK)
+        return wf_fail(err, WF_UNKNOWN,
+                       "%s cannot read the client's secret; an admin must check pager.key_file, or "
+                       "run watchfire oidc set again",
+                       s->v->api->o.node);
+    if (*secret && !s->provider.secret_in_form) {
+        d.user = client;
+        d.password = escaped(s, secret);
+    } else {
+        proof = wf_arena_printf(a, "&client_id=%s%s%s", client, *secret ? "&client_secret=" : "",
+                                escaped(s, secret));
+    }
+    OPENSSL_cleanse(secret, sizeof secret);
+    d.headers[0] = "Accept: application/json";
+    d.body = wf_arena_printf(
+        a, "grant_type=authorization_code&code=%s&redirect_uri=%s&code_verifier=%s%s",
+        escaped(s, wf_login_param(s->v->http, "code")), callback_of(s), derived(s, "verifier"),
+        proof);
+    int rc = ask(s, &d, 0, &got, err);
+    if (rc != WF_OK || (rc = wf_oidc_read_tokens(got.status, got.body, a, &tokens, err)) != WF_OK)
+        return rc;
+    s->flow->tokens.id = wf_arena_text(kept, tokens.id);
+    s->flow->tokens.access = tokens.access ? wf_arena_text(kept, tokens.access) : NULL;
+    return s->flow->tokens.id ? WF_OK : no_memory(err);
+}
+
+static int verify(struct step *s, unsigned good_s, struct wf_bytes *claims, struct wf_err *err)
+{
+    const struct wf_dispatch d = {.kind = WF_DISPATCH_HTTP, .url = s->provider.keys};
+    struct wf_bytes keys;
+    int rc = get(s, &d, good_s, "its keys", &keys, err);
+    return rc == WF_OK ? wf_oidc_verify(s->flow->tokens.id, keys, s->v->arena, claims, err) : rc;
+}
+
+static int ask_userinfo(struct step *s, struct wf_oidc_person *p, struct wf_err *err)
+{
+    struct wf_dispatch d = {.kind = WF_DISPATCH_HTTP, .url = s->provider.userinfo};
+    struct wf_bytes body;
+    if (!d.url || !s->flow->tokens.access)
+        return WF_OK;
+    d.headers[0] = wf_arena_printf(s->v->arena, "Authorization: Bearer %s", s->flow->tokens.access);
+    int rc = get(s, &d, 0, "userinfo", &body, err);
+    return rc == WF_OK ? wf_oidc_read_userinfo(body, s->o, s->v->arena, p, err) : rc;
+}
+
+static int find_user(struct step *s, struct wf_err *err)
+{
+    struct wf_oidc_person p;
+    struct wf_bytes claims;
+    const char *name;
+    int rc = discover(s, err);
+    if (rc == WF_OK && !s->flow->tokens.id)
+        rc = redeem(s, err);
+    if (rc == WF_OK && (rc = verify(s, GOOD_S, &claims, err)) == WF_NOT_FOUND &&
+        (rc = verify(s, KEYS_AGAIN_S, &claims, err)) == WF_NOT_FOUND)
+        rc = WF_PERMISSION_DENIED;
+    if (rc == WF_OK)
+        rc = wf_oidc_read_claims(claims, s->o, derived(s, "nonce"), wf_api_time(s->v->api),
+                                 s->v->arena, &p, err);
+    if (rc == WF_OK && wf_oidc_lacks(s->o, &p))
+        rc = ask_userinfo(s, &p, err);
+    if (rc != WF_OK || (rc = wf_oidc_user(s->o, &p, s->v->arena, &name, err)) != WF_OK)
+        return rc;
+    s->flow->user = wf_arena_text(&s->v->http->arena, name);
+    return s->flow->user ? WF_OK : no_memory(err);
+}
+
+// The state decides again. This keeps what it would refuse out of the log.
+static int open_session(struct step *s, struct wf_err *err)
+{
+    Wf__OidcSessionCommand c = WF__OIDC_SESSION_COMMAND__INIT;
+    struct wf_visit *v = s->v;
+    struct wf_principal who;
+    struct wf_login *l;
+    int rc = wf_state_certificate(v->api->reader, s->flow->user, WF__ACTOR_KIND__USER, &who, err);
+    if (rc == WF_OK && !wf_role_suffices(who.role, WF__ROLE__VIEWER))
+        rc = wf_fail(err, WF_NOT_FOUND,
+                     "%s is no user here. An admin runs: watchfire user set %s ROLE", who.name,
+                     who.name);
+    if (rc != WF_OK || (rc = wf_check_allowance(&who, WF__COMMAND__REQUEST_OIDC_SESSION,
+                                                wf_api_time(v->api), err)) != WF_OK)
+        return rc;
+    if (!(l = wf_login_draw(v, err)))
+        return WF_INTERNAL;
+    c.user = s->flow->user;
+    c.revision = s->flow->revision;
+    c.secret_hash = (ProtobufCBinaryData){sizeof l->hash, l->hash};
+    c.browser = l->browser;
+    v->sender = g_str_hash(c.user);
+    return wf_visit_add(v, WF__COMMAND__REQUEST_OIDC_SESSION, &c, 1, err);
+}
+
+static int begin_return(struct wf_visit *v, struct wf_err *err)
+{
+    struct step s = {.v = v, .flow = flow_of(v)};
+    if (!s.flow)
+        return no_memory(err);
+    int rc = s.flow->counted ? WF_OK : check_state(&s, err);
+    if (rc == WF_OK)
+        rc = read_settings(&s, err);
+    if (rc == WF_OK && !s.flow->counted)
+        rc = check_callback(&s, err);
+    if (rc == WF_OK && s.o->revision != s.flow->revision) // its tokens must go to no other provider
+        rc = wf_fail(err, WF_ABORTED, "the settings of the provider were changed meanwhile");
+    if (rc == WF_OK && !s.flow->user)
+        rc = find_user(&s, err);
+    return rc == WF_OK ? open_session(&s, err) : rc;
+}
+
+static void end_return(struct wf_visit *v, const struct wf_err *err)
+{
+    const struct flow *f = v->kept;
+    if (f && f->counted)
+        wf_request_set_header(v->http, "set-cookie", COOKIE "=; Max-Age=0" COOKIE_RULES);
+    if (err) {
+        wf_login_turn_away(v, err, f ? f->next : "/", NULL);
+        return;
+    }
+    make_known(v, f->user);
+    wf_login_let_in(v, f->next);
+}
+
+void wf_on_oidc_callback(void *api, struct wf_request *r, const char *const *parts)
+{
+    static const struct wf_visit_kind kind = {begin_return, end_return, .shows = true};
+    wf_visit_run(api, r, parts, &kind);
+}

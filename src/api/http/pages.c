@@ -1,0 +1,235 @@
+// SPDX-License-Identifier: Apache-2.0
+// All that is no call: pages for browsers, load balancers and Prometheus, and what outsiders use.
+#include <stdio.h>
+
+#include "api/core/authorize.h"
+#include "api/core/context.h"
+#include "api/core/refusals.h"
+#include "api/core/spooling.h"
+#include "api/http/alertmanager.h"
+#include "api/http/calendar.h"
+#include "api/http/callbacks.h"
+#include "api/http/chat.h"
+#include "api/http/console.h"
+#include "api/http/intake.h"
+#include "api/http/link.h"
+#include "api/http/login.h"
+#include "api/http/oidc.h"
+#include "api/http/site.h"
+#include "intake/intake.h"
+
+static const char welcome[] =
+    "This is watchfired " WF_VERSION ", the incident log and pager that stays up when a cloud "
+    "region is down.\n"
+    "\n"
+    "  /          the console, in a browser\n"
+    "  /healthz   the process runs\n"
+    "  /readyz    it serves, and why not\n"
+    "  /metrics   OpenMetrics; needs a client certificate or bearer token with the role viewer\n"
+    "\n"
+    "The API is gRPC, Connect and JSON on this port: POST "
+    "/watchfire.v1.IncidentService/GetIncident\n"
+    "and so on. Ask by reflection, or use watchfire(1).\n";
+
+static void home(void *ctx, struct wf_request *r, const char *const *parts)
+{
+    if (wf_console_wanted(r))
+        wf_console_page(ctx, r, parts);
+    else
+        wf_request_reply_text(r, 200, welcome);
+}
+
+static void healthz(void *ctx, struct wf_request *r, const char *const *parts)
+{
+    (void)ctx, (void)parts;
+    wf_request_reply_text(r, 200, "ok\n");
+}
+
+static void readyz(void *ctx, struct wf_request *r, const char *const *parts)
+{
+    struct wf_api *api = ctx;
+    struct wf_view view;
+    char body[300];
+    (void)parts;
+    wf_board_view(api->o.port->board, &view);
+    if (api->draining)
+        wf_request_reply_text(r, 503, "not ready: the node is stopping\n");
+    else if (view.ready)
+        wf_request_reply_text(r, 200, "ready\n");
+    else {
+        snprintf(body, sizeof body, "not ready: %s\n", view.reason);
+        wf_request_reply_text(r, 503, body);
+    }
+}
+
+static void metrics(void *ctx, struct wf_request *r, const char *const *parts)
+{
+    struct wf_api *api = ctx;
+    (void)parts;
+    wf_buf_reset(&api->scratch);
+    if (wf_metrics_write(api->o.metrics, &api->scratch) != WF_OK)
+        wf_request_reply_text(r, 500, "the metrics do not fit into memory\n");
+    else
+        wf_request_reply(r, 200, "application/openmetrics-text; version=1.0.0; charset=utf-8",
+                         api->scratch.data, api->scratch.len);
+}
+
+#define WRITE "POST, PUT, PATCH"
+#define ANY   "GET, HEAD, " WRITE
+
+// clang-format off
+#define OPSGENIE(at) \
+    {"POST", at "/v2/alerts", 0, WF_EVENT_BYTES_MAX, wf_take_in, &wf_opsgenie_create}, \
+    {"POST", at "/v2/alerts/*/close", 0, WF_EVENT_BYTES_MAX, wf_take_in, &wf_opsgenie_close}, \
+    {"POST", at "/v2/alerts/*/acknowledge", 0, WF_EVENT_BYTES_MAX, wf_take_in, \
+     &wf_opsgenie_acknowledge}, \
+    {WRITE, at "/v2/alerts/*/message", 0, WF_EVENT_BYTES_MAX, wf_take_in, &wf_opsgenie_update}, \
+    {WRITE, at "/v2/alerts/*/description", 0, WF_EVENT_BYTES_MAX, wf_take_in, &wf_opsgenie_update}, \
+    {"GET", at "/v2/alerts/requests/*", 0, 0, wf_take_in, &wf_opsgenie_request}, \
+    {ANY, at "/v2/heartbeats/*/ping", 0, WF_HOOK_BYTES_MAX, wf_take_in, &wf_opsgenie_ping}
+// clang-format on
+
+static const struct wf_http_route rows[] = {
+    {"GET", "/", 0, 0, home, NULL},
+    {"GET", "/i/*", 0, 0, wf_console_page, NULL},
+    {"GET", "/i/*/brief", 0, 0, wf_console_page, NULL},
+    {"GET", "/i/*/review", 0, 0, wf_console_page, NULL},
+    {"GET", "/alerts", 0, 0, wf_console_page, NULL},
+    {"GET", "/alerts/*", 0, 0, wf_console_page, NULL},
+    {"GET", "/oncall", 0, 0, wf_console_page, NULL},
+    {"GET", "/oncall/*", 0, 0, wf_console_page, NULL},
+    {"GET", "/services", 0, 0, wf_console_page, NULL},
+    {"GET", "/services/*", 0, 0, wf_console_page, NULL},
+    {"GET", "/reports", 0, 0, wf_console_page, NULL},
+    {"GET", "/me", 0, 0, wf_console_page, NULL},
+    {"GET", "/cluster", 0, 0, wf_console_page, NULL},
+    {"GET", "/worker.js", 0, 0, wf_console_worker, NULL},
+    {"GET", "/assets/*", 0, 0, wf_console_asset, NULL},
+    {"GET", "/healthz", 0, 0, healthz, NULL},
+    {"GET", "/login", 0, 0, wf_on_login_page, NULL},
+    {"POST", "/login", 0, WF_LOGIN_FORM_MAX, wf_on_login, NULL},
+    {"GET", "/login/link/*", 0, 0, wf_on_login_link, NULL},
+    {"POST", "/login/link/*", 0, WF_LOGIN_FORM_MAX, wf_on_login_link, NULL},
+    {"GET", "/login/oidc", 0, 0, wf_on_oidc, NULL},
+    {"GET", WF_OIDC_CALLBACK, 0, 0, wf_on_oidc_callback, NULL},
+    {"GET", "/metrics", WF__ROLE__VIEWER, 0, metrics, NULL},
+    {"GET", "/api/v2/status", WF__ROLE__VIEWER, 0, wf_am_status, NULL},
+    {"GET", "/api/v2/alerts", WF__ROLE__VIEWER, 0, wf_am_visit, &wf_am_alerts},
+    {"GET", "/api/v2/silences", WF__ROLE__VIEWER, 0, wf_am_visit, &wf_am_silences},
+    {"GET", "/api/v2/silence/*", WF__ROLE__VIEWER, 0, wf_am_visit, &wf_am_silence},
+    {"POST", "/api/v2/silences", WF__ROLE__RESPONDER, WF_BODY_MAX, wf_am_visit, &wf_am_post},
+    {"DELETE", "/api/v2/silence/*", WF__ROLE__RESPONDER, 0, wf_am_visit, &wf_am_expire},
+    {"POST", WF_SPOOL_PATH, 0, WF_COMMAND_MAX, wf_on_spool, NULL},
+    // The public listener serves the rows from here on.
+    {"GET", "/readyz", 0, 0, readyz, NULL},
+    {"POST", "/v2/enqueue", 0, WF_EVENT_BYTES_MAX, wf_take_in, &wf_events_alert},
+    {"POST", "/v2/change/enqueue", 0, WF_EVENT_BYTES_MAX, wf_take_in, &wf_events_change},
+    OPSGENIE(""),
+    OPSGENIE("/opsgenie"),
+    {"POST", "/api/v2/alerts", 0, WF_HOOK_BYTES_MAX, wf_take_in, &wf_prometheus_alerts},
+    {WRITE, "/hooks/alertmanager", 0, WF_HOOK_BYTES_MAX, wf_take_in, &wf_hook_alertmanager},
+    {WRITE, "/hooks/alertmanager/*", 0, WF_HOOK_BYTES_MAX, wf_take_in, &wf_hook_alertmanager},
+    {WRITE, "/hooks/grafana", 0, WF_HOOK_BYTES_MAX, wf_take_in, &wf_hook_grafana},
+    {WRITE, "/hooks/grafana/*", 0, WF_HOOK_BYTES_MAX, wf_take_in, &wf_hook_grafana},
+    {WRITE, "/hooks/json", 0, WF_HOOK_BYTES_MAX, wf_take_in, &wf_hook_json},
+    {WRITE, "/hooks/json/*", 0, WF_HOOK_BYTES_MAX, wf_take_in, &wf_hook_json},
+    {"POST", "/hooks/sns/*", 0, WF_HOOK_BYTES_MAX, wf_take_in, &wf_hook_sns},
+    {ANY, "/ping/*/*", 0, WF_HOOK_BYTES_MAX, wf_take_in, &wf_healthchecks_ping},
+    {ANY, "/ping/*/*/*", 0, WF_HOOK_BYTES_MAX, wf_take_in, &wf_healthchecks_ping},
+    {"GET", "/a/*", 0, 0, wf_link_visit, NULL},
+    {"POST", "/a/*", 0, WF_FORM_BYTES_MAX, wf_link_visit, NULL},
+    {"POST", "/a/*/ack", 0, WF_FORM_BYTES_MAX, wf_link_visit, "ack"},
+    {"POST", "/chat/button", 0, WF_BUTTON_BYTES_MAX, wf_on_chat_button, NULL},
+    {"POST", "/chat/command/*", 0, WF_BUTTON_BYTES_MAX / 2, wf_on_chat_command, NULL},
+    {"GET", "/calendar/*", 0, 0, wf_on_calendar, NULL},
+    {"POST", "/twilio/status/*/*", 0, WF_FORM_BYTES_MAX, wf_on_twilio_status, NULL},
+    {"POST", "/twilio/key/*", 0, WF_FORM_BYTES_MAX, wf_on_twilio_key, NULL},
+    {"POST", "/twilio/sms/*", 0, WF_FORM_BYTES_MAX, wf_on_twilio_sms, NULL},
+    // Only the public listener serves the rows from here on: the status site.
+    {"GET", "/", 0, 0, wf_on_site_file, NULL},
+    {"GET", "/incidents/*", 0, 0, wf_on_site_file, NULL},
+    {"GET", "/history", 0, 0, wf_on_site_file, NULL},
+    {"GET", "/history/*", 0, 0, wf_on_site_file, NULL},
+    {"GET", "/feed.atom", 0, 0, wf_on_site_file, NULL},
+    {"GET", "/feed.rss", 0, 0, wf_on_site_file, NULL},
+    {"GET", "/badge.svg", 0, 0, wf_on_site_file, NULL},
+    {"GET", "/api/v2/summary.json", 0, 0, wf_on_site_file, NULL},
+    {"GET", "/api/v2/status.json", 0, 0, wf_on_site_file, NULL},
+    {"GET", "/api/v2/components.json", 0, 0, wf_on_site_file, NULL},
+    {"GET", "/api/v2/incidents.json", 0, 0, wf_on_site_file, NULL},
+    {"GET", "/api/v2/incidents/unresolved.json", 0, 0, wf_on_site_file, NULL},
+    {"GET", "/api/v2/scheduled-maintenances.json", 0, 0, wf_on_site_file, NULL},
+    {"GET", "/api/v2/scheduled-maintenances/upcoming.json", 0, 0, wf_on_site_file, NULL},
+    {"GET", "/api/v2/scheduled-maintenances/active.json", 0, 0, wf_on_site_file, NULL},
+    {"GET", "/subscribe", 0, 0, wf_on_site_file, NULL},
+    {"POST", "/subscribe", 0, WF_FORM_BYTES_MAX, wf_on_subscribe, NULL},
+    {"GET", "/confirm/*", 0, 0, wf_on_subscription, "confirm"},
+    {"POST", "/confirm/*", 0, WF_FORM_BYTES_MAX, wf_on_subscription, "confirm"},
+    {"GET", "/unsubscribe/*", 0, 0, wf_on_subscription, NULL},
+    {"POST", "/unsubscribe/*", 0, WF_FORM_BYTES_MAX, wf_on_subscription, NULL},
+};
+
+// Checks the caller of a page by the same rules as that of a call, and records a refusal.
+static int permit(void *ctx, const struct wf_request *r, const struct wf_http_route *row,
+                  struct wf_err *err)
+{
+    const struct wf_rule rule = {.path = row->path, .role = row->role, .kind = WF_RULE_HANDLER};
+    const struct wf_principal *who = NULL;
+    struct wf_credential shown;
+    int rc = wf_credential_read(&shown, r, err);
+    if (rc == WF_OK)
+        rc = wf_identify(ctx, &shown, &who, err);
+    // A token with scopes is limited to services of the API, and the pages are not one of them.
+    if (rc == WF_OK && who->n_scopes > 0)
+        rc = wf_fail(err, WF_PERMISSION_DENIED, "token %s is for certain services only",
+                     who->token_id);
+    if (rc == WF_OK)
+        rc = wf_permit(&rule, who, NULL, err);
+    if (rc != WF_OK)
+        wf_refused(ctx, who, row->path, "", err);
+    return rc;
+}
+
+static bool refuse(void *ctx, struct wf_request *r, const struct wf_err *err)
+{
+    if (wf_request_route(r)->fn != wf_take_in)
+        return false;
+    wf_intake_refuse(ctx, r, err);
+    return true;
+}
+
+// Vendors' clients join base addresses and paths in many ways.
+static bool lenient(const struct wf_http_route *row)
+{
+    return row->fn == wf_take_in || row->fn == wf_am_visit || row->fn == wf_am_status;
+}
+
+void wf_api_page(struct wf_api *api, struct wf_exchange *ex)
+{
+    wf_routes_begin(&api->pages, ex);
+}
+
+struct wf_routes wf_api_pages(struct wf_api *api)
+{
+    size_t n = 0;
+    while (rows[n].fn != wf_on_site_file)
+        n++;
+    return (struct wf_routes){.rows = rows,
+                              .n = n,
+                              .requests = wf_rpc_server_requests(api->rpc),
+                              .permit = permit,
+                              .refuse = refuse,
+                              .lenient = lenient,
+                              .json_error = wf_intake_json_error,
+                              .ctx = api};
+}
+
+struct wf_routes wf_api_public(struct wf_api *api, struct wf_requests *requests)
+{
+    struct wf_routes t = wf_api_pages(api);
+    t.requests = requests;
+    t.n = sizeof rows / sizeof rows[0];
+    for (; t.rows->fn != readyz; t.n--)
+        t.rows++;
+    return t;
+}

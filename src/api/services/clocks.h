@@ -1,0 +1,26 @@
+// SPDX-License-Identifier: Apache-2.0
+// Reads the clocks of time zones for the state (state/paging/rules/clocks.h): with a request that names one, and
+// again when it is old, if this node leads. Front thread.
+#ifndef WF_API_CLOCKS_H
+#define WF_API_CLOCKS_H
+
+#include "api/core/context.h"
+#include "api/core/zones.h"
+
+// A clock with its memory.
+struct wf_zone_clock {
+    Wf__ZoneClock m;
+    char version[WF_ZONES_VERSION_SIZE];
+    uint32_t starts[WF_ZONE_PARTS_MAX];
+    int32_t offsets[WF_ZONE_PARTS_MAX];
+};
+
+// Returns the clock for the silence or service in a request or a change. NULL if there is none, or
+// this node does not know its zone.
+Wf__ZoneClock *wf_clock_for(struct wf_api *api, const ProtobufCMessage *request,
+                            struct wf_zone_clock *c);
+
+// Renews one clock that wants it, if there is one. Call each second.
+void wf_clocks_renew(struct wf_api *api);
+
+#endif

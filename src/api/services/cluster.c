@@ -1,0 +1,799 @@
+// SPDX-License-Identifier: Apache-2.0
+// ClusterService: the status of this node, and changes of members, which only the leader makes.
+// Also revocations, which can take a member away.
+#include <openssl/crypto.h>
+#include <stdio.h>
+#include <stdlib.h>
+#include <string.h>
+
+#include "api/core/context.h"
+#include "api/core/write.h"
+#include "api/services/member_health.h"
+#include "api/services/rules.h"
+#include "base/assert.h"
+#include "base/hash.h"
+#include "base/text/name.h"
+#include "notify/key.h"
+#include "proto/time.h"
+#include "state/paging.h"
+#include "tls/revoked.h"
+#include "watchfire/v1/access.pb-c.h"
+#include "watchfire/v1/cluster.pb-c.h"
+
+typedef Wf__Member member;
+
+enum { WARNINGS_MAX = 16 + WF_MEMBERS_MAX, WARNING_SIZE = 2 * WF_NODE_NAME_MAX + 130 };
+
+enum {
+    DARK_MS = 2000
+}; // a member sends its status every 500 ms; the link to a dark one stands longer
+
+#define SEE_MISLED " (docs/operations.md, A member that was misled)"
+
+// The data that an ask to the node needs for its answer.
+struct question {
+    struct wf_api *api;
+    struct wf_call *call;
+    char name[WF_NODE_NAME_MAX + 1]; // the member concerned
+    char by[WF_USER_NAME_MAX + 1];   // who requests the change
+    bool repeated;                   // this request was made before
+    struct wf_principal who;         // of a revocation
+};
+
+static struct question *question_new(struct wf_api *api, struct wf_call *call, const char *name)
+{
+    struct question *q = calloc(1, sizeof *q);
+    if (!q)
+        return NULL;
+    q->api = api;
+    q->call = wf_call_ref(call);
+    WF_ASSERT(strlen(name) < sizeof q->name);
+    strcpy(q->name, name);
+    return q;
+}
+
+static void question_end(struct question *q, struct wf_ask *ask)
+{
+    wf_call_unref(q->call);
+    free(q);
+    wf_ask_free(ask);
+}
+
+// Sends an ask with its question. On failure both are freed and the call has failed.
+static void submit(struct wf_api *api, struct wf_call *call, struct question *q, struct wf_ask *ask)
+{
+    if (!q) {
+        wf_ask_free(ask);
+        ask = NULL;
+    }
+    if (wf_api_ask(api, call, ask) != WF_OK && q)
+        question_end(q, NULL);
+}
+
+// --- status --------------------------------------------------------------------------------------
+
+// A member in the response, with the messages to which it points.
+struct shown {
+    member m;
+    Google__Protobuf__Duration heard, backup, ahead;
+    Wf__MemberLag lag;
+    Wf__Progress image;
+    struct wf_member_sights sights;
+};
+
+static Google__Protobuf__Duration *duration(Google__Protobuf__Duration *d, int64_t ms)
+{
+    wf_duration_init(d, ms);
+    return d;
+}
+
+static Wf__Progress *progress(Wf__Progress *p, int64_t percent)
+{
+    wf__progress__init(p);
+    p->percent = (uint32_t)percent;
+    return percent >= 0 ? p : NULL;
+}
+
+static void fill_member(const struct wf_node_status *s, const struct wf_member_status *m,
+                        struct shown *x)
+{
+    member *out = &x->m;
+    bool self = m->member.id == s->self.id;
+    wf__member__init(out);
+    out->id = m->member.id;
+    out->name = m->member.name;
+    out->region = m->member.region;
+    out->address = m->member.address;
+    out->role = wf_member_role(m->member.role);
+    out->leader = m->is_leader;
+    out->connected = self || m->connected;
+    if (self || m->heard_ms_ago >= 0)
+        out->heard_ago = duration(&x->heard, self ? 0 : m->heard_ms_ago);
+    out->applied_index = self ? s->applied : m->applied;
+    out->image = progress(&x->image, m->image_percent);
+    out->disk_low = m->disk_low;
+    out->version = m->version;
+    if (m->backup_age_s != WF_NO_BACKUP && m->member.role != WF_SPARE)
+        out->backup_age = duration(&x->backup, (int64_t)m->backup_age_s * 1000);
+    if (m->clock_known)
+        out->clock_ahead = duration(&x->ahead, m->clock_ahead_ms);
+    wf__member_lag__init(&x->lag);
+    if (self || (s->state == WF_STATE_LEADER && m->lag_bytes >= 0)) {
+        x->lag.bytes = self ? 0 : (uint64_t)m->lag_bytes;
+        out->lag = &x->lag;
+    }
+}
+
+static bool is_to_come(const struct wf_api *api, wf_unix_ms at)
+{
+    return at > wf_api_time(api) + WF_CLOCK_SKEW_MS;
+}
+
+static unsigned voters(const struct wf_node_status *s, unsigned *in_touch)
+{
+    unsigned n = 0;
+    *in_touch = 0;
+    for (unsigned i = 0; i < s->n; i++) {
+        const struct wf_member_status *m = &s->members[i];
+        if (m->member.role != WF_VOTER)
+            continue;
+        n++;
+        *in_touch += (m->connected && !m->misled && !m->spurns) || m->member.id == s->self.id;
+    }
+    return n;
+}
+
+// Returns the number of voters in the region with most of them. *regions is the number of regions
+// with voters.
+static unsigned largest_region(const struct wf_node_status *s, unsigned *regions)
+{
+    unsigned most = 0;
+    *regions = 0;
+    for (unsigned i = 0; i < s->n; i++) {
+        unsigned same = 0, before = 0;
+        if (s->members[i].member.role != WF_VOTER)
+            continue;
+        for (unsigned j = 0; j < s->n; j++) {
+            bool alike = s->members[j].member.role == WF_VOTER &&
+                         strcmp(s->members[i].member.region, s->members[j].member.region) == 0;
+            same += alike;
+            before += alike && j < i;
+        }
+        *regions += before == 0;
+        most = same > most ? same : most;
+    }
+    return most;
+}
+
+// Adds at most two warnings about backups. This node knows the details of its own backups, and only
+// the ages of those of other nodes. A warning that names a member is written to text.
+static unsigned warn_of_backups(const struct wf_node_status *s, const struct wf_backup_ages *b,
+                                char text[WARNING_SIZE], const char *out[2])
+{
+    wf_unix_ms log = b ? (b->log ? b->log : b->since) : 0;
+    bool late = b && wf_clock_unix_ms() - log > WF_BACKUP_LATE_MS;
+    const char *none = b ? NULL : s->self.name;
+    const char *fails = late || (b && (b->state_fails || b->log_fails)) ? s->self.name : NULL;
+    unsigned n = 0;
+    for (unsigned i = 0; i < s->n; i++) {
+        const struct wf_member_status *m = &s->members[i];
+        if (!m->connected || m->member.role == WF_SPARE || m->member.id == s->self.id)
+            continue;
+        if (m->backup_age_s == WF_NO_BACKUP)
+            none = m->member.name;
+        else if (m->backup_age_s > WF_BACKUP_LATE_MS / 1000)
+            fails = m->member.name;
+    }
+    if (fails || none) {
+        snprintf(text, WARNING_SIZE,
+                 fails ? "the backups of %s fail: its log says why"
+                       : "%s has no backups: unless it has just begun, give its configuration a "
+                         "section \"backup\"",
+                 fails ? fails : none);
+        out[n++] = text;
+    }
+    if (b && b->own_disk)
+        out[n++] =
+            "this node's backups are on its own disk, and lost with it: name another folder or "
+            "a program in the section \"backup\" of its configuration";
+    return n;
+}
+
+// Names the member whose pager's key the fewest others have. False if all have the same.
+static bool warn_of_key(const struct wf_node_status *s, char text[WARNING_SIZE])
+{
+    const struct wf_member_status *told[WF_MEMBERS_MAX], *odd = NULL;
+    unsigned n = 0;
+    for (unsigned i = 0; i < s->n; i++)
+        if (*s->members[i].version)
+            told[n++] = &s->members[i];
+    for (unsigned i = 0, fewest = n; i < n; i++) {
+        unsigned same = 0;
+        for (unsigned j = 0; j < n; j++)
+            same += told[j]->pager_key == told[i]->pager_key;
+        same = same < n && !told[i]->pager_key ? 0 : same;
+        if (same < fewest) {
+            fewest = same;
+            odd = told[i];
+        }
+    }
+    if (odd)
+        snprintf(text, WARNING_SIZE,
+                 "%s has %s pager's key, and may not page: unless the key is being changed, give "
+                 "it the others' pager.key, and "
+                 "restart it",
+                 odd->member.name, odd->pager_key ? "another" : "no");
+    return odd != NULL;
+}
+
+// Names an enabled provider whose secret this node cannot open. All nodes may have the same wrong key.
+static bool warn_of_secret(const struct wf_api *api, const char *node, char text[WARNING_SIZE])
+{
+    char name[WF_NAME_MAX + 1] = "", secret[WF_SECRET_MAX + 1];
+    const Wf__Provider *provider;
+    struct wf_bytes sealed;
+    struct wf_err err;
+    int rc = WF_OK;
+    for (const Wf__Sounding *s;
+         rc == WF_OK && (s = wf_state_next_sounding(api->reader, node, name));) {
+        snprintf(name, sizeof name, "%s", s->provider);
+        if (wf_state_provider(api->reader, name, &provider, &sealed, &err) == WF_OK)
+            rc = wf_pager_key_unseal(api->o.pager_key, name, sealed, secret, &err);
+    }
+    OPENSSL_cleanse(secret, sizeof secret);
+    if (rc != WF_OK)
+        snprintf(text, WARNING_SIZE,
+                 "%s cannot open the secret of %s, and pages nobody through it: restart it with "
+                 "the right pager.key, or set the secret again",
+                 node, name);
+    return rc != WF_OK;
+}
+
+// Writes a warning if this node refuses by its name the member's certificate that was issued then.
+static bool warn_of_name(const struct wf_api *api, const char *name, wf_unix_ms issued,
+                         char text[WARNING_SIZE])
+{
+    char when[WF_RFC3339_SIZE];
+    wf_unix_ms until;
+    if (!api->o.revoked || !wf_revoked_has_node(api->o.revoked, name, &until) || issued > until)
+        return false;
+    if (until == INT64_MAX)
+        snprintf(text, WARNING_SIZE,
+                 "%s" WF_SHUT_OUT "refuse_nodes of this node names it, or it was removed", name);
+    else
+        snprintf(text, WARNING_SIZE,
+                 "%s" WF_SHUT_OUT "its certificates made until %s are revoked%s", name,
+                 wf_rfc3339(until, when), is_to_come(api, until) ? WF_NEW_ONES_TOO : "");
+    return true;
+}
+
+// True if a member calls this node's certificate revoked. A node with a leader would know it from the log.
+static bool is_refused(const struct wf_node_ask *answer)
+{
+    return *answer->refused_by && answer->status.leader_id == 0;
+}
+
+// Writes a warning if this node knows that its own certificate is revoked, or another one says so.
+static bool warn_of_self(const struct wf_api *api, const struct wf_node_ask *answer,
+                         char text[WARNING_SIZE])
+{
+    const char *name = answer->status.self.name;
+    bool refused = is_refused(answer);
+    if (answer->revoked && !warn_of_name(api, name, 0, text))
+        snprintf(text, WARNING_SIZE, "%s" WF_SHUT_OUT "its certificate is revoked", name);
+    else if (!answer->revoked && refused)
+        snprintf(text, WARNING_SIZE, "%s" WF_SHUT_OUT "%s refuses its certificate as revoked", name,
+                 answer->refused_by);
+    return answer->revoked || refused;
+}
+
+// Writes a warning if this node and another member take nothing from each other. Only a handshake would
+// show whether a member without a link has a later certificate.
+static bool warn_of_other(const struct wf_api *api, const struct wf_node_ask *answer,
+                          const struct wf_member_status *m, char text[WARNING_SIZE])
+{
+    const char *name = m->member.name;
+    bool still = m->stands_still && m->connected; // a missing link has its own warning
+    bool apart = m->spurns && !answer->revoked && !is_refused(answer);
+    if (m->proven)
+        snprintf(text, WARNING_SIZE,
+                 "%s" WF_WAS_MISLED "it has believed a removed or revoked machine", name);
+    else if (!m->connected && warn_of_name(api, name, m->issued, text))
+        return true;
+    else if (m->misled)
+        snprintf(text, WARNING_SIZE, "%s may have been misled, and is not heeded" SEE_MISLED, name);
+    else if (apart)
+        snprintf(text, WARNING_SIZE,
+                 "%s" WF_RUNS_APART "it takes %s for no member, and may be a second cluster "
+                 "(docs/operations.md, A member that runs apart)",
+                 name, api->o.node);
+    else if (m->accuses)
+        snprintf(text, WARNING_SIZE, "%s says that this node was misled; ask the others" SEE_MISLED,
+                 name);
+    else if (still)
+        snprintf(
+            text, WARNING_SIZE,
+            "%s applies nothing: unless it takes in a state image, see to its disk and its log",
+            name);
+    return m->misled || apart || m->accuses || still;
+}
+
+static bool warn_of_foreign(const struct wf_node_status *s, char text[WARNING_SIZE])
+{
+    snprintf(text, WARNING_SIZE,
+             "%s is of another cluster, and clients cannot tell the two apart: stop the wrong one "
+             "(docs/backups.md, Old nodes come back)",
+             s->foreign);
+    return *s->foreign;
+}
+
+// Lists warnings for people, the most important first. Those that name a member are written to text.
+static unsigned warn(const struct wf_api *api, const struct wf_node_ask *answer,
+                     char text[3 + WF_MEMBERS_MAX][WARNING_SIZE], const char *out[WARNINGS_MAX])
+{
+    const struct wf_node_status *s = &answer->status;
+    unsigned regions, in_touch, n = 0;
+    unsigned total = voters(s, &in_touch), most = largest_region(s, &regions);
+    int64_t days = (api->o.expires() - wf_clock_unix_ms()) / (24 * 3600 * 1000);
+    bool disk_low = false, clock_off = false; // of any member
+    for (unsigned i = 0; i < s->n; i++) {
+        disk_low |= s->members[i].disk_low;
+        clock_off |= s->members[i].clock_off;
+    }
+    if (s->leader_id == 0)
+        out[n++] = "no leader is known: writes and linearizable reads wait";
+    else if (s->stalled)
+        out[n++] = "this node sees nothing committed, so what it shows may be old: its disk hangs, "
+                   "or too few voters store entries; /readyz of each says whether its disk hangs";
+    if (*s->rival)
+        out[n++] =
+            "quorum was recovered twice, and two clusters go on: the log names the other one; "
+            "stop one of them (docs/operations.md, Lost quorum)";
+    if (warn_of_foreign(s, text[2]))
+        out[n++] = text[2];
+    for (unsigned i = 0; i < s->n; i++)
+        if (s->members[i].member.id == s->self.id
+                ? warn_of_self(api, answer, text[3 + i])
+                : warn_of_other(api, answer, &s->members[i], text[3 + i]))
+            out[n++] = text[3 + i];
+    if (api->o.cas && api->o.cas() > 1)
+        out[n++] = "this node trusts more than one CA, and each can make admins: take the old one "
+                   "out (docs/operations.md, Another CA)";
+    if (s->disk_low)
+        out[n++] =
+            "writes are refused: too few voters have room on their disks; make room on those "
+            "that are low";
+    else if (disk_low)
+        out[n++] = "a member is short of disk: make room on it before it is full";
+    if (clock_off)
+        out[n++] = "a member's clock is wrong: see to the time service of its machine";
+    if (warn_of_key(s, text[0]) || warn_of_secret(api, s->self.name, text[0]))
+        out[n++] = text[0];
+    if (total > 1 && in_touch < total && in_touch > total / 2 && in_touch - 1 <= total / 2)
+        out[n++] = "one more voter lost and there is no quorum";
+    if (regions == 1)
+        out[n++] = "all voters are in one region: its loss stops the cluster; use three regions or "
+                   "more";
+    else if (regions == 2)
+        out[n++] = "two regions cannot survive the loss of one; use three or more";
+    else if (regions > 2 && most * 2 >= total)
+        out[n++] = "half of the voters or more are in one region: its loss stops the cluster";
+    if (total > 1 && total % 2 == 0)
+        out[n++] = "an even number of voters survives no more losses than one voter less would";
+    if (days < 14)
+        out[n++] =
+            "the node's certificate ends within 14 days, or its CA does: renew it and send SIGHUP";
+    // This passes by itself when a leader reaches the node there, unless no other one can lead.
+    if (*s->self.address && strcmp(s->self.address, api->o.advertise) != 0)
+        out[n++] =
+            "this node's \"advertise\" is not its address in the membership: correct it in the "
+            "configuration, or with watchfire cluster set-address";
+    n += warn_of_backups(s, api->o.backups, text[1], out + n);
+    if (s->change_pending &&
+        s->leader_id != 0) // after a start, only a leader tells that it is over
+        out[n++] = "a change of members is under way";
+    WF_ASSERT(n <= WARNINGS_MAX);
+    return n;
+}
+
+static Wf__NodeState state_of(const struct wf_node_status *s)
+{
+    if (!s->serving)
+        return WF__NODE_STATE__FENCED;
+    switch (s->state) {
+    case WF_STATE_LEADER:
+        return WF__NODE_STATE__LEADER;
+    case WF_STATE_FOLLOWER:
+        return WF__NODE_STATE__FOLLOWER;
+    case WF_STATE_CANDIDATE:
+        return WF__NODE_STATE__CANDIDATE;
+    default:
+        return WF__NODE_STATE__STARTING;
+    }
+}
+
+static void fill_status(const struct wf_api *api, const struct wf_node_ask *answer,
+                        Wf__GetClusterStatusResponse *out, char *id, char *origin, char *digest)
+{
+    const struct wf_node_status *s = &answer->status;
+    unsigned in_touch, total = voters(s, &in_touch);
+    const struct wf_node_identity *identity = api->o.identity;
+    out->cluster_id = wf_hex(identity->cluster_id, sizeof identity->cluster_id, id);
+    out->origin = wf_hex(identity->origin, sizeof identity->origin, origin);
+    out->incarnation = identity->incarnation;
+    out->membership_index = s->configuration;
+    out->cluster_name = api->o.cluster_name;
+    out->node = api->o.node;
+    out->state = state_of(s);
+    out->term = s->term;
+    out->commit_index = s->commit;
+    out->applied_index = s->applied;
+    for (unsigned i = 0; i < s->n; i++)
+        if (s->members[i].is_leader)
+            out->leader = s->members[i].member.name;
+    out->quorum = in_touch > total / 2;
+    out->digest = wf_hex(s->digest, sizeof s->digest, digest);
+    out->last_seq = answer->last_seq;
+    out->fence_reason = s->fence_reason;
+    out->version = WF_VERSION;
+    out->image_index = s->image_index;
+    out->first_index = s->first_index;
+}
+
+// The messages to which the status points.
+struct parts {
+    Google__Protobuf__Timestamp expires, state, log, time, set_back_from;
+    Wf__Progress catch_up;
+};
+
+static Google__Protobuf__Timestamp *moment(Google__Protobuf__Timestamp *t, wf_unix_ms at)
+{
+    wf_timestamp_init(t, at);
+    return at != 0 ? t : NULL;
+}
+
+static void fill_parts(const struct wf_api *api, const struct wf_node_status *s,
+                       Wf__GetClusterStatusResponse *out, struct parts *p)
+{
+    const struct wf_backup_ages *b = api->o.backups;
+    out->certificate_expires_at = moment(&p->expires, api->o.expires());
+    out->catch_up = progress(&p->catch_up, s->catch_up_percent);
+    out->state_backed_up_at = moment(&p->state, b ? b->state : 0);
+    out->log_backed_up_at = moment(&p->log, b ? b->log : 0);
+    out->time = moment(&p->time, api->o.port->board->time_unknown ? 0 : wf_api_time(api));
+    out->set_back_from = moment(&p->set_back_from, wf_state_reach(api->reader, ""));
+}
+
+static void on_status(struct wf_ask *ask)
+{
+    struct question *q = ask->user;
+    if (ask->err) {
+        wf_api_fail(q->api, q->call, ask->err);
+    } else {
+        const struct wf_node_ask *answer = wf_node_ask_of(ask);
+        const struct wf_node_status *s = &answer->status;
+        Wf__GetClusterStatusResponse r = WF__GET_CLUSTER_STATUS_RESPONSE__INIT;
+        struct shown members[WF_MEMBERS_MAX];
+        member *pointers[WF_MEMBERS_MAX];
+        const char *warnings[WARNINGS_MAX];
+        char text[3 + WF_MEMBERS_MAX][WARNING_SIZE];
+        char id[33], origin[33], digest[WF_HASH_HEX_SIZE];
+        struct parts parts;
+        for (unsigned i = 0; i < s->n; i++) {
+            fill_member(s, &s->members[i], &members[i]);
+            wf_member_health_fill(&members[i].m, &answer->gossip, &members[i].sights);
+            pointers[i] = &members[i].m;
+        }
+        r.n_members = s->n;
+        r.members = pointers;
+        fill_status(q->api, answer, &r, id, origin, digest);
+        fill_parts(q->api, s, &r, &parts);
+        r.n_warnings = warn(q->api, answer, text, warnings);
+        r.warnings = warnings;
+        wf_call_reply(q->call, &r.base);
+    }
+    question_end(q, ask);
+}
+
+static void ask_status(struct wf_api *api, struct wf_call *call, const char *name,
+                       void (*done)(struct wf_ask *))
+{
+    struct question *q = question_new(api, call, name);
+    submit(api, call, q, wf_node_ask_new(WF_ASK_STATUS, NULL, done, q));
+}
+
+void wf_get_cluster_status(struct wf_api *api, struct wf_call *call, const struct wf_principal *who)
+{
+    (void)who;
+    ask_status(api, call, "", on_status);
+}
+
+// --- revocations ---------------------------------------------------------------------------------
+
+// Returns true if the voters that are in touch are a majority only with that one. The link to one whose
+// new certificates are all revoked is about to end.
+static bool quorum_needs(const struct wf_api *api, const struct wf_node_status *s, const char *name)
+{
+    unsigned total = 0, others = 0;
+    bool among = false;
+    for (const struct wf_member_status *m = s->members; m < s->members + s->n; m++) {
+        wf_unix_ms until;
+        if (m->member.role != WF_VOTER)
+            continue;
+        total++;
+        if (strcmp(m->member.name, name) == 0)
+            among = true;
+        else if (m->connected && !m->misled && !m->spurns && m->heard_ms_ago < DARK_MS)
+            others += !api->o.revoked ||
+                      !wf_revoked_has_node(api->o.revoked, m->member.name, &until) ||
+                      !is_to_come(api, until);
+    }
+    return among && others <= total / 2;
+}
+
+static void on_voters_known(struct wf_ask *ask)
+{
+    struct question *q = ask->user;
+    char until[WF_RFC3339_SIZE];
+    if (ask->err)
+        wf_api_fail(q->api, q->call, ask->err);
+    else if (quorum_needs(q->api, &wf_node_ask_of(ask)->status, q->name))
+        wf_call_refuse(
+            q->call, WF_FAILED_PRECONDITION, WF_WHY_QUORUM_NEEDS_IT,
+            "nothing was revoked: the cluster's time was once %s, so %s could have no new "
+            "certificate until then, and the quorum needs it. If the nodes' clocks are right "
+            "now, add --time-is-right; if not, set them first",
+            wf_rfc3339(wf_state_reach(q->api->reader, q->name), until), q->name);
+    else if (!wf_call_over(q->call))
+        wf_write(q->api, q->call, wf_rule_find(wf_call_method(q->call)->path), &q->who);
+    question_end(q, ask);
+}
+
+// A node that is revoked into the future must be replaced, so such a revocation must leave a quorum
+// (decision 0140). The state cannot see to that: it does not know who is in touch.
+void wf_revoke_certificate(struct wf_api *api, struct wf_call *call, const struct wf_principal *who)
+{
+    const Wf__RevokeCertificateRequest *r = (const void *)wf_call_request(call);
+    if (*r->serial || r->kind != WF__ACTOR_KIND__NODE || r->time_is_right || !wf_name_ok(r->name) ||
+        !is_to_come(api, wf_state_reach(api->reader, r->name))) {
+        wf_write(api, call, wf_rule_find(wf_call_method(call)->path), who);
+        return;
+    }
+    struct question *q = question_new(api, call, r->name);
+    if (q)
+        q->who = *who;
+    submit(api, call, q, wf_node_ask_new(WF_ASK_STATUS, NULL, on_voters_known, q));
+}
+
+// --- changes -------------------------------------------------------------------------------------
+
+// A change is complete. Answers with the member's present status.
+static void on_member_status(struct wf_ask *ask)
+{
+    struct question *q = ask->user;
+    const struct wf_node_status *s = ask->err ? NULL : &wf_node_ask_of(ask)->status;
+    const struct wf_member_status *found = NULL;
+    for (unsigned i = 0; s && i < s->n; i++)
+        if (strcmp(s->members[i].member.name, q->name) == 0)
+            found = &s->members[i];
+    if (found) {
+        struct shown m;
+        fill_member(s, found, &m);
+        // Both possible responses have a member in field 1.
+        Wf__AddMemberResponse r = WF__ADD_MEMBER_RESPONSE__INIT;
+        r.member = &m.m;
+        uint8_t packed[1024];
+        size_t n = wf__add_member_response__get_packed_size(&r);
+        WF_ASSERT(n <= sizeof packed);
+        wf__add_member_response__pack(&r, packed);
+        wf_call_reply_packed(q->call, packed, n);
+    } else {
+        struct wf_err err;
+        wf_fail(&err, WF_ABORTED, "%s was changed, and meanwhile removed", q->name);
+        wf_api_fail(q->api, q->call, ask->err ? ask->err : &err);
+    }
+    question_end(q, ask);
+}
+
+// True if a repeated request finds its change already made. The caller then gets the same answer as
+// the first time.
+static bool was_done(const struct question *q, struct wf_ask *ask)
+{
+    return q->repeated && ask->err &&
+           ask->err->code ==
+               (wf_node_ask_of(ask)->kind == WF_ASK_REMOVE ? WF_NOT_FOUND : WF_ALREADY_EXISTS);
+}
+
+static void on_member_changed(struct wf_ask *ask)
+{
+    struct question *q = ask->user;
+    if (ask->err && !was_done(q, ask))
+        wf_api_fail(q->api, q->call, ask->err);
+    else
+        ask_status(q->api, q->call, q->name, on_member_status);
+    question_end(q, ask);
+}
+
+static void on_removed(struct wf_ask *ask)
+{
+    struct question *q = ask->user;
+    Wf__RemoveMemberResponse r = WF__REMOVE_MEMBER_RESPONSE__INIT;
+    if (ask->err && !was_done(q, ask))
+        wf_api_fail(q->api, q->call, ask->err);
+    else
+        wf_call_reply(q->call, &r.base);
+    question_end(q, ask);
+}
+
+// A change that is in the log and must now be made.
+struct member_change {
+    enum wf_node_ask_kind kind;
+    struct wf_member member;
+    char by[WF_USER_NAME_MAX + 1];
+};
+
+// True if a repeated request must not go on: somebody may have undone its change.
+static bool was_made(struct wf_api *api, const struct member_change *c, struct wf_bytes response)
+{
+    if (c->kind == WF_ASK_ADD)
+        return wf_state_knows_member(api->reader, c->member.name);
+    return c->kind == WF_ASK_ASSIGN &&
+           wf_state_role_was_left(api->reader, c->member.name, wf_member_role(c->member.role),
+                                  response);
+}
+
+static void on_written_down(struct wf_api *api, struct wf_call *call, struct wf_bytes response,
+                            bool repeated, void *extra)
+{
+    const struct member_change *c = extra;
+    if (wf_call_over(call)) // the client left before the change began
+        return;
+    if (repeated && was_made(api, c, response)) {
+        ask_status(api, call, c->member.name, on_member_status);
+        return;
+    }
+    struct question *q = question_new(api, call, c->member.name);
+    struct wf_ask *ask = wf_node_ask_new(
+        c->kind, &c->member, c->kind == WF_ASK_REMOVE ? on_removed : on_member_changed, q);
+    if (ask && q) {
+        strcpy(q->by, c->by);
+        q->repeated = repeated;
+        wf_node_ask_of(ask)->by = q->by;
+    }
+    submit(api, call, q, ask);
+}
+
+// Records who requests the change before the leader makes it. The event of the change then names
+// that person, even if another node leads by then.
+static void change(struct wf_api *api, struct wf_call *call, const struct wf_principal *who,
+                   enum wf_node_ask_kind kind, const struct wf_member *m)
+{
+    struct wf_err err;
+    struct wf_view view;
+    struct member_change *c = malloc(sizeof *c);
+    wf_board_view(api->o.port->board, &view);
+    if (!c || !view.leading) {
+        if (!c)
+            wf_fail(&err, WF_RESOURCE_EXHAUSTED, "out of memory");
+        else
+            wf_fail_reason(&err, WF_FAILED_PRECONDITION, WF_WHY_NOT_LEADER,
+                           "this node does not lead; ask the leader");
+        wf_api_fail(api, call, &err);
+        free(c);
+        return;
+    }
+    *c = (struct member_change){.kind = kind, .member = *m};
+    snprintf(c->by, sizeof c->by, "%s", who->name);
+    wf_write_with(api, call, wf_rule_find(wf_call_method(call)->path), who,
+                  &(struct wf_write_extra){
+                      .body = wf_call_request(call), .finish = on_written_down, .extra = c});
+}
+
+// Longer texts are cut here. This is safe, because the state refuses them before they are used.
+void wf_add_member(struct wf_api *api, struct wf_call *call, const struct wf_principal *who)
+{
+    const Wf__AddMemberRequest *r = (const void *)wf_call_request(call);
+    struct wf_member m = {.role = WF_SPARE};
+    snprintf(m.name, sizeof m.name, "%s", r->name);
+    snprintf(m.region, sizeof m.region, "%s", r->region);
+    snprintf(m.address, sizeof m.address, "%s", r->address);
+    change(api, call, who, WF_ASK_ADD, &m);
+}
+
+void wf_assign_member(struct wf_api *api, struct wf_call *call, const struct wf_principal *who)
+{
+    const Wf__AssignMemberRequest *r = (const void *)wf_call_request(call);
+    bool votes = r->role == WF__MEMBER_ROLE__VOTER;
+    struct wf_member m = {.role = votes ? WF_VOTER : WF_STANDBY};
+    snprintf(m.name, sizeof m.name, "%s", r->name);
+    change(api, call, who, WF_ASK_ASSIGN, &m);
+}
+
+void wf_remove_member(struct wf_api *api, struct wf_call *call, const struct wf_principal *who)
+{
+    const Wf__RemoveMemberRequest *r = (const void *)wf_call_request(call);
+    struct wf_member m = {.role = WF_SPARE};
+    snprintf(m.name, sizeof m.name, "%s", r->name);
+    change(api, call, who, WF_ASK_REMOVE, &m);
+}
+
+// The read was answered, so this node knows the new leader.
+static void on_new_leader(struct wf_ask *ask)
+{
+    struct question *q = ask->user;
+    Wf__TransferLeadershipResponse r = WF__TRANSFER_LEADERSHIP_RESPONSE__INIT;
+    struct wf_view view;
+    wf_board_view(q->api->o.port->board, &view);
+    r.leader = view.leader;
+    if (!ask->err && *r.leader) {
+        wf_call_reply(q->call, &r.base);
+    } else {
+        struct wf_err err;
+        wf_fail_reason(&err, WF_UNAVAILABLE, WF_WHY_UNKNOWN_OUTCOME,
+                       "leadership was given away, and this node has not heard yet who has it: "
+                       "watchfire cluster status shows it");
+        wf_api_fail(q->api, q->call, &err);
+    }
+    question_end(q, ask);
+}
+
+static void on_transferred(struct wf_ask *ask)
+{
+    struct question *q = ask->user;
+    if (ask->err) {
+        wf_api_fail(q->api, q->call, ask->err);
+        question_end(q, ask);
+        return;
+    }
+    wf_ask_free(ask);
+    submit(q->api, q->call, q, wf_ask_read(on_new_leader, q));
+}
+
+void wf_transfer(struct wf_api *api, struct wf_call *call, const struct wf_principal *who)
+{
+    const Wf__TransferLeadershipRequest *r = (const void *)wf_call_request(call);
+    (void)who;
+    if (*r->to && !wf_name_ok(r->to)) {
+        wf_call_refuse(call, WF_INVALID_ARGUMENT, WF_WHY_BAD_NAME, "to: must have " WF_NAME_RULE);
+        return;
+    }
+    struct wf_member to = {.role = WF_VOTER};
+    snprintf(to.name, sizeof to.name, "%s", r->to);
+    struct question *q = question_new(api, call, "");
+    submit(api, call, q, wf_node_ask_new(WF_ASK_TRANSFER, &to, on_transferred, q));
+}
+
+static void on_image(struct wf_ask *ask)
+{
+    struct question *q = ask->user;
+    Wf__TakeSnapshotResponse r = WF__TAKE_SNAPSHOT_RESPONSE__INIT;
+    r.index = ask->index;
+    if (ask->err)
+        wf_api_fail(q->api, q->call, ask->err);
+    else
+        wf_call_reply(q->call, &r.base);
+    question_end(q, ask);
+}
+
+// The read was answered, so this node knows of every revocation before the call.
+static void on_current_for_image(struct wf_ask *ask)
+{
+    struct question *q = ask->user;
+    struct wf_err err;
+    if (wf_call_over(q->call)) {
+        question_end(q, ask);
+    } else if (ask->err || !wf_api_may_still(q->api, q->call, &err)) {
+        wf_api_fail(q->api, q->call, ask->err ? ask->err : &err);
+        question_end(q, ask);
+    } else {
+        wf_ask_free(ask);
+        submit(q->api, q->call, q, wf_node_ask_new(WF_ASK_IMAGE, NULL, on_image, q));
+    }
+}
+
+void wf_take_snapshot(struct wf_api *api, struct wf_call *call, const struct wf_principal *who)
+{
+    struct question *q = question_new(api, call, "");
+    (void)who;
+    submit(api, call, q, wf_ask_read(on_current_for_image, q));
+}

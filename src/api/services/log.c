@@ -1,0 +1,247 @@
+// SPDX-License-Identifier: Apache-2.0
+// LogService beyond queries: the export of the log, and the check of this node's copy.
+#include <stdio.h>
+#include <stdlib.h>
+#include <string.h>
+
+#include "api/core/context.h"
+#include "api/core/read.h"
+#include "api/services/rules.h"
+#include "base/assert.h"
+#include "proto/wire.h"
+#include "watchfire/v1/log.pb-c.h"
+
+// --- ExportLog -----------------------------------------------------------------------------------
+
+enum { EXPORT_RECORDS = 500, EXPORT_BYTES = 256 * 1024 };
+
+struct export
+{
+    struct wf_line_place place; // first, so that a place is its export
+    struct wf_streamer *by;
+    struct wf_call *call;
+    struct wf_api *api;
+    uint64_t seen;     // last seq sent
+    uint64_t last_seq; // newest seq at the start, where the export ends
+    // The message under construction.
+    struct wf_buf message;
+    unsigned n;
+    uint64_t upto;
+    struct wf_read_info info;
+};
+
+// Appends a LogRecord, which is field 1 of the packed ExportLogResponse and has two fields of
+// bytes.
+static bool put_record(void *ctx, uint64_t seq, const uint8_t *canonical, size_t len,
+                       const uint8_t hash[WF_HASH_SIZE])
+{
+    struct export *x = ctx;
+    struct wf_buf *b = &x->message;
+    if (seq > x->last_seq)
+        return false;
+    wf_wire_put_varint(b, 1 << 3 | WF_WIRE_BYTES);
+    wf_wire_put_varint(b, 1 + wf_wire_varint_size(len) + len + 2 + WF_HASH_SIZE);
+    wf_wire_put_bytes(b, 1, canonical, len);
+    if (wf_wire_put_bytes(b, 2, hash, WF_HASH_SIZE) != WF_OK)
+        return false;
+    x->n++;
+    x->upto = seq;
+    return b->len < EXPORT_BYTES;
+}
+
+static int fill_message(struct export *x, struct wf_err *err)
+{
+    x->n = 0;
+    int rc = wf_state_events(x->api->reader, "", x->seen, EXPORT_RECORDS, put_record, x, err);
+    if (rc == WF_OK && x->message.failed)
+        rc = wf_fail(err, WF_RESOURCE_EXHAUSTED, "out of memory");
+    wf_wire_put_varint(&x->message, 2 << 3);
+    wf_wire_put_varint(&x->message, x->last_seq);
+    return rc == WF_OK ? wf_read_append_info(&x->message, &x->info.m, err) : rc;
+}
+
+static void export_wait(struct wf_call *call, void *user)
+{
+    struct export *x = user;
+    if (!x->place.lane && !wf_call_over(call))
+        wf_line_enter(&x->api->exports, &x->by->lane, &x->place);
+    wf_api_turn_again(x->api);
+}
+
+static void export_over(struct wf_call *call, void *user)
+{
+    struct export *x = user;
+    (void)call;
+    wf_line_leave(&x->api->exports, &x->place);
+    wf_streams_leave(x->by);
+}
+
+// Counts an export for its caller. There may be as many as watches: one that waits for its turn
+// has sent nothing, so no budget of bytes counts it.
+static int export_admit(struct wf_api *api, struct export *x, const char *who, struct wf_err *err)
+{
+    x->by = wf_streams_enter(&api->exporters, who);
+    if (!x->by)
+        return wf_fail_reason(err, WF_RESOURCE_EXHAUSTED, WF_WHY_QUEUE_FULL,
+                              "%s has as many exports at this node as are left for others: try "
+                              "again when they are done",
+                              who);
+    return WF_OK;
+}
+
+// Sends messages until the stream's queue is full or the export is complete. A message that does
+// not fit is dropped and made again later, so that no memory is held meanwhile.
+static void export_more(struct export *x)
+{
+    struct wf_err err;
+    for (; x->seen < x->last_seq; x->seen = x->upto) {
+        int rc = fill_message(x, &err);
+        if (rc == WF_OK && x->n == 0)
+            rc = wf_fail(&err, WF_DATA_LOSS, "the log ends at seq %llu, but began with %llu",
+                         (unsigned long long)x->seen, (unsigned long long)x->last_seq);
+        bool sent = rc == WF_OK && wf_call_send_packed(x->call, x->message.data, x->message.len);
+        wf_buf_free(&x->message);
+        if (rc != WF_OK)
+            wf_api_fail(x->api, x->call, &err);
+        if (!sent)
+            return;
+    }
+    wf_call_finish(x->call);
+}
+
+bool wf_exports_go_on(struct wf_api *api)
+{
+    struct export *x = (struct export *)wf_line_next(&api->exports);
+    if (x) {
+        struct wf_call *call = wf_call_ref(x->call);
+        export_more(x);
+        wf_call_unref(call);
+    }
+    return api->exports.n == 0;
+}
+
+void wf_export_log(struct wf_api *api, struct wf_call *call, const struct wf_principal *who,
+                   const Wf__ReadInfo *info)
+{
+    const Wf__ExportLogRequest *q = (const void *)wf_call_request(call);
+    struct wf_err err;
+    struct wf_state_view end;
+    struct export *x = calloc(1, sizeof *x);
+    int rc = x ? WF_OK : wf_fail(&err, WF_RESOURCE_EXHAUSTED, "out of memory");
+    if (rc == WF_OK && !info->stale)
+        rc = wf_state_check_place(api->reader, q->after_seq, NULL, &err);
+    if (rc == WF_OK)
+        rc = wf_state_reader_view(api->reader, &end, &err);
+    if (rc == WF_OK)
+        rc = export_admit(api, x, who->share, &err);
+    if (rc != WF_OK) {
+        wf_api_fail(api, call, &err);
+        free(x);
+        return;
+    }
+    x->api = api;
+    x->call = call;
+    x->last_seq = end.seq;
+    wf_read_info_keep(&x->info, info);
+    x->seen = q->after_seq;
+    wf_buf_init(&x->message, EXPORT_BYTES + 4 * WF_COMMAND_MAX);
+    wf_call_set_user(call, x, export_over, free);
+    wf_call_on_writable(call, export_wait);
+    export_wait(call, x);
+}
+
+// --- VerifyLog -----------------------------------------------------------------------------------
+
+// A check of the whole chain. It takes seconds, so it runs on the thread pool with its own reader.
+// One runs at a time, and each caller has one place in the line.
+struct wf_verify {
+    struct wf_verify *next;
+    char share[sizeof((struct wf_principal *)0)->share];
+    uv_work_t work;
+    struct wf_api *api;
+    struct wf_call *call;
+    struct wf_read_info info;
+    struct wf_state_reader *reader;
+    int rc;
+    struct wf_err err;
+    uint64_t events, broken;
+    uint8_t head[WF_HASH_SIZE];
+};
+
+static void verify_run(uv_work_t *work)
+{
+    struct wf_verify *v = work->data;
+    if (v->rc == WF_OK)
+        v->rc = wf_state_give_way(v->reader, &v->err);
+    if (v->rc == WF_OK)
+        v->rc = wf_state_verify(v->reader, &v->events, &v->broken, v->head, &v->err);
+}
+
+static void verify_first(struct wf_api *api);
+
+static void verify_done(uv_work_t *work, int status)
+{
+    struct wf_verify *v = work->data;
+    struct wf_api *api = v->api;
+    (void)status; // the work is never cancelled
+    api->verifying = v->next;
+    if (api->verifying)
+        verify_first(api);
+    api->jobs--;
+    if (v->rc != WF_OK || (!wf_call_over(v->call) && !wf_api_may_still(api, v->call, &v->err))) {
+        wf_api_fail(api, v->call, &v->err);
+    } else {
+        Wf__VerifyLogResponse r = WF__VERIFY_LOG_RESPONSE__INIT;
+        r.valid = v->broken == 0;
+        r.events = v->events;
+        r.broken_seq = v->broken;
+        r.head = (ProtobufCBinaryData){sizeof v->head, v->head};
+        r.node = api->o.node;
+        r.read = &v->info.m;
+        wf_call_reply(v->call, &r.base);
+    }
+    if (v->reader)
+        wf_state_reader_close(v->reader);
+    wf_call_unref(v->call);
+    free(v);
+}
+
+static void verify_first(struct wf_api *api)
+{
+    struct wf_verify *v = api->verifying;
+    v->rc = wf_call_over(v->call) ? wf_fail(&v->err, WF_CANCELLED, "nobody waits for it")
+                                  : wf_state_reader_open(&v->reader, api->o.state, &v->err);
+    if (v->rc != WF_OK)
+        v->reader = NULL;
+    int rc = uv_queue_work(api->o.loop, &v->work, verify_run, verify_done);
+    WF_ASSERT(rc == 0);
+}
+
+void wf_verify_log(struct wf_api *api, struct wf_call *call, const struct wf_principal *who,
+                   const Wf__ReadInfo *info)
+{
+    struct wf_verify **place = &api->verifying;
+    struct wf_err err;
+    while (*place && strcmp((*place)->share, who->share) != 0)
+        place = &(*place)->next;
+    if (*place) {
+        wf_fail_reason(&err, WF_RESOURCE_EXHAUSTED, WF_WHY_VERIFY_RUNNING,
+                       "this node is checking its log for you already: try again when it is done");
+        wf_api_fail(api, call, &err);
+        return;
+    }
+    struct wf_verify *v = *place = calloc(1, sizeof *v);
+    if (!v) {
+        wf_fail(&err, WF_RESOURCE_EXHAUSTED, "out of memory");
+        wf_api_fail(api, call, &err);
+        return;
+    }
+    strcpy(v->share, who->share);
+    v->work.data = v;
+    v->api = api;
+    v->call = wf_call_ref(call);
+    wf_read_info_keep(&v->info, info);
+    api->jobs++;
+    if (v == api->verifying)
+        verify_first(api);
+}

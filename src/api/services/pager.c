@@ -1,0 +1,138 @@
+// SPDX-License-Identifier: Apache-2.0
+// The pager's requests to which the front adds what the state cannot know: a routing key, the code
+// that verifies a contact, the name of a browser, and the key for web push.
+#include <openssl/crypto.h>
+#include <openssl/rand.h>
+#include <stdlib.h>
+#include <string.h>
+
+#include "api/core/authorize.h"
+#include "api/core/context.h"
+#include "api/core/read.h"
+#include "api/core/write.h"
+#include "api/services/rules.h"
+#include "http/browser.h"
+#include "notify/web_push.h"
+#include "proto/wire.h"
+
+enum { KEY_MIN = 32, KEY_MAX = 64 }; // PagerDuty's have 32 characters, Opsgenie's 36
+
+static void fail_to_draw(struct wf_api *api, struct wf_call *call)
+{
+    struct wf_err err;
+    wf_fail(&err, WF_INTERNAL, "no secret could be drawn");
+    wf_api_fail(api, call, &err);
+}
+
+static bool can_be_key(const char *s)
+{
+    size_t n = strspn(s, "0123456789abcdefghijklmnopqrstuvwxyzABCDEFGHIJKLMNOPQRSTUVWXYZ_-");
+    return n >= KEY_MIN && n <= KEY_MAX && !s[n];
+}
+
+// Adds the secret as field 2 of the response. The state machine has only its hash.
+static void finish_key(struct wf_api *api, struct wf_call *call, struct wf_bytes response,
+                       bool repeated, void *secret)
+{
+    const Wf__CreateRoutingKeyRequest *r = (const void *)wf_call_request(call);
+    struct wf_err err;
+    wf_buf_reset(&api->scratch);
+    wf_buf_append(&api->scratch, response.data, response.len);
+    if ((!repeated || *r->secret) &&
+        wf_wire_put_bytes(&api->scratch, 2, secret, strlen(secret)) == WF_OK) {
+        wf_call_reply_packed(call, api->scratch.data, api->scratch.len);
+    } else {
+        wf_fail_reason(&err, WF_ALREADY_EXISTS, WF_WHY_SECRET_GONE,
+                       "the key was made, and its secret cannot be shown again: delete it "
+                       "(watchfire key list) and make another");
+        wf_api_fail(api, call, &err);
+    }
+    OPENSSL_cleanse(secret, strlen(secret));
+    OPENSSL_cleanse(api->scratch.data, api->scratch.len);
+}
+
+void wf_create_routing_key(struct wf_api *api, struct wf_call *call, const struct wf_principal *who)
+{
+    const Wf__CreateRoutingKeyRequest *r = (const void *)wf_call_request(call);
+    Wf__CreateRoutingKeyCommand c = WF__CREATE_ROUTING_KEY_COMMAND__INIT;
+    uint8_t random[KEY_MIN / 2], hash[WF_HASH_SIZE];
+    char drawn[KEY_MIN + 1], *secret = NULL;
+    struct wf_err err;
+    if (*r->secret && !can_be_key(r->secret)) {
+        wf_fail_reason(&err, WF_INVALID_ARGUMENT, WF_WHY_OUT_OF_RANGE,
+                       "secret: a routing key has %d to %d letters, digits, \"-\" and \"_\"",
+                       KEY_MIN, KEY_MAX);
+        wf_api_fail(api, call, &err);
+        return;
+    }
+    if (RAND_bytes(random, sizeof random) == 1)
+        secret = strdup(*r->secret ? r->secret : wf_hex(random, sizeof random, drawn));
+    if (!secret) {
+        fail_to_draw(api, call);
+        return;
+    }
+    wf_token_hash(secret, hash);
+    c.service = r->service;
+    c.name = r->name;
+    c.secret_hash = (ProtobufCBinaryData){sizeof hash, hash};
+    wf_write_with(api, call, wf_rule_find(wf_call_method(call)->path), who,
+                  &(struct wf_write_extra){.body = &c.base, .finish = finish_key, .extra = secret});
+}
+
+// A copy of a request, whose contact is called "Chrome on Android 3f9a". By the digits a browser
+// knows its own contact.
+struct named_device {
+    Wf__CreateContactRequest request;
+    Wf__Contact contact;
+    char name[WF_BROWSER_NAME_SIZE + 5];
+};
+
+static Wf__CreateContactRequest *name_device(struct wf_call *call, struct named_device *out)
+{
+    char browser[WF_BROWSER_NAME_SIZE];
+    uint8_t hash[WF_HASH_SIZE];
+    out->request = *(const Wf__CreateContactRequest *)wf_call_request(call);
+    out->contact = *out->request.contact;
+    const char *endpoint = out->request.subscription->endpoint;
+    wf_hash_pair(endpoint, strlen(endpoint), "", 0, hash);
+    snprintf(out->name, sizeof out->name, "%s %02x%02x",
+             wf_browser_name(wf_call_metadata(call, "user-agent"), browser), hash[0], hash[1]);
+    out->contact.address = out->name;
+    out->request.contact = &out->contact;
+    return &out->request;
+}
+
+void wf_create_contact(struct wf_api *api, struct wf_call *call, const struct wf_principal *who)
+{
+    Wf__CreateContactCommand c = WF__CREATE_CONTACT_COMMAND__INIT;
+    struct named_device device;
+    uint64_t random;
+    if (RAND_bytes((uint8_t *)&random, sizeof random) != 1) {
+        fail_to_draw(api, call);
+        return;
+    }
+    c.request = (Wf__CreateContactRequest *)(uintptr_t)wf_call_request(call);
+    if (c.request->subscription && c.request->contact && !*c.request->contact->address)
+        c.request = name_device(call, &device);
+    c.code = (uint32_t)(100000 + random % 900000);
+    c.dry_run = c.request->dry_run;
+    wf_write_with(api, call, wf_rule_find(wf_call_method(call)->path), who,
+                  &(struct wf_write_extra){.body = &c.base});
+}
+
+void wf_get_contact_card(struct wf_api *api, struct wf_call *call, const struct wf_principal *who,
+                         const Wf__ReadInfo *info)
+{
+    enum { KEY_FIELD = 4 };
+    Wf__ReadInfo now = *info;
+    uint8_t key[WF_PUSH_KEY_SIZE];
+    struct wf_err err;
+    int rc = wf_read_query(api, wf_call_request(call), &now, &err);
+    (void)who;
+    if (rc == WF_OK && api->o.pager_key &&
+        (!wf_push_public_key(api->o.pager_key->push, key) ||
+         wf_wire_put_bytes(&api->scratch, KEY_FIELD, key, sizeof key) != WF_OK))
+        rc = wf_fail_reason(&err, WF_RESOURCE_EXHAUSTED, WF_WHY_NO_MEMORY,
+                            "the node is out of memory: try again");
+    wf_read_reply(api, call, rc, &now, &err);
+}

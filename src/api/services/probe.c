@@ -1,0 +1,45 @@
+// SPDX-License-Identifier: Apache-2.0
+// GetProbe: the state's answer, and the figures that this node has heard.
+#include "state/probes/probe.h"
+
+#include "api/core/context.h"
+#include "api/core/read.h"
+#include "api/services/rules.h"
+#include "base/telemetry/log.h"
+#include "probe/history.h"
+#include "proto/wire.h"
+
+enum { DAYS = 7 };
+
+// Figures that cannot be read must not hide the verdict.
+static int append_days(struct wf_api *api, const Wf__GetProbeRequest *q, struct wf_err *err)
+{
+    Wf__GetProbeResponse more = WF__GET_PROBE_RESPONSE__INIT;
+    uint32_t days = q->days == 0 ? DAYS : q->days < WF_PROBE_DAYS ? q->days : WF_PROBE_DAYS;
+    uint32_t today = (uint32_t)(wf_board_time(api->o.port->board) / WF_DAY_MS);
+    struct wf_arena a;
+    uint64_t made;
+    int rc = wf_state_probe_made(api->reader, q->name, &made, err);
+    if (rc != WF_OK)
+        return rc;
+    wf_arena_init_sure(&a);
+    if (wf_history_days(api->o.data_dir, made, today - days + 1, &a, &more, err) != WF_OK)
+        wf_log(WF_LOG_WARN, "probes.db cannot be read", "why", err->msg, NULL);
+    else if (more.n_days > 0 && wf_wire_pack(&api->scratch, &more.base) != WF_OK)
+        rc = wf_fail(err, WF_RESOURCE_EXHAUSTED, "the answer is too large: ask for fewer days");
+    wf_arena_free(&a);
+    return rc;
+}
+
+void wf_get_probe(struct wf_api *api, struct wf_call *call, const struct wf_principal *who,
+                  const Wf__ReadInfo *info)
+{
+    const Wf__GetProbeRequest *q = (const void *)wf_call_request(call);
+    Wf__ReadInfo now = *info;
+    struct wf_err err;
+    (void)who;
+    int rc = wf_read_query(api, &q->base, &now, &err);
+    if (rc == WF_OK)
+        rc = append_days(api, q, &err);
+    wf_read_reply(api, call, rc, &now, &err);
+}

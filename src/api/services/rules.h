@@ -1,0 +1,120 @@
+// SPDX-License-Identifier: Apache-2.0
+// How the api answers each method of state/core/methods.h. Immutable; any thread.
+#ifndef WF_API_RULES_H
+#define WF_API_RULES_H
+
+#include "rpc/call.h"
+#include "state/state.h"
+#include "watchfire/v1/common.pb-c.h"
+
+struct wf_api;
+
+enum wf_rule_kind {
+    WF_RULE_WRITE,  // becomes a command
+    WF_RULE_READ,   // a linearizable query, unless stale is requested
+    WF_RULE_LOOK,   // a linearizable read, answered by its own function
+    WF_RULE_HANDLER // answered by its own function at once
+};
+
+struct wf_rule {
+    const char *path;
+    const char *service; // such as "watchfire.v1.IncidentService"
+    int role;            // watchfire.v1.Role; UNSPECIFIED: any known caller
+    enum wf_rule_kind kind;
+    int command_case; // of Command.request, if the request becomes a command
+    // Checks permissions beyond the role. NULL: no further check.
+    int (*allow)(const struct wf_principal *who, const ProtobufCMessage *request,
+                 struct wf_err *err);
+    // For WF_RULE_HANDLER. who is valid during the call.
+    void (*handle)(struct wf_api *api, struct wf_call *call, const struct wf_principal *who);
+    // For WF_RULE_LOOK. The reader is as new as info states. who and info are valid during the
+    // call.
+    void (*look)(struct wf_api *api, struct wf_call *call, const struct wf_principal *who,
+                 const Wf__ReadInfo *info);
+};
+
+// Finds the rule for a path. NULL if there is none.
+const struct wf_rule *wf_rule_find(const char *path);
+const struct wf_rule *wf_rule_at(size_t i); // NULL past the end
+
+// True if the method belongs to that service, such as "ClusterService".
+bool wf_rule_is_of(const struct wf_rule *r, const char *service);
+
+// The handlers. incident.c
+void wf_get_overview(struct wf_api *api, struct wf_call *call, const struct wf_principal *who,
+                     const Wf__ReadInfo *info);
+// postmortem.c
+void wf_export_postmortem(struct wf_api *api, struct wf_call *call, const struct wf_principal *who,
+                          const Wf__ReadInfo *info);
+// status.c
+void wf_post_status(struct wf_api *api, struct wf_call *call, const struct wf_principal *who);
+void wf_check_draft(struct wf_api *api, struct wf_call *call, const struct wf_principal *who);
+// site.c
+void wf_preview_status(struct wf_api *api, struct wf_call *call, const struct wf_principal *who,
+                       const Wf__ReadInfo *info);
+// watch.c
+void wf_watch_events(struct wf_api *api, struct wf_call *call, const struct wf_principal *who,
+                     const Wf__ReadInfo *info);
+// log.c
+void wf_search_log(struct wf_api *api, struct wf_call *call, const struct wf_principal *who,
+                   const Wf__ReadInfo *info);
+void wf_verify_log(struct wf_api *api, struct wf_call *call, const struct wf_principal *who,
+                   const Wf__ReadInfo *info);
+void wf_export_log(struct wf_api *api, struct wf_call *call, const struct wf_principal *who,
+                   const Wf__ReadInfo *info);
+// search.c
+void wf_get_report(struct wf_api *api, struct wf_call *call, const struct wf_principal *who,
+                   const Wf__ReadInfo *info);
+
+// probe.c
+void wf_get_probe(struct wf_api *api, struct wf_call *call, const struct wf_principal *who,
+                  const Wf__ReadInfo *info);
+// user.c
+void wf_update_user(struct wf_api *api, struct wf_call *call, const struct wf_principal *who);
+// cluster.c
+void wf_get_cluster_status(struct wf_api *api, struct wf_call *call,
+                           const struct wf_principal *who);
+void wf_revoke_certificate(struct wf_api *api, struct wf_call *call,
+                           const struct wf_principal *who);
+void wf_add_member(struct wf_api *api, struct wf_call *call, const struct wf_principal *who);
+void wf_assign_member(struct wf_api *api, struct wf_call *call, const struct wf_principal *who);
+void wf_remove_member(struct wf_api *api, struct wf_call *call, const struct wf_principal *who);
+void wf_transfer(struct wf_api *api, struct wf_call *call, const struct wf_principal *who);
+void wf_take_snapshot(struct wf_api *api, struct wf_call *call, const struct wf_principal *who);
+// changes.c
+void wf_stage_changes(struct wf_api *api, struct wf_call *call, const struct wf_principal *who);
+// schedule.c
+void wf_create_schedule(struct wf_api *api, struct wf_call *call, const struct wf_principal *who);
+void wf_update_schedule(struct wf_api *api, struct wf_call *call, const struct wf_principal *who);
+// Answers a read whose field "at" is now unless it is given.
+void wf_read_as_of_now(struct wf_api *api, struct wf_call *call, const struct wf_principal *who,
+                       const Wf__ReadInfo *info);
+void wf_get_shifts(struct wf_api *api, struct wf_call *call, const struct wf_principal *who,
+                   const Wf__ReadInfo *info);
+// pager.c
+void wf_create_routing_key(struct wf_api *api, struct wf_call *call,
+                           const struct wf_principal *who);
+void wf_create_calendar(struct wf_api *api, struct wf_call *call, const struct wf_principal *who);
+void wf_create_contact(struct wf_api *api, struct wf_call *call, const struct wf_principal *who);
+void wf_get_contact_card(struct wf_api *api, struct wf_call *call, const struct wf_principal *who,
+                         const Wf__ReadInfo *info);
+// backup.c
+void wf_backup(struct wf_api *api, struct wf_call *call, const struct wf_principal *who);
+// session.c
+void wf_create_login_link(struct wf_api *api, struct wf_call *call, const struct wf_principal *who);
+void wf_list_sessions(struct wf_api *api, struct wf_call *call, const struct wf_principal *who,
+                      const Wf__ReadInfo *info);
+void wf_log_out(struct wf_api *api, struct wf_call *call, const struct wf_principal *who);
+// provider.c
+void wf_set_oidc(struct wf_api *api, struct wf_call *call, const struct wf_principal *who);
+// access.c
+void wf_who_am_i(struct wf_api *api, struct wf_call *call, const struct wf_principal *who);
+void wf_create_token(struct wf_api *api, struct wf_call *call, const struct wf_principal *who);
+void wf_set_provider_secret(struct wf_api *api, struct wf_call *call,
+                            const struct wf_principal *who);
+void wf_list_grants(struct wf_api *api, struct wf_call *call, const struct wf_principal *who,
+                    const Wf__ReadInfo *info);
+int wf_allow_list_tokens(const struct wf_principal *who, const ProtobufCMessage *request,
+                         struct wf_err *err);
+
+#endif

@@ -1,0 +1,390 @@
+// SPDX-License-Identifier: Apache-2.0
+#include "api/services/schedule.h"
+
+#include <stdio.h>
+#include <stdlib.h>
+#include <string.h>
+
+#include "api/core/context.h"
+#include "api/core/read.h"
+#include "api/core/write.h"
+#include "api/core/zones.h"
+#include "api/services/rules.h"
+#include "base/assert.h"
+#include "base/telemetry/log.h"
+#include "pager/plan.h"
+#include "pager/rota.h"
+#include "proto/fields.h"
+#include "proto/time.h"
+
+static const wf_unix_ms HOUR = 3600000, DAY = 24 * 3600000;
+
+// --- a plan --------------------------------------------------------------------------------------
+
+// A plan with its memory. Begins as {0}.
+struct planned {
+    Wf__SchedulePlan m;
+    Wf__PlannedLayer layers[2 * WF_LAYERS_MAX], *list[2 * WF_LAYERS_MAX];
+    char time_zones[WF_ZONES_VERSION_SIZE];
+    size_t handovers;
+};
+
+static void planned_free(struct planned *p)
+{
+    for (size_t i = 0; i < p->m.n_layers; i++)
+        free(p->layers[i].minutes);
+}
+
+// Whether there is something to plan. What is wrong with the rules is the state's to say, which
+// names each field.
+static bool can_plan(Wf__Layer *const *layers, size_t n)
+{
+    const char *field;
+    bool good = n <= WF_LAYERS_MAX;
+    for (size_t i = 0; i < n && good; i++)
+        good = layers[i]->n_users > 0 && layers[i]->n_users <= WF_LIST_MAX &&
+               layers[i]->length <= WF_TURN_MAX && layers[i]->n_hours <= WF_HOURS_MAX &&
+               !wf_rota_fault(layers[i], &field);
+    return good;
+}
+
+struct horizon {
+    const struct wf_zone *zone, *zone_before;
+    wf_unix_ms now, from, until;
+    const Wf__TemporaryRules *temporary;
+};
+
+// Leave only the hours of temporary rules, or only the others.
+static void clip(const struct horizon *h, bool temporary, struct wf_timeline *t)
+{
+    struct wf_timeline when = {0}, out = {0};
+    wf_unix_ms a = wf_timestamp_ms(h->temporary->starts_at) / WF_MINUTE_MS * WF_MINUTE_MS;
+    wf_unix_ms b = wf_timestamp_ms(h->temporary->ends_at) / WF_MINUTE_MS * WF_MINUTE_MS;
+    wf_timeline_set(&when, INT64_MIN, temporary ? 0 : WF_PERSON(0));
+    wf_timeline_set(&when, a, temporary ? WF_PERSON(0) : 0);
+    wf_timeline_set(&when, b > a ? b : a, temporary ? 0 : WF_PERSON(0));
+    wf_timeline_stack(&out, t, &when, WF_WITHIN);
+    wf_timeline_free(&when);
+    wf_timeline_free(t);
+    *t = out;
+}
+
+static int plan_layer(struct planned *p, const struct horizon *h, const Wf__Layer *layer,
+                      const Wf__Layer *before, bool temporary, struct wf_err *err)
+{
+    Wf__PlannedLayer *out = &p->layers[p->m.n_layers];
+    struct wf_timeline t = {0};
+    Wf__Layer l = *layer;
+    wf__planned_layer__init(out);
+    l.moved = out->moved =
+        before ? wf_rota_moved(before, h->zone_before, layer, h->zone, h->now) : 0;
+    wf_rota_turns(&l, h->zone, h->from, h->until, &t);
+    if (h->temporary)
+        clip(h, temporary, &t);
+    out->minutes = t.failed ? NULL : malloc(2 * (t.n + 1) * sizeof *out->minutes);
+    p->list[p->m.n_layers++] = out;
+    if (out->minutes) {
+        out->users = out->minutes + t.n + 1;
+        out->n_minutes = out->n_users =
+            wf_plan_write(&t, h->from, h->until, out->minutes, out->users);
+    }
+    wf_timeline_free(&t);
+    p->handovers += out->n_minutes;
+    if (!out->minutes)
+        return wf_fail_reason(err, WF_RESOURCE_EXHAUSTED, WF_WHY_NO_MEMORY,
+                              "the node is out of memory: nothing was done; try again, or ask "
+                              "another");
+    return p->handovers <= WF_HANDOVERS_MAX
+               ? WF_OK
+               : wf_fail_reason(err, WF_INVALID_ARGUMENT, WF_WHY_TOO_MANY,
+                                "these rules have more than %d hand-overs in %d days: make turns "
+                                "longer, or use fewer layers",
+                                WF_HANDOVERS_MAX, WF_SHIFTS_DAYS);
+}
+
+enum { SAME_PLACE = 1, SAME_START = 2, SAME_USERS = 4, SAME_NAME = 8 };
+
+// How much speaks for two layers being one, before and after a change. 0: nothing.
+static int likeness(const Wf__Layer *a, const Wf__Layer *b, bool same_place)
+{
+    const ProtobufCFieldDescriptor *users =
+        protobuf_c_message_descriptor_get_field_by_name(&wf__layer__descriptor, "users");
+    int like = (*a->name && strcmp(a->name, b->name) == 0 ? SAME_NAME : 0) |
+               (wf_field_equal(users, &a->base, &b->base) ? SAME_USERS : 0) |
+               (same_place ? SAME_PLACE : 0);
+    return like && strcmp(a->first_handover, b->first_handover) == 0 ? like | SAME_START : like;
+}
+
+// Find what each layer was before, the most alike first. Places change when a layer comes or goes.
+static void pair_layers(Wf__Layer *const *layers, size_t n, Wf__Layer *const *before,
+                        size_t n_before, const Wf__Layer *was[WF_LAYERS_MAX])
+{
+    bool taken[WF_LAYERS_MAX] = {false};
+    for (int like = SAME_NAME | SAME_USERS | SAME_START | SAME_PLACE; like > 0; like--)
+        for (size_t i = 0; i < n; i++)
+            for (size_t k = 0; k < n_before && !was[i]; k++)
+                if (!taken[k] && likeness(layers[i], before[k], i == k) == like) {
+                    was[i] = before[k];
+                    taken[k] = true;
+                }
+}
+
+static int plan_layers(struct planned *p, const struct horizon *h, Wf__Layer *const *layers,
+                       size_t n, Wf__Layer *const *before, size_t n_before, bool temporary,
+                       struct wf_err *err)
+{
+    const Wf__Layer *was[WF_LAYERS_MAX] = {NULL};
+    int rc = WF_OK;
+    pair_layers(layers, n, before, n_before, was);
+    for (size_t i = 0; i < n && rc == WF_OK; i++)
+        rc = plan_layer(p, h, layers[i], was[i], temporary, err);
+    return rc;
+}
+
+// Plan a schedule from one time until another, in whole minutes. before: its rules until now, or
+// NULL. On failure there is nothing to free.
+static int plan(const Wf__Schedule *s, const Wf__Schedule *before, wf_unix_ms now, wf_unix_ms from,
+                wf_unix_ms until, struct planned *p, struct wf_err *err)
+{
+    const Wf__TemporaryRules *t = s->temporary, *was = before ? before->temporary : NULL;
+    struct wf_zone zone, zone_before;
+    struct horizon h = {&zone, &zone, now, from, until, t};
+    wf__schedule_plan__init(&p->m);
+    p->m.revision = before ? before->revision : 0;
+    p->m.starts = (uint32_t)(from / WF_MINUTE_MS);
+    p->m.ends = (uint32_t)(until / WF_MINUTE_MS);
+    p->m.time_zones = p->time_zones;
+    p->m.layers = p->list;
+    int rc = wf_zones_version(p->time_zones, err);
+    if (rc == WF_OK)
+        rc = wf_zone_read(s->time_zone, from - DAY, until + DAY, &zone, err);
+    if (rc == WF_OK && before && strcmp(before->time_zone, s->time_zone) != 0 &&
+        wf_zone_read(before->time_zone, now - DAY, now + DAY, &zone_before, NULL) == WF_OK)
+        h.zone_before = &zone_before;
+    if (rc == WF_OK)
+        rc = plan_layers(p, &h, s->layers, s->n_layers, before ? before->layers : NULL,
+                         before ? before->n_layers : 0, false, err);
+    if (rc == WF_OK && t)
+        rc = plan_layers(p, &h, t->layers, t->n_layers, was ? was->layers : NULL,
+                         was ? was->n_layers : 0, true, err);
+    if (rc != WF_OK)
+        planned_free(p);
+    return rc;
+}
+
+// --- changes of rules ----------------------------------------------------------------------------
+
+static wf_unix_ms minute(wf_unix_ms t)
+{
+    return t / WF_MINUTE_MS * WF_MINUTE_MS;
+}
+
+// True if this node has time zones, and none of that name. p is then the plan that says so.
+static bool lacks_zone(const char *name, wf_unix_ms now, struct planned *p)
+{
+    struct wf_zone zone;
+    struct wf_err err;
+    if (wf_zones_version(p->time_zones, &err) != WF_OK ||
+        wf_zone_read(name, now, now, &zone, &err) == WF_OK ||
+        !wf_reason_is(err.reason, WF_WHY_UNKNOWN_TIME_ZONE))
+        return false;
+    wf__schedule_plan__init(&p->m);
+    p->m.time_zones = p->time_zones;
+    return true;
+}
+
+int wf_plan_change(const Wf__Schedule *s, const Wf__Schedule *before, wf_unix_ms now,
+                   struct wf_arena *a, Wf__SchedulePlan **out, struct wf_err *err)
+{
+    struct planned p = {.handovers = 0};
+    bool no_zone = *s->time_zone && lacks_zone(s->time_zone, now, &p);
+    bool planned = *s->time_zone && !no_zone && can_plan(s->layers, s->n_layers) &&
+                   (!s->temporary || can_plan(s->temporary->layers, s->temporary->n_layers));
+    int rc = WF_OK;
+    *out = NULL;
+    if (planned) // from an hour earlier, since the cluster's time may not be there yet
+        rc = plan(s, before, now, minute(now - HOUR), minute(now + WF_SHIFTS_DAYS * DAY), &p, err);
+    if (rc != WF_OK || !(planned || no_zone))
+        return rc;
+    *out = wf_arena_clone(a, &p.m.base);
+    planned_free(&p);
+    return *out ? WF_OK
+                : wf_fail_reason(err, WF_RESOURCE_EXHAUSTED, WF_WHY_NO_MEMORY,
+                                 "the node is out of memory: try again");
+}
+
+// Propose the request with the plan for the schedule as it will be; NULL: without.
+static void propose(struct wf_api *api, struct wf_call *call, const struct wf_principal *who,
+                    const Wf__Schedule *s, const Wf__Schedule *before)
+{
+    Wf__SchedulePlan *made = NULL;
+    struct wf_arena arena;
+    struct wf_err err;
+    wf_arena_init(&arena, WF_CALL_MEMORY_MAX);
+    if (s && wf_plan_change(s, before, wf_api_time(api), &arena, &made, &err) != WF_OK)
+        wf_api_fail(api, call, &err);
+    else
+        wf_write_with(api, call, wf_rule_find(wf_call_method(call)->path), who,
+                      &(struct wf_write_extra){.body = wf_call_request(call), .plan = made});
+    wf_arena_free(&arena);
+}
+
+void wf_create_schedule(struct wf_api *api, struct wf_call *call, const struct wf_principal *who)
+{
+    const Wf__CreateScheduleRequest *q = (const void *)wf_call_request(call);
+    propose(api, call, who, q->schedule, NULL);
+}
+
+// Apply what the request changes of the rules. False: nothing.
+static bool merge(Wf__Schedule *s, const Wf__UpdateScheduleRequest *q)
+{
+    static const char *const fields[] = {"time_zone", "layers", "temporary"};
+    const Google__Protobuf__FieldMask *mask = q->update_mask;
+    bool any = false;
+    for (size_t i = 0; i < sizeof fields / sizeof *fields; i++) {
+        const ProtobufCFieldDescriptor *f =
+            protobuf_c_message_descriptor_get_field_by_name(&wf__schedule__descriptor, fields[i]);
+        bool named = !mask || mask->n_paths == 0 ? wf_field_is_set(f, &q->schedule->base) : false;
+        for (size_t k = 0; mask && k < mask->n_paths; k++)
+            named = named || strcmp(mask->paths[k], fields[i]) == 0;
+        if (named)
+            wf_field_share(f, &s->base, &q->schedule->base);
+        any = any || named;
+    }
+    return any;
+}
+
+// The state is as new as the request: the rules that stay are those that it meets.
+static void update(struct wf_api *api, struct wf_call *call, const struct wf_principal *who,
+                   const Wf__ReadInfo *info)
+{
+    const Wf__UpdateScheduleRequest *q = (const void *)wf_call_request(call);
+    Wf__GetScheduleRequest get = WF__GET_SCHEDULE_REQUEST__INIT;
+    ProtobufCMessage *found = NULL;
+    struct wf_err err;
+    (void)info;
+    get.name = q->schedule ? q->schedule->name : "";
+    int rc = wf_state_query(api->reader, &get.base, &found, &err);
+    if (rc != WF_OK && rc != WF_NOT_FOUND) {
+        wf_api_fail(api, call, &err);
+        return;
+    }
+    const Wf__Schedule *before = found ? ((Wf__GetScheduleResponse *)found)->schedule : NULL;
+    Wf__Schedule s = WF__SCHEDULE__INIT;
+    if (before)
+        s = *before;
+    propose(api, call, who, before && merge(&s, q) ? &s : NULL, before);
+}
+
+void wf_update_schedule(struct wf_api *api, struct wf_call *call, const struct wf_principal *who)
+{
+    static const struct wf_rule behind_the_fence = {.kind = WF_RULE_LOOK, .look = update};
+    (void)who;
+    wf_read(api, call, &behind_the_fence);
+}
+
+// --- the days ahead ------------------------------------------------------------------------------
+
+static void on_extended(struct wf_ask *ask)
+{
+    wf_ask_free(ask); // what was refused is wanted still
+}
+
+static void extend(struct wf_api *api, const Wf__Schedule *s, const Wf__SchedulePlan *old)
+{
+    Wf__ExtendScheduleCommand c = WF__EXTEND_SCHEDULE_COMMAND__INIT;
+    wf_unix_ms now = wf_api_time(api), from = (wf_unix_ms)old->ends * WF_MINUTE_MS;
+    char version[WF_ZONES_VERSION_SIZE], id[WF_ASSIGNED_ID_SIZE];
+    struct planned p = {.handovers = 0};
+    struct wf_command command;
+    struct wf_err err;
+    int rc = wf_zones_version(version, &err);
+    if (rc == WF_OK && strcmp(version, old->time_zones) > 0)
+        from = minute(now - HOUR);
+    else if (rc == WF_OK && strcmp(version, old->time_zones) < 0)
+        rc = wf_fail(&err, WF_FAILED_PRECONDITION,
+                     "its time zones are of %s, those of this node of %s: install the newer tzdata",
+                     old->time_zones, version);
+    wf_unix_ms until = minute(now + WF_SHIFTS_DAYS * DAY);
+    if (rc == WF_OK && until <= (wf_unix_ms)old->ends * WF_MINUTE_MS)
+        return;
+    if (rc == WF_OK)
+        rc = plan(s, s, now, from, until, &p, &err);
+    if (rc != WF_OK) {
+        wf_log(WF_LOG_WARN, "a schedule's shifts were not extended", "schedule", s->name, "why",
+               err.msg, NULL);
+        return;
+    }
+    c.schedule = s->name;
+    c.plan = &p.m;
+    wf_command_by_node(&command, api->o.node, wf_assign_id(api, id),
+                       WF__COMMAND__REQUEST_EXTEND_SCHEDULE, &c);
+    (void)wf_port_ask(api->o.port, wf_ask_command(&command, on_extended, NULL));
+    planned_free(&p);
+}
+
+void wf_plans_extend(struct wf_api *api)
+{
+    enum { PAUSE_S = 600 }; // before what was refused is tried again
+    struct wf_planning *w = api->planning;
+    const Wf__Schedule *s;
+    const Wf__SchedulePlan *old;
+    struct wf_view view;
+    wf_board_view(api->o.port->board, &view);
+    if (!view.leading || wf_api_now(api) < w->not_before)
+        return;
+    if (!wf_state_plan_wanted(api->reader, w->last, &s, &old)) {
+        *w->last = '\0';
+        w->not_before = wf_api_now(api) + PAUSE_S * 1000000000ull;
+        return;
+    }
+    snprintf(w->last, sizeof w->last, "%s", s->name);
+    extend(api, s, old);
+}
+
+// --- reads ---------------------------------------------------------------------------------------
+
+// The time now, and not before what the state has seen: who has just taken the pager has it.
+static wf_unix_ms now_of(struct wf_api *api)
+{
+    struct wf_state_view seen;
+    struct wf_err err;
+    wf_unix_ms now = wf_api_time(api);
+    return wf_state_reader_view(api->reader, &seen, &err) == WF_OK && seen.time > now ? seen.time
+                                                                                      : now;
+}
+
+void wf_read_as_of_now(struct wf_api *api, struct wf_call *call, const struct wf_principal *who,
+                       const Wf__ReadInfo *info)
+{
+    union {
+        ProtobufCMessage base;
+        Wf__GetOnCallRequest on_call;
+        Wf__GetPromptRequest prompt;
+        Wf__ListRisksRequest risks;
+        Wf__ProveAlertRequest proof;
+        Wf__SimulateAlertRequest simulation;
+    } q;
+    const ProtobufCMessage *asked = wf_call_request(call);
+    Google__Protobuf__Timestamp now;
+    (void)who;
+    WF_ASSERT(asked->descriptor->sizeof_message <= sizeof q);
+    memcpy(&q, asked, asked->descriptor->sizeof_message);
+    wf_timestamp_init(&now, now_of(api));
+    if (!wf_field_message(asked, "at"))
+        *(Google__Protobuf__Timestamp **)wf_field_at(&q.base, "at") = &now;
+    wf_read_answer(api, call, &q.base, info);
+}
+
+void wf_get_shifts(struct wf_api *api, struct wf_call *call, const struct wf_principal *who,
+                   const Wf__ReadInfo *info)
+{
+    Wf__GetShiftsRequest q = *(const Wf__GetShiftsRequest *)wf_call_request(call);
+    Google__Protobuf__Timestamp from, until;
+    (void)who;
+    wf_timestamp_init(&from, now_of(api));
+    q.starts_at = q.starts_at ? q.starts_at : &from;
+    wf_timestamp_init(&until, wf_timestamp_ms(q.starts_at) + 28 * DAY);
+    q.ends_at = q.ends_at ? q.ends_at : &until;
+    wf_read_answer(api, call, &q.base, info);
+}

@@ -1,0 +1,38 @@
+// SPDX-License-Identifier: Apache-2.0
+#include "api/services/vitals.h"
+
+#include "api/core/context.h"
+#include "probe/glance.h"
+#include "proto/wire.h"
+
+int wf_vitals_read(struct wf_api *api, struct wf_arena *a, Wf__VitalReading *out[WF_VITALS_MAX],
+                   size_t *n, struct wf_err *err)
+{
+    struct wf_gauge all[WF_VITALS_MAX];
+    int rc = wf_state_vitals(api->reader, a, all, n, err);
+    for (size_t i = 0; rc == WF_OK && i < *n; i++) {
+        if (all[i].vital->n_probes > 0 && api->o.glance)
+            wf_glance_measure(api->o.glance, &all[i], (int64_t)(uv_hrtime() / 1000000));
+        out[i] = wf_gauge_read(a, &all[i], wf_api_time(api));
+    }
+    return rc;
+}
+
+int wf_vitals_append(struct wf_api *api, const ProtobufCMessage *request, struct wf_err *err)
+{
+    enum { HEALTH = 120 };
+    const ProtobufCMessageDescriptor *d = request->descriptor;
+    Wf__VitalReading *all[WF_VITALS_MAX];
+    struct wf_arena arena;
+    size_t n;
+    if (d != &wf__get_overview_request__descriptor && d != &wf__get_brief_request__descriptor &&
+        d != &wf__list_vitals_request__descriptor)
+        return WF_OK;
+    wf_arena_init(&arena, SIZE_MAX); // does not fail, and allocates nothing unless it has to
+    int rc = wf_vitals_read(api, &arena, all, &n, err);
+    for (size_t i = 0; rc == WF_OK && i < n; i++)
+        wf_wire_put_message(&api->scratch, HEALTH,
+                            &all[i]->base); // the last append reports a failure
+    wf_arena_free(&arena);
+    return rc;
+}

@@ -1,0 +1,148 @@
+// SPDX-License-Identifier: Apache-2.0
+#include "cli/admin/code.h"
+
+#include <jansson.h>
+#include <string.h>
+#include <unistd.h>
+
+#include "base/limits.h"
+#include "cli/core/files.h"
+#include "cli/core/text.h"
+#include "cli/core/wrap.h"
+#include "code/import.h"
+#include "proto/fields.h"
+
+int wf_cli_fetch(struct wf_cli *cli, struct wf_setup *s, const struct wf_section *section)
+{
+    ProtobufCMessage *request = wf_arena_message(&s->arena, section->list_request), *all = NULL;
+    ProtobufCMessage *const *things = NULL;
+    struct wf_err err;
+    *(uint32_t *)wf_field_at(request, "page_size") = WF_PAGE_SIZE_MAX;
+    int code = wf_cli_call_pages(cli, section->list_method, request, section->name, &all);
+    size_t n = all ? wf_text_list(all, all->descriptor->fields, &things) : 0;
+    for (size_t i = 0; i < n && code == WF_CLI_EXIT_OK; i++) {
+        const struct wf_item *item = wf_setup_add(s, wf_arena_clone(&s->arena, things[i]));
+        if (item->m->n_unknown_fields == 0)
+            continue;
+        wf_fail(&err, WF_FAILED_PRECONDITION,
+                "a %s has fields that this program does not know, and would lose them: install a "
+                "newer watchfire",
+                section->word);
+        code = wf_cli_report_local(cli, &err);
+    }
+    protobuf_c_message_free_unpacked(all, NULL);
+    return code;
+}
+
+// Writes a file for each section that is given. Without --force, none if one of them is there.
+static int write_files(struct wf_cli *cli, const struct wf_setup *s, const char *dir,
+                       struct wf_err *err)
+{
+    bool force = wf_cli_args_get(&cli->args, "force");
+    int rc = wf_file_mkdirs(dir, 0755, err);
+    for (int writes = force; writes < 2; writes++)
+        for (const struct wf_section *c = s->sections; rc == WF_OK && c < s->sections + s->n; c++) {
+            g_autofree char *file = g_strconcat(c->name, ".yaml", NULL);
+            g_autofree char *path = g_build_filename(dir, file, NULL);
+            g_autoptr(GString) text = g_string_new("");
+            if (c->given && !writes && access(path, F_OK) == 0)
+                rc = wf_fail(err, WF_ALREADY_EXISTS, "%s is there: --force replaces it", path);
+            if (!c->given || !writes)
+                continue;
+            wf_setup_write(s, c, text);
+            rc = wf_file_write(path, text->str, text->len, 0644, force, err);
+            if (rc == WF_OK && !cli->quiet)
+                fprintf(cli->out, "%5u  %s\n", c->items->len, path);
+        }
+    return rc;
+}
+
+int wf_cli_run_export_setup(struct wf_cli *cli)
+{
+    const char *dir = wf_cli_args_get(&cli->args, "DIR");
+    struct wf_setup *s = wf_setup_new(cli->schema);
+    g_autoptr(GString) text = g_string_new("");
+    int code = WF_CLI_EXIT_OK;
+    struct wf_err err;
+    for (struct wf_section *c = s->sections; code == WF_CLI_EXIT_OK && c < s->sections + s->n;
+         c++) {
+        c->given = c->list_method != NULL;
+        if (c->given)
+            code = wf_cli_fetch(cli, s, c);
+        if (c->given && !dir)
+            wf_setup_write(s, c, g_string_append(text, c > s->sections ? "\n" : ""));
+    }
+    if (code == WF_CLI_EXIT_OK && !dir)
+        fputs(text->str, cli->out);
+    else if (code == WF_CLI_EXIT_OK && write_files(cli, s, dir, &err) != WF_OK)
+        code = wf_cli_report_local(cli, &err);
+    wf_setup_free(s);
+    return code;
+}
+
+static void put_remarks(FILE *out, const struct wf_setup *s, unsigned agreeing, unsigned width)
+{
+    fputs("Not carried over:\n", out);
+    for (unsigned i = 0; i < s->remarks->len; i++)
+        wf_cli_put_clean(out, "- ", s->remarks->pdata[i], width);
+    fprintf(out, "\n%u of %u schedules have the same people on call as the dump's timelines.\n",
+            agreeing, wf_setup_section(s, &wf__schedule__descriptor)->items->len - s->derived);
+}
+
+static int write_import(struct wf_cli *cli, struct wf_setup *s, unsigned agreeing,
+                        struct wf_err *err)
+{
+    const char *dir = wf_cli_args_get(&cli->args, "DIR");
+    g_autofree char *list = g_build_filename(dir, "not-carried-over.txt", NULL);
+    struct wf_file_draft draft;
+    for (size_t i = 0; i < s->n; i++)
+        s->sections[i].given = s->sections[i].items->len > 0 || !s->sections[i].list_method;
+    int rc = write_files(cli, s, dir, err);
+    if (rc != WF_OK || (rc = wf_file_begin(&draft, list, 0644, err)) != WF_OK)
+        return rc;
+    put_remarks(draft.f, s, agreeing, 0);
+    if ((rc = wf_file_commit(&draft, true, err)) != WF_OK || cli->quiet)
+        return rc;
+    fprintf(cli->out, "%5u  %s\n\n", s->remarks->len, list);
+    put_remarks(cli->out, s, agreeing, cli->printer.width);
+    fputs("All services are in shadow mode: they page nobody.\n", cli->out);
+    wf_cli_hint(cli, "watchfire apply {DIR}", NULL);
+    return WF_OK;
+}
+
+// Adds the file of --keys to the dump, as its last line.
+static int add_keys(struct wf_cli *cli, const char *file, struct wf_buf *dump, struct wf_err *err)
+{
+    WF_SCOPED_BUF(text, WF_CODE_FILE_MAX);
+    int rc = wf_file_read(file, cli->in, &text, err);
+    if (rc != WF_OK)
+        return rc;
+    json_auto_t *keys = json_loadb((const char *)text.data, text.len, JSON_REJECT_DUPLICATES, NULL);
+    g_autofree char *line = json_is_object(keys) ? json_dumps(keys, JSON_COMPACT) : NULL;
+    if (!line)
+        return wf_fail(err, WF_INVALID_ARGUMENT,
+                       "%s must be JSON with each integration once: {\"NAME\": \"KEY\"}", file);
+    rc = wf_buf_printf(dump, "\n{\"path\":\"/keys\",\"answer\":%s}", line);
+    return rc == WF_OK ? rc : wf_fail(err, rc, "the dump is too large with %s", file);
+}
+
+int wf_cli_run_import(struct wf_cli *cli)
+{
+    const char *file = wf_cli_args_get(&cli->args, "FILE");
+    struct wf_setup *s = wf_setup_new(cli->schema);
+    unsigned agreeing = 0;
+    struct wf_buf dump;
+    struct wf_err err;
+    wf_buf_init(&dump, WF_CODE_FILE_MAX);
+    int rc = wf_file_read(file, cli->in, &dump, &err);
+    if (rc == WF_OK && wf_cli_args_get(&cli->args, "keys"))
+        rc = add_keys(cli, wf_cli_args_get(&cli->args, "keys"), &dump, &err);
+    if (rc == WF_OK) {
+        rc = wf_import(s, cli->args.command->verb, (struct wf_bytes){dump.data, dump.len},
+                       cli->printer.now, &agreeing, &err);
+        rc = rc == WF_OK ? write_import(cli, s, agreeing, &err) : wf_wrap(&err, rc, "%s", file);
+    }
+    wf_buf_free(&dump);
+    wf_setup_free(s);
+    return rc == WF_OK ? WF_CLI_EXIT_OK : wf_cli_report_local(cli, &err);
+}

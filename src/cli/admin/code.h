@@ -1,0 +1,19 @@
+// SPDX-License-Identifier: Apache-2.0
+// Configuration as code: the commands, and what they share. Each function reports its failure and
+// returns an exit code.
+#ifndef WF_CLI_CODE_H
+#define WF_CLI_CODE_H
+
+#include "cli/core/cli.h"
+
+struct wf_setup;
+struct wf_section;
+
+int wf_cli_run_apply(struct wf_cli *cli);
+int wf_cli_run_export_setup(struct wf_cli *cli);
+int wf_cli_run_import(struct wf_cli *cli);
+
+// Adds the cluster's things of a section that has a list_method.
+int wf_cli_fetch(struct wf_cli *cli, struct wf_setup *s, const struct wf_section *section);
+
+#endif

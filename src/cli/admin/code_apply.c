@@ -1,0 +1,320 @@
+// SPDX-License-Identifier: Apache-2.0
+// watchfire apply: reads the files and the cluster, shows the diff, and sends it as a change set.
+#include <errno.h>
+#include <fts.h>
+#include <string.h>
+
+#include "base/limits.h"
+#include "cli/admin/code.h"
+#include "cli/core/files.h"
+#include "cli/core/risks.h"
+#include "cli/core/shift_report.h"
+#include "cli/core/text.h"
+#include "cli/core/wrap.h"
+#include "code/diff.h"
+#include "proto/fields.h"
+#include "proto/time.h"
+
+// --- the files -------------------------------------------------------------------------------------
+
+static int by_name(const FTSENT **a, const FTSENT **b)
+{
+    return strcmp((*a)->fts_name, (*b)->fts_name);
+}
+
+static int read_file(struct wf_cli *cli, struct wf_setup *s, const char *path, struct wf_err *err)
+{
+    struct wf_buf text;
+    wf_buf_init(&text, WF_CODE_FILE_MAX);
+    int rc = wf_file_read(path, cli->in, &text, err);
+    if (rc == WF_OK)
+        wf_setup_read(s, path, text.data, text.len);
+    if (rc == WF_OK && text.len == 0)
+        wf_cli_aside(cli, "warning: %s is empty", path);
+    wf_buf_free(&text);
+    return rc;
+}
+
+static int read_folder(struct wf_cli *cli, struct wf_setup *s, char *dir, struct wf_err *err)
+{
+    FTS *walk = fts_open((char *[]){dir, NULL}, FTS_LOGICAL | FTS_NOCHDIR, by_name);
+    int rc = WF_OK, files = 0;
+    if (!walk)
+        return wf_fail_errno(err, errno, "cannot read %s", dir);
+    for (FTSENT *e; rc == WF_OK && (e = fts_read(walk));) {
+        bool yaml = e->fts_level == 0 || g_str_has_suffix(e->fts_name, ".yaml") ||
+                    g_str_has_suffix(e->fts_name, ".yml");
+        if (e->fts_level > 0 && e->fts_name[0] == '.') {
+            fts_set(walk, e, FTS_SKIP);
+        } else if (e->fts_info == FTS_DNR || e->fts_info == FTS_ERR || e->fts_info == FTS_NS) {
+            rc = wf_fail_errno(err, e->fts_errno, "cannot read %s", e->fts_path);
+        } else if (yaml && e->fts_info != FTS_D && e->fts_info != FTS_DP) {
+            rc = read_file(cli, s, e->fts_path, err);
+            files++;
+        }
+    }
+    fts_close(walk);
+    return rc != WF_OK || files > 0
+               ? rc
+               : wf_fail(err, WF_INVALID_ARGUMENT,
+                         "%s has no .yaml files: watchfire export writes some", dir);
+}
+
+static int read_files(struct wf_cli *cli, struct wf_setup *s)
+{
+    struct wf_err err;
+    if (read_folder(cli, s, wf_arena_text(&s->arena, wf_cli_args_get(&cli->args, "DIR")), &err) !=
+        WF_OK)
+        return wf_cli_report_local(cli, &err);
+    for (unsigned i = 0; i < s->remarks->len; i++)
+        wf_cli_put_clean(cli->err, "", s->remarks->pdata[i], cli->width_err);
+    return s->remarks->len > 0 ? WF_CLI_EXIT_USAGE : WF_CLI_EXIT_OK;
+}
+
+// --- the cluster -----------------------------------------------------------------------------------
+
+static int fetch_keys(struct wf_cli *cli, struct wf_setup *s)
+{
+    Wf__ListRoutingKeysRequest r = WF__LIST_ROUTING_KEYS_REQUEST__INIT;
+    ProtobufCMessage *response = NULL;
+    r.page_size = WF_PAGE_SIZE_MAX;
+    int code = wf_cli_call_pages(cli, "/watchfire.v1.ServiceService/ListRoutingKeys", &r.base,
+                                 "keys", &response);
+    const Wf__ListRoutingKeysResponse *all = (void *)response;
+    for (size_t i = 0; all && i < all->n_keys; i++) {
+        Wf__HashedKey *k = wf_arena_message(&s->arena, &wf__hashed_key__descriptor);
+        k->name = wf_arena_text(&s->arena, all->keys[i]->name);
+        k->service = wf_arena_text(&s->arena, all->keys[i]->service);
+        wf_setup_add(s, &k->base);
+    }
+    protobuf_c_message_free_unpacked(response, NULL);
+    return code;
+}
+
+// Adds the overrides that hold at the end of this one, and the next ones.
+static int fetch_overrides(struct wf_cli *cli, struct wf_setup *s, const Wf__Override *o)
+{
+    Wf__GetShiftsRequest r = WF__GET_SHIFTS_REQUEST__INIT;
+    ProtobufCMessage *response = NULL;
+    r.schedule = o->schedule;
+    r.starts_at = wf_arena_time(&s->arena, MAX(wf_timestamp_ms(o->ends_at) - 1, cli->printer.now));
+    int code = wf_cli_call_unless(cli, "/watchfire.v1.ScheduleService/GetShifts", &r.base,
+                                  &response, WF_WHY_UNKNOWN_NAME);
+    const Wf__GetShiftsResponse *all = (void *)response;
+    for (size_t i = 0; all && i < all->n_overrides; i++)
+        if (!all->overrides[i]->offered)
+            wf_setup_add(s, wf_arena_clone(&s->arena, &all->overrides[i]->base));
+    protobuf_c_message_free_unpacked(response, NULL);
+    return code;
+}
+
+// Adds what the cluster has of a section of the files.
+static int fetch(struct wf_cli *cli, struct wf_setup *s, const struct wf_section *section)
+{
+    int code = WF_CLI_EXIT_OK;
+    wf_setup_section(s, section->type)->given = true;
+    if (section->list_method)
+        return wf_cli_fetch(cli, s, section);
+    if (section->type == &wf__hashed_key__descriptor)
+        return fetch_keys(cli, s);
+    for (unsigned i = 0; i < section->items->len && code == WF_CLI_EXIT_OK; i++) {
+        const struct wf_item *item = section->items->pdata[i];
+        const struct wf_section *known = wf_setup_section(s, &wf__schedule__descriptor);
+        if (known->given &&
+            !g_hash_table_contains(known->named, wf_field_text(item->m, "schedule")))
+            continue;
+        if (!g_hash_table_contains(wf_setup_section(s, section->type)->named, item->name))
+            code = fetch_overrides(cli, s, (Wf__Override *)item->m);
+    }
+    return code;
+}
+
+// --- the change set --------------------------------------------------------------------------------
+
+static int stage(struct wf_cli *cli, const struct wf_diff *d, const char *name,
+                 struct wf_client_error *err)
+{
+    Wf__StageChangesRequest r = WF__STAGE_CHANGES_REQUEST__INIT;
+    int rc = WF_CLIENT_OK;
+    size_t offer = SIZE_MAX; // not many more than the node took last time
+    r.name = name;
+    while (rc == WF_CLIENT_OK && r.staged < d->changes->len) {
+        ProtobufCMessage *response = NULL;
+        r.changes = (Wf__Change **)d->changes->pdata + r.staged;
+        r.n_changes = 0;
+        for (size_t bytes = 0; bytes < WF_COMMAND_MAX && r.n_changes < offer &&
+                               r.staged + r.n_changes < d->changes->len;)
+            bytes += wf__change__get_packed_size(r.changes[r.n_changes++]);
+        rc = wf_client_call(cli->client, "/watchfire.v1.ConfigService/StageChanges", &r.base,
+                            &response, NULL, err);
+        uint32_t before = r.staged;
+        if (rc == WF_CLIENT_OK)
+            r.staged = MAX(((Wf__StageChangesResponse *)response)->staged, r.staged + 1);
+        offer = 2 * (size_t)(r.staged - before);
+        protobuf_c_message_free_unpacked(response, NULL);
+    }
+    return rc;
+}
+
+// Says a violation with its file and line. False if it is about no single change.
+static bool put_violation(struct wf_cli *cli, const struct wf_diff *d, const Wf__Violation *v)
+{
+    const char *dot = strchr(v->field, '.');
+    unsigned place;
+    if (sscanf(v->field, "changes[%9u]", &place) != 1 || place >= d->items->len)
+        return false;
+    const struct wf_item *item = d->items->pdata[place];
+    g_autoptr(GString) text = g_string_new("");
+    if (item->file)
+        g_string_printf(text, "%s:%u: ", item->file,
+                        wf_item_line(item, dot ? dot + 1 : "", v->message));
+    g_string_append_printf(text, "%s %s: %s (%s)", item->section->word, item->name, v->message,
+                           v->reason);
+    wf_cli_put_clean(cli->err, "", text->str, cli->width_err);
+    return true;
+}
+
+// Waits for the caller's share of the cluster's time.
+static int apply_staged(struct wf_cli *cli, const Wf__ApplyChangesRequest *r, bool large,
+                        ProtobufCMessage **response, struct wf_client_error *err)
+{
+    enum { PAUSE_S = 2, TRIES = 30 };
+    // A large set may take longer than a try does, and each try would hold up pages.
+    const struct wf_client_call_options patient = {
+        .size = sizeof patient, .timeout_ms = WF_DEADLINE_MAX_MS, .once = true};
+    for (int i = 1;; i++) {
+        int rc = wf_client_call(cli->client, "/watchfire.v1.ConfigService/ApplyChanges", &r->base,
+                                response, large ? &patient : NULL, err);
+        if (rc == WF_CLIENT_OK || i == TRIES ||
+            !wf_reason_is(err->reason, WF_WHY_CHANGES_TOO_OFTEN))
+            return rc;
+        if (i == 1 && !cli->quiet)
+            wf_cli_say(cli, "", "Waiting: change sets have had their share of the cluster's time.");
+        wf_client_error_clear(err);
+        g_usleep(PAUSE_S * G_USEC_PER_SEC);
+    }
+}
+
+static int send_changes(struct wf_cli *cli, const struct wf_diff *d, bool dry_run,
+                        ProtobufCMessage **response)
+{
+    Wf__ApplyChangesRequest r = WF__APPLY_CHANGES_REQUEST__INIT;
+    struct wf_client_error err = WF_CLIENT_ERROR_INIT;
+    g_autofree char *name = g_uuid_string_random();
+    bool told = false, staged = stage(cli, d, name, &err) == WF_CLIENT_OK;
+    r.name = name;
+    r.staged = d->changes->len;
+    r.dry_run = dry_run;
+    if (!dry_run && wf_cli_args_get(&cli->args, "request-id"))
+        r.request_id = wf_cli_args_get(&cli->args, "request-id");
+    bool large = d->made + d->changed + d->deleted > WF_THINGS_MAX / 2;
+    if (staged && large && !cli->quiet)
+        wf_cli_say(cli, "", "Pages wait while the cluster works through so many changes.");
+    if (staged && apply_staged(cli, &r, large, response, &err) == WF_CLIENT_OK)
+        return WF_CLI_EXIT_OK;
+    for (size_t i = 0; err.detail && i < err.detail->n_violations; i++)
+        told |= put_violation(cli, d, err.detail->violations[i]);
+    int code =
+        told ? (int)wf_cli_exit_of_call(err.code, err.reason) : wf_cli_report_call(cli, &err, NULL);
+    bool unsure =
+        code == WF_CLI_EXIT_UNREACHABLE || wf_reason_is(err.reason, WF_WHY_UNKNOWN_OUTCOME);
+    wf_cli_say(cli, "",
+               staged && !dry_run && unsure
+                   ? "All of it was done, or nothing: apply it again to see."
+                   : "Nothing was changed.");
+    wf_client_error_clear(&err);
+    return code;
+}
+
+// --- the command -----------------------------------------------------------------------------------
+
+static void put_diff(struct wf_cli *cli, const struct wf_diff *d, FILE *out)
+{
+    struct wf_buf line;
+    wf_buf_init(&line, WF_CODE_FILE_MAX);
+    for (const char *p = d->text->str, *end; (end = strchr(p, '\n')); p = end + 1) {
+        const char *color = *p == '+'   ? "\033[32m"
+                            : *p == '-' ? "\033[31m"
+                            : *p == '~' ? "\033[1m"
+                                        : "";
+        bool colored = cli->printer.color && *color;
+        wf_buf_reset(&line);
+        wf_text_clean(&line, p, (size_t)(end - p), true);
+        const char *text = wf_buf_cstr(&line);
+        fprintf(out, "%s%s%s\n", colored ? color : "", text ? text : "", colored ? "\033[0m" : "");
+    }
+    wf_buf_free(&line);
+    if (d->text->len > 0)
+        fprintf(out, "%u to make, %u to change, %u to delete.\n", d->made, d->changed, d->deleted);
+    else
+        fputs("Nothing to change.\n", out);
+    if (d->spared > 0)
+        fprintf(out, "The cluster has %u more than the files, which --prune would delete.\n",
+                d->spared);
+    if (d->shadowed > 0)
+        fprintf(out,
+                "Careful: this puts %u of the live services in shadow mode, which pages nobody.\n",
+                d->shadowed);
+    if (d->site_deleted)
+        fputs("Careful: this forgets the status site's subscribers, also if it is only renamed.\n",
+              out);
+    fflush(out);
+}
+
+// The change is made, so a failure here is only reported.
+static void warn_of_risks(struct wf_cli *cli)
+{
+    Wf__ListRisksRequest r = WF__LIST_RISKS_REQUEST__INIT;
+    ProtobufCMessage *all = NULL;
+    if (wf_cli_call_pages(cli, "/watchfire.v1.ScheduleService/ListRisks", &r.base, "risks", &all) ==
+        WF_CLI_EXIT_OK)
+        wf_cli_warn_of_risks(cli, all);
+    protobuf_c_message_free_unpacked(all, NULL);
+}
+
+static int carry_out(struct wf_cli *cli, const struct wf_diff *d)
+{
+    static const Wf__ApplyChangesResponse nothing = WF__APPLY_CHANGES_RESPONSE__INIT;
+    bool dry_run = wf_cli_args_get(&cli->args, "dry-run"), any = d->text->len > 0;
+    bool human = cli->printer.format == WF_PRINT_HUMAN, asks = any && !dry_run && !cli->yes;
+    ProtobufCMessage *checked = NULL, *response = NULL;
+    int code = WF_CLI_EXIT_OK;
+    if (!cli->quiet || asks)
+        put_diff(cli, d, human ? cli->out : cli->err);
+    if (asks && (code = send_changes(cli, d, true, &checked)) == WF_CLI_EXIT_OK) {
+        wf_cli_print_shift_report(cli, checked);
+        code = wf_cli_confirm(cli);
+    }
+    // It is staged again after the question: a hand-over may have passed meanwhile.
+    if (any && code == WF_CLI_EXIT_OK)
+        code = send_changes(cli, d, dry_run, &response);
+    if (response)
+        wf_cli_print_shift_report(cli, response);
+    if (code == WF_CLI_EXIT_OK && !human)
+        code = wf_cli_show(cli, response ? response : &nothing.base);
+    else if (response && !cli->quiet)
+        fputs(dry_run ? "The cluster would take it. Nothing was changed.\n" : "Done.\n", cli->out);
+    if (response && human && !dry_run && !cli->quiet)
+        warn_of_risks(cli);
+    protobuf_c_message_free_unpacked(checked, NULL);
+    protobuf_c_message_free_unpacked(response, NULL);
+    return code;
+}
+
+int wf_cli_run_apply(struct wf_cli *cli)
+{
+    struct wf_setup *files = wf_setup_new(cli->schema), *cluster = wf_setup_like(files);
+    int code = read_files(cli, files);
+    for (size_t i = 0; i < files->n && code == WF_CLI_EXIT_OK; i++)
+        if (files->sections[i].given)
+            code = fetch(cli, cluster, &files->sections[i]);
+    if (code == WF_CLI_EXIT_OK && wf_cli_client(cli, &code)) {
+        struct wf_diff d;
+        wf_diff_make(&d, files, cluster, wf_cli_args_get(&cli->args, "prune"), cli->printer.now);
+        code = carry_out(cli, &d);
+        wf_diff_free(&d);
+    }
+    wf_setup_free(cluster);
+    wf_setup_free(files);
+    return code;
+}

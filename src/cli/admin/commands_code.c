@@ -1,0 +1,47 @@
+// SPDX-License-Identifier: Apache-2.0
+// The table: configuration as code, and other pagers' configuration.
+#include "cli/admin/code.h"
+#include "cli/core/command_params.h"
+#include "watchfire/v1/config.pb-c.h"
+
+#define FORCE_FLAG FLAG("force", 0, NULL, BOOL, "replace files that are there")
+#define IMPORT_PARAMS                                                                              \
+    ARG("FILE", NULL, STRING, "the dump; docs/moving.md says how to make it"),                     \
+        ARG("DIR", NULL, STRING, "where the YAML files go"), FORCE_FLAG
+
+static const struct wf_cli_command commands[] = {
+    {.noun = "apply",
+     .summary = "Make the cluster as YAML files say, all or nothing",
+     .service = &wf__config_service__descriptor,
+     .method = "ApplyChanges",
+     .params = PARAMS(ARG("DIR", NULL, STRING, "a folder with .yaml files, or one file"),
+                      FLAG("dry-run", 0, NULL, BOOL, "show the diff and let the cluster check it"),
+                      FLAG("prune", 0, NULL, BOOL, "delete what the files' sections do not have")),
+     .traits = WF_CLI_CONFIRM,
+     .warning = "The cluster has checked these changes. It makes all of them, or none.",
+     .run = wf_cli_run_apply},
+    {.noun = "export",
+     .summary = "Write what is configured as YAML files for apply",
+     USER_CALL("ListUsers"),
+     .params =
+         PARAMS(OPT_ARG("DIR", NULL, STRING, "where the files go (standard output)"), FORCE_FLAG),
+     .run = wf_cli_run_export_setup},
+    {.noun = "import",
+     .verb = "opsgenie",
+     .summary = "Turn a dump of Opsgenie into YAML files for apply",
+     .params =
+         PARAMS(IMPORT_PARAMS, FLAG("keys", 0, NULL, STRING,
+                                    "a JSON file with the keys of integrations, by name or id")),
+     .run = wf_cli_run_import},
+    {.noun = "import",
+     .verb = "pagerduty",
+     .summary = "Turn a dump of PagerDuty into YAML files for apply",
+     .params = PARAMS(IMPORT_PARAMS),
+     .run = wf_cli_run_import},
+    {0},
+};
+
+const struct wf_cli_part wf_cli_code = {
+    .nouns = NOUNS({"import", NULL, "Move here from Opsgenie or PagerDuty"}),
+    .commands = commands,
+    .tables = (const struct wf_cli_table[]){{0}}};

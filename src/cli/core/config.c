@@ -1,0 +1,40 @@
+// SPDX-License-Identifier: Apache-2.0
+#include "cli/core/config.h"
+
+#include "base/limits.h"
+#include "cli/core/request.h"
+
+static bool load_flags(struct wf_client_config *c, const struct wf_cli_args *args)
+{
+    bool ok = true;
+    const char *endpoint;
+    for (size_t i = 0; (endpoint = wf_cli_args_at(args, "endpoint", i)); i++)
+        ok = wf_client_config_endpoints(c, endpoint) && ok;
+    const struct wf_client_source from = {
+        wf_cli_args_get(args, "ca"),      wf_cli_args_get(args, "cert"),
+        wf_cli_args_get(args, "key"),     wf_cli_args_get(args, "token"),
+        wf_cli_args_get(args, "timeout"), NULL};
+    return ok && wf_client_config_fill(c, &from);
+}
+
+static int read_timeout(struct wf_client_config *c, struct wf_err *err)
+{
+    uint64_t s = WF_DEADLINE_DEFAULT_MS / 1000;
+    if (c->timeout) {
+        int rc = wf_cli_duration(c->timeout, 1, WF_DEADLINE_MAX_MS / 1000, &s, err);
+        if (rc != WF_OK)
+            return wf_wrap(err, rc, "timeout");
+    }
+    c->timeout_ms = (unsigned)s * 1000;
+    return WF_OK;
+}
+
+int wf_cli_config_load(struct wf_client_config *out, const struct wf_cli_args *args,
+                       char *(*getenv_fn)(const char *), struct wf_err *err)
+{
+    *out = (struct wf_client_config){0};
+    if (!load_flags(out, args))
+        return wf_fail(err, WF_RESOURCE_EXHAUSTED, "out of memory");
+    int rc = wf_client_config_find(out, wf_cli_args_get(args, "config"), getenv_fn, err);
+    return rc == WF_OK ? read_timeout(out, err) : rc;
+}

@@ -1,0 +1,79 @@
+// SPDX-License-Identifier: Apache-2.0
+#include "cli/core/risks.h"
+
+#include <string.h>
+
+#include "base/limits.h"
+#include "cli/core/runs.h"
+#include "cli/core/text.h"
+#include "watchfire/v1/schedule.pb-c.h"
+
+enum { SHOWN = 10 };
+
+void wf_cli_warn_of_risks(struct wf_cli *cli, const ProtobufCMessage *response)
+{
+    const ProtobufCFieldDescriptor *f =
+        protobuf_c_message_descriptor_get_field_by_name(response->descriptor, "risks");
+    if (!f || cli->quiet || cli->printer.format != WF_PRINT_HUMAN)
+        return;
+    Wf__Risk *const *risks = *(Wf__Risk *const *const *)((const char *)response + f->offset);
+    size_t n = *(const size_t *)((const char *)response + f->quantifier_offset);
+    fflush(cli->out);
+    for (size_t i = 0; i < n && i < SHOWN; i++) {
+        struct wf_buf line;
+        wf_buf_init(&line, WF_COMMAND_MAX);
+        if (response->descriptor == &wf__list_risks_response__descriptor) { // of many things
+            wf_text_clean(&line, risks[i]->where, strlen(risks[i]->where), true);
+            wf_buf_puts(&line, ": ");
+        }
+        wf_text_clean(&line, risks[i]->text, strlen(risks[i]->text), true);
+        if (risks[i]->kind == WF__RISK_KIND__GAP && risks[i]->starts_at)
+            wf_text_fill(&line, " at {starts_at}", &risks[i]->base, &cli->args, cli->printer.now);
+        const char *s = wf_buf_cstr(&line);
+        wf_cli_say(cli, "Warning: ", s ? s : "");
+        wf_buf_free(&line);
+    }
+    if (n > SHOWN)
+        fprintf(cli->err, "and %zu more: watchfire oncall check\n", n - SHOWN);
+}
+
+void wf_cli_warn_of_gaps(struct wf_cli *cli)
+{
+    Wf__ListRisksRequest request = WF__LIST_RISKS_REQUEST__INIT;
+    ProtobufCMessage *response = NULL;
+    if (cli->quiet || cli->printer.format != WF_PRINT_HUMAN)
+        return;
+    if (wf_cli_call_pages(cli, "/watchfire.v1.ScheduleService/ListRisks", &request.base, "risks",
+                          &response) == WF_CLI_EXIT_OK) {
+        Wf__ListRisksResponse *r = (void *)response;
+        size_t n = 0;
+        for (size_t i = 0; i < r->n_risks; i++)
+            if (r->risks[i]->kind == WF__RISK_KIND__GAP)
+                r->risks[n++] = r->risks[i];
+            else
+                wf__risk__free_unpacked(r->risks[i], NULL);
+        r->n_risks = n;
+        wf_cli_warn_of_risks(cli, response);
+    }
+    protobuf_c_message_free_unpacked(response, NULL);
+}
+
+int wf_cli_run_risks(struct wf_cli *cli)
+{
+    ProtobufCMessage *request, *response = NULL;
+    int code = wf_cli_request(cli, &request);
+    if (code != WF_CLI_EXIT_OK)
+        return code;
+    code = wf_cli_call_pages(cli, "/watchfire.v1.ScheduleService/ListRisks", request, "risks",
+                             &response);
+    if (code == WF_CLI_EXIT_OK) {
+        Wf__ListRisksResponse all = *(Wf__ListRisksResponse *)response;
+        all.next_page_token = "";
+        code = wf_cli_show(cli, &all.base);
+        if (code == WF_CLI_EXIT_OK && all.n_risks > 0)
+            code = WF_CLI_EXIT_INVALID;
+    }
+    protobuf_c_message_free_unpacked(request, NULL);
+    protobuf_c_message_free_unpacked(response, NULL);
+    return code;
+}

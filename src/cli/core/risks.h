@@ -1,0 +1,15 @@
+// SPDX-License-Identifier: Apache-2.0
+// Says what may keep a page from its person. One thread.
+#ifndef WF_CLI_RISKS_H
+#define WF_CLI_RISKS_H
+
+#include "cli/core/cli.h"
+
+// Warns a person, on err, of the risks in a response. It need not have any.
+void wf_cli_warn_of_risks(struct wf_cli *cli, const ProtobufCMessage *response);
+
+// Asks the cluster where nobody is on call, and warns of that. For after a change whose answer has
+// no risks. The change is made, so a failure here is only reported.
+void wf_cli_warn_of_gaps(struct wf_cli *cli);
+
+#endif

@@ -1,0 +1,143 @@
+// SPDX-License-Identifier: Apache-2.0
+// Shows one incident on one screen, for a person who joins it.
+#include <string.h>
+
+#include "base/assert.h"
+#include "cli/core/cli.h"
+#include "cli/core/text.h"
+#include "cli/incident/health.h"
+#include "cli/incident/runs.h"
+#include "cli/paging/alert.h"
+#include "proto/time.h"
+#include "watchfire/v1/incident.pb-c.h"
+
+enum { TEXT_MAX = 256 * 1024 };
+
+static void put_filled(const struct wf_cli *cli, const char *text, const ProtobufCMessage *msg)
+{
+    WF_SCOPED_BUF(line, TEXT_MAX);
+    wf_text_fill(&line, text, msg, &cli->args, cli->printer.now);
+    fputs(wf_buf_text(&line), cli->out);
+}
+
+static void put_list(const struct wf_cli *cli, const char *title, const ProtobufCMessage *msg,
+                     const char *field)
+{
+    const ProtobufCFieldDescriptor *f =
+        protobuf_c_message_descriptor_get_field_by_name(msg->descriptor, field);
+    WF_ASSERT(f);
+    if (wf_text_is_default(msg, f))
+        return;
+    wf_print_heading(&cli->printer, title);
+    wf_print_list(&cli->printer, msg, f, 2);
+}
+
+static void put_incident(const struct wf_cli *cli, const Wf__Incident *i)
+{
+    const ProtobufCMessage *msg = &i->base;
+    bool color = cli->printer.color;
+    fputs(color ? "\033[1m" : "", cli->out);
+    put_filled(cli, "{id} {state} {severity}: {title}", msg);
+    fputs(color ? "\033[0m\n" : "\n", cli->out);
+    put_filled(cli, "Declared {declared_at} by {declared_by}\n", msg);
+    if (i->resolved_at)
+        put_filled(cli,
+                   *i->duplicate_of ? "Goes on as {duplicate_of} since {resolved_at}\n"
+                                    : "Resolved {resolved_at}\n",
+                   msg);
+    if (*i->call_url)
+        put_filled(cli, "Call: {call_url}\n", msg);
+    if (i->rotation)
+        put_filled(cli,
+                   "Commanders take turns: {rotation.users}\nNext hand-off: {rotation.next_at}\n",
+                   msg);
+    if (i->n_services > 0)
+        put_filled(cli, "Services: {services}\n", msg);
+    if (i->n_component_groups > 0)
+        put_filled(cli, "Component groups: {component_groups}\n", msg);
+    if (i->impact)
+        put_filled(
+            cli,
+            "Impact: {impact.customers_affected} customers, {impact.support_tickets} tickets\n",
+            msg);
+}
+
+static void put_sitrep(const struct wf_cli *cli, const Wf__GetBriefResponse *b)
+{
+    const Wf__Sitrep *s = b->sitrep;
+    wf_print_heading(&cli->printer, "Sitrep");
+    if (s) {
+        put_filled(cli, "  {sitrep.number} of {sitrep.posted_at} by {sitrep.posted_by}\n",
+                   &b->base);
+        wf_print_section(&cli->printer, "What is broken", s->what_is_broken);
+        wf_print_section(&cli->printer, "Impact", s->impact);
+        wf_print_section(&cli->printer, "Being done", s->being_done);
+        wf_print_section(&cli->printer, "Who", s->who);
+    } else {
+        fputs("  none yet\n", cli->out);
+    }
+    if (!b->incident || !b->incident->next_sitrep_due_at)
+        return;
+    bool late = wf_timestamp_ms(b->incident->next_sitrep_due_at) < cli->printer.now;
+    put_filled(cli,
+               late ? "  The next was due {incident.next_sitrep_due_at}: it is OVERDUE\n"
+                    : "  The next is due {incident.next_sitrep_due_at}\n",
+               &b->base);
+}
+
+static void put_status(const struct wf_cli *cli, const Wf__GetBriefResponse *b)
+{
+    wf_print_heading(&cli->printer, "What customers were told");
+    if (!b->status) {
+        fputs("  nothing yet\n", cli->out);
+        return;
+    }
+    put_filled(cli, "  {status.kind}, {status.posted_at} by {status.posted_by}\n", &b->base);
+    wf_print_section(&cli->printer, NULL, b->status->body);
+    const Wf__Incident *i = b->incident;
+    if (i && !i->resolved_at && i->reopened_at && b->status->posted_at &&
+        wf_timestamp_ms(b->status->posted_at) <= wf_timestamp_ms(i->reopened_at))
+        put_filled(cli,
+                   "  They have NOT been told that it is back, {incident.reopened_at}:\n"
+                   "  watchfire status post {incident.id} issue TEXT\n",
+                   &b->base);
+}
+
+static void put_brief(struct wf_cli *cli, const Wf__GetBriefResponse *b)
+{
+    wf_cli_put_health(cli, b->health, b->n_health);
+    if (b->incident) {
+        put_incident(cli, b->incident);
+        put_list(cli, "Roles", &b->incident->base, "roles");
+    }
+    if (b->n_called > 0) {
+        wf_print_heading(&cli->printer, "Called");
+        wf_cli_put_called(cli, b->called, b->n_called);
+    }
+    put_list(cli, "Alerts", &b->base, "alerts");
+    put_sitrep(cli, b);
+    put_status(cli, b);
+    put_list(cli, "Open tasks", &b->base, "tasks");
+    put_list(cli, "Vendor tickets", &b->base, "vendor_tickets");
+    put_list(cli, "Links", &b->base, "links");
+    put_list(cli, "Timeline", &b->base, "timeline");
+    if (b->timeline_cut)
+        put_filled(cli, "  What was before that: watchfire log show {incident.id} --all\n",
+                   &b->base);
+    if (b->read && b->read->stale)
+        fputc('\n', cli->out);
+    wf_print_staleness(&cli->printer, &b->base);
+}
+
+static int show_brief(struct wf_cli *cli, const ProtobufCMessage *response)
+{
+    put_brief(cli, (const Wf__GetBriefResponse *)response);
+    return WF_CLI_EXIT_OK;
+}
+
+int wf_cli_run_brief(struct wf_cli *cli)
+{
+    if (cli->quiet || cli->printer.format != WF_PRINT_HUMAN)
+        return wf_cli_default_run(cli);
+    return wf_cli_run_shown(cli, show_brief);
+}

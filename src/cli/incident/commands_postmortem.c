@@ -1,0 +1,157 @@
+// SPDX-License-Identifier: Apache-2.0
+// Command table: post-mortems and their actions.
+#include "cli/core/command_params.h"
+#include "cli/incident/runs.h"
+#include "watchfire/v1/postmortem.pb-c.h"
+
+#define CALL(m) .service = &wf__postmortem_service__descriptor, .method = m
+#define OF_ARG                                                                                     \
+    KEY_ARG("INCIDENT", "postmortem.incident_id", INCIDENT, "the incident, \"INC-42\" or 42")
+#define SHOW "watchfire postmortem show {postmortem.incident_id}"
+#define PART(name, field, what)                                                                    \
+    {                                                                                              \
+        .noun = "postmortem", .verb = name, .summary = what, CALL("UpdatePostmortem"),             \
+        .params = PARAMS(                                                                          \
+            OF_ARG,                                                                                \
+            OPT_ARG("TEXT", "postmortem." field, TEXT, "the whole part (written in $EDITOR)"),     \
+            FILE_FLAG),                                                                            \
+        .view = "postmortem", .id = "postmortem.revision", .run = wf_cli_run_postmortem_write,     \
+        .done = "Written in the post-mortem of {postmortem.incident_id}", .next = SHOW             \
+    }
+
+#define NUMBER_ARG KEY_ARG("NUMBER", "action.number", NUMBER, "the action")
+#define BY_HELP    "by when: 14d, or 2026-12-24T18:00"
+#define ACTION_IS(name, state, what)                                                               \
+    {                                                                                              \
+        .noun = "action", .verb = name, .summary = what, CALL("UpdateAction"),                     \
+        .params = PARAMS(INCIDENT_ARG, NUMBER_ARG), .presets = PRESETS({"action.state", state}),   \
+        .view = "action", .id = "action.number",                                                   \
+        .done = "Action {action.number} of {INCIDENT} is {action.state}: {action.title}"           \
+    }
+
+static const struct wf_cli_command commands[] = {
+    {.noun = "postmortem",
+     .verb = "show",
+     .alias = "get",
+     .summary = "A post-mortem as it stands, and what it lacks",
+     CALL("GetPostmortem"),
+     .params = PARAMS(INCIDENT_ARG, STALE_FLAG),
+     .view = "postmortem",
+     .id = "postmortem.state",
+     .run = wf_cli_run_postmortem},
+    PART("apology", "apology", "Write the first part: apologize"),
+    PART("happened", "what_happened", "Write the second part: show that the events are understood"),
+    PART("remedy", "remedy", "Write the third part: explain the remedy"),
+    {.noun = "postmortem",
+     .verb = "pick",
+     .summary = "Put events into its timeline",
+     CALL("UpdatePostmortem"),
+     .params = PARAMS(OF_ARG,
+                      ARG("EVENTS", "postmortem.timeline_seqs", LIST,
+                          "numbers from watchfire log show, with commas"),
+                      FLAG("drop", 0, NULL, BOOL, "take them out instead")),
+     .view = "postmortem",
+     .id = "postmortem.revision",
+     .run = wf_cli_run_postmortem_pick,
+     .done = "The timeline has the events {postmortem.timeline_seqs}",
+     .next = SHOW},
+    {.noun = "postmortem",
+     .verb = "assign",
+     .alias = "owner",
+     .summary = "Give it another owner",
+     CALL("UpdatePostmortem"),
+     .params = PARAMS(OF_ARG, ARG("NAME", "postmortem.owner", STRING, "who sees to it")),
+     .view = "postmortem",
+     .id = "postmortem.owner",
+     .done = "{postmortem.owner} owns the post-mortem of {postmortem.incident_id}"},
+    {.noun = "postmortem",
+     .verb = "publish",
+     .summary = "Publish it as it stands, also anew",
+     CALL("PublishPostmortem"),
+     .params =
+         PARAMS(INCIDENT_ARG, FLAG("status-site", 0, "on_status_site", BOOL,
+                                   "show customers its three parts; without this, they see none")),
+     .view = "postmortem",
+     .id = "postmortem.published_seq",
+     .done = "The post-mortem of {INCIDENT}: {postmortem.state}\n"
+             "On the status site: {postmortem.on_status_site}",
+     .next = "watchfire postmortem export {INCIDENT}"},
+    {.noun = "postmortem",
+     .verb = "waive",
+     .summary = "Say why none is needed",
+     CALL("WaivePostmortem"),
+     .params =
+         PARAMS(INCIDENT_ARG, ARG("REASON", "reason", TEXT, "why, for the record"), FILE_FLAG),
+     .view = "postmortem",
+     .id = "postmortem.state",
+     .done = "Nobody is asked for the post-mortem of {INCIDENT} any more"},
+    {.noun = "postmortem",
+     .verb = "export",
+     .summary = "Print it as Markdown or HTML",
+     CALL("ExportPostmortem"),
+     .params = PARAMS(INCIDENT_ARG, OPT_ARG("FORMAT", "format", ENUM, "of the document (markdown)"),
+                      STALE_FLAG),
+     .run = wf_cli_run_postmortem_export},
+    {.noun = "postmortem",
+     .verb = "list",
+     .alias = "ls",
+     .summary = "Post-mortems, newest first",
+     CALL("ListPostmortems"),
+     .params = PARAMS(FLAG("owed", 0, "owed", BOOL, "only drafts"), PAGE_FLAGS),
+     .view = "postmortems",
+     .id = "postmortems.incident_id"},
+
+    {.noun = "action",
+     .verb = "add",
+     .summary = "Add what has to be done, with its owner and date",
+     CALL("AddAction"),
+     .params = PARAMS(INCIDENT_ARG, ARG("TITLE", "action.title", TEXT, "what is to be done"),
+                      NEED_FLAG("owner", 'o', "action.owner", STRING, "who does it"),
+                      NEED_FLAG("by", 0, "action.due_at", WHEN, BY_HELP), FILE_FLAG),
+     .view = "action",
+     .id = "action.number",
+     .done = "Action {action.number} of {INCIDENT}: {action.title}\n"
+             "{action.owner} does it by {action.due_at}",
+     .next = "watchfire action done {INCIDENT} {action.number}"},
+    ACTION_IS("done", "DONE", "It is done"),
+    ACTION_IS("drop", "DROPPED", "It will not be done"),
+    ACTION_IS("reopen", "OPEN", "It is not done after all"),
+    {.noun = "action",
+     .verb = "update",
+     .alias = "set edit",
+     .summary = "Change its title, owner or date",
+     CALL("UpdateAction"),
+     .params = PARAMS(INCIDENT_ARG, NUMBER_ARG,
+                      FLAG("title", 't', "action.title", STRING, "what is to be done"),
+                      FLAG("owner", 'o', "action.owner", STRING, "who does it"),
+                      FLAG("by", 0, "action.due_at", WHEN, BY_HELP)),
+     .view = "action",
+     .id = "action.number",
+     .done = "Action {action.number} of {INCIDENT}: {action.title}\n"
+             "{action.owner} does it by {action.due_at}"},
+    {.noun = "action",
+     .verb = "list",
+     .alias = "ls",
+     .summary = "Open actions of all post-mortems, the earliest date first",
+     CALL("ListActions"),
+     .params = PARAMS(FLAG("overdue", 0, "overdue", BOOL, "only overdue ones"),
+                      FLAG("all", 'a', "all", BOOL, "also those that are done or dropped"),
+                      FLAG("owner", 'o', "owner", STRING, "only this person's"), PAGE_FLAGS),
+     .view = "actions",
+     .id = "actions.number"},
+    {0},
+};
+
+const struct wf_cli_part wf_cli_postmortem = {
+    .nouns = NOUNS({"postmortem", "pm", "Post-mortems: write, publish, export"},
+                   {"action", NULL, "What post-mortems say has to be done"}),
+    .commands = commands,
+    .tables =
+        TABLES({&wf__postmortem__descriptor,
+                COLUMNS(TEXT("INCIDENT", "incident_id"), TEXT("STATE", "state"),
+                        TEXT("OWNER", "owner"), AGO("RESOLVED", "resolved_at"),
+                        TEXT("ON SITE", "on_status_site"), TEXT("TITLE", "title"))},
+               {&wf__action__descriptor,
+                COLUMNS(TEXT("INCIDENT", "incident_id"), NUMBER("#", "number"),
+                        TEXT("STATE", "state"), TEXT("OVERDUE", "overdue"), TEXT("OWNER", "owner"),
+                        AGO("DUE", "due_at"), TEXT("ACTION", "title"))})};

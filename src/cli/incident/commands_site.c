@@ -1,0 +1,178 @@
+// SPDX-License-Identifier: Apache-2.0
+// The table: the status site, its maintenance and its subscribers.
+#include "cli/core/command_params.h"
+#include "watchfire/v1/maintenance.pb-c.h"
+#include "watchfire/v1/site.pb-c.h"
+
+#define SITE_CALL(m)        .service = &wf__site_service__descriptor, .method = m
+#define MAINTENANCE_CALL(m) .service = &wf__maintenance_service__descriptor, .method = m
+#define SITE_FLAGS                                                                                 \
+    FLAG("display", 'd', "site.display_name", STRING, "its heading: \"Platform status\""),         \
+        CLEARABLE_FLAG("group", "site.groups", LIST, "none",                                       \
+                       "the component groups, in their order"),                                    \
+        CLEARABLE_FLAG("auto-post", "site.auto_post", FORM, "none",                                \
+                       "urgent alerts that match make the first post: probe=shop"),                \
+        CLEARABLE_FLAG("auto-group", "site.auto_groups", LIST, "none",                             \
+                       "the groups that this post names"),                                         \
+        FLAG("auto-after", 0, "site.auto_after", SECONDS, "when they have lasted this long (1m)"), \
+        CLEARABLE_FLAG("publish", "site.publish", STRING, "none",                                  \
+                       "the program that copies it to a second home"),                             \
+        FLAG("publish-within", 0, "site.publish_within", MINUTES,                                  \
+             "page when that copy is older (5m)"),                                                 \
+        CLEARABLE_FLAG("mail", "site.mail_provider", STRING, "none",                               \
+                       "the provider of mail to subscribers"),                                     \
+        FLAG("webhooks", 0, "site.webhooks", BOOL, "anybody may subscribe a webhook")
+#define MAINTENANCE_FLAGS                                                                          \
+    CLEARABLE_FLAG("group", "maintenance.groups", LIST, "none", "a group that it concerns"),       \
+        FLAG("manager", 'm', "maintenance.manager", STRING, "who answers for it (who makes it)")
+#define MAINTENANCE_FACTS(F)                                                                       \
+    F("title", 't', "maintenance.display_name", STRING, "its heading for customers"),              \
+        F("text", 0, "maintenance.body", STRING, "what customers read"),                           \
+        F("from", 0, "maintenance.starts_at", WHEN,                                                \
+          "when it begins: 18:00, 2h, 2026-12-24T18:00"),                                          \
+        F("until", 0, "maintenance.ends_at", WHEN, "when it ends")
+
+static const struct wf_cli_command commands[] = {
+    {.noun = "site",
+     .verb = "list",
+     .alias = "ls",
+     .summary = "The status site, if it is on",
+     SITE_CALL("ListSites"),
+     .params = PARAMS(STALE_FLAG),
+     .traits = WF_CLI_ALONE,
+     .view = "sites",
+     .id = "sites.name"},
+    {.noun = "site",
+     .verb = "show",
+     .alias = "get",
+     .summary = "Its settings, its second home and its subscribers",
+     SITE_CALL("GetSite"),
+     .params = PARAMS(ARG("SITE", "name", STRING, "its name"), STALE_FLAG),
+     .view = "site",
+     .id = "site.name"},
+    {.noun = "site",
+     .verb = "create",
+     .alias = "new add",
+     .summary = "Switch it on; earlier status posts become public, too",
+     SITE_CALL("CreateSite"),
+     .params = PARAMS(ARG("SITE", "site.name", STRING, "its name, which stays: \"status\""),
+                      ARG("URL", "site.url", STRING, "\"https://status.example.net\""), SITE_FLAGS),
+     .view = "site",
+     .id = "site.name",
+     .done = "Nodes with public.listen serve {site.url}",
+     .next = "watchfire site show {site.name}"},
+    {.noun = "site",
+     .verb = "update",
+     .alias = "set edit",
+     .summary = "Change it",
+     SITE_CALL("UpdateSite"),
+     .params =
+         PARAMS(KEY_ARG("SITE", "site.name", STRING, "its name"),
+                FLAG("url", 0, "site.url", STRING, "its address"), SITE_FLAGS,
+                OFF_FLAG("no-webhooks", "site.webhooks", "take no new webhooks of strangers")),
+     .view = "site",
+     .id = "site.name"},
+    {.noun = "site",
+     .verb = "delete",
+     .alias = "rm remove",
+     .summary = "Switch it off",
+     SITE_CALL("DeleteSite"),
+     .params = PARAMS(ARG("SITE", "name", STRING, "its name")),
+     .traits = WF_CLI_CONFIRM,
+     .warning = "{SITE} will be off, and its subscribers forgotten",
+     .done = "{SITE} is off; a copy at a second home stays there"},
+
+    {.noun = "maintenance",
+     .verb = "list",
+     .alias = "ls",
+     .summary = "Maintenance by name",
+     MAINTENANCE_CALL("ListMaintenances"),
+     .params = PARAMS(PAGE_FLAGS),
+     .view = "maintenances",
+     .id = "maintenances.name"},
+    {.noun = "maintenance",
+     .verb = "show",
+     .alias = "get",
+     .summary = "One maintenance",
+     MAINTENANCE_CALL("GetMaintenance"),
+     .params = PARAMS(ARG("NAME", "name", STRING, "its name"), STALE_FLAG),
+     .view = "maintenance",
+     .id = "maintenance.name"},
+    {.noun = "maintenance",
+     .verb = "create",
+     .alias = "new add",
+     .summary = "Announce maintenance to customers",
+     MAINTENANCE_CALL("CreateMaintenance"),
+     .params =
+         PARAMS(ARG("NAME", "maintenance.name", STRING, "its name, which stays: \"db-upgrade\""),
+                MAINTENANCE_FACTS(NEED_FLAG), MAINTENANCE_FLAGS),
+     .view = "maintenance",
+     .id = "maintenance.name",
+     .done = "{maintenance.name} is announced; alerts still page in its time",
+     .next = "watchfire silence create --help"},
+    {.noun = "maintenance",
+     .verb = "update",
+     .alias = "set edit",
+     .summary = "Change it, and tell customers",
+     MAINTENANCE_CALL("UpdateMaintenance"),
+     .params = PARAMS(KEY_ARG("NAME", "maintenance.name", STRING, "its name"),
+                      MAINTENANCE_FACTS(FLAG), MAINTENANCE_FLAGS),
+     .view = "maintenance",
+     .id = "maintenance.name"},
+    {.noun = "maintenance",
+     .verb = "delete",
+     .alias = "rm remove",
+     .summary = "Cancel it, or end it now",
+     MAINTENANCE_CALL("DeleteMaintenance"),
+     .params = PARAMS(ARG("NAME", "name", STRING, "its name")),
+     .traits = WF_CLI_CONFIRM,
+     .warning = "customers will read that {NAME} is cancelled, or over",
+     .done = "{NAME} is deleted"},
+
+    {.noun = "subscriber",
+     .verb = "list",
+     .alias = "ls",
+     .summary = "Subscribers, newest first",
+     SITE_CALL("ListSubscribers"),
+     .params = PARAMS(OPT_ARG("TEXT", "containing", STRING, "only addresses that contain it"),
+                      PAGE_FLAGS),
+     .view = "subscribers",
+     .id = "subscribers.id"},
+    {.noun = "subscriber",
+     .verb = "create",
+     .alias = "new add",
+     .summary = "Add one without a confirmation",
+     SITE_CALL("CreateSubscriber"),
+     .params =
+         PARAMS(ARG("ADDRESS", "subscriber.address", STRING, "a mail address, or a webhook's"),
+                FLAG("group", 'g', "subscriber.groups", LIST, "only about this group (all)")),
+     .view = "subscriber",
+     .id = "subscriber.id",
+     .done = "{subscriber.id} gets the next update"},
+    {.noun = "subscriber",
+     .verb = "delete",
+     .alias = "rm remove",
+     .summary = "Remove one",
+     SITE_CALL("DeleteSubscriber"),
+     .params = PARAMS(ARG("SUBSCRIBER", "id", STRING, "\"sub-7\"")),
+     .traits = WF_CLI_CONFIRM,
+     .warning = "{SUBSCRIBER} will get no more updates",
+     .done = "{SUBSCRIBER} is removed"},
+    {0},
+};
+
+const struct wf_cli_part wf_cli_site = {
+    .nouns = NOUNS({"site", NULL, "The status site that customers read"},
+                   {"maintenance", NULL, "Maintenance on the status site"},
+                   {"subscriber", NULL, "Who gets the status site's updates"}),
+    .commands = commands,
+    .tables = TABLES(
+        {&wf__site__descriptor, COLUMNS(TEXT("NAME", "name"), TEXT("URL", "url"),
+                                        NUMBER("SUBSCRIBERS", "condition.subscribers"),
+                                        AGO("COPIED", "condition.published_at"))},
+        {&wf__maintenance__descriptor,
+         COLUMNS(TEXT("NAME", "name"), UTC("FROM", "starts_at"), UTC("UNTIL", "ends_at"),
+                 TEXT("TITLE", "display_name"))},
+        {&wf__subscriber__descriptor,
+         COLUMNS(TEXT("ID", "id"), TEXT("ADDRESS", "address"), TEXT("CONFIRMED", "confirmed"),
+                 AGO("FAILING", "failing_since"), TEXT("GROUPS", "groups"))})};

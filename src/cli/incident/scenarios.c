@@ -1,0 +1,61 @@
+// SPDX-License-Identifier: Apache-2.0
+#include "cli/incident/scenarios.h"
+
+#include <string.h>
+
+static const char outage_2012[] =
+    "# The night of 29 to 30 June 2012, when a hosting platform lost a cloud region.\n"
+    "# The facts are from the talk \"Heroku Operations\" (Zoschke). The platform told\n"
+    "# customers at 03:18 UTC (the start here), at 03:25 and at 03:49. Production was\n"
+    "# affected for 5 hours and development for 8. All other times, and the messages,\n"
+    "# are made up for the drill.\n"
+    "name: outage-2012\n"
+    "title: Widespread Application Outage\n"
+    "severity: sev1\n"
+    "component_groups: [Production, Development]\n"
+    "cues:\n"
+    "  - at: 0s\n"
+    "    from: monitoring\n"
+    "    alert: Platform errors are rising, and HTTP availability is falling\n"
+    "  - at: 2m\n"
+    "    fact: Block storage and compute are lost in one cloud region\n"
+    "  - at: 4m\n"
+    "    from: Support\n"
+    "    message: Customers say that their apps are down. What do we tell them?\n"
+    "  - at: 5m\n"
+    "    from: monitoring\n"
+    "    alert: The platform API and customer databases do not answer\n"
+    "  - at: 7m\n"
+    "    fact: The platform API is offline, so customers cannot help themselves\n"
+    "  - at: 12m\n"
+    "    fact: 30 % of the app servers are lost\n"
+    "  - at: 18m\n"
+    "    fact: Internal ops apps and their instances are lost\n"
+    "  - at: 24m\n"
+    "    fact: The cloud provider's API is offline, so there is no new capacity\n"
+    "  - at: 28m\n"
+    "    from: Support\n"
+    "    message: Our largest customers ask when it will be over, and whose fault it is\n"
+    "  - at: 31m\n"
+    "    fact: The paging provider is overwhelmed, and no alerts come through\n"
+    "  - at: 50m\n"
+    "    from: Management\n"
+    "    message: I have just joined. Can somebody fill me in?\n"
+    "  - at: 2h\n"
+    "    from: Operations\n"
+    "    message: The cloud's API answers now and then. We need more hands for databases\n"
+    "  - at: 4h\n"
+    "    from: Operations\n"
+    "    message: Two of us have been awake for twenty hours\n"
+    "  - at: 5h\n"
+    "    fact: Production apps run again. Development apps do not yet\n"
+    "  - at: 7h\n"
+    "    from: Management\n"
+    "    message: Who takes over the command for the morning?\n"
+    "  - at: 8h\n"
+    "    fact: Development apps run again. All systems are back to normal\n";
+
+const char *wf_scenario_text(const char *name)
+{
+    return strcmp(name, "outage-2012") == 0 ? outage_2012 : NULL;
+}

@@ -1,0 +1,56 @@
+// SPDX-License-Identifier: Apache-2.0
+// Claims and draft checks: calls whose request or response needs special treatment.
+#include "cli/core/cli.h"
+#include "cli/core/findings.h"
+#include "cli/incident/runs.h"
+#include "watchfire/v1/incident.pb-c.h"
+#include "watchfire/v1/status.pb-c.h"
+
+static int show_claim(struct wf_cli *cli, const ProtobufCMessage *response)
+{
+    if (cli->quiet || cli->printer.format != WF_PRINT_HUMAN)
+        return wf_cli_show(cli, response);
+    const Wf__RoleAssignment *role = ((const Wf__ClaimRoleResponse *)response)->role;
+    bool waiting = role && role->claim;
+    wf_cli_line(cli,
+                waiting ? "Claimed {role.role} {role.group}; it is yours "
+                          "{role.claim.valid_at} unless {role.holder} refuses"
+                        : "{role.role} {role.group} of {INCIDENT} is {role.holder}'s, "
+                          "epoch {role.epoch}",
+                response);
+    wf_cli_hint(cli, waiting ? "watchfire watch {INCIDENT}" : "watchfire brief {INCIDENT}",
+                response);
+    return WF_CLI_EXIT_OK;
+}
+
+int wf_cli_run_claim(struct wf_cli *cli)
+{
+    return wf_cli_run_shown(cli, show_claim);
+}
+
+int wf_cli_run_check(struct wf_cli *cli)
+{
+    ProtobufCMessage *request, *response = NULL;
+    int code = wf_cli_request(cli, &request);
+    if (code != WF_CLI_EXIT_OK)
+        return code;
+    code = wf_cli_call(cli, request, &response);
+    if (code != WF_CLI_EXIT_OK) {
+        protobuf_c_message_free_unpacked(request, NULL);
+        return code;
+    }
+    const char *draft = ((const Wf__CheckStatusDraftRequest *)request)->body;
+    const Wf__CheckStatusDraftResponse *found = (const void *)response;
+    if (cli->quiet || cli->printer.format != WF_PRINT_HUMAN)
+        code = wf_cli_show(cli, response);
+    else if (found->n_findings == 0)
+        fputs("Nothing to say against it.\n", cli->out);
+    else
+        wf_findings_print(cli->out, draft, found->findings, found->n_findings, cli->printer.width,
+                          cli->printer.color);
+    if (code == WF_CLI_EXIT_OK && found->n_findings > 0)
+        code = WF_CLI_EXIT_FINDINGS;
+    protobuf_c_message_free_unpacked(request, NULL);
+    protobuf_c_message_free_unpacked(response, NULL);
+    return code;
+}

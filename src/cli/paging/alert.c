@@ -1,0 +1,363 @@
+// SPDX-License-Identifier: Apache-2.0
+// Shows an alert on one screen, and its ledger.
+#include <string.h>
+
+#include "base/limits.h"
+#include "cli/core/cli.h"
+#include "cli/core/table.h"
+#include "cli/core/text.h"
+#include "cli/paging/alert.h"
+#include "cli/paging/runs.h"
+#include "pager/signal.h"
+#include "proto/fields.h"
+#include "proto/time.h"
+#include "watchfire/v1/alert.pb-c.h"
+
+static bool for_a_person(const struct wf_cli *cli)
+{
+    return !cli->quiet && cli->printer.format == WF_PRINT_HUMAN;
+}
+
+// Append a cell with a text from a node, and with how long ago at (may be NULL) was.
+static void put_cell(struct wf_table *t, const char *text, const Google__Protobuf__Timestamp *at,
+                     wf_unix_ms now)
+{
+    struct wf_buf cell;
+    wf_buf_init(&cell, WF_COMMAND_MAX);
+    wf_text_clean(&cell, text, strlen(text), true);
+    if (at) {
+        wf_buf_puts(&cell, *text ? ", " : "");
+        wf_text_relative(&cell, wf_timestamp_ms(at), now);
+    }
+    const char *s = wf_buf_cstr(&cell);
+    wf_table_cell(t, s ? s : "");
+    wf_buf_free(&cell);
+}
+
+// An indented table stands right below its heading.
+static void put_table(struct wf_cli *cli, struct wf_table *t, unsigned indent)
+{
+    fputs(indent ? "" : "\n", cli->out);
+    if (!wf_table_print(t, cli->out, indent, cli->printer.width, cli->printer.color))
+        fputs("out of memory\n", cli->out);
+    wf_table_free(t);
+}
+
+static void put_title(struct wf_cli *cli, const Wf__Alert *a)
+{
+    Wf__Alert shown = *a;
+    Wf__Signal current;
+    if (a->signal) {
+        current = wf_signal_current(a);
+        shown.signal = &current;
+    }
+    wf_cli_line(cli,
+                a->shadow     ? "{id} {service} (SHADOW), {signal.severity}: {signal.summary}"
+                : *a->service ? "{id} {service}, {signal.severity}: {signal.summary}"
+                              : "{id}, a call: {signal.summary}",
+                &shown.base);
+}
+
+// --- one screen ----------------------------------------------------------------------------------
+
+static const char *answer_of(const Wf__PagedPerson *p, bool call)
+{
+    switch (p->answer) {
+    case WF__ANSWER__ACKNOWLEDGE:
+        return call ? "coming" : "acknowledged";
+    case WF__ANSWER__SNOOZE:
+        return call ? "later" : "snoozed";
+    case WF__ANSWER__ESCALATE:
+        return call ? "cannot come" : "passed it on";
+    case WF__ANSWER__RESOLVE:
+        return "resolved";
+    default:
+        return p->unreachable ? "CANNOT BE PAGED" : "no answer";
+    }
+}
+
+static void put_people(struct wf_cli *cli, const Wf__Alert *a, unsigned indent)
+{
+    static const char *const headers[] = {"WHO", "ANSWER", "SINCE", "WHY"};
+    struct wf_table t;
+    wf_table_init(&t);
+    for (size_t i = 0; i < sizeof headers / sizeof headers[0]; i++)
+        wf_table_column(&t, headers[i], false);
+    for (size_t i = 0; i < a->n_people; i++) {
+        const Wf__PagedPerson *p = a->people[i];
+        put_cell(&t, p->user, NULL, 0);
+        put_cell(&t,
+                 a->shadow && !p->answer && !p->unreachable ? "would be paged"
+                                                            : answer_of(p, !*a->service),
+                 p->answer ? p->answered_at : NULL, cli->printer.now);
+        put_cell(&t, "", p->unreachable ? NULL : p->paged_at, cli->printer.now);
+        put_cell(&t, p->why, NULL, 0);
+    }
+    put_table(cli, &t, indent);
+    if (a->n_people == 0)
+        fputs("Nobody was paged.\n", cli->out);
+}
+
+void wf_cli_put_called(struct wf_cli *cli, Wf__PagedPerson **people, size_t n)
+{
+    Wf__Alert call = WF__ALERT__INIT;
+    call.people = people;
+    call.n_people = n;
+    put_people(cli, &call, 2);
+}
+
+static void put_facts(struct wf_cli *cli, const Wf__Alert *a)
+{
+    bool over = a->state == WF__ALERT_STATE__RESOLVED;
+    const struct {
+        bool shown; // unless it is empty
+        const char *label, *text;
+    } facts[] = {
+        {*a->service && !over, "State",
+         *a->acknowledged_by ? "{state} by {acknowledged_by}" : "{state}"},
+        {true, "Held back by", a->hold ? "{hold.cause}" : ""},
+        {true, "Hold ends", a->hold ? "{hold.ends_at}" : ""},
+        {*a->no_quorum, "No quorum", "as region {no_quorum} has it in its spool"},
+        {a->shadow, "Shadow mode", "it pages nobody"},
+        {true, "Opened", "{triggered_at}"},
+        {over, "Resolved", "{resolved_at} by {resolved_by}"},
+        {a->no_action, "", "nothing had to be done"},
+        {a->urgency == WF__URGENCY__LOW, "Urgency", "low: it does not escalate"},
+        {a->count > 1, "Sent", "{count} times, last {repeated_at}"},
+        {!over, "Escalates", "{escalates_at}"},
+        {!over, "Pages again", "{ack_ends_at}"},
+        {true, "Incident", "{incident_id}"},
+        {true, "Part of", "{merged_into}"},
+        {true, "Merged", "{merged}"},
+        {true, "IC called in", "{commander_call_id}"},
+        {true, *a->service ? "Source" : "Called by", "{signal.source}"},
+        {true, "Runbook", "{signal.runbook_url}"},
+        {true, "Runbook", "{signal.runbook_text}"},
+        {true, "Link", "{signal.url}"},
+        {true, "Labels", "{signal.labels}"},
+        {true, "First sent as",
+         a->latest && a->signal && strcmp(a->latest->summary, a->signal->summary) != 0
+             ? "{signal.summary}"
+             : ""},
+        {true, "Details", a->latest ? "{latest.details}" : "{signal.details}"},
+    };
+    for (size_t i = 0; i < sizeof facts / sizeof facts[0]; i++) {
+        struct wf_buf text;
+        wf_buf_init(&text, WF_COMMAND_MAX);
+        wf_text_fill(&text, facts[i].text, &a->base, &cli->args, cli->printer.now);
+        const char *s = wf_buf_cstr(&text);
+        if (facts[i].shown && s && *s)
+            wf_print_section(&cli->printer, facts[i].label, s);
+        wf_buf_free(&text);
+    }
+}
+
+static void put_cuts(struct wf_cli *cli, const Wf__Signal *s)
+{
+    struct wf_arena arena;
+    wf_arena_init_sure(&arena);
+    const char *cuts = s ? wf_signal_cuts(&arena, s) : "";
+    if (*cuts)
+        wf_print_section(&cli->printer, "Cut to fit", cuts);
+    wf_arena_free(&arena);
+}
+
+static int show(struct wf_cli *cli, const ProtobufCMessage *response)
+{
+    const Wf__Alert *a = (const void *)wf_field_message(response, "alert");
+    if (!for_a_person(cli) || !a)
+        return wf_cli_show(cli, response);
+    put_title(cli, a);
+    put_facts(cli, a);
+    put_cuts(cli, a->signal);
+    put_people(cli, a, 0);
+    wf_print_staleness(&cli->printer, response);
+    if (cli->args.command->next)
+        wf_cli_hint(cli, cli->args.command->next, response);
+    else if (*a->service && a->state == WF__ALERT_STATE__TRIGGERED &&
+             response->descriptor == &wf__get_alert_response__descriptor)
+        wf_cli_hint(cli, "watchfire alert ack {alert.id}", response);
+    return WF_CLI_EXIT_OK;
+}
+
+int wf_cli_run_alert(struct wf_cli *cli)
+{
+    return wf_cli_run_shown(cli, show);
+}
+
+int wf_cli_run_call(struct wf_cli *cli)
+{
+    int code = wf_cli_run_shown(cli, show);
+    if (code == WF_CLI_EXIT_UNREACHABLE)
+        wf_cli_hint(cli, "ring them; any node has their numbers: watchfire contact list --stale",
+                    NULL);
+    return code;
+}
+
+// A second acknowledgement changes nothing, so the line names who has the alert.
+static int show_ack(struct wf_cli *cli, const ProtobufCMessage *response)
+{
+    const Wf__Alert *a = (const void *)wf_field_message(response, "alert");
+    if (!for_a_person(cli) || !a)
+        return wf_cli_show(cli, response);
+    wf_cli_line(cli,
+                !*a->service          ? "You are coming for {id}: {signal.summary}"
+                : *a->acknowledged_by ? "{acknowledged_by} is on {id}: {signal.summary}"
+                                      : "You are on {id}: {signal.summary}",
+                &a->base);
+    if (a->ack_ends_at)
+        wf_cli_line(cli, "It pages again {ack_ends_at}", &a->base);
+    wf_cli_tell_no_quorum(cli, response);
+    wf_cli_hint(cli,
+                *a->service       ? "when it is over: watchfire alert resolve {id}\n"
+                                    "if it takes more than five minutes: watchfire alert ic {id}"
+                : *a->incident_id ? "watchfire brief {incident_id}"
+                                  : "who else comes: watchfire alert show {id}",
+                &a->base);
+    return WF_CLI_EXIT_OK;
+}
+
+int wf_cli_run_ack(struct wf_cli *cli)
+{
+    return wf_cli_run_shown(cli, show_ack);
+}
+
+int wf_cli_run_resolve(struct wf_cli *cli)
+{
+    ProtobufCMessage *request;
+    int code = wf_cli_request(cli, &request);
+    if (code != WF_CLI_EXIT_OK)
+        return code;
+    Wf__ResolveAlertRequest *r = (void *)request;
+    if (!r->no_action && !cli->yes && for_a_person(cli) && cli->terminal_in && cli->terminal_err)
+        r->no_action = wf_cli_agree(cli, "Was it noise that needed no action? [y/N] ");
+    return wf_cli_run_request(cli, request, wf_cli_show);
+}
+
+static int show_simulation(struct wf_cli *cli, const ProtobufCMessage *response)
+{
+    if (for_a_person(cli) && wf_field_flag(response, "shadow"))
+        wf_cli_line(cli, "SHADOW MODE: the service pages nobody. Once it is live:", NULL);
+    const Wf__SimulateAlertResponse *r = (const void *)response;
+    for (size_t i = 0; for_a_person(cli) && i < r->n_notes; i++)
+        wf_print_section(&cli->printer, NULL, r->notes[i]);
+    if (!for_a_person(cli) || r->n_people > 0)
+        return wf_cli_show(cli, response);
+    wf_cli_line(cli, "Nobody would be paged.", NULL);
+    wf_print_staleness(&cli->printer, response);
+    wf_cli_hint(
+        cli, "its policy and maintenance: watchfire service list\nwho is on call: watchfire oncall",
+        NULL);
+    return WF_CLI_EXIT_OK;
+}
+
+int wf_cli_run_simulate(struct wf_cli *cli)
+{
+    return wf_cli_run_shown(cli, show_simulation);
+}
+
+// --- the ledger ----------------------------------------------------------------------------------
+
+// Append a cell with the time of day in UTC, or an empty one.
+static void put_clock(struct wf_table *t, const Google__Protobuf__Timestamp *at)
+{
+    char utc[WF_RFC3339_SIZE], cell[32];
+    wf_unix_ms ms = wf_timestamp_ms(at);
+    wf_rfc3339(ms, utc);
+    snprintf(cell, sizeof cell, "%.8s.%03d", utc + 11, (int)(ms % 1000));
+    wf_table_cell(t, at ? cell : "");
+}
+
+// True if the person is being paged, and the ledger has no page for them since then.
+static bool waits(const Wf__ProveAlertResponse *r, const Wf__PagedPerson *p)
+{
+    for (size_t i = 0; i < r->n_lines; i++) {
+        const Wf__PagerRecord *did = r->lines[i]->record;
+        if (did && *did->page_key && did->n_users > 0 && strcmp(did->users[0], p->user) == 0 &&
+            wf_timestamp_ms(r->lines[i]->at) >= wf_timestamp_ms(p->paged_at))
+            return false;
+    }
+    return p->rules_done_at && !p->unreachable && r->alert->state != WF__ALERT_STATE__RESOLVED;
+}
+
+// A line has a day only if that is not the day of the line before.
+static void put_ledger(struct wf_cli *cli, const Wf__ProveAlertResponse *r)
+{
+    static const char *const headers[] = {"DAY", "MEANT", "ACTUAL", "", "WHAT"};
+    char day[WF_RFC3339_SIZE], before[WF_RFC3339_SIZE];
+    struct wf_table t;
+    put_title(cli, r->alert);
+    wf_cli_line(cli, "Opened {alert.triggered_at}; times are UTC", &r->base);
+    wf_rfc3339(wf_timestamp_ms(r->alert->triggered_at), before);
+    wf_table_init(&t);
+    for (size_t i = 0; i < sizeof headers / sizeof headers[0]; i++)
+        wf_table_column(&t, headers[i], false);
+    for (size_t i = 0; i < r->n_lines; i++) {
+        const Wf__ProofLine *line = r->lines[i];
+        wf_rfc3339(wf_timestamp_ms(line->at), day);
+        day[10] = '\0';
+        wf_table_cell(&t, strncmp(day, before, 10) == 0 ? "" : day + 5);
+        strcpy(before, day);
+        put_clock(&t, line->record ? line->record->meant_at : NULL);
+        put_clock(&t, line->at);
+        wf_table_cell(&t, line->fault ? "FAULT" : "");
+        put_cell(&t, line->text, NULL, 0);
+    }
+    put_table(cli, &t, 0);
+    for (size_t i = 0; i < r->alert->n_people; i++)
+        if (waits(r, r->alert->people[i]))
+            wf_cli_line(cli,
+                        "No page has left for {user} yet: it waits for a contact's rule, or for "
+                        "the limit on how often a phone rings.",
+                        &r->alert->people[i]->base);
+    wf_print_staleness(&cli->printer, &r->base);
+}
+
+static int judge(struct wf_cli *cli, const Wf__ProveAlertResponse *r)
+{
+    char text[200], utc[WF_RFC3339_SIZE];
+    size_t faults = 0;
+    for (size_t i = 0; i < r->n_lines; i++)
+        faults += r->lines[i]->fault != 0;
+    if (faults > 0) {
+        snprintf(text, sizeof text,
+                 "%zu of %zu lines at fault: more than %d s late, or somebody could not be paged",
+                 faults, r->n_lines, WF_LATE_MS / 1000);
+        wf_cli_say(cli, "watchfire: ", text);
+    }
+    if (r->overdue_at) {
+        wf_rfc3339(wf_timestamp_ms(r->overdue_at), utc);
+        snprintf(text, sizeof text,
+                 "something was due at %s and has not happened: see watchfire cluster status", utc);
+        wf_cli_say(cli, "watchfire: ", text);
+    }
+    if (faults > 0 || r->overdue_at)
+        return WF_CLI_EXIT_INVALID;
+    if (for_a_person(cli))
+        fprintf(cli->out, "\nNothing is missing, and nothing was more than %d s late.\n",
+                WF_LATE_MS / 1000);
+    return WF_CLI_EXIT_OK;
+}
+
+int wf_cli_run_prove(struct wf_cli *cli)
+{
+    ProtobufCMessage *request, *response = NULL;
+    int code = wf_cli_request(cli, &request);
+    if (code != WF_CLI_EXIT_OK)
+        return code;
+    code = wf_cli_call_pages(cli, "/watchfire.v1.AlertService/ProveAlert", request, "lines",
+                             &response);
+    if (code == WF_CLI_EXIT_OK) {
+        Wf__ProveAlertResponse all = *(Wf__ProveAlertResponse *)response;
+        all.next_page_token = "";
+        if (for_a_person(cli) && all.alert)
+            put_ledger(cli, &all);
+        else
+            code = wf_cli_show(cli, &all.base);
+        if (code == WF_CLI_EXIT_OK)
+            code = judge(cli, &all);
+    }
+    protobuf_c_message_free_unpacked(request, NULL);
+    protobuf_c_message_free_unpacked(response, NULL);
+    return code;
+}

@@ -1,0 +1,63 @@
+// SPDX-License-Identifier: Apache-2.0
+// The table: checklists.
+#include "cli/core/command_params.h"
+#include "watchfire/v1/checklist.pb-c.h"
+
+#define CHECKLIST_CALL(m) .service = &wf__checklist_service__descriptor, .method = m
+#define POINT_FLAG                                                                                 \
+    CLEARABLE_FLAG("point", "checklist.points", FORM, "none",                                      \
+                   "once for each: \"tls: It enforces TLS\", or none")
+
+static const struct wf_cli_command commands[] = {
+    {.noun = "checklist",
+     .verb = "list",
+     .alias = "ls",
+     .summary = "Your own checklists; production has one built in",
+     CHECKLIST_CALL("ListChecklists"),
+     .params = PARAMS(PAGE_FLAGS),
+     .view = "checklists",
+     .id = "checklists.name"},
+    {.noun = "checklist",
+     .verb = "show",
+     .alias = "get",
+     .summary = "One of your own checklists",
+     CHECKLIST_CALL("GetChecklist"),
+     .params = PARAMS(ARG("STAGE", "name", STRING, "its stage"), STALE_FLAG),
+     .view = "checklist",
+     .id = "checklist.name"},
+    {.noun = "checklist",
+     .verb = "create",
+     .alias = "new add",
+     .summary = "Say what a service needs to enter a stage",
+     CHECKLIST_CALL("CreateChecklist"),
+     .params = PARAMS(ARG("STAGE", "checklist.name", STRING, "its stage: \"sunset\""), POINT_FLAG),
+     .view = "checklist",
+     .id = "checklist.name",
+     .done = "The stage {checklist.name} has its checklist"},
+    {.noun = "checklist",
+     .verb = "update",
+     .alias = "set edit",
+     .summary = "Replace the points of a checklist",
+     CHECKLIST_CALL("UpdateChecklist"),
+     .params = PARAMS(KEY_ARG("STAGE", "checklist.name", STRING, "its stage"), POINT_FLAG),
+     .view = "checklist",
+     .id = "checklist.name"},
+    {.noun = "checklist",
+     .verb = "delete",
+     .alias = "rm remove",
+     .summary = "Delete a checklist; production gets the built-in one",
+     CHECKLIST_CALL("DeleteChecklist"),
+     .params = PARAMS(ARG("STAGE", "name", STRING, "its stage")),
+     .traits = WF_CLI_CONFIRM,
+     .warning = "The checklist of {STAGE} will be gone; services keep their evidence",
+     .done = "The checklist of {STAGE} is deleted"},
+    {0},
+};
+
+const struct wf_cli_part wf_cli_checklist = {
+    .nouns = NOUNS({"checklist", NULL, "What a service needs to enter a stage of its life"}),
+    .commands = commands,
+    .tables = TABLES(
+        {&wf__checklist__descriptor,
+         COLUMNS(TEXT("STAGE", "name"), AGO("CHANGED", "updated_at"), TEXT("POINTS", "points"))},
+        {&wf__checklist_point__descriptor, COLUMNS(TEXT("POINT", "name"), TEXT("WHAT", "text"))})};

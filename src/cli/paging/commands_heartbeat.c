@@ -1,0 +1,97 @@
+// SPDX-License-Identifier: Apache-2.0
+// The table: heartbeats.
+#include "cli/core/command_params.h"
+#include "watchfire/v1/heartbeat.pb-c.h"
+
+#define HEARTBEAT_CALL(m) .service = &wf__heartbeat_service__descriptor, .method = m
+#define HEARTBEAT_FLAGS                                                                            \
+    FLAG("grace", 0, "heartbeat.grace", MINUTES, "how late a ping may be (1m)"),                   \
+        FLAG("manager", 'm', "heartbeat.manager", STRING, "who answers for it (who makes it)"),    \
+        FLAG("display", 'd', "heartbeat.display_name", STRING, "its name for people")
+
+static const struct wf_cli_command commands[] = {
+    {.noun = "heartbeat",
+     .verb = "list",
+     .alias = "ls",
+     .summary = "Heartbeats by name",
+     HEARTBEAT_CALL("ListHeartbeats"),
+     .params = PARAMS(PAGE_FLAGS),
+     .view = "heartbeats",
+     .id = "heartbeats.name"},
+    {.noun = "heartbeat",
+     .verb = "show",
+     .alias = "get",
+     .summary = "One heartbeat",
+     HEARTBEAT_CALL("GetHeartbeat"),
+     .params = PARAMS(ARG("HEARTBEAT", "name", STRING, "its name"), STALE_FLAG),
+     .view = "heartbeat",
+     .id = "heartbeat.name"},
+    {.noun = "heartbeat",
+     .verb = "create",
+     .alias = "new add",
+     .summary = "Make a heartbeat",
+     HEARTBEAT_CALL("CreateHeartbeat"),
+     .params =
+         PARAMS(ARG("HEARTBEAT", "heartbeat.name", STRING, "its name, which stays: \"backup\""),
+                NEED_FLAG("service", 's', "heartbeat.service", STRING, "who gets the alert"),
+                NEED_FLAG("every", 0, "heartbeat.every", MINUTES, "between two pings: 5m, 1d"),
+                HEARTBEAT_FLAGS),
+     .view = "heartbeat",
+     .id = "heartbeat.name",
+     .done = "{heartbeat.name} is there, and expects a ping every {heartbeat.every} from now on",
+     .next = "let the job end with this, with a routing key of {heartbeat.service}:\ncurl -fsS -m "
+             "10 --retry 5 https://HOST/ping/KEY/{heartbeat.name}"},
+    {.noun = "heartbeat",
+     .verb = "update",
+     .alias = "set edit",
+     .summary = "Change a heartbeat",
+     HEARTBEAT_CALL("UpdateHeartbeat"),
+     .params = PARAMS(KEY_ARG("HEARTBEAT", "heartbeat.name", STRING, "its name"),
+                      FLAG("service", 's', "heartbeat.service", STRING, "who gets the alert"),
+                      FLAG("every", 0, "heartbeat.every", MINUTES, "between two pings: 5m, 1d"),
+                      HEARTBEAT_FLAGS),
+     .view = "heartbeat",
+     .id = "heartbeat.name"},
+    {.noun = "heartbeat",
+     .verb = "pause",
+     .summary = "Expect no pings",
+     HEARTBEAT_CALL("UpdateHeartbeat"),
+     .params = PARAMS(KEY_ARG("HEARTBEAT", "heartbeat.name", STRING, "its name")),
+     .presets = PRESETS({"heartbeat.paused", "true"}),
+     .view = "heartbeat",
+     .id = "heartbeat.name",
+     .done = "{heartbeat.name} is paused",
+     .next = "watchfire heartbeat resume {heartbeat.name}"},
+    {.noun = "heartbeat",
+     .verb = "resume",
+     .summary = "Expect pings again",
+     HEARTBEAT_CALL("UpdateHeartbeat"),
+     .params = PARAMS(KEY_ARG("HEARTBEAT", "heartbeat.name", STRING, "its name")),
+     .presets = PRESETS({"heartbeat.paused", "false"}),
+     .view = "heartbeat",
+     .id = "heartbeat.name",
+     .done = "{heartbeat.name} expects a ping every {heartbeat.every} from now on"},
+    {.noun = "heartbeat",
+     .verb = "delete",
+     .alias = "rm remove",
+     .summary = "Delete a heartbeat",
+     HEARTBEAT_CALL("DeleteHeartbeat"),
+     .params = PARAMS(ARG("HEARTBEAT", "name", STRING, "its name")),
+     .traits = WF_CLI_CONFIRM,
+     .warning = "{HEARTBEAT} will be gone, and nobody is paged when its job stops",
+     .done = "{HEARTBEAT} is deleted"},
+    {0},
+};
+
+const struct wf_cli_part wf_cli_heartbeat = {
+    .nouns = NOUNS({"heartbeat", NULL, "Heartbeats: page when a job has not called"}),
+    .commands = commands,
+    .tables =
+        TABLES({&wf__heartbeat__descriptor,
+                COLUMNS(TEXT("NAME", "name"), TEXT("SERVICE", "service"), TEXT("EVERY", "every"),
+                        TEXT("GRACE", "grace"), TEXT("STATE", "condition.state"),
+                        {.header = "LAST PING",
+                         .path = "condition.pinged_at",
+                         .time = WF_TIME_RELATIVE,
+                         .empty = "never"},
+                        TEXT("MANAGER", "manager"))})};

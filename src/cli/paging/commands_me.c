@@ -1,0 +1,72 @@
+// SPDX-License-Identifier: Apache-2.0
+// The table: what people set up for themselves.
+#include "cli/core/command_params.h"
+#include "cli/paging/runs.h"
+#include "watchfire/v1/calendar.pb-c.h"
+#include "watchfire/v1/contact.pb-c.h"
+
+#define CONTACT_CALL(m)  .service = &wf__contact_service__descriptor, .method = m
+#define CALENDAR_CALL(m) .service = &wf__calendar_service__descriptor, .method = m
+
+static const struct wf_cli_command commands[] = {
+    {.noun = "me",
+     .verb = "show",
+     .summary = "Your contacts, and how to let pages ring (also: watchfire me)",
+     CONTACT_CALL("GetContactCard"),
+     .params = PARAMS(STALE_FLAG),
+     .id = "numbers",
+     .traits = WF_CLI_ALONE,
+     .run = wf_cli_run_me},
+    {.noun = "me",
+     .verb = "card",
+     .summary = "Print a contact card with the numbers that pages come from",
+     CONTACT_CALL("GetContactCard"),
+     .params = PARAMS(STALE_FLAG),
+     .run = wf_cli_run_card},
+    {.noun = "me",
+     .verb = "test",
+     .summary = "Send a test to your contacts, now or when you sleep",
+     CONTACT_CALL("TestContact"),
+     .params = PARAMS(OPT_ARG("CONTACT", "contact_id", STRING, "only to this one: \"con-7\""),
+                      FLAG("at", 0, "at", WHEN, "then, not now: 03:00, 8h")),
+     .done = "A test goes to {contact_ids}: {at}",
+     .next = "what became of it: watchfire me"},
+    {.noun = "calendar",
+     .verb = "create",
+     .alias = "new add",
+     .summary = "Make a feed of shifts; its address is shown once",
+     CALENDAR_CALL("CreateCalendar"),
+     .params =
+         PARAMS(OPT_ARG("SCHEDULE", "schedule", STRING, "all shifts of this one (yours of all)")),
+     .view = "calendar",
+     .id = "url",
+     .done = "{calendar.id} is there. Subscribe to it in your calendar:\n{url}",
+     .next = "whoever has the address reads it, until: watchfire calendar revoke {calendar.id}"},
+    {.noun = "calendar",
+     .verb = "list",
+     .alias = "ls",
+     .summary = "Feeds, without their addresses",
+     CALENDAR_CALL("ListCalendars"),
+     .params = PARAMS(OPT_ARG("USER", "owner", STRING, "only theirs"), PAGE_FLAGS),
+     .view = "calendars",
+     .id = "calendars.id"},
+    {.noun = "calendar",
+     .verb = "revoke",
+     .alias = "rm delete",
+     .summary = "End a feed",
+     CALENDAR_CALL("RevokeCalendar"),
+     .params = PARAMS(ARG("CALENDAR", "id", STRING, "\"cal-7\"")),
+     .traits = WF_CLI_CONFIRM,
+     .warning = "The address of {CALENDAR} will not work any more",
+     .done = "{CALENDAR} is revoked"},
+    {0},
+};
+
+const struct wf_cli_part wf_cli_me = {
+    .nouns = NOUNS({"me", NULL, "Make sure that your phone rings, also in silent mode"},
+                   {"calendar", NULL, "Shifts in your calendar"}),
+    .commands = commands,
+    .tables = TABLES({&wf__calendar__descriptor,
+                      COLUMNS(TEXT("ID", "id"), TEXT("OWNER", "owner"),
+                              {.header = "SCHEDULE", .path = "schedule", .empty = "own shifts"},
+                              AGO("MADE", "created_at"))})};

@@ -1,0 +1,76 @@
+// SPDX-License-Identifier: Apache-2.0
+// The table: escalation policies.
+#include "cli/core/command_params.h"
+#include "cli/paging/runs.h"
+#include "watchfire/v1/policy.pb-c.h"
+
+#define POLICY_CALL(m) .service = &wf__policy_service__descriptor, .method = m
+#define STEP_HELP                                                                                  \
+    "whom to page, and how long to wait (5m): \"schedule:ops,ada 5m\". Targets are USER, "         \
+    "schedule:NAME, team:NAME, manager:TEAM and oncall:ic; round-robin or everybody may follow. "  \
+    "Give all steps, in order"
+#define POLICY_FLAGS                                                                               \
+    FLAG("repeats", 'r', "policy.repeats", NUMBER, "begin again so often, 0 to 9 (0)"),            \
+        FLAG("manager", 'm', "policy.manager", STRING, "who answers for it (who makes it)"),       \
+        FLAG("display", 'd', "policy.display_name", STRING, "its name for people")
+
+static const struct wf_cli_command commands[] = {
+    {.noun = "policy",
+     .verb = "list",
+     .alias = "ls",
+     .summary = "Policies by name",
+     POLICY_CALL("ListPolicies"),
+     .params = PARAMS(PAGE_FLAGS),
+     .view = "policies",
+     .id = "policies.name"},
+    {.noun = "policy",
+     .verb = "show",
+     .alias = "get",
+     .summary = "One policy",
+     POLICY_CALL("GetPolicy"),
+     .params = PARAMS(ARG("POLICY", "name", STRING, "its name"), STALE_FLAG),
+     .view = "policy",
+     .id = "policy.name",
+     .run = wf_cli_run_policy},
+    {.noun = "policy",
+     .verb = "create",
+     .alias = "new add",
+     .summary = "Make a policy",
+     POLICY_CALL("CreatePolicy"),
+     .params = PARAMS(ARG("POLICY", "policy.name", STRING, "its name, which stays: \"runtime\""),
+                      NEED_FLAG("step", 's', "policy.steps", FORM, STEP_HELP), POLICY_FLAGS),
+     .view = "policy",
+     .id = "policy.name",
+     .done = "{policy.name} is there: {policy.steps}",
+     .next = "watchfire service create SERVICE --policy {policy.name}"},
+    {.noun = "policy",
+     .verb = "update",
+     .alias = "set edit",
+     .summary = "Change a policy",
+     POLICY_CALL("UpdatePolicy"),
+     .params = PARAMS(KEY_ARG("POLICY", "policy.name", STRING, "its name"),
+                      FLAG("step", 's', "policy.steps", FORM, STEP_HELP), POLICY_FLAGS),
+     .view = "policy",
+     .id = "policy.name",
+     .run = wf_cli_run_policy},
+    {.noun = "policy",
+     .verb = "delete",
+     .alias = "rm remove",
+     .summary = "Delete a policy",
+     POLICY_CALL("DeletePolicy"),
+     .params = PARAMS(ARG("POLICY", "name", STRING, "its name")),
+     .traits = WF_CLI_CONFIRM,
+     .warning = "{POLICY} will be gone; the record keeps how it was",
+     .done = "{POLICY} is deleted"},
+    {0},
+};
+
+const struct wf_cli_part wf_cli_policy = {
+    .nouns = NOUNS({"policy", NULL, "Escalation policies: who is paged, and who next"}),
+    .commands = commands,
+    .tables = TABLES(
+        {&wf__policy__descriptor, COLUMNS(TEXT("NAME", "name"), TEXT("MANAGER", "manager"),
+                                          NUMBER("REPEATS", "repeats"), TEXT("STEPS", "steps"))},
+        {&wf__policy_step__descriptor,
+         COLUMNS(TEXT("USERS", "users"), TEXT("SCHEDULES", "schedules"), TEXT("TEAMS", "teams"),
+                 TEXT("MANAGERS OF", "managers_of"), TEXT("WAIT", "wait"))})};

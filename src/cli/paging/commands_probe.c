@@ -1,0 +1,291 @@
+// SPDX-License-Identifier: Apache-2.0
+// The table: probes, and how they are shown.
+#include <ctype.h>
+#include <string.h>
+
+#include "base/limits.h"
+#include "cli/core/cli.h"
+#include "cli/core/command_params.h"
+#include "cli/core/request.h"
+#include "cli/core/table.h"
+#include "watchfire/v1/probe.pb-c.h"
+
+// "https://shop.example.org/health" is called "shop.example.org-health".
+static void name_of(const char *url, char name[WF_USER_NAME_MAX + 1])
+{
+    const char *host = strstr(url, "://");
+    size_t n = 0;
+    for (const char *p = host ? host + 3 : url; *p && *p != '?' && n < WF_USER_NAME_MAX; p++)
+        if (isascii(*p) && (isalnum(*p) || *p == '.'))
+            name[n++] = (char)tolower(*p);
+        else if (n > 0 && name[n - 1] != '-')
+            name[n++] = '-';
+    name[n - (n > 0 && name[n - 1] == '-')] = '\0';
+}
+
+static int show_added(struct wf_cli *cli, const ProtobufCMessage *response)
+{
+    const Wf__Probe *p = ((const Wf__CreateProbeResponse *)response)->probe;
+    int code = wf_cli_show(cli, response);
+    if (p && !*p->service && !p->canary)
+        wf_cli_hint(cli,
+                    "it pages nobody until it has a service:\nwatchfire probe update {probe.name} "
+                    "--service SERVICE",
+                    response);
+    else
+        wf_cli_hint(cli, "watchfire probe show {probe.name}", response);
+    return code;
+}
+
+static int add(struct wf_cli *cli)
+{
+    char name[WF_USER_NAME_MAX + 1];
+    ProtobufCMessage *request;
+    struct wf_err err;
+    int code = wf_cli_request(cli, &request);
+    if (code != WF_CLI_EXIT_OK)
+        return code;
+    name_of(wf_cli_args_get(&cli->args, "URL"), name);
+    if (wf_cli_args_get(&cli->args, "name") ||
+        wf_cli_request_set(request, "probe.name", WF_PARAM_STRING, name, &err) == WF_OK)
+        return wf_cli_run_request(cli, request, show_added);
+    protobuf_c_message_free_unpacked(request, NULL);
+    return wf_cli_report_local(cli, &err);
+}
+
+static void print_list(struct wf_cli *cli, const ProtobufCMessage *m, const char *field)
+{
+    wf_print_list(&cli->printer, m,
+                  protobuf_c_message_descriptor_get_field_by_name(m->descriptor, field), 0);
+}
+
+static bool is_for_people(const struct wf_cli *cli)
+{
+    return !cli->quiet && cli->printer.format == WF_PRINT_HUMAN;
+}
+
+static int show_list(struct wf_cli *cli, const ProtobufCMessage *response)
+{
+    const Wf__ListProbesResponse *r = (const void *)response;
+    int code = wf_cli_show(cli, response);
+    if (is_for_people(cli) && r->n_heartbeats > 0) {
+        fputs("\nHeartbeats:\n", cli->out);
+        print_list(cli, response, "heartbeats");
+    }
+    if (is_for_people(cli) && r->n_impaired_regions > 0)
+        wf_cli_line(cli, "vantage-impaired, and not voting: {impaired_regions}", response);
+    return code;
+}
+
+static int list(struct wf_cli *cli)
+{
+    return wf_cli_run_shown(cli, show_list);
+}
+
+static void put_text(struct wf_table *t, const char *text)
+{
+    WF_SCOPED_BUF(clean, WF_URL_MAX);
+    wf_text_clean(&clean, text, strlen(text), true);
+    wf_table_cell(t, wf_buf_text(&clean));
+}
+
+static void put_number(struct wf_table *t, double n, int decimals, const char *unit)
+{
+    char text[48];
+    snprintf(text, sizeof text, "%.*f%s", decimals, n, unit);
+    wf_table_cell(t, text);
+}
+
+static void print_days(struct wf_cli *cli, const Wf__GetProbeResponse *r)
+{
+    static const char *const headers[] = {"DAY",       "REGION", "CHECKS", "FAILED",
+                                          "AVAILABLE", "P50",    "P90",    "P99"};
+    struct wf_table t;
+    wf_table_init(&t);
+    for (size_t i = 0; i < sizeof headers / sizeof *headers; i++)
+        wf_table_column(&t, headers[i], i >= 2);
+    for (size_t i = 0; i < r->n_days; i++) {
+        const Wf__ProbeDay *d = r->days[i];
+        uint32_t us[] = {d->p50_micros, d->p90_micros, d->p99_micros};
+        put_text(&t, d->day);
+        put_text(&t, *d->region ? d->region : "(all)");
+        put_number(&t, (double)d->checks, 0, "");
+        put_number(&t, (double)d->failed, 0, "");
+        put_number(&t, (d->availability_ppm - d->availability_ppm % 100) / 1e4, 2,
+                   " %"); // never up to 100
+        for (int k = 0; k < 3; k++)
+            if (us[k] > 0)
+                put_number(&t, us[k] / 1e3, us[k] < 10000, " ms");
+            else
+                put_text(&t, "");
+    }
+    fputc('\n', cli->out);
+    wf_table_print(&t, cli->out, 0, 0, cli->printer.color);
+    wf_table_free(&t);
+}
+
+// Returns what to do about a failure that may be the probe's or the node's, or NULL.
+static const char *advice_for(const Wf__Probe *p)
+{
+    static const struct {
+        const char *error, *scheme, *advice;
+    } known[] = {
+        {"local", "icmp:", "the node could not ping: is its group in net.ipv4.ping_group_range?"},
+        {"local", "", "the node could not try: has it a route for IPv6, and sockets left?"},
+        {"forbidden", "", "the address is closed to probes: see probes.allow in docs/checks.md"},
+        {"cert-chain", "",
+         "if the target has a CA of its own:\n"
+         "watchfire probe update {name} --trust=\"$(cat ca.pem)\""},
+        {"status 30", "", "to follow redirects:\nwatchfire probe update {name} --redirects 5"},
+    };
+    for (size_t i = 0; p->condition && i < p->condition->n_votes; i++)
+        for (size_t k = 0; k < sizeof known / sizeof *known; k++)
+            if (strncmp(p->condition->votes[i]->error, known[k].error, strlen(known[k].error)) ==
+                    0 &&
+                strncmp(p->url, known[k].scheme, strlen(known[k].scheme)) == 0)
+                return known[k].advice;
+    return NULL;
+}
+
+static int show_one(struct wf_cli *cli, const ProtobufCMessage *response)
+{
+    const Wf__GetProbeResponse *r = (const void *)response;
+    if (!is_for_people(cli))
+        return wf_cli_show(cli, response);
+    if (r->heartbeat)
+        wf_print_card(&cli->printer, &r->heartbeat->base, 0);
+    if (r->probe) {
+        Wf__Probe p = *r->probe;
+        p.ca = *p.ca ? "its own" : "";
+        wf_print_card(&cli->printer, &p.base, 0);
+    }
+    if (r->n_days > 0)
+        print_days(cli, r);
+    wf_print_staleness(&cli->printer, response);
+    const char *advice = r->probe ? advice_for(r->probe) : NULL;
+    if (advice)
+        wf_cli_hint(cli, advice, &r->probe->base);
+    return WF_CLI_EXIT_OK;
+}
+
+static int show(struct wf_cli *cli)
+{
+    return wf_cli_run_shown(cli, show_one);
+}
+
+#define PROBE_CALL(m) .service = &wf__probe_service__descriptor, .method = m
+#define PROBE_ARG     KEY_ARG("PROBE", "probe.name", STRING, "its name")
+#define PROBE_FLAGS                                                                                \
+    FLAG("service", 's', "probe.service", STRING, "who gets the alerts"),                          \
+        FLAG("every", 0, "probe.every", SECONDS, "between two checks, over all regions (10s)"),    \
+        FLAG("within", 0, "probe.timeout", SECONDS, "the time-out of one check (5s)"),             \
+        FLAG("family", 0, "probe.family", ENUM, "the version of IP (any)"),                        \
+        FLAG("address", 0, "probe.address", STRING, "connect to this host; DNS: ask this server"), \
+        FLAG("method", 0, "probe.method", STRING, "of HTTP (GET)"),                                \
+        FLAG("header", 0, "probe.headers", FORM, "\"Name: value\"; everybody can read it"),        \
+        FLAG("send", 0, "probe.send", STRING, "the body, or what TCP sends first"),                \
+        FLAG("expect", 0, "probe.expect", STRING, "a part of the answer"),                         \
+        FLAG("pattern", 0, "probe.pattern", STRING,                                                \
+             "a regular expression for a part of the body"),                                       \
+        FLAG("status", 0, "probe.statuses", LIST, "good ones; 3 means 300 to 399 (2)"),            \
+        FLAG("redirects", 0, "probe.redirects", NUMBER, "follow at most so many (0)"),             \
+        FLAG("trust", 0, "probe.ca", STRING, "the only CAs that count: \"$(cat ca.pem)\""),        \
+        FLAG("any-certificate", 0, "probe.insecure", BOOL, "check neither chain nor name"),        \
+        FLAG("warn-days", 0, "probe.warn_days", NUMBER,                                            \
+             "a ticket if the certificate has fewer left"),                                        \
+        FLAG("fail-days", 0, "probe.fail_days", NUMBER, "fail if it has fewer left"),              \
+        FLAG("down-from", 0, "probe.down_from", ENUM, "which regions must fail (majority)"),       \
+        FLAG("on-down", 0, "probe.on_down", ENUM, "what follows (page)"),                          \
+        FLAG("on-partial", 0, "probe.on_partial", ENUM, "what follows (ticket)"),                  \
+        FLAG("on-unknown", 0, "probe.on_unknown", ENUM, "what follows (ticket)"),                  \
+        FLAG("on-flapping", 0, "probe.on_flapping", ENUM, "what follows (ticket)"),                \
+        FLAG("canary", 0, "probe.canary", BOOL, "a region that fails all canaries abstains"),      \
+        FLAG("manager", 'm', "probe.manager", STRING, "who answers for it (who makes it)"),        \
+        FLAG("display", 'd', "probe.display_name", STRING, "its name for people")
+
+static const struct wf_cli_command commands[] = {
+    {.noun = "probe",
+     .verb = "list",
+     .alias = "ls",
+     .summary = "Probes and heartbeats, with their verdicts",
+     PROBE_CALL("ListProbes"),
+     .params = PARAMS(PAGE_FLAGS),
+     .view = "probes",
+     .id = "probes.name",
+     .run = list},
+    {.noun = "probe",
+     .verb = "show",
+     .alias = "get",
+     .summary = "Votes, availability and latency by region and day",
+     PROBE_CALL("GetProbe"),
+     .params = PARAMS(ARG("PROBE", "name", STRING, "its name"),
+                      FLAG("days", 0, "days", NUMBER, "of figures, at most 90 (7)"), STALE_FLAG),
+     .id = "probe.name",
+     .run = show},
+    {.noun = "probe",
+     .verb = "add",
+     .alias = "create new",
+     .summary = "Watch a target from every region",
+     PROBE_CALL("CreateProbe"),
+     .params = PARAMS(
+         ARG("URL", "probe.url", STRING, "http, https, tcp, tls, grpc, grpcs, dns or icmp://..."),
+         FLAG("name", 0, "probe.name", STRING, "its name, which stays (from the URL)"),
+         PROBE_FLAGS),
+     .view = "probe",
+     .id = "probe.name",
+     .done = "{probe.name} is checked from every region from now on",
+     .run = add},
+    {.noun = "probe",
+     .verb = "update",
+     .alias = "set edit",
+     .summary = "Change a probe",
+     PROBE_CALL("UpdateProbe"),
+     .params = PARAMS(PROBE_ARG, FLAG("url", 0, "probe.url", STRING, "the target"), PROBE_FLAGS,
+                      OFF_FLAG("check-certificate", "probe.insecure", "check chain and name again"),
+                      OFF_FLAG("no-canary", "probe.canary", "it tests the regions no longer")),
+     .view = "probe",
+     .id = "probe.name"},
+    {.noun = "probe",
+     .verb = "pause",
+     .summary = "Check nothing",
+     PROBE_CALL("UpdateProbe"),
+     .params = PARAMS(PROBE_ARG),
+     .presets = PRESETS({"probe.paused", "true"}),
+     .view = "probe",
+     .id = "probe.name",
+     .done = "{probe.name} is paused",
+     .next = "watchfire probe resume {probe.name}"},
+    {.noun = "probe",
+     .verb = "resume",
+     .summary = "Check again",
+     PROBE_CALL("UpdateProbe"),
+     .params = PARAMS(PROBE_ARG),
+     .presets = PRESETS({"probe.paused", "false"}),
+     .view = "probe",
+     .id = "probe.name",
+     .done = "{probe.name} is checked again"},
+    {.noun = "probe",
+     .verb = "delete",
+     .alias = "rm remove",
+     .summary = "Delete a probe",
+     PROBE_CALL("DeleteProbe"),
+     .params = PARAMS(ARG("PROBE", "name", STRING, "its name")),
+     .traits = WF_CLI_CONFIRM,
+     .warning = "{PROBE} and its figures will be gone, and nobody is paged when it is down",
+     .done = "{PROBE} is deleted"},
+    {0},
+};
+
+const struct wf_cli_part wf_cli_probe = {
+    .nouns = NOUNS({"probe", NULL, "Probes: watch a target from every region"}),
+    .commands = commands,
+    .tables = TABLES(
+        {&wf__probe__descriptor,
+         COLUMNS(TEXT("NAME", "name"), {.header = "SERVICE", .path = "service", .empty = "none"},
+                 TEXT("ALERT", "condition.alert_id"), AGO("SINCE", "condition.since"),
+                 TEXT("VERDICT", "condition.summary"))},
+        {&wf__probe_vote__descriptor, COLUMNS(TEXT("REGION", "region"), TEXT("NODE", "node"),
+                                              TEXT("VOTE", "vote"), TEXT("WHY", "error"))},
+        {&wf__probe_day__descriptor,
+         COLUMNS(TEXT("DAY", "day"), TEXT("REGION", "region"), NUMBER("CHECKS", "checks"),
+                 NUMBER("FAILED", "failed"))})};

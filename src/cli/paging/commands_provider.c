@@ -1,0 +1,156 @@
+// SPDX-License-Identifier: Apache-2.0
+// The table: providers.
+#include "cli/core/command_params.h"
+#include "cli/paging/runs.h"
+#include "watchfire/v1/provider.pb-c.h"
+
+#define PROVIDER_CALL(m) .service = &wf__provider_service__descriptor, .method = m
+#define PROVIDER_FLAGS                                                                             \
+    FLAG("url", 0, "provider.url", STRING,                                                         \
+         "its server (the channel's usual one); everybody can read it"),                           \
+        FLAG("account", 0, "provider.account", STRING, "the account or user name there"),          \
+        FLAG("sender", 0, "provider.sender", STRING,                                               \
+             "the number or address that messages come from; for web-push, your mail address"),    \
+        FLAG("program", 0, "provider.program", STRING,                                             \
+             "for exec: its name in the nodes' pager.programs"),                                   \
+        FLAG("region", 0, "provider.regions", LIST, "nodes of these regions send first"),          \
+        FLAG("rank", 0, "provider.rank", NUMBER, "the least of a channel is tried first (0)"),     \
+        FLAG("unprobed", 0, "provider.unprobed", BOOL, "nodes do not probe it"),                   \
+        FLAG("one-way", 0, "provider.one_way", BOOL, "replies do not come back"),                  \
+        CLEARABLE_FLAG("chat", "provider.chat_channel", STRING, "none",                            \
+                       "the chat channel for every page and announcement, or none"),               \
+        CLEARABLE_FLAG("incident-chat", "provider.incident_channels", LIST, "none",                \
+                       "chat channels, of which each open incident gets one; or none"),            \
+        CLEARABLE_FLAG("test-schedule", "provider.test_schedule", STRING, "none",                  \
+                       "who comes on call in it gets a synthetic page; or none"),                  \
+        CLEARABLE_FLAG("test-service", "provider.test_service", STRING, "none",                    \
+                       "gets an alert when that page fails"),                                      \
+        FLAG("max-concurrency", 0, "provider.max_concurrency", NUMBER,                             \
+             "requests that a node sends at once (0: the service's limit, or 16)"),                \
+        CLEARABLE_FLAG("language", "provider.language", STRING, "auto",                            \
+                       "voice: the language of alerts, such as de-DE; or auto"),                   \
+        CLEARABLE_FLAG("voice", "provider.voice", STRING, "default",                               \
+                       "voice: a Twilio voice, such as Polly.Vicki; or default"),                  \
+        CLEARABLE_FLAG("api-key", "provider.api_key", STRING, "none",                              \
+                       "sms, voice: the SID of a Twilio API key (SK...), or none"),                \
+        FLAG("no-receipts", 0, "provider.no_receipts", BOOL,                                       \
+             "sms: the carriers send no delivery receipts"),                                       \
+        FLAG("no-tls", 0, "provider.no_tls", BOOL, "email: the relay has no TLS"),                 \
+        CLEARABLE_FLAG("oauth-token-url", "provider.oauth_token_url", STRING, "none",              \
+                       "email: the OAuth2 token endpoint, or none"),                               \
+        CLEARABLE_FLAG("oauth-client-id", "provider.oauth_client_id", STRING, "none",              \
+                       "email: the OAuth2 client ID, or none"),                                    \
+        CLEARABLE_FLAG("oauth-scope", "provider.oauth_scope", STRING, "default",                   \
+                       "email: the OAuth2 scope, or default"),                                     \
+        FLAG("display", 'd', "provider.display_name", STRING, "its name for people")
+
+static const struct wf_cli_command commands[] = {
+    {.noun = "provider",
+     .verb = "list",
+     .alias = "ls",
+     .summary = "Providers by name",
+     PROVIDER_CALL("ListProviders"),
+     .params = PARAMS(PAGE_FLAGS),
+     .view = "providers",
+     .id = "providers.name",
+     .run = wf_cli_run_providers},
+    {.noun = "provider",
+     .verb = "show",
+     .alias = "get",
+     .summary = "One provider",
+     PROVIDER_CALL("GetProvider"),
+     .params = PARAMS(ARG("PROVIDER", "name", STRING, "its name"), STALE_FLAG),
+     .view = "provider",
+     .id = "provider.name",
+     .run = wf_cli_run_providers},
+    {.noun = "provider",
+     .verb = "probes",
+     .summary = "Which region reaches which provider",
+     PROVIDER_CALL("ListProviders"),
+     .params = PARAMS(PAGE_FLAGS),
+     .view = "soundings",
+     .id = "providers.name"},
+    {.noun = "provider",
+     .verb = "create",
+     .alias = "new add",
+     .summary = "Make a provider",
+     PROVIDER_CALL("CreateProvider"),
+     .params =
+         PARAMS(ARG("PROVIDER", "provider.name", STRING, "its name, which stays: \"twilio-us\""),
+                ARG("CHANNEL", "provider.channel", ENUM, "what it carries"), PROVIDER_FLAGS),
+     .view = "provider",
+     .id = "provider.name",
+     .done = "{provider.name} is there, and carries {provider.channel}",
+     .next = "if it needs a token or password: watchfire provider secret "
+             "{provider.name}\nwatchfire contact add {provider.channel} ADDRESS"},
+    {.noun = "provider",
+     .verb = "update",
+     .alias = "set edit",
+     .summary = "Change a provider",
+     PROVIDER_CALL("UpdateProvider"),
+     .params =
+         PARAMS(KEY_ARG("PROVIDER", "provider.name", STRING, "its name"),
+                OFF_FLAG("two-way", "provider.one_way", "replies come back"),
+                OFF_FLAG("probed", "provider.unprobed", "nodes probe it"),
+                OFF_FLAG("receipts", "provider.no_receipts", "sms: wait for delivery receipts"),
+                OFF_FLAG("tls", "provider.no_tls", "email: require TLS"), PROVIDER_FLAGS),
+     .view = "provider",
+     .id = "provider.name"},
+    {.noun = "provider",
+     .verb = "secret",
+     .summary = "Set its token or password: asks for it, or reads standard input",
+     PROVIDER_CALL("SetProviderSecret"),
+     .params = PARAMS(ARG("PROVIDER", "name", STRING, "its name"),
+                      FLAG("clear", 0, NULL, BOOL, "it needs no secret any more")),
+     .done = "The secret of {PROVIDER} is changed",
+     .run = wf_cli_run_secret},
+    {.noun = "provider",
+     .verb = "disable",
+     .summary = "Send nothing through it",
+     PROVIDER_CALL("UpdateProvider"),
+     .params = PARAMS(KEY_ARG("PROVIDER", "provider.name", STRING, "its name")),
+     .presets = PRESETS({"provider.disabled", "true"}),
+     .view = "provider",
+     .id = "provider.name",
+     .done = "{provider.name} is disabled",
+     .next = "watchfire provider enable {provider.name}"},
+    {.noun = "provider",
+     .verb = "enable",
+     .summary = "Send through it again",
+     PROVIDER_CALL("UpdateProvider"),
+     .params = PARAMS(KEY_ARG("PROVIDER", "provider.name", STRING, "its name")),
+     .presets = PRESETS({"provider.disabled", "false"}),
+     .view = "provider",
+     .id = "provider.name",
+     .done = "{provider.name} is enabled"},
+    {.noun = "provider",
+     .verb = "delete",
+     .alias = "rm remove",
+     .summary = "Delete a provider",
+     PROVIDER_CALL("DeleteProvider"),
+     .params = PARAMS(ARG("PROVIDER", "name", STRING, "its name")),
+     .traits = WF_CLI_CONFIRM,
+     .warning = "{PROVIDER} will be gone with its secret, and carries no more pages",
+     .done = "{PROVIDER} is deleted"},
+    {0},
+};
+
+const struct wf_cli_part wf_cli_provider = {
+    .nouns = NOUNS({"provider", NULL, "Providers: the accounts that carry pages"}),
+    .commands = commands,
+    .tables = TABLES(
+        {&wf__provider_condition__descriptor,
+         COLUMNS(TEXT("NAME", "provider"), TEXT("FAILING", "failing"),
+                 {.header = "LAST SUCCESS",
+                  .path = "succeeded_at",
+                  .time = WF_TIME_RELATIVE,
+                  .empty = "never"},
+                 AGO("LAST FAILURE", "failed_at"), TEXT("WHY", "failure"))},
+        {&wf__sounding__descriptor,
+         COLUMNS(TEXT("PROVIDER", "provider"), TEXT("REGION", "region"), TEXT("NODE", "node"),
+                 TEXT("STATE", "state"), NUMBER("MS", "milliseconds"),
+                 AGO("REPORTED", "reported_at"), TEXT("WHY", "failure"))},
+        {&wf__provider__descriptor,
+         COLUMNS(TEXT("NAME", "name"), TEXT("CHANNEL", "channel"), NUMBER("RANK", "rank"),
+                 TEXT("REGIONS", "regions"), TEXT("DISABLED", "disabled"),
+                 {.header = "THROUGH", .path = "url", .otherwise = {"program", "sender"}})})};

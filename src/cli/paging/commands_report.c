@@ -1,0 +1,123 @@
+// SPDX-License-Identifier: Apache-2.0
+// The table: reports, and how long alerts are kept.
+#include "base/limits.h"
+#include "cli/core/cli.h"
+#include "cli/core/command_params.h"
+#include "proto/report_text.h"
+
+#define REPORT_CALL(m) .service = &wf__report_service__descriptor, .method = m
+#define REPORT_FLAGS                                                                               \
+    FLAG("manager", 'm', "manager", STRING, "only the services that they answer for"),             \
+        FLAG("until", 0, "ends_at", WHEN, "where it ends: 2026-12-21T00:00 (now)")
+
+static int show(struct wf_cli *cli, const ProtobufCMessage *response)
+{
+    bool csv = wf_cli_args_get(&cli->args, "csv");
+    struct wf_buf text, clean;
+    if (!csv && (cli->quiet || cli->printer.format != WF_PRINT_HUMAN))
+        return wf_cli_show(cli, response);
+    wf_buf_init(&text, WF_RESPONSE_MAX);
+    wf_buf_init(&clean, WF_RESPONSE_MAX);
+    if (csv)
+        wf_report_csv(&text, (const void *)response);
+    else
+        wf_report_text(&text, response, SIZE_MAX);
+    wf_text_clean(&clean, (const char *)text.data, text.len, false);
+    const char *s = text.failed ? NULL : wf_buf_cstr(&clean);
+    int code = s ? WF_CLI_EXIT_OK : WF_CLI_EXIT_LOCAL;
+    fputs(s ? s : "watchfire: out of memory\n", s ? cli->out : cli->err);
+    if (!csv)
+        wf_print_staleness(&cli->printer, response);
+    wf_buf_free(&text);
+    wf_buf_free(&clean);
+    return code;
+}
+
+// A report may take long, so it is asked for once, with patience.
+static int run_report(struct wf_cli *cli)
+{
+    ProtobufCMessage *request, *response = NULL;
+    int code = wf_cli_request(cli, &request);
+    if (code != WF_CLI_EXIT_OK)
+        return code;
+    if (!cli->config.timeout)
+        cli->config.timeout_ms = 2 * WF_REPORT_MS;
+    code = wf_cli_call(cli, request, &response);
+    if (code == WF_CLI_EXIT_OK)
+        code = show(cli, response);
+    protobuf_c_message_free_unpacked(request, NULL);
+    protobuf_c_message_free_unpacked(response, NULL);
+    return code;
+}
+
+static int show_retention(struct wf_cli *cli, const ProtobufCMessage *response)
+{
+    if (cli->quiet || cli->printer.format != WF_PRINT_HUMAN)
+        return wf_cli_show(cli, response);
+    wf_cli_line(cli,
+                wf_text_is_default(response, response->descriptor->fields)
+                    ? "Resolved alerts and their pages are kept for ever"
+                    : "Resolved alerts and their pages are kept for {days} days",
+                response);
+    return WF_CLI_EXIT_OK;
+}
+
+static int run_retention(struct wf_cli *cli)
+{
+    return wf_cli_run_shown(cli, show_retention);
+}
+
+static const struct wf_cli_command commands[] = {
+    {.noun = "report",
+     .verb = "pager",
+     .summary = "Pages by week, team, service and person, and their answers",
+     REPORT_CALL("GetPagerReport"),
+     .params =
+         PARAMS(FLAG("weeks", 'w', "weeks", NUMBER, "how many, with this one: 1 to 53 (8)"),
+                FLAG("team", 't', "team", STRING, "only its services"), REPORT_FLAGS,
+                FLAG("csv", 0, NULL, BOOL, "for a spreadsheet; times are seconds"), STALE_FLAG),
+     .id = "total.pages",
+     .run = run_report},
+    {.noun = "report",
+     .verb = "shadow",
+     .summary = "Whom the services in shadow mode would have paged, and when",
+     REPORT_CALL("GetShadowReport"),
+     .params =
+         PARAMS(FLAG("days", 'd', "days", NUMBER, "how many: 1 to 90 (1)"),
+                FLAG("service", 's', "service", STRING, "only this one"), REPORT_FLAGS, PAGE_FLAGS),
+     .id = "total.pages",
+     .run = run_report},
+    {.noun = "retention",
+     .verb = "show",
+     .summary = "How long resolved alerts are kept",
+     REPORT_CALL("GetRetention"),
+     .params = PARAMS(STALE_FLAG),
+     .traits = WF_CLI_ALONE,
+     .id = "days",
+     .run = run_retention},
+    {.noun = "retention",
+     .verb = "set",
+     .summary = "Delete resolved alerts and their pages after some days",
+     REPORT_CALL("SetRetention"),
+     .params = PARAMS(ARG("DAYS", "days", NUMBER, "8 to 3650")),
+     .traits = WF_CLI_CONFIRM,
+     .warning = "Alerts and their proofs will be gone {DAYS} days after they were resolved",
+     .id = "days",
+     .run = run_retention},
+    {.noun = "retention",
+     .verb = "off",
+     .summary = "Keep them for ever",
+     REPORT_CALL("SetRetention"),
+     .params = (const struct wf_cli_param[]){{0}},
+     .run = run_retention},
+    {0},
+};
+
+const struct wf_cli_part wf_cli_report = {
+    .nouns = NOUNS({"report", NULL, "The pager's weekly figures; what shadow mode would have done"},
+                   {"retention", NULL, "How long resolved alerts are kept"}),
+    .commands = commands,
+    .tables = TABLES(
+        {&wf__pager_figures__descriptor, COLUMNS(TEXT("NAME", "name"), NUMBER("PAGES", "pages"))},
+        {&wf__shadow_step__descriptor,
+         COLUMNS(UTC("WHEN", "at"), TEXT("ALERT", "alert_id"), TEXT("WHO", "users"))})};

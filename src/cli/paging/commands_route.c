@@ -1,0 +1,78 @@
+// SPDX-License-Identifier: Apache-2.0
+// The table: routes.
+#include "cli/core/command_params.h"
+#include "cli/paging/matchers.h"
+#include "watchfire/v1/route.pb-c.h"
+
+#define ROUTE_CALL(m) .service = &wf__route_service__descriptor, .method = m
+#define ROUTE_FLAGS                                                                                \
+    CLEARABLE_FLAG("match", "route.matchers", FORM, "none",                                        \
+                   "env=prod, env!=prod, host=~'db.*' or host!~'db.*'; may be repeated"),          \
+        FLAG("to", 0, "route.to_service", STRING, "the service that gets them"),                   \
+        FLAG("to-label", 0, "route.to_label", STRING, "or the label that names that service"),     \
+        FLAG("position", 0, "route.position", NUMBER, "the lowest is tried first (0)"),            \
+        FLAG("manager", 'm', "route.manager", STRING, "who answers for it (who makes it)"),        \
+        FLAG("display", 'd', "route.display_name", STRING, "its name for people")
+
+static const struct wf_cli_command commands[] = {
+    {.noun = "route",
+     .verb = "list",
+     .alias = "ls",
+     .summary = "Routes by name",
+     ROUTE_CALL("ListRoutes"),
+     .params = PARAMS(PAGE_FLAGS),
+     .view = "routes",
+     .id = "routes.name"},
+    {.noun = "route",
+     .verb = "show",
+     .alias = "get",
+     .summary = "One route",
+     ROUTE_CALL("GetRoute"),
+     .params = PARAMS(ARG("ROUTE", "name", STRING, "its name"), STALE_FLAG),
+     .view = "route",
+     .id = "route.name"},
+    {.noun = "route",
+     .verb = "create",
+     .alias = "new add",
+     .summary = "Make a route",
+     ROUTE_CALL("CreateRoute"),
+     .run = wf_cli_run_with_matchers,
+     .params = PARAMS(
+         ARG("ROUTE", "route.name", STRING, "its name, which stays: \"databases\""),
+         NEED_FLAG("service", 's', "route.service", STRING, "the service that the alerts come to"),
+         ROUTE_FLAGS),
+     .view = "route",
+     .id = "route.name",
+     .done = "{route.name} routes new alerts of {route.service}",
+     .next = "watchfire simulate --service {route.service} --label NAME=VALUE"},
+    {.noun = "route",
+     .verb = "update",
+     .alias = "set edit",
+     .summary = "Change a route",
+     ROUTE_CALL("UpdateRoute"),
+     .run = wf_cli_run_with_matchers,
+     .params = PARAMS(
+         KEY_ARG("ROUTE", "route.name", STRING, "its name"),
+         FLAG("service", 's', "route.service", STRING, "the service that the alerts come to"),
+         ROUTE_FLAGS),
+     .view = "route",
+     .id = "route.name"},
+    {.noun = "route",
+     .verb = "delete",
+     .alias = "rm remove",
+     .summary = "Delete a route",
+     ROUTE_CALL("DeleteRoute"),
+     .params = PARAMS(ARG("ROUTE", "name", STRING, "its name")),
+     .traits = WF_CLI_CONFIRM,
+     .warning = "{ROUTE} will be gone, and new alerts take the other routes, or stay",
+     .done = "{ROUTE} is deleted"},
+    {0},
+};
+
+const struct wf_cli_part wf_cli_route = {
+    .nouns = NOUNS({"route", NULL, "Routes: give alerts to services by their labels"}),
+    .commands = commands,
+    .tables = TABLES({&wf__route__descriptor,
+                      COLUMNS(TEXT("NAME", "name"), TEXT("SERVICE", "service"),
+                              NUMBER("POSITION", "position"), TEXT("TO", "to_service"),
+                              TEXT("TO LABEL", "to_label"), TEXT("MATCHERS", "matchers"))})};

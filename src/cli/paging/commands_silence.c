@@ -1,0 +1,83 @@
+// SPDX-License-Identifier: Apache-2.0
+// The table: silences.
+#include "cli/core/command_params.h"
+#include "cli/paging/matchers.h"
+#include "watchfire/v1/silence.pb-c.h"
+
+#define SILENCE_CALL(m) .service = &wf__silence_service__descriptor, .method = m
+#define SILENCE_FLAGS                                                                              \
+    CLEARABLE_FLAG("match", "silence.matchers", FORM, "none",                                      \
+                   "env=prod, env!=prod, host=~'db.*' or host!~'db.*'; may be repeated"),          \
+        FLAG("service", 's', "silence.service", STRING, "only its alerts (those of all)"),         \
+        CLEARABLE_FLAG("until", "silence.ends_at", WHEN, "never",                                  \
+                       "until then: 18:00, 2h, 2026-12-24T18:00"),                                 \
+        FLAG("from", 0, "silence.starts_at", WHEN, "from then on (now)"),                          \
+        CLEARABLE_FLAG("hours", "silence.hours", FORM, "always",                                   \
+                       "each week: \"sat,sun 02:00-04:00\"; may be repeated"),                     \
+        FLAG("zone", 'z', "silence.time_zone", STRING, "where the hours are: \"Europe/Prague\""),  \
+        FLAG("comment", 0, "silence.comment", STRING, "why"),                                      \
+        FLAG("manager", 'm', "silence.manager", STRING, "who answers for it (who makes it)"),      \
+        FLAG("display", 'd', "silence.display_name", STRING, "its name for people")
+
+static const struct wf_cli_command commands[] = {
+    {.noun = "silence",
+     .verb = "list",
+     .alias = "ls",
+     .summary = "Silences by name",
+     SILENCE_CALL("ListSilences"),
+     .params = PARAMS(PAGE_FLAGS),
+     .view = "silences",
+     .id = "silences.name"},
+    {.noun = "silence",
+     .verb = "show",
+     .alias = "get",
+     .summary = "One silence",
+     SILENCE_CALL("GetSilence"),
+     .params = PARAMS(ARG("SILENCE", "name", STRING, "its name"), STALE_FLAG),
+     .view = "silence",
+     .id = "silence.name"},
+    {.noun = "silence",
+     .verb = "create",
+     .alias = "new add",
+     .summary = "Make a silence",
+     SILENCE_CALL("CreateSilence"),
+     .run = wf_cli_run_with_matchers,
+     .params =
+         PARAMS(ARG("SILENCE", "silence.name", STRING, "its name, which stays: \"db-upgrade\""),
+                SILENCE_FLAGS),
+     .view = "silence",
+     .id = "silence.name",
+     .done = "{silence.name} is there: in its time, alerts that match page nobody",
+     .next = "to end it: watchfire silence delete {silence.name}"},
+    {.noun = "silence",
+     .verb = "update",
+     .alias = "set edit",
+     .summary = "Change a silence",
+     SILENCE_CALL("UpdateSilence"),
+     .run = wf_cli_run_with_matchers,
+     .params = PARAMS(KEY_ARG("SILENCE", "silence.name", STRING, "its name"), SILENCE_FLAGS),
+     .view = "silence",
+     .id = "silence.name"},
+    {.noun = "silence",
+     .verb = "delete",
+     .alias = "rm remove expire",
+     .summary = "Delete a silence",
+     SILENCE_CALL("DeleteSilence"),
+     .params = PARAMS(ARG("SILENCE", "name", STRING, "its name")),
+     .traits = WF_CLI_CONFIRM,
+     .warning = "{SILENCE} will be gone, and the alerts that it holds back page",
+     .done = "{SILENCE} is deleted"},
+    {0},
+};
+
+const struct wf_cli_part wf_cli_silence = {
+    .nouns = NOUNS({"silence", NULL, "Silences: alerts that match page nobody for a while"}),
+    .commands = commands,
+    .tables = TABLES(
+        {&wf__silence__descriptor,
+         COLUMNS(TEXT("NAME", "name"), {.header = "SERVICE", .path = "service", .empty = "(all)"},
+                 {.header = "WHEN",
+                  .path = "hours",
+                  .otherwise = {"starts_at"},
+                  .time = WF_TIME_RELATIVE},
+                 AGO("ENDS", "ends_at"), TEXT("MATCHERS", "matchers"))})};

@@ -1,0 +1,108 @@
+// SPDX-License-Identifier: Apache-2.0
+// watchfire service board and service checklist.
+#include <string.h>
+
+#include "cli/core/cli.h"
+#include "cli/core/table.h"
+#include "cli/core/text.h"
+#include "cli/paging/runs.h"
+#include "watchfire/v1/service.pb-c.h"
+
+static void put_cell(struct wf_cli *cli, struct wf_table *t, const char *form,
+                     const ProtobufCMessage *m)
+{
+    WF_SCOPED_BUF(text, 4096);
+    wf_text_fill(&text, form, m, &cli->args, cli->printer.now);
+    wf_table_cell(t, wf_buf_text(&text));
+}
+
+static bool is_for_people(const struct wf_cli *cli)
+{
+    return !cli->quiet && cli->printer.format == WF_PRINT_HUMAN;
+}
+
+static int show_checklist(struct wf_cli *cli, const ProtobufCMessage *response)
+{
+    const Wf__GetReadinessResponse *r = (const void *)response;
+    struct wf_table t;
+    if (!is_for_people(cli))
+        return wf_cli_show(cli, response);
+    wf_cli_line(cli,
+                r->n_points == 0 ? "{SERVICE} has no checklist to do"
+                : r->open == 0   ? "{SERVICE} has done the checklist of {stage}"
+                                 : "Points that {SERVICE} lacks for {stage}: {open}",
+                response);
+    wf_table_init(&t);
+    wf_table_column(&t, "IS", false);
+    wf_table_column(&t, "POINT", false);
+    wf_table_column(&t, "OWNER", false);
+    wf_table_column(&t, "WHAT", false);
+    for (size_t i = 0; i < r->n_points; i++) {
+        const Wf__ReadinessPoint *p = r->points[i];
+        wf_table_cell(&t, *p->evidence ? "done" : "OPEN");
+        put_cell(cli, &t, "{point}", &p->base);
+        put_cell(cli, &t, "{owner}", &p->base);
+        put_cell(cli, &t, *p->evidence ? "{text}: {evidence}" : "{text}", &p->base);
+    }
+    if (r->n_points > 0)
+        wf_table_print(&t, cli->out, 0, cli->printer.width, cli->printer.color);
+    wf_table_free(&t);
+    if (r->open > 0)
+        wf_cli_hint(cli, "watchfire service check {SERVICE} POINT --evidence LINK", response);
+    else if (r->stage > r->entry->stage)
+        wf_cli_hint(cli, "watchfire service advance {SERVICE} {stage}", response);
+    return WF_CLI_EXIT_OK;
+}
+
+int wf_cli_run_checklist(struct wf_cli *cli)
+{
+    return wf_cli_run_shown(cli, show_checklist);
+}
+
+static int show_board(struct wf_cli *cli, const ProtobufCMessage *response)
+{
+    static const char *const headers[] = {"STAGE", "SERVICE", "GROUP",
+                                          "TEAM",  "MANAGER", "CHECKLIST"};
+    const Wf__GetBoardResponse *r = (const void *)response;
+    struct wf_table t;
+    if (!is_for_people(cli) || r->n_entries == 0)
+        return wf_cli_show(cli, response);
+    wf_table_init(&t);
+    for (size_t i = 0; i < sizeof headers / sizeof *headers; i++)
+        wf_table_column(&t, headers[i], false);
+    for (size_t i = 0; i < r->n_entries; i++) {
+        const Wf__BoardEntry *e = r->entries[i];
+        char done[48] = "";
+        put_cell(cli, &t, e->stage ? "{stage}" : "(none)", &e->base);
+        put_cell(cli, &t, "{service}", &e->base);
+        put_cell(cli, &t, "{board_group}", &e->base);
+        put_cell(cli, &t, "{team}", &e->base);
+        put_cell(cli, &t, "{manager}", &e->base);
+        if (e->owed > 0)
+            snprintf(done, sizeof done, "owes %u", e->owed);
+        else if (e->next_points > 0)
+            snprintf(done, sizeof done, "%u of %u", e->next_done, e->next_points);
+        wf_table_cell(&t, done);
+    }
+    wf_table_print(&t, cli->out, 0, cli->printer.width, cli->printer.color);
+    wf_table_free(&t);
+    if (r->entries[0]->stage == WF__STAGE__UNSPECIFIED)
+        wf_cli_hint(cli, "to put one on the board: watchfire service advance SERVICE STAGE", NULL);
+    return WF_CLI_EXIT_OK;
+}
+
+int wf_cli_run_board(struct wf_cli *cli)
+{
+    ProtobufCMessage *request, *response = NULL;
+    int code = wf_cli_request(cli, &request);
+    if (code != WF_CLI_EXIT_OK)
+        return code;
+    code = wf_cli_call_pages(cli, "/watchfire.v1.ServiceService/GetBoard", request, "entries",
+                             &response);
+    protobuf_c_message_free_unpacked(request, NULL);
+    if (code == WF_CLI_EXIT_OK)
+        code = show_board(cli, response);
+    if (response)
+        protobuf_c_message_free_unpacked(response, NULL);
+    return code;
+}

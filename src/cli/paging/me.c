@@ -1,0 +1,120 @@
+// SPDX-License-Identifier: Apache-2.0
+// watchfire me: how pages reach the caller. And how the providers do that carry them.
+#include <string.h>
+
+#include "cli/core/cli.h"
+#include "cli/paging/runs.h"
+#include "proto/fields.h"
+#include "watchfire/v1/access.pb-c.h"
+#include "watchfire/v1/provider.pb-c.h"
+
+static bool is_for_people(const struct wf_cli *cli)
+{
+    return !cli->quiet && cli->printer.format == WF_PRINT_HUMAN;
+}
+
+static void put_list(struct wf_cli *cli, const ProtobufCMessage *m, const char *field)
+{
+    wf_print_list(&cli->printer, m,
+                  protobuf_c_message_descriptor_get_field_by_name(m->descriptor, field), 0);
+}
+
+static int put_contacts(struct wf_cli *cli, const Wf__ReadInfo *read)
+{
+    Wf__WhoAmIRequest who = WF__WHO_AM_IREQUEST__INIT;
+    Wf__ListContactsRequest list = WF__LIST_CONTACTS_REQUEST__INIT;
+    Wf__ReadOptions how = WF__READ_OPTIONS__INIT;
+    ProtobufCMessage *me = NULL, *found = NULL;
+    int code =
+        wf_cli_call_unless(cli, "/watchfire.v1.AccessService/WhoAmI", &who.base, &me, WF_WHY_NONE);
+    const ProtobufCMessage *actor = me ? wf_field_message(me, "actor") : NULL;
+    if (actor) {
+        how.stale = read && read->stale;
+        list.read = &how;
+        list.user = wf_field_text(actor, "name");
+        code = wf_cli_call_unless(cli, "/watchfire.v1.ContactService/ListContacts", &list.base,
+                                  &found, WF_WHY_NONE);
+    }
+    const Wf__ListContactsResponse *r = (void *)found;
+    if (r && r->n_contacts == 0)
+        fputs("No page can reach you: see watchfire contact add --help\n", cli->out);
+    else if (r)
+        put_list(cli, found, "contacts");
+    for (size_t i = 0; r && i < r->n_contacts; i++)
+        if (r->contacts[i]->test_at)
+            wf_cli_line(cli, "{id} gets a test: {test_at}", &r->contacts[i]->base);
+    protobuf_c_message_free_unpacked(me, NULL);
+    protobuf_c_message_free_unpacked(found, NULL);
+    return code;
+}
+
+static int show_me(struct wf_cli *cli, const ProtobufCMessage *response)
+{
+    const Wf__GetContactCardResponse *r = (const void *)response;
+    if (!is_for_people(cli))
+        return wf_cli_show(cli, response);
+    int code = put_contacts(cli, r->read);
+    if (code != WF_CLI_EXIT_OK)
+        return code;
+    fputc('\n', cli->out);
+    wf_cli_line(
+        cli, r->n_numbers ? "Calls and SMS come from {numbers}" : "No provider has a phone number",
+        response);
+    fputs("\nTo let pages through silent mode\n", cli->out);
+    for (size_t i = 0; i < r->n_advice; i++) {
+        char label[16];
+        int n = 0;
+        bool named = sscanf(r->advice[i], "%15[A-Za-z]: %n", label, &n) == 1 && n > 0;
+        wf_print_section(&cli->printer, named ? label : NULL, r->advice[i] + n);
+    }
+    wf_print_staleness(&cli->printer, response);
+    wf_cli_hint(cli, "the card, to send to your phone: watchfire me card >watchfire.vcf", response);
+    wf_cli_hint(cli, "see whether it wakes you: watchfire me test --at 03:00", response);
+    return code;
+}
+
+int wf_cli_run_me(struct wf_cli *cli)
+{
+    return wf_cli_run_shown(cli, show_me);
+}
+
+// A card is ASCII. Nothing else that a node may say gets to the terminal.
+static int show_card(struct wf_cli *cli, const ProtobufCMessage *response)
+{
+    if (cli->printer.format != WF_PRINT_HUMAN)
+        return wf_cli_show(cli, response);
+    for (const char *p = wf_field_text(response, "vcard"); *p; p++)
+        if ((*p >= ' ' && *p <= '~') || strchr("\r\n", *p))
+            fputc(*p, cli->out);
+    return WF_CLI_EXIT_OK;
+}
+
+int wf_cli_run_card(struct wf_cli *cli)
+{
+    return wf_cli_run_shown(cli, show_card);
+}
+
+static int show_providers(struct wf_cli *cli, const ProtobufCMessage *response)
+{
+    Wf__ListProvidersResponse all = WF__LIST_PROVIDERS_RESPONSE__INIT;
+    Wf__ProviderCondition *one = (void *)(uintptr_t)wf_field_message(response, "condition");
+    int code = wf_cli_show(cli, response);
+    all.conditions = &one;
+    all.n_conditions = one != NULL;
+    if (response->descriptor == all.base.descriptor)
+        all = *(const Wf__ListProvidersResponse *)response;
+    if (is_for_people(cli) && all.n_conditions > 0) {
+        fputc('\n', cli->out);
+        put_list(cli, &all.base, "conditions");
+    }
+    if (is_for_people(cli) && one && ((const Wf__GetProviderResponse *)response)->n_soundings > 0) {
+        fputc('\n', cli->out);
+        put_list(cli, response, "soundings");
+    }
+    return code;
+}
+
+int wf_cli_run_providers(struct wf_cli *cli)
+{
+    return wf_cli_run_shown(cli, show_providers);
+}

@@ -1,0 +1,192 @@
+// SPDX-License-Identifier: Apache-2.0
+// Changes of on-call schedules: what leaves nobody on call is said at once.
+#include <stdlib.h>
+#include <string.h>
+
+#include "base/limits.h"
+#include "cli/core/cli.h"
+#include "cli/core/risks.h"
+#include "cli/core/shift_report.h"
+#include "cli/core/text.h"
+#include "cli/paging/runs.h"
+#include "proto/fields.h"
+#include "watchfire/v1/schedule.pb-c.h"
+
+static int show(struct wf_cli *cli, const ProtobufCMessage *response)
+{
+    const ProtobufCFieldDescriptor *gaps =
+        protobuf_c_message_descriptor_get_field_by_name(response->descriptor, "gaps");
+    int code = wf_cli_show_with_shift_report(cli, response);
+    if (cli->quiet || cli->printer.format != WF_PRINT_HUMAN || !gaps ||
+        !wf_field_is_set(gaps, response))
+        return code;
+    struct wf_printer p = cli->printer;
+    p.out = cli->err;
+    p.width = cli->width_err;
+    fputs("Nobody is on call:\n", cli->err);
+    wf_print_list(&p, response, gaps, 2);
+    return code;
+}
+
+int wf_cli_run_schedule(struct wf_cli *cli)
+{
+    cli->yes |= wf_cli_is_dry_run(cli);
+    return wf_cli_run_shown(cli, show);
+}
+
+static void put_list(struct wf_cli *cli, const ProtobufCMessage *m, const char *field)
+{
+    wf_print_list(&cli->printer, m,
+                  protobuf_c_message_descriptor_get_field_by_name(m->descriptor, field), 2);
+}
+
+// The result, and below it what it is made of, unless that is one layer alone.
+static int show_shifts(struct wf_cli *cli, const ProtobufCMessage *response)
+{
+    const Wf__GetShiftsResponse *r = (const void *)response;
+    int code = wf_cli_show(cli, response);
+    if (cli->quiet || cli->printer.format != WF_PRINT_HUMAN ||
+        (r->n_layers < 2 && r->n_overrides == 0))
+        return code;
+    for (size_t i = 0; i < r->n_layers; i++) {
+        fprintf(cli->out, "\nLayer %zu", i + 1);
+        wf_cli_line(cli, *r->layers[i]->name ? ", {name}:" : ":", &r->layers[i]->base);
+        put_list(cli, &r->layers[i]->base, "shifts");
+    }
+    if (r->n_overrides > 0) {
+        fputs("\nOverrides:\n", cli->out);
+        put_list(cli, response, "overrides");
+    }
+    return code;
+}
+
+int wf_cli_run_shifts(struct wf_cli *cli)
+{
+    return wf_cli_run_shown(cli, show_shifts);
+}
+
+// Take what the command line does not say from what there is. The message shares it.
+static void complete(ProtobufCMessage *given, const ProtobufCMessage *old)
+{
+    for (unsigned i = 0; i < given->descriptor->n_fields; i++) {
+        const ProtobufCFieldDescriptor *f = &given->descriptor->fields[i];
+        if (!wf_field_is_set(f, given))
+            wf_field_share(f, given, old);
+    }
+}
+
+// A schedule's layers after a command. They share what does not change.
+struct stack {
+    Wf__Layer *list[WF_LAYERS_MAX + 1], changed;
+    Wf__Hours hours, *only;
+    size_t n;
+};
+
+// which: a name, a number from 1 on, or NULL for the only layer.
+static int find_layer(const Wf__Schedule *s, const char *which, size_t *at, struct wf_err *err)
+{
+    size_t found = 0;
+    char *end;
+    *at = 0;
+    if (!which)
+        return s->n_layers <= 1
+                   ? WF_OK
+                   : wf_fail(err, WF_INVALID_ARGUMENT, "%s has %zu layers: say which with --layer",
+                             s->name, s->n_layers);
+    size_t number = strtoul(which, &end, 10);
+    bool by_number = !*end && number >= 1 && number <= s->n_layers;
+    for (size_t i = 0; i < s->n_layers; i++)
+        if (by_number ? i + 1 == number : strcmp(s->layers[i]->name, which) == 0) {
+            *at = i;
+            found++;
+        }
+    return found == 1 ? WF_OK
+                      : wf_fail(err, WF_INVALID_ARGUMENT,
+                                "%s has %s layer \"%s\": see watchfire schedule show %s", s->name,
+                                found ? "more than one" : "no", which, s->name);
+}
+
+static void change_layer(const struct wf_cli_args *args, struct stack *s, const Wf__Layer *old)
+{
+    bool all_hours = wf_cli_args_get(args, "hours");
+    Wf__Layer kept = *old;
+    kept.n_hours = all_hours ? 0 : kept.n_hours;
+    kept.joins = kept.joins && !wf_cli_args_get(args, "no-joins");
+    if (s->changed.n_hours == 1 && kept.n_hours == 1) {
+        s->hours = *s->changed.hours[0];
+        complete(&s->hours.base, &kept.hours[0]->base);
+        s->only = &s->hours;
+        s->changed.hours = &s->only;
+    }
+    complete(&s->changed.base, &kept.base);
+}
+
+static int restack(const struct wf_cli_args *args, const Wf__Schedule *old, struct stack *s,
+                   struct wf_err *err)
+{
+    bool adds = strcmp(args->command->verb, "add-layer") == 0;
+    bool removes = strcmp(args->command->verb, "remove-layer") == 0;
+    const char *which = wf_cli_args_get(args, adds ? "below" : removes ? "LAYER" : "layer");
+    size_t at = old->n_layers;
+    if (old->n_layers > WF_LAYERS_MAX)
+        return wf_fail(err, WF_INVALID_ARGUMENT, "%s has more layers than this program knows",
+                       old->name);
+    if ((which || !adds) && find_layer(old, which, &at, err) != WF_OK)
+        return WF_INVALID_ARGUMENT;
+    if (!adds && !removes && at < old->n_layers)
+        change_layer(args, s, old->layers[at]);
+    for (size_t i = 0; i <= old->n_layers; i++) {
+        if (i == at && !removes)
+            s->list[s->n++] = &s->changed;
+        if (i < old->n_layers && (i != at || adds))
+            s->list[s->n++] = old->layers[i];
+    }
+    return WF_OK;
+}
+
+static bool changes_layers(const Google__Protobuf__FieldMask *mask)
+{
+    for (size_t i = 0; i < mask->n_paths; i++)
+        if (strcmp(mask->paths[i], "layers") == 0)
+            return true;
+    return false;
+}
+
+// A list is replaced as a whole, and a person changes one thing.
+int wf_cli_run_schedule_update(struct wf_cli *cli)
+{
+    Wf__GetScheduleRequest get = WF__GET_SCHEDULE_REQUEST__INIT;
+    ProtobufCMessage *request, *found = NULL, *response = NULL;
+    struct stack stack = {.changed = WF__LAYER__INIT};
+    struct wf_err err;
+    int code = wf_cli_request(cli, &request);
+    if (code != WF_CLI_EXIT_OK)
+        return code;
+    Wf__UpdateScheduleRequest update = *(Wf__UpdateScheduleRequest *)request;
+    Wf__Schedule s = *update.schedule;
+    update.schedule = &s;
+    get.name = s.name;
+    if (changes_layers(update.update_mask))
+        code = wf_cli_call_unless(cli, "/watchfire.v1.ScheduleService/GetSchedule", &get.base,
+                                  &found, WF_WHY_NONE);
+    const Wf__Schedule *old = found ? ((Wf__GetScheduleResponse *)found)->schedule : NULL;
+    if (old) {
+        if (s.n_layers > 0)
+            stack.changed = *s.layers[0];
+        if (restack(&cli->args, old, &stack, &err) != WF_OK)
+            code = wf_cli_report_local(cli, &err);
+        s.layers = stack.list;
+        s.n_layers = stack.n;
+        s.revision = old->revision;
+    }
+    if (code == WF_CLI_EXIT_OK)
+        code = wf_cli_call(cli, &update.base, &response);
+    if (code == WF_CLI_EXIT_OK)
+        code = show(cli, response);
+    if (code == WF_CLI_EXIT_OK)
+        wf_cli_warn_of_risks(cli, response);
+    protobuf_c_message_free_unpacked(request, NULL);
+    protobuf_c_message_free_unpacked(found, NULL);
+    protobuf_c_message_free_unpacked(response, NULL);
+    return code;
+}

@@ -1,0 +1,105 @@
+// SPDX-License-Identifier: Apache-2.0
+// Secrets of providers, and routing keys. They are read from the terminal or standard input, since
+// everybody on a machine can read a command line.
+#include <openssl/crypto.h>
+#include <string.h>
+#include <termios.h>
+#include <unistd.h>
+
+#include "base/limits.h"
+#include "cli/core/cli.h"
+#include "cli/core/request.h"
+#include "cli/core/text.h"
+#include "cli/paging/runs.h"
+
+// Read a line without echo, and return its length. Ctrl-C ends the line and gives 0: as a signal it
+// would leave the terminal without echo.
+static size_t ask(struct wf_cli *cli, char *text, size_t size)
+{
+    struct termios before, hidden;
+    int fd = fileno(cli->in);
+    if (tcgetattr(fd, &before) != 0)
+        return 0;
+    hidden = before;
+    hidden.c_lflag &= ~(tcflag_t)(ECHO | ISIG);
+    hidden.c_cc[VEOL] = before.c_cc[VINTR];
+    if (tcsetattr(fd, TCSAFLUSH, &hidden) != 0)
+        return 0;
+    fputs("Secret (not shown): ", cli->err);
+    fflush(cli->err);
+    ssize_t n = read(fd, text, size);
+    tcsetattr(fd, TCSAFLUSH, &before);
+    fputc('\n', cli->err);
+    return n > 0 && (cc_t)text[n - 1] != before.c_cc[VINTR] ? (size_t)n : 0;
+}
+
+static int read_secret(struct wf_cli *cli, ProtobufCMessage *request, struct wf_err *err)
+{
+    char text[WF_SECRET_MAX + 4] = ""; // with CR, LF, a byte too many, and NUL
+    size_t n = cli->terminal_in ? ask(cli, text, sizeof text - 1)
+                                : fread(text, 1, sizeof text - 1, cli->in);
+    int rc;
+    while (n > 0 && (text[n - 1] == '\n' || text[n - 1] == '\r'))
+        text[--n] = '\0';
+    if (n == 0 || ferror(cli->in))
+        rc = wf_fail(err, WF_INVALID_ARGUMENT,
+                     "no secret was read: type it, or give it on standard input");
+    else if (n > WF_SECRET_MAX || strcspn(text, "\r\n") != n)
+        rc = wf_fail(err, WF_INVALID_ARGUMENT, "the secret must be one line of at most %d bytes",
+                     WF_SECRET_MAX);
+    else
+        rc = wf_cli_request_set(request, "secret", WF_PARAM_STRING, text, err);
+    OPENSSL_cleanse(text, sizeof text);
+    return rc;
+}
+
+static int run(struct wf_cli *cli, bool with_secret, wf_cli_show_fn show)
+{
+    ProtobufCMessage *request;
+    struct wf_err err;
+    int code = wf_cli_request(cli, &request);
+    if (code != WF_CLI_EXIT_OK)
+        return code;
+    if (!with_secret || read_secret(cli, request, &err) == WF_OK)
+        return wf_cli_run_request(cli, request, show);
+    protobuf_c_message_free_unpacked(request, NULL);
+    return wf_cli_report_local(cli, &err);
+}
+
+int wf_cli_run_secret(struct wf_cli *cli)
+{
+    return run(cli, !wf_cli_args_get(&cli->args, "clear"), wf_cli_show);
+}
+
+int wf_cli_run_oidc(struct wf_cli *cli)
+{
+    return run(cli, !wf_cli_args_get(&cli->args, "no-secret"), wf_cli_show);
+}
+
+// Show a new key with the command that sends a first alert.
+static int show_key(struct wf_cli *cli, const ProtobufCMessage *response)
+{
+    int code = wf_cli_show(cli, response);
+    if (cli->quiet || cli->printer.format != WF_PRINT_HUMAN)
+        return code;
+    struct wf_buf line;
+    wf_buf_init(&line, WF_COMMAND_MAX);
+    wf_buf_printf(&line, "curl 'https://%s/v2/enqueue' \\\n  --cacert ", cli->config.endpoints[0]);
+    wf_text_quote(&line, cli->config.ca);
+    wf_buf_puts(&line,
+                " \\\n  -H content-type:application/json -d '{\"event_action\":\"trigger\",\n");
+    wf_text_fill(&line, "  \"routing_key\":\"{secret}\",\n", response, &cli->args, 0);
+    wf_buf_puts(
+        &line,
+        "  \"payload\":{\"summary\":\"A test\",\"source\":\"curl\",\"severity\":\"critical\"}}'");
+    wf_cli_hint(cli, "keep it now, it is not shown again; this pages for {key.service}:", response);
+    const char *s = wf_buf_cstr(&line);
+    fprintf(cli->err, "%s\n", s ? s : "");
+    wf_buf_free(&line);
+    return code;
+}
+
+int wf_cli_run_key(struct wf_cli *cli)
+{
+    return run(cli, wf_cli_args_get(&cli->args, "import") != NULL, show_key);
+}

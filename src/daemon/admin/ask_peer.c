@@ -1,0 +1,153 @@
+// SPDX-License-Identifier: Apache-2.0
+#include "daemon/admin/ask_peer.h"
+
+#include <stdio.h>
+#include <stdlib.h>
+#include <string.h>
+#include <uv.h>
+
+#include "base/assert.h"
+#include "base/buf.h"
+#include "base/memory.h"
+#include "daemon/runtime/thread.h"
+#include "http/client.h"
+#include "proto/validate.h"
+#include "state/core/methods.h"
+
+// One request on its own event loop.
+struct question {
+    uv_loop_t loop;
+    uv_timer_t timer;
+    struct wf_http_client *client;
+    struct wf_identity peer;
+    struct wf_buf body;
+    int status;
+    bool answered;
+    struct wf_err err;
+};
+
+static void on_headers(void *ctx, int status, const struct wf_header *h, size_t n, bool end)
+{
+    struct question *q = ctx;
+    (void)h;
+    (void)n;
+    (void)end;
+    q->status = status;
+}
+
+static void on_data(void *ctx, const uint8_t *data, size_t len)
+{
+    struct question *q = ctx;
+    wf_buf_append(&q->body, data, len);
+}
+
+static void on_response(void *ctx, const struct wf_err *err, bool processed)
+{
+    struct question *q = ctx;
+    (void)processed;
+    if (!err || err->code == WF_OK)
+        q->answered = true;
+    else
+        q->err = *err;
+    wf_http_client_close(q->client);
+}
+
+static const struct wf_http_response_events response_events = {on_headers, on_data, NULL,
+                                                               on_response};
+
+// Send the request in the unary form of the Connect protocol: the message alone.
+static void on_open(void *ctx)
+{
+    struct question *q = ctx;
+    static const struct wf_header headers[] = {{"content-type", "application/proto"}};
+    q->peer = *wf_http_client_peer(q->client);
+    if (!wf_http_client_request(q->client, "POST", WF_METHOD_PATH(Cluster, GetClusterStatus),
+                                headers, 1, "", 0, &response_events, q)) {
+        wf_fail(&q->err, WF_UNAVAILABLE, "the connection took no request");
+        wf_http_client_close(q->client);
+    }
+}
+
+static void on_closed(void *ctx, const struct wf_err *err)
+{
+    struct question *q = ctx;
+    if (!q->answered && q->err.code == WF_OK)
+        q->err = *err;
+    uv_close((uv_handle_t *)&q->timer, NULL);
+}
+
+static void on_timeout(uv_timer_t *t)
+{
+    struct question *q = t->data;
+    if (q->err.code != WF_OK) // it has failed already, and is closing
+        return;
+    if (wf_http_client_connected(q->client))
+        wf_fail(&q->err, WF_DEADLINE_EXCEEDED, "it takes connections, and did not answer in time");
+    else
+        wf_fail_reason(&q->err, WF_DEADLINE_EXCEEDED, WF_WHY_CONNECT_FAILED,
+                       "no connection in time");
+    wf_http_client_close(q->client);
+}
+
+static const struct wf_http_client_events client_events = {on_open, on_closed};
+
+static void name_peer(Wf__GetClusterStatusResponse *s, const struct wf_identity *peer)
+{
+    if (s->node != protobuf_c_empty_string)
+        free((void *)(uintptr_t)s->node);
+    s->node = wf_need(strdup(peer->name), "a node's name");
+}
+
+static int read_answer(struct question *q, Wf__GetClusterStatusResponse **out, struct wf_err *err)
+{
+    if (!q->answered) {
+        *err = q->err;
+        return (int)err->code;
+    }
+    if (q->status != 200)
+        return wf_fail(err, WF_UNAVAILABLE, "HTTP status %d: %.*s", q->status,
+                       (int)(q->body.len < 300 ? q->body.len : 300), (const char *)q->body.data);
+    return wf_proto_unpack(&wf__get_cluster_status_response__descriptor, q->body.data, q->body.len,
+                           WF_MESSAGE_MAX, (ProtobufCMessage **)out, err);
+}
+
+int wf_ask_status(struct wf_tls *tls, const char *address, unsigned timeout_ms,
+                  Wf__GetClusterStatusResponse **out, struct wf_err *err)
+{
+    struct question q = {0};
+    int rc = wf_loop_open(&q.loop, err);
+    if (rc != WF_OK)
+        return rc;
+    wf_buf_init(&q.body, WF_MESSAGE_MAX);
+    uv_timer_init(&q.loop, &q.timer);
+    q.timer.data = &q;
+    uv_timer_start(&q.timer, on_timeout, timeout_ms, 0);
+    q.client = wf_http_client_dial(&q.loop, tls, address, &client_events, &q);
+    if (!q.client) {
+        wf_fail(&q.err, WF_RESOURCE_EXHAUSTED, "out of memory");
+        uv_close((uv_handle_t *)&q.timer, NULL);
+    }
+    uv_run(&q.loop, UV_RUN_DEFAULT);
+    rc = uv_loop_close(&q.loop);
+    WF_ASSERT(rc == 0);
+    rc = read_answer(&q, out, err);
+    if (rc == WF_OK)
+        name_peer(*out, &q.peer);
+    wf_buf_free(&q.body);
+    return rc == WF_OK ? WF_OK : wf_wrap(err, rc, "asking %s", address);
+}
+
+unsigned wf_ask_members(const Wf__GetClusterStatusResponse *status,
+                        struct wf_member out[WF_MEMBERS_MAX])
+{
+    unsigned n = 0;
+    for (; n < status->n_members && n < WF_MEMBERS_MAX; n++) {
+        const Wf__Member *m = status->members[n];
+        bool votes = m->role == WF__MEMBER_ROLE__VOTER; // other roles do not matter here
+        out[n] = (struct wf_member){.id = m->id, .role = votes ? WF_VOTER : WF_SPARE};
+        snprintf(out[n].name, sizeof out[n].name, "%s", m->name);
+        snprintf(out[n].region, sizeof out[n].region, "%s", m->region);
+        snprintf(out[n].address, sizeof out[n].address, "%s", m->address);
+    }
+    return n;
+}

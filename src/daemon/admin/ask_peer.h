@@ -1,0 +1,24 @@
+// SPDX-License-Identifier: Apache-2.0
+// Asks another node for its status before our own node runs: to learn our id when joining, and to
+// check whether the cluster already exists when founding one. Main thread; blocks.
+#ifndef WF_DAEMON_ASK_PEER_H
+#define WF_DAEMON_ASK_PEER_H
+
+#include "base/result.h"
+#include "replication/node/node.h"
+#include "tls/tls.h"
+#include "watchfire/v1/cluster.pb-c.h"
+
+// Call GetClusterStatus of the node at address with our node's certificate. The caller frees *out
+// with wf__get_cluster_status_response__free_unpacked(*out, NULL). Only the reason CONNECT_FAILED
+// means that no node is there, and CERTIFICATE_REVOKED that it is on our list. A node that refuses us
+// or does not answer may be a healthy member. The answer's field node is the name in the certificate,
+// whatever was said.
+int wf_ask_status(struct wf_tls *tls, const char *address, unsigned timeout_ms,
+                  Wf__GetClusterStatusResponse **out, struct wf_err *err);
+
+// Copy the members that a status lists. Returns their number.
+unsigned wf_ask_members(const Wf__GetClusterStatusResponse *status,
+                        struct wf_member out[WF_MEMBERS_MAX]);
+
+#endif

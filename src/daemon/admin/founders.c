@@ -1,0 +1,106 @@
+// SPDX-License-Identifier: Apache-2.0
+#include "daemon/admin/founders.h"
+
+#include <stdio.h>
+#include <string.h>
+
+// Returns true if name is one of the words, which are separated by commas.
+static bool lists(const char *words, const char *name)
+{
+    size_t n = strlen(name);
+    for (const char *w = words; w; w = strchr(w, ',')) {
+        w += *w == ',';
+        if (strncmp(w, name, n) == 0 && (w[n] == ',' || w[n] == '\0'))
+            return true;
+    }
+    return false;
+}
+
+static unsigned count_words(const char *words)
+{
+    unsigned n = words != NULL;
+    for (const char *w = words; w && (w = strchr(w, ',')); w++)
+        n++;
+    return n;
+}
+
+static void add(void *ctx, const Wf__Member *m)
+{
+    struct wf_founders *f = ctx;
+    unsigned i = f->list.members_count;
+    if (m->role != WF__MEMBER_ROLE__VOTER || i == WF_MEMBERS_MAX)
+        return;
+    if (lists(f->without, m->name)) {
+        f->left_out++;
+        return;
+    }
+    struct wf_member *to = &f->members[i];
+    snprintf(to->name, sizeof to->name, "%s", m->name);
+    snprintf(to->region, sizeof to->region, "%s", m->region);
+    snprintf(to->address, sizeof to->address, "%s", m->address);
+    f->names[i] = (struct wf_config_member){to->name, to->region, to->address};
+    f->list.members_count++;
+}
+
+void wf_founders_text(const struct wf_config_bootstrap *b, char out[WF_FOUNDERS_TEXT])
+{
+    size_t n = 0;
+    out[0] = '\0';
+    for (unsigned i = 0; i < b->members_count && n < WF_FOUNDERS_TEXT; i++)
+        n += (size_t)snprintf(out + n, WF_FOUNDERS_TEXT - n, "%s%s", i ? ", " : "",
+                              b->members[i].name);
+}
+
+int wf_founders_find(struct wf_founders *f, const struct wf_config *config, struct wf_state *backup,
+                     const char *without, struct wf_err *err)
+{
+    char text[WF_FOUNDERS_TEXT];
+    *f = (struct wf_founders){.config = *config, .without = without, .list.members = f->names};
+    f->config.bootstrap = &f->list;
+    int rc = wf_state_each_member(backup, add, f, err);
+    if (rc != WF_OK)
+        return rc;
+    wf_founders_text(&f->list, text);
+    if (f->left_out != count_words(without))
+        return wf_fail_reason(err, WF_INVALID_ARGUMENT, WF_WHY_CONFIG,
+                              "--without %s: not all of these are voters in the backup; the others "
+                              "there are %s",
+                              without, text);
+    for (unsigned i = 0; i < f->list.members_count; i++)
+        if (strcmp(f->members[i].name, config->node.name) == 0)
+            return WF_OK;
+    return wf_fail_reason(err, WF_INVALID_ARGUMENT, WF_WHY_CONFIG,
+                          "%s would not be among those who begin: %s. To begin on other machines "
+                          "than the backup knows, list all of them in bootstrap.members of each, "
+                          "and add --bootstrap",
+                          config->node.name, text[0] ? text : "the backup names no voters");
+}
+
+struct rest {
+    const struct wf_config_bootstrap *founders;
+    bool any;
+};
+
+static void tell_of(void *ctx, const Wf__Member *m)
+{
+    struct rest *r = ctx;
+    for (unsigned i = 0; i < r->founders->members_count; i++)
+        if (strcmp(r->founders->members[i].name, m->name) == 0)
+            return;
+    printf("No member any more: %s at %s\n", m->name, m->address);
+    r->any = true;
+}
+
+void wf_founders_tell_of_rest(const struct wf_config_bootstrap *b, struct wf_state *backup)
+{
+    struct rest r = {b, false};
+    (void)wf_state_each_member(backup, tell_of, &r, &(struct wf_err){0}); // it was read before
+    if (r.any)
+        printf("Old nodes that come back can go on as a second cluster. So take them out of\n"
+               "clients' endpoints, monitoring, DNS and load balancers now. For each:\n"
+               "  watchfire init --ca DIR --remove-node OLD   # where the CA is\n"
+               "Later, add others in their place:\n"
+               "  watchfire init --ca DIR --add-node NEW@REGION=HOST:PORT\n"
+               "  watchfire cluster add NEW REGION HOST:PORT   # then start it\n"
+               "  watchfire cluster promote NEW\n");
+}

@@ -1,0 +1,140 @@
+// SPDX-License-Identifier: Apache-2.0
+#include "daemon/admin/living.h"
+
+#include <stdio.h>
+#include <string.h>
+
+#include "base/hash.h"
+#include "daemon/admin/ask_peer.h"
+#include "daemon/consensus/access_watch.h"
+#include "daemon/runtime/credentials.h"
+
+enum { ASK_MS = 2000, PLACES_MAX = 4 * WF_MEMBERS_MAX };
+
+struct places {
+    const char *own;
+    char at[PLACES_MAX][WF_ADDRESS_MAX + 1];
+    unsigned n;
+};
+
+static void add(struct places *p, const char *address)
+{
+    bool known = strcmp(address, p->own) == 0 || p->n == PLACES_MAX;
+    for (unsigned i = 0; i < p->n; i++)
+        known |= strcmp(p->at[i], address) == 0;
+    if (!known)
+        snprintf(p->at[p->n++], sizeof p->at[0], "%s", address);
+}
+
+static void add_member(void *ctx, const Wf__Member *m)
+{
+    add(ctx, m->address);
+}
+
+static void find_places(struct places *p, const struct wf_config *config,
+                        const struct wf_recover_report *self, struct wf_state *state)
+{
+    struct wf_err err; // a damaged state gives no addresses
+    p->own = config->advertise;
+    for (unsigned i = 0; i < self->n; i++)
+        if (self->members[i].id != self->identity.node_id)
+            add(p, self->members[i].address);
+    if (state)
+        (void)wf_state_each_member(state, add_member, p, &err);
+    for (unsigned i = 0; config->join && i < config->join->endpoints_count; i++)
+        add(p, config->join->endpoints[i]);
+    for (unsigned i = 0; config->bootstrap && i < config->bootstrap->members_count; i++)
+        add(p, config->bootstrap->members[i].address);
+}
+
+// What is known about the other nodes.
+struct sight {
+    unsigned running;
+    char first[160]; // the first running node, and what it says
+    bool unclear;    // a node did not identify itself, or could not be asked
+    struct wf_err why;
+};
+
+// Only CONNECT_FAILED means that no node is there. A node that refuses us or is silent may be a
+// healthy member: our certificate may be revoked, or its machine may stand still for a moment.
+static void note_failure(struct sight *seen, const char *address, const struct wf_err *err)
+{
+    bool nobody = wf_reason_is(err->reason, WF_WHY_CONNECT_FAILED);
+    if (wf_reason_is(err->reason, WF_WHY_CERTIFICATE_REVOKED)) {
+        printf("%s: a node that was removed, revoked or refused is there (%s)\n", address,
+               err->msg);
+        return;
+    }
+    if (nobody)
+        printf("%s: nobody is there\n", address);
+    else
+        printf("%s: it is not certain who is there (%s)\n", address, err->msg);
+    if (nobody || (seen->unclear && !wf_reason_is(err->reason, WF_WHY_CERTIFICATE_REFUSED)))
+        return;
+    seen->unclear = true;
+    seen->why = *err;
+}
+
+static void ask(struct wf_tls *tls, const char *address, const struct wf_recover_report *self,
+                struct sight *seen)
+{
+    Wf__GetClusterStatusResponse *s = NULL;
+    struct wf_err err;
+    char id[2 * WF_UUID_SIZE + 1], said[sizeof seen->first];
+    if (wf_ask_status(tls, address, ASK_MS, &s, &err) != WF_OK) {
+        note_failure(seen, address, &err);
+        return;
+    }
+    bool ours = strcmp(s->cluster_id, wf_hex(self->identity.cluster_id, WF_UUID_SIZE, id)) == 0 &&
+                strcmp(s->node, self->identity.name) != 0;
+    snprintf(said, sizeof said, "%.40s at %.60s, %s%.40s", s->node, address,
+             *s->leader ? "whose leader is " : "which knows no leader", s->leader);
+    printf("%s: %s%s\n", address, said, ours ? "" : ", which is none of the others");
+    wf__get_cluster_status_response__free_unpacked(s, NULL);
+    if (ours && seen->running++ == 0)
+        strcpy(seen->first, said);
+}
+
+static int judge(const struct sight *seen, struct wf_err *err)
+{
+    if (seen->running > 0)
+        return wf_fail_reason(
+            err, WF_FAILED_PRECONDITION, WF_WHY_CLUSTER_RUNNING,
+            "%u other node%s of the cluster run%s (%s), and this one would go on "
+            "without: nothing was changed. Stop what is to be left behind, or add "
+            "--leave-behind if you cannot",
+            seen->running, seen->running == 1 ? "" : "s", seen->running == 1 ? "s" : "",
+            seen->first);
+    if (seen->unclear && wf_reason_is(seen->why.reason, WF_WHY_CERTIFICATE_REFUSED))
+        return wf_fail_reason(err, WF_FAILED_PRECONDITION, WF_WHY_CLUSTER_RUNNING,
+                              "others run and refuse this node's certificate (%.300s): nothing was "
+                              "changed. Renew the certificate and start this node: quorum is "
+                              "probably not lost. --leave-behind goes on without them, and they "
+                              "end for good",
+                              seen->why.msg);
+    if (seen->unclear)
+        return wf_fail_reason(err, WF_FAILED_PRECONDITION, WF_WHY_CLUSTER_RUNNING,
+                              "others may still run (%.300s): nothing was changed. Try again, stop "
+                              "what is there, or add --leave-behind if you are certain that they "
+                              "are gone: else they end for good",
+                              seen->why.msg);
+    return WF_OK;
+}
+
+int wf_living_check(const struct wf_config *config, const struct wf_recover_report *self,
+                    struct wf_state *state, struct wf_err *err)
+{
+    struct places p = {.n = 0};
+    struct sight seen = {.running = 0};
+    struct wf_tls *tls = NULL;
+    struct wf_revoked *revoked;
+    int rc = wf_credentials_load_offline(config, &revoked, &tls, err);
+    if (rc == WF_OK && state) // a damaged state shuts nobody out
+        (void)wf_access_shut_out(state, revoked, &(struct wf_err){0});
+    find_places(&p, config, self, state);
+    for (unsigned i = 0; rc == WF_OK && i < p.n; i++)
+        ask(tls, p.at[i], self, &seen);
+    wf_tls_unref(tls);
+    wf_revoked_free(revoked);
+    return rc == WF_OK ? judge(&seen, err) : rc;
+}

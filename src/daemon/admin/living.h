@@ -1,0 +1,19 @@
+// SPDX-License-Identifier: Apache-2.0
+// Checks whether other nodes of the cluster still run. Called for a node that does not run. Main
+// thread; blocks.
+#ifndef WF_DAEMON_LIVING_H
+#define WF_DAEMON_LIVING_H
+
+#include "daemon/runtime/config.h"
+#include "replication/node/recover.h"
+#include "state/state.h"
+
+// Call before this node continues alone. Asks at every address where a member may be, and prints
+// each answer. The addresses come from the last membership in the log, from the state for members
+// that have moved, and from the configuration. state may be NULL. Returns CLUSTER_RUNNING if a
+// member answers, or if it is not certain that no member runs. A node that the state has removed or
+// revoked, or that refuse_nodes names, is no member.
+int wf_living_check(const struct wf_config *config, const struct wf_recover_report *self,
+                    struct wf_state *state, struct wf_err *err);
+
+#endif

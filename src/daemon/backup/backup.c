@@ -1,0 +1,593 @@
+// SPDX-License-Identifier: Apache-2.0
+#include "daemon/backup/backup.h"
+
+#include <errno.h>
+#include <fcntl.h>
+#include <stdio.h>
+#include <stdlib.h>
+#include <string.h>
+#include <sys/stat.h>
+#include <time.h>
+#include <unistd.h>
+
+#include "base/assert.h"
+#include "base/disk.h"
+#include "base/telemetry/log.h"
+#include "daemon/backup/backup_file.h"
+#include "daemon/backup/backup_program.h"
+#include "daemon/backup/backup_shelf.h"
+#include "replication/io/env.h"
+
+enum { PATH_SIZE = 4096 + WF_BACKUP_NAME_MAX };
+
+struct wf_backup {
+    const struct wf_config *config;
+    const char *scratch_dir;
+    struct wf_backup_feed feed;
+    char list[PATH_SIZE]; // path of the file that contains own
+    pthread_mutex_t lock; // guards tls, own and newest
+    struct wf_tls *tls;
+    struct wf_backup_shelf own;   // states that the node has stored in the folder and not removed
+    struct wf_backup_name newest; // the last of them in this life
+    pthread_t state_thread, log_thread;
+    bool started;
+    wf_unix_ms pinned;           // when the pinned state was the newest, by the local clock
+    _Atomic uint64_t state_size; // of the newest state
+    uint64_t logged;             // the last stored index; the log thread's, as is look_at
+    wf_mono_ns look_at;
+    struct wf_backup_metrics metric;
+};
+
+// --- files of their own --------------------------------------------------------------------------
+
+// Give this thread its own table of descriptors, with stdin, stdout and stderr only. A thread that
+// waits for a dead disk survives SIGKILL and keeps its files open. These are then only its files in
+// the folder, and not the port and the data directory, which the node needs to start again.
+static void own_files(void)
+{
+    (void)close_range(STDERR_FILENO + 1, ~0U, CLOSE_RANGE_UNSHARE);
+}
+
+// One step of storing a state that uses the folder.
+struct step {
+    struct wf_backup *b;
+    int (*run)(struct wf_backup *b, const struct wf_backup_label *label, const char *scratch,
+               struct wf_err *err);
+    const struct wf_backup_label *label;
+    const char *scratch;
+    struct wf_err *err;
+    int rc;
+};
+
+static void *run_step(void *arg)
+{
+    struct step *s = arg;
+    own_files();
+    s->rc = s->run(s->b, s->label, s->scratch, s->err);
+    return NULL;
+}
+
+// Run the step on a thread with its own table of descriptors. The caller reads a pinned state,
+// whose files are open in the node's table.
+static int apart(struct step s)
+{
+    pthread_t thread;
+    int rc = pthread_create(&thread, NULL, run_step, &s);
+    if (rc != 0)
+        return wf_fail_errno(s.err, rc, "cannot start a thread for a backup");
+    pthread_join(thread, NULL);
+    return s.rc;
+}
+
+// --- room ----------------------------------------------------------------------------------------
+
+static void find_path(const struct wf_backup *b, const struct wf_backup_name *file,
+                      char out[PATH_SIZE])
+{
+    char name[WF_BACKUP_NAME_MAX];
+    wf_backup_name_write(file, name);
+    snprintf(out, PATH_SIZE, "%s/%s", b->config->backup->folder, name);
+}
+
+static bool drop(struct wf_backup *b, const struct wf_backup_name *file)
+{
+    char path[PATH_SIZE];
+    find_path(b, file, path);
+    if (unlink(path) != 0 && errno != ENOENT) {
+        wf_log(WF_LOG_WARN, "an old backup cannot be removed", "file", path, "why", strerror(errno),
+               NULL);
+        return false;
+    }
+    pthread_mutex_lock(&b->lock);
+    wf_backup_shelf_remove(&b->own, file);
+    pthread_mutex_unlock(&b->lock);
+    return true;
+}
+
+static bool drop_oldest(struct wf_backup *b)
+{
+    struct wf_backup_name oldest;
+    pthread_mutex_lock(&b->lock);
+    bool found = b->own.n > 1; // the newest stays
+    if (found)
+        oldest = b->own.files[0];
+    pthread_mutex_unlock(&b->lock);
+    if (!found || !drop(b, &oldest))
+        return false;
+    wf_log(WF_LOG_WARN, "the oldest backup is removed, since its disk has too little room", "index",
+           wf_log_u(oldest.to), NULL);
+    return true;
+}
+
+// Create the folder, and check whether it is on the disk of the data directory. If that disk fails,
+// both are lost. Another file system may be mounted at the folder at any time, and it may hang.
+static int open_folder(struct wf_backup *b, struct wf_err *err)
+{
+    const char *folder = b->config->backup->folder;
+    struct stat own, other;
+    if (!folder)
+        return WF_OK;
+    if (mkdir(folder, 0755) == 0)
+        (void)chmod(folder, 0755); // whatever the umask is: the files in it are encrypted
+    else if (errno != EEXIST)
+        return wf_fail_errno(err, errno, "cannot make %s", folder);
+    if (stat(folder, &other) != 0 || stat(b->scratch_dir, &own) != 0)
+        return wf_fail_errno(err, errno, "cannot look at %s", folder);
+    b->feed.ages.own_disk = own.st_dev == other.st_dev;
+    return WF_OK;
+}
+
+static int need_room(const struct wf_backup *b, const char *dir, uint64_t size, struct wf_err *err)
+{
+    uint64_t reserve = b->feed.ages.own_disk   ? WF_BACKUP_OWN_DISK_FREE + 3 * b->state_size
+                       : dir == b->scratch_dir ? WF_DISK_LOW
+                                               : 0;
+    return wf_disk_need(dir, size, reserve, "a backup", err);
+}
+
+// Remove old backups until there is room for a new one. On the node's own disk, old backups also
+// make room for the node's other files.
+static int make_room(struct wf_backup *b, const char *dir, uint64_t size, struct wf_err *err)
+{
+    int rc;
+    do
+        rc = need_room(b, dir, size, err);
+    while (rc == WF_RESOURCE_EXHAUSTED && (b->feed.ages.own_disk || dir != b->scratch_dir) &&
+           drop_oldest(b));
+    return rc;
+}
+
+// --- one file ------------------------------------------------------------------------------------
+
+static struct wf_tls *signer(struct wf_backup *b)
+{
+    pthread_mutex_lock(&b->lock);
+    struct wf_tls *tls = wf_tls_ref(b->tls);
+    pthread_mutex_unlock(&b->lock);
+    return tls;
+}
+
+// Read back a file that was just written. A state is written to scratch and opened, as in a
+// restore.
+static int prove(const char *path, const struct wf_backup_proof *proof, struct wf_tls *tls,
+                 const char *scratch, struct wf_err *err)
+{
+    struct wf_backup_file *f;
+    int fd = -1, rc = wf_backup_file_reopen(&f, path, proof, tls, err);
+    if (rc != WF_OK)
+        return rc;
+    if (scratch && (fd = open(scratch, O_WRONLY | O_CREAT | O_TRUNC | O_CLOEXEC, 0600)) < 0)
+        rc = wf_fail_errno(err, errno, "cannot make %s", scratch);
+    if (rc == WF_OK)
+        rc = wf_backup_file_body(f, fd, NULL, err);
+    wf_backup_file_close(f);
+    if (fd >= 0)
+        close(fd);
+    if (rc == WF_OK && scratch)
+        rc = wf_state_image_check(scratch, err);
+    return rc;
+}
+
+static int publish(const struct wf_backup *b, const char *draft, const char *name, uint64_t size,
+                   struct wf_err *err)
+{
+    const struct wf_config_backup *c = b->config->backup;
+    char path[PATH_SIZE];
+    if (c->program)
+        return wf_backup_program_run(c->program, draft, name,
+                                     WF_BACKUP_PROGRAM_MS + (int64_t)(size / 1024), err);
+    snprintf(path, sizeof path, "%s/%s", c->folder, name);
+    return wf_files_posix.publish(wf_files_posix.ctx, draft, path, err);
+}
+
+// Encrypt a backup, read it back and hand it over. The body is the file at scratch, which is
+// overwritten, or data if scratch is NULL.
+static int store(struct wf_backup *b, const struct wf_backup_label *label, const char *scratch,
+                 const uint8_t *data, struct wf_err *err)
+{
+    const struct wf_config_backup *c = b->config->backup;
+    const char *dir = c->program ? b->scratch_dir : c->folder;
+    char name[WF_BACKUP_NAME_MAX], draft[PATH_SIZE];
+    struct wf_backup_proof proof;
+    wf_backup_label_name(label, b->config->node.name, name);
+    // Overwrites a draft that an interrupted run has left. In the data directory, the next start
+    // removes such drafts.
+    snprintf(draft, sizeof draft, "%s/backup-%s.%s.new", dir, b->config->node.name,
+             label->kind == WF_BACKUP_STATE ? "state" : "log");
+    int fd = scratch ? open(scratch, O_RDONLY | O_CLOEXEC) : -1;
+    if (scratch && fd < 0)
+        return wf_fail_errno(err, errno, "cannot read %s", scratch);
+    struct wf_tls *tls = signer(b);
+    int rc = make_room(b, dir, label->size, err);
+    if (rc == WF_OK)
+        rc = wf_backup_file_write(draft, c->key, tls, label, fd, data, &proof, err);
+    if (fd >= 0)
+        close(fd);
+    if (rc == WF_OK) {
+        rc = prove(draft, &proof, tls, scratch, err);
+        wf_seal_end(&proof.seal);
+        if (rc == WF_OK)
+            rc = publish(b, draft, name, label->size, err);
+        if (rc != WF_OK || c->program)
+            unlink(draft);
+    }
+    wf_tls_unref(tls);
+    return rc;
+}
+
+// --- the state -----------------------------------------------------------------------------------
+
+// Write the newest state to the data directory. The node's database grows while a state is pinned,
+// so this function must not use anything that may hang. Returns CANCELLED if the node is stopping.
+static int write_image(struct wf_backup *b, const char *path, struct wf_backup_label *label,
+                       struct wf_err *err)
+{
+    struct wf_backup_moment at;
+    struct wf_state_image *pin = wf_backup_feed_pin(&b->feed, &at);
+    if (!pin)
+        return wf_fail(err, WF_CANCELLED, "the node ends");
+    b->pinned = wf_clock_unix_ms();
+    label->time = at.time;
+    label->incarnation = at.incarnation;
+    label->last = at.last;
+    label->from.index = wf_state_image_index(pin);
+    wf_state_image_digest(pin, label->from.digest);
+    label->to = label->from;
+    b->state_size = wf_state_image_size(pin);
+    int rc = need_room(b, b->scratch_dir, b->state_size, err);
+    if (rc == WF_OK)
+        rc = wf_state_image_write(pin, path, &label->size, label->hash, err);
+    wf_backup_feed_unpin(&b->feed, pin);
+    return rc;
+}
+
+static void drop_spare(void *ctx, const struct wf_backup_name *file)
+{
+    (void)drop(ctx, file);
+}
+
+static int copy_own(struct wf_backup *b, struct wf_backup_shelf *out, struct wf_err *err)
+{
+    int rc = WF_OK;
+    pthread_mutex_lock(&b->lock);
+    for (size_t i = 0; rc == WF_OK && i < b->own.n; i++)
+        rc = wf_backup_shelf_add(out, &b->own.files[i]);
+    pthread_mutex_unlock(&b->lock);
+    return rc == WF_OK ? rc : wf_fail(err, rc, "out of memory for the list of backups");
+}
+
+// Warn about a state of a later incarnation in the folder, because a restore would take it. It
+// belongs to a cluster that was given up, or somebody has put it there.
+static void tell_later(const struct wf_backup_shelf *shelf, const struct wf_backup_name *stored,
+                       const char *folder)
+{
+    const struct wf_backup_name *newest =
+        wf_backup_shelf_newest(shelf, WF_BACKUP_STATE, NULL, NULL);
+    char name[WF_BACKUP_NAME_MAX];
+    if (!newest || newest->incarnation <= stored->incarnation)
+        return;
+    wf_backup_name_write(newest, name);
+    wf_log(
+        WF_LOG_WARN,
+        "the folder of backups has one of a later incarnation than this cluster, which a restore "
+        "would take: move it, and all others of that incarnation, away",
+        "folder", folder, "file", name, NULL);
+}
+
+static int trim(struct wf_backup *b, const struct wf_backup_name *stored, struct wf_err *err)
+{
+    const struct wf_config_backup *c = b->config->backup;
+    struct wf_backup_shelf shelf = {.n = 0}, own = {.n = 0};
+    int rc = copy_own(b, &own, err);
+    if (rc == WF_OK)
+        rc = wf_backup_shelf_read(&shelf, c->folder, err);
+    if (rc == WF_OK)
+        tell_later(&shelf, stored, c->folder);
+    if (rc == WF_OK)
+        wf_backup_shelf_trim(&shelf, &own, stored, c->keep, (int64_t)c->every_minutes * 60000,
+                             drop_spare, b);
+    wf_backup_shelf_free(&shelf);
+    wf_backup_shelf_free(&own);
+    return rc;
+}
+
+static int note_own(struct wf_backup *b, const struct wf_backup_name *stored, struct wf_err *err)
+{
+    pthread_mutex_lock(&b->lock);
+    b->newest = *stored;
+    wf_backup_shelf_remove(&b->own, stored);
+    int rc = wf_backup_shelf_add(&b->own, stored);
+    wf_backup_shelf_sort(&b->own);
+    pthread_mutex_unlock(&b->lock);
+    return rc == WF_OK ? rc : wf_fail(err, rc, "out of memory for the list of backups");
+}
+
+// Save the list of stored states. The oldest names are dropped in time, because others may have
+// removed their files.
+static int save_own(struct wf_backup *b, struct wf_err *err)
+{
+    pthread_mutex_lock(&b->lock);
+    while (b->own.n > 2 * (size_t)b->config->backup->keep + 2) {
+        const struct wf_backup_name oldest = b->own.files[0];
+        wf_backup_shelf_remove(&b->own, &oldest);
+    }
+    int rc = wf_backup_shelf_save(&b->own, b->list, err);
+    pthread_mutex_unlock(&b->lock);
+    return rc;
+}
+
+// Remove old backups, and check that the new one is still there. Others can also change the folder.
+static int tidy(struct wf_backup *b, const struct wf_backup_label *label, struct wf_err *err)
+{
+    char text[WF_BACKUP_NAME_MAX], path[PATH_SIZE];
+    struct wf_backup_name stored;
+    struct wf_err why;
+    struct stat st;
+    wf_backup_label_name(label, b->config->node.name, text);
+    int rc = wf_backup_name_read(text, &stored);
+    WF_ASSERT(rc == WF_OK);
+    if (note_own(b, &stored, &why) != WF_OK || trim(b, &stored, &why) != WF_OK ||
+        save_own(b, &why) != WF_OK)
+        wf_log(WF_LOG_WARN, "old backups are not removed", "why", why.msg, NULL);
+    find_path(b, &stored, path);
+    if (stat(path, &st) != 0)
+        return wf_fail_errno(err, errno, "%s was stored, and is gone", path);
+    return (uint64_t)st.st_size > label->size
+               ? WF_OK
+               : wf_fail(err, WF_DATA_LOSS, "%s was stored, and is not whole any more", path);
+}
+
+static int look_first(struct wf_backup *b, const struct wf_backup_label *label, const char *scratch,
+                      struct wf_err *err)
+{
+    (void)label;
+    (void)scratch;
+    int rc = open_folder(b, err);
+    return rc == WF_OK ? make_room(b, b->scratch_dir, b->state_size, err) : rc;
+}
+
+static int store_image(struct wf_backup *b, const struct wf_backup_label *label,
+                       const char *scratch, struct wf_err *err)
+{
+    int rc = store(b, label, scratch, NULL, err);
+    if (rc == WF_OK && !b->config->backup->program) // the program manages its own files
+        rc = tidy(b, label, err);
+    return rc;
+}
+
+static int store_state(struct wf_backup *b, struct wf_err *err)
+{
+    struct wf_backup_label label = {.kind = WF_BACKUP_STATE};
+    char scratch[PATH_SIZE];
+    snprintf(scratch, sizeof scratch, "%s/backup-own.tmp", b->scratch_dir);
+    b->feed.state_since = wf_clock_mono_ns();
+    int rc = apart((struct step){.b = b, .run = look_first, .err = err});
+    b->feed.state_since = 0; // waiting for a leader is not slow
+    if (rc == WF_OK)
+        rc = write_image(b, scratch, &label, err);
+    b->feed.state_since = wf_clock_mono_ns();
+    if (rc == WF_OK)
+        rc = apart((struct step){b, store_image, &label, scratch, err, WF_OK});
+    unlink(scratch);
+    b->feed.state_since = 0;
+    return rc;
+}
+
+static void note_failure(struct wf_backup *b, const char *what, const struct wf_err *err)
+{
+    wf_log(WF_LOG_WARN, "a backup failed", "of", what, "why", err->msg, NULL);
+    wf_metric_add(b->metric.failures, 1);
+}
+
+// Stores the states. The first one is stored when the node starts, because the log of the last run
+// may have a gap. After a failure, a gap in the log does not shorten the pause.
+static void *make_states(void *arg)
+{
+    struct wf_backup *b = arg;
+    struct wf_err err;
+    int64_t pause = 0;
+    int rc = WF_OK;
+    pthread_setname_np(pthread_self(), "wf-backup");
+    while (wf_backup_feed_wait(&b->feed, pause, SIZE_MAX, rc == WF_OK)) {
+        rc = store_state(b, &err);
+        if (rc == WF_CANCELLED)
+            break;
+        if (rc == WF_OK || !b->feed.ages.state_fails)
+            b->feed.ages.state_fails = rc == WF_OK ? 0 : wf_clock_unix_ms();
+        pause =
+            rc == WF_OK ? (int64_t)b->config->backup->every_minutes * 60000 : WF_BACKUP_AGAIN_MS;
+        if (rc != WF_OK) {
+            note_failure(b, "the state", &err);
+            continue;
+        }
+        b->feed.ages.state = b->pinned;
+        wf_log(WF_LOG_INFO, "the state is backed up", NULL);
+    }
+    return NULL;
+}
+
+// --- the log -------------------------------------------------------------------------------------
+
+static bool has_hole(const struct wf_backup *b, const struct wf_backup_name *state)
+{
+    struct wf_backup_shelf shelf = {.n = 0};
+    (void)wf_backup_shelf_read(&shelf, b->config->backup->folder, &(struct wf_err){0});
+    const struct wf_backup_name *end =
+        wf_backup_shelf_reach(&shelf, wf_backup_shelf_find(&shelf, state));
+    bool hole = !end || end->to < b->logged;
+    wf_backup_shelf_free(&shelf);
+    return hole;
+}
+
+// Logs are of no use without the state and the logs before them. A disk may have been replaced, or unmounted for a while.
+static void look_for_holes(struct wf_backup *b)
+{
+    pthread_mutex_lock(&b->lock);
+    const struct wf_backup_name state = b->newest;
+    pthread_mutex_unlock(&b->lock);
+    wf_mono_ns now = wf_clock_mono_ns();
+    if (!*state.node || now < b->look_at || b->feed.state_since || !has_hole(b, &state))
+        return;
+    wf_log(WF_LOG_WARN, "the backups in the folder have a hole: the state is stored anew", "folder",
+           b->config->backup->folder, NULL);
+    b->look_at = now + WF_BACKUP_AGAIN_MS * 1000000ULL;
+    wf_backup_feed_want_state(&b->feed);
+}
+
+static int store_log(struct wf_backup *b, const struct wf_backup_run *run, struct wf_err *err)
+{
+    struct wf_backup_label label = {.kind = WF_BACKUP_LOG,
+                                    .time = run->at.time,
+                                    .incarnation = run->at.incarnation,
+                                    .from = run->from,
+                                    .to = run->to,
+                                    .last = run->at.last,
+                                    .size = run->records.len};
+    int rc = open_folder(b, err);
+    if (rc != WF_OK)
+        return rc;
+    wf_hash_pair(run->records.data, run->records.len, NULL, 0, label.hash);
+    rc = store(b, &label, NULL, run->records.data, err);
+    b->logged = rc == WF_OK ? run->to.index : b->logged;
+    return rc;
+}
+
+// Stores the log. A run that could not be stored is tried again, while the node collects the next
+// one.
+static void *make_logs(void *arg)
+{
+    struct wf_backup *b = arg;
+    struct wf_backup_run run = {.at.time = 0};
+    struct wf_err err;
+    wf_unix_ms taken = 0;
+    bool on = true;
+    pthread_setname_np(pthread_self(), "wf-backup-log");
+    own_files();
+    while (on) {
+        on = wf_backup_feed_wait(&b->feed, WF_BACKUP_LOG_MS,
+                                 run.records.len > 0 ? SIZE_MAX : WF_BACKUP_LOG_BYTES, false);
+        bool late = run.records.len > 0;
+        if (!late) {
+            taken = wf_clock_unix_ms();
+            wf_backup_feed_take(&b->feed, &run);
+        }
+        b->feed.log_since = wf_clock_mono_ns();
+        look_for_holes(b);
+        int rc = run.records.len == 0 ? WF_OK : store_log(b, &run, &err);
+        b->feed.log_since = 0;
+        if (rc != WF_OK && !b->feed.ages.log_fails)
+            note_failure(b, "the log", &err);
+        b->feed.ages.log_fails = rc != WF_OK;
+        if (rc != WF_OK)
+            continue;
+        b->feed.ages.log = taken;
+        wf_buf_free(&run.records);
+        on = on || late; // more has arrived meanwhile, also if the node is stopping
+    }
+    wf_buf_free(&run.records);
+    return NULL;
+}
+
+// --- life ----------------------------------------------------------------------------------------
+
+static double age_s(void *ctx)
+{
+    const _Atomic wf_unix_ms *at = ctx;
+    return *at ? (double)(wf_clock_unix_ms() - *at) / 1000 : -1;
+}
+
+int wf_backup_new(struct wf_backup **out, const struct wf_config *config, const char *scratch_dir,
+                  struct wf_tls *tls, struct wf_metrics *metrics, struct wf_err *err)
+{
+    struct wf_backup *b = calloc(1, sizeof *b);
+    WF_ASSERT(config->backup);
+    if (!b)
+        return wf_fail(err, WF_RESOURCE_EXHAUSTED, "out of memory");
+    b->config = config;
+    b->scratch_dir = scratch_dir;
+    b->tls = wf_tls_ref(tls);
+    pthread_mutex_init(&b->lock, NULL);
+    wf_backup_feed_init(&b->feed);
+    b->feed.ages.since = wf_clock_unix_ms();
+    wf_backup_metrics_init(&b->metric, metrics, NULL);
+    wf_metric_ask(b->metric.state_age, age_s, (void *)&b->feed.ages.state);
+    wf_metric_ask(b->metric.log_age, age_s, (void *)&b->feed.ages.log);
+    snprintf(b->list, sizeof b->list, "%s/backups.list", config->data_dir);
+    int rc = wf_backup_shelf_load(&b->own, b->list, err);
+    if (rc != WF_OK) {
+        wf_backup_free(b);
+        return rc;
+    }
+    *out = b;
+    return WF_OK;
+}
+
+struct wf_backup_feed *wf_backup_feed_of(struct wf_backup *b)
+{
+    return &b->feed;
+}
+
+const struct wf_backup_ages *wf_backup_ages_of(const struct wf_backup *b)
+{
+    return &b->feed.ages;
+}
+
+void wf_backup_set_tls(struct wf_backup *b, struct wf_tls *tls)
+{
+    pthread_mutex_lock(&b->lock);
+    struct wf_tls *old = b->tls;
+    b->tls = wf_tls_ref(tls);
+    pthread_mutex_unlock(&b->lock);
+    wf_tls_unref(old);
+}
+
+int wf_backup_start(struct wf_backup *b, struct wf_err *err)
+{
+    int rc = pthread_create(&b->state_thread, NULL, make_states, b);
+    if (rc == 0)
+        rc = pthread_create(&b->log_thread, NULL, make_logs, b);
+    b->started = rc == 0;
+    return rc == 0 ? WF_OK : wf_fail_errno(err, rc, "cannot start a thread for backups");
+}
+
+bool wf_backup_stop(struct wf_backup *b)
+{
+    struct timespec end;
+    clock_gettime(CLOCK_REALTIME, &end);
+    end.tv_sec += WF_BACKUP_STOP_MS / 1000;
+    WF_ASSERT(b->started);
+    wf_backup_feed_stop(&b->feed);
+    return pthread_timedjoin_np(b->log_thread, NULL, &end) == 0 &&
+           pthread_timedjoin_np(b->state_thread, NULL, &end) == 0;
+}
+
+void wf_backup_free(struct wf_backup *b)
+{
+    if (!b)
+        return;
+    wf_backup_feed_destroy(&b->feed);
+    pthread_mutex_destroy(&b->lock);
+    wf_tls_unref(b->tls);
+    wf_backup_shelf_free(&b->own);
+    free(b);
+}

@@ -1,0 +1,185 @@
+// SPDX-License-Identifier: Apache-2.0
+#include "daemon/backup/backup_feed.h"
+
+#include <stdatomic.h>
+#include <string.h>
+#include <time.h>
+#include <sys/param.h>
+
+#include "base/assert.h"
+#include "base/limits.h"
+
+void wf_backup_feed_init(struct wf_backup_feed *f)
+{
+    pthread_condattr_t attr;
+    *f = (struct wf_backup_feed){.gap = false};
+    wf_buf_init(&f->run.records, WF_BACKUP_LOG_MAX);
+    pthread_mutex_init(&f->lock, NULL);
+    pthread_condattr_init(&attr);
+    pthread_condattr_setclock(&attr, CLOCK_MONOTONIC);
+    pthread_cond_init(&f->change, &attr);
+    pthread_condattr_destroy(&attr);
+}
+
+void wf_backup_feed_destroy(struct wf_backup_feed *f)
+{
+    wf_state_image_end(f->pin);
+    wf_state_image_end(f->spent);
+    wf_buf_free(&f->run.records);
+    pthread_cond_destroy(&f->change);
+    pthread_mutex_destroy(&f->lock);
+}
+
+// --- consensus thread ----------------------------------------------------------------------------
+
+// Drop the collected records, because a log with a gap is useless, and continue at place.
+static void skip_to(struct wf_backup_feed *f, const struct wf_backup_place *place)
+{
+    wf_buf_free(&f->run.records);
+    f->run.from = f->run.to = *place;
+    f->gap = true;
+    pthread_cond_broadcast(&f->change);
+}
+
+static void note_last_event(struct wf_backup_feed *f, const struct wf_state *state)
+{
+    f->last.seq = wf_state_last_seq(state);
+    (void)wf_state_head(state, f->last.hash);
+}
+
+void wf_backup_feed_begin(struct wf_backup_feed *f, const struct wf_state *state)
+{
+    struct wf_backup_place place = {.index = wf_state_applied(state)};
+    wf_state_digest(state, place.digest);
+    pthread_mutex_lock(&f->lock);
+    note_last_event(f, state);
+    skip_to(f, &place);
+    pthread_mutex_unlock(&f->lock);
+}
+
+void wf_backup_feed_add(struct wf_backup_feed *f, const struct wf_batch *batch,
+                        const struct wf_state *state)
+{
+    struct wf_backup_place place = {.index = batch->index};
+    wf_state_digest(state, place.digest);
+    pthread_mutex_lock(&f->lock);
+    WF_ASSERT(batch->index == f->run.to.index + 1);
+    note_last_event(f, state);
+    if (wf_backup_record_write(&f->run.records, batch, place.digest) != WF_OK) {
+        skip_to(f, &place); // the backup thread takes no records, or memory is short
+    } else {
+        f->run.to = place;
+        if (f->run.records.len > WF_BACKUP_LOG_BYTES)
+            pthread_cond_broadcast(&f->change);
+    }
+    pthread_mutex_unlock(&f->lock);
+}
+
+void wf_backup_feed_look(struct wf_backup_feed *f, struct wf_state *state,
+                         const struct wf_backup_moment *now, bool current)
+{
+    // If the state is being replaced or memory is short, the next look tries again.
+    struct wf_err err;
+    pthread_mutex_lock(&f->lock);
+    struct wf_state_image *spent = f->spent;
+    f->now = *now;
+    f->spent = NULL;
+    if (f->wanted && current && wf_state_image_begin(state, &f->pin, &err) == WF_OK) {
+        f->wanted = f->gap = false;
+        f->pinned_at = *now;
+        f->pinned_at.last = f->last;
+        pthread_cond_broadcast(&f->change);
+    }
+    pthread_mutex_unlock(&f->lock);
+    wf_state_image_end(spent);
+}
+
+static bool is_slow(_Atomic wf_mono_ns *since, wf_mono_ns now)
+{
+    wf_mono_ns began = *since;
+    return began != 0 && now - began > WF_BACKUP_SLOW_MS * UINT64_C(1000000) &&
+           atomic_compare_exchange_strong(since, &began, 0);
+}
+
+bool wf_backup_feed_is_slow(struct wf_backup_feed *f, wf_mono_ns now)
+{
+    return is_slow(&f->state_since, now) || is_slow(&f->log_since, now);
+}
+
+// A log is useful only after a stored state.
+uint32_t wf_backup_feed_age(const struct wf_backup_feed *f)
+{
+    wf_unix_ms state = f->ages.state, log = f->ages.log;
+    wf_unix_ms fails = f->ages.state_fails, whole = state == 0 ? f->ages.since : MAX(log, state);
+    wf_unix_ms age = wf_clock_unix_ms() - (fails != 0 ? MIN(fails, whole) : whole);
+    if (state == 0 && age <= WF_BACKUP_LATE_MS)
+        return WF_NO_BACKUP;
+    return age < 0 ? 0 : (uint32_t)(age / 1000);
+}
+
+// --- backup threads ------------------------------------------------------------------------------
+
+bool wf_backup_feed_wait(struct wf_backup_feed *f, int64_t ms, size_t records, bool gap)
+{
+    struct timespec until;
+    clock_gettime(CLOCK_MONOTONIC, &until);
+    until.tv_nsec += ms % 1000 * 1000000;
+    until.tv_sec += ms / 1000 + until.tv_nsec / 1000000000;
+    until.tv_nsec %= 1000000000;
+    pthread_mutex_lock(&f->lock);
+    while (!f->stop && f->run.records.len <= records && !(gap && f->gap) &&
+           pthread_cond_timedwait(&f->change, &f->lock, &until) == 0)
+        ;
+    bool on = !f->stop;
+    pthread_mutex_unlock(&f->lock);
+    return on;
+}
+
+void wf_backup_feed_want_state(struct wf_backup_feed *f)
+{
+    pthread_mutex_lock(&f->lock);
+    f->gap = true;
+    pthread_cond_broadcast(&f->change);
+    pthread_mutex_unlock(&f->lock);
+}
+
+void wf_backup_feed_take(struct wf_backup_feed *f, struct wf_backup_run *out)
+{
+    pthread_mutex_lock(&f->lock);
+    *out = f->run;
+    out->at = f->now;
+    out->at.last = f->last;
+    wf_buf_init(&f->run.records, WF_BACKUP_LOG_MAX);
+    f->run.from = f->run.to;
+    pthread_mutex_unlock(&f->lock);
+}
+
+struct wf_state_image *wf_backup_feed_pin(struct wf_backup_feed *f, struct wf_backup_moment *at)
+{
+    pthread_mutex_lock(&f->lock);
+    f->wanted = true;
+    while (!f->stop && !f->pin)
+        pthread_cond_wait(&f->change, &f->lock);
+    struct wf_state_image *pin = f->pin;
+    f->wanted = false;
+    f->pin = NULL;
+    *at = f->pinned_at;
+    pthread_mutex_unlock(&f->lock);
+    return pin;
+}
+
+void wf_backup_feed_unpin(struct wf_backup_feed *f, struct wf_state_image *pin)
+{
+    pthread_mutex_lock(&f->lock);
+    WF_ASSERT(!f->spent); // at most one state is pinned, and looks are frequent
+    f->spent = pin;
+    pthread_mutex_unlock(&f->lock);
+}
+
+void wf_backup_feed_stop(struct wf_backup_feed *f)
+{
+    pthread_mutex_lock(&f->lock);
+    f->stop = true;
+    pthread_cond_broadcast(&f->change);
+    pthread_mutex_unlock(&f->lock);
+}

@@ -1,0 +1,87 @@
+// SPDX-License-Identifier: Apache-2.0
+// The feed from the consensus thread to the backup threads: the applied entries and, from time to
+// time, a pinned state. The sections below say which thread calls a function. The consensus thread
+// never waits.
+#ifndef WF_DAEMON_BACKUP_FEED_H
+#define WF_DAEMON_BACKUP_FEED_H
+
+#include <pthread.h>
+#include <stdbool.h>
+
+#include "api/core/node_ask.h"
+#include "daemon/backup/backup_format.h"
+#include "state/state.h"
+
+// The latest moment that the consensus thread has reported.
+struct wf_backup_moment {
+    wf_unix_ms time; // by the cluster's clock
+    uint64_t incarnation;
+    struct wf_backup_event last; // the feed sets it
+};
+
+// Records of consecutive entries.
+struct wf_backup_run {
+    struct wf_buf records;
+    struct wf_backup_place from, to; // equal if there are no records
+    struct wf_backup_moment at;      // when the run was taken
+};
+
+// The owner embeds the feed.
+struct wf_backup_feed {
+    pthread_mutex_t lock; // guards the members below
+    pthread_cond_t change;
+    struct wf_backup_run run;
+    struct wf_backup_event last; // at run.to
+    bool gap;                    // entries were left out; only a new state closes the gap
+    bool stop;                   // no thread waits any more
+    bool wanted;                 // a backup thread wants a pinned state
+    struct wf_state_image *pin, *spent;
+    struct wf_backup_moment now, pinned_at;
+    struct wf_backup_ages ages; // needs no lock
+    // When the storing of the current state and the current log started, by wf_clock_mono_ns(). 0:
+    // nothing is being stored, or a warning was given.
+    _Atomic wf_mono_ns state_since, log_since;
+};
+
+void wf_backup_feed_init(struct wf_backup_feed *f);
+// Call when no thread uses the feed any more.
+void wf_backup_feed_destroy(struct wf_backup_feed *f);
+
+// --- consensus thread ----------------------------------------------------------------------------
+
+// Begin again with this state: at the start, and after an image has replaced the state.
+void wf_backup_feed_begin(struct wf_backup_feed *f, const struct wf_state *state);
+// Add the batch that the state has just applied.
+void wf_backup_feed_add(struct wf_backup_feed *f, const struct wf_batch *batch,
+                        const struct wf_state *state);
+// Call often. Pins the state if a backup thread wants it and current says that the state is the
+// cluster's newest.
+void wf_backup_feed_look(struct wf_backup_feed *f, struct wf_state *state,
+                         const struct wf_backup_moment *now, bool current);
+
+// Returns true if storing a state or a log takes too long, once for each.
+bool wf_backup_feed_is_slow(struct wf_backup_feed *f, wf_mono_ns now);
+
+// Returns the age of the backups in seconds: everything that was applied before then is in a
+// backup. Returns WF_NO_BACKUP if there is none yet. Once that is late it counts from the start.
+// While states fail it counts from the first of them.
+uint32_t wf_backup_feed_age(const struct wf_backup_feed *f);
+
+// --- backup threads ------------------------------------------------------------------------------
+
+// Wait until ms milliseconds have passed, more than that many bytes of records are collected, there
+// is a gap (if gap is set), or the end has come. Returns false at the end.
+bool wf_backup_feed_wait(struct wf_backup_feed *f, int64_t ms, size_t records, bool gap);
+// Have a new state stored, because the stored files have a hole.
+void wf_backup_feed_want_state(struct wf_backup_feed *f);
+// Take the collected records, possibly none. The caller frees out->records.
+void wf_backup_feed_take(struct wf_backup_feed *f, struct wf_backup_run *out);
+// Wait for a pinned state. *at is the moment when it was pinned. Returns NULL at the end. A pinned
+// state closes all earlier gaps.
+struct wf_state_image *wf_backup_feed_pin(struct wf_backup_feed *f, struct wf_backup_moment *at);
+void wf_backup_feed_unpin(struct wf_backup_feed *f, struct wf_state_image *pin);
+
+// Any thread. Ends all waits.
+void wf_backup_feed_stop(struct wf_backup_feed *f);
+
+#endif

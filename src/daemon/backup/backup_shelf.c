@@ -1,0 +1,270 @@
+// SPDX-License-Identifier: Apache-2.0
+#include "daemon/backup/backup_shelf.h"
+
+#include <dirent.h>
+#include <errno.h>
+#include <inttypes.h>
+#include <signal.h>
+#include <stdio.h>
+#include <stdlib.h>
+#include <string.h>
+#include <sys/wait.h>
+#include <unistd.h>
+
+#include "replication/io/env.h"
+
+void wf_backup_shelf_free(struct wf_backup_shelf *s)
+{
+    free(s->files);
+    *s = (struct wf_backup_shelf){.n = 0};
+}
+
+int wf_backup_shelf_add(struct wf_backup_shelf *s, const struct wf_backup_name *name)
+{
+    if (s->n == s->room) {
+        size_t room = s->room ? 2 * s->room : 64;
+        struct wf_backup_name *more = reallocarray(s->files, room, sizeof *more);
+        if (!more)
+            return WF_RESOURCE_EXHAUSTED;
+        s->files = more;
+        s->room = room;
+    }
+    s->files[s->n++] = *name;
+    return WF_OK;
+}
+
+static int compare(const void *a, const void *b)
+{
+    const struct wf_backup_name *x = a, *y = b;
+    if (x->incarnation != y->incarnation)
+        return x->incarnation < y->incarnation ? -1 : 1;
+    if (x->to != y->to)
+        return x->to < y->to ? -1 : 1;
+    if (x->time != y->time) // the same state, stored twice
+        return x->time < y->time ? -1 : 1;
+    return strcmp(x->node, y->node);
+}
+
+void wf_backup_shelf_sort(struct wf_backup_shelf *s)
+{
+    if (s->n > 1)
+        qsort(s->files, s->n, sizeof *s->files, compare);
+}
+
+int wf_backup_shelf_read(struct wf_backup_shelf *s, const char *folder, struct wf_err *err)
+{
+    struct wf_backup_name name;
+    DIR *dir = opendir(folder);
+    int rc = WF_OK;
+    if (!dir)
+        return wf_fail_errno(err, errno, "cannot read the backups in %s", folder);
+    for (struct dirent *e; rc == WF_OK && (errno = 0, e = readdir(dir));)
+        if (wf_backup_name_read(e->d_name, &name) == WF_OK && wf_backup_shelf_add(s, &name))
+            rc = wf_fail(err, WF_RESOURCE_EXHAUSTED, "out of memory for the list of backups");
+    if (rc == WF_OK && errno != 0)
+        rc = wf_fail_errno(err, errno, "cannot read the backups in %s", folder);
+    closedir(dir);
+    if (rc != WF_OK)
+        wf_backup_shelf_free(s);
+    wf_backup_shelf_sort(s);
+    return rc;
+}
+
+int wf_backup_shelf_tell(struct wf_backup_shelf *shelf, const char *folder, struct wf_err *err)
+{
+    char state[WF_RFC3339_SIZE], log[WF_RFC3339_SIZE];
+    int rc = wf_backup_shelf_read(shelf, folder, err);
+    if (rc != WF_OK)
+        return rc;
+    const struct wf_backup_name *s = wf_backup_shelf_newest(shelf, WF_BACKUP_STATE, NULL, NULL);
+    const struct wf_backup_name *l = wf_backup_shelf_reach(shelf, s);
+    if (!s)
+        return wf_fail_reason(err, WF_NOT_FOUND, WF_WHY_NO_BACKUP,
+                              "%s has no backup: copy those of another region there, or name "
+                              "another folder",
+                              folder);
+    printf(
+        "%s has\n  the cluster's state of %s, made by %s,\n  and its log until %s\n  (incarnation "
+        "%" PRIu64 ", index %" PRIu64 ").\n",
+        folder, wf_rfc3339(s->time, state), s->node, wf_rfc3339(l->time, log), l->incarnation,
+        l->to);
+    if (shelf->files[shelf->n - 1].to > l->to)
+        printf("Its log goes on to index %" PRIu64 ", but behind a hole. Files of other regions\n"
+               "may fill that: copy them into one folder.\n",
+               shelf->files[shelf->n - 1].to);
+    const struct wf_backup_name *rival =
+        wf_backup_shelf_rival(shelf, l->incarnation, wf_clock_unix_ms() + WF_CLOCK_SKEW_MS, NULL);
+    if (rival)
+        printf("Warning: %s stored incarnation %" PRIu64 "\nuntil %s (index %" PRIu64
+               "), after that one had begun.\n"
+               "Two clusters may have lived side by side, or a clock was wrong.\n",
+               rival->node, rival->incarnation, wf_rfc3339(rival->time, log), rival->to);
+    else if ((rival = wf_backup_shelf_rival(shelf, l->incarnation, INT64_MAX, NULL)))
+        printf("A file of incarnation %" PRIu64 " is dated %s, in the future.\n"
+               "It counts as older. If this machine's clock is behind, set it first.\n",
+               rival->incarnation, wf_rfc3339(rival->time, log));
+    fflush(stdout);
+    return WF_OK;
+}
+
+void wf_backup_shelf_glance(struct wf_backup_shelf *s, const char *folder)
+{
+    enum { PATIENCE_MS = 5000, PAUSE_MS = 10 };
+    struct wf_err err;
+    pid_t child = fork();
+    if (child < 0)
+        return;
+    if (child == 0) {
+        (void)close_range(0, ~0U, 0); // it may hang for good, and must not hold the data directory
+        _exit(wf_backup_shelf_read(s, folder, &err) != WF_OK);
+    }
+    for (int waited = 0; waitpid(child, NULL, WNOHANG) == 0; waited += PAUSE_MS) {
+        if (waited >= PATIENCE_MS) {
+            kill(child, SIGKILL);
+            printf("%s does not answer: its backups are not compared.\n", folder);
+            return;
+        }
+        usleep(PAUSE_MS * 1000);
+    }
+    if (wf_backup_shelf_read(s, folder, &err) != WF_OK && err.code != WF_NOT_FOUND)
+        printf("Warning: %s.\nThey are not compared.\n", err.msg);
+}
+
+const struct wf_backup_name *wf_backup_shelf_newest(const struct wf_backup_shelf *s,
+                                                    enum wf_backup_kind kind, const char *node,
+                                                    const struct wf_backup_name *before)
+{
+    for (size_t i = before ? (size_t)(before - s->files) : s->n; i-- > 0;)
+        if (s->files[i].kind == kind && (!node || strcmp(s->files[i].node, node) == 0))
+            return &s->files[i];
+    return NULL;
+}
+
+const struct wf_backup_name *wf_backup_shelf_reach(const struct wf_backup_shelf *s,
+                                                   const struct wf_backup_name *state)
+{
+    const struct wf_backup_name *at = state;
+    for (const struct wf_backup_name *f = at; at && f < s->files + s->n; f++)
+        if (f->from <= at->to && f->to > at->to)
+            at = f;
+    return at;
+}
+
+const struct wf_backup_name *wf_backup_shelf_rival(const struct wf_backup_shelf *s,
+                                                   uint64_t incarnation, wf_unix_ms now,
+                                                   const struct wf_backup_name *before)
+{
+    wf_unix_ms began = INT64_MAX, until = now;
+    for (size_t i = 0; i < s->n; i++) {
+        if (s->files[i].incarnation != incarnation)
+            continue;
+        if (s->files[i].time < began)
+            began = s->files[i].time;
+        if (s->files[i].time > now)
+            until = INT64_MAX;
+    }
+    if (began > now) { // it may have been given up for its clocks
+        began = 0;
+        until = now;
+    }
+    for (size_t i = before ? (size_t)(before - s->files) : s->n; i-- > 0;)
+        if (s->files[i].incarnation < incarnation && s->files[i].time > began &&
+            s->files[i].time <= until)
+            return &s->files[i];
+    return NULL;
+}
+
+void wf_backup_shelf_remove(struct wf_backup_shelf *s, const struct wf_backup_name *name)
+{
+    size_t n = 0;
+    for (size_t i = 0; i < s->n; i++)
+        if (compare(&s->files[i], name) != 0 || s->files[i].kind != name->kind)
+            s->files[n++] = s->files[i];
+    s->n = n;
+}
+
+const struct wf_backup_name *wf_backup_shelf_find(const struct wf_backup_shelf *s,
+                                                  const struct wf_backup_name *name)
+{
+    for (size_t i = 0; i < s->n; i++)
+        if (compare(&s->files[i], name) == 0 && s->files[i].kind == name->kind)
+            return &s->files[i];
+    return NULL;
+}
+
+// --- the list of what a node has stored ----------------------------------------------------------
+
+int wf_backup_shelf_load(struct wf_backup_shelf *s, const char *path, struct wf_err *err)
+{
+    char line[WF_BACKUP_NAME_MAX + 1];
+    struct wf_backup_name name;
+    int rc = WF_OK;
+    FILE *f = fopen(path, "re");
+    if (!f)
+        return errno == ENOENT ? WF_OK : wf_fail_errno(err, errno, "cannot read %s", path);
+    while (rc == WF_OK && fgets(line, sizeof line, f)) {
+        line[strcspn(line, "\n")] = '\0';
+        if (wf_backup_name_read(line, &name) == WF_OK && wf_backup_shelf_add(s, &name) != WF_OK)
+            rc = wf_fail(err, WF_RESOURCE_EXHAUSTED, "out of memory for the list of backups");
+    }
+    fclose(f);
+    wf_backup_shelf_sort(s);
+    return rc;
+}
+
+int wf_backup_shelf_save(const struct wf_backup_shelf *s, const char *path, struct wf_err *err)
+{
+    char draft[4096 + 8], name[WF_BACKUP_NAME_MAX];
+    snprintf(draft, sizeof draft, "%s.new", path);
+    FILE *f = fopen(draft, "we");
+    if (!f)
+        return wf_fail_errno(err, errno, "cannot make %s", draft);
+    for (size_t i = 0; i < s->n; i++) {
+        wf_backup_name_write(&s->files[i], name);
+        fprintf(f, "%s\n", name);
+    }
+    bool good = !ferror(f);
+    if (fclose(f) != 0 || !good)
+        return wf_fail_errno(err, errno, "cannot write %s", draft);
+    return wf_files_posix.publish(wf_files_posix.ctx, draft, path, err);
+}
+
+// --- what can go ---------------------------------------------------------------------------------
+
+// Returns true if the state is kept for its period. It is kept if it is at least half a period
+// newer than the last one kept, or older than that one because a clock was set.
+static bool is_due(const struct wf_backup_name **last, const struct wf_backup_name *state,
+                   int64_t every_ms)
+{
+    int64_t since = *last ? state->time - (*last)->time : every_ms;
+    if (since >= 0 && since < every_ms / 2)
+        return false;
+    *last = state;
+    return true;
+}
+
+void wf_backup_shelf_trim(const struct wf_backup_shelf *s, const struct wf_backup_shelf *own,
+                          const struct wf_backup_name *stored, unsigned keep, int64_t every_ms,
+                          void (*drop)(void *ctx, const struct wf_backup_name *file), void *ctx)
+{
+    const struct wf_backup_name *newest = wf_backup_shelf_find(s, stored), *before = newest, *last;
+    size_t staying = 2; // the two that always stay
+    do
+        before = before ? wf_backup_shelf_newest(s, WF_BACKUP_STATE, stored->node, before) : NULL;
+    while (before && !wf_backup_shelf_find(own, before));
+    if (!before)
+        return;
+    last = NULL;
+    for (const struct wf_backup_name *f = s->files; f < before; f++)
+        if (f->kind == WF_BACKUP_STATE && wf_backup_shelf_find(own, f))
+            staying += is_due(&last, f, every_ms);
+    last = NULL;
+    for (const struct wf_backup_name *f = s->files; f < before; f++) {
+        if (strcmp(f->node, stored->node) != 0)
+            continue;
+        if (f->kind == WF_BACKUP_LOG)
+            drop(ctx, f);
+        else if (wf_backup_shelf_find(own, f) && (!is_due(&last, f, every_ms) || staying-- > keep))
+            drop(ctx, f);
+    }
+}

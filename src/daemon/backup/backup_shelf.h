@@ -1,0 +1,75 @@
+// SPDX-License-Identifier: Apache-2.0
+// The list of the backups in a folder, from the file names alone: which backup to start with, which
+// ones continue it, and which are no longer needed. The owner embeds it; one thread at a time.
+#ifndef WF_DAEMON_BACKUP_SHELF_H
+#define WF_DAEMON_BACKUP_SHELF_H
+
+#include <stdbool.h>
+
+#include "daemon/backup/backup_format.h"
+
+struct wf_backup_shelf {
+    struct wf_backup_name *files; // the oldest first: by incarnation, then by index
+    size_t n, room;
+};
+
+void wf_backup_shelf_free(struct wf_backup_shelf *s);
+
+// Read the folder and ignore names that are not backups. The shelf must be empty before. The caller
+// frees it, also after a failure.
+int wf_backup_shelf_read(struct wf_backup_shelf *s, const char *folder, struct wf_err *err);
+
+// The same, and print on stdout how far a restore from it would reach. NO_BACKUP if it has no state.
+int wf_backup_shelf_tell(struct wf_backup_shelf *s, const char *folder, struct wf_err *err);
+
+// Read a folder that a command can do without. It may be on a machine that is lost, so a child
+// process tries it first. If that hangs, this says so on stdout. The shelf stays empty after any failure.
+void wf_backup_shelf_glance(struct wf_backup_shelf *s, const char *folder);
+
+// Add a name. Call wf_backup_shelf_sort() afterwards. Returns RESOURCE_EXHAUSTED if out of memory.
+int wf_backup_shelf_add(struct wf_backup_shelf *s, const struct wf_backup_name *name);
+void wf_backup_shelf_sort(struct wf_backup_shelf *s);
+
+// Returns the newest file of that kind and node (NULL: any node) that comes before the given file
+// (NULL: the newest of all). Returns NULL if there is none.
+const struct wf_backup_name *wf_backup_shelf_newest(const struct wf_backup_shelf *s,
+                                                    enum wf_backup_kind kind, const char *node,
+                                                    const struct wf_backup_name *before);
+
+// Returns the last file that a restore reaches from this state before a hole in the log. state is a file
+// of the shelf. If it is NULL, so is the result.
+const struct wf_backup_name *wf_backup_shelf_reach(const struct wf_backup_shelf *s,
+                                                   const struct wf_backup_name *state);
+
+// Returns a file of a lower incarnation whose time is later than that of the first file of this
+// incarnation: the two may have lived side by side. It is the newest that comes before the given file
+// (NULL: the newest of all). Returns NULL if there is none. A time after now is of a wrong clock and
+// does not count, unless this incarnation has such times, too: then now may be what is wrong.
+const struct wf_backup_name *wf_backup_shelf_rival(const struct wf_backup_shelf *s,
+                                                   uint64_t incarnation, wf_unix_ms now,
+                                                   const struct wf_backup_name *before);
+
+// Returns NULL if the file is not in the list.
+const struct wf_backup_name *wf_backup_shelf_find(const struct wf_backup_shelf *s,
+                                                  const struct wf_backup_name *name);
+void wf_backup_shelf_remove(struct wf_backup_shelf *s, const struct wf_backup_name *name);
+
+// A node keeps a list of the states that it has stored. The list is outside the folder, because
+// others may write to the folder. wf_backup_shelf_load() requires an empty shelf; a missing file is
+// an empty list.
+int wf_backup_shelf_load(struct wf_backup_shelf *s, const char *path, struct wf_err *err);
+int wf_backup_shelf_save(const struct wf_backup_shelf *s, const char *path, struct wf_err *err);
+
+// Call drop for each file that the node no longer needs after it has stored a state. keep is the
+// number of states to keep, one for each every_ms. own lists the states of this node; no other
+// state counts or is dropped. Files newer than the stored state are ignored. The stored state, the
+// state before it and the logs since then always stay. Of the older files, these are dropped:
+//   - states that were made early because the log had a gap;
+//   - the oldest states beyond that number;
+//   - all logs.
+// Nothing is dropped if the stored state is not in the folder.
+void wf_backup_shelf_trim(const struct wf_backup_shelf *s, const struct wf_backup_shelf *own,
+                          const struct wf_backup_name *stored, unsigned keep, int64_t every_ms,
+                          void (*drop)(void *ctx, const struct wf_backup_name *file), void *ctx);
+
+#endif

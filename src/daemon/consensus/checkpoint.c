@@ -1,0 +1,65 @@
+// SPDX-License-Identifier: Apache-2.0
+#include "daemon/consensus/checkpoint.h"
+
+#include <stdio.h>
+#include <string.h>
+#include <sys/stat.h>
+
+#include "base/assert.h"
+#include "base/clock.h"
+#include "base/telemetry/log.h"
+
+// Pages in the WAL that make a checkpoint worth it: 4 MiB. The size of commands is no measure, since
+// one short alert changes twenty pages. With little load, a checkpoint can wait for half a minute.
+enum { WORTH_IT = 1024, SOME_TIME_MS = 30000 };
+// A checkpoint also syncs. A node that starts alone after a power cut must know who was revoked.
+enum { ACCESS_MS = 1000 };
+
+static void run(uv_work_t *work)
+{
+    struct wf_checkpoint *c = work->data;
+    struct wf_err err;
+    uint64_t before;
+    wf_mono_ns start = wf_clock_mono_ns();
+    // The writer meets the same problem and then stops the node. Here the checkpoint is only late.
+    if (wf_state_checkpoint(c->dir, &err) != WF_OK &&
+        wf_seldom(&c->failures, start / 1000000, &before))
+        wf_log(WF_LOG_WARN, "the state's checkpoint failed", "why", err.msg, "times_not_logged",
+               wf_log_u(before), NULL);
+    wf_metric_observe(c->metric.seconds, (double)(wf_clock_mono_ns() - start) / 1e9);
+}
+
+static void done(uv_work_t *work, int status)
+{
+    struct wf_checkpoint *c = work->data;
+    (void)status; // never cancelled
+    c->running = false;
+}
+
+void wf_checkpoint_init(struct wf_checkpoint *c, uv_loop_t *loop, const char *dir,
+                        struct wf_metrics *metrics)
+{
+    *c = (struct wf_checkpoint){.loop = loop, .dir = dir};
+    WF_ASSERT(strlen(dir) < sizeof c->wal - 16);
+    snprintf(c->wal, sizeof c->wal, "%s/state.db-wal", dir);
+    wf_checkpoint_metrics_init(&c->metric, metrics, NULL);
+}
+
+void wf_checkpoint_look(struct wf_checkpoint *c, struct wf_state *state)
+{
+    struct stat st;
+    uint64_t now = uv_now(c->loop);
+    c->pages += wf_state_pages_written(state);
+    if (stat(c->wal, &st) == 0)
+        wf_metric_set(c->metric.wal_bytes, (double)st.st_size);
+    uint64_t access = wf_state_access(state), wait = access != c->access ? ACCESS_MS : SOME_TIME_MS;
+    if (c->running || c->pages == 0 || (c->pages < WORTH_IT && now - c->done_ms < wait))
+        return;
+    c->access = access;
+    c->running = true;
+    c->pages = 0;
+    c->done_ms = now;
+    c->work.data = c;
+    int rc = uv_queue_work(c->loop, &c->work, run, done);
+    WF_ASSERT(rc == 0);
+}

@@ -1,0 +1,168 @@
+// SPDX-License-Identifier: Apache-2.0
+#include "daemon/consensus/state_fsm.h"
+
+#include <stdlib.h>
+
+#include "base/assert.h"
+#include "base/clock.h"
+#include "daemon/runtime/crashes.h"
+
+struct pinned {
+    struct wf_state_fsm *f;
+    struct wf_state_image *image;
+};
+
+static int apply(void *ctx, const struct wf_batch *b, struct wf_bytes *results, struct wf_err *err)
+{
+    struct wf_state_fsm *f = ctx;
+    wf_mono_ns start = wf_clock_mono_ns();
+    const struct wf_state_batch batch = {.index = b->index,
+                                         .term = b->term,
+                                         .time = b->time,
+                                         .commands = b->commands,
+                                         .via = b->via,
+                                         .n = b->n,
+                                         .commands_done = f->commands_done};
+    wf_crashes_applying(b->index);
+    int rc = wf_state_apply(f->state, &batch, results, err);
+    if (rc == WF_INTERNAL && !*err->reason) // a statement has failed, and not for the disk
+        wf_crashes_count();
+    wf_crashes_applying(0);
+    if (rc == WF_OK && f->feed)
+        wf_backup_feed_add(f->feed, b, f->state);
+    wf_metric_observe(f->metric.apply_seconds, (double)(wf_clock_mono_ns() - start) / 1e9);
+    wf_metric_observe(f->metric.batch_commands, b->n);
+    return rc;
+}
+
+static uint64_t applied(void *ctx)
+{
+    return wf_state_applied(((struct wf_state_fsm *)ctx)->state);
+}
+
+static void digest(void *ctx, uint8_t out[WF_HASH_SIZE])
+{
+    wf_state_digest(((struct wf_state_fsm *)ctx)->state, out);
+}
+
+static void head(void *ctx, struct wf_record_end *out)
+{
+    struct wf_state_fsm *f = ctx;
+    out->seq = wf_state_last_seq(f->state);
+    out->time = wf_state_head(f->state, out->hash);
+}
+
+static bool had(void *ctx, const struct wf_record_end *h)
+{
+    return wf_state_has_event(((struct wf_state_fsm *)ctx)->state, h->seq, h->hash);
+}
+
+static bool takes(void *ctx, struct wf_bytes command)
+{
+    return wf_state_takes(((struct wf_state_fsm *)ctx)->state, command);
+}
+
+static wf_unix_ms next_due(void *ctx)
+{
+    return wf_state_next_due(((struct wf_state_fsm *)ctx)->state);
+}
+
+static struct wf_bytes tick_command(void *ctx)
+{
+    return wf_state_tick(((struct wf_state_fsm *)ctx)->state);
+}
+
+static void all_know(void *ctx, uint32_t version)
+{
+    wf_state_all_know(((struct wf_state_fsm *)ctx)->state, version);
+}
+
+static int image_begin(void *ctx, void **image, struct wf_err *err)
+{
+    struct wf_state_fsm *f = ctx;
+    struct pinned *p = calloc(1, sizeof *p);
+    if (!p)
+        return wf_fail(err, WF_RESOURCE_EXHAUSTED, "out of memory for a state image");
+    p->f = f;
+    int rc = wf_state_image_begin(f->state, &p->image, err);
+    if (rc != WF_OK) {
+        free(p);
+        return rc;
+    }
+    *image = p;
+    return WF_OK;
+}
+
+static int image_write(void *image, const char *path, struct wf_image_info *info,
+                       struct wf_err *err)
+{
+    struct pinned *p = image;
+    wf_mono_ns start = wf_clock_mono_ns();
+    int rc = wf_state_image_write(p->image, path, &info->size, info->hash, err);
+    if (rc != WF_OK)
+        return rc;
+    info->index = wf_state_image_index(p->image);
+    wf_state_image_digest(p->image, info->digest);
+    wf_metric_observe(p->f->metric.image_seconds, (double)(wf_clock_mono_ns() - start) / 1e9);
+    wf_metric_set(p->f->metric.image_bytes, (double)info->size);
+    return WF_OK;
+}
+
+static void image_end(void *image)
+{
+    struct pinned *p = image;
+    wf_state_image_end(p->image);
+    free(p);
+}
+
+static int image_take(void *ctx, const char *path, const struct wf_image_info *info,
+                      struct wf_err *err)
+{
+    struct wf_state_fsm *f = ctx;
+    (void)info; // the caller has checked the hash
+    return wf_state_take(f->state, path, err);
+}
+
+static int image_adopt(void *ctx, const char *path, const struct wf_image_info *info,
+                       struct wf_err *err)
+{
+    struct wf_state_fsm *f = ctx;
+    int rc = wf_state_adopt(f->state, err);
+    if (rc == WF_OK && f->feed)
+        wf_backup_feed_begin(f->feed, f->state);
+    if (rc == WF_OK && wf_state_applied(f->state) != info->index)
+        rc = wf_fail(err, WF_DATA_LOSS, "the state image %s is of index %llu, not %llu", path,
+                     (unsigned long long)wf_state_applied(f->state),
+                     (unsigned long long)info->index);
+    return rc;
+}
+
+static uint64_t image_room(void *ctx, uint64_t size)
+{
+    return wf_state_take_room(((struct wf_state_fsm *)ctx)->state, size);
+}
+
+void wf_state_fsm_init(struct wf_state_fsm *f, struct wf_state *state, struct wf_metrics *metrics)
+{
+    WF_ASSERT(state);
+    f->state = state;
+    f->feed = NULL;
+    f->fsm = (struct wf_fsm){.ctx = f,
+                             .apply = apply,
+                             .applied = applied,
+                             .digest = digest,
+                             .head = head,
+                             .had = had,
+                             .knows = wf_state_knows(state),
+                             .all_know = all_know,
+                             .takes = takes,
+                             .next_due = next_due,
+                             .tick_command = tick_command,
+                             .image_begin = image_begin,
+                             .image_write = image_write,
+                             .image_end = image_end,
+                             .image_take = image_take,
+                             .image_adopt = image_adopt,
+                             .image_room = image_room};
+    wf_state_metrics_init(&f->metric, metrics, NULL);
+}

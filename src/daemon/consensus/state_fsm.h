@@ -1,0 +1,23 @@
+// SPDX-License-Identifier: Apache-2.0
+// The state machine for replication: implements struct wf_fsm with wf_state. Consensus thread,
+// except image_write.
+#ifndef WF_DAEMON_STATE_FSM_H
+#define WF_DAEMON_STATE_FSM_H
+
+#include "base/telemetry/metrics.h"
+#include "daemon/backup/backup_feed.h"
+#include "replication/io/fsm.h"
+#include "state/state.h"
+
+// The owner embeds it. state must outlive it.
+struct wf_state_fsm {
+    struct wf_fsm fsm; // pass &fsm to others
+    struct wf_state *state;
+    struct wf_backup_feed *feed;     // receives each entry; NULL: the node makes no backups
+    _Atomic uint64_t *commands_done; // see struct wf_state_batch
+    struct wf_state_metrics metric;
+};
+
+void wf_state_fsm_init(struct wf_state_fsm *f, struct wf_state *state, struct wf_metrics *metrics);
+
+#endif

@@ -1,0 +1,157 @@
+// SPDX-License-Identifier: Apache-2.0
+#include "daemon/runtime/thread.h"
+
+#include <stdio.h>
+
+#include "base/assert.h"
+#include "base/limits.h"
+
+enum { TAKE = 64, STACK = 2 * 1024 * 1024 };
+
+int wf_loop_open(uv_loop_t *loop, struct wf_err *err)
+{
+    int rc = uv_loop_init(loop);
+    return rc == 0 ? WF_OK
+                   : wf_fail(err, wf_code_from_errno(-rc), "cannot make an event loop: %s",
+                             uv_strerror(rc));
+}
+
+static void take_mail(struct wf_thread *t)
+{
+    void *items[TAKE];
+    size_t n = wf_mailbox_receive(t->mail, items, TAKE);
+    for (size_t i = 0; i < n; i++)
+        t->work->take(t->ctx, items[i]);
+}
+
+static void on_wake(void *thread)
+{
+    struct wf_thread *t = thread;
+    enum wf_ending asked = t->asked; // first: earlier mail goes before the step
+    t->work->woken(t->ctx);
+    take_mail(t);
+    struct wf_tls *tls = atomic_exchange(&t->new_tls, NULL);
+    if (tls) {
+        t->work->set_tls(t->ctx, tls);
+        wf_tls_unref(tls);
+    }
+    if (asked == t->begun)
+        return;
+    t->begun = asked;
+    t->work->step(t->ctx, asked);
+}
+
+static void on_before(uv_prepare_t *h)
+{
+    struct wf_thread *t = h->data;
+    t->work->turn(t->ctx);
+}
+
+static void on_after(uv_check_t *h)
+{
+    struct wf_thread *t = h->data;
+    t->work->turn(t->ctx);
+}
+
+static void on_beat(uv_timer_t *h)
+{
+    struct wf_thread *t = h->data;
+    t->work->beat(t->ctx, t->beats++);
+}
+
+int wf_thread_open(struct wf_thread *t, const struct wf_thread_work *work, void *ctx,
+                   struct wf_err *err)
+{
+    *t = (struct wf_thread){.work = work, .ctx = ctx};
+    t->mail = wf_mailbox_new(WF_THREAD_MAIL_MAX, wf_thread_wake, t);
+    if (!t->mail)
+        return wf_fail(err, WF_RESOURCE_EXHAUSTED, "out of memory");
+    int rc = wf_loop_open(&t->loop, err);
+    if (rc == WF_OK && (rc = wf_bell_open(&t->wake, &t->loop, on_wake, t, err)) != WF_OK)
+        uv_loop_close(&t->loop);
+    if (rc != WF_OK) {
+        wf_mailbox_free(t->mail);
+        return rc;
+    }
+    uv_prepare_init(&t->loop, &t->before);
+    uv_check_init(&t->loop, &t->after);
+    uv_timer_init(&t->loop, &t->beat);
+    t->before.data = t->after.data = t->beat.data = t;
+    uv_prepare_start(&t->before, on_before);
+    uv_check_start(&t->after, on_after);
+    uv_timer_start(&t->beat, on_beat, WF_BEAT_MS, WF_BEAT_MS);
+    return WF_OK;
+}
+
+static void *run(void *thread)
+{
+    struct wf_thread *t = thread;
+    char name[16]; // the kernel keeps no more
+    snprintf(name, sizeof name, "wf-%s", t->work->name);
+    pthread_setname_np(pthread_self(), name);
+    uv_run(&t->loop, UV_RUN_DEFAULT);
+    return NULL;
+}
+
+int wf_thread_start(struct wf_thread *t, uv_async_t *word)
+{
+    pthread_attr_t attr;
+    t->word = word;
+    pthread_attr_init(&attr);
+    pthread_attr_setstacksize(&attr, STACK);
+    int rc = pthread_create(&t->id, &attr, run, t);
+    pthread_attr_destroy(&attr);
+    return rc;
+}
+
+void wf_thread_end(struct wf_thread *t)
+{
+    wf_bell_stop(&t->wake, NULL);
+    uv_close((uv_handle_t *)&t->before, NULL);
+    uv_close((uv_handle_t *)&t->after, NULL);
+    uv_close((uv_handle_t *)&t->beat, NULL);
+}
+
+void wf_thread_close(struct wf_thread *t)
+{
+    void *items[TAKE];
+    wf_tls_unref(atomic_exchange(&t->new_tls, NULL));
+    for (size_t n; (n = wf_mailbox_receive(t->mail, items, TAKE)) > 0;)
+        for (size_t i = 0; i < n; i++)
+            t->work->drop(items[i]);
+    wf_mailbox_free(t->mail);
+    wf_bell_close(&t->wake);
+    int rc = uv_loop_close(&t->loop);
+    WF_ASSERT(rc == 0);
+}
+
+void wf_thread_done(struct wf_thread *t)
+{
+    t->reached = t->begun;
+    uv_async_send(t->word);
+}
+
+void wf_thread_wake(void *thread)
+{
+    wf_bell_ring(&((struct wf_thread *)thread)->wake);
+}
+
+int wf_thread_send(struct wf_thread *t, void *item)
+{
+    return wf_mailbox_send(t->mail, item);
+}
+
+void wf_thread_set_tls(struct wf_thread *t, struct wf_tls *tls)
+{
+    wf_tls_unref(atomic_exchange(&t->new_tls, wf_tls_ref(tls)));
+    wf_thread_wake(t);
+}
+
+bool wf_thread_reach(struct wf_thread *t, enum wf_ending step)
+{
+    if (t->asked < step) {
+        t->asked = step;
+        wf_thread_wake(t);
+    }
+    return t->reached >= step;
+}

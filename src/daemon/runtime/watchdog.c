@@ -1,0 +1,123 @@
+// SPDX-License-Identifier: Apache-2.0
+#include "daemon/runtime/watchdog.h"
+
+#include <pthread.h>
+#include <stdbool.h>
+#include <stdio.h>
+#include <stdlib.h>
+#include <systemd/sd-daemon.h>
+#include <time.h>
+
+#include "base/clock.h"
+#include "base/telemetry/log.h"
+
+enum { PERIOD_MS = 250 };
+
+struct loop {
+    struct wf_thread *thread;
+    uint64_t last;
+    wf_mono_ns since; // time of that beat
+    struct wf_loop_metrics metric;
+};
+
+struct wf_watchdog {
+    pthread_t thread;
+    pthread_mutex_t lock; // guards stop
+    pthread_cond_t wake;
+    bool stop;
+    wf_mono_ns stuck_ns;
+    wf_mono_ns fed;
+    unsigned n;
+    struct loop loops[];
+};
+
+static bool look_at(struct loop *l, wf_mono_ns now, wf_mono_ns stuck_ns)
+{
+    uint64_t beat = l->thread->beats + l->thread->steps;
+    if (beat != l->last) {
+        if (l->thread->stuck)
+            wf_log(WF_LOG_WARN, "the loop turns again", "loop", l->thread->work->name, "after_ms",
+                   wf_log_u((now - l->since) / 1000000), NULL);
+        l->thread->stuck = false;
+        l->last = beat;
+        l->since = now;
+    } else if (!l->thread->stuck && now - l->since > stuck_ns) {
+        l->thread->stuck = true;
+        if (l->thread->work->dispensable)
+            uv_async_send(l->thread->word); // the crew may wait for it
+        wf_metric_add(l->metric.stuck, 1);
+        wf_log(WF_LOG_ERROR, "a loop is stuck", "loop", l->thread->work->name, "for_ms",
+               wf_log_u((now - l->since) / 1000000), NULL);
+    }
+    return l->thread->stuck && !l->thread->work->dispensable;
+}
+
+static void look(struct wf_watchdog *w)
+{
+    wf_mono_ns now = wf_clock_mono_ns();
+    bool stuck = false;
+    uint64_t period_us = 0;
+    for (unsigned i = 0; i < w->n; i++)
+        stuck |= look_at(&w->loops[i], now, w->stuck_ns);
+    if (!stuck && sd_watchdog_enabled(0, &period_us) > 0 && now - w->fed > period_us * 1000 / 3) {
+        sd_notify(0, "WATCHDOG=1");
+        w->fed = now;
+    }
+}
+
+static void *run(void *arg)
+{
+    struct wf_watchdog *w = arg;
+    pthread_mutex_lock(&w->lock);
+    while (!w->stop) {
+        struct timespec until;
+        clock_gettime(CLOCK_MONOTONIC, &until);
+        until.tv_nsec += PERIOD_MS * 1000000L;
+        until.tv_sec += until.tv_nsec / 1000000000;
+        until.tv_nsec %= 1000000000;
+        pthread_cond_timedwait(&w->wake, &w->lock, &until);
+        look(w);
+    }
+    pthread_mutex_unlock(&w->lock);
+    return NULL;
+}
+
+struct wf_watchdog *wf_watchdog_start(struct wf_thread *const *threads, unsigned n,
+                                      unsigned stuck_ms, struct wf_metrics *metrics)
+{
+    struct wf_watchdog *w = calloc(1, sizeof *w + n * sizeof *w->loops);
+    if (!w)
+        return NULL;
+    w->n = n;
+    w->stuck_ns = (wf_mono_ns)stuck_ms * 1000000;
+    for (unsigned i = 0; i < n; i++) {
+        w->loops[i].thread = threads[i];
+        w->loops[i].since = wf_clock_mono_ns();
+        wf_loop_metrics_init(&w->loops[i].metric, metrics, threads[i]->work->name);
+    }
+    pthread_condattr_t attr;
+    pthread_condattr_init(&attr);
+    pthread_condattr_setclock(&attr, CLOCK_MONOTONIC);
+    pthread_mutex_init(&w->lock, NULL);
+    pthread_cond_init(&w->wake, &attr);
+    pthread_condattr_destroy(&attr);
+    if (pthread_create(&w->thread, NULL, run, w) != 0) {
+        free(w);
+        return NULL;
+    }
+    return w;
+}
+
+void wf_watchdog_stop(struct wf_watchdog *w)
+{
+    if (!w)
+        return;
+    pthread_mutex_lock(&w->lock);
+    w->stop = true;
+    pthread_cond_signal(&w->wake);
+    pthread_mutex_unlock(&w->lock);
+    pthread_join(w->thread, NULL);
+    pthread_cond_destroy(&w->wake);
+    pthread_mutex_destroy(&w->lock);
+    free(w);
+}

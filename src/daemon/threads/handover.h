@@ -1,0 +1,53 @@
+// SPDX-License-Identifier: Apache-2.0
+// Offers a node's spool to other nodes, at the port that clients use and over connections of its own.
+// So it needs neither the consensus thread nor gossip. Only members are told or believed, whoever
+// answers at an address. One loop's thread.
+#ifndef WF_DAEMON_HANDOVER_H
+#define WF_DAEMON_HANDOVER_H
+
+#include "base/telemetry/log_limit.h"
+#include "gasp/gasp.h"
+#include "port/board.h"
+#include "state/state.h"
+#include "tls/identity.h"
+#include "tls/tls.h"
+
+enum { WF_HANDOVER_PEERS = 2 * WF_MEMBERS_MAX }; // each at its own and at a public address
+
+struct wf_handover_peer {
+    struct wf_handover *all;
+    char address[WF_ADDRESS_MAX + 1]; // "": the place is free
+    struct wf_gasp_way way;
+    struct wf_http_client *client;
+    struct wf_identity who; // while open
+    struct wf_seldom stranger, refused, doubted;
+    bool open, asking, closing, listed;
+    bool only_heard; // the offer under way has no items
+    unsigned dials;
+    int status;
+    const char *doubt; // why the answer is not believed; NULL: it is
+    uint64_t since;    // the loop's time of the last dial or request
+};
+
+// The owner embeds it as zeros, and sets the first seven.
+struct wf_handover {
+    uv_loop_t *loop;
+    struct wf_tls *tls; // from wf_tls_lenient()
+    struct wf_gasp *gasp;
+    struct wf_state_reader *reader;
+    struct wf_board *board;
+    uint64_t again_ms;   // between two dials
+    bool parked;         // nobody else sets the board's time
+    unsigned clients;    // that are not closed yet
+    uint64_t look_up_at; // when wf_handover_look_up() is due, in the loop's time
+    struct wf_handover_peer peers[WF_HANDOVER_PEERS];
+};
+
+// From now on it talks to these addresses. None closes all connections.
+void wf_handover_list(struct wf_handover *h, const char *const *addresses, size_t n);
+// Caches the IP addresses of these hosts, to dial them while DNS is down. Sets look_up_at.
+void wf_handover_look_up(struct wf_handover *h, const char *const *addresses, size_t n);
+// Call in each turn of the loop.
+void wf_handover_turn(struct wf_handover *h);
+
+#endif

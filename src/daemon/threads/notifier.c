@@ -1,0 +1,112 @@
+// SPDX-License-Identifier: Apache-2.0
+#include "daemon/threads/notifier.h"
+
+#include <errno.h>
+#include <string.h>
+#include <unistd.h>
+
+static void woken(void *ctx)
+{
+    wf_port_receive(&((struct wf_notifier *)ctx)->port);
+}
+
+static void turn(void *ctx)
+{
+    struct wf_notifier *n = ctx;
+    if (!n->drained)
+        wf_sender_turn(n->sender);
+    wf_port_send(&n->port);
+    if (n->drain_until && !n->drained &&
+        (wf_sender_idle(n->sender) || uv_now(&n->thread.loop) > n->drain_until)) {
+        n->drained = true;
+        wf_thread_done(&n->thread);
+    }
+    if (n->thread.begun == WF_STEP_CLOSE && n->port.under_way == 0) {
+        wf_sender_close(n->sender);
+        n->sender = NULL;
+        wf_thread_end(&n->thread);
+    }
+}
+
+static void beat(void *ctx, uint64_t count)
+{
+    struct wf_notifier *n = ctx;
+    (void)count;
+    if (!n->drained)
+        wf_sender_beat(n->sender);
+    if (n->sounder)
+        wf_sounder_beat(n->sounder);
+    wf_beacon_beat(n->beacon);
+}
+
+static void step(void *ctx, enum wf_ending step)
+{
+    struct wf_notifier *n = ctx;
+    if (n->sounder) {
+        wf_sounder_close(n->sounder);
+        wf_beacon_close(n->beacon);
+        n->sounder = NULL;
+        n->beacon = NULL;
+    }
+    if (step == WF_STEP_YIELD) {
+        wf_thread_done(&n->thread);
+    } else if (step == WF_STEP_DRAIN) {
+        n->drain_until = uv_now(&n->thread.loop) + WF_DRAIN_MS;
+        wf_sender_drain(n->sender);
+    } else {
+        n->drained = true;
+    }
+}
+
+static const struct wf_thread_work work = {.name = "notify",
+                                           .dispensable = true,
+                                           .woken = woken,
+                                           .turn = turn,
+                                           .beat = beat,
+                                           .step = step};
+
+// A file that cannot be read would fail every provider, also those that do not need it.
+static const char *readable_ca(const char *path)
+{
+    if (!path || access(path, R_OK) == 0)
+        return path;
+    wf_log(WF_LOG_ERROR, "pager.provider_ca cannot be read, and is left out", "path", path, "why",
+           strerror(errno), NULL);
+    return NULL;
+}
+
+int wf_notifier_open(struct wf_notifier *n, const struct wf_config *config, struct wf_hub *hub,
+                     const struct wf_state *state, const struct wf_pager_key *key,
+                     struct wf_metrics *metrics, struct wf_err *err)
+{
+    int rc = wf_thread_open(&n->thread, &work, n, err);
+    if (rc == WF_OK)
+        rc = wf_state_reader_open(&n->reader, state, err);
+    if (rc != WF_OK)
+        return rc;
+    struct wf_sender_options o = {.loop = &n->thread.loop,
+                                  .port = &n->port,
+                                  .reader = n->reader,
+                                  .metrics = metrics,
+                                  .node = config->node.name,
+                                  .key = key,
+                                  .public_url = config->pager.public_url,
+                                  .programs = config->pager.programs,
+                                  .ca = readable_ca(config->pager.provider_ca)};
+    const char *url = config->pager.heartbeat_url;
+    if (wf_port_open(&n->port, hub, wf_thread_wake, &n->thread) != WF_OK ||
+        !(n->sender = wf_sender_new(&o)) ||
+        !(n->sounder = wf_sounder_new(&o, config->pager.provider_probe_seconds)) ||
+        (url && !(n->beacon = wf_beacon_new(&o, url, config->node.region,
+                                            config->pager.heartbeat_seconds))))
+        return wf_fail(err, WF_RESOURCE_EXHAUSTED, "out of memory");
+    n->port.sends_pages = true;
+    return WF_OK;
+}
+
+void wf_notifier_close(struct wf_notifier *n)
+{
+    wf_state_reader_close(n->reader);
+    wf_thread_close(&n->thread);
+    wf_port_close(&n->port);
+}

@@ -1,0 +1,176 @@
+// SPDX-License-Identifier: Apache-2.0
+#include "daemon/threads/press.h"
+
+#include <stdio.h>
+#include <string.h>
+
+#include "base/telemetry/log.h"
+#include "site/render.h"
+#include "state/site/site_reading.h"
+
+enum { RENEW_MS = 60000, RETRY_MS = 1000, REST = 4 };
+
+// --- editions ------------------------------------------------------------------------------------
+
+// A node that is out of touch vouches only for itself, and for the time when it last was in touch.
+static void add_own_view(const struct wf_press *p, const struct wf_view *view,
+                         struct wf_site_facts *f)
+{
+    int64_t age = wf_board_age_ms(p->port.board);
+    f->now = wf_board_time(p->port.board);
+    if (age >= 0)
+        f->as_of = f->now - age;
+    for (size_t i = 0; i < f->n_regions && !view->ready; i++)
+        f->regions[i].answers = strcmp(f->regions[i].name, p->config->node.region) == 0;
+}
+
+// After a failure the last edition stays. It will confess its age.
+static bool render(struct wf_press *p, const struct wf_view *view)
+{
+    struct wf_err err = {.msg = "out of memory"};
+    struct wf_edition *e = NULL;
+    struct wf_site_facts f;
+    int rc = wf_state_site(p->reader, &f, &err);
+    if (rc == WF_OK && f.site) {
+        add_own_view(p, view, &f);
+        e = wf_site_render(&f);
+    }
+    if (rc != WF_OK || (f.site && !e)) {
+        wf_log(WF_LOG_WARN, "the status site was not renewed", "why", err.msg, NULL);
+        return false;
+    }
+    snprintf(p->program, sizeof p->program, "%s", f.site ? f.site->publish : "");
+    p->within_ms = f.site ? wf_site_within_ms(f.site) : 0;
+    wf_stand_put(&p->stand, e);
+    return true;
+}
+
+// A flood of posts gets at most a fifth of this thread's time.
+static void renew(struct wf_press *p, const struct wf_view *view, uint64_t now)
+{
+    uint64_t applied = p->port.board->applied;
+    if (view->fenced || now < p->rest_until || (applied == p->applied && now < p->render_at))
+        return;
+    uint64_t version = wf_state_site_version(p->reader);
+    p->applied = applied;
+    if (version == p->version && now < p->render_at)
+        return;
+    wf_mono_ns began = wf_clock_mono_ns();
+    bool done = render(p, view);
+    uint64_t took = (wf_clock_mono_ns() - began) / 1000000;
+    p->version = done ? version : p->version;
+    p->rest_until = now + took + (done ? REST * took : WF_SITE_FRESH_MS);
+    p->render_at = now + WF_SITE_FRESH_MS;
+}
+
+// --- the second home -----------------------------------------------------------------------------
+
+static void on_reported(struct wf_ask *ask)
+{
+    wf_ask_free(ask); // if it is lost, the next copy is reported
+}
+
+static void report(struct wf_press *p, const char *failure, uint64_t now)
+{
+    Wf__PublishedCommand said = WF__PUBLISHED_COMMAND__INIT;
+    uint64_t usual = p->within_ms / 5 < RENEW_MS ? (uint64_t)p->within_ms / 5 : RENEW_MS;
+    uint64_t retry = (uint64_t)RETRY_MS << (p->failures < 6 ? p->failures : 6);
+    struct wf_command c;
+    if (*failure && p->failures == 0)
+        wf_log(WF_LOG_WARN, "the status site was not copied to its second home", "why", failure,
+               NULL);
+    p->failures = *failure ? p->failures + 1 : 0;
+    p->publish_at = now + (*failure && retry < usual ? retry : usual);
+    said.failure = failure;
+    wf_command_by_node(&c, p->config->node.name, "", WF__COMMAND__REQUEST_PUBLISHED, &said);
+    (void)wf_port_ask(&p->port, wf_ask_command(&c, on_reported, NULL));
+}
+
+static void publish(struct wf_press *p, const struct wf_view *view, uint64_t now)
+{
+    const char *failure;
+    bool leads = view->leading && view->ready && *p->program;
+    if (!leads) {
+        wf_publisher_forget(&p->publisher); // another node writes there meanwhile
+        p->sent = 0;
+        return;
+    }
+    if (wf_publisher_ended(&p->publisher, &failure))
+        report(p, failure, now);
+    if (p->publisher.running || (p->sent == p->version && now < p->publish_at))
+        return;
+    struct wf_edition *e = wf_stand_take(&p->stand);
+    p->sent = p->version;
+    if (e)
+        wf_publisher_start(&p->publisher, e, p->program);
+}
+
+// --- the thread ----------------------------------------------------------------------------------
+
+static void beat(void *ctx, uint64_t count)
+{
+    struct wf_press *p = ctx;
+    struct wf_view view;
+    (void)count;
+    if (p->thread.begun >= WF_STEP_DRAIN)
+        return;
+    wf_board_view(p->port.board, &view);
+    if (view.ready != p->ready)
+        p->render_at = 0;
+    p->ready = view.ready;
+    renew(p, &view, uv_now(&p->thread.loop));
+    publish(p, &view, uv_now(&p->thread.loop));
+}
+
+static void woken(void *ctx)
+{
+    wf_port_receive(&((struct wf_press *)ctx)->port);
+}
+
+static void turn(void *ctx)
+{
+    struct wf_press *p = ctx;
+    wf_port_send(&p->port);
+    if (!p->closed && p->thread.begun == WF_STEP_CLOSE && p->port.under_way == 0) {
+        p->closed = true;
+        wf_publisher_close(&p->publisher);
+        wf_thread_end(&p->thread);
+    }
+}
+
+static void step(void *ctx, enum wf_ending step)
+{
+    if (step != WF_STEP_CLOSE)
+        wf_thread_done(&((struct wf_press *)ctx)->thread);
+}
+
+static const struct wf_thread_work work = {
+    .name = "site", .dispensable = true, .woken = woken, .turn = turn, .beat = beat, .step = step};
+
+int wf_press_open(struct wf_press *p, const struct wf_config *config, struct wf_hub *hub,
+                  const struct wf_state *state, struct wf_err *err)
+{
+    struct wf_view view = {.ready = false};
+    int rc = wf_thread_open(&p->thread, &work, p, err);
+    if (rc == WF_OK)
+        rc = wf_state_reader_open(&p->reader, state, err);
+    if (rc != WF_OK)
+        return rc;
+    if (wf_port_open(&p->port, hub, wf_thread_wake, &p->thread) != WF_OK)
+        return wf_fail(err, WF_RESOURCE_EXHAUSTED, "out of memory");
+    p->config = config;
+    p->publisher.programs = config->pager.programs;
+    p->publisher.data_dir = config->data_dir;
+    wf_board_view(p->port.board, &view);
+    if (!view.fenced)
+        render(p, &view); // the first request finds the site
+    return WF_OK;
+}
+
+void wf_press_close(struct wf_press *p)
+{
+    wf_stand_put(&p->stand, NULL);
+    wf_state_reader_close(p->reader);
+    wf_thread_close(&p->thread);
+    wf_port_close(&p->port);
+}

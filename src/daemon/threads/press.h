@@ -1,0 +1,39 @@
+// SPDX-License-Identifier: Apache-2.0
+// The thread that makes the status site: after each bulletin, and every few seconds so that pages can
+// say their age. It needs only this node's state. On the leader it has the site copied to its second
+// home. The main thread opens it. Then it runs on its own thread.
+#ifndef WF_DAEMON_PRESS_H
+#define WF_DAEMON_PRESS_H
+
+#include "daemon/runtime/config.h"
+#include "daemon/runtime/thread.h"
+#include "daemon/threads/publisher.h"
+#include "port/port.h"
+#include "state/state.h"
+
+// The owner embeds it, with zeros.
+struct wf_press {
+    struct wf_stand stand; // the fronts read it
+    struct wf_thread thread;
+    struct wf_port port;
+    struct wf_state_reader *reader;
+    const struct wf_config *config;
+    bool closed, ready;             // ready: the node was, at the last beat
+    uint64_t applied, version;      // at the last look
+    uint64_t render_at, rest_until; // the loop's time
+
+    struct wf_publisher publisher;
+    char program[WF_NAME_MAX + 1]; // "": the site has no second home
+    int64_t within_ms;
+    uint64_t sent;       // the version that was last given to the publisher
+    uint64_t publish_at; // the loop's time, if that is still the version
+    unsigned failures;   // in a row
+};
+
+// Everything must outlive the press. After a failure the process has to end.
+int wf_press_open(struct wf_press *p, const struct wf_config *config, struct wf_hub *hub,
+                  const struct wf_state *state, struct wf_err *err);
+// Call after the thread has ended.
+void wf_press_close(struct wf_press *p);
+
+#endif

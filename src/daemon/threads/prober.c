@@ -1,0 +1,95 @@
+// SPDX-License-Identifier: Apache-2.0
+#include "daemon/threads/prober.h"
+
+#include <string.h>
+
+#include "daemon/threads/lifeboat.h"
+#include "port/hub.h"
+
+static void woken(void *ctx)
+{
+    wf_port_receive(&((struct wf_prober *)ctx)->port);
+}
+
+// Notes wait for the next beat.
+static void on_note(void *ctx)
+{
+    (void)ctx;
+}
+
+static void turn(void *ctx)
+{
+    struct wf_prober *p = ctx;
+    wf_port_send(&p->port);
+    if (p->lookout && p->thread.begun == WF_STEP_CLOSE && p->port.under_way == 0) {
+        wf_lookout_close(p->lookout);
+        p->lookout = NULL;
+        wf_checker_close(p->checker);
+        wf_thread_end(&p->thread);
+    }
+}
+
+static void beat(void *ctx, uint64_t count)
+{
+    struct wf_prober *p = ctx;
+    (void)count;
+    if (p->thread.begun < WF_STEP_DRAIN)
+        wf_lookout_beat(p->lookout, (int64_t)uv_now(&p->thread.loop) + 1);
+}
+
+// Nothing has to be completed: the next leader counts the votes by itself.
+static void step(void *ctx, enum wf_ending step)
+{
+    if (step != WF_STEP_CLOSE)
+        wf_thread_done(&((struct wf_prober *)ctx)->thread);
+}
+
+static const struct wf_thread_work work = {
+    .name = "probe", .dispensable = true, .woken = woken, .turn = turn, .beat = beat, .step = step};
+
+static bool is_loopback(const char *address)
+{
+    return strncmp(address, "127.", 4) == 0 || strncmp(address, "[::1]:", 6) == 0 ||
+           strncmp(address, "localhost:", 10) == 0;
+}
+
+static void strand(void *lifeboat, const char *service, const Wf__Signal *s, bool resolve)
+{
+    wf_lifeboat_signal(lifeboat, service, s, resolve);
+}
+
+int wf_prober_open(struct wf_prober *p, const struct wf_config *config, struct wf_hub *hub,
+                   const struct wf_state *state, struct wf_metrics *metrics, struct wf_err *err)
+{
+    struct wf_checker_options reach = {.ca = config->probes.ca,
+                                       .allow = config->probes.allow,
+                                       .deny = config->probes.deny,
+                                       .loopback = is_loopback(config->advertise)};
+    int rc = wf_thread_open(&p->thread, &work, p, err);
+    if (rc == WF_OK)
+        rc = wf_state_reader_open(&p->reader, state, err);
+    if (rc != WF_OK)
+        return rc;
+    p->checker = wf_checker_new(&p->thread.loop, &reach);
+    struct wf_lookout_options o = {.port = &p->port,
+                                   .reader = p->reader,
+                                   .checker = p->checker,
+                                   .glance = &p->glance,
+                                   .metrics = metrics,
+                                   .node = config->node.name,
+                                   .dir = config->data_dir,
+                                   .stranded = strand,
+                                   .ctx = p->lifeboat};
+    if (!p->checker || wf_port_open(&p->port, hub, wf_thread_wake, &p->thread) != WF_OK ||
+        !(p->lookout = wf_lookout_new(&o)))
+        return wf_fail(err, WF_RESOURCE_EXHAUSTED, "out of memory");
+    wf_grapevine_listen(hub->grapevine, WF_TOPIC_PROBES, on_note, NULL);
+    return WF_OK;
+}
+
+void wf_prober_close(struct wf_prober *p)
+{
+    wf_state_reader_close(p->reader);
+    wf_thread_close(&p->thread);
+    wf_port_close(&p->port);
+}

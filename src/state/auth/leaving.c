@@ -1,0 +1,135 @@
+// SPDX-License-Identifier: Apache-2.0
+#include "state/auth/leaving.h"
+
+#include <string.h>
+
+#include "state/core/rows.h"
+#include "state/core/things.h"
+
+enum { SHOWN = 5, LINES = 8 };
+
+struct line {
+    const char *text;
+    int n;
+};
+
+static void add(struct wf_op *op, struct line *l, const char *name)
+{
+    if (l->n++ < SHOWN)
+        l->text = wf_arena_printf(op->arena, "%s%s%s", l->text, l->n > 1 ? ", " : ": ", name);
+}
+
+static void say(struct wf_op *op, const struct line *l, Wf__RevokeRoleResponse *answer)
+{
+    if (l->n > 0)
+        answer->left[answer->n_left++] =
+            l->n <= SHOWN ? l->text
+                          : wf_arena_printf(op->arena, "%s and %d more", l->text, l->n - SHOWN);
+}
+
+static void say_rows(struct wf_op *op, const char *what, sqlite3_stmt *q,
+                     Wf__RevokeRoleResponse *answer)
+{
+    struct line l = {what, 0};
+
+    while (wf_db_next(&op->s->db, q))
+        add(op, &l, wf_db_text(q, 0));
+    say(op, &l, answer);
+}
+
+// Each is the first key that is looked at, or NULL if all are. ?2 is WF_SCAN_DOCS, and ?3 WF_SCAN_ROWS.
+#define INCIDENTS "(SELECT id FROM incidents WHERE state <> 4 ORDER BY id DESC LIMIT 1 OFFSET ?2)"
+#define OWED      "(SELECT incident FROM postmortems WHERE state = 1 ORDER BY 1 DESC LIMIT 1 OFFSET ?2)"
+#define TASKS                                                                                      \
+    "(SELECT incident FROM tasks INDEXED BY tasks_open WHERE closed = 0"                           \
+    " ORDER BY 1 DESC LIMIT 1 OFFSET ?3)"
+#define ACTIONS "(SELECT id FROM actions ORDER BY id DESC LIMIT 1 OFFSET ?3)"
+
+// The queries of documents look for the name first, which saves unpacking most.
+static void say_roles(struct wf_op *op, const char *user, Wf__RevokeRoleResponse *answer)
+{
+    struct wf_db *db = &op->s->db;
+    struct line held = {"holds a role in", 0}, offered = {"has made or got an offer in", 0};
+    sqlite3_stmt *q =
+        wf_db_query(db,
+                    "SELECT doc, 'INC-' || id FROM incidents WHERE state <> 4 AND instr(doc, ?1)"
+                    " AND id >= coalesce(" INCIDENTS ", 0) ORDER BY id",
+                    "bi", user, strlen(user), (int64_t)WF_SCAN_DOCS);
+
+    while (wf_db_next(db, q)) {
+        struct wf_arena_mark mark = wf_arena_here(op->arena);
+        const Wf__Incident *inc = wf_row_doc(db, op->arena, &wf__incident__descriptor, q);
+        bool holds = false, offers = false;
+        for (size_t i = 0; inc && i < inc->n_roles; i++) {
+            const Wf__RoleOffer *o = inc->roles[i]->offer;
+            holds |= strcmp(inc->roles[i]->holder, user) == 0;
+            offers |= o && (strcmp(o->by, user) == 0 || strcmp(o->to, user) == 0);
+        }
+        wf_arena_back(op->arena, mark);
+        if (holds)
+            add(op, &held, wf_db_text(q, 1));
+        if (offers)
+            add(op, &offered, wf_db_text(q, 1));
+    }
+    say(op, &held, answer);
+    say(op, &offered, answer);
+}
+
+static void say_postmortems(struct wf_op *op, const char *user, Wf__RevokeRoleResponse *answer)
+{
+    struct wf_db *db = &op->s->db;
+    struct line l = {"owes the post-mortem of", 0};
+    sqlite3_stmt *q = wf_db_query(
+        db,
+        "SELECT doc, 'INC-' || incident FROM postmortems WHERE state = 1 AND instr(doc, ?1)"
+        " AND incident >= coalesce(" OWED ", 0) ORDER BY incident",
+        "bi", user, strlen(user), (int64_t)WF_SCAN_DOCS);
+
+    while (wf_db_next(db, q)) {
+        struct wf_arena_mark mark = wf_arena_here(op->arena);
+        const Wf__Postmortem *p = wf_row_doc(db, op->arena, &wf__postmortem__descriptor, q);
+        bool owes = p && strcmp(p->owner, user) == 0;
+        wf_arena_back(op->arena, mark);
+        if (owes)
+            add(op, &l, wf_db_text(q, 1));
+    }
+    say(op, &l, answer);
+}
+
+void wf_leaving_tell(struct wf_op *op, const char *user, Wf__RevokeRoleResponse *answer)
+{
+    struct wf_db *db = &op->s->db;
+    const int64_t docs = WF_SCAN_DOCS, rows = WF_SCAN_ROWS;
+    const char *naming = wf_things_naming(op, user);
+
+    answer->left = wf_arena_calloc(op->arena, LINES, sizeof *answer->left);
+    if (*naming)
+        answer->left[answer->n_left++] =
+            wf_arena_printf(op->arena, "manages, or is named by: %s", naming);
+    say_rows(op, "has overrides in",
+             wf_db_query(db,
+                         "SELECT DISTINCT schedule FROM overrides WHERE user = ? AND ends_at > ?"
+                         " ORDER BY 1",
+                         "si", user, op->time),
+             answer);
+    say_roles(op, user, answer);
+    say_rows(op, "has open tasks in",
+             wf_db_query(db,
+                         "SELECT 'INC-' || incident FROM tasks INDEXED BY tasks_open WHERE closed "
+                         "= 0 AND owner = ?1 AND incident >= coalesce(" TASKS ", 0)"
+                         " GROUP BY incident ORDER BY incident",
+                         "sii", user, docs, rows),
+             answer);
+    say_postmortems(op, user, answer);
+    say_rows(op, "has open actions of",
+             wf_db_query(db,
+                         "SELECT 'INC-' || (id / 1000) FROM actions WHERE state <= 1 AND owner = ?1"
+                         " AND id >= coalesce(" ACTIONS ", 0)"
+                         " GROUP BY id / 1000 ORDER BY id / 1000",
+                         "sii", user, docs, rows),
+             answer);
+    if (wf_db_int(db, 0, "SELECT coalesce(" INCIDENTS ", " OWED ", " TASKS ", " ACTIONS ")", "sii",
+                  user, docs, rows))
+        answer->left[answer->n_left++] =
+            "may have more in older incidents: there are too many to look through";
+}

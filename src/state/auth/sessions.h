@@ -1,0 +1,30 @@
+// SPDX-License-Identifier: Apache-2.0
+// Sessions of browsers. A session is a token (state/auth/tokens.h), and all rules of tokens hold for it
+// (decision 0105). What is its own:
+//
+// - A link is a session that no browser has opened yet. Opening it replaces the link's secret with
+//   the cookie's, so it works once.
+// - A session has the scopes of the token it was made with. It does not outlive that token, or the
+//   certificate it was made with, or the role of the admin who made its link.
+// - An owner has at most WF_SESSIONS_OF_ONE_MAX. One more ends the one that was used least lately:
+//   nobody is locked out by browsers they have forgotten. A caller with fewer rights than the owner
+//   ends only what they have made.
+// - A session that has ended is in no list.
+#ifndef WF_STATE_SESSIONS_H
+#define WF_STATE_SESSIONS_H
+
+#include "state/core/machine.h"
+
+void wf_login_create(struct wf_op *op, const Wf__CreateSessionCommand *c);
+void wf_login_open(struct wf_op *op, const Wf__OpenSessionCommand *c);
+void wf_login_by_oidc(struct wf_op *op, const Wf__OidcSessionCommand *c);
+void wf_logins_revoke(struct wf_op *op, const Wf__RevokeSessionsRequest *r);
+void wf_login_end(struct wf_op *op, const Wf__LogOutRequest *r);
+
+// Ends the sessions that the OpenID Connect provider has vouched for.
+void wf_logins_revoke_oidc(struct wf_op *op);
+
+int wf_query_sessions(struct wf_state_reader *r, const Wf__ListSessionsRequest *q,
+                      ProtobufCMessage **out, struct wf_err *err);
+
+#endif

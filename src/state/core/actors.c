@@ -1,0 +1,125 @@
+// SPDX-License-Identifier: Apache-2.0
+#include "state/core/actors.h"
+
+#include <string.h>
+
+#include "base/limits.h"
+#include "base/text/name.h"
+#include "proto/names.h"
+#include "state/core/methods.h"
+#include "state/core/refuse.h"
+
+const Wf__Actor wf_the_pager = {.base = PROTOBUF_C_MESSAGE_INIT(&wf__actor__descriptor),
+                                .name = "watchfire",
+                                .kind = WF__ACTOR_KIND__NODE};
+
+static bool need_person(struct wf_op *op, const char *field, const char *name,
+                        struct wf_user_row *u)
+{
+    if (!wf_user_find(&op->s->db, name, u))
+        return wf_refuse_at(op, WF_NOT_FOUND, WF_WHY_UNKNOWN_USER, field, 0,
+                            "there is no user \"%s\": an admin adds one with watchfire user set",
+                            wf_arena_cut(op->arena, name, WF_USER_NAME_MAX));
+    return u->kind == WF__ACTOR_KIND__USER ||
+           wf_refuse_field(op, WF_WHY_NOT_A_PERSON, field, 0, "%s is a program: name a person",
+                           name);
+}
+
+bool wf_user_find(struct wf_db *db, const char *name, struct wf_user_row *out)
+{
+    memset(out, 0, sizeof *out);
+    sqlite3_stmt *q = wf_db_query(
+        db, "SELECT name, kind, role, display_name, written, written_at FROM users WHERE name = ?",
+        "s", name);
+    if (!wf_db_next(db, q))
+        return false;
+    strncpy(out->name, wf_db_text(q, 0), sizeof out->name - 1);
+    out->kind = sqlite3_column_int(q, 1);
+    out->role = sqlite3_column_int(q, 2);
+    strncpy(out->display_name, wf_db_text(q, 3), sizeof out->display_name - 1);
+    out->written = sqlite3_column_int64(q, 4);
+    out->written_at = sqlite3_column_int64(q, 5);
+    wf_db_done(q);
+    return true;
+}
+
+const char *wf_display_name(struct wf_op *op, const char *name)
+{
+    struct wf_user_row u;
+
+    if (name[0] == '\0' || !wf_user_find(&op->s->db, name, &u) || u.display_name[0] == '\0')
+        return name;
+    return wf_arena_text(op->arena, u.display_name);
+}
+
+bool wf_as_admin(struct wf_op *op)
+{
+    if (op->actor->kind == WF__ACTOR_KIND__NODE || op->actor->role != WF__ROLE__ADMIN)
+        return false;
+    op->display = wf_arena_printf(op->arena, "%s (admin)", op->display);
+    op->by_admin = true;
+    return true;
+}
+
+bool wf_need_user_name(struct wf_op *op, const char *field, const char *name)
+{
+    if (!wf_need_text(op, field, name, 1, WF_USER_NAME_MAX))
+        return false;
+    return wf_name_ok(name) ||
+           wf_refuse_field(op, WF_WHY_BAD_NAME, field, 0, "%s is no name: " WF_NAME_RULE, field);
+}
+
+bool wf_need_person(struct wf_op *op, const char *field, const char *name)
+{
+    struct wf_user_row u;
+
+    return need_person(op, field, name, &u);
+}
+
+int wf_role_to_hold(const struct wf_op *op, int incident_role)
+{
+    return incident_role == WF__INCIDENT_ROLE__COMMANDER ? op->s->meta.command_role
+                                                         : WF__ROLE__RESPONDER;
+}
+
+bool wf_need_recipient(struct wf_op *op, const char *field, const char *name, int incident_role)
+{
+    struct wf_user_row u;
+
+    if (!need_person(op, field, name, &u))
+        return false;
+    int least = wf_role_to_hold(op, incident_role);
+    if (wf_role_suffices(u.role, least))
+        return true;
+    return wf_refuse_at(op, WF_FAILED_PRECONDITION, WF_WHY_RECIPIENT_ROLE, field, 0,
+                        "%s has role %s, holding this needs %s: an admin gives it with watchfire "
+                        "user set",
+                        name, wf_enum_name(&wf__role__descriptor, u.role),
+                        wf_enum_name(&wf__role__descriptor, least));
+}
+
+bool wf_is(const struct wf_op *op, const char *user)
+{
+    return op->actor->kind == WF__ACTOR_KIND__USER && user[0] != '\0' &&
+           strcmp(op->actor->name, user) == 0;
+}
+
+void wf_choose(struct wf_arena *a, struct wf_chosen *c, const char *const *users, size_t n,
+               const char *why)
+{
+    if (n == 0 && !c->lacks)
+        c->lacks = wf_arena_printf(a, "nobody is %s", why);
+    for (size_t i = 0; i < n; i++) {
+        size_t k = 0;
+        while (k < c->n && strcmp(c->user[k], users[i]) != 0)
+            k++;
+        if (k == WF_PAGED_MAX) {
+            c->lacks = wf_arena_printf(a, "only the first %d people are paged", WF_PAGED_MAX);
+            return;
+        }
+        if (k == c->n) {
+            c->user[k] = users[i];
+            c->why[c->n++] = why;
+        }
+    }
+}

@@ -1,0 +1,58 @@
+// SPDX-License-Identifier: Apache-2.0
+// Looks up the caller and the users that a command names. Changes of users are in state/auth/access.h.
+#ifndef WF_STATE_ACTORS_H
+#define WF_STATE_ACTORS_H
+
+#include "state/core/machine.h"
+
+struct wf_user_row {
+    char name[64];
+    char display_name[121];
+    int kind;
+    int role;
+    int64_t written; // bytes of events counted at written_at: state/core/allowance.h
+    wf_unix_ms written_at;
+};
+
+// The actor of what the pager does by itself.
+extern const Wf__Actor wf_the_pager;
+
+// Finds the user with that name. False if there is none.
+bool wf_user_find(struct wf_db *db, const char *name, struct wf_user_row *out);
+
+// Returns a user's name for announcements: the display name if set, else the name; "" for "". In
+// the arena.
+const char *wf_display_name(struct wf_op *op, const char *name);
+
+// True if the caller is an admin, who may act for anybody. Marks the record accordingly
+// (op->by_admin and op->display), so call it last, when the caller has no right of their own.
+bool wf_as_admin(struct wf_op *op);
+
+// Checks a user name as in certificates, such as "ricardo": 1 to 63 lower-case letters, digits,
+// "-", "_", ".".
+bool wf_need_user_name(struct wf_op *op, const char *field, const char *name);
+
+// Checks that a user with that name exists and is a person. Refuses: UNKNOWN_USER, NOT_A_PERSON.
+bool wf_need_person(struct wf_op *op, const char *field, const char *name);
+
+// Returns the least role that a user needs to hold a role of an incident.
+int wf_role_to_hold(const struct wf_op *op, int incident_role);
+
+// Like wf_may_hold(), but refuses: UNKNOWN_USER, NOT_A_PERSON, RECIPIENT_ROLE.
+bool wf_need_recipient(struct wf_op *op, const char *field, const char *name, int incident_role);
+
+// True if the caller is that user.
+bool wf_is(const struct wf_op *op, const char *user);
+
+// People, each once, with the reason why they are meant. Begins as {0}.
+struct wf_chosen {
+    size_t n;
+    const char *user[WF_PAGED_MAX], *why[WF_PAGED_MAX];
+    const char *lacks; // the first reason why somebody is missing, or NULL
+};
+
+// Adds people who are meant for one reason, such as "in team runtime".
+void wf_choose(struct wf_arena *a, struct wf_chosen *c, const char *const *users, size_t n,
+               const char *why);
+
+#endif

@@ -1,0 +1,163 @@
+// SPDX-License-Identifier: Apache-2.0
+#include "state/core/allowance.h"
+
+#include <stdio.h>
+#include <string.h>
+
+#include "base/limits.h"
+#include "state/core/refuse.h"
+#include "state/core/rows.h"
+
+static const wf_unix_ms day = 24 * 3600 * 1000;
+// An event of n bytes counts as STEP bytes with a probability of n / STEP, and otherwise as
+// nothing. Over a day the sum is the same, but only one write in fifty changes the user's row. A hash
+// decides, which is the same on every node. Who knows the state can dodge that, so viewers are counted exactly.
+enum { STEP = 16 * 1024 };
+enum { GRACE = 1024 * 1024 }; // beyond the allowance, for commands that end something
+
+static int64_t of_a_day(int role)
+{
+    return role == WF__ROLE__VIEWER ? WF_DAY_BYTES_VIEWER : WF_DAY_BYTES;
+}
+
+wf_unix_ms wf_allowance_back(const struct wf_user_row *u)
+{
+    int64_t most = of_a_day(u->role), over = u->written - most;
+
+    return over < 0 ? 0 : u->written_at + (over + 1) * day / most + 1;
+}
+
+// The marks of a role's account: its bytes, and when they were counted.
+static const char *part_of(int role, bool time, char out[16])
+{
+    snprintf(out, 16, "%d%s", role, time ? " at" : "");
+    return out;
+}
+
+struct wf_user_row wf_allowance_of_lesser(struct wf_db *db, const char *owner, int role)
+{
+    struct wf_user_row u = {.role = role};
+    char part[16];
+
+    u.written = wf_mark(db, WF_MARK_WRITTEN, owner, part_of(u.role, false, part));
+    u.written_at = wf_mark(db, WF_MARK_WRITTEN, owner, part_of(u.role, true, part));
+    return u;
+}
+
+static bool ends_something(int command_case)
+{
+    const ProtobufCFieldDescriptor *f =
+        protobuf_c_message_descriptor_get_field(&wf__command__descriptor, (unsigned)command_case);
+
+    return command_case == WF__COMMAND__REQUEST_REVOKE_TOKEN ||
+           command_case == WF__COMMAND__REQUEST_REVOKE_SESSIONS ||
+           command_case == WF__COMMAND__REQUEST_LOG_OUT ||
+           command_case == WF__COMMAND__REQUEST_ACKNOWLEDGE_ALERT ||
+           command_case == WF__COMMAND__REQUEST_RESOLVE_ALERT ||
+           (f && strncmp(f->name, "delete_", 7) == 0);
+}
+
+int64_t wf_allowance_grace(int command_case)
+{
+    return ends_something(command_case) ? GRACE : 0;
+}
+
+int wf_check_allowance(const struct wf_principal *who, int command_case, wf_unix_ms now,
+                       struct wf_err *err)
+{
+    wf_unix_ms wait = who->held_until - now;
+
+    if (wait <= 0 || who->role == WF__ROLE__ADMIN ||
+        wait < wf_allowance_grace(command_case) * day / of_a_day(who->role))
+        return WF_OK;
+    return wf_fail_reason(
+        err, WF_RESOURCE_EXHAUSTED, WF_WHY_DAY_WRITTEN,
+        "%s%s has written as much as one user may in a day: nothing was done; stop "
+        "what writes so much, and try again in %lld s. An admin ends the wait with "
+        "watchfire user set",
+        who->lesser ? "with tokens of fewer rights, " : "", who->name,
+        (long long)(wait + 999) / 1000);
+}
+
+bool wf_need_allowance(struct wf_op *op)
+{
+    struct wf_err why;
+
+    return wf_check_allowance(op->who, (int)op->cmd->request_case, op->time, &why) == WF_OK ||
+           wf_refuse_err(op, &why);
+}
+
+static void store(struct wf_op *op, const char *name, const struct wf_user_row *u, bool lesser)
+{
+    struct wf_db *db = &op->s->db;
+    char part[16];
+
+    if (!lesser) {
+        wf_db_run(db, "UPDATE users SET written = ?, written_at = ? WHERE name = ?", "iis",
+                  u->written, u->written_at, name);
+        return;
+    }
+    wf_mark_set(db, WF_MARK_WRITTEN, name, part_of(u->role, false, part), u->written);
+    wf_mark_set(db, WF_MARK_WRITTEN, name, part_of(u->role, true, part), u->written_at);
+}
+
+// lesser: the role of such a token, or 0.
+static void charge(struct wf_op *op, const char *name, int lesser, size_t bytes)
+{
+    struct wf_user_row u;
+
+    if (!wf_user_find(&op->s->db, name, &u) || (lesser ? lesser : u.role) == WF__ROLE__ADMIN)
+        return;
+    if (lesser)
+        u = wf_allowance_of_lesser(&op->s->db, name, lesser);
+    wf_unix_ms since = op->time - u.written_at;
+    // At most twice the allowance is used up, and three days refill that.
+    since = since < 0 ? 0 : since < 3 * day ? since : 3 * day;
+    int64_t left = u.written - since * of_a_day(u.role) / day;
+    u.written = (left > 0 ? left : 0) + (int64_t)bytes;
+    u.written_at = op->time;
+    store(op, name, &u, lesser);
+    if (wf_allowance_back(&u) != 0)
+        op->s->access++; // forces a new lookup of callers
+}
+
+static void spend(struct wf_op *op, size_t len, size_t random)
+{
+    const Wf__Actor *by = op->actor;
+    size_t bytes = by->role == WF__ROLE__VIEWER ? len : (len + random % STEP) / STEP * STEP;
+    bool lesser = op->who && op->who->lesser && by == &op->self;
+
+    if (bytes > 0 && by->role != WF__ROLE__ADMIN && by->role != WF__ROLE__UNSPECIFIED &&
+        by->kind != WF__ACTOR_KIND__NODE)
+        charge(op, by->name, lesser ? op->who->role : 0, bytes);
+}
+
+void wf_allowance_spend(struct wf_op *op, size_t len)
+{
+    const uint8_t *hash = op->s->meta.head;
+
+    op->spent += len;
+    spend(op, len, (size_t)(hash[0] << 8 | hash[1]));
+}
+
+// The head may have stayed as it was. The digest is of the entry before, and the place of the result tells the
+// command from others of its entry.
+void wf_allowance_spend_rest(struct wf_op *op, size_t len)
+{
+    const Wf__Caller *c = op->cmd->caller;
+    uint32_t h;
+
+    memcpy(&h, op->s->meta.digest, sizeof h);
+    if (!op->who && c && c->token != 0)
+        charge(op, c->payer, (int)c->lesser, len);
+    else if (len > op->spent)
+        spend(op, len - op->spent, (h ^ (uint32_t)op->s->results.len) * 2654435761u >> 8);
+}
+
+void wf_allowance_set_back(struct wf_op *op, int64_t by)
+{
+    wf_db_run(&op->s->db, "UPDATE users SET written_at = written_at - ? WHERE written_at > ?", "ii",
+              by, op->time);
+    wf_db_run(&op->s->db, "UPDATE marks SET n = n - ? WHERE kind = ? AND n > ?", "iii", by,
+              (int64_t)WF_MARK_WRITTEN, op->time);
+}

@@ -1,0 +1,104 @@
+// SPDX-License-Identifier: Apache-2.0
+// What falls due: one table (at, kind, id), and for each kind a function that is called when the
+// time has come.
+//
+// Decided here:
+// - A tick settles what is due at its time, in the order of times, kinds and ids, WF_DUE_STEP rows
+//   at most. A row that takes long counts as several (op->work).
+//   What is left is due still, and the next tick goes on.
+// - Rows that have piled up go into a backlog, where services and kinds take turns. A tick settles as many of
+//   these again. So one service's storm holds up no other's step (decision 0148).
+// - A row is gone when its function is called. Where more is to come, the function sets a new one.
+// - Time that is set back leaves each row as much time as it had.
+#ifndef WF_STATE_DUE_H
+#define WF_STATE_DUE_H
+
+#include "state/core/machine.h"
+
+// The numbers stand in the table: a new kind gets a new one, and its function in due.c.
+enum wf_due {
+    WF_DUE_ROLES = 1,      // an incident's offer lapses, or a claim holds
+    WF_DUE_ACCESS = 2,     // an incident's claims are looked at, since somebody has lost access
+    WF_DUE_SHIFTS = 3,     // a schedule's shifts are to reach a day further
+    WF_DUE_ROSTER = 4,     // somebody in a schedule has got or lost access
+    WF_DUE_HEARTBEAT = 5,  // a heartbeat is missing
+    WF_DUE_CODE = 6,       // a contact was not verified in time
+    WF_DUE_ANSWER = 7,     // more alerts of a page get its answer
+    WF_DUE_ALERTS = 8,     // the alerts of a service or a person are to be looked at
+    WF_DUE_ALERT = 9,      // an alert's next step, rule or end
+    WF_DUE_PAGE = 10,      // an attempt or a pause is over
+    WF_DUE_MEMBER = 15,    // a member has been unwell for a while
+    WF_DUE_PING = 20,      // a heartbeat's ping is expected
+    WF_DUE_LEASE = 21,     // an alert's lease runs out
+    WF_DUE_SILENCE = 22,   // a silence begins, ends or is deleted
+    WF_DUE_FOLLOWERS = 23, // an alert leads others no longer
+    WF_DUE_RESUME = 24,    // a maintenance ends: it stays over if the clocks go back
+    WF_DUE_QUIET = 25,     // alerts were acknowledged with an access that is revoked now
+    WF_DUE_WIDE = 26,      // an entry had no time for the contacts of an alert
+    WF_DUE_FULL = 27,      // a service may have no room for more alerts
+    WF_DUE_SPENT = 28,     // a routing key may have used up its day
+    WF_DUE_SUMMONS = 30,   // an incident has changed, or its sitrep or next commander is due
+    WF_DUE_REMINDER = 31,  // an alert was acknowledged five minutes ago
+    WF_DUE_MERGED = 32,    // what an alert was merged into is resolved
+    WF_DUE_UNREACHED = 33, // pages of an alert fail, or a contact is gone
+    WF_DUE_DESERTED = 34,  // a service has urgent alerts that reach nobody
+    WF_DUE_ON_CALL = 40,   // who is on call in a schedule may have changed
+    WF_DUE_SYNTHETIC = 41, // a provider is tested
+    WF_DUE_TEST = 42,      // a contact gets the test that its owner asked for
+    WF_DUE_CHAT = 43,      // a chat channel may get its next message
+    WF_DUE_SOUNDING = 44,  // a node's word on a provider is too old
+    WF_DUE_STAGED = 50,    // a caller's change sets were not applied in time
+    WF_DUE_OLD = 60,       // old alerts and pages are to be deleted
+    WF_DUE_AUTO_POST = 75, // alerts have been there, or gone, long enough for the status site
+    WF_DUE_WORKS = 76,     // a maintenance begins, ends or is deleted
+    WF_DUE_PUBLISH = 77,   // the status site's copy is too old
+    WF_DUE_NEWS = 78,      // subscribers may get pages
+    WF_DUE_CONFIRM = 79,   // a subscriber has not confirmed in time
+    WF_DUE_PROMPT = 80,    // a commander's prompt is to be said in chat
+    WF_DUE_OWED = 81,      // the owner of a post-mortem is asked for it
+    WF_DUE_ACTION = 82,    // an action of a post-mortem is overdue
+    WF_DUE_CUE = 83,       // a drill plays its next cue
+    WF_DUE_CONTACT = 99,   // a contact may get a page; last, so that it has all that is due with it
+};
+
+// A thing of that kind falls due then, and at no other time; 0: never.
+void wf_due_set(struct wf_op *op, enum wf_due kind, const char *id, wf_unix_ms at);
+// It falls due then at the latest. WF_DUE_INSERT begins a statement that says so of many, and WF_DUE_SOONER ends it.
+void wf_due_by(struct wf_op *op, enum wf_due kind, const char *id, wf_unix_ms at);
+#define WF_DUE_INSERT "INSERT INTO due(kind, id, at) "
+#define WF_DUE_SOONER " ON CONFLICT DO UPDATE SET at = excluded.at WHERE at > excluded.at"
+
+// For FROM: kind, id and at of the next row, or of the backlog's next row if that is earlier. They are
+// NULL if the table is empty. min() chooses the row: ORDER BY would open temporary tables each time.
+#define WF_DUE_FIRST                                                                               \
+    "(SELECT kind, id, min(at) AS at FROM"                                                         \
+    " (SELECT * FROM (SELECT kind, id, at FROM due WHERE turn = 0 ORDER BY at, kind, id LIMIT 1)"  \
+    " UNION ALL SELECT * FROM (SELECT kind, id, at FROM due WHERE turn > 0"                        \
+    " ORDER BY turn, at, kind, id LIMIT 1)))"
+
+// Returns when it falls due, or 0.
+wf_unix_ms wf_due_at(struct wf_db *db, enum wf_due kind, const char *id);
+
+// True if the row that is being settled, which has waited so long for somebody's word, is so late
+// that the cluster must have stood still.
+bool wf_due_is_late(const struct wf_op *op, int64_t waited_ms);
+
+// The id of a thing that has a number, in the arena; and back.
+const char *wf_due_id(struct wf_op *op, int64_t number);
+int64_t wf_due_number(const char *id);
+
+// Call after a statement that writes the table. Counts its rows as work of this tick, and returns their number.
+int64_t wf_due_count_rows(struct wf_op *op);
+
+// Settle what is due at op->time, as above.
+void wf_due_settle(struct wf_op *op);
+// Makes the pages that this command has made due, so that they need no second entry.
+void wf_due_settle_pages(struct wf_op *op);
+
+// op->time is right, and the time until now, before, was ahead.
+void wf_due_set_back(struct wf_op *op, wf_unix_ms before);
+
+// Look up s->due again, if it may have changed.
+void wf_due_look(struct wf_state *s);
+
+#endif

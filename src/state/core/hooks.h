@@ -1,0 +1,122 @@
+// SPDX-License-Identifier: Apache-2.0
+// Calls from a lower folder of src/state into a higher one, which it may not include. registry.c fills
+// the struct. The hook `name` is the function wf_name(), documented in the header named above it.
+//
+// Hooks are plain synchronous calls. Their order is part of the state machine's behaviour, and so of the
+// digest. Before you add a hook, try to move the function down or its caller up.
+#ifndef WF_STATE_HOOKS_H
+#define WF_STATE_HOOKS_H
+
+#include "state/core/machine.h"
+
+struct wf_alert;
+struct wf_chosen;
+struct wf_kind;
+
+struct wf_hooks {
+    // The handler of each kind of timer, indexed by enum wf_due (state/core/due.h).
+    void (*const *timers)(struct wf_op *op, const char *id);
+    int n_timers;
+    // The kinds of resources that people configure (state/core/things.h).
+    const struct wf_kind *const *kinds;
+    int n_kinds;
+
+    // state/oncall/calendars.h, for access
+    void (*calendars_drop_owner)(struct wf_op *op, const char *user);
+
+    // state/oncall/shifts.h, for access
+    const char *(*shifts_without)(struct wf_op *op, const char *user);
+
+    // state/incident/roles.h, for access
+    void (*roles_access_changed)(struct wf_op *op);
+
+    // state/paging/rules/memo.h, for near
+    const Wf__Service *(*memo_service)(struct wf_op *op, const char *name);
+
+    // state/paging/rules/risks.h, for overrides, schedule
+    void (*risks_alarm)(struct wf_op *op, const char *schedule, const char *sentence);
+    size_t (*risks_of_override)(struct wf_op *op, const Wf__Override *o, Wf__Risk ***out);
+
+    // state/paging/alerts/alerts.h, for access, grants
+    void (*alerts_look)(struct wf_op *op, const char *service);
+    void (*alerts_look_for)(struct wf_op *op, const char *user);
+
+    // state/paging/alerts/commanders.h, for schedule
+    void (*commanders_changed)(struct wf_op *op, const void *before, const void *after);
+    void (*commanders_check)(struct wf_op *op, const Wf__Schedule *old, const Wf__Schedule *s);
+
+    // state/paging/alerts/ledger.h, for near
+    void (*ledger_put)(struct wf_op *op, const Wf__Actor *by, int64_t subject, Wf__PagerRecord *r,
+                       const char *sentence);
+    Wf__PagerRecord *(*ledger_record)(struct wf_op *op, int action, wf_unix_ms meant);
+
+    // state/paging/alerts/muster.h, for incident
+    void (*muster_declared)(struct wf_op *op, const Wf__Incident *inc, struct wf_alert *a);
+    bool (*muster_declaring)(struct wf_op *op, const char *alert, Wf__Incident *inc,
+                             struct wf_alert *a);
+
+    // state/paging/alerts/owners.h, for grants, near
+    const Wf__Service *(*owners)(struct wf_db *db, struct wf_arena *a, struct wf_chosen *admins);
+    void (*owners_admins)(struct wf_db *db, struct wf_arena *a, struct wf_chosen *admins);
+    void (*owners_alert)(struct wf_op *op, const char *key, bool urgent, const char *summary);
+    void (*owners_resolve)(struct wf_op *op, const char *key, const char *why);
+
+    // state/paging/alerts/summons.h, for incident
+    void (*summons_look)(struct wf_op *op, const Wf__Incident *inc);
+
+    // state/paging/delivery/chat.h, for events
+    void (*chat_announce)(struct wf_op *op, uint64_t incident, const Wf__Event *e);
+
+    // state/paging/delivery/contacts.h, for access, grants, users
+    void (*contacts_check_defaults)(struct wf_op *op, const Wf__User *u);
+    void (*contacts_drop)(struct wf_op *op, const char *user);
+    void (*contacts_follow_defaults)(struct wf_op *op, const char *user);
+    bool (*contacts_reach)(struct wf_db *db, struct wf_arena *a, const char *user,
+                           Wf__Urgency urgency);
+
+    // state/paging/delivery/notices.h, for grants, schedule, shifts
+    void (*notices_changed)(struct wf_op *op, const Wf__Schedule *old, const Wf__Schedule *s);
+    void (*notices_check)(struct wf_op *op, const Wf__Schedule *old, const Wf__Schedule *s);
+    void (*notices_look)(struct wf_op *op, const Wf__Schedule *s);
+    void (*notices_warn)(struct wf_op *op, const char *user, const char *text);
+
+    // state/paging/spool/alone.h, for due
+    bool (*alone_settles)(int due_kind);
+
+    // state/paging/spool/spooled.h, for principal
+    const char *(*spooled_alarm)(struct wf_arena *a, const Wf__Command *c);
+
+    // state/site/auto_post.h, for alerts
+    void (*auto_post_follow)(struct wf_op *op, const struct wf_alert *a);
+
+    // state/site/news.h, for outbox
+    void (*news_over)(struct wf_op *op, const Wf__Page *p, bool arrived);
+    void (*news_put_off)(struct wf_op *op, const Wf__Page *p);
+    bool (*news_wanted)(struct wf_op *op, const Wf__Page *p);
+
+    // state/site/stories.h, for incident
+    void (*story_merge)(struct wf_op *op, const char *duplicate, const char *into);
+
+    // state/practice/drill.h, for alert_requests, escalation, events, incident, sitrep, summons
+    void (*drill_acknowledged)(struct wf_op *op, const struct wf_alert *call);
+    bool (*drill_choose)(struct wf_op *op, const Wf__Incident *inc, struct wf_chosen *c);
+    void (*drill_mark)(struct wf_op *op, uint64_t incident, Wf__Event *e);
+    bool (*drill_may_call)(struct wf_op *op, const Wf__Incident *inc, const char *user);
+    int64_t (*drill_sitrep_s)(struct wf_op *op, const Wf__Incident *inc);
+
+    // state/practice/loop.h, for incident
+    void (*loop_look)(struct wf_op *op, const Wf__Incident *inc);
+
+    // state/practice/postmortem.h, for incident
+    void (*postmortem_begin)(struct wf_op *op, const Wf__Incident *inc);
+
+    // state/practice/rotation.h, for roles, summons
+    wf_unix_ms (*rotation_go_on)(struct wf_op *op, Wf__Incident *inc);
+    void (*rotation_turned)(struct wf_op *op, Wf__Incident *inc);
+
+    // state/apply.h, for audit, spooled
+    const Wf__Result *(*apply_spooled)(struct wf_op *op, const Wf__Command *cmd);
+    const char *(*method_of)(const Wf__Command *cmd);
+};
+
+#endif

@@ -1,0 +1,71 @@
+// SPDX-License-Identifier: Apache-2.0
+#include "state/core/methods.h"
+
+#include <string.h>
+
+#include "proto/fields.h"
+#include "proto/names.h"
+#include "watchfire/internal/v1/command.pb-c.h"
+#include "watchfire/v1/log.pb-c.h"
+
+const char *wf_target_of(const ProtobufCMessage *request)
+{
+    static const char *const names[] = {"incident_id", "id", "serial", "owner", "name", "node"};
+    const ProtobufCMessageDescriptor *d = request->descriptor;
+    const char *target = "";
+
+    for (size_t i = 0; i < sizeof names / sizeof *names && target[0] == '\0'; i++)
+        target = wf_field_text(request, names[i]);
+    // Otherwise use the object that the request changes, or the request to which the front has
+    // added data.
+    for (unsigned i = 0; i < d->n_fields && target[0] == '\0'; i++) {
+        const ProtobufCMessage *m = wf_field_message(request, d->fields[i].name);
+        target = m ? wf_target_of(m) : target;
+    }
+    return target;
+}
+
+bool wf_role_suffices(int role, int least)
+{
+    return least == WF__ROLE__UNSPECIFIED || (role != WF__ROLE__INGEST && role >= least);
+}
+
+int wf_check_role(const char *name, int role, int least, struct wf_err *err)
+{
+    const ProtobufCEnumDescriptor *d = &wf__role__descriptor;
+
+    if (wf_role_suffices(role, least))
+        return WF_OK;
+    if (role == WF__ROLE__UNSPECIFIED)
+        return wf_fail_reason(err, WF_PERMISSION_DENIED, WF_WHY_NO_ROLE,
+                              "%s has no role in this cluster; an admin gives one with "
+                              "\"watchfire user set %s ROLE\"; this needs %s",
+                              name, name, wf_enum_name(d, least));
+    return wf_fail_reason(err, WF_PERMISSION_DENIED, WF_WHY_ROLE_TOO_LOW,
+                          "%s has the role %s; this needs %s: ask an admin for it", name,
+                          wf_enum_name(d, role), wf_enum_name(d, least));
+}
+
+static bool in_scope(const struct wf_principal *who, const char *path)
+{
+    // In "/watchfire.v1.LogService/Search", the service's name is between the last '.' and '/'.
+    const char *slash = strrchr(path, '/'), *dot = slash;
+
+    while (dot > path && dot[-1] != '.')
+        dot--;
+    size_t n = (size_t)(slash - dot);
+    for (int i = 0; i < who->n_scopes; i++)
+        if (strlen(who->scopes[i]) == n && memcmp(who->scopes[i], dot, n) == 0)
+            return true;
+    return false;
+}
+
+int wf_check_call(const struct wf_principal *who, const char *path, int least, struct wf_err *err)
+{
+    int rc = wf_check_role(who->name, who->role, least, err);
+
+    if (rc == WF_OK && who->n_scopes > 0 && !in_scope(who, path))
+        rc = wf_fail_reason(err, WF_PERMISSION_DENIED, WF_WHY_OUT_OF_SCOPE,
+                            "token %s is not for this service", who->token_id);
+    return rc;
+}

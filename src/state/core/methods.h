@@ -1,0 +1,243 @@
+// SPDX-License-Identifier: Apache-2.0
+// Every request there is: the one table that says what it needs and what carries it out. api/ takes
+// its methods from it, and apply.c the commands that they become, so that the two cannot differ.
+//
+// A file that uses the table defines what it makes of each kind of row:
+//   WRITE(service, method, least role, COMMAND, command, rule)
+//       becomes the command of that name in the log, which the state's rule carries out
+//   MAKE(service, method, least role, COMMAND, command, rule, handler)
+//       the same, and the front's handler adds to the command what it draws at random, or does what
+//       the command puts on record
+//   READ(service, method, least role, further rule or NULL)
+//       a query of the state, behind the fence unless a stale answer is asked for
+//   LOOK(service, method, least role, handler)
+//       answered from the state by a function of the front's own, behind the same fence
+//   HANDLE(service, method, least role, handler)
+//       answered by a function of the front's own, which asks the node itself where it must
+//   NODE(COMMAND, command, rule)
+//       what nodes put in the log by themselves
+// What people configure has a row of its own, which has five methods: Create, Update, Delete, Get
+// and List (state/core/things.h). Schedules and probes need more, and have their methods below.
+#ifndef WF_STATE_METHODS_H
+#define WF_STATE_METHODS_H
+
+#include "state/state.h"
+
+// clang-format off
+#define WF_PLAIN_KINDS(KIND, ...) \
+    KIND(Team, Teams, team, TEAM, RESPONDER, __VA_ARGS__) \
+    KIND(Policy, Policies, policy, POLICY, RESPONDER, __VA_ARGS__) \
+    KIND(Service, Services, service, SERVICE, RESPONDER, __VA_ARGS__) \
+    KIND(Checklist, Checklists, checklist, CHECKLIST, ADMIN, __VA_ARGS__) \
+    KIND(Heartbeat, Heartbeats, heartbeat, HEARTBEAT, RESPONDER, __VA_ARGS__) \
+    KIND(Silence, Silences, silence, SILENCE, RESPONDER, __VA_ARGS__) \
+    KIND(Route, Routes, route, ROUTE, RESPONDER, __VA_ARGS__) \
+    KIND(Vital, Vitals, vital, VITAL, RESPONDER, __VA_ARGS__) \
+    KIND(Site, Sites, site, SITE, ADMIN, __VA_ARGS__) \
+    KIND(Maintenance, Maintenances, maintenance, MAINTENANCE, COMMANDER, __VA_ARGS__) \
+    KIND(Provider, Providers, provider, PROVIDER, ADMIN, __VA_ARGS__)
+#define WF_KINDS(KIND, ...) \
+    WF_PLAIN_KINDS(KIND, __VA_ARGS__) \
+    KIND(Probe, Probes, probe, PROBE, RESPONDER, __VA_ARGS__) \
+    KIND(Schedule, Schedules, schedule, SCHEDULE, RESPONDER, __VA_ARGS__)
+#define WF_KIND_METHODS(Kind, Kinds, kind, KIND, least, WRITE, READ) \
+    WRITE(Kind, Create##Kind, least, CREATE_##KIND, create_##kind, wf_thing_create) \
+    WRITE(Kind, Update##Kind, least, UPDATE_##KIND, update_##kind, wf_thing_update) \
+    WRITE(Kind, Delete##Kind, least, DELETE_##KIND, delete_##kind, wf_thing_delete) \
+    READ(Kind, Get##Kind, VIEWER, NULL) \
+    READ(Kind, List##Kinds, VIEWER, NULL)
+
+// An incident's rules look at who holds which role of it, and at who may command
+// (AccessService.SetCommandRole).
+#define WF_METHODS(WRITE, MAKE, READ, LOOK, HANDLE, NODE) \
+    WRITE(Incident, DeclareIncident, RESPONDER, DECLARE_INCIDENT, declare_incident, wf_incident_declare) \
+    WRITE(Incident, ChangeIncidentState, RESPONDER, CHANGE_INCIDENT_STATE, change_incident_state, wf_incident_change_state) \
+    WRITE(Incident, MergeIncident, RESPONDER, MERGE_INCIDENT, merge_incident, wf_incident_merge) \
+    WRITE(Incident, UpdateIncident, RESPONDER, UPDATE_INCIDENT, update_incident, wf_incident_update) \
+    WRITE(Incident, OfferRole, RESPONDER, OFFER_ROLE, offer_role, wf_role_offer) \
+    WRITE(Incident, AcceptRole, RESPONDER, ACCEPT_ROLE, accept_role, wf_role_accept) \
+    WRITE(Incident, DeclineRole, RESPONDER, DECLINE_ROLE, decline_role, wf_role_decline) \
+    WRITE(Incident, WithdrawOffer, RESPONDER, WITHDRAW_OFFER, withdraw_offer, wf_role_withdraw) \
+    WRITE(Incident, ClaimRole, RESPONDER, CLAIM_ROLE, claim_role, wf_role_claim) \
+    WRITE(Incident, RefuseClaim, RESPONDER, REFUSE_CLAIM, refuse_claim, wf_role_refuse) \
+    WRITE(Incident, ReleaseRole, RESPONDER, RELEASE_ROLE, release_role, wf_role_release) \
+    WRITE(Incident, RotateCommand, RESPONDER, ROTATE_COMMAND, rotate_command, wf_rotation_set) \
+    WRITE(Incident, AnswerPrompt, RESPONDER, ANSWER_PROMPT, answer_prompt, wf_loop_answer) \
+    WRITE(Incident, SetLoop, RESPONDER, SET_LOOP, set_loop, wf_loop_set) \
+    LOOK(Incident, GetPrompt, VIEWER, wf_read_as_of_now) \
+    WRITE(Incident, PostSitrep, RESPONDER, POST_SITREP, post_sitrep, wf_sitrep_post) \
+    WRITE(Incident, AmendSitrep, RESPONDER, AMEND_SITREP, amend_sitrep, wf_sitrep_amend) \
+    WRITE(Incident, AddNote, RESPONDER, ADD_NOTE, add_note, wf_note_add) \
+    WRITE(Incident, AddLink, RESPONDER, ADD_LINK, add_link, wf_link_add) \
+    WRITE(Incident, AddVendorTicket, RESPONDER, ADD_VENDOR_TICKET, add_vendor_ticket, wf_ticket_add) \
+    WRITE(Incident, UpdateVendorTicket, RESPONDER, UPDATE_VENDOR_TICKET, update_vendor_ticket, wf_ticket_update) \
+    WRITE(Incident, UpdateImpact, RESPONDER, UPDATE_IMPACT, update_impact, wf_impact_update) \
+    WRITE(Incident, AddTask, RESPONDER, ADD_TASK, add_task, wf_task_add) \
+    WRITE(Incident, UpdateTask, RESPONDER, UPDATE_TASK, update_task, wf_task_update) \
+    WRITE(Incident, CorrectEvent, RESPONDER, CORRECT_EVENT, correct_event, wf_event_correct) \
+    LOOK(Incident, GetOverview, VIEWER, wf_get_overview) \
+    READ(Incident, GetIncident, VIEWER, NULL) \
+    READ(Incident, ListIncidents, VIEWER, NULL) \
+    READ(Incident, GetBrief, VIEWER, NULL) \
+    READ(Incident, ListSitreps, VIEWER, NULL) \
+    WRITE(Postmortem, UpdatePostmortem, RESPONDER, UPDATE_POSTMORTEM, update_postmortem, wf_postmortem_update) \
+    WRITE(Postmortem, PublishPostmortem, RESPONDER, PUBLISH_POSTMORTEM, publish_postmortem, wf_postmortem_publish) \
+    WRITE(Postmortem, WaivePostmortem, RESPONDER, WAIVE_POSTMORTEM, waive_postmortem, wf_postmortem_waive) \
+    WRITE(Postmortem, AddAction, RESPONDER, ADD_ACTION, add_action, wf_action_add) \
+    WRITE(Postmortem, UpdateAction, RESPONDER, UPDATE_ACTION, update_action, wf_action_update) \
+    READ(Postmortem, GetPostmortem, VIEWER, NULL) \
+    READ(Postmortem, ListPostmortems, VIEWER, NULL) \
+    READ(Postmortem, ListActions, VIEWER, NULL) \
+    LOOK(Postmortem, ExportPostmortem, VIEWER, wf_export_postmortem) \
+    WRITE(Drill, StartDrill, RESPONDER, START_DRILL, start_drill, wf_drill_start) \
+    WRITE(Drill, StopDrill, RESPONDER, STOP_DRILL, stop_drill, wf_drill_stop) \
+    READ(Drill, GetDrill, VIEWER, NULL) \
+    READ(Drill, ListDrills, VIEWER, NULL) \
+    MAKE(Status, PostStatus, RESPONDER, POST_STATUS, post_status, wf_status_post, wf_post_status) \
+    HANDLE(Status, CheckStatusDraft, VIEWER, wf_check_draft) \
+    READ(Status, ListStatusPosts, VIEWER, NULL) \
+    LOOK(Status, PreviewStatusPost, VIEWER, wf_preview_status) \
+    WRITE(Site, CreateSubscriber, ADMIN, CREATE_SUBSCRIBER, create_subscriber, wf_subscriber_create) \
+    WRITE(Site, DeleteSubscriber, ADMIN, DELETE_SUBSCRIBER, delete_subscriber, wf_subscriber_delete) \
+    READ(Site, ListSubscribers, ADMIN, NULL) \
+    NODE(SUBSCRIBE, subscribe, wf_subscribe) \
+    NODE(SUBSCRIPTION, subscription, wf_subscription) \
+    NODE(PUBLISHED, published, wf_site_published) \
+    READ(Log, ListEvents, VIEWER, NULL) \
+    LOOK(Log, WatchEvents, VIEWER, wf_watch_events) \
+    LOOK(Log, SearchEvents, VIEWER, wf_search_log) \
+    LOOK(Log, VerifyLog, VIEWER, wf_verify_log) \
+    LOOK(Log, ExportLog, VIEWER, wf_export_log) \
+    HANDLE(Cluster, GetClusterStatus, VIEWER, wf_get_cluster_status) \
+    MAKE(Cluster, AddMember, ADMIN, ADD_MEMBER, add_member, wf_member_add, wf_add_member) \
+    MAKE(Cluster, AssignMember, ADMIN, ASSIGN_MEMBER, assign_member, wf_member_assign, wf_assign_member) \
+    MAKE(Cluster, RemoveMember, ADMIN, REMOVE_MEMBER, remove_member, wf_member_remove, wf_remove_member) \
+    WRITE(Cluster, MoveMember, ADMIN, MOVE_MEMBER, move_member, wf_member_move) \
+    READ(Cluster, GetAutopilot, VIEWER, NULL) \
+    WRITE(Cluster, SetAutopilot, ADMIN, SET_AUTOPILOT, set_autopilot, wf_stand_ins_switch) \
+    HANDLE(Cluster, TransferLeadership, ADMIN, wf_transfer) \
+    HANDLE(Cluster, TakeSnapshot, ADMIN, wf_take_snapshot) \
+    MAKE(Cluster, TakeBackup, ADMIN, TAKE_BACKUP, take_backup, wf_cluster_backup, wf_backup) \
+    HANDLE(Access, WhoAmI, UNSPECIFIED, wf_who_am_i) \
+    MAKE(Access, CreateToken, VIEWER, CREATE_TOKEN, create_token, wf_token_create, wf_create_token) \
+    READ(Access, ListTokens, VIEWER, wf_allow_list_tokens) \
+    WRITE(Access, RevokeToken, VIEWER, REVOKE_TOKEN, revoke_token, wf_token_revoke) \
+    WRITE(Access, GrantRole, ADMIN, GRANT_ROLE, grant_role, wf_role_grant) \
+    WRITE(Access, RevokeRole, ADMIN, REVOKE_ROLE, revoke_role, wf_role_revoke) \
+    READ(Access, GetCommandRole, VIEWER, NULL) \
+    WRITE(Access, SetCommandRole, ADMIN, SET_COMMAND_ROLE, set_command_role, wf_command_role_set) \
+    MAKE(Access, RevokeCertificate, ADMIN, REVOKE_CERTIFICATE, revoke_certificate, wf_certificate_revoke, wf_revoke_certificate) \
+    READ(Access, ListRevokedCertificates, ADMIN, NULL) \
+    LOOK(Access, ListGrants, VIEWER, wf_list_grants) \
+    WRITE(Access, AdoptGrants, VIEWER, ADOPT_GRANTS, adopt_grants, wf_grants_adopt) \
+    READ(Access, ListAuditEntries, ADMIN, NULL) \
+    MAKE(Session, CreateLoginLink, VIEWER, CREATE_SESSION, create_session, wf_login_create, wf_create_login_link) \
+    LOOK(Session, ListSessions, VIEWER, wf_list_sessions) \
+    WRITE(Session, RevokeSessions, VIEWER, REVOKE_SESSIONS, revoke_sessions, wf_logins_revoke) \
+    MAKE(Session, LogOut, VIEWER, LOG_OUT, log_out, wf_login_end, wf_log_out) \
+    READ(Session, GetOidc, ADMIN, NULL) \
+    MAKE(Session, SetOidc, ADMIN, SET_OIDC, set_oidc, wf_oidc_set, wf_set_oidc) \
+    NODE(OPEN_SESSION, open_session, wf_login_open) \
+    NODE(OIDC_SESSION, oidc_session, wf_login_by_oidc) \
+    MAKE(User, UpdateUser, VIEWER, UPDATE_USER, update_user, wf_user_update, wf_update_user) \
+    READ(User, GetUser, VIEWER, NULL) \
+    READ(User, ListUsers, VIEWER, NULL) \
+    LOOK(Report, GetPagerReport, VIEWER, wf_get_report) \
+    LOOK(Report, GetShadowReport, VIEWER, wf_get_report) \
+    READ(Report, GetRetention, VIEWER, NULL) \
+    WRITE(Report, SetRetention, ADMIN, SET_RETENTION, set_retention, wf_retention_set) \
+    NODE(MAIL_REPORT, mail_report, wf_report_mail) \
+    MAKE(Config, StageChanges, RESPONDER, STAGE_CHANGES, stage_changes, wf_changes_stage, wf_stage_changes) \
+    WRITE(Config, ApplyChanges, RESPONDER, APPLY_CHANGES, apply_changes, wf_changes_apply) \
+    WF_PLAIN_KINDS(WF_KIND_METHODS, WRITE, READ) \
+    MAKE(Schedule, CreateSchedule, RESPONDER, CREATE_SCHEDULE, create_schedule, wf_schedule_create, wf_create_schedule) \
+    MAKE(Schedule, UpdateSchedule, RESPONDER, UPDATE_SCHEDULE, update_schedule, wf_schedule_update, wf_update_schedule) \
+    WRITE(Schedule, DeleteSchedule, RESPONDER, DELETE_SCHEDULE, delete_schedule, wf_schedule_delete) \
+    READ(Schedule, GetSchedule, VIEWER, NULL) \
+    READ(Schedule, ListSchedules, VIEWER, NULL) \
+    LOOK(Schedule, GetOnCall, VIEWER, wf_read_as_of_now) \
+    LOOK(Schedule, GetShifts, VIEWER, wf_get_shifts) \
+    LOOK(Schedule, ListRisks, VIEWER, wf_read_as_of_now) \
+    WRITE(Schedule, CreateOverride, RESPONDER, CREATE_OVERRIDE, create_override, wf_override_create) \
+    WRITE(Schedule, DeleteOverride, RESPONDER, DELETE_OVERRIDE, delete_override, wf_override_delete) \
+    WRITE(Schedule, OfferShift, RESPONDER, OFFER_SHIFT, offer_shift, wf_shift_offer) \
+    WRITE(Schedule, AcceptShift, RESPONDER, ACCEPT_SHIFT, accept_shift, wf_shift_accept) \
+    WRITE(Schedule, TakePager, RESPONDER, TAKE_PAGER, take_pager, wf_pager_take) \
+    WRITE(Probe, CreateProbe, RESPONDER, CREATE_PROBE, create_probe, wf_thing_create) \
+    WRITE(Probe, UpdateProbe, RESPONDER, UPDATE_PROBE, update_probe, wf_thing_update) \
+    WRITE(Probe, DeleteProbe, RESPONDER, DELETE_PROBE, delete_probe, wf_thing_delete) \
+    LOOK(Probe, GetProbe, VIEWER, wf_get_probe) \
+    READ(Probe, ListProbes, VIEWER, NULL) \
+    NODE(PROBE_VERDICT, probe_verdict, wf_probe_verdict) \
+    WRITE(Service, AdvanceService, RESPONDER, ADVANCE_SERVICE, advance_service, wf_lifecycle_advance) \
+    WRITE(Service, SetCheck, RESPONDER, SET_CHECK, set_check, wf_lifecycle_set_check) \
+    READ(Service, GetReadiness, VIEWER, NULL) \
+    READ(Service, GetBoard, VIEWER, NULL) \
+    MAKE(Service, CreateRoutingKey, RESPONDER, CREATE_ROUTING_KEY, create_routing_key, wf_routing_key_create, wf_create_routing_key) \
+    WRITE(Service, DeleteRoutingKey, RESPONDER, DELETE_ROUTING_KEY, delete_routing_key, wf_routing_key_delete) \
+    READ(Service, ListRoutingKeys, VIEWER, NULL) \
+    MAKE(Provider, SetProviderSecret, ADMIN, SET_PROVIDER_SECRET, set_provider_secret, wf_provider_secret_set, wf_set_provider_secret) \
+    NODE(SOUNDING, sounding, wf_sounding_note) \
+    WRITE(Vital, PushVital, RESPONDER, PUSH_VITAL, push_vital, wf_vital_push) \
+    MAKE(Contact, CreateContact, RESPONDER, CREATE_CONTACT, create_contact, wf_contact_create, wf_create_contact) \
+    WRITE(Contact, VerifyContact, RESPONDER, VERIFY_CONTACT, verify_contact, wf_contact_verify) \
+    WRITE(Contact, UpdateContact, RESPONDER, UPDATE_CONTACT, update_contact, wf_contact_update) \
+    WRITE(Contact, DeleteContact, RESPONDER, DELETE_CONTACT, delete_contact, wf_contact_delete) \
+    WRITE(Contact, TestContact, RESPONDER, TEST_CONTACT, test_contact, wf_contact_test) \
+    READ(Contact, ListContacts, RESPONDER, NULL) \
+    LOOK(Contact, GetContactCard, RESPONDER, wf_get_contact_card) \
+    MAKE(Calendar, CreateCalendar, VIEWER, CREATE_CALENDAR, create_calendar, wf_calendar_create, wf_create_calendar) \
+    WRITE(Calendar, RevokeCalendar, VIEWER, REVOKE_CALENDAR, revoke_calendar, wf_calendar_revoke) \
+    READ(Calendar, ListCalendars, VIEWER, NULL) \
+    WRITE(Alert, CallPeople, RESPONDER, CALL_PEOPLE, call_people, wf_people_call) \
+    WRITE(Alert, TriggerAlert, RESPONDER, TRIGGER_ALERT, trigger_alert, wf_alert_trigger) \
+    WRITE(Alert, AcknowledgeAlert, RESPONDER, ACKNOWLEDGE_ALERT, acknowledge_alert, wf_alert_acknowledge) \
+    WRITE(Alert, SnoozeAlert, RESPONDER, SNOOZE_ALERT, snooze_alert, wf_alert_snooze) \
+    WRITE(Alert, EscalateAlert, RESPONDER, ESCALATE_ALERT, escalate_alert, wf_alert_escalate) \
+    WRITE(Alert, ReassignAlert, RESPONDER, REASSIGN_ALERT, reassign_alert, wf_alert_reassign) \
+    WRITE(Alert, MergeAlert, RESPONDER, MERGE_ALERT, merge_alert, wf_alert_merge) \
+    WRITE(Alert, AttachAlert, RESPONDER, ATTACH_ALERT, attach_alert, wf_muster_attach) \
+    WRITE(Alert, CallCommander, RESPONDER, CALL_COMMANDER, call_commander, wf_commanders_call) \
+    WRITE(Alert, ResolveAlert, RESPONDER, RESOLVE_ALERT, resolve_alert, wf_alert_resolve) \
+    READ(Alert, GetAlert, VIEWER, NULL) \
+    READ(Alert, ListAlerts, VIEWER, NULL) \
+    LOOK(Alert, ProveAlert, VIEWER, wf_read_as_of_now) \
+    READ(Alert, MatchAlerts, VIEWER, NULL) \
+    LOOK(Alert, SimulateAlert, VIEWER, wf_read_as_of_now) \
+    NODE(INTAKE, intake, wf_routing_key_intake) \
+    NODE(OUTCOME, outcome, wf_outbox_outcome) \
+    NODE(ANSWER, answer, wf_answer_page) \
+    NODE(BUTTON, button, wf_answer_button) \
+    NODE(CHAT, chat, wf_chat_obey) \
+    NODE(REPLY, reply, wf_answer_sms) \
+    NODE(SPOOL, spool, wf_spooled_merge) \
+    NODE(SIGNAL, signal, wf_spooled_signal) \
+    NODE(DISTRESS, distress, wf_distress) \
+    NODE(TICK, tick, wf_cluster_tick) \
+    NODE(GENESIS, genesis, wf_cluster_genesis) \
+    NODE(REFUSALS, refusals, wf_audit_refusals) \
+    NODE(TOKEN_USE, token_use, wf_token_used) \
+    NODE(MEMBERS, members, wf_members_note) \
+    NODE(LIVENESS, liveness, wf_liveness_note) \
+    NODE(AUTOPILOT, autopilot, wf_stand_in_plan) \
+    NODE(RENEW_CLOCK, renew_clock, wf_clock_renew) \
+    NODE(MIGRATE, migrate, wf_cluster_migrate) \
+    NODE(EXTEND_SCHEDULE, extend_schedule, wf_schedule_extend)
+#define WF_METHOD_PATH(service, method) "/watchfire.v1." #service "Service/" #method
+// clang-format on
+
+// What a request is about, for the audit: the id of its incident, else its token or user. In place.
+const char *wf_target_of(const ProtobufCMessage *request);
+
+// Whether a role includes what the least one may do. INGEST may send events and nothing else, and
+// UNSPECIFIED is asked of nobody.
+bool wf_role_suffices(int role, int least);
+
+// PERMISSION_DENIED for whoever has less than that role: NO_ROLE or ROLE_TOO_LOW.
+int wf_check_role(const char *name, int role, int least, struct wf_err *err);
+
+// Whether the caller may call the method of that path, which needs that role. PERMISSION_DENIED for
+// a role that is too low, and OUT_OF_SCOPE for a token that is not for the service.
+int wf_check_call(const struct wf_principal *who, const char *path, int least, struct wf_err *err);
+
+#endif

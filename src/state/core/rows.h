@@ -1,0 +1,89 @@
+// SPDX-License-Identifier: Apache-2.0
+// Takes what a query finds into an arena. The query has ended afterwards, so the caller may change
+// the table while it goes through the result.
+#ifndef WF_STATE_ROWS_H
+#define WF_STATE_ROWS_H
+
+#include "state/core/machine.h"
+
+// Unpacks column 0 of the present row. A damaged message is a failure of db, and NULL.
+void *wf_row_doc(struct wf_db *db, struct wf_arena *a, const ProtobufCMessageDescriptor *d,
+                 sqlite3_stmt *q);
+
+// The same for the first row of a query that has just begun; NULL: there is none.
+void *wf_rows_doc(struct wf_db *db, struct wf_arena *a, const ProtobufCMessageDescriptor *d,
+                  sqlite3_stmt *q);
+
+// Returns column 0 of the first row as text; NULL: there is none.
+const char *wf_rows_text(struct wf_db *db, struct wf_arena *a, sqlite3_stmt *q);
+
+// Writes column 0 of the first max rows as numbers, and returns how many there are.
+size_t wf_rows_numbers(struct wf_db *db, sqlite3_stmt *q, int64_t *out, size_t max);
+
+// Packs a message for a row.
+struct wf_bytes wf_row_pack(struct wf_arena *a, const ProtobufCMessage *m);
+
+// Marks are numbers that the pager keeps by name. A mark that is 0 takes no row. The values stand in
+// the table.
+enum wf_pager_mark {
+    WF_MARK_OPEN = 1,        // a service's open alerts
+    WF_MARK_TURN = 2,        // how often a policy's step has gone round; of: the step
+    WF_MARK_FAILED = 3,      // when a provider failed last; of: from which node, or ""
+    WF_MARK_SILENT = 4,      // when a node last left an attempt without an outcome
+    WF_MARK_MEMBER = 10,     // of: a part of its verdict; or a role, and when it left that
+    WF_MARK_REGION = 11,     // 1 for a region that is lost
+    WF_MARK_GROUNDED = 12,   // 1 if the autopilot is off
+    WF_MARK_BEAT = 20,       // a heartbeat's condition; of: "state", "pinged" or "spared"
+    WF_MARK_LEASE = 21,      // the milliseconds of an alert's lease; negative in its last part
+    WF_MARK_IMPAIRED = 22,   // 1 for a region that abstains from the votes on probes
+    WF_MARK_VITAL = 28,      // of: "is", 1 for each vital; "value" and "at" of a pushed number
+    WF_MARK_COMMANDERS = 30, // 1 for a schedule of the commander rotation
+    WF_MARK_ALERTS = 31,     // an alert of an incident; of: its id
+    WF_MARK_CALLS = 32,      // a call to an incident; of: its id
+    WF_MARK_SUMMONS = 33,    // a call that an incident has made itself; of: what for
+    WF_MARK_REMINDED = 34,   // when a user was last reminded of the five-minute rule
+    WF_MARK_HELD = 35,       // the event that says that a contact's pages are held back
+    WF_MARK_RESTS = 36,      // until when a contact waits only for the minute after its last page
+    WF_MARK_ERA = 37,        // from which era on a user's alerts are still to be looked at
+    WF_MARK_DESERTED = 38,   // a service's alert that reaches nobody; of: its number
+    WF_MARK_POSTING = 40,    // the page that is on its way to a chat channel
+    WF_MARK_INCIDENT = 41,   // the incident that has a chat channel, or had it last
+    WF_MARK_SHIFTS = 42,     // how often a schedule's shifts were worked out
+    WF_MARK_AUTO_POST = 75,  // an alert that counts for the automatic post; of: its id
+    WF_MARK_PUBLISHED = 76,  // when the status site was last copied; "failure": why not since
+    WF_MARK_SUBSCRIBED = 77, // strangers' requests in an hour; of: which "hour", the "last" number
+    WF_MARK_REVIEW = 78, // the bulletin that shows an incident's post-mortem; "first": that sent it
+    WF_MARK_MAILED =
+        79,             // when mail last reached a subscriber; "failed": some whom it has not since
+    WF_MARK_STAGE = 90, // a service on the board; of: "stage", "since" or "first"
+    WF_MARK_PROMPT = 80,   // which prompt of an incident was said in chat last
+    WF_MARK_STALL = 140,   // see state/paging/spool/covers.c
+    WF_MARK_CHANGED = 141, // in a private copy: a page that is not spooled as it stands
+    WF_MARK_OUSTED = 142,  // the index at which a node's name, or a serial, was removed or revoked
+    WF_MARK_MENDED = 143,  // the index at which an orphaned provider was last replaced or deleted
+    // When a node's key was shut out. These times are never set back: decision 0130.
+    WF_MARK_REMOVED = 144, // by the node's removal
+    WF_MARK_REVOKED = 145, // with all others of the node; of: the index of each such revocation
+    WF_MARK_SERIAL = 146,  // by its serial; of: the node, or "" for any
+    WF_MARK_UNENDED =
+        147, // when an open alert may have been over: see state/paging/ingest/episodes.c
+    WF_MARK_WRITTEN = 149, // by a user's tokens with fewer rights: see state/core/allowance.c
+    WF_MARK_STALE = 150,   // a schedule whose shifts the running change set has yet to work out
+    WF_MARK_CHANGES = 151, // until when a user's change sets have used their share; "": everybody's
+    WF_MARK_SPARED = 152,  // no request id expires until then
+    WF_MARK_OLD = 60,      // how long alerts are kept, and how far the sweep is
+    WF_MARK_LATEST = 71,   // the latest time from which the cluster's time was set back
+    WF_MARK_CUT = 72,      // how much earlier a token ends since time was set back
+    WF_MARK_LOST = 70,     // see state/paging/spool/lost_time.c
+};
+int64_t wf_mark(struct wf_db *db, enum wf_pager_mark kind, const char *name, const char *of);
+void wf_mark_set(struct wf_db *db, enum wf_pager_mark kind, const char *name, const char *of,
+                 int64_t n);
+void wf_marks_drop(struct wf_db *db, enum wf_pager_mark kind, const char *name);
+
+// Returns the number in "INC-42"; 0 for other texts.
+uint64_t wf_incident_number(const char *id);
+
+bool wf_liveness_is_down(struct wf_db *db, const char *name);
+
+#endif

@@ -1,0 +1,448 @@
+// SPDX-License-Identifier: Apache-2.0
+#include "state/incident/handoff.h"
+
+#include <inttypes.h>
+#include <string.h>
+
+#include "base/assert.h"
+#include "base/limits.h"
+#include "proto/time.h"
+#include "state/auth/access.h"
+#include "state/core/refuse.h"
+#include "state/core/rows.h"
+#include "state/incident/incident.h"
+#include "state/incident/roles.h"
+
+// Checks that the role named by a request can exist.
+static void check_role_name(struct wf_op *op, int role, const char *group)
+{
+    if (role == 0)
+        wf_refuse_field(op, WF_WHY_REQUIRED, "role", 0, "role is missing");
+    if (role != WF__INCIDENT_ROLE__OPS_LEAD && group[0] != '\0')
+        wf_refuse_field(op, WF_WHY_NOT_A_GROUP_ROLE, "group", 0,
+                        "only operations has groups: leave group empty or name OPS_LEAD");
+    wf_need_line(op, "group", group, 0, WF_NAME_MAX);
+}
+
+// Returns the open incident named by a request about a role. NULL after refusing, also if other
+// fields were refused before.
+static Wf__Incident *load(struct wf_op *op, const char *id, int role, const char *group)
+{
+    check_role_name(op, role, group);
+    if (!wf_fits(op))
+        return NULL;
+    Wf__Incident *inc = wf_incident_load(op, id);
+    return inc && wf_need_open(op, inc, "change its roles") ? inc : NULL;
+}
+
+static bool need_role_epoch(struct wf_op *op, const Wf__Incident *inc,
+                            const Wf__RoleAssignment *role, const char *label, uint64_t epoch)
+{
+    const char *holder = role ? role->holder : "";
+    uint64_t now = role ? role->epoch : 0;
+
+    if (epoch == 0 || epoch == now)
+        return true;
+    return wf_refuse_holder(op, WF_ABORTED, WF_WHY_STALE_EPOCH, holder, now,
+                            "%s of %s is not in epoch %" PRIu64 ": %s holds it, epoch %" PRIu64
+                            "; look again before you decide",
+                            label, inc->id, epoch,
+                            holder[0] != '\0' ? wf_display_name(op, holder) : "nobody", now);
+}
+
+static const char *when(struct wf_op *op, const Google__Protobuf__Timestamp *t)
+{
+    return wf_rfc3339(wf_timestamp_ms(t), wf_arena_alloc(op->arena, WF_RFC3339_SIZE));
+}
+
+static bool lapsed(const struct wf_op *op, const Wf__RoleOffer *offer)
+{
+    return wf_timestamp_ms(offer->expires_at) <= op->time;
+}
+
+static bool refuse_open_offer(struct wf_op *op, const char *label, const Wf__RoleOffer *offer)
+{
+    return wf_refuse(op, WF_ALREADY_EXISTS, WF_WHY_OFFER_OPEN,
+                     "%s is offered to %s until %s: wait for the answer or withdraw that offer",
+                     label, wf_display_name(op, offer->to), when(op, offer->expires_at));
+}
+
+// --- offer --------------------------------------------------------------------------------------
+
+static bool may_offer(struct wf_op *op, const Wf__Incident *inc, const Wf__RoleAssignment *role,
+                      const char *label, uint64_t epoch)
+{
+    if (!wf_need_epoch(op, inc, epoch))
+        return false;
+    if (wf_commands(op, inc) || wf_holds(op, role) || wf_as_admin(op))
+        return true;
+    return wf_need_command_access(op, inc) &&
+           wf_refuse_holder(op, WF_PERMISSION_DENIED, WF_WHY_NOT_COMMANDER, inc->commander,
+                            inc->command_epoch,
+                            "%s commands %s: only they, or who holds %s, can offer it",
+                            wf_display_name(op, inc->commander), inc->id, label);
+}
+
+static bool is_group(const Wf__RoleAssignment *r)
+{
+    return r->role == WF__INCIDENT_ROLE__OPS_LEAD && r->group[0] != '\0';
+}
+
+static bool vacant(const Wf__RoleAssignment *r)
+{
+    return r->holder[0] == '\0' && !r->offer && !r->claim;
+}
+
+static bool may_be_offered(struct wf_op *op, const Wf__Incident *inc,
+                           const Wf__RoleAssignment *role, const Wf__OfferRoleRequest *r,
+                           const char *label)
+{
+    size_t groups = 0;
+
+    if (role && strcmp(role->holder, r->to) == 0)
+        return wf_refuse_holder(op, WF_FAILED_PRECONDITION, WF_WHY_ALREADY_HOLDER, role->holder,
+                                role->epoch, "%s holds %s already", wf_display_name(op, r->to),
+                                label);
+    if (role && role->offer && !lapsed(op, role->offer))
+        return refuse_open_offer(op, label, role->offer);
+    for (size_t i = 0; i < inc->n_roles; i++)
+        groups += is_group(inc->roles[i]) && !vacant(inc->roles[i]);
+    if (!role && r->group[0] != '\0' && groups >= WF_OPS_GROUPS_MAX)
+        return wf_refuse_field(op, WF_WHY_TOO_MANY, "group", WF_OPS_GROUPS_MAX,
+                               "%s has %zu groups of operations, at most %d", inc->id, groups,
+                               WF_OPS_GROUPS_MAX);
+    return true;
+}
+
+// Adds a role that the incident has not had. If there are too many groups, the one that has been
+// vacant for longest is removed. The new group continues from the highest epoch of any group, so
+// that a group that returns never gets an old epoch again.
+static Wf__RoleAssignment *new_role(struct wf_op *op, Wf__Incident *inc, int role,
+                                    const char *group)
+{
+    size_t groups = 0, leaves = inc->n_roles;
+    uint64_t epoch = 0;
+
+    for (size_t i = 0; i < inc->n_roles; i++) {
+        const Wf__RoleAssignment *r = inc->roles[i];
+        if (!is_group(r))
+            continue;
+        groups++;
+        epoch = r->epoch > epoch ? r->epoch : epoch;
+        if (vacant(r) &&
+            (leaves == inc->n_roles ||
+             wf_timestamp_ms(r->taken_at) < wf_timestamp_ms(inc->roles[leaves]->taken_at)))
+            leaves = i;
+    }
+    if (group[0] == '\0' || groups < WF_OPS_GROUPS_MAX)
+        return wf_role_add(op, inc, role, group);
+    WF_ASSERT(leaves < inc->n_roles); // may_be_offered() has checked that a group is vacant
+    inc->n_roles--;
+    memmove(&inc->roles[leaves], &inc->roles[leaves + 1],
+            (inc->n_roles - leaves) * sizeof *inc->roles);
+    Wf__RoleAssignment *r = wf_role_add(op, inc, role, group);
+    r->epoch = epoch;
+    return r;
+}
+
+void wf_role_offer(struct wf_op *op, const Wf__OfferRoleRequest *r)
+{
+    int64_t stands;
+
+    wf_need_line(op, "to", r->to, 1, WF_USER_NAME_MAX);
+    wf_need_duration(op, "expires_in", r->expires_in, WF_OFFER_S_DEFAULT, WF_OFFER_S_MIN,
+                     WF_OFFER_S_MAX, &stands);
+    Wf__Incident *inc = load(op, r->incident_id, (int)r->role, r->group);
+    if (!inc)
+        return;
+    const char *label = wf_role_label(op->arena, (int)r->role, r->group);
+    Wf__RoleAssignment *role = wf_role_find(inc, (int)r->role, r->group);
+    if (!may_offer(op, inc, role, label, r->command_epoch) ||
+        !may_be_offered(op, inc, role, r, label) ||
+        !wf_need_recipient(op, "to", r->to, (int)r->role))
+        return;
+    if (!role)
+        role = new_role(op, inc, (int)r->role, r->group);
+    if (role->offer)
+        wf_role_lapse(op, inc, role);
+    Wf__RoleOffer *offer = WF_NEW(op->arena, Wf__RoleOffer, wf__role_offer__init);
+    offer->to = r->to;
+    offer->by = op->actor->name;
+    offer->expires_at = wf_arena_time(op->arena, op->time + stands);
+    role->offer = offer;
+    wf_role_event(op, inc, role, WF__ROLE_ACTION__OFFERED, role->holder, r->to, "");
+    wf_incident_store(op, inc);
+    WF_ANSWER(op, Wf__OfferRoleResponse, wf__offer_role_response__init)->role = role;
+}
+
+// --- answers to an offer ------------------------------------------------------------------------
+
+static wf_unix_ms lapsed_at(struct wf_op *op, const Wf__Incident *inc, int role, const char *group)
+{
+    return wf_db_int(&op->s->db, 0,
+                     "SELECT at FROM lapsed WHERE incident = ? AND role = ? AND ops_group = ?"
+                     " AND recipient = ?",
+                     "iiss", (int64_t)wf_incident_number(inc->id), (int64_t)role, group,
+                     op->actor->name);
+}
+
+// Returns another group of that role that is offered to the caller, or NULL. Used when a request
+// says "ops" instead of "ops/network".
+static const char *other_group(struct wf_op *op, const Wf__Incident *inc, int which)
+{
+    for (size_t i = 0; i < inc->n_roles; i++) {
+        const Wf__RoleAssignment *r = inc->roles[i];
+        if ((int)r->role == which && r->offer && wf_is(op, r->offer->to) && !lapsed(op, r->offer))
+            return r->group;
+    }
+    return NULL;
+}
+
+// Checks that the caller has an offer that has not lapsed.
+static bool need_offer(struct wf_op *op, const Wf__Incident *inc, const Wf__RoleAssignment *role,
+                       int which, const char *group)
+{
+    const Wf__RoleOffer *offer = role ? role->offer : NULL;
+    const char *label = wf_role_label(op->arena, which, group);
+    const char *holder = role ? role->holder : "";
+    const char *gives = *holder ? holder : inc->commander;
+    bool mine = offer && wf_is(op, offer->to);
+    wf_unix_ms at = mine && lapsed(op, offer) ? wf_timestamp_ms(offer->expires_at) : 0;
+    const char *other = other_group(op, inc, which);
+    char text[WF_RFC3339_SIZE];
+
+    if (mine && at == 0)
+        return true;
+    if (other)
+        return wf_refuse_holder(op, WF_FAILED_PRECONDITION, WF_WHY_NO_OFFER, holder,
+                                role ? role->epoch : 0,
+                                "%s of %s is not offered to you, but ops%s%s is", label, inc->id,
+                                *other ? "/" : "", other);
+    if (!mine)
+        at = lapsed_at(op, inc, which, group);
+    if (at != 0)
+        return wf_refuse_holder(op, WF_FAILED_PRECONDITION, WF_WHY_OFFER_LAPSED, holder,
+                                role ? role->epoch : 0,
+                                "the offer of %s of %s to you lapsed at %s: ask for a new one",
+                                label, inc->id, wf_rfc3339(at, text));
+    if (offer && !lapsed(op, offer))
+        return wf_refuse_holder(op, WF_FAILED_PRECONDITION, WF_WHY_NO_OFFER, holder, role->epoch,
+                                "%s of %s is offered to %s, not to you: ask %s", label, inc->id,
+                                wf_display_name(op, offer->to), wf_display_name(op, gives));
+    if (role && wf_is(op, holder))
+        return wf_refuse_holder(op, WF_FAILED_PRECONDITION, WF_WHY_NO_OFFER, holder, role->epoch,
+                                "%s of %s is not offered to you: you hold it", label, inc->id);
+    return wf_refuse_holder(op, WF_FAILED_PRECONDITION, WF_WHY_NO_OFFER, holder,
+                            role ? role->epoch : 0,
+                            "%s of %s is not offered to you: ask %s to offer it", label, inc->id,
+                            wf_display_name(op, gives));
+}
+
+void wf_role_accept(struct wf_op *op, const Wf__AcceptRoleRequest *r)
+{
+    Wf__Incident *inc = load(op, r->incident_id, (int)r->role, r->group);
+
+    if (!inc)
+        return;
+    Wf__RoleAssignment *role = wf_role_find(inc, (int)r->role, r->group);
+    const char *label = wf_role_label(op->arena, (int)r->role, r->group);
+    if (!need_role_epoch(op, inc, role, label, r->role_epoch) ||
+        !need_offer(op, inc, role, (int)r->role, r->group) || !wf_need_taker(op, (int)r->role))
+        return;
+    const char *from = role->holder;
+    wf_role_give(op, inc, role, op->actor->name);
+    wf_role_event(op, inc, role, WF__ROLE_ACTION__ACCEPTED, from, op->actor->name, "");
+    wf_incident_store(op, inc);
+    WF_ANSWER(op, Wf__AcceptRoleResponse, wf__accept_role_response__init)->role = role;
+}
+
+void wf_role_decline(struct wf_op *op, const Wf__DeclineRoleRequest *r)
+{
+    wf_need_text(op, "reason", r->reason, 0, WF_BODY_MAX);
+    Wf__Incident *inc = load(op, r->incident_id, (int)r->role, r->group);
+    if (!inc)
+        return;
+    Wf__RoleAssignment *role = wf_role_find(inc, (int)r->role, r->group);
+    if (!need_offer(op, inc, role, (int)r->role, r->group))
+        return;
+    role->offer = NULL;
+    wf_role_event(op, inc, role, WF__ROLE_ACTION__DECLINED, "", op->actor->name, r->reason);
+    wf_role_tidy(inc);
+    wf_incident_store(op, inc);
+    WF_ANSWER(op, Wf__DeclineRoleResponse, wf__decline_role_response__init)->role = role;
+}
+
+void wf_role_withdraw(struct wf_op *op, const Wf__WithdrawOfferRequest *r)
+{
+    Wf__Incident *inc = load(op, r->incident_id, (int)r->role, r->group);
+
+    if (!inc)
+        return;
+    Wf__RoleAssignment *role = wf_role_find(inc, (int)r->role, r->group);
+    const Wf__RoleOffer *offer = role ? role->offer : NULL;
+    const char *label = wf_role_label(op->arena, (int)r->role, r->group);
+    if (!offer || lapsed(op, offer)) {
+        wf_refuse(op, WF_FAILED_PRECONDITION, WF_WHY_NO_OFFER,
+                  "%s of %s is offered to nobody: there is no offer to withdraw", label, inc->id);
+        return;
+    }
+    if (!wf_is(op, offer->by) && !wf_commands(op, inc) && !wf_as_admin(op)) {
+        if (wf_need_command_access(op, inc))
+            wf_refuse_holder(op, WF_PERMISSION_DENIED, WF_WHY_NOT_COMMANDER, inc->commander,
+                             inc->command_epoch,
+                             "%s offered %s and %s commands %s: only they can withdraw the offer",
+                             wf_display_name(op, offer->by), label,
+                             wf_display_name(op, inc->commander), inc->id);
+        return;
+    }
+    role->offer = NULL;
+    wf_role_event(op, inc, role, WF__ROLE_ACTION__WITHDRAWN, "", offer->to, "");
+    wf_role_tidy(inc);
+    wf_incident_store(op, inc);
+    WF_ANSWER(op, Wf__WithdrawOfferResponse, wf__withdraw_offer_response__init)->role = role;
+}
+
+// --- claims -------------------------------------------------------------------------------------
+
+// True if the role can change hands at once, because there is no holder who needs time to answer.
+static bool is_free(struct wf_op *op, const Wf__RoleAssignment *role)
+{
+    return !role || role->awaited || !wf_may_hold(op, role->holder, (int)role->role);
+}
+
+static bool may_claim(struct wf_op *op, const Wf__Incident *inc, const Wf__RoleAssignment *role,
+                      const Wf__ClaimRoleRequest *r, const char *label)
+{
+    bool vacant = !role || role->holder[0] == '\0';
+
+    if (!role && r->group[0] != '\0')
+        return wf_refuse(op, WF_NOT_FOUND, WF_WHY_UNKNOWN_GROUP,
+                         "%s has no group \"%s\": its commander makes one by offering it", inc->id,
+                         r->group);
+    if (!role)
+        return true;
+    if (wf_is(op, role->holder))
+        return wf_refuse_holder(op, WF_FAILED_PRECONDITION, WF_WHY_ALREADY_HOLDER, role->holder,
+                                role->epoch, "you hold %s of %s already", label, inc->id);
+    if (role->claim)
+        return wf_refuse(
+            op, WF_ALREADY_EXISTS, WF_WHY_CLAIM_OPEN, "%s claims %s of %s already, valid at %s",
+            wf_display_name(op, role->claim->by), label, inc->id, when(op, role->claim->valid_at));
+    if (vacant && role->offer && !lapsed(op, role->offer) && !wf_is(op, role->offer->to))
+        return refuse_open_offer(op, label, role->offer);
+    return vacant || wf_need_text(op, "reason", r->reason, 1, WF_REASON_MAX);
+}
+
+static void wait_for(struct wf_op *op, Wf__Incident *inc, Wf__RoleAssignment *role,
+                     const Wf__ClaimRoleRequest *r, int64_t wait)
+{
+    Wf__RoleClaim *claim = WF_NEW(op->arena, Wf__RoleClaim, wf__role_claim__init);
+
+    claim->by = op->actor->name;
+    claim->reason = r->reason;
+    claim->valid_at = wf_arena_time(op->arena, op->time + wait);
+    role->claim = claim;
+    wf_role_event(op, inc, role, WF__ROLE_ACTION__CLAIMED, role->holder, op->actor->name,
+                  r->reason);
+}
+
+void wf_role_claim(struct wf_op *op, const Wf__ClaimRoleRequest *r)
+{
+    int64_t wait = 0;
+
+    wf_need_text(op, "reason", r->reason, 0, WF_REASON_MAX);
+    Wf__Incident *inc = load(op, r->incident_id, (int)r->role, r->group);
+    if (!inc)
+        return;
+    Wf__RoleAssignment *role = wf_role_find(inc, (int)r->role, r->group);
+    const char *label = wf_role_label(op->arena, (int)r->role, r->group);
+    bool at_once = is_free(op, role);
+    if (!(at_once || wf_need_duration(op, "wait", r->wait, WF_CLAIM_S_DEFAULT, WF_CLAIM_S_MIN,
+                                      WF_CLAIM_S_MAX, &wait)) ||
+        !need_role_epoch(op, inc, role, label, r->role_epoch) ||
+        !may_claim(op, inc, role, r, label) || !wf_need_taker(op, (int)r->role))
+        return;
+    if (!role)
+        role = new_role(op, inc, (int)r->role, r->group);
+    if (at_once) {
+        const char *from = role->holder;
+        wf_role_give(op, inc, role, op->actor->name);
+        wf_role_event(op, inc, role, WF__ROLE_ACTION__TAKEN, from, op->actor->name, r->reason);
+    } else {
+        wait_for(op, inc, role, r, wait);
+    }
+    wf_incident_store(op, inc);
+    WF_ANSWER(op, Wf__ClaimRoleResponse, wf__claim_role_response__init)->role = role;
+}
+
+void wf_role_refuse(struct wf_op *op, const Wf__RefuseClaimRequest *r)
+{
+    Wf__Incident *inc = load(op, r->incident_id, (int)r->role, r->group);
+
+    if (!inc)
+        return;
+    Wf__RoleAssignment *role = wf_role_find(inc, (int)r->role, r->group);
+    const Wf__RoleClaim *claim = role ? role->claim : NULL;
+    const char *label = wf_role_label(op->arena, (int)r->role, r->group);
+    if (!claim) {
+        wf_refuse_holder(op, WF_FAILED_PRECONDITION, WF_WHY_NO_CLAIM, role ? role->holder : "",
+                         role ? role->epoch : 0, "nobody claims %s of %s", label, inc->id);
+        return;
+    }
+    if (!wf_is(op, claim->by) && !wf_holds(op, role) && !wf_commands(op, inc) && !wf_as_admin(op)) {
+        if (wf_need_command_access(op, inc))
+            wf_refuse_holder(op, WF_PERMISSION_DENIED, WF_WHY_NOT_HOLDER, role->holder, role->epoch,
+                             "%s holds %s of %s: only they can refuse the claim",
+                             wf_display_name(op, role->holder), label, inc->id);
+        return;
+    }
+    role->claim = NULL;
+    wf_role_event(op, inc, role, WF__ROLE_ACTION__REFUSED, role->holder, claim->by, "");
+    wf_incident_store(op, inc);
+    WF_ANSWER(op, Wf__RefuseClaimResponse, wf__refuse_claim_response__init)->role = role;
+}
+
+// --- release ------------------------------------------------------------------------------------
+
+static bool may_release(struct wf_op *op, const Wf__Incident *inc, const Wf__RoleAssignment *role,
+                        const Wf__ReleaseRoleRequest *r, const char *label)
+{
+    if (r->role == WF__INCIDENT_ROLE__COMMANDER)
+        return wf_refuse_holder(op, WF_FAILED_PRECONDITION, WF_WHY_COMMAND_NEVER_VACANT,
+                                inc->commander, inc->command_epoch,
+                                "the command of %s is never vacant: offer it to somebody", inc->id);
+    if (!role || role->holder[0] == '\0')
+        return wf_refuse(op, WF_FAILED_PRECONDITION, WF_WHY_NOT_HELD, "nobody holds %s of %s",
+                         label, inc->id);
+    if (!wf_need_epoch(op, inc, r->command_epoch))
+        return false;
+    if (wf_is(op, role->holder) || wf_commands(op, inc) || wf_as_admin(op))
+        return true;
+    return wf_need_command_access(op, inc) &&
+           wf_refuse_holder(op, WF_PERMISSION_DENIED, WF_WHY_NOT_HOLDER, role->holder, role->epoch,
+                            "%s holds %s of %s: only they or its commander, %s, can release it",
+                            wf_display_name(op, role->holder), label, inc->id,
+                            wf_display_name(op, inc->commander));
+}
+
+void wf_role_release(struct wf_op *op, const Wf__ReleaseRoleRequest *r)
+{
+    Wf__Incident *inc = load(op, r->incident_id, (int)r->role, r->group);
+
+    if (!inc)
+        return;
+    Wf__RoleAssignment *role = wf_role_find(inc, (int)r->role, r->group);
+    const char *label = wf_role_label(op->arena, (int)r->role, r->group);
+    if (!may_release(op, inc, role, r, label))
+        return;
+    const Wf__RoleClaim *claim = role->claim;
+    const char *from = role->holder;
+    wf_role_give(op, inc, role, "");
+    wf_role_event(op, inc, role, WF__ROLE_ACTION__RELEASED, from, "", "");
+    if (claim && wf_may_hold(op, claim->by, (int)r->role)) {
+        wf_role_give(op, inc, role, claim->by);
+        wf_role_event(op, inc, role, WF__ROLE_ACTION__TAKEN, "", claim->by, claim->reason);
+    }
+    wf_incident_store(op, inc);
+    WF_ANSWER(op, Wf__ReleaseRoleResponse, wf__release_role_response__init)->role = role;
+}

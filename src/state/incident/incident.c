@@ -1,0 +1,486 @@
+// SPDX-License-Identifier: Apache-2.0
+#include "state/incident/incident.h"
+
+#include <inttypes.h>
+#include <stdlib.h>
+#include <string.h>
+
+#include "base/assert.h"
+#include "base/limits.h"
+#include "proto/names.h"
+#include "proto/time.h"
+#include "state/auth/access.h"
+#include "state/core/alert_row.h"
+#include "state/core/due.h"
+#include "state/core/events.h"
+#include "state/core/hooks.h"
+#include "state/core/refuse.h"
+#include "state/core/rows.h"
+#include "state/core/update.h"
+#include "state/incident/notes.h"
+#include "state/incident/roles.h"
+
+uint64_t wf_need_incident_at(struct wf_op *op, const char *field, const char *id)
+{
+    uint64_t n = wf_incident_number(id);
+
+    if (n != 0 && n <= op->s->meta.incidents)
+        return n;
+    wf_refuse_at(op, WF_NOT_FOUND, WF_WHY_UNKNOWN_INCIDENT, field, 0, "there is no incident \"%s\"",
+                 wf_arena_cut(op->arena, id, 40));
+    return 0;
+}
+
+uint64_t wf_need_incident(struct wf_op *op, const char *id)
+{
+    return wf_need_incident_at(op, "incident_id", id);
+}
+
+static Wf__Incident *from_doc(struct wf_db *db, struct wf_arena *a, sqlite3_stmt *q)
+{
+    size_t len = (size_t)sqlite3_column_bytes(q, 0);
+    Wf__Incident *inc =
+        wf_arena_unpack(a, &wf__incident__descriptor, len, sqlite3_column_blob(q, 0));
+
+    if ((!inc || inc->n_roles == 0) && !db->broken) {
+        db->broken = true;
+        wf_fail(&db->fault, WF_DATA_LOSS, "an incident's row in the state file is damaged");
+        return NULL;
+    }
+    return inc;
+}
+
+Wf__Incident *wf_incident_read(struct wf_db *db, struct wf_arena *a, uint64_t number, bool derived)
+{
+    Wf__Incident *inc = NULL;
+    sqlite3_stmt *q =
+        wf_db_query(db, "SELECT doc FROM incidents WHERE id = ?", "i", (int64_t)number);
+
+    if (wf_db_next(db, q))
+        inc = from_doc(db, a, q);
+    wf_db_done(q);
+    if (inc && derived)
+        wf_incident_derive(db, a, inc);
+    return inc;
+}
+
+Wf__Incident *wf_incident_load(struct wf_op *op, const char *id)
+{
+    uint64_t n = wf_need_incident(op, id);
+
+    if (n == 0)
+        return NULL;
+    Wf__Incident *inc = wf_incident_read(&op->s->db, op->arena, n, false);
+    if (!inc) // the batch then fails: see machine.h
+        wf_refuse(op, WF_DATA_LOSS, WF_WHY_NONE, "%s cannot be read", id);
+    op->incident = inc;
+    return inc;
+}
+
+void wf_incident_derive(struct wf_db *db, struct wf_arena *a, Wf__Incident *inc)
+{
+    uint64_t number = wf_incident_number(inc->id), seq;
+    wf_unix_ms at;
+
+    wf_event_newest(db, number, &seq, &at);
+    inc->last_seq = seq;
+    inc->updated_at = wf_arena_time(a, at);
+    inc->open_tasks = (uint32_t)wf_db_int(
+        db, 0, "SELECT count(*) FROM tasks INDEXED BY tasks_open WHERE incident = ? AND closed = 0",
+        "i", (int64_t)number);
+}
+
+static bool contested(const Wf__Incident *inc)
+{
+    for (size_t i = 0; i < inc->n_roles; i++)
+        if (inc->roles[i]->claim || inc->roles[i]->awaited)
+            return true;
+    return false;
+}
+
+void wf_incident_store(struct wf_op *op, const Wf__Incident *inc)
+{
+    Wf__Incident doc = *inc;
+    int64_t number = (int64_t)wf_incident_number(inc->id);
+
+    doc.last_seq = 0;
+    doc.updated_at = NULL;
+    doc.open_tasks = 0;
+    size_t len = wf__incident__get_packed_size(&doc);
+    uint8_t *bytes = wf_arena_alloc(op->arena, len);
+    wf__incident__pack(&doc, bytes);
+    wf_db_run(&op->s->db,
+              "INSERT OR REPLACE INTO incidents VALUES(?, ?, ?, ?, ?, ?, ?, nullif(?, 0),"
+              " ?, ?)",
+              "isiisiiiib", number, inc->title, (int64_t)inc->severity, (int64_t)inc->state,
+              inc->commander, (int64_t)inc->command_epoch,
+              (int64_t)wf_timestamp_ms(inc->declared_at),
+              (int64_t)wf_timestamp_ms(inc->resolved_at), (int64_t)contested(inc), bytes, len);
+    wf_due_set(op, WF_DUE_ROLES, inc->id, wf_roles_due(inc));
+    op->s->hooks->summons_look(op, inc);
+    op->s->hooks->loop_look(op, inc);
+}
+
+bool wf_need_open(struct wf_op *op, const Wf__Incident *inc, const char *doing)
+{
+    if (inc->state != WF__INCIDENT_STATE__RESOLVED)
+        return true;
+    return wf_refuse(op, WF_FAILED_PRECONDITION, WF_WHY_INCIDENT_RESOLVED,
+                     "%s is resolved: reopen it to %s", inc->id, doing);
+}
+
+bool wf_need_epoch(struct wf_op *op, const Wf__Incident *inc, uint64_t epoch)
+{
+    if (epoch == 0 || epoch == inc->command_epoch)
+        return true;
+    return wf_refuse_holder(
+        op, WF_ABORTED, WF_WHY_STALE_EPOCH, inc->commander, inc->command_epoch,
+        "command epoch %" PRIu64 " of %s is past: %s commands it, epoch %" PRIu64
+        "; look again before you decide",
+        epoch, inc->id, wf_display_name(op, inc->commander), inc->command_epoch);
+}
+
+bool wf_commands(const struct wf_op *op, const Wf__Incident *inc)
+{
+    return wf_holds(op, wf_role_find(inc, WF__INCIDENT_ROLE__COMMANDER, ""));
+}
+
+bool wf_need_command_access(struct wf_op *op, const Wf__Incident *inc)
+{
+    return !wf_is(op, inc->commander) ||
+           wf_need_role(op, wf_role_to_hold(op, WF__INCIDENT_ROLE__COMMANDER));
+}
+
+bool wf_need_command(struct wf_op *op, const Wf__Incident *inc, uint64_t epoch)
+{
+    if (!wf_need_epoch(op, inc, epoch))
+        return false;
+    if (wf_commands(op, inc) || wf_as_admin(op))
+        return true;
+    return wf_need_command_access(op, inc) &&
+           wf_refuse_holder(op, WF_PERMISSION_DENIED, WF_WHY_NOT_COMMANDER, inc->commander,
+                            inc->command_epoch,
+                            "%s commands %s: ask them, or claim the command if they are gone",
+                            wf_display_name(op, inc->commander), inc->id);
+}
+
+// --- declare ------------------------------------------------------------------------------------
+
+// Checks the facts of an incident.
+static void check_facts(struct wf_op *op, const Wf__Incident *inc)
+{
+    wf_need_line(op, "title", inc->title, 1, WF_TITLE_MAX);
+    if (inc->severity == 0)
+        wf_refuse_field(op, WF_WHY_REQUIRED, "severity", 0, "severity is missing");
+    wf_need_names(op, "services", inc->services, inc->n_services);
+    wf_need_names(op, "component_groups", inc->component_groups, inc->n_component_groups);
+    wf_need_url(op, "call_url", inc->call_url, 0);
+}
+
+static Wf__Incident *facts_of(struct wf_op *op, const Wf__DeclareIncidentRequest *r)
+{
+    Wf__Incident *inc = WF_NEW(op->arena, Wf__Incident, wf__incident__init);
+
+    inc->title = r->title;
+    inc->call_url = r->call_url;
+    inc->severity = r->severity;
+    inc->services = r->services;
+    inc->n_services = r->n_services;
+    inc->component_groups = r->component_groups;
+    inc->n_component_groups = r->n_component_groups;
+    return inc;
+}
+
+void wf_incident_open(struct wf_op *op, Wf__Incident *inc, const char *commander)
+{
+    inc->id = wf_arena_printf(op->arena, "INC-%" PRIu64, ++op->s->meta.incidents);
+    inc->state = WF__INCIDENT_STATE__INVESTIGATING;
+    inc->declared_at = wf_arena_time(op->arena, op->time);
+    inc->declared_by = (Wf__Actor *)op->actor;
+    inc->next_sitrep_due_at =
+        wf_arena_time(op->arena, op->time + op->s->hooks->drill_sitrep_s(op, inc) * 1000);
+    wf_role_give(op, inc, wf_role_add(op, inc, WF__INCIDENT_ROLE__COMMANDER, ""), commander);
+    inc->roles[0]->awaited = inc->drill || !wf_is(op, commander);
+    uint64_t number = op->s->meta.incidents;
+    Wf__Event *e =
+        wf_event_new(op, WF__EVENT__WHAT_DECLARED, "%s declared %s: %s (%s)", op->display, inc->id,
+                     inc->title, wf_enum_name(&wf__severity__descriptor, (int)inc->severity));
+    e->declared = inc;
+    wf_event_append(op, number, e);
+    wf_role_event(op, inc, inc->roles[0], WF__ROLE_ACTION__TAKEN, "", commander, "declared");
+    wf_incident_store(op, inc);
+}
+
+void wf_incident_declare(struct wf_op *op, const Wf__DeclareIncidentRequest *r)
+{
+    const char *commander = r->first_responder[0] != '\0' ? r->first_responder : op->actor->name;
+
+    if (!wf_need_role(op, wf_role_to_hold(op, WF__INCIDENT_ROLE__COMMANDER)))
+        return;
+    Wf__Incident *inc = facts_of(op, r);
+    struct wf_alert from = {0};
+    if (r->alert_id[0] != '\0' && !op->s->hooks->muster_declaring(op, r->alert_id, inc, &from))
+        return;
+    if (inc->severity == 0)
+        inc->severity = WF__SEVERITY__SEV3;
+    check_facts(op, inc);
+    if (r->first_responder[0] == '\0' && op->actor->kind != WF__ACTOR_KIND__USER)
+        wf_refuse_field(op, WF_WHY_NOT_A_PERSON, "first_responder", 0,
+                        "a program cannot command an incident: name the first responder");
+    else
+        wf_need_recipient(op, "first_responder", commander, WF__INCIDENT_ROLE__COMMANDER);
+    if (!wf_fits(op))
+        return;
+    wf_incident_open(op, inc, commander);
+    if (from.m)
+        op->s->hooks->muster_declared(op, inc, &from);
+    WF_ANSWER_INCIDENT(op, inc, Wf__DeclareIncidentResponse, wf__declare_incident_response__init);
+}
+
+// --- states -------------------------------------------------------------------------------------
+
+static const struct {
+    int from, to;
+    const char *announcement;
+    const char *done; // "Ricardo <done> INC-1"
+} edges[] = {
+    {WF__INCIDENT_STATE__INVESTIGATING, WF__INCIDENT_STATE__CONFIRMED, "@all: Incident Confirmed",
+     "confirmed"},
+    {WF__INCIDENT_STATE__INVESTIGATING, WF__INCIDENT_STATE__MAJOR, "@all: Major Incident",
+     "escalated"},
+    {WF__INCIDENT_STATE__INVESTIGATING, WF__INCIDENT_STATE__RESOLVED, "@all: Incident Resolved",
+     "resolved"},
+    {WF__INCIDENT_STATE__CONFIRMED, WF__INCIDENT_STATE__INVESTIGATING,
+     "@all: Incident Not Confirmed", "unconfirmed"},
+    {WF__INCIDENT_STATE__CONFIRMED, WF__INCIDENT_STATE__MAJOR, "@all: Major Incident", "escalated"},
+    {WF__INCIDENT_STATE__CONFIRMED, WF__INCIDENT_STATE__RESOLVED, "@all: Incident Resolved",
+     "resolved"},
+    {WF__INCIDENT_STATE__MAJOR, WF__INCIDENT_STATE__CONFIRMED, "@all: Incident Downgraded",
+     "downgraded"},
+    {WF__INCIDENT_STATE__MAJOR, WF__INCIDENT_STATE__RESOLVED, "@all: Incident Resolved",
+     "resolved"},
+    {WF__INCIDENT_STATE__RESOLVED, WF__INCIDENT_STATE__INVESTIGATING, "@all: Incident Reopened",
+     "reopened"},
+};
+enum { N_EDGES = sizeof edges / sizeof edges[0] };
+
+static const char *state_name(int state)
+{
+    return wf_enum_name(&wf__incident_state__descriptor, state);
+}
+
+// Returns the index of the change of state, or -1 after refusing with a list of the allowed ones.
+static int find_edge(struct wf_op *op, const Wf__Incident *inc, int from, int to)
+{
+    char ways[128] = "";
+
+    if (from != 0 && from != (int)inc->state) {
+        wf_refuse_at(op, WF_FAILED_PRECONDITION, WF_WHY_ILLEGAL_EDGE, "from", 0, "%s is %s, not %s",
+                     inc->id, state_name((int)inc->state), state_name(from));
+        return -1;
+    }
+    for (int i = 0; i < N_EDGES; i++) {
+        if (edges[i].from != (int)inc->state)
+            continue;
+        if (edges[i].to == to)
+            return i;
+        strcat(ways, ways[0] != '\0' ? " or " : "");
+        strcat(ways, state_name(edges[i].to));
+    }
+    WF_ASSERT(strlen(ways) < sizeof ways);
+    wf_refuse_at(op, WF_FAILED_PRECONDITION, WF_WHY_ILLEGAL_EDGE, "to", 0,
+                 "%s is %s: from there it goes to %s, not %s", inc->id, state_name((int)inc->state),
+                 ways, state_name(to));
+    return -1;
+}
+
+static void enter(struct wf_op *op, Wf__Incident *inc, int to)
+{
+    bool was_over = inc->state == WF__INCIDENT_STATE__RESOLVED;
+
+    inc->state = (Wf__IncidentState)to;
+    if (to == WF__INCIDENT_STATE__RESOLVED) {
+        inc->resolved_at = wf_arena_time(op->arena, op->time);
+        inc->next_sitrep_due_at = NULL;
+        inc->rotation = NULL;
+        op->s->hooks->postmortem_begin(op, inc);
+        wf_roles_settle(op, inc, "the incident was resolved");
+    } else if (was_over) {
+        inc->resolved_at = NULL;
+        inc->duplicate_of = "";
+        inc->reopened_at = wf_arena_time(op->arena, op->time);
+        inc->next_sitrep_due_at =
+            wf_arena_time(op->arena, op->time + op->s->hooks->drill_sitrep_s(op, inc) * 1000);
+    }
+}
+
+// Changes the state of the incident and appends the event, which is announced to everybody.
+static void go(struct wf_op *op, Wf__Incident *inc, int to, const char *announcement,
+               const char *done, const char *reason)
+{
+    Wf__StateChanged *change = WF_NEW(op->arena, Wf__StateChanged, wf__state_changed__init);
+    Wf__Event *e =
+        wf_event_new(op, WF__EVENT__WHAT_STATE_CHANGED, "%s %s%s%s", op->display, done,
+                     reason[0] != '\0' ? ": " : "", wf_arena_cut(op->arena, reason, 300));
+
+    change->from = inc->state;
+    change->to = (Wf__IncidentState)to;
+    change->reason = reason;
+    change->by_admin = op->by_admin;
+    change->duplicate_of =
+        to == WF__INCIDENT_STATE__RESOLVED ? inc->duplicate_of : change->duplicate_of;
+    e->state_changed = change;
+    e->announcement = wf_arena_printf(op->arena, "%s%s%s", announcement,
+                                      op->by_admin ? ", by " : "", op->by_admin ? op->display : "");
+    wf_event_append(op, wf_incident_number(inc->id), e);
+    enter(op, inc, to);
+}
+
+void wf_incident_end(struct wf_op *op, Wf__Incident *inc, const char *done)
+{
+    go(op, inc, WF__INCIDENT_STATE__RESOLVED, "@all: Incident Resolved", done, "");
+    wf_incident_store(op, inc);
+}
+
+// Checks that the caller may change the state. Everybody who may command may reopen. *takes is true
+// if the caller takes command by reopening.
+static bool may_change(struct wf_op *op, const Wf__Incident *inc,
+                       const Wf__ChangeIncidentStateRequest *r, bool *takes)
+{
+    bool reopens =
+        inc->state == WF__INCIDENT_STATE__RESOLVED && r->to == WF__INCIDENT_STATE__INVESTIGATING;
+    bool program = op->actor->kind != WF__ACTOR_KIND__USER && op->actor->role == WF__ROLE__ADMIN;
+
+    *takes = reopens && !program && !wf_commands(op, inc);
+    if (!*takes)
+        return wf_need_command(op, inc, r->command_epoch);
+    return wf_need_epoch(op, inc, r->command_epoch) &&
+           wf_need_taker(op, WF__INCIDENT_ROLE__COMMANDER);
+}
+
+void wf_incident_change_state(struct wf_op *op, const Wf__ChangeIncidentStateRequest *r)
+{
+    bool takes;
+    Wf__Incident *inc = wf_incident_load(op, r->incident_id);
+
+    if (!inc || !wf_need_text(op, "reason", r->reason, 0, WF_BODY_MAX) ||
+        !may_change(op, inc, r, &takes))
+        return;
+    int edge = find_edge(op, inc, (int)r->from, (int)r->to);
+    if (edge < 0)
+        return;
+    go(op, inc, (int)r->to, edges[edge].announcement,
+       wf_arena_printf(op->arena, "%s %s", edges[edge].done, inc->id), r->reason);
+    if (takes) {
+        const char *from = inc->commander;
+        wf_role_give(op, inc, inc->roles[0], op->actor->name);
+        wf_role_event(op, inc, inc->roles[0], WF__ROLE_ACTION__TAKEN, from, op->actor->name,
+                      "reopened");
+    }
+    wf_incident_store(op, inc);
+    WF_ANSWER_INCIDENT(op, inc, Wf__ChangeIncidentStateResponse,
+                       wf__change_incident_state_response__init);
+}
+
+// --- duplicates ---------------------------------------------------------------------------------
+
+// Returns the open incident into which the duplicate is merged, or NULL after refusing.
+static Wf__Incident *merge_into(struct wf_op *op, const Wf__Incident *inc, const char *into)
+{
+    uint64_t number = wf_need_incident_at(op, "into", into);
+
+    if (number == 0)
+        return NULL;
+    if (strcmp(into, inc->id) == 0) {
+        wf_refuse_field(op, WF_WHY_SAME_INCIDENT, "into", 0, "%s cannot be a duplicate of itself",
+                        into);
+        return NULL;
+    }
+    Wf__Incident *other = wf_incident_read(&op->s->db, op->arena, number, false);
+    if (!other || !wf_need_real(op, inc, "be merged") || !wf_need_real(op, other, "be merged"))
+        return NULL;
+    return wf_need_open(op, other, "merge another into it") ? other : NULL;
+}
+
+void wf_incident_merge(struct wf_op *op, const Wf__MergeIncidentRequest *r)
+{
+    Wf__Incident *inc = wf_incident_load(op, r->incident_id), *other;
+
+    if (!inc || !wf_need_text(op, "reason", r->reason, 0, WF_BODY_MAX) ||
+        !wf_need_command(op, inc, r->command_epoch) || !wf_need_open(op, inc, "merge it") ||
+        !(other = merge_into(op, inc, r->into)))
+        return;
+    inc->duplicate_of = other->id;
+    go(op, inc, WF__INCIDENT_STATE__RESOLVED,
+       wf_arena_printf(op->arena, "@all: %s Is a Duplicate of %s", inc->id, other->id),
+       wf_arena_printf(op->arena, "merged %s into %s", inc->id, other->id), r->reason);
+    wf_incident_store(op, inc);
+    op->s->hooks->story_merge(op, inc->id, other->id);
+    wf_note_append(op, wf_incident_number(other->id),
+                   wf_arena_printf(op->arena, "%s was the same as this: %s", inc->id, inc->title));
+    WF_ANSWER_INCIDENT(op, inc, Wf__MergeIncidentResponse, wf__merge_incident_response__init);
+}
+
+// --- facts --------------------------------------------------------------------------------------
+
+static const char *const facts[] = {"title",    "severity", "services", "component_groups",
+                                    "call_url", NULL};
+
+// Lists the changed facts for the event's sentence, such as "title: Checkout fails, services".
+static const char *changes(struct wf_op *op, const Wf__Incident *inc, uint32_t changed)
+{
+    const char *what = "";
+
+    for (int i = 0; facts[i]; i++) {
+        const char *value = "", *between = what[0] != '\0' ? ", " : "";
+        if ((changed & 1u << i) == 0)
+            continue;
+        if (i == 0)
+            value = inc->title;
+        if (i == 1)
+            value = wf_enum_name(&wf__severity__descriptor, (int)inc->severity);
+        what = wf_arena_printf(op->arena, "%s%s%s%s%s", what, between,
+                               i == 3   ? "component groups"
+                               : i == 4 ? "call link"
+                                        : facts[i],
+                               value[0] != '\0' ? ": " : "", value);
+    }
+    return what;
+}
+
+void wf_incident_update(struct wf_op *op, const Wf__UpdateIncidentRequest *r)
+{
+    if (!wf_need_message(op, "incident", r->incident) ||
+        wf_need_incident_at(op, "incident.id", r->incident->id) == 0)
+        return;
+    Wf__Incident *inc = wf_incident_load(op, r->incident->id);
+    if (!inc)
+        return;
+    uint32_t changed = wf_update(op, &inc->base, &r->incident->base, r->update_mask, facts);
+    if (inc->drill && inc->title[0] != '\0')
+        inc->title = wf_drill_marked(op->arena, inc->title);
+    op->within = "incident.";
+    check_facts(op, inc);
+    if (!wf_fits(op) || !wf_need_command(op, inc, r->command_epoch) ||
+        !wf_need_change(op, changed != 0, inc->id))
+        return;
+    Wf__Event *e = wf_event_new(op, WF__EVENT__WHAT_UPDATED, "%s corrected %s: %s", op->display,
+                                inc->id, changes(op, inc, changed));
+    e->updated = inc;
+    wf_event_append(op, wf_incident_number(inc->id), e);
+    wf_incident_store(op, inc);
+    WF_ANSWER_INCIDENT(op, inc, Wf__UpdateIncidentResponse, wf__update_incident_response__init);
+}
+
+const char *wf_drill_marked(struct wf_arena *a, const char *text)
+{
+    return strncmp(text, WF_DRILL_MARK, strlen(WF_DRILL_MARK)) == 0
+               ? text
+               : wf_arena_printf(a, WF_DRILL_MARK "%s", text);
+}
+
+bool wf_need_real(struct wf_op *op, const Wf__Incident *inc, const char *cannot)
+{
+    return !inc->drill || wf_refuse(op, WF_FAILED_PRECONDITION, WF_WHY_IS_A_DRILL,
+                                    "%s is a drill, and cannot %s", inc->id, cannot);
+}

@@ -1,0 +1,120 @@
+// SPDX-License-Identifier: Apache-2.0
+#include "state/incident/sitrep.h"
+
+#include "base/limits.h"
+#include "state/auth/access.h"
+#include "state/core/events.h"
+#include "state/core/hooks.h"
+#include "state/core/refuse.h"
+#include "state/core/rows.h"
+#include "state/core/update.h"
+#include "state/incident/incident.h"
+#include "state/incident/roles.h"
+
+Wf__Sitrep *wf_sitrep_read(struct wf_db *db, struct wf_arena *a, uint64_t incident, uint32_t number)
+{
+    int64_t seq = wf_db_int(
+        db, 0,
+        "SELECT seq FROM sitreps WHERE incident = ?1 AND number BETWEEN ?2 AND ?3"
+        " ORDER BY number DESC, version DESC LIMIT 1",
+        "iii", (int64_t)incident, (int64_t)number, number != 0 ? (int64_t)number : INT64_MAX);
+    Wf__Event *e = seq != 0 ? wf_event_read(db, a, (uint64_t)seq) : NULL;
+
+    return e && e->what_case == WF__EVENT__WHAT_SITREP ? e->sitrep : NULL;
+}
+
+// Checks that the caller is the commander, the scribe or an admin, and that the epoch is right.
+static bool may_report(struct wf_op *op, const Wf__Incident *inc, uint64_t epoch)
+{
+    const Wf__RoleAssignment *scribe = wf_role_find(inc, WF__INCIDENT_ROLE__SCRIBE, "");
+
+    if (wf_holds(op, scribe))
+        return wf_need_epoch(op, inc, epoch);
+    return wf_need_command(op, inc, epoch);
+}
+
+static void put(struct wf_op *op, Wf__Incident *inc, Wf__Sitrep *s)
+{
+    uint64_t incident = wf_incident_number(inc->id);
+
+    s->posted_at = wf_arena_time(op->arena, op->time);
+    s->posted_by = (Wf__Actor *)op->actor;
+    Wf__Event *e =
+        s->version == 1
+            ? wf_event_new(op, WF__EVENT__WHAT_SITREP, "Sitrep %u by %s: %s", s->number,
+                           op->display, wf_arena_cut(op->arena, s->what_is_broken, 300))
+            : wf_event_new(op, WF__EVENT__WHAT_SITREP, "Sitrep %u amended by %s (version %u): %s",
+                           s->number, op->display, s->version,
+                           wf_arena_cut(op->arena, s->what_is_broken, 300));
+    e->sitrep = s;
+    wf_db_run(&op->s->db, "INSERT INTO sitreps VALUES(?, ?, ?, ?)", "iiii", (int64_t)incident,
+              (int64_t)s->number, (int64_t)s->version, (int64_t)wf_event_append(op, incident, e));
+}
+
+static void check_sections(struct wf_op *op, const Wf__Sitrep *s)
+{
+    wf_need_text(op, "what_is_broken", s->what_is_broken, 1, WF_BODY_MAX);
+    wf_need_text(op, "impact", s->impact, 1, WF_BODY_MAX);
+    wf_need_text(op, "being_done", s->being_done, 1, WF_BODY_MAX);
+    wf_need_text(op, "who", s->who, 1, WF_BODY_MAX);
+}
+
+void wf_sitrep_post(struct wf_op *op, const Wf__PostSitrepRequest *r)
+{
+    Wf__Incident *inc = wf_incident_load(op, r->incident_id);
+    Wf__Sitrep *s = WF_NEW(op->arena, Wf__Sitrep, wf__sitrep__init);
+    int64_t due;
+
+    if (!inc)
+        return;
+    s->what_is_broken = r->what_is_broken;
+    s->impact = r->impact;
+    s->being_done = r->being_done;
+    s->who = r->who;
+    check_sections(op, s);
+    wf_need_duration(op, "next_due_in", r->next_due_in, op->s->hooks->drill_sitrep_s(op, inc),
+                     WF_SITREP_MIN_MIN * 60, WF_SITREP_MIN_MAX * 60, &due);
+    if (!wf_fits(op) || !may_report(op, inc, r->command_epoch) ||
+        !wf_need_open(op, inc, "post a sitrep"))
+        return;
+    s->number = ++inc->last_sitrep;
+    s->version = 1;
+    s->next_due_at = wf_arena_time(op->arena, op->time + due);
+    inc->next_sitrep_due_at = s->next_due_at;
+    put(op, inc, s);
+    wf_incident_store(op, inc);
+    WF_ANSWER(op, Wf__PostSitrepResponse, wf__post_sitrep_response__init)->sitrep = s;
+}
+
+static Wf__Sitrep *load(struct wf_op *op, const Wf__Incident *inc, uint32_t number)
+{
+    Wf__Sitrep *s =
+        number == 0 ? NULL
+                    : wf_sitrep_read(&op->s->db, op->arena, wf_incident_number(inc->id), number);
+
+    if (!s)
+        wf_refuse_at(op, WF_NOT_FOUND, WF_WHY_UNKNOWN_SITREP, "sitrep.number", 0,
+                     "%s has no sitrep %u", inc->id, number);
+    return s;
+}
+
+void wf_sitrep_amend(struct wf_op *op, const Wf__AmendSitrepRequest *r)
+{
+    static const char *const sections[] = {"what_is_broken", "impact", "being_done", "who", NULL};
+    Wf__Incident *inc = wf_incident_load(op, r->incident_id);
+    Wf__Sitrep *s;
+
+    if (!inc || !wf_need_message(op, "sitrep", r->sitrep) ||
+        !(s = load(op, inc, r->sitrep->number)))
+        return;
+    uint32_t changed = wf_update(op, &s->base, &r->sitrep->base, r->update_mask, sections);
+    op->within = "sitrep.";
+    check_sections(op, s);
+    if (!wf_fits(op) || !may_report(op, inc, r->command_epoch) ||
+        !wf_need_change(op, changed != 0,
+                        wf_arena_printf(op->arena, "sitrep %u of %s", s->number, inc->id)))
+        return;
+    s->version++;
+    put(op, inc, s);
+    WF_ANSWER(op, Wf__AmendSitrepResponse, wf__amend_sitrep_response__init)->sitrep = s;
+}

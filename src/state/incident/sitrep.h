@@ -1,0 +1,23 @@
+// SPDX-License-Identifier: Apache-2.0
+// Situation reports. They are numbered per incident, get a new version with each amendment, and are
+// kept for ever. The rules:
+//
+// - The commander, the scribe or an admin may post and amend. A new report needs an open incident;
+//   an old one may be amended after the incident is resolved.
+// - All four sections are required, so that no report leaves a question open.
+// - Posting sets the time at which the next report is due; amending does not.
+// - Sections left empty in an amendment stay as they were. An amendment that changes nothing is
+//   refused.
+#ifndef WF_STATE_SITREP_H
+#define WF_STATE_SITREP_H
+
+#include "state/core/machine.h"
+
+// Returns the newest version of a sitrep in the arena, or NULL. number 0 is the newest sitrep.
+Wf__Sitrep *wf_sitrep_read(struct wf_db *db, struct wf_arena *a, uint64_t incident,
+                           uint32_t number);
+
+void wf_sitrep_post(struct wf_op *op, const Wf__PostSitrepRequest *r);
+void wf_sitrep_amend(struct wf_op *op, const Wf__AmendSitrepRequest *r);
+
+#endif

@@ -1,0 +1,27 @@
+// SPDX-License-Identifier: Apache-2.0
+// The leaders' verdicts on members. The rules:
+//
+// - Each change is an event. A region whose members are all down is lost, and that is one event.
+// - The owners (state/paging/alerts/owners.h) get an alert when a verdict has lasted for WF_UNWELL_MS, and again
+//   each day. It is urgent for a lost region or voter, and ends with its cause.
+// - A digest that differs is an alert at once. It stays open, since the node mends itself and
+//   somebody should still find out why.
+// - Spares have no verdicts: their nodes need not run yet.
+#ifndef WF_STATE_LIVENESS_H
+#define WF_STATE_LIVENESS_H
+
+#include "state/core/machine.h"
+
+enum { WF_UNWELL_MS = 30000 }; // a restart wakes nobody
+
+void wf_liveness_note(struct wf_op *op, const Wf__LivenessCommand *c);
+void wf_liveness_fall_due(struct wf_op *op, const char *name);
+// The member was removed.
+void wf_liveness_forget(struct wf_op *op, const char *name);
+
+// Returns the verdict on record, which points to name. The writer's thread.
+Wf__MemberVerdict wf_liveness_of(struct wf_state *s, const char *name);
+// Returns "region fra is lost", "node fra-1 is up", and so on.
+const char *wf_liveness_words(struct wf_op *op, const char *name);
+
+#endif

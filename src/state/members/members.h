@@ -1,0 +1,24 @@
+// SPDX-License-Identifier: Apache-2.0
+// The record of the cluster's members: what admins requested, and what happened. The rules:
+//
+// - An admin's request for a change is recorded as a command before the change is made, so that the
+//   event names the admin whichever node leads when the change is committed. Meanwhile others may
+//   request another change of the same member and be refused; the leader reports whose request it
+//   carried out.
+// - Events follow the committed membership. Leaders report it, and each difference from the
+//   recorded one becomes an event. If a leader dies after a change, the next leader reports it.
+// - A member's address is where the leader reached it last, or what an admin has set.
+// - The name of a removed member is not given to another disk.
+// - A membership of a later incarnation means that the cluster was restored or recovered.
+#ifndef WF_STATE_MEMBERS_H
+#define WF_STATE_MEMBERS_H
+
+#include "state/core/machine.h"
+
+void wf_member_add(struct wf_op *op, const Wf__AddMemberRequest *r);
+void wf_member_assign(struct wf_op *op, const Wf__AssignMemberRequest *r);
+void wf_member_remove(struct wf_op *op, const Wf__RemoveMemberRequest *r);
+void wf_member_move(struct wf_op *op, const Wf__MoveMemberRequest *r);
+void wf_members_note(struct wf_op *op, const Wf__MembersCommand *c);
+
+#endif

@@ -1,0 +1,510 @@
+// SPDX-License-Identifier: Apache-2.0
+#include "state/oncall/overrides.h"
+
+#include <inttypes.h>
+#include <stdlib.h>
+#include <string.h>
+
+#include "base/limits.h"
+#include "proto/arena.h"
+#include "proto/names.h"
+#include "proto/time.h"
+#include "state/auth/access.h"
+#include "state/core/hooks.h"
+#include "state/core/near.h"
+#include "state/core/refuse.h"
+#include "state/core/things.h"
+#include "state/oncall/shifts.h"
+
+// --- the table ----------------------------------------------------------------------------------
+
+static Wf__Override *from_row(struct wf_db *db, struct wf_arena *a, sqlite3_stmt *q)
+{
+    Wf__Override *o =
+        wf_arena_unpack(a, &wf__override__descriptor, (size_t)sqlite3_column_bytes(q, 0),
+                        sqlite3_column_blob(q, 0));
+
+    if (!o && !db->broken) {
+        db->broken = true;
+        wf_fail(&db->fault, WF_DATA_LOSS, "an override in the state file is damaged");
+    }
+    return o;
+}
+
+// An offer counts from when it was accepted, which is its revision. No two have the same.
+static int by_revision(const void *a, const void *b)
+{
+    uint64_t x = (*(Wf__Override *const *)a)->revision, y = (*(Wf__Override *const *)b)->revision;
+
+    return (x > y) - (x < y);
+}
+
+size_t wf_overrides_between(struct wf_db *db, struct wf_arena *a, const char *schedule,
+                            wf_unix_ms from, wf_unix_ms until, Wf__Override ***out)
+{
+    size_t n = 0;
+    sqlite3_stmt *q =
+        wf_db_query(db, "SELECT doc FROM overrides WHERE schedule = ? AND ends_at > ? ORDER BY id",
+                    "si", schedule, from);
+
+    *out = NULL;
+    while (wf_db_next(db, q)) {
+        Wf__Override *o = from_row(db, a, q);
+        if (o && wf_timestamp_ms(o->starts_at) < until)
+            *out = wf_arena_grow(a, *out, n++, o);
+    }
+    if (n > 1)
+        qsort(*out, n, sizeof **out, by_revision);
+    return n;
+}
+
+// Put it on record and into the table. Its number is that of the event that made it.
+static void put(struct wf_op *op, Wf__Override *o, const char *sentence)
+{
+    int action = o->id[0] != '\0' ? WF__CONFIG_ACTION__UPDATED : WF__CONFIG_ACTION__CREATED;
+
+    if (o->id[0] == '\0') {
+        o->id = wf_arena_printf(op->arena, "ovr-%" PRIu64, op->s->meta.last_seq + 1);
+        o->made_by = op->actor->name;
+    }
+    wf_thing_event(op, action, &o->base, sentence);
+    size_t len = wf__override__get_packed_size(o);
+    uint8_t *doc = wf_arena_alloc(op->arena, len);
+    wf__override__pack(o, doc);
+    wf_db_run(&op->s->db, "INSERT OR REPLACE INTO overrides VALUES(?, ?, ?, ?, ?)", "issib",
+              (int64_t)wf_id_number("ovr-", o->id), o->schedule, o->user,
+              wf_timestamp_ms(o->ends_at), doc, len);
+    wf_db_run(&op->s->db,
+              "DELETE FROM overrides WHERE schedule = ?1 AND ends_at <= ?2 AND id <="
+              " (SELECT id FROM overrides WHERE schedule = ?1 AND ends_at <= ?2"
+              " ORDER BY id DESC LIMIT 1 OFFSET ?3)",
+              "sii", o->schedule, op->time, (int64_t)WF_OVERRIDES_KEPT);
+}
+
+static Wf__Override *find(struct wf_op *op, const char *id)
+{
+    struct wf_db *db = &op->s->db;
+    Wf__Override *o = NULL;
+    sqlite3_stmt *q = wf_db_query(db, "SELECT doc FROM overrides WHERE id = ?", "i",
+                                  (int64_t)wf_id_number("ovr-", id));
+
+    if (wf_db_next(db, q))
+        o = from_row(db, op->arena, q);
+    wf_db_done(q);
+    if (!o || wf_timestamp_ms(o->ends_at) <= op->time) {
+        wf_refuse_at(op, WF_NOT_FOUND, WF_WHY_UNKNOWN_NAME, "id", 0,
+                     "there is no override \"%s\", or it has ended",
+                     wf_arena_cut(op->arena, id, WF_USER_NAME_MAX));
+        return NULL;
+    }
+    return o;
+}
+
+// --- checks -------------------------------------------------------------------------------------
+
+// To the second: people read it.
+static const char *utc(struct wf_op *op, const Google__Protobuf__Timestamp *t)
+{
+    char text[WF_RFC3339_SIZE];
+
+    return wf_arena_text(op->arena, wf_rfc3339(wf_timestamp_ms(t) / 1000 * 1000, text));
+}
+
+// Hours that are still to come, and for which the schedule's shifts are known.
+static bool need_hours(struct wf_op *op, const char *schedule, Google__Protobuf__Timestamp **starts,
+                       const Google__Protobuf__Timestamp *ends)
+{
+    wf_unix_ms last = wf_db_int(&op->s->db, op->time,
+                                "SELECT ends_at FROM plans WHERE schedule = ?", "s", schedule);
+
+    if (wf_timestamp_ms(*starts) < op->time)
+        *starts = wf_arena_time(op->arena, op->time);
+    if (!ends)
+        return wf_refuse_field(op, WF_WHY_REQUIRED, "ends_at", 0, "ends_at is missing");
+    if (wf_timestamp_ms(ends) <= wf_timestamp_ms(*starts))
+        return wf_refuse_field(op, WF_WHY_OUT_OF_RANGE, "ends_at", 0,
+                               "ends_at must be later than starts_at, and later than now");
+    return wf_timestamp_ms(ends) <= last ||
+           wf_refuse_field(op, WF_WHY_OUT_OF_RANGE, "ends_at", WF_SHIFTS_DAYS,
+                           "ends_at is more than %d days ahead", WF_SHIFTS_DAYS);
+}
+
+// True if that user is on call all the time between.
+static bool is_on_call(struct wf_op *op, const char *schedule, const char *user, wf_unix_ms from,
+                       wf_unix_ms until)
+{
+    const struct wf_shifts_asked q = {from, until, 1, WF_SHIFTS_WITHOUT, user};
+    Wf__Shift **list;
+
+    wf_shifts_catch_up(op, schedule);
+    return wf_shifts_find(&op->s->db, op->arena, schedule, &q, &list) == 0;
+}
+
+// Whether one that was made before has already done what o is to do, in a part of its hours.
+static bool collides(struct wf_op *op, const Wf__Override *o, const Wf__Override *before)
+{
+    wf_unix_ms a = wf_timestamp_ms(o->starts_at), b = wf_timestamp_ms(o->ends_at);
+    wf_unix_ms c = wf_timestamp_ms(before->starts_at), d = wf_timestamp_ms(before->ends_at);
+
+    if (before->offered || strcmp(o->instead_of, before->instead_of) != 0)
+        return false;
+    if (o->instead_of[0] == '\0')
+        return strcmp(o->user, before->user) == 0;
+    return !is_on_call(op, o->schedule, o->instead_of, a > c ? a : c, b < d ? b : d);
+}
+
+static bool need_free_hours(struct wf_op *op, const Wf__Override *o)
+{
+    Wf__Override **list;
+    size_t n =
+        wf_overrides_between(&op->s->db, op->arena, o->schedule, wf_timestamp_ms(o->starts_at),
+                             wf_timestamp_ms(o->ends_at), &list);
+
+    for (size_t i = 0; i < n; i++)
+        if (collides(op, o, list[i]))
+            return wf_refuse_holder(
+                op, WF_ALREADY_EXISTS, WF_WHY_OVERLAPS, list[i]->user, 0,
+                "%s has these hours already: %s is on call%s%s from %s until %s; take it back "
+                "first: watchfire oncall restore %s",
+                list[i]->id, list[i]->user[0] != '\0' ? list[i]->user : "nobody",
+                list[i]->instead_of[0] != '\0' ? " instead of " : "", list[i]->instead_of,
+                utc(op, list[i]->starts_at), utc(op, list[i]->ends_at), list[i]->id);
+    return true;
+}
+
+// Half of a schedule's overrides are enough for one who does not decide over it.
+static bool need_own_room(struct wf_op *op, const char *schedule)
+{
+    struct wf_db *db = &op->s->db;
+    const Wf__Schedule *s =
+        (Wf__Schedule *)wf_thing_find(db, op->arena, &wf_kind_schedule, schedule);
+    if ((s && wf_is(op, s->manager)) || op->by_admin)
+        return true;
+    Wf__Override **list;
+    size_t n = wf_overrides_between(db, op->arena, schedule, op->time, INT64_MAX, &list), own = 0;
+
+    for (size_t i = 0; i < n; i++)
+        own += wf_is(op, list[i]->made_by);
+    return own < WF_OVERRIDES_MAX / 2 || wf_as_admin(op) ||
+           wf_refuse_at(op, WF_RESOURCE_EXHAUSTED, WF_WHY_TOO_MANY, "", WF_OVERRIDES_MAX / 2,
+                        "%s has made %zu overrides to come in %s: take some back, or ask its "
+                        "manager",
+                        op->display, own, schedule);
+}
+
+static bool need_override_room(struct wf_op *op, const char *schedule, size_t more)
+{
+    int64_t n = wf_db_int(&op->s->db, 0,
+                          "SELECT count(*) FROM overrides WHERE schedule = ? AND ends_at > ?", "si",
+                          schedule, op->time);
+
+    op->work += (unsigned)n / 8; // a change set reads them for each new one
+    if (n >= WF_OVERRIDES_MAX / 2 && !need_own_room(op, schedule))
+        return false;
+    wf_near(op, schedule, n, n + (int64_t)more, WF_OVERRIDES_MAX, "overrides to come");
+    return n + (int64_t)more <= WF_OVERRIDES_MAX ||
+           wf_refuse_at(op, WF_RESOURCE_EXHAUSTED, WF_WHY_TOO_MANY, "", WF_OVERRIDES_MAX,
+                        "%s can have %d overrides to come: take some back, or change its rules",
+                        schedule, WF_OVERRIDES_MAX);
+}
+
+// Whether the caller may decide over the schedule; else whether it is about hours of their own.
+static bool need_say(struct wf_op *op, const char *schedule, bool own)
+{
+    ProtobufCMessage *s = wf_need_thing(op, &wf_kind_schedule, "schedule", schedule);
+    const char *manager = s ? ((Wf__Schedule *)s)->manager : "";
+
+    if (!s)
+        return false;
+    return own || wf_is(op, manager) || wf_as_admin(op) ||
+           wf_refuse_holder(op, WF_PERMISSION_DENIED, WF_WHY_NOT_MANAGER, manager, 0,
+                            "%s manages schedule %s: only they, or an admin, can put others on "
+                            "call; to give away hours of your own, offer them",
+                            manager[0] != '\0' ? wf_display_name(op, manager) : "nobody", schedule);
+}
+
+// --- overrides ----------------------------------------------------------------------------------
+
+static const char *say(struct wf_op *op, const Wf__Override *o)
+{
+    const char *what =
+        o->user[0] == '\0' ? wf_arena_printf(op->arena, "took %s off call", o->instead_of)
+        : o->instead_of[0] == '\0'
+            ? wf_arena_printf(op->arena, "put %s on call%s", o->user, o->taken ? " alone" : "")
+            : wf_arena_printf(op->arena, "put %s on call instead of %s", o->user, o->instead_of);
+
+    return wf_arena_printf(op->arena, "%s %s in %s from %s until %s", op->display, what,
+                           o->schedule, utc(op, o->starts_at), utc(op, o->ends_at));
+}
+
+static size_t gaps_of(struct wf_op *op, const Wf__Override *o, Wf__Shift ***out)
+{
+    const struct wf_shifts_asked q = {.from = wf_timestamp_ms(o->starts_at),
+                                      .until = wf_timestamp_ms(o->ends_at),
+                                      .max = WF_GAPS_SHOWN,
+                                      .which = WF_SHIFTS_GAPS};
+
+    return wf_shifts_find(&op->s->db, op->arena, o->schedule, &q, out);
+}
+
+static void check_people(struct wf_op *op, const Wf__Override *o)
+{
+    if (o->user[0] == '\0' && o->instead_of[0] == '\0')
+        wf_refuse_field(op, WF_WHY_REQUIRED, "user", 0, "name who comes, who goes, or both");
+    if (o->user[0] != '\0')
+        wf_need_recipient(op, "user", o->user, WF__INCIDENT_ROLE__UNSPECIFIED);
+    if (o->instead_of[0] != '\0')
+        wf_need_person(op, "instead_of", o->instead_of);
+    if (o->user[0] != '\0' && strcmp(o->user, o->instead_of) == 0)
+        wf_refuse_field(op, WF_WHY_TWICE, "instead_of", 0, "%s cannot replace themselves", o->user);
+}
+
+void wf_override_create(struct wf_op *op, const Wf__CreateOverrideRequest *r)
+{
+    if (!wf_need_message(op, "override", r->override))
+        return;
+    Wf__Override *o = WF_NEW(op->arena, Wf__Override, wf__override__init);
+    o->schedule = r->override->schedule;
+    o->starts_at = r->override->starts_at;
+    o->ends_at = r->override->ends_at;
+    o->user = r->override->user;
+    o->instead_of = r->override->instead_of;
+    o->reason = r->override->reason;
+    op->within = "override.";
+    if (!need_say(op, o->schedule, wf_is(op, o->user)))
+        return;
+    wf_need_line(op, "reason", o->reason, 0, WF_TITLE_MAX);
+    check_people(op, o);
+    need_hours(op, o->schedule, &o->starts_at, o->ends_at);
+    if (!wf_fits(op) || !need_free_hours(op, o) || !need_override_room(op, o->schedule, 1))
+        return;
+    put(op, o, say(op, o));
+    wf_shifts_refresh(op, o->schedule);
+    if (op->bulk)
+        return;
+    Wf__CreateOverrideResponse *answer =
+        WF_NEW(op->arena, Wf__CreateOverrideResponse, wf__create_override_response__init);
+    answer->n_risks = op->s->hooks->risks_of_override(op, o, &answer->risks);
+    answer->override = o;
+    answer->n_gaps = gaps_of(op, o, &answer->gaps);
+    if (op->dry)
+        answer->n_shifts =
+            wf_shifts_find(&op->s->db, op->arena, o->schedule,
+                           &(struct wf_shifts_asked){.from = wf_timestamp_ms(o->starts_at),
+                                                     .until = wf_timestamp_ms(o->ends_at),
+                                                     .max = WF_SHIFTS_PREVIEWED},
+                           &answer->shifts);
+    op->response = &answer->base;
+}
+
+void wf_override_delete(struct wf_op *op, const Wf__DeleteOverrideRequest *r)
+{
+    Wf__Override *o = find(op, r->id);
+
+    if (!o || !need_say(op, o->schedule, wf_is(op, o->made_by) || wf_is(op, o->user)))
+        return;
+    wf_db_run(&op->s->db, "DELETE FROM overrides WHERE id = ?", "i",
+              (int64_t)wf_id_number("ovr-", o->id));
+    wf_thing_event(op, WF__CONFIG_ACTION__DELETED, &o->base,
+                   wf_arena_printf(op->arena, "%s took back %s: %s%s%s in %s", op->display, o->id,
+                                   o->user, o->instead_of[0] != '\0' ? " instead of " : "",
+                                   o->instead_of, o->schedule));
+    wf_shifts_refresh(op, o->schedule);
+    Wf__DeleteOverrideResponse *answer =
+        WF_NEW(op->arena, Wf__DeleteOverrideResponse, wf__delete_override_response__init);
+    answer->n_risks = op->s->hooks->risks_of_override(op, o, &answer->risks);
+    answer->n_gaps = gaps_of(op, o, &answer->gaps);
+    op->response = &answer->base;
+}
+
+// --- offers -------------------------------------------------------------------------------------
+
+static bool need_own_hours(struct wf_op *op, const Wf__Override *o)
+{
+    const struct wf_shifts_asked q = {wf_timestamp_ms(o->starts_at), wf_timestamp_ms(o->ends_at), 1,
+                                      WF_SHIFTS_WITH, o->instead_of};
+    Wf__Shift **list;
+
+    return wf_shifts_find(&op->s->db, op->arena, o->schedule, &q, &list) > 0 ||
+           wf_refuse(op, WF_FAILED_PRECONDITION, WF_WHY_NOT_ON_CALL,
+                     "%s is not on call in %s from %s until %s", o->instead_of, o->schedule,
+                     utc(op, o->starts_at), utc(op, o->ends_at));
+}
+
+void wf_shift_offer(struct wf_op *op, const Wf__OfferShiftRequest *r)
+{
+    Wf__Override *o = WF_NEW(op->arena, Wf__Override, wf__override__init);
+
+    o->schedule = r->schedule;
+    o->starts_at = r->starts_at;
+    o->ends_at = r->ends_at;
+    o->user = r->to;
+    o->instead_of = op->actor->name;
+    o->reason = r->reason;
+    o->in_return = r->in_return;
+    o->offered = true;
+    if (!need_say(op, o->schedule, true))
+        return;
+    wf_need_line(op, "reason", o->reason, 0, WF_TITLE_MAX);
+    check_people(op, o);
+    need_hours(op, o->schedule, &o->starts_at, o->ends_at);
+    if (o->in_return) {
+        op->within = "in_return.";
+        need_hours(op, o->schedule, &o->in_return->starts_at, o->in_return->ends_at);
+        op->within = "";
+    }
+    if (!wf_fits(op) || !need_own_hours(op, o) || !need_override_room(op, o->schedule, 1))
+        return;
+    put(op, o,
+        wf_arena_printf(op->arena, "%s offered %s their hours in %s from %s until %s", op->display,
+                        o->user[0] != '\0' ? o->user : "everybody", o->schedule,
+                        utc(op, o->starts_at), utc(op, o->ends_at)));
+    Wf__OfferShiftResponse *answer =
+        WF_NEW(op->arena, Wf__OfferShiftResponse, wf__offer_shift_response__init);
+    answer->override = o;
+    op->response = &answer->base;
+}
+
+// The other half of a swap; NULL: there is none.
+static Wf__Override *in_return(struct wf_op *op, const Wf__Override *o)
+{
+    if (!o->in_return)
+        return NULL;
+    Wf__Override *back = WF_NEW(op->arena, Wf__Override, wf__override__init);
+    back->schedule = o->schedule;
+    back->starts_at = o->in_return->starts_at;
+    back->ends_at = o->in_return->ends_at;
+    back->user = o->instead_of;
+    back->instead_of = o->user;
+    back->reason = o->reason;
+    return back;
+}
+
+void wf_shift_accept(struct wf_op *op, const Wf__AcceptShiftRequest *r)
+{
+    Wf__Override *o = find(op, r->id);
+
+    if (!o)
+        return;
+    if (!o->offered || (o->user[0] != '\0' && !wf_is(op, o->user))) {
+        wf_refuse_holder(op, WF_FAILED_PRECONDITION, WF_WHY_NO_OFFER, o->user, 0,
+                         "%s is %s's: ask for an offer of your own", o->id,
+                         o->user[0] != '\0' ? o->user : "nobody");
+        return;
+    }
+    o->user = op->actor->name;
+    o->offered = false;
+    Wf__Override *back = in_return(op, o);
+    check_people(op, o);
+    need_hours(op, o->schedule, &o->starts_at, o->ends_at);
+    if (back)
+        need_hours(op, o->schedule, &back->starts_at, back->ends_at);
+    if (!wf_fits(op) || !need_own_hours(op, o) || !need_free_hours(op, o) ||
+        (back && (!need_own_hours(op, back) || !need_free_hours(op, back) ||
+                  !need_override_room(op, o->schedule, 1))))
+        return;
+    put(op, o, say(op, o));
+    if (back)
+        put(op, back, say(op, back));
+    wf_shifts_refresh(op, o->schedule);
+    Wf__AcceptShiftResponse *answer =
+        WF_NEW(op->arena, Wf__AcceptShiftResponse, wf__accept_shift_response__init);
+    answer->n_risks = op->s->hooks->risks_of_override(op, o, &answer->risks);
+    answer->override = o;
+    op->response = &answer->base;
+}
+
+// --- the pager ----------------------------------------------------------------------------------
+
+// The schedule that is meant; NULL after refusing.
+static const char *which(struct wf_op *op, const char *name)
+{
+    const char *only = name;
+
+    if (name[0] == '\0') {
+        sqlite3_stmt *q = wf_db_query(&op->s->db, "SELECT schedule FROM plans LIMIT 2", "");
+        for (int n = 0; wf_db_next(&op->s->db, q); n++)
+            only = n == 0 ? wf_arena_text(op->arena, wf_db_text(q, 0)) : "";
+        if (only[0] == '\0') {
+            wf_refuse_field(op, WF_WHY_REQUIRED, "schedule", 0, "name the schedule");
+            return NULL;
+        }
+    }
+    return wf_need_thing(op, &wf_kind_schedule, "schedule", only) ? only : NULL;
+}
+
+// Whoever is on call between, but for the caller. *gap: for a part of it nobody is.
+static size_t others(struct wf_op *op, const Wf__Shift *const *list, size_t n, bool *gap,
+                     const char ***out)
+{
+    enum { SEEN = 1021 };
+    const char *seen[SEEN] = {0}; // shifts share their names: most need no comparison
+    size_t found = 0;
+
+    *out = NULL;
+    for (size_t i = 0; i < n; i++) {
+        *gap = *gap || list[i]->n_users == 0;
+        for (size_t u = 0; u < list[i]->n_users; u++) {
+            const char *user = list[i]->users[u];
+            size_t k = 0;
+            if (seen[(uintptr_t)user % SEEN] == user)
+                continue;
+            seen[(uintptr_t)user % SEEN] = user;
+            while (k < found && strcmp((*out)[k], user) != 0)
+                k++;
+            if (k == found && !wf_is(op, user))
+                *out = wf_arena_grow(op->arena, *out, found++, (void *)(uintptr_t)user);
+        }
+    }
+    return found;
+}
+
+static Wf__Override *take_from(struct wf_op *op, const char *schedule, const char *user,
+                               const Google__Protobuf__Timestamp *until)
+{
+    Wf__Override *o = WF_NEW(op->arena, Wf__Override, wf__override__init);
+
+    o->schedule = schedule;
+    o->starts_at = wf_arena_time(op->arena, op->time);
+    o->ends_at = (Google__Protobuf__Timestamp *)(uintptr_t)until;
+    o->user = op->actor->name;
+    o->instead_of = user;
+    o->taken = true;
+    put(op, o, say(op, o));
+    return o;
+}
+
+void wf_pager_take(struct wf_op *op, const Wf__TakePagerRequest *r)
+{
+    struct wf_db *db = &op->s->db;
+    const char *schedule = which(op, r->schedule), **from;
+    Google__Protobuf__Timestamp *now = wf_arena_time(op->arena, op->time), *until = r->ends_at;
+    struct wf_shifts_asked q = {.from = op->time, .until = op->time + 1, .max = 1};
+    Wf__Shift **list;
+    bool gap = false;
+
+    if (!schedule || !wf_need_recipient(op, "", op->actor->name, WF__INCIDENT_ROLE__UNSPECIFIED))
+        return;
+    if (!until && wf_shifts_find(db, op->arena, schedule, &q, &list) > 0)
+        until = list[0]->ends_at;
+    if (!need_hours(op, schedule, &now, until))
+        return;
+    q.until = wf_timestamp_ms(until);
+    q.max = WF_HANDOVERS_MAX;
+    size_t n = wf_shifts_find(db, op->arena, schedule, &q, &list);
+    size_t k = others(op, (const Wf__Shift *const *)list, n, &gap, &from);
+    if (k + gap == 0) {
+        wf_refuse(op, WF_FAILED_PRECONDITION, WF_WHY_ON_CALL, "%s has the pager of %s already",
+                  op->display, schedule);
+        return;
+    }
+    if (!need_override_room(op, schedule, 1))
+        return;
+    Wf__TakePagerResponse *answer =
+        WF_NEW(op->arena, Wf__TakePagerResponse, wf__take_pager_response__init);
+    Wf__Override *o = take_from(op, schedule, k == 1 ? from[0] : "", until);
+    answer->overrides = wf_arena_grow(op->arena, NULL, answer->n_overrides++, o);
+    wf_shifts_refresh(op, schedule);
+    answer->n_risks = op->s->hooks->risks_of_override(op, o, &answer->risks);
+    op->response = &answer->base;
+}

@@ -1,0 +1,352 @@
+// SPDX-License-Identifier: Apache-2.0
+#include "state/oncall/schedule.h"
+
+#include <string.h>
+
+#include "base/limits.h"
+#include "pager/plan.h"
+#include "pager/rota.h"
+#include "proto/fields.h"
+#include "proto/time.h"
+#include "state/auth/access.h"
+#include "state/core/audit.h"
+#include "state/core/due.h"
+#include "state/core/hooks.h"
+#include "state/core/refuse.h"
+#include "state/core/things.h"
+#include "state/core/update.h"
+#include "state/oncall/calendars.h"
+#include "state/oncall/shifts.h"
+
+static const wf_unix_ms DAY = 86400000;
+
+size_t wf_schedule_layers(struct wf_arena *a, const Wf__Schedule *s, Wf__Layer ***out)
+{
+    size_t temporary = s->temporary ? s->temporary->n_layers : 0;
+
+    *out = wf_arena_alloc(a, (s->n_layers + temporary + 1) * sizeof **out);
+    if (s->n_layers > 0)
+        memcpy(*out, s->layers, s->n_layers * sizeof **out);
+    if (temporary > 0)
+        memcpy(*out + s->n_layers, s->temporary->layers, temporary * sizeof **out);
+    return s->n_layers + temporary;
+}
+
+// --- checks -------------------------------------------------------------------------------------
+
+static void check_layer(struct wf_op *op, const Wf__Layer *l)
+{
+    const char *field, *fault = wf_rota_fault(l, &field);
+
+    wf_need_line(op, "name", l->name, 0, WF_NAME_MAX);
+    if (l->n_users > WF_LIST_MAX)
+        wf_refuse_field(op, WF_WHY_TOO_MANY, "users", WF_LIST_MAX,
+                        "users has %zu names, at most %d", l->n_users, WF_LIST_MAX);
+    if (!wf_rota_has_people(l))
+        wf_refuse_field(op, WF_WHY_REQUIRED, "users", 0,
+                        "a layer has nobody: name who takes turns");
+    wf_need_range(op, "length", l->length, 0, WF_TURN_MAX);
+    if (l->n_hours > WF_HOURS_MAX)
+        wf_refuse_field(op, WF_WHY_TOO_MANY, "hours", WF_HOURS_MAX, "a layer has at most %d hours",
+                        WF_HOURS_MAX);
+    if (fault)
+        wf_refuse_field(op, WF_WHY_BAD_RULE, field, 0, "%s %s", field, fault);
+}
+
+static void check_layers(struct wf_op *op, const char *within, Wf__Layer **layers, size_t n)
+{
+    const char *before = op->within;
+
+    if (n > WF_LAYERS_MAX)
+        wf_refuse_field(op, WF_WHY_TOO_MANY, "layers", WF_LAYERS_MAX, "%zu layers, at most %d", n,
+                        WF_LAYERS_MAX);
+    op->within = within;
+    for (size_t i = 0; i < n && n <= WF_LAYERS_MAX; i++)
+        check_layer(op, layers[i]);
+    op->within = before;
+}
+
+// All layers together name no more people than one may.
+static void check_crowd(struct wf_op *op, Wf__Layer *const *layers, size_t n)
+{
+    const char *names[WF_LIST_MAX + 1];
+    size_t known = 0;
+
+    for (size_t i = 0; i < n; i++)
+        for (size_t u = 0; u < layers[i]->n_users && known <= WF_LIST_MAX; u++) {
+            size_t k = 0;
+            while (k < known && strcmp(names[k], layers[i]->users[u]) != 0)
+                k++;
+            if (k == known)
+                names[known++] = layers[i]->users[u];
+        }
+    if (known > WF_LIST_MAX)
+        wf_refuse_field(op, WF_WHY_TOO_MANY, "layers", WF_LIST_MAX,
+                        "a schedule names at most %d people", WF_LIST_MAX);
+}
+
+static void check_users(struct wf_op *op, const char *field, Wf__Layer *const *layers, size_t n)
+{
+    for (size_t i = 0; i < n && i < WF_LAYERS_MAX; i++)
+        for (size_t u = 0; u < layers[i]->n_users && u < WF_LIST_MAX; u++)
+            if (*layers[i]->users[u] &&
+                !wf_need_recipient(op, field, layers[i]->users[u], WF__INCIDENT_ROLE__UNSPECIFIED))
+                return;
+}
+
+// Adds unknown people to the violations. things.c looks them up only if there is none, since lists
+// may be too long then.
+static void check_people(struct wf_op *op, const Wf__Schedule *s)
+{
+    if (*s->manager)
+        wf_need_person(op, "manager", s->manager);
+    check_users(op, "layers.users", s->layers, s->n_layers);
+    if (s->temporary)
+        check_users(op, "temporary.layers.users", s->temporary->layers, s->temporary->n_layers);
+}
+
+static void check_temporary(struct wf_op *op, const Wf__TemporaryRules *t)
+{
+    if (!t)
+        return;
+    if (!t->starts_at || !t->ends_at ||
+        wf_timestamp_ms(t->starts_at) >= wf_timestamp_ms(t->ends_at))
+        wf_refuse_field(op, WF_WHY_OUT_OF_RANGE, "temporary", 0,
+                        "temporary rules need a starts_at, and an ends_at that is later");
+    check_layers(op, "schedule.temporary.layers.", t->layers, t->n_layers);
+}
+
+static bool same_rules(const ProtobufCMessage *a, const ProtobufCMessage *b)
+{
+    static const char *const fields[] = {"time_zone", "layers", "temporary"};
+
+    for (size_t i = 0; i < sizeof fields / sizeof *fields; i++)
+        if (!wf_field_equal(
+                protobuf_c_message_descriptor_get_field_by_name(a->descriptor, fields[i]), a, b))
+            return false;
+    return true;
+}
+
+// The plan that has come with the command is for these rules, as of now.
+static bool need_plan(struct wf_op *op, const Wf__SchedulePlan *plan, uint64_t revision,
+                      Wf__Layer *const *layers, size_t n)
+{
+    if (plan && plan->revision != revision)
+        return wf_refuse(op, WF_ABORTED, WF_WHY_STALE_REVISION,
+                         "somebody has changed the schedule at the same moment: look again before "
+                         "you change it");
+    return (plan && wf_plan_fits(plan, n, layers) &&
+            (wf_unix_ms)plan->starts * WF_MINUTE_MS <= op->time &&
+            (wf_unix_ms)plan->ends * WF_MINUTE_MS > op->time) ||
+           wf_refuse(op, WF_FAILED_PRECONDITION, WF_WHY_BAD_PLAN,
+                     "the node that took the request has worked out no shifts that fit these "
+                     "rules: ask another node, and look at this one's clock and version");
+}
+
+static void check(struct wf_op *op, ProtobufCMessage *thing)
+{
+    Wf__Schedule *s = (Wf__Schedule *)thing;
+    const Wf__SchedulePlan *plan = op->cmd->plan;
+    const ProtobufCMessage *old =
+        s->revision == 0 ? NULL : wf_thing_find(&op->s->db, op->arena, &wf_kind_schedule, s->name);
+    Wf__Layer **layers;
+
+    op->s->hooks->notices_check(op, (const Wf__Schedule *)old, s);
+    op->s->hooks->commanders_check(op, (const Wf__Schedule *)old, s);
+    if (old && same_rules(old, thing))
+        return;
+    if (wf_need_line(op, "time_zone", s->time_zone, 1, WF_USER_NAME_MAX) && plan &&
+        *plan->time_zones && plan->ends == 0)
+        wf_refuse_field(op, WF_WHY_UNKNOWN_TIME_ZONE, "time_zone", 0,
+                        "there is no time zone \"%s\": write it like \"Europe/Prague\"",
+                        s->time_zone);
+    check_layers(op, "schedule.layers.", s->layers, s->n_layers);
+    check_temporary(op, s->temporary);
+    size_t n = wf_schedule_layers(op->arena, s, &layers);
+    if (wf_fits(op))
+        check_crowd(op, layers, n);
+    else
+        check_people(op, s);
+    if (!wf_fits(op) || !need_plan(op, plan, s->revision, layers, n))
+        return;
+    for (size_t i = 0; i < n; i++)
+        layers[i]->moved = plan->layers[i]->moved;
+}
+
+static void changed(struct wf_op *op, const void *before, const void *after)
+{
+    op->s->hooks->notices_changed(op, before, after);
+    if (!after)
+        wf_calendars_drop_schedule(op, ((const Wf__Schedule *)before)->name);
+    op->s->hooks->commanders_changed(op, before, after);
+}
+
+const struct wf_kind wf_kind_schedule = {
+    .service = &wf__schedule_service__descriptor,
+    .type = &wf__schedule__descriptor,
+    .names = {{.field = "manager"},
+              {.field = "layers.users", .on_call = true},
+              {.field = "temporary.layers.users", .on_call = true}},
+    .check = check,
+    .changed = changed,
+};
+
+// --- changes ------------------------------------------------------------------------------------
+
+// The shifts follow; *gaps is when there is nobody.
+static size_t follow(struct wf_op *op, const Wf__Schedule *s, Wf__Shift ***gaps)
+{
+    wf_shifts_plan(op, s, op->cmd->plan);
+    wf_due_set(op, WF_DUE_SHIFTS, s->name, op->time + DAY);
+    if (op->bulk)
+        return 0;
+    return wf_shifts_find(
+        &op->s->db, op->arena, s->name,
+        &(struct wf_shifts_asked){
+            .from = op->time, .until = INT64_MAX, .max = WF_GAPS_SHOWN, .which = WF_SHIFTS_GAPS},
+        gaps);
+}
+
+void wf_schedule_create(struct wf_op *op, const Wf__CreateScheduleRequest *r)
+{
+    wf_thing_create(op, r);
+    if (!op->response)
+        return;
+    Wf__CreateScheduleResponse *answer = (Wf__CreateScheduleResponse *)(uintptr_t)op->response;
+    answer->n_gaps = follow(op, answer->schedule, &answer->gaps);
+}
+
+void wf_schedule_update(struct wf_op *op, const Wf__UpdateScheduleRequest *r)
+{
+    const ProtobufCMessage *old = wf_thing_find(&op->s->db, op->arena, &wf_kind_schedule,
+                                                r->schedule ? r->schedule->name : "");
+
+    wf_thing_update(op, r);
+    if (!op->response)
+        return;
+    Wf__UpdateScheduleResponse *answer = (Wf__UpdateScheduleResponse *)(uintptr_t)op->response;
+    if (!same_rules(old, &answer->schedule->base))
+        answer->n_gaps = follow(op, answer->schedule, &answer->gaps);
+}
+
+void wf_schedule_delete(struct wf_op *op, const Wf__DeleteScheduleRequest *r)
+{
+    wf_thing_delete(op, r);
+    if (!op->response)
+        return;
+    wf_shifts_drop(op, r->name);
+    wf_due_set(op, WF_DUE_SHIFTS, r->name, 0);
+}
+
+// --- the days ahead -----------------------------------------------------------------------------
+
+void wf_schedule_fall_due(struct wf_op *op, const char *name)
+{
+    struct wf_db *db = &op->s->db;
+    wf_unix_ms ends = wf_db_int(db, 0, "SELECT ends_at FROM plans WHERE schedule = ?", "s", name);
+    char text[WF_RFC3339_SIZE];
+
+    wf_db_run(db, "UPDATE plans SET wanted = 1 WHERE schedule = ?", "s", name);
+    wf_due_set(op, WF_DUE_SHIFTS, name, op->time + DAY);
+    if (ends >= op->time + WF_SHIFTS_DAYS_LOW * DAY)
+        return;
+    const char *sentence = wf_arena_printf(
+        op->arena, "The shifts of %s are known until %s only: is tzdata installed on the nodes?",
+        name, wf_rfc3339(ends, text));
+    wf_cluster_event(op, WF__CLUSTER_ACTION__SHIFTS_END, "", name, sentence);
+    op->s->hooks->risks_alarm(op, name, sentence);
+}
+
+// One layer of the plan as it stands, from that minute on, and what is new behind it.
+static Wf__PlannedLayer *join(struct wf_op *op, const Wf__SchedulePlan *old, uint32_t starts,
+                              const Wf__SchedulePlan *more, size_t i)
+{
+    Wf__PlannedLayer *l = WF_NEW(op->arena, Wf__PlannedLayer, wf__planned_layer__init);
+    struct wf_timeline t = {0};
+
+    wf_plan_read(old->layers[i], (wf_unix_ms)old->starts * WF_MINUTE_MS, NULL, &t);
+    wf_plan_read(more->layers[i], (wf_unix_ms)more->starts * WF_MINUTE_MS, NULL, &t);
+    l->minutes = wf_arena_alloc(op->arena, (t.n + 1) * sizeof *l->minutes);
+    l->users = wf_arena_alloc(op->arena, (t.n + 1) * sizeof *l->users);
+    l->n_minutes = l->n_users =
+        wf_plan_write(&t, (wf_unix_ms)starts * WF_MINUTE_MS, (wf_unix_ms)more->ends * WF_MINUTE_MS,
+                      l->minutes, l->users);
+    l->moved = more->layers[i]->moved;
+    wf_timeline_free(&t);
+    return l;
+}
+
+static Wf__SchedulePlan *append(struct wf_op *op, const Wf__SchedulePlan *old,
+                                const Wf__SchedulePlan *more)
+{
+    Wf__SchedulePlan *plan = WF_NEW(op->arena, Wf__SchedulePlan, wf__schedule_plan__init);
+    // The last week stays in the plan, since the cluster's time may be ahead and be set back.
+    uint32_t from = (uint32_t)((op->time - 7 * DAY) / WF_MINUTE_MS);
+
+    *plan = *more;
+    plan->starts = from > old->starts && from < old->ends ? from : old->starts;
+    plan->layers = wf_arena_alloc(op->arena, (more->n_layers + 1) * sizeof *plan->layers);
+    for (size_t i = 0; i < more->n_layers; i++)
+        plan->layers[i] = join(op, old, plan->starts, more, i);
+    return plan;
+}
+
+static bool need_newer(struct wf_op *op, const Wf__Schedule *s, const Wf__SchedulePlan *old,
+                       const Wf__SchedulePlan *more)
+{
+    int newer = strcmp(more->time_zones, old->time_zones);
+    Wf__Layer **layers;
+    size_t n = wf_schedule_layers(op->arena, s, &layers);
+
+    if (newer < 0)
+        return wf_refuse(op, WF_FAILED_PRECONDITION, WF_WHY_OLD_TIME_ZONES,
+                         "%s was planned with time zones of %s, which are newer than %s: install "
+                         "the newer tzdata",
+                         s->name, old->time_zones, more->time_zones);
+    if (more->revision != s->revision || (newer == 0 && more->starts != old->ends))
+        return wf_refuse(op, WF_ABORTED, WF_WHY_STALE_REVISION,
+                         "%s was changed or extended at the same moment", s->name);
+    return (wf_plan_fits(more, n, layers) && more->ends > old->ends &&
+            (newer == 0 || (wf_unix_ms)more->starts * WF_MINUTE_MS <= op->time)) ||
+           wf_refuse(op, WF_FAILED_PRECONDITION, WF_WHY_BAD_PLAN, "this is no plan for %s",
+                     s->name);
+}
+
+// The first time at which somebody else is on call than before, as far as both reach; 0: never.
+static wf_unix_ms first_difference(Wf__Shift *const *a, size_t n, Wf__Shift *const *b, size_t m)
+{
+    for (size_t i = 0; i < n && i < m; i++) {
+        wf_unix_ms x = wf_timestamp_ms(a[i]->ends_at), y = wf_timestamp_ms(b[i]->ends_at);
+        if (x != y && (x > y || i + 1 < n))
+            return x < y ? x : y;
+    }
+    return 0;
+}
+
+void wf_schedule_extend(struct wf_op *op, const Wf__ExtendScheduleCommand *c)
+{
+    struct wf_db *db = &op->s->db;
+    const Wf__Schedule *s =
+        (const Wf__Schedule *)wf_need_thing(op, &wf_kind_schedule, "schedule", c->schedule);
+    const Wf__SchedulePlan *old = s ? wf_shifts_plan_of(db, op->arena, c->schedule) : NULL;
+    char text[WF_RFC3339_SIZE];
+    Wf__Shift **before, **after;
+
+    if (!old || !wf_need_message(op, "plan", c->plan) || !need_newer(op, s, old, c->plan))
+        return;
+    const struct wf_shifts_asked q = {
+        .from = op->time, .until = INT64_MAX, .max = 2 * WF_HANDOVERS_MAX};
+    bool newer = strcmp(c->plan->time_zones, old->time_zones) != 0;
+    size_t n = newer ? wf_shifts_find(db, op->arena, s->name, &q, &before) : 0;
+    wf_shifts_plan(op, s, newer ? c->plan : append(op, old, c->plan));
+    if (!newer)
+        return;
+    size_t m = wf_shifts_find(db, op->arena, s->name, &q, &after);
+    wf_unix_ms moved = first_difference(before, n, after, m);
+    if (moved != 0)
+        wf_cluster_event(op, WF__CLUSTER_ACTION__SHIFTS_MOVED, "", s->name,
+                         wf_arena_printf(op->arena,
+                                         "Time zones of %s moved hand-overs of %s, the first one "
+                                         "on %s",
+                                         c->plan->time_zones, s->name, wf_rfc3339(moved, text)));
+}

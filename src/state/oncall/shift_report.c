@@ -1,0 +1,333 @@
+// SPDX-License-Identifier: Apache-2.0
+#include "state/oncall/shift_report.h"
+
+#include <string.h>
+#include <sys/param.h>
+#include <sys/queue.h>
+
+#include "proto/fields.h"
+#include "proto/names.h"
+#include "proto/time.h"
+#include "state/auth/access.h"
+#include "state/core/methods.h"
+#include "state/core/rows.h"
+#include "state/oncall/shifts.h"
+
+enum {
+    CHANGES_SHOWN = 10,
+    OMITTED_SHOWN = 100,
+    // Schedules beyond these bounds are only named. The response is stored for retries, and the
+    // consensus thread does the work: several hundred weekly rotations, or five hourly ones.
+    BYTES_MAX = 48 * 1024,
+    WORK_MAX = 4 * WF_HANDOVERS_MAX,
+};
+
+struct watched {
+    const char *schedule;
+    const struct wf_coverage *before; // NULL: over the work limit
+    STAILQ_ENTRY(watched) link;
+};
+
+struct wf_impacts {
+    struct wf_arena arena; // a change set rewinds the command's arena after each part
+    STAILQ_HEAD(, watched) watched;
+    size_t work;
+};
+
+// --- before the command -------------------------------------------------------------------------
+
+static void start(struct wf_op *op)
+{
+    if (op->impacts)
+        return;
+    op->impacts = wf_arena_calloc(op->arena, 1, sizeof *op->impacts);
+    wf_arena_init_sure(&op->impacts->arena);
+    STAILQ_INIT(&op->impacts->watched);
+}
+
+static const struct wf_coverage *evaluate(struct wf_op *op, const char *schedule)
+{
+    if (op->impacts->work > WORK_MAX)
+        return NULL;
+    const struct wf_coverage *c = wf_shifts_evaluate(op, &op->impacts->arena, schedule);
+    op->impacts->work += c->work;
+    return c;
+}
+
+static void watch(struct wf_op *op, const char *schedule)
+{
+    struct watched *w;
+
+    start(op);
+    if (!schedule)
+        return;
+    STAILQ_FOREACH(w, &op->impacts->watched, link)
+    if (strcmp(w->schedule, schedule) == 0)
+        return;
+    w = wf_arena_alloc(&op->impacts->arena, sizeof *w);
+    w->schedule = wf_arena_text(&op->impacts->arena, schedule);
+    w->before = evaluate(op, schedule);
+    STAILQ_INSERT_TAIL(&op->impacts->watched, w, link);
+}
+
+// eligible: the user can be on call after the request.
+static void watch_user(struct wf_op *op, const char *user, bool eligible)
+{
+    const char **schedules;
+
+    start(op);
+    if (eligible == wf_may_hold(op, user, WF__INCIDENT_ROLE__UNSPECIFIED))
+        return;
+    for (size_t i = 0, n = wf_shifts_schedules_of(op, user, &schedules); i < n; i++)
+        watch(op, schedules[i]);
+}
+
+static const char *schedule_of_override(struct wf_op *op, const char *id)
+{
+    struct wf_db *db = &op->s->db;
+
+    return wf_rows_text(db, op->arena,
+                        wf_db_query(db, "SELECT schedule FROM overrides WHERE id = ?", "i",
+                                    (int64_t)wf_id_number("ovr-", id)));
+}
+
+// TakePager needs no schedule name if there is only one schedule.
+static const char *first_schedule(struct wf_op *op)
+{
+    struct wf_db *db = &op->s->db;
+
+    return wf_rows_text(db, op->arena,
+                        wf_db_query(db, "SELECT name FROM things WHERE kind = ? ORDER BY name", "i",
+                                    (int64_t)WF__CONFIG_CHANGED__THING_SCHEDULE));
+}
+
+void wf_shift_report_prepare(struct wf_op *op)
+{
+    const Wf__Command *c = op->cmd;
+
+    if (!wf_has_schema(op, WF_SCHEMA_3))
+        return;
+    switch (c->request_case) {
+    case WF__COMMAND__REQUEST_APPLY_CHANGES:
+        start(op);
+        break;
+    case WF__COMMAND__REQUEST_CREATE_SCHEDULE:
+        watch(op, c->create_schedule->schedule ? c->create_schedule->schedule->name : NULL);
+        break;
+    case WF__COMMAND__REQUEST_UPDATE_SCHEDULE:
+        watch(op, c->update_schedule->schedule ? c->update_schedule->schedule->name : NULL);
+        break;
+    case WF__COMMAND__REQUEST_DELETE_SCHEDULE:
+        watch(op, c->delete_schedule->name);
+        break;
+    case WF__COMMAND__REQUEST_CREATE_OVERRIDE:
+        watch(op, c->create_override->override ? c->create_override->override->schedule : NULL);
+        break;
+    case WF__COMMAND__REQUEST_DELETE_OVERRIDE:
+        watch(op, schedule_of_override(op, c->delete_override->id));
+        break;
+    case WF__COMMAND__REQUEST_ACCEPT_SHIFT:
+        watch(op, schedule_of_override(op, c->accept_shift->id));
+        break;
+    case WF__COMMAND__REQUEST_TAKE_PAGER:
+        watch(op, *c->take_pager->schedule ? c->take_pager->schedule : first_schedule(op));
+        break;
+    case WF__COMMAND__REQUEST_GRANT_ROLE:
+        watch_user(op, c->grant_role->name,
+                   c->grant_role->kind != WF__ACTOR_KIND__SERVICE &&
+                       wf_role_suffices(c->grant_role->role, WF__ROLE__RESPONDER));
+        break;
+    case WF__COMMAND__REQUEST_REVOKE_ROLE:
+        watch_user(op, c->revoke_role->name, false);
+        break;
+    default:
+        break;
+    }
+}
+
+// --- the comparison -----------------------------------------------------------------------------
+
+// The schedule before or after the command. Each side numbers its users differently.
+struct side {
+    const struct wf_coverage *c;
+    wf_people there[WF_PEOPLE_MAX];      // the same user on the other side
+    Wf__UserImpact *user[WF_PEOPLE_MAX]; // NULL: no change yet
+    wf_people who;                       // on call in the period that is being compared
+};
+
+static void link_users(struct side *a, struct side *b)
+{
+    for (unsigned i = 0; i < a->c->n_names; i++)
+        for (unsigned k = 0; k < b->c->n_names; k++)
+            if (strcmp(a->c->names[i], b->c->names[k]) == 0) {
+                a->there[i] |= WF_PERSON(k);
+                b->there[k] |= WF_PERSON(i);
+            }
+}
+
+// Sets s->who, and lowers *until to the next handoff.
+static void seek(struct side *s, wf_unix_ms at, wf_unix_ms *until)
+{
+    const struct wf_timeline *t = &s->c->shifts;
+    const struct wf_step *step = wf_timeline_at(t, at);
+    size_t next = step ? (size_t)(step - t->steps) + 1 : 0;
+
+    s->who = step ? step->who : 0;
+    if (next < t->n)
+        *until = MIN(*until, t->steps[next].at);
+}
+
+static size_t list_users(struct wf_arena *a, const struct wf_coverage *c, wf_people who,
+                         const char ***out)
+{
+    size_t n = 0;
+
+    *out = wf_arena_calloc(a, c->n_names + 1, sizeof **out);
+    for (unsigned i = 0; i < c->n_names; i++)
+        if (who & WF_PERSON(i))
+            (*out)[n++] = c->names[i];
+    return n;
+}
+
+static void add_time(struct wf_arena *a, Google__Protobuf__Duration **sum, int64_t ms)
+{
+    if (*sum)
+        ms += wf_duration_ms(*sum);
+    else
+        *sum = wf_arena_alloc(a, sizeof **sum);
+    wf_duration_init(*sum, ms);
+}
+
+static Wf__UserImpact *impact_on(struct wf_arena *a, Wf__ScheduleImpact *m, const char *user,
+                                 wf_unix_ms at)
+{
+    for (size_t i = 0; i < m->n_users; i++)
+        if (strcmp(m->users[i]->user, user) == 0)
+            return m->users[i];
+    Wf__UserImpact *u = WF_NEW(a, Wf__UserImpact, wf__user_impact__init);
+    u->user = user;
+    u->first_change_at = wf_arena_time(a, at);
+    m->users = wf_arena_grow(a, m->users, m->n_users++, u);
+    return u;
+}
+
+// Counts a period for the users who are on call on one side only. False if there are none.
+static bool count_period(struct wf_arena *a, Wf__ScheduleImpact *m, struct side sides[2],
+                         wf_unix_ms at, wf_unix_ms until)
+{
+    bool differs = false;
+
+    for (int after = 0; after < 2; after++) {
+        struct side *s = &sides[after];
+        wf_people rest = s->who;
+        for (unsigned i = 0; rest; i++, rest >>= 1) {
+            if (!(rest & 1) || s->there[i] & sides[!after].who)
+                continue;
+            if (!s->user[i])
+                s->user[i] = impact_on(a, m, s->c->names[i], at);
+            add_time(a, after ? &s->user[i]->gained : &s->user[i]->lost, until - at);
+            differs = true;
+        }
+    }
+    return differs;
+}
+
+static void compare_shifts(struct wf_arena *a, Wf__ScheduleImpact *m,
+                           const struct wf_coverage *before, const struct wf_coverage *after)
+{
+    struct side sides[2] = {{.c = before}, {.c = after}};
+    wf_unix_ms end = wf_timestamp_ms(m->compared->ends_at);
+
+    link_users(&sides[0], &sides[1]);
+    for (wf_unix_ms at = wf_timestamp_ms(m->compared->starts_at), until; at < end; at = until) {
+        until = end;
+        seek(&sides[0], at, &until);
+        seek(&sides[1], at, &until);
+        if (!count_period(a, m, sides, at, until) || !before->exists ||
+            m->change_count++ >= CHANGES_SHOWN)
+            continue;
+        Wf__ShiftChange *c = WF_NEW(a, Wf__ShiftChange, wf__shift_change__init);
+        c->starts_at = wf_arena_time(a, at);
+        c->ends_at = wf_arena_time(a, until);
+        c->n_before = list_users(a, before, sides[0].who, &c->before);
+        c->n_after = list_users(a, after, sides[1].who, &c->after);
+        m->changes = wf_arena_grow(a, m->changes, m->n_changes++, c);
+    }
+}
+
+static void compare_overrides(struct wf_arena *a, Wf__ScheduleImpact *m,
+                              const struct wf_coverage *before, const struct wf_coverage *after)
+{
+    for (size_t i = 0; i < before->n_overrides; i++) {
+        const struct wf_override_effect *was = &before->overrides[i];
+        // An override that the request itself deletes is no side effect.
+        int64_t remaining = after->exists ? was->ms : 0;
+        for (size_t k = 0; k < after->n_overrides; k++)
+            if (strcmp(after->overrides[k].m->id, was->m->id) == 0)
+                remaining = after->overrides[k].ms;
+        if (remaining >= was->ms)
+            continue;
+        Wf__OverrideImpact *o = WF_NEW(a, Wf__OverrideImpact, wf__override_impact__init);
+        o->override = was->m;
+        o->override->reason = "";
+        add_time(a, &o->lost, was->ms - remaining);
+        if (remaining > 0)
+            add_time(a, &o->remaining, remaining);
+        m->overrides = wf_arena_grow(a, m->overrides, m->n_overrides++, o);
+    }
+}
+
+// Returns NULL if there is nothing to report.
+static Wf__ScheduleImpact *compare(struct wf_op *op, const struct watched *w,
+                                   const struct wf_coverage *after)
+{
+    struct wf_arena *a = &op->impacts->arena;
+    Wf__ScheduleImpact *m = WF_NEW(a, Wf__ScheduleImpact, wf__schedule_impact__init);
+
+    if (!w->before->exists && !after->exists)
+        return NULL;
+    m->schedule = w->schedule;
+    m->compared = WF_NEW(a, Wf__TimeSpan, wf__time_span__init);
+    m->compared->starts_at = wf_arena_time(a, op->time);
+    m->compared->ends_at = wf_arena_time(a, MIN(w->before->ends, after->ends));
+    compare_shifts(a, m, w->before, after);
+    compare_overrides(a, m, w->before, after);
+    m->n_never_on_call = list_users(a, after, after->never_on_call, &m->never_on_call);
+    return m->n_users + m->n_overrides + m->n_never_on_call > 0 ? m : NULL;
+}
+
+static Wf__ShiftReport *build_report(struct wf_op *op)
+{
+    struct wf_arena *a = &op->impacts->arena;
+    Wf__ShiftReport *r = WF_NEW(a, Wf__ShiftReport, wf__shift_report__init);
+    const struct watched *w;
+    size_t bytes = 0;
+
+    op->impacts->work = 0;
+    r->omitted_schedules = wf_arena_calloc(a, OMITTED_SHOWN, sizeof *r->omitted_schedules);
+    STAILQ_FOREACH(w, &op->impacts->watched, link)
+    {
+        const struct wf_coverage *after =
+            w->before && bytes < BYTES_MAX ? evaluate(op, w->schedule) : NULL;
+        Wf__ScheduleImpact *m = after ? compare(op, w, after) : NULL;
+        if (!after && r->omitted_count++ < OMITTED_SHOWN)
+            r->omitted_schedules[r->n_omitted_schedules++] = w->schedule;
+        if (!m)
+            continue;
+        bytes += wf__schedule_impact__get_packed_size(m);
+        r->schedules = wf_arena_grow(a, r->schedules, r->n_schedules++, m);
+    }
+    return wf_arena_clone(op->arena, &r->base);
+}
+
+void wf_shift_report_finish(struct wf_op *op)
+{
+    ProtobufCMessage *response = (ProtobufCMessage *)(uintptr_t)op->response;
+
+    if (!op->impacts)
+        return;
+    if (response && op->result.code == WF_OK)
+        *(Wf__ShiftReport **)wf_field_at(response, "shift_report") = build_report(op);
+    wf_arena_free(&op->impacts->arena);
+    op->impacts = NULL;
+}

@@ -1,0 +1,694 @@
+// SPDX-License-Identifier: Apache-2.0
+#include "state/oncall/shifts.h"
+
+#include <string.h>
+#include <sys/param.h>
+
+#include "base/assert.h"
+#include "base/limits.h"
+#include "pager/plan.h"
+#include "proto/arena.h"
+#include "proto/time.h"
+#include "state/auth/access.h"
+#include "state/core/due.h"
+#include "state/core/hooks.h"
+#include "state/core/rows.h"
+#include "state/core/things.h"
+#include "state/oncall/calendars.h"
+#include "state/oncall/overrides.h"
+#include "state/oncall/schedule.h"
+
+enum { ROW = 128, SAID = 3 }; // shifts in a row; schedules that a sentence names
+
+// --- people -------------------------------------------------------------------------------------
+
+// The people of a timeline by number.
+struct roster {
+    const char *names[WF_PEOPLE_MAX];
+    // Somebody without access has one more number for each override that puts them in another's
+    // place. Later overrides take hours from that number, and the rest goes back.
+    struct {
+        const Wf__Override *by; // NULL: an ordinary number
+        wf_people back;
+    } lent[WF_PEOPLE_MAX];
+    unsigned n;
+};
+
+static unsigned add_person(struct roster *r, const char *name)
+{
+    WF_ASSERT(r->n < WF_PEOPLE_MAX); // the limits of a schedule and its overrides
+    r->names[r->n] = name;
+    return r->n++;
+}
+
+// The person's ordinary number, which is added if they have none.
+static unsigned person(struct roster *r, const char *name)
+{
+    for (unsigned i = 0; i < r->n; i++)
+        if (!r->lent[i].by && strcmp(r->names[i], name) == 0)
+            return i;
+    return add_person(r, name);
+}
+
+// The person's numbers, and those whose hours go back to them.
+static wf_people set_of(const struct roster *r, const char *name)
+{
+    wf_people set = 0;
+
+    for (unsigned i = 0; *name && i < r->n; i++) // the roster has "" if a turn is nobody's
+        if (strcmp(r->names[i], name) == 0 || r->lent[i].back & set)
+            set |= WF_PERSON(i);
+    return set;
+}
+
+// --- what rules and overrides come to -----------------------------------------------------------
+
+// Returns the most shifts that there were on the way: a later layer may hide them.
+static size_t stack_layers(struct wf_op *op, const Wf__Schedule *s, const Wf__SchedulePlan *plan,
+                           struct roster *r, struct wf_timeline *t)
+{
+    Wf__Layer **layers;
+    size_t n = wf_schedule_layers(op->arena, s, &layers), most = 0;
+
+    for (size_t i = 0; i < n && i < plan->n_layers; i++) {
+        struct wf_timeline layer = {0}, both = {0};
+        uint8_t number[WF_LIST_MAX];
+        for (size_t u = 0; u < layers[i]->n_users; u++)
+            number[u] = (uint8_t)person(r, layers[i]->users[u]);
+        wf_plan_read(plan->layers[i], (wf_unix_ms)plan->starts * WF_MINUTE_MS, number, &layer);
+        wf_timeline_stack(&both, t, &layer, layers[i]->joins ? WF_JOINS : WF_REPLACES);
+        most = most > t->n + layer.n ? most : t->n + layer.n;
+        wf_timeline_free(&layer);
+        wf_timeline_free(t);
+        *t = both;
+    }
+    if (t->n > 0 && t->steps[0].at > op->time)
+        t->steps[0].at = op->time; // the cluster's time was set back: the turn had begun then, too
+    return most;
+}
+
+static wf_people who_comes(struct wf_op *op, struct roster *r, const Wf__Override *o,
+                           wf_people goes)
+{
+    if (o->user[0] == '\0')
+        return 0;
+    if (!goes || wf_may_hold(op, o->user, WF__INCIDENT_ROLE__UNSPECIFIED))
+        return WF_PERSON(person(r, o->user));
+    unsigned i = add_person(r, o->user);
+    r->lent[i].by = o;
+    r->lent[i].back = goes;
+    return WF_PERSON(i);
+}
+
+static void in_hours_of(const Wf__Override *o, struct wf_timeline *t, wf_people goes,
+                        wf_people comes)
+{
+    wf_timeline_override(t, wf_timestamp_ms(o->starts_at), wf_timestamp_ms(o->ends_at), goes,
+                         comes);
+}
+
+// For how much of an override's remaining time one of these people is on call.
+static int64_t time_on_call(const struct wf_timeline *t, wf_people who, const Wf__Override *o,
+                            wf_unix_ms now)
+{
+    wf_unix_ms from = MAX(now, wf_timestamp_ms(o->starts_at)), until = wf_timestamp_ms(o->ends_at);
+    const struct wf_step *first = wf_timeline_at(t, from);
+    int64_t ms = 0;
+
+    for (size_t i = first ? (size_t)(first - t->steps) : 0; i < t->n && t->steps[i].at < until; i++)
+        if (t->steps[i].who & who)
+            ms +=
+                (i + 1 < t->n ? MIN(t->steps[i + 1].at, until) : until) - MAX(t->steps[i].at, from);
+    return ms;
+}
+
+// replaced, unless NULL, receives for how long each override finds the user whom it replaces.
+static void put_overrides(struct wf_op *op, Wf__Override *const *list, size_t n, struct roster *r,
+                          struct wf_timeline *t, int64_t *replaced)
+{
+    // The roster has room for WF_OVERRIDES_MAX. There are more only after time was set back.
+    for (size_t i = 0; i < n && r->n < WF_PEOPLE_MAX; i++) {
+        const Wf__Override *o = list[i];
+        wf_people goes = set_of(r, o->instead_of);
+        if (replaced)
+            replaced[i] = time_on_call(t, goes, o, op->time);
+        if (o->taken && wf_may_hold(op, o->user, WF__INCIDENT_ROLE__UNSPECIFIED)) {
+            wf_people taker = WF_PERSON(person(r, o->user));
+            in_hours_of(o, t, 0, taker);
+            in_hours_of(o, t, ~taker, 0);
+            continue;
+        }
+        if (o->offered || (o->instead_of[0] != '\0' && !goes))
+            continue; // who goes was not there anyway
+        in_hours_of(o, t, goes, who_comes(op, r, o, goes));
+    }
+    for (unsigned i = r->n; i-- > 0;)
+        if (r->lent[i].by)
+            in_hours_of(r->lent[i].by, t, WF_PERSON(i), r->lent[i].back);
+}
+
+static wf_people with_access(struct wf_op *op, const struct roster *r)
+{
+    wf_people all = 0;
+
+    for (unsigned i = 0; i < r->n; i++)
+        if (wf_may_hold(op, r->names[i], WF__INCIDENT_ROLE__UNSPECIFIED))
+            all |= WF_PERSON(i);
+    return all;
+}
+
+// --- rows ---------------------------------------------------------------------------------------
+
+// A shift that lasts until the next one begins.
+struct stint {
+    wf_unix_ms at;
+    Wf__Crew *crew; // of the past; NULL: who says it
+    wf_people who;
+};
+
+// Gives the crews their names. False: the row lacks one.
+static bool name_crews(struct wf_arena *a, Wf__ShiftRow *row)
+{
+    for (size_t k = 0; k < row->n_crews; k++) {
+        Wf__Crew *c = row->crews[k];
+        if (c->n_people == 0)
+            continue;
+        c->users = wf_arena_alloc(a, c->n_people * sizeof *c->users);
+        for (c->n_users = 0; c->n_users < c->n_people; c->n_users++) {
+            if (c->people[c->n_users] >= row->n_names)
+                return false;
+            c->users[c->n_users] = row->names[c->people[c->n_users]];
+        }
+    }
+    return true;
+}
+
+static Wf__ShiftRow *unpack_row(struct wf_db *db, struct wf_arena *a, sqlite3_stmt *q)
+{
+    Wf__ShiftRow *row =
+        wf_arena_unpack(a, &wf__shift_row__descriptor, (size_t)sqlite3_column_bytes(q, 0),
+                        sqlite3_column_blob(q, 0));
+
+    if (row && !name_crews(a, row))
+        row = NULL;
+    if (!row && !db->broken) {
+        db->broken = true;
+        wf_fail(&db->fault, WF_DATA_LOSS, "shifts in the state file are damaged");
+    }
+    return row;
+}
+
+// A row that is being made.
+struct making {
+    Wf__ShiftRow row;
+    const struct roster *roster;
+    uint32_t place[WF_PEOPLE_MAX]; // of the roster's people in the row's names, from 1 on
+};
+
+static uint32_t place_of(Wf__ShiftRow *row, const char *name)
+{
+    uint32_t k = 0;
+
+    while (k < row->n_names && strcmp(row->names[k], name) != 0)
+        k++;
+    if (k == row->n_names)
+        row->names[row->n_names++] = name;
+    return k;
+}
+
+// A shift's crew as it is stored.
+static Wf__Crew *crew_of(struct wf_arena *a, struct making *m, const struct stint *s)
+{
+    Wf__Crew *c = WF_NEW(a, Wf__Crew, wf__crew__init);
+
+    c->people = wf_arena_alloc(a, (s->crew ? s->crew->n_users : m->roster->n) * sizeof *c->people);
+    for (size_t i = 0; s->crew && i < s->crew->n_users; i++)
+        c->people[c->n_people++] = place_of(&m->row, s->crew->users[i]);
+    for (unsigned i = 0; i < m->roster->n; i++) {
+        if (!(s->who & WF_PERSON(i)))
+            continue;
+        if (m->place[i] == 0)
+            m->place[i] = place_of(&m->row, m->roster->names[i]) + 1;
+        c->people[c->n_people++] = m->place[i] - 1;
+    }
+    return c;
+}
+
+static void put_row(struct wf_op *op, const char *schedule, const struct roster *r,
+                    const struct stint *s, size_t n, wf_unix_ms end)
+{
+    struct wf_arena_mark mark = wf_arena_here(op->arena);
+    struct making m = {.row = WF__SHIFT_ROW__INIT, .roster = r};
+    Wf__Crew *crews[ROW];
+    uint32_t on_call[ROW];
+    uint64_t lasts[ROW];
+    size_t names = r->n;
+
+    for (size_t i = 0; i < n && s[i].crew; i++)
+        names += s[i].crew->n_users;
+    m.row.names = wf_arena_alloc(op->arena, names * sizeof *m.row.names);
+    m.row.crews = crews;
+    m.row.on_call = on_call;
+    m.row.lasts = lasts;
+    m.row.n_on_call = m.row.n_lasts = n;
+    for (size_t i = 0; i < n; i++) {
+        size_t k = 0;
+        while (s[k].crew != s[i].crew || s[k].who != s[i].who)
+            k++;
+        on_call[i] = k < i ? on_call[k] : (uint32_t)m.row.n_crews;
+        if (k == i)
+            crews[m.row.n_crews++] = crew_of(op->arena, &m, &s[i]);
+        lasts[i] = (uint64_t)((i + 1 < n ? s[i + 1].at : end) - s[i].at);
+    }
+    size_t len = wf__shift_row__get_packed_size(&m.row);
+    uint8_t *doc = wf_arena_alloc(op->arena, len);
+    wf__shift_row__pack(&m.row, doc);
+    wf_db_run(&op->s->db, "INSERT INTO shifts VALUES(?, ?, ?)", "sib", schedule, s[0].at, doc, len);
+    wf_arena_back(op->arena, mark);
+}
+
+static bool has_crew(const struct stint *s, struct roster *r, wf_people who)
+{
+    wf_people has = s->who;
+
+    for (size_t i = 0; s->crew && i < s->crew->n_users; i++) {
+        wf_people one = set_of(r, s->crew->users[i]) & who;
+        if (!one)
+            return false;
+        has |= one;
+    }
+    return has == who;
+}
+
+// The beginning of the row that has the time now, with what has begun before.
+static size_t keep_past(struct wf_op *op, const char *schedule, struct stint *list, wf_unix_ms *row)
+{
+    struct wf_db *db = &op->s->db;
+    size_t n = 0;
+    sqlite3_stmt *q = wf_db_query(db,
+                                  "SELECT doc, starts_at FROM shifts WHERE schedule = ? AND"
+                                  " starts_at < ? ORDER BY starts_at DESC LIMIT 1",
+                                  "si", schedule, op->time);
+
+    *row = op->time;
+    if (!wf_db_next(db, q))
+        return 0;
+    wf_unix_ms at = *row = sqlite3_column_int64(q, 1);
+    Wf__ShiftRow *past = unpack_row(db, op->arena, q);
+    wf_db_done(q);
+    for (; past && n < past->n_on_call && at < op->time; n++) {
+        list[n] = (struct stint){at, past->crews[past->on_call[n]], 0};
+        at += (wf_unix_ms)past->lasts[n];
+    }
+    return n;
+}
+
+static void store(struct wf_op *op, const char *schedule, const struct wf_timeline *t,
+                  struct roster *r, wf_unix_ms end)
+{
+    const struct wf_step *s = wf_timeline_at(t, op->time), *last = t->steps + t->n;
+    struct stint *list = wf_arena_alloc(op->arena, (ROW + t->n + 1) * sizeof *list);
+    wf_unix_ms row;
+    size_t n = keep_past(op, schedule, list, &row);
+
+    for (wf_unix_ms at = op->time; at < end; at = s < last ? s->at : end) {
+        wf_people who = s ? s->who : 0;
+        if (n == 0 || !has_crew(&list[n - 1], r, who))
+            list[n++] = (struct stint){at, NULL, who};
+        s = s ? s + 1 : t->steps;
+    }
+    wf_db_run(&op->s->db, "DELETE FROM shifts WHERE schedule = ? AND starts_at >= ?", "si",
+              schedule, row);
+    for (size_t i = 0; i < n; i += ROW)
+        put_row(op, schedule, r, list + i, n - i < ROW ? n - i : ROW,
+                i + ROW < n ? list[i + ROW].at : end);
+}
+
+// --- plans --------------------------------------------------------------------------------------
+
+Wf__SchedulePlan *wf_shifts_plan_of(struct wf_db *db, struct wf_arena *a, const char *schedule)
+{
+    Wf__SchedulePlan *plan = NULL;
+    sqlite3_stmt *q = wf_db_query(db, "SELECT doc FROM plans WHERE schedule = ?", "s", schedule);
+
+    if (!wf_db_next(db, q))
+        return NULL;
+    plan = wf_arena_unpack(a, &wf__schedule_plan__descriptor, (size_t)sqlite3_column_bytes(q, 0),
+                           sqlite3_column_blob(q, 0));
+    wf_db_done(q);
+    if (!plan && !db->broken) {
+        db->broken = true;
+        wf_fail(&db->fault, WF_DATA_LOSS, "the plan of schedule %s is damaged", schedule);
+    }
+    return plan;
+}
+
+static void refresh(struct wf_op *op, const Wf__Schedule *s, const Wf__SchedulePlan *plan)
+{
+    struct wf_timeline t = {0};
+    struct roster r = {.n = 0};
+    Wf__Override **list;
+
+    size_t most = stack_layers(op, s, plan, &r, &t);
+    size_t n = wf_overrides_between(&op->s->db, op->arena, s->name, op->time, INT64_MAX, &list);
+    put_overrides(op, list, n, &r, &t, NULL);
+    WF_ASSERT(!t.failed); // out of memory: a state that cannot apply must stop
+    op->shifts += most > t.n ? most : t.n;
+    wf_timeline_keep(&t, with_access(op, &r));
+    store(op, s->name, &t, &r, (wf_unix_ms)plan->ends * WF_MINUTE_MS);
+    wf_timeline_free(&t);
+    op->s->hooks->notices_look(op, s);
+    wf_calendars_revise(op, s->name);
+}
+
+void wf_shifts_plan(struct wf_op *op, const Wf__Schedule *s, const Wf__SchedulePlan *plan)
+{
+    size_t len = wf__schedule_plan__get_packed_size(plan);
+    uint8_t *doc = wf_arena_alloc(op->arena, len);
+
+    wf__schedule_plan__pack(plan, doc);
+    wf_db_run(&op->s->db, "INSERT OR REPLACE INTO plans VALUES(?, ?, 0, ?)", "sib", s->name,
+              (wf_unix_ms)plan->ends * WF_MINUTE_MS, doc, len);
+    // Rows that end too long ago: those before the one that has that time.
+    wf_db_run(&op->s->db,
+              "DELETE FROM shifts WHERE schedule = ?1 AND starts_at <"
+              " (SELECT max(starts_at) FROM shifts WHERE schedule = ?1 AND starts_at <= ?2)",
+              "si", s->name, op->time - WF_SHIFTS_DAYS * 86400000ll);
+    if (op->bulk)
+        wf_shifts_refresh(op, s->name);
+    else
+        refresh(op, s, plan);
+}
+
+// Cuts a plan that needs several rows off after the next days. False for any other.
+static bool shorten(Wf__SchedulePlan *plan, wf_unix_ms now)
+{
+    enum { MINUTES = 3 * 24 * 60 };
+    uint32_t ends = (uint32_t)(now / WF_MINUTE_MS) + MINUTES;
+    size_t turns = 0;
+
+    for (size_t i = 0; i < plan->n_layers; i++)
+        turns += plan->layers[i]->n_minutes;
+    if (turns <= ROW || ends <= plan->starts || ends >= plan->ends)
+        return false;
+    plan->ends = ends;
+    for (size_t i = 0; i < plan->n_layers; i++) {
+        Wf__PlannedLayer *l = plan->layers[i];
+        size_t n = 0;
+        for (uint32_t at = plan->starts; n < l->n_minutes && at < ends; n++)
+            at += l->minutes[n];
+        l->n_minutes = l->n_users = n;
+    }
+    return true;
+}
+
+static void refresh_now(struct wf_op *op, const char *schedule, wf_unix_ms rest_at)
+{
+    struct wf_db *db = &op->s->db;
+    ProtobufCMessage *s = wf_thing_find(db, op->arena, &wf_kind_schedule, schedule);
+    Wf__SchedulePlan *plan = wf_shifts_plan_of(db, op->arena, schedule);
+
+    if (!s || !plan)
+        return;
+    if (rest_at != 0 && shorten(plan, op->time))
+        wf_due_by(op, WF_DUE_ROSTER, schedule, rest_at);
+    refresh(op, (Wf__Schedule *)s, plan);
+}
+
+void wf_shifts_refresh(struct wf_op *op, const char *schedule)
+{
+    if (op->bulk)
+        wf_mark_set(&op->s->db, WF_MARK_STALE, schedule, "", 1);
+    else
+        refresh_now(op, schedule, 0);
+}
+
+void wf_shifts_catch_up(struct wf_op *op, const char *schedule)
+{
+    if (!wf_mark(&op->s->db, WF_MARK_STALE, schedule, ""))
+        return;
+    wf_marks_drop(&op->s->db, WF_MARK_STALE, schedule);
+    refresh_now(op, schedule, 0);
+}
+
+bool wf_shifts_catch_up_next(struct wf_op *op, wf_unix_ms rest_at)
+{
+    struct wf_arena_mark mark = wf_arena_here(op->arena);
+    struct wf_db *db = &op->s->db;
+    const char *schedule =
+        wf_rows_text(db, op->arena,
+                     wf_db_query(db, "SELECT name FROM marks WHERE kind = ? ORDER BY name", "i",
+                                 (int64_t)WF_MARK_STALE));
+
+    if (!schedule)
+        return false;
+    wf_marks_drop(db, WF_MARK_STALE, schedule);
+    refresh_now(op, schedule, rest_at);
+    wf_arena_back(op->arena, mark);
+    return true;
+}
+
+void wf_shifts_set_back(struct wf_op *op)
+{
+    wf_db_run(&op->s->db,
+              "INSERT OR REPLACE INTO due(kind, id, at) SELECT ?, schedule, ? FROM plans", "ii",
+              (int64_t)WF_DUE_ROSTER, op->time);
+    op->s->due_changed = true;
+}
+
+void wf_shifts_drop(struct wf_op *op, const char *schedule)
+{
+    struct wf_db *db = &op->s->db;
+
+    wf_db_run(db, "DELETE FROM plans WHERE schedule = ?", "s", schedule);
+    wf_db_run(db, "DELETE FROM shifts WHERE schedule = ?", "s", schedule);
+    wf_db_run(db, "DELETE FROM overrides WHERE schedule = ?", "s", schedule);
+}
+
+// --- evaluating without storing -----------------------------------------------------------------
+
+// The users in a schedule's layers. Temporary layers that have ended do not count.
+static wf_people listed_users(struct wf_op *op, const Wf__Schedule *s, const struct roster *r)
+{
+    Wf__Layer **layers;
+    size_t n = wf_schedule_layers(op->arena, s, &layers);
+    wf_people listed = 0;
+
+    if (s->temporary && wf_timestamp_ms(s->temporary->ends_at) <= op->time)
+        n = s->n_layers;
+    for (size_t i = 0; i < n; i++)
+        for (size_t u = 0; u < layers[i]->n_users; u++)
+            listed |= set_of(r, layers[i]->users[u]);
+    return listed;
+}
+
+static wf_people on_call_after(const struct wf_timeline *t, wf_unix_ms at)
+{
+    wf_people who = 0;
+
+    for (size_t i = 0; i < t->n; i++)
+        if (i + 1 == t->n || t->steps[i + 1].at > at)
+            who |= t->steps[i].who;
+    return who;
+}
+
+// For how long an override applies in the final timeline t. replaced: see put_overrides().
+static int64_t effect_of(const Wf__Override *o, int64_t replaced, const struct roster *r,
+                         const struct wf_timeline *t, wf_unix_ms now)
+{
+    if (o->offered)
+        return time_on_call(t, set_of(r, o->instead_of), o, now);
+    if (!*o->user)
+        return replaced;
+    int64_t on_call = time_on_call(t, set_of(r, o->user), o, now);
+    return *o->instead_of && !o->taken ? MIN(replaced, on_call) : on_call;
+}
+
+// Copies the timeline and its names to c, and merges consecutive shifts of the same people.
+static void keep_shifts(struct wf_arena *keep, struct wf_coverage *c, const struct wf_timeline *t,
+                        const struct roster *r)
+{
+    c->shifts.steps = wf_arena_calloc(keep, t->n + 1, sizeof *t->steps);
+    for (size_t i = 0; i < t->n; i++)
+        if (i == 0 || t->steps[i].who != t->steps[i - 1].who)
+            c->shifts.steps[c->shifts.n++] = t->steps[i];
+    c->names = wf_arena_calloc(keep, r->n + 1, sizeof *c->names);
+    for (; c->n_names < r->n; c->n_names++)
+        c->names[c->n_names] = wf_arena_text(keep, r->names[c->n_names]);
+}
+
+static void evaluate(struct wf_op *op, struct wf_arena *keep, const Wf__Schedule *s,
+                     const Wf__SchedulePlan *plan, struct wf_coverage *c)
+{
+    enum { LOOKUP = 8 }; // reading a user or an override costs about as much as this many shifts
+    struct wf_timeline t = {0};
+    struct roster r = {.n = 0};
+    Wf__Override **list;
+    size_t n = wf_overrides_between(&op->s->db, keep, s->name, op->time, INT64_MAX, &list);
+    int64_t *replaced = wf_arena_calloc(op->arena, n + 1, sizeof *replaced);
+
+    c->work = stack_layers(op, s, plan, &r, &t);
+    wf_people listed = listed_users(op, s, &r), scheduled = on_call_after(&t, op->time);
+    put_overrides(op, list, n, &r, &t, replaced);
+    WF_ASSERT(!t.failed); // out of memory: a state that cannot apply must stop
+    wf_people eligible = with_access(op, &r);
+    wf_timeline_keep(&t, eligible);
+    c->work += LOOKUP * (1 + r.n + n);
+    c->never_on_call = listed & ~(scheduled & eligible);
+    c->n_overrides = n;
+    c->overrides = wf_arena_calloc(keep, n + 1, sizeof *c->overrides);
+    for (size_t i = 0; i < n; i++)
+        c->overrides[i] =
+            (struct wf_override_effect){list[i], effect_of(list[i], replaced[i], &r, &t, op->time)};
+    keep_shifts(keep, c, &t, &r);
+    wf_timeline_free(&t);
+}
+
+const struct wf_coverage *wf_shifts_evaluate(struct wf_op *op, struct wf_arena *keep,
+                                             const char *schedule)
+{
+    struct wf_arena_mark mark = wf_arena_here(op->arena);
+    struct wf_coverage *c = wf_arena_calloc(keep, 1, sizeof *c);
+    const ProtobufCMessage *s = wf_thing_find(&op->s->db, op->arena, &wf_kind_schedule, schedule);
+    const Wf__SchedulePlan *plan = s ? wf_shifts_plan_of(&op->s->db, op->arena, schedule) : NULL;
+
+    c->exists = plan != NULL;
+    c->ends = plan ? (wf_unix_ms)plan->ends * WF_MINUTE_MS : INT64_MAX;
+    if (plan)
+        evaluate(op, keep, (const Wf__Schedule *)s, plan, c);
+    wf_arena_back(op->arena, mark);
+    return c;
+}
+
+// --- reading ------------------------------------------------------------------------------------
+
+static bool is_meant(const Wf__Crew *c, const struct wf_shifts_asked *q)
+{
+    size_t i = 0;
+
+    if (q->which == WF_SHIFTS_ALL || q->which == WF_SHIFTS_GAPS)
+        return q->which == WF_SHIFTS_ALL || c->n_users == 0;
+    while (i < c->n_users && strcmp(c->users[i], q->user) != 0)
+        i++;
+    return q->which == WF_SHIFTS_WITHOUT
+               ? i == c->n_users
+               : i < c->n_users && (q->which == WF_SHIFTS_WITH || c->n_users == 1);
+}
+
+static Wf__Shift *new_shift(struct wf_arena *a, wf_unix_ms from, wf_unix_ms until,
+                            const Wf__Crew *crew)
+{
+    Wf__Shift *s = WF_NEW(a, Wf__Shift, wf__shift__init);
+
+    s->starts_at = wf_arena_time(a, from);
+    s->ends_at = wf_arena_time(a, until);
+    s->users = crew->users;
+    s->n_users = crew->n_users;
+    return s;
+}
+
+size_t wf_shifts_find(struct wf_db *db, struct wf_arena *a, const char *schedule,
+                      const struct wf_shifts_asked *asked, Wf__Shift ***out)
+{
+    size_t n = 0;
+    sqlite3_stmt *q = wf_db_query(
+        db,
+        "SELECT doc, starts_at FROM shifts WHERE schedule = ?1 AND starts_at < ?3 AND starts_at >="
+        " coalesce((SELECT max(starts_at) FROM shifts WHERE schedule = ?1 AND starts_at <= ?2), 0)"
+        " ORDER BY starts_at",
+        "sii", schedule, asked->from, asked->until);
+
+    *out = wf_arena_alloc(a, asked->max * sizeof **out);
+    while (n < asked->max && wf_db_next(db, q)) {
+        Wf__ShiftRow *row = unpack_row(db, a, q);
+        wf_unix_ms at = sqlite3_column_int64(q, 1);
+        for (size_t i = 0; row && i < row->n_on_call && n < asked->max && at < asked->until; i++) {
+            const Wf__Crew *crew = row->crews[row->on_call[i]];
+            wf_unix_ms end = at + (wf_unix_ms)row->lasts[i];
+            if (end > asked->from && is_meant(crew, asked))
+                (*out)[n++] = new_shift(a, at, end, crew);
+            at = end;
+        }
+    }
+    wf_db_done(q);
+    return n;
+}
+
+// The first time that somebody was to have alone, and nobody has now: of both lists, in order. False:
+// there is none.
+static bool first_loss(Wf__Shift *const *before, size_t n, Wf__Shift *const *gaps, size_t m,
+                       wf_unix_ms *from, wf_unix_ms *until)
+{
+    for (size_t i = 0, k = 0; i < n && k < m;) {
+        wf_unix_ms a = wf_timestamp_ms(before[i]->starts_at),
+                   b = wf_timestamp_ms(gaps[k]->starts_at);
+        wf_unix_ms c = wf_timestamp_ms(before[i]->ends_at), d = wf_timestamp_ms(gaps[k]->ends_at);
+        *from = a > b ? a : b;
+        *until = c < d ? c : d;
+        if (*from < *until)
+            return true;
+        if (c < d)
+            i++;
+        else
+            k++;
+    }
+    return false;
+}
+
+// Works out a schedule's shifts again. True: that user leaves nobody for some time.
+static bool lose(struct wf_op *op, const char *schedule, const char *user, wf_unix_ms *from,
+                 wf_unix_ms *until)
+{
+    struct wf_arena_mark mark = wf_arena_here(op->arena);
+    struct wf_db *db = &op->s->db;
+    Wf__Shift **before, **gaps;
+    struct wf_shifts_asked q = {op->time, INT64_MAX, 2 * WF_HANDOVERS_MAX, WF_SHIFTS_ALONE, user};
+    size_t n = wf_shifts_find(db, op->arena, schedule, &q, &before);
+
+    wf_shifts_refresh(op, schedule);
+    q.which = WF_SHIFTS_GAPS;
+    size_t m = wf_shifts_find(db, op->arena, schedule, &q, &gaps);
+    bool lost = first_loss(before, n, gaps, m, from, until);
+    wf_arena_back(op->arena, mark);
+    *from = *from > op->time ? *from : op->time;
+    return lost;
+}
+
+size_t wf_shifts_schedules_of(struct wf_op *op, const char *user, const char ***out)
+{
+    const char **schedules = NULL;
+    size_t n = 0;
+    sqlite3_stmt *q = wf_db_query(
+        &op->s->db,
+        "SELECT p.schedule FROM plans p JOIN named n ON n.thing = p.schedule"
+        " WHERE n.user = ?1 AND n.kind = ?2"
+        " UNION SELECT schedule FROM overrides WHERE user = ?1 AND ends_at > ?3 ORDER BY 1",
+        "sii", user, (int64_t)WF__CONFIG_CHANGED__THING_SCHEDULE, op->time);
+
+    while (wf_db_next(&op->s->db, q))
+        schedules =
+            wf_arena_grow(op->arena, schedules, n++, wf_arena_text(op->arena, wf_db_text(q, 0)));
+    *out = schedules;
+    return n;
+}
+
+const char *wf_shifts_without(struct wf_op *op, const char *user)
+{
+    const char *said = "", **schedules;
+    char a[WF_RFC3339_SIZE], b[WF_RFC3339_SIZE];
+    wf_unix_ms from = 0, until = 0;
+    size_t n = wf_shifts_schedules_of(op, user, &schedules), gaps = 0;
+
+    while (op->bulk && n > 0)
+        wf_shifts_refresh(op, schedules[--n]);
+    for (size_t i = WF_SHIFTS_STEP; i < n; i++)
+        wf_due_set(op, WF_DUE_ROSTER, schedules[i], op->time);
+    for (size_t i = 0; i < n && i < WF_SHIFTS_STEP; i++)
+        if (lose(op, schedules[i], user, &from, &until) && gaps++ < SAID)
+            said = wf_arena_printf(op->arena, "%s; nobody is on call in %s from %s until %s", said,
+                                   schedules[i], wf_rfc3339(from / 1000 * 1000, a),
+                                   wf_rfc3339(until / 1000 * 1000, b));
+    return gaps <= SAID
+               ? said
+               : wf_arena_printf(op->arena, "%s; and in %zu more schedules", said, gaps - SAID);
+}

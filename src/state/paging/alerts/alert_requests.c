@@ -1,0 +1,265 @@
+// SPDX-License-Identifier: Apache-2.0
+#include "state/paging/alerts/alert_requests.h"
+
+#include <string.h>
+
+#include "state/auth/access.h"
+#include "state/core/hooks.h"
+#include "state/core/refuse.h"
+#include "state/core/rows.h"
+#include "state/core/things.h"
+#include "state/incident/incident.h"
+#include "state/paging/alerts/commanders.h"
+#include "state/paging/alerts/escalation.h"
+#include "state/paging/alerts/muster.h"
+#include "state/paging/alerts/quiet.h"
+#include "state/paging/delivery/contacts.h"
+#include "state/paging/rules/route.h"
+#include "state/paging/rules/service.h"
+
+// A private copy may lack the incident (state/paging/spool/cargo.h). It pages without it then.
+static bool names_incident(struct wf_op *op, const char *id)
+{
+    uint64_t n = wf_incident_number(id);
+
+    return id[0] != '\0' && (!op->s->alone || n == 0 || n > op->s->meta.incidents ||
+                             wf_incident_read(&op->s->db, op->arena, n, false));
+}
+
+void wf_alert_trigger(struct wf_op *op, const Wf__TriggerAlertRequest *r)
+{
+    static const Wf__Signal nothing = WF__SIGNAL__INIT;
+    Wf__Signal given = r->signal ? *r->signal : nothing, *s = &given;
+    const Wf__Incident *inc = NULL;
+    struct wf_alert a;
+    const void *service = wf_need_thing(op, &wf_kind_service, "service", r->service);
+
+    wf_need_text(op, "signal.key", s->key, 0, WF_ALERT_KEY_MAX);
+    if (!wf_fits(op) || !wf_need_alert_room(op, r->service,
+                                            wf_alert_open(&op->s->db, r->service, s->key) == 0 &&
+                                                !wf_route_spares(op, service, s, false, 0)))
+        return;
+    if (names_incident(op, r->incident_id) && !(inc = wf_need_open_incident(op, r->incident_id)))
+        return;
+    if (inc && s->summary[0] == '\0')
+        s->summary = wf_arena_printf(op->arena, "%s: %s", inc->id, inc->title);
+    if (inc && s->url[0] == '\0')
+        s->url = inc->call_url;
+    Wf__Alert *m = wf_route_signal(op, op->actor, service, s);
+    if (inc && wf_alert_load(op, wf_alert_number(m->id), &a)) {
+        wf_muster_tie(op, &a, inc);
+        if (op->actor->kind == WF__ACTOR_KIND__USER &&
+            wf_role_suffices(op->actor->role, WF__ROLE__RESPONDER))
+            wf_alert_insist(op, &a);
+        m = a.m;
+    }
+    WF_ANSWER(op, Wf__TriggerAlertResponse, wf__trigger_alert_response__init)->alert = m;
+}
+
+// --- calls by hand ------------------------------------------------------------------------------
+
+enum { USER, TEAM, SCHEDULE, SERVICE, KINDS };
+
+// Returns what the target is, and takes its prefix off; KINDS after refusing.
+static int kind_of(struct wf_op *op, const char **target)
+{
+    static const char *const prefixes[KINDS] = {"user:", "team:", "schedule:", "service:"};
+    static const struct wf_kind *const kinds[KINDS] = {NULL, &wf_kind_team, &wf_kind_schedule,
+                                                       &wf_kind_service};
+    const char *colon = strchr(*target, ':'), *name = colon ? colon + 1 : *target;
+    struct wf_user_row u;
+    int found = KINDS;
+
+    for (int k = 0; k < KINDS; k++) {
+        if ((colon && strncmp(*target, prefixes[k], strlen(prefixes[k])) != 0) ||
+            !(k == USER ? wf_user_find(&op->s->db, name, &u) && u.kind == WF__ACTOR_KIND__USER
+                        : wf_thing_find(&op->s->db, op->arena, kinds[k], name) != NULL))
+            continue;
+        if (found != KINDS) {
+            wf_refuse_field(op, WF_WHY_AMBIGUOUS_NAME, "targets", 0, "say which: %s%s or %s%s",
+                            prefixes[found], name, prefixes[k], name);
+            return KINDS;
+        }
+        found = k;
+    }
+    if (found == KINDS)
+        wf_refuse_at(op, WF_NOT_FOUND, WF_WHY_UNKNOWN_NAME, "targets", 0,
+                     "there is no person, team, schedule or service \"%s\"", *target);
+    *target = name;
+    return found;
+}
+
+static bool reaches_somebody(struct wf_op *op, const struct wf_chosen *c, Wf__Urgency urgency)
+{
+    for (size_t i = 0; i < c->n; i++)
+        if (wf_contacts_reach(&op->s->db, op->arena, c->user[i], urgency))
+            return true;
+    return false;
+}
+
+// Adds the people of the service's first step that reaches somebody.
+static void choose_for_service(struct wf_op *op, const char *name, struct wf_chosen *c)
+{
+    struct wf_db *db = &op->s->db;
+    const Wf__Policy *p = wf_policy_of(
+        db, op->arena, (Wf__Service *)wf_thing_find(db, op->arena, &wf_kind_service, name));
+
+    for (size_t i = 0; i < p->n_steps; i++) {
+        struct wf_chosen step = {0};
+        wf_policy_people(db, op->arena, p, i, op->time, WF__URGENCY__HIGH, &step);
+        if (reaches_somebody(op, &step, WF__URGENCY__HIGH)) {
+            wf_choose(op->arena, c, step.user, step.n, wf_arena_printf(op->arena, "for %s", name));
+            return;
+        }
+    }
+    c->lacks = wf_arena_printf(op->arena, "the service %s pages nobody", name);
+}
+
+static void choose(struct wf_op *op, const char *target, struct wf_chosen *c)
+{
+    Wf__PolicyStep step = WF__POLICY_STEP__INIT;
+    int kind = kind_of(op, &target);
+
+    step.users = step.teams = step.schedules = &target;
+    step.n_users = kind == USER;
+    step.n_teams = kind == TEAM;
+    step.n_schedules = kind == SCHEDULE;
+    if (kind == SERVICE)
+        choose_for_service(op, target, c);
+    else
+        wf_step_people(&op->s->db, op->arena, &step, op->time, c);
+}
+
+// Adds the people of a request's targets. did: what the caller does to them.
+static void choose_all(struct wf_op *op, const char **targets, size_t n, const char *did,
+                       struct wf_chosen *c)
+{
+    if (!wf_need_range(op, "targets", n, 1, WF_TARGETS_MAX) ||
+        !wf_need_names(op, "targets", targets, n))
+        return;
+    for (size_t i = 0; i < n; i++)
+        if (strcmp(targets[i], "oncall:ic") == 0)
+            wf_commanders_at(&op->s->db, op->arena, op->time, c);
+        else
+            choose(op, targets[i], c);
+    for (size_t i = 0; i < c->n; i++)
+        c->why[i] = wf_arena_printf(op->arena, "%s %s, %s", op->actor->name, did, c->why[i]);
+}
+
+bool wf_need_somebody(struct wf_op *op, const struct wf_chosen *c, Wf__Urgency urgency)
+{
+    if (c->n == 0)
+        return wf_refuse(op, WF_FAILED_PRECONDITION, WF_WHY_NOBODY_TO_PAGE, "nobody was paged: %s",
+                         c->lacks);
+    return reaches_somebody(op, c, urgency) ||
+           wf_refuse(op, WF_FAILED_PRECONDITION, WF_WHY_NOBODY_TO_PAGE,
+                     "nobody was paged: they have no contact for %s (watchfire contact list)",
+                     urgency == WF__URGENCY__LOW ? "low urgency" : "urgent pages");
+}
+
+void wf_people_call(struct wf_op *op, const Wf__CallPeopleRequest *r)
+{
+    struct wf_muster_call call = {
+        .by = op->actor, .whose = op->actor->name, .summary = r->why, .url = r->url};
+    struct wf_chosen c = {0};
+
+    wf_need_line(op, "why", r->why, 1, WF_SUMMARY_MAX);
+    wf_need_url(op, "url", r->url, 0);
+    choose_all(op, r->targets, r->n_targets, "calls", &c);
+    if (!wf_fits(op) ||
+        (names_incident(op, r->incident_id) &&
+         !(call.incident = wf_incident_load(op, r->incident_id))) ||
+        !op->s->hooks->drill_choose(op, call.incident, &c) ||
+        !wf_need_alert_room(op, wf_arena_printf(op->arena, "@%s", call.whose), 1) ||
+        !wf_need_somebody(op, &c, WF__URGENCY__HIGH))
+        return;
+    Wf__Alert *m = wf_muster_call(op, &call, &c);
+    WF_ANSWER(op, Wf__CallPeopleResponse, wf__call_people_response__init)->alert = m;
+}
+
+void wf_alert_reassign(struct wf_op *op, const Wf__ReassignAlertRequest *r)
+{
+    struct wf_chosen c = {0};
+    struct wf_alert a;
+
+    choose_all(op, r->targets, r->n_targets, "reassigned it", &c);
+    if (!wf_fits(op) || !wf_need_live_alert(op, r->alert_id, &a) ||
+        !wf_need_somebody(op, &c, a.m->urgency))
+        return;
+    wf_alert_give(op, &a, &c);
+    wf_quiet_put(op, &a, op->actor, NULL);
+    WF_ANSWER(op, Wf__ReassignAlertResponse, wf__reassign_alert_response__init)->alert = a.m;
+}
+
+// --- answers ------------------------------------------------------------------------------------
+
+static bool need_open(struct wf_op *op, const char *id, struct wf_alert *a)
+{
+    return wf_need_alert(op, id, a) &&
+           (a->m->state != WF__ALERT_STATE__RESOLVED ||
+            wf_refuse(op, WF_FAILED_PRECONDITION, WF_WHY_ALERT_RESOLVED,
+                      "%s is already resolved by %s", id, wf_display_name(op, a->m->resolved_by)));
+}
+
+bool wf_need_live_alert(struct wf_op *op, const char *id, struct wf_alert *a)
+{
+    return need_open(op, id, a) &&
+           (a->service || wf_refuse(op, WF_FAILED_PRECONDITION, WF_WHY_IS_A_CALL,
+                                    "%s is a call, and this needs an alert of a service", id));
+}
+
+// Returns the alert after the caller's answer, or NULL after refusing.
+static Wf__Alert *answer(struct wf_op *op, const char *id, Wf__Answer what, int64_t snooze_ms)
+{
+    struct wf_alert a;
+
+    if (!need_open(op, id, &a))
+        return NULL;
+    if (!a.service && op->actor->kind != WF__ACTOR_KIND__USER) {
+        wf_refuse(op, WF_FAILED_PRECONDITION, WF_WHY_IS_A_CALL,
+                  "%s is a call, and only a person answers one", id);
+        return NULL;
+    }
+    if (wf_alert_answer(op, &a, op->actor, what, snooze_ms))
+        wf_quiet_put(op, &a, op->actor, NULL);
+    return a.m;
+}
+
+void wf_alert_acknowledge(struct wf_op *op, const Wf__AcknowledgeAlertRequest *r)
+{
+    Wf__Alert *m = answer(op, r->alert_id, WF__ANSWER__ACKNOWLEDGE, 0);
+
+    if (m)
+        WF_ANSWER(op, Wf__AcknowledgeAlertResponse, wf__acknowledge_alert_response__init)->alert =
+            m;
+}
+
+void wf_alert_snooze(struct wf_op *op, const Wf__SnoozeAlertRequest *r)
+{
+    Wf__Alert *m;
+    int64_t ms;
+
+    if (wf_need_duration(op, "duration", r->duration, WF_SNOOZE_S, 1, WF_ACK_MAX_S, &ms) &&
+        (m = answer(op, r->alert_id, WF__ANSWER__SNOOZE, ms)))
+        WF_ANSWER(op, Wf__SnoozeAlertResponse, wf__snooze_alert_response__init)->alert = m;
+}
+
+void wf_alert_escalate(struct wf_op *op, const Wf__EscalateAlertRequest *r)
+{
+    Wf__Alert *m = answer(op, r->alert_id, WF__ANSWER__ESCALATE, 0);
+
+    if (m)
+        WF_ANSWER(op, Wf__EscalateAlertResponse, wf__escalate_alert_response__init)->alert = m;
+}
+
+void wf_alert_resolve(struct wf_op *op, const Wf__ResolveAlertRequest *r)
+{
+    struct wf_alert a;
+
+    if (!wf_need_alert(op, r->alert_id, &a))
+        return;
+    if (a.m->state != WF__ALERT_STATE__RESOLVED)
+        a.m->no_action = r->no_action;
+    wf_alert_answer(op, &a, op->actor, WF__ANSWER__RESOLVE, 0);
+    WF_ANSWER(op, Wf__ResolveAlertResponse, wf__resolve_alert_response__init)->alert = a.m;
+}

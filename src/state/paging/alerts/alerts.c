@@ -1,0 +1,405 @@
+// SPDX-License-Identifier: Apache-2.0
+#include "state/paging/alerts/alerts.h"
+
+#include <string.h>
+
+#include "pager/signal.h"
+#include "pager/way.h"
+#include "proto/names.h"
+#include "proto/time.h"
+#include "state/auth/grants.h"
+#include "state/core/due.h"
+#include "state/core/hooks.h"
+#include "state/core/near.h"
+#include "state/core/page.h"
+#include "state/core/reader.h"
+#include "state/core/refuse.h"
+#include "state/core/rows.h"
+#include "state/core/things.h"
+#include "state/paging/alerts/decoys.h"
+#include "state/paging/alerts/ledger.h"
+#include "state/paging/delivery/chat.h"
+#include "state/paging/delivery/outbox.h"
+#include "state/paging/ingest/late.h"
+#include "state/paging/ingest/routing_keys.h"
+#include "state/paging/rules/holds.h"
+#include "state/paging/rules/memo.h"
+#include "state/paging/rules/service.h"
+#include "state/paging/spool/alone.h"
+#include "state/paging/spool/spooled.h"
+
+#define NO_SUCH_ALERT "there is no alert \"%s\": see watchfire alert list"
+
+int64_t wf_alert_number(const char *id)
+{
+    return (int64_t)wf_id_number("ALT-", id);
+}
+
+const char *wf_alert_id(struct wf_arena *a, int64_t number)
+{
+    char id[WF_ID_SIZE];
+
+    return wf_arena_text(a, wf_id_text("ALT-", (uint64_t)number, id));
+}
+
+int64_t wf_alert_open(struct wf_db *db, const char *service, const char *key)
+{
+    if (key[0] == '\0')
+        return 0;
+    return wf_db_int(db, 0, "SELECT id FROM open_alerts WHERE owner = ? AND key = ?", "ss", service,
+                     key);
+}
+
+bool wf_need_alert_room(struct wf_op *op, const char *owner, int64_t more)
+{
+    if (more <= 0)
+        return true;
+    int64_t open = wf_mark(&op->s->db, WF_MARK_OPEN, owner, "");
+    wf_near(op, owner, open, open + more, WF_ALERTS_OPEN_MAX, "open alerts");
+    return open + more <= WF_ALERTS_OPEN_MAX ||
+           wf_refuse_at(op, WF_RESOURCE_EXHAUSTED, WF_WHY_TOO_MANY, "service", WF_ALERTS_OPEN_MAX,
+                        "%s would have more than %d open alerts: resolve some first", owner,
+                        WF_ALERTS_OPEN_MAX);
+}
+
+void wf_alert_new(struct wf_op *op, const char *owner, const Wf__Service *service, Wf__Signal *s,
+                  struct wf_alert *out)
+{
+    struct wf_db *db = &op->s->db;
+    Wf__Alert *m = WF_NEW(op->arena, Wf__Alert, wf__alert__init);
+
+    *out = (struct wf_alert){.number = wf_db_int(db, 0, "SELECT max(id) FROM alerts", "") + 1,
+                             .m = m,
+                             .owner = owner,
+                             .service = service};
+    if (op->s->alone)
+        out->number = wf_alone_alert_number(op);
+    m->id = wf_alert_id(op->arena, out->number);
+    m->service = service ? service->name : "";
+    m->signal = s;
+    m->shadow = service && service->shadow;
+    m->state = WF__ALERT_STATE__TRIGGERED;
+    m->urgency = WF__URGENCY__HIGH;
+    m->count = 1;
+    m->triggered_at = m->repeated_at = wf_arena_time(op->arena, wf_taken(op));
+    wf_db_run(db, "INSERT INTO open_alerts VALUES(?, ?, ?, 0)", "iss", out->number, owner, s->key);
+    if (wf_near_count(db, owner, 1) && service && wf_due_at(db, WF_DUE_FULL, owner) == 0)
+        wf_due_set(op, WF_DUE_FULL, owner, op->time);
+}
+
+static void move_back(Google__Protobuf__Timestamp *t, int64_t by)
+{
+    if (t)
+        wf_timestamp_init(t, wf_timestamp_ms(t) - by);
+}
+
+// The document's times are ahead by what the cluster's time was set back since it was stored.
+static void set_back(Wf__Alert *m, int64_t by)
+{
+    move_back(m->repeated_at, by);
+    move_back(m->held_at, by);
+    move_back(m->escalates_at, by);
+    move_back(m->ack_ends_at, by);
+    for (size_t i = 0; i < m->n_people; i++) {
+        move_back(m->people[i]->paged_at, by);
+        move_back(m->people[i]->rules_done_at, by);
+    }
+}
+
+static bool read_row(struct wf_db *db, struct wf_arena *a, int64_t number, struct wf_alert *out)
+{
+    number = wf_spooled_alert(db, number);
+    sqlite3_stmt *q = wf_db_query(db,
+                                  "SELECT doc, a.owner, print, ahead FROM alerts a"
+                                  " LEFT JOIN open_alerts USING(id) WHERE id = ?",
+                                  "i", number);
+
+    *out = (struct wf_alert){.number = number};
+    if (wf_db_next(db, q) && (out->m = wf_row_doc(db, a, &wf__alert__descriptor, q))) {
+        out->owner = wf_arena_text(a, wf_db_text(q, 1));
+        out->print = sqlite3_column_int64(q, 2);
+        out->moved = sqlite3_column_int64(q, 3) != 0;
+        set_back(out->m, sqlite3_column_int64(q, 3));
+    }
+    wf_db_done(q);
+    return out->m != NULL;
+}
+
+bool wf_alert_load(struct wf_op *op, int64_t number, struct wf_alert *out)
+{
+    if (number == 0 || !read_row(&op->s->db, op->arena, number, out))
+        return false;
+    out->service = wf_memo_service(op, out->m->service);
+    return true;
+}
+
+bool wf_need_alert(struct wf_op *op, const char *id, struct wf_alert *out)
+{
+    if (wf_alert_load(op, wf_alert_number(id), out))
+        return true;
+    wf_refuse_at(op, WF_NOT_FOUND, WF_WHY_UNKNOWN_ALERT, "alert_id", 0, NO_SUCH_ALERT,
+                 wf_arena_cut(op->arena, id, WF_USER_NAME_MAX));
+    return false;
+}
+
+void wf_alert_store(struct wf_op *op, const struct wf_alert *a, wf_unix_ms due)
+{
+    struct wf_db *db = &op->s->db;
+
+    if (op->s->alone)
+        a->m->no_quorum = op->s->alone->region;
+    wf_holds_store(op, a);
+    struct wf_bytes doc = wf_row_pack(op->arena, &a->m->base);
+    wf_db_run(db,
+              "INSERT INTO alerts VALUES(?1, ?2, ?3, ?4) ON CONFLICT DO UPDATE SET print = ?3,"
+              " doc = ?4",
+              "isib", a->number, a->owner, a->print, doc.data, doc.len);
+    wf_chat_follow(op, a);
+    op->s->hooks->auto_post_follow(op, a);
+    op->s->people += a->m->n_people;
+    op->work += (unsigned)(a->m->n_people * WF_DUE_STEP / WF_ENTRY_PEOPLE);
+    wf_due_set(op, WF_DUE_ALERT, wf_due_id(op, a->number), due == INT64_MAX ? 0 : due);
+    if (a->m->state != WF__ALERT_STATE__RESOLVED) {
+        if (a->moved)
+            wf_db_run(db, "UPDATE open_alerts SET ahead = 0 WHERE id = ?", "i", a->number);
+        return;
+    }
+    wf_db_run(db, "DELETE FROM open_alerts WHERE id = ?", "i", a->number);
+    wf_db_run(db, "DELETE FROM paged WHERE alert = ?", "i", a->number);
+    (void)wf_near_count(db, a->owner, -1);
+}
+
+Wf__PagedPerson *wf_alert_person(const Wf__Alert *m, const char *user)
+{
+    for (size_t i = 0; i < m->n_people; i++)
+        if (strcmp(m->people[i]->user, user) == 0)
+            return m->people[i];
+    return NULL;
+}
+
+bool wf_person_reached(const Wf__PagedPerson *p)
+{
+    return p->rules_done_at && !p->unreachable && !p->failing && !p->earlier;
+}
+
+void wf_alert_follows(struct wf_op *op, const struct wf_alert *a, const char *user)
+{
+    wf_db_run(&op->s->db, "INSERT OR IGNORE INTO paged VALUES(?, ?)", "is", a->number, user);
+}
+
+// --- looking again ------------------------------------------------------------------------------
+
+// Thousands of alerts may be concerned, so the command itself sets only one row.
+void wf_alerts_look(struct wf_op *op, const char *service)
+{
+    wf_due_by(op, WF_DUE_ALERTS, service, op->time);
+}
+
+void wf_alerts_look_for(struct wf_op *op, const char *user)
+{
+    wf_mark_set(&op->s->db, WF_MARK_ERA, user, "", 0);
+    wf_due_by(op, WF_DUE_ALERTS, wf_arena_printf(op->arena, "@%s", user), op->time);
+}
+
+// A person may have the alerts of all services, so this goes era by era. True if it has come to the end.
+static bool look_for(struct wf_op *op, const char *user)
+{
+    struct wf_db *db = &op->s->db;
+    int64_t era = wf_mark(db, WF_MARK_ERA, user, "");
+
+    while ((era = wf_db_int(db, -1, "SELECT min(alert) >> 12 FROM paged WHERE alert >= ? << 12",
+                            "i", era)) >= 0) {
+        wf_db_run(db,
+                  WF_DUE_INSERT
+                  "SELECT ?, alert, ? FROM paged WHERE alert >> 12 = ? AND user = ?" WF_DUE_SOONER,
+                  "iiis", (int64_t)WF_DUE_ALERT, op->time, era++, user);
+        wf_due_count_rows(op);
+        if (op->work++ >= WF_DUE_STEP)
+            break;
+    }
+    wf_mark_set(db, WF_MARK_ERA, user, "", era < 0 ? 0 : era);
+    return era < 0;
+}
+
+void wf_alerts_fall_due(struct wf_op *op, const char *whose)
+{
+    struct wf_db *db = &op->s->db;
+
+    if (whose[0] == '@') {
+        if (!look_for(op, whose + 1))
+            wf_due_by(op, WF_DUE_ALERTS, whose, op->time);
+        return;
+    }
+    if (whose[0] == '*')
+        wf_db_run(
+            db,
+            WF_DUE_INSERT
+            "SELECT ?, name, ? FROM marks WHERE kind = ? AND name NOT GLOB '@*'" WF_DUE_SOONER,
+            "iii", (int64_t)WF_DUE_ALERTS, op->time, (int64_t)WF_MARK_OPEN);
+    else
+        wf_db_run(db,
+                  WF_DUE_INSERT "SELECT ?, id, ? FROM open_alerts WHERE owner = ?" WF_DUE_SOONER,
+                  "iis", (int64_t)WF_DUE_ALERT, op->time, whose);
+    wf_due_count_rows(op);
+}
+
+Wf__Alert *wf_alert_last(struct wf_db *db, struct wf_arena *a, const char *service, const char *key)
+{
+    enum { LOOKED_BACK = 200 };
+    int64_t number = wf_db_int(
+        db, 0,
+        "SELECT max(id) FROM alerts WHERE id IN (SELECT id FROM " WF_ALERTS_OF WF_NEWEST_FIRST
+        " LIMIT ?) AND instr(doc, ?)",
+        "sib", service, (int64_t)LOOKED_BACK, key, strlen(key));
+    Wf__Alert *m = wf_alert_read(db, a, number);
+
+    return m && strcmp(m->signal->key, key) == 0 ? m : NULL;
+}
+
+static bool is_source(struct wf_op *op, const char *name)
+{
+    return wf_routing_key_exists(&op->s->db, name) && !wf_orphaned(&op->s->db, name);
+}
+
+bool wf_alert_settles(struct wf_op *op, const Wf__Alert *resolved, const Wf__Signal *s)
+{
+    s = wf_signal_fit(op->arena, s);
+    return strcmp(resolved->resolved_by, wf_the_pager.name) != 0 &&
+           s->severity >= resolved->signal->severity && !wf_may_be_decoy(op, resolved) &&
+           (strcmp(s->summary, resolved->signal->summary) == 0 ||
+            is_source(op, resolved->resolved_by));
+}
+
+void wf_alerts_set_back(struct wf_op *op, int64_t by)
+{
+    struct wf_db *db = &op->s->db;
+
+    wf_db_run(db, "UPDATE open_alerts SET ahead = ahead + ?", "i", by);
+    wf_db_run(db, "UPDATE leaders SET at = at - ?", "i", by);
+    wf_db_run(db, "UPDATE waiting SET since = since - ?1, meant_at = meant_at - ?1", "i", by);
+    wf_db_run(db, "UPDATE told SET since = since - ?1, at = at - ?1 WHERE live", "i", by);
+    wf_db_run(db, "UPDATE pages SET made_at = made_at - ? WHERE made_at > ?", "ii", by, op->time);
+    wf_db_run(db, "DELETE FROM marks WHERE kind = ?", "i", (int64_t)WF_MARK_RESTS);
+    // Hours, and silences that are to come, go by the calendar.
+    wf_db_run(db, "UPDATE due SET at = ? WHERE kind = ?", "ii", op->time, (int64_t)WF_DUE_SILENCE);
+    if (wf_db_int(db, 0, "SELECT 1 FROM open_alerts", ""))
+        wf_holds_look(op, "");
+}
+
+// --- reading ------------------------------------------------------------------------------------
+
+Wf__Alert *wf_alert_read(struct wf_db *db, struct wf_arena *a, int64_t number)
+{
+    struct wf_alert found;
+
+    return read_row(db, a, number, &found) ? found.m : NULL;
+}
+
+int wf_alert_get(struct wf_state_reader *r, const char *id, Wf__Alert **out, struct wf_err *err)
+{
+    *out = wf_alert_read(r->db, &r->arena, wf_alert_number(id));
+    return *out ? WF_OK
+                : wf_fail_reason(err, WF_NOT_FOUND, WF_WHY_UNKNOWN_ALERT, NO_SUCH_ALERT,
+                                 wf_arena_cut(&r->arena, id, WF_USER_NAME_MAX));
+}
+
+enum wf_pages_fate wf_alert_fate(struct wf_db *db, struct wf_arena *a, int64_t alert,
+                                 const Wf__PagedPerson *who, wf_unix_ms now)
+{
+    enum wf_pages_fate fate = WF_FATE_FAILED;
+    int64_t page = 0, next;
+
+    while ((next = wf_db_int(db, 0,
+                             "SELECT page FROM told INDEXED BY told_alive"
+                             " CROSS JOIN contacts c ON c.id = contact"
+                             " WHERE alert = ? AND page > ? AND live AND user = ? AND at >= ?"
+                             " ORDER BY page",
+                             "iisi", alert, page, who->user, wf_timestamp_ms(who->paged_at))) !=
+           0) {
+        page = next;
+        const Wf__Page *p = wf_outbox_read(db, a, page);
+        if (p && wf_way_arrived(p))
+            return WF_FATE_ARRIVED;
+        if (p && !wf_db_int(db, 0, "SELECT 1 FROM outbox WHERE page = ?", "i", page))
+            continue;
+        bool failing = p && p->passed_on &&
+                       wf_db_int(db, 0, "SELECT made_at FROM pages WHERE id = ?", "i", page) <=
+                           now - WF_FAILING_MS;
+        fate = failing && fate != WF_FATE_OPEN ? WF_FATE_FAILING : WF_FATE_OPEN;
+    }
+    return page == 0 || wf_db_int(db, 0,
+                                  "SELECT 1 FROM waiting CROSS JOIN contacts c ON c.id = contact"
+                                  " WHERE alert = ? AND user = ?",
+                                  "is", alert, who->user)
+               ? WF_FATE_OPEN
+               : fate;
+}
+
+// Adds what the alert's service and its pages know.
+static void complete(struct wf_state_reader *r, Wf__Alert *a)
+{
+    const Wf__Service *s = (void *)wf_thing_find(r->db, &r->arena, &wf_kind_service, a->service);
+
+    if (s && a->signal && !*a->signal->runbook_url && !*a->signal->runbook_text)
+        a->signal->runbook_url = s->runbook_url;
+    for (size_t i = 0; i < a->n_people; i++)
+        if (wf_alert_fate(r->db, &r->arena, wf_alert_number(a->id), a->people[i], 0) ==
+            WF_FATE_FAILED)
+            a->people[i]->unreachable = true;
+}
+
+int wf_query_alert(struct wf_state_reader *r, const Wf__GetAlertRequest *q, ProtobufCMessage **out,
+                   struct wf_err *err)
+{
+    Wf__GetAlertResponse *answer =
+        WF_NEW(&r->arena, Wf__GetAlertResponse, wf__get_alert_response__init);
+    int rc = wf_alert_get(r, q->alert_id, &answer->alert, err);
+
+    if (rc == WF_OK)
+        complete(r, answer->alert);
+    *out = &answer->base;
+    return rc;
+}
+
+static sqlite3_stmt *select_alerts(struct wf_db *db, const Wf__ListAlertsRequest *req,
+                                   int64_t below)
+{
+    if (req->service[0] == '\0')
+        return wf_db_query(db,
+                           req->open ? "SELECT id FROM open_alerts WHERE id < ? ORDER BY id DESC"
+                                     : "SELECT id FROM alerts WHERE id < ? ORDER BY id DESC",
+                           "i", below);
+    return wf_db_query(
+        db,
+        req->open ? "SELECT id FROM open_alerts WHERE owner = ? AND id < ? ORDER BY id DESC"
+                  : "SELECT id FROM " WF_ALERTS_OF " AND id < ?" WF_NEWEST_FIRST,
+        "si", req->service, below);
+}
+
+int wf_query_alerts(struct wf_state_reader *r, const Wf__ListAlertsRequest *req,
+                    ProtobufCMessage **out, struct wf_err *err)
+{
+    Wf__ListAlertsResponse *answer =
+        WF_NEW(&r->arena, Wf__ListAlertsResponse, wf__list_alerts_response__init);
+    ProtobufCMessage *service;
+    struct wf_page page;
+    int rc = wf_page_begin(&page, req->page_size, req->page_token, err);
+
+    if (rc != WF_OK)
+        return rc;
+    answer->alerts = wf_reader_rows(r, page.size);
+    sqlite3_stmt *q = select_alerts(r->db, req, page.below);
+    while (wf_db_next(r->db, q)) {
+        Wf__Alert *m = wf_alert_read(r->db, &r->arena, sqlite3_column_int64(q, 0));
+        if (!m || !wf_page_take(&page, &m->base, sqlite3_column_int64(q, 0)))
+            break;
+        answer->alerts[answer->n_alerts++] = m;
+    }
+    wf_db_done(q);
+    answer->next_page_token = wf_page_next(&page, &r->arena);
+    *out = &answer->base;
+    // A misspelt name must not look like a service that is well.
+    return page.n > 0 || req->service[0] == '\0'
+               ? WF_OK
+               : wf_thing_get(r, &wf_kind_service, req->service, &service, err);
+}

@@ -1,0 +1,30 @@
+// SPDX-License-Identifier: Apache-2.0
+// What people say to a page from a phone: by its link, a key in its call, or an SMS. The rules:
+//
+// - An answer counts for the person whom the page went to, if at this index they still have the
+//   contact, enabled, and may act on alerts. A page takes each answer once, for WF_ANSWER_MS.
+// - It counts for all alerts of the page: some at once, the others with the next ticks.
+//   Of several alerts, those that were reassigned to others are left out.
+// - "I can't" does not undo what somebody else has acknowledged meanwhile.
+// - An SMS from an unknown number gets no reply. Nor do SMS that change nothing, after
+//   WF_IDLE_REPLIES_MAX of them.
+#ifndef WF_STATE_ANSWERS_H
+#define WF_STATE_ANSWERS_H
+
+#include "state/core/machine.h"
+
+void wf_answer_page(struct wf_op *op, const Wf__AnswerCommand *c);
+void wf_answer_sms(struct wf_op *op, const Wf__ReplyCommand *c);
+void wf_answer_fall_due(struct wf_op *op, const char *page);
+
+// The person has acknowledged the page in its provider's app. Refuses nothing.
+void wf_answer_tap(struct wf_op *op, Wf__Page *p);
+
+// A button in a chat channel acts for whoever has the member as a verified contact.
+void wf_answer_button(struct wf_op *op, const Wf__ButtonCommand *c);
+
+// True if a provider has brought the contact's message with that id in the last WF_UPDATES_MS. From
+// now on it has. "" is no id.
+bool wf_answer_came_before(struct wf_op *op, int64_t contact, const char *id);
+
+#endif

@@ -1,0 +1,253 @@
+// SPDX-License-Identifier: Apache-2.0
+#include "state/paging/alerts/commanders.h"
+
+#include <string.h>
+
+#include "pager/channel.h"
+#include "proto/time.h"
+#include "state/auth/access.h"
+#include "state/core/due.h"
+#include "state/core/refuse.h"
+#include "state/core/rows.h"
+#include "state/core/things.h"
+#include "state/incident/incident.h"
+#include "state/paging/alerts/alert_requests.h"
+#include "state/paging/alerts/ledger.h"
+#include "state/paging/alerts/muster.h"
+#include "state/paging/delivery/contacts.h"
+#include "state/paging/delivery/outbox.h"
+
+enum { FIVE_MINUTES_MS = 5 * 60 * 1000 };
+
+// --- the rotation -------------------------------------------------------------------------------
+
+static size_t schedules(struct wf_db *db, struct wf_arena *a,
+                        const char *out[WF_COMMANDER_SCHEDULES_MAX])
+{
+    sqlite3_stmt *q = wf_db_query(db, "SELECT name FROM marks WHERE kind = ? ORDER BY name", "i",
+                                  (int64_t)WF_MARK_COMMANDERS);
+    size_t n = 0;
+
+    while (n < WF_COMMANDER_SCHEDULES_MAX && wf_db_next(db, q))
+        out[n++] = wf_arena_text(a, wf_db_text(q, 0));
+    wf_db_done(q);
+    return n;
+}
+
+void wf_commanders_check(struct wf_op *op, const Wf__Schedule *old, const Wf__Schedule *s)
+{
+    const char *all[WF_COMMANDER_SCHEDULES_MAX];
+
+    if (!s->commanders == !(old && old->commanders))
+        return;
+    if (op->actor->role != WF__ROLE__ADMIN)
+        wf_refuse_at(op, WF_PERMISSION_DENIED, WF_WHY_ROLE_TOO_LOW, "commanders", 0,
+                     "only an admin says which schedules are the commander rotation");
+    else if (s->commanders && schedules(&op->s->db, op->arena, all) == WF_COMMANDER_SCHEDULES_MAX)
+        wf_refuse_field(
+            op, WF_WHY_TOO_MANY, "commanders", WF_COMMANDER_SCHEDULES_MAX,
+            "the commander rotation has %d schedules, as many as it can: take one out first",
+            WF_COMMANDER_SCHEDULES_MAX);
+}
+
+void wf_commanders_changed(struct wf_op *op, const void *before, const void *after)
+{
+    const Wf__Schedule *s = after ? after : before;
+
+    wf_mark_set(&op->s->db, WF_MARK_COMMANDERS, s->name, "", after && s->commanders);
+}
+
+void wf_commanders_at(struct wf_db *db, struct wf_arena *a, wf_unix_ms at, struct wf_chosen *c)
+{
+    const char *all[WF_COMMANDER_SCHEDULES_MAX];
+    Wf__PolicyStep step = WF__POLICY_STEP__INIT;
+    struct wf_chosen now = {0}; // a gap in one schedule is none if another has somebody
+
+    step.schedules = all;
+    step.n_schedules = schedules(db, a, all);
+    wf_step_people(db, a, &step, at, &now);
+    if (step.n_schedules == 0)
+        c->lacks = "there is no commander rotation (watchfire schedule update NAME --commanders)";
+    wf_choose(a, c, now.user, now.n, "on call as incident commander");
+}
+
+void wf_commanders_all(struct wf_db *db, struct wf_arena *a, struct wf_chosen *c)
+{
+    const char *all[WF_COMMANDER_SCHEDULES_MAX];
+
+    for (size_t i = 0, n = schedules(db, a, all); i < n; i++) {
+        const Wf__Schedule *s = (void *)wf_thing_find(db, a, &wf_kind_schedule, all[i]);
+        for (size_t k = 0; s && k < s->n_layers; k++)
+            for (size_t u = 0; u < s->layers[k]->n_users; u++)
+                if (*s->layers[k]->users[u])
+                    wf_choose(a, c, &s->layers[k]->users[u], 1, "a commander");
+    }
+}
+
+// --- calling ------------------------------------------------------------------------------------
+
+static const Wf__Incident *incident_of(struct wf_db *db, struct wf_arena *a, const Wf__Alert *m)
+{
+    const Wf__Incident *inc =
+        m->incident_id[0] != '\0'
+            ? wf_incident_read(db, a, wf_incident_number(m->incident_id), false)
+            : NULL;
+
+    return inc && !inc->resolved_at ? inc : NULL;
+}
+
+// Returns the alert's call of the commander if somebody may still come for it, or NULL.
+static Wf__Alert *standing_call(struct wf_db *db, struct wf_arena *a, const Wf__Alert *m)
+{
+    Wf__Alert *call = wf_alert_read(db, a, wf_alert_number(m->commander_call_id));
+
+    for (size_t i = 0; call && !call->resolved_at && i < call->n_people; i++)
+        if (call->escalates_at || call->people[i]->answer == WF__ANSWER__ACKNOWLEDGE)
+            return call;
+    return NULL;
+}
+
+// A first responder who commands, and calls, wants a trained commander.
+static void choose(struct wf_db *db, struct wf_arena *a, const Wf__Incident *inc,
+                   const char *caller, wf_unix_ms at, struct wf_chosen *c)
+{
+    if (inc && strcmp(inc->commander, caller) != 0)
+        wf_choose(a, c, &inc->commander, 1, "in command");
+    else
+        wf_commanders_at(db, a, at, c);
+}
+
+bool wf_commander_callable(struct wf_db *db, struct wf_arena *a, const Wf__Alert *m,
+                           const char *caller, wf_unix_ms at)
+{
+    struct wf_chosen c = {0};
+
+    if (m->state != WF__ALERT_STATE__ACKNOWLEDGED || m->service[0] == '\0' ||
+        standing_call(db, a, m))
+        return false;
+    choose(db, a, incident_of(db, a, m), caller,
+           at != 0 ? at : wf_db_int(db, 0, "SELECT time FROM meta", ""), &c);
+    for (size_t i = 0; i < c.n; i++)
+        if (strcmp(c.user[i], caller) != 0 &&
+            wf_contacts_reach(db, a, c.user[i], WF__URGENCY__HIGH))
+            return true;
+    return false;
+}
+
+Wf__Alert *wf_commander_call(struct wf_op *op, const char *alert, const Wf__Actor *by)
+{
+    struct wf_muster_call call = {
+        .by = by, .whose = by->name, .escalates_at = op->time + FIVE_MINUTES_MS};
+    const char *caller = wf_display_name(op, by->name);
+    struct wf_db *db = &op->s->db;
+    struct wf_chosen c = {0};
+    struct wf_alert a;
+    Wf__Alert *m = NULL;
+
+    if (!wf_need_live_alert(op, alert, &a) || (m = standing_call(db, op->arena, a.m)))
+        return m;
+    call.incident = incident_of(db, op->arena, a.m);
+    choose(db, op->arena, call.incident, by->name, op->time, &c);
+    if (!wf_need_somebody(op, &c, WF__URGENCY__HIGH) ||
+        !wf_need_alert_room(op, wf_arena_printf(op->arena, "@%s", by->name), 1))
+        return NULL;
+    wf_muster_dismiss(op, wf_alert_number(a.m->commander_call_id), by, "a new call follows");
+    call.summary = wf_arena_printf(op->arena, "%s needs a commander for %s of %s: %s", caller,
+                                   a.m->id, a.m->service, a.m->signal->summary);
+    m = wf_muster_call(op, &call, &c);
+    a.m->commander_call_id = m->id;
+    wf_alert_say(op, &a, by, WF__PAGER_ACTION__LINKED,
+                 wf_arena_printf(op->arena, "%s called the incident commander for %s: see %s",
+                                 caller, a.m->id, m->id));
+    wf_alert_go_on(op, &a);
+    return m;
+}
+
+void wf_commanders_call(struct wf_op *op, const Wf__CallCommanderRequest *r)
+{
+    Wf__Alert *m = wf_commander_call(op, r->alert_id, op->actor);
+
+    if (m)
+        WF_ANSWER(op, Wf__CallCommanderResponse, wf__call_commander_response__init)->alert = m;
+}
+
+void wf_commander_call_resume(struct wf_op *op, Wf__Alert *call)
+{
+    if (!call->escalates_at && !*call->commander_call_id)
+        call->escalates_at = wf_arena_time(op->arena, op->time + FIVE_MINUTES_MS);
+}
+
+bool wf_commander_next(struct wf_op *op, struct wf_alert *call, struct wf_chosen *next)
+{
+    const char *caller = call->owner + 1;
+    struct wf_db *db = &op->s->db;
+    struct wf_chosen all = {0};
+    Wf__Alert *m = call->m;
+
+    wf_commanders_at(db, op->arena, op->time, &all);
+    wf_commanders_all(db, op->arena, &all);
+    for (size_t i = 0; i < all.n && m->n_people < WF_PAGED_MAX; i++, op->work++) {
+        const Wf__PagedPerson *p = wf_alert_person(m, all.user[i]);
+        if (strcmp(all.user[i], caller) == 0 || (p && (p->paged_at || p->answer)) ||
+            !wf_contacts_reach(db, op->arena, all.user[i], WF__URGENCY__HIGH))
+            continue;
+        wf_choose(op->arena, next, &all.user[i], 1, "a commander, and no other comes");
+        m->escalates_at = wf_arena_time(op->arena, op->time + FIVE_MINUTES_MS);
+        return true;
+    }
+    const struct wf_muster_call back = {
+        .by = &wf_the_pager,
+        .whose = caller,
+        .summary = wf_arena_printf(op->arena,
+                                   "No incident commander comes for %s: find one yourself", m->id)};
+    wf_choose(op->arena, next, &caller, 1, "called the commander");
+    m->commander_call_id = wf_muster_call(op, &back, next)->id; // so they end together
+    m->escalates_at = NULL;
+    return false;
+}
+
+// --- five minutes -------------------------------------------------------------------------------
+
+void wf_five_minutes_begin(struct wf_op *op, const struct wf_alert *a)
+{
+    const char *all[WF_COMMANDER_SCHEDULES_MAX];
+
+    if (a->m->urgency == WF__URGENCY__HIGH && schedules(&op->s->db, op->arena, all) > 0)
+        wf_due_set(op, WF_DUE_REMINDER, a->m->id, op->time + FIVE_MINUTES_MS);
+}
+
+// Returns the user's first contact that takes updates, a mail address last; or NULL.
+static const Wf__Contact *contact_for(struct wf_op *op, const char *user)
+{
+    Wf__Contact *all[WF_CONTACTS_MAX], *best = NULL;
+
+    for (size_t i = 0, n = wf_contacts_of(&op->s->db, op->arena, user, all); i < n; i++)
+        if (!all[i]->no_updates && !wf_channel_of(all[i]->channel)->spoken &&
+            (!best || wf_channel_of(best->channel)->quiet))
+            best = all[i];
+    return best;
+}
+
+void wf_five_minutes_fall_due(struct wf_op *op, const char *alert)
+{
+    struct wf_db *db = &op->s->db;
+    const Wf__Alert *m = wf_alert_read(db, op->arena, wf_alert_number(alert));
+    const Wf__PagedPerson *who = m ? wf_alert_person(m, m->acknowledged_by) : NULL;
+
+    if (!who || who->answer != WF__ANSWER__ACKNOWLEDGE || m->merged_into[0] != '\0' ||
+        incident_of(db, op->arena, m) ||
+        !wf_commander_callable(db, op->arena, m, who->user, op->time))
+        return;
+    int64_t ago = op->time - wf_mark(db, WF_MARK_REMINDED, who->user, "");
+    const Wf__Contact *c = ago >= 0 && ago < FIVE_MINUTES_MS ? NULL : contact_for(op, who->user);
+    if (!c)
+        return;
+    wf_mark_set(db, WF_MARK_REMINDED, who->user, "", op->time);
+    Wf__Page *p = wf_outbox_new(op, c, WF__PAGE_KIND__UPDATE);
+    p->reminder = true;
+    p->alert = (uint64_t)wf_alert_number(alert);
+    p->alerts = 1;
+    p->text = wf_arena_printf(
+        op->arena, "%s is still open after five minutes. Call the incident commander?", alert);
+    wf_outbox_send(op, p, "", op->due_at);
+}

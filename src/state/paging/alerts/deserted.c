@@ -1,0 +1,371 @@
+// SPDX-License-Identifier: Apache-2.0
+// Each deserted alert has a mark. It holds a print of who could be woken when the alert last looked.
+// The service compares these prints with the present, and deletes the marks that are obsolete. So an
+// alert that reaches somebody costs no statement here.
+#include "state/paging/alerts/deserted.h"
+
+#include <string.h>
+
+#include "proto/time.h"
+#include "state/core/due.h"
+#include "state/core/rows.h"
+#include "state/paging/alerts/owners.h"
+#include "state/paging/delivery/contacts.h"
+#include "state/paging/rules/memo.h"
+#include "state/paging/spool/alone.h"
+
+enum {
+    LOOK_MS = 30 * 1000,
+    LOOKED_MS = 5 * 1000, // the alerts have had their turn by then
+    FIRST_RETRY_MS = 5 * 60 * 1000,
+    RETRY_MS = 30 * 60 * 1000, // as long as an acknowledgement keeps quiet
+    RETRIES_MS = 24 * 3600 * 1000,
+    NEWS = 1, // in a mark: the owners have not heard of it
+};
+
+void wf_deserted_lose(struct wf_op *op, const struct wf_alert *a, Wf__PagedPerson *p)
+{
+    p->unreachable = true;
+    wf_due_by(op, WF_DUE_UNREACHED, wf_due_id(op, a->number), op->time);
+    if (!p->earlier)
+        wf_alert_note(
+            op, a, WF__PAGER_ACTION__NOBODY,
+            wf_arena_printf(op->arena,
+                            "cannot reach %s any more: their contacts or their role are gone",
+                            p->user));
+}
+
+bool wf_deserted_recover(struct wf_op *op, struct wf_alert *a)
+{
+    bool any = false;
+
+    for (size_t i = 0; i < a->m->n_people; i++) {
+        Wf__PagedPerson *p = a->m->people[i];
+        if (!p->failing)
+            continue;
+        op->work++;
+        if (wf_alert_fate(&op->s->db, op->arena, a->number, p, op->time) == WF_FATE_ARRIVED) {
+            p->failing = p->unreachable = false;
+            any = true;
+        }
+    }
+    return any;
+}
+
+static bool reaches_nobody(const Wf__Alert *m)
+{
+    if (m->state != WF__ALERT_STATE__TRIGGERED || m->urgency != WF__URGENCY__HIGH || m->shadow)
+        return false;
+    for (size_t i = 0; i < m->n_people; i++)
+        if (wf_person_reached(m->people[i]))
+            return false;
+    return true;
+}
+
+bool wf_deserted(struct wf_op *op, const struct wf_alert *a)
+{
+    if (!reaches_nobody(a->m))
+        return false;
+    if (!a->service)
+        return wf_owners_call(a);
+    size_t steps = wf_memo_policy(op, a->service)->m->n_steps;
+    return steps > 0 && a->m->step >= steps;
+}
+
+// --- who can be woken ---------------------------------------------------------------------------
+
+static void keep_wakeable(struct wf_op *op, struct wf_chosen *c)
+{
+    size_t n = 0;
+
+    for (size_t k = 0; k < c->n; k++) {
+        const struct wf_memo_contacts *own = wf_memo_contacts(op, c->user[k]);
+        if (!wf_contacts_have_rule(own->all, own->n, WF__URGENCY__HIGH))
+            continue;
+        c->user[n] = c->user[k];
+        c->why[n++] = c->why[k];
+    }
+    c->n = n;
+}
+
+// Lists who can be woken on step i now. The manager stands behind the last step.
+static void wakes(struct wf_op *op, const Wf__Service *s, size_t i, struct wf_chosen *c)
+{
+    const Wf__Policy *policy = wf_memo_policy(op, s)->m;
+
+    *c = (struct wf_chosen){.n = i == policy->n_steps, .user = {s->manager}};
+    if (i < policy->n_steps) {
+        wf_step_people(&op->s->db, op->arena, policy->steps[i], op->time, c);
+        wf_step_count(op, policy->steps[i], c->n);
+    }
+    keep_wakeable(op, c);
+}
+
+// True if a contact of the person was added or changed since the alert came to them.
+static bool has_new_contact(struct wf_op *op, const Wf__PagedPerson *p)
+{
+    const struct wf_memo_contacts *own = wf_memo_contacts(op, p->user);
+
+    for (size_t i = 0; i < own->n; i++) {
+        wf_unix_ms changed = wf_timestamp_ms(own->all[i]->updated_at);
+        if (changed > wf_timestamp_ms(p->paged_at) && changed <= op->time)
+            return true;
+    }
+    return false;
+}
+
+// Returns from when on the alert may come to the user.
+static wf_unix_ms turn_of(struct wf_op *op, const struct wf_alert *a, const char *user)
+{
+    const Wf__Alert *m = a->m;
+    const Wf__PagedPerson *p = wf_alert_person(m, user);
+
+    if (p && (p->earlier ||
+              (p->answer != WF__ANSWER__ESCALATE && (!p->failing || has_new_contact(op, p)))))
+        return 0;
+    if (p && p->rules_done_at && !p->unreachable) // a page is still tried
+        return INT64_MAX;
+    if (!p && m->n_people < WF_PAGED_MAX)
+        return 0;
+    if (!p) // a full list may have lost them, before its first one came
+        p = m->people[0];
+    wf_unix_ms last = wf_timestamp_ms(p->paged_at), answered = wf_timestamp_ms(p->answered_at);
+    if (answered > last && answered <= op->time) // it stays ahead if the time is set back
+        last = answered;
+    int64_t age = last - wf_timestamp_ms(m->triggered_at), pause = RETRY_MS;
+    if (p->answer != WF__ANSWER__ESCALATE && age >= 0 && age < RETRY_MS)
+        pause = age > FIRST_RETRY_MS ? age : FIRST_RETRY_MS;
+    return last < wf_timestamp_ms(m->repeated_at) + RETRIES_MS ? last + pause : INT64_MAX;
+}
+
+// Keeps those whose turn has come. Returns the next turn of the others, if that is before next.
+static wf_unix_ms keep_due(struct wf_op *op, const struct wf_alert *a, struct wf_chosen *c,
+                           wf_unix_ms next)
+{
+    size_t n = 0;
+
+    for (size_t k = 0; k < c->n; k++) {
+        wf_unix_ms turn = turn_of(op, a, c->user[k]);
+        if (turn <= op->time) {
+            c->user[n] = c->user[k];
+            c->why[n++] = c->why[k];
+        } else if (turn < next) {
+            next = turn;
+        }
+    }
+    c->n = n;
+    return next;
+}
+
+static void go_to_step(struct wf_op *op, Wf__Alert *m, const Wf__Policy *policy, size_t i,
+                       struct wf_chosen *c)
+{
+    if (policy->steps[i]->round_robin)
+        c->n = 1;
+    for (size_t k = 0; k < c->n; k++)
+        c->why[k] = wf_arena_printf(op->arena, "step %zu, %s", i + 1, c->why[k]);
+    m->step = (uint32_t)i + 1;
+    m->escalates_at = wf_arena_time(op->arena, op->time + wf_step_wait_ms(policy->steps[i]));
+}
+
+// A call ends after a day, so it can look by itself for admins that are new.
+static wf_unix_ms look_for_admins(struct wf_op *op, const struct wf_alert *a,
+                                  struct wf_chosen *next)
+{
+    wf_owners_admins(&op->s->db, op->arena, next);
+    op->work++;
+    keep_wakeable(op, next);
+    return keep_due(op, a, next, op->time + RETRY_MS);
+}
+
+static uint32_t print_of(struct wf_op *op, const Wf__Service *s)
+{
+    struct wf_chosen c;
+    uint32_t print = 0;
+
+    for (size_t i = 0; i <= wf_memo_policy(op, s)->m->n_steps; i++) {
+        wakes(op, s, i, &c);
+        for (size_t k = 0; k < c.n; k++)
+            for (size_t at = 0, len = strlen(c.user[k]); at <= len; at++)
+                print = print * 16777619 + (uint8_t)c.user[k][at] + 1;
+    }
+    return print;
+}
+
+static void mark(struct wf_op *op, const struct wf_alert *a)
+{
+    const char *id = wf_due_id(op, a->number);
+    int64_t was = wf_mark(&op->s->db, WF_MARK_DESERTED, a->owner, id);
+
+    wf_mark_set(&op->s->db, WF_MARK_DESERTED, a->owner, id,
+                ((int64_t)print_of(op, a->service) + 1) << 1 | (was != 0 ? was & NEWS : NEWS));
+    wf_due_by(op, WF_DUE_DESERTED, a->owner, op->time + LOOK_MS);
+}
+
+wf_unix_ms wf_deserted_look(struct wf_op *op, struct wf_alert *a, struct wf_chosen *next)
+{
+    if (!a->service)
+        return look_for_admins(op, a, next);
+    const Wf__Policy *policy = wf_memo_policy(op, a->service)->m;
+    Wf__Alert *m = a->m;
+    wf_unix_ms again = INT64_MAX;
+
+    mark(op, a);
+    for (size_t i = 0; i < policy->n_steps; i++) {
+        wakes(op, a->service, i, next);
+        again = keep_due(op, a, next, again);
+        if (next->n > 0) {
+            go_to_step(op, m, policy, i, next);
+            return again;
+        }
+    }
+    if (!m->escalates_at) {
+        wakes(op, a->service, policy->n_steps, next);
+        again = keep_due(op, a, next, again);
+        if (next->n > 0) // the end of the policy pages the manager
+            m->escalates_at = wf_arena_time(op->arena, op->time);
+    }
+    next->n = 0;
+    return again;
+}
+
+void wf_deserted_forget(struct wf_op *op, const struct wf_alert *a)
+{
+    wf_mark_set(&op->s->db, WF_MARK_DESERTED, a->owner, wf_due_id(op, a->number), 0);
+}
+
+// --- a step that fails --------------------------------------------------------------------------
+
+// True if no page arrives for those to whom the alert came last.
+static bool step_failed(struct wf_op *op, const struct wf_alert *a)
+{
+    const Wf__Alert *m = a->m;
+    wf_unix_ms last = 0;
+
+    for (size_t i = m->n_people; i-- > 0;) {
+        const Wf__PagedPerson *p = m->people[i];
+        if (!p->rules_done_at || wf_timestamp_ms(p->paged_at) < last)
+            continue;
+        last = wf_timestamp_ms(p->paged_at);
+        if (!p->unreachable && !(p->failing && wf_alert_fate(&op->s->db, op->arena, a->number, p,
+                                                             op->time) == WF_FATE_FAILING))
+            return false;
+    }
+    return last != 0;
+}
+
+void wf_deserted_unreached(struct wf_op *op, const char *number)
+{
+    struct wf_alert a;
+    bool changed = false;
+
+    if (!wf_alert_load(op, wf_due_number(number), &a) || a.m->state != WF__ALERT_STATE__TRIGGERED ||
+        (!a.service && !a.m->escalates_at && !wf_owners_call(&a)))
+        return;
+    for (size_t i = 0; i < a.m->n_people; i++, op->work++) {
+        Wf__PagedPerson *p = a.m->people[i];
+        enum wf_pages_fate fate = p->unreachable
+                                      ? WF_FATE_OPEN
+                                      : wf_alert_fate(&op->s->db, op->arena, a.number, p, op->time);
+        if (fate == WF_FATE_FAILED || (fate == WF_FATE_FAILING && !p->failing)) {
+            p->failing = true;
+            p->unreachable = fate == WF_FATE_FAILED;
+            changed = true;
+        }
+    }
+    if (wf_timestamp_ms(a.m->escalates_at) > op->time && step_failed(op, &a) &&
+        (!a.service || a.m->step < wf_memo_policy(op, a.service)->m->n_steps)) {
+        wf_alert_note(op, &a, WF__PAGER_ACTION__NOBODY,
+                      changed ? "does not wait: no provider is left for the people of its step"
+                              : "does not wait: the people of its step cannot be paged any more");
+        a.m->escalates_at = wf_arena_time(op->arena, op->time);
+        changed = true;
+    }
+    if (changed)
+        wf_alert_go_on(op, &a);
+}
+
+// --- the service --------------------------------------------------------------------------------
+
+#define OF_SERVICE " WHERE kind = ?1 AND name = ?2"
+#define MARKS      " FROM marks" OF_SERVICE
+
+// Has those alerts look again that have seen other people. True if there are any.
+static bool look_again(struct wf_op *op, const Wf__Service *s)
+{
+    struct wf_db *db = &op->s->db;
+    uint32_t print = print_of(op, s);
+
+    wf_db_run(db, WF_DUE_INSERT "SELECT ?4, part, ?5" MARKS " AND n >> 1 <> ?3" WF_DUE_SOONER,
+              "isiii", (int64_t)WF_MARK_DESERTED, s->name, (int64_t)print + 1,
+              (int64_t)WF_DUE_ALERT, op->time);
+    wf_db_run(db, "UPDATE marks SET n = ?3 << 1 | (n & 1)" OF_SERVICE " AND n >> 1 <> ?3", "isi",
+              (int64_t)WF_MARK_DESERTED, s->name, (int64_t)print + 1);
+    return wf_due_count_rows(op) > 0;
+}
+
+// Returns an alert that still reaches nobody, and whose mark has these bits. 0: there is none.
+// -1: the tick has no time left.
+static int64_t first(struct wf_op *op, const char *service, int64_t bits)
+{
+    struct wf_db *db = &op->s->db;
+    struct wf_alert a;
+    int64_t number;
+
+    while ((number = wf_db_int(db, 0, "SELECT part" MARKS " AND n & ?3 = ?3 ORDER BY part", "isi",
+                               (int64_t)WF_MARK_DESERTED, service, bits)) != 0) {
+        bool known = wf_alert_load(op, number, &a);
+        if (known && a.m->state == WF__ALERT_STATE__TRIGGERED && wf_deserted_recover(op, &a))
+            wf_due_by(op, WF_DUE_ALERT, wf_due_id(op, number), op->time); // that stores it
+        if (known && reaches_nobody(a.m))
+            return number;
+        wf_mark_set(db, WF_MARK_DESERTED, service, wf_due_id(op, number), 0);
+        if (op->work++ >= WF_DUE_STEP)
+            return -1;
+    }
+    return 0;
+}
+
+static void tell_owners(struct wf_op *op, const char *key, const char *service, int64_t number,
+                        bool news)
+{
+    const char *id = wf_alert_id(op->arena, number);
+    const char *summary = wf_arena_printf(op->arena,
+                                          "%s of %s is urgent and reaches nobody. See watchfire "
+                                          "alert show %s, and watchfire oncall check",
+                                          id, service, id);
+
+    if (news && wf_owners_are_quiet(op, key))
+        wf_owners_wake(op, key, summary);
+    else
+        wf_owners_alert(op, key, true, summary);
+    wf_db_run(&op->s->db, "UPDATE marks SET n = n - ?3" OF_SERVICE " AND n & ?3", "isi",
+              (int64_t)WF_MARK_DESERTED, service, (int64_t)NEWS);
+    wf_due_count_rows(op);
+}
+
+// "!web" follows "web" once the alerts have looked again, so that no run of changes puts the owners off.
+void wf_deserted_fall_due(struct wf_op *op, const char *id)
+{
+    const char *service = id + (id[0] == '!');
+    const Wf__Service *s = wf_memo_service(op, service);
+    const char *key = wf_arena_printf(op->arena, WF_OWNERS_DESERTED "%s", service);
+
+    if (s && id[0] != '!' && look_again(op, s)) {
+        wf_due_by(op, WF_DUE_DESERTED, wf_arena_printf(op->arena, "!%s", service),
+                  op->time + LOOKED_MS);
+        return;
+    }
+    int64_t news = first(op, service, NEWS), any = news != 0 ? news : first(op, service, 0);
+    if (any != 0)
+        wf_due_by(op, WF_DUE_DESERTED, service, op->time + (any > 0 ? LOOK_MS : 1));
+    if (op->s->alone) // the owners are paged about the quorum
+        return;
+    if (any == 0)
+        wf_owners_resolve(op, key,
+                          wf_arena_printf(op->arena,
+                                          "each alert of %s has reached somebody, or is answered",
+                                          service));
+    if (any > 0)
+        tell_owners(op, key, service, any, news > 0);
+}

@@ -1,0 +1,39 @@
+// SPDX-License-Identifier: Apache-2.0
+// Urgent alerts that reach nobody (decision 0152). The rules:
+//
+// - A step does not wait once none of its people can be reached, unless it is the last.
+// - An alert is deserted if its last step is taken, and nobody is being paged for it. So is an urgent
+//   call to the owners, whose one step has the admins.
+// - People do not count from two minutes after every provider has failed on their pages, until one arrives.
+// - It comes to whoever can be woken on one of its steps later, and goes on from that step.
+// - Somebody who has passed it on is asked again after half an hour. After pages that failed, the pause
+//   grows from five minutes to that. The tries end a day after its last firing.
+// - The owners have an alert while a service has a deserted one. Each further one wakes them again,
+//   unless theirs still escalates.
+#ifndef WF_STATE_DESERTED_H
+#define WF_STATE_DESERTED_H
+
+#include "state/paging/alerts/alerts.h"
+#include "state/paging/rules/policy.h"
+
+// The person has no contact for the alert any more.
+void wf_deserted_lose(struct wf_op *op, const struct wf_alert *a, Wf__PagedPerson *p);
+// Notes of which failing people a page has arrived by now. True if there are any.
+bool wf_deserted_recover(struct wf_op *op, struct wf_alert *a);
+
+bool wf_deserted(struct wf_op *op, const struct wf_alert *a);
+
+// Looks for people for a deserted alert, and adds them to an empty next. The alert is then at their
+// step, and the caller pages them. Returns when to look again.
+wf_unix_ms wf_deserted_look(struct wf_op *op, struct wf_alert *a, struct wf_chosen *next);
+
+// The alert begins again. If it is deserted then, that is news.
+void wf_deserted_forget(struct wf_op *op, const struct wf_alert *a);
+
+// A page of the alert was given up, was cancelled or keeps failing, or one of its people has no contact any more.
+void wf_deserted_unreached(struct wf_op *op, const char *number);
+
+// The service's policy may wake other people by now.
+void wf_deserted_fall_due(struct wf_op *op, const char *id);
+
+#endif

@@ -1,0 +1,223 @@
+// SPDX-License-Identifier: Apache-2.0
+#include "state/paging/alerts/muster.h"
+
+#include <string.h>
+
+#include "pager/signal.h"
+#include "proto/time.h"
+#include "state/auth/access.h"
+#include "state/core/methods.h"
+#include "state/core/refuse.h"
+#include "state/core/rows.h"
+#include "state/incident/incident.h"
+#include "state/incident/notes.h"
+#include "state/paging/alerts/alert_requests.h"
+#include "state/paging/alerts/alert_text.h"
+#include "state/paging/alerts/ledger.h"
+#include "state/paging/alerts/quiet.h"
+
+enum { SUMMARY_SHOWN = 120 };
+
+// --- an incident's lists ------------------------------------------------------------------------
+
+// Lists its alerts or calls, newest first.
+static size_t listed(struct wf_db *db, enum wf_pager_mark kind, const char *incident,
+                     int64_t out[WF_LINKED_MAX])
+{
+    return wf_rows_numbers(
+        db,
+        wf_db_query(db, "SELECT n FROM marks WHERE kind = ? AND name = ? ORDER BY n DESC", "is",
+                    (int64_t)kind, incident),
+        out, WF_LINKED_MAX);
+}
+
+static void enlist(struct wf_op *op, const struct wf_alert *a)
+{
+    enum wf_pager_mark kind = a->service ? WF_MARK_ALERTS : WF_MARK_CALLS;
+    struct wf_db *db = &op->s->db;
+    int64_t all[WF_LINKED_MAX];
+
+    if (listed(db, kind, a->m->incident_id, all) == WF_LINKED_MAX)
+        wf_mark_set(db, kind, a->m->incident_id, wf_alert_id(op->arena, all[WF_LINKED_MAX - 1]), 0);
+    wf_mark_set(db, kind, a->m->incident_id, a->m->id, a->number);
+}
+
+// --- calls --------------------------------------------------------------------------------------
+
+Wf__Alert *wf_muster_call(struct wf_op *op, const struct wf_muster_call *call,
+                          const struct wf_chosen *c)
+{
+    Wf__Signal s = WF__SIGNAL__INIT;
+    bool drill = call->incident && call->incident->drill;
+    struct wf_alert a;
+
+    // In a page of several alerts, a drill's comes behind the real ones.
+    s.summary = drill ? wf_drill_marked(op->arena, call->summary) : call->summary;
+    s.severity = drill ? WF__ALERT_SEVERITY__INFO : WF__ALERT_SEVERITY__CRITICAL;
+    s.source = call->by == &wf_the_pager ? "Watchfire" : wf_display_name(op, call->by->name);
+    s.url = call->url && call->url[0] != '\0' ? call->url
+            : call->incident                  ? call->incident->call_url
+                                              : "";
+    wf_alert_new(op, wf_arena_printf(op->arena, "@%s", call->whose), NULL, wf_alert_fit(op, &s),
+                 &a);
+    if ((a.m->for_commander = call->escalates_at != 0))
+        a.m->escalates_at = wf_arena_time(op->arena, call->escalates_at);
+    if (call->low)
+        a.m->urgency = WF__URGENCY__LOW;
+    if (call->incident) {
+        a.m->incident_id = call->incident->id;
+        a.m->drill = drill;
+        enlist(op, &a);
+    }
+    wf_alert_call(op, &a, call->by, c);
+    op->work++;
+    return a.m;
+}
+
+void wf_muster_dismiss(struct wf_op *op, int64_t call, const Wf__Actor *by, const char *why)
+{
+    struct wf_arena_mark mark = wf_arena_here(op->arena);
+    struct wf_alert a;
+
+    if (wf_alert_load(op, call, &a) && !a.service && a.m->state != WF__ALERT_STATE__RESOLVED)
+        wf_alert_end(op, &a, by, why);
+    op->work++;
+    wf_arena_back(op->arena, mark);
+}
+
+bool wf_muster_dismiss_all(struct wf_op *op, const Wf__Incident *inc)
+{
+    const char *why = wf_arena_printf(op->arena, "%s is resolved", inc->id);
+    int64_t all[WF_LINKED_MAX];
+    size_t n = listed(&op->s->db, WF_MARK_CALLS, inc->id, all);
+
+    while (n > 0 && op->s->people < WF_ENTRY_PEOPLE)
+        wf_muster_dismiss(op, all[--n], &wf_the_pager, why);
+    return n == 0;
+}
+
+// --- alerts -------------------------------------------------------------------------------------
+
+const Wf__Incident *wf_need_open_incident(struct wf_op *op, const char *id)
+{
+    const Wf__Incident *inc = wf_incident_load(op, id);
+
+    return inc && wf_need_real(op, inc, "have a real alert") &&
+                   wf_need_open(op, inc, "give it an alert")
+               ? inc
+               : NULL;
+}
+
+void wf_muster_tie(struct wf_op *op, struct wf_alert *a, const Wf__Incident *inc)
+{
+    if (strcmp(a->m->incident_id, inc->id) == 0)
+        return;
+    wf_mark_set(&op->s->db, WF_MARK_ALERTS, a->m->incident_id, a->m->id, 0);
+    a->m->incident_id = inc->id;
+    enlist(op, a);
+    wf_alert_say(
+        op, a, op->actor, WF__PAGER_ACTION__LINKED,
+        wf_arena_printf(op->arena, "%s attached %s to %s", op->display, a->m->id, inc->id));
+    wf_note_append(op, wf_incident_number(inc->id),
+                   wf_arena_printf(op->arena, "%s of %s belongs to this: %s", a->m->id,
+                                   a->m->service,
+                                   wf_arena_cut(op->arena, a->m->signal->summary, SUMMARY_SHOWN)));
+    wf_alert_go_on(op, a);
+}
+
+void wf_muster_attach(struct wf_op *op, const Wf__AttachAlertRequest *r)
+{
+    const Wf__Incident *inc = wf_need_open_incident(op, r->incident_id);
+    struct wf_alert a;
+
+    if (!inc || !wf_need_live_alert(op, r->alert_id, &a))
+        return;
+    wf_muster_tie(op, &a, inc);
+    WF_ANSWER(op, Wf__AttachAlertResponse, wf__attach_alert_response__init)->alert = a.m;
+}
+
+bool wf_muster_declaring(struct wf_op *op, const char *alert, Wf__Incident *inc, struct wf_alert *a)
+{
+    struct wf_err why;
+
+    // A token that is only for incidents must not acknowledge alerts.
+    if (wf_check_call(op->who, WF_METHOD_PATH(Alert, AttachAlert), WF__ROLE__RESPONDER, &why) !=
+        WF_OK)
+        return wf_refuse_err(op, &why);
+    if (!wf_need_live_alert(op, alert, a))
+        return false;
+    const Wf__Incident *has =
+        wf_incident_read(&op->s->db, op->arena, wf_incident_number(a->m->incident_id), false);
+    if (has && !has->resolved_at)
+        return wf_refuse_holder(op, WF_ALREADY_EXISTS, WF_WHY_HAS_INCIDENT, has->commander,
+                                has->command_epoch,
+                                "%s belongs to %s already, which %s commands: watchfire brief %s",
+                                alert, has->id, wf_display_name(op, has->commander), has->id);
+    if (inc->title[0] == '\0')
+        inc->title = wf_signal_line(op->arena, a->m->signal->summary, WF_TITLE_MAX);
+    if (inc->severity == 0 && a->m->signal->severity == WF__ALERT_SEVERITY__CRITICAL)
+        inc->severity = WF__SEVERITY__SEV1;
+    if (inc->severity == 0 && a->m->signal->severity == WF__ALERT_SEVERITY__ERROR)
+        inc->severity = WF__SEVERITY__SEV2;
+    if (inc->n_services == 0) {
+        inc->services = &a->m->service;
+        inc->n_services = 1;
+    }
+    return true;
+}
+
+void wf_muster_declared(struct wf_op *op, const Wf__Incident *inc, struct wf_alert *a)
+{
+    if (wf_is(op, inc->commander) && wf_alert_answer(op, a, op->actor, WF__ANSWER__ACKNOWLEDGE, 0))
+        wf_quiet_put(op, a, op->actor, NULL);
+    wf_muster_tie(op, a, inc);
+}
+
+// --- the brief ----------------------------------------------------------------------------------
+
+static void add_called(struct wf_db *db, struct wf_arena *a, const Wf__Alert *call,
+                       Wf__GetBriefResponse *b)
+{
+    const char *why = wf_arena_printf(a, "%s: %s", call->id,
+                                      wf_arena_cut(a, call->signal->summary, SUMMARY_SHOWN));
+
+    for (size_t i = 0; i < call->n_people && b->n_called < WF_PAGED_MAX; i++) {
+        Wf__PagedPerson *p = call->people[i];
+        size_t k = 0;
+        while (k < b->n_called && strcmp(b->called[k]->user, p->user) != 0)
+            k++;
+        // Nobody waits for an answer to a call that has ended.
+        if (k < b->n_called || p->answer == WF__ANSWER__RESOLVE ||
+            (call->resolved_at && !p->answer))
+            continue;
+        p->why = why;
+        p->unreachable = p->unreachable ||
+                         wf_alert_fate(db, a, wf_alert_number(call->id), p, 0) == WF_FATE_FAILED;
+        b->called[b->n_called++] = p;
+    }
+}
+
+void wf_muster_brief(struct wf_db *db, struct wf_arena *a, uint64_t incident,
+                     Wf__GetBriefResponse *b)
+{
+    const char *id = wf_arena_printf(a, "INC-%llu", (unsigned long long)incident);
+    int64_t all[WF_LINKED_MAX];
+    size_t n = listed(db, WF_MARK_CALLS, id, all);
+    Wf__Alert *m;
+
+    b->called = wf_arena_alloc(a, WF_PAGED_MAX * sizeof *b->called);
+    for (size_t i = 0; i < n && b->n_called < WF_PAGED_MAX; i++)
+        if ((m = wf_alert_read(db, a, all[i])))
+            add_called(db, a, m, b);
+    n = listed(db, WF_MARK_ALERTS, id, all);
+    b->alerts = wf_arena_alloc(a, WF_LINKED_MAX * sizeof *b->alerts);
+    for (size_t i = 0; i < n; i++) {
+        if (!(m = wf_alert_read(db, a, all[i])))
+            continue;
+        m->n_people = m->signal->n_labels = 0;
+        m->signal->details = "";
+        if (m->latest)
+            m->latest->details = "";
+        b->alerts[b->n_alerts++] = m;
+    }
+}

@@ -1,0 +1,47 @@
+// SPDX-License-Identifier: Apache-2.0
+// What ties alerts and calls to incidents. The rules:
+//
+// - An alert belongs to at most one incident. Both records say so. Neither ends with the other: the
+//   alert's source knows when that is over, and the commander when the incident is.
+// - A call to an incident carries its call_url, and ends when the incident is resolved.
+// - An incident shows its newest WF_LINKED_MAX alerts, and as many calls.
+#ifndef WF_STATE_MUSTER_H
+#define WF_STATE_MUSTER_H
+
+#include "state/paging/alerts/escalation.h"
+
+// A call to make.
+struct wf_muster_call {
+    const Wf__Actor *by;
+    const char *whose; // a user or a thing: its calls are counted and bundled together
+    const char *summary;
+    const char *url;              // NULL or "": the incident's
+    const Wf__Incident *incident; // may be NULL
+    bool low;                     // of low urgency
+    wf_unix_ms escalates_at;      // to the next commander; 0: never
+};
+// Pages these people, and returns the call.
+Wf__Alert *wf_muster_call(struct wf_op *op, const struct wf_muster_call *call,
+                          const struct wf_chosen *c);
+// Ends the call with that number, if it is open. why: "INC-4 is resolved".
+void wf_muster_dismiss(struct wf_op *op, int64_t call, const Wf__Actor *by, const char *why);
+// Ends calls to a resolved incident. False if some are left for the next tick.
+bool wf_muster_dismiss_all(struct wf_op *op, const Wf__Incident *inc);
+
+// Returns the incident with that id if it is open and no drill, or NULL after refusing.
+const Wf__Incident *wf_need_open_incident(struct wf_op *op, const char *id);
+// Ties an open alert to the incident, and stores the alert.
+void wf_muster_tie(struct wf_op *op, struct wf_alert *a, const Wf__Incident *inc);
+void wf_muster_attach(struct wf_op *op, const Wf__AttachAlertRequest *r);
+
+// For declaring an incident from an alert. The first loads the alert and gives the incident the facts
+// that it lacks; false after refusing. The second follows when the incident is there.
+bool wf_muster_declaring(struct wf_op *op, const char *alert, Wf__Incident *inc,
+                         struct wf_alert *a);
+void wf_muster_declared(struct wf_op *op, const Wf__Incident *inc, struct wf_alert *a);
+
+// Adds the incident's alerts, and who was called.
+void wf_muster_brief(struct wf_db *db, struct wf_arena *a, uint64_t incident,
+                     Wf__GetBriefResponse *b);
+
+#endif

@@ -1,0 +1,33 @@
+// SPDX-License-Identifier: Apache-2.0
+// Alerts about the cluster itself, for its owners. The rules:
+//
+// - The service "watchfire" gets them, if it is live and has a policy. Only an admin makes it.
+// - Otherwise they are calls to the admins. So is an urgent one if that policy can wake nobody.
+//   So is the one that says that the alerts of that service reach nobody.
+// - A key has one open alert.
+#ifndef WF_STATE_OWNERS_H
+#define WF_STATE_OWNERS_H
+
+#include "state/paging/alerts/escalation.h"
+
+#define WF_OWNERS_SERVICE "watchfire"
+// Begins the key of the alert that says that a service reaches nobody (state/paging/alerts/deserted.h).
+#define WF_OWNERS_DESERTED "deserted/"
+
+// Opens the alert with that key, such as "region/fra", unless it is open.
+void wf_owners_alert(struct wf_op *op, const char *key, bool urgent, const char *summary);
+// Resolves it, if it is open. why: "region fra is back".
+void wf_owners_resolve(struct wf_op *op, const char *key, const char *why);
+
+// True for a call to the admins.
+bool wf_owners_call(const struct wf_alert *a);
+
+// Returns the service that gets the alerts. If that is NULL, the admins are added to *admins.
+const Wf__Service *wf_owners(struct wf_db *db, struct wf_arena *a, struct wf_chosen *admins);
+void wf_owners_admins(struct wf_db *db, struct wf_arena *a, struct wf_chosen *admins);
+// True if the alert with that key is acknowledged, or has no step to come.
+bool wf_owners_are_quiet(struct wf_op *op, const char *key);
+// An urgent alert for news. It replaces an open one with that key, unless that has just begun to page.
+void wf_owners_wake(struct wf_op *op, const char *key, const char *summary);
+
+#endif

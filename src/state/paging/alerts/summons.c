@@ -1,0 +1,142 @@
+// SPDX-License-Identifier: Apache-2.0
+#include "state/paging/alerts/summons.h"
+
+#include <string.h>
+
+#include "proto/time.h"
+#include "state/auth/access.h"
+#include "state/core/due.h"
+#include "state/core/hooks.h"
+#include "state/core/rows.h"
+#include "state/incident/incident.h"
+#include "state/incident/roles.h"
+#include "state/paging/alerts/ledger.h"
+#include "state/paging/alerts/muster.h"
+#include "state/paging/delivery/contacts.h"
+
+// The causes that an incident has now, each by a key that no other cause has had.
+struct causes {
+    struct wf_op *op;
+    const Wf__Incident *inc;
+    const char **keys;
+    size_t n;
+};
+
+void wf_summons_look(struct wf_op *op, const Wf__Incident *inc)
+{
+    // A cluster that pages nobody is spared the tick.
+    if (inc->rotation || wf_db_int(&op->s->db, 0, "SELECT 1 FROM providers", ""))
+        wf_due_set(op, WF_DUE_SUMMONS, inc->id, op->time);
+}
+
+// Calls the user, unless that was done for this cause. which tells it from others with the same why.
+static void summon(struct causes *c, const char *user, const char *why, int64_t which,
+                   const char *summary)
+{
+    struct wf_op *op = c->op;
+    struct wf_db *db = &op->s->db;
+    char *key = wf_arena_printf(op->arena, "%s %lld %s", user, (long long)which, why);
+
+    c->keys = wf_arena_grow(op->arena, c->keys, c->n++, key);
+    if (wf_mark(db, WF_MARK_SUMMONS, c->inc->id, key) != 0 ||
+        !op->s->hooks->drill_may_call(op, c->inc, user) ||
+        !wf_contacts_reach(db, op->arena, user, WF__URGENCY__HIGH))
+        return;
+    const struct wf_muster_call call = {
+        .by = &wf_the_pager, .whose = c->inc->id, .summary = summary, .incident = c->inc};
+    const Wf__Alert *m =
+        wf_muster_call(op, &call, &(struct wf_chosen){.n = 1, .user = {user}, .why = {why}});
+    wf_mark_set(db, WF_MARK_SUMMONS, c->inc->id, key, wf_alert_number(m->id));
+}
+
+// Returns the command line that does something with a role.
+static const char *line_for(const struct causes *c, const Wf__RoleAssignment *r, const char *verb)
+{
+    struct wf_arena *a = c->op->arena;
+    const char *role = r->group[0] != '\0'                      ? "ops/GROUP"
+                       : r->role == WF__INCIDENT_ROLE__OPS_LEAD ? "ops"
+                       : r->role == WF__INCIDENT_ROLE__SCRIBE   ? "scribe"
+                       : r->role == WF__INCIDENT_ROLE__LIAISON  ? "liaison"
+                                                                : "comms";
+
+    if (r->role == WF__INCIDENT_ROLE__COMMANDER)
+        return wf_arena_printf(a, "watchfire ic %s %s", verb, c->inc->id);
+    if (r->group[0] != '\0' && !strchr(r->group, '\'')) // people paste it into a shell
+        role = wf_arena_printf(a, "'ops/%s'", r->group);
+    return wf_arena_printf(a, "watchfire role %s %s %s", verb, c->inc->id, role);
+}
+
+static void for_role(struct causes *c, const Wf__RoleAssignment *r)
+{
+    struct wf_arena *a = c->op->arena;
+    const char *label = wf_role_label(a, (int)r->role, r->group);
+
+    if (r->offer)
+        summon(c, r->offer->to, wf_arena_printf(a, "offered %s", label),
+               wf_timestamp_ms(r->offer->expires_at),
+               wf_arena_printf(a, "%s offers you %s. To take it: %s",
+                               wf_display_name(c->op, r->offer->by), label,
+                               line_for(c, r, "accept")));
+    if (r->claim)
+        summon(c, r->holder, wf_arena_printf(a, "holds %s", label),
+               wf_timestamp_ms(r->claim->valid_at),
+               wf_arena_printf(a, "%s claims %s. To keep it: %s",
+                               wf_display_name(c->op, r->claim->by), label,
+                               line_for(c, r, "refuse")));
+    if (r->awaited && !c->inc->drill)
+        summon(c, r->holder, "first responder", 0,
+               wf_arena_printf(a, "You are its commander. %s", c->inc->title));
+}
+
+// Ends the calls whose causes are gone.
+static void dismiss_others(const struct causes *c)
+{
+    struct wf_db *db = &c->op->s->db;
+    const char *key = "";
+
+    while ((key = wf_rows_text(db, c->op->arena,
+                               wf_db_query(db,
+                                           "SELECT part FROM marks WHERE kind = ? AND name = ?"
+                                           " AND part > ? ORDER BY part",
+                                           "iss", (int64_t)WF_MARK_SUMMONS, c->inc->id, key)))) {
+        size_t i = 0;
+        while (i < c->n && strcmp(c->keys[i], key) != 0)
+            i++;
+        if (i < c->n)
+            continue;
+        int64_t call = wf_mark(db, WF_MARK_SUMMONS, c->inc->id, key);
+        wf_muster_dismiss(c->op, call, &wf_the_pager, "its cause is settled");
+        wf_mark_set(db, WF_MARK_SUMMONS, c->inc->id, key, 0);
+        wf_mark_set(db, WF_MARK_CALLS, c->inc->id, wf_alert_id(c->op->arena, call), 0);
+    }
+}
+
+void wf_summons_fall_due(struct wf_op *op, const char *id)
+{
+    Wf__Incident *inc = wf_incident_read(&op->s->db, op->arena, wf_incident_number(id), false);
+    struct causes c = {.op = op, .inc = inc};
+
+    if (!inc)
+        return;
+    wf_unix_ms due = op->s->hooks->rotation_go_on(op, inc),
+               sitrep = wf_timestamp_ms(inc->next_sitrep_due_at);
+    for (size_t i = 0; i < inc->n_roles; i++)
+        for_role(&c, inc->roles[i]);
+    if (inc->rotation && inc->rotation->missed > 0)
+        summon(&c, inc->commander, "still in command", inc->rotation->missed,
+               wf_arena_printf(op->arena,
+                               "Nobody of the rotation takes over. Find somebody: %s NAME",
+                               line_for(&c, inc->roles[0], "offer")));
+    if (sitrep > op->time)
+        due = due != 0 && due < sitrep ? due : sitrep;
+    else if (sitrep != 0)
+        summon(&c, inc->commander, "in command", sitrep,
+               wf_arena_printf(op->arena, "A sitrep is due: watchfire sitrep post %s", id));
+    dismiss_others(&c);
+    // Who is called to a duplicate is still needed.
+    if (inc->resolved_at && inc->duplicate_of[0] == '\0' && !wf_muster_dismiss_all(op, inc)) {
+        op->work = WF_DUE_STEP;
+        due = op->time;
+    }
+    wf_due_set(op, WF_DUE_SUMMONS, id, due);
+}

@@ -1,0 +1,19 @@
+// SPDX-License-Identifier: Apache-2.0
+// The calls that an incident makes by itself. It calls
+//
+// - who is offered a role, and who was named its first commander by somebody else;
+// - the holder of a role that is claimed;
+// - its commander, when a sitrep is due, and when nobody of the rotation has taken over.
+//
+// Each cause makes one call, which ends with the cause. An answer to the call settles nothing: nobody
+// gets or keeps a role by a key on a phone. Who has no contact for urgent pages is not called.
+#ifndef WF_STATE_SUMMONS_H
+#define WF_STATE_SUMMONS_H
+
+#include "state/core/machine.h"
+
+// The incident has changed: the next tick looks at it.
+void wf_summons_look(struct wf_op *op, const Wf__Incident *inc);
+void wf_summons_fall_due(struct wf_op *op, const char *incident);
+
+#endif

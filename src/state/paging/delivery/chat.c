@@ -1,0 +1,431 @@
+// SPDX-License-Identifier: Apache-2.0
+#include "state/paging/delivery/chat.h"
+
+#include <string.h>
+
+#include "pager/channel.h"
+#include "state/core/due.h"
+#include "state/core/rows.h"
+#include "state/core/things.h"
+#include "state/incident/incident.h"
+#include "state/paging/delivery/contacts.h"
+#include "state/paging/delivery/outbox.h"
+#include "state/paging/delivery/provider.h"
+
+// Kinds of rows in the queue. The numbers stand in the table.
+enum row { LINE = 1, CARD = 2, REPLY = 3, EDIT = 4, MORE = 5, GROUP = 6 };
+enum { CHATS = 2, NAMES_SHOWN = 10 };
+// A card in the channel of a team, and in each chat's for everything and for an incident.
+enum { ROOMS_MAX = 1 + 2 * CHATS };
+
+// --- rooms --------------------------------------------------------------------------------------
+
+// A room is a chat's prefix and a channel there: "slack:#ops".
+static const struct chat {
+    Wf__Channel channel;
+    const char *prefix;
+} chats[CHATS] = {{WF__CHANNEL__SLACK, "slack:"}, {WF__CHANNEL__MATTERMOST, "mattermost:"}};
+
+struct rooms {
+    const char *name[ROOMS_MAX];
+    size_t n;
+    const char *own; // an incident's channel, or NULL
+};
+
+bool wf_is_chat(Wf__Channel channel)
+{
+    return wf_channel_of(channel)->chat;
+}
+
+static bool is_served(struct wf_db *db, const struct chat *c)
+{
+    return wf_db_int(db, 0, "SELECT 1 FROM providers WHERE channel = ?", "i", (int64_t)c->channel);
+}
+
+// Cards outlive their providers, and a node that has just started must follow them as the others do.
+void wf_chat_load(struct wf_state *s)
+{
+    s->chat = is_served(&s->db, &chats[0]) || is_served(&s->db, &chats[1]) ||
+              wf_db_int(&s->db, 0, "SELECT 1 FROM chat_cards", "");
+}
+
+static const struct chat *chat_of(const char *room)
+{
+    for (int i = 0; i < CHATS; i++)
+        if (strncmp(room, chats[i].prefix, strlen(chats[i].prefix)) == 0)
+            return &chats[i];
+    return NULL;
+}
+
+static const char *room_in(struct wf_op *op, const struct chat *c, const char *channel)
+{
+    return wf_arena_printf(op->arena, "%s%s", c->prefix, channel);
+}
+
+// Returns the room of a team's or a schedule's channel; NULL: it has none, or no provider.
+static const char *room_named(struct wf_op *op, const char *channel)
+{
+    const struct chat *chosen = chat_of(channel);
+
+    channel += chosen ? strlen(chosen->prefix) : 0;
+    for (int i = 0; i < CHATS && channel[0] != '\0'; i++)
+        if ((!chosen || chosen == &chats[i]) && is_served(&op->s->db, &chats[i]))
+            return room_in(op, &chats[i], channel);
+    return NULL;
+}
+
+static void add_room(struct rooms *r, const char *room)
+{
+    for (size_t i = 0; room && i < r->n; i++)
+        if (strcmp(r->name[i], room) == 0)
+            return;
+    if (room)
+        r->name[r->n++] = room;
+}
+
+// 0: it is over; 1: a drill; 2: a real incident.
+static int64_t need_of(struct wf_db *db, int64_t incident)
+{
+    return wf_db_int(db, 0,
+                     "SELECT 2 - EXISTS(SELECT 1 FROM drills WHERE incident = ?1) FROM incidents"
+                     " WHERE id = ?1 AND state <> ?2",
+                     "ii", incident, (int64_t)WF__INCIDENT_STATE__RESOLVED);
+}
+
+// Returns the incident's channel. If it has none, it takes the free one with the oldest incident.
+// If none is free, a real incident takes a drill's, or else is a guest in the first. A drill has none
+// then: NULL.
+static const char *channel_of(struct wf_op *op, const struct chat *c, const Wf__Provider *p,
+                              int64_t incident)
+{
+    struct wf_db *db = &op->s->db;
+    bool drill = wf_db_int(db, 0, "SELECT 1 FROM drills WHERE incident = ?", "i", incident);
+    const char *best = NULL;
+    int64_t least = drill ? 1 : 2, oldest = 0;
+
+    for (size_t i = 0; i < p->n_incident_channels; i++) {
+        const char *channel = p->incident_channels[i];
+        int64_t has = wf_mark(db, WF_MARK_INCIDENT, c->prefix, channel);
+        if (has == incident)
+            return channel;
+        int64_t need = need_of(db, has);
+        if (need < least || (best && need == least && has < oldest)) {
+            least = need;
+            oldest = has;
+            best = channel;
+        }
+    }
+    if (best)
+        wf_mark_set(db, WF_MARK_INCIDENT, c->prefix, best, incident);
+    return best || drill ? best : p->incident_channels[0];
+}
+
+// The providers whose channels count in a chat: the first that names some. Each may be NULL.
+struct hosts {
+    const Wf__Provider *general, *pool;
+};
+
+static struct hosts hosts_of(struct wf_op *op, const struct chat *c)
+{
+    struct wf_way_provider all[WF_PROVIDERS_MAX];
+    struct hosts h = {NULL, NULL};
+
+    for (size_t i = wf_providers_of(op, c->channel, all); i-- > 0;) {
+        h.general = all[i].m->chat_channel[0] != '\0' ? all[i].m : h.general;
+        h.pool = all[i].m->n_incident_channels > 0 ? all[i].m : h.pool;
+    }
+    return h;
+}
+
+// Lists the channels of an incident (0: none), and with general those for everything.
+static struct rooms rooms_of(struct wf_op *op, uint64_t incident, bool general)
+{
+    struct rooms r = {.n = 0};
+
+    for (const struct chat *c = chats; c < chats + CHATS; c++) {
+        struct hosts h = hosts_of(op, c);
+        const char *own =
+            h.pool && incident != 0 ? channel_of(op, c, h.pool, (int64_t)incident) : NULL;
+        if (general && h.general)
+            add_room(&r, room_in(op, c, h.general->chat_channel));
+        if (own)
+            add_room(&r, room_in(op, c, own));
+        r.own = r.own ? r.own : own;
+    }
+    return r;
+}
+
+bool wf_chat_has_channels(struct wf_op *op)
+{
+    return op->s->chat && (hosts_of(op, &chats[0]).pool || hosts_of(op, &chats[1]).pool);
+}
+
+uint64_t wf_chat_incident(struct wf_op *op, Wf__Channel chat, const char *id, const char *name)
+{
+    const char *prefix = chats[chat != chats[0].channel].prefix;
+
+    return (uint64_t)wf_db_int(&op->s->db, 0,
+                               "SELECT max(n) FROM marks WHERE kind = ?1 AND name = ?2"
+                               " AND part IN (?3, ?4, '#' || ?4)",
+                               "isss", (int64_t)WF_MARK_INCIDENT, prefix, id, name);
+}
+
+// --- the queue ----------------------------------------------------------------------------------
+
+static int64_t count(struct wf_op *op, const char *room, enum row kind)
+{
+    return wf_db_int(&op->s->db, 0, "SELECT count(*) FROM chat_queue WHERE room = ? AND kind = ?",
+                     "si", room, (int64_t)kind);
+}
+
+static bool waits(struct wf_op *op, const char *room, enum row kind, int64_t alert)
+{
+    return wf_db_int(&op->s->db, 0,
+                     "SELECT 1 FROM chat_queue WHERE room = ? AND kind = ? AND alert = ?", "sii",
+                     room, (int64_t)kind, alert);
+}
+
+// A row of what falls due that is there already is the pause behind the last message.
+static void put(struct wf_op *op, const char *room, enum row kind, int64_t alert, const char *text)
+{
+    struct wf_db *db = &op->s->db;
+
+    wf_db_run(db, "INSERT INTO chat_queue VALUES(NULL, ?, ?, ?, 1, ?)", "siis", room, (int64_t)kind,
+              alert, text);
+    if (wf_mark(db, WF_MARK_POSTING, room, "") == 0 &&
+        !wf_db_int(db, 0, "SELECT 1 FROM due WHERE kind = ? AND id = ?", "is", (int64_t)WF_DUE_CHAT,
+                   room))
+        wf_due_set(op, WF_DUE_CHAT, room, op->time + 1); // behind the pages to people
+}
+
+// Like put(), but only counts a row that does not fit. False then.
+static bool offer(struct wf_op *op, const char *room, enum row kind, int64_t alert,
+                  const char *text)
+{
+    bool fits = kind == LINE ? count(op, room, LINE) < WF_CHAT_LINES_MAX
+                             : count(op, room, CARD) + count(op, room, REPLY) < WF_CHAT_PAGES_MAX;
+
+    if (fits)
+        put(op, room, kind, alert, text);
+    else if (waits(op, room, MORE, 0))
+        wf_db_run(&op->s->db, "UPDATE chat_queue SET n = n + 1 WHERE room = ? AND kind = ?", "si",
+                  room, (int64_t)MORE);
+    else
+        put(op, room, MORE, 0, "");
+    return fits;
+}
+
+// --- what is said -------------------------------------------------------------------------------
+
+static const char *comes_to(struct wf_op *op, const struct wf_alert *a, const struct wf_chosen *c)
+{
+    const char *s = wf_arena_printf(op->arena, "%s comes to", a->m->id);
+
+    for (size_t i = 0; i < c->n && i < NAMES_SHOWN; i++)
+        s = wf_arena_printf(op->arena, "%s%s %s (%s)", s, i > 0 ? "," : "", c->user[i], c->why[i]);
+    if (c->n == 0)
+        return wf_arena_printf(op->arena, "%s nobody", s);
+    return c->n > NAMES_SHOWN ? wf_arena_printf(op->arena, "%s and %zu more", s, c->n - NAMES_SHOWN)
+                              : s;
+}
+
+void wf_chat_paged(struct wf_op *op, const struct wf_alert *a, const struct wf_chosen *c)
+{
+    struct wf_db *db = &op->s->db;
+
+    if (!op->s->chat)
+        return;
+    struct rooms r = rooms_of(op, wf_incident_number(a->m->incident_id), true);
+    const Wf__Team *team =
+        a->service ? (void *)wf_thing_find(db, op->arena, &wf_kind_team, a->service->team) : NULL;
+    if (team)
+        add_room(&r, room_named(op, team->chat_channel));
+    op->work += (unsigned)r.n / 2;
+    for (size_t i = 0; i < r.n; i++) {
+        const char *room = r.name[i];
+        if (waits(op, room, CARD, a->number))
+            continue; // it will show these people, too
+        if (wf_db_int(db, 0, "SELECT 1 FROM chat_cards WHERE alert = ? AND room = ?", "is",
+                      a->number, room))
+            offer(op, room, REPLY, a->number, comes_to(op, a, c));
+        else if (offer(op, room, CARD, a->number, ""))
+            wf_db_run(db, "INSERT INTO chat_cards VALUES(?, ?, '', '', '')", "is", a->number, room);
+    }
+}
+
+void wf_chat_follow(struct wf_op *op, const struct wf_alert *a)
+{
+    struct wf_db *db = &op->s->db;
+    const char *room = "";
+
+    if (!op->s->chat)
+        return;
+    const char *shows = wf_arena_printf(op->arena, "%d %d %s %s %s", (int)a->m->state,
+                                        (int)a->m->signal->severity, a->m->acknowledged_by,
+                                        a->m->merged_into, a->m->hold ? a->m->hold->cause : "");
+    while ((room = wf_rows_text(db, op->arena,
+                                wf_db_query(db,
+                                            "SELECT room FROM chat_cards WHERE alert = ?"
+                                            " AND room > ? AND shows <> ? ORDER BY room",
+                                            "iss", a->number, room, shows)))) {
+        wf_db_run(db, "UPDATE chat_cards SET shows = ? WHERE alert = ? AND room = ?", "sis", shows,
+                  a->number, room);
+        if (!waits(op, room, CARD, a->number) && !waits(op, room, EDIT, a->number))
+            put(op, room, EDIT, a->number, "");
+    }
+}
+
+void wf_chat_announce(struct wf_op *op, uint64_t incident, const Wf__Event *e)
+{
+    bool declared = e->what_case == WF__EVENT__WHAT_DECLARED;
+
+    if (!op->s->chat || (!declared && e->announcement[0] == '\0'))
+        return;
+    struct rooms r = rooms_of(op, incident, true);
+    const char *text =
+        declared ? wf_arena_printf(op->arena, "%sNew: %s%s%s", e->drill ? WF_DRILL_MARK : "",
+                                   e->text, r.own ? ". Its channel is " : "", r.own ? r.own : "")
+                 : wf_arena_printf(op->arena, "%s (%s)", e->announcement, e->incident_id);
+    for (size_t i = 0; i < r.n; i++)
+        offer(op, r.name[i], LINE, 0, text);
+}
+
+void wf_chat_say(struct wf_op *op, const char *channel, const char *text)
+{
+    const char *room = room_named(op, channel);
+
+    if (room)
+        offer(op, room, LINE, 0, text);
+}
+
+void wf_chat_tell_all(struct wf_op *op, const char *channel, const char *text)
+{
+    struct rooms r = rooms_of(op, 0, true);
+
+    add_room(&r, room_named(op, channel));
+    for (size_t i = 0; i < r.n; i++)
+        offer(op, r.name[i], LINE, 0, text);
+}
+
+void wf_chat_say_in(struct wf_op *op, uint64_t incident, const char *text)
+{
+    if (!op->s->chat)
+        return;
+    struct rooms r = rooms_of(op, incident, false);
+    for (size_t i = 0; i < r.n; i++)
+        offer(op, r.name[i], LINE, 0, text);
+}
+
+void wf_chat_group(struct wf_op *op, const char *group, const char *users)
+{
+    const char *room = room_named(op, room_in(op, &chats[0], group));
+
+    if (!room)
+        return;
+    wf_db_run(&op->s->db, "DELETE FROM chat_queue WHERE room = ? AND kind = ?", "si", room,
+              (int64_t)GROUP);
+    put(op, room, GROUP, 0, users);
+}
+
+const char *wf_chat_members(struct wf_db *db, struct wf_arena *a, const char *users)
+{
+    const char *ids = "";
+
+    for (char *rest = wf_arena_text(a, users), *user; (user = strsep(&rest, " "));) {
+        Wf__Contact *all[WF_CONTACTS_MAX];
+        size_t n = wf_contacts_of(db, a, user, all), i = 0;
+        while (i < n && (all[i]->channel != WF__CHANNEL__SLACK || !strchr("UW", *all[i]->address)))
+            i++;
+        if (i < n)
+            ids = wf_arena_printf(a, "%s%s%s", ids, *ids ? "," : "", all[i]->address);
+    }
+    return ids;
+}
+
+// --- pages --------------------------------------------------------------------------------------
+
+// Takes the room's next row off the queue, into the page. Lines go first. False: there is none.
+static bool take(struct wf_op *op, const char *room, Wf__Page *p)
+{
+    struct wf_db *db = &op->s->db;
+    sqlite3_stmt *q =
+        wf_db_query(db,
+                    "SELECT id, kind, alert, n, text FROM chat_queue WHERE id = coalesce("
+                    "(SELECT min(id) FROM chat_queue WHERE room = ?1 AND kind = ?2 AND alert = 0),"
+                    " (SELECT min(id) FROM chat_queue WHERE room = ?1))",
+                    "si", room, (int64_t)LINE);
+
+    if (!wf_db_next(db, q))
+        return false;
+    int64_t id = sqlite3_column_int64(q, 0), kind = sqlite3_column_int64(q, 1);
+    p->alert = (uint64_t)sqlite3_column_int64(q, 2);
+    p->text = kind != MORE ? wf_arena_text(op->arena, wf_db_text(q, 4))
+                           : wf_arena_printf(op->arena,
+                                             "Too much at once, %lld more not shown here: see "
+                                             "watchfire overview",
+                                             sqlite3_column_int64(q, 3));
+    p->post->card = kind == CARD || kind == EDIT;
+    p->post->group = kind == GROUP;
+    wf_db_done(q);
+    wf_db_run(db, "DELETE FROM chat_queue WHERE id = ?", "i", id);
+    return true;
+}
+
+// Points the page to its alert's card, if the provider that made it is still there. The card of a
+// resolved alert is forgotten with its last page.
+static void aim(struct wf_op *op, const char *room, Wf__Page *p)
+{
+    struct wf_db *db = &op->s->db;
+    int64_t alert = (int64_t)p->alert;
+    sqlite3_stmt *q =
+        wf_db_query(db,
+                    "SELECT provider, message FROM chat_cards JOIN providers"
+                    " ON name = provider WHERE alert = ? AND room = ? AND channel = ?",
+                    "isi", alert, room, (int64_t)p->channel);
+
+    if (wf_db_next(db, q)) {
+        p->provider = wf_arena_text(op->arena, wf_db_text(q, 0));
+        p->post->message = wf_arena_text(op->arena, wf_db_text(q, 1));
+    }
+    wf_db_done(q);
+    if (!waits(op, room, EDIT, alert) && !waits(op, room, REPLY, alert))
+        wf_db_run(db,
+                  "DELETE FROM chat_cards WHERE alert = ?1 AND room = ?2"
+                  " AND NOT EXISTS(SELECT 1 FROM open_alerts WHERE id = ?1)",
+                  "is", alert, room);
+}
+
+void wf_chat_fall_due(struct wf_op *op, const char *room)
+{
+    const struct chat *c = chat_of(room);
+    Wf__Contact nobody = WF__CONTACT__INIT;
+
+    if (!c)
+        return;
+    nobody.channel = c->channel;
+    Wf__Page *p = wf_outbox_new(op, &nobody, WF__PAGE_KIND__CHAT);
+    p->post = WF_NEW(op->arena, Wf__ChatPost, wf__chat_post__init);
+    p->post->address = room + strlen(c->prefix);
+    if (!take(op, room, p))
+        return;
+    if (p->alert != 0)
+        aim(op, room, p);
+    wf_mark_set(&op->s->db, WF_MARK_POSTING, room, "", (int64_t)p->number);
+    wf_outbox_send(op, p, "", 0);
+}
+
+void wf_chat_over(struct wf_op *op, const Wf__Page *p, const char *provider, const char *message)
+{
+    struct wf_db *db = &op->s->db;
+    const char *room = room_in(op, &chats[p->channel != chats[0].channel], p->post->address);
+
+    if (wf_mark(db, WF_MARK_POSTING, room, "") != (int64_t)p->number)
+        return; // a late report
+    // After an edit that has failed, the next one posts a new card: somebody may have deleted it.
+    if (p->post->card)
+        wf_db_run(db,
+                  "UPDATE chat_cards SET provider = ?, message = ? WHERE alert = ? AND room = ?",
+                  "ssis", *message ? provider : "", message, (int64_t)p->alert, room);
+    wf_mark_set(db, WF_MARK_POSTING, room, "", 0);
+    wf_due_set(op, WF_DUE_CHAT, room, op->time + WF_CHAT_PAUSE_MS);
+}

@@ -1,0 +1,47 @@
+// SPDX-License-Identifier: Apache-2.0
+// Messages to chat channels (docs/chat.md, decision 0068). The rules:
+//
+// - An alert that pages somebody has one card in each channel that it concerns. The card is edited
+//   when the alert changes, and later pages answer in its thread.
+// - Each channel has a queue, and one page on its way (state/paging/delivery/outbox.h). What does not fit into the
+//   queue is counted, and the channel is told the number.
+// - Only wf_chat_fall_due() appends events, so no page to a person waits for a chat.
+#ifndef WF_STATE_CHAT_H
+#define WF_STATE_CHAT_H
+
+#include "state/paging/alerts/alerts.h"
+#include "state/paging/rules/policy.h"
+
+// True for Slack and Mattermost.
+bool wf_is_chat(Wf__Channel channel);
+// Sets s->chat by the tables.
+void wf_chat_load(struct wf_state *s);
+
+// The alert has come to these people.
+void wf_chat_paged(struct wf_op *op, const struct wf_alert *a, const struct wf_chosen *c);
+// The alert was stored, and may have changed.
+void wf_chat_follow(struct wf_op *op, const struct wf_alert *a);
+// An incident has a new event.
+void wf_chat_announce(struct wf_op *op, uint64_t incident, const Wf__Event *e);
+// Says a line in a channel that is written as a team's. "": in none.
+void wf_chat_say(struct wf_op *op, const char *channel, const char *text);
+// Says it there, and in the channels for everything.
+void wf_chat_tell_all(struct wf_op *op, const char *channel, const char *text);
+// Says a line in the channels of an incident, and in none for everything.
+void wf_chat_say_in(struct wf_op *op, uint64_t incident, const char *text);
+// True if a chat has channels for incidents.
+bool wf_chat_has_channels(struct wf_op *op);
+// Returns the incident that has the channel with that id or name, or had it last; 0: none.
+uint64_t wf_chat_incident(struct wf_op *op, Wf__Channel chat, const char *id, const char *name);
+// Makes these users, with spaces between them, the members of a user group in Slack.
+void wf_chat_group(struct wf_op *op, const char *group, const char *users);
+
+// Makes a channel's next page.
+void wf_chat_fall_due(struct wf_op *op, const char *room);
+// That page is over. message is the id that the provider has given it, or "".
+void wf_chat_over(struct wf_op *op, const Wf__Page *p, const char *provider, const char *message);
+
+// Returns the ids that these users have in Slack, with commas.
+const char *wf_chat_members(struct wf_db *db, struct wf_arena *a, const char *users);
+
+#endif

@@ -1,0 +1,164 @@
+// SPDX-License-Identifier: Apache-2.0
+#include "state/paging/delivery/notices.h"
+
+#include <string.h>
+
+#include "pager/channel.h"
+#include "proto/time.h"
+#include "state/core/due.h"
+#include "state/core/refuse.h"
+#include "state/core/rows.h"
+#include "state/core/things.h"
+#include "state/oncall/shifts.h"
+#include "state/paging/alerts/ledger.h"
+#include "state/paging/delivery/chat.h"
+#include "state/paging/delivery/contacts.h"
+#include "state/paging/delivery/outbox.h"
+
+static bool announces(const Wf__Schedule *s)
+{
+    return s->notices || s->chat_channel[0] != '\0' || s->chat_group[0] != '\0';
+}
+
+// Returns the next provider that the schedule tests, or NULL.
+static const char *tested(struct wf_op *op, const Wf__Schedule *s, const char *after)
+{
+    return wf_thing_named_by(op, &wf_kind_schedule, s->name, &wf_kind_provider, after);
+}
+
+static void forget(struct wf_op *op, const char *schedule)
+{
+    wf_db_run(&op->s->db, "DELETE FROM noticed WHERE schedule = ?", "s", schedule);
+}
+
+// The bot can rewrite any group, and a group may give rights in the chat.
+void wf_notices_check(struct wf_op *op, const Wf__Schedule *old, const Wf__Schedule *s)
+{
+    wf_need_line(op, "chat_channel", s->chat_channel, 0, WF_CHANNEL_MAX);
+    wf_need_line(op, "chat_group", s->chat_group, 0, WF_CHANNEL_MAX);
+    if (s->chat_group[0] != '\0' && strcmp(s->chat_group, old ? old->chat_group : "") != 0 &&
+        op->actor->role != WF__ROLE__ADMIN)
+        wf_refuse_at(op, WF_PERMISSION_DENIED, WF_WHY_ROLE_TOO_LOW, "chat_group", 0,
+                     "chat_group replaces the members of a group: ask an admin to set it");
+}
+
+void wf_notices_look(struct wf_op *op, const Wf__Schedule *s)
+{
+    if (announces(s) || tested(op, s, ""))
+        wf_due_by(op, WF_DUE_ON_CALL, s->name, op->time);
+}
+
+void wf_notices_changed(struct wf_op *op, const Wf__Schedule *old, const Wf__Schedule *s)
+{
+    if (old &&
+        (!s || !announces(old) != !announces(s) || strcmp(old->chat_group, s->chat_group) != 0))
+        forget(op, old->name);
+    if (s)
+        wf_notices_look(op, s);
+}
+
+// Returns the people of a who are not in b.
+static Wf__Shift without(struct wf_op *op, const Wf__Shift *a, const Wf__Shift *b)
+{
+    Wf__Shift out = WF__SHIFT__INIT;
+
+    out.users = wf_arena_calloc(op->arena, a->n_users + 1, sizeof *out.users);
+    for (size_t i = 0; i < a->n_users; i++) {
+        size_t k = 0;
+        while (k < b->n_users && strcmp(a->users[i], b->users[k]) != 0)
+            k++;
+        if (k == b->n_users)
+            out.users[out.n_users++] = a->users[i];
+    }
+    return out;
+}
+
+static const char *names(struct wf_op *op, const Wf__Shift *s, const char *between)
+{
+    const char *text = s->n_users > 0 ? s->users[0] : "nobody";
+
+    for (size_t i = 1; i < s->n_users; i++)
+        text = wf_arena_printf(op->arena, "%s%s%s", text, between, s->users[i]);
+    return text;
+}
+
+void wf_notices_tell(struct wf_op *op, const char *user, Wf__PageKind kind, const char *text)
+{
+    Wf__Contact *all[WF_CONTACTS_MAX];
+    size_t n = wf_contacts_of(&op->s->db, op->arena, user, all), i = 0;
+
+    while (i < n && (all[i]->no_updates || wf_channel_of(all[i]->channel)->spoken))
+        i++;
+    if (i < n)
+        wf_outbox_notice(op, all[i], kind, "", text);
+    op->work++;
+}
+
+void wf_notices_warn(struct wf_op *op, const char *user, const char *text)
+{
+    Wf__Contact *all[WF_CONTACTS_MAX];
+    size_t n = wf_contacts_of(&op->s->db, op->arena, user, all), calls = 0;
+
+    for (size_t i = 0; i < n; i++)
+        if (!wf_channel_of(all[i]->channel)->spoken || ++calls == n)
+            wf_outbox_notice(op, all[i], WF__PAGE_KIND__REMINDER, "", text);
+}
+
+static void tell(struct wf_op *op, const Wf__Shift *people, const char *text)
+{
+    for (size_t u = 0; u < people->n_users; u++)
+        wf_notices_tell(op, people->users[u], WF__PAGE_KIND__ON_CALL, text);
+}
+
+static void announce(struct wf_op *op, const Wf__Schedule *s, const Wf__Shift *now,
+                     const Wf__Shift *come, const Wf__Shift *go)
+{
+    Wf__PagerRecord *r = wf_ledger_record(op, WF__PAGER_ACTION__ON_CALL, op->due_at);
+    const char *text =
+        wf_arena_printf(op->arena, "On call in %s now: %s", s->name, names(op, now, ", "));
+
+    if (go->n_users > 0)
+        text = wf_arena_printf(op->arena, "%s. No longer: %s", text, names(op, go, ", "));
+    r->users = now->users;
+    r->n_users = now->n_users;
+    wf_ledger_put(op, &wf_the_pager, 0, r, text);
+    wf_chat_say(op, s->chat_channel, text);
+    if (now->n_users > 0) // Slack has no empty groups
+        wf_chat_group(op, s->chat_group, names(op, now, " "));
+    if (s->notices) {
+        tell(op, come, text);
+        tell(op, go, text);
+    }
+}
+
+void wf_notices_fall_due(struct wf_op *op, const char *name)
+{
+    static const Wf__Shift nobody = WF__SHIFT__INIT;
+    const struct wf_shifts_asked asked = {.from = op->time, .until = INT64_MAX, .max = 2};
+    struct wf_db *db = &op->s->db;
+    const Wf__Schedule *s = (void *)wf_thing_find(db, op->arena, &wf_kind_schedule, name);
+    Wf__Shift **shifts;
+
+    if (!s || (!announces(s) && !tested(op, s, ""))) {
+        forget(op, name);
+        return;
+    }
+    size_t n = wf_shifts_find(db, op->arena, name, &asked, &shifts);
+    const Wf__Shift *now = n > 0 ? shifts[0] : &nobody;
+    const Wf__Shift *was =
+        wf_rows_doc(db, op->arena, &wf__shift__descriptor,
+                    wf_db_query(db, "SELECT doc FROM noticed WHERE schedule = ?", "s", name));
+    was = was ? was : &nobody;
+    Wf__Shift come = without(op, now, was), go = without(op, was, now);
+    struct wf_bytes doc = wf_row_pack(op->arena, &now->base);
+    if (n > 0)
+        wf_db_run(db, "REPLACE INTO noticed VALUES(?, ?)", "sb", name, doc.data, doc.len);
+    else
+        forget(op, name);
+    wf_due_set(op, WF_DUE_ON_CALL, name, wf_timestamp_ms(now->ends_at));
+    if (announces(s) && come.n_users + go.n_users > 0)
+        announce(op, s, now, &come, &go);
+    // Tests must not end in silence when nobody will ever come. Shifts are looked at each day.
+    for (const char *p = ""; (come.n_users > 0 || n < 2) && (p = tested(op, s, p)); op->work++)
+        wf_due_by(op, WF_DUE_SYNTHETIC, p, op->time);
+}

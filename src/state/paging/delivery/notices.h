@@ -1,0 +1,27 @@
+// SPDX-License-Identifier: Apache-2.0
+// What follows when other people are on call. The rules:
+//
+// - A schedule is looked at when a shift ends, and when its shifts were worked out again; but only
+//   if it has notices, a chat channel or a group, or tests a provider (state/paging/delivery/condition.h).
+// - Who is on call is compared with who was at the last look. So a change is announced once,
+//   whatever caused it, and after a stall only the present is.
+// - Who comes or goes is told at their first contact that takes updates and is no phone call.
+#ifndef WF_STATE_NOTICES_H
+#define WF_STATE_NOTICES_H
+
+#include "state/core/machine.h"
+
+// Checks a schedule's fields for this. old is NULL for a new one.
+void wf_notices_check(struct wf_op *op, const Wf__Schedule *old, const Wf__Schedule *s);
+// Does what follows from a change of a schedule. One of the two may be NULL.
+void wf_notices_changed(struct wf_op *op, const Wf__Schedule *old, const Wf__Schedule *s);
+// The schedule's shifts may have changed.
+void wf_notices_look(struct wf_op *op, const Wf__Schedule *s);
+void wf_notices_fall_due(struct wf_op *op, const char *schedule);
+
+// Sends a text to the user's first contact that takes updates and is no phone call, if there is one.
+void wf_notices_tell(struct wf_op *op, const char *user, Wf__PageKind kind, const char *text);
+// Sends a text that the user must get: to each contact that is no phone call, or else by a call.
+void wf_notices_warn(struct wf_op *op, const char *user, const char *text);
+
+#endif

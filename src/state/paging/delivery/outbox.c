@@ -1,0 +1,703 @@
+// SPDX-License-Identifier: Apache-2.0
+#include "state/paging/delivery/outbox.h"
+
+#include <inttypes.h>
+#include <string.h>
+
+#include "pager/channel.h"
+#include "pager/signal.h"
+#include "pager/way.h"
+#include "proto/names.h"
+#include "state/core/due.h"
+#include "state/core/hooks.h"
+#include "state/core/refuse.h"
+#include "state/core/rows.h"
+#include "state/paging/alerts/alerts.h"
+#include "state/paging/alerts/answers.h"
+#include "state/paging/alerts/ledger.h"
+#include "state/paging/delivery/chat.h"
+#include "state/paging/delivery/condition.h"
+#include "state/paging/delivery/contacts.h"
+#include "state/paging/delivery/provider.h"
+#include "state/paging/delivery/soundings.h"
+#include "state/paging/delivery/waiting.h"
+#include "state/paging/spool/alone.h"
+#include "state/paging/spool/covers.h"
+#include "state/paging/spool/lost_time.h"
+#include "state/paging/spool/spooled.h"
+
+const Wf__Provider wf_news_webhook = {.base = PROTOBUF_C_MESSAGE_INIT(&wf__provider__descriptor),
+                                      .name = "@subscribers",
+                                      .channel = WF__CHANNEL__WEBHOOK};
+
+enum { RECEIPT_MAX_S = 3600, KEY_BYTES = 12 };
+
+// --- the tables ---------------------------------------------------------------------------------
+
+Wf__Page *wf_outbox_read(struct wf_db *db, struct wf_arena *a, int64_t page)
+{
+    page = wf_spooled_page(db, page);
+    return wf_rows_doc(db, a, &wf__page__descriptor,
+                       wf_db_query(db, "SELECT doc FROM pages WHERE id = ?", "i", page));
+}
+
+void wf_outbox_store(struct wf_op *op, const Wf__Page *p)
+{
+    struct wf_bytes doc = wf_row_pack(op->arena, &p->base);
+
+    wf_db_run(&op->s->db, "UPDATE pages SET doc = ? WHERE id = ?", "bi", doc.data, doc.len,
+              (int64_t)p->number);
+}
+
+wf_unix_ms wf_outbox_answerable(struct wf_db *db, const Wf__Page *p)
+{
+    return wf_db_int(db, 0, "SELECT made_at FROM pages WHERE id = ?", "i", (int64_t)p->number) +
+           WF_ANSWER_MS;
+}
+
+static Wf__Attempt *last_attempt(const Wf__Page *p)
+{
+    return p->attempts[p->n_attempts - 1];
+}
+
+static enum wf_awaits awaits(struct wf_op *op, int64_t page)
+{
+    return (enum wf_awaits)wf_db_int(&op->s->db, WF_AWAITS_NOTHING,
+                                     "SELECT awaits FROM outbox WHERE page = ?", "i", page);
+}
+
+// Stores the page, which waits for that until then.
+static void wait_for(struct wf_op *op, const Wf__Page *p, enum wf_awaits what, wf_unix_ms until)
+{
+    int64_t page = (int64_t)p->number;
+
+    if (what == WF_AWAITS_NOTHING)
+        wf_db_run(&op->s->db, "DELETE FROM outbox WHERE page = ?", "i", page);
+    else
+        wf_db_run(&op->s->db, "REPLACE INTO outbox VALUES(?, ?, ?, ?, ?)", "iisii", page,
+                  (int64_t)p->contact, last_attempt(p)->node, (int64_t)p->n_attempts,
+                  (int64_t)what);
+    wf_due_set(op, WF_DUE_PAGE, wf_due_id(op, page), until);
+    wf_outbox_store(op, p);
+    op->s->pages++;
+}
+
+// --- the record ---------------------------------------------------------------------------------
+
+static const char *about(struct wf_arena *a, const Wf__Page *p)
+{
+    const char *id = wf_alert_id(a, (int64_t)p->alert);
+
+    switch (p->kind) {
+    case WF__PAGE_KIND__ALERT:
+        return p->alerts > 1 ? wf_arena_printf(a, "%s and %u more", id, p->alerts - 1) : id;
+    case WF__PAGE_KIND__UPDATE:
+        return wf_arena_printf(a, "News of %s", id);
+    case WF__PAGE_KIND__REPORT:
+        return "A report";
+    case WF__PAGE_KIND__CLUSTER:
+        return "News that the cluster does not work";
+    case WF__PAGE_KIND__CODE:
+        return "A code";
+    case WF__PAGE_KIND__TEST:
+        return "A test";
+    case WF__PAGE_KIND__CHAT:
+        return p->alert != 0 ? wf_arena_printf(a, "News of %s", id) : "News";
+    case WF__PAGE_KIND__ON_CALL:
+        return "Who is on call";
+    case WF__PAGE_KIND__REMINDER:
+        return "A reminder";
+    case WF__PAGE_KIND__SYNTHETIC:
+        return "A synthetic page";
+    default:
+        return "A reply";
+    }
+}
+
+// Records "ALT-4 to ada by SMS: " and the words. attempt is from 1 on; 0: the page as a whole.
+static void note(struct wf_op *op, const Wf__Page *p, size_t attempt, int action, wf_unix_ms meant,
+                 const char *words)
+{
+    if (p->news)
+        return;
+    Wf__PagerRecord *r = wf_ledger_record(op, action, meant);
+    const char *user = p->post ? p->post->address : p->user;
+
+    r->alert_id = p->alert != 0 ? wf_alert_id(op->arena, (int64_t)p->alert) : "";
+    r->users = &user;
+    r->n_users = !p->post;
+    r->page_key = p->key;
+    r->contact_id = p->post ? "" : wf_contact_id(op->arena, (int64_t)p->contact);
+    r->attempt = (uint32_t)attempt;
+    if (attempt > 0) {
+        r->provider = p->attempts[attempt - 1]->provider;
+        r->node = p->attempts[attempt - 1]->node;
+        r->repeat = p->attempts[attempt - 1]->repeat;
+    }
+    wf_figures_of_page(op, p, r);
+    if (op->s->alone && attempt > 0)
+        wf_alone_page_changed(op, p);
+    wf_ledger_put(op, &wf_the_pager, -(int64_t)p->number, r,
+                  wf_arena_printf(op->arena, "%s to %s by %s: %s", about(op->arena, p), user,
+                                  wf_enum_name(&wf__channel__descriptor, p->channel), words));
+}
+
+static const char *result_of(struct wf_arena *a, const Wf__Attempt *t)
+{
+    static const char *const words[] = {
+        [WF__OUTCOME__UNSPECIFIED] = "is asked",   [WF__OUTCOME__SENT] = "has taken it",
+        [WF__OUTCOME__DELIVERED] = "delivered it", [WF__OUTCOME__UNREACHABLE] = "was not reached",
+        [WF__OUTCOME__UNKNOWN] = "may have it",    [WF__OUTCOME__BUSY] = "cannot take it now",
+        [WF__OUTCOME__REFUSED] = "has failed"};
+
+    return wf_arena_printf(a, t->detail[0] != '\0' ? "%s %s (%s)" : "%s %s%s", t->provider,
+                           words[t->outcome], t->detail);
+}
+
+const char *wf_outbox_last_result(struct wf_db *db, struct wf_arena *a, int64_t contact)
+{
+    const Wf__Page *p = wf_outbox_read(
+        db, a, wf_db_int(db, 0, "SELECT max(id) FROM pages WHERE contact = ?", "i", contact));
+
+    return !p ? "" : p->n_attempts > 0 ? result_of(a, last_attempt(p)) : "there was no provider";
+}
+
+// --- attempts -----------------------------------------------------------------------------------
+
+// Has the page's alerts look at what has become of their people's pages, then at the latest.
+static void tell_alerts(struct wf_op *op, const Wf__Page *p, wf_unix_ms at)
+{
+    wf_db_run(&op->s->db,
+              WF_DUE_INSERT "SELECT ?, alert, ? FROM told WHERE page = ? AND live" WF_DUE_SOONER,
+              "iii", (int64_t)WF_DUE_UNREACHED, at, (int64_t)p->number);
+    wf_due_count_rows(op);
+}
+
+// Cancels the page unless it is still needed. True if it is.
+static bool keep(struct wf_op *op, const Wf__Page *p)
+{
+    struct wf_db *db = &op->s->db;
+    const Wf__Contact *c = wf_contact_read(db, op->arena, (int64_t)p->contact);
+    bool there = p->kind == WF__PAGE_KIND__CODE ? c != NULL : wf_contact_usable(db, c);
+    bool needed = there && !(p->kind == WF__PAGE_KIND__CODE && c->verified);
+
+    if (needed && p->kind == WF__PAGE_KIND__ALERT)
+        needed = wf_db_int(db, 0, "SELECT 1 FROM told INDEXED BY told_live WHERE page = ? AND live",
+                           "i", (int64_t)p->number);
+    if (needed)
+        return true;
+    if (!there && p->kind == WF__PAGE_KIND__ALERT) {
+        wf_waiting_pass_on(op, p);
+        tell_alerts(op, p, op->time);
+    }
+    note(op, p, 0, WF__PAGER_ACTION__CANCELLED, 0,
+         there ? "not needed any more" : "dropped, the contact is disabled or gone");
+    wait_for(op, p, WF_AWAITS_NOTHING, 0);
+    return false;
+}
+
+// Ends the detail of an attempt whose node could not report, and leads now. That node is not to
+// blame, and is the only one that is known to be alive.
+static const char stalled[] = " while the cluster stood still";
+
+static const char *choose_node(struct wf_op *op, const Wf__Page *p, const Wf__Provider *provider)
+{
+    struct wf_way_node nodes[WF_MEMBERS_MAX];
+    struct wf_db *db = &op->s->db;
+    Wf__Page blamed = *p;
+    size_t n = 0;
+    sqlite3_stmt *q =
+        wf_db_query(db, "SELECT name, region FROM members WHERE role > ? ORDER BY name", "i",
+                    (int64_t)WF__MEMBER_ROLE__SPARE);
+
+    for (; n < WF_MEMBERS_MAX && wf_db_next(db, q); n++) {
+        const char *name = nodes[n].name = wf_arena_text(op->arena, wf_db_text(q, 0));
+        nodes[n].region = wf_arena_text(op->arena, wf_db_text(q, 1));
+        nodes[n].silent = wf_failed_lately(op, wf_mark(db, WF_MARK_SILENT, name, ""));
+        nodes[n].down = wf_liveness_is_down(db, name);
+        nodes[n].failed = wf_failed_lately(op, wf_mark(db, WF_MARK_FAILED, provider->name, name));
+    }
+    wf_db_done(q);
+    wf_soundings_rank(op, provider->name, nodes, n);
+    blamed.n_attempts -= p->n_attempts > 0 && strstr(last_attempt(p)->detail, stalled);
+    return wf_way_node(&blamed, provider, nodes, n,
+                       wf_signal_line(op->arena, op->cmd->sender, WF_NODE_NAME_MAX));
+}
+
+static void attempt(struct wf_op *op, Wf__Page *p, const Wf__Provider *provider, wf_unix_ms meant)
+{
+    Wf__Attempt *t = WF_NEW(op->arena, Wf__Attempt, wf__attempt__init);
+
+    t->provider = provider->name;
+    t->node = op->s->alone ? op->s->alone->node : choose_node(op, p, provider);
+    t->no_quorum = op->s->alone ? op->s->alone->region : "";
+    t->index = op->s->meta.applied;
+    t->ends_ms = op->time + WF_ATTEMPT_MS;
+    t->renewable = wf_channel_of(p->channel)->slow && wf_has_schema(op, WF_SCHEMA_3);
+    t->repeat = wf_way_may_repeat(p) || wf_lost_time_had(op, p, meant) || wf_covers_doubt(op, p);
+    p->attempts = wf_arena_grow(op->arena, p->attempts, p->n_attempts++, t);
+    note(op, p, p->n_attempts, WF__PAGER_ACTION__ATTEMPT, meant,
+         wf_arena_printf(op->arena, "%s sends through %s%s", t->node, t->provider,
+                         t->repeat ? ", may be a repeat" : ""));
+    wait_for(op, p, WF_AWAITS_OUTCOME, t->ends_ms);
+}
+
+// Lists the providers that may send the page. Mattermost's bots, which have a url, reach no person,
+// and its hooks edit nothing: where there are both, each does its part.
+static size_t providers_for(struct wf_op *op, const Wf__Page *p,
+                            struct wf_way_provider out[WF_PROVIDERS_MAX])
+{
+    size_t all = wf_providers_of(op, p->channel, out), n = 0;
+
+    if (p->news && p->channel == WF__CHANNEL__WEBHOOK) {
+        out[0] = (struct wf_way_provider){.m = &wf_news_webhook};
+        return 1;
+    }
+    for (size_t i = 0; i < all; i++)
+        out[i].wait_ms = wf_way_wait(p, out[i].m->name, op->time);
+    for (size_t i = 0; i < all && op->s->alone; i++)
+        out[i].failed |= wf_alone_is_far(op, out[i].m);
+    for (size_t i = 0; i < all; i++)
+        if (*p->provider ? strcmp(p->provider, out[i].m->name) == 0
+                         : p->channel == WF__CHANNEL__MATTERMOST && !p->post == !*out[i].m->url)
+            out[n++] = out[i];
+    return n > 0 || *p->provider ? n : all;
+}
+
+// The page has arrived by that attempt; NULL: it is given up. message is its id in a chat.
+static void finish(struct wf_op *op, const Wf__Page *p, const Wf__Attempt *t, const char *message)
+{
+    wait_for(op, p, WF_AWAITS_NOTHING, 0);
+    if (p->news)
+        op->s->hooks->news_over(op, p, t != NULL);
+    else if (t)
+        wf_condition_note(op, t->provider, NULL);
+    if (p->post)
+        wf_chat_over(op, p, t ? t->provider : "", message);
+    else if (p->kind == WF__PAGE_KIND__SYNTHETIC && p->n_attempts > 0)
+        wf_synthetic_over(op, p->provider, t ? NULL : result_of(op->arena, last_attempt(p)));
+}
+
+// Returns until when a receipt may still come for an attempt that was reported too late to be awaited.
+static wf_unix_ms late_receipt(const struct wf_op *op, const Wf__Page *p)
+{
+    wf_unix_ms until = 0;
+
+    for (size_t i = 0; i < p->n_attempts; i++) {
+        const Wf__Attempt *t = p->attempts[i];
+        if (t->outcome == WF__OUTCOME__SENT && *t->receipt && !*t->no_quorum &&
+            t->ends_ms > until && t->ends_ms <= op->time + RECEIPT_MAX_S * 1000)
+            until = t->ends_ms;
+    }
+    return until;
+}
+
+// Gives the page's alerts to the person's next contact method, once. The caller stores the page.
+static void pass_on(struct wf_op *op, Wf__Page *p)
+{
+    if (p->kind != WF__PAGE_KIND__ALERT || p->passed_on)
+        return;
+    p->passed_on = true;
+    wf_waiting_pass_on(op, p);
+}
+
+// Makes the next attempt, or pauses, or gives up. rested: a pause has just ended.
+static void go_on(struct wf_op *op, Wf__Page *p, wf_unix_ms meant, bool rested)
+{
+    struct wf_way_provider all[WF_PROVIDERS_MAX];
+    int64_t pause;
+
+    if (p->news && !op->s->hooks->news_wanted(op, p)) {
+        finish(op, p, NULL, "");
+        return;
+    }
+    if (!p->post && !p->news && !keep(op, p))
+        return;
+    wf_unix_ms until = wf_covers_wait_again(op, p);
+    if (until <= op->time && !rested)
+        until = late_receipt(op, p);
+    if (until > op->time) {
+        wait_for(op, p, WF_AWAITS_PAUSE, until);
+        return;
+    }
+    const Wf__Provider *provider = wf_way_provider(p, all, providers_for(op, p, all), &pause);
+    if (p->news && (pause > 0 || (!provider && p->n_attempts == 0))) { // or it is disabled
+        op->s->hooks->news_put_off(op, p);
+        finish(op, p, NULL, "");
+        return;
+    }
+    bool alert = p->kind == WF__PAGE_KIND__ALERT, spent = !provider || pause > 0;
+    if (spent)
+        pass_on(op, p);
+    // Only these are worth coming late, or again and again.
+    bool major = alert || p->post || p->kind == WF__PAGE_KIND__CLUSTER;
+    if (!provider || (spent && !major && p->n_attempts > WF_ATTEMPTS_MINOR)) {
+        note(op, p, 0, WF__PAGER_ACTION__GIVEN_UP, 0, "no provider is left to try");
+        finish(op, p, NULL, "");
+        tell_alerts(op, p, op->time);
+    } else if (pause > 0 && (!rested || wf_way_wait(p, provider->name, op->time) > 0)) {
+        if (alert)
+            tell_alerts(op, p, op->time + WF_FAILING_MS);
+        wait_for(op, p, WF_AWAITS_PAUSE, op->time + pause);
+    } else {
+        attempt(op, p, provider, meant);
+    }
+}
+
+// The last attempt has failed. Other pages learn from it, unless it went to a subscriber.
+static void failed(struct wf_op *op, Wf__Page *p, wf_unix_ms meant)
+{
+    const Wf__Attempt *t = last_attempt(p);
+
+    if (p->news) {
+        go_on(op, p, meant, false);
+        return;
+    }
+    wf_condition_note(op, t->provider, t->detail);
+    if (wf_way_spent(p, t->provider))
+        wf_mark_set(&op->s->db, WF_MARK_FAILED, t->provider, "", op->time);
+    if (t->outcome == WF__OUTCOME__UNREACHABLE || t->outcome == WF__OUTCOME__UNKNOWN ||
+        t->node_specific)
+        wf_mark_set(&op->s->db, WF_MARK_FAILED, t->provider, t->node, op->time);
+    go_on(op, p, meant, false);
+}
+
+void wf_outbox_fall_due(struct wf_op *op, const char *page)
+{
+    Wf__Page *p = wf_outbox_read(&op->s->db, op->arena, wf_due_number(page));
+    enum wf_awaits what = awaits(op, wf_due_number(page));
+
+    if (!p || what == WF_AWAITS_NOTHING)
+        return;
+    if (what == WF_AWAITS_PAUSE) {
+        go_on(op, p, op->due_at, true);
+        return;
+    }
+    Wf__Attempt *t = last_attempt(p);
+    t->detail = "no receipt came";
+    t->ends_ms = 0;
+    if (what == WF_AWAITS_OUTCOME) {
+        t->outcome = WF__OUTCOME__UNKNOWN;
+        bool excused = op->time - op->due_at >= WF_ATTEMPT_MS && !strcmp(t->node, op->cmd->sender);
+        t->detail =
+            wf_arena_printf(op->arena, "no word from %s%s", t->node, excused ? stalled : "");
+        if (!excused)
+            wf_mark_set(&op->s->db, WF_MARK_SILENT, t->node, "", op->time);
+    }
+    note(op, p, p->n_attempts, WF__PAGER_ACTION__FAILED, 0, result_of(op->arena, t));
+    bool untapped = what == WF_AWAITS_RECEIPT &&
+                    wf_channel_of(p->channel)->receipt == WF_RECEIPT_ACK &&
+                    wf_has_schema(op, WF_SCHEMA_3);
+    if (untapped || strstr(t->detail, stalled))
+        go_on(op, p, op->due_at, false);
+    else
+        failed(op, p, op->due_at);
+}
+
+// --- outcomes -----------------------------------------------------------------------------------
+
+// True if an outcome adds to what is known. Reports come twice, and a receipt may overtake "sent".
+static bool is_news(Wf__Outcome known, Wf__Outcome told)
+{
+    bool receipt = told == WF__OUTCOME__DELIVERED || told == WF__OUTCOME__REFUSED;
+
+    switch (known) {
+    case WF__OUTCOME__UNSPECIFIED:
+        return true;
+    case WF__OUTCOME__UNKNOWN:
+        return receipt || told == WF__OUTCOME__SENT;
+    case WF__OUTCOME__SENT:
+        return receipt || told == WF__OUTCOME__BUSY;
+    default:
+        return false;
+    }
+}
+
+static void note_outcome(struct wf_op *op, const Wf__Page *p, size_t attempt)
+{
+    const Wf__Attempt *t = p->attempts[attempt - 1];
+
+    note(op, p, attempt,
+         t->outcome == WF__OUTCOME__SENT        ? WF__PAGER_ACTION__SENT
+         : t->outcome == WF__OUTCOME__DELIVERED ? WF__PAGER_ACTION__DELIVERED
+                                                : WF__PAGER_ACTION__FAILED,
+         0, result_of(op->arena, t));
+}
+
+static bool is_renewal(const struct wf_op *op, const Wf__OutcomeCommand *c)
+{
+    return c->renew && wf_has_schema(op, WF_SCHEMA_3);
+}
+
+static Wf__Page *need_attempt(struct wf_op *op, const Wf__OutcomeCommand *c)
+{
+    Wf__Page *p = wf_outbox_read(&op->s->db, op->arena, (int64_t)c->page);
+
+    if (!p) {
+        wf_refuse(op, WF_NOT_FOUND, WF_WHY_UNKNOWN_ALERT, "there is no such page");
+        return NULL;
+    }
+    wf_need_range(op, "attempt", c->attempt, 1, p->n_attempts);
+    if (!is_renewal(op, c))
+        wf_need_range(op, "outcome", c->outcome, WF__OUTCOME__SENT, WF__OUTCOME__REFUSED);
+    wf_need_line(op, "receipt", c->receipt, 0, WF_ACCOUNT_MAX);
+    wf_need_line(op, "message", c->message, 0, WF_ACCOUNT_MAX);
+    wf_need_range(op, "receipt_seconds", c->receipt_seconds, 0, RECEIPT_MAX_S);
+    return wf_fits(op) ? p : NULL;
+}
+
+// Extends an attempt whose node is still talking to a slow server. The next contact method waits no
+// longer than it would for two attempts that time out.
+static void renew(struct wf_op *op, Wf__Page *p, Wf__Attempt *t)
+{
+    if (!t->renewable || t != last_attempt(p) ||
+        awaits(op, (int64_t)p->number) != WF_AWAITS_OUTCOME)
+        return;
+    t->ends_ms = op->time + WF_ATTEMPT_MS;
+    wf_unix_ms made = wf_outbox_answerable(&op->s->db, p) - WF_ANSWER_MS;
+    if (op->time - made >= 2 * (WF_ATTEMPT_MS - WF_OUTCOME_MS))
+        pass_on(op, p);
+    wait_for(op, p, WF_AWAITS_OUTCOME, t->ends_ms);
+}
+
+// Counts the nodes that could make an attempt.
+static size_t count_senders(struct wf_op *op)
+{
+    struct wf_db *db = &op->s->db;
+    size_t n = 0;
+
+    if (op->s->alone)
+        return 1;
+    sqlite3_stmt *q =
+        wf_db_query(db, "SELECT name, region FROM members WHERE role > ? ORDER BY name", "i",
+                    (int64_t)WF__MEMBER_ROLE__SPARE);
+    while (wf_db_next(db, q))
+        n += !wf_liveness_is_down(db, wf_db_text(q, 0));
+    return n;
+}
+
+// Records in a failed attempt when, and from where, its provider is worth another try.
+static void plan_retry(struct wf_op *op, const Wf__Page *p, Wf__Attempt *t,
+                       const Wf__OutcomeCommand *c)
+{
+    size_t senders = count_senders(op), refusals = 0;
+    int64_t seconds = c->retry_after_seconds < WF_RETRY_AFTER_MAX_S ? c->retry_after_seconds
+                                                                    : WF_RETRY_AFTER_MAX_S;
+
+    for (size_t i = 0; i < p->n_attempts; i++)
+        refusals += p->attempts[i]->outcome == WF__OUTCOME__REFUSED &&
+                    strcmp(p->attempts[i]->provider, t->provider) == 0;
+    t->node_specific = c->node_specific;
+    t->retry_at_ms = seconds > 0 ? op->time + seconds * 1000 : 0;
+    if (c->outcome == WF__OUTCOME__REFUSED)
+        t->ends_turn = refusals >= senders || refusals >= WF_REFUSED_NODES_MAX;
+    else
+        t->ends_turn = seconds > 0 || (senders <= 1 && (c->timed_out || c->node_specific));
+}
+
+// Applies the details that outcomes have since schema 3. True if the provider is not to blame.
+static bool apply_details(struct wf_op *op, Wf__Page *p, Wf__Attempt *t,
+                          const Wf__OutcomeCommand *c)
+{
+    bool recipient = c->recipient_specific && c->outcome == WF__OUTCOME__REFUSED;
+
+    if (!wf_has_schema(op, WF_SCHEMA_3) || p->news)
+        return false;
+    t->rang = c->rang;
+    if (c->outcome > WF__OUTCOME__DELIVERED)
+        plan_retry(op, p, t, c);
+    if (c->key_expected && p->kind == WF__PAGE_KIND__ALERT && p->answers == 0) {
+        t->detail = wf_arena_printf(op->arena, "%s; not acknowledged in the call", t->detail);
+        pass_on(op, p);
+    }
+    // A call through the next provider would take another minute.
+    if (recipient && wf_channel_of(p->channel)->receipt == WF_RECEIPT_PICKUP)
+        pass_on(op, p);
+    return recipient;
+}
+
+void wf_outbox_outcome(struct wf_op *op, const Wf__OutcomeCommand *c)
+{
+    Wf__Page *p = need_attempt(op, c);
+    Wf__Attempt *t = p ? p->attempts[c->attempt - 1] : NULL;
+    bool sent = c->outcome == WF__OUTCOME__SENT, delivered = c->outcome == WF__OUTCOME__DELIVERED;
+    bool done = delivered || (sent && (c->receipt[0] == '\0' || c->receipt_seconds == 0));
+
+    if (t && is_renewal(op, c)) {
+        renew(op, p, t);
+        return;
+    }
+    if (!t || !is_news(t->outcome, c->outcome))
+        return;
+    bool gone =
+        c->gone && c->outcome == WF__OUTCOME__REFUSED && p->channel == WF__CHANNEL__WEB_PUSH;
+    bool present = t == last_attempt(p) && awaits(op, (int64_t)p->number) != WF_AWAITS_NOTHING;
+    bool of_receipt = sent || t->outcome == WF__OUTCOME__SENT;
+    t->outcome = c->outcome;
+    t->detail = wf_signal_line(op->arena, c->detail, WF_ACCOUNT_MAX);
+    if (sent && !done) {
+        t->receipt = c->receipt;
+        t->ends_ms = op->time + c->receipt_seconds * 1000;
+    }
+    bool blameless = apply_details(op, p, t, c) || gone;
+    note_outcome(op, p, c->attempt);
+    wf_mark_set(&op->s->db, WF_MARK_SILENT, op->actor->name, "", 0);
+    if (done) {
+        wf_mark_set(&op->s->db, WF_MARK_FAILED, t->provider, "", 0);
+        wf_mark_set(&op->s->db, WF_MARK_FAILED, t->provider, t->node, 0);
+        wf_sounding_disprove(op, t->provider, t->node);
+        finish(op, p, t, c->message);
+        if (delivered && wf_channel_of(p->channel)->receipt == WF_RECEIPT_ACK)
+            wf_answer_tap(op, p);
+    } else if (of_receipt && awaits(op, (int64_t)p->number) == WF_AWAITS_PAUSE && !present) {
+        go_on(op, p, op->time, false);
+    } else if (!present) {
+        wf_outbox_store(op, p);
+    } else if (sent) {
+        wait_for(op, p, WF_AWAITS_RECEIPT, t->ends_ms);
+    } else if (blameless) {
+        go_on(op, p, op->time, false);
+    } else {
+        failed(op, p, op->time);
+    }
+    if (gone && !op->s->alone)
+        wf_contact_gone(op, (int64_t)p->contact);
+}
+
+// True if that is news.
+static bool learn(struct wf_op *op, Wf__Page *p, size_t i, const Wf__Attempt *told, bool repeat)
+{
+    wf_unix_ms since = op->spooled->page->since_ms;
+    bool made = i == p->n_attempts;
+
+    if (made) {
+        Wf__Attempt *t = WF_NEW(op->arena, Wf__Attempt, wf__attempt__init);
+        t->provider = wf_signal_line(op->arena, told->provider, WF_NAME_MAX);
+        t->node = wf_signal_line(op->arena, told->node, WF_NODE_NAME_MAX);
+        t->no_quorum = op->spooled->region;
+        t->index = told->index;
+        t->repeat = repeat || wf_way_may_repeat(p);
+        p->attempts = wf_arena_grow(op->arena, p->attempts, p->n_attempts++, t);
+        note(op, p, i + 1, WF__PAGER_ACTION__ATTEMPT,
+             i == 0 && since > 0 && since < op->time ? since : 0,
+             wf_arena_printf(op->arena, "%s sent through %s%s", t->node, t->provider,
+                             t->repeat ? ", a repeat" : ""));
+    }
+    Wf__Attempt *t = p->attempts[i];
+    if (!*t->no_quorum || told->outcome < WF__OUTCOME__SENT ||
+        told->outcome > WF__OUTCOME__REFUSED || !is_news(t->outcome, told->outcome))
+        return made;
+    t->outcome = told->outcome;
+    t->rang = told->rang && wf_has_schema(op, WF_SCHEMA_3);
+    t->detail = wf_signal_line(op->arena, told->detail, WF_ACCOUNT_MAX);
+    t->receipt = wf_signal_line(op->arena, told->receipt, WF_ACCOUNT_MAX);
+    t->ends_ms = told->ends_ms <= op->time + RECEIPT_MAX_S * 1000 ? told->ends_ms : 0;
+    note_outcome(op, p, i + 1);
+    return true;
+}
+
+void wf_outbox_learn(struct wf_op *op, Wf__Page *p, const Wf__Page *told, bool repeat)
+{
+    bool news = false;
+
+    for (size_t i = 0; i < told->n_attempts; i++)
+        news |= learn(op, p, i, told->attempts[i], repeat);
+    const Wf__Attempt *t = last_attempt(p);
+    bool awaited = t->outcome == WF__OUTCOME__SENT && *t->receipt && t->ends_ms > op->time &&
+                   (!op->s->alone || strcmp(t->node, op->s->alone->node) == 0);
+    if (news && *t->no_quorum)
+        wait_for(op, p, awaited ? WF_AWAITS_RECEIPT : WF_AWAITS_NOTHING, awaited ? t->ends_ms : 0);
+    else
+        wf_outbox_store(op, p);
+    if (news && t->outcome == WF__OUTCOME__DELIVERED &&
+        wf_channel_of(p->channel)->receipt == WF_RECEIPT_ACK)
+        wf_answer_tap(op, p);
+}
+
+// --- pages --------------------------------------------------------------------------------------
+
+Wf__Page *wf_outbox_new(struct wf_op *op, const Wf__Contact *c, Wf__PageKind kind)
+{
+    Wf__Page *p = WF_NEW(op->arena, Wf__Page, wf__page__init);
+    char *key = wf_arena_alloc(op->arena, 2 * KEY_BYTES + 1);
+    uint8_t hash[WF_HASH_SIZE];
+    struct wf_hash h;
+
+    p->number = (uint64_t)wf_db_int(&op->s->db, 0, "SELECT max(id) FROM pages", "") + 1;
+    // A restored cluster uses numbers again, behind another record.
+    wf_hash_init(&h);
+    wf_hash_update(&h, op->s->meta.head, WF_HASH_SIZE);
+    p->alias = op->s->alone ? wf_alone_page_alias(op, p) : 0;
+    wf_hash_u64(&h, p->number + p->alias);
+    wf_hash_final(&h, hash);
+    p->key = wf_hex(hash, KEY_BYTES, key);
+    p->kind = kind;
+    p->contact = (uint64_t)wf_contact_number(c->id);
+    p->user = c->user;
+    p->channel = c->channel;
+    return p;
+}
+
+void wf_outbox_send(struct wf_op *op, Wf__Page *p, const char *subject, wf_unix_ms meant)
+{
+    wf_db_run(&op->s->db, "INSERT INTO pages VALUES(?, ?, ?, ?, ?, x'')", "iiisi",
+              (int64_t)p->number, (int64_t)p->contact, (int64_t)p->kind, subject, op->time);
+    go_on(op, p, meant, false);
+}
+
+// The subject of a user's codes and tests. No service is called so.
+static const char *tests_of(struct wf_op *op, const char *user)
+{
+    return wf_arena_printf(op->arena, "tests of %s", user);
+}
+
+void wf_outbox_say(struct wf_op *op, const Wf__Contact *c, Wf__PageKind kind, const char *text)
+{
+    Wf__Page *p = wf_outbox_new(op, c, kind);
+
+    p->text = text;
+    wf_outbox_send(op, p, kind == WF__PAGE_KIND__REPLY ? "" : tests_of(op, c->user), op->time);
+}
+
+void wf_outbox_notice(struct wf_op *op, const Wf__Contact *c, Wf__PageKind kind,
+                      const char *provider, const char *text)
+{
+    enum { HOUR_MS = 3600000 };
+    Wf__Page *p = wf_outbox_new(op, c, kind);
+
+    p->provider = provider;
+    p->text = text;
+    op->work++;
+    if (wf_db_int(&op->s->db, 0,
+                  "SELECT made_at FROM pages WHERE contact = ? AND kind = ? ORDER BY id DESC"
+                  " LIMIT 1 OFFSET ?",
+                  "iii", (int64_t)p->contact, (int64_t)kind,
+                  (int64_t)WF_NOTICES_HOURLY - 1) <= op->time - HOUR_MS)
+        wf_outbox_send(op, p, "", op->time);
+}
+
+int64_t wf_outbox_tests(struct wf_op *op, const char *user, wf_unix_ms since)
+{
+    return wf_db_int(&op->s->db, 0, "SELECT count(*) FROM pages WHERE subject = ? AND made_at > ?",
+                     "si", tests_of(op, user), since);
+}
+
+void wf_outbox_look(struct wf_op *op, int64_t page)
+{
+    struct wf_arena_mark mark = wf_arena_here(op->arena);
+    const Wf__Page *p;
+
+    if (awaits(op, page) != WF_AWAITS_NOTHING && (p = wf_outbox_read(&op->s->db, op->arena, page)))
+        keep(op, p);
+    wf_arena_back(op->arena, mark);
+}
+
+void wf_outbox_look_at_contact(struct wf_op *op, int64_t contact)
+{
+    int64_t page = 0;
+
+    while ((page = wf_db_int(&op->s->db, 0,
+                             "SELECT page FROM outbox WHERE page > ? AND contact = ? ORDER BY page",
+                             "ii", page, contact)) != 0)
+        wf_outbox_look(op, page);
+}

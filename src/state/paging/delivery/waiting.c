@@ -1,0 +1,560 @@
+// SPDX-License-Identifier: Apache-2.0
+#include "state/paging/delivery/waiting.h"
+
+#include <string.h>
+
+#include "pager/channel.h"
+#include "pager/throttle.h"
+#include "pager/way.h"
+#include "proto/names.h"
+#include "state/core/due.h"
+#include "state/core/rows.h"
+#include "state/paging/alerts/ledger.h"
+#include "state/paging/delivery/contacts.h"
+#include "state/paging/delivery/outbox.h"
+#include "state/paging/rules/memo.h"
+#include "state/paging/spool/alone.h"
+#include "state/paging/spool/covers.h"
+#include "state/paging/spool/lost_time.h"
+
+// A row's rank is its alert's severity, and LOW more for low urgency: the least is the worst. In the
+// statements, kind 1 is an alert and 2 an update.
+// All drills wait as one service, which goes last. So they make no storm. No service is called so.
+#define DRILLS "the drills"
+
+enum { LOW = 10, SUMMARY_SHOWN = 80, TOLD_MAX = WF_PAGED_MAX * WF_CONTACTS_MAX };
+_Static_assert(WF__PAGE_KIND__ALERT == 1 && WF__PAGE_KIND__UPDATE == 2, "the statements say so");
+
+int64_t wf_waiting_rank(const Wf__Alert *m)
+{
+    return (int64_t)m->signal->severity + (m->urgency == WF__URGENCY__LOW ? LOW : 0);
+}
+
+static void look(struct wf_op *op, int64_t contact)
+{
+    wf_due_by(op, WF_DUE_CONTACT, wf_due_id(op, contact), op->time);
+    op->pages = true;
+}
+
+// True if one more alert of that owner changes nothing for the contact: it is looked at when the
+// minute after its last page is over, and others of the owner wait for that already.
+static bool joins_others(struct wf_op *op, int64_t contact, const char *owner, bool may_pass)
+{
+    return !op->s->alone &&
+           wf_db_int(&op->s->db, 0,
+                     "SELECT 1 FROM marks m CROSS JOIN waiting w WHERE m.kind = ? AND name = ?"
+                     " AND part = '' AND n > ? AND contact = ? AND w.kind = 1 AND may_pass = ?"
+                     " AND owner = ?",
+                     "isiiis", (int64_t)WF_MARK_RESTS, wf_due_id(op, contact), op->time, contact,
+                     (int64_t)may_pass, owner);
+}
+
+static void add(struct wf_op *op, int64_t contact, Wf__PageKind kind, const struct wf_alert *a,
+                const char *text, wf_unix_ms meant)
+{
+    bool may_pass = kind == WF__PAGE_KIND__ALERT && a->m->urgency != WF__URGENCY__LOW;
+    const char *owner = a->m->drill ? DRILLS : a->owner;
+    bool joins = kind == WF__PAGE_KIND__ALERT && joins_others(op, contact, owner, may_pass);
+
+    wf_db_run(&op->s->db,
+              "INSERT INTO waiting VALUES(?1, ?2, ?8, ?3, ?4, ?5, ?6, ?6, ?7)"
+              " ON CONFLICT DO UPDATE SET rank = ?5, since = ?6, text = ?7, may_pass = ?8",
+              "iisiiisi", contact, (int64_t)kind, owner, a->number, wf_waiting_rank(a->m), meant,
+              text, (int64_t)may_pass);
+    if (!joins)
+        look(op, contact);
+}
+
+void wf_waiting_add(struct wf_op *op, const Wf__Contact *c, const struct wf_alert *a,
+                    const char *why, wf_unix_ms meant)
+{
+    if (!wf_covered(op, a->number, wf_contact_number(c->id), meant))
+        add(op, wf_contact_number(c->id), WF__PAGE_KIND__ALERT, a, why, meant);
+}
+
+void wf_waiting_again(struct wf_op *op, const Wf__Provider *p)
+{
+    struct wf_db *db = &op->s->db;
+
+    // A page that only has the name among its words is one too many.
+    wf_db_run(
+        db,
+        "INSERT OR IGNORE INTO waiting SELECT t.contact, 1, rank < ?1, owner, alert, rank, ?2, ?2,"
+        " 'its provider has changed' FROM told t INDEXED BY told_live"
+        " CROSS JOIN contacts c ON c.id = t.contact CROSS JOIN pages p ON p.id = page"
+        " WHERE live AND channel = ?3 AND instr(p.doc, ?4) ORDER BY page DESC",
+        "iiib", (int64_t)LOW, op->time, (int64_t)p->channel, p->name, strlen(p->name));
+    if (wf_due_count_rows(op) > 0)
+        wf_db_run(db,
+                  WF_DUE_INSERT
+                  "SELECT DISTINCT ?, contact, ?2 FROM waiting WHERE since = ?2" WF_DUE_SOONER,
+                  "ii", (int64_t)WF_DUE_CONTACT, op->time);
+}
+
+#define OF_USER " AND (?2 IS NULL OR contact IN (SELECT id FROM contacts WHERE user = ?2))"
+
+static void drop(struct wf_op *op, const struct wf_alert *a, const char *user)
+{
+    struct wf_db *db = &op->s->db;
+    int64_t page = 0;
+
+    wf_held_keep(op, a->number);
+    wf_db_run(db, "DELETE FROM waiting WHERE alert = ?1 AND kind = 1" OF_USER, "is", a->number,
+              user);
+    while ((page = wf_db_int(db, 0,
+                             "SELECT page FROM told INDEXED BY told_alive"
+                             " WHERE alert = ?1 AND page > ?3 AND live" OF_USER " ORDER BY page",
+                             "isi", a->number, user, page)) != 0) {
+        wf_db_run(db, "UPDATE told SET live = 0 WHERE alert = ? AND page = ?", "ii", a->number,
+                  page);
+        wf_outbox_look(op, page);
+    }
+}
+
+// Returns the number of contacts that are to hear the text.
+static size_t update(struct wf_op *op, const struct wf_alert *a, const char *but, const char *text)
+{
+    struct wf_db *db = &op->s->db;
+    int64_t told[TOLD_MAX];
+    size_t n = wf_rows_numbers(
+        db,
+        wf_db_query(db,
+                    "WITH RECURSIVE k(n) AS (SELECT 0 UNION ALL SELECT (SELECT min(contact)"
+                    " FROM told WHERE alert = ?1 AND contact > n) FROM k WHERE n NOT NULL)"
+                    " SELECT n FROM k CROSS JOIN contacts ON id = n WHERE user <> ?3"
+                    " AND NOT ?4 >> channel & 1 AND EXISTS(SELECT 1 FROM told WHERE alert = ?1"
+                    " AND contact = n AND at > ?2) ORDER BY n",
+                    "iisi", a->number, (int64_t)(op->time - WF_UPDATES_MS), but,
+                    wf_channels_spoken()),
+        told, TOLD_MAX);
+
+    wf_waiting_drop_updates(op, a);
+    for (size_t i = 0; i < n; i++)
+        add(op, told[i], WF__PAGE_KIND__UPDATE, a, text, op->time);
+    return n;
+}
+
+// True if the alert's contacts are left to a tick.
+static bool put_off(struct wf_op *op, const struct wf_alert *a)
+{
+    if (a->m->n_people <= WF_WIDE_PEOPLE || op->s->people < WF_ENTRY_PEOPLE)
+        return false;
+    wf_due_by(op, WF_DUE_WIDE, wf_due_id(op, a->number), op->time);
+    return true;
+}
+
+void wf_waiting_drop(struct wf_op *op, const struct wf_alert *a, const char *user)
+{
+    if (!put_off(op, a))
+        drop(op, a, user);
+}
+
+void wf_waiting_update(struct wf_op *op, const struct wf_alert *a, const Wf__Actor *by,
+                       const char *sentence)
+{
+    if (op->s->alone) // it sends none
+        return;
+    const char *but = by->kind == WF__ACTOR_KIND__USER ? by->name : "";
+    const char *text =
+        wf_arena_printf(op->arena, "%s: %s%s", sentence,
+                        wf_arena_cut(op->arena, a->m->signal->summary, SUMMARY_SHOWN),
+                        strlen(a->m->signal->summary) > SUMMARY_SHOWN ? "..." : "");
+    if (put_off(op, a)) // one row for contact 0 stands for all; its owner is who need not hear
+        wf_db_run(&op->s->db, "REPLACE INTO waiting VALUES(0, 2, 0, ?, ?, 0, 0, 0, ?)", "sis", but,
+                  a->number, text);
+    else
+        update(op, a, but, text);
+}
+
+void wf_waiting_catch_up(struct wf_op *op, const char *alert)
+{
+    struct wf_db *db = &op->s->db;
+    struct wf_alert a;
+    bool pages = false;
+
+    if (!wf_alert_load(op, wf_due_number(alert), &a))
+        return;
+    size_t n = a.m->n_people;
+    for (size_t i = 0; i < n; i++) // it may have come to somebody again
+        pages |= a.m->people[i]->rules_done_at != NULL;
+    for (size_t i = 0; pages && i < n; i++)
+        if (!a.m->people[i]->rules_done_at)
+            drop(op, &a, a.m->people[i]->user);
+    if (!pages)
+        drop(op, &a, NULL);
+    sqlite3_stmt *q = wf_db_query(
+        db,
+        "SELECT owner, text FROM waiting INDEXED BY waiting_alert WHERE alert = ? AND contact = 0",
+        "i", a.number);
+    if (wf_db_next(db, q)) {
+        const char *but = wf_arena_text(op->arena, wf_db_text(q, 0));
+        const char *text = wf_arena_text(op->arena, wf_db_text(q, 1));
+        wf_db_done(q);
+        n = (n + update(op, &a, but, text)) / 2;
+    }
+    op->work += (unsigned)(n * WF_DUE_STEP / WF_ENTRY_PEOPLE);
+}
+
+void wf_waiting_drop_updates(struct wf_op *op, const struct wf_alert *a)
+{
+    wf_db_run(&op->s->db, "DELETE FROM waiting WHERE alert = ? AND kind = 2", "i", a->number);
+}
+
+// --- the next contact ---------------------------------------------------------------------------
+
+// Lists the user's usable contacts behind that one, after the last the first, up to one that is no
+// mail address: a mail wakes nobody.
+static size_t next_contacts(struct wf_op *op, const char *user, int64_t contact,
+                            int64_t out[WF_CONTACTS_MAX])
+{
+    Wf__Contact *all[WF_CONTACTS_MAX];
+    size_t n = wf_contacts_of(&op->s->db, op->arena, user, all), i = 0, found = 0;
+
+    while (i < n && wf_contact_number(all[i]->id) <= contact)
+        i++;
+    for (; found < n && wf_contact_number(all[i % n]->id) != contact; i++) {
+        out[found++] = wf_contact_number(all[i % n]->id);
+        if (!wf_channel_of(all[i % n]->channel)->quiet)
+            break;
+    }
+    return found;
+}
+
+// The row x is news to the contact ?1. This ends the way round a person's contacts.
+#define NEWS                                                                                       \
+    " AND NOT EXISTS(SELECT 1 FROM told t WHERE t.alert = x.alert AND t.contact = ?1"              \
+    " AND t.at >= x.since AND t.live)"
+
+void wf_waiting_pass_on(struct wf_op *op, const Wf__Page *page)
+{
+    int64_t next[WF_CONTACTS_MAX];
+    size_t n = next_contacts(op, page->user, (int64_t)page->contact, next);
+
+    for (size_t i = 0; i < n; i++) {
+        wf_db_run(&op->s->db,
+                  "INSERT OR IGNORE INTO waiting SELECT ?1, 1, 1, owner, alert, rank, since, ?2, ?3"
+                  " FROM told x WHERE page = ?4 AND live AND rank < ?5" NEWS,
+                  "iisii", next[i], op->time, page->text, (int64_t)page->number, (int64_t)LOW);
+        if (wf_due_count_rows(op) > 0)
+            look(op, next[i]);
+    }
+}
+
+void wf_waiting_pass_on_held(struct wf_op *op, const Wf__Contact *c)
+{
+    struct wf_db *db = &op->s->db;
+    int64_t contact = wf_contact_number(c->id), next[WF_CONTACTS_MAX];
+    size_t n = next_contacts(op, c->user, contact, next);
+
+    if (n == 0 || op->dry) // a dry run could repeat this work without end
+        return;
+    for (size_t i = 0; i < n; i++) {
+        wf_db_run(
+            db,
+            "INSERT OR IGNORE INTO waiting SELECT ?1, 1, 1, owner, alert, rank, since, ?2, text"
+            " FROM waiting x WHERE contact = ?3 AND kind = 1 AND may_pass = 1" NEWS,
+            "iii", next[i], op->time, contact);
+        if (wf_due_count_rows(op) > 0)
+            look(op, next[i]);
+    }
+    wf_db_run(db, "UPDATE waiting SET may_pass = 0 WHERE contact = ? AND kind = 1 AND may_pass = 1",
+              "i", contact);
+}
+
+// --- pages --------------------------------------------------------------------------------------
+
+// Lists the contact's last pages of that kind. A page that is over and was lost counts only if it is
+// the last one, which keeps pages a minute apart.
+static struct wf_sent sent_to(struct wf_op *op, const Wf__Contact *c, Wf__PageKind kind,
+                              const char *about[WF_THROTTLE_KEPT])
+{
+    struct wf_db *db = &op->s->db;
+    wf_unix_ms *at = wf_arena_alloc(op->arena, WF_THROTTLE_KEPT * sizeof *at);
+    size_t n = 0;
+    sqlite3_stmt *q = wf_db_query(db,
+                                  "SELECT doc, made_at, id IN (SELECT page FROM outbox), subject"
+                                  " FROM pages WHERE contact = ? AND kind = ? ORDER BY id DESC",
+                                  "ii", wf_contact_number(c->id), (int64_t)kind);
+
+    while (n < WF_THROTTLE_KEPT && wf_db_next(db, q) &&
+           (at[n] = sqlite3_column_int64(q, 1)) >= op->time - WF_THROTTLE_LONGEST_MS) {
+        bool counts = n == 0 || sqlite3_column_int(q, 2);
+        const Wf__Page *p = counts ? NULL : wf_row_doc(db, op->arena, &wf__page__descriptor, q);
+        if (about)
+            about[n] = wf_arena_text(op->arena, wf_db_text(q, 3));
+        n += !p || !wf_way_lost(p);
+    }
+    wf_db_done(q);
+    return (struct wf_sent){at, n};
+}
+
+// Begins a query for the first owner behind ?2 of whom an alert waits for the contact ?1.
+#define NEXT_OWNER                                                                                 \
+    "(SELECT min(owner) AS next FROM waiting WHERE contact = ?1 AND kind = 1 AND owner > ?2"
+
+// Counts the services whose alerts wait, up to a storm, without reading each row.
+static int count_services(struct wf_op *op, int64_t contact,
+                          const char *names[WF_STORM_SERVICES + 1])
+{
+    static const char either[] =
+        "SELECT coalesce(min(a.next, b.next), a.next, b.next) FROM " NEXT_OWNER
+        " AND may_pass = 0) a, " NEXT_OWNER " AND may_pass = 1) b";
+    struct wf_db *db = &op->s->db;
+    const char *owner = "";
+    int n = 0;
+
+    while (n <= WF_STORM_SERVICES &&
+           (owner = wf_rows_text(db, op->arena, wf_db_query(db, either, "is", contact, owner))) &&
+           owner[0] != '\0')
+        names[n++] = owner;
+    return n;
+}
+
+static const char *first_service(struct wf_op *op, int64_t contact)
+{
+    struct wf_db *db = &op->s->db;
+
+    return wf_rows_text(
+        db, op->arena,
+        wf_db_query(db,
+                    "SELECT owner FROM waiting w WHERE contact = ?1 AND kind = 1 GROUP BY owner"
+                    " ORDER BY min(rank) > ?2, owner = '" DRILLS "', (SELECT max(id) FROM pages"
+                    " WHERE subject = w.owner AND contact = ?1), min(meant_at), owner",
+                    "ii", contact, (int64_t)LOW));
+}
+
+// Frees the codes whose alerts are resolved. An answer may be on its way, and must not hit another
+// alert. So a code rests until its page is an hour old, unless an answer to that page has resolved it.
+static void free_codes(struct wf_op *op, int64_t contact)
+{
+    enum { REST_MS = 3600 * 1000 };
+    struct wf_db *db = &op->s->db;
+    int64_t pages[WF_REPLY_CODE_MAX];
+    size_t n = wf_rows_numbers(
+        db,
+        wf_db_query(
+            db,
+            "SELECT page FROM reply_codes r WHERE contact = ? AND ((SELECT made_at FROM pages"
+            " WHERE id = r.page) < ? OR NOT EXISTS(SELECT 1 FROM told t CROSS JOIN open_alerts o"
+            " WHERE t.page = r.page AND o.id = t.alert)) ORDER BY code",
+            "ii", contact, (int64_t)(op->time - WF_ANSWER_MS)),
+        pages, WF_REPLY_CODE_MAX);
+
+    for (size_t i = 0; i < n; i++) {
+        const Wf__Page *p = wf_outbox_read(db, op->arena, pages[i]);
+        if (p && (p->answers & 1u << WF__ANSWER__RESOLVE ||
+                  wf_outbox_answerable(db, p) - WF_ANSWER_MS + REST_MS < op->time))
+            wf_db_run(db, "DELETE FROM reply_codes WHERE contact = ? AND page = ?", "ii", contact,
+                      pages[i]);
+    }
+}
+
+// Returns the contact's least reply code that is free. An alert keeps its code.
+static uint32_t reply_code(struct wf_op *op, const Wf__Page *p)
+{
+    struct wf_db *db = &op->s->db;
+    int64_t contact = (int64_t)p->contact, alone = p->alerts == 1 ? (int64_t)p->alert : 0;
+
+    free_codes(op, contact);
+    int64_t code = wf_db_int(
+        db, 0,
+        "SELECT coalesce((SELECT code FROM reply_codes WHERE contact = ?1 AND alert = ?2 AND ?2),"
+        " (SELECT min(n) FROM (SELECT ?3 AS n UNION SELECT code + 1 FROM reply_codes"
+        " WHERE contact = ?1 EXCEPT SELECT code FROM reply_codes WHERE contact = ?1)"
+        " WHERE n >= ?3))",
+        "iii", contact, alone, wf_lost_time_first_code(op));
+    if (code > WF_REPLY_CODE_MAX)
+        return 0;
+    wf_db_run(db, "REPLACE INTO reply_codes VALUES(?, ?, ?, ?)", "iiii", contact, code, alone,
+              (int64_t)p->number);
+    wf_db_run(db, "UPDATE contacts SET misses = 0 WHERE id = ?", "i", contact);
+    return (uint32_t)code;
+}
+
+// The rows of contact ?1 and kind ?2 that a page is about, the worst first. ?3: one service's, or "".
+#define BUNDLE                                                                                     \
+    " FROM waiting WHERE contact = ?1 AND kind = ?2 AND ?3 IN ('', owner) ORDER BY rank, alert"
+
+// Makes a page about the worst of these rows. *meant is when it could have left.
+static Wf__Page *page_of(struct wf_op *op, const Wf__Contact *c, Wf__PageKind kind,
+                         const char *service, wf_unix_ms *meant)
+{
+    struct wf_db *db = &op->s->db;
+    Wf__Page *p = wf_outbox_new(op, c, kind);
+    sqlite3_stmt *q = wf_db_query(db, "SELECT alert, text, meant_at" BUNDLE " LIMIT 1", "iis",
+                                  (int64_t)p->contact, (int64_t)kind, service);
+
+    if (wf_db_next(db, q)) {
+        p->alert = (uint64_t)sqlite3_column_int64(q, 0);
+        p->text = wf_arena_text(op->arena, wf_db_text(q, 1));
+        if (sqlite3_column_int64(q, 2) > *meant)
+            *meant = sqlite3_column_int64(q, 2);
+    }
+    wf_db_done(q);
+    return p;
+}
+
+static void send_alerts(struct wf_op *op, const Wf__Contact *c, const char *service,
+                        wf_unix_ms meant)
+{
+    struct wf_db *db = &op->s->db;
+    Wf__Page *p = page_of(op, c, WF__PAGE_KIND__ALERT, service, &meant);
+    int64_t contact = (int64_t)p->contact, page = (int64_t)p->number;
+
+    wf_db_run(db,
+              "INSERT INTO told SELECT alert, ?4, ?1, ?5, 1, owner, rank, since" BUNDLE " LIMIT ?6",
+              "iisiii", contact, (int64_t)p->kind, service, page, op->time, (int64_t)WF_BUNDLE_MAX);
+    p->alerts = (uint32_t)wf_due_count_rows(op);
+    p->services = (uint32_t)wf_db_int(
+        db, 0, "SELECT count(DISTINCT owner) FROM told WHERE page = ?", "i", page);
+    wf_db_run(db,
+              "DELETE FROM waiting INDEXED BY waiting_alert WHERE contact = ? AND kind = 1"
+              " AND alert IN (SELECT alert FROM told WHERE page = ?)",
+              "ii", contact, page);
+    if (wf_channel_of(c->channel)->reply_codes &&
+        !op->s->alone) // other nodes would give the same codes
+        p->reply_code = reply_code(op, p);
+    wf_held_end(op, contact, page);
+    wf_outbox_send(op, p, service, meant);
+}
+
+// True if the contact has a small share of a storm: this is its third page in ten minutes, and even
+// the service that goes first has many alerts. With few it must not be hidden behind a noisy one.
+static bool shares_a_storm(struct wf_op *op, int64_t contact, struct wf_sent sent,
+                           const char *first)
+{
+    enum { FEW = 10 };
+
+    return sent.n >= 2 && sent.at[1] > op->time - 10 * WF_THROTTLE_MS &&
+           wf_db_int(&op->s->db, 0,
+                     "SELECT 1 FROM waiting WHERE contact = ? AND kind = 1 AND may_pass IN (0, 1)"
+                     " AND owner = ? LIMIT 1 OFFSET ?",
+                     "isi", contact, first, (int64_t)FEW);
+}
+
+// Returns when to look again; INT64_MAX: no alert waits.
+static wf_unix_ms look_at_alerts(struct wf_op *op, const Wf__Contact *c, int64_t contact)
+{
+    const char *names[WF_STORM_SERVICES + 1], *about[WF_THROTTLE_KEPT], *quiet = NULL;
+    int services = count_services(op, contact, names);
+    bool storm = services > WF_STORM_SERVICES;
+
+    if (services == 0) {
+        wf_held_end(op, contact, 0);
+        return INT64_MAX;
+    }
+    struct wf_sent sent = sent_to(op, c, WF__PAGE_KIND__ALERT, about);
+    wf_unix_ms at = wf_throttle(WF__PAGE_KIND__ALERT, c->channel, storm, sent);
+    for (int i = 0; i < services && at > op->time; i++) {
+        wf_unix_ms own = wf_throttle_quiet(c->channel, storm, sent, about, names[i]);
+        if (own < at) {
+            at = own;
+            quiet = names[i];
+        }
+    }
+    // Whichever alerts leave, and whichever pages are lost, this time stays: see joins_others().
+    bool rests = at > op->time && !quiet && at == sent.at[0] + WF_THROTTLE_MS;
+    wf_mark_set(&op->s->db, WF_MARK_RESTS, wf_due_id(op, contact), "", rests ? at : 0);
+    if (at > op->time)
+        wf_held_until(op, c, at);
+    if (at > op->time + WF_THROTTLE_MS)
+        wf_waiting_pass_on_held(op, c);
+    if (at > op->time) // a storm may be over before its limit is
+        return storm && at > op->time + WF_THROTTLE_MS ? op->time + WF_THROTTLE_MS : at;
+    wf_unix_ms turn = op->s->alone ? wf_alone_turn(op, contact, at) : wf_covers_wait(op, contact);
+    if (turn > op->time)
+        return turn;
+    const char *service = storm           ? ""
+                          : quiet         ? quiet
+                          : services == 1 ? names[0]
+                                          : first_service(op, contact);
+    if (services > 1 && !quiet && shares_a_storm(op, contact, sent, service))
+        service = "";
+    if (service)
+        send_alerts(op, c, service, at > op->due_at ? at : op->due_at);
+    return op->time;
+}
+
+static wf_unix_ms look_at_updates(struct wf_op *op, const Wf__Contact *c, int64_t contact)
+{
+    struct wf_db *db = &op->s->db;
+
+    if (!wf_db_int(db, 0, "SELECT 1 FROM waiting WHERE contact = ? AND kind = 2", "i", contact))
+        return INT64_MAX;
+    wf_unix_ms at = wf_throttle(WF__PAGE_KIND__UPDATE, c->channel, false,
+                                sent_to(op, c, WF__PAGE_KIND__UPDATE, NULL));
+    if (at > op->time)
+        return at;
+    Wf__Page *p = page_of(op, c, WF__PAGE_KIND__UPDATE, "", &at);
+    wf_db_run(db, "DELETE FROM waiting WHERE contact = ? AND kind = 2", "i", contact);
+    p->alerts = (uint32_t)wf_due_count_rows(op);
+    if (p->alerts > 1)
+        p->text = wf_arena_printf(op->arena, "%u alerts were acknowledged or resolved. %s",
+                                  p->alerts, p->text);
+    if (!c->no_updates && !op->s->alone)
+        wf_outbox_send(op, p, "", at);
+    return INT64_MAX;
+}
+
+void wf_waiting_fall_due(struct wf_op *op, const char *id)
+{
+    struct wf_db *db = &op->s->db;
+    int64_t contact = wf_due_number(id);
+    const Wf__Contact *c = wf_memo_contact(op, id);
+
+    if (!c) {
+        wf_held_end(op, contact, 0);
+        wf_db_run(db,
+                  WF_DUE_INSERT
+                  "SELECT ?, alert, ? FROM waiting WHERE contact = ? AND kind = 1" WF_DUE_SOONER,
+                  "iii", (int64_t)WF_DUE_UNREACHED, op->time, contact);
+        wf_db_run(db, "DELETE FROM waiting WHERE contact = ?", "i", contact);
+        wf_due_count_rows(op);
+        return;
+    }
+    wf_unix_ms alerts = look_at_alerts(op, c, contact), updates = look_at_updates(op, c, contact);
+    if (alerts != INT64_MAX || updates != INT64_MAX)
+        wf_due_by(op, WF_DUE_CONTACT, id, alerts < updates ? alerts : updates);
+}
+
+// --- rate-limited pages --------------------------------------------------------------------------
+
+_Static_assert(WF_MARK_HELD == 35 && WF__PAGE_KIND__ALERT == 1, "WF_HELD_EVENTS says so");
+
+void wf_held_until(struct wf_op *op, const Wf__Contact *c, wf_unix_ms until)
+{
+    const char *id = wf_due_id(op, wf_contact_number(c->id)), *user = c->user;
+
+    if (wf_mark(&op->s->db, WF_MARK_HELD, id, "") != 0)
+        return;
+    Wf__PagerRecord *r = wf_ledger_record(op, WF__PAGER_ACTION__HELD, 0);
+    r->users = &user;
+    r->n_users = 1;
+    r->contact_id = c->id;
+    wf_ledger_put(
+        op, &wf_the_pager, 0, r,
+        wf_arena_printf(op->arena,
+                        "Pages to %s by %s wait %lld s for the limit on how often a phone rings",
+                        user, wf_enum_name(&wf__channel__descriptor, c->channel),
+                        (long long)(until - op->time + 999) / 1000));
+    wf_mark_set(&op->s->db, WF_MARK_HELD, id, "", (int64_t)op->s->meta.last_seq);
+}
+
+void wf_held_end(struct wf_op *op, int64_t contact, int64_t page)
+{
+    struct wf_db *db = &op->s->db;
+    int64_t seq = wf_mark(db, WF_MARK_HELD, wf_due_id(op, contact), "");
+
+    if (seq == 0)
+        return;
+    if (page != 0)
+        wf_db_run(db, "INSERT INTO ledger VALUES(?, ?)", "ii", -page, seq);
+    wf_mark_set(db, WF_MARK_HELD, wf_due_id(op, contact), "", 0);
+    wf_mark_set(db, WF_MARK_RESTS, wf_due_id(op, contact), "", 0);
+}
+
+void wf_held_keep(struct wf_op *op, int64_t alert)
+{
+    wf_db_run(&op->s->db, "INSERT OR IGNORE INTO ledger SELECT ?1, n FROM (" WF_HELD_EVENTS ")",
+              "i", alert);
+}

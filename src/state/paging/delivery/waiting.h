@@ -1,0 +1,65 @@
+// SPDX-License-Identifier: Apache-2.0
+// What a contact is still to be told, and how that becomes pages. The rules:
+//
+// - An alert waits once for a contact, however many rules and steps want it there. It stops waiting
+//   when it is acknowledged, so after a stall nothing old is sent.
+// - What the limits allow (pager/throttle.h) leaves in the entry that made it due.
+// - All alerts of a service that wait become one page. The service with an urgent alert goes first,
+//   then the one that this contact has heard of least lately. In a storm one page has all.
+// - An urgent alert that is held back for more than a minute, or whose page has failed, goes to the
+//   person's next contact, too, unless that has had it since.
+// - Who was paged hears who acknowledged and who resolved, but not by a phone call.
+// - An entry that has had its share of people leaves the contacts of a wide alert to the ticks. Until then a
+//   page may still leave for it.
+#ifndef WF_STATE_WAITING_H
+#define WF_STATE_WAITING_H
+
+#include "state/paging/alerts/alerts.h"
+
+// The contact is to be paged for the alert, which was meant for that time.
+void wf_waiting_add(struct wf_op *op, const Wf__Contact *c, const struct wf_alert *a,
+                    const char *why, wf_unix_ms meant);
+
+// Who is still to be paged, and was through that provider, is paged again: its server may have been a thief's.
+void wf_waiting_again(struct wf_op *op, const Wf__Provider *p);
+
+// The user is not to be paged for the alert any more; NULL: nobody is. Pages that have no other
+// alert are cancelled. Requires that their rules_done_at is NULL.
+void wf_waiting_drop(struct wf_op *op, const struct wf_alert *a, const char *user);
+
+// Those who were paged are to hear the sentence, but not who did it. It replaces one that waits.
+void wf_waiting_update(struct wf_op *op, const struct wf_alert *a, const Wf__Actor *by,
+                       const char *sentence);
+void wf_waiting_drop_updates(struct wf_op *op, const struct wf_alert *a);
+
+// Gives the urgent alerts of a page that has failed to the person's next contact.
+void wf_waiting_pass_on(struct wf_op *op, const Wf__Page *page);
+// The same for those that wait for a contact, which is held back, disabled or deleted.
+void wf_waiting_pass_on_held(struct wf_op *op, const Wf__Contact *c);
+
+// Returns an alert's place among those of a page: the least is the worst.
+int64_t wf_waiting_rank(const Wf__Alert *m);
+
+// Does what wf_waiting_drop() and wf_waiting_update() have left to a tick.
+void wf_waiting_catch_up(struct wf_op *op, const char *alert);
+
+// Makes the pages of a contact that may leave now.
+void wf_waiting_fall_due(struct wf_op *op, const char *contact);
+
+// --- rate-limited pages --------------------------------------------------------------------------
+// Pages that the limit on how often a phone rings holds back, on the record. One event says so for a
+// contact until its next page, however many alerts wait. It is in the proof of each of them.
+
+// The contact's alerts wait until then.
+void wf_held_until(struct wf_op *op, const Wf__Contact *c, wf_unix_ms until);
+// The wait is over: that page leaves, or, with 0, nothing waits any more.
+void wf_held_end(struct wf_op *op, int64_t contact, int64_t page);
+// Call before an alert stops waiting without a page.
+void wf_held_keep(struct wf_op *op, int64_t alert);
+
+// Selects the events that hold back the alert ?1 now.
+#define WF_HELD_EVENTS                                                                             \
+    "SELECT n FROM waiting w CROSS JOIN marks m ON m.kind = 35 AND name = printf('%d', contact)"   \
+    " WHERE alert = ?1 AND w.kind = 1"
+
+#endif

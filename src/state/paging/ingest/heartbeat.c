@@ -1,0 +1,222 @@
+// SPDX-License-Identifier: Apache-2.0
+#include "state/paging/ingest/heartbeat.h"
+
+#include <string.h>
+
+#include "proto/time.h"
+#include "state/auth/grants.h"
+#include "state/core/due.h"
+#include "state/core/reader.h"
+#include "state/core/refuse.h"
+#include "state/core/rows.h"
+#include "state/core/things.h"
+#include "state/paging/alerts/decoys.h"
+#include "state/paging/alerts/escalation.h"
+#include "state/paging/alerts/ledger.h"
+#include "state/paging/ingest/episodes.h"
+#include "state/paging/ingest/late.h"
+#include "state/paging/spool/spooled.h"
+
+enum { GRACE_S = 60, LONGEST_S = 366 * 86400, AGAIN_MS = 60000 };
+
+static int64_t patience_ms(const Wf__Heartbeat *h)
+{
+    return wf_duration_ms(h->every) + (h->grace ? wf_duration_ms(h->grace) : GRACE_S * 1000);
+}
+
+// The time between a job's start and its end. No job could keep to a grace time of zero.
+static int64_t run_limit_ms(const Wf__Heartbeat *h)
+{
+    return h->grace && wf_duration_ms(h->grace) > 0 ? wf_duration_ms(h->grace) : GRACE_S * 1000;
+}
+
+static const char *key_of(struct wf_op *op, const Wf__Heartbeat *h)
+{
+    return wf_arena_printf(op->arena, "heartbeat/%s", h->name);
+}
+
+static void resolve(struct wf_op *op, const Wf__Actor *by, const Wf__Heartbeat *h)
+{
+    struct wf_alert a;
+
+    if (wf_alert_load(op, wf_alert_open(&op->s->db, h->service, key_of(op, h)), &a))
+        wf_alert_answer(op, &a, by, WF__ANSWER__RESOLVE, 0);
+}
+
+static void trigger(struct wf_op *op, const Wf__Actor *by, const Wf__Heartbeat *h, const char *what,
+                    const char *details)
+{
+    const void *service = wf_thing_find(&op->s->db, op->arena, &wf_kind_service, h->service);
+    Wf__Signal s = WF__SIGNAL__INIT;
+
+    s.key = key_of(op, h);
+    s.summary = wf_arena_printf(op->arena, "Heartbeat %s %s",
+                                h->display_name[0] != '\0' ? h->display_name : h->name, what);
+    s.severity = WF__ALERT_SEVERITY__CRITICAL;
+    s.details = details;
+    if (service)
+        wf_alert_signal(op, by, service, &s);
+}
+
+static int64_t mark(struct wf_db *db, const Wf__Heartbeat *h, const char *of)
+{
+    return wf_mark(db, WF_MARK_BEAT, h->name, of);
+}
+
+static void set_mark(struct wf_op *op, const Wf__Heartbeat *h, const char *of, int64_t n)
+{
+    wf_mark_set(&op->s->db, WF_MARK_BEAT, h->name, of, n);
+}
+
+static void wait_anew(struct wf_op *op, const Wf__Heartbeat *h)
+{
+    int64_t every = wf_duration_ms(h->every);
+
+    wf_due_set(op, WF_DUE_PING, h->name, every < patience_ms(h) ? op->time + every : 0);
+    wf_due_set(op, WF_DUE_HEARTBEAT, h->name, op->time + patience_ms(h));
+    set_mark(op, h, "spared", 0);
+    if (mark(&op->s->db, h, "started"))
+        set_mark(op, h, "started", 0);
+}
+
+// Gives the job more time if the cluster could not hear it. True if so.
+static bool spare(struct wf_op *op, const Wf__Heartbeat *h)
+{
+    int64_t spared = mark(&op->s->db, h, "spared");
+    int64_t ms = mark(&op->s->db, h, "started") ? run_limit_ms(h) : patience_ms(h);
+    wf_unix_ms until = op->time + (ms < WF_SPARED_MS ? ms : WF_SPARED_MS);
+
+    if (!wf_due_is_late(op, ms) || spared >= WF_SPARED_MAX)
+        return false;
+    set_mark(op, h, "spared", spared + 1);
+    if (until > wf_due_at(&op->s->db, WF_DUE_HEARTBEAT, h->name))
+        wf_due_set(op, WF_DUE_HEARTBEAT, h->name, until);
+    return true;
+}
+
+void wf_heartbeat_expect(struct wf_op *op, const char *name)
+{
+    const void *h = wf_thing_find(&op->s->db, op->arena, &wf_kind_heartbeat, name);
+
+    if (h)
+        spare(op, h);
+}
+
+void wf_heartbeat_ping(struct wf_op *op, const Wf__Actor *by, const Wf__Heartbeat *h, bool failed,
+                       const Wf__Signal *s)
+{
+    set_mark(op, h, "pinged", op->time);
+    if (h->paused)
+        return;
+    set_mark(op, h, "state", failed ? WF__HEARTBEAT_STATE__FAILED : WF__HEARTBEAT_STATE__WELL);
+    wait_anew(op, h);
+    wf_unix_ms well = mark(&op->s->db, h, "well");
+    struct wf_alert a;
+
+    if (!failed) {
+        set_mark(op, h, "well", wf_when(op) > well ? wf_when(op) : well);
+        resolve(op, by, h);
+        return;
+    }
+    trigger(op, by, h, "reports a failure", s->details);
+    if (op->spooled && well > wf_when(op) && wf_alert_load(op, wf_heartbeat_alert(op, h->name), &a))
+        wf_episode_over(op, a.m, wf_timestamp_ms(a.m->triggered_at), well);
+}
+
+void wf_heartbeat_start(struct wf_op *op, const Wf__Heartbeat *h)
+{
+    wf_unix_ms deadline = op->time + run_limit_ms(h);
+
+    // A spooled or delayed start can arrive after the end of its run.
+    if (!wf_has_schema(op, WF_SCHEMA_3) || h->paused || mark(&op->s->db, h, "well") > wf_said(op))
+        return;
+    set_mark(op, h, "started", 1);
+    if (deadline < wf_due_at(&op->s->db, WF_DUE_HEARTBEAT, h->name))
+        wf_due_set(op, WF_DUE_HEARTBEAT, h->name, deadline);
+}
+
+int64_t wf_heartbeat_alert(struct wf_op *op, const char *name)
+{
+    const Wf__Heartbeat *h =
+        (Wf__Heartbeat *)wf_thing_find(&op->s->db, op->arena, &wf_kind_heartbeat, name);
+
+    return h ? wf_alert_open(&op->s->db, h->service, key_of(op, h)) : 0;
+}
+
+void wf_heartbeat_fall_due(struct wf_op *op, const char *name)
+{
+    const Wf__Heartbeat *h =
+        (Wf__Heartbeat *)wf_thing_find(&op->s->db, op->arena, &wf_kind_heartbeat, name);
+
+    if (!h || spare(op, h))
+        return;
+    set_mark(op, h, "state", WF__HEARTBEAT_STATE__MISSING);
+    trigger(op, &wf_the_pager, h,
+            mark(&op->s->db, h, "started") ? "started but did not finish" : "is missing",
+            mark(&op->s->db, h, "spared")
+                ? "The cluster stood still when the ping was due, and may have missed it."
+                : "");
+    int64_t every = wf_duration_ms(h->every);
+    wf_due_set(op, WF_DUE_HEARTBEAT, name, op->time + (every > AGAIN_MS ? every : AGAIN_MS));
+}
+
+static void check(struct wf_op *op, ProtobufCMessage *thing)
+{
+    const Wf__Heartbeat *h = (Wf__Heartbeat *)thing;
+    int64_t ms;
+
+    wf_need_line(op, "service", h->service, 1, WF_USER_NAME_MAX);
+    if (wf_need_message(op, "every", h->every))
+        wf_need_duration(op, "every", h->every, 0, 1, LONGEST_S, &ms);
+    wf_need_duration(op, "grace", h->grace, GRACE_S, 0, LONGEST_S, &ms);
+}
+
+static void changed(struct wf_op *op, const void *before, const void *after)
+{
+    const Wf__Heartbeat *old = before, *h = after;
+    bool runs = h && !h->paused;
+    struct wf_alert a;
+
+    wf_grant_source(op, WF_GRANT_HEARTBEAT, (h ? h : old)->name, h ? h->service : NULL);
+    // A person's answer would resolve the alert's group and its merged alerts, too.
+    if (old && (!runs || strcmp(old->service, h->service) != 0) &&
+        wf_alert_load(op, wf_alert_open(&op->s->db, old->service, key_of(op, old)), &a))
+        wf_alert_end(op, &a, &wf_the_pager,
+                     wf_arena_printf(op->arena, "%s has paused, moved or deleted its heartbeat",
+                                     op->display));
+    if (old)
+        wf_decoy_source_changed(op, wf_alert_open(&op->s->db, old->service, key_of(op, old)));
+    if (!runs) {
+        wf_due_set(op, WF_DUE_PING, (h ? h : old)->name, 0);
+        wf_due_set(op, WF_DUE_HEARTBEAT, (h ? h : old)->name, 0);
+    } else if (!old || old->paused || patience_ms(old) != patience_ms(h)) {
+        wait_anew(op, h);
+    }
+    if (!h)
+        wf_marks_drop(&op->s->db, WF_MARK_BEAT, old->name);
+    else if (!old || old->paused != h->paused)
+        set_mark(op, h, "state", runs ? WF__HEARTBEAT_STATE__WAITING : WF__HEARTBEAT_STATE__PAUSED);
+}
+
+static void complete(struct wf_state_reader *r, ProtobufCMessage *thing)
+{
+    Wf__Heartbeat *h = (Wf__Heartbeat *)thing;
+    Wf__HeartbeatCondition *c = h->condition =
+        WF_NEW(&r->arena, Wf__HeartbeatCondition, wf__heartbeat_condition__init);
+    wf_unix_ms pinged = mark(r->db, h, "pinged"), due = wf_due_at(r->db, WF_DUE_HEARTBEAT, h->name);
+
+    c->state = (Wf__HeartbeatState)mark(r->db, h, "state");
+    if (pinged != 0)
+        c->pinged_at = wf_arena_time(&r->arena, pinged);
+    if (due != 0 && c->state != WF__HEARTBEAT_STATE__MISSING)
+        c->due_at = wf_arena_time(&r->arena, due);
+}
+
+const struct wf_kind wf_kind_heartbeat = {
+    .service = &wf__heartbeat_service__descriptor,
+    .type = &wf__heartbeat__descriptor,
+    .names = {{.field = "manager"}, {.field = "service", .kind = &wf_kind_service}},
+    .check = check,
+    .changed = changed,
+    .complete = complete,
+};

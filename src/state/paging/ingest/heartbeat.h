@@ -1,0 +1,26 @@
+// SPDX-License-Identifier: Apache-2.0
+// Heartbeats: a kind of thing (state/core/things.h). A heartbeat's deadline is a row of what falls due, so
+// a new leader neither repeats nor resets it. Its alert has the key "heartbeat/NAME". A job that
+// stays away repeats the alert at its interval, each minute at most: resolving does not hide it.
+#ifndef WF_STATE_HEARTBEAT_H
+#define WF_STATE_HEARTBEAT_H
+
+#include "state/core/machine.h"
+
+// The job has called. If it has failed, its alert is opened, with the details of s. Else its alert is
+// resolved.
+void wf_heartbeat_ping(struct wf_op *op, const Wf__Actor *by, const Wf__Heartbeat *h, bool failed,
+                       const Wf__Signal *s);
+
+// The job has started: its alert opens unless a ping follows within the grace time. A start never
+// postpones the deadline and resolves nothing. No effect before schema 3.
+void wf_heartbeat_start(struct wf_op *op, const Wf__Heartbeat *h);
+
+// The ping is expected, and its grace is over. If one of these ticks is late, the cluster could not
+// hear the job, which gets more time (decision 0064).
+void wf_heartbeat_expect(struct wf_op *op, const char *name);
+void wf_heartbeat_fall_due(struct wf_op *op, const char *name);
+// Returns the number of its open alert, or 0.
+int64_t wf_heartbeat_alert(struct wf_op *op, const char *name);
+
+#endif

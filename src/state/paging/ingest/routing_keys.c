@@ -1,0 +1,433 @@
+// SPDX-License-Identifier: Apache-2.0
+#include "state/paging/ingest/routing_keys.h"
+
+#include <string.h>
+#include <sys/param.h>
+
+#include "pager/signal.h"
+#include "proto/names.h"
+#include "proto/time.h"
+#include "state/auth/access.h"
+#include "state/auth/grants.h"
+#include "state/core/due.h"
+#include "state/core/near.h"
+#include "state/core/page.h"
+#include "state/core/reader.h"
+#include "state/core/refuse.h"
+#include "state/core/rows.h"
+#include "state/core/things.h"
+#include "state/paging.h"
+#include "state/paging/alerts/alert_text.h"
+#include "state/paging/alerts/escalation.h"
+#include "state/paging/alerts/ledger.h"
+#include "state/paging/alerts/quiet.h"
+#include "state/paging/ingest/episodes.h"
+#include "state/paging/ingest/heartbeat.h"
+#include "state/paging/ingest/late.h"
+#include "state/paging/ingest/lease.h"
+#include "state/paging/rules/memo.h"
+#include "state/paging/rules/route.h"
+#include "state/paging/spool/early_answers.h"
+#include "state/paging/spool/spooled.h"
+
+enum { DAY_MS = 86400000, ITEM_BYTES = 256 }; // an item counts for its events, however short it is
+
+static const char *id_of(struct wf_arena *a, int64_t number)
+{
+    char id[WF_ID_SIZE];
+
+    return wf_arena_text(a, wf_id_text("key-", (uint64_t)number, id));
+}
+
+// --- keys ---------------------------------------------------------------------------------------
+
+static bool need_new_key(struct wf_op *op, const Wf__CreateRoutingKeyCommand *c)
+{
+    struct wf_db *db = &op->s->db;
+
+    wf_need_line(op, "name", c->name, 0, WF_NAME_MAX);
+    wf_need_range(op, "secret_hash", c->secret_hash.len, WF_HASH_SIZE, WF_HASH_SIZE);
+    if (!wf_fits(op))
+        return false;
+    if (wf_db_int(db, 0, "SELECT id FROM routing_keys WHERE secret_hash = ?", "b",
+                  c->secret_hash.data, c->secret_hash.len))
+        return wf_refuse_at(op, WF_ALREADY_EXISTS, WF_WHY_SECRET_REUSED, "secret", 0,
+                            "a routing key has this secret already: delete that one first");
+    int64_t n =
+        wf_db_int(db, 0, "SELECT count(*) FROM routing_keys WHERE service = ?", "s", c->service);
+    wf_near(op, c->service, n, n + 1, WF_KEYS_MAX, "routing keys");
+    return n < WF_KEYS_MAX ||
+           wf_refuse_at(op, WF_RESOURCE_EXHAUSTED, WF_WHY_TOO_MANY, "service", WF_KEYS_MAX,
+                        "%s has %d routing keys, as many as a service can: delete one first",
+                        c->service, WF_KEYS_MAX);
+}
+
+void wf_routing_key_create(struct wf_op *op, const Wf__CreateRoutingKeyCommand *c)
+{
+    int64_t number = (int64_t)op->s->meta.last_seq + 1;
+
+    if (!wf_need_own_thing(op, &wf_kind_service, "service", c->service) ||
+        !wf_need_alert_rights(op, "a routing key") || !need_new_key(op, c))
+        return;
+    Wf__RoutingKey *k = WF_NEW(op->arena, Wf__RoutingKey, wf__routing_key__init);
+    k->id = id_of(op->arena, number);
+    k->service = c->service;
+    k->name = c->name;
+    k->created_by = op->actor->name;
+    k->created_at = wf_arena_time(op->arena, op->time);
+    struct wf_bytes doc = wf_row_pack(op->arena, &k->base);
+    wf_db_run(&op->s->db, "INSERT INTO routing_keys VALUES(?, ?, ?, 0, 0, ?)", "ibsb", number,
+              c->secret_hash.data, c->secret_hash.len, c->service, doc.data, doc.len);
+    wf_access_event(op, WF__ACCESS_OBJECT__ROUTING_KEY, k->id, WF__ACCESS_ACTION__CREATED,
+                    WF__ROLE__INGEST,
+                    wf_arena_printf(op->arena, "%s made the routing key %s for %s", op->display,
+                                    k->id, k->service));
+    wf_grant_put(op, &(struct wf_new_grant){
+                         .kind = WF_GRANT_KEY,
+                         .name = k->id,
+                         .what = wf_arena_printf(op->arena, "routing key of %s", k->service),
+                         .role = WF__ROLE__RESPONDER});
+    WF_ANSWER(op, Wf__CreateRoutingKeyResponse, wf__create_routing_key_response__init)->key = k;
+}
+
+void wf_routing_key_delete(struct wf_op *op, const Wf__DeleteRoutingKeyRequest *r)
+{
+    struct wf_db *db = &op->s->db;
+    int64_t number = (int64_t)wf_id_number("key-", r->id);
+    const char *service =
+        wf_rows_text(db, op->arena,
+                     wf_db_query(db, "SELECT service FROM routing_keys WHERE id = ?", "i", number));
+
+    if (!service) { // r->id is not repeated: it may be the secret, given by mistake
+        wf_refuse_at(op, WF_NOT_FOUND, WF_WHY_UNKNOWN_KEY, "id", 0,
+                     "there is no routing key with that id: see watchfire key list");
+        return;
+    }
+    if (!wf_need_own_thing(op, &wf_kind_service, "id", service))
+        return;
+    wf_db_run(db, "DELETE FROM routing_keys WHERE id = ?", "i", number);
+    op->s->access++; // fronts remember good keys
+    wf_grant_forget(op, WF_GRANT_KEY, id_of(op->arena, number));
+    wf_access_event(op, WF__ACCESS_OBJECT__ROUTING_KEY, r->id, WF__ACCESS_ACTION__REVOKED,
+                    WF__ROLE__UNSPECIFIED,
+                    wf_arena_printf(op->arena, "%s deleted the routing key %s of %s", op->display,
+                                    r->id, service));
+}
+
+bool wf_routing_key_exists(struct wf_db *db, const char *id)
+{
+    return wf_db_int(db, 0, "SELECT 1 FROM routing_keys WHERE id = ?", "i",
+                     (int64_t)wf_id_number("key-", id));
+}
+
+static int day_written(struct wf_err *err, const char *key)
+{
+    return wf_fail_reason(err, WF_RESOURCE_EXHAUSTED, WF_WHY_DAY_WRITTEN,
+                          "%s has sent as much as a routing key may in a day: stop what sends so "
+                          "much, and make a new key or wait for midnight UTC",
+                          key);
+}
+
+int wf_spent_key_takes(Wf__IntakeItem *const *items, size_t n, struct wf_err *err)
+{
+    for (size_t i = 0; i < n; i++)
+        if (items[i]->action != WF__INTAKE_ACTION__RESOLVE)
+            return day_written(err, "this key");
+    return WF_OK;
+}
+
+int wf_routing_key_find(struct wf_db *db, struct wf_arena *a, struct wf_bytes hash, wf_unix_ms now,
+                        struct wf_routing_key *out, struct wf_err *err)
+{
+    sqlite3_stmt *q = wf_db_query(
+        db, "SELECT id, service, used_at, written FROM routing_keys WHERE secret_hash = ?", "b",
+        hash.data, hash.len);
+
+    *out = (struct wf_routing_key){.service = ""};
+    if (!wf_db_next(db, q))
+        return wf_fail_reason(err, WF_NOT_FOUND, WF_WHY_UNKNOWN_KEY,
+                              "the routing key is not known: make one with watchfire key create");
+    out->number = sqlite3_column_int64(q, 0);
+    out->service = wf_arena_text(a, wf_db_text(q, 1));
+    if (sqlite3_column_int64(q, 2) / DAY_MS == now / DAY_MS)
+        out->written = sqlite3_column_int64(q, 3);
+    wf_db_done(q);
+    out->spent = out->written >= WF_KEY_DAY_BYTES;
+    if (out->written < 2 * WF_KEY_DAY_BYTES)
+        return WF_OK;
+    return day_written(err, id_of(a, out->number));
+}
+
+int wf_query_routing_keys(struct wf_state_reader *r, const Wf__ListRoutingKeysRequest *req,
+                          ProtobufCMessage **out, struct wf_err *err)
+{
+    Wf__ListRoutingKeysResponse *answer =
+        WF_NEW(&r->arena, Wf__ListRoutingKeysResponse, wf__list_routing_keys_response__init);
+    struct wf_page page;
+    int rc = wf_page_begin(&page, req->page_size, req->page_token, err);
+
+    if (rc != WF_OK)
+        return rc;
+    answer->keys = wf_reader_rows(r, page.size);
+    sqlite3_stmt *q = wf_db_query(r->db,
+                                  "SELECT doc, id, used_at FROM routing_keys WHERE id < ?1"
+                                  " AND ?2 IN ('', service) ORDER BY id DESC",
+                                  "is", page.below, req->service);
+    while (wf_db_next(r->db, q)) {
+        Wf__RoutingKey *k = wf_row_doc(r->db, &r->arena, &wf__routing_key__descriptor, q);
+        if (!k || !wf_page_take(&page, &k->base, sqlite3_column_int64(q, 1)))
+            break;
+        if (sqlite3_column_int64(q, 2) != 0)
+            k->last_used_at = wf_arena_time(&r->arena, sqlite3_column_int64(q, 2));
+        answer->keys[answer->n_keys++] = k;
+    }
+    wf_db_done(q);
+    answer->next_page_token = wf_page_next(&page, &r->arena);
+    *out = &answer->base;
+    return WF_OK;
+}
+
+// --- intake -------------------------------------------------------------------------------------
+
+static bool is_ping(const Wf__IntakeItem *item)
+{
+    return item->action == WF__INTAKE_ACTION__PING ||
+           item->action == WF__INTAKE_ACTION__PING_FAILED;
+}
+
+static const Wf__Heartbeat *heartbeat_of(struct wf_op *op, const char *service, const char *name)
+{
+    const Wf__Heartbeat *h =
+        (Wf__Heartbeat *)wf_thing_find(&op->s->db, op->arena, &wf_kind_heartbeat, name);
+
+    return h && strcmp(h->service, service) == 0 ? h : NULL;
+}
+
+// True if an item before item i resolves the same alert.
+static bool resolved_before(const Wf__IntakeCommand *c, size_t i)
+{
+    for (size_t k = 0; k < i; k++)
+        if (c->items[k]->action == WF__INTAKE_ACTION__RESOLVE &&
+            strcmp(c->items[k]->signal->key, c->items[i]->signal->key) == 0)
+            return true;
+    return false;
+}
+
+// True if the items cannot bring the service near its limit, whichever of their alerts are open.
+static bool has_ample_room(struct wf_op *op, const char *service, const Wf__IntakeCommand *c)
+{
+    int64_t triggers = 0;
+
+    for (size_t i = 0; i < c->n_items; i++)
+        triggers += c->items[i]->action == WF__INTAKE_ACTION__TRIGGER;
+    return triggers == 0 || wf_mark(&op->s->db, WF_MARK_OPEN, service, "") + triggers <
+                                WF_ALERTS_OPEN_MAX * WF_NEAR_PERCENT / 100;
+}
+
+static bool need_items(struct wf_op *op, const Wf__Service *to, const Wf__IntakeCommand *c)
+{
+    const char *service = to->name;
+    int64_t more = 0; // open alerts afterwards, at most
+
+    if (!wf_need_range(op, "items", c->n_items, 0, WF_INTAKE_MAX))
+        return false;
+    bool ample = has_ample_room(op, service, c);
+    for (size_t i = 0; i < c->n_items; i++) {
+        const Wf__IntakeItem *item = c->items[i];
+        if (!wf_need_message(op, "signal", item->signal) ||
+            !wf_need_text(op, "key", item->signal->key, 0, WF_ALERT_KEY_MAX))
+            return false;
+        const char *key = item->signal->key;
+        if (is_ping(item) && !heartbeat_of(op, service, key))
+            return wf_refuse(op, WF_NOT_FOUND, WF_WHY_UNKNOWN_NAME,
+                             "service %s has no heartbeat \"%s\": make it with watchfire heartbeat "
+                             "create",
+                             service, wf_signal_line(op->arena, key, WF_USER_NAME_MAX));
+        if (ample)
+            continue;
+        bool anew = resolved_before(c, i);
+        bool open = !anew && wf_alert_open(&op->s->db, service, key) != 0;
+        more += (item->action == WF__INTAKE_ACTION__TRIGGER && !open &&
+                 !wf_route_spares(op, to, item->signal, anew, i)) -
+                (item->action == WF__INTAKE_ACTION__RESOLVE && open);
+    }
+    return wf_need_alert_room(op, service, more);
+}
+
+static void note_change(struct wf_op *op, const Wf__Actor *by, const char *service,
+                        const Wf__Signal *given)
+{
+    Wf__PagerRecord *r = wf_ledger_record(op, WF__PAGER_ACTION__CHANGE, 0);
+    const Wf__Signal *s = wf_alert_fit(op, given);
+
+    r->service = service;
+    wf_ledger_put(op, by, 0, r,
+                  wf_arena_printf(op->arena, "Change of %s: %s%s%s", service, s->summary,
+                                  s->url[0] != '\0' ? " " : "", s->url));
+}
+
+// The source says that the alert fires.
+static void goes_on(struct wf_op *op, const Wf__Actor *by, int64_t alert,
+                    const Wf__IntakeItem *item)
+{
+    struct wf_alert a;
+
+    if (item->began_ms > 0 && wf_lease_is_overdue(op, alert) && wf_alert_load(op, alert, &a))
+        wf_episode_unheard(op, a.m);
+    if (wf_episode_begins(op, alert, item) && wf_alert_load(op, alert, &a))
+        wf_alert_fire_anew(op, &a, MIN(item->began_ms, wf_when(op)));
+    int64_t left = item->ends_ms > op->time ? (item->ends_ms - op->time) / 1000 : 0;
+    wf_lease_renew(op, by, alert, MAX(item->lease_seconds, (uint32_t)MIN(left, WF_LEASE_MAX_S)));
+}
+
+// An older resolve then does not end the alert.
+static void note_firing(struct wf_op *op, struct wf_alert *a, wf_unix_ms at)
+{
+    if (at <= wf_timestamp_ms(a->m->repeated_at))
+        return;
+    a->m->repeated_at = wf_arena_time(op->arena, at);
+    wf_alert_go_on(op, a);
+}
+
+static void renew(struct wf_op *op, const Wf__Actor *by, int64_t alert, const Wf__IntakeItem *item)
+{
+    struct wf_alert a;
+
+    if (wf_episode_has_moved(op, alert, item) && wf_alert_load(op, alert, &a))
+        note_firing(op, &a, wf_taken(op));
+    if ((*item->signal->summary || *item->signal->details) && wf_alert_load(op, alert, &a) &&
+        wf_alert_text_update(op, &a, by, item->signal))
+        wf_alert_go_on(op, &a);
+    goes_on(op, by, alert, item);
+}
+
+// Calls goes_on() for the alert, and for those that its other recipients have.
+static void all_go_on(struct wf_op *op, const Wf__Actor *by, const Wf__Service *service,
+                      int64_t alert, const Wf__IntakeItem *item)
+{
+    struct wf_keyed_alerts keyed;
+
+    goes_on(op, by, alert, item);
+    if (!op->s->may_have.routes || !wf_has_schema(op, WF_SCHEMA_3) ||
+        (item->lease_seconds == 0 && item->began_ms == 0))
+        return;
+    wf_route_alerts(op, service->name, item->signal->key, &keyed);
+    for (size_t i = 0; i < keyed.n; i++)
+        if (keyed.number[i] != alert)
+            goes_on(op, by, keyed.number[i], item);
+}
+
+// It opens the alert as a firing would, and the next firing pages as after a resolve. Either way the alert has
+// fired until about the item's end.
+static void fire_in_doubt(struct wf_op *op, const Wf__Actor *by, const Wf__Service *service,
+                          const Wf__IntakeItem *item)
+{
+    int64_t alert = wf_route_alert(op, service->name, item->signal->key);
+    wf_unix_ms fired = MIN(wf_when(op), MAX(item->ends_ms, 0) - WF_UNSURE_MS);
+    struct wf_alert a;
+
+    if (!wf_alert_load(op, alert, &a) || a.m->doubted)
+        alert = wf_alert_number(wf_route_signal(op, by, service, item->signal)->id);
+    wf_spooled_names(op, alert);
+    all_go_on(op, by, service, alert, item);
+    if (!wf_alert_load(op, alert, &a))
+        return;
+    wf_episode_may_be_over(op, &a);
+    note_firing(op, &a, fired);
+}
+
+static void answer(struct wf_op *op, struct wf_alert *a, const Wf__Actor *key, bool resolves)
+{
+    if (wf_alert_answer(op, a, key, resolves ? WF__ANSWER__RESOLVE : WF__ANSWER__ACKNOWLEDGE, 0))
+        wf_quiet_put(op, a, key, key->name);
+}
+
+// Applies an item that opens nothing to each open alert with its key.
+static void apply_to_open(struct wf_op *op, const Wf__Actor *by, const Wf__Service *service,
+                          const Wf__IntakeItem *item)
+{
+    bool resolves = item->action == WF__INTAKE_ACTION__RESOLVE;
+    struct wf_keyed_alerts keyed;
+    struct wf_alert a;
+
+    wf_route_alerts(op, service->name, item->signal->key, &keyed);
+    if (resolves && keyed.n == 0)
+        wf_episode_resolved(op, item->signal->key);
+    for (size_t i = 0; i < keyed.n; i++) {
+        if (item->action == WF__INTAKE_ACTION__RENEW)
+            renew(op, by, keyed.number[i], item);
+        else if (!wf_alert_load(op, keyed.number[i], &a))
+            continue;
+        else if (item->action == WF__INTAKE_ACTION__UPDATE)
+            wf_alert_text_edit(op, &a, by, item->signal);
+        else if (resolves || item->action == WF__INTAKE_ACTION__ACKNOWLEDGE)
+            answer(op, &a, by, resolves);
+    }
+}
+
+static void take_in(struct wf_op *op, const Wf__Actor *by, const Wf__Service *service,
+                    const Wf__IntakeItem *item)
+{
+    const Wf__Signal *s = item->signal;
+    const Wf__Heartbeat *h;
+
+    wf_early_answer_note(op, by, service->name, item);
+    if (item->action == WF__INTAKE_ACTION__TRIGGER && item->may_be_over &&
+        item->ends_ms <= op->time)
+        fire_in_doubt(op, by, service, item);
+    else if (item->action == WF__INTAKE_ACTION__TRIGGER)
+        all_go_on(op, by, service, wf_alert_number(wf_route_signal(op, by, service, s)->id), item);
+    else if (item->action == WF__INTAKE_ACTION__CHANGE)
+        note_change(op, by, service->name, s);
+    else if (item->action == WF__INTAKE_ACTION__PING_STARTED &&
+             (h = heartbeat_of(op, service->name, s->key)))
+        wf_heartbeat_start(op, h);
+    else if (is_ping(item) && (h = heartbeat_of(op, service->name, s->key)))
+        wf_heartbeat_ping(op, by, h, item->action == WF__INTAKE_ACTION__PING_FAILED, s);
+    else
+        apply_to_open(op, by, service, item);
+}
+
+void wf_routing_key_intake(struct wf_op *op, const Wf__IntakeCommand *c)
+{
+    struct wf_bytes hash = {c->key_hash.data, c->key_hash.len};
+    struct wf_db *db = &op->s->db;
+    Wf__Actor by = WF__ACTOR__INIT;
+    struct wf_routing_key key;
+    struct wf_err why;
+
+    if (wf_routing_key_find(db, op->arena, hash, op->time, &key, &why) != WF_OK ||
+        (key.spent && wf_spent_key_takes(c->items, c->n_items, &why) != WF_OK)) {
+        wf_refuse_err(op, &why);
+        return;
+    }
+    // What is refused counts, too: it is in the log and in its backups.
+    key.written += (int64_t)wf__intake_command__get_packed_size(c);
+    for (size_t i = 0; i < c->n_items; i++)
+        key.written += c->items[i]->action == WF__INTAKE_ACTION__RENEW ? 0 : ITEM_BYTES;
+    wf_db_run(db, "UPDATE routing_keys SET used_at = ?, written = ? WHERE id = ?", "iii", op->time,
+              key.written, key.number);
+    if (!key.spent && key.written >= WF_KEY_DAY_BYTES)
+        wf_due_by(op, WF_DUE_SPENT, wf_due_id(op, key.number), op->time);
+    const void *service = wf_memo_service(op, key.service);
+    if (!service)
+        service = wf_need_thing(op, &wf_kind_service, "service", key.service); // refuses
+    if (!service || !need_items(op, service, c))
+        return;
+    by.name = id_of(op->arena, key.number);
+    by.kind = WF__ACTOR_KIND__SERVICE;
+    by.role = WF__ROLE__INGEST;
+    struct wf_arena_mark mark = wf_arena_here(op->arena);
+    bool overtaken[WF_INTAKE_MAX];
+    for (size_t i = 0; i < c->n_items; i++) {
+        overtaken[i] = wf_overtaken(op, key.service, c->items[i]);
+        wf_arena_back(op->arena, mark);
+    }
+    for (size_t i = 0; i < c->n_items; i++) {
+        if (overtaken[i])
+            wf_leave_out(op, key.service, c->items[i]);
+        else
+            take_in(op, &by, service, c->items[i]);
+        wf_arena_back(op->arena, mark);
+    }
+}

@@ -1,0 +1,36 @@
+// SPDX-License-Identifier: Apache-2.0
+// Routing keys, and what comes with them. The state has only a key's SHA-256. The rules:
+//
+// - A key belongs to a service, not to a person: it does not expire, and stays when its maker leaves.
+//   The service's manager and admins make and delete keys. A key's number is the event that made it.
+// - A key triggers, acknowledges and resolves the alerts of its service, and pings its heartbeats.
+// - An intake is carried out whole, or refused whole.
+// - A key may send WF_KEY_DAY_BYTES in a day of UTC. Then it only resolves, up to twice as much.
+#ifndef WF_STATE_ROUTING_KEYS_H
+#define WF_STATE_ROUTING_KEYS_H
+
+#include "state/core/machine.h"
+
+void wf_routing_key_create(struct wf_op *op, const Wf__CreateRoutingKeyCommand *c);
+void wf_routing_key_delete(struct wf_op *op, const Wf__DeleteRoutingKeyRequest *r);
+void wf_routing_key_intake(struct wf_op *op, const Wf__IntakeCommand *c);
+
+// A key that may be used.
+struct wf_routing_key {
+    int64_t number;
+    const char *service;
+    int64_t written; // today
+    bool spent;      // it only resolves
+};
+
+// Finds a key. Fails as wf_state_routing_key() does.
+int wf_routing_key_find(struct wf_db *db, struct wf_arena *a, struct wf_bytes hash, wf_unix_ms now,
+                        struct wf_routing_key *out, struct wf_err *err);
+
+int wf_query_routing_keys(struct wf_state_reader *r, const Wf__ListRoutingKeysRequest *q,
+                          ProtobufCMessage **out, struct wf_err *err);
+
+// id: "key-17".
+bool wf_routing_key_exists(struct wf_db *db, const char *id);
+
+#endif

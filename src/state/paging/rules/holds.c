@@ -1,0 +1,273 @@
+// SPDX-License-Identifier: Apache-2.0
+#include "state/paging/rules/holds.h"
+
+#include <string.h>
+
+#include "pager/signal.h"
+#include "proto/time.h"
+#include "state/core/due.h"
+#include "state/core/rows.h"
+#include "state/core/schema.h"
+#include "state/core/things.h"
+#include "state/paging/alerts/escalation.h"
+#include "state/paging/alerts/fan_out.h"
+#include "state/paging/alerts/quiet.h"
+#include "state/paging/ingest/lease.h"
+#include "state/paging/rules/leaders.h"
+#include "state/paging/rules/route.h"
+#include "state/paging/rules/service.h"
+#include "state/paging/rules/silence.h"
+#include "state/paging/spool/alone.h"
+
+const void *wf_case_next(struct wf_case *c, const ProtobufCMessageDescriptor *d, sqlite3_stmt *q)
+{
+    const void *rule =
+        c->steps >= 0 && wf_db_next(c->db, q) ? wf_row_doc(c->db, c->arena, d, q) : NULL;
+
+    if (rule)
+        c->steps -= WF_ROW_STEPS + sqlite3_column_bytes(q, 0) / 8;
+    else
+        wf_db_done(q);
+    return rule;
+}
+
+Wf__Hold *wf_hold_new(struct wf_case *c, Wf__HoldKind kind, const char *name, int64_t leader,
+                      wf_unix_ms ends)
+{
+    static const char *const words[] = {[WF__HOLD_KIND__MAINTENANCE] = "the maintenance of",
+                                        [WF__HOLD_KIND__SILENCE] = "the silence",
+                                        [WF__HOLD_KIND__DEPENDENCY] = " of its dependency",
+                                        [WF__HOLD_KIND__GROUP] = " of its group in"};
+    Wf__Hold *h = WF_NEW(c->arena, Wf__Hold, wf__hold__init);
+
+    h->kind = kind;
+    h->name = name;
+    h->alert_id = leader != 0 ? wf_alert_id(c->arena, leader) : "";
+    h->ends_at = ends != 0 ? wf_arena_time(c->arena, ends) : NULL;
+    h->cause = wf_arena_printf(c->arena, "%s%s %s", h->alert_id, words[kind], name);
+    return h;
+}
+
+static const char *words_of(struct wf_arena *a, const Wf__Hold *h)
+{
+    char end[WF_RFC3339_SIZE];
+
+    if (!h->ends_at)
+        return wf_arena_printf(a, "is held back by %s", h->cause);
+    return wf_arena_printf(a, "is held back by %s until %s%s", h->cause,
+                           wf_rfc3339(wf_timestamp_ms(h->ends_at) / 1000 * 1000, end),
+                           h->alert_id[0] != '\0' ? " at the latest" : "");
+}
+
+// Returns a hold that counts only before an alert pages.
+static Wf__Hold *early_hold(struct wf_case *c, int64_t alert, wf_unix_ms since, Wf__Urgency urgency)
+{
+    wf_unix_ms ends = wf_service_pages_from(c->service, c->at);
+
+    return ends > c->at ? wf_hold_new(c, WF__HOLD_KIND__MAINTENANCE, c->service->name, 0, ends)
+                        : wf_leaders_hold(c, alert, since, urgency);
+}
+
+static bool has_begun(const Wf__Alert *m)
+{
+    for (size_t i = 0; i < m->n_people; i++)
+        if (m->people[i]->paged_at)
+            return true;
+    return m->step > 0 || m->escalated_seq != 0;
+}
+
+Wf__Hold *wf_holds_find(struct wf_op *op, const struct wf_alert *a)
+{
+    const Wf__Alert *m = a->m;
+    Wf__Service service = *a->service;
+    service.shadow = m->shadow; // an alert that came before the shadow mode still pages
+    struct wf_case c = {&op->s->db, op->arena, &service, m->signal, op->time, WF_SILENCE_STEPS};
+    bool timed = !wf_alone_doubts_time(op);
+    Wf__Hold *h = timed && op->s->may_have.silences ? wf_silence_hold(&c, m->escalated_seq) : NULL;
+
+    if (!h && c.steps < 0 && m->step == 0)
+        wf_alert_note(op, a, WF__PAGER_ACTION__UNMATCHED,
+                      "is not silenced: the silences take too long to match");
+    if (!h && (m->hold || !has_begun(m)))
+        h = (timed ? early_hold : wf_leaders_hold)(&c, a->number, wf_timestamp_ms(m->triggered_at),
+                                                   m->urgency);
+    wf_holds_count(op, WF_SILENCE_STEPS - c.steps);
+    // Another leader is no new cause: thousands may follow one after the other.
+    if (h && (!m->hold || m->hold->kind != h->kind || strcmp(m->hold->name, h->name) != 0))
+        wf_alert_note(op, a, WF__PAGER_ACTION__SUPPRESSED, words_of(op->arena, h));
+    return h;
+}
+
+Wf__Urgency wf_holds_urgency(struct wf_op *op, const Wf__Service *service, const Wf__Signal *s,
+                             wf_unix_ms at, wf_unix_ms *rises)
+{
+    Wf__Urgency urgency = wf_service_urgency(&op->s->db, op->arena, service, s, at, rises);
+
+    if (*rises == INT64_MAX || !wf_alone_doubts_time(op))
+        return urgency;
+    *rises = INT64_MAX;
+    return WF__URGENCY__HIGH;
+}
+
+// An entry has the steps of four alerts that need them all.
+void wf_holds_count(struct wf_op *op, int64_t steps)
+{
+    op->s->people += (size_t)(steps * WF_ENTRY_PEOPLE / (4 * WF_SILENCE_STEPS));
+    op->work += (unsigned)(steps * WF_DUE_STEP / (4 * WF_SILENCE_STEPS));
+}
+
+void wf_holds_look(struct wf_op *op, const char *service)
+{
+    wf_alerts_look(op, service[0] != '\0' ? service : "*");
+}
+
+void wf_holds_store(struct wf_op *op, const struct wf_alert *a)
+{
+    if (a->m->state != WF__ALERT_STATE__SILENCED)
+        a->m->hold = NULL;
+    wf_leaders_store(op, a);
+    if (a->m->state != WF__ALERT_STATE__RESOLVED)
+        return;
+    if (op->s->may_have.routes)
+        wf_db_run(&op->s->db, "DELETE FROM routed WHERE alert = ?", "i", a->number);
+    wf_quiet_forget(op, a);
+    if (a->m->leased)
+        wf_lease_drop(op, a->number);
+}
+
+// True if *ends has changed. It is NULL if the hold is over.
+static bool cut_short(struct wf_op *op, const Google__Protobuf__Timestamp *starts,
+                      Google__Protobuf__Timestamp **ends, wf_unix_ms before)
+{
+    wf_unix_ms end = wf_timestamp_ms(*ends);
+
+    if (end <= op->time || wf_timestamp_ms(starts) > before)
+        return false;
+    end -= before - op->time;
+    *ends = end > op->time && end > wf_timestamp_ms(starts) ? wf_arena_time(op->arena, end) : NULL;
+    return true;
+}
+
+static void set_maintenance_back(struct wf_op *op, ProtobufCMessage *thing, wf_unix_ms before)
+{
+    Wf__Service *s = (Wf__Service *)thing;
+
+    if (!cut_short(op, s->maintenance_starts_at, &s->maintenance_ends_at, before))
+        return;
+    if (!s->maintenance_ends_at)
+        s->maintenance_starts_at = NULL;
+    wf_thing_replace(op, &wf_kind_service, thing,
+                     wf_arena_printf(op->arena,
+                                     "The maintenance of %s %s, as the cluster's time was set back",
+                                     s->name, s->maintenance_ends_at ? "ends earlier" : "is over"));
+}
+
+static void set_silence_back(struct wf_op *op, ProtobufCMessage *thing, wf_unix_ms before)
+{
+    Wf__Silence *s = (Wf__Silence *)thing;
+    Google__Protobuf__Timestamp *ends = s->ends_at;
+
+    if (!cut_short(op, s->starts_at, &ends, before))
+        return;
+    if (!ends) {
+        wf_thing_drop(op, &wf_kind_silence, thing,
+                      wf_arena_printf(
+                          op->arena,
+                          "The silence %s is over and deleted, as the cluster's time was set back",
+                          s->name));
+        return;
+    }
+    s->ends_at = ends;
+    // With a new revision it would hold what was escalated.
+    wf_thing_amend(op, &wf_kind_silence, thing);
+}
+
+void wf_holds_set_back(struct wf_op *op, wf_unix_ms before)
+{
+    wf_things_each(op, &wf_kind_service, set_maintenance_back, before);
+    wf_things_each(op, &wf_kind_silence, set_silence_back, before);
+}
+
+void wf_holds_load(struct wf_state *s)
+{
+    s->may_have.silences = wf_db_int(&s->db, 0, "SELECT 1 FROM silences", "");
+    s->may_have.site = wf_db_int(&s->db, 0, "SELECT 1 FROM things WHERE kind = ?", "i",
+                                 (int64_t)WF__CONFIG_CHANGED__THING_SITE);
+    s->may_have.unended = wf_db_int(&s->db, 0, "SELECT 1 FROM marks WHERE kind = ? AND part = ''",
+                                    "i", (int64_t)WF_MARK_UNENDED);
+    s->may_have.routes =
+        wf_db_int(&s->db, 0, "SELECT 1 FROM routes UNION ALL SELECT 1 FROM routed", "");
+    s->may_have.leaders =
+        wf_db_int(&s->db, 0,
+                  "SELECT 1 FROM leaders UNION ALL SELECT 1 FROM followers UNION ALL"
+                  " SELECT 1 FROM named WHERE user > 'service/' AND user < 'service0' AND kind = ?",
+                  "i", (int64_t)WF__CONFIG_CHANGED__THING_SERVICE);
+}
+
+// --- simulating ---------------------------------------------------------------------------------
+
+static void say(struct wf_case *c, Wf__SimulateAlertResponse *answer, const char *words)
+{
+    answer->notes = wf_arena_grow(c->arena, answer->notes, answer->n_notes,
+                                  wf_arena_printf(c->arena, "The alert %s.", words));
+    answer->n_notes++;
+}
+
+// Follows the first recipient, names the services of the others, and returns the first route.
+static const Wf__Route *foresee_branches(struct wf_case *c, Wf__SimulateAlertResponse *answer)
+{
+    struct wf_branches plan;
+
+    wf_fan_out_plan(c, &plan);
+    for (size_t i = 1; i < plan.n; i++)
+        say(c, answer,
+            wf_arena_printf(c->arena, "opens a separate alert in %s for %s=%s (not shown here)",
+                            plan.all[i].service->name, plan.all[i].recipients.name,
+                            plan.all[i].recipients.value));
+    if (plan.doubt)
+        say(c, answer,
+            wf_arena_printf(c->arena, "is not routed to every recipient: %s", plan.doubt));
+    c->signal = wf_branch_signal(c, &plan.all[0]);
+    c->service = plan.all[0].service;
+    return plan.all[0].route;
+}
+
+Wf__Urgency wf_holds_foresee(struct wf_case *c, Wf__SimulateAlertResponse *answer)
+{
+    enum { HOLDS_SHOWN = 8 };
+    Wf__Signal s = WF__SIGNAL__INIT;
+    wf_unix_ms since = c->at, rises;
+
+    s = c->signal ? *c->signal : s;
+    s.severity = s.severity ? s.severity : WF__ALERT_SEVERITY__CRITICAL;
+    c->signal =
+        (wf_schema_version(c->db) >= WF_SCHEMA_3 ? wf_signal_fit : wf_signal_fit_v2)(c->arena, &s);
+    c->steps = wf_route_steps(c->signal);
+    const char *cuts = wf_signal_cuts(c->arena, c->signal);
+    if (*cuts)
+        say(c, answer, wf_arena_printf(c->arena, "is cut to fit: %s", cuts));
+    const Wf__Route *r =
+        wf_fans_out(c->signal, NULL) ? foresee_branches(c, answer) : wf_route_find(c);
+    if (r)
+        say(c, answer,
+            wf_arena_printf(c->arena, "goes to %s by the route %s", c->service->name, r->name));
+    else if (c->steps < 0)
+        say(c, answer, "is not routed: the routes take too long to match");
+    for (int i = 0; i < HOLDS_SHOWN; i++) {
+        Wf__Urgency urgency = wf_service_urgency(c->db, c->arena, c->service, &s, c->at, &rises);
+        c->steps = WF_SILENCE_STEPS;
+        const Wf__Hold *h = wf_silence_hold(c, 0);
+        if (!h && c->steps < 0)
+            say(c, answer, "is not silenced: the silences take too long to match");
+        if (!h && !(h = early_hold(c, 0, since, urgency))) {
+            if (urgency == WF__URGENCY__LOW)
+                say(c, answer, wf_service_why_low(c->arena, rises));
+            return urgency;
+        }
+        say(c, answer, words_of(c->arena, h));
+        if (!h->ends_at)
+            break;
+        c->at = wf_timestamp_ms(h->ends_at);
+    }
+    return WF__URGENCY__UNSPECIFIED;
+}

@@ -1,0 +1,57 @@
+// SPDX-License-Identifier: Apache-2.0
+// What keeps an alert from paging (docs/rules.md). It is worked out anew whenever the alert is looked
+// at. The rules:
+//
+// - A silence holds any alert. Maintenance, a group and a dependency stop none that is paging.
+// - Escalating or reassigning overrules all of them, except a silence that is made or changed later.
+// - Matching has a number of steps. When they are used up, the alert pages.
+#ifndef WF_STATE_HOLDS_H
+#define WF_STATE_HOLDS_H
+
+#include "state/paging/alerts/alerts.h"
+
+// An alert, or one that is imagined, before the rules.
+struct wf_case {
+    struct wf_db *db;
+    struct wf_arena *arena;
+    const Wf__Service *service;
+    const Wf__Signal *signal;
+    wf_unix_ms at;
+    int64_t steps; // that are left
+};
+enum { WF_ROW_STEPS = 128 }; // what reading a row counts as
+
+// Returns the next rule of a query. NULL: the rows or the steps are used up, and the query has ended.
+const void *wf_case_next(struct wf_case *c, const ProtobufCMessageDescriptor *d, sqlite3_stmt *q);
+
+// leader and ends may be 0.
+Wf__Hold *wf_hold_new(struct wf_case *c, Wf__HoldKind kind, const char *name, int64_t leader,
+                      wf_unix_ms ends);
+
+// Returns what holds a service's alert back now, or NULL. A new cause goes on the record.
+Wf__Hold *wf_holds_find(struct wf_op *op, const struct wf_alert *a);
+// As wf_service_urgency(), but no support hours count if the time is in doubt.
+Wf__Urgency wf_holds_urgency(struct wf_op *op, const Wf__Service *service, const Wf__Signal *s,
+                             wf_unix_ms at, wf_unix_ms *rises);
+
+// Counts steps of matching as work of this entry.
+void wf_holds_count(struct wf_op *op, int64_t steps);
+
+// Has the next ticks look at the open alerts of a service; "": of all.
+void wf_holds_look(struct wf_op *op, const char *service);
+
+// Brings the tables of the rules in line with an alert that is about to be stored.
+void wf_holds_store(struct wf_op *op, const struct wf_alert *a);
+
+// The cluster's time was set back. Each maintenance and silence that had begun keeps the time that it had left, and one that
+// had ended stays over. Nobody knows which of the two times is right, and neither may keep a page back.
+void wf_holds_set_back(struct wf_op *op, wf_unix_ms before);
+
+// Looks s->may_have up.
+void wf_holds_load(struct wf_state *s);
+
+// For a simulation: moves c->service and c->at to where and when the alert begins to page, says why
+// in the answer's notes, and returns the urgency. UNSPECIFIED: no beginning is in sight.
+Wf__Urgency wf_holds_foresee(struct wf_case *c, Wf__SimulateAlertResponse *answer);
+
+#endif

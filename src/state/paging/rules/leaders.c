@@ -1,0 +1,284 @@
+// SPDX-License-Identifier: Apache-2.0
+#include "state/paging/rules/leaders.h"
+
+#include <string.h>
+
+#include "pager/labels.h"
+#include "pager/matcher.h"
+#include "proto/time.h"
+#include "state/core/due.h"
+#include "state/core/refuse.h"
+#include "state/core/things.h"
+#include "state/paging/alerts/decoys.h"
+#include "state/paging/alerts/escalation.h"
+#include "state/paging/ingest/episodes.h"
+
+enum { INHIBIT_S = 1800, WINDOW_S = 600, LONGEST_S = 86400 };
+
+// A leader in shadow mode has another urgency in the table: it must hold back no alert that pages.
+static int64_t urgency_key(Wf__Urgency urgency, bool shadow)
+{
+    return shadow ? -(int64_t)urgency : (int64_t)urgency;
+}
+
+static int64_t urgent_leader(struct wf_db *db, const char *service, bool shadow)
+{
+    return wf_db_int(db, 0,
+                     "SELECT alert FROM leaders WHERE service = ? AND urgency = ?"
+                     " ORDER BY likeness, at, alert",
+                     "si", service, urgency_key(WF__URGENCY__HIGH, shadow));
+}
+
+// --- dependencies -------------------------------------------------------------------------------
+
+// A service, and behind it what it depends on, the nearest first.
+struct needed {
+    size_t n;
+    const char *name[1 + WF_DEPENDS_ALL_MAX];
+    size_t by[1 + WF_DEPENDS_ALL_MAX];
+    bool more;
+    const char *cycle; // "web > db > web", or NULL
+};
+
+static void walk(struct wf_db *db, struct wf_arena *a, const Wf__Service *first, struct needed *w)
+{
+    *w = (struct needed){.n = 1, .name = {first->name}};
+    for (size_t i = 0; i < w->n && !w->more; i++) {
+        const Wf__Service *s =
+            i == 0 ? first : (Wf__Service *)wf_thing_find(db, a, &wf_kind_service, w->name[i]);
+        for (size_t d = 0; s && d < s->n_depends_on; d++) {
+            size_t k = 0;
+            while (k < w->n && strcmp(w->name[k], s->depends_on[d]) != 0)
+                k++;
+            if (k == 0) {
+                for (w->cycle = first->name; i > 0; i = w->by[i])
+                    w->cycle = wf_arena_printf(a, "%s > %s", w->name[i], w->cycle);
+                w->cycle = wf_arena_printf(a, "%s > %s", first->name, w->cycle);
+                return;
+            }
+            if (k > WF_DEPENDS_ALL_MAX) {
+                w->more = true;
+            } else if (k == w->n) {
+                w->name[k] = s->depends_on[d];
+                w->by[w->n++] = i;
+            }
+        }
+    }
+}
+
+static bool need_list(struct wf_op *op, const char *field, const char **names, size_t n, int max)
+{
+    return n <= (size_t)max ? wf_need_names(op, field, names, n)
+                            : wf_refuse_field(op, WF_WHY_TOO_MANY, field, max,
+                                              "%s has %zu names, at most %d", field, n, max);
+}
+
+bool wf_depends_on_more(const Wf__Service *s, const Wf__Service *old)
+{
+    size_t kept = 0;
+
+    for (size_t i = 0; old && i < old->n_depends_on; i++)
+        for (size_t k = 0; k < s->n_depends_on; k++)
+            kept += strcmp(old->depends_on[i], s->depends_on[k]) == 0;
+    return kept < s->n_depends_on;
+}
+
+void wf_leaders_check(struct wf_op *op, const Wf__Service *s)
+{
+    struct wf_db *db = &op->s->db;
+    struct needed w;
+    int64_t ms;
+
+    wf_need_duration(op, "inhibit_for", s->inhibit_for, INHIBIT_S, 1, LONGEST_S, &ms);
+    wf_need_duration(op, "group_window", s->group_window, WINDOW_S, 1, LONGEST_S, &ms);
+    need_list(op, "group_by", s->group_by, s->n_group_by, WF_MATCHERS_MAX);
+    if (!need_list(op, "depends_on", s->depends_on, s->n_depends_on, WF_DEPENDS_MAX) ||
+        !wf_depends_on_more(s,
+                            (Wf__Service *)wf_thing_find(db, op->arena, &wf_kind_service, s->name)))
+        return;
+    walk(db, op->arena, s, &w);
+    op->work += (unsigned)w.n / 2; // a change set has many of these
+    if (w.cycle)
+        wf_refuse_field(op, WF_WHY_DEPENDENCY_CYCLE, "depends_on", 0,
+                        "%s would depend on itself (%s): take one of these dependencies away",
+                        s->name, wf_arena_cut(op->arena, w.cycle, WF_LABEL_VALUE_MAX));
+    else if (w.more)
+        wf_refuse_field(op, WF_WHY_TOO_MANY, "depends_on", WF_DEPENDS_ALL_MAX,
+                        "it would depend on more than %d services, with those that they need",
+                        WF_DEPENDS_ALL_MAX);
+}
+
+static Wf__Hold *inhibition(struct wf_case *c, wf_unix_ms since)
+{
+    const Wf__Service *s = c->service;
+    wf_unix_ms ends = since + (s->inhibit_for ? wf_duration_ms(s->inhibit_for) : INHIBIT_S * 1000);
+    struct needed w;
+
+    if (s->n_depends_on == 0 || c->at >= ends || c->at < since) // the last: time was set back
+        return NULL;
+    walk(c->db, c->arena, s, &w);
+    c->steps -= (int64_t)(w.n * (4 * WF_ROW_STEPS + w.n * WF_DEPENDS_MAX / 2));
+    for (size_t i = 1; i < w.n; i++) {
+        int64_t leader = urgent_leader(c->db, w.name[i], false);
+        if (leader == 0 && s->shadow)
+            leader = urgent_leader(c->db, w.name[i], true);
+        if (leader != 0)
+            return wf_hold_new(c, WF__HOLD_KIND__DEPENDENCY, w.name[i], leader, ends);
+    }
+    return NULL;
+}
+
+// --- groups -------------------------------------------------------------------------------------
+
+// Writes what is the same for the alerts of a group.
+static void likeness(const Wf__Service *s, const Wf__Signal *signal, uint8_t out[WF_HASH_SIZE])
+{
+    struct wf_hash h;
+
+    wf_hash_init(&h);
+    wf_hash_u64(&h, (uint64_t)signal->severity);
+    for (size_t i = 0; i < s->n_group_by; i++) {
+        const char *value = wf_label_of(s->name, signal, s->group_by[i]);
+        wf_hash_update(&h, s->group_by[i], strlen(s->group_by[i]) + 1);
+        wf_hash_update(&h, value, strlen(value) + 1);
+        const Wf__Label *l = wf_label_find(signal, s->group_by[i]);
+        for (size_t k = 0; l && k < l->n_more_values; k++)
+            wf_hash_update(&h, l->more_values[k], strlen(l->more_values[k]) + 1);
+    }
+    wf_hash_final(&h, out);
+}
+
+// Alerts that have none of the labels have nothing in common. Alerts may also differ in what was cut.
+static bool has_group(const Wf__Service *s, const Wf__Signal *signal)
+{
+    for (size_t i = 0; i < s->n_group_by; i++)
+        if (wf_label_is_cut(signal, s->group_by[i]))
+            return false;
+    for (size_t i = 0; i < s->n_group_by; i++)
+        if (wf_label_of(s->name, signal, s->group_by[i])[0] != '\0')
+            return true;
+    return false;
+}
+
+Wf__Hold *wf_leaders_hold(struct wf_case *c, int64_t alert, wf_unix_ms since, Wf__Urgency urgency)
+{
+    const Wf__Service *s = c->service;
+    int64_t window = s->group_window ? wf_duration_ms(s->group_window) : WINDOW_S * 1000;
+    uint8_t like[WF_HASH_SIZE];
+    int64_t leader = 0;
+
+    if (has_group(s, c->signal)) {
+        likeness(s, c->signal, like);
+        leader =
+            wf_db_int(c->db, 0,
+                      "SELECT alert FROM leaders WHERE service = ? AND urgency = ? AND likeness = ?"
+                      " AND at BETWEEN ? AND ? AND alert <> ? ORDER BY at, alert",
+                      "sibiii", s->name, urgency_key(urgency, s->shadow), like, sizeof like,
+                      since - window, since + window, alert);
+    }
+    return leader != 0 ? wf_hold_new(c, WF__HOLD_KIND__GROUP, s->name, leader, 0)
+                       : inhibition(c, since);
+}
+
+// --- leaders and followers ----------------------------------------------------------------------
+
+// A routing key can acknowledge an alert before anybody has heard of it, so only a person counts.
+static bool is_attended(const Wf__Alert *m)
+{
+    bool reached = false;
+
+    for (size_t i = 0; i < m->n_people; i++)
+        reached =
+            reached || wf_person_reached(m->people[i]) || (m->shadow && !m->people[i]->unreachable);
+    return (m->state == WF__ALERT_STATE__ACKNOWLEDGED && m->merged_into[0] == '\0' &&
+            wf_alert_person(m, m->acknowledged_by)) ||
+           (m->state == WF__ALERT_STATE__TRIGGERED && reached &&
+            (m->escalates_at || m->urgency == WF__URGENCY__LOW));
+}
+
+// True if the alert may have been over since its acknowledgement. Then nobody may be at work on it.
+static bool is_stale(struct wf_op *op, const Wf__Alert *m)
+{
+    const Wf__PagedPerson *p = wf_alert_person(m, m->acknowledged_by);
+
+    return m->state == WF__ALERT_STATE__ACKNOWLEDGED && p &&
+           wf_timestamp_ms(p->answered_at) < wf_episode_doubted_until(&op->s->db, m);
+}
+
+static bool leads(struct wf_op *op, const struct wf_alert *a)
+{
+    return is_attended(a->m) && !is_stale(op, a->m) &&
+           (has_group(a->service, a->m->signal) ||
+            wf_thing_named_by(op, &wf_kind_service, a->service->name, &wf_kind_service, "")) &&
+           !wf_may_be_decoy(op, a->m);
+}
+
+void wf_leaders_store(struct wf_op *op, const struct wf_alert *a)
+{
+    struct wf_db *db = &op->s->db;
+    const Wf__Alert *m = a->m;
+    int64_t leader = m->hold ? wf_alert_number(m->hold->alert_id) : 0;
+    uint8_t like[WF_HASH_SIZE];
+
+    if (!a->service || (!op->s->may_have.leaders && a->service->n_group_by == 0 && leader == 0))
+        return;
+    op->s->may_have.leaders = true;
+    if (leader != 0)
+        wf_db_run(db, "REPLACE INTO followers VALUES(?, ?)", "ii", a->number, leader);
+    else
+        wf_db_run(db, "DELETE FROM followers WHERE alert = ?", "i", a->number);
+    if (leads(op, a)) {
+        likeness(a->service, m->signal, like);
+        // Its time moves when the cluster's is set back, and triggered_at does not.
+        wf_db_run(db,
+                  "INSERT INTO leaders VALUES(?, ?, ?, ?, min(?, ?)) ON CONFLICT DO UPDATE SET"
+                  " service = excluded.service, urgency = excluded.urgency,"
+                  " likeness = excluded.likeness",
+                  "isibii", a->number, m->service, urgency_key(m->urgency, m->shadow), like,
+                  sizeof like, wf_timestamp_ms(m->triggered_at), op->time);
+        return;
+    }
+    wf_db_run(db, "DELETE FROM leaders WHERE alert = ?", "i", a->number);
+    if (wf_db_int(db, 0, "SELECT 1 FROM followers WHERE leader = ?", "i", a->number))
+        wf_due_by(op, WF_DUE_FOLLOWERS, wf_due_id(op, a->number), op->time);
+}
+
+void wf_leaders_fall_due(struct wf_op *op, const char *number)
+{
+    enum { AT_ONCE = 1000 };
+    struct wf_db *db = &op->s->db;
+    int64_t leader = wf_due_number(number);
+    int64_t last =
+        wf_db_int(db, INT64_MAX,
+                  "SELECT alert FROM followers WHERE leader = ? ORDER BY alert LIMIT 1 OFFSET ?",
+                  "ii", leader, (int64_t)AT_ONCE);
+
+    wf_db_run(db,
+              WF_DUE_INSERT "SELECT ?, alert, ? FROM followers"
+                            " WHERE leader = ? AND alert < ?" WF_DUE_SOONER,
+              "iiii", (int64_t)WF_DUE_ALERT, op->time, leader, last);
+    wf_db_run(db, "DELETE FROM followers WHERE leader = ? AND alert < ?", "ii", leader, last);
+    wf_due_count_rows(op);
+    if (last != INT64_MAX)
+        wf_due_by(op, WF_DUE_FOLLOWERS, number, op->time);
+}
+
+bool wf_leaders_resolve_along(struct wf_op *op, struct wf_alert *a)
+{
+    Wf__Actor by = WF__ACTOR__INIT;
+    Wf__Alert *m = a->m;
+
+    if (!m->hold || m->hold->kind != WF__HOLD_KIND__GROUP)
+        return false;
+    const Wf__Alert *leader =
+        wf_alert_read(&op->s->db, op->arena, wf_alert_number(m->hold->alert_id));
+    const Wf__PagedPerson *p = leader ? wf_alert_person(leader, leader->resolved_by) : NULL;
+    if (!p || p->answer != WF__ANSWER__RESOLVE || wf_may_be_decoy(op, leader) ||
+        wf_may_be_decoy(op, m))
+        return false;
+    by.name = leader->resolved_by;
+    by.kind = WF__ACTOR_KIND__USER;
+    m->no_action = leader->no_action;
+    wf_alert_end(op, a, &by, wf_arena_printf(op->arena, "%s of its group is resolved", leader->id));
+    return true;
+}

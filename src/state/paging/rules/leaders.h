@@ -1,0 +1,26 @@
+// SPDX-License-Identifier: Apache-2.0
+// Alerts that page in place of others: of their group, or of services that depend on theirs. An
+// alert leads while it is acknowledged, or has reached somebody and still escalates. One that is held
+// back or merged leads nobody, so alerts never wait for each other. Nor does one that may be a decoy (state/paging/alerts/quiet.h), or
+// that may have been over since its acknowledgement (state/paging/ingest/episodes.h).
+#ifndef WF_STATE_LEADERS_H
+#define WF_STATE_LEADERS_H
+
+#include "state/paging/rules/holds.h"
+
+// Checks a service's dependencies and groups.
+void wf_leaders_check(struct wf_op *op, const Wf__Service *s);
+// True if s has a dependency that old lacks. old may be NULL.
+bool wf_depends_on_more(const Wf__Service *s, const Wf__Service *old);
+
+// Returns the hold of a dependency or a group for an alert that was opened at since, or NULL.
+Wf__Hold *wf_leaders_hold(struct wf_case *c, int64_t alert, wf_unix_ms since, Wf__Urgency urgency);
+
+// Notes whether an alert leads, and whom it follows. If it leads no longer, its followers fall due.
+void wf_leaders_store(struct wf_op *op, const struct wf_alert *a);
+void wf_leaders_fall_due(struct wf_op *op, const char *number);
+
+// Resolves the alert if a person has resolved the leader of its group. True if it did.
+bool wf_leaders_resolve_along(struct wf_op *op, struct wf_alert *a);
+
+#endif

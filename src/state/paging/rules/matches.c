@@ -1,0 +1,82 @@
+// SPDX-License-Identifier: Apache-2.0
+#include "state/paging/rules/matches.h"
+
+#include "pager/matcher.h"
+#include "pager/matcher_syntax.h"
+#include "state/core/reader.h"
+#include "state/core/things.h"
+#include "state/paging/alerts/alerts.h"
+
+static int read_matchers(struct wf_arena *a, const Wf__MatchAlertsRequest *q,
+                         Wf__MatchAlertsResponse *answer, struct wf_err *err)
+{
+    const char *problem;
+
+    answer->matchers = q->matchers;
+    answer->n_matchers = q->n_matchers;
+    if (q->n_matchers <= WF_MATCHERS_MAX &&
+        (problem = wf_matchers_normalize(a, &answer->matchers, &answer->n_matchers)))
+        return wf_fail_reason(err, WF_INVALID_ARGUMENT, WF_WHY_BAD_MATCHER, "%s", problem);
+    if (answer->n_matchers > WF_MATCHERS_MAX)
+        return wf_fail_reason(err, WF_INVALID_ARGUMENT, WF_WHY_TOO_MANY, "%zu matchers, at most %d",
+                              answer->n_matchers, WF_MATCHERS_MAX);
+    for (size_t i = 0; i < answer->n_matchers; i++)
+        if ((problem = wf_matcher_fault(answer->matchers[i])))
+            return wf_fail_reason(err, WF_INVALID_ARGUMENT, WF_WHY_BAD_MATCHER,
+                                  "the matcher %s cannot be read: %s",
+                                  wf_arena_cut(a, answer->matchers[i], WF_NAME_MAX), problem);
+    return WF_OK;
+}
+
+static sqlite3_stmt *select_open(struct wf_db *db, const Wf__MatchAlertsRequest *q)
+{
+    if (!*q->service)
+        return wf_db_query(
+            db, "SELECT id FROM open_alerts WHERE id > 0 AND owner NOT GLOB '@*' ORDER BY id DESC",
+            "");
+    return wf_db_query(db,
+                       "SELECT id FROM open_alerts WHERE owner = ?1"
+                       " UNION ALL SELECT alert FROM routed WHERE ?2 AND service = ?1"
+                       " UNION ALL SELECT alert FROM routed WHERE ?2 AND service > ?1 || '/'"
+                       " AND service < ?1 || '0' ORDER BY 1 DESC",
+                       "si", q->service, (int64_t)q->route);
+}
+
+int wf_query_matches(struct wf_state_reader *r, const Wf__MatchAlertsRequest *q,
+                     ProtobufCMessage **out, struct wf_err *err)
+{
+    struct wf_arena *a = &r->arena;
+    Wf__MatchAlertsResponse *answer =
+        WF_NEW(a, Wf__MatchAlertsResponse, wf__match_alerts_response__init);
+    int64_t steps = INT64_C(4) * WF_SILENCE_STEPS;
+    ProtobufCMessage *service;
+    int rc = read_matchers(a, q, answer, err);
+
+    if (rc == WF_OK && (*q->service || q->route))
+        rc = wf_thing_get(r, &wf_kind_service, q->service, &service, err);
+    if (rc != WF_OK)
+        return rc;
+    answer->alerts = wf_reader_rows(r, WF_MATCH_SHOWN_MAX);
+    sqlite3_stmt *rows = select_open(r->db, q);
+    while (wf_db_next(r->db, rows)) {
+        struct wf_arena_mark mark = wf_arena_here(a);
+        Wf__Alert *m = wf_alert_read(r->db, a, sqlite3_column_int64(rows, 0));
+        if (!m)
+            break;
+        steps -= (int64_t)wf__alert__get_packed_size(m) / 4;
+        enum wf_match match = wf_matchers_test(
+            answer->matchers, answer->n_matchers, q->route ? q->service : m->service, m->signal,
+            q->route ? WF_ANY_RECIPIENT : WF_EVERY_RECIPIENT, &steps);
+        answer->incomplete = steps < 0 || answer->checked == WF_MATCH_CHECKED_MAX;
+        if (answer->incomplete)
+            break;
+        answer->checked++;
+        if (match == WF_MATCH_YES && answer->matched++ < WF_MATCH_SHOWN_MAX)
+            answer->alerts[answer->n_alerts++] = m;
+        else
+            wf_arena_back(a, mark);
+    }
+    wf_db_done(rows);
+    *out = &answer->base;
+    return WF_OK;
+}

@@ -1,0 +1,230 @@
+// SPDX-License-Identifier: Apache-2.0
+#include "state/paging/rules/policy.h"
+
+#include <string.h>
+
+#include "proto/time.h"
+#include "state/core/near.h"
+#include "state/core/reader.h"
+#include "state/core/refuse.h"
+#include "state/core/rows.h"
+#include "state/core/things.h"
+#include "state/oncall/shifts.h"
+#include "state/paging/alerts/alerts.h"
+#include "state/paging/alerts/commanders.h"
+#include "state/paging/delivery/contacts.h"
+#include "state/paging/rules/holds.h"
+#include "state/paging/rules/service.h"
+
+enum { WAIT_S = 300, WAIT_MAX_S = 86400 };
+
+// --- the kind -----------------------------------------------------------------------------------
+
+static void check_step(struct wf_op *op, const Wf__PolicyStep *s)
+{
+    size_t targets = s->n_users + s->n_schedules + s->n_teams + s->n_managers_of + !!s->commanders;
+    int64_t ms;
+
+    if (targets > WF_TARGETS_MAX) {
+        wf_refuse_field(op, WF_WHY_TOO_MANY, "users", WF_TARGETS_MAX,
+                        "a step has %zu targets, at most %d: name a team", targets, WF_TARGETS_MAX);
+        return;
+    }
+    wf_need_names(op, "users", s->users, s->n_users);
+    wf_need_names(op, "schedules", s->schedules, s->n_schedules);
+    wf_need_names(op, "teams", s->teams, s->n_teams);
+    wf_need_names(op, "managers_of", s->managers_of, s->n_managers_of);
+    wf_need_duration(op, "wait", s->wait, WAIT_S, 1, WAIT_MAX_S, &ms);
+    if (s->round_robin && s->everybody)
+        wf_refuse_field(op, WF_WHY_OUT_OF_RANGE, "everybody", 0,
+                        "a step wants everybody, or one by turns, not both");
+}
+
+static void check(struct wf_op *op, ProtobufCMessage *thing)
+{
+    const Wf__Policy *p = (Wf__Policy *)thing;
+    const char *within = op->within;
+
+    wf_need_range(op, "repeats", p->repeats, 0, WF_REPEATS_MAX);
+    if (p->n_steps > WF_STEPS_MAX)
+        wf_refuse_field(op, WF_WHY_TOO_MANY, "steps", WF_STEPS_MAX, "%zu steps, at most %d",
+                        p->n_steps, WF_STEPS_MAX);
+    for (size_t i = 0; i < p->n_steps && i < WF_STEPS_MAX; i++) {
+        op->within = wf_arena_printf(op->arena, "%ssteps[%zu].", within, i);
+        check_step(op, p->steps[i]);
+    }
+    op->within = within;
+}
+
+static void changed(struct wf_op *op, const void *before, const void *after)
+{
+    const Wf__Policy *old = before, *p = after;
+    const char *service = "";
+
+    if (!p)
+        wf_marks_drop(&op->s->db, WF_MARK_TURN, old->name);
+    if (old && !p)
+        wf_marks_drop(&op->s->db, WF_MARK_TURN, wf_policy_in_shadow(op->arena, old)->name);
+    if (p)
+        wf_near(op, p->name, old ? (int64_t)old->n_steps : 0, (int64_t)p->n_steps, WF_STEPS_MAX,
+                "steps");
+    if (!old || !p || wf_policy_print(op->arena, old) == wf_policy_print(op->arena, p))
+        return;
+    while ((service = wf_thing_named_by(op, &wf_kind_policy, p->name, &wf_kind_service, service)))
+        wf_alerts_look(op, service);
+}
+
+const struct wf_kind wf_kind_policy = {
+    .service = &wf__policy_service__descriptor,
+    .type = &wf__policy__descriptor,
+    .names = {{.field = "manager"},
+              {.field = "steps.users", .on_call = true},
+              {.field = "steps.schedules", .kind = &wf_kind_schedule},
+              {.field = "steps.teams", .kind = &wf_kind_team},
+              {.field = "steps.managers_of", .kind = &wf_kind_team}},
+    .check = check,
+    .changed = changed,
+};
+
+const Wf__Policy *wf_policy_of(struct wf_db *db, struct wf_arena *a, const Wf__Service *service)
+{
+    static const Wf__Policy none = WF__POLICY__INIT;
+    const void *p = service ? wf_thing_find(db, a, &wf_kind_policy, service->policy) : NULL;
+
+    return p ? p : &none;
+}
+
+const Wf__Policy *wf_policy_in_shadow(struct wf_arena *a, const Wf__Policy *p)
+{
+    Wf__Policy *copy = wf_arena_alloc(a, sizeof *copy);
+
+    *copy = *p;
+    if (p->name[0] != '\0')
+        copy->name = wf_arena_printf(a, "%s (shadow)", p->name);
+    return copy;
+}
+
+int64_t wf_policy_print(struct wf_arena *a, const Wf__Policy *p)
+{
+    Wf__Policy steps = WF__POLICY__INIT;
+    uint8_t hash[WF_HASH_SIZE];
+    int64_t print = 0;
+
+    steps.steps = p->steps;
+    steps.n_steps = p->n_steps;
+    struct wf_bytes packed = wf_row_pack(a, &steps.base);
+    wf_hash_pair(packed.data, packed.len, "", 0, hash);
+    for (int i = 0; i < 7; i++)
+        print = print << 8 | hash[i];
+    return print;
+}
+
+int64_t wf_step_wait_ms(const Wf__PolicyStep *step)
+{
+    return step->wait ? wf_duration_ms(step->wait) : WAIT_S * 1000;
+}
+
+// --- people -------------------------------------------------------------------------------------
+
+void wf_step_people(struct wf_db *db, struct wf_arena *a, const Wf__PolicyStep *s, wf_unix_ms at,
+                    struct wf_chosen *c)
+{
+    const struct wf_shifts_asked now = {.from = at, .until = at + 1, .max = 1};
+    const Wf__Team *t;
+    Wf__Shift **shifts;
+
+    if (s->n_users > 0)
+        wf_choose(a, c, s->users, s->n_users, "by name");
+    for (size_t i = 0; i < s->n_schedules; i++) {
+        bool any = wf_shifts_find(db, a, s->schedules[i], &now, &shifts) > 0;
+        wf_choose(a, c, any ? shifts[0]->users : NULL, any ? shifts[0]->n_users : 0,
+                  wf_arena_printf(a, "on call in %s", s->schedules[i]));
+    }
+    for (size_t i = 0; i < s->n_teams; i++)
+        if ((t = (Wf__Team *)wf_thing_find(db, a, &wf_kind_team, s->teams[i])))
+            wf_choose(a, c, t->members, t->n_members, wf_arena_printf(a, "in team %s", t->name));
+    for (size_t i = 0; i < s->n_managers_of; i++)
+        if ((t = (Wf__Team *)wf_thing_find(db, a, &wf_kind_team, s->managers_of[i])))
+            wf_choose(a, c, &t->manager, t->manager[0] != '\0',
+                      wf_arena_printf(a, "manager of team %s", t->name));
+    if (s->commanders)
+        wf_commanders_at(db, a, at, c);
+    if (c->n == 0 && !c->lacks)
+        c->lacks = "it names nobody";
+}
+
+// Reading a schedule takes about as long as paging a person.
+void wf_step_count(struct wf_op *op, const Wf__PolicyStep *s, size_t people)
+{
+    size_t read = people + s->n_schedules + (s->commanders ? WF_COMMANDER_SCHEDULES_MAX : 0);
+
+    op->s->people += read;
+    op->work += (unsigned)read * WF_DUE_STEP / WF_ENTRY_PEOPLE;
+}
+
+int64_t wf_policy_people(struct wf_db *db, struct wf_arena *a, const Wf__Policy *p, size_t i,
+                         wf_unix_ms at, Wf__Urgency urgency, struct wf_chosen *c)
+{
+    size_t turn = 0;
+
+    wf_step_people(db, a, p->steps[i], at, c);
+    if (p->steps[i]->round_robin && c->n > 0) {
+        turn = (size_t)wf_mark(db, WF_MARK_TURN, p->name, wf_arena_printf(a, "%zu", i)) % c->n;
+        for (size_t left = c->n; left > 0 && !wf_contacts_reach(db, a, c->user[turn], urgency);
+             left--)
+            turn = (turn + 1) % c->n;
+        c->user[0] = c->user[turn];
+        c->why[0] = wf_arena_printf(a, "%s, by turns", c->why[turn++]);
+        c->n = 1;
+    }
+    for (size_t k = 0; k < c->n; k++)
+        c->why[k] = wf_arena_printf(a, "step %zu, %s", i + 1, c->why[k]);
+    return (int64_t)turn;
+}
+
+void wf_policy_turned(struct wf_op *op, const Wf__Policy *p, size_t i, int64_t turn)
+{
+    if (p->steps[i]->round_robin)
+        wf_mark_set(&op->s->db, WF_MARK_TURN, p->name, wf_arena_printf(op->arena, "%zu", i), turn);
+}
+
+int wf_query_simulation(struct wf_state_reader *r, const Wf__SimulateAlertRequest *q,
+                        ProtobufCMessage **out, struct wf_err *err)
+{
+    struct wf_arena *a = &r->arena;
+    Wf__SimulateAlertResponse *answer =
+        WF_NEW(a, Wf__SimulateAlertResponse, wf__simulate_alert_response__init);
+    ProtobufCMessage *service;
+    int rc = wf_thing_get(r, &wf_kind_service, q->service, &service, err);
+
+    if (rc != WF_OK)
+        return rc;
+    struct wf_case alert = {r->db, a, (Wf__Service *)service, q->signal, wf_timestamp_ms(q->at), 0};
+    Wf__Urgency urgency = wf_holds_foresee(&alert, answer);
+    const Wf__Policy *p = wf_policy_of(r->db, a, urgency ? alert.service : NULL);
+    wf_unix_ms at = alert.at;
+    answer->shadow = alert.service->shadow;
+    if (answer->shadow)
+        p = wf_policy_in_shadow(a, p);
+    answer->people = wf_reader_rows(r, p->n_steps * WF_PAGED_MAX);
+    for (size_t i = 0; i < p->n_steps; i++) {
+        struct wf_chosen c = {0};
+        bool reached = false;
+        wf_policy_people(r->db, a, p, i, at, urgency, &c);
+        for (size_t k = 0; k < c.n; k++) {
+            Wf__PagedPerson *one = WF_NEW(a, Wf__PagedPerson, wf__paged_person__init);
+            one->user = c.user[k];
+            one->why = c.why[k];
+            one->paged_at = wf_arena_time(a, at);
+            one->needed = p->steps[i]->everybody;
+            one->unreachable = !wf_contacts_reach(r->db, a, one->user, urgency);
+            reached = reached || !one->unreachable;
+            answer->people[answer->n_people++] = one;
+        }
+        if (reached && urgency == WF__URGENCY__LOW)
+            break;
+        at += reached ? wf_step_wait_ms(p->steps[i]) : 0;
+    }
+    *out = &answer->base;
+    return WF_OK;
+}

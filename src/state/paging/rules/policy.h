@@ -1,0 +1,36 @@
+// SPDX-License-Identifier: Apache-2.0
+// Escalation policies: a kind of thing (state/core/things.h), and whom a step means at a moment.
+#ifndef WF_STATE_POLICY_H
+#define WF_STATE_POLICY_H
+
+#include "state/core/actors.h"
+#include "state/core/machine.h"
+
+// Adds the people of a step's targets at that time. Round-robin does not count here.
+void wf_step_people(struct wf_db *db, struct wf_arena *a, const Wf__PolicyStep *step, wf_unix_ms at,
+                    struct wf_chosen *c);
+
+// The same for step i (from 0 on) of a policy, into an empty c. Of a round-robin step it is the next
+// person who can be reached. Returns what the step's turn is afterwards, for wf_policy_turned().
+int64_t wf_policy_people(struct wf_db *db, struct wf_arena *a, const Wf__Policy *p, size_t i,
+                         wf_unix_ms at, Wf__Urgency urgency, struct wf_chosen *c);
+void wf_policy_turned(struct wf_op *op, const Wf__Policy *p, size_t i, int64_t turn);
+
+// Counts the look-up of a step as work. people is the number of those who were looked at, and not paged.
+void wf_step_count(struct wf_op *op, const Wf__PolicyStep *step, size_t people);
+
+int64_t wf_step_wait_ms(const Wf__PolicyStep *step);
+
+// Returns the service's policy; an empty one if it has none, or service is NULL.
+const Wf__Policy *wf_policy_of(struct wf_db *db, struct wf_arena *a, const Wf__Service *service);
+
+// Returns a number that changes when the steps do.
+int64_t wf_policy_print(struct wf_arena *a, const Wf__Policy *p);
+
+int wf_query_simulation(struct wf_state_reader *r, const Wf__SimulateAlertRequest *q,
+                        ProtobufCMessage **out, struct wf_err *err);
+
+// Returns the policy with turns of its own: an alert in shadow mode takes nobody's turn away.
+const Wf__Policy *wf_policy_in_shadow(struct wf_arena *a, const Wf__Policy *p);
+
+#endif

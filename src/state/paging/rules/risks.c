@@ -1,0 +1,345 @@
+// SPDX-License-Identifier: Apache-2.0
+#include "state/paging/rules/risks.h"
+
+#include <string.h>
+
+#include "pager/channel.h"
+#include "pager/matcher_syntax.h"
+#include "proto/fields.h"
+#include "proto/time.h"
+#include "state/core/page.h"
+#include "state/core/reader.h"
+#include "state/core/rows.h"
+#include "state/core/things.h"
+#include "state/oncall/shifts.h"
+#include "state/paging/alerts/ledger.h"
+#include "state/paging/alerts/muster.h"
+#include "state/paging/delivery/contacts.h"
+
+static const wf_unix_ms DAY = 86400000, AHEAD = 28 * 86400000LL;
+
+struct survey {
+    struct wf_db *db;
+    struct wf_arena *a;
+    const char *where;
+    struct wf_chosen seen; // there
+    Wf__Risk **risks;
+    size_t n;
+    size_t work; // people whose contacts were read, and what takes as long
+};
+
+static void add(struct survey *s, Wf__RiskKind kind, const char *user,
+                Google__Protobuf__Timestamp *at, const char *text)
+{
+    Wf__Risk *r = WF_NEW(s->a, Wf__Risk, wf__risk__init);
+
+    r->kind = kind;
+    r->where = s->where ? s->where : "";
+    r->user = user;
+    r->starts_at = at;
+    r->text = text;
+    s->risks = wf_arena_grow(s->a, s->risks, s->n++, r);
+}
+
+// Counts the providers that send on these channels (bit 1 for channel 1), and names one of them.
+static int count_providers(struct survey *s, int64_t channels, const char **name)
+{
+    sqlite3_stmt *q = wf_db_query(
+        s->db, "SELECT name FROM providers WHERE ? >> channel & 1 ORDER BY name LIMIT 2", "i",
+        channels);
+    int n = 0;
+
+    for (; wf_db_next(s->db, q); n++)
+        *name = wf_arena_text(s->a, wf_db_text(q, 0));
+    return n;
+}
+
+static int64_t channels_of(struct survey *s, const char *user)
+{
+    struct wf_arena_mark mark = wf_arena_here(s->a);
+    Wf__Contact *all[WF_CONTACTS_MAX];
+    int64_t channels = 0;
+
+    for (size_t i = 0, n = wf_contacts_of(s->db, s->a, user, all); i < n; i++)
+        channels |= INT64_C(1) << all[i]->channel;
+    wf_arena_back(s->a, mark);
+    return channels;
+}
+
+static void of_user(struct survey *s, const char *user, Google__Protobuf__Timestamp *at)
+{
+    size_t known = s->seen.n;
+    const char *only = "";
+
+    if (known < WF_PAGED_MAX)
+        wf_choose(s->a, &s->seen, &user, 1, "");
+    if (s->seen.n == known)
+        return;
+    s->work++;
+    if (!wf_contacts_reach(s->db, s->a, user, WF__URGENCY__HIGH)) {
+        add(s, WF__RISK_KIND__UNREACHABLE, user, at,
+            wf_arena_printf(s->a, "%s %s", user,
+                            wf_user_responds(s->db, user) ? "has no contact for urgent pages"
+                                                          : "has left, or is no responder"));
+        return;
+    }
+    int64_t channels = channels_of(s, user);
+    int n = count_providers(s, channels & ~wf_channels_quiet(), &only);
+    if (n == 0)
+        n = count_providers(s, channels, &only);
+    if (n == 0)
+        add(s, WF__RISK_KIND__UNREACHABLE, user, at,
+            wf_arena_printf(s->a, "no provider sends to the contacts of %s", user));
+    else if (n == 1)
+        add(s, WF__RISK_KIND__ONE_PROVIDER, user, at,
+            wf_arena_printf(s->a, "%s depends on one provider, %s", user, only));
+}
+
+static void of_shifts(struct survey *s, Wf__Shift *const *shifts, size_t n)
+{
+    enum { SEEN = 1021 };
+    const char *seen[SEEN] = {0}; // shifts share their names: most need no comparison
+
+    for (size_t i = 0; i < n; i++)
+        for (size_t u = 0; u < shifts[i]->n_users; u++) {
+            const char *user = shifts[i]->users[u];
+            if (seen[(uintptr_t)user % SEEN] != user)
+                of_user(s, user, shifts[i]->starts_at);
+            seen[(uintptr_t)user % SEEN] = user;
+        }
+}
+
+static void of_hours(struct survey *s, const char *schedule, wf_unix_ms from, wf_unix_ms until)
+{
+    const struct wf_shifts_asked q = {.from = from, .until = until, .max = WF_SHIFTS_SHOWN_MAX};
+    Wf__Shift **shifts;
+    size_t n = wf_shifts_find(s->db, s->a, schedule, &q, &shifts);
+
+    s->work += n / 8;
+    of_shifts(s, shifts, n);
+}
+
+// True if only providers name the schedule. It times their tests, and has gaps on purpose.
+static bool only_tests(struct survey *s, const char *schedule)
+{
+    return wf_db_int(s->db, 0, "SELECT min(kind = ?) FROM named WHERE user = 'schedule/' || ?",
+                     "is", (int64_t)WF__CONFIG_CHANGED__THING_PROVIDER, schedule);
+}
+
+static void of_schedule(struct survey *s, const char *name, wf_unix_ms at)
+{
+    const struct wf_shifts_asked q = {
+        .from = at, .until = at + AHEAD, .max = 1, .which = WF_SHIFTS_GAPS};
+    wf_unix_ms ends =
+        wf_db_int(s->db, 0, "SELECT ends_at FROM plans WHERE schedule = ?", "s", name);
+    Wf__Shift **gaps;
+
+    if (only_tests(s, name))
+        return;
+    if (wf_shifts_find(s->db, s->a, name, &q, &gaps) > 0)
+        add(s, WF__RISK_KIND__GAP, "", gaps[0]->starts_at, "nobody is on call");
+    if (ends < at + WF_SHIFTS_DAYS_LOW * DAY)
+        add(s, WF__RISK_KIND__SHIFTS_END, "", wf_arena_time(s->a, ends),
+            "no later shifts are known");
+    of_hours(s, name, at, q.until);
+}
+
+// Of its schedules only who is on call at that time counts. They have their own weeks ahead.
+static void of_policy(struct survey *s, const Wf__Policy *p, wf_unix_ms at)
+{
+    if (p && p->n_steps == 0)
+        add(s, WF__RISK_KIND__GAP, "", NULL, "the policy has no steps, and pages nobody");
+    for (size_t i = 0; p && i < p->n_steps; i++) {
+        struct wf_chosen c = {0};
+        wf_step_people(s->db, s->a, p->steps[i], at, &c);
+        s->work += 1 + c.n / 8;
+        if (c.n == 0)
+            add(s, WF__RISK_KIND__GAP, "", NULL,
+                wf_arena_printf(s->a, "step %zu: %s", i + 1, c.lacks));
+        for (size_t k = 0; k < c.n; k++)
+            of_user(s, c.user[k], NULL);
+    }
+}
+
+// Looks at who has a contact on a channel that has no provider to spare.
+static void of_providers(struct survey *s)
+{
+    sqlite3_stmt *q =
+        wf_db_query(s->db,
+                    "SELECT DISTINCT user FROM contacts WHERE code = 0 AND channel NOT IN"
+                    " (SELECT channel FROM providers GROUP BY channel HAVING count(*) > 1)"
+                    " ORDER BY user LIMIT ?",
+                    "i", (int64_t)WF_PAGED_MAX);
+
+    while (wf_db_next(s->db, q))
+        of_user(s, wf_arena_text(s->a, wf_db_text(q, 0)), NULL);
+}
+
+size_t wf_risks_of_user(struct wf_db *db, struct wf_arena *a, const char *user, Wf__Risk ***out)
+{
+    struct survey s = {.db = db, .a = a};
+
+    of_user(&s, user, NULL);
+    *out = s.risks;
+    return s.n;
+}
+
+size_t wf_risks_of_shifts(struct wf_db *db, struct wf_arena *a, Wf__Shift *const *shifts, size_t n,
+                          Wf__Risk ***out)
+{
+    struct survey s = {.db = db, .a = a};
+
+    of_shifts(&s, shifts, n);
+    *out = s.risks;
+    return s.n;
+}
+
+size_t wf_risks_of_override(struct wf_op *op, const Wf__Override *o, Wf__Risk ***out)
+{
+    struct survey s = {.db = &op->s->db, .a = op->arena};
+    wf_unix_ms from = wf_timestamp_ms(o->starts_at);
+
+    of_hours(&s, o->schedule, from > op->time ? from : op->time, wf_timestamp_ms(o->ends_at));
+    *out = s.risks;
+    return s.n;
+}
+
+void wf_risks_answer(struct wf_op *op)
+{
+    ProtobufCMessage *answer = (ProtobufCMessage *)(uintptr_t)op->response;
+    const ProtobufCFieldDescriptor *f =
+        protobuf_c_message_descriptor_get_field_by_name(answer->descriptor, "risks");
+
+    if (!f)
+        return;
+    struct survey s = {.db = &op->s->db, .a = op->arena};
+    const Wf__Schedule *schedule = (const void *)wf_field_message(answer, "schedule");
+    const Wf__Policy *policy = (const void *)wf_field_message(answer, "policy");
+    const Wf__Contact *contact = (const void *)wf_field_message(answer, "contact");
+    if (schedule)
+        of_hours(&s, schedule->name, op->time, op->time + AHEAD);
+    else if (policy)
+        of_policy(&s, policy, op->time);
+    else if (contact)
+        of_user(&s, contact->user, NULL);
+    else if (op->cmd->request_case == WF__COMMAND__REQUEST_UPDATE_PROVIDER ||
+             op->cmd->request_case == WF__COMMAND__REQUEST_DELETE_PROVIDER)
+        of_providers(&s);
+    else
+        return; // its rule has done it
+    *(Wf__Risk ***)((char *)answer + f->offset) = s.risks;
+    *(size_t *)((char *)answer + f->quantifier_offset) = s.n;
+}
+
+void wf_risks_alarm(struct wf_op *op, const char *schedule, const char *sentence)
+{
+    struct wf_db *db = &op->s->db;
+    const Wf__Schedule *s = (void *)wf_thing_find(db, op->arena, &wf_kind_schedule, schedule);
+    struct wf_muster_call call = {.by = &wf_the_pager, .whose = "Schedules", .summary = sentence};
+
+    if (!s)
+        return;
+    call.low = wf_contacts_reach(db, op->arena, s->manager, WF__URGENCY__LOW);
+    if (call.low || wf_contacts_reach(db, op->arena, s->manager, WF__URGENCY__HIGH))
+        wf_muster_call(
+            op, &call,
+            &(struct wf_chosen){.n = 1, .user = {s->manager}, .why = {"manager of the schedule"}});
+}
+
+// Returns the first name of that kind behind another one, or NULL.
+static const char *next_thing(struct survey *s, bool policy, const char *after)
+{
+    int64_t kind = policy ? WF__CONFIG_CHANGED__THING_POLICY : WF__CONFIG_CHANGED__THING_SCHEDULE;
+
+    return wf_rows_text(
+        s->db, s->a,
+        wf_db_query(s->db, "SELECT name FROM things WHERE kind = ? AND name > ? ORDER BY name",
+                    "is", kind, after));
+}
+
+static void of_matchers(struct survey *s, const char *const *matchers, size_t n)
+{
+    for (size_t i = 0; i < n; i++) {
+        const char *warning = wf_matcher_warning(s->a, matchers[i]);
+        if (warning)
+            add(s, WF__RISK_KIND__MATCHER, "", NULL, wf_arena_cut(s->a, warning, WF_SUMMARY_MAX));
+    }
+}
+
+// Checks the routes, the silences that have not ended, and the status page, after the token
+// "matchers/KIND/NAME" or from the start. Returns the next token, or "".
+static const char *of_rules(struct survey *s, const char *token, wf_unix_ms at)
+{
+    enum { RULES_STEP = 200, RISKS_STEP = 100 };
+    static const struct {
+        int64_t kind;
+        const char *word;
+        const ProtobufCMessageDescriptor *type;
+    } kinds[] = {{WF__CONFIG_CHANGED__THING_ROUTE, "route", &wf__route__descriptor},
+                 {WF__CONFIG_CHANGED__THING_SILENCE, "silence", &wf__silence__descriptor},
+                 {WF__CONFIG_CHANGED__THING_SITE, "site", &wf__site__descriptor}};
+    const char *after = *token ? strrchr(token, '/') + 1 : "";
+    size_t k = strstr(token, "/site/") ? 2 : strstr(token, "/silence/") ? 1 : 0;
+
+    for (int read = 0; k < sizeof kinds / sizeof *kinds; read++) {
+        if (read == RULES_STEP || (read > 0 && s->n >= RISKS_STEP))
+            return wf_arena_printf(s->a, "matchers/%s/%s", kinds[k].word, after);
+        const void *rule = wf_rows_doc(
+            s->db, s->a, kinds[k].type,
+            wf_db_query(s->db, "SELECT doc FROM things WHERE kind = ? AND name > ? ORDER BY name",
+                        "is", kinds[k].kind, after));
+        const Wf__Route *route = rule;
+        const Wf__Silence *silence = rule;
+        const Wf__Site *site = rule;
+        after = rule ? wf_field_text(rule, "name") : "";
+        s->where = wf_arena_printf(s->a, "%s %s", kinds[k].word, after);
+        if (!rule)
+            k++;
+        else if (kinds[k].type == &wf__route__descriptor)
+            of_matchers(s, route->matchers, route->n_matchers);
+        else if (kinds[k].type == &wf__site__descriptor)
+            of_matchers(s, site->auto_post, site->n_auto_post);
+        else if (!silence->ends_at || wf_timestamp_ms(silence->ends_at) > at)
+            of_matchers(s, silence->matchers, silence->n_matchers);
+    }
+    return "";
+}
+
+// A page's token is the last thing that it has looked at: "schedule/ops".
+int wf_query_risks(struct wf_state_reader *r, const Wf__ListRisksRequest *q, ProtobufCMessage **out,
+                   struct wf_err *err)
+{
+    Wf__ListRisksResponse *answer =
+        WF_NEW(&r->arena, Wf__ListRisksResponse, wf__list_risks_response__init);
+    struct survey s = {.db = r->db, .a = &r->arena};
+    const char *slash = strchr(q->page_token, '/'), *name = slash ? slash + 1 : "";
+    bool policy = q->page_token[0] == 'p', rules = q->page_token[0] == 'm';
+    struct wf_page page;
+    int rc = wf_page_begin(&page, q->page_size, slash ? "" : q->page_token, err);
+
+    for (uint32_t i = 0;
+         rc == WF_OK && !rules && i < page.size && i < WF_RISKS_STEP && s.work < WF_PAGED_MAX / 2;
+         i++) {
+        if (!(name = next_thing(&s, policy, name)) && !policy) {
+            policy = true;
+            name = next_thing(&s, policy, "");
+        }
+        const char *kind = policy ? "policy" : "schedule";
+        answer->next_page_token = name ? wf_arena_printf(s.a, "%s/%s", kind, name) : "";
+        if (!name)
+            break;
+        s.where = wf_arena_printf(s.a, "%s %s", kind, name);
+        s.seen.n = 0;
+        if (policy)
+            of_policy(&s, (void *)wf_thing_find(s.db, s.a, &wf_kind_policy, name),
+                      wf_timestamp_ms(q->at));
+        else
+            of_schedule(&s, name, wf_timestamp_ms(q->at));
+    }
+    if (rc == WF_OK && (rules || !name))
+        answer->next_page_token = of_rules(&s, rules ? q->page_token : "", wf_timestamp_ms(q->at));
+    answer->risks = s.risks;
+    answer->n_risks = s.n;
+    *out = &answer->base;
+    return rc;
+}

@@ -1,0 +1,260 @@
+// SPDX-License-Identifier: Apache-2.0
+#include "state/paging/rules/route.h"
+
+#include <string.h>
+
+#include "pager/labels.h"
+#include "pager/matcher.h"
+#include "state/core/near.h"
+#include "state/core/refuse.h"
+#include "state/core/rows.h"
+#include "state/core/things.h"
+#include "state/paging/alerts/alert_text.h"
+#include "state/paging/alerts/decoys.h"
+#include "state/paging/alerts/escalation.h"
+#include "state/paging/alerts/fan_out.h"
+#include "state/paging/alerts/ledger.h"
+#include "state/paging/rules/silence.h"
+
+static void check(struct wf_op *op, ProtobufCMessage *thing)
+{
+    Wf__Route *r = (Wf__Route *)thing;
+    const Wf__Route *old = (void *)wf_thing_find(&op->s->db, op->arena, &wf_kind_route, r->name);
+
+    wf_need_line(op, "service", r->service, 1, WF_USER_NAME_MAX);
+    wf_need_line(op, "to_label", r->to_label, 0, WF_NAME_MAX);
+    wf_take_matchers(op, &r->matchers, &r->n_matchers, old ? old->matchers : NULL,
+                     old ? old->n_matchers : 0);
+    wf_need_matchers(op, r->matchers, r->n_matchers);
+    if ((r->to_service[0] == '\0') == (r->to_label[0] == '\0'))
+        wf_refuse_field(op, WF_WHY_REQUIRED, "to_service", 0,
+                        "a route needs either a service to go to, or a label that names one");
+    if (!wf_fits(op) || !wf_need_own_thing(op, &wf_kind_service, "service", r->service))
+        return;
+    int64_t others =
+        wf_db_int(&op->s->db, 0, "SELECT count(*) FROM routes WHERE service = ? AND name <> ?",
+                  "ss", r->service, r->name);
+    if (r->revision == 0)
+        wf_near(op, r->service, others, others + 1, WF_ROUTES_MAX, "routes");
+    if (others >= WF_ROUTES_MAX)
+        wf_refuse_at(op, WF_RESOURCE_EXHAUSTED, WF_WHY_TOO_MANY, "service", WF_ROUTES_MAX,
+                     "%s has %d routes, as many as a service can: let a label name the service",
+                     r->service, WF_ROUTES_MAX);
+}
+
+static void changed(struct wf_op *op, const void *before, const void *after)
+{
+    const Wf__Route *old = before, *r = after;
+
+    op->s->may_have.routes = true;
+    if (old)
+        wf_db_run(&op->s->db, "DELETE FROM routes WHERE service = ? AND name = ?", "ss",
+                  old->service, old->name);
+    if (r)
+        wf_db_run(&op->s->db, "INSERT INTO routes VALUES(?, ?, ?)", "sis", r->service,
+                  (int64_t)r->position, r->name);
+}
+
+const struct wf_kind wf_kind_route = {
+    .service = &wf__route_service__descriptor,
+    .type = &wf__route__descriptor,
+    .names = {{.field = "manager"},
+              {.field = "service", .kind = &wf_kind_service},
+              {.field = "to_service", .kind = &wf_kind_service}},
+    .check = check,
+    .changed = changed,
+};
+
+int64_t wf_route_steps(const Wf__Signal *s)
+{
+    bool large = s->n_labels > WF_LABELS_V2_MAX;
+
+    for (size_t i = 0; !large && i < s->n_labels; i++)
+        large = s->labels[i]->n_more_values > 0 || strlen(s->labels[i]->value) > WF_LABEL_VALUE_MAX;
+    return large ? WF_SILENCE_STEPS : WF_ROUTE_STEPS;
+}
+
+bool wf_route_can_page(const struct wf_case *c, const Wf__Service *service)
+{
+    return !service->shadow && wf_policy_of(c->db, c->arena, service)->n_steps > 0;
+}
+
+// Returns the route's service, or NULL. Of a label's values, the first that names a service counts.
+static const Wf__Service *target_of(struct wf_case *c, const Wf__Route *r)
+{
+    const Wf__Label *l = *r->to_label ? wf_label_find(c->signal, r->to_label) : NULL;
+    const char *name = *r->to_label ? wf_label_of("", c->signal, r->to_label) : r->to_service;
+    const void *to = wf_thing_find(c->db, c->arena, &wf_kind_service, name);
+
+    for (size_t i = 0; !to && l && i < l->n_more_values && (c->steps -= WF_ROW_STEPS) >= 0; i++)
+        to = wf_thing_find(c->db, c->arena, &wf_kind_service, l->more_values[i]);
+    return to;
+}
+
+const Wf__Route *wf_route_find(struct wf_case *c)
+{
+    const char *from = c->service->name;
+    const Wf__Route *r, *fallback = NULL;
+    const Wf__Service *fallback_to = NULL;
+    bool doubt = false;
+    sqlite3_stmt *q =
+        wf_db_query(c->db,
+                    "SELECT doc FROM routes r CROSS JOIN things t ON kind = ? AND t.name = r.name"
+                    " WHERE service = ? ORDER BY position, r.name",
+                    "is", (int64_t)WF__CONFIG_CHANGED__THING_ROUTE, from);
+
+    while ((r = wf_case_next(c, &wf__route__descriptor, q))) {
+        enum wf_match match = wf_matchers_test(r->matchers, r->n_matchers, from, c->signal,
+                                               WF_ANY_RECIPIENT, &c->steps);
+        if (match == WF_MATCH_NO)
+            continue;
+        const Wf__Service *to = target_of(c, r);
+        doubt =
+            doubt || match == WF_MATCH_UNKNOWN || (!to && wf_label_is_cut(c->signal, r->to_label));
+        if (!to || (doubt && !wf_route_can_page(c, to)))
+            continue;
+        if (match == WF_MATCH_YES) {
+            c->service = to;
+            wf_db_done(q);
+            return r;
+        }
+        if (!fallback) {
+            fallback = r;
+            fallback_to = to;
+        }
+    }
+    if (!fallback || c->steps < 0 || wf_route_can_page(c, c->service))
+        return NULL;
+    c->service = fallback_to;
+    return fallback;
+}
+
+#define KEYED_ALERTS                                                                               \
+    "SELECT alert FROM routed WHERE service = ?1 AND key = ?2"                                     \
+    " UNION ALL SELECT id FROM open_alerts WHERE owner = ?1 AND key = ?2"                          \
+    " UNION ALL SELECT alert FROM routed WHERE service = ?1 || '/' || ?2"
+
+int64_t wf_route_open(struct wf_db *db, const char *service, const char *key)
+{
+    return *key ? wf_db_int(db, 0, KEYED_ALERTS, "ss", service, key) : 0;
+}
+
+void wf_route_open_all(struct wf_db *db, const char *service, const char *key,
+                       struct wf_keyed_alerts *out)
+{
+    out->n = *key ? wf_rows_numbers(db, wf_db_query(db, KEYED_ALERTS, "ss", service, key),
+                                    out->number, sizeof out->number / sizeof *out->number)
+                  : 0;
+}
+
+void wf_route_alerts(struct wf_op *op, const char *service, const char *key,
+                     struct wf_keyed_alerts *out)
+{
+    if (op->s->may_have.routes && wf_has_schema(op, WF_SCHEMA_3)) {
+        wf_route_open_all(&op->s->db, service, key, out);
+        return;
+    }
+    out->number[0] = wf_route_alert(op, service, key);
+    out->n = out->number[0] != 0;
+}
+
+int64_t wf_route_alert(struct wf_op *op, const char *service, const char *key)
+{
+    return (op->s->may_have.routes ? wf_route_open : wf_alert_open)(&op->s->db, service, key);
+}
+
+static int64_t room_of(struct wf_db *db, const Wf__Service *service)
+{
+    return WF_ALERTS_OPEN_MAX - wf_mark(db, WF_MARK_OPEN, service->name, "");
+}
+
+bool wf_route_spares(struct wf_op *op, const Wf__Service *service, const Wf__Signal *s, bool anew,
+                     size_t ahead)
+{
+    struct wf_db *db = &op->s->db;
+
+    if (!op->s->may_have.routes || room_of(db, service) >= WF_INTAKE_MAX)
+        return false;
+    if (!anew && wf_route_open(db, service->name, s->key) != 0)
+        return true;
+    struct wf_arena_mark mark = wf_arena_here(op->arena);
+    const Wf__Signal *fit = wf_alert_fit(op, s);
+    int64_t steps = wf_route_steps(fit);
+    struct wf_case c = {db, op->arena, service, fit, op->time, steps};
+    bool leaves = wf_route_find(&c) && strcmp(c.service->name, service->name) != 0 &&
+                  room_of(db, c.service) > (int64_t)ahead;
+    wf_holds_count(op, steps - c.steps);
+    wf_arena_back(op->arena, mark);
+    return leaves;
+}
+
+// True if the routes have chosen another service for an open alert, and that one can page.
+static bool takes_over(const struct wf_case *c, const Wf__Alert *m)
+{
+    return c->steps >= 0 && strcmp(c->service->name, m->service) != 0 &&
+           (m->shadow || !c->service->shadow) &&
+           wf_policy_of(c->db, c->arena, c->service)->n_steps > 0;
+}
+
+// Asks the table, because may_have.routes differs between nodes once the last route is deleted.
+static bool needs_fan_out(const struct wf_case *c, const Wf__Alert *open)
+{
+    return wf_fans_out(c->signal, open) &&
+           ((open && strcmp(open->service, c->service->name) != 0) ||
+            wf_db_int(c->db, 0, "SELECT 1 FROM routes WHERE service = ?", "s", c->service->name));
+}
+
+Wf__Alert *wf_route_signal(struct wf_op *op, const Wf__Actor *by, const Wf__Service *service,
+                           const Wf__Signal *s)
+{
+    struct wf_db *db = &op->s->db;
+    struct wf_alert a;
+
+    if (!op->s->may_have.routes)
+        return wf_alert_signal(op, by, service, s);
+    Wf__Signal *fit = wf_alert_fit(op, s);
+    int64_t steps = wf_route_steps(fit);
+    struct wf_case c = {db, op->arena, service, fit, op->time, steps};
+    struct wf_keyed_alerts keyed;
+    wf_route_open_all(db, service->name, s->key, &keyed);
+    bool open = keyed.n > 0 && wf_alert_load(op, keyed.number[0], &a) && a.service;
+    if (wf_has_schema(op, WF_SCHEMA_3) && (keyed.n > 1 || needs_fan_out(&c, open ? a.m : NULL))) {
+        fit->summary = *s->summary ? fit->summary : ""; // a missing summary is no update
+        return wf_fan_out(op, by, &c, &keyed);
+    }
+    if (open && !a.m->doubted && c.signal->severity >= a.m->signal->severity &&
+        (s->ticket || !a.m->signal->ticket))
+        return wf_alert_signal_to(op, by, a.service, s, a.number);
+    const Wf__Route *r = wf_route_find(&c);
+    bool leaves = r && strcmp(c.service->name, service->name) != 0;
+    bool full = (leaves || open) && room_of(db, c.service) <= 0;
+    wf_holds_count(op, steps - c.steps);
+    if (open && (full || !takes_over(&c, a.m)))
+        return wf_alert_signal_to(op, by, a.service, s, a.number);
+    const Wf__Alert *old = open ? a.m : NULL;
+    if (old)
+        wf_alert_end(op, &a, &wf_the_pager,
+                     wf_arena_printf(op->arena, "it %s, and goes to %s",
+                                     a.m->doubted ? "has fired anew" : "is worse now",
+                                     c.service->name));
+    a.m = wf_alert_signal_to(op, by, full ? service : c.service, s, 0);
+    a.number = wf_alert_number(a.m->id);
+    if (old)
+        wf_decoy_took_over(op, a.number, old);
+    if (full || c.steps < 0) {
+        wf_alert_note(op, &a, WF__PAGER_ACTION__UNMATCHED,
+                      full
+                          ? wf_arena_printf(op->arena, "is not routed: %s has too many open alerts",
+                                            c.service->name)
+                          : "is not routed: the routes take too long to match");
+    } else if (leaves) {
+        wf_alert_note(
+            op, &a, WF__PAGER_ACTION__ROUTED,
+            wf_arena_printf(op->arena, "came from %s by the route %s", service->name, r->name));
+        wf_db_run(db, "UPDATE open_alerts SET key = '' WHERE id = ?", "i", a.number);
+        if (s->key[0] != '\0')
+            wf_db_run(db, "REPLACE INTO routed VALUES(?, ?, ?)", "ssi", service->name, s->key,
+                      a.number);
+    }
+    return a.m;
+}

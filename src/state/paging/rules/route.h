@@ -1,0 +1,45 @@
+// SPDX-License-Identifier: Apache-2.0
+// Routes: a kind of thing (state/core/things.h), and where they take a new alert. While a routed alert is
+// open, its key at the first service leads to it, whatever becomes of the route. Only a worse
+// severity is routed again. At the target the same key is another alert: else the first service
+// could acknowledge and resolve the target's own.
+#ifndef WF_STATE_ROUTE_H
+#define WF_STATE_ROUTE_H
+
+#include "state/paging/rules/holds.h"
+
+// Returns the steps that matching routes may take. A large signal gets more.
+int64_t wf_route_steps(const Wf__Signal *s);
+// True if the service has a policy with steps, and is not in shadow mode.
+bool wf_route_can_page(const struct wf_case *c, const Wf__Service *service);
+
+// Returns the first route that matches, and makes c->service its target. NULL: none does.
+// A route that depends on something that was cut is the last resort of a service that cannot page.
+const Wf__Route *wf_route_find(struct wf_case *c);
+
+// Like wf_alert_open(), also for an alert that was routed away from the service. The second one is
+// for a command.
+int64_t wf_route_open(struct wf_db *db, const char *service, const char *key);
+int64_t wf_route_alert(struct wf_op *op, const char *service, const char *key);
+
+// The open alerts with one key: several if the alert has several recipients (state/paging/alerts/fan_out.h).
+// The functions above return the first.
+struct wf_keyed_alerts {
+    size_t n;
+    int64_t number[WF_RECIPIENTS_MAX + 1];
+};
+void wf_route_open_all(struct wf_db *db, const char *service, const char *key,
+                       struct wf_keyed_alerts *out);
+void wf_route_alerts(struct wf_op *op, const char *service, const char *key,
+                     struct wf_keyed_alerts *out);
+
+// True if the service is nearly full, and a signal needs no room there since it goes to another one.
+// anew: its open alert, if any, is resolved before. ahead: signals of the command that come before it.
+bool wf_route_spares(struct wf_op *op, const Wf__Service *service, const Wf__Signal *s, bool anew,
+                     size_t ahead);
+
+// Like wf_alert_signal(), by way of the service's routes.
+Wf__Alert *wf_route_signal(struct wf_op *op, const Wf__Actor *by, const Wf__Service *service,
+                           const Wf__Signal *s);
+
+#endif

@@ -1,0 +1,137 @@
+// SPDX-License-Identifier: Apache-2.0
+#include "state/paging/rules/service.h"
+
+#include <string.h>
+
+#include "pager/hours.h"
+#include "proto/time.h"
+#include "state/auth/grants.h"
+#include "state/core/due.h"
+#include "state/core/refuse.h"
+#include "state/core/rows.h"
+#include "state/core/things.h"
+#include "state/paging/alerts/alerts.h"
+#include "state/paging/alerts/owners.h"
+#include "state/paging/rules/clocks.h"
+#include "state/paging/rules/leaders.h"
+#include "state/paging/rules/lifecycle.h"
+
+enum { ACK_S = 1800, IDLE_MIN_S = 60, IDLE_MAX_S = 365 * 86400 };
+
+static void check(struct wf_op *op, ProtobufCMessage *thing)
+{
+    const Wf__Service *s = (Wf__Service *)thing;
+    int64_t ms;
+
+    // It takes the cluster's own pages from the admins.
+    if (s->revision == 0 && strcmp(s->name, WF_OWNERS_SERVICE) == 0 && wf_fits(op) &&
+        !wf_need_role(op, WF__ROLE__ADMIN))
+        return;
+    wf_need_url(op, "runbook_url", s->runbook_url, 0);
+    wf_need_duration(op, "ack_timeout", s->ack_timeout, ACK_S, 1, WF_ACK_MAX_S, &ms);
+    wf_need_duration(op, "idle_timeout", s->idle_timeout, IDLE_MIN_S, IDLE_MIN_S, IDLE_MAX_S, &ms);
+    wf_need_hours(op, "support_hours", s->support_hours, s->n_support_hours, s->time_zone);
+    wf_leaders_check(op, s);
+    if (s->maintenance_starts_at &&
+        wf_timestamp_ms(s->maintenance_ends_at) <= wf_timestamp_ms(s->maintenance_starts_at))
+        wf_refuse_field(op, WF_WHY_OUT_OF_RANGE, "maintenance_ends_at", 0,
+                        "maintenance needs an end that is after its beginning");
+    wf_lifecycle_check(op, s);
+}
+
+static bool may_go(struct wf_op *op, const char *name)
+{
+    return wf_mark(&op->s->db, WF_MARK_OPEN, name, "") == 0 ||
+           wf_refuse(op, WF_FAILED_PRECONDITION, WF_WHY_STILL_USED,
+                     "service %s has open alerts: resolve them first (watchfire alert list "
+                     "--service %s)",
+                     name, name);
+}
+
+static void change_rules(struct wf_op *op, const Wf__Service *old, const Wf__Service *s)
+{
+    if (!s) {
+        wf_db_run(&op->s->db, "DELETE FROM routed WHERE service = ?", "s", old->name);
+        return;
+    }
+    wf_clock_keep(op, s->time_zone);
+    if (old && wf_depends_on_more(old, s)) // alerts further up may wait for what it needed
+        wf_holds_look(op, "");
+    for (size_t i = 0; i < s->n_depends_on; i++) { // their open alerts may lead now
+        op->s->may_have.leaders = true;
+        wf_alerts_look(op, s->depends_on[i]);
+    }
+}
+
+static void changed(struct wf_op *op, const void *before, const void *after)
+{
+    const Wf__Service *old = before, *s = after;
+    wf_unix_ms resumes = s ? wf_timestamp_ms(s->maintenance_ends_at) : 0;
+
+    if (resumes > op->time || (old && old->maintenance_ends_at))
+        wf_due_set(op, WF_DUE_RESUME, (s ? s : old)->name, resumes > op->time ? resumes : 0);
+    change_rules(op, old, after);
+    wf_lifecycle_changed(op, old, after);
+    if (!after) {
+        sqlite3_stmt *q = wf_db_query(
+            &op->s->db, "SELECT 'key-' || id FROM routing_keys WHERE service = ?", "s", old->name);
+        while (wf_db_next(&op->s->db, q))
+            wf_grant_forget(op, WF_GRANT_KEY, wf_db_text(q, 0));
+        wf_db_run(&op->s->db, "DELETE FROM routing_keys WHERE service = ?", "s", old->name);
+        op->s->access++; // fronts remember good keys
+    } else if (old) {
+        wf_alerts_look(op, old->name);
+    }
+}
+
+const struct wf_kind wf_kind_service = {
+    .service = &wf__service_service__descriptor,
+    .type = &wf__service__descriptor,
+    .names = {{.field = "manager"},
+              {.field = "checks.owner"},
+              {.field = "depends_on", .kind = &wf_kind_service},
+              {.field = "team", .kind = &wf_kind_team},
+              {.field = "policy", .kind = &wf_kind_policy}},
+    .check = check,
+    .may_go = may_go,
+    .changed = changed,
+};
+
+wf_unix_ms wf_service_pages_from(const Wf__Service *s, wf_unix_ms at)
+{
+    wf_unix_ms ends = wf_timestamp_ms(s->maintenance_ends_at);
+
+    return wf_timestamp_ms(s->maintenance_starts_at) <= at && at < ends ? ends : at;
+}
+
+Wf__Urgency wf_service_urgency(struct wf_db *db, struct wf_arena *a, const Wf__Service *s,
+                               const Wf__Signal *signal, wf_unix_ms at, wf_unix_ms *rises)
+{
+    struct wf_zone zone;
+    wf_unix_ms until;
+
+    *rises = INT64_MAX;
+    if (signal->ticket || (s->urgent_from && signal->severity > s->urgent_from))
+        return WF__URGENCY__LOW;
+    if (s->n_support_hours == 0 || signal->severity <= s->always_urgent_from ||
+        !wf_clock_find(db, a, s->time_zone, &zone) ||
+        wf_hours_within(s->support_hours, s->n_support_hours, &zone, at, &until))
+        return WF__URGENCY__HIGH;
+    *rises = until;
+    return WF__URGENCY__LOW;
+}
+
+const char *wf_service_why_low(struct wf_arena *a, wf_unix_ms rises)
+{
+    char text[WF_RFC3339_SIZE];
+
+    if (rises == INT64_MAX)
+        return "has low urgency by its severity";
+    return wf_arena_printf(a, "has low urgency until the support hours begin at %s",
+                           wf_rfc3339(rises, text));
+}
+
+int64_t wf_service_ack_ms(const Wf__Service *s)
+{
+    return s->ack_timeout ? wf_duration_ms(s->ack_timeout) : ACK_S * 1000;
+}

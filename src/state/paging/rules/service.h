@@ -1,0 +1,22 @@
+// SPDX-License-Identifier: Apache-2.0
+// Services: a kind of thing (state/core/things.h), and what their settings mean for an alert.
+#ifndef WF_STATE_SERVICE_H
+#define WF_STATE_SERVICE_H
+
+#include "state/core/machine.h"
+
+enum { WF_ACK_MAX_S = 7 * 86400 };
+
+// Returns when an alert that comes at that time begins to page: then, or after the maintenance.
+wf_unix_ms wf_service_pages_from(const Wf__Service *s, wf_unix_ms at);
+
+// Returns an alert's urgency at that time. *rises is when the support hours make it urgent, or
+// INT64_MAX. wf_service_why_low() has the words: "has low urgency ...".
+Wf__Urgency wf_service_urgency(struct wf_db *db, struct wf_arena *a, const Wf__Service *s,
+                               const Wf__Signal *signal, wf_unix_ms at, wf_unix_ms *rises);
+const char *wf_service_why_low(struct wf_arena *a, wf_unix_ms rises);
+
+// Returns how long an acknowledgement holds.
+int64_t wf_service_ack_ms(const Wf__Service *s);
+
+#endif

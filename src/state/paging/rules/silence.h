@@ -1,0 +1,23 @@
+// SPDX-License-Identifier: Apache-2.0
+// Silences: a kind of thing (state/core/things.h), and which of them holds an alert back.
+#ifndef WF_STATE_SILENCE_H
+#define WF_STATE_SILENCE_H
+
+#include "state/paging/rules/holds.h"
+
+// From schema 3 on, rewrites the matchers that are not among the stored ones, or refuses them.
+void wf_take_matchers(struct wf_op *op, const char ***matchers, size_t *n,
+                      const char *const *stored, size_t n_stored);
+// Checks the field "matchers" of a silence or a route.
+bool wf_need_matchers(struct wf_op *op, const char **matchers, size_t n);
+
+// Returns the hold of the first silence that matches and is newer than that event, or NULL.
+Wf__Hold *wf_silence_hold(struct wf_case *c, uint64_t after_seq);
+
+// True if a silence suppresses the alert, but none would suppress this repeat of it. The repeat's
+// labels then replace the alert's, so that deduplication does not hide it.
+bool wf_silence_misses(struct wf_op *op, const struct wf_alert *a, const Wf__Signal *repeat);
+
+void wf_silence_fall_due(struct wf_op *op, const char *name);
+
+#endif

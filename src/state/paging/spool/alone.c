@@ -1,0 +1,195 @@
+// SPDX-License-Identifier: Apache-2.0
+#include "state/paging/spool/alone.h"
+
+#include <string.h>
+
+#include "pager/signal.h"
+#include "pager/throttle.h"
+#include "state/core/due.h"
+#include "state/core/reader.h"
+#include "state/core/rows.h"
+#include "state/paging/delivery/outbox.h"
+#include "state/paging/spool/spooled.h"
+
+// --- the copy -----------------------------------------------------------------------------------
+
+Wf__SpooledPage *wf_state_changed_page(struct wf_state *copy, struct wf_arena *a)
+{
+    struct wf_db *db = &copy->db;
+    int64_t page =
+        wf_db_int(db, 0, "SELECT min(n) FROM marks WHERE kind = ?", "i", (int64_t)WF_MARK_CHANGED);
+    Wf__Page *p = wf_outbox_read(db, a, page);
+
+    if (!p)
+        return NULL;
+    wf_marks_drop(db, WF_MARK_CHANGED, p->key);
+    Wf__SpooledPage *s = WF_NEW(a, Wf__SpooledPage, wf__spooled_page__init);
+    size_t most = p->alerts < WF_BUNDLE_MAX ? p->alerts : WF_BUNDLE_MAX;
+    s->page = p;
+    for (size_t i = 0; i < p->n_attempts; i++) // the copy's own entries mean nothing to others
+        if (p->attempts[i]->index > copy->alone->known)
+            p->attempts[i]->index = copy->alone->known;
+    s->made_ms = wf_outbox_answerable(db, p) - WF_ANSWER_MS;
+    s->since_ms = wf_db_int(db, 0, "SELECT since FROM told WHERE alert = ? AND page = ?", "ii",
+                            (int64_t)p->alert, page);
+    s->subject =
+        wf_rows_text(db, a, wf_db_query(db, "SELECT subject FROM pages WHERE id = ?", "i", page));
+    s->alerts = wf_arena_calloc(a, most + 1, sizeof *s->alerts);
+    s->n_alerts = wf_rows_numbers(
+        db,
+        wf_db_query(db, "SELECT alert FROM told WHERE page = ? AND (alert <= ? OR alert >= ?)",
+                    "iii", page, copy->alone->last_alert, WF_PROVISIONAL),
+        (int64_t *)s->alerts, most);
+    return db->broken ? NULL : s;
+}
+
+// --- the real state -----------------------------------------------------------------------------
+
+int wf_state_pulse(struct wf_state_reader *r, const char *node, struct wf_pulse *out,
+                   struct wf_err *err)
+{
+    sqlite3_stmt *q = wf_db_query(
+        r->db,
+        "SELECT applied, time, (SELECT count(*) FROM members WHERE role), (SELECT count(*)"
+        " FROM members WHERE role AND name <= (SELECT name FROM members WHERE name = ? AND role)),"
+        " coalesce(at, ?), d.name, incarnation, (SELECT max(n) FROM marks WHERE kind = ?)"
+        " FROM meta LEFT JOIN (SELECT at,"
+        " at || kind || id AS name FROM " WF_DUE_FIRST ") d",
+        "sii", node, INT64_MAX, (int64_t)WF_MARK_OUSTED);
+
+    while (wf_db_next(r->db, q)) {
+        *out = (struct wf_pulse){.applied = (uint64_t)sqlite3_column_int64(q, 0),
+                                 .incarnation = (uint64_t)sqlite3_column_int64(q, 6),
+                                 .ousted = (uint64_t)sqlite3_column_int64(q, 7),
+                                 .time = sqlite3_column_int64(q, 1),
+                                 .n = (unsigned)sqlite3_column_int(q, 2),
+                                 .rank = (unsigned)sqlite3_column_int(q, 3),
+                                 .due = sqlite3_column_int64(q, 4)};
+        for (const char *p = wf_db_text(q, 5); *p; p++)
+            out->row = out->row * 131 + (uint8_t)*p;
+    }
+    return wf_reader_finish(r, WF_OK, err);
+}
+
+size_t wf_state_others(struct wf_state_reader *r, const char *node, const char *out[WF_MEMBERS_MAX])
+{
+    sqlite3_stmt *q = wf_db_query(
+        r->db, "SELECT address FROM members WHERE role AND name <> ? ORDER BY name", "s", node);
+    size_t n = 0;
+
+    wf_arena_reset(&r->arena);
+    while (n < WF_MEMBERS_MAX && wf_db_next(r->db, q))
+        out[n++] = wf_arena_text(&r->arena, wf_db_text(q, 0));
+    wf_db_done(q);
+    (void)wf_reader_finish(r, WF_OK, NULL);
+    return n;
+}
+
+bool wf_state_has_item(struct wf_state_reader *r, uint64_t id, wf_unix_ms at)
+{
+    bool has =
+        wf_db_int(r->db, 0, "SELECT 1 FROM spooled WHERE id = ? AND at = ?", "ii", (int64_t)id, at);
+
+    return wf_reader_finish(r, WF_OK, NULL) == WF_OK && has;
+}
+
+// --- for the rules ------------------------------------------------------------------------------
+
+bool wf_alone_doubts_time(const struct wf_op *op)
+{
+    return op->s->alone && op->s->alone->time_in_doubt;
+}
+
+bool wf_alone_settles(int due_kind)
+{
+    switch (due_kind) {
+    case WF_DUE_ANSWER:
+    case WF_DUE_ALERTS:
+    case WF_DUE_ALERT:
+    case WF_DUE_PAGE:
+    case WF_DUE_SILENCE:
+    case WF_DUE_FOLLOWERS:
+    case WF_DUE_QUIET:
+    case WF_DUE_WIDE:
+    case WF_DUE_FULL:
+    case WF_DUE_SPENT:
+    case WF_DUE_MERGED:
+    case WF_DUE_UNREACHED:
+    case WF_DUE_DESERTED:
+    case WF_DUE_CONTACT:
+        return true;
+    default:
+        return false;
+    }
+}
+
+// An alert that no item names is paged, and is not merged.
+int64_t wf_alone_alert_number(struct wf_op *op)
+{
+    struct wf_db *db = &op->s->db;
+    int64_t id = op->spooled ? (int64_t)op->spooled->id : 0;
+
+    if (id != 0 && !wf_db_int(db, 0, "SELECT 1 FROM alerts WHERE id = ?", "i", id))
+        return id;
+    return wf_db_int(db, 0, "SELECT max(id) FROM alerts WHERE id < ?", "i", WF_PROVISIONAL) + 1;
+}
+
+uint64_t wf_alone_page_alias(struct wf_op *op, const Wf__Page *p)
+{
+    wf_db_run(&op->s->db, "REPLACE INTO spooled VALUES(?, ?, 0, ?)", "iii",
+              (int64_t)op->s->alone->next, op->time, (int64_t)p->number);
+    return op->s->alone->next++;
+}
+
+static bool is_own(const struct wf_op *op, const Wf__Page *p)
+{
+    return p->alias != 0 && p->n_attempts > 0 &&
+           strcmp(p->attempts[0]->node, op->s->alone->node) == 0;
+}
+
+bool wf_alone_owns(struct wf_op *op, const Wf__Page *told)
+{
+    const Wf__Page *known = wf_outbox_read(&op->s->db, op->arena, (int64_t)told->alias);
+
+    bool named = false;
+
+    for (size_t i = 0; i < told->n_attempts; i++) // as it would be stored
+        named |= strcmp(wf_signal_line(op->arena, told->attempts[i]->node, WF_NODE_NAME_MAX),
+                        op->s->alone->node) == 0;
+    return named || (known && is_own(op, known));
+}
+
+// What another node's item has changed must not become this node's word.
+void wf_alone_page_changed(struct wf_op *op, const Wf__Page *p)
+{
+    if (is_own(op, p) && !(op->spooled && (op->spooled->page || !wf_spooled_is_own(op->spooled))))
+        wf_mark_set(&op->s->db, WF_MARK_CHANGED, p->key, "", (int64_t)p->number);
+}
+
+wf_unix_ms wf_alone_turn(struct wf_op *op, int64_t contact, wf_unix_ms allowed)
+{
+    const struct wf_alone *alone = op->s->alone;
+    struct wf_db *db = &op->s->db;
+    const Wf__Page *last = wf_outbox_read(
+        db, op->arena,
+        wf_db_int(db, 0, "SELECT max(id) FROM pages WHERE contact = ? AND kind = 1", "i", contact));
+    // The node that has paged the contact last goes first when its limits allow the next page.
+    wf_unix_ms wanted = wf_db_int(
+        db, 0, "SELECT max(min(meant_at), ?, ?) FROM waiting WHERE contact = ? AND kind = 1", "iii",
+        alone->news > alone->from ? alone->news : alone->from,
+        last && is_own(op, last) ? 0 : allowed, contact);
+    wf_unix_ms busy = wf_db_int(
+        db, 0, "SELECT made_at FROM pages WHERE kind = 1 ORDER BY id DESC LIMIT 1 OFFSET ?", "i",
+        (int64_t)WF_GASP_PAGES_MINUTE - 1);
+
+    return busy >= alone->from && busy + 60000 > op->time ? busy + 60000
+                                                          : wanted + alone->stagger_ms;
+}
+
+bool wf_alone_is_far(const struct wf_op *op, const Wf__Provider *p)
+{
+    for (size_t i = 0; i < p->n_regions; i++)
+        if (strcmp(p->regions[i], op->s->alone->region) == 0)
+            return false;
+    return p->n_regions > 0;
+}

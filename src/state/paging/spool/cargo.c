@@ -1,0 +1,207 @@
+// SPDX-License-Identifier: Apache-2.0
+#include "state/paging/spool/cargo.h"
+
+#include <stdlib.h>
+#include <string.h>
+
+#include "base/telemetry/log.h"
+#include "state/core/due.h"
+#include "state/core/rows.h"
+
+// --- what is left out ---------------------------------------------------------------------------
+
+struct piece {
+    int64_t id;
+    uint64_t order; // a hash of its owner; later the bytes of it and its owner's newer ones
+    uint64_t bytes;
+};
+
+static int by_id(const void *a, const void *b)
+{
+    const struct piece *x = a, *y = b;
+
+    return (x->id < y->id) - (x->id > y->id);
+}
+
+static int by_order(const void *a, const void *b)
+{
+    const struct piece *x = a, *y = b;
+
+    return x->order == y->order ? by_id(a, b) : x->order < y->order ? -1 : 1;
+}
+
+// Lists the pieces that do not fit in room, newest first. The query gives id, owner and bytes.
+static void choose(struct wf_db *db, const char *sql, uint64_t room, struct wf_buf *out)
+{
+    sqlite3_stmt *q = wf_db_query(db, sql, "");
+    uint64_t total = 0, owner = 0, own = 0;
+    uint8_t hash[WF_HASH_SIZE];
+
+    while (wf_db_next(db, q)) {
+        struct piece p = {.id = sqlite3_column_int64(q, 0),
+                          .bytes = (uint64_t)sqlite3_column_int64(q, 2)};
+        wf_hash_pair(wf_db_text(q, 1), strlen(wf_db_text(q, 1)), "", 0, hash);
+        memcpy(&p.order, hash, sizeof p.order);
+        wf_buf_append(out, &p, sizeof p);
+        total += p.bytes;
+    }
+    if (total <= room || out->failed) {
+        out->len = 0;
+        return;
+    }
+    struct piece *all = (void *)out->data;
+    size_t n = out->len / sizeof *all, taken = 0;
+    qsort(all, n, sizeof *all, by_order);
+    for (size_t i = 0; i < n; i++) {
+        own = all[i].bytes + (all[i].order == owner ? own : 0);
+        owner = all[i].order;
+        all[i].order = own;
+    }
+    qsort(all, n, sizeof *all, by_order);
+    while (all[taken].bytes <= room)
+        room -= all[taken++].bytes;
+    qsort(all + taken, n - taken, sizeof *all, by_id);
+    wf_buf_consume(out, taken * sizeof *all);
+}
+
+// fits(list, id) in a statement: the list lacks that id.
+static void fits(sqlite3_context *c, int n, sqlite3_value **args)
+{
+    const struct wf_buf *left = sqlite3_value_pointer(args[0], "pieces");
+    const struct piece p = {.id = sqlite3_value_int64(args[1])};
+
+    (void)n;
+    sqlite3_result_int(c, !left || left->len == 0 ||
+                              !bsearch(&p, left->data, left->len / sizeof p, sizeof p, by_id));
+}
+
+// --- the tables ---------------------------------------------------------------------------------
+
+#define INCIDENTS                                                                                  \
+    "SELECT id FROM incidents WHERE state <> 4 UNION SELECT id FROM incidents"                     \
+    " WHERE id > (SELECT max(id) FROM incidents) - 100"
+#define OPEN          "SELECT id FROM open_alerts WHERE fits(?1, id)"
+#define NEWEST(table) "SELECT id FROM " table " WHERE id > (SELECT max(id) FROM " table ") - 2000"
+
+_Static_assert(WF_DUE_ALERT == 9 && WF_DUE_LEASE == 21 && WF_DUE_ROLES == 1 && WF_DUE_ACCESS == 2 &&
+                   WF_DUE_SUMMONS == 30 && WF_DUE_REMINDER == 31 && WF_DUE_PROMPT == 80 &&
+                   WF_DUE_OWED == 81 && WF_DUE_ACTION == 82 && WF_DUE_CUE == 83 &&
+                   WF_MARK_LEASE == 21 && WF_MARK_ALERTS == 31 && WF_MARK_CALLS == 32 &&
+                   WF_MARK_SUMMONS == 33 && WF_MARK_REVIEW == 78 && WF_MARK_PROMPT == 80,
+               "the statements say so");
+
+// Tables that grow with the cluster's age, and which of their rows are copied. Others are whole.
+// ?1 lists the alerts that are left out, and ?2 the incidents.
+static const struct {
+    const char *table, *rows;
+} parts[] = {
+    {"alerts", "id IN (" OPEN
+               " UNION " NEWEST("alerts") " AND fits(?1, id) UNION SELECT max(id) FROM alerts)"},
+    {"open_alerts", "fits(?1, id)"},
+    {"chat_cards", "fits(?1, alert)"},
+    {"followers", "fits(?1, alert)"},
+    {"leaders", "fits(?1, alert)"},
+    {"paged", "fits(?1, alert)"},
+    {"quiet", "fits(?1, alert)"},
+    {"routed", "fits(?1, alert)"},
+    {"waiting", "fits(?1, alert)"},
+    {"due", "CASE WHEN kind IN (9, 21) THEN fits(?1, id) "
+            "ELSE kind NOT IN (1, 2, 30, 31, 80, 81, 82, 83) END"}, // of incidents
+    {"marks",
+     "CASE WHEN kind IN (31, 32, 33) THEN n IN (" OPEN ") WHEN kind = 21 THEN fits(?1, name)"
+     " ELSE kind NOT IN (78, 80) END"},
+    {"told", "alert IN (" OPEN ")"},
+    {"pages", "id IN (SELECT page FROM told WHERE alert IN (" OPEN ") UNION " NEWEST("pages") ")"},
+    {"early_answers", "id IN (" NEWEST("early_answers") ")"},
+    {"events", "seq = (SELECT max(seq) FROM events)"},
+    {"incidents", "id IN (" INCIDENTS ") AND fits(?2, id)"},
+    {"drills", "incident IN (" INCIDENTS ") AND fits(?2, incident)"},
+    // A command whose answer was lost with the quorum comes again. Each caller's newest of the last ten
+    // minutes are enough, and the few large answers would make the copy slow.
+    {"requests", "(caller, n) IN (SELECT c.id, r.n FROM request_callers c CROSS JOIN requests r"
+                 " ON r.caller = c.id AND r.n IN (SELECT n FROM requests WHERE caller = c.id"
+                 " ORDER BY n DESC LIMIT 1000)) AND at > (SELECT time FROM meta) - 600000"
+                 " AND bytes < 32768"},
+    {"actions", "0"},
+    {"audit", "0"},
+    {"bulletins", "0"},
+    {"chat_queue", "0"},
+    {"corrections", "0"},
+    {"cues", "0"},
+    {"lapsed", "0"},
+    {"ledger", "0"},
+    {"links", "0"},
+    {"plans", "0"},
+    {"postmortems", "0"},
+    {"sitreps", "0"},
+    {"staged", "0"},
+    {"status_posts", "0"},
+    {"stories", "0"},
+    {"story_groups", "0"},
+    {"subscribers", "0"},
+    {"tasks", "0"},
+    {"vendor_tickets", "0"},
+};
+
+static bool copy_table(sqlite3 *to, sqlite3 *from, struct wf_arena *a, const char *table,
+                       struct wf_buf *alerts, struct wf_buf *incidents)
+{
+    const char *rows = "1", *values = "?";
+    sqlite3_stmt *get = NULL, *put = NULL;
+
+    for (size_t i = 0; i < sizeof parts / sizeof *parts; i++)
+        if (strcmp(parts[i].table, table) == 0)
+            rows = parts[i].rows;
+    int rc = sqlite3_prepare_v2(from, wf_arena_printf(a, "SELECT * FROM %s WHERE %s", table, rows),
+                                -1, &get, NULL);
+    int n = sqlite3_column_count(get);
+    for (int i = 1; i <= sqlite3_bind_parameter_count(get); i++)
+        sqlite3_bind_pointer(get, i, i == 1 ? alerts : incidents, "pieces", NULL);
+    for (int i = 1; i < n; i++)
+        values = wf_arena_printf(a, "%s,?", values);
+    if (rc == SQLITE_OK)
+        rc = sqlite3_prepare_v2(to, wf_arena_printf(a, "REPLACE INTO %s VALUES(%s)", table, values),
+                                -1, &put, NULL);
+    while (rc == SQLITE_OK && (rc = sqlite3_step(get)) == SQLITE_ROW) {
+        for (int i = 0; i < n; i++)
+            sqlite3_bind_value(put, i + 1, sqlite3_column_value(get, i));
+        sqlite3_step(put);
+        rc = sqlite3_reset(put);
+    }
+    sqlite3_finalize(get);
+    sqlite3_finalize(put);
+    return rc == SQLITE_DONE;
+}
+
+int wf_cargo_copy(struct wf_db *to, struct wf_db *from, struct wf_arena *a, struct wf_err *err)
+{
+    WF_SCOPED_BUF(alerts, SIZE_MAX / 2);
+    WF_SCOPED_BUF(incidents, SIZE_MAX / 2);
+    int rc = WF_OK;
+
+    // A busy connection keeps the function that it has. Without one, no table is copied.
+    (void)sqlite3_create_function(from->conn, "fits", 2, SQLITE_UTF8, NULL, fits, NULL, NULL);
+    // An alert counts with its rows in other tables. The calls of all incidents have one share.
+    choose(
+        from,
+        "SELECT id, iif(o.owner GLOB '@INC-*', '@', o.owner), 256 + length(doc) + 2 * length(key)"
+        " + 100 * (SELECT count(*) FROM told WHERE alert = o.id)"
+        " + 100 * (SELECT count(*) FROM waiting WHERE alert = o.id)"
+        " FROM open_alerts o CROSS JOIN alerts USING(id)",
+        WF_COPY_ALERT_BYTES, &alerts);
+    choose(from,
+           "SELECT id, commander, 256 + length(i.doc) + coalesce(length(d.doc), 0) FROM incidents i"
+           " LEFT JOIN drills d ON incident = id WHERE id IN (" INCIDENTS ")",
+           WF_COPY_INCIDENT_BYTES, &incidents);
+    if (alerts.len > 0)
+        wf_log(
+            WF_LOG_WARN,
+            "too many alerts are open: without a quorum, the oldest of the fullest services wait",
+            "alerts", wf_log_u(alerts.len / sizeof(struct piece)), NULL);
+    sqlite3_stmt *q = wf_db_query(from, "SELECT name FROM sqlite_schema WHERE type = 'table'", "");
+    while (rc == WF_OK && wf_db_next(from, q))
+        if (!copy_table(to->conn, from->conn, a, wf_db_text(q, 0), &alerts, &incidents))
+            rc = wf_fail(err, WF_UNAVAILABLE, "the table %s cannot be copied", wf_db_text(q, 0));
+    wf_db_done(q);
+    return rc;
+}

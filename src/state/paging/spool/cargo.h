@@ -1,0 +1,17 @@
+// SPDX-License-Identifier: Apache-2.0
+// What a private copy (state/paging/spool/alone.h) takes from the state. It is in memory, so it takes only what paging
+// needs, and of that only so much:
+//
+// - Open alerts have WF_COPY_ALERT_BYTES, and incidents WF_COPY_INCIDENT_BYTES.
+// - If there is more, services get equal shares, and so do commanders. Who has more than a share loses the
+//   oldest. So nobody's pile takes another's place (decision 0148).
+#ifndef WF_STATE_CARGO_H
+#define WF_STATE_CARGO_H
+
+#include "proto/arena.h"
+#include "state/core/db.h"
+
+// Copies the rows. Requires that both have the same tables, and are in a transaction.
+int wf_cargo_copy(struct wf_db *to, struct wf_db *from, struct wf_arena *a, struct wf_err *err);
+
+#endif

@@ -1,0 +1,261 @@
+// SPDX-License-Identifier: Apache-2.0
+#include "state/paging/spool/covers.h"
+
+#include "pager/signal.h"
+#include "pager/throttle.h"
+#include "pager/way.h"
+#include "proto/time.h"
+#include "state/auth/grants.h"
+#include "state/core/due.h"
+#include "state/core/rows.h"
+#include "state/paging/alerts/escalation.h"
+#include "state/paging/delivery/contacts.h"
+#include "state/paging/delivery/outbox.h"
+#include "state/paging/delivery/waiting.h"
+#include "state/paging/spool/spooled.h"
+
+enum {
+    SOONEST_MS = WF_GASP_MS / 10, // no node pages by itself what is less late
+    STEPS_MAX = 8,                // that an alert takes at once to come to where a page was
+};
+
+// --- waiting for spools -------------------------------------------------------------------------
+
+// Pages wait from "began" to "ends". "doubt" is the last sign of a stall.
+static wf_unix_ms mark(struct wf_state *s, const char *name)
+{
+    wf_unix_ms at = wf_mark(&s->db, WF_MARK_STALL, name, "");
+
+    return at <= s->meta.time + WF_MERGE_WAIT_MS ? at : 0; // time may have been set back
+}
+
+void wf_covers_expect(struct wf_state *s)
+{
+    wf_unix_ms now = s->meta.time, began = mark(s, "began");
+
+    if (s->alone)
+        return;
+    if (now - mark(s, "ends") >= WF_MERGE_WAIT_MS) // what has waited before has left
+        wf_mark_set(&s->db, WF_MARK_STALL, "began", "", began = now);
+    if (now + WF_MERGE_WAIT_MS <= began + WF_MERGE_MS)
+        wf_mark_set(&s->db, WF_MARK_STALL, "ends", "", now + WF_MERGE_WAIT_MS);
+}
+
+void wf_covers_after_pause(struct wf_state *s, wf_unix_ms before)
+{
+    if (s->due > s->meta.time - SOONEST_MS)
+        return;
+    wf_mark_set(&s->db, WF_MARK_STALL, "doubt", "", s->meta.time);
+    // A quorum that has not outlived its last wait may not outlive this one.
+    if (mark(s, "ends") <= before || s->due > mark(s, "ends"))
+        wf_covers_expect(s);
+}
+
+void wf_covers_after_item(struct wf_op *op)
+{
+    if (wf_when(op) <= op->time - SOONEST_MS)
+        wf_mark_set(&op->s->db, WF_MARK_STALL, "doubt", "", op->time);
+}
+
+void wf_covers_before_finding(struct wf_op *op)
+{
+    wf_mark_set(&op->s->db, WF_MARK_STALL, "finding", "", op->time + 1);
+}
+
+wf_unix_ms wf_covers_wait(struct wf_op *op, int64_t contact)
+{
+    wf_unix_ms ends = mark(op->s, "ends");
+
+    if (ends <= op->time ||
+        wf_db_int(&op->s->db, 0,
+                  "SELECT 1 FROM waiting WHERE contact = ? AND kind = 1 AND since >= ?", "ii",
+                  contact, mark(op->s, "began")))
+        return 0;
+    return ends;
+}
+
+static bool wanted_before(struct wf_op *op, const Wf__Page *p, wf_unix_ms at)
+{
+    return at > op->time - WF_ANSWER_MS &&
+           wf_db_int(&op->s->db, 0, "SELECT 1 FROM told WHERE page = ? AND since < ?", "ii",
+                     (int64_t)p->number, at);
+}
+
+wf_unix_ms wf_covers_wait_again(struct wf_op *op, const Wf__Page *p)
+{
+    wf_unix_ms ends = p->n_attempts > 0 ? mark(op->s, "ends") : 0;
+
+    return ends > op->time && wanted_before(op, p, mark(op->s, "began")) ? ends : 0;
+}
+
+bool wf_covers_doubt(struct wf_op *op, const Wf__Page *p)
+{
+    if (!op->s->alone && wanted_before(op, p, mark(op->s, "finding")))
+        return true;
+    return op->s->alone ? p->kind != WF__PAGE_KIND__REPLY
+                        : wanted_before(op, p, mark(op->s, "doubt") + WF_MERGE_MS);
+}
+
+// --- covers -------------------------------------------------------------------------------------
+
+bool wf_covered(struct wf_op *op, int64_t alert, int64_t contact, wf_unix_ms meant)
+{
+    return meant < op->time &&
+           wf_db_int(&op->s->db, 0,
+                     "SELECT 1 FROM covers WHERE alert = ? AND contact = ? AND at BETWEEN ? AND ?",
+                     "iiii", alert, contact, meant, op->time);
+}
+
+static void cover(struct wf_op *op, const Wf__Page *p, int64_t alert, wf_unix_ms made)
+{
+    struct wf_db *db = &op->s->db;
+    int64_t contact = (int64_t)p->contact, page;
+
+    wf_db_run(db,
+              "DELETE FROM covers WHERE (alert, contact) IN (SELECT alert, contact FROM covers"
+              " WHERE at < ? ORDER BY at, alert, contact LIMIT 2)",
+              "i", (int64_t)(op->time - WF_SPOOL_KEPT_MS));
+    wf_db_run(db,
+              "INSERT INTO covers VALUES(?1, ?2, ?3) ON CONFLICT DO UPDATE SET at = max(at, ?3)",
+              "iii", alert, contact, made);
+    wf_db_run(db,
+              "DELETE FROM waiting INDEXED BY waiting_alert WHERE alert = ? AND contact = ?"
+              " AND kind = 1 AND since <= ?",
+              "iii", alert, contact, made);
+    while ((page = wf_db_int(db, 0,
+                             "SELECT page FROM told t CROSS JOIN outbox USING(page) WHERE alert = ?"
+                             " AND t.contact = ? AND since <= ? AND live AND awaits <> ?"
+                             " AND page <> ? ORDER BY page",
+                             "iiiii", alert, contact, made, (int64_t)WF_AWAITS_RECEIPT,
+                             (int64_t)p->number)) != 0) {
+        wf_db_run(db, "UPDATE told SET live = 0 WHERE alert = ? AND page = ?", "ii", alert, page);
+        wf_outbox_look(op, page);
+    }
+}
+
+// A provider that took the page may have failed to deliver it.
+static void uncover(struct wf_op *op, const Wf__Page *p, const Wf__Contact *c, int64_t alert,
+                    wf_unix_ms made)
+{
+    struct wf_db *db = &op->s->db;
+    struct wf_alert a;
+
+    wf_db_run(db, "DELETE FROM covers WHERE alert = ? AND contact = ? AND at = ?", "iii", alert,
+              (int64_t)p->contact, made);
+    if (sqlite3_changes(db->conn) > 0 && wf_alert_load(op, alert, &a) &&
+        wf_db_int(db, 0, "SELECT live FROM told WHERE alert = ? AND page = ?", "ii", alert,
+                  (int64_t)p->number))
+        wf_waiting_add(op, c, &a, p->text, made);
+}
+
+// --- pages --------------------------------------------------------------------------------------
+
+// A page has the kind 0 in its row until it has arrived, so that it holds no other one back.
+static Wf__Page *add_page(struct wf_op *op, const Wf__SpooledPage *s, const Wf__Contact *c,
+                          wf_unix_ms made)
+{
+    struct wf_db *db = &op->s->db;
+    const Wf__Page *told = s->page;
+    Wf__Page *p = wf_outbox_new(op, c, told->kind);
+
+    p->alias = told->alias;
+    p->key = wf_signal_line(op->arena, told->key, WF_NAME_MAX);
+    p->text = wf_signal_line(op->arena, told->text, WF_SUMMARY_MAX);
+    p->alert = (uint64_t)wf_spooled_alert(db, (int64_t)told->alert);
+    p->alerts = told->alerts;
+    p->services = told->services;
+    wf_db_run(db, "INSERT INTO pages VALUES(?, ?, 0, ?, ?, x'')", "iisi", (int64_t)p->number,
+              (int64_t)p->contact, wf_signal_line(op->arena, s->subject, WF_NAME_MAX), made);
+    wf_db_run(db, "REPLACE INTO spooled VALUES(?, ?, 0, ?)", "iii", (int64_t)p->alias, made,
+              (int64_t)p->number);
+    wf_outbox_store(op, p);
+    return p;
+}
+
+// Takes the steps that the alert had taken there, so that answers find it as they did.
+static void add_alert(struct wf_op *op, const Wf__Page *p, int64_t alert, wf_unix_ms made)
+{
+    struct wf_arena_mark here = wf_arena_here(op->arena);
+    struct wf_alert a;
+
+    if (!wf_alert_load(op, alert, &a))
+        return;
+    for (int i = 0; i < STEPS_MAX && op->s->people < WF_ENTRY_PEOPLE && a.m->escalates_at &&
+                    wf_timestamp_ms(a.m->escalates_at) <= made;
+         i++)
+        wf_alert_go_on(op, &a);
+    const Wf__PagedPerson *person = wf_alert_person(a.m, p->user);
+    wf_db_run(&op->s->db, "INSERT OR IGNORE INTO told VALUES(?1, ?2, ?3, ?4, ?5, ?6, ?7, ?4)",
+              "iiiiisi", a.number, (int64_t)p->number, (int64_t)p->contact, made,
+              (int64_t)(person && person->rules_done_at), a.owner, wf_waiting_rank(a.m));
+    wf_arena_back(op->arena, here);
+}
+
+// True if the contact may have had another page for what this one was wanted for. Nodes that
+// got the alert at different times wanted the same step at different times. One node keeps its pages
+// WF_THROTTLE_MS apart, so a closer one is another node's.
+static bool is_repeat(struct wf_op *op, const Wf__Page *p, wf_unix_ms since, wf_unix_ms made)
+{
+    struct wf_db *db = &op->s->db;
+    bool owed = wf_db_int(db, 0,
+                          "SELECT 1 FROM waiting INDEXED BY waiting_alert WHERE alert = ?"
+                          " AND contact = ? AND kind = 1",
+                          "ii", (int64_t)p->alert, (int64_t)p->contact);
+    const Wf__Page *other = wf_outbox_read(
+        db, op->arena,
+        wf_db_int(
+            db, 0,
+            "SELECT max(page) FROM told WHERE alert = ? AND contact = ? AND (at >= ? OR at > ?)"
+            " AND page <> ?",
+            "iiiii", (int64_t)p->alert, (int64_t)p->contact, owed ? since : since - WF_GASP_MS,
+            made - WF_THROTTLE_MS, (int64_t)p->number));
+
+    return other && !wf_way_lost(other);
+}
+
+// A receipt that is overdue has not come. What a thief's server has taken has reached nobody.
+static bool has_arrived(struct wf_op *op, const Wf__Page *p)
+{
+    for (size_t i = 0; i < p->n_attempts; i++) {
+        const Wf__Attempt *t = p->attempts[i];
+        if (wf_attempt_astray(op, t))
+            continue;
+        if (t->outcome == WF__OUTCOME__DELIVERED ||
+            (t->outcome == WF__OUTCOME__SENT && (!*t->receipt || t->ends_ms > wf_when(op))))
+            return true;
+    }
+    return false;
+}
+
+void wf_covers_merge(struct wf_op *op, const Wf__SpooledPage *s)
+{
+    struct wf_db *db = &op->s->db;
+    const Wf__Contact *c = wf_contact_read(db, op->arena, (int64_t)s->page->contact);
+    Wf__Page *p = wf_outbox_read(db, op->arena, (int64_t)s->page->alias);
+    wf_unix_ms made = s->made_ms < wf_when(op) ? s->made_ms : wf_when(op);
+
+    if (!c || (p && p->contact != s->page->contact))
+        return;
+    if (!p)
+        p = add_page(op, s, c, made);
+    for (size_t i = 0; i < s->n_alerts; i++)
+        add_alert(op, p, (int64_t)s->alerts[i], made);
+    wf_outbox_learn(op, p, s->page, is_repeat(op, p, s->since_ms, made));
+    bool arrived = has_arrived(op, p);
+    if (arrived) {
+        wf_db_run(db, "UPDATE pages SET kind = ? WHERE id = ?", "ii", (int64_t)p->kind,
+                  (int64_t)p->number);
+        wf_marks_drop(db, WF_MARK_RESTS, wf_due_id(op, (int64_t)p->contact));
+    }
+    for (size_t i = 0; i < s->n_alerts; i++) {
+        int64_t alert = wf_spooled_alert(db, (int64_t)s->alerts[i]);
+        if (arrived)
+            cover(op, p, alert, made);
+        else
+            uncover(op, p, c, alert, made);
+        // Its node may have died before the receipt. One that has come is merged by then.
+        if (arrived && !wf_way_arrived(p))
+            wf_due_by(op, WF_DUE_UNREACHED, wf_due_id(op, alert),
+                      op->time + WF_FAILING_MS + WF_LATE_MS);
+    }
+}

@@ -1,0 +1,589 @@
+// SPDX-License-Identifier: Apache-2.0
+#include "state/paging/spool/spooled.h"
+
+#include <inttypes.h>
+#include <stdio.h>
+#include <string.h>
+
+#include "pager/reply.h"
+#include "pager/signal.h"
+#include "proto/time.h"
+#include "proto/validate.h"
+#include "state/core/hooks.h"
+#include "state/core/reader.h"
+#include "state/core/refuse.h"
+#include "state/core/rows.h"
+#include "state/core/things.h"
+#include "state/paging/alerts/decoys.h"
+#include "state/paging/alerts/escalation.h"
+#include "state/paging/alerts/ledger.h"
+#include "state/paging/alerts/owners.h"
+#include "state/paging/delivery/notices.h"
+#include "state/paging/ingest/episodes.h"
+#include "state/paging/ingest/heartbeat.h"
+#include "state/paging/ingest/late.h"
+#include "state/paging/ingest/routing_keys.h"
+#include "state/paging/rules/route.h"
+#include "state/paging/spool/alone.h"
+#include "state/paging/spool/covers.h"
+#include "state/paging/spool/early_answers.h"
+#include "state/paging/spool/lost_time.h"
+
+bool wf_spooled_takes(int request_case)
+{
+    switch (request_case) {
+    case WF__COMMAND__REQUEST_INTAKE:
+    case WF__COMMAND__REQUEST_SIGNAL:
+    case WF__COMMAND__REQUEST_TRIGGER_ALERT:
+    case WF__COMMAND__REQUEST_CALL_PEOPLE:
+    case WF__COMMAND__REQUEST_ACKNOWLEDGE_ALERT:
+    case WF__COMMAND__REQUEST_SNOOZE_ALERT:
+    case WF__COMMAND__REQUEST_ESCALATE_ALERT:
+    case WF__COMMAND__REQUEST_RESOLVE_ALERT:
+    case WF__COMMAND__REQUEST_ANSWER:
+    case WF__COMMAND__REQUEST_BUTTON:
+    case WF__COMMAND__REQUEST_REPLY:
+    case WF__COMMAND__REQUEST_OUTCOME:
+    case WF__COMMAND__REQUEST_DISTRESS:
+        return true;
+    default:
+        return false;
+    }
+}
+
+static bool is_provisional(uint64_t number)
+{
+    return number >= WF_PROVISIONAL && number < 10 * WF_PROVISIONAL;
+}
+
+static bool page_fits(const Wf__Page *p)
+{
+    return p && is_provisional(p->alias) && p->n_attempts > 0 && p->n_attempts <= WF_ATTEMPTS_MAX &&
+           (p->kind == WF__PAGE_KIND__ALERT || p->kind == WF__PAGE_KIND__CLUSTER ||
+            p->kind == WF__PAGE_KIND__REPLY);
+}
+
+size_t wf_spooled_cost(const Wf__SpoolItem *item)
+{
+    const Wf__Page *p = item->page ? item->page->page : NULL;
+    bool fits = is_provisional(item->id) && item->at_ms > 0 && *item->region &&
+                (!item->page || (page_fits(p) && item->page->made_ms > 0));
+
+    return !fits ? WF_INTAKE_MAX + 1 : p ? p->n_attempts + item->page->n_alerts : 1;
+}
+
+// --- for other rules ----------------------------------------------------------------------------
+
+int64_t wf_spooled_alert(struct wf_db *db, int64_t number)
+{
+    if (number < WF_PROVISIONAL)
+        return number;
+    return wf_db_int(db, number, "SELECT alert FROM spooled WHERE id = ? AND alert", "i", number);
+}
+
+int64_t wf_spooled_page(struct wf_db *db, int64_t number)
+{
+    if (number < WF_PROVISIONAL)
+        return number;
+    return wf_db_int(db, 0, "SELECT page FROM spooled WHERE id = ?", "i", number);
+}
+
+void wf_spooled_names(struct wf_op *op, int64_t alert)
+{
+    if (op->spooled)
+        wf_db_run(&op->s->db, "UPDATE spooled SET alert = ? WHERE id = ? AND alert = 0", "ii",
+                  alert, (int64_t)op->spooled->id);
+}
+
+void wf_spooled_heed(struct wf_op *op, const char *person, int64_t alert)
+{
+    struct wf_heeded *h = &op->s->heeded;
+
+    if (!op->spooled || *h->person)
+        return;
+    snprintf(h->person, sizeof h->person, "%s", person);
+    h->alert = alert;
+}
+
+void wf_spooled_promise(const struct wf_state *copy, Wf__SpoolItem *item)
+{
+    item->person = copy->heeded.person;
+    item->alert = (uint64_t)copy->heeded.alert;
+}
+
+const char *wf_spooled_mark(struct wf_op *op, Wf__PagerRecord *r, const char *sentence)
+{
+    char when[WF_RFC3339_SIZE];
+
+    r->no_quorum = op->spooled->region;
+    r->spooled_at = wf_arena_time(op->arena, wf_when(op));
+    return wf_arena_printf(op->arena, "%s [no quorum, region %s, %.8s UTC]", sentence, r->no_quorum,
+                           wf_rfc3339(wf_when(op), when) + strlen("2026-12-25T"));
+}
+
+void wf_spooled_signal(struct wf_op *op, const Wf__SignalCommand *c)
+{
+    const void *service = wf_need_thing(op, &wf_kind_service, "service", c->service);
+    Wf__Actor source = wf_the_pager;
+    struct wf_alert a;
+
+    if (!service || !wf_need_message(op, "signal", c->signal) ||
+        !wf_need_text(op, "key", c->signal->key, 1, WF_ALERT_KEY_MAX))
+        return;
+    source.role = WF__ROLE__INGEST;
+    bool open = wf_alert_load(op, wf_route_alert(op, c->service, c->signal->key), &a);
+    if (c->resolve && open)
+        wf_alert_answer(op, &a, &source, WF__ANSWER__RESOLVE, 0);
+    else if (c->resolve)
+        wf_episode_resolved(op, c->signal->key);
+    else if (wf_need_alert_room(op, c->service, !open))
+        wf_route_signal(op, &source, service, c->signal);
+}
+
+// --- commands -----------------------------------------------------------------------------------
+
+// Returns the service of the command's routing key; "": the key is not known.
+static const char *service_of(struct wf_op *op, const Wf__IntakeCommand *c)
+{
+    struct wf_bytes hash = {c->key_hash.data, c->key_hash.len};
+    struct wf_routing_key key;
+
+    (void)wf_routing_key_find(&op->s->db, op->arena, hash, op->time, &key, NULL);
+    return key.service;
+}
+
+// Returns the signal with which a source's command opens an alert of *service, or NULL.
+static const Wf__Signal *trigger_of(struct wf_op *op, const Wf__Command *c, const char **service)
+{
+    if (c->request_case == WF__COMMAND__REQUEST_SIGNAL && !c->signal->resolve) {
+        *service = c->signal->service;
+        return c->signal->signal;
+    }
+    if (c->request_case != WF__COMMAND__REQUEST_INTAKE ||
+        c->intake->items[0]->action != WF__INTAKE_ACTION__TRIGGER)
+        return NULL;
+    *service = service_of(op, c->intake);
+    return c->intake->items[0]->signal;
+}
+
+// True if the command would open an alert that somebody has resolved since.
+static bool is_over(struct wf_op *op, const Wf__Command *c)
+{
+    struct wf_db *db = &op->s->db;
+    const char *service = "";
+    const Wf__Signal *s = trigger_of(op, c, &service);
+
+    if (!s || !*s->key || op->spooled->own_clock || wf_route_alert(op, service, s->key) != 0)
+        return false;
+    const Wf__Alert *m = wf_alert_last(db, op->arena, service, s->key);
+    if (!m)
+        m = wf_alert_read(db, op->arena, wf_early_alert(op, service, s->key));
+    if (!m || wf_timestamp_ms(m->resolved_at) <= wf_when(op) + WF_UNSURE_MS)
+        return false;
+    if (wf_timestamp_ms(m->resolved_at) > op->time ||
+        wf_timestamp_ms(m->resolved_at) <= wf_mark(db, WF_MARK_LATEST, "", ""))
+        return false; // that may be a time from before the cluster's was set back
+    if (c->request_case == WF__COMMAND__REQUEST_INTAKE ? !wf_alert_settles(op, m, s)
+                                                       : wf_may_be_decoy(op, m))
+        return false;
+    int64_t number = wf_alert_number(m->id);
+    wf_spooled_names(op, number);
+    wf_ledger_put(
+        op, &wf_the_pager, number, wf_ledger_record(op, WF__PAGER_ACTION__SUPPRESSED, 0),
+        wf_arena_printf(op->arena,
+                        "A spooled alert pages nobody: %s was resolved after it. It said: %s",
+                        m->id, wf_signal_fit(op->arena, s)->summary));
+    return true;
+}
+
+// Returns the item's command; NULL: it is none that may be spooled.
+static Wf__Command *command_of(struct wf_op *op)
+{
+    const ProtobufCBinaryData *b = &op->spooled->command;
+    struct wf_err why;
+
+    if (wf_proto_check(&wf__command__descriptor, b->data, b->len, WF_COMMAND_MAX, &why) != WF_OK)
+        return NULL;
+    Wf__Command *c = wf_arena_unpack(op->arena, &wf__command__descriptor, b->len, b->data);
+    if (!wf_spooled_takes((int)c->request_case) || !c->caller ||
+        (c->request_case == WF__COMMAND__REQUEST_INTAKE && c->intake->n_items != 1))
+        return NULL;
+    c->sender = op->cmd->sender;
+    return c;
+}
+
+const char *wf_spooled_alarm(struct wf_arena *a, const Wf__Command *c)
+{
+    const Wf__IntakeItem *item =
+        c->request_case == WF__COMMAND__REQUEST_INTAKE && c->intake->n_items > 0
+            ? c->intake->items[0]
+            : NULL;
+    const Wf__Signal *s = item && item->action == WF__INTAKE_ACTION__TRIGGER ? item->signal : NULL;
+
+    if (c->request_case == WF__COMMAND__REQUEST_TRIGGER_ALERT)
+        s = c->trigger_alert->signal;
+    if (c->request_case == WF__COMMAND__REQUEST_SIGNAL && !c->signal->resolve)
+        s = c->signal->signal;
+    if (c->request_case == WF__COMMAND__REQUEST_CALL_PEOPLE)
+        return wf_signal_line(a, c->call_people->why, WF_SUMMARY_MAX);
+    if (c->request_case == WF__COMMAND__REQUEST_ANSWER && c->answer->call_commander &&
+        !c->answer->stop)
+        return "A call of the incident commander";
+    if (item && item->signal && item->action == WF__INTAKE_ACTION__PING_FAILED)
+        return wf_arena_printf(a, "Heartbeat %s reports a failure",
+                               wf_signal_line(a, item->signal->key, WF_USER_NAME_MAX));
+    return s ? wf_signal_fit(a, s)->summary : NULL;
+}
+
+// True if the item's maker had taken others' items, and did not know of an ousting. The thief may have made
+// up the alert that a page or an answer is about, or the page's success.
+static bool rests_on_hearsay(struct wf_op *op)
+{
+    const Wf__SpoolItem *item = op->spooled;
+
+    bool told = op->s->alone && wf_spooled_is_own(item) && item->told < op->s->alone->told.distinct;
+
+    if (item->judged_at == 0 || !(told || wf_ousted_since(&op->s->db, item->judged_at)))
+        return false;
+    const Wf__Command *c = item->page ? NULL : command_of(op);
+
+    return !c || !wf_spooled_alarm(op->arena, c);
+}
+
+// False if the item was passed on to a node that did not know of an ousting, and either a giver may be the
+// one who was ousted, or the item can keep somebody from being woken. Whoever was ousted may have misled the
+// giver.
+static bool is_trusted(struct wf_op *op)
+{
+    const Wf__SpoolItem *item = op->spooled;
+    const struct wf_told_oustings *told = op->s->alone ? &op->s->alone->told : NULL;
+    struct wf_db *db = &op->s->db;
+
+    if (wf_spooled_is_own(item))
+        return true;
+    if (wf_has_ousted_giver(db, item) ||
+        (told && wf_told_names(told, item->givers, item->issued_ms)))
+        return false;
+    bool missed = wf_ousted_since(db, item->good_at) || (told && !wf_told_by_maker(told, item));
+
+    if (!missed || item->givers == 0)
+        return true;
+    const Wf__Command *c = item->page ? NULL : command_of(op);
+
+    // The node that made the item has seen the routing key's secret. A giver before it needed only the hash.
+    if (c && c->request_case == WF__COMMAND__REQUEST_INTAKE && wf_givers_are_one(item))
+        return true;
+    return c &&
+           (c->request_case == WF__COMMAND__REQUEST_DISTRESS || wf_spooled_alarm(op->arena, c));
+}
+
+static bool is_lost(struct wf_op *op, const char *what, uint64_t number)
+{
+    return !is_provisional(number) && wf_lost_time_gave(op, what, number, wf_when(op));
+}
+
+// True if a person believes that the item counts, and that still matters.
+static bool is_owed(struct wf_op *op)
+{
+    const Wf__SpoolItem *item = op->spooled;
+    struct wf_db *db = &op->s->db;
+
+    if (!*item->person || item->alert == 0 || is_lost(op, "alert", item->alert))
+        return *item->person;
+    const Wf__Alert *m = wf_alert_read(db, op->arena, wf_spooled_alert(db, (int64_t)item->alert));
+    return !m || m->state != WF__ALERT_STATE__RESOLVED;
+}
+
+// Returns "answer to ALT-4", or the like.
+static const char *word_of(struct wf_op *op, bool alarm)
+{
+    int64_t alert = wf_spooled_alert(&op->s->db, (int64_t)op->spooled->alert);
+
+    if (alarm || alert == 0)
+        return alarm ? "alert or call" : "answer";
+    return wf_arena_printf(op->arena, "answer to %s", wf_alert_id(op->arena, alert));
+}
+
+// quote: what the first alarm says, or NULL.
+static void tell_owners(struct wf_op *op, bool alarm, const char *reason, const char *quote)
+{
+    // The owners may have acknowledged an earlier one.
+    const char *key = wf_arena_printf(op->arena, "spool/%s/%lld", alarm ? "refused" : "unanswered",
+                                      (long long)op->time / 60000);
+
+    wf_owners_alert(
+        op, key, true,
+        wf_arena_printf(
+            op->arena, "Spooled %s are refused (%s), and %s: see watchfire log show%s%s",
+            alarm ? "alerts" : "answers", reason, alarm ? "page nobody" : "stop nothing",
+            quote ? ". The first: " : "", quote ? quote : ""));
+}
+
+Wf__Answer wf_spooled_answer(const Wf__Command *c)
+{
+    switch (c->request_case) {
+    case WF__COMMAND__REQUEST_ANSWER:
+        return c->answer->answer;
+    case WF__COMMAND__REQUEST_BUTTON:
+        return c->button->answer;
+    case WF__COMMAND__REQUEST_REPLY:
+        return wf_reply_parse(c->reply->text).answer;
+    case WF__COMMAND__REQUEST_ACKNOWLEDGE_ALERT:
+        return WF__ANSWER__ACKNOWLEDGE;
+    case WF__COMMAND__REQUEST_ESCALATE_ALERT:
+        return WF__ANSWER__ESCALATE;
+    case WF__COMMAND__REQUEST_RESOLVE_ALERT:
+        return WF__ANSWER__RESOLVE;
+    default:
+        return WF__ANSWER__UNSPECIFIED;
+    }
+}
+
+// Returns the number of the one alert that the command would resolve, or 0.
+static int64_t resolved_by(struct wf_op *op, const Wf__Command *c)
+{
+    const Wf__IntakeItem *item =
+        c->request_case == WF__COMMAND__REQUEST_INTAKE ? c->intake->items[0] : NULL;
+
+    if (item && item->action == WF__INTAKE_ACTION__RESOLVE && item->signal)
+        return wf_route_alert(op, service_of(op, c->intake), item->signal->key);
+    if (item && item->action == WF__INTAKE_ACTION__PING && item->signal)
+        return wf_heartbeat_alert(op, item->signal->key);
+    if (c->request_case == WF__COMMAND__REQUEST_SIGNAL && c->signal->resolve && c->signal->signal)
+        return wf_route_alert(op, c->signal->service, c->signal->signal->key);
+    if (wf_spooled_answer(c) != WF__ANSWER__RESOLVE || is_lost(op, "alert", op->spooled->alert))
+        return 0;
+    return wf_spooled_alert(&op->s->db, (int64_t)op->spooled->alert);
+}
+
+// A refused resolve may be true. Then the next firing is a new one, which the old acknowledgement must not
+// hide. A forged one can only wake somebody by this.
+static void watch_for_firing(struct wf_op *op, const Wf__Command *c)
+{
+    struct wf_alert a;
+
+    if (wf_alert_load(op, resolved_by(op, c), &a) && a.m->state != WF__ALERT_STATE__RESOLVED)
+        wf_episode_may_be_over(op, &a);
+}
+
+// The sender has heard that the command was taken, and does not try again. A thief's words reach no
+// phone, so only what is quotable does.
+static void tell_of_refusal(struct wf_op *op, const Wf__Command *c, const char *reason,
+                            bool quotable)
+{
+    const char *alarm = c ? wf_spooled_alarm(op->arena, c) : NULL,
+               *word = word_of(op, alarm != NULL);
+    const char *person = op->spooled->person, *what = alarm;
+    bool owed = is_owed(op);
+    char when[WF_RFC3339_SIZE];
+
+    wf_rfc3339(wf_when(op), when);
+    if (!alarm && *person)
+        what = wf_arena_printf(op->arena, "%s's %s", person, word);
+    wf_ledger_put(op, &wf_the_pager, 0, wf_ledger_record(op, WF__PAGER_ACTION__NOBODY, 0),
+                  wf_arena_printf(op->arena, "A spooled command is refused: %s (%s)%s%s",
+                                  c ? op->s->hooks->method_of(c) : "it is not known", reason,
+                                  what ? ": " : "", what ? what : ""));
+    if (c)
+        watch_for_firing(op, c);
+    op->spooled = NULL; // what follows is the cluster's own doing
+    if (op->s->alone)
+        return;
+    if (owed)
+        wf_notices_warn(op, person,
+                        wf_arena_printf(op->arena,
+                                        "Your %s at %.5s UTC does NOT count: the cluster was away, "
+                                        "and refuses it now. Do it again",
+                                        word, when + strlen("2026-12-25T")));
+    if (alarm || owed)
+        tell_owners(op, alarm != NULL, reason, quotable ? alarm : NULL);
+}
+
+// A spool outlives a restore, which gives the numbers of what it has lost to other alerts and pages.
+static bool answers_the_lost(struct wf_op *op, const Wf__Command *c)
+{
+    switch (c->request_case) {
+    case WF__COMMAND__REQUEST_ACKNOWLEDGE_ALERT:
+        return is_lost(op, "alert", (uint64_t)wf_alert_number(c->acknowledge_alert->alert_id));
+    case WF__COMMAND__REQUEST_SNOOZE_ALERT:
+        return is_lost(op, "alert", (uint64_t)wf_alert_number(c->snooze_alert->alert_id));
+    case WF__COMMAND__REQUEST_ESCALATE_ALERT:
+        return is_lost(op, "alert", (uint64_t)wf_alert_number(c->escalate_alert->alert_id));
+    case WF__COMMAND__REQUEST_RESOLVE_ALERT:
+        return is_lost(op, "alert", (uint64_t)wf_alert_number(c->resolve_alert->alert_id));
+    case WF__COMMAND__REQUEST_ANSWER:
+        return is_lost(op, "page", c->answer->page);
+    case WF__COMMAND__REQUEST_BUTTON:
+        return is_lost(op, "page", c->button->page);
+    case WF__COMMAND__REQUEST_OUTCOME:
+        return is_lost(op, "page", c->outcome->page);
+    default:
+        return false;
+    }
+}
+
+static void merge_page(struct wf_op *op, Wf__SpooledPage *s)
+{
+    size_t kept = 0;
+
+    if (op->s->alone && !wf_spooled_is_own(op->spooled) && wf_alone_owns(op, s->page))
+        return; // nobody knows this node's pages better
+    for (size_t i = 0; i < s->n_alerts; i++)
+        if (!is_lost(op, "alert", s->alerts[i]))
+            s->alerts[kept++] = s->alerts[i];
+    s->n_alerts = kept;
+    if (is_lost(op, "alert", s->page->alert))
+        s->page->alert = kept > 0 ? s->alerts[0] : 0;
+    wf_covers_merge(op, s);
+}
+
+// A retry may be spooled although its first try has reached the log. Both name one alert.
+static void name_twin(struct wf_op *op, const Wf__Command *c, ProtobufCBinaryData first)
+{
+    const Wf__Alert *m = NULL;
+
+    if (c->request_case == WF__COMMAND__REQUEST_TRIGGER_ALERT) {
+        const Wf__TriggerAlertResponse *r = wf_arena_unpack(
+            op->arena, &wf__trigger_alert_response__descriptor, first.len, first.data);
+        m = r ? r->alert : NULL;
+    } else if (c->request_case == WF__COMMAND__REQUEST_CALL_PEOPLE) {
+        const Wf__CallPeopleResponse *r = wf_arena_unpack(
+            op->arena, &wf__call_people_response__descriptor, first.len, first.data);
+        m = r ? r->alert : NULL;
+    }
+    if (m)
+        wf_spooled_names(op, wf_spooled_alert(&op->s->db, wf_alert_number(m->id)));
+}
+
+// True if the command's key, token, certificate or role is gone. It may have been taken from a thief.
+static bool lacks_access(const Wf__Result *r)
+{
+    return r->code == WF_UNAUTHENTICATED || r->code == WF_PERMISSION_DENIED ||
+           (r->detail && (wf_reason_is(r->detail->reason, WF_WHY_UNKNOWN_KEY) ||
+                          wf_reason_is(r->detail->reason, WF_WHY_ACCESS_CHANGED)));
+}
+
+static const Wf__Result *merge_command(struct wf_op *op)
+{
+    const Wf__Command *c = command_of(op);
+
+    if (c && is_over(op, c))
+        return NULL;
+    if (c && answers_the_lost(op, c)) {
+        tell_of_refusal(op, c, "a restore or a recovery has lost what it answers", false);
+        return NULL;
+    }
+    const Wf__Result *r = c ? op->s->hooks->apply_spooled(op, c) : NULL;
+    if (!r || r->code != WF_OK)
+        tell_of_refusal(op, c, r && r->detail ? r->detail->reason : "malformed",
+                        r && !lacks_access(r));
+    else if (!*op->s->heeded.person && is_owed(op))
+        tell_of_refusal(op, c, "its person, contact or page cannot answer any more", false);
+    else if (r->repeated)
+        name_twin(op, c, r->response);
+    return r;
+}
+
+// Tells once that a command is refused. Its row is below 0, by what it says: its maker can still bring it,
+// and no other item with that id silences this.
+static void distrust(struct wf_op *op)
+{
+    const Wf__SpoolItem *item = op->spooled;
+    const char *words = wf_arena_printf(op->arena, "%" PRIu64 " %" PRId64 " %" PRIu64 " %s",
+                                        item->id, item->at_ms, item->alert, item->person);
+    uint8_t hash[WF_HASH_SIZE];
+
+    if (item->page)
+        return;
+    wf_hash_pair(words, strlen(words) + 1, item->command.data, item->command.len, hash);
+    struct wf_reader r = wf_reader_of(hash, sizeof hash);
+
+    wf_db_run(&op->s->db, "INSERT OR IGNORE INTO spooled VALUES(?, ?, 0, 0)", "ii",
+              -1 - (int64_t)(wf_get_u64(&r) >> 1), op->time);
+    if (sqlite3_changes(op->s->db.conn) > 0)
+        tell_of_refusal(op, command_of(op), "it may come from a node that was removed or revoked",
+                        false);
+}
+
+static const Wf__Result *merge(struct wf_op *op, Wf__SpoolItem item)
+{
+    const Wf__Result *r = NULL;
+    struct wf_db *db = &op->s->db;
+
+    op->s->heeded = (struct wf_heeded){.alert = 0};
+    if (wf_db_int(db, 0, "SELECT at FROM spooled WHERE id = ?", "i", (int64_t)item.id) ==
+        item.at_ms)
+        return NULL;
+    item.region = wf_signal_line(op->arena, item.region, WF_NODE_NAME_MAX);
+    item.person = wf_signal_line(op->arena, item.person, WF_USER_NAME_MAX);
+    item.alert = item.alert < 10 * WF_PROVISIONAL ? item.alert : 0;
+    op->spooled = &item;
+    wf_covers_after_item(op);
+    bool trusted = is_trusted(op) && !rests_on_hearsay(op);
+    if (trusted)
+        wf_db_run(db, "REPLACE INTO spooled VALUES(?, ?, 0, 0)", "ii", (int64_t)item.id,
+                  item.at_ms);
+    if (!trusted)
+        distrust(op);
+    else if (item.page)
+        merge_page(op, item.page);
+    else
+        r = merge_command(op);
+    op->spooled = NULL;
+    return r;
+}
+
+// This follows all items of a command, so that the pages and answers among them find the alert open.
+static void apply_early_answers(struct wf_op *op, Wf__SpoolItem item)
+{
+    const char *service = "";
+
+    item.region = wf_signal_line(op->arena, item.region, WF_NODE_NAME_MAX);
+    op->spooled = &item;
+    const Wf__Command *c = command_of(op);
+    const Wf__Signal *s = c ? trigger_of(op, c, &service) : NULL;
+
+    if (s)
+        wf_early_answers_apply(op, service, s->key);
+    else if (c && c->request_case == WF__COMMAND__REQUEST_TRIGGER_ALERT && c->trigger_alert->signal)
+        wf_early_answers_apply(op, c->trigger_alert->service, c->trigger_alert->signal->key);
+    else if (c && c->request_case == WF__COMMAND__REQUEST_INTAKE &&
+             c->intake->items[0]->action == WF__INTAKE_ACTION__PING_FAILED &&
+             c->intake->items[0]->signal)
+        wf_early_ping_apply(op, c->intake->items[0]->signal->key);
+    op->spooled = NULL;
+}
+
+void wf_spooled_merge(struct wf_op *op, const Wf__SpoolCommand *c)
+{
+    struct wf_arena_mark mark = wf_arena_here(op->arena);
+    const Wf__Result *last = NULL;
+    bool applied[WF_INTAKE_MAX] = {false};
+    size_t cost = 0;
+
+    for (size_t i = 0; i < c->n_items; i++)
+        cost += wf_spooled_cost(c->items[i]);
+    if (!wf_need_range(op, "items", cost, 0, WF_INTAKE_MAX))
+        return;
+    wf_db_run(&op->s->db,
+              "DELETE FROM spooled WHERE id IN (SELECT id FROM spooled WHERE at < ?"
+              " ORDER BY at, id LIMIT ?)",
+              "ii", (int64_t)(op->time - WF_SPOOL_KEPT_MS), (int64_t)(2 * cost));
+    if (c->more)
+        wf_covers_expect(op->s);
+    for (size_t i = 0; i < c->n_items; i++) {
+        wf_arena_back(op->arena, mark);
+        last = merge(op, *c->items[i]);
+        applied[i] = last && last->code == WF_OK;
+    }
+    mark = wf_arena_here(op->arena);
+    for (size_t i = 0; i < c->n_items; i++) {
+        if (applied[i])
+            apply_early_answers(op, *c->items[i]);
+        wf_arena_back(op->arena, mark);
+    }
+    if (op->s->alone) {
+        op->response = last ? &last->base : NULL;
+        op->pages = false; // a later item may say that they were sent
+    }
+}

@@ -1,0 +1,281 @@
+// SPDX-License-Identifier: Apache-2.0
+#include "state/practice/loop.h"
+
+#include "proto/time.h"
+#include "state/auth/access.h"
+#include "state/core/due.h"
+#include "state/core/events.h"
+#include "state/core/reader.h"
+#include "state/core/refuse.h"
+#include "state/core/rows.h"
+#include "state/core/update.h"
+#include "state/incident/incident.h"
+#include "state/paging/delivery/chat.h"
+#include "state/practice/rotation.h"
+
+enum {
+    MINUTE = 60000,
+    HOUR = 60 * MINUTE,
+    SITREP_AHEAD = 4 * MINUTE, // less than the least time between sitreps
+    HAND_OVER_AHEAD = 20 * MINUTE,
+    CLOCKS_DIFFER = 10000, // a front may show a prompt before the cluster's time has come to it
+    QUESTIONS = 6,
+    PROMPTS = 3
+};
+
+static const char *const questions[QUESTIONS] = {
+    "Does a group need support?", "Does anybody need a break or sleep?",
+    "Are customers informed?",    "Do we understand the whole impact?",
+    "Is it time for a sitrep?",   "Has every group what it needs?"};
+
+static const Wf__CommandLoop untouched = WF__COMMAND_LOOP__INIT;
+
+static const Wf__CommandLoop *loop_of(const Wf__Incident *inc)
+{
+    return inc->loop ? inc->loop : &untouched;
+}
+
+static int64_t interval_of(const Wf__CommandLoop *loop)
+{
+    return loop->interval ? wf_duration_ms(loop->interval) : WF_LOOP_S_DEFAULT * 1000;
+}
+
+static wf_unix_ms later_of(wf_unix_ms a, const Google__Protobuf__Timestamp *b)
+{
+    return a > wf_timestamp_ms(b) ? a : wf_timestamp_ms(b);
+}
+
+// Returns "4 min" or "7 h 40 min", to the nearest minute and at least one.
+static const char *span(struct wf_arena *a, int64_t ms)
+{
+    long long minutes = ms < MINUTE ? 1 : (ms + MINUTE / 2) / MINUTE;
+
+    if (minutes < 60)
+        return wf_arena_printf(a, "%lld min", minutes);
+    return minutes % 60 == 0 ? wf_arena_printf(a, "%lld h", minutes / 60)
+                             : wf_arena_printf(a, "%lld h %lld min", minutes / 60, minutes % 60);
+}
+
+// --- the three prompts --------------------------------------------------------------------------
+
+static Wf__Prompt *prompt(struct wf_arena *a, int kind, wf_unix_ms from, const char *text)
+{
+    Wf__Prompt *p = WF_NEW(a, Wf__Prompt, wf__prompt__init);
+
+    p->kind = (Wf__PromptKind)kind;
+    p->asked_at = wf_arena_time(a, from);
+    p->text = text;
+    return p;
+}
+
+static Wf__Prompt *sitrep_due(struct wf_arena *a, const Wf__Incident *inc, wf_unix_ms at)
+{
+    wf_unix_ms due = wf_timestamp_ms(inc->next_sitrep_due_at);
+    wf_unix_ms from = later_of(due - SITREP_AHEAD, loop_of(inc)->sitrep_quiet_until);
+    unsigned number = inc->last_sitrep + 1;
+
+    at = at > from ? at : from;
+    return prompt(a, WF__PROMPT_KIND__SITREP_DUE, from,
+                  at < due
+                      ? wf_arena_printf(a, "Sitrep %u is due in %s", number, span(a, due - at))
+                      : wf_arena_printf(a, "Sitrep %u is %s overdue", number, span(a, at - due)));
+}
+
+// NULL while the command is offered to somebody.
+static Wf__Prompt *hand_over(struct wf_arena *a, const Wf__Incident *inc, wf_unix_ms at)
+{
+    const Wf__CommandRotation *t = inc->rotation;
+    wf_unix_ms since = later_of(wf_timestamp_ms(inc->roles[0]->taken_at), inc->reopened_at);
+    int64_t turn = t ? wf_duration_ms(t->turn) : WF_TURN_S * 1000;
+    wf_unix_ms ends = t ? wf_timestamp_ms(t->next_at) : since + turn;
+    wf_unix_ms from = later_of(ends - (turn / 4 < HAND_OVER_AHEAD ? turn / 4 : HAND_OVER_AHEAD),
+                               loop_of(inc)->hand_over_quiet_until);
+
+    if (inc->roles[0]->offer)
+        return NULL;
+    return prompt(a, WF__PROMPT_KIND__HAND_OVER, from,
+                  wf_arena_printf(a, "In command for %s: hand over?",
+                                  span(a, (at > from ? at : from) - since)));
+}
+
+static Wf__Prompt *question(struct wf_arena *a, const Wf__Incident *inc)
+{
+    const Wf__CommandLoop *loop = loop_of(inc);
+    unsigned i = (unsigned)loop->answered % QUESTIONS;
+    wf_unix_ms last =
+        later_of(later_of(wf_timestamp_ms(inc->declared_at), inc->reopened_at), loop->answered_at);
+
+    return prompt(a, (int)i + 1, last + interval_of(loop), questions[i]);
+}
+
+struct wf_prompts wf_loop_prompts(struct wf_arena *a, const Wf__Incident *inc, wf_unix_ms at)
+{
+    struct wf_prompts found = {NULL, NULL};
+
+    if (inc->resolved_at)
+        return found;
+    Wf__Prompt *all[PROMPTS] = {sitrep_due(a, inc, at), hand_over(a, inc, at),
+                                loop_of(inc)->off ? NULL : question(a, inc)};
+    for (int i = 0; i < PROMPTS; i++) {
+        if (!all[i])
+            continue;
+        wf_unix_ms from = wf_timestamp_ms(all[i]->asked_at);
+        if (from <= at && !found.now)
+            found.now = all[i];
+        if (from > at && (!found.next || from < wf_timestamp_ms(found.next->asked_at)))
+            found.next = all[i];
+    }
+    return found;
+}
+
+int wf_query_prompt(struct wf_state_reader *r, const Wf__GetPromptRequest *q,
+                    ProtobufCMessage **out, struct wf_err *err)
+{
+    Wf__GetPromptResponse *answer =
+        WF_NEW(&r->arena, Wf__GetPromptResponse, wf__get_prompt_response__init);
+    uint64_t number;
+    int rc = wf_reader_need_incident(r, q->incident_id, &number, err);
+
+    if (rc != WF_OK)
+        return rc;
+    const Wf__Incident *inc = wf_incident_read(r->db, &r->arena, number, false);
+    if (!inc)
+        return wf_db_fault(r->db, err);
+    struct wf_prompts found = wf_loop_prompts(&r->arena, inc, wf_timestamp_ms(q->at));
+    answer->prompt = found.now;
+    answer->next = found.next;
+    answer->commander = inc->commander;
+    answer->command_epoch = inc->command_epoch;
+    *out = &answer->base;
+    return WF_OK;
+}
+
+// --- answers ------------------------------------------------------------------------------------
+
+static Wf__CommandLoop *loop_to_change(struct wf_op *op, Wf__Incident *inc)
+{
+    if (!inc->loop)
+        inc->loop = WF_NEW(op->arena, Wf__CommandLoop, wf__command_loop__init);
+    return inc->loop;
+}
+
+// Returns the prompt that an answer is for, or NULL after refusing. It need not be the one that
+// stands: a more urgent one may have come while the commander wrote.
+static const Wf__Prompt *need_prompt(struct wf_op *op, const Wf__Incident *inc, Wf__PromptKind kind)
+{
+    const Wf__Prompt *p = kind == WF__PROMPT_KIND__SITREP_DUE ? sitrep_due(op->arena, inc, op->time)
+                          : kind == WF__PROMPT_KIND__HAND_OVER ? hand_over(op->arena, inc, op->time)
+                                                               : question(op->arena, inc);
+
+    if (kind == WF__PROMPT_KIND__UNSPECIFIED) {
+        const Wf__Prompt *stands = wf_loop_prompts(op->arena, inc, op->time).now;
+        return stands ? stands : p;
+    }
+    if (p && p->kind == kind &&
+        ((int)kind <= QUESTIONS || wf_timestamp_ms(p->asked_at) <= op->time + CLOCKS_DIFFER))
+        return p;
+    wf_refuse_at(op, WF_FAILED_PRECONDITION, WF_WHY_NO_PROMPT, "kind", 0,
+                 "that is not asked now, or has had its answer: watchfire ic loop %s", inc->id);
+    return NULL;
+}
+
+static void move_on(struct wf_op *op, Wf__CommandLoop *loop, Wf__PromptKind kind, bool later)
+{
+    wf_unix_ms again = op->time + interval_of(loop);
+
+    if (kind == WF__PROMPT_KIND__SITREP_DUE) {
+        loop->sitrep_quiet_until = wf_arena_time(op->arena, again);
+    } else if (kind == WF__PROMPT_KIND__HAND_OVER) {
+        loop->hand_over_quiet_until = wf_arena_time(op->arena, later ? again : op->time + HOUR);
+    } else {
+        loop->answered = later ? loop->answered : kind;
+        loop->answered_at = wf_arena_time(op->arena, op->time);
+    }
+}
+
+void wf_loop_answer(struct wf_op *op, const Wf__AnswerPromptRequest *r)
+{
+    Wf__Incident *inc = wf_incident_load(op, r->incident_id);
+    const Wf__Prompt *p;
+
+    if (!inc || !wf_need_text(op, "answer", r->answer, !r->later, WF_REASON_MAX) ||
+        !wf_need_command(op, inc, r->command_epoch) || !wf_need_open(op, inc, "answer its loop") ||
+        !(p = need_prompt(op, inc, r->kind)))
+        return;
+    Wf__PromptAnswered *said = WF_NEW(op->arena, Wf__PromptAnswered, wf__prompt_answered__init);
+    said->kind = p->kind;
+    said->question = p->text;
+    said->answer = r->answer;
+    said->later = r->later;
+    Wf__Event *e =
+        wf_event_new(op, WF__EVENT__WHAT_PROMPT, "%s %s \"%s\"%s%s", op->display,
+                     r->later ? "put off" : "answered", p->text, r->answer[0] != '\0' ? ": " : "",
+                     wf_arena_cut(op->arena, r->answer, 300));
+    e->prompt = said;
+    wf_event_append(op, wf_incident_number(inc->id), e);
+    move_on(op, loop_to_change(op, inc), p->kind, r->later);
+    wf_incident_store(op, inc);
+    struct wf_prompts found = wf_loop_prompts(op->arena, inc, op->time);
+    Wf__AnswerPromptResponse *answer =
+        WF_ANSWER(op, Wf__AnswerPromptResponse, wf__answer_prompt_response__init);
+    answer->answered = said;
+    answer->next = found.now ? found.now : found.next;
+}
+
+void wf_loop_set(struct wf_op *op, const Wf__SetLoopRequest *r)
+{
+    Wf__Incident *inc = wf_incident_load(op, r->incident_id);
+    int64_t ms;
+
+    if (!inc ||
+        !wf_need_duration(op, "interval", r->interval, WF_LOOP_S_DEFAULT, WF_LOOP_S_MIN,
+                          WF_LOOP_S_MAX, &ms) ||
+        !wf_need_command(op, inc, r->command_epoch) || !wf_need_open(op, inc, "set its loop") ||
+        !wf_need_change(op, ms != interval_of(loop_of(inc)) || !r->off != !loop_of(inc)->off,
+                        wf_arena_printf(op->arena, "the loop of %s", inc->id)))
+        return;
+    Wf__CommandLoop *loop = loop_to_change(op, inc);
+    loop->off = r->off;
+    loop->interval = wf_arena_alloc(op->arena, sizeof *loop->interval);
+    wf_duration_init(loop->interval, ms);
+    Wf__Event *e =
+        r->off ? wf_event_new(op, WF__EVENT__WHAT_LOOP, "%s turned the loop off", op->display)
+               : wf_event_new(op, WF__EVENT__WHAT_LOOP, "%s set the loop to a question every %s",
+                              op->display, span(op->arena, ms));
+    e->loop = loop;
+    wf_event_append(op, wf_incident_number(inc->id), e);
+    wf_incident_store(op, inc);
+    WF_ANSWER_INCIDENT(op, inc, Wf__SetLoopResponse, wf__set_loop_response__init);
+}
+
+// --- in chat ------------------------------------------------------------------------------------
+
+void wf_loop_look(struct wf_op *op, const Wf__Incident *inc)
+{
+    if (wf_chat_has_channels(op))
+        wf_due_set(op, WF_DUE_PROMPT, inc->id, op->time);
+}
+
+void wf_loop_fall_due(struct wf_op *op, const char *id)
+{
+    struct wf_db *db = &op->s->db;
+    uint64_t number = wf_incident_number(id);
+    const Wf__Incident *inc = wf_incident_read(db, op->arena, number, false);
+
+    if (!inc)
+        return;
+    struct wf_prompts found = wf_loop_prompts(op->arena, inc, op->time);
+    const Wf__Prompt *p = found.now;
+    // Tells this prompt from the others.
+    int64_t which = p ? wf_timestamp_ms(p->asked_at) * 16 + p->kind : 0;
+    if (p && which != wf_mark(db, WF_MARK_PROMPT, id, ""))
+        wf_chat_say_in(op, number,
+                       wf_arena_printf(op->arena,
+                                       "%sTo %s: %s (/watchfire answer %s TEXT, or /watchfire "
+                                       "later %s)",
+                                       inc->drill ? WF_DRILL_MARK : "",
+                                       wf_display_name(op, inc->commander), p->text, id, id));
+    wf_mark_set(db, WF_MARK_PROMPT, id, "", which);
+    if (found.next)
+        wf_due_set(op, WF_DUE_PROMPT, id, wf_timestamp_ms(found.next->asked_at));
+}

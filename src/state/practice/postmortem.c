@@ -1,0 +1,414 @@
+// SPDX-License-Identifier: Apache-2.0
+#include "state/practice/postmortem.h"
+
+#include <inttypes.h>
+#include <stdlib.h>
+#include <string.h>
+
+#include "proto/time.h"
+#include "state/auth/access.h"
+#include "state/core/due.h"
+#include "state/core/events.h"
+#include "state/core/page.h"
+#include "state/core/reader.h"
+#include "state/core/refuse.h"
+#include "state/core/rows.h"
+#include "state/core/update.h"
+#include "state/incident/incident.h"
+#include "state/paging/delivery/notices.h"
+#include "state/practice/actions.h"
+#include "state/site/stories.h"
+
+enum { DAY = 24 * 3600 * 1000, WEEK = 7 * DAY, LINE_MAX_BYTES = 1000 };
+
+#define NONE_YET "%s has no post-mortem yet: it gets one when it is resolved"
+
+static Wf__Postmortem *read_row(struct wf_db *db, struct wf_arena *a, uint64_t incident)
+{
+    return wf_rows_doc(
+        db, a, &wf__postmortem__descriptor,
+        wf_db_query(db, "SELECT doc FROM postmortems WHERE incident = ?", "i", (int64_t)incident));
+}
+
+Wf__Postmortem *wf_postmortem_read(struct wf_db *db, struct wf_arena *a, const Wf__Incident *inc)
+{
+    Wf__Postmortem *p = inc ? read_row(db, a, wf_incident_number(inc->id)) : NULL;
+
+    if (p)
+        p->title = inc->title;
+    return p;
+}
+
+static void store(struct wf_op *op, const Wf__Postmortem *p)
+{
+    struct wf_bytes doc = wf_row_pack(op->arena, &p->base);
+
+    wf_db_run(&op->s->db, "REPLACE INTO postmortems VALUES(?, ?, ?)", "iib",
+              (int64_t)wf_incident_number(p->incident_id), (int64_t)p->state, doc.data, doc.len);
+}
+
+// The timeline begins with the incident's first event and its end.
+static Wf__Postmortem *first_draft(struct wf_op *op, const Wf__Incident *inc)
+{
+    Wf__Postmortem *p = WF_NEW(op->arena, Wf__Postmortem, wf__postmortem__init);
+
+    p->incident_id = inc->id;
+    p->owner = inc->commander;
+    p->declared_at = inc->declared_at;
+    p->drill = inc->drill;
+    p->timeline_seqs = wf_arena_calloc(op->arena, 2, sizeof *p->timeline_seqs);
+    p->timeline_seqs[p->n_timeline_seqs++] =
+        (uint64_t)wf_db_int(&op->s->db, 0, "SELECT min(seq) FROM events WHERE incident = ?", "i",
+                            (int64_t)wf_incident_number(inc->id));
+    p->timeline_seqs[p->n_timeline_seqs++] = op->s->meta.last_seq;
+    return p;
+}
+
+void wf_postmortem_begin(struct wf_op *op, const Wf__Incident *inc)
+{
+    Wf__Postmortem *p = wf_postmortem_read(&op->s->db, op->arena, inc);
+
+    p = p ? p : first_draft(op, inc);
+    p->waived_because = inc->drill ? "it was a drill"
+                        : inc->duplicate_of[0] != '\0'
+                            ? wf_arena_printf(op->arena, "it goes on as %s", inc->duplicate_of)
+                            : "";
+    bool owed = p->waived_because[0] == '\0';
+    p->state = owed ? WF__POSTMORTEM_STATE__DRAFT : WF__POSTMORTEM_STATE__WAIVED;
+    p->resolved_at = inc->resolved_at;
+    p->revision++;
+    store(op, p);
+    wf_due_set(op, WF_DUE_OWED, inc->id, owed ? op->time + DAY : 0);
+}
+
+void wf_postmortem_fall_due(struct wf_op *op, const char *id)
+{
+    const Wf__Incident *inc =
+        wf_incident_read(&op->s->db, op->arena, wf_incident_number(id), false);
+    const Wf__Postmortem *p = wf_postmortem_read(&op->s->db, op->arena, inc);
+
+    if (!p || !inc->resolved_at || p->state != WF__POSTMORTEM_STATE__DRAFT)
+        return;
+    int64_t waited = op->time - wf_timestamp_ms(inc->resolved_at);
+    wf_notices_tell(op, p->owner, WF__PAGE_KIND__REMINDER,
+                    wf_arena_printf(op->arena,
+                                    "The post-mortem of %s is yours, and not published: %s. "
+                                    "See watchfire postmortem show %s",
+                                    id, inc->title, id));
+    wf_due_set(op, WF_DUE_OWED, id,
+               op->time + (waited < DAY    ? DAY
+                           : waited < WEEK ? waited
+                                           : WEEK));
+}
+
+// --- changes ------------------------------------------------------------------------------------
+
+Wf__Postmortem *wf_postmortem_load(struct wf_op *op, const char *field, const char *id)
+{
+    const Wf__Incident *inc = wf_need_incident_at(op, field, id) ? wf_incident_load(op, id) : NULL;
+    Wf__Postmortem *p = wf_postmortem_read(&op->s->db, op->arena, inc);
+
+    if (inc && !p)
+        wf_refuse_at(op, WF_NOT_FOUND, WF_WHY_NO_POSTMORTEM, field, 0, NONE_YET, id);
+    return p;
+}
+
+// Checks that the caller is the owner, the incident's commander or an admin.
+static bool may_decide(struct wf_op *op, const char *owner)
+{
+    if (wf_is(op, owner) || wf_commands(op, op->incident) || wf_as_admin(op))
+        return true;
+    return wf_refuse_holder(op, WF_PERMISSION_DENIED, WF_WHY_NOT_OWNER, owner, 0,
+                            "%s owns the post-mortem of %s: ask them", wf_display_name(op, owner),
+                            op->incident->id);
+}
+
+// Stores the post-mortem, and appends the event with what it shows of it.
+static void tell(struct wf_op *op, Wf__Postmortem *p, Wf__Postmortem shown,
+                 Wf__PostmortemChange change, Wf__Event *e)
+{
+    Wf__PostmortemChanged c = WF__POSTMORTEM_CHANGED__INIT;
+
+    shown.revision = ++p->revision;
+    c.change = change;
+    c.postmortem = &shown;
+    e->postmortem = &c;
+    wf_event_append(op, wf_incident_number(p->incident_id), e);
+    store(op, p);
+}
+
+static int by_seq(const void *a, const void *b)
+{
+    return (*(const uint64_t *)a > *(const uint64_t *)b) -
+           (*(const uint64_t *)a < *(const uint64_t *)b);
+}
+
+// Checks the picked events, and puts them in order.
+static void check_timeline(struct wf_op *op, Wf__Postmortem *p)
+{
+    size_t n = p->n_timeline_seqs, kept = 0;
+
+    if (n > WF_PICKED_MAX) {
+        wf_refuse_field(op, WF_WHY_TOO_MANY, "timeline_seqs", WF_PICKED_MAX,
+                        "timeline_seqs has %zu events, at most %d", n, WF_PICKED_MAX);
+        return;
+    }
+    uint64_t *seqs = wf_arena_calloc(op->arena, n + 1, sizeof *seqs);
+    for (size_t i = 0; i < n; i++)
+        seqs[i] = p->timeline_seqs[i];
+    qsort(seqs, n, sizeof *seqs, by_seq);
+    for (size_t i = 0; i < n; i++) {
+        if (!wf_db_int(&op->s->db, 0, "SELECT 1 FROM events WHERE seq = ? AND incident = ?", "ii",
+                       (int64_t)seqs[i], (int64_t)wf_incident_number(p->incident_id))) {
+            wf_refuse_at(op, WF_NOT_FOUND, WF_WHY_UNKNOWN_EVENT, "timeline_seqs", 0,
+                         "%s has no event %" PRIu64 ": see watchfire log show %s", p->incident_id,
+                         seqs[i], p->incident_id);
+            return;
+        }
+        if (kept == 0 || seqs[kept - 1] != seqs[i])
+            seqs[kept++] = seqs[i];
+    }
+    p->timeline_seqs = seqs;
+    p->n_timeline_seqs = kept;
+}
+
+enum { OWNER = 1, APOLOGY = 2, WHAT_HAPPENED = 4, REMEDY = 8, TIMELINE = 16 };
+
+static Wf__Event *update_event(struct wf_op *op, const Wf__Postmortem *p, uint32_t changed)
+{
+    static const char *const words[] = {"", "apology", "what happened", "remedy", "timeline"};
+    const char *what = "";
+
+    if (changed & OWNER)
+        what = wf_arena_printf(op->arena, "%s owns it", wf_display_name(op, p->owner));
+    for (size_t i = 1; i < sizeof words / sizeof *words; i++)
+        if (changed & 1u << i)
+            what = wf_arena_printf(op->arena, "%s%s%s", what, *what ? ", " : "", words[i]);
+    return wf_event_new(op, WF__EVENT__WHAT_POSTMORTEM, "%s changed the post-mortem: %s",
+                        op->display, what);
+}
+
+void wf_postmortem_update(struct wf_op *op, const Wf__UpdatePostmortemRequest *r)
+{
+    static const char *const fields[] = {"owner",  "apology",       "what_happened",
+                                         "remedy", "timeline_seqs", NULL};
+    Wf__Postmortem *p;
+
+    if (!wf_need_message(op, "postmortem", r->postmortem) ||
+        !(p = wf_postmortem_load(op, "postmortem.incident_id", r->postmortem->incident_id)))
+        return;
+    const char *owner = p->owner;
+    uint32_t changed = wf_update(op, &p->base, &r->postmortem->base, r->update_mask, fields);
+    op->within = "postmortem.";
+    if ((changed & OWNER) && wf_need_line(op, "owner", p->owner, 1, WF_USER_NAME_MAX))
+        wf_need_recipient(op, "owner", p->owner, WF__INCIDENT_ROLE__SCRIBE);
+    wf_need_text(op, "apology", p->apology, 0, WF_BODY_MAX);
+    wf_need_text(op, "what_happened", p->what_happened, 0, WF_BODY_MAX);
+    wf_need_text(op, "remedy", p->remedy, 0, WF_BODY_MAX);
+    if (changed & TIMELINE)
+        check_timeline(op, p);
+    if (!wf_fits(op) || !wf_need_revision(op, r->postmortem->revision, p->revision) ||
+        ((changed & OWNER) && !may_decide(op, owner)) ||
+        !wf_need_change(op, changed != 0, "the post-mortem"))
+        return;
+    p->edited = p->edited || (p->published_at && changed != OWNER);
+    Wf__Postmortem shown = *p;
+    shown.apology = changed & APOLOGY ? p->apology : "";
+    shown.what_happened = changed & WHAT_HAPPENED ? p->what_happened : "";
+    shown.remedy = changed & REMEDY ? p->remedy : "";
+    tell(op, p, shown, WF__POSTMORTEM_CHANGE__UPDATED, update_event(op, p, changed));
+    WF_ANSWER(op, Wf__UpdatePostmortemResponse, wf__update_postmortem_response__init)->postmortem =
+        p;
+}
+
+static bool is_blank(const char *text)
+{
+    return text[strspn(text, " \t\r\n")] == '\0';
+}
+
+static void need_part(struct wf_op *op, const Wf__Postmortem *p, const char *field,
+                      const char *text, const char *verb)
+{
+    if (is_blank(text))
+        wf_refuse_at(op, WF_FAILED_PRECONDITION, WF_WHY_PARTS_MISSING, field, 0,
+                     "a part is missing: watchfire postmortem %s %s TEXT", verb, p->incident_id);
+}
+
+static bool may_publish(struct wf_op *op, const Wf__Postmortem *p, bool on_site)
+{
+    if (!op->incident->resolved_at)
+        return wf_refuse(op, WF_FAILED_PRECONDITION, WF_WHY_NOT_RESOLVED,
+                         "%s is open again: resolve it before you publish", p->incident_id);
+    if (on_site && p->drill)
+        return wf_refuse_at(op, WF_FAILED_PRECONDITION, WF_WHY_IS_A_DRILL, "on_status_site", 0,
+                            "%s was a drill: customers see nothing of it", p->incident_id);
+    need_part(op, p, "apology", p->apology, "apology");
+    need_part(op, p, "what_happened", p->what_happened, "happened");
+    need_part(op, p, "remedy", p->remedy, "remedy");
+    return wf_fits(op) && wf_need_change(op,
+                                         p->state != WF__POSTMORTEM_STATE__PUBLISHED || p->edited ||
+                                             on_site != (bool)p->on_status_site,
+                                         "the post-mortem");
+}
+
+// Taking it off the site is always possible, also when it cannot be published as it stands.
+static bool only_takes_off(struct wf_op *op, const Wf__Postmortem *p, bool on_site)
+{
+    return p->on_status_site && !on_site &&
+           (!op->incident->resolved_at || is_blank(p->apology) || is_blank(p->what_happened) ||
+            is_blank(p->remedy));
+}
+
+static void take_off(struct wf_op *op, Wf__Postmortem *p)
+{
+    p->on_status_site = false;
+    Wf__Postmortem shown = *p;
+    shown.apology = shown.what_happened = shown.remedy = "";
+    tell(op, p, shown, WF__POSTMORTEM_CHANGE__UPDATED,
+         wf_event_new(op, WF__EVENT__WHAT_POSTMORTEM,
+                      "%s left the post-mortem as it is, and took it off the status site",
+                      op->display));
+}
+
+static void publish(struct wf_op *op, Wf__Postmortem *p, bool on_site)
+{
+    Wf__Event *e =
+        wf_event_new(op, WF__EVENT__WHAT_POSTMORTEM, "%s published the post-mortem%s", op->display,
+                     on_site             ? ", also on the status site"
+                     : p->on_status_site ? ", and took it off the status site"
+                                         : "");
+    p->state = WF__POSTMORTEM_STATE__PUBLISHED;
+    p->published_at = wf_arena_time(op->arena, op->time);
+    p->published_seq = op->s->meta.last_seq + 1;
+    p->edited = false;
+    p->on_status_site = on_site;
+    p->waived_because = "";
+    tell(op, p, *p, WF__POSTMORTEM_CHANGE__PUBLISHED, e);
+    wf_due_set(op, WF_DUE_OWED, p->incident_id, 0);
+}
+
+void wf_postmortem_publish(struct wf_op *op, const Wf__PublishPostmortemRequest *r)
+{
+    Wf__Postmortem *p = wf_postmortem_load(op, "incident_id", r->incident_id);
+
+    if (!p || !wf_need_revision(op, r->revision, p->revision) || !may_decide(op, p->owner))
+        return;
+    if (only_takes_off(op, p, r->on_status_site))
+        take_off(op, p);
+    else if (may_publish(op, p, r->on_status_site))
+        publish(op, p, r->on_status_site);
+    else
+        return;
+    wf_story_postmortem(op, op->incident, p);
+    WF_ANSWER(op, Wf__PublishPostmortemResponse, wf__publish_postmortem_response__init)
+        ->postmortem = p;
+}
+
+void wf_postmortem_waive(struct wf_op *op, const Wf__WaivePostmortemRequest *r)
+{
+    Wf__Postmortem *p = wf_postmortem_load(op, "incident_id", r->incident_id);
+
+    if (!p || !wf_need_line(op, "reason", r->reason, 1, WF_TITLE_MAX) || !may_decide(op, p->owner))
+        return;
+    if (p->state != WF__POSTMORTEM_STATE__DRAFT) {
+        wf_refuse(op, WF_INVALID_ARGUMENT, WF_WHY_NOTHING_TO_CHANGE,
+                  "nobody is asked for the post-mortem of %s any more", p->incident_id);
+        return;
+    }
+    p->state = WF__POSTMORTEM_STATE__WAIVED;
+    p->waived_because = r->reason;
+    Wf__Postmortem shown = *p;
+    shown.apology = shown.what_happened = shown.remedy = "";
+    tell(op, p, shown, WF__POSTMORTEM_CHANGE__WAIVED,
+         wf_event_new(op, WF__EVENT__WHAT_POSTMORTEM, "%s waived the post-mortem: %s", op->display,
+                      r->reason));
+    wf_due_set(op, WF_DUE_OWED, p->incident_id, 0);
+    WF_ANSWER(op, Wf__WaivePostmortemResponse, wf__waive_postmortem_response__init)->postmortem = p;
+}
+
+// --- reading ------------------------------------------------------------------------------------
+
+void wf_postmortem_overview(struct wf_db *db, Wf__GetOverviewResponse *o)
+{
+    o->postmortems_owed = (uint32_t)wf_db_int(
+        db, 0, "SELECT count(*) FROM (SELECT 1 FROM postmortems WHERE state = 1 LIMIT 1000)", "");
+    o->actions_overdue = (uint32_t)wf_db_int(
+        db, 0, "SELECT count(*) FROM (SELECT 1 FROM actions WHERE state = 0 LIMIT 1000)", "");
+}
+
+// What was corrected is not shown without its correction.
+static Wf__TimelineLine *line_of(struct wf_db *db, struct wf_arena *a, const Wf__Event *e)
+{
+    Wf__TimelineLine *l = wf_event_timeline_line(a, e);
+    const Wf__Event *fix = e->corrected_by != 0 ? wf_event_read(db, a, e->corrected_by) : NULL;
+
+    if (fix && fix->what_case == WF__EVENT__WHAT_CORRECTION)
+        l->text = wf_arena_printf(a, "%s (Corrected: %s)",
+                                  wf_arena_cut(a, l->text, LINE_MAX_BYTES / 2 - 20),
+                                  wf_arena_cut(a, fix->correction->text, LINE_MAX_BYTES / 2));
+    else if (strlen(l->text) > LINE_MAX_BYTES)
+        l->text = wf_arena_printf(a, "%s…", wf_arena_cut(a, l->text, LINE_MAX_BYTES - strlen("…")));
+    return l;
+}
+
+int wf_query_postmortem(struct wf_state_reader *r, const Wf__GetPostmortemRequest *q,
+                        ProtobufCMessage **out, struct wf_err *err)
+{
+    struct wf_arena *a = &r->arena;
+    Wf__GetPostmortemResponse *answer =
+        WF_NEW(a, Wf__GetPostmortemResponse, wf__get_postmortem_response__init);
+    uint64_t number;
+    int rc = wf_reader_need_incident(r, q->incident_id, &number, err);
+
+    if (rc != WF_OK)
+        return rc;
+    Wf__Postmortem *p = wf_postmortem_read(r->db, a, wf_incident_read(r->db, a, number, false));
+    if (!p)
+        return wf_fail_reason(err, WF_NOT_FOUND, WF_WHY_NO_POSTMORTEM, NONE_YET, q->incident_id);
+    p->timeline = wf_reader_rows(r, p->n_timeline_seqs + 1);
+    p->n_timeline = 0;
+    for (size_t i = 0; i < p->n_timeline_seqs; i++) {
+        const Wf__Event *e = wf_event_read(r->db, a, p->timeline_seqs[i]);
+        if (e)
+            p->timeline[p->n_timeline++] = line_of(r->db, a, e);
+    }
+    p->n_actions = wf_actions_of(r->db, a, number, &p->actions);
+    answer->postmortem = p;
+    *out = &answer->base;
+    return WF_OK;
+}
+
+int wf_query_postmortems(struct wf_state_reader *r, const Wf__ListPostmortemsRequest *req,
+                         ProtobufCMessage **out, struct wf_err *err)
+{
+    struct wf_arena *a = &r->arena;
+    Wf__ListPostmortemsResponse *answer =
+        WF_NEW(a, Wf__ListPostmortemsResponse, wf__list_postmortems_response__init);
+    struct wf_page page;
+    int rc = wf_page_begin(&page, req->page_size, req->page_token, err);
+
+    if (rc != WF_OK)
+        return rc;
+    answer->postmortems = wf_reader_rows(r, page.size);
+    sqlite3_stmt *q = wf_db_query(r->db,
+                                  req->owed ? "SELECT incident FROM postmortems WHERE state = 1"
+                                              " AND incident < ? ORDER BY incident DESC"
+                                            : "SELECT incident FROM postmortems"
+                                              " WHERE incident < ? ORDER BY incident DESC",
+                                  "i", page.below);
+    while (wf_db_next(r->db, q)) {
+        int64_t id = sqlite3_column_int64(q, 0);
+        Wf__Postmortem *p =
+            wf_postmortem_read(r->db, a, wf_incident_read(r->db, a, (uint64_t)id, false));
+        // Counted with its parts, which have been read.
+        if (!p || !wf_page_take(&page, &p->base, id))
+            break;
+        p->apology = p->what_happened = p->remedy = "";
+        p->n_timeline_seqs = 0;
+        answer->postmortems[answer->n_postmortems++] = p;
+    }
+    wf_db_done(q);
+    answer->next_page_token = wf_page_next(&page, a);
+    *out = &answer->base;
+    return WF_OK;
+}

@@ -1,0 +1,156 @@
+// SPDX-License-Identifier: Apache-2.0
+// The document of a probe. Its verdicts are in probe_verdict.c.
+#include "state/probes/probe.h"
+
+#include <string.h>
+
+#include "base/address.h"
+#include "pager/pattern.h"
+#include "proto/fields.h"
+#include "proto/time.h"
+#include "state/core/refuse.h"
+#include "state/core/things.h"
+
+enum { EVERY_S = 10, TIMEOUT_S = 5, STATUSES_MAX = 16, REDIRECTS_MAX = 10, DAYS_MAX = 366 };
+
+// Sets of schemes.
+enum {
+    WEB = 1 << WF_SCHEME_HTTP | 1 << WF_SCHEME_HTTPS,
+    STREAM = 1 << WF_SCHEME_TCP | 1 << WF_SCHEME_TLS,
+    GRPC = 1 << WF_SCHEME_GRPC | 1 << WF_SCHEME_GRPCS,
+    DNS = 1 << WF_SCHEME_DNS,
+    SECURE = WEB | 1 << WF_SCHEME_TLS | 1 << WF_SCHEME_GRPCS, // http may redirect to https
+};
+
+static const char *const schemes[WF_SCHEMES] = {"http://", "https://", "tcp://", "tls://",
+                                                "grpc://", "grpcs://", "dns://", "icmp://"};
+
+struct wf_probe_url wf_probe_url(struct wf_arena *a, const char *url)
+{
+    for (unsigned i = 0; i < WF_SCHEMES; i++) {
+        if (strncmp(url, schemes[i], strlen(schemes[i])) != 0)
+            continue;
+        const char *host = url + strlen(schemes[i]);
+        size_t n = strcspn(host, "/?#");
+        return (struct wf_probe_url){i, wf_arena_copy(a, host, n), host + n + (host[n] == '/')};
+    }
+    return (struct wf_probe_url){WF_SCHEMES, "", ""};
+}
+
+int64_t wf_probe_every_ms(const Wf__Probe *p)
+{
+    return p->every ? wf_duration_ms(p->every) : EVERY_S * 1000;
+}
+
+int64_t wf_probe_timeout_ms(const Wf__Probe *p)
+{
+    return p->timeout ? wf_duration_ms(p->timeout) : TIMEOUT_S * 1000;
+}
+
+static const char *url_fault(struct wf_op *op, const char *url, const struct wf_probe_url *u)
+{
+    int scheme = 1 << u->scheme;
+
+    if (u->scheme == WF_SCHEMES)
+        return "must begin with http://, https://, tcp://, tls://, grpc://, grpcs://, dns:// or "
+               "icmp://";
+    if (u->host[0] == '\0' || strchr(url, ' '))
+        return "must have a host, and no spaces";
+    if (strchr(u->host, '@'))
+        return "must have no user or password: everybody can read it";
+    if (scheme & (STREAM | GRPC) && !wf_address_ok(u->host, 1))
+        return "must have HOST:PORT";
+    if (u->path[0] == '\0' || scheme & (WEB | GRPC))
+        return NULL;
+    if (scheme != DNS)
+        return "must have no path";
+    return strstr(" A AAAA CNAME MX NS SOA TXT ", wf_arena_printf(op->arena, " %s ", u->path))
+               ? NULL
+               : "may end with /A, /AAAA, /CNAME, /MX, /NS, /SOA or /TXT";
+}
+
+// A field that is passed over in silence would be a check that cannot fail.
+static void check_url(struct wf_op *op, const Wf__Probe *p)
+{
+    static const struct {
+        const char *field;
+        int schemes;
+    } only[] = {{"method", WEB},        {"headers", WEB | GRPC},
+                {"send", WEB | STREAM}, {"expect", WEB | STREAM | DNS},
+                {"pattern", WEB},       {"statuses", WEB},
+                {"redirects", WEB},     {"ca", SECURE},
+                {"insecure", SECURE},   {"warn_days", SECURE},
+                {"fail_days", SECURE}};
+    struct wf_probe_url u = wf_probe_url(op->arena, p->url);
+    const char *fault = url_fault(op, p->url, &u);
+
+    if (fault)
+        wf_refuse_field(op, WF_WHY_BAD_URL, "url", 0, "url %s", fault);
+    for (size_t i = 0; !fault && i < sizeof only / sizeof *only; i++)
+        if (!(only[i].schemes & 1 << u.scheme) &&
+            wf_field_is_set(
+                protobuf_c_message_descriptor_get_field_by_name(p->base.descriptor, only[i].field),
+                &p->base))
+            wf_refuse_field(op, WF_WHY_MALFORMED, only[i].field, 0,
+                            "%s means nothing for %s: leave it out", only[i].field,
+                            schemes[u.scheme]);
+}
+
+static void check_http(struct wf_op *op, const Wf__Probe *p)
+{
+    const char *fault;
+
+    if (wf_need_line(op, "method", p->method, 0, 16) &&
+        p->method[strspn(p->method, "ABCDEFGHIJKLMNOPQRSTUVWXYZ")] != '\0')
+        wf_refuse_field(op, WF_WHY_MALFORMED, "method", 0, "method must be a word such as HEAD");
+    if (wf_need_range(op, "headers", p->n_headers, 0, WF_PROBE_HEADERS_MAX))
+        for (size_t i = 0; i < p->n_headers; i++) {
+            size_t name = strcspn(p->headers[i], ": ");
+            if (wf_need_line(op, "headers", p->headers[i], 1, WF_PROBE_TEXT_MAX) &&
+                (name == 0 || p->headers[i][name] != ':'))
+                wf_refuse_field(op, WF_WHY_MALFORMED, "headers", 0,
+                                "headers must be \"Name: value\"");
+        }
+    if (wf_need_range(op, "statuses", p->n_statuses, 0, STATUSES_MAX))
+        for (size_t i = 0; i < p->n_statuses; i++)
+            if (p->statuses[i] < 2 || p->statuses[i] > 5)
+                wf_need_range(op, "statuses", p->statuses[i], 200, 599);
+    wf_need_range(op, "redirects", p->redirects, 0, REDIRECTS_MAX);
+    if (wf_need_line(op, "pattern", p->pattern, 0, WF_NAME_MAX) &&
+        (fault = wf_pattern_fault(p->pattern)))
+        wf_refuse_field(op, WF_WHY_MALFORMED, "pattern", 0, "pattern cannot be read: %s", fault);
+}
+
+static void check(struct wf_op *op, ProtobufCMessage *thing)
+{
+    const Wf__Probe *p = (Wf__Probe *)thing;
+    int64_t ms;
+
+    // A canary can take a region's vote from everybody's probes.
+    if (p->canary && wf_fits(op) && !wf_need_role(op, WF__ROLE__ADMIN))
+        return;
+    if (wf_need_line(op, "url", p->url, 1, WF_URL_MAX))
+        check_url(op, p);
+    wf_need_line(op, "service", p->service, 0, WF_USER_NAME_MAX);
+    wf_need_duration(op, "every", p->every, EVERY_S, 1, 3600, &ms);
+    wf_need_duration(op, "timeout", p->timeout, TIMEOUT_S, 1, 30, &ms);
+    wf_need_line(op, "address", p->address, 0, WF_ADDRESS_MAX);
+    wf_need_text(op, "send", p->send, 0, WF_PROBE_TEXT_MAX);
+    wf_need_text(op, "expect", p->expect, 0, WF_PROBE_TEXT_MAX);
+    check_http(op, p);
+    if (wf_need_text(op, "ca", p->ca, 0, WF_BODY_MAX) && p->ca[0] != '\0' &&
+        (!strstr(p->ca, "BEGIN CERTIFICATE") || strstr(p->ca, "PRIVATE KEY")))
+        wf_refuse_field(op, WF_WHY_MALFORMED, "ca", 0,
+                        "ca must be certificates in PEM, without a key");
+    wf_need_range(op, "warn_days", p->warn_days, 0, DAYS_MAX);
+    wf_need_range(op, "fail_days", p->fail_days, 0, DAYS_MAX);
+}
+
+const struct wf_kind wf_kind_probe = {
+    .service = &wf__probe_service__descriptor,
+    .type = &wf__probe__descriptor,
+    .names = {{.field = "manager"}, {.field = "service", .kind = &wf_kind_service}},
+    .check = check,
+    .changed = wf_probe_changed,
+    .complete = wf_probe_complete,
+};

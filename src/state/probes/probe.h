@@ -1,0 +1,82 @@
+// SPDX-License-Identifier: Apache-2.0
+// Probes: a kind of thing (state/core/things.h), and their verdicts (decision 0091). The rules:
+//
+// - The leader counts the votes (probe/poll.h). A verdict on an older revision changes nothing.
+// - Another verdict is an event, and so are other failing regions of a partial one. Otherwise the
+//   votes are only stored.
+// - A probe has one alert, "probe/NAME". Each verdict raises it to what the probe asks for. Up,
+//   partial and down lower it, too; unknown and flapping never do.
+#ifndef WF_STATE_PROBE_H
+#define WF_STATE_PROBE_H
+
+#include "state/core/machine.h"
+
+// A probe's URL in parts.
+struct wf_probe_url {
+    enum wf_scheme {
+        WF_SCHEME_HTTP,
+        WF_SCHEME_HTTPS,
+        WF_SCHEME_TCP,
+        WF_SCHEME_TLS,
+        WF_SCHEME_GRPC,
+        WF_SCHEME_GRPCS,
+        WF_SCHEME_DNS,
+        WF_SCHEME_ICMP,
+        WF_SCHEMES, // none of them
+    } scheme;
+    const char *host; // with its port
+    const char *path; // without the first slash
+};
+struct wf_probe_url wf_probe_url(struct wf_arena *a, const char *url);
+
+int64_t wf_probe_every_ms(const Wf__Probe *p);
+int64_t wf_probe_timeout_ms(const Wf__Probe *p);
+
+// What the probe asks for in that condition, and the signal of its alert.
+Wf__ProbeAction wf_probe_action(const Wf__Probe *p, const Wf__ProbeCondition *c);
+Wf__Signal *wf_probe_signal(struct wf_arena *a, const Wf__Probe *p, const Wf__ProbeCondition *c);
+// True if the verdict may lower an alert.
+bool wf_probe_is_sure(Wf__ProbeVerdict v);
+
+// Returns the condition on record, or NULL if there is no such probe.
+Wf__ProbeCondition *wf_probe_condition(struct wf_db *db, struct wf_arena *a, const char *name);
+
+void wf_probe_verdict(struct wf_op *op, const Wf__ProbeVerdictCommand *c);
+// For struct wf_kind.
+void wf_probe_changed(struct wf_op *op, const void *before, const void *after);
+void wf_probe_complete(struct wf_state_reader *r, ProtobufCMessage *thing);
+
+int wf_query_probe(struct wf_state_reader *r, const Wf__GetProbeRequest *q, ProtobufCMessage **out,
+                   struct wf_err *err);
+int wf_query_probes(struct wf_state_reader *r, const Wf__ListProbesRequest *q,
+                    ProtobufCMessage **out, struct wf_err *err);
+
+// --- for other threads ---------------------------------------------------------------------------
+
+struct wf_probe_record {
+    const Wf__Probe *probe;
+    const Wf__ProbeCondition *condition;
+    uint64_t made;        // its first revision
+    Wf__ProbeAction open; // what its open alert is; NOTE: it has none
+    const char *maker;
+};
+
+struct wf_revoked_node {
+    const char *name;
+    wf_unix_ms at; // of the last revocation
+};
+
+// The probes that are not paused, by revision, the regions that abstain, and the nodes that have had
+// a certificate revoked. They are the reader's until its next query.
+struct wf_probe_records {
+    struct wf_probe_record *records;
+    const char **impaired;
+    struct wf_revoked_node *revoked;
+    size_t n, n_impaired, n_revoked;
+};
+int wf_state_probes(struct wf_state_reader *r, struct wf_probe_records *out, struct wf_err *err);
+// Finds a probe's first revision; 0: there is no such probe.
+int wf_state_probe_made(struct wf_state_reader *r, const char *name, uint64_t *made,
+                        struct wf_err *err);
+
+#endif

@@ -1,0 +1,83 @@
+// SPDX-License-Identifier: Apache-2.0
+#include "state/reports/brief.h"
+
+#include "base/limits.h"
+#include "state/core/events.h"
+#include "state/incident/notes.h"
+#include "state/paging/alerts/muster.h"
+
+enum { TIMELINE_LINES = 20 };
+
+static void tasks(struct wf_db *db, struct wf_arena *a, int64_t incident, Wf__GetBriefResponse *b)
+{
+    b->tasks = wf_arena_alloc(a, WF_TASKS_MAX * sizeof(void *));
+    sqlite3_stmt *q = wf_db_query(db,
+                                  "SELECT number, title, owner, at FROM tasks INDEXED BY tasks_open"
+                                  " WHERE incident = ? AND closed = 0 ORDER BY number",
+                                  "i", incident);
+    while (b->n_tasks < WF_TASKS_MAX && wf_db_next(db, q)) {
+        Wf__Task *t = WF_NEW(a, Wf__Task, wf__task__init);
+        t->number = (uint32_t)sqlite3_column_int64(q, 0);
+        t->title = wf_arena_text(a, wf_db_text(q, 1));
+        t->owner = wf_arena_text(a, wf_db_text(q, 2));
+        t->updated_at = wf_arena_time(a, sqlite3_column_int64(q, 3));
+        b->tasks[b->n_tasks++] = t;
+    }
+    wf_db_done(q);
+}
+
+static void tickets(struct wf_db *db, struct wf_arena *a, int64_t incident, Wf__GetBriefResponse *b)
+{
+    b->vendor_tickets = wf_arena_alloc(a, WF_VENDOR_TICKETS_MAX * sizeof(void *));
+    sqlite3_stmt *q =
+        wf_db_query(db, "SELECT " WF_TICKET_COLUMNS " WHERE incident = ? ORDER BY vendor, ticket",
+                    "i", incident);
+    while (b->n_vendor_tickets < WF_VENDOR_TICKETS_MAX && wf_db_next(db, q))
+        b->vendor_tickets[b->n_vendor_tickets++] = wf_ticket_row(a, q);
+    wf_db_done(q);
+}
+
+static void links(struct wf_db *db, struct wf_arena *a, int64_t incident, Wf__GetBriefResponse *b)
+{
+    b->links = wf_arena_alloc(a, WF_LINKS_MAX * sizeof(void *));
+    sqlite3_stmt *q =
+        wf_db_query(db, "SELECT url, title, added_by FROM links WHERE incident = ? ORDER BY seq",
+                    "i", incident);
+    while (b->n_links < WF_LINKS_MAX && wf_db_next(db, q)) {
+        Wf__Link *l = WF_NEW(a, Wf__Link, wf__link__init);
+        l->url = wf_arena_text(a, wf_db_text(q, 0));
+        l->title = wf_arena_text(a, wf_db_text(q, 1));
+        l->added_by = wf_arena_text(a, wf_db_text(q, 2));
+        b->links[b->n_links++] = l;
+    }
+    wf_db_done(q);
+}
+
+static void timeline(struct wf_db *db, struct wf_arena *a, int64_t incident,
+                     Wf__GetBriefResponse *b)
+{
+    Wf__Event *events[TIMELINE_LINES + 1]; // one more, to find out whether there are more
+    size_t n = 0;
+    sqlite3_stmt *q =
+        wf_db_query(db, "SELECT seq FROM events WHERE incident = ? ORDER BY seq DESC LIMIT ?", "ii",
+                    incident, (int64_t)TIMELINE_LINES + 1);
+
+    while (wf_db_next(db, q))
+        if ((events[n] = wf_event_read(db, a, (uint64_t)sqlite3_column_int64(q, 0))))
+            n++;
+
+    b->timeline_cut = n > TIMELINE_LINES;
+    n = b->timeline_cut ? TIMELINE_LINES : n;
+    b->timeline = wf_arena_alloc(a, n * sizeof(void *));
+    while (n-- > 0) // oldest first
+        b->timeline[b->n_timeline++] = wf_event_timeline_line(a, events[n]);
+}
+
+void wf_brief_fill(struct wf_db *db, struct wf_arena *a, uint64_t incident, Wf__GetBriefResponse *b)
+{
+    tasks(db, a, (int64_t)incident, b);
+    tickets(db, a, (int64_t)incident, b);
+    links(db, a, (int64_t)incident, b);
+    wf_muster_brief(db, a, incident, b);
+    timeline(db, a, (int64_t)incident, b);
+}

@@ -1,0 +1,210 @@
+// SPDX-License-Identifier: Apache-2.0
+#include "state/reports/report.h"
+
+#include <string.h>
+
+#include "proto/fields.h"
+#include "proto/time.h"
+#include "state/auth/access.h"
+#include "state/core/page.h"
+#include "state/core/things.h"
+#include "state/paging/alerts/alerts.h"
+#include "state/reports/tally.h"
+
+enum { WEEKS = 8, SUMMARY_SHOWN = 120, DATE = 10, MINUTE = 16 };
+
+// A misspelt name must not look like a quiet week.
+static int choose(struct wf_tally *t, const char *service, const char *team, const char *manager,
+                  struct wf_err *err)
+{
+    ProtobufCMessage *thing;
+
+    if ((*service && wf_thing_get(t->r, &wf_kind_service, service, &thing, err) != WF_OK) ||
+        (*team && wf_thing_get(t->r, &wf_kind_team, team, &thing, err) != WF_OK))
+        return WF_NOT_FOUND;
+    if (*manager && !wf_user_read(t->r->db, &t->r->arena, manager))
+        return wf_fail_reason(err, WF_NOT_FOUND, WF_WHY_UNKNOWN_USER, "there is no user \"%s\"",
+                              wf_arena_cut(&t->r->arena, manager, WF_USER_NAME_MAX));
+    t->all = !*service && !*team && !*manager;
+    for (size_t i = 0; i < t->services.n; i++) {
+        struct wf_tally_row *s = t->services.by_name[i];
+        s->chosen = (!*service || strcmp(s->m.name, service) == 0) &&
+                    (!*team || (s->team && strcmp(s->team->m.name, team) == 0)) &&
+                    (!*manager || wf_tally_manages(s, manager));
+        if (s->chosen && s->team)
+            s->team->chosen = true;
+    }
+    return WF_OK;
+}
+
+static int too_long(struct wf_err *err, const char *field, uint32_t n, int max)
+{
+    return wf_fail_reason(err, WF_INVALID_ARGUMENT, WF_WHY_OUT_OF_RANGE,
+                          "%s: %u, but must be 1 to %d", field, n, max);
+}
+
+// --- weeks --------------------------------------------------------------------------------------
+
+// Lists those who might have been paged, so that their quiet weeks show.
+static void list_people(struct wf_tally *t)
+{
+    struct wf_db *db = t->r->db;
+
+    for (size_t i = 0; i < t->teams.n; i++) {
+        const struct wf_tally_row *row = t->teams.by_name[i];
+        const Wf__Team *team =
+            row->chosen ? (void *)wf_thing_find(db, &t->r->arena, &wf_kind_team, row->m.name)
+                        : NULL;
+        for (size_t k = 0; team && k < team->n_members; k++)
+            wf_tally_person(t, team->members[k]);
+    }
+    if (!t->all)
+        return;
+    sqlite3_stmt *q =
+        wf_db_query(db, "SELECT name FROM users WHERE name IN (SELECT user FROM contacts)", "");
+    while (wf_db_next(db, q))
+        wf_tally_person(t, wf_db_text(q, 0));
+}
+
+static int pager_report(struct wf_tally *t, const char *user, const Wf__GetPagerReportRequest *q,
+                        ProtobufCMessage **out, struct wf_err *err)
+{
+    struct wf_arena *a = &t->r->arena;
+    Wf__GetPagerReportResponse *r =
+        WF_NEW(a, Wf__GetPagerReportResponse, wf__get_pager_report_response__init);
+    struct wf_zone zone;
+
+    if (q->weeks > WF_REPORT_WEEKS_MAX)
+        return too_long(err, "weeks", q->weeks, WF_REPORT_WEEKS_MAX);
+    r->time_zone = wf_tally_zone(t, user, t->until, &zone);
+    r->n_weeks = t->n_weeks = q->weeks ? q->weeks : WEEKS;
+    wf_local_ms first =
+        wf_tally_monday(wf_zone_shows(&zone, t->until - 1)) - (t->n_weeks - 1) * 7 * WF_DAY_MS;
+    for (unsigned i = 0; i <= t->n_weeks; i++)
+        t->mondays[i] = wf_zone_when(&zone, first + i * 7 * WF_DAY_MS);
+    t->from = t->mondays[0];
+    list_people(t);
+    int rc = wf_tally_count(t, err);
+    r->starts_at = wf_arena_time(a, t->from);
+    r->ends_at = wf_arena_time(a, t->until);
+    r->total = wf_tally_figures(t, &t->total);
+    r->weeks = wf_reader_rows(t->r, t->n_weeks);
+    for (unsigned i = 0; i < t->n_weeks; i++) {
+        r->weeks[i] = wf_tally_figures(t, &t->weeks[i]);
+        r->weeks[i]->name = wf_tally_date(t, first + i * 7 * WF_DAY_MS, DATE);
+    }
+    r->teams = wf_tally_list(t, &t->teams, &r->n_teams);
+    r->services = wf_tally_list(t, &t->services, &r->n_services);
+    r->people = wf_tally_list(t, &t->people, &r->n_people);
+    *out = &r->base;
+    return rc;
+}
+
+// --- shadow mode --------------------------------------------------------------------------------
+
+struct listing {
+    Wf__GetShadowReportResponse *r;
+    struct wf_page page;
+    struct wf_zone zone;
+};
+
+static const char *summary_of(struct wf_state_reader *r, const char *id)
+{
+    struct wf_arena one;
+
+    wf_arena_init_sure(&one);
+    const Wf__Alert *m = wf_alert_read(r->db, &one, wf_alert_number(id));
+    const char *summary = m ? wf_arena_cut(&r->arena, m->signal->summary, SUMMARY_SHOWN) : "";
+    wf_arena_free(&one);
+    return summary;
+}
+
+static void list_step(struct wf_tally *t, const Wf__Event *e)
+{
+    struct listing *l = t->ctx;
+    struct wf_arena *a = &t->r->arena;
+    const Wf__PagerRecord *did = e->pager;
+    bool fault = did->action == WF__PAGER_ACTION__NOBODY;
+
+    l->r->faults += fault;
+    if ((!fault && did->action != WF__PAGER_ACTION__ESCALATED) || l->page.more ||
+        (l->page.below != INT64_MAX && (int64_t)e->seq <= l->page.below) ||
+        !wf_page_take(&l->page, &e->base, (int64_t)e->seq))
+        return;
+    Wf__ShadowStep *s = WF_NEW(a, Wf__ShadowStep, wf__shadow_step__init);
+    l->r->steps[l->r->n_steps++] = s;
+    s->at = wf_arena_time(a, wf_timestamp_ms(e->at));
+    s->local_time = wf_tally_date(t, wf_zone_shows(&l->zone, wf_timestamp_ms(e->at)), MINUTE);
+    s->alert_id = wf_arena_text(a, did->alert_id);
+    s->service = wf_arena_text(a, did->service);
+    s->summary = summary_of(t->r, did->alert_id);
+    s->step = did->step;
+    s->low_urgency = did->low_urgency;
+    s->fault = fault ? wf_arena_text(a, e->text) : "";
+    s->users = wf_reader_rows(t->r, did->n_users + 1);
+    for (; !fault && s->n_users < did->n_users; s->n_users++)
+        s->users[s->n_users] = wf_arena_text(a, did->users[s->n_users]);
+}
+
+static int shadow_report(struct wf_tally *t, const char *user, const Wf__GetShadowReportRequest *q,
+                         ProtobufCMessage **out, struct wf_err *err)
+{
+    struct wf_arena *a = &t->r->arena;
+    Wf__GetShadowReportResponse *r =
+        WF_NEW(a, Wf__GetShadowReportResponse, wf__get_shadow_report_response__init);
+    struct listing *l = t->ctx = wf_arena_alloc(a, sizeof *l);
+
+    if (q->days > WF_SHADOW_DAYS_MAX)
+        return too_long(err, "days", q->days, WF_SHADOW_DAYS_MAX);
+    if (wf_page_begin(&l->page, q->page_size, q->page_token, err) != WF_OK)
+        return WF_INVALID_ARGUMENT;
+    l->r = r;
+    r->time_zone = wf_tally_zone(t, user, t->until, &l->zone);
+    r->steps = wf_reader_rows(t->r, l->page.size);
+    t->from = wf_zone_when(&l->zone,
+                           wf_zone_shows(&l->zone, t->until) - (q->days ? q->days : 1) * WF_DAY_MS);
+    t->shadow = true;
+    t->each = list_step;
+    int rc = wf_tally_count(t, err);
+    for (size_t i = 0; i < t->services.n; i++) {
+        struct wf_tally_row *s = t->services.by_name[i];
+        s->chosen = s->chosen && (s->m.shadow || s->m.alerts || s->m.pages);
+    }
+    r->starts_at = wf_arena_time(a, t->from);
+    r->ends_at = wf_arena_time(a, t->until);
+    r->total = wf_tally_figures(t, &t->total);
+    r->services = wf_tally_list(t, &t->services, &r->n_services);
+    r->people = wf_tally_list(t, &t->people, &r->n_people);
+    r->next_page_token = wf_page_next(&l->page, a);
+    *out = &r->base;
+    return rc;
+}
+
+// --- both ---------------------------------------------------------------------------------------
+
+int wf_report_make(struct wf_tally *t, const char *user, const ProtobufCMessage *request,
+                   ProtobufCMessage **response, struct wf_err *err)
+{
+    const void *ends_at = wf_field_message(request, "ends_at"), *q = request;
+    wf_unix_ms applied = wf_db_int(t->r->db, 0, "SELECT time FROM meta", "");
+    int rc = choose(t, wf_field_text(q, "service"), wf_field_text(q, "team"),
+                    wf_field_text(q, "manager"), err);
+
+    if (rc != WF_OK)
+        return rc;
+    t->until = (applied > t->ask->now ? applied : t->ask->now) + 1;
+    if (ends_at && wf_timestamp_ms(ends_at) < t->until)
+        t->until = wf_timestamp_ms(ends_at) > 0 ? wf_timestamp_ms(ends_at) : 0;
+    return request->descriptor == &wf__get_pager_report_request__descriptor
+               ? pager_report(t, user, q, response, err)
+               : shadow_report(t, user, q, response, err);
+}
+
+int wf_state_report(struct wf_state_reader *r, const struct wf_report_ask *ask,
+                    const ProtobufCMessage *request, ProtobufCMessage **response,
+                    struct wf_err *err)
+{
+    wf_arena_reset(&r->arena);
+    return wf_reader_finish(
+        r, wf_report_make(wf_tally_new(r, ask), ask->user, request, response, err), err);
+}

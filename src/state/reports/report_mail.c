@@ -1,0 +1,139 @@
+// SPDX-License-Identifier: Apache-2.0
+#include "state/reports/report_mail.h"
+
+#include <string.h>
+
+#include "proto/report_text.h"
+#include "state/auth/access.h"
+#include "state/core/refuse.h"
+#include "state/core/rows.h"
+#include "state/paging/delivery/contacts.h"
+#include "state/paging/delivery/outbox.h"
+#include "state/reports/tally.h"
+
+enum { MORNING_MS = 8 * 3600 * 1000, DATE = 10, FOOT = 512, ROWS = 30 };
+
+// Returns where the user's reports go, or NULL.
+static const Wf__Contact *mailbox(struct wf_db *db, struct wf_arena *a, const char *user)
+{
+    const Wf__User *u = wf_user_read(db, a, user);
+    Wf__Contact *all[WF_CONTACTS_MAX];
+    size_t n = u && !u->no_reports ? wf_contacts_of(db, a, user, all) : 0;
+
+    for (size_t i = 0; i < n; i++)
+        if (all[i]->channel == WF__CHANNEL__EMAIL)
+            return all[i];
+    return NULL;
+}
+
+// Returns the subject of the report's page, or NULL if that page was made.
+static const char *unsent(struct wf_db *db, struct wf_arena *a, const Wf__MailReportCommand *c)
+{
+    const char *subject = wf_arena_printf(a, "report %s for %s", c->name, c->user);
+
+    return wf_db_int(db, 0, "SELECT 1 FROM pages WHERE subject = ?", "s", subject) ? NULL : subject;
+}
+
+void wf_report_mail(struct wf_op *op, const Wf__MailReportCommand *c)
+{
+    const Wf__Contact *to = mailbox(&op->s->db, op->arena, c->user);
+    const char *subject = unsent(&op->s->db, op->arena, c);
+
+    wf_need_line(op, "name", c->name, 1, WF_NAME_MAX);
+    wf_need_text(op, "text", c->text, 1, WF_REPORT_MAIL_MAX);
+    if (!wf_fits(op) || !to || !subject)
+        return;
+    Wf__Page *p = wf_outbox_new(op, to, WF__PAGE_KIND__REPORT);
+    p->text = c->text;
+    wf_outbox_send(op, p, subject, op->time);
+}
+
+// --- the leader's part --------------------------------------------------------------------------
+
+static const char *next_with_mail(struct wf_state_reader *r, const char *after)
+{
+    return wf_rows_text(
+        r->db, &r->arena,
+        wf_db_query(r->db, "SELECT user FROM contacts WHERE user > ? AND channel = ? ORDER BY user",
+                    "si", after, (int64_t)WF__CHANNEL__EMAIL));
+}
+
+bool wf_state_has_mail(struct wf_state_reader *r)
+{
+    struct wf_err err;
+
+    wf_arena_reset(&r->arena);
+    return wf_reader_finish(r, next_with_mail(r, "") ? WF_OK : WF_NOT_FOUND, &err) == WF_OK;
+}
+
+static bool manages(const struct wf_tally *t, const char *user, bool shadow)
+{
+    for (size_t i = 0; i < t->services.n; i++)
+        if (!t->services.by_name[i]->m.shadow == !shadow &&
+            wf_tally_manages(t->services.by_name[i], user))
+            return true;
+    return false;
+}
+
+// A report that cannot be made becomes a mail that says so: it would hold up all others.
+static const char *write_text(struct wf_tally *t, const char *user, bool shadow, wf_unix_ms until)
+{
+    Wf__GetShadowReportRequest day = WF__GET_SHADOW_REPORT_REQUEST__INIT;
+    Wf__GetPagerReportRequest weeks = WF__GET_PAGER_REPORT_REQUEST__INIT;
+    struct wf_arena *a = &t->r->arena;
+    ProtobufCMessage *report;
+    struct wf_buf b;
+    struct wf_err err;
+
+    day.manager = weeks.manager = user;
+    day.ends_at = weeks.ends_at = wf_arena_time(a, until);
+    wf_buf_init(&b, WF_REPORT_MAIL_MAX - FOOT);
+    if (wf_report_make(t, user, shadow ? &day.base : &weeks.base, &report, &err) == WF_OK)
+        wf_report_text(&b, report, ROWS);
+    else
+        wf_buf_printf(&b, "Your report could not be made\n\n%s\n", err.msg);
+    const char *text =
+        wf_arena_printf(a,
+                        "%.*s%s\nAll of it: watchfire report %s --manager %s\n"
+                        "No more of these mails: watchfire user profile %s --no-reports",
+                        (int)b.len, b.len ? (char *)b.data : "", b.failed ? "...\n" : "",
+                        shadow ? "shadow" : "pager", user, user);
+    wf_buf_free(&b);
+    return text;
+}
+
+// Only the newest report is made up for, and none that ended before its address was added.
+static Wf__MailReportCommand *due_for(struct wf_tally *t, const char *user, bool shadow)
+{
+    struct wf_arena *a = &t->r->arena;
+    const Wf__Contact *to = manages(t, user, shadow) ? mailbox(t->r->db, a, user) : NULL;
+    struct wf_zone zone;
+
+    if (!to)
+        return NULL;
+    wf_tally_zone(t, user, t->ask->now, &zone);
+    wf_local_ms day = (wf_zone_shows(&zone, t->ask->now) - MORNING_MS) / WF_DAY_MS * WF_DAY_MS;
+    wf_local_ms ends = shadow ? day + MORNING_MS : wf_tally_monday(day);
+    wf_unix_ms until = wf_zone_when(&zone, ends);
+    Wf__MailReportCommand *c = WF_NEW(a, Wf__MailReportCommand, wf__mail_report_command__init);
+    c->user = user;
+    c->name =
+        wf_arena_printf(a, "%s %s", shadow ? "shadow" : "weekly", wf_tally_date(t, ends, DATE));
+    if (!unsent(t->r->db, a, c) || wf_db_int(t->r->db, 0, "SELECT at FROM events WHERE seq = ?",
+                                             "i", wf_contact_number(to->id)) > until)
+        return NULL;
+    c->text = write_text(t, user, shadow, until);
+    return c;
+}
+
+int wf_state_report_due(struct wf_state_reader *r, const struct wf_report_ask *ask,
+                        Wf__MailReportCommand **out, struct wf_err *err)
+{
+    wf_arena_reset(&r->arena);
+    struct wf_tally *t = wf_tally_new(r, ask);
+    *out = NULL;
+    for (const char *user = ""; !*out && (user = next_with_mail(r, user));)
+        if (!(*out = due_for(t, user, true)))
+            *out = due_for(t, user, false);
+    return wf_reader_finish(r, WF_OK, err);
+}

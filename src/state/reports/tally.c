@@ -1,0 +1,285 @@
+// SPDX-License-Identifier: Apache-2.0
+#include "state/reports/tally.h"
+
+#include <stdlib.h>
+#include <string.h>
+
+#include "proto/fields.h"
+#include "proto/time.h"
+#include "state/auth/access.h"
+#include "state/auth/users.h"
+#include "state/core/rows.h"
+#include "state/paging/alerts/ledger.h"
+
+enum { WORK_DAYS = 5, WORK_FROM = 9, WORK_UNTIL = 18, SLEEP_FROM = 22, SLEEP_UNTIL = 7 };
+enum { TOTAL, WEEK, TEAM, SERVICE, PERSON, PLACES }; // the rows in which an event counts
+
+// --- rows ---------------------------------------------------------------------------------------
+
+static void init_row(struct wf_tally *t, struct wf_tally_row *row, const char *name)
+{
+    wf__pager_figures__init(&row->m);
+    row->m.name = wf_arena_text(&t->r->arena, name);
+    row->m.weekly_pages = wf_arena_calloc(&t->r->arena, WF_REPORT_WEEKS_MAX, sizeof(uint32_t));
+}
+
+// Finds or adds a row. NULL for "", and if there is no room.
+static struct wf_tally_row *row_of(struct wf_tally *t, struct wf_tally_rows *rows, const char *name)
+{
+    size_t low = 0, high = rows->n;
+
+    while (low < high) {
+        size_t middle = (low + high) / 2;
+        int order = strcmp(name, rows->by_name[middle]->m.name);
+        if (order == 0)
+            return rows->by_name[middle];
+        if (order < 0)
+            high = middle;
+        else
+            low = middle + 1;
+    }
+    if (name[0] == '\0' || rows->n == WF_REPORT_ROWS_MAX)
+        return NULL;
+    struct wf_tally_row *row = wf_arena_calloc(&t->r->arena, 1, sizeof *row);
+    memmove(rows->by_name + low + 1, rows->by_name + low, (rows->n++ - low) * sizeof row);
+    init_row(t, row, name);
+    return rows->by_name[low] = row;
+}
+
+static void read_things(struct wf_tally *t, struct wf_tally_rows *rows, int64_t kind,
+                        const ProtobufCMessageDescriptor *type)
+{
+    struct wf_db *db = t->r->db;
+    sqlite3_stmt *q = wf_db_query(db, "SELECT doc FROM things WHERE kind = ?", "i", kind);
+
+    while (wf_db_next(db, q)) {
+        const ProtobufCMessage *thing = wf_row_doc(db, &t->r->arena, type, q);
+        struct wf_tally_row *row = thing ? row_of(t, rows, wf_field_text(thing, "name")) : NULL;
+        if (!row)
+            continue;
+        row->manager = wf_field_text(thing, "manager");
+        row->team = row_of(t, &t->teams, wf_field_text(thing, "team"));
+        row->m.shadow = wf_field_flag(thing, "shadow");
+    }
+}
+
+struct wf_tally *wf_tally_new(struct wf_state_reader *r, const struct wf_report_ask *ask)
+{
+    struct wf_tally *t = wf_arena_calloc(&r->arena, 1, sizeof *t);
+
+    t->r = r;
+    t->ask = ask;
+    init_row(t, &t->total, "all");
+    for (int i = 0; i < WF_REPORT_WEEKS_MAX; i++)
+        wf__pager_figures__init(&t->weeks[i].m);
+    read_things(t, &t->teams, WF__CONFIG_CHANGED__THING_TEAM, &wf__team__descriptor);
+    read_things(t, &t->services, WF__CONFIG_CHANGED__THING_SERVICE, &wf__service__descriptor);
+    return t;
+}
+
+struct wf_tally_row *wf_tally_person(struct wf_tally *t, const char *user)
+{
+    struct wf_tally_row *row = row_of(t, &t->people, user);
+
+    if (row && !row->chosen) {
+        row->chosen = true;
+        row->zone = wf_arena_alloc(&t->r->arena, sizeof *row->zone);
+        row->m.time_zone = wf_tally_zone(t, user, t->until, row->zone);
+    }
+    return row;
+}
+
+bool wf_tally_manages(const struct wf_tally_row *service, const char *user)
+{
+    return service && service->manager &&
+           (strcmp(service->manager, user) == 0 || wf_tally_manages(service->team, user));
+}
+
+// --- clocks -------------------------------------------------------------------------------------
+
+const char *wf_tally_zone(struct wf_tally *t, const char *user, wf_unix_ms until,
+                          struct wf_zone *out)
+{
+    const char *name = wf_user_zone(t->r->db, &t->r->arena, user);
+    struct wf_err err;
+
+    if (name && t->ask->zone(name, until - (WF_REPORT_WEEKS_MAX + 1) * 7 * WF_DAY_MS, until, out,
+                             &err) == WF_OK)
+        return name;
+    *out = (struct wf_zone){.n = 1};
+    return "UTC";
+}
+
+wf_local_ms wf_tally_monday(wf_local_ms at)
+{
+    const int64_t week = 7 * WF_DAY_MS;
+
+    return at - ((at + 3 * WF_DAY_MS) % week + week) % week; // 1970 began on a Thursday
+}
+
+const char *wf_tally_date(struct wf_tally *t, wf_local_ms at, size_t len)
+{
+    char text[WF_RFC3339_SIZE];
+
+    wf_rfc3339(at, text)[10] = ' ';
+    return wf_arena_copy(&t->r->arena, text, len);
+}
+
+// --- counting -----------------------------------------------------------------------------------
+
+static void add_page(Wf__PagerFigures *m, const Wf__PagerRecord *r, unsigned week,
+                     wf_local_ms local)
+{
+    int64_t hours = (local - wf_tally_monday(local)) / 3600000, hour = hours % 24;
+
+    m->pages++;
+    if (m->weekly_pages)
+        m->weekly_pages[week]++;
+    m->after_hours += hours / 24 >= WORK_DAYS || hour < WORK_FROM || hour >= WORK_UNTIL;
+    m->sleeping_hours += hour >= SLEEP_FROM || hour < SLEEP_UNTIL;
+    m->escalated += r->step > 1;
+}
+
+static void add(struct wf_tally_row *row, const Wf__Event *e, unsigned week,
+                const struct wf_tally_row *person)
+{
+    const Wf__PagerRecord *r = e->pager;
+    wf_unix_ms at = wf_timestamp_ms(e->at);
+    int64_t took = (wf_duration_ms(r->took) + 500) / 1000;
+    Wf__PagerFigures *m = &row->m;
+
+    m->late += wf_figures_late(r, at);
+    m->repeats += r->repeat != 0;
+    m->alerts += r->action == WF__PAGER_ACTION__TRIGGERED;
+    if (r->low_urgency) {
+        m->low_urgency += r->action == WF__PAGER_ACTION__ESCALATED;
+    } else if (r->action == WF__PAGER_ACTION__ESCALATED) {
+        add_page(m, r, week, person ? wf_zone_shows(person->zone, at) : at);
+    } else if (r->action == WF__PAGER_ACTION__ACKNOWLEDGED) {
+        m->acknowledged++;
+        row->acknowledge_s += took;
+    } else if (r->action == WF__PAGER_ACTION__RESOLVED) {
+        m->resolved++;
+        row->resolve_s += took;
+        m->resolved_by_people += person != NULL;
+        m->no_action += person && r->no_action;
+    }
+}
+
+static void count(struct wf_tally *t, const Wf__Event *e)
+{
+    const Wf__PagerRecord *r = e->pager;
+    struct wf_tally_row *service = row_of(t, &t->services, r->service);
+    const char *by =
+        r->took && e->actor && e->actor->kind == WF__ACTOR_KIND__USER ? e->actor->name : "";
+    unsigned week = 0;
+
+    if (service && t->all)
+        service->chosen = true;
+    if (!t->all && !(service && service->chosen))
+        return;
+    if (t->each)
+        t->each(t, e);
+    while (week + 1 < t->n_weeks && wf_timestamp_ms(e->at) >= t->mondays[week + 1])
+        week++;
+    struct wf_tally_row *rows[PLACES] = {&t->total, &t->weeks[week], service ? service->team : NULL,
+                                         service};
+    for (size_t i = 0; r->counted && (i == 0 || i < r->n_users); i++) {
+        rows[PERSON] = wf_tally_person(t, r->n_users > 0 ? r->users[i] : by);
+        for (int k = 0; k < PLACES; k++)
+            if (rows[k])
+                add(rows[k], e, week, rows[PERSON]);
+    }
+}
+
+static wf_unix_ms time_of(struct wf_db *db, int64_t seq)
+{
+    return wf_db_int(db, INT64_MAX, "SELECT at FROM events WHERE seq = ?", "i", seq);
+}
+
+// Returns the first event from that time on. After time was set back it may be an earlier one.
+static int64_t first_event(struct wf_db *db, wf_unix_ms from, int64_t high)
+{
+    int64_t low = 1;
+
+    while (low < high) {
+        int64_t middle = low + (high - low) / 2;
+        if (time_of(db, middle) >= from)
+            high = middle;
+        else
+            low = middle + 1;
+    }
+    return low;
+}
+
+int wf_tally_count(struct wf_tally *t, struct wf_err *err)
+{
+    struct wf_db *db = t->r->db;
+    int64_t last = wf_db_int(db, 0, "SELECT max(seq) FROM events", ""),
+            seq = first_event(db, t->from, last);
+    struct wf_arena one;
+
+    wf_arena_init_sure(&one);
+    for (; seq <= last && !t->ask->limit.over(t->ask->limit.ctx); seq += WF_REPORT_STEP) {
+        sqlite3_stmt *q = wf_db_query(db,
+                                      "SELECT canonical FROM events WHERE seq >= ? AND seq < ?"
+                                      " AND kind = ? AND at >= ? AND at < ? ORDER BY seq",
+                                      "iiiii", seq, seq + WF_REPORT_STEP,
+                                      (int64_t)WF__EVENT__WHAT_PAGER, t->from, t->until);
+        while (wf_db_next(db, q)) {
+            const Wf__Event *e = wf_row_doc(db, &one, &wf__event__descriptor, q);
+            if (e && e->what_case == WF__EVENT__WHAT_PAGER && !e->pager->shadow == !t->shadow)
+                count(t, e);
+            wf_arena_reset(&one);
+        }
+    }
+    wf_arena_free(&one);
+    return seq > last ? WF_OK
+                      : wf_fail(err, WF_DEADLINE_EXCEEDED,
+                                "the report was not done within %d s: ask for a shorter time",
+                                WF_REPORT_MS / 1000);
+}
+
+// --- results ------------------------------------------------------------------------------------
+
+static Google__Protobuf__Duration *mean(struct wf_tally *t, int64_t seconds, uint32_t n)
+{
+    Google__Protobuf__Duration *d = n > 0 ? wf_arena_alloc(&t->r->arena, sizeof *d) : NULL;
+
+    if (d)
+        wf_duration_init(d, seconds / n * 1000);
+    return d;
+}
+
+Wf__PagerFigures *wf_tally_figures(struct wf_tally *t, struct wf_tally_row *row)
+{
+    wf_unix_ms founded = time_of(t->r->db, 1);
+    Wf__PagerFigures *m = &row->m;
+
+    m->time_to_acknowledge = mean(t, row->acknowledge_s, m->acknowledged);
+    m->time_to_resolve = mean(t, row->resolve_s, m->resolved);
+    m->n_weekly_pages = m->weekly_pages ? t->n_weeks : 0;
+    for (size_t i = 0; i < m->n_weekly_pages && !m->shadow; i++)
+        m->quiet_weeks +=
+            m->weekly_pages[i] == 0 && t->mondays[i + 1] > founded && t->mondays[i + 1] <= t->until;
+    return m;
+}
+
+static int by_pages(const void *a, const void *b)
+{
+    const Wf__PagerFigures *x = *(Wf__PagerFigures *const *)a, *y = *(Wf__PagerFigures *const *)b;
+
+    return x->pages == y->pages ? strcmp(x->name, y->name) : x->pages > y->pages ? -1 : 1;
+}
+
+Wf__PagerFigures **wf_tally_list(struct wf_tally *t, struct wf_tally_rows *rows, size_t *n)
+{
+    Wf__PagerFigures **list = wf_reader_rows(t->r, rows->n + 1);
+
+    *n = 0;
+    for (size_t i = 0; i < rows->n; i++)
+        if (rows->by_name[i]->chosen)
+            list[(*n)++] = wf_tally_figures(t, rows->by_name[i]);
+    qsort(list, *n, sizeof *list, by_pages);
+    return list;
+}

@@ -1,0 +1,68 @@
+// SPDX-License-Identifier: Apache-2.0
+// Adds up the pager's events by week, team, service and person. For reports. Everything is in the
+// reader's arena.
+#ifndef WF_STATE_TALLY_H
+#define WF_STATE_TALLY_H
+
+#include "state/core/reader.h"
+#include "state/reports/report.h"
+
+#define WF_DAY_MS (24LL * 3600 * 1000)
+
+struct wf_tally_row {
+    Wf__PagerFigures m;
+    int64_t acknowledge_s, resolve_s; // sums
+    const char *manager;              // of a team or service; NULL: it is deleted
+    struct wf_tally_row *team;        // of a service, or NULL
+    struct wf_zone *zone;             // of a person, once it is needed
+    bool chosen;                      // it is listed, and a service's events count
+};
+
+struct wf_tally_rows {
+    size_t n;
+    struct wf_tally_row *by_name[WF_REPORT_ROWS_MAX];
+};
+
+struct wf_tally {
+    struct wf_state_reader *r;
+    const struct wf_report_ask *ask;
+    struct wf_tally_rows teams, services, people;
+    struct wf_tally_row total, weeks[WF_REPORT_WEEKS_MAX];
+    // The caller sets the rest, and chooses rows.
+    wf_unix_ms from, until;
+    wf_unix_ms mondays[WF_REPORT_WEEKS_MAX + 1]; // the weeks' beginnings, and the last one's end
+    unsigned n_weeks;
+    bool shadow; // count what would have happened, instead of what has
+    bool all;    // count calls and deleted services, too
+    // Sees each event of a chosen service. The event is gone afterwards. May be NULL.
+    void (*each)(struct wf_tally *t, const Wf__Event *e);
+    void *ctx;
+};
+
+// Makes a tally with all teams and services, of which none is chosen.
+struct wf_tally *wf_tally_new(struct wf_state_reader *r, const struct wf_report_ask *ask);
+// Lists a person, also if they are not paged. Returns NULL if there is no room.
+struct wf_tally_row *wf_tally_person(struct wf_tally *t, const char *user);
+// True if the user manages the service or its team.
+bool wf_tally_manages(const struct wf_tally_row *service, const char *user);
+
+// Reads a user's clock for the longest report that ends then, and returns the zone's name: their own,
+// that of their first schedule, or UTC.
+const char *wf_tally_zone(struct wf_tally *t, const char *user, wf_unix_ms until,
+                          struct wf_zone *out);
+// Returns the midnight with which that time's week begins.
+wf_local_ms wf_tally_monday(wf_local_ms at);
+// Returns the first len bytes of "2026-12-24 03:12:00".
+const char *wf_tally_date(struct wf_tally *t, wf_local_ms at, size_t len);
+
+int wf_tally_count(struct wf_tally *t, struct wf_err *err);
+
+// Complete one row, or those that are chosen, the most paged first.
+Wf__PagerFigures *wf_tally_figures(struct wf_tally *t, struct wf_tally_row *row);
+Wf__PagerFigures **wf_tally_list(struct wf_tally *t, struct wf_tally_rows *rows, size_t *n);
+
+// Like wf_state_report(), with a tally that has counted nothing yet, in that user's zone.
+int wf_report_make(struct wf_tally *t, const char *user, const ProtobufCMessage *request,
+                   ProtobufCMessage **response, struct wf_err *err);
+
+#endif

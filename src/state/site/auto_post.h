@@ -1,0 +1,21 @@
+// SPDX-License-Identifier: Apache-2.0
+// The automatic first post. The rules:
+//
+// - An alert counts while it is urgent, open, not held back, not in shadow, and fits the site's
+//   matchers. Nothing of the alert is shown.
+// - The post is made when some alert has counted for auto_after, unless an open incident on the site
+//   has one of its groups. It is resolved when none has counted for as long.
+// - An alert makes no second post, and keeps no other alert from making one.
+// - From an incident's first post on, the story is people's (state/site/stories.h).
+#ifndef WF_STATE_AUTO_POST_H
+#define WF_STATE_AUTO_POST_H
+
+#include "state/paging/alerts/alerts.h"
+
+// The alert was stored, and may have changed.
+void wf_auto_post_follow(struct wf_op *op, const struct wf_alert *a);
+// The site has changed. Either may be NULL.
+void wf_auto_post_changed(struct wf_op *op, const Wf__Site *before, const Wf__Site *after);
+void wf_auto_post_fall_due(struct wf_op *op, const char *id);
+
+#endif

@@ -1,0 +1,139 @@
+// SPDX-License-Identifier: Apache-2.0
+#include "state/site/maintenance.h"
+
+#include <string.h>
+
+#include "proto/time.h"
+#include "state/core/due.h"
+#include "state/core/refuse.h"
+#include "state/core/things.h"
+#include "state/paging/alerts/ledger.h"
+#include "state/site/site.h"
+#include "state/site/stories.h"
+
+static const int64_t DAY = 24 * 3600000;
+
+// A group that it has already may stay, even if the site has dropped it.
+static void check_groups(struct wf_op *op, const Wf__Maintenance *m)
+{
+    const Wf__Site *site = wf_site_read(&op->s->db, op->arena);
+    const Wf__Maintenance *old =
+        (void *)wf_thing_find(&op->s->db, op->arena, &wf_kind_maintenance, m->name);
+
+    if (!wf_need_names(op, "groups", m->groups, m->n_groups))
+        return;
+    for (size_t i = 0; i < m->n_groups; i++)
+        if (!old || wf_group_place(old->groups, old->n_groups, m->groups[i]) == old->n_groups)
+            wf_need_groups(op, site, "groups", &m->groups[i], 1);
+}
+
+static void check(struct wf_op *op, ProtobufCMessage *thing)
+{
+    const Wf__Maintenance *m = (Wf__Maintenance *)thing;
+    wf_unix_ms starts = wf_timestamp_ms(m->starts_at), ends = wf_timestamp_ms(m->ends_at);
+
+    if (m->display_name[0] == '\0')
+        wf_refuse_field(op, WF_WHY_REQUIRED, "display_name", 0, "customers need a title");
+    wf_need_text(op, "body", m->body, 1, WF_BODY_MAX);
+    check_groups(op, m);
+    if (!wf_need_message(op, "starts_at", m->starts_at) ||
+        !wf_need_message(op, "ends_at", m->ends_at))
+        return;
+    if (ends <= starts || starts <= 0 || ends > op->time + 366 * DAY ||
+        (m->revision == 0 && ends <= op->time))
+        wf_refuse_field(op, WF_WHY_OUT_OF_RANGE, "ends_at", 0,
+                        "maintenance must end after its beginning, and within a year from now");
+}
+
+static const char *owner_of(struct wf_op *op, const Wf__Maintenance *m)
+{
+    return wf_arena_printf(op->arena, "maintenance/%s", m->name);
+}
+
+// Returns the next bulletin of the open story, or the first of a new one. *was: how it stands.
+static Wf__Bulletin *next(struct wf_op *op, const Wf__Maintenance *m, Wf__StoryLevel *was)
+{
+    const Wf__Bulletin *last = wf_story_newest(&op->s->db, op->arena, owner_of(op, m));
+
+    *was = last ? last->level : WF__STORY_LEVEL__UNSPECIFIED;
+    return wf_bulletin_after(op->arena, *was != 0 ? last : NULL);
+}
+
+static void end(struct wf_op *op, const Wf__Maintenance *m, bool cancelled)
+{
+    Wf__StoryLevel was;
+    Wf__Bulletin *b = next(op, m, &was);
+
+    if (was == 0)
+        return;
+    cancelled = cancelled && was == WF__STORY_LEVEL__PLANNED;
+    b->kind = cancelled ? WF__BULLETIN_KIND__CANCELLED : WF__BULLETIN_KIND__COMPLETED;
+    b->level = WF__STORY_LEVEL__UNSPECIFIED;
+    b->body = cancelled ? "This maintenance will not take place." : "The maintenance is over.";
+    wf_story_add(op, owner_of(op, m), b);
+}
+
+// Tells customers how it stands now, and sets when that changes.
+static void announce(struct wf_op *op, const Wf__Maintenance *m)
+{
+    Wf__StoryLevel was;
+    Wf__Bulletin *b = next(op, m, &was);
+
+    b->starts_ms = wf_timestamp_ms(m->starts_at);
+    b->ends_ms = wf_timestamp_ms(m->ends_at);
+    if (b->ends_ms <= op->time) {
+        end(op, m, false);
+        wf_due_set(op, WF_DUE_WORKS, m->name, op->time + DAY);
+        return;
+    }
+    bool begun = b->starts_ms <= op->time;
+    b->level = begun ? WF__STORY_LEVEL__MAINTENANCE : WF__STORY_LEVEL__PLANNED;
+    b->kind = b->level == was ? WF__BULLETIN_KIND__UPDATE
+              : begun         ? WF__BULLETIN_KIND__BEGUN
+                              : WF__BULLETIN_KIND__SCHEDULED;
+    b->title = m->display_name;
+    b->body = m->body;
+    b->groups = m->groups;
+    b->n_groups = m->n_groups;
+    wf_story_add(op, owner_of(op, m), b);
+    wf_due_set(op, WF_DUE_WORKS, m->name, begun ? b->ends_ms : b->starts_ms);
+}
+
+static void changed(struct wf_op *op, const void *before, const void *after)
+{
+    const Wf__Maintenance *old = before;
+
+    if (after) {
+        announce(op, after);
+        return;
+    }
+    end(op, old, true);
+    wf_due_set(op, WF_DUE_WORKS, old->name, 0);
+}
+
+const struct wf_kind wf_kind_maintenance = {
+    .service = &wf__maintenance_service__descriptor,
+    .type = &wf__maintenance__descriptor,
+    .names = {{.field = "manager"}},
+    .check = check,
+    .changed = changed,
+};
+
+void wf_maintenance_fall_due(struct wf_op *op, const char *name)
+{
+    Wf__Maintenance *m = (void *)wf_thing_find(&op->s->db, op->arena, &wf_kind_maintenance, name);
+    const Wf__Actor *caller = op->actor;
+    Wf__StoryLevel was;
+
+    if (!m)
+        return;
+    next(op, m, &was);
+    if (was != 0) {
+        announce(op, m);
+        return;
+    }
+    op->actor = &wf_the_pager;
+    wf_thing_drop(op, &wf_kind_maintenance, &m->base,
+                  wf_arena_printf(op->arena, "The maintenance %s is over, and is deleted", name));
+    op->actor = caller;
+}

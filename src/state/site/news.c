@@ -1,0 +1,283 @@
+// SPDX-License-Identifier: Apache-2.0
+#include "state/site/news.h"
+
+#include <string.h>
+
+#include "pager/way.h"
+#include "proto/time.h"
+#include "state/core/due.h"
+#include "state/core/rows.h"
+#include "state/paging/alerts/owners.h"
+#include "state/paging/delivery/outbox.h"
+#include "state/site/site.h"
+#include "state/site/stories.h"
+#include "state/site/subscribers.h"
+
+#define ALERT_KEY  "site/mail"
+#define MAIL_WATCH "mail" // the id of its due row
+enum {
+    PAUSE_MS = 20, // outcomes gather meanwhile
+    STEPS = 16,    // of a channel in one tick: two thirds of it stay for all else
+    REST_MIN_MS = 5000,
+    REST_MAX_MS = 900000,
+    WAKES = 500, // of subscribers at rest in one tick
+    HOUR_MS = 3600000,
+    DAY_MS = 86400000,
+    FAILING_DAYS = 30,
+    UNMAILED_MS = 600000, // longer than a server greylists
+    UNMAILED_URGENT = 3,
+};
+
+void wf_news_look(struct wf_op *op)
+{
+    if (wf_db_int(&op->s->db, 0, "SELECT 1 FROM subscribers", ""))
+        wf_due_by(op, WF_DUE_NEWS, "", op->time + PAUSE_MS);
+}
+
+// True if the story has named one of the subscriber's groups by this bulletin, or none of the site's.
+static bool concerns(struct wf_op *op, const Wf__Site *site, const Wf__Bulletin *b,
+                     const Wf__Subscriber *s)
+{
+    static const char named[] =
+        "SELECT 1 FROM story_groups WHERE story = ? AND name IN (?, '') AND since <= ?";
+    Wf__Bulletin shown = *b;
+
+    wf_site_own_groups(site, op->arena, &shown);
+    if (wf_bulletin_meets(&shown, s->groups, s->n_groups))
+        return true;
+    for (size_t i = 0; i < s->n_groups; i++)
+        if (wf_db_int(&op->s->db, 0, named, "isi", (int64_t)b->story, s->groups[i],
+                      (int64_t)b->number))
+            return true;
+    return false;
+}
+
+static void send_page(struct wf_op *op, const Wf__Site *site, Wf__Channel channel,
+                      int64_t subscriber, int64_t bulletin)
+{
+    struct wf_db *db = &op->s->db;
+    Wf__Contact nobody = WF__CONTACT__INIT;
+
+    nobody.channel = channel;
+    Wf__Page *p = wf_outbox_new(op, &nobody, WF__PAGE_KIND__NEWS);
+    p->news = WF_NEW(op->arena, Wf__NewsOf, wf__news_of__init);
+    p->news->subscriber = (uint64_t)subscriber;
+    p->news->bulletin = (uint64_t)bulletin;
+    p->provider = channel == WF__CHANNEL__EMAIL ? site->mail_provider : wf_news_webhook.name;
+    wf_db_run(db, "UPDATE subscribers SET page = ? WHERE id = ?", "ii", (int64_t)p->number,
+              subscriber);
+    wf_outbox_send(op, p, "", op->time);
+    // The newest page stays, so that no number is used twice.
+    wf_db_run(db,
+              "DELETE FROM pages WHERE contact = 0 AND kind = ? AND id < ?"
+              " AND NOT EXISTS(SELECT 1 FROM outbox WHERE page = pages.id)",
+              "ii", (int64_t)WF__PAGE_KIND__NEWS, (int64_t)p->number);
+}
+
+// Returns the subscriber whose turn it is: who is furthest behind. 0: nobody, or no flight is free.
+static int64_t next_in_turn(struct wf_db *db, Wf__Channel channel)
+{
+    for (int64_t failing = 0; failing <= 1; failing++) {
+        int64_t id = wf_db_int(db, 0,
+                               "SELECT id FROM subscribers WHERE channel = ? AND page = 0"
+                               " AND failing = ?"
+                               " AND sent < (SELECT coalesce(max(id), 0) FROM bulletins)"
+                               " ORDER BY sent, id",
+                               "ii", (int64_t)channel, failing);
+        if (id == 0)
+            continue;
+        int64_t flights =
+            wf_db_int(db, 0, "SELECT count(*) FROM subscribers WHERE channel = ? AND page > 0", "i",
+                      (int64_t)channel);
+        return flights < (failing ? WF_NEWS_FLIGHTS / 2 : WF_NEWS_FLIGHTS) ? id : 0;
+    }
+    return 0;
+}
+
+// Moves a subscriber one bulletin on. False if nobody can be.
+static bool step(struct wf_op *op, const Wf__Site *site, Wf__Channel channel)
+{
+    struct wf_db *db = &op->s->db;
+    int64_t id = next_in_turn(db, channel);
+    const Wf__Subscriber *s = wf_subscriber_read(db, op->arena, id);
+
+    if (!s)
+        return false;
+    int64_t next = 1 + wf_db_int(db, 0, "SELECT sent FROM subscribers WHERE id = ?", "i", id);
+    Wf__Bulletin *b = wf_bulletin_read(db, op->arena, next);
+    wf_db_run(db, "UPDATE subscribers SET sent = ? WHERE id = ?", "ii",
+              s->confirmed ? next : INT64_MAX, id);
+    if (!s->confirmed ||
+        (b && !b->same && b->at_ms > op->time - DAY_MS && concerns(op, site, b, s)))
+        send_page(op, site, channel, id, next);
+    return true;
+}
+
+// Lets those go on whose rest is over. A subscriber at rest has its end, negated, in place of a page.
+static void wake(struct wf_op *op, Wf__Channel channel)
+{
+    struct wf_db *db = &op->s->db;
+
+    wf_db_run(db,
+              "UPDATE subscribers SET page = 0 WHERE id IN (SELECT id FROM subscribers"
+              " WHERE channel = ? AND page BETWEEN ? AND -1"
+              " ORDER BY page DESC, failing DESC, sent DESC, id DESC LIMIT ?)",
+              "iii", (int64_t)channel, -op->time, (int64_t)WAKES);
+    wf_due_count_rows(op);
+    wf_unix_ms next =
+        -wf_db_int(db, 0, "SELECT max(page) FROM subscribers WHERE channel = ? AND page < 0", "i",
+                   (int64_t)channel);
+    if (next != 0)
+        wf_due_by(op, WF_DUE_NEWS, "", next > op->time ? next : op->time + PAUSE_MS);
+}
+
+// Counts those whom mail has failed since any last arrived, up to UNMAILED_URGENT.
+static int64_t unmailed(struct wf_db *db)
+{
+    return wf_db_int(db, 0, "SELECT count(*) FROM marks WHERE kind = ? AND name = 'failed'", "i",
+                     (int64_t)WF_MARK_MAILED);
+}
+
+void wf_news_forget_failures(struct wf_op *op)
+{
+    if (unmailed(&op->s->db) == 0)
+        return;
+    wf_marks_drop(&op->s->db, WF_MARK_MAILED, "failed");
+    wf_due_set(op, WF_DUE_NEWS, MAIL_WATCH, op->time);
+}
+
+// A failure says nothing about the provider if other mail has arrived since the update was posted.
+static void watch_mail(struct wf_op *op, const Wf__Page *p, bool arrived)
+{
+    struct wf_db *db = &op->s->db;
+
+    if (arrived) {
+        wf_mark_set(db, WF_MARK_MAILED, "", "", op->time);
+        wf_news_forget_failures(op);
+        return;
+    }
+    const Wf__Bulletin *b = wf_bulletin_read(db, op->arena, (int64_t)p->news->bulletin);
+    if (!b || wf_mark(db, WF_MARK_MAILED, "", "") > b->at_ms)
+        return;
+    if (unmailed(db) < UNMAILED_URGENT)
+        wf_mark_set(db, WF_MARK_MAILED, "failed",
+                    wf_arena_printf(op->arena, "%lld", (long long)p->news->subscriber), 1);
+    wf_due_by(op, WF_DUE_NEWS, MAIL_WATCH, op->time + UNMAILED_MS);
+}
+
+// The alert does not quote the server: its words may have an address in them.
+static void tell_owners(struct wf_op *op, const Wf__Site *site)
+{
+    int64_t n = unmailed(&op->s->db);
+
+    if (n == 0 || !site || site->mail_provider[0] == '\0')
+        wf_owners_resolve(op, ALERT_KEY, "no mail to subscribers fails any more");
+    else
+        wf_owners_alert(op, ALERT_KEY, n >= UNMAILED_URGENT,
+                        wf_arena_printf(op->arena,
+                                        "Mail to the status site's subscribers fails (provider %s)",
+                                        site->mail_provider));
+}
+
+void wf_news_fall_due(struct wf_op *op, const char *id)
+{
+    static const Wf__Channel channels[] = {WF__CHANNEL__EMAIL, WF__CHANNEL__WEBHOOK};
+    const Wf__Site *site = wf_site_read(&op->s->db, op->arena);
+
+    if (strcmp(id, MAIL_WATCH) == 0) {
+        tell_owners(op, site);
+        return;
+    }
+    for (int i = 0; i < 2; i++)
+        wake(op, channels[i]);
+    for (int i = site && site->mail_provider[0] == '\0'; site && i < 2; i++) {
+        int steps = 0;
+        while (steps < STEPS && step(op, site, channels[i]))
+            steps++;
+        op->work += (unsigned)steps;
+        if (steps == STEPS)
+            wf_news_look(op);
+    }
+}
+
+static bool is_awaited(struct wf_db *db, const Wf__Page *p)
+{
+    return wf_db_int(db, 0, "SELECT 1 FROM subscribers WHERE id = ? AND page = ?", "ii",
+                     (int64_t)p->news->subscriber, (int64_t)p->number);
+}
+
+// True if the page was to bring a post-mortem that has been taken off the site.
+static bool is_withdrawn(struct wf_db *db, const Wf__Page *p)
+{
+    return wf_db_int(db, 0, "SELECT 1 FROM bulletins WHERE id = ? AND length(doc) = 0", "i",
+                     (int64_t)p->news->bulletin);
+}
+
+bool wf_news_wanted(struct wf_op *op, const Wf__Page *p)
+{
+    return is_awaited(&op->s->db, p) && !wf_way_may_repeat(p) && !is_withdrawn(&op->s->db, p);
+}
+
+void wf_news_put_off(struct wf_op *op, const Wf__Page *p)
+{
+    struct wf_db *db = &op->s->db;
+    int64_t id = (int64_t)p->news->subscriber, number = (int64_t)p->news->bulletin;
+    const Wf__Subscriber *s = wf_subscriber_read(db, op->arena, id);
+    const Wf__Bulletin *b = wf_bulletin_read(db, op->arena, number);
+
+    if (p->channel == WF__CHANNEL__EMAIL && p->n_attempts == 0)
+        watch_mail(op, p, false);
+    wf_news_over(op, p, false);
+    if (!s || (!b && s->confirmed))
+        return;
+    int64_t age = op->time - (b ? b->at_ms : wf_timestamp_ms(s->created_at));
+    int64_t rest = age < REST_MIN_MS ? REST_MIN_MS : age > REST_MAX_MS ? REST_MAX_MS : age;
+    bool mail = p->channel == WF__CHANNEL__EMAIL;
+    // A stranger can aim a webhook's confirmation at anybody, so it is repeated only once.
+    if (age < (mail && b ? INT64_MAX : mail || b ? HOUR_MS : REST_MIN_MS))
+        wf_db_run(db, "UPDATE subscribers SET sent = ?, page = ? WHERE id = ?", "iii", number - 1,
+                  -(op->time + rest), id);
+}
+
+void wf_news_over(struct wf_op *op, const Wf__Page *p, bool arrived)
+{
+    struct wf_db *db = &op->s->db;
+    int64_t id = (int64_t)p->news->subscriber;
+    Wf__Subscriber *s = is_awaited(db, p) ? wf_subscriber_read(db, op->arena, id) : NULL;
+
+    if (!s)
+        return;
+    wf_db_run(db, "UPDATE subscribers SET page = 0 WHERE id = ?", "i", id);
+    if (p->channel == WF__CHANNEL__EMAIL && p->n_attempts > 0)
+        watch_mail(op, p, arrived);
+    if (arrived == (s->failing_since != NULL)) {
+        s->failing_since = arrived ? NULL : wf_arena_time(op->arena, op->time);
+        wf_subscriber_store(op, id, s);
+    } else if (!arrived && p->channel == WF__CHANNEL__WEBHOOK && s->added_by[0] == '\0' &&
+               wf_timestamp_ms(s->failing_since) < op->time - (int64_t)FAILING_DAYS * DAY_MS) {
+        wf_db_run(db, "DELETE FROM subscribers WHERE id = ?", "i", id);
+    }
+    wf_news_look(op);
+}
+
+void wf_news_complete(struct wf_db *db, struct wf_arena *a, Wf__Delivery *d)
+{
+    const Wf__NewsOf *of = d->page->news;
+    const Wf__Site *site = wf_site_read(db, a);
+    const Wf__Subscriber *s = wf_subscriber_read(db, a, (int64_t)of->subscriber);
+    const char *key = wf_subscriber_key(db, a, (int64_t)of->subscriber);
+
+    if (!site || !s || !key || is_withdrawn(db, d->page))
+        return;
+    Wf__Newsletter *n = d->newsletter = WF_NEW(a, Wf__Newsletter, wf__newsletter__init);
+    d->address = s->address;
+    if (d->page->channel == WF__CHANNEL__WEBHOOK)
+        d->provider = (Wf__Provider *)&wf_news_webhook;
+    n->site = wf_site_title(site);
+    n->url = site->url;
+    n->key = key;
+    n->trusted = s->added_by[0] != '\0';
+    n->bulletin = wf_bulletin_read(db, a, (int64_t)of->bulletin);
+    if (n->bulletin)
+        wf_site_own_groups(site, a, n->bulletin);
+}

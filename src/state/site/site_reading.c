@@ -1,0 +1,177 @@
+// SPDX-License-Identifier: Apache-2.0
+#include "state/site/site_reading.h"
+
+#include <stdlib.h>
+#include <string.h>
+
+#include "state/core/reader.h"
+#include "state/core/rows.h"
+#include "state/incident/incident.h"
+#include "state/members/liveness.h"
+#include "state/site/site.h"
+#include "state/site/stories.h"
+#include "state/site/subscribers.h"
+
+enum { POST_COST = 400, PREVIEW_BYTES = 16384 }; // a post counts for so many bytes more than it has
+
+uint64_t wf_state_site_version(struct wf_state_reader *r)
+{
+    struct wf_err err;
+    int64_t version = wf_db_int(r->db, 0,
+                                "SELECT revision + (SELECT coalesce(max(id), 0) FROM bulletins)"
+                                " FROM things WHERE kind = ?",
+                                "i", (int64_t)WF__CONFIG_CHANGED__THING_SITE);
+
+    return wf_reader_finish(r, WF_OK, &err) == WF_OK ? (uint64_t)version : 0;
+}
+
+const Wf__Site *wf_state_site_settings(struct wf_state_reader *r)
+{
+    struct wf_err err;
+    bool begun = wf_reader_begin(r);
+    const Wf__Site *site = wf_site_read(r->db, &r->arena);
+
+    return wf_reader_end(r, begun, WF_OK, &err) == WF_OK ? site : NULL;
+}
+
+// Reads a story's newest bulletins while *bytes lasts, and at least one. first goes before them, and
+// may be NULL.
+static struct wf_story read_story(struct wf_state_reader *r, const Wf__Site *site, int64_t number,
+                                  const Wf__Bulletin *first, int64_t *bytes)
+{
+    int64_t all =
+        wf_db_int(r->db, 0, "SELECT count(*) FROM bulletins WHERE story = ?", "i", number);
+    struct wf_story s = {.posts = wf_reader_rows(r, (size_t)all + 1)};
+    sqlite3_stmt *q =
+        wf_db_query(r->db, "SELECT doc FROM bulletins WHERE story = ? ORDER BY id DESC LIMIT ?",
+                    "ii", number, all);
+
+    if (first)
+        s.posts[s.n++] = first;
+    while ((s.n == 0 || *bytes > 0) && wf_db_next(r->db, q)) {
+        Wf__Bulletin *b = wf_row_doc(r->db, &r->arena, &wf__bulletin__descriptor, q);
+        if (!b)
+            break;
+        *bytes -= POST_COST + sqlite3_column_bytes(q, 0);
+        wf_site_own_groups(site, &r->arena, b);
+        s.posts[s.n++] = b;
+    }
+    wf_db_done(q);
+    return s;
+}
+
+static int newest_first(const void *a, const void *b)
+{
+    uint64_t x = ((const struct wf_story *)a)->posts[0]->story;
+    uint64_t y = ((const struct wf_story *)b)->posts[0]->story;
+
+    return (x < y) - (x > y);
+}
+
+static void read_stories(struct wf_state_reader *r, struct wf_site_facts *f)
+{
+    int64_t bytes = WF_SITE_BYTES;
+    sqlite3_stmt *q =
+        wf_db_query(r->db, "SELECT id, level FROM stories ORDER BY level = 0, newest DESC LIMIT ?",
+                    "i", (int64_t)WF_SITE_STORIES);
+
+    f->stories = wf_arena_calloc(&r->arena, WF_SITE_STORIES, sizeof *f->stories);
+    while (wf_db_next(r->db, q) && (bytes > 0 || sqlite3_column_int(q, 1) != 0)) {
+        f->stories[f->n_stories] = read_story(r, f->site, sqlite3_column_int64(q, 0), NULL, &bytes);
+        f->n_stories += f->stories[f->n_stories].n > 0;
+    }
+    wf_db_done(q);
+    qsort(f->stories, f->n_stories, sizeof *f->stories, newest_first);
+}
+
+static void read_regions(struct wf_state_reader *r, struct wf_site_facts *f)
+{
+    sqlite3_stmt *q =
+        wf_db_query(r->db, "SELECT region, name FROM members WHERE role > ? ORDER BY region", "i",
+                    (int64_t)WF__MEMBER_ROLE__SPARE);
+
+    while (f->n_regions < WF_MEMBERS_MAX && wf_db_next(r->db, q)) {
+        if (f->n_regions == 0 || strcmp(f->regions[f->n_regions - 1].name, wf_db_text(q, 0)) != 0)
+            f->regions[f->n_regions++].name = wf_arena_text(&r->arena, wf_db_text(q, 0));
+        f->regions[f->n_regions - 1].answers |= !wf_liveness_is_down(r->db, wf_db_text(q, 1));
+    }
+    wf_db_done(q);
+}
+
+int wf_state_site(struct wf_state_reader *r, struct wf_site_facts *out, struct wf_err *err)
+{
+    bool begun = wf_reader_begin(r);
+
+    *out = (struct wf_site_facts){.site = wf_site_read(r->db, &r->arena)};
+    out->now = out->as_of = wf_db_int(r->db, 0, "SELECT time FROM meta", "");
+    if (out->site) {
+        read_stories(r, out);
+        read_regions(r, out);
+    }
+    return wf_reader_end(r, begun, WF_OK, err);
+}
+
+static void read_draft(struct wf_state_reader *r, const Wf__PreviewStatusPostRequest *q,
+                       const Wf__Incident *inc, struct wf_site_facts *f)
+{
+    Wf__StatusPost post = WF__STATUS_POST__INIT;
+    Wf__Site *site = wf_site_read(r->db, &r->arena);
+    bool own = q->n_component_groups > 0;
+    int64_t bytes = PREVIEW_BYTES;
+
+    post.kind = q->kind != 0 ? q->kind : WF__STATUS_KIND__UPDATE;
+    post.title = q->title;
+    post.body = q->body;
+    post.component_groups = own ? q->component_groups : inc->component_groups;
+    post.n_component_groups = own ? q->n_component_groups : inc->n_component_groups;
+    post.next_update_at = q->next_update_at;
+    if (!site) {
+        site = WF_NEW(&r->arena, Wf__Site, wf__site__init);
+        site->groups = post.component_groups;
+        site->n_groups = post.n_component_groups;
+    }
+    if (inc->drill)
+        site->url = "";
+    Wf__Bulletin *b = wf_story_draft(r->db, &r->arena, inc, &post);
+    b->at_ms = f->now;
+    b->number = 0;
+    wf_site_own_groups(site, &r->arena, b);
+    f->site = site;
+    f->stories = wf_arena_alloc(&r->arena, sizeof *f->stories);
+    f->stories[f->n_stories++] = read_story(r, site, (int64_t)b->story, b, &bytes);
+}
+
+int wf_state_site_draft(struct wf_state_reader *r, const Wf__PreviewStatusPostRequest *q,
+                        wf_unix_ms now, struct wf_site_facts *out, struct wf_err *err)
+{
+    bool begun = wf_reader_begin(r);
+    uint64_t number;
+    int rc = wf_reader_need_incident(r, q->incident_id, &number, err);
+    const Wf__Incident *inc =
+        rc == WF_OK ? wf_incident_read(r->db, &r->arena, number, false) : NULL;
+
+    *out = (struct wf_site_facts){.now = now, .as_of = now};
+    if (inc)
+        read_draft(r, q, inc, out);
+    return wf_reader_end(r, begun, rc, err);
+}
+
+int wf_state_subscribable(struct wf_state_reader *r, const char *address, wf_unix_ms now,
+                          const Wf__Site **site, struct wf_err *err)
+{
+    bool begun = wf_reader_begin(r);
+
+    *site = wf_site_read(r->db, &r->arena);
+    return wf_reader_end(r, begun, wf_subscribe_check(r->db, &r->arena, address, now, err), err);
+}
+
+int wf_state_subscriber(struct wf_state_reader *r, uint64_t number, const Wf__Subscriber **out,
+                        const char **key, struct wf_err *err)
+{
+    bool begun = wf_reader_begin(r);
+
+    *out = wf_subscriber_read(r->db, &r->arena, (int64_t)number);
+    *key = wf_subscriber_key(r->db, &r->arena, (int64_t)number);
+    return wf_reader_end(
+        r, begun, *out ? WF_OK : wf_fail(err, WF_NOT_FOUND, "there is no such subscriber"), err);
+}

@@ -1,0 +1,152 @@
+// SPDX-License-Identifier: Apache-2.0
+#include "state/site/status.h"
+
+#include "base/limits.h"
+#include "proto/names.h"
+#include "proto/time.h"
+#include "state/auth/access.h"
+#include "state/core/events.h"
+#include "state/core/refuse.h"
+#include "state/core/rows.h"
+#include "state/incident/incident.h"
+#include "state/incident/roles.h"
+#include "state/site/site.h"
+#include "state/site/stories.h"
+
+Wf__StatusPost *wf_status_newest(struct wf_db *db, struct wf_arena *a, uint64_t incident)
+{
+    int64_t seq = wf_db_int(
+        db, 0, "SELECT seq FROM status_posts WHERE incident = ? ORDER BY number DESC LIMIT 1", "i",
+        (int64_t)incident);
+    Wf__Event *e = seq != 0 ? wf_event_read(db, a, (uint64_t)seq) : NULL;
+
+    return e && e->what_case == WF__EVENT__WHAT_STATUS ? e->status : NULL;
+}
+
+static bool may_post(struct wf_op *op, const Wf__Incident *inc, uint64_t epoch)
+{
+    const Wf__RoleAssignment *comms = wf_role_find(inc, WF__INCIDENT_ROLE__COMMUNICATIONS, "");
+
+    if (!wf_need_epoch(op, inc, epoch))
+        return false;
+    if (wf_holds(op, comms) || wf_commands(op, inc) || wf_as_admin(op))
+        return true;
+    return wf_need_command_access(op, inc) &&
+           wf_refuse_holder(op, WF_PERMISSION_DENIED, WF_WHY_NOT_COMMANDER, inc->commander,
+                            inc->command_epoch,
+                            "status posts are communications' or the commander's: ask %s",
+                            comms && comms->holder[0] != '\0' ? comms->holder : inc->commander);
+}
+
+static bool kind_fits(struct wf_op *op, const Wf__Incident *inc, int kind)
+{
+    bool over = inc->state == WF__INCIDENT_STATE__RESOLVED;
+
+    if (inc->duplicate_of[0] != '\0')
+        return wf_refuse(op, WF_FAILED_PRECONDITION,
+                         kind == WF__STATUS_KIND__RESOLVED ? WF_WHY_NOT_RESOLVED
+                                                           : WF_WHY_INCIDENT_RESOLVED,
+                         "%s goes on as %s: tell customers there", inc->id, inc->duplicate_of);
+    if (kind == WF__STATUS_KIND__RESOLVED && !over)
+        return wf_refuse(op, WF_FAILED_PRECONDITION, WF_WHY_NOT_RESOLVED,
+                         "%s is %s: resolve it before telling customers so", inc->id,
+                         wf_enum_name(&wf__incident_state__descriptor, (int)inc->state));
+    if ((kind == WF__STATUS_KIND__INVESTIGATING || kind == WF__STATUS_KIND__ISSUE) && over)
+        return wf_refuse(op, WF_FAILED_PRECONDITION, WF_WHY_INCIDENT_RESOLVED,
+                         "%s is resolved: post an UPDATE, or reopen it", inc->id);
+    return true;
+}
+
+// Refuses a post with findings in its draft, unless the author has overridden them.
+static bool draft_fits(struct wf_op *op, const Wf__PostStatusCommand *c)
+{
+    size_t n = c->n_findings;
+
+    if (n == 0 || c->request->override_findings)
+        return true;
+    wf_refuse_at(op, WF_FAILED_PRECONDITION, WF_WHY_DRAFT_FINDINGS, "body", 0,
+                 "the draft has %zu passage%s the practice advises against, first: \"%s\": rewrite "
+                 "it, or override what was found",
+                 n, n == 1 ? "" : "s", wf_arena_cut(op->arena, c->findings[0]->text, 80));
+    op->detail.findings = c->findings;
+    op->detail.n_findings = n;
+    return false;
+}
+
+static void fill(struct wf_op *op, const Wf__Incident *inc, const Wf__PostStatusRequest *r,
+                 Wf__StatusPost *post)
+{
+    bool own = r->n_component_groups > 0;
+
+    post->number = 1 + (uint32_t)wf_db_int(
+                           &op->s->db, 0, "SELECT max(number) FROM status_posts WHERE incident = ?",
+                           "i", (int64_t)wf_incident_number(inc->id));
+    post->kind = r->kind;
+    post->body = r->body;
+    post->title = r->title;
+    post->next_update_at = r->next_update_at;
+    post->component_groups = own ? r->component_groups : inc->component_groups;
+    post->n_component_groups = own ? r->n_component_groups : inc->n_component_groups;
+    post->posted_at = wf_arena_time(op->arena, op->time);
+    post->posted_by = (Wf__Actor *)op->actor;
+}
+
+static void check_fields(struct wf_op *op, const Wf__PostStatusRequest *r)
+{
+    enum { WEEK_MS = 7 * 86400000 };
+    wf_unix_ms next = wf_timestamp_ms(r->next_update_at);
+    const Wf__Site *site = wf_site_read(&op->s->db, op->arena);
+
+    if (r->kind == 0)
+        wf_refuse_field(op, WF_WHY_REQUIRED, "kind", 0, "kind is missing");
+    wf_need_text(op, "body", r->body, 1, WF_BODY_MAX);
+    wf_need_line(op, "title", r->title, 0, WF_TITLE_MAX);
+    if (r->next_update_at && (next <= op->time || next > op->time + WEEK_MS))
+        wf_refuse_field(op, WF_WHY_OUT_OF_RANGE, "next_update_at", 0,
+                        "the next update must be within a week from now");
+    if (site)
+        wf_need_groups(op, site, "component_groups", r->component_groups, r->n_component_groups);
+    else
+        wf_need_names(op, "component_groups", r->component_groups, r->n_component_groups);
+}
+
+static void answer(struct wf_op *op, Wf__StatusPost *post)
+{
+    const Wf__Site *site = wf_site_read(&op->s->db, op->arena);
+    Wf__PostStatusResponse *r =
+        WF_ANSWER(op, Wf__PostStatusResponse, wf__post_status_response__init);
+
+    r->post = post;
+    r->left_out = wf_arena_calloc(op->arena, post->n_component_groups + 1, sizeof *r->left_out);
+    for (size_t i = 0; site && i < post->n_component_groups; i++)
+        if (wf_group_place(site->groups, site->n_groups, post->component_groups[i]) ==
+            site->n_groups)
+            r->left_out[r->n_left_out++] = post->component_groups[i];
+}
+
+void wf_status_post(struct wf_op *op, const Wf__PostStatusCommand *c)
+{
+    const Wf__PostStatusRequest *r = c->request;
+    Wf__Incident *inc;
+
+    if (!wf_need_message(op, "request", r) || !(inc = wf_incident_load(op, r->incident_id)))
+        return;
+    check_fields(op, r);
+    if (!wf_fits(op) || !may_post(op, inc, r->command_epoch) || !kind_fits(op, inc, (int)r->kind) ||
+        !draft_fits(op, c))
+        return;
+    uint64_t incident = wf_incident_number(inc->id);
+    Wf__StatusPost *post = WF_NEW(op->arena, Wf__StatusPost, wf__status_post__init);
+    fill(op, inc, r, post);
+    post->overridden = c->findings;
+    post->n_overridden = c->n_findings;
+    wf_story_post(op, inc, post);
+    Wf__Event *e =
+        wf_event_new(op, WF__EVENT__WHAT_STATUS, "Status post %u (%s) by %s: %s", post->number,
+                     wf_enum_name(&wf__status_kind__descriptor, (int)post->kind), op->display,
+                     wf_arena_cut(op->arena, post->body, 300));
+    e->status = post;
+    wf_db_run(&op->s->db, "INSERT INTO status_posts VALUES(?, ?, ?)", "iii", (int64_t)incident,
+              (int64_t)post->number, (int64_t)wf_event_append(op, incident, e));
+    answer(op, post);
+}

@@ -1,0 +1,20 @@
+// SPDX-License-Identifier: Apache-2.0
+// Posts to the status site. The rules:
+//
+// - The holder of communications, the commander or an admin may post.
+// - INVESTIGATING and ISSUE need an open incident, RESOLVED a resolved one. UPDATE is always
+//   possible, so that customers can be informed after the end, too.
+// - The front checks the draft's words (api/services/draft.h) and adds its findings to the command. A post
+//   with findings is refused, unless they are overridden; they are then recorded with the post.
+// - A post without component groups gets those of the incident.
+#ifndef WF_STATE_STATUS_H
+#define WF_STATE_STATUS_H
+
+#include "state/core/machine.h"
+
+// Returns the newest post of an incident, in the arena. NULL if there is none.
+Wf__StatusPost *wf_status_newest(struct wf_db *db, struct wf_arena *a, uint64_t incident);
+
+void wf_status_post(struct wf_op *op, const Wf__PostStatusCommand *c);
+
+#endif

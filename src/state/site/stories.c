@@ -1,0 +1,224 @@
+// SPDX-License-Identifier: Apache-2.0
+#include "state/site/stories.h"
+
+#include <inttypes.h>
+#include <string.h>
+
+#include "proto/time.h"
+#include "state/core/rows.h"
+#include "state/site/news.h"
+#include "state/site/site.h"
+
+Wf__Bulletin *wf_bulletin_read(struct wf_db *db, struct wf_arena *a, int64_t number)
+{
+    return wf_rows_doc(db, a, &wf__bulletin__descriptor,
+                       wf_db_query(db, "SELECT doc FROM bulletins WHERE id = ?", "i", number));
+}
+
+Wf__Bulletin *wf_story_newest(struct wf_db *db, struct wf_arena *a, const char *owner)
+{
+    return wf_bulletin_read(
+        db, a,
+        wf_db_int(db, 0,
+                  "SELECT newest FROM stories WHERE owner = ? ORDER BY level = 0, newest DESC", "s",
+                  owner));
+}
+
+Wf__Bulletin *wf_bulletin_after(struct wf_arena *a, const Wf__Bulletin *before)
+{
+    Wf__Bulletin *b = WF_NEW(a, Wf__Bulletin, wf__bulletin__init);
+
+    if (before) {
+        *b = *before;
+        b->next_ms = 0;
+        b->same = false;
+    }
+    return b;
+}
+
+static bool is_same(const Wf__Bulletin *a, const Wf__Bulletin *b)
+{
+    bool same = a->level == b->level && a->starts_ms == b->starts_ms && a->ends_ms == b->ends_ms &&
+                a->n_groups == b->n_groups && strcmp(a->title, b->title) == 0 &&
+                strcmp(a->body, b->body) == 0;
+
+    for (size_t i = 0; same && i < a->n_groups; i++)
+        same = wf_group_place(b->groups, b->n_groups, a->groups[i]) < b->n_groups;
+    return same;
+}
+
+void wf_story_add(struct wf_op *op, const char *owner, Wf__Bulletin *b)
+{
+    struct wf_db *db = &op->s->db;
+    const Wf__Bulletin *before = wf_bulletin_read(
+        db, op->arena,
+        wf_db_int(db, 0, "SELECT newest FROM stories WHERE id = ?", "i", (int64_t)b->story));
+
+    if (b->story == 0)
+        b->story = 1 + (uint64_t)wf_db_int(db, 0, "SELECT max(id) FROM stories", "");
+    b->number = 1 + (uint64_t)wf_db_int(db, 0, "SELECT max(id) FROM bulletins", "");
+    b->at_ms = op->time;
+    b->same = b->same || (before && is_same(before, b));
+    struct wf_bytes doc = wf_row_pack(op->arena, &b->base);
+    wf_db_run(db, "INSERT INTO bulletins VALUES(?, ?, ?)", "iib", (int64_t)b->number,
+              (int64_t)b->story, doc.data, doc.len);
+    wf_db_run(db, "REPLACE INTO stories VALUES(?, ?, ?, ?)", "isii", (int64_t)b->story, owner,
+              (int64_t)b->level, (int64_t)b->number);
+    for (size_t i = 0; i == 0 || i < b->n_groups; i++)
+        wf_db_run(db, "INSERT OR IGNORE INTO story_groups VALUES(?, ?, ?)", "isi",
+                  (int64_t)b->story, b->n_groups > 0 ? b->groups[i] : "", (int64_t)b->number);
+    wf_news_look(op);
+}
+
+const char *wf_story_url(struct wf_op *op, const Wf__Bulletin *b)
+{
+    const Wf__Site *site = wf_site_read(&op->s->db, op->arena);
+
+    return site ? wf_arena_printf(op->arena, "%s/incidents/%" PRIu64, site->url, b->story) : "";
+}
+
+const char *wf_story_title(struct wf_db *db, struct wf_arena *a, const Wf__Bulletin *b)
+{
+    enum { NAMED = 3 };
+    Wf__Bulletin shown = *b;
+
+    wf_site_own_groups(wf_site_read(db, a), a, &shown);
+    if (shown.n_groups == 0 || shown.n_groups > NAMED)
+        return "Service disruption";
+    return wf_arena_printf(a, "Disruption of %s",
+                           wf_bulletin_list(a, shown.groups, shown.n_groups));
+}
+
+bool wf_bulletin_meets(const Wf__Bulletin *b, const char *const *groups, size_t n)
+{
+    for (size_t i = 0; i < n; i++)
+        if (wf_group_place(b->groups, b->n_groups, groups[i]) < b->n_groups)
+            return true;
+    return n == 0 || b->n_groups == 0;
+}
+
+static Wf__StoryLevel level_of(const Wf__Incident *inc, Wf__StatusKind kind,
+                               const Wf__Bulletin *before)
+{
+    if (kind == WF__STATUS_KIND__RESOLVED)
+        return WF__STORY_LEVEL__UNSPECIFIED;
+    if (inc->state == WF__INCIDENT_STATE__RESOLVED)
+        return before ? before->level : WF__STORY_LEVEL__UNSPECIFIED;
+    bool unsure =
+        kind == WF__STATUS_KIND__INVESTIGATING ||
+        (kind == WF__STATUS_KIND__UPDATE && inc->state == WF__INCIDENT_STATE__INVESTIGATING &&
+         (!before || before->level < WF__STORY_LEVEL__CONFIRMED));
+    return inc->state == WF__INCIDENT_STATE__MAJOR ? WF__STORY_LEVEL__MAJOR
+           : unsure                                ? WF__STORY_LEVEL__INVESTIGATING
+                                                   : WF__STORY_LEVEL__CONFIRMED;
+}
+
+Wf__Bulletin *wf_story_draft(struct wf_db *db, struct wf_arena *a, const Wf__Incident *inc,
+                             const Wf__StatusPost *post)
+{
+    const Wf__Bulletin *own = wf_story_newest(db, a, inc->id);
+    const Wf__Bulletin *before = own ? own : wf_story_newest(db, a, WF_STORY_AUTOMATIC);
+
+    if (!own && before &&
+        (before->level == 0 || inc->state == WF__INCIDENT_STATE__RESOLVED ||
+         !wf_bulletin_meets(before, post->component_groups, post->n_component_groups)))
+        before = NULL;
+    Wf__Bulletin *b = wf_bulletin_after(a, before);
+    b->kind = (Wf__BulletinKind)post->kind;
+    b->level = level_of(inc, post->kind, before);
+    b->body = post->body;
+    b->groups = post->component_groups;
+    b->n_groups = post->n_component_groups;
+    b->next_ms = wf_timestamp_ms(post->next_update_at);
+    if (post->title[0] != '\0' || !own)
+        b->title = post->title[0] != '\0' ? post->title : wf_story_title(db, a, b);
+    return b;
+}
+
+void wf_story_post(struct wf_op *op, const Wf__Incident *inc, Wf__StatusPost *post)
+{
+    if (inc->drill)
+        return;
+    Wf__Bulletin *b = wf_story_draft(&op->s->db, op->arena, inc, post);
+    wf_story_add(op, inc->id, b);
+    post->url = wf_story_url(op, b);
+}
+
+void wf_story_merge(struct wf_op *op, const char *duplicate, const char *into)
+{
+    const Wf__Bulletin *last = wf_story_newest(&op->s->db, op->arena, duplicate);
+    const Wf__Bulletin *other = wf_story_newest(&op->s->db, op->arena, into);
+
+    if (!last || last->level == 0)
+        return;
+    if (!other || other->level == 0) {
+        wf_db_run(&op->s->db, "UPDATE stories SET owner = ? WHERE id = ?", "si", into,
+                  (int64_t)last->story);
+        return;
+    }
+    Wf__Bulletin *b = wf_bulletin_after(op->arena, last);
+    b->kind = WF__BULLETIN_KIND__MERGED;
+    b->level = WF__STORY_LEVEL__UNSPECIFIED;
+    b->body = wf_arena_printf(op->arena, "This is a part of \"%s\". Updates go on there. %s",
+                              other->title, wf_story_url(op, other));
+    wf_story_add(op, duplicate, b);
+}
+
+// Takes a post-mortem off the site, whoever owns its story by now. Its row stays, empty and in no story,
+// and another such row follows: numbers are never used twice, and the newest tells of a change.
+static void withdraw(struct wf_op *op, int64_t number)
+{
+    struct wf_db *db = &op->s->db;
+    int64_t story = wf_db_int(db, 0, "SELECT story FROM bulletins WHERE id = ?", "i", number);
+
+    wf_db_run(db, "UPDATE bulletins SET story = -1, doc = x'' WHERE id = ?", "i", number);
+    wf_db_run(db, "INSERT INTO bulletins VALUES(NULL, -1, x'')", "");
+    wf_db_run(db,
+              "UPDATE stories SET newest = (SELECT coalesce(max(id), 0) FROM bulletins"
+              " WHERE story = ?1) WHERE id = ?1",
+              "i", story);
+    wf_news_look(op);
+}
+
+// Subscribers who have not had the first version yet get this one in its place.
+static void replace_for_subscribers(struct wf_op *op, int64_t first, Wf__Bulletin b)
+{
+    b.same = false;
+    struct wf_bytes doc = wf_row_pack(op->arena, &b.base);
+    wf_db_run(&op->s->db, "UPDATE bulletins SET doc = ? WHERE id = ?", "bi", doc.data, doc.len,
+              first);
+}
+
+void wf_story_postmortem(struct wf_op *op, const Wf__Incident *inc, const Wf__Postmortem *p)
+{
+    struct wf_db *db = &op->s->db;
+    int64_t shown = wf_mark(db, WF_MARK_REVIEW, inc->id, "");
+    int64_t first = wf_mark(db, WF_MARK_REVIEW, inc->id, "first");
+
+    if (shown != 0)
+        withdraw(op, shown);
+    if (!p->on_status_site) {
+        wf_db_run(db, "UPDATE bulletins SET doc = x'' WHERE id = ?", "i", first);
+        wf_marks_drop(db, WF_MARK_REVIEW, inc->id);
+        return;
+    }
+    const Wf__Bulletin *last = wf_story_newest(db, op->arena, inc->id);
+    Wf__Bulletin *b = wf_bulletin_after(op->arena, last);
+    if (!last) {
+        b->story =
+            (uint64_t)wf_db_int(db, 0, "SELECT max(id) FROM stories WHERE owner = ?", "s", inc->id);
+        b->groups = inc->component_groups;
+        b->n_groups = inc->n_component_groups;
+        b->title = wf_story_title(db, op->arena, b);
+    }
+    b->kind = WF__BULLETIN_KIND__POST_MORTEM;
+    b->same = first != 0;
+    b->body = wf_arena_printf(op->arena, "%s" WF_BULLETIN_EVENTS "%s" WF_BULLETIN_REMEDY "%s",
+                              p->apology, p->what_happened, p->remedy);
+    wf_story_add(op, inc->id, b);
+    wf_mark_set(db, WF_MARK_REVIEW, inc->id, "", (int64_t)b->number);
+    if (first != 0)
+        replace_for_subscribers(op, first, *b);
+    else
+        wf_mark_set(db, WF_MARK_REVIEW, inc->id, "first", (int64_t)b->number);
+}

@@ -1,0 +1,45 @@
+// SPDX-License-Identifier: Apache-2.0
+// What the status site shows: stories and their bulletins (pager/bulletin.h). The site is made of
+// these tables and of its own settings, and of nothing else (decision 0108). The rules:
+//
+// - A story has an owner: an incident, a maintenance, or the automatic post. Its number is the site's
+//   own, and stays when the owner changes.
+// - A story is over when customers are told so, not when its incident is resolved.
+// - An incident's first post takes the automatic post's story over, if their groups meet.
+// - A duplicate's story goes to the other incident. If that has one, it ends and points there.
+// - Bulletins are written while the site is off, too. A drill writes none.
+#ifndef WF_STATE_STORIES_H
+#define WF_STATE_STORIES_H
+
+#include "pager/bulletin.h"
+#include "state/core/machine.h"
+
+#define WF_STORY_AUTOMATIC "automatic"
+
+// Return a bulletin, and an owner's newest one, of an open story if it has one; in the arena, or NULL.
+Wf__Bulletin *wf_bulletin_read(struct wf_db *db, struct wf_arena *a, int64_t number);
+Wf__Bulletin *wf_story_newest(struct wf_db *db, struct wf_arena *a, const char *owner);
+
+// Returns an empty bulletin; or one that goes on from before, with its story, level, title and groups.
+Wf__Bulletin *wf_bulletin_after(struct wf_arena *a, const Wf__Bulletin *before);
+// Adds it to its story, or to a new one if it has none, and has subscribers told.
+void wf_story_add(struct wf_op *op, const char *owner, Wf__Bulletin *b);
+// Returns where customers read it; "": the site is off.
+const char *wf_story_url(struct wf_op *op, const Wf__Bulletin *b);
+
+// Returns the heading of a story that was given none.
+const char *wf_story_title(struct wf_db *db, struct wf_arena *a, const Wf__Bulletin *b);
+// True if the bulletin names one of these groups, or either has none.
+bool wf_bulletin_meets(const Wf__Bulletin *b, const char *const *groups, size_t n);
+
+// Returns the bulletin that a post of the incident would become.
+Wf__Bulletin *wf_story_draft(struct wf_db *db, struct wf_arena *a, const Wf__Incident *inc,
+                             const Wf__StatusPost *post);
+// Puts the post on the site, and sets its url.
+void wf_story_post(struct wf_op *op, const Wf__Incident *inc, Wf__StatusPost *post);
+void wf_story_merge(struct wf_op *op, const char *duplicate, const char *into);
+// The post-mortem was published. It replaces the one on the site, or takes that off. Subscribers get
+// one version: the newest when their turn comes.
+void wf_story_postmortem(struct wf_op *op, const Wf__Incident *inc, const Wf__Postmortem *p);
+
+#endif

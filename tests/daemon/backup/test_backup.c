@@ -1,0 +1,277 @@
+// SPDX-License-Identifier: Apache-2.0
+#include "daemon/backup/backup.h"
+
+#include <sched.h>
+#include <stdio.h>
+#include <string.h>
+#include <sys/mount.h>
+#include <sys/stat.h>
+#include <time.h>
+
+#include "base/seal.h"
+#include "check.h"
+#include "daemon/backup/backup_shelf.h"
+#include "testcert.h"
+
+enum { HOUR = 3600 * 1000 };
+
+// A node's part of it: a state, and who applies entries to it.
+struct world {
+    struct testcert_dir dir;
+    struct wf_tls *tls;
+    struct wf_metrics *metrics;
+    struct wf_state *state;
+    struct wf_config config;
+    struct wf_config_backup section;
+    struct wf_backup *backup;
+    char public_key[WF_BECH32_MAX], secret_key[WF_BECH32_MAX];
+    char scratch[100], folder[100];
+};
+
+// size: the folder is a disk of its own, of so many KiB; NULL: it is on that of the others.
+static void setup(struct world *w, const char *folder, const char *size)
+{
+    char state[100];
+    w->dir = testcert_new();
+    testcert_ca(&w->dir, "ca");
+    testcert_leaf(&w->dir, "ca", "node", "spiffe://prod/node/fra-1", -10, 1000);
+    w->tls = testcert_load(&w->dir, "ca", "node", "prod");
+    assert_int_equal(wf_seal_new_keys(w->public_key, w->secret_key, NULL), WF_OK);
+    snprintf(w->scratch, sizeof w->scratch, "%s/images", w->dir.path);
+    snprintf(w->folder, sizeof w->folder, "%s/%s", w->dir.path, folder);
+    snprintf(state, sizeof state, "%s/state", w->dir.path);
+    assert_int_equal(mkdir(w->scratch, 0700) | mkdir(state, 0700), 0);
+    if (size)
+        assert_int_equal(mkdir(w->folder, 0755) | mount("small", w->folder, "tmpfs", 0, size), 0);
+    assert_int_equal(wf_state_open(&w->state, state, NULL), WF_OK);
+    w->section = (struct wf_config_backup){
+        .key = w->public_key, .folder = w->folder, .every_minutes = 60, .keep = 2};
+    w->config = (struct wf_config){
+        .data_dir = w->dir.path, .node = {.name = (char *)"fra-1"}, .backup = &w->section};
+    w->metrics = wf_metrics_new();
+}
+
+static void start(struct world *w)
+{
+    assert_int_equal(wf_backup_new(&w->backup, &w->config, w->scratch, w->tls, w->metrics, NULL),
+                     WF_OK);
+    wf_backup_feed_begin(wf_backup_feed_of(w->backup), w->state);
+    assert_int_equal(wf_backup_start(w->backup, NULL), WF_OK);
+}
+
+static void teardown(struct world *w)
+{
+    char command[200];
+    wf_backup_free(w->backup);
+    wf_state_close(w->state);
+    wf_metrics_free(w->metrics);
+    wf_tls_unref(w->tls);
+    snprintf(command, sizeof command, "rm -rf '%s'", w->dir.path);
+    assert_int_equal(system(command), 0);
+}
+
+// An entry without commands, as the consensus thread has it applied.
+static void apply(struct world *w)
+{
+    uint64_t index = wf_state_applied(w->state) + 1;
+    const struct wf_state_batch batch = {.index = index, .term = 1};
+    assert_int_equal(wf_state_apply(w->state, &batch, NULL, NULL), WF_OK);
+    wf_backup_feed_add(wf_backup_feed_of(w->backup), &(struct wf_batch){.index = index, .term = 1},
+                       w->state);
+}
+
+// Look as the consensus thread does, until that is so.
+static void look_until(struct world *w, const _Atomic wf_unix_ms *time)
+{
+    const struct timespec pause = {.tv_nsec = 5 * 1000000};
+    for (int i = 0; *time == 0; i++) {
+        assert_true(i < 12000);
+        const struct wf_backup_moment now = {.time = wf_clock_unix_ms(), .incarnation = 1};
+        wf_backup_feed_look(wf_backup_feed_of(w->backup), w->state, &now, true);
+        nanosleep(&pause, NULL);
+    }
+}
+
+static void put_file(const struct world *w, const struct wf_backup_name *name, size_t size)
+{
+    static const char zeros[600 * 1024];
+    char text[WF_BACKUP_NAME_MAX], path[300];
+    wf_backup_name_write(name, text);
+    snprintf(path, sizeof path, "%s/%s", w->folder, text);
+    FILE *f = fopen(path, "w");
+    assert_non_null(f);
+    assert_int_equal(fwrite(zeros, 1, size, f), size);
+    assert_int_equal(fclose(f), 0);
+}
+
+// A state that the node stored then, in an earlier life.
+static void put_old(const struct world *w, int hours, size_t size)
+{
+    struct wf_backup_shelf own = {.n = 0};
+    struct wf_backup_name name = {.kind = WF_BACKUP_STATE,
+                                  .time =
+                                      wf_clock_unix_ms() / 1000 * 1000 - (wf_unix_ms)hours * HOUR,
+                                  .node = "fra-1"};
+    char list[100];
+    put_file(w, &name, size);
+    snprintf(list, sizeof list, "%s/backups.list", w->dir.path);
+    assert_int_equal(wf_backup_shelf_load(&own, list, NULL), WF_OK);
+    assert_int_equal(wf_backup_shelf_add(&own, &name), WF_OK);
+    assert_int_equal(wf_backup_shelf_save(&own, list, NULL), WF_OK);
+    wf_backup_shelf_free(&own);
+}
+
+static size_t count(const struct wf_backup_shelf *s, enum wf_backup_kind kind)
+{
+    size_t n = 0;
+    for (size_t i = 0; i < s->n; i++)
+        n += s->files[i].kind == kind;
+    return n;
+}
+
+static void the_state_and_what_is_left_of_the_log_are_stored(void **state)
+{
+    static struct world w;
+    struct wf_backup_shelf shelf = {.n = 0};
+    (void)state;
+    setup(&w, "backups", NULL);
+    assert_int_equal(mkdir(w.folder, 0755), 0);
+    put_old(&w, 5, 0);
+    put_old(&w, 3, 0);
+    start(&w);
+    const struct wf_backup_ages *ages = wf_backup_ages_of(w.backup);
+    apply(&w);
+    apply(&w);
+    look_until(&w, &ages->state);
+    apply(&w);
+    assert_true(wf_backup_stop(w.backup));
+    assert_false(ages->state_fails || ages->log_fails);
+    assert_int_equal(wf_backup_shelf_read(&shelf, w.folder, NULL), WF_OK);
+    assert_int_equal(count(&shelf, WF_BACKUP_STATE), 2); // the oldest went
+    assert_int_equal(wf_backup_shelf_newest(&shelf, WF_BACKUP_STATE, "fra-1", NULL)->to, 2);
+    assert_int_equal(wf_backup_shelf_newest(&shelf, WF_BACKUP_LOG, "fra-1", NULL)->to, 3);
+    wf_backup_shelf_free(&shelf);
+    // Nothing that anybody could read stays behind.
+    char command[200];
+    snprintf(command, sizeof command, "test -z \"$(ls '%s')\"", w.scratch);
+    assert_int_equal(system(command), 0);
+    teardown(&w);
+}
+
+static void a_folder_that_was_emptied_gets_a_new_state(void **state)
+{
+    static struct world w;
+    struct wf_backup_shelf shelf = {.n = 0};
+    char command[200];
+    (void)state;
+    setup(&w, "backups", NULL);
+    start(&w);
+    struct wf_backup_ages *ages = &wf_backup_feed_of(w.backup)->ages;
+    apply(&w);
+    look_until(&w, &ages->state);
+    ages->state = 0;
+    snprintf(command, sizeof command, "rm '%s'/*.state.age", w.folder);
+    assert_int_equal(system(command), 0);
+    look_until(&w, &ages->state);
+    assert_true(wf_backup_stop(w.backup));
+    assert_int_equal(wf_backup_shelf_read(&shelf, w.folder, NULL), WF_OK);
+    assert_int_equal(count(&shelf, WF_BACKUP_STATE), 1);
+    wf_backup_shelf_free(&shelf);
+    teardown(&w);
+}
+
+// Empty, and named as if the node had stored them later.
+static void files_of_others_do_not_count(void **state)
+{
+    static struct world w;
+    struct wf_backup_shelf shelf = {.n = 0};
+    struct wf_backup_name later = {.kind = WF_BACKUP_STATE, .incarnation = 1, .node = "fra-1"};
+    (void)state;
+    setup(&w, "backups", NULL);
+    assert_int_equal(mkdir(w.folder, 0755), 0);
+    put_old(&w, 3, 0);
+    for (unsigned i = 0; i < 50; i++) {
+        later.time = wf_clock_unix_ms() + (wf_unix_ms)i * HOUR;
+        later.from = later.to = 90 + i;
+        put_file(&w, &later, 0);
+    }
+    start(&w);
+    apply(&w);
+    look_until(&w, &wf_backup_ages_of(w.backup)->state);
+    assert_true(wf_backup_stop(w.backup));
+    assert_int_equal(wf_backup_shelf_read(&shelf, w.folder, NULL), WF_OK);
+    assert_int_equal(count(&shelf, WF_BACKUP_STATE), 52);
+    assert_int_equal(shelf.files[1].to, 1); // what it has stored now, behind the old one
+    wf_backup_shelf_free(&shelf);
+    teardown(&w);
+}
+
+// Before a state is pinned for it: nobody looks here, so there is none.
+static void a_folder_that_cannot_be_made_is_told(void **state)
+{
+    const struct timespec pause = {.tv_nsec = 5 * 1000000};
+    static struct world w;
+    (void)state;
+    setup(&w, "not mounted/backups", NULL);
+    start(&w);
+    const struct wf_backup_ages *ages = wf_backup_ages_of(w.backup);
+    apply(&w);
+    for (int i = 0; !ages->state_fails; i++) {
+        assert_true(i < 12000);
+        nanosleep(&pause, NULL);
+    }
+    assert_true(wf_backup_stop(w.backup));
+    assert_true(ages->log_fails);
+    assert_int_equal(ages->log, 0);
+    assert_int_equal(wf_backup_feed_age(wf_backup_feed_of(w.backup)), WF_NO_BACKUP);
+    teardown(&w);
+}
+
+// In a mount namespace of its own.
+_Noreturn static void fill_a_disk(void)
+{
+    static struct world w;
+    struct wf_backup_shelf shelf = {.n = 0};
+    if (unshare(CLONE_NEWNS) != 0 || mount(NULL, "/", NULL, MS_REC | MS_PRIVATE, NULL) != 0)
+        _exit(77);
+    setup(&w, "backups", "size=1620k"); // a state of 420 to 1,020 KiB fits beside one old file only
+    w.section.keep = 9;
+    put_old(&w, 5, 600 * 1024);
+    put_old(&w, 3, 600 * 1024);
+    start(&w);
+    apply(&w);
+    look_until(&w, &wf_backup_ages_of(w.backup)->state);
+    bool good = wf_backup_stop(w.backup) && wf_backup_shelf_read(&shelf, w.folder, NULL) == WF_OK &&
+                count(&shelf, WF_BACKUP_STATE) == 2 &&
+                wf_clock_unix_ms() - shelf.files[0].time < 4 * HOUR;
+    umount(w.folder);
+    teardown(&w);
+    _exit(good ? 0 : 1);
+}
+
+static void the_oldest_gives_way_where_the_disk_is_full(void **state)
+{
+    int status;
+    (void)state;
+    pid_t pid = fork();
+    assert_true(pid >= 0);
+    if (pid == 0)
+        fill_a_disk();
+    assert_int_equal(waitpid(pid, &status, 0), pid);
+    if (WIFEXITED(status) && WEXITSTATUS(status) == 77)
+        not_allowed_here("a mount of its own");
+    assert_true(WIFEXITED(status));
+    assert_int_equal(WEXITSTATUS(status), 0);
+}
+
+int main(void)
+{
+    const struct CMUnitTest tests[] = {
+        cmocka_unit_test(the_oldest_gives_way_where_the_disk_is_full),
+        cmocka_unit_test(the_state_and_what_is_left_of_the_log_are_stored),
+        cmocka_unit_test(files_of_others_do_not_count),
+        cmocka_unit_test(a_folder_that_was_emptied_gets_a_new_state),
+        cmocka_unit_test(a_folder_that_cannot_be_made_is_told),
+    };
+    return cmocka_run_group_tests(tests, NULL, NULL);
+}

@@ -1,0 +1,146 @@
+// SPDX-License-Identifier: Apache-2.0
+#include <string.h>
+
+#include "base/limits.h"
+#include "check.h"
+#include "replies/link_page.h"
+
+static Wf__Signal says;
+static Wf__Alert alert;
+static Wf__Page page;
+static struct wf_beside beside;
+static struct wf_buf out;
+
+static int make(void **state)
+{
+    (void)state;
+    wf__signal__init(&says);
+    wf__alert__init(&alert);
+    wf__page__init(&page);
+    beside = (struct wf_beside){0};
+    alert.signal = &says;
+    alert.service = "runtime";
+    page.kind = WF__PAGE_KIND__ALERT;
+    wf_buf_init(&out, WF_LINK_PAGE_MAX);
+    return 0;
+}
+
+static int end(void **state)
+{
+    (void)state;
+    wf_buf_free(&out);
+    return 0;
+}
+
+static bool shows(const char *words)
+{
+    Wf__Delivery d = WF__DELIVERY__INIT;
+    d.page = &page;
+    d.alert = &alert;
+    d.commander_callable =
+        alert.state == WF__ALERT_STATE__ACKNOWLEDGED && !*alert.commander_call_id;
+    wf_buf_reset(&out);
+    wf_link_page(&out, &d, &beside, 420000, page.text);
+    const char *html = wf_buf_cstr(&out);
+    assert_non_null(html);
+    return html && strstr(html, words);
+}
+
+static void buttons_follow_the_alert(void **state)
+{
+    (void)state;
+    assert_true(shows("Open since 00:00 UTC") && shows(">Acknowledge<") && !shows(">Resolve<"));
+    assert_true(shows("There is no runbook") && shows("page the next one"));
+    alert.state = WF__ALERT_STATE__ACKNOWLEDGED;
+    page.answers = 1 << WF__ANSWER__ESCALATE;
+    assert_true(!shows(">Acknowledge<") && shows(">Resolve<") && !shows("page the next one"));
+    alert.state = WF__ALERT_STATE__RESOLVED;
+    assert_true(shows("Resolved by") && !shows("<form"));
+    page.alerts = 4;
+    assert_true(shows("the worst of 4 alerts") && shows(">Acknowledge all<"));
+}
+
+static void alerts_that_the_buttons_leave_out_are_listed(void **state)
+{
+    (void)state;
+    assert_false(shows("Not included") || shows("Also triggered"));
+    for (int i = 1; i <= WF_BESIDE_UNCOVERED; i++)
+        beside.uncovered[beside.n_uncovered++] = (struct wf_uncovered_alert){i, "db: <full>"};
+    assert_true(shows("Not included: 200 other") && shows("ALT-1</span> db: &lt;full"));
+    assert_true(shows("ALT-200 ") && !shows("cut short"));
+    beside.more_uncovered = true;
+    assert_true(shows("200+ other") && shows("cut short"));
+}
+
+static void a_reminder_has_one_button(void **state)
+{
+    (void)state;
+    alert.state = WF__ALERT_STATE__ACKNOWLEDGED;
+    page.kind = WF__PAGE_KIND__UPDATE;
+    page.reminder = true;
+    assert_true(shows(">Call the incident commander<") && !shows(">Resolve<"));
+    alert.commander_call_id = "ALT-2";
+    assert_true(shows("commander was called") && !shows("<button"));
+}
+
+static void a_call_by_hand_has_its_own_answers(void **state)
+{
+    (void)state;
+    alert.service = "";
+    says.url = "https://meet/?a=\"&b";
+    assert_true(shows("\"ack\">I am coming") && shows("\"snooze\">Later") && !shows("runbook"));
+    assert_true(shows("href=\"https://meet/?a=&quot;&amp;b\""));
+    says.url = "javascript:alert(1)";
+    assert_false(shows("href"));
+}
+
+static void the_worst_alert_is_escaped_and_fits(void **state)
+{
+    static char evil[WF_BODY_MAX + 1], url[WF_URL_MAX + 1] = "http://";
+    Wf__PagedPerson person = WF__PAGED_PERSON__INIT, *people[WF_PAGED_MAX];
+    Wf__Label label = WF__LABEL__INIT, *labels[WF_LABELS_MAX];
+    (void)state;
+    for (int i = 0; i < WF_BODY_MAX; i++)
+        evil[i] = "<x\"\x1b"[i % 4];
+    for (int i = 7; i < WF_URL_MAX; i++)
+        url[i] = i < 145 ? '&' : 'a';
+    for (int i = 0; i < WF_PAGED_MAX; i++) {
+        people[i] = &person;
+        labels[i % WF_LABELS_MAX] = &label;
+    }
+    says.summary = says.source = says.details = label.name = label.value = person.user = evil;
+    alert.id = alert.service = alert.incident_id = alert.acknowledged_by = page.text = evil;
+    says.url = says.runbook_url = url;
+    says.runbook_text = evil;
+    says.labels = labels;
+    says.n_labels = WF_LABELS_MAX;
+    alert.people = people;
+    alert.n_people = WF_PAGED_MAX;
+    alert.state = WF__ALERT_STATE__ACKNOWLEDGED;
+    while (beside.n_others < WF_BESIDE_ALERTS)
+        beside.others[beside.n_others++] = &alert;
+    while (beside.n_uncovered < WF_BESIDE_UNCOVERED)
+        memcpy(beside.uncovered[beside.n_uncovered++].text, evil, 99);
+    beside.pager = beside.next = beside.time_zone = evil;
+    beside.zone.n = 1;
+    Wf__VitalReading vital = WF__VITAL_READING__INIT;
+    vital.display_name = vital.value = vital.unit = evil;
+    vital.level = WF__VITAL_LEVEL__WARNING;
+    while (beside.n_health < WF_VITALS_MAX)
+        beside.health[beside.n_health++] = &vital;
+    page.alerts = page.services = WF_BUNDLE_MAX;
+    assert_true(shows("&lt;x&quot; ") && !shows("<x") && !shows("\x1b") && shows("Runbook →"));
+    assert_true(shows("Runbook: &lt;x"));
+}
+
+int main(void)
+{
+    const struct CMUnitTest tests[] = {
+        cmocka_unit_test_setup_teardown(buttons_follow_the_alert, make, end),
+        cmocka_unit_test_setup_teardown(alerts_that_the_buttons_leave_out_are_listed, make, end),
+        cmocka_unit_test_setup_teardown(a_reminder_has_one_button, make, end),
+        cmocka_unit_test_setup_teardown(a_call_by_hand_has_its_own_answers, make, end),
+        cmocka_unit_test_setup_teardown(the_worst_alert_is_escaped_and_fits, make, end),
+    };
+    return cmocka_run_group_tests(tests, NULL, NULL);
+}

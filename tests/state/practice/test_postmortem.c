@@ -1,0 +1,260 @@
+// SPDX-License-Identifier: Apache-2.0
+// Post-mortems and their actions.
+#include "paging_rig.h"
+
+#include <stdio.h>
+#include <string.h>
+
+#include "state/site/stories.h"
+
+#define ONE   "'incident_id':'INC-1'"
+#define PARTS "'apology':'Sorry.','what_happened':'A region went.','remedy':'Three regions.'"
+#define DAY   86400
+
+static void resolved(void)
+{
+    assert_int_equal(declare(&rig.w, "ricardo", "Down"), WF_OK);
+    assert_int_equal(change(&rig.w, "ricardo", WF__INCIDENT_STATE__RESOLVED), WF_OK);
+}
+
+static const Wf__Postmortem *postmortem(const char *id)
+{
+    Wf__GetPostmortemRequest q = WF__GET_POSTMORTEM_REQUEST__INIT;
+
+    q.incident_id = id;
+    const Wf__GetPostmortemResponse *r = query(&rig.w, &q.base);
+    return r ? r->postmortem : NULL;
+}
+
+static const Wf__GetOverviewResponse *overview(void)
+{
+    Wf__GetOverviewRequest q = WF__GET_OVERVIEW_REQUEST__INIT;
+
+    return query(&rig.w, &q.base);
+}
+
+// What customers read of INC-1's remedy; "": they have no post-mortem.
+static const char *on_site(void)
+{
+    const Wf__Bulletin *b = wf_story_newest(&rig.w.s->db, &rig.w.s->arena, "INC-1");
+
+    return b && b->kind == WF__BULLETIN_KIND__POST_MORTEM ? strrchr(b->body, '\n') + 1 : "";
+}
+
+static void reminded(int day, const char *who, const char *begin)
+{
+    const struct message *m = next_message();
+    char line[200];
+
+    snprintf(line, sizeof line, "%d %s SLACK %s", day * DAY, who, begin);
+    assert_non_null(m);
+    assert_memory_equal(m->line, line, strlen(line));
+}
+
+// Gives the user a contact that takes updates.
+static void reachable(const char *user)
+{
+    ok("ada", "create_provider", "'provider':{'name':'slack','channel':'CHANNEL_SLACK'}");
+    ok(user, "update_contact", "'contact':{'id':'con-%d'},'update_mask':'noUpdates'",
+       contact(user, "SLACK", ""));
+}
+
+static void resolving_gives_it_an_owner_who_is_asked_until_it_is_published(void **state)
+{
+    (void)state;
+    reachable("ricardo");
+    assert_int_equal(declare(&rig.w, "ricardo", "Down"), WF_OK);
+    assert_null(postmortem(INC));
+    assert_string_equal(rig.w.err.reason, "NO_POSTMORTEM");
+    ask("ricardo", "update_postmortem", "'postmortem':{" ONE "," PARTS "}");
+    refused(&rig.w, "NO_POSTMORTEM", "when it is resolved");
+    assert_int_equal(change(&rig.w, "ricardo", WF__INCIDENT_STATE__RESOLVED), WF_OK);
+    assert_string_equal(postmortem(INC)->owner, "ricardo");
+    assert_int_equal(overview()->postmortems_owed, 1);
+    until(23 * DAY);
+    static const int days[] = {1, 2, 4, 8, 15, 22};
+    for (size_t i = 0; i < sizeof days / sizeof *days; i++)
+        reminded(days[i], "ricardo", "The post-mortem of INC-1 is yours");
+    ok("sam", "update_postmortem", "'postmortem':{" ONE "," PARTS "}");
+    ok("ricardo", "publish_postmortem", ONE);
+    assert_int_equal(overview()->postmortems_owed, 0);
+    until(60 * DAY);
+}
+
+static void it_is_published_with_three_parts_by_its_owner(void **state)
+{
+    (void)state;
+    resolved();
+    ok("sam", "update_postmortem", "'postmortem':{" ONE ",'apology':'Sorry.','remedy':' '}");
+    ask("ricardo", "publish_postmortem", ONE);
+    refused(&rig.w, "PARTS_MISSING", "postmortem happened INC-1");
+    blamed(&rig.w, 1, "remedy", 0);
+    ask("sam", "update_postmortem", "'postmortem':{" ONE ",'revision':1," PARTS "}");
+    refused(&rig.w, "STALE_REVISION", "");
+    ok("sam", "update_postmortem", "'postmortem':{" ONE ",'revision':2," PARTS "}");
+    assert_string_equal(newest_event(&rig.w)->postmortem->postmortem->apology, "");
+    ask("sam", "publish_postmortem", ONE);
+    refused(&rig.w, "NOT_OWNER", "Ricardo owns");
+    ask("sam", "update_postmortem", "'postmortem':{" ONE ",'owner':'sam'}");
+    refused(&rig.w, "NOT_OWNER", "");
+    ask("ricardo", "update_postmortem", "'postmortem':{" ONE ",'owner':'vic'}");
+    refused(&rig.w, "RECIPIENT_ROLE", "");
+    ok("ricardo", "update_postmortem", "'postmortem':{" ONE ",'owner':'sam'}");
+    ok("sam", "publish_postmortem", ONE);
+    assert_int_equal(postmortem(INC)->state, WF__POSTMORTEM_STATE__PUBLISHED);
+    ask("sam", "publish_postmortem", ONE);
+    refused(&rig.w, "NOTHING_TO_CHANGE", "");
+}
+
+static void customers_see_only_what_was_published_for_them(void **state)
+{
+    (void)state;
+    resolved();
+    ok("ricardo", "update_postmortem", "'postmortem':{" ONE "," PARTS "}");
+    ok("ricardo", "publish_postmortem", ONE);
+    assert_string_equal(on_site(), "");
+    ok("ricardo", "publish_postmortem", ONE ",'on_status_site':true");
+    ok("sam", "update_postmortem", "'postmortem':{" ONE ",'remedy':'Blame Bob.'}");
+    assert_true(postmortem(INC)->edited);
+    assert_string_equal(on_site(), "Three regions.");
+    ok("sam", "update_postmortem", "'postmortem':{" ONE "},'update_mask':'remedy'");
+    ok("ricardo", "publish_postmortem", ONE);
+    assert_string_equal(on_site(), "");
+    assert_int_equal(recorded("took it off the status site"), 1);
+    assert_true(postmortem(INC)->edited); // without a remedy it was not published
+}
+
+static void its_timeline_is_picked_from_its_own_events(void **state)
+{
+    (void)state;
+    resolved();
+    assert_int_equal(postmortem(INC)->n_timeline, 2);
+    unsigned first = (unsigned)postmortem(INC)->timeline_seqs[0];
+    assert_int_equal(note(&rig.w, "sam", "the disk"), WF_OK);
+    unsigned seq = (unsigned)newest_event(&rig.w)->seq;
+    ok("sam", "correct_event", ONE ",'seq':%u,'text':'the switch'", seq);
+    ask("sam", "update_postmortem", "'postmortem':{" ONE ",'timeline_seqs':[1]}");
+    refused(&rig.w, "UNKNOWN_EVENT", "INC-1 has no event 1");
+    ok("sam", "update_postmortem", "'postmortem':{" ONE ",'timeline_seqs':[%u,%u,%u]}", seq, first,
+       seq);
+    const Wf__Postmortem *p = postmortem(INC);
+    assert_int_equal(p->n_timeline, 2);
+    assert_int_equal(p->timeline[0]->seq, first);
+    assert_string_equal(p->timeline[1]->text, "the disk (Corrected: the switch)");
+}
+
+static void none_is_owed_when_waived_or_for_a_duplicate(void **state)
+{
+    (void)state;
+    reachable("ricardo");
+    assert_int_equal(declare(&rig.w, "ricardo", "Down"), WF_OK);
+    assert_int_equal(declare(&rig.w, "ricardo", "Down, too"), WF_OK);
+    ok("ricardo", "merge_incident", "'incident_id':'INC-2','into':'INC-1'");
+    assert_string_equal(postmortem("INC-2")->waived_because, "it goes on as INC-1");
+    assert_int_equal(change(&rig.w, "ricardo", WF__INCIDENT_STATE__RESOLVED), WF_OK);
+    ask("sam", "waive_postmortem", ONE ",'reason':'boring'");
+    refused(&rig.w, "NOT_OWNER", "");
+    ok("ricardo", "waive_postmortem", ONE ",'reason':'a false alarm'");
+    until(30 * DAY);
+    assert_int_equal(change(&rig.w, "chris", WF__INCIDENT_STATE__INVESTIGATING), WF_OK);
+    ok("chris", "update_postmortem", "'postmortem':{" ONE "," PARTS "}");
+    ask("chris", "publish_postmortem", ONE);
+    refused(&rig.w, "NOT_RESOLVED", "");
+    assert_int_equal(change(&rig.w, "chris", WF__INCIDENT_STATE__RESOLVED), WF_OK);
+    assert_int_equal(postmortem(INC)->state, WF__POSTMORTEM_STATE__DRAFT);
+}
+
+// --- actions ------------------------------------------------------------------------------------
+
+static const char *day(int n)
+{
+    static char text[WF_RFC3339_SIZE];
+
+    return wf_rfc3339(rig.began + (int64_t)n * DAY * 1000, text);
+}
+
+static int add(const char *owner, int by)
+{
+    return ask("tia", "add_action", ONE ",'action':{'title':'Mend','owner':'%s','due_at':'%s'}",
+               owner, day(by));
+}
+
+static void an_action_is_tracked_to_done(void **state)
+{
+    (void)state;
+    reachable("sam");
+    resolved();
+    ask("tia", "add_action", ONE ",'action':{'title':'Mend'}");
+    blamed(&rig.w, 0, "action.owner", 0);
+    blamed(&rig.w, 1, "action.due_at", 0);
+    assert_int_equal(add("sam", -1), WF_INVALID_ARGUMENT);
+    assert_int_equal(add("sam", 3), WF_OK);
+    until(3 * DAY - 1);
+    assert_false(postmortem(INC)->actions[0]->overdue);
+    until(11 * DAY);
+    assert_true(postmortem(INC)->actions[0]->overdue);
+    assert_int_equal(overview()->actions_overdue, 1);
+    assert_int_equal(recorded("Overdue: action 1"), 1);
+    reminded(3, "sam", "Your action is overdue");
+    reminded(10, "sam", "Your action is overdue");
+    ok("sam", "update_action", ONE ",'action':{'number':1,'due_at':'%s'}", day(20));
+    assert_int_equal(overview()->actions_overdue, 0);
+    ok("sam", "update_action", ONE ",'action':{'number':1,'state':2}");
+    until(60 * DAY);
+    assert_non_null(postmortem(INC)->actions[0]->closed_at);
+    ask("sam", "update_action", ONE ",'action':{'number':1001,'state':2}");
+    refused(&rig.w, "UNKNOWN_ACTION", "");
+}
+
+// Returns the numbers of the actions, read in pages of one.
+static const char *listed(bool all, bool overdue, const char *owner)
+{
+    static char numbers[16];
+    char token[32] = "";
+    size_t n = 0;
+
+    do {
+        Wf__ListActionsRequest q = WF__LIST_ACTIONS_REQUEST__INIT;
+        q.all = all;
+        q.overdue = overdue;
+        q.owner = owner;
+        q.page_size = 1;
+        q.page_token = token;
+        const Wf__ListActionsResponse *r = query(&rig.w, &q.base);
+        assert_true(r->n_actions == 1 && n + 1 < sizeof numbers);
+        numbers[n++] = (char)('0' + r->actions[0]->number);
+        snprintf(token, sizeof token, "%s", r->next_page_token);
+    } while (*token);
+    numbers[n] = '\0';
+    return numbers;
+}
+
+static void actions_are_listed_by_date_and_limited(void **state)
+{
+    (void)state;
+    resolved();
+    assert_true(!add("sam", 9) && !add("tia", 2) && !add("sam", 9) && !add("sam", 1));
+    ok("sam", "update_action", ONE ",'action':{'number':4,'state':3}");
+    until(5 * DAY);
+    assert_string_equal(listed(false, false, ""), "213");
+    assert_string_equal(listed(true, false, "sam"), "413");
+    assert_string_equal(listed(false, true, ""), "2");
+    for (int i = 4; i < WF_ACTIONS_MAX; i++)
+        assert_int_equal(add("sam", 9), WF_OK);
+    add("sam", 9);
+    refused(&rig.w, "TOO_MANY", "");
+}
+
+int main(void)
+{
+    const struct CMUnitTest tests[] = {
+        PAGING_TEST(resolving_gives_it_an_owner_who_is_asked_until_it_is_published),
+        PAGING_TEST(it_is_published_with_three_parts_by_its_owner),
+        PAGING_TEST(customers_see_only_what_was_published_for_them),
+        PAGING_TEST(its_timeline_is_picked_from_its_own_events),
+        PAGING_TEST(none_is_owed_when_waived_or_for_a_duplicate),
+        PAGING_TEST(an_action_is_tracked_to_done),
+        PAGING_TEST(actions_are_listed_by_date_and_limited),
+    };
+    return cmocka_run_group_tests(tests, NULL, NULL);
+}

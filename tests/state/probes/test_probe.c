@@ -1,0 +1,172 @@
+// SPDX-License-Identifier: Apache-2.0
+#include "paging_rig.h"
+
+#include <string.h>
+
+#include "state/paging/spool/lost_time.h"
+#include "state/probes/probe.h"
+
+#define is(n, s)  assert_int_equal(alert(n)->state, WF__ALERT_STATE__##s)
+#define set(json) ok("sam", "update_probe", "'probe':{'name':'shop'," json "}")
+
+static const Wf__ListProbesResponse *list(void)
+{
+    Wf__ListProbesRequest q = WF__LIST_PROBES_REQUEST__INIT;
+
+    return (void *)query(&rig.w, &q.base);
+}
+
+static void shop(void)
+{
+    contact("sam", "SMS", AFTER(0));
+    steps(STEP("sam", 86400));
+    ok("sam", "create_probe", "'probe':{'name':'shop','url':'https://shop/','service':'web'}");
+}
+
+static void verdict_of(uint64_t revision, const char *word, const char *syd)
+{
+    ok(NULL, "probe_verdict",
+       "'revision':%llu,'changed':{'probe':'shop','condition':{'verdict':'PROBE_VERDICT_%s',"
+       "'feared_down':%s,'votes':[{'region':'syd','vote':'VOTE_%s'}]}}",
+       (unsigned long long)revision, word,
+       strcmp(word, "UNKNOWN") == 0 && *syd == 'F' ? "true" : "false", syd);
+}
+
+static void verdict(const char *word, const char *syd)
+{
+    verdict_of(list()->probes[0]->revision, word, syd);
+}
+
+static void a_ticket_becomes_a_page_and_only_a_sure_verdict_ends_it(void **state)
+{
+    (void)state;
+    shop();
+    verdict("PARTIAL", "FAILS");
+    until(100);
+    assert_int_equal(alert(1)->urgency, WF__URGENCY__LOW);
+    verdict("DOWN", "FAILS");
+    verdict("DOWN", "FAILS");
+    got("100 sam SMS ALT-1");
+    assert_int_equal(recorded("Probe shop is down"), 1);
+    verdict("UNKNOWN", "SILENT");
+    verdict("FLAPPING", "PASSES");
+    verdict_of(1, "UP", "PASSES");
+    is(1, TRIGGERED);
+    assert_string_equal(list()->probes[0]->condition->alert_id, "ALT-1");
+    verdict("UP", "EXPIRING");
+    is(1, RESOLVED);
+    assert_int_equal(alert(2)->urgency, WF__URGENCY__LOW);
+    verdict("UP", "PASSES");
+    is(2, RESOLVED);
+    recorded("nobody");
+    assert_int_equal(recorded("no contact for low urgency"), 2);
+}
+
+static void the_last_vantage_pages_and_a_pause_ends_that(void **state)
+{
+    (void)state;
+    shop();
+    set("'on_unknown':'PROBE_ACTION_NOTE'");
+    verdict("UNKNOWN", "PASSES");
+    assert_string_equal(list()->probes[0]->condition->alert_id, "");
+    verdict("UNKNOWN", "FAILS");
+    got("0 sam SMS ALT-1");
+    set("'paused':true");
+    verdict("DOWN", "FAILS");
+    is(1, RESOLVED);
+    assert_int_equal(list()->probes[0]->condition->verdict, WF__PROBE_VERDICT__PAUSED);
+}
+
+static void a_planted_ticket_keeps_no_page_back(void **state)
+{
+    static const char ticket[] = "'service':'web','signal':{'key':'%s','ticket':true,"
+                                 "'severity':'ALERT_SEVERITY_CRITICAL'}";
+    (void)state;
+    shop();
+    ok("tia", "trigger_alert", ticket, "probe/shop");
+    ok("tia", "trigger_alert", ticket, "db");
+    verdict("DOWN", "FAILS");
+    got("0 sam SMS ALT-1");
+    fire("db");
+    assert_int_equal(alert(2)->urgency, WF__URGENCY__HIGH);
+    ok("tia", "trigger_alert", ticket, "db");
+    assert_false(alert(2)->signal->ticket);
+    assert_int_equal(recorded("no contact for low urgency"), 2);
+    while (next_message())
+        continue;
+}
+
+static void a_verdict_after_a_lost_quorum_may_be_a_repeat(void **state)
+{
+    (void)state;
+    shop();
+    ok(NULL, "probe_verdict",
+       "'revision':%llu,'changed':{'probe':'shop','condition':{'verdict':'PROBE_VERDICT_DOWN',"
+       "'since':'2026-01-01T00:00:00Z'}}",
+       (unsigned long long)list()->probes[0]->revision);
+    assert_non_null(strstr(got("0 sam SMS ALT-1")->way, "repeat"));
+    verdict("UP", "PASSES");
+    until(1000);
+    while (next_message())
+        continue;
+    verdict("DOWN", "FAILS");
+    assert_null(strstr(got("1000 sam SMS ALT-2")->way, "repeat"));
+}
+
+static void what_cannot_work_is_refused(void **state)
+{
+    static const char *const wrong[] = {"'file:///etc/passwd'",
+                                        "'https://'",
+                                        "'https://u:p@shop'",
+                                        "'tcp://shop'",
+                                        "'tls://shop:1/x'",
+                                        "'dns://shop/PTR'",
+                                        "'tcp://shop:1','statuses':[200]",
+                                        "'http://shop','statuses':[99]",
+                                        "'http://shop','headers':['a: b\\r\\nc: d']",
+                                        "'http://shop','method':'GET /'",
+                                        "'http://shop','pattern':'('",
+                                        "'http://shop','every':'0.1s'",
+                                        "'http://shop','ca':'ca.pem'"};
+    (void)state;
+    for (size_t i = 0; i < sizeof wrong / sizeof *wrong; i++)
+        assert_int_equal(ask("sam", "create_probe", "'probe':{'name':'p','url':%s}", wrong[i]),
+                         WF_INVALID_ARGUMENT);
+    assert_int_equal(
+        ask("sam", "create_probe", "'probe':{'name':'p','url':'icmp://a','canary':true}"),
+        WF_PERMISSION_DENIED);
+    assert_int_equal(ask("ada", "probe_verdict", "'changed':{'region':'syd'}"),
+                     WF_PERMISSION_DENIED);
+}
+
+static void an_alert_that_may_have_ended_in_a_lost_time_pages_again(void **state)
+{
+    struct wf_probe_records all;
+
+    (void)state;
+    shop();
+    verdict("DOWN", "FAILS");
+    got("0 sam SMS ALT-1");
+    act("sam", "snooze", 1);
+    assert_int_equal(wf_state_lose_time(rig.w.s, 2, NULL), WF_OK);
+    until(100);
+    assert_int_equal(wf_state_probes(rig.w.r, &all, NULL), WF_OK);
+    assert_true(all.records[0].open < WF__PROBE_ACTION__PAGE); // so the lookout speaks again
+    verdict("DOWN", "FAILS");
+    got("100 sam SMS ALT-1");
+    assert_int_equal(wf_state_probes(rig.w.r, &all, NULL), WF_OK);
+    assert_int_equal(all.records[0].open, WF__PROBE_ACTION__PAGE);
+}
+
+int main(void)
+{
+    const struct CMUnitTest tests[] = {
+        PAGING_TEST(a_ticket_becomes_a_page_and_only_a_sure_verdict_ends_it),
+        PAGING_TEST(the_last_vantage_pages_and_a_pause_ends_that),
+        PAGING_TEST(a_planted_ticket_keeps_no_page_back),
+        PAGING_TEST(a_verdict_after_a_lost_quorum_may_be_a_repeat),
+        PAGING_TEST(what_cannot_work_is_refused),
+        PAGING_TEST(an_alert_that_may_have_ended_in_a_lost_time_pages_again),
+    };
+    return cmocka_run_group_tests(tests, NULL, NULL);
+}
