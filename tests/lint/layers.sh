@@ -1,54 +1,53 @@
 #!/usr/bin/env bash
-# A folder of src/ includes only what stands before it (docs/architecture.md, "One way through the house").
+# A folder of src/ includes only the folders that layers.txt allows it.
 set -euo pipefail
-root=$1
+root=$(realpath "$1")
 cd "$root/src"
-grep -rnE '^[[:space:]]*#[[:space:]]*include[[:space:]]+"[a-z]+/' . --include='*.[ch]' | awk -F: '
-  BEGIN {
-    may["base"] = ""; may["proto"] = "base"; may["pager"] = "base proto"; may["state"] = "base proto pager vfs"
-    may["vfs"] = "base"; may["replication"] = "base vfs"; may["tls"] = "base"; may["http"] = "base tls"; may["port"] = "base proto"
-    may["notify"] = may["gossip"] = "base proto pager state tls http port"
-    may["rpc"] = "base proto tls http"
-    may["probe"] = may["notify"] " notify"
-    may["intake"] = "base proto pager http rpc"
-    may["site"] = "base proto pager rpc intake"
-    may["api"] = "base proto pager state replication tls http port notify probe gossip rpc intake site"
-    may["client"] = "base proto tls http rpc"; may["cli"] = "base proto tls http rpc client code pager"
-    may["code"] = "base proto pager rpc"
-    may["gasp"] = "base proto pager state port notify"; may["api"] = may["api"] " gasp"
-    may["convert"] = "base proto pager vfs state replication"
-    may["daemon"] = may["api"] " vfs api convert"
+grep -rnE '^[[:space:]]*#[[:space:]]*include[[:space:]]+"[a-z]+/' --include='*.[ch]' -- * | awk -F: '
+  function fail(why) { print "src/" $1 ":" $2 ": " why; bad = 1 }
+  FNR == NR {
+    if (/^#|^$/) next
+    layer = $1; sub(/[a-z]+$/, "", layer) # "state/" for a sub-folder, else ""
+    divided[layer]
+    for (n = split($2, uses, " "); n > 0; n--) {
+      if (!((layer uses[n]) in known)) { print "layers.txt: " $1 " names " uses[n] ", which is not above it"; bad = 1 }
+      may[$1, layer uses[n]]
+    }
+    known[$1]; may[$1, $1]
+    next
   }
   {
-    split($1, path, "/"); folder = path[2]
-    match($3, /"[a-z]+\//); target = substr($3, RSTART + 1, RLENGTH - 2)
-    if (!(folder in may)) { print "src/" folder " has no place in the order"; bad = 1; next }
+    split($3, quoted, "\""); header = quoted[2]
+    depth = split($1, own, "/"); split(header, other, "/")
+    from = own[1]; to = other[1]
+    if (!(to in known) && from in known) next # the folder of a library, such as "uv/"
     seen++
-    if (target == folder || !(target in may)) next # not in may: the folder of a library, such as "uv/"
-    if (index(" " may[folder] " ", " " target " ") == 0) {
-      print "src/" substr($1, 3) ":" $2 ": src/" folder " may not include " target "/"; bad = 1
-    }
+    if (header ~ /^state\/(state|paging|login)\.h$/ && from == to) next # the public headers of the state
+    if (from == to && (from "/") in divided && depth > 2) { from = from "/" own[2]; to = to "/" other[2] }
+    if (!(from in known)) fail("src/" from " is missing from tests/lint/layers.txt")
+    else if (!((from, to) in may)) fail("src/" from " may not include " header)
   }
   END {
     if (!seen) { print "no include seen: the check itself is broken"; exit 1 }
     if (!bad) print "layers: " seen " includes in order"
     exit bad
-  }'
+  }' "$root/tests/lint/layers.txt" -
 
 # A part of a node sees the members of its own struct only (decision 0044); all may ask for the time.
-cd replication
+cd replication/node
 parts='cluster_clock|read_index|propose|images|membership|peers'
 bad=0
 while read -r own files; do
   for file in $files; do
-    others=$(sed -nE "s/^#include \"replication\/($parts)\.h\"/\1/p" "$file.c" | grep -vxE "$own|cluster_clock" || true)
-    [ -z "$others" ] || { echo "src/replication/$file.c: belongs to $own and may not include ${others//$'\n'/, }"; bad=1; }
+    [ -f "$file.c" ] || { echo "src/replication/node/$file.c is missing"; bad=1; }
+    others=$(sed -nE "s/^#include \"replication\/node\/(snapshot\/)?($parts)\.h\"/\2/p" "$file.c" | grep -vxE "$own|cluster_clock" || true)
+    [ -z "$others" ] || { echo "src/replication/node/$file.c: belongs to $own and may not include ${others//$'\n'/, }"; bad=1; }
   done
 done <<'PARTS'
 cluster_clock cluster_clock
 read_index read_index
 propose propose forward
-images image_make image_ship image_receive image_take
+images snapshot/image_make snapshot/image_ship snapshot/image_receive snapshot/image_take
 membership membership transfer disk_low
 PARTS
 exit $bad
