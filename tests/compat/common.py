@@ -27,7 +27,7 @@ def release_sources():
 
 def schema_version(sources):
     """The newest schema version that a source tree knows."""
-    headers = [sources / "src/base/version.h", sources / "src/state/core/schema.h"]
+    headers = [sources / "src/base/version.h", sources / "src/state/schema.h"]
     text = "".join(path.read_text() for path in headers if path.exists())
     return int(re.search(r"WF_SCHEMA_VERSION = (?:WF_SCHEMA_)?(\d+)", text)[1])
 
