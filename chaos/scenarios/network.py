@@ -215,7 +215,7 @@ def corruption(w):
 @scenario("mtu-hole", rows=[33], downs=0, seconds=60)
 def mtu_hole(w):
     """Packets above 1280, then above 576 bytes vanish without a word, with the two sysctls that
-    operations.md advises."""
+    operate/bootstrap.md advises."""
     for region in w.regions:
         region.run("sysctl", "-q", "net.ipv4.tcp_mtu_probing=1", "net.ipv4.tcp_base_mss=512")
     for size in (1280, 576):

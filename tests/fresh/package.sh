@@ -1,6 +1,6 @@
 #!/usr/bin/env bash
 # In the machine that tests/fresh.sh boots: the package is installed, tells the demo's story, is started as
-# docs/operations.md ("Start") has it, upgraded and removed. This version is in /now, a later one in /next.
+# docs/operate/bootstrap.md ("Start") has it, upgraded and removed. This version is in /now, a later one in /next.
 set -eEuo pipefail
 exec >/dev/console 2>&1
 export PATH=/usr/sbin:/usr/bin:/sbin:/bin DEBIAN_FRONTEND=noninteractive
@@ -22,7 +22,7 @@ port=7411 # the network is the host's
 while (exec 3<>"/dev/tcp/127.0.0.1/$port") 2>/dev/null; do port=$((port + 1)); done
 watchfire init --cluster acme --node "one@here=127.0.0.1:$port" --admin ada --dir /root/acme
 cp -r /root/acme/nodes/one /etc/watchfire
-sed -n '/^## Start/,/^##/s/^    \(chown\)/\1/p' /usr/share/doc/watchfire/operations.md | bash -ex
+sed -n '/^## Start/,/^##/s/^    \(chown\)/\1/p' /usr/share/doc/watchfire/operate/bootstrap.md | bash -ex
 export WATCHFIRE_CONFIG=/root/acme/users/ada/config.yaml
 watchfired --config /etc/watchfire/watchfired.yaml --bootstrap &
 watchfire cluster status --timeout 60s
