@@ -1,0 +1,36 @@
+// SPDX-License-Identifier: Apache-2.0
+#include "api/services/public_url.h"
+
+#include <arpa/inet.h>
+#include <glib.h>
+#include <string.h>
+
+#define FIX "start the server with --domain or --public-url, or set pager.public_url"
+
+// Private networks do not count as local: a phone can reach them through a VPN.
+static bool is_local(const char *host)
+{
+    struct in_addr v4;
+    struct in6_addr v6;
+    if (inet_aton(host, &v4))
+        return ntohl(v4.s_addr) >> 24 == IN_LOOPBACKNET || v4.s_addr == INADDR_ANY;
+    if (inet_pton(AF_INET6, host, &v6) == 1)
+        return IN6_IS_ADDR_LOOPBACK(&v6) || IN6_IS_ADDR_UNSPECIFIED(&v6) ||
+               (IN6_IS_ADDR_V4MAPPED(&v6) && v6.s6_addr[12] == IN_LOOPBACKNET);
+    return g_regex_match_simple("(^|\\.)localhost\\.?$", host, G_REGEX_CASELESS, 0);
+}
+
+const char *wf_public_url_problem(const char *public_url, bool has_key)
+{
+    g_autofree char *host = NULL;
+    if (!public_url)
+        return "pages have no acknowledge link because there is no public URL: " FIX;
+    if (!has_key)
+        return "pages have no acknowledge link because this node has no encryption key: set "
+               "pager.key_file";
+    if (!g_uri_split_network(public_url, G_URI_FLAGS_NONE, NULL, &host, NULL, NULL) ||
+        is_local(host))
+        return "a phone cannot open the links in pages because the public URL works only on this "
+               "machine: " FIX;
+    return NULL;
+}
