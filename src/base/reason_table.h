@@ -630,8 +630,8 @@
       "a node has signed that it recovered quorum without this one, which ends if the signer is a member", \
       "wipe its data directory, then `watchfire cluster replace`; or take it back (operations.md, Lost quorum)") \
     X(MISLED, "FAILED_PRECONDITION", \
-      "this node has believed a machine that had been removed or revoked, and two members say so", \
-      "wipe its data directory, then `watchfire cluster replace` (operations.md, A member that was misled)") \
+      "this node is quarantined: two members report that it accepted data from a removed or revoked peer", \
+      "keep its disk and run `watchfire cluster replace`: see [the runbook](runbooks/quarantined-node.md)") \
     X(NEWER_INCARNATION, "PERMISSION_DENIED", \
       "a node says, without proof, that quorum was recovered without this one", \
       "nothing, if it was: this node is shown the proof, and ends. If not, that node was told wrongly when it joined: wipe it, and let it join by a member's address") \
