@@ -507,7 +507,7 @@
       "take the right one") \
     X(CERTIFICATE_OTHER_NAME, "UNAUTHENTICATED", \
       "the certificate is not for the host or the node that was dialled", \
-      "is it the right address? A node that moved needs a [new certificate](operations.md#move-a-node-to-another-address)") \
+      "is it the right address? A node that moved needs a [new certificate](operate/membership.md#move-a-node)") \
     X(CERTIFICATE_REFUSED, "UNAUTHENTICATED", \
       "the other side refused our certificate; the message says why", \
       "as its own reason says") \
@@ -658,7 +658,7 @@
       "look into that member's log, which says why") \
     X(TWO_MACHINES, "ALREADY_EXISTS", \
       "two machines say that they are one member; the first one stays, the other is refused", \
-      "stop the one that runs on a copy of the data directory, empty that, and add it under a new name. If you know of no copy, somebody [has the member's key](operations.md#a-stolen-node-key)") \
+      "stop the one that runs on a copy of the data directory, empty that, and add it under a new name. If you know of no copy, somebody [has the member's key](runbooks/stolen-node-key.md)") \
     X(WIRE_VERSION, "PERMISSION_DENIED", \
       "the nodes' programs cannot talk to each other", \
       "upgrade the older one") \

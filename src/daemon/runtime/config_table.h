@@ -44,7 +44,7 @@
       .value = "watchfire") \
     X(top, texts, refuse_nodes, OPTIONAL, \
       "Nodes that this one neither hears nor calls, whatever the log says: names, or serial numbers of single " \
-      "certificates. For a [stolen node key](operations.md#a-stolen-node-key) that cannot be revoked. Read again on SIGHUP.", \
+      "certificates. For a [stolen node key](runbooks/stolen-node-key.md) that cannot be revoked. Read again on SIGHUP.", \
       .rule = bad_node, .value = "[syd-1]")
 
 #define WF_CONFIG_CLUSTER(X) \
@@ -114,7 +114,7 @@
       "there are never more than are left for other addresses.", \
       .low = 1, .high = 1000000, .standard = WF_CONNECTIONS_PER_ADDRESS) \
     X(front, text, proxies, OPTIONAL, \
-      "Networks of [load balancers](operations.md#a-public-name) that name their clients by the PROXY protocol, with " \
+      "Networks of [load balancers](operate/public-hostname.md) that name their clients by the PROXY protocol, with " \
       "commas. Without that all clients of a balancer share the limits of one address.", \
       .rule = bad_networks, .value = "\"10.0.1.5, 10.0.2.0/28\"")
 
@@ -152,7 +152,7 @@
       "without a quorum hands its spool over there.", \
       .rule = bad_address, .value = "[\"iad-1.example.com:443\"]") \
     X(pager, text, heartbeat_url, OPTIONAL, \
-      "The node asks for this address while the cluster works, so that [somebody outside](operations.md#somebody-outside-watches) " \
+      "The node asks for this address while the cluster works, so that [somebody outside](operate/monitoring.md#external-heartbeat) " \
       "notices when it does not. `{region}` and `{node}` stand for its own.", \
       .rule = bad_web_url, .value = "\"https://hc-ping.com/PING_KEY/watchfire-{region}\"") \
     X(pager, number, heartbeat_seconds, OPTIONAL, \
@@ -169,7 +169,7 @@
 
 #define WF_CONFIG_PUBLIC(X) \
     X(public, text, name, NEEDED, \
-      "The host name that [phones and monitoring systems use](operations.md#a-public-name). Who asks for it at " \
+      "The host name that [phones and monitoring systems use](operate/public-hostname.md). Who asks for it at " \
       "`listen` gets the public certificate, so it must be no name by which the command line or nodes come.", \
       .value = "page.example.org") \
     X(public, text, cert, NEEDED, \
