@@ -71,6 +71,7 @@ enum wf_pager_mark {
     WF_MARK_STALE = 150,   // a schedule whose shifts the running change set has yet to work out
     WF_MARK_CHANGES = 151, // until when a user's change sets have used their share; "": everybody's
     WF_MARK_SPARED = 152,  // no request id expires until then
+    WF_MARK_ACME = 170,    // when an ACME record was written; of: the record, in hexadecimal
     WF_MARK_OLD = 60,      // how long alerts are kept, and how far the sweep is
     WF_MARK_LATEST = 71,   // the latest time from which the cluster's time was set back
     WF_MARK_CUT = 72,      // how much earlier a token ends since time was set back

@@ -1,0 +1,104 @@
+// SPDX-License-Identifier: Apache-2.0
+#include "state/members/acme.h"
+
+#include <string.h>
+
+#include "pager/signal.h"
+#include "state/core/reader.h"
+#include "state/core/rows.h"
+#include "state/paging/alerts/owners.h"
+
+#define FAILING_KEY  "acme/failing"
+#define EXPIRING_KEY "acme/expiring"
+
+enum {
+    FAILURE_MAX = 400,
+    ABANDONED_MS = 10 * 60 * 1000, // a retry this overdue means that ACME was switched off
+};
+
+static const char *key_of(struct wf_arena *a, const char *hostname, const char *issuer)
+{
+    return wf_arena_printf(a, "%s %s", hostname, issuer);
+}
+
+// Returns the newest record in a range of keys, or an empty record.
+static Wf__AcmeRecord *load(struct wf_db *db, struct wf_arena *a, const char *from, const char *to)
+{
+    const char *hex =
+        wf_rows_text(db, a,
+                     wf_db_query(db,
+                                 "SELECT part FROM marks WHERE kind = ? AND name BETWEEN ? AND ?"
+                                 " ORDER BY n DESC LIMIT 1",
+                                 "iss", (int64_t)WF_MARK_ACME, from, to));
+    size_t len = hex ? strlen(hex) / 2 : 0;
+    uint8_t *packed = wf_arena_alloc(a, len + 1);
+    Wf__AcmeRecord *record = NULL;
+    if (hex && wf_unhex(hex, packed, len) == WF_OK)
+        record = wf_arena_unpack(a, &wf__acme_record__descriptor, len, packed);
+    return record ? record : wf_arena_message(a, &wf__acme_record__descriptor);
+}
+
+static const char *describe_failure(struct wf_arena *a, const Wf__AcmeRecord *record)
+{
+    char when[WF_RFC3339_SIZE];
+    const char *what = *record->chain
+                           ? wf_arena_printf(a, "is valid until %.10s and was not renewed",
+                                             wf_rfc3339(record->not_after_ms, when))
+                           : "was not issued";
+    return wf_arena_printf(a,
+                           "certificate for %s %s (%s): check that the nodes can reach the CA, and "
+                           "that port 443 of each address of the hostname reaches a running node",
+                           record->hostname, what, wf_signal_line(a, record->failure, FAILURE_MAX));
+}
+
+static void update_alerts(struct wf_op *op, const Wf__AcmeRecord *record)
+{
+    if (record->attempts == 0) {
+        wf_owners_resolve(op, FAILING_KEY, "a new public certificate was issued");
+        wf_owners_resolve(op, EXPIRING_KEY, "a new public certificate was issued");
+    }
+    if (record->attempts < WF_ACME_ALERT_ATTEMPTS || record->lease_until_ms != 0)
+        return;
+    wf_unix_ms urgent_from = record->not_after_ms / 12 * 11 + record->not_before_ms / 12;
+    bool urgent = *record->chain && op->time >= urgent_from;
+    wf_owners_alert(op, urgent ? EXPIRING_KEY : FAILING_KEY, urgent,
+                    wf_arena_printf(op->arena, "The %s", describe_failure(op->arena, record)));
+}
+
+void wf_acme_store(struct wf_op *op, const Wf__AcmeRecord *record)
+{
+    struct wf_db *db = &op->s->db;
+    const char *key = key_of(op->arena, record->hostname, record->issuer);
+    if (record->revision != load(db, op->arena, key, key)->revision + 1)
+        return;
+    struct wf_bytes packed = wf_arena_pack(op->arena, &record->base);
+    char *hex = wf_arena_alloc(op->arena, 2 * packed.len + 1);
+    wf_marks_drop(db, WF_MARK_ACME, key);
+    wf_mark_set(db, WF_MARK_ACME, key, wf_hex(packed.data, packed.len, hex), op->time);
+    update_alerts(op, record);
+}
+
+const Wf__AcmeRecord *wf_state_acme(struct wf_state_reader *r, const char *hostname,
+                                    const char *issuer)
+{
+    struct wf_err err;
+    wf_arena_reset(&r->arena);
+    const char *key = key_of(&r->arena, hostname, issuer);
+    const Wf__AcmeRecord *record = load(r->db, &r->arena, key, key);
+    return wf_reader_finish(r, WF_OK, &err) == WF_OK ? record : NULL;
+}
+
+const char *wf_state_acme_problem(struct wf_state_reader *r, const char *hostname, wf_unix_ms now)
+{
+    struct wf_arena *a = &r->arena;
+    struct wf_err err;
+    if (!hostname)
+        return NULL;
+    wf_arena_reset(a);
+    const Wf__AcmeRecord *record =
+        load(r->db, a, key_of(a, hostname, ""), key_of(a, hostname, "~"));
+    if (wf_reader_finish(r, WF_OK, &err) != WF_OK || !*record->failure ||
+        record->next_attempt_ms < now - ABANDONED_MS)
+        return NULL;
+    return wf_arena_printf(a, "the %s", describe_failure(a, record));
+}

@@ -1,0 +1,28 @@
+// SPDX-License-Identifier: Apache-2.0
+// The replicated public certificate (internal/v1/acme.proto). The rules:
+//
+// - A record is replaced by compare-and-swap on its revision, so one node orders at a time.
+// - The owners get an alert after WF_ACME_ALERT_ATTEMPTS failed orders in a row, and an urgent alert
+//   when orders fail in the last twelfth of the certificate's lifetime. A success resolves both.
+#ifndef WF_STATE_ACME_H
+#define WF_STATE_ACME_H
+
+#include "base/clock.h"
+#include "watchfire/internal/v1/acme.pb-c.h"
+
+enum { WF_ACME_ALERT_ATTEMPTS = 3 };
+
+struct wf_op;
+struct wf_state_reader;
+
+void wf_acme_store(struct wf_op *op, const Wf__AcmeRecord *record);
+
+// Results are valid until the reader's next query.
+
+// Returns the record, with revision 0 if none is stored. NULL: the state cannot be read.
+const Wf__AcmeRecord *wf_state_acme(struct wf_state_reader *r, const char *hostname,
+                                    const char *issuer);
+// Returns a warning if the last order for hostname failed, or else NULL. hostname may be NULL.
+const char *wf_state_acme_problem(struct wf_state_reader *r, const char *hostname, wf_unix_ms now);
+
+#endif
