@@ -33,6 +33,7 @@ static void on_back(void *beacon, const struct wf_dispatch_end *end)
     if (failed)
         p->next = uv_now(p->o.loop) + p->every_ms / TRIES;
     p->failing = failed;
+    wf_metric_set(p->metric.failing, failed);
     p->flying = false;
 }
 

@@ -194,7 +194,8 @@
     X(counter, failures, "watchfire_provider_probe_failures", "", "Those that failed or were refused")
 #define WF_PULSE_METRICS(X) \
     X(counter, sent, "watchfire_outside_heartbeats", "", "Heartbeats that pager.heartbeat_url has taken") \
-    X(counter, failures, "watchfire_outside_heartbeat_failures", "", "Those that it has not")
+    X(counter, failures, "watchfire_outside_heartbeat_failures", "", "Those that it has not") \
+    X(gauge, failing, "watchfire_outside_heartbeat_failing", "", "1 if the last heartbeat failed; absent without pager.heartbeat_url")
 #define WF_OUTCOME_METRICS(X) \
     X(counter, attempts, "watchfire_page_attempts", "outcome", "Outcomes of attempts: sent, delivered, unreachable, unknown, busy, refused")
 

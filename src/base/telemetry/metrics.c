@@ -175,6 +175,17 @@ uint64_t wf_metric_count(const struct wf_metric *c)
     return c ? atomic_load_explicit(&c->count, memory_order_relaxed) : 0;
 }
 
+double wf_gauge_value(struct wf_metrics *m, const char *name)
+{
+    double value = NAN;
+    pthread_mutex_lock(&m->lock);
+    for (int i = 0; i < m->n; i++)
+        if (strcmp(m->items[i]->name, name) == 0)
+            value = atomic_load(&m->items[i]->value);
+    pthread_mutex_unlock(&m->lock);
+    return value;
+}
+
 void wf_metric_set(struct wf_metric *g, double v)
 {
     if (g)

@@ -39,6 +39,8 @@ void wf_metric_set(struct wf_metric *g, double v);
 void wf_metric_hide(struct wf_metric *g); // leaves the gauge out of the text until it is set again
 void wf_metric_observe(struct wf_metric *h, double v);
 uint64_t wf_metric_count(const struct wf_metric *c);
+// Returns the value last set for a gauge without labels. NAN if it is hidden or does not exist.
+double wf_gauge_value(struct wf_metrics *m, const char *name);
 
 // Makes fn return the gauge's value at each scrape, on the scraping thread.
 void wf_metric_ask(struct wf_metric *g, double (*fn)(void *ctx), void *ctx);

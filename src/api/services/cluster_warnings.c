@@ -1,0 +1,302 @@
+// SPDX-License-Identifier: Apache-2.0
+#include "api/services/cluster_warnings.h"
+
+#include <openssl/crypto.h>
+#include <stdio.h>
+#include <string.h>
+
+#include "api/core/context.h"
+#include "base/assert.h"
+#include "base/text/name.h"
+#include "state/paging.h"
+#include "tls/revoked.h"
+
+#define SEE_MISLED " (docs/operations.md, A member that was misled)"
+
+static void add(struct wf_cluster_warnings *w, enum wf_warning_kind kind, const char *text)
+{
+    WF_ASSERT(w->n < WF_WARNINGS_MAX);
+    w->kind[w->n] = kind;
+    w->text[w->n++] = text;
+}
+
+bool wf_is_in_future(const struct wf_api *api, wf_unix_ms at)
+{
+    return at > wf_api_time(api) + WF_CLOCK_SKEW_MS;
+}
+
+unsigned wf_count_voters(const struct wf_node_status *s, unsigned *in_touch)
+{
+    unsigned n = 0;
+    *in_touch = 0;
+    for (unsigned i = 0; i < s->n; i++) {
+        const struct wf_member_status *m = &s->members[i];
+        if (m->member.role != WF_VOTER)
+            continue;
+        n++;
+        *in_touch += (m->connected && !m->misled && !m->spurns) || m->member.id == s->self.id;
+    }
+    return n;
+}
+
+// Returns the number of voters in the region with most of them. *regions is the number of regions
+// with voters.
+static unsigned largest_region(const struct wf_node_status *s, unsigned *regions)
+{
+    unsigned most = 0;
+    *regions = 0;
+    for (unsigned i = 0; i < s->n; i++) {
+        unsigned same = 0, before = 0;
+        if (s->members[i].member.role != WF_VOTER)
+            continue;
+        for (unsigned j = 0; j < s->n; j++) {
+            bool alike = s->members[j].member.role == WF_VOTER &&
+                         strcmp(s->members[i].member.region, s->members[j].member.region) == 0;
+            same += alike;
+            before += alike && j < i;
+        }
+        *regions += before == 0;
+        most = same > most ? same : most;
+    }
+    return most;
+}
+
+// Adds at most two warnings about backups. This node knows the details of its own backups, and only
+// the ages of those of other nodes. A warning that names a member is written to text.
+static void warn_of_backups(const struct wf_node_status *s, const struct wf_backup_ages *b,
+                            char text[WF_WARNING_SIZE], struct wf_cluster_warnings *w)
+{
+    wf_unix_ms log = b ? (b->log ? b->log : b->since) : 0;
+    bool late = b && wf_clock_unix_ms() - log > WF_BACKUP_LATE_MS;
+    const char *none = b ? NULL : s->self.name;
+    const char *fails = late || (b && (b->state_fails || b->log_fails)) ? s->self.name : NULL;
+    for (unsigned i = 0; i < s->n; i++) {
+        const struct wf_member_status *m = &s->members[i];
+        if (!m->connected || m->member.role == WF_SPARE || m->member.id == s->self.id)
+            continue;
+        if (m->backup_age_s == WF_NO_BACKUP)
+            none = m->member.name;
+        else if (m->backup_age_s > WF_BACKUP_LATE_MS / 1000)
+            fails = m->member.name;
+    }
+    if (fails || none) {
+        snprintf(text, WF_WARNING_SIZE,
+                 fails ? "the backups of %s fail: its log says why"
+                       : "%s has no backups: unless it has just begun, give its configuration a "
+                         "section \"backup\"",
+                 fails ? fails : none);
+        add(w, WF_WARNING_BACKUPS, text);
+    }
+    if (b && b->own_disk)
+        add(w, WF_WARNING_BACKUPS,
+            "this node's backups are on its own disk, and lost with it: name another folder or "
+            "a program in the section \"backup\" of its configuration");
+}
+
+// Names the member whose pager's key the fewest others have. False if all have the same.
+static bool warn_of_key(const struct wf_node_status *s, char text[WF_WARNING_SIZE])
+{
+    const struct wf_member_status *told[WF_MEMBERS_MAX], *odd = NULL;
+    unsigned n = 0;
+    for (unsigned i = 0; i < s->n; i++)
+        if (*s->members[i].version)
+            told[n++] = &s->members[i];
+    for (unsigned i = 0, fewest = n; i < n; i++) {
+        unsigned same = 0;
+        for (unsigned j = 0; j < n; j++)
+            same += told[j]->pager_key == told[i]->pager_key;
+        same = same < n && !told[i]->pager_key ? 0 : same;
+        if (same < fewest) {
+            fewest = same;
+            odd = told[i];
+        }
+    }
+    if (odd)
+        snprintf(text, WF_WARNING_SIZE,
+                 "%s has %s pager's key, and may not page: unless the key is being changed, give "
+                 "it the others' pager.key, and "
+                 "restart it",
+                 odd->member.name, odd->pager_key ? "another" : "no");
+    return odd != NULL;
+}
+
+// Names an enabled provider whose secret this node cannot open. All nodes may have the same wrong key.
+static bool warn_of_secret(const struct wf_api *api, const char *node, char text[WF_WARNING_SIZE])
+{
+    char name[WF_NAME_MAX + 1] = "", secret[WF_SECRET_MAX + 1];
+    const Wf__Provider *provider;
+    struct wf_bytes sealed;
+    struct wf_err err;
+    int rc = WF_OK;
+    for (const Wf__Sounding *s;
+         rc == WF_OK && (s = wf_state_next_sounding(api->reader, node, name));) {
+        snprintf(name, sizeof name, "%s", s->provider);
+        if (wf_state_provider(api->reader, name, &provider, &sealed, &err) == WF_OK)
+            rc = wf_pager_key_unseal(api->o.pager_key, name, sealed, secret, &err);
+    }
+    OPENSSL_cleanse(secret, sizeof secret);
+    if (rc != WF_OK)
+        snprintf(text, WF_WARNING_SIZE,
+                 "%s cannot open the secret of %s, and pages nobody through it: restart it with "
+                 "the right pager.key, or set the secret again",
+                 node, name);
+    return rc != WF_OK;
+}
+
+// Writes a warning if this node refuses by its name the member's certificate that was issued then.
+static bool warn_of_name(const struct wf_api *api, const char *name, wf_unix_ms issued,
+                         char text[WF_WARNING_SIZE])
+{
+    char when[WF_RFC3339_SIZE];
+    wf_unix_ms until;
+    if (!api->o.revoked || !wf_revoked_has_node(api->o.revoked, name, &until) || issued > until)
+        return false;
+    if (until == INT64_MAX)
+        snprintf(text, WF_WARNING_SIZE,
+                 "%s" WF_SHUT_OUT "refuse_nodes of this node names it, or it was removed", name);
+    else
+        snprintf(text, WF_WARNING_SIZE,
+                 "%s" WF_SHUT_OUT "its certificates made until %s are revoked%s", name,
+                 wf_rfc3339(until, when), wf_is_in_future(api, until) ? WF_NEW_ONES_TOO : "");
+    return true;
+}
+
+// True if a member calls this node's certificate revoked. A node with a leader would know it from the log.
+static bool is_refused(const struct wf_node_ask *answer)
+{
+    return *answer->refused_by && answer->status.leader_id == 0;
+}
+
+// Writes a warning if this node knows that its own certificate is revoked, or another one says so.
+static bool warn_of_self(const struct wf_api *api, const struct wf_node_ask *answer,
+                         char text[WF_WARNING_SIZE])
+{
+    const char *name = answer->status.self.name;
+    bool refused = is_refused(answer);
+    if (answer->revoked && !warn_of_name(api, name, 0, text))
+        snprintf(text, WF_WARNING_SIZE, "%s" WF_SHUT_OUT "its certificate is revoked", name);
+    else if (!answer->revoked && refused)
+        snprintf(text, WF_WARNING_SIZE, "%s" WF_SHUT_OUT "%s refuses its certificate as revoked",
+                 name, answer->refused_by);
+    return answer->revoked || refused;
+}
+
+// Writes a warning if this node and another member take nothing from each other. Only a handshake would
+// show whether a member without a link has a later certificate.
+static bool warn_of_other(const struct wf_api *api, const struct wf_node_ask *answer,
+                          const struct wf_member_status *m, char text[WF_WARNING_SIZE])
+{
+    const char *name = m->member.name;
+    bool still = m->stands_still && m->connected; // a missing link has its own warning
+    bool apart = m->spurns && !answer->revoked && !is_refused(answer);
+    if (m->proven)
+        snprintf(text, WF_WARNING_SIZE,
+                 "%s" WF_WAS_MISLED "it has believed a removed or revoked machine", name);
+    else if (!m->connected && warn_of_name(api, name, m->issued, text))
+        return true;
+    else if (m->misled)
+        snprintf(text, WF_WARNING_SIZE, "%s may have been misled, and is not heeded" SEE_MISLED,
+                 name);
+    else if (apart)
+        snprintf(text, WF_WARNING_SIZE,
+                 "%s" WF_RUNS_APART "it takes %s for no member, and may be a second cluster "
+                 "(docs/operations.md, A member that runs apart)",
+                 name, api->o.node);
+    else if (m->accuses)
+        snprintf(text, WF_WARNING_SIZE,
+                 "%s says that this node was misled; ask the others" SEE_MISLED, name);
+    else if (still)
+        snprintf(
+            text, WF_WARNING_SIZE,
+            "%s applies nothing: unless it takes in a state image, see to its disk and its log",
+            name);
+    return m->misled || apart || m->accuses || still;
+}
+
+static bool warn_of_foreign(const struct wf_node_status *s, char text[WF_WARNING_SIZE])
+{
+    snprintf(text, WF_WARNING_SIZE,
+             "%s is of another cluster, and clients cannot tell the two apart: stop the wrong one "
+             "(docs/backups.md, Old nodes come back)",
+             s->foreign);
+    return *s->foreign;
+}
+
+static void warn_of_voters(const struct wf_node_status *s, struct wf_cluster_warnings *w)
+{
+    unsigned regions, in_touch;
+    unsigned total = wf_count_voters(s, &in_touch), most = largest_region(s, &regions);
+    if (total > 1 && in_touch < total && in_touch > total / 2 && in_touch - 1 <= total / 2)
+        add(w, WF_WARNING_LAST_VOTER, "one more voter lost and there is no quorum");
+    if (regions == 1)
+        add(w, WF_WARNING_REGIONS,
+            "all voters are in one region: its loss stops the cluster; use three regions or "
+            "more");
+    else if (regions == 2)
+        add(w, WF_WARNING_REGIONS, "two regions cannot survive the loss of one; use three or more");
+    else if (regions > 2 && most * 2 >= total)
+        add(w, WF_WARNING_REGIONS,
+            "half of the voters or more are in one region: its loss stops the cluster");
+    if (total > 1 && total % 2 == 0)
+        add(w, WF_WARNING_REGIONS,
+            "an even number of voters survives no more losses than one voter less would");
+}
+
+void wf_cluster_warnings(const struct wf_api *api, const struct wf_node_ask *answer,
+                         struct wf_cluster_warnings *w)
+{
+    char(*text)[WF_WARNING_SIZE] = w->storage;
+    const struct wf_node_status *s = &answer->status;
+    int64_t days = (api->o.expires() - wf_clock_unix_ms()) / (24 * 3600 * 1000);
+    bool disk_low = false, clock_off = false; // of any member
+    w->n = 0;
+    for (unsigned i = 0; i < s->n; i++) {
+        disk_low |= s->members[i].disk_low;
+        clock_off |= s->members[i].clock_off;
+    }
+    if (s->leader_id == 0)
+        add(w, WF_WARNING_NO_LEADER, "no leader is known: writes and linearizable reads wait");
+    else if (s->stalled)
+        add(w, WF_WARNING_STALLED,
+            "this node sees nothing committed, so what it shows may be old: its disk hangs, "
+            "or too few voters store entries; /readyz of each says whether its disk hangs");
+    if (*s->rival)
+        add(w, WF_WARNING_SPLIT_BRAIN,
+            "quorum was recovered twice, and two clusters go on: the log names the other one; "
+            "stop one of them (docs/operations.md, Lost quorum)");
+    if (warn_of_foreign(s, text[2]))
+        add(w, WF_WARNING_SPLIT_BRAIN, text[2]);
+    for (unsigned i = 0; i < s->n; i++)
+        if (s->members[i].member.id == s->self.id
+                ? warn_of_self(api, answer, text[3 + i])
+                : warn_of_other(api, answer, &s->members[i], text[3 + i]))
+            add(w, WF_WARNING_MEMBER, text[3 + i]);
+    if (api->o.cas && api->o.cas() > 1)
+        add(w, WF_WARNING_OLD_CA,
+            "this node trusts more than one CA, and each can make admins: take the old one "
+            "out (docs/operations.md, Another CA)");
+    if (s->disk_low)
+        add(w, WF_WARNING_DISKS_FULL,
+            "writes are refused: too few voters have room on their disks; make room on those "
+            "that are low");
+    else if (disk_low)
+        add(w, WF_WARNING_DISK_LOW, "a member is short of disk: make room on it before it is full");
+    if (clock_off)
+        add(w, WF_WARNING_CLOCK,
+            "a member's clock is wrong: see to the time service of its machine");
+    if (warn_of_key(s, text[0]) || warn_of_secret(api, s->self.name, text[0]))
+        add(w, WF_WARNING_ENCRYPTION_KEY, text[0]);
+    warn_of_voters(s, w);
+    if (days < 14)
+        add(w, WF_WARNING_CERTIFICATE,
+            "the node's certificate ends within 14 days, or its CA does: renew it and send SIGHUP");
+    // This passes by itself when a leader reaches the node there, unless no other one can lead.
+    if (*s->self.address && strcmp(s->self.address, api->o.advertise) != 0)
+        add(w, WF_WARNING_ADDRESS,
+            "this node's \"advertise\" is not its address in the membership: correct it in the "
+            "configuration, or with watchfire cluster set-address");
+    warn_of_backups(s, api->o.backups, text[1], w);
+    if (s->change_pending &&
+        s->leader_id != 0) // after a start, only a leader tells that it is over
+        add(w, WF_WARNING_MEMBERSHIP_CHANGE, "a change of members is under way");
+}
