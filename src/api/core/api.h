@@ -17,6 +17,7 @@
 #include "state/state.h"
 
 struct wf_api;
+struct wf_enrollment;
 struct wf_revoked;
 
 // All pointers must outlive the api.
@@ -43,6 +44,7 @@ struct wf_api_options {
     const char *public_url;                  // without a slash at its end; NULL: none
     const char *public_name; // by which browsers get a certificate they believe, or NULL
     const char *provider_ca; // a file of more CAs for fetches, or NULL
+    const struct wf_enrollment *enrollment; // for joins and renewals; may be NULL
 };
 
 int wf_api_open(struct wf_api **out, const struct wf_api_options *opts, struct wf_err *err);
