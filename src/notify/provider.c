@@ -23,7 +23,8 @@ unsigned wf_provider_concurrency(const Wf__Provider *p)
         return p->max_concurrency;
     if (p && wf_channel_of(p->channel)->concurrency > 0)
         return wf_channel_of(p->channel)->concurrency;
-    return p && strcasestr(p->url, "://smtp.office365.com") ? 3 : WF_PROVIDER_FLIGHTS;
+    bool email = p && p->channel == WF__CHANNEL__EMAIL; // the subscribers' provider has no url
+    return email && strcasestr(p->url, "://smtp.office365.com") ? 3 : WF_PROVIDER_FLIGHTS;
 }
 
 // --- what is sent --------------------------------------------------------------------------------
