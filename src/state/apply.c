@@ -33,6 +33,7 @@
 #include "state/incident/roles.h"
 #include "state/incident/sitrep.h"
 #include "state/incident/tasks.h"
+#include "state/members/acme.h"
 #include "state/members/liveness.h"
 #include "state/members/members.h"
 #include "state/members/stand_ins.h"

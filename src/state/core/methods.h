@@ -221,6 +221,7 @@
     NODE(LIVENESS, liveness, wf_liveness_note) \
     NODE(AUTOPILOT, autopilot, wf_stand_in_plan) \
     NODE(RENEW_CLOCK, renew_clock, wf_clock_renew) \
+    NODE(ACME, acme, wf_acme_store) \
     NODE(MIGRATE, migrate, wf_cluster_migrate) \
     NODE(EXTEND_SCHEDULE, extend_schedule, wf_schedule_extend)
 #define WF_METHOD_PATH(service, method) "/watchfire.v1." #service "Service/" #method
