@@ -58,6 +58,10 @@ set(WF_DEBIAN12 ${PROJECT_SOURCE_DIR}/.build/debian12)
 add_compile_options(
   -Wall -Wextra -Werror -Wshadow -Wpointer-arith -Wstrict-prototypes -Wmissing-prototypes
   -Wvla -Wformat=2 -Wno-format-nonliteral $<$<C_COMPILER_ID:GNU>:-Wno-format-truncation> -Wundef -Wwrite-strings -fno-common -fno-strict-aliasing)
+# char is unsigned on arm64. Nodes of all architectures must compute the same state.
+if(NOT CMAKE_SYSTEM_PROCESSOR STREQUAL "x86_64")
+  add_compile_options(-fsigned-char)
+endif()
 add_compile_definitions(_GNU_SOURCE WF_VERSION="${PROJECT_VERSION}")
 if(CMAKE_BUILD_TYPE STREQUAL "Release" OR CMAKE_BUILD_TYPE STREQUAL "RelWithDebInfo")
   add_compile_options(-fstack-protector-strong)
