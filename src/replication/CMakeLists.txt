@@ -1,4 +1,4 @@
-# libraft 0.15, linked statically: the guards are made for this one (docs/libraft.md).
+# libraft 0.15, linked statically: the guards are made for this one (docs/internals/libraft.md).
 find_library(LIBRAFT libraft.a HINTS ${WF_DEBIAN12}/usr/lib/${CMAKE_LIBRARY_ARCHITECTURE})
 find_path(LIBRAFT_INCLUDE raft.h HINTS ${WF_DEBIAN12}/usr/include)
 set(version missing)

@@ -1,6 +1,6 @@
 // SPDX-License-Identifier: Apache-2.0
 // The DTLS associations of one node with the other members, without a socket: datagrams in and out,
-// packets of known members in and out (docs/datagrams.md). Only OpenSSL reads a clock, to repeat what
+// packets of known members in and out (docs/internals/datagrams.md). Only OpenSSL reads a clock, to repeat what
 // a handshake has lost. One thread.
 //
 // A datagram is four bytes that the dialling side has drawn for the association, then records of

@@ -25,7 +25,7 @@ void sim_check_applied(struct life *l, uint64_t index, uint64_t digest)
         sim_fail(s, "%s diverges at index %llu", l->server->name, (unsigned long long)index);
 }
 
-// --- the rules of membership (docs/libraft.md, M5 to M12), as they show from outside ------------
+// --- the rules of membership (docs/internals/libraft.md, M5 to M12), as they show from outside ------------
 
 static void check_new_change(struct sim *s, const struct life *l, uint64_t index)
 {

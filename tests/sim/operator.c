@@ -1,6 +1,6 @@
 // SPDX-License-Identifier: Apache-2.0
 // The operator: adds, promotes, demotes, removes and replaces servers, by the rules of
-// docs/libraft.md.
+// docs/internals/libraft.md.
 #include <stdio.h>
 #include <stdlib.h>
 #include <string.h>
@@ -82,7 +82,7 @@ static void remove_member(struct sim *s, struct life *l, const struct wf_member 
     wf_node_remove(l->node, m->name, on_done, s);
 }
 
-// Rule 4 of docs/libraft.md: while a dead voter counts, the living are added to and not taken from.
+// Rule 4 of docs/internals/libraft.md: while a dead voter counts, the living are added to and not taken from.
 // In the middle of a demotion the one that is demoted may hold the longest log, and does not stand.
 static bool counts_a_dead_voter(struct sim *s, const struct wf_node_status *st)
 {

@@ -6,7 +6,7 @@
 // removes dropped records, a little at a time, so that no append waits long.
 //
 // If a durable log cannot be read (damaged, misplaced or missing records), load returns
-// WF_DATA_LOSS with reason UNREADABLE_LOG, and the node does not start (docs/libraft.md). The files
+// WF_DATA_LOSS with reason UNREADABLE_LOG, and the node does not start (docs/internals/libraft.md). The files
 // stay as they are: the disk may read them the next time, and they may be the only copy.
 #ifndef WF_REPLICATION_LOG_STORE_SQLITE_H
 #define WF_REPLICATION_LOG_STORE_SQLITE_H

@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: Apache-2.0
-// Membership changes, one at a time, and the rules (M5 to M12 in docs/libraft.md) that libraft
+// Membership changes, one at a time, and the rules (M5 to M12 in docs/internals/libraft.md) that libraft
 // leaves to its user. A promotion has several steps: standby, caught up, voter.
 #include <string.h>
 

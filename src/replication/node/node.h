@@ -202,7 +202,7 @@ const char *wf_node_state_name(const struct wf_node_status *status);
 
 // Membership and leadership changes. Call these on the leader; other nodes answer
 // WF_FAILED_PRECONDITION with reason NOT_LEADER. Only one change runs at a time (CHANGE_PENDING).
-// The reason of a refusal names the rule (docs/libraft.md): TRANSFER_PENDING, NOT_ESTABLISHED,
+// The reason of a refusal names the rule (docs/internals/libraft.md): TRANSFER_PENDING, NOT_ESTABLISHED,
 // TOO_FEW_VOTERS, NO_MAJORITY, NOT_ANSWERING, NOT_CAUGHT_UP, IS_LEADER, NO_TARGET, NOT_A_VOTER,
 // TRANSFER_FAILED, IMAGE_PENDING. After UNKNOWN_OUTCOME, look at the members before you repeat the
 // change.

@@ -1,6 +1,6 @@
 // SPDX-License-Identifier: Apache-2.0
 // Makes libraft 0.15 safe to use. This layer implements libraft's raft_io over a log store and a
-// peer net, and has a guard for every known fault of the library. docs/libraft.md says what each
+// peer net, and has a guard for every known fault of the library. docs/internals/libraft.md says what each
 // guard is for and what happens without it; the numbers B and M refer to that page.
 //
 // The node calls libraft only through this layer. After every call into the library, this layer
