@@ -122,6 +122,39 @@ static char *default_path(char *(*getenv_fn)(const char *))
     return n < 0 ? NULL : path;
 }
 
+char *wf_client_server_dir(char *(*getenv_fn)(const char *))
+{
+    const char *dir = getenv_fn("WATCHFIRED_DIR");
+    const char *xdg = getenv_fn("XDG_DATA_HOME"), *home = getenv_fn("HOME");
+    char *path = NULL;
+    int n = dir && *dir     ? asprintf(&path, "%s", dir)
+            : xdg && *xdg   ? asprintf(&path, "%s/watchfire", xdg)
+            : home && *home ? asprintf(&path, "%s/.local/share/watchfire", home)
+                            : asprintf(&path, "/var/lib/watchfire");
+    return n < 0 ? NULL : path;
+}
+
+// Falls back on the admin of a local server. A caller who names endpoints or credentials never gets
+// the admin's certificate by accident.
+static int load_local_admin(struct wf_client_config *c, char *(*getenv_fn)(const char *),
+                            struct wf_err *err)
+{
+    char path[TEXT_MAX];
+    char *dir = c->n_endpoints == 0 ? wf_client_server_dir(getenv_fn) : NULL;
+    if (!dir)
+        return WF_OK;
+    snprintf(path, sizeof path, "%s/admin/config.yaml", dir);
+    free(dir);
+    bool token_only = c->token && !c->cert && !c->key;
+    int rc = access(path, R_OK) == 0 ? read_file(c, path, err) : WF_OK;
+    if (token_only) {
+        free(c->cert);
+        free(c->key);
+        c->cert = c->key = NULL;
+    }
+    return rc;
+}
+
 static int load_file(struct wf_client_config *c, const char *named,
                      char *(*getenv_fn)(const char *), struct wf_err *err)
 {
@@ -130,7 +163,8 @@ static int load_file(struct wf_client_config *c, const char *named,
     if (named && named[0])
         return read_file(c, named, err);
     char *path = default_path(getenv_fn);
-    int rc = path && access(path, F_OK) == 0 ? read_file(c, path, err) : WF_OK;
+    int rc = path && access(path, F_OK) == 0 ? read_file(c, path, err)
+                                             : load_local_admin(c, getenv_fn, err);
     free(path);
     return rc;
 }

@@ -35,6 +35,10 @@ int wf_client_config_find(struct wf_client_config *c, const char *file,
                           char *(*getenv_fn)(const char *), struct wf_err *err);
 void wf_client_config_free(struct wf_client_config *c);
 
+// Returns the directory that `watchfired serve` uses without --dir, or NULL if out of memory. Its
+// admin/config.yaml applies when the user has no configuration. The caller frees the result.
+char *wf_client_server_dir(char *(*getenv_fn)(const char *));
+
 // Add the endpoints in a text such as "a:1,b:2". NULL adds nothing. Returns false if out of memory.
 bool wf_client_config_endpoints(struct wf_client_config *c, const char *text);
 

@@ -24,11 +24,17 @@
 #include "daemon/runtime/config.h"
 #include "daemon/runtime/exit.h"
 #include "daemon/runtime/privileges.h"
+#include "daemon/serve/node_config.h"
+#include "daemon/serve/setup.h"
+#include "daemon/serve/welcome.h"
 #include "vfs/vfs.h"
 
 static const char usage[] =
     "watchfired " WF_VERSION ": one node of a Watchfire cluster\n"
     "\n"
+    "  watchfired serve [--dir DIR] [--join TOKEN]\n"
+    "      run a server; in an empty directory, first create or join a cluster.\n"
+    "      `watchfired serve --help` lists all flags\n"
     "  watchfired --config FILE\n"
     "      run the node\n"
     "  watchfired --config FILE --bootstrap\n"
@@ -185,7 +191,7 @@ static int dispatch(const struct args *a, const struct wf_config *c, struct wf_e
                           : wf_restore(c, a->from, a->without, a->bootstrap, a->expired, err);
     if (is(a, "verify"))
         return wf_offline_verify(c, err);
-    return wf_run(c, a->config, a->bootstrap, err);
+    return wf_run(c, &(struct wf_run_options){.path = a->config, .bootstrap = a->bootstrap}, err);
 }
 
 // libuv grows its table of descriptors with this function. If it returned NULL, libuv would abort
@@ -194,6 +200,46 @@ static void *grow(void *p, size_t n)
 {
     void *grown = realloc(p, n);
     return n > 0 ? wf_need(grown, "the event loop") : grown;
+}
+
+static void prepare_process(void)
+{
+    signal(SIGPIPE, SIG_IGN);
+    wf_sums_on_failure(on_disk_failure, NULL); // a node has its own
+    uv_replace_allocator(malloc, grow, calloc, free);
+    // Entries of a few hundred kilobytes are allocated and freed in every round. With the usual
+    // limits, each one would be mapped and faulted in again.
+    mallopt(M_MMAP_THRESHOLD, 4 * 1024 * 1024);
+    mallopt(M_TRIM_THRESHOLD, 4 * 1024 * 1024);
+}
+
+static int serve(char **argv)
+{
+    struct wf_serve_options o;
+    struct wf_config *config = NULL;
+    struct wf_err err;
+    bool first;
+    if (wf_serve_options_parse(&o, argv + 1, &err) != WF_OK) {
+        fprintf(stderr, "watchfired: %s\nSee `watchfired serve --help`.\n", err.msg);
+        wf_serve_options_free(&o);
+        return WF_EXIT_USAGE;
+    }
+    prepare_process();
+    if (wf_serve_setup(&o, &config, &first, &err) != WF_OK)
+        fail(&err, false);
+    g_autofree char *path = g_build_filename(o.dir, WF_SERVE_CONFIG, NULL);
+    struct wf_welcome welcome = {.dir = o.dir, .config = config, .first_start = first};
+    const struct wf_run_options run = {.path = path,
+                                       .overrides = (const char *const *)o.overrides,
+                                       .argv = argv,
+                                       .ready = wf_welcome_start,
+                                       .stop = wf_welcome_stop,
+                                       .ctx = &welcome};
+    if (wf_run(config, &run, &err) != WF_OK)
+        fail(&err, true);
+    wf_config_free(config);
+    wf_serve_options_free(&o);
+    return WF_EXIT_OK;
 }
 
 int main(int argc, char **argv)
@@ -206,8 +252,11 @@ int main(int argc, char **argv)
     setenv("UV_THREADPOOL_SIZE", "6", 0);
     // SQLite would count its memory under one lock for all threads, and nobody reads the count.
     (void)sqlite3_config(SQLITE_CONFIG_MEMSTATUS, 0);
+    if (argc > 1 && strcmp(argv[1], "serve") == 0)
+        return serve(argv);
     if (parse(argc, argv, &a) != WF_EXIT_OK || !fits(&a)) {
         fputs("watchfired: call it in one of these ways; --help says more:\n"
+              "  watchfired serve [--dir DIR] [--join TOKEN]\n"
               "  watchfired --config FILE [--bootstrap]\n"
               "  watchfired --check-config FILE | --sample-config\n"
               "  watchfired recover --config FILE --inspect | --force [--leave-behind]\n"
@@ -227,13 +276,7 @@ int main(int argc, char **argv)
             wf_version_print(stdout, "watchfired");
         return WF_EXIT_OK;
     }
-    signal(SIGPIPE, SIG_IGN);
-    wf_sums_on_failure(on_disk_failure, NULL); // a node has its own
-    uv_replace_allocator(malloc, grow, calloc, free);
-    // Entries of a few hundred kilobytes are allocated and freed in every round. With the usual
-    // limits, each one would be mapped and faulted in again.
-    mallopt(M_MMAP_THRESHOLD, 4 * 1024 * 1024);
-    mallopt(M_TRIM_THRESHOLD, 4 * 1024 * 1024);
+    prepare_process();
     if (is(&a, "convert")) { // needs no configuration
         if (wf_offline_convert(a.from, a.to, a.force, &err) != WF_OK)
             fail(&err, false);

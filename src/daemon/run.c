@@ -42,7 +42,8 @@ enum { FRONTS_MAX = 64 };
 
 struct run {
     const struct wf_config *config;
-    const char *path; // of the configuration
+    struct wf_run_options options;
+    bool was_ready;
     struct wf_node_dir dir;
     struct wf_metrics *metrics;
     struct wf_tls *tls;
@@ -115,7 +116,7 @@ static void reread_config(struct run *r)
 {
     struct wf_config *now = NULL;
     struct wf_err err;
-    if (wf_config_load(&now, r->path, &err) != WF_OK) {
+    if (wf_config_load_with(&now, r->options.path, r->options.overrides, &err) != WF_OK) {
         wf_log(WF_LOG_ERROR, "refuse_nodes not read again, it stays as it was", "why", err.msg,
                NULL);
         return;
@@ -195,7 +196,8 @@ static void on_fatal(void *ctx, const struct wf_err *why)
         drop_state(r);
     wf_log(WF_LOG_ERROR, "cannot go on", "why", why->msg, "reason", why->reason, NULL);
     if (wf_exit_of(why) == WF_EXIT_REMOVED && wf_lifeboat_seal(&r->lifeboat))
-        wf_parking_leave(r->path, false); // for its farewell, which needs no port
+        wf_parking_leave(r->options.path, r->options.argv,
+                         false); // for its farewell, which needs no port
     sd_notifyf(0, "STOPPING=1\nSTATUS=%s", why->msg);
     // Nothing more may be acknowledged. No cleanup is needed: every file is as safe as after a
     // crash.
@@ -208,6 +210,8 @@ static void on_word(uv_async_t *h)
     struct run *r = h->data;
     if (!r->ending || uv_is_closing((uv_handle_t *)&r->term) || !wf_crew_leave(&r->crew))
         return;
+    if (r->options.stop)
+        r->options.stop(r->options.ctx);
     uv_unref((uv_handle_t *)&r->word);
     uv_close((uv_handle_t *)&r->term, NULL);
     uv_close((uv_handle_t *)&r->intr, NULL);
@@ -253,6 +257,9 @@ static void on_status(uv_timer_t *t)
     if (r->ending)
         return;
     look_for_state(r, &v);
+    if (v.ready && !r->was_ready && r->options.ready)
+        r->options.ready(r->options.ctx, &r->loop);
+    r->was_ready |= v.ready;
     if (r->parking.parked && wf_parking_is_over(&r->parking)) {
         r->ending = r->again = true;
         on_word(&r->word);
@@ -567,14 +574,14 @@ static void allow_more_files(void)
         (void)setrlimit(RLIMIT_NOFILE, &(struct rlimit){files.rlim_max, files.rlim_max});
 }
 
-int wf_run(const struct wf_config *config, const char *path, bool bootstrap, struct wf_err *err)
+int wf_run(const struct wf_config *config, const struct wf_run_options *options, struct wf_err *err)
 {
     struct run *r = calloc(1, sizeof *r);
     mask_hup(SIG_BLOCK);
     if (!r || !(r->metrics = wf_metrics_new()) || !(r->revoked = wf_revoked_new()))
         return wf_fail(err, WF_RESOURCE_EXHAUSTED, "out of memory");
     r->config = config;
-    r->path = path;
+    r->options = *options;
     wf_sums_on_failure(on_fatal, r);
     allow_more_files();
     wf_dns_fail_over_quickly();
@@ -592,7 +599,7 @@ int wf_run(const struct wf_config *config, const char *path, bool bootstrap, str
     if (rc == WF_OK && !wf_stderr_start())
         rc = wf_fail(err, WF_RESOURCE_EXHAUSTED, "out of memory, or of threads");
     if (rc == WF_OK)
-        rc = prepare(r, bootstrap, err);
+        rc = prepare(r, options->bootstrap, err);
     if (rc != WF_OK && r->state && wf_reason_is(err->reason, WF_WHY_STATE_DAMAGED))
         drop_state(r);
     if (rc == WF_OK)
@@ -608,7 +615,7 @@ int wf_run(const struct wf_config *config, const char *path, bool bootstrap, str
     uv_run(&r->loop, UV_RUN_DEFAULT);
     bool joined = wf_crew_join(&r->crew);
     if (r->again)
-        wf_parking_leave(path, r->bound[0] || r->bound_public[0]);
+        wf_parking_leave(options->path, options->argv, r->bound[0] || r->bound_public[0]);
     if (r->backup && !wf_backup_stop(r->backup)) {
         wf_log(WF_LOG_WARN, "stopped before the last backup was made", NULL);
         _exit(WF_EXIT_OK); // the backup thread still uses what would be freed

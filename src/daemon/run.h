@@ -4,12 +4,25 @@
 #define WF_DAEMON_RUN_H
 
 #include <stdbool.h>
+#include <uv.h>
 
 #include "daemon/runtime/config.h"
 #include "daemon/runtime/exit.h"
 
-// Switch to config->user, and run until asked to stop. path is the file that config came from. After
-// a failure, err has the cause and wf_exit_of(err) is the exit code.
-int wf_run(const struct wf_config *config, const char *path, bool bootstrap, struct wf_err *err);
+struct wf_run_options {
+    const char *path;             // of the configuration
+    const char *const *overrides; // that it was loaded with, or NULL
+    char *const *argv;            // restarts the node; NULL: --config path
+    bool bootstrap;
+    // Optional. ready is called once, when the node first serves. stop closes what ready opened.
+    void (*ready)(void *ctx, uv_loop_t *loop);
+    void (*stop)(void *ctx);
+    void *ctx;
+};
+
+// Switch to config->user, and run until asked to stop. After a failure,
+// err has the cause and wf_exit_of(err) is the exit code.
+int wf_run(const struct wf_config *config, const struct wf_run_options *options,
+           struct wf_err *err);
 
 #endif

@@ -6,7 +6,7 @@
 #include <unistd.h>
 
 #include "base/limits.h"
-#include "cli/core/files.h"
+#include "base/file_write.h"
 #include "cli/core/text.h"
 #include "cli/core/wrap.h"
 #include "code/import.h"

@@ -6,7 +6,7 @@
 
 #include "base/limits.h"
 #include "cli/admin/code.h"
-#include "cli/core/files.h"
+#include "base/file_write.h"
 #include "cli/core/risks.h"
 #include "cli/core/shift_report.h"
 #include "cli/core/text.h"

@@ -13,7 +13,7 @@
 #include "base/progress.h"
 #include "cli/cluster/runs.h"
 #include "cli/core/cli.h"
-#include "cli/core/files.h"
+#include "base/file_write.h"
 #include "watchfire/v1/cluster.pb-c.h"
 
 // --- backup --------------------------------------------------------------------------------------

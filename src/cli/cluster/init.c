@@ -8,7 +8,7 @@
 
 #include "base/limits.h"
 #include "base/text/value.h"
-#include "cli/cluster/cluster_dir.h"
+#include "pki/cluster_dir.h"
 #include "cli/cluster/init.h"
 #include "cli/cluster/runs.h"
 #include "cli/core/cli.h"
@@ -19,6 +19,7 @@ enum { LEAF_DAYS = 365, DAYS_MAX = 36500, TEXT_MAX = 64 * 1024, PATH_SIZE = 4096
 struct init {
     struct wf_cli *cli;
     struct wf_cluster_dir d;
+    const char *admins[WF_LIST_MAX + 1];
     char backup_secret[WF_BECH32_MAX];
 };
 
@@ -227,7 +228,12 @@ static int protect_ca(struct init *in)
 
 static int init_fresh(struct init *in)
 {
-    in->d.admins = &in->cli->args;
+    for (size_t i = 0; i <= WF_LIST_MAX; i++)
+        in->admins[i] = wf_cli_args_at(&in->cli->args, "admin", i);
+    if (in->admins[WF_LIST_MAX])
+        return wf_fail(in->d.err, WF_INVALID_ARGUMENT, "give --admin at most %d times",
+                       WF_LIST_MAX);
+    in->d.admins = in->admins;
     int rc = take_nodes(in, "node");
     if (rc == WF_OK)
         rc = check_fresh(in);

@@ -11,7 +11,7 @@
 #include "cli/cluster/record.h"
 #include "cli/cluster/runs.h"
 #include "cli/core/cli.h"
-#include "cli/core/files.h"
+#include "base/file_write.h"
 #include "watchfire/v1/log.pb-c.h"
 
 // A chain that was read, and how old it is.

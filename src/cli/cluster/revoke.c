@@ -13,7 +13,7 @@
 #include "cli/cluster/runs.h"
 #include "cli/cluster/status.h"
 #include "cli/core/cli.h"
-#include "cli/core/files.h"
+#include "base/file_write.h"
 #include "proto/time.h"
 #include "tls/session.h"
 #include "watchfire/v1/access.pb-c.h"

@@ -12,7 +12,7 @@
 #include "base/text/utf8.h"
 #include "base/text/value.h"
 #include "base/text/weekly.h"
-#include "cli/core/files.h"
+#include "base/file_write.h"
 #include "cli/core/form.h"
 #include "cli/core/moment.h"
 #include "google/protobuf/duration.pb-c.h"

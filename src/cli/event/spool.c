@@ -10,7 +10,7 @@
 #include <unistd.h>
 
 #include "base/file.h"
-#include "cli/core/files.h"
+#include "base/file_write.h"
 
 enum { DIGITS = 16 };
 

@@ -4,7 +4,7 @@
 
 #include "base/limits.h"
 #include "cli/core/cli.h"
-#include "cli/core/files.h"
+#include "base/file_write.h"
 #include "cli/core/wrap.h"
 #include "cli/incident/runs.h"
 #include "cli/incident/scenarios.h"

@@ -8,7 +8,7 @@
 #include "base/limits.h"
 #include "cli/core/cli.h"
 #include "cli/core/editor.h"
-#include "cli/core/files.h"
+#include "base/file_write.h"
 #include "cli/core/request.h"
 #include "cli/core/text.h"
 #include "cli/incident/runs.h"

@@ -3,6 +3,7 @@
 
 #include <cyaml/cyaml.h>
 #include <errno.h>
+#include <glib.h>
 #include <stdio.h>
 #include <stdlib.h>
 #include <string.h>
@@ -12,6 +13,7 @@
 #include "base/buf.h"
 #include "base/file.h"
 #include "base/hash.h"
+#include "base/loopback.h"
 #include "base/networks.h"
 #include "base/seal.h"
 #include "base/text/name.h"
@@ -130,6 +132,13 @@ static const char *bad_public_url(const char *value)
     return wf_is_web_url(value) && !strpbrk(value, "?#\"<>") && value[strlen(value) - 1] != '/'
                ? NULL
                : "is no address like https://page.example.org, without a slash at its end";
+}
+
+static const char *bad_proxy_url(const char *value)
+{
+    return !bad_public_url(value) && strncmp(value, "https://", 8) == 0 && !strpbrk(value + 8, "/@")
+               ? NULL
+               : "must be an HTTPS URL without a path, such as https://page.example.org";
 }
 
 // clang-format off
@@ -273,6 +282,8 @@ static int check_key(const struct check *k, const struct wf_config_key *key)
     int rc = WF_OK;
     if (!value)
         return WF_OK;
+    if (key->needed && key->type < WF_CONFIG_NUMBER && !*(void **)value) // after an override
+        return complain(k, key->section, key->key, 0, "", "is required");
     if (key->type == WF_CONFIG_NUMBER)
         return read_number(k, key, value);
     if (key->type == WF_CONFIG_TEXT)
@@ -334,6 +345,15 @@ static int check_all(const struct check *k)
         return complain(k, "public", "name", 0, c->public->name,
                         "is this node's own name, at which clients expect the cluster's "
                         "certificate: take a second name");
+    if (c->public &&
+        (!c->public->cert != !c->public->key || (!c->public->cert && !c->public->acme_directory)))
+        return complain(k, "public", "name", 0, c->public->name,
+                        "needs both cert and key, or acme_directory");
+    if (c->http.listen && !c->http.proxy_url && !wf_is_loopback(c->http.listen))
+        return complain(
+            k, "http", "listen", 0, c->http.listen,
+            "is not a loopback address. Plain HTTP needs a TLS-terminating proxy there: "
+            "use --behind-proxy, or set http.proxy_url");
     if (c->backup && c->backup->folder && c->backup->program)
         return complain(k, "backup", "program", 0, c->backup->program,
                         "and a folder: give one of the two");
@@ -400,7 +420,94 @@ static int parse(struct wf_config **out, const char *path, const struct wf_buf *
                           wf_yaml_hint(text->data, text->len, hint));
 }
 
+// --- overrides -----------------------------------------------------------------------------------
+
+static const struct wf_config_key *find_key(const char *override)
+{
+    for (const struct wf_config_key *key = wf_config_keys; key->key; key++) {
+        g_autofree char *prefix = strcmp(key->section, "top") == 0
+                                      ? g_strconcat(key->key, "=", NULL)
+                                      : g_strconcat(key->section, ".", key->key, "=", NULL);
+        if (g_str_has_prefix(override, prefix))
+            return key;
+    }
+    return NULL;
+}
+
+static void set_list(struct wf_config_join *list, const char *text)
+{
+    for (unsigned i = 0; i < list->endpoints_count; i++)
+        free(list->endpoints[i]);
+    free(list->endpoints);
+    list->endpoints = *text ? g_strsplit(text, ",", WF_LIST_MAX) : NULL;
+    for (list->endpoints_count = 0; *text && list->endpoints[list->endpoints_count];
+         list->endpoints_count++)
+        g_strstrip(list->endpoints[list->endpoints_count]);
+}
+
+static bool set_choice(int *value, const cyaml_strval_t *choices, size_t n, const char *text)
+{
+    for (size_t i = 0; i < n; i++) {
+        if (strcasecmp(choices[i].str, text) == 0) {
+            *value = (int)choices[i].val;
+            return true;
+        }
+    }
+    return false;
+}
+
+static bool set_value(struct wf_config *c, const struct wf_config_key *key, const char *text)
+{
+#define SECTION(section, rows, needed) struct wf_config_##section section;
+    union any_section {
+        WF_CONFIG_SECTIONS(SECTION, SECTION)
+    };
+    const size_t number_size = sizeof c->front.threads_text;
+    if (!*text && (key->needed || !value_of(c, key)))
+        return !key->needed;
+    if (!value_of(c, key))
+        *(void **)((char *)c + key->section_at) = g_malloc0(sizeof(union any_section));
+    void *value = value_of(c, key);
+    switch (key->type) {
+    case WF_CONFIG_TEXT:
+        free(*(char **)value);
+        *(char **)value = *text ? g_strdup(text) : NULL;
+        return strlen(text) <= TEXT_MAX;
+    case WF_CONFIG_TEXTS:
+        set_list(value, text);
+        return true;
+    case WF_CONFIG_NUMBER:
+        return g_strlcpy((char *)value + sizeof(unsigned), text, number_size) < number_size;
+    case WF_CONFIG_CHOICE:
+        text = *text ? text : key->value;
+        return value == &c->log.level ? set_choice(value, levels, CYAML_ARRAY_LEN(levels), text)
+                                      : set_choice(value, formats, CYAML_ARRAY_LEN(formats), text);
+    default:
+        return false;
+    }
+}
+
+static int apply_override(struct wf_config *c, const char *override, struct wf_err *err)
+{
+    const struct wf_config_key *key = find_key(override + (*override == '?'));
+    char **text = key && key->type == WF_CONFIG_TEXT ? value_of(c, key) : NULL;
+    if (*override == '?' && text && *text)
+        return WF_OK;
+    if (key && set_value(c, key, strchr(override, '=') + 1))
+        return WF_OK;
+    return wf_fail_reason(err, WF_INVALID_ARGUMENT, WF_WHY_CONFIG,
+                          "cannot set %.200s: %s; see `watchfired --sample-config`", override,
+                          key ? "the value is not valid"
+                              : "expected SECTION.KEY=VALUE with a known key");
+}
+
 int wf_config_load(struct wf_config **out, const char *path, struct wf_err *err)
+{
+    return wf_config_load_with(out, path, NULL, err);
+}
+
+int wf_config_load_with(struct wf_config **out, const char *path, const char *const *overrides,
+                        struct wf_err *err)
 {
     WF_ASSERT(out && path);
     WF_SCOPED_BUF(text, FILE_MAX);
@@ -410,6 +517,8 @@ int wf_config_load(struct wf_config **out, const char *path, struct wf_err *err)
         rc = wf_fail(err, WF_RESOURCE_EXHAUSTED, "out of memory");
     if (rc == WF_OK)
         rc = parse(&c, path, &text, err);
+    for (; rc == WF_OK && overrides && *overrides; overrides++)
+        rc = apply_override(c, *overrides, err);
     if (rc == WF_OK && fill_in(c, path) != WF_OK)
         rc = wf_fail(err, WF_RESOURCE_EXHAUSTED, "out of memory");
     if (rc == WF_OK) {

@@ -83,6 +83,11 @@ void wf_config_sample(FILE *out);
 // Load and check the file. The message of a failure names the file, the key and the line. The code
 // is INVALID_ARGUMENT, or the code of the failed open. The caller frees *out with wf_config_free().
 int wf_config_load(struct wf_config **out, const char *path, struct wf_err *err);
+// Like wf_config_load(), with overrides such as "log.level=debug", ending with NULL. Later overrides win.
+// Lists are separated by commas, and an empty value restores the default. With a leading "?",
+// a text is set only if it has no value yet.
+int wf_config_load_with(struct wf_config **out, const char *path, const char *const *overrides,
+                        struct wf_err *err);
 void wf_config_free(struct wf_config *c);
 
 #endif

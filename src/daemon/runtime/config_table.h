@@ -22,6 +22,7 @@
     APART(backup, WF_CONFIG_BACKUP, OPTIONAL) \
     ALWAYS(pager, WF_CONFIG_PAGER, OPTIONAL) \
     APART(public, WF_CONFIG_PUBLIC, OPTIONAL) \
+    ALWAYS(http, WF_CONFIG_HTTP, OPTIONAL) \
     ALWAYS(probes, WF_CONFIG_PROBES, OPTIONAL) \
     ALWAYS(log, WF_CONFIG_LOG, OPTIONAL)
 
@@ -74,7 +75,10 @@
       .path = true, .value = "fra-1.pem") \
     X(tls, text, key, NEEDED, \
       "PEM. The key of that certificate.", \
-      .path = true, .value = "fra-1-key.pem")
+      .path = true, .value = "fra-1-key.pem") \
+    X(tls, text, ca_dir, OPTIONAL, \
+      "The directory with `cluster.yaml` and `ca/ca.key`, on the server that holds the CA. `watchfired serve` sets it.", \
+      .path = true, .value = ".")
 
 #define WF_CONFIG_BOOTSTRAP(X) \
     X(bootstrap, members, members, NEEDED, \
@@ -172,15 +176,34 @@
       "The host name that [phones and monitoring systems use](operate/public-hostname.md). Who asks for it at " \
       "`listen` gets the public certificate, so it must be no name by which the command line or nodes come.", \
       .value = "page.example.org") \
-    X(public, text, cert, NEEDED, \
+    X(public, text, cert, OPTIONAL, \
       "PEM. A public CA's certificate for that name, leaf first. Read again on SIGHUP.", \
       .path = true, .value = "public.pem") \
-    X(public, text, key, NEEDED, \
+    X(public, text, key, OPTIONAL, \
       "PEM. The key of that certificate.", \
       .path = true, .value = "public-key.pem") \
+    X(public, text, acme_directory, OPTIONAL, \
+      "Instead of `cert` and `key`: the ACME directory from which the cluster [obtains the certificate](start/public-hostname.md). " \
+      "Setting it accepts the CA's terms of service.", \
+      .rule = bad_web_url, .value = "\"https://acme.example.org/directory\"") \
+    X(public, text, acme_email, OPTIONAL, "The contact address of the ACME account.", .value = "ops@example.org") \
+    X(public, text, acme_ca, OPTIONAL, "PEM. The CA of a private ACME server's own HTTPS certificate.", .path = true, .value = "company-ca.pem") \
+    X(public, number, acme_retry_seconds, OPTIONAL, \
+      "The wait after a failed order. It doubles up to five times. The default fits the rate limits of Let's Encrypt.", \
+      .low = 1, .high = 3600, .standard = 120) \
     X(public, text, listen, OPTIONAL, \
       "A second port, which serves only [what outsiders use](intake.md), `/readyz` and [the status site](status-site.md).", \
       .rule = bad_address, .value = "\"[::]:8443\"")
+
+#define WF_CONFIG_HTTP(X) \
+    X(http, text, listen, OPTIONAL, \
+      "Serves the console, API, integrations and status page over [plain HTTP](start/getting-started.md#plain-http). " \
+      "Must be a loopback address unless `proxy_url` is set.", \
+      .rule = bad_address, .value = "\"127.0.0.1:8411\"") \
+    X(http, text, proxy_url, OPTIONAL, \
+      "The HTTPS URL of a TLS-terminating proxy or ingress that forwards to `http.listen`. The proxy must preserve the " \
+      "`Host` header.", \
+      .rule = bad_proxy_url, .value = "\"https://page.example.org\"")
 
 #define WF_CONFIG_PROBES(X) \
     X(probes, text, ca, OPTIONAL, \

@@ -50,12 +50,16 @@ bool wf_parking_is_over(struct wf_parking *p)
     return false;
 }
 
-void wf_parking_leave(const char *config, bool needs_root)
+void wf_parking_leave(const char *config, char *const *argv, bool needs_root)
 {
     char program[WF_DIR_PATH_MAX] = "";
     if (!needs_root && access(config, R_OK) == 0 &&
-        readlink("/proc/self/exe", program, sizeof program - 1) > 0)
-        execl(program, program, "--config", config, (char *)NULL);
+        readlink("/proc/self/exe", program, sizeof program - 1) > 0) {
+        if (argv)
+            execv(program, argv);
+        else
+            execl(program, program, "--config", config, (char *)NULL);
+    }
     wf_log(WF_LOG_ERROR, "the node cannot start anew by itself: start it again", NULL);
     _exit(WF_EXIT_DISK_FULL);
 }

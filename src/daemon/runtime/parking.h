@@ -20,6 +20,7 @@ void wf_parking_open(struct wf_parking *p, const char *dir, uint64_t applied);
 // Call twice a second while the node is parked. True if it can take part now.
 bool wf_parking_is_over(struct wf_parking *p);
 // Starts the program anew in this process. If that needs root, it ends for its service manager.
-_Noreturn void wf_parking_leave(const char *config, bool needs_root);
+// argv is the command line to use; NULL: --config with that file.
+_Noreturn void wf_parking_leave(const char *config, char *const *argv, bool needs_root);
 
 #endif

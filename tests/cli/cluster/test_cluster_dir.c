@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 // What `watchfire init` says and leaves on disk is in test_pki.c.
-#include "cli/cluster/cluster_dir.h"
-#include "cli/core/files.h"
+#include "pki/cluster_dir.h"
+#include "base/file_write.h"
 
 #include <stdio.h>
 #include <stdlib.h>
@@ -9,7 +9,7 @@
 #include <unistd.h>
 
 #include "check.h"
-#include "cli/core/files.h"
+#include "base/file_write.h"
 
 static char path[64];
 

@@ -9,8 +9,8 @@
 #include <sys/stat.h>
 #include <unistd.h>
 
-#include "cli/cluster/cluster_file.h"
-#include "cli/cluster/pki.h"
+#include "pki/cluster_file.h"
+#include "pki/pki.h"
 #include "cli/core/cli.h"
 #include "testcert.h"
 #include "tls/session.h"

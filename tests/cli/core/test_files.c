@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: Apache-2.0
-#include "cli/core/files.h"
+#include "base/file_write.h"
 
 #include <dirent.h>
 #include <errno.h>

@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: Apache-2.0
-#include "cli/cluster/pki.h"
+#include "pki/pki.h"
 
 #include <openssl/bio.h>
 #include <openssl/bn.h>
@@ -68,11 +68,11 @@ static bool push_host(GENERAL_NAMES *names, const char *host)
     return ip || push_name(names, GEN_DNS, host);
 }
 
-static bool add_names(X509 *cert, const char *uri, const char *host)
+static bool add_names(X509 *cert, const char *uri, const char *host, bool initial)
 {
     // People who try a cluster on their own machine may use any of these names.
     static const char *const here[] = {"localhost", "127.0.0.1", "::1"};
-    bool loopback = host && (strncmp(host, "127.", 4) == 0 || strcmp(host, "::1") == 0 ||
+    bool loopback = host && (initial || strncmp(host, "127.", 4) == 0 || strcmp(host, "::1") == 0 ||
                              strcmp(host, "localhost") == 0);
     GENERAL_NAMES *names = sk_GENERAL_NAME_new_null();
     bool ok = names && push_name(names, GEN_URI, uri) && (!host || push_host(names, host));
@@ -94,9 +94,9 @@ static bool set_subject(X509 *cert, const char *org, const char *common_name)
 
 // Set the validity, but not beyond the end of the CA. A leaf that outlives its CA fails
 // unexpectedly.
-static bool set_validity(X509 *cert, const X509 *ca, int days)
+static bool set_validity(X509 *cert, const X509 *ca, int days, bool initial)
 {
-    if (!X509_gmtime_adj(X509_getm_notBefore(cert), ca ? WF_CERTIFICATE_AHEAD_S : 0) ||
+    if (!X509_gmtime_adj(X509_getm_notBefore(cert), initial ? 0 : WF_CERTIFICATE_AHEAD_S) ||
         !X509_time_adj_ex(X509_getm_notAfter(cert), days, 0, NULL))
         return false;
     if (ca && ASN1_TIME_compare(X509_get0_notAfter(cert), X509_get0_notAfter(ca)) > 0)
@@ -126,17 +126,18 @@ static bool add_profile(X509 *cert, X509 *issuer, const struct profile *p)
 
 // Makes a key and its certificate, which ca signs. Without ca, the pair is a CA and signs itself.
 static int make_pair(const struct wf_pki_pair *ca, const char *cluster, const char *name,
-                     const char *uri, const char *host, int days, struct wf_pki_pair *out,
-                     struct wf_err *err)
+                     const char *uri, const char *host, int days, bool initial,
+                     struct wf_pki_pair *out, struct wf_err *err)
 {
     struct wf_pki_pair p = {.key = EVP_EC_gen("P-256"), .cert = X509_new()};
     const struct wf_pki_pair *issuer = ca ? ca : &p;
     bool ok = p.key && p.cert && X509_set_version(p.cert, X509_VERSION_3) && set_serial(p.cert) &&
               X509_set_pubkey(p.cert, p.key) && set_subject(p.cert, cluster, name) &&
               X509_set_issuer_name(p.cert, X509_get_subject_name(issuer->cert)) &&
-              set_validity(p.cert, ca ? ca->cert : NULL, days) &&
+              set_validity(p.cert, ca ? ca->cert : NULL, days, initial) &&
               add_profile(p.cert, issuer->cert, ca ? &LEAF_PROFILE : &CA_PROFILE) &&
-              add_names(p.cert, uri, host) && X509_sign(p.cert, issuer->key, EVP_sha256()) > 0;
+              add_names(p.cert, uri, host, initial) &&
+              X509_sign(p.cert, issuer->key, EVP_sha256()) > 0;
     if (!ok) {
         wf_pki_pair_free(&p);
         return crypto_fail(err, ca ? "cannot make a certificate" : "cannot make the cluster CA");
@@ -151,7 +152,7 @@ int wf_pki_make_ca(const char *cluster, int days, struct wf_pki_pair *out, struc
     char uri[200], common_name[WF_NODE_NAME_MAX + 32];
     snprintf(uri, sizeof uri, "%s%s", URI_SCHEME, cluster);
     snprintf(common_name, sizeof common_name, "%s cluster CA", cluster);
-    return make_pair(NULL, cluster, common_name, uri, NULL, days, out, err);
+    return make_pair(NULL, cluster, common_name, uri, NULL, days, true, out, err);
 }
 
 int wf_pki_issue(const struct wf_pki_pair *ca, const struct wf_identity *id, const char *host,
@@ -160,7 +161,15 @@ int wf_pki_issue(const struct wf_pki_pair *ca, const struct wf_identity *id, con
     WF_ASSERT(ca->key && ca->cert && days > 0);
     char uri[200];
     wf_identity_format(id, uri);
-    return make_pair(ca, id->cluster, id->name, uri, host, days, out, err);
+    return make_pair(ca, id->cluster, id->name, uri, host, days, false, out, err);
+}
+
+int wf_pki_issue_initial(const struct wf_pki_pair *ca, const struct wf_identity *id,
+                         const char *host, int days, struct wf_pki_pair *out, struct wf_err *err)
+{
+    char uri[200];
+    wf_identity_format(id, uri);
+    return make_pair(ca, id->cluster, id->name, uri, host, days, true, out, err);
 }
 
 int wf_pki_cluster(const X509 *ca, char out[WF_NODE_NAME_MAX + 1], struct wf_err *err)

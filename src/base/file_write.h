@@ -1,8 +1,8 @@
 // SPDX-License-Identifier: Apache-2.0
-// Reads and writes files for the command line. A file is written completely or not at all. Any
+// Reads and writes files. A file is written completely or not at all. Any
 // thread.
-#ifndef WF_CLI_FILES_H
-#define WF_CLI_FILES_H
+#ifndef WF_BASE_FILE_WRITE_H
+#define WF_BASE_FILE_WRITE_H
 
 #include <stdbool.h>
 #include <stddef.h>

@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: Apache-2.0
-#include "cli/cluster/cluster_file.h"
+#include "pki/cluster_file.h"
 
 #include <cyaml/cyaml.h>
 #include <stdio.h>
@@ -7,7 +7,7 @@
 
 #include "base/address.h"
 #include "base/text/name.h"
-#include "cli/core/files.h"
+#include "base/file_write.h"
 
 static const cyaml_schema_field_t member_fields[] = {
     CYAML_FIELD_STRING("name", CYAML_FLAG_DEFAULT, struct wf_cluster_member, name, 1),

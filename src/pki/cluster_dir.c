@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: Apache-2.0
-#include "cli/cluster/cluster_dir.h"
+#include "pki/cluster_dir.h"
 
 #include <ctype.h>
 #include <dirent.h>
@@ -13,7 +13,7 @@
 #include <yaml.h>
 
 #include "base/hash.h"
-#include "cli/core/files.h"
+#include "base/file_write.h"
 #include "code/yaml_limits.h"
 #include "tls/session.h"
 
@@ -78,8 +78,8 @@ static int need_ca(struct wf_cluster_dir *d)
 }
 
 // Write a certificate of that kind, its key and the CA: "user.pem", "user.key", "ca.pem".
-static int put_identity(struct wf_cluster_dir *d, const char *sub, enum wf_identity_kind kind,
-                        const char *name, const char *host)
+int wf_cluster_dir_identity(struct wf_cluster_dir *d, const char *sub, enum wf_identity_kind kind,
+                            const char *name, const char *host)
 {
     static const char *const words[] = {
         [WF_ID_NODE] = "node", [WF_ID_USER] = "user", [WF_ID_SERVICE] = "service"};
@@ -93,7 +93,8 @@ static int put_identity(struct wf_cluster_dir *d, const char *sub, enum wf_ident
     const ASN1_TIME *end = X509_get0_notAfter(d->ca.cert);
     int rc = need_ca(d);
     if (rc == WF_OK)
-        rc = wf_pki_issue(&d->ca, &id, host, d->days, &leaf, d->err);
+        rc = (d->first_server ? wf_pki_issue_initial : wf_pki_issue)(&d->ca, &id, host, d->days,
+                                                                     &leaf, d->err);
     if (rc != WF_OK)
         return rc;
     d->issued = true;
@@ -160,7 +161,7 @@ static void put_members(struct wf_buf *b, const struct wf_cluster_dir *d)
     }
     wf_buf_puts(b, "  admins: [");
     const char *admin;
-    for (size_t i = 0; (admin = wf_cli_args_at(d->admins, "admin", i)); i++)
+    for (size_t i = 0; (admin = d->admins[i]); i++)
         wf_buf_printf(b, "%s\"%s\"", i ? ", " : "", admin);
     wf_buf_puts(b, "]\n");
 }
@@ -264,7 +265,7 @@ int wf_cluster_dir_node(struct wf_cluster_dir *d, const struct wf_cluster_member
     if (rc == WF_OK)
         rc = copy_pager_key(d, sub);
     if (rc == WF_OK)
-        rc = put_identity(d, sub, WF_ID_NODE, m->name, host);
+        rc = wf_cluster_dir_identity(d, sub, WF_ID_NODE, m->name, host);
     if (rc != WF_OK)
         return rc;
     WF_SCOPED_BUF(b, FILE_MAX);
@@ -384,7 +385,7 @@ int wf_cluster_dir_renew(struct wf_cluster_dir *d, const struct wf_cluster_membe
     d->force = true;
     int rc = wf_cluster_host(m->address, host, d->err);
     if (rc == WF_OK)
-        rc = put_identity(d, sub, WF_ID_NODE, m->name, host);
+        rc = wf_cluster_dir_identity(d, sub, WF_ID_NODE, m->name, host);
     d->force = before;
     return rc;
 }
@@ -399,7 +400,7 @@ int wf_cluster_dir_caller(struct wf_cluster_dir *d, enum wf_identity_kind kind, 
     if (rc != WF_OK)
         return rc;
     snprintf(sub, sizeof sub, "%ss/%s", word, name);
-    rc = put_identity(d, sub, kind, name, NULL);
+    rc = wf_cluster_dir_identity(d, sub, kind, name, NULL);
     if (rc != WF_OK)
         return rc;
     WF_SCOPED_BUF(b, FILE_MAX);

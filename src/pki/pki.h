@@ -1,9 +1,9 @@
 // SPDX-License-Identifier: Apache-2.0
 // The certificates of the cluster: a CA and the leaves that it signs, ECDSA P-256 with SHA-256.
 // Names are SPIFFE URIs in the subject alternative name (tls/identity.h). Keys and certificates are
-// in memory; the caller reads and writes the files (cli/core/files.h). Any thread.
-#ifndef WF_CLI_PKI_H
-#define WF_CLI_PKI_H
+// in memory; the caller reads and writes the files (base/file_write.h). Any thread.
+#ifndef WF_PKI_PKI_H
+#define WF_PKI_PKI_H
 
 #include <openssl/evp.h>
 #include <openssl/x509.h>
@@ -30,6 +30,11 @@ int wf_pki_make_ca(const char *cluster, int days, struct wf_pki_pair *out, struc
 // valid for "localhost", 127.0.0.1 and ::1.
 int wf_pki_issue(const struct wf_pki_pair *ca, const struct wf_identity *id, const char *host,
                  int days, struct wf_pki_pair *out, struct wf_err *err);
+
+// Like wf_pki_issue(), for the server that creates a cluster. Nothing can have been revoked yet, so the
+// leaf is valid at once. With a host, it also covers the loopback names.
+int wf_pki_issue_initial(const struct wf_pki_pair *ca, const struct wf_identity *id,
+                         const char *host, int days, struct wf_pki_pair *out, struct wf_err *err);
 
 // Copy the name of the cluster from a CA's certificate. Returns INVALID_ARGUMENT if it has none.
 int wf_pki_cluster(const X509 *ca, char out[WF_NODE_NAME_MAX + 1], struct wf_err *err);

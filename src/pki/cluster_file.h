@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 // cluster.yaml of `watchfire init`: the data that later changes need. A plain value; one thread.
-#ifndef WF_CLI_CLUSTER_FILE_H
-#define WF_CLI_CLUSTER_FILE_H
+#ifndef WF_PKI_CLUSTER_FILE_H
+#define WF_PKI_CLUSTER_FILE_H
 
 #include <stdbool.h>
 

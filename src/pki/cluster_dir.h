@@ -14,12 +14,11 @@
 // Paths inside the files are relative, so that the directory works at any place.
 //
 // One thread.
-#ifndef WF_CLI_CLUSTER_DIR_H
-#define WF_CLI_CLUSTER_DIR_H
+#ifndef WF_PKI_CLUSTER_DIR_H
+#define WF_PKI_CLUSTER_DIR_H
 
-#include "cli/cluster/cluster_file.h"
-#include "cli/cluster/pki.h"
-#include "cli/core/args.h"
+#include "pki/cluster_file.h"
+#include "pki/pki.h"
 
 struct wf_cluster_dir {
     const char *path;
@@ -27,13 +26,14 @@ struct wf_cluster_dir {
     const struct wf_cluster_file
         *joined; // the members that a new node asks; NULL: those of cluster
     struct wf_pki_pair ca;
-    struct wf_buf believed;           // ca.pem: all CAs that are trusted
-    int days;                         // validity of new certificates
-    const struct wf_cli_args *admins; // has --admin, for a new cluster; NULL: an earlier one
-    bool force;                       // overwrite existing files
-    bool issued;                      // at least one certificate was issued
-    wf_unix_ms cut_at;  // one ends then, with the CA, and before its days are over; 0: none
-    struct wf_err *err; // why a function below failed
+    struct wf_buf believed;    // ca.pem: all CAs that are trusted
+    int days;                  // validity of new certificates
+    const char *const *admins; // of a new cluster, ending with NULL; NULL: an earlier cluster
+    bool first_server;         // issue with wf_pki_issue_initial()
+    bool force;                // overwrite existing files
+    bool issued;               // at least one certificate was issued
+    wf_unix_ms cut_at;         // one ends then, with the CA, and before its days are over; 0: none
+    struct wf_err *err;        // why a function below failed
 };
 
 void wf_cluster_dir_init(struct wf_cluster_dir *d, const char *path, int days, struct wf_err *err);
@@ -52,6 +52,9 @@ int wf_cluster_dir_save(struct wf_cluster_dir *d, bool force);
 int wf_cluster_dir_node(struct wf_cluster_dir *d, const struct wf_cluster_member *m,
                         const char *like);
 int wf_cluster_dir_caller(struct wf_cluster_dir *d, enum wf_identity_kind kind, const char *name);
+// Writes a new key, its certificate and ca.pem into the subdirectory, which may be "".
+int wf_cluster_dir_identity(struct wf_cluster_dir *d, const char *sub, enum wf_identity_kind kind,
+                            const char *name, const char *host);
 // True if the node has a watchfired.yaml here.
 bool wf_cluster_dir_has(const struct wf_cluster_dir *d, const char *node);
 // Append a line "      FILE (SECTION.KEY)" for each file that the node's settings name and that its

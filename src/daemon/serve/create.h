@@ -1,0 +1,18 @@
+// SPDX-License-Identifier: Apache-2.0
+// Creates the keys and configuration of a new one-node cluster. Main thread.
+#ifndef WF_DAEMON_SERVE_CREATE_H
+#define WF_DAEMON_SERVE_CREATE_H
+
+#include "base/seal.h"
+#include "daemon/serve/options.h"
+#include "tls/tls.h"
+
+// Fills o->dir. The secret backup key is returned and stored nowhere.
+int wf_serve_create(const struct wf_serve_options *o, char backup_secret[WF_BECH32_MAX],
+                    struct wf_err *err);
+
+// Returns CLUSTER_RUNNING if a server answers at one of o->peers, other than the address self.
+int wf_serve_check_peers(const struct wf_serve_options *o, const char *self, struct wf_tls *tls,
+                         struct wf_err *err);
+
+#endif

@@ -1,0 +1,149 @@
+// SPDX-License-Identifier: Apache-2.0
+#include "daemon/serve/node_config.h"
+
+#include <netinet/in.h>
+#include <stdlib.h>
+#include <string.h>
+#include <unistd.h>
+
+#include "base/file_write.h"
+#include "base/loopback.h"
+#include "tls/listener.h"
+
+enum { HTTP_PORT_OFFSET = 1000 };
+
+char *wf_serve_local_address(const char *listen)
+{
+    bool wildcard = g_str_has_prefix(listen, "[::]:") || g_str_has_prefix(listen, "0.0.0.0:");
+    return wildcard ? g_strconcat("127.0.0.1", strrchr(listen, ':'), NULL) : g_strdup(listen);
+}
+
+// Returns the port if it is free on loopback, and otherwise 0. For port 0, returns any free port.
+static unsigned try_port(unsigned port)
+{
+    g_autofree char *address = g_strdup_printf("127.0.0.1:%u", port);
+    struct sockaddr_in bound = {0};
+    socklen_t len = sizeof bound;
+    int fd;
+    if (port > UINT16_MAX || wf_listener_bind(&fd, address, false, NULL) != WF_OK)
+        return 0;
+    (void)getsockname(fd, (struct sockaddr *)&bound, &len);
+    close(fd);
+    return ntohs(bound.sin_port);
+}
+
+// The console's port is stored, so that links in pages survive a restart.
+static void put_listeners(GString *out, const struct wf_serve_options *o,
+                          const struct wf_serve_node *node)
+{
+    const char *address = node->self.address;
+    g_autofree char *wildcard = g_strconcat("[::]", strrchr(address, ':'), NULL);
+    const char *listen = o->listen ? o->listen : wf_is_loopback(address) ? address : wildcard;
+    g_string_append_printf(out, "listen: \"%s\"\nadvertise: \"%s\"\n", listen, address);
+    if (o->http_listen && wf_is_loopback(o->http_listen)) {
+        g_string_append_printf(out, "http:\n  listen: \"%s\"\n", o->http_listen);
+    } else if (!o->http_listen) {
+        unsigned port =
+            try_port((unsigned)strtoul(strrchr(listen, ':') + 1, NULL, 10) + HTTP_PORT_OFFSET);
+        g_string_append_printf(out, "http:\n  listen: \"127.0.0.1:%u\"\n",
+                               port ? port : try_port(0));
+    }
+}
+
+static void put_membership(GString *out, const struct wf_serve_node *node)
+{
+    const struct wf_cluster_member *self = &node->self;
+    if (node->admin) {
+        g_string_append_printf(out,
+                               "bootstrap:\n  members:\n"
+                               "    - {name: \"%s\", region: \"%s\", address: \"%s\"}\n"
+                               "  admins: [\"%s\"]\n",
+                               self->name, self->region, self->address, node->admin);
+        return;
+    }
+    g_string_append(out, "join:\n  endpoints:\n");
+    for (unsigned i = 0; i < node->cluster.n_members; i++)
+        if (strcmp(node->cluster.members[i].address, self->address) != 0)
+            g_string_append_printf(out, "    - \"%s\"\n", node->cluster.members[i].address);
+}
+
+static const char *setting_of(const struct wf_serve_node *node, const struct wf_config_key *key)
+{
+    g_autofree char *prefix = g_strconcat(key->section, ".", key->key, "=", NULL);
+    if (strcmp(prefix, "pager.key_file=") == 0)
+        return "pager.key";
+    for (unsigned i = 0; i < node->n_settings; i++)
+        if (g_str_has_prefix(node->settings[i], prefix))
+            return node->settings[i] + strlen(prefix);
+    return strcmp(prefix, "backup.key=") == 0 ? node->cluster.backup_key : "";
+}
+
+static void put_settings(GString *out, const struct wf_serve_node *node)
+{
+    const char *section = "";
+    for (const struct wf_config_key *key = wf_config_keys; key->key; key++) {
+        g_autoptr(GString) value = g_string_new(setting_of(node, key));
+        if (value->len == 0)
+            continue;
+        if (strcmp(section, key->section) != 0)
+            g_string_append_printf(out, "%s:\n", key->section);
+        section = key->section;
+        g_string_replace(value, "'", "''", 0);
+        g_string_append_printf(out, "  %s: '%s'\n", key->key, value->str);
+    }
+}
+
+int wf_serve_config_write(const struct wf_serve_options *o, const struct wf_serve_node *node,
+                          struct wf_err *err)
+{
+    g_autofree char *path = g_build_filename(o->dir, WF_SERVE_CONFIG, NULL);
+    g_autoptr(GString) out = g_string_new(
+        "# Written once by `watchfired serve`. You can edit it; flags take precedence.\n"
+        "# `watchfired --sample-config` lists all keys.\n");
+    g_string_append_printf(out,
+                           "cluster: {name: \"%s\", id: \"%s\"}\n"
+                           "node: {name: \"%s\", region: \"%s\"}\n"
+                           "data_dir: data\n"
+                           "tls: {ca: ca.pem, cert: node.pem, key: node.key%s}\n",
+                           node->cluster.name, node->cluster.id, node->self.name, node->self.region,
+                           node->admin ? ", ca_dir: ." : "");
+    put_listeners(out, o, node);
+    put_membership(out, node);
+    put_settings(out, node);
+    return wf_file_write(path, out->str, out->len, 0644, false, err);
+}
+
+static char *default_public_url(const struct wf_config *c)
+{
+    if (c->http.proxy_url)
+        return g_strdup(c->http.proxy_url);
+    if (c->public && !c->public->cert) // ACME validates on port 443, whatever forwards it
+        return g_strconcat("https://", c->public->name, NULL);
+    if (c->public)
+        return g_strconcat("https://", c->public->name,
+                           strrchr(c->public->listen ? c->public->listen : c->listen, ':'), NULL);
+    return c->http.listen ? g_strconcat("http://", c->http.listen, NULL)
+                          : g_strconcat("https://", c->advertise, NULL);
+}
+
+int wf_serve_config_load(const struct wf_serve_options *o, struct wf_config **out,
+                         struct wf_err *err)
+{
+    g_autofree char *path = g_build_filename(o->dir, WF_SERVE_CONFIG, NULL);
+    int rc = wf_config_load_with(out, path, (const char *const *)o->overrides, err);
+    if (rc != WF_OK)
+        return rc;
+    struct wf_config *c = *out;
+    if ((o->name && strcmp(o->name, c->node.name) != 0) ||
+        (o->region && strcmp(o->region, c->node.region) != 0))
+        return wf_fail_reason(
+            err, WF_FAILED_PRECONDITION, WF_WHY_WRONG_IDENTITY,
+            "%s belongs to node %s in region %s: correct --name and --region, or use another --dir",
+            o->dir, c->node.name, c->node.region);
+    if (c->public && !c->public->cert && !c->public->listen && !o->public_listen &&
+        !g_str_has_suffix(c->listen, ":443"))
+        c->public->listen = g_strdup("[::]:443");
+    if (!c->pager.public_url)
+        c->pager.public_url = default_public_url(c);
+    return WF_OK;
+}

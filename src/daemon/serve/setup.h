@@ -1,0 +1,18 @@
+// SPDX-License-Identifier: Apache-2.0
+// Prepares the directory of `watchfired serve`. Main thread.
+//
+// A first start writes a marker file before anything else, and removes it when the Raft log exists and
+// before the node runs. A marker therefore proves that the files are ours and were never used, so the
+// setup can be repeated. Without a marker, a missing log means a lost disk.
+#ifndef WF_DAEMON_SERVE_SETUP_H
+#define WF_DAEMON_SERVE_SETUP_H
+
+#include "daemon/runtime/config.h"
+#include "daemon/serve/options.h"
+
+// Creates or joins a cluster if necessary, and loads the configuration. Sets *first if the node has
+// never run. The caller frees *config, also after a failure.
+int wf_serve_setup(struct wf_serve_options *o, struct wf_config **config, bool *first,
+                   struct wf_err *err);
+
+#endif

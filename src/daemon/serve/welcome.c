@@ -1,0 +1,102 @@
+// SPDX-License-Identifier: Apache-2.0
+#include "daemon/serve/welcome.h"
+
+#include <stdlib.h>
+#include <string.h>
+#include <unistd.h>
+
+#include "client/config.h"
+#include "client/watchfire.h"
+#include "daemon/serve/node_config.h"
+#include "state/core/methods.h"
+#include "watchfire/v1/session.pb-c.h"
+
+enum { LINK_SECONDS = 3600 };
+
+// Returns the command that runs the CLI as the admin, or NULL if this server has no admin files.
+static char *cli_command(const struct wf_welcome *w)
+{
+    g_autofree char *path = g_build_filename(w->dir, "admin", "config.yaml", NULL);
+    g_autofree char *quoted = g_shell_quote(path);
+    g_autofree char *installed = g_find_program_in_path("watchfire");
+    g_autofree char *self = g_file_read_link("/proc/self/exe", NULL);
+    g_autofree char *bin = g_path_get_dirname(self ? self : "");
+    g_autofree char *program = g_build_filename(installed ? "" : bin, "watchfire", NULL);
+    struct wf_client_config found = {0};
+    struct wf_err ignored;
+    if (access(path, R_OK) != 0)
+        return NULL;
+    (void)wf_client_config_find(&found, NULL, getenv, &ignored);
+    bool is_default = g_strcmp0(found.path, path) == 0;
+    wf_client_config_free(&found);
+    return is_default ? g_strdup(program) : g_strconcat(program, " --config ", quoted, NULL);
+}
+
+static void print(const struct wf_welcome *w, const char *link)
+{
+    const struct wf_config *c = w->config;
+    g_autofree char *cli = cli_command(w);
+    g_autoptr(GString) out = g_string_new(NULL);
+    g_string_append_printf(out, "\nWatchfire is ready: node %s, region %s, at %s\n\n", c->node.name,
+                           c->node.region, c->advertise);
+    if (c->http.listen && !c->http.proxy_url)
+        g_string_append_printf(out, "  Console   http://%s\n", c->http.listen);
+    else
+        g_string_append_printf(out, "  Console   %s\n", c->pager.public_url);
+    if (link)
+        g_string_append_printf(out, "  Log in    %s\n            (works once, within an hour)\n",
+                               link);
+    if (cli)
+        g_string_append_printf(out, "  New link  %s login\n  Next      %s doctor\n", cli, cli);
+    puts(out->str);
+    (void)fflush(stdout);
+}
+
+static void on_link(void *ctx, ProtobufCMessage *response, const struct wf_client_error *err)
+{
+    if (response) {
+        print(ctx, ((Wf__CreateLoginLinkResponse *)response)->url);
+        protobuf_c_message_free_unpacked(response, NULL);
+    } else if (err->code != WF_CLIENT_CANCELLED) {
+        wf_log(WF_LOG_WARN, "cannot create a login link", "why", err->message, NULL);
+        print(ctx, NULL);
+    }
+    wf_welcome_stop(ctx);
+}
+
+static bool request_link(struct wf_welcome *w, uv_loop_t *loop)
+{
+    g_autofree char *endpoint = wf_serve_local_address(w->config->listen);
+    g_autofree char *cert = g_build_filename(w->dir, "admin", "user.pem", NULL);
+    g_autofree char *key = g_build_filename(w->dir, "admin", "user.key", NULL);
+    const char *const endpoints[] = {endpoint};
+    const struct wf_client_options options = {.size = sizeof options,
+                                              .endpoints = endpoints,
+                                              .n_endpoints = 1,
+                                              .ca_file = w->config->tls.ca,
+                                              .cert_file = cert,
+                                              .key_file = key,
+                                              .no_leader_hints = true};
+    Wf__CreateLoginLinkRequest request = WF__CREATE_LOGIN_LINK_REQUEST__INIT;
+    Google__Protobuf__Duration life = GOOGLE__PROTOBUF__DURATION__INIT;
+    life.seconds = LINK_SECONDS;
+    request.link_life = &life;
+    return access(key, R_OK) == 0 &&
+           wf_client_new(&w->client, loop, &options, NULL) == WF_CLIENT_OK &&
+           wf_client_start(w->client, WF_METHOD_PATH(Session, CreateLoginLink), &request.base, NULL,
+                           on_link, w);
+}
+
+// A link is an admin credential, so an unattended restart does not write one into the logs.
+void wf_welcome_start(void *ctx, uv_loop_t *loop)
+{
+    struct wf_welcome *w = ctx;
+    if (!(w->first_start || isatty(STDOUT_FILENO)) || !request_link(w, loop))
+        print(w, NULL);
+}
+
+void wf_welcome_stop(void *ctx)
+{
+    struct wf_welcome *w = ctx;
+    g_clear_pointer(&w->client, wf_client_free);
+}
