@@ -19,6 +19,7 @@
 #include "base/file.h"
 #include "convert/messages.h"
 #include "convert/tables.h"
+#include "replication/log/log_mark.h"
 #include "replication/log/log_store.h"
 #include "replication/log/wal_check.h"
 #include "state/state.h"
@@ -58,6 +59,11 @@ static int check_paths(struct job *j, struct wf_err *err)
     if (lstat(j->to, &st) == 0)
         return wf_fail_reason(err, WF_ALREADY_EXISTS, WF_WHY_NOT_EMPTY,
                               "%s already exists. Remove it, or choose another name", j->to);
+    if (strcmp(strrchr(from, '/'), "/state.db") == 0 &&
+        !is_missing(join(j, dirname(wf_arena_text(&j->arena, from)), "../log.db")))
+        return wf_fail_reason(
+            err, WF_NOT_FOUND, WF_WHY_NO_DATA,
+            "state.db alone can lack recent writes. Name the whole data directory");
     size_t n = strlen(from);
     if (strncmp(parent, from, n) == 0 && (parent[n] == '/' || parent[n] == '\0'))
         return wf_fail_reason(err, WF_INVALID_ARGUMENT, WF_WHY_NOT_EMPTY,
@@ -165,6 +171,21 @@ static uint64_t count_unapplied(struct wf_db *log, int64_t applied)
     return n;
 }
 
+// Counts the entries that log.mark says were durable, and that neither the log nor the state has.
+static uint64_t count_missing(struct job *j, struct wf_db *log, int64_t applied)
+{
+    struct wf_mark_file file = {open(join(j, j->from, "log.mark"), O_RDONLY | O_CLOEXEC)};
+    struct wf_mark mark = {0};
+    bool found = false;
+    uint64_t last =
+        (uint64_t)wf_db_int(log, applied, "SELECT max(max(idx), ?) FROM log", "i", applied);
+
+    if (file.fd >= 0)
+        (void)wf_mark_read(&file, &mark, &found, NULL);
+    wf_mark_close(&file);
+    return found && mark.index > last ? mark.index - last : 0;
+}
+
 // Only the old cluster can decide whether unapplied entries are committed, and what they result in.
 static int check_log(struct job *j, int64_t applied, struct wf_err *err)
 {
@@ -173,11 +194,18 @@ static int check_log(struct job *j, int64_t applied, struct wf_err *err)
 
     if (rc != WF_OK)
         return rc;
-    j->report->dropped = count_unapplied(&log, applied);
+    uint64_t missing = count_missing(j, &log, applied);
+    j->report->dropped = missing + count_unapplied(&log, applied);
     rc = wf_db_fault(&log, err);
     wf_db_close(&log);
     if (rc != WF_OK || j->report->dropped == 0 || j->force)
         return rc;
+    if (missing > 0)
+        return wf_fail_reason(err, WF_FAILED_PRECONDITION, WF_WHY_BACKUP_OTHER_VERSION,
+                              "the directory lacks %" PRIu64
+                              " of its Raft log entries. Copy it again with all its -wal files, or "
+                              "convert another node's directory. --force drops these writes",
+                              missing);
     return wf_fail_reason(err, WF_FAILED_PRECONDITION, WF_WHY_BACKUP_OTHER_VERSION,
                           "the node has not applied %" PRIu64 " of its Raft log entries. Convert "
                           "the last leader's directory, or run the old version until the cluster "

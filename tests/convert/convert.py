@@ -93,6 +93,9 @@ def check_refusals(d):
     refused("old/fra", 67, "outside the old data directory", to="old/fra/state/new.db")
     refused("killed.db", 67, "needs no conversion")
     refused("acme", 66, "state.db is missing")
+    shutil.copytree("old/iad", "incomplete", ignore=shutil.ignore_patterns("*-wal"))
+    refused("incomplete", 67, "with all its -wal files")
+    refused("old/syd/state/state.db", 66, "whole data directory")
     refused("typo", 66, "no such file")
     with open("old/fra/lock") as lock:
         fcntl.flock(lock, fcntl.LOCK_EX)
