@@ -3,6 +3,7 @@
 
 #include <stdlib.h>
 
+#include "notify/trust.h"
 #include "tls/chain.h"
 
 struct wf_transfers {
@@ -89,17 +90,17 @@ static CURLcode on_handshake(CURL *curl, void *ssl_ctx, void *unused)
 {
     (void)curl, (void)unused;
     wf_chain_guard(ssl_ctx);
-    return CURLE_OK;
+    return wf_trust_system_cas(ssl_ctx) ? CURLE_OK : CURLE_OUT_OF_MEMORY;
 }
 
 // Without QUICK_EXIT libcurl blocks until a name server answers. Without CAINFO it reads the
-// system's whole bundle for each connection; from the folder it takes the one CA that it needs.
+// system's whole bundle for each connection; without CAPATH it shares one store among them.
 CURL *wf_transfer_new(const char *url, const char *ca)
 {
 #define SET(option, value) (curl_easy_setopt(curl, CURLOPT_##option, value) == CURLE_OK)
     CURL *curl = curl_easy_init();
     if (curl && SET(URL, url) && SET(NOSIGNAL, 1L) && SET(QUICK_EXIT, 1L) && SET(CAINFO, ca) &&
-        SET(CAPATH, "/etc/ssl/certs") && SET(USERAGENT, "Watchfire/" WF_VERSION) &&
+        SET(CAPATH, WF_SYSTEM_CA_DIRECTORY) && SET(USERAGENT, "Watchfire/" WF_VERSION) &&
         SET(SSL_CTX_FUNCTION, on_handshake))
         return curl;
     curl_easy_cleanup(curl);

@@ -7,6 +7,7 @@
 #include <unistd.h>
 
 #include "base/address.h"
+#include "notify/trust.h"
 #include "probe/check_internal.h"
 #include "probe/reach.h"
 #include "tls/chain.h"
@@ -128,7 +129,9 @@ static CURLcode on_handshake(CURL *curl, void *ssl_ctx, void *check)
     wf_chain_guard(ssl_ctx);
     SSL_CTX_set_cert_verify_callback(ssl_ctx, on_chain, k);
     SSL_CTX_set_info_callback(ssl_ctx, on_tls_step);
-    return CURLE_OK;
+    // A probe with its own CAs trusts no others.
+    bool uses_system_cas = !*k->spec.ca && !k->spec.insecure;
+    return !uses_system_cas || wf_trust_system_cas(ssl_ctx) ? CURLE_OK : CURLE_OUT_OF_MEMORY;
 }
 
 static int on_open(void *check, char *ip, char *own_ip, int port, int own_port)
