@@ -11,6 +11,7 @@
 
 #include "base/assert.h"
 #include "base/file.h"
+#include "base/volume.h"
 
 // A sealed secret is the key's fingerprint, a nonce, a tag, and the encrypted text. NULs fill the
 // text to a multiple of PAD, which hides a password's length.
@@ -45,7 +46,7 @@ int wf_pager_key_load(struct wf_pager_key *k, const char *path, struct wf_err *e
     struct stat st;
     struct wf_buf text;
     uint8_t random[WF_HASH_SIZE];
-    if (stat(path, &st) == 0 && (st.st_mode & S_IROTH))
+    if (stat(path, &st) == 0 && (st.st_mode & S_IROTH) && !wf_is_mounted_secret(path))
         return wf_fail(err, WF_FAILED_PRECONDITION, "everybody can read %s: chmod o-r it", path);
     wf_buf_init(&text, 1024);
     int rc = wf_file_load(path, &text, err);

@@ -1,9 +1,12 @@
 // SPDX-License-Identifier: Apache-2.0
 #include "notify/key.h"
 
+#include <fcntl.h>
+#include <sched.h>
 #include <stdio.h>
 #include <stdlib.h>
 #include <string.h>
+#include <sys/mount.h>
 #include <sys/stat.h>
 #include <unistd.h>
 
@@ -79,12 +82,38 @@ static void the_file_is_whole_and_private(void **state)
     assert_int_equal(wf_pager_key_load(&k, path, &err), WF_NOT_FOUND);
 }
 
+static void a_mounted_secret_may_be_world_readable(void **state)
+{
+    (void)state;
+    struct wf_pager_key k;
+    struct wf_err err;
+    char dir[] = "/tmp/wf-secret-XXXXXX", path[64];
+    if (unshare(CLONE_NEWNS) != 0 || mount(NULL, "/", NULL, MS_REC | MS_PRIVATE, NULL) != 0)
+        not_allowed_here("mounting a volume");
+    assert_non_null(mkdtemp(dir));
+    assert_int_equal(mount("secret", dir, "tmpfs", 0, NULL), 0);
+    snprintf(path, sizeof path, "%s/pager.key", dir);
+    int fd = creat(path, 0600);
+    assert_int_equal(dprintf(fd, "01%062d\n", 0), 65);
+    assert_int_equal(fchmod(fd, 0644), 0);
+    close(fd);
+    assert_int_equal(wf_pager_key_load(&k, path, &err), WF_FAILED_PRECONDITION);
+    assert_int_equal(mount(path, path, NULL, MS_BIND, NULL), 0);
+    assert_int_equal(wf_pager_key_load(&k, path, &err), WF_OK);
+    assert_int_equal(umount(path), 0);
+    assert_int_equal(mount(NULL, dir, NULL, MS_REMOUNT | MS_RDONLY, NULL), 0);
+    assert_int_equal(wf_pager_key_load(&k, path, &err), WF_OK);
+    assert_int_equal(umount(dir), 0);
+    assert_int_equal(rmdir(dir), 0);
+}
+
 int main(void)
 {
     const struct CMUnitTest tests[] = {
         cmocka_unit_test(a_secret_opens_only_with_its_key_and_name),
         cmocka_unit_test(a_token_is_good_for_one_page),
         cmocka_unit_test(the_file_is_whole_and_private),
+        cmocka_unit_test(a_mounted_secret_may_be_world_readable),
     };
     return cmocka_run_group_tests(tests, NULL, NULL);
 }

@@ -10,10 +10,22 @@
 #include <unistd.h>
 
 #include "base/disk.h"
+#include "base/volume.h"
 
 static int fail(struct wf_err *err, const char *what, const char *path)
 {
     return wf_fail_errno(err, errno, "cannot %s the data directory %s", what, path);
+}
+
+// Volumes usually arrive as 0755 or 0777, and Kubernetes' fsGroup makes every directory in them setgid
+// and group-writable at each start. Ours is closed to others; root's is used as it is.
+static bool accept_volume(const char *path, const struct stat *st)
+{
+    if (!(st->st_mode & S_ISGID) && !wf_is_mount_point(path))
+        return false;
+    if (st->st_uid == geteuid())
+        return (st->st_mode & 0777) == 0700 || chmod(path, 0700) == 0;
+    return st->st_uid == 0 && access(path, R_OK | W_OK | X_OK) == 0;
 }
 
 static int check(const char *path, struct wf_err *err)
@@ -24,6 +36,8 @@ static int check(const char *path, struct wf_err *err)
     if (!S_ISDIR(st.st_mode))
         return wf_fail(err, WF_FAILED_PRECONDITION, "the data directory %s is not a directory",
                        path);
+    if (accept_volume(path, &st))
+        return WF_OK;
     if (st.st_uid != geteuid())
         return wf_fail(err, WF_PERMISSION_DENIED,
                        "the data directory %s belongs to user %u, and this process runs as %u: "

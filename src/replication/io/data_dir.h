@@ -13,7 +13,8 @@ struct wf_data_dir {
 };
 
 // Checks and locks the directory. If create is true and there is no directory, makes it (mode 0700;
-// its parent must exist). On failure err says what to do. Fails with
+// its parent must exist). A mounted volume may have any mode that lets us write, and may belong to root.
+// On failure err says what to do. Fails with
 //   WF_NOT_FOUND            the directory or its parent does not exist
 //   WF_PERMISSION_DENIED    it belongs to another user, is open to others, or we may not enter it
 //   WF_FAILED_PRECONDITION  reason IN_USE: another process uses it; err names its pid

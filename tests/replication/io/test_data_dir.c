@@ -151,6 +151,49 @@ static void a_short_write_is_gone_on_with(void **state)
     assert_non_null(strstr(err.msg, "File too large"));
 }
 
+static void a_directory_changed_by_fs_group_is_made_private(void **state)
+{
+    struct wf_data_dir d;
+    struct wf_err err;
+    struct stat st;
+    assert_int_equal(chmod(*state, 02770), 0);
+    assert_int_equal(wf_data_dir_open(&d, *state, true, &err), WF_OK);
+    wf_data_dir_close(&d);
+    assert_int_equal(stat(*state, &st), 0);
+    assert_int_equal(st.st_mode & 07777, 0700);
+}
+
+// Opens a new tmpfs as user and group 65534, and returns the result.
+static int open_volume(const char *path, const char *options)
+{
+    int status;
+    pid_t child = fork();
+    assert_true(child >= 0);
+    if (child == 0) {
+        struct wf_data_dir d;
+        struct wf_err err;
+        if (unshare(CLONE_NEWNS) != 0 || mount(NULL, "/", NULL, MS_REC | MS_PRIVATE, NULL) != 0 ||
+            mount("volume", path, "tmpfs", 0, options) != 0 || setgid(65534) != 0 ||
+            setuid(65534) != 0)
+            _exit(77);
+        _exit(wf_data_dir_open(&d, path, true, &err));
+    }
+    assert_int_equal(waitpid(child, &status, 0), child);
+    assert_true(WIFEXITED(status));
+    if (WEXITSTATUS(status) == 77)
+        not_allowed_here("mounting a volume");
+    return WEXITSTATUS(status);
+}
+
+static void volumes_have_their_usual_modes(void **state)
+{
+    assert_int_equal(open_volume(*state, "uid=65534,mode=0755"), WF_OK);
+    assert_int_equal(open_volume(*state, "uid=0,gid=65534,mode=2775"), WF_OK);
+    assert_int_equal(open_volume(*state, "uid=0,mode=0777"), WF_OK);
+    assert_int_equal(open_volume(*state, "uid=0,mode=0755"), WF_PERMISSION_DENIED);
+    assert_int_equal(open_volume(*state, "uid=1000,mode=0777"), WF_PERMISSION_DENIED);
+}
+
 #define TEST(f) cmocka_unit_test_setup_teardown(f, setup, teardown)
 
 int main(void)
@@ -161,6 +204,8 @@ int main(void)
         TEST(a_second_process_is_told_who_has_it),
         TEST(others_may_not_look_in),
         TEST(another_user_s_is_refused),
+        TEST(a_directory_changed_by_fs_group_is_made_private),
+        TEST(volumes_have_their_usual_modes),
         TEST(a_short_write_is_gone_on_with),
     };
     return cmocka_run_group_tests(tests, NULL, NULL);
