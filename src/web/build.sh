@@ -2,7 +2,7 @@
 # Builds the console in .build/web, and only what has changed. Nothing is written into src/.
 #
 #   src/web/build.sh FILE.c            bundle, and write the bundle as C
-#   src/web/build.sh --run COMMAND...  bundle, and run a command there with the Node.js that built it
+#   src/web/build.sh --run COMMAND...  bundle, and run a command there with its packages
 set -euo pipefail
 here=$(cd "$(dirname "$0")" && pwd)
 root=$(cd "$here/../.." && pwd)
@@ -26,19 +26,10 @@ once() {
   echo "$sum" >"$stamp"
 }
 
-# Vite needs Node.js 20.19 or 22.12, and Debian 12 has 18. Debian's npm runs on Debian's Node.js only.
-new_enough='const [a, b] = process.versions.node.split(".").map(Number)
-  process.exit(a > 22 || (a == 22 && b >= 12) || (a == 20 && b >= 19) ? 0 : 1)'
-if ! node -e "$new_enough"; then
-  package=node-linux-$(node -p process.arch)
-  # conda-forge builds Node.js itself. npm has only somebody's copy, and serves where there is no micromamba.
-  if [ ! -d node ] && ! { command -v micromamba &&
-    micromamba create -y -q -p "$web/node" --override-channels -c conda-forge nodejs=22.22.3; } >/dev/null; then
-    rm -rf node
-    npm install --prefix node.new "${quiet[@]}" "$package@22.22.3" npm@10.9.4 >/dev/null
-    mv node.new node
-  fi
-  PATH=$web/node/bin:$web/node/node_modules/$package/bin:$web/node/node_modules/.bin:$PATH
+# The tools in package.json must run on Debian 12's Node.js 18, which rules out Vite 7 and Playwright 1.62.
+if ! printf 'v18.19\n%s\n' "$(node --version)" | sort --check=quiet --version-sort; then
+  echo "building the console needs Node.js 18.19 or later, but $(command -v node) is $(node --version)" >&2
+  exit 1
 fi
 PATH=$web/node_modules/.bin:$PATH
 

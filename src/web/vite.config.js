@@ -63,13 +63,29 @@ const worker = {
 
 // Small files compress badly, so what is loaded together is one file.
 const groups = [
-  { name: 'console', tags: ['$initial'] },
   { name: 'parts', test: /parts\/(Dialog|Fault|Person|When)\.svelte$|api\/words\.ts$/ },
   { name: 'asking', test: /parts\/Questions\.svelte$/ },
   { name: 'incident', test: /parts\/(Flag|Line|SitrepParts)\.svelte$|room\/questions\.ts$/ },
   { name: 'alerts', test: /screens\/alerts\// },
   { name: 'plans', test: /(schedule|service|policy)_pb\.ts$/ },
 ];
+
+// A group takes its modules and their imports, unless the entry point or an earlier group has them.
+let chunks;
+function manualChunks(module, { getModuleIds, getModuleInfo }) {
+  if (!chunks) {
+    chunks = new Map();
+    const assign = (id, name) => {
+      if (chunks.has(id)) return;
+      chunks.set(id, name);
+      for (const imported of getModuleInfo(id).importedIds) assign(imported, name);
+    };
+    const ids = [...getModuleIds()];
+    for (const id of ids) if (getModuleInfo(id).isEntry) assign(id, 'console');
+    for (const { name, test } of groups) for (const id of ids) if (test.test(id)) assign(id, name);
+  }
+  return chunks.get(module);
+}
 
 export default {
   plugins: [svelte({ configFile: false, compilerOptions: { runes: true, discloseVersion: false } }), plainDescriptors, binaryOnly, neverHydrates, installable, worker],
@@ -80,6 +96,9 @@ export default {
     assetsInlineLimit: 0, // the policy for content allows no data: URLs
     modulePreload: { polyfill: false },
     reportCompressedSize: false,
-    rolldownOptions: { checks: { bundlerTimings: false }, output: { codeSplitting: { groups } } },
+    target: ['chrome111', 'firefox114', 'safari16.4'],
+    minify: 'terser', // esbuild's output is larger
+    terserOptions: { ecma: 2020, compress: { passes: 2 }, format: { comments: false } },
+    rollupOptions: { output: { manualChunks } },
   },
 };

@@ -5,7 +5,7 @@ import { setTimeout as sleep } from 'node:timers/promises';
 import { sees, until, withCluster } from '../web/harness.mjs';
 
 const EVENTS = 5000, SAMPLES = 200, PIXELS_A_FRAME = 300, AT_LEADER = process.argv[2] === '--at-leader';
-const at = (values, share) => Math.round(values.toSorted((a, b) => a - b)[Math.ceil(values.length * share) - 1]);
+const at = (values, share) => Math.round([...values].sort((a, b) => a - b)[Math.ceil(values.length * share) - 1]);
 
 // In the page: notes when the frame with each sample has been painted.
 function noteSamples() {
