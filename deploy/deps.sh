@@ -4,6 +4,8 @@
 #   deploy/deps.sh build     what building needs, packages included
 #   deploy/deps.sh test      also what the tests need
 #   deploy/deps.sh bench     also what the benchmarks need
+#   deploy/deps.sh release   what building needs, and the tools of deploy/release.sh
+#   deploy/deps.sh arm64     also a cross compiler, and arm64 libraries unpacked into .build/sysroot-arm64
 #   deploy/deps.sh serf      unpacks Serf into .build/serf, for tests/bench/detection.sh
 #   deploy/deps.sh mirror    says which mirror of Debian apt uses here
 #
@@ -15,17 +17,20 @@ root=$(cd "$(dirname "$0")/.." && pwd)
 unpacked=$root/.build/debian12
 what=${1:-build}
 
-build=(gcc libc6-dev cmake ninja-build pkg-config protobuf-compiler protobuf-c-compiler libprotobuf-dev
-  libprotobuf-c-dev libuv1-dev libssl-dev libsqlite3-dev libnghttp2-dev libjansson-dev libcjose-dev libcyaml-dev
-  libyaml-dev libedit-dev libsystemd-dev libglib2.0-dev libcurl4-openssl-dev libcmocka-dev dpkg-dev file
+libraries=(libc6-dev libprotobuf-c-dev libuv1-dev libssl-dev libsqlite3-dev libnghttp2-dev libjansson-dev libcjose-dev
+  libcyaml-dev libyaml-dev libedit-dev libsystemd-dev libglib2.0-dev libcurl4-openssl-dev libcmocka-dev
   libgmime-3.0-dev libgumbo-dev zlib1g-dev)
+build=(gcc cmake ninja-build pkg-config protobuf-compiler protobuf-c-compiler libprotobuf-dev dpkg-dev file
+  "${libraries[@]}")
+release=(patchelf umoci)
+cross=(gcc-aarch64-linux-gnu libc6-dev-arm64-cross qemu-user)
 debian12=(libraft-dev grpc-proto node-llhttp)
 later=(libllhttp-dev debian-archive-keyring)
 run=(curl jq openssl procps ca-certificates tzdata)
 test=(clang libclang-rt-dev universal-ctags python3 python3-grpcio python3-protobuf python3-aiosmtpd
   clang-format nghttp2-client rsync etcd-server etcd-client sqlite3 util-linux strace e2fsprogs iproute2
   nftables libfaketime systemd zsh fish patch chromium haproxy ccache mold git xz-utils
-  abigail-tools clang-tidy shellcheck flake8 mypy)
+  abigail-tools clang-tidy shellcheck flake8 mypy ansible-core python3-yaml pebble "${release[@]}")
 
 die() { printf '%s\n' "$*" >&2; exit 1; }
 # quietly COMMAND...: show the end of its output only when it fails.
@@ -97,6 +102,35 @@ unpack_peers() { # FOLDER PACKAGE...
   rm -rf "$peers.new"
 }
 
+# The host's dpkg architectures stay as they are. The sysroot gets enough of a database for dpkg-query, and is
+# unpacked again when apt would choose other packages or versions.
+unpack_sysroot() { # ARCHITECTURE PACKAGE...
+  local arch=$1 sysroot=$root/.build/sysroot-$1 wanted deb link
+  shift
+  rm -rf "$sysroot.new"
+  mkdir -p "$sysroot.new"/{lists/partial,cache/archives/partial,root/var/lib/dpkg/info}
+  cd "$sysroot.new"
+  local apt=(apt-get -qq --no-install-recommends -o "APT::Architecture=$arch" -o "APT::Architectures=$arch"
+    -o "Dir::State::Lists=$PWD/lists" -o Dir::State::Status=/dev/null -o "Dir::Cache=$PWD/cache" -o Debug::NoLocking=1)
+  quietly "${apt[@]}" update || die "the package lists for $arch could not be downloaded"
+  wanted=$("${apt[@]}" --print-uris install "$@" | cut -d' ' -f2 | sort)
+  if [ "$wanted" != "$(cat "$sysroot/packages" 2>/dev/null)" ]; then
+    echo "unpacking $arch libraries into ${sysroot#"$root"/}" >&2
+    quietly "${apt[@]}" --download-only install "$@" || die "the $arch libraries could not be downloaded"
+    for deb in cache/archives/*.deb; do
+      dpkg-deb -X "$deb" root | sed -n 's|^\.\(.*[^/]\)$|\1|p' >"root/var/lib/dpkg/info/$(basename "${deb%%_*}").list"
+      dpkg-deb -f "$deb" Package Version Source Architecture Maintainer Description
+      printf 'Status: install ok installed\n\n'
+    done >root/var/lib/dpkg/status
+    find root -lname '/*' | while read -r link; do ln -sfnr "root$(readlink "$link")" "$link"; done
+    echo "$wanted" >root/packages
+    rm -rf "$sysroot"
+    mv root "$sysroot"
+  fi
+  cd "$root"
+  rm -rf "$sysroot.new"
+}
+
 # Debian 12 has no ntfy server. Without one its test is skipped, and says so.
 fetch_ntfy() {
   [ ! -x "$root/.build/ntfy/bin/ntfy" ] && ! command -v ntfy >/dev/null && command -v micromamba >/dev/null || return 0
@@ -108,9 +142,11 @@ case $what in
   build) packages=("${build[@]}" "${run[@]}") ;;
   test) packages=("${build[@]}" "${run[@]}" "${test[@]}") ;;
   bench) packages=("${build[@]}" "${run[@]}" "${test[@]}" wrk) ;;
+  release) packages=("${build[@]}" "${run[@]}" "${release[@]}") ;;
+  arm64) packages=("${build[@]}" "${run[@]}" "${release[@]}" "${cross[@]}") ;;
   serf) unpack_peers serf serf; exit ;;
   mirror) mirror; exit ;;
-  *) sed -n '4,8s/^# *//p' "$0" >&2; exit 2 ;;
+  *) sed -n '4,10s/^# *//p' "$0" >&2; exit 2 ;;
 esac
 # npm comes with Debian's nodejs only as a package of its own; another Node.js brings it along.
 command -v node >/dev/null || packages+=(nodejs)
@@ -121,5 +157,8 @@ else
   install_missing "${packages[@]}" "${later[@]}"
   unpack_debian12
 fi
-[ "$what" = build ] || unpack_peers peers prometheus prometheus-alertmanager
+case $what in
+  test | bench) unpack_peers peers prometheus prometheus-alertmanager ;;
+  arm64) unpack_sysroot arm64 "${libraries[@]}" libraft-dev dash ;;
+esac
 [ "$what" != test ] || fetch_ntfy

@@ -1,13 +1,14 @@
 #!/usr/bin/env bash
-# The first minute on a bare Debian: the README's first command, as an ordinary user with sudo; then the package
-# made of what it built, on a bare Debian 13 that boots with systemd (tests/fresh/package.sh). Run it before a
-# release, and when deploy/deps.sh or what it installs has changed. It tries what is committed, as root, in some ten
-# minutes.
+# Tests the committed sources on bare Debian systems. Run it as root before a release, and when deploy/deps.sh changes.
 #
 #   tests/fresh.sh bookworm|trixie
 #
+# 1. An ordinary user with sudo runs deploy/run.sh, and packages that build with deploy/release.sh.
+# 2. The image, the tarball and the package each deliver a page on a second bare system.
+# 3. The package is installed, upgraded and removed on a Debian 13 that boots with systemd (tests/fresh/package.sh).
+#
 # Packages come from the mirror that apt uses here (deploy/deps.sh mirror). Mounts and processes are in namespaces
-# of their own and end with them.
+# of their own and end with them. WF_FRESH_KEEP=DIR keeps the bare systems and the build, to retry quickly after a failure.
 set -euo pipefail
 source=$(cd "$(dirname "$0")/.." && pwd)
 clone=/home/user/watchfire
@@ -28,34 +29,63 @@ as_user() { # ROOT LINE: in the clone
   chroot "$1" su --login user -c "cd watchfire && $2"
 }
 
-# bare SUITE ROOT PACKAGE: what every Debian has, that package, a user, and the sources.
+# bare SUITE ROOT: a minimal Debian with the host's network settings.
 bare() {
   local root=$2
   step "a bare $1"
-  logged debootstrap --variant=minbase "$1" "$root" "$("$source/deploy/deps.sh" mirror)"
+  if [ ! -d "$keep/$1" ]; then
+    logged debootstrap --variant=minbase "$1" "$dir/new" "$("$source/deploy/deps.sh" mirror)"
+    mv "$dir/new" "$keep/$1"
+  fi
+  [ -d "$root" ] || cp -a "$keep/$1" "$root"
   mount -t proc proc "$root/proc"
   mount -t devpts -o newinstance,ptmxmode=0666 devpts "$root/dev/pts"
   cp /etc/hosts /etc/resolv.conf "$root/etc/"
+  echo force-unsafe-io >"$root/etc/dpkg/dpkg.cfg.d/disposable"
   apt-config dump | grep '^Acquire::' >"$root/etc/apt/apt.conf.d/99here" || : # proxies, for example
   as_root "$root" apt-get update
-  as_root "$root" apt-get install -y --no-install-recommends "$3"
-  as_root "$root" useradd --create-home --shell /bin/bash user
-  logged git clone --no-local "$source" "$root$clone"
-  as_root "$root" chown -R user: "$clone"
+}
+
+# add_user ROOT PACKAGE: that package, a user, and the sources.
+add_user() {
+  as_root "$1" apt-get install -y --no-install-recommends "$2"
+  [ -d "$1/home/user" ] || as_root "$1" useradd --create-home --shell /bin/bash user
+  mkdir -p "$1$clone"
+  rsync -rlp --checksum --delete --exclude=/.build "$dir/source/" "$1$clone"
+  as_root "$1" chown -R user: "$clone"
+}
+
+# A proxy that inspects TLS has a CA that only the host knows.
+share_cas_with_npm() { # ROOT
+  local bundle
+  for bundle in /etc/ssl/certs/ca-certificates.crt "${SSL_CERT_FILE:-}" "${NODE_EXTRA_CA_CERTS:-}"; do
+    [ ! -f "$bundle" ] || awk 1 "$bundle"
+  done >"$1/etc/host-ca.pem"
+  echo cafile=/etc/host-ca.pem >"$1/home/user/.npmrc"
 }
 
 main() {
-  dir=$WF_FRESH_DIR
-  local build=$dir/build target=$dir/target
+  dir=$WF_FRESH_DIR keep=${WF_FRESH_KEEP:-$WF_FRESH_DIR}
+  local build=$keep/build-$1 target=$dir/target
+  local dist=$build$clone/.build/dist
   trap 'exit 130' INT TERM # the first process of a namespace does not hear them otherwise
-  bare "$1" "$build" sudo
+  mkdir -p "$keep" "$dir/source"
+  git -C "$source" archive HEAD | tar -C "$dir/source" -x --no-same-permissions
+  bare "$1" "$build"
+  add_user "$build" sudo
   echo 'user ALL=(ALL) NOPASSWD: ALL' >"$build/etc/sudoers.d/user"
-  as_user "$build" "$(sed -n 's/^    //p' "$source/README.md" | sed -n 1p)"
-  as_user "$build" "deploy/demo.sh stop"
-  as_user "$build" "cpack --preset release && cpack --preset release -R 999 -B ../next"
+  share_cas_with_npm "$build"
+  rm -rf "$build/home/user/.local/share/watchfire" "$dist"
+  as_user "$build" tests/fresh/first_start.sh
+  as_user "$build" "deploy/deps.sh release && cmake --build --preset release --target product"
+  as_user "$build" "deploy/release.sh --build .build/release && cpack --preset release -R 999 -B ../next"
 
-  bare trixie "$target" systemd-sysv
-  cp -r "$build$clone/.build/packages" "$target/now"
+  bare "$1" "$dir/artifacts"
+  /usr/bin/python3 -B "$source/tests/system/setup/artifacts.py" --dist "$dist" --bare "$dir/artifacts"
+
+  bare trixie "$target"
+  add_user "$target" systemd-sysv
+  cp -r "$dist" "$target/now"
   cp -r "$build$clone/.build/next" "$target/next"
   umount "$target/proc" "$target/dev/pts"
   mount -t tmpfs tmpfs /run # systemd-nspawn leaves things there
@@ -67,8 +97,8 @@ main() {
 case ${1:-} in bookworm | trixie) ;; *) die "usage: tests/fresh.sh bookworm|trixie" ;; esac
 [ "$(id -u)" = 0 ] || die "run it as root: sudo tests/fresh.sh $1"
 if [ -n "${WF_FRESH_DIR:-}" ]; then main "$1"; exit; fi
-for program in debootstrap systemd-nspawn; do
-  command -v $program >/dev/null || die "$program is missing: apt-get install debootstrap systemd-container"
+for program in debootstrap systemd-nspawn rsync umoci; do
+  command -v $program >/dev/null || die "$program is missing: deploy/deps.sh test && apt-get install debootstrap systemd-container"
 done
 WF_FRESH_DIR=$(mktemp -d /var/tmp/wf-fresh-XXXXXX)
 export WF_FRESH_DIR
