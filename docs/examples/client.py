@@ -1,7 +1,7 @@
 #!/usr/bin/env python3
 # SPDX-License-Identifier: Apache-2.0
 """A client of Watchfire with nothing but Python's standard library: a change that is done once however often
-it is sent, and a watch that goes on at another node. docs/clients.md explains it.
+it is sent, and a watch that goes on at another node. docs/reference/api-clients.md explains it.
 
 usage: client.py CA CERT KEY HOST:PORT [HOST:PORT...]"""
 import http.client

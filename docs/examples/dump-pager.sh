@@ -1,6 +1,6 @@
 #!/usr/bin/env bash
 # SPDX-License-Identifier: Apache-2.0
-# Writes the dump that `watchfire import` reads (docs/moving.md). It only reads. Needs curl and jq.
+# Writes the dump that `watchfire import` reads (docs/guides/migration.md). It only reads. Needs curl and jq.
 #   API_KEY=... [API_URL=https://api.eu.opsgenie.com] bash dump-pager.sh opsgenie|pagerduty > dump.jsonl
 set -euo pipefail
 case ${1:-} in

@@ -91,10 +91,11 @@ static int load(struct wf_importer *im, struct wf_bytes dump, struct wf_err *err
             json_object_set_new(im->answers, path, json_array());
         if (!*path ||
             json_array_append(json_object_get(im->answers, path), wf_dump_at(v, "answer")) != 0)
-            return wf_fail(err, WF_INVALID_ARGUMENT,
-                           "line %zu is no JSON with \"path\" and \"answer\": docs/moving.md says "
-                           "how to make a dump",
-                           line);
+            return wf_fail(
+                err, WF_INVALID_ARGUMENT,
+                "line %zu is no JSON with \"path\" and \"answer\": docs/guides/migration.md says "
+                "how to make a dump",
+                line);
     }
     return WF_OK;
 }

@@ -75,9 +75,9 @@ const struct wf_dump_kind wf_pagerduty_kinds[] = {
      .advice = "each alert pages separately unless you set the service's group_by"},
     {"/incident_workflows", "incident_workflows", "incident workflow",
      .advice = "the responders that it adds are not paged"},
-    {"/extensions", "extensions", "extension", .advice = "see docs/providers.md"},
+    {"/extensions", "extensions", "extension", .advice = "see docs/guides/providers.md"},
     {"/webhook_subscriptions", "webhook_subscriptions", "webhook",
-     .advice = "see docs/providers.md"},
+     .advice = "see docs/guides/providers.md"},
     {0},
 };
 

@@ -426,7 +426,7 @@ static void read_integration(struct wf_importer *im, json_t *v)
     else
         wf_import_remark(im, "Opsgenie does not show its key: give it with --keys");
     if (!wf_dump_is(v, "type", "API") && !wf_dump_is(v, "type", "Prometheus"))
-        wf_import_remark(im, "its type is %s: find its way in docs/intake.md",
+        wf_import_remark(im, "its type is %s: find its way in docs/guides/integrations.md",
                          wf_dump_text(v, "type"));
 }
 

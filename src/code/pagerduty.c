@@ -208,7 +208,8 @@ static void read_service(struct wf_importer *im, json_t *v)
         if (!*wf_dump_text(i, "integration_email"))
             wf_import_key(im, s->name, name, wf_dump_text(i, "integration_key"));
         if (!g_str_has_prefix(type, "events_api_v2"))
-            wf_import_remark(im, "\"%s\" is a %s: find its way in docs/intake.md", name, type);
+            wf_import_remark(im, "\"%s\" is a %s: find its way in docs/guides/integrations.md",
+                             name, type);
     }
 }
 

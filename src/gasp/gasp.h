@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: Apache-2.0
-// Last-gasp paging (docs/no-quorum.md): keeps what the cluster cannot commit, offers it to whoever
+// Last-gasp paging (docs/operate/degraded-mode.md): keeps what the cluster cannot commit, offers it to whoever
 // can, and pages by a private copy of the state if nobody does. It has no clock, disk or link to
 // other nodes: its owner brings them. One thread, but for the last section.
 #ifndef WF_GASP_GASP_H

@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: Apache-2.0
-// The failure detector of one node (docs/gossip.md). Pure: inputs and the time come in, effects go
+// The failure detector of one node (docs/internals/gossip.md). Pure: inputs and the time come in, effects go
 // out. It has no clock and no randomness, and allocates only when it is made. One thread.
 //
 // Every member sends to every other, and speaks only for itself. The caller authenticates: `from` is

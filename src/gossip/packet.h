@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: Apache-2.0
-// The packets of the failure detector (docs/gossip.md). Pure.
+// The packets of the failure detector (docs/internals/gossip.md). Pure.
 //
 // A packet names members by their place in the order of ids. Places mean something only to a node
 // with the same `roll`.

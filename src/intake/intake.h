@@ -1,6 +1,6 @@
 // SPDX-License-Identifier: Apache-2.0
 // The protocols in which monitoring systems speak: a request becomes IntakeItems, and an outcome the
-// answer that the sender expects (docs/intake.md). Pure functions, any thread.
+// answer that the sender expects (docs/guides/integrations.md). Pure functions, any thread.
 #ifndef WF_INTAKE_INTAKE_H
 #define WF_INTAKE_INTAKE_H
 

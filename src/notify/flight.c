@@ -202,7 +202,7 @@ static const char *describe_failure(const struct wf_flight *f, CURLcode code)
         return "the mail server offers no STARTTLS: enable it there, or use --no-tls for a relay";
     case CURLE_LOGIN_DENIED:
         return "the mail server offers no login method for this kind of secret: see "
-               "docs/providers.md";
+               "docs/guides/providers.md";
     case CURLE_PEER_FAILED_VERIFICATION:
         return "the provider's certificate is not believed: see pager.provider_ca";
     default:

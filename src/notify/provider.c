@@ -32,7 +32,8 @@ unsigned wf_provider_concurrency(const Wf__Provider *p)
 bool wf_provider_has(const char *value, const char *name, struct wf_fate *f)
 {
     if (!*value)
-        wf_fate_set(f, WF__OUTCOME__REFUSED, "the provider has no %s: see docs/providers.md", name);
+        wf_fate_set(f, WF__OUTCOME__REFUSED, "the provider has no %s: see docs/guides/providers.md",
+                    name);
     return *value != 0;
 }
 

@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: Apache-2.0
-// What is said to the providers of each channel, and what their answers mean (docs/providers.md).
+// What is said to the providers of each channel, and what their answers mean (docs/guides/providers.md).
 // No I/O, any thread. Only web push draws at random.
 #ifndef WF_NOTIFY_PROVIDER_H
 #define WF_NOTIFY_PROVIDER_H

@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: Apache-2.0
-// One row for each notification channel (docs/adding-a-channel.md):
+// One row for each notification channel (docs/internals/adding-a-channel.md):
 //
 //     X(value of enum Channel, NAME of its driver wf_carrier_NAME, members of struct wf_channel_info)
 //

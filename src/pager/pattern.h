@@ -1,6 +1,6 @@
 // SPDX-License-Identifier: Apache-2.0
 // Regular expressions that give the same answer in the same number of steps on every node (decision
-// 0062). They match a whole text. The syntax is a part of RE2's: docs/rules.md. Pure functions, any
+// 0062). They match a whole text. The syntax is a part of RE2's: docs/guides/alert-rules.md. Pure functions, any
 // thread.
 #ifndef WF_PAGER_PATTERN_H
 #define WF_PAGER_PATTERN_H

@@ -288,7 +288,7 @@ int wf_cluster_dir_node(struct wf_cluster_dir *d, const struct wf_cluster_member
                       "data_dir: /var/lib/watchfire\nuser: watchfire\n"
                       "# Of this node's own backups; docs/backups.md says where they go.\n"
                       "backup:\n  key: \"%s\"\n"
-                      "# With public_url, pages have links; see docs/providers.md.\n"
+                      "# With public_url, pages have links; see docs/guides/providers.md.\n"
                       "pager:\n  key_file: pager.key\n"
                       "log: {level: info, format: logfmt}\n",
                       d->cluster.backup_key);

@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 // Carries out one probe, on a fresh connection and with a fresh look-up of the name. It decides
 // nothing and retries no failure. Whatever the target does, a check ends within its time-out and keeps
-// at most WF_CHECK_MATCH_MAX bytes of the answer (docs/checks.md). One thread with a loop.
+// at most WF_CHECK_MATCH_MAX bytes of the answer (docs/guides/probe-checks.md). One thread with a loop.
 #ifndef WF_PROBE_CHECK_H
 #define WF_PROBE_CHECK_H
 

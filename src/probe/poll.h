@@ -1,6 +1,6 @@
 // SPDX-License-Identifier: Apache-2.0
 // One node's part in the votes on probes: when it checks which target, what it tells the others, and
-// what all votes come to. Pure: no clock, no allocation. The rules (docs/probes.md):
+// what all votes come to. Pure: no clock, no allocation. The rules (docs/guides/probes.md):
 //
 // - The regions that vote take turns by the cluster's time, one check in each interval.
 // - A region's first node that votes and is not impaired speaks for it. Those behind it rest.

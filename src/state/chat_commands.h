@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: Apache-2.0
-// Commands that people type in a chat (docs/chat.md, decision 0114). The rules:
+// Commands that people type in a chat (docs/guides/chat.md, decision 0114). The rules:
 //
 // - A command counts for whoever has the account as a verified contact at this index. From there on
 //   it is that user's request, with their rights and under their name.

@@ -97,7 +97,7 @@ static int refuse_doubted(struct wf_api *api, const char *member, unsigned rank,
     if (wf_seldom(&api->doubted[rank % WF_MEMBERS_MAX], wf_api_now(api) / 1000000, &before))
         wf_log(WF_LOG_WARN,
                "a member's spool is refused. If that lasts, it pages by itself: see \"A spool that "
-               "is refused\" in docs/no-quorum.md",
+               "is refused\" in docs/operate/degraded-mode.md",
                "peer", member, "why", why, "times_not_logged", wf_log_u(before), NULL);
     return wf_fail(err, WF_UNAVAILABLE, "the spool of %s is refused: %s", member, why);
 }

@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: Apache-2.0
-// The front's part when the cluster does not work (docs/no-quorum.md). Front thread.
+// The front's part when the cluster does not work (docs/operate/degraded-mode.md). Front thread.
 #ifndef WF_API_SPOOLING_H
 #define WF_API_SPOOLING_H
 

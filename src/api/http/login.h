@@ -1,6 +1,6 @@
 // SPDX-License-Identifier: Apache-2.0
 // The pages below /login, where a browser trades a link, a token or its certificate for the cookie
-// of a session (docs/login.md). They are visits, and no rows for outsiders. Front thread.
+// of a session (docs/operate/login.md). They are visits, and no rows for outsiders. Front thread.
 #ifndef WF_API_LOGIN_H
 #define WF_API_LOGIN_H
 

@@ -3,7 +3,7 @@
 #ifndef WF_BASE_LIMITS_PROBES_H
 #define WF_BASE_LIMITS_PROBES_H
 
-// --- votes on probes (docs/probes.md) -----------------------------------------------------------
+// --- votes on probes (docs/guides/probes.md) -----------------------------------------------------------
 // What a probe sends or expects, and each of its headers: a request line, not a payload.
 #define WF_PROBE_TEXT_MAX    1024
 #define WF_PROBE_HEADERS_MAX 8

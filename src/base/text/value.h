@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: Apache-2.0
-// Parsers for values as people type them, shared by the CLI, YAML files and the API (docs/values.md).
+// Parsers for values as people type them, shared by the CLI, YAML files and the API (docs/reference/values.md).
 // They ignore ASCII case, surrounding spaces and invisible characters, and return false for invalid or
 // ambiguous input. Pure; any thread.
 //

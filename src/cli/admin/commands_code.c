@@ -6,7 +6,7 @@
 
 #define FORCE_FLAG FLAG("force", 0, NULL, BOOL, "replace files that are there")
 #define IMPORT_PARAMS                                                                              \
-    ARG("FILE", NULL, STRING, "the dump; docs/moving.md says how to make it"),                     \
+    ARG("FILE", NULL, STRING, "the dump; docs/guides/migration.md says how to make it"),           \
         ARG("DIR", NULL, STRING, "where the YAML files go"), FORCE_FLAG
 
 static const struct wf_cli_command commands[] = {

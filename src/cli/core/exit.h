@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: Apache-2.0
-// The exit codes of watchfire(1). docs/cli.md has the same list for scripts.
+// The exit codes of watchfire(1). docs/reference/cli.md has the same list for scripts.
 #ifndef WF_CLI_EXIT_H
 #define WF_CLI_EXIT_H
 

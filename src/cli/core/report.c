@@ -16,7 +16,7 @@ static const char NEXT[] = "Next: ", SELF[] = "watchfire: ";
     "WATCHFIRE_ENDPOINTS or the configuration file"
 #define PARKED                                                                                     \
     "that node runs and pages by itself; its log says what it needs.\n"                            \
-    "See \"When Watchfire itself is the fault\" in docs/no-quorum.md"
+    "See \"When Watchfire itself is the fault\" in docs/operate/degraded-mode.md"
 #define ANOTHER_TOKEN "make another, with a certificate or as an admin: watchfire token create NAME"
 
 #define NEW_CERTIFICATE                                                                            \

@@ -132,7 +132,8 @@ static const char *advice_for(const Wf__Probe *p)
     } known[] = {
         {"local", "icmp:", "the node could not ping: is its group in net.ipv4.ping_group_range?"},
         {"local", "", "the node could not try: has it a route for IPv6, and sockets left?"},
-        {"forbidden", "", "the address is closed to probes: see probes.allow in docs/checks.md"},
+        {"forbidden", "",
+         "the address is closed to probes: see probes.allow in docs/guides/probe-checks.md"},
         {"cert-chain", "",
          "if the target has a CA of its own:\n"
          "watchfire probe update {name} --trust=\"$(cat ca.pem)\""},

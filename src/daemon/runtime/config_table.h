@@ -142,14 +142,14 @@
 #define WF_CONFIG_PAGER(X) \
     X(pager, text, key_file, OPTIONAL, \
       "The pager's key, which `watchfire init` has made; the same on all nodes. Without it the node sends nothing " \
-      "through a provider that has a secret, and its pages have no links (docs/providers.md).", \
+      "through a provider that has a secret, and its pages have no links (docs/guides/providers.md).", \
       .path = true, .value = "pager.key") \
     X(pager, text, public_url, OPTIONAL, \
       "Where phones and providers reach the cluster. Links in pages begin with it, so keep it short. Without it pages " \
       "have no links, and calls take no keys.", \
       .rule = bad_public_url, .value = "\"https://page.example.org\"") \
     X(pager, number, last_gasp_seconds, OPTIONAL, \
-      "How late what is due may be until the node [pages by itself](no-quorum.md). Alike on all nodes.", \
+      "How late what is due may be until the node [pages by itself](operate/degraded-mode.md). Alike on all nodes.", \
       .low = 3, .high = 300, .standard = WF_GASP_MS / 1000) \
     X(pager, texts, public_addresses, OPTIONAL, \
       "Where `listen` of the other nodes is reached if the network between the members fails, `host:port`. A node " \
@@ -162,7 +162,7 @@
     X(pager, number, heartbeat_seconds, OPTIONAL, \
       "Between two of these heartbeats.", .low = 1, .high = 3600, .standard = 60) \
     X(pager, number, provider_probe_seconds, OPTIONAL, \
-      "Between two [probes of a provider](providers.md#probes-from-each-region) by this node.", \
+      "Between two [probes of a provider](guides/providers.md#health-checks) by this node.", \
       .low = 1, .high = 600, .standard = 60) \
     X(pager, text, programs, OPTIONAL, \
       "The folder of the programs that `exec` providers may run. Without it the node runs none.", \
@@ -192,7 +192,7 @@
       "The wait after a failed order. It doubles up to five times. The default fits the rate limits of Let's Encrypt.", \
       .low = 1, .high = 3600, .standard = 120) \
     X(public, text, listen, OPTIONAL, \
-      "A second port, which serves only [what outsiders use](intake.md), `/readyz` and [the status site](status-site.md).", \
+      "A second port, which serves only [what outsiders use](guides/integrations.md), `/readyz` and [the status site](guides/status-page.md).", \
       .rule = bad_address, .value = "\"[::]:8443\"")
 
 #define WF_CONFIG_HTTP(X) \
@@ -210,7 +210,7 @@
       "PEM. Whose certificates are believed of the targets of probes, beside those in `/etc/ssl/certs`.", \
       .path = true, .value = "company-ca.pem") \
     X(probes, text, allow, OPTIONAL, \
-      "Networks that probes may reach although they are closed (docs/checks.md), with commas.", \
+      "Networks that probes may reach although they are closed (docs/guides/probe-checks.md), with commas.", \
       .rule = bad_networks, .value = "\"127.0.0.1, ::1\"") \
     X(probes, text, deny, OPTIONAL, \
       "Networks that probes may not reach. Every responder can make probes.", \

@@ -95,12 +95,12 @@ static void on_answer(void *peer, const struct wf_err *err, bool processed)
     if (p->status >= 400)
         warn(p, &p->refused,
              "a member refuses this node's spool, and this node pages by itself: see that "
-             "member's log, and \"A spool that is refused\" in docs/no-quorum.md",
+             "member's log, and \"A spool that is refused\" in docs/operate/degraded-mode.md",
              "status", wf_log_i(p->status));
     else if (p->status == 200 && p->doubt)
         warn(p, &p->doubted,
              "a member says that the cluster works, and is not believed: this node pages by "
-             "itself. See \"A spool that is refused\" in docs/no-quorum.md",
+             "itself. See \"A spool that is refused\" in docs/operate/degraded-mode.md",
              "why", p->doubt);
     wf_gasp_answered(p->all->gasp, &p->way,
                      p->only_heard || revoked_by(p) != WF_REVOKED_NOT ? WF_GASP_FAILED

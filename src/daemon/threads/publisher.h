@@ -1,6 +1,6 @@
 // SPDX-License-Identifier: Apache-2.0
 // Writes an edition of the status site into the folder "site" of the data directory, and runs the
-// operator's program on it (docs/status-site.md). Each run has a thread of its own, since disks and
+// operator's program on it (docs/guides/status-page.md). Each run has a thread of its own, since disks and
 // programs hang. The functions are for the owner's thread, and only wf_publisher_close() waits.
 #ifndef WF_DAEMON_PUBLISHER_H
 #define WF_DAEMON_PUBLISHER_H

@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: Apache-2.0
-// Reports, counted from the record (docs/reports.md). They take the longer the more has happened: make
+// Reports, counted from the record (docs/guides/reports.md). They take the longer the more has happened: make
 // them on the pool, with a reader of their own. What they return stays until the reader's next call.
 #ifndef WF_STATE_REPORT_H
 #define WF_STATE_REPORT_H

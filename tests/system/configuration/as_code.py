@@ -1,6 +1,6 @@
 #!/usr/bin/python3
 # SPDX-License-Identifier: Apache-2.0
-"""watchfire apply and export, beginning with the example of docs/code.md."""
+"""watchfire apply and export, beginning with the example of docs/guides/configuration-as-code.md."""
 import json
 import os
 import pathlib
@@ -10,7 +10,7 @@ import subprocess
 from lib import Cli, Cluster, check, step
 
 USAGE, NOT_FOUND, CONFLICT = 2, 4, 6
-EXAMPLE = (pathlib.Path(__file__).resolve().parents[3] / "docs/code.md").read_text().split("```yaml\n")[1].split("```")[0]
+EXAMPLE = (pathlib.Path(__file__).resolve().parents[3] / "docs/guides/configuration-as-code.md").read_text().split("```yaml\n")[1].split("```")[0]
 
 
 def apply(text, *flags, code=0, shows=""):
@@ -65,7 +65,7 @@ with Cluster() as c, Cluster(1) as other:
     apply("heartbeats: []\nusers: []", "-y", "--prune", shows="0 to make, 0 to change, 1 to delete")
 
     step("a file brings evidence and stage together, and leaves them alone if it has none")
-    life = pathlib.Path(__file__).resolve().parents[3].joinpath("docs/lifecycle.md").read_text().split("```yaml\n")[1].split("```")[0]
+    life = pathlib.Path(__file__).resolve().parents[3].joinpath("docs/guides/service-lifecycle.md").read_text().split("```yaml\n")[1].split("```")[0]
     apply(life.split("    checks")[0], "-y", shows="+ checklist sunset")
     apply(life.split("    checks")[0].replace("deactivated", "sunset"), "-y", code=1, shows="no evidence for data")
     check("OPEN  data" in cli.ok("service", "checklist", "old-router"), "the point is not open")

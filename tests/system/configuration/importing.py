@@ -1,6 +1,6 @@
 #!/usr/bin/python3
 # SPDX-License-Identifier: Apache-2.0
-"""docs/moving.md with both pagers: dump, import, apply. The same people are on call as in their timelines."""
+"""docs/guides/migration.md with both pagers: dump, import, apply. The same people are on call as in their timelines."""
 import http.client
 import http.server
 import json

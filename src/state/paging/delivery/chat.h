@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: Apache-2.0
-// Messages to chat channels (docs/chat.md, decision 0068). The rules:
+// Messages to chat channels (docs/guides/chat.md, decision 0068). The rules:
 //
 // - An alert that pages somebody has one card in each channel that it concerns. The card is edited
 //   when the alert changes, and later pages answer in its thread.

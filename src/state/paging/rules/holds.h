@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: Apache-2.0
-// What keeps an alert from paging (docs/rules.md). It is worked out anew whenever the alert is looked
+// What keeps an alert from paging (docs/guides/alert-rules.md). It is worked out anew whenever the alert is looked
 // at. The rules:
 //
 // - A silence holds any alert. Maintenance, a group and a dependency stop none that is paging.

@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: Apache-2.0
-// The life of services (docs/lifecycle.md, decision 0103). The rules:
+// The life of services (docs/guides/service-lifecycle.md, decision 0103). The rules:
 //
 // - A service's first stage is free to choose: it says what runs already. To enter any other stage,
 //   each point of that stage's checklist needs evidence. A service never leaves the board.
