@@ -6,8 +6,10 @@
 #include <string.h>
 
 #include "api/core/context.h"
+#include "api/services/public_url.h"
 #include "base/assert.h"
 #include "base/text/name.h"
+#include "state/members/acme.h"
 #include "state/paging.h"
 #include "tls/revoked.h"
 
@@ -242,6 +244,16 @@ static void warn_of_voters(const struct wf_node_status *s, struct wf_cluster_war
             "an even number of voters survives no more losses than one voter less would");
 }
 
+static void warn_of_links(const struct wf_api *api, struct wf_cluster_warnings *w)
+{
+    const char *url = wf_public_url_problem(api->o.public_url, api->o.pager_key != NULL);
+    const char *acme = wf_state_acme_problem(api->reader, api->o.public_name, wf_api_time(api));
+    if (url)
+        add(w, WF_WARNING_PUBLIC_URL, url);
+    if (acme)
+        add(w, WF_WARNING_ACME, acme);
+}
+
 void wf_cluster_warnings(const struct wf_api *api, const struct wf_node_ask *answer,
                          struct wf_cluster_warnings *w)
 {
@@ -299,4 +311,5 @@ void wf_cluster_warnings(const struct wf_api *api, const struct wf_node_ask *ans
     if (s->change_pending &&
         s->leader_id != 0) // after a start, only a leader tells that it is over
         add(w, WF_WARNING_MEMBERSHIP_CHANGE, "a change of members is under way");
+    warn_of_links(api, w);
 }

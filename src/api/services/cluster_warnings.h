@@ -25,6 +25,7 @@ enum wf_warning_kind {
     WF_WARNING_BACKUPS,
     WF_WARNING_MEMBERSHIP_CHANGE,
     WF_WARNING_PUBLIC_URL,
+    WF_WARNING_ACME,
     WF_WARNING_KINDS
 };
 
@@ -36,7 +37,7 @@ struct wf_cluster_warnings {
     char storage[3 + WF_MEMBERS_MAX][WF_WARNING_SIZE];
 };
 
-// Fills *w from the answer to a WF_ASK_STATUS.
+// Fills *w from the answer to a WF_ASK_STATUS. The texts are valid until the reader's next query.
 void wf_cluster_warnings(const struct wf_api *api, const struct wf_node_ask *answer,
                          struct wf_cluster_warnings *w);
 

@@ -81,6 +81,9 @@ void wf_assign_member(struct wf_api *api, struct wf_call *call, const struct wf_
 void wf_remove_member(struct wf_api *api, struct wf_call *call, const struct wf_principal *who);
 void wf_transfer(struct wf_api *api, struct wf_call *call, const struct wf_principal *who);
 void wf_take_snapshot(struct wf_api *api, struct wf_call *call, const struct wf_principal *who);
+// doctor/diagnosis.c
+void wf_diagnose(struct wf_api *api, struct wf_call *call, const struct wf_principal *who,
+                 const Wf__ReadInfo *info);
 // changes.c
 void wf_stage_changes(struct wf_api *api, struct wf_call *call, const struct wf_principal *who);
 // schedule.c

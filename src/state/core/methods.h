@@ -118,6 +118,7 @@
     HANDLE(Cluster, TransferLeadership, ADMIN, wf_transfer) \
     HANDLE(Cluster, TakeSnapshot, ADMIN, wf_take_snapshot) \
     MAKE(Cluster, TakeBackup, ADMIN, TAKE_BACKUP, take_backup, wf_cluster_backup, wf_backup) \
+    LOOK(Doctor, Diagnose, VIEWER, wf_diagnose) \
     HANDLE(Access, WhoAmI, UNSPECIFIED, wf_who_am_i) \
     MAKE(Access, CreateToken, VIEWER, CREATE_TOKEN, create_token, wf_token_create, wf_create_token) \
     READ(Access, ListTokens, VIEWER, wf_allow_list_tokens) \

@@ -1,0 +1,117 @@
+// SPDX-License-Identifier: Apache-2.0
+// DoctorService.Diagnose. The first page checks the node. Every page then checks at most one page
+// of each remaining list, so that a large configuration does not block the thread.
+#include "api/doctor/diagnosis.h"
+
+#include <stdlib.h>
+#include <string.h>
+
+#include "api/core/read.h"
+
+// A page token is the prefix of a list, followed by that list's own token.
+static const struct {
+    const char *prefix;
+    int (*check)(struct wf_diagnosis *d, const char **token, struct wf_err *err);
+} lists[] = {{"providers:", wf_doctor_check_providers},
+             {"services:", wf_doctor_check_services},
+             {"silences:", wf_doctor_check_silences},
+             {"risks:", wf_doctor_check_risks}};
+enum { LISTS = sizeof lists / sizeof *lists };
+
+// A call that waits for the node's status.
+struct pending_call {
+    struct wf_api *api;
+    struct wf_call *call;
+    struct wf_read_info info;
+};
+
+Wf__DoctorFinding *wf_doctor_add(struct wf_diagnosis *d, Wf__DoctorCheck check, bool critical,
+                                 const char *subject, const char *problem, const char *fix)
+{
+    Wf__DiagnoseResponse *r = &d->response;
+    Wf__DoctorFinding *f = wf_arena_message(&d->arena, &wf__doctor_finding__descriptor);
+    f->check = check;
+    f->severity = critical ? WF__DOCTOR_SEVERITY__CRITICAL : WF__DOCTOR_SEVERITY__WARNING;
+    f->subject = wf_arena_text(&d->arena, subject);
+    f->problem = wf_arena_text(&d->arena, problem);
+    f->fix = wf_arena_text(&d->arena, fix);
+    r->findings = wf_arena_grow(&d->arena, r->findings, r->n_findings++, f);
+    return f;
+}
+
+static int check_lists(struct wf_diagnosis *d, const char *token, struct wf_err *err)
+{
+    size_t i = 0;
+    if (*token) {
+        while (i < LISTS && strncmp(token, lists[i].prefix, strlen(lists[i].prefix)) != 0)
+            i++;
+        if (i == LISTS)
+            return wf_fail_reason(err, WF_INVALID_ARGUMENT, WF_WHY_BAD_PAGE_TOKEN,
+                                  "page_token is not from Diagnose: start again without it");
+        token += strlen(lists[i].prefix);
+    }
+    for (; i < LISTS; i++, token = "") {
+        int rc = lists[i].check(d, &token, err);
+        if (rc != WF_OK)
+            return rc;
+        if (*token) {
+            d->response.next_page_token = WF_DOCTOR_TEXT(d, "%s%s", lists[i].prefix, token);
+            break;
+        }
+    }
+    return WF_OK;
+}
+
+// status is NULL after the first page.
+static void reply(struct wf_api *api, struct wf_call *call, const struct wf_node_ask *status,
+                  Wf__ReadInfo info)
+{
+    const Wf__DiagnoseRequest *request = (const void *)wf_call_request(call);
+    struct wf_diagnosis d = {
+        .api = api, .now = wf_api_time(api), .response = WF__DIAGNOSE_RESPONSE__INIT};
+    struct wf_err err;
+    wf_arena_init_sure(&d.arena);
+    d.response.read = &info;
+    if (status)
+        wf_doctor_check_node(&d, status);
+    if (check_lists(&d, request->page_token, &err) == WF_OK)
+        wf_call_reply(call, &d.response.base);
+    else
+        wf_api_fail(api, call, &err);
+    wf_arena_free(&d.arena);
+}
+
+static void on_status(struct wf_ask *ask)
+{
+    struct pending_call *p = ask->user;
+    if (ask->err)
+        wf_api_fail(p->api, p->call, ask->err);
+    else if (!wf_call_over(p->call))
+        reply(p->api, p->call, wf_node_ask_of(ask), p->info.m);
+    wf_call_unref(p->call);
+    free(p);
+    wf_ask_free(ask);
+}
+
+void wf_diagnose(struct wf_api *api, struct wf_call *call, const struct wf_principal *who,
+                 const Wf__ReadInfo *info)
+{
+    const Wf__DiagnoseRequest *request = (const void *)wf_call_request(call);
+    (void)who;
+    if (*request->page_token) {
+        reply(api, call, NULL, *info);
+        return;
+    }
+    struct pending_call *p = malloc(sizeof *p);
+    if (!p) {
+        wf_call_refuse(call, WF_RESOURCE_EXHAUSTED, WF_WHY_NO_MEMORY,
+                       "the node is out of memory: try again");
+        return;
+    }
+    *p = (struct pending_call){.api = api, .call = wf_call_ref(call)};
+    wf_read_info_keep(&p->info, info);
+    if (wf_api_ask(api, call, wf_node_ask_new(WF_ASK_STATUS, NULL, on_status, p)) != WF_OK) {
+        wf_call_unref(call);
+        free(p);
+    }
+}

@@ -1,0 +1,217 @@
+// SPDX-License-Identifier: Apache-2.0
+// The doctor's checks of the path from an alert to a person. They use the public list queries.
+#include <string.h>
+
+#include "api/doctor/diagnosis.h"
+#include "proto/time.h"
+#include "watchfire/v1/provider.pb-c.h"
+#include "watchfire/v1/schedule.pb-c.h"
+#include "watchfire/v1/service.pb-c.h"
+#include "watchfire/v1/silence.pb-c.h"
+
+// Returns the response, which is valid until the next query, or NULL with *err filled.
+static const void *query(struct wf_diagnosis *d, const ProtobufCMessage *request,
+                         struct wf_err *err)
+{
+    ProtobufCMessage *response;
+    return wf_state_query(d->api->reader, request, &response, err) == WF_OK ? response : NULL;
+}
+
+struct provider_health {
+    const char *problem; // NULL: none
+    bool down;           // not only from some regions
+};
+
+static struct provider_health health_of(struct wf_diagnosis *d, const Wf__ListProvidersResponse *r,
+                                        const char *name)
+{
+    const Wf__Sounding *failed = NULL;
+    bool passed = false;
+    for (size_t i = 0; i < r->n_soundings; i++) {
+        const Wf__Sounding *s = r->soundings[i];
+        if (strcmp(s->provider, name) != 0)
+            continue;
+        passed |= s->state == WF__SOUNDING_STATE__GOOD;
+        if (s->state == WF__SOUNDING_STATE__FAILING || s->state == WF__SOUNDING_STATE__REFUSED)
+            failed = s;
+    }
+    for (size_t i = 0; i < r->n_conditions; i++)
+        if (r->conditions[i]->failing && strcmp(r->conditions[i]->provider, name) == 0)
+            return (struct provider_health){
+                WF_DOCTOR_TEXT(d, "its last notification failed: %s", r->conditions[i]->failure),
+                true};
+    if (!failed)
+        return (struct provider_health){0};
+    return (struct provider_health){
+        WF_DOCTOR_TEXT(d, "its health check fails from %s: %s", failed->region, failed->failure),
+        !passed};
+}
+
+int wf_doctor_check_providers(struct wf_diagnosis *d, const char **token, struct wf_err *err)
+{
+    Wf__ListProvidersRequest request = WF__LIST_PROVIDERS_REQUEST__INIT;
+    request.page_token = *token;
+    const Wf__ListProvidersResponse *r = query(d, &request.base, err);
+    if (!r)
+        return (int)err->code;
+    struct provider_health *health = wf_arena_calloc(&d->arena, r->n_providers + 1, sizeof *health);
+    uint64_t working = 0; // one bit for each channel
+    bool any = **token || *r->next_page_token;
+    for (size_t i = 0; i < r->n_providers; i++) {
+        if (r->providers[i]->disabled)
+            continue;
+        any = true;
+        health[i] = health_of(d, r, r->providers[i]->name);
+        working |= (uint64_t)!health[i].down << r->providers[i]->channel;
+    }
+    for (size_t i = 0; i < r->n_providers; i++) {
+        const Wf__Provider *p = r->providers[i];
+        if (health[i].problem)
+            wf_doctor_add(d, WF__DOCTOR_CHECK__PROVIDERS, !(working >> p->channel & 1),
+                          WF_DOCTOR_TEXT(d, "provider %s", p->name), health[i].problem,
+                          WF_DOCTOR_TEXT(d,
+                                         "check its settings with `watchfire provider show %s`, "
+                                         "then send a test with `watchfire contact test CONTACT`",
+                                         p->name));
+    }
+    if (!any)
+        wf_doctor_add(d, WF__DOCTOR_CHECK__PROVIDERS, true, "",
+                      "no provider is enabled, so no page can be sent",
+                      r->n_providers ? "run `watchfire provider enable NAME`"
+                                     : "run `watchfire provider create NAME CHANNEL`");
+    *token = r->next_page_token;
+    return WF_OK;
+}
+
+// Warns of a period without pages if it overlaps the next 24 hours. Either time may be absent.
+static void check_suppression(struct wf_diagnosis *d, const Google__Protobuf__Timestamp *start,
+                              const Google__Protobuf__Timestamp *end, const char *subject,
+                              const char *problem, const char *fix)
+{
+    wf_unix_ms from = start ? wf_timestamp_ms(start) : 0;
+    if (from > d->now + WF_DOCTOR_HORIZON_MS || (end && wf_timestamp_ms(end) <= d->now))
+        return;
+    Wf__DoctorFinding *f =
+        wf_doctor_add(d, WF__DOCTOR_CHECK__SERVICES, false, subject, problem, fix);
+    if (from > d->now)
+        f->starts_at = wf_arena_time(&d->arena, from);
+}
+
+static void check_service(struct wf_diagnosis *d, const Wf__Service *s)
+{
+    const char *subject = WF_DOCTOR_TEXT(d, "service %s", s->name);
+    bool unreleased = s->stage == WF__STAGE__PROTOTYPE || s->stage == WF__STAGE__DEVELOPMENT;
+    if (s->stage == WF__STAGE__DEACTIVATED || s->stage == WF__STAGE__SUNSET)
+        return;
+    if (!*s->policy)
+        wf_doctor_add(
+            d, WF__DOCTOR_CHECK__SERVICES, !unreleased, subject, "it has no escalation policy",
+            WF_DOCTOR_TEXT(d, "run `watchfire service update %s --policy POLICY`", s->name));
+    if (s->shadow)
+        wf_doctor_add(d, WF__DOCTOR_CHECK__SERVICES, false, subject,
+                      "it is in shadow mode and pages nobody",
+                      WF_DOCTOR_TEXT(d, "run `watchfire service live %s`", s->name));
+    if (s->maintenance_ends_at)
+        check_suppression(
+            d, s->maintenance_starts_at, s->maintenance_ends_at, subject,
+            "it is in maintenance and pages nobody",
+            WF_DOCTOR_TEXT(d, "if that is not intended, run `watchfire service resume %s`",
+                           s->name));
+}
+
+int wf_doctor_check_services(struct wf_diagnosis *d, const char **token, struct wf_err *err)
+{
+    Wf__ListServicesRequest request = WF__LIST_SERVICES_REQUEST__INIT;
+    request.page_token = *token;
+    const Wf__ListServicesResponse *r = query(d, &request.base, err);
+    if (!r)
+        return (int)err->code;
+    if (r->n_services == 0 && !**token)
+        wf_doctor_add(d, WF__DOCTOR_CHECK__SERVICES, true, "",
+                      "there is no service to receive alerts",
+                      "run `watchfire policy create POLICY --step USER`, then `watchfire service "
+                      "create NAME --policy POLICY`");
+    for (size_t i = 0; i < r->n_services; i++)
+        check_service(d, r->services[i]);
+    *token = r->next_page_token;
+    return WF_OK;
+}
+
+int wf_doctor_check_silences(struct wf_diagnosis *d, const char **token, struct wf_err *err)
+{
+    Wf__ListSilencesRequest request = WF__LIST_SILENCES_REQUEST__INIT;
+    request.page_token = *token;
+    const Wf__ListSilencesResponse *r = query(d, &request.base, err);
+    if (!r)
+        return (int)err->code;
+    for (size_t i = 0; i < r->n_silences; i++) {
+        const Wf__Silence *s = r->silences[i];
+        if (s->n_matchers == 0)
+            check_suppression(
+                d, s->starts_at, s->ends_at, WF_DOCTOR_TEXT(d, "silence %s", s->name),
+                WF_DOCTOR_TEXT(d, "it suppresses every alert of %s%s", s->service,
+                               s->n_hours ? " during its hours" : ""),
+                WF_DOCTOR_TEXT(d, "if that is not intended, run `watchfire silence delete %s`",
+                               s->name));
+    }
+    *token = r->next_page_token;
+    return WF_OK;
+}
+
+static const char *fix_for(struct wf_diagnosis *d, const Wf__Risk *r)
+{
+    int kind_length = (int)strcspn(r->where, " "); // "schedule ops"
+    const char *name = r->where + kind_length + (r->where[kind_length] == ' ');
+    switch (r->kind) {
+    case WF__RISK_KIND__GAP:
+        if (r->starts_at)
+            return WF_DOCTOR_TEXT(d,
+                                  "extend the rotation, or run `watchfire oncall override %s USER "
+                                  "--from TIME --until TIME`",
+                                  name);
+        return WF_DOCTOR_TEXT(
+            d, "put someone on call, or run `watchfire policy update %s --step USER`", name);
+    case WF__RISK_KIND__UNREACHABLE:
+        return WF_DOCTOR_TEXT(d,
+                              "run `watchfire contact add CHANNEL ADDRESS --user %s` for a channel "
+                              "that has a provider and verify it, or replace the user",
+                              r->user);
+    case WF__RISK_KIND__ONE_PROVIDER:
+        return WF_DOCTOR_TEXT(d,
+                              "add a second provider, or another channel with `watchfire contact "
+                              "add CHANNEL ADDRESS --user %s`",
+                              r->user);
+    case WF__RISK_KIND__SHIFTS_END:
+        return "read in the leader's log why the shifts were not extended; usually tzdata is "
+               "missing";
+    default:
+        return WF_DOCTOR_TEXT(d, "correct the matcher with `watchfire %.*s update`", kind_length,
+                              r->where);
+    }
+}
+
+int wf_doctor_check_risks(struct wf_diagnosis *d, const char **token, struct wf_err *err)
+{
+    Wf__ListRisksRequest request = WF__LIST_RISKS_REQUEST__INIT;
+    request.page_token = *token;
+    request.at = wf_arena_time(&d->arena, d->now);
+    const Wf__ListRisksResponse *r = query(d, &request.base, err);
+    if (!r)
+        return (int)err->code;
+    for (size_t i = 0; i < r->n_risks; i++) {
+        const Wf__Risk *risk = r->risks[i];
+        wf_unix_ms from = risk->starts_at ? wf_timestamp_ms(risk->starts_at) : 0;
+        bool matcher = risk->kind == WF__RISK_KIND__MATCHER;
+        bool loses_pages = !matcher && risk->kind != WF__RISK_KIND__ONE_PROVIDER;
+        Wf__DoctorCheck check = matcher       ? WF__DOCTOR_CHECK__SERVICES
+                                : *risk->user ? WF__DOCTOR_CHECK__PEOPLE
+                                              : WF__DOCTOR_CHECK__SCHEDULES;
+        Wf__DoctorFinding *f =
+            wf_doctor_add(d, check, loses_pages && from < d->now + WF_DOCTOR_HORIZON_MS,
+                          risk->where, risk->text, fix_for(d, risk));
+        if (from > d->now)
+            f->starts_at = wf_arena_time(&d->arena, from);
+    }
+    *token = r->next_page_token;
+    return WF_OK;
+}
