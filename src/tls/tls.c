@@ -13,6 +13,7 @@
 #include "base/assert.h"
 #include "base/limits.h"
 #include "tls/chain.h"
+#include "tls/managed.h"
 #include "tls/revoked.h"
 #include "tls/session.h"
 #include "tls/ticket.h"
@@ -31,7 +32,8 @@ struct wf_tls {
     wf_unix_ms begins, expires;
     bool ca_ends_first; // so those are its dates
     struct wf_revoked *revoked;
-    struct wf_tls *public; // or NULL
+    struct wf_tls *public;      // or NULL
+    struct wf_managed *managed; // of public credentials that have no files, or NULL
     enum wf_leniency leniency;
     bool takes_expired;
     char public_name[WF_ADDRESS_MAX + 1];
@@ -327,6 +329,33 @@ int wf_tls_add_public(struct wf_tls *t, const char *name, const char *cert_file,
     return WF_OK;
 }
 
+int wf_tls_add_managed(struct wf_tls *t, const char *name, struct wf_err *err)
+{
+    struct wf_tls *p = new_tls();
+    WF_ASSERT(!t->public);
+    if (!p || !(p->side[1] = new_context(TLS_server_method())) ||
+        set_up_server(p, NULL, err) != WF_OK || !(p->managed = wf_managed_new(p->side[1]))) {
+        wf_tls_unref(p);
+        return wf_fail(err, WF_RESOURCE_EXHAUSTED, "out of memory for TLS");
+    }
+    t->public = p;
+    snprintf(t->public_name, sizeof t->public_name, "%s", name);
+    return WF_OK;
+}
+
+struct wf_managed *wf_tls_managed(const struct wf_tls *t)
+{
+    return t->public ? t->public->managed : NULL;
+}
+
+void wf_tls_keep_managed(struct wf_tls *t, const struct wf_tls *old)
+{
+    if (!wf_tls_managed(old))
+        return;
+    wf_tls_unref(t->public);
+    t->public = wf_tls_ref(old->public);
+}
+
 struct wf_tls *wf_tls_public(const struct wf_tls *t)
 {
     return t->public;
@@ -340,8 +369,12 @@ void wf_tls_choose(const struct wf_tls *t, SSL *ssl)
     size_t len, n = strlen(t->public_name);
     if (t->public && SSL_client_hello_get0_ext(ssl, TLSEXT_TYPE_server_name, &in, &len) == 1 &&
         len == HEAD + n && strncasecmp((const char *)in + HEAD, t->public_name, n) == 0 &&
-        SSL_set_SSL_CTX(ssl, t->public->side[1]))
+        SSL_set_SSL_CTX(ssl, t->public->side[1])) {
         SSL_set_verify(ssl, SSL_VERIFY_NONE, NULL);
+        t = t->public;
+    }
+    if (t->managed)
+        wf_managed_present(t->managed, ssl);
 }
 
 struct wf_tls *wf_tls_ref(struct wf_tls *t)
@@ -360,6 +393,7 @@ void wf_tls_unref(struct wf_tls *t)
     if (before > 1)
         return;
     wf_tls_unref(t->public);
+    wf_managed_free(t->managed);
     SSL_CTX_free(t->side[0]);
     SSL_CTX_free(t->side[1]);
     SSL_CTX_free(t->datagrams);

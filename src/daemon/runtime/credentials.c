@@ -7,6 +7,7 @@
 #include <stdio.h>
 #include <string.h>
 
+#include "tls/managed.h"
 #include "tls/revoked.h"
 
 int wf_credentials_load(const struct wf_config *config, struct wf_revoked *revoked,
@@ -51,7 +52,8 @@ int wf_credentials_load_all(const struct wf_config *config, struct wf_revoked *r
     int rc = wf_credentials_load(config, revoked, out, err);
     if (rc != WF_OK || !p)
         return rc;
-    rc = wf_tls_add_public(*out, p->name, p->cert, p->key, err);
+    rc = p->cert ? wf_tls_add_public(*out, p->name, p->cert, p->key, err)
+                 : wf_tls_add_managed(*out, p->name, err);
     if (rc != WF_OK) {
         snprintf(err->reason, sizeof err->reason, "%s", wf_reason_name(WF_WHY_TLS));
         wf_tls_unref(*out);

@@ -1,0 +1,37 @@
+// SPDX-License-Identifier: Apache-2.0
+// The thread that obtains and renews the public certificate (docs/start/public-hostname.md).
+//
+// Every node installs the certificate and the pending challenge from the replicated record
+// (state/members/acme.h). When an order is due, the first node to take the record's lease runs it,
+// with a worker thread for the blocking requests. Paging depends on neither thread.
+#ifndef WF_DAEMON_ACME_MANAGER_H
+#define WF_DAEMON_ACME_MANAGER_H
+
+#include "base/telemetry/metrics.h"
+#include "daemon/runtime/config.h"
+#include "daemon/runtime/thread.h"
+#include "notify/key.h"
+#include "port/port.h"
+#include "state/state.h"
+#include "tls/managed.h"
+
+struct wf_acme_manager;
+
+// Everything must outlive the manager.
+struct wf_acme_manager_options {
+    const struct wf_config *config;
+    struct wf_hub *hub;
+    const struct wf_state *state;
+    const struct wf_pager_key *key;
+    struct wf_managed *certificate;
+    struct wf_metric *expires_at;
+};
+
+// Installs the stored certificate before it returns. After a failure the process has to exit.
+int wf_acme_manager_open(struct wf_acme_manager **out,
+                         const struct wf_acme_manager_options *options, struct wf_err *err);
+struct wf_thread *wf_acme_manager_thread(struct wf_acme_manager *m);
+// Call after the thread has ended. m may be NULL.
+void wf_acme_manager_free(struct wf_acme_manager *m);
+
+#endif

@@ -1,0 +1,162 @@
+#!/usr/bin/python3
+# SPDX-License-Identifier: Apache-2.0
+"""Three regions share one certificate from pebble, through a dead region and failed renewals."""
+import contextlib
+import http.client
+import json
+import os
+import pathlib
+import signal
+import socket
+import ssl
+import subprocess
+
+from lib import Cli, Cluster, certs, check, procs, step, wait_for, watchfire
+
+NAME = "page.watchfire.test"
+NO_CHECK_TIME = 0x200000  # OpenSSL's flag: these certificates last only seconds
+
+
+class Pebble:
+    """An ACME server that rejects some nonces and validates at .port, and its name server."""
+
+    def __init__(self, folder):
+        api, self.admin, dns, self.dns_admin, self.port = procs.free_ports(5)
+        authority = certs.Authority(os.path.join(folder, "pebble"))
+        cert, key = authority.issue("pebble")
+        self.ca, self.directory = authority.ca, "https://127.0.0.1:%d/dir" % api
+        self.log, config = pathlib.Path(folder, "pebble.log"), pathlib.Path(folder, "pebble.json")
+        config.write_text(json.dumps({"pebble": {
+            "listenAddress": "127.0.0.1:%d" % api, "managementListenAddress": "127.0.0.1:%d" % self.admin,
+            "certificate": cert, "privateKey": key, "httpPort": self.port, "tlsPort": self.port,
+            "certificateValidityPeriod": 30}}))
+        procs.Process(["pebble-challtestsrv", "-dns01", "127.0.0.1:%d" % dns, "-http01", "", "-https01", "",
+                       "-management", "127.0.0.1:%d" % self.dns_admin, "-tlsalpn01", "", "-defaultIPv6", ""], self.log)
+        self.process = procs.Process(
+            ["pebble", "-strict", "-config", config, "-dnsserver", "127.0.0.1:%d" % dns], self.log,
+            dict(os.environ, PEBBLE_VA_NOSLEEP="1", PEBBLE_WFE_NONCEREJECT="25", PEBBLE_AUTHZREUSE="0"))
+        self.trust = ssl.create_default_context(cadata=wait_for("pebble", self.root, 60))
+        self.trust.verify_flags = NO_CHECK_TIME
+
+    def root(self):
+        tls = ssl.create_default_context(cafile=self.ca)
+        with contextlib.suppress(OSError):
+            socket.create_connection(("127.0.0.1", self.dns_admin)).close()
+            connection = http.client.HTTPSConnection("127.0.0.1", self.admin, context=tls)
+            connection.request("GET", "/roots/0")
+            return connection.getresponse().read().decode()
+
+    def resolve_to(self, nodes):
+        """Pebble tries only the first address."""
+        for path in "/clear-a", "/add-a":
+            connection = http.client.HTTPConnection("127.0.0.1", self.dns_admin)
+            connection.request("POST", path, json.dumps({"host": NAME, "addresses": [n.public[0] for n in nodes]}))
+            check(connection.getresponse().status == 200, path)
+
+    def serial_at(self, address):
+        """The serial of the certificate with which HTTPS works there, or None."""
+        with contextlib.suppress(OSError), socket.create_connection(address, 20) as raw:
+            with self.trust.wrap_socket(raw, server_hostname=NAME) as tls:
+                tls.sendall(b"GET /readyz HTTP/1.1\r\nHost: %s\r\n\r\n" % NAME.encode())
+                return tls.getpeercert()["serialNumber"] if tls.recv(9) == b"HTTP/1.1 " else None
+
+    def shared_serial(self, nodes):
+        serials = {self.serial_at(address) for n in nodes for address in (n.public, tuple(n.address.split(":")))}
+        return serials.pop() if len(serials) == 1 else None
+
+
+def configure(cluster, pebble):
+    key = pathlib.Path(cluster.home, "pager.key")
+    key.touch(0o600)
+    key.write_text(os.urandom(32).hex())
+    for i, node in enumerate(cluster.nodes):
+        node.public = ("127.0.0.%d" % (i + 2), pebble.port)
+        with open(node.config, "a") as f:
+            f.write('pager: {key_file: %s, public_url: "https://%s"}\n' % (key, NAME))
+            f.write("public: %s\n" % json.dumps({
+                "name": NAME, "listen": "%s:%d" % node.public, "acme_directory": pebble.directory,
+                "acme_ca": pebble.ca, "acme_email": "ops@watchfire.test", "acme_retry_seconds": 1}))
+
+
+def logged(node, text):
+    return text in pathlib.Path(node.log).read_text()
+
+
+def three_regions(cluster, pebble):
+    configure(cluster, pebble)
+    pebble.resolve_to(cluster.nodes)
+    cluster.start()
+    cli = Cli(cluster)
+
+    def alerted():
+        return "was not renewed" in cli("alert", "list", "--json")[1]
+
+    def status():
+        return " ".join(cli("cluster", "status")[1].split())
+
+    step("one order gives all regions the same certificate, on both ports")
+    first = wait_for("a certificate", lambda: pebble.shared_serial(cluster.nodes), 90, 0.3)
+    check(pebble.log.read_text().count("Issued certificate") == 1, pebble.log.read_text())
+
+    step("the ordering region dies and stays in DNS: renewals fail, and the owners are alerted")
+    dead = next(node for node in cluster.nodes if logged(node, "ordering the public certificate"))
+    alive = cluster.others(dead)
+    dead.process.kill()
+    pebble.resolve_to([dead, *alive])
+    alive[0].process.send(signal.SIGHUP)
+    wait_for("a reload", lambda: logged(alive[0], "certificates reloaded"))
+    check(pebble.shared_serial(alive) == first, "the certificate was lost in a reload")
+    wait_for("the alert", alerted, 180, 1)
+    check("was not renewed (validation failed" in status(), status())
+    old = pebble.shared_serial(alive)
+    check(old, "a failed renewal removed the certificate")
+
+    step("the remaining regions renew with the same account, which resolves the alert")
+    pebble.resolve_to([*alive, dead])
+    wait_for("a renewal", lambda: pebble.shared_serial(alive) not in (None, old), 120, 0.3)
+    pebble.process.freeze()
+    wait_for("the alert to resolve", lambda: not alerted())
+    check("was not renewed" not in status() and "public URL" not in status(), status())
+    check(pebble.log.read_text().count("accounts in memory") == 1, pebble.log.read_text())
+
+    step("the dead region returns, and needs no CA")
+    cluster.start_node(dead)
+    renewed = wait_for("all regions to agree", lambda: pebble.shared_serial(cluster.nodes), 60, 0.3)
+
+    step("no private key is stored in the clear")
+    check(all(node.process.stop(60) == 0 for node in cluster.nodes), "a node did not stop cleanly")
+    stored = b"".join(path.read_bytes() for path in pathlib.Path(dead.data).rglob("*") if path.is_file())
+    check(b"BEGIN CERTIFICATE" in stored and b"PRIVATE KEY" not in stored, "wrong contents in " + dead.data)
+
+    step("a node that starts without a quorum has the certificate")
+    cluster.start_node(dead)
+    wait_for("the certificate", lambda: pebble.shared_serial([dead]) == renewed, 60, 0.3)
+    dead.process.kill()
+
+
+def serve_with_domain(folder):
+    pebble, (port, console) = Pebble(folder), procs.free_ports(2)
+    serve = [watchfire.binary("watchfired"), "serve", "--dir", folder + "/node", "--listen", "127.0.0.1:%d" % port,
+             "--http-listen", "127.0.0.1:%d" % console]
+    env = dict(os.environ, WATCHFIRE_CONFIG=folder + "/node/admin/config.yaml")
+
+    def status():
+        return subprocess.run([watchfire.binary("watchfire"), "cluster", "status"], env=env, capture_output=True,
+                              text=True, timeout=60).stdout
+
+    step("without a public hostname, cluster status warns about links")
+    server = procs.Process(serve, folder + "/node.log")
+    wait_for("the warning", lambda: "a phone cannot open" in status(), 60, 0.3)
+    check(server.stop() == 0, server.tail())
+
+    step("--domain obtains a certificate and ends the warning")
+    server = procs.Process([*serve, "--domain", NAME, "--acme-directory", pebble.directory, "--acme-ca", pebble.ca,
+                            "--public-listen", "127.0.0.1:%d" % pebble.port], folder + "/node.log")
+    wait_for("a certificate", lambda: pebble.serial_at(("127.0.0.1", pebble.port)), 60, 0.3)
+    check("phone" not in wait_for("the status", status), status())
+    check(server.stop() == 0, server.tail())
+
+
+with Cluster() as regions:
+    three_regions(regions, Pebble(regions.home))
+serve_with_domain(procs.directory("wf-acme-"))
