@@ -5,10 +5,43 @@
 #include <string.h>
 
 #include "base/limits.h"
+#include "http/exchange_internal.h"
+
+void wf_browser_set_origin(struct wf_exchange *ex, bool cleartext, const char *authority)
+{
+    ex->cleartext = cleartext;
+    ex->authority = authority;
+}
+
+bool wf_browser_is_cleartext(const struct wf_exchange *ex)
+{
+    return ex && ex->cleartext;
+}
+
+const char *wf_browser_scheme(const struct wf_exchange *ex)
+{
+    return wf_browser_is_cleartext(ex) ? "http://" : "https://";
+}
+
+static const char *skip_host_prefix(const char *name)
+{
+    return strncmp(name, "__Host-", 7) == 0 ? name + 7 : name;
+}
+
+void wf_browser_relax_cookie(char *cookie)
+{
+    char *secure = strstr(cookie, "; Secure");
+    if (secure)
+        memmove(secure, secure + 8, strlen(secure + 8) + 1);
+    const char *rest = skip_host_prefix(cookie);
+    memmove(cookie, rest, strlen(rest) + 1);
+}
 
 // HTTP/2 may send each cookie in a header of its own (RFC 9113, 8.2.3).
 struct wf_bytes wf_browser_cookie(const struct wf_exchange *ex, const char *name)
 {
+    if (ex->cleartext)
+        name = skip_host_prefix(name);
     size_t n = strlen(name);
     const struct wf_header *h;
     for (size_t i = 0; (h = wf_exchange_header_at(ex, i)); i++) {
@@ -37,7 +70,9 @@ enum wf_browser_origin wf_browser_origin(const struct wf_exchange *ex)
         return WF_ORIGIN_OWN;
     if (!origin)
         return WF_ORIGIN_UNKNOWN;
-    return strncmp(origin, "https://", 8) == 0 && is(origin + 8, wf_exchange_authority(ex))
+    size_t n = strlen(wf_browser_scheme(ex));
+    return strncmp(origin, wf_browser_scheme(ex), n) == 0 &&
+                   is(origin + n, wf_exchange_authority(ex))
                ? WF_ORIGIN_OWN
                : WF_ORIGIN_FOREIGN;
 }
@@ -53,7 +88,8 @@ int wf_browser_check(const struct wf_exchange *ex, bool strict, struct wf_err *e
                               "a page of another site may not do this");
     if (from == WF_ORIGIN_UNKNOWN && strict && !reads)
         return wf_fail_reason(err, WF_PERMISSION_DENIED, WF_WHY_CROSS_SITE,
-                              "the origin header is missing: it must be https:// and this host");
+                              "the origin header is missing: it must be %s and this host",
+                              wf_browser_scheme(ex));
     return WF_OK;
 }
 

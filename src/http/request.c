@@ -6,6 +6,7 @@
 
 #include "base/assert.h"
 #include "base/limits.h"
+#include "http/browser.h"
 #include "http/usual.h"
 
 struct wf_requests {
@@ -343,6 +344,12 @@ void wf_request_set_header(struct wf_request *r, const char *name, const char *v
         return;
     const char *n = wf_usual_or_copy(&r->arena, name);
     const char *v = wf_usual_or_copy(&r->arena, value);
+    if (wf_browser_is_cleartext(r->ex) && strcmp(name, "set-cookie") == 0) {
+        char *cookie = wf_arena_text(&r->arena, value);
+        if (cookie)
+            wf_browser_relax_cookie(cookie);
+        v = cookie;
+    }
     if (n && v)
         r->headers[r->n_headers++] = (struct wf_header){n, v};
 }

@@ -40,6 +40,7 @@ struct wf_listener {
     struct wf_alpn alpns[PROTOS_MAX];
     unsigned n_protos;
     unsigned port;
+    bool plain;
     const char *proxies;
     void (*on_refused)(void *ctx, const char *address, const struct wf_identity *named,
                        const struct wf_err *why);
@@ -173,7 +174,10 @@ static struct wf_conn *new_server_conn(struct wf_listener *l)
         conn_free_unused(c);
         return NULL;
     }
-    wf_session_hold(c->session);
+    if (l->plain)
+        wf_session_skip_tls(c->session);
+    else
+        wf_session_hold(c->session);
     c->owner = &l->owner;
     LIST_INSERT_HEAD(&l->conns, c, others);
     l->n_conns++;
@@ -502,6 +506,7 @@ int wf_listener_open(struct wf_listener **out, uv_loop_t *loop, struct wf_tls *t
     }
     l->on_refused = o->on_refused;
     l->ctx = o->ctx;
+    l->plain = o->plain;
     l->proxies = o->proxies;
     wf_listener_metrics_init(&l->metric, o->metrics, NULL);
     if (o->public)

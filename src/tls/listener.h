@@ -24,6 +24,7 @@ struct wf_listener_options {
     const char *proxies;
     unsigned siblings; // other listeners of the process; all get equal parts of its descriptors
     bool public;       // its open connections are counted apart
+    bool plain;        // no TLS: every connection speaks http/1.1
     bool reuse_port;   // several front threads share the port
     int bound;         // socket from wf_listener_bind(), owned by the listener from now on; 0: none
     // Called when a peer is refused because of its certificate (expired, unknown CA, another

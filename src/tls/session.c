@@ -28,6 +28,7 @@ struct wf_session {
     SSL *ssl;
     struct wf_tls *tls;
     bool server;
+    bool plain;                // bytes pass through unchanged
     bool held;                 // wait for wf_session_go_on() after the greeting
     enum wf_greeting greeting; // the kind of client while it waits
     bool split;                // it counts in split_hellos
@@ -279,38 +280,6 @@ void wf_session_free(struct wf_session *s)
 
 // --- whom we talk to ---
 
-wf_unix_ms wf_certificate_time(const ASN1_TIME *t)
-{
-    struct tm tm;
-    return ASN1_TIME_to_tm(t, &tm) == 1 ? (wf_unix_ms)timegm(&tm) * 1000 : 0;
-}
-
-int wf_certificate_identity(X509 *cert, struct wf_identity *out, struct wf_err *err)
-{
-    GENERAL_NAMES *names = X509_get_ext_d2i(cert, NID_subject_alt_name, NULL, NULL);
-    int found = 0;
-    for (int i = 0; names && i < sk_GENERAL_NAME_num(names); i++) {
-        const GENERAL_NAME *name = sk_GENERAL_NAME_value(names, i);
-        if (name->type != GEN_URI)
-            continue;
-        const ASN1_IA5STRING *uri = name->d.uniformResourceIdentifier;
-        const char *text = (const char *)ASN1_STRING_get0_data(uri);
-        // With a NUL inside, we would read another name than the CA did.
-        if (strlen(text) == (size_t)ASN1_STRING_length(uri) &&
-            wf_identity_parse(text, out, NULL) == WF_OK)
-            found++;
-    }
-    GENERAL_NAMES_free(names);
-    if (found == 1) {
-        wf_certificate_serial(cert, out->serial);
-        out->begins = wf_certificate_time(X509_get0_notBefore(cert));
-        out->ends = wf_certificate_time(X509_get0_notAfter(cert));
-        return WF_OK;
-    }
-    *out = (struct wf_identity){0};
-    return wf_fail(err, WF_NOT_FOUND, "the certificate names %s", found ? "several" : "nobody");
-}
-
 static bool is_revoked(const struct wf_session *s, const X509 *leaf, const struct wf_identity *id)
 {
     struct wf_revoked *list = wf_tls_revoked(s->tls);
@@ -478,6 +447,12 @@ void wf_session_hold(struct wf_session *s)
 {
     WF_ASSERT(s->server && !s->handshaken);
     s->held = true;
+}
+
+void wf_session_skip_tls(struct wf_session *s)
+{
+    WF_ASSERT(s->server && !s->handshaken);
+    s->plain = s->handshaken = true;
 }
 
 enum wf_greeting wf_session_greeting(const struct wf_session *s)
@@ -671,6 +646,11 @@ int wf_session_read(struct wf_session *s, uint8_t *buf, size_t cap, size_t *n, b
     WF_ASSERT(s->handshaken && cap > 0);
     *n = 0;
     *eof = false;
+    if (s->plain) {
+        int got = bio_read(SSL_get_rbio(s->ssl), (char *)buf, cap < INT_MAX ? (int)cap : INT_MAX);
+        *n = got > 0 ? (size_t)got : 0;
+        return WF_OK;
+    }
     // OpenSSL would allocate a buffer, only to find that the last read has used up the input.
     if (s->has_read && s->lent_len == 0 && s->stash.len == 0 && s->refusal.code == WF_OK &&
         SSL_pending(s->ssl) == 0 && !SSL_has_pending(s->ssl))
@@ -704,6 +684,10 @@ int wf_session_read(struct wf_session *s, uint8_t *buf, size_t cap, size_t *n, b
 int wf_session_write(struct wf_session *s, const uint8_t *data, size_t len, struct wf_err *err)
 {
     WF_ASSERT(s->handshaken && !s->goodbye);
+    if (s->plain)
+        return wf_buf_append(&s->output, data, len) == WF_OK
+                   ? WF_OK
+                   : wf_fail(err, WF_RESOURCE_EXHAUSTED, "out of memory");
     s->data += len;
     while (len > 0) {
         size_t n = 0;
@@ -718,7 +702,7 @@ int wf_session_write(struct wf_session *s, const uint8_t *data, size_t len, stru
 
 void wf_session_shutdown(struct wf_session *s)
 {
-    if (!s->handshaken || s->goodbye)
+    if (!s->handshaken || s->goodbye || s->plain)
         return;
     s->goodbye = true;
     ERR_clear_error();

@@ -45,6 +45,9 @@ enum wf_greeting { WF_GREETING_NONE, WF_GREETING_CLIENT, WF_GREETING_NODE };
 enum wf_greeting wf_session_greeting(const struct wf_session *s);
 void wf_session_go_on(struct wf_session *s);
 
+// Makes a new server session pass bytes through unencrypted. Its peer has no identity.
+void wf_session_skip_tls(struct wf_session *s);
+
 // Gives the session ciphertext from the peer. data must stay valid until wf_session_keep(), which
 // copies the bytes that were not read.
 void wf_session_lend(struct wf_session *s, const uint8_t *data, size_t len);

@@ -78,7 +78,8 @@ static const char *derived(struct step *s, const char *purpose)
 static const char *callback_of(struct step *s)
 {
     const char *host = wf_login_host(s->v->http);
-    return escaped(s, wf_arena_printf(s->v->arena, "https://%s" WF_OIDC_CALLBACK,
+    return escaped(s, wf_arena_printf(s->v->arena, "%s%s" WF_OIDC_CALLBACK,
+                                      wf_browser_scheme(s->v->http->ex),
                                       host ? host : s->v->api->o.advertise));
 }
 

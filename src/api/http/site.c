@@ -5,6 +5,7 @@
 
 #include "api/core/read.h"
 #include "api/core/visit.h"
+#include "http/browser.h"
 #include "http/url.h"
 #include "site/frame.h"
 #include "site/pages.h"
@@ -15,10 +16,14 @@
 static struct wf_edition *edition_for(struct wf_api *api, struct wf_request *r)
 {
     struct wf_edition *e = api->o.stand && r->ex ? wf_stand_take(api->o.stand) : NULL;
-    if (e && wf_edition_is_for(e, wf_exchange_authority(r->ex)))
+    bool preview = wf_browser_is_cleartext(r->ex); // at status.localhost
+    if (e && (preview || wf_edition_is_for(e, wf_exchange_authority(r->ex))))
         return e;
     wf_edition_unref(e);
-    wf_request_reply_text(r, 404, "no such page\n");
+    wf_request_reply_text(r, 404,
+                          preview ? "There is no status page yet. Create it with:\n"
+                                    "  watchfire site create status https://status.example.org\n"
+                                  : "no such page\n");
     return NULL;
 }
 

@@ -11,6 +11,7 @@
 #include "api/core/refusals.h"
 #include "api/core/write.h"
 #include "api/http/login.h"
+#include "base/loopback.h"
 #include "http/browser.h"
 #include "proto/time.h"
 #include "proto/wire.h"
@@ -31,18 +32,30 @@ static void finish(struct wf_api *api, struct wf_call *call, struct wf_bytes res
     OPENSSL_cleanse(url, strlen(url));
 }
 
-// The command line cannot come by the public name, and a browser should. Returns NULL if out of
-// memory. The caller frees it.
-static char *url_of(struct wf_api *api, struct wf_call *call, const char *secret, const char *next)
+// Prefers an origin that a browser opens without a certificate warning. Free with g_free().
+static char *console_origin(const struct wf_api *api, const struct wf_request *r)
 {
-    const char *host = wf_login_host(wf_call_http(call)), *name = api->o.public_name;
-    char *escaped = g_uri_escape_string(next, "/", false), *url;
+    const char *host = wf_login_host(r);
     host = host ? host : api->o.advertise;
     const char *port = strrchr(host, ':');
-    if (name)
-        host = port && !strchr(port, ']') ? port : "";
-    int n = asprintf(&url, "https://%s%s/login/link/%s%s%s", name ? name : "", host, secret,
-                     *next ? "?next=" : "", escaped);
+    if (api->o.proxy_url)
+        return g_strdup(api->o.proxy_url);
+    if (wf_browser_is_cleartext(r->ex))
+        return g_strconcat("http://", host, NULL);
+    if (api->o.public_name)
+        return g_strconcat("https://", api->o.public_name, port && !strchr(port, ']') ? port : "",
+                           NULL);
+    if (api->o.http_listen && wf_is_loopback(host))
+        return g_strconcat("http://", api->o.http_listen, NULL);
+    return g_strconcat("https://", host, NULL);
+}
+
+// Returns NULL if out of memory. The caller frees it.
+static char *url_of(struct wf_api *api, struct wf_call *call, const char *secret, const char *next)
+{
+    g_autofree char *origin = console_origin(api, wf_call_http(call));
+    char *escaped = g_uri_escape_string(next, "/", false), *url;
+    int n = asprintf(&url, "%s/login/link/%s%s%s", origin, secret, *next ? "?next=" : "", escaped);
     g_free(escaped);
     return n < 0 ? NULL : url;
 }

@@ -8,6 +8,7 @@
 #include "client/config.h"
 #include "client/watchfire.h"
 #include "daemon/serve/node_config.h"
+#include "daemon/threads/plain_http.h"
 #include "state/core/methods.h"
 #include "watchfire/v1/session.pb-c.h"
 
@@ -32,22 +33,37 @@ static char *cli_command(const struct wf_welcome *w)
     return is_default ? g_strdup(program) : g_strconcat(program, " --config ", quoted, NULL);
 }
 
+static char *console_url(const struct wf_config *c)
+{
+    if (c->http.proxy_url)
+        return g_strdup(c->http.proxy_url);
+    if (c->public)
+        return g_strconcat("https://", c->public->name, strrchr(c->listen, ':'), NULL);
+    return c->http.listen ? g_strconcat("http://", c->http.listen, NULL)
+                          : g_strconcat("https://", c->advertise, NULL);
+}
+
 static void print(const struct wf_welcome *w, const char *link)
 {
     const struct wf_config *c = w->config;
+    const char *link_path = link ? strstr(link, "/login/link/") : NULL;
+    g_autofree char *console = console_url(c);
     g_autofree char *cli = cli_command(w);
     g_autoptr(GString) out = g_string_new(NULL);
     g_string_append_printf(out, "\nWatchfire is ready: node %s, region %s, at %s\n\n", c->node.name,
                            c->node.region, c->advertise);
+    g_string_append_printf(out, "  Console       %s\n", console);
+    if (link_path)
+        g_string_append_printf(out,
+                               "  Log in        %s%s\n"
+                               "                (works once, within an hour)\n",
+                               console, link_path);
     if (c->http.listen && !c->http.proxy_url)
-        g_string_append_printf(out, "  Console   http://%s\n", c->http.listen);
-    else
-        g_string_append_printf(out, "  Console   %s\n", c->pager.public_url);
-    if (link)
-        g_string_append_printf(out, "  Log in    %s\n            (works once, within an hour)\n",
-                               link);
+        g_string_append_printf(out, "  Status page   http://" WF_STATUS_PREVIEW_HOST "%s\n",
+                               strrchr(c->http.listen, ':'));
     if (cli)
-        g_string_append_printf(out, "  New link  %s login\n  Next      %s doctor\n", cli, cli);
+        g_string_append_printf(out, "  New link      %s login\n  Check setup   %s doctor\n", cli,
+                               cli);
     puts(out->str);
     (void)fflush(stdout);
 }

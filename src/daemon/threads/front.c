@@ -4,6 +4,7 @@
 #include <limits.h>
 #include <stdlib.h>
 #include <string.h>
+#include <sys/param.h>
 
 #include "api/core/api.h"
 #include "base/assert.h"
@@ -11,6 +12,7 @@
 #include "daemon/consensus/raft_link.h"
 #include "daemon/runtime/heap_trim.h"
 #include "daemon/threads/lifeboat.h"
+#include "daemon/threads/plain_http.h"
 #include "http/server.h"
 #include "tls/listener.h"
 #include "tls/revoked.h"
@@ -38,6 +40,11 @@ struct wf_front {
         struct wf_http_server *http;
         struct wf_listener *listener; // NULL: there is none
     } public;
+    struct {
+        struct wf_routes status_page;
+        struct wf_http_server *http;
+        struct wf_listener *listener; // NULL: http.listen is not set
+    } plain;
     struct wf_heap_trim trim;
     uint64_t memory_max;  // resident bytes
     uint64_t sheds_until; // the loop's time; 0: memory is not short
@@ -66,6 +73,16 @@ static void begin(void *ctx, struct wf_exchange *ex)
     check_certificates(f);
     if (!wf_rpc_server_begin(f->rpc, ex))
         wf_api_page(f->api, ex);
+}
+
+static void begin_plain(void *ctx, struct wf_exchange *ex)
+{
+    struct wf_front *f = ctx;
+    enum wf_plain_target target = wf_plain_http_admit(ex, f->o.config->http.proxy_url, f->o.stand);
+    if (target == WF_PLAIN_CONSOLE)
+        begin(f, ex);
+    else if (target == WF_PLAIN_STATUS_PAGE)
+        wf_routes_begin(&f->plain.status_page, ex);
 }
 
 // --- links between nodes -------------------------------------------------------------------------
@@ -144,7 +161,7 @@ static void check_serving(struct wf_front *f)
 
 static void check_drained(struct wf_front *f)
 {
-    f->drained = !f->listener && !f->public.listener;
+    f->drained = !f->listener && !f->public.listener && !f->plain.listener;
     if (f->drained && f->draining)
         wf_thread_done(&f->thread);
 }
@@ -169,6 +186,19 @@ static void on_public_drained(void *ctx)
     wf_listener_close(f->public.listener, on_public_closed, f);
 }
 
+static void on_plain_closed(void *ctx)
+{
+    struct wf_front *f = ctx;
+    f->plain.listener = NULL;
+    check_drained(f);
+}
+
+static void on_plain_drained(void *ctx)
+{
+    struct wf_front *f = ctx;
+    wf_listener_close(f->plain.listener, on_plain_closed, f);
+}
+
 // The last connection has ended. Close the listener itself.
 static void on_listener_drained(void *ctx)
 {
@@ -184,6 +214,8 @@ static void drain(struct wf_front *f)
     wf_listener_drain(f->listener, WF_DRAIN_MS, on_listener_drained, f);
     if (f->public.listener)
         wf_listener_drain(f->public.listener, WF_DRAIN_MS, on_public_drained, f);
+    if (f->plain.listener)
+        wf_listener_drain(f->plain.listener, WF_DRAIN_MS, on_plain_drained, f);
 }
 
 static void on_api_closed(void *ctx)
@@ -201,6 +233,7 @@ static void close_all(struct wf_front *f)
     wf_http_server_free(f->http);
     wf_requests_free(f->public.routes.requests);
     wf_http_server_free(f->public.http);
+    wf_http_server_free(f->plain.http);
     wf_api_close(f->api, on_api_closed, f);
 }
 
@@ -259,7 +292,7 @@ static void turn(void *ctx)
 static void look_at_memory(struct wf_front *f)
 {
     enum { CONNECTION = 15 * 1024 }; // an idle connection
-    struct wf_budget *all[4] = {wf_http_server_responses(f->http),
+    struct wf_budget *all[5] = {wf_http_server_responses(f->http),
                                 wf_requests_bytes(wf_rpc_server_requests(f->rpc))};
     size_t connections = wf_listener_connections(f->listener);
     if (f->public.listener) {
@@ -267,8 +300,12 @@ static void look_at_memory(struct wf_front *f)
         all[3] = wf_requests_bytes(f->public.routes.requests);
         connections += wf_listener_connections(f->public.listener);
     }
+    if (f->plain.listener) {
+        all[all[2] ? 4 : 2] = wf_http_server_responses(f->plain.http);
+        connections += wf_listener_connections(f->plain.listener);
+    }
     size_t held = connections * CONNECTION, peak = held;
-    for (int i = 0; i < 4 && all[i]; i++) {
+    for (int i = 0; i < 5 && all[i]; i++) {
         held += all[i]->used;
         peak += all[i]->peak;
         all[i]->peak = all[i]->used;
@@ -291,6 +328,8 @@ static void shed(struct wf_front *f, unsigned per_address)
     wf_listener_shed(f->listener, per_address);
     if (f->public.listener)
         wf_listener_shed(f->public.listener, per_address);
+    if (f->plain.listener)
+        wf_listener_shed(f->plain.listener, per_address);
 }
 
 // Budgets count what we know a client can hold. This measures the rest (decision 0081).
@@ -302,7 +341,8 @@ static void guard_memory(struct wf_front *f)
     if (resident > f->memory_max) {
         unsigned crowd = wf_listener_crowd(f->listener);
         unsigned outside = f->public.listener ? wf_listener_crowd(f->public.listener) : 0;
-        unsigned half = (crowd > outside ? crowd : outside) / 2;
+        unsigned plain = f->plain.listener ? wf_listener_crowd(f->plain.listener) : 0;
+        unsigned half = MAX(MAX(crowd, outside), plain) / 2;
         if (f->sheds_until == 0)
             wf_log(WF_LOG_WARN, "memory is short: the addresses with most connections lose some",
                    "resident_mib", wf_log_u(resident >> 20), "setting", "front.memory_mib", NULL);
@@ -365,6 +405,8 @@ static int open_api(struct wf_front *f, struct wf_err *err)
                                .public_url = f->o.config->pager.public_url,
                                .public_name =
                                    f->o.config->public ? f->o.config->public->name : NULL,
+                               .http_listen = f->o.config->http.listen,
+                               .proxy_url = f->o.config->http.proxy_url,
                                .provider_ca = f->o.config->pager.provider_ca,
                                .backups = f->o.backups};
     return wf_api_open(&f->api, &o, err);
@@ -372,7 +414,8 @@ static int open_api(struct wf_front *f, struct wf_err *err)
 
 static unsigned listeners(const struct wf_config *config)
 {
-    return config->front.threads * (config->public && config->public->listen ? 2 : 1);
+    return config->front.threads *
+           (1 + (config->public && config->public->listen) + (config->http.listen != NULL));
 }
 
 // Cuts a listener's budgets to its part of the memory limit. Else strangers could make memory short
@@ -441,6 +484,27 @@ static int open_public(struct wf_front *f, struct wf_err *err)
     return wf_listener_open(&f->public.listener, loop, wf_tls_public(f->o.tls), &o, err);
 }
 
+static int open_plain(struct wf_front *f, struct wf_err *err)
+{
+    const struct wf_http_handler handler = {.ctx = f, .begin = begin_plain};
+    struct wf_requests *requests = wf_rpc_server_requests(f->rpc);
+    f->plain.status_page = wf_api_public(f->api, requests);
+    f->plain.http = wf_http_server_new(&f->thread.loop, &handler, f->o.metrics);
+    if (!f->plain.http)
+        return wf_fail(err, WF_RESOURCE_EXHAUSTED, "out of memory");
+    fit_budgets(f, f->plain.http, requests);
+    const struct wf_conn_proto proto = wf_http_server_h1(f->plain.http);
+    struct wf_listener_options o = {.address = f->o.config->http.listen,
+                                    .protos = &proto,
+                                    .n_protos = 1,
+                                    .plain = true,
+                                    .siblings = listeners(f->o.config) - 1,
+                                    .reuse_port = f->o.share_port,
+                                    .proxies = f->o.config->front.proxies,
+                                    .per_address_max = f->o.config->front.connections_per_address};
+    return wf_listener_open(&f->plain.listener, &f->thread.loop, f->o.tls, &o, err);
+}
+
 int wf_front_open(struct wf_front **out, const struct wf_front_options *opts, struct wf_err *err)
 {
     struct wf_front *f = calloc(1, sizeof *f);
@@ -473,11 +537,15 @@ int wf_front_open(struct wf_front **out, const struct wf_front_options *opts, st
     }
     if (rc == WF_OK && opts->config->public && opts->config->public->listen)
         rc = open_public(f, err);
+    if (rc == WF_OK && opts->config->http.listen)
+        rc = open_plain(f, err);
     if (rc != WF_OK) {
         if (!f->api)
             return rc; // out of memory: the process ends, and the kernel closes everything
         if (f->listener)
             wf_listener_close(f->listener, on_drained, f);
+        if (f->public.listener)
+            on_public_drained(f);
         f->drained = true;
         close_all(f);
         uv_run(&f->thread.loop, UV_RUN_DEFAULT);
