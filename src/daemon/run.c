@@ -26,6 +26,7 @@
 #include "daemon/runtime/disk_space.h"
 #include "daemon/runtime/node_dir.h"
 #include "daemon/runtime/privileges.h"
+#include "daemon/threads/acme_manager.h"
 #include "daemon/threads/front.h"
 #include "daemon/threads/gossiper.h"
 #include "daemon/threads/lifeboat.h"
@@ -67,6 +68,7 @@ struct run {
     struct wf_crew crew;
     struct wf_prober prober;
     struct wf_press press;
+    struct wf_acme_manager *acme; // NULL: ACME is off
 
     uv_loop_t loop;
     uv_async_t word;
@@ -133,6 +135,8 @@ static void note_ends(struct run *r, const struct wf_tls *t)
     if (trusted_cas > 1)
         wf_log(WF_LOG_WARN, "this node trusts more than one CA: each can make admins and nodes",
                "file", r->config->tls.ca, NULL);
+    if (wf_tls_managed(t))
+        return;
     if (!public) {
         wf_metric_hide(r->metric.public_expires_at);
         return;
@@ -153,6 +157,7 @@ static void reload(struct run *r)
         return;
     }
     char when[WF_RFC3339_SIZE];
+    wf_tls_keep_managed(t, r->tls);
     note_ends(r, t);
     wf_crew_set_tls(&r->crew, t);
     if (r->backup)
@@ -399,6 +404,24 @@ static int open_press(struct run *r, struct wf_err *err)
     return wf_press_open(&r->press, r->config, wf_consensus_hub(r->consensus), r->state, err);
 }
 
+static int open_acme(struct run *r, struct wf_err *err)
+{
+    struct wf_acme_manager_options o = {.config = r->config,
+                                        .hub = wf_consensus_hub(r->consensus),
+                                        .state = r->state,
+                                        .key = r->pager_key,
+                                        .certificate = wf_tls_managed(r->tls),
+                                        .expires_at = r->metric.public_expires_at};
+    if (o.certificate && !o.key)
+        wf_log(WF_LOG_ERROR, "no public certificate: ACME needs pager.key_file", NULL);
+    if (!o.certificate || !o.key)
+        return WF_OK;
+    int rc = wf_acme_manager_open(&r->acme, &o, err);
+    if (rc == WF_OK)
+        r->crew.threads[r->crew.n++] = wf_acme_manager_thread(r->acme);
+    return rc;
+}
+
 static int open_fronts(struct run *r, struct wf_err *err)
 {
     unsigned n = r->config->front.threads;
@@ -538,6 +561,8 @@ static int prepare(struct run *r, bool bootstrap, struct wf_err *err)
     if (rc == WF_OK)
         rc = open_press(r, err);
     if (rc == WF_OK)
+        rc = open_acme(r, err);
+    if (rc == WF_OK)
         rc = open_fronts(r, err);
     if (rc == WF_OK && !r->parking.parked)
         rc = open_gossiper(r, err);
@@ -550,6 +575,7 @@ static void discard(struct run *r)
 {
     wf_prober_close(&r->prober);
     wf_press_close(&r->press);
+    wf_acme_manager_free(r->acme);
     wf_gossiper_free(r->gossiper);
     for (unsigned i = 0; i < r->n_fronts; i++)
         wf_front_free(r->fronts[i]);

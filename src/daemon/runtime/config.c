@@ -134,6 +134,13 @@ static const char *bad_public_url(const char *value)
                : "is no address like https://page.example.org, without a slash at its end";
 }
 
+static bool is_dns_name(const char *name)
+{
+    return strlen(name) <= 253 && !g_hostname_is_ip_address(name) &&
+           g_regex_match_simple("^[A-Za-z0-9-]{1,63}(\\.[A-Za-z0-9-]{1,63})*\\z", name, G_REGEX_RAW,
+                                0);
+}
+
 static const char *bad_proxy_url(const char *value)
 {
     return !bad_public_url(value) && strncmp(value, "https://", 8) == 0 && !strpbrk(value + 8, "/@")
@@ -349,6 +356,9 @@ static int check_all(const struct check *k)
         (!c->public->cert != !c->public->key || (!c->public->cert && !c->public->acme_directory)))
         return complain(k, "public", "name", 0, c->public->name,
                         "needs both cert and key, or acme_directory");
+    if (c->public && !c->public->cert && !is_dns_name(c->public->name))
+        return complain(k, "public", "name", 0, c->public->name,
+                        "must be one DNS name for ACME, such as page.example.org");
     if (c->http.listen && !c->http.proxy_url && !wf_is_loopback(c->http.listen))
         return complain(
             k, "http", "listen", 0, c->http.listen,

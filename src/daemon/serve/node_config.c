@@ -126,6 +126,18 @@ static char *default_public_url(const struct wf_config *c)
                           : g_strconcat("https://", c->advertise, NULL);
 }
 
+static void warn_if_moved(const struct wf_serve_options *o, const char *path)
+{
+    struct wf_config *stored = NULL;
+    struct wf_err ignored;
+    if (o->listen && !o->advertise && wf_config_load(&stored, path, &ignored) == WF_OK &&
+        strcmp(o->listen, stored->listen) != 0)
+        wf_log(WF_LOG_WARN, "--listen has changed, but peers and the CLI still use the old address",
+               "advertise", stored->advertise, "to_do",
+               "pass --advertise, and correct the endpoints in admin/config.yaml", NULL);
+    wf_config_free(stored);
+}
+
 int wf_serve_config_load(const struct wf_serve_options *o, struct wf_config **out,
                          struct wf_err *err)
 {
@@ -143,6 +155,7 @@ int wf_serve_config_load(const struct wf_serve_options *o, struct wf_config **ou
     if (c->public && !c->public->cert && !c->public->listen && !o->public_listen &&
         !g_str_has_suffix(c->listen, ":443"))
         c->public->listen = g_strdup("[::]:443");
+    warn_if_moved(o, path);
     if (!c->pager.public_url)
         c->pager.public_url = default_public_url(c);
     return WF_OK;

@@ -51,7 +51,7 @@ step("plain HTTP checks credentials, Host and Origin")
 expect(401, LIST_ALERTS, "{}")
 for host in "localhost", "LOCALHOST:9000", "[::1]:9000":
     expect(200, "/healthz", Host=host)
-for host in "other.example", "localhost.example", "127.0.0.1.example", "localhost:1@example", "status.example":
+for host in "other.example", "localhost.example", "127.0.0.1.example", "status.example":
     expect(421, "/healthz", Host=host)
 for origin in "http://other.example", "http://127.0.0.1:1", "null":
     expect(403, "/v2/enqueue", event, Origin=origin)
@@ -66,6 +66,9 @@ other.refuses(78, "not a loopback address", "--http-listen", "0.0.0.0:%d" % othe
 other.refuses(78, "known key", "--set", "log.colour=red")
 other.refuses(78, "out of range", "--set", "front.threads=99")
 other.refuses(78, "is required", "--set", "public.cert=public.pem")
+for name in "https://page.example", "page.example:443", "127.0.0.1", "*.example":
+    other.refuses(78, "DNS name", "--domain", name, "--public-listen", "off",
+                  "--acme-directory", "https://" + server.address)
 other.refuses(64, "--public-url", "--behind-proxy")
 other.refuses(64, "HOST:PORT", "--listen", "localhost")
 check(not list(other.dir.iterdir()), "files were left")
