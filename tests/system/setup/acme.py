@@ -3,6 +3,7 @@
 """Three regions share one certificate from pebble, through a dead region and failed renewals."""
 import contextlib
 import http.client
+import http.server
 import json
 import os
 import pathlib
@@ -10,6 +11,8 @@ import signal
 import socket
 import ssl
 import subprocess
+import threading
+import time
 
 from lib import Cli, Cluster, certs, check, procs, step, wait_for, watchfire
 
@@ -23,7 +26,7 @@ class Pebble:
     def __init__(self, folder):
         api, self.admin, dns, self.dns_admin, self.port = procs.free_ports(5)
         authority = certs.Authority(os.path.join(folder, "pebble"))
-        cert, key = authority.issue("pebble")
+        cert, key = self.pair = authority.issue("pebble")
         self.ca, self.directory = authority.ca, "https://127.0.0.1:%d/dir" % api
         self.log, config = pathlib.Path(folder, "pebble.log"), pathlib.Path(folder, "pebble.json")
         config.write_text(json.dumps({"pebble": {
@@ -65,6 +68,23 @@ class Pebble:
         return serials.pop() if len(serials) == 1 else None
 
 
+class RateLimitedCa(http.server.HTTPServer):
+    """Tells every client to come back in an hour."""
+
+    class Handler(http.server.BaseHTTPRequestHandler):
+        def do_GET(self):
+            self.server.requests += 1
+            self.wfile.write(b"HTTP/1.1 429 Too Many Requests\r\nRetry-After: 3600\r\nContent-Length: 0\r\n\r\n")
+
+    def __init__(self, pair):
+        super().__init__(("127.0.0.1", 0), self.Handler)
+        tls = ssl.SSLContext(ssl.PROTOCOL_TLS_SERVER)
+        tls.load_cert_chain(*pair)
+        self.socket = tls.wrap_socket(self.socket, server_side=True)
+        self.directory, self.requests = "https://127.0.0.1:%d/dir" % self.server_port, 0
+        threading.Thread(target=self.serve_forever, daemon=True).start()
+
+
 def configure(cluster, pebble):
     key = pathlib.Path(cluster.home, "pager.key")
     key.touch(0o600)
@@ -89,7 +109,7 @@ def three_regions(cluster, pebble):
     cli = Cli(cluster)
 
     def alerted():
-        return "was not renewed" in cli("alert", "list", "--json")[1]
+        return "was not renewed" in cli("alert", "list", "--open", "--json")[1]
 
     def status():
         return " ".join(cli("cluster", "status")[1].split())
@@ -144,16 +164,36 @@ def serve_with_domain(folder):
         return subprocess.run([watchfire.binary("watchfire"), "cluster", "status"], env=env, capture_output=True,
                               text=True, timeout=60).stdout
 
+    def serve_with(ca):
+        return procs.Process([*serve, "--domain", NAME, "--acme-directory", ca.directory, "--acme-ca", pebble.ca,
+                              "--public-listen", "127.0.0.1:%d" % pebble.port, "--set", "public.acme_retry_seconds=1"],
+                             folder + "/node.log")
+
     step("without a public hostname, cluster status warns about links")
     server = procs.Process(serve, folder + "/node.log")
     wait_for("the warning", lambda: "a phone cannot open" in status(), 60, 0.3)
     check(server.stop() == 0, server.tail())
 
-    step("--domain obtains a certificate and ends the warning")
-    server = procs.Process([*serve, "--domain", NAME, "--acme-directory", pebble.directory, "--acme-ca", pebble.ca,
-                            "--public-listen", "127.0.0.1:%d" % pebble.port], folder + "/node.log")
+    step("a CA that hangs blocks neither the API nor a shutdown")
+    pebble.process.freeze()
+    server = serve_with(pebble)
+    wait_for("an order", lambda: logged(server, "ordering the public certificate") and status(), 60, 0.3)
+    check(not pebble.serial_at(("127.0.0.1", pebble.port)) and server.stop() == 0, server.tail())
+    pebble.process.send(signal.SIGCONT)
+
+    step("Retry-After is respected, also after a restart")
+    limited = RateLimitedCa(pebble.pair)
+    for _ in range(2):
+        server = serve_with(limited)
+        wait_for("the warning", lambda: "429:" in status(), 60, 0.3)
+        time.sleep(2)  # the usual backoff passes
+        check(server.stop() == 0 and limited.requests == 1, server.tail())
+
+    step("--domain obtains a certificate and ends the warnings")
+    server = serve_with(pebble)
     wait_for("a certificate", lambda: pebble.serial_at(("127.0.0.1", pebble.port)), 60, 0.3)
-    check("phone" not in wait_for("the status", status), status())
+    shown = wait_for("the status", status)
+    check("phone" not in shown and "429:" not in shown, shown)
     check(server.stop() == 0, server.tail())
 
 
