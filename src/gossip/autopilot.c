@@ -71,3 +71,45 @@ struct wf_move wf_autopilot_move(const struct wf_seat *seats, unsigned n)
     }
     return (struct wf_move){0};
 }
+
+// Counts the voters in a region, as if `extra` (may be NULL) were a voter, too.
+static unsigned voters_in(const struct wf_seat *seats, unsigned n, const char *region,
+                          const struct wf_seat *extra)
+{
+    unsigned count = 0;
+
+    for (const struct wf_seat *s = seats; s < seats + n; s++)
+        count += (s->voter || s == extra) && strcmp(s->region, region) == 0;
+    return count;
+}
+
+// Returns the invited standby, other than `first`, whose region has the fewest voters. A region gets
+// no third voter: that would be a majority of five.
+static const struct wf_seat *next_voter(const struct wf_seat *seats, unsigned n, unsigned voters,
+                                        const struct wf_seat *first)
+{
+    const struct wf_seat *best = NULL;
+    unsigned fewest = voters < 3 ? 3 : 2;
+
+    for (const struct wf_seat *s = seats; s < seats + n; s++) {
+        unsigned beside = voters_in(seats, n, s->region, first);
+        if (s->invited && !s->voter && s != first && s->fitness == WF_FIT && beside < fewest) {
+            best = s;
+            fewest = beside;
+        }
+    }
+    return best;
+}
+
+const struct wf_seat *wf_autopilot_grow(const struct wf_seat *seats, unsigned n)
+{
+    unsigned voters = 0;
+
+    for (const struct wf_seat *s = seats; s < seats + n; s++) {
+        if (s->voter && (s->fitness != WF_FIT || s->stands_for))
+            return NULL;
+        voters += s->voter;
+    }
+    const struct wf_seat *first = voters < 5 ? next_voter(seats, n, voters, NULL) : NULL;
+    return voters % 2 == 0 || next_voter(seats, n, voters, first) ? first : NULL;
+}

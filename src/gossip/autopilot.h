@@ -1,10 +1,11 @@
 // SPDX-License-Identifier: Apache-2.0
 // The autopilot's next move (docs/internals/gossip.md). A pure function. The rules:
 //
-// - It only swaps a voter and a standby: first the promotion, then the demotion. A swap that is half
+// - It swaps a voter and a standby: first the promotion, then the demotion. A swap that is half
 //   done comes before anything else.
 // - It does nothing unless a majority of the voters is alive, and there are three or more.
 // - A standby of another region is taken only if that region can then be lost, too.
+// - Apart from swaps, it promotes invited standbys when that gives three or five healthy voters.
 #ifndef WF_GOSSIP_AUTOPILOT_H
 #define WF_GOSSIP_AUTOPILOT_H
 
@@ -25,6 +26,7 @@ struct wf_seat {
     enum wf_fitness fitness;
     uint64_t for_ms;                  // how long it has had this fitness
     const struct wf_seat *stands_for; // by the record (state/members/stand_ins.h), or NULL
+    bool invited;                     // it joined with a token, and no admin has set its role
 };
 
 enum wf_move_kind {
@@ -41,5 +43,7 @@ struct wf_move {
 };
 
 struct wf_move wf_autopilot_move(const struct wf_seat *seats, unsigned n);
+// Returns the invited standby to promote next, or NULL.
+const struct wf_seat *wf_autopilot_grow(const struct wf_seat *seats, unsigned n);
 
 #endif

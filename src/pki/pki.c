@@ -172,6 +172,55 @@ int wf_pki_issue_initial(const struct wf_pki_pair *ca, const struct wf_identity 
     return make_pair(ca, id->cluster, id->name, uri, host, days, true, out, err);
 }
 
+static bool replace_key(X509 *cert, X509 *issuer, EVP_PKEY *key)
+{
+    X509V3_CTX ctx;
+    X509V3_set_ctx(&ctx, issuer, cert, NULL, NULL, 0);
+    X509_EXTENSION_free(
+        X509_delete_ext(cert, X509_get_ext_by_NID(cert, NID_subject_key_identifier, -1)));
+    return X509_set_pubkey(cert, key) &&
+           add_extension(cert, &ctx, NID_subject_key_identifier, "hash");
+}
+
+// The start is backdated for clocks that are behind, but not before `earliest` (may be NULL).
+static int sign_again(const struct wf_pki_pair *ca, X509 *cert, EVP_PKEY *key,
+                      const ASN1_TIME *earliest, int days, struct wf_err *err)
+{
+    enum { BACKDATE_S = 60 };
+    ASN1_TIME *start = X509_gmtime_adj(NULL, -BACKDATE_S);
+    bool ok = start &&
+              (!earliest || ASN1_TIME_compare(earliest, start) < 0 ||
+               ASN1_STRING_copy(start, earliest)) &&
+              set_serial(cert) && set_validity(cert, ca->cert, days, false) &&
+              X509_set1_notBefore(cert, start) && (!key || replace_key(cert, ca->cert, key)) &&
+              X509_sign(cert, ca->key, EVP_sha256()) > 0;
+    ASN1_TIME_free(start);
+    return ok ? WF_OK : crypto_fail(err, "cannot sign a certificate");
+}
+
+int wf_pki_reissue(const struct wf_pki_pair *ca, X509 *cert, EVP_PKEY *key, int days,
+                   struct wf_err *err)
+{
+    // A start before the old one could fall under an earlier revocation by name.
+    if (X509_verify(cert, ca->key) == 1)
+        return sign_again(ca, cert, key, X509_get0_notBefore(cert), days, err);
+    ERR_clear_error();
+    return wf_fail(err, WF_FAILED_PRECONDITION, "its certificate was issued by another CA");
+}
+
+int wf_pki_certify(const struct wf_pki_pair *ca, const struct wf_identity *id, const char *host,
+                   EVP_PKEY *key, int days, struct wf_buf *out, struct wf_err *err)
+{
+    struct wf_pki_pair draft = {0};
+    int rc = wf_pki_issue(ca, id, host, days, &draft, err);
+    if (rc == WF_OK)
+        rc = sign_again(ca, draft.cert, key, NULL, days, err);
+    if (rc == WF_OK)
+        rc = wf_pki_cert_pem(draft.cert, out, err);
+    wf_pki_pair_free(&draft);
+    return rc;
+}
+
 int wf_pki_cluster(const X509 *ca, char out[WF_NODE_NAME_MAX + 1], struct wf_err *err)
 {
     GENERAL_NAMES *names = X509_get_ext_d2i(ca, NID_subject_alt_name, NULL, NULL);

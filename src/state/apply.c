@@ -34,6 +34,7 @@
 #include "state/incident/sitrep.h"
 #include "state/incident/tasks.h"
 #include "state/members/acme.h"
+#include "state/members/invitations.h"
 #include "state/members/liveness.h"
 #include "state/members/members.h"
 #include "state/members/stand_ins.h"

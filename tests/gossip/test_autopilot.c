@@ -131,10 +131,49 @@ static void a_swap_is_undone_if_the_voter_returns_in_its_middle(void **state)
     assert_string_equal(settle(), "ABCd");
 }
 
+static unsigned grow(void)
+{
+    for (const struct wf_seat *s; (s = wf_autopilot_grow(seats, n));)
+        seats[s - seats].voter = true;
+    return voters(false);
+}
+
+static void invite(const char *members)
+{
+    found(members);
+    for (unsigned i = 0; i < n; i++)
+        seats[i].invited = true;
+}
+
+static void invited_standbys_become_three_or_five_voters(void **state)
+{
+    static const struct {
+        const char *members;
+        unsigned voters;
+    } cases[] = {{"A", 1},    {"Ab", 1},    {"Abc", 3},   {"Aaa", 3},   {"ABc", 3},
+                 {"ABCd", 3}, {"ABCab", 5}, {"ABCaa", 3}, {"ABCDe", 5}, {"Abcdefg", 5}};
+    (void)state;
+    for (size_t i = 0; i < sizeof cases / sizeof *cases; i++) {
+        invite(cases[i].members);
+        assert_int_equal(grow(), cases[i].voters);
+    }
+    invite("Aabc");
+    assert_int_equal(grow(), 3);
+    assert_false(seats[1].voter);
+    found("Abc"); // added by an admin
+    assert_int_equal(grow(), 1);
+    for (unsigned sick = 0; sick < 5; sick++) {
+        invite("ABCde");
+        seats[sick].fitness = WF_GONE;
+        assert_int_equal(grow(), 3);
+    }
+}
+
 int main(void)
 {
     const struct CMUnitTest tests[] = {
         cmocka_unit_test(every_fitness_of_2_to_9_members),
+        cmocka_unit_test(invited_standbys_become_three_or_five_voters),
         cmocka_unit_test(no_region_gets_a_majority),
         cmocka_unit_test(it_waits_until_things_have_lasted),
         cmocka_unit_test(a_swap_is_undone_if_the_voter_returns_in_its_middle),

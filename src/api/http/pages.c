@@ -16,7 +16,9 @@
 #include "api/http/login.h"
 #include "api/http/oidc.h"
 #include "api/http/site.h"
+#include "api/services/enrollment.h"
 #include "intake/intake.h"
+#include "pki/join_token.h"
 
 static const char welcome[] =
     "This is watchfired " WF_VERSION ", the incident log and pager that stays up when a cloud "
@@ -119,18 +121,21 @@ static const struct wf_http_route rows[] = {
     {"GET", "/api/v2/silence/*", WF__ROLE__VIEWER, 0, wf_am_visit, &wf_am_silence},
     {"POST", "/api/v2/silences", WF__ROLE__RESPONDER, WF_BODY_MAX, wf_am_visit, &wf_am_post},
     {"DELETE", "/api/v2/silence/*", WF__ROLE__RESPONDER, 0, wf_am_visit, &wf_am_expire},
+    {"POST", WF_JOIN_PATH, 0, WF_JOIN_REQUEST_MAX, wf_on_join, NULL},
+    {"POST", WF_RENEWAL_PREPARE_PATH, 0, WF_RENEWAL_REQUEST_MAX, wf_on_renewal, NULL},
+    {"POST", WF_RENEWAL_INSTALL_PATH, 0, WF_RENEWAL_REQUEST_MAX, wf_on_renewal, NULL},
     {"POST", WF_SPOOL_PATH, 0, WF_COMMAND_MAX, wf_on_spool, NULL},
     // The public listener serves the rows from here on.
     {"GET", "/readyz", 0, 0, readyz, NULL},
-    {"POST", "/v2/enqueue", 0, WF_EVENT_BYTES_MAX, wf_take_in, &wf_events_alert},
+    {"POST", "/v2/enqueue", 0, WF_HOOK_BYTES_MAX, wf_take_in, &wf_events_alert},
     {"POST", "/v2/change/enqueue", 0, WF_EVENT_BYTES_MAX, wf_take_in, &wf_events_change},
     OPSGENIE(""),
     OPSGENIE("/opsgenie"),
-    {"POST", "/api/v2/alerts", 0, WF_HOOK_BYTES_MAX, wf_take_in, &wf_prometheus_alerts},
-    {WRITE, "/hooks/alertmanager", 0, WF_HOOK_BYTES_MAX, wf_take_in, &wf_hook_alertmanager},
-    {WRITE, "/hooks/alertmanager/*", 0, WF_HOOK_BYTES_MAX, wf_take_in, &wf_hook_alertmanager},
-    {WRITE, "/hooks/grafana", 0, WF_HOOK_BYTES_MAX, wf_take_in, &wf_hook_grafana},
-    {WRITE, "/hooks/grafana/*", 0, WF_HOOK_BYTES_MAX, wf_take_in, &wf_hook_grafana},
+    {"POST", "/api/v2/alerts", 0, 2 * WF_HOOK_BYTES_MAX, wf_take_in, &wf_prometheus_alerts},
+    {WRITE, "/hooks/alertmanager", 0, 2 * WF_HOOK_BYTES_MAX, wf_take_in, &wf_hook_alertmanager},
+    {WRITE, "/hooks/alertmanager/*", 0, 2 * WF_HOOK_BYTES_MAX, wf_take_in, &wf_hook_alertmanager},
+    {WRITE, "/hooks/grafana", 0, 2 * WF_HOOK_BYTES_MAX, wf_take_in, &wf_hook_grafana},
+    {WRITE, "/hooks/grafana/*", 0, 2 * WF_HOOK_BYTES_MAX, wf_take_in, &wf_hook_grafana},
     {WRITE, "/hooks/json", 0, WF_HOOK_BYTES_MAX, wf_take_in, &wf_hook_json},
     {WRITE, "/hooks/json/*", 0, WF_HOOK_BYTES_MAX, wf_take_in, &wf_hook_json},
     {"POST", "/hooks/sns/*", 0, WF_HOOK_BYTES_MAX, wf_take_in, &wf_hook_sns},

@@ -84,6 +84,11 @@ void wf_take_snapshot(struct wf_api *api, struct wf_call *call, const struct wf_
 // doctor/diagnosis.c
 void wf_diagnose(struct wf_api *api, struct wf_call *call, const struct wf_principal *who,
                  const Wf__ReadInfo *info);
+// enrollment.c
+void wf_invite_member(struct wf_api *api, struct wf_call *call, const struct wf_principal *who);
+void wf_prepare_renewal(struct wf_api *api, struct wf_call *call, const struct wf_principal *who);
+void wf_install_certificate(struct wf_api *api, struct wf_call *call,
+                            const struct wf_principal *who);
 // changes.c
 void wf_stage_changes(struct wf_api *api, struct wf_call *call, const struct wf_principal *who);
 // schedule.c

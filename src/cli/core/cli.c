@@ -13,6 +13,7 @@
 #include "base/assert.h"
 #include "base/hash.h"
 #include "base/limits.h"
+#include "cli/core/discovery.h"
 #include "cli/core/findings.h"
 #include "cli/core/guess.h"
 #include "cli/core/help.h"
@@ -502,7 +503,10 @@ static int run_command(struct wf_cli *cli)
     if ((c->traits & WF_CLI_OPEN_INCIDENT) && !wf_cli_args_get(&cli->args, c->params->name) &&
         !wf_cli_choose_incident(cli, &code))
         return code;
-    return c->run ? c->run(cli) : wf_cli_default_run(cli);
+    code = c->run ? c->run(cli) : wf_cli_default_run(cli);
+    if (code == WF_CLI_EXIT_OK)
+        wf_cli_refresh_endpoints(cli);
+    return code;
 }
 
 int wf_cli_main(int argc, char *const argv[], FILE *in, FILE *out, FILE *err)

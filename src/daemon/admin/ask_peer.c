@@ -18,6 +18,9 @@
 struct question {
     uv_loop_t loop;
     uv_timer_t timer;
+    const struct wf_peer_call *call;
+    uint8_t *request;
+    size_t request_len;
     struct wf_http_client *client;
     struct wf_identity peer;
     struct wf_buf body;
@@ -61,8 +64,11 @@ static void on_open(void *ctx)
     struct question *q = ctx;
     static const struct wf_header headers[] = {{"content-type", "application/proto"}};
     q->peer = *wf_http_client_peer(q->client);
-    if (!wf_http_client_request(q->client, "POST", WF_METHOD_PATH(Cluster, GetClusterStatus),
-                                headers, 1, "", 0, &response_events, q)) {
+    if (q->call->node && strcmp(q->call->node, q->peer.name) != 0) {
+        wf_fail(&q->err, WF_FAILED_PRECONDITION, "node %s answers at its address", q->peer.name);
+        wf_http_client_close(q->client);
+    } else if (!wf_http_client_request(q->client, "POST", q->call->path, headers, 1, q->request,
+                                       q->request_len, &response_events, q)) {
         wf_fail(&q->err, WF_UNAVAILABLE, "the connection took no request");
         wf_http_client_close(q->client);
     }
@@ -98,31 +104,33 @@ static void name_peer(Wf__GetClusterStatusResponse *s, const struct wf_identity 
     s->node = wf_need(strdup(peer->name), "a node's name");
 }
 
-static int read_answer(struct question *q, Wf__GetClusterStatusResponse **out, struct wf_err *err)
+static int read_answer(struct question *q, ProtobufCMessage **out, struct wf_err *err)
 {
     if (!q->answered) {
         *err = q->err;
         return (int)err->code;
     }
     if (q->status != 200)
-        return wf_fail(err, WF_UNAVAILABLE, "HTTP status %d: %.*s", q->status,
-                       (int)(q->body.len < 300 ? q->body.len : 300), (const char *)q->body.data);
-    return wf_proto_unpack(&wf__get_cluster_status_response__descriptor, q->body.data, q->body.len,
-                           WF_MESSAGE_MAX, (ProtobufCMessage **)out, err);
+        return wf_fail(err, WF_UNAVAILABLE, "%.400s", wf_buf_text(&q->body));
+    return wf_proto_unpack(q->call->response_type, q->body.data, q->body.len, WF_MESSAGE_MAX, out,
+                           err);
 }
 
-int wf_ask_status(struct wf_tls *tls, const char *address, unsigned timeout_ms,
-                  Wf__GetClusterStatusResponse **out, struct wf_err *err)
+int wf_ask_peer(struct wf_tls *tls, struct wf_peer_call *call, struct wf_err *err)
 {
-    struct question q = {0};
+    struct question q = {.call = call};
     int rc = wf_loop_open(&q.loop, err);
     if (rc != WF_OK)
         return rc;
+    q.request_len = call->request ? protobuf_c_message_get_packed_size(call->request) : 0;
+    q.request = wf_need(malloc(q.request_len + 1), "a request");
+    if (call->request)
+        protobuf_c_message_pack(call->request, q.request);
     wf_buf_init(&q.body, WF_MESSAGE_MAX);
     uv_timer_init(&q.loop, &q.timer);
     q.timer.data = &q;
-    uv_timer_start(&q.timer, on_timeout, timeout_ms, 0);
-    q.client = wf_http_client_dial(&q.loop, tls, address, &client_events, &q);
+    uv_timer_start(&q.timer, on_timeout, call->timeout_ms, 0);
+    q.client = wf_http_client_dial(&q.loop, tls, call->address, &client_events, &q);
     if (!q.client) {
         wf_fail(&q.err, WF_RESOURCE_EXHAUSTED, "out of memory");
         uv_close((uv_handle_t *)&q.timer, NULL);
@@ -130,10 +138,28 @@ int wf_ask_status(struct wf_tls *tls, const char *address, unsigned timeout_ms,
     uv_run(&q.loop, UV_RUN_DEFAULT);
     rc = uv_loop_close(&q.loop);
     WF_ASSERT(rc == 0);
-    rc = read_answer(&q, out, err);
-    if (rc == WF_OK)
-        name_peer(*out, &q.peer);
+    rc = read_answer(&q, &call->response, err);
+    call->peer = q.peer;
+    call->status = q.answered ? q.status : 0;
     wf_buf_free(&q.body);
+    free(q.request);
+    return rc;
+}
+
+int wf_ask_status(struct wf_tls *tls, const char *address, unsigned timeout_ms,
+                  Wf__GetClusterStatusResponse **out, struct wf_err *err)
+{
+    struct wf_peer_call call = {.address = address,
+                                .path = WF_METHOD_PATH(Cluster, GetClusterStatus),
+                                .response_type = &wf__get_cluster_status_response__descriptor,
+                                .timeout_ms = timeout_ms};
+    int rc = wf_ask_peer(tls, &call, err);
+    if (rc == WF_OK) {
+        *out = (Wf__GetClusterStatusResponse *)call.response;
+        name_peer(*out, &call.peer);
+    } else if (call.status != 0) {
+        wf_wrap(err, rc, "HTTP status %d", call.status);
+    }
     return rc == WF_OK ? WF_OK : wf_wrap(err, rc, "asking %s", address);
 }
 

@@ -17,6 +17,20 @@
 int wf_ask_status(struct wf_tls *tls, const char *address, unsigned timeout_ms,
                   Wf__GetClusterStatusResponse **out, struct wf_err *err);
 
+// Any other request to a node.
+struct wf_peer_call {
+    const char *address, *path;
+    const char *node;                // the name that its certificate must have; NULL: any
+    const ProtobufCMessage *request; // NULL: an empty message
+    const ProtobufCMessageDescriptor *response_type;
+    unsigned timeout_ms;
+    // Results.
+    struct wf_identity peer;    // kind WF_ID_NONE: the request was not sent
+    int status;                 // of HTTP; 0: no answer. Unless it is 200, the error is the body
+    ProtobufCMessage *response; // the caller frees it
+};
+int wf_ask_peer(struct wf_tls *tls, struct wf_peer_call *call, struct wf_err *err);
+
 // Copy the members that a status lists. Returns their number.
 unsigned wf_ask_members(const Wf__GetClusterStatusResponse *status,
                         struct wf_member out[WF_MEMBERS_MAX]);

@@ -1,11 +1,13 @@
 // SPDX-License-Identifier: Apache-2.0
 #include "daemon/consensus/pilot.h"
 
+#include <stdio.h>
 #include <stdlib.h>
 #include <string.h>
 
 #include "base/telemetry/log.h"
 #include "proto/command.h"
+#include "state/members/invitations.h"
 #include "state/members/liveness.h"
 #include "state/members/stand_ins.h"
 
@@ -22,6 +24,8 @@ struct pilot_look {
     const struct wf_gossip_seen *seen[WF_MEMBERS_MAX]; // NULL: a spare
     struct wf_seat seats[WF_MEMBERS_MAX];
     unsigned n_seats;
+    bool invited[WF_MEMBERS_MAX]; // in the order of the status
+    struct wf_member newcomer;    // has used its join token and is no member yet; name "": none
 };
 
 // --- notes --------------------------------------------------------------------------------------
@@ -199,11 +203,43 @@ static bool fill_seats(struct pilot_look *l)
             (struct wf_seat){.name = m->name,
                              .region = m->region,
                              .voter = m->role == WF_VOTER,
+                             .invited = l->invited[i],
                              .leads = m->id == l->s->self.id,
                              .fitness = l->p->notes[i].fitness,
                              .for_ms = l->p->now_ms - l->p->notes[i].fitness_at};
     }
     return wf_stand_ins_each(l->p->state, pair, l);
+}
+
+static void note_invited(void *ctx, const Wf__Member *m)
+{
+    struct pilot_look *l = ctx;
+
+    for (unsigned i = 0; i < l->s->n; i++) {
+        if (strcmp(l->s->members[i].member.name, m->name) == 0) {
+            l->invited[i] = true;
+            return;
+        }
+    }
+    l->newcomer.role = WF_SPARE;
+    snprintf(l->newcomer.name, sizeof l->newcomer.name, "%s", m->name);
+    snprintf(l->newcomer.region, sizeof l->newcomer.region, "%s", m->region);
+    snprintf(l->newcomer.address, sizeof l->newcomer.address, "%s", m->address);
+}
+
+// Adds an invited node as a spare, and makes it a standby once it runs. An admin has asked for this,
+// so it also happens while the autopilot is off.
+static void admit(const struct pilot_look *l)
+{
+    struct wf_pilot *p = l->p;
+
+    for (unsigned i = 0; i < l->s->n && !p->moving; i++) {
+        const struct wf_member_status *m = &l->s->members[i];
+        if (l->invited[i] && m->member.role == WF_SPARE && m->connected)
+            p->moving = wf_node_assign(l->node, m->member.name, WF_STANDBY, on_moved, p) == WF_OK;
+    }
+    if (!p->moving && *l->newcomer.name)
+        p->moving = wf_node_add(l->node, &l->newcomer, on_moved, p) == WF_OK;
 }
 
 static void move(const struct pilot_look *l)
@@ -212,6 +248,8 @@ static void move(const struct pilot_look *l)
     Wf__AutopilotCommand c = WF__AUTOPILOT_COMMAND__INIT;
     struct wf_pilot *p = l->p;
 
+    if (m.kind == WF_MOVE_NONE && (m.seat = wf_autopilot_grow(l->seats, l->n_seats)))
+        m.kind = WF_MOVE_PROMOTE;
     if (m.kind == WF_MOVE_PLAN) {
         c.stand_in = m.seat->name;
         c.voter = m.other->name;
@@ -242,7 +280,10 @@ void wf_pilot_look(struct wf_pilot *p, struct wf_node *node, const struct wf_nod
     if (configuration == 0 || configuration != s->configuration)
         return; // the members are on record first
     p->look_at = now_ms + LOOK_MS;
-    if (!commit_verdicts(&l) && !p->moving && !s->change_pending && now_ms >= p->move_at &&
-        fill_seats(&l))
+    if (commit_verdicts(&l) || p->moving || s->change_pending || now_ms < p->move_at)
+        return;
+    wf_invited_each(p->state, note_invited, &l);
+    if (fill_seats(&l))
         move(&l);
+    admit(&l);
 }

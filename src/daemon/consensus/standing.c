@@ -34,6 +34,9 @@ void wf_standing_judge(const struct wf_standing *st, int64_t age, bool begun, st
         snprintf(v->reason, sizeof v->reason, "no leader is known");
     else if (s->stalled)
         snprintf(v->reason, sizeof v->reason, "nothing is committed: too few voters store entries");
+    else if (!v->begun && s->catch_up_percent > 0)
+        snprintf(v->reason, sizeof v->reason, "receiving a snapshot: %d%%",
+                 (int)s->catch_up_percent);
     else if (!v->begun)
         snprintf(v->reason, sizeof v->reason, "the cluster has not begun yet");
     else if (age < 0)

@@ -113,6 +113,9 @@
     MAKE(Cluster, AssignMember, ADMIN, ASSIGN_MEMBER, assign_member, wf_member_assign, wf_assign_member) \
     MAKE(Cluster, RemoveMember, ADMIN, REMOVE_MEMBER, remove_member, wf_member_remove, wf_remove_member) \
     WRITE(Cluster, MoveMember, ADMIN, MOVE_MEMBER, move_member, wf_member_move) \
+    MAKE(Cluster, InviteMember, ADMIN, INVITE_MEMBER, invite_member, wf_invitation_create, wf_invite_member) \
+    HANDLE(Cluster, PrepareRenewal, ADMIN, wf_prepare_renewal) \
+    HANDLE(Cluster, InstallCertificate, ADMIN, wf_install_certificate) \
     READ(Cluster, GetAutopilot, VIEWER, NULL) \
     WRITE(Cluster, SetAutopilot, ADMIN, SET_AUTOPILOT, set_autopilot, wf_stand_ins_switch) \
     HANDLE(Cluster, TransferLeadership, ADMIN, wf_transfer) \
@@ -216,6 +219,7 @@
     NODE(DISTRESS, distress, wf_distress) \
     NODE(TICK, tick, wf_cluster_tick) \
     NODE(GENESIS, genesis, wf_cluster_genesis) \
+    NODE(REDEEM_INVITATION, redeem_invitation, wf_invitation_redeem) \
     NODE(REFUSALS, refusals, wf_audit_refusals) \
     NODE(TOKEN_USE, token_use, wf_token_used) \
     NODE(MEMBERS, members, wf_members_note) \

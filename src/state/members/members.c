@@ -12,6 +12,7 @@
 #include "state/core/reader.h"
 #include "state/core/refuse.h"
 #include "state/core/rows.h"
+#include "state/members/invitations.h"
 #include "state/members/liveness.h"
 #include "state/members/stand_ins.h"
 #include "state/paging/spool/lost_time.h"
@@ -32,6 +33,7 @@ static void plan(struct wf_op *op, const char *name)
               op->who ? op->who->token_id : "");
     wf_db_run(db, "DELETE FROM member_plans WHERE id <= ?", "i", id - WF_MEMBER_PLANS_MAX);
     wf_stand_ins_forget(op, name);
+    wf_invitation_forget(op, name);
 }
 
 static void check_address(struct wf_op *op, const char *address)
@@ -41,12 +43,17 @@ static void check_address(struct wf_op *op, const char *address)
                         "address must be \"host:port\" (an IPv6 address goes in brackets)");
 }
 
+bool wf_need_member(struct wf_op *op, const char *name, const char *region, const char *address)
+{
+    wf_need_user_name(op, "name", name);
+    wf_need_user_name(op, "region", region);
+    check_address(op, address);
+    return wf_fits(op);
+}
+
 void wf_member_add(struct wf_op *op, const Wf__AddMemberRequest *r)
 {
-    wf_need_user_name(op, "name", r->name);
-    wf_need_user_name(op, "region", r->region);
-    check_address(op, r->address);
-    if (!wf_fits(op))
+    if (!wf_need_member(op, r->name, r->region, r->address))
         return;
     if (wf_db_int(&op->s->db, -1, "SELECT role FROM members WHERE name = ?", "s", r->name) ==
         REMOVED) {
@@ -168,15 +175,14 @@ void wf_member_move(struct wf_op *op, const Wf__MoveMemberRequest *r)
     (void)WF_ANSWER(op, Wf__MoveMemberResponse, wf__move_member_response__init);
 }
 
-int wf_state_each_member(struct wf_state *s, void (*each)(void *ctx, const Wf__Member *m),
-                         void *ctx, struct wf_err *err)
+static void each_member(struct wf_db *db, void (*each)(void *ctx, const Wf__Member *m), void *ctx)
 {
-    sqlite3_stmt *q = wf_db_query(&s->db,
+    sqlite3_stmt *q = wf_db_query(db,
                                   "SELECT name, role, region, address FROM members"
                                   " WHERE role <> 0 ORDER BY name",
                                   "");
 
-    while (wf_db_next(&s->db, q)) {
+    while (wf_db_next(db, q)) {
         Wf__Member m = WF__MEMBER__INIT;
         m.name = wf_db_text(q, 0);
         m.role = (Wf__MemberRole)sqlite3_column_int(q, 1);
@@ -184,7 +190,20 @@ int wf_state_each_member(struct wf_state *s, void (*each)(void *ctx, const Wf__M
         m.address = wf_db_text(q, 3);
         each(ctx, &m);
     }
+}
+
+int wf_state_each_member(struct wf_state *s, void (*each)(void *ctx, const Wf__Member *m),
+                         void *ctx, struct wf_err *err)
+{
+    each_member(&s->db, each, ctx);
     return wf_db_fault(&s->db, err);
+}
+
+int wf_state_read_members(struct wf_state_reader *r, void (*each)(void *ctx, const Wf__Member *m),
+                          void *ctx, struct wf_err *err)
+{
+    each_member(r->db, each, ctx);
+    return wf_reader_finish(r, WF_OK, err);
 }
 
 static bool tells_of_restore(const void *canonical, int len)

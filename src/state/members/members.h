@@ -21,4 +21,11 @@ void wf_member_remove(struct wf_op *op, const Wf__RemoveMemberRequest *r);
 void wf_member_move(struct wf_op *op, const Wf__MoveMemberRequest *r);
 void wf_members_note(struct wf_op *op, const Wf__MembersCommand *c);
 
+// Validates the fields that describe a new member. False if the command is refused.
+bool wf_need_member(struct wf_op *op, const char *name, const char *region, const char *address);
+
+// Like wf_state_each_member(), for other threads.
+int wf_state_read_members(struct wf_state_reader *r, void (*each)(void *ctx, const Wf__Member *m),
+                          void *ctx, struct wf_err *err);
+
 #endif

@@ -1,0 +1,304 @@
+// SPDX-License-Identifier: Apache-2.0
+#include "api/services/enrollment.h"
+
+#include <stdlib.h>
+#include <string.h>
+
+#include "api/core/authorize.h"
+#include "api/core/visit.h"
+#include "api/core/write.h"
+#include "base/file.h"
+#include "base/telemetry/log.h"
+#include "pki/cluster_file.h"
+#include "pki/join_token.h"
+#include "pki/pem.h"
+#include "pki/renewal.h"
+#include "proto/time.h"
+#include "proto/validate.h"
+#include "proto/wire.h"
+#include "state/members/invitations.h"
+
+// The key is read for each use, so it can be taken offline and put back without a restart.
+static int load_ca(const struct wf_api *api, struct wf_pki_pair *ca, struct wf_err *err)
+{
+    const struct wf_enrollment *e = api->o.enrollment;
+    struct wf_err why = {.msg = "tls.ca_dir is not set"};
+    if (e && e->ca_dir && wf_pem_load_ca(e->ca_dir, ca, &why) == WF_OK)
+        return WF_OK;
+    return wf_fail_reason(err, WF_FAILED_PRECONDITION, WF_WHY_CONFIG,
+                          "node %s does not hold the CA key: %s", api->o.node, why.msg);
+}
+
+// Returns NULL if the body is empty or is not such a message.
+static const void *unpack_body(struct wf_request *r, const ProtobufCMessageDescriptor *type)
+{
+    struct wf_err ignored;
+    if (r->body.len == 0 ||
+        wf_proto_check(type, r->body.data, r->body.len, r->body.len, &ignored) != WF_OK)
+        return NULL;
+    return wf_arena_unpack(&r->arena, type, r->body.len, r->body.data);
+}
+
+// --- inviting ---
+
+static int make_token(const struct wf_api *api, const Wf__InviteMemberRequest *r, const X509 *ca,
+                      char out[WF_JOIN_TOKEN_MAX], struct wf_err *err)
+{
+    char secret[WF_SECRET_TEXT + 1], id[2 * WF_UUID_SIZE + 1];
+    Wf__JoinToken t = WF__JOIN_TOKEN__INIT;
+    int len = wf_secret_draw(secret) ? i2d_X509(ca, &t.ca.data) : 0;
+    if (len <= 0)
+        return wf_fail(err, WF_INTERNAL, "cannot create a join token");
+    t.ca.len = (size_t)len;
+    t.secret = secret;
+    t.name = r->name;
+    t.region = r->region;
+    t.address = r->address;
+    t.issuer = api->o.advertise;
+    t.cluster_id = wf_hex(api->o.identity->cluster_id, WF_UUID_SIZE, id);
+    bool fits = wf_join_token_format(&t, out);
+    OPENSSL_free(t.ca.data);
+    return fits ? WF_OK
+                : wf_fail_reason(err, WF_INVALID_ARGUMENT, WF_WHY_TOO_LONG,
+                                 "name, region or address is too long");
+}
+
+static void finish_invite(struct wf_api *api, struct wf_call *call, struct wf_bytes response,
+                          bool repeated, void *token)
+{
+    enum { TOKEN_FIELD = 2 };
+    wf_buf_reset(&api->scratch);
+    wf_buf_append(&api->scratch, response.data, response.len);
+    if (repeated)
+        wf_call_refuse(
+            call, WF_ALREADY_EXISTS, WF_WHY_SECRET_GONE,
+            "the token of this request cannot be shown again: invite the node again with "
+            "a new request id");
+    else if (wf_wire_put_bytes(&api->scratch, TOKEN_FIELD, token, strlen(token)) == WF_OK)
+        wf_call_reply_packed(call, api->scratch.data, api->scratch.len);
+    else
+        wf_call_refuse(call, WF_RESOURCE_EXHAUSTED, WF_WHY_NONE, "out of memory");
+}
+
+void wf_invite_member(struct wf_api *api, struct wf_call *call, const struct wf_principal *who)
+{
+    Wf__InviteMemberRequest request = *(const Wf__InviteMemberRequest *)wf_call_request(call);
+    Wf__InviteMemberCommand c = WF__INVITE_MEMBER_COMMAND__INIT;
+    uint8_t hash[WF_HASH_SIZE];
+    struct wf_pki_pair ca = {0};
+    struct wf_err err;
+    char *token = malloc(WF_JOIN_TOKEN_MAX);
+    int rc =
+        token ? load_ca(api, &ca, &err) : wf_fail(&err, WF_RESOURCE_EXHAUSTED, "out of memory");
+    if (rc == WF_OK)
+        rc = make_token(api, &request, ca.cert, token, &err);
+    wf_pki_pair_free(&ca);
+    if (rc != WF_OK) {
+        wf_api_fail(api, call, &err);
+        free(token);
+        return;
+    }
+    wf_token_hash(token, hash);
+    c.request = &request;
+    c.token_hash = (ProtobufCBinaryData){sizeof hash, hash};
+    wf_write_with(
+        api, call, wf_rule_find(wf_call_method(call)->path), who,
+        &(struct wf_write_extra){.body = &c.base, .finish = finish_invite, .extra = token});
+}
+
+// --- joining ---
+
+static int certify(const struct wf_api *api, const Wf__JoinToken *t, const char *public_key,
+                   struct wf_buf *out, struct wf_err *err)
+{
+    struct wf_identity id = {.kind = WF_ID_NODE};
+    struct wf_pki_pair ca = {0};
+    char host[WF_ADDRESS_MAX + 1];
+    EVP_PKEY *key = wf_pem_public_key(public_key);
+    if (!key)
+        return wf_fail(err, WF_INVALID_ARGUMENT, "public_key must be a P-256 key in PEM format");
+    snprintf(id.cluster, sizeof id.cluster, "%s", api->o.cluster_name);
+    snprintf(id.name, sizeof id.name, "%s", t->name);
+    int rc = wf_cluster_host(t->address, host, err);
+    if (rc == WF_OK)
+        rc = load_ca(api, &ca, err);
+    if (rc == WF_OK)
+        rc = wf_pki_certify(&ca, &id, host, key, WF_RENEWAL_DAYS, out, err);
+    wf_pki_pair_free(&ca);
+    EVP_PKEY_free(key);
+    return rc;
+}
+
+// The answer is built before the token is used up, so a failure here leaves the token valid.
+static int prepare_answer(struct wf_visit *v, const Wf__JoinToken *t, const char *public_key,
+                          struct wf_err *err)
+{
+    const struct wf_enrollment *e = v->api->o.enrollment;
+    Wf__JoinResponse r = WF__JOIN_RESPONSE__INIT;
+    WF_SCOPED_BUF(certificate, WF_PEM_MAX);
+    WF_SCOPED_BUF(ca, WF_PEM_MAX);
+    WF_SCOPED_BUF(pager_key, WF_PEM_MAX);
+    int rc = certify(v->api, t, public_key, &certificate, err);
+    if (rc == WF_OK)
+        rc = wf_file_load(e->files.ca_file, &ca, err);
+    if (rc == WF_OK && e->pager_key_file)
+        rc = wf_file_load(e->pager_key_file, &pager_key, err);
+    if (rc != WF_OK)
+        return rc;
+    r.certificate = wf_buf_text(&certificate);
+    r.ca = wf_buf_text(&ca);
+    r.pager_key = wf_buf_text(&pager_key);
+    r.backup_key = e->backup_key;
+    r.settings = e->settings;
+    r.n_settings = e->n_settings;
+    struct wf_bytes *answer =
+        wf_arena_alloc(&v->http->arena, sizeof *answer + wf__join_response__get_packed_size(&r));
+    if (!answer)
+        return wf_fail(err, WF_RESOURCE_EXHAUSTED, "out of memory");
+    uint8_t *data = (uint8_t *)(answer + 1);
+    *answer = (struct wf_bytes){data, wf__join_response__pack(&r, data)};
+    v->kept = answer;
+    return WF_OK;
+}
+
+static int begin_join(struct wf_visit *v, struct wf_err *err)
+{
+    const struct wf_buf *body = &v->http->body;
+    uint8_t token_hash[WF_HASH_SIZE], request_hash[WF_HASH_SIZE];
+    const Wf__JoinRequest *r = unpack_body(v->http, &wf__join_request__descriptor);
+    if (!r || r->retry_secret.len != WF_HASH_SIZE)
+        return wf_fail(err, WF_INVALID_ARGUMENT, "the body is not a join request");
+    const Wf__JoinToken *t = wf_join_token_parse(v->arena, r->token, err);
+    if (!t)
+        return (int)err->code;
+    wf_token_hash(r->token, token_hash);
+    wf_secret_hash("join", body->data, body->len, request_hash);
+    Wf__RedeemInvitationCommand c = WF__REDEEM_INVITATION_COMMAND__INIT;
+    c.name = t->name;
+    c.region = t->region;
+    c.address = t->address;
+    c.token_hash = (ProtobufCBinaryData){sizeof token_hash, token_hash};
+    c.request_hash = (ProtobufCBinaryData){sizeof request_hash, request_hash};
+    int rc = wf_invitation_check(v->api->reader, &c, wf_api_time(v->api), err);
+    if (rc == WF_OK)
+        rc = prepare_answer(v, t, r->public_key, err);
+    return rc == WF_OK ? wf_visit_add(v, WF__COMMAND__REQUEST_REDEEM_INVITATION, &c, 1, err) : rc;
+}
+
+static void end_join(struct wf_visit *v, const struct wf_err *err)
+{
+    const struct wf_bytes *answer = v->kept;
+    if (err)
+        wf_request_reply_text(v->http, wf_http_status((int)err->code), err->msg);
+    else
+        wf_request_reply(v->http, 200, "application/proto", answer->data, answer->len);
+}
+
+void wf_on_join(void *api, struct wf_request *r, const char *const *parts)
+{
+    static const struct wf_visit_kind kind = {.begin = begin_join, .end = end_join};
+    wf_visit_run(api, r, parts, &kind);
+}
+
+// --- renewing ---
+
+// A renewal must not undo a revocation.
+static int check_renewable(const struct wf_api *api, struct wf_err *err)
+{
+    const struct wf_enrollment *e = api->o.enrollment;
+    if (!e)
+        return wf_fail(err, WF_FAILED_PRECONDITION, "this node has no certificate files");
+    if (wf_pem_is_revoked(e->files.cert_file, api->o.revoked))
+        return wf_fail(err, WF_FAILED_PRECONDITION,
+                       "the certificate of %s is revoked: see docs/runbooks/stolen-node-key.md",
+                       api->o.node);
+    return WF_OK;
+}
+
+static int pack(const ProtobufCMessage *m, struct wf_buf *out, struct wf_err *err)
+{
+    wf_buf_reset(out);
+    uint8_t *room = wf_buf_reserve(out, protobuf_c_message_get_packed_size(m));
+    if (!room)
+        return wf_fail(err, WF_RESOURCE_EXHAUSTED, "out of memory");
+    wf_buf_commit(out, protobuf_c_message_pack(m, room));
+    return WF_OK;
+}
+
+// This and install() leave the packed response in api->scratch.
+static int prepare(struct wf_api *api, struct wf_err *err)
+{
+    Wf__PrepareRenewalResponse r = WF__PREPARE_RENEWAL_RESPONSE__INIT;
+    WF_SCOPED_BUF(certificate, WF_PEM_MAX);
+    WF_SCOPED_BUF(public_key, WF_PEM_MAX);
+    int rc = check_renewable(api, err);
+    if (rc == WF_OK)
+        rc = wf_renewal_prepare(&api->o.enrollment->files, &certificate, &public_key, err);
+    r.certificate = wf_buf_text(&certificate);
+    r.public_key = wf_buf_text(&public_key);
+    return rc == WF_OK ? pack(&r.base, &api->scratch, err) : rc;
+}
+
+static int install(struct wf_api *api, const Wf__InstallCertificateRequest *request, const char *by,
+                   struct wf_err *err)
+{
+    const struct wf_enrollment *e = api->o.enrollment;
+    Wf__InstallCertificateResponse r = WF__INSTALL_CERTIFICATE_RESPONSE__INIT;
+    Google__Protobuf__Timestamp at;
+    wf_unix_ms expires = 0;
+    int rc = check_renewable(api, err);
+    if (rc == WF_OK)
+        rc = wf_renewal_install(&e->files, api->o.node, request ? request->certificate : "",
+                                &expires, err);
+    if (rc != WF_OK)
+        return rc;
+    wf_log(WF_LOG_INFO, "new node certificate installed", "by", by, NULL);
+    e->reload();
+    wf_timestamp_init(&at, expires);
+    r.node = api->o.node;
+    r.expires_at = &at;
+    return pack(&r.base, &api->scratch, err);
+}
+
+static void answer_call(struct wf_api *api, struct wf_call *call, int rc, const struct wf_err *err)
+{
+    if (rc == WF_OK)
+        wf_call_reply_packed(call, api->scratch.data, api->scratch.len);
+    else
+        wf_api_fail(api, call, err);
+}
+
+void wf_prepare_renewal(struct wf_api *api, struct wf_call *call, const struct wf_principal *who)
+{
+    struct wf_err err;
+    (void)who;
+    answer_call(api, call, prepare(api, &err), &err);
+}
+
+void wf_install_certificate(struct wf_api *api, struct wf_call *call,
+                            const struct wf_principal *who)
+{
+    struct wf_err err;
+    answer_call(api, call, install(api, (const void *)wf_call_request(call), who->name, &err),
+                &err);
+}
+
+void wf_on_renewal(void *api, struct wf_request *r, const char *const *parts)
+{
+    const struct wf_identity *peer = wf_request_peer(r);
+    struct wf_err err;
+    int rc;
+    (void)parts;
+    if (peer->kind != WF_ID_NODE)
+        rc = wf_fail(&err, WF_PERMISSION_DENIED,
+                     "this path is for nodes: use `watchfire cluster renew`");
+    else if (strcmp(wf_request_route(r)->path, WF_RENEWAL_PREPARE_PATH) == 0)
+        rc = prepare(api, &err);
+    else
+        rc = install(api, unpack_body(r, &wf__install_certificate_request__descriptor), peer->name,
+                     &err);
+    if (rc == WF_OK)
+        wf_visit_reply(api, r, 200, "application/proto");
+    else
+        wf_request_reply_text(r, wf_http_status(rc), err.msg);
+}

@@ -1,0 +1,32 @@
+// SPDX-License-Identifier: Apache-2.0
+// Invites and admits new nodes, and renews this node's certificate. API worker threads.
+#ifndef WF_API_ENROLLMENT_H
+#define WF_API_ENROLLMENT_H
+
+#include "base/buf.h"
+#include "tls/tls.h"
+
+struct wf_request;
+
+// The parts of the node's configuration that this needs. It does not change while the node runs.
+struct wf_enrollment {
+    struct wf_tls_options files;
+    const char *ca_dir;         // NULL: the node does not hold the CA key
+    const char *pager_key_file; // may be NULL
+    const char *backup_key;     // "": none
+    const char **settings;      // see JoinResponse
+    size_t n_settings;
+    void (*reload)(void); // makes the node load its certificate again
+};
+
+// POST /cluster/join. The join token is the only credential.
+void wf_on_join(void *api, struct wf_request *r, const char *const *parts);
+
+// PrepareRenewal and InstallCertificate for the node that holds the CA key, since nodes may not call
+// the public API. Any node is admitted: without that key, these requests change no certificate.
+#define WF_RENEWAL_PREPARE_PATH "/cluster/renewal/prepare"
+#define WF_RENEWAL_INSTALL_PATH "/cluster/renewal/install"
+enum { WF_RENEWAL_REQUEST_MAX = 8192 };
+void wf_on_renewal(void *api, struct wf_request *r, const char *const *parts);
+
+#endif

@@ -1,0 +1,241 @@
+// SPDX-License-Identifier: Apache-2.0
+// watchfire cluster invite and renew.
+#include <limits.h>
+#include <string.h>
+
+#include "base/loopback.h"
+#include "base/text/value.h"
+#include "cli/cluster/runs.h"
+#include "cli/core/cli.h"
+#include "pki/cluster_file.h"
+#include "pki/join_token.h"
+#include "pki/pem.h"
+#include "pki/renewal.h"
+#include "proto/time.h"
+#include "watchfire/v1/cluster.pb-c.h"
+
+#define CLUSTER "/watchfire.v1.ClusterService/"
+enum { DAYS_MAX = 3650 };
+
+// The members, and the configured endpoint at which one of them has answered.
+struct cluster_view {
+    Wf__GetClusterStatusResponse *status;
+    const char *endpoint; // NULL: not known
+};
+
+// The first endpoint may reach its node where the advertised address does not, as behind NAT.
+static int look(struct wf_cli *cli, struct cluster_view *view)
+{
+    Wf__GetClusterStatusRequest request = WF__GET_CLUSTER_STATUS_REQUEST__INIT;
+    ProtobufCMessage **status = (ProtobufCMessage **)&view->status;
+    struct wf_client_error err = WF_CLIENT_ERROR_INIT;
+    int code = WF_CLI_EXIT_OK;
+    if (!wf_cli_client(cli, &code))
+        return code;
+    const struct wf_client_call_options o = {.size = sizeof o,
+                                             .endpoint = cli->config.endpoints[0]};
+    if (wf_is_loopback(o.endpoint) &&
+        wf_client_call(cli->client, CLUSTER "GetClusterStatus", &request.base, status, &o, &err) ==
+            WF_CLIENT_OK)
+        view->endpoint = o.endpoint;
+    else
+        code =
+            wf_cli_call_unless(cli, CLUSTER "GetClusterStatus", &request.base, status, WF_WHY_NONE);
+    wf_client_error_clear(&err);
+    return code;
+}
+
+static bool call_member(struct wf_cli *cli, const struct cluster_view *view, const Wf__Member *m,
+                        const char *method, const ProtobufCMessage *request,
+                        ProtobufCMessage **response, struct wf_client_error *err)
+{
+    bool local = view->endpoint && strcmp(m->name, view->status->node) == 0;
+    const struct wf_client_call_options o = {.size = sizeof o,
+                                             .endpoint = local ? view->endpoint : m->address};
+    return wf_client_call(cli->client, method, request, response, &o, err) == WF_CLIENT_OK;
+}
+
+// --- invite ---
+
+static int invite_at_ca_holder(struct wf_cli *cli, const ProtobufCMessage *request,
+                               ProtobufCMessage **response)
+{
+    struct cluster_view view = {0};
+    int code = look(cli, &view);
+    for (size_t i = 0;
+         view.status && code == WF_CLI_EXIT_OK && !*response && i < view.status->n_members; i++) {
+        const Wf__Member *m = view.status->members[i];
+        struct wf_client_error err = WF_CLIENT_ERROR_INIT;
+        if (m->connected &&
+            !call_member(cli, &view, m, CLUSTER "InviteMember", request, response, &err) &&
+            !wf_reason_is(err.reason, WF_WHY_CONFIG) &&
+            !wf_reason_is(err.reason, WF_WHY_CONNECT_FAILED))
+            code = wf_cli_report_call(cli, &err, NULL);
+        wf_client_error_clear(&err);
+    }
+    wf__get_cluster_status_response__free_unpacked(view.status, NULL);
+    if (code != WF_CLI_EXIT_OK || *response)
+        return code;
+    wf_cli_say(
+        cli, "watchfire: ",
+        "no reachable node holds the CA key. Start the first server, or restore ca/ and "
+        "cluster.yaml on another server and set tls.ca_dir there (docs/start/adding-regions.md)");
+    return WF_CLI_EXIT_REFUSED;
+}
+
+static void warn_of_loopback(struct wf_cli *cli, const char *token)
+{
+    struct wf_arena arena;
+    struct wf_err ignored;
+    wf_arena_init_sure(&arena);
+    const Wf__JoinToken *t = wf_join_token_parse(&arena, token, &ignored);
+    if (t && wf_is_loopback(t->issuer) && !wf_is_loopback(t->address))
+        wf_cli_say(cli, "watchfire: ",
+                   "warning: the first server advertises a loopback address, so other machines "
+                   "cannot use this token (docs/start/adding-regions.md)");
+    wf_arena_free(&arena);
+}
+
+static int show_invitation(struct wf_cli *cli, const char *name, const Wf__InviteMemberResponse *r)
+{
+    warn_of_loopback(cli, r->token);
+    if (cli->quiet)
+        fprintf(cli->out, "%s\n", r->token);
+    else if (cli->printer.format != WF_PRINT_HUMAN)
+        return wf_cli_show(cli, &r->base);
+    else {
+        fprintf(cli->out, "Run this on %s:\n\n  watchfired serve --join %s\n\n", name, r->token);
+        wf_cli_line(cli, "The token works once and expires {expires_at}", &r->base);
+    }
+    return WF_CLI_EXIT_OK;
+}
+
+int wf_cli_run_invite(struct wf_cli *cli)
+{
+    ProtobufCMessage *flags = NULL, *response = NULL;
+    struct wf_cluster_member m;
+    struct wf_err err;
+    if (wf_cluster_member_parse(wf_cli_args_get(&cli->args, "NODE"), &m, &err) != WF_OK)
+        return wf_cli_report_local(cli, &err);
+    int code = wf_cli_request(cli, &flags);
+    if (code != WF_CLI_EXIT_OK)
+        return code;
+    Wf__InviteMemberRequest request = *(Wf__InviteMemberRequest *)flags;
+    request.name = m.name;
+    request.region = m.region;
+    request.address = m.address;
+    code = wf_cli_call_unless(cli, CLUSTER "InviteMember", &request.base, &response, WF_WHY_CONFIG);
+    if (code == WF_CLI_EXIT_OK && !response)
+        code = invite_at_ca_holder(cli, &request.base, &response);
+    if (response)
+        code = show_invitation(cli, m.name, (const void *)response);
+    protobuf_c_message_free_unpacked(flags, NULL);
+    protobuf_c_message_free_unpacked(response, NULL);
+    return code;
+}
+
+// --- renew ---
+
+// The configuration is DIR/admin/config.yaml after `serve`, and DIR/users/NAME/config.yaml after `init`.
+static int find_ca(const struct wf_cli *cli, struct wf_pki_pair *ca, struct wf_err *err)
+{
+    static const char *const parents[] = {"..", "../.."};
+    const char *given = wf_cli_args_get(&cli->args, "dir"), *config = cli->config.path;
+    if (given)
+        return wf_pem_load_ca(given, ca, err);
+    for (size_t i = 0; config && i < sizeof parents / sizeof *parents; i++) {
+        const char *slash = strrchr(config, '/');
+        char dir[PATH_MAX];
+        snprintf(dir, sizeof dir, "%.*s%s", slash ? (int)(slash + 1 - config) : 0, config,
+                 parents[i]);
+        int rc = wf_pem_load_ca(dir, ca, err);
+        if (rc != WF_NOT_FOUND)
+            return rc;
+    }
+    return wf_fail(err, WF_INVALID_ARGUMENT,
+                   "cannot find the CA key: run this on the first server, or give --dir DIR, the "
+                   "directory that contains ca/ca.key");
+}
+
+// A member without a link may be one whose certificate was revoked.
+static int renew_member(struct wf_cli *cli, const struct cluster_view *view, const Wf__Member *m,
+                        const struct wf_pki_pair *ca, int days, ProtobufCMessage **installed,
+                        struct wf_err *err)
+{
+    Wf__PrepareRenewalRequest prepare = WF__PREPARE_RENEWAL_REQUEST__INIT;
+    Wf__InstallCertificateRequest install = WF__INSTALL_CERTIFICATE_REQUEST__INIT;
+    struct wf_client_error why = WF_CLIENT_ERROR_INIT;
+    ProtobufCMessage *prepared = NULL;
+    WF_SCOPED_BUF(renewed, WF_PEM_MAX);
+    int rc = WF_OK;
+    if (!m->connected)
+        return wf_fail(err, WF_UNAVAILABLE,
+                       "it is not connected to the cluster. Run this again when it is back");
+    if (call_member(cli, view, m, CLUSTER "PrepareRenewal", &prepare.base, &prepared, &why)) {
+        const Wf__PrepareRenewalResponse *p = (const void *)prepared;
+        rc = wf_renewal_sign(ca, m->name, p->certificate, p->public_key, days, &renewed, err);
+        install.certificate = wf_buf_text(&renewed);
+        if (rc == WF_OK)
+            call_member(cli, view, m, CLUSTER "InstallCertificate", &install.base, installed, &why);
+    }
+    if (why.code != WF_CLIENT_OK)
+        rc = wf_fail(err, (enum wf_code)why.code, "%s", why.message);
+    wf_client_error_clear(&why);
+    protobuf_c_message_free_unpacked(prepared, NULL);
+    return rc;
+}
+
+static int renew_all(struct wf_cli *cli, const struct cluster_view *view,
+                     const struct wf_pki_pair *ca, int days)
+{
+    Wf__InstallCertificateResponse *installed[WF_MEMBERS_MAX] = {0};
+    char when[WF_RFC3339_SIZE];
+    int code = WF_CLI_EXIT_OK;
+    size_t n = 0;
+    for (size_t i = 0; i < view->status->n_members && i < WF_MEMBERS_MAX; i++) {
+        const Wf__Member *m = view->status->members[i];
+        struct wf_err err;
+        int rc = renew_member(cli, view, m, ca, days, (ProtobufCMessage **)&installed[n], &err);
+        if (rc != WF_OK) {
+            wf_wrap(&err, rc, "%s was not renewed", m->name);
+            wf_cli_say(cli, "watchfire: ", err.msg);
+            code = (int)wf_cli_exit_of_call(rc, "");
+        }
+        n += installed[n] != NULL;
+    }
+    bool structured = !cli->quiet && cli->printer.format != WF_PRINT_HUMAN; // JSON is also YAML
+    if (structured)
+        fputs("{\"renewed\": [", cli->out);
+    for (size_t i = 0; i < n; i++) {
+        if (structured)
+            fprintf(
+                cli->out, "%s{\"node\": \"%s\", \"expiresAt\": \"%s\"}", i ? ", " : "",
+                installed[i]->node,
+                wf_rfc3339(installed[i]->expires_at ? wf_timestamp_ms(installed[i]->expires_at) : 0,
+                           when));
+        else
+            wf_cli_show(cli, &installed[i]->base);
+        wf__install_certificate_response__free_unpacked(installed[i], NULL);
+    }
+    if (structured)
+        fputs("]}\n", cli->out);
+    return code;
+}
+
+int wf_cli_run_renew(struct wf_cli *cli)
+{
+    const char *given = wf_cli_args_get(&cli->args, "days");
+    uint64_t days = WF_RENEWAL_DAYS;
+    struct cluster_view view = {0};
+    struct wf_pki_pair ca = {0};
+    struct wf_err err;
+    int rc = !given || (wf_parse_uint(given, DAYS_MAX, &days) && days > 0)
+                 ? find_ca(cli, &ca, &err)
+                 : wf_fail(&err, WF_INVALID_ARGUMENT, "--days must be 1 to %d", DAYS_MAX);
+    int code = rc == WF_OK ? look(cli, &view) : wf_cli_report_local(cli, &err);
+    if (view.status)
+        code = renew_all(cli, &view, &ca, (int)days);
+    wf__get_cluster_status_response__free_unpacked(view.status, NULL);
+    wf_pki_pair_free(&ca);
+    return code;
+}

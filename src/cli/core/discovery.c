@@ -1,0 +1,51 @@
+// SPDX-License-Identifier: Apache-2.0
+#include "cli/core/discovery.h"
+
+#include <fcntl.h>
+#include <stdlib.h>
+#include <string.h>
+#include <sys/stat.h>
+#include <time.h>
+
+#include "cli/core/cli.h"
+#include "pki/endpoints.h"
+#include "watchfire/v1/cluster.pb-c.h"
+
+enum { REFRESH_EVERY_S = 600, TIMEOUT_MS = 1000, FEW_ENDPOINTS = 3 };
+
+// Endpoints from a flag or the environment may belong to another cluster than the file.
+static bool is_due(const struct wf_cli *cli)
+{
+    struct stat st;
+    if (!cli->client || !cli->config.path || wf_cli_args_get(&cli->args, "endpoint") ||
+        getenv("WATCHFIRE_ENDPOINTS") || stat(cli->config.path, &st) != 0)
+        return false;
+    return cli->config.n_endpoints < FEW_ENDPOINTS ||
+           strcmp(cli->args.command->noun, "cluster") == 0 ||
+           time(NULL) - st.st_mtime >= REFRESH_EVERY_S;
+}
+
+void wf_cli_refresh_endpoints(struct wf_cli *cli)
+{
+    const struct wf_client_call_options o = {
+        .size = sizeof o, .timeout_ms = TIMEOUT_MS, .once = true};
+    Wf__GetClusterStatusRequest request = WF__GET_CLUSTER_STATUS_REQUEST__INIT;
+    Wf__GetClusterStatusResponse *s = NULL;
+    struct wf_client_error why = WF_CLIENT_ERROR_INIT;
+    struct wf_cluster_file cluster = {0};
+    struct wf_err ignored;
+    if (!is_due(cli) || !wf_endpoints_are_automatic(cli->config.path))
+        return;
+    fflush(cli->out);
+    if (wf_client_call(cli->client, "/watchfire.v1.ClusterService/GetClusterStatus", &request.base,
+                       (ProtobufCMessage **)&s, &o, &why) == WF_CLIENT_OK &&
+        s->quorum) {
+        for (size_t i = 0; i < s->n_members; i++)
+            wf_endpoints_add(&cluster, s->members[i]->name, s->members[i]->region,
+                             s->members[i]->address);
+        if (wf_endpoints_update(cli->config.path, &cluster, &ignored) == WF_OK)
+            (void)utimensat(AT_FDCWD, cli->config.path, NULL, 0);
+    }
+    wf__get_cluster_status_response__free_unpacked(s, NULL);
+    wf_client_error_clear(&why);
+}

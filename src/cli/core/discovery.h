@@ -1,0 +1,11 @@
+// SPDX-License-Identifier: Apache-2.0
+// Teaches the CLI's config.yaml the endpoints of new members (pki/endpoints.h).
+#ifndef WF_CLI_DISCOVERY_H
+#define WF_CLI_DISCOVERY_H
+
+struct wf_cli;
+
+// Call after a successful command. Failures are silent, because the old endpoints still work.
+void wf_cli_refresh_endpoints(struct wf_cli *cli);
+
+#endif

@@ -1,0 +1,66 @@
+// SPDX-License-Identifier: Apache-2.0
+#include "daemon/admin/enrollment.h"
+
+#include <glib.h>
+#include <signal.h>
+#include <string.h>
+#include <unistd.h>
+
+#include "pki/renewal.h"
+
+static void reload(void)
+{
+    kill(getpid(), SIGHUP);
+}
+
+static void share_text(GPtrArray *settings, const char *key, const char *value)
+{
+    if (value)
+        g_ptr_array_add(settings, g_strconcat(key, "=", value, NULL));
+}
+
+static void share_number(GPtrArray *settings, const char *key, unsigned value)
+{
+    g_ptr_array_add(settings, g_strdup_printf("%s=%u", key, value));
+}
+
+// Links to one node's own listener would fail with that node.
+static bool is_own_url(const struct wf_config *c, const char *url)
+{
+    const char *host = url ? strstr(url, "://") : NULL;
+    return host &&
+           (g_strcmp0(host + 3, c->http.listen) == 0 || strcmp(host + 3, c->advertise) == 0);
+}
+
+void wf_enrollment_open(struct wf_enrollment *e, const struct wf_config *c,
+                        struct wf_revoked *revoked)
+{
+    GPtrArray *settings = g_ptr_array_new();
+    share_number(settings, "raft.election_timeout_ms", c->raft.election_timeout_ms);
+    share_number(settings, "raft.heartbeat_ms", c->raft.heartbeat_ms);
+    share_number(settings, "pager.last_gasp_seconds", c->pager.last_gasp_seconds);
+    share_number(settings, "pager.heartbeat_seconds", c->pager.heartbeat_seconds);
+    share_text(settings, "pager.heartbeat_url", c->pager.heartbeat_url);
+    if (!is_own_url(c, c->pager.public_url))
+        share_text(settings, "pager.public_url", c->pager.public_url);
+    if (c->public && c->public->acme_directory) {
+        share_text(settings, "public.name", c->public->name);
+        share_text(settings, "public.acme_directory", c->public->acme_directory);
+        share_text(settings, "public.acme_email", c->public->acme_email);
+    }
+    *e = (struct wf_enrollment){
+        .files = {c->tls.ca, c->tls.cert, c->tls.key, c->cluster.name, revoked},
+        .ca_dir = c->tls.ca_dir,
+        .pager_key_file = c->pager.key_file,
+        .backup_key = c->backup ? c->backup->key : "",
+        .n_settings = settings->len,
+        .reload = reload};
+    g_ptr_array_add(settings, NULL);
+    e->settings = (const char **)g_ptr_array_free(settings, false);
+    wf_renewal_recover(&e->files);
+}
+
+void wf_enrollment_close(struct wf_enrollment *e)
+{
+    g_strfreev((char **)e->settings);
+}

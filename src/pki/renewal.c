@@ -1,0 +1,129 @@
+// SPDX-License-Identifier: Apache-2.0
+#include "pki/renewal.h"
+
+#include <errno.h>
+#include <limits.h>
+#include <openssl/err.h>
+#include <pthread.h>
+#include <string.h>
+#include <unistd.h>
+
+#include "base/file.h"
+#include "base/file_write.h"
+#include "pki/pem.h"
+#include "tls/chain.h"
+#include "tls/session.h"
+
+static pthread_mutex_t files_lock = PTHREAD_MUTEX_INITIALIZER;
+
+static const char *next_of(const char *path, char out[PATH_MAX])
+{
+    snprintf(out, PATH_MAX, "%s.next", path);
+    return out;
+}
+
+static int put_in_place(const char *path, struct wf_err *err)
+{
+    char next[PATH_MAX];
+    if (rename(next_of(path, next), path) != 0)
+        return wf_fail_errno(err, errno, "cannot replace %s", path);
+    return wf_file_sync_parent(path, err);
+}
+
+static bool is_node(const struct wf_identity *id, const char *name)
+{
+    return id->kind == WF_ID_NODE && strcmp(id->name, name) == 0;
+}
+
+int wf_renewal_prepare(const struct wf_tls_options *files, struct wf_buf *certificate,
+                       struct wf_buf *public_key, struct wf_err *err)
+{
+    char next[PATH_MAX];
+    wf_renewal_recover(files);
+    pthread_mutex_lock(&files_lock);
+    X509 *cert = wf_pem_load_cert(files->cert_file); // the file may also contain the private key
+    int rc = cert ? wf_pki_cert_pem(cert, certificate, err)
+                  : wf_fail(err, WF_FAILED_PRECONDITION, "cannot read %s", files->cert_file);
+    if (rc == WF_OK && wf_pem_ensure_key(next_of(files->key_file, next), public_key, err) != WF_OK)
+        rc = wf_wrap(err, WF_FAILED_PRECONDITION,
+                     "the node needs write access to the directory of tls.key and tls.cert");
+    pthread_mutex_unlock(&files_lock);
+    X509_free(cert);
+    return rc;
+}
+
+int wf_renewal_sign(const struct wf_pki_pair *ca, const char *node, const char *certificate,
+                    const char *public_key, int days, struct wf_buf *out, struct wf_err *err)
+{
+    X509 *cert = wf_chain_pem_is_usual(certificate) ? wf_pem_cert(certificate) : NULL;
+    EVP_PKEY *key = wf_pem_public_key(public_key);
+    struct wf_identity id;
+    int rc =
+        cert && key && wf_certificate_identity(cert, &id, NULL) == WF_OK && is_node(&id, node)
+            ? wf_pki_reissue(ca, cert, key, days, err)
+            : wf_fail(err, WF_FAILED_PRECONDITION,
+                      "the answer has no certificate and key of %s: check the member's address",
+                      node);
+    if (rc == WF_OK)
+        rc = wf_pki_cert_pem(cert, out, err);
+    X509_free(cert);
+    EVP_PKEY_free(key);
+    return rc;
+}
+
+static int validate(const struct wf_tls_options *files, const char *node, wf_unix_ms *expires,
+                    struct wf_err *err)
+{
+    struct wf_tls *tls = NULL;
+    if (wf_tls_load(&tls, files, err) != WF_OK)
+        return wf_wrap(err, WF_INVALID_ARGUMENT, "the node keeps its old certificate");
+    bool usable = is_node(wf_tls_identity(tls), node) && !wf_tls_is_revoked(tls);
+    *expires = wf_tls_expires(tls);
+    wf_tls_unref(tls);
+    return usable ? WF_OK
+                  : wf_fail(err, WF_INVALID_ARGUMENT,
+                            "the new certificate is revoked, or is not for node %s", node);
+}
+
+int wf_renewal_install(const struct wf_tls_options *files, const char *node,
+                       const char *certificate, wf_unix_ms *expires, struct wf_err *err)
+{
+    char cert[PATH_MAX], key[PATH_MAX];
+    struct wf_tls_options next = *files;
+    next.cert_file = next_of(files->cert_file, cert);
+    next.key_file = next_of(files->key_file, key);
+    if (!*certificate || !wf_chain_pem_is_usual(certificate))
+        return wf_fail(err, WF_INVALID_ARGUMENT, "certificate must be a certificate in PEM format");
+    pthread_mutex_lock(&files_lock);
+    int rc =
+        access(key, F_OK) == 0
+            ? wf_file_write(cert, certificate, strlen(certificate), 0644, true, err)
+            : wf_fail(err, WF_FAILED_PRECONDITION, "no renewal is in progress: start it again");
+    if (rc == WF_OK) {
+        rc = validate(&next, node, expires, err);
+        if (rc != WF_OK)
+            unlink(cert);
+    }
+    if (rc == WF_OK)
+        rc = put_in_place(files->key_file, err);
+    if (rc == WF_OK)
+        rc = put_in_place(files->cert_file, err);
+    pthread_mutex_unlock(&files_lock);
+    return rc;
+}
+
+void wf_renewal_recover(const struct wf_tls_options *files)
+{
+    char next[PATH_MAX];
+    struct wf_err ignored; // loading the files reports the mismatch
+    pthread_mutex_lock(&files_lock);
+    bool key_installed = access(next_of(files->key_file, next), F_OK) != 0;
+    X509 *cert = key_installed ? wf_pem_load_cert(next_of(files->cert_file, next)) : NULL;
+    EVP_PKEY *key = cert ? wf_pem_load_key(files->key_file) : NULL;
+    if (key && X509_check_private_key(cert, key) == 1)
+        (void)put_in_place(files->cert_file, &ignored);
+    pthread_mutex_unlock(&files_lock);
+    ERR_clear_error();
+    X509_free(cert);
+    EVP_PKEY_free(key);
+}

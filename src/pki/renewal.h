@@ -1,0 +1,27 @@
+// SPDX-License-Identifier: Apache-2.0
+// Replaces a node's key and certificate in three steps: the node prepares a key, the CA signs it, and
+// the node installs the result. Private keys never leave their machines. Any thread.
+#ifndef WF_PKI_RENEWAL_H
+#define WF_PKI_RENEWAL_H
+
+#include "pki/pki.h"
+#include "tls/tls.h"
+
+enum { WF_RENEWAL_DAYS = 365 };
+
+// On the node. Creates KEY_FILE.next if needed. Appends its public key and the current certificate.
+int wf_renewal_prepare(const struct wf_tls_options *files, struct wf_buf *certificate,
+                       struct wf_buf *public_key, struct wf_err *err);
+
+// Where the CA is. Appends the successor of certificate, which the CA must have issued for that node.
+int wf_renewal_sign(const struct wf_pki_pair *ca, const char *node, const char *certificate,
+                    const char *public_key, int days, struct wf_buf *out, struct wf_err *err);
+
+// On the node. Replaces both files if the node could start with the certificate and the prepared key.
+int wf_renewal_install(const struct wf_tls_options *files, const char *node,
+                       const char *certificate, wf_unix_ms *expires, struct wf_err *err);
+
+// Completes an installation that was interrupted between the two files. Call before loading them.
+void wf_renewal_recover(const struct wf_tls_options *files);
+
+#endif

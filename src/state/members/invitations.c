@@ -1,0 +1,170 @@
+// SPDX-License-Identifier: Apache-2.0
+#include "state/members/invitations.h"
+
+#include <stdio.h>
+#include <string.h>
+
+#include "state/core/audit.h"
+#include "state/core/reader.h"
+#include "state/core/refuse.h"
+#include "state/core/rows.h"
+#include "state/members/members.h"
+
+enum { TTL_S = 3600, TTL_MAX_S = 24 * TTL_S };
+enum { NEVER_A_MEMBER = -1 };
+
+static int64_t role_of(struct wf_db *db, const char *name)
+{
+    return wf_db_int(db, NEVER_A_MEMBER, "SELECT role FROM members WHERE name = ?", "s", name);
+}
+
+static bool is_taken(struct wf_db *db, const char *name)
+{
+    return role_of(db, name) != NEVER_A_MEMBER ||
+           wf_db_int(db, 0, "SELECT 1 FROM marks WHERE kind = ? AND name = ?", "is",
+                     (int64_t)WF_MARK_REDEEMED, name) != 0;
+}
+
+static int check_room(struct wf_db *db, struct wf_err *err)
+{
+    if (wf_db_int(db, 0, "SELECT count(*) FROM members WHERE role <> 0", "") < WF_MEMBERS_MAX)
+        return WF_OK;
+    return wf_fail_reason(err, WF_FAILED_PRECONDITION, WF_WHY_TOO_MANY,
+                          "a cluster has at most %d members: remove a member first",
+                          WF_MEMBERS_MAX);
+}
+
+// The replacement of a member that is down may have the same address.
+static void check_address_free(struct wf_op *op, const char *address)
+{
+    struct wf_db *db = &op->s->db;
+    sqlite3_stmt *q = wf_db_query(
+        db, "SELECT name FROM members WHERE role <> 0 AND address = ? ORDER BY name", "s", address);
+    while (wf_db_next(db, q))
+        if (!wf_liveness_is_down(db, wf_db_text(q, 0)))
+            wf_refuse_field(op, WF_WHY_BAD_ADDRESS, "address", 0,
+                            "%s is the address of %s, which is not marked as down: choose another "
+                            "address, or remove that member first",
+                            address, wf_db_text(q, 0));
+}
+
+void wf_invitation_create(struct wf_op *op, const Wf__InviteMemberCommand *c)
+{
+    const Wf__InviteMemberRequest *r = c->request;
+    struct wf_db *db = &op->s->db;
+    char hash[WF_HASH_HEX_SIZE];
+    struct wf_err err;
+    int64_t ttl = 0;
+
+    if (!wf_need_message(op, "request", r))
+        return;
+    wf_need_range(op, "token_hash", c->token_hash.len, WF_HASH_SIZE, WF_HASH_SIZE);
+    wf_need_duration(op, "ttl", r->ttl, TTL_S, 1, TTL_MAX_S, &ttl);
+    if (!wf_need_member(op, r->name, r->region, r->address))
+        return;
+    if (is_taken(db, r->name))
+        wf_refuse_at(op, WF_ALREADY_EXISTS, WF_WHY_NAME_USED, "name", 0,
+                     "%s is or was a member, and node names are never reused: choose a new name",
+                     r->name);
+    else if (check_room(db, &err) != WF_OK)
+        wf_refuse_err(op, &err);
+    else
+        check_address_free(op, r->address);
+    if (!wf_fits(op))
+        return;
+    wf_marks_drop(db, WF_MARK_INVITED, r->name);
+    wf_mark_set(db, WF_MARK_INVITED, r->name, wf_hex(c->token_hash.data, WF_HASH_SIZE, hash),
+                op->time + ttl);
+    const char *detail = wf_arena_printf(op->arena, "region %s, %s", r->region, r->address);
+    wf_cluster_event(
+        op, WF__CLUSTER_ACTION__MEMBER_INVITED, r->name, detail,
+        wf_arena_printf(op->arena, "%s invited node %s: %s", op->display, r->name, detail));
+    WF_ANSWER(op, Wf__InviteMemberResponse, wf__invite_member_response__init)->expires_at =
+        wf_arena_time(op->arena, op->time + ttl);
+}
+
+static int check(struct wf_db *db, const Wf__RedeemInvitationCommand *c, wf_unix_ms now,
+                 struct wf_err *err)
+{
+    char hash[WF_HASH_HEX_SIZE], when[WF_RFC3339_SIZE];
+    if (c->token_hash.len != WF_HASH_SIZE || c->request_hash.len != WF_HASH_SIZE)
+        return wf_fail_reason(err, WF_INVALID_ARGUMENT, WF_WHY_OUT_OF_RANGE,
+                              "a hash must have %d bytes", WF_HASH_SIZE);
+    int64_t role = role_of(db, c->name);
+    if ((role == NEVER_A_MEMBER || role == WF__MEMBER_ROLE__SPARE) &&
+        wf_mark(db, WF_MARK_REDEEMED, c->name, wf_hex(c->request_hash.data, WF_HASH_SIZE, hash)))
+        return WF_OK;
+    wf_unix_ms expires =
+        wf_mark(db, WF_MARK_INVITED, c->name, wf_hex(c->token_hash.data, WF_HASH_SIZE, hash));
+    if (expires == 0)
+        return wf_fail_reason(err, WF_UNAUTHENTICATED, WF_WHY_UNKNOWN_TOKEN,
+                              "the join token is unknown: it was cancelled, or replaced by a newer "
+                              "token. Create another with `watchfire cluster invite`");
+    if (is_taken(db, c->name))
+        return wf_fail_reason(
+            err, WF_ALREADY_EXISTS, WF_WHY_NAME_USED,
+            "the join token was already used by node %s. A node that has lost its "
+            "disk cannot rejoin under its old name: run `watchfire cluster invite` "
+            "with a new name, then `watchfire cluster remove %s`",
+            c->name, c->name);
+    if (now >= expires)
+        return wf_fail_reason(
+            err, WF_UNAUTHENTICATED, WF_WHY_TOKEN_EXPIRED,
+            "the join token expired at %s. Create another with `watchfire cluster "
+            "invite`",
+            wf_rfc3339(expires, when));
+    return check_room(db, err);
+}
+
+int wf_invitation_check(struct wf_state_reader *r, const Wf__RedeemInvitationCommand *c,
+                        wf_unix_ms now, struct wf_err *err)
+{
+    return wf_reader_finish(r, check(r->db, c, now, err), err);
+}
+
+void wf_invitation_redeem(struct wf_op *op, const Wf__RedeemInvitationCommand *c)
+{
+    struct wf_db *db = &op->s->db;
+    char hash[WF_HASH_HEX_SIZE];
+    struct wf_err err;
+
+    if (!wf_need_member(op, c->name, c->region, c->address))
+        return;
+    if (check(db, c, op->time, &err) != WF_OK) {
+        wf_refuse_err(op, &err);
+        return;
+    }
+    wf_mark_set(db, WF_MARK_REDEEMED, c->name, wf_hex(c->request_hash.data, WF_HASH_SIZE, hash), 1);
+    wf_mark_set(db, WF_MARK_JOINED, c->name,
+                wf_arena_printf(op->arena, "%s %s", c->region, c->address), 1);
+}
+
+// The hash of a member's token stays, so that a second use gets the precise error.
+void wf_invitation_forget(struct wf_op *op, const char *name)
+{
+    struct wf_db *db = &op->s->db;
+
+    if (!wf_has_schema(op, WF_SCHEMA_3))
+        return;
+    if (role_of(db, name) == NEVER_A_MEMBER)
+        wf_marks_drop(db, WF_MARK_INVITED, name);
+    wf_marks_drop(db, WF_MARK_REDEEMED, name);
+    wf_marks_drop(db, WF_MARK_JOINED, name);
+}
+
+void wf_invited_each(struct wf_state *s, void (*each)(void *ctx, const Wf__Member *m), void *ctx)
+{
+    sqlite3_stmt *q = wf_db_query(
+        &s->db,
+        "SELECT name, substr(part, 1, instr(part, ' ') - 1), substr(part, instr(part, ' ') + 1)"
+        " FROM marks LEFT JOIN members USING (name) WHERE kind = ? AND role IS NOT 0",
+        "i", (int64_t)WF_MARK_JOINED);
+
+    while (wf_db_next(&s->db, q)) {
+        Wf__Member m = WF__MEMBER__INIT;
+        m.name = wf_db_text(q, 0);
+        m.region = wf_db_text(q, 1);
+        m.address = wf_db_text(q, 2);
+        each(ctx, &m);
+    }
+}
