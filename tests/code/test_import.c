@@ -13,7 +13,7 @@
 #define OG_TEAM                                                                                    \
     OG("users", "'username':'ann@example.org'")                                                    \
     OG("teams", "'members':[]")                                                                    \
-        OG("teams/x/routing-rules", "'isDefault':true,'notify':{'type':'escalation','id':'x'}")
+    OG("teams/x/routing-rules", "'isDefault':true,'notify':{'type':'escalation','id':'x'}")
 #define OG_SCHEDULE(fields)                                                                        \
     OG("schedules",                                                                                \
        "'timezone':'UTC','rotations':[{'participants':[{'type':'user','id':'x'}]," fields "}]")
