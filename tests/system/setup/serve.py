@@ -66,7 +66,7 @@ other.refuses(78, "not a loopback address", "--http-listen", "0.0.0.0:%d" % othe
 other.refuses(78, "known key", "--set", "log.colour=red")
 other.refuses(78, "out of range", "--set", "front.threads=99")
 other.refuses(78, "is required", "--set", "public.cert=public.pem")
-for name in "https://page.example", "page.example:443", "127.0.0.1", "*.example":
+for name in "https://page.example", "page.example:443", "127.0.0.2", "*.example":
     other.refuses(78, "DNS name", "--domain", name, "--public-listen", "off",
                   "--acme-directory", "https://" + server.address)
 other.refuses(64, "--public-url", "--behind-proxy")

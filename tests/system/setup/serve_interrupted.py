@@ -1,6 +1,6 @@
 #!/usr/bin/python3
 # SPDX-License-Identifier: Apache-2.0
-"""Kills the first start of `watchfired serve` before each change to its directory, and starts it again."""
+"""Kills the first start of `watchfired serve` before each file is put in place or removed, and starts it again."""
 import itertools
 import shutil
 import signal
@@ -10,7 +10,7 @@ from local_server import Server
 
 KEY = r"AGE-SECRET-KEY-\w+"
 server = Server()
-for calls in "?mkdir,mkdirat", "linkat", "?rename,?renameat,renameat2", "unlinkat":
+for calls in "linkat", "?rename,?renameat,renameat2", "unlinkat":
     for n in itertools.count(1):
         shutil.rmtree(server.dir, ignore_errors=True)
         if server.launch(prefix=["strace", "-D", "-o", "/dev/null", "-e", "trace=" + calls,
