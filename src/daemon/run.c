@@ -17,6 +17,8 @@
 #include "base/dns.h"
 #include "base/telemetry/stderr.h"
 #include "daemon/admin/begin.h"
+#include "daemon/admin/enrollment.h"
+#include "daemon/admin/renewer.h"
 #include "daemon/backup/backup.h"
 #include "daemon/consensus/consensus.h"
 #include "daemon/farewell.h"
@@ -68,6 +70,8 @@ struct run {
     struct wf_crew crew;
     struct wf_prober prober;
     struct wf_press press;
+    struct wf_enrollment enrollment;
+    struct wf_renewer *renewer;   // NULL: the node does not hold the CA
     struct wf_acme_manager *acme; // NULL: ACME is off
 
     uv_loop_t loop;
@@ -78,6 +82,8 @@ struct run {
     char last_status[300];
     bool had_log; // before this start
     unsigned looks_without_state;
+    unsigned catch_up_looks;
+    bool joining; // the node started without data, and has not caught up
     struct wf_certificate_metrics metric;
 };
 
@@ -217,6 +223,7 @@ static void on_word(uv_async_t *h)
         return;
     if (r->options.stop)
         r->options.stop(r->options.ctx);
+    wf_renewer_stop(r->renewer); // it may send SIGHUP
     uv_unref((uv_handle_t *)&r->word);
     uv_close((uv_handle_t *)&r->term, NULL);
     uv_close((uv_handle_t *)&r->intr, NULL);
@@ -250,6 +257,21 @@ static void look_for_state(struct run *r, const struct wf_view *v)
                NULL);
 }
 
+// Logs the progress of a new node every two seconds, and once a minute while it has no leader.
+static void show_catch_up(struct run *r, const struct wf_view *v)
+{
+    if (!r->joining)
+        return;
+    uint64_t applied = wf_consensus_hub(r->consensus)->board.applied;
+    r->joining = !v->ready;
+    if (v->ready)
+        wf_log(WF_LOG_INFO, "joined: caught up with the cluster", "applied", wf_log_u(applied),
+               NULL);
+    else if (r->catch_up_looks++ % (*v->leader ? 4 : 120) == 0)
+        wf_log(WF_LOG_INFO, "joining: catching up", "applied", wf_log_u(applied), "status",
+               v->reason, NULL);
+}
+
 static void on_status(uv_timer_t *t)
 {
     struct run *r = t->data;
@@ -262,6 +284,7 @@ static void on_status(uv_timer_t *t)
     if (r->ending)
         return;
     look_for_state(r, &v);
+    show_catch_up(r, &v);
     if (v.ready && !r->was_ready && r->options.ready)
         r->options.ready(r->options.ctx, &r->loop);
     r->was_ready |= v.ready;
@@ -443,6 +466,7 @@ static int open_fronts(struct run *r, struct wf_err *err)
                                  .scratch_dir = r->dir.images,
                                  .expires = expires,
                                  .cas = cas,
+                                 .enrollment = &r->enrollment,
                                  .glance = &r->prober.glance,
                                  .stand = &r->press.stand,
                                  .pager_key = r->pager_key,
@@ -530,6 +554,8 @@ static int open_data(struct run *r, bool bootstrap, struct wf_err *err)
 static int prepare(struct run *r, bool bootstrap, struct wf_err *err)
 {
     struct wf_schema_source source = wf_schema_embedded();
+    wf_enrollment_open(&r->enrollment, r->config, r->revoked);
+    wf_renew_if_expired(r->config, &r->enrollment);
     int rc = wf_credentials_load_all(r->config, r->revoked, &r->tls, err);
     if (rc == WF_OK)
         rc = wf_node_dir_open(&r->dir, r->config->data_dir, err);
@@ -541,6 +567,7 @@ static int prepare(struct run *r, bool bootstrap, struct wf_err *err)
         rc = wf_schema_new(&source, &r->schema, err);
     if (rc != WF_OK)
         return rc;
+    r->joining = r->config->join && wf_state_applied(r->state) == 0;
     note_ends(r, r->tls);
     load_pager_key(r);
     wf_resolver_cache_load(r->dir.path);
@@ -587,6 +614,7 @@ static void discard(struct run *r)
     wf_method_table_free(r->methods);
     wf_schema_free(r->schema);
     wf_tls_unref(r->tls);
+    wf_enrollment_close(&r->enrollment);
     wf_revoked_free(r->revoked);
     wf_node_dir_close(&r->dir);
     wf_metrics_free(r->metrics);
@@ -635,7 +663,8 @@ int wf_run(const struct wf_config *config, const struct wf_run_options *options,
     if (r->backup && (rc = wf_backup_start(r->backup, err)) != WF_OK)
         return rc;
     start_loop(r);
-    if (wf_crew_start(&r->crew, &r->word, r->metrics, err) != WF_OK)
+    if (wf_crew_start(&r->crew, &r->word, r->metrics, err) != WF_OK ||
+        wf_renewer_start(&r->renewer, config, &r->enrollment, r->state, err) != WF_OK)
         on_fatal(r, err); // some threads may run, so an orderly end is not possible
     sd_notify(0, "READY=1");
     uv_run(&r->loop, UV_RUN_DEFAULT);

@@ -14,6 +14,7 @@
 #include "daemon/admin/begin.h"
 #include "daemon/runtime/credentials.h"
 #include "daemon/serve/create.h"
+#include "daemon/serve/join.h"
 #include "daemon/serve/node_config.h"
 #include "tls/listener.h"
 #include "tls/revoked.h"
@@ -99,6 +100,8 @@ static void discard_unfinished(const struct setup *s)
 static int load_config(struct setup *s)
 {
     int rc = wf_serve_config_load(s->o, &s->config, s->err);
+    if (rc == WF_OK)
+        rc = wf_serve_check_token(s->o, s->config, s->err);
     if (rc == WF_OK)
         wf_log_setup(s->config->log.level, s->config->log.format, s->config->node.name);
     return rc;
@@ -204,7 +207,7 @@ static int redeem_token(struct setup *s)
     if (rc == WF_OK && has(s, CREATING))
         rc = unmark(s, CREATING);
     if (rc == WF_OK)
-        rc = wf_fail(s->err, WF_UNIMPLEMENTED, "this version cannot join by token");
+        rc = wf_serve_join(s->o, &node, s->err);
     if (rc != WF_OK)
         unmark_if_empty(s, JOINING);
     return rc == WF_OK ? wf_serve_config_write(s->o, &node, s->err) : rc;

@@ -33,6 +33,7 @@ struct wf_front_options {
     const char *scratch_dir;
     wf_unix_ms (*expires)(void);
     unsigned (*cas)(void);
+    const struct wf_enrollment *enrollment;
     const struct wf_backup_ages *backups; // NULL: the node makes none
     const struct wf_pager_key *pager_key; // NULL: the node has none
     struct wf_glance *glance;             // the votes on probes
