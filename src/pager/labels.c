@@ -44,14 +44,21 @@ bool wf_labels_equal(const Wf__Signal *a, const Wf__Signal *b)
     return same;
 }
 
-const Wf__Label *wf_recipients_label(const Wf__Signal *s)
+bool wf_label_lists_recipients(const Wf__Label *l)
 {
     static const char *const names[] = {"responder", "responders", "team", "teams"};
 
+    for (size_t k = 0; l->n_more_values > 0 && k < sizeof names / sizeof *names; k++)
+        if (strcmp(l->name, names[k]) == 0)
+            return true;
+    return false;
+}
+
+const Wf__Label *wf_recipients_label(const Wf__Signal *s)
+{
     for (size_t i = 0; i < s->n_labels; i++)
-        for (size_t k = 0; s->labels[i]->n_more_values > 0 && k < sizeof names / sizeof *names; k++)
-            if (strcmp(s->labels[i]->name, names[k]) == 0)
-                return s->labels[i];
+        if (wf_label_lists_recipients(s->labels[i]))
+            return s->labels[i];
     return NULL;
 }
 

@@ -21,7 +21,9 @@ bool wf_label_has(const Wf__Label *l, const char *value);
 // True if both signals have the same labels in the same order.
 bool wf_labels_equal(const Wf__Signal *a, const Wf__Signal *b);
 
-// Returns the label that lists several responders or teams, or NULL.
+// True if the label lists several responders or teams.
+bool wf_label_lists_recipients(const Wf__Label *l);
+// Returns the first such label, or NULL.
 const Wf__Label *wf_recipients_label(const Wf__Signal *s);
 // Returns the index of its first recipient: 1 if value 0 is the whole list as JSON text, else 0.
 size_t wf_recipients_start(const Wf__Label *l);

@@ -116,7 +116,7 @@ static enum wf_match test_label(const struct wf_matcher *m, const char *service,
 
     if (l && l->n_more_values > 0)
         return test_list(
-            m, l, mode == WF_EVERY_RECIPIENT && !m->negated && l == wf_recipients_label(s), steps);
+            m, l, mode == WF_EVERY_RECIPIENT && !m->negated && wf_label_lists_recipients(l), steps);
     if (l)
         return test_value(m, l->value, l->cut, steps);
     const char *own = own_field(service, s, m->name);

@@ -4,6 +4,7 @@
 #include <string.h>
 
 #include "pager/matcher.h"
+#include "pager/pattern.h"
 #include "pager/signal.h"
 
 #define QUOTES      "\"'`"
@@ -268,6 +269,34 @@ static const char *operator_advice(const struct wf_matcher *m, bool quoted)
     return NULL;
 }
 
+// Returns advice for a matcher that probably misspells a severity, or NULL.
+static const char *severity_advice(const struct wf_matcher *m)
+{
+    // The last three are usual values of Prometheus's label.
+    static const char *const known[][2] = {
+        {"critical", "crit"}, {"error", "err"},     {"warning", "warn"}, {"info", "info"},
+        {"page", "page"},     {"ticket", "ticket"}, {"none", "none"}};
+    int64_t steps = WF_SILENCE_STEPS;
+    bool any = false, misspelt = false;
+
+    if (strcasecmp(m->name, "severity") != 0 || !*m->value ||
+        (m->pattern && wf_pattern_fault(m->value)))
+        return NULL;
+    if (strcmp(m->name, "severity") != 0)
+        return "does not test the alert's severity: write the name in lower case";
+    for (size_t i = 0; i < sizeof known / sizeof *known; i++) {
+        bool hit = m->pattern ? wf_pattern_matches(m->value, known[i][0], &steps)
+                              : strcmp(m->value, known[i][0]) == 0;
+        any = any || hit;
+        misspelt = misspelt || (!hit && strcasestr(m->value, known[i][1]));
+    }
+    if (!misspelt && (any || !m->negated))
+        return NULL;
+    return m->negated ? "names an unknown severity, so it may match critical alerts, too: write "
+                        "critical, error, warning or info"
+                      : "names an unknown severity: write critical, error, warning or info";
+}
+
 const char *wf_matcher_warning(struct wf_arena *a, const char *stored)
 {
     const char **meant = wf_arena_calloc(a, most_in(stored), sizeof *meant);
@@ -279,6 +308,7 @@ const char *wf_matcher_warning(struct wf_arena *a, const char *stored)
     const char *advice = parse(a, stored, meant, &n);
     if (!advice && meant[0] == stored) {
         advice = operator_advice(&m, strchr(stored, '"') != NULL);
+        advice = advice ? advice : severity_advice(&m);
         return advice ? wf_arena_printf(a, "the matcher %s %s", stored, advice) : NULL;
     }
     if (!advice) {

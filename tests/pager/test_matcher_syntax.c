@@ -76,6 +76,12 @@ static void stored_matchers_that_look_mistaken_get_advice(void **state)
         {"host=\"db.*\"", "literally"},
         {"host=~db*", "write .*"},
         {"host=~/db/", "slashes"},
+        {"severity!=Critical", "may match critical"},
+        {"severity!=crit", "may match critical"},
+        {"severity!=P1", "may match critical"},
+        {"severity!~crit|error", "may match critical"},
+        {"severity=warn", "unknown severity"},
+        {"Severity!=critical", "lower case"},
     };
     struct wf_arena a;
 
@@ -84,6 +90,8 @@ static void stored_matchers_that_look_mistaken_get_advice(void **state)
         const char *warning = wf_matcher_warning(&a, cases[i][0]);
         assert_true(warning && strstr(warning, cases[i][1]));
     }
+    assert_null(wf_matcher_warning(&a, "severity!~crit.*|error"));
+    assert_null(wf_matcher_warning(&a, "severity!=page"));
     wf_arena_free(&a);
 }
 

@@ -80,6 +80,20 @@ static void retry_after_delays_only_its_provider(void **state)
     assert_int_equal(recorded("cannot take it now"), 1);
 }
 
+static void a_page_waits_a_minute_at_most_for_retry_after(void **state)
+{
+    (void)state;
+    ok("ada", "create_provider",
+       "'provider':{'name':'two','channel':'CHANNEL_SMS','account':'a','sender':'s','rank':1}");
+    page_by("SMS");
+    attempt("0 sam SMS ALT-1", "fra sms", "BUSY", "'retry_after_seconds':3600");
+    attempt("0 sam SMS ALT-1", "fra two", "BUSY", "'retry_after_seconds':3600");
+    got("0 sam NTFY ALT-1");
+    until(60);
+    attempt("60 sam SMS ALT-1", "fra sms", "SENT", FINE);
+    assert_int_equal(recorded("cannot take it now"), 2);
+}
+
 static void a_lone_node_changes_provider_after_one_timeout(void **state)
 {
     (void)state;
@@ -185,6 +199,7 @@ int main(void)
         PAGING_TEST(a_rate_limit_is_tried_from_another_region),
         PAGING_TEST(a_relay_refusal_is_tried_once_from_each_region),
         PAGING_TEST(retry_after_delays_only_its_provider),
+        PAGING_TEST(a_page_waits_a_minute_at_most_for_retry_after),
         PAGING_TEST(a_lone_node_changes_provider_after_one_timeout),
         PAGING_TEST(an_unanswered_call_does_not_blame_the_provider),
         PAGING_TEST(a_call_without_a_key_goes_to_the_next_contact_method),

@@ -72,6 +72,22 @@ bool wf_deserted(struct wf_op *op, const struct wf_alert *a)
     return steps > 0 && a->m->step >= steps;
 }
 
+bool wf_deserted_unroutable(struct wf_op *op, const struct wf_alert *a, struct wf_chosen *admins)
+{
+    const Wf__Signal *s = a->m->signal;
+    bool lost = s->dropped_labels > 0;
+
+    for (size_t i = 0; i < s->n_labels; i++)
+        lost = lost || s->labels[i]->cut;
+    if (!lost || !wf_has_schema(op, WF_SCHEMA_3) ||
+        !wf_db_int(&op->s->db, 0, "SELECT 1 FROM routes WHERE service = ?", "s", a->service->name))
+        return false;
+    wf_owners_admins(&op->s->db, op->arena, admins);
+    for (size_t i = 0; i < admins->n; i++)
+        admins->why[i] = "admin; the alert's labels are incomplete and no route matches";
+    return admins->n > 0;
+}
+
 // --- who can be woken ---------------------------------------------------------------------------
 
 static void keep_wakeable(struct wf_op *op, struct wf_chosen *c)

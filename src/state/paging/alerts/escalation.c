@@ -269,6 +269,11 @@ static void take_step(struct wf_op *op, struct wf_alert *a, const Wf__Policy *po
     m->acknowledged_by = m->merged_into = "";
     m->escalates_at = m->ack_ends_at = NULL;
     need_nobody(m);
+    struct wf_chosen admins = {0};
+    if (policy->n_steps == 0 && wf_deserted_unroutable(op, a, &admins)) {
+        come_to(op, a, &admins, false, meant);
+        return;
+    }
     if (policy->n_steps == 0) {
         note(op, a, WF__PAGER_ACTION__NOBODY, meant,
              policy->name[0] != '\0' ? "pages nobody: its policy has no steps"

@@ -117,6 +117,34 @@ static void drop_dead_end(struct wf_case *c, struct wf_branches *plan)
     *home = plan->all[--plan->n];
 }
 
+// Routes each recipient of a further list, such as teams beside responders, together with the
+// recipients of one branch. Adds a branch for each service that the plan does not reach yet.
+static void plan_further(struct wf_case *c, const Wf__Label *list, const struct wf_branch *with,
+                         size_t n_open, struct wf_branches *plan)
+{
+    struct wf_case narrowed = *c;
+
+    narrowed.signal = wf_branch_signal(c, with);
+    for (size_t i = wf_recipients_start(list); i <= list->n_more_values && narrowed.steps >= 0;
+         i++) {
+        struct wf_branch b = {.service = c->service, .recipients = *list};
+        b.recipients.value = wf_label_value(list, i);
+        b.recipients.n_more_values = 0;
+        b.recipients.cut = false;
+        narrowed.steps -= WF_ROW_STEPS + (int64_t)c->signal->n_labels;
+        const char *doubt = route_branch(&narrowed, list, &b);
+        plan->doubt = doubt ? doubt : plan->doubt;
+        b.recipients.cut = list->cut;
+        if (branch_at(plan, b.service->name) || (!b.route && n_open > 0))
+            continue;
+        if (n_open + plan->n < WF_RECIPIENTS_MAX)
+            plan->all[plan->n++] = b;
+        else
+            plan->doubt = "it has too many recipients";
+    }
+    c->steps = narrowed.steps;
+}
+
 static void make_plan(struct wf_case *c, const struct open_alerts *open, struct wf_branches *plan)
 {
     const Wf__Label *l = recipients_of(c->signal);
@@ -146,6 +174,11 @@ static void make_plan(struct wf_case *c, const struct open_alerts *open, struct 
     }
     if (l && plan->n == 1)
         plan->all[0].recipients = *l;
+    for (size_t i = 0, n = plan->n; i < c->signal->n_labels; i++) {
+        const Wf__Label *list = c->signal->labels[i];
+        for (size_t k = 0; k < n && list != l && wf_label_lists_recipients(list); k++)
+            plan_further(c, list, &plan->all[k], open->n, plan);
+    }
     drop_dead_end(c, plan);
 }
 

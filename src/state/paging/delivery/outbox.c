@@ -480,9 +480,11 @@ static size_t count_senders(struct wf_op *op)
 static void plan_retry(struct wf_op *op, const Wf__Page *p, Wf__Attempt *t,
                        const Wf__OutcomeCommand *c)
 {
+    enum { PAGE_WAIT_MAX_S = 60 }; // a provider often recovers long before the time that it names
     size_t senders = count_senders(op), refusals = 0;
-    int64_t seconds = c->retry_after_seconds < WF_RETRY_AFTER_MAX_S ? c->retry_after_seconds
-                                                                    : WF_RETRY_AFTER_MAX_S;
+    bool pages = p->kind == WF__PAGE_KIND__ALERT || p->kind == WF__PAGE_KIND__CLUSTER;
+    int64_t most = pages ? PAGE_WAIT_MAX_S : WF_RETRY_AFTER_MAX_S;
+    int64_t seconds = c->retry_after_seconds < most ? c->retry_after_seconds : most;
 
     for (size_t i = 0; i < p->n_attempts; i++)
         refusals += p->attempts[i]->outcome == WF__OUTCOME__REFUSED &&

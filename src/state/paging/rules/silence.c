@@ -205,19 +205,23 @@ Wf__Hold *wf_silence_hold(struct wf_case *c, uint64_t after_seq)
     return NULL;
 }
 
-bool wf_silence_misses(struct wf_op *op, const struct wf_alert *a, const Wf__Signal *repeat)
+bool wf_silence_misses(struct wf_op *op, const struct wf_alert *a, Wf__Signal *repeat)
 {
     const Wf__Signal *first = a->m->signal;
 
     if (!a->m->hold || a->m->hold->kind != WF__HOLD_KIND__SILENCE ||
-        !wf_has_schema(op, WF_SCHEMA_3) || repeat->severity != first->severity ||
-        repeat->ticket != first->ticket)
+        !wf_has_schema(op, WF_SCHEMA_3))
         return false;
     if (wf_labels_equal(repeat, first) && strcmp(repeat->summary, first->summary) == 0 &&
         strcmp(repeat->source, first->source) == 0)
         return false;
-    struct wf_case c = {&op->s->db, op->arena, a->service, repeat, op->time, WF_SILENCE_STEPS};
+    Wf__Signal raised = *repeat;
+    raised.severity = first->severity;
+    raised.ticket = first->ticket;
+    struct wf_case c = {&op->s->db, op->arena, a->service, &raised, op->time, WF_SILENCE_STEPS};
     bool misses = !wf_silence_hold(&c, a->m->escalated_seq);
     wf_holds_count(op, WF_SILENCE_STEPS - c.steps);
+    if (misses)
+        *repeat = raised;
     return misses;
 }

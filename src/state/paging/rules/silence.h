@@ -15,8 +15,9 @@ bool wf_need_matchers(struct wf_op *op, const char **matchers, size_t n);
 Wf__Hold *wf_silence_hold(struct wf_case *c, uint64_t after_seq);
 
 // True if a silence suppresses the alert, but none would suppress this repeat of it. The repeat's
-// labels then replace the alert's, so that deduplication does not hide it.
-bool wf_silence_misses(struct wf_op *op, const struct wf_alert *a, const Wf__Signal *repeat);
+// labels then replace the alert's, so that deduplication does not hide it. The repeat must not be
+// worse than the alert, and is then raised to the alert's severity, which never falls.
+bool wf_silence_misses(struct wf_op *op, const struct wf_alert *a, Wf__Signal *repeat);
 
 void wf_silence_fall_due(struct wf_op *op, const char *name);
 
