@@ -74,7 +74,7 @@ int wf_body_decode(struct wf_intake *in, struct wf_err *err)
     bool gzip = starts_with(in->body, GZIP_MAGIC);
     if (in->decoded)
         return WF_OK;
-    if (in->body_skipped)
+    if (in->body_skipped || in->body.len > max)
         return wf_fail_reason(err, WF_INVALID_ARGUMENT, WF_WHY_TOO_LONG,
                               "the body is larger than %zu bytes", max);
     if (gzip || wf_word_among(encoding, "gzip x-gzip deflate")) {
@@ -82,14 +82,14 @@ int wf_body_decode(struct wf_intake *in, struct wf_err *err)
         size_t len = decompress(in->body, GZIP_OR_ZLIB, plain, max + 1);
         if (len == 0 && !gzip)
             len = decompress(in->body, RAW_DEFLATE, plain, max + 1);
+        if (len > 0) // else a proxy has decompressed it and left the header
+            in->body = (struct wf_bytes){plain, len};
         if (len > max)
             return wf_fail_reason(err, WF_INVALID_ARGUMENT, WF_WHY_TOO_LONG,
                                   "the decompressed body is larger than %zu bytes", max);
         if (len == 0 && gzip)
             return wf_fail_reason(err, WF_INVALID_ARGUMENT, WF_WHY_MALFORMED,
                                   "the gzip body is damaged or empty");
-        if (len > 0) // else a proxy has decompressed it and left the header
-            in->body = (struct wf_bytes){plain, len};
     } else if (wf_word_among(encoding, "br zstd snappy compress") &&
                !wf_utf8_valid((const char *)in->body.data, in->body.len)) {
         return wf_fail_reason(err, WF_INVALID_ARGUMENT, WF_WHY_MALFORMED,
@@ -214,30 +214,46 @@ static bool is_escape(const char *s)
     return s[1] && strchr("\"\\/bfnrt", s[1]);
 }
 
+// Returns the JSON for a literal of Python, JavaScript or Go at s, and sets its length; or NULL.
+static const char *foreign_literal(const char *s, size_t *len)
+{
+    static const char *const literals[][2] = {
+        {"nan", "\"NaN\""},        {"-nan", "\"NaN\""},  {"inf", "\"Inf\""},
+        {"+inf", "\"Inf\""},       {"-inf", "\"-Inf\""}, {"infinity", "\"Inf\""},
+        {"-infinity", "\"-Inf\""}, {"none", "null"},     {"undefined", "null"},
+        {"null", "null"},          {"true", "true"},     {"false", "false"}};
+    for (size_t i = 0; i < G_N_ELEMENTS(literals); i++) {
+        if ((*s | ' ') != *literals[i][0])
+            continue;
+        *len = strlen(literals[i][0]);
+        if (g_ascii_strncasecmp(s, literals[i][0], *len) == 0 &&
+            strchr(",}]", s[*len + strspn(s + *len, SPACE)]))
+            return literals[i][1];
+    }
+    return NULL;
+}
+
 // True if the text after a quote continues as JSON does after a string.
 static bool ends_string(const char *s)
 {
+    size_t len;
     s += strspn(s, SPACE);
     if (*s != ',' && *s != ':')
         return *s == '}' || *s == ']' || *s == '\0';
     s += 1 + strspn(s + 1, SPACE);
-    return strchr("\"{}[]-0123456789", *s) || strncmp(s, "true", 4) == 0 ||
-           strncmp(s, "false", 5) == 0 || strncmp(s, "null", 4) == 0;
+    return strchr("\"'{}[]-0123456789", *s) || foreign_literal(s, &len);
 }
 
-char *wf_body_repair_json(struct wf_arena *a, const char *text)
+// Copies the string whose opening quote is at s, and returns what follows it.
+static const char *repair_string(const char *s, char **out)
 {
     static const char controls[] = "\n\r\t\"\\", escapes[] = "nrt\"\\";
-    char *json = wf_arena_alloc(a, 2 * strlen(text) + 1), *to = json;
-    bool in_string = false;
-    for (const char *s = text; *s; s++) {
+    char quote = *s++, *to = *out;
+    *to++ = '"';
+    for (; *s && (*s != quote || !ends_string(s + 1)); s++) {
         const char *control = strchr(controls, *s);
-        if (*s == '"' && (!in_string || ends_string(s + 1))) {
-            in_string = !in_string;
-            *to++ = *s;
-        } else if (!in_string) {
-            if (*s != ',' || !strchr("}]", s[1 + strspn(s + 1, SPACE)]))
-                *to++ = *s;
+        if (*s == '\\' && s[1] == '\'') {
+            *to++ = *++s;
         } else if (*s == '\\' && is_escape(s)) {
             *to++ = *s++;
             *to++ = *s;
@@ -248,8 +264,44 @@ char *wf_body_repair_json(struct wf_arena *a, const char *text)
             *to++ = (char)((unsigned char)*s < ' ' ? ' ' : *s);
         }
     }
-    *to = '\0';
-    return json;
+    if (*s)
+        *to++ = '"';
+    *out = to;
+    return s + (*s != '\0');
+}
+
+char *wf_body_repair_json(struct wf_arena *a, const char *text)
+{
+    char *list = wf_arena_alloc(a, 2 * strlen(text) + sizeof "[]"), *to = list + 1;
+    bool several = false;
+    int depth = 0;
+    for (const char *s = text, *literal; *s;) {
+        size_t len;
+        depth += (*s == '{' || *s == '[') - (*s == '}' || *s == ']');
+        bool ends = depth == 0 && (*s == '}' || *s == ']');
+        const char *next = s + 1 + (ends ? strspn(s + 1, "," SPACE) : 0);
+        if (*s == '"' || (*s == '\'' && depth > 0)) {
+            next = repair_string(s, &to);
+        } else if (depth > 0 && (literal = foreign_literal(s, &len))) {
+            to = stpcpy(to, literal);
+            next = s + len;
+        } else if (ends && *s == '}' && *next == '{') {
+            to = stpcpy(to, "},");
+            several = true;
+        } else if (ends && *s == ']' && *next == '[') {
+            *to++ = ',';
+            next++;
+            depth++;
+        } else {
+            if (*s != ',' || !strchr("}]", s[1 + strspn(s + 1, SPACE)]))
+                *to++ = *s;
+            next = s + 1;
+        }
+        s = next;
+    }
+    *list = '[';
+    stpcpy(to, several ? "]" : "");
+    return list + !several;
 }
 
 // Returns the end of the JSON string whose text begins at p.
@@ -260,22 +312,69 @@ static const uint8_t *string_end(const uint8_t *p, const uint8_t *end)
     return p;
 }
 
-const char *wf_body_scan_member(struct wf_arena *a, struct wf_bytes json, const char *name)
+static const uint8_t *skip_space(const uint8_t *p, const uint8_t *end)
 {
-    const uint8_t *end = json.len ? json.data + json.len : json.data;
-    bool named = false;
+    while (p < end && *p <= ' ')
+        p++;
+    return p;
+}
+
+// Returns the value that begins at p; a string without its quotes.
+static struct wf_bytes value_at(const uint8_t *p, const uint8_t *end)
+{
+    const uint8_t *start = p;
+    if (p < end && *p == '"')
+        return (struct wf_bytes){p + 1, (size_t)(string_end(p + 1, end) - p - 1)};
+    for (int depth = 0; p < end && (depth > 0 || !strchr(",}]" SPACE, *p)); p += p < end) {
+        depth += (*p == '{' || *p == '[') - (*p == '}' || *p == ']');
+        if (*p == '"')
+            p = string_end(p + 1, end);
+    }
+    struct wf_bytes value = {start, (size_t)(p - start)};
+    return starts_with(value, "null") ? (struct wf_bytes){0} : value;
+}
+
+static struct wf_bytes scan(struct wf_bytes json, const char *name, size_t len)
+{
+    const uint8_t *end = json.data + json.len;
     int depth = 0;
     for (const uint8_t *p = json.data; p != end; p += p < end) {
         depth += (*p == '{') - (*p == '}');
-        named = named && *p != ',' && *p != '{';
         if (*p != '"')
             continue;
         const uint8_t *text = p + 1;
         p = string_end(text, end);
-        size_t len = (size_t)(p - text);
-        if (named)
-            return wf_text_of_bytes(a, text, len);
-        named = depth == 1 && len == strlen(name) && memcmp(text, name, len) == 0;
+        if (p == end || depth != 1 || (size_t)(p - text) != len || memcmp(text, name, len) != 0)
+            continue;
+        const uint8_t *colon = skip_space(p + 1, end);
+        if (colon < end && *colon == ':')
+            return value_at(skip_space(colon + 1, end), end);
     }
-    return "";
+    return (struct wf_bytes){0};
+}
+
+const char *wf_body_scan_member(struct wf_arena *a, struct wf_bytes json, const char *path)
+{
+    enum { DEPTH_MAX = 16 };
+    for (int depth = 0; json.len > 0 && *path && depth < DEPTH_MAX; depth++) {
+        size_t n = strcspn(path, ".");
+        json = scan(json, path, n);
+        path += n + (path[n] == '.');
+    }
+    return json.len > 0 ? wf_text_of_bytes(a, json.data, json.len) : "";
+}
+
+char *wf_body_next_routing_key(char *text, size_t *len)
+{
+    static const char name[] = "routing_key";
+    while ((text = strstr(text, name))) {
+        text += strlen(name);
+        text += strspn(text, "\"'\\ \t");
+        if (!strchr(":=\r", *text)) // JSON, a form, or a multipart form
+            continue;
+        text += strspn(text, ":=>\"'\\" SPACE);
+        if ((*len = strcspn(text, "\"'\\&,;}" SPACE)) > 0)
+            return text;
+    }
+    return NULL;
 }

@@ -8,7 +8,8 @@
 
 // Replaces in->body by its decompressed (gzip, deflate) UTF-8 form without a byte order mark. A damaged
 // stream gives the bytes before the damage. Errors have the reason TOO_LONG, or MALFORMED for an
-// encoding that cannot be read. Does nothing after a success.
+// encoding that cannot be read. After TOO_LONG, in->body may be the start of the decompressed body.
+// Does nothing after a success.
 int wf_body_decode(struct wf_intake *in, struct wf_err *err);
 
 // Returns a URL-encoded or multipart form as a JSON object, or NULL if the text is not a form. The
@@ -21,11 +22,15 @@ bool wf_body_next_field(struct wf_arena *a, const char **rest, const char **name
                         const char **value);
 
 // Escapes control characters, stray quotes and backslashes inside strings, and drops trailing commas.
+// Converts single quotes and literals such as NaN or None, and joins JSON lines into one list.
 // Valid JSON stays as it is.
 char *wf_body_repair_json(struct wf_arena *a, const char *text);
 
-// Returns the string value of a member of the outermost object, with its escapes, or "". Takes one
-// pass and builds no tree, so it also works on broken JSON.
-const char *wf_body_scan_member(struct wf_arena *a, struct wf_bytes json, const char *name);
+// Returns the text of the member at a path such as "monitor.id", or "". A string loses its quotes and
+// keeps its escapes. Builds no tree, so it also works on broken JSON.
+const char *wf_body_scan_member(struct wf_arena *a, struct wf_bytes json, const char *path);
+
+// Finds the next value of "routing_key" in text of any syntax, and sets its length; or returns NULL.
+char *wf_body_next_routing_key(char *text, size_t *len);
 
 #endif

@@ -50,7 +50,11 @@ static Wf__IntakeAction action_of(const char *word)
 static int alert_of(struct wf_intake *in, json_t *root, struct wf_err *err)
 {
     Wf__Signal s = WF__SIGNAL__INIT;
-    int rc = wf_intake_admit(in, wf_intake_member(in, root, "routing_key"), err);
+    const char *routing_key = wf_intake_member(in, root, "routing_key");
+    if (in->n_items > 0 && strcmp(routing_key, in->routing_key) != 0)
+        return wf_fail(err, WF_INVALID_ARGUMENT,
+                       "all events of a request need the same 'routing_key'");
+    int rc = wf_intake_admit(in, routing_key, err);
     if (rc != WF_OK)
         return rc;
     const char *word = wf_intake_member(in, root, "event_action");
@@ -59,7 +63,7 @@ static int alert_of(struct wf_intake *in, json_t *root, struct wf_err *err)
     s.key = wf_text_or(wf_intake_member(in, root, "dedup_key"), trigger ? in->fresh : "");
     s.key = wf_intake_key(in, s.key);
     if (!action) {
-        in->alerting = !*word && json_object_size(json_object_get(root, "payload")) > 0;
+        in->alerting = *WF_INTAKE_FIRST(in, root, "payload", "summary", "description") != '\0';
         return wf_fail(err, WF_INVALID_ARGUMENT,
                        "'event_action' must be trigger, acknowledge or resolve");
     }
@@ -70,6 +74,16 @@ static int alert_of(struct wf_intake *in, json_t *root, struct wf_err *err)
         read_payload(in, root, &s);
     wf_intake_add(in, action, &s);
     return WF_OK;
+}
+
+static int alerts_of(struct wf_intake *in, json_t *root, struct wf_err *err)
+{
+    int rc = wf_intake_each(in, root, alert_of, err);
+    if (rc == WF_OK)
+        in->key = in->items[0]->signal->key;
+    else if (json_array_size(root) > 1)
+        in->damaged = true; // the other events are refused, too
+    return rc;
 }
 
 static int change_of(struct wf_intake *in, json_t *root, struct wf_err *err)
@@ -88,16 +102,12 @@ static int change_of(struct wf_intake *in, json_t *root, struct wf_err *err)
 // Finds the routing key of JSON or of a form without parsing the body. "": there is none.
 static const char *find_key(struct wf_intake *in)
 {
-    static const char field[] = "routing_key=";
+    size_t len;
     const char *key = wf_body_scan_member(in->arena, in->body, "routing_key");
     if (*key)
         return wf_arena_cut(in->arena, key, WF_NAME_MAX);
-    const char *text = wf_text_of_bytes(in->arena, in->body.data, in->body.len);
-    if (!(text = strstr(text, field)))
-        return "";
-    char *value = wf_arena_cut(in->arena, text + strlen(field), WF_NAME_MAX);
-    value[strcspn(value, "&\r\n")] = '\0';
-    return value;
+    key = wf_body_next_routing_key(wf_text_of_bytes(in->arena, in->body.data, in->body.len), &len);
+    return key && len <= WF_NAME_MAX ? wf_arena_copy(in->arena, key, len) : "";
 }
 
 static int admit_if_long(struct wf_intake *in, struct wf_err *err)
@@ -111,12 +121,12 @@ static int admit_if_long(struct wf_intake *in, struct wf_err *err)
 static int read_alert(struct wf_intake *in, struct wf_err *err)
 {
     struct wf_err ignored;
+    in->body_max = WF_EVENT_BYTES_MAX; // the route receives more, so that the key can be found
     int rc = admit_if_long(in, err);
-    if (rc != WF_OK)
-        return rc;
-    rc = wf_intake_alert_body(in, WF_JSON_MEMORY_MAX, alert_of, err);
-    if (rc != WF_OK &&
-        (wf_reason_is(err->reason, WF_WHY_MALFORMED) || wf_reason_is(err->reason, WF_WHY_TOO_LONG)))
+    if (rc == WF_OK)
+        rc = wf_intake_alert_body(in, WF_JSON_MEMORY_MAX, alerts_of, err);
+    if (rc == WF_INVALID_ARGUMENT && (in->damaged || wf_reason_is(err->reason, WF_WHY_MALFORMED) ||
+                                      wf_reason_is(err->reason, WF_WHY_TOO_LONG)))
         in->alerting = wf_intake_admit(in, find_key(in), &ignored) == WF_OK;
     return rc;
 }

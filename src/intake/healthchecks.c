@@ -65,6 +65,8 @@ static enum outcome outcome_of_body(struct wf_intake *in)
         wf_text_of_bytes(in->arena, in->body.data, MIN(in->body.len, (size_t)WF_FORM_BYTES_MAX));
     const char *form = wf_body_form(in->arena, text, in->content_type);
     text = form ? form : text + strspn(text, " \t\r\n");
+    if (*text == '{') // of JSON lines, the first one counts
+        text = strchr(wf_body_repair_json(in->arena, text), '{');
     struct wf_bytes json = {(const uint8_t *)text, *text == '{' ? strlen(text) : 0};
     const char *status = wf_text_or(wf_body_scan_member(in->arena, json, "status"),
                                     wf_body_scan_member(in->arena, json, "state"));

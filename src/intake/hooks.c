@@ -1,5 +1,6 @@
 // SPDX-License-Identifier: Apache-2.0
 // Webhooks: Alertmanager's, Grafana's, and any JSON with a mapping.
+#include <glib.h>
 #include <stdlib.h>
 #include <string.h>
 
@@ -68,6 +69,8 @@ void wf_intake_alert(struct wf_intake *in, const json_t *alert, const char *key,
     s.runbook_url =
         wf_text_or(s.runbook_url, WF_INTAKE_FIRST(in, labels, "runbook_url", "runbook"));
     wf_intake_labels(in, &s, labels);
+    if (!labels)
+        wf_intake_labels_unread(&s);
     wf_intake_grafana_state(in, &s, wf_intake_member(in, notes, "grafana_state_reason"));
     wf_intake_add(in, WF__INTAKE_ACTION__TRIGGER, &s);
     if (wf_rfc3339_parse(wf_intake_member(in, alert, "startsAt"), &began) == WF_OK && began > 0)
@@ -90,7 +93,7 @@ static int group_of(struct wf_intake *in, json_t *root, struct wf_err *err)
         return mapped_of(in, root, err);
     if (json_integer_value(json_object_get(root, "truncatedAlerts")) > 0)
         wf_intake_warn(in, "the sender left out other alerts of this group: raise its max_alerts");
-    if (json_array_size(alerts) > WF_ALERTS_OPEN_MAX)
+    if (in->n_items + json_array_size(alerts) > WF_ALERTS_OPEN_MAX)
         return wf_fail_reason(err, WF_INVALID_ARGUMENT, WF_WHY_TOO_LONG,
                               "'alerts' has more than %d entries", WF_ALERTS_OPEN_MAX);
     for (size_t i = 0; i < json_array_size(alerts); i++)
@@ -116,6 +119,26 @@ static int grafana_of(struct wf_intake *in, json_t *root, struct wf_err *err)
     else if (!wf_word_among(state, "paused pending"))
         wf_intake_add(in, WF__INTAKE_ACTION__TRIGGER, &s);
     return WF_OK;
+}
+
+// An element of a top-level list is an alert, or a whole notification.
+static int element_of(struct wf_intake *in, json_t *element, struct wf_err *err)
+{
+    if (json_object_get(element, "alerts") ||
+        !*WF_INTAKE_FIRST(in, element, "fingerprint", "labels", "annotations"))
+        return grafana_of(in, element, err);
+    add_alert(in, element);
+    return WF_OK;
+}
+
+static int alertmanager_body(struct wf_intake *in, json_t *root, struct wf_err *err)
+{
+    return wf_intake_each(in, root, json_is_array(root) ? element_of : group_of, err);
+}
+
+static int grafana_body(struct wf_intake *in, json_t *root, struct wf_err *err)
+{
+    return wf_intake_each(in, root, json_is_array(root) ? element_of : grafana_of, err);
 }
 
 // --- any JSON ---
@@ -153,20 +176,6 @@ static bool is_resolved(struct wf_intake *in, const char *status)
                       0;
 }
 
-// Adds an entry of a list of labels: {"name": "env", "value": "prod"}, "env=prod" or "env:prod".
-static void add_listed_label(struct wf_intake *in, Wf__Signal *s, const json_t *entry)
-{
-    const char *name = WF_INTAKE_FIRST(in, entry, "name", "key", "tag"),
-               *text = wf_intake_text(in, entry);
-    size_t n = strcspn(text, "=:");
-    if (*name)
-        wf_intake_label_values(in, s, name, json_object_get(entry, "value"));
-    else if (json_is_string(entry) && n > 0 && text[n])
-        wf_intake_label(in, s, wf_arena_copy(in->arena, text, n), text + n + 1);
-    else
-        wf_intake_label(in, s, "tags", text);
-}
-
 static int mapped_of(struct wf_intake *in, json_t *root, struct wf_err *err)
 {
     Wf__Signal s = WF__SIGNAL__INIT;
@@ -187,24 +196,44 @@ static int mapped_of(struct wf_intake *in, json_t *root, struct wf_err *err)
     s.url = wf_intake_text(in, field(in, root, "url"));
     s.runbook_url = wf_intake_text(in, field(in, root, "runbook_url"));
     wf_intake_labels(in, &s, labels);
-    for (size_t i = 0; i < json_array_size(labels); i++)
-        add_listed_label(in, &s, json_array_get(labels, i));
-    wf_intake_label_values(in, &s, "tags", field(in, root, "tags"));
+    if (!labels && !json_is_object(root))
+        wf_intake_labels_unread(&s);
+    wf_intake_tags(in, &s, field(in, root, "tags"));
     wf_intake_add(in, WF__INTAKE_ACTION__TRIGGER, &s);
     return WF_OK;
 }
 
+// Each element of a list is an alert, unless the mapping picks elements itself: summary=0.title.
+static int json_body(struct wf_intake *in, json_t *root, struct wf_err *err)
+{
+    static const char *const fields[] = {"key",      "summary", "status",
+                                         "severity", "details", "labels"};
+    for (size_t i = 0; json_is_array(root) && i < sizeof fields / sizeof *fields; i++)
+        if (field(in, root, fields[i]))
+            return mapped_of(in, root, err);
+    return wf_intake_each(in, root, mapped_of, err);
+}
+
 // A body that cannot be parsed always triggers. With its key, a later resolve still ends the alert.
+// The summary does not replace the key, which may be in the part that could not be read.
 static void add_unparsed(struct wf_intake *in)
 {
     Wf__Signal s = WF__SIGNAL__INIT;
     s.details = wf_text_of_bytes(in->arena, in->body.data, in->body.len);
-    s.summary = wf_body_scan_member(in->arena, in->body, path_of(in, "summary"));
-    s.key = wf_body_scan_member(in->arena, in->body, path_of(in, "key"));
-    s.key = wf_intake_key(in, wf_text_or(s.key, wf_text_or(s.summary, s.details)));
-    s.summary = wf_text_or(s.summary, wf_arena_cut(in->arena, s.details, WF_NAME_MAX));
-    wf_intake_set_severity(in, &s,
-                           wf_body_scan_member(in->arena, in->body, path_of(in, "severity")));
+    const char *text = wf_body_repair_json(in->arena, s.details + strspn(s.details, " \t\r\n"));
+    struct wf_bytes json = {(const uint8_t *)text, strlen(text)};
+    s.summary = wf_text_or(wf_body_scan_member(in->arena, json, path_of(in, "summary")),
+                           wf_arena_cut(in->arena, s.details, WF_NAME_MAX));
+    if (*text != '[') { // the first alert of a list does not speak for the others
+        const char *labels = wf_body_scan_member(in->arena, json, path_of(in, "labels"));
+        if (!g_str_has_suffix(text, labels)) // else they may end in the middle of a value
+            wf_intake_labels_text(in, &s, labels);
+        s.key = wf_body_scan_member(in->arena, json, path_of(in, "key"));
+        wf_intake_set_severity(in, &s,
+                               wf_body_scan_member(in->arena, json, path_of(in, "severity")));
+    }
+    s.key = wf_intake_key(in, g_str_has_suffix(text, s.key) ? s.details : s.key);
+    wf_intake_labels_unread(&s);
     wf_intake_add(in, WF__INTAKE_ACTION__TRIGGER, &s);
 }
 
@@ -228,17 +257,17 @@ static int read_hook(struct wf_intake *in,
 
 static int read_alertmanager(struct wf_intake *in, struct wf_err *err)
 {
-    return read_hook(in, group_of, err);
+    return read_hook(in, alertmanager_body, err);
 }
 
 static int read_grafana(struct wf_intake *in, struct wf_err *err)
 {
-    return read_hook(in, grafana_of, err);
+    return read_hook(in, grafana_body, err);
 }
 
 static int read_json(struct wf_intake *in, struct wf_err *err)
 {
-    return read_hook(in, mapped_of, err);
+    return read_hook(in, json_body, err);
 }
 
 static int answer(const char *key, const struct wf_err *err, struct wf_buf *out)

@@ -4,7 +4,9 @@
 #include <glib.h>
 #include <string.h>
 
+#include "base/hash.h"
 #include "base/limits.h"
+#include "intake/body.h"
 #include "intake/reading.h"
 
 // Returns the start of the body without the integration key, which Events v2 has in the body.
@@ -15,7 +17,22 @@ static const char *body_excerpt(struct wf_intake *in)
         wf_text_of_bytes(in->arena, in->body.data, MIN(in->body.len, 2 * (size_t)WF_BODY_MAX));
     for (char *p = text; (p = strstr(p, in->routing_key)); p += n)
         memset(p, '*', n);
+    for (char *p = text; (p = wf_body_next_routing_key(p, &n)); p += n)
+        memset(p, '*', n);
     return text;
+}
+
+// Only a repeat of the same body is deduplicated, so that an acknowledgement hides no other alert.
+static const char *refusal_key(struct wf_intake *in)
+{
+    uint8_t hash[WF_HASH_SIZE];
+    char hex[WF_HASH_HEX_SIZE];
+    const char *id = in->fresh;
+    if (!in->body_skipped) {
+        wf_hash_pair(in->body.data, in->body.len, "", 0, hash);
+        id = wf_hex(hash, sizeof hash, hex);
+    }
+    return wf_arena_printf(in->arena, "watchfire/unreadable-request/%.16s", id);
 }
 
 bool wf_intake_report_refusal(struct wf_intake *in, const struct wf_err *err)
@@ -24,7 +41,8 @@ bool wf_intake_report_refusal(struct wf_intake *in, const struct wf_err *err)
     if (!in->alerting || err->code != WF_INVALID_ARGUMENT ||
         (in->body.len == 0 && !in->body_skipped))
         return false;
-    s.key = "watchfire/unreadable-request";
+    s.key = refusal_key(in);
+    wf_intake_labels_unread(&s);
     s.summary = wf_arena_printf(in->arena, "An incoming alert could not be read: %s", err->msg);
     s.details = in->decoded ? body_excerpt(in) : "";
     in->n_items = 0;

@@ -12,6 +12,8 @@
 #include "watchfire/internal/v1/pager.pb-c.h"
 
 enum { WF_FETCH_LATER = -1 };
+// A body with a group of alerts. With its commands it must fit in one sender's half of WF_VISIT_BYTES_MAX.
+enum { WF_GROUP_BYTES_MAX = 2 * WF_HOOK_BYTES_MAX };
 
 // The ends that Prometheus has named and that had passed. Begins as zeros; an alert may push another out.
 struct wf_past_ends {
@@ -54,6 +56,7 @@ struct wf_intake {
     const char *routing_key; // that was admitted
     bool decoded;            // wf_body_decode() has succeeded
     bool alerting;           // the request is authenticated, and may be meant to open an alert
+    bool damaged;            // the body was not read as it was sent, so labels may be missing
     const char *warning;     // for the details of its alerts, or NULL
 };
 

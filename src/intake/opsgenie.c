@@ -26,7 +26,10 @@ static void add_responders(struct wf_intake *in, Wf__Signal *s, const json_t *ro
     static const char *const names[] = {"responders", "teams", "recipients"};
     for (size_t k = 0; k < sizeof names / sizeof *names; k++) {
         const json_t *list = json_object_get(root, names[k]);
-        add_responder(in, s, list); // if it is a single one
+        if (json_is_string(list))
+            wf_intake_label_parts(in, s, "responder", json_string_value(list));
+        else
+            add_responder(in, s, list); // if it is a single one
         for (size_t i = 0; i < json_array_size(list); i++)
             add_responder(in, s, json_array_get(list, i));
     }
@@ -47,7 +50,7 @@ static int alert_of(struct wf_intake *in, json_t *root, struct wf_err *err)
     s.source = wf_text_or(wf_intake_member(in, root, "entity"), source);
     s.runbook_url = WF_INTAKE_FIRST(in, details, "runbook_url", "runbook");
     add_responders(in, &s, root);
-    wf_intake_label_values(in, &s, "tags", json_object_get(root, "tags"));
+    wf_intake_tags(in, &s, json_object_get(root, "tags"));
     wf_intake_label(in, &s, "note", wf_intake_member(in, root, "note"));
     wf_intake_labels(in, &s, details);
     wf_intake_grafana_state(in, &s, "");
@@ -55,11 +58,16 @@ static int alert_of(struct wf_intake *in, json_t *root, struct wf_err *err)
     return WF_OK;
 }
 
+static int alerts_of(struct wf_intake *in, json_t *root, struct wf_err *err)
+{
+    return wf_intake_each(in, root, alert_of, err);
+}
+
 static int read_create(struct wf_intake *in, struct wf_err *err)
 {
     int rc = admit(in, err);
     in->alerting = rc == WF_OK;
-    return rc == WF_OK ? wf_intake_alert_body(in, WF_JSON_MEMORY_MAX, alert_of, err) : rc;
+    return rc == WF_OK ? wf_intake_alert_body(in, WF_JSON_MEMORY_MAX, alerts_of, err) : rc;
 }
 
 // Reads which alert the path names.

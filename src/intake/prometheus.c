@@ -81,9 +81,11 @@ static int alerts_of(struct wf_intake *in, json_t *root, struct wf_err *err)
         json_t *alert = single ? root : json_array_get(root, i);
         json_t *labels = json_object_get(alert, "labels");
         wf_unix_ms ends;
-        if (json_object_size(labels) == 0) // something must tell such alerts apart
+        bool unusual = json_string_length(labels) > 0 || json_array_size(labels) > 0;
+        if (!unusual && json_object_size(labels) == 0) // something must tell such alerts apart
             labels = json_object_get(alert, "annotations");
-        if (json_object_size(labels) == 0 && json_array_size(root) <= 1) // else the others count
+        if (!unusual && json_object_size(labels) == 0 &&
+            json_array_size(root) <= 1) // else the others count
             return wf_fail(err, WF_INVALID_ARGUMENT, "alert %zu needs 'labels'", i);
         wf_unix_ms latest = in->now + in->doubt_ms;
         bool given =
@@ -92,7 +94,10 @@ static int alerts_of(struct wf_intake *in, json_t *root, struct wf_err *err)
             ends = latest + LEASE_MS;
         bool passed = ends <= latest + AHEAD_MS, doubt = passed && ends > in->now + AHEAD_MS;
         int64_t seconds = doubt ? LEASE_MS / 1000 : passed ? 0 : (ends - latest + 999) / 1000;
-        const char *key = fingerprint(in, labels);
+        const char *key =
+            json_object_size(labels) > 0
+                ? fingerprint(in, labels)
+                : wf_intake_key(in, wf_intake_dump(in->arena, unusual ? labels : alert));
         if (seconds == 0 && still_fires(in, alert, key, ends)) {
             seconds = LEASE_MS / 1000;
             in->skewed = true;

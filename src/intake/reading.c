@@ -47,7 +47,8 @@ int wf_intake_admit(struct wf_intake *in, const char *routing_key, struct wf_err
 const char *wf_intake_param(struct wf_intake *in, const char *name)
 {
     const char *rest = in->query, *found, *value;
-    while (wf_body_next_field(in->arena, &rest, &found, &value))
+    struct wf_arena_mark mark = wf_arena_here(in->arena);
+    for (; wf_body_next_field(in->arena, &rest, &found, &value); wf_arena_back(in->arena, mark))
         if (strcmp(found, name) == 0)
             return value;
     return NULL;
@@ -126,12 +127,38 @@ int wf_intake_alert_body(struct wf_intake *in, size_t memory,
     const char *form = wf_body_form(in->arena, text, in->content_type);
     text = form ? form : text;
     in->body = bytes_of(wf_body_repair_json(in->arena, text));
+    in->damaged = strcmp((const char *)in->body.data, text) != 0;
     if (!form)
         wf_intake_warn(in, "the body was not valid JSON");
     rc = wf_intake_json(in, memory, read, err);
     in->body = bytes_of(text);
     if (is_malformed(rc, err))
         *err = original; // its line and column are those of the sender's text
+    return rc;
+}
+
+int wf_intake_each(struct wf_intake *in, json_t *root,
+                   int (*read)(struct wf_intake *in, json_t *root, struct wf_err *err),
+                   struct wf_err *err)
+{
+    const char *fresh = in->fresh, *warning = in->warning;
+    size_t n = json_array_size(root), first = 0;
+    int rc = WF_OK;
+    while (first < n && !json_is_object(json_array_get(root, first)))
+        first++;
+    if (first == n)
+        return read(in, root, err);
+    // The query is read again for each element.
+    size_t most =
+        MIN((size_t)WF_ALERTS_OPEN_MAX, (size_t)WF_HOOK_BYTES_MAX / (strlen(in->query) + 1));
+    if (n > most)
+        return wf_fail_reason(err, WF_INVALID_ARGUMENT, WF_WHY_TOO_LONG,
+                              "the list has more than %zu alerts", most);
+    for (size_t i = 0; i < n && rc == WF_OK; i++) {
+        in->fresh = i > 0 ? wf_arena_printf(in->arena, "%s-%zu", fresh, i) : fresh;
+        in->warning = warning;
+        rc = read(in, json_array_get(root, i), err);
+    }
     return rc;
 }
 
@@ -241,12 +268,6 @@ void wf_intake_label_values(struct wf_intake *in, Wf__Signal *s, const char *nam
         wf_intake_label(in, s, name, wf_intake_text(in, json_array_get(value, i)));
 }
 
-void wf_intake_labels(struct wf_intake *in, Wf__Signal *s, json_t *object)
-{
-    for (void *i = json_object_iter(object); i; i = json_object_iter_next(object, i))
-        wf_intake_label_values(in, s, json_object_iter_key(i), json_object_iter_value(i));
-}
-
 // Appends a line to the details, or puts it first if the end will be cut.
 static void add_line(struct wf_arena *a, Wf__Signal *s, const char *line)
 {
@@ -257,6 +278,8 @@ static void add_line(struct wf_arena *a, Wf__Signal *s, const char *line)
 
 static Wf__Signal *fit(struct wf_intake *in, Wf__Signal s)
 {
+    if (in->damaged)
+        wf_intake_labels_unread(&s);
     if (in->warning)
         add_line(in->arena, &s, in->warning);
     if (*s.url && !wf_is_web_url(s.url)) // it may be no link, but the reader can still use it

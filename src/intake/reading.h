@@ -24,6 +24,11 @@ int wf_intake_alert_body(struct wf_intake *in, size_t memory,
                          int (*read)(struct wf_intake *in, json_t *root, struct wf_err *err),
                          struct wf_err *err);
 
+// Calls read for each element if root is a list with an object in it, else for root.
+int wf_intake_each(struct wf_intake *in, json_t *root,
+                   int (*read)(struct wf_intake *in, json_t *root, struct wf_err *err),
+                   struct wf_err *err);
+
 // Returns the first query parameter of that name, or NULL.
 const char *wf_intake_param(struct wf_intake *in, const char *name);
 
@@ -47,9 +52,17 @@ void wf_intake_set_severity(struct wf_intake *in, Wf__Signal *s, const char *wor
 // Adds a line to the details of the alerts that are added from now on.
 void wf_intake_warn(struct wf_intake *in, const char *text);
 
-// Add a label unless its value is empty, or a label for each member of an object.
+// Adds a label unless its value is empty.
 void wf_intake_label(struct wf_intake *in, Wf__Signal *s, const char *name, const char *value);
-void wf_intake_labels(struct wf_intake *in, Wf__Signal *s, json_t *object);
+// Adds the labels of an object, a list, or a text: "env=prod,host=a", or JSON.
+void wf_intake_labels(struct wf_intake *in, Wf__Signal *s, json_t *labels);
+void wf_intake_labels_text(struct wf_intake *in, Wf__Signal *s, const char *text);
+// Records that labels may be missing, so that no rule suppresses the alert for lack of a label.
+void wf_intake_labels_unread(Wf__Signal *s);
+// Adds a value for each part of "a,b".
+void wf_intake_label_parts(struct wf_intake *in, Wf__Signal *s, const char *name, const char *text);
+// Adds the label "tags" for a list, or for "a,b".
+void wf_intake_tags(struct wf_intake *in, Wf__Signal *s, const json_t *tags);
 // Adds a label for a JSON value. A list gives its JSON text, and then one value for each element.
 void wf_intake_label_values(struct wf_intake *in, Wf__Signal *s, const char *name,
                             const json_t *value);

@@ -321,7 +321,7 @@ static void a_refused_alert_is_reported_without_its_key(void **state)
     (void)state;
     assert_answer(SEND(wf_events_alert, "{'routing_key':'K','payload':{'summary':'dow"), 400,
                   "JSON parse");
-    assert_item(0, TRIGGER, "watchfire/unreadable-request");
+    assert_item(0, TRIGGER, "watchfire/unreadable-request/68ad0725f8f1d1e2");
     assert_non_null(strstr(got->details, "\"routing_key\":\"*\",\"payload\":{\"summary\":\"dow"));
     assert_int_equal(SEND(wf_events_alert, "{'routing_key':'L','payload':{"), 400);
     assert_null(got);

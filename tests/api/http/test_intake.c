@@ -26,7 +26,7 @@ static struct wf_exchange *event(struct world *w, const char *key, const char *a
 static struct wf_exchange *group(struct world *w, int n, int bytes)
 {
     struct wf_buf b;
-    wf_buf_init(&b, 2 * WF_HOOK_BYTES_MAX);
+    wf_buf_init(&b, 3 * WF_HOOK_BYTES_MAX);
     wf_buf_puts(&b, "{\"alerts\":[");
     for (int i = 0; i < n; i++)
         wf_buf_printf(&b, "{\"fingerprint\":%d,\"annotations\":{\"description\":\"%0*d\"}}%s", i,
@@ -80,7 +80,7 @@ static void a_large_body_becomes_several_commands(void **state)
     outside_expect(w, group(w, WF_INTAKE_MAX + 1, 1), 200, "success");
     assert_int_equal(w->proposed, 5);
     assert_has(newest(w), "ALT-101");
-    outside_expect(w, group(w, 1, WF_HOOK_BYTES_MAX), 413, "\"the body is larger than 2097152");
+    outside_expect(w, group(w, 1, 2 * WF_HOOK_BYTES_MAX), 413, "\"the body is larger than 4194304");
 }
 
 static void wrong_keys_share_one_look_and_write_nothing(void **state)

@@ -331,13 +331,15 @@ static void b34_a_refusal_says_why_and_long_texts_are_cut(void **state)
 {
     (void)state;
     page("CHANNEL_SMS");
-    event(OUTSIDE_KEY, "trigger", WF_EVENT_BYTES_MAX, 413, "the body is larger than 524288");
     event("00000000000000000000000000000000", "trigger", 1, 400, "routing key");
-    event(OUTSIDE_KEY, "ring", 1, 400, "event_action");
     assert_int_equal(w->proposed, 0);
     event(OUTSIDE_KEY, "trigger", WF_SUMMARY_MAX + 1, 202, "success");
     assert_has(ok("AlertService/GetAlert", "{'alertId':'ALT-2'}"),
                TEXT("\"%0*d\"", WF_SUMMARY_MAX, 0));
+    event(OUTSIDE_KEY, "trigger", WF_EVENT_BYTES_MAX, 413, "the body is larger than 524288");
+    event(OUTSIDE_KEY, "ring", 1, 400, "event_action");
+    assert_has(ok("AlertService/GetAlert", "{'alertId':'ALT-3'}"), "could not be read");
+    assert_has(ok("AlertService/GetAlert", "{'alertId':'ALT-4'}"), "could not be read");
 }
 
 static void short_disks_take_answers_and_a_trickle_of_alerts(void **state)
@@ -444,12 +446,18 @@ static void a_body_of_one_byte_more_is_refused(void **state)
         const char *path;
         int most;
     } all[] = {
-        {"/v2/enqueue", WF_EVENT_BYTES_MAX},   {"/v2/change/enqueue", WF_EVENT_BYTES_MAX},
-        {"/v2/alerts", WF_EVENT_BYTES_MAX},    {"/v2/alerts/a/close", WF_EVENT_BYTES_MAX},
-        {"/api/v2/alerts", WF_HOOK_BYTES_MAX}, {"/hooks/alertmanager", WF_HOOK_BYTES_MAX},
-        {"/hooks/grafana", WF_HOOK_BYTES_MAX}, {"/hooks/json", WF_HOOK_BYTES_MAX},
-        {"/hooks/sns/k", WF_HOOK_BYTES_MAX},   {"/ping/k/job", WF_HOOK_BYTES_MAX},
-        {"/a/1", WF_FORM_BYTES_MAX},           {"/twilio/sms/twilio", WF_FORM_BYTES_MAX},
+        {"/v2/enqueue", WF_EVENT_BYTES_MAX},
+        {"/v2/change/enqueue", WF_EVENT_BYTES_MAX},
+        {"/v2/alerts", WF_EVENT_BYTES_MAX},
+        {"/v2/alerts/a/close", WF_EVENT_BYTES_MAX},
+        {"/api/v2/alerts", 2 * WF_HOOK_BYTES_MAX},
+        {"/hooks/alertmanager", 2 * WF_HOOK_BYTES_MAX},
+        {"/hooks/grafana", 2 * WF_HOOK_BYTES_MAX},
+        {"/hooks/json", WF_HOOK_BYTES_MAX},
+        {"/hooks/sns/k", WF_HOOK_BYTES_MAX},
+        {"/ping/k/job", WF_HOOK_BYTES_MAX},
+        {"/a/1", WF_FORM_BYTES_MAX},
+        {"/twilio/sms/twilio", WF_FORM_BYTES_MAX},
         {"/chat/button", WF_BUTTON_BYTES_MAX},
     };
 

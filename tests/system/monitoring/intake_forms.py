@@ -2,6 +2,7 @@
 # SPDX-License-Identifier: Apache-2.0
 """Alerts in the forms that real senders use: Opsgenie's Node SDK, odd paths and encodings, and heartbeat pings."""
 import contextlib
+import fnmatch
 import gzip
 import http.client
 import json
@@ -31,9 +32,9 @@ def expect(status, *request):
 
 
 def open_alert(alert_key):
-    """The open alert with that key as JSON text, or ""."""
+    """The open alert whose key matches that glob, as JSON text, or ""."""
     alerts = json.loads(cli.ok("alert", "list", "--open", "--json")).get("alerts", [])
-    ids = [alert["id"] for alert in alerts if alert["signal"].get("key") == alert_key]
+    ids = [alert["id"] for alert in alerts if fnmatch.fnmatchcase(alert["signal"].get("key", ""), alert_key)]
     return cli.ok("alert", "show", ids[0], "--json") if ids else ""
 
 
@@ -105,9 +106,9 @@ def encodings():
 def size_limits():
     step("a body that is too large is refused, and pages only with a valid key")
     expect(413, "POST", "/hooks/json/unknown", None, {"Content-Length": TOO_LARGE})
-    check(not open_alert("watchfire/unreadable-request"), "an unknown key opened an alert")
+    check(not open_alert("watchfire/unreadable-request/*"), "an unknown key opened an alert")
     expect(413, "POST", "/hooks/json/" + key, gzip.compress(b" " * TOO_LARGE), {"Content-Encoding": "gzip"})
-    shows("watchfire/unreadable-request", "decompressed body is larger")
+    shows("watchfire/unreadable-request/*", "decompressed body is larger")
 
 
 def pings():
