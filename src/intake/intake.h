@@ -12,8 +12,6 @@
 #include "watchfire/internal/v1/pager.pb-c.h"
 
 enum { WF_FETCH_LATER = -1 };
-// A body with a group of alerts. With its commands it must fit in one sender's half of WF_VISIT_BYTES_MAX.
-enum { WF_GROUP_BYTES_MAX = 2 * WF_HOOK_BYTES_MAX };
 
 // The ends that Prometheus has named and that had passed. Begins as zeros; an alert may push another out.
 struct wf_past_ends {
