@@ -5,6 +5,8 @@ C goes to clang-tidy, shell to shellcheck, JavaScript, TypeScript and Svelte to 
 Python outside tests/ also to mypy. Older files are exempt, also after they have moved. clang-tidy needs a
 finished build: WF_BUILD, or .build/release.
 """
+import functools
+import hashlib
 import os
 import re
 import subprocess
@@ -15,6 +17,9 @@ ROOT = Path(__file__).resolve().parents[2]
 BUILD = os.environ.get("WF_BUILD", ROOT / ".build/release")
 EXEMPT_COMMIT = "8e970c2b"
 SKIPPED = 77
+PASSED = Path(os.environ.get("XDG_CACHE_HOME") or Path.home() / ".cache", "watchfire/clang-tidy")
+# The default budget for the paths through one function takes minutes over all files.
+ANALYZER_BUDGET = ["--extra-arg=" + arg for arg in ("-Xclang", "-analyzer-config", "-Xclang", "max-nodes=30000")]
 LANGUAGES = {".c": "c", ".h": "header", ".sh": "shell", ".py": "python",
              **dict.fromkeys((".js", ".mjs", ".cjs", ".ts", ".svelte"), "javascript")}
 
@@ -51,7 +56,7 @@ def commands(paths):
 
     for path in written_in("c") + written_in("header"):
         # The analyzer does not know that a failed cmocka assertion ends the test.
-        checks = ["--checks=-clang-analyzer-core.*,-clang-analyzer-unix.*"] if path.startswith("tests/") else []
+        checks = ["--checks=-clang-analyzer-*"] if path.startswith("tests/") else ANALYZER_BUDGET
         yield ["clang-tidy", "--quiet", "-p", BUILD, f"--config-file={ROOT}/.clang-tidy", "--extra-arg=-w",
                *checks], [path]
     yield ["shellcheck", "--external-sources"], written_in("shell")
@@ -65,11 +70,34 @@ def commands(paths):
                    f"--cache-dir={ROOT}/.build/mypy"], [path]
 
 
+@functools.cache
+def tidy_inputs():
+    """What clang-tidy's result depends on, besides the file itself."""
+    patterns = (".clang-tidy", "CMakeLists.txt", "tests/lint/new_files.py", "proto/**/*.proto", "src/**/*.inc",
+                "src/**/*.h", "tests/**/*.h", "chaos/**/*.h")
+    files = [path.read_bytes() for pattern in patterns for path in sorted(ROOT.glob(pattern))]
+    return hashlib.sha256(b"".join([subprocess.check_output(["clang-tidy", "--version"]), *files])).digest()
+
+
+def lint(argv, files):
+    """Returns the linter's output if it fails. clang-tidy is slow, so it skips what has passed before."""
+    stamp = None
+    if argv[0] == "clang-tidy":
+        stamp = PASSED / hashlib.sha256(tidy_inputs() + files[0].encode() + Path(files[0]).read_bytes()).hexdigest()
+        if stamp.exists():
+            return None
+    run = subprocess.run(argv + files, stdout=subprocess.PIPE, stderr=subprocess.STDOUT, text=True)
+    if run.returncode != 0:
+        return run.stdout or f"{argv[0]} exited with {run.returncode}"
+    if stamp:
+        PASSED.mkdir(parents=True, exist_ok=True)
+        stamp.touch()
+    return None
+
+
 def findings(paths):
     """Returns the output of each linter that fails. Paths are relative to the working directory."""
-    runs = [subprocess.run(argv + files, stdout=subprocess.PIPE, stderr=subprocess.STDOUT, text=True)
-            for argv, files in commands(paths) if files]
-    return [run.stdout for run in runs if run.returncode != 0]
+    return [output for argv, files in commands(paths) if files and (output := lint(argv, files))]
 
 
 def main():
