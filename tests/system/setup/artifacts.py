@@ -24,7 +24,7 @@ def run(*argv, **options):
 
 def chroot(root, *environment):
     mount_proc = ["unshare", "--mount", "sh", "-c", 'mount --bind /proc "$0/proc" && exec "$@"', str(root)]
-    return [*mount_proc, "chroot", f"--userspec={USER}:{USER}", str(root)], environment
+    return [*mount_proc, "/usr/sbin/chroot", f"--userspec={USER}:{USER}", str(root)], environment
 
 
 def deliver_page(launcher, server, client, directory):
