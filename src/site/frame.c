@@ -150,7 +150,7 @@ void wf_frame_begin(const struct wf_pen *p, const char *title, bool live)
 static void put_seen(const struct wf_pen *p)
 {
     const struct wf_site_facts *f = p->facts;
-    const char *names[2][WF_MEMBERS_MAX];
+    const char *names[2][WF_MEMBERS_MAX] = {0};
     size_t n[2] = {0, 0};
     for (size_t i = 0; i < f->n_regions; i++)
         names[f->regions[i].answers][n[f->regions[i].answers]++] = f->regions[i].name;
