@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 #include "daemon/serve/options.h"
 
+#include <stdio.h>
 #include <stdlib.h>
 #include <string.h>
 
@@ -32,6 +33,12 @@ static int read_variable(const GOptionEntry *flag, struct wf_err *err)
     return WF_OK;
 }
 
+// In the C locale, GLib would print the ellipsis in its usage line as "?".
+static void print_utf8(const char *text)
+{
+    (void)fputs(text, stdout);
+}
+
 static int read_flags(struct wf_serve_options *o, char **argv, struct wf_err *err)
 {
     const GOptionArg text = G_OPTION_ARG_FILENAME; // bytes, whatever the locale
@@ -61,6 +68,7 @@ static int read_flags(struct wf_serve_options *o, char **argv, struct wf_err *er
     g_autoptr(GOptionContext) parser = g_option_context_new(NULL);
     g_autoptr(GError) error = NULL;
     g_auto(GStrv) args = g_strdupv(argv);
+    g_set_print_handler(print_utf8);
     g_set_prgname("watchfired serve");
     g_option_context_set_summary(
         parser, "Runs a server. In an empty directory, first creates or joins a cluster.");
