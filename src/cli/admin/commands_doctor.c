@@ -1,5 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 // watchfire doctor: every check with its findings, and a verdict.
+#include <string.h>
+
 #include "base/limits.h"
 #include "cli/core/cli.h"
 #include "cli/core/command_params.h"
@@ -33,12 +35,30 @@ static bool is_critical(const Wf__DoctorFinding *f)
     return f->severity == WF__DOCTOR_SEVERITY__CRITICAL;
 }
 
-static void print_finding(struct wf_cli *cli, const Wf__DoctorFinding *f)
+static bool is_same_problem(const Wf__DoctorFinding *a, const Wf__DoctorFinding *b)
 {
+    return a->check == b->check && a->severity == b->severity && !a->starts_at && !b->starts_at &&
+           strcmp(a->problem, b->problem) == 0 && strcmp(a->fix, b->fix) == 0;
+}
+
+// A problem with several subjects, such as one person in many policies, is printed once.
+static void print_finding(struct wf_cli *cli, const Wf__DiagnoseResponse *r, size_t index)
+{
+    const Wf__DoctorFinding *f = r->findings[index];
     unsigned width = cli->terminal_out ? cli->width_err : 0;
+    size_t more = 0;
+    for (size_t i = 0; i < r->n_findings; i++) {
+        if (i == index || !is_same_problem(f, r->findings[i]))
+            continue;
+        if (i < index)
+            return;
+        more++;
+    }
     WF_SCOPED_BUF(line, WF_COMMAND_MAX);
-    wf_buf_printf(&line, "%s: %s%s%s", titles[check_of(f)], f->subject, *f->subject ? ": " : "",
-                  f->problem);
+    wf_buf_printf(&line, "%s: %s", titles[check_of(f)], f->subject);
+    if (more > 0)
+        wf_buf_printf(&line, " and %zu more", more);
+    wf_buf_printf(&line, "%s%s", *f->subject ? ": " : "", f->problem);
     if (f->starts_at)
         wf_text_fill(&line, ", from {starts_at}", &f->base, &cli->args, cli->printer.now);
     wf_cli_put_clean(cli->out, is_critical(f) ? "CRITICAL  " : "warning   ", wf_buf_text(&line),
@@ -60,7 +80,7 @@ static void print_report(struct wf_cli *cli, const Wf__DiagnoseResponse *r, size
         for (size_t check = 0; check < CHECKS; check++)
             for (size_t i = 0; i < r->n_findings; i++)
                 if (check_of(r->findings[i]) == check && is_critical(r->findings[i]) == (pass == 1))
-                    print_finding(cli, r->findings[i]);
+                    print_finding(cli, r, i);
     fprintf(cli->out, "\n%s: %zu critical, %zu warning%s.\n",
             critical ? "A page may not reach anyone tonight" : "A page would reach someone tonight",
             critical, warnings, warnings == 1 ? "" : "s");

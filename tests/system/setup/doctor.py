@@ -73,4 +73,4 @@ with InitCluster() as cluster:
     wait_for("the lost quorum", lambda: ("QUORUM", "") in findings("CRITICAL"), 60, 0.3)
     code, out, _ = cli("doctor")
     print(out)
-    check(code == 8 and "may be out of date" in out and "policy p9" in out, "exit code %d" % code)
+    check(code == 8 and "may be out of date" in out and "and 12 more" in out, "exit code %d" % code)
