@@ -1,0 +1,60 @@
+{{- define "watchfire.selector" -}}
+app.kubernetes.io/name: {{ .Chart.Name }}
+app.kubernetes.io/instance: {{ .Release.Name | quote }}
+{{- end }}
+
+{{- define "watchfire.labels" -}}
+{{ include "watchfire.selector" . }}
+app.kubernetes.io/version: {{ .Chart.AppVersion | quote }}
+app.kubernetes.io/managed-by: {{ .Release.Service }}
+{{- end }}
+
+{{- define "watchfire.joinSecret" -}}
+{{ .Values.joinSecret | default (printf "%s-join" .Release.Name) }}
+{{- end }}
+
+{{/* The HOST:PORT of a pod. Takes (list $ ORDINAL). */}}
+{{- define "watchfire.address" -}}
+{{- $ := first . -}}
+{{ $.Release.Name }}-{{ last . }}.{{ $.Release.Name }}-peers.{{ $.Release.Namespace }}.svc.{{ $.Values.clusterDomain }}:{{ $.Values.ports.tls }}
+{{- end }}
+
+{{/* The nodes that pod 0 asks before it creates a cluster. */}}
+{{- define "watchfire.peers" -}}
+{{- $peers := .Values.firstNode.peers -}}
+{{- range untilStep 1 (int .Values.replicas) 1 -}}
+{{- $peers = append $peers (include "watchfire.address" (list $ .)) -}}
+{{- end -}}
+{{ join "," $peers }}
+{{- end }}
+
+{{/* Nested values as "section.key=value" lines. Takes (list PREFIX MAP). */}}
+{{- define "watchfire.settings" -}}
+{{- $prefix := first . -}}
+{{- range $key, $value := last . -}}
+{{- if kindIs "map" $value -}}
+{{ include "watchfire.settings" (list (printf "%s%s." $prefix $key) $value) }}
+{{- else if kindIs "slice" $value -}}
+{{ printf "%s%s=%s\n" $prefix $key (join "," $value) }}
+{{- else -}}
+{{ printf "%s%s=%s\n" $prefix $key (ternary $value (toJson $value) (kindIs "string" $value)) }}
+{{- end -}}
+{{- end -}}
+{{- end }}
+
+{{- define "watchfire.validate" -}}
+{{- with .Values -}}
+{{- if and .firstNode.advertise (gt (int .replicas) 1) -}}
+{{ fail "firstNode.advertise is for one release per region: set replicas to 1" }}
+{{- end -}}
+{{- if and .createCluster .firstNode.advertise (not .firstNode.peers) -}}
+{{ fail "set firstNode.peers to the other regions' addresses, so that a wiped volume cannot create a second cluster" }}
+{{- end -}}
+{{- if and .ingress.enabled (not (hasPrefix "https://" .publicUrl)) -}}
+{{ fail "ingress.enabled needs publicUrl, such as https://page.example.org" }}
+{{- end -}}
+{{- if and .publicUrl .domain -}}
+{{ fail "set either publicUrl (a proxy terminates TLS) or domain (Watchfire does)" }}
+{{- end -}}
+{{- end -}}
+{{- end }}

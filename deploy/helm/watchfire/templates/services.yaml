@@ -1,0 +1,46 @@
+# Every Service publishes unready pods: without a quorum no node is ready, yet each accepts alerts and sends pages.
+apiVersion: v1
+kind: Service
+metadata:
+  name: {{ .Release.Name }}-peers
+  labels: {{- include "watchfire.labels" . | nindent 4 }}
+spec:
+  clusterIP: None
+  publishNotReadyAddresses: true
+  selector: {{- include "watchfire.selector" . | nindent 4 }}
+  ports:
+    - {name: tls, port: {{ .Values.ports.tls }}, targetPort: tls, protocol: TCP}
+    - {name: gossip, port: {{ .Values.ports.tls }}, targetPort: gossip, protocol: UDP}
+---
+apiVersion: v1
+kind: Service
+metadata:
+  name: {{ .Release.Name }}
+  labels: {{- include "watchfire.labels" . | nindent 4 }}
+  annotations: {{- toYaml .Values.service.annotations | nindent 4 }}
+spec:
+  type: {{ .Values.service.type }}
+  publishNotReadyAddresses: true
+  selector: {{- include "watchfire.selector" . | nindent 4 }}
+  ports:
+    - {name: tls, port: {{ .Values.ports.tls }}, targetPort: tls, protocol: TCP}
+    {{- if eq (int .Values.replicas) 1 }}
+    - {name: gossip, port: {{ .Values.ports.tls }}, targetPort: gossip, protocol: UDP}
+    {{- end }}
+    {{- if .Values.domain }}
+    - {name: https, port: 443, targetPort: tls, protocol: TCP}
+    {{- end }}
+{{- if .Values.publicUrl }}
+---
+# Separate, so that a LoadBalancer never exposes plain HTTP.
+apiVersion: v1
+kind: Service
+metadata:
+  name: {{ .Release.Name }}-http
+  labels: {{- include "watchfire.labels" . | nindent 4 }}
+spec:
+  publishNotReadyAddresses: true
+  selector: {{- include "watchfire.selector" . | nindent 4 }}
+  ports:
+    - {name: http, port: 80, targetPort: http, protocol: TCP}
+{{- end }}

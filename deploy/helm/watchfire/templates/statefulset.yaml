@@ -1,0 +1,135 @@
+{{- include "watchfire.validate" . -}}
+apiVersion: apps/v1
+kind: StatefulSet
+metadata:
+  name: {{ .Release.Name }}
+  labels: {{- include "watchfire.labels" . | nindent 4 }}
+spec:
+  serviceName: {{ .Release.Name }}-peers
+  replicas: {{ .Values.replicas }}
+  # No pod is ready without a quorum, so pods must start together. Updates still go one pod at a time.
+  podManagementPolicy: Parallel
+  minReadySeconds: 15
+  selector:
+    matchLabels: {{- include "watchfire.selector" . | nindent 6 }}
+  template:
+    metadata:
+      labels: {{- include "watchfire.labels" . | nindent 8 }}
+      annotations:
+        checksum/config: {{ toJson .Values.config | sha256sum | quote }}
+        {{- with .Values.podAnnotations }}{{ toYaml . | nindent 8 }}{{ end }}
+    spec:
+      automountServiceAccountToken: false
+      enableServiceLinks: false
+      terminationGracePeriodSeconds: 30
+      securityContext: {{- toYaml .Values.podSecurityContext | nindent 8 }}
+      {{- range $key, $value := pick .Values "imagePullSecrets" "nodeSelector" "tolerations" "priorityClassName" }}
+      {{- if $value }}
+      {{ $key }}: {{ toJson $value }}
+      {{- end }}
+      {{- end }}
+      {{- if .Values.topologyKey }}
+      affinity:
+        podAntiAffinity:
+          requiredDuringSchedulingIgnoredDuringExecution:
+            - topologyKey: {{ .Values.topologyKey }}
+              labelSelector:
+                matchLabels: {{- include "watchfire.selector" . | nindent 18 }}
+      {{- end }}
+      containers:
+        - name: watchfire
+          image: "{{ .Values.image.repository }}:{{ .Values.image.tag | default .Chart.AppVersion }}"
+          imagePullPolicy: {{ .Values.image.pullPolicy }}
+          # All pods share this template, but only pod 0 may create a cluster.
+          command:
+            - /bin/sh
+            - -c
+            - |
+              token="/run/watchfire/join/$POD_NAME"
+              if [ -s "$token" ]; then
+                exec watchfired "$@" --join "@$token"
+              fi
+              {{- if .Values.createCluster }}
+              if [ "$POD_NAME" = {{ .Release.Name }}-0 ]; then
+                exec watchfired "$@" \
+                  {{- with include "watchfire.peers" . }}
+                  --peers {{ squote . }} \
+                  {{- end }}
+                  {{- with .Values.firstNode }}
+                  --name {{ squote .name }} --region {{ squote .region }} --admin {{ squote .admin }} \
+                  --advertise {{ .advertise | default (include "watchfire.address" (list $ 0)) | squote }}
+                  {{- end }}
+              fi
+              {{- end }}
+              exec watchfired "$@" --existing
+            - watchfired
+          args:
+            - serve
+            - "--listen=[::]:{{ .Values.ports.tls }}"
+            {{- if .Values.publicUrl }}
+            - "--http-listen=[::]:{{ .Values.ports.http }}"
+            - --behind-proxy
+            - "--public-url={{ .Values.publicUrl }}"
+            {{- else }}
+            - "--http-listen=127.0.0.1:{{ .Values.ports.http }}"
+            {{- end }}
+            {{- with .Values.domain }}
+            - "--domain={{ . }}"
+            - --public-listen=off # the Service maps 443 to the TLS port
+            {{- end }}
+          env:
+            - name: POD_NAME
+              valueFrom:
+                fieldRef: {fieldPath: metadata.name}
+            - name: WATCHFIRED_DIR
+              value: /var/lib/watchfire
+            - name: WATCHFIRED_SET
+              valueFrom:
+                secretKeyRef: {name: {{ .Release.Name }}-config, key: settings}
+            {{- with .Values.extraEnv }}{{ toYaml . | nindent 12 }}{{ end }}
+          ports:
+            - {name: tls, containerPort: {{ .Values.ports.tls }}, protocol: TCP}
+            - {name: gossip, containerPort: {{ .Values.ports.tls }}, protocol: UDP}
+            - {name: http, containerPort: {{ .Values.ports.http }}, protocol: TCP}
+          # Rebuilding a large state can take 30 minutes.
+          startupProbe:
+            httpGet: {path: /healthz, port: tls, scheme: HTTPS}
+            periodSeconds: 5
+            timeoutSeconds: 5
+            failureThreshold: 360
+          livenessProbe:
+            httpGet: {path: /healthz, port: tls, scheme: HTTPS}
+            timeoutSeconds: 5
+            failureThreshold: 6
+          # Readiness paces updates and evictions. The Services ignore it.
+          readinessProbe:
+            httpGet: {path: /readyz, port: tls, scheme: HTTPS}
+            periodSeconds: 5
+            timeoutSeconds: 5
+          terminationMessagePolicy: FallbackToLogsOnError
+          resources: {{- toYaml .Values.resources | nindent 12 }}
+          securityContext:
+            allowPrivilegeEscalation: false
+            readOnlyRootFilesystem: true
+            capabilities: {drop: [ALL]}
+          volumeMounts:
+            - {name: data, mountPath: /var/lib/watchfire}
+            - {name: join, mountPath: /run/watchfire/join, readOnly: true}
+            - {name: tmp, mountPath: /tmp}
+            {{- with .Values.extraVolumeMounts }}{{ toYaml . | nindent 12 }}{{ end }}
+      volumes:
+        - name: join
+          secret: {secretName: {{ include "watchfire.joinSecret" . }}, optional: true, defaultMode: 0440}
+        - name: tmp
+          emptyDir: {}
+        {{- with .Values.extraVolumes }}{{ toYaml . | nindent 8 }}{{ end }}
+  volumeClaimTemplates:
+    - metadata:
+        name: data
+      spec:
+        accessModes: [ReadWriteOnce]
+        {{- with .Values.persistence.storageClass }}
+        storageClassName: {{ quote . }}
+        {{- end }}
+        resources:
+          requests: {storage: {{ .Values.persistence.size }}}

@@ -1,0 +1,62 @@
+image:
+  repository: watchfire # push the release's image to your registry, and name it here
+  tag: "" # default: the chart's appVersion
+  pullPolicy: IfNotPresent
+imagePullSecrets: []
+
+# 3 or 5: one node in each zone of this Kubernetes cluster. 1: one release per region.
+replicas: 3
+# No two pods share a value of this node label. Empty: no constraint, for a trial.
+topologyKey: topology.kubernetes.io/zone
+
+# Pod 0 creates the cluster if its volume is empty and no peer answers. Set false in every region but the first.
+createCluster: true
+# The node that creates the cluster. Other nodes take their name, region and address from their join token.
+firstNode:
+  name: node-0
+  region: zone-0
+  advertise: "" # HOST:PORT at which other regions reach the Service; default: the pod's DNS name
+  peers: [] # HOST:PORT of the nodes in other releases; required with advertise
+  admin: admin
+# A Secret with a join token under each joining pod's name. Default: RELEASE-join.
+joinSecret: ""
+
+# Set one of these, so that links in pages open on a phone.
+publicUrl: "" # https://HOST of an ingress or proxy that terminates TLS
+domain: "" # a hostname for which Watchfire obtains the certificate; the Service then has port 443
+
+# Keys of watchfired.yaml, such as {pager: {heartbeat_url: "https://..."}}. They are stored in a Secret.
+config: {}
+
+service:
+  type: ClusterIP
+  annotations: {}
+ingress:
+  enabled: false
+  className: ""
+  annotations: {}
+  tlsSecret: ""
+ports:
+  tls: 7411
+  http: 8411
+clusterDomain: cluster.local
+
+persistence:
+  size: 10Gi
+  storageClass: ""
+resources:
+  requests: {cpu: 100m, memory: 256Mi}
+podSecurityContext:
+  runAsNonRoot: true
+  runAsUser: 65532
+  runAsGroup: 65532
+  fsGroup: 65532
+  fsGroupChangePolicy: OnRootMismatch
+  seccompProfile: {type: RuntimeDefault}
+podAnnotations: {}
+priorityClassName: ""
+nodeSelector: {}
+tolerations: []
+extraEnv: []
+extraVolumes: []
+extraVolumeMounts: []

@@ -1,0 +1,148 @@
+#!/usr/bin/python3
+# SPDX-License-Identifier: Apache-2.0
+"""A kube-apiserver on loopback accepts the chart, and real nodes start from the objects that it stored."""
+import base64
+import json
+import pathlib
+import re
+import secrets
+
+from lib import check, procs, step, wait_for
+from deployment import (DEPLOY, Container, attempt, check_restarts, check_wiped_volumes, conda_tool, run,
+                        wait_for_three_voters)
+
+HELM = conda_tool("helm", "kubernetes-helm=4.2")
+APISERVER = conda_tool("kube-apiserver", "kubernetes-server=1.34")
+CHART = DEPLOY / "helm" / "watchfire"
+home = pathlib.Path(procs.directory("wf-helm-"))
+cert, key, token = home / "server.pem", home / "server.key", secrets.token_hex()
+port, etcd_port, etcd_peer_port = procs.free_ports(3)
+server = "https://127.0.0.1:%d" % port
+env = {"HOME": str(home), "PATH": "/usr/bin:/bin", "KUBECONFIG": str(home / "kubeconfig")}
+
+
+def api(path, body=None):
+    data = ["--json", json.dumps(body)] if body else []
+    return attempt("curl", "-s", "--cacert", cert, "--oauth2-bearer", token, *data, server + path, env=env).stdout
+
+
+def get(path, group="api/v1"):
+    return json.loads(api("/%s/namespaces/pager/%s" % (group, path)))
+
+
+def start_kubernetes():
+    etcd = "http://127.0.0.1:%d" % etcd_port
+    run("openssl", "req", "-x509", "-newkey", "rsa:2048", "-nodes", "-subj", "/CN=test", "-addext",
+        "subjectAltName=IP:127.0.0.1", "-out", cert, "-keyout", key)
+    (home / "tokens.csv").write_text(token + ",test,1,system:masters\n")
+    (home / "kubeconfig").write_text(json.dumps({
+        "apiVersion": "v1", "kind": "Config", "current-context": "test",
+        "clusters": [{"name": "test", "cluster": {"server": server, "certificate-authority": str(cert)}}],
+        "users": [{"name": "test", "user": {"token": token}}],
+        "contexts": [{"name": "test", "context": {"cluster": "test", "user": "test", "namespace": "pager"}}]}))
+    store = procs.Process(["etcd", "--data-dir", str(home / "etcd"), "--listen-client-urls", etcd,
+                           "--advertise-client-urls", etcd, "--listen-peer-urls",
+                           "http://127.0.0.1:%d" % etcd_peer_port], str(home / "etcd.log"), env)
+    flags = {"etcd-servers": etcd, "bind-address": "127.0.0.1", "advertise-address": "127.0.0.1", "secure-port": port,
+             "endpoint-reconciler-type": "none", "tls-cert-file": cert, "tls-private-key-file": key,
+             "token-auth-file": home / "tokens.csv", "authorization-mode": "RBAC", "service-account-issuer": server,
+             "service-account-key-file": key, "service-account-signing-key-file": key,
+             "disable-admission-plugins": "ServiceAccount"}
+    apiserver = procs.Process([APISERVER, *["--%s=%s" % flag for flag in flags.items()]], str(home / "api.log"), env)
+    wait_for("kube-apiserver", lambda: not apiserver.alive() or api("/readyz") == "ok", 240, 1)
+    check(apiserver.alive(), apiserver.tail())
+    api("/api/v1/namespaces",
+        {"metadata": {"name": "pager", "labels": {"pod-security.kubernetes.io/enforce": "restricted"}}})
+    return apiserver, store
+
+
+def install(release, runner=run, **values):
+    return runner(HELM, "upgrade", "--install", release, CHART, "-f", "-", input=json.dumps(values), env=env)
+
+
+def schedule(pod):
+    """Does the work of the StatefulSet controller and the kubelet, except for starting the container."""
+    stateful_set = get("statefulsets/" + pod.name.rsplit("-", 1)[0], "apis/apps/v1")["spec"]
+    check(stateful_set["podManagementPolicy"] == "Parallel", "pods would wait for a quorum one by one")
+    spec = stateful_set["template"]["spec"]
+    spec["volumes"].append({"name": "data", "persistentVolumeClaim": {"claimName": "data-" + pod.name}})
+    admitted = json.loads(api("/api/v1/namespaces/pager/pods", {"metadata": {"name": pod.name}, "spec": spec}))
+    check(admitted["kind"] == "Pod", str(admitted))
+    pod.spec, = admitted["spec"]["containers"]
+    pod.dns = "%s.%s.pager.svc.cluster.local:7411" % (pod.name, stateful_set["serviceName"])
+    pod.argv = pod.spec["command"] + pod.spec["args"]
+    pod.volumes = {mount["name"]: pod.mount(mount["mountPath"]) for mount in pod.spec["volumeMounts"]}
+    for variable in pod.spec["env"]:
+        value, source = variable.get("value"), variable.get("valueFrom", {})
+        if secret := source.get("secretKeyRef"):
+            value = base64.b64decode(get("secrets/" + secret["name"])["data"][secret["key"]]).decode()
+        elif source:
+            value = admitted["metadata"][source["fieldRef"]["fieldPath"].removeprefix("metadata.")]
+        pod.env[variable["name"]] = value
+
+
+def form_cluster(pods, members):
+    first, *others = pods
+    others[0].refuses_to_start()  # it has no token yet
+    first.start()
+    first.wait_ready()
+    for pod in others:
+        (pod.volumes["join"] / pod.name).write_text(first.cli("cluster", "invite", members[pod.name], "-q").strip())
+    for pod in others:
+        pod.start()
+    for pod in others:
+        pod.wait_ready()
+    wait_for_three_voters(first.cli)
+
+
+step("the API server accepts both layouts and an upgrade, under the restricted Pod Security level")
+kubernetes = start_kubernetes()
+run(HELM, "lint", "--strict", CHART, env=env)
+zones = [Container(home, "zones-%d" % i) for i in range(3)]
+regions = [Container(home, region + "-0") for region in ("fra", "iad", "syd")]
+notes = install("zones")
+install("zones", publicUrl="https://page.test", ingress={"enabled": True}, image={"tag": "next"},
+        config={"log": {"format": "json"}, "backup": {"keep": 1000000}, "refuse_nodes": ["old-1", "old-2"]})
+install("fra", replicas=1, service={"type": "LoadBalancer"}, firstNode={
+    "name": "fra-1", "region": "fra", "advertise": regions[0].address, "peers": [pod.address for pod in regions[1:]]})
+for release in "iad", "syd":
+    install(release, replicas=1, createCluster=False)
+install("acme", domain="page.test", nodeSelector={"pool": "ops"}, podAnnotations={"a": "b"})  # never started
+for pod in zones + regions:
+    schedule(pod)
+for pod in zones:
+    pod.replacements.update({peer.dns: peer.address for peer in zones})
+services = get("services")["items"]
+check(services and all(service["spec"].get("publishNotReadyAddresses") for service in services), str(services))
+
+step("wrong values are refused")
+for values, words in (({"replicas": 1, "firstNode": {"advertise": "fra.test:7411"}}, "firstNode.peers"),
+                      ({"ingress": {"enabled": True}}, "needs publicUrl"), ({"ports": {"tls": 99999}}, "65535")):
+    done = install("wrong", attempt, **values)
+    check(done.returncode != 0 and words in done.stderr, done.stderr)
+for process in kubernetes:
+    process.kill()
+
+step("one release per region")
+form_cluster(regions, {pod.name: "%s@%s=%s" % (pod.name, pod.name[:3], pod.address) for pod in regions})
+check_wiped_volumes(regions)
+regions[2].process.kill()
+
+step("three zones, invited as the chart's notes say")
+form_cluster(zones, dict(re.findall(r"--from-literal=([\w-]+)=.* invite (\S+)", notes)))
+check('\n{"' in zones[1].process.tail(), "config.log.format was ignored")
+zones[0].cli("policy", "create", "ops", "--step", "admin")
+zones[0].cli("service", "create", "web", "--policy", "ops")
+integration_key = json.loads(zones[0].cli("key", "create", "web", "test", "--json"))["secret"]
+check_restarts(zones)
+check_wiped_volumes(zones)
+
+step("without a quorum the last pod is unready, stays alive, and accepts an alert from the ingress")
+last = zones[2]
+wait_for("an unready pod", lambda: last.probe(last.spec["readinessProbe"]["httpGet"]["path"]) == 503, 60, 0.3)
+for probe in "startupProbe", "livenessProbe":
+    check(last.probe(last.spec[probe]["httpGet"]["path"]) == 200, probe + " fails")
+alert = json.dumps({"routing_key": integration_key, "event_action": "trigger",
+                    "payload": {"summary": "down", "source": "test", "severity": "critical"}})
+wait_for("an accepted alert", lambda: last.http_status(
+    "http://%s/v2/enqueue" % last.http, "-H", "Host: page.test", "--json", alert) == 202, 60, 0.5)
