@@ -1,0 +1,67 @@
+#!/usr/bin/python3
+# SPDX-License-Identifier: Apache-2.0
+"""Join tokens that are refused, and a join that is killed at every step."""
+import itertools
+import shutil
+import signal
+import time
+
+from lib import check, step
+from local_server import Server
+from regions import cli_fails, invite, roles
+
+
+def refused(server, code, text, token, *flags):
+    before = roles(first)
+    server.refuses(code, text, "--join", token, *flags)
+    check(not list(server.dir.iterdir()) and roles(first) == before, "a refused token has changed something")
+
+
+step("a token of an earlier cluster at the same address")
+first, new = Server().start(), Server()
+foreign = invite(first, "iad-1", new)
+first.stop()
+shutil.rmtree(first.dir)
+first.start("--name", "fra-1", "--public-url", "https://page.example")
+refused(new, 67, "another cluster", foreign)
+
+step("expired, replaced and damaged tokens")
+old = invite(first, "iad-1", new, "--ttl", "1s")
+time.sleep(1.5)
+refused(new, 67, "expired at", old)
+token = invite(first, "iad-1", new)
+refused(new, 67, "replaced", old)
+refused(new, 78, "incomplete or damaged", token[:-8])
+refused(new, 78, "not a join token", "hello")
+refused(new, 78, "is for iad-1@iad", token, "--name", "syd-1")
+
+step("invitations that could not work")
+cli_fails(first, "choose a new name", "cluster", "invite", "fra-1@fra=" + new.address)
+cli_fails(first, "address of fra-1", "cluster", "invite", "syd-1@syd=" + first.address)
+cli_fails(first, "NAME@REGION", "cluster", "invite", "syd-1")
+cli_fails(first, "ttl", "cluster", "invite", "syd-1@syd=" + new.address, "--ttl", "2d")
+
+step("a join that is killed after each write can be repeated, but only from its own directory")
+killed_after_use = 0
+for n in itertools.count(1):
+    if new.launch("--join", token, prefix=["strace", "-D", "-o", "/dev/null", "-e", "trace=fsync",
+                                           "-e", "inject=fsync:signal=KILL:when=%d" % n]):
+        break
+    check(new.process.child.returncode == -signal.SIGKILL, new.log.read_text())
+    if (new.dir / "node.pem").exists() and not (new.dir / "watchfired.yaml").exists():
+        killed_after_use += 1
+        Server().refuses(67, "already used", "--join", token)
+check(killed_after_use > 0, "no kill came between the use of the token and the configuration")
+check(roles(first) == {"fra-1": "VOTER", "iad-1": "STANDBY"}, str(roles(first)))
+check("https://page.example" in (new.dir / "watchfired.yaml").read_text(), "the public URL was not inherited")
+new.process.kill()
+
+step("a node's directory takes no other token")
+new.refuses(75, "another cluster", "--join", foreign)
+
+step("a wiped disk cannot rejoin with the old token")
+shutil.rmtree(new.dir / "data")
+new.refuses(66, "log.db is missing", "--join", token)
+shutil.rmtree(new.dir)
+refused(new, 67, "already used.*lost its disk", token)
+first.stop()
