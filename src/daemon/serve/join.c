@@ -13,7 +13,7 @@
 #include "pki/pem.h"
 #include "pki/pki.h"
 
-enum { REQUEST_TIMEOUT_MS = 10000, PATIENCE_S = 20 };
+enum { REQUEST_TIMEOUT_MS = 10000, PATIENCE_S = 20, MEMBERSHIP_PATIENCE_S = 60 };
 
 struct joining {
     const struct wf_serve_options *o;
@@ -138,6 +138,40 @@ static int store(const struct joining *j, const Wf__JoinResponse *r, struct wf_s
     return rc == WF_OK && *r->pager_key ? store_file(j, "pager.key", r->pager_key, 0600) : rc;
 }
 
+static bool is_member(struct wf_tls *tls, const Wf__JoinToken *t)
+{
+    Wf__GetClusterStatusResponse *s = NULL;
+    struct wf_err ignored;
+    bool listed = false;
+    if (wf_ask_status(tls, t->issuer, REQUEST_TIMEOUT_MS, &s, &ignored) != WF_OK)
+        return false;
+    for (size_t i = 0; i < s->n_members && s->membership_index != 0; i++)
+        listed |= strcmp(s->members[i]->name, t->name) == 0;
+    wf__get_cluster_status_response__free_unpacked(s, NULL);
+    return listed;
+}
+
+// The leader adds the node a moment after the token is used.
+static int await_membership(const struct joining *j, const char *cluster)
+{
+    g_autofree char *cert_path = g_build_filename(j->o->dir, "node.pem", NULL);
+    const struct wf_tls_options options = {j->ca_path, cert_path, j->key_path, cluster, NULL};
+    gint64 deadline = g_get_monotonic_time() + (gint64)MEMBERSHIP_PATIENCE_S * G_USEC_PER_SEC;
+    struct wf_tls *tls = NULL;
+    int rc = wf_tls_load(&tls, &options, j->err);
+    wf_log(WF_LOG_INFO, "joining: waiting for the leader to add this node", NULL);
+    while (rc == WF_OK && !is_member(tls, j->token)) {
+        if (g_get_monotonic_time() > deadline)
+            rc = wf_fail(j->err, WF_UNAVAILABLE,
+                         "the cluster accepted the token, but has not added %s yet. Check "
+                         "`watchfire cluster status`, then run the same command again",
+                         j->token->name);
+        g_usleep(G_USEC_PER_SEC / 4);
+    }
+    wf_tls_unref(tls);
+    return rc;
+}
+
 int wf_serve_join(const struct wf_serve_options *o, struct wf_serve_node *node, struct wf_err *err)
 {
     g_autofree char *ca_path = g_build_filename(o->dir, "ca.pem", NULL);
@@ -159,6 +193,8 @@ int wf_serve_join(const struct wf_serve_options *o, struct wf_serve_node *node, 
         rc = redeem(&j, tls, &response);
     if (rc == WF_OK)
         rc = store(&j, response, node);
+    if (rc == WF_OK)
+        rc = await_membership(&j, node->cluster.name);
     if (rc != WF_OK && !j.maybe_redeemed) {
         unlink(ca_path);
         unlink(key_path);

@@ -15,8 +15,8 @@ DAY = 86400
 
 
 def days_left(server):
-    context = ssl.create_default_context(cafile=fra.dir / "ca.pem")
-    with context.wrap_socket(socket.create_connection(("127.0.0.1", server.port), 30), server_hostname="127.0.0.1") as s:
+    tls = ssl.create_default_context(cafile=fra.dir / "ca.pem")
+    with tls.wrap_socket(socket.create_connection(("127.0.0.1", server.port), 30), server_hostname="127.0.0.1") as s:
         return round((ssl.cert_time_to_seconds(s.getpeercert()["notAfter"]) - time.time()) / DAY)
 
 
@@ -25,7 +25,7 @@ def wait_for_days(days, *servers):
 
 
 def wait_for_links(n):
-    wait_for("%d connected members" % n, lambda: sum(m.get("connected", 0) for m in status(fra)["members"]) == n, 60, 0.3)
+    wait_for("%d links" % n, lambda: sum(m.get("connected", 0) for m in status(fra)["members"]) == n, 60, 0.3)
 
 
 fra = Server().start("--name", "fra-1", "--region", "fra")
