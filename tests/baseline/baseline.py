@@ -11,8 +11,10 @@ build with the recorded files, which are never edited:
 import gzip
 import os
 import re
+import shutil
 import subprocess
 import sys
+import tempfile
 from pathlib import Path
 
 from google.protobuf.descriptor_pb2 import FileDescriptorSet
@@ -57,9 +59,12 @@ def interfaces():
 
 
 def abi():
-    return output("abidw", "--no-architecture", "--no-corpus-path", "--no-comp-dir-path", "--short-locs",
-                  "--no-elf-needed", "--exported-interfaces-only", "--drop-undefined-syms", "--drop-private-types",
-                  "--header-file", ROOT / "src/client/watchfire.h", BUILD / "src/client/libwatchfire.so")
+    # --headers-dir matches files by name. --header-file needs the path in the debug information, which ccache changes.
+    with tempfile.TemporaryDirectory() as public:
+        shutil.copy(ROOT / "src/client/watchfire.h", public)
+        return output("abidw", "--no-architecture", "--no-corpus-path", "--no-comp-dir-path", "--short-locs",
+                      "--no-elf-needed", "--exported-interfaces-only", "--drop-undefined-syms", "--drop-private-types",
+                      "--headers-dir", public, BUILD / "src/client/libwatchfire.so")
 
 
 def numbers_by_type(scope, messages, enums):
