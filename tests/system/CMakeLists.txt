@@ -15,8 +15,9 @@ if(TARGET watchfired)
   set_target_properties(planted PROPERTIES LINK_OPTIONS "" COMPILE_OPTIONS "-Wall;-fvisibility=default")
   add_dependencies(watchfired planted)
 
-  # These are skipped without root, or without an ntfy server.
-  set_tests_properties(system.artifacts system.service system.ntfy PROPERTIES SKIP_RETURN_CODE 77)
+  # These are skipped without root, or without their tools from conda-forge.
+  set_tests_properties(system.artifacts system.service system.ntfy system.deploy_helm system.deploy_compose
+    PROPERTIES SKIP_RETURN_CODE 77)
 
   # The story a stranger runs first.
   add_test(NAME system.demo COMMAND ${PROJECT_SOURCE_DIR}/deploy/demo.sh --check)
