@@ -242,7 +242,7 @@
     X(TOO_LONG, "INVALID_ARGUMENT", \
       "more bytes than `limit`", \
       "shorten it; more belongs behind a link") \
-    X(TOO_MANY, "INVALID_ARGUMENT, RESOURCE_EXHAUSTED", \
+    X(TOO_MANY, "INVALID_ARGUMENT, RESOURCE_EXHAUSTED, FAILED_PRECONDITION", \
       "more items than `limit`", \
       "use fewer, or close or remove some") \
     X(TWICE, "INVALID_ARGUMENT", \
@@ -561,7 +561,7 @@
     X(CLUSTER_RUNNING, "FAILED_PRECONDITION", \
       "an empty disk, at its first start or for `restore`, of a node that its cluster knows already, or `recover --force` while others run, or may run: they refuse this node's certificate, or are silent", \
       "start it without; a wiped disk gets a new name; stop the others before one goes on alone") \
-    X(CONFIG, "INVALID_ARGUMENT", \
+    X(CONFIG, "INVALID_ARGUMENT, FAILED_PRECONDITION", \
       "the configuration is wrong; the message says where", \
       "correct it") \
     X(DISK_CHANGED, "FAILED_PRECONDITION", \

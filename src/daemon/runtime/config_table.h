@@ -142,7 +142,7 @@
 #define WF_CONFIG_PAGER(X) \
     X(pager, text, key_file, OPTIONAL, \
       "The pager's key, which `watchfire init` has made; the same on all nodes. Without it the node sends nothing " \
-      "through a provider that has a secret, and its pages have no links (docs/guides/providers.md).", \
+      "through a provider that has a secret, and its pages have no links (docs/operate/encryption-key.md).", \
       .path = true, .value = "pager.key") \
     X(pager, text, public_url, OPTIONAL, \
       "Where phones and providers reach the cluster. Links in pages begin with it, so keep it short. Without it pages " \
