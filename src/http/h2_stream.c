@@ -152,6 +152,18 @@ static int h2_respond(struct wf_exchange *ex, int status, const struct wf_header
     return WF_UNAVAILABLE;
 }
 
+// The limits count a stream's bytes, not its buffer. So a large buffer grows by an eighth and does
+// not double, which would let unread responses take twice the memory that is counted.
+static int append_out(struct wf_buf *out, const uint8_t *data, size_t len)
+{
+    size_t max = out->max, need = out->len + len;
+    if (need > KEEP_OUT && need + need / 8 < max)
+        out->max = need + need / 8;
+    int rc = wf_buf_append(out, data, len);
+    out->max = max;
+    return rc;
+}
+
 static int h2_write(struct wf_exchange *ex, const uint8_t *data, size_t len)
 {
     struct h2_stream *st = stream_of(ex);
@@ -163,7 +175,7 @@ static int h2_write(struct wf_exchange *ex, const uint8_t *data, size_t len)
         wf_buf_consume(&st->out, st->out_at);
         st->out_at = 0;
     }
-    if (wf_buf_append(&st->out, data, len) != WF_OK) {
+    if (append_out(&st->out, data, len) != WF_OK) {
         wf_exchange_reset(ex);
         return WF_RESOURCE_EXHAUSTED;
     }
