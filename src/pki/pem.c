@@ -6,9 +6,11 @@
 #include <openssl/ec.h>
 #include <openssl/err.h>
 #include <string.h>
+#include <sys/stat.h>
 #include <unistd.h>
 
 #include "base/file_write.h"
+#include "base/volume.h"
 #include "pki/pki.h"
 #include "tls/revoked.h"
 #include "tls/session.h"
@@ -72,6 +74,17 @@ int wf_pem_load_ca(const char *dir, struct wf_pki_pair *ca, struct wf_err *err)
     return wf_fail(err, WF_FAILED_PRECONDITION, "%s %s", cert,
                    match ? "has expired: see docs/operate/certificates.md"
                          : "is missing or does not match ca.key");
+}
+
+int wf_pem_load_private_ca(const char *dir, struct wf_pki_pair *ca, struct wf_err *err)
+{
+    char key[PATH_MAX];
+    struct stat st;
+    snprintf(key, sizeof key, "%s/ca/ca.key", dir);
+    if (stat(key, &st) == 0 && (st.st_mode & (S_IROTH | S_IWOTH)) && !wf_is_mounted_secret(key))
+        return wf_fail(err, WF_PERMISSION_DENIED,
+                       "all users can read or write %s: run `chmod o-rw` on it", key);
+    return wf_pem_load_ca(dir, ca, err);
 }
 
 bool wf_pem_is_revoked(const char *path, struct wf_revoked *revoked)

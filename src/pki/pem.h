@@ -19,6 +19,9 @@ EVP_PKEY *wf_pem_load_key(const char *path);
 // Loads DIR/ca/ca.pem and ca.key. Returns NOT_FOUND if there is no key file.
 struct wf_pki_pair;
 int wf_pem_load_ca(const char *dir, struct wf_pki_pair *ca, struct wf_err *err);
+// For servers. Also returns PERMISSION_DENIED if all users can read or write the key, except for a
+// mounted secret.
+int wf_pem_load_private_ca(const char *dir, struct wf_pki_pair *ca, struct wf_err *err);
 
 // True if the certificate in the file is on the list, which may be NULL.
 struct wf_revoked;

@@ -198,14 +198,32 @@ static int sign_again(const struct wf_pki_pair *ca, X509 *cert, EVP_PKEY *key,
     return ok ? WF_OK : crypto_fail(err, "cannot sign a certificate");
 }
 
-int wf_pki_reissue(const struct wf_pki_pair *ca, X509 *cert, EVP_PKEY *key, int days,
-                   struct wf_err *err)
+bool wf_pki_covers(X509 *cert, const char *host)
 {
+    return X509_check_ip_asc(cert, host, 0) == 1 ||
+           X509_check_host(cert, host, 0, X509_CHECK_FLAG_NEVER_CHECK_SUBJECT, NULL) == 1;
+}
+
+static bool add_host(X509 *cert, const char *host)
+{
+    GENERAL_NAMES *names = X509_get_ext_d2i(cert, NID_subject_alt_name, NULL, NULL);
+    bool ok = names && push_host(names, host) &&
+              X509_add1_ext_i2d(cert, NID_subject_alt_name, names, 0, X509V3_ADD_REPLACE) == 1;
+    sk_GENERAL_NAME_pop_free(names, GENERAL_NAME_free);
+    return ok;
+}
+
+int wf_pki_reissue(const struct wf_pki_pair *ca, X509 *cert, EVP_PKEY *key, const char *host,
+                   int days, struct wf_err *err)
+{
+    if (X509_verify(cert, ca->key) != 1) {
+        ERR_clear_error();
+        return wf_fail(err, WF_FAILED_PRECONDITION, "its certificate was issued by another CA");
+    }
+    if (host && !wf_pki_covers(cert, host) && !add_host(cert, host))
+        return crypto_fail(err, "cannot add the node's address to its certificate");
     // A start before the old one could fall under an earlier revocation by name.
-    if (X509_verify(cert, ca->key) == 1)
-        return sign_again(ca, cert, key, X509_get0_notBefore(cert), days, err);
-    ERR_clear_error();
-    return wf_fail(err, WF_FAILED_PRECONDITION, "its certificate was issued by another CA");
+    return sign_again(ca, cert, key, X509_get0_notBefore(cert), days, err);
 }
 
 int wf_pki_certify(const struct wf_pki_pair *ca, const struct wf_identity *id, const char *host,

@@ -36,10 +36,13 @@ int wf_pki_issue(const struct wf_pki_pair *ca, const struct wf_identity *id, con
 int wf_pki_issue_initial(const struct wf_pki_pair *ca, const struct wf_identity *id,
                          const char *host, int days, struct wf_pki_pair *out, struct wf_err *err);
 
+// True if cert is valid for that DNS name or IP address.
+bool wf_pki_covers(X509 *cert, const char *host);
+
 // Signs cert again, with a new serial number and validity, and for key unless that is NULL. The names
-// stay. Fails unless ca has issued cert. The result is valid at once.
-int wf_pki_reissue(const struct wf_pki_pair *ca, X509 *cert, EVP_PKEY *key, int days,
-                   struct wf_err *err);
+// stay, and host (may be NULL) is added. Fails unless ca has issued cert. The result is valid at once.
+int wf_pki_reissue(const struct wf_pki_pair *ca, X509 *cert, EVP_PKEY *key, const char *host,
+                   int days, struct wf_err *err);
 // Like wf_pki_issue(), for another machine's public key, and valid at once. Appends the PEM to out.
 int wf_pki_certify(const struct wf_pki_pair *ca, const struct wf_identity *id, const char *host,
                    EVP_PKEY *key, int days, struct wf_buf *out, struct wf_err *err);

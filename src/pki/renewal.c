@@ -10,6 +10,7 @@
 
 #include "base/file.h"
 #include "base/file_write.h"
+#include "pki/cluster_file.h"
 #include "pki/pem.h"
 #include "tls/chain.h"
 #include "tls/session.h"
@@ -52,15 +53,19 @@ int wf_renewal_prepare(const struct wf_tls_options *files, struct wf_buf *certif
     return rc;
 }
 
-int wf_renewal_sign(const struct wf_pki_pair *ca, const char *node, const char *certificate,
-                    const char *public_key, int days, struct wf_buf *out, struct wf_err *err)
+int wf_renewal_sign(const struct wf_pki_pair *ca, const char *node, const char *address,
+                    const char *certificate, const char *public_key, int days, struct wf_buf *out,
+                    struct wf_err *err)
 {
+    char host[WF_ADDRESS_MAX + 1];
+    if (wf_cluster_host(address, host, err) != WF_OK)
+        return WF_INVALID_ARGUMENT;
     X509 *cert = wf_chain_pem_is_usual(certificate) ? wf_pem_cert(certificate) : NULL;
     EVP_PKEY *key = wf_pem_public_key(public_key);
     struct wf_identity id;
     int rc =
         cert && key && wf_certificate_identity(cert, &id, NULL) == WF_OK && is_node(&id, node)
-            ? wf_pki_reissue(ca, cert, key, days, err)
+            ? wf_pki_reissue(ca, cert, key, host, days, err)
             : wf_fail(err, WF_FAILED_PRECONDITION,
                       "the answer has no certificate and key of %s: check the member's address",
                       node);

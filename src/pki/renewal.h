@@ -14,8 +14,10 @@ int wf_renewal_prepare(const struct wf_tls_options *files, struct wf_buf *certif
                        struct wf_buf *public_key, struct wf_err *err);
 
 // Where the CA is. Appends the successor of certificate, which the CA must have issued for that node.
-int wf_renewal_sign(const struct wf_pki_pair *ca, const char *node, const char *certificate,
-                    const char *public_key, int days, struct wf_buf *out, struct wf_err *err);
+// The successor also covers address, the node's current HOST:PORT.
+int wf_renewal_sign(const struct wf_pki_pair *ca, const char *node, const char *address,
+                    const char *certificate, const char *public_key, int days, struct wf_buf *out,
+                    struct wf_err *err);
 
 // On the node. Replaces both files if the node could start with the certificate and the prepared key.
 int wf_renewal_install(const struct wf_tls_options *files, const char *node,

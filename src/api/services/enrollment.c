@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 #include "api/services/enrollment.h"
 
+#include <arpa/inet.h>
 #include <stdlib.h>
 #include <string.h>
 
@@ -23,8 +24,12 @@ static int load_ca(const struct wf_api *api, struct wf_pki_pair *ca, struct wf_e
 {
     const struct wf_enrollment *e = api->o.enrollment;
     struct wf_err why = {.msg = "tls.ca_dir is not set"};
-    if (e && e->ca_dir && wf_pem_load_ca(e->ca_dir, ca, &why) == WF_OK)
+    int rc = e && e->ca_dir ? wf_pem_load_private_ca(e->ca_dir, ca, &why) : WF_NOT_FOUND;
+    if (rc == WF_OK)
         return WF_OK;
+    if (rc == WF_PERMISSION_DENIED) // with the reason CONFIG, the CLI would look for another node
+        return wf_fail(err, WF_FAILED_PRECONDITION, "node %s cannot use the CA key: %s",
+                       api->o.node, why.msg);
     return wf_fail_reason(err, WF_FAILED_PRECONDITION, WF_WHY_CONFIG,
                           "node %s does not hold the CA key: %s", api->o.node, why.msg);
 }
@@ -40,6 +45,31 @@ static const void *unpack_body(struct wf_request *r, const ProtobufCMessageDescr
 }
 
 // --- inviting ---
+
+// The host goes into a certificate, and the other members connect to it.
+static int check_host(const char *address, struct wf_err *err)
+{
+    static const char name_chars[] =
+        "abcdefghijklmnopqrstuvwxyzABCDEFGHIJKLMNOPQRSTUVWXYZ0123456789-_.";
+    char host[WF_ADDRESS_MAX + 1];
+    struct in6_addr v6;
+    struct in_addr v4;
+    bool valid;
+    if (wf_cluster_host(address, host, err) != WF_OK)
+        valid = false;
+    else if (inet_pton(AF_INET6, host, &v6) == 1)
+        valid =
+            !IN6_IS_ADDR_UNSPECIFIED(&v6) && !(IN6_IS_ADDR_V4MAPPED(&v6) && v6.s6_addr32[3] == 0);
+    else if (inet_aton(host, &v4))
+        valid = v4.s_addr != INADDR_ANY;
+    else
+        valid = host[0] != '.' && host[strspn(host, name_chars)] == '\0';
+    if (valid)
+        return WF_OK;
+    return wf_fail_reason(err, WF_INVALID_ARGUMENT, WF_WHY_BAD_ADDRESS,
+                          "address must name a single host: use the HOST:PORT at which the other "
+                          "servers reach the new server");
+}
 
 static int make_token(const struct wf_api *api, const Wf__InviteMemberRequest *r, const X509 *ca,
                       char out[WF_JOIN_TOKEN_MAX], struct wf_err *err)
@@ -90,6 +120,8 @@ void wf_invite_member(struct wf_api *api, struct wf_call *call, const struct wf_
     char *token = malloc(WF_JOIN_TOKEN_MAX);
     int rc =
         token ? load_ca(api, &ca, &err) : wf_fail(&err, WF_RESOURCE_EXHAUSTED, "out of memory");
+    if (rc == WF_OK)
+        rc = check_host(request.address, &err);
     if (rc == WF_OK)
         rc = make_token(api, &request, ca.cert, token, &err);
     wf_pki_pair_free(&ca);
@@ -283,6 +315,12 @@ void wf_install_certificate(struct wf_api *api, struct wf_call *call,
                 &err);
 }
 
+static bool is_member(const struct wf_api *api, const struct wf_identity *node)
+{
+    return wf_state_knows_member(api->reader, node->name) &&
+           wf_state_read_shut_out_at(api->reader, node->name, node->serial, node->begins) == 0;
+}
+
 void wf_on_renewal(void *api, struct wf_request *r, const char *const *parts)
 {
     const struct wf_identity *peer = wf_request_peer(r);
@@ -292,6 +330,9 @@ void wf_on_renewal(void *api, struct wf_request *r, const char *const *parts)
     if (peer->kind != WF_ID_NODE)
         rc = wf_fail(&err, WF_PERMISSION_DENIED,
                      "this path is for nodes: use `watchfire cluster renew`");
+    else if (!is_member(api, peer))
+        rc = wf_fail(&err, WF_PERMISSION_DENIED, "node %s is not a member of the cluster",
+                     peer->name);
     else if (strcmp(wf_request_route(r)->path, WF_RENEWAL_PREPARE_PATH) == 0)
         rc = prepare(api, &err);
     else

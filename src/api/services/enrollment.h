@@ -23,7 +23,7 @@ struct wf_enrollment {
 void wf_on_join(void *api, struct wf_request *r, const char *const *parts);
 
 // PrepareRenewal and InstallCertificate for the node that holds the CA key, since nodes may not call
-// the public API. Any node is admitted: without that key, these requests change no certificate.
+// the public API. Any member may ask: without that key, these requests change no certificate.
 #define WF_RENEWAL_PREPARE_PATH "/cluster/renewal/prepare"
 #define WF_RENEWAL_INSTALL_PATH "/cluster/renewal/install"
 enum { WF_RENEWAL_REQUEST_MAX = 8192 };

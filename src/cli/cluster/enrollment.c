@@ -173,7 +173,8 @@ static int renew_member(struct wf_cli *cli, const struct cluster_view *view, con
                        "it is not connected to the cluster. Run this again when it is back");
     if (call_member(cli, view, m, CLUSTER "PrepareRenewal", &prepare.base, &prepared, &why)) {
         const Wf__PrepareRenewalResponse *p = (const void *)prepared;
-        rc = wf_renewal_sign(ca, m->name, p->certificate, p->public_key, days, &renewed, err);
+        rc = wf_renewal_sign(ca, m->name, m->address, p->certificate, p->public_key, days, &renewed,
+                             err);
         install.certificate = wf_buf_text(&renewed);
         if (rc == WF_OK)
             call_member(cli, view, m, CLUSTER "InstallCertificate", &install.base, installed, &why);

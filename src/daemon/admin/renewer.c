@@ -50,6 +50,17 @@ static wf_unix_ms expiry_of(const char *path)
     return expires;
 }
 
+static bool lacks_address(const char *path, const char *address)
+{
+    char host[WF_ADDRESS_MAX + 1];
+    struct wf_err ignored;
+    X509 *cert = wf_pem_load_cert(path);
+    bool lacks =
+        cert && wf_cluster_host(address, host, &ignored) == WF_OK && !wf_pki_covers(cert, host);
+    X509_free(cert);
+    return lacks;
+}
+
 static bool report(const char *name, int rc, const struct wf_err *err)
 {
     if (rc == WF_OK)
@@ -60,8 +71,9 @@ static bool report(const char *name, int rc, const struct wf_err *err)
 }
 
 static bool renew_self(const struct wf_pki_pair *ca, const struct wf_tls_options *files,
-                       const char *name)
+                       const struct wf_config *config)
 {
+    const char *name = config->node.name;
     WF_SCOPED_BUF(old, WF_PEM_MAX);
     WF_SCOPED_BUF(key, WF_PEM_MAX);
     WF_SCOPED_BUF(renewed, WF_PEM_MAX);
@@ -69,8 +81,8 @@ static bool renew_self(const struct wf_pki_pair *ca, const struct wf_tls_options
     struct wf_err err;
     int rc = wf_renewal_prepare(files, &old, &key, &err);
     if (rc == WF_OK)
-        rc = wf_renewal_sign(ca, name, wf_buf_text(&old), wf_buf_text(&key), WF_RENEWAL_DAYS,
-                             &renewed, &err);
+        rc = wf_renewal_sign(ca, name, config->advertise, wf_buf_text(&old), wf_buf_text(&key),
+                             WF_RENEWAL_DAYS, &renewed, &err);
     if (rc == WF_OK)
         rc = wf_renewal_install(files, name, wf_buf_text(&renewed), &expires, &err);
     return report(name, rc, &err);
@@ -81,8 +93,8 @@ void wf_renew_if_expired(const struct wf_config *config, const struct wf_enrollm
     struct wf_pki_pair ca = {0};
     struct wf_err ignored; // the start then fails and names the expired certificate
     if (e->ca_dir && expiry_of(e->files.cert_file) <= wf_clock_unix_ms() &&
-        wf_pem_load_ca(e->ca_dir, &ca, &ignored) == WF_OK)
-        renew_self(&ca, &e->files, config->node.name);
+        wf_pem_load_private_ca(e->ca_dir, &ca, &ignored) == WF_OK)
+        renew_self(&ca, &e->files, config);
     wf_pki_pair_free(&ca);
 }
 
@@ -105,8 +117,8 @@ static bool renew_peer(const struct wf_pki_pair *ca, struct wf_tls *tls,
     int rc = wf_ask_peer(tls, &prepare, &err);
     const Wf__PrepareRenewalResponse *p = (const void *)prepare.response;
     if (rc == WF_OK)
-        rc = wf_renewal_sign(ca, m->name, p->certificate, p->public_key, WF_RENEWAL_DAYS, &renewed,
-                             &err);
+        rc = wf_renewal_sign(ca, m->name, m->address, p->certificate, p->public_key,
+                             WF_RENEWAL_DAYS, &renewed, &err);
     request.certificate = wf_buf_text(&renewed);
     if (rc == WF_OK)
         rc = wf_ask_peer(tls, &install, &err);
@@ -131,10 +143,11 @@ static bool check_peer(const struct wf_pki_pair *ca, struct wf_tls *tls,
 static bool check_self(const struct wf_renewer *r, const struct wf_pki_pair *ca)
 {
     const struct wf_tls_options *files = &r->enrollment->files;
-    if (!is_due(ca, expiry_of(files->cert_file)) ||
-        wf_pem_is_revoked(files->cert_file, files->revoked))
+    bool due = is_due(ca, expiry_of(files->cert_file)) ||
+               lacks_address(files->cert_file, r->config->advertise);
+    if (!due || wf_pem_is_revoked(files->cert_file, files->revoked))
         return true;
-    bool renewed = renew_self(ca, files, r->config->node.name);
+    bool renewed = renew_self(ca, files, r->config);
     if (renewed)
         r->enrollment->reload();
     return renewed;
@@ -150,7 +163,7 @@ static bool check_admin(const struct wf_enrollment *e, const struct wf_pki_pair 
     X509 *cert = wf_pem_load_cert(path);
     if (!cert)
         return false;
-    int rc = wf_pki_reissue(ca, cert, NULL, WF_RENEWAL_DAYS, &err);
+    int rc = wf_pki_reissue(ca, cert, NULL, NULL, WF_RENEWAL_DAYS, &err);
     if (rc == WF_OK)
         rc = wf_pem_store_cert(path, cert, &err);
     X509_free(cert);
@@ -162,7 +175,7 @@ static bool check_all(const struct wf_renewer *r)
     struct wf_pki_pair ca = {0};
     struct wf_tls *tls = NULL;
     struct wf_err err;
-    if (wf_pem_load_ca(r->enrollment->ca_dir, &ca, &err) != WF_OK) {
+    if (wf_pem_load_private_ca(r->enrollment->ca_dir, &ca, &err) != WF_OK) {
         wf_log(WF_LOG_WARN, "certificates are not renewed automatically", "why", err.msg, NULL);
         return false;
     }

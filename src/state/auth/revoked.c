@@ -78,7 +78,7 @@ wf_unix_ms wf_state_read_shut_out_at(struct wf_state_reader *r, const char *node
     return wf_reader_finish(r, WF_OK, NULL) == WF_OK ? at : 1;
 }
 
-static bool is_revoked(struct wf_db *db, const Wf__Caller *c)
+bool wf_certificate_is_revoked(struct wf_db *db, const Wf__Caller *c)
 {
     return wf_db_int(
         db, 0,
@@ -93,7 +93,7 @@ bool wf_need_certificate(struct wf_op *op)
     const Wf__Caller *c = op->cmd->caller;
 
     return c->good_at == 0 || c->good_at >= op->s->meta.revoked_at ||
-           (*c->serial && c->issued_ms != 0 && !is_revoked(&op->s->db, c)) ||
+           (*c->serial && c->issued_ms != 0 && !wf_certificate_is_revoked(&op->s->db, c)) ||
            wf_refuse(op, WF_UNAVAILABLE, WF_WHY_ACCESS_CHANGED,
                      "certificates were revoked since the node looked at yours: nothing was done, "
                      "try again");

@@ -21,6 +21,9 @@
 // Returns the current row of a query of WF_REVOKED_COLUMNS, in the arena.
 Wf__RevokedCertificate *wf_revoked_row(struct wf_arena *a, sqlite3_stmt *q);
 
+// True if the list has the caller's certificate, by serial or by name.
+bool wf_certificate_is_revoked(struct wf_db *db, const Wf__Caller *c);
+
 // Checks that the caller's certificate was compared with the newest list, or has a serial and is not on it.
 // Otherwise refuses with ACCESS_CHANGED: the node that accepted the request was behind, and asks again once it
 // has caught up.

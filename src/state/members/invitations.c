@@ -4,6 +4,9 @@
 #include <stdio.h>
 #include <string.h>
 
+#include "state/auth/principal.h"
+#include "state/auth/revoked.h"
+#include "state/auth/tokens.h"
 #include "state/core/audit.h"
 #include "state/core/reader.h"
 #include "state/core/refuse.h"
@@ -34,18 +37,65 @@ static int check_room(struct wf_db *db, struct wf_err *err)
                           WF_MEMBERS_MAX);
 }
 
-// The replacement of a member that is down may have the same address.
-static void check_address_free(struct wf_op *op, const char *address)
+// The replacement of a member that is down may have the same address. A node that has used its token
+// holds its address even before it is a member.
+static int check_address_free(struct wf_db *db, const char *address, struct wf_err *err)
 {
-    struct wf_db *db = &op->s->db;
+    int rc = WF_OK;
     sqlite3_stmt *q = wf_db_query(
-        db, "SELECT name FROM members WHERE role <> 0 AND address = ? ORDER BY name", "s", address);
+        db,
+        "SELECT name FROM members WHERE role <> 0 AND lower(address) = lower(?1)"
+        " UNION SELECT name FROM marks WHERE kind = ?2 AND name NOT IN (SELECT name FROM members)"
+        " AND lower(substr(part, instr(part, ' ') + 1)) = lower(?1) ORDER BY name",
+        "si", address, (int64_t)WF_MARK_JOINED);
     while (wf_db_next(db, q))
         if (!wf_liveness_is_down(db, wf_db_text(q, 0)))
-            wf_refuse_field(op, WF_WHY_BAD_ADDRESS, "address", 0,
-                            "%s is the address of %s, which is not marked as down: choose another "
-                            "address, or remove that member first",
-                            address, wf_db_text(q, 0));
+            rc = wf_fail_reason(
+                err, WF_ALREADY_EXISTS, WF_WHY_BAD_ADDRESS,
+                "%s is the address of %s, which is not marked as down: choose another "
+                "address, or remove that member first",
+                address, wf_db_text(q, 0));
+    return rc;
+}
+
+// The creator's credential is a second mark of the invitation: "by " and the Caller in hexadecimal.
+static void store_creator(struct wf_op *op, const char *name)
+{
+    struct wf_bytes packed = wf_row_pack(op->arena, &op->cmd->caller->base);
+    char *hex = wf_arena_alloc(op->arena, 2 * packed.len + 1);
+    wf_mark_set(&op->s->db, WF_MARK_INVITED, name,
+                wf_arena_printf(op->arena, "by %s", wf_hex(packed.data, packed.len, hex)), 1);
+}
+
+static const Wf__Caller *load_creator(struct wf_db *db, struct wf_arena *a, const char *name)
+{
+    sqlite3_stmt *q = wf_db_query(
+        db, "SELECT substr(part, 4) FROM marks WHERE kind = ? AND name = ? AND part GLOB 'by *'",
+        "is", (int64_t)WF_MARK_INVITED, name);
+    if (!wf_db_next(db, q))
+        return NULL;
+    size_t len = strlen(wf_db_text(q, 0)) / 2;
+    uint8_t *packed = wf_arena_alloc(a, len);
+    int rc = wf_unhex(wf_db_text(q, 0), packed, len);
+    wf_db_done(q);
+    return rc == WF_OK ? wf_arena_unpack(a, &wf__caller__descriptor, len, packed) : NULL;
+}
+
+static bool creator_is_admin(struct wf_db *db, struct wf_arena *a, const char *name, wf_unix_ms now)
+{
+    const Wf__Caller *c = load_creator(db, a, name);
+    struct wf_principal who;
+    struct wf_err ignored;
+    if (!c)
+        return false;
+    if (c->token == 0) {
+        wf_principal_certificate(db, c->name, (int)c->kind, &who);
+        return who.role == WF__ROLE__ADMIN && !wf_certificate_is_revoked(db, c);
+    }
+    sqlite3_stmt *q =
+        wf_db_query(db, "SELECT " WF_TOKEN_COLUMNS " WHERE t.id = ?", "i", (int64_t)c->token);
+    return wf_principal_token(db, a, q, now, &who, &ignored) == WF_OK &&
+           who.role == WF__ROLE__ADMIN;
 }
 
 void wf_invitation_create(struct wf_op *op, const Wf__InviteMemberCommand *c)
@@ -68,11 +118,14 @@ void wf_invitation_create(struct wf_op *op, const Wf__InviteMemberCommand *c)
                      r->name);
     else if (check_room(db, &err) != WF_OK)
         wf_refuse_err(op, &err);
-    else
-        check_address_free(op, r->address);
+    else if (check_address_free(db, r->address, &err) != WF_OK)
+        wf_refuse_field(op, WF_WHY_BAD_ADDRESS, "address", 0, "%s", err.msg);
     if (!wf_fits(op))
         return;
+    if (op->who->expires_at != 0 && op->who->expires_at < op->time + ttl)
+        ttl = op->who->expires_at - op->time;
     wf_marks_drop(db, WF_MARK_INVITED, r->name);
+    store_creator(op, r->name);
     wf_mark_set(db, WF_MARK_INVITED, r->name, wf_hex(c->token_hash.data, WF_HASH_SIZE, hash),
                 op->time + ttl);
     const char *detail = wf_arena_printf(op->arena, "region %s, %s", r->region, r->address);
@@ -83,8 +136,8 @@ void wf_invitation_create(struct wf_op *op, const Wf__InviteMemberCommand *c)
         wf_arena_time(op->arena, op->time + ttl);
 }
 
-static int check(struct wf_db *db, const Wf__RedeemInvitationCommand *c, wf_unix_ms now,
-                 struct wf_err *err)
+static int check(struct wf_db *db, struct wf_arena *a, const Wf__RedeemInvitationCommand *c,
+                 wf_unix_ms now, struct wf_err *err)
 {
     char hash[WF_HASH_HEX_SIZE], when[WF_RFC3339_SIZE];
     if (c->token_hash.len != WF_HASH_SIZE || c->request_hash.len != WF_HASH_SIZE)
@@ -113,13 +166,20 @@ static int check(struct wf_db *db, const Wf__RedeemInvitationCommand *c, wf_unix
             "the join token expired at %s. Create another with `watchfire cluster "
             "invite`",
             wf_rfc3339(expires, when));
-    return check_room(db, err);
+    if (!creator_is_admin(db, a, c->name, now))
+        return wf_fail_reason(
+            err, WF_UNAUTHENTICATED, WF_WHY_TOKEN_REVOKED,
+            "the join token is revoked: its creator is no longer an admin, or the creator's "
+            "credential was revoked. Create another with `watchfire cluster invite`");
+    int rc = check_address_free(db, c->address, err);
+    return rc == WF_OK ? check_room(db, err) : rc;
 }
 
 int wf_invitation_check(struct wf_state_reader *r, const Wf__RedeemInvitationCommand *c,
                         wf_unix_ms now, struct wf_err *err)
 {
-    return wf_reader_finish(r, check(r->db, c, now, err), err);
+    wf_arena_reset(&r->arena);
+    return wf_reader_finish(r, check(r->db, &r->arena, c, now, err), err);
 }
 
 void wf_invitation_redeem(struct wf_op *op, const Wf__RedeemInvitationCommand *c)
@@ -130,7 +190,7 @@ void wf_invitation_redeem(struct wf_op *op, const Wf__RedeemInvitationCommand *c
 
     if (!wf_need_member(op, c->name, c->region, c->address))
         return;
-    if (check(db, c, op->time, &err) != WF_OK) {
+    if (check(db, op->arena, c, op->time, &err) != WF_OK) {
         wf_refuse_err(op, &err);
         return;
     }

@@ -70,11 +70,55 @@ static void replaced_expired_and_cancelled_tokens_are_refused(void **state)
     assert_int_equal(managed(), 0);
 }
 
+static void a_token_ends_with_its_creators_access(void **state)
+{
+    (void)state;
+    static const struct {
+        bool by_token;
+        const char *command, *request;
+    } cases[] = {
+        {true, "revoke_token", "'id':'tok-1'"},
+        {false, "grant_role", "'name':'sam','role':'ROLE_COMMANDER'"},
+        {false, "revoke_role", "'name':'sam'"},
+        {false, "revoke_certificate", "'serial':'3f'"},
+    };
+    for (size_t i = 0; i < sizeof cases / sizeof *cases; i++) {
+        ok("ada", "grant_role", "'name':'sam','role':'ROLE_ADMIN'");
+        if (cases[i].by_token)
+            ok("sam", "create_token", "'secret_hash':" OTHER ",'request':{'name':'t'}");
+        rig.w.token = cases[i].by_token;
+        rig.w.serial = cases[i].by_token ? NULL : "3f";
+        assert_int_equal(invite("sam", KEY), WF_OK);
+        ok("ada", cases[i].command, "%s", cases[i].request);
+        assert_int_equal(redeem(KEY, KEY), WF_UNAUTHENTICATED);
+    }
+    ok("ada", "create_token", "'secret_hash':" KEY ",'request':{'name':'t'}");
+    rig.w.token = rig.w.s->meta.tokens;
+    assert_int_equal(invite("ada", KEY), WF_OK);
+    assert_int_equal(redeem(KEY, KEY), WF_OK);
+}
+
+#define RIO "'name':'rio','region':'us','address':'GRU:1'"
+
+static void two_tokens_for_one_address_admit_one_node(void **state)
+{
+    (void)state;
+    const char *rio = RIO ",'token_hash':" OTHER ",'request_hash':" OTHER;
+    ok("ada", "invite_member", "'request':{" RIO "},'token_hash':" OTHER);
+    assert_int_equal(invite("ada", KEY), WF_OK);
+    assert_int_equal(redeem(KEY, KEY), WF_OK);
+    assert_int_equal(ask(NULL, "redeem_invitation", "%s", rio), WF_ALREADY_EXISTS);
+    gru_becomes(WF__MEMBER_ROLE__STANDBY);
+    assert_int_equal(ask(NULL, "redeem_invitation", "%s", rio), WF_ALREADY_EXISTS);
+}
+
 int main(void)
 {
     const struct CMUnitTest tests[] = {
         PAGING_TEST(only_the_same_request_may_use_a_token_again),
         PAGING_TEST(replaced_expired_and_cancelled_tokens_are_refused),
+        PAGING_TEST(a_token_ends_with_its_creators_access),
+        PAGING_TEST(two_tokens_for_one_address_admit_one_node),
     };
 
     return cmocka_run_group_tests(tests, NULL, NULL);

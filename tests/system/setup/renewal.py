@@ -8,7 +8,7 @@ import subprocess
 import time
 
 from lib import check, clock_ahead, step, wait_for
-from local_server import Server
+from local_server import BUILD, Server
 from regions import cli_fails, join, status, wait_for_voters
 
 DAY = 86400
@@ -73,6 +73,19 @@ cli_fails(fra, "syd-1 was not renewed", "cluster", "renew")
 check((syd.dir / "node.pem").read_text() == revoked, "a revoked certificate was renewed")
 fra.stop()
 iad.stop()
+
+step("the certificate follows a new advertised address")
+moved = Server().start()
+moved.stop()
+address = "127.0.0.2:%d" % moved.port
+moved.start("--listen", address, "--advertise", address)
+config = moved.dir / "admin/config.yaml"
+wait_for("the new certificate", lambda: moved.printed("certificate renewed"), 60)
+config.write_text(config.read_text().replace(moved.address, address))
+renew = [BUILD / "watchfire", "cluster", "renew"]
+wait_for("a client at the new address", lambda: subprocess.run(renew, env=moved.env).returncode == 0, 30, 0.3)
+check(status(moved)["members"][0]["address"] == address, "the member has not moved")
+moved.stop()
 
 step("a first server that was off for over a year starts, and renews the admin's certificate")
 check(other.launch(prefix=clock_ahead(400 * DAY)), other.log.read_text())
