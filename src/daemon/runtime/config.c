@@ -516,6 +516,15 @@ int wf_config_load(struct wf_config **out, const char *path, struct wf_err *err)
     return wf_config_load_with(out, path, NULL, err);
 }
 
+// Browsers send an origin in lower case and without the default port.
+static void normalize_origin(char *url)
+{
+    for (char *p = url; *p; p++)
+        *p = g_ascii_tolower(*p);
+    if (g_str_has_suffix(url, ":443"))
+        url[strlen(url) - strlen(":443")] = '\0';
+}
+
 int wf_config_load_with(struct wf_config **out, const char *path, const char *const *overrides,
                         struct wf_err *err)
 {
@@ -531,6 +540,8 @@ int wf_config_load_with(struct wf_config **out, const char *path, const char *co
         rc = apply_override(c, *overrides, err);
     if (rc == WF_OK && fill_in(c, path) != WF_OK)
         rc = wf_fail(err, WF_RESOURCE_EXHAUSTED, "out of memory");
+    if (rc == WF_OK && c->http.proxy_url)
+        normalize_origin(c->http.proxy_url);
     if (rc == WF_OK) {
         struct check k = {c, path, (const char *)text.data, err};
         rc = check_all(&k);

@@ -37,7 +37,8 @@ static int check_flags(const struct joining *j)
                               "the join token is for %s@%s=%s: omit --name, --region and "
                               "--advertise, or use another token",
                               t->name, t->region, t->address);
-    return WF_OK;
+    g_autofree char *listen = wf_serve_listen_address(j->o, t->address);
+    return wf_serve_check_ports(listen, j->o->http_listen, j->o->public_listen, j->err);
 }
 
 // The credentials accept only a node with a certificate from the token's CA.

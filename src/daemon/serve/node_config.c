@@ -4,6 +4,7 @@
 #include <netinet/in.h>
 #include <stdlib.h>
 #include <string.h>
+#include <sys/socket.h>
 #include <unistd.h>
 
 #include "base/file_write.h"
@@ -32,13 +33,40 @@ static unsigned try_port(unsigned port)
     return ntohs(bound.sin_port);
 }
 
+// Keeps each port until all are bound, so that a clash between two of them also fails.
+int wf_serve_check_ports(const char *tls, const char *http, const char *public, struct wf_err *err)
+{
+    const char *const ports[][2] = {
+        {"--listen", tls}, {"--http-listen", http}, {"--public-listen", public}};
+    int fds[G_N_ELEMENTS(ports)], n = 0, rc = WF_OK;
+    for (size_t i = 0; rc == WF_OK && i < G_N_ELEMENTS(ports); i++) {
+        if (!ports[i][1] || strcmp(ports[i][1], "off") == 0)
+            continue;
+        rc = wf_listener_bind(&fds[n], ports[i][1], false, err);
+        if (rc == WF_OK)
+            (void)listen(fds[n++], 1); // SO_REUSEADDR shares a port until a socket listens
+        else
+            rc = wf_wrap(err, rc, "%s", ports[i][0]);
+    }
+    while (n > 0)
+        close(fds[--n]);
+    return rc;
+}
+
+char *wf_serve_listen_address(const struct wf_serve_options *o, const char *advertise)
+{
+    if (o->listen)
+        return g_strdup(o->listen);
+    return wf_is_loopback(advertise) ? g_strdup(advertise)
+                                     : g_strconcat("[::]", strrchr(advertise, ':'), NULL);
+}
+
 // The console's port is stored, so that links in pages survive a restart.
 static void put_listeners(GString *out, const struct wf_serve_options *o,
                           const struct wf_serve_node *node)
 {
     const char *address = node->self.address;
-    g_autofree char *wildcard = g_strconcat("[::]", strrchr(address, ':'), NULL);
-    const char *listen = o->listen ? o->listen : wf_is_loopback(address) ? address : wildcard;
+    g_autofree char *listen = wf_serve_listen_address(o, address);
     g_string_append_printf(out, "listen: \"%s\"\nadvertise: \"%s\"\n", listen, address);
     if (o->http_listen && wf_is_loopback(o->http_listen)) {
         g_string_append_printf(out, "http:\n  listen: \"%s\"\n", o->http_listen);

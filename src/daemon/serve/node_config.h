@@ -27,4 +27,9 @@ int wf_serve_config_load(const struct wf_serve_options *o, struct wf_config **ou
 // Returns where this machine reaches a listener: a wildcard host becomes 127.0.0.1. Free with g_free().
 char *wf_serve_local_address(const char *listen);
 
+// Returns --listen, or its default for a node at this address. The caller frees it.
+char *wf_serve_listen_address(const struct wf_serve_options *o, const char *advertise);
+// Fails unless all three addresses can be bound together. Each may be NULL or "off".
+int wf_serve_check_ports(const char *tls, const char *http, const char *public, struct wf_err *err);
+
 #endif

@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 #include "daemon/serve/options.h"
 
+#include <arpa/inet.h>
 #include <stdio.h>
 #include <stdlib.h>
 #include <string.h>
@@ -80,7 +81,7 @@ static int read_flags(struct wf_serve_options *o, char **argv, struct wf_err *er
     if (args[1])
         return wf_fail(err, WF_INVALID_ARGUMENT, "unexpected argument \"%.40s\"", args[1]);
     // `--join "$TOKEN"` with an unset variable must not create a second cluster.
-    o->existing |= o->join && !*o->join;
+    o->existing |= g_strcmp0(o->join ? o->join : getenv("WATCHFIRED_JOIN"), "") == 0;
     int rc = WF_OK;
     for (const GOptionEntry *flag = flags; rc == WF_OK && flag->long_name; flag++)
         rc = read_variable(flag, err);
@@ -105,6 +106,16 @@ static int read_address(const char *flag, char **address, const char *default_ho
     return wf_fail(err, WF_INVALID_ARGUMENT, "%s must be HOST:PORT, not \"%s\"", flag, *address);
 }
 
+static bool is_wildcard(const char *address)
+{
+    const char *start = address + (*address == '[');
+    g_autofree char *host = g_strndup(start, strcspn(start, *address == '[' ? "]" : ":"));
+    struct in_addr v4;
+    struct in6_addr v6;
+    return (inet_aton(host, &v4) && v4.s_addr == INADDR_ANY) ||
+           (inet_pton(AF_INET6, host, &v6) == 1 && IN6_IS_ADDR_UNSPECIFIED(&v6));
+}
+
 static int check(struct wf_serve_options *o, struct wf_err *err)
 {
     const char *const names[][2] = {
@@ -120,6 +131,15 @@ static int check(struct wf_serve_options *o, struct wf_err *err)
     for (size_t i = 0; rc == WF_OK && i < G_N_ELEMENTS(names); i++)
         if (names[i][1])
             rc = wf_cluster_check_name(names[i][0], names[i][1], err);
+    if (rc == WF_OK && o->advertise && is_wildcard(o->advertise))
+        return wf_fail(err, WF_INVALID_ARGUMENT,
+                       "other nodes cannot connect to --advertise %s: give this machine's hostname "
+                       "or IP address",
+                       o->advertise);
+    if (rc == WF_OK && o->listen && g_strcmp0(o->listen, o->http_listen) == 0)
+        return wf_fail(err, WF_INVALID_ARGUMENT,
+                       "--listen and --http-listen are both %s: give them different ports",
+                       o->listen);
     if (rc == WF_OK && o->behind_proxy && !o->public_url)
         return wf_fail(err, WF_INVALID_ARGUMENT,
                        "--behind-proxy needs the proxy's address: add --public-url https://NAME");

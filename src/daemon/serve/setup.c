@@ -16,7 +16,6 @@
 #include "daemon/serve/create.h"
 #include "daemon/serve/join.h"
 #include "daemon/serve/node_config.h"
-#include "tls/listener.h"
 #include "tls/revoked.h"
 
 static const char CREATING[] = ".watchfire-creating", JOINING[] = ".watchfire-joining";
@@ -107,27 +106,15 @@ static int load_config(struct setup *s)
     return rc;
 }
 
-// The address becomes part of the cluster, so a busy port must fail before the log exists.
-static int check_port(const char *flag, const char *address, struct wf_err *err)
-{
-    int fd;
-    if (!address)
-        return WF_OK;
-    int rc = wf_listener_bind(&fd, address, false, err);
-    if (rc != WF_OK)
-        return wf_wrap(err, rc, "%s", flag);
-    close(fd);
-    return WF_OK;
-}
-
 // The key is printed before the log exists, so there is never a cluster whose key nobody was shown.
 static int print_backup_key(const struct setup *s)
 {
     printf("Creating cluster %s in %s\n\n"
            "Backup key (shown only once; nothing else decrypts your backups):\n\n  %s\n\n"
-           "Store it away from this machine, and back up these files with it:\n"
-           "  ca/, cluster.yaml   the CA key, needed to add nodes and renew certificates\n"
-           "  pager.key           the encryption key, needed after a restore\n\n",
+           "To restore after a disk loss, keep these away from this machine:\n"
+           "  - the backup key\n"
+           "  - a copy of the whole directory except data/\n"
+           "  - the backups, which stay in data/ until you --set backup.folder=PATH\n\n",
            s->config->cluster.name, s->o->dir, s->backup_secret);
     return fflush(stdout) == 0 && !ferror(stdout)
                ? WF_OK
@@ -139,11 +126,9 @@ static int create_log(struct setup *s, bool new_cluster)
     struct wf_node_dir data = {.dir = {.lock = -1}};
     struct wf_revoked *revoked = NULL;
     struct wf_tls *tls = NULL;
-    int rc = check_port("--listen", s->config->listen, s->err);
-    if (rc == WF_OK)
-        rc = check_port("--http-listen", s->config->http.listen, s->err);
-    if (rc == WF_OK && s->config->public)
-        rc = check_port("--public-listen", s->config->public->listen, s->err);
+    // The address becomes part of the cluster, so a busy port must fail before the log exists.
+    int rc = wf_serve_check_ports(s->config->listen, s->config->http.listen,
+                                  s->config->public ? s->config->public->listen : NULL, s->err);
     if (rc == WF_OK)
         rc = wf_credentials_load_offline(s->config, &revoked, &tls, s->err);
     if (rc == WF_OK && new_cluster)
@@ -166,7 +151,7 @@ static int create_cluster(struct setup *s)
         return wf_fail_reason(
             s->err, WF_FAILED_PRECONDITION, WF_WHY_NO_DATA,
             "%s is empty, and %s. Mount this node's disk, or join with --join TOKEN", s->o->dir,
-            "--existing or an empty --join rules out a new cluster");
+            "--existing or an empty --join (WATCHFIRED_JOIN) rules out a new cluster");
     int rc = mark(s, CREATING);
     if (rc == WF_OK)
         rc = wf_serve_create(s->o, s->backup_secret, s->err);

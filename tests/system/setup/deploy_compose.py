@@ -2,6 +2,7 @@
 # SPDX-License-Identifier: Apache-2.0
 """Three real nodes start from what `docker-compose config` renders. No container engine is involved."""
 import json
+import pathlib
 
 from lib import check, procs, step
 from deployment import DEPLOY, Container, check_restarts, check_wiped_volumes, conda_tool, run
@@ -10,15 +11,16 @@ compose = conda_tool("docker-compose", "docker-compose=5.5")
 home = procs.directory("wf-compose-")
 
 
-def render(files=("compose.yaml",), **variables):
+def render(files=("compose.yaml",), env_file="env.example", **variables):
     env = {"HOME": home, **{"WATCHFIRED_" + name: value for name, value in variables.items()}}
-    return json.loads(run(compose, "--env-file=env.example", *["--file=" + name for name in files], "config",
+    return json.loads(run(compose, "--env-file=" + env_file, *["--file=" + name for name in files], "config",
                           "--format=json", cwd=DEPLOY / "compose", env=env))["services"]["watchfire"]
 
 
 def up(node, **variables):
     service = render(**variables)
-    node.argv, node.env = ["watchfired", *service["command"]], service["environment"]
+    node.argv = ["watchfired", *service["command"]]
+    node.env = {name: value for name, value in service["environment"].items() if value is not None}
     node.mount(service["volumes"][0]["target"])
     node.start()
     node.wait_ready()
@@ -27,6 +29,12 @@ def up(node, **variables):
 step("the ACME overlay adds port 443, and does not publish plain HTTP")
 ports = {port["published"]: port for port in render(("compose.yaml", "compose.acme.yaml"), DOMAIN="page.test")["ports"]}
 check(ports["443"]["target"] == 7411 and "8411" not in ports, str(ports))
+
+step("the token in .env reaches the node, even if it is empty")
+dotenv = pathlib.Path(home, ".env")
+for line, value in ("", None), ("WATCHFIRED_JOIN=", ""), ("WATCHFIRED_JOIN=token", "token"):
+    dotenv.write_text(line + "\n")
+    check(render(env_file=str(dotenv))["environment"].get("WATCHFIRED_JOIN") == value, "wrong token for %r" % line)
 
 step("without settings, the console answers on loopback")
 trial = Container(home, "trial")

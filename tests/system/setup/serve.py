@@ -7,6 +7,7 @@ import urllib.parse
 
 from lib import check, step, wait_for
 from local_server import Server
+from regions import cli_fails
 
 LIST_ALERTS = "/watchfire.v1.AlertService/ListAlerts"
 
@@ -62,6 +63,15 @@ other.refuses(67, "second cluster", "--peers", server.address)
 other.refuses(73, "--listen", "--listen", server.address)
 other.refuses(66, "is empty", "--existing")
 other.refuses(66, "is empty", "--join", "")
+other.env["WATCHFIRED_JOIN"] = ""
+other.refuses(66, "WATCHFIRED_JOIN")
+del other.env["WATCHFIRED_JOIN"]
+other.refuses(64, "different ports", "--http-listen", other.address)
+other.refuses(73, "--http-listen", "--listen", "", "--advertise", other.address, "--http-listen", other.address)
+for host in "0.0.0.0", "[::]":
+    other.refuses(64, "cannot connect to --advertise", "--advertise", "%s:%d" % (host, other.port))
+token = server.cli("cluster", "invite", "iad-1@iad=" + other.address, "-q")
+other.refuses(73, "--http-listen", "--join", token, "--http-listen", server.address)
 other.refuses(78, "not a loopback address", "--http-listen", "0.0.0.0:%d" % other.http_port)
 other.refuses(78, "known key", "--set", "log.colour=red")
 other.refuses(78, "out of range", "--set", "front.threads=99")
@@ -102,6 +112,16 @@ expect(421, "/login", Host="page.example.other")
 expect(200, "/healthz", Host="pod.example")
 wait_for("the status page", lambda: "Shop status" in server.http("/", Host="status.example").text)
 expect(404, "/login", Host="status.example")
+server.stop()
+
+step("capitals and the default port are not part of the origin")
+(server.dir / "pager.key").chmod(0o644)
+server.start("--behind-proxy", "--public-url", "https://Page.Example:443")
+log_in(server.cli("login", "-q"), "https://page.example")
+
+step("doctor, at a named endpoint, reports an encryption key that was refused for its mode")
+report = cli_fails(server, "", "doctor", "--config", server.dir / "admin/config.yaml", "--endpoint", server.address)
+check("no encryption key" in " ".join(report.split()) and "0600" in report, report)
 server.stop()
 
 step("a node that has lost its data does not start again as a new cluster")

@@ -90,5 +90,5 @@
   ansible.builtin.debug:
     msg: >-
       `journalctl -u {{ watchfire_service }}` on {{ inventory_hostname }} shows the login link and the backup key.
-      Store the key and a copy of ca, admin and cluster.yaml from {{ watchfire_dir }} in a safe place.
+      Store the key and a copy of the whole directory {{ watchfire_dir }} except data/ off this machine.
   when: inventory_hostname == watchfire_first and not watchfire_node.stat.exists
