@@ -14,8 +14,11 @@ until in_use $((port + 1000)); do
   sleep 1
 done
 .build/release/watchfire cluster status --timeout 60s
-script=$(curl -fsS "http://localhost:$((port + 1000))/" | grep -om1 '/assets/[^"]*\.js') || die "the console is missing"
-curl -fsS -o /dev/null "http://localhost:$((port + 1000))$script"
+console=http://127.0.0.1:$((port + 1000))
+page=$(curl -fsSL --cookie '' --data '' --header "Origin: $console" --header 'Accept: text/html' \
+  "$(.build/release/watchfire login -q)")
+script=$(grep -om1 '/assets/[^"]*\.js' <<<"$page") || die "the login link did not lead to the console"
+curl -fsS -o /dev/null "$console$script"
 [ -z "$(find .build -type f -name node)" ] || die "the build downloaded a copy of Node.js"
 echo "the console was built with Node.js $(node --version)"
 kill $server
