@@ -5,22 +5,10 @@
 #include <string.h>
 
 #include "base/limits.h"
-#include "http/exchange_internal.h"
-
-void wf_browser_set_origin(struct wf_exchange *ex, bool cleartext, const char *authority)
-{
-    ex->cleartext = cleartext;
-    ex->authority = authority;
-}
-
-bool wf_browser_is_cleartext(const struct wf_exchange *ex)
-{
-    return ex && ex->cleartext;
-}
 
 const char *wf_browser_scheme(const struct wf_exchange *ex)
 {
-    return wf_browser_is_cleartext(ex) ? "http://" : "https://";
+    return wf_exchange_is_cleartext(ex) ? "http://" : "https://";
 }
 
 static const char *skip_host_prefix(const char *name)
@@ -40,7 +28,7 @@ void wf_browser_relax_cookie(char *cookie)
 // HTTP/2 may send each cookie in a header of its own (RFC 9113, 8.2.3).
 struct wf_bytes wf_browser_cookie(const struct wf_exchange *ex, const char *name)
 {
-    if (ex->cleartext)
+    if (wf_exchange_is_cleartext(ex))
         name = skip_host_prefix(name);
     size_t n = strlen(name);
     const struct wf_header *h;

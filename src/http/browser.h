@@ -6,11 +6,6 @@
 #include "base/buf.h"
 #include "http/exchange.h"
 
-// Records the origin that the client used, for a request that arrived without TLS. authority must
-// outlive the exchange.
-void wf_browser_set_origin(struct wf_exchange *ex, bool cleartext, const char *authority);
-// ex may be NULL, which counts as HTTPS.
-bool wf_browser_is_cleartext(const struct wf_exchange *ex);
 const char *wf_browser_scheme(const struct wf_exchange *ex); // "http://" or "https://"
 
 // Removes "__Host-" and "Secure" from a Set-Cookie value. Not all browsers accept them from

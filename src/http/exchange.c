@@ -294,3 +294,14 @@ void wf_exchange_reset(struct wf_exchange *ex)
     ex->over = true;
     ex->ops->reset(ex);
 }
+
+void wf_exchange_set_origin(struct wf_exchange *ex, bool cleartext, const char *authority)
+{
+    ex->cleartext = cleartext;
+    ex->authority = authority;
+}
+
+bool wf_exchange_is_cleartext(const struct wf_exchange *ex)
+{
+    return ex && ex->cleartext;
+}

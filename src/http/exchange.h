@@ -106,4 +106,11 @@ void wf_exchange_reply(struct wf_exchange *ex, int status, const char *content_t
 // Aborts the exchange with RST_STREAM, or closes an HTTP/1.1 connection.
 void wf_exchange_reset(struct wf_exchange *ex);
 
+// Records the origin that the client used, for a request that arrived without TLS. authority must
+// outlive the exchange.
+void wf_exchange_set_origin(struct wf_exchange *ex, bool cleartext, const char *authority);
+
+// ex may be NULL, which counts as HTTPS.
+bool wf_exchange_is_cleartext(const struct wf_exchange *ex);
+
 #endif

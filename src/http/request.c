@@ -344,7 +344,7 @@ void wf_request_set_header(struct wf_request *r, const char *name, const char *v
         return;
     const char *n = wf_usual_or_copy(&r->arena, name);
     const char *v = wf_usual_or_copy(&r->arena, value);
-    if (wf_browser_is_cleartext(r->ex) && strcmp(name, "set-cookie") == 0) {
+    if (wf_exchange_is_cleartext(r->ex) && strcmp(name, "set-cookie") == 0) {
         char *cookie = wf_arena_text(&r->arena, value);
         if (cookie)
             wf_browser_relax_cookie(cookie);

@@ -262,3 +262,9 @@ bool wf_exchange_room(const struct wf_exchange *ex, size_t len)
 {
     return !ex->full || len == 0;
 }
+
+bool wf_exchange_is_cleartext(const struct wf_exchange *ex)
+{
+    (void)ex;
+    return false;
+}

@@ -16,7 +16,7 @@
 static struct wf_edition *edition_for(struct wf_api *api, struct wf_request *r)
 {
     struct wf_edition *e = api->o.stand && r->ex ? wf_stand_take(api->o.stand) : NULL;
-    bool preview = wf_browser_is_cleartext(r->ex); // at status.localhost
+    bool preview = wf_exchange_is_cleartext(r->ex); // at status.localhost
     if (e && (preview || wf_edition_is_for(e, wf_exchange_authority(r->ex))))
         return e;
     wf_edition_unref(e);

@@ -40,7 +40,7 @@ static char *console_origin(const struct wf_api *api, const struct wf_request *r
     const char *port = strrchr(host, ':');
     if (api->o.proxy_url)
         return g_strdup(api->o.proxy_url);
-    if (wf_browser_is_cleartext(r->ex))
+    if (wf_exchange_is_cleartext(r->ex))
         return g_strconcat("http://", host, NULL);
     if (api->o.public_name)
         return g_strconcat("https://", api->o.public_name, port && !strchr(port, ']') ? port : "",

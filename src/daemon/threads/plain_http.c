@@ -33,7 +33,7 @@ static enum wf_plain_target admit_proxied(struct wf_exchange *ex, const char *pr
 {
     const char *host = wf_exchange_authority(ex), *path = wf_exchange_path(ex);
     bool console = same_host(proxy, host);
-    wf_browser_set_origin(ex, false, console ? proxy : host);
+    wf_exchange_set_origin(ex, false, console ? proxy : host);
     // Health checks address the node by its IP.
     if (console || strcmp(path, "/healthz") == 0 || strcmp(path, "/readyz") == 0)
         return WF_PLAIN_CONSOLE;
@@ -57,7 +57,7 @@ enum wf_plain_target wf_plain_http_admit(struct wf_exchange *ex, const char *pro
         return refuse(ex, 421,
                       "This port serves only localhost. Behind a proxy, start the server with "
                       "--behind-proxy --public-url https://NAME.\n");
-    wf_browser_set_origin(ex, true, host);
+    wf_exchange_set_origin(ex, true, host);
     if (wf_exchange_header(ex, "origin") && wf_browser_origin(ex) == WF_ORIGIN_FOREIGN)
         return refuse(ex, 403, "The Origin header does not match the Host header.\n");
     return preview ? WF_PLAIN_STATUS_PAGE : WF_PLAIN_CONSOLE;
