@@ -168,7 +168,7 @@
       "The folder of the programs that `exec` providers may run. Without it the node runs none.", \
       .path = true, .value = "/etc/watchfire/programs") \
     X(pager, text, provider_ca, OPTIONAL, \
-      "PEM. Whose certificates are believed of providers, beside those in `/etc/ssl/certs`.", \
+      "PEM. CAs to trust for providers, in addition to those of the system.", \
       .path = true, .value = "company-ca.pem")
 
 #define WF_CONFIG_PUBLIC(X) \
@@ -207,7 +207,7 @@
 
 #define WF_CONFIG_PROBES(X) \
     X(probes, text, ca, OPTIONAL, \
-      "PEM. Whose certificates are believed of the targets of probes, beside those in `/etc/ssl/certs`.", \
+      "PEM. CAs to trust for the targets of probes, in addition to those of the system.", \
       .path = true, .value = "company-ca.pem") \
     X(probes, text, allow, OPTIONAL, \
       "Networks that probes may reach although they are closed (docs/guides/probe-checks.md), with commas.", \
