@@ -40,6 +40,8 @@ static const char style[] =
 void wf_login_page_policy(struct wf_buf *out)
 {
     wf_markup_policy(out, style);
+    // After a redirect from the console, Chromium may load the console's icon under this policy.
+    wf_buf_puts(out, "; img-src 'self'");
 }
 
 struct page {
