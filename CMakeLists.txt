@@ -50,6 +50,7 @@ wf_dependency(GMIME gmime-3.0)
 wf_dependency(CURL libcurl>=7.87)
 wf_dependency(GUMBO gumbo)
 wf_dependency(ZLIB zlib)
+wf_dependency(ZSTD libzstd)
 wf_dependency(CMOCKA cmocka)
 
 # Where deploy/deps.sh unpacks what later systems have no more.
