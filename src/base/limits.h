@@ -8,6 +8,7 @@
 #include "base/limits/delivery.h"
 #include "base/limits/intake.h"
 #include "base/limits/probes.h"
+#include "base/limits/resources.h"
 #include "base/limits/schedules.h"
 #include "base/limits/spool.h"
 
@@ -176,12 +177,6 @@
 // How long a revocation is kept if the certificate's end is unknown: the lifetime of the CA that
 // `watchfire init` makes.
 #define WF_REVOKED_MS (10LL * 365 * 24 * 3600 * 1000)
-// People and programs with a role: more than any on-call plan has.
-#define WF_USERS_MAX 1000
-// Things of one kind that people configure, for example teams: as many as users. Users who are no
-// admins make a fifth each at most, so that a faulty script leaves room for the others.
-#define WF_THINGS_MAX        1000
-#define WF_THINGS_OF_ONE_MAX 200
 // A checklist is read on one screen. A service keeps evidence for three full ones, and each change
 // puts all of that on the record.
 #define WF_CHECKLIST_POINTS_MAX 20

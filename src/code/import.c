@@ -392,9 +392,10 @@ bool wf_import_list(struct wf_importer *im, const char ***list, size_t *n, const
     for (size_t i = 0; i < *n; i++)
         if (strcmp((*list)[i], name) == 0)
             return false;
-    if (*name && *n == WF_LIST_MAX)
-        wf_import_remark(im, "%s is left out: a list has at most %d names", name, WF_LIST_MAX);
-    if (!*name || *n == WF_LIST_MAX)
+    if (*name && *n == WF_TEAM_MEMBERS_MAX)
+        wf_import_remark(im, "%s is left out: a list has at most %d names", name,
+                         WF_TEAM_MEMBERS_MAX);
+    if (!*name || *n == WF_TEAM_MEMBERS_MAX)
         return false;
     *list = wf_arena_grow(im->a, *list, (*n)++, wf_arena_text(im->a, name));
     return true;

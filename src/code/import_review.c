@@ -2,6 +2,7 @@
 // Reports where an imported setup pages differently although every field was carried over, and
 // where it exceeds the limits of a cluster.
 #include "code/importer.h"
+#include "pager/capacity.h"
 
 // True if there are times at which the step has nobody to page, or may have nobody.
 static bool can_be_empty(struct wf_importer *im, const Wf__PolicyStep *step)
@@ -48,9 +49,7 @@ void wf_import_review(struct wf_importer *im, bool empty_steps_waited)
         review_policy(im, (const Wf__Policy *)item->m, empty_steps_waited);
     }
     for (const struct wf_section *c = im->s->sections; c < im->s->sections + im->s->n; c++) {
-        unsigned max = WF_THINGS_MAX;
-        if (c->type == &wf__user__descriptor)
-            max = WF_USERS_MAX;
+        unsigned max = (unsigned)wf_capacity_of((Wf__ConfigChanged__ThingCase)c->number);
         im->about = wf_arena_printf(im->a, "%s.yaml", c->name);
         if (c->list_method && c->items->len > max)
             wf_import_remark(

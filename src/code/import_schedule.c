@@ -4,6 +4,7 @@
 #include <string.h>
 
 #include "code/importer.h"
+#include "pager/plan.h"
 #include "pager/rota.h"
 #include "proto/time.h"
 
@@ -361,10 +362,10 @@ static void work_out(struct moving *m, struct wf_timeline *rules, struct wf_time
         handoffs += turns[i].n;
         wf_timeline_free(&turns[i]);
     }
-    if (handoffs > WF_HANDOVERS_MAX)
+    if (handoffs > wf_plan_handoffs_max(m->s->n_layers))
         wf_import_remark(m->im,
-                         "its layers have %zu handoffs in %d days, and the limit is %d: split it",
-                         handoffs, WF_SHIFTS_DAYS, WF_HANDOVERS_MAX);
+                         "its layers have %zu handoffs in %d days, and the limit is %zu: split it",
+                         handoffs, WF_SHIFTS_DAYS, wf_plan_handoffs_max(m->s->n_layers));
 }
 
 // False: the schedule has as many as it can.

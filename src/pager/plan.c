@@ -44,6 +44,11 @@ void wf_plan_read(const Wf__PlannedLayer *layer, wf_unix_ms from, const uint8_t 
     }
 }
 
+size_t wf_plan_handoffs_max(size_t n_layers)
+{
+    return n_layers > WF_LAYERS_V2_MAX ? WF_HANDOVERS_LAYERED_MAX : WF_HANDOVERS_MAX;
+}
+
 bool wf_plan_fits(const Wf__SchedulePlan *plan, size_t n_layers, Wf__Layer *const *layers)
 {
     size_t all = 0;
@@ -55,7 +60,7 @@ bool wf_plan_fits(const Wf__SchedulePlan *plan, size_t n_layers, Wf__Layer *cons
         const Wf__PlannedLayer *l = plan->layers[i];
         uint64_t minutes = 0;
         all += l->n_minutes;
-        if (l->n_minutes != l->n_users || all > WF_HANDOVERS_MAX)
+        if (l->n_minutes != l->n_users || all > wf_plan_handoffs_max(n_layers))
             return false;
         for (size_t k = 0; k < l->n_minutes; k++) {
             minutes += l->minutes[k];

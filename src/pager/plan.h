@@ -22,4 +22,7 @@ void wf_plan_read(const Wf__PlannedLayer *layer, wf_unix_ms from, const uint8_t 
 // are between its ends. Else it must not be read.
 bool wf_plan_fits(const Wf__SchedulePlan *plan, size_t n_layers, Wf__Layer *const *layers);
 
+// The most handoffs in the plan of a schedule with that many layers.
+size_t wf_plan_handoffs_max(size_t n_layers);
+
 #endif

@@ -26,7 +26,7 @@ struct planned {
     Wf__SchedulePlan m;
     Wf__PlannedLayer layers[2 * WF_LAYERS_MAX], *list[2 * WF_LAYERS_MAX];
     char time_zones[WF_ZONES_VERSION_SIZE];
-    size_t handovers;
+    size_t handovers, handovers_max;
 };
 
 static void planned_free(struct planned *p)
@@ -94,12 +94,12 @@ static int plan_layer(struct planned *p, const struct horizon *h, const Wf__Laye
         return wf_fail_reason(err, WF_RESOURCE_EXHAUSTED, WF_WHY_NO_MEMORY,
                               "the node is out of memory: nothing was done; try again, or ask "
                               "another");
-    return p->handovers <= WF_HANDOVERS_MAX
+    return p->handovers <= p->handovers_max
                ? WF_OK
                : wf_fail_reason(err, WF_INVALID_ARGUMENT, WF_WHY_TOO_MANY,
-                                "these rules have more than %d handoffs in %d days: use longer "
+                                "these rules have more than %zu handoffs in %d days: use longer "
                                 "shifts, or use fewer layers",
-                                WF_HANDOVERS_MAX, WF_SHIFTS_DAYS);
+                                p->handovers_max, WF_SHIFTS_DAYS);
 }
 
 enum { SAME_PLACE = 1, SAME_START = 2, SAME_USERS = 4, SAME_NAME = 8 };
@@ -155,6 +155,9 @@ static int plan(const Wf__Schedule *s, const Wf__Schedule *before, wf_unix_ms no
     p->m.ends = (uint32_t)(until / WF_MINUTE_MS);
     p->m.time_zones = p->time_zones;
     p->m.layers = p->list;
+    // Not their sum: rules that schema 2 accepts must get a plan that it accepts.
+    p->handovers_max =
+        wf_plan_handoffs_max(t && t->n_layers > s->n_layers ? t->n_layers : s->n_layers);
     int rc = wf_zones_version(p->time_zones, err);
     if (rc == WF_OK)
         rc = wf_zone_read(s->time_zone, from - DAY, until + DAY, &zone, err);

@@ -30,7 +30,8 @@
 #define WF_ALERTS_OPEN_MAX 10000
 // Bytes that one routing key may send in a day: millions of alerts. See WF_DAY_BYTES.
 #define WF_KEY_DAY_BYTES (1024LL * 1024 * 1024)
-#define WF_KEYS_MAX      20 // routing keys of a service: one for each system that watches it
+#define WF_KEYS_MAX      100 // integration keys of a service: one for each system that watches it
+#define WF_KEYS_V2_MAX   20
 // Matchers of a silence or a route, and their bytes together: all labels of a usual alert.
 #define WF_MATCHERS_MAX   16
 #define WF_MATCHERS_BYTES 2048
@@ -42,7 +43,8 @@
 // since they cannot wait for the next tick.
 #define WF_SILENCE_STEPS (512 * 1024)
 #define WF_ROUTE_STEPS   (32 * 1024)
-#define WF_ROUTES_MAX    64 // of one service; one route by a label's value serves many services
+#define WF_ROUTES_MAX    256 // of one service; one route by a label's value serves many services
+#define WF_ROUTES_V2_MAX 64
 // Services that one depends on directly, and in all. Each new alert looks at them.
 #define WF_DEPENDS_MAX     16
 #define WF_DEPENDS_ALL_MAX 100
@@ -57,7 +59,10 @@
 #define WF_STEPS_MAX   16
 #define WF_TARGETS_MAX 10
 #define WF_REPEATS_MAX 9
-#define WF_PAGED_MAX   100 // people of one alert, about 32 KiB of its row
+// People of one alert: the largest team, and room for the other steps. Their names fit in an event.
+#define WF_ALERT_PEOPLE_MAX 1500
+// The same at schema 2, and people in a list that contains no team, such as the admins to page.
+#define WF_PAGED_MAX 100
 // People of all alerts that one entry works on. Further alerts wait for the next ticks, since no entry
 // may block the consensus thread for long.
 #define WF_ENTRY_PEOPLE 512

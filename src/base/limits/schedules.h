@@ -8,9 +8,10 @@
 #define WF_SHIFTS_DAYS 400
 // Less than this is an alarm: nobody has looked after the schedule for a year.
 #define WF_SHIFTS_DAYS_LOW 30
-// Layers of a schedule, and hours of a layer. More cannot be understood at three in the morning.
-#define WF_LAYERS_MAX 8
-#define WF_HOURS_MAX  8
+// Layers of a schedule: four a day for each day of the week, and to spare. Hours of a layer.
+#define WF_LAYERS_MAX    32
+#define WF_LAYERS_V2_MAX 8
+#define WF_HOURS_MAX     8
 // Holidays of a service or route: more than twenty years of public holidays.
 #define WF_HOLIDAYS_MAX 400
 // Schedules in which one time-off request asks for cover. Each notifies up to 65 people.
@@ -19,8 +20,13 @@
 #define WF_TURN_MAX 366
 // Hand-overs of all layers in that time: hours by turns have 9600. They fit in a command.
 #define WF_HANDOVERS_MAX 10000
-// Overrides to come of one schedule. Beyond that its rules are wrong.
-#define WF_OVERRIDES_MAX 64
+// The same for a schedule with more than WF_LAYERS_V2_MAX layers: 32 with weekday hours have 18,400.
+#define WF_HANDOVERS_LAYERED_MAX 20000
+// Upcoming overrides of one schedule: more than one for each planned day.
+#define WF_OVERRIDES_MAX    500
+#define WF_OVERRIDES_V2_MAX 64
+// Different people whom they put on call. With those of the layers, they fit in a wf_people.
+#define WF_OVERRIDE_PEOPLE_MAX 64
 // Those that have ended and are kept: what was changed last month can be explained.
 #define WF_OVERRIDES_KEPT 200
 // Schedules from which a command takes who has lost access. Somebody who is in more leaves the others

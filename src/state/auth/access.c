@@ -258,12 +258,16 @@ static void check_grant(struct wf_op *op, const Wf__GrantRoleRequest *r, const W
 
 static bool need_room(struct wf_op *op)
 {
-    int64_t others = wf_db_int(&op->s->db, 0, "SELECT count(*) FROM users", "");
+    int max = wf_raised_limit(op, WF_USERS_V2_MAX, WF_USERS_MAX);
+    int64_t others = op->bulk && op->bulk->users
+                         ? op->bulk->users
+                         : wf_db_int(&op->s->db, 0, "SELECT count(*) FROM users", "");
 
-    wf_near(op, "the cluster", others, others + 1, WF_USERS_MAX, "users");
-    return others < WF_USERS_MAX ||
-           wf_refuse(op, WF_RESOURCE_EXHAUSTED, WF_WHY_TOO_MANY,
-                     "the limit of %d users is reached: remove a user first", WF_USERS_MAX);
+    if (op->bulk) // a change set removes no users, and adds this one if there is room
+        op->bulk->users = others + (others < max);
+    wf_near(op, "the cluster", others, others + 1, max, "users");
+    return others < max || wf_refuse(op, WF_RESOURCE_EXHAUSTED, WF_WHY_TOO_MANY,
+                                     "the limit of %d users is reached: remove a user first", max);
 }
 
 bool wf_need_new_user(struct wf_op *op, const char *name)

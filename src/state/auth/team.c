@@ -8,7 +8,8 @@ static void check(struct wf_op *op, ProtobufCMessage *thing)
 {
     Wf__Team *t = (Wf__Team *)thing;
 
-    wf_need_names(op, "members", t->members, t->n_members);
+    wf_need_names_up_to(op, "members", t->members, t->n_members,
+                        wf_raised_limit(op, WF_LIST_MAX, WF_TEAM_MEMBERS_MAX));
     wf_need_line(op, "chat_channel", t->chat_channel, 0, WF_CHANNEL_MAX);
 }
 

@@ -129,7 +129,8 @@ struct wf_state {
 
 // What the changes of one change set share (state/changes.h).
 struct wf_bulk {
-    int64_t kind, things; // there are so many things of that kind; kind 0: not counted
+    int64_t kind, things, own; // resources of that kind, and the caller's; kind 0: not counted
+    int64_t users;             // 0: not counted
 };
 
 // One command being applied.
@@ -171,6 +172,12 @@ struct wf_op {
 static inline bool wf_has_schema(const struct wf_op *op, int version)
 {
     return op->s->schema >= version;
+}
+
+// Returns a limit that schema 3 has raised.
+static inline int wf_raised_limit(const struct wf_op *op, int before, int after)
+{
+    return wf_has_schema(op, WF_SCHEMA_3) ? after : before;
 }
 
 // Returns when the command was given.

@@ -178,16 +178,21 @@ bool wf_need_url(struct wf_op *op, const char *field, const char *url, size_t mi
 
 bool wf_need_names(struct wf_op *op, const char *field, const char **names, size_t n)
 {
+    return wf_need_names_up_to(op, field, names, n, WF_LIST_MAX);
+}
+
+bool wf_need_names_up_to(struct wf_op *op, const char *field, const char **names, size_t n, int max)
+{
     bool good = true;
     char item[64];
 
-    if (n > WF_LIST_MAX)
-        return wf_refuse_field(op, WF_WHY_TOO_MANY, field, WF_LIST_MAX,
-                               "%s has %zu names, at most %d", field, n, WF_LIST_MAX);
+    if (n > (size_t)max)
+        return wf_refuse_field(op, WF_WHY_TOO_MANY, field, max, "%s has %zu names, at most %d",
+                               field, n, max);
     for (size_t i = 0; i < n; i++) {
         snprintf(item, sizeof item, "%s[%zu]", field, i);
         good = wf_need_line(op, item, names[i], 1, WF_NAME_MAX) && good;
-        for (size_t j = 0; j < i; j++)
+        for (size_t j = 0; j < i && (good || n <= WF_LIST_MAX); j++)
             if (strcmp(names[i], names[j]) == 0)
                 good = wf_refuse_field(op, WF_WHY_TWICE, item, 0, "%s names %s twice", field,
                                        names[i]);

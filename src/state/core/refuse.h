@@ -59,6 +59,8 @@ bool wf_need_url(struct wf_op *op, const char *field, const char *url, size_t mi
 
 // Checks a list of at most WF_LIST_MAX distinct lines, each of 1 to WF_NAME_MAX bytes.
 bool wf_need_names(struct wf_op *op, const char *field, const char **names, size_t n);
+bool wf_need_names_up_to(struct wf_op *op, const char *field, const char **names, size_t n,
+                         int max);
 
 // Checks that min <= value <= max (OUT_OF_RANGE).
 bool wf_need_range(struct wf_op *op, const char *field, uint64_t value, uint64_t min, uint64_t max);

@@ -7,6 +7,7 @@
 
 #include "base/assert.h"
 #include "base/limits.h"
+#include "pager/capacity.h"
 #include "proto/fields.h"
 #include "state/core/actors.h"
 #include "state/core/audit.h"
@@ -21,6 +22,7 @@
 
 enum { CREATE, UPDATE, DELETE, GET, LIST, METHODS }; // in each service's order
 enum { FIELDS_MAX = 32, NAMING_SHOWN = 3 };
+enum { ROWS_COUNTED = 32 }; // in the time that changing one row takes
 
 // --- by descriptor ------------------------------------------------------------------------------
 
@@ -319,41 +321,46 @@ ProtobufCMessage *wf_need_own_thing(struct wf_op *op, const struct wf_kind *k, c
     return NULL;
 }
 
-// A change set would count a thousand rows for each of a thousand things.
-static int64_t count_of(struct wf_op *op, const struct wf_kind *k)
+// Counts the kind's resources, only once in a change set.
+static void count(struct wf_op *op, const struct wf_kind *k, struct wf_bulk *b)
 {
-    struct wf_bulk once = {0}, *b = op->bulk ? op->bulk : &once;
+    struct wf_db *db = &op->s->db;
 
-    if (b->kind != number_of(k))
-        b->things = wf_db_int(&op->s->db, 0, "SELECT count(*) FROM things WHERE kind = ?", "i",
-                              number_of(k));
+    if (b->kind == number_of(k))
+        return;
     b->kind = number_of(k);
-    return b->things;
+    b->things = wf_db_int(db, 0, "SELECT count(*) FROM things WHERE kind = ?", "i", b->kind);
+    b->own = op->actor->role == WF__ROLE__ADMIN
+                 ? 0
+                 : wf_db_int(db, 0, "SELECT count(*) FROM things WHERE kind = ? AND made_by = ?",
+                             "is", b->kind, op->actor->name);
+    if (b->things > WF_THINGS_MAX) // a change set that alternates between kinds pays for it
+        op->work += (unsigned)b->things / ROWS_COUNTED;
 }
 
 static bool need_room(struct wf_op *op, const struct wf_kind *k)
 {
-    struct wf_db *db = &op->s->db;
-    int64_t all = count_of(op, k);
-    int64_t own =
-        op->actor->role == WF__ROLE__ADMIN
-            ? 0
-            : wf_db_int(db, 0, "SELECT count(*) FROM things WHERE kind = ? AND made_by = ?", "is",
-                        number_of(k), op->actor->name);
+    struct wf_bulk once = {0}, *b = op->bulk ? op->bulk : &once;
+    int max = wf_raised_limit(op, WF_THINGS_MAX,
+                              wf_capacity_of((Wf__ConfigChanged__ThingCase)number_of(k)));
+    int own_max = max / WF_THINGS_SHARES;
+
+    count(op, k, b);
+    int64_t all = b->things, own = b->own;
     const char *what = wf_arena_printf(op->arena, "of the kind %s", word_of(k));
 
-    wf_near(op, "the cluster", all, all + 1, WF_THINGS_MAX, what);
+    wf_near(op, "the cluster", all, all + 1, max, what);
     if (op->actor->role != WF__ROLE__ADMIN)
-        wf_near(op, op->actor->name, own, own + 1, WF_THINGS_OF_ONE_MAX, what);
-    if (all >= WF_THINGS_MAX)
-        return wf_refuse_at(op, WF_RESOURCE_EXHAUSTED, WF_WHY_TOO_MANY, "name", WF_THINGS_MAX,
+        wf_near(op, op->actor->name, own, own + 1, own_max, what);
+    if (all >= max)
+        return wf_refuse_at(op, WF_RESOURCE_EXHAUSTED, WF_WHY_TOO_MANY, "name", max,
                             "the limit of %d resources of kind %s is reached: delete one first",
-                            WF_THINGS_MAX, word_of(k));
-    return own < WF_THINGS_OF_ONE_MAX ||
-           wf_refuse_at(op, WF_RESOURCE_EXHAUSTED, WF_WHY_TOO_MANY, "name", WF_THINGS_OF_ONE_MAX,
+                            max, word_of(k));
+    return own < own_max ||
+           wf_refuse_at(op, WF_RESOURCE_EXHAUSTED, WF_WHY_TOO_MANY, "name", own_max,
                         "%s has reached the per-user limit of %d resources of kind %s: delete one, "
                         "or ask an admin",
-                        op->actor->name, WF_THINGS_OF_ONE_MAX, word_of(k));
+                        op->actor->name, own_max, word_of(k));
 }
 
 // --- changes ------------------------------------------------------------------------------------
@@ -386,8 +393,10 @@ void wf_thing_create(struct wf_op *op, const void *request)
     }
     if (!need_room(op, k))
         return;
-    if (op->bulk)
+    if (op->bulk) {
         op->bulk->things++;
+        op->bulk->own += op->actor->role != WF__ROLE__ADMIN;
+    }
     wf_thing_event(op, WF__CONFIG_ACTION__CREATED, thing, say(op, k, "made", name));
     store(op, k, NULL, thing);
     op->response = answer_of(op->arena, k, CREATE, thing);

@@ -14,7 +14,7 @@
 // - Users that a thing names must be there when it is changed to name them. Whose role is taken away
 //   later stays in it, and the record says where (wf_things_naming()).
 // - Things that a thing names must be there, and cannot be deleted while it does.
-// - At most WF_THINGS_MAX of a kind, of which one caller makes WF_THINGS_OF_ONE_MAX. How large one
+// - At most wf_capacity_of() of a kind, of which one caller creates a fifth. How large one
 //   can be follows from the limits of its fields.
 #ifndef WF_STATE_THINGS_H
 #define WF_STATE_THINGS_H

@@ -175,6 +175,29 @@ static bool need_free_hours(struct wf_op *op, const Wf__Override *o)
     return true;
 }
 
+static int overrides_max(const struct wf_op *op)
+{
+    return wf_raised_limit(op, WF_OVERRIDES_V2_MAX, WF_OVERRIDES_MAX);
+}
+
+// Checks that the schedule's roster has room for a user, and for the partner of a swap. Either may be "".
+static bool need_roster_room(struct wf_op *op, const char *schedule, const char *user,
+                             const char *partner)
+{
+    if (!wf_has_schema(op, WF_SCHEMA_3)) // the limit on overrides is enough
+        return true;
+    int64_t others = wf_db_int(&op->s->db, 0,
+                               "SELECT count(DISTINCT user) FROM overrides WHERE schedule = ?"
+                               " AND ends_at > ? AND user NOT IN ('', ?, ?)",
+                               "siss", schedule, op->time, user, partner);
+
+    return others + !!*user + !!*partner <= WF_OVERRIDE_PEOPLE_MAX ||
+           wf_refuse_at(op, WF_RESOURCE_EXHAUSTED, WF_WHY_TOO_MANY, "", WF_OVERRIDE_PEOPLE_MAX,
+                        "the upcoming overrides of %s can name %d different people: cancel some, "
+                        "or split the schedule",
+                        schedule, WF_OVERRIDE_PEOPLE_MAX);
+}
+
 // Half of a schedule's overrides are enough for one who does not decide over it.
 static bool need_own_room(struct wf_op *op, const char *schedule, size_t more)
 {
@@ -188,8 +211,8 @@ static bool need_own_room(struct wf_op *op, const char *schedule, size_t more)
 
     for (size_t i = 0; i < n; i++)
         own += wf_is(op, list[i]->made_by);
-    return own + more <= WF_OVERRIDES_MAX / 2 || wf_as_admin(op) ||
-           wf_refuse_at(op, WF_RESOURCE_EXHAUSTED, WF_WHY_TOO_MANY, "", WF_OVERRIDES_MAX / 2,
+    return own + more <= (size_t)overrides_max(op) / 2 || wf_as_admin(op) ||
+           wf_refuse_at(op, WF_RESOURCE_EXHAUSTED, WF_WHY_TOO_MANY, "", overrides_max(op) / 2,
                         "%s has %zu upcoming overrides and requests in %s: cancel some, or ask its "
                         "manager",
                         op->display, own, schedule);
@@ -202,14 +225,14 @@ static bool need_override_room(struct wf_op *op, const char *schedule, size_t mo
                           schedule, op->time);
 
     op->work += (unsigned)n / 8; // a change set reads them for each new one
-    if (n + (int64_t)more > WF_OVERRIDES_MAX / 2 && !need_own_room(op, schedule, more))
+    if (n + (int64_t)more > overrides_max(op) / 2 && !need_own_room(op, schedule, more))
         return false;
-    wf_near(op, schedule, n, n + (int64_t)more, WF_OVERRIDES_MAX, "overrides to come");
-    return n + (int64_t)more <= WF_OVERRIDES_MAX ||
+    wf_near(op, schedule, n, n + (int64_t)more, overrides_max(op), "overrides to come");
+    return n + (int64_t)more <= overrides_max(op) ||
            wf_refuse_at(
-               op, WF_RESOURCE_EXHAUSTED, WF_WHY_TOO_MANY, "", WF_OVERRIDES_MAX,
+               op, WF_RESOURCE_EXHAUSTED, WF_WHY_TOO_MANY, "", overrides_max(op),
                "%s can have %d upcoming overrides and requests: cancel some, or edit its layers",
-               schedule, WF_OVERRIDES_MAX);
+               schedule, overrides_max(op));
 }
 
 // Whether the caller may decide over the schedule; else whether it is about hours of their own.
@@ -281,7 +304,8 @@ void wf_override_create(struct wf_op *op, const Wf__CreateOverrideRequest *r)
     wf_need_line(op, "reason", o->reason, 0, WF_TITLE_MAX);
     check_people(op, o);
     need_hours(op, o->schedule, &o->starts_at, o->ends_at);
-    if (!wf_fits(op) || !need_free_hours(op, o) || !need_override_room(op, o->schedule, 1))
+    if (!wf_fits(op) || !need_free_hours(op, o) || !need_override_room(op, o->schedule, 1) ||
+        !need_roster_room(op, o->schedule, o->user, ""))
         return;
     put(op, o, say(op, o));
     wf_shifts_refresh(op, o->schedule);
@@ -361,7 +385,8 @@ void wf_shift_offer(struct wf_op *op, const Wf__OfferShiftRequest *r)
         need_hours(op, o->schedule, &o->in_return->starts_at, o->in_return->ends_at);
         op->within = "";
     }
-    if (!wf_fits(op) || !need_own_hours(op, o) || !need_override_room(op, o->schedule, 1))
+    if (!wf_fits(op) || !need_own_hours(op, o) || !need_override_room(op, o->schedule, 1) ||
+        !need_roster_room(op, o->schedule, o->user, ""))
         return;
     put(op, o,
         wf_arena_printf(op->arena, "%s offered %s their hours in %s from %s until %s", op->display,
@@ -409,6 +434,7 @@ void wf_shift_accept(struct wf_op *op, const Wf__AcceptShiftRequest *r)
     if (back)
         need_hours(op, o->schedule, &back->starts_at, back->ends_at);
     if (!wf_fits(op) || !need_own_hours(op, o) || !need_free_hours(op, o) ||
+        !need_roster_room(op, o->schedule, o->user, back ? back->user : "") ||
         (back && (!need_own_hours(op, back) || !need_free_hours(op, back) ||
                   !need_override_room(op, o->schedule, 1))))
         return;
@@ -556,7 +582,8 @@ void wf_time_off_request(struct wf_op *op, const Wf__RequestTimeOffRequest *r)
                             "you have shifts in more than %d schedules in this period: request "
                             "cover per schedule",
                             WF_TIME_OFF_SCHEDULES_MAX);
-        else if (u.n > 0 && need_override_room(op, u.schedule, u.n))
+        else if (u.n > 0 && need_override_room(op, u.schedule, u.n) &&
+                 need_roster_room(op, u.schedule, r->to, ""))
             found[n++] = u;
     }
     if (!wf_fits(op))
@@ -656,7 +683,8 @@ void wf_pager_take(struct wf_op *op, const Wf__TakePagerRequest *r)
                   op->display, schedule);
         return;
     }
-    if (!need_override_room(op, schedule, 1))
+    if (!need_override_room(op, schedule, 1) ||
+        !need_roster_room(op, schedule, op->actor->name, ""))
         return;
     Wf__TakePagerResponse *answer =
         WF_NEW(op->arena, Wf__TakePagerResponse, wf__take_pager_response__init);

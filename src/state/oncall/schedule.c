@@ -54,15 +54,20 @@ static void check_layer(struct wf_op *op, const Wf__Layer *l)
         wf_refuse_field(op, WF_WHY_BAD_RULE, field, 0, "%s %s", field, fault);
 }
 
+static size_t layers_max(const struct wf_op *op)
+{
+    return (size_t)wf_raised_limit(op, WF_LAYERS_V2_MAX, WF_LAYERS_MAX);
+}
+
 static void check_layers(struct wf_op *op, const char *within, Wf__Layer **layers, size_t n)
 {
     const char *before = op->within;
 
-    if (n > WF_LAYERS_MAX)
-        wf_refuse_field(op, WF_WHY_TOO_MANY, "layers", WF_LAYERS_MAX, "%zu layers, at most %d", n,
-                        WF_LAYERS_MAX);
+    if (n > layers_max(op))
+        wf_refuse_field(op, WF_WHY_TOO_MANY, "layers", (int64_t)layers_max(op),
+                        "%zu layers, at most %zu", n, layers_max(op));
     op->within = within;
-    for (size_t i = 0; i < n && n <= WF_LAYERS_MAX; i++)
+    for (size_t i = 0; i < n && n <= layers_max(op); i++)
         check_layer(op, layers[i]);
     op->within = before;
 }
@@ -88,7 +93,7 @@ static void check_crowd(struct wf_op *op, Wf__Layer *const *layers, size_t n)
 
 static void check_users(struct wf_op *op, const char *field, Wf__Layer *const *layers, size_t n)
 {
-    for (size_t i = 0; i < n && i < WF_LAYERS_MAX; i++)
+    for (size_t i = 0; i < n && i < layers_max(op); i++)
         for (size_t u = 0; u < layers[i]->n_users && u < WF_LIST_MAX; u++)
             if (*layers[i]->users[u] &&
                 !wf_need_recipient(op, field, layers[i]->users[u], WF__INCIDENT_ROLE__UNSPECIFIED))

@@ -122,13 +122,35 @@ static int64_t time_on_call(const struct wf_timeline *t, wf_people who, const Wf
     return ms;
 }
 
+// True if applying the override adds a number to the roster.
+static bool needs_number(struct wf_op *op, const struct roster *r, const Wf__Override *o)
+{
+    return *o->user &&
+           !(wf_may_hold(op, o->user, WF__INCIDENT_ROLE__UNSPECIFIED) && set_of(r, o->user));
+}
+
+// Numbers everyone who can be paged first, so that the overrides of former users cannot fill the
+// roster. Those are skipped when it is full, which leaves the replaced user on call.
+static void reserve_numbers(struct wf_op *op, Wf__Override *const *list, size_t n, struct roster *r)
+{
+    for (size_t i = 0; i < n && r->n < WF_PEOPLE_MAX; i++)
+        if (!list[i]->offered && wf_may_hold(op, list[i]->user, WF__INCIDENT_ROLE__UNSPECIFIED))
+            person(r, list[i]->user);
+}
+
 // replaced, unless NULL, receives for how long each override finds the user whom it replaces.
 static void put_overrides(struct wf_op *op, Wf__Override *const *list, size_t n, struct roster *r,
                           struct wf_timeline *t, int64_t *replaced)
 {
-    // The roster has room for WF_OVERRIDES_MAX. There are more only after time was set back.
-    for (size_t i = 0; i < n && r->n < WF_PEOPLE_MAX; i++) {
+    // At schema 2 the roster has room for all overrides, unless the time was set back.
+    bool many = n > WF_OVERRIDES_V2_MAX && wf_has_schema(op, WF_SCHEMA_3);
+
+    if (many)
+        reserve_numbers(op, list, n, r);
+    for (size_t i = 0; i < n; i++) {
         const Wf__Override *o = list[i];
+        if (r->n == WF_PEOPLE_MAX && (!many || needs_number(op, r, o)))
+            continue;
         wf_people goes = set_of(r, o->instead_of);
         if (replaced)
             replaced[i] = time_on_call(t, goes, o, op->time);

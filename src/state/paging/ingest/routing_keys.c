@@ -59,11 +59,12 @@ static bool need_new_key(struct wf_op *op, const Wf__CreateRoutingKeyCommand *c)
                             "another integration key has this secret: delete that key first");
     int64_t n =
         wf_db_int(db, 0, "SELECT count(*) FROM routing_keys WHERE service = ?", "s", c->service);
-    wf_near(op, c->service, n, n + 1, WF_KEYS_MAX, "routing keys");
-    return n < WF_KEYS_MAX ||
-           wf_refuse_at(op, WF_RESOURCE_EXHAUSTED, WF_WHY_TOO_MANY, "service", WF_KEYS_MAX,
+    int max = wf_raised_limit(op, WF_KEYS_V2_MAX, WF_KEYS_MAX);
+    wf_near(op, c->service, n, n + 1, max, "routing keys");
+    return n < max ||
+           wf_refuse_at(op, WF_RESOURCE_EXHAUSTED, WF_WHY_TOO_MANY, "service", max,
                         "%s has reached the limit of %d integration keys: delete one first",
-                        c->service, WF_KEYS_MAX);
+                        c->service, max);
 }
 
 void wf_routing_key_create(struct wf_op *op, const Wf__CreateRoutingKeyCommand *c)

@@ -63,12 +63,13 @@ static void check(struct wf_op *op, ProtobufCMessage *thing)
     int64_t others =
         wf_db_int(&op->s->db, 0, "SELECT count(*) FROM routes WHERE service = ? AND name <> ?",
                   "ss", r->service, r->name);
+    int max = wf_raised_limit(op, WF_ROUTES_V2_MAX, WF_ROUTES_MAX);
     if (r->revision == 0)
-        wf_near(op, r->service, others, others + 1, WF_ROUTES_MAX, "routes");
-    if (others >= WF_ROUTES_MAX)
-        wf_refuse_at(op, WF_RESOURCE_EXHAUSTED, WF_WHY_TOO_MANY, "service", WF_ROUTES_MAX,
+        wf_near(op, r->service, others, others + 1, max, "routes");
+    if (others >= max)
+        wf_refuse_at(op, WF_RESOURCE_EXHAUSTED, WF_WHY_TOO_MANY, "service", max,
                      "%s has %d routes, as many as a service can: let a label name the service",
-                     r->service, WF_ROUTES_MAX);
+                     r->service, max);
 }
 
 static void changed(struct wf_op *op, const void *before, const void *after)
@@ -204,20 +205,35 @@ static const Wf__Service *target_of(struct wf_case *c, const Wf__Route *r)
     return wf_service_with_policy(c->db, c->arena, to, r->policy);
 }
 
+// Reads and tests the route at that position, or returns NULL. WF_ROUTE_STEPS covers WF_ROUTES_V2_MAX
+// routes. Each further route brings its own share, so that the last one is reached.
+static const Wf__Route *next_route(struct wf_case *c, sqlite3_stmt *q, int position,
+                                   enum wf_match *match)
+{
+    int64_t before = c->steps;
+
+    if (position >= WF_ROUTES_V2_MAX && before >= 0)
+        c->steps += WF_ROUTE_STEPS / WF_ROUTES_V2_MAX;
+    const Wf__Route *r = wf_case_next(c, &wf__route__descriptor, q);
+    *match = r ? test_route(c, r) : WF_MATCH_NO;
+    c->steps = c->steps < before ? c->steps : before;
+    return r;
+}
+
 const Wf__Route *wf_route_find(struct wf_case *c)
 {
     const char *from = c->service->name;
     const Wf__Route *r, *fallback = NULL;
     const Wf__Service *fallback_to = NULL;
     bool doubt = false;
+    enum wf_match match;
     sqlite3_stmt *q =
         wf_db_query(c->db,
                     "SELECT doc FROM routes r CROSS JOIN things t ON kind = ? AND t.name = r.name"
                     " WHERE service = ? ORDER BY position, r.name",
                     "is", (int64_t)WF__CONFIG_CHANGED__THING_ROUTE, from);
 
-    while ((r = wf_case_next(c, &wf__route__descriptor, q))) {
-        enum wf_match match = test_route(c, r);
+    for (int i = 0; (r = next_route(c, q, i, &match)); i++) {
         if (match == WF_MATCH_NO)
             continue;
         const Wf__Service *to = target_of(c, r);

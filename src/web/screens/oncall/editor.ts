@@ -34,7 +34,7 @@ const layerFields: Field<Layer>[] = [
     { kind: 'toggle', key: 'joins', label: 'On call alongside earlier layers', hint: 'Otherwise this layer replaces them while it is active.' },
   ] },
 ];
-const layers = { kind: 'repeat', key: 'layers', label: 'Layers', noun: 'layer', max: 8, blank: newLayer, fields: layerFields } as const;
+const layers = { kind: 'repeat', key: 'layers', label: 'Layers', noun: 'layer', max: 32, blank: newLayer, fields: layerFields } as const;
 
 const fields: Field<Schedule>[] = [
   ...nameFields('Platform primary'),
