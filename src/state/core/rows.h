@@ -80,6 +80,9 @@ enum wf_pager_mark {
     WF_MARK_LATEST = 71,   // the latest time from which the cluster's time was set back
     WF_MARK_CUT = 72,      // how much earlier a token ends since time was set back
     WF_MARK_LOST = 70,     // see state/paging/spool/lost_time.c
+
+    WF_MARK_COMPACTION = 810, // see state/core/compaction_marks.h
+    WF_MARK_REVISED = 811,    // when a story with an edited or withdrawn post began; of: that time
 };
 int64_t wf_mark(struct wf_db *db, enum wf_pager_mark kind, const char *name, const char *of);
 void wf_mark_set(struct wf_db *db, enum wf_pager_mark kind, const char *name, const char *of,
