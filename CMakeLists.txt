@@ -120,6 +120,7 @@ wf_module(acme wf_notify PkgConfig::CJOSE)
 wf_module(probe wf_notify resolv)
 wf_module(gossip wf_base)
 target_link_libraries(wf_state PUBLIC PkgConfig::GLIB) # case folding in alert searches
+target_link_libraries(wf_state PUBLIC PkgConfig::ZSTD) # the event archive
 wf_module(intake wf_rpc wf_pager PkgConfig::GLIB PkgConfig::ZLIB)
 wf_module(replies wf_rpc wf_pager PkgConfig::GLIB)
 wf_module(login wf_proto PkgConfig::CJOSE PkgConfig::JANSSON PkgConfig::GLIB)

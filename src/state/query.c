@@ -220,10 +220,10 @@ static int query_overview(struct wf_state_reader *r, const Wf__GetOverviewReques
 
 // --- the log ------------------------------------------------------------------------------------
 
-// Begins a query for events. A page continues after the last event of the previous page, which is
-// in the token.
-static sqlite3_stmt *select_events(struct wf_db *db, const Wf__ListEventsRequest *req,
-                                   uint64_t incident, const struct wf_page *page)
+// Fills a page of events. It continues after the last event of the previous page, which is in the
+// token.
+static void list_events(struct wf_state_reader *r, const Wf__ListEventsRequest *req,
+                        uint64_t incident, struct wf_page *page, Wf__Event **out)
 {
     int64_t limit = (int64_t)page->size + 1, after = (int64_t)req->after_seq;
     int64_t before = req->before_seq - 1 < INT64_MAX ? (int64_t)req->before_seq : INT64_MAX;
@@ -232,24 +232,22 @@ static sqlite3_stmt *select_events(struct wf_db *db, const Wf__ListEventsRequest
         before = page->below < before ? page->below : before;
     else if (page->below != INT64_MAX)
         after = page->below > after ? page->below : after;
-    if (incident != 0 && req->newest_first)
-        return wf_db_query(db,
-                           "SELECT seq, seq FROM events WHERE incident = ? AND seq > ? AND seq < ?"
-                           " ORDER BY seq DESC LIMIT ?",
-                           "iiii", (int64_t)incident, after, before, limit);
-    if (incident != 0)
-        return wf_db_query(db,
-                           "SELECT seq, seq FROM events WHERE incident = ? AND seq > ? AND seq < ?"
-                           " ORDER BY seq LIMIT ?",
-                           "iiii", (int64_t)incident, after, before, limit);
-    if (req->newest_first)
-        return wf_db_query(db,
-                           "SELECT seq, seq FROM events WHERE seq > ? AND seq < ?"
-                           " ORDER BY seq DESC LIMIT ?",
-                           "iii", after, before, limit);
-    return wf_db_query(db,
-                       "SELECT seq, seq FROM events WHERE seq > ? AND seq < ? ORDER BY seq LIMIT ?",
-                       "iii", after, before, limit);
+    if (incident == 0) {
+        wf_events_page(r->db, &r->arena, after, before, req->newest_first, page, out);
+        return;
+    }
+    sqlite3_stmt *q =
+        req->newest_first
+            ? wf_db_query(r->db,
+                          "SELECT seq, seq FROM events WHERE incident = ? AND seq > ? AND seq < ?"
+                          " ORDER BY seq DESC LIMIT ?",
+                          "iiii", (int64_t)incident, after, before, limit)
+            : wf_db_query(r->db,
+                          "SELECT seq, seq FROM events WHERE incident = ? AND seq > ? AND seq < ?"
+                          " ORDER BY seq LIMIT ?",
+                          "iiii", (int64_t)incident, after, before, limit);
+    for (Wf__Event *e; (e = next_on_page(r, q, page));)
+        *out++ = e;
 }
 
 static int query_events(struct wf_state_reader *r, const Wf__ListEventsRequest *req,
@@ -271,9 +269,8 @@ static int query_events(struct wf_state_reader *r, const Wf__ListEventsRequest *
     if (rc != WF_OK)
         return rc;
     answer->events = wf_reader_rows(r, page.size);
-    sqlite3_stmt *q = select_events(r->db, req, incident, &page);
-    for (Wf__Event *e; (e = next_on_page(r, q, &page));)
-        answer->events[answer->n_events++] = e;
+    list_events(r, req, incident, &page, answer->events);
+    answer->n_events = page.n;
     answer->next_page_token = wf_page_next(&page, &r->arena);
     *out = &answer->base;
     return WF_OK;

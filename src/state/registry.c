@@ -46,6 +46,7 @@
 #include "state/practice/loop.h"
 #include "state/practice/postmortem.h"
 #include "state/practice/rotation.h"
+#include "state/reports/archiving.h"
 #include "state/reports/retention.h"
 #include "state/site/auto_post.h"
 #include "state/site/maintenance.h"
@@ -83,6 +84,7 @@ static void (*const timers[])(struct wf_op *op, const char *id) = {
     [WF_DUE_SILENCE] = wf_silence_fall_due,
     [WF_DUE_FOLLOWERS] = wf_leaders_fall_due,
     [WF_DUE_OLD] = wf_retention_fall_due,
+    [WF_DUE_ARCHIVE] = wf_archiving_sweep,
     [WF_DUE_STAGED] = wf_changes_fall_due,
     [WF_DUE_CONTACT] = wf_waiting_fall_due,
     [WF_DUE_MEMBER] = wf_liveness_fall_due,

@@ -14,6 +14,7 @@
 #include "state/apply.h"
 #include "state/auth/tokens.h"
 #include "state/core/due.h"
+#include "state/core/event_store.h"
 #include "state/core/events.h"
 #include "state/core/machine.h"
 #include "state/core/reader.h"
@@ -209,8 +210,10 @@ wf_unix_ms wf_state_head(const struct wf_state *s, uint8_t hash[WF_HASH_SIZE])
 
 bool wf_state_has_event(struct wf_state *s, uint64_t seq, const uint8_t hash[WF_HASH_SIZE])
 {
-    return seq == 0 || wf_db_int(&s->db, 0, "SELECT 1 FROM events WHERE seq = ? AND hash = ?", "ib",
-                                 (int64_t)seq, hash, (size_t)WF_HASH_SIZE);
+    uint8_t stored[WF_HASH_SIZE];
+
+    return seq == 0 ||
+           (wf_event_hash(&s->db, seq, stored) && memcmp(stored, hash, WF_HASH_SIZE) == 0);
 }
 
 uint64_t wf_state_access(const struct wf_state *s)

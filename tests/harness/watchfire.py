@@ -252,13 +252,20 @@ class Cluster:
 
     def record(self, node):
         """Every event of the node's record, its hash chain checked here: (event, its hash)."""
-        head = bytes(32)
+        head, unpinned = bytes(32), {}
         for message in node.client.stream(LOG + "ExportLog", b"", 600):
             for record in pb.decode(message).messages(1):
-                event, head = pb.decode(record.bytes(1)), hashlib.sha256(head + record.bytes(1)).digest()
-                if head != record.bytes(2):
+                event, previous, head = pb.decode(record.bytes(1)), head, record.bytes(2)
+                for pin in event.messages(771):
+                    if unpinned.get(pin.int(1)) == (event.int(1), pin.bytes(2), pin.bytes(3), pin.bytes(4)):
+                        del unpinned[pin.int(1)]
+                if redacted_by := event.int(770):
+                    unpinned[event.int(1)] = (redacted_by, previous, head, hashlib.sha256(record.bytes(1)).digest())
+                elif head != hashlib.sha256(previous + record.bytes(1)).digest():
                     raise ChainBroken("%s: the hash chain breaks at event %d" % (node.name, event.int(1)))
                 yield event, head
+        if unpinned:
+            raise ChainBroken("%s: no pin matches the redacted event %d" % (node.name, min(unpinned)))
 
     def verify(self, node):
         """VerifyLog of one node: (valid, events)."""

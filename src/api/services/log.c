@@ -9,6 +9,7 @@
 #include "api/services/rules.h"
 #include "base/assert.h"
 #include "proto/wire.h"
+#include "state/core/event_verify.h"
 #include "watchfire/v1/log.pb-c.h"
 
 // --- ExportLog -----------------------------------------------------------------------------------
@@ -23,6 +24,7 @@ struct export
     struct wf_api *api;
     uint64_t seen;     // last seq sent
     uint64_t last_seq; // newest seq at the start, where the export ends
+    bool outdated;     // an event was redacted after the start, so its pin would be missing
     // The message under construction.
     struct wf_buf message;
     unsigned n;
@@ -39,6 +41,9 @@ static bool put_record(void *ctx, uint64_t seq, const uint8_t *canonical, size_t
     struct wf_buf *b = &x->message;
     if (seq > x->last_seq)
         return false;
+    x->outdated = wf_event_header((struct wf_bytes){canonical, len}).redacted_by > x->last_seq;
+    if (x->outdated)
+        return false;
     wf_wire_put_varint(b, 1 << 3 | WF_WIRE_BYTES);
     wf_wire_put_varint(b, 1 + wf_wire_varint_size(len) + len + 2 + WF_HASH_SIZE);
     wf_wire_put_bytes(b, 1, canonical, len);
@@ -53,6 +58,9 @@ static int fill_message(struct export *x, struct wf_err *err)
 {
     x->n = 0;
     int rc = wf_state_events(x->api->reader, "", x->seen, EXPORT_RECORDS, put_record, x, err);
+    if (rc == WF_OK && x->outdated)
+        rc = wf_fail(err, WF_ABORTED,
+                     "an event was redacted while the log was being read: try again");
     if (rc == WF_OK && x->message.failed)
         rc = wf_fail(err, WF_RESOURCE_EXHAUSTED, "out of memory");
     wf_wire_put_varint(&x->message, 2 << 3);
@@ -163,8 +171,7 @@ struct wf_verify {
     struct wf_state_reader *reader;
     int rc;
     struct wf_err err;
-    uint64_t events, broken;
-    uint8_t head[WF_HASH_SIZE];
+    struct wf_event_chain chain;
 };
 
 static void verify_run(uv_work_t *work)
@@ -173,7 +180,28 @@ static void verify_run(uv_work_t *work)
     if (v->rc == WF_OK)
         v->rc = wf_state_give_way(v->reader, &v->err);
     if (v->rc == WF_OK)
-        v->rc = wf_state_verify(v->reader, &v->events, &v->broken, v->head, &v->err);
+        v->rc = wf_state_verify_chain(v->reader, &v->chain, &v->err);
+}
+
+static void verify_reply(struct wf_verify *v)
+{
+    enum { LISTED = 10000 };
+    Wf__VerifyLogResponse r = WF__VERIFY_LOG_RESPONSE__INIT;
+    struct wf_event_chain *chain = &v->chain;
+    size_t n = chain->n_redactions;
+    uint64_t seqs[LISTED];
+
+    r.valid = chain->broken_seq == 0;
+    r.events = chain->seq;
+    r.broken_seq = chain->broken_seq;
+    r.head = (ProtobufCBinaryData){sizeof chain->head, chain->head};
+    r.redacted_events = chain->n_gaps;
+    r.redaction_seqs = seqs;
+    for (size_t i = n > LISTED ? n - LISTED : 0; i < n; i++)
+        seqs[r.n_redaction_seqs++] = chain->redactions[i].seq;
+    r.node = v->api->o.node;
+    r.read = &v->info.m;
+    wf_call_reply(v->call, &r.base);
 }
 
 static void verify_first(struct wf_api *api);
@@ -190,15 +218,9 @@ static void verify_done(uv_work_t *work, int status)
     if (v->rc != WF_OK || (!wf_call_over(v->call) && !wf_api_may_still(api, v->call, &v->err))) {
         wf_api_fail(api, v->call, &v->err);
     } else {
-        Wf__VerifyLogResponse r = WF__VERIFY_LOG_RESPONSE__INIT;
-        r.valid = v->broken == 0;
-        r.events = v->events;
-        r.broken_seq = v->broken;
-        r.head = (ProtobufCBinaryData){sizeof v->head, v->head};
-        r.node = api->o.node;
-        r.read = &v->info.m;
-        wf_call_reply(v->call, &r.base);
+        verify_reply(v);
     }
+    wf_event_chain_free(&v->chain);
     if (v->reader)
         wf_state_reader_close(v->reader);
     wf_call_unref(v->call);

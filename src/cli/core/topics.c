@@ -141,7 +141,7 @@ const struct wf_cli_group wf_cli_groups[] = {
         {"cluster", "status\n"
                     "backup watchfire.db", NULL},
         {"autopilot", "show", NULL},
-        {"retention", "set 365", NULL},
+        {"retention", "set 365\narchive 90", NULL},
         {"init", "--ca acme --add-user ada", NULL},
     ),
     GROUP("Shell",

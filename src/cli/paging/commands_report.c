@@ -1,5 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 // The table: reports, and how long alerts are kept.
+#include <inttypes.h>
+
 #include "base/limits.h"
 #include "cli/core/cli.h"
 #include "cli/core/command_params.h"
@@ -50,6 +52,41 @@ static int run_report(struct wf_cli *cli)
     return code;
 }
 
+static void print_archive_period(struct wf_cli *cli, uint32_t days)
+{
+    if (days == 0)
+        fputs("Event archiving is off\n", cli->out);
+    else
+        fprintf(cli->out, "Events are archived %u days after their alert is resolved\n", days);
+}
+
+static void print_archive(struct wf_cli *cli, const Wf__EventArchive *archive)
+{
+    WF_SCOPED_BUF(sizes, 100);
+
+    print_archive_period(cli, archive ? archive->days : 0);
+    if (!archive || archive->events == 0)
+        return;
+    wf_buf_put_size(&sizes, archive->original_bytes);
+    wf_buf_puts(&sizes, " to ");
+    wf_buf_put_size(&sizes, archive->bytes);
+    fprintf(cli->out, "The archive holds %" PRIu64 " events, compressed from %s\n", archive->events,
+            wf_buf_text(&sizes));
+}
+
+static int show_archive_period(struct wf_cli *cli, const ProtobufCMessage *response)
+{
+    if (cli->quiet || cli->printer.format != WF_PRINT_HUMAN)
+        return wf_cli_show(cli, response);
+    print_archive_period(cli, ((const Wf__SetEventArchiveResponse *)response)->days);
+    return WF_CLI_EXIT_OK;
+}
+
+static int run_archive(struct wf_cli *cli)
+{
+    return wf_cli_run_shown(cli, show_archive_period);
+}
+
 static int show_retention(struct wf_cli *cli, const ProtobufCMessage *response)
 {
     if (cli->quiet || cli->printer.format != WF_PRINT_HUMAN)
@@ -59,6 +96,8 @@ static int show_retention(struct wf_cli *cli, const ProtobufCMessage *response)
                     ? "Resolved alerts and their pages are kept forever"
                     : "Resolved alerts and their pages are kept for {days} days",
                 response);
+    if (response->descriptor == &wf__get_retention_response__descriptor)
+        print_archive(cli, ((const Wf__GetRetentionResponse *)response)->archive);
     return WF_CLI_EXIT_OK;
 }
 
@@ -113,6 +152,15 @@ static const struct wf_cli_command commands[] = {
      REPORT_CALL("SetRetention"),
      .params = (const struct wf_cli_param[]){{0}},
      .run = run_retention},
+    {.noun = "retention",
+     .verb = "archive",
+     .summary = "Compress the events of resolved alerts after some days",
+     REPORT_CALL("SetEventArchive"),
+     .params = PARAMS(ARG("DAYS", "days", NUMBER, "8 to 3650; 0 turns archiving off")),
+     .traits = WF_CLI_CONFIRM,
+     .warning = "Archived events stay readable, but leave the search index permanently",
+     .id = "days",
+     .run = run_archive},
     {0},
 };
 

@@ -22,6 +22,7 @@
 #include "replication/log/manifest.h"
 #include "replication/node/bootstrap.h"
 #include "replication/node/recover.h"
+#include "state/core/event_verify.h"
 #include "state/state.h"
 
 // --- a stopped node ------------------------------------------------------------------------------
@@ -179,21 +180,34 @@ static int check_image(const struct offline *o, const char *advice, struct wf_er
 
 // --- verify --------------------------------------------------------------------------------------
 
+static void print_chain(const struct wf_event_chain *chain)
+{
+    char hex[WF_HASH_HEX_SIZE];
+
+    printf("events: %" PRIu64 ", the hash chain is valid, head %s\n", chain->seq,
+           wf_hex(chain->head, sizeof chain->head, hex));
+    for (size_t i = 0; i < chain->n_redactions; i++) {
+        const struct wf_chain_redaction *r = &chain->redactions[i];
+        printf("redacted by event %" PRIu64 ":", r->seq);
+        for (size_t k = 0; k < r->n_events; k++)
+            printf(" %" PRIu64, r->events[k]);
+        putchar('\n');
+    }
+}
+
 static int verify_events(struct offline *o, struct wf_err *err)
 {
     struct wf_state_reader *reader = NULL;
-    uint64_t events = 0, broken = 0;
-    uint8_t head[WF_HASH_SIZE];
-    char hex[WF_HASH_HEX_SIZE];
+    struct wf_event_chain chain = {0};
     int rc = wf_state_reader_open(&reader, o->state, err);
     if (rc == WF_OK)
-        rc = wf_state_verify(reader, &events, &broken, head, err);
-    if (rc == WF_OK && broken)
+        rc = wf_state_verify_chain(reader, &chain, err);
+    if (rc == WF_OK && chain.broken_seq)
         rc = wf_fail(err, WF_DATA_LOSS, "the event log's hash chain is broken at seq %" PRIu64,
-                     broken);
+                     chain.broken_seq);
     if (rc == WF_OK)
-        printf("events: %" PRIu64 ", the hash chain is valid, head %s\n", events,
-               wf_hex(head, sizeof head, hex));
+        print_chain(&chain);
+    wf_event_chain_free(&chain);
     wf_state_reader_close(reader);
     return rc;
 }

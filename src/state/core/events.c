@@ -11,7 +11,6 @@
 #include "base/memory.h"
 #include "proto/names.h"
 #include "proto/time.h"
-#include "proto/validate.h"
 #include "proto/wire.h"
 #include "state/core/allowance.h"
 #include "state/core/hooks.h"
@@ -112,8 +111,22 @@ uint64_t wf_event_append(struct wf_op *op, uint64_t incident, Wf__Event *e)
     return e->seq;
 }
 
-Wf__Event *wf_event_read(struct wf_db *db, struct wf_arena *a, uint64_t seq)
+static Wf__Event *read_archived(struct wf_archive_cursor *archive, struct wf_arena *a, uint64_t seq)
 {
+    const struct wf_event_slot *slot = wf_archive_get(archive, seq);
+
+    if (!slot)
+        return NULL;
+    Wf__Event *e =
+        wf_arena_unpack(a, &wf__event__descriptor, slot->canonical.len, slot->canonical.data);
+    if (e)
+        e->hash = (ProtobufCBinaryData){WF_HASH_SIZE, wf_arena_copy(a, slot->hash, WF_HASH_SIZE)};
+    return e;
+}
+
+Wf__Event *wf_event_read_with(struct wf_archive_cursor *archive, struct wf_arena *a, uint64_t seq)
+{
+    struct wf_db *db = archive->db;
     sqlite3_stmt *q =
         wf_db_query(db,
                     "SELECT canonical, hash, corrected_by FROM events LEFT JOIN corrections"
@@ -121,7 +134,7 @@ Wf__Event *wf_event_read(struct wf_db *db, struct wf_arena *a, uint64_t seq)
                     "i", (int64_t)seq);
 
     if (!wf_db_next(db, q))
-        return NULL;
+        return read_archived(archive, a, seq);
     Wf__Event *e = wf_arena_unpack(a, &wf__event__descriptor, (size_t)sqlite3_column_bytes(q, 0),
                                    sqlite3_column_blob(q, 0));
     if (e) {
@@ -131,6 +144,32 @@ Wf__Event *wf_event_read(struct wf_db *db, struct wf_arena *a, uint64_t seq)
     }
     wf_db_done(q);
     return e;
+}
+
+Wf__Event *wf_event_read(struct wf_db *db, struct wf_arena *a, uint64_t seq)
+{
+    struct wf_archive_cursor archive = {.db = db};
+    Wf__Event *e = wf_event_read_with(&archive, a, seq);
+
+    wf_archive_close(&archive);
+    return e;
+}
+
+void wf_events_page(struct wf_db *db, struct wf_arena *a, int64_t after, int64_t before,
+                    bool newest_first, struct wf_page *page, Wf__Event **out)
+{
+    struct wf_archive_cursor archive = {.db = db};
+    int64_t newest = wf_db_int(db, 0, "SELECT max(seq) FROM events", "");
+    int64_t last = before <= newest ? before - 1 : newest;
+
+    for (int64_t i = 0; after + i < last; i++) {
+        int64_t seq = newest_first ? last - i : after + 1 + i;
+        Wf__Event *e = wf_event_read_with(&archive, a, (uint64_t)seq);
+        if (!e || !wf_page_take(page, &e->base, seq))
+            break;
+        out[i] = e;
+    }
+    wf_archive_close(&archive);
 }
 
 void wf_event_newest(struct wf_db *db, uint64_t incident, uint64_t *seq, wf_unix_ms *at)
@@ -166,61 +205,4 @@ Wf__TimelineLine *wf_event_timeline_line(struct wf_arena *a, const Wf__Event *e)
     l->text = wf_event_line(e);
     l->corrected_by = e->corrected_by;
     return l;
-}
-
-// True if the columns match the canonical bytes.
-static bool columns_fit(sqlite3_stmt *q, struct wf_arena *a)
-{
-    const void *canonical = sqlite3_column_blob(q, 4);
-    size_t len = (size_t)sqlite3_column_bytes(q, 4);
-    char id[32] = "";
-
-    if (wf_proto_check(&wf__event__descriptor, canonical, len, WF_MESSAGE_MAX, NULL) != WF_OK)
-        return false;
-    Wf__Event *e = wf_arena_unpack(a, &wf__event__descriptor, len, canonical);
-    if (!e)
-        return false;
-    if (sqlite3_column_int64(q, 1) != 0)
-        snprintf(id, sizeof id, "INC-%lld", (long long)sqlite3_column_int64(q, 1));
-    return (int64_t)e->seq == sqlite3_column_int64(q, 0) && strcmp(id, e->incident_id) == 0 &&
-           wf_timestamp_ms(e->at) == sqlite3_column_int64(q, 2) &&
-           (int64_t)e->what_case == sqlite3_column_int64(q, 3);
-}
-
-static bool link_fits(sqlite3_stmt *q, uint64_t seq, uint8_t head[WF_HASH_SIZE], struct wf_arena *a)
-{
-    uint8_t next[WF_HASH_SIZE];
-
-    if ((uint64_t)sqlite3_column_int64(q, 0) != seq || sqlite3_column_bytes(q, 5) != WF_HASH_SIZE)
-        return false;
-    wf_hash_pair(head, WF_HASH_SIZE, sqlite3_column_blob(q, 4), (size_t)sqlite3_column_bytes(q, 4),
-                 next);
-    if (memcmp(next, sqlite3_column_blob(q, 5), WF_HASH_SIZE) != 0 || !columns_fit(q, a))
-        return false;
-    memcpy(head, next, WF_HASH_SIZE);
-    return true;
-}
-
-void wf_events_verify(struct wf_db *db, struct wf_arena *a, uint64_t *events, uint64_t *broken_seq,
-                      uint8_t head[WF_HASH_SIZE])
-{
-    struct wf_meta meta;
-
-    *events = 0;
-    *broken_seq = 0;
-    memset(head, 0, WF_HASH_SIZE);
-    wf_meta_load(db, &meta);
-    sqlite3_stmt *q = wf_db_query(
-        db, "SELECT seq, incident, at, kind, canonical, hash FROM events ORDER BY seq", "");
-    while (wf_db_next(db, q)) {
-        wf_arena_reset(a);
-        if (!link_fits(q, *events + 1, head, a)) {
-            *broken_seq = *events + 1;
-            wf_db_done(q);
-            return;
-        }
-        ++*events;
-    }
-    if (!db->broken && (*events != meta.last_seq || memcmp(head, meta.head, WF_HASH_SIZE) != 0))
-        *broken_seq = *events + 1; // events are missing at the end, or the head is wrong
 }

@@ -164,6 +164,7 @@
     LOOK(Report, GetShadowReport, VIEWER, wf_get_report) \
     READ(Report, GetRetention, VIEWER, NULL) \
     WRITE(Report, SetRetention, ADMIN, SET_RETENTION, set_retention, wf_retention_set) \
+    WRITE(Report, SetEventArchive, ADMIN, SET_EVENT_ARCHIVE, set_event_archive, wf_archiving_set) \
     NODE(MAIL_REPORT, mail_report, wf_report_mail) \
     MAKE(Config, StageChanges, RESPONDER, STAGE_CHANGES, stage_changes, wf_changes_stage, wf_stage_changes) \
     WRITE(Config, ApplyChanges, RESPONDER, APPLY_CHANGES, apply_changes, wf_changes_apply) \

@@ -8,7 +8,7 @@
 #include <string.h>
 
 #include "base/assert.h"
-#include "state/core/events.h"
+#include "state/core/event_store.h"
 #include "state/core/rows.h"
 
 int wf_reader_finish(struct wf_state_reader *r, int rc, struct wf_err *err)
@@ -122,18 +122,12 @@ void wf_state_reader_unpin(struct wf_state_reader *r)
 int wf_state_check_place(struct wf_state_reader *r, uint64_t seq, const uint8_t *hash,
                          struct wf_err *err)
 {
-    bool found = false, same = false;
+    uint8_t stored[WF_HASH_SIZE];
 
     if (seq == 0)
         return WF_OK;
-    sqlite3_stmt *q = wf_db_query(r->db, "SELECT hash FROM events WHERE seq = ?", "i",
-                                  seq > INT64_MAX ? INT64_MAX : (int64_t)seq);
-    if (wf_db_next(r->db, q)) {
-        found = true;
-        same = !hash || (sqlite3_column_bytes(q, 0) == WF_HASH_SIZE &&
-                         memcmp(sqlite3_column_blob(q, 0), hash, WF_HASH_SIZE) == 0);
-        wf_db_done(q);
-    }
+    bool found = wf_event_hash(r->db, seq, stored);
+    bool same = found && (!hash || memcmp(stored, hash, WF_HASH_SIZE) == 0);
     int rc = wf_reader_finish(r, WF_OK, err);
     if (rc != WF_OK || same)
         return rc;
@@ -144,27 +138,36 @@ int wf_state_check_place(struct wf_state_reader *r, uint64_t seq, const uint8_t 
                           found ? "the event log has a different" : "the event log has no", seq);
 }
 
+struct event_callback {
+    bool (*each)(void *ctx, uint64_t seq, const uint8_t *canonical, size_t len,
+                 const uint8_t hash[WF_HASH_SIZE]);
+    void *ctx;
+};
+
+static bool pass_event(void *ctx, const struct wf_stored_event *e)
+{
+    const struct event_callback *callback = ctx;
+
+    return callback->each(callback->ctx, e->seq, e->canonical.data, e->canonical.len, e->hash);
+}
+
 int wf_state_events(struct wf_state_reader *r, const char *incident_id, uint64_t after_seq,
                     unsigned max,
                     bool (*each)(void *ctx, uint64_t seq, const uint8_t *canonical, size_t len,
                                  const uint8_t hash[WF_HASH_SIZE]),
                     void *ctx, struct wf_err *err)
 {
-    sqlite3_stmt *q;
-
     if (after_seq > INT64_MAX)
         return WF_OK;
-    if (incident_id[0] == '\0')
-        q = wf_db_query(r->db,
-                        "SELECT seq, canonical, hash FROM events WHERE seq > ?"
-                        " ORDER BY seq LIMIT ?",
-                        "ii", (int64_t)after_seq, (int64_t)max);
-    else
-        q = wf_db_query(r->db,
-                        "SELECT seq, canonical, hash FROM events WHERE incident = ? AND seq > ?"
-                        " ORDER BY seq LIMIT ?",
-                        "iii", (int64_t)wf_incident_number(incident_id), (int64_t)after_seq,
-                        (int64_t)max);
+    if (incident_id[0] == '\0') {
+        wf_events_scan(r->db, after_seq, max, pass_event, &(struct event_callback){each, ctx});
+        return wf_reader_finish(r, WF_OK, err);
+    }
+    sqlite3_stmt *q = wf_db_query(
+        r->db,
+        "SELECT seq, canonical, hash FROM events WHERE incident = ? AND seq > ?"
+        " ORDER BY seq LIMIT ?",
+        "iii", (int64_t)wf_incident_number(incident_id), (int64_t)after_seq, (int64_t)max);
     while (wf_db_next(r->db, q)) {
         if (sqlite3_column_bytes(q, 2) != WF_HASH_SIZE) {
             wf_db_done(q);
@@ -178,13 +181,4 @@ int wf_state_events(struct wf_state_reader *r, const char *incident_id, uint64_t
         }
     }
     return wf_reader_finish(r, WF_OK, err);
-}
-
-int wf_state_verify(struct wf_state_reader *r, uint64_t *events, uint64_t *broken_seq,
-                    uint8_t head[WF_HASH_SIZE], struct wf_err *err)
-{
-    bool begun = wf_reader_begin(r); // events and meta come from one snapshot
-
-    wf_events_verify(r->db, &r->arena, events, broken_seq, head);
-    return wf_reader_end(r, begun, WF_OK, err);
 }

@@ -307,6 +307,11 @@ static wf_migration_step steps[WF_SCHEMA_VERSION] = {
         "CREATE TABLE alert_notes(seq INTEGER PRIMARY KEY, alert INTEGER NOT NULL,"
         " doc BLOB NOT NULL) STRICT",
         "CREATE INDEX alert_notes_of ON alert_notes(alert)",
+        // state/core/event_archive.h
+        "CREATE TABLE event_archive(id INTEGER PRIMARY KEY, version INTEGER NOT NULL UNIQUE,"
+        " data BLOB NOT NULL) STRICT",
+        "CREATE TABLE event_archive_totals(id INTEGER PRIMARY KEY CHECK(id = 1),"
+        " events INTEGER NOT NULL, original_bytes INTEGER NOT NULL, bytes INTEGER NOT NULL) STRICT",
         // state/auth/login_email.h. id: the event that set it.
         "CREATE TABLE login_emails(id INTEGER PRIMARY KEY, user TEXT NOT NULL UNIQUE,"
         " email TEXT NOT NULL COLLATE NOCASE UNIQUE) STRICT",

@@ -11,6 +11,7 @@
 #include "state/core/rows.h"
 #include "state/paging/alerts/alerts.h"
 #include "state/paging/alerts/ledger.h"
+#include "state/reports/archiving.h"
 
 // The mark "days" is the setting. "alerts" and "pages" are the last numbers that the sweep has seen.
 enum { DAY_MS = 86400000, PAUSE_MS = 50, ROWS = 1000 };
@@ -41,6 +42,7 @@ int wf_query_retention(struct wf_state_reader *r, const Wf__GetRetentionRequest 
 
     (void)q, (void)err;
     answer->days = (uint32_t)wf_mark(r->db, WF_MARK_OLD, "", "days");
+    answer->archive = wf_archiving_status(r->db, &r->arena);
     *out = &answer->base;
     return WF_OK;
 }

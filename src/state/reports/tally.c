@@ -8,6 +8,7 @@
 #include "proto/time.h"
 #include "state/auth/access.h"
 #include "state/auth/users.h"
+#include "state/core/event_store.h"
 #include "state/core/rows.h"
 #include "state/paging/alerts/ledger.h"
 
@@ -194,7 +195,7 @@ static void count(struct wf_tally *t, const Wf__Event *e)
 
 static wf_unix_ms time_of(struct wf_db *db, int64_t seq)
 {
-    return wf_db_int(db, INT64_MAX, "SELECT at FROM events WHERE seq = ?", "i", seq);
+    return wf_event_time(db, (uint64_t)seq);
 }
 
 // Returns the first event from that time on. After time was set back it may be an earlier one.
@@ -212,6 +213,25 @@ static int64_t first_event(struct wf_db *db, wf_unix_ms from, int64_t high)
     return low;
 }
 
+struct counting {
+    struct wf_tally *tally;
+    struct wf_arena *scratch;
+};
+
+static bool count_stored(void *ctx, const struct wf_stored_event *stored)
+{
+    const struct counting *c = ctx;
+    struct wf_tally *t = c->tally;
+
+    if (stored->kind != WF__EVENT__WHAT_PAGER || stored->at < t->from || stored->at >= t->until)
+        return true;
+    const Wf__Event *e = wf_stored_event_unpack(t->r->db, c->scratch, stored);
+    if (e && e->what_case == WF__EVENT__WHAT_PAGER && !e->pager->shadow == !t->shadow)
+        count(t, e);
+    wf_arena_reset(c->scratch);
+    return true;
+}
+
 int wf_tally_count(struct wf_tally *t, struct wf_err *err)
 {
     struct wf_db *db = t->r->db;
@@ -220,19 +240,9 @@ int wf_tally_count(struct wf_tally *t, struct wf_err *err)
     struct wf_arena one;
 
     wf_arena_init_sure(&one);
-    for (; seq <= last && !t->ask->limit.over(t->ask->limit.ctx); seq += WF_REPORT_STEP) {
-        sqlite3_stmt *q = wf_db_query(db,
-                                      "SELECT canonical FROM events WHERE seq >= ? AND seq < ?"
-                                      " AND kind = ? AND at >= ? AND at < ? ORDER BY seq",
-                                      "iiiii", seq, seq + WF_REPORT_STEP,
-                                      (int64_t)WF__EVENT__WHAT_PAGER, t->from, t->until);
-        while (wf_db_next(db, q)) {
-            const Wf__Event *e = wf_row_doc(db, &one, &wf__event__descriptor, q);
-            if (e && e->what_case == WF__EVENT__WHAT_PAGER && !e->pager->shadow == !t->shadow)
-                count(t, e);
-            wf_arena_reset(&one);
-        }
-    }
+    for (; seq <= last && !t->ask->limit.over(t->ask->limit.ctx); seq += WF_REPORT_STEP)
+        wf_events_scan(db, (uint64_t)seq - 1, WF_REPORT_STEP, count_stored,
+                       &(struct counting){t, &one});
     wf_arena_free(&one);
     return seq > last ? WF_OK
                       : wf_fail(err, WF_DEADLINE_EXCEEDED,

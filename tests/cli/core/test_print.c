@@ -483,7 +483,7 @@ static void an_export_verifies_and_every_flipped_bit_is_found(void **state)
     (void)state;
     char *bytes;
     size_t len;
-    struct wf_record_chain chain;
+    struct wf_event_chain chain;
     struct wf_err err;
     FILE *f = make_export(&bytes, &len);
     assert_int_equal(wf_record_verify_file(f, &chain, NULL, NULL, &err), WF_OK);

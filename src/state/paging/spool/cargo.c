@@ -129,6 +129,7 @@ static const struct {
     {"chat_queue", "0"},
     {"corrections", "0"},
     {"cues", "0"},
+    {"event_archive", "0"},
     {"lapsed", "0"},
     {"ledger", "0"},
     {"links", "0"},
