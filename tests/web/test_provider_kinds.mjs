@@ -8,7 +8,8 @@ import { goTo, look, sees, step, withServer } from './harness.mjs';
 
 let lastRequest = '';
 const mock = http.createServer((request, response) => {
-  lastRequest = `${request.url} ${request.headers.authorization}`;
+  // Telegram's polls for button presses arrive at any time.
+  if (!request.url.includes('/getUpdates')) lastRequest = `${request.url} ${request.headers.authorization}`;
   response.statusCode = 202;
   response.end(JSON.stringify({ ok: true, id: '1', name: 'm', event_id: '$1', call_sid: 'v3:1', data: { id: '1' } }));
 }).listen(0, '127.0.0.1').unref();

@@ -166,6 +166,7 @@ static void a_flood_holds_up_only_its_own_key(void **state)
     static struct wf_exchange *ex[MORE];
     struct world *w = *state;
     int n = 0;
+    uv_timer_stop(&w->api->second); // it would propose the record of the 429 at any moment
     while (n < MORE - 1 && (ex[n] = event(w, OUTSIDE_KEY, "trigger"))->status == 0)
         n++;
     outside_expect(w, ex[n], 429, "too many of your requests");
