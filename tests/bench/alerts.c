@@ -183,6 +183,7 @@ int main(int argc, char **argv)
     must(wf_state_open(&state, dir, &err) == WF_OK, err.msg);
     ask(NULL, "'genesis':{'cluster_id':'AQEBAQEBAQEBAQEBAQEBAQ==','cluster_name':'bench','users':"
               "[{'name':'ada','kind':'ACTOR_KIND_USER','role':'ROLE_ADMIN'}]}");
+    ask(NULL, "'migrate':{'schema':%u}", wf_state_knows(state));
     ask("ada", "'create_provider':{'provider':{'name':'hook','channel':'CHANNEL_WEBHOOK',"
                "'url':'http://127.0.0.1:1/'}}");
     for (unsigned i = 0; i < SERVICES; i++)

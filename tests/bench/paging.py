@@ -102,6 +102,43 @@ def start_alertmanager(folder, receiver):
         "--cluster.listen-address=", "--storage.path", os.path.join(folder, "manager"))
 
 
+class Pager:
+    """A cluster with the services, and a connection to its leader."""
+
+    def __init__(self, size, receiver):
+        self.folder = procs.directory("watchfire-paging.")
+        self.cluster = watchfire.Cluster(self.folder, size)
+        self.cluster.start()
+        tls = ssl.create_default_context(cafile=self.cluster.ca)
+        tls.load_cert_chain(*self.cluster.admin)
+        self.leader = self.cluster.leader()
+        self.connection = http.client.HTTPSConnection(self.leader.address, context=tls)
+        set_up(self.call, receiver)
+
+    def call(self, method, **request):
+        return post(self.connection, "/watchfire.v1." + method, json.dumps(request))
+
+    def first_alert(self, service):
+        return one_alert(self.connection, "/v2/enqueue", OURS % (service, 0))
+
+    def load(self, what, body):
+        self.connection.close()  # the node would close it meanwhile
+        nodes = {"leader" if n is self.leader else "follower " + n.name: n.process for n in self.cluster.nodes}
+        return accepted(what, self.folder, "https://%s/v2/enqueue" % self.leader.address, body, nodes)
+
+    def measure_and_stop(self, what):
+        """Returns how many alerts were accepted. Running nodes would take the next system's cores."""
+        n = self.load(what, OURS)
+        self.cluster.settle()
+        stored = int(self.call("AlertService/ListAlerts", pageSize=1)["alerts"][0]["id"].removeprefix("ALT-")) - SERVICES
+        self.connection.close()
+        for node in self.cluster.nodes:
+            node.stop()
+        if stored < n:
+            sys.exit("%d alerts were accepted, and %d are there" % (n, stored))
+        return n
+
+
 def main():
     if not shutil.which("wrk"):
         sys.exit("wrk is missing: run deploy/deps.sh bench")
@@ -110,36 +147,25 @@ def main():
     server = http.server.HTTPServer(("127.0.0.1", 0), Receiver)
     threading.Thread(target=server.serve_forever, daemon=True).start()
     receiver = "http://127.0.0.1:%d/" % server.server_port
+
+    one = Pager(1, receiver)
+    for i in range(SERVICES):
+        one.first_alert(i)
+    single = one.measure_and_stop("alerts, one node")
+    while not arrivals.empty():
+        arrivals.get()
+
     manager, its_process = start_alertmanager(folder, receiver)
-    cluster = watchfire.Cluster(folder)
-    cluster.start()
-    tls = ssl.create_default_context(cafile=cluster.ca)
-    tls.load_cert_chain(*cluster.admin)
-    leader = cluster.leader().address
-    ours, theirs = http.client.HTTPSConnection(leader, context=tls), http.client.HTTPConnection(manager)
-
-    def call(method, **request):
-        return post(ours, "/watchfire.v1." + method, json.dumps(request))
-
-    set_up(call, receiver)
-    rounds = [one_alert(ours, "/v2/enqueue", OURS % (i, 0)) + one_alert(theirs, "/api/v2/alerts", THEIRS % (i, 0))
-              for i in range(SERVICES)]
+    three, theirs = Pager(3, receiver), http.client.HTTPConnection(manager)
+    rounds = [three.first_alert(i) + one_alert(theirs, "/api/v2/alerts", THEIRS % (i, 0)) for i in range(SERVICES)]
     whole, over_commit, managers, _ = (sorted(column) for column in zip(*rounds))
-    enqueue, nodes = "https://%s/v2/enqueue" % leader, {n.name: n.process for n in cluster.nodes}
-    accepted("events without effect", folder, enqueue, IDLE, nodes)
-    we = accepted("alerts", folder, enqueue, OURS, nodes)
-    cluster.settle()
-    ours.close()  # the node may have closed it meanwhile
-    stored = int(call("AlertService/ListAlerts", pageSize=1)["alerts"][0]["id"].removeprefix("ALT-")) - SERVICES
-    ours.close()
-    for node in cluster.nodes:  # their images and pages would take Alertmanager's cores
-        node.stop()
+    three.load("resolves that match no alert", IDLE)
+    we = three.measure_and_stop("alerts, three nodes")
     they = accepted("alerts", folder, "http://%s/api/v2/alerts" % manager, THEIRS, {"alertmanager": its_process})
     p50, p99 = SERVICES // 2, SERVICES * 99 // 100 - 1
-    print("p50_ms=%.1f p99_ms=%.1f p99_over_commit_ms=%.1f alertmanager_p50_ms=%.1f ratio_accepted=%.2f" % (
-        whole[p50], whole[p99], over_commit[p99], managers[p50], we / they))
-    if stored < we:
-        sys.exit("%d alerts were accepted, and %d are there" % (we, stored))
+    print("p50_ms=%.1f p99_ms=%.1f p99_over_commit_ms=%.1f alertmanager_p50_ms=%.1f ratio_accepted=%.2f ratio_single=%.2f" % (
+        whole[p50], whole[p99], over_commit[p99], managers[p50], we / they, single / they))
 
 
-main()
+if __name__ == "__main__":
+    main()
