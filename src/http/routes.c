@@ -39,6 +39,9 @@ static size_t match(char pattern, const char *path, bool lenient)
 
 static bool fits(const struct wf_routes *t, const struct wf_http_route *row, const char *path)
 {
+    // The first letter rules out most rows cheaply.
+    if (path[0] == '/' && path[1] != '/' && row->path[1] != '*' && row->path[1] != path[1])
+        return false;
     bool lenient = is_lenient(t, row);
     for (const char *p = row->path; *p != '\0'; p++) {
         size_t n = match(*p, path, lenient);
@@ -208,9 +211,9 @@ void wf_routes_begin(void *routes, struct wf_exchange *ex)
     const struct wf_routes *t = routes;
     const struct wf_http_route *row = NULL;
     struct wf_err err;
+    const char *path = wf_exchange_path(ex);
     for (size_t i = 0; i < t->n && !row; i++)
-        if (takes(&t->rows[i], wf_exchange_method(ex)) &&
-            fits(t, &t->rows[i], wf_exchange_path(ex)))
+        if (fits(t, &t->rows[i], path) && takes(&t->rows[i], wf_exchange_method(ex)))
             row = &t->rows[i];
     if (!row) {
         refuse(t, ex);

@@ -6,6 +6,7 @@
 #include "state/core/due.h"
 #include "state/core/events.h"
 #include "state/core/rows.h"
+#include "state/paging/rules/memo.h"
 #include "state/outbound/filter.h"
 #include "state/outbound/stakeholder.h"
 #include "state/outbound/webhook.h"
@@ -15,14 +16,24 @@ enum { PAUSE_MS = 20, WORK = WF_DUE_STEP / 3 };
 
 _Static_assert(WF_STAKEHOLDER + 1 == WF_WEBHOOK, "incident events go to both kinds, in this order");
 
+// Returns the highest kind of subscription that exists, or 0.
+static const void *read_last_kind(struct wf_db *db, struct wf_arena *a, const char *unused)
+{
+    int64_t *kind = wf_arena_alloc(a, sizeof *kind);
+
+    (void)unused;
+    *kind = wf_db_int(db, 0, "SELECT max(kind) FROM things WHERE kind BETWEEN ? AND ?", "ii",
+                      (int64_t)WF_STAKEHOLDER, (int64_t)WF_WEBHOOK);
+    return kind;
+}
+
 void wf_outbound_event(struct wf_op *op, const Wf__Event *e)
 {
     struct wf_db *db = &op->s->db;
     int64_t first = e->what_case == WF__EVENT__WHAT_PAGER ? WF_WEBHOOK : WF_STAKEHOLDER;
 
     if (!wf_has_schema(op, WF_SCHEMA_3) || op->s->alone || !wf_event_type(e) ||
-        !wf_db_int(db, 0, "SELECT 1 FROM things WHERE kind BETWEEN ? AND ?", "ii", first,
-                   (int64_t)WF_WEBHOOK))
+        *(const int64_t *)wf_memo_value(op, read_last_kind) < first)
         return;
     wf_db_run(db, "INSERT INTO outbound_events VALUES(?, ?, '')", "ii", (int64_t)e->seq, first);
     wf_due_by(op, WF_DUE_OUTBOUND, "", op->time + PAUSE_MS);

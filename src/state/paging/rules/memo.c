@@ -127,6 +127,11 @@ static const void *read_contact(struct wf_db *db, struct wf_arena *a, const char
     return wf_contact_usable(db, c) ? c : NULL;
 }
 
+const void *wf_memo_value(struct wf_op *op, read_fn *read)
+{
+    return recall(op, read, "");
+}
+
 const Wf__Contact *wf_memo_contact(struct wf_op *op, const char *number)
 {
     return recall(op, read_contact, number);

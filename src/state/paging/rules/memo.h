@@ -22,6 +22,10 @@ void wf_memo_free(struct wf_memo *m);
 // Frees what is forgotten, and everything if the memo is full. Call between commands.
 void wf_memo_tidy(struct wf_memo *m, const struct wf_db *db);
 
+// Returns what read() returns for an empty name. It may read only the tables named above.
+const void *wf_memo_value(struct wf_op *op,
+                          const void *read(struct wf_db *db, struct wf_arena *a, const char *name));
+
 // Returns the service of that name, or NULL.
 const Wf__Service *wf_memo_service(struct wf_op *op, const char *name);
 
