@@ -269,6 +269,9 @@
     X(UNKNOWN_NAME, "NOT_FOUND", \
       "no resource of that kind has that name", \
       "list them") \
+    X(UNKNOWN_POST, "NOT_FOUND", \
+      "the incident has no status post of that number, or it was withdrawn", \
+      "list the incident's status posts") \
     X(UNKNOWN_SITREP, "NOT_FOUND", \
       "no sitrep of that number", \
       "list them") \

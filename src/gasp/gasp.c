@@ -664,6 +664,7 @@ static void let_go(struct wf_gasp *g)
 {
     struct wf_backlog *b = &g->backlog;
     struct wf_backlog_item *i;
+    bool had_lent = b->lent > 0;
     while ((i = TAILQ_FIRST(&b->items)) && i != b->unmerged) {
         bool committed = is_committed(g, i);
         if (!committed && (g->stranded || !ago(g, i->merged_at, KEPT)) &&
@@ -673,6 +674,7 @@ static void let_go(struct wf_gasp *g)
     }
     if (g->well)
         reclaim(g, NULL, NULL);
+    g->appended += had_lent && b->lent == 0; // so that their text leaves the disk
     renew_disk(g);
 }
 
@@ -770,6 +772,11 @@ void wf_gasp_free(struct wf_gasp *g)
 bool wf_gasp_well(const struct wf_gasp *g)
 {
     return g->well;
+}
+
+bool wf_gasp_is_empty(const struct wf_gasp *g)
+{
+    return !g->backlog.unmerged && g->backlog.lent == 0;
 }
 
 bool wf_gasp_holds(const struct wf_gasp *g)

@@ -102,4 +102,7 @@ bool wf_gasp_pages(const struct wf_gasp *g);    // this node pages by itself
 struct wf_state_reader *wf_gasp_borrow(struct wf_gasp *g);
 void wf_gasp_give_back(struct wf_gasp *g);
 
+// True if no item has to stay in the spool file. Owner's thread only.
+bool wf_gasp_is_empty(const struct wf_gasp *g);
+
 #endif

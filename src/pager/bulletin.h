@@ -34,7 +34,18 @@ struct wf_site_facts {
         bool answers;
     } regions[WF_MEMBERS_MAX];
     size_t n_regions;
+    // Stories with an edited, withdrawn or redacted post. They need not be among those above.
+    struct wf_revised_story {
+        uint64_t number;
+        wf_unix_ms began;
+    } * revised;
+    size_t n_revised;
 };
+
+static inline wf_unix_ms wf_bulletin_updated(const Wf__Bulletin *b)
+{
+    return b->edited_ms != 0 ? b->edited_ms : b->at_ms;
+}
 
 const char *wf_site_title(const Wf__Site *site);
 // Returns the place of a group in a list, whatever its case; n: it is not there.

@@ -44,6 +44,8 @@ struct wf_board {
     _Atomic int schema;          // version of the local state; it only grows once threads run
     _Atomic uint64_t access;     // changes with anybody's access: wf_state_access()
     _Atomic uint64_t pages;      // changes when a page does: wf_state_pages()
+    _Atomic uint64_t site_index; // the status page's files on disk are not older than this index
+    atomic_bool spool_empty;     // the spool holds no alerts, pages or alert actions
     _Atomic uint64_t current_at; // wf_mono_ns at which the state was last current; 0: never
     // The cluster's time in ms when the local monotonic clock was 0. 0: not known.
     _Atomic int64_t time_base;

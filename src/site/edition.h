@@ -15,6 +15,7 @@ struct wf_site_file {
     const char *type;
     struct wf_bytes body;
     char etag[20]; // with its quotes
+    bool gone;     // not served; it overwrites a former page in a mirror that never deletes files
 };
 
 struct wf_edition {

@@ -2,6 +2,7 @@
 #include "site/feeds.h"
 
 #include <string.h>
+#include <sys/param.h>
 
 #include "proto/time.h"
 #include "site/affected.h"
@@ -9,11 +10,19 @@
 
 enum { ENTRIES = 50 };
 
+wf_unix_ms wf_story_updated(const struct wf_story *s)
+{
+    wf_unix_ms t = s->posts[0]->at_ms;
+    for (size_t i = 0; i < s->n; i++)
+        t = MAX(t, s->posts[i]->edited_ms);
+    return t;
+}
+
 wf_unix_ms wf_site_updated(const struct wf_site_facts *f)
 {
     wf_unix_ms t = wf_timestamp_ms(f->site->updated_at);
     for (size_t i = 0; i < f->n_stories; i++)
-        t = f->stories[i].posts[0]->at_ms > t ? f->stories[i].posts[0]->at_ms : t;
+        t = MAX(t, wf_story_updated(&f->stories[i]));
     return t;
 }
 
@@ -70,8 +79,8 @@ void wf_site_atom(const struct wf_pen *p)
         wf_put(p,
                "<entry><id>%s</id><title>%s: %s</title><updated>%s</updated>"
                "<link href=\"%s#u%u\"/>",
-               id_of(p, b), wf_bulletin_word(b->kind), b->title, wf_pen_stamp(p, b->at_ms),
-               wf_pen_url(p, b), (unsigned)b->number);
+               id_of(p, b), wf_bulletin_word(b->kind), b->title,
+               wf_pen_stamp(p, wf_bulletin_updated(b)), wf_pen_url(p, b), (unsigned)b->number);
         for (size_t i = 0; i < b->n_groups; i++)
             wf_put(p, "<category term=\"%s\"/>", b->groups[i]);
         wf_put(p, "<content type=\"html\">");

@@ -12,5 +12,6 @@ void wf_site_badge(const struct wf_pen *p);
 
 // Returns when the site has last got a bulletin, or other settings.
 wf_unix_ms wf_site_updated(const struct wf_site_facts *f);
+wf_unix_ms wf_story_updated(const struct wf_story *s);
 
 #endif

@@ -32,6 +32,11 @@ static void add_history(const struct wf_pen *p, struct wf_edition *e)
     wf_edition_add(e, "/history", WF_SITE_HTML, p->out);
 }
 
+static void put_not_found(const struct wf_pen *p)
+{
+    wf_site_notice(p, "Page not found", "Past incidents are listed in the history.", NULL);
+}
+
 static void add_logo(const struct wf_pen *p, struct wf_edition *e)
 {
     const struct wf_logo_format *format = wf_logo_format(p->facts->site->logo);
@@ -40,6 +45,26 @@ static void add_logo(const struct wf_pen *p, struct wf_edition *e)
         return;
     wf_buf_append(p->out, image.data, image.len);
     wf_edition_add(e, format->path, format->type, p->out);
+}
+
+static void add_if_gone(const struct wf_pen *p, struct wf_edition *e, const char *path)
+{
+    for (size_t i = 0; i < e->n; i++)
+        if (strcmp(e->files[i].path, path) == 0)
+            return;
+    put_not_found(p);
+    wf_edition_add(e, path, WF_SITE_HTML, p->out);
+    e->files[e->n - 1].gone = true;
+}
+
+static void add_gone(const struct wf_pen *p, struct wf_edition *e)
+{
+    for (size_t i = 0; i < p->facts->n_revised; i++) {
+        const struct wf_revised_story *s = &p->facts->revised[i];
+        add_if_gone(p, e, wf_arena_printf(p->arena, "/incidents/%u", (unsigned)s->number));
+        add_if_gone(p, e, wf_site_month_path(p->arena, wf_site_month(s->began)));
+        wf_arena_reset(p->arena);
+    }
 }
 
 static void add_all(const struct wf_pen *p, struct wf_edition *e)
@@ -54,10 +79,11 @@ static void add_all(const struct wf_pen *p, struct wf_edition *e)
         wf_arena_reset(p->arena);
     }
     add_history(p, e);
+    add_gone(p, e);
     add_logo(p, e);
     wf_site_subscribe(p);
     wf_edition_add(e, "/subscribe", WF_SITE_HTML, p->out);
-    wf_site_notice(p, "Page not found", "Past incidents are listed in the history.", NULL);
+    put_not_found(p);
     wf_edition_add(e, WF_SITE_MISSING, WF_SITE_HTML, p->out);
     wf_site_atom(p);
     wf_edition_add(e, "/feed.atom", "application/atom+xml; charset=utf-8", p->out);
@@ -70,8 +96,8 @@ static void add_all(const struct wf_pen *p, struct wf_edition *e)
 
 struct wf_edition *wf_site_render(const struct wf_site_facts *f)
 {
-    struct wf_edition *e =
-        wf_edition_new(f->n_stories + MONTHS + SINGLE_FILES + WF_STATUSPAGE_FILES);
+    struct wf_edition *e = wf_edition_new(f->n_stories + 2 * f->n_revised + MONTHS + SINGLE_FILES +
+                                          WF_STATUSPAGE_FILES);
     const char *host = strrchr(f->site->url, '/');
     struct wf_arena arena;
     WF_SCOPED_BUF(out, FILE_MAX);

@@ -97,7 +97,8 @@ static json_t *update_of(const struct wf_pen *p, const Wf__Bulletin *b, const Wf
                                                   "new_status", component_by(b, b->groups[i])));
     return json_pack("{ss ss ss ss ss ss ss so}", "id", number(p, b->number), "status",
                      status_of(b), "body", wf_bulletin_plain(p->arena, b->body), "incident_id",
-                     number(p, b->story), "created_at", at, "updated_at", at, "display_at", at,
+                     number(p, b->story), "created_at", at, "updated_at",
+                     wf_pen_stamp(p, wf_bulletin_updated(b)), "display_at", at,
                      "affected_components", affected);
 }
 
@@ -126,14 +127,15 @@ static json_t *story_of(const struct wf_pen *p, const struct wf_story *s, json_t
         if (wf_affected_by(s, site->groups[i], p->facts->now) >= 0 ||
             wf_group_place(b->groups, b->n_groups, site->groups[i]) < b->n_groups)
             json_array_append(named, json_array_get(groups, i));
-    json_t *story = json_pack(
-        "{ss ss ss ss ss sn ss? ss ss ss ss so so}", "id", number(p, b->story), "name",
-        wf_bulletin_plain(p->arena, b->title), "status", status_of(b), "created_at",
-        wf_pen_stamp(p, s->posts[s->n - 1]->at_ms), "updated_at", wf_pen_stamp(p, b->at_ms),
-        "monitoring_at", "resolved_at", stamp(p, wf_story_ended(s)), "impact",
-        wf_story_is_maintenance(s) ? "maintenance" : levels[worst].indicator, "shortlink",
-        wf_pen_url(p, b), "started_at", wf_pen_stamp(p, wf_story_began(s)), "page_id",
-        id_of(p, site->url), "incident_updates", updates, "components", named);
+    json_t *story =
+        json_pack("{ss ss ss ss ss sn ss? ss ss ss ss so so}", "id", number(p, b->story), "name",
+                  wf_bulletin_plain(p->arena, b->title), "status", status_of(b), "created_at",
+                  wf_pen_stamp(p, s->posts[s->n - 1]->at_ms), "updated_at",
+                  wf_pen_stamp(p, wf_story_updated(s)), "monitoring_at", "resolved_at",
+                  stamp(p, wf_story_ended(s)), "impact",
+                  wf_story_is_maintenance(s) ? "maintenance" : levels[worst].indicator, "shortlink",
+                  wf_pen_url(p, b), "started_at", wf_pen_stamp(p, wf_story_began(s)), "page_id",
+                  id_of(p, site->url), "incident_updates", updates, "components", named);
     if (wf_story_is_maintenance(s)) {
         json_object_set_new(story, "scheduled_for", json_string(wf_pen_stamp(p, b->starts_ms)));
         json_object_set_new(story, "scheduled_until", json_string(wf_pen_stamp(p, b->ends_ms)));

@@ -24,6 +24,7 @@
 #include "state/cluster.h"
 #include "state/core/allowance.h"
 #include "state/core/audit.h"
+#include "state/core/compaction_marks.h"
 #include "state/core/due.h"
 #include "state/core/methods.h"
 #include "state/core/near.h"

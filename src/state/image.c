@@ -82,6 +82,7 @@ static int pin(struct wf_state *s, struct wf_state_image *image, struct wf_err *
     if (rc != WF_OK)
         return rc;
     wf_db_exec(&image->db, small_cache);
+    wf_vfs_zero_reads(image->db.conn, true); // keeps deleted text out of snapshots and backups
     wf_db_run(&image->db, "BEGIN", "");
     wf_meta_load(&image->db, &m); // the first read pins the snapshot
     image->index = m.applied;

@@ -182,8 +182,8 @@ static int query_status(struct wf_state_reader *r, const Wf__ListStatusPostsRequ
                                   " AND number < ? ORDER BY number DESC LIMIT ?",
                                   "iii", (int64_t)number, page.below, (int64_t)page.size + 1);
     for (Wf__Event *e; (e = next_on_page(r, q, &page));)
-        if (e->what_case == WF__EVENT__WHAT_STATUS)
-            answer->posts[answer->n_posts++] = e->status;
+        if (wf_status_of(e))
+            answer->posts[answer->n_posts++] = wf_status_of(e);
     answer->next_page_token = wf_page_next(&page, &r->arena);
     *out = &answer->base;
     return WF_OK;

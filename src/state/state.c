@@ -64,6 +64,7 @@ static void configure(struct wf_db *db)
     wf_db_exec(db, "PRAGMA cache_size = -8192");
     wf_db_exec(db, "PRAGMA temp_store = MEMORY");
     wf_db_exec(db, "PRAGMA foreign_keys = OFF");
+    wf_db_exec(db, "PRAGMA secure_delete = ON"); // state/compaction.h relies on it
     wf_db_exec(db, "PRAGMA trusted_schema = OFF");
     sqlite3_db_config(db->conn, SQLITE_DBCONFIG_DEFENSIVE, 1, NULL);
 }

@@ -10,6 +10,7 @@
 #include "base/assert.h"
 #include "base/limits.h"
 #include "vfs/last_sums.h"
+#include "vfs/slack.h"
 #include "vfs/wal_buffer.h"
 
 enum {
@@ -38,12 +39,14 @@ struct file {
     struct wf_last_sums *last;      // of a database, once it has had a write-ahead log
     bool checkpoints;               // a checkpoint is writing its pages
     uint64_t first_end, other_ends; // see wf_rewrite_tally()
+    sqlite3_int64 zeroing_size;     // the file's size at wf_vfs_zero_reads(); 0: off
 };
 
 static sqlite3_vfs *under, sums, rewrite, plain;
 static sqlite3_vfs *exclusive;           // opens files in place of under; NULL: not asked for
 static sqlite3_io_methods methods_alone; // for files without shared memory
 static bool registered;
+static pthread_mutex_t overwriting = PTHREAD_MUTEX_INITIALIZER; // see wf_vfs_overwrite()
 static struct {
     void (*fn)(void *ctx, const struct wf_err *why);
     void *ctx;
@@ -116,6 +119,16 @@ static int read_once(sqlite3_file *f, void *to, int n, sqlite3_int64 at)
                : SQLITE_IOERR_DATA;
 }
 
+// In the write-ahead log too, only reads of a page have a power of two as their size.
+static void zero_slack(const struct file *file, uint8_t *data, int n)
+{
+    const struct file *db = file->flags & SQLITE_OPEN_WAL ? file->partner : file;
+
+    if (db && db->zeroing_size > 0 && db->summed && is_page(db, n, 0) &&
+        db->zeroing_size / n <= WF_SLACK_PAGES_MAX)
+        wf_slack_zero_page(data, (size_t)n - SUM);
+}
+
 // SQLite takes a failed read for damage, and damage costs the state.
 static int sums_read(sqlite3_file *f, void *to, int n, sqlite3_int64 at)
 {
@@ -124,6 +137,15 @@ static int sums_read(sqlite3_file *f, void *to, int n, sqlite3_int64 at)
     for (int i = 0; i < WF_READ_TRIES && (rc == SQLITE_IOERR_READ || rc == SQLITE_IOERR_CORRUPTFS);
          i++)
         rc = read_once(f, to, n, at);
+    if (rc == SQLITE_IOERR_DATA) { // the read may have overlapped wf_vfs_overwrite()
+        pthread_mutex_lock(&overwriting);
+        rc = read_once(f, to, n, at);
+        pthread_mutex_unlock(&overwriting);
+    }
+    // A checkpoint copies pages unchanged, so that they can be compared with their frames.
+    const struct file *file = (struct file *)f;
+    if (rc == SQLITE_OK && !(file->partner && file->partner->checkpoints))
+        zero_slack(file, to, n);
     return rc;
 }
 
@@ -441,4 +463,64 @@ int wf_sums_reserve(sqlite3 *conn)
 
     WF_ASSERT(conn);
     return sqlite3_file_control(conn, "main", SQLITE_FCNTL_RESERVE_BYTES, &n);
+}
+
+// Returns NULL for a database in memory.
+static struct file *file_of(sqlite3 *conn)
+{
+    sqlite3_file *f = NULL;
+
+    (void)sqlite3_file_control(conn, "main", SQLITE_FCNTL_FILE_POINTER, &f);
+    return f && f->pMethods == &methods ? (struct file *)f : NULL;
+}
+
+void wf_vfs_zero_reads(sqlite3 *conn, bool on)
+{
+    struct file *file = file_of(conn);
+
+    if (!file)
+        return;
+    if (!on || file_size(&file->base, &file->zeroing_size) != SQLITE_OK)
+        file->zeroing_size = 0;
+    if (on)
+        sqlite3_db_release_memory(conn);
+}
+
+static int overwrite_page(struct file *file, const uint8_t *page, int size, sqlite3_int64 at)
+{
+    pthread_mutex_lock(&overwriting);
+    int rc = wf_vfs_write(file->real, page, size, at);
+    pthread_mutex_unlock(&overwriting);
+    return rc;
+}
+
+int wf_vfs_overwrite(sqlite3 *conn, uint8_t *pages, size_t size, const sqlite3_int64 *offsets,
+                     size_t n)
+{
+    static const uint8_t unknown[SUM];
+    struct file *file = file_of(conn);
+    int rc = SQLITE_OK;
+
+    WF_ASSERT(file && file->summed);
+    // While its entry among the last sums is blank, both versions of a page are valid.
+    enum { BLANK_SUMS, WRITE_PAGES, SET_SUMS };
+    for (int phase = BLANK_SUMS; phase <= SET_SUMS && rc == SQLITE_OK; phase++) {
+        for (size_t i = 0; i < n && rc == SQLITE_OK; i++) {
+            uint8_t *page = pages + i * size, *sum = page + size - SUM;
+            if (phase == WRITE_PAGES) {
+                sum_of(page, (int)size, offsets[i], sum);
+                rc = overwrite_page(file, page, (int)size, offsets[i]);
+                continue;
+            }
+            pthread_mutex_lock(&overwriting);
+            rc = wf_last_sums_put(file->last, offsets[i] / (int)size,
+                                  phase == SET_SUMS ? sum : unknown);
+            if (rc == SQLITE_OK)
+                rc = wf_last_sums_flush(file->last);
+            pthread_mutex_unlock(&overwriting);
+        }
+        if (rc == SQLITE_OK && phase != SET_SUMS)
+            rc = file_sync(&file->base, SQLITE_SYNC_NORMAL);
+    }
+    return rc;
 }

@@ -56,6 +56,15 @@ void wf_keep_wal(sqlite3 *conn);
 // Call before other threads run.
 void wf_sums_on_failure(void (*fn)(void *ctx, const struct wf_err *why), void *ctx);
 
+// While on, the connection sees zeros in the unused bytes of the pages that it reads (slack.h).
+// Turning it on empties the connection's cache. Call outside a transaction.
+void wf_vfs_zero_reads(sqlite3 *conn, bool on);
+
+// Durably overwrites n pages of the database file in place, and sets their checksums. Each must
+// mean the same to SQLite as the page that it replaces, and no checkpoint may run meanwhile.
+int wf_vfs_overwrite(sqlite3 *conn, uint8_t *pages, size_t size, const sqlite3_int64 *offsets,
+                     size_t n);
+
 // Reserves room for checksums in a new database. Call before anything is written. Has no effect on
 // an existing database.
 int wf_sums_reserve(sqlite3 *conn);

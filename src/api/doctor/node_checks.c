@@ -36,6 +36,8 @@ static const struct {
            "point backup.folder or backup.program at working storage on another machine; see "
            "docs/operate/backups.md"),
     ADVICE(ACME, CERTIFICATES, false, "see docs/start/public-hostname.md"),
+    ADVICE(COMPACTION, QUORUM, false,
+           "start the node if it is down; otherwise wait, or check its log"),
     ADVICE(MEMBERSHIP_CHANGE, QUORUM, false, "wait, and follow it with `watchfire cluster status`"),
 };
 

@@ -37,6 +37,8 @@ void wf_on_site_file(void *api, struct wf_request *r, const char *const *parts)
     if (!e)
         return;
     const struct wf_site_file *found = wf_edition_find(e, wf_exchange_path(r->ex));
+    if (found && found->gone)
+        found = NULL;
     const struct wf_site_file *f = found ? found : wf_edition_find(e, WF_SITE_MISSING);
     const char *has = wf_request_header(r, "if-none-match");
     bool same = found && has && strstr(has, f->etag);

@@ -15,6 +15,7 @@
 #include "base/text/name.h"
 #include "base/version.h"
 #include "proto/time.h"
+#include "state/compaction.h"
 #include "state/paging.h"
 #include "tls/revoked.h"
 #include "watchfire/v1/access.pb-c.h"
@@ -205,6 +206,8 @@ static void on_status(struct wf_ask *ask)
         for (unsigned i = 0; i < s->n; i++) {
             fill_member(s, &s->members[i], &members[i]);
             wf_member_health_fill(&members[i].m, &answer->gossip, &members[i].sights);
+            members[i].m.compaction_pending =
+                wf_state_compaction_pending(q->api->reader, members[i].m.name);
             pointers[i] = &members[i].m;
         }
         r.n_members = s->n;

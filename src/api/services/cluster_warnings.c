@@ -9,6 +9,7 @@
 #include "api/services/public_url.h"
 #include "base/assert.h"
 #include "base/text/name.h"
+#include "state/compaction.h"
 #include "state/members/acme.h"
 #include "state/paging.h"
 #include "tls/revoked.h"
@@ -255,6 +256,24 @@ static void warn_of_links(const struct wf_api *api, struct wf_cluster_warnings *
         add(w, WF_WARNING_ACME, acme);
 }
 
+// Spares receive no log, so they compact only when they are promoted.
+static void warn_of_compaction(const struct wf_api *api, const struct wf_node_status *s,
+                               struct wf_cluster_warnings *w)
+{
+    WF_SCOPED_BUF(names, sizeof w->compaction);
+    for (unsigned i = 0; i < s->n; i++) {
+        const struct wf_member *m = &s->members[i].member;
+        if (m->role != WF_SPARE && wf_state_compaction_pending(api->reader, m->name))
+            wf_buf_printf(&names, "%s%s", names.len > 0 ? ", " : "", m->name);
+    }
+    if (names.len == 0)
+        return;
+    snprintf(w->compaction, sizeof w->compaction,
+             "compaction is pending on %s: redacted text may still be on disk there",
+             wf_buf_text(&names));
+    add(w, WF_WARNING_COMPACTION, w->compaction);
+}
+
 void wf_cluster_warnings(const struct wf_api *api, const struct wf_node_ask *answer,
                          struct wf_cluster_warnings *w)
 {
@@ -310,6 +329,7 @@ void wf_cluster_warnings(const struct wf_api *api, const struct wf_node_ask *ans
             "this node's \"advertise\" is not its address in the membership: correct it in the "
             "configuration, or with watchfire cluster set-address");
     warn_of_backups(s, api->o.backups, text[1], w);
+    warn_of_compaction(api, s, w);
     if (s->change_pending &&
         s->leader_id != 0) // after a start, only a leader tells that it is over
         add(w, WF_WARNING_MEMBERSHIP_CHANGE, "a membership change is in progress");

@@ -5,7 +5,7 @@
 
 #include "api/core/api.h"
 
-enum { WF_WARNINGS_MAX = 20 + WF_MEMBERS_MAX, WF_WARNING_SIZE = 2 * WF_NODE_NAME_MAX + 130 };
+enum { WF_WARNINGS_MAX = 21 + WF_MEMBERS_MAX, WF_WARNING_SIZE = 2 * WF_NODE_NAME_MAX + 130 };
 
 // api/doctor/node_checks.c has a severity and a fix for each kind.
 enum wf_warning_kind {
@@ -23,6 +23,7 @@ enum wf_warning_kind {
     WF_WARNING_CERTIFICATE,
     WF_WARNING_ADDRESS,
     WF_WARNING_BACKUPS,
+    WF_WARNING_COMPACTION,
     WF_WARNING_MEMBERSHIP_CHANGE,
     WF_WARNING_PUBLIC_URL,
     WF_WARNING_ACME,
@@ -35,6 +36,7 @@ struct wf_cluster_warnings {
     const char *text[WF_WARNINGS_MAX]; // the most important first
     enum wf_warning_kind kind[WF_WARNINGS_MAX];
     char storage[3 + WF_MEMBERS_MAX][WF_WARNING_SIZE];
+    char compaction[WF_WARNING_SIZE + WF_MEMBERS_MAX * (WF_NODE_NAME_MAX + 2)];
 };
 
 // Fills *w from the answer to a WF_ASK_STATUS. The texts are valid until the reader's next query.

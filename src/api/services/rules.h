@@ -48,6 +48,7 @@ void wf_export_postmortem(struct wf_api *api, struct wf_call *call, const struct
                           const Wf__ReadInfo *info);
 // status.c
 void wf_post_status(struct wf_api *api, struct wf_call *call, const struct wf_principal *who);
+void wf_edit_status_post(struct wf_api *api, struct wf_call *call, const struct wf_principal *who);
 void wf_check_draft(struct wf_api *api, struct wf_call *call, const struct wf_principal *who);
 // site.c
 void wf_preview_status(struct wf_api *api, struct wf_call *call, const struct wf_principal *who,

@@ -76,7 +76,8 @@ const struct wf_cli_group wf_cli_groups[] = {
         {"impact", "set 42 --customers 120", NULL},
     ),
     GROUP("Status page",
-        {"status", "post 42 issue 'Checkout is failing. We are investigating.'", NULL},
+        {"status", "post 42 issue 'Checkout is failing. We are investigating.'\n"
+                   "edit 42 1 'Checkout is slow. We are investigating.'\nwithdraw 42 1", NULL},
         {"site", "create status https://status.example.com --group Web,API", "statuspage"},
         {"maintenance", "create db --title 'Database upgrade' --text 'The API is read-only.' --from 2h --until 3h", NULL},
         {"subscriber", "create support@example.com", NULL},

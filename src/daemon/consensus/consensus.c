@@ -11,6 +11,7 @@
 #include "daemon/consensus/access_watch.h"
 #include "daemon/consensus/checkpoint.h"
 #include "daemon/consensus/clerk.h"
+#include "daemon/consensus/compactor.h"
 #include "daemon/consensus/disk_space_watch.h"
 #include "daemon/consensus/disk_watch.h"
 #include "daemon/consensus/herald.h"
@@ -43,6 +44,7 @@ struct wf_consensus {
     struct wf_raft_dialer dialer;
     struct wf_state_fsm fsm;
     struct wf_checkpoint checkpoint;
+    struct wf_compactor compactor;
     struct wf_disk_watch disk;
     struct wf_disk_space_watch disk_space;
     struct wf_herald herald;
@@ -216,6 +218,8 @@ static void beat(void *ctx, uint64_t n)
     wf_reporter_look(&c->reporter, c->standing.node, &c->standing.status);
     look_at_gossip(c);
     look_at_backups(c);
+    if (n % (200 / WF_BEAT_MS) == 2) // between two checkpoints
+        wf_compactor_poll(&c->compactor, c->standing.node, &c->standing.status);
     if (n % (1000 / WF_BEAT_MS) == 0) {
         wf_lag_measure(&c->standing.lag, &c->standing.status);
         wf_metric_set(c->clerk.metric.inbox_depth, (double)wf_mailbox_depth(c->hub.inbox));
@@ -281,6 +285,7 @@ static void stop(struct wf_consensus *c)
     c->clerk.stopping = true;
     uv_timer_stop(&c->patience);
     wf_herald_stop(&c->herald);
+    wf_compactor_stop(&c->compactor);
     wf_node_stop(c->standing.node, on_stopped, c);
 }
 
@@ -511,6 +516,20 @@ static unsigned find_endpoints(struct wf_consensus *c)
     return n;
 }
 
+static void start_compactor(struct wf_consensus *c)
+{
+    c->compactor = (struct wf_compactor){.loop = &c->thread.loop,
+                                         .state = c->o.state,
+                                         .state_dir = c->o.state_dir,
+                                         .store = c->store,
+                                         .board = &c->hub.board,
+                                         .fatal = on_fatal,
+                                         .ctx = c};
+    c->fsm.replaced = wf_compactor_state_replaced;
+    c->fsm.replaced_ctx = &c->compactor;
+    wf_compactor_start(&c->compactor);
+}
+
 int wf_consensus_start(struct wf_consensus *c, struct wf_err *err)
 {
     struct wf_peer_net_options net = {.env = &c->env.env,
@@ -531,6 +550,7 @@ int wf_consensus_start(struct wf_consensus *c, struct wf_err *err)
     if (rc != WF_OK)
         return rc;
     fill_options(c, &options);
+    start_compactor(c);
     rc = wf_node_start(&c->standing.node, &options, &c->env.env, c->store, c->net, &c->fsm.fsm,
                        &events, err);
     if (rc != WF_OK)

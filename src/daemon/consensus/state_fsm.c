@@ -128,6 +128,8 @@ static int image_adopt(void *ctx, const char *path, const struct wf_image_info *
 {
     struct wf_state_fsm *f = ctx;
     int rc = wf_state_adopt(f->state, err);
+    if (f->replaced)
+        f->replaced(f->replaced_ctx);
     if (rc == WF_OK && f->feed)
         wf_backup_feed_begin(f->feed, f->state);
     if (rc == WF_OK && wf_state_applied(f->state) != info->index)
@@ -147,6 +149,7 @@ void wf_state_fsm_init(struct wf_state_fsm *f, struct wf_state *state, struct wf
     WF_ASSERT(state);
     f->state = state;
     f->feed = NULL;
+    f->replaced = NULL;
     f->fsm = (struct wf_fsm){.ctx = f,
                              .apply = apply,
                              .applied = applied,

@@ -16,6 +16,8 @@ struct wf_state_fsm {
     struct wf_backup_feed *feed;     // receives each entry; NULL: the node makes no backups
     _Atomic uint64_t *commands_done; // see struct wf_state_batch
     struct wf_state_metrics metric;
+    void (*replaced)(void *ctx); // called when a snapshot has been loaded; may be NULL
+    void *replaced_ctx;
 };
 
 void wf_state_fsm_init(struct wf_state_fsm *f, struct wf_state *state, struct wf_metrics *metrics);

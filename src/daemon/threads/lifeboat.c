@@ -196,6 +196,7 @@ static void beat(void *ctx, uint64_t n)
     follow_time(b, &m);
     wf_gasp_beat(b->gasp, &m);
     b->well = wf_gasp_well(b->gasp);
+    board->spool_empty = wf_gasp_is_empty(b->gasp);
     list_others(b);
     if (b->well && !wf_gasp_troubled(b->gasp))
         wf_crashes_forget_copy();

@@ -53,12 +53,15 @@ static void renew(struct wf_press *p, const struct wf_view *view, uint64_t now)
         return;
     uint64_t version = wf_state_site_version(p->reader);
     p->applied = applied;
+    if (version == p->version)
+        p->rendered = applied;
     if (version == p->version && now < p->render_at)
         return;
     wf_mono_ns began = wf_clock_mono_ns();
     bool done = render(p, view);
     uint64_t took = (wf_clock_mono_ns() - began) / 1000000;
     p->version = done ? version : p->version;
+    p->rendered = done ? applied : p->rendered;
     p->rest_until = now + took + (done ? REST * took : WF_SITE_FRESH_MS);
     p->render_at = now + WF_SITE_FRESH_MS;
 }
@@ -85,6 +88,18 @@ static void report(struct wf_press *p, const char *failure, uint64_t now)
     (void)wf_port_ask(&p->port, wf_ask_command(&c, on_reported, NULL));
 }
 
+// A former leader's folder would keep withdrawn and redacted text.
+static void delete_folder(struct wf_press *p, uint64_t now)
+{
+    if (p->deleting && p->publisher.current) {
+        p->port.board->site_index = p->rendered;
+    } else if (!p->publisher.running && now >= p->delete_at) {
+        p->deleting = true;
+        p->delete_at = now + RETRY_MS;
+        wf_publisher_start(&p->publisher, NULL, "");
+    }
+}
+
 static void publish(struct wf_press *p, const struct wf_view *view, uint64_t now)
 {
     const char *failure;
@@ -92,14 +107,18 @@ static void publish(struct wf_press *p, const struct wf_view *view, uint64_t now
     if (!leads) {
         wf_publisher_forget(&p->publisher); // another node writes there meanwhile
         p->sent = 0;
+        delete_folder(p, now);
         return;
     }
-    if (wf_publisher_ended(&p->publisher, &failure))
+    if (p->sent == p->version && p->publisher.current)
+        p->port.board->site_index = p->rendered;
+    if (wf_publisher_ended(&p->publisher, &failure) && !p->deleting)
         report(p, failure, now);
     if (p->publisher.running || (p->sent == p->version && now < p->publish_at))
         return;
     struct wf_edition *e = wf_stand_take(&p->stand);
     p->sent = p->version;
+    p->deleting = false;
     if (e)
         wf_publisher_start(&p->publisher, e, p->program);
 }

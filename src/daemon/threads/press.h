@@ -20,6 +20,7 @@ struct wf_press {
     const struct wf_config *config;
     bool closed, ready;             // ready: the node was, at the last beat
     uint64_t applied, version;      // at the last look
+    uint64_t rendered;              // the edition is current as of this index
     uint64_t render_at, rest_until; // the loop's time
 
     struct wf_publisher publisher;
@@ -28,6 +29,8 @@ struct wf_press {
     uint64_t sent;       // the version that was last given to the publisher
     uint64_t publish_at; // the loop's time, if that is still the version
     unsigned failures;   // in a row
+    bool deleting;       // the publisher's last run was to delete the folder
+    uint64_t delete_at;  // the loop's time for another try
 };
 
 // Everything must outlive the press. After a failure the process has to end.

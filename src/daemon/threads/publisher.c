@@ -21,6 +21,11 @@ static int remove_one(const char *path, const struct stat *st, int type, struct 
     return remove(path);
 }
 
+static bool remove_folder(const char *folder)
+{
+    return nftw(folder, remove_one, OPEN_FOLDERS, FTW_DEPTH | FTW_PHYS) == 0 || errno == ENOENT;
+}
+
 // A page without an extension is the index of a folder, which is how web servers find it.
 static char *file_of(struct wf_arena *a, const char *path)
 {
@@ -53,8 +58,7 @@ static int write_folder(struct wf_publisher *p, struct wf_arena *a, const char *
     const struct wf_edition *e = p->edition, *there = p->there;
     for (size_t i = 0; there && i < there->n; i++)
         there = wf_edition_find(e, there->files[i].path) ? there : NULL;
-    if (!there && nftw(folder, remove_one, OPEN_FOLDERS, FTW_DEPTH | FTW_PHYS) != 0 &&
-        errno != ENOENT)
+    if (!there && !remove_folder(folder))
         return wf_fail_errno(&p->failure, errno, "cannot empty the folder site");
     for (size_t i = e->n; i-- > 0;) {
         const struct wf_site_file *f = &e->files[i];
@@ -82,14 +86,17 @@ static bool is_over(void *publisher)
 static int copy(struct wf_publisher *p, struct wf_arena *a)
 {
     WF_SCOPED_BUF(list, WF_SITE_BYTES);
-    if (!p->programs)
+    if (!p->edition || !p->programs) {
+        p->current = remove_folder(wf_arena_printf(a, "%s/site", p->data_dir));
         return wf_fail(&p->failure, WF_FAILED_PRECONDITION,
                        "the node runs no programs: see pager.programs");
+    }
     char *argv[] = {wf_arena_printf(a, "%s/%s", p->programs, p->program),
                     wf_arena_printf(a, "%s/site", p->data_dir),
                     wf_arena_printf(a, "%s/site.changed", p->data_dir), NULL};
     char *env[] = {wf_arena_text(a, "PATH=/usr/local/bin:/usr/bin:/bin"), NULL};
     int rc = write_folder(p, a, argv[1], &list);
+    p->current = rc == WF_OK;
     if (rc == WF_OK)
         rc = write_file(argv[2], strlen(p->data_dir), (struct wf_bytes){list.data, list.len},
                         &p->failure);
@@ -129,7 +136,7 @@ void wf_publisher_start(struct wf_publisher *p, struct wf_edition *e, const char
     p->failure = (struct wf_err){0};
     p->deadline = wf_clock_mono_ns() + WF_PUBLISH_MS * 1000000ull;
     p->running = true;
-    p->ended = p->stop = false;
+    p->ended = p->stop = p->current = false;
     p->threaded = pthread_create(&p->thread, NULL, run, p) == 0;
     if (!p->threaded) {
         wf_fail(&p->failure, WF_RESOURCE_EXHAUSTED, "the node is out of threads");

@@ -19,6 +19,7 @@ struct wf_publisher {
     bool threaded;
     pthread_t thread;
     atomic_bool ended, stop;
+    atomic_bool current; // the folder holds nothing older than the last run's edition
     // The run's, while it lasts.
     char program[WF_NAME_MAX + 1];
     wf_mono_ns deadline;
@@ -28,6 +29,7 @@ struct wf_publisher {
 };
 
 // Begins a run, and takes the caller's reference. Requires that none is running.
+// Without an edition, the run only deletes the folder, and its failure means nothing.
 void wf_publisher_start(struct wf_publisher *p, struct wf_edition *e, const char *program);
 // True once for each run, when it has ended. *failure is "" if it went well.
 bool wf_publisher_ended(struct wf_publisher *p, const char **failure);

@@ -536,3 +536,35 @@ int wf_log_db_checkpoint(struct wf_log_db *db, struct wf_err *err)
     db->wal_frames = 0;
     return WF_OK;
 }
+
+int wf_log_db_vacuum(struct wf_log_db *db, bool *done, struct wf_err *err)
+{
+    static const char used[] = "SELECT (page_count - freelist_count) * page_size FROM"
+                               " pragma_page_count, pragma_freelist_count, pragma_page_size";
+    sqlite3_stmt *s = NULL;
+    struct wf_err full;
+    uint64_t bytes = UINT64_MAX;
+    WF_ASSERT(db->swept);
+    *done = false;
+    if (sqlite3_prepare_v2(db->sql, used, -1, &s, NULL) == SQLITE_OK &&
+        sqlite3_step(s) == SQLITE_ROW)
+        bytes = (uint64_t)sqlite3_column_int64(s, 0);
+    sqlite3_finalize(s);
+    if (bytes > WF_LOG_VACUUM_MAX ||
+        wf_disk_need(db->dir, 2 * bytes, WF_DISK_START_MIN, "compaction", &full) != WF_OK)
+        return WF_OK;
+    int rc = db->lost ? refuse_lost(db, err) : wf_log_db_exec(db, "VACUUM", "cannot compact", err);
+    if (rc != WF_OK)
+        return rc;
+    if (sqlite3_wal_checkpoint_v2(db->sql, NULL, SQLITE_CHECKPOINT_TRUNCATE, NULL, NULL) !=
+        SQLITE_OK)
+        return wf_log_db_fail(db, err, "cannot checkpoint");
+    db->wal_frames = 0;
+    // After a power cut, old frames must not reappear among new ones.
+    sqlite3_file *wal = NULL;
+    (void)sqlite3_file_control(db->sql, "main", SQLITE_FCNTL_JOURNAL_POINTER, &wal);
+    if (wal->pMethods->xSync(wal, SQLITE_SYNC_NORMAL) != SQLITE_OK)
+        return wf_fail_errno(err, EIO, "cannot sync %s/log.db-wal", db->dir);
+    *done = true;
+    return WF_OK;
+}

@@ -119,4 +119,10 @@ int wf_log_db_sweep(struct wf_log_db *db, size_t max_bytes, struct wf_err *err);
 // over.
 int wf_log_db_checkpoint(struct wf_log_db *db, struct wf_err *err);
 
+// Rewrites the file in one transaction and empties the write-ahead log, so that nothing is left of
+// dropped records. Requires swept. Appends wait meanwhile, so *done is false and nothing happens
+// if more than WF_LOG_VACUUM_MAX bytes are in use, or if the disk is nearly full.
+enum { WF_LOG_VACUUM_MAX = 16 * 1024 * 1024 };
+int wf_log_db_vacuum(struct wf_log_db *db, bool *done, struct wf_err *err);
+
 #endif

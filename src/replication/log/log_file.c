@@ -32,8 +32,7 @@ static int on_wal(void *arg, sqlite3 *sql, const char *name, int frames)
 }
 
 // Sets the connection's options. The log thread decides when to checkpoint. secure_delete is off:
-// some builds of SQLite overwrite deleted data by default, but the records are no secrets within
-// the file.
+// it would write each record twice, and wf_log_db_vacuum() removes redacted text.
 static int configure(struct wf_log_db *db, struct wf_err *err)
 {
     char sql[400];

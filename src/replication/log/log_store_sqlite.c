@@ -173,6 +173,18 @@ static void store_snapshot_put(void *ctx, const struct wf_manifest *manifest, ui
     wf_log_writer_ask(&store_of(ctx)->writer, op);
 }
 
+void wf_log_store_sqlite_vacuum(struct wf_log_store *store, bool *done, wf_store_cb cb, void *arg)
+{
+    struct wf_log_op *op = wf_log_op_new(WF_LOG_VACUUM, 0, cb, arg);
+    *done = false;
+    if (!op) {
+        wf_log_writer_no_memory(&store_of(store->ctx)->writer, cb, arg);
+        return;
+    }
+    op->vacuumed = done;
+    wf_log_writer_ask(&store_of(store->ctx)->writer, op);
+}
+
 // --- before load ---------------------------------------------------------------------------------
 
 // Writes one record and the identity, and the term if it is new, in one transaction.

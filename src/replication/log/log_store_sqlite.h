@@ -52,4 +52,8 @@ bool wf_log_store_sqlite_met(struct wf_log_store *store, uint64_t peer, struct w
 unsigned wf_log_store_sqlite_disks(struct wf_log_store *store, uint8_t out[][WF_UUID_SIZE],
                                    unsigned most);
 
+// Removes what is left of dropped records from the files; see wf_log_db_vacuum() for *done. One
+// request at a time. Later operations may complete first, and closing the store may cancel cb.
+void wf_log_store_sqlite_vacuum(struct wf_log_store *store, bool *done, wf_store_cb cb, void *arg);
+
 #endif

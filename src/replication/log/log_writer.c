@@ -67,6 +67,8 @@ static int carry_out(struct wf_log_writer *w, struct wf_log_op *op, struct wf_er
         return wf_log_db_set(db, op->key, op->value, err);
     case WF_LOG_READ:
         return wf_log_db_read(db, op->piece, err);
+    case WF_LOG_VACUUM:
+        return wf_log_db_vacuum(db, op->vacuumed, err);
     }
     WF_UNREACHABLE();
 }
@@ -75,6 +77,8 @@ static int carry_out(struct wf_log_writer *w, struct wf_log_op *op, struct wf_er
 static int commit_group(struct wf_log_writer *w, struct wf_log_op *group, struct wf_err *err)
 {
     int rc = WF_OK;
+    if (group->kind == WF_LOG_VACUUM)
+        return carry_out(w, group, err); // a transaction and a group of its own
     for (; group && group->kind == WF_LOG_READ && rc == WF_OK; group = STAILQ_NEXT(group, next))
         rc = carry_out(w, group, err); // needs no transaction
     if (!group || rc != WF_OK)
@@ -126,6 +130,11 @@ static void finish_group(struct wf_log_writer *w, struct wf_log_op *group)
 static struct wf_log_op *take_group(struct wf_log_writer *w)
 {
     struct wf_log_ops group = STAILQ_HEAD_INITIALIZER(group);
+    struct wf_log_op *vacuum = w->vacuum;
+    if (vacuum && (w->db.swept || w->broken)) {
+        w->vacuum = NULL;
+        return vacuum;
+    }
     for (int i = 0; i < TRANSACTION_OPS && !STAILQ_EMPTY(&w->asked); i++) {
         struct wf_log_op *op = list_take(&w->asked);
         STAILQ_INSERT_TAIL(&group, op, next);
@@ -157,7 +166,7 @@ static void *log_thread(void *arg)
     pthread_setname_np(pthread_self(), "wf-log");
     lock(w);
     for (;;) {
-        while (STAILQ_EMPTY(&w->asked) && !w->stopping && (w->broken || !more))
+        while (STAILQ_EMPTY(&w->asked) && !w->vacuum && !w->stopping && (w->broken || !more))
             pthread_cond_wait(&w->wake, &w->lock);
         if (w->stopping && (w->broken || STAILQ_EMPTY(&w->asked)))
             break;
@@ -218,7 +227,10 @@ void wf_log_writer_ask(struct wf_log_writer *w, struct wf_log_op *op)
 {
     lock(w);
     WF_ASSERT(w->running && !w->stopping);
-    STAILQ_INSERT_TAIL(&w->asked, op, next);
+    if (op->kind == WF_LOG_VACUUM)
+        w->vacuum = op;
+    else
+        STAILQ_INSERT_TAIL(&w->asked, op, next);
     unlock(w);
     int rc = pthread_cond_signal(&w->wake);
     WF_ASSERT(rc == 0);
@@ -379,6 +391,7 @@ void wf_log_writer_free(struct wf_log_writer *w)
     pthread_cond_destroy(&w->reply);
     pthread_mutex_destroy(&w->lock);
     wf_log_op_free(w->oom);
+    wf_log_op_free(w->vacuum);
 }
 
 wf_mono_ns wf_log_writer_busy_ns(struct wf_log_writer *w)

@@ -28,6 +28,7 @@ enum wf_log_op_kind {
     WF_LOG_VOTE,
     WF_LOG_VALUE,
     WF_LOG_READ,
+    WF_LOG_VACUUM, // out of order: it waits until dropped records are removed
 };
 
 // One operation of the log thread.
@@ -45,6 +46,7 @@ struct wf_log_op {
     struct wf_bytes value;
     void *owned;                // freed with the operation
     struct wf_log_piece *piece; // read: belongs to the caller
+    bool *vacuumed;             // vacuum: belongs to the caller
     unsigned n;
     struct wf_record records[];
 };
@@ -65,6 +67,7 @@ struct wf_log_writer {
     pthread_cond_t wake;  // for the log thread
     pthread_cond_t reply; // for callers in wf_log_writer_wait()
     struct wf_log_ops asked, finished;
+    struct wf_log_op *vacuum; // asked, and not in that list
     bool stopping;
     bool broken; // a write failed: nothing more is written
     struct wf_err broken_why;

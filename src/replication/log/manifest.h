@@ -36,4 +36,8 @@ int wf_image_path(char out[WF_IMAGE_PATH_MAX], const char *dir, const struct wf_
 int wf_image_check(const struct wf_files *files, const char *path, const struct wf_image_info *info,
                    struct wf_err *err);
 
+// Up to this size, the previous snapshot is kept to be overwritten by the next. That saves writes,
+// but takes as much disk space as the state.
+enum { WF_IMAGE_SPARE_MAX = 256 * 1024 * 1024 };
+
 #endif

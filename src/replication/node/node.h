@@ -219,6 +219,10 @@ int wf_node_transfer(struct wf_node *node, const char *name, wf_change_cb cb, vo
 // Makes a state image now. cb is called when the image is stored, or after some seconds with an
 // error: an image begins only when an entry is committed (NOTHING_NEW).
 int wf_node_image(struct wf_node *node, wf_change_cb cb, void *ctx);
+// Makes the next snapshot after index drop all log entries up to index, even if a peer needs them.
+void wf_node_drop_log_through(struct wf_node *node, uint64_t index);
+// Starts to remove all snapshot files but the current one. Call until it returns true: they are gone.
+bool wf_node_remove_old_images(struct wf_node *node);
 
 // Sets the current addresses of members that have moved since they were added (copied; at most
 // WF_MEMBERS_MAX).

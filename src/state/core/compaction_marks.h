@@ -24,4 +24,10 @@ static inline uint64_t wf_compaction_finished(struct wf_db *db, const char *node
     return (uint64_t)wf_mark(db, WF_MARK_COMPACTION, node, "finished");
 }
 
+// The rule for a node's report.
+static inline void wf_compaction_report(struct wf_op *op, const Wf__CompactedCommand *c)
+{
+    wf_mark_set(&op->s->db, WF_MARK_COMPACTION, op->actor->name, "finished", (int64_t)c->index);
+}
+
 #endif

@@ -96,6 +96,8 @@
     READ(Drill, GetDrill, VIEWER, NULL) \
     READ(Drill, ListDrills, VIEWER, NULL) \
     MAKE(Status, PostStatus, RESPONDER, POST_STATUS, post_status, wf_status_post, wf_post_status) \
+    MAKE(Status, EditStatusPost, RESPONDER, EDIT_STATUS_POST, edit_status_post, wf_status_edit, wf_edit_status_post) \
+    WRITE(Status, WithdrawStatusPost, RESPONDER, WITHDRAW_STATUS_POST, withdraw_status_post, wf_status_withdraw) \
     HANDLE(Status, CheckStatusDraft, VIEWER, wf_check_draft) \
     READ(Status, ListStatusPosts, VIEWER, NULL) \
     LOOK(Status, PreviewStatusPost, VIEWER, wf_preview_status) \
@@ -259,6 +261,7 @@
     NODE(TOKEN_USE, token_use, wf_token_used) \
     NODE(MEMBERS, members, wf_members_note) \
     NODE(LIVENESS, liveness, wf_liveness_note) \
+    NODE(COMPACTED, compacted, wf_compaction_report) \
     NODE(AUTOPILOT, autopilot, wf_stand_in_plan) \
     NODE(RENEW_CLOCK, renew_clock, wf_clock_renew) \
     NODE(ACME, acme, wf_acme_store) \

@@ -12,6 +12,7 @@
 #include "base/hash.h"
 #include "base/limits.h"
 #include "proto/fields.h"
+#include "state/core/compaction_marks.h"
 #include "state/core/events.h"
 #include "state/core/page.h"
 #include "state/core/reader.h"
@@ -194,6 +195,16 @@ static struct covered covered(struct wf_db *db)
     return c;
 }
 
+// A redacted event keeps its hash. The hash in the index is therefore combined with the latest
+// redaction, so that each redaction causes a rebuild. A second call undoes the first.
+static void toggle_redaction(struct wf_db *events, struct covered *c)
+{
+    uint64_t index = wf_compaction_requested(events);
+
+    for (size_t i = 0; i < sizeof index; i++)
+        c->hash[i] ^= (uint8_t)(index >> 8 * i);
+}
+
 // True if the index was made from this chain: the last event in the index exists with the same
 // hash.
 static bool same_chain(struct wf_db *events, const struct covered *c)
@@ -228,6 +239,7 @@ static uint64_t search_covers(struct wf_search *x, struct wf_db *events)
 {
     struct covered c = covered(&x->db);
 
+    toggle_redaction(events, &c);
     return same_chain(events, &c) ? (uint64_t)c.seq : 0;
 }
 
@@ -264,11 +276,13 @@ static bool step(struct wf_search *x, struct wf_db *events, struct wf_arena *a,
     wf_db_run(events, "BEGIN", "");
     wf_db_exec(&x->db, "BEGIN IMMEDIATE");
     struct covered c = covered(&x->db); // another reader may have added events
+    toggle_redaction(events, &c);
     if (!same_chain(events, &c)) {
         begin_anew(&x->db);
         c = (struct covered){0, {0}};
     }
     bool complete = take_in_new(&x->db, events, a, limit, &c);
+    toggle_redaction(events, &c);
     wf_db_run(&x->db, "UPDATE covered SET seq = ?, hash = ?", "ib", c.seq, c.hash,
               (size_t)WF_HASH_SIZE);
     wf_db_exec(&x->db, "COMMIT");
@@ -482,5 +496,27 @@ int wf_state_search(struct wf_state_reader *r, const ProtobufCMessage *request,
     rc = wf_reader_end(r, begun, rc, err);
     if (r->search.db.broken)
         search_recover(&r->search, r->dir);
+    return rc;
+}
+
+int wf_search_compact(const char *dir, struct wf_db *events, struct wf_err *err)
+{
+    enum { KEPT_PAGES = 4096 }; // a larger index is rebuilt, rather than copied in memory
+    struct wf_search x = {.open = false};
+    char path[4096];
+
+    snprintf(path, sizeof path, "%s/search.db", dir);
+    if (access(path, F_OK) != 0)
+        return WF_OK;
+    int rc = search_open(&x, dir, err);
+    if (rc != WF_OK)
+        return rc;
+    wf_db_exec(&x.db, "PRAGMA secure_delete = OFF; PRAGMA temp_store = MEMORY; BEGIN IMMEDIATE");
+    if (search_covers(&x, events) == 0 || wf_db_int(&x.db, 0, "PRAGMA page_count", "") > KEPT_PAGES)
+        begin_anew(&x.db);
+    wf_db_exec(&x.db, "COMMIT; VACUUM");
+    bool busy = wf_db_int(&x.db, 0, "PRAGMA wal_checkpoint(TRUNCATE)", "") != 0;
+    rc = busy ? wf_fail(err, WF_UNAVAILABLE, "search.db is in use") : wf_db_fault(&x.db, err);
+    search_recover(&x, dir);
     return rc;
 }

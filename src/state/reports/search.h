@@ -13,4 +13,7 @@
 
 void wf_search_close(struct wf_search *x);
 
+// Removes redacted words from the index's files in dir. Uses its own connection; pool thread.
+int wf_search_compact(const char *dir, struct wf_db *events, struct wf_err *err);
+
 #endif

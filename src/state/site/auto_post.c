@@ -13,8 +13,7 @@
 #include "state/site/site.h"
 #include "state/site/stories.h"
 
-static const char detected[] =
-    "Our automated systems have detected potential platform errors. We are investigating.";
+static const char detected[] = WF_STORY_DETECTED;
 static const char gone[] = "Our automated systems no longer detect errors.";
 
 // An alert that counts has a mark, and a second one, "new", until the site has told of it.

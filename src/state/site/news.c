@@ -209,7 +209,7 @@ static bool is_awaited(struct wf_db *db, const Wf__Page *p)
                      (int64_t)p->news->subscriber, (int64_t)p->number);
 }
 
-// True if the page was to bring a post-mortem that has been taken off the site.
+// True if the page was to bring a post or post-mortem that has been taken off the site.
 static bool is_withdrawn(struct wf_db *db, const Wf__Page *p)
 {
     return wf_db_int(db, 0, "SELECT 1 FROM bulletins WHERE id = ? AND length(doc) = 0", "i",

@@ -4,6 +4,7 @@
 #include <stdlib.h>
 #include <string.h>
 
+#include "state/core/compaction_marks.h"
 #include "state/core/reader.h"
 #include "state/core/rows.h"
 #include "state/incident/incident.h"
@@ -22,6 +23,8 @@ uint64_t wf_state_site_version(struct wf_state_reader *r)
                                 " FROM things WHERE kind = ?",
                                 "i", (int64_t)WF__CONFIG_CHANGED__THING_SITE);
 
+    if (version != 0) // a redaction changes bulletins in place
+        version += (int64_t)wf_compaction_requested(r->db);
     return wf_reader_finish(r, WF_OK, &err) == WF_OK ? (uint64_t)version : 0;
 }
 
@@ -84,6 +87,18 @@ static void read_stories(struct wf_state_reader *r, struct wf_site_facts *f)
     qsort(f->stories, f->n_stories, sizeof *f->stories, newest_first);
 }
 
+static void read_revised(struct wf_state_reader *r, struct wf_site_facts *f)
+{
+    sqlite3_stmt *q =
+        wf_db_query(r->db, "SELECT name, n FROM marks WHERE kind = ? ORDER BY name DESC LIMIT ?",
+                    "ii", (int64_t)WF_MARK_REVISED, (int64_t)WF_SITE_STORIES);
+
+    f->revised = wf_arena_calloc(&r->arena, WF_SITE_STORIES, sizeof *f->revised);
+    while (wf_db_next(r->db, q))
+        f->revised[f->n_revised++] = (struct wf_revised_story){(uint64_t)sqlite3_column_int64(q, 0),
+                                                               sqlite3_column_int64(q, 1)};
+}
+
 static void read_regions(struct wf_state_reader *r, struct wf_site_facts *f)
 {
     sqlite3_stmt *q =
@@ -106,6 +121,7 @@ int wf_state_site(struct wf_state_reader *r, struct wf_site_facts *out, struct w
     out->now = out->as_of = wf_db_int(r->db, 0, "SELECT time FROM meta", "");
     if (out->site) {
         read_stories(r, out);
+        read_revised(r, out);
         read_regions(r, out);
     }
     return wf_reader_end(r, begun, WF_OK, err);

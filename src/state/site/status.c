@@ -10,17 +10,28 @@
 #include "state/core/rows.h"
 #include "state/incident/incident.h"
 #include "state/incident/roles.h"
+#include "state/site/post_edit.h"
 #include "state/site/site.h"
 #include "state/site/stories.h"
 
+Wf__StatusPost *wf_status_of(const Wf__Event *e)
+{
+    if (e && e->what_case == WF__EVENT__WHAT_STATUS_CHANGED)
+        return e->status_changed->withdrawn_at ? NULL : e->status_changed;
+    return e && e->what_case == WF__EVENT__WHAT_STATUS ? e->status : NULL;
+}
+
 Wf__StatusPost *wf_status_newest(struct wf_db *db, struct wf_arena *a, uint64_t incident)
 {
-    int64_t seq = wf_db_int(
-        db, 0, "SELECT seq FROM status_posts WHERE incident = ? ORDER BY number DESC LIMIT 1", "i",
-        (int64_t)incident);
-    Wf__Event *e = seq != 0 ? wf_event_read(db, a, (uint64_t)seq) : NULL;
+    Wf__StatusPost *post = NULL;
+    sqlite3_stmt *q =
+        wf_db_query(db, "SELECT seq FROM status_posts WHERE incident = ? ORDER BY number DESC", "i",
+                    (int64_t)incident);
 
-    return e && e->what_case == WF__EVENT__WHAT_STATUS ? e->status : NULL;
+    while (!post && wf_db_next(db, q))
+        post = wf_status_of(wf_event_read(db, a, (uint64_t)sqlite3_column_int64(q, 0)));
+    wf_db_done(q);
+    return post;
 }
 
 static bool may_post(struct wf_op *op, const Wf__Incident *inc, uint64_t epoch)
@@ -58,17 +69,15 @@ static bool kind_fits(struct wf_op *op, const Wf__Incident *inc, int kind)
 }
 
 // Refuses a post with findings in its draft, unless the author has overridden them.
-static bool draft_fits(struct wf_op *op, const Wf__PostStatusCommand *c)
+static bool draft_fits(struct wf_op *op, Wf__DraftFinding **findings, size_t n, bool overridden)
 {
-    size_t n = c->n_findings;
-
-    if (n == 0 || c->request->override_findings)
+    if (n == 0 || overridden)
         return true;
     wf_refuse_at(op, WF_FAILED_PRECONDITION, WF_WHY_DRAFT_FINDINGS, "body", 0,
                  "the draft has %zu passage%s the practice advises against, first: \"%s\": rewrite "
                  "it, or override what was found",
-                 n, n == 1 ? "" : "s", wf_arena_cut(op->arena, c->findings[0]->text, 80));
-    op->detail.findings = c->findings;
+                 n, n == 1 ? "" : "s", wf_arena_cut(op->arena, findings[0]->text, 80));
+    op->detail.findings = findings;
     op->detail.n_findings = n;
     return false;
 }
@@ -91,11 +100,20 @@ static void fill(struct wf_op *op, const Wf__Incident *inc, const Wf__PostStatus
     post->posted_by = (Wf__Actor *)op->actor;
 }
 
+static void check_components(struct wf_op *op, const char **names, size_t n)
+{
+    const Wf__Site *site = wf_site_read(&op->s->db, op->arena);
+
+    if (site)
+        wf_need_groups(op, site, "component_groups", names, n);
+    else
+        wf_need_names(op, "component_groups", names, n);
+}
+
 static void check_fields(struct wf_op *op, const Wf__PostStatusRequest *r)
 {
     enum { WEEK_MS = 7 * 86400000 };
     wf_unix_ms next = wf_timestamp_ms(r->next_update_at);
-    const Wf__Site *site = wf_site_read(&op->s->db, op->arena);
 
     if (r->kind == 0)
         wf_refuse_field(op, WF_WHY_REQUIRED, "kind", 0, "kind is missing");
@@ -104,10 +122,7 @@ static void check_fields(struct wf_op *op, const Wf__PostStatusRequest *r)
     if (r->next_update_at && (next <= op->time || next > op->time + WEEK_MS))
         wf_refuse_field(op, WF_WHY_OUT_OF_RANGE, "next_update_at", 0,
                         "the next update must be within a week from now");
-    if (site)
-        wf_need_groups(op, site, "component_groups", r->component_groups, r->n_component_groups);
-    else
-        wf_need_names(op, "component_groups", r->component_groups, r->n_component_groups);
+    check_components(op, r->component_groups, r->n_component_groups);
 }
 
 static void answer(struct wf_op *op, Wf__StatusPost *post)
@@ -133,7 +148,7 @@ void wf_status_post(struct wf_op *op, const Wf__PostStatusCommand *c)
         return;
     check_fields(op, r);
     if (!wf_fits(op) || !may_post(op, inc, r->command_epoch) || !kind_fits(op, inc, (int)r->kind) ||
-        !draft_fits(op, c))
+        !draft_fits(op, c->findings, c->n_findings, r->override_findings))
         return;
     uint64_t incident = wf_incident_number(inc->id);
     Wf__StatusPost *post = WF_NEW(op->arena, Wf__StatusPost, wf__status_post__init);
@@ -149,4 +164,87 @@ void wf_status_post(struct wf_op *op, const Wf__PostStatusCommand *c)
     wf_db_run(&op->s->db, "INSERT INTO status_posts VALUES(?, ?, ?)", "iii", (int64_t)incident,
               (int64_t)post->number, (int64_t)wf_event_append(op, incident, e));
     answer(op, post);
+}
+
+// Returns the post that the caller wants to change, or NULL after refusing.
+static Wf__StatusPost *need_post(struct wf_op *op, const Wf__Incident *inc, uint32_t number,
+                                 uint64_t epoch)
+{
+    struct wf_db *db = &op->s->db;
+
+    if (!wf_fits(op) || !may_post(op, inc, epoch))
+        return NULL;
+    int64_t seq = wf_db_int(db, 0, "SELECT seq FROM status_posts WHERE incident = ? AND number = ?",
+                            "ii", (int64_t)wf_incident_number(inc->id), (int64_t)number);
+    Wf__StatusPost *post = wf_status_of(wf_event_read(db, op->arena, (uint64_t)seq));
+    if (!post)
+        wf_refuse(op, WF_NOT_FOUND, WF_WHY_UNKNOWN_POST,
+                  seq != 0 ? "status post %u of %s was withdrawn"
+                           : "there is no status post %u in %s",
+                  number, inc->id);
+    return post;
+}
+
+static void record_change(struct wf_op *op, const Wf__Incident *inc, Wf__StatusPost *post)
+{
+    uint64_t incident = wf_incident_number(inc->id);
+    Wf__Event *e =
+        post->withdrawn_at
+            ? wf_event_new(op, WF__EVENT__WHAT_STATUS_CHANGED, "%s withdrew status post %u",
+                           op->display, post->number)
+            : wf_event_new(op, WF__EVENT__WHAT_STATUS_CHANGED, "%s edited status post %u: %s",
+                           op->display, post->number, wf_arena_cut(op->arena, post->body, 300));
+
+    e->status_changed = post;
+    wf_db_run(&op->s->db, "UPDATE status_posts SET seq = ? WHERE incident = ? AND number = ?",
+              "iii", (int64_t)wf_event_append(op, incident, e), (int64_t)incident,
+              (int64_t)post->number);
+}
+
+void wf_status_edit(struct wf_op *op, const Wf__EditStatusPostCommand *c)
+{
+    const Wf__EditStatusPostRequest *r = c->request;
+    const Wf__Incident *inc;
+
+    if (!wf_need_message(op, "request", r) || !(inc = wf_incident_load(op, r->incident_id)))
+        return;
+    if (r->body[0] == '\0' && r->title[0] == '\0' && r->n_component_groups == 0)
+        wf_refuse_field(op, WF_WHY_REQUIRED, "body", 0,
+                        "nothing to change: give a new text, title or components");
+    wf_need_text(op, "body", r->body, r->body[0] != '\0', WF_BODY_MAX);
+    wf_need_line(op, "title", r->title, 0, WF_TITLE_MAX);
+    check_components(op, r->component_groups, r->n_component_groups);
+    Wf__StatusPost *post = need_post(op, inc, r->number, r->command_epoch);
+    if (!post || !draft_fits(op, c->findings, c->n_findings, r->override_findings))
+        return;
+    wf_story_edit_post(op, inc, post, r);
+    if (r->body[0] != '\0') {
+        post->body = r->body;
+        post->overridden = c->findings;
+        post->n_overridden = c->n_findings;
+    }
+    if (r->title[0] != '\0')
+        post->title = r->title;
+    if (r->n_component_groups > 0) {
+        post->component_groups = r->component_groups;
+        post->n_component_groups = r->n_component_groups;
+    }
+    post->edited_at = wf_arena_time(op->arena, op->time);
+    record_change(op, inc, post);
+    WF_ANSWER(op, Wf__EditStatusPostResponse, wf__edit_status_post_response__init)->post = post;
+}
+
+void wf_status_withdraw(struct wf_op *op, const Wf__WithdrawStatusPostRequest *r)
+{
+    const Wf__Incident *inc = wf_incident_load(op, r->incident_id);
+    Wf__StatusPost *post = inc ? need_post(op, inc, r->number, r->command_epoch) : NULL;
+
+    if (!post)
+        return;
+    wf_story_withdraw_post(op, inc, post);
+    post->body = post->title = "";
+    post->n_overridden = 0;
+    post->withdrawn_at = wf_arena_time(op->arena, op->time);
+    record_change(op, inc, post);
+    (void)WF_ANSWER(op, Wf__WithdrawStatusPostResponse, wf__withdraw_status_post_response__init);
 }

@@ -15,6 +15,12 @@
 // Returns the newest post of an incident, in the arena. NULL if there is none.
 Wf__StatusPost *wf_status_newest(struct wf_db *db, struct wf_arena *a, uint64_t incident);
 
+// Returns the post of an event that posts or edits it. NULL for other events, and for NULL.
+Wf__StatusPost *wf_status_of(const Wf__Event *e);
+
 void wf_status_post(struct wf_op *op, const Wf__PostStatusCommand *c);
+// Anyone who may post may also edit and withdraw, whatever the incident's state.
+void wf_status_edit(struct wf_op *op, const Wf__EditStatusPostCommand *c);
+void wf_status_withdraw(struct wf_op *op, const Wf__WithdrawStatusPostRequest *r);
 
 #endif

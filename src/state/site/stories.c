@@ -30,7 +30,7 @@ Wf__Bulletin *wf_bulletin_after(struct wf_arena *a, const Wf__Bulletin *before)
 
     if (before) {
         *b = *before;
-        b->next_ms = 0;
+        b->next_ms = b->edited_ms = 0;
         b->same = false;
     }
     return b;
@@ -159,8 +159,8 @@ void wf_story_merge(struct wf_op *op, const char *duplicate, const char *into)
     Wf__Bulletin *b = wf_bulletin_after(op->arena, last);
     b->kind = WF__BULLETIN_KIND__MERGED;
     b->level = WF__STORY_LEVEL__UNSPECIFIED;
-    b->body = wf_arena_printf(op->arena, "This is a part of \"%s\". Updates go on there. %s",
-                              other->title, wf_story_url(op, other));
+    b->body =
+        wf_arena_printf(op->arena, WF_STORY_MERGED "%s", other->title, wf_story_url(op, other));
     wf_story_add(op, duplicate, b);
 }
 

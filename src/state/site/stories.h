@@ -15,6 +15,10 @@
 #include "state/core/machine.h"
 
 #define WF_STORY_AUTOMATIC "automatic"
+// The text of the automatic post, and the text before the link of a merged story.
+#define WF_STORY_DETECTED                                                                          \
+    "Our automated systems have detected potential platform errors. We are investigating."
+#define WF_STORY_MERGED "This is a part of \"%s\". Updates go on there. "
 
 // Return a bulletin, and an owner's newest one, of an open story if it has one; in the arena, or NULL.
 Wf__Bulletin *wf_bulletin_read(struct wf_db *db, struct wf_arena *a, int64_t number);

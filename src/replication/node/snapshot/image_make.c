@@ -42,7 +42,7 @@ static uint64_t trailing_at(const struct wf_node *n, uint64_t index)
 {
     uint64_t keep = n->opts.log_trailing_bytes, bytes = 0, i = index, needed = ship_lowest(n);
 
-    while (i >= wf_raft_first(node_raft(n)) && i > 0) {
+    while (i >= wf_raft_first(node_raft(n)) && i > n->images->drop_through) {
         bytes += record_bytes(n, i);
         if (bytes > keep && (needed == 0 || i <= needed || bytes > n->log_bytes + 4 * keep))
             break;
@@ -210,6 +210,11 @@ int wf_node_image(struct wf_node *n, wf_change_cb cb, void *ctx)
     n->images->retry_ms = 0;
     image_make_now(n);
     return WF_OK;
+}
+
+void wf_node_drop_log_through(struct wf_node *n, uint64_t index)
+{
+    n->images->drop_through = index;
 }
 
 void image_make_abort(struct wf_node *n)

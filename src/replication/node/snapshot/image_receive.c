@@ -234,6 +234,7 @@ struct collect_job {
     unsigned n;
     // An old image is renamed to this path, and the next image is written over it.
     char draft[WF_IMAGE_PATH_MAX];
+    bool no_spare; // the draft is removed too
 };
 
 static bool in_use(struct wf_node *n, const char *name)
@@ -258,17 +259,33 @@ static bool in_use(struct wf_node *n, const char *name)
     return false;
 }
 
+static bool is_image_file(const char *name)
+{
+    size_t len = strlen(name);
+
+    return len >= WF_HASH_HEX_SIZE && len < WF_HASH_HEX_SIZE + 8 &&
+           name[WF_HASH_HEX_SIZE - 1] == '.';
+}
+
+static bool is_worth_keeping(const struct collect_job *c, const char *path)
+{
+    const struct wf_files *files = c->node->env->files;
+    uint64_t size;
+
+    return !c->no_spare && strcmp(strrchr(path, '.'), ".image") == 0 &&
+           files->size(files->ctx, path, &size, NULL) == WF_OK && size <= WF_IMAGE_SPARE_MAX;
+}
+
 static void collect_one(void *arg, const char *name)
 {
     struct collect_job *c = arg;
-    size_t len = strlen(name);
     int path;
 
-    if (c->n == COLLECT_MAX || len >= WF_HASH_HEX_SIZE + 8 || len < WF_HASH_HEX_SIZE ||
-        name[WF_HASH_HEX_SIZE - 1] != '.' || in_use(c->node, name))
+    if (c->n == COLLECT_MAX || !is_image_file(name) || in_use(c->node, name))
         return;
     path = snprintf(c->paths[c->n], sizeof c->paths[0], "%s/%s", c->node->image_dir, name);
-    if (path > 0 && (size_t)path < sizeof c->paths[0] && strcmp(c->paths[c->n], c->draft) != 0)
+    if (path > 0 && (size_t)path < sizeof c->paths[0] &&
+        (c->no_spare || strcmp(c->paths[c->n], c->draft) != 0))
         c->n++;
 }
 
@@ -278,7 +295,7 @@ static void collect_run(void *arg)
     const struct wf_files *files = c->node->env->files;
 
     for (unsigned i = 0; i < c->n; i++)
-        if (strcmp(strrchr(c->paths[i], '.'), ".image") != 0 ||
+        if (!is_worth_keeping(c, c->paths[i]) ||
             files->publish(files->ctx, c->paths[i], c->draft, NULL) != WF_OK)
             (void)files->remove(files->ctx, c->paths[i], NULL); // if this fails, tried again later
 }
@@ -320,6 +337,7 @@ void receive_collect(struct wf_node *n)
         return; // tried again at the next turn
     n->images->collect = false;
     c->node = n;
+    c->no_spare = n->images->no_spare;
     c->work = (struct wf_env_work){.run = collect_run, .done = collect_done, .arg = c};
     if (!image_draft_path(n, c->draft) ||
         files->list(files->ctx, n->image_dir, collect_one, c, NULL) != WF_OK || c->n == 0) {
@@ -329,4 +347,25 @@ void receive_collect(struct wf_node *n)
     n->images->collecting = true;
     n->jobs_pending++;
     n->env->work(n->env->ctx, &c->work);
+}
+
+static void count_image(void *count, const char *name)
+{
+    *(unsigned *)count += is_image_file(name);
+}
+
+bool wf_node_remove_old_images(struct wf_node *n)
+{
+    const struct wf_files *files = n->env->files;
+    unsigned count = 0;
+
+    if (files->list(files->ctx, n->image_dir, count_image, &count, NULL) == WF_OK && count <= 1 &&
+        !n->images->collecting) {
+        n->images->no_spare = false;
+        return true;
+    }
+    n->images->no_spare = true;
+    receive_collect_soon(n);
+    node_wake(n);
+    return false;
 }

@@ -83,7 +83,8 @@ struct images {
     bool due;          // libraft is to ask for one at the next entry
     bool wanted;       // somebody waits for one, since wanted_ms
     uint64_t wanted_ms;
-    uint64_t room_seen; // log_bytes when the disk was last seen to have room for a longer log
+    uint64_t drop_through; // see wf_node_drop_log_through()
+    uint64_t room_seen;    // log_bytes when the disk was last seen to have room for a longer log
     struct answer *answer;
     // shipping
     uint64_t budget, budget_ms; // bytes that may be sent until the next tick, and when that was set
@@ -92,6 +93,7 @@ struct images {
     struct image_in in;
     bool no_room;    // the disk had no room for an image that was offered
     bool collect;    // old image files must be removed
+    bool no_spare;   // and none is kept as the next draft
     bool collecting; // old image files are being removed: no image is made, received or loaded
     // loading
     struct image_take take;

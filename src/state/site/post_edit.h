@@ -1,0 +1,18 @@
+// SPDX-License-Identifier: Apache-2.0
+// Changes what the status page shows of a post that is already public. Subscribers who are still
+// waiting for the post get its new text, or nothing; the others are not notified again.
+#ifndef WF_STATE_POST_EDIT_H
+#define WF_STATE_POST_EDIT_H
+
+#include "state/core/machine.h"
+
+// Both do nothing for a post that was never public, such as a drill's. In edit, empty fields stay.
+void wf_story_edit_post(struct wf_op *op, const Wf__Incident *inc, const Wf__StatusPost *post,
+                        const Wf__EditStatusPostRequest *edit);
+void wf_story_withdraw_post(struct wf_op *op, const Wf__Incident *inc, const Wf__StatusPost *post);
+
+// Notes that text leaves a story. Its pages in the mirror are then overwritten, even if the status
+// page no longer has them.
+void wf_story_revised(struct wf_op *op, int64_t story);
+
+#endif
