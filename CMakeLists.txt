@@ -136,7 +136,7 @@ wf_module(cli wf_version wf_pki wf_client wf_code PkgConfig::CYAML PkgConfig::YA
 # gumbo is static because its soname differs between Debian 12 and 13, and one package serves both.
 target_link_libraries(wf_cli PRIVATE PkgConfig::GMIME -l:libgumbo.a)
 wf_module(convert wf_state wf_replication PkgConfig::JANSSON)
-wf_module(daemon wf_api wf_acme wf_pki wf_client wf_convert PkgConfig::CYAML PkgConfig::YAML PkgConfig::SYSTEMD)
+wf_module(daemon wf_api wf_acme wf_pki wf_client wf_convert PkgConfig::CYAML PkgConfig::YAML PkgConfig::SYSTEMD PkgConfig::ZSTD)
 
 add_executable(watchfired src/daemon/main.c)
 target_link_libraries(watchfired PRIVATE wf_daemon wf_version)

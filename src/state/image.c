@@ -16,6 +16,7 @@
 #include "base/limits.h"
 #include "state/core/machine.h"
 #include "state/core/schema.h"
+#include "state/image_stream.h"
 #include "vfs/vfs.h"
 
 struct wf_state_image {
@@ -438,6 +439,16 @@ int wf_state_image_check(const char *path, struct wf_err *err)
     if (rc == WF_OK)
         wf_db_close(&image);
     return rc == WF_OK ? WF_OK : wf_wrap(err, rc, "state image %s", path);
+}
+
+int wf_state_image_stream(struct wf_state_image *image, wf_page_fn *each, void *ctx,
+                          struct wf_err *err)
+{
+    int rc = wf_page_stream(image->db.conn, each, ctx, err);
+
+    if (rc == WF_DATA_LOSS && wf_reason_is(err->reason, WF_WHY_STATE_DAMAGED))
+        atomic_store(&image->state->damaged, true);
+    return rc == WF_OK ? check(&image->db, err) : rc;
 }
 
 int wf_state_take(struct wf_state *s, const char *path, struct wf_err *err)

@@ -417,6 +417,11 @@ bool wf_page_fits(const uint8_t *page, size_t size, uint64_t at)
     return memcmp(sum, page + size - SUM, SUM) == 0;
 }
 
+void wf_page_set_sum(uint8_t *page, size_t size, uint64_t at)
+{
+    sum_of(page, (int)size, (sqlite3_int64)at, page + size - SUM);
+}
+
 uint64_t wf_rewrite_tally(sqlite3 *conn)
 {
     struct file *file = NULL;

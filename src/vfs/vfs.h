@@ -33,6 +33,7 @@ uint64_t wf_rewrite_tally(sqlite3 *conn);
 uint64_t wf_page_end(const uint8_t *page, size_t size); // its checksum, as a number
 // True if that checksum is right for the page, and for its place in the file.
 bool wf_page_fits(const uint8_t *page, size_t size, uint64_t at);
+void wf_page_set_sum(uint8_t *page, size_t size, uint64_t at);
 
 // The same for a VFS without checksums. The raft log has its own. With exclusive locking it
 // writes neighbouring pages at once.

@@ -2,7 +2,6 @@
 #include "daemon/backup/backup.h"
 
 #include <errno.h>
-#include <fcntl.h>
 #include <stdio.h>
 #include <stdlib.h>
 #include <string.h>
@@ -13,6 +12,7 @@
 #include "base/assert.h"
 #include "base/disk.h"
 #include "base/telemetry/log.h"
+#include "base/version.h"
 #include "daemon/backup/backup_file.h"
 #include "daemon/backup/backup_program.h"
 #include "daemon/backup/backup_shelf.h"
@@ -22,6 +22,7 @@ enum { PATH_SIZE = 4096 + WF_BACKUP_NAME_MAX };
 
 struct wf_backup {
     const struct wf_config *config;
+    struct wf_backup_policy policy;
     const char *scratch_dir;
     struct wf_backup_feed feed;
     char list[PATH_SIZE]; // path of the file that contains own
@@ -35,6 +36,10 @@ struct wf_backup {
     _Atomic uint64_t state_size; // of the newest state
     uint64_t logged;             // the last stored index; the log thread's, as is look_at
     wf_mono_ns look_at;
+    struct last_state { // the state thread's
+        uint64_t bytes, index, seq;
+        wf_mono_ns at;
+    } last;
     struct wf_backup_metrics metric;
 };
 
@@ -51,10 +56,10 @@ static void own_files(void)
 // One step of storing a state that uses the folder.
 struct step {
     struct wf_backup *b;
-    int (*run)(struct wf_backup *b, const struct wf_backup_label *label, const char *scratch,
-               struct wf_err *err);
+    int (*run)(struct wf_backup *b, const struct wf_backup_label *label,
+               const struct wf_backup_body *body, struct wf_err *err);
     const struct wf_backup_label *label;
-    const char *scratch;
+    const struct wf_backup_body *body;
     struct wf_err *err;
     int rc;
 };
@@ -63,7 +68,7 @@ static void *run_step(void *arg)
 {
     struct step *s = arg;
     own_files();
-    s->rc = s->run(s->b, s->label, s->scratch, s->err);
+    s->rc = s->run(s->b, s->label, s->body, s->err);
     return NULL;
 }
 
@@ -104,14 +109,29 @@ static bool drop(struct wf_backup *b, const struct wf_backup_name *file)
     return true;
 }
 
+// Get the node's i-th oldest state. Returns false if it has no more.
+static bool own_state(struct wf_backup *b, size_t i, struct wf_backup_name *out)
+{
+    pthread_mutex_lock(&b->lock);
+    bool found = i < b->own.n;
+    if (found)
+        *out = b->own.files[i];
+    pthread_mutex_unlock(&b->lock);
+    return found;
+}
+
+// Remove the oldest state if a newer state is in the folder. The list may name files that are gone.
 static bool drop_oldest(struct wf_backup *b)
 {
-    struct wf_backup_name oldest;
-    pthread_mutex_lock(&b->lock);
-    bool found = b->own.n > 1; // the newest stays
-    if (found)
-        oldest = b->own.files[0];
-    pthread_mutex_unlock(&b->lock);
+    struct wf_backup_name oldest, newer;
+    char path[PATH_SIZE];
+    bool found = false;
+    if (!b->config->backup->folder || !own_state(b, 0, &oldest))
+        return false;
+    for (size_t i = 1; !found && own_state(b, i, &newer); i++) {
+        find_path(b, &newer, path);
+        found = access(path, F_OK) == 0;
+    }
     if (!found || !drop(b, &oldest))
         return false;
     wf_log(WF_LOG_WARN, "removing the oldest backup to free disk space", "index",
@@ -167,24 +187,23 @@ static struct wf_tls *signer(struct wf_backup *b)
     return tls;
 }
 
-// Read back a file that was just written. A state is written to scratch and opened, as in a
-// restore.
+// Until the schema migration, the node may be downgraded to a version that cannot decompress.
+static bool compresses(const struct wf_backup *b, const struct wf_backup_moment *at)
+{
+    const char *method = b->config->backup->compression;
+    return at->schema >= WF_SCHEMA_3 && !(method && strcmp(method, "none") == 0);
+}
+
+// Read back, decrypt and decompress a file that was just written.
 static int prove(const char *path, const struct wf_backup_proof *proof, struct wf_tls *tls,
-                 const char *scratch, struct wf_err *err)
+                 struct wf_err *err)
 {
     struct wf_backup_file *f;
-    int fd = -1, rc = wf_backup_file_reopen(&f, path, proof, tls, err);
+    int rc = wf_backup_file_reopen(&f, path, proof, tls, err);
     if (rc != WF_OK)
         return rc;
-    if (scratch && (fd = open(scratch, O_WRONLY | O_CREAT | O_TRUNC | O_CLOEXEC, 0600)) < 0)
-        rc = wf_fail_errno(err, errno, "cannot create %s", scratch);
-    if (rc == WF_OK)
-        rc = wf_backup_file_body(f, fd, NULL, err);
+    rc = wf_backup_file_body(f, -1, NULL, err);
     wf_backup_file_close(f);
-    if (fd >= 0)
-        close(fd);
-    if (rc == WF_OK && scratch)
-        rc = wf_state_image_check(scratch, err);
     return rc;
 }
 
@@ -200,10 +219,9 @@ static int publish(const struct wf_backup *b, const char *draft, const char *nam
     return wf_files_posix.publish(wf_files_posix.ctx, draft, path, err);
 }
 
-// Encrypt a backup, read it back and hand it over. The body is the file at scratch, which is
-// overwritten, or data if scratch is NULL.
-static int store(struct wf_backup *b, const struct wf_backup_label *label, const char *scratch,
-                 const uint8_t *data, struct wf_err *err)
+// Encrypt a backup, read it back and hand it over.
+static int store(struct wf_backup *b, const struct wf_backup_label *label,
+                 const struct wf_backup_body *body, struct wf_err *err)
 {
     const struct wf_config_backup *c = b->config->backup;
     const char *dir = c->program ? b->scratch_dir : c->folder;
@@ -214,20 +232,15 @@ static int store(struct wf_backup *b, const struct wf_backup_label *label, const
     // removes such drafts.
     snprintf(draft, sizeof draft, "%s/backup-%s.%s.new", dir, b->config->node.name,
              label->kind == WF_BACKUP_STATE ? "state" : "log");
-    int fd = scratch ? open(scratch, O_RDONLY | O_CLOEXEC) : -1;
-    if (scratch && fd < 0)
-        return wf_fail_errno(err, errno, "cannot read %s", scratch);
     struct wf_tls *tls = signer(b);
-    int rc = make_room(b, dir, label->size, err);
+    int rc = make_room(b, dir, body->size, err);
     if (rc == WF_OK)
-        rc = wf_backup_file_write(draft, c->key, tls, label, fd, data, &proof, err);
-    if (fd >= 0)
-        close(fd);
+        rc = wf_backup_file_write(draft, c->key, tls, label, body, &proof, err);
     if (rc == WF_OK) {
-        rc = prove(draft, &proof, tls, scratch, err);
+        rc = prove(draft, &proof, tls, err);
         wf_seal_end(&proof.seal);
         if (rc == WF_OK)
-            rc = publish(b, draft, name, label->size, err);
+            rc = publish(b, draft, name, body->size, err);
         if (rc != WF_OK || c->program)
             unlink(draft);
     }
@@ -240,7 +253,7 @@ static int store(struct wf_backup *b, const struct wf_backup_label *label, const
 // Write the newest state to the data directory. The node's database grows while a state is pinned,
 // so this function must not use anything that may hang. Returns CANCELLED if the node is stopping.
 static int write_image(struct wf_backup *b, const char *path, struct wf_backup_label *label,
-                       struct wf_err *err)
+                       struct wf_backup_body *body, struct wf_err *err)
 {
     struct wf_backup_moment at;
     struct wf_state_image *pin = wf_backup_feed_pin(&b->feed, &at);
@@ -250,13 +263,14 @@ static int write_image(struct wf_backup *b, const char *path, struct wf_backup_l
     label->time = at.time;
     label->incarnation = at.incarnation;
     label->last = at.last;
+    label->compressed = compresses(b, &at);
     label->from.index = wf_state_image_index(pin);
     wf_state_image_digest(pin, label->from.digest);
     label->to = label->from;
     b->state_size = wf_state_image_size(pin);
     int rc = need_room(b, b->scratch_dir, b->state_size, err);
     if (rc == WF_OK)
-        rc = wf_state_image_write(pin, path, &label->size, label->hash, err);
+        rc = wf_backup_body_of_state(pin, path, label, body, err);
     wf_backup_feed_unpin(&b->feed, pin);
     return rc;
 }
@@ -302,9 +316,9 @@ static int trim(struct wf_backup *b, const struct wf_backup_name *stored, struct
         rc = wf_backup_shelf_read(&shelf, c->folder, err);
     if (rc == WF_OK)
         tell_later(&shelf, stored, c->folder);
-    if (rc == WF_OK)
-        wf_backup_shelf_trim(&shelf, &own, stored, c->keep, (int64_t)c->every_minutes * 60000,
-                             drop_spare, b);
+    if (rc == WF_OK &&
+        wf_backup_shelf_trim(&shelf, &own, stored, &b->policy, drop_spare, b) != WF_OK)
+        rc = wf_fail(err, WF_RESOURCE_EXHAUSTED, "out of memory for the list of backups");
     wf_backup_shelf_free(&shelf);
     wf_backup_shelf_free(&own);
     return rc;
@@ -326,7 +340,7 @@ static int note_own(struct wf_backup *b, const struct wf_backup_name *stored, st
 static int save_own(struct wf_backup *b, struct wf_err *err)
 {
     pthread_mutex_lock(&b->lock);
-    while (b->own.n > 2 * (size_t)b->config->backup->keep + 2) {
+    while (b->own.n > 2 * ((size_t)b->policy.count + b->policy.days) + 2) {
         const struct wf_backup_name oldest = b->own.files[0];
         wf_backup_shelf_remove(&b->own, &oldest);
     }
@@ -335,8 +349,9 @@ static int save_own(struct wf_backup *b, struct wf_err *err)
     return rc;
 }
 
-// Remove old backups, and check that the new one is still there. Others can also change the folder.
-static int tidy(struct wf_backup *b, const struct wf_backup_label *label, struct wf_err *err)
+// Check that the new backup is still there, and only then remove old ones. Others can also change the folder.
+static int tidy(struct wf_backup *b, const struct wf_backup_label *label, uint64_t size,
+                struct wf_err *err)
 {
     char text[WF_BACKUP_NAME_MAX], path[PATH_SIZE];
     struct wf_backup_name stored;
@@ -345,51 +360,69 @@ static int tidy(struct wf_backup *b, const struct wf_backup_label *label, struct
     wf_backup_label_name(label, b->config->node.name, text);
     int rc = wf_backup_name_read(text, &stored);
     WF_ASSERT(rc == WF_OK);
-    if (note_own(b, &stored, &why) != WF_OK || trim(b, &stored, &why) != WF_OK ||
-        save_own(b, &why) != WF_OK)
-        wf_log(WF_LOG_WARN, "old backups are not removed", "why", why.msg, NULL);
     find_path(b, &stored, path);
     if (stat(path, &st) != 0)
         return wf_fail_errno(err, errno, "%s was stored, and is gone", path);
-    return (uint64_t)st.st_size > label->size
-               ? WF_OK
-               : wf_fail(err, WF_DATA_LOSS, "%s was stored, and is now damaged", path);
+    if ((uint64_t)st.st_size <= size)
+        return wf_fail(err, WF_DATA_LOSS, "%s was stored, and is now damaged", path);
+    if (note_own(b, &stored, &why) != WF_OK || trim(b, &stored, &why) != WF_OK ||
+        save_own(b, &why) != WF_OK)
+        wf_log(WF_LOG_WARN, "old backups are not removed", "why", why.msg, NULL);
+    return WF_OK;
 }
 
-static int look_first(struct wf_backup *b, const struct wf_backup_label *label, const char *scratch,
-                      struct wf_err *err)
+static int look_first(struct wf_backup *b, const struct wf_backup_label *label,
+                      const struct wf_backup_body *body, struct wf_err *err)
 {
     (void)label;
-    (void)scratch;
+    (void)body;
     int rc = open_folder(b, err);
     return rc == WF_OK ? make_room(b, b->scratch_dir, b->state_size, err) : rc;
 }
 
 static int store_image(struct wf_backup *b, const struct wf_backup_label *label,
-                       const char *scratch, struct wf_err *err)
+                       const struct wf_backup_body *body, struct wf_err *err)
 {
-    int rc = store(b, label, scratch, NULL, err);
+    int rc = store(b, label, body, err);
     if (rc == WF_OK && !b->config->backup->program) // the program manages its own files
-        rc = tidy(b, label, err);
+        rc = tidy(b, label, body->size, err);
     return rc;
 }
 
 static int store_state(struct wf_backup *b, struct wf_err *err)
 {
     struct wf_backup_label label = {.kind = WF_BACKUP_STATE};
+    struct wf_backup_body body = {.size = 0};
     char scratch[PATH_SIZE];
     snprintf(scratch, sizeof scratch, "%s/backup-own.tmp", b->scratch_dir);
     b->feed.state_since = wf_clock_mono_ns();
     int rc = apart((struct step){.b = b, .run = look_first, .err = err});
     b->feed.state_since = 0; // waiting for a leader is not slow
     if (rc == WF_OK)
-        rc = write_image(b, scratch, &label, err);
+        rc = write_image(b, scratch, &label, &body, err);
     b->feed.state_since = wf_clock_mono_ns();
     if (rc == WF_OK)
-        rc = apart((struct step){b, store_image, &label, scratch, err, WF_OK});
+        rc = apart((struct step){b, store_image, &label, &body, err, WF_OK});
+    if (rc == WF_OK)
+        b->last =
+            (struct last_state){body.size, label.to.index, label.last.seq, wf_clock_mono_ns()};
     unlink(scratch);
     b->feed.state_since = 0;
     return rc;
+}
+
+static bool can_skip_state(struct wf_backup *b)
+{
+    uint64_t index, seq;
+    bool no_gap = wf_backup_feed_position(&b->feed, &index, &seq);
+    const struct wf_backup_activity since = {
+        .backup_bytes = b->last.bytes,
+        .elapsed_ms = (int64_t)((wf_clock_mono_ns() - b->last.at) / 1000000),
+        .events = seq - b->last.seq,
+        .entries = index - b->last.index,
+        .log_complete = no_gap && !b->feed.ages.log_fails,
+    };
+    return wf_backup_policy_skips(&b->policy, &since);
 }
 
 static void note_failure(struct wf_backup *b, const char *what, const struct wf_err *err)
@@ -408,13 +441,18 @@ static void *make_states(void *arg)
     int rc = WF_OK;
     pthread_setname_np(pthread_self(), "wf-backup");
     while (wf_backup_feed_wait(&b->feed, pause, SIZE_MAX, rc == WF_OK)) {
+        if (rc == WF_OK && can_skip_state(b)) {
+            // The stored state and its log are current, so alerts on the state's age stay quiet.
+            if (b->feed.ages.log > b->feed.ages.state)
+                b->feed.ages.state = b->feed.ages.log;
+            continue;
+        }
         rc = store_state(b, &err);
         if (rc == WF_CANCELLED)
             break;
         if (rc == WF_OK || !b->feed.ages.state_fails)
             b->feed.ages.state_fails = rc == WF_OK ? 0 : wf_clock_unix_ms();
-        pause =
-            rc == WF_OK ? (int64_t)b->config->backup->every_minutes * 60000 : WF_BACKUP_AGAIN_MS;
+        pause = rc == WF_OK ? b->policy.every_ms : WF_BACKUP_AGAIN_MS;
         if (rc != WF_OK) {
             note_failure(b, "the state", &err);
             continue;
@@ -461,12 +499,16 @@ static int store_log(struct wf_backup *b, const struct wf_backup_run *run, struc
                                     .from = run->from,
                                     .to = run->to,
                                     .last = run->at.last,
-                                    .size = run->records.len};
+                                    .compressed = compresses(b, &run->at)};
+    struct wf_backup_body body;
+    WF_SCOPED_BUF(buffer, 2 * WF_BACKUP_LOG_MAX);
     int rc = open_folder(b, err);
     if (rc != WF_OK)
         return rc;
-    wf_hash_pair(run->records.data, run->records.len, NULL, 0, label.hash);
-    rc = store(b, &label, NULL, run->records.data, err);
+    rc = wf_backup_body_of_log((struct wf_bytes){run->records.data, run->records.len}, &buffer,
+                               &label, &body, err);
+    if (rc == WF_OK)
+        rc = store(b, &label, &body, err);
     b->logged = rc == WF_OK ? run->to.index : b->logged;
     return rc;
 }
@@ -523,6 +565,7 @@ int wf_backup_new(struct wf_backup **out, const struct wf_config *config, const 
     if (!b)
         return wf_fail(err, WF_RESOURCE_EXHAUSTED, "out of memory");
     b->config = config;
+    b->policy = wf_backup_policy_of(config->backup);
     b->scratch_dir = scratch_dir;
     b->tls = wf_tls_ref(tls);
     pthread_mutex_init(&b->lock, NULL);

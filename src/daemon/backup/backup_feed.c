@@ -43,6 +43,7 @@ static void skip_to(struct wf_backup_feed *f, const struct wf_backup_place *plac
 
 static void note_last_event(struct wf_backup_feed *f, const struct wf_state *state)
 {
+    f->schema = wf_state_schema(state);
     f->last.seq = wf_state_last_seq(state);
     (void)wf_state_head(state, f->last.hash);
 }
@@ -88,6 +89,7 @@ void wf_backup_feed_look(struct wf_backup_feed *f, struct wf_state *state,
         f->wanted = f->gap = false;
         f->pinned_at = *now;
         f->pinned_at.last = f->last;
+        f->pinned_at.schema = f->schema;
         pthread_cond_broadcast(&f->change);
     }
     pthread_mutex_unlock(&f->lock);
@@ -143,12 +145,23 @@ void wf_backup_feed_want_state(struct wf_backup_feed *f)
     pthread_mutex_unlock(&f->lock);
 }
 
+bool wf_backup_feed_position(struct wf_backup_feed *f, uint64_t *index, uint64_t *seq)
+{
+    pthread_mutex_lock(&f->lock);
+    bool complete = !f->gap;
+    *index = f->run.to.index;
+    *seq = f->last.seq;
+    pthread_mutex_unlock(&f->lock);
+    return complete;
+}
+
 void wf_backup_feed_take(struct wf_backup_feed *f, struct wf_backup_run *out)
 {
     pthread_mutex_lock(&f->lock);
     *out = f->run;
     out->at = f->now;
     out->at.last = f->last;
+    out->at.schema = f->schema;
     wf_buf_init(&f->run.records, WF_BACKUP_LOG_MAX);
     f->run.from = f->run.to;
     pthread_mutex_unlock(&f->lock);

@@ -17,6 +17,7 @@ struct wf_backup_moment {
     wf_unix_ms time; // by the cluster's clock
     uint64_t incarnation;
     struct wf_backup_event last; // the feed sets it
+    int schema;                  // likewise
 };
 
 // Records of consecutive entries.
@@ -32,6 +33,7 @@ struct wf_backup_feed {
     pthread_cond_t change;
     struct wf_backup_run run;
     struct wf_backup_event last; // at run.to
+    int schema;                  // likewise
     bool gap;                    // entries were left out; only a new state closes the gap
     bool stop;                   // no thread waits any more
     bool wanted;                 // a backup thread wants a pinned state
@@ -74,6 +76,8 @@ uint32_t wf_backup_feed_age(const struct wf_backup_feed *f);
 bool wf_backup_feed_wait(struct wf_backup_feed *f, int64_t ms, size_t records, bool gap);
 // Have a new state stored, because the stored files have a hole.
 void wf_backup_feed_want_state(struct wf_backup_feed *f);
+// Get the newest index and event. Returns false if the log has a gap.
+bool wf_backup_feed_position(struct wf_backup_feed *f, uint64_t *index, uint64_t *seq);
 // Take the collected records, possibly none. The caller frees out->records.
 void wf_backup_feed_take(struct wf_backup_feed *f, struct wf_backup_run *out);
 // Wait for a pinned state. *at is the moment when it was pinned. Returns NULL at the end. A pinned

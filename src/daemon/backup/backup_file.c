@@ -8,28 +8,14 @@
 #include <sys/stat.h>
 #include <unistd.h>
 
-#include "base/disk.h"
 #include "base/file.h"
+#include "daemon/backup/backup_decoder.h"
+#include "daemon/backup/backup_io.h"
 #include "tls/signed.h"
 
 static int no_memory(struct wf_err *err)
 {
     return wf_fail(err, WF_RESOURCE_EXHAUSTED, "out of memory for a backup");
-}
-
-// Write all n bytes, or return an error.
-static int write_all(int fd, const uint8_t *data, size_t n, struct wf_err *err)
-{
-    while (n > 0) {
-        ssize_t w = write(fd, data, n);
-        if (w < 0 && errno != EINTR)
-            return wf_fail_errno(err, errno, "cannot write");
-        if (w > 0) {
-            data += w;
-            n -= (size_t)w;
-        }
-    }
-    return WF_OK;
 }
 
 // A file that is there may be whole, whatever the error is: network disks have many.
@@ -49,31 +35,11 @@ static int read_up_to(int fd, uint8_t *out, size_t n, size_t *got, struct wf_err
     return r < 0 ? unreadable(err, "cannot read") : WF_OK;
 }
 
-// Large files go to disk in pieces of this size.
-enum { PIECE = 1024 * 1024 };
-
-struct pace {
-    size_t written;
-    wf_mono_ns began;
-};
-
-static int keep_pace(struct pace *p, int fd, size_t n, struct wf_err *err)
-{
-    p->written += n;
-    if (p->written < PIECE)
-        return WF_OK;
-    int lost = wf_disk_push(fd);
-    wf_disk_rest(p->began);
-    *p = (struct pace){.began = wf_clock_mono_ns()};
-    return lost == 0 ? WF_OK : wf_fail_errno(err, lost, "cannot write");
-}
-
 // --- writing -------------------------------------------------------------------------------------
 
 struct writer {
-    int fd;
+    struct wf_paced_file file;
     struct wf_seal seal;
-    struct pace pace;
     size_t n; // bytes in plain
     uint8_t plain[WF_SEAL_CHUNK];
     uint8_t sealed[WF_SEAL_CHUNK + WF_SEAL_TAG];
@@ -83,9 +49,7 @@ static int put_chunk(struct writer *w, bool last, struct wf_err *err)
 {
     int rc = wf_seal_put(&w->seal, w->plain, w->n, last, w->sealed, err);
     if (rc == WF_OK)
-        rc = write_all(w->fd, w->sealed, w->n + WF_SEAL_TAG, err);
-    if (rc == WF_OK)
-        rc = keep_pace(&w->pace, w->fd, w->n, err);
+        rc = wf_paced_write(&w->file, w->sealed, w->n + WF_SEAL_TAG, err);
     w->n = 0;
     return rc;
 }
@@ -124,57 +88,63 @@ static int put_label(struct writer *w, struct wf_tls *tls, const struct wf_backu
     return rc;
 }
 
-static int put_file(struct writer *w, int fd, struct wf_err *err)
+static int put_file(struct writer *w, const struct wf_backup_body *body, struct wf_err *err)
 {
     static _Thread_local uint8_t piece[WF_SEAL_CHUNK];
     size_t got = 0;
-    int rc = lseek(fd, 0, SEEK_SET) == 0 ? WF_OK : wf_fail_errno(err, errno, "cannot read");
+    int fd = open(body->path, O_RDONLY | O_CLOEXEC);
+    if (fd < 0)
+        return wf_fail_errno(err, errno, "cannot read %s", body->path);
+    int rc = lseek(fd, (off_t)body->offset, SEEK_SET) >= 0
+                 ? WF_OK
+                 : wf_fail_errno(err, errno, "cannot read");
     do {
         if (rc == WF_OK)
             rc = read_up_to(fd, piece, sizeof piece, &got, err);
         if (rc == WF_OK)
             rc = put(w, piece, got, err);
     } while (rc == WF_OK && got == sizeof piece);
+    close(fd);
     return rc;
 }
 
 static int write_file(struct writer *w, const char *public_key, struct wf_tls *tls,
-                      const struct wf_backup_label *label, int fd, const uint8_t *data,
+                      const struct wf_backup_label *label, const struct wf_backup_body *body,
                       struct wf_backup_proof *proof, struct wf_err *err)
 {
     int rc = wf_seal_begin(&w->seal, public_key, proof->head, err);
     if (rc == WF_OK)
-        rc = write_all(w->fd, proof->head, sizeof proof->head, err);
+        rc = wf_paced_write(&w->file, proof->head, sizeof proof->head, err);
     if (rc == WF_OK)
         rc = put_label(w, tls, label, err);
     if (rc == WF_OK)
-        rc = fd >= 0 ? put_file(w, fd, err) : put(w, data, label->size, err);
+        rc = body->path ? put_file(w, body, err) : put(w, body->data, body->size, err);
     if (rc == WF_OK)
         rc = put_chunk(w, true, err);
     // The file is encrypted, so a person without root rights may copy it.
-    if (rc == WF_OK && (fchmod(w->fd, 0644) != 0 || fsync(w->fd) != 0))
+    if (rc == WF_OK && (fchmod(w->file.fd, 0644) != 0 || fsync(w->file.fd) != 0))
         rc = wf_fail_errno(err, errno, "cannot sync");
     // Later reads must come from the disk, and not from the page cache.
-    (void)posix_fadvise(w->fd, 0, 0, POSIX_FADV_DONTNEED);
+    (void)posix_fadvise(w->file.fd, 0, 0, POSIX_FADV_DONTNEED);
     proof->seal = w->seal;
     return rc;
 }
 
 int wf_backup_file_write(const char *path, const char *public_key, struct wf_tls *tls,
-                         const struct wf_backup_label *label, int fd, const uint8_t *data,
+                         const struct wf_backup_label *label, const struct wf_backup_body *body,
                          struct wf_backup_proof *proof, struct wf_err *err)
 {
     struct writer *w = malloc(sizeof *w);
     if (!w)
         return no_memory(err);
     w->n = 0;
-    w->pace = (struct pace){.began = wf_clock_mono_ns()};
-    w->fd = open(path, O_WRONLY | O_CREAT | O_TRUNC | O_NOFOLLOW | O_CLOEXEC, 0600);
-    int rc = w->fd < 0 ? wf_fail_errno(err, errno, "cannot create it")
-                       : write_file(w, public_key, tls, label, fd, data, proof, err);
-    if (w->fd >= 0 && close(w->fd) != 0 && rc == WF_OK)
+    w->file.written = 0;
+    w->file.fd = open(path, O_WRONLY | O_CREAT | O_TRUNC | O_NOFOLLOW | O_CLOEXEC, 0600);
+    int rc = w->file.fd < 0 ? wf_fail_errno(err, errno, "cannot create it")
+                            : write_file(w, public_key, tls, label, body, proof, err);
+    if (w->file.fd >= 0 && close(w->file.fd) != 0 && rc == WF_OK)
         rc = wf_fail_errno(err, errno, "cannot write");
-    if (rc != WF_OK && w->fd >= 0)
+    if (rc != WF_OK && w->file.fd >= 0)
         unlink(path);
     wf_seal_end(&w->seal);
     free(w);
@@ -324,41 +294,39 @@ const char *wf_backup_file_by(const struct wf_backup_file *f)
     return f->by.name;
 }
 
-static int take_body(struct wf_backup_file *f, int fd, struct wf_buf *out, struct wf_hash *h,
-                     uint64_t *size, struct wf_err *err)
+struct transfer {
+    struct wf_backup_file *from;
+    struct wf_paced_file file;
+    struct wf_buf *buffer;
+};
+
+static int read_piece(void *ctx, struct wf_bytes *piece, bool *last, struct wf_err *err)
 {
-    struct pace pace = {.began = wf_clock_mono_ns()};
-    for (int rc = WF_OK;;) {
-        const uint8_t *data = f->plain + f->at;
-        size_t n = f->n - f->at;
-        wf_hash_update(h, data, n);
-        *size += n;
-        if (fd >= 0)
-            rc = write_all(fd, data, n, err);
-        else if (out && wf_buf_append(out, data, n) != WF_OK)
-            rc = no_memory(err);
-        if (rc == WF_OK && fd >= 0)
-            rc = keep_pace(&pace, fd, n, err);
-        f->unwritten = rc != WF_OK;
-        if (rc == WF_OK && f->left == 0)
-            return WF_OK;
-        if (rc == WF_OK)
-            rc = next_chunk(f, err);
-        if (rc != WF_OK)
-            return rc;
-    }
+    struct wf_backup_file *f = ((struct transfer *)ctx)->from;
+    int rc = f->at == f->n && f->left > 0 ? next_chunk(f, err) : WF_OK;
+    *piece = (struct wf_bytes){f->plain + f->at, f->n - f->at};
+    *last = f->left == 0;
+    f->at = f->n;
+    return rc;
+}
+
+static int write_piece(void *ctx, const uint8_t *data, size_t n, struct wf_err *err)
+{
+    struct transfer *t = ctx;
+    int rc = WF_OK;
+    if (t->file.fd >= 0)
+        rc = wf_paced_write(&t->file, data, n, err);
+    else if (t->buffer && wf_buf_append(t->buffer, data, n) != WF_OK)
+        rc = no_memory(err);
+    t->from->unwritten = rc != WF_OK;
+    return rc;
 }
 
 int wf_backup_file_body(struct wf_backup_file *f, int fd, struct wf_buf *out, struct wf_err *err)
 {
-    uint8_t hash[WF_HASH_SIZE];
-    uint64_t size = 0;
-    struct wf_hash h;
-    wf_hash_init(&h);
-    int rc = take_body(f, fd, out, &h, &size, err);
-    wf_hash_final(&h, hash);
-    if (rc == WF_OK && (size != f->label.size || memcmp(hash, f->label.hash, sizeof hash) != 0))
-        rc = wf_fail(err, WF_DATA_LOSS, "its content does not match its label");
+    struct transfer t = {.from = f, .file = {.fd = fd}, .buffer = out};
+    const struct wf_backup_stream stream = {read_piece, write_piece, &t};
+    int rc = wf_backup_decode(&f->label, &stream, err);
     return rc == WF_OK ? WF_OK : wf_wrap(err, rc, "%s", f->path);
 }
 

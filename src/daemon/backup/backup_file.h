@@ -6,7 +6,7 @@
 #define WF_DAEMON_BACKUP_FILE_H
 
 #include "base/seal.h"
-#include "daemon/backup/backup_format.h"
+#include "daemon/backup/backup_body.h"
 #include "tls/tls.h"
 
 // The data needed to read back a file that was just written. Erase it with wf_seal_end().
@@ -15,11 +15,10 @@ struct wf_backup_proof {
     struct wf_seal seal;
 };
 
-// Write a new file at path, which is durable on return. The body is the content of the file fd from
-// its beginning, or data if fd is negative. label has the size and the hash of the body. tls signs
-// the label. After a failure there is no file.
+// Write a new file at path, which is durable on return. tls signs the label. After a failure there is
+// no file.
 int wf_backup_file_write(const char *path, const char *public_key, struct wf_tls *tls,
-                         const struct wf_backup_label *label, int fd, const uint8_t *data,
+                         const struct wf_backup_label *label, const struct wf_backup_body *body,
                          struct wf_backup_proof *proof, struct wf_err *err);
 
 struct wf_backup_file; // an open backup file
@@ -37,7 +36,7 @@ void wf_backup_file_close(struct wf_backup_file *f);
 const struct wf_backup_label *wf_backup_file_label(const struct wf_backup_file *f);
 const char *wf_backup_file_by(const struct wf_backup_file *f); // the node that signed it
 
-// Read the body, once. The body is written to the file fd, or appended to out if fd is negative and
+// Read and decompress the body, once. It is written to the file fd, or appended to out if fd is negative and
 // out is not NULL. WF_OK means that the body is the one that was written.
 int wf_backup_file_body(struct wf_backup_file *f, int fd, struct wf_buf *out, struct wf_err *err);
 // After wf_backup_file_body() has failed: true if fd or out was at fault, and not the backup.

@@ -13,6 +13,7 @@ static const char *const endings[] = {
     [WF_BACKUP_STATE] = ".state.age", [WF_BACKUP_LOG] = ".log.age"};
 static const char time_format[] = "%Y%m%dT%H%M%SZ.";
 static const char magic[16] = "watchfire backup"; // without a NUL
+enum { COMPRESSED = 0x80 };                       // a flag in the label's kind
 
 // --- names ---------------------------------------------------------------------------------------
 
@@ -65,7 +66,7 @@ static void put_place(struct wf_buf *b, const struct wf_backup_place *p)
 void wf_backup_label_write(const struct wf_backup_label *l, struct wf_buf *out)
 {
     wf_buf_append(out, magic, sizeof magic);
-    wf_buf_put_u8(out, (uint8_t)l->kind);
+    wf_buf_put_u8(out, (uint8_t)(l->kind | (l->compressed ? COMPRESSED : 0)));
     wf_buf_put_u64(out, (uint64_t)l->time);
     wf_buf_put_u64(out, l->incarnation);
     put_place(out, &l->from);
@@ -83,7 +84,9 @@ int wf_backup_label_read(const uint8_t *data, size_t len, struct wf_backup_label
     struct wf_reader r = wf_reader_of(data, len);
     const uint8_t *begin = wf_get_bytes(&r, sizeof magic);
     memset(l, 0, sizeof *l);
-    l->kind = wf_get_u8(&r);
+    uint8_t kind = wf_get_u8(&r);
+    l->kind = kind & ~COMPRESSED;
+    l->compressed = (kind & COMPRESSED) != 0;
     l->time = (wf_unix_ms)wf_get_u64(&r);
     l->incarnation = wf_get_u64(&r);
     l->from.index = wf_get_u64(&r);

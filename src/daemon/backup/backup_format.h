@@ -5,7 +5,7 @@
 // the node has signed (tls/signed.h), and the body. The body of a state is the SQLite file that
 // `cluster backup` produces. The body of a log has one record for each applied entry: the term
 // (u64), the digest of the state after the entry, the length (u32), and the entry as in
-// replication/log/batch.h.
+// replication/log/batch.h. If the label says so, the body is compressed into Zstandard frames.
 //
 // The file name has the main facts of the label, for readers without the key:
 //   20261217T130510Z.fra-1.1.1200-1260.log.age
@@ -56,9 +56,10 @@ struct wf_backup_label {
     wf_unix_ms time;                 // everything applied up to then is in the backup
     uint64_t incarnation;            // of the cluster
     struct wf_backup_place from, to; // for a log: before its first record and after its last
-    uint64_t size;                   // of the body
-    uint8_t hash[WF_HASH_SIZE];      // SHA-256 of the body
+    uint64_t size;                   // of the body after decompression
+    uint8_t hash[WF_HASH_SIZE];      // SHA-256 of the body as it is stored
     struct wf_backup_event last;     // at `to`
+    bool compressed;                 // versions before schema 3 cannot read such a backup
 };
 
 // Append a label to out.

@@ -231,40 +231,33 @@ int wf_backup_shelf_save(const struct wf_backup_shelf *s, const char *path, stru
 
 // --- what can go ---------------------------------------------------------------------------------
 
-// Returns true if the state is kept for its period. It is kept if it is at least half a period
-// newer than the last one kept, or older than that one because a clock was set.
-static bool is_due(const struct wf_backup_name **last, const struct wf_backup_name *state,
-                   int64_t every_ms)
+static bool is_own_state(const struct wf_backup_shelf *own, const struct wf_backup_name *file,
+                         const char *node)
 {
-    int64_t since = *last ? state->time - (*last)->time : every_ms;
-    if (since >= 0 && since < every_ms / 2)
-        return false;
-    *last = state;
-    return true;
+    return file->kind == WF_BACKUP_STATE && strcmp(file->node, node) == 0 &&
+           wf_backup_shelf_find(own, file);
 }
 
-void wf_backup_shelf_trim(const struct wf_backup_shelf *s, const struct wf_backup_shelf *own,
-                          const struct wf_backup_name *stored, unsigned keep, int64_t every_ms,
-                          void (*drop)(void *ctx, const struct wf_backup_name *file), void *ctx)
+int wf_backup_shelf_trim(const struct wf_backup_shelf *s, const struct wf_backup_shelf *own,
+                         const struct wf_backup_name *stored, const struct wf_backup_policy *policy,
+                         void (*drop)(void *ctx, const struct wf_backup_name *file), void *ctx)
 {
-    const struct wf_backup_name *newest = wf_backup_shelf_find(s, stored), *before = newest, *last;
-    size_t staying = 2; // the two that always stay
-    do
-        before = before ? wf_backup_shelf_newest(s, WF_BACKUP_STATE, stored->node, before) : NULL;
-    while (before && !wf_backup_shelf_find(own, before));
-    if (!before)
-        return;
-    last = NULL;
-    for (const struct wf_backup_name *f = s->files; f < before; f++)
-        if (f->kind == WF_BACKUP_STATE && wf_backup_shelf_find(own, f))
-            staying += is_due(&last, f, every_ms);
-    last = NULL;
-    for (const struct wf_backup_name *f = s->files; f < before; f++) {
-        if (strcmp(f->node, stored->node) != 0)
-            continue;
-        if (f->kind == WF_BACKUP_LOG)
-            drop(ctx, f);
-        else if (wf_backup_shelf_find(own, f) && (!is_due(&last, f, every_ms) || staying-- > keep))
+    const struct wf_backup_name *newest = wf_backup_shelf_find(s, stored);
+    size_t n = 0, passed = 0;
+    if (!newest)
+        return WF_OK;
+    struct wf_backup_candidate *states = calloc(s->n, sizeof *states);
+    if (!states)
+        return WF_RESOURCE_EXHAUSTED;
+    for (const struct wf_backup_name *f = s->files; f <= newest; f++)
+        if (is_own_state(own, f, stored->node))
+            states[n++].time = f->time;
+    wf_backup_policy_select(policy, states, n);
+    for (const struct wf_backup_name *f = s->files; passed + WF_BACKUPS_ALWAYS_KEPT <= n; f++) {
+        bool own_log = f->kind == WF_BACKUP_LOG && strcmp(f->node, stored->node) == 0;
+        if (own_log || (is_own_state(own, f, stored->node) && !states[passed++].keep))
             drop(ctx, f);
     }
+    free(states);
+    return WF_OK;
 }

@@ -7,6 +7,7 @@
 #include <stdbool.h>
 
 #include "daemon/backup/backup_format.h"
+#include "daemon/backup/backup_policy.h"
 
 struct wf_backup_shelf {
     struct wf_backup_name *files; // the oldest first: by incarnation, then by index
@@ -60,16 +61,13 @@ void wf_backup_shelf_remove(struct wf_backup_shelf *s, const struct wf_backup_na
 int wf_backup_shelf_load(struct wf_backup_shelf *s, const char *path, struct wf_err *err);
 int wf_backup_shelf_save(const struct wf_backup_shelf *s, const char *path, struct wf_err *err);
 
-// Call drop for each file that the node no longer needs after it has stored a state. keep is the
-// number of states to keep, one for each every_ms. own lists the states of this node; no other
-// state counts or is dropped. Files newer than the stored state are ignored. The stored state, the
-// state before it and the logs since then always stay. Of the older files, these are dropped:
-//   - states that were made early because the log had a gap;
-//   - the oldest states beyond that number;
-//   - all logs.
-// Nothing is dropped if the stored state is not in the folder.
-void wf_backup_shelf_trim(const struct wf_backup_shelf *s, const struct wf_backup_shelf *own,
-                          const struct wf_backup_name *stored, unsigned keep, int64_t every_ms,
-                          void (*drop)(void *ctx, const struct wf_backup_name *file), void *ctx);
+// Call drop for each file that the node no longer needs after it has stored a state: the states that
+// the policy does not keep, and the logs before the second newest state. Only states that are both
+// in own and in the folder count or are dropped. Files newer than the stored state are ignored.
+// Nothing is dropped if the stored state is not in the folder, or if memory runs out
+// (RESOURCE_EXHAUSTED).
+int wf_backup_shelf_trim(const struct wf_backup_shelf *s, const struct wf_backup_shelf *own,
+                         const struct wf_backup_name *stored, const struct wf_backup_policy *policy,
+                         void (*drop)(void *ctx, const struct wf_backup_name *file), void *ctx);
 
 #endif

@@ -117,6 +117,11 @@ static const char *bad_public_key(const char *value)
                : "is not a public key: it begins with age1, and has 62 letters and digits";
 }
 
+static const char *bad_compression(const char *value)
+{
+    return strcmp(value, "zstd") == 0 || strcmp(value, "none") == 0 ? NULL : "must be zstd or none";
+}
+
 static const char *bad_networks(const char *value)
 {
     return wf_networks_ok(value) ? NULL : "is not a list of networks like \"10.0.0.0/8, ::1\"";
@@ -255,7 +260,10 @@ static bool parse_mib(const char *text, uint64_t *mib)
 // Converts a value to the unit at the end of the key's name: "every_minutes: 2h" is 120.
 static bool parse_number(const char *key, const char *text, uint64_t *n)
 {
-    int64_t ms, unit = strstr(key, "_minutes") ? 60000 : strstr(key, "_seconds") ? 1000 : 1;
+    int64_t ms, unit = strstr(key, "_days")      ? 86400000
+                       : strstr(key, "_minutes") ? 60000
+                       : strstr(key, "_seconds") ? 1000
+                                                 : 1;
     if (wf_parse_uint(text + (*text == '+'), UINT64_MAX, n))
         return true;
     if (strstr(key, "_mib"))
@@ -367,6 +375,9 @@ static int check_all(const struct check *k)
     if (c->backup && c->backup->folder && c->backup->program)
         return complain(k, "backup", "program", 0, c->backup->program,
                         "and a folder: give one of the two");
+    if (c->backup && *c->backup->keep_text && *c->backup->keep_days_text)
+        return complain(k, "backup", "keep_days", 0, c->backup->keep_days_text,
+                        "conflicts with backup.keep: remove one of the two");
     if (c->top.refuse_nodes_count > WF_MEMBERS_MAX)
         return complain(k, "top", "refuse_nodes", 0, c->top.refuse_nodes[WF_MEMBERS_MAX],
                         "exceeds the limit of 31 entries");

@@ -124,8 +124,14 @@
       "Interval between full backups; the log is backed up every ten seconds.", \
       .low = 1, .high = WF_BACKUP_MINUTES_MAX, .standard = 60) \
     X(backup, number, keep, OPTIONAL, \
-      "The number of full backups to keep. The default covers two days.", \
-      .low = 1, .high = 1000000, .standard = 48)
+      "A fixed number of full backups to keep. Applies only if `keep` or `every_minutes` is set and `keep_days` is not.", \
+      .low = 1, .high = 1000000, .standard = 48) \
+    X(backup, number, keep_days, OPTIONAL, \
+      "How far back daily backups reach. Newer backups are thinned by age.", \
+      .low = 1, .high = 3650, .standard = 2) \
+    X(backup, text, compression, OPTIONAL, \
+      "`zstd`, or `none` for scripts that expect an uncompressed database after decryption.", \
+      .rule = bad_compression, .value = "zstd")
 
 #define WF_CONFIG_PAGER(X) \
     X(pager, text, key_file, OPTIONAL, \

@@ -10,7 +10,9 @@
 
 #include "base/seal.h"
 #include "check.h"
+#include "daemon/backup/backup_file.h"
 #include "daemon/backup/backup_shelf.h"
+#include "proto/command.h"
 #include "testcert.h"
 
 enum { HOUR = 3600 * 1000 };
@@ -180,6 +182,58 @@ static void a_folder_that_was_emptied_gets_a_new_state(void **state)
     teardown(&w);
 }
 
+static void begin_at_schema(struct world *w, uint32_t schema)
+{
+    Wf__GenesisCommand genesis = WF__GENESIS_COMMAND__INIT;
+    Wf__User admin = WF__USER__INIT, *users = &admin;
+    uint8_t id[16] = {1}, packed[256];
+    struct wf_command c;
+    struct wf_bytes result;
+    admin.name = "ada";
+    admin.kind = WF__ACTOR_KIND__USER;
+    admin.role = WF__ROLE__ADMIN;
+    genesis.cluster_id = (ProtobufCBinaryData){sizeof id, id};
+    genesis.cluster_name = "prod";
+    genesis.users = &users;
+    genesis.n_users = 1;
+    genesis.schema = schema;
+    wf_command_by_node(&c, "fra-1", "", WF__COMMAND__REQUEST_GENESIS, &genesis);
+    const struct wf_bytes command = {packed, wf__command__pack(&c.m, packed)};
+    const struct wf_state_batch batch = {.index = 1, .term = 1, .commands = &command, .n = 1};
+    assert_int_equal(wf_state_apply(w->state, &batch, &result, NULL), WF_OK);
+    assert_int_equal(wf_state_schema(w->state), schema);
+}
+
+// Until then, the previous release must be able to restore every file.
+static void compression_starts_with_schema_3(void **state)
+{
+    static struct world w;
+    (void)state;
+    for (uint32_t schema = 2; schema <= 3; schema++) {
+        struct wf_backup_shelf shelf = {.n = 0};
+        setup(&w, "backups", NULL);
+        begin_at_schema(&w, schema);
+        start(&w);
+        look_until(&w, &wf_backup_ages_of(w.backup)->state);
+        apply(&w);
+        assert_true(wf_backup_stop(w.backup));
+        assert_int_equal(wf_backup_shelf_read(&shelf, w.folder, NULL), WF_OK);
+        assert_int_equal(shelf.n, 2);
+        for (size_t i = 0; i < shelf.n; i++) {
+            char name[WF_BACKUP_NAME_MAX], path[300];
+            struct wf_backup_file *f;
+            wf_backup_name_write(&shelf.files[i], name);
+            snprintf(path, sizeof path, "%s/%s", w.folder, name);
+            assert_int_equal(wf_backup_file_open(&f, path, w.secret_key, w.tls, NULL), WF_OK);
+            assert_int_equal(wf_backup_file_label(f)->compressed, schema == 3);
+            assert_int_equal(wf_backup_file_body(f, -1, NULL, NULL), WF_OK);
+            wf_backup_file_close(f);
+        }
+        wf_backup_shelf_free(&shelf);
+        teardown(&w);
+    }
+}
+
 // Empty, and named as if the node had stored them later.
 static void files_of_others_do_not_count(void **state)
 {
@@ -227,13 +281,10 @@ static void a_folder_that_cannot_be_made_is_told(void **state)
     teardown(&w);
 }
 
-// In a mount namespace of its own.
 _Noreturn static void fill_a_disk(void)
 {
     static struct world w;
     struct wf_backup_shelf shelf = {.n = 0};
-    if (unshare(CLONE_NEWNS) != 0 || mount(NULL, "/", NULL, MS_REC | MS_PRIVATE, NULL) != 0)
-        _exit(77);
     setup(&w, "backups", "size=1620k"); // a state of 420 to 1,020 KiB fits beside one old file only
     w.section.keep = 9;
     put_old(&w, 5, 600 * 1024);
@@ -249,14 +300,36 @@ _Noreturn static void fill_a_disk(void)
     _exit(good ? 0 : 1);
 }
 
-static void the_oldest_gives_way_where_the_disk_is_full(void **state)
+// The node's list names a newer backup, but that file was deleted.
+_Noreturn static void fill_a_disk_with_one_backup(void)
+{
+    static struct world w;
+    struct wf_backup_shelf shelf = {.n = 0};
+    char command[200];
+    setup(&w, "backups", "size=600k");
+    put_old(&w, 3, 0);
+    snprintf(command, sizeof command, "rm '%s'/*.state.age", w.folder);
+    assert_int_equal(system(command), 0);
+    put_old(&w, 5, 600 * 1024);
+    start(&w);
+    look_until(&w, &wf_backup_ages_of(w.backup)->state_fails);
+    bool good = wf_backup_stop(w.backup) && wf_backup_shelf_read(&shelf, w.folder, NULL) == WF_OK &&
+                count(&shelf, WF_BACKUP_STATE) == 1;
+    umount(w.folder);
+    teardown(&w);
+    _exit(good ? 0 : 1);
+}
+
+static void in_mount_namespace(void (*test)(void))
 {
     int status;
-    (void)state;
     pid_t pid = fork();
     assert_true(pid >= 0);
-    if (pid == 0)
-        fill_a_disk();
+    if (pid == 0) {
+        if (unshare(CLONE_NEWNS) == 0 && mount(NULL, "/", NULL, MS_REC | MS_PRIVATE, NULL) == 0)
+            test();
+        _exit(77);
+    }
     assert_int_equal(waitpid(pid, &status, 0), pid);
     if (WIFEXITED(status) && WEXITSTATUS(status) == 77)
         not_allowed_here("a mount of its own");
@@ -264,10 +337,24 @@ static void the_oldest_gives_way_where_the_disk_is_full(void **state)
     assert_int_equal(WEXITSTATUS(status), 0);
 }
 
+static void the_oldest_gives_way_where_the_disk_is_full(void **state)
+{
+    (void)state;
+    in_mount_namespace(fill_a_disk);
+}
+
+static void a_full_disk_never_costs_the_last_backup(void **state)
+{
+    (void)state;
+    in_mount_namespace(fill_a_disk_with_one_backup);
+}
+
 int main(void)
 {
     const struct CMUnitTest tests[] = {
         cmocka_unit_test(the_oldest_gives_way_where_the_disk_is_full),
+        cmocka_unit_test(a_full_disk_never_costs_the_last_backup),
+        cmocka_unit_test(compression_starts_with_schema_3),
         cmocka_unit_test(the_state_and_what_is_left_of_the_log_are_stored),
         cmocka_unit_test(files_of_others_do_not_count),
         cmocka_unit_test(a_folder_that_was_emptied_gets_a_new_state),

@@ -14,6 +14,7 @@ struct world {
     struct wf_tls *node, *stranger;
     char public_key[WF_BECH32_MAX], secret_key[WF_BECH32_MAX], path[200];
     struct wf_backup_label label;
+    struct wf_backup_body source;
     uint8_t body[SIZE];
 };
 
@@ -29,6 +30,7 @@ static void setup(struct world *w)
     snprintf(w->path, sizeof w->path, "%s/backup", w->dir.path);
     for (size_t i = 0; i < SIZE; i++)
         w->body[i] = (uint8_t)(i * 7 + i / 253);
+    w->source = (struct wf_backup_body){.data = w->body, .size = SIZE};
     w->label =
         (struct wf_backup_label){.kind = WF_BACKUP_STATE, .time = wf_clock_unix_ms(), .size = SIZE};
     wf_hash_pair(w->body, SIZE, NULL, 0, w->label.hash);
@@ -71,7 +73,7 @@ static void comes_back_with_either_key(void **state)
     umask(077); // as the systemd unit has it
     setup(&w);
     assert_int_equal(
-        wf_backup_file_write(w.path, w.public_key, w.node, &w.label, -1, w.body, &proof, &err),
+        wf_backup_file_write(w.path, w.public_key, w.node, &w.label, &w.source, &proof, &err),
         WF_OK);
     assert_int_equal(read_back(&w, &proof, &err), WF_OK);
     assert_int_equal(read_back(&w, NULL, &err), WF_OK);
@@ -86,9 +88,9 @@ static void comes_back_with_either_key(void **state)
     assert_int_equal(wf_backup_file_open(&f, w.path, w.secret_key, w.node, &err), WF_OK);
     assert_int_equal(wf_backup_file_body(f, fd, NULL, &err), WF_OK);
     wf_backup_file_close(f);
-    assert_int_equal(
-        wf_backup_file_write(w.path, w.public_key, w.node, &w.label, fd, NULL, &proof, &err),
-        WF_OK);
+    assert_int_equal(wf_backup_file_write(w.path, w.public_key, w.node, &w.label,
+                                          &(struct wf_backup_body){.path = copy}, &proof, &err),
+                     WF_OK);
     close(fd);
     assert_int_equal(read_back(&w, NULL, &err), WF_OK);
     teardown(&w);
@@ -104,7 +106,7 @@ static void damage_is_found_by_who_wrote_it(void **state)
     (void)state;
     setup(&w);
     assert_int_equal(
-        wf_backup_file_write(w.path, w.public_key, w.node, &w.label, -1, w.body, &proof, &err),
+        wf_backup_file_write(w.path, w.public_key, w.node, &w.label, &w.source, &proof, &err),
         WF_OK);
     assert_int_equal(stat(w.path, &st), 0);
     int fd = open(w.path, O_RDWR);
@@ -132,7 +134,7 @@ static void only_a_node_is_believed(void **state)
     (void)state;
     setup(&w);
     assert_int_equal(
-        wf_backup_file_write(w.path, w.public_key, w.stranger, &w.label, -1, w.body, &proof, &err),
+        wf_backup_file_write(w.path, w.public_key, w.stranger, &w.label, &w.source, &proof, &err),
         WF_OK);
     assert_int_equal(read_back(&w, NULL, &err), WF_PERMISSION_DENIED);
     assert_string_equal(err.reason, "BACKUP_UNSIGNED");

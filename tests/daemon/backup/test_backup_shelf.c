@@ -49,7 +49,8 @@ static const char *trim(struct wf_backup_shelf *s, uint64_t stored, unsigned kee
         if (f->to == stored)
             name = *f;
     }
-    wf_backup_shelf_trim(s, &own, &name, keep, HOUR, note, text);
+    wf_backup_shelf_trim(s, &own, &name,
+                         &(struct wf_backup_policy){.count = keep, .every_ms = HOUR}, note, text);
     wf_backup_shelf_free(&own);
     return text;
 }
@@ -138,7 +139,8 @@ static void what_others_have_put_there_removes_nothing(void **state)
         add(&s, WF_BACKUP_STATE, "a", i * HOUR, 21, 21);
     }
     wf_backup_shelf_sort(&s);
-    wf_backup_shelf_trim(&s, &own, &own.files[2], 3, HOUR, note, text);
+    wf_backup_shelf_trim(&s, &own, &own.files[2],
+                         &(struct wf_backup_policy){.count = 3, .every_ms = HOUR}, note, text);
     assert_string_equal(text, "");
     wf_backup_shelf_free(&s);
     wf_backup_shelf_free(&own);

@@ -117,6 +117,12 @@ static void backups_have_defaults(void **state)
     snprintf(text, sizeof text, "%sbackup: {key: %s, program: cat, folder: x}\n", good, key);
     assert_int_equal(load(text, &c, &err), WF_INVALID_ARGUMENT);
     assert_says(&err, "one of the two");
+    snprintf(text, sizeof text, "%sbackup: {key: %s, keep: 48, keep_days: 7}\n", good, key);
+    assert_int_equal(load(text, &c, &err), WF_INVALID_ARGUMENT);
+    assert_says(&err, "conflicts with backup.keep");
+    snprintf(text, sizeof text, "%sbackup: {key: %s, compression: gzip}\n", good, key);
+    assert_int_equal(load(text, &c, &err), WF_INVALID_ARGUMENT);
+    assert_says(&err, "must be zstd or none");
     snprintf(text, sizeof text, "%sbackup: {key: %.40s}\n", good, key);
     assert_int_equal(load(text, &c, &err), WF_INVALID_ARGUMENT);
     assert_says(&err, "backup.key");
@@ -177,7 +183,8 @@ static void the_sample_is_right(void **state)
     wf_config_free(c);
     // A key behind # begins with a letter, or with two spaces if it stands in a section.
     for (char *at = text; (at = strstr(at, "\n#")); at++)
-        if ((at[2] != ' ' || at[3] == ' ') && strncmp(at + 2, "  program:", 10) != 0)
+        if ((at[2] != ' ' || at[3] == ' ') && strncmp(at + 2, "  program:", 10) != 0 &&
+            strncmp(at + 2, "  keep:", 7) != 0) // keep_days excludes it
             memmove(at + 1, at + 2, strlen(at + 1));
     if (load(text, &c, &err) != WF_OK)
         fail_msg("%s", err.msg);
