@@ -254,6 +254,12 @@
     X(UNKNOWN_FIELD, "INVALID_ARGUMENT", \
       "a request, or its `update_mask`, has a field that this version does not know; `field` has its path, in binary with its number", \
       "spell it as the protocol does; ask a newer node, or with an older client") \
+    X(REDACTION_RUNNING, "FAILED_PRECONDITION", \
+      "another redaction has not finished", \
+      "wait for it: `watchfire log redactions`") \
+    X(USER_ACTIVE, "FAILED_PRECONDITION", \
+      "only a removed user can be erased", \
+      "remove the user first") \
     X(UNKNOWN_EVENT, "NOT_FOUND", \
       "the incident has no event of that seq", \
       "list its events") \

@@ -5,6 +5,7 @@
 
 #include "pager/labels.h"
 #include "pager/pattern.h"
+#include "pager/redactor.h"
 #include "pager/signal.h"
 
 static const char *read_value(const char *s, char *out)
@@ -87,6 +88,8 @@ static enum wf_match test_value(const struct wf_matcher *m, const char *value, b
 
     if (!cut)
         return hit ? WF_MATCH_YES : WF_MATCH_NO;
+    if (wf_is_redacted(value))
+        return WF_MATCH_UNKNOWN;
     if (!m->pattern)
         return strncmp(m->value, value, strlen(value)) == 0 ? WF_MATCH_UNKNOWN : WF_MATCH_NO;
     size_t n = strlen(m->value);

@@ -79,6 +79,7 @@
 #include "state/practice/rotation.h"
 #include "state/probes/probe.h"
 #include "state/probes/vital.h"
+#include "state/redaction/redaction.h"
 #include "state/reports/report_mail.h"
 #include "state/reports/archiving.h"
 #include "state/reports/retention.h"

@@ -44,6 +44,7 @@
 #include "state/practice/loop.h"
 #include "state/practice/postmortem.h"
 #include "state/probes/probe.h"
+#include "state/redaction/redaction.h"
 #include "state/reports/brief.h"
 #include "state/reports/overview.h"
 #include "state/reports/retention.h"
@@ -450,6 +451,8 @@ static int query_revoked(struct wf_state_reader *r, const Wf__ListRevokedCertifi
     X(get_autopilot_request, wf_query_autopilot, Wf__GetAutopilotRequest)                          \
     X(get_retention_request, wf_query_retention, Wf__GetRetentionRequest)                          \
     X(match_alerts_request, wf_query_matches, Wf__MatchAlertsRequest)                              \
+    X(get_redactable_text_request, wf_query_redactable_text, Wf__GetRedactableTextRequest)         \
+    X(list_redactions_request, wf_query_redactions, Wf__ListRedactionsRequest)                     \
     X(simulate_alert_request, wf_query_simulation, Wf__SimulateAlertRequest)                       \
     X(list_contacts_request, wf_query_contacts, Wf__ListContactsRequest)                           \
     X(get_contact_card_request, wf_query_contact_card, Wf__GetContactCardRequest)                  \

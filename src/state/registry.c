@@ -47,6 +47,7 @@
 #include "state/practice/postmortem.h"
 #include "state/practice/rotation.h"
 #include "state/reports/archiving.h"
+#include "state/redaction/redaction.h"
 #include "state/reports/retention.h"
 #include "state/site/auto_post.h"
 #include "state/site/maintenance.h"
@@ -76,6 +77,7 @@ static void (*const timers[])(struct wf_op *op, const char *id) = {
     [WF_DUE_OWED] = wf_postmortem_fall_due,
     [WF_DUE_ACTION] = wf_action_fall_due,
     [WF_DUE_CUE] = wf_drill_fall_due,
+    [WF_DUE_REDACTION] = wf_redaction_fall_due,
     [WF_DUE_MERGED] = wf_merging_fall_due,
     [WF_DUE_UNREACHED] = wf_deserted_unreached,
     [WF_DUE_DESERTED] = wf_deserted_fall_due,

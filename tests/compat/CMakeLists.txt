@@ -11,6 +11,7 @@ endfunction()
 
 wf_compat_test(replay "compat" 600)
 wf_compat_test(stored_data "compat;real" 600)
+wf_compat_test(redaction "compat;real" 600)
 
 # These need the release's binaries. The timeout includes building them once.
 wf_compat_test(differential "upgrade" 2400)

@@ -114,6 +114,7 @@ void wf_update_routing_key(struct wf_api *api, struct wf_call *call,
 void wf_create_routing_key(struct wf_api *api, struct wf_call *call,
                            const struct wf_principal *who);
 void wf_create_calendar(struct wf_api *api, struct wf_call *call, const struct wf_principal *who);
+void wf_erase_user(struct wf_api *api, struct wf_call *call, const struct wf_principal *who);
 void wf_create_contact(struct wf_api *api, struct wf_call *call, const struct wf_principal *who);
 void wf_get_contact_card(struct wf_api *api, struct wf_call *call, const struct wf_principal *who,
                          const Wf__ReadInfo *info);

@@ -26,6 +26,14 @@ static void put_flags(FILE *out, const struct wf_cli_param *p)
             fprintf(out, " --%s", p->name);
 }
 
+static bool is_first_of_noun(size_t k)
+{
+    size_t first = 0;
+    while (strcmp(wf_cli_command_at(first)->noun, wf_cli_command_at(k)->noun) != 0)
+        first++;
+    return first == k;
+}
+
 // Returns noun i, where each noun counts once, or NULL past the end.
 static const char *noun_at(size_t i)
 {
@@ -35,7 +43,7 @@ static const char *noun_at(size_t i)
         if (strcmp(c->noun, last) == 0)
             continue;
         last = c->noun;
-        if (i-- == 0)
+        if (is_first_of_noun(k) && i-- == 0)
             return last;
     }
     return NULL;

@@ -113,6 +113,7 @@ const struct wf_cli_group wf_cli_groups[] = {
         {"report", "pager --weeks 4", NULL},
         {"drill", "start outage-2012 --speed 10", NULL},
         {"log", "show --since 2h\n"
+                "redact 412 --reason 'pasted password'\nredact ALT-7 --text -\nredactions\n"
                 "search timeout", NULL},
         {"watch", "42", NULL},
     ),
@@ -120,7 +121,8 @@ const struct wf_cli_group wf_cli_groups[] = {
         {"user", "invite ada --email ada@example.com\n"
                  "set ada responder --display-name 'Ada Lovelace'\nstatus\n"
                  "email ada ada@example.com\npropose ada --contact 'sms +15551230100 high'\n"
-                 "confirm --contact 'sms +15551230100'\nremove ada --successor bo", "users"},
+                 "confirm --contact 'sms +15551230100'\nremove ada --successor bo\n"
+                 "erase ada --also 'A. Lovelace'", "users"},
         {"team", "create payments --member ada,bo", "teams"},
         {"login", "--user ada\nhttps://pager.example.com", NULL},
         {"session", "list", NULL},

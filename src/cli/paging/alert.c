@@ -153,13 +153,13 @@ static void put_facts(struct wf_cli *cli, const Wf__Alert *a)
     }
 }
 
-static void put_cuts(struct wf_cli *cli, const Wf__Signal *s)
+static void put_cuts(struct wf_cli *cli, const Wf__Signal *s, bool redacted)
 {
     struct wf_arena arena;
     wf_arena_init_sure(&arena);
     const char *cuts = s ? wf_signal_cuts(&arena, s) : "";
     if (*cuts)
-        wf_print_section(&cli->printer, "Cut to fit", cuts);
+        wf_print_section(&cli->printer, redacted ? "Redacted or cut" : "Cut to fit", cuts);
     wf_arena_free(&arena);
 }
 
@@ -170,7 +170,7 @@ static int show(struct wf_cli *cli, const ProtobufCMessage *response)
         return wf_cli_show(cli, response);
     put_title(cli, a);
     put_facts(cli, a);
-    put_cuts(cli, a->signal);
+    put_cuts(cli, a->signal, a->redacted);
     put_people(cli, a, 0);
     if (response->descriptor == &wf__get_alert_response__descriptor)
         wf_cli_put_alert_notes(cli, a->id);

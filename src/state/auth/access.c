@@ -9,6 +9,7 @@
 #include "base/text/value.h"
 #include "proto/names.h"
 #include "state/auth/grants.h"
+#include "state/auth/identifiers.h"
 #include "state/auth/leaving.h"
 #include "state/auth/login_email.h"
 #include "state/auth/tokens.h"
@@ -318,6 +319,7 @@ bool wf_need_removable(struct wf_op *op, const char *name)
 
 static void close_account(struct wf_op *op, const char *name)
 {
+    wf_identifiers_keep_profile(op, name);
     wf_login_email_store(op, name, "");
     wf_db_run(&op->s->db, "DELETE FROM proposed_contacts WHERE user = ?", "s", name);
     wf_db_run(&op->s->db, "INSERT OR IGNORE INTO removed_users VALUES(?)", "s", name);

@@ -59,6 +59,7 @@ enum wf_due {
     WF_DUE_OWED = 81,      // the owner of a post-mortem is asked for it
     WF_DUE_ACTION = 82,    // an action of a post-mortem is overdue
     WF_DUE_CUE = 83,       // a drill plays its next cue
+    WF_DUE_REDACTION = 90, // a redaction's next batch, or the key of a resolved alert
     WF_DUE_OUTBOUND = 94,  // events are to be queued for webhooks and stakeholders
     WF_DUE_CONTACT = 99,   // a contact may get a page; last, so that it has all that is due with it
 };

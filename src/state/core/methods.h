@@ -112,6 +112,10 @@
     WRITE(Webhook, TestWebhook, ADMIN, TEST_WEBHOOK, test_webhook, wf_webhook_test) \
     MAKE(Webhook, SetWebhookSecret, ADMIN, SET_WEBHOOK_SECRET, set_webhook_secret, wf_webhook_secret_set, wf_set_webhook_secret) \
     NODE(OUTBOUND_RESULT, outbound_result, wf_outbound_result) \
+    READ(Redaction, GetRedactableText, ADMIN, NULL) \
+    WRITE(Redaction, RedactText, ADMIN, REDACT_TEXT, redact_text, wf_redact_text) \
+    MAKE(Redaction, EraseUser, ADMIN, ERASE_USER, erase_user, wf_user_erase, wf_erase_user) \
+    READ(Redaction, ListRedactions, ADMIN, NULL) \
     READ(Log, ListEvents, VIEWER, NULL) \
     LOOK(Log, WatchEvents, VIEWER, wf_watch_events) \
     LOOK(Log, SearchEvents, VIEWER, wf_search_log) \

@@ -312,6 +312,14 @@ static wf_migration_step steps[WF_SCHEMA_VERSION] = {
         " data BLOB NOT NULL) STRICT",
         "CREATE TABLE event_archive_totals(id INTEGER PRIMARY KEY CHECK(id = 1),"
         " events INTEGER NOT NULL, original_bytes INTEGER NOT NULL, bytes INTEGER NOT NULL) STRICT",
+        // state/redaction/job.c. sweep: empty once the job has finished.
+        "CREATE TABLE redaction_jobs(id INTEGER PRIMARY KEY, doc BLOB NOT NULL,"
+        " sweep BLOB NOT NULL) STRICT",
+        "CREATE INDEX audit_removals ON audit(target)"
+        " WHERE method = '/watchfire.v1.AccessService/RevokeRole'",
+        // state/auth/identifiers.h
+        "CREATE TABLE identifiers(user TEXT NOT NULL, fingerprint INTEGER NOT NULL,"
+        " is_name INTEGER NOT NULL, PRIMARY KEY(user, fingerprint)) STRICT, WITHOUT ROWID",
         // state/auth/login_email.h. id: the event that set it.
         "CREATE TABLE login_emails(id INTEGER PRIMARY KEY, user TEXT NOT NULL UNIQUE,"
         " email TEXT NOT NULL COLLATE NOCASE UNIQUE) STRICT",

@@ -30,8 +30,22 @@ bool wf_alert_text_differs(const Wf__Alert *m, const Wf__Signal *s)
 {
     Wf__Signal shown = wf_signal_current(m);
 
+    if (m->redacted)
+        return false;
     return (*s->summary && strcmp(s->summary, shown.summary) != 0) ||
            (*s->details && strcmp(s->details, shown.details) != 0);
+}
+
+void wf_alert_keep_redacted(Wf__Alert *m, Wf__Signal *repeat, bool different)
+{
+    if (different || m->doubted)
+        m->redacted = false;
+    if (!m->redacted)
+        return;
+    Wf__Signal kept = *m->signal;
+    kept.severity = repeat->severity;
+    kept.ticket = repeat->ticket;
+    *repeat = kept;
 }
 
 static void log_update(struct wf_op *op, struct wf_alert *a, const Wf__Actor *by,
@@ -90,7 +104,7 @@ void wf_alert_text_edit(struct wf_op *op, struct wf_alert *a, const Wf__Actor *b
     Wf__Alert *m = a->m;
     Wf__Signal text = changed_text(op, m, s);
 
-    if (!may_change(op, m) || (!m->latest && !wf_alert_text_differs(m, &text)))
+    if (m->redacted || !may_change(op, m) || (!m->latest && !wf_alert_text_differs(m, &text)))
         return;
     if (wf_alert_text_differs(m, &text))
         log_update(op, a, by, text.summary);

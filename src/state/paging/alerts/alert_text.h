@@ -20,4 +20,8 @@ bool wf_alert_text_update(struct wf_op *op, struct wf_alert *a, const Wf__Actor 
 void wf_alert_text_edit(struct wf_op *op, struct wf_alert *a, const Wf__Actor *by,
                         const Wf__Signal *s);
 
+// Gives a repeat of a redacted alert the redacted text. A repeat that is a different problem, because
+// it ends a doubt or escapes a silence, keeps its own text.
+void wf_alert_keep_redacted(Wf__Alert *m, Wf__Signal *repeat, bool different);
+
 #endif

@@ -168,6 +168,8 @@ void wf_alert_store(struct wf_op *op, const struct wf_alert *a, wf_unix_ms due)
     wf_db_run(db, "DELETE FROM open_alerts WHERE id = ?", "i", a->number);
     wf_db_run(db, "DELETE FROM paged WHERE alert = ?", "i", a->number);
     (void)wf_near_count(db, a->owner, -1);
+    if (a->m->redact_key)
+        wf_due_set(op, WF_DUE_REDACTION, a->m->id, op->time);
 }
 
 Wf__PagedPerson *wf_alert_person(const Wf__Alert *m, const char *user)

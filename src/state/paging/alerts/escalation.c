@@ -531,6 +531,7 @@ Wf__Alert *wf_alert_signal_to(struct wf_op *op, const Wf__Actor *by, const Wf__S
         s->ticket == a.m->signal->ticket ? s->severity < a.m->signal->severity : !s->ticket;
     bool begins = !known || a.m->doubted || (urgency < a.m->urgency && worse);
     bool replaces = begins || worse || wf_silence_misses(op, &a, s);
+    wf_alert_keep_redacted(a.m, s, replaces && !worse);
     wf_decoy_fired(op, &a, by, s, replaces);
     if (begins) {
         a.m->urgency = known && a.m->urgency < urgency ? a.m->urgency : urgency;

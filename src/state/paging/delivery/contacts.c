@@ -11,6 +11,7 @@
 #include "proto/time.h"
 #include "state/auth/access.h"
 #include "state/auth/grants.h"
+#include "state/auth/identifiers.h"
 #include "state/core/due.h"
 #include "state/core/methods.h"
 #include "state/core/near.h"
@@ -159,6 +160,7 @@ static void erase(struct wf_op *op, const Wf__Contact *c)
     int64_t number = wf_contact_number(c->id);
 
     wf_db_run(&op->s->db, "DELETE FROM contacts WHERE id = ?", "i", number);
+    wf_identifiers_keep_address(op, c->user, c->address);
     wf_db_run(&op->s->db, "DELETE FROM reply_codes WHERE contact = ?", "i", number);
     wf_db_run(&op->s->db, "DELETE FROM replies WHERE contact = ?", "i", number);
     wf_device_set(op, number, NULL);

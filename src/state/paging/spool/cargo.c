@@ -138,6 +138,8 @@ static const struct {
     {"outbound_incidents", "0"},
     {"plans", "0"},
     {"postmortems", "0"},
+    {"redaction_jobs", "0"},
+    {"identifiers", "0"},
     {"sitreps", "0"},
     {"staged", "0"},
     {"status_posts", "0"},

@@ -1,0 +1,218 @@
+// SPDX-License-Identifier: Apache-2.0
+#include "pager/redactor.h"
+
+#include <stdio.h>
+#include <string.h>
+
+#include "proto/wire.h"
+
+enum { MARKER = sizeof WF_REDACTED - 1, SHORT_STRING = 100, TELLING_PREFIX = 12, DEPTH_MAX = 16 };
+
+#define FNV_BASIS UINT64_C(0xcbf29ce484222325)
+
+static uint64_t fnv(uint64_t hash, char c)
+{
+    return (hash ^ (uint8_t)c) * UINT64_C(0x100000001b3);
+}
+
+static char lower(char c)
+{
+    return (char)(c >= 'A' && c <= 'Z' ? c - 'A' + 'a' : c);
+}
+
+static bool is_word(char c)
+{
+    return (lower(c) >= 'a' && lower(c) <= 'z') || (c >= '0' && c <= '9');
+}
+
+// Control characters equal spaces, as after wf_signal_line().
+static uint8_t flat(char c)
+{
+    return (uint8_t)c < ' ' || c == 0x7f ? ' ' : (uint8_t)c;
+}
+
+uint64_t wf_name_fingerprint(const char *s, size_t len)
+{
+    uint64_t hash = FNV_BASIS;
+
+    for (size_t i = 0; i < len; i++)
+        hash = fnv(hash, s[i]);
+    return hash << 8 | len;
+}
+
+uint64_t wf_address_fingerprint(const char *s, size_t len)
+{
+    uint64_t hash = FNV_BASIS;
+
+    for (size_t i = 0; i < len; i++)
+        hash = fnv(hash, lower(s[i]));
+    return hash << 8 | len;
+}
+
+bool wf_is_redacted(const char *s)
+{
+    return strstr(s, WF_REDACTED) || strstr(s, "***");
+}
+
+void wf_redactor_init(struct wf_redactor *r, const Wf__Sweep *sweep)
+{
+    *r = (struct wf_redactor){.sweep = sweep, .name = WF_REDACTED};
+    for (size_t i = 0; i < sweep->n_texts; i++)
+        r->starts[flat(sweep->texts[i]->text[0])] = true;
+    for (size_t i = 0; i < sweep->n_names + sweep->n_addresses; i++) {
+        uint8_t len =
+            (uint8_t)(i < sweep->n_names ? sweep->names[i] : sweep->addresses[i - sweep->n_names]);
+        if (len > r->longest_identifier)
+            r->longest_identifier = len;
+    }
+}
+
+// True if the n bytes at s + at are what a truncation has left of the text.
+static bool is_truncated_copy(const Wf__SweepText *t, const char *s, size_t at, size_t n)
+{
+    const char *rest = s + at + n;
+    size_t same = 0;
+
+    if (n == 0 || at + n < WF_REDACT_CONTEXT)
+        return false;
+    if (n >= TELLING_PREFIX && (!*rest || strncmp(rest, "...", 3) == 0) && 2 * n >= strlen(t->text))
+        return true;
+    while (same < at && same < t->before.len &&
+           flat(s[at - same - 1]) == flat((char)t->before.data[t->before.len - same - 1]))
+        same++;
+    return same + n >= WF_REDACT_CONTEXT && (!is_word(*rest) || rest[-1] == ' ');
+}
+
+static size_t match_text(struct wf_redactor *r, const Wf__SweepText *t, const char *s, size_t at)
+{
+    size_t n = 0;
+
+    r->steps++;
+    if (at > 0 && (t->exact || (t->word && is_word(s[at - 1]) && is_word(s[at]))))
+        return 0;
+    while (t->text[n] && s[at + n] && flat(t->text[n]) == flat(s[at + n]))
+        n++;
+    r->steps += n;
+    while (n > 0 && ((uint8_t)s[at + n] & 0xc0) == 0x80)
+        n--;
+    if (t->text[n])
+        return is_truncated_copy(t, s, at, n) ? n : 0;
+    if (n < WF_REDACT_MIN && at > 0 && (at < 2 || strncmp(s + at - 2, ": ", 2) != 0))
+        return 0; // a note "1" is not part of "INC-1"
+    return (t->exact && s[at + n]) || (t->word && is_word(s[at + n])) ? 0 : n;
+}
+
+static bool contains(const uint64_t *list, size_t n, uint64_t value)
+{
+    for (size_t i = 0; i < n; i++)
+        if (list[i] == value)
+            return true;
+    return false;
+}
+
+static size_t match_identifier(struct wf_redactor *r, const char *s, const char **replacement)
+{
+    const Wf__Sweep *w = r->sweep;
+    uint64_t name = FNV_BASIS, address = FNV_BASIS;
+    size_t found = 0;
+
+    for (size_t n = 1; n <= r->longest_identifier && s[n - 1]; n++, r->steps++) {
+        name = fnv(name, s[n - 1]);
+        address = fnv(address, lower(s[n - 1]));
+        if (is_word(s[n]) || ((uint8_t)s[n] & 0xc0) == 0x80)
+            continue;
+        r->steps += w->n_names + w->n_addresses;
+        bool is_name = contains(w->names, w->n_names, name << 8 | n);
+        if (is_name || contains(w->addresses, w->n_addresses, address << 8 | n)) {
+            found = n;
+            *replacement = is_name ? r->name : WF_REDACTED;
+        }
+    }
+    return found > 0 && r->spare && r->spare(r->ctx, s, found) ? 0 : found;
+}
+
+// Moves *at to the next match and returns its length; 0 at the end of s.
+static size_t next_match(struct wf_redactor *r, const char *s, size_t *at, const char **replacement)
+{
+    for (size_t i = *at; s[i]; i++, r->steps++) {
+        size_t n = 0;
+        *replacement = WF_REDACTED;
+        if (r->longest_identifier > 0 && ((uint8_t)s[i] & 0xc0) != 0x80 &&
+            (i == 0 || !is_word(s[i - 1])))
+            n = match_identifier(r, s + i, replacement);
+        for (size_t k = 0; r->starts[flat(s[i])] && k < r->sweep->n_texts; k++) {
+            size_t len = match_text(r, r->sweep->texts[k], s, i);
+            n = len > n ? len : n;
+        }
+        if (n <= MARKER && s[i] == '[' && strncmp(s + i, WF_REDACTED, MARKER) == 0) {
+            i += MARKER - 1;
+        } else if (n > 0) {
+            *at = i;
+            return n;
+        }
+    }
+    return 0;
+}
+
+// Searches s, and overwrites the same positions of its copy.
+static bool mask(struct wf_redactor *r, const char *s, void *copy)
+{
+    const char *unused;
+    size_t at = 0;
+
+    for (size_t n; (n = next_match(r, s, &at, &unused)) > 0; at += n)
+        memset((char *)copy + at, '*', n);
+    return at > 0;
+}
+
+const char *wf_redactor_replace(struct wf_redactor *r, struct wf_arena *a, const char *s)
+{
+    const char *replacement;
+    size_t at = 0, done = 0, used = 0, n = next_match(r, s, &at, &replacement);
+
+    if (n == 0)
+        return NULL;
+    size_t len = strlen(s), room = len > SHORT_STRING ? len : SHORT_STRING;
+    char *out = wf_arena_alloc(a, room + 1);
+    for (; n > 0 && used <= room; n = next_match(r, s, &at, &replacement)) {
+        used += (size_t)snprintf(out + used, room + 1 - used, "%.*s%s", (int)(at - done), s + done,
+                                 replacement);
+        done = at += n;
+    }
+    if (used + len - done <= room) {
+        memcpy(out + used, s + done, len - done + 1);
+    } else {
+        memcpy(out, s, len + 1);
+        mask(r, s, out);
+    }
+    return strcmp(out, s) != 0 ? out : NULL;
+}
+
+// A string can look like a message by chance, so whatever has no match as a message is also searched as
+// a string.
+// NOLINTNEXTLINE(misc-no-recursion): limited by DEPTH_MAX
+static bool mask_field(struct wf_redactor *r, struct wf_arena *a, uint8_t *data, size_t len,
+                       int depth)
+{
+    struct wf_wire wire = wf_wire_of(data, len);
+    struct wf_wire_field f;
+    bool changed = false, binary = false;
+
+    while (wf_wire_next(&wire, &f))
+        continue;
+    bool is_message = wire.p == wire.end && depth < DEPTH_MAX;
+    for (wire = wf_wire_of(data, len); is_message && wf_wire_next(&wire, &f);)
+        if (f.data && f.len > 0)
+            changed |= mask_field(r, a, data + (f.data - data), f.len, depth + 1);
+    for (size_t i = 0; i < len; i++)
+        binary |= data[i] < ' ' && data[i] != '\n' && data[i] != '\r' && data[i] != '\t';
+    r->steps += len;
+    if (is_message && (binary || changed))
+        return changed;
+    return mask(r, wf_arena_copy(a, data, len), data);
+}
+
+bool wf_redactor_mask_message(struct wf_redactor *r, struct wf_arena *a, uint8_t *data, size_t len)
+{
+    return len > 0 && mask_field(r, a, data, len, 0);
+}

@@ -1,0 +1,145 @@
+// SPDX-License-Identifier: Apache-2.0
+// Redacts one message or event.
+#include <inttypes.h>
+#include <string.h>
+
+#include "pager/signal.h"
+#include "state/core/events.h"
+#include "state/core/rows.h"
+#include "state/paging/alerts/alerts.h"
+#include "state/redaction/batch.h"
+
+enum { REMAINING_MAX = 20 };
+
+struct edit {
+    struct wf_sweep_batch *batch;
+    enum wf_text_class least;
+    Wf__Alert *open_alert; // the message, if it is one
+    bool changed;
+};
+
+bool wf_sweep_report(struct wf_sweep_batch *b, const char *place)
+{
+    Wf__RedactionJob *job = b->job;
+    struct wf_arena *a = b->op->arena;
+
+    for (size_t i = 0; i < job->n_remaining; i++)
+        if (strcmp(job->remaining[i], place) == 0)
+            return false;
+    if (job->n_remaining == REMAINING_MAX)
+        return false;
+    job->remaining = wf_arena_grow(a, job->remaining, job->n_remaining, wf_arena_text(a, place));
+    job->n_remaining++;
+    return true;
+}
+
+// Calls for responders quote the alert or incident that they are about, and belong to no service.
+bool wf_sweep_covers(struct wf_sweep_batch *b, int64_t incident, int64_t alert)
+{
+    const Wf__Sweep *w = b->sweep;
+
+    if (b->job->everywhere || (incident != 0 && incident == w->incident) ||
+        (alert != 0 && alert == w->alert))
+        return true;
+    const Wf__Alert *m = alert != 0 ? wf_alert_read(&b->op->s->db, b->op->arena, alert) : NULL;
+    if (!m)
+        return false;
+    b->redactor.steps += WF_SWEEP_READ + wf__alert__get_packed_size(m);
+    return (w->incident != 0 && (int64_t)wf_incident_number(m->incident_id) == w->incident) ||
+           (w->alert != 0 && m->for_commander);
+}
+
+// Silences and groups treat a cut field as unknown, so a redaction cannot make them match.
+static void mark_unknown(struct wf_arena *a, Wf__Signal *s, const struct wf_text_field *f)
+{
+    if (wf_text_field_in(f, " Label.name ")) {
+        s->dropped_labels++;
+    } else if (f->message->descriptor == &wf__label__descriptor) {
+        ((Wf__Label *)f->message)->cut = true;
+    } else if (wf_text_field_in(f, " Signal.summary Signal.source Signal.details ") &&
+               !wf_signal_is_cut(s, f->name)) {
+        s->cut_fields = wf_arena_grow(a, s->cut_fields, s->n_cut_fields, wf_arena_text(a, f->name));
+        s->n_cut_fields++;
+    }
+}
+
+static void edit_field(void *ctx, const struct wf_text_field *f)
+{
+    struct edit *edit = ctx;
+    struct wf_sweep_batch *b = edit->batch;
+    const char *text = wf_redactor_replace(&b->redactor, b->op->arena, *f->value);
+    Wf__Alert *alert = edit->open_alert;
+
+    if (!text || (!b->job->everywhere && wf_text_field_in(f, " Label.name ")))
+        return;
+    if (wf_text_class_of(f) < edit->least) {
+        b->kept |= b->job->everywhere;
+        return;
+    }
+    if (alert && f->value == &alert->signal->key) {
+        edit->changed |= !alert->redact_key;
+        alert->redact_key = b->kept = true;
+        return;
+    }
+    // A provider may reject a page that has a malformed link.
+    *f->value =
+        wf_text_field_in(f, " Signal.url runbook_url call_url VendorTicket.url ") ? "" : text;
+    edit->changed = true;
+    if (alert && f->message->descriptor != &wf__paged_person__descriptor) {
+        alert->redacted = true;
+        mark_unknown(b->op->arena, alert->signal, f);
+    }
+}
+
+// The user name replaces a display name only in the user's own records: others may mean a namesake.
+static void find_user(void *ctx, const struct wf_text_field *f)
+{
+    struct wf_sweep_batch *b = ctx;
+
+    if (strcmp(*f->value, b->sweep->user) == 0)
+        b->redactor.name = b->sweep->user;
+}
+
+bool wf_sweep_message(struct wf_sweep_batch *b, ProtobufCMessage *m, enum wf_text_class least)
+{
+    struct edit edit = {.batch = b, .least = least};
+
+    if (m->descriptor == &wf__alert__descriptor &&
+        ((Wf__Alert *)m)->state != WF__ALERT_STATE__RESOLVED)
+        edit.open_alert = (Wf__Alert *)m;
+    if (*b->sweep->user) {
+        edit.changed = wf_erasure_clear(b, m);
+        wf_text_walk(&(struct wf_text_walk){.visit = find_user, .ctx = b}, m, NULL);
+    }
+    wf_text_walk(&(struct wf_text_walk){.visit = edit_field, .ctx = &edit}, m, NULL);
+    b->redactor.name = WF_REDACTED;
+    return edit.changed;
+}
+
+static bool covers_event(struct wf_sweep_batch *b, const Wf__Event *e)
+{
+    int64_t alert = e->what_case == WF__EVENT__WHAT_PAGER ? wf_alert_number(e->pager->alert_id) : 0;
+
+    return e->seq == b->sweep->seq ||
+           wf_sweep_covers(b, (int64_t)wf_incident_number(e->incident_id), alert);
+}
+
+void wf_sweep_event(struct wf_sweep_batch *b, uint64_t seq)
+{
+    struct wf_arena *a = b->op->arena;
+    struct wf_arena_mark mark = wf_arena_here(a);
+    Wf__Event *e = wf_event_read_with(&b->archive, a, seq);
+
+    b->redactor.steps += WF_SWEEP_READ;
+    b->kept = false;
+    bool changed = e && e->what_case != WF__EVENT__WHAT_REDACTION_JOB &&
+                   wf_sweep_message(b, &e->base, WF_TEXT_SETTING) && covers_event(b, e);
+    bool reported = b->kept && wf_sweep_report(b, wf_arena_printf(a, "event %" PRIu64, seq));
+    if (changed) {
+        wf_event_rewrite_add(&b->rewrite, e);
+        b->redactor.steps += WF_SWEEP_WRITE;
+        b->job->events++;
+    } else if (!reported) {
+        wf_arena_back(a, mark);
+    }
+}
