@@ -99,8 +99,13 @@ target_compile_definitions(test_chaos_check_histories PRIVATE
 target_compile_definitions(test_state_image PRIVATE
   WF_IMAGE_SEED="${CMAKE_CURRENT_SOURCE_DIR}/fuzz/corpus/image/small")
 
+target_link_options(test_probe_lookout PRIVATE -Wl,--wrap=wf_board_time)
 target_compile_definitions(test_probe_check PRIVATE
   WF_TARGETS="${CMAKE_CURRENT_SOURCE_DIR}/probe/targets.py")
+target_link_options(test_probe_lookout PRIVATE
+  -Wl,--wrap=wf_check_start,--wrap=wf_check_cancel,--wrap=wf_checker_lookups,--wrap=wf_port_ask
+  -Wl,--wrap=wf_state_probe,--wrap=wf_state_probe_names,--wrap=wf_state_probe_overview
+  -Wl,--wrap=wf_state_vital_alerts)
 
 # Memory that runs out: what our objects allocate can be refused.
 target_link_options(test_replication_node_memory PRIVATE

@@ -18,6 +18,26 @@ static int by_size(const void *a, const void *b)
     return (*x > *y) - (*x < *y);
 }
 
+void wf_glance_clear(struct wf_glance *g)
+{
+    pthread_mutex_lock(&g->lock);
+    free(g->rows);
+    g->rows = NULL;
+    g->n = g->capacity = 0;
+    pthread_mutex_unlock(&g->lock);
+}
+
+static bool grow(struct wf_glance *g)
+{
+    size_t capacity = 2 * g->capacity + 64;
+    struct wf_glance_row *rows = realloc(g->rows, capacity * sizeof *rows);
+    if (!rows)
+        return false;
+    g->rows = rows;
+    g->capacity = capacity;
+    return true;
+}
+
 void wf_glance_begin(struct wf_glance *g)
 {
     pthread_mutex_lock(&g->lock);
@@ -37,12 +57,14 @@ void wf_glance_add(struct wf_glance *g, const char *probe, bool sure,
     qsort(us, row.passing, sizeof *us, by_size);
     row.latency_us = us[row.passing / 2];
     snprintf(row.probe, sizeof row.probe, "%s", probe);
-    g->rows[g->n++] = row;
+    if (g->n < g->capacity || grow(g))
+        g->rows[g->n++] = row;
 }
 
 void wf_glance_end(struct wf_glance *g, int64_t now)
 {
-    qsort(g->rows, g->n, sizeof *g->rows, by_name);
+    if (g->n > 0)
+        qsort(g->rows, g->n, sizeof *g->rows, by_name);
     g->at = now;
     pthread_mutex_unlock(&g->lock);
 }
@@ -57,7 +79,8 @@ void wf_glance_measure(struct wf_glance *g, struct wf_gauge *gauge, int64_t now)
     pthread_mutex_lock(&g->lock);
     size_t n = now - g->at <= FRESH_MS ? g->n : 0;
     for (size_t i = 0; i < v->n_probes; i++) {
-        const struct wf_glance_row *r = bsearch(v->probes[i], g->rows, n, sizeof *r, by_name);
+        const struct wf_glance_row *r =
+            n > 0 ? bsearch(v->probes[i], g->rows, n, sizeof *r, by_name) : NULL;
         if (!r || !r->sure || r->passing + r->failing == 0 || (latency && r->failing > 0))
             gauge->lacking = v->probes[i];
         if (!r)

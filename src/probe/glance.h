@@ -8,6 +8,7 @@
 
 #include "pager/gauge.h"
 #include "probe/poll.h"
+#include "probe/tally_cache.h"
 
 struct wf_glance_row {
     char probe[WF_USER_NAME_MAX + 1]; // first
@@ -20,9 +21,13 @@ struct wf_glance_row {
 struct wf_glance {
     pthread_mutex_t lock;
     int64_t at;
-    size_t n;
-    struct wf_glance_row rows[WF_THINGS_MAX]; // by name
+    size_t n, capacity;
+    struct wf_glance_row *rows;    // by name
+    struct wf_tally_cache tallies; // the newest statistics, with their own lock
 };
+
+// Frees the rows. Readers may continue, and find none.
+void wf_glance_clear(struct wf_glance *g);
 
 // Replace all rows. Readers wait from the first call to the last.
 void wf_glance_begin(struct wf_glance *g);

@@ -5,78 +5,24 @@
 #include <string.h>
 
 #include "port/hub.h"
-#include "probe/note.h"
-#include "probe/ration.h"
 #include "probe/credentials.h"
-#include "probe/threshold.h"
-#include "state/probes/vital.h"
-#include "state/probes/probe.h"
+#include "probe/lookout_internal.h"
+#include "probe/note.h"
 
 enum {
     READ_MS = 500,     // between two looks at the state
-    WRITE_MS = 5000,   // between two writes of the history
     RETRY_MS = 1000,   // between two proposals for one probe
     PATIENT_MS = 5000, // a difference to the state is no hurry, or no passing one
     REOPEN_MS = 60000, // an alert that a person has resolved comes back
     NOTES_A_BEAT = 128,
-    FIRST_A_BEAT = 5, // checks: a start or a large apply must not overrun one server
+    FIRST_A_BEAT = 5,  // checks: a start or a large apply must not overrun one server
+    FIRST_BEATS = 400, // but all first checks start within 20 s
+    SENT_A_BEAT = 8,   // notes of votes: a third of WF_MESH_PACKETS_PER_S, so that heartbeats pass
+    SIGNALS_A_BEAT = 256,                // to degraded mode, whose mailbox is bounded
     FAILING_AT_WORK = WF_CHECKS_MAX / 4, // each has two checks at most
     CROWDED = WF_CHECKS_MAX * 3 / 4,
     FEW = WF_CHECKS_MAX / 16,
 };
-
-struct watch {
-    struct wf_poll_target target; // first
-    struct wf_lookout *lookout;
-    struct wf_probe_record record;
-    struct half { // of a check: one for each family
-        struct watch *watch;
-        struct wf_check *check; // NULL: none is under way
-        struct wf_ballot result;
-    } halves[2];
-    struct wf_ration ration;
-    uint64_t spent_at; // the state's index: a proposal that is only tried again costs nothing
-    int64_t proposed_at, stranded_at;
-    int64_t untidy_at, unopened_at, unpaged_at; // since when the state is so; 0: it is not
-    bool stranded;
-};
-
-// A health metric that is based on probes and has a service.
-struct vital_watch {
-    struct wf_vital_alert alert;
-    struct wf_threshold threshold;
-    uint64_t revision;
-    int64_t proposed_at, unpaged_at, stranded_at;
-};
-
-struct wf_lookout {
-    struct wf_lookout_options o;
-    struct wf_poll poll;
-    struct wf_poll_target *targets[WF_THINGS_MAX];
-    const char *impaired[WF_MEMBERS_MAX]; // regions, by the state
-    size_t n_impaired;
-    const char *makers[WF_POLL_MAKERS];
-    struct vital_watch vitals[WF_VITALS_MAX];
-    size_t n_vitals;
-    struct wf_arena kept;  // has what was read
-    struct wf_arena arena; // of one step
-    struct wf_history history;
-    struct wf_view view;
-    uint64_t applied, notes;
-    int64_t now, read_at, write_at, summary_at, regions_differ_at;
-    int64_t led_at;    // when it last knew a leader
-    int64_t merged_at; // spools come first: they may have paged for the same
-    size_t cursors[2]; // the first target that had to wait: of the passing, and the failing
-    unsigned proposals;
-    struct wf_lookout_metrics metric;
-    struct wf_checked_metrics checked[WF_CHECK_CLASSES];
-    struct wf_judged_metrics judged[WF__PROBE_VERDICT__FLAPPING + 1];
-};
-
-static struct watch *watch_at(const struct wf_lookout *l, size_t i)
-{
-    return (struct watch *)l->targets[i];
-}
 
 // True if something has been so for that long.
 static bool lasts(const struct wf_lookout *l, int64_t *since, bool is_so, int64_t ms)
@@ -87,7 +33,7 @@ static bool lasts(const struct wf_lookout *l, int64_t *since, bool is_so, int64_
 
 // --- checks --------------------------------------------------------------------------------------
 
-static struct wf_ballot ballot_of(const struct watch *w, const struct wf_check_result *r)
+static struct wf_ballot ballot_of(const struct wf_probe_watch *w, const struct wf_check_result *r)
 {
     struct wf_ballot b = {WF__VOTE__PASSES, (uint8_t)r->error, .latency_us = r->total_us};
     int64_t left = r->not_after - wf_board_time(w->lookout->o.port->board);
@@ -107,7 +53,7 @@ static struct wf_ballot ballot_of(const struct watch *w, const struct wf_check_r
 }
 
 // The worse of the two families' results.
-static struct wf_ballot result_of(const struct watch *w)
+static struct wf_ballot result_of(const struct wf_probe_watch *w)
 {
     struct wf_ballot v4 = w->halves[0].result, v6 = w->halves[1].result;
     if (!v6.vote || v4.vote == v6.vote)
@@ -120,8 +66,8 @@ static struct wf_ballot result_of(const struct watch *w)
 
 static void on_checked(void *ctx, const struct wf_check_result *r)
 {
-    struct half *h = ctx;
-    struct watch *w = h->watch;
+    struct wf_probe_half *h = ctx;
+    struct wf_probe_watch *w = h->watch;
     struct wf_lookout *l = w->lookout;
     h->check = NULL;
     h->result = ballot_of(w, r);
@@ -182,16 +128,16 @@ static struct wf_check_spec spec_of(struct wf_lookout *l, const Wf__Probe *p)
     };
 }
 
-static void cancel(struct watch *w)
+void wf_lookout_cancel(struct wf_probe_watch *w)
 {
-    for (struct half *h = w->halves; h < w->halves + 2; h++) {
+    for (struct wf_probe_half *h = w->halves; h < w->halves + 2; h++) {
         if (h->check)
             wf_check_cancel(h->check);
-        *h = (struct half){.watch = w};
+        *h = (struct wf_probe_half){.watch = w};
     }
 }
 
-static bool start(struct wf_lookout *l, struct watch *w)
+static bool start(struct wf_lookout *l, struct wf_probe_watch *w)
 {
     struct wf_check_spec spec = spec_of(l, w->record.probe);
     spec.maker = l->makers[w->target.maker];
@@ -200,7 +146,7 @@ static bool start(struct wf_lookout *l, struct watch *w)
     bool started = true;
     if (wf_probe_credentials_decrypt(l->o.key, w->record.credentials, credentials))
         spec.credentials = credentials;
-    for (struct half *h = w->halves; started && h < w->halves + n; h++, spec.family = 6) {
+    for (struct wf_probe_half *h = w->halves; started && h < w->halves + n; h++, spec.family = 6) {
         h->watch = w;
         h->check = wf_check_start(l->o.checker, &spec, on_checked, h);
         started = h->check != NULL;
@@ -210,158 +156,89 @@ static bool start(struct wf_lookout *l, struct watch *w)
     if (started)
         wf_poll_begun(&w->target, l->now);
     else
-        cancel(w);
+        wf_lookout_cancel(w);
     return started;
 }
 
-static bool is_failing(const struct wf_lookout *l, const struct watch *w)
+static bool is_failing(const struct wf_lookout *l, const struct wf_probe_watch *w)
 {
     return w->target.heard[l->poll.self].ballot.vote == WF__VOTE__FAILS;
 }
 
-static unsigned checks_of(const struct watch *w)
+static unsigned checks_of(const struct wf_probe_watch *w)
 {
     return (unsigned)(w->halves[0].check != NULL) + (w->halves[1].check != NULL);
 }
 
+static enum wf_check_queue queue_of(const struct wf_lookout *l, const struct wf_probe_watch *w)
+{
+    if (is_failing(l, w))
+        return WF_QUEUE_FAILING;
+    if (w->target.streak > 0 || w->target.canary)
+        return WF_QUEUE_RETRY;
+    bool awaited = w->target.checked_at == 0 && w->target.ruling.seen;
+    return w->target.check_at != 0 || awaited ? WF_QUEUE_REQUESTED : WF_QUEUE_SCHEDULED;
+}
+
+// The node's check slots that are in use.
+struct slots {
+    unsigned all, failing;
+    unsigned of[WF_POLL_MAKERS], lookups[WF_POLL_MAKERS];
+    size_t first_checks; // that may still start in this beat
+};
+
 // Targets that fail already may all hang. They leave half of the checks to the others.
 // Slow ones may pass, too, so the last quarter is for makers who have few checks under way.
 // Look-ups that outlive their checks count, too. A maker with many waits with those that fail.
-static void start_checks(struct wf_lookout *l, bool failing)
+static void start_queue(struct wf_lookout *l, enum wf_check_queue queue, struct slots *s)
 {
-    unsigned taken = 0, first = 0, all = wf_checker_lookups(l->o.checker, NULL);
-    unsigned of[WF_POLL_MAKERS] = {0}, lookups[WF_POLL_MAKERS] = {0};
-    bool waits = false;
-    for (size_t i = 0; all > 0 && i < WF_POLL_MAKERS && l->makers[i]; i++)
-        of[i] = lookups[i] = wf_checker_lookups(l->o.checker, l->makers[i]);
-    for (size_t i = 0; i < l->poll.n; i++) {
-        const struct watch *w = watch_at(l, i);
-        taken += w->target.checking && is_failing(l, w);
-        of[w->target.maker] += checks_of(w);
-        all += checks_of(w);
-    }
-    for (size_t i = 0, from = l->cursors[failing]; i < l->poll.n; i++) {
-        struct watch *w = watch_at(l, (from + i) % l->poll.n);
-        if (is_failing(l, w) != failing || !wf_poll_is_due(&w->target, l->now))
+    bool failing = queue == WF_QUEUE_FAILING, waits = false;
+    for (size_t i = 0, from = l->cursors[queue]; i < l->poll.n; i++) {
+        struct wf_probe_watch *w = watch_at(l, (from + i) % l->poll.n);
+        if (!wf_poll_is_due(&w->target, l->now) || queue_of(l, w) != queue)
             continue;
-        bool room = all < CROWDED || (all < WF_CHECKS_MAX - 1 && of[w->target.maker] < FEW);
-        room &= !failing || lookups[w->target.maker] < FAILING_AT_WORK;
-        if (room && w->target.checked_at == 0 && ++first > FIRST_A_BEAT)
+        bool first = w->target.checked_at == 0;
+        bool room =
+            s->all < CROWDED || (s->all < WF_CHECKS_MAX - 1 && s->of[w->target.maker] < FEW);
+        room &= !failing || s->lookups[w->target.maker] < FAILING_AT_WORK;
+        if (room && first && s->first_checks == 0)
             continue;
-        if (room && !(failing && ++taken > FAILING_AT_WORK) && start(l, w)) {
-            of[w->target.maker] += checks_of(w);
-            all += checks_of(w);
+        if (room && !(failing && ++s->failing > FAILING_AT_WORK) && start(l, w)) {
+            s->of[w->target.maker] += checks_of(w);
+            s->all += checks_of(w);
+            s->first_checks -= first;
         } else if (!waits) {
             waits = true;
-            l->cursors[failing] = from + i;
+            l->cursors[queue] = from + i;
         }
     }
     wf_metric_add(l->metric.postponed, waits);
 }
 
-// --- the state -----------------------------------------------------------------------------------
-
-static void drop(struct watch *w)
+static void start_checks(struct wf_lookout *l)
 {
-    cancel(w);
-    free(w);
-}
-
-static struct watch *new_watch(struct wf_lookout *l, const struct wf_probe_record *r)
-{
-    struct watch *w = calloc(1, sizeof *w);
-    if (!w)
-        return NULL;
-    w->lookout = l;
-    w->target.revision = r->probe->revision;
-    w->target.made = r->made;
-    w->target.every_ms = wf_probe_every_ms(r->probe);
-    w->target.ruling.all = r->probe->down_from == WF__PROBE_QUORUM__ALL;
-    w->target.ruling.timeout_ms = wf_probe_timeout_ms(r->probe);
-    w->target.ruling.flapping = r->condition->verdict == WF__PROBE_VERDICT__FLAPPING;
-    return w;
-}
-
-static uint8_t number_of(struct wf_lookout *l, const char *maker)
-{
-    uint8_t i = 0;
-    while (i < WF_POLL_MAKERS - 1 && l->makers[i] && strcmp(l->makers[i], maker) != 0)
-        i++;
-    l->makers[i] = maker;
-    return i;
-}
-
-static void keep(struct wf_lookout *l, struct watch *w, const struct wf_probe_record *r)
-{
-    Wf__ProbeCondition down = WF__PROBE_CONDITION__INIT, partial = down;
-    partial.verdict = WF__PROBE_VERDICT__PARTIAL;
-    down.verdict = WF__PROBE_VERDICT__DOWN;
-    w->record = (struct wf_probe_record){
-        wf_arena_clone(&l->kept, &r->probe->base),
-        wf_arena_clone(&l->kept, &r->condition->base),
-        r->made,
-        r->open,
-        wf_arena_text(&l->kept, r->maker),
-        r->credentials ? wf_arena_clone(&l->kept, &r->credentials->base) : NULL};
-    w->target.maker = number_of(l, w->record.maker);
-    w->target.canary = r->probe->canary && r->condition->verdict != WF__PROBE_VERDICT__DOWN;
-    w->target.ruling.down_is_told = r->open >= wf_probe_action(r->probe, &down) &&
-                                    r->open >= wf_probe_action(r->probe, &partial);
-    l->targets[l->poll.n++] = &w->target;
-}
-
-static void read_vitals(struct wf_lookout *l)
-{
-    struct wf_vital_alert alerts[WF_VITALS_MAX];
-    struct vital_watch old[WF_VITALS_MAX];
-    struct wf_err err;
-    if (wf_state_vital_alerts(l->o.reader, &l->kept, alerts, &l->n_vitals, &err) != WF_OK)
-        l->applied = UINT64_MAX;
-    memcpy(old, l->vitals, sizeof old);
-    memset(l->vitals, 0, sizeof old);
-    for (size_t i = 0; i < l->n_vitals; i++) {
-        for (size_t k = 0; k < WF_VITALS_MAX; k++)
-            if (old[k].revision == alerts[i].vital->revision)
-                l->vitals[i] = old[k];
-        l->vitals[i].alert = alerts[i];
-        l->vitals[i].revision = alerts[i].vital->revision;
+    struct slots s = {.all = wf_checker_lookups(l->o.checker, NULL),
+                      .first_checks = l->poll.n / FIRST_BEATS + 1};
+    bool due[WF_QUEUES] = {0};
+    s.first_checks = s.first_checks > FIRST_A_BEAT ? s.first_checks : FIRST_A_BEAT;
+    for (size_t i = 0; s.all > 0 && i < l->n_makers; i++)
+        s.of[i] = s.lookups[i] = wf_checker_lookups(l->o.checker, l->makers[i]);
+    for (size_t i = 0; i < l->poll.n; i++) {
+        const struct wf_probe_watch *w = watch_at(l, i);
+        if (w->target.checking) {
+            s.failing += is_failing(l, w);
+            s.of[w->target.maker] += checks_of(w);
+            s.all += checks_of(w);
+        } else if (wf_poll_is_due(&w->target, l->now)) {
+            due[queue_of(l, w)] = true;
+        }
     }
+    for (enum wf_check_queue queue = 0; queue < WF_QUEUES; queue++)
+        if (due[queue])
+            start_queue(l, queue, &s);
 }
 
-// What was read last stays in force while the state cannot be read.
-static void read_state(struct wf_lookout *l)
-{
-    struct wf_poll_target *old[WF_THINGS_MAX];
-    struct wf_probe_records read;
-    struct wf_err err;
-    uint64_t applied = l->o.port->board->applied;
-    size_t at = 0, n = l->poll.n;
-    if (applied == l->applied || l->view.fenced ||
-        wf_state_probes(l->o.reader, &read, &err) != WF_OK)
-        return;
-    l->applied = applied;
-    memcpy(old, l->targets, n * sizeof *old);
-    l->poll.n = 0;
-    wf_arena_reset(&l->kept);
-    memset(l->makers, 0, sizeof l->makers);
-    for (const struct wf_probe_record *r = read.records; r < read.records + read.n; r++) {
-        while (at < n && old[at]->revision < r->probe->revision)
-            drop((struct watch *)old[at++]);
-        bool known = at < n && old[at]->revision == r->probe->revision;
-        struct watch *w = known ? (struct watch *)old[at++] : new_watch(l, r);
-        if (w)
-            keep(l, w, r);
-        else
-            l->applied = UINT64_MAX;
-    }
-    while (at < n)
-        drop((struct watch *)old[at++]);
-    for (l->n_impaired = 0; l->n_impaired < read.n_impaired; l->n_impaired++)
-        l->impaired[l->n_impaired] = wf_arena_text(&l->kept, read.impaired[l->n_impaired]);
-    for (size_t i = 0; i < read.n_revoked; i++)
-        wf_history_doubt(&l->history, read.revoked[i].name, read.revoked[i].at);
-    read_vitals(l);
-}
+// --- proposals -----------------------------------------------------------------------------------
 
 // The state shows whether it has to be proposed again.
 static void on_proposed(struct wf_ask *ask)
@@ -370,10 +247,17 @@ static void on_proposed(struct wf_ask *ask)
     wf_ask_free(ask);
 }
 
+// Verdicts that do not page leave room for those that do.
+static bool may_submit(const struct wf_lookout *l, bool pages)
+{
+    return l->view.leading && l->now >= l->merged_at &&
+           l->proposals < (pages ? WF_VERDICTS_AT_WORK : WF_VERDICTS_AT_WORK / 2);
+}
+
 static bool submit(struct wf_lookout *l, int command_case, const void *body, bool pages)
 {
     struct wf_command c;
-    if (!l->view.leading || l->now < l->merged_at || l->proposals >= WF_VERDICTS_AT_WORK)
+    if (!may_submit(l, pages))
         return false;
     wf_command_by_node(&c, l->o.node, "", command_case, body);
     c.m.sender = l->o.node;
@@ -414,7 +298,7 @@ static const char *error_of(struct wf_arena *a, const Wf__Probe *p, const struct
                                             : "");
 }
 
-static Wf__ProbeCondition *condition_of(struct wf_lookout *l, const struct watch *w)
+static Wf__ProbeCondition *condition_of(struct wf_lookout *l, const struct wf_probe_watch *w)
 {
     struct wf_region_vote votes[WF_MEMBERS_MAX];
     Wf__ProbeCondition *c = wf_arena_message(&l->arena, &wf__probe_condition__descriptor);
@@ -447,7 +331,7 @@ static bool same_votes(const Wf__ProbeCondition *a, const Wf__ProbeCondition *b)
 }
 
 // A node that hears too few others, and has a leader, leaves the verdict to that.
-static void strand(struct wf_lookout *l, struct watch *w, const Wf__ProbeCondition *c)
+static void strand(struct wf_lookout *l, struct wf_probe_watch *w, const Wf__ProbeCondition *c)
 {
     const struct wf_probe_record *r = &w->record;
     bool pages = wf_probe_action(r->probe, c) == WF__PROBE_ACTION__PAGE;
@@ -461,8 +345,9 @@ static void strand(struct wf_lookout *l, struct watch *w, const Wf__ProbeConditi
     // It is said again: a spool drops it when a quorum is found, which may not last.
     if (late && l->now - w->stranded_at >= REOPEN_MS)
         w->stranded = false;
-    if (w->stranded ? pages : !late)
+    if ((w->stranded ? pages : !late) || l->signals_left == 0)
         return;
+    l->signals_left--;
     w->stranded_at = l->now;
     if (l->o.stranded)
         l->o.stranded(l->o.ctx, r->probe->service, wf_probe_signal(&l->arena, r->probe, c),
@@ -471,7 +356,7 @@ static void strand(struct wf_lookout *l, struct watch *w, const Wf__ProbeConditi
     wf_metric_add(l->metric.stranded, w->stranded);
 }
 
-static void judge(struct wf_lookout *l, struct watch *w)
+static void judge(struct wf_lookout *l, struct wf_probe_watch *w)
 {
     Wf__ProbeChanged changed = WF__PROBE_CHANGED__INIT;
     const struct wf_probe_record *r = &w->record;
@@ -480,6 +365,7 @@ static void judge(struct wf_lookout *l, struct watch *w)
     bool untidy = (c->verdict != WF__PROBE_VERDICT__FLAPPING && !same_votes(c, r->condition)) ||
                   (r->open > wanted && wf_probe_is_sure(c->verdict));
     bool due = c->verdict != r->condition->verdict || c->feared_down != r->condition->feared_down;
+    w->differs = due || untidy || r->open < wanted;
     due |= lasts(l, &w->untidy_at, untidy, PATIENT_MS);
     due &= wf_ration_allows(&w->ration, r, c, l->now);
     bool reopens = lasts(l, &w->unopened_at, r->open < wanted, REOPEN_MS);
@@ -493,21 +379,23 @@ static void judge(struct wf_lookout *l, struct watch *w)
         w->untidy_at = w->unopened_at = 0;
     }
     strand(l, w, c);
+    wf_arena_reset(&l->arena);
 }
 
 // Only another verdict is in a hurry, unless all are to be looked at.
 static void judge_all(struct wf_lookout *l, bool all)
 {
     unsigned n[WF__PROBE_VERDICT__FLAPPING + 1] = {0};
+    l->signals_left = SIGNALS_A_BEAT;
     for (size_t i = 0; i < l->poll.n; i++) {
-        struct watch *w = watch_at(l, i);
+        struct wf_probe_watch *w = watch_at(l, i);
         const struct wf_ruling *r = &w->target.ruling;
         n[r->verdict ? r->verdict : r->settled]++;
         if (!r->verdict)
             w->untidy_at = w->unopened_at = w->unpaged_at = 0;
-        else if (all || r->verdict != w->record.condition->verdict)
+        else if (all || (may_submit(l, true) && l->now - w->proposed_at >= RETRY_MS &&
+                         r->verdict != w->record.condition->verdict))
             judge(l, w);
-        wf_arena_reset(&l->arena);
     }
     for (size_t i = 0; i < sizeof n / sizeof *n; i++)
         wf_metric_set(l->judged[i].probes, n[i]);
@@ -545,7 +433,7 @@ static void judge_regions(struct wf_lookout *l)
 // --- health metrics ------------------------------------------------------------------------------
 
 // Without a quorum, a page goes to degraded mode. It is repeated, as in strand().
-static void strand_vital(struct wf_lookout *l, struct vital_watch *w,
+static void strand_vital(struct wf_lookout *l, struct wf_vital_watch *w,
                          const Wf__VitalReading *reading, bool pages)
 {
     const Wf__Vital *v = w->alert.vital;
@@ -560,7 +448,7 @@ static void strand_vital(struct wf_lookout *l, struct vital_watch *w,
     w->stranded_at = over ? 0 : l->now;
 }
 
-static void judge_vital(struct wf_lookout *l, struct vital_watch *w)
+static void judge_vital(struct wf_lookout *l, struct wf_vital_watch *w)
 {
     Wf__VitalMeasuredCommand measured = WF__VITAL_MEASURED_COMMAND__INIT;
     const Wf__Vital *v = w->alert.vital;
@@ -592,12 +480,14 @@ static void tell(struct wf_lookout *l, struct wf_grapevine *g)
     uint8_t note[WF_RUMOR_MAX];
     size_t len;
     bool changes;
-    while ((len = wf_note_of_votes(&l->poll, l->notes + 1, l->now, note, &changes)) > 0) {
+    for (unsigned i = 0; i < SENT_A_BEAT; i++) {
+        if ((len = wf_note_of_votes(&l->poll, l->notes + 1, l->now, note, &changes)) == 0)
+            break;
         wf_grapevine_say(g, WF_TOPIC_PROBES, 0, changes, note, len);
         l->notes++;
     }
     if (l->poll.n > 0 && l->summary_at != l->poll.summary_at)
-        wf_history_summarize(&l->history);
+        wf_history_summarize(&l->history, l->poll.n);
     l->summary_at = l->poll.summary_at;
     if ((len = wf_note_of_tallies(&l->history, &l->arena, note)) > 0)
         wf_grapevine_say(g, WF_TOPIC_PROBES, 0, false, note, len);
@@ -608,7 +498,7 @@ static void show_votes(struct wf_lookout *l)
     struct wf_region_vote votes[WF_MEMBERS_MAX];
     wf_glance_begin(l->o.glance);
     for (size_t i = 0; i < l->poll.n; i++) {
-        const struct watch *w = watch_at(l, i);
+        const struct wf_probe_watch *w = watch_at(l, i);
         struct wf_vote_count c = wf_poll_votes(&l->poll, &w->target, votes);
         wf_glance_add(l->o.glance, w->record.probe->name,
                       wf_ruling_of(c, false) != WF__PROBE_VERDICT__UNKNOWN, votes, c.regions);
@@ -635,12 +525,9 @@ void wf_lookout_beat(struct wf_lookout *l, int64_t now)
     l->history.hourly = l->o.port->board->schema >= WF_SCHEMA_3;
     if (reads) {
         l->read_at = now + READ_MS;
-        read_state(l);
+        wf_lookout_read_state(l);
     }
-    if (now >= l->write_at) {
-        l->write_at = now + WRITE_MS;
-        wf_history_commit(&l->history);
-    }
+    wf_history_step(&l->history, now);
     wf_grapevine_roster(g, &roster);
     wf_poll_roster(&l->poll, &roster);
     if (l->poll.self == roster.n)
@@ -650,11 +537,10 @@ void wf_lookout_beat(struct wf_lookout *l, int64_t now)
             wf_metric_add(l->metric.bad_notes, 1);
     for (size_t i = 0; i < l->poll.n; i++) {
         const Wf__Probe *p = watch_at(l, i)->record.probe;
-        l->targets[i]->excluded = wf_poll_excluded(&l->poll, p->regions, p->n_regions);
+        l->poll.targets[i]->excluded = wf_poll_excluded(&l->poll, p->regions, p->n_regions);
     }
     wf_poll_step(&l->poll, now, wf_board_time(l->o.port->board));
-    start_checks(l, false);
-    start_checks(l, true);
+    start_checks(l);
     tell(l, g);
     judge_all(l, reads);
     if (reads)
@@ -674,8 +560,8 @@ struct wf_lookout *wf_lookout_new(const struct wf_lookout_options *o)
     if (!l)
         return NULL;
     l->o = *o;
-    l->poll.targets = l->targets;
     l->history.dir = o->dir;
+    l->history.cache = o->glance ? &o->glance->tallies : NULL;
     l->applied = UINT64_MAX;
     wf_arena_init_sure(&l->kept);
     wf_arena_init_sure(&l->arena);
@@ -687,8 +573,9 @@ struct wf_lookout *wf_lookout_new(const struct wf_lookout_options *o)
 
 void wf_lookout_close(struct wf_lookout *l)
 {
-    for (size_t i = 0; i < l->poll.n; i++)
-        drop(watch_at(l, i));
+    wf_lookout_free_watches(l);
+    if (l->o.glance)
+        wf_glance_clear(l->o.glance);
     wf_history_close(&l->history);
     wf_arena_free(&l->kept);
     wf_arena_free(&l->arena);

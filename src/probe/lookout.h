@@ -23,7 +23,7 @@ struct wf_lookout_options {
     const struct wf_pager_key *key; // decrypts credentials; may be NULL
     struct wf_metrics *metrics;
     const char *node;
-    const char *dir; // of probes.db; may be NULL
+    const char *dir; // of probes.db; may be NULL; requires glance
     // A verdict that pages does not get into the log, or (resolve) is over before it got there.
     // May be NULL.
     void (*stranded)(void *ctx, const char *service, const Wf__Signal *s, bool resolve);

@@ -4,7 +4,7 @@
 #include "proto/arena.h"
 #include "proto/validate.h"
 
-enum { HEAD_MAX = 11, BALLOT_MAX = 32, TALLY_HEAD = 3 }; // bytes, packed
+enum { HEAD_MAX = 11, BALLOT_MAX = 32 }; // bytes, packed
 enum { BALLOTS = (WF_RUMOR_MAX - HEAD_MAX) / BALLOT_MAX, TALLIES = 32 };
 
 size_t wf_note_of_votes(struct wf_poll *p, uint64_t number, int64_t now, uint8_t out[WF_RUMOR_MAX],
@@ -14,7 +14,8 @@ size_t wf_note_of_votes(struct wf_poll *p, uint64_t number, int64_t now, uint8_t
     Wf__ProbeBallot ballots[BALLOTS], *list[BALLOTS];
     *changes = false;
     for (size_t k = 0; k < p->n && note.n_ballots < BALLOTS; k++) {
-        struct wf_poll_target *t = p->targets[k];
+        p->next_to_tell = p->next_to_tell < p->n ? p->next_to_tell : 0;
+        struct wf_poll_target *t = p->targets[p->next_to_tell++];
         if (!wf_poll_tell(t, now))
             continue;
         const struct wf_ballot *own = &t->heard[p->self].ballot;
@@ -40,16 +41,16 @@ size_t wf_note_of_tallies(struct wf_history *h, struct wf_arena *a, uint8_t out[
     Wf__ProbeTally *list[TALLIES];
     size_t room = WF_RUMOR_MAX;
     note.tallies = list;
-    while (note.n_tallies < TALLIES && room > TALLY_HEAD &&
-           (list[note.n_tallies] = wf_history_next(h, a, room - TALLY_HEAD)))
-        room -= TALLY_HEAD + protobuf_c_message_get_packed_size(&list[note.n_tallies++]->base);
+    while (note.n_tallies < TALLIES && room > WF_TALLY_HEAD &&
+           (list[note.n_tallies] = wf_history_next(h, a, room - WF_TALLY_HEAD)))
+        room -= WF_TALLY_HEAD + protobuf_c_message_get_packed_size(&list[note.n_tallies++]->base);
     return protobuf_c_message_pack(&note.base, out);
 }
 
 // Nobody fills the disk with probes or days that there are not.
 static bool is_wanted(const struct wf_poll *p, const Wf__ProbeTally *t, int64_t today)
 {
-    for (size_t k = 0; k < p->n; k++)
+    for (size_t k = wf_poll_seek(p, t->made); k < p->n; k++) // a hit at once, unless it was edited
         if (p->targets[k]->made == t->made)
             return t->day > today - WF_PROBE_DAYS && t->day <= today + 1;
     return false;

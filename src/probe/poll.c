@@ -1,7 +1,6 @@
 // SPDX-License-Identifier: Apache-2.0
 #include "probe/poll.h"
 
-#include <stdlib.h>
 #include <string.h>
 
 enum {
@@ -189,6 +188,17 @@ struct wf_vote_count wf_poll_votes(const struct wf_poll *p, const struct wf_poll
     return c;
 }
 
+// A changed vote may be this node's own fault. The links are stale if the targets have just changed.
+static void recheck_canaries(struct wf_poll *p, const struct wf_poll_target *changed)
+{
+    for (size_t k = p->first_canary; k < p->n;) {
+        struct wf_poll_target *t = p->targets[k];
+        if (t->canary && t != changed)
+            check_soon(t);
+        k = t->next_canary > k ? t->next_canary : k + 1;
+    }
+}
+
 static void cast(struct wf_poll *p, struct wf_poll_target *t, struct wf_ballot b, int64_t now)
 {
     struct wf_ballot *own = &t->heard[p->self].ballot;
@@ -196,9 +206,8 @@ static void cast(struct wf_poll *p, struct wf_poll_target *t, struct wf_ballot b
         t->tell_at = now;
         t->tellings = TELLINGS;
     }
-    for (size_t k = 0; fails(&b) != fails(own) && k < p->n; k++)
-        if (p->targets[k]->canary && p->targets[k] != t)
-            check_soon(p->targets[k]);
+    if (fails(&b) != fails(own))
+        recheck_canaries(p, t);
     *own = b;
     t->streak = 0;
 }
@@ -218,10 +227,17 @@ void wf_poll_result(struct wf_poll *p, struct wf_poll_target *t, struct wf_ballo
         cast(p, t, result, now);
 }
 
-static int by_revision(const void *key, const void *item)
+size_t wf_poll_seek(const struct wf_poll *p, uint64_t revision)
 {
-    uint64_t a = *(const uint64_t *)key, b = (*(struct wf_poll_target *const *)item)->revision;
-    return (a > b) - (a < b);
+    size_t low = 0, high = p->n;
+    while (low < high) {
+        size_t middle = low + (high - low) / 2;
+        if (p->targets[middle]->revision < revision)
+            low = middle + 1;
+        else
+            high = middle;
+    }
+    return low;
 }
 
 void wf_poll_hear(struct wf_poll *p, uint64_t member, uint64_t revision,
@@ -230,8 +246,8 @@ void wf_poll_hear(struct wf_poll *p, uint64_t member, uint64_t revision,
     unsigned i = place_of(&p->roster, member);
     if (p->n == 0 || i == p->roster.n || i == p->self || p->self == p->roster.n)
         return;
-    struct wf_poll_target **t = bsearch(&revision, p->targets, p->n, sizeof *t, by_revision);
-    if (!t)
+    struct wf_poll_target **t = p->targets + wf_poll_seek(p, revision);
+    if (t == p->targets + p->n || (*t)->revision != revision)
         return;
     struct wf_heard_ballot *last = &(*t)->heard[i];
     if (h->boot < last->boot || (h->boot == last->boot && h->number <= last->number))
@@ -288,9 +304,33 @@ static void step_target(struct wf_poll *p, struct wf_poll_target *t, int64_t now
     t->slot = slot;
     if (was && !t->on_duty)
         cast(p, t, (struct wf_ballot){0}, now);
-    if (now >= p->summary_at && t->heard[p->self].ballot.vote)
-        t->tell_at = now;
-    wf_ruling_step(&t->ruling, c, now);
+    // Thousands of new probes queue for their first check. Waiting there does not make them unknown.
+    bool queued = t->on_duty && t->checked_at == 0 && c.passing + c.failing == 0;
+    if (t->ruling.seen || !queued)
+        wf_ruling_step(&t->ruling, c, now);
+}
+
+static void link_canaries(struct wf_poll *p)
+{
+    p->first_canary = p->n;
+    for (size_t k = p->n; k-- > 0;) {
+        p->targets[k]->next_canary = p->first_canary;
+        if (p->targets[k]->canary)
+            p->first_canary = k;
+    }
+}
+
+// A large summary goes out in slices, so that it overflows no queue and leaves room for changes.
+static void schedule_summary(struct wf_poll *p, int64_t now)
+{
+    enum { SLICE_VOTES = 100, SLICE_MS = 50 };
+    for (size_t k = 0; k < p->n; k++) {
+        struct wf_poll_target *t = p->targets[k];
+        int64_t at = now + (int64_t)(k / SLICE_VOTES) * SLICE_MS;
+        if (t->heard[p->self].ballot.vote && (t->tell_at == 0 || at < t->tell_at))
+            t->tell_at = at;
+    }
+    p->summary_at = now + WF_VOTE_SUMMARY_MS;
 }
 
 void wf_poll_step(struct wf_poll *p, int64_t now, wf_unix_ms time)
@@ -301,9 +341,10 @@ void wf_poll_step(struct wf_poll *p, int64_t now, wf_unix_ms time)
         for (unsigned i = 0; i < p->roster.n; i++)
             if (i != p->self && now - p->targets[k]->heard[i].at > WF_VOTE_LIFE_MS)
                 p->targets[k]->heard[i] = (struct wf_heard_ballot){0};
+    link_canaries(p);
     find_impaired(p);
     for (size_t k = 0; k < p->n; k++)
         step_target(p, p->targets[k], now, time);
     if (now >= p->summary_at)
-        p->summary_at = now + WF_VOTE_SUMMARY_MS;
+        schedule_summary(p, now);
 }

@@ -44,6 +44,7 @@ struct wf_poll_target {
     bool turn, scheduled; // a scheduled check is to begin; the one under way is one
     unsigned streak;      // results in a row that speak against this node's vote
     int64_t slot, check_at, checked_at;
+    size_t next_canary; // the index of the next canary after this target, or n
     int64_t tell_at;
     unsigned tellings; // of a change that are left
 };
@@ -57,7 +58,12 @@ struct wf_poll {
     unsigned region[WF_MEMBERS_MAX]; // by place: the first place of the same region
     bool impaired[WF_MEMBERS_MAX];
     int64_t summary_at;
+    size_t next_to_tell; // targets take turns when their votes fill more than one note
+    size_t first_canary; // as of the last step
 };
+
+// Returns the index of the first target with that revision or a later one, or n.
+size_t wf_poll_seek(const struct wf_poll *p, uint64_t revision);
 
 // --- inputs --------------------------------------------------------------------------------------
 

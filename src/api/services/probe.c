@@ -6,6 +6,7 @@
 #include "api/core/read.h"
 #include "api/services/rules.h"
 #include "base/telemetry/log.h"
+#include "probe/glance.h"
 #include "probe/history.h"
 #include "probe/credentials.h"
 #include "api/core/write.h"
@@ -18,17 +19,18 @@ static int append_days(struct wf_api *api, const Wf__GetProbeRequest *q, struct 
 {
     Wf__GetProbeResponse more = WF__GET_PROBE_RESPONSE__INIT;
     uint32_t days = q->days == 0 ? DAYS : q->days < WF_PROBE_DAYS ? q->days : WF_PROBE_DAYS;
-    uint32_t today = (uint32_t)(wf_board_time(api->o.port->board) / WF_DAY_MS);
+    struct wf_history_query query = {.dir = api->o.data_dir,
+                                     .cache = api->o.glance ? &api->o.glance->tallies : NULL,
+                                     .now = wf_api_time(api),
+                                     .days = days,
+                                     .hours = q->hours};
     struct wf_arena a;
-    uint64_t made;
-    int rc = wf_state_probe_made(api->reader, q->name, &made, err);
+    int rc = wf_state_probe_made(api->reader, q->name, &query.made, err);
     if (rc != WF_OK)
         return rc;
     if (!wf_arena_try_sure(&a))
         return wf_fail_reason(err, WF_RESOURCE_EXHAUSTED, WF_WHY_NO_MEMORY, "out of memory");
-    if (wf_history_days(api->o.data_dir, made, today - days + 1, &a, &more, err) != WF_OK ||
-        wf_history_hours(api->o.data_dir, made, wf_api_time(api), q->hours, &a, &more, err) !=
-            WF_OK)
+    if (wf_history_read(&query, &a, &more, err) != WF_OK)
         wf_log(WF_LOG_WARN, "probes.db cannot be read", "why", err->msg, NULL);
     else if (more.n_days + more.n_hours > 0 && wf_wire_pack(&api->scratch, &more.base) != WF_OK)
         rc = wf_fail(err, WF_RESOURCE_EXHAUSTED, "the answer is too large: ask for fewer days");

@@ -11,7 +11,12 @@
 #define WF_VOTE_SUMMARY_MS 10000
 #define WF_VOTE_LIFE_MS    35000
 // Verdicts that a leader has under way, so that an outage of all targets leaves room in each entry.
-#define WF_VERDICTS_AT_WORK 16
+// At 100 ms per commit, 5,000 verdicts take four seconds.
+#define WF_VERDICTS_AT_WORK 128
+// Statistics are written to disk this often, so a crash loses at most this much of them.
+#define WF_TALLY_FLUSH_MS (10 * 60 * 1000)
+// Bytes of unwritten statistics. 5,000 probes need about 1.5 MiB per region.
+#define WF_TALLY_CACHE_MAX (32 * 1024 * 1024)
 // Figures are kept for a quarter of a year.
 #define WF_PROBE_DAYS           90
 #define WF_PROBE_HOURS          168 // of hourly statistics in one response: a week
@@ -22,8 +27,9 @@
 
 // --- checks of targets and providers, and vitals (probe/check.h, state/probes/vital.h) ------------------
 // Checks under way on a node. Each has a few sockets, and a thread while it looks up a name.
-#define WF_CHECKS_MAX 256
-// Most bytes of an answer that are in memory at once: 32 MiB for all checks together.
+// With three regions, 5,000 probes keep an interval of 10 s up to a mean latency of 2 s.
+#define WF_CHECKS_MAX 512
+// Most bytes of an answer that are in memory at once: 64 MiB for all checks together.
 #define WF_CHECK_MATCH_MAX (128 * 1024)
 #define WF_CHECK_JSON_MAX                                                                          \
     (1024 * 1024) // the exception: a body with JSON conditions is parsed whole

@@ -75,15 +75,29 @@ struct wf_revoked_node {
     wf_unix_ms at; // of the last revocation
 };
 
-// The probes that are not paused, by revision, the regions that abstain, and the nodes that have had
-// a certificate revoked. They are the reader's until its next query.
-struct wf_probe_records {
-    struct wf_probe_record *records;
+// Unless stated otherwise, results are valid until the reader's next query.
+
+// The regions that abstain, and the nodes that have had a certificate revoked. Creating, changing or
+// deleting a probe changes count or newest.
+struct wf_probe_overview {
+    uint64_t count, newest; // of all probes; their highest revision
     const char **impaired;
     struct wf_revoked_node *revoked;
-    size_t n, n_impaired, n_revoked;
+    size_t n_impaired, n_revoked;
 };
-int wf_state_probes(struct wf_state_reader *r, struct wf_probe_records *out, struct wf_err *err);
+int wf_state_probe_overview(struct wf_state_reader *r, struct wf_probe_overview *out,
+                            struct wf_err *err);
+
+struct wf_probe_name {
+    const char *name;
+    uint64_t revision;
+};
+// Lists all probes by revision. This result is in the caller's arena.
+int wf_state_probe_names(struct wf_state_reader *r, struct wf_arena *a, struct wf_probe_name **out,
+                         size_t *n, struct wf_err *err);
+// out->probe is NULL if the probe does not exist or is paused.
+int wf_state_probe(struct wf_state_reader *r, const char *name, struct wf_probe_record *out,
+                   struct wf_err *err);
 // Finds a probe's first revision; 0: there is no such probe.
 int wf_state_probe_made(struct wf_state_reader *r, const char *name, uint64_t *made,
                         struct wf_err *err);

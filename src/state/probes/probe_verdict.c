@@ -307,13 +307,19 @@ int wf_query_probes(struct wf_state_reader *r, const Wf__ListProbesRequest *q,
     Wf__ListHeartbeatsRequest all = WF__LIST_HEARTBEATS_REQUEST__INIT;
     ProtobufCMessage *found = NULL;
 
-    all.page_size = WF_THINGS_MAX;
+    all.page_size = WF_PAGE_SIZE_MAX;
     all.page_token = q->page_token;
     int rc = wf_things_query(r, &all.base, &found, err);
     if (rc != WF_OK || (rc = wf_things_query(r, &q->base, out, err)) != WF_OK)
         return rc;
     const Wf__ListHeartbeatsResponse *beats = (void *)found;
     Wf__ListProbesResponse *answer = (void *)*out;
+    const char *end = beats->next_page_token;
+    if (*end && (!*answer->next_page_token || strcmp(end, answer->next_page_token) < 0)) {
+        answer->next_page_token = end; // the heartbeats fill the page first
+        while (answer->n_probes > 0 && strcmp(answer->probes[answer->n_probes - 1]->name, end) > 0)
+            answer->n_probes--;
+    }
     answer->heartbeats = beats->heartbeats;
     for (size_t i = 0; i < beats->n_heartbeats; i++)
         answer->n_heartbeats += !*answer->next_page_token ||
@@ -324,13 +330,13 @@ int wf_query_probes(struct wf_state_reader *r, const Wf__ListProbesRequest *q,
 
 static int by_revision(const void *a, const void *b)
 {
-    const struct wf_probe_record *x = a, *y = b;
+    const struct wf_probe_name *x = a, *y = b;
 
-    return (x->probe->revision > y->probe->revision) - (x->probe->revision < y->probe->revision);
+    return (x->revision > y->revision) - (x->revision < y->revision);
 }
 
 // Lists the newest: the older ones were seen before.
-static void revoked_nodes(struct wf_state_reader *r, struct wf_probe_records *out)
+static void revoked_nodes(struct wf_state_reader *r, struct wf_probe_overview *out)
 {
     sqlite3_stmt *q = wf_db_query(
         r->db, "SELECT name, max(at) FROM revoked WHERE kind = ? GROUP BY name ORDER BY 2 DESC",
@@ -343,35 +349,65 @@ static void revoked_nodes(struct wf_state_reader *r, struct wf_probe_records *ou
     wf_db_done(q);
 }
 
-int wf_state_probes(struct wf_state_reader *r, struct wf_probe_records *out, struct wf_err *err)
+int wf_state_probe_overview(struct wf_state_reader *r, struct wf_probe_overview *out,
+                            struct wf_err *err)
 {
     bool begun = wf_reader_begin(r);
     sqlite3_stmt *q =
-        wf_db_query(r->db,
-                    "SELECT p.doc, p.name, made, made_by FROM probes p CROSS JOIN things t"
-                    " ON kind = ? AND t.name = p.name LIMIT ?",
-                    "ii", (int64_t)WF__CONFIG_CHANGED__THING_PROBE, (int64_t)WF_THINGS_MAX);
+        wf_db_query(r->db, "SELECT count(*), max(revision) FROM things WHERE kind = ?", "i",
+                    (int64_t)WF__CONFIG_CHANGED__THING_PROBE);
 
-    out->records = wf_arena_alloc(&r->arena, WF_THINGS_MAX * sizeof *out->records);
-    for (out->n = 0; wf_db_next(r->db, q);) {
+    *out = (struct wf_probe_overview){0};
+    while (wf_db_next(r->db, q)) {
+        out->count = (uint64_t)sqlite3_column_int64(q, 0);
+        out->newest = (uint64_t)sqlite3_column_int64(q, 1);
+    }
+    out->impaired = impaired_regions(r, &out->n_impaired);
+    if (out->count > 0)
+        revoked_nodes(r, out);
+    return wf_reader_end(r, begun, WF_OK, err);
+}
+
+int wf_state_probe_names(struct wf_state_reader *r, struct wf_arena *a, struct wf_probe_name **out,
+                         size_t *n, struct wf_err *err)
+{
+    bool begun = wf_reader_begin(r);
+    int64_t kind = WF__CONFIG_CHANGED__THING_PROBE;
+    int64_t count = wf_db_int(r->db, 0, "SELECT count(*) FROM things WHERE kind = ?", "i", kind);
+    sqlite3_stmt *q = wf_db_query(r->db, "SELECT name, revision FROM things WHERE kind = ? LIMIT ?",
+                                  "ii", kind, count);
+
+    *out = wf_arena_calloc(a, (size_t)count + 1, sizeof **out);
+    for (*n = 0; wf_db_next(r->db, q); ++*n)
+        (*out)[*n] = (struct wf_probe_name){wf_arena_text(a, wf_db_text(q, 0)),
+                                            (uint64_t)sqlite3_column_int64(q, 1)};
+    qsort(*out, *n, sizeof **out, by_revision);
+    return wf_reader_end(r, begun, WF_OK, err);
+}
+
+int wf_state_probe(struct wf_state_reader *r, const char *name, struct wf_probe_record *out,
+                   struct wf_err *err)
+{
+    bool begun = wf_reader_begin(r);
+    const Wf__Probe *p = (void *)wf_thing_find(r->db, &r->arena, &wf_kind_probe, name);
+    sqlite3_stmt *q = wf_db_query(r->db,
+                                  "SELECT p.doc, made, made_by FROM probes p CROSS JOIN things t"
+                                  " ON kind = ? AND t.name = p.name WHERE p.name = ?",
+                                  "is", (int64_t)WF__CONFIG_CHANGED__THING_PROBE, name);
+
+    *out = (struct wf_probe_record){0};
+    while (wf_db_next(r->db, q)) {
         const Wf__ProbeCondition *c =
             wf_row_doc(r->db, &r->arena, &wf__probe_condition__descriptor, q);
-        const Wf__Probe *p =
-            (void *)wf_thing_find(r->db, &r->arena, &wf_kind_probe, wf_db_text(q, 1));
         if (c && p && !p->paused)
-            out->records[out->n++] = (struct wf_probe_record){
+            *out = (struct wf_probe_record){
                 p,
                 c,
-                (uint64_t)sqlite3_column_int64(q, 2),
+                (uint64_t)sqlite3_column_int64(q, 1),
                 wf_monitor_alert_action(r->db, &r->arena, p->service, key_of(&r->arena, p)),
-                wf_arena_text(&r->arena, wf_db_text(q, 3)),
+                wf_arena_text(&r->arena, wf_db_text(q, 2)),
                 wf_probe_credentials(r->db, &r->arena, p)};
     }
-    qsort(out->records, out->n, sizeof *out->records, by_revision);
-    out->impaired = impaired_regions(r, &out->n_impaired);
-    out->n_revoked = 0;
-    if (out->n > 0)
-        revoked_nodes(r, out);
     return wf_reader_end(r, begun, WF_OK, err);
 }
 

@@ -141,7 +141,7 @@ static void what_cannot_work_is_refused(void **state)
 
 static void an_alert_that_may_have_ended_in_a_lost_time_pages_again(void **state)
 {
-    struct wf_probe_records all;
+    struct wf_probe_record record;
 
     (void)state;
     shop();
@@ -150,12 +150,57 @@ static void an_alert_that_may_have_ended_in_a_lost_time_pages_again(void **state
     act("sam", "snooze", 1);
     assert_int_equal(wf_state_lose_time(rig.w.s, 2, NULL), WF_OK);
     until(100);
-    assert_int_equal(wf_state_probes(rig.w.r, &all, NULL), WF_OK);
-    assert_true(all.records[0].open < WF__PROBE_ACTION__PAGE); // so the lookout speaks again
+    assert_int_equal(wf_state_probe(rig.w.r, "shop", &record, NULL), WF_OK);
+    assert_true(record.open < WF__PROBE_ACTION__PAGE); // so the lookout speaks again
     verdict("DOWN", "FAILS");
     got("100 sam SMS ALT-1");
-    assert_int_equal(wf_state_probes(rig.w.r, &all, NULL), WF_OK);
-    assert_int_equal(all.records[0].open, WF__PROBE_ACTION__PAGE);
+    assert_int_equal(wf_state_probe(rig.w.r, "shop", &record, NULL), WF_OK);
+    assert_int_equal(record.open, WF__PROBE_ACTION__PAGE);
+}
+
+static struct wf_probe_overview overview(void)
+{
+    struct wf_probe_overview o;
+
+    assert_int_equal(wf_state_probe_overview(rig.w.r, &o, NULL), WF_OK);
+    return o;
+}
+
+static void the_overview_changes_with_definitions_only(void **state)
+{
+    struct wf_probe_record record;
+
+    (void)state;
+    shop();
+    uint64_t created = overview().newest;
+    verdict("UP", "PASSES");
+    assert_int_equal(overview().newest, created);
+    set("'paused':true");
+    assert_true(overview().newest > created);
+    assert_int_equal(wf_state_probe(rig.w.r, "shop", &record, NULL), WF_OK);
+    assert_null(record.probe);
+    ok("sam", "delete_probe", "'name':'shop'");
+    assert_int_equal(overview().count, 0);
+}
+
+static void heartbeats_beyond_one_page_are_listed(void **state)
+{
+    Wf__ListProbesRequest q = WF__LIST_PROBES_REQUEST__INIT;
+
+    (void)state;
+    shop();
+    for (int i = 0; i <= WF_PAGE_SIZE_MAX; i++)
+        ok("ada", "create_heartbeat",
+           "'heartbeat':{'name':'job%04d','service':'web','every':'3600s'}", i);
+    const Wf__ListProbesResponse *page = list();
+    assert_int_equal(page->n_heartbeats, WF_PAGE_SIZE_MAX);
+    assert_int_equal(page->n_probes, 0);
+    assert_string_equal(page->next_page_token, "job0999");
+    q.page_token = "job0999";
+    page = (void *)query(&rig.w, &q.base);
+    assert_int_equal(page->n_heartbeats, 1);
+    assert_int_equal(page->n_probes, 1);
+    assert_string_equal(page->next_page_token, "");
 }
 
 int main(void)
@@ -165,6 +210,8 @@ int main(void)
         PAGING_TEST(the_last_vantage_pages_and_a_pause_ends_that),
         PAGING_TEST(a_planted_ticket_keeps_no_page_back),
         PAGING_TEST(a_verdict_after_a_lost_quorum_may_be_a_repeat),
+        PAGING_TEST(the_overview_changes_with_definitions_only),
+        PAGING_TEST(heartbeats_beyond_one_page_are_listed),
         PAGING_TEST(what_cannot_work_is_refused),
         PAGING_TEST(an_alert_that_may_have_ended_in_a_lost_time_pages_again),
     };
