@@ -182,8 +182,8 @@
 #define WF_CHECKLIST_POINTS_MAX 20
 #define WF_SERVICE_CHECKS_MAX   WF_LIST_MAX
 #define WF_EVIDENCE_MAX         400 // a link or a sentence
-// Work of one change set, counted in changed rows (state/changes.h). An admin's is more than all that
-// a cluster can hold. Others can compare all that, and change some hundred things.
+// Work of one change set, counted in changed rows (state/changes.h). An admin's covers 1,000
+// resources of each kind, however large. Others can compare as many, and change some hundred.
 #define WF_CHANGES_WORK        8000000
 #define WF_CHANGES_WORK_OF_ONE 12000
 // Work in a millisecond for one who is no admin, and for all of them: some percent of the consensus
@@ -191,9 +191,12 @@
 #define WF_CHANGES_RATE_OF_ONE 1
 #define WF_CHANGES_RATE        4
 #define WF_CHANGES_AHEAD       2000
-// Commands that one caller has staged: one for each thing of a full cluster, or 16 MiB for who is no
+// Work after which a batch of a large change set ends: some tens of milliseconds.
+#define WF_CHANGES_BATCH_WORK 5000
+// Commands that one caller has staged: enough for a full cluster, or 16 MiB for who is no
 // admin. They wait as long as a call may take.
-#define WF_STAGED_PARTS_MAX    10000
+#define WF_STAGED_PARTS_MAX    30000
+#define WF_STAGED_PARTS_V2_MAX 10000
 #define WF_STAGED_PARTS_OF_ONE 256
 #define WF_STAGED_MS           WF_DEADLINE_MAX_MS
 // A YAML file or a dump that the command line reads: years of timelines fit.
@@ -374,7 +377,7 @@
 #define WF_RUMOR_MAX 1100
 // Notes of one topic that wait to be sent, and that wait from one origin to be heard.
 #define WF_RUMORS_OUT_MAX 256
-#define WF_RUMORS_IN_MAX  64
+#define WF_RUMORS_IN_MAX  256
 // Members tell each other their status twice a second: one that is silent for so long is out of reach.
 #define WF_REACHABLE_MS 5000
 

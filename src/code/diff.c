@@ -12,6 +12,8 @@
 #include "watchfire/v1/site.pb-c.h"
 
 enum { CELLS_MAX = 1 << 22 }; // longer texts are shown as replaced
+// Members of large teams, and layers of large schedules, that take a fraction of a second to apply.
+enum { ATOMIC_MEMBERS = 20000, ATOMIC_LAYERS = 1000 };
 
 // Appends the lines of both texts, with their longest common subsequence once.
 static void put_lines(GString *out, const char *before, const char *after)
@@ -108,7 +110,8 @@ static void compare(struct wf_diff *d, struct wf_setup *s, struct wf_item *now,
     g_autofree char *before = wf_setup_text(s, now ? now->m : NULL);
     g_autofree char *after = wf_setup_text(s, wanted ? wanted->m : NULL);
     if (strcmp(before, after) == 0) {
-        add(d, &s->arena, item, WF__CONFIG_ACTION__UNSPECIFIED);
+        if (item->section->items->len <= WF_THINGS_MAX)
+            add(d, &s->arena, item, WF__CONFIG_ACTION__UNSPECIFIED);
         return;
     }
     add(d, &s->arena, item,
@@ -159,6 +162,40 @@ static GPtrArray *in_order(const struct wf_section *section)
     return out;
 }
 
+// The most resources of a section at schema 2. Changes up to that size have always been atomic.
+static unsigned atomic_max(const struct wf_section *section)
+{
+    if (section->type == &wf__override__descriptor)
+        return WF_THINGS_MAX * WF_OVERRIDES_V2_MAX;
+    return section->type == &wf__hashed_key__descriptor ? WF_THINGS_MAX * WF_KEYS_V2_MAX
+                                                        : WF_THINGS_MAX;
+}
+
+static bool is_oversized(const struct wf_diff *d, const struct wf_section *section)
+{
+    size_t written = 0, deleted = 0, members = 0, layers = 0;
+    for (unsigned i = 0; i < d->changes->len; i++) {
+        const Wf__ConfigChanged *c = ((Wf__Change *)d->changes->pdata[i])->config;
+        const struct wf_item *item = d->items->pdata[i];
+        if (item->section->type != section->type || (c && !c->action))
+            continue;
+        if (c && c->action == WF__CONFIG_ACTION__DELETED)
+            deleted++;
+        else
+            written++;
+        if (section->type == &wf__team__descriptor)
+            members += ((Wf__Team *)item->m)->n_members > WF_LIST_MAX
+                           ? ((Wf__Team *)item->m)->n_members
+                           : 0;
+        if (section->type == &wf__schedule__descriptor)
+            layers += ((Wf__Schedule *)item->m)->n_layers > WF_LAYERS_V2_MAX
+                          ? ((Wf__Schedule *)item->m)->n_layers
+                          : 0;
+    }
+    return MAX(written, deleted) > atomic_max(section) || members > ATOMIC_MEMBERS ||
+           layers > ATOMIC_LAYERS;
+}
+
 void wf_diff_make(struct wf_diff *d, struct wf_setup *files, const struct wf_setup *cluster,
                   bool prune, wf_unix_ms now)
 {
@@ -187,6 +224,8 @@ void wf_diff_make(struct wf_diff *d, struct wf_setup *files, const struct wf_set
                 compare(d, files, is, NULL);
         }
     }
+    for (size_t i = 0; i < files->n; i++)
+        d->oversized |= is_oversized(d, &files->sections[i]);
 }
 
 void wf_diff_free(struct wf_diff *d)

@@ -6,6 +6,7 @@
 //   new user without a role is a responder.
 // - Pruning deletes only in sections that the files have, and never users, overrides or keys.
 // - Overrides and keys are added if they are missing. What has an ends_at in the past is not made.
+// - Unchanged resources are sent for their revisions only in sections of up to WF_THINGS_MAX.
 #ifndef WF_CODE_DIFF_H
 #define WF_CODE_DIFF_H
 
@@ -18,6 +19,7 @@ struct wf_diff {
     unsigned made, changed, deleted;
     unsigned spared;              // what pruning would delete
     unsigned shadowed;            // services that page now, and will not
+    bool oversized;               // more than a cluster held at schema 2: apply uses batches
     bool site_deleted;            // its subscribers go with it
     unsigned credentials_deleted; // probes that stay, and lose their credentials
 };

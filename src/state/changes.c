@@ -86,7 +86,9 @@ static void drop(struct wf_op *op, const char *name)
 // One set of an admin may be very large. It gives way when the next one begins.
 static bool make_room(struct wf_op *op, const char *name, bool begins)
 {
-    int most = is_admin(op) && !begins ? WF_STAGED_PARTS_MAX : WF_STAGED_PARTS_OF_ONE;
+    int most = is_admin(op) && !begins
+                   ? wf_raised_limit(op, WF_STAGED_PARTS_V2_MAX, WF_STAGED_PARTS_MAX)
+                   : WF_STAGED_PARTS_OF_ONE;
     struct wf_db *db = &op->s->db;
 
     if (wf_db_int(db, 0, "SELECT count(*) FROM staged WHERE owner = ?", "s", op->actor->name) <
@@ -280,8 +282,8 @@ static void change(struct part *p)
 // --- all of them --------------------------------------------------------------------------------
 
 // What has become of a change. FOLLOWS: it was refused over another thing, whose change may have been
-// refused, too.
-enum fate { OPEN = 1, FOLLOWS = 2, DONE = 4 };
+// refused, too. DEFERRED: a deletion, which a plan puts after all changes that do not need it.
+enum fate { OPEN = 1, FOLLOWS = 2, DONE = 4, DEFERRED = 8 };
 
 struct set {
     struct wf_op *op;
@@ -293,6 +295,10 @@ struct set {
 
 static bool spend(struct set *s, int64_t work)
 {
+    const struct wf_change_order *plan = s->op->s->planning;
+
+    if (plan && plan->limit->over(plan->limit->ctx))
+        s->most = 0; // the caller has gone
     if (s->op->s->on_busy)
         s->op->s->on_busy(s->op->s->busy_ctx);
     s->work += work;
@@ -315,6 +321,16 @@ static void blame(struct wf_op *op, const struct wf_op *part, uint32_t place)
     }
 }
 
+static void add_to_plan(struct set *s, const struct part *p, uint32_t place, bool changed)
+{
+    struct wf_change_order *plan = s->op->s->planning;
+
+    if (changed)
+        plan->order[plan->n++] = place;
+    else if (p->action == WF__CONFIG_ACTION__DELETED)
+        s->fates[place] = DEFERRED;
+}
+
 // Tries a step on one change. With tell, its refusal refuses the command.
 static void try_one(struct set *s, const Wf__StagedChange *c, uint32_t place,
                     void (*step)(struct part *p), bool tell)
@@ -332,6 +348,8 @@ static void try_one(struct set *s, const Wf__StagedChange *c, uint32_t place,
                    wf_reason_is(p.op.detail.reason, WF_WHY_STILL_USED);
     s->fates[place] = fits && (step == change || only_compared) ? DONE : follows ? FOLLOWS : OPEN;
     s->left -= s->fates[place] == DONE;
+    if (fits && op->s->planning)
+        add_to_plan(s, &p, place, step == change);
     op->pages = p.op.pages;
     if (!fits && tell)
         blame(op, &p.op, place);
@@ -383,6 +401,19 @@ static void go_round(struct set *s, unsigned fates, void (*step)(struct part *p)
     }
 }
 
+// False if no change was deferred.
+static bool release_deferred(struct set *s)
+{
+    bool any = false;
+
+    for (uint32_t i = 0; i < s->n; i++)
+        if (s->fates[i] == DEFERRED) {
+            s->fates[i] = OPEN;
+            any = true;
+        }
+    return any;
+}
+
 static void change_all(struct set *s)
 {
     struct wf_op *op = s->op;
@@ -390,12 +421,40 @@ static void change_all(struct set *s)
     while (s->left > 0 && wf_fits(op) && may_go_on(s)) {
         uint32_t left = s->left;
         go_round(s, OPEN | FOLLOWS, change, false);
+        if (s->left == left && release_deferred(s))
+            continue;
         // If none succeeds, say why: the causes, or else what may follow from them.
         if (s->left == left)
             go_round(s, OPEN, change, true);
         if (s->left == left && wf_fits(op))
             go_round(s, FOLLOWS, change, true);
     }
+}
+
+// Applies the first changes of a batch, and returns their number.
+static uint32_t change_batch(struct set *s, const uint32_t *places, size_t n)
+{
+    const Wf__StageChangesCommand *c = NULL;
+    uint32_t done = 0;
+
+    for (; done < n && s->work < WF_CHANGES_BATCH_WORK && wf_fits(s->op); done++) {
+        uint32_t place = places[done];
+        if (place >= s->n || s->fates[place] == DONE) {
+            wf_refuse_field(s->op, WF_WHY_OUT_OF_RANGE, "batch", s->n,
+                            "batch repeats position %u, or the change set does not have it: use "
+                            "the order from PlanChanges",
+                            place);
+            break;
+        }
+        if (!c || place < c->staged || place - c->staged >= c->n_changes)
+            c = load(s, place);
+        if (!c)
+            break;
+        try_one(s, c->changes[place - c->staged], place, compare, true);
+        if (wf_fits(s->op) && s->fates[place] != DONE)
+            try_one(s, c->changes[place - c->staged], place, change, true);
+    }
+    return done;
 }
 
 // Works out the shifts of the schedules that have changed. If an admin's are very many, those of later days
@@ -413,34 +472,71 @@ static void work_out_shifts(struct set *s)
     }
 }
 
-void wf_changes_apply(struct wf_op *op, const Wf__ApplyChangesRequest *r)
+// Applies the set or a batch of it, and returns the number of the batch's changes that are applied.
+static uint32_t apply_set(struct set *s, const Wf__ApplyChangesRequest *r)
 {
-    struct set s = {.op = op,
-                    .name = stored(op, r->name),
-                    .n = r->staged,
-                    .left = r->staged,
-                    .most = is_admin(op) ? WF_CHANGES_WORK : WF_CHANGES_WORK_OF_ONE};
-    struct wf_bulk bulk = {0};
+    struct wf_op *op = s->op;
+    uint32_t applied = 0;
 
-    if (!need_staged(op, r->name, r->staged) || !need_share(op) || !spend(&s, s.n / ROW_COMPARED))
-        return;
-    s.fates = memset(wf_arena_alloc(op->arena, s.n + 1), OPEN, s.n + 1);
-    go_round(&s, OPEN, compare, true);
+    if (r->n_batch == 0)
+        go_round(s, OPEN, compare, true);
     struct wf_meta before = wf_apply_try(op);
-    op->bulk = &bulk;
-    change_all(&s);
-    work_out_shifts(&s);
-    op->bulk = NULL;
-    op->changes_work = s.work < s.most ? s.work : s.most;
-    if (!wf_fits(op)) {
+    if (r->n_batch == 0)
+        change_all(s);
+    else
+        applied = change_batch(s, r->batch, r->n_batch);
+    work_out_shifts(s);
+    if (wf_fits(op)) {
+        wf_apply_keep(op);
+    } else {
         wf_apply_take_back(op, &before);
         op->pages = false;
-        return;
     }
-    wf_apply_keep(op);
-    if (!op->dry)
+    return applied;
+}
+
+// The copy is discarded, so it needs neither a savepoint nor shifts.
+static void plan_set(struct set *s, struct wf_change_order *plan)
+{
+    uint64_t seq = s->op->s->meta.last_seq;
+
+    plan->order = wf_arena_calloc(plan->arena, s->n + 1, sizeof *plan->order);
+    s->most = INT64_MAX;
+    go_round(s, OPEN, compare, true);
+    change_all(s);
+    s->op->pages = false;
+    if (!wf_fits(s->op)) // a refused command has no events
+        s->op->s->meta.last_seq = seq;
+}
+
+void wf_changes_apply(struct wf_op *op, const Wf__ApplyChangesRequest *r)
+{
+    const int64_t most = is_admin(op) ? WF_CHANGES_WORK : WF_CHANGES_WORK_OF_ONE;
+    struct set s = {
+        .op = op, .name = stored(op, r->name), .n = r->staged, .left = r->staged, .most = most};
+    struct wf_bulk bulk = {0};
+    uint32_t applied = 0;
+
+    if (!need_staged(op, r->name, r->staged) || !need_share(op) ||
+        !spend(&s, r->n_batch ? 0 : s.n / ROW_COMPARED))
+        return;
+    s.fates = memset(wf_arena_alloc(op->arena, s.n + 1), OPEN, s.n + 1);
+    op->bulk = &bulk;
+    if (op->s->planning)
+        plan_set(&s, op->s->planning);
+    else
+        applied = apply_set(&s, r);
+    op->bulk = NULL;
+    op->changes_work = s.work < most ? s.work : most;
+    if (!wf_fits(op))
+        return;
+    if (r->n_batch > 0 && (!r->last_batch || applied < r->n_batch))
+        wf_due_set(op, WF_DUE_STAGED, op->actor->name, op->time + WF_STAGED_MS);
+    else if (!op->dry)
         drop(op, s.name);
     op->result.seq = op->s->meta.last_seq;
-    WF_ANSWER(op, Wf__ApplyChangesResponse, wf__apply_changes_response__init)->size_percent =
-        (uint32_t)(100 * s.work / s.most);
+    Wf__ApplyChangesResponse *response =
+        WF_ANSWER(op, Wf__ApplyChangesResponse, wf__apply_changes_response__init);
+    response->size_percent = (uint32_t)(100 * s.work / most);
+    response->applied = applied;
 }

@@ -9,10 +9,19 @@
 // - Work is counted in changed rows, bytes and shifts. Who is no admin has little of it at once, and
 //   a share of the time. Dry runs and refused sets count, too.
 // - A caller who has too many parts loses their oldest change set.
+// - A set that would delay pages is planned on a copy (state/change_plan.h), then applied in batches.
 #ifndef WF_STATE_CHANGES_H
 #define WF_STATE_CHANGES_H
 
 #include "state/core/machine.h"
+
+// Collects the order in which the changes succeed on a scratch copy.
+struct wf_change_order {
+    struct wf_arena *arena;
+    const struct wf_state_limit *limit;
+    uint32_t *order;
+    size_t n;
+};
 
 void wf_changes_stage(struct wf_op *op, const Wf__StageChangesCommand *c);
 void wf_changes_apply(struct wf_op *op, const Wf__ApplyChangesRequest *r);

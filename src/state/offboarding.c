@@ -17,7 +17,9 @@
 #include "state/practice/actions.h"
 #include "state/practice/postmortem.h"
 
-enum { SCHEDULE_COST = 20 }; // in resources: its shifts are computed again
+enum { SCHEDULE_COST = 20 };    // in resources: its shifts are computed again
+enum { BYTES_PER_COST = 256 };  // a large team costs more: each name is a row
+enum { REPORTED_AHEAD = 2000 }; // resources left to later commands; only a dry run counts them all
 
 struct handover {
     struct wf_op *op;
@@ -81,7 +83,7 @@ static bool replace_at(const struct handover *h, ProtobufCMessage *m, const char
     return paged;
 }
 
-static void transfer_resource(const struct handover *h, const struct wf_kind *k, const char *noun,
+static void transfer_resource(struct handover *h, const struct wf_kind *k, const char *noun,
                               const char *name)
 {
     struct wf_op *op = h->op;
@@ -91,6 +93,7 @@ static void transfer_resource(const struct handover *h, const struct wf_kind *k,
 
     if (!resource)
         return;
+    h->budget -= (int)(protobuf_c_message_get_packed_size(resource) / BYTES_PER_COST);
     for (int i = 0; k->names[i].field; i++)
         paged |= !k->names[i].kind && replace_at(h, resource, k->names[i].field);
     if (!paged) // an ordinary edit would reactivate a suspended silence or probe
@@ -109,7 +112,7 @@ static void transfer_resources(struct handover *h)
          f++) {
         const struct wf_kind *k = wf_kind_of_type(op->s, f->descriptor);
         const char *name = "";
-        while (k && k != &wf_kind_schedule &&
+        while (k && k != &wf_kind_schedule && (op->dry || h->budget > -REPORTED_AHEAD) &&
                (name = wf_thing_named_by(op, NULL, h->leaver, k, name)))
             if (take(h, f->name, name, 1))
                 transfer_resource(h, k, f->name, name);
@@ -232,7 +235,8 @@ static void offboard(struct handover *h, const Wf__RevokeRoleRequest *r)
     transfer_postmortems(h);
     if (!wf_fits(op))
         return;
-    wf_grants_report_transfer(op, h->leaver, &h->report);
+    if (op->dry || h->budget > -REPORTED_AHEAD)
+        wf_grants_report_transfer(op, h->leaver, &h->report);
     if (h->report.more) {
         *WF_ANSWER(op, Wf__RevokeRoleResponse, wf__revoke_role_response__init) = h->report;
         return;

@@ -103,9 +103,9 @@ static const char *next_of(struct wf_db *db, struct wf_arena *a, const Wf__Deliv
 
     if (m->escalates_at && m->step < p->n_steps)
         wf_policy_people(db, a, p, m->step, wf_timestamp_ms(m->escalates_at), m->urgency, &c);
-    for (size_t i = 0; i < c.n; i++)
+    for (size_t i = 0; i < c.n; i++) // the rest of a large team is only counted
         if (strcmp(c.user[i], d->page->user) != 0 &&
-            wf_contacts_reach(db, a, c.user[i], m->urgency) && n++ == 0)
+            (n >= WF_PAGED_MAX || wf_contacts_reach(db, a, c.user[i], m->urgency)) && n++ == 0)
             first = c.user[i];
     const Wf__User *u = first ? wf_user_read(db, a, first) : NULL;
     if (u && u->display_name[0] != '\0')

@@ -113,9 +113,9 @@ static void what_apply_would_refuse_is_named(void **state)
 {
     g_autoptr(GString) dump = g_string_new(PD_USER);
     (void)state;
-    for (int i = 0; i < 1001; i++)
+    for (int i = 0; i < 25001; i++)
         g_string_append_printf(dump, LINE("/services", "services", "[{'name':'s%d'}]"), i);
-    assert_has(imported(dump->str), "1001 services, but a cluster holds at most 1000");
+    assert_has(imported(dump->str), "25001 services, but a cluster holds at most 25000");
     assert_has(imported(OG("users", "'username':'ann','role':{'name':'Stakeholder'}")
                             OG_SCHEDULE("'type':'daily'")),
                "ann is left out: a read-only user");

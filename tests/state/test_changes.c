@@ -192,12 +192,12 @@ static void dry_runs_use_up_a_share_of_the_time(void **state)
 static void a_set_keeps_to_the_number_of_things(void **state)
 {
     (void)state;
-    stage_teams("ada", WF_THINGS_MAX + 1);
-    apply("ada", WF_THINGS_MAX + 1);
-    blamed(&rig.w, 0, "changes[1000].team.name", WF_THINGS_MAX);
+    stage_teams("ada", WF_TEAMS_MAX + 1);
+    apply("ada", WF_TEAMS_MAX + 1);
+    blamed(&rig.w, 0, "changes[5000].team.name", WF_TEAMS_MAX);
     ok("ada", "create_team", "'team':{'name':'old'}");
-    stage("ada", WF_THINGS_MAX + 1, CHANGE(DELETED, team, "'name':'old'"));
-    apply("ada", WF_THINGS_MAX + 2);
+    stage("ada", WF_TEAMS_MAX + 1, CHANGE(DELETED, team, "'name':'old'"));
+    apply("ada", WF_TEAMS_MAX + 2);
     assert_int_equal(rig.w.result->n_messages, 1);
 }
 
@@ -247,6 +247,28 @@ static void too_much_work_changes_nothing(void **state)
     assert_false(has_team("a"));
 }
 
+static void a_batch_is_atomic_and_earlier_batches_stay(void **state)
+{
+    static const char batch[] = "'name':'x','staged':4,'batch':[%s],'last_batch':%s";
+
+    (void)state;
+    stage("ada", 0, TEAM("a") "," TEAM("b"));
+    stage("ada", 2, TEAM("c") "," TEAM("d"));
+    until(WF_STAGED_MS / 1000 - 1);
+    ok("ada", "apply_changes", batch, "3", "false");
+    until(WF_STAGED_MS / 1000 + 1); // each batch renews the change set
+    ok("sam", "create_team", "'team':{'name':'b'}");
+    assert_int_equal(ask("ada", "apply_changes", batch, "2,1", "true"), WF_ABORTED);
+    blamed(&rig.w, 0, "changes[1]", 0);
+    assert_int_equal(ask("ada", "apply_changes", batch, "2,2", "true"), WF_INVALID_ARGUMENT);
+    assert_int_equal(ask("ada", "apply_changes", batch, "2,4", "true"), WF_INVALID_ARGUMENT);
+    assert_true(has_team("d") && !has_team("c"));
+    ok("ada", "apply_changes", batch, "2,0", "true");
+    assert_true(has_team("a") && has_team("c"));
+    apply("ada", 4);
+    refused(&rig.w, "NOT_STAGED", "has 0 changes");
+}
+
 int main(void)
 {
     const struct CMUnitTest tests[] = {
@@ -262,6 +284,7 @@ int main(void)
         PAGING_TEST(dry_runs_use_up_a_share_of_the_time),
         PAGING_TEST(a_set_keeps_to_the_number_of_things),
         PAGING_TEST(contacts_follow_the_default_rules_of_their_user),
+        PAGING_TEST(a_batch_is_atomic_and_earlier_batches_stay),
         PAGING_TEST(too_much_work_changes_nothing),
     };
     return cmocka_run_group_tests(tests, NULL, NULL);

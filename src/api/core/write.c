@@ -54,8 +54,7 @@ static int fingerprint(struct wf_api *api, const char *path, const ProtobufCMess
 
 // --- the answer ----------------------------------------------------------------------------------
 
-// Ends the call with a refusal from the state machine.
-static void fail_with(struct wf_api *api, struct wf_call *call, const result *r)
+void wf_write_refuse(struct wf_api *api, struct wf_call *call, const result *r)
 {
     struct wf_err err = {.code = r->code < WF_CODE_MAX_ ? (enum wf_code)r->code : WF_UNKNOWN};
     char text[2 * sizeof err.msg] = "";
@@ -139,7 +138,7 @@ static void answer(struct wf_api *api, const struct write *w, const struct wf_as
         return;
     }
     if (r->code != WF_OK)
-        fail_with(api, w->call, r);
+        wf_write_refuse(api, w->call, r);
     else
         reply(api, w, (struct wf_bytes){r->response.data, r->response.len}, r->repeated);
     protobuf_c_message_free_unpacked(&r->base, NULL);

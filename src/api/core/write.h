@@ -31,6 +31,9 @@ struct wf_write_extra {
 void wf_write_with(struct wf_api *api, struct wf_call *call, const struct wf_rule *rule,
                    const struct wf_principal *who, const struct wf_write_extra *x);
 
+// Ends the call with a refusal from the state machine. Moves its messages into its violations.
+void wf_write_refuse(struct wf_api *api, struct wf_call *call, const Wf__Result *r);
+
 // Writes what the caller has shown, for the state to judge.
 void wf_write_caller(const struct wf_api *api, const struct wf_principal *who,
                      const struct wf_identity *peer, Wf__Caller *out);

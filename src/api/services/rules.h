@@ -93,6 +93,8 @@ void wf_prepare_renewal(struct wf_api *api, struct wf_call *call, const struct w
 void wf_install_certificate(struct wf_api *api, struct wf_call *call,
                             const struct wf_principal *who);
 // changes.c
+void wf_plan_changes(struct wf_api *api, struct wf_call *call, const struct wf_principal *who,
+                     const Wf__ReadInfo *info);
 void wf_stage_changes(struct wf_api *api, struct wf_call *call, const struct wf_principal *who);
 // schedule.c
 void wf_create_schedule(struct wf_api *api, struct wf_call *call, const struct wf_principal *who);

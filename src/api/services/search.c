@@ -9,11 +9,13 @@
 
 #include "api/core/context.h"
 #include "api/core/read.h"
+#include "api/core/write.h"
 #include "api/core/zones.h"
 #include "api/services/rules.h"
 #include "base/assert.h"
 #include "base/budget.h"
 #include "proto/fields.h"
+#include "state/change_plan.h"
 #include "state/reports/report.h"
 #include "watchfire/v1/log.pb-c.h"
 
@@ -28,6 +30,8 @@ struct search {
     wf_unix_ms asked_at;
     size_t ahead; // places that its caller's earlier searches took
     bool waiting; // in the queue
+    size_t command_len;
+    uint8_t command[]; // of PlanChanges: the command to simulate
 };
 
 struct wf_searches {
@@ -45,6 +49,7 @@ struct wf_searches {
     int rc;
     struct wf_err err;
     ProtobufCMessage *response;
+    struct wf_change_plan plan;
 };
 
 struct wf_searches *wf_searches_new(struct wf_api *api)
@@ -83,6 +88,14 @@ static void run(uv_work_t *work)
     s->rc = s->reader ? WF_OK : wf_state_reader_open(&s->reader, s->api->o.state, &s->err);
     if (s->rc == WF_OK)
         s->rc = wf_state_give_way(s->reader, &s->err);
+    if (s->rc == WF_OK && s->now && s->now->command_len > 0) {
+        s->until = wf_clock_mono_ns() + WF_DEADLINE_MAX_MS * 1000000ull;
+        s->rc = wf_state_plan_changes(s->reader,
+                                      (struct wf_bytes){s->now->command, s->now->command_len},
+                                      s->now->asked_at, &limit, &s->plan, &s->err);
+        s->response = (ProtobufCMessage *)s->plan.response;
+        return;
+    }
     if (s->rc == WF_OK && s == s->api->reports) {
         const struct wf_report_ask ask = {s->now->who, s->now->asked_at, limit, wf_zone_read};
         s->until = wf_clock_mono_ns() + WF_REPORT_MS * 1000000ull;
@@ -118,6 +131,8 @@ static void answer(struct wf_searches *s, struct search *q)
         wf_api_fail(api, q->call, &err);
     else if (s->rc != WF_OK)
         wf_api_fail(api, q->call, &s->err);
+    else if (q->command_len > 0 && s->plan.refusal)
+        wf_write_refuse(api, q->call, s->plan.refusal);
     else
         reply(q, s->response);
 }
@@ -219,12 +234,13 @@ static void enter_queue(struct search *q)
 }
 
 static void take(struct wf_searches *s, struct wf_call *call, const struct wf_principal *who,
-                 const Wf__ReadInfo *info)
+                 const Wf__ReadInfo *info, const Wf__Command *command)
 {
     struct wf_api *api = s->api;
     size_t ahead;
     bool room = has_room(s, call, who->share, &ahead);
-    struct search *q = room ? calloc(1, sizeof *q) : NULL;
+    struct search *q =
+        room ? calloc(1, sizeof *q + (command ? wf__command__get_packed_size(command) : 0)) : NULL;
     if (!q) {
         wf_metric_add(api->m.queue_full, 1);
         wf_call_refuse(
@@ -234,6 +250,7 @@ static void take(struct wf_searches *s, struct wf_call *call, const struct wf_pr
         return;
     }
     q->all = s;
+    q->command_len = command ? wf__command__pack(command, q->command) : 0;
     q->asked_at = wf_api_time(api);
     q->call = wf_call_ref(call);
     q->access = api->judged;
@@ -250,11 +267,24 @@ static void take(struct wf_searches *s, struct wf_call *call, const struct wf_pr
 void wf_search_log(struct wf_api *api, struct wf_call *call, const struct wf_principal *who,
                    const Wf__ReadInfo *info)
 {
-    take(api->searches, call, who, info);
+    take(api->searches, call, who, info, NULL);
 }
 
 void wf_get_report(struct wf_api *api, struct wf_call *call, const struct wf_principal *who,
                    const Wf__ReadInfo *info)
 {
-    take(api->reports, call, who, info);
+    take(api->reports, call, who, info, NULL);
+}
+
+void wf_plan_changes(struct wf_api *api, struct wf_call *call, const struct wf_principal *who,
+                     const Wf__ReadInfo *info)
+{
+    const Wf__PlanChangesRequest *r = (const void *)wf_call_request(call);
+    Wf__ApplyChangesRequest apply = WF__APPLY_CHANGES_REQUEST__INIT;
+    struct wf_command c;
+    apply.name = r->name;
+    apply.staged = r->staged;
+    wf_command_init(&c, WF__COMMAND__REQUEST_APPLY_CHANGES, &apply.base);
+    wf_write_caller(api, who, wf_call_peer(call), &c.caller);
+    take(api->reports, call, who, info, &c.m);
 }

@@ -16,8 +16,7 @@
 // Resources of any other kind, and of every kind at schema 2.
 #define WF_THINGS_MAX 1000
 // A user who is not an admin creates at most a fifth, so that a faulty script leaves room for others.
-#define WF_THINGS_SHARES     5
-#define WF_THINGS_OF_ONE_MAX (WF_THINGS_MAX / WF_THINGS_SHARES)
+#define WF_THINGS_SHARES 5
 // Twice what PagerDuty allows. The names fit in one command. WF_LIST_MAX at schema 2.
 #define WF_TEAM_MEMBERS_MAX 1000
 

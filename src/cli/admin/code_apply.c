@@ -5,7 +5,7 @@
 #include <string.h>
 
 #include "base/limits.h"
-#include "cli/admin/code.h"
+#include "cli/admin/code_send.h"
 #include "base/file_write.h"
 #include "cli/core/risks.h"
 #include "cli/core/shift_report.h"
@@ -135,107 +135,6 @@ static int fetch(struct wf_cli *cli, struct wf_setup *s, const struct wf_section
     return code;
 }
 
-// --- the change set --------------------------------------------------------------------------------
-
-static int stage(struct wf_cli *cli, const struct wf_diff *d, const char *name,
-                 struct wf_client_error *err)
-{
-    Wf__StageChangesRequest r = WF__STAGE_CHANGES_REQUEST__INIT;
-    int rc = WF_CLIENT_OK;
-    size_t offer = SIZE_MAX; // not many more than the node took last time
-    struct wf_progress bar;
-    wf_cli_progress(cli, &bar, "Sending changes");
-    r.name = name;
-    while (rc == WF_CLIENT_OK && r.staged < d->changes->len) {
-        ProtobufCMessage *response = NULL;
-        r.changes = (Wf__Change **)d->changes->pdata + r.staged;
-        r.n_changes = 0;
-        for (size_t bytes = 0; bytes < WF_COMMAND_MAX && r.n_changes < offer &&
-                               r.staged + r.n_changes < d->changes->len;)
-            bytes += wf__change__get_packed_size(r.changes[r.n_changes++]);
-        rc = wf_client_call(cli->client, "/watchfire.v1.ConfigService/StageChanges", &r.base,
-                            &response, NULL, err);
-        uint32_t before = r.staged;
-        if (rc == WF_CLIENT_OK)
-            r.staged = MAX(((Wf__StageChangesResponse *)response)->staged, r.staged + 1);
-        offer = 2 * (size_t)(r.staged - before);
-        protobuf_c_message_free_unpacked(response, NULL);
-        wf_progress_step(&bar, r.staged, d->changes->len, wf_clock_mono_ns());
-    }
-    wf_progress_end(&bar);
-    return rc;
-}
-
-// Says a violation with its file and line. False if it is about no single change.
-static bool put_violation(struct wf_cli *cli, const struct wf_diff *d, const Wf__Violation *v)
-{
-    const char *dot = strchr(v->field, '.');
-    unsigned place;
-    if (sscanf(v->field, "changes[%9u]", &place) != 1 || place >= d->items->len)
-        return false;
-    const struct wf_item *item = d->items->pdata[place];
-    g_autoptr(GString) text = g_string_new("");
-    if (item->file)
-        g_string_printf(text, "%s:%u: ", item->file,
-                        wf_item_line(item, dot ? dot + 1 : "", v->message));
-    g_string_append_printf(text, "%s %s: %s (%s)", item->section->word, item->name, v->message,
-                           v->reason);
-    wf_cli_put_clean(cli->err, "", text->str, cli->width_err);
-    return true;
-}
-
-// Waits for the caller's share of the cluster's time.
-static int apply_staged(struct wf_cli *cli, const Wf__ApplyChangesRequest *r, bool large,
-                        ProtobufCMessage **response, struct wf_client_error *err)
-{
-    enum { PAUSE_S = 2, TRIES = 30 };
-    // A large set may take longer than a try does, and each try would hold up pages.
-    const struct wf_client_call_options patient = {
-        .size = sizeof patient, .timeout_ms = WF_DEADLINE_MAX_MS, .once = true};
-    for (int i = 1;; i++) {
-        int rc = wf_client_call(cli->client, "/watchfire.v1.ConfigService/ApplyChanges", &r->base,
-                                response, large ? &patient : NULL, err);
-        if (rc == WF_CLIENT_OK || i == TRIES ||
-            !wf_reason_is(err->reason, WF_WHY_CHANGES_TOO_OFTEN))
-            return rc;
-        if (i == 1 && !cli->quiet)
-            wf_cli_say(cli, "", "Waiting: the cluster limits the rate of configuration changes.");
-        wf_client_error_clear(err);
-        g_usleep(PAUSE_S * G_USEC_PER_SEC);
-    }
-}
-
-static int send_changes(struct wf_cli *cli, const struct wf_diff *d, bool dry_run,
-                        ProtobufCMessage **response)
-{
-    Wf__ApplyChangesRequest r = WF__APPLY_CHANGES_REQUEST__INIT;
-    struct wf_client_error err = WF_CLIENT_ERROR_INIT;
-    g_autofree char *name = g_uuid_string_random();
-    bool told = false, staged = stage(cli, d, name, &err) == WF_CLIENT_OK;
-    r.name = name;
-    r.staged = d->changes->len;
-    r.dry_run = dry_run;
-    if (!dry_run && wf_cli_args_get(&cli->args, "request-id"))
-        r.request_id = wf_cli_args_get(&cli->args, "request-id");
-    bool large = d->made + d->changed + d->deleted > WF_THINGS_MAX / 2;
-    if (staged && large && !cli->quiet)
-        wf_cli_say(cli, "", "Pages may be delayed while the cluster applies this many changes.");
-    if (staged && apply_staged(cli, &r, large, response, &err) == WF_CLIENT_OK)
-        return WF_CLI_EXIT_OK;
-    for (size_t i = 0; err.detail && i < err.detail->n_violations; i++)
-        told |= put_violation(cli, d, err.detail->violations[i]);
-    int code =
-        told ? (int)wf_cli_exit_of_call(err.code, err.reason) : wf_cli_report_call(cli, &err, NULL);
-    bool unsure =
-        code == WF_CLI_EXIT_UNREACHABLE || wf_reason_is(err.reason, WF_WHY_UNKNOWN_OUTCOME);
-    wf_cli_say(cli, "",
-               staged && !dry_run && unsure
-                   ? "Either all changes were applied or none. Run apply again to check."
-                   : "Nothing was changed.");
-    wf_client_error_clear(&err);
-    return code;
-}
-
 // --- the command -----------------------------------------------------------------------------------
 
 static void put_diff(struct wf_cli *cli, const struct wf_diff *d, FILE *out)
@@ -297,13 +196,13 @@ static int carry_out(struct wf_cli *cli, const struct wf_diff *d)
     int code = WF_CLI_EXIT_OK;
     if (!cli->quiet || asks)
         put_diff(cli, d, human ? cli->out : cli->err);
-    if (asks && (code = send_changes(cli, d, true, &checked)) == WF_CLI_EXIT_OK) {
+    if (asks && (code = wf_cli_send_changes(cli, d, true, &checked)) == WF_CLI_EXIT_OK) {
         wf_cli_print_shift_report(cli, checked);
         code = wf_cli_confirm(cli);
     }
     // It is staged again after the question: a hand-over may have passed meanwhile.
     if (any && code == WF_CLI_EXIT_OK)
-        code = send_changes(cli, d, dry_run, &response);
+        code = wf_cli_send_changes(cli, d, dry_run, &response);
     if (response)
         wf_cli_print_shift_report(cli, response);
     if (code == WF_CLI_EXIT_OK && !human)
@@ -333,6 +232,10 @@ static void announce_contacts(struct wf_cli *cli, const struct wf_setup *files)
 
 int wf_cli_run_apply(struct wf_cli *cli)
 {
+    if (wf_cli_args_get(&cli->args, "atomic") && wf_cli_args_get(&cli->args, "batches")) {
+        wf_cli_say(cli, "", "Use either --atomic or --batches, not both.");
+        return WF_CLI_EXIT_USAGE;
+    }
     struct wf_setup *files = wf_setup_new(cli->schema), *cluster = wf_setup_like(files);
     int code = read_files(cli, files);
     for (size_t i = 0; i < files->n && code == WF_CLI_EXIT_OK; i++)

@@ -11,16 +11,19 @@
 
 static const struct wf_cli_command commands[] = {
     {.noun = "apply",
-     .summary = "Apply YAML configuration files atomically",
+     .summary = "Apply YAML configuration files",
      .service = &wf__config_service__descriptor,
      .method = "ApplyChanges",
      .params = PARAMS(
          ARG("DIR", NULL, STRING, "a folder with .yaml files, or one file"),
          FLAG("dry-run", 0, NULL, BOOL, "show and validate the changes without applying them"),
-         FLAG("prune", 0, NULL, BOOL,
-              "delete resources that are missing from the files' sections")),
+         FLAG("prune", 0, NULL, BOOL, "delete resources that are missing from the files' sections"),
+         FLAG("batches", 0, NULL, BOOL,
+              "validate all changes, then apply them in batches that delay no page"),
+         FLAG("atomic", 0, NULL, BOOL,
+              "apply all or nothing even above 1,000 changes of a kind; pages wait")),
      .traits = WF_CLI_CONFIRM,
-     .warning = "These changes are valid. They are applied together or not at all.",
+     .warning = "These changes are valid.",
      .run = wf_cli_run_apply},
     {.noun = "export",
      .summary = "Export the configuration as YAML files for apply",

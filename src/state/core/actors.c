@@ -8,6 +8,7 @@
 #include "proto/names.h"
 #include "state/core/methods.h"
 #include "state/core/refuse.h"
+#include "state/core/schema.h"
 
 const Wf__Actor wf_the_pager = {.base = PROTOBUF_C_MESSAGE_INIT(&wf__actor__descriptor),
                                 .name = "watchfire",
@@ -103,22 +104,59 @@ bool wf_is(const struct wf_op *op, const char *user)
            strcmp(op->actor->name, user) == 0;
 }
 
+size_t wf_alert_people_max(int schema)
+{
+    return schema >= WF_SCHEMA_3 ? WF_ALERT_PEOPLE_MAX : WF_PAGED_MAX;
+}
+
+static void reserve(struct wf_arena *a, struct wf_chosen *c, size_t more)
+{
+    if (c->n + more <= c->capacity)
+        return;
+    c->capacity = 2 * c->n + more;
+    const char **both = wf_arena_alloc(a, 2 * c->capacity * sizeof *both);
+    for (size_t i = 0; i < c->n; i++) {
+        both[i] = c->user[i];
+        both[c->capacity + i] = c->why[i];
+    }
+    c->user = both;
+    c->why = both + c->capacity;
+}
+
+static void choose(struct wf_arena *a, struct wf_chosen *c, const char *const *users, size_t n,
+                   const char *why, size_t max)
+{
+    // Only a team is this long. It has no duplicates, so its members need no comparison with each other.
+    const size_t compared = n > WF_PAGED_MAX && max > WF_PAGED_MAX ? c->n : SIZE_MAX;
+
+    if (n == 0 && !c->lacks)
+        c->lacks = wf_arena_printf(a, "nobody is %s", why);
+    reserve(a, c, n);
+    for (size_t i = 0; i < n; i++) {
+        bool known = false;
+        for (size_t k = 0; !known && k < c->n && k < compared; k++)
+            known = strcmp(c->user[k], users[i]) == 0;
+        if (known)
+            continue;
+        if (c->n >= max) {
+            c->lacks = wf_arena_printf(a, "only the first %zu people are paged", c->n);
+            return;
+        }
+        c->user[c->n] = users[i];
+        c->why[c->n++] = why;
+    }
+}
+
 void wf_choose(struct wf_arena *a, struct wf_chosen *c, const char *const *users, size_t n,
                const char *why)
 {
-    if (n == 0 && !c->lacks)
-        c->lacks = wf_arena_printf(a, "nobody is %s", why);
-    for (size_t i = 0; i < n; i++) {
-        size_t k = 0;
-        while (k < c->n && strcmp(c->user[k], users[i]) != 0)
-            k++;
-        if (k == WF_PAGED_MAX) {
-            c->lacks = wf_arena_printf(a, "only the first %d people are paged", WF_PAGED_MAX);
-            return;
-        }
-        if (k == c->n) {
-            c->user[k] = users[i];
-            c->why[c->n++] = why;
-        }
-    }
+    choose(a, c, users, n, why, WF_PAGED_MAX);
+}
+
+void wf_choose_targets(struct wf_db *db, struct wf_arena *a, struct wf_chosen *c,
+                       const char *const *users, size_t n, const char *why)
+{
+    // Few lists are long enough to need the query.
+    choose(a, c, users, n, why,
+           c->n + n > WF_PAGED_MAX ? wf_alert_people_max(wf_schema_version(db)) : WF_PAGED_MAX);
 }

@@ -46,13 +46,23 @@ bool wf_is(const struct wf_op *op, const char *user);
 
 // People, each once, with the reason why they are meant. Begins as {0}.
 struct wf_chosen {
-    size_t n;
-    const char *user[WF_PAGED_MAX], *why[WF_PAGED_MAX];
-    const char *lacks; // the first reason why somebody is missing, or NULL
+    size_t n, capacity;
+    const char **user, **why; // in the arena, which must not be rewound while the list is used
+    const char *lacks;        // the first reason why somebody is missing, or NULL
 };
 
-// Adds people who are meant for one reason, such as "in team runtime".
+// A list of one person, valid until the end of the enclosing block.
+#define WF_ONE_CHOSEN(user_, why_)                                                                 \
+    ((struct wf_chosen){.n = 1, .user = (const char *[]){user_}, .why = (const char *[]){why_}})
+
+// Adds people who are meant for one reason, such as "by name", up to WF_PAGED_MAX in all.
 void wf_choose(struct wf_arena *a, struct wf_chosen *c, const char *const *users, size_t n,
                const char *why);
+// The same for a list that may contain teams: up to wf_alert_people_max(). users has no duplicates.
+void wf_choose_targets(struct wf_db *db, struct wf_arena *a, struct wf_chosen *c,
+                       const char *const *users, size_t n, const char *why);
+
+// The most people that one alert pages at a time.
+size_t wf_alert_people_max(int schema);
 
 #endif

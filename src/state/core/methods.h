@@ -174,6 +174,7 @@
     NODE(MAIL_REPORT, mail_report, wf_report_mail) \
     MAKE(Config, StageChanges, RESPONDER, STAGE_CHANGES, stage_changes, wf_changes_stage, wf_stage_changes) \
     WRITE(Config, ApplyChanges, RESPONDER, APPLY_CHANGES, apply_changes, wf_changes_apply) \
+    LOOK(Config, PlanChanges, ADMIN, wf_plan_changes) \
     READ(Config, ListDependents, VIEWER, NULL) \
     WF_PLAIN_KINDS(WF_KIND_METHODS, WRITE, READ) \
     MAKE(Schedule, CreateSchedule, RESPONDER, CREATE_SCHEDULE, create_schedule, wf_schedule_create, wf_create_schedule) \

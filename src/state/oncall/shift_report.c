@@ -110,7 +110,8 @@ void wf_shift_report_prepare(struct wf_op *op)
         return;
     switch (c->request_case) {
     case WF__COMMAND__REQUEST_APPLY_CHANGES:
-        start(op);
+        if (c->apply_changes->n_batch == 0) // PlanChanges reports on all batches
+            start(op);
         break;
     case WF__COMMAND__REQUEST_CREATE_SCHEDULE:
         watch(op, c->create_schedule->schedule ? c->create_schedule->schedule->name : NULL);

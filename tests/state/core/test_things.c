@@ -235,18 +235,18 @@ static void nobody_makes_all_there_can_be(void **state)
 
     (void)state;
     world_open(&w);
-    for (; n < WF_THINGS_OF_ONE_MAX; n++) {
+    for (; n < WF_TEAMS_MAX / WF_THINGS_SHARES; n++) {
         snprintf(name, sizeof name, "t%d", n);
         assert_int_equal(make(&w, "sam", name), WF_OK);
     }
     assert_int_equal(make(&w, "sam", "more"), WF_RESOURCE_EXHAUSTED);
-    refused(&w, "TOO_MANY", "per-user limit of 200");
-    for (; n < WF_THINGS_MAX; n++) {
+    refused(&w, "TOO_MANY", "per-user limit of 1000");
+    for (; n < WF_TEAMS_MAX; n++) {
         snprintf(name, sizeof name, "t%d", n);
         assert_int_equal(make(&w, "ada", name), WF_OK);
     }
     assert_int_equal(make(&w, "ada", "more"), WF_RESOURCE_EXHAUSTED);
-    refused(&w, "TOO_MANY", "the limit of 1000");
+    refused(&w, "TOO_MANY", "the limit of 5000");
     world_close(&w);
 }
 

@@ -708,6 +708,27 @@ static void there_are_only_so_many_overrides(void **state)
     world_close(&w);
 }
 
+static void overrides_of_a_former_user_hide_no_later_override(void **state)
+{
+    struct world w;
+    char name[16];
+    (void)state;
+    begin(&w);
+    for (int i = 1; i <= 150; i++)
+        assert_int_equal(override(&w, "sam", i, i + 1, "chris", "ricardo"), WF_OK);
+    for (int i = 1; i <= WF_OVERRIDE_PEOPLE_MAX; i++) {
+        snprintf(name, sizeof name, "u%d", i);
+        set_user(&w, "ada", name, WF__ACTOR_KIND__USER, WF__ROLE__RESPONDER);
+        override(&w, "sam", 400 + i, 401 + i, name, "tia");
+    }
+    refused(&w, "TOO_MANY", "64 different people");
+    assert_int_equal(set_user(&w, "ada", "chris", WF__ACTOR_KIND__USER, WF__ROLE__VIEWER), WF_OK);
+    assert_string_equal(at(&w, 1), "ricardo");
+    assert_string_equal(at(&w, 150), "ricardo");
+    assert_string_equal(at(&w, 463), "u63");
+    world_close(&w);
+}
+
 // A thousand shifts with 33 people each: their names alone would be 2 MB, written at each change.
 static void large_crews_take_little_room(void **state)
 {
@@ -771,6 +792,7 @@ int main(void)
         cmocka_unit_test(turns_go_on_after_an_extension_from_the_future),
         cmocka_unit_test(one_responder_leaves_overrides_for_the_others),
         cmocka_unit_test(there_are_only_so_many_overrides),
+        cmocka_unit_test(overrides_of_a_former_user_hide_no_later_override),
         cmocka_unit_test(large_crews_take_little_room),
     };
     return cmocka_run_group_tests(tests, NULL, NULL);

@@ -201,10 +201,10 @@ static void counts(void **state)
         {WF_PROVIDERS_MAX, "create_provider",
          "'provider':{'name':'h#','channel':'CHANNEL_WEBHOOK','url':'https://h'}"},
         {WF_KEYS_MAX, "create_routing_key",
-         "'service':'zoo','secret_hash':'#EBAQEBAQEBAQEBAQEBAQEBAQEBAQEBAQEBAQEBAQE='"},
+         "'service':'zoo','secret_hash':'#BAQEBAQEBAQEBAQEBAQEBAQEBAQEBAQEBAQEBAQE='"},
         {WF_ROUTES_MAX, "create_route", "'route':{'name':'r#','service':'zoo','to_label':'a'}"},
         {WF_CALENDARS_MAX, "create_calendar",
-         "'secret_hash':'#EBAQEBAQEBAQEBAQEBAQEBAQEBAQEBAQEBAQEBAQE='"},
+         "'secret_hash':'#BAQEBAQEBAQEBAQEBAQEBAQEBAQEBAQEBAQEBAQE='"},
         {WF_COMMANDER_SCHEDULES_MAX, "create_schedule",
          "'schedule':{'name':'c#','commanders':true," ROTA},
         {WF_CONTACTS_MAX, "create_contact",
@@ -213,8 +213,8 @@ static void counts(void **state)
     ok("ada", "create_service", "'service':{'name':'zoo'}");
     for (size_t i = 0; i < sizeof all / sizeof *all; i++) {
         for (int n = 0; n < all[i].most; n++)
-            fits(&all[i], 10 + n);
-        refuses_one_more(&all[i], 99);
+            fits(&all[i], 100 + n);
+        refuses_one_more(&all[i], 999);
     }
     for (int i = 0; i < WF_CONTACTS_MAX; i++)
         assert_non_null(strstr(next_message()->line, "Your code"));

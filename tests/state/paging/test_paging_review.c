@@ -298,10 +298,10 @@ static void b38_a_limit_warns_then_refuses_and_lets_things_shrink(void **state)
     (void)state;
     for (int n = 2; n <= WF_KEYS_MAX; n++) {
         ok("ada", "create_routing_key", key, n);
-        assert_int_equal(warned("of at most 20 routing keys"), n >= 16);
+        assert_int_equal(warned("of at most 100 routing keys"), n >= 80);
     }
     assert_int_equal(ask("ada", "create_routing_key", key, 0), WF_RESOURCE_EXHAUSTED);
-    assert_has(rig.w.result->messages[0], "20 integration keys");
+    assert_has(rig.w.result->messages[0], "100 integration keys");
     assert_int_equal(recorded("A limit is near"), 1);
 
     wf_mark_set(&rig.w.s->db, WF_MARK_OPEN, "web", "", 7999);

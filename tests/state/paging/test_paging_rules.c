@@ -248,7 +248,7 @@ static void routes_are_their_services_managers_and_limited(void **state)
     for (int i = 0; i < WF_ROUTES_MAX; i++)
         ok("ada", "create_route", ROUTE, i);
     ask("ada", "create_route", ROUTE, WF_ROUTES_MAX);
-    refused(&rig.w, "TOO_MANY", "64 routes");
+    refused(&rig.w, "TOO_MANY", "256 routes");
 }
 
 // --- groups and dependencies --------------------------------------------------------------------

@@ -1,6 +1,6 @@
 #!/usr/bin/python3
 # SPDX-License-Identifier: Apache-2.0
-"""As many things as a cluster can hold are applied at once, and their export to an empty cluster. The leader stays.
+"""The largest change that is atomic by default is applied, and its export to an empty cluster. The leader stays.
 With --heavy, lists are full, turns last an hour, and there are all keys and overrides. That takes minutes."""
 import json
 import pathlib

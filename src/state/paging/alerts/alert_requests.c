@@ -109,7 +109,8 @@ static void choose_for_service(struct wf_op *op, const char *name, struct wf_cho
         struct wf_chosen step = {0};
         wf_policy_people(db, op->arena, p, i, op->time, WF__URGENCY__HIGH, &step);
         if (reaches_somebody(op, &step, WF__URGENCY__HIGH)) {
-            wf_choose(op->arena, c, step.user, step.n, wf_arena_printf(op->arena, "for %s", name));
+            wf_choose_targets(db, op->arena, c, step.user, step.n,
+                              wf_arena_printf(op->arena, "for %s", name));
             return;
         }
     }

@@ -68,7 +68,7 @@ void wf_commanders_at(struct wf_db *db, struct wf_arena *a, wf_unix_ms at, struc
     wf_step_people(db, a, &step, at, &now);
     if (step.n_schedules == 0)
         c->lacks = "there is no commander rotation (watchfire schedule update NAME --commanders)";
-    wf_choose(a, c, now.user, now.n, "on call as incident commander");
+    wf_choose_targets(db, a, c, now.user, now.n, "on call as incident commander");
 }
 
 void wf_commanders_all(struct wf_db *db, struct wf_arena *a, struct wf_chosen *c)

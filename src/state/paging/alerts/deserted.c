@@ -114,7 +114,9 @@ static void wakes(struct wf_op *op, const Wf__Service *s, size_t i, struct wf_ch
 {
     const Wf__Policy *policy = wf_memo_policy(op, s)->m;
 
-    *c = (struct wf_chosen){.n = i == policy->n_steps, .user = {s->manager}};
+    *c = (struct wf_chosen){0};
+    if (i == policy->n_steps)
+        wf_choose(op->arena, c, &s->manager, 1, "manager");
     if (i < policy->n_steps) {
         wf_step_people(&op->s->db, op->arena, policy->steps[i], op->time, c);
         wf_step_count(op, policy->steps[i], c->n);
@@ -146,7 +148,7 @@ static wf_unix_ms turn_of(struct wf_op *op, const struct wf_alert *a, const char
         return 0;
     if (p && p->rules_done_at && !p->unreachable) // a page is still tried
         return INT64_MAX;
-    if (!p && m->n_people < WF_PAGED_MAX)
+    if (!p && m->n_people < wf_alert_people_max(op->s->schema))
         return 0;
     if (!p) // a full list may have lost them, before its first one came
         p = m->people[0];

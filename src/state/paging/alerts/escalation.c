@@ -102,12 +102,15 @@ static Wf__PagedPerson *add_person(struct wf_op *op, Wf__Alert *m, const char *u
     const Wf__PagedPerson *old = wf_alert_person(m, user);
     size_t n = 0;
 
-    for (size_t i = !old && m->n_people == WF_PAGED_MAX; i < m->n_people; i++)
+    for (size_t i = !old && m->n_people == wf_alert_people_max(op->s->schema); i < m->n_people; i++)
         if (m->people[i] != old)
             m->people[n++] = m->people[i];
     p->user = user;
     p->failing = old && old->failing && !old->earlier;
-    m->people = wf_arena_grow(op->arena, m->people, n, p);
+    if (n < m->n_people)
+        m->people[n] = p;
+    else
+        m->people = wf_arena_grow(op->arena, m->people, n, p);
     m->n_people = n + 1;
     return p;
 }
@@ -246,11 +249,10 @@ static void need_nobody(Wf__Alert *m)
 
 static void tell_manager(struct wf_op *op, struct wf_alert *a, wf_unix_ms meant)
 {
-    struct wf_chosen c = {
-        .n = a->service->manager[0] != '\0',
-        .user = {a->service->manager},
-        .why = {wf_arena_printf(op->arena, "nobody came, manager of %s", a->service->name)}};
+    const char *why = wf_arena_printf(op->arena, "nobody came, manager of %s", a->service->name);
+    struct wf_chosen c = WF_ONE_CHOSEN(a->service->manager, why);
 
+    c.n = a->service->manager[0] != '\0';
     if (c.n == 0)
         c.lacks = "nobody came, and the service has no manager";
     come_to(op, a, &c, false, meant);
@@ -681,7 +683,7 @@ bool wf_alert_answer(struct wf_op *op, struct wf_alert *a, const Wf__Actor *by, 
         note_by(op, a, by, WF__PAGER_ACTION__ACKNOWLEDGED, "came too late to acknowledge");
         return false;
     }
-    if (person && !p && m->n_people < WF_PAGED_MAX)
+    if (person && !p && m->n_people < wf_alert_people_max(op->s->schema))
         p = add_person(op, m, by->name);
     if (p) {
         p->answer = answer;

@@ -44,8 +44,7 @@ static void summon(struct causes *c, const char *user, const char *why, int64_t 
         return;
     const struct wf_muster_call call = {
         .by = &wf_the_pager, .whose = c->inc->id, .summary = summary, .incident = c->inc};
-    const Wf__Alert *m =
-        wf_muster_call(op, &call, &(struct wf_chosen){.n = 1, .user = {user}, .why = {why}});
+    const Wf__Alert *m = wf_muster_call(op, &call, &WF_ONE_CHOSEN(user, why));
     wf_mark_set(db, WF_MARK_SUMMONS, c->inc->id, key, wf_alert_number(m->id));
 }
 

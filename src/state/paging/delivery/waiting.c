@@ -7,6 +7,7 @@
 #include "pager/throttle.h"
 #include "pager/way.h"
 #include "proto/names.h"
+#include "state/core/actors.h"
 #include "state/core/due.h"
 #include "state/core/rows.h"
 #include "state/paging/alerts/ledger.h"
@@ -22,7 +23,7 @@
 // All drills wait as one service, which goes last. So they make no storm. No service is called so.
 #define DRILLS "the drills"
 
-enum { LOW = 10, SUMMARY_SHOWN = 80, TOLD_MAX = WF_PAGED_MAX * WF_CONTACTS_MAX };
+enum { LOW = 10, SUMMARY_SHOWN = 80, TOLD_MAX = WF_ALERT_PEOPLE_MAX * WF_CONTACTS_MAX };
 _Static_assert(WF__PAGE_KIND__ALERT == 1 && WF__PAGE_KIND__UPDATE == 2, "the statements say so");
 
 int64_t wf_waiting_rank(const Wf__Alert *m)
@@ -126,7 +127,7 @@ static size_t update(struct wf_op *op, const struct wf_alert *a, const char *but
                     " AND contact = n AND at > ?2) ORDER BY n",
                     "iisi", a->number, (int64_t)(op->time - WF_UPDATES_MS), but,
                     wf_channels_spoken()),
-        told, TOLD_MAX);
+        told, wf_alert_people_max(op->s->schema) * WF_CONTACTS_MAX);
 
     wf_waiting_drop_updates(op, a);
     for (size_t i = 0; i < n; i++)

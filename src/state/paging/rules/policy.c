@@ -137,19 +137,20 @@ void wf_step_people(struct wf_db *db, struct wf_arena *a, const Wf__PolicyStep *
     Wf__Shift **shifts;
 
     if (s->n_users > 0)
-        wf_choose(a, c, s->users, s->n_users, "by name");
+        wf_choose_targets(db, a, c, s->users, s->n_users, "by name");
     for (size_t i = 0; i < s->n_schedules; i++) {
         bool any = wf_shifts_find(db, a, s->schedules[i], &now, &shifts) > 0;
-        wf_choose(a, c, any ? shifts[0]->users : NULL, any ? shifts[0]->n_users : 0,
-                  wf_arena_printf(a, "on call in %s", s->schedules[i]));
+        wf_choose_targets(db, a, c, any ? shifts[0]->users : NULL, any ? shifts[0]->n_users : 0,
+                          wf_arena_printf(a, "on call in %s", s->schedules[i]));
     }
     for (size_t i = 0; i < s->n_teams; i++)
         if ((t = (Wf__Team *)wf_thing_find(db, a, &wf_kind_team, s->teams[i])))
-            wf_choose(a, c, t->members, t->n_members, wf_arena_printf(a, "in team %s", t->name));
+            wf_choose_targets(db, a, c, t->members, t->n_members,
+                              wf_arena_printf(a, "in team %s", t->name));
     for (size_t i = 0; i < s->n_managers_of; i++)
         if ((t = (Wf__Team *)wf_thing_find(db, a, &wf_kind_team, s->managers_of[i])))
-            wf_choose(a, c, &t->manager, t->manager[0] != '\0',
-                      wf_arena_printf(a, "manager of team %s", t->name));
+            wf_choose_targets(db, a, c, &t->manager, t->manager[0] != '\0',
+                              wf_arena_printf(a, "manager of team %s", t->name));
     if (s->commanders)
         wf_commanders_at(db, a, at, c);
     if (c->n == 0 && !c->lacks)
@@ -281,7 +282,7 @@ int wf_query_simulation(struct wf_state_reader *r, const Wf__SimulateAlertReques
     answer->shadow = alert.service->shadow;
     if (answer->shadow)
         p = wf_policy_in_shadow(a, p);
-    answer->people = wf_reader_rows(r, p->n_steps * WF_PAGED_MAX);
+    answer->people = wf_reader_rows(r, p->n_steps * WF_ALERT_PEOPLE_MAX);
     for (size_t i = 0; i < p->n_steps; i++) {
         struct wf_chosen c = {0};
         bool reached = false;

@@ -252,9 +252,7 @@ void wf_risks_alarm(struct wf_op *op, const char *schedule, const char *sentence
         return;
     call.low = wf_contacts_reach(db, op->arena, s->manager, WF__URGENCY__LOW);
     if (call.low || wf_contacts_reach(db, op->arena, s->manager, WF__URGENCY__HIGH))
-        wf_muster_call(
-            op, &call,
-            &(struct wf_chosen){.n = 1, .user = {s->manager}, .why = {"manager of the schedule"}});
+        wf_muster_call(op, &call, &WF_ONE_CHOSEN(s->manager, "manager of the schedule"));
 }
 
 // Returns the first name of that kind behind another one, or NULL.

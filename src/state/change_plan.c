@@ -1,0 +1,114 @@
+// SPDX-License-Identifier: Apache-2.0
+#include "state/change_plan.h"
+
+#include <errno.h>
+#include <stdlib.h>
+#include <unistd.h>
+
+#include "state/apply.h"
+#include "state/changes.h"
+#include "state/core/events.h"
+#include "state/core/reader.h"
+#include "state/core/schema.h"
+#include "state/paging/rules/memo.h"
+#include "state/paging/spool/cargo.h"
+
+// Replaces the database of a new in-memory state by an unlinked file, which bounds its memory.
+static int use_scratch_file(struct wf_state *s, const char *dir, struct wf_err *err)
+{
+    char *path = wf_arena_printf(&s->arena, "%s/plan-XXXXXX", dir);
+    int fd = mkstemp(path);
+
+    if (fd < 0)
+        return wf_fail_errno(err, errno, "cannot create a scratch file in %s", dir);
+    close(fd);
+    wf_db_close(&s->db);
+    int rc = wf_db_open(&s->db, path, SQLITE_OPEN_READWRITE, err);
+    unlink(path);
+    if (rc != WF_OK)
+        return rc;
+    wf_memo_watch(&s->db);
+    wf_events_hold_back(s);
+    wf_db_exec(&s->db, "PRAGMA journal_mode = MEMORY; PRAGMA synchronous = OFF;"
+                       " PRAGMA temp_store = MEMORY; PRAGMA cache_size = -8192");
+    return wf_schema_prepare(&s->db, err);
+}
+
+// Copies the tables that a change set needs and wf_cargo_copy() leaves out.
+static void copy_plans_and_changes(struct wf_db *to, struct wf_db *from)
+{
+    sqlite3_stmt *q = wf_db_query(from, "SELECT schedule, ends_at, doc FROM plans", "");
+
+    while (wf_db_next(from, q))
+        wf_db_run(to, "INSERT INTO plans VALUES(?, ?, 0, ?)", "sib", wf_db_text(q, 0),
+                  (int64_t)sqlite3_column_int64(q, 1), sqlite3_column_blob(q, 2),
+                  (size_t)sqlite3_column_bytes(q, 2));
+    q = wf_db_query(from, "SELECT owner, name, staged, doc FROM staged", "");
+    while (wf_db_next(from, q))
+        wf_db_run(to, "INSERT INTO staged VALUES(NULL, ?, ?, ?, ?)", "ssib", wf_db_text(q, 0),
+                  wf_db_text(q, 1), (int64_t)sqlite3_column_int64(q, 2), sqlite3_column_blob(q, 3),
+                  (size_t)sqlite3_column_bytes(q, 3));
+}
+
+// Leaves the copy in a transaction, which is never committed.
+static int copy_state(struct wf_state *s, struct wf_state_reader *r, struct wf_err *err)
+{
+    int schema = wf_schema_version(r->db);
+
+    if (schema < WF_SCHEMA_3)
+        return wf_fail_reason(err, WF_FAILED_PRECONDITION, WF_WHY_UPGRADE_PENDING,
+                              "applying changes in batches is new: finish the upgrade first");
+    int rc = r->dir ? use_scratch_file(s, r->dir, err) : WF_OK;
+    if (rc != WF_OK)
+        return rc;
+    if (schema > wf_schema_version(&s->db))
+        wf_schema_raise(&s->db, schema);
+    wf_db_run(&s->db, "BEGIN", "");
+    rc = wf_cargo_copy(&s->db, r->db, &r->arena, err);
+    copy_plans_and_changes(&s->db, r->db);
+    wf_state_load(s);
+    return rc;
+}
+
+static int simulate(struct wf_state *s, struct wf_bytes command, struct wf_change_plan *out,
+                    struct wf_err *err)
+{
+    struct wf_arena *a = s->planning->arena;
+    int rc = wf_apply_command(s, command, 0, err);
+
+    if (rc != WF_OK || (rc = wf_db_fault(&s->db, err)) != WF_OK)
+        return wf_wrap(err, rc, "cannot validate the changes on a copy of the state");
+    Wf__Result *result =
+        wf_arena_unpack(a, &wf__result__descriptor, s->results.len, s->results.data);
+    if (result->code != WF_OK) {
+        out->refusal = result;
+        return WF_OK;
+    }
+    out->response = WF_NEW(a, Wf__PlanChangesResponse, wf__plan_changes_response__init);
+    out->response->order = s->planning->order;
+    out->response->n_order = s->planning->n;
+    out->response->outcome = wf_arena_unpack(a, &wf__apply_changes_response__descriptor,
+                                             result->response.len, result->response.data);
+    return WF_OK;
+}
+
+int wf_state_plan_changes(struct wf_state_reader *r, struct wf_bytes command, wf_unix_ms now,
+                          const struct wf_state_limit *limit, struct wf_change_plan *out,
+                          struct wf_err *err)
+{
+    struct wf_change_order planning = {.arena = &r->arena, .limit = limit};
+    struct wf_state *s;
+    int rc = wf_state_open(&s, NULL, err);
+
+    *out = (struct wf_change_plan){0};
+    if (rc != WF_OK)
+        return rc;
+    bool begun = wf_reader_begin(r);
+    rc = wf_reader_end(r, begun, copy_state(s, r, err), err);
+    s->planning = &planning;
+    s->meta.time = now > s->meta.time ? now : s->meta.time;
+    if (rc == WF_OK)
+        rc = simulate(s, command, out, err);
+    wf_state_close(s);
+    return rc;
+}
