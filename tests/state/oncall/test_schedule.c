@@ -7,6 +7,7 @@
 #include <string.h>
 #include <sys/stat.h>
 
+#include "base/version.h"
 #include "pager/plan.h"
 #include "pager/rota.h"
 
@@ -708,6 +709,20 @@ static void there_are_only_so_many_overrides(void **state)
     world_close(&w);
 }
 
+static void schema_2_holds_64_overrides(void **state)
+{
+    struct world w;
+    int n = 0;
+    (void)state;
+    world_schema = WF_SCHEMA_2;
+    begin(&w);
+    world_schema = WF_SCHEMA_VERSION;
+    while (override(&w, "sam", n + 1, n + 2, "chris", "ricardo") == WF_OK)
+        n++;
+    assert_int_equal(n, 64);
+    world_close(&w);
+}
+
 static void overrides_of_a_former_user_hide_no_later_override(void **state)
 {
     struct world w;
@@ -792,6 +807,7 @@ int main(void)
         cmocka_unit_test(turns_go_on_after_an_extension_from_the_future),
         cmocka_unit_test(one_responder_leaves_overrides_for_the_others),
         cmocka_unit_test(there_are_only_so_many_overrides),
+        cmocka_unit_test(schema_2_holds_64_overrides),
         cmocka_unit_test(overrides_of_a_former_user_hide_no_later_override),
         cmocka_unit_test(large_crews_take_little_room),
     };

@@ -114,7 +114,7 @@ static void refuses_one_more(const struct limit *l, int n)
 static const struct limit largest[] = {
     {WF_NAME_MAX, "update_team", "'team':{'name':'t1','display_name':'*'}"},
     {WF_CHANNEL_MAX, "update_team", "'team':{'name':'t1','chat_channel':'*'}"},
-    {WF_LIST_MAX, "update_team", "'team':{'name':'t64','members':[<u>]}"},
+    {WF_TEAM_MEMBERS_MAX, "update_team", "'team':{'name':'t64','members':[<u>]}"},
     {WF_STEPS_MAX, "update_policy", "'policy':{'name':'p','steps':[<{}>]}"},
     {WF_TARGETS_MAX, "update_policy", "'policy':{'name':'p','steps':[{'teams':[<t>]}]}"},
     {86400, "update_policy", "'policy':{'name':'p','steps':[{'wait':'#s'}]}"},
@@ -181,8 +181,9 @@ static void sizes(void **state)
     for (int i = 0; i <= WF_LIST_MAX; i++) {
         ok("ada", "create_team", "'team':{'name':'t%d','members':['sam']}", i);
         ok("ada", "create_service", "'service':{'name':'s%d'}", i);
-        ok("ada", "grant_role", "'name':'u%d','role':'ROLE_COMMANDER'", i);
     }
+    for (int i = 0; i <= WF_TEAM_MEMBERS_MAX; i++)
+        ok("ada", "grant_role", "'name':'u%d','role':'ROLE_COMMANDER'", i);
     ok("ada", "create_service", "'service':{'name':'zoo'}");
     declare(&rig.w, "ada", "down");
     for (size_t i = 0; i < sizeof largest / sizeof *largest; i++) {

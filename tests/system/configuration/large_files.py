@@ -3,9 +3,10 @@
 """A file with more than 1,000 changes of a kind is validated whole, and applied in batches."""
 import json
 import pathlib
+import subprocess
 import time
 
-from lib import Cli, Cluster, check, step
+from lib import Cli, Cluster, check, step, wait_for
 
 N = 2500
 TOMORROW = time.strftime("%Y-%m-%dT%H:%M:00Z", time.gmtime(time.time() + 86400))
@@ -34,9 +35,13 @@ with Cluster() as c:
     check(count("svc") == count("ops") == 0, "something was created")
 
     step("apply announces batches, and a second run finishes an interrupted one")
-    code, shown = cli.interrupted("apply", "-y", str(file), after="in batches")
-    check("interrupted" in shown, shown[-300:])
+    with subprocess.Popen([*cli.argv, "apply", "-y", file], env=cli.env, text=True, stdout=subprocess.DEVNULL,
+                          stderr=subprocess.PIPE) as running:
+        check("If apply is interrupted" in running.stderr.readline(), "batches were not announced")
+        wait_for("the first batch", lambda: cli("service", "show", "svc0")[0] == 0, 60, 0.01)
+        running.kill()
     c.settle()
+    print("%d of %d services exist" % (count("svc"), N))
     cli.ok("apply", "-y", str(file))
     check(count("svc") == N, "services are missing")
     check("Nothing to change" in cli.ok("apply", "-y", str(file)), "the cluster differs from the file")
