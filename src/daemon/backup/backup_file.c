@@ -294,7 +294,7 @@ const char *wf_backup_file_by(const struct wf_backup_file *f)
     return f->by.name;
 }
 
-struct transfer {
+struct body_copy {
     struct wf_backup_file *from;
     struct wf_paced_file file;
     struct wf_buf *buffer;
@@ -302,7 +302,7 @@ struct transfer {
 
 static int read_piece(void *ctx, struct wf_bytes *piece, bool *last, struct wf_err *err)
 {
-    struct wf_backup_file *f = ((struct transfer *)ctx)->from;
+    struct wf_backup_file *f = ((struct body_copy *)ctx)->from;
     int rc = f->at == f->n && f->left > 0 ? next_chunk(f, err) : WF_OK;
     *piece = (struct wf_bytes){f->plain + f->at, f->n - f->at};
     *last = f->left == 0;
@@ -312,7 +312,7 @@ static int read_piece(void *ctx, struct wf_bytes *piece, bool *last, struct wf_e
 
 static int write_piece(void *ctx, const uint8_t *data, size_t n, struct wf_err *err)
 {
-    struct transfer *t = ctx;
+    struct body_copy *t = ctx;
     int rc = WF_OK;
     if (t->file.fd >= 0)
         rc = wf_paced_write(&t->file, data, n, err);
@@ -324,7 +324,7 @@ static int write_piece(void *ctx, const uint8_t *data, size_t n, struct wf_err *
 
 int wf_backup_file_body(struct wf_backup_file *f, int fd, struct wf_buf *out, struct wf_err *err)
 {
-    struct transfer t = {.from = f, .file = {.fd = fd}, .buffer = out};
+    struct body_copy t = {.from = f, .file = {.fd = fd}, .buffer = out};
     const struct wf_backup_stream stream = {read_piece, write_piece, &t};
     int rc = wf_backup_decode(&f->label, &stream, err);
     return rc == WF_OK ? WF_OK : wf_wrap(err, rc, "%s", f->path);
