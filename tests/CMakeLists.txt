@@ -130,6 +130,10 @@ target_link_libraries(bench_apply PRIVATE wf_state)
 add_executable(bench_alerts bench/alerts.c)
 target_link_libraries(bench_alerts PRIVATE wf_state wf_rpc)
 
+# A node's disk use after a year of alerts, for tests/bench/year.sh.
+add_executable(bench_year bench/year/main.c bench/year/load.c bench/year/node.c)
+target_link_libraries(bench_year PRIVATE wf_daemon wf_testcert)
+
 # Load with another request each time, for tests/bench/commits.sh.
 add_executable(bench_questions bench/questions.c)
 target_link_libraries(bench_questions PRIVATE wf_http)

@@ -1,0 +1,46 @@
+// SPDX-License-Identifier: Apache-2.0
+// One node's data directory, written by the node's own code, but with a simulated clock and without
+// threads or peers. Any failure ends the program.
+#ifndef WF_BENCH_YEAR_NODE_H
+#define WF_BENCH_YEAR_NODE_H
+
+#include "daemon/backup/backup_shelf.h"
+#include "replication/log/log_db.h"
+#include "state/state.h"
+#include "testcert.h"
+
+enum { HOUR_MS = 3600 * 1000 };
+
+struct node {
+    struct wf_state *state;
+    struct wf_state_reader *reader;
+    wf_unix_ms now;
+
+    struct wf_log_db log;
+    uint64_t entries, bytes; // appended since the last snapshot
+    uint64_t snapshot_size, snapshots;
+
+    struct wf_backup_shelf kept; // the full backups that are left at the end
+    struct testcert_dir certificates;
+    struct wf_tls *tls;
+    char public_key[128], secret_key[128], newest_backup[256];
+    double backup_cpu_s; // of the newest full backup
+};
+
+extern struct wf_err bench_err;
+// Exits with the message in bench_err unless rc is WF_OK.
+void must(int rc);
+
+// Creates the node in the current directory. It will run for that many hours.
+void node_open(struct node *n, wf_unix_ms now, unsigned hours);
+void node_apply(struct node *n, const struct wf_bytes *commands, unsigned count,
+                struct wf_bytes *results);
+// Call after each hour, counted from 1.
+void node_end_hour(struct node *n, unsigned hour);
+// Writes the snapshots and the search index.
+void node_finish(struct node *n);
+// Restores the newest backup, and checks its digest and its event chain. Returns the event count.
+uint64_t node_check_restore(struct node *n);
+void node_close(struct node *n);
+
+#endif
