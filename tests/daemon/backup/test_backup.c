@@ -13,6 +13,7 @@
 #include "daemon/backup/backup_file.h"
 #include "daemon/backup/backup_shelf.h"
 #include "proto/command.h"
+#include "state/core/machine.h"
 #include "testcert.h"
 
 enum { HOUR = 3600 * 1000 };
@@ -234,6 +235,32 @@ static void compression_starts_with_schema_3(void **state)
     }
 }
 
+static void a_large_idle_state_is_not_stored_again(void **state)
+{
+    static struct world w;
+    struct wf_backup_shelf shelf = {.n = 0};
+    (void)state;
+    setup(&w, "backups", NULL);
+    w.section.every_minutes = 0; // a backup is always due
+    begin_at_schema(&w, 3);
+    wf_db_exec(&w.state->db, "CREATE TABLE ballast AS SELECT randomblob(1200000)");
+    start(&w);
+    struct wf_backup_ages *ages = &wf_backup_feed_of(w.backup)->ages;
+    look_until(&w, &ages->state);
+    for (int i = 0; i < 3; i++) {
+        apply(&w);
+        ages->log = wf_clock_unix_ms();
+        ages->state = 0;
+        look_until(&w, &ages->state);
+    }
+    assert_true(wf_backup_stop(w.backup));
+    assert_int_equal(wf_backup_shelf_read(&shelf, w.folder, NULL), WF_OK);
+    assert_int_equal(count(&shelf, WF_BACKUP_STATE), 1);
+    assert_int_equal(wf_backup_shelf_reach(&shelf, shelf.files)->to, 4);
+    wf_backup_shelf_free(&shelf);
+    teardown(&w);
+}
+
 // Empty, and named as if the node had stored them later.
 static void files_of_others_do_not_count(void **state)
 {
@@ -355,6 +382,7 @@ int main(void)
         cmocka_unit_test(the_oldest_gives_way_where_the_disk_is_full),
         cmocka_unit_test(a_full_disk_never_costs_the_last_backup),
         cmocka_unit_test(compression_starts_with_schema_3),
+        cmocka_unit_test(a_large_idle_state_is_not_stored_again),
         cmocka_unit_test(the_state_and_what_is_left_of_the_log_are_stored),
         cmocka_unit_test(files_of_others_do_not_count),
         cmocka_unit_test(a_folder_that_was_emptied_gets_a_new_state),
