@@ -16,6 +16,7 @@
 #include "port/hub.h"
 #include "probe/lookout.h"
 #include "replication/node/node_internal.h"
+#include "state/probes/probe.h"
 
 enum { SHAKY, DEAD, FAR, MOODY, WELL, TARGETS };
 
@@ -314,11 +315,20 @@ static void count_checks(struct sim *s)
         sim_fail(s, "a target has seen %u checks of members in 6 intervals", of_members);
 }
 
-static bool is_alive(const struct sim *s, uint64_t id)
+// A spare receives no log, so it may never have learned of the probes.
+static bool knows_probes(const struct sim_lookout *o)
+{
+    uint64_t made;
+    struct wf_err err;
+
+    return o && wf_state_probe_made(o->reader, "t4", &made, &err) == WF_OK && made != 0;
+}
+
+static bool can_vote(const struct sim *s, uint64_t id)
 {
     for (const struct server *v = s->servers; v < s->servers + s->n_servers; v++)
         if (v->id == id)
-            return v->life && !v->left_out;
+            return v->life && !v->left_out && knows_probes(v->life->lookout);
     return false;
 }
 
@@ -339,7 +349,7 @@ static bool is_blind(struct sim *s)
             if (strcmp(st.members[k].member.region, st.members[i].member.region) != 0)
                 continue;
             first &= k >= i;
-            alive |= is_alive(s, st.members[k].member.id);
+            alive |= can_vote(s, st.members[k].member.id);
         }
         all += first;
         left += first && alive;
