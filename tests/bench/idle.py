@@ -59,7 +59,8 @@ def create_probes(pager, count):
 def await_verdicts(pager, verdict):
     """Returns the seconds until all probes have that verdict in the state."""
     began = time.monotonic()
-    while any(p["condition"]["verdict"] != "PROBE_VERDICT_" + verdict for p in pager.all("ProbeService/ListProbes", "probes")):
+    while any(p["condition"]["verdict"] != "PROBE_VERDICT_" + verdict
+              for p in pager.all("ProbeService/ListProbes", "probes")):
         if time.monotonic() - began > 300:
             sys.exit("not all probes are %s after five minutes" % verdict)
         time.sleep(2)
@@ -78,7 +79,8 @@ def usage(cluster):
                 continue
             name = "total" if task == process else name.strip()
             written[name] += int(re.search(r"\nwrite_bytes: (\d+)", io)[1]) / len(cluster.nodes)
-            cpu[name] += sum(map(int, stat.rpartition(")")[2].split()[11:13])) / os.sysconf("SC_CLK_TCK") / len(cluster.nodes)
+            ticks = sum(map(int, stat.rpartition(")")[2].split()[11:13]))
+            cpu[name] += ticks / os.sysconf("SC_CLK_TCK") / len(cluster.nodes)
     return written, cpu
 
 
@@ -88,7 +90,8 @@ def measure_idle(cluster, seconds):
     written, cpu = (now - then for now, then in zip(usage(cluster), before))
     for name in sorted(written | cpu):
         print("%-16s %9.0f kB written %6.2f s of CPU" % (name, written[name] / 1e3, cpu[name]), flush=True)
-    result = "cpu_percent=%.1f checks_per_s=%.1f" % (100 * cpu["total"] / seconds, (Target.requests - requests) / seconds)
+    result = "cpu_percent=%.1f checks_per_s=%.1f" % (
+        100 * cpu["total"] / seconds, (Target.requests - requests) / seconds)
     if seconds % FLUSH_S == 0:  # any other window would miss deferred writes
         result += " written_mb_per_day=%.0f" % (written["total"] / seconds * 86400 / 1e6)
     return result + " rss_mib=%.0f" % (max(node.process.memory_kib() for node in cluster.nodes) / 1024)
@@ -104,13 +107,15 @@ def measure_outage(pager, hang):
     if not pager.pages():
         sys.exit("the outage has paged nobody")
     return "first_page_s=%.1f all_down_s=%.0f all_up_s=%.0f peak_rss_mib=%.0f" % (
-        pager.pages()[0]["at"] - began, down, up, max(node.process.memory_kib("VmHWM") for node in pager.cluster.nodes) / 1024)
+        pager.pages()[0]["at"] - began, down, up,
+        max(node.process.memory_kib("VmHWM") for node in pager.cluster.nodes) / 1024)
 
 
 def main():
     parser = argparse.ArgumentParser(description=__doc__)
     parser.add_argument("--probes", type=int, default=100)
-    parser.add_argument("--seconds", type=int, default=FLUSH_S, help="idle time; daily writes need a multiple of %d" % FLUSH_S)
+    parser.add_argument("--seconds", type=int, default=FLUSH_S,
+                        help="idle time; daily writes need a multiple of %d" % FLUSH_S)
     parser.add_argument("--hang", action="store_true", help="in the outage, targets time out instead of answering 503")
     options = parser.parse_args()
     cluster = watchfire.Cluster(procs.directory("watchfire-idle."))
