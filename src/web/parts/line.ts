@@ -21,6 +21,8 @@ export function lineOf({ actor, announcement, text, what }: Event): Line {
       return { who, wrote: what.value.text };
     case 'status':
       return { who, did: 'told customers', wrote: `“${what.value.body}”` };
+    case 'statusChanged':
+      return what.value.withdrawnAt ? { who, did: done } : { who, did: `edited status post ${what.value.number}`, wrote: `“${what.value.body}”` };
     case 'sitrep':
       return { who, did: `${what.value.version > 1 ? 'amended' : 'posted'} sitrep ${what.value.number}:`, wrote: what.value.whatIsBroken };
     case 'prompt':

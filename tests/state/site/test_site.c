@@ -4,44 +4,7 @@
 #include <stdio.h>
 #include <string.h>
 
-#include "paging_rig.h"
-#include "state/site/site_reading.h"
-
-#define SITE(more)                                                                                 \
-    ok("ada", "create_site",                                                                       \
-       "'site':{'name':'s','url':'https://s.example','groups':['Prod','Dev']%s}", more)
-#define DECLARE()                                                                                  \
-    ok("ricardo", "declare_incident",                                                              \
-       "'title':'db-3 of ACME is lost','severity':1,'component_groups':['prod','Billing']")
-#define POST(n, kind, body, more)                                                                  \
-    ok("ricardo", "post_status",                                                                   \
-       "'request':{'incident_id':'INC-%d','kind':'STATUS_KIND_" kind "','body':'%s'%s}", n, body,  \
-       more)
-#define TURN(n, to)                                                                                \
-    ok("ricardo", "change_incident_state", "'incident_id':'INC-%d','to':'INCIDENT_STATE_" to "'", n)
-#define ADD(address, groups)                                                                       \
-    ok("ada", "create_subscriber", "'subscriber':{'address':'%s','groups':[%s]}", address, groups)
-
-static struct wf_site_facts facts;
-
-// Asserts the stories, newest first: "2 level 4 'Title' Prod: Issue Investigating | 1 ...".
-static void shown(const char *wanted)
-{
-    WF_SCOPED_BUF(b, 4096);
-
-    assert_int_equal(wf_state_site(rig.w.r, &facts, NULL), WF_OK);
-    for (size_t k = 0; k < facts.n_stories; k++) {
-        const struct wf_story *s = &facts.stories[k];
-        wf_buf_printf(&b, "%s%u level %d '%s'", k > 0 ? " | " : "", (unsigned)s->posts[0]->story,
-                      (int)s->posts[0]->level, s->posts[0]->title);
-        for (size_t i = 0; i < s->posts[0]->n_groups; i++)
-            wf_buf_printf(&b, " %s", s->posts[0]->groups[i]);
-        wf_buf_putc(&b, ':');
-        for (size_t i = 0; i < s->n; i++)
-            wf_buf_printf(&b, " %s", wf_bulletin_word(s->posts[i]->kind));
-    }
-    assert_string_equal(wf_buf_text(&b), wanted);
-}
+#include "site_rig.h"
 
 static void only_an_admin_switches_the_one_site_on(void **state)
 {
@@ -127,8 +90,6 @@ static void a_post_names_only_groups_of_the_site(void **state)
 }
 
 // --- the automatic post ---
-
-#define AUTO ",'auto_post':['service=web'],'auto_groups':['Prod']"
 
 static void an_alert_that_lasts_is_posted_and_resolved(void **state)
 {
@@ -269,15 +230,6 @@ static void an_old_copy_pages_the_owners(void **state)
 }
 
 // --- subscribers ---
-
-static void open_to_subscribers(void)
-{
-    ok("ada", "create_provider",
-       "'provider':{'name':'mail','channel':'CHANNEL_EMAIL','url':'smtp://"
-       "m','sender':'s@s.example'}");
-    SITE(",'mail_provider':'mail','webhooks':true");
-    DECLARE();
-}
 
 static void press(unsigned subscriber, bool confirm)
 {
@@ -480,105 +432,6 @@ static void who_still_waits_gets_nothing_of_what_was_taken_off(void **state)
     PUBLISH(true);
     PUBLISH(false);
     until(100);
-}
-
-#define EDIT(who, n, fields)                                                                       \
-    ask(who, "edit_status_post", "'request':{'incident_id':'INC-1','number':%d%s}", n, fields)
-#define WITHDRAW(who, n) ask(who, "withdraw_status_post", "'incident_id':'INC-1','number':%d", n)
-
-static void an_edit_changes_text_heading_and_components(void **state)
-{
-    (void)state;
-    SITE("");
-    DECLARE();
-    POST(1, "ISSUE", "One.", ",'title':'ACME'");
-    POST(1, "UPDATE", "Two.", "");
-    POST(1, "UPDATE", "Three.", "");
-    uint64_t version = wf_state_site_version(rig.w.r);
-    assert_int_equal(EDIT("ricardo", 2, ",'body':'2.','title':'A'"), WF_OK);
-    assert_int_not_equal(wf_state_site_version(rig.w.r), version);
-    assert_int_equal(EDIT("ada", 3, ",'component_groups':['Dev']"), WF_OK);
-    shown("1 level 4 'A' Dev: Update Update Issue");
-    assert_string_equal(facts.stories[0].posts[0]->body, "Three.");
-    assert_string_equal(facts.stories[0].posts[1]->body, "2.");
-    assert_string_equal(facts.stories[0].posts[2]->title, "A");
-    assert_int_equal(EDIT("sam", 1, ",'body':'Mine.'"), WF_PERMISSION_DENIED);
-    assert_int_equal(EDIT("ricardo", 1, ""), WF_INVALID_ARGUMENT);
-    assert_int_not_equal(EDIT("ricardo", 1, ",'component_groups':['Typo']"), WF_OK);
-    assert_int_equal(EDIT("ricardo", 4, ",'body':'4.'"), WF_NOT_FOUND);
-}
-
-static void after_a_withdrawal_the_other_posts_decide(void **state)
-{
-    (void)state;
-    SITE("");
-    DECLARE();
-    POST(1, "ISSUE", "One.", ",'title':'ACME'");
-    POST(1, "UPDATE", "Two.", ",'component_groups':['Dev']");
-    TURN(1, "RESOLVED");
-    POST(1, "RESOLVED", "Over.", "");
-    assert_int_equal(WITHDRAW("sam", 3), WF_PERMISSION_DENIED);
-    assert_int_equal(WITHDRAW("ricardo", 3), WF_OK);
-    shown("1 level 4 'ACME' Dev: Update Issue");
-    assert_int_equal(WITHDRAW("ricardo", 1), WF_OK);
-    shown("1 level 4 'Disruption of Dev' Dev: Update");
-    EDIT("ricardo", 1, ",'body':'Back.'");
-    refused(&rig.w, "UNKNOWN_POST", "was withdrawn");
-    assert_int_equal(WITHDRAW("ricardo", 2), WF_OK);
-    shown("");
-    assert_int_equal(facts.n_revised, 1);
-    assert_int_equal(facts.revised[0].number, 1);
-}
-
-static void an_edit_follows_merges(void **state)
-{
-    (void)state;
-    SITE("");
-    for (int i = 0; i < 3; i++)
-        DECLARE();
-    POST(1, "ISSUE", "One.", ",'title':'ACME'");
-    POST(3, "ISSUE", "Three.", ",'title':'B'");
-    ok("ricardo", "merge_incident", "'incident_id':'INC-1','into':'INC-2'");
-    ok("ricardo", "merge_incident", "'incident_id':'INC-3','into':'INC-2'");
-    assert_int_equal(EDIT("ada", 1, ",'title':'A'"), WF_OK);
-    shown("2 level 0 'B' Prod: Moved Issue | 1 level 4 'A' Prod: Issue");
-    assert_string_equal(
-        facts.stories[0].posts[0]->body,
-        "This is a part of \"A\". Updates go on there. https://s.example/incidents/1");
-}
-
-static void the_automatic_post_resolves_after_a_withdrawal(void **state)
-{
-    (void)state;
-    SITE(AUTO);
-    fire("a");
-    until(60);
-    DECLARE();
-    POST(1, "ISSUE", "It is down.", "");
-    intake("RESOLVE", "a");
-    until(200);
-    assert_int_equal(WITHDRAW("ricardo", 1), WF_OK);
-    until(201);
-    assert_int_equal(wf_state_site(rig.w.r, &facts, NULL), WF_OK);
-    assert_int_equal(facts.stories[0].posts[0]->kind, WF__BULLETIN_KIND__RESOLVED);
-    recorded("nobody");
-}
-
-static void unsent_mail_has_the_edited_text_and_no_withdrawn_post(void **state)
-{
-    (void)state;
-    open_to_subscribers();
-    ADD("a@x.example", "");
-    POST(1, "ISSUE", "ACME.", "");
-    POST(1, "UPDATE", "ACME again.", "");
-    assert_int_equal(EDIT("ricardo", 1, ",'body':'One.'"), WF_OK);
-    assert_int_equal(WITHDRAW("ricardo", 2), WF_OK);
-    until(1);
-    got("a@x.example: One.");
-    assert_int_equal(EDIT("ricardo", 1, ",'body':'Not sent.'"), WF_OK);
-    POST(1, "UPDATE", "Three.", "");
-    until(2);
-    got("a@x.example: Three.");
 }
 
 static void mail_that_is_put_off_holds_up_nobody(void **state)
@@ -802,11 +655,6 @@ int main(void)
         PAGING_TEST(a_post_mortem_stays_its_incidents_after_a_merge),
         PAGING_TEST(who_still_waits_for_a_post_mortem_gets_the_mended_one),
         PAGING_TEST(who_still_waits_gets_nothing_of_what_was_taken_off),
-        PAGING_TEST(an_edit_changes_text_heading_and_components),
-        PAGING_TEST(after_a_withdrawal_the_other_posts_decide),
-        PAGING_TEST(an_edit_follows_merges),
-        PAGING_TEST(the_automatic_post_resolves_after_a_withdrawal),
-        PAGING_TEST(unsent_mail_has_the_edited_text_and_no_withdrawn_post),
         PAGING_TEST(mail_that_is_put_off_holds_up_nobody),
         PAGING_TEST(few_are_under_way_and_none_goes_twice),
         PAGING_TEST(what_has_not_left_is_tried_again),

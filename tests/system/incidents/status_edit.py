@@ -38,8 +38,8 @@ with Cluster(1) as c:
     wait_for("the post", lambda: len(served("Acme")) == len(PATHS) and mirrored("Acme"), PATIENCE)
 
     step("an edit gets the wording check, and replaces the text, heading and components")
-    check("advises against" in " ".join(" ".join(map(str, cli("status", "edit", incident, "1", "It will be fixed in 10 minutes."))).split()),
-          "an ETA was accepted")
+    code, _, error = cli("status", "edit", incident, "1", "It will be fixed in 10 minutes.")
+    check(code != 0 and "advises" in error, error)
     print(cli.ok("status", "edit", incident, "1", "Logins fail.", "--title", "Logins are down"))
     cli.ok("status", "edit", incident, "1", "--group", "API")
     wait_for("the edit", lambda: components() == ["operational", "partial_outage"], PATIENCE)

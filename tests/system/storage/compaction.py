@@ -10,8 +10,8 @@ from harness import outside, pages, watchfire
 
 PATIENCE = 120
 # The search index stores only the end of a word that begins like the word before it.
-NOTE, ALERT, SPOOLED, POST, NAME = SECRETS = ["zq%sxhunter2" % kind for kind in ("note", "alert", "spool", "post", "name")]
 ANY = "xhunter2"
+NOTE, ALERT, SPOOLED, POST, NAME = SECRETS = ["zq" + kind + ANY for kind in ("note", "alert", "spool", "post", "name")]
 
 
 def files_with(node, text):
@@ -47,7 +47,7 @@ def plant_secrets(c, cli, pager):
     pager.person("ann")
     pager.service(1, ("ann", 600))
     for i in range(40):  # enough to split pages
-        pager.call("IncidentService/AddNote", incidentId=c.incident, text="The password is %s. %s" % (NOTE, "x " * i * 50))
+        pager.call("IncidentService/AddNote", incidentId=c.incident, text="Password: %s %s" % (NOTE, "x " * i * 50))
     pager.post("/v2/enqueue", alert(ALERT))
     wait_for("the page", lambda: ALERT in str(pager.pages()), PATIENCE)
     cli.ok("status", "post", c.incident, "issue", "--title", POST, "Customer %s is affected." % POST)

@@ -18,6 +18,7 @@
 
   let { brief, incident, ask }: { brief: GetBriefResponse; incident: Incident; ask: (questions: Questionnaire) => void } = $props();
   const wide = matchMedia('(min-width: 64rem)').matches;
+  let showsPosts = $state(false);
   const answers = ['paged', 'joining', 'responded', 'declined', 'joining later'];
   const n = $derived(numberOf(incident.id));
   const works = $derived(me.responds && isOpen(incident));
@@ -139,6 +140,19 @@
     </ul>
     {@render buttons(forTickets)}
   </details>
+
+  {#if brief.status}
+    <details bind:open={showsPosts}>
+      <summary>Status posts</summary>
+      {#if showsPosts}
+        {#await import('./Posts.svelte') then { default: Posts }}
+          <Posts {incident} />
+        {:catch}
+          <Problem text="The status posts could not be loaded. Reload the page." />
+        {/await}
+      {/if}
+    </details>
+  {/if}
 
   <section class="about">
     <h2>Incident <small>{#if !isOpen(incident)}<a href="{roomOf(n)}/review">Post-mortem</a> · {/if}<a href="{roomOf(n)}/brief">Brief</a></small></h2>
