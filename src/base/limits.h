@@ -223,8 +223,6 @@
 // --- reports and old alerts (state/) ------------------------------------------------------------
 #define WF_REPORT_WEEKS_MAX 53 // a year
 #define WF_SHADOW_DAYS_MAX  90 // longer than a move takes
-// Teams, services or people in a report: all that there can be, and some that were deleted.
-#define WF_REPORT_ROWS_MAX 1200
 // A report gives up after this time, since those of others wait for it.
 #define WF_REPORT_MS 60000
 // Events that a report reads in one transaction. A long one would keep the state's WAL from being reused.

@@ -16,6 +16,7 @@
 #include "state/auth/tokens.h"
 #include "state/core/audit.h"
 #include "state/core/events.h"
+#include "state/core/list_search.h"
 #include "state/core/page.h"
 #include "state/core/reader.h"
 #include "state/core/rows.h"
@@ -343,25 +344,29 @@ static int query_users(struct wf_state_reader *r, const Wf__ListUsersRequest *re
 {
     ANSWER(Wf__ListUsersResponse, wf__list_users_response__init);
     struct wf_page page;
+    struct wf_list_search search;
+    const char *last = "";
     int rc = wf_page_begin(&page, req->page_size, "", err);
 
-    if (rc != WF_OK)
+    if (rc != WF_OK || (rc = wf_list_search_begin(&search, &r->arena, &req->base, err)) != WF_OK)
         return rc;
     answer->users = wf_reader_rows(r, page.size);
     sqlite3_stmt *q =
         wf_db_query(r->db,
                     "SELECT " WF_USER_COLUMNS
                     " WHERE name > ?1 AND (?2 = 0 OR kind = ?2) ORDER BY name LIMIT ?3",
-                    "sii", req->page_token, (int64_t)req->kind, (int64_t)page.size + 1);
-    while (wf_db_next(r->db, q)) {
+                    "sii", req->page_token, (int64_t)req->kind, (int64_t)WF_LIST_SEARCH_ROWS + 1);
+    while (wf_db_next(r->db, q) && !(page.more = wf_list_search_exhausted(&search))) {
         Wf__User *u = wf_user_row(&r->arena, q);
-        if (!wf_page_take(&page, &u->base, 0)) {
-            answer->next_page_token = answer->users[answer->n_users - 1]->name;
-            wf_db_done(q);
-            break;
+        if (wf_list_search_matches(&search, &u->base)) {
+            if (!wf_page_take(&page, &u->base, 0))
+                break;
+            answer->users[answer->n_users++] = u;
         }
-        answer->users[answer->n_users++] = u;
+        last = u->name;
     }
+    wf_db_done(q);
+    answer->next_page_token = page.more ? last : "";
     *out = &answer->base;
     return WF_OK;
 }

@@ -122,6 +122,7 @@ static void check_service(struct wf_diagnosis *d, const Wf__Service *s)
 int wf_doctor_check_services(struct wf_diagnosis *d, const char **token, struct wf_err *err)
 {
     Wf__ListServicesRequest request = WF__LIST_SERVICES_REQUEST__INIT;
+    request.page_size = WF_PAGE_SIZE_MAX;
     request.page_token = *token;
     const Wf__ListServicesResponse *r = query(d, &request.base, err);
     if (!r)
@@ -140,6 +141,7 @@ int wf_doctor_check_services(struct wf_diagnosis *d, const char **token, struct 
 int wf_doctor_check_silences(struct wf_diagnosis *d, const char **token, struct wf_err *err)
 {
     Wf__ListSilencesRequest request = WF__LIST_SILENCES_REQUEST__INIT;
+    request.page_size = WF_PAGE_SIZE_MAX;
     request.page_token = *token;
     const Wf__ListSilencesResponse *r = query(d, &request.base, err);
     if (!r)
@@ -193,6 +195,7 @@ static const char *fix_for(struct wf_diagnosis *d, const Wf__Risk *r)
 int wf_doctor_check_risks(struct wf_diagnosis *d, const char **token, struct wf_err *err)
 {
     Wf__ListRisksRequest request = WF__LIST_RISKS_REQUEST__INIT;
+    request.page_size = WF_PAGE_SIZE_MAX;
     request.page_token = *token;
     request.at = wf_arena_time(&d->arena, d->now);
     const Wf__ListRisksResponse *r = query(d, &request.base, err);

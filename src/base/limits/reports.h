@@ -12,4 +12,14 @@
 // Events of each such alert that are searched for its acknowledgement, on an API worker.
 #define WF_TIMELINE_SEARCH_MAX 1000
 
+// Teams, services and people on one page of a report. As JSON they still fit in a response.
+#define WF_REPORT_PAGE_ROWS 2000
+
+// Searching a list: the text's length, and what one call reads in about 10 ms.
+#define WF_LIST_SEARCH_MAX   512
+#define WF_LIST_SEARCH_ROWS  5000
+#define WF_LIST_SEARCH_BYTES (2 * (size_t)WF_PAGE_BYTES)
+// The largest page of risks: its schedules and policies, or the users that a request names.
+#define WF_RISKS_PAGE_MAX 200
+
 #endif

@@ -72,7 +72,7 @@ static const struct wf_cli_command commands[] = {
      .alias = "ls",
      .summary = "List users and service accounts with their roles",
      USER_CALL("ListUsers"),
-     .params = PARAMS(PAGE_FLAGS),
+     .params = PARAMS(SEARCH_FLAGS),
      .view = "users",
      .id = "users.name"},
     {.noun = "user",

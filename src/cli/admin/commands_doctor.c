@@ -1,5 +1,6 @@
 // SPDX-License-Identifier: Apache-2.0
 // watchfire doctor: every check with its findings, and a verdict.
+#include <glib.h>
 #include <string.h>
 
 #include "base/limits.h"
@@ -35,25 +36,30 @@ static bool is_critical(const Wf__DoctorFinding *f)
     return f->severity == WF__DOCTOR_SEVERITY__CRITICAL;
 }
 
-static bool is_same_problem(const Wf__DoctorFinding *a, const Wf__DoctorFinding *b)
+// A problem with several subjects, such as one person in many policies, is printed once. Returns
+// for each finding how many findings it represents; 0 for a repeat. Free it with g_free().
+static size_t *count_repeats(const Wf__DiagnoseResponse *r)
 {
-    return a->check == b->check && a->severity == b->severity && !a->starts_at && !b->starts_at &&
-           strcmp(a->problem, b->problem) == 0 && strcmp(a->fix, b->fix) == 0;
+    g_autoptr(GHashTable) firsts = g_hash_table_new_full(g_str_hash, g_str_equal, g_free, NULL);
+    size_t *counts = g_new0(size_t, r->n_findings);
+    for (size_t i = 0; i < r->n_findings; i++) {
+        const Wf__DoctorFinding *f = r->findings[i];
+        size_t *count = &counts[i];
+        if (!f->starts_at) {
+            char *key = g_strdup_printf("%d %d %s\n%s", (int)f->check, (int)f->severity, f->problem,
+                                        f->fix);
+            size_t *first = g_hash_table_lookup(firsts, key);
+            count = first ? first : count;
+            g_hash_table_insert(firsts, key, count);
+        }
+        ++*count;
+    }
+    return counts;
 }
 
-// A problem with several subjects, such as one person in many policies, is printed once.
-static void print_finding(struct wf_cli *cli, const Wf__DiagnoseResponse *r, size_t index)
+static void print_finding(struct wf_cli *cli, const Wf__DoctorFinding *f, size_t more)
 {
-    const Wf__DoctorFinding *f = r->findings[index];
     unsigned width = cli->terminal_out ? cli->width_err : 0;
-    size_t more = 0;
-    for (size_t i = 0; i < r->n_findings; i++) {
-        if (i == index || !is_same_problem(f, r->findings[i]))
-            continue;
-        if (i < index)
-            return;
-        more++;
-    }
     WF_SCOPED_BUF(line, WF_COMMAND_MAX);
     wf_buf_printf(&line, "%s: %s", titles[check_of(f)], f->subject);
     if (more > 0)
@@ -70,6 +76,7 @@ static void print_finding(struct wf_cli *cli, const Wf__DiagnoseResponse *r, siz
 static void print_report(struct wf_cli *cli, const Wf__DiagnoseResponse *r, size_t critical)
 {
     bool failed[CHECKS] = {false};
+    g_autofree size_t *counts = count_repeats(r);
     size_t warnings = r->n_findings - critical;
     for (size_t i = 0; i < r->n_findings; i++)
         failed[check_of(r->findings[i])] = true;
@@ -79,8 +86,9 @@ static void print_report(struct wf_cli *cli, const Wf__DiagnoseResponse *r, size
     for (int pass = 0; pass < 2; pass++)
         for (size_t check = 0; check < CHECKS; check++)
             for (size_t i = 0; i < r->n_findings; i++)
-                if (check_of(r->findings[i]) == check && is_critical(r->findings[i]) == (pass == 1))
-                    print_finding(cli, r, i);
+                if (counts[i] > 0 && check_of(r->findings[i]) == check &&
+                    is_critical(r->findings[i]) == (pass == 1))
+                    print_finding(cli, r->findings[i], counts[i] - 1);
     fprintf(cli->out, "\n%s: %zu critical, %zu warning%s.\n",
             critical ? "A page may not reach anyone tonight" : "A page would reach someone tonight",
             critical, warnings, warnings == 1 ? "" : "s");

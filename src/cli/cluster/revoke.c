@@ -216,9 +216,8 @@ static bool doubt_user(struct wf_cli *cli, const ProtobufCMessage *response, con
                     asked->name, kind, kind, asked->name);
         return r->users[i]->kind != asked->kind;
     }
-    if (!r->next_page_token[0]) // more than one page: not certain
-        wf_cli_aside(cli, "there is no user %s: the name is misspelt or was removed", asked->name);
-    return !r->next_page_token[0];
+    wf_cli_aside(cli, "there is no user %s: the name is misspelt or was removed", asked->name);
+    return true;
 }
 
 enum finding {
@@ -246,7 +245,13 @@ static bool is_unknown_user(struct wf_cli *cli, const request *r)
     asked.page_size = 1000;
     anyhow.stale = true;
     asked.read = &anyhow;
-    ProtobufCMessage *users = glance(cli, "/watchfire.v1.UserService/ListUsers", &asked.base);
+    ProtobufCMessage *users = NULL;
+    do { // up to the page on which the name belongs
+        ProtobufCMessage *page = glance(cli, "/watchfire.v1.UserService/ListUsers", &asked.base);
+        protobuf_c_message_free_unpacked(users, NULL);
+        users = page;
+        asked.page_token = page ? ((Wf__ListUsersResponse *)page)->next_page_token : "";
+    } while (*asked.page_token && strcmp(asked.page_token, r->name) < 0);
     bool unknown = users && doubt_user(cli, users, r);
     protobuf_c_message_free_unpacked(users, NULL);
     return unknown;

@@ -289,6 +289,9 @@ int wf_cli_show(struct wf_cli *cli, const ProtobufCMessage *response)
     if (cli->quiet) {
         if (c->id)
             wf_print_id(&cli->printer, response, c->id);
+        if (c->verb && strcmp(c->verb, "list") == 0 && !wf_cli_args_get(&cli->args, "limit") &&
+            *wf_field_text(response, "next_page_token"))
+            wf_cli_say(cli, "Warning: ", "the list is incomplete: raise the limit with -n");
         return WF_CLI_EXIT_OK;
     }
     if (cli->printer.format == WF_PRINT_HUMAN && c->done) {
@@ -399,7 +402,9 @@ int wf_cli_run_request(struct wf_cli *cli, ProtobufCMessage *request, wf_cli_sho
 {
     ProtobufCMessage *response = NULL;
     int code = wf_cli_confirm(cli);
-    if (code == WF_CLI_EXIT_OK)
+    if (code == WF_CLI_EXIT_OK && wf_cli_spans_pages(request))
+        code = wf_cli_call_joined(cli, request, &response);
+    else if (code == WF_CLI_EXIT_OK)
         code = may_show_meanwhile(cli, request)
                    ? call_and_show_meanwhile(cli, request, &response, show)
                    : wf_cli_call(cli, request, &response);

@@ -81,6 +81,11 @@ int wf_cli_call_unless(struct wf_cli *cli, const char *method, const ProtobufCMe
 int wf_cli_call_pages(struct wf_cli *cli, const char *method, ProtobufCMessage *request,
                       const char *list, ProtobufCMessage **response);
 
+// True if a list request may need several calls: it searches, or its limit exceeds one page.
+bool wf_cli_spans_pages(ProtobufCMessage *request);
+// Like wf_cli_call(), but joins pages until the request's limit is reached, or all if it has none.
+int wf_cli_call_joined(struct wf_cli *cli, ProtobufCMessage *request, ProtobufCMessage **response);
+
 // Read without waiting long. Returns the newest data, or else the data that a node has (read.stale
 // is then set). Requires a client and a request with the field "read". Returns a wf_client_code,
 // with *err filled.

@@ -79,8 +79,9 @@
 #define PAGE_FLAGS                                                                                 \
     LIMIT_FLAG, FLAG("page", 0, "page_token", STRING, "page token from the previous output"),      \
         STALE_FLAG
-#define LIMIT_FLAG                                                                                 \
-    FLAG("limit", 'n', "page_size", NUMBER, "maximum number of results, 1 to 1000 (100)")
+#define SEARCH_FLAGS                                                                               \
+    FLAG("search", 0, "search", STRING, "only those that contain all of these words"), PAGE_FLAGS
+#define LIMIT_FLAG FLAG("limit", 'n', "page_size", NUMBER, "maximum number of results (100)")
 
 #define NOUNS(...)                                                                                 \
     (const struct wf_cli_noun[])                                                                   \

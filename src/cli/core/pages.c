@@ -2,14 +2,18 @@
 // Reads long lists page by page, and shows the record in the right order.
 #include <stdlib.h>
 #include <string.h>
+#include <sys/param.h>
 
 #include "base/assert.h"
+#include "base/limits.h"
 #include "cli/core/cli.h"
 #include "cli/core/request.h"
 #include "cli/core/runs.h"
 #include "proto/fields.h"
 #include "proto/time.h"
 #include "watchfire/v1/log.pb-c.h"
+#include "watchfire/v1/probe.pb-c.h"
+#include "watchfire/v1/report.pb-c.h"
 
 static size_t *count_of(ProtobufCMessage *msg, const char *list)
 {
@@ -70,10 +74,92 @@ static int call_pages(struct wf_cli *cli, const char *method, ProtobufCMessage *
     return code;
 }
 
+static uint32_t *page_size_of(ProtobufCMessage *request)
+{
+    return protobuf_c_message_descriptor_get_field_by_name(request->descriptor, "page_size")
+               ? wf_field_at(request, "page_size")
+               : NULL;
+}
+
 int wf_cli_call_pages(struct wf_cli *cli, const char *method, ProtobufCMessage *request,
                       const char *list, ProtobufCMessage **response)
 {
+    uint32_t *size = page_size_of(request);
+    if (size && (*size == 0 || *size > WF_PAGE_SIZE_MAX))
+        *size = WF_PAGE_SIZE_MAX;
     return call_pages(cli, method, request, list, 0, response);
+}
+
+bool wf_cli_spans_pages(ProtobufCMessage *request)
+{
+    const uint32_t *size = page_size_of(request);
+    return size && (*size > WF_PAGE_SIZE_MAX || *wf_field_text(request, "search"));
+}
+
+// The fields of a response that continue on its next page. The limit counts the first.
+struct paged_fields {
+    const char *names[4];
+};
+
+static struct paged_fields paged_fields_of(const ProtobufCMessageDescriptor *d)
+{
+    unsigned i = 0;
+    if (d == &wf__get_pager_report_response__descriptor)
+        return (struct paged_fields){{"services", "teams", "people"}};
+    if (d == &wf__get_shadow_report_response__descriptor)
+        return (struct paged_fields){{"steps"}};
+    if (d == &wf__list_probes_response__descriptor)
+        return (struct paged_fields){{"probes", "heartbeats"}};
+    while (i + 1 < d->n_fields && d->fields[i].label != PROTOBUF_C_LABEL_REPEATED)
+        i++;
+    return (struct paged_fields){{d->fields[i].name}};
+}
+
+// Moves a page's rows and token to all, and frees the page.
+static int join(struct wf_cli *cli, ProtobufCMessage *all, ProtobufCMessage *page)
+{
+    struct paged_fields fields = paged_fields_of(all->descriptor);
+    const char **token = wf_field_at(all, "next_page_token"), *used = *token;
+    const char **next = wf_field_at(page, "next_page_token");
+    bool joined = true;
+    struct wf_err err;
+    for (size_t i = 0; joined && fields.names[i]; i++)
+        joined = append(all, page, fields.names[i]);
+    *token = *next;
+    *next = used;
+    if (wf_field_flag(all, "incomplete") != wf_field_flag(page, "incomplete"))
+        *(protobuf_c_boolean *)wf_field_at(all, "incomplete") = wf_field_flag(page, "incomplete");
+    protobuf_c_message_free_unpacked(page, NULL);
+    if (joined)
+        return WF_CLI_EXIT_OK;
+    wf_fail(&err, WF_RESOURCE_EXHAUSTED, "out of memory");
+    return wf_cli_report_local(cli, &err);
+}
+
+int wf_cli_call_joined(struct wf_cli *cli, ProtobufCMessage *request, ProtobufCMessage **response)
+{
+    const char **token = wf_field_at(request, "page_token"), *first = *token;
+    uint32_t *size = page_size_of(request);
+    size_t limit = !size ? SIZE_MAX : *size ? *size : WF_PAGE_SIZE_DEFAULT, n = 0;
+    int code;
+    *response = NULL;
+    do {
+        ProtobufCMessage *page = NULL;
+        if (size)
+            *size = (uint32_t)MIN(limit - n, WF_PAGE_SIZE_MAX);
+        code = wf_cli_call(cli, request, *response ? &page : response);
+        if (code == WF_CLI_EXIT_OK && page)
+            code = join(cli, *response, page);
+        if (code != WF_CLI_EXIT_OK) {
+            protobuf_c_message_free_unpacked(*response, NULL);
+            *response = NULL;
+            break;
+        }
+        n = *count_of(*response, paged_fields_of((*response)->descriptor).names[0]);
+        *token = wf_field_text(*response, "next_page_token");
+    } while (**token && n < limit);
+    *token = first;
+    return code;
 }
 
 // --- the record ----------------------------------------------------------------------------------

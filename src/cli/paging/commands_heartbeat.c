@@ -30,7 +30,7 @@ static const struct wf_cli_command commands[] = {
      .alias = "ls",
      .summary = "List heartbeats",
      HEARTBEAT_CALL("ListHeartbeats"),
-     .params = PARAMS(PAGE_FLAGS),
+     .params = PARAMS(SEARCH_FLAGS),
      .view = "heartbeats",
      .id = "heartbeats.name"},
     {.noun = "heartbeat",

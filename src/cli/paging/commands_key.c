@@ -74,7 +74,7 @@ static const struct wf_cli_command commands[] = {
      .alias = "ls",
      .summary = "List integration keys, without their secrets",
      SERVICE_CALL("ListRoutingKeys"),
-     .params = PARAMS(OPT_ARG("SERVICE", "service", STRING, "only its keys"), PAGE_FLAGS),
+     .params = PARAMS(OPT_ARG("SERVICE", "service", STRING, "only its keys"), SEARCH_FLAGS),
      .view = "keys",
      .id = "keys.id"},
     {.noun = "key",

@@ -21,7 +21,7 @@ static const struct wf_cli_command commands[] = {
      .alias = "ls",
      .summary = "List policies",
      POLICY_CALL("ListPolicies"),
-     .params = PARAMS(PAGE_FLAGS),
+     .params = PARAMS(SEARCH_FLAGS),
      .view = "policies",
      .id = "policies.name"},
     {.noun = "policy",

@@ -282,7 +282,7 @@ static const struct wf_cli_command commands[] = {
      .alias = "ls",
      .summary = "List probes and heartbeats with their status",
      PROBE_CALL("ListProbes"),
-     .params = PARAMS(PAGE_FLAGS),
+     .params = PARAMS(SEARCH_FLAGS),
      .view = "probes",
      .id = "probes.name",
      .run = list},

@@ -18,8 +18,8 @@ static int show(struct wf_cli *cli, const ProtobufCMessage *response)
     struct wf_buf text, clean;
     if (!csv && (cli->quiet || cli->printer.format != WF_PRINT_HUMAN))
         return wf_cli_show(cli, response);
-    wf_buf_init(&text, WF_RESPONSE_MAX);
-    wf_buf_init(&clean, WF_RESPONSE_MAX);
+    wf_buf_init(&text, 16 * WF_RESPONSE_MAX); // for all pages
+    wf_buf_init(&clean, 16 * WF_RESPONSE_MAX);
     if (csv)
         wf_report_csv(&text, (const void *)response);
     else
@@ -44,7 +44,7 @@ static int run_report(struct wf_cli *cli)
         return code;
     if (!cli->config.timeout)
         cli->config.timeout_ms = 2 * WF_REPORT_MS;
-    code = wf_cli_call(cli, request, &response);
+    code = wf_cli_call_joined(cli, request, &response);
     if (code == WF_CLI_EXIT_OK)
         code = show(cli, response);
     protobuf_c_message_free_unpacked(request, NULL);

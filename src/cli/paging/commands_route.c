@@ -32,7 +32,7 @@ static const struct wf_cli_command commands[] = {
      .alias = "ls",
      .summary = "List routes",
      ROUTE_CALL("ListRoutes"),
-     .params = PARAMS(PAGE_FLAGS),
+     .params = PARAMS(SEARCH_FLAGS),
      .view = "routes",
      .id = "routes.name"},
     {.noun = "route",

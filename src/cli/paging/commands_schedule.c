@@ -42,7 +42,7 @@ static const struct wf_cli_command commands[] = {
      .alias = "ls",
      .summary = "List schedules",
      SCHEDULE_CALL("ListSchedules"),
-     .params = PARAMS(PAGE_FLAGS),
+     .params = PARAMS(SEARCH_FLAGS),
      .view = "schedules",
      .id = "schedules.name"},
     {.noun = "schedule",

@@ -45,7 +45,7 @@ static const struct wf_cli_command commands[] = {
      .alias = "ls",
      .summary = "List services",
      SERVICE_CALL("ListServices"),
-     .params = PARAMS(PAGE_FLAGS),
+     .params = PARAMS(SEARCH_FLAGS),
      .view = "services",
      .id = "services.name"},
     {.noun = "service",

@@ -16,7 +16,7 @@ static const struct wf_cli_command commands[] = {
      .alias = "ls",
      .summary = "List teams",
      TEAM_CALL("ListTeams"),
-     .params = PARAMS(PAGE_FLAGS),
+     .params = PARAMS(SEARCH_FLAGS),
      .view = "teams",
      .id = "teams.name"},
     {.noun = "team",

@@ -13,6 +13,7 @@
 #include "state/core/audit.h"
 #include "state/core/events.h"
 #include "state/core/hooks.h"
+#include "state/core/list_search.h"
 #include "state/core/near.h"
 #include "state/core/page.h"
 #include "state/core/reader.h"
@@ -527,26 +528,30 @@ static int list(struct wf_state_reader *r, const struct wf_kind *k, ProtobufCMes
     const ProtobufCFieldDescriptor *f = answer->descriptor->fields; // the first one: "teams"
     struct wf_page page;
     const char *last = "";
+    struct wf_list_search search;
     int rc = wf_page_begin(&page, *(uint32_t *)wf_field_at(request, "page_size"), "", err);
 
-    if (rc != WF_OK)
+    if (rc != WF_OK || (rc = wf_list_search_begin(&search, &r->arena, request, err)) != WF_OK)
         return rc;
     WF_ASSERT(f->descriptor == k->type && f->label == PROTOBUF_C_LABEL_REPEATED);
     ProtobufCMessage **things = wf_reader_rows(r, page.size);
     sqlite3_stmt *q = wf_db_query(
         r->db, "SELECT doc FROM things WHERE kind = ? AND name > ? ORDER BY name LIMIT ?", "isi",
-        number_of(k), wf_field_text(request, "page_token"), (int64_t)page.size + 1);
-    while (wf_db_next(r->db, q)) {
+        number_of(k), wf_field_text(request, "page_token"), (int64_t)WF_LIST_SEARCH_ROWS + 1);
+    while (wf_db_next(r->db, q) && !(page.more = wf_list_search_exhausted(&search))) {
         ProtobufCMessage *thing = wf_row_doc(r->db, &r->arena, k->type, q);
-        if (!thing || !wf_page_take(&page, thing, 0)) {
-            wf_db_done(q);
-            break;
+        if (thing && !wf_list_search_matches(&search, thing)) {
+            last = wf_field_text(thing, "name");
+            continue;
         }
+        if (!thing || !wf_page_take(&page, thing, 0))
+            break;
         if (k->complete)
             k->complete(r, thing);
         things[page.n - 1] = thing;
         last = wf_field_text(thing, "name");
     }
+    wf_db_done(q);
     *(ProtobufCMessage ***)((char *)answer + f->offset) = things;
     *(size_t *)((char *)answer + f->quantifier_offset) = page.n;
     if (page.more)

@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 // The queries of state/oncall/shifts.h: who is on call, and a part of a schedule's calendar.
 #include <string.h>
+#include <sys/param.h>
 
 #include "base/limits.h"
 #include "pager/plan.h"
@@ -15,7 +16,7 @@
 #include "state/paging/rules/policy.h"
 #include "state/paging/rules/risks.h"
 
-enum { AHEAD_MS = 14 * 86400000, AHEAD_PAGE_MAX = 50 };
+enum { AHEAD_MS = 14 * 86400000, AHEAD_PAGE_DEFAULT = 50, AHEAD_PAGE_MAX = 250 };
 
 static int need_schedule(struct wf_state_reader *r, const char *name, const Wf__Schedule **out,
                          struct wf_err *err)
@@ -88,6 +89,49 @@ static void look_ahead(struct wf_state_reader *r, Wf__OnCall *o, const char *use
     }
 }
 
+static int need_user(struct wf_state_reader *r, const char *name, struct wf_err *err)
+{
+    if (!*name || wf_user_read(r->db, &r->arena, name))
+        return WF_OK;
+    return wf_fail_reason(err, WF_NOT_FOUND, WF_WHY_UNKNOWN_USER, "there is no user \"%s\"",
+                          wf_arena_cut(&r->arena, name, WF_USER_NAME_MAX));
+}
+
+static bool has_shift(struct wf_state_reader *r, const char *schedule, const char *user,
+                      wf_unix_ms at)
+{
+    const struct wf_shifts_asked q = {at, at + AHEAD_MS, 1, WF_SHIFTS_WITH, user};
+    struct wf_arena_mark mark = wf_arena_here(&r->arena);
+    Wf__Shift **shifts;
+    bool found = wf_shifts_find(r->db, &r->arena, schedule, &q, &shifts) > 0;
+
+    wf_arena_back(&r->arena, mark);
+    return found;
+}
+
+// The first max schedules after the page token, by name.
+static size_t select_schedules(struct wf_state_reader *r, const Wf__GetOnCallRequest *q,
+                               uint32_t max, const char ***out)
+{
+    size_t n = 0;
+
+    if (*q->user) {
+        wf_unix_ms at = wf_timestamp_ms(q->at);
+        size_t related = wf_schedules_of_user(r->db, &r->arena, q->user, at, out);
+        for (size_t i = 0; i < related && n < max; i++)
+            if (strcmp((*out)[i], q->page_token) > 0 && has_shift(r, (*out)[i], q->user, at))
+                (*out)[n++] = (*out)[i];
+        return n;
+    }
+    sqlite3_stmt *names = wf_db_query(
+        r->db, "SELECT schedule FROM plans WHERE schedule > ? ORDER BY schedule LIMIT ?", "si",
+        q->page_token, (int64_t)max);
+    *out = wf_reader_rows(r, max);
+    while (wf_db_next(r->db, names))
+        (*out)[n++] = wf_arena_text(&r->arena, wf_db_text(names, 0));
+    return n;
+}
+
 int wf_query_on_call(struct wf_state_reader *r, const Wf__GetOnCallRequest *q,
                      ProtobufCMessage **out, struct wf_err *err)
 {
@@ -100,27 +144,26 @@ int wf_query_on_call(struct wf_state_reader *r, const Wf__GetOnCallRequest *q,
 
     if (rc == WF_OK && q->schedule[0] != '\0')
         rc = need_schedule(r, q->schedule, &s, err);
+    if (rc == WF_OK)
+        rc = need_user(r, q->ahead_for, err);
+    if (rc == WF_OK)
+        rc = need_user(r, q->user, err);
     if (rc != WF_OK)
         return rc;
-    if (*q->ahead_for && !wf_user_read(r->db, &r->arena, q->ahead_for))
-        return wf_fail_reason(err, WF_NOT_FOUND, WF_WHY_UNKNOWN_USER, "there is no user \"%s\"",
-                              wf_arena_cut(&r->arena, q->ahead_for, WF_USER_NAME_MAX));
-    if (*q->ahead_for && page.size > AHEAD_PAGE_MAX)
-        page.size = AHEAD_PAGE_MAX;
+    if (*q->ahead_for)
+        page.size = q->page_size ? MIN(page.size, AHEAD_PAGE_MAX) : AHEAD_PAGE_DEFAULT;
     *out = &answer->base;
     answer->on_call = wf_reader_rows(r, page.size);
-    sqlite3_stmt *names = wf_db_query(
-        r->db, "SELECT schedule FROM plans WHERE schedule > ? ORDER BY schedule LIMIT ?", "si",
-        q->page_token, (int64_t)page.size + 1);
-    while (!s && wf_db_next(r->db, names)) {
-        Wf__OnCall *o = on_call(r, wf_arena_text(&r->arena, wf_db_text(names, 0)), at);
+    const char **names = NULL;
+    size_t n = s ? 0 : select_schedules(r, q, page.size + 1, &names);
+    for (size_t i = 0; i < n; i++) {
+        Wf__OnCall *o = on_call(r, names[i], at);
         if (*q->ahead_for)
             look_ahead(r, o, q->ahead_for, at);
         if (!wf_page_take(&page, &o->base, 0))
             break;
         answer->on_call[answer->n_on_call++] = o;
     }
-    wf_db_done(names);
     if (s)
         answer->on_call[answer->n_on_call++] = on_call(r, s->name, at);
     if (s && *q->ahead_for)

@@ -2,6 +2,7 @@
 #include "state/reports/report.h"
 
 #include <string.h>
+#include <sys/param.h>
 
 #include "proto/fields.h"
 #include "proto/time.h"
@@ -12,7 +13,7 @@
 #include "state/reports/noise.h"
 #include "state/reports/tally.h"
 
-enum { WEEKS = 8, SUMMARY_SHOWN = 120, DATE = 10, MINUTE = 16 };
+enum { WEEKS = 8, SUMMARY_SHOWN = 120, DATE = 10, MINUTE = 16, PAGES = 1000 };
 
 // A misspelt name must not look like a quiet week.
 static int choose(struct wf_tally *t, const char *service, const char *team, const char *manager,
@@ -67,6 +68,17 @@ static void list_people(struct wf_tally *t)
         wf_tally_person(t, wf_db_text(q, 0));
 }
 
+// Reduces a list to the rows of one page. True if more follow.
+static bool keep_page(Wf__PagerFigures ***rows, size_t *n, size_t page)
+{
+    size_t skipped = MIN(*n, page * WF_REPORT_PAGE_ROWS), left = *n - skipped;
+
+    *rows += skipped;
+    *n = MIN(left, WF_REPORT_PAGE_ROWS);
+    return left > *n;
+}
+
+// A page token is end * PAGES + page: all pages count the same period, and so agree on the order.
 static int pager_report(struct wf_tally *t, const char *user, const Wf__GetPagerReportRequest *q,
                         ProtobufCMessage **out, struct wf_err *err)
 {
@@ -74,7 +86,12 @@ static int pager_report(struct wf_tally *t, const char *user, const Wf__GetPager
     Wf__GetPagerReportResponse *r =
         WF_NEW(a, Wf__GetPagerReportResponse, wf__get_pager_report_response__init);
     struct wf_zone zone;
+    struct wf_page token;
 
+    if (wf_page_begin(&token, 0, q->page_token, err) != WF_OK)
+        return WF_INVALID_ARGUMENT;
+    size_t page = *q->page_token ? (size_t)(token.below % PAGES) : 0;
+    t->until = MIN(t->until, token.below / PAGES);
     if (q->weeks > WF_REPORT_WEEKS_MAX)
         return too_long(err, "weeks", q->weeks, WF_REPORT_WEEKS_MAX);
     if (q->noisiest > WF_NOISIEST_MAX)
@@ -103,6 +120,11 @@ static int pager_report(struct wf_tally *t, const char *user, const Wf__GetPager
     r->teams = wf_tally_list(t, &t->teams, &r->n_teams);
     r->services = wf_tally_list(t, &t->services, &r->n_services);
     r->people = wf_tally_list(t, &t->people, &r->n_people);
+    token.more = keep_page(&r->teams, &r->n_teams, page);
+    token.more |= keep_page(&r->services, &r->n_services, page);
+    token.more |= keep_page(&r->people, &r->n_people, page);
+    token.last = t->until * PAGES + (int64_t)page + 1;
+    r->next_page_token = wf_page_next(&token, a);
     *out = &r->base;
     return rc;
 }

@@ -66,15 +66,6 @@ bool wf_state_has_mail(struct wf_state_reader *r)
     return wf_reader_finish(r, next_with_mail(r, "") ? WF_OK : WF_NOT_FOUND, &err) == WF_OK;
 }
 
-static bool manages(const struct wf_tally *t, const char *user, bool shadow)
-{
-    for (size_t i = 0; i < t->services.n; i++)
-        if (!t->services.by_name[i]->m.shadow == !shadow &&
-            wf_tally_manages(t->services.by_name[i], user))
-            return true;
-    return false;
-}
-
 // A report that cannot be made becomes a mail that says so: it would hold up all others.
 static const char *write_text(struct wf_tally *t, const char *user, bool shadow, wf_unix_ms until)
 {
@@ -106,7 +97,8 @@ static const char *write_text(struct wf_tally *t, const char *user, bool shadow,
 static Wf__MailReportCommand *due_for(struct wf_tally *t, const char *user, bool shadow)
 {
     struct wf_arena *a = &t->r->arena;
-    const Wf__Contact *to = manages(t, user, shadow) ? mailbox(t->r->db, a, user) : NULL;
+    const Wf__Contact *to =
+        wf_tally_manages_any(t, user, shadow) ? mailbox(t->r->db, a, user) : NULL;
     struct wf_zone zone;
 
     if (!to)

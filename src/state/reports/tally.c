@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 #include "state/reports/tally.h"
 
+#include <glib.h>
 #include <stdlib.h>
 #include <string.h>
 
@@ -24,7 +25,7 @@ static void init_row(struct wf_tally *t, struct wf_tally_row *row, const char *n
     row->m.weekly_pages = wf_arena_calloc(&t->r->arena, WF_REPORT_WEEKS_MAX, sizeof(uint32_t));
 }
 
-// Finds or adds a row. NULL for "", and if there is no room.
+// Finds or adds a row. NULL for "".
 static struct wf_tally_row *row_of(struct wf_tally *t, struct wf_tally_rows *rows, const char *name)
 {
     size_t low = 0, high = rows->n;
@@ -39,9 +40,10 @@ static struct wf_tally_row *row_of(struct wf_tally *t, struct wf_tally_rows *row
         else
             low = middle + 1;
     }
-    if (name[0] == '\0' || rows->n == WF_REPORT_ROWS_MAX)
+    if (name[0] == '\0')
         return NULL;
     struct wf_tally_row *row = wf_arena_calloc(&t->r->arena, 1, sizeof *row);
+    rows->by_name = wf_arena_grow(&t->r->arena, rows->by_name, rows->n, row);
     memmove(rows->by_name + low + 1, rows->by_name + low, (rows->n++ - low) * sizeof row);
     init_row(t, row, name);
     return rows->by_name[low] = row;
@@ -51,17 +53,22 @@ static void read_things(struct wf_tally *t, struct wf_tally_rows *rows, int64_t 
                         const ProtobufCMessageDescriptor *type)
 {
     struct wf_db *db = t->r->db;
-    sqlite3_stmt *q = wf_db_query(db, "SELECT doc FROM things WHERE kind = ?", "i", kind);
+    sqlite3_stmt *q =
+        wf_db_query(db, "SELECT doc FROM things WHERE kind = ? ORDER BY name", "i", kind);
+    struct wf_arena one;
 
+    wf_arena_init_sure(&one);
     while (wf_db_next(db, q)) {
-        const ProtobufCMessage *thing = wf_row_doc(db, &t->r->arena, type, q);
+        wf_arena_reset(&one);
+        const ProtobufCMessage *thing = wf_row_doc(db, &one, type, q);
         struct wf_tally_row *row = thing ? row_of(t, rows, wf_field_text(thing, "name")) : NULL;
         if (!row)
             continue;
-        row->manager = wf_field_text(thing, "manager");
+        row->manager = wf_arena_text(&t->r->arena, wf_field_text(thing, "manager"));
         row->team = row_of(t, &t->teams, wf_field_text(thing, "team"));
         row->m.shadow = wf_field_flag(thing, "shadow");
     }
+    wf_arena_free(&one);
 }
 
 struct wf_tally *wf_tally_new(struct wf_state_reader *r, const struct wf_report_ask *ask)
@@ -78,14 +85,30 @@ struct wf_tally *wf_tally_new(struct wf_state_reader *r, const struct wf_report_
     return t;
 }
 
+static const struct wf_tally_row *zone_of(struct wf_tally *t, const char *user)
+{
+    struct wf_arena *a = &t->r->arena;
+    struct wf_arena_mark mark = wf_arena_here(a);
+    g_autofree char *name = g_strdup(wf_user_zone(t->r->db, a, user));
+
+    wf_arena_back(a, mark);
+    struct wf_tally_row *row = row_of(t, &t->zones, name && *name ? name : "UTC");
+    if (!row->zone) {
+        row->zone = wf_arena_alloc(a, sizeof *row->zone);
+        row->m.time_zone = wf_tally_zone(t, user, t->until, row->zone);
+    }
+    return row;
+}
+
 struct wf_tally_row *wf_tally_person(struct wf_tally *t, const char *user)
 {
     struct wf_tally_row *row = row_of(t, &t->people, user);
 
     if (row && !row->chosen) {
+        const struct wf_tally_row *zone = zone_of(t, user);
         row->chosen = true;
-        row->zone = wf_arena_alloc(&t->r->arena, sizeof *row->zone);
-        row->m.time_zone = wf_tally_zone(t, user, t->until, row->zone);
+        row->zone = zone->zone;
+        row->m.time_zone = zone->m.time_zone;
     }
     return row;
 }
@@ -94,6 +117,25 @@ bool wf_tally_manages(const struct wf_tally_row *service, const char *user)
 {
     return service && service->manager &&
            (strcmp(service->manager, user) == 0 || wf_tally_manages(service->team, user));
+}
+
+static int compare_name(const void *name, const void *row)
+{
+    return strcmp(name, (*(struct wf_tally_row *const *)row)->m.name);
+}
+
+bool wf_tally_manages_any(struct wf_tally *t, const char *user, bool shadow)
+{
+    const struct wf_tally_rows *managers = &t->managers[shadow];
+    bool indexed = t->managers[false].n + t->managers[true].n > 0;
+
+    for (size_t i = 0; !indexed && i < t->services.n; i++) {
+        const struct wf_tally_row *service = t->services.by_name[i];
+        for (const struct wf_tally_row *row = service; row && row->manager; row = row->team)
+            row_of(t, &t->managers[service->m.shadow != 0], row->manager);
+    }
+    return managers->n > 0 &&
+           bsearch(user, managers->by_name, managers->n, sizeof(void *), compare_name);
 }
 
 // --- clocks -------------------------------------------------------------------------------------

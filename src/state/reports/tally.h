@@ -20,13 +20,15 @@ struct wf_tally_row {
 
 struct wf_tally_rows {
     size_t n;
-    struct wf_tally_row *by_name[WF_REPORT_ROWS_MAX];
+    struct wf_tally_row **by_name;
 };
 
 struct wf_tally {
     struct wf_state_reader *r;
     const struct wf_report_ask *ask;
     struct wf_tally_rows teams, services, people;
+    struct wf_tally_rows zones;       // each time zone is read once
+    struct wf_tally_rows managers[2]; // of live services and of those in shadow mode
     struct wf_tally_row total, weeks[WF_REPORT_WEEKS_MAX];
     // The caller sets the rest, and chooses rows.
     wf_unix_ms from, until;
@@ -41,10 +43,12 @@ struct wf_tally {
 
 // Makes a tally with all teams and services, of which none is chosen.
 struct wf_tally *wf_tally_new(struct wf_state_reader *r, const struct wf_report_ask *ask);
-// Lists a person, also if they are not paged. Returns NULL if there is no room.
+// Lists a person, also if they are not paged. Returns NULL for "".
 struct wf_tally_row *wf_tally_person(struct wf_tally *t, const char *user);
 // True if the user manages the service or its team.
 bool wf_tally_manages(const struct wf_tally_row *service, const char *user);
+// True if that holds for any service that is in shadow mode, or for any that is not.
+bool wf_tally_manages_any(struct wf_tally *t, const char *user, bool shadow);
 
 // Reads a user's clock for the longest report that ends then, and returns the zone's name: their own,
 // that of their first schedule, or UTC.

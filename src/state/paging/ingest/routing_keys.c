@@ -11,6 +11,7 @@
 #include "state/auth/grants.h"
 #include "state/core/due.h"
 #include "state/core/near.h"
+#include "state/core/list_search.h"
 #include "state/core/page.h"
 #include "state/core/reader.h"
 #include "state/core/refuse.h"
@@ -170,17 +171,25 @@ int wf_query_routing_keys(struct wf_state_reader *r, const Wf__ListRoutingKeysRe
     Wf__ListRoutingKeysResponse *answer =
         WF_NEW(&r->arena, Wf__ListRoutingKeysResponse, wf__list_routing_keys_response__init);
     struct wf_page page;
+    struct wf_list_search search;
     int rc = wf_page_begin(&page, req->page_size, req->page_token, err);
 
-    if (rc != WF_OK)
+    if (rc != WF_OK || (rc = wf_list_search_begin(&search, &r->arena, &req->base, err)) != WF_OK)
         return rc;
     answer->keys = wf_reader_rows(r, page.size);
-    sqlite3_stmt *q = wf_db_query(r->db,
-                                  "SELECT doc, id, used_at FROM routing_keys WHERE id < ?1"
-                                  " AND ?2 IN ('', service) ORDER BY id DESC",
-                                  "is", page.below, req->service);
-    while (wf_db_next(r->db, q)) {
+    sqlite3_stmt *q =
+        wf_db_query(r->db,
+                    *req->service ? "SELECT doc, id, used_at FROM routing_keys WHERE id < ?1"
+                                    " AND service = ?2 ORDER BY id DESC"
+                                  : "SELECT doc, id, used_at FROM routing_keys WHERE id < ?1"
+                                    " AND ?2 = '' ORDER BY id DESC",
+                    "is", page.below, req->service);
+    while (wf_db_next(r->db, q) && !(page.more = wf_list_search_exhausted(&search))) {
         Wf__RoutingKey *k = wf_row_doc(r->db, &r->arena, &wf__routing_key__descriptor, q);
+        if (k && !wf_list_search_matches(&search, &k->base)) {
+            page.last = sqlite3_column_int64(q, 1);
+            continue;
+        }
         if (!k || !wf_page_take(&page, &k->base, sqlite3_column_int64(q, 1)))
             break;
         if (sqlite3_column_int64(q, 2) != 0)

@@ -311,21 +311,28 @@ int wf_query_board(struct wf_state_reader *r, const Wf__GetBoardRequest *q, Prot
         return rc;
     struct lists l = read_lists(r);
     answer->entries = wf_reader_rows(r, page.size);
-    sqlite3_stmt *keys = wf_db_query(
-        r->db,
-        "SELECT coalesce(m.n, 0) || t.name AS key FROM things t LEFT JOIN marks m ON m.kind = ?"
-        " AND m.name = t.name AND m.part = 'stage' WHERE t.kind = ? AND key > ? ORDER BY key",
-        "iis", (int64_t)WF_MARK_STAGE, (int64_t)WF__CONFIG_CHANGED__THING_SERVICE, q->page_token);
-    while (wf_db_next(r->db, keys)) {
-        const char *key = wf_arena_text(&r->arena, wf_db_text(keys, 0));
-        ProtobufCMessage *s = wf_thing_find(r->db, &r->arena, &wf_kind_service, key + 1);
-        if (!s || !wf_page_take(&page, s, 0))
-            break;
-        answer->entries[answer->n_entries++] = entry_of(r, &l, (Wf__Service *)s);
-        last = key;
+    for (int stage = 0; stage <= LAST && !page.more; stage++) {
+        int resumed = *q->page_token - '0';
+        if (stage < resumed)
+            continue;
+        sqlite3_stmt *rows = wf_db_query(
+            r->db,
+            "SELECT t.doc FROM things t LEFT JOIN marks m ON m.kind = ? AND m.name = t.name"
+            " AND m.part = 'stage' WHERE t.kind = ? AND t.name > ? AND coalesce(m.n, 0) = ?"
+            " ORDER BY t.name",
+            "iisi", (int64_t)WF_MARK_STAGE, (int64_t)WF__CONFIG_CHANGED__THING_SERVICE,
+            stage == resumed ? q->page_token + 1 : "", (int64_t)stage);
+        while (wf_db_next(r->db, rows)) {
+            const Wf__Service *s = wf_row_doc(r->db, &r->arena, &wf__service__descriptor, rows);
+            if (!s || !wf_page_take(&page, &s->base, stage))
+                break;
+            answer->entries[answer->n_entries++] = entry_of(r, &l, s);
+            last = s->name;
+        }
+        wf_db_done(rows);
     }
-    wf_db_done(keys);
-    answer->next_page_token = page.more ? last : "";
+    if (page.more)
+        answer->next_page_token = wf_arena_printf(&r->arena, "%d%s", (int)page.last, last);
     *out = &answer->base;
     return WF_OK;
 }

@@ -1,8 +1,10 @@
 // SPDX-License-Identifier: Apache-2.0
 #include "state/paging/rules/risks.h"
 
+#include <glib.h>
 #include <string.h>
 
+#include "base/limits/reports.h"
 #include "pager/channel.h"
 #include "pager/matcher_syntax.h"
 #include "proto/fields.h"
@@ -17,12 +19,14 @@
 #include "state/paging/delivery/contacts.h"
 
 static const wf_unix_ms DAY = 86400000, AHEAD = 28 * 86400000LL;
+enum { PEOPLE_EACH = 5 }; // the work that a page of risks allows for a schedule or policy
 
 struct survey {
     struct wf_db *db;
     struct wf_arena *a;
     const char *where;
     struct wf_chosen seen; // there
+    GHashTable *checked;   // the users on this page of ListRisks; NULL for other surveys
     Wf__Risk **risks;
     size_t n;
     size_t work; // people whose contacts were read, and what takes as long
@@ -73,7 +77,9 @@ static void of_user(struct survey *s, const char *user, Google__Protobuf__Timest
 
     if (known < WF_PAGED_MAX)
         wf_choose(s->a, &s->seen, &user, 1, "");
-    if (s->seen.n == known)
+    // Further members of a large team are reported once a page, and only if they are unreachable.
+    bool first_time = s->checked && g_hash_table_add(s->checked, g_strdup(user));
+    if (s->seen.n == known && !first_time)
         return;
     s->work++;
     if (!wf_contacts_reach(s->db, s->a, user, WF__URGENCY__HIGH)) {
@@ -90,7 +96,7 @@ static void of_user(struct survey *s, const char *user, Google__Protobuf__Timest
     if (n == 0)
         add(s, WF__RISK_KIND__UNREACHABLE, user, at,
             wf_arena_printf(s->a, "no provider sends to the contacts of %s", user));
-    else if (n == 1)
+    else if (n == 1 && s->seen.n > known)
         add(s, WF__RISK_KIND__ONE_PROVIDER, user, at,
             wf_arena_printf(s->a, "%s depends on one provider, %s", user, only));
 }
@@ -314,21 +320,112 @@ static const char *of_rules(struct survey *s, const char *token, wf_unix_ms at)
     return "";
 }
 
+static const char *schedule_paging(struct survey *s, const char *user, wf_unix_ms at)
+{
+    const struct wf_shifts_asked q = {at, at + AHEAD, 1, WF_SHIFTS_WITH, user};
+    const char **schedules;
+    Wf__Shift **shifts;
+
+    for (size_t i = 0, n = wf_schedules_of_user(s->db, s->a, user, at, &schedules); i < n; i++) {
+        struct wf_arena_mark mark = wf_arena_here(s->a);
+        bool on_call = wf_shifts_find(s->db, s->a, schedules[i], &q, &shifts) > 0;
+        wf_arena_back(s->a, mark);
+        if (on_call && !only_tests(s, schedules[i]))
+            return wf_arena_printf(s->a, "schedule %s", schedules[i]);
+    }
+    return NULL;
+}
+
+static bool has_name(const char *const *names, size_t n, const char *name)
+{
+    for (size_t i = 0; i < n; i++)
+        if (strcmp(names[i], name) == 0)
+            return true;
+    return false;
+}
+
+// Finds a policy that pages the user through the team, or directly if team is NULL.
+static const char *policy_paging(struct survey *s, const char *user, const Wf__Team *team)
+{
+    bool member = team && has_name(team->members, team->n_members, user);
+    bool manager = team && strcmp(team->manager, user) == 0;
+    const char *found = NULL;
+    sqlite3_stmt *q = wf_db_query(s->db,
+                                  "SELECT t.doc FROM named n CROSS JOIN things t ON t.kind = n.kind"
+                                  " AND t.name = n.thing WHERE n.kind = ? AND n.user = ?",
+                                  "is", (int64_t)WF__CONFIG_CHANGED__THING_POLICY,
+                                  team ? wf_arena_printf(s->a, "team/%s", team->name) : user);
+
+    while (!found && wf_db_next(s->db, q)) {
+        const Wf__Policy *p = wf_row_doc(s->db, s->a, &wf__policy__descriptor, q);
+        for (size_t i = 0; p && i < p->n_steps; i++) {
+            const Wf__PolicyStep *step = p->steps[i];
+            if (has_name(step->users, step->n_users, user) ||
+                (member && has_name(step->teams, step->n_teams, team->name)) ||
+                (manager && has_name(step->managers_of, step->n_managers_of, team->name)))
+                found = wf_arena_printf(s->a, "policy %s", p->name);
+        }
+    }
+    wf_db_done(q);
+    return found;
+}
+
+// Returns a schedule or policy that pages the user, such as "policy web", or NULL.
+static const char *duty_of(struct survey *s, const char *user, wf_unix_ms at)
+{
+    const char *found = schedule_paging(s, user, at);
+
+    if (found || (found = policy_paging(s, user, NULL)))
+        return found;
+    sqlite3_stmt *q = wf_db_query(s->db, "SELECT thing FROM named WHERE kind = ? AND user = ?",
+                                  "is", (int64_t)WF__CONFIG_CHANGED__THING_TEAM, user);
+    while (!found && wf_db_next(s->db, q))
+        found = policy_paging(s, user,
+                              (void *)wf_thing_find(s->db, s->a, &wf_kind_team, wf_db_text(q, 0)));
+    wf_db_done(q);
+    return found;
+}
+
+static int of_named_users(struct survey *s, const Wf__ListRisksRequest *q, struct wf_err *err)
+{
+    if (q->n_users > WF_RISKS_PAGE_MAX)
+        return wf_fail_reason(err, WF_INVALID_ARGUMENT, WF_WHY_TOO_MANY,
+                              "users has %zu names: check at most %d at once", q->n_users,
+                              WF_RISKS_PAGE_MAX);
+    for (size_t i = 0; i < q->n_users; i++) {
+        struct wf_arena_mark mark = wf_arena_here(s->a);
+        if (!wf_user_unreachable(s->db, s->a, q->users[i]))
+            continue;
+        g_autofree char *duty = g_strdup(duty_of(s, q->users[i], wf_timestamp_ms(q->at)));
+        wf_arena_back(s->a, mark);
+        if (!duty)
+            continue;
+        s->where = wf_arena_text(s->a, duty);
+        s->seen.n = 0;
+        of_user(s, wf_arena_text(s->a, q->users[i]), NULL);
+    }
+    return WF_OK;
+}
+
 // A page's token is the last thing that it has looked at: "schedule/ops".
 int wf_query_risks(struct wf_state_reader *r, const Wf__ListRisksRequest *q, ProtobufCMessage **out,
                    struct wf_err *err)
 {
     Wf__ListRisksResponse *answer =
         WF_NEW(&r->arena, Wf__ListRisksResponse, wf__list_risks_response__init);
-    struct survey s = {.db = r->db, .a = &r->arena};
+    g_autoptr(GHashTable) checked = g_hash_table_new_full(g_str_hash, g_str_equal, g_free, NULL);
+    struct survey s = {.db = r->db, .a = &r->arena, .checked = checked};
     const char *slash = strchr(q->page_token, '/'), *name = slash ? slash + 1 : "";
     bool policy = q->page_token[0] == 'p', rules = q->page_token[0] == 'm';
     struct wf_page page;
     int rc = wf_page_begin(&page, q->page_size, slash ? "" : q->page_token, err);
+    size_t size = q->page_size ? MIN(q->page_size, WF_RISKS_PAGE_MAX) : WF_RISKS_STEP;
+    size_t budget = PEOPLE_EACH * MAX(size, WF_RISKS_STEP);
 
-    for (uint32_t i = 0;
-         rc == WF_OK && !rules && i < page.size && i < WF_RISKS_STEP && s.work < WF_PAGED_MAX / 2;
-         i++) {
+    if (rc == WF_OK && q->n_users > 0)
+        rc = of_named_users(&s, q, err);
+    bool all = rc == WF_OK && q->n_users == 0;
+    for (size_t i = 0; all && !rules && i < size && s.work < budget; i++) {
         if (!(name = next_thing(&s, policy, name)) && !policy) {
             policy = true;
             name = next_thing(&s, policy, "");
@@ -345,7 +442,7 @@ int wf_query_risks(struct wf_state_reader *r, const Wf__ListRisksRequest *q, Pro
         else
             of_schedule(&s, name, wf_timestamp_ms(q->at));
     }
-    if (rc == WF_OK && (rules || !name))
+    if (all && (rules || !name))
         answer->next_page_token = of_rules(&s, rules ? q->page_token : "", wf_timestamp_ms(q->at));
     answer->risks = s.risks;
     answer->n_risks = s.n;

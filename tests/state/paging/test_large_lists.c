@@ -1,0 +1,78 @@
+// SPDX-License-Identifier: Apache-2.0
+// The filters that spare a client from reading whole lists.
+#include "paging_rig.h"
+
+static size_t teams_matching(const char *search)
+{
+    Wf__ListTeamsRequest q = WF__LIST_TEAMS_REQUEST__INIT;
+    q.search = search;
+    return ((const Wf__ListTeamsResponse *)query(&rig.w, &q.base))->n_teams;
+}
+
+static void a_search_needs_every_word_and_ignores_case(void **state)
+{
+    (void)state;
+    ok("ada", "create_team",
+       "'team':{'name':'api','display_name':'Équipe Nord','members':['sam']}");
+    ok("ada", "create_team", "'team':{'name':'api-2','members':['sam','tia']}");
+    assert_int_equal(teams_matching("API"), 2);
+    assert_int_equal(teams_matching(" api  tia "), 1);
+    assert_int_equal(teams_matching("nord équipe"), 1);
+    assert_int_equal(teams_matching("nord tia"), 0);
+    assert_int_equal(teams_matching("\"Api\""), 1);
+    assert_int_equal(teams_matching("\"équipe nord\""), 1);
+    assert_int_equal(teams_matching("\"sam\""), 0);
+    assert_int_equal(teams_matching("\""), 0);
+    assert_int_equal(teams_matching("%"), 0);
+}
+
+static const char *paged_in_vain_by(const char *user)
+{
+    Wf__ListRisksRequest q = WF__LIST_RISKS_REQUEST__INIT;
+    q.users = &user;
+    q.n_users = 1;
+    const Wf__ListRisksResponse *r = query(&rig.w, &q.base);
+    assert_in_range(r->n_risks, 0, 1);
+    return r->n_risks ? r->risks[0]->where : "";
+}
+
+static void a_named_user_is_a_risk_only_if_paged_and_unreachable(void **state)
+{
+    (void)state;
+    ok("ada", "create_team", "'team':{'name':'api','manager':'tia','members':['sam']}");
+    steps("{'users':['chris']},{'teams':['api']}");
+    assert_string_equal(paged_in_vain_by("chris"), "policy p");
+    assert_string_equal(paged_in_vain_by("sam"), "policy p");
+    assert_string_equal(paged_in_vain_by("tia"), "");
+    assert_string_equal(paged_in_vain_by("unknown"), "");
+    steps("{'managers_of':['api']}");
+    assert_string_equal(paged_in_vain_by("sam"), "");
+    assert_string_equal(paged_in_vain_by("tia"), "policy p");
+    contact("tia", "NTFY", "");
+    assert_string_equal(paged_in_vain_by("tia"), "");
+}
+
+static void every_member_of_a_large_team_is_checked(void **state)
+{
+    (void)state;
+    enum { MEMBERS = 120 };
+    WF_SCOPED_BUF(members, WF_COMMAND_MAX);
+    for (int i = 0; i < MEMBERS; i++) {
+        ok("ada", "grant_role", "'name':'u%d','role':'ROLE_RESPONDER'", i);
+        wf_buf_printf(&members, "%s'u%d'", i ? "," : "", i);
+    }
+    ok("ada", "create_team", "'team':{'name':'all','members':[%s]}", wf_buf_text(&members));
+    steps("{'teams':['all']}");
+    Wf__ListRisksRequest q = WF__LIST_RISKS_REQUEST__INIT;
+    assert_int_equal(((const Wf__ListRisksResponse *)query(&rig.w, &q.base))->n_risks, MEMBERS);
+}
+
+int main(void)
+{
+    const struct CMUnitTest tests[] = {
+        PAGING_TEST(a_search_needs_every_word_and_ignores_case),
+        PAGING_TEST(a_named_user_is_a_risk_only_if_paged_and_unreachable),
+        PAGING_TEST(every_member_of_a_large_team_is_checked),
+    };
+    return cmocka_run_group_tests(tests, NULL, NULL);
+}
