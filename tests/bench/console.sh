@@ -11,4 +11,5 @@ WF_BUILD=$(realpath "${WF_BUILD:-.build/release}")
 export WF_BUILD
 src/web/build.sh --run node "$PWD/tests/bench/console_size.mjs"
 src/web/build.sh --run node "$PWD/tests/bench/console_alerts.mjs"
+src/web/build.sh --run node "$PWD/tests/bench/console_scale.mjs"
 exec src/web/build.sh --run node "$PWD/tests/bench/console.mjs" "$@"

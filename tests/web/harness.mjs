@@ -120,7 +120,7 @@ class Cluster {
 
   // What watchfire(1) prints for this user.
   async cli(user, ...words) {
-    const { stdout } = await promisify(execFile)(`${build}/watchfire`, ['--config', this.configOf(user), ...words]);
+    const { stdout } = await promisify(execFile)(`${build}/watchfire`, ['--config', this.configOf(user), ...words], { maxBuffer: Infinity });
     return stdout.trim();
   }
 

@@ -91,7 +91,7 @@ await withServer(async (server) => {
   await until('one row', async () => await page.locator('tbody tr').count() === 1);
   assert.match(page.url(), /q=svc-99/);
   await page.getByRole('searchbox').fill('nothing');
-  await sees(page, '522 hidden');
+  await sees(page, 'All are hidden by the search');
   await goTo(page, '/routes/new');
   await pick('Service', 'svc-99');
   await press('Cancel');

@@ -55,6 +55,10 @@ export function logInIfNeeded(error: unknown) {
 
 addEventListener('pageshow', () => (leaving = false));
 
+// True if this tab may have changed the configuration since that time, a value of performance.now().
+export const editedSince = (time: number) => editedAt + FRESH_MS > time;
+let editedAt = -Infinity;
+
 const persist: Interceptor = (next) => async (request) => {
   if (request.stream) return next(request);
   const message = request.message as { requestId?: string; read?: ReadOptions };
@@ -65,6 +69,7 @@ const persist: Interceptor = (next) => async (request) => {
   for (let tries = 0; ; tries++) {
     if (mayBeStale && (tries > 0 || link.value.state === 'no quorum'))
       message.read = create(ReadOptionsSchema, { stale: true });
+    if (changes && !['AlertService', 'IncidentService'].includes(request.service.name)) editedAt = performance.now();
     const limit = AbortSignal.timeout(mayBeStale && !message.read?.stale ? FRESH_MS : TRY_MS);
     try {
       const response = await next({ ...request, signal: AbortSignal.any([request.signal, limit]) });

@@ -4,6 +4,7 @@ import { IncidentService } from '$proto/incident_pb';
 import { UserService } from '$proto/user_pb';
 import { all, client } from './client';
 import { query } from './live';
+import { changes, changesRoles } from './words';
 
 export const incidents = client(IncidentService);
 
@@ -21,4 +22,4 @@ export const users = query(
     const list = await all((pageToken) => client(UserService).listUsers({ pageToken, pageSize: 1000 }), (page) => page.users);
     return new Map(list.map((user) => [user.name, user]));
   },
-  ({ what }) => what.case === 'access' || (what.case === 'config' && what.value.thing.case === 'user'));
+  (event) => changesRoles(event) || changes('user')(event), 0, ({ size }) => size);

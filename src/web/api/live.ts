@@ -3,7 +3,7 @@
 import { ClusterService, type GetClusterStatusResponse } from '$proto/cluster_pb';
 import { MemberHealth } from '$proto/common_pb';
 import { LogService, type Event } from '$proto/log_pb';
-import { client, defuse, explain, logInIfNeeded, passing, reasonOf } from './client';
+import { client, defuse, editedSince, explain, logInIfNeeded, passing, reasonOf } from './client';
 import { backOff, link, pause, report } from './link';
 import { Store } from './store';
 import { clock } from './time';
@@ -11,6 +11,7 @@ import { clock } from './time';
 const SILENCE_MS = 12_000; // a node gives a sign of life every 5 s
 const REGIONS_MS = 15_000;
 const RELOAD_MS = 250, RELOAD_MS_MAX = 3000; // in a storm of events a read rests as long as it took, within these
+const LONG_LIST = 500, ROW_REST_MS = 5, REST_MS_MAX = 60_000;
 
 export const log = client(LogService);
 
@@ -94,8 +95,22 @@ export interface Query<T> extends Store<Answer<T>> {
 
 // A read that stays true: it is made again after each event that concerns it, and after a lost connection.
 // everyMs is for what changes without an event. It runs only while somebody reads the store.
-export function query<T>(read: () => Promise<T>, concerns: (event: Event) => boolean = () => true, everyMs = 0): Query<T> {
-  let wanted = false, busy = false, active = false;
+// rows counts what a read has fetched. A long list rests between automatic reloads, 15 s for 3,000 rows,
+// except after the viewer's own changes.
+export function query<T>(read: () => Promise<T>, concerns: (event: Event) => boolean = () => true, everyMs = 0, rows?: (data: T) => number): Query<T> {
+  let wanted = false, busy = false, active = false, outdated = false;
+  let readAt = 0, resting: ReturnType<typeof setTimeout> | undefined;
+  function refresh() {
+    const { data } = store.value, size = data && rows ? rows(data) : 0;
+    const rest = size > LONG_LIST && !editedSince(readAt) ? readAt + Math.min(size * ROW_REST_MS, REST_MS_MAX) - performance.now() : 0;
+    outdated = busy;
+    if (busy) return;
+    if (rest <= 0) void reload();
+    else resting ??= setTimeout(() => {
+      resting = undefined;
+      refresh();
+    }, rest);
+  }
   async function reload() {
     wanted = true;
     if (busy) return;
@@ -104,6 +119,7 @@ export function query<T>(read: () => Promise<T>, concerns: (event: Event) => boo
       wanted = false;
       try {
         const began = clock();
+        readAt = performance.now();
         store.set({ data: await read() });
         tries = 0;
         await pause(Math.min(Math.max(clock() - began, RELOAD_MS), RELOAD_MS_MAX));
@@ -114,10 +130,11 @@ export function query<T>(read: () => Promise<T>, concerns: (event: Event) => boo
       }
     }
     busy = false;
+    if (outdated) refresh();
   }
   const store = new Store<Answer<T>>({}, () => {
-    const stop = listen((event) => (!event || concerns(event)) && reload());
-    const timer = everyMs ? setInterval(() => document.hidden || reload(), everyMs) : undefined;
+    const stop = listen((event) => (!event || concerns(event)) && refresh());
+    const timer = everyMs ? setInterval(() => document.hidden || refresh(), everyMs) : undefined;
     active = true;
     void reload();
     return () => {

@@ -1,14 +1,36 @@
 // SPDX-License-Identifier: Apache-2.0
 // The people in schedules and escalation policies whom a page would not reach, each with the reason.
+// Only the people on the screen are checked: see checkReachability().
 import { RiskKind } from '$proto/common_pb';
 import { ScheduleService } from '$proto/schedule_pb';
-import { all, client } from './client';
+import { client } from './client';
 import { query } from './live';
-import { changes } from './words';
+import { changes, changesRoles } from './words';
 
 const affectsPaging = changes('schedule', 'override', 'policy', 'contact', 'provider', 'user', 'team');
+const BATCH = 200;
+const watched = new Set<string[]>();
+let checked = new Set<string>(), queued = false;
 
 export const unreachable = query(async () => {
-  const risks = await all((pageToken) => client(ScheduleService).listRisks({ pageToken }), (page) => page.risks);
-  return new Map(risks.filter(({ kind }) => kind === RiskKind.UNREACHABLE).map(({ user, text }) => [user, text]));
-}, (event) => event.what.case === 'access' || affectsPaging(event));
+  checked = new Set([...watched].flat().filter(Boolean));
+  const users = [...checked], reasons = new Map<string, string>();
+  while (users.length) {
+    const { risks } = await client(ScheduleService).listRisks({ users: users.splice(0, BATCH) });
+    for (const { kind, user, text } of risks) if (kind === RiskKind.UNREACHABLE) reasons.set(user, text);
+  }
+  return reasons;
+}, (event) => changesRoles(event) || affectsPaging(event), 0, () => checked.size);
+
+// Includes these users in `unreachable` until the returned function is called: $effect(() => checkReachability([user])).
+export function checkReachability(users: string[]) {
+  watched.add(users);
+  if (!queued && users.some((user) => user && !checked.has(user))) {
+    queued = true;
+    setTimeout(() => {
+      queued = false;
+      unreachable.reload();
+    });
+  }
+  return () => void watched.delete(users);
+}

@@ -1,6 +1,6 @@
 // SPDX-License-Identifier: Apache-2.0
 // Small things that sentences and files need.
-import type { Event } from '$proto/log_pb';
+import { AccessAction, AccessObject, type Event } from '$proto/log_pb';
 
 // "1 alert", "2 alerts".
 export const count = (n: number, one: string, many = `${one}s`) => `${n} ${n === 1 ? one : many}`;
@@ -18,6 +18,10 @@ export const isolate = (text: string) => `\u2068${text}\u2069`;
 // For query(): the events that change things of these kinds.
 export const changes = (...kinds: string[]) => ({ what }: Event) =>
   what.case === 'config' && kinds.includes(what.value.thing.case ?? '');
+
+// For query(): the events that may change a user or a role. Logins and new keys are frequent, and change neither.
+export const changesRoles = ({ what }: Event) => what.case === 'access' &&
+  !(what.value.action === AccessAction.CREATED && [AccessObject.SESSION, AccessObject.ROUTING_KEY].includes(what.value.object));
 
 // Hands a text to the browser as a file.
 export function download(name: string, type: string, text: string) {

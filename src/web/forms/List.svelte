@@ -7,13 +7,13 @@
   import Problem from '../parts/Problem.svelte';
   import { offer } from '../shell/actions.svelte';
   import { setParams } from '../shell/router.svelte';
-  import { matches, PageCache, type Page } from './pages';
+  import { matches, PageCache, type FetchPage } from './pages';
   import type { Column } from './resource';
   import Table, { cellOf } from './Table.svelte';
 
   interface Props {
     plural: string;
-    page: (pageToken: string) => Promise<Page<T>>;
+    page: FetchPage<T>;
     columns: Column<T>[];
     concerns: (event: Event) => boolean;
     everyMs?: number;
@@ -25,12 +25,15 @@
   let search = $state(new URLSearchParams(location.search).get('q') ?? '');
   let limit = ROWS, cache: PageCache<T> | undefined, reuse = false;
 
-  const textOf = (item: T) => columns.map((column) => cellOf(column, item)).map(({ text, note }) => `${text} ${note ?? ''}`).join(' ');
+  const textOf = (item: T) => columns.map((column) => cellOf(column, item)).map(({ text, note, keywords }) => `${text} ${keywords ?? note ?? ''}`).join(' ');
 
-  function read() {
+  async function read() {
     if (!reuse || !cache) cache = new PageCache(page);
     reuse = false;
-    return cache.find((item) => !search || matches(textOf(item), search), limit, order);
+    const pages = cache, text = search;
+    const onServer = !!text && !order && await pages.searchesOnServer(); // an ordered list is loaded whole anyway
+    const result = await pages.find((item) => !text || onServer || matches(textOf(item), text), limit, { order, search: onServer ? text : '' });
+    return { ...result, onServer };
   }
 
   function invalidates(event: Event) {
@@ -39,7 +42,7 @@
   }
 
   // svelte-ignore state_referenced_locally
-  const found = query(read, invalidates, everyMs);
+  const found = query(read, invalidates, everyMs, ({ searched }) => searched);
 
   let input = $state<HTMLInputElement>();
   offer(() => [!!input && { label: `Search ${plural}`, key: '/', run: () => input?.focus() }]);
@@ -58,7 +61,7 @@
 </script>
 
 <Problem text={$found.error} />
-{#if $found.data?.searched === 0}
+{#if $found.data?.searched === 0 && !$found.data.onServer}
   <div class="card empty"><h2>No {plural} yet</h2>{@render empty()}</div>
 {:else if $found.data}
   {const { items, more, searched } = $derived($found.data)}
@@ -68,7 +71,7 @@
   <div class="card">
     {#if items.length}<Table {items} {columns} />
     {:else}
-      <div class="empty"><h2>No matching {plural}</h2><p>{searched} hidden by the search.</p><button onclick={() => find('')}>Clear search</button></div>
+      <div class="empty"><h2>No matching {plural}</h2><p>{searched || 'All are'} hidden by the search.</p><button onclick={() => find('')}>Clear search</button></div>
     {/if}
     {#if more}<footer><span class="grow">Showing the first {items.length}</span><button class="compact" onclick={() => show(limit + ROWS)}>Show more</button></footer>{/if}
   </div>

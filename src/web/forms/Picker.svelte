@@ -14,19 +14,24 @@
     free?: boolean; // Enter adds the typed text instead of the first match
   }
   const { source, values, onchange, many = false, free = false, required, placeholder, ...attributes }: Props = $props();
-  const id = $props.id(), SHOWN = 8;
+  const id = $props.id(), SHOWN = 8, TOKENS = 40;
   let text = $state(''), open = $state(false), active = $state(-1), note = $state('');
   let options = $state.raw<Option[]>([]);
   let cache: PageCache<Option> | undefined, searching = Promise.resolve();
+  let filter = $state('');
+  const chosen = $derived(new Set(values)), crowded = $derived(values.length > TOKENS);
+  const tokens = $derived(values.map((name, i) => ({ i, name, label: source?.label?.(name) ?? name }))
+    .filter(({ name, label }) => !crowded || matches(`${name} ${label}`, filter)));
+  let tokenLimit = $state(TOKENS);
   const expanded = $derived(open && options.length > 0);
   const isTyped = ({ name, displayName }: Option) => [name, displayName].some((one) => one && one.toLowerCase() === text.trim().toLowerCase());
 
   async function load({ page, plural }: Source) {
-    cache ??= new PageCache(page);
-    const found = await cache.find(({ name, displayName }) => !values.includes(name) && matches(`${name} ${displayName ?? ''}`, text), SHOWN);
+    const pages = (cache ??= new PageCache(page)), search = text.trim();
+    const found = await pages.find(({ name, displayName }) => !chosen.has(name) && matches(`${name} ${displayName ?? ''}`, search), SHOWN, { search });
     // An exact match must be reachable however many other names contain it.
-    const exact = text && found.more ? (await cache.find(isTyped, 1)).items : found.items.filter(isTyped);
-    options = [...new Set([...exact, ...found.items])];
+    const exact = search && found.more ? (await pages.find(isTyped, 1, { search: `"${search}"` })).items : found.items.filter(isTyped);
+    options = [...new Map([...exact, ...found.items].map((option) => [option.name, option])).values()];
     active = text && !free ? 0 : -1;
     if (found.more) note = 'Type to find more';
     else note = options.length || free ? '' : `No matching ${plural}`;
@@ -65,9 +70,19 @@
   }
 </script>
 
-<div class="tokens">
-  {#each values as name, i (i)}
-    {const label = $derived(source?.label?.(name) ?? name)}
+{#if crowded}
+  <div class="row wrap">
+    <span class="search grow">
+      <Icon name="search" />
+      <input type="search" aria-label="Filter the selection" placeholder="Filter {values.length} selected" bind:value={filter}
+        onkeydown={(event) => event.key === 'Enter' && event.preventDefault()} />
+    </span>
+    {#if tokens.length > tokenLimit}<button type="button" onclick={() => (tokenLimit = Infinity)}>Show all {tokens.length}</button>{/if}
+  </div>
+{/if}
+<!-- The last tokens are shown, so that a new token is visible. A read-only form has no working filter, and shows all. -->
+<div class="tokens" {@attach (box) => void (box.closest('fieldset:disabled') && (tokenLimit = Infinity))}>
+  {#each tokens.slice(-tokenLimit) as { i, label } (i)}
     <span class="token">
       <bdi>{label}</bdi>
       <button type="button" class="square plain" aria-label="Remove {label}" onclick={() => onchange(values.filter((_, k) => k !== i))}><Icon name="x" /></button>

@@ -4,7 +4,7 @@ import { AlertService } from '$proto/alert_pb';
 import { ConfigService, type Dependent } from '$proto/config_pb';
 import { ConfigChangedSchema } from '$proto/log_pb';
 import { ServiceService } from '$proto/service_pb';
-import { all, client } from '../api/client';
+import { client } from '../api/client';
 import { count, word } from '../api/words';
 import { PAGE_SIZE } from './pages';
 import { itemPath, type Cell } from './resource';
@@ -25,9 +25,10 @@ function link({ kind, name }: Dependent): Cell {
   return { text: name, note, href: itemPath(path, name) };
 }
 
-export function referencesTo(kind: string, name: string) {
-  const page = (pageToken: string) => client(ConfigService).listDependents({ kind: kind.replace(/[A-Z]/g, '_$&').toLowerCase(), name, pageToken, pageSize: PAGE_SIZE });
-  return all(page, ({ dependents }) => dependents.map(link));
+// One page is enough to read: an escalation policy may serve thousands of services.
+export async function referencesTo(kind: string, name: string): Promise<Cell[]> {
+  const { dependents, nextPageToken } = await client(ConfigService).listDependents({ kind: kind.replace(/[A-Z]/g, '_$&').toLowerCase(), name, pageSize: PAGE_SIZE });
+  return [...dependents.map(link), ...(nextPageToken ? [{ text: 'And more', note: `Showing the first ${dependents.length}` }] : [])];
 }
 
 export async function dependentsOf(kind: string, name: string): Promise<Dependents> {

@@ -8,7 +8,7 @@ import { client } from '../api/client';
 import { me } from '../shell/who.svelte';
 import type { Field } from './fields';
 import type { Change, Form, FormOptions } from './form.svelte';
-import { PAGE_SIZE, type Page } from './pages';
+import { PAGE_SIZE, type FetchPage } from './pages';
 import { getAt, type Values } from './values';
 
 export type Tone = 'ok' | 'warn' | 'fire' | 'dim' | 'you';
@@ -16,6 +16,7 @@ export type Tone = 'ok' | 'warn' | 'fire' | 'dim' | 'you';
 export interface Cell {
   text: string;
   note?: string; // a second line
+  keywords?: string; // not shown, but found by the search
   href?: string;
   tone?: Tone; // makes it a badge
 }
@@ -28,7 +29,7 @@ export interface Column<T> {
 
 export interface Api<M> {
   kind: string; // as in ConfigChanged: "team"
-  list: (pageToken: string) => Promise<Page<M>>;
+  list: FetchPage<M>;
   get: (name: string) => Promise<M>;
   create: (value: M, change: Change) => Promise<M>;
   update: (value: M, change: Change) => Promise<M>;
@@ -90,9 +91,9 @@ export function crud<M extends Named, S extends DescService>(
     create: async (value) => (await calls[create]({ [kind]: value }))[kind] as M,
     update: async (value, { updateMask }) => (await calls[update]({ [kind]: value, updateMask }))[kind] as M,
     remove: (item) => calls[remove]({ name: item.name, revision: getAt(item, 'revision') }),
-    async list(pageToken) {
-      const page = await calls[list]({ pageToken, pageSize: PAGE_SIZE });
-      return { items: page[plural] as M[], next: page.nextPageToken as string };
+    async list(pageToken, search) {
+      const page = await calls[list]({ pageToken, pageSize: PAGE_SIZE, search });
+      return { items: page[plural] as M[], next: page.nextPageToken as string, searchable: 'search' in service.method[list].input.field };
     },
   };
 }

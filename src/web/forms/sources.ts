@@ -8,7 +8,7 @@ import { TeamService } from '$proto/team_pb';
 import { UserService } from '$proto/user_pb';
 import { client } from '../api/client';
 import { nameOf } from '../shell/who.svelte';
-import { PAGE_SIZE, type Page } from './pages';
+import { PAGE_SIZE, type FetchPage } from './pages';
 
 export interface Option {
   name: string; // the stored value
@@ -18,24 +18,27 @@ export interface Option {
 
 export interface Source {
   plural: string; // "people"
-  page: (pageToken: string) => Promise<Page<Option>>;
+  page: FetchPage<Option>;
   label?: (name: string) => string;
 }
 
 export function source<R extends { nextPageToken: string }>(
-  plural: string, list: (request: { pageToken: string; pageSize: number }) => Promise<R>, items: (response: R) => Option[]): Source {
-  async function page(pageToken: string) {
-    const response = await list({ pageToken, pageSize: PAGE_SIZE });
-    return { items: items(response), next: response.nextPageToken };
+  plural: string, list: (request: { pageToken: string; pageSize: number; search: string }) => Promise<R>, items: (response: R) => Option[], searchable = false): Source {
+  async function page(pageToken: string, search = '') {
+    const response = await list({ pageToken, pageSize: PAGE_SIZE, search });
+    return { items: items(response), next: response.nextPageToken, searchable };
   }
   return { plural, page };
 }
 
+// For list methods that have the field `search`.
+export const searchedSource: typeof source = (plural, list, items) => source(plural, list, items, true);
+
 export const users: Source = {
-  ...source('people', (page) => client(UserService).listUsers({ ...page, kind: ActorKind.USER }), (list) => list.users),
+  ...searchedSource('people', (page) => client(UserService).listUsers({ ...page, kind: ActorKind.USER }), (list) => list.users),
   label: nameOf,
 };
-export const teams = source('teams', client(TeamService).listTeams, (list) => list.teams);
-export const services = source('services', client(ServiceService).listServices, (list) => list.services);
-export const policies = source('escalation policies', client(PolicyService).listPolicies, (list) => list.policies);
-export const schedules = source('schedules', client(ScheduleService).listSchedules, (list) => list.schedules);
+export const teams = searchedSource('teams', client(TeamService).listTeams, (list) => list.teams);
+export const services = searchedSource('services', client(ServiceService).listServices, (list) => list.services);
+export const policies = searchedSource('escalation policies', client(PolicyService).listPolicies, (list) => list.policies);
+export const schedules = searchedSource('schedules', client(ScheduleService).listSchedules, (list) => list.schedules);

@@ -25,6 +25,7 @@
 <script lang="ts">
   import { untrack } from 'svelte';
   import { lines } from '../api/words';
+  import Choose from './Choose.svelte';
   import Dialog from './Dialog.svelte';
 
   let { ask, onclose }: { ask: Questionnaire; onclose: () => void } = $props();
@@ -40,15 +41,11 @@
       {:catch}
         <p class="dim">The components could not be loaded.</p>
       {/await}
+    {:else if choices}
+      <Choose {label} {choices} required={!optional} bind:value={answers[i]} />
     {:else}
-      <label>{label}{optional && !choices && !label.endsWith(')') ? ' (optional)' : ''}
-        {#if choices}
-          <select bind:value={answers[i]} required={!optional}>
-            {#each choices as [value, text] (value)}<option {value}>{text}</option>{/each}
-          </select>
-        {:else}
-          <input bind:value={answers[i]} {type} {pattern} required={!optional} autocomplete="off" dir="auto">
-        {/if}
+      <label>{label}{optional && !label.endsWith(')') ? ' (optional)' : ''}
+        <input bind:value={answers[i]} {type} {pattern} required={!optional} autocomplete="off" dir="auto">
       </label>
     {/if}
   {/each}

@@ -1,9 +1,10 @@
 <!-- A badge if the person is in a schedule or escalation policy but cannot be paged. -->
 <script lang="ts">
-  import { unreachable } from '../api/reachability';
+  import { checkReachability, unreachable } from '../api/reachability';
 
   const { user }: { user: string } = $props();
   const reason = $derived($unreachable.data?.get(user));
+  $effect(() => checkReachability([user]));
 </script>
 
 <!-- eslint-disable-next-line svelte/no-useless-mustaches -- Svelte would trim a plain space -->

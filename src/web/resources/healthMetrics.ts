@@ -6,14 +6,14 @@ import { nameFields, ownerField } from '../forms/common';
 import type { Field } from '../forms/fields';
 import { crud, linkTo, type Api, type Cell } from '../forms/resource';
 import { screen } from '../forms/screen';
-import { services, source, users } from '../forms/sources';
+import { searchedSource, services, users } from '../forms/sources';
 import PushSetup from '../screens/monitoring/PushSetup.svelte';
 import { actionChoices, badge, problemsFirst } from '../screens/monitoring/status';
 
 type Listed = Vital & { reading?: VitalReading };
 
 const api: Api<Vital> = crud(VitalService, 'createVital', 'updateVital', 'deleteVital', 'getVital', 'listVitals');
-const probes = source('probes', client(ProbeService).listProbes, (page) => page.probes);
+const probes = searchedSource('probes', client(ProbeService).listProbes, (page) => page.probes);
 
 async function list(pageToken: string) {
   const { vitals, health, nextPageToken } = await client(VitalService).listVitals({ pageToken });

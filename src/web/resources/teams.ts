@@ -7,12 +7,20 @@ import { screen } from '../forms/screen';
 import { users } from '../forms/sources';
 import { nameOf } from '../shell/who.svelte';
 
+const NAMES_SHOWN = 8;
+
+function membersCell({ members }: Team) {
+  const names = members.map(nameOf), others = names.length - NAMES_SHOWN;
+  const note = names.slice(0, NAMES_SHOWN).join(', ') + (others > 0 ? ` and ${others} more` : '');
+  return { text: count(names.length, 'person', 'people'), note, keywords: names.join(' ') };
+}
+
 export default screen<Team>({
   schema: TeamSchema, path: '/teams', title: 'Teams', noun: 'team',
   about: 'A team owns services and can be paged as a group.',
   api: crud(TeamService, 'createTeam', 'updateTeam', 'deleteTeam', 'getTeam', 'listTeams'),
   columns: [
-    { label: 'Members', cell: ({ members }) => ({ text: count(members.length, 'person', 'people'), note: members.map(nameOf).join(', ') }) },
+    { label: 'Members', cell: membersCell },
     { label: 'Chat channel', cell: (team) => team.chatChannel },
     { label: 'Owner', cell: (team) => nameOf(team.manager) },
   ],

@@ -4,7 +4,7 @@
   import { MemberHealth } from '$proto/common_pb';
   import { PolicySchema, PolicyService } from '$proto/policy_pb';
   import { RouteSchema, RouteService } from '$proto/route_pb';
-  import { all, client } from '../api/client';
+  import { client } from '../api/client';
   import { query } from '../api/live';
   import { age, DAY, duration, moment, now, span } from '../api/time';
   import { changes, count, word } from '../api/words';
@@ -19,12 +19,12 @@
 
   // What a node sees of the others is on no log, and matters most when the log stands still.
   const status = query(() => client(ClusterService).getClusterStatus({}), ({ what }) => what.case === 'cluster', 3000);
+  const YAML_ROWS = 500;
   const yaml = query(async () => {
     const [policies, routes] = await Promise.all([
-      all((pageToken) => client(PolicyService).listPolicies({ pageToken, pageSize: 1000 }), (page) => page.policies),
-      all((pageToken) => client(RouteService).listRoutes({ pageToken, pageSize: 1000 }), (page) => page.routes),
-    ]);
-    return `${section('policies', PolicySchema, policies)}\n${section('routes', RouteSchema, routes)}`;
+      client(PolicyService).listPolicies({ pageSize: YAML_ROWS }), client(RouteService).listRoutes({ pageSize: YAML_ROWS })]);
+    if (policies.nextPageToken || routes.nextPageToken) return '';
+    return `${section('policies', PolicySchema, policies.policies)}\n${section('routes', RouteSchema, routes.routes)}`;
   }, changes('policy', 'route'));
 
   const members = $derived(($status.data?.members ?? []).toSorted((a, b) => a.region.localeCompare(b.region) || a.name.localeCompare(b.name)));
@@ -85,8 +85,12 @@
 
     <section class="card">
       <header><h2 class="grow">Escalation policies and routes</h2>{#if $yaml.data}<Copy text={$yaml.data} label="Copy as YAML" bind:this={copier} />{/if}</header>
-      <!-- svelte-ignore a11y_no_noninteractive_tabindex -->
-      <pre class="body" tabindex="0" role="group" aria-label="YAML"><code>{$yaml.data ?? $yaml.error}</code></pre>
+      {#if $yaml.data === ''}
+        <p class="body dim">There are too many to show here. <code>watchfire export</code> writes all of them as YAML.</p>
+      {:else}
+        <!-- svelte-ignore a11y_no_noninteractive_tabindex -->
+        <pre class="body" tabindex="0" role="group" aria-label="YAML"><code>{$yaml.data ?? $yaml.error}</code></pre>
+      {/if}
     </section>
   {/if}
 </main>

@@ -23,12 +23,12 @@
   const answer = query(async () => {
     const aheadFor = await myName();
     const [rows, { shifts }, { requests }] = await Promise.all([
-      all((pageToken) => schedules.getOnCall({ aheadFor, pageToken }), (page) => page.onCall),
+      all((pageToken) => schedules.getOnCall({ aheadFor, pageToken, pageSize: 250 }), (page) => page.onCall),
       schedules.listUserShifts({ endsAt: wire(clock() + 400 * DAY), pageSize: 1000 }),
       schedules.listCoverRequests({ pageSize: 1000 }),
     ]);
     return { rows, shifts, requests };
-  }, concernsShifts, MINUTE / 2);
+  }, concernsShifts, MINUTE / 2, (data) => data.rows.length);
 
   const { rows, shifts, requests } = $derived($answer.data ?? { rows: [], shifts: [], requests: [] });
   const held = $derived(rows.filter((on) => on.users.includes(me.name)));

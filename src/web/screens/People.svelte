@@ -1,14 +1,16 @@
 <!-- Everybody with an account, those whom a page would miss first. -->
 <script lang="ts">
   import type { Account } from '$proto/account_pb';
+  import { RiskKind } from '$proto/common_pb';
   import { ScheduleService } from '$proto/schedule_pb';
   import { TeamService } from '$proto/team_pb';
   import { all, client } from '../api/client';
   import { query } from '../api/live';
-  import { unreachable } from '../api/reachability';
+  import { checkReachability, unreachable } from '../api/reachability';
   import { MINUTE } from '../api/time';
-  import { changes, count } from '../api/words';
+  import { changes, changesRoles, count } from '../api/words';
   import { matches } from '../forms/pages';
+  import Choose from '../parts/Choose.svelte';
   import Empty from '../parts/Empty.svelte';
   import Icon from '../parts/Icon.svelte';
   import PageHead from '../parts/PageHead.svelte';
@@ -16,28 +18,33 @@
   import { offer } from '../shell/actions.svelte';
   import { param, setParams } from '../shell/router.svelte';
   import { me, nameOf } from '../shell/who.svelte';
-  import { accounts, changesAccess, changesAccounts, roleName, roles, statuses, statusOf } from './people/accounts';
+  import { accounts, changesAccounts, isPaged, roleName, roles, statuses, statusOf } from './people/accounts';
   import Invite from './people/Invite.svelte';
   import Manage, { type Action } from './people/Manage.svelte';
   import Row from './people/Row.svelte';
   import Suspended from './people/Suspended.svelte';
 
-  const ROWS = 100, WARNINGS = 3, pageSize = 500;
-  const everybody = query(() => all((pageToken) => accounts.listAccounts({ pageToken, pageSize }), (page) => page.accounts), changesAccounts);
-  const teams = query(() => all((pageToken) => client(TeamService).listTeams({ pageToken, pageSize }), (page) => page.teams), changes('team'));
+  const ROWS = 100, WARNINGS = 3, pageSize = 1000;
+  const everybody = query(() => all((pageToken) => accounts.listAccounts({ pageToken, pageSize }), (page) => page.accounts),
+    changesAccounts, 0, ({ length }) => length);
+  const teams = query(() => all((pageToken) => client(TeamService).listTeams({ pageToken, pageSize }), (page) => page.teams),
+    changes('team'), 0, ({ length }) => length);
+  const teamChoices = $derived(($teams.data ?? []).map(({ name, displayName }): [string, string] => [name, displayName || name]));
   const onCall = query(() => all((pageToken) => client(ScheduleService).getOnCall({ pageToken, pageSize }), (page) => page.onCall),
-    (event) => changesAccess(event) || changes('schedule', 'override')(event), MINUTE);
+    (event) => changesRoles(event) || changes('schedule', 'override')(event), MINUTE, ({ length }) => length);
 
   const search = param('q'), status = param('status'), role = param('with-role'), team = param('team'), inviting = param('invite', 'no');
   const order = Object.keys(statuses);
-  const sorted = $derived([...$everybody.data ?? []].sort((a, b) => order.indexOf(statusOf(a)) - order.indexOf(statusOf(b))));
+  const sorted = $derived(order.flatMap((wanted) => $everybody.data?.filter((account) => statusOf(account) === wanted) ?? []));
+  const atRisk = $derived(sorted.filter((account) => account.risk === RiskKind.UNREACHABLE || !isPaged(account)));
+  $effect(() => checkReachability(atRisk.map(({ user }) => user!.name)));
   const missed = $derived(sorted.filter(({ user }) => $unreachable.data?.has(user!.name)));
   const shown = $derived.by(() => {
     const [text, wantedStatus, wantedRole] = [search.value, status.value, role.value];
-    const members = $teams.data?.find(({ name }) => name === team.value)?.members;
+    const wantedTeam = $teams.data?.find(({ name }) => name === team.value), members = wantedTeam && new Set(wantedTeam.members);
     return sorted.filter((account) => {
       const user = account.user!;
-      return matches(`${user.name} ${user.displayName} ${account.email}`, text) && (members?.includes(user.name) ?? true) &&
+      return matches(`${user.name} ${user.displayName} ${account.email}`, text) && (members?.has(user.name) ?? true) &&
         (!wantedStatus || statusOf(account) === wantedStatus) && (!wantedRole || roleName(user.role) === wantedRole);
     });
   });
@@ -74,10 +81,7 @@
       {#each roles as { label } (label)}<option>{label}</option>{/each}
     </select>
     {#if $teams.data?.length}
-      <select aria-label="Filter by team" bind:value={team.value}>
-        <option value="">Any team</option>
-        {#each $teams.data as { name, displayName } (name)}<option value={name}>{displayName || name}</option>{/each}
-      </select>
+      <Choose label="Filter by team" choices={[['', 'Any team'], ...teamChoices]} bare bind:value={team.value} />
     {/if}
   </div>
 

@@ -6,21 +6,25 @@
   import { duration, MINUTE, span } from '../api/time';
   import { changes, count } from '../api/words';
   import Table from '../forms/Table.svelte';
+  import Choose from '../parts/Choose.svelte';
   import Icon from '../parts/Icon.svelte';
   import PageHead from '../parts/PageHead.svelte';
   import Problem from '../parts/Problem.svelte';
+  import { Sending } from '../parts/sending.svelte';
   import { offer } from '../shell/actions.svelte';
   import { param, setParams } from '../shell/router.svelte';
   import Figures from './reports/Figures.svelte';
   import Noisiest from './reports/Noisiest.svelte';
-  import { exportCsv, readReport, WEEK, weekLabel } from './reports/report';
+  import { exportCsv, readReport, WEEK, weekLabel, withAllRows } from './reports/report';
   import Trends from './reports/Trends.svelte';
   import { incidentColumns } from './review/columns';
 
   const PERIODS = [1, 8, 13, 26, 52], INCIDENTS = 10;
   const team = param('team'), lastWeek = param('week'), period = param('weeks');
   const weeks = $derived(PERIODS.find((n) => n === +period.value) ?? (lastWeek.value ? 1 : 8));
-  const teams = query(() => all((pageToken) => client(TeamService).listTeams({ pageToken, pageSize: 1000 }), (page) => page.teams), changes('team'));
+  const teams = query(() => all((pageToken) => client(TeamService).listTeams({ pageToken, pageSize: 1000 }), (page) => page.teams),
+    changes('team'), 0, ({ length }) => length);
+  const teamChoices = $derived(($teams.data ?? []).map(({ name, displayName }): [string, string] => [name, displayName || name]));
 
   // A report scans the event log, so events do not refresh it.
   const answer = $derived(query(readReport.bind(null, weeks, team.value, lastWeek.value), () => false, 5 * MINUTE));
@@ -32,7 +36,8 @@
     const monday = Date.parse(data.report.weeks.at(-1)!.name) + periods * weeks * WEEK;
     setParams({ weeks: `${weeks}`, week: new Date(monday).toISOString().slice(0, 10) });
   }
-  const save = () => data && exportCsv(data.report);
+  const exporting = new Sending();
+  const save = () => data && exporting.run(async () => exportCsv(await withAllRows(data.report, team.value)));
 
   offer(() => [
     { label: 'Earlier period', key: '[', run: () => move(-1) },
@@ -43,18 +48,15 @@
 
 <main class="page">
   <PageHead title="Reports" text={$answer.error ? '' : range ?? 'Loading…'}>
-    <select aria-label="Team" bind:value={team.value}>
-      <option value="">All teams</option>
-      {#each $teams.data ?? [] as { name, displayName } (name)}<option value={name}>{displayName || name}</option>{/each}
-    </select>
+    <Choose label="Team" choices={[['', 'All teams'], ...teamChoices]} bare bind:value={team.value} />
     <select aria-label="Period" bind:value={() => weeks, (n) => (period.value = `${n}`)}>
       {#each PERIODS as n (n)}<option value={n}>{count(n, 'week')}</option>{/each}
     </select>
     <button aria-label="Earlier" aria-disabled={!data} onclick={() => move(-1)}><Icon name="left" /></button>
     <button aria-label="Later" aria-disabled={!data?.past} onclick={() => move(1)}><Icon name="right" /></button>
-    <button aria-disabled={!data} onclick={save}>Export CSV</button>
+    <button aria-disabled={!data || exporting.busy} onclick={save}>Export CSV</button>
   </PageHead>
-  <Problem text={$answer.error} />
+  <Problem text={$answer.error || exporting.error} />
   {#if data}
     {const { report, trend, incidents } = $derived(data)}
     {const total = $derived(report.total!)}
@@ -70,6 +72,7 @@
     <Figures title="Teams" of="Team" rows={report.teams} />
     <Figures title="People" of="Person" rows={report.people} />
     <Figures title="Services" of="Service" rows={report.services} />
+    {#if report.nextPageToken}<p class="dim">Each table has the 2,000 rows with the most pages. Choose a team or export the CSV to see the others.</p>{/if}
     {#if incidents.length && !team.value}
       <section class="card">
         <header><h2>Incidents</h2><span class="count">{incidents.length}</span><a class="see" href="/incidents">All incidents<Icon name="right" /></a></header>

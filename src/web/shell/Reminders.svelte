@@ -5,10 +5,12 @@
 </script>
 
 <script lang="ts">
-  import { unreachable } from '../api/reachability';
+  import { checkReachability, unreachable } from '../api/reachability';
   import Icon from '../parts/Icon.svelte';
   import { address } from './router.svelte';
   import { me } from './who.svelte';
+
+  $effect(() => checkReachability([me.name]));
 </script>
 
 {#if setup.active && address.path !== '/setup'}

@@ -39,7 +39,7 @@ function byName({ page }: Source, kind: string, href: (name: string) => string):
   const cache = new PageCache<Option>(page);
   let previous: Promise<unknown> = Promise.resolve(); // the cache loads one page at a time
   return async (query) => {
-    const found = previous.then(() => cache.find(({ name, displayName }) => matches(`${name} ${displayName}`, query), SHOWN));
+    const found = previous.then(() => cache.find(({ name, displayName }) => matches(`${name} ${displayName}`, query), SHOWN, { search: query }));
     previous = found.catch(() => {});
     return (await found).items.map(({ name, displayName }) => ({ label: displayName || name, kind, href: href(name) }));
   };

@@ -1,7 +1,7 @@
 <!-- Who is on call, the viewer's schedules first, and the cover requests that concern the viewer. -->
 <script lang="ts">
   import { ScheduleService, type OnCall } from '$proto/schedule_pb';
-  import { all, client } from '../../api/client';
+  import { client } from '../../api/client';
   import { query } from '../../api/live';
   import { MINUTE, moment, wallClock } from '../../api/time';
   import { changes, isolate } from '../../api/words';
@@ -16,7 +16,9 @@
   const rank = ({ own, users }: OnCall) => (own.length ? 0 : users.length ? 2 : 1);
   const onCall = query(async () => {
     const aheadFor = await myName();
-    return (await all((pageToken) => schedules.getOnCall({ aheadFor, pageToken }), (page) => page.onCall)).sort((a, b) => rank(a) - rank(b));
+    const first = await schedules.getOnCall({ aheadFor }), more = !!first.nextPageToken;
+    const own = more ? (await schedules.getOnCall({ aheadFor, user: aheadFor, pageToken: first.nextPageToken })).onCall : [];
+    return { rows: [...first.onCall, ...own].sort((a, b) => rank(a) - rank(b)), more };
   }, changed, MINUTE);
   const cover = query(async () => (await schedules.listCoverRequests({ user: await myName() })).requests, changed, MINUTE);
 </script>
@@ -26,7 +28,7 @@
   <Problem text={$onCall.error} />
   {#if $onCall.data}
     <ul class="list">
-      {#each $onCall.data.slice(0, ROWS) as { schedule, displayName, users, until, next } (schedule)}
+      {#each $onCall.data.rows.slice(0, ROWS) as { schedule, displayName, users, until, next } (schedule)}
         <li>
           {#if users.length}<Avatar user={users[0]} />{:else}<span class="tile fire"><Icon name="calendar" /></span>{/if}
           <a class="grow" href="/oncall/{schedule}" data-row>
@@ -40,7 +42,7 @@
         <li><span class="grow dim">No schedules yet.</span>{#if me.responds}<a class="button compact" href="/oncall/new">Create schedule</a>{/if}</li>
       {/each}
     </ul>
-    {#if $onCall.data.length > ROWS}<footer><a class="link" href="/oncall">All {$onCall.data.length} schedules</a></footer>{/if}
+    {#if $onCall.data.rows.length > ROWS}<footer><a class="link" href="/oncall">All {$onCall.data.more ? '' : $onCall.data.rows.length} schedules</a></footer>{/if}
   {/if}
 </section>
 

@@ -6,7 +6,7 @@
   import { concernsKeys, keyColumns, listKeys, REFRESH_MS } from './integrations';
 
   const { service, manages }: { service: string; manages: boolean } = $props();
-  const keys = query(() => listKeys('', service), concernsKeys, REFRESH_MS);
+  const keys = query(() => listKeys('', '', service), concernsKeys, REFRESH_MS);
   const prefill = $derived(new URLSearchParams({ service, next: `/services/${service}?view=overview` }));
 </script>
 

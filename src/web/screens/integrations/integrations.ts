@@ -4,6 +4,7 @@ import type { Timestamp } from '@bufbuild/protobuf/wkt';
 import type { Event } from '$proto/log_pb';
 import type { IntegrationType, RoutingKey } from '$proto/service_pb';
 import { age, clock, DAY, moment } from '../../api/time';
+import { PAGE_SIZE } from '../../forms/pages';
 import type { Cell, Column } from '../../forms/resource';
 import { me } from '../../shell/who.svelte';
 import { services } from '../services/stages';
@@ -30,9 +31,9 @@ export async function getKey(id: string) {
   return key!;
 }
 
-export async function listKeys(pageToken: string, service = '') {
-  const [page] = await Promise.all([services.listRoutingKeys({ service, pageToken, pageSize: 1000 }), loadTypes()]);
-  return { items: page.keys, next: page.nextPageToken };
+export async function listKeys(pageToken: string, search = '', service = '') {
+  const [page] = await Promise.all([services.listRoutingKeys({ service, search, pageToken, pageSize: PAGE_SIZE }), loadTypes()]);
+  return { items: page.keys, next: page.nextPageToken, searchable: true };
 }
 
 export const ago = (at?: Timestamp) => (at ? age(clock() - moment(at)) : 'Never');

@@ -14,11 +14,13 @@
   import Risks from './Risks.svelte';
   import { concernsShifts, schedulePath, schedules } from './shifts';
 
+  let listed = 0;
   const rotation = query(async () => {
     const list = await all((pageToken) => schedules.listSchedules({ pageToken, pageSize: 1000 }), (page) => page.schedules);
+    listed = list.length;
     return Promise.all(list.filter(({ commanders }) => commanders)
       .map(async ({ name, displayName }) => ({ name, title: displayName || name, on: (await schedules.getOnCall({ schedule: name })).onCall[0] })));
-  }, concernsShifts, MINUTE);
+  }, concernsShifts, MINUTE, () => listed);
 
   const sending = new Sending();
   let chosen = $state<string[]>([]);

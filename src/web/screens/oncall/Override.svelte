@@ -4,6 +4,7 @@
   import type { CreateOverrideResponse } from '$proto/schedule_pb';
   import { explain } from '../../api/client';
   import { fromField, local, moment, toField, wire } from '../../api/time';
+  import Choose from '../../parts/Choose.svelte';
   import Fault from '../../parts/Fault.svelte';
   import Problem from '../../parts/Problem.svelte';
   import { Sending } from '../../parts/sending.svelte';
@@ -55,18 +56,8 @@
 <!-- svelte-ignore a11y_no_noninteractive_element_interactions -->
 <form class="form card body" aria-label="Create override" {onsubmit} onkeydown={(key) => key.key === 'Escape' && onclose()}>
   <div class="fields">
-    <label>On call
-      <select bind:value={form.user} {@attach (select) => select.focus()}>
-        {#each manages ? responders() : [{ name: me.name }] as { name } (name)}<option value={name}>{nameOf(name)}</option>{/each}
-        {#if manages}<option value="">Nobody</option>{/if}
-      </select>
-    </label>
-    <label>Instead of
-      <select bind:value={form.insteadOf}>
-        <option value="">Nobody: in addition</option>
-        {#each responders() as { name } (name)}<option value={name}>{nameOf(name)}</option>{/each}
-      </select>
-    </label>
+    <Choose label="On call" choices={manages ? [...responders(), ['', 'Nobody']] : [[me.name, nameOf(me.name)]]} focus bind:value={form.user} />
+    <Choose label="Instead of" choices={[['', 'Nobody: in addition'], ...responders()]} bind:value={form.insteadOf} />
     <label>From <input type="datetime-local" required bind:value={form.from} /></label>
     <label>Until <input type="datetime-local" required bind:value={form.until} /></label>
     <label>Reason <input maxlength="200" dir="auto" bind:value={reason} /></label>

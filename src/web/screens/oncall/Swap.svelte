@@ -2,6 +2,7 @@
 <script lang="ts">
   import type { UserShift } from '$proto/schedule_pb';
   import { clock, DAY, moment, wire } from '../../api/time';
+  import Choose from '../../parts/Choose.svelte';
   import Dialog from '../../parts/Dialog.svelte';
   import Problem from '../../parts/Problem.svelte';
   import Unreachable from '../../parts/Unreachable.svelte';
@@ -23,11 +24,7 @@
 
 <Dialog title="Swap a shift in {titleOf(shift)}" verb="Send request" {submit} {onclose}>
   <p>Your shift: <b>{periodOf(shift)}</b></p>
-  <label>Swap with
-    <select required bind:value={to}>
-      {#each responders() as { name } (name)}{#if name !== me.name}<option value={name}>{nameOf(name)}</option>{/if}{/each}
-    </select>
-  </label>
+  <Choose label="Swap with" choices={responders(me.name)} required bind:value={to} />
   <label>Shift that you take in return
     <select required bind:value={chosen}>{#each theirs ?? [] as one (one)}<option value={one}>{periodOf(one)}</option>{/each}</select>
   </label>

@@ -2,6 +2,7 @@
 <script lang="ts">
   import type { OnCall } from '$proto/schedule_pb';
   import { clock, DAY, fromField, moment, toField, wire } from '../../api/time';
+  import Choose from '../../parts/Choose.svelte';
   import Crew from '../../parts/Crew.svelte';
   import Dialog from '../../parts/Dialog.svelte';
   import When from '../../parts/When.svelte';
@@ -20,11 +21,7 @@
 {#if on}
   <Dialog title={among.length > 1 ? 'Take over a shift' : `Take over ${titleOf(on)}`} verb="Take over" {submit} {onclose}>
     {#if among.length > 1}
-      <label>Schedule
-        <select bind:value={() => on.schedule, (name) => (chosen = name)}>
-          {#each among as o (o.schedule)}<option value={o.schedule}>{titleOf(o)}</option>{/each}
-        </select>
-      </label>
+      <Choose label="Schedule" choices={among.map((o) => [o.schedule, titleOf(o)])} bind:value={() => on.schedule, (name) => (chosen = name)} />
     {/if}
     <p>On call now: <Crew users={on.users} />{#if on.until}, until <When at={on.until} />{/if}</p>
     <label>You are on call from now until <input type="datetime-local" required bind:value={until} /></label>

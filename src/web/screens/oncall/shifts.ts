@@ -5,14 +5,14 @@ import type { Event } from '$proto/log_pb';
 import { ScheduleService, type OnCall, type Shift } from '$proto/schedule_pb';
 import { client } from '../../api/client';
 import { clock, DAY, duration, fromField, isoDate, localDate, moment, startOfDay, timeOfDay, wire } from '../../api/time';
-import { changes, isolate } from '../../api/words';
+import { changes, changesRoles, isolate } from '../../api/words';
 import { nameOf, people } from '../../shell/who.svelte';
 
 export const schedules = client(ScheduleService);
 export const DAYS = 14;
 
 // Who loses their access loses their shifts.
-export const concernsShifts = (event: Event) => event.what.case === 'access' || changes('schedule', 'override', 'contact', 'provider')(event);
+export const concernsShifts = (event: Event) => changesRoles(event) || changes('schedule', 'override', 'contact', 'provider')(event);
 
 export const titleOf = (o: Pick<OnCall, 'displayName' | 'schedule'>) => o.displayName || o.schedule;
 
@@ -57,7 +57,8 @@ export const period = (from: number, until: number) => `${from <= clock() && clo
 export const periodOf = (s: Span) => period(moment(s.startsAt), moment(s.endsAt));
 export const overlaps = (a: Span, b: Span) => moment(a.startsAt) < moment(b.endsAt) && moment(b.startsAt) < moment(a.endsAt);
 export const names = (users: string[]) => users.map((user) => isolate(nameOf(user))).join(' and ') || 'Nobody';
-export const responders = () => people().filter((user) => user.kind === ActorKind.USER && user.role >= Role.RESPONDER);
+export const responders = (except = '') => people().filter((user) => user.kind === ActorKind.USER && user.role >= Role.RESPONDER && user.name !== except)
+  .map(({ name }): [string, string] => [name, nameOf(name)]);
 export const schedulePath = (name: string) => `/oncall/${name}${name === 'new' ? '?view' : ''}`;
 
 export const lastMonday = (ms: number) => startOfDay(ms, -((new Date(isoDate(ms)).getUTCDay() + 6) % 7));

@@ -2,7 +2,7 @@
 <script lang="ts">
   import type { Account } from '$proto/account_pb';
   import { RiskKind } from '$proto/common_pb';
-  import { unreachable } from '../../api/reachability';
+  import { checkReachability, unreachable } from '../../api/reachability';
   import Icon from '../../parts/Icon.svelte';
   import { me, nameOf } from '../../shell/who.svelte';
   import Access from '../me/Access.svelte';
@@ -15,6 +15,7 @@
   const { account }: { account: Account } = $props();
   const user = $derived(account.user!), own = $derived(user.name === me.name);
   let editing = $state(false);
+  $effect(() => checkReachability([user.name]));
 </script>
 
 {#if account.risk === RiskKind.UNREACHABLE}

@@ -20,6 +20,8 @@
   const edited = new Preview(() => (policy.steps.length ? { steps: policy.steps, at } : undefined), policies.previewPolicy);
   const before = $derived(saved.result?.steps ?? []), after = $derived(edited.result?.steps ?? []);
 
+  const SHOWN = 20;
+  const others = ({ length }: unknown[]) => (length > SHOWN ? ` and ${length - SHOWN} more` : '');
   const delay = (step: StepPreview) => (span(step.after) ? `after ${lasting(span(step.after))}` : 'immediately');
   const whenPaged = (steps: StepPreview[], user: string) => steps.filter(({ users }) => users.includes(user)).map(delay).join(' and ');
   const changes = $derived([...new Set([...after, ...before].flatMap(({ users }) => users))]
@@ -33,7 +35,7 @@
       <li>
         <span class="number">{step.step}</span>
         <div class="grow">
-          <b class={{ warn: !step.users.length }}>{step.users.map((user) => names([user])).join(policy.steps[i]?.roundRobin ? ' or ' : ', ') || 'Nobody'}</b>
+          <b class={{ warn: !step.users.length }}>{step.users.slice(0, SHOWN).map((user) => names([user])).join(policy.steps[i]?.roundRobin ? ' or ' : ', ') || 'Nobody'}{others(step.users)}</b>
           <small>{step.users.length > step.unreachable.length ? `Paged ${delay(step)}` : 'This step reaches nobody'}</small>
         </div>
       </li>
@@ -48,13 +50,17 @@
   <section class="card" aria-label="What changes for whom">
     <header><h2>What changes for whom</h2></header>
     <ul class="list">
-      {#each changes as { user, was, is } (user)}
+      {#each changes.slice(0, SHOWN) as { user, was, is } (user)}
         <li><Avatar {user} mini /><div><b>{names([user])}</b><small>{is ? `Paged ${is}` : 'No longer paged'} (before: {was || 'not paged'})</small></div></li>
       {:else}<li class="dim">The same people are paged at the same times.</li>{/each}
+      {#if others(changes)}<li class="dim">{others(changes)}</li>{/if}
     </ul>
     <footer>When you save, triggered alerts restart at step 1.</footer>
   </section>
 {/if}
 {#if saved.result?.services.length}
-  <p class="dim">Used by {#each saved.result.services as name, i (name)}{i ? ', ' : ''}<a href="/services/{name}">{name}</a>{/each}.</p>
+  <p class="dim">
+    Used by {#each saved.result.services.slice(0, SHOWN) as name, i (name)}{i ? ', ' : ''}<a href="/services/{name}">{name}</a>{/each}{#if others(saved.result.services)},
+      and <a href="/services?q={form.base.name}">more services</a>{/if}.
+  </p>
 {/if}

@@ -30,13 +30,14 @@ export function targetLabel(target: string) {
 export const targetSource: Source = {
   plural: 'schedules, people or teams',
   label: targetLabel,
-  async page(token) {
+  async page(token, search) {
     const index = Number(token.slice(0, 1));
     if (index === KINDS.length) return { items: [{ name: COMMANDERS, displayName: targetLabel(COMMANDERS), note: 'On call' }], next: '' };
-    const { field, source, note } = KINDS[index], { items, next } = await source.page(token.slice(1));
+    const { field, source, note } = KINDS[index], { items, next } = await source.page(token.slice(1), search);
     return {
       items: items.map(({ name, displayName }) => ({ name: `${field}:${name}`, displayName: displayName || name, note })),
       next: next ? `${index}${next}` : `${index + 1}`,
+      searchable: true,
     };
   },
 };

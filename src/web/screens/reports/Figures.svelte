@@ -5,8 +5,8 @@
   import Person from '../../parts/Person.svelte';
 
   let { title, of, rows }: { title: string; of: 'Team' | 'Service' | 'Person'; rows: PagerFigures[] } = $props();
-  const ROWS = 10;
-  let all = $state(false);
+  const ROWS = 10, STEP = 200;
+  let limit = $state(ROWS);
   const columns = Object.entries<(row: PagerFigures) => string | number | undefined>({
     'Pages': (row) => row.pages,
     'Off-hours': (row) => row.afterHours,
@@ -24,7 +24,7 @@
     <table>
       <thead><tr><th>{of}</th>{#each columns as [label] (label)}<th class="num">{label}</th>{/each}</tr></thead>
       <tbody>
-        {#each all ? rows : rows.slice(0, ROWS) as row (row.name)}
+        {#each rows.slice(0, limit) as row (row.name)}
           <tr>
             <th scope="row">
               {#if of === 'Person'}<Person user={row.name} />
@@ -36,7 +36,9 @@
         {/each}
       </tbody>
     </table>
-    {#if !all && rows.length > ROWS}<footer><button class="compact" onclick={() => (all = true)}>Show all {rows.length}</button></footer>{/if}
+    {#if rows.length > limit}
+      <footer><button class="compact" onclick={() => (limit += STEP)}>{rows.length > limit + STEP ? 'Show more' : `Show all ${rows.length}`}</button></footer>
+    {/if}
   </section>
 {/if}
 

@@ -15,7 +15,7 @@ const TREND_WEEKS = 8;
 export const weekLabel = (monday: string) => new Date(monday).toLocaleDateString('en-GB', { day: 'numeric', month: 'short', timeZone: 'UTC' });
 
 // The server may not know the browser's name for its zone. The response then names the zone that was used.
-async function getReport(request: { weeks: number; team?: string; noisiest?: number; endsAt?: Pick<Timestamp, 'seconds' | 'nanos'> }) {
+async function getReport(request: { weeks: number; team?: string; noisiest?: number; pageToken?: string; endsAt?: Pick<Timestamp, 'seconds' | 'nanos'> }) {
   const reports = client(ReportService);
   try {
     return await reports.getPagerReport({ ...request, timeZone: zone.value });
@@ -44,6 +44,16 @@ export async function readReport(weeks: number, team: string, lastMonday: string
   const report = await getReport({ weeks, team, endsAt, noisiest: 10 });
   const trend = weeks < TREND_WEEKS ? await getReport({ weeks: TREND_WEEKS, team, endsAt }) : report;
   return { report, trend, past: !!endsAt, incidents: await incidentsBetween(moment(report.startsAt), moment(endsAt) || Infinity) };
+}
+
+// Adds the rows of the report's later pages. The page token names the period's end.
+export async function withAllRows(report: GetPagerReportResponse, team: string) {
+  let whole = report;
+  while (whole.nextPageToken) {
+    const page = await getReport({ weeks: report.weeks.length, team, pageToken: whole.nextPageToken });
+    whole = { ...page, teams: whole.teams.concat(page.teams), services: whole.services.concat(page.services), people: whole.people.concat(page.people) };
+  }
+  return whole;
 }
 
 // The columns of `watchfire report pager --csv`. Texts are names and zones, which need no quotes.

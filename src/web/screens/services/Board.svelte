@@ -5,7 +5,7 @@
   import { query } from '../../api/live';
   import { localDate, moment } from '../../api/time';
   import { changes, count } from '../../api/words';
-  import { matches, PAGE_SIZE as pageSize } from '../../forms/pages';
+  import { matches } from '../../forms/pages';
   import Empty from '../../parts/Empty.svelte';
   import Icon from '../../parts/Icon.svelte';
   import PageHead from '../../parts/PageHead.svelte';
@@ -15,7 +15,8 @@
   import { services, stageName, stages } from './stages';
 
   const SHOWN = 200; // for each stage
-  const board = query(() => all((pageToken) => services.getBoard({ pageToken, pageSize }), (page) => page.entries), changes('service', 'checklist'));
+  const board = query(() => all((pageToken) => services.getBoard({ pageToken, pageSize: 1000 }), (page) => page.entries),
+    changes('service', 'checklist'), 0, ({ length }) => length);
   const search = param('q');
   const entries = $derived($board.data ?? []);
   const found = $derived(entries.filter((e) => matches([e.service, e.displayName, e.team, e.boardGroup, e.manager, nameOf(e.manager)].join(' '), search.value)));

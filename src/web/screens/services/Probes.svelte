@@ -12,7 +12,7 @@
 
   let { service }: { service: string } = $props();
   const answer = query(async () => {
-    const pages = await all((pageToken) => client(ProbeService).listProbes({ pageToken, pageSize: 1000 }), (page) => [page]);
+    const pages = await all((pageToken) => client(ProbeService).listProbes({ search: service, pageToken, pageSize: 1000 }), (page) => [page]);
     const its = (thing: { service: string }) => thing.service === service;
     return { probes: pages.flatMap((page) => page.probes).filter(its), heartbeats: pages.flatMap((page) => page.heartbeats).filter(its) };
   }, (event) => event.what.case === 'probe' || changes('probe', 'heartbeat')(event), MINUTE);

@@ -16,7 +16,7 @@
 
   const { service, manages }: { service: string; manages: boolean } = $props();
   const answer = query(() => Promise.all([
-    all((pageToken) => client(RouteService).listRoutes({ pageToken, pageSize }), ({ routes }) => routes.filter((r) => [r.service, r.toService].includes(service))),
+    all((pageToken) => client(RouteService).listRoutes({ search: service, pageToken, pageSize }), ({ routes }) => routes.filter((r) => [r.service, r.toService].includes(service))),
     all((pageToken) => client(SilenceService).listSilences({ pageToken, pageSize }), ({ silences }) => silences.filter((s) => ['', service].includes(s.service))),
   ]), changes('route', 'silence'));
   const prefill = $derived(new URLSearchParams({ service, next: `/services/${service}?view=rules` }));
