@@ -260,7 +260,14 @@ static void tell_incomplete(struct wf_cli *cli, const ProtobufCMessage *response
 {
     const Wf__SearchEventsResponse *r = (const void *)response;
     char text[300];
-    if (response->descriptor != &wf__search_events_response__descriptor || !r->incomplete)
+    if (response->descriptor != &wf__search_events_response__descriptor)
+        return;
+    if (r->archived_events > 0 && r->next_page_token[0] == '\0')
+        wf_cli_hint(cli,
+                    "read the {archived_events} archived events, which were not searched:\n"
+                    "watchfire log show --all",
+                    response);
+    if (!r->incomplete)
         return;
     snprintf(text, sizeof text,
              "results may be incomplete: the node has indexed events up to %" PRIu64

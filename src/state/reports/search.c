@@ -16,6 +16,7 @@
 #include "state/core/events.h"
 #include "state/core/page.h"
 #include "state/core/reader.h"
+#include "state/reports/search_prune.h"
 #include "state/reports/tokenizer.h"
 #include "watchfire/internal/v1/command.pb-c.h"
 #include "watchfire/v1/log.pb-c.h"
@@ -31,6 +32,7 @@ static void begin_anew(struct wf_db *db)
 {
     wf_db_exec(db, "DROP TABLE IF EXISTS words");
     wf_db_exec(db, "DROP TABLE IF EXISTS covered");
+    wf_db_exec(db, "DROP TABLE IF EXISTS pruned");
     wf_db_exec(db, "CREATE TABLE covered(id INTEGER PRIMARY KEY CHECK(id = 1),"
                    " seq INTEGER NOT NULL, hash BLOB NOT NULL) STRICT");
     wf_db_exec(db, "INSERT INTO covered VALUES(1, 0, x'')");
@@ -309,6 +311,7 @@ static int search_fill(struct wf_search *x, struct wf_db *events, struct wf_aren
         if (limit->over(limit->ctx))
             break;
     }
+    *complete = *complete && wf_search_prune(&x->db, events, limit);
     return wf_db_fault(&x->db, err);
 }
 
@@ -455,6 +458,7 @@ static int answer_search(struct wf_state_reader *r, const Wf__SearchEventsReques
     const char *expression = NULL;
 
     answer->indexed_seq = search_covers(&r->search, r->db);
+    answer->archived_events = (uint64_t)wf_archive_totals(r->db).events;
     answer->incomplete =
         (int64_t)answer->indexed_seq < wf_db_int(r->db, 0, "SELECT max(seq) FROM events", "");
     int rc = wf_page_begin(&page, q->page_size, q->page_token, err);
